@@ -11,6 +11,9 @@ import (
 type Relation struct {
 	Name  string
 	Types []Type // one per column
+	// Columns has the names from the relation's `relation` declaration, including that of the location.
+	// It is nil if there is no such declaration, and for helpers.
+	Columns []string
 
 	Ghost  bool  // history for invariants, which faults do not affect
 	Claims bool  // its tuples satisfy reachability claims: see [Program.Claims]

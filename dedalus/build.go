@@ -33,11 +33,13 @@ func (b *builder) clause(n *syntax.Tree, e *syntax.Effect) *clause {
 	c := &clause{span: spanOf(h.Name), name: h.Name.Value, fact: n.Body == nil, when: b.timeSuffix(h.Time)}
 	b.prefixes(c, n, e)
 	for i, a := range h.Args {
+		first := len(c.cols)
 		if a.Star != nil {
-			c.cols = append(c.cols, b.star(c, i, spanOf(*a.Star)))
+			c.cols = append(c.cols, b.star(c, i == 0 || a.Label != nil, spanOf(*a.Star)))
 		} else {
 			c.cols = append(c.cols, b.lexicographic(b.column(a), a.Aggregate)...)
 		}
+		c.cols[first].label = labelOf(a.Label)
 	}
 	if n.Body != nil {
 		b.counting = c
@@ -129,8 +131,8 @@ func compareOp(text string) datalog.CompareOp {
 
 func (b *builder) atom(n *syntax.Atom) *atom {
 	a := &atom{span: spanOf(n.Name), name: n.Name.Value, when: b.timeSuffix(n.Time)}
-	for _, arg := range n.Args {
-		a.args = append(a.args, b.expression(arg))
+	for i, arg := range n.Args {
+		a.args, a.labels = append(a.args, b.expression(arg)), append(a.labels, labelOf(n.Labels[i]))
 	}
 	return a
 }

@@ -30,7 +30,8 @@ func (ch *checker) similarRelations() {
 // inDeclaration reports whether a declaration names a relation. Renaming only its uses would
 // leave the declaration without a relation.
 func (ch *checker) inDeclaration(name string) bool {
-	return ch.isStable(name) || ch.declared[name] != nil || ch.syncs(name) || ch.queued(name)
+	return ch.isStable(name) || ch.declared[name] != nil || ch.syncs(name) || ch.queued(name) ||
+		ch.schemas[name] != nil
 }
 
 // rename returns the edits that rename a relation.

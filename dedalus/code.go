@@ -29,6 +29,7 @@ var allCodes = []Code{
 	{"arity", Error, "a relation with inconsistent arity or no columns", false},
 	{"builtin", Error, "a redefined or misused built-in relation", false},
 	{"case", Warning, "names that differ only in case", true},
+	{"column", Error, "an invalid relation declaration or named argument, or a variable in the wrong column", true},
 	{"const", Error, "a duplicate or misplaced constant", false},
 	{"crashed-state", Warning, "a postcondition that holds only through a crashed node's state", true},
 	{"cycle", Error, "negation or aggregation through a cycle of deductive rules", false},

@@ -23,7 +23,7 @@ func (ld *loading) defaultValue(d *declaration, r *syntax.Declared) {
 				"give one value for each column after the first, as in `default 0` or `default (0, \"none\")`")
 		default:
 			c := &clause{span: d.span, name: d.name, fact: true, defaultOf: d, when: timeSuffix{span: at, word: "1", time: 1}}
-			c.cols = []column{ld.build.star(c, 0, d.span)}
+			c.cols = []column{ld.build.star(c, true, d.span)}
 			for _, v := range values {
 				c.cols = append(c.cols, column{expr: ld.build.expression(v)})
 			}

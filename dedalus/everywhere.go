@@ -7,15 +7,19 @@ import (
 )
 
 // star builds the location * (every node) of a fact. Until desugaring, "" stands for it.
-func (b *builder) star(c *clause, i int, at span) column {
+func (b *builder) star(c *clause, canBeFirst bool, at span) column {
 	switch {
 	case !c.fact:
 		b.fail(at, "fact", "`*` is not allowed in a rule", "bind a variable to every node with `member(N, M)`")
-	case i > 0:
-		b.fail(at, "fact", "`*` is allowed only in the first column", "derive the tuples from `member(N, M)`")
+	case !canBeFirst:
+		b.misplacedStar(at)
 	}
 	c.everywhere = true
-	return column{expr: at.constant(datalog.String(""))}
+	return column{expr: at.constant(datalog.String("")), star: true}
+}
+
+func (b *builder) misplacedStar(at span) {
+	b.fail(at, "fact", "`*` is allowed only in the first column", "derive the tuples from `member(N, M)`")
 }
 
 // atEveryNode rewrites the fact p(*, X)@2..5:

@@ -21,7 +21,9 @@ func (ch *checker) wideExemptions(c *clause) {
 		ch.warn(node.span, "wide-excuse",
 			fmt.Sprintf("this exempts every node if any node fails: the first column of %s is the observer and the second is the failed node", l.atom.name),
 			fmt.Sprintf("write `%s` for the failed node too; to mean any node, write `_` for the observer", text))
-		ch.fixWith(text, node.replace(text))
+		if !node.omitted() {
+			ch.fixWith(text, node.replace(text))
+		}
 	}
 }
 

@@ -18,6 +18,7 @@ type forms struct {
 	roles         roles
 	replacedNodes []string // the nodes that overrides have removed from roles
 	queues        []queue
+	schemas       schemas
 }
 
 // readForm reads a clause that is not a fact, a rule or an include.
@@ -31,6 +32,8 @@ func (ld *loading) readForm(n *syntax.Tree) {
 		ld.readRole(n.Role)
 	case n.Queue != nil:
 		ld.readQueue(n.Queue)
+	case n.Columns != nil:
+		ld.readSchemas(n.Columns)
 	case n.Stable != nil:
 		for _, s := range n.Stable {
 			ld.stable = append(ld.stable, named{spanOf(s.Name), s.Name.Value})
@@ -48,13 +51,14 @@ func (ld *loading) readForm(n *syntax.Tree) {
 func (ch *checker) formChecks() []func() {
 	return []func(){
 		ch.stableRelations, ch.declaredRelations, ch.disjointDefaults, ch.syncedRelations, ch.ghostReads, ch.partDeclarations,
-		ch.roleRelations, ch.queueDeclarations, ch.sharedBodies, ch.extremeHeads, ch.inputs,
+		ch.roleRelations, ch.queueDeclarations, ch.sharedBodies, ch.extremeHeads, ch.inputs, ch.schemaRelations,
+		ch.misplacedVariables,
 	}
 }
 
 // sugared reports whether the program needs desugaring.
 func (ch *checker) sugared() bool {
-	declared := len(ch.declarations) + len(ch.parts) + len(ch.roles) + len(ch.queues)
+	declared := len(ch.declarations) + len(ch.parts) + len(ch.roles) + len(ch.queues) + len(ch.schemas)
 	return declared > 0 || slices.ContainsFunc(ch.clauses, func(c *clause) bool {
 		return c.chooses() || c.heads != nil || c.firstTupleColumn() >= 0 || c.everywhere || c.counts != nil || c.may && !c.fact ||
 			slices.ContainsFunc(c.body, (*literal).lexicographic)
@@ -75,5 +79,7 @@ func (s *desugaring) rewritings() []func([]*clause) []*clause {
 
 // lowerings lists the steps that record forms in the lowered program.
 func (ch *checker) lowerings() []func(*datalog.Program) {
-	return []func(*datalog.Program){ch.lowerSynced, ch.lowerParts, ch.lowerQueues, ch.hideBuiltins, markObserverChoices}
+	return []func(*datalog.Program){
+		ch.lowerSynced, ch.lowerParts, ch.lowerQueues, ch.lowerSchemas, ch.hideBuiltins, markObserverChoices,
+	}
 }

@@ -212,6 +212,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	if ld.ended {
 		return nil, canceledLoad(ld.ctx)
 	}
+	ld.placeArguments()
 	if !ld.constants() {
 		ld.broken = true
 	}

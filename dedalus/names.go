@@ -3,6 +3,7 @@ package dedalus
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
@@ -43,8 +44,8 @@ func (ch *checker) collect() {
 	}
 }
 
-// arities checks that a relation has the same number of columns everywhere. Its first fact or rule
-// head determines the arity, or else its first premise.
+// arities checks that a relation has the same number of columns everywhere. Its relation
+// declaration determines the arity, or else its first fact or rule head, or else its first premise.
 func (ch *checker) arities() {
 	for _, r := range ch.relations {
 		if b := ch.builtinOf(r.name); b != nil {
@@ -56,6 +57,9 @@ func (ch *checker) arities() {
 			continue
 		}
 		uses := r.uses()
+		if s := ch.schemas[r.name]; s != nil {
+			uses = slices.Insert(uses, 0, use{s.span, len(s.columns)})
+		}
 		r.columns, r.first = uses[0].columns, uses[0].span
 		for _, u := range uses[1:] {
 			if u.columns != r.columns {

@@ -39,7 +39,7 @@ func (ld *loading) addRow(n *syntax.Tree) bool {
 	values, types := make([]datalog.Value, len(h.Args)), make([]byte, len(h.Args))
 	for i, arg := range h.Args {
 		var ok bool
-		if values[i], ok = literalValue(arg.Expr); !ok {
+		if values[i], ok = literalValue(arg.Expr); !ok || arg.Label != nil {
 			return false
 		}
 		types[i] = byte(values[i].Type())

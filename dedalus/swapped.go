@@ -34,7 +34,7 @@ func (ch *checker) swappedColumns(p *datalog.Program, r *datalog.Rule, values co
 				if u.Kind != datalog.Constant && len(values(a.Relation, j)) > 0 && fits(t, j) && fits(u, i) {
 					name := p.Relations[a.Relation].Name
 					ch.warn(span{a.Pos, utf8.RuneCountInString(name)}, "swapped",
-						fmt.Sprintf("this rule cannot fire: column %d of %s never holds a value of %s", i+1, name, r.Vars[t.Var]),
+						fmt.Sprintf("this rule cannot fire: %s never holds a value of %s", ch.schemas.describe(name, i), r.Vars[t.Var]),
 						fmt.Sprintf("are arguments %d and %d swapped, here or in another premise?", min(i, j)+1, max(i, j)+1))
 					return
 				}

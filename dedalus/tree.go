@@ -22,9 +22,11 @@ type expr struct {
 type column struct {
 	aggregate datalog.Aggregate
 	*expr
-	function span // the position of the aggregate's name
-	choose   bool // the aggregate is choose, which the checks treat as min
-	tuple    bool // the aggregate has several variables, as in max<T, I>
+	function span   // the position of the aggregate's name
+	choose   bool   // the aggregate is choose, which the checks treat as min
+	tuple    bool   // the aggregate has several variables, as in max<T, I>
+	star     bool   // it is written *
+	label    *named // the column name of a named argument, or nil
 }
 
 // timeSuffix is the annotation after an @. The zero value means none.
@@ -56,8 +58,10 @@ type atom struct {
 	span // the position of the name
 	name string
 	args []*expr
-	when timeSuffix
-	role bool // the name is a role
+	// labels has the column name of each argument, or nil for a positional one.
+	labels []*named
+	when   timeSuffix
+	role   bool // the name is a role
 }
 
 // literal is a premise; atom is nil in a comparison.

@@ -46,13 +46,14 @@ type side struct {
 	term     *expr  // the source term, for messages
 	relation string // set if the side is a column
 	column   int
+	schemas  schemas
 }
 
 // name describes an operand of type unification, for error messages.
 func (s side) name() string {
 	switch {
 	case s.relation != "":
-		return fmt.Sprintf("column %d of %s", s.column+1, s.relation)
+		return s.schemas.describe(s.relation, s.column)
 	case s.term == nil:
 		return ""
 	case s.term.kind == datalog.Variable:
@@ -101,7 +102,7 @@ func (ch *checker) clauseTypes(c *clause) {
 		if i >= r.columns {
 			return
 		}
-		ch.unify(side{node: r.types[i], known: true, relation: name, column: i}, s, e.span)
+		ch.unify(side{node: r.types[i], known: true, relation: name, column: i, schemas: ch.schemas}, s, e.span)
 	}
 	for _, k := range c.counts {
 		integer(k.result, "count gives an integer here")

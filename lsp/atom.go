@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"slices"
 	"strings"
 
 	"molly"
@@ -50,8 +51,21 @@ func atomsOf(c *syntax.Clause, roles []syntax.Role) []atom {
 	return list
 }
 
-// arguments returns the half-open token range of each argument.
-func (a atom) arguments(c *syntax.Clause) (list [][2]int) {
+// An argument is the half-open token range of a value in an atom.
+type argument struct {
+	from, to int
+	label    string // the column name before the value, or ""
+}
+
+// arguments returns the arguments in source order.
+func (a atom) arguments(c *syntax.Clause) (list []argument) {
+	add := func(from, to int) {
+		if from+1 < to && c.Tokens[from+1].Value == ":" {
+			list = append(list, argument{from + 2, to, c.Tokens[from].Value})
+		} else {
+			list = append(list, argument{from, to, ""})
+		}
+	}
 	depth, from := 0, a.open+1
 	for j := a.open + 1; j < a.closed; j++ {
 		switch c.Tokens[j].Value {
@@ -61,15 +75,23 @@ func (a atom) arguments(c *syntax.Clause) (list [][2]int) {
 			depth--
 		case ",":
 			if depth == 0 {
-				list = append(list, [2]int{from, j})
+				add(from, j)
 				from = j + 1
 			}
 		}
 	}
 	if from < a.closed || len(list) > 0 {
-		list = append(list, [2]int{from, a.closed})
+		add(from, a.closed)
 	}
 	return list
+}
+
+// columnAfter returns the index of an argument's column, given that of the previous argument or -1.
+func (arg argument) columnAfter(previous int, declared []string) int {
+	if i := slices.Index(declared, arg.label); i >= 0 {
+		return i
+	}
+	return previous + 1
 }
 
 // tupleAt returns the atom at a document offset as a tuple pattern, with a wildcard for each
@@ -94,9 +116,14 @@ func (n *snapshot) tupleAt(d *document, offset int, p *molly.Program) string {
 		if n.declared(d.path)[c.Tokens[a.name].Value] == nodeRole {
 			return "" // a role has no tuples to explain
 		}
-		var args []string
+		declared := n.declaredColumns(d.path, c.Tokens[a.name].Value)
+		args, column := slices.Repeat([]string{"_"}, len(declared)), -1
 		for _, arg := range a.arguments(c) {
-			args = append(args, pattern(c.Tokens[arg[0]:arg[1]], constants))
+			column = arg.columnAfter(column, declared)
+			if column == len(args) {
+				args = append(args, "")
+			}
+			args[column] = pattern(c.Tokens[arg.from:arg.to], constants)
 		}
 		tuple := c.Tokens[a.name].Value + "(" + strings.Join(args, ", ") + ")"
 		if a.end > a.closed+2 && c.Tokens[a.closed+2].Type == syntax.Int {

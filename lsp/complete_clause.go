@@ -42,6 +42,8 @@ func (c *completer) beforeBody() {
 		c.nodes(true)
 	case first.Word == "queue" && (len(c.tokens) == 1 || last == ","):
 		c.relationNames(c.canQueue)
+	case first.Word == "relation" && (len(c.tokens) == 1 || last == ","):
+		c.relationNames(func(name string) bool { return c.declaredColumns(c.d.path, name) == nil })
 	case first.Word == "part" && (len(c.tokens) == 1 || last == "of" && c.previous(2) == ")"):
 		c.relations(false)
 	case first.Word == "part" && last == ")":

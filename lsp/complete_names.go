@@ -22,7 +22,8 @@ func (c *completer) relations(builtins bool) {
 		x := c.index(file)
 		for _, name := range x.order {
 			uses := slices.DeleteFunc(slices.Clone(x.relations[name]), func(s symbol) bool {
-				return s.clause == c.clause || s.role == syntax.RoleStable // the clause being typed; declarations, which have no columns
+				// Skip the clause being typed, and the declarations that may have no columns.
+				return s.clause == c.clause || s.role == syntax.RoleStable && !declaresColumns(s.clause)
 			})
 			if len(uses) > 0 && !seen[name] && c.builtin(file, name) == nil {
 				seen[name] = true
@@ -46,11 +47,11 @@ func (c *completer) relations(builtins bool) {
 	}
 }
 
-// call returns a snippet for an atom with a placeholder for each column.
+// call returns a snippet for an atom with a capitalized variable as the placeholder for each column.
 func call(name string, columns []string) string {
 	placeholders := make([]string, len(columns))
 	for i, column := range columns {
-		placeholders[i] = fmt.Sprintf("${%d:%s}", i+1, column)
+		placeholders[i] = fmt.Sprintf("${%d:%s}", i+1, strings.ToUpper(column[:1])+column[1:])
 	}
 	return name + "(" + strings.Join(placeholders, ", ") + ")"
 }

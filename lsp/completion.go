@@ -137,7 +137,9 @@ func (c *completer) inClause() {
 	case !body && depth <= 0:
 		c.beforeBody()
 	case last.Value == "@", last.Type == syntax.Ident, last.Type == syntax.Int, last.Type == syntax.String:
+	case depth > 0 && declaresColumns(c.clause):
 	case depth > 0:
+		c.labels(0)
 		c.variables(0)
 		c.constants(1)
 		c.nodes(true)

@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"slices"
 	"strconv"
 
 	"molly/dedalus/syntax"
@@ -15,8 +16,8 @@ func (q *request) at(p positionParams) (*document, int, error) {
 	return d, d.text.offset(p.Position), nil
 }
 
-// definition locates the heads and facts of a relation, the declaration of a constant or role, the
-// binding of a variable, or an included file.
+// definition locates the heads and facts of a relation, the declaration of a constant, role or
+// column, the binding of a variable, or an included file.
 func (q *request) definition(p positionParams) ([]Location, error) {
 	d, offset, err := q.at(p)
 	if err != nil {
@@ -52,7 +53,7 @@ func binding(uses []symbol) symbol {
 		}
 		for _, arg := range a.arguments(c) {
 			for _, o := range uses {
-				if arg[0] == o.index && arg[1] == o.index+1 {
+				if arg.from == o.index && arg.to == o.index+1 {
 					return o
 				}
 			}
@@ -113,8 +114,8 @@ func (q *request) highlights(p positionParams) ([]documentHighlight, error) {
 		return nil, nil
 	}
 	var uses []symbol
-	if s.kind == variable {
-		uses = q.allOccurrences(s)
+	if s.kind == variable || s.kind == column {
+		uses = slices.DeleteFunc(q.allOccurrences(s), func(o symbol) bool { return o.file != s.file })
 	} else {
 		uses = q.occurrences(s.file, s.name, s.kind)
 	}

@@ -35,6 +35,8 @@ func (q *request) hover(p positionParams) (*hover, error) {
 		token, doc = s.token, q.explainVariable(s)
 	case ok && s.kind == constant:
 		token, doc = s.token, q.explainConstant(s)
+	case ok && s.kind == column:
+		token, doc = s.token, q.explainColumn(s)
 	case ok && s.kind == nodeRole:
 		token, doc = s.token, q.explainRole(s)
 	case q.includedAt(d, offset) != "":
@@ -180,10 +182,13 @@ func (q *request) signatureOf(s symbol) string {
 	return s.name + "(" + strings.Join(names, ", ") + ")"
 }
 
-// columns names each column of a relation after the first variable in it, preferring heads to
-// premises.
+// columns returns the declared column names of a relation. By default it names each column after the
+// first variable in it, preferring a persistent declaration to heads, and heads to premises.
 func (q *request) columns(s symbol) []string {
-	var names []string
+	if declared := q.declaredColumns(s.file, s.name); declared != nil {
+		return declared
+	}
+	names := persistentColumns(q.allOccurrences(s))
 	for _, heads := range []bool{true, false} {
 		for _, o := range q.allOccurrences(s) {
 			if o.role == syntax.RoleStable || heads != o.defines() {
@@ -198,7 +203,7 @@ func (q *request) columns(s symbol) []string {
 					if i == len(names) {
 						names = append(names, "")
 					}
-					for j := arg[0]; j < arg[1] && names[i] == ""; j++ {
+					for j := arg.from; j < arg.to && names[i] == ""; j++ {
 						if roles[j] == syntax.RoleVariable {
 							names[i] = strings.TrimLeft(o.clause.Tokens[j].Value, "_")
 						}

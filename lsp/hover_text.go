@@ -23,6 +23,7 @@ var keywordDocs = map[string]string{
 	"default":    "`persistent term(N, T) key(N) default 0;`: the value of each node that has none, also after a restart. Add `at writer` to limit it to a role.",
 	"at":         "`persistent phase(W, P) key(W) default \"idle\" at writer;`: only the nodes of the role `writer` have the default.",
 	"role":       "`role writer = \"w1\", \"w2\";` names a set of nodes. The premise `writer(W)` tests or enumerates them, and the fact `start(writer)@1;` holds at each. `molly verify --role writer=w1,w2,w3` resizes the role.",
+	"relation":   "`relation vote(node, term, candidate);` names the columns of a relation. An argument can then be named, as in `vote(N, term: T)`, and a premise can omit columns.",
 	"queue":      "`queue try, cancel;`: in each round a node handles one waiting message of these relations. The others wait in memory. A search tries all orders.",
 	"delete":     "`delete p(N, X)@next :- …;` removes tuples of a persistent relation. An insertion in the same round wins.",
 	"fault":      "`fault corrupt(N) :- …;` is like a `may` rule, but counts as a fault: it occurs before EFF, once in a run unless it says `up to N times`.",

@@ -83,6 +83,12 @@ func (q *request) checkNewName(s symbol, name string) error {
 	case slices.Contains(reserved, name):
 		return invalid("%s is a reserved word", name)
 	}
+	if s.kind == column {
+		if slices.Contains(q.declaredColumns(s.file, s.owner().name), name) {
+			return invalid("%s already has a column %s", s.owner().name, name)
+		}
+		return nil
+	}
 	if s.kind == variable {
 		switch q.declared(s.file)[name] {
 		case constant:

@@ -19,9 +19,10 @@ const (
 	tokenOperator
 	tokenMacro
 	tokenEnum
+	tokenProperty
 )
 
-var tokenTypes = []string{"comment", "keyword", "function", "variable", "string", "number", "operator", "macro", "enum"}
+var tokenTypes = []string{"comment", "keyword", "function", "variable", "string", "number", "operator", "macro", "enum", "property"}
 
 const (
 	modifierDefinition = 1 << iota
@@ -140,6 +141,8 @@ func tokenType(t syntax.Token, role syntax.Role, declared map[string]kind, built
 			return tokenVariable, modifierReadonly
 		}
 		return tokenVariable, 0
+	case syntax.RoleColumn:
+		return tokenProperty, 0
 	case syntax.RoleWildcard:
 		return tokenVariable, 0
 	case syntax.RoleAggregate:

@@ -1,9 +1,5 @@
 package lsp
 
-import (
-	"molly/dedalus/syntax"
-)
-
 type signatureHelp struct {
 	Signatures      []signature `json:"signatures"`
 	ActiveSignature int         `json:"activeSignature"`
@@ -46,11 +42,14 @@ func (q *request) signatures(p positionParams) (*signatureHelp, error) {
 		for _, column := range columnsOf(form) {
 			help.Signatures[0].Parameters = append(help.Signatures[0].Parameters, parameter{column})
 		}
+		declared, active := q.declaredColumns(d.path, name.Value), -1
 		for _, arg := range a.arguments(c) {
-			if end := arg[1]; end < len(c.Tokens) && c.Tokens[end].Type == syntax.Punct && c.Tokens[end].Value == "," && c.Tokens[end].Pos.Offset+base < offset {
-				help.ActiveParameter++
+			active = arg.columnAfter(active, declared)
+			if arg.to == a.closed || c.Tokens[arg.to].Pos.Offset+base >= offset {
+				break
 			}
 		}
+		help.ActiveParameter = max(0, active)
 		return help, nil
 	}
 	return nil, nil

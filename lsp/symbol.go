@@ -17,6 +17,7 @@ const (
 	variable
 	constant
 	nodeRole
+	column
 )
 
 // symbol is one occurrence of a name in a file.
@@ -45,6 +46,8 @@ func kindOf(role syntax.Role, name string, declared map[string]kind) kind {
 		return constant
 	case syntax.RoleNodeSet:
 		return nodeRole
+	case syntax.RoleColumn:
+		return column
 	case syntax.RoleVariable:
 		return cmp.Or(declared[name], variable)
 	}
@@ -215,6 +218,9 @@ func (n *snapshot) allOccurrences(s symbol) []symbol {
 	if s.kind == variable {
 		return inClause(s.file, s.clause, s.name, variable, n.declared(s.file))
 	}
+	if s.kind == column {
+		return n.columnOccurrences(s)
+	}
 	var list []symbol
 	for _, file := range n.scopeFiles(s.file, s.name) {
 		list = append(list, n.occurrences(file, s.name, s.kind)...)
@@ -223,11 +229,13 @@ func (n *snapshot) allOccurrences(s symbol) []symbol {
 }
 
 // defines reports whether s is the head of a rule or fact, or the name in a const or role
-// declaration.
+// declaration, or a column in a relation declaration.
 func (s symbol) defines() bool {
 	switch s.kind {
 	case relation:
 		return s.role == syntax.RoleHead
+	case column:
+		return declaresColumns(s.clause)
 	case constant, nodeRole:
 		return s.index == 1 && s.clause.Declares() != syntax.NoRole
 	}

@@ -27,6 +27,7 @@ type element struct {
 	forces  bool // a comment that forces a line break
 	opens   bool // a parenthesis, or the < of a count
 	closes  bool
+	role    syntax.Role
 }
 
 // clause adds the rows of a clause. A fact that shares a line with the previous one, last, stays
@@ -62,13 +63,16 @@ func hasBody(c *syntax.Clause) bool {
 // comments that precede it if one of them ends a line. Comments that end up after the semicolon are
 // outside the clause.
 func (f *formatter) elements(c *syntax.Clause) (list []element, outside []int) {
-	counts := c.Tree().Body.Counts()
+	counts, roles := c.Tree().Body.Counts(), c.Roles()
 	for i := c.First; i < c.Last; i++ {
 		t := f.Tokens[i]
 		e := element{Token: t, index: i, starts: f.StartsLine(i), comment: t.Type == syntax.Comment}
 		e.forces = e.comment && (strings.HasPrefix(t.Value, "//") || lines(t) > 1)
 		e.opens = t.Value == "(" || slices.ContainsFunc(counts, func(n *syntax.Count) bool { return n.Open == t })
 		e.closes = t.Value == ")" || slices.ContainsFunc(counts, func(n *syntax.Count) bool { return n.Close == t })
+		if !e.comment && len(roles) > 0 { // the semicolon has no role
+			e.role, roles = roles[0], roles[1:]
+		}
 		at := len(list)
 		if t.Value == "," || t.Value == ";" || t.Type == syntax.Implies {
 			for at > 0 && list[at-1].comment {

@@ -186,6 +186,8 @@ func (w *writer) spaced(t element) bool {
 		return false
 	case p.Type == syntax.Comment:
 		return true
+	case p.role == syntax.RoleColumn:
+		return false
 	case p.opens || p.Value == "@" || t.Value == "@" || w.sign && p.Value == "-":
 		return false
 	case t.opens:

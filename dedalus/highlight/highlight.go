@@ -122,7 +122,7 @@ func lexicalClass(t syntax.Token) Class {
 		}
 		return Operator
 	}
-	if t.Value == ":" { // of a count
+	if t.Value == ":" { // of a count or a named argument
 		return Operator
 	}
 	return Broken
@@ -145,7 +145,7 @@ func roleClass(t syntax.Token, r syntax.Role) Class {
 	switch r {
 	case syntax.RoleHead, syntax.RolePremise, syntax.RoleNegated, syntax.RoleStable:
 		return relation(t.Value)
-	case syntax.RoleVariable:
+	case syntax.RoleVariable, syntax.RoleColumn:
 		return Variable
 	case syntax.RoleWildcard:
 		return Wildcard

@@ -28,10 +28,8 @@ func parseCount(lex *lexer.PeekingLexer) (*Count, error) {
 		lex.LoadCheckpoint(start)
 		return nil, nil
 	}
-	premises, err := participle.ParserForProduction[Body](parser())
-	if err == nil {
-		n.Body, err = premises.ParseFromLexer(lex, participle.AllowTrailing(true))
-	}
+	var err error
+	n.Body, err = parseProduction[Body](lex)
 	if err != nil {
 		return nil, err
 	}

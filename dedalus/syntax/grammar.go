@@ -13,8 +13,8 @@ import (
 //
 // The words that begin a clause are keywords only before a name, so relations can have these names.
 //
-// Invariant: one of Include, Declare, Stable, Const, Part, Role, Queue and Head is set; the other
-// fields need a Head.
+// Invariant: one of Include, Declare, Stable, Const, Part, Role, Queue, Columns and Head is set;
+// the other fields need a Head.
 type Tree struct {
 	Include *Token       `parser:"  'include' @String"`
 	Declare *Declaration `parser:"| (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
@@ -23,6 +23,7 @@ type Tree struct {
 	Part    *Part        `parser:"| (?= 'part' Ident ) @@"`
 	Role    *NodeRole    `parser:"| (?= 'role' Ident ) @@"`
 	Queue   []*Name      `parser:"| (?= 'queue' Ident ) 'queue' @@ ( ',' @@ )*"`
+	Columns []*Pattern   `parser:"| (?= 'relation' Ident ) 'relation' @@ ( ',' @@ )*"`
 	May     *Token       `parser:"| ( (?= 'may' Ident ) @'may' )?"`
 	Fault   *Token       `parser:"  ( (?= 'fault' Ident ) @'fault' )?"`
 	Delete  *Token       `parser:"  ( (?= 'delete' Ident ) @'delete' )?"`
@@ -56,9 +57,10 @@ type Head struct {
 
 // Column is a column of a head: an expression, an aggregate, or * for every node.
 type Column struct {
-	Aggregate *Aggregate `parser:"  (?= Ident '<' ) @@"`
+	Label     *Label     `parser:"@@?"`
+	Aggregate *Aggregate `parser:"( (?= Ident '<' ) @@"`
 	Star      *Token     `parser:"| @'*'"`
-	Expr      *Expr      `parser:"| @@"`
+	Expr      *Expr      `parser:"| @@ )"`
 }
 
 // Aggregate is an aggregate of variables, such as count<X> or max<T, I>.
@@ -113,9 +115,11 @@ type Literal struct {
 
 // Atom is a relation applied to arguments.
 type Atom struct {
-	Name Token   `parser:"@Ident '('"`
-	Args []*Expr `parser:"( @@ ( ',' @@ )* )? ')'"`
-	Time *Time   `parser:"( '@' @@ )?"`
+	Name Token
+	// Labels has the column name of each argument, or nil for a positional one.
+	Labels []*Label
+	Args   []*Expr
+	Time   *Time
 }
 
 // Comparison compares two expressions.
@@ -131,6 +135,32 @@ type Comparison struct {
 var parser = sync.OnceValue(func() *participle.Parser[Tree] {
 	return participle.MustBuild[Tree](participle.Lexer(definition{}), participle.UseLookahead(0))
 })
+
+// parseProduction parses a part of the grammar, for the productions that are parsed by hand.
+func parseProduction[T any](lex *lexer.PeekingLexer) (*T, error) {
+	production, err := participle.ParserForProduction[T](parser())
+	if err != nil {
+		return nil, err
+	}
+	return production.ParseFromLexer(lex, participle.AllowTrailing(true))
+}
+
+// accept consumes the next token if it has the given text.
+func accept(lex *lexer.PeekingLexer, text string) bool {
+	found := lex.Peek().Value == text
+	if found {
+		lex.Next()
+	}
+	return found
+}
+
+// expect consumes the next token, which must have the given text.
+func expect(lex *lexer.PeekingLexer, text string) error {
+	if !accept(lex, text) {
+		return &participle.UnexpectedTokenError{Unexpected: *lex.Peek()}
+	}
+	return nil
+}
 
 // parseTokens parses one clause.
 func parseTokens(list []Token, end lexer.Position) (*Tree, error) {

@@ -8,7 +8,7 @@ type Part struct {
 	Header *Pattern `parser:"'of' @@"`
 }
 
-// Pattern is a relation with a variable or _ for each column.
+// Pattern is a relation with a name or _ for each column.
 type Pattern struct {
 	Name    Token   `parser:"@Ident"`
 	Columns []*Name `parser:"'(' @@ ( ',' @@ )* ')'"`

@@ -9,7 +9,7 @@ const (
 	RoleHead           // the head relation of a rule, a fact or an input
 	RolePremise        // a relation in a positive premise
 	RoleNegated        // a relation under notin
-	RoleStable         // a relation that a stable, persistent, ghost, part or queue clause names
+	RoleStable         // a relation that a stable, persistent, ghost, part, queue or relation clause names
 	RoleVariable       // a variable; in the file that declares it, a constant's name is RoleConstant
 	RoleWildcard       // _
 	RoleAggregate      // count, sum, min, max, or another name in that position
@@ -20,6 +20,7 @@ const (
 	RoleFile           // the file name of an include
 	RoleWord           // notin, include, stable, const, may and the other keywords
 	RoleNodeSet        // the name in a role declaration or after at; a use in the same file's facts
+	RoleColumn         // a column name in a relation declaration or before a named argument
 )
 
 // Roles returns the role of each of the clause's Tokens.
@@ -79,7 +80,7 @@ func (r *reader) contextual(i int) bool {
 	switch word := list[i].Value; {
 	case r.depth > 0 || i == 0:
 		return false
-	case r.Word == "role", r.Word == "queue":
+	case r.Word == "role", r.Word == "queue", r.Word == "relation":
 		return false
 	case r.Word == "part":
 		return word == "of" && i+1 < len(list) && list[i+1].Type == Ident
@@ -114,11 +115,13 @@ func (r *reader) name(i int) Role {
 		keyword = p.Value
 	}
 	switch t := list[i]; {
+	case r.depth > 0 && (r.Word == "relation" || isLabel(list, i)):
+		return RoleColumn
 	case r.Follows == RoleHead && p.Value == "to", keyword == "default":
 		return RoleConstant
 	case r.Word == "role", keyword == "at":
 		return RoleNodeSet
-	case keyword == "by", r.inBody && p.Value == ":":
+	case keyword == "by", r.inBody && p.Value == ":" && !isLabel(list, i-2):
 		return RolePremise
 	case r.Follows == RoleStable && r.depth <= 0:
 		return RoleStable

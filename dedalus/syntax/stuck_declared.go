@@ -3,7 +3,7 @@ package syntax
 // standalone maps the keywords that begin a clause of their own form to the function that explains
 // a syntax error in it.
 var standalone = map[string]func(stuck) (expected, hint string){
-	"part": stuck.inPart, "role": stuck.inRole, "queue": stuck.inQueue,
+	"part": stuck.inPart, "role": stuck.inRole, "queue": stuck.inQueue, "relation": stuck.inRelation,
 }
 
 // declaration returns the keyword that begins the clause, if a name follows or could follow it.

@@ -100,7 +100,7 @@ that begins a declaration.")
 (defconst molly--prefixes '("may" "fault" "delete")
   "The words that can precede the head of a clause.")
 
-(defconst molly--declarers `("const" "role" "queue" "part" ,@molly--modifiers)
+(defconst molly--declarers `("const" "role" "queue" "part" "relation" ,@molly--modifiers)
   "The words that begin a clause other than a fact or rule.")
 
 (defvar molly--found nil

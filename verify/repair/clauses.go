@@ -112,7 +112,7 @@ func (g *generator) withoutSingletons(body, location string) string {
 	tokens := syntax.Parse("", body).Tokens
 	for i, t := range slices.Backward(tokens[:len(tokens)-1]) {
 		same := func(u syntax.Token) bool { return u.Value == t.Value && u.Pos != t.Pos }
-		argument := i > 0 && strings.Contains("(,", tokens[i-1].Value) && strings.Contains(",)", tokens[i+1].Value)
+		argument := i > 0 && strings.Contains("(,:", tokens[i-1].Value) && strings.Contains(",)", tokens[i+1].Value)
 		if argument && g.isVariable(t.Value) && t.Value != location && !slices.ContainsFunc(tokens, same) {
 			body = body[:t.Pos.Offset] + "_" + body[t.Pos.Offset+len(t.Value):]
 		}

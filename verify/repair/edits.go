@@ -198,6 +198,8 @@ func (g *generator) arguments(r *mutate.Rule, vars []variable) {
 			for _, v := range vars {
 				switch {
 				case v.sort != rel.sorts[i] || slices.ContainsFunc(a.Args, func(x mutate.Span) bool { return g.Text(x) == v.name }):
+				case text == "":
+					g.replace(Bind, 1, r, a.Span, arg, ", "+a.Columns[i]+": "+v.name)
 				case text == "_":
 					g.replace(Bind, 1, r, a.Span, arg, v.name)
 				case g.isVariable(text):
@@ -208,15 +210,22 @@ func (g *generator) arguments(r *mutate.Rule, vars []variable) {
 				g.replace(Argument, 2, r, a.Span, arg, "_")
 			}
 			for j := i + 1; j < len(a.Args); j++ {
-				if other := g.Text(a.Args[j]); rel.sorts[i] == rel.sorts[j] && other != text {
-					between := mutate.Span{File: r.File, Start: arg.End, End: a.Args[j].Start}
-					both := mutate.Span{File: r.File, Start: arg.Start, End: a.Args[j].End}
-					c := g.replace(Swap, 2, r, a.Span, both, other+g.Text(between)+text)
-					c.exchangesNodes = rel.sorts[i] == 0
+				if other := g.Text(a.Args[j]); rel.sorts[i] == rel.sorts[j] && other != text && text != "" && other != "" {
+					g.swap(r, a, arg, a.Args[j]).exchangesNodes = rel.sorts[i] == 0
 				}
 			}
 		}
 	}
+}
+
+// swap records an edit that exchanges two arguments of an atom.
+func (g *generator) swap(r *mutate.Rule, a mutate.Atom, first, second mutate.Span) *candidate {
+	if second.Start < first.Start { // named arguments can have any order
+		first, second = second, first
+	}
+	between := mutate.Span{File: r.File, Start: first.End, End: second.Start}
+	both := mutate.Span{File: r.File, Start: first.Start, End: second.End}
+	return g.replace(Swap, 2, r, a.Span, both, g.Text(second)+g.Text(between)+g.Text(first))
 }
 
 // increments proposes fixes for an off-by-one error in a column of the head.

@@ -71,7 +71,7 @@ call s:region('dedalusColumns', 'dedalusParen', '(', 'dedalusParen', [[')', '']]
 call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime,dedalusLimit')
 call s:region('dedalusConst', 'dedalusDeclaration', '\%(const\|role\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusAssign')
 call s:region('dedalusStable', 'dedalusDeclaration', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusModifier,dedalusDefault,dedalusAt,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
-call s:region('dedalusQueue', 'dedalusDeclaration', 'queue\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusString,dedalusOpenString')
+call s:region('dedalusQueue', 'dedalusDeclaration', '\%(queue\|relation\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusString,dedalusOpenString')
 call s:region('dedalusPart', 'dedalusDeclaration', 'part\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusHead,dedalusOf,dedalusColumns,dedalusParenAlone,dedalusComma,dedalusString,dedalusOpenString')
 
 " Strings and comments come last: nothing begins inside them.

@@ -24,8 +24,11 @@ type Rule struct {
 // Atom is a relation name with its arguments.
 type Atom struct {
 	Span
-	Name    string
+	Name string
+	// Args has the value of each column, without its name. An omitted column has an empty span at the
+	// end of the last argument.
 	Args    []Span
+	Columns []string // the declared column names, or nil
 	Negated bool
 }
 
@@ -44,12 +47,13 @@ type Declaration struct {
 var limitWords = [...]string{"up", "to", "N", "times"}
 
 // newRules returns a rule for each head of a clause.
-func newRules(whole Span, c *syntax.Clause, isRole func(Atom) bool) (list []*Rule) {
+func (s *Source) newRules(whole Span, c *syntax.Clause) (list []*Rule) {
 	t := c.Tree()
 	arrow := slices.IndexFunc(c.Tokens, func(t syntax.Token) bool { return t.Value == ":-" })
 	body := newBody(whole, c.Tokens[arrow+1:], t)
-	body.Atoms = slices.DeleteFunc(body.Atoms, isRole)
-	heads := atoms(whole.File, c.Tokens[:arrow])
+	atoms := s.atoms(whole.File, c)
+	heads := atoms[:len(t.Effects())]
+	body.Atoms = slices.DeleteFunc(atoms[len(heads):], s.IsRole)
 	for i, e := range t.Effects() {
 		r := *body
 		r.Head, r.Effect = heads[i], heads[i].Span
@@ -76,7 +80,6 @@ func newBody(whole Span, tokens []syntax.Token, t *syntax.Tree) *Rule {
 	if t.LastLimit != nil {
 		r.Tokens = r.Tokens[:len(r.Tokens)-len(limitWords)]
 	}
-	r.Atoms = atoms(whole.File, r.Tokens)
 	parts := split(r.Tokens)
 	exact := len(parts) == len(t.Body.Literals)
 	var premise []syntax.Token
@@ -138,10 +141,11 @@ func (r *Rule) Append(premise string) Edit {
 	return Edit{Span{r.File, end, end}, ", " + premise}
 }
 
-// atoms finds each name that is followed by arguments in parentheses.
-func atoms(file int, tokens []syntax.Token) (list []Atom) {
+// atoms returns the heads and the atoms of a rule, in source order.
+func (s *Source) atoms(file int, c *syntax.Clause) (list []Atom) {
+	tokens, roles := c.Tokens, c.Roles()
 	for i := 0; i+1 < len(tokens); i++ {
-		if tokens[i].Type != syntax.Ident || tokens[i+1].Value != "(" {
+		if tokens[i].Type != syntax.Ident || tokens[i+1].Value != "(" || roles[i] == syntax.RoleWord {
 			continue
 		}
 		end := i + 2
@@ -150,12 +154,31 @@ func atoms(file int, tokens []syntax.Token) (list []Atom) {
 		}
 		a := Atom{Span: spanOf(file, tokens[i:end]), Name: tokens[i].Value}
 		a.Negated = i > 0 && tokens[i-1].Value == "notin"
-		for _, arg := range split(tokens[i+2 : end-1]) {
-			a.Args = append(a.Args, spanOf(file, arg))
+		if id, ok := s.Program.Datalog().Lookup(a.Name); ok {
+			a.Columns = s.Program.Datalog().Relations[id].Columns
 		}
+		a.place(tokens[i+2 : end-1])
 		list = append(list, a)
 	}
 	return list
+}
+
+// place sets Args from the tokens between the parentheses.
+func (a *Atom) place(tokens []syntax.Token) {
+	end := spanOf(a.File, tokens).End
+	a.Args = slices.Repeat([]Span{{a.File, end, end}}, len(a.Columns))
+	column := 0
+	for _, arg := range split(tokens) {
+		if len(arg) > 2 && arg[1].Value == ":" && slices.Contains(a.Columns, arg[0].Value) {
+			column, arg = slices.Index(a.Columns, arg[0].Value), arg[2:]
+		}
+		if column < len(a.Args) {
+			a.Args[column] = spanOf(a.File, arg)
+		} else {
+			a.Args = append(a.Args, spanOf(a.File, arg))
+		}
+		column++
+	}
 }
 
 // split cuts tokens at the commas outside parentheses.

@@ -47,7 +47,7 @@ func Parse(p *dedalus.Program) *Source {
 			whole := Span{i, c.Tokens[0].Pos.Offset, c.End.Pos.Offset + 1}
 			switch t := c.Tree(); {
 			case t.Body != nil:
-				s.Rules = append(s.Rules, newRules(whole, c, s.IsRole)...)
+				s.Rules = append(s.Rules, s.newRules(whole, c)...)
 			case t.Declare != nil, t.Stable != nil, t.Queue != nil:
 				s.Declarations = append(s.Declarations, newDeclaration(whole, c))
 			case t.Part != nil:
