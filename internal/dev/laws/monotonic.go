@@ -82,6 +82,7 @@ func (t *trial) compareModels(s *subject, verdict *verify.Verdict, wider *subjec
 		sc = slices.DeleteFunc(sc, func(f failure.Fault) bool { return f.Kind == failure.Omission })
 	}
 	t.checked("same run")
+	sc = s.withoutUnavailable(sc, wider)
 	same, missing := wider.translate(sc)
 	if missing != nil || !wider.admits(same) {
 		t.fail(kind+" removes a scenario", "%v is not admissible under %v", sc, wider.Spec)
@@ -100,4 +101,18 @@ func (t *trial) compareModels(s *subject, verdict *verify.Verdict, wider *subjec
 	if after.Kind != verify.Counterexample || !splitsOmissions && after.Findings[0].Scenario.Size() > found.Size() {
 		t.fail(kind+" removes a counterexample", "%v is a counterexample, but under %v none is as small", found, wider.Spec)
 	}
+}
+
+// withoutUnavailable removes the options of may, fault and choose rules that the wider model does not list,
+// if they do not change the run. Each model lists its own superset of the available options.
+func (s *subject) withoutUnavailable(sc failure.Scenario, wider *subject) failure.Scenario {
+	_, missing := wider.translate(sc)
+	rest := slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool {
+		in, isInput := s.Datalog().InputOf(f)
+		return isInput && s.Datalog().Relations[in.Relation].Choice != nil && slices.Contains(missing, f)
+	})
+	if len(rest) == len(sc) || s.run(sc).difference(s.run(rest)) != "" {
+		return sc
+	}
+	return rest
 }
