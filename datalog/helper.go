@@ -31,6 +31,7 @@ const (
 	DeferredHelper Purpose = "deferred" // the waiting messages that are not handled in this round
 	ArrivedHelper  Purpose = "arrived"  // the arriving messages, before a receiver aggregates or queues them
 	LeadingHelper  Purpose = "leading"  // the first columns of the largest or smallest tuples
+	BranchHelper   Purpose = "branch"   // the values for which some branch of a rule with an aggregate holds
 )
 
 // The purposes of the helpers that [Program.WithFaults] adds.
@@ -144,6 +145,7 @@ func (p *Program) IsDefault(r *Rule) bool {
 func (p Purpose) HasTuples() bool {
 	switch p {
 	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper, RoleHelper, LeadingHelper,
+		BranchHelper,
 		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper,
 		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper,
 		HoldHelper, OutlastedHelper, TransitHelper, CopiesHelper, TurnHelper, StarvesHelper, OvertookHelper, LatestHelper:

@@ -104,6 +104,9 @@ type Rule struct {
 	Location *Term
 	Pos      Position // of the clause
 	Source   string   // the clause or declaration as written, if the program was desugared
+	// Branches has the position of the branch that the rule takes in each disjunction of its clause, in
+	// source order. Source then has … in place of the other branches.
+	Branches []Position
 	// Everywhere marks the rule that a fact at every node, such as p(*, 1)@3, is rewritten to.
 	Everywhere bool
 	// Aborts marks a generated rule that detects an error in the program. Each of its instances

@@ -35,17 +35,21 @@ func (e *expr) omitted() bool { return e.kind == datalog.Wildcard && e.width == 
 // placeArguments orders the arguments of all clauses by column. It drops the clauses with errors.
 func (ld *loading) placeArguments() {
 	b := &ld.build
-	incomplete := ld.broken // a declaration may be in the text that could not be read
-	ld.list = slices.DeleteFunc(ld.list, func(c *clause) bool {
+	incomplete := ld.broken   // a declaration may be in the text that could not be read
+	failed := map[span]bool{} // by the last token, which all heads and branches of a rule share
+	for _, c := range ld.list {
+		if c.defaultOf != nil || ld.canceled() {
+			continue
+		}
 		b.broken = false
 		p := placement{b, ld.schemas, incomplete}
-		if c.defaultOf == nil {
-			p.head(c)
-		}
+		p.head(c)
 		c.atoms(func(a *atom, _ bool) { p.atom(a) })
-		ld.broken = ld.broken || b.broken
-		return b.broken
-	})
+		if b.broken {
+			ld.broken, failed[c.last] = true, true
+		}
+	}
+	ld.list = slices.DeleteFunc(ld.list, func(c *clause) bool { return failed[c.last] })
 }
 
 // placement orders the arguments of one clause.

@@ -20,7 +20,9 @@ func (ch *checker) bound(c *clause) {
 				return
 			}
 			reported[v.name] = true
-			ch.fail(v.span, "unbound", fmt.Sprintf("unbound variable %s in %s", v.name, where), hint)
+			if !ch.unboundInBranch(c, v, where) {
+				ch.fail(v.span, "unbound", fmt.Sprintf("unbound variable %s in %s", v.name, where), hint)
+			}
 		})
 	}
 	const how = "a variable is bound by a column of a positive atom, or by `==`"
@@ -90,23 +92,16 @@ func boundVariables(c *clause) map[string]bool {
 // singletons warns about variables that a rule uses only once. Rules with a sum aggregate are
 // exempt, because each binding of such a variable contributes to the sum.
 func (ch *checker) singletons(c *clause) {
-	sums := func(h *clause) bool {
-		return slices.ContainsFunc(h.cols, func(col column) bool { return col.aggregate == datalog.Sum })
-	}
 	sends := func(h *clause) bool { return h.timing == datalog.Asynchronous }
 	heads := append(c.otherHeads(), c)
-	if slices.ContainsFunc(heads, sums) {
+	if slices.ContainsFunc(heads, (*clause).sums) {
 		return
 	}
-	uses := map[string]int{}
-	c.eachSharedVariable(func(v *expr) { uses[v.name]++ })
-	for _, k := range c.counts {
-		uses[k.result.name]++
-	}
+	repeated := c.repeatedVariables()
 	bound := boundVariables(c)
 	once := func(e *expr, hint, instead string) {
 		e.variables(func(v *expr) {
-			if uses[v.name] == 1 && bound[v.name] && !strings.HasPrefix(v.name, "_") {
+			if !repeated[v.pos] && bound[v.name] && !strings.HasPrefix(v.name, "_") {
 				ch.warn(v.span, "single-use", fmt.Sprintf("the variable %s is used only once", v.name), hint)
 				if instead != "" && e == v {
 					text := strings.ReplaceAll(instead, "NAME", v.name)
@@ -130,4 +125,19 @@ func (ch *checker) singletons(c *clause) {
 			once(a, hint, instead)
 		}
 	}
+}
+
+// repeatedVariables returns the occurrences of variables that some combination of a rule's branches uses
+// more than once.
+func (c *clause) repeatedVariables() map[datalog.Position]bool {
+	repeated := map[datalog.Position]bool{}
+	for _, variant := range c.combinations() {
+		uses := map[string]int{}
+		variant.eachSharedVariable(func(v *expr) { uses[v.name]++ })
+		for _, k := range variant.counts {
+			uses[k.result.name]++
+		}
+		variant.eachVariable(func(v *expr) { repeated[v.pos] = repeated[v.pos] || uses[v.name] > 1 })
+	}
+	return repeated
 }

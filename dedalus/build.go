@@ -27,8 +27,8 @@ func (b *builder) fail(at span, code, message, hint string) {
 	b.reporter.fail(at, code, message, hint)
 }
 
-// clause builds a fact, an input, or the rule for one head.
-func (b *builder) clause(n *syntax.Tree, e *syntax.Effect) *clause {
+// clause builds a fact, an input, or the rule for one head and one combination of branches.
+func (b *builder) clause(n *syntax.Tree, e *syntax.Effect, body combination) *clause {
 	h := e.Head
 	c := &clause{span: spanOf(h.Name), name: h.Name.Value, fact: n.Body == nil, when: b.timeSuffix(h.Time)}
 	b.prefixes(c, n, e)
@@ -42,16 +42,16 @@ func (b *builder) clause(n *syntax.Tree, e *syntax.Effect) *clause {
 		c.cols[first].label = labelOf(a.Label)
 	}
 	if n.Body != nil {
-		b.counting = c
-		premises := b.premises(n.Body)
+		b.counting, c.branches = c, body.branches
+		premises := b.premises(body.premises)
 		c.body, b.counting = append(premises, c.body...), nil
 		b.limitCases(c)
 	}
 	return c
 }
 
-func (b *builder) premises(n *syntax.Body) (list []*literal) {
-	for _, l := range n.Literals {
+func (b *builder) premises(written []*syntax.Literal) (list []*literal) {
+	for _, l := range written {
 		if l.Tuples != nil {
 			list = append(list, b.tuples(l.Tuples)...)
 		} else {

@@ -80,10 +80,12 @@ func (ch *checker) similarVariables(c *clause) {
 
 // occurrences returns the edits that rename a variable of the clause.
 func (c *clause) occurrences(variable, name string) (edits []Edit) {
-	c.eachVariable(func(v *expr) {
-		if v.name == variable {
-			edits = append(edits, v.replace(name))
-		}
-	})
+	for _, variant := range c.combinations() {
+		variant.eachVariable(func(v *expr) {
+			if v.name == variable {
+				edits = append(edits, v.replace(name))
+			}
+		})
+	}
 	return edits
 }

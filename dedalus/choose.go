@@ -32,27 +32,29 @@ func (s *desugaring) choice(c *clause) []*clause {
 	if !c.chooses() {
 		return []*clause{c}
 	}
-	s.chosen[c.name]++
-	option, choice := s.helper(c.name, datalog.OptionHelper), s.helper(c.name, datalog.ChoiceHelper)
-	rejected := s.helper(c.name, datalog.RejectedHelper)
-	point := &datalog.ChoicePoint{
-		Options: option, Sent: c.timing == datalog.Asynchronous, Number: s.chosen[c.name], Pos: c.pos,
-	}
-	s.helpers[choice] = datalog.Relation{For: c.name, Purpose: datalog.ChoiceHelper, Choice: point}
-	args := c.args()
-	point.WhileDown = s.outlastOutage(c, option, rejected)
-	if point.Sent {
+	option, choice := s.sharedHelper(c, datalog.OptionHelper), s.sharedHelper(c, datalog.ChoiceHelper)
+	rejected := s.sharedHelper(c, datalog.RejectedHelper)
+	args, sent := c.args(), c.timing == datalog.Asynchronous
+	if sent {
 		args = slices.Insert(args, 0, c.home().args[0])
 	}
+	result := c.rule(c.name, c.args(), append(slices.Clip(c.body), c.premise(datalog.Negative, rejected, args))...)
+	result.timing, result.deletes = c.timing, c.deletes
+	list := []*clause{result, c.rule(option, args, c.body...)}
+	if s.helpers[choice].Choice != nil { // the variants of a rule make one choice
+		return list
+	}
+	s.chosen[c.name]++
+	point := &datalog.ChoicePoint{Options: option, Sent: sent, Number: s.chosen[c.name], Pos: c.pos}
+	s.helpers[choice] = datalog.Relation{For: c.name, Purpose: datalog.ChoiceHelper, Choice: point}
+	point.WhileDown = s.outlastOutage(c, option, rejected)
 	for j, col := range c.cols {
 		if col.choose {
 			point.Columns = append(point.Columns, j+len(args)-len(c.cols))
 		}
 	}
-	result := c.rule(c.name, c.args(), append(slices.Clip(c.body), c.premise(datalog.Negative, rejected, args))...)
-	result.timing, result.deletes = c.timing, c.deletes
 	names := selection{option, choice, rejected}
-	return append([]*clause{result, c.rule(option, args, c.body...)}, names.rejections(c.span, len(args), point.Columns)...)
+	return append(list, names.rejections(c.span, len(args), point.Columns)...)
 }
 
 // selection names the relations of a choice: the options, the input, and the options not taken.

@@ -34,7 +34,7 @@ func (b *builder) count(n *syntax.Expr) *expr {
 	}
 	operators := b.operators
 	b.counting = nil
-	k := &count{variable: name(n.Count.Variable), premises: b.premises(n.Count.Body)}
+	k := &count{variable: name(n.Count.Variable), premises: b.premises(b.conjunction(n.Count.Body))}
 	b.counting, b.operators = c, operators
 	// The variable's name is not a valid identifier, so it cannot collide. Desugaring replaces it.
 	k.result = at.variable(fmt.Sprintf("count<%s%*s>", n.Count.Variable.Value, len(c.counts), ""))

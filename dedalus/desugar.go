@@ -15,6 +15,7 @@ type desugaring struct {
 	helpers   map[string]datalog.Relation   // the generated relations by name; column types are not set
 	chosen    map[string]int                // the number of choose or may rules so far with each input name, to number them
 	decisions map[datalog.Position]*literal // for the first head of each may rule, the premise that its input occurs
+	shared    map[helperKey]string          // the helpers that the variants of a rule have in common
 	quoted    map[datalog.Position]string   // the text that stands for the rules generated at a declaration
 }
 
@@ -22,7 +23,7 @@ type desugaring struct {
 func (ch *checker) desugar() *datalog.Program {
 	s := &desugaring{checker: ch, helpers: map[string]datalog.Relation{}, chosen: map[string]int{}}
 	s.decisions, s.quoted = map[datalog.Position]*literal{}, map[datalog.Position]string{}
-	ch.aliases = map[string]string{}
+	s.shared, ch.aliases = map[helperKey]string{}, map[string]string{}
 	for _, c := range ch.clauses {
 		if c.may && c.fact && !c.everywhere {
 			s.chosen["may "+c.name] = 1
@@ -88,6 +89,9 @@ func (s *desugaring) quoteSources(p *datalog.Program) {
 			for _, head := range headPositions(c) {
 				for _, r := range rules[head] {
 					r.Source = oneLine(c)
+					if r.Branches != nil {
+						r.Source = takenBranches(c, r.Branches)
+					}
 				}
 			}
 		}
@@ -121,6 +125,21 @@ func (s *desugaring) helper(of string, purpose datalog.Purpose) string {
 	return name
 }
 
+// helperKey identifies a helper by the position of the head that it serves.
+type helperKey struct {
+	head    datalog.Position
+	purpose datalog.Purpose
+}
+
+// sharedHelper is like helper, but returns the same name for all variants of a rule.
+func (s *desugaring) sharedHelper(c *clause, purpose datalog.Purpose) string {
+	key := helperKey{c.pos, purpose}
+	if s.shared[key] == "" || c.variants == nil {
+		s.shared[key] = s.helper(c.name, purpose)
+	}
+	return s.shared[key]
+}
+
 func (s *desugaring) unusedName(base string) string {
 	name := base
 	for n := 2; s.byName[name] != nil || s.helpers[name].For != ""; n++ {
@@ -145,6 +164,13 @@ func (c *clause) args() (list []*expr) {
 		list = append(list, col.expr)
 	}
 	return list
+}
+
+// rule returns a deductive rule that belongs to the same head and branches as c.
+func (c *clause) rule(name string, args []*expr, body ...*literal) *clause {
+	generated := c.span.rule(name, args, body...)
+	generated.branches = c.branches
+	return generated
 }
 
 // rule returns a deductive rule at a source position.

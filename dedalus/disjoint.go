@@ -29,7 +29,8 @@ func (p *Program) disjointPremises() Diagnostics {
 	reported := map[datalog.RelID]bool{}
 	for i := range p.loaded.Rules {
 		r := &p.loaded.Rules[i]
-		if !x.separate(r) {
+		at, separate := p.loaded.Blame(r, x.separate)
+		if !separate {
 			continue
 		}
 		if p.loaded.Relations[r.Head.Relation].For != "" || r.Generated() {
@@ -44,9 +45,13 @@ func (p *Program) disjointPremises() Diagnostics {
 		}
 		if len(found) == 0 {
 			name := p.loaded.Relations[r.Head.Relation].Name
-			list = append(list, p.warning(r.Pos, name, "unreachable",
-				"this rule never fires: its premises never hold at the same time",
-				"`molly run` shows when each of them holds"))
+			d := p.warning(at, name, "unreachable",
+				"this "+r.PartAt(at)+" never fires: its premises never hold at the same time",
+				"`molly run` shows when each of them holds")
+			if at != r.Pos {
+				d.Width = 1
+			}
+			list = append(list, d)
 		}
 	}
 	return list
@@ -59,6 +64,10 @@ func (x *presence) separate(r *datalog.Rule) bool {
 			return false
 		}
 	}
+	return x.neverFires(r)
+}
+
+func (x *presence) neverFires(r *datalog.Rule) bool {
 	for t := 1; t < len(x.rows); t++ {
 		if x.fires(r, t) {
 			return false

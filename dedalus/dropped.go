@@ -97,10 +97,8 @@ func (p *Program) resent(l expiredPremise, reported map[datalog.RelID]bool) bool
 
 // neverTogether appends the expired premises of a rule whose premises never hold in the same round.
 func (x *presence) neverTogether(found []expiredPremise, r *datalog.Rule) []expiredPremise {
-	for t := 1; t < len(x.rows); t++ {
-		if x.fires(r, t) {
-			return found
-		}
+	if _, idle := x.program.Blame(r, x.neverFires); !idle {
+		return found
 	}
 	var latest *datalog.Atom // the premise that is the last to become true
 	for i, l := range r.Body {

@@ -50,8 +50,10 @@ func (ch *checker) cancelledKeeps(p *datalog.Program) {
 		return ch.declared[p.Relations[id].Name] != nil || slices.Contains(p.Persistent, id)
 	}
 	reported := map[datalog.Position]bool{}
-	for _, r := range p.RestatingRules(kept) {
-		if r.Generated() || persists(r) || reported[r.Pos] {
+	restating := p.RestatingRules(kept)
+	for _, r := range restating {
+		at, _ := p.Blame(r, func(other *datalog.Rule) bool { return slices.Contains(restating, other) })
+		if r.Generated() || persists(r) || reported[r.Pos] || at != r.Pos {
 			continue
 		}
 		reported[r.Pos] = true

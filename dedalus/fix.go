@@ -28,7 +28,7 @@ func (r *reporter) fix(title string, edits ...Edit) {
 		return cmp.Or(cmp.Compare(a.Pos.File, b.Pos.File), cmp.Compare(a.Pos.Line, b.Pos.Line), cmp.Compare(a.Pos.Column, b.Pos.Column))
 	})
 	d := &r.list[len(r.list)-1]
-	d.Fixes = append(d.Fixes, Fix{title, edits})
+	d.Fixes = append(d.Fixes, Fix{title, slices.Compact(edits)}) // heads and branches have copies of a premise
 }
 
 func (s span) replace(text string) Edit { return Edit{s.pos, s.width, text} }

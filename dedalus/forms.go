@@ -52,7 +52,7 @@ func (ch *checker) formChecks() []func() {
 	return []func(){
 		ch.stableRelations, ch.declaredRelations, ch.disjointDefaults, ch.syncedRelations, ch.ghostReads, ch.partDeclarations,
 		ch.roleRelations, ch.queueDeclarations, ch.sharedBodies, ch.extremeHeads, ch.inputs, ch.schemaRelations,
-		ch.misplacedVariables,
+		ch.misplacedVariables, ch.disjunctions,
 	}
 }
 
@@ -61,7 +61,7 @@ func (ch *checker) sugared() bool {
 	declared := len(ch.declarations) + len(ch.parts) + len(ch.roles) + len(ch.queues) + len(ch.schemas)
 	return declared > 0 || slices.ContainsFunc(ch.clauses, func(c *clause) bool {
 		return c.chooses() || c.heads != nil || c.firstTupleColumn() >= 0 || c.everywhere || c.counts != nil || c.may && !c.fact ||
-			slices.ContainsFunc(c.body, (*literal).lexicographic)
+			c.variants != nil || slices.ContainsFunc(c.body, (*literal).lexicographic)
 	})
 }
 
@@ -72,8 +72,8 @@ func (s *desugaring) rewritings() []func([]*clause) []*clause {
 		return func(list []*clause) []*clause { return expand(list, rewrite) }
 	}
 	return []func([]*clause) []*clause{
-		s.locateByRoles, each(s.counts), each(s.deletedPattern), each(s.optional), each(s.choice), each(s.extremeHead),
-		s.enqueue, s.persistAll, each(s.atEveryNode), each(s.ghostFact), each(s.tuples), s.readRoles,
+		s.locateByRoles, each(s.mergeBranches), each(s.counts), each(s.deletedPattern), each(s.optional), each(s.choice),
+		each(s.extremeHead), s.enqueue, s.persistAll, each(s.atEveryNode), each(s.ghostFact), each(s.tuples), s.readRoles,
 	}
 }
 

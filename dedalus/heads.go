@@ -14,7 +14,8 @@ import (
 // maxHeads limits the heads of one rule.
 const maxHeads = 32
 
-// heads builds a clause for each head of a fact or rule. It returns nil on error.
+// heads builds a clause for each head of a fact or rule, and each combination of its branches. The
+// clauses of one head are adjacent. It returns nil on error.
 func (b *builder) heads(n *syntax.Tree) (list []*clause) {
 	b.broken = false
 	effects := n.Effects()
@@ -28,15 +29,24 @@ func (b *builder) heads(n *syntax.Tree) (list []*clause) {
 			"derive one relation here, and read it in several rules")
 		return nil
 	}
+	bodies := b.combinations(n.Body)
+	sharing := make([][]*clause, len(bodies))
 	for _, e := range effects {
-		list = append(list, b.clause(n, e))
+		for i, body := range bodies {
+			c := b.clause(n, e, body)
+			list, sharing[i] = append(list, c), append(sharing[i], c)
+		}
 	}
 	if b.broken {
 		return nil
 	}
-	if len(list) > 1 {
-		for _, c := range list {
-			c.heads = list
+	for i, c := range list {
+		body := i % len(bodies)
+		if len(effects) > 1 {
+			c.heads = sharing[body]
+		}
+		if len(bodies) > 1 {
+			c.variants = list[i-body:][:len(bodies)]
 		}
 	}
 	return list

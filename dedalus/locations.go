@@ -37,7 +37,7 @@ func (ch *checker) checkLocations(c *clause) {
 	if c.timing == datalog.Asynchronous && !ch.sender(c, home) || home == nil {
 		return
 	}
-	if c.timing == datalog.Asynchronous && c.equal(c.cols[0].expr, home.args[0]) && !ch.waitsInQueue(c.name) {
+	if c.timing == datalog.Asynchronous && c.sendsToItself() && !ch.waitsInQueue(c.name) {
 		ch.warn(c.cols[0].span, "self-send", "this message goes from its sender to itself, so it is never lost",
 			"the receiver is the first column of the head; for local state, use `@next`",
 			ch.note(home.args[0].span, "the sender"))
@@ -62,6 +62,13 @@ func (ch *checker) checkLocations(c *clause) {
 			"use `@async`, or derive the tuple at the rule's own location",
 			ch.note(home.args[0].span, "the rule runs here"))
 	}
+}
+
+// sendsToItself reports whether the receiver is the sender, whichever branches the rule takes.
+func (c *clause) sendsToItself() bool {
+	return !slices.ContainsFunc(c.combinations(), func(v *clause) bool {
+		return v.location() == nil || !v.equal(v.cols[0].expr, v.location())
+	})
 }
 
 // equal reports whether two terms are equal whenever the rule fires: they are identical, or linked

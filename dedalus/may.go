@@ -57,7 +57,7 @@ func (s *desugaring) optional(c *clause) []*clause {
 	if c.heads != nil && c.heads[0].pos != c.pos {
 		return s.follow(c)
 	}
-	possible, occurs := s.helper(c.name, datalog.PossibleHelper), s.helper(c.name, datalog.OccursHelper)
+	possible, occurs := s.sharedHelper(c, datalog.PossibleHelper), s.sharedHelper(c, datalog.OccursHelper)
 	point := &datalog.ChoicePoint{
 		Options: possible, Sent: c.timing == datalog.Asynchronous, Pos: c.pos,
 		Optional: true, Deletes: c.deletes, Repeats: failure.Unlimited, WhileDown: true,
@@ -74,9 +74,11 @@ func (s *desugaring) optional(c *clause) []*clause {
 	} else if c.deletes {
 		names = "delete " + c.name
 	}
-	s.chosen[names]++
-	point.Number = s.chosen[names]
-	s.helpers[occurs] = datalog.Relation{For: c.name, Purpose: datalog.OccursHelper, Choice: point}
+	if s.helpers[occurs].Choice == nil { // the variants of a rule have one input
+		s.chosen[names]++
+		point.Number = s.chosen[names]
+		s.helpers[occurs] = datalog.Relation{For: c.name, Purpose: datalog.OccursHelper, Choice: point}
+	}
 	s.decisions[c.pos] = c.premise(datalog.Positive, occurs, args)
 	result := *c
 	result.limit, result.body = nil, append(slices.Clip(c.body), s.decisions[c.pos])

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -69,15 +70,24 @@ func (p *Program) writeSources(b *strings.Builder) {
 	}
 }
 
-// oneLine returns the text of a clause without comments and line breaks.
-func oneLine(c *syntax.Clause) string {
+// tokenRange is the tokens of a clause from first up to, but not including, end.
+type tokenRange struct{ first, end syntax.Token }
+
+// oneLine returns the text of a clause without comments and line breaks, and with … for each omitted range.
+func oneLine(c *syntax.Clause, omitted ...tokenRange) string {
 	var b strings.Builder
-	end := c.Tokens[0].Pos.Offset
+	end, resume := c.Tokens[0].Pos.Offset, 0
 	for _, t := range c.Tokens {
-		if t.Pos.Offset > end {
-			b.WriteByte(' ')
+		if t.Pos.Offset >= resume {
+			if t.Pos.Offset > end {
+				b.WriteByte(' ')
+			}
+			text := t.Value
+			if i := slices.IndexFunc(omitted, func(r tokenRange) bool { return r.first == t }); i >= 0 {
+				text, resume = "…", omitted[i].end.Pos.Offset
+			}
+			b.WriteString(text)
 		}
-		b.WriteString(t.Value)
 		end = t.Pos.Offset + len(t.Value)
 	}
 	return b.String() + ";"

@@ -110,7 +110,7 @@ func (ch *checker) misplacedIn(relation string, args []*expr, labels []*named, s
 		if j < 0 || sameTerm(args[j], arg) || sent && (i == 0 || j == 0) {
 			continue
 		}
-		ch.warn(arg.span, codeColumn,
+		ch.warn(arg.span, "wrong-column",
 			fmt.Sprintf("%s is passed in %s, but is named like column %s", arg.name, ch.schemas.describe(relation, i), s.columns[j]),
 			fmt.Sprintf("name the column that you mean: `%s: %s` or `%s: %[2]s`", s.columns[j], arg.name, s.columns[i]),
 			ch.note(s.span, "declared here"))

@@ -34,10 +34,7 @@ func (ch *checker) undefinedDeclaration(s named, word string) {
 	if r := ch.byName[s.name]; r != nil { // delete rules and premises must follow the declaration
 		edits = append(edits, r.rename(near)...)
 	}
-	slices.SortFunc(edits, func(a, b Edit) int {
-		return cmp.Or(cmp.Compare(a.Pos.File, b.Pos.File), a.Pos.Line-b.Pos.Line, a.Pos.Column-b.Pos.Column)
-	})
-	ch.fixWith(near, slices.Compact(edits)...)
+	ch.fixWith(near, edits...)
 }
 
 // written reports whether an @next rule derives a relation.

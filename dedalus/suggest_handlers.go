@@ -61,9 +61,11 @@ func (r writtenRule) timing() string {
 	return r.Head.Time.Word.Value
 }
 
-func sharesBody(rules []writtenRule, head datalog.Position) bool {
+// isCompound reports whether a head belongs to a rule with several heads or with a disjunction.
+func isCompound(rules []writtenRule, head datalog.Position) bool {
 	return slices.ContainsFunc(rules, func(r writtenRule) bool {
-		return r.More != nil && slices.ContainsFunc(r.Effects(), func(e *syntax.Effect) bool { return position(e.Head.Name.Pos) == head })
+		return (r.More != nil || r.Body.Disjunctions() != nil) &&
+			slices.ContainsFunc(r.Effects(), func(e *syntax.Effect) bool { return position(e.Head.Name.Pos) == head })
 	})
 }
 

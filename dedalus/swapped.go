@@ -33,8 +33,12 @@ func (ch *checker) swappedColumns(p *datalog.Program, r *datalog.Rule, values co
 			for j, u := range a.Args {
 				if u.Kind != datalog.Constant && len(values(a.Relation, j)) > 0 && fits(t, j) && fits(u, i) {
 					name := p.Relations[a.Relation].Name
+					problem := "this rule cannot fire"
+					if r.Branches != nil {
+						problem = "a branch of this rule cannot fire"
+					}
 					ch.warn(span{a.Pos, utf8.RuneCountInString(name)}, "swapped",
-						fmt.Sprintf("this rule cannot fire: %s never holds a value of %s", ch.schemas.describe(name, i), r.Vars[t.Var]),
+						fmt.Sprintf("%s: %s never holds a value of %s", problem, ch.schemas.describe(name, i), r.Vars[t.Var]),
 						fmt.Sprintf("are arguments %d and %d swapped, here or in another premise?", min(i, j)+1, max(i, j)+1))
 					return
 				}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/syntax"
 )
 
 // The syntax tree that the checks walk. Names are unresolved, and every node has a source position.
@@ -92,10 +93,12 @@ type clause struct {
 	timing     datalog.Timing // set only for a rule
 	body       []*literal     // the premises, followed by those inside count<…> expressions
 	counts     []*count
-	heads      []*clause // the clauses of all heads of the rule, if it has several
-	delivers   bool      // a generated rule that stands for the arrival of a message
-	last       span      // the last token before the semicolon
-	rows       []*row    // the compactly stored facts between this clause and the next
+	heads      []*clause        // the clauses of all heads of the rule, if it has several
+	branches   []*syntax.Branch // the branch that it takes in each disjunction of its rule
+	variants   []*clause        // the clauses of this head for all combinations of branches, if there are several
+	delivers   bool             // a generated rule that stands for the arrival of a message
+	last       span             // the last token before the semicolon
+	rows       []*row           // the compactly stored facts between this clause and the next
 }
 
 // sameTerm reports whether two terms are syntactically equal. Wildcards are never equal.

@@ -30,11 +30,16 @@ func (ch *checker) inferTypes() {
 			ch.types.evidence[r.types[0]] = evidence{datalog.Text, declared.span, "the nodes of a role are strings"}
 		}
 	}
+	var variables map[string]typeVar
 	for _, c := range ch.clauses {
 		if ch.canceled() {
 			return
 		}
-		ch.clauseTypes(c)
+		// An aggregate collects the values of a variable from all branches, so they need one type.
+		if c.variants == nil || c.leadsVariants() || !c.aggregates() {
+			variables = map[string]typeVar{}
+		}
+		ch.clauseTypes(c, variables)
 	}
 }
 
@@ -69,8 +74,7 @@ func (s side) name() string {
 var constantHere = [...]string{datalog.Integer: "an integer here", datalog.Text: "a string here"}
 
 // clauseTypes adds the type constraints of one clause.
-func (ch *checker) clauseTypes(c *clause) {
-	variables := map[string]typeVar{}
+func (ch *checker) clauseTypes(c *clause, variables map[string]typeVar) {
 	term := func(e *expr) side {
 		s := side{evidence: evidence{at: e.span}, term: e}
 		switch e.kind {

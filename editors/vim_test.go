@@ -26,6 +26,7 @@ var groups = map[string]highlight.Class{
 	"dedalusOpenString":    highlight.Broken,
 	"dedalusIllegal":       highlight.Broken,
 	"dedalusNotin":         highlight.Keyword,
+	"dedalusOr":            highlight.Keyword,
 	"dedalusInclude":       highlight.Keyword,
 	"dedalusMay":           highlight.Keyword,
 	"dedalusAt":            highlight.Keyword,

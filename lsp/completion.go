@@ -114,17 +114,9 @@ func (c *completer) add(rank int, label, insert string, kind int, detail, doc st
 
 // inClause completes outside comments and strings.
 func (c *completer) inClause() {
-	body, depth := false, 0
-	for _, t := range c.tokens {
-		switch {
-		case t.Type == syntax.Implies:
-			body = true
-		case t.Value == "(":
-			depth++
-		case t.Value == ")":
-			depth--
-		}
-	}
+	body := slices.ContainsFunc(c.tokens, func(t syntax.Token) bool { return t.Type == syntax.Implies })
+	open := openParenthesis(c.tokens)
+	inBranch := body && c.enclosesPremises(open)
 	last := syntax.Token{}
 	if len(c.tokens) > 0 {
 		last = c.tokens[len(c.tokens)-1]
@@ -134,11 +126,15 @@ func (c *completer) inClause() {
 		for i, word := range []string{"next", "async"} {
 			c.add(i, word, word, completeKeyword, "", keywordDocs[word])
 		}
-	case !body && depth <= 0:
+	case !body && open < 0:
 		c.beforeBody()
+	case inBranch && c.isOr(len(c.tokens)-1):
+		c.premise()
+	case inBranch && (last.Value == ")" || last.Type == syntax.Ident || last.Type == syntax.Int || last.Type == syntax.String):
+		c.keywords(0, "or")
 	case last.Value == "@", last.Type == syntax.Ident, last.Type == syntax.Int, last.Type == syntax.String:
-	case depth > 0 && declaresColumns(c.clause):
-	case depth > 0:
+	case open >= 0 && declaresColumns(c.clause):
+	case open >= 0 && !inBranch:
 		c.labels(0)
 		c.variables(0)
 		c.constants(1)
@@ -153,12 +149,36 @@ func (c *completer) inClause() {
 		}
 	case last.Value == "notin":
 		c.relations(true)
-	case body && (last.Type == syntax.Implies || last.Value == "," || last.Value == ":"):
-		c.relations(true)
-		c.keywords(2, "notin")
-		c.variables(3)
+	case body && (last.Type == syntax.Implies || last.Value == "," || last.Value == ":" || last.Value == "("):
+		c.premise()
 	case last.Type == syntax.Compare, slices.Contains([]string{"+", "-", "*", "/", "%"}, last.Value):
 		c.variables(0)
 		c.constants(1)
 	}
+}
+
+// premise completes at the start of a premise.
+func (c *completer) premise() {
+	c.relations(true)
+	c.keywords(2, "notin")
+	c.variables(3)
+}
+
+func (c *completer) isOr(i int) bool {
+	return c.tokens[i].Value == "or" && c.clause.Roles()[i] == syntax.RoleWord
+}
+
+// enclosesPremises reports whether token i is a parenthesis at the start of a premise.
+func (c *completer) enclosesPremises(i int) bool {
+	if i < 1 {
+		return false
+	}
+	switch before := c.tokens[i-1]; before.Value {
+	case ":-":
+		return true
+	case ",", "(":
+		outer := openParenthesis(c.tokens[:i])
+		return outer < 0 || c.enclosesPremises(outer)
+	}
+	return c.isOr(i - 1)
 }

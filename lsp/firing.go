@@ -58,12 +58,16 @@ func runFree(ctx context.Context, p *program) *failureFree {
 	return f
 }
 
-// fires describes the times at which a rule fires.
-func (f *failureFree) fires(rule int) string {
+// fires describes the times at which the variants of a rule fire.
+func (f *failureFree) fires(variants []*datalog.Rule) string {
 	if f.run == nil {
 		return "Firing times are unknown: " + f.problem + "\n\n"
 	}
-	times := f.firings[rule]
+	var times []int
+	for _, r := range variants {
+		times = append(times, f.firings[r.ID]...)
+	}
+	slices.Sort(times)
 	if len(times) == 0 {
 		return fmt.Sprintf("Without faults it never fires (%v).\n\n", f.run.Spec)
 	}

@@ -133,10 +133,16 @@ func (q *request) explainRelation(s symbol) string {
 		b.WriteString("With an explicit time column:\n" + codeBlock(timed(p, id)...))
 		return b.String()
 	}
-	b.WriteString(run.fires(rule.ID))
-	if !usesHelper(p.Datalog(), rule) {
-		b.WriteString("As plain Datalog:\n" + codeBlock(rewritten(p, rule.ID)...))
+	variants := p.Datalog().Variants(rule)
+	b.WriteString(run.fires(variants))
+	var plain []string
+	for _, r := range variants {
+		if usesHelper(p.Datalog(), r) {
+			return b.String()
+		}
+		plain = append(plain, rewritten(p, r.ID)...)
 	}
+	b.WriteString("As plain Datalog:\n" + codeBlock(plain...))
 	return b.String()
 }
 

@@ -14,6 +14,7 @@ var keywordDocs = map[string]string{
 	"min":     "`min<X>` is the least value of `X` in a group; the other columns of the head are the group. In a declaration, the column keeps its least value. `min<T, I>` is the lexicographically least pair, as two columns.",
 	"max":     "`max<X>` is the greatest value of `X` in a group; the other columns of the head are the group. In a declaration, the column keeps its greatest value. `max<T, I>` is the lexicographically greatest pair, as two columns.",
 	":-":      "`head :- premise, premise;`: the head holds if all premises hold. Several heads, separated by commas, can share the premises.",
+	"or":      "`(p(N) or q(N), notin r(N))` holds if one of its branches does. The rule means one rule for each combination of branches, but has one input, choice or group.",
 	"_":       "`_` is any value.",
 	"==":      "Equality. `X == e` also binds `X` if all variables in `e` are bound.",
 	"..":      "`@3..7` means times 3 to 7; `@3..` means from time 3 to the end of the run.",

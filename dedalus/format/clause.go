@@ -14,6 +14,7 @@ const (
 	onOneLine    layout = iota
 	bodyBelow           // after :-
 	onePremise          // after :- and each premise
+	oneBranch           // as onePremise, and before each or of a disjunction that does not fit
 	fillNames           // in a list of names, before a name that does not fit
 	sourceBreaks        // after :- and where the source broke between premises
 )
@@ -29,6 +30,8 @@ type element struct {
 	closes  bool
 	role    syntax.Role
 }
+
+func (e element) isOr() bool { return e.role == syntax.RoleWord && e.Value == "or" }
 
 // clause adds the rows of a clause. A fact that shares a line with the previous one, last, stays
 // there if it fits.
@@ -101,7 +104,7 @@ func (f *formatter) render(list []element) []row {
 		forced = forced || e.forces
 		body = body || e.Type == syntax.Implies
 	}
-	layouts := []layout{onOneLine, bodyBelow, onePremise}
+	layouts := []layout{onOneLine, bodyBelow, onePremise, oneBranch}
 	switch {
 	case forced:
 		layouts = []layout{sourceBreaks}

@@ -26,6 +26,8 @@ type writer struct {
 	inBody bool
 	depth  int  // of parentheses and counts
 	value  bool // before is the keyword default
+
+	tooWide []bool // for each open parenthesis or count, whether it does not fit on its line
 }
 
 // write renders a clause in one layout. It returns a formatter with only that clause's rows.
@@ -62,6 +64,9 @@ func (w *writer) end() {
 // begin begins a row.
 func (w *writer) begin(e element) {
 	w.indent, w.first, w.blank = w.indentation(), e.index, w.blankKept()
+	if e.isOr() { // a branch is aligned with the premises, as editors indent it
+		w.indent = step
+	}
 }
 
 // blankKept reports whether blank lines are kept here: between premises, if source line breaks are
@@ -92,7 +97,7 @@ func (w *writer) indentation() int {
 
 // token writes a token, or a comment that is written like one.
 func (w *writer) token(e element, rest []element) {
-	if w.breaks {
+	if w.breaks || e.isOr() && w.breaksBeforeOr() {
 		w.end()
 	}
 	if w.code.Len() == 0 {
@@ -115,9 +120,38 @@ func (w *writer) token(e element, rest []element) {
 		w.last = e
 		return
 	}
+	if e.opens {
+		w.tooWide = append(w.tooWide[:w.depth], w.indent+width(w.code.String())+groupWidth(rest) > Width)
+	}
 	w.code.WriteString(e.Value)
 	w.note(e)
 	w.breaks = w.breaksAfter(e, rest)
+}
+
+// breaksBeforeOr reports whether the line breaks before an or of the innermost disjunction.
+func (w *writer) breaksBeforeOr() bool {
+	return (w.layout == oneBranch || w.layout == sourceBreaks) && w.tooWide[w.depth-1]
+}
+
+// groupWidth is the width of a parenthesis, of the elements that it encloses, and of the `),` after them.
+func groupWidth(rest []element) int {
+	open := element{Token: syntax.Token{Value: "("}, opens: true}
+	w := &writer{inBody: true, depth: 1, before: open, last: open}
+	n := len("(,")
+	for _, e := range rest {
+		if w.depth == 0 || n > Width {
+			break
+		}
+		if e.comment {
+			continue
+		}
+		if w.spaced(e) {
+			n++
+		}
+		n += width(e.Value)
+		w.note(e)
+	}
+	return n
 }
 
 // columnsWidth is the width of the columns, key and options that follow a declared name.
@@ -169,13 +203,13 @@ func (w *writer) breaksAfter(e element, rest []element) bool {
 		next := slices.IndexFunc(rest, func(e element) bool { return !e.comment })
 		return e.starts || slices.ContainsFunc(rest[:next+1], func(e element) bool { return e.starts })
 	default:
-		return w.layout == onePremise
+		return w.layout == onePremise || w.layout == oneBranch
 	}
 }
 
 // operand reports whether an operand ends with a token.
 func operand(t element) bool {
-	return t.Type == syntax.Ident || t.Type == syntax.Int || t.Type == syntax.String || t.closes
+	return t.Type == syntax.Ident && !t.isOr() || t.Type == syntax.Int || t.Type == syntax.String || t.closes
 }
 
 // spaced reports whether a space comes before a token.
@@ -191,7 +225,7 @@ func (w *writer) spaced(t element) bool {
 	case p.opens || p.Value == "@" || t.Value == "@" || w.sign && p.Value == "-":
 		return false
 	case t.opens:
-		return p.Type != syntax.Ident || w.value
+		return p.Type != syntax.Ident || w.value || p.isOr()
 	case t.Type == syntax.Dots:
 		return p.Type == syntax.Ident // a name can have dots
 	case p.Type == syntax.Dots:

@@ -25,19 +25,24 @@ func (l *linter) unreachable() error {
 	bad := errorDetectors(p)
 	var dead []int
 	fires := sourceFires(p, reach.Fires)
-	reported := map[datalog.Position]bool{}
+	reported, mismatched := map[datalog.Position]bool{}, map[datalog.Position]bool{}
 	for _, d := range l.program.AllFindings() {
-		fires[d.Pos] = fires[d.Pos] || d.Code == "no-effect" // already reported
-		reported[d.Pos] = reported[d.Pos] || d.Code == "misspelled" || d.Code == "no-match"
+		reported[d.Pos] = reported[d.Pos] || d.Code == "no-effect"
+		mismatched[d.Pos] = mismatched[d.Pos] || d.Code == "misspelled" || d.Code == "no-match"
 	}
-	unmatched := func(lit datalog.Literal) bool { return lit.Kind == datalog.Positive && reported[lit.Atom.Pos] }
+	unmatched := func(lit datalog.Literal) bool { return lit.Kind == datalog.Positive && mismatched[lit.Atom.Pos] }
 	for _, r := range p.Rules {
-		fires[r.Pos] = fires[r.Pos] || slices.ContainsFunc(r.Body, unmatched)
+		if slices.ContainsFunc(r.Body, unmatched) {
+			fires.add(&r)
+		}
 	}
+	silent := map[int]datalog.Position{} // for each dead rule, its clause or branch that never fires
 	for i := range p.Rules {
-		if r := &p.Rules[i]; !fires[r.Pos] && !r.Generated() && l.named(r.Pos) && !bad[r.Head.Relation] && premisesNonEmpty(r, reach.Holds) {
-			dead = append(dead, i)
-			fires[r.Pos] = true // report each source rule once
+		r := &p.Rules[i]
+		at, found := fires.firstSilent(r)
+		if found && !reported[at] && !r.Generated() && l.named(r.Pos) && !bad[r.Head.Relation] && premisesNonEmpty(r, reach.Holds) {
+			dead, silent[i] = append(dead, i), at
+			reported[at] = true
 		}
 	}
 	settings := []dedalus.Setting{l.setting}
@@ -55,7 +60,7 @@ func (l *linter) unreachable() error {
 			return err
 		}
 		fires = sourceFires(p, other.Fires)
-		dead = slices.DeleteFunc(dead, func(i int) bool { return fires[p.Rules[i].Pos] })
+		dead = slices.DeleteFunc(dead, func(i int) bool { return fires[silent[i]] })
 	}
 	if len(dead) == 0 {
 		return nil
@@ -65,7 +70,7 @@ func (l *linter) unreachable() error {
 		return err
 	}
 	for _, i := range late {
-		if r := &p.Rules[i]; r.Timing == datalog.Asynchronous {
+		if r := &p.Rules[i]; r.Timing == datalog.Asynchronous && silent[i] == r.Pos {
 			l.found = append(l.found, l.sentAtEOT(r))
 		}
 	}
@@ -85,29 +90,55 @@ func (l *linter) unreachable() error {
 		return err
 	}
 	for _, i := range dead {
-		l.found = append(l.found, l.neverFires(&p.Rules[i], blocks[i], len(settings)))
+		l.found = append(l.found, l.neverFires(&p.Rules[i], silent[i], blocks[i], len(settings)))
 	}
 	return nil
 }
 
-// sourceFires reports which rules of the source fire. Desugaring may turn one into several.
-func sourceFires(p *datalog.Program, fires []bool) map[datalog.Position]bool {
-	at := map[datalog.Position]bool{}
-	for i, r := range p.Rules {
-		at[r.Pos] = at[r.Pos] || fires[i]
+// firing is the set of the source rules and branches that fire, by position.
+type firing map[datalog.Position]bool
+
+// sourceFires reports which rules and branches of the source fire. Desugaring may turn one into several.
+func sourceFires(p *datalog.Program, fires []bool) firing {
+	f := firing{}
+	for i := range p.Rules {
+		if fires[i] {
+			f.add(&p.Rules[i])
+		}
 	}
-	return at
+	return f
 }
 
-// neverFires returns the warning for a rule that never fires, naming the premise that blocks it.
-func (l *linter) neverFires(r *datalog.Rule, block *datalog.Literal, settings int) dedalus.Diagnostic {
+func (f firing) add(r *datalog.Rule) {
+	f[r.Pos] = true
+	for _, at := range r.Branches {
+		f[at] = true
+	}
+}
+
+// firstSilent returns the clause of r if it never fires, or else its first branch that never does.
+func (f firing) firstSilent(r *datalog.Rule) (datalog.Position, bool) {
+	for _, at := range append([]datalog.Position{r.Pos}, r.Branches...) {
+		if !f[at] {
+			return at, true
+		}
+	}
+	return datalog.Position{}, false
+}
+
+// neverFires returns the warning for a rule or branch that never fires, naming the premise that blocks it.
+func (l *linter) neverFires(r *datalog.Rule, at datalog.Position, block *datalog.Literal, settings int) dedalus.Diagnostic {
 	name, width := l.name(r.Head.Relation)
 	under := "under " + l.setting.Spec.String()
 	if settings > 1 {
 		under += " or under this file's expectations"
 	}
-	d := l.warning(r.Pos, width, "unreachable", fmt.Sprintf("no admissible execution %s fires this rule for %s", under, name))
-	d.Hint = "add a fact or an input (may), widen the failure model, or remove the rule"
+	subject := "rule"
+	if at != r.Pos {
+		subject, width = "branch of the rule", 1
+	}
+	d := l.warning(at, width, "unreachable", fmt.Sprintf("no admissible execution %s fires this %s for %s", under, subject, name))
+	d.Hint = "add a fact or an input (may), widen the failure model, or remove the " + r.PartAt(at)
 	if block != nil {
 		at := premisePosition(block)
 		d.Notes = append(d.Notes, dedalus.Note{Pos: at, Text: "it would fire without this premise", Line: l.program.Line(at)})

@@ -74,6 +74,10 @@ func (b *Body) Counts() (list []*Count) {
 		switch l := b.Literals[i]; {
 		case l.Compare != nil:
 			visit(l.Compare.Left, l.Compare.Right)
+		case l.Or != nil:
+			for _, branch := range l.Or.Branches {
+				list = append(list, branch.Body.Counts()...)
+			}
 		case l.Tuples != nil:
 			visit(slices.Concat(l.Tuples.Left.Items, l.Tuples.Right.Items)...)
 		case l.Atom != nil:

@@ -38,15 +38,15 @@ func (s stuck) otherDialect() string {
 	case adjacent(t, ":", next, "="):
 		return "equality is written `==`"
 	case s.inBody() && endsOperand(p) && s.opener() < 0 && strings.EqualFold(t.Value, "or"):
-		return noDisjunction
+		return disjunctionHint
 	case s.inBody() && endsOperand(p) && s.opener() < 0 && strings.EqualFold(t.Value, "and"):
 		return "premises are separated by `,`"
 	case t.Value == "#" && next.Value == "include" && len(s.after) > 2:
 		return "write `" + includeOf(s.after[2]) + "`"
 	case len(s.before) == 1 && slices.Contains([]string{"import", "load", "require", "use"}, p.Value) && t.Value != "(":
 		return "to include another file, write `" + includeOf(t) + "`"
-	case t.Value == "(" && p.Type == Ident && s.inBody() && s.inGroup() && startsPremise(s.before[s.opener()-1]):
-		return "premises are separated by `,`, without parentheses around them"
+	case s.inBody() && p.Value == orWord && s.previous(2).Value == "," && (t.Type == Ident || t.Type == Keyword):
+		return disjunctionHint
 	case t.Value == "(" && p.Type == Ident && !isAggregate(p.Value) && (s.inBody() || s.opener() >= 0):
 		return s.call(p.Value, "")
 	case s.afterAtom() && t.Type == Compare && s.inBody():
@@ -55,8 +55,6 @@ func (s stuck) otherDialect() string {
 	}
 	return ""
 }
-
-const noDisjunction = "there is no \"or\" in a rule: write a rule for each case, with the same head"
 
 // call is the hint for a relation that is used as if it were a function.
 func (s stuck) call(name, compared string) string {

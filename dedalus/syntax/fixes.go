@@ -14,7 +14,7 @@ func (s stuck) fixes() []Fix {
 		return s.fixDialect()
 	}
 	t, p, next := s.token(), s.previous(1), s.following(1)
-	atPremise := startsPremise(p)
+	atPremise := startsPremise(p) || s.inBody() && s.atPremise()
 	switch {
 	case atPremise && t.Value == "\\" && adjacent(t, "\\", next, "+"):
 		return s.negation(t, 2, s.following(2))

@@ -109,6 +109,7 @@ type Body struct {
 type Literal struct {
 	Negated *Atom            `parser:"  'notin' @@"`
 	Atom    *Atom            `parser:"| (?= Ident '(' ) @@"`
+	Or      *Disjunction     `parser:"| @@"`
 	Tuples  *TupleComparison `parser:"| @@"`
 	Compare *Comparison      `parser:"| @@"`
 }

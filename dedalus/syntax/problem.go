@@ -230,7 +230,7 @@ func (s stuck) hint() string {
 	if len(s.after) > 1 {
 		next = s.after[1]
 	}
-	atPremise := startsPremise(p)
+	atPremise := startsPremise(p) || s.inBody() && s.atPremise()
 	switch {
 	case s.declaredHint() != "":
 		return s.declaredHint()
@@ -253,7 +253,7 @@ func (s stuck) hint() string {
 	case t.Value == "&":
 		return "premises are separated by `,`"
 	case t.Value == "|":
-		return noDisjunction
+		return disjunctionHint
 	case t.Value == "#":
 		return "a comment begins with `//`"
 	case t.Value == "@" && s.opener() >= 0:

@@ -48,7 +48,7 @@ type reader struct {
 func (r *reader) role(i int) Role {
 	t := r.clause.Tokens[i]
 	if t.Type != Int && t.Type != Ident && t.Type != Dots && t.Value != "-" {
-		r.inTime = t.Value == "@" && r.depth == 0
+		r.inTime = t.Value == "@" && (r.depth == 0 || r.inBody && r.clause.Tokens[i-1].Value == ")")
 	}
 	switch {
 	case t.Type == Implies:
@@ -74,10 +74,16 @@ func (r *reader) role(i int) Role {
 	return NoRole
 }
 
-// contextual reports whether token i is a keyword inside a declaration or an input.
+// contextual reports whether token i is a keyword inside a declaration, an input or a disjunction.
 func (r *reader) contextual(i int) bool {
 	list := r.clause.Tokens
 	switch word := list[i].Value; {
+	case r.depth > 0 && r.inBody:
+		next := r.clause.End
+		if i+1 < len(list) {
+			next = list[i+1]
+		}
+		return !r.afterWord && joinsBranches(list[i-1], list[i], next)
 	case r.depth > 0 || i == 0:
 		return false
 	case r.Word == "role", r.Word == "queue", r.Word == "relation":
@@ -115,7 +121,7 @@ func (r *reader) name(i int) Role {
 		keyword = p.Value
 	}
 	switch t := list[i]; {
-	case r.depth > 0 && (r.Word == "relation" || isLabel(list, i)):
+	case r.depth > 0 && t.Value != "_" && (r.Word == "relation" || isLabel(list, i)):
 		return RoleColumn
 	case r.Follows == RoleHead && p.Value == "to", keyword == "default":
 		return RoleConstant
@@ -131,7 +137,7 @@ func (r *reader) name(i int) Role {
 		return RoleHead
 	case p.Value == "notin":
 		return RoleNegated
-	case next.Value == "(" && r.inBody && p.Value == ",": // also in a count in parentheses
+	case next.Value == "(" && r.inBody && (p.Value == "," || p.Value == "(" || keyword == orWord):
 		return RolePremise
 	case r.depth <= 0 && (next.Value == "(" || startsPremise(p) && (next.Value == "," || next.Value == "")):
 		return RolePremise // perhaps without its columns yet

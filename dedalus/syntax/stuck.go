@@ -77,11 +77,11 @@ func (s stuck) opener() int {
 	return -1
 }
 
-// inGroup reports whether the innermost open parenthesis belongs to an
-// expression, not to an atom.
+// inGroup reports whether the innermost open parenthesis belongs to an expression or a disjunction,
+// not to an atom.
 func (s stuck) inGroup() bool {
 	i := s.opener()
-	return i >= 0 && (i == 0 || s.before[i-1].Type != Ident)
+	return i >= 0 && (i == 0 || s.before[i-1].Type != Ident || i > 1 && joinsBranches(s.before[i-2], s.before[i-1], s.before[i]))
 }
 
 // afterComparison reports whether the current premise already has a comparison operator.
@@ -92,10 +92,12 @@ func (s stuck) afterComparison() bool {
 		switch {
 		case t.Value == ")":
 			depth++
+		case t.Value == "(" && depth == 0:
+			return false
 		case t.Value == "(":
 			depth--
 		case depth != 0:
-		case t.Value == "," || t.Value == ":-":
+		case t.Value == "," || t.Value == ":-" || t.Value == orWord && i > 0 && endsOperand(s.before[i-1]):
 			return false
 		case t.Type == Compare:
 			return true

@@ -25,6 +25,9 @@ func (s stuck) sugar() (expected, hint string) {
 	if expected, hint := s.inArgument(); expected != "" && modifiers(s.before) == 0 {
 		return expected, hint
 	}
+	if expected, hint := s.inDisjunction(); expected != "" {
+		return expected, hint
+	}
 	switch n := modifiers(s.before); {
 	case n > 1, n == 1 && s.before[0].Value != "stable":
 		return s.inDeclaration()

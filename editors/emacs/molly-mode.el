@@ -152,6 +152,13 @@ that begins a declaration.")
   (concat "[ \t]+" molly--name "\\(?:[ \t\r]*\\(?:[,;/]\\|$\\)\\|[ \t]+synced[ \t]+by\\)")
   "What follows `at' if it is a keyword and not the name of a relation.")
 
+(defun molly--joins-branches (last)
+  "Return whether the word `or' before point is the keyword.
+It is if LAST, the token before it, ends a premise."
+  (if (equal last ">")
+      (looking-at "[ \t]+[A-Za-z0-9_\"(]")
+    (and (string-match-p "\\`[A-Za-z0-9_\")]" last) (not (member last '("or" "notin"))))))
+
 (defun molly--face (name depth body count last declares)
   "Return the face of NAME, with point behind it.
 DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
@@ -164,6 +171,7 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
                    (and (equal name "synced") (looking-at "[ \t]+by[ \t]"))
                    (and (equal name "at") (looking-at molly--after-at))
                    (and (equal name "by") (equal last "synced"))))
+          (and body (> depth 0) (equal name "or") (molly--joins-branches last))
           (and (equal declares "part") (equal name "of") (looking-at "[ \t]+[A-Za-z_]"))
           (and (or (member last molly--prefixes) (and (equal last ",") (not body)))
                (member name molly--prefixes) (not (member declares molly--declarers))
@@ -183,7 +191,7 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
           (and (member declares molly--modifiers) (equal last "at")
                (looking-at "[ \t\r]*\\(?:[,;/]\\|$\\)\\|[ \t]+synced[ \t]+by")))
       'font-lock-constant-face)
-     ((if body (and (eq next ?\() (or (= depth 0) (member last '(":" "," "notin")))) (= depth 0))
+     ((if body (and (eq next ?\() (or (= depth 0) (member last '(":" "," "(" "notin" "or")))) (= depth 0))
       (cond ((member name molly--builtins) 'font-lock-builtin-face)
             ((member name molly--invariants) 'font-lock-type-face)
             (t 'font-lock-function-name-face)))

@@ -164,7 +164,7 @@ func (h *History) Firings(n, time int) ([]Firing, error) {
 	var list []Firing
 	for _, f := range s.fired {
 		rule := p.Rule(f.Rule)
-		x := Firing{Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Head: h.tuple(f.Head), Then: "now"}
+		x := Firing{Rule: p.SourceRule(rule), Place: rule.Origin().Short(), Head: h.tuple(f.Head), Then: "now"}
 		switch rule.Timing {
 		case datalog.Inductive:
 			x.Then = "next"

@@ -264,7 +264,7 @@ func (x *explainer) fired(s *step, g eval.StepFiring, parent int) {
 		if rule.Aggregates() {
 			text = "a binding of the aggregate"
 		}
-		r = x.add(Reason{Kind: Fired, Node: x.names[s.node], Time: s.begins.Time, Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Event: s.event, Text: text})
+		r = x.add(Reason{Kind: Fired, Node: x.names[s.node], Time: s.begins.Time, Rule: p.SourceRule(rule), Place: rule.Origin().Short(), Event: s.event, Text: text})
 		x.made[key] = r
 		for _, premise := range g.Premises {
 			at := s

@@ -80,9 +80,9 @@ func (x *explainer) missing(w *node.World, s *step, f datalog.Fact) int {
 		case datalog.Inductive:
 			before := x.before(s)
 			if before == nil {
-				x.addChild(i, Reason{Kind: NoStep, Node: x.names[s.node], Event: -1, Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Text: "the rule needs a previous step, and there is none"})
+				x.addChild(i, Reason{Kind: NoStep, Node: x.names[s.node], Event: -1, Rule: p.SourceRule(rule), Place: rule.Origin().Short(), Text: "the rule needs a previous step, and there is none"})
 			} else if s.begins.Boot && !slices.Contains(p.Stable, f.Relation) {
-				x.addChild(i, Reason{Kind: Blocked, Node: x.names[s.node], Event: s.event, Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Text: "the node has restarted since, and the relation is not stable"})
+				x.addChild(i, Reason{Kind: Blocked, Node: x.names[s.node], Event: s.event, Rule: p.SourceRule(rule), Place: rule.Origin().Short(), Text: "the node has restarted since, and the relation is not stable"})
 			} else {
 				x.blocked(w, before, rule, f, i)
 			}
@@ -173,7 +173,7 @@ func (x *explainer) blocked(w *node.World, s *step, rule *datalog.Rule, f datalo
 	add := func(text string) int {
 		r := x.add(Reason{
 			Kind: Blocked, Node: x.names[s.node], Time: s.begins.Time, Event: s.event,
-			Rule: p.SourceRule(rule), Place: rule.Pos.Short(), Text: text,
+			Rule: p.SourceRule(rule), Place: rule.Origin().Short(), Text: text,
 		})
 		x.child(parent, r)
 		return r

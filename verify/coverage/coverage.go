@@ -101,11 +101,19 @@ func (a *analysis) generate() (err error) {
 		default:
 			add(Head, r.Span, r.Effect, sends(r), a.source.Disable(r)...)
 		}
-		if r != r.Shared[len(r.Shared)-1] || len(r.Premises) == 1 || !a.roles.EditableBody(r) {
+		if r != r.Shared[len(r.Shared)-1] || !a.roles.EditableBody(r) {
 			continue
 		}
-		for i, premise := range r.Premises {
-			add(Premise, r.Span, premise, slices.ContainsFunc(r.Shared, sends), mutate.DeleteItem(r.Premises, i))
+		anySends := slices.ContainsFunc(r.Shared, sends)
+		for _, premises := range r.Conjunctions() {
+			for i := 0; i < len(premises) && len(premises) > 1; i++ {
+				add(Premise, r.Span, premises[i], anySends, mutate.DeleteItem(premises, i))
+			}
+		}
+		for _, b := range r.Branches {
+			if len(b.Siblings) > 1 { // as for a rule, deleting it could turn other rules into observer rules
+				add(Branch, r.Span, b.Span, anySends, b.Append("0 > 1"))
+			}
 		}
 	}
 	for _, d := range a.source.Declarations {

@@ -28,6 +28,7 @@ const (
 	Declaration Part = "declaration"
 	Stable      Part = "stable" // that word, for one relation that stays persistent
 	Sync        Part = "sync"   // all syncs of a relation that is declared with "synced by"
+	Branch      Part = "branch" // of a disjunction
 )
 
 // OfDeclaration reports whether the part belongs to a declaration.
@@ -60,7 +61,7 @@ type Excerpt struct {
 	Text   string
 }
 
-// Mutant is the program with one rule, premise or declaration deleted.
+// Mutant is the program with one rule, branch, premise or declaration deleted.
 type Mutant struct {
 	Part    Part
 	Deleted Excerpt
@@ -148,6 +149,8 @@ func (m *Mutant) Name() string {
 		return "stability of " + relationOf(text)
 	case Sync:
 		return "syncing of " + relationOf(text)
+	case Branch:
+		return "branch " + text
 	case Declaration:
 		if m.Deleted == m.Clause {
 			return "declaration " + strings.TrimSuffix(text, ";")

@@ -71,13 +71,20 @@ func (g *generator) replace(kind Kind, cost int, r *mutate.Rule, context, at mut
 	return c
 }
 
-// require records an edit that appends premises to a rule, unless they repeat or contradict one.
+// require records an edit that appends premises to a rule and, at a higher cost, one for each of its
+// branches, unless they repeat or contradict a premise.
 func (g *generator) require(kind Kind, cost int, r *mutate.Rule, premises string) {
 	present := func(at mutate.Span) bool {
 		return strings.TrimPrefix(g.Text(at), "notin ") == strings.TrimPrefix(premises, "notin ")
 	}
-	if !slices.ContainsFunc(r.Premises, present) {
-		g.add(kind, cost, r.Head.Name, r, fmt.Sprintf("add %s to the rule for %s", premises, r.Head.Name), r.Append(premises))
+	if slices.ContainsFunc(r.Premises, present) {
+		return
+	}
+	g.add(kind, cost, r.Head.Name, r, fmt.Sprintf("add %s to the rule for %s", premises, r.Head.Name), r.Append(premises))
+	for _, b := range r.Branches {
+		if len(b.Siblings) > 1 && !slices.ContainsFunc(b.Premises, present) {
+			g.add(kind, cost+1, r.Head.Name, r, fmt.Sprintf("add %s to %s", premises, g.branchName(r, b)), b.Append(premises))
+		}
 	}
 }
 
@@ -99,13 +106,7 @@ func (g *generator) generate() []*candidate {
 		if !g.editable(r) {
 			continue
 		}
-		for i := 0; i < len(r.Premises) && len(r.Premises) > 1; i++ {
-			if g.configures(r.Premises[i]) {
-				continue
-			}
-			title := fmt.Sprintf("delete %s from the rule for %s", oneLine(g.Text(r.Premises[i])), r.Head.Name)
-			g.add(DropPremise, 1, r.Head.Name, r, title, mutate.DeleteItem(r.Premises, i))
-		}
+		g.dropPremises(r)
 		if keeps(r) && len(r.Premises) == 1 && g.Outcomes[r.Head.Name] {
 			continue // an edit that forgets a result would hide the violation instead of fixing it
 		}
@@ -116,6 +117,11 @@ func (g *generator) generate() []*candidate {
 		g.otherRelations(r)
 		g.templates(r, vars)
 		g.anyPremise(r, vars)
+		for _, b := range r.Branches {
+			if len(b.Siblings) > 1 {
+				g.add(DeleteRule, 2, r.Head.Name, r, "delete "+g.branchName(r, b), b.Delete())
+			}
+		}
 		if head := oneLine(g.Text(r.Head.Span)); len(r.Shared) == 1 {
 			g.add(DeleteRule, 2, r.Head.Name, nil, "delete the rule for "+head, g.deleteClause(r.Span))
 		} else {
@@ -123,6 +129,25 @@ func (g *generator) generate() []*candidate {
 		}
 	}
 	return g.perHead(g.list)
+}
+
+func (g *generator) dropPremises(r *mutate.Rule) {
+	drop := func(premises []mutate.Span, from string) {
+		for i := 0; i < len(premises) && len(premises) > 1; i++ {
+			if !g.configures(premises[i]) {
+				title := fmt.Sprintf("delete %s from %s", oneLine(g.Text(premises[i])), from)
+				g.add(DropPremise, 1, r.Head.Name, r, title, mutate.DeleteItem(premises, i))
+			}
+		}
+	}
+	drop(r.Premises, "the rule for "+r.Head.Name)
+	for _, b := range r.Branches {
+		drop(b.Premises, g.branchName(r, b))
+	}
+}
+
+func (g *generator) branchName(r *mutate.Rule, b mutate.Branch) string {
+	return fmt.Sprintf("the branch %s of the rule for %s", oneLine(g.Text(b.Span)), r.Head.Name)
 }
 
 // configures reports whether a premise assigns roles to nodes, which is not part of the protocol's
@@ -141,17 +166,17 @@ var neighbors = map[string][]string{
 func (g *generator) operators(r *mutate.Rule) {
 	for _, t := range r.Tokens {
 		at := tokenSpan(r.File, t)
-		i := slices.IndexFunc(r.Premises, func(p mutate.Span) bool { return p.Contains(at) })
-		if i < 0 || g.configures(r.Premises[i]) {
+		premise, found := r.PremiseAt(at)
+		if !found || g.configures(premise) {
 			continue
 		}
 		for n, other := range neighbors[t.Value] {
-			g.replace(g.comparisonKind(r, r.Premises[i]), 1+min(n, 1), r, r.Premises[i], at, other)
+			g.replace(g.comparisonKind(r, premise), 1+min(n, 1), r, premise, at, other)
 		}
 		if n, err := strconv.Atoi(t.Value); err == nil && t.Type == syntax.Int {
-			g.replace(Number, 2, r, r.Premises[i], at, strconv.Itoa(n+1))
+			g.replace(Number, 2, r, premise, at, strconv.Itoa(n+1))
 			if n > 1 {
-				g.replace(Number, 2, r, r.Premises[i], at, strconv.Itoa(n-1))
+				g.replace(Number, 2, r, premise, at, strconv.Itoa(n-1))
 			}
 		}
 	}

@@ -32,7 +32,8 @@ func (s *schema) isLimit(r *mutate.Rule, premise mutate.Span) bool {
 // inLimit reports whether a span of the source lies in such a comparison.
 func (s *schema) inLimit(at mutate.Span) bool {
 	return slices.ContainsFunc(s.Rules, func(r *mutate.Rule) bool {
-		return slices.ContainsFunc(r.Premises, func(p mutate.Span) bool { return p.Contains(at) && s.isLimit(r, p) })
+		premise, found := r.PremiseAt(at)
+		return found && s.isLimit(r, premise)
 	})
 }
 

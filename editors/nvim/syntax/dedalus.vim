@@ -59,6 +59,10 @@ call s:match('dedalusMay', '\%(may\|fault\|delete\)\ze[ \t]\+\h', '')
 call s:match('dedalusModifier', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h\|key\ze[ \t]*(\|synced[ \t]\+by\ze[ \t]', 'contained')
 call s:match('dedalusDefault', 'default\ze\%([ \t]*[-0-9"]\|[ \t]\+\%((\|\%(synced\)\@!\h\)\)', 'contained skipwhite nextgroup=dedalusVariable')
 call s:match('dedalusAt', 'at\ze[ \t]\+' . s:name . '\%([ \t\r]*\%([,;/]\|$\)\|[ \t]\+synced[ \t]\+by\)', 'contained skipwhite nextgroup=dedalusVariable')
+" The keyword or follows a complete premise. Elsewhere the word is a name.
+let s:operand = '\%([)"]\|[A-Za-z0-9_.?]\%(\%([^A-Za-z0-9_.?]\|^\)\%(or\|notin\)\)\@<![ \t]\)'
+call s:match('dedalusOr', '\%(' . s:operand . '[ \t]*\)\@<=or' . s:stop, 'contained')
+call s:match('dedalusOr', '\%(\%(^\|>\)[ \t]*\)\@<=or\ze[ \t]\+[A-Za-z0-9_"(]', 'contained')
 call s:match('dedalusOf', 'of\ze[ \t]\+\h', 'contained')
 call s:region('dedalusLimit', 'dedalusMay', 'up[ \t]\+to' . s:stop, 'dedalusMay', [['times', '']], 'oneline contains=dedalusNumber,dedalusVariable')
 
@@ -66,13 +70,13 @@ call s:region('dedalusLimit', 'dedalusMay', 'up[ \t]\+to' . s:stop, 'dedalusMay'
 let s:unclosed = [[';', 'me=s-1'], [':-', 'me=s-1'], [s:open, 'me=s-1']]
 let s:clause = [[';', ''], [s:open, 'me=s-1']]
 call s:region('dedalusArguments', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contains=@dedalusTerms,dedalusAggregate')
-call s:region('dedalusGroup', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms,dedalusRelation,dedalusBuiltin')
+call s:region('dedalusGroup', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusOr')
 call s:region('dedalusColumns', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms,dedalusAggregate')
 call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime,dedalusLimit')
 call s:region('dedalusConst', 'dedalusDeclaration', '\%(const\|role\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusAssign')
 call s:region('dedalusStable', 'dedalusDeclaration', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusModifier,dedalusDefault,dedalusAt,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
 call s:region('dedalusQueue', 'dedalusDeclaration', '\%(queue\|relation\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusString,dedalusOpenString')
-call s:region('dedalusPart', 'dedalusDeclaration', 'part\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusHead,dedalusOf,dedalusColumns,dedalusParenAlone,dedalusComma,dedalusString,dedalusOpenString')
+call s:region('dedalusPart', 'dedalusDeclaration', 'part\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusHead,dedalusStableBuiltin,dedalusNumber,dedalusOperator,dedalusImplies,dedalusOf,dedalusColumns,dedalusParenAlone,dedalusComma,dedalusString,dedalusOpenString')
 
 " Strings and comments come last: nothing begins inside them.
 syntax region dedalusString start=/"\%(\%(\\.\|[^"\\]\)*"\)\@=/ skip=/\\./ end=/"/ oneline contains=dedalusEscape,dedalusBadEscape
@@ -106,6 +110,7 @@ highlight default link dedalusEscape SpecialChar
 highlight default link dedalusBadEscape Error
 highlight default link dedalusOpenString Error
 highlight default link dedalusNotin Keyword
+highlight default link dedalusOr Keyword
 highlight default link dedalusInclude Include
 highlight default link dedalusMay StorageClass
 highlight default link dedalusModifier StorageClass

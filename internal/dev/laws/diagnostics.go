@@ -37,7 +37,7 @@ type statement struct {
 }
 
 var statements = []statement{
-	{"never fires", regexp.MustCompile(`never fires|fires this rule`), neverFires},
+	{"never fires", regexp.MustCompile(`never fires|fires this (rule|branch)`), neverFires},
 	{"has no effect", regexp.MustCompile(`this rule has no effect`), noEffect},
 	{"always empty", regexp.MustCompile(`^(?P<names>.*) (?:is|are) always empty`), alwaysEmpty},
 	{"pre never holds", regexp.MustCompile(`^(?P<names>pre) holds in no admissible`), emptyAtEOT},
@@ -198,6 +198,9 @@ func neverFires(e *enumeration, d dedalus.Diagnostic, _ match) func(*run) string
 	derives := func(f naive.Firing) bool {
 		rule := p.Rule(f.Rule)
 		marked := rule.Pos.File == d.Pos.File && rule.Pos.Line == d.Pos.Line
+		if strings.Contains(d.Message, "this branch") {
+			marked = slices.Contains(rule.Branches, d.Pos)
+		}
 		if f.Time == e.Spec.EOT && p.Relations[rule.Head.Relation].For != "" {
 			return false // it may prepare a message or a write for the next round
 		}

@@ -22,6 +22,8 @@ var forms = []feature{
 	{"@async aggregates", stage(messageAggregate)},
 	{"recursion", stage(recursion)},
 	{"@next", stage(inductiveRule)},
+	{"named columns", stage(namedColumns)},
+	{"or", planDisjunctions},
 	{"ghosts", planGhost},
 	{"persistent", func(g *generator) { g.newStore() }},
 	{"keys", func(g *generator) { g.anyStore().keyed = true }},

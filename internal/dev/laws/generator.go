@@ -41,6 +41,7 @@ type relation struct {
 	keyed    bool
 	numbered bool // that column holds a number, as in a keyed relation, instead of a node
 	queued   bool
+	named    bool // it has a relation declaration
 	parceled bool // it is a header or a part
 	first    int  // an estimate of the first round in which it holds
 }
@@ -49,6 +50,9 @@ type relation struct {
 func (r *relation) atom(node string, value any) string { return r.tuple(node, "_", value) }
 
 func (r *relation) tuple(node, extra string, value any) string {
+	if r.named {
+		return r.namedTuple(node, extra, value)
+	}
 	if r.extra {
 		return fmt.Sprintf("%s(%s, %s, %v)", r.name, node, extra, value)
 	}

@@ -96,6 +96,8 @@ func (p *program) without(m *coverage.Mutant) *program {
 		return p.withoutHead(i, m.Deleted.Text)
 	case coverage.Rule:
 		return p.switchedOff(i)
+	case coverage.Branch:
+		return p.replacedInBody(i, m.Deleted.Pos.Column, m.Deleted.Text, m.Deleted.Text+", 1 == 2")
 	}
 	if j := slices.Index(p.clauses[i].premises, m.Deleted.Text); j >= 0 {
 		return p.withoutPremise(i, j)

@@ -111,14 +111,14 @@ func (p *program) settled(run trace, faults failure.Scenario) trace {
 }
 
 func readsAny(body *syntax.Body, names map[string]bool) bool {
-	return slices.ContainsFunc(body.Literals, func(l *syntax.Literal) bool {
+	return slices.ContainsFunc(leaves(body), func(l *syntax.Literal) bool {
 		a := cmp.Or(l.Atom, l.Negated)
 		return a != nil && names[a.Name.Value]
 	}) || slices.ContainsFunc(body.Counts(), func(c *syntax.Count) bool { return readsAny(c.Body, names) })
 }
 
 func readsOneNode(rule *syntax.Tree) bool {
-	return len(rule.Body.Counts()) == 0 && !slices.ContainsFunc(rule.Body.Literals, func(l *syntax.Literal) bool {
+	return len(rule.Body.Counts()) == 0 && !slices.ContainsFunc(leaves(rule.Body), func(l *syntax.Literal) bool {
 		return l.Atom != nil && l.Atom.Args[0].Token.Value != "N"
 	})
 }

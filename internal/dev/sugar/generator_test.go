@@ -3,6 +3,7 @@ package sugar
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 )
 
@@ -16,16 +17,18 @@ const (
 // shape describes a generated relation. Its columns are a node, a key and a value.
 type shape struct {
 	persistent, stable, keyed bool
+	named                     bool // it has a relation declaration
 	narrow                    bool // it has no key column
 	queued, gathered          bool // only messages define it; it has a queue, or one rule with max<T, I>
 }
 
 type generator struct {
 	*rand.Rand
-	text   strings.Builder
-	shapes [relations]shape
-	roles  bool
-	faults bool // use fault rules, synced by, localtime and paused
+	text     strings.Builder
+	shapes   [relations]shape
+	roles    bool
+	branches bool // use disjunctions
+	faults   bool // use fault rules, synced by, localtime and paused
 }
 
 func pick[T any](r *rand.Rand, list ...T) T { return list[r.IntN(len(list))] }
@@ -36,16 +39,28 @@ func (g *generator) of(list ...string) string { return pick(g.Rand, list...) }
 
 func (g *generator) clause(format string, args ...any) { fmt.Fprintf(&g.text, format+";\n", args...) }
 
+func (g *generator) head(id int, node string, key, value any) string {
+	return g.write(id, node, key, value, false)
+}
+
 func (g *generator) atom(id int, node string, key, value any) string {
+	return g.write(id, node, key, value, true)
+}
+
+func (g *generator) write(id int, node string, key, value any, isPremise bool) string {
+	args := []string{node, fmt.Sprint(key), fmt.Sprint(value)}
 	if g.shapes[id].narrow {
-		return fmt.Sprintf("r%d(%s, %v)", id, node, value)
+		args = slices.Delete(args, 1, 2)
 	}
-	return fmt.Sprintf("r%d(%s, %v, %v)", id, node, key, value)
+	if g.shapes[id].named {
+		return g.namedAtom(id, args, isPremise)
+	}
+	return fmt.Sprintf("r%d(%s)", id, strings.Join(args, ", "))
 }
 
 // generate returns a random program with the properties p0, p1 and p2.
 func generate(r *rand.Rand, faults bool) string {
-	g := &generator{Rand: r, faults: faults, roles: r.IntN(3) == 0}
+	g := &generator{Rand: r, faults: faults, roles: r.IntN(3) == 0, branches: r.IntN(2) == 0}
 	if g.roles {
 		g.clause(`role left = "a"; role right = "b"; role both = "b", "a"`)
 	}
@@ -55,6 +70,7 @@ func generate(r *rand.Rand, faults bool) string {
 	for id := 1; id < relations; id++ {
 		g.declare(id)
 	}
+	g.nameColumns()
 	g.queues()
 	for range 3 {
 		from := 1 + g.IntN(2)
@@ -91,7 +107,7 @@ func (g *generator) tuple(id int) string {
 	if g.roles && g.oneIn(3) {
 		node = g.role()
 	}
-	return g.atom(id, node, g.IntN(2), g.IntN(3))
+	return g.head(id, node, g.IntN(2), g.IntN(3))
 }
 
 func (g *generator) role() string { return g.of("left", "left", "right", "both") }
@@ -126,7 +142,7 @@ func (g *generator) messages(id int) {
 	if g.shapes[id].gathered {
 		key, value = g.of("max", "min")+"<A", "B>"
 	}
-	g.clause("%s@async :- %s", g.atom(id, "To", key, value), strings.Join(body, ", "))
+	g.clause("%s@async :- %s", g.head(id, "To", key, value), strings.Join(body, ", "))
 }
 
 // timing returns a valid time for a head of a relation.
@@ -157,7 +173,7 @@ func (g *generator) furtherHead(readable int, optional bool) string {
 	if timing == "@async" {
 		node = g.of(`"a"`, `"b"`)
 	}
-	return ", " + keyword + g.atom(id, node, g.operand(), g.operand()) + timing
+	return ", " + keyword + g.head(id, node, g.operand(), g.operand()) + timing
 }
 
 func (g *generator) declare(id int) {
@@ -218,7 +234,7 @@ func (g *generator) rule(id int, deletes bool) {
 		node = g.of("N", "M")
 	}
 	first := g.IntN(id)
-	body := append(g.bind(first, "N", "A", "B"), g.bind(pick(g.Rand, first, g.IntN(readable)), other, "C", "D")...)
+	body := append(g.either(first, id, "N", "A", "B"), g.either(pick(g.Rand, first, g.IntN(readable)), readable, other, "C", "D")...)
 	if timing == "@async" {
 		node, body = "To", append(body, "member(N, To)")
 	}
@@ -264,7 +280,7 @@ func (g *generator) rule(id int, deletes bool) {
 	if deletes {
 		prefix += "delete "
 	}
-	g.clause("%s%s%s%s%s :- %s%s", prefix, g.atom(id, node, key, value), timing, further, limit, strings.Join(body, ", "), suffix)
+	g.clause("%s%s%s%s%s :- %s%s", prefix, g.head(id, node, key, value), timing, further, limit, strings.Join(body, ", "), suffix)
 }
 
 // withRoles adds premises with roles to a body that binds N and the variables A to D.
@@ -293,6 +309,38 @@ func (g *generator) bind(id int, node, key, value string) []string {
 		return []string{g.atom(id, node, key, value), key + " == " + value + " % 2"}
 	}
 	return []string{g.atom(id, node, key, value)}
+}
+
+// either is like bind, but may offer other ways to bind the variables, from the relations below readable.
+func (g *generator) either(id, readable int, node, key, value string) []string {
+	premises := g.bind(id, node, key, value)
+	if !g.branches || !g.oneIn(5) {
+		return premises
+	}
+	other := g.either(g.IntN(readable), readable, node, key, value)
+	if g.oneIn(3) {
+		other = append(other, g.of(key+" != "+value, "notin "+g.atom(g.IntN(readable), node, "_", key)))
+	}
+	return []string{disjunction(premises, other)}
+}
+
+func disjunction(first, second []string) string {
+	return "(" + strings.Join(first, ", ") + " or " + strings.Join(second, ", ") + ")"
+}
+
+// condition returns a branch that binds none of the rule's variables.
+func (g *generator) condition(readable int) []string {
+	switch id := g.IntN(readable); g.IntN(5) {
+	case 0:
+		return []string{g.atom(id, "N", "_", "Own"), "Own > " + g.operand()}
+	case 1:
+		return []string{"notin " + g.atom(id, "N", "_", "B")}
+	case 2:
+		return []string{g.of("1", "2") + " > count<LV : " + g.atom(id, "N", "_", "LV") + ">"}
+	case 3:
+		return []string{"(A, B) " + g.of("<", ">=", "!=") + " (C, D)"}
+	}
+	return []string{g.operand() + g.of(" == 0", " > 1")}
 }
 
 // count returns a premise with a count, and a term for the head: the given one, or a variable that
@@ -326,6 +374,9 @@ func (g *generator) guards(id, readable int) (list []string) {
 	}
 	if g.oneIn(5) {
 		list = append(list, "notin "+g.atom(g.IntN(readable), "N", "A", "_"))
+	}
+	if g.branches && g.oneIn(6) {
+		list = append(list, disjunction(g.condition(readable), g.condition(readable)))
 	}
 	for range pick(g.Rand, 0, 0, 0, 0, 1, 1, 2) {
 		var left, right []string

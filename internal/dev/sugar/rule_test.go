@@ -133,6 +133,10 @@ func (in *interpreter) solve(premises []*syntax.Literal, b binding) (all []bindi
 	}
 	var next []binding
 	switch l := premises[0]; {
+	case l.Or != nil:
+		for _, branch := range l.Or.Branches {
+			next = append(next, in.solve(branch.Body.Literals, b)...)
+		}
 	case l.Atom != nil:
 		next = in.matches(l.Atom, b)
 	case l.Negated != nil:
@@ -183,7 +187,7 @@ func (in *interpreter) groups(count *syntax.Count, b binding) []binding {
 
 func (in *interpreter) matches(a *syntax.Atom, b binding) (all []binding) {
 	for _, t := range in.read(a.Name.Value) {
-		if extended := in.match(a.Args, t, b); extended != nil {
+		if extended := in.match(a.Args, in.mentioned(a, t), b); extended != nil {
 			if _, located := lookup(extended, ""); !located && in.roles[a.Name.Value] == nil {
 				extended = &variable{"", t[0], extended}
 			}

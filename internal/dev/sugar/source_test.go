@@ -33,6 +33,7 @@ type program struct {
 	relations []*relation // in order of appearance
 	byName    map[string]*relation
 	roles     map[string]table
+	columns   map[string][]string           // from relation declarations, which precede the relation's clauses
 	first     map[*syntax.Tree]*syntax.Tree // for a further head of a rule, the first
 }
 
@@ -46,8 +47,15 @@ func (p *program) relation(name string) *relation {
 
 func parse(text string) *program {
 	p := &program{byName: map[string]*relation{}, roles: map[string]table{}, first: map[*syntax.Tree]*syntax.Tree{}}
+	p.columns = map[string][]string{}
 	for _, c := range syntax.Parse("random.ded", text).Clauses {
-		switch n := c.Tree(); {
+		n := c.Tree()
+		for _, e := range n.Effects() {
+			p.sortColumns(e.Head)
+		}
+		switch {
+		case n.Columns != nil:
+			p.readColumns(n.Columns)
 		case n.Declare != nil:
 			for _, d := range n.Declare.Relations {
 				p.relation(d.Name.Value).declare(n.Declare.Words, d)
@@ -117,7 +125,7 @@ func (p *program) markProtocol(r *relation) {
 }
 
 func (p *program) markPremises(body *syntax.Body) {
-	for _, l := range body.Literals {
+	for _, l := range leaves(body) {
 		if a := cmp.Or(l.Atom, l.Negated); a != nil {
 			p.markProtocol(p.byName[a.Name.Value])
 		}
@@ -125,6 +133,17 @@ func (p *program) markPremises(body *syntax.Body) {
 	for _, count := range body.Counts() {
 		p.markPremises(count.Body)
 	}
+}
+
+// leaves returns the premises of a body and of its branches, except for the disjunctions themselves.
+func leaves(body *syntax.Body) []*syntax.Literal {
+	list := slices.Clone(body.Literals)
+	for _, d := range body.Disjunctions() {
+		for _, branch := range d.Branches {
+			list = append(list, branch.Body.Literals...)
+		}
+	}
+	return slices.DeleteFunc(list, func(l *syntax.Literal) bool { return l.Or != nil })
 }
 
 // timing returns "", "next" or "async".

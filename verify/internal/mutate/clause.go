@@ -11,8 +11,9 @@ type Rule struct {
 	Span            // includes the semicolon
 	Keyword  string // the word before the head, such as may or delete
 	Head     Atom
-	Timing   string // next, async or ""
-	Premises []Span
+	Timing   string         // next, async or ""
+	Premises []Span         // a disjunction is one premise
+	Branches []Branch       // of all disjunctions, including nested ones
 	Atoms    []Atom         // the atoms of the body, including those inside a count, but no roles
 	Tokens   []syntax.Token // the tokens of the premises, without a limit that follows them
 
@@ -80,19 +81,26 @@ func newBody(whole Span, tokens []syntax.Token, t *syntax.Tree) *Rule {
 	if t.LastLimit != nil {
 		r.Tokens = r.Tokens[:len(r.Tokens)-len(limitWords)]
 	}
-	parts := split(r.Tokens)
-	exact := len(parts) == len(t.Body.Literals)
+	r.Premises = premises(whole.File, r.Tokens, t.Body)
+	r.findBranches(t.Body)
+	return r
+}
+
+// premises returns the span of each premise of a conjunction with the given tokens.
+func premises(file int, tokens []syntax.Token, body *syntax.Body) (list []Span) {
+	parts := split(tokens)
+	exact := len(parts) == len(body.Literals)
 	var premise []syntax.Token
 	for _, part := range parts {
 		// A count can contain commas, so only the parser knows where such a premise ends.
 		premise = append(premise, part...)
 		if exact || isPremise(premise) {
-			r.Premises, premise = append(r.Premises, spanOf(whole.File, premise)), nil
+			list, premise = append(list, spanOf(file, premise)), nil
 		} else {
 			premise = append(premise, syntax.Token{Value: ","})
 		}
 	}
-	return r
+	return list
 }
 
 func isPremise(tokens []syntax.Token) bool {
