@@ -92,9 +92,7 @@ func boundVariables(c *clause) map[string]bool {
 // singletons warns about variables that a rule uses only once. Rules with a sum aggregate are
 // exempt, because each binding of such a variable contributes to the sum.
 func (ch *checker) singletons(c *clause) {
-	sends := func(h *clause) bool { return h.timing == datalog.Asynchronous }
-	heads := append(c.otherHeads(), c)
-	if slices.ContainsFunc(heads, (*clause).sums) {
+	if slices.ContainsFunc(append(c.otherHeads(), c), (*clause).sums) {
 		return
 	}
 	repeated := c.repeatedVariables()
@@ -103,9 +101,8 @@ func (ch *checker) singletons(c *clause) {
 		e.variables(func(v *expr) {
 			if !repeated[v.pos] && bound[v.name] && !strings.HasPrefix(v.name, "_") {
 				ch.warn(v.span, "single-use", fmt.Sprintf("the variable %s is used only once", v.name), hint)
-				if instead != "" && e == v {
-					text := strings.ReplaceAll(instead, "NAME", v.name)
-					ch.fixWith(text, v.span.replace(text))
+				if e == v {
+					ch.fixWith(instead, v.span.replace(instead))
 				}
 			}
 		})
@@ -116,13 +113,8 @@ func (ch *checker) singletons(c *clause) {
 			once(l.right, "this premise binds a variable that is never used", "")
 			continue
 		}
-		for i, a := range l.atom.args {
-			hint, instead := "use `_` to match any value", "_"
-			if i == 0 && slices.ContainsFunc(heads, sends) && l.atom == c.home() {
-				hint = "the sender must be named; prefix an unused name with _, as in _Sender"
-				instead = "_NAME"
-			}
-			once(a, hint, instead)
+		for _, a := range l.atom.args {
+			once(a, "use `_` to match any value", "_")
 		}
 	}
 }

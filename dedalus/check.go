@@ -4,8 +4,8 @@ import "slices"
 
 func (ch *checker) check() {
 	phases := slices.Concat([]func(){
-		ch.mergeDeclarations, ch.useRoles, ch.shapes, ch.collect, ch.arities, ch.reserved, ch.clauseByClause, ch.inferTypes,
-		ch.findOffNodes, ch.observers,
+		ch.mergeDeclarations, ch.useRoles, ch.shapes, ch.nameSenders, ch.collect, ch.arities, ch.reserved,
+		ch.clauseByClause, ch.inferTypes, ch.findOffNodes, ch.observers,
 	}, ch.formChecks(), []func(){ch.cycles, ch.invariant})
 	if !ch.broken {
 		phases = append(phases, ch.definitions, ch.missingBaseCases, ch.similarRelations, ch.ordinaryNever)

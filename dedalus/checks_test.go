@@ -94,8 +94,9 @@ b(Y, X)@async :- p(X, Y);
 b(Y, X)@async :- p(X, Y), q(Y, X); // want several-places
 b(Y, X)@async :- p("a", X), q("a", Y);
 b(Y, X)@async :- q(Y, X)@1, p(X, Y), q(X, _);
-b(Y, Y)@async :- q(_, Y)@1; // want sender
-b(Y, Y)@async :- q(_, Y); // want sender
+b(Y, Y)@async :- q(_, Y)@1;
+b(Y, Y)@async :- q(_, Y);
+b(Y, Y)@async :- q(_, Y), q(_, Y); // want several-places
 b("a", "a")@async :- notin q("b", "c"); // want sender
 c(Y, X) :- p(X, Y), q(Y, X);
 `)

@@ -61,7 +61,7 @@ func (ch *checker) sugared() bool {
 	declared := len(ch.declarations) + len(ch.parts) + len(ch.roles) + len(ch.queues) + len(ch.schemas)
 	return declared > 0 || slices.ContainsFunc(ch.clauses, func(c *clause) bool {
 		return c.chooses() || c.heads != nil || c.firstTupleColumn() >= 0 || c.everywhere || c.counts != nil || c.may && !c.fact ||
-			c.variants != nil || slices.ContainsFunc(c.body, (*literal).lexicographic)
+			c.variants != nil || c.namedSender || slices.ContainsFunc(c.body, (*literal).lexicographic)
 	})
 }
 

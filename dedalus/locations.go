@@ -100,9 +100,6 @@ func (ch *checker) sender(c *clause, home *atom) bool {
 	case home == nil:
 		ch.fail(c.span, "sender", "this message has no sender",
 			"the sender is the first column of the first positive premise, but no premise is positive")
-	case home.args[0].kind == datalog.Wildcard:
-		ch.fail(home.args[0].span, "sender", "the sender of a message cannot be a wildcard",
-			"give the location a name; it is the sender")
 	case home.args[0].kind == datalog.Expression:
 		ch.fail(home.args[0].span, "sender", "the sender of a message cannot be an expression",
 			"use a variable or a constant")

@@ -78,27 +78,28 @@ type literal struct {
 
 // clause is a fact, an input or a rule.
 type clause struct {
-	span       // the position of the head's name
-	name       string
-	cols       []column
-	when       timeSuffix
-	fact       bool           // a fact or an input
-	may        bool           // an input or a may rule
-	fault      bool           // a may rule that declares a fault
-	deletes    bool           // a rule that deletes the tuples of its head
-	everywhere bool           // a fact or an input whose location is *
-	limit      *expr          // what follows "up to", or nil
-	defaultOf  *declaration   // set if the fact stands for the default of a declaration
-	defaultAt  *named         // the role whose nodes have that default, or nil for all nodes
-	timing     datalog.Timing // set only for a rule
-	body       []*literal     // the premises, followed by those inside count<…> expressions
-	counts     []*count
-	heads      []*clause        // the clauses of all heads of the rule, if it has several
-	branches   []*syntax.Branch // the branch that it takes in each disjunction of its rule
-	variants   []*clause        // the clauses of this head for all combinations of branches, if there are several
-	delivers   bool             // a generated rule that stands for the arrival of a message
-	last       span             // the last token before the semicolon
-	rows       []*row           // the compactly stored facts between this clause and the next
+	span        // the position of the head's name
+	name        string
+	cols        []column
+	when        timeSuffix
+	fact        bool           // a fact or an input
+	may         bool           // an input or a may rule
+	fault       bool           // a may rule that declares a fault
+	deletes     bool           // a rule that deletes the tuples of its head
+	everywhere  bool           // a fact or an input whose location is *
+	limit       *expr          // what follows "up to", or nil
+	defaultOf   *declaration   // set if the fact stands for the default of a declaration
+	defaultAt   *named         // the role whose nodes have that default, or nil for all nodes
+	timing      datalog.Timing // set only for a rule
+	body        []*literal     // the premises, followed by those inside count<…> expressions
+	counts      []*count
+	heads       []*clause        // the clauses of all heads of the rule, if it has several
+	branches    []*syntax.Branch // the branch that it takes in each disjunction of its rule
+	variants    []*clause        // the clauses of this head for all combinations of branches, if there are several
+	namedSender bool             // the source has _ in place of the variable at its location
+	delivers    bool             // a generated rule that stands for the arrival of a message
+	last        span             // the last token before the semicolon
+	rows        []*row           // the compactly stored facts between this clause and the next
 }
 
 // sameTerm reports whether two terms are syntactically equal. Wildcards are never equal.

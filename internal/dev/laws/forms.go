@@ -24,6 +24,7 @@ var forms = []feature{
 	{"@next", stage(inductiveRule)},
 	{"named columns", stage(namedColumns)},
 	{"or", planDisjunctions},
+	{"wildcard senders", stage(anonymousMessage)},
 	{"ghosts", planGhost},
 	{"persistent", func(g *generator) { g.newStore() }},
 	{"keys", func(g *generator) { g.anyStore().keyed = true }},

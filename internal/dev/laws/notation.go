@@ -27,6 +27,13 @@ func (r *relation) namedTuple(node, extra string, value any) string {
 	return fmt.Sprintf("%s(%s, amount: %v)", r.name, node, value)
 }
 
+// anonymousMessage adds a rule whose sender is written _. It takes no guard, because it does not bind N.
+func anonymousMessage(g *generator) {
+	from := g.source()
+	head := g.relation("anonymous", from.first+1).atom(g.node(), g.term())
+	g.clauses = append(g.clauses, clause{head: g.of("", "", "may ") + head + "@async", premises: []string{from.atom("_", "V")}})
+}
+
 // planDisjunctions gives one rule a second source of its variables, and another a disjunctive guard.
 func planDisjunctions(g *generator) {
 	g.guards = append(g.guards, func(r *rule) string {

@@ -162,6 +162,7 @@ var forms = map[string]*regexp.Regexp{
 	"choose with or":    regexp.MustCompile(`choose<.* or `),
 	"aggregate with or": regexp.MustCompile(`(min|max|count)<.* :- .* or `),
 	"heads with or":     regexp.MustCompile(`(\)|next|async), (delete )?r\d\(.* :- .* or `),
+	"wildcard sender":   regexp.MustCompile(`@async :- \(?r0\(_`),
 	"faults: rule":      regexp.MustCompile(`fault .*:-`),
 	"faults: synced by": regexp.MustCompile(`synced by`),
 	"faults: localtime": regexp.MustCompile(`localtime`),

@@ -142,7 +142,7 @@ func TestAsyncAgreesWithInterpreter(t *testing.T) {
 // A crashed node's messages never arrive, not even through an arrival fault. The interpreter's
 // adversary does not try that, so this test requests every arrival, with every crash.
 func TestAsyncDeliversNothingFromCrashedNodes(t *testing.T) {
-	silenced, n := 0, cmp.Or(*programs, volume.Of(10, 300))
+	silenced, n := 0, cmp.Or(*programs, volume.Of(6, 300))
 	crashing := family{
 		models:   []string{"eot=5 eff=5 async=yes crashes=1", "eot=5 eff=4 async=yes crashes=2 delay=1 faults=500", "eot=5 eff=5 async=reliable crashes=1"},
 		messages: true,

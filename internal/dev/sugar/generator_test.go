@@ -139,6 +139,9 @@ func (g *generator) messages(id int) {
 	if g.shapes[id].queued {
 		body = append(body, g.of(`To == "a"`, `To == "b"`, `To == "b"`))
 	}
+	if g.oneIn(5) {
+		body = append(g.either(0, 1, "_", "A", "B"), g.of(`To == "a"`, `To == "b"`))
+	}
 	if g.shapes[id].gathered {
 		key, value = g.of("max", "min")+"<A", "B>"
 	}
