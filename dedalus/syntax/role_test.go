@@ -8,7 +8,7 @@ import (
 var roleNames = map[Role]string{
 	RoleHead: "head", RolePremise: "premise", RoleNegated: "negated", RoleStable: "stable", RoleVariable: "variable",
 	RoleWildcard: "wildcard", RoleAggregate: "aggregate", RoleConstant: "constant", RoleNumber: "number", RoleText: "text",
-	RoleTime: "time", RoleFile: "file", RoleWord: "word", RoleNodeSet: "nodes",
+	RoleTime: "time", RoleFile: "file", RoleWord: "word", RoleNodeSet: "nodes", RoleColumn: "column",
 }
 
 // What each name stands for, in clauses that are whole and in clauses that are being typed.
@@ -28,6 +28,11 @@ func TestRoles(t *testing.T) {
 			`persistent:word at:stable default:word K:constant at:word w:nodes synced:word by:word at:premise`},
 		{`p(max<T, I>), delete q(T)@next :- r(T);`,
 			`p:head max:aggregate T:variable I:variable delete:word q:head T:variable next:time r:premise T:variable`},
+		{`relation p(to, key); p(to: to) :- relation(key: K);`,
+			`relation:word p:stable to:column key:column p:head to:column to:variable relation:premise key:column K:variable`},
+		{`or(or) :- (or(or)@1 or or(X) or X > or or 1 < count<M : or(M)> or notin or(X));`,
+			`or:head or:variable or:premise or:variable 1:time or:word or:premise X:variable or:word X:variable or:variable or:word ` +
+				`1:number count:aggregate M:variable or:premise M:variable or:word notin:word or:negated X:variable`},
 		{`include "a.ded";`, `include:word "a.ded":file`},
 		{`p(X) :- q`, `p:head X:variable q:premise`},
 		{`p(X) :- q(`, `p:head X:variable q:premise`},

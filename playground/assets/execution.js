@@ -132,17 +132,17 @@ const execution = {
         rows.push({ ...row, kind: is ? (was ? "" : "new") : "gone" });
       }
       if (rows.length === 0) groups.empty.push(relation.name);
-      else groups[changes > 0 ? "changing" : "steady"].push(this.table(relation.name, rows));
+      else groups[changes > 0 ? "changing" : "steady"].push(this.table(relation, rows));
     }
     const empty = groups.empty.length > 0 ? [element("p", "empty at this time: " + groups.empty.join(", "), "empty")] : [];
     byId("tables").replaceChildren(...groups.changing, ...groups.steady, ...empty);
   },
 
-  table(name, rows) {
+  table({ name, columns }, rows) {
     const more = this.more.get(name) || 0;
     const shown = rows.slice(0, 12 + more);
     const table = element("table");
-    table.append(element("caption", name));
+    table.append(element("caption", columns ? `${name}(${columns.join(", ")})` : name));
     for (const { tuple, goal, kind } of shown) {
       const time = kind === "gone" ? this.time - 1 : this.time;
       const row = table.insertRow();

@@ -53,6 +53,8 @@ type Goal struct {
 type Relation struct {
 	Name string `json:"name"`
 	Rows []Row  `json:"rows"`
+	// Columns has the names from the relation's declaration, if it has one.
+	Columns []string `json:"columns,omitempty"`
 }
 
 // Row is a tuple and the times at which it holds, as pairs of the first and last time of each
@@ -125,7 +127,7 @@ func relations(run *eval.Run) []Relation {
 		if relation.For != "" { // generated
 			continue
 		}
-		r := Relation{relation.Name, []Row{}}
+		r := Relation{relation.Name, []Row{}, relation.Columns}
 		for _, h := range run.History(datalog.RelID(i), times...) {
 			r.Rows = append(r.Rows, Row{datalog.FormatArgs(h.Tuple), datalog.FormatTuple(relation.Name, h.Tuple), intervals(h.Times)})
 		}
