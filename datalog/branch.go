@@ -11,6 +11,9 @@ func (r *Rule) Origin() Position {
 	return r.Pos
 }
 
+// Positions returns the position of the rule's clause, followed by those of its branches.
+func (r *Rule) Positions() []Position { return append([]Position{r.Pos}, r.Branches...) }
+
 // Variants returns the rules for all combinations of the branches of r's clause, including r.
 func (p *Program) Variants(r *Rule) (list []*Rule) {
 	if r.Branches == nil {
@@ -31,10 +34,10 @@ func (p *Program) Blame(r *Rule, hasFinding func(*Rule) bool) (Position, bool) {
 	var cleared []Position
 	for _, other := range p.Variants(r) {
 		if !hasFinding(other) {
-			cleared = append(append(cleared, other.Pos), other.Branches...)
+			cleared = append(cleared, other.Positions()...)
 		}
 	}
-	for _, at := range append([]Position{r.Pos}, r.Branches...) {
+	for _, at := range r.Positions() {
 		if !slices.Contains(cleared, at) {
 			return at, true
 		}

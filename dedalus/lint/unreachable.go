@@ -110,15 +110,14 @@ func sourceFires(p *datalog.Program, fires []bool) firing {
 }
 
 func (f firing) add(r *datalog.Rule) {
-	f[r.Pos] = true
-	for _, at := range r.Branches {
+	for _, at := range r.Positions() {
 		f[at] = true
 	}
 }
 
 // firstSilent returns the clause of r if it never fires, or else its first branch that never does.
 func (f firing) firstSilent(r *datalog.Rule) (datalog.Position, bool) {
-	for _, at := range append([]datalog.Position{r.Pos}, r.Branches...) {
+	for _, at := range r.Positions() {
 		if !f[at] {
 			return at, true
 		}

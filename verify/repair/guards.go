@@ -53,7 +53,9 @@ func (s *search) observe(run *eval.Run) behavior {
 		}
 	}
 	for i := range run.Firings() {
-		b.fired[p.Rule(run.Firing(eval.FiringID(i)).Rule).Pos] = true
+		for _, at := range p.Rule(run.Firing(eval.FiringID(i)).Rule).Positions() {
+			b.fired[at] = true
+		}
 	}
 	return b
 }
@@ -110,13 +112,13 @@ func (s *search) collectReferences() error {
 	firings, correct := map[datalog.Position][]circuit.Lit{}, mutate.Violation(space, nil).Not()
 	for i := range space.Firings() {
 		f := space.Firing(eval.FiringID(i))
-		at := space.Program().Rule(f.Rule).Pos
-		firings[at] = append(firings[at], f.Lit)
+		for _, at := range space.Program().Rule(f.Rule).Positions() {
+			firings[at] = append(firings[at], f.Lit)
+		}
 	}
 	asked := 0
-	for _, r := range s.schema.Rules {
-		at := s.position(r)
-		if asked == maxWitnesses || firings[at] == nil || s.schema.Frozen[r.Head.Name] || fires(s.references, at) {
+	for _, at := range s.editablePositions() {
+		if asked == maxWitnesses || firings[at] == nil || fires(s.references, at) {
 			continue
 		}
 		asked++
@@ -135,6 +137,32 @@ func isFault(f failure.Fault) bool { return f.Kind.IsFault() }
 
 // position returns the source position that identifies the compiled forms of a rule.
 func (s *search) position(r *mutate.Rule) datalog.Position { return s.schema.Position(r.Head.Span) }
+
+// editablePositions lists the positions of the protocol's rules and of their branches.
+func (s *search) editablePositions() (list []datalog.Position) {
+	for _, r := range s.schema.Rules {
+		if s.schema.Frozen[r.Head.Name] {
+			continue
+		}
+		list = append(list, s.position(r))
+		for _, b := range r.Branches {
+			list = append(list, s.schema.Position(b.Span))
+		}
+	}
+	return list
+}
+
+// editedPosition returns the position of the innermost branch that contains a candidate's edit, or else
+// that of its rule.
+func (s *search) editedPosition(c *candidate) datalog.Position {
+	at := s.position(c.rule)
+	for _, b := range c.rule.Branches {
+		if len(b.Siblings) > 1 && len(c.edits) == 1 && b.Contains(c.edits[0].Span) {
+			at = s.schema.Position(b.Span)
+		}
+	}
+	return at
+}
 
 func fires(runs []behavior, rule datalog.Position) bool {
 	return slices.ContainsFunc(runs, func(b behavior) bool { return b.fired[rule] })
@@ -175,7 +203,7 @@ func (s *search) screen(c *candidate) error {
 		runs = append(runs, s.observe(run))
 	}
 	c.passes, c.objection = true, s.compare(c, runs[len(s.counterexamples):])
-	if c.objection == nil && c.rule != nil && !fires(runs, s.position(c.rule)) {
+	if c.objection == nil && c.rule != nil && !fires(runs, s.editedPosition(c)) {
 		c.objection = &Objection{Disables, "the edited rule no longer fires"}
 	}
 	if c.objection == nil && !slices.ContainsFunc(s.references, func(b behavior) bool { return len(b.outcomes) > 0 }) {
