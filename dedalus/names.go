@@ -92,7 +92,7 @@ func (ch *checker) definitions() {
 		case len(r.defs) == 0 && !(outcome && r.name != neverName && invariant):
 			near := nearest.Word(r.name, defined)
 			ch.warn(r.reads[0].span, "undefined", "undefined relation "+r.name, cmp.Or(didYouMean(near), syntax.ClockHint(r.name)))
-			if meant := ch.byName[near]; meant != nil && meant.columns == r.columns {
+			if meant := ch.byName[near]; meant != nil && meant.columns == r.columns && ch.schemas[r.name] == nil {
 				ch.fixWith(near, r.rename(near)...)
 			}
 		case ch.syncs(r.name):

@@ -30,6 +30,9 @@ func (ch *checker) undefinedDeclaration(s named, word string) {
 	near := nearest.Similar(s.name, ch.definedNames())
 	hint := cmp.Or(didYouMean(near), "a "+word+" relation must be defined by the program's rules")
 	ch.fail(s.span, word, fmt.Sprintf("%s relation %s is not defined", word, s.name), hint)
+	if ch.schemas[s.name] != nil {
+		return // its named arguments would not fit another relation
+	}
 	edits := []Edit{s.span.replace(near)}
 	if r := ch.byName[s.name]; r != nil { // delete rules and premises must follow the declaration
 		edits = append(edits, r.rename(near)...)

@@ -2,7 +2,6 @@ package laws
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -81,8 +80,7 @@ func (t *trial) certifiedPart() (*program, *subject) {
 	return p, t.load(p)
 }
 
-// without returns the program without the part that a mutant deletes. It returns nil for a premise
-// that the generator wrote as part of a longer one.
+// without returns the program without the part that a mutant deletes.
 func (p *program) without(m *coverage.Mutant) *program {
 	i := p.clauseAt(m.Clause.Pos)
 	switch m.Part {
@@ -99,16 +97,13 @@ func (p *program) without(m *coverage.Mutant) *program {
 	case coverage.Branch:
 		return p.replacedInBody(i, m.Deleted.Pos.Column, m.Deleted.Text, m.Deleted.Text+", 1 == 2")
 	}
-	if j := slices.Index(p.clauses[i].premises, m.Deleted.Text); j >= 0 {
-		return p.withoutPremise(i, j)
-	}
-	return nil
+	return p.replacedInBody(i, m.Deleted.Pos.Column, m.Deleted.Text, "0 == 0")
 }
 
 func (e *enumeration) checkMutant(m *coverage.Mutant) {
 	text := fmt.Sprintf("%v: %s: %s", m.Deleted.Pos, m.Name(), m.Describe())
 	p := e.program.without(m)
-	if p == nil || m.Status == coverage.Undecided {
+	if m.Status == coverage.Undecided {
 		return
 	}
 	mutant := e.load(p)

@@ -38,18 +38,24 @@ func anonymousMessage(g *generator) {
 func planDisjunctions(g *generator) {
 	g.guards = append(g.guards, func(r *rule) string {
 		first := &g.clauses[r.clause].premises[0]
-		if strings.HasSuffix(*first, "V)") && strings.Contains(*first, "(N, ") { // it binds only N and V
+		bindsOnlyNAndV := strings.HasSuffix(*first, "V)") && strings.Contains(*first, "(N, ")
+		if bindsOnlyNAndV && !g.sums(r) {
 			*first = fmt.Sprintf("(%s or %s)", *first, pick(g.Rand, r.readable...).atom("N", "V"))
 		}
 		return "V >= 0"
 	})
 	g.guards = append(g.guards, func(r *rule) string {
-		condition := func() string {
-			return pick(g.Rand, negation, absoluteTime, count, tupleComparison, valueTest, valueTest)(g, r)
+		conditions := []func(*generator, *rule) string{negation, count, tupleComparison, valueTest, valueTest}
+		if !g.sums(r) {
+			conditions = append(conditions, absoluteTime)
 		}
+		condition := func() string { return pick(g.Rand, conditions...)(g, r) }
 		return fmt.Sprintf(g.of("(%s or %s)", "(%s or %s, V < 2)", "(%s or (%s or V == 2))"), condition(), condition())
 	})
 }
+
+// sums reports whether a rule has a sum, so that its branches cannot have wildcards.
+func (g *generator) sums(r *rule) bool { return strings.Contains(g.clauses[r.clause].head, "sum<") }
 
 func valueTest(g *generator, _ *rule) string { return fmt.Sprint("V ", g.operator(), " ", g.value()) }
 
