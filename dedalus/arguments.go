@@ -175,6 +175,6 @@ func (p placement) undeclared(relation named, written []column) {
 	if near := nearest.Typo(relation.name, p.schemas.names()); near != "" {
 		hint = didYouMean(near)
 	}
-	p.fail(label.span, codeColumn,
-		fmt.Sprintf("%s has no column %s, because no `relation` declaration names its columns", relation.name, label.name), hint)
+	const format = "%s has no column %s, because no `relation` declaration names its columns"
+	p.fail(label.span, codeColumn, fmt.Sprintf(format, relation.name, label.name), hint)
 }

@@ -44,8 +44,10 @@ func (ch *checker) unboundInBranch(c *clause, v *expr, where string) bool {
 	if b == nil || encloses(b, v.pos) {
 		return false
 	}
-	ch.fail(ch.branchSpan(b), "unbound", fmt.Sprintf("this branch does not bind %s, which is used in %s", v.name, where),
-		fmt.Sprintf("bind %s in every branch, or outside the disjunction", v.name), ch.note(v.span, v.name+" is used here"))
+	ch.fail(ch.branchSpan(b), "unbound",
+		fmt.Sprintf("this branch does not bind %s, which is used in %s", v.name, where),
+		fmt.Sprintf("bind %s in every branch, or outside the disjunction", v.name),
+		ch.note(v.span, v.name+" is used here"))
 	return true
 }
 
@@ -101,7 +103,8 @@ func (ch *checker) sameLocation(first *clause) {
 	if want != nil {
 		notes = append(notes, ch.note(want.span, "with another branch, the rule runs here"))
 	}
-	ch.fail(ch.branchSpan(first.variants[i].culprit(differs)), codeDisjunction, "this branch gives the rule another location",
+	at := ch.branchSpan(first.variants[i].culprit(differs))
+	ch.fail(at, codeDisjunction, "this branch gives the rule another location",
 		"begin the body with a premise at the rule's node, or write a rule for each location", notes...)
 }
 
@@ -116,7 +119,8 @@ func (c *clause) bindingColumns(yield func(*expr)) {
 		l.exprs(func(e *expr) {
 			e.leaves(func(leaf *expr) {
 				counted := slices.ContainsFunc(c.counts, func(k *count) bool { return k.result == leaf })
-				if leaf.kind == datalog.Variable && !counted || leaf.kind == datalog.Wildcard && l.kind == datalog.Positive {
+				matchesAny := leaf.kind == datalog.Wildcard && l.kind == datalog.Positive
+				if leaf.kind == datalog.Variable && !counted || matchesAny {
 					yield(leaf)
 				}
 			})
@@ -132,7 +136,8 @@ func (c *clause) bindingColumns(yield func(*expr)) {
 // sameBindings checks that all branches of a sum bind the same variables. Otherwise nothing would define
 // whether two branches contribute the same binding.
 func (ch *checker) sameBindings(first *clause) {
-	const hint = "a sum adds up distinct bindings, so give each column a variable, and use the same variables in every branch"
+	const hint = "a sum adds up distinct bindings, so give each column a variable, " +
+		"and use the same variables in every branch"
 	var bound []map[string]bool
 	for _, c := range first.variants {
 		bound = append(bound, boundVariables(c))

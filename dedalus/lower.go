@@ -89,7 +89,8 @@ func (ch *checker) lowerClause(p *datalog.Program, c *clause) clauseRef {
 }
 
 func (ch *checker) lowerRule(id int, c *clause) datalog.Rule {
-	r := datalog.Rule{ID: id, Timing: c.timing, Pos: c.pos, Everywhere: c.everywhere && !c.may, Branches: c.branchPositions()}
+	r := datalog.Rule{ID: id, Timing: c.timing, Pos: c.pos, Everywhere: c.everywhere && !c.may}
+	r.Branches = c.branchPositions()
 	numbers := map[string]datalog.VarID{}
 	c.eachVariable(func(v *expr) {
 		if _, ok := numbers[v.name]; !ok {

@@ -66,7 +66,8 @@ func (ch *checker) schemaRelations() {
 		case ch.roles.find(name) != nil:
 			ch.fail(s.span, codeColumn, name+" is a role, so it has no columns to name", "remove the declaration")
 		case b != nil && len(b.types) != len(s.columns):
-			ch.fail(s.span, "arity", fmt.Sprintf("built-in relation %s has %s, not %d", name, columns(len(b.types)), len(s.columns)), "")
+			ch.fail(s.span, "arity",
+				fmt.Sprintf("built-in relation %s has %s, not %d", name, columns(len(b.types)), len(s.columns)), "")
 		case ch.byName[name] == nil && !ch.broken:
 			undeclared := slices.DeleteFunc(ch.definedNames(), func(name string) bool { return ch.schemas[name] != nil })
 			near := nearest.Similar(name, undeclared)
@@ -111,7 +112,8 @@ func (ch *checker) misplacedIn(relation string, args []*expr, labels []*named, s
 			continue
 		}
 		ch.warn(arg.span, "wrong-column",
-			fmt.Sprintf("%s is passed in %s, but is named like column %s", arg.name, ch.schemas.describe(relation, i), s.columns[j]),
+			fmt.Sprintf("%s is passed in %s, but is named like column %s",
+				arg.name, ch.schemas.describe(relation, i), s.columns[j]),
 			fmt.Sprintf("name the column that you mean: `%s: %s` or `%s: %[2]s`", s.columns[j], arg.name, s.columns[i]),
 			ch.note(s.span, "declared here"))
 	}

@@ -106,7 +106,8 @@ func (p *Program) roleTest(r writtenRule) *syntax.Token {
 		return slices.ContainsFunc(r.Body.Literals, func(l *syntax.Literal) bool {
 			a := l.Atom
 			return a != nil && a.Labels[0] == nil &&
-				(a.Args[0].Token.Value == variable || a.Name.Value == memberName && a.Args[len(a.Args)-1].Token.Value == variable)
+				(a.Args[0].Token.Value == variable ||
+					a.Name.Value == memberName && a.Args[len(a.Args)-1].Token.Value == variable)
 		})
 	}
 	excluded := map[string]*syntax.Token{}

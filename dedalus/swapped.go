@@ -38,7 +38,8 @@ func (ch *checker) swappedColumns(p *datalog.Program, r *datalog.Rule, values co
 						problem = "a branch of this rule cannot fire"
 					}
 					ch.warn(span{a.Pos, utf8.RuneCountInString(name)}, "swapped",
-						fmt.Sprintf("%s: %s never holds a value of %s", problem, ch.schemas.describe(name, i), r.Vars[t.Var]),
+						fmt.Sprintf("%s: %s never holds a value of %s",
+							problem, ch.schemas.describe(name, i), r.Vars[t.Var]),
 						fmt.Sprintf("are arguments %d and %d swapped, here or in another premise?", min(i, j)+1, max(i, j)+1))
 					return
 				}

@@ -121,6 +121,7 @@ func (c *completer) inClause() {
 	if len(c.tokens) > 0 {
 		last = c.tokens[len(c.tokens)-1]
 	}
+	afterOperand := last.Type == syntax.Ident || last.Type == syntax.Int || last.Type == syntax.String
 	switch {
 	case last.Value == "@" && !body:
 		for i, word := range []string{"next", "async"} {
@@ -130,9 +131,9 @@ func (c *completer) inClause() {
 		c.beforeBody()
 	case inBranch && c.isOr(len(c.tokens)-1):
 		c.premise()
-	case inBranch && (last.Value == ")" || last.Type == syntax.Ident || last.Type == syntax.Int || last.Type == syntax.String):
+	case inBranch && (last.Value == ")" || afterOperand):
 		c.keywords(0, "or")
-	case last.Value == "@", last.Type == syntax.Ident, last.Type == syntax.Int, last.Type == syntax.String:
+	case last.Value == "@", afterOperand:
 	case open >= 0 && declaresColumns(c.clause):
 	case open >= 0 && !inBranch:
 		c.labels(0)

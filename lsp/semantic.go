@@ -22,7 +22,9 @@ const (
 	tokenProperty
 )
 
-var tokenTypes = []string{"comment", "keyword", "function", "variable", "string", "number", "operator", "macro", "enum", "property"}
+var tokenTypes = []string{
+	"comment", "keyword", "function", "variable", "string", "number", "operator", "macro", "enum", "property",
+}
 
 const (
 	modifierDefinition = 1 << iota

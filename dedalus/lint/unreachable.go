@@ -40,7 +40,10 @@ func (l *linter) unreachable() error {
 	for i := range p.Rules {
 		r := &p.Rules[i]
 		at, found := fires.firstSilent(r)
-		if found && !reported[at] && !r.Generated() && l.named(r.Pos) && !bad[r.Head.Relation] && premisesNonEmpty(r, reach.Holds) {
+		if !found || reported[at] || r.Generated() {
+			continue
+		}
+		if l.named(r.Pos) && !bad[r.Head.Relation] && premisesNonEmpty(r, reach.Holds) {
 			dead, silent[i] = append(dead, i), at
 			reported[at] = true
 		}
@@ -136,7 +139,8 @@ func (l *linter) neverFires(r *datalog.Rule, at datalog.Position, block *datalog
 	if at != r.Pos {
 		subject, width = "branch of the rule", 1
 	}
-	d := l.warning(at, width, "unreachable", fmt.Sprintf("no admissible execution %s fires this %s for %s", under, subject, name))
+	message := fmt.Sprintf("no admissible execution %s fires this %s for %s", under, subject, name)
+	d := l.warning(at, width, "unreachable", message)
 	d.Hint = "add a fact or an input (may), widen the failure model, or remove the " + r.PartAt(at)
 	if block != nil {
 		at := premisePosition(block)

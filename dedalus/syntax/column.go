@@ -88,7 +88,8 @@ func (s stuck) inArgument() (expected, hint string) {
 	afterName := p.Type == Ident && (s.previous(2).Value == "," || s.previous(2).Value == "(")
 	switch {
 	case afterName && t.Type == Implies && s.following(1).Type == Int:
-		return "`,` or `)`", "write a space between the colon and the sign: `" + p.Value + ": -" + s.following(1).Value + "`"
+		spaced := p.Value + ": -" + s.following(1).Value
+		return "`,` or `)`", "write a space between the colon and the sign: `" + spaced + "`"
 	case afterName && t.Value == "=":
 		return "`,` or `)`", labelHint
 	case isLabel(s.before, len(s.before)-2):

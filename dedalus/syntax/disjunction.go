@@ -78,7 +78,8 @@ func joinsBranches(previous, t, next Token) bool {
 		return false
 	}
 	if previous.Value == ">" {
-		return next.Value != orWord && (next.Value == "(" || slices.Contains([]Kind{Ident, Keyword, Int, String}, next.Type))
+		opens := next.Value == "(" || slices.Contains([]Kind{Ident, Keyword, Int, String}, next.Type)
+		return opens && next.Value != orWord
 	}
 	return endsOperand(previous)
 }

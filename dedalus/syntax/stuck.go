@@ -81,7 +81,10 @@ func (s stuck) opener() int {
 // not to an atom.
 func (s stuck) inGroup() bool {
 	i := s.opener()
-	return i >= 0 && (i == 0 || s.before[i-1].Type != Ident || i > 1 && joinsBranches(s.before[i-2], s.before[i-1], s.before[i]))
+	if i > 1 && joinsBranches(s.before[i-2], s.before[i-1], s.before[i]) {
+		return true
+	}
+	return i >= 0 && (i == 0 || s.before[i-1].Type != Ident)
 }
 
 // afterComparison reports whether the current premise already has a comparison operator.

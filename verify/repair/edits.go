@@ -83,7 +83,8 @@ func (g *generator) require(kind Kind, cost int, r *mutate.Rule, premises string
 	g.add(kind, cost, r.Head.Name, r, fmt.Sprintf("add %s to the rule for %s", premises, r.Head.Name), r.Append(premises))
 	for _, b := range r.Branches {
 		if len(b.Siblings) > 1 && !slices.ContainsFunc(b.Premises, present) {
-			g.add(kind, cost+1, r.Head.Name, r, fmt.Sprintf("add %s to %s", premises, g.branchName(r, b)), b.Append(premises))
+			title := fmt.Sprintf("add %s to %s", premises, g.branchName(r, b))
+			g.add(kind, cost+1, r.Head.Name, r, title, b.Append(premises))
 		}
 	}
 }
@@ -235,7 +236,8 @@ func (g *generator) arguments(r *mutate.Rule, vars []variable) {
 				g.replace(Argument, 2, r, a.Span, arg, "_")
 			}
 			for j := i + 1; j < len(a.Args); j++ {
-				if other := g.Text(a.Args[j]); rel.sorts[i] == rel.sorts[j] && other != text && text != "" && other != "" {
+				other := g.Text(a.Args[j])
+				if rel.sorts[i] == rel.sorts[j] && other != text && text != "" && other != "" {
 					g.swap(r, a, arg, a.Args[j]).exchangesNodes = rel.sorts[i] == 0
 				}
 			}

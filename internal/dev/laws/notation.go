@@ -31,7 +31,8 @@ func (r *relation) namedTuple(node, extra string, value any) string {
 func anonymousMessage(g *generator) {
 	from := g.source()
 	head := g.relation("anonymous", from.first+1).atom(g.node(), g.term())
-	g.clauses = append(g.clauses, clause{head: g.of("", "", "may ") + head + "@async", premises: []string{from.atom("_", "V")}})
+	head = g.of("", "", "may ") + head + "@async"
+	g.clauses = append(g.clauses, clause{head: head, premises: []string{from.atom("_", "V")}})
 }
 
 // planDisjunctions gives one rule a second source of its variables, and another a disjunctive guard.

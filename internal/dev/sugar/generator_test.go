@@ -237,7 +237,8 @@ func (g *generator) rule(id int, deletes bool) {
 		node = g.of("N", "M")
 	}
 	first := g.IntN(id)
-	body := append(g.either(first, id, "N", "A", "B"), g.either(pick(g.Rand, first, g.IntN(readable)), readable, other, "C", "D")...)
+	body := g.either(first, id, "N", "A", "B")
+	body = append(body, g.either(pick(g.Rand, first, g.IntN(readable)), readable, other, "C", "D")...)
 	if timing == "@async" {
 		node, body = "To", append(body, "member(N, To)")
 	}

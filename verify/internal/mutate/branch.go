@@ -19,8 +19,8 @@ func (r *Rule) findBranches(body *syntax.Body) {
 		var siblings []Span
 		for _, b := range d.Branches {
 			tokens := r.Tokens[slices.Index(r.Tokens, b.First):slices.Index(r.Tokens, b.End)]
-			siblings = append(siblings, spanOf(r.File, tokens))
-			r.Branches = append(r.Branches, Branch{Span: spanOf(r.File, tokens), Premises: premises(r.File, tokens, b.Body)})
+			branch := Branch{Span: spanOf(r.File, tokens), Premises: premises(r.File, tokens, b.Body)}
+			siblings, r.Branches = append(siblings, branch.Span), append(r.Branches, branch)
 		}
 		for i := range siblings {
 			r.Branches[first+i].Siblings = siblings
