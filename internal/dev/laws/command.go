@@ -47,8 +47,11 @@ func (t *trial) open(main Main, dir string) *workspace {
 // flags converts the words of a directive to flags.
 func flags(settings []string) (list []string) {
 	for _, word := range settings {
-		if word == "loss=no" {
+		switch word {
+		case "loss=no":
 			word = "no-loss"
+		case "loss=yes":
+			word = "no-loss=false"
 		}
 		list = append(list, "--"+strings.TrimSuffix(word, "=yes"))
 	}
