@@ -80,7 +80,8 @@ func (t *trial) certifiedPart() (*program, *subject) {
 	return p, t.load(p)
 }
 
-// without returns the program without the part that a mutant deletes.
+// without returns the program without the part that a mutant deletes. It returns nil for the
+// mutants of stable and synced by.
 func (p *program) without(m *coverage.Mutant) *program {
 	i := p.clauseAt(m.Clause.Pos)
 	switch m.Part {
@@ -96,14 +97,16 @@ func (p *program) without(m *coverage.Mutant) *program {
 		return p.switchedOff(i)
 	case coverage.Branch:
 		return p.replacedInBody(i, m.Deleted.Pos.Column, m.Deleted.Text, m.Deleted.Text+", 1 == 2")
+	case coverage.Premise:
+		return p.replacedInBody(i, m.Deleted.Pos.Column, m.Deleted.Text, "0 == 0")
 	}
-	return p.replacedInBody(i, m.Deleted.Pos.Column, m.Deleted.Text, "0 == 0")
+	return nil
 }
 
 func (e *enumeration) checkMutant(m *coverage.Mutant) {
 	text := fmt.Sprintf("%v: %s: %s", m.Deleted.Pos, m.Name(), m.Describe())
 	p := e.program.without(m)
-	if m.Status == coverage.Undecided {
+	if p == nil || m.Status == coverage.Undecided {
 		return
 	}
 	mutant := e.load(p)
