@@ -106,7 +106,7 @@ func (t *textWriter) rule(id int) string {
 	r := &t.graph.Program.Rules[id]
 	text := strings.TrimSuffix(t.graph.Program.SourceRule(r), ";")
 	if r.Pos.IsValid() {
-		return text + "  [" + r.Pos.Short() + "]"
+		return text + "  [" + r.Origin().Short() + "]"
 	}
 	return text
 }

@@ -34,6 +34,7 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.WaitingHelper:  {"is in the queue", "is not in the queue"},
 	datalog.DeferredHelper: {"waits for its turn", "does not wait for its turn"},
 	datalog.ArrivedHelper:  {"arrives", "does not arrive"},
+	datalog.BranchHelper:   {"has a branch that holds", "has no branch that holds"},
 	datalog.LeadingHelper:  {"starts with these values", "does not start with these values"},
 
 	datalog.InboxHelper:      {"is ready for delivery", "is not ready for delivery"},

@@ -105,7 +105,7 @@ func (s *Summary) Position(step Step) datalog.Position {
 	if step.Rule == NoRuleID {
 		return step.Tuple.Pos
 	}
-	return s.Program.Rule(step.Rule).Pos
+	return s.Program.Rule(step.Rule).Origin()
 }
 
 func (t *timeline) print(steps []Step) string {

@@ -57,14 +57,16 @@ func (s *search) newPropertyCheck(q datalog.Property, trivial []datalog.TrivialI
 			return c
 		}
 	}
+	if q.Kind == datalog.PostProperty {
+		c.checkPost(s.checker)
+	}
 	for _, t := range trivial {
 		if t.Kind == q.Kind && t.Name == q.Name {
-			c.trivial = &t.Reason
+			c.trivial, c.requirements = &t.Reason, nil
 			return c
 		}
 	}
 	if q.Kind == datalog.PostProperty {
-		c.checkPost(s.checker)
 		return c
 	}
 	for _, id := range q.Rules {

@@ -3,6 +3,7 @@ package text
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/mattn/go-runewidth"
@@ -86,7 +87,7 @@ func (p *printer) annotate(mutants []*coverage.Mutant) {
 				if m.Part == coverage.Rule {
 					marked, _, _ = strings.Cut(marked, " :-")
 				}
-				if m.Part == coverage.Rule || m.Part == coverage.Stable || m.Part == coverage.Sync {
+				if slices.Contains([]coverage.Part{coverage.Rule, coverage.Branch, coverage.Stable, coverage.Sync}, m.Part) {
 					note = string(m.Part) + " " + note
 				}
 				p.printf("%*s%s\n", 7+runewidth.StringWidth(line[:at-start]), "",

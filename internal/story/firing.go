@@ -84,6 +84,11 @@ func (s *Story) Firings(step *Step) (own Firing, views []Firing) {
 
 // addPremises adds the premises of a binding that the author wrote, except trivial comparisons.
 func (t *teller) addPremises(list []string, b binding) []string {
+	for _, p := range b.premises {
+		if t.purpose(t.run.Relation(p)) == datalog.BranchHelper {
+			list = t.addPremises(list, t.derive(p).winners[0])
+		}
+	}
 	for i, l := range b.rule.Body {
 		if l.Kind == datalog.Comparison && t.isTrivial(b, i) ||
 			l.Kind != datalog.Comparison && (t.purpose(l.Atom.Relation) != "" || l.Atom.Relation == t.paused) {

@@ -66,12 +66,20 @@ func (t *teller) read(f eval.FactID) *reads {
 	case relation == t.program.Crash || relation == t.program.Outage || relation == t.program.Boot:
 		r.add(Cause{Step: t.observedFailure(t.run.Fact(f))})
 	case t.ctx.Err() != nil:
-	case t.stored[relation] && !t.constant[relation]:
+	case t.stored[relation] && !t.constant[relation], t.repeatsConflict(f):
 		r.add(Cause{Step: t.gain(f)})
 	default:
 		*r = *t.expand(f)
 	}
 	return r
+}
+
+// repeatsConflict reports whether a fact is an earlier occurrence of a view that the conflict has.
+func (t *teller) repeatsConflict(f eval.FactID) bool {
+	fact := t.run.Fact(f)
+	return t.isView(fact.Relation) && slices.ContainsFunc(t.story.Conflict, func(c Claim) bool {
+		return c.Holds && covers(c.Fact, fact) && fact.Time < c.Time && !t.has(at(fact, fact.Time+1))
+	})
 }
 
 // expand returns what the derivation of a fact reads.

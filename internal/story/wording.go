@@ -147,12 +147,16 @@ func (w Wording) replacement(old, now datalog.Fact) string {
 		return name + " " + w.value(old.Args[1]) + "→" + w.value(now.Args[1])
 	}
 	var columns []string
+	declared := w.Run.Program().Relations[now.Relation].Columns
 	for i := 1; i < len(now.Args); i++ {
-		if old.Args[i] == now.Args[i] {
-			columns = append(columns, w.value(now.Args[i]))
-		} else {
-			columns = append(columns, w.value(old.Args[i])+"→"+w.value(now.Args[i]))
+		text := w.value(now.Args[i])
+		if old.Args[i] != now.Args[i] {
+			text = w.value(old.Args[i]) + "→" + text
+			if declared != nil {
+				text = declared[i] + "\u00a0" + text
+			}
 		}
+		columns = append(columns, text)
 	}
 	return name + "(" + strings.Join(columns, ", ") + ")"
 }
@@ -388,9 +392,12 @@ func (w Wording) Columns(steps []*Step) string {
 	return w.Word("Columns: ", "") + strings.Join(list, " ")
 }
 
-// columnNames returns the variables that the program uses most often for a relation's columns.
-// Those of its declaration win.
+// columnNames returns the declared names of a relation's columns, or else the variables that the
+// program uses most often for them. Those of a persistent declaration win.
 func (s *schema) columnNames(relation datalog.RelID) []string {
+	if declared := s.program.Relations[relation].Columns; declared != nil {
+		return declared
+	}
 	arity := s.program.Relations[relation].Arity()
 	names, uses := slices.Repeat([]string{"_"}, arity), make([]map[string]int, arity)
 	note := func(r *datalog.Rule, column int, t datalog.Term, weight int) {

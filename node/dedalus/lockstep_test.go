@@ -152,8 +152,9 @@ func TestDurableStateOfDownNode(t *testing.T) {
 stable persistent log, kv(N, V) key(N);
 persistent cache;
 ghost seen;
-log("a", 1)@1; kv("a", 1)@1; cache("a", 1)@1; up("b")@2..;
+log("a", 1)@1; kv("a", 1)@1; cache("a", 1)@1; up("b")@2;
 seen(N) :- log(N, _);
+up(N)@next :- up(N);
 never("lost") :- up("b"), notin `
 	for tuple, violated := range map[string]bool{
 		`log("a", 1)`: false, `kv("a", 1)`: false, `seen("a")`: false, `cache("a", 1)`: true,
