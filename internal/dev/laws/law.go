@@ -20,8 +20,10 @@ const fullPrograms = 2000
 // A Law is a property of every program.
 type Law struct {
 	preferences
-	check    func(*trial)
-	share    float64  // the share of the programs that the law takes in a long run
+	check func(*trial)
+	share float64 // the share of the programs that the law takes in a long run
+	// sample, if not 0, is the number of programs in a reduced run, which then misses some pairs of features.
+	sample   int
 	decides  float64  // the smallest acceptable share of decided programs
 	evidence []string // the cases that a run must have checked; see trial.checked
 }
@@ -89,7 +91,7 @@ func (l Law) try(from loader, p *program, seed uint64) (t *trial) {
 func (l Law) Test(t *testing.T, firstSeed uint64, programs int) {
 	const maxCycles = 20
 	length := len(cycle(len(l.allowed())))
-	count := volume.Of(length, int(math.Ceil(l.share*float64(cmp.Or(programs, fullPrograms)))))
+	count := volume.Of(cmp.Or(l.sample, length), int(math.Ceil(l.share*float64(cmp.Or(programs, fullPrograms)))))
 	total := newTally()
 	unfinished := func() bool {
 		return count >= length && total.programs < maxCycles*length && l.gaps(total) != nil

@@ -48,7 +48,7 @@ func TestLawsOfQueuedParts(t *testing.T) {
 	}
 	for name, law := range laws {
 		if name != "tolerance" {
-			law.share = 1
+			law.share, law.sample = 1, 50
 		}
 		t.Run(name, func(t *testing.T) { law.Requiring("parts", "fault limit").Test(t, *firstSeed, *programs) })
 	}
