@@ -77,7 +77,10 @@ func (g gap) stretch(p *program) *program {
 		q.spec.EOT += g.length
 		q.spec.EFF = max(q.spec.EFF, 1) + g.length
 		q.spec.Pauses, q.spec.Pausable = len(q.nodes), ""
-		q.spec.MaxFaults, q.spec.CrashUntil = 0, 0
+		q.spec.CrashUntil = 0
+		if q.spec.MaxFaults > 0 { // without a limit, an asynchronous network has no omissions
+			q.spec.MaxFaults += len(q.nodes)
+		}
 		for i := range q.clauses {
 			c := &q.clauses[i]
 			c.head = g.shiftTimes(c.head, !strings.HasPrefix(c.head, "may ") && !p.isGhostFact(*c))

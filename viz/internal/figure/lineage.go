@@ -320,6 +320,11 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 		x, y = left, y+r.H+rowGap*c.Em
 	}
 	label := strings.Join(lines, "\n")
+	exported := label // DOT has no header for the node and round, so they come last
+	if k.nodes != nil {
+		place := strings.Join(slices.Concat(k.name.Lines, k.round.Lines), " ")
+		exported = strings.Join(append(lines[len(k.name.Lines):], place), "\n")
+	}
 	data := chart.Attributes("id", strconv.Itoa(id), "label", c.goalOf(k.vertex), "time", strconv.Itoa(k.time))
 	if k.nodes != nil {
 		data = append(data, chart.Attributes("node", c.words.Name(k.nodes[0]))...)
@@ -329,6 +334,6 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 	}
 	return scene.Item{
 		Class: class, Title: label, Data: data, Shapes: append(shapes, outline.Drawn(frame)),
-		Node: &scene.Node{ID: strconv.Itoa(id), Label: label, Box: b, Form: "box", Style: frame},
+		Node: &scene.Node{ID: strconv.Itoa(id), Label: exported, Box: b, Form: "box", Style: frame},
 	}
 }
