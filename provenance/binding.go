@@ -46,3 +46,18 @@ func compare(l *datalog.Literal, vars []datalog.Value) (kind Kind, decided bool)
 
 // readTime returns the time that an atom reads: k for p@k, else now.
 func readTime(a *datalog.Atom, now int) int { return cmp.Or(a.At, now) }
+
+// find lists the facts of the run that match a pattern.
+func (b *builder) find(pattern datalog.Fact) []eval.FactID {
+	return matching(b.run.Lineage, pattern.Relation, pattern.Time, pattern.Args)
+}
+
+// atomAt is the pattern that an atom reads under a binding.
+func atomAt(a *datalog.Atom, vars []datalog.Value, now int) datalog.Fact {
+	return datalog.Fact{Relation: a.Relation, Args: eval.Pattern(a, vars), Time: readTime(a, now)}
+}
+
+func atTime(f datalog.Fact, time int) datalog.Fact {
+	f.Time = time
+	return f
+}
