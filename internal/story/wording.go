@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"molly/datalog"
 	"molly/failure"
@@ -358,86 +357,6 @@ func (w Wording) Start(nodes []string) string {
 }
 
 func (w Wording) showsState(s *Step) bool { return slices.Contains(w.State, s.Tuple.Relation) }
-
-// Columns names the columns of the relations in some steps and in the conflict, if they have
-// several.
-func (w Wording) Columns(steps []*Step) string {
-	var list []string
-	add := func(r datalog.RelID, message bool) {
-		names := w.teller.columnNames(r)
-		shown := names[1:]
-		if message {
-			shown = nil
-			for _, column := range w.payloadColumns(r) {
-				shown = append(shown, names[column])
-			}
-		}
-		if text := w.Relation(r) + "(" + strings.Join(shown, ",") + ")"; len(shown) > 1 && !slices.Contains(list, text) {
-			list = append(list, text)
-		}
-	}
-	for _, s := range steps {
-		if s.Kind != Fault && s.Kind != Refusal && w.teller.nodeOf(s.Tuple) != "" {
-			add(s.Tuple.Relation, s.Kind == Message || s.Kind == Handle || s.Kind == Prepare)
-		}
-	}
-	for _, c := range w.Conflict {
-		if !slices.ContainsFunc(c.Args[1:], isAny) && (isAny(c.Args[0]) || w.teller.nodeOf(c.Fact) != "") {
-			add(c.Relation, false)
-		}
-	}
-	if list == nil {
-		return ""
-	}
-	return w.Word("Columns: ", "") + strings.Join(list, " ")
-}
-
-// columnNames returns the declared names of a relation's columns, or else the variables that the
-// program uses most often for them. Those of a persistent declaration win.
-func (s *schema) columnNames(relation datalog.RelID) []string {
-	if declared := s.program.Relations[relation].Columns; declared != nil {
-		return declared
-	}
-	arity := s.program.Relations[relation].Arity()
-	names, uses := slices.Repeat([]string{"_"}, arity), make([]map[string]int, arity)
-	note := func(r *datalog.Rule, column int, t datalog.Term, weight int) {
-		if t.Kind != datalog.Variable || generatedName().MatchString(r.Vars[t.Var]) {
-			return
-		}
-		name := strings.TrimLeftFunc(r.Vars[t.Var], func(r rune) bool { return !unicode.IsLetter(r) })
-		if uses[column] == nil {
-			uses[column] = map[string]int{}
-		}
-		uses[column][name] += weight
-		if uses[column][name] > uses[column][names[column]] && name != "" {
-			names[column] = name
-		}
-	}
-	for i := range s.program.Rules {
-		r := &s.program.Rules[i]
-		weight := 1
-		if r.Generated() {
-			weight = len(s.program.Rules)
-		}
-		if s.served[r.Head.Relation] == relation {
-			for column, t := range s.headColumns(r, arity) {
-				if t.Aggregate != datalog.Count {
-					note(r, column, t.Term, weight)
-				}
-			}
-		}
-		for _, l := range r.Body {
-			if l.Kind != datalog.Comparison && l.Atom.Relation == relation {
-				for column, t := range l.Atom.Args {
-					note(r, column, t, 1)
-				}
-			}
-		}
-	}
-	return names
-}
-
-var generatedName = lazy.Regexp(`^([XY]\d+|Other\d*|Any\d*)$`)
 
 // Instead writes what the fixed program does in the deciding step.
 func (w Wording) Instead() string {
