@@ -13,6 +13,7 @@ import (
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/story"
 	"molly/verify"
 	"molly/verify/coverage"
 )
@@ -100,6 +101,13 @@ func TestLawsCanFail(t *testing.T) {
 			}
 		}), "false step"},
 		{explained(func(e *causes.Explanation) { e.Summary.Steps, e.Summary.Conflict = nil, nil }), "insufficient"},
+		{explained(func(e *causes.Explanation) {
+			for _, s := range e.Story.Steps {
+				if s.Kind == story.Message && e.Run.Spec.Pauses == 0 {
+					s.Kind = story.Prepare // no pause holds it
+				}
+			}
+		}), "false step"},
 		{monotonic(narrowing), "removes a counterexample"},
 		{monotonic(narrowing), "removes a scenario"},
 		{monotonic(replacing), "async removes a scenario"},
