@@ -39,7 +39,7 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 		result.Violated = fixed.Violated[0].Describe(fixed.Run.Program())
 		return result, nil, nil
 	}
-	told, err := story.Tell(ctx, x.Run, x.Violated[0].Fact)
+	told, err := story.Tell(ctx, x.Run, x.Violated[0].Goal().Fact)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -25,6 +25,9 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if complete, err := q.Run(ctx, f.Scenario); err == nil {
 		run = complete.Run
 	}
+	if w, err := q.search(); err == nil {
+		why.Outlook = w.Outlook(ctx, f.Judged)
+	}
 	why.Summary, err = provenance.Summarize(ctx, run, verify.Goals(f.Violated)...)
 	return why, err
 }

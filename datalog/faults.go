@@ -16,14 +16,15 @@ type rewritten struct {
 	messages, parts, pool   bool // see async.go, part.go and pool.go
 	queues                  rewrittenQueues
 	skew                    int
+	eff                     int // the time of the first tuple of calm; see transient.go
 	unbounded               bool
 	holds                   bool    // see reliable.go
 	dueTimes                bool    // see [Program.WithDueTimes]
 	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
 
-	paused, begins, stalls, step, offset, start, failing, outage, crashed RelID      // helpers, valid if their rewriting was applied
-	storedCopies                                                          [][2]RelID // for each stable relation that is read as p(…)@k: p.carried and p.timed
+	paused, begins, stalls, step, offset, start, failing, outage, crashed, calm RelID      // helpers, valid if their rewriting was applied
+	storedCopies                                                                [][2]RelID // for each stable relation that is read as p(…)@k: p.carried and p.timed
 	// If the program is result, it is an unmodified rewriting of source.
 	source, result *Program
 }
@@ -34,6 +35,7 @@ func (p *Program) FaultsMissing(spec failure.Spec) bool {
 	return spec.Pauses > 0 && !done.pauses || done.otherModel(spec) || spec.Async && !done.messages ||
 		spec.Reliable && !done.holds ||
 		done.parts != (spec.Async && p.Parts != nil) || p.queuesMissing(spec) ||
+		p.effMissing(spec) && spec.EFF > done.eff || // an earlier EFF selects some of the runs
 		p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew) ||
 		spec.Restarts > 0 && !done.storage && p.HasUnsynced()
 }
@@ -72,7 +74,7 @@ func (p *Program) Failing() RelID {
 // every round, build longer pauses from those of one round, and supply [Program.Failing].
 func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error) {
 	done := p.rewritten
-	if !p.FaultsMissing(spec) && !done.pauses && !done.storage && !done.clocks {
+	if !p.FaultsMissing(spec) && !done.pauses && !done.storage && !done.clocks && !p.effMissing(spec) {
 		return p, nil
 	}
 	if err := (failure.Spec{EOT: 1, Pauses: spec.Pauses, Skew: spec.Skew}).Validate(0); err != nil {
@@ -92,6 +94,9 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	}
 	if p.queuesMissing(spec) {
 		w.queues(p.queueMode(spec))
+	}
+	if p.effMissing(spec) {
+		w.setEFF(max(spec.EFF, 1))
 	}
 	if spec.Pauses > 0 && !done.pauses {
 		w.pauses()
@@ -125,7 +130,7 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	same := func(a, b Input) bool {
 		return a.Fault == b.Fault && a.Repeats == b.Repeats && len(a.Times) == len(b.Times)
 	}
-	if !p.FaultsMissing(spec) && done.unbounded == w.rewritten.unbounded && slices.EqualFunc(inputs, done.inputs, same) {
+	if !p.FaultsMissing(spec) && !p.effMissing(spec) && done.unbounded == w.rewritten.unbounded && slices.EqualFunc(inputs, done.inputs, same) {
 		return p, nil
 	}
 	q := w.Program

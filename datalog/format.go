@@ -2,6 +2,7 @@ package datalog
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -9,7 +10,7 @@ import (
 // FormatRule writes a rule as Dedalus text on one line.
 func (p *Program) FormatRule(r *Rule) string {
 	var head, body []string
-	for _, t := range r.Head.Args {
+	for _, t := range slices.Concat(r.Head.Args, r.Head.Omitted) {
 		head = append(head, formatHeadTerm(t, r.Vars))
 	}
 	for _, l := range r.Body {

@@ -110,6 +110,20 @@ const (
 	TurnHelper      Purpose = "turn"      // any other intermediate result
 )
 
+// The purposes of the helpers for transient relations.
+const (
+	CalmHelper      Purpose = "calm"      // the time is at least EFF
+	BeganHelper     Purpose = "began"     // the time is after EFF
+	SeenHelper      Purpose = "seen"      // the relation has had a tuple, in time for what the helper measures
+	AgeHelper       Purpose = "age"       // the tuples that have held for at least that many rounds from EFF on
+	AgedHelper      Purpose = "aged"      // the ages of the previous round
+	LastedHelper    Purpose = "lasted"    // the tuples that have held from EFF to the previous round
+	OverdueHelper   Purpose = "overdue"   // see [Transient.Overdue]
+	LateHelper      Purpose = "late"      // a tuple is overdue at a node that does not crash
+	ExercisedHelper Purpose = "exercised" // pre, if only transient relations need it
+	ClearedHelper   Purpose = "cleared"   // likewise post
+)
+
 // OrdersQueue reports whether a helper only serves to decide which waiting message a node takes.
 func (p Purpose) OrdersQueue() bool {
 	switch p {
@@ -146,6 +160,7 @@ func (p Purpose) HasTuples() bool {
 	switch p {
 	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper, RoleHelper, LeadingHelper,
 		BranchHelper,
+		CalmHelper, BeganHelper, SeenHelper, AgeHelper, AgedHelper, LateHelper, ExercisedHelper, ClearedHelper,
 		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper,
 		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper,
 		HoldHelper, OutlastedHelper, TransitHelper, CopiesHelper, TurnHelper, StarvesHelper, OvertookHelper, LatestHelper:

@@ -69,6 +69,8 @@ type Program struct {
 	Strata    []Stratum
 	Parts     []Part // messages that travel inside others
 	Queues    []Queue
+	// Transients are the relations that are declared transient. Each has a tuple in Pre and Post.
+	Transients []Transient
 
 	// Crash is the built-in relation crash(Observer, Node, Time), or NoRelation if the program does
 	// not read it. No rule or fact defines it.
@@ -138,7 +140,7 @@ func (p *Program) Rule(id int) *Rule {
 	return r
 }
 
-// HasInvariant reports whether the program states pre and post itself.
+// HasInvariant reports whether the program states pre and post, itself or through a transient relation.
 func (p *Program) HasInvariant() bool { return p.Pre != NoRelation }
 
 // JudgesPersistence reports whether the default invariant on persistent relations applies, because

@@ -15,6 +15,7 @@ const (
 	NeverProperty     PropertyKind = "never"
 	PostProperty      PropertyKind = "post"
 	SometimesProperty PropertyKind = "sometimes"
+	TransientProperty PropertyKind = "transient" // only a result of [Property.Keyword]
 )
 
 // Property is an invariant or a reachability claim. A string constant in the first column of a rule
@@ -25,12 +26,22 @@ type Property struct {
 	Relation RelID // never, pre or sometimes
 	Rules    []int
 	Pos      Position
+	// Transient is set if the property is the declaration of a transient relation. Its kind is PostProperty.
+	Transient *Transient
 
 	others []string // for the unnamed property: the names of the others of its kind
 }
 
 // Named reports whether the program gives the property a name.
 func (q Property) Named() bool { return q.Name != string(q.Kind) }
+
+// Keyword returns the word with which the program states the property.
+func (q Property) Keyword() PropertyKind {
+	if q.Transient != nil {
+		return TransientProperty
+	}
+	return q.Kind
+}
 
 // Has reports whether a tuple of the property's relation belongs to the property.
 func (q Property) Has(args []Value) bool {
@@ -75,7 +86,7 @@ func (p *Program) properties(kind PropertyKind, id RelID) (list []Property) {
 		}
 		if !slices.Contains(names, name) {
 			names = append(names, name)
-			list = append(list, Property{Name: name, Kind: kind, Relation: id, Pos: r.Pos})
+			list = append(list, Property{Name: name, Kind: kind, Relation: id, Pos: r.Pos, Transient: p.TransientNamed(name)})
 		}
 		q := &list[slices.Index(names, name)]
 		q.Rules = append(q.Rules, r.ID)
@@ -139,6 +150,7 @@ func (p *Program) Select(names ...string) (*Program, error) {
 			s.Rules = append(s.Rules, part)
 		}
 	}
+	s.keepTransients(func(t Transient) bool { return slices.Contains(names, p.Relations[t.Relation].Name) })
 	if kept[p.Never] == nil {
 		s.Never = NoRelation
 	}
@@ -172,6 +184,7 @@ func restrict(r Rule, kept, removed []Property) (parts []Rule) {
 			if slices.Contains(q.Rules, r.ID) {
 				return []Rule{r}
 			}
+		case q.Transient != nil: // only its own rule derives its name
 		case q.Named():
 			parts = append(parts, with(r, Equal, q))
 		default:

@@ -85,7 +85,10 @@ type Literal struct {
 type Head struct {
 	Relation RelID
 	Args     []HeadTerm
-	Pos      Position
+	// Omitted has the columns after the name in a never rule, if the program's never rules have different
+	// columns. The relation lacks them, and only reports use them.
+	Omitted []HeadTerm
+	Pos     Position
 }
 
 // Rule derives Head, at the time that Timing determines, whenever all literals of Body hold.

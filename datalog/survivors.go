@@ -26,7 +26,7 @@ type Premise struct {
 // It also returns the premises through which post can read such state. Without any, the program
 // is nil.
 func (p *Program) WithSurvivorsOnly(nodes []string, crashes func(node string) bool) (*Program, []Premise) {
-	if !p.HasInvariant() {
+	if !p.StatesPrePost() {
 		return nil, nil
 	}
 	q := *p

@@ -16,11 +16,12 @@ type checker struct {
 	language int
 	nodes    []string // the node names; without a directive, nil until nodeNames infers them
 
-	declared   map[string]*declaration
-	aliases    map[string]string // maps a built-in that the program shadows to its name in generated rules
-	offNodes   map[string]bool   // the relations that hold history at a location that is not a node
-	misspelled Diagnostics       // the warnings that show a property is not checked as intended
-	overwrites []overwrite
+	declared      map[string]*declaration
+	aliases       map[string]string // maps a built-in that the program shadows to its name in generated rules
+	offNodes      map[string]bool   // the relations that hold history at a location that is not a node
+	misspelled    Diagnostics       // the warnings that show a property is not checked as intended
+	overwrites    []overwrite
+	abridgesNever bool // the never rules have different columns
 
 	relations []*relation // in order of appearance
 	byName    map[string]*relation

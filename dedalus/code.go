@@ -86,6 +86,7 @@ var allCodes = []Code{
 	{"swapped", Warning, "swapped arguments that disable an invariant", true},
 	{"syntax", Error, "a syntax error", false},
 	{"time", Error, "an invalid or misplaced time annotation", false},
+	{"transient", Error, "an invalid transient declaration", false},
 	{"type", Error, "integers and strings mixed", false},
 	{"unbound", Error, "an unbound variable", false},
 	{"undefined", Warning, "a relation that is used but not defined", true},

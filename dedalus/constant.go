@@ -63,6 +63,17 @@ func (ld *loading) constants() bool {
 		}
 		k.Value, k.Given = v, true
 	}
+	substitute := func(v *expr) {
+		if k := byName[v.name]; k != nil {
+			k.used = true
+			v.kind, v.value, v.name = datalog.Constant, k.Value, ""
+		}
+	}
+	for _, t := range ld.transients {
+		if t.within != nil {
+			t.within.variables(substitute)
+		}
+	}
 	for _, c := range ld.list {
 		if ld.canceled() {
 			return false
@@ -73,12 +84,7 @@ func (ld *loading) constants() bool {
 					"rename the variable", ld.note(k.span, "the constant"))
 			}
 		}
-		c.eachVariable(func(v *expr) {
-			if k := byName[v.name]; k != nil {
-				k.used = true
-				v.kind, v.value, v.name = datalog.Constant, k.Value, ""
-			}
-		})
+		c.eachVariable(substitute)
 		ld.constantTime(c.when, byName, fail)
 		c.atoms(func(a *atom, _ bool) { ld.constantTime(a.when, byName, fail) })
 	}

@@ -19,6 +19,7 @@ type forms struct {
 	replacedNodes []string // the nodes that overrides have removed from roles
 	queues        []queue
 	schemas       schemas
+	transients    []transient
 }
 
 // readForm reads a clause that is not a fact, a rule or an include.
@@ -32,6 +33,8 @@ func (ld *loading) readForm(n *syntax.Tree) {
 		ld.readRole(n.Role)
 	case n.Queue != nil:
 		ld.readQueue(n.Queue)
+	case n.Transient != nil:
+		ld.readTransients(n.Transient)
 	case n.Columns != nil:
 		ld.readSchemas(n.Columns)
 	case n.Stable != nil:
@@ -52,13 +55,13 @@ func (ch *checker) formChecks() []func() {
 	return []func(){
 		ch.stableRelations, ch.declaredRelations, ch.disjointDefaults, ch.syncedRelations, ch.ghostReads, ch.partDeclarations,
 		ch.roleRelations, ch.queueDeclarations, ch.sharedBodies, ch.extremeHeads, ch.inputs, ch.schemaRelations,
-		ch.misplacedVariables, ch.disjunctions,
+		ch.misplacedVariables, ch.disjunctions, ch.transientDeclarations,
 	}
 }
 
 // sugared reports whether the program needs desugaring.
 func (ch *checker) sugared() bool {
-	declared := len(ch.declarations) + len(ch.parts) + len(ch.roles) + len(ch.queues) + len(ch.schemas)
+	declared := len(ch.declarations) + len(ch.parts) + len(ch.roles) + len(ch.queues) + len(ch.schemas) + len(ch.transients)
 	return declared > 0 || slices.ContainsFunc(ch.clauses, func(c *clause) bool {
 		return c.chooses() || c.heads != nil || c.firstTupleColumn() >= 0 || c.everywhere || c.counts != nil || c.may && !c.fact ||
 			c.variants != nil || c.namedSender || slices.ContainsFunc(c.body, (*literal).lexicographic)

@@ -19,7 +19,7 @@ func (ch *checker) invariant() {
 		ch.unpaired(pre, postName, "the postcondition")
 	case hasPost && !ch.broken:
 		ch.unpaired(post, preName, "the precondition")
-	case ch.hasNever():
+	case ch.hasNever(), ch.transients != nil:
 	case !ch.broken:
 		ch.defaultInvariant()
 	}

@@ -238,6 +238,10 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	} else {
 		p.program, p.order = ch.lower()
 	}
+	p.program = ch.lowerTransients(p.program)
+	if ld.reporter.list.HasErrors() && !ld.ended {
+		return nil, withoutIgnored(ld.ignore, ld.sorted())
+	}
 	if !ld.ended {
 		// Define the built-in localtime as the global time. Without faults, this cannot fail.
 		p.program, _ = p.program.WithFaults(nil, failure.Spec{})

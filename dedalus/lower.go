@@ -109,6 +109,9 @@ func (ch *checker) lowerRule(id int, c *clause) datalog.Rule {
 		location := lowerTerm(home.args[0], numbers)
 		r.Location = &location
 	}
+	if ch.abridgesNever && c.name == neverName {
+		abridge(&r)
+	}
 	return r
 }
 

@@ -61,6 +61,9 @@ func (ch *checker) arities() {
 			uses = slices.Insert(uses, 0, use{s.span, len(s.columns)})
 		}
 		r.columns, r.first = uses[0].columns, uses[0].span
+		if r.name == neverName && ch.namesEveryNever() {
+			continue
+		}
 		for _, u := range uses[1:] {
 			if u.columns != r.columns {
 				ch.fail(u.span, "arity",
@@ -81,7 +84,7 @@ func (ch *checker) definitions() {
 		defined = append(defined, r.Name)
 	}
 	failed := ch.list.HasErrors()
-	invariant := ch.defined(preName) || ch.defined(postName) || ch.hasNever()
+	invariant := ch.defined(preName) || ch.defined(postName) || ch.hasNever() || ch.transients != nil
 	for _, r := range ch.relations {
 		outcome := r.name == preName || r.name == postName || r.name == neverName && ch.hasNever()
 		switch {
@@ -95,7 +98,7 @@ func (ch *checker) definitions() {
 			if meant := ch.byName[near]; meant != nil && meant.columns == r.columns && ch.schemas[r.name] == nil {
 				ch.fixWith(near, r.rename(near)...)
 			}
-		case ch.syncs(r.name):
+		case ch.syncs(r.name), ch.isTransient(r.name):
 		case ch.isHeader(r.name): // it carries its parts
 		case len(r.reads) == 0 && ch.onlyReplies(r) && nearest.Similar(r.name, ch.readNames()) == "":
 		case len(r.reads) == 0 && !failed && !outcome && (invariant || r.name != goodName && ch.declared[r.name] == nil):

@@ -31,6 +31,8 @@ func (ch *checker) inferTypes() {
 		}
 	}
 	var variables map[string]typeVar
+	var neverHeads [][]side
+	namedNevers := ch.namesEveryNever()
 	for _, c := range ch.clauses {
 		if ch.canceled() {
 			return
@@ -39,7 +41,17 @@ func (ch *checker) inferTypes() {
 		if c.variants == nil || c.leadsVariants() || !c.aggregates() {
 			variables = map[string]typeVar{}
 		}
-		ch.clauseTypes(c, variables)
+		head := ch.clauseTypes(c, variables)
+		if namedNevers && c.name == neverName {
+			neverHeads = append(neverHeads, head)
+			continue
+		}
+		for i, s := range head {
+			ch.columnType(c.name, i, c.cols[i].expr, s)
+		}
+	}
+	if namedNevers {
+		ch.typeNever(neverHeads)
 	}
 }
 
@@ -73,8 +85,16 @@ func (s side) name() string {
 // constantHere holds the note for a constant that determines a type.
 var constantHere = [...]string{datalog.Integer: "an integer here", datalog.Text: "a string here"}
 
-// clauseTypes adds the type constraints of one clause.
-func (ch *checker) clauseTypes(c *clause, variables map[string]typeVar) {
+// columnType adds the constraint that an argument has the type of its column.
+func (ch *checker) columnType(name string, i int, e *expr, s side) {
+	if r := ch.byName[name]; i < r.columns {
+		ch.unify(side{node: r.types[i], known: true, relation: name, column: i, schemas: ch.schemas}, s, e.span)
+	}
+}
+
+// clauseTypes adds the type constraints of one clause, except between its head and the head's relation.
+// It returns the types of the head's columns.
+func (ch *checker) clauseTypes(c *clause, variables map[string]typeVar) (head []side) {
 	term := func(e *expr) side {
 		s := side{evidence: evidence{at: e.span}, term: e}
 		switch e.kind {
@@ -101,13 +121,6 @@ func (ch *checker) clauseTypes(c *clause, variables map[string]typeVar) {
 			e.leaves(func(l *expr) { integer(l, "arithmetic needs an integer here") })
 		}
 	}
-	column := func(name string, i int, e *expr, s side) {
-		r := ch.byName[name]
-		if i >= r.columns {
-			return
-		}
-		ch.unify(side{node: r.types[i], known: true, relation: name, column: i, schemas: ch.schemas}, s, e.span)
-	}
 	for _, k := range c.counts {
 		integer(k.result, "count gives an integer here")
 	}
@@ -121,10 +134,10 @@ func (ch *checker) clauseTypes(c *clause, variables map[string]typeVar) {
 		}
 		for i, arg := range l.atom.args {
 			operands(arg)
-			column(l.atom.name, i, arg, term(arg))
+			ch.columnType(l.atom.name, i, arg, term(arg))
 		}
 	}
-	for i, col := range c.cols {
+	for _, col := range c.cols {
 		operands(col.expr)
 		s := term(col.expr)
 		switch col.aggregate {
@@ -133,8 +146,9 @@ func (ch *checker) clauseTypes(c *clause, variables map[string]typeVar) {
 		case datalog.Sum:
 			integer(col.expr, "sum needs an integer here")
 		}
-		column(c.name, i, col.expr, s)
+		head = append(head, s)
 	}
+	return head
 }
 
 // unify makes two sides the same type, and reports a conflict at the given span.

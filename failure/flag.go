@@ -61,6 +61,19 @@ func parseTuple(k Kind, text string, _ []string) (Fault, error) {
 	return Fault{Kind: k, Node: strings.TrimSpace(tuple), Time: time}, nil
 }
 
+// FindAll applies [Inputs.Find] to a scenario, which can come from a failure model with other inputs.
+func (in *Inputs) FindAll(sc Scenario) (Scenario, error) {
+	faults := make([]Fault, len(sc))
+	for i, f := range sc {
+		found, err := in.Find(f)
+		if err != nil {
+			return nil, err
+		}
+		faults[i] = found
+	}
+	return NewScenario(faults...), nil
+}
+
 // Find completes a parsed fault: it matches its tuple against the inputs, ignoring spaces, and
 // returns it with the input's number and spelling. A fault without a tuple is returned unchanged.
 func (in *Inputs) Find(f Fault) (Fault, error) {

@@ -44,6 +44,12 @@ func (c *completer) beforeBody() {
 		c.relationNames(c.canQueue)
 	case first.Word == "relation" && (len(c.tokens) == 1 || last == ","):
 		c.relationNames(func(name string) bool { return c.declaredColumns(c.d.path, name) == nil })
+	case first.Word == "transient" && (len(c.tokens) == 1 || last == ","):
+		c.relationNames(func(string) bool { return true })
+	case first.Word == "transient" && (len(c.tokens) == 2 || c.previous(2) == ","):
+		c.keywords(0, "within")
+	case first.Word == "transient" && last == "within":
+		c.constants(0)
 	case first.Word == "part" && (len(c.tokens) == 1 || last == "of" && c.previous(2) == ")"):
 		c.relations(false)
 	case first.Word == "part" && last == ")":

@@ -108,6 +108,8 @@ func (q *request) explainRelation(s symbol) string {
 			read = append(read, q.link(o))
 		} else if o.clause.Tokens[0].Value == "queue" {
 			b.WriteString("Queued by `" + oneLine(o.clause.Tokens) + ";`: a node handles one message of the queue per round.\n\n")
+		} else if o.clause.Tokens[0].Value == "transient" {
+			b.WriteString("Checked by `" + oneLine(o.clause.Tokens) + ";`: its tuples must not last.\n\n")
 		}
 	}
 	b.WriteString(explainHead(s))

@@ -31,12 +31,12 @@ func Explain(ctx context.Context, run *eval.Run, space *eval.Space, goals ...Goa
 
 // Violations explains each violated goal. For a missing tuple of post or of a persistent relation,
 // it explains the matching pre tuple, if any, and then the absence. For a tuple of the relation
-// never, it explains why it holds. The roots are in that order; see [Graph.RootsOf].
+// never or of a transient relation, it explains why it holds. The roots are in that order; see [Graph.RootsOf].
 func Violations(ctx context.Context, run *eval.Run, space *eval.Space, violated ...Goal) (*Graph, error) {
 	pre := run.Program().Pre
 	var goals []Goal
 	for _, g := range violated {
-		if pre != datalog.NoRelation && g.Relation != run.Program().Never {
+		if pre != datalog.NoRelation && g.Relation == run.Program().Post {
 			goals = append(goals, goalOf(pre, g.Time, g.Args))
 		}
 		goals = append(goals, g)

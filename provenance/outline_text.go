@@ -40,11 +40,14 @@ func (s *Summary) Cause() string {
 		}
 	}
 	verdict := s.tuple(s.Violated.Fact)
+	conflict := s.Conflict
 	if !s.Violated.Holds {
 		verdict += " fails"
+	} else if s.told().Transient != nil {
+		verdict, conflict = verdict+" still holds", conflict[1:]
 	}
-	if s.shortfall() != "" || len(s.Conflict) != 1 || !s.Conflict[0].Equal(s.Violated.Fact) {
-		verdict += ": " + s.conflictText()
+	if s.shortfall() != "" || len(conflict) > 1 || len(conflict) == 1 && !conflict[0].Equal(s.Violated.Fact) {
+		verdict += ": " + s.conflictText(conflict)
 	}
 	fmt.Fprintf(&b, "time %d  violation: %s\n", s.Violated.Time, verdict)
 	for _, f := range outline.Folds {

@@ -79,6 +79,17 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.LatestHelper:    {"has received messages on that link", "has received no message on that link"},
 	datalog.TurnHelper:      {"passes a test of its order", "fails a test of its order"},
 
+	datalog.CalmHelper:      {"has come", "has not come"},
+	datalog.BeganHelper:     {"has passed", "has not passed"},
+	datalog.SeenHelper:      {"has had a tuple early enough", "has had no tuple early enough"},
+	datalog.AgeHelper:       {"has held for that long", "has not held for that long"},
+	datalog.AgedHelper:      {"had held for that long in the previous round", "had not held for that long in the previous round"},
+	datalog.LastedHelper:    {"has held from EFF to the previous round", "has not held from EFF to the previous round"},
+	datalog.OverdueHelper:   {"is overdue", "is not overdue"},
+	datalog.LateHelper:      {"has an overdue tuple", "has no overdue tuple"},
+	datalog.ExercisedHelper: {"is checked", "is not checked"},
+	datalog.ClearedHelper:   {"is transient", "is not transient"},
+
 	datalog.LeavingHelper:  {"is sent", "is not sent"},
 	datalog.EnclosedHelper: {"is sent with a header", "is not sent with a header"},
 	datalog.HistoryHelper:  {"was sent earlier", "was not sent earlier"},
@@ -157,6 +168,8 @@ func helperSubject(p *datalog.Program, f datalog.Fact) string {
 		return tuple
 	} else if form, ok := nodeSubjects[helper.Purpose]; ok {
 		return fmt.Sprintf(form, show(f.Args[0]))
+	} else if helper.Purpose == datalog.CalmHelper || helper.Purpose == datalog.BeganHelper {
+		return "EFF"
 	} else if helper.Purpose == datalog.RoleHelper {
 		return datalog.FormatTuple(helper.For, f.Args[1:])
 	} else if helper.Purpose == datalog.LeadingHelper {

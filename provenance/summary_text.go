@@ -32,12 +32,12 @@ func listOf(items []string, limit int) string {
 
 // DescribeConflict returns the conflicting tuples as one line.
 func (s *Summary) DescribeConflict() string {
-	return "conflict: " + s.conflictText() + newTimeline(s).cite(Step{Rule: s.Invariant, KeptBy: NoRuleID})
+	return "conflict: " + s.conflictText(s.Conflict) + newTimeline(s).cite(Step{Rule: s.Invariant, KeptBy: NoRuleID})
 }
 
-func (s *Summary) conflictText() string {
+func (s *Summary) conflictText(conflict []Claim) string {
 	var present, absent, parts []string
-	for _, c := range s.Conflict {
+	for _, c := range conflict {
 		text := s.tuple(c.Fact)
 		if c.Time > 0 && c.Time != s.Violated.Time {
 			text += fmt.Sprint("@", c.Time)

@@ -32,6 +32,7 @@ func (u Unseen) Nothing() bool { return len(u.Forgotten) == 0 && len(u.TakenBack
 // findBlindSpots lists the relations that can hide a violation of pre and post before EOT. Other
 // invariants have none: the default one concerns only EOT, and `never` is checked at every time.
 func findBlindSpots(p *datalog.Program, spec failure.Spec) Unseen {
+	p = p.WithoutTransients()
 	if !p.HasInvariant() {
 		return Unseen{}
 	}

@@ -92,12 +92,25 @@ func (j *checker) check(run *eval.Run) Judged {
 func (j *checker) violated(run *eval.Run) []Violation {
 	var out []Violation
 	for _, f := range j.missing(run) {
-		out = append(out, Violation{f, j.nearMisses(run, f)})
+		if t := j.program.TransientOf(f); t != nil {
+			out = append(out, j.overdue(run, f, t))
+		} else {
+			out = append(out, Violation{Fact: f, Instead: j.nearMisses(run, f)})
+		}
 	}
 	for _, f := range j.neverFacts(run.Lineage) {
-		out = append(out, Violation{Fact: run.Fact(f)})
+		out = append(out, Violation{Fact: run.Fact(f), Tuples: run.Unabridged(f)})
 	}
 	return out
+}
+
+// overdue returns the violation of a transient relation, whose tuple of post is missing.
+func (j *checker) overdue(run *eval.Run, post datalog.Fact, t *datalog.Transient) Violation {
+	v := Violation{Fact: post, Tuples: run.Overdue(t, j.eot), Since: max(j.eff, 1)}
+	if t.Bounded {
+		v.Since = v.Tuples[0].Time - t.Within
+	}
+	return v
 }
 
 // neverFacts lists the first occurrence of each `never` tuple, sorted by time and tuple.

@@ -13,15 +13,49 @@ import (
 // Describe returns a human-readable description of the violation.
 func (v Violation) Describe(p *datalog.Program) string {
 	text := func(r datalog.RelID) string { return datalog.FormatTuple(p.Relations[r].Name, v.Args) }
-	switch {
+	switch t := p.TransientOf(v.Fact); {
+	case t != nil:
+		return v.describeOverdue(p, t)
 	case v.Relation == p.Never:
-		return fmt.Sprintf("%s holds at time %d", text(p.Never), v.Time)
+		return fmt.Sprintf("%s holds at time %d", datalog.FormatTuple(p.Relations[p.Never].Name, v.Written()[0].Args), v.Time)
 	case !p.HasInvariant():
 		return text(v.Relation) + " is missing, but holds in the failure-free run"
 	case p.Never != datalog.NoRelation:
 		return fmt.Sprintf("%s holds at time %d, %s does not", text(p.Pre), v.Time, text(p.Post))
 	}
 	return fmt.Sprintf("%s holds, %s does not", text(p.Pre), text(p.Post))
+}
+
+func (v Violation) describeOverdue(p *datalog.Program, t *datalog.Transient) string {
+	first := v.Tuples[0]
+	tuple := datalog.FormatTuple(p.Relations[first.Relation].Name, first.Args)
+	if !t.Bounded {
+		return fmt.Sprintf("%s is transient, but holds from time %d (EFF) to the end of the run", tuple, v.Since)
+	}
+	return fmt.Sprintf("%s is transient within %s, but holds from time %d to %d",
+		tuple, numeral.Count(t.Within, "round"), v.Since, first.Time)
+}
+
+// Written returns the violating tuples as the program writes them. There is at least one.
+func (v Violation) Written() []datalog.Fact {
+	if v.Tuples != nil {
+		return v.Tuples
+	}
+	return []datalog.Fact{v.Fact}
+}
+
+// Defined returns the position of the violated relation, or of its transient declaration.
+func (v Violation) Defined(p *datalog.Program) datalog.Position {
+	if t := p.TransientOf(v.Fact); t != nil {
+		return t.Pos
+	}
+	return p.Defined(v.Relation)
+}
+
+// Final reports whether the violation also exists in every longer run.
+func (v Violation) Final(p *datalog.Program) bool {
+	t := p.TransientOf(v.Fact)
+	return v.Relation == p.Never || t != nil && t.Bounded
 }
 
 // Describe summarizes the verdict in one sentence.
@@ -68,11 +102,19 @@ func (v *Verdict) DescribeSize() string {
 	return fmt.Sprintf("%s (the LDFI paper counts %s)", size, numeral.CountBig(v.Combinations, "combination"))
 }
 
+// Goal returns the tuple whose presence or absence explains the violation.
+func (v Violation) Goal() provenance.Goal {
+	if v.Since > 0 {
+		return provenance.Goal{Fact: v.Tuples[0]}
+	}
+	return provenance.Goal{Fact: v.Fact}
+}
+
 // Goals converts violations to goals for package provenance.
 func Goals(list []Violation) []provenance.Goal {
 	var goals []provenance.Goal
 	for _, v := range list {
-		goals = append(goals, provenance.Goal{Fact: v.Fact})
+		goals = append(goals, v.Goal())
 	}
 	return goals
 }
@@ -84,12 +126,24 @@ func DescribeJudged(p *datalog.Program, eot int) string {
 		return NoInvariant
 	case p.JudgesPersistence():
 		return fmt.Sprintf("persistent relations are checked at time %d only", eot)
-	case !p.HasInvariant():
-		return "never is checked at every time"
-	case p.Never != datalog.NoRelation:
-		return fmt.Sprintf("never is checked at every time, pre and post at time %d only", eot)
 	}
-	return fmt.Sprintf("pre and post are checked at time %d only", eot)
+	var checks []string
+	add := func(subject, verb, when string) {
+		if checks == nil {
+			subject += " " + verb + " checked"
+		}
+		checks = append(checks, subject+" "+when)
+	}
+	if p.Never != datalog.NoRelation {
+		add("never", "is", "at every time")
+	}
+	if p.StatesPrePost() {
+		add("pre and post", "are", fmt.Sprintf("at time %d only", eot))
+	}
+	if p.Transients != nil {
+		add("transient relations", "are", fmt.Sprintf("from EFF to time %d", eot))
+	}
+	return strings.Join(checks, ", ")
 }
 
 // DescribeVacuous explains why the invariant is vacuous in every admissible execution.
@@ -101,6 +155,10 @@ func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
 		return "no persistent relation has a tuple in the failure-free run"
 	case !p.HasInvariant():
 		return "in every admissible execution, each never rule has a premise that matches no tuple"
+	case p.Transients != nil && o != FailureFree && p.StatesPrePost():
+		return "pre is empty in every admissible execution, and no transient relation holds early enough for a violation"
+	case p.Transients != nil && o != FailureFree:
+		return "in no admissible execution does a transient relation hold early enough for a violation"
 	case o == FailureFree:
 		return "no admissible execution has a tuple of pre that is in post in the failure-free run"
 	}
@@ -123,6 +181,8 @@ func (o Outcomes) DescribeOnlyUnderFaults(p *datalog.Program, owed Owed) string 
 	case !p.HasInvariant():
 		return when + "no never rule is exercised in the failure-free run, " +
 			"but one is in another admissible execution."
+	case p.Transients != nil:
+		return when + "no progress property is exercised in the failure-free run, but one is in another admissible execution."
 	case o == FailureFree:
 		return when + "pre shares a tuple with the failure-free run's post only in other admissible executions."
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 	"molly/eval"
@@ -26,6 +27,9 @@ type Horizons struct {
 	// The failure-free run and the symbolic evaluation up to the largest EOT so far; initially nil.
 	free  *eval.Run
 	space *eval.Space
+
+	// The rules for transient relations depend on EFF, so each smaller EFF needs its own evaluation.
+	byEFF map[int]*Horizons
 }
 
 // NewHorizons prepares to verify failure models whose bounds do not exceed those of o.Spec. It uses
@@ -39,13 +43,18 @@ func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 		return nil, err
 	}
 	o.Strategy, o.All = Symbolic, false
+	return newHorizons(p, o)
+}
+
+// newHorizons requires a program whose inputs are bound.
+func newHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 	// The invariant is read at several times, so its relations are derived in every round. SAT
 	// sweeping under o.Spec is sound for smaller models, which admit a subset of its scenarios.
 	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts, SATSweep: o.satSweep(func(*sweeper) {}), Progress: o.growth()})
 	if err != nil {
 		return nil, err
 	}
-	return &Horizons{options: o, largest: o.Spec, eval: ev, group: symmetriesOf(p, o)}, nil
+	return &Horizons{options: o, largest: o.Spec, eval: ev, group: symmetriesOf(p, o), byEFF: map[int]*Horizons{}}, nil
 }
 
 // Verify verifies one failure model. It fails like the function [Verify].
@@ -65,11 +74,33 @@ func (h *Horizons) Verify(ctx context.Context, spec failure.Spec) (*Verdict, err
 	if spec != resized {
 		return nil, fmt.Errorf("%v and %v allow different kinds of faults", spec, h.largest)
 	}
+	h, err := h.forEFF(spec.EFF)
+	if err != nil {
+		return nil, err
+	}
 	o := h.options
 	o.Spec = spec
 	s := startSearch(ctx, &World{program: h.eval.Program(), options: o, eval: h.eval}, o)
 	s.group = h.group
 	return s.finish(h.decide(s))
+}
+
+// forEFF returns the Horizons whose program is right for an EFF. It has the same inputs as h.
+func (h *Horizons) forEFF(eff int) (*Horizons, error) {
+	p := h.eval.Program()
+	if p.Transients == nil || eff == h.largest.EFF {
+		return h, nil
+	}
+	if h.byEFF[eff] == nil {
+		o := h.options
+		o.Spec.EFF = eff
+		other, err := newHorizons(p.WithEFF(eff), o)
+		if err != nil {
+			return nil, err
+		}
+		h.byEFF[eff] = other
+	}
+	return h.byEFF[eff], nil
 }
 
 func (h *Horizons) decide(s *search) error {
@@ -86,14 +117,19 @@ func (h *Horizons) decide(s *search) error {
 	return s.askAll(free)
 }
 
-// ViolatesNever reports whether a scenario derives a `never` tuple. No larger EOT can fix that.
+// ViolatesNever reports whether a scenario derives a `never` tuple, or exceeds the bound of a transient
+// relation. No larger EOT can fix that.
 func (h *Horizons) ViolatesNever(ctx context.Context, spec failure.Spec, sc failure.Scenario) (bool, error) {
-	j := checker{program: h.eval.Program(), eot: spec.EOT}
-	if j.program.Never == datalog.NoRelation {
+	h, err := h.forEFF(spec.EFF)
+	if err != nil {
+		return false, err
+	}
+	j := checker{program: h.eval.Program(), eot: spec.EOT, eff: spec.EFF, expectAll: true}
+	if j.program.Never == datalog.NoRelation && j.program.Transients == nil {
 		return false, nil
 	}
 	run, err := h.eval.Run(ctx, spec, sc)
-	return err == nil && len(j.neverFacts(run.Lineage)) > 0, err
+	return err == nil && slices.ContainsFunc(j.violated(run), func(v Violation) bool { return v.Final(j.program) }), err
 }
 
 // extendTo evaluates the program symbolically at least up to eot. It goes further, if the size

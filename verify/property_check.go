@@ -1,11 +1,13 @@
 package verify
 
 import (
+	"fmt"
 	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/numeral"
 )
 
 // probe is a query for an admissible execution that satisfies a condition.
@@ -114,8 +116,22 @@ func (c *propertyCheck) checkPost(j *checker) {
 	c.occurs.when = func(n *antecedents) []circuit.Lit {
 		return append(slices.Repeat([]circuit.Lit{circuit.False}, n.eot-1), pre(n, true))
 	}
-	c.require(requirement{pos: c.Pos, problem: "its precondition holds in no execution"},
+	c.require(requirement{pos: c.Pos, problem: j.whyVacuous(c.Property)},
 		func(n *antecedents) circuit.Lit { return pre(n, false) })
+}
+
+// whyVacuous describes why the precondition of a property can hold in no execution.
+func (j *checker) whyVacuous(q datalog.Property) string {
+	switch t := q.Transient; {
+	case t == nil:
+		return "its precondition holds in no execution"
+	case t.Bounded && j.eot < max(j.eff, 1)+t.Within:
+		return fmt.Sprintf("the run is too short to exceed %s after EFF, which needs --eot %d",
+			numeral.Count(t.Within, "round"), max(j.eff, 1)+t.Within)
+	case t.Bounded:
+		return fmt.Sprintf("it is empty until time %d in every execution, so it cannot exceed its bound", j.eot-t.Within)
+	}
+	return fmt.Sprintf("it is empty until time %d (EFF) in every execution; raise --eff, or use molly prove", max(j.eff, 1))
 }
 
 // exercise adds a condition for non-vacuity: in some execution, each positive premise of the `never`

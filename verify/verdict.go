@@ -99,6 +99,11 @@ type Violation struct {
 	// Instead lists a few tuples of the run that differ from the missing one in exactly one column,
 	// other than the first.
 	Instead [][]datalog.Value
+	// Tuples has the violating tuples as the program writes them, if Fact has only the name of their
+	// property. That is the case for a transient relation, and if never rules have different columns.
+	Tuples []datalog.Fact
+	// Since is, for a transient relation, the first of the consecutive rounds that count against Tuples[0].
+	Since int
 }
 
 // Warning is a likely mistake in the program, found by evaluation.

@@ -25,7 +25,7 @@ func (l *linter) expiredPostconditions() error {
 		return nil
 	}
 	for _, v := range l.free.Violated {
-		if v.Relation != p.Post {
+		if v.Written()[0].Relation != p.Post {
 			continue
 		}
 		for t := l.setting.Spec.EOT - 1; t >= 1; t-- {

@@ -81,7 +81,7 @@ func (l *linter) vacuousByExemption() (bool, error) {
 // because they also exempt the nodes that are up.
 func (l *linter) vacuousAfterFailure() error {
 	p := l.datalog()
-	if !p.HasInvariant() || l.vacuityFacts.AfterFailure || l.setting.Spec.Crashes == 0 {
+	if !p.StatesPrePost() || l.vacuityFacts.AfterFailure || l.setting.Spec.Crashes == 0 {
 		return nil
 	}
 	fails := dependsOnFailures(p)

@@ -20,7 +20,7 @@ func (l *linter) vacuity() error {
 	}
 	switch {
 	case l.vacuityFacts.Nothing():
-		if p.HasInvariant() {
+		if p.StatesPrePost() {
 			if excused, err := l.vacuousByExemption(); err != nil || excused {
 				return err
 			}
@@ -28,6 +28,10 @@ func (l *linter) vacuity() error {
 		_, width := l.name(about)
 		message := fmt.Sprintf("pre holds in no admissible execution under %v, so the invariant is vacuous", l.setting.Spec)
 		hint := "use `molly explain` to see why a tuple of pre does not hold"
+		if p.Transients != nil {
+			message = fmt.Sprintf("the invariant is vacuous under %v: %s", l.setting.Spec, verify.AllRuns.DescribeVacuous(p))
+			hint = ""
+		}
 		if about == p.Never {
 			message = fmt.Sprintf("no admissible execution under %v satisfies the premises of a rule for never, so the invariant is vacuous", l.setting.Spec)
 			hint = ""
@@ -41,6 +45,9 @@ func (l *linter) vacuity() error {
 		d := l.warning(l.datalog().Defined(about), width, "vacuous",
 			"the invariant does not depend on any message, so message loss cannot affect it")
 		d.Hint = "make post or never depend on a relation derived from a message"
+		if p.Transients != nil {
+			d.Hint = "make a property depend on a relation derived from a message"
+		}
 		l.found = append(l.found, d)
 		return nil
 	}

@@ -13,24 +13,25 @@ import (
 //
 // The words that begin a clause are keywords only before a name, so relations can have these names.
 //
-// Invariant: one of Include, Declare, Stable, Const, Part, Role, Queue, Columns and Head is set;
+// Invariant: one of Include, Declare, Stable, Const, Part, Role, Queue, Transient, Columns and Head is set;
 // the other fields need a Head.
 type Tree struct {
-	Include *Token       `parser:"  'include' @String"`
-	Declare *Declaration `parser:"| (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
-	Stable  []*Name      `parser:"| (?= 'stable' Ident ) 'stable' @@ ( ',' @@ )*"`
-	Const   *Const       `parser:"| (?= 'const' Ident ) @@"`
-	Part    *Part        `parser:"| (?= 'part' Ident ) @@"`
-	Role    *NodeRole    `parser:"| (?= 'role' Ident ) @@"`
-	Queue   []*Name      `parser:"| (?= 'queue' Ident ) 'queue' @@ ( ',' @@ )*"`
-	Columns []*Pattern   `parser:"| (?= 'relation' Ident ) 'relation' @@ ( ',' @@ )*"`
-	May     *Token       `parser:"| ( (?= 'may' Ident ) @'may' )?"`
-	Fault   *Token       `parser:"  ( (?= 'fault' Ident ) @'fault' )?"`
-	Delete  *Token       `parser:"  ( (?= 'delete' Ident ) @'delete' )?"`
-	Head    *Head        `parser:"  ( @@"`
-	More    []*Effect    `parser:"    ( ',' @@ )*"`
-	Limit   *Token       `parser:"    ( 'up' 'to' @( Int | Ident ) 'times' )?"`
-	Body    *Body        `parser:"    ( ':-' @@"`
+	Include   *Token       `parser:"  'include' @String"`
+	Declare   *Declaration `parser:"| (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
+	Stable    []*Name      `parser:"| (?= 'stable' Ident ) 'stable' @@ ( ',' @@ )*"`
+	Const     *Const       `parser:"| (?= 'const' Ident ) @@"`
+	Part      *Part        `parser:"| (?= 'part' Ident ) @@"`
+	Role      *NodeRole    `parser:"| (?= 'role' Ident ) @@"`
+	Queue     []*Name      `parser:"| (?= 'queue' Ident ) 'queue' @@ ( ',' @@ )*"`
+	Transient []*Transient `parser:"| (?= 'transient' Ident ) 'transient' @@ ( ',' @@ )*"`
+	Columns   []*Pattern   `parser:"| (?= 'relation' Ident ) 'relation' @@ ( ',' @@ )*"`
+	May       *Token       `parser:"| ( (?= 'may' Ident ) @'may' )?"`
+	Fault     *Token       `parser:"  ( (?= 'fault' Ident ) @'fault' )?"`
+	Delete    *Token       `parser:"  ( (?= 'delete' Ident ) @'delete' )?"`
+	Head      *Head        `parser:"  ( @@"`
+	More      []*Effect    `parser:"    ( ',' @@ )*"`
+	Limit     *Token       `parser:"    ( 'up' 'to' @( Int | Ident ) 'times' )?"`
+	Body      *Body        `parser:"    ( ':-' @@"`
 	// LastLimit is a Limit that follows the body.
 	LastLimit *Token `parser:"      ( 'up' 'to' @( Int | Ident ) 'times' )? )? )"`
 }

@@ -24,6 +24,7 @@ var openers = []Opener{
 	{Word: "ghost", Follows: RoleStable, List: true, Modifier: true},
 	{Word: "queue", Follows: RoleStable, List: true},
 	{Word: "relation", Follows: RoleStable, List: true},
+	{Word: "transient", Follows: RoleStable, List: true},
 	{Word: "part", Follows: RoleStable},
 	{Word: "may", Follows: RoleHead},
 	{Word: "fault", Follows: RoleHead},

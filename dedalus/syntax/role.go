@@ -9,7 +9,7 @@ const (
 	RoleHead           // the head relation of a rule, a fact or an input
 	RolePremise        // a relation in a positive premise
 	RoleNegated        // a relation under notin
-	RoleStable         // a relation that a stable, persistent, ghost, part, queue or relation clause names
+	RoleStable         // a relation that a stable, persistent, ghost, part, queue, relation or transient clause names
 	RoleVariable       // a variable; in the file that declares it, a constant's name is RoleConstant
 	RoleWildcard       // _
 	RoleAggregate      // count, sum, min, max, or another name in that position
@@ -88,6 +88,8 @@ func (r *reader) contextual(i int) bool {
 		return false
 	case r.Word == "role", r.Word == "queue", r.Word == "relation":
 		return false
+	case r.Word == "transient":
+		return word == "within" && !r.afterWord && list[i-1].Type == Ident
 	case r.Word == "part":
 		return word == "of" && i+1 < len(list) && list[i+1].Type == Ident
 	case r.Modifier:
@@ -123,7 +125,7 @@ func (r *reader) name(i int) Role {
 	switch t := list[i]; {
 	case r.depth > 0 && t.Value != "_" && (r.Word == "relation" || isLabel(list, i)):
 		return RoleColumn
-	case r.Follows == RoleHead && p.Value == "to", keyword == "default":
+	case r.Follows == RoleHead && p.Value == "to", keyword == "default", keyword == "within":
 		return RoleConstant
 	case r.Word == "role", keyword == "at":
 		return RoleNodeSet

@@ -4,6 +4,7 @@ package syntax
 // a syntax error in it.
 var standalone = map[string]func(stuck) (expected, hint string){
 	"part": stuck.inPart, "role": stuck.inRole, "queue": stuck.inQueue, "relation": stuck.inRelation,
+	"transient": stuck.inTransient,
 }
 
 // declaration returns the keyword that begins the clause, if a name follows or could follow it.

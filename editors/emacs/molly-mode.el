@@ -100,7 +100,7 @@ that begins a declaration.")
 (defconst molly--prefixes '("may" "fault" "delete")
   "The words that can precede the head of a clause.")
 
-(defconst molly--declarers `("const" "role" "queue" "part" "relation" ,@molly--modifiers)
+(defconst molly--declarers `("const" "role" "queue" "part" "relation" "transient" ,@molly--modifiers)
   "The words that begin a clause other than a fact or rule.")
 
 (defvar molly--found nil
@@ -172,6 +172,8 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
                    (and (equal name "at") (looking-at molly--after-at))
                    (and (equal name "by") (equal last "synced"))))
           (and body (> depth 0) (equal name "or") (molly--joins-branches last))
+          (and (equal declares "transient") (equal name "within") (> count 1) (not (equal last ","))
+               (looking-at "[ \t]+[A-Za-z0-9_]"))
           (and (equal declares "part") (equal name "of") (looking-at "[ \t]+[A-Za-z_]"))
           (and (or (member last molly--prefixes) (and (equal last ",") (not body)))
                (member name molly--prefixes) (not (member declares molly--declarers))
@@ -187,6 +189,7 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
      ((member declares '("const" "role"))
       (if (= count 1) 'font-lock-constant-face 'font-lock-variable-name-face))
      ((or (and (member declares molly--prefixes) (equal last "to"))
+          (and (equal declares "transient") (equal last "within"))
           (and (member declares molly--modifiers) (equal last "default"))
           (and (member declares molly--modifiers) (equal last "at")
                (looking-at "[ \t\r]*\\(?:[,;/]\\|$\\)\\|[ \t]+synced[ \t]+by")))

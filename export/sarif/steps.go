@@ -36,8 +36,9 @@ func Steps(p *dedalus.Program, x *verify.Judged) []Step {
 	}
 	slices.SortStableFunc(list, func(a, b Step) int { return cmp.Compare(a.Time, b.Time) })
 	for _, v := range x.Violated {
-		at := d.Defined(v.Relation)
-		list = append(list, Step{Kind: ViolationStep, Time: v.Time, Pos: at, Line: p.Line(at), Text: fmt.Sprintf("at %d: %s", v.Time, v.Describe(d)), Decides: true})
+		at := v.Defined(d)
+		time := v.Written()[0].Time
+		list = append(list, Step{Kind: ViolationStep, Time: time, Pos: at, Line: p.Line(at), Text: fmt.Sprintf("at %d: %s", time, v.Describe(d)), Decides: true})
 	}
 	return list
 }

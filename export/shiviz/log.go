@@ -36,11 +36,12 @@ type Note struct {
 func Violations(p *datalog.Program, nodes []string, violated []verify.Violation) []Note {
 	var notes []Note
 	for _, v := range violated {
-		node, _, ok := view.About(nodes, v.Args)
+		first := v.Written()[0]
+		node, _, ok := view.About(nodes, first.Args)
 		if !ok {
 			node = nodes[0]
 		}
-		notes = append(notes, Note{Node: node, Time: v.Time, Text: "violated: " + v.Describe(p)})
+		notes = append(notes, Note{Node: node, Time: first.Time, Text: "violated: " + v.Describe(p)})
 	}
 	return notes
 }

@@ -33,8 +33,12 @@ type Explained struct {
 	Summary *provenance.Summary
 	// Verbose prints every step of the summary with its rule and premises instead of the outline.
 	Verbose bool
+	// Outlook qualifies a violation that is checked at EOT.
+	Outlook verify.Outlook
 	// Against, if not nil, compares the counterexample with a fixed spec.
 	Against *Against
+
+	mayClear bool // nothing has shown that a transient tuple can hold forever
 }
 
 const (
@@ -61,7 +65,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	section("Faults", cmp.Or(strings.Join(faults, "\n"), "none")+"\n")
 	section("Inputs", inputLines(f.Scenario))
 	title, violated := "Violated", violations(s, f.Violated, why.Summary)
-	if s.Program.Never == datalog.NoRelation {
+	if s.Program.Never == datalog.NoRelation && s.Program.Transients == nil {
 		title = fmt.Sprintf("Violated at time %d", s.Spec.EOT)
 	}
 	if why.Summary == nil && why.Unexplained != "" {
@@ -76,7 +80,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())
 	}
-	section("Note", separation(cmp.Or(why.Run, f.Run)))
+	section("Note", separation(cmp.Or(why.Run, f.Run))+outlook(s, f, why))
 	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {
 		diagram, without := view.Terminal(why.Run, why.Reason)
 		if without != "" {
@@ -136,9 +140,13 @@ func violations(s Subject, list []verify.Violation, summary *provenance.Summary)
 		text += "  " + summary.DescribeConflict() + "\n"
 	}
 	var others []string
-	for i, v := range list[1:] {
+	var tuples []datalog.Fact
+	for _, v := range list {
+		tuples = append(tuples, v.Written()...)
+	}
+	for i, v := range tuples[1:] {
 		if len(strings.Join(others, ", ")) > listWidth*2/3 {
-			others = append(others, fmt.Sprintf("and %d more", len(list)-1-i))
+			others = append(others, fmt.Sprintf("and %d more", len(tuples)-1-i))
 			break
 		}
 		others = append(others, s.tuple(v.Relation, v.Args))

@@ -37,9 +37,10 @@ func Found(s Subject, p *dedalus.Program, f verify.Finding) dedalus.Diagnostic {
 	if len(f.Violated) == 0 {
 		return d
 	}
-	d.Pos = s.Program.Defined(f.Violated[0].Relation)
+	first := f.Violated[0]
+	d.Pos = first.Defined(s.Program)
 	d.Line = p.Line(d.Pos)
-	if f.Violated[0].Relation == s.Program.Post && s.Program.HasInvariant() {
+	if first.Written()[0].Relation == s.Program.Post && s.Program.HasInvariant() {
 		if at := s.Program.Defined(s.Program.Pre); at.IsValid() {
 			d.Notes = []dedalus.Note{{Pos: at, Text: "precondition defined here", Line: p.Line(at)}}
 		}

@@ -100,8 +100,9 @@ func (p *printer) fate(s Subject, c verify.Hypothesis) string {
 	const listed = 3
 	var lines []string
 	for _, v := range c.Violated {
-		tuple := s.tuple(v.Relation, v.Args)
-		if v.Relation == s.Program.Never {
+		first := v.Written()[0]
+		tuple := s.tuple(first.Relation, first.Args)
+		if v.Relation == s.Program.Never || v.Tuples != nil {
 			lines = append(lines, tuple+" holds")
 		} else {
 			lines = append(lines, "no "+tuple)

@@ -10,12 +10,12 @@ import (
 
 // invariant writes pre and post at EOT.
 func (r *runText) invariant() {
-	if !r.Program.HasInvariant() {
+	if !r.Program.StatesPrePost() {
 		return
 	}
 	r.section(fmt.Sprintf("Invariant at time %d", r.Spec.EOT))
 	w := r.newTable("tuple", "pre", "post")
-	pre, post := r.run.History(r.Program.Pre, r.Spec.EOT), r.run.History(r.Program.Post, r.Spec.EOT)
+	pre, post := r.run.Outcomes(r.Program.Pre), r.run.Outcomes(r.Program.Post)
 	for len(pre)+len(post) > 0 {
 		tuple, inPre, inPost := next(&pre, &post)
 		w.AppendRow([]any{datalog.FormatArgs(tuple), cross(inPre), cross(inPost)})
@@ -81,6 +81,8 @@ func (r *runText) whyVacuous() string {
 		return "every never rule has a premise that matches no tuple"
 	case r.Outcomes == verify.FailureFree:
 		return "no tuple of pre is in post in the failure-free run"
+	case r.Program.Transients != nil:
+		return "no progress property is exercised"
 	}
 	return "pre is empty"
 }

@@ -25,7 +25,7 @@ func Listed(w io.Writer, style Style, s Subject, number int, f verify.Finding, g
 	for _, words := range p.faults(f.Scenario) {
 		p.printf("  %s\n", words)
 	}
-	if s.Program.Never == datalog.NoRelation {
+	if s.Program.Never == datalog.NoRelation && s.Program.Transients == nil {
 		p.printf("  At time %d\n", s.Spec.EOT)
 	} else {
 		p.printf("  Violated\n")

@@ -13,7 +13,7 @@ import (
 // headline.
 func (p *printer) properties(s Subject, r Search) {
 	if len(r.Properties) < 2 && len(r.PropertiesWith(verify.StatusVacuous)) == 0 && len(s.Program.Claims()) == 0 ||
-		len(r.Properties) == 1 && r.Vacuous && (s.Program.HasInvariant() || r.Trivial != nil) {
+		len(r.Properties) == 1 && r.Vacuous && (s.Program.StatesPrePost() || r.Trivial != nil) {
 		return
 	}
 	heading := ""

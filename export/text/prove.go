@@ -119,12 +119,19 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 		bounds += fmt.Sprintf(" with EOT − max(EFF, 1) ≥ %d", recovery)
 	}
 	switch {
-	case program.HasInvariant() && o.Outcomes == verify.FailureFree:
+	case program.StatesPrePost() && o.Outcomes == verify.FailureFree:
 		p.printf("  pre and post, restricted to the failure-free outcomes: %s\n", bounds)
-	case program.HasInvariant():
+	case program.StatesPrePost():
 		p.printf("  pre and post: %s\n", bounds)
 	case program.JudgesPersistence() && len(program.Persistent) > 0:
 		p.printf("  persistent tuples of the failure-free run: %s\n", bounds)
+	}
+	for _, t := range program.Transients {
+		if t.Bounded {
+			p.printf("  %s: for every EOT and EFF\n", program.FormatTransient(&t))
+		} else {
+			p.printf("  %s: %s\n", program.FormatTransient(&t), bounds)
+		}
 	}
 	if len(o.Caps) > 0 {
 		p.printf("  %s executions that exceed the cap %v, and progress\n", p.Paint(Doubt, "Not covered:"), o.Caps)
@@ -182,7 +189,7 @@ func (p *printer) proved(s Subject, r Proof) {
 	p.notCovered(tolerance.NotProved(s.Program, r.Options.Spec, r.Options.Nodes))
 	p.section("Properties")
 	for _, q := range r.Properties {
-		name := string(q.Kind)
+		name := string(q.Keyword())
 		if q.Named() {
 			name += fmt.Sprintf(" %q", q.Name)
 		}
@@ -195,8 +202,15 @@ func (p *printer) proved(s Subject, r Proof) {
 			p.printf("  %s: holds; %s\n", name, verify.NeverTogether)
 		case q.Trivial != nil:
 			p.printf("  %s: %s %s (%s)\n", name, p.Paint(Doubt, "VACUOUS:"), q.Trivial.Describe("it"), q.Trivial.Pos.Short())
+		case q.Reached && q.Transient != nil && !q.Transient.Bounded:
+			p.printf("  %s: holds within %s, the least bound\n", name, numeral.Count(q.Within, "round"))
+			if q.Slowest != nil && q.Within < r.Recovery {
+				p.printf("    %s\n", s.witnessCommand(q.Slowest))
+			}
 		case q.Reached:
 			p.printf("  %s: holds, non-vacuous\n", name)
+		case q.Transient != nil:
+			p.printf("  %s: %s the relation is empty in every covered execution\n", name, p.Paint(Doubt, "VACUOUS:"))
 		case q.Kind == datalog.SometimesProperty:
 			p.printf("  %s: %s in every covered execution\n", name, p.Paint(Bad, "UNREACHABLE"))
 		case q.Kind == datalog.NeverProperty:
@@ -216,12 +230,15 @@ func (p *printer) proved(s Subject, r Proof) {
 func (p *printer) refuted(s Subject, r Proof) {
 	w := r.Witness
 	p.printf("%s: %s ", p.Paint(Bad, "counterexample"), s.Name())
-	if w.Loop.To == 0 {
-		p.printf("violates a never rule under %v\n", w.Spec)
-	} else {
+	switch {
+	case w.Loop.To > 0:
 		p.printf("can violate its invariant arbitrarily long after message faults stop\n")
-		p.printf("\nThis run has the same state at times %d and %d, so no recovery time is enough:\n  %s\n",
-			w.Loop.From, w.Loop.To, s.witnessCommand(w))
+		p.printf("\nThis run has the same state at times %d and %d, so %s:\n  %s\n",
+			w.Loop.From, w.Loop.To, consequenceOfLoop(s.Program, r), s.witnessCommand(w))
+	case slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Relation == s.Program.Never }):
+		p.printf("violates a never rule under %v\n", w.Spec)
+	default:
+		p.printf("exceeds the bound of a transient relation under %v\n", w.Spec)
 	}
 	if v := r.Minimized; v != nil && v.Complete {
 		p.printf("\nA minimal counterexample under %v follows.\n", w.Spec)
@@ -240,6 +257,18 @@ func (p *printer) refuted(s Subject, r Proof) {
 	if w.Loop.To > 0 && slices.ContainsFunc(w.Scenario.Crashes(), func(f failure.Fault) bool { return f.Time >= w.Loop.To }) {
 		p.printf("\n%s a node crashes shortly before EOT. To allow time to recover from crashes too, use --settle.\n", note)
 	}
+}
+
+// consequenceOfLoop states what follows if the loop of a counterexample is repeated.
+func consequenceOfLoop(program *datalog.Program, r Proof) string {
+	switch first := r.Witness.Violated[0]; {
+	case program.TransientOf(first.Fact) != nil:
+		stuck := first.Tuples[0]
+		return datalog.FormatTuple(program.Relations[stuck.Relation].Name, stuck.Args) + " can hold forever"
+	case r.Why.Outlook.LateInput != nil:
+		return "an input can always come just before the end"
+	}
+	return "no recovery time is enough"
 }
 
 func (p *printer) unproved(s Subject, r Proof) {

@@ -69,6 +69,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		p.printf("No invariant is stated, so the default applies: persistent tuples of the failure-free run must hold.\n")
 		room--
 	}
+	why.mayClear = true
 	p.finding(s, r.Findings[0], why, room)
 	p.printf("%s", table.String())
 	p.printf("\n%s\n", effort(r))
@@ -110,6 +111,7 @@ func (p *printer) certified(s Subject, r Search) {
 	p.printf("  %s\n", r.DescribeSize())
 	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.DescribeOn(r.Nodes))
 	p.covered(s, r)
+	p.lateTransients(s.Program, r.Spec)
 	p.queueAssumptions(s.Program)
 	p.notCovered(tolerance.NotCovered(s.Program, r.Spec, r.Nodes))
 	input, rounds := "this input", "in synchronous rounds"
@@ -190,6 +192,10 @@ func (p *printer) covered(s Subject, r Search) {
 	case r.Owed.OnlyUnderFaults():
 		p.printf("  %s\n", s.onlyUnderFaults(r.Owed))
 		p.printf("  Example: %s\n", s.Command("run", r.Owed.First))
+	case r.Owed.UnderFaults && s.Program.Transients != nil:
+		p.printf("  Non-vacuous: a progress property is exercised in at least one execution %s.\n", with)
+	case s.Program.Transients != nil:
+		p.printf("  %s no progress property is exercised in an execution %s.\n", p.Paint(Doubt, "Note:"), with)
 	case r.Owed.UnderFaults && s.Program.HasInvariant():
 		p.printf("  Non-vacuous: pre holds in at least one execution %s.\n", with)
 	case r.Owed.UnderFaults && !s.Program.JudgesPersistence():

@@ -30,13 +30,13 @@ type Fact struct {
 
 // Violations are the tuples that must hold at EOT and do not, and those that must never hold and do.
 type Violations struct {
-	// tuples in pre but not in post, and tuples of never; without an invariant, the missing tuples
-	// of persistent relations
+	// tuples in pre but not in post, tuples of never, and tuples of transient relations that hold too
+	// long; without an invariant, the missing tuples of persistent relations
 	Violated []Tuple `json:"violated"`
 	// relation of each violated tuple, unless the invariant is only pre and post
 	ViolatedRelations []string `json:"violated_relations,omitempty"`
-	// if the program defines never, the time of each violation: EOT, or the first time of a never
-	// tuple
+	// if the program has never or a transient relation, the time of each violation: EOT, the first
+	// time of a never tuple, or the first round beyond the bound of a transient relation
 	ViolatedTimes []int `json:"violated_times,omitempty"`
 	// for each violated tuple, up to three tuples that hold instead, at the same location and with
 	// one different column; omitted if there are none
@@ -46,18 +46,22 @@ type Violations struct {
 // NewViolations returns the violations of a run of p.
 func NewViolations(p *datalog.Program, list []verify.Violation) Violations {
 	j := Violations{Violated: []Tuple{}}
-	instead, some := make([][]Tuple, len(list)), false
-	for i, v := range list {
-		j.Violated = append(j.Violated, v.Args)
-		if !p.HasInvariant() || p.Never != datalog.NoRelation {
-			j.ViolatedRelations = append(j.ViolatedRelations, p.Relations[v.Relation].Name)
-		}
-		if p.Never != datalog.NoRelation {
-			j.ViolatedTimes = append(j.ViolatedTimes, v.Time)
-		}
-		instead[i] = []Tuple{}
-		for _, tuple := range v.Instead {
-			instead[i], some = append(instead[i], tuple), true
+	var instead [][]Tuple
+	some, timed := false, p.Never != datalog.NoRelation || p.Transients != nil
+	for _, v := range list {
+		for _, f := range v.Written() {
+			j.Violated = append(j.Violated, f.Args)
+			if !p.HasInvariant() || timed {
+				j.ViolatedRelations = append(j.ViolatedRelations, p.Relations[f.Relation].Name)
+			}
+			if timed {
+				j.ViolatedTimes = append(j.ViolatedTimes, f.Time)
+			}
+			found := []Tuple{}
+			for _, tuple := range v.Instead {
+				found, some = append(found, tuple), true
+			}
+			instead = append(instead, found)
 		}
 	}
 	if some {

@@ -20,7 +20,7 @@ type PropertyVerdict struct {
 
 func newProperties(v *verify.Verdict) (list []PropertyVerdict) {
 	for _, q := range v.Properties {
-		out := PropertyVerdict{Name: q.Name, Kind: q.Kind, Status: q.Status, Time: q.Time, Reason: q.Reason, Note: q.Note}
+		out := PropertyVerdict{Name: q.Name, Kind: q.Keyword(), Status: q.Status, Time: q.Time, Reason: q.Reason, Note: q.Note}
 		if q.Time > 0 {
 			out.Scenario = new(q.Scenario.Faults())
 		}

@@ -32,6 +32,8 @@ type Prove struct {
 	Caps        string   `json:"caps,omitempty"`
 	Vacuous     []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
 	Unreachable []string `json:"unreachable_claims,omitempty"` // reachability claims that no execution satisfies
+	// if proved, for each transient relation without a declared bound, the least K for which within K holds
+	Within map[string]int `json:"within,omitempty"`
 	// the violation that prove found or, if proved with K > 0, a violation K−1 rounds after EFF; if unknown, a
 	// violation of pre and post under the directive's bounds
 	Witness *ProofWitness `json:"witness,omitempty"`
@@ -76,6 +78,7 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 	if r.Verdict == prove.Proved {
 		out.NotCovered = tolerance.NotProved(p, o.Spec, o.Nodes)
 		out.Recovery = &r.Recovery
+		out.Within = leastBounds(r)
 		if showProof {
 			out.Proof = r.Invariant.Formulas()
 		}
@@ -90,6 +93,16 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 		out.Counterexample = newCounterexample(p, minimized.Findings[0].Scenario, minimized.Findings[0].Violated)
 	}
 	return out
+}
+
+func leastBounds(r *prove.Result) map[string]int {
+	bounds := map[string]int{}
+	for _, q := range r.Properties {
+		if q.Transient != nil && !q.Transient.Bounded {
+			bounds[q.Name] = q.Within
+		}
+	}
+	return bounds
 }
 
 // ValidProof returns the result for a valid certificate from molly prove.

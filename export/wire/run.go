@@ -89,7 +89,7 @@ func NewRun(ctx context.Context, p *datalog.Program, nodes []string, x *verify.J
 	for _, m := range view.Messages(x.Run) {
 		out.Messages = append(out.Messages, Message{p.SourceName(m.Relation), m.From, m.To, m.Sent, m.Arrived, m.Args, arrivals(x.Run, m)})
 	}
-	if p.HasInvariant() {
+	if p.StatesPrePost() {
 		out.Pre, out.Post = atEnd(x.Run, p.Pre), atEnd(x.Run, p.Post)
 	}
 	return out, context.Cause(ctx)
@@ -149,7 +149,7 @@ func changes(ctx context.Context, p *datalog.Program, run *eval.Run, view eval.V
 // atEnd lists a relation's tuples at EOT.
 func atEnd(run *eval.Run, r datalog.RelID) []Tuple {
 	list := []Tuple{}
-	for _, h := range run.History(r, run.EOT()) {
+	for _, h := range run.Outcomes(r) {
 		list = append(list, h.Tuple)
 	}
 	return list

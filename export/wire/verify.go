@@ -40,12 +40,15 @@ type Verify struct {
 	Groups         *int            `json:"groups,omitempty"` // with --group: the number of groups of symmetric counterexamples, one per earlier line
 	// how the counterexample violates the invariant; omitted with --all
 	Cause *Cause `json:"cause,omitempty"`
+	// how the counterexample depends on the end of the run or on unfair choices, if it does
+	Outlook *Outlook `json:"outlook,omitempty"`
 	// Against is present with --against and a counterexample.
 	Against *Against `json:"against,omitempty"`
 	// if a search with --all is incomplete, all minimal counterexamples with fewer faults than this
 	// are listed
 	AllBelow *int `json:"all_below,omitempty"`
-	// when the invariant was checked: "end" (at EOT), "every time" (for never rules), or "both"
+	// when the invariant was checked: "end" (at EOT), "every time" (for never rules), or "both";
+	// transient relations count as checked at EOT
 	JudgedAt string `json:"judged_at"`
 	// possible transient violations that a check at EOT misses
 	Unseen *Unseen `json:"unseen,omitempty"`
@@ -72,6 +75,31 @@ type Verify struct {
 type Counterexample struct {
 	failure.Faults
 	Violations
+}
+
+// Outlook qualifies a violation of pre and post, or of a transient relation.
+type Outlook struct {
+	// the least EOT from which the same scenario satisfies the invariant
+	Clears int `json:"clears,omitempty"`
+	// an input after EFF that the violation needs, if a longer run clears the violation
+	LateInput string `json:"late_input,omitempty"`
+	// an option of choose or may that is passed over repeatedly, and would clear a transient tuple
+	Starved string `json:"starved,omitempty"`
+}
+
+// NewOutlook returns nil if there is nothing to report.
+func NewOutlook(o verify.Outlook) *Outlook {
+	if o == (verify.Outlook{}) {
+		return nil
+	}
+	out := &Outlook{Clears: o.Clears}
+	if o.LateInput != nil {
+		out.LateInput = o.LateInput.String()
+	}
+	if o.Starved != nil {
+		out.Starved = o.Starved.String()
+	}
+	return out
 }
 
 // Listed is one line of molly verify --all: the next minimal counterexample in preference order.

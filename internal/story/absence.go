@@ -28,16 +28,16 @@ func (t *teller) lack(pattern datalog.Fact, depth int) []Cause {
 		return nil
 	}
 	r, since := &reads{}, 0
-	fleeting := depth == 0 && (t.isView(relation) || !t.story.Violated.Holds)
+	fleeting := depth == 0 && (t.isView(relation) || t.progress())
 	if f, held := t.lastHeld(pattern); held && t.isSource(relation) && (t.stored[relation] || fleeting) {
 		since = t.run.Time(f)
 		if s := t.loss(f); s != nil && (t.stored[relation] || len(t.readsOf(s).causes) > 0) {
 			r.add(Cause{Step: s})
-		} else if s != nil && !t.story.Violated.Holds { // it holds for a moment, and no rule persists it
+		} else if s != nil && t.progress() { // it holds for a moment, and no rule persists it
 			r.add(Cause{Step: t.include(s)})
 			t.link(&s.Causes, Cause{Step: t.gain(f)})
 		}
-		if t.story.Violated.Holds && r.causes != nil { // for safety, it does not matter why it stays away
+		if !t.progress() && r.causes != nil { // for safety, it does not matter why it stays away
 			return r.causes
 		}
 	}
@@ -99,7 +99,7 @@ func (t *teller) blocked(pattern datalog.Fact, depth int) []Cause {
 		if g == nil || !ok || len(b.failed) > 1 || t.location(b) == "" || t.derives(head, b) {
 			continue
 		}
-		if !t.story.Violated.Holds {
+		if t.progress() {
 			g = t.earliest(g)
 			head = at(head, head.Time+g.attempt.time-b.time)
 		}
@@ -156,10 +156,10 @@ func (t *teller) unchanged(stored *Step, time int, early bool) []Cause {
 	}
 	var last *miss
 	for _, m := range t.misses(t.coneOf(at(stored.Tuple, time), true), 0, time) {
-		if t.story.Violated.Holds && m.guard != nil && m.guard.Kind == datalog.Positive && t.sent[m.guard.Tuple.Relation] {
+		if !t.progress() && m.guard != nil && m.guard.Kind == datalog.Positive && t.sent[m.guard.Tuple.Relation] {
 			continue // the rule merely waits for another message
 		}
-		progress := m.time > stored.Time && !t.story.Violated.Holds
+		progress := m.time > stored.Time && t.progress()
 		narrowly := m.time > stored.Time && m.trigger.selected && m.guard != nil && m.guard.Kind == datalog.Comparison
 		overlooked := (early || m.time > stored.Time) && t.overlooked(m.trigger)
 		if (progress || narrowly || overlooked) && (last == nil || last.time <= stored.Time) {
@@ -191,8 +191,12 @@ func (t *teller) overlooked(m *Step) bool {
 
 // unwritten explains why no message after some time makes a node derive a pattern. It follows the
 // messages that would be needed back to their senders.
-func (t *teller) unwritten(pattern datalog.Fact, since, depth int) (causes []Cause) {
-	c := t.coneOf(pattern, false)
+func (t *teller) unwritten(pattern datalog.Fact, since, depth int) []Cause {
+	return t.unchangedBy(t.coneOf(pattern, false), pattern, since, depth)
+}
+
+// unchangedBy is unwritten for the rules of any cone, such as those that could remove a tuple.
+func (t *teller) unchangedBy(c *cone, pattern datalog.Fact, since, depth int) (causes []Cause) {
 	for _, m := range t.misses(c, since, pattern.Time) {
 		if m.guard == nil {
 			continue
@@ -210,7 +214,7 @@ func (t *teller) unwritten(pattern datalog.Fact, since, depth int) (causes []Cau
 		}
 		if t.sent[relation] && !c.passed[relation] && t.ask(wanted, depth+1) {
 			causes = append(causes, t.unwritten(wanted, since, depth+1)...)
-			if _, arrived := c.passed[relation]; !arrived && !t.story.Violated.Holds {
+			if _, arrived := c.passed[relation]; !arrived && t.progress() {
 				causes = append(causes, t.blocked(wanted, depth+1)...)
 			}
 		}
@@ -222,7 +226,7 @@ func (t *teller) unwritten(pattern datalog.Fact, since, depth int) (causes []Cau
 // is, or a count stays too low.
 func (t *teller) deepen(refusal *Step, depth int) {
 	var causes []Cause
-	progress := !t.story.Violated.Holds
+	progress := t.progress()
 	if g := refusal.Guard; g.Counted != datalog.NoRelation && (progress || depth == 0) {
 		causes = t.moreOf(g, depth+1)
 	}

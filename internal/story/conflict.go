@@ -12,7 +12,10 @@ import (
 func (t *teller) findConflict() {
 	violated := t.story.Violated
 	seen := map[eval.FactID]bool{}
-	switch {
+	switch declared := t.program.TransientNamed(t.program.Relations[violated.Relation].Name); {
+	case declared != nil && violated.Holds:
+		t.story.Transient = declared
+		t.unfoldWait(t.find(violated.Fact)[0], seen)
 	case violated.Relation == t.program.Never:
 		for _, f := range t.find(violated.Fact) {
 			t.unfold(f, seen)
@@ -29,6 +32,37 @@ func (t *teller) claim(f datalog.Fact, holds bool) {
 	known := slices.ContainsFunc(t.story.Conflict, func(c Claim) bool { return c.Equal(f) })
 	if !known && t.isSource(f.Relation) {
 		t.story.Conflict = append(t.story.Conflict, Claim{Fact: f, Holds: holds})
+	}
+}
+
+// progress reports whether the violation is that something does not happen.
+func (t *teller) progress() bool { return !t.story.Violated.Holds || t.story.Transient != nil }
+
+// unfoldWait adds a tuple that holds for too long to the conflict. If rules derive it in every round,
+// it adds the stored tuples and the absences on which they rest.
+func (t *teller) unfoldWait(f eval.FactID, seen map[eval.FactID]bool) {
+	fact := t.run.Fact(f)
+	if seen[f] || t.constant[fact.Relation] && fact.Relation != t.story.Violated.Relation || t.program.BuiltIn(fact.Relation) {
+		return
+	}
+	seen[f] = true
+	d := t.derive(f)
+	view := d != nil && d.rule.Timing == datalog.Deductive && !t.stored[fact.Relation]
+	if !view || fact.Relation == t.story.Violated.Relation {
+		t.claim(fact, true)
+	}
+	if !view {
+		return
+	}
+	for _, b := range d.winners {
+		for _, p := range b.premises {
+			t.unfoldWait(p, seen)
+		}
+		for _, pattern := range b.negated() {
+			if !t.constant[pattern.Relation] && !t.program.BuiltIn(pattern.Relation) {
+				t.claim(pattern, false)
+			}
+		}
 	}
 }
 
@@ -157,8 +191,14 @@ func (t *teller) explainConflict() {
 	}
 	for i := range conflict {
 		if c := &conflict[i]; c.Holds && t.stored[c.Relation] && !t.onlyGrows(c.Relation) && len(c.Causes) == 1 {
-			for _, cause := range t.unchanged(c.Causes[0].Step, c.Time, true) {
+			stored := c.Causes[0].Step
+			causes := t.unchanged(stored, c.Time, true)
+			if causes == nil && t.story.Transient != nil {
+				causes = t.unchangedBy(t.coneOf(c.Fact, true), c.Fact, stored.Time, 0)
+			}
+			for _, cause := range causes {
 				t.link(&c.Causes, cause)
+				cause.essential = cause.essential || t.story.Transient != nil
 			}
 		}
 	}

@@ -107,8 +107,10 @@ type Claim struct {
 
 // Story is the explanation of a violation.
 type Story struct {
-	Run       *eval.Run
-	Violated  Claim          // the tuple of never that holds, or the required tuple that does not
+	Run      *eval.Run
+	Violated Claim // the tuple of never or of a transient relation, or the required tuple that is missing
+	// Transient is the declaration that Violated violates, or nil.
+	Transient *datalog.Transient
 	Conflict  []Claim        // the tuples that together violate the invariant
 	Invariant *datalog.Rule  // the rule that reads the conflict, or nil
 	Crashes   []datalog.Fact // the tuples of crash that are part of the conflict
@@ -160,8 +162,8 @@ func newTeller(ctx context.Context, run *eval.Run) *teller {
 	return t
 }
 
-// Tell explains a violation: a tuple of never that holds in the run, or a required tuple that does
-// not. It costs at most one concrete run per fault. The error is the context's.
+// Tell explains a violation: a tuple of never or of a transient relation that holds in the run, or a
+// required tuple that does not. It costs at most one concrete run per fault. The error is the context's.
 func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, error) {
 	t := newTeller(ctx, run)
 	s := t.story

@@ -319,6 +319,9 @@ func (w Wording) claim(c Claim) (text string, nodes []string) {
 
 // invariant returns the quoted name of the violated invariant, or "".
 func (w Wording) invariant() string {
+	if t := w.Transient; t != nil {
+		return w.Word(" of", "") + " “" + w.Run.Program().FormatTransient(t) + "”"
+	}
 	for _, property := range w.Run.Program().Invariants() {
 		if property.Named() && (property.Kind == datalog.NeverProperty) == w.Violated.Holds && property.Has(w.Violated.Args) {
 			if w.Violated.Holds {

@@ -224,7 +224,7 @@ func longRun(spec failure.Spec) int { return 4*spec.EOT + 40 }
 func (c *check) confirm(ctx context.Context, spec failure.Spec, sc failure.Scenario, violated []verify.Violation) (Outcome, error) {
 	broken := Outcome{Verdict: Breaks, Spec: spec, Scenario: sc, Violated: violated}
 	broken.Spec.Inputs, broken.Spec.CrashUntil = nil, c.options.Spec.CrashUntil
-	if slices.ContainsFunc(violated, func(v verify.Violation) bool { return v.Relation == c.program.Never }) {
+	if slices.ContainsFunc(violated, func(v verify.Violation) bool { return v.Final(c.program) }) {
 		return broken, nil
 	}
 	broken.Lasts = longRun(spec)
@@ -251,17 +251,14 @@ func (c *check) replay(ctx context.Context, spec failure.Spec, sc failure.Scenar
 	}
 	o.Spec = spec
 	o.Spec.Inputs = p.Choices()
-	faults := slices.Clone(sc)
-	for i, f := range faults {
-		if faults[i], err = o.Spec.Inputs.Find(f); err != nil {
-			return nil, err
-		}
+	if sc, err = o.Spec.Inputs.FindAll(sc); err != nil {
+		return nil, err
 	}
 	world, err := verify.NewSearchWorld(p, o)
 	if err != nil {
 		return nil, err
 	}
-	return world.Judge(ctx, failure.NewScenario(faults...))
+	return world.Judge(ctx, sc)
 }
 
 // prove attempts a proof in which crashes stop with the other faults. It limits the work instead of

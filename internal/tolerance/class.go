@@ -12,12 +12,14 @@ import (
 	"molly/verify"
 )
 
-// Classify splits the named invariants into safety and progress. A never rule is safety. Specs write
-// both classes with pre and post, so such an invariant is safety if runs of the failure model satisfy
-// it, none satisfies it late, and no run without faults violates it temporarily.
+// Classify splits the named invariants into safety and progress. A never rule is safety, and a transient
+// relation is progress. Specs write both classes with pre and post, so such an invariant is safety if runs
+// of the failure model satisfy it, none satisfies it late, and no run without faults violates it temporarily.
 func Classify(ctx context.Context, p *datalog.Program, o verify.Options) (safety, progress []string, err error) {
 	o.Spec.Inputs = nil
-	undecided := slices.DeleteFunc(p.Invariants(), func(q datalog.Property) bool { return q.Kind != datalog.PostProperty })
+	undecided := slices.DeleteFunc(p.Invariants(), func(q datalog.Property) bool {
+		return q.Keyword() != datalog.PostProperty
+	})
 	quiet := faultless(o.Spec)
 	quiet.EFF = 0
 	// The last model has the violations that outlast EOT, but may be too large for all inputs.

@@ -161,7 +161,7 @@ func hint(p *datalog.Program, row *Row) string {
 		return "The spec has no stable relation, so a restart loses all state."
 	}
 	for _, crash := range broken.Scenario.Crashes() {
-		if p.Crash == datalog.NoRelation && slices.Contains(broken.Violated[0].Args, datalog.String(crash.Node)) {
+		if p.Crash == datalog.NoRelation && slices.Contains(broken.Violated[0].Written()[0].Args, datalog.String(crash.Node)) {
 			return "No rule reads crash, so the invariant does not exempt the crashed node " + crash.Node + "."
 		}
 	}

@@ -43,7 +43,10 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 	if p.HasUnsynced() {
 		return nil, errors.New("asynchronous nodes do not lose unsynced writes, so `synced by` is not supported: use molly verify")
 	}
-	p = p.WithoutPartChecks().GhostsAsStable()
+	if p.Transients != nil && o.Unchecked == "" {
+		o.Unchecked = "asynchronous runs have no EFF, so transient relations are not checked: use molly verify or molly prove"
+	}
+	p = p.WithoutTransients().WithoutPartChecks().GhostsAsStable()
 	t := &target{program: p, nodes: nodes, options: o}
 	first, err := t.newStepper()
 	if err != nil {

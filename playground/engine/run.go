@@ -88,7 +88,7 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 		Holds: len(ran.Violated) == 0, Vacuous: ran.Vacuous, Violated: []Goal{}, Nodes: map[string]string{},
 	}
 	for _, v := range ran.Violated {
-		out.Violated = append(out.Violated, Goal{v.Describe(q.Datalog()), q.Datalog().FormatFact(v.Fact)})
+		out.Violated = append(out.Violated, Goal{v.Describe(q.Datalog()), q.Datalog().FormatFact(v.Goal().Fact)})
 	}
 	for _, n := range q.Nodes {
 		out.Nodes[n] = datalog.FormatArgs([]datalog.Value{datalog.String(n)})
@@ -156,7 +156,7 @@ func postLineage(ctx context.Context, q *molly.Question, ran *molly.Execution) (
 		return nil, nil
 	}
 	var goals []provenance.Goal
-	for _, h := range ran.Run.History(p.Post, q.Spec.EOT) {
+	for _, h := range ran.Run.Outcomes(p.Post) {
 		goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Args: slices.Clone(h.Tuple), Time: q.Spec.EOT}})
 	}
 	if goals == nil {

@@ -3,6 +3,7 @@ package prove
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"molly/datalog"
@@ -43,7 +44,7 @@ func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
 		return nil, v != nil && v.Kind == verify.Certified
 	}
 	if p.Never != datalog.NoRelation {
-		safety := *p
+		safety := *p.WithoutTransients()
 		safety.Pre, safety.Post = datalog.NoRelation, datalog.NoRelation
 		var w *Witness
 		if o.SearchEOT > 0 {
@@ -62,7 +63,9 @@ func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
 	}
 	if o.SearchEOT > 0 && (p.HasInvariant() || p.JudgesPersistence()) {
 		r.Witness, _ = find(p, o.SearchEOT, o.SearchEFF, 20*searchFacts)
-		if r.Witness != nil {
+		if r.Witness != nil && slices.ContainsFunc(r.Witness.Violated, func(v verify.Violation) bool { return v.Final(p) }) {
+			*r = Result{Verdict: Counterexample, Options: o, Witness: r.Witness, Latches: r.Latches}
+		} else if r.Witness != nil {
 			r.Recovery = max(r.Recovery, o.SearchEOT-max(o.SearchEFF, 1)+1)
 		}
 	}

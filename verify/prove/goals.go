@@ -36,8 +36,15 @@ func (s *system) checkProperties(run, twin *eval.Round) {
 		}
 	}
 	var missing []circuit.Lit
+	s.late = map[string]circuit.Lit{}
 	for _, f := range required {
-		missing = append(missing, c.And(f.Lit, f.In(held).Not()))
+		lacks := c.And(f.Lit, f.In(held).Not())
+		missing = append(missing, lacks)
+		if t := p.TransientOf(datalog.Fact{Relation: f.Relation, Args: f.Args}); t != nil && t.Bounded {
+			s.unsafe = c.Or(s.unsafe, c.And(lacks, s.canEnd))
+		} else if t != nil {
+			s.late[p.Relations[t.Relation].Name] = c.And(lacks, s.canEnd)
+		}
 	}
 	s.violation = c.And(c.Or(missing...), s.canEnd, s.reached(s.earliestEnd))
 

@@ -22,6 +22,7 @@ type model struct {
 	Options
 	source     *datalog.Program // with its faults; program also has the rules of an asynchronous network
 	program    *datalog.Program
+	calmTuple  datalog.Fact // see [datalog.Program.WithAnyEFF]
 	transition *eval.Transition
 	early      map[datalog.RelID]bool // relations that matter before EOT
 	lastNamed  int                    // the largest constant time in the program or the failure model
@@ -73,10 +74,11 @@ type system struct {
 	updates []update
 	base    int // the number of latches without those of extend
 
-	calm      []circuit.Lit // calm[k]: the time is at least EFF+k
-	canEnd    circuit.Lit   // the rounds so far are an admissible execution with this time as EOT
-	unsafe    circuit.Lit   // that execution has derived `never` or overflowed an integer
-	violation circuit.Lit   // that execution lacks a tuple that the invariant requires at EOT
+	calm      []circuit.Lit          // calm[k]: the time is at least EFF+k
+	canEnd    circuit.Lit            // the rounds so far are an admissible execution with this time as EOT
+	unsafe    circuit.Lit            // that execution has derived `never`, overflowed an integer or exceeded a bound of `within`
+	violation circuit.Lit            // that execution lacks a tuple that the invariant requires at EOT
+	late      map[string]circuit.Lit // the same, for each transient relation
 	escaped   circuit.Lit
 	escapes   []escape
 	goals     []goal
@@ -108,9 +110,10 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 	if err != nil {
 		return nil, err
 	}
-	p = source.WithPool(spec)
+	p, calm := source.WithPool(spec).WithAnyEFF()
 	m := &model{
-		Options: o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
+		calmTuple: calm,
+		Options:   o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
 		caps: map[column]int64{}, inputIndex: map[string]int{}, labels: map[string]string{},
 		probed: o.skipProbe,
 	}
@@ -316,6 +319,7 @@ func (s *system) step(ctx context.Context, env *eval.Environment, twin bool) (*e
 			state = append(state, f)
 		}
 	}
+	env.Inputs = append(env.Inputs, s.calmInput()...)
 	round, err := s.transition.Step(ctx, s.Circuit, env, state)
 	if err != nil {
 		return nil, err

@@ -104,6 +104,10 @@ type Property struct {
 	Trivial *datalog.Contradiction
 	// Separately means that the premises of a `never` rule hold only in different executions.
 	Separately bool
+	// Within is the least bound of a transient relation that is declared without one. If it is not 0,
+	// Slowest is an execution in which a tuple holds for that many rounds from EFF on.
+	Within  int
+	Slowest *Witness
 }
 
 // Vacuous returns the names of the invariants that hold only trivially.

@@ -114,6 +114,11 @@ func (h *search) decide(ctx context.Context, s *system) (ic3.Trace, []escape, er
 			s.covered(g, k)
 		}
 	}
+	for _, t := range s.program.Transients {
+		for k := range s.calm {
+			s.overdue(s.program.Relations[t.Relation].Name, k)
+		}
+	}
 	prover, err := s.newProver(ctx, s.bad(r.Recovery))
 	for err == nil && r.Recovery < len(s.calm) && !h.decided() {
 		bad, phase := s.bad(r.Recovery), fmt.Sprint("proving recovery time ", r.Recovery)
@@ -180,6 +185,9 @@ func (h *search) conclude(ctx context.Context, s *system, prover *ic3.Prover) er
 		return nil
 	}
 	properties, err := s.reachGoals(ctx, prover, r.Recovery)
+	if err == nil {
+		err = s.leastBounds(ctx, prover, r.Recovery, properties)
+	}
 	if err == nil && r.Recovery > 0 {
 		late := s.Circuit.And(s.calm[r.Recovery-1], s.violation)
 		r.Witness, err = s.confirm(ctx, s.shortest(ctx, h.slowest, late), violates)

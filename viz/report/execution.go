@@ -98,8 +98,8 @@ func violations(p *datalog.Program, list []verify.Violation, conflict string) []
 // those tuples too, it adds nothing, except the trace for a violation of never.
 func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 	var goals []provenance.Goal
-	for _, g := range verify.Goals(judged.Violated) {
-		if len(g.Matches(f.free.Run)) > 0 {
+	for _, v := range judged.Violated {
+		if g := v.Goal(); v.Since == 0 && len(g.Matches(f.free.Run)) > 0 {
 			goals = append(goals, g)
 		}
 	}
@@ -107,7 +107,7 @@ func (f *filler) lost(judged *verify.Judged, x *Execution) error {
 		return nil
 	}
 	if len(goals) == 0 {
-		if last := judged.Violated[len(judged.Violated)-1]; last.Relation == judged.Run.Program().Never {
+		if last := judged.Violated[len(judged.Violated)-1]; last.Relation == judged.Run.Program().Never || last.Since > 0 {
 			graph, err := view.Before(f.ctx, f.free, judged, f.Space)
 			if err != nil {
 				return err

@@ -122,7 +122,7 @@ func (f *filler) invariant() []string {
 		return []string{fmt.Sprintf("every run must contain the failure-free run's tuples at time %d in %s", eot, strings.Join(names, ", "))}
 	}
 	var list []string
-	if p.HasInvariant() {
+	if p.StatesPrePost() {
 		text := fmt.Sprintf("every tuple that is in pre at time %d must be in post", eot)
 		if f.Outcomes == verify.FailureFree {
 			text += ", if it is in post in the failure-free run"
@@ -131,6 +131,9 @@ func (f *filler) invariant() []string {
 	}
 	if p.Never != datalog.NoRelation {
 		list = append(list, "never must be empty at every time")
+	}
+	if p.Transients != nil {
+		list = append(list, "from EFF on, no tuple of a transient relation may outlast its bound or the run")
 	}
 	for i := range p.Rules {
 		if h := p.Rules[i].Head.Relation; (h == p.Pre || h == p.Post || h == p.Never) && !slices.Contains(list, p.SourceRule(&p.Rules[i])) {

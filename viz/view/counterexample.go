@@ -33,7 +33,7 @@ func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err er
 	}
 	if len(s.Run.Violated) == 0 {
 		told, err = story.Whole(ctx, s.Run.Run)
-	} else if told, err = story.Tell(ctx, s.Run.Run, s.Run.Violated[0].Fact); err == nil && s.Fixed != nil {
+	} else if told, err = story.Tell(ctx, s.Run.Run, s.Run.Violated[0].Goal().Fact); err == nil && s.Fixed != nil {
 		told.Against(ctx, s.Fixed.Run)
 	}
 	if err != nil {

@@ -56,7 +56,7 @@ func achieved(run *eval.Run) []provenance.Goal {
 		return nil
 	}
 	var goals []provenance.Goal
-	for _, h := range run.History(p.Post, run.EOT()) {
+	for _, h := range run.Outcomes(p.Post) {
 		goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Args: h.Tuple, Time: run.EOT()}})
 	}
 	return goals

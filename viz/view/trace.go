@@ -45,8 +45,9 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 	}
 	showFaults(run.Scenario, t.Messages, faults)
 	for _, v := range judged.Violated {
-		if node, _, ok := About(run.Nodes(), v.Args); ok {
-			t.Marks = append(t.Marks, viz.Mark{Node: node, Time: v.Time, Text: v.Describe(p)})
+		first := v.Written()[0]
+		if node, _, ok := About(run.Nodes(), first.Args); ok {
+			t.Marks = append(t.Marks, viz.Mark{Node: node, Time: first.Time, Text: v.Describe(p)})
 		}
 	}
 	return t
@@ -171,15 +172,19 @@ func messagesOf(graph *provenance.Graph) map[messageKey]bool {
 const violatedAt = " at time "
 
 // outcomes returns the rows below a diagram: pre and post at EOT, the other relations with missing
-// tuples, and the tuples of never with their first times.
+// tuples, and the violating tuples of never and of transient relations with their times.
 func outcomes(judged *verify.Judged) []viz.Outcome {
 	run := judged.Run
 	p := run.Program()
 	var relations []datalog.RelID
-	if p.HasInvariant() {
+	if p.StatesPrePost() {
 		relations = []datalog.RelID{p.Pre, p.Post}
 	}
+	var violated []datalog.Fact
 	for _, v := range judged.Violated {
+		violated = append(violated, v.Written()...)
+	}
+	for _, v := range violated {
 		if !slices.Contains(relations, v.Relation) {
 			relations = append(relations, v.Relation)
 		}
@@ -196,14 +201,15 @@ func outcomes(judged *verify.Judged) []viz.Outcome {
 			o.Cells = append(o.Cells, viz.Cell{Node: node, Text: text, Missing: missing})
 		}
 		when := ""
-		if r != p.Never {
-			for _, h := range run.History(r, run.EOT()) {
+		forbidden := r == p.Never || p.TransientNamed(o.Name) != nil
+		if !forbidden {
+			for _, h := range run.Outcomes(r) {
 				cell(h.Tuple, false, "")
 			}
 		}
-		for _, v := range judged.Violated {
+		for _, v := range violated {
 			if v.Relation == r {
-				if r == p.Never {
+				if forbidden {
 					when = fmt.Sprint(violatedAt, v.Time)
 				}
 				cell(v.Args, true, when)

@@ -28,7 +28,7 @@ function! s:after_head(line) abort
   endwhile
   let text = substitute(text, '.*;', '', '')
   return text =~# ',\s*$' && count(text, '(') == count(text, ')')
-        \ && text !~# ':-\|^\s*\%(stable\|persistent\|ghost\|queue\|relation\|role\)\s\+\h'
+        \ && text !~# ':-\|^\s*\%(stable\|persistent\|ghost\|queue\|relation\|transient\|role\)\s\+\h'
 endfunction
 
 function! DedalusIndent(line) abort

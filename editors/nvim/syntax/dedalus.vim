@@ -63,6 +63,7 @@ call s:match('dedalusAt', 'at\ze[ \t]\+' . s:name . '\%([ \t\r]*\%([,;/]\|$\)\|[
 let s:operand = '\%([)"]\|[A-Za-z0-9_.?]\%(\%([^A-Za-z0-9_.?]\|^\)\%(or\|notin\)\)\@<![ \t]\)'
 call s:match('dedalusOr', '\%(' . s:operand . '[ \t]*\)\@<=or' . s:stop, 'contained')
 call s:match('dedalusOr', '\%(\%(^\|>\)[ \t]*\)\@<=or\ze[ \t]\+[A-Za-z0-9_"(]', 'contained')
+call s:match('dedalusWithin', 'within\ze[ \t]\+\%(within[ \t]\+\w\)\@!\w', 'contained skipwhite nextgroup=dedalusVariable')
 call s:match('dedalusOf', 'of\ze[ \t]\+\h', 'contained')
 call s:region('dedalusLimit', 'dedalusMay', 'up[ \t]\+to' . s:stop, 'dedalusMay', [['times', '']], 'oneline contains=dedalusNumber,dedalusVariable')
 
@@ -75,7 +76,7 @@ call s:region('dedalusColumns', 'dedalusParen', '(', 'dedalusParen', [[')', '']]
 call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime,dedalusLimit')
 call s:region('dedalusConst', 'dedalusDeclaration', '\%(const\|role\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusAssign')
 call s:region('dedalusStable', 'dedalusDeclaration', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusModifier,dedalusDefault,dedalusAt,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
-call s:region('dedalusQueue', 'dedalusDeclaration', '\%(queue\|relation\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusString,dedalusOpenString')
+call s:region('dedalusQueue', 'dedalusDeclaration', '\%(queue\|relation\|transient\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusWithin,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusString,dedalusOpenString')
 call s:region('dedalusPart', 'dedalusDeclaration', 'part\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusHead,dedalusStableBuiltin,dedalusNumber,dedalusOperator,dedalusImplies,dedalusOf,dedalusColumns,dedalusParenAlone,dedalusComma,dedalusString,dedalusOpenString')
 
 " Strings and comments come last: nothing begins inside them.
@@ -103,6 +104,7 @@ highlight default link dedalusAggregate Special
 highlight default link dedalusCount dedalusAggregate
 highlight default link dedalusDefault dedalusModifier
 highlight default link dedalusAt dedalusModifier
+highlight default link dedalusWithin dedalusModifier
 highlight default link dedalusOf dedalusModifier
 highlight default link dedalusNumber Number
 highlight default link dedalusString String

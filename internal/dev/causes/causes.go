@@ -41,7 +41,7 @@ func Explain(ctx context.Context, q *molly.Question, sc molly.Scenario, height f
 	if e.Summary, err = provenance.Summarize(ctx, run.Run, verify.Goals(run.Violated)...); err != nil {
 		return nil, err
 	}
-	if e.Story, err = story.Tell(ctx, run.Run, run.Violated[0].Fact); err != nil {
+	if e.Story, err = story.Tell(ctx, run.Run, run.Violated[0].Goal().Fact); err != nil {
 		return nil, err
 	}
 	subject, style := view.Subject{Run: run, Space: view.NoSpace}, scene.Style{Width: Column}

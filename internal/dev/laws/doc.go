@@ -12,6 +12,7 @@
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [Inputs]: each choice and each fault of a message that a run offers is an input.
+//   - [Transients]: verdicts and least bounds of transient relations follow from their definition.
 //   - [Output]: no internal name or error reaches the output of a command.
 //
 // Replay and Output run the command line in process, so their tests are in cmd/molly.

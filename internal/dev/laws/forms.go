@@ -46,6 +46,7 @@ var forms = []feature{
 	{"observer rules", observer(view)},
 	{"never", func(g *generator) { g.never = true }},
 	{"pre and post", func(g *generator) { g.pre = true }},
+	{transientForm, finisher(transient)},
 	{"sometimes", finisher(claim)},
 	{"includes", finisher(include)},
 }

@@ -126,7 +126,7 @@ func neverRule(g *generator, name string) []clause {
 		[]string{first.atom("N", "V"), second.atom(g.of("N", "_"), "W"), "V " + g.operator() + " W"},
 		[]string{first.atom("N", "V"), "notin " + second.atom(g.of("N", "_"), g.of("V", "_"))},
 	)
-	return []clause{{head: fmt.Sprintf("never(%q, N)", name), premises: g.exempting(premises)}}
+	return []clause{{head: fmt.Sprintf("never(%q, %s)", name, g.of("N", "N", "N, 1", "0")), premises: g.exempting(premises)}}
 }
 
 func preAndPost(g *generator, name string) []clause {

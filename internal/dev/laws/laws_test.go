@@ -39,6 +39,7 @@ func TestLawCauses(t *testing.T)      { Causes().Test(t, *firstSeed, *programs) 
 func TestLawHints(t *testing.T)       { Hints().Test(t, *firstSeed, *programs) }
 func TestLawStrategies(t *testing.T)  { Strategies().Test(t, *firstSeed, *programs) }
 func TestLawInputs(t *testing.T)      { Inputs().Test(t, *firstSeed, *programs) }
+func TestLawTransients(t *testing.T)  { Transients().Test(t, *firstSeed, *programs) }
 
 // Queues with parts under a fault limit are rare among the programs of the other tests.
 func TestLawsOfQueuedParts(t *testing.T) {
@@ -124,6 +125,8 @@ func TestLawsCanFail(t *testing.T) {
 		{relabel(coverage.ChangesState, coverage.Equivalent), "equivalent"},
 		{strategies(func(v *verify.Verdict) { v.Vacuous = !v.Vacuous }), "strategies disagree"},
 		{inputs(func(f failure.Fault) bool { return f.Time != 2 }), "missing input"},
+		{transients(1), "wrong overdue tuples"},
+		{transients(-1), "wrong verdict"},
 		{spoil("("), "causes the error"},
 		{spoil(" "), "does not remove it"},
 	} {

@@ -61,6 +61,9 @@ func monotonic(kinds []faultKind) Law {
 // widensTo reports whether another failure model is valid and differs from that of the program.
 func (p *program) widensTo(wider failure.Spec) bool {
 	own := p.spec
+	if wider.EFF != own.EFF && p.boundsTransient() { // the rounds before the later EFF no longer count
+		return false
+	}
 	if own.Async {
 		own = own.AddAsync()
 	}

@@ -81,6 +81,8 @@ func checkViolation(ctx context.Context, q *molly.Question, sc failure.Scenario,
 	switch {
 	case recorded == nil && q.Datalog().JudgesPersistence():
 		return errors.New("asynchronous nodes do not check the default invariant: state it with pre and post")
+	case recorded == nil && run.Violated[0].Since > 0:
+		return errors.New("asynchronous nodes do not check transient relations")
 	case recorded == nil:
 		return fmt.Errorf("asynchronous nodes do not reproduce the violation %s", violations[0])
 	case !slices.Contains(violations, recorded.Violation.Fingerprint):

@@ -61,7 +61,7 @@ func (r *Result) MakeStrict() {
 func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out := wire.NewVerify(r.Question.Datalog(), r.Verdict, r.Options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
 	out.Warnings, out.Elapsed = wire.Diagnostics(r.Warnings), wire.Seconds(r.Elapsed)
-	out.Cause = wire.NewCause(why.Summary)
+	out.Cause, out.Outlook = wire.NewCause(why.Summary), wire.NewOutlook(why.Outlook)
 	return out
 }
 

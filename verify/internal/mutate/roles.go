@@ -44,6 +44,9 @@ func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
 			properties = append(properties, r.Name)
 		}
 	}
+	for _, t := range p.Transients {
+		properties = append(properties, p.Relations[t.Relation].Name)
+	}
 	read := s.Cone(properties...)
 	decided := map[string]bool{}
 	for _, r := range s.Rules {

@@ -1,0 +1,43 @@
+package text
+
+import (
+	"fmt"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify"
+)
+
+// lateTransients states which tuples of transient relations a bounded pass leaves out.
+func (p *printer) lateTransients(program *datalog.Program, spec failure.Spec) {
+	for _, t := range program.Transients {
+		last := max(spec.EFF, 1)
+		if t.Bounded {
+			last = spec.EOT - t.Within
+		}
+		if last >= max(spec.EFF, 1) && last < spec.EOT {
+			p.printf("  %s tuples of %s that appear after time %d; see molly prove\n",
+				p.Paint(Doubt, "Not covered:"), program.Relations[t.Relation].Name, last)
+		}
+	}
+}
+
+// outlook describes how a violation depends on the end of the run or on unfair choices, or returns "".
+func outlook(s Subject, f verify.Finding, why Explained) (text string) {
+	o := why.Outlook
+	if o.Clears > 0 {
+		text = fmt.Sprintf("This violation disappears in a longer run: the same scenario satisfies the invariant with --eot %d.\n", o.Clears)
+	} else if why.mayClear && len(f.Violated) > 0 && f.Violated[0].Since > 0 && !f.Violated[0].Final(s.Program) {
+		text = "A longer run may clear the tuple. molly prove decides whether it can hold forever.\n"
+	}
+	if in := o.LateInput; in != nil {
+		text += fmt.Sprintf("It needs the input %s, which comes at time %d of %d. pre and post cannot wait for a late input.\n"+
+			"To state that every request is eventually answered, declare the waiting relation `transient` (see molly help language).\n",
+			in.Node, in.Time, s.Spec.EOT)
+	}
+	if in := o.Starved; in != nil {
+		text += fmt.Sprintf("This run starves an option: --input %s would clear the tuple, but choose and may are not fair.\n",
+			Quote(in.String()))
+	}
+	return text
+}

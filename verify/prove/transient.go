@@ -1,0 +1,77 @@
+package prove
+
+import (
+	"context"
+	"fmt"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/verify"
+	"molly/verify/prove/internal/ic3"
+)
+
+// A run with faults only before EFF is also a run for every later EFF. So a tuple can hold for more than K
+// consecutive rounds after EFF exactly if, for some EFF, it can hold from EFF to EFF + K. The least bound
+// of a transient relation is therefore the recovery time of that property alone.
+
+// overdue returns the condition that a transient relation is violated at least some rounds after EFF.
+func (s *system) overdue(name string, rounds int) circuit.Lit {
+	late, possible := s.late[name]
+	if !possible {
+		return circuit.False
+	}
+	return s.Circuit.And(s.calm[rounds], late)
+}
+
+// leastBounds sets Within for the transient relations that have no declared bound. The prover has
+// proved the given recovery time.
+func (s *system) leastBounds(ctx context.Context, prover *ic3.Prover, recovery int, list []Property) error {
+	for i, q := range list {
+		if q.Transient == nil || q.Transient.Bounded {
+			continue
+		}
+		within, slowest, err := s.leastBound(ctx, prover, q.Name, recovery)
+		if err == nil && within > 0 {
+			x := s.shortest(ctx, slowest, s.overdue(q.Name, within-1))
+			list[i].Slowest, err = s.confirm(ctx, x, violatesTransient(q.Name))
+		}
+		if err != nil {
+			return err
+		}
+		list[i].Within = within
+	}
+	return nil
+}
+
+// leastBound returns the longest time for which a tuple can hold from EFF on, and a run in which it does.
+func (s *system) leastBound(ctx context.Context, prover *ic3.Prover, name string, recovery int) (within int, slowest ic3.Trace, err error) {
+	for within < recovery {
+		target := s.overdue(name, within)
+		trace, err := s.reach(ctx, prover, target, fmt.Sprintf("proving that %s is transient within %d", name, within))
+		if err != nil {
+			return 0, nil, err
+		}
+		if trace == nil {
+			return within, slowest, s.recheck(ctx, prover.Invariant(), target)
+		}
+		x := s.replay(trace, s.late[name], true)
+		within, slowest = x.recovery(), x.trace[:x.last]
+	}
+	return within, slowest, nil
+}
+
+func violatesTransient(name string) func(*verify.Judged) bool {
+	return func(x *verify.Judged) bool {
+		p := x.Run.Program()
+		return len(x.Run.Overdue(p.TransientNamed(name), x.Run.EOT())) > 0
+	}
+}
+
+// calmInput returns the tuple that tells the rules for transient relations that EFF has come.
+func (s *system) calmInput() (list []eval.Conditional) {
+	if s.calmTuple.Relation == datalog.NoRelation {
+		return nil
+	}
+	return []eval.Conditional{{Relation: s.calmTuple.Relation, Args: s.calmTuple.Args, Lit: s.calm[0]}}
+}
