@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/nearest"
+	"molly/internal/base/setting"
 	"molly/verify"
 )
 
@@ -42,44 +43,21 @@ type Options struct {
 
 // Settings converts the options to the argument of dedalus.Program.Setting.
 func (o Options) Settings() dedalus.Settings {
-	return dedalus.Settings{
-		EOT: o.EOT, EFF: o.EFF, Crashes: o.Crashes, Nodes: o.Nodes,
-		Delay: o.Delay, Restarts: o.Restarts, MaxFaults: o.MaxFaults, CrashUntil: o.CrashUntil,
-		NoLoss: o.NoLoss, Twice: o.Twice, FIFO: o.FIFO, Lossy: o.Lossy, Crashable: o.Crashable,
-		Pauses: o.Pauses, Pausable: o.Pausable, Skew: o.Skew, Async: o.Async, Reliable: o.Reliable,
-	}
+	s := dedalus.Settings{Nodes: o.Nodes}
+	setting.Copy(&s, o)
+	return s
 }
 
 // With returns o with the non-nil fields of s applied.
 func (o Options) With(s dedalus.Settings) Options {
-	override(&o.EOT, s.EOT)
-	override(&o.EFF, s.EFF)
-	override(&o.Crashes, s.Crashes)
 	if s.Nodes != nil {
 		o.Nodes = s.Nodes
 	}
-	override(&o.Delay, s.Delay)
-	override(&o.Restarts, s.Restarts)
-	override(&o.MaxFaults, s.MaxFaults)
-	override(&o.CrashUntil, s.CrashUntil)
-	override(&o.NoLoss, s.NoLoss)
-	override(&o.Twice, s.Twice)
-	override(&o.FIFO, s.FIFO)
-	override(&o.Lossy, s.Lossy)
-	override(&o.Crashable, s.Crashable)
-	override(&o.Pauses, s.Pauses)
-	override(&o.Pausable, s.Pausable)
-	override(&o.Skew, s.Skew)
 	if s.Async != nil || s.Reliable != nil {
-		o.Async, o.Reliable = s.Async, s.Reliable
+		o.Async, o.Reliable = nil, nil // they form one setting
 	}
+	setting.Copy(&o, s)
 	return o
-}
-
-func override[T any](option **T, given *T) {
-	if given != nil {
-		*option = given
-	}
 }
 
 // Question is a verification problem: a program, a failure model and a node list. It caches the

@@ -208,5 +208,8 @@ func (p *Program) AbortFix(r *Rule) string {
 	case ContestedHelper:
 		return "give the part the columns that distinguish the headers, and share them in the declaration"
 	}
-	return "send each header only once, or add a column that identifies its contents, such as a version"
+	return ResentFix
 }
+
+// ResentFix is the [Program.AbortFix] for a header that is sent again with other parts.
+const ResentFix = "send each header only once, or add a column that identifies its contents, such as a version"

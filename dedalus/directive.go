@@ -149,7 +149,7 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 		d.setRole(r, at, value)
 		return
 	}
-	k := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.name == key })
+	k := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.Key == key })
 	if k < 0 {
 		near := nearest.Word(strings.ToLower(key), append(SettingKeys(), languageKey, roleKey))
 		at.width = utf8.RuneCountInString(key)

@@ -41,11 +41,11 @@ func (p *Program) Setting(given Settings) (Setting, error) {
 	given.override(&s.Spec)
 	var missing, directed []string
 	for _, k := range settingKeys {
-		switch name := setName(k.name); {
-		case k.name == "nodes", k.value(&given) != "":
+		switch name := setName(k.Key); {
+		case k.Key == "nodes", k.value(&given) != "":
 		case k.value(&own) != "":
 			directed = append(directed, name)
-		case k.name == "eot" || k.name == "eff":
+		case k.Key == "eot" || k.Key == "eff":
 			missing = append(missing, name)
 		}
 	}

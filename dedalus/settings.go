@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus/syntax"
 	"molly/failure"
+	"molly/internal/base/setting"
 )
 
 // Settings is a partial failure model, given by a caller or by a directive such as
@@ -37,90 +38,24 @@ type Settings struct {
 	ofRoles bool // Nodes are those of the program's roles, because no directive lists any
 }
 
-// A settingKey describes one directive key, whose value is a number, yes or no, or a list.
-type settingKey struct {
-	name   string
-	number func(*Settings) **int
-	yes    func(*Settings) **bool
-	list   func(*Settings, string) error // parses and sets the list
-	text   func(*Settings) string        // formats the list; "" if unset
-	use    func(*Settings, *failure.Spec)
-}
+// A settingKey is a key of directives.
+type settingKey setting.Setting
+
+const nodesKey = "nodes"
 
 // settingKeys lists the keys in output order.
-var settingKeys = []settingKey{
-	number("eot", func(s *Settings) **int { return &s.EOT }, func(f *failure.Spec) *int { return &f.EOT }),
-	number("eff", func(s *Settings) **int { return &s.EFF }, func(f *failure.Spec) *int { return &f.EFF }),
-	number("crashes", func(s *Settings) **int { return &s.Crashes }, func(f *failure.Spec) *int { return &f.Crashes }),
-	number("delay", func(s *Settings) **int { return &s.Delay }, func(f *failure.Spec) *int { return &f.Delay }),
-	yes("loss", func(s *Settings) **bool { return &s.NoLoss }, func(f *failure.Spec) *bool { return &f.NoLoss }),
-	yes("twice", func(s *Settings) **bool { return &s.Twice }, func(f *failure.Spec) *bool { return &f.Twice }),
-	yes("fifo", func(s *Settings) **bool { return &s.FIFO }, func(f *failure.Spec) *bool { return &f.FIFO }),
-	number("restarts", func(s *Settings) **int { return &s.Restarts }, func(f *failure.Spec) *int { return &f.Restarts }),
-	number("faults", func(s *Settings) **int { return &s.MaxFaults }, func(f *failure.Spec) *int { return &f.MaxFaults }),
-	list("lossy", failure.ParseLinks, func(s *Settings) **failure.Links { return &s.Lossy }, func(f *failure.Spec) *failure.Links { return &f.Lossy }),
-	list("crashable", failure.ParseNodeSet, func(s *Settings) **failure.NodeSet { return &s.Crashable }, func(f *failure.Spec) *failure.NodeSet { return &f.Crashable }),
-	number("crash-until", func(s *Settings) **int { return &s.CrashUntil }, func(f *failure.Spec) *int { return &f.CrashUntil }),
-	number("pauses", func(s *Settings) **int { return &s.Pauses }, func(f *failure.Spec) *int { return &f.Pauses }),
-	list("pausable", failure.ParseNodeSet, func(s *Settings) **failure.NodeSet { return &s.Pausable }, func(f *failure.Spec) *failure.NodeSet { return &f.Pausable }),
-	number("skew", func(s *Settings) **int { return &s.Skew }, func(f *failure.Spec) *int { return &f.Skew }),
-	{name: "async", list: (*Settings).setNetwork, text: (*Settings).network, use: (*Settings).useNetwork},
-	{
-		name: "nodes",
-		list: func(s *Settings, value string) (err error) {
-			s.Nodes, err = plainNames(value)
-			return err
-		},
-		text: func(s *Settings) string { return strings.Join(s.Nodes, ",") },
-		use:  func(*Settings, *failure.Spec) {},
-	},
-}
-
-func number(name string, of func(*Settings) **int, in func(*failure.Spec) *int) settingKey {
-	return settingKey{name: name, number: of, use: func(s *Settings, f *failure.Spec) {
-		if n := *of(s); n != nil {
-			*in(f) = *n
-		}
-	}}
-}
-
-func yes(name string, of func(*Settings) **bool, in func(*failure.Spec) *bool) settingKey {
-	return settingKey{name: name, yes: of, use: func(s *Settings, f *failure.Spec) {
-		if b := *of(s); b != nil {
-			*in(f) = *b
-		}
-	}}
-}
-
-func list[T ~string](name string, parse func(string) (T, error), of func(*Settings) **T, in func(*failure.Spec) *T) settingKey {
-	return settingKey{
-		name: name,
-		list: func(s *Settings, value string) error {
-			v, err := parse(value)
-			if err == nil {
-				*of(s) = &v
-			}
-			return err
-		},
-		text: func(s *Settings) string {
-			if v := *of(s); v != nil {
-				return string(*v)
-			}
-			return ""
-		},
-		use: func(s *Settings, f *failure.Spec) {
-			if v := *of(s); v != nil {
-				*in(f) = *v
-			}
-		},
+var settingKeys = func() (keys []settingKey) {
+	for _, s := range slices.Concat(setting.Bounds, setting.Wider) {
+		keys = append(keys, settingKey(s))
 	}
-}
+	return append(keys, settingKey{Key: nodesKey, Kind: setting.Nodes})
+}()
 
 // SettingKeys returns the keys of directives and expectations, in order.
 func SettingKeys() []string {
 	names := make([]string, len(settingKeys))
 	for i, k := range settingKeys {
-		names[i] = k.name
+		names[i] = k.Key
 	}
 	return names
 }
@@ -137,7 +72,7 @@ func (e *ValueError) Error() string { return e.Problem }
 // Set parses a value and assigns it to a key. It fails with a *ValueError, or if the key is
 // unknown.
 func (s *Settings) Set(key, value string) error {
-	i := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.name == key })
+	i := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.Key == key })
 	if i < 0 {
 		return fmt.Errorf("unknown setting %s", key)
 	}
@@ -145,8 +80,8 @@ func (s *Settings) Set(key, value string) error {
 	wrong := func(hint, format string, args ...any) error {
 		return &ValueError{Key: key, Value: value, Problem: fmt.Sprintf(format, args...), Hint: hint}
 	}
-	switch {
-	case k.number != nil:
+	switch k.Kind {
+	case setting.Number:
 		n, err := strconv.Atoi(value)
 		hint := fmt.Sprintf("write `%s=3`", key)
 		if value == "" {
@@ -158,18 +93,15 @@ func (s *Settings) Set(key, value string) error {
 		if key == "eot" && n < 1 {
 			return wrong("", "eot must be at least 1")
 		}
-		*k.number(s) = &n
-	case k.yes != nil:
+		setting.Set(s, k.Field, n)
+	case setting.YesNo:
 		b := value == "yes"
 		if !b && value != "no" {
 			return wrong(fmt.Sprintf("write `%s=yes` or `%s=no`", key, key), "%s is neither yes nor no", syntax.Brief(value))
 		}
-		if key == "loss" { // the key loss is stored negated, as NoLoss
-			b = !b
-		}
-		*k.yes(s) = &b
+		setting.Set(s, k.Field, b != k.Negated)
 	default:
-		if err := k.list(s, value); err != nil {
+		if err := s.setText(k, value); err != nil {
 			var known *ValueError
 			if errors.As(err, &known) {
 				known.Key, known.Value = key, value
@@ -181,17 +113,31 @@ func (s *Settings) Set(key, value string) error {
 	return nil
 }
 
+// setText parses and sets a value other than a number, yes or no.
+func (s *Settings) setText(k settingKey, text string) (err error) {
+	var value any
+	switch {
+	case k.Kind == setting.Network:
+		return s.setNetwork(text)
+	case k.Key == nodesKey:
+		s.Nodes, err = plainNames(text)
+		return err
+	case k.Kind == setting.Links:
+		value, err = failure.ParseLinks(text)
+	default:
+		value, err = failure.ParseNodeSet(text)
+	}
+	if err == nil {
+		setting.Set(s, k.Field, value)
+	}
+	return err
+}
+
 // SettingsOf converts a failure model and nodes to Settings. Optional fields are set only if they
 // are not zero.
 func SettingsOf(spec failure.Spec, nodes []string) Settings {
 	s := Settings{EOT: &spec.EOT, EFF: &spec.EFF, Crashes: &spec.Crashes, Nodes: nodes}
-	s.Delay, s.Restarts = unlessZero(spec.Delay), unlessZero(spec.Restarts)
-	s.MaxFaults, s.CrashUntil = unlessZero(spec.MaxFaults), unlessZero(spec.CrashUntil)
-	s.NoLoss, s.Twice, s.FIFO = unlessZero(spec.NoLoss), unlessZero(spec.Twice), unlessZero(spec.FIFO)
-	s.Lossy, s.Crashable = unlessZero(spec.Lossy), unlessZero(spec.Crashable)
-	s.Pauses, s.Pausable, s.Skew = unlessZero(spec.Pauses), unlessZero(spec.Pausable), unlessZero(spec.Skew)
-	s.Async = unlessZero(spec.Async)
-	s.Reliable = unlessZero(spec.Reliable)
+	setting.Copy(&s, spec)
 	if spec.Reliable && !spec.NoLoss {
 		s.NoLoss = &spec.NoLoss
 	} else if spec.Reliable || spec.Async && spec.MaxFaults == 0 { // see failure.Spec.AddAsync
@@ -220,9 +166,8 @@ func (s *Settings) override(spec *failure.Spec) {
 	if s.network() == reliable {
 		spec.NoLoss, spec.Twice = true, false
 	}
-	for _, k := range settingKeys {
-		k.use(s, spec)
-	}
+	setting.Copy(spec, s)
+	s.useNetwork(spec)
 }
 
 // Words formats the settings as key=value words in directive order, with nodes last.
@@ -230,7 +175,7 @@ func (s *Settings) Words() []string {
 	var words []string
 	for _, k := range settingKeys {
 		if text := k.value(s); text != "" {
-			words = append(words, k.name+"="+text)
+			words = append(words, k.Key+"="+text)
 		}
 	}
 	return words
@@ -239,21 +184,20 @@ func (s *Settings) Words() []string {
 // value formats a key's value, or returns "" if it is unset.
 func (k settingKey) value(s *Settings) string {
 	switch {
-	case k.number != nil:
-		if n := *k.number(s); n != nil {
-			return strconv.Itoa(*n)
-		}
-	case k.yes != nil:
-		if b := *k.yes(s); b != nil {
-			if *b != (k.name == "loss") {
-				return "yes"
-			}
-			return "no"
-		}
-	default:
-		return k.text(s)
+	case k.Kind == setting.Network:
+		return s.network()
+	case k.Key == nodesKey:
+		return strings.Join(s.Nodes, ",")
 	}
-	return ""
+	switch value, set := setting.Get(s, k.Field); {
+	case !set:
+		return ""
+	case k.Kind != setting.YesNo:
+		return fmt.Sprint(value)
+	case value != k.Negated:
+		return "yes"
+	}
+	return "no"
 }
 
 // plainNames parses the node list of a directive.

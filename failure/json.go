@@ -1,5 +1,7 @@
 package failure
 
+import "molly/internal/base/setting"
+
 // Bounds is a failure model in JSON. An omitted key means disabled or unlimited.
 type Bounds struct {
 	EOT     int `json:"eot"`     // the last time of a run
@@ -26,21 +28,15 @@ type Bounds struct {
 
 // Bounds returns the JSON form of the failure model. It omits the inputs, which belong to the
 // program.
-func (s Spec) Bounds() Bounds {
-	return Bounds{
-		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
-		Restarts: s.Restarts, MaxFaults: s.MaxFaults, Lossy: string(s.Lossy), Crashable: string(s.Crashable), CrashUntil: s.CrashUntil,
-		Pauses: s.Pauses, Pausable: string(s.Pausable), Skew: s.Skew, Async: s.Async, Reliable: s.Reliable,
-	}
+func (s Spec) Bounds() (j Bounds) {
+	setting.Copy(&j, s)
+	return j
 }
 
 // Spec is the inverse of [Spec.Bounds].
-func (j Bounds) Spec() Spec {
-	return Spec{
-		EOT: j.EOT, EFF: j.EFF, Crashes: j.Crashes, Delay: j.Delay, NoLoss: j.NoLoss, Twice: j.Twice, FIFO: j.FIFO,
-		Restarts: j.Restarts, MaxFaults: j.MaxFaults, Lossy: Links(j.Lossy), Crashable: NodeSet(j.Crashable), CrashUntil: j.CrashUntil,
-		Pauses: j.Pauses, Pausable: NodeSet(j.Pausable), Skew: j.Skew, Async: j.Async, Reliable: j.Reliable,
-	}
+func (j Bounds) Spec() (s Spec) {
+	setting.Copy(&s, j)
+	return s
 }
 
 // Faults is a scenario in JSON. Lists are sorted by time; omissions and crashes are always

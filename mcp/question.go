@@ -8,6 +8,7 @@ import (
 
 	"molly"
 	"molly/dedalus"
+	"molly/internal/base/setting"
 	"molly/internal/front/verification"
 )
 
@@ -52,7 +53,7 @@ type spec struct {
 	Reliable   *bool    `json:"reliable,omitempty" jsonschema:"true selects async=reliable: every message arrives exactly once, in any order"`
 	FIFO       *bool    `json:"fifo,omitempty" jsonschema:"deliver in FIFO order on each link"`
 	Restarts   *int     `json:"restarts,omitempty" jsonschema:"maximum number of crashes that end in a restart"`
-	Faults     *int     `json:"faults,omitempty" jsonschema:"maximum total number of faults"`
+	MaxFaults  *int     `json:"faults,omitempty" jsonschema:"maximum total number of faults"`
 	Lossy      string   `json:"lossy,omitempty" jsonschema:"only these links lose, delay or duplicate messages, such as a->b,b->*"`
 	Crashable  string   `json:"crashable,omitempty" jsonschema:"only these nodes crash or go down, such as a,b"`
 	CrashUntil *int     `json:"crash_until,omitempty" jsonschema:"the last time at which a node crashes or goes down"`
@@ -63,10 +64,8 @@ type spec struct {
 
 // options converts the failure model to molly.Options.
 func (s spec) options() (molly.Options, error) {
-	o := molly.Options{
-		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Nodes: s.Nodes, Delay: s.Delay, Restarts: s.Restarts, MaxFaults: s.Faults,
-		CrashUntil: s.CrashUntil, Twice: s.Twice, FIFO: s.FIFO, Pauses: s.Pauses, Skew: s.Skew, Async: s.Async, Reliable: s.Reliable,
-	}
+	o := molly.Options{Nodes: s.Nodes}
+	setting.Copy(&o, s)
 	if s.Loss != nil {
 		o.NoLoss = new(!*s.Loss)
 	}

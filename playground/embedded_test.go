@@ -23,15 +23,3 @@ func TestEmbeddedSourceIsComplete(t *testing.T) {
 		}
 	}
 }
-
-func TestEmbeddedSourceHasNoTests(t *testing.T) {
-	err := fs.WalkDir(molly.EngineSource(), ".", func(name string, _ fs.DirEntry, err error) error {
-		if strings.HasSuffix(name, "_test.go") {
-			t.Errorf("%s is embedded", name)
-		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-}

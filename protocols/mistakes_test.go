@@ -6,10 +6,13 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"molly"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/protocols"
 	"molly/verify"
+	"molly/verify/coverage"
 )
 
 // Mistakes that the comments of the protocols speak of: with the one text instead of
@@ -145,6 +148,40 @@ func TestDurabilityAlone(t *testing.T) {
 		}
 		if (v.Kind == verify.Certified) != (c.faults == 0) || c.faults > 0 && len(v.Findings[0].Scenario) != c.faults || v.Vacuous {
 			t.Errorf("%s %v: %s %v", c.name, c.spec, v.Kind, v.Findings)
+		}
+	}
+}
+
+// A starter is copied, so its invariants must notice if a reader drops one of its declarations.
+func TestStartersNeedTheirDeclarations(t *testing.T) {
+	tier.Second(t, "verifies many mutants")
+	for _, p := range protocols.All() {
+		if !strings.HasPrefix(p.Name, "starter/") || strings.HasSuffix(p.Name, "-bug") {
+			continue
+		}
+		program, err := molly.Load(t.Context(), p.Name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		q, err := program.Question(molly.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		result, err := q.Coverage(t.Context(), coverage.Options{ExtraRounds: -1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		checked := 0
+		for _, m := range result.Mutants {
+			if strings.HasPrefix(m.Name(), "stability of") || strings.HasPrefix(m.Name(), "queue of") {
+				checked++
+				if m.Status != coverage.Violates {
+					t.Errorf("%s: %s: %s", p.Name, m.Name(), m.Describe())
+				}
+			}
+		}
+		if checked < 2 {
+			t.Errorf("%s has %d such declarations", p.Name, checked)
 		}
 	}
 }

@@ -70,7 +70,7 @@ func matches(pattern, args []datalog.Value) bool {
 }
 
 // ParseGoal parses a goal such as log("b", "hello")@4. The time defaults to EOT, and _ matches any
-// value.
+// value. Arguments can be named, as in a premise.
 func ParseGoal(p *datalog.Program, eot int, text string) (Goal, error) {
 	s := &goalScanner{text}
 	g, err := s.goal(p, eot)
@@ -95,7 +95,7 @@ func (s *goalScanner) goal(p *datalog.Program, eot int) (Goal, error) {
 	if !s.token("(") {
 		return Goal{}, fmt.Errorf("%s is a relation; expected a tuple with %s, such as %s", name, columns(r.Arity()), example(p, relation, eot))
 	}
-	args, err := s.args()
+	args, err := s.args(r)
 	if err != nil {
 		return Goal{}, err
 	}
@@ -135,24 +135,43 @@ func example(p *datalog.Program, r datalog.RelID, eot int) string {
 	return p.FormatFact(g.Fact)
 }
 
-func (s *goalScanner) args() ([]datalog.Value, error) {
-	if s.token(")") {
-		return nil, nil
-	}
-	var args []datalog.Value
-	for {
-		v, err := s.value()
+// args parses the arguments of a relation. As in a premise, those of declared columns can be named or omitted.
+func (s *goalScanner) args(r datalog.Relation) ([]datalog.Value, error) {
+	args := make([]datalog.Value, len(r.Columns))
+	for i, done := 0, s.token(")"); !done; i++ {
+		column, err := s.label(r, i)
 		if err != nil {
 			return nil, err
 		}
-		args = append(args, v)
-		if s.token(")") {
-			return args, nil
+		for len(args) <= column {
+			args = append(args, datalog.Value{})
 		}
-		if !s.token(",") {
-			return nil, fmt.Errorf("expected a comma or ) after column %d", len(args))
+		if args[column].Type() != datalog.Unknown {
+			return nil, fmt.Errorf("column %s is given twice", r.Columns[column])
+		}
+		if args[column], err = s.value(); err != nil {
+			return nil, err
+		}
+		done = s.token(")")
+		if !done && !s.token(",") {
+			return nil, fmt.Errorf("expected a comma or ) after column %d", i+1)
 		}
 	}
+	return args, nil
+}
+
+// label consumes the name of an argument and returns its column, or else returns the given position.
+func (s *goalScanner) label(r datalog.Relation, position int) (int, error) {
+	ahead := *s
+	name := ahead.word()
+	if name == "" || !ahead.token(":") {
+		return position, nil
+	}
+	*s = ahead
+	if column := slices.Index(r.Columns, name); column >= 0 {
+		return column, nil
+	}
+	return 0, fmt.Errorf("%s has no column %s%s", r.Name, name, nearest.Hint(name, r.Columns))
 }
 
 func (s *goalScanner) value() (datalog.Value, error) {

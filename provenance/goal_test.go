@@ -18,6 +18,22 @@ log(N, X)@next :- node(N, X), age(N, _);
 last(N) :- log(N, _);
 `
 
+func TestGoalWithNamedArguments(t *testing.T) {
+	p, _ := dedalus.ParseString("goal.ded", `relation vote(node, term, choice); vote("a", 1, "b")@1;`)
+	for text, want := range map[string]string{
+		`vote("a", choice: "b")@2`: `vote("a", _, "b")@2`,
+		`vote(term: 1)`:            `vote(_, 1, _)@3`,
+		`vote("a", node: "b")`:     "column node is given twice",
+		`vote(trem: 1)`:            "vote has no column trem",
+		`vote("a", 1, "b", 2)`:     "vote has 3 columns, not 4",
+	} {
+		g, err := provenance.ParseGoal(p.Datalog(), 3, text)
+		if err == nil && p.Datalog().FormatFact(g.Fact) != want || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, %v", text, g, err)
+		}
+	}
+}
+
 func TestParseGoal(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("goal.ded", goalProgram)
 	if p == nil {

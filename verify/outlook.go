@@ -89,7 +89,8 @@ func (w *World) lateInput(ctx context.Context, sc failure.Scenario) *failure.Fau
 	if last == nil || last.Time <= max(w.options.Spec.EFF, 1) {
 		return nil
 	}
-	if j := w.tryJudge(ctx, slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool { return f == *last })); j == nil || j.Violated != nil {
+	rest := slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool { return f == *last })
+	if j := w.tryJudge(ctx, rest); j == nil || j.Violated != nil {
 		return nil
 	}
 	return last
@@ -132,7 +133,8 @@ func (w *World) starved(ctx context.Context, sc failure.Scenario, v Violation) *
 		if len(times) < 2 {
 			continue
 		}
-		if tried++; tried > starvedOptions {
+		tried++
+		if tried > starvedOptions {
 			break
 		}
 		option := p.InputFault(i, times[0])

@@ -122,6 +122,8 @@ type ProgramError struct {
 	Scenario failure.Scenario // the scenario that triggers it
 	// Fix is set if a message violates its part declaration, and suggests a correction.
 	Fix string
+	// Resent means that the violation is a header that is sent again with other parts.
+	Resent bool
 }
 
 // Code returns the error's diagnostic code.

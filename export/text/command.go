@@ -1,13 +1,14 @@
 package text
 
 import (
-	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/base/setting"
 	"molly/internal/base/shell"
 	"molly/verify"
 )
@@ -39,57 +40,45 @@ func (s Subject) Command(command string, faults failure.Scenario) string {
 // Both search and single-run commands accept them.
 func WiderFlags(spec failure.Spec, own dedalus.Settings) (words []string) {
 	given := dedalus.SettingsOf(spec, nil)
-	number := func(flag string, value, own *int) {
-		switch {
-		case value != nil:
-			words = append(words, flag, strconv.Itoa(*value))
-		case own != nil:
-			words = append(words, flag, "0")
-		}
-	}
-	yes := func(flag string, value, own *bool) {
-		switch {
-		case value != nil:
-			words = append(words, flag)
-		case own != nil:
-			words = append(words, flag+"=no")
-		}
-	}
 	if spec.Reliable {
 		words = append(words, "--async=reliable")
-	} else {
-		yes("--async", given.Async, own.Async)
+	} else if spec.Async {
+		words = append(words, "--async")
+	} else if own.Async != nil {
+		words = append(words, "--async=no")
 	}
-	number("--delay", given.Delay, own.Delay)
-	switch {
-	case spec.Reliable && !spec.NoLoss:
-		words = append(words, "--no-loss=no")
-	case spec.Reliable, spec.Async && spec.MaxFaults == 0: // the network implies the value
-	default:
-		yes("--no-loss", given.NoLoss, cmp.Or(own.NoLoss, own.Reliable))
+	for _, s := range setting.Wider {
+		flag := "--" + s.Flag()
+		value, enabled := setting.Get(given, s.Field)
+		_, declared := setting.Get(own, s.Field)
+		if s.Negated { // an asynchronous network has its own default for loss
+			if spec.Reliable && !spec.NoLoss {
+				words = append(words, flag+"=no")
+			}
+			if spec.Reliable || spec.Async && spec.MaxFaults == 0 {
+				continue
+			}
+			declared = declared || own.Reliable != nil
+		}
+		switch {
+		case !enabled && !declared, s.Kind == setting.Network:
+		case s.Kind != setting.YesNo && enabled:
+			words = append(words, flag, fmt.Sprint(value))
+		case s.Kind != setting.YesNo:
+			words = append(words, flag, unrestricted[s.Kind])
+		case !enabled:
+			words = append(words, flag+"=no")
+		case s.Key == "twice": // some commands also have a fault with this name
+			words = append(words, flag+"=yes")
+		default:
+			words = append(words, flag)
+		}
 	}
-	if given.Twice != nil {
-		words = append(words, "--twice=yes")
-	} else if own.Twice != nil {
-		words = append(words, "--twice=no")
-	}
-	yes("--fifo", given.FIFO, own.FIFO)
-	number("--restarts", given.Restarts, own.Restarts)
-	number("--faults", given.MaxFaults, own.MaxFaults)
-	if spec.Lossy != "" || own.Lossy != nil {
-		words = append(words, "--lossy", cmp.Or(string(spec.Lossy), "*->*"))
-	}
-	if spec.Crashable != "" || own.Crashable != nil {
-		words = append(words, "--crashable", cmp.Or(string(spec.Crashable), "*"))
-	}
-	number("--crash-until", given.CrashUntil, own.CrashUntil)
-	number("--pauses", given.Pauses, own.Pauses)
-	if spec.Pausable != "" || own.Pausable != nil {
-		words = append(words, "--pausable", cmp.Or(string(spec.Pausable), "*"))
-	}
-	number("--skew", given.Skew, own.Skew)
 	return words
 }
+
+// unrestricted has the values that undo a setting of a directive.
+var unrestricted = map[setting.Kind]string{setting.Number: "0", setting.Links: "*->*", setting.Nodes: "*"}
 
 // SearchCommand returns the verify command line for the given options.
 func (s Subject) SearchCommand(o verify.Options) string {

@@ -87,6 +87,13 @@ func Overflow(p *dedalus.Program, err *verify.ProgramError) dedalus.Diagnostic {
 	if err.Fix != "" {
 		d.Notes, d.Hint = []dedalus.Note{{Text: d.Hint}}, err.Fix
 	}
+	if !err.Resent {
+		return d
+	}
+	if clauses, fix := p.VersionParts(err.Pos); clauses != nil {
+		d.Hint += ". With the send time as the version:\n    " + strings.Join(clauses, "\n    ")
+		d.Fixes = []dedalus.Fix{fix}
+	}
 	return d
 }
 

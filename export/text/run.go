@@ -64,6 +64,9 @@ func (r *runText) relations(ctx context.Context) {
 			empty = append(empty, name)
 			continue
 		}
+		if columns := r.Program.Relations[relation].Columns; columns != nil {
+			name += "(" + strings.Join(columns, ", ") + ")"
+		}
 		r.section(name)
 		if len(r.view.Times) > maxColumns {
 			r.table(r.timesOf(list))

@@ -14,6 +14,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/numeral"
+	"molly/internal/base/setting"
 	"molly/protocols"
 )
 
@@ -53,12 +54,8 @@ type Settings struct {
 
 // options converts the settings to molly.Options.
 func (s Settings) options() (molly.Options, error) {
-	o := molly.Options{
-		EOT: s.EOT, EFF: s.EFF, Crashes: s.Crashes, Delay: s.Delay, Restarts: s.Restarts,
-		MaxFaults: s.MaxFaults, CrashUntil: s.CrashUntil, NoLoss: s.NoLoss, Twice: s.Twice, FIFO: s.FIFO,
-		Pauses: s.Pauses, Skew: s.Skew, Solver: solver.CDCL, // as on the command line
-		Async: s.Async, Reliable: s.Reliable,
-	}
+	o := molly.Options{Solver: solver.CDCL} // as on the command line
+	setting.Copy(&o, s)
 	err := cmp.Or(
 		parseSetting("nodes", s.Nodes, func(text string) (err error) { o.Nodes, err = failure.ParseNodes(text); return err }),
 		parseSetting("lossy links", s.Lossy, func(text string) error { return set(&o.Lossy)(failure.ParseLinks(text)) }),

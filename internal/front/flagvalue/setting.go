@@ -4,9 +4,11 @@ import (
 	"errors"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/base/setting"
 )
 
 // Setting holds the flags of the failure model. They override the program's directive.
@@ -18,54 +20,63 @@ type Setting struct {
 
 // Wider holds the flags for faults other than loss and crashes, and for restricting faults.
 type Wider struct {
-	delay, restarts, faults, until, pauses, skew Number
-	noLoss, twice, fifo                          YesNo
-	async                                        network
-	lossy                                        Text[failure.Links]
-	crashable, pausable                          Text[failure.NodeSet]
+	values map[string]optional // by field
+	twice  YesNo
+	async  network
+}
+
+// optional is the value of a flag that can be absent.
+type optional interface {
+	pflag.Value
+	given() (value any, ok bool)
 }
 
 // Register adds all flags.
 func (s *Setting) Register(c *cobra.Command) {
 	f := c.Flags()
-	f.VarP(&s.EOT, "eot", "t", "end of time: the number of rounds in a run (alias --EOT)")
-	f.VarP(&s.EFF, "eff", "f",
-		"end of finite failures: the first round without message loss (alias --EFF)")
-	f.VarP(&s.Crashes, "crashes", "c", "maximum number of crashes")
-	f.VarP(&s.Nodes, "nodes", "N", "node names")
-	for _, flag := range []string{"eot", "eff", "crashes", "nodes"} {
-		Complete(c, flag)
+	for i, value := range []*Number{&s.EOT, &s.EFF, &s.Crashes} {
+		bound := setting.Bounds[i]
+		f.VarP(value, bound.Flag(), []string{"t", "f", "c"}[i], bound.Usage)
+		Complete(c, bound.Flag())
 	}
+	f.VarP(&s.Nodes, "nodes", "N", "node names")
+	Complete(c, "nodes")
 	s.Wider.Register(c)
 }
 
 // Register adds the flags. It omits --twice if the command already has that flag; see
 // [Wider.Twice].
 func (w *Wider) Register(c *cobra.Command) {
-	f := c.Flags()
-	f.Var(&w.delay, "delay", "delay messages by at most `N` rounds")
-	w.noLoss.register(c, "no-loss", "disable message loss except by crashes; use with --delay")
-	if f.Lookup("twice") == nil {
-		w.twice.register(c, "twice", "allow message duplication")
+	w.values = map[string]optional{}
+	for _, s := range setting.Wider {
+		value, words := w.newValue(s)
+		w.values[s.Field] = value
+		if s.Key == "twice" && c.Flags().Lookup(s.Flag()) != nil {
+			continue
+		}
+		c.Flags().Var(value, s.Flag(), s.Usage)
+		if words != nil {
+			c.Flags().Lookup(s.Flag()).NoOptDefVal = "yes"
+		}
+		Complete(c, s.Flag(), words...)
 	}
-	w.fifo.register(c, "fifo", "deliver messages in FIFO order on each link")
-	f.Var(&w.async, "async", "lose, delay, reorder and duplicate single messages without bounds; reliable only delays and reorders them")
-	f.Lookup("async").NoOptDefVal = "yes"
-	Complete(c, "async", "yes", "no", "reliable")
-	f.Var(&w.restarts, "restarts", "restart after at most `N` crashes")
-	f.Var(&w.faults, "faults", "inject at most `N` faults in total (0: no limit)")
-	w.lossy.parse, w.lossy.word = failure.ParseLinks, "a->b,b->*"
-	f.Var(&w.lossy, "lossy", "restrict loss, delay and duplication to these links")
-	w.crashable.parse, w.crashable.word = failure.ParseNodeSet, "a,b"
-	f.Var(&w.crashable, "crashable", "restrict crashes and outages to these nodes")
-	f.Var(&w.until, "crash-until", "last round in which a node can crash (0: EOT)")
-	f.Var(&w.pauses, "pauses", "pause nodes at most `N` times")
-	w.pausable.parse, w.pausable.word = failure.ParseNodeSet, "a,b"
-	f.Var(&w.pausable, "pausable", "restrict pauses to these nodes")
-	f.Var(&w.skew, "skew", "let localtime run at most `N` ticks ahead of now")
-	for _, flag := range []string{"delay", "restarts", "faults", "lossy", "crashable", "crash-until", "pauses", "pausable", "skew"} {
-		Complete(c, flag)
+}
+
+// newValue also returns the words that the value can be, if it is not a number or a list.
+func (w *Wider) newValue(s setting.Setting) (optional, []string) {
+	switch {
+	case s.Key == "twice":
+		return &w.twice, []string{"yes", "no"}
+	case s.Kind == setting.YesNo:
+		return new(YesNo), []string{"yes", "no"}
+	case s.Kind == setting.Network:
+		return &w.async, []string{"yes", "no", "reliable"}
+	case s.Kind == setting.Links:
+		return &Text[failure.Links]{parse: failure.ParseLinks, word: "a->b,b->*"}, nil
+	case s.Kind == setting.Nodes:
+		return &Text[failure.NodeSet]{parse: failure.ParseNodeSet, word: "a,b"}, nil
 	}
+	return new(Number), nil
 }
 
 // Twice enables or disables duplication, for commands that define their own --twice.
@@ -80,23 +91,21 @@ func (s *Setting) Settings() dedalus.Settings {
 
 // Settings returns the values of the flags that were set.
 func (w *Wider) Settings() dedalus.Settings {
-	return dedalus.Settings{
-		Delay: w.delay.OrNil(), Restarts: w.restarts.OrNil(), MaxFaults: w.faults.OrNil(), CrashUntil: w.until.OrNil(),
-		NoLoss: w.noLoss.OrNil(), Twice: w.twice.OrNil(), FIFO: w.fifo.OrNil(),
-		Lossy: w.lossy.OrNil(), Crashable: w.crashable.OrNil(),
-		Pauses: w.pauses.OrNil(), Pausable: w.pausable.OrNil(), Skew: w.skew.OrNil(),
-		Async: w.async.OrNil(), Reliable: w.async.reliable,
+	settings := dedalus.Settings{Twice: w.twice.OrNil(), Reliable: w.async.reliable}
+	for field, flag := range w.values {
+		if value, ok := flag.given(); ok {
+			setting.Set(&settings, field, value)
+		}
 	}
+	return settings
 }
+
+func (n *Number) given() (any, bool) { return n.Value, n.Given }
 
 // YesNo is an optional boolean. A flag without a value means yes.
 type YesNo struct{ Value, Given bool }
 
-func (y *YesNo) register(c *cobra.Command, name, usage string) {
-	c.Flags().Var(y, name, usage)
-	c.Flags().Lookup(name).NoOptDefVal = "yes"
-	Complete(c, name, "yes", "no")
-}
+func (y *YesNo) given() (any, bool) { return y.Value, y.Given }
 
 // Set implements pflag.Value.
 func (y *YesNo) Set(text string) error {
@@ -166,7 +175,7 @@ func (n *network) Type() string { return "yes|no|reliable" }
 // Text is an optional string value with a parser.
 type Text[T ~string] struct {
 	value T
-	given bool
+	set   bool
 	parse func(string) (T, error)
 	word  string // an example value, for the help
 }
@@ -175,7 +184,7 @@ type Text[T ~string] struct {
 func (t *Text[T]) Set(text string) error {
 	v, err := t.parse(text)
 	if err == nil {
-		t.value, t.given = v, true
+		t.value, t.set = v, true
 	}
 	return err
 }
@@ -186,10 +195,4 @@ func (t *Text[T]) String() string { return string(t.value) }
 // Type implements pflag.Value.
 func (t *Text[T]) Type() string { return t.word }
 
-// OrNil returns the value, or nil if it was not set.
-func (t *Text[T]) OrNil() *T {
-	if !t.given {
-		return nil
-	}
-	return &t.value
-}
+func (t *Text[T]) given() (any, bool) { return t.value, t.set }
