@@ -44,6 +44,23 @@ func (v Violation) Written() []datalog.Fact {
 	return []datalog.Fact{v.Fact}
 }
 
+// Separate returns a violation for each tuple that the given ones list.
+func Separate(p *datalog.Program, list []Violation) (separate []Violation) {
+	for _, v := range list {
+		if v.Tuples == nil {
+			separate = append(separate, v)
+		}
+		for _, tuple := range v.Tuples {
+			one := Violation{Fact: v.Fact, Tuples: []datalog.Fact{tuple}, Since: v.Since}
+			if t := p.TransientOf(v.Fact); t != nil && t.Bounded {
+				one.Since = tuple.Time - t.Within
+			}
+			separate = append(separate, one)
+		}
+	}
+	return separate
+}
+
 // Defined returns the position of the violated relation, or of its transient declaration.
 func (v Violation) Defined(p *datalog.Program) datalog.Position {
 	if t := p.TransientOf(v.Fact); t != nil {

@@ -57,13 +57,15 @@ func (w *World) clears(ctx context.Context, sc failure.Scenario) int {
 	if err != nil {
 		return 0
 	}
-	free, err := longer.Free(ctx)
-	if err != nil {
-		return 0
-	}
 	run, err := longer.Run(ctx, sc)
 	if err != nil || len(run.Overflows()) > 0 {
 		return 0
+	}
+	free := run // the checker reads it only for these outcomes
+	if o.Outcomes == FailureFree {
+		if free, err = longer.Free(ctx); err != nil {
+			return 0
+		}
 	}
 	from := 0
 	for spec := o.Spec; spec.EOT > w.options.Spec.EOT; spec.EOT-- {

@@ -34,8 +34,8 @@ func TestEvaluations(t *testing.T) {
 		command                  string
 		evaluators, spaces, runs int
 	}{
-		{"verify delivery/simple", 2, 1, 4},
-		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 2, 1, 7},
+		{"verify delivery/simple", 3, 1, 5}, // one of each runs the counterexample for longer
+		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 3, 1, 8},
 		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 2, 1, 5},
 		{"report delivery/simple -o DIR/c", 2, 1, 8},
 		{"run delivery/simple --omit a:b:1", 1, 0, 1},

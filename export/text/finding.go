@@ -64,7 +64,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	faults := p.faults(slices.DeleteFunc(slices.Clone(f.Scenario), isInput))
 	section("Faults", cmp.Or(strings.Join(faults, "\n"), "none")+"\n")
 	section("Inputs", inputLines(f.Scenario))
-	title, violated := "Violated", violations(s, f.Violated, why.Summary)
+	title, violated := "Violated", violations(s, verify.Separate(s.Program, f.Violated), why.Summary)
 	if s.Program.Never == datalog.NoRelation && s.Program.Transients == nil {
 		title = fmt.Sprintf("Violated at time %d", s.Spec.EOT)
 	}
@@ -140,16 +140,13 @@ func violations(s Subject, list []verify.Violation, summary *provenance.Summary)
 		text += "  " + summary.DescribeConflict() + "\n"
 	}
 	var others []string
-	var tuples []datalog.Fact
-	for _, v := range list {
-		tuples = append(tuples, v.Written()...)
-	}
-	for i, v := range tuples[1:] {
+	for i, v := range list[1:] {
 		if len(strings.Join(others, ", ")) > listWidth*2/3 {
-			others = append(others, fmt.Sprintf("and %d more", len(tuples)-1-i))
+			others = append(others, fmt.Sprintf("and %d more", len(list)-1-i))
 			break
 		}
-		others = append(others, s.tuple(v.Relation, v.Args))
+		tuple := v.Written()[0]
+		others = append(others, s.tuple(tuple.Relation, tuple.Args))
 	}
 	if len(others) > 0 {
 		text += "also violated: " + strings.Join(others, ", ") + "\n"

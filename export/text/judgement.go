@@ -64,7 +64,7 @@ func (r *runText) judgement(x *verify.Judged) {
 		return
 	}
 	r.printf("\n%s: the invariant does not hold in this run\n", r.Paint(Bad, "violated"))
-	for _, v := range x.Violated {
+	for _, v := range verify.Separate(r.Program, x.Violated) {
 		r.printf("  %s\n%s", v.Describe(r.Program), indent(indent(instead(r.Subject, v))))
 	}
 }

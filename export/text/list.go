@@ -30,11 +30,12 @@ func Listed(w io.Writer, style Style, s Subject, number int, f verify.Finding, g
 	} else {
 		p.printf("  Violated\n")
 	}
-	shown := f.Violated[:min(MostViolations, len(f.Violated))]
+	violated := verify.Separate(s.Program, f.Violated)
+	shown := violated[:min(MostViolations, len(violated))]
 	for _, v := range shown {
 		p.printf("    %s\n%s", v.Describe(s.Program), indent(indent(indent(instead(s, v)))))
 	}
-	if more := len(f.Violated) - len(shown); more > 0 {
+	if more := len(violated) - len(shown); more > 0 {
 		p.printf("    and %s more\n", numeral.Count(more, "tuple"))
 	}
 	p.printf("  %s\n", s.Command("explain", f.Scenario))

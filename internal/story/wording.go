@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"molly/datalog"
@@ -287,6 +288,9 @@ func (w Wording) Violation() string {
 		}
 		if nodes != nil {
 			text += w.Word(" at\u00a0", "\u00a0@\u00a0") + strings.Join(nodes, w.Word(" and ", ", "))
+		}
+		if i == 0 && w.Transient != nil {
+			text += w.Word(" still holds in round\u00a0", "\u00a0…\u00a0") + strconv.Itoa(c.Time)
 		}
 		claims = append(claims, text)
 	}

@@ -34,7 +34,7 @@ func Replay(main Main, dir string) Law {
 }
 
 var (
-	violationPattern = regexp.MustCompile(`(?:never|post)\([^()]*\)|\w+\([^()]*\) is missing`)
+	violationPattern = regexp.MustCompile(`(?:never|post)\([^()]*\)|\w+\([^()]*\) is (?:missing|transient)`)
 	commandPattern   = regexp.MustCompile(`(?m)^ +molly ((?:run|explain) .*)$`)
 	claimPattern     = regexp.MustCompile(`reached +(?P<name>\w+), at time (?P<time>\d+) of\n +molly (?P<command>.*)`)
 	violatedPattern  = regexp.MustCompile(`in another scenario \(see --invariant (?P<name>\w+)\)`)
@@ -49,7 +49,7 @@ func violatedTuples(output, heading string) (tuples []string) {
 			continue // a conflict
 		}
 		for _, tuple := range violationPattern.FindAllString(line, -1) {
-			tuples = append(tuples, strings.TrimSuffix(tuple, " is missing"))
+			tuples = append(tuples, tuple[:strings.LastIndex(tuple, ")")+1])
 		}
 	}
 	return tuples
@@ -78,10 +78,23 @@ func (w *workspace) replayVerdict() {
 	} else {
 		again, want = w.checkCertificate(file), cli.OK
 	}
-	same := slices.ContainsFunc(tuples, func(tuple string) bool { return strings.Contains(again.stdout, tuple) })
+	same := slices.ContainsFunc(tuples, func(tuple string) bool {
+		return strings.Contains(again.stdout, tuple) || strings.Contains(again.stdout, abridged(tuple))
+	})
 	if again.code != want || !same {
 		w.fail("the saved "+saved+" gives another result", "%v\n%v", verdict, again)
 	}
+}
+
+// abridged returns the tuple that a saved file has if it records only the name of the property: that of
+// a transient relation, or of a never rule whose columns differ from those of another.
+func abridged(tuple string) string {
+	relation, args, _ := strings.Cut(tuple, "(")
+	if relation != "never" && relation != "post" {
+		return `post("` + relation + `"`
+	}
+	name, _, _ := strings.Cut(strings.TrimSuffix(args, ")"), ",")
+	return relation + "(" + name + ")"
 }
 
 // checkSaved checks the certificate that a verdict has just saved, if any.
@@ -138,7 +151,7 @@ func (w *workspace) replayWitnesses(verdict result) {
 	}
 }
 
-var proofRunPattern = regexp.MustCompile(`(?:too early|no recovery time is enough):\n +molly (?P<command>.*)`)
+var proofRunPattern = regexp.MustCompile(`(?:too early|no recovery time is enough|can hold forever|just before the end):\n +molly (?P<command>.*)`)
 
 func (w *workspace) replayProof() {
 	file := w.unusedFile("proof.certificate")
