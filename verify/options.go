@@ -93,7 +93,7 @@ type Options struct {
 
 	rival          bool // the search competes with a symbolic one; see race
 	raceAlways     bool // for tests: start the rivals at once
-	satSweepAlways bool // for tests: run SAT sweeping even on small circuits
+	satSweepAlways bool // for tests: apply SAT sweeping and the symmetry of queues even to small problems
 
 	// Progress, if set, receives progress events, all from one goroutine.
 	Progress func(Event)
@@ -120,6 +120,8 @@ type Event struct {
 	Lesson func() string
 	// DiagramNodes is the size of the BDD, for a Compiling event.
 	DiagramNodes int
+	// SafeUntil is as in [Partial].
+	SafeUntil int
 }
 
 // EventKind is the type of an Event.

@@ -54,6 +54,7 @@ type race struct {
 	proving   bool
 	grounded  bool // its evaluation is complete
 	confirmed bool // it has a counterexample
+	safeUntil int  // see Partial
 	cost      enumerationCost
 	rounds    meter.Work // the work up to the last complete round
 	ahead     meter.Work // the work of the remaining rounds, if each costs as much as that one
@@ -125,7 +126,9 @@ func (r *race) observe(e Event) {
 		perRound := (time.Since(r.started) - r.waited) / time.Duration(e.Growth.Time)
 		r.patience = perRound * time.Duration(left) / yieldShare
 	}
+	r.safeUntil = max(r.safeUntil, e.SafeUntil)
 	if r.options.Progress != nil {
+		e.SafeUntil = r.safeUntil
 		r.options.Progress(e)
 	}
 }

@@ -187,6 +187,9 @@ func (s *search) first() (sc failure.Scenario, found bool, err error) {
 	if s.lastRoundRefuted() {
 		return nil, false, nil
 	}
+	if refuted, err := s.refutedInQueueOrder(); refuted || err != nil {
+		return nil, false, err
+	}
 	r := s.representatives()
 	if len(r.parts) == 0 {
 		return s.firstOfAll()

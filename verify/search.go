@@ -222,7 +222,7 @@ func (s *search) emit(e Event) {
 	s.clock.note(e.Kind)
 	if s.options.Progress != nil {
 		e.Executions = s.verdict.Executions + s.verdict.MinimizationExecutions
-		e.Candidates = s.candidates
+		e.Candidates, e.SafeUntil = s.candidates, s.rounds.safe
 		s.options.Progress(e)
 	}
 }

@@ -71,7 +71,7 @@ func worldOf(p *datalog.Program, o Options, evalOptions eval.Options) (w *World,
 	evalOptions.SATSweep = o.satSweep(func(q *sweeper) { w.satSweep = q })
 	evalOptions.Progress = func(g eval.Growth) {
 		if w.progress != nil {
-			w.progress(Event{Kind: Grounding, Executions: 1, Growth: g})
+			w.progress(Event{Kind: Grounding, Growth: g})
 		}
 	}
 	w.eval, err = eval.New(p, o.Nodes, evalOptions)
@@ -103,8 +103,9 @@ func withInputs(spec failure.Spec, p *datalog.Program) failure.Spec {
 // Only one search may be active at a time.
 func (w *World) begin(ctx context.Context, o Options) *search {
 	o.Spec, o.Nodes, o.Outcomes, o.Solver, o.MaxFacts = w.options.Spec, w.options.Nodes, w.options.Outcomes, w.options.Solver, w.options.MaxFacts
-	w.progress = o.Progress
-	return startSearch(ctx, w, o)
+	s := startSearch(ctx, w, o)
+	w.progress = s.emit
+	return s
 }
 
 // Free returns the failure-free run. It fails with an *eval.LimitError or the context's error.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"io"
 
 	"molly/internal/base/numeral"
@@ -48,6 +49,9 @@ func describeProgress(e verify.Event) string {
 	}
 	if e.Kind == verify.Grounding {
 		text = e.Growth.String()
+	}
+	if e.SafeUntil > 0 {
+		text = fmt.Sprintf("safe up to time %d; %s", e.SafeUntil, text)
 	}
 	if e.DiagramNodes > 0 {
 		text += ", " + numeral.Count(e.DiagramNodes, "node") + " of a decision diagram"

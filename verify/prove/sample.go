@@ -187,6 +187,7 @@ func (s *system) samples(ctx context.Context) *ic3.Samples {
 		for range rounds {
 			b.inputs = [][]uint64{b.draw(s.inputs, style, style%8 == 7)}
 			b.Evaluate(b.inputs[0])
+			meter.Charge(ctx, meter.Work(s.Circuit.Len()/8))
 			if b.Holds(s.escaped) || set.Len() >= limit {
 				return set
 			}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"molly/circuit"
+	"molly/internal/base/meter"
 )
 
 // maxSeedLatches limits the quadratic search for candidates.
@@ -32,7 +33,8 @@ func (p *Prover) Seed(ctx context.Context, root circuit.Lit) error {
 					break
 				}
 				stable = false
-				refute(candidates, s, sim, random)
+				steps := refute(candidates, s, sim, random)
+				meter.Charge(ctx, meter.Work(steps*p.Circuit.Len()/8))
 			}
 		}
 	}
@@ -68,8 +70,9 @@ func (p *Prover) candidates(ctx context.Context, root circuit.Lit) [][]Literal {
 }
 
 // refute drops the candidates that the solver's model enters, at once or after a few random
-// steps. The model's state satisfies every inductive subset, and so do its successors.
-func refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG) {
+// steps. The model's state satisfies every inductive subset, and so do its successors. It returns
+// the number of steps.
+func refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG) (steps int) {
 	for i, l := range s.Latches {
 		sim.State[i] = 0
 		if s.holds(l.Lit) {
@@ -78,11 +81,11 @@ func refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG)
 	}
 	lanes := func(l Literal) uint64 { return sim.State[l>>1] ^ -uint64(l&1) }
 	inputs := make([]uint64, len(s.Inputs))
-	for step, dropped := 0, true; dropped; step++ {
+	for dropped := true; dropped; steps++ {
 		for i, in := range s.Inputs {
 			half := random.Uint64()
 			inputs[i] = half & random.Uint64() &^ 1 // lane 0 follows the model
-			if step == 0 && s.holds(in.Lit) {
+			if steps == 0 && s.holds(in.Lit) {
 				inputs[i] = ^inputs[i]
 			}
 		}
@@ -96,6 +99,7 @@ func refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG)
 			}
 		}
 	}
+	return steps
 }
 
 // irredundant returns the candidates as cubes, except those that follow from two others.

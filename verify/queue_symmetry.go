@@ -1,0 +1,119 @@
+package verify
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/verify/symmetry"
+)
+
+// A queue takes the smallest message by default, so renaming nodes does not map scenarios to scenarios.
+// But inputs can select every order, so it still maps runs to runs. Among interchangeable nodes, it is
+// therefore enough to search the runs in which the queues first handle their messages in the order of the
+// nodes. Without that, n waiting messages are a pigeonhole problem with n! cases.
+
+// refutedInQueueOrder reports whether the runs that represent all orders of the queues have no violation.
+// It reports false without a query if symmetry gains little.
+func (s *search) refutedInQueueOrder() (bool, error) {
+	sets := s.interchangeableSenders()
+	if sets == nil {
+		return false, nil
+	}
+	c := s.space.Circuit
+	conditions := []circuit.Lit{s.query.any}
+	for _, set := range sets {
+		handled := s.handledSoFar(set)
+		for i := 1; i < len(set); i++ {
+			for t := range handled[i] {
+				conditions = append(conditions, c.Or(handled[i-1][t], handled[i][t].Not()))
+			}
+		}
+	}
+	q := s.ask(c.And(conditions...)).Observe(s.violating)
+	s.asked = append(s.asked, q)
+	_, found, err := q.Any(s.ctx)
+	if found || err != nil {
+		return false, err
+	}
+	s.emit(Event{Kind: Encoded})
+	s.emit(Event{Kind: Answered})
+	return true, nil
+}
+
+// interchangeableSenders returns the sets of nodes that only the default order of queues tells apart.
+func (s *search) interchangeableSenders() [][]string {
+	p, least := s.eval.Program(), minNodesToSplit
+	if s.options.satSweepAlways {
+		least = 2
+	}
+	// The failure-free run has the default order, so an invariant that refers to it is not symmetric.
+	refersToFree := p.JudgesPersistence() || p.HasInvariant() && !s.checker.expectAll
+	if p.Queues == nil || refersToFree || len(s.options.Nodes) < least {
+		return nil
+	}
+	sets := symmetry.Find(withoutDefaultOrder(p), s.options.Nodes, s.options.Spec).Interchangeable()
+	if !slices.ContainsFunc(sets, func(set []string) bool { return len(set) >= least }) {
+		return nil
+	}
+	return sets
+}
+
+// withoutDefaultOrder returns a program whose symmetries map the runs of p to runs of p. It cannot be
+// evaluated: its queues compare no messages, and a fact stands for each other input with its limits.
+func withoutDefaultOrder(p *datalog.Program) *datalog.Program {
+	q := *p
+	q.Rules, q.Facts, q.Inputs = slices.Clone(p.Rules), slices.Clone(p.Facts), nil
+	for i := range q.Rules {
+		r := &q.Rules[i]
+		if !p.Relations[r.Head.Relation].Purpose.OrdersQueue() {
+			continue
+		}
+		r.Head.Args = slices.Clone(r.Head.Args)
+		for j := range r.Head.Args {
+			r.Head.Args[j].Aggregate = datalog.NoAggregate
+		}
+		r.Body = slices.DeleteFunc(slices.Clone(r.Body), func(l datalog.Literal) bool {
+			return l.Kind == datalog.Comparison && l.Op != datalog.Equal && l.Op != datalog.NotEqual
+		})
+	}
+	limits := map[string]int{}
+	for _, in := range p.Inputs {
+		if p.Relations[in.Relation].Queue > 0 {
+			continue
+		}
+		key := fmt.Sprint(in.Times, in.Repeats, in.Fault.Kind)
+		if limits[key] == 0 {
+			limits[key] = len(limits) + 1
+		}
+		q.Facts = append(q.Facts, datalog.Fact{Relation: in.Relation, Args: in.Args, Time: -limits[key]})
+	}
+	return &q
+}
+
+// handledSoFar returns, for each node and round, the condition that a queue has taken a message that
+// mentions the node by then.
+func (s *search) handledSoFar(nodes []string) [][]circuit.Lit {
+	handled := make([][]circuit.Lit, len(nodes))
+	sofar := slices.Repeat([]circuit.Lit{circuit.False}, len(nodes))
+	for time := 1; time <= s.options.Spec.EOT; time++ {
+		for id, r := range s.eval.Program().Relations {
+			if r.Purpose != datalog.TakenHelper {
+				continue
+			}
+			for _, f := range s.space.At(datalog.RelID(id), time) {
+				args := s.space.Args(f)
+				for i, node := range nodes {
+					if slices.Contains(args, datalog.String(node)) {
+						sofar[i] = s.space.Circuit.Or(sofar[i], s.space.Lit(f))
+					}
+				}
+			}
+		}
+		for i := range nodes {
+			handled[i] = append(handled[i], sofar[i])
+		}
+	}
+	return handled
+}
