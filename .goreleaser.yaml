@@ -30,6 +30,8 @@ archives:
     wrap_in_directory: true
     files:
       - LICENSE*
+      - src: docs/notices.txt
+        strip_parent: true
       - README.md
       - CHANGELOG.md
       - CONTRIBUTING.md

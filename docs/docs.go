@@ -13,6 +13,11 @@ import (
 //go:embed *.md internals/*.md
 var files embed.FS
 
+// Notices holds the licences of the third-party software and fonts that Molly contains.
+//
+//go:embed notices.txt
+var Notices string
+
 // Page is a page, such as language, or a section of one.
 type Page struct {
 	Name, Title string

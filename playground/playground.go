@@ -17,9 +17,11 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"html"
 	"strings"
 
 	"molly/dedalus/highlight"
+	"molly/docs"
 	"molly/internal/base/lazy"
 	"molly/internal/base/viewer"
 	"molly/internal/front/skeleton"
@@ -45,7 +47,8 @@ func Page(m Module) []byte {
 	parts := map[string]string{
 		"style": highlight.Style + viewer.Style + asset("style.css"), "help": asset("help.html"), "version": m.Version, "first": "",
 		"blank": skeleton.Text("program"), "go": m.Glue, "worker": asset("worker.js"), "script": script.String(),
-		"packed": base64.StdEncoding.EncodeToString(m.Packed),
+		"notices": html.EscapeString(docs.Notices),
+		"packed":  base64.StdEncoding.EncodeToString(m.Packed),
 	}
 	for _, name := range []string{"blank", "go", "worker", "script"} {
 		if strings.Contains(strings.ToLower(parts[name]), "</script") {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"math"
 	"os"
 	"path/filepath"
@@ -51,6 +52,43 @@ func BenchmarkModels(b *testing.B) {
 		})
 	}
 	b.Logf("geometric mean of the speedups in CPU time: %.2f on %.0f models", math.Pow(product, 1/n), n)
+}
+
+// BenchmarkScale compares naturally written consensus protocols and queues, from the directory that
+// MOLLY_SCALE names, with the molly binary that MOLLY_BASELINE names. A run that reaches the timeout, or
+// that the baseline refuses, is timed too, so read the verdicts from the commands themselves.
+func BenchmarkScale(b *testing.B) {
+	dir, baseline := os.Getenv("MOLLY_SCALE"), os.Getenv("MOLLY_BASELINE")
+	if dir == "" || baseline == "" {
+		b.Skip("MOLLY_SCALE or MOLLY_BASELINE is not set")
+	}
+	t := benchmarkTools(b)
+	for name, problem := range map[string]string{
+		"raft-bug":          "verify any_candidate/phantom_bug.ded",
+		"raft-fixed":        "verify any_candidate/phantom_fixed.ded",
+		"queued-raft-bug":   "verify queued/phantom_bug.ded",
+		"queued-raft-fixed": "verify queued/phantom_fixed.ded",
+		"prove-rejoin":      "prove rejoin_fixed.ded",
+		"bank-12":           "verify bank.ded --eot 15 --role client=" + clients(12),
+		"bank-20":           "verify bank.ded --eot 23 --role client=" + clients(20),
+	} {
+		b.Run(name, func(b *testing.B) {
+			args := append(strings.Fields(problem), "--timeout", "5m")
+			args[1] = filepath.Join(dir, args[1])
+			cpu, _ := medianTimesOf(b, []int{0, 1, 2, 3}, append([]string{t.molly}, args...), append([]string{baseline}, args...))
+			b.ReportMetric(cpu[1], "baseline-s")
+			b.ReportMetric(cpu[1]/cpu[0], "speedup")
+		})
+	}
+}
+
+// clients lists n nodes without a range, which release 3ea92fd does not read.
+func clients(n int) string {
+	names := make([]string, n)
+	for i := range names {
+		names[i] = fmt.Sprint("c", i+1)
+	}
+	return strings.Join(names, ",")
 }
 
 // BenchmarkRace measures two problems for which the symbolic search alone needs minutes.

@@ -21,17 +21,18 @@ func BenchmarkTLC(b *testing.B) {
 	)
 	t := benchmarkTools(b)
 	for _, problem := range []struct{ name, molly, module, constants string }{
-		{"synod", "synod.ded", "Synod", fmt.Sprintf(synod, "a1, a2, a3", 3)},
-		{"synod-4-ballots", "synod.ded -D Ballots=4", "Synod", fmt.Sprintf(synod, "a1, a2, a3", 4)},
-		{"synod-5-acceptors", "synod.ded -D Ballots=2 -N p,a1,a2,a3,a4,a5", "Synod", fmt.Sprintf(synod, "a1, a2, a3, a4, a5", 2)},
-		{"two-phase", "two_phase.ded", "Commit", "Managers = {r1, r2, r3, r4, r5, r6, r7, r8} INVARIANT Consistent"},
+		{"synod", specs + "synod.ded", "Synod", fmt.Sprintf(synod, "a1, a2, a3", 3)},
+		{"synod-4-ballots", specs + "synod.ded -D Ballots=4", "Synod", fmt.Sprintf(synod, "a1, a2, a3", 4)},
+		{"synod-5-acceptors", specs + "synod.ded -D Ballots=2 -N p,a1,a2,a3,a4,a5", "Synod", fmt.Sprintf(synod, "a1, a2, a3, a4, a5", 2)},
+		{"two-phase", specs + "two_phase.ded", "Commit", "Managers = {r1, r2, r3, r4, r5, r6, r7, r8} INVARIANT Consistent"},
+		{"raft", "agreement/raft", "Raft", "MaxTerm = 2 MaxLog = 2 INVARIANT Safety"},
 	} {
 		b.Run(problem.name, func(b *testing.B) {
 			config := filepath.Join(b.TempDir(), "model.cfg")
 			if err := os.WriteFile(config, []byte("INIT Init NEXT Next CONSTANTS "+problem.constants+"\n"), 0o600); err != nil {
 				b.Fatal(err)
 			}
-			prove := append([]string{t.molly, "prove", "--async"}, strings.Fields(specs+problem.molly)...)
+			prove := append([]string{t.molly, "prove", "--async"}, strings.Fields(problem.molly)...)
 			tlc := []string{
 				"java", "-XX:+UseParallelGC", "-cp", jar, "tlc2.TLC", "-workers", "1", "-deadlock",
 				"-metadir", b.TempDir(), "-config", config, specs + problem.module + ".tla",

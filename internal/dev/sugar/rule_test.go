@@ -53,7 +53,7 @@ func (in *interpreter) derive(r *relation, rule *syntax.Tree, sender string) (tu
 		if isStep && in.isPaused(at) || optional && (!located && in.isDown(at, in.time) || !in.follows(rule, b, at)) {
 			continue
 		}
-		if (observes || !in.isDown(at, in.time)) && (sender == "" || sender == at) {
+		if (observes && (located || !r.hosted) || !in.isDown(at, in.time)) && (sender == "" || sender == at) {
 			tuples = append(tuples, in.head(rule.Head, b)...)
 		}
 	}

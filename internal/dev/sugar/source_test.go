@@ -20,6 +20,7 @@ type relation struct {
 	name                      string
 	persistent, stable, ghost bool
 	observer                  bool   // no message or node state depends on it
+	hosted                    bool   // it is stored or sent, or such a relation depends on it
 	key                       []int  // nil if tuples accumulate
 	extreme                   string // "max" or "min" if the last column is declared so
 	defaults                  []*syntax.Default
@@ -85,11 +86,22 @@ func parse(text string) *program {
 		}
 		for _, rule := range r.rules {
 			if timing(rule) != "" && !r.ghost {
-				p.markPremises(rule.Body)
+				visitPremises(p, rule.Body, p.markProtocol)
+				p.markHosted(r)
 			}
 		}
 	}
 	return p
+}
+
+func (p *program) markHosted(r *relation) {
+	if r == nil || r.hosted || r.ghost {
+		return
+	}
+	r.hosted = true
+	for _, rule := range r.rules {
+		visitPremises(p, rule.Body, p.markHosted)
+	}
 }
 
 func (r *relation) declare(words []*syntax.Name, d *syntax.Declared) {
@@ -119,19 +131,19 @@ func (p *program) markProtocol(r *relation) {
 	r.observer = false
 	for _, rule := range r.rules {
 		if timing(rule) == "" {
-			p.markPremises(rule.Body)
+			visitPremises(p, rule.Body, p.markProtocol)
 		}
 	}
 }
 
-func (p *program) markPremises(body *syntax.Body) {
+func visitPremises(p *program, body *syntax.Body, visit func(*relation)) {
 	for _, l := range leaves(body) {
 		if a := cmp.Or(l.Atom, l.Negated); a != nil {
-			p.markProtocol(p.byName[a.Name.Value])
+			visit(p.byName[a.Name.Value])
 		}
 	}
 	for _, count := range body.Counts() {
-		p.markPremises(count.Body)
+		visitPremises(p, count.Body, visit)
 	}
 }
 
