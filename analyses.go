@@ -15,7 +15,9 @@ import (
 	"molly/sweep"
 	"molly/verify"
 	"molly/verify/certify"
+	"molly/verify/coverage"
 	"molly/verify/prove"
+	"molly/verify/repair"
 )
 
 // Verify searches for counterexamples. It uses the options Strategy, All, Group, Width,
@@ -223,4 +225,35 @@ func (q *Question) Souffle(ctx context.Context, sc Scenario) (string, error) {
 		return "", err
 	}
 	return souffle.Execution{Program: q.Datalog(), Nodes: q.Nodes, Spec: q.Spec, Scenario: sc}.Text(), nil
+}
+
+// Prove decides the program's invariant for every EOT and EFF, ignoring those bounds in o. Of the
+// parameter how, it uses Settle, Caps, MaxValues, Progress and the bounds for a bounded search,
+// which default to those of the directive. It fails like [Program.Question] and [prove.Prove].
+//
+// To minimize and explain a counterexample, verify a Question under the result's Witness.Spec.
+func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*prove.Result, error) {
+	o.EOT, o.EFF = new(1), new(0)
+	s, err := p.Setting(o.Settings())
+	if err != nil {
+		return nil, err
+	}
+	how.Spec, how.Nodes, how.Outcomes, how.MaxFacts = s.Spec, s.Nodes, o.Outcomes, o.MaxFacts
+	if how.SearchEOT == 0 {
+		how.SearchEOT, how.SearchEFF = p.Settings().Bounds()
+	}
+	return prove.Prove(ctx, p.Datalog(), how)
+}
+
+// Coverage deletes each rule, premise and declaration of the protocol in turn and verifies the
+// mutants, to show that every invariant can fail. The errors are those of [Question.Verify]. If a
+// limit ends the analysis, the result is partial.
+func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.Result, error) {
+	return coverage.Analyze(ctx, q.Program.Program, q.options(), o)
+}
+
+// Repair searches for small edits of the protocol after which it is certified. It changes no file.
+// The errors are those of [Question.Verify]. If a limit ends the search, the result is partial.
+func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result, error) {
+	return repair.Search(ctx, q.Program.Program, q.options(), o)
 }

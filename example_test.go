@@ -17,6 +17,7 @@ import (
 	"molly/sweep"
 	"molly/verify"
 	"molly/verify/expect"
+	"molly/verify/prove"
 	"molly/viz/lineage"
 	"molly/viz/svg"
 )
@@ -348,4 +349,42 @@ func ExampleQuestion_ASP() {
 	first, _, _ := strings.Cut(text, "\n")
 	fmt.Println(first)
 	// Output: % Is there an admissible scenario under ⟨4,2,0⟩ that violates the invariant?
+}
+
+func ExampleProgram_Prove() {
+	ctx := context.Background()
+	program, err := molly.Load(ctx, "delivery/ack")
+	if err != nil {
+		log.Fatal(err)
+	}
+	result, err := program.Prove(ctx, molly.Options{Delay: new(1)}, prove.Options{})
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(result.Verdict, "with recovery time", result.Recovery)
+	// Output: proved with recovery time 2
+}
+
+func ExampleProgram_Tolerance() {
+	ctx := context.Background()
+	program, err := molly.Load(ctx, "delivery/retry")
+	if err != nil {
+		log.Fatal(err)
+	}
+	table, err := program.Tolerance(ctx, molly.Options{Crashes: new(0)}, molly.ToleranceOptions{RowTime: -1})
+	if err != nil {
+		log.Fatal(err)
+	}
+	for _, name := range []string{"loss", "crashes=1", "skew"} {
+		row := table.Row(name)
+		fmt.Println(name, row.Verdict)
+		if row.Verdict == molly.ToleranceBreaks {
+			fmt.Println(row.Decisive().Scenario)
+		}
+	}
+	// Output:
+	// loss proved
+	// crashes=1 breaks
+	// {O(a,b,1), C(a,2)}
+	// skew not applicable
 }

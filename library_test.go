@@ -88,7 +88,7 @@ func TestOutside(t *testing.T) {
 	}
 }
 
-var update = flag.Bool("update", false, "rewrite the golden files and the examples in docs/library.md")
+var update = flag.Bool("update", false, "rewrite the examples in docs/library.md")
 
 // A block of docs/library.md that begins with the name of an example is that example.
 func TestLibraryPage(t *testing.T) {

@@ -9,9 +9,11 @@ import (
 	"strings"
 
 	"molly/dedalus"
+	"molly/dedalus/format"
 	"molly/dedalus/syntax"
 	"molly/failure"
 	"molly/protocols"
+	"molly/verify/expect"
 )
 
 // Program is a program that has passed the static checks, with its warnings.
@@ -176,3 +178,13 @@ func (e *LoadError) Error() string {
 	_ = e.Diagnostics.Errors().Render(&b) // writing to a Builder cannot fail
 	return strings.TrimSuffix(b.String(), "\n")
 }
+
+// Files lists the named files and the .ded files under the named directories, skipping entries that
+// begin with a dot. The list has no duplicates, follows the order of the arguments, and is sorted
+// within each directory.
+func Files(names ...string) ([]string, error) { return expect.Find(nil, names...) }
+
+// Format returns the source in canonical formatting (docs/integrations.md), preserving its meaning and
+// comments. If the file name ends in .md, the text is Markdown and its code blocks are formatted.
+// Syntax errors are returned as a *format.Error.
+func Format(name, text string) (string, error) { return format.Text(name, text) }

@@ -42,7 +42,7 @@ var directories = map[layer][]string{
 		"internal/front", "internal/live/livecmd", "lsp",
 		"mcp", "node/etcdraft/cmd", "node/host", "playground",
 	},
-	dev: {"internal/dev"},
+	dev: {"internal/crosscheck", "internal/dev"},
 }
 
 // independent lists packages that cross-check the optimized engine. They must not import it,

@@ -1,4 +1,4 @@
-package molly_test
+package crosscheck
 
 import (
 	"fmt"
@@ -30,7 +30,7 @@ func TestPicturesOfTheLibrary(t *testing.T) {
 	drawn := 0
 	for n, protocol := range list {
 		for k, e := range spread(protocol.Expected) {
-			p, err := molly.Load(ctx, protocol.Name)
+			p, err := molly.Load(t.Context(), protocol.Name)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -47,7 +47,7 @@ func TestPicturesOfTheLibrary(t *testing.T) {
 				how := molly.Picture{
 					Diagram: lamport.Options{Style: style, Details: k%2 == 1}, Lineage: lineage.Options{Style: style, Fold: lineage.Readable}, Difference: len(e.Faults) > 0 && i == 2,
 				}
-				s, err := q.Draw(ctx, e.Faults, how)
+				s, err := q.Draw(t.Context(), e.Faults, how)
 				if err != nil {
 					t.Fatalf("%s: %v", name, err)
 				}
@@ -57,7 +57,7 @@ func TestPicturesOfTheLibrary(t *testing.T) {
 				if len(e.Faults) == 0 {
 					continue
 				}
-				if s, err = q.DrawLineage(ctx, e.Faults, how); err != nil {
+				if s, err = q.DrawLineage(t.Context(), e.Faults, how); err != nil {
 					t.Fatalf("%s: %v", name, err)
 				}
 				readable(t, name+", lineage", s, width)

@@ -1,4 +1,4 @@
-package molly_test
+package crosscheck
 
 import (
 	"io/fs"
@@ -188,7 +188,7 @@ func TestCausesShowTheBug(t *testing.T) {
 
 // The message that fails to make progress is in the cause, and a failed count has both numbers.
 func TestCausesOfFailedProgress(t *testing.T) {
-	files := os.DirFS("viz/internal/figure/testdata")
+	files := os.DirFS("../../viz/internal/figure/testdata")
 	for name, want := range map[string]string{
 		"bugs/cache_bug":             `receives invalidate("cache") from redis, which has no effect`,
 		"bugs/rejoin_bug":            `ignores refused("a", "c", 2, 1) from c because Prev > M is false`,

@@ -1,4 +1,4 @@
-package molly_test
+package crosscheck
 
 import (
 	"os"
@@ -17,7 +17,7 @@ import (
 func TestExplanationsMatchGoldenFiles(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	causes, _ := filepath.Glob("testdata/causes/*.ded")
-	bugs, _ := filepath.Glob("examples/bugs/*_bug.ded")
+	bugs, _ := filepath.Glob("../../examples/bugs/*_bug.ded")
 	for _, path := range append(causes, bugs...) {
 		name := strings.TrimSuffix(filepath.Base(path), ".ded")
 		t.Run(name, func(t *testing.T) {
