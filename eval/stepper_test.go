@@ -284,6 +284,7 @@ func TestStepsOfProtocols(t *testing.T) {
 	for _, p := range protocols.All() {
 		t.Run(p.Name, func(t *testing.T) {
 			task := protocolTask(t, p.Name)
+			task.Program = task.Program.WithoutTransients() // a stepper has no end of time
 			stepper, err := eval.NewStepper(task.Program, task.Nodes, eval.Options{})
 			if err != nil {
 				t.Fatal(err)

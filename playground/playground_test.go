@@ -3,6 +3,7 @@ package playground
 import (
 	"context"
 	"errors"
+	"html"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -10,6 +11,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/docs"
 	"molly/internal/base/atomicfile"
 	"molly/internal/dev/tier"
 )
@@ -31,8 +33,13 @@ func TestPageParts(t *testing.T) {
 	if n := strings.Count(page, "</script>"); n != strings.Count(page, "<script") {
 		t.Errorf("%d scripts end", n)
 	}
+	// The licences quote addresses, but as escaped text, which loads nothing.
+	before, after, found := strings.Cut(page, "<pre>"+html.EscapeString(docs.Notices)+"</pre>")
+	if !found {
+		t.Error("the page has no third-party notices")
+	}
 	for _, not := range []string{noFirst, "http://", "https://", "{{style}}", "{{first}}", "{{packed}}"} {
-		if strings.Contains(strings.ReplaceAll(page, "http://www.w3.org", ""), not) {
+		if strings.Contains(strings.ReplaceAll(before+after, "http://www.w3.org", ""), not) {
 			t.Errorf("the page has %s", not)
 		}
 	}

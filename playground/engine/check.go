@@ -66,15 +66,15 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 		c.Setting = known(program, a.Settings)
 		return c, nil
 	}
-	c.Setting = setting(q.Setting)
+	c.Setting = settingOf(q.Setting)
 	if q.Spec.EOT <= mostTimes {
 		c.Setting.Size = numeral.CountBig(q.Spec.Scenarios(q.Nodes), "admissible scenario")
 	}
 	return c, nil
 }
 
-// setting converts a setting for the page, without its Size.
-func setting(s dedalus.Setting) *Setting {
+// settingOf converts a setting for the page, without its Size.
+func settingOf(s dedalus.Setting) *Setting {
 	return &Setting{Bounds: s.Spec.Bounds(), Nodes: failure.QuoteNodes(s.Nodes), Count: len(s.Nodes), Inferred: s.Inferred}
 }
 
@@ -85,5 +85,5 @@ func known(p *molly.Program, given Settings) *Setting {
 		o = molly.Options{}
 	}
 	s, _ := p.Setting(o.Settings()) // s is partially filled on error
-	return setting(s)
+	return settingOf(s)
 }
