@@ -1,5 +1,7 @@
 package datalog
 
+import "math"
+
 // RelID numbers the relations of a program: an index into Program.Relations.
 type RelID int
 
@@ -92,4 +94,18 @@ func (op Operator) Apply(x, y int64) (int64, bool) {
 		return x / y, true
 	}
 	return x % y, true
+}
+
+// Overflows reports whether x op y does not fit in 64 bits.
+func (op Operator) Overflows(x, y int64) bool {
+	n, _ := op.Apply(x, y)
+	switch op {
+	case Add:
+		return n > x != (y > 0)
+	case Sub:
+		return n < x != (y > 0)
+	case Mul:
+		return x != 0 && (n/x != y || x == -1 && y == math.MinInt64)
+	}
+	return op == Div && x == math.MinInt64 && y == -1
 }

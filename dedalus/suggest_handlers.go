@@ -21,7 +21,7 @@ func (p *Program) writtenRules() (list []writtenRule) {
 	for _, f := range p.parsed() {
 		for _, c := range f.Clauses {
 			arrow := slices.IndexFunc(c.Tokens, func(t syntax.Token) bool { return t.Type == syntax.Implies })
-			if arrow < 0 {
+			if arrow < 0 || c.Tree().Observe != nil {
 				continue
 			}
 			var words []string

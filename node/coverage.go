@@ -20,6 +20,9 @@ type Coverage struct {
 	Conditions map[string]bool // for each comparison in a user's predicate: whether it held in some state
 	Warnings   map[string]bool // a set of messages for the user
 	Mistakes   map[string]bool // the set of warnings about likely programming errors
+	// Unchecked lists, by kind, parts of the system that a property can leave out, such as the hidden
+	// relations of a spec. A part is true once some execution has checked it.
+	Unchecked map[string]map[string]bool `json:",omitempty"`
 	// Checked is false if there was neither an invariant checker nor a client operation.
 	Checked bool
 	// Single marks the coverage of one replayed execution, which is exempt from some requirements of
@@ -55,6 +58,30 @@ func (c *Coverage) Require(key string, met bool, problem func() string) {
 	} else if _, known := c.requirements[key]; !known {
 		c.requirements[key] = problem()
 	}
+}
+
+// Track records whether an execution has checked a part of the system; see Unchecked.
+func (c *Coverage) Track(kind, part string, checked bool) {
+	if c.Unchecked == nil {
+		c.Unchecked = map[string]map[string]bool{}
+	}
+	if c.Unchecked[kind] == nil {
+		c.Unchecked[kind] = map[string]bool{}
+	}
+	mark(c.Unchecked[kind], part, checked)
+}
+
+// Omissions returns, by kind and sorted, the tracked parts that no execution has checked.
+func (c *Coverage) Omissions() map[string][]string {
+	omitted := map[string][]string{}
+	for kind, parts := range c.Unchecked {
+		for _, part := range slices.Sorted(maps.Keys(parts)) {
+			if !parts[part] {
+				omitted[kind] = append(omitted[kind], part)
+			}
+		}
+	}
+	return omitted
 }
 
 // advisory prefixes the keys of requirements that only cause a warning; see Expect.
@@ -185,6 +212,11 @@ func (c *Coverage) Merge(other *Coverage) {
 	merge(c.Conditions, other.Conditions)
 	merge(c.Warnings, other.Warnings)
 	merge(c.Mistakes, other.Mistakes)
+	for kind, parts := range other.Unchecked {
+		for part, checked := range parts {
+			c.Track(kind, part, checked)
+		}
+	}
 	for key, problem := range other.requirements {
 		c.Require(key, problem == "", func() string { return problem })
 	}

@@ -36,6 +36,10 @@ func (e element) isOr() bool { return e.role == syntax.RoleWord && e.Value == "o
 // clause adds the rows of a clause. A fact that shares a line with the previous one, last, stays
 // there if it fits.
 func (f *formatter) clause(c, last *syntax.Clause) {
+	if c.Tree().Observe != nil {
+		f.verbatim(c)
+		return
+	}
 	list, outside := f.elements(c)
 	rows := f.render(list)
 	if last != nil && !f.StartsLine(c.First) && !hasBody(last) && !hasBody(c) && len(rows) == 1 {
@@ -54,6 +58,15 @@ func (f *formatter) clause(c, last *syntax.Clause) {
 	for _, i := range outside {
 		f.comment(i, 0, true)
 	}
+}
+
+// verbatim adds a clause as it is written.
+func (f *formatter) verbatim(c *syntax.Clause) {
+	text := f.Text[c.Tokens[0].Pos.Offset : c.End.Pos.Offset+1]
+	for i, line := range strings.Split(tidy(text), "\n") {
+		f.add(c.First, 0, line, i == 0)
+	}
+	f.trailing, f.ends = -1, false
 }
 
 func width(code string) int { return row{code: code}.width() }

@@ -13,8 +13,8 @@ import (
 //
 // The words that begin a clause are keywords only before a name, so relations can have these names.
 //
-// Invariant: one of Include, Declare, Stable, Const, Part, Role, Queue, Transient, Columns and Head is set;
-// the other fields need a Head.
+// Invariant: one of Include, Declare, Stable, Const, Part, Role, Queue, Transient, Columns, Observe and
+// Head is set; the other fields need a Head.
 type Tree struct {
 	Include   *Token       `parser:"  'include' @String"`
 	Declare   *Declaration `parser:"| (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
@@ -34,6 +34,8 @@ type Tree struct {
 	Body      *Body        `parser:"    ( ':-' @@"`
 	// LastLimit is a Limit that follows the body.
 	LastLimit *Token `parser:"      ( 'up' 'to' @( Int | Ident ) 'times' )? )? )"`
+
+	Observe *Observe
 }
 
 // Name is a name in a list. It wraps the token because participle would keep only the last

@@ -64,6 +64,10 @@ func (c *Clause) parse() {
 	if c.problem != nil {
 		return
 	}
+	if observes(c.Tokens) {
+		c.parseObserve()
+		return
+	}
 	tree, err := parseTokens(c.Tokens, c.End.Pos)
 	switch {
 	case err != nil:

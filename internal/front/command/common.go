@@ -25,9 +25,14 @@ type Common struct {
 	Checkers                     []string // commands
 	Rounds                       int
 	Answer                       time.Duration
+	Spec, SpecInvariants         string // mappings
+	SpecDefine, Waive            []string
 }
 
-var propertyFlags = []string{"never", "eventually", "rounds", "sometimes", "checker"}
+var propertyFlags = []string{
+	"never", "eventually", "rounds", "sometimes", "checker",
+	"spec", "spec-invariants", "spec-define", "waive",
+}
 
 func (c *Common) flags() *pflag.FlagSet {
 	f := &pflag.FlagSet{}
@@ -42,6 +47,14 @@ func (c *Common) flags() *pflag.FlagSet {
 		"pass only if some execution reaches `condition` (repeatable)")
 	f.StringArrayVar(&c.Checkers, "checker", nil,
 		"run `command` as an invariant checker (repeatable; molly help properties)")
+	f.StringVar(&c.Spec, "spec", "",
+		"check each step against the spec that the mapping `file` includes (molly help conformance)")
+	f.StringVar(&c.SpecInvariants, "spec-invariants", "",
+		"like --spec, but only evaluate the invariants of `file` over the observed state")
+	f.StringArrayVar(&c.SpecDefine, "spec-define", nil,
+		"override a constant of that spec, as `NAME=VALUE` (repeatable)")
+	f.StringArrayVar(&c.Waive, "waive", nil,
+		"ignore a known `difference` from that spec, such as 'sends ack' (repeatable)")
 	f.DurationVar(&c.Answer, "answer", node.DefaultStepLimit, "maximum `time` for one step of a node")
 	Executes(f, "checker")
 	return f
@@ -55,6 +68,13 @@ func (c Common) Settings() (list Settings) {
 	if c.Rounds != 0 && c.Rounds != node.DefaultRounds {
 		list = list.Add("rounds", strconv.Itoa(c.Rounds))
 	}
+	if c.Spec != "" {
+		list = list.Add("spec", c.Spec)
+	}
+	if c.SpecInvariants != "" {
+		list = list.Add("spec-invariants", c.SpecInvariants)
+	}
+	list = list.Add("spec-define", c.SpecDefine...).Add("waive", c.Waive...)
 	return list.Add("never", c.Never...).Add("eventually", c.Eventually...).
 		Add("sometimes", c.Sometimes...).Add("checker", c.Checkers...)
 }
@@ -82,6 +102,9 @@ func (c Common) Apply(ctx context.Context, t *Target) error {
 		stop, closeTarget := process.AddChecker(s, words, process.Limits{Answer: c.Answer}), t.Close
 		release := context.AfterFunc(ctx, stop)
 		t.Close = func() { release(); stop(); closeTarget() }
+	}
+	if err := c.addSpec(ctx, s); err != nil {
+		return err
 	}
 	return errors.Join(
 		predicate.NeverAll(s, c.Never),

@@ -19,11 +19,19 @@ import (
 
 func (s *Set) fuzzCommand() *cobra.Command {
 	var f FuzzFlags
+	var draft bool
 	c := &cobra.Command{
 		Use:   "fuzz TARGET",
 		Short: "Search for violations with random schedules and faults",
-		RunE:  func(_ *cobra.Command, args []string) error { return s.fuzz(&f, args) },
+		RunE: func(_ *cobra.Command, args []string) error {
+			if draft {
+				return s.draftMapping(&f, args)
+			}
+			return s.fuzz(&f, args)
+		},
 	}
+	c.Flags().BoolVar(&draft, "draft-mapping", false,
+		"print the fields and messages of the code beside the relations of --spec, and exit")
 	f.Register(c.Flags())
 	s.registerJobs(c.Flags())
 	s.RegisterFormat(c, new(bool))

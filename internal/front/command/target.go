@@ -12,6 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/explore/replay"
 	"molly/internal/base/numeral"
+	"molly/internal/conform"
 	"molly/node"
 	"molly/node/trace"
 )
@@ -52,6 +53,9 @@ func (s *Set) merge(header []string, given Settings) (Settings, error) {
 		// Without the recorded properties, a replay would pass while checking nothing.
 		recorded = recorded.Filter(s.isCommon)
 	}
+	if given.Has("spec", "spec-invariants") {
+		recorded = recorded.Filter(func(x Setting) bool { return !s.isCommon(x) || x.Flag != "spec" && x.Flag != "spec-invariants" })
+	}
 	return recorded.Override(given), err
 }
 
@@ -81,15 +85,25 @@ func (e *SourceError) Error() string { return e.Err.Error() }
 // open opens the only target of a command.
 func (s *Set) open(all Settings) (*Target, error) {
 	t, err := s.resolve(all)
-	if invalid, ok := errors.AsType[*SourceError](err); ok {
-		s.Show(invalid.Diagnostics)
-		return nil, errors.New(numeral.Count(len(invalid.Diagnostics.Errors()), "error"))
-	}
 	if err != nil {
-		return nil, s.failure(err)
+		return nil, s.openFailure(err)
 	}
 	s.About.Source = t.Source
 	return t, nil
+}
+
+// openFailure shows the diagnostics of an error in source code, and returns their summary.
+func (s *Set) openFailure(err error) error {
+	var found dedalus.Diagnostics
+	if invalid, ok := errors.AsType[*SourceError](err); ok {
+		found = invalid.Diagnostics
+	} else if invalid, ok := errors.AsType[*conform.SourceError](err); ok {
+		found = invalid.Diagnostics
+	} else {
+		return s.failure(err)
+	}
+	s.Show(found)
+	return errors.New(numeral.Count(len(found.Errors()), "error"))
 }
 
 // openRecorded opens the target of the trace t, which was read from file.

@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"molly"
@@ -43,6 +44,9 @@ func Open(ctx context.Context, args []string, o Options) (*command.Target, error
 	t, err := open(ctx, args, o)
 	if err != nil {
 		return nil, err
+	}
+	if t.Program == nil && cmp.Or(o.Spec, o.SpecInvariants) != "" { // -D and --role can only mean the spec
+		o.SpecDefine, o.Define = slices.Concat(o.SpecDefine, o.Define), nil
 	}
 	t.Words = o.Words(args)
 	t.Source = datalog.Position{File: cmp.Or(o.source(args), t.System.Name), Line: 1, Column: 1}

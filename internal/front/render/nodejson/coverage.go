@@ -10,11 +10,13 @@ type NodeCoverage struct {
 	Conditions map[string]bool `json:"conditions"`         // by comparison: whether it ever held
 	Checked    bool            `json:"checked"`            // false if the target has no property
 	Warnings   []string        `json:"warnings,omitempty"` // possible mistakes in the nodes
+	// Omitted lists, by kind, what the check against a spec left out, such as "hidden relations".
+	Omitted map[string][]string `json:"omitted,omitempty"`
 }
 
 func newCoverage(c *node.Coverage) *NodeCoverage {
 	if c == nil {
 		return nil
 	}
-	return &NodeCoverage{c.Messages, c.Timers, c.Operations, c.Conditions, c.Checked, c.AllWarnings()}
+	return &NodeCoverage{c.Messages, c.Timers, c.Operations, c.Conditions, c.Checked, c.AllWarnings(), c.Omissions()}
 }

@@ -34,6 +34,10 @@ func Coverage(c *node.Coverage) string {
 	if len(c.Conditions) > 0 {
 		line("conditions reached", "never true", c.Conditions)
 	}
+	omitted := c.Omissions()
+	for _, kind := range slices.Sorted(maps.Keys(omitted)) {
+		fmt.Fprintf(&b, "  %s: %s\n", kind, shortList(omitted[kind]))
+	}
 	if !c.Checked {
 		b.WriteString("  warning: no property is given, so only node failures are detected\n")
 	}

@@ -1,0 +1,88 @@
+package conform
+
+import (
+	"fmt"
+
+	"molly/internal/conform/machine"
+)
+
+// Limits on the steps of the searches for one event. They count steps, not time, so that results are
+// the same on every machine.
+const (
+	localSteps = 1000    // from the current explanation
+	shortSteps = 5000    // of the first attempt to revise it, and within each slice
+	totalSteps = 150_000 // of all attempts to revise it
+)
+
+// confirm handles an event that a short search from the current explanation cannot explain. It
+// either finds another explanation of the node's whole history, or shows that there is none, or gives
+// up. The cheapest arguments come first.
+func (h *history) confirm(local *search) *mismatch {
+	if h.outOfBounds() {
+		return &mismatch{local: local}
+	}
+	whole := h.newSearch(h.events, h.m.Start(h.node), nil)
+	whole.prune = true
+	if whole.run(shortSteps) == nil && !whole.exhausted() {
+		if h.refutedInSlice(local) {
+			return &mismatch{local: local}
+		}
+		whole.run(totalSteps)
+	}
+	switch {
+	case whole.end != nil:
+		h.said = nil
+		h.follow(whole.end)
+		return nil
+	case whole.refuted():
+		return &mismatch{local: local}
+	case whole.err != nil:
+		return &mismatch{local, whole.err.Error()}
+	}
+	return &mismatch{local, fmt.Sprintf("the search stopped after %d steps", totalSteps)}
+}
+
+// sets returns the tuples of the first packets that the node has heard, and those of a view.
+func (h *history) sets(heard int, view []*machine.Set) (list []*machine.Set) {
+	for _, p := range h.heard[:heard] {
+		list = append(append(list, p.Tuple), p.Parts...)
+	}
+	return append(list, view...)
+}
+
+// outOfBounds reports whether bounds on all explanations exclude some event.
+func (h *history) outOfBounds() bool {
+	known := h.sets(len(h.heard), nil)
+	for _, o := range h.events {
+		known = append(known, o.state.view...)
+		for _, p := range o.sends {
+			known = append(known, p.Tuple)
+		}
+	}
+	bounds, ok := h.m.Bound(h.m.Start(h.node), known)
+	verdict := machine.Possible
+	for i := 0; ok && i < len(h.events) && verdict == machine.Possible; i++ {
+		o := &h.events[i]
+		if o.restarts() {
+			bounds = h.m.RestartBounds(bounds, o.event.Lost)
+		}
+		goal := machine.Goal{Heard: h.heard[:o.heard], View: o.state.view, Loose: h.loose, Sends: o.sends}
+		bounds, verdict = h.m.Advance(bounds, &goal)
+	}
+	return verdict == machine.Impossible
+}
+
+// refutedInSlice reports whether the history has no explanation even if only the state that one of
+// the differing tuples depends on is compared.
+func (h *history) refutedInSlice(local *search) bool {
+	const maxSlices = 2
+	list := local.differences(local.closest())
+	for _, d := range list[:min(len(list), maxSlices)] {
+		sliced := h.newSearch(h.events, h.m.Start(h.node), h.m.Slice(d.relation, d.tuple))
+		sliced.run(shortSteps)
+		if sliced.refuted() {
+			return true
+		}
+	}
+	return false
+}

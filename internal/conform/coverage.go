@@ -1,0 +1,123 @@
+package conform
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/conform/machine"
+	"molly/internal/conform/mapping"
+	"molly/node"
+)
+
+// The kinds of things that a pass leaves out.
+const (
+	hiddenRelations  = "hidden relations"
+	ignoredMessages  = "ignored messages"
+	ignoredNodes     = "nodes outside the spec"
+	unusedRules      = "spec rules never used"
+	skippedRules     = "properties not evaluated"
+	waivedDifference = "waived"
+)
+
+// fixedCoverage returns the part of the coverage that is the same in every execution.
+func (c *checker) fixedCoverage(observed []datalog.RelID) *node.Coverage {
+	fixed, p := node.NewCoverage(), c.spec.Program
+	for _, id := range c.spec.Variables() {
+		if name := p.SourceName(id); !slices.ContainsFunc(observed, func(o datalog.RelID) bool { return p.SourceName(o) == name }) {
+			fixed.Track(hiddenRelations, name, false)
+		}
+	}
+	for i, name := range c.names {
+		if c.specNode[i] < 0 {
+			fixed.Track(ignoredNodes, name, false)
+		}
+	}
+	for _, name := range c.Waive {
+		fixed.Track(waivedDifference, name, false)
+	}
+	if p.HasInvariant() {
+		fixed.Track(skippedRules, "pre and post", false)
+	}
+	for _, q := range c.spec.Unevaluated {
+		fixed.Track(skippedRules, q.Name+" reads "+q.Reads, false)
+		fixed.Require("evaluate "+q.Name, !c.InvariantsOnly || !c.enforces(q.Property), func() string {
+			return fmt.Sprintf("%s: %s depends on %s, which is not observed state: observe it, or waive the property",
+				q.Pos.Short(), q.Name, q.Reads)
+		})
+	}
+	for _, at := range c.spec.Deadlines {
+		fixed.Mistakes[at.Short()+": a deadline in rounds can reject correct code, because each message takes a "+
+			"round of its own; use a may input for the timeout"] = true
+	}
+	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+		if at := f.Args[0]; at.Type() == datalog.Text && !slices.Contains(c.names, at.Text()) {
+			fixed.Mistakes[fmt.Sprintf("the spec has facts at %v, which is not a node of the code", at)] = true
+		}
+	}
+	return fixed
+}
+
+// Cover implements node.Coverer.
+func (o *oracle) Cover(c *node.Coverage) {
+	if o.worker == nil {
+		return
+	}
+	c.Merge(o.fixed)
+	for fingerprint, text := range o.unconfirmed {
+		c.Require("confirm "+fingerprint, false, func() string { return text })
+	}
+	for i, r := range o.rules {
+		o.coverRule(c, i, r)
+	}
+	for i, q := range o.spec.Properties() {
+		if !q.Claim {
+			continue
+		}
+		c.Conditions[q.Name] = c.Conditions[q.Name] || o.reached[i]
+		if o.InvariantsOnly && o.enforces(q) {
+			c.Require(q.Name, o.reached[i] || c.Single, func() string { return q.Name + " is never reached" })
+		}
+	}
+	if o.InvariantsOnly {
+		return
+	}
+	for i, name := range o.clauseNames {
+		c.Track(unusedRules, name, o.fired.Has(i))
+	}
+	for _, kind := range o.types[mapping.Message] {
+		c.Track(ignoredMessages, kind, o.worker.reads(mapping.Message, kind))
+	}
+}
+
+// clauseNames returns a name for each of the spec's Clauses.
+func clauseNames(s *machine.Spec) (names []string) {
+	for _, at := range s.Clauses {
+		i := slices.IndexFunc(s.Program.Rules, func(r datalog.Rule) bool { return r.Pos == at })
+		names = append(names, fmt.Sprintf("%s (%s)", s.Program.SourceName(s.Program.Rules[i].Head.Relation), at.Short()))
+	}
+	return names
+}
+
+// coverRule requires that a rule yields a tuple, and warns about a field that never exists.
+func (o *oracle) coverRule(c *node.Coverage, i int, r *mapping.Rule) {
+	usage := o.usage[i]
+	c.Require(o.ruleKeys[i], usage.Yielded || c.Single, func() string {
+		problem := fmt.Sprintf("%s: the observe rule for %s never yields a tuple",
+			r.Pos.Short(), o.spec.Program.SourceName(r.Relation))
+		// This execution may lack a name that later ones have, so report only a likely misspelling.
+		for _, u := range o.unknownNames(i) {
+			if u.near != "" {
+				return problem + ": " + u.problem
+			}
+		}
+		return problem
+	})
+	for k, name := range r.Names {
+		if !name.Type && (usage.Found(k) || usage.Missed(k)) && !c.Single {
+			c.Expect(o.ruleKeys[i]+" "+name.Text, usage.Found(k), func() string {
+				return fmt.Sprintf("%s: the field %q never exists", name.Pos, name.Text)
+			})
+		}
+	}
+}

@@ -1,0 +1,311 @@
+package machine
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+)
+
+// maxRows limits the tuples that one rule derives in a step, counting repetitions.
+const maxRows = 200_000
+
+// errImprecise ends the computation of bounds that would not be sound.
+var errImprecise = errors.New("the bounds cannot represent a value")
+
+// database has a set for each relation.
+type database []*Set
+
+// mode selects exact evaluation, or a bound on the results in many states.
+type mode struct {
+	upper bool
+	// ceiling is the largest integer that bounds represent exactly, or 0 for exact evaluation.
+	ceiling int32
+}
+
+// application identifies a rule and the sets that it reads.
+type application struct {
+	rule    uint32
+	ceiling int32 // negative for an upper bound
+	sets    [8]uint32
+}
+
+// cached is the latest application of a rule.
+type cached struct {
+	application
+	result *Set
+}
+
+// apply returns the tuples that a rule derives, before aggregation. Positive premises read db, and
+// negated ones read absent.
+func (m *Machine) apply(r *rule, db, absent database, how mode) *Set {
+	key := application{rule: r.id, ceiling: how.ceiling}
+	if how.upper {
+		key.ceiling = -how.ceiling
+	}
+	n := 0
+	for i := range r.body {
+		var s *Set
+		switch p := &r.body[i]; p.kind {
+		case datalog.Comparison:
+			continue
+		case datalog.Negative:
+			s = absent[p.relation]
+		default:
+			s = db[p.relation]
+			if s == nil {
+				return nil
+			}
+		}
+		if s != nil && n < len(key.sets) {
+			key.sets[n] = s.id
+		}
+		n++
+	}
+	latest := &m.latest[r.id]
+	if latest.application == key {
+		return latest.result
+	}
+	result, known := m.applied[key]
+	if !known {
+		j := m.newJoin(r, db, absent, how)
+		j.run(0)
+		result, m.derived = m.set(len(r.result), j.cells), j.cells
+		if m.err != nil || n > len(key.sets) {
+			return result
+		}
+		m.applied[key] = result
+	}
+	*latest = cached{key, result}
+	return result
+}
+
+// join enumerates the bindings of one rule.
+type join struct {
+	*Machine
+	mode
+	rule       *rule
+	db, absent database
+	env        []value
+	cells      []value
+	overflow   bool // an expression of the current binding has overflowed
+	// failed, if set, receives the index of each premise that rejects a partial binding.
+	failed func(premise int)
+}
+
+func (m *Machine) newJoin(r *rule, db, absent database, how mode) join {
+	m.env = m.env[:0]
+	for range r.slots {
+		m.env = append(m.env, unbound)
+	}
+	return join{Machine: m, mode: how, rule: r, db: db, absent: absent, env: m.env, cells: m.derived[:0]}
+}
+
+// run evaluates the premises from the i-th on.
+func (j *join) run(i int) {
+	if i == len(j.rule.body) {
+		j.emit()
+		return
+	}
+	held, overflow := false, j.overflow
+	if p := &j.rule.body[i]; p.kind == datalog.Comparison {
+		held = j.compare(p, i)
+	} else {
+		held = j.match(p, i)
+	}
+	j.overflow = overflow
+	if !held && j.failed != nil {
+		j.failed(i)
+	}
+}
+
+func (j *join) emit() {
+	start, overflow := len(j.cells), j.overflow
+	for i := range j.rule.result {
+		v, defined := j.column(&j.rule.result[i])
+		if !defined || v == large && !j.upper {
+			j.cells, j.overflow = j.cells[:start], overflow
+			return
+		}
+		j.cells = append(j.cells, v)
+	}
+	if j.overflow {
+		j.fail(fmt.Errorf("64-bit integer overflow in the rule at %s", j.rule.Pos.Short()))
+	} else if len(j.cells) > maxRows*len(j.rule.result) {
+		j.fail(fmt.Errorf("the rule at %s derives too many tuples in one step", j.rule.Pos.Short()))
+	}
+}
+
+// match joins an atom, or tests a negated one.
+func (j *join) match(p *premise, i int) (held bool) {
+	var buffer [12]value
+	pattern, prefix := buffer[:0], 0
+	for k := range p.args {
+		v, defined := j.column(&p.args[k])
+		if !defined {
+			return false
+		}
+		pattern = append(pattern, v)
+		if v != unbound && prefix == k {
+			prefix++
+		}
+	}
+	s := j.db[p.relation]
+	if p.kind == datalog.Negative {
+		s = j.absent[p.relation]
+	}
+	first := 0
+	if s.Len() > 8 {
+		first = s.seek(pattern[:prefix])
+	}
+	for n := first; n < s.Len() && j.err == nil; n++ {
+		row := s.row(n)
+		if !matches(pattern, row) {
+			if slices.Compare(row[:prefix], pattern[:prefix]) > 0 {
+				break
+			}
+			continue
+		}
+		if p.kind == datalog.Negative {
+			return false
+		}
+		held = j.bind(p, pattern, row, i) || held
+	}
+	if p.kind == datalog.Negative {
+		j.run(i + 1)
+		return true
+	}
+	return held
+}
+
+// bind continues with the variables of an atom bound to a row, unless a repeated variable differs.
+func (j *join) bind(p *premise, pattern, row []value, i int) bool {
+	agrees := true
+	for k := range p.args {
+		if t := &p.args[k]; pattern[k] == unbound && t.kind == datalog.Variable {
+			agrees = agrees && (j.env[t.slot] == unbound || j.env[t.slot] == row[k])
+			j.env[t.slot] = row[k]
+		}
+	}
+	if agrees {
+		j.run(i + 1)
+	}
+	for k := range p.args {
+		if t := &p.args[k]; pattern[k] == unbound && t.kind == datalog.Variable {
+			j.env[t.slot] = unbound
+		}
+	}
+	return agrees
+}
+
+// compare tests a comparison, or binds the unbound side of an equality.
+func (j *join) compare(p *premise, i int) bool {
+	overflowed := j.overflow
+	x, definedX := j.evaluate(&p.args[0])
+	y, definedY := j.evaluate(&p.args[1])
+	switch {
+	case !definedX || !definedY:
+		return false
+	case x == unbound || y == unbound:
+		slot := p.args[0].slot
+		if y == unbound {
+			slot = p.args[1].slot
+		}
+		j.env[slot] = max(x, y)
+		j.run(i + 1)
+		j.env[slot] = unbound
+		return true
+	case j.overflow == overflowed && !j.holds(x, p.op, y):
+		return false
+	}
+	j.run(i + 1)
+	return true
+}
+
+// holds compares two values. Only upper bounds have large values, so it is true if in doubt.
+func (j *join) holds(x value, op datalog.CompareOp, y value) bool {
+	switch {
+	case x != large && y != large:
+		return op.Holds(j.values.compare(x, y))
+	case j.widen(x) == j.widen(y):
+		return true
+	case x == large:
+		return op.Holds(1)
+	}
+	return op.Holds(-1)
+}
+
+// column evaluates a term for a column of a tuple.
+func (j *join) column(t *term) (value, bool) {
+	v, defined := j.evaluate(t)
+	if j.ceiling > 0 {
+		v = j.widen(v)
+	}
+	return v, defined
+}
+
+func (j *join) widen(v value) value {
+	if v > value(j.ceiling) || v < 0 && j.get(v).Number() > int64(j.ceiling) {
+		return large
+	}
+	return v
+}
+
+// evaluate returns the value of a term, and false after a division by zero.
+func (j *join) evaluate(t *term) (value, bool) {
+	switch t.kind {
+	case datalog.Variable:
+		return j.env[t.slot], true
+	case datalog.Constant:
+		return t.value, true
+	case datalog.Wildcard:
+		return unbound, true
+	}
+	x, definedX := j.evaluate(t.left)
+	y, definedY := j.evaluate(t.right)
+	if !definedX || !definedY {
+		return 0, false
+	}
+	if x == large || y == large {
+		other := max(x, y)
+		staysLarge := t.op == datalog.Add && other >= 0 || t.op == datalog.Mul && other > 0
+		if !staysLarge && (other != large || t.op != datalog.Add && t.op != datalog.Mul) {
+			j.fail(errImprecise)
+		}
+		return large, true
+	}
+	a, b := j.get(x).Number(), j.get(y).Number()
+	n, defined := t.op.Apply(a, b)
+	j.overflow = j.overflow || t.op.Overflows(a, b)
+	return j.id(datalog.Int(n)), defined
+}
+
+// derive returns the exact result of a rule.
+func (m *Machine) derive(r *rule, db database) *Set {
+	result := m.apply(r, db, db, mode{})
+	if result == nil {
+		return nil
+	}
+	m.fired.add(r.clause)
+	if r.aggregates {
+		return m.aggregate(r, result)
+	}
+	return result
+}
+
+// close adds the least fixpoint of a stratum to a database. step returns the result of a rule.
+func (m *Machine) close(t *stratum, db database, step func(*rule) *Set) {
+	const maxRounds = 2000
+	for round, grew := 0, true; grew && m.err == nil; round++ {
+		grew = false
+		for _, r := range t.rules {
+			before := db[r.head]
+			db[r.head] = m.Union(before, step(r))
+			grew = grew || t.Recursive && db[r.head] != before
+			if round == maxRounds {
+				m.fail(fmt.Errorf("the recursion at %s does not end", r.Pos.Short()))
+			}
+		}
+	}
+}

@@ -1,0 +1,264 @@
+package machine
+
+import (
+	"maps"
+	"slices"
+
+	"molly/datalog"
+)
+
+// Machine evaluates a spec and caches the results. It is not safe for concurrent use, and its sets,
+// states and packets are meaningless to other machines.
+type Machine struct {
+	*Spec
+	values
+
+	sets       map[setKey]*Set
+	cells      int // in all sets
+	unions     map[[2]uint32]*Set
+	aggregated map[[2]uint32]*Set
+	applied    map[application]*Set
+	latest     []cached // by rule
+	states     map[stateKey]*State
+	packets    map[packetKey]*Packet
+	steps      map[transition][]*Outcome
+	rounds     map[[2]int]*round
+	err        error // of the evaluation in progress
+	fired      Fired // in the step in progress
+
+	// Buffers.
+	env, derived, sortedCells []value
+	order                     []int
+	db, viewed, kept          database
+}
+
+// New returns a machine with empty caches.
+func New(s *Spec) *Machine {
+	return &Machine{
+		Spec: s, values: values{slices.Clone(s.constants.list), maps.Clone(s.constants.ids)},
+		sets: map[setKey]*Set{}, unions: map[[2]uint32]*Set{}, aggregated: map[[2]uint32]*Set{},
+		applied: map[application]*Set{}, latest: make([]cached, s.rules+1), states: map[stateKey]*State{},
+		packets: map[packetKey]*Packet{}, steps: map[transition][]*Outcome{}, rounds: map[[2]int]*round{},
+	}
+}
+
+// Size estimates the bytes in the caches, which only grow.
+func (m *Machine) Size() int {
+	return 4*m.cells + 100*(len(m.sets)+len(m.applied)) + 300*(len(m.states)+len(m.steps))
+}
+
+func (m *Machine) fail(err error) {
+	if m.err == nil {
+		m.err = err
+	}
+}
+
+// finish returns and clears the error of an evaluation.
+func (m *Machine) finish() (err error) {
+	err, m.err = m.err, nil
+	return err
+}
+
+// State is an interned state of a spec node, between two steps.
+type State struct {
+	node, time int
+	boot       bool
+	carried    []*Set // the results of @next rules
+	view       []*Set
+}
+
+type stateKey struct {
+	node, time int
+	boot       bool
+	carried    string
+}
+
+func (m *Machine) state(node, time int, boot bool, carried []*Set) *State {
+	key := stateKey{node, min(time, m.horizon), boot, bytesOf(carried)}
+	s := m.states[key]
+	if s == nil {
+		s = &State{node: node, time: key.time, boot: boot, carried: slices.Clone(carried)}
+		key.carried = bytesOf(s.carried)
+		m.states[key] = s
+	}
+	return s
+}
+
+// Start returns the first state of a node.
+func (m *Machine) Start(node int) *State { return m.state(node, 1, true, make([]*Set, len(m.carried))) }
+
+// Restart returns the state after a restart, which keeps the stable tuples unless the disk is lost.
+func (m *Machine) Restart(s *State, lost bool) *State {
+	return m.state(s.node, s.time, true, m.stable(s.carried, lost))
+}
+
+func (m *Machine) stable(carried []*Set, lost bool) []*Set {
+	kept := make([]*Set, len(carried))
+	for i, id := range m.carried {
+		if !lost && slices.Contains(m.Program.Stable, id) {
+			kept[i] = carried[i]
+		}
+	}
+	return kept
+}
+
+// Packet is an interned tuple that a step can receive: an input, or a message with its parts.
+type Packet struct {
+	Relation datalog.RelID
+	Tuple    *Set
+	Parts    []*Set // by declaration; nil if the program has none
+}
+
+type packetKey struct {
+	relation datalog.RelID
+	tuple    *Set
+	parts    string
+}
+
+func (m *Machine) packet(relation datalog.RelID, tuple *Set, parts []*Set) *Packet {
+	key := packetKey{relation, tuple, bytesOf(parts)}
+	if m.packets[key] == nil {
+		m.packets[key] = &Packet{relation, tuple, parts}
+	}
+	return m.packets[key]
+}
+
+// Packets converts the tuples that were observed together. Each part joins its headers, and a part
+// without a header stays alone.
+func (m *Machine) Packets(facts []datalog.Fact) (list []*Packet) {
+	for _, f := range facts {
+		tuple := m.SetOf(f.Args)
+		if entries, isInput := m.entries[f.Relation]; isInput {
+			for _, id := range entries {
+				list = append(list, m.packet(id, tuple, nil))
+			}
+			continue
+		}
+		if d := m.Program.PartOf(f.Relation); d != nil && slices.ContainsFunc(facts, func(h datalog.Fact) bool {
+			return h.Relation == d.Header && d.Matches(h.Args, f.Args)
+		}) {
+			continue
+		}
+		var parts []*Set
+		for _, d := range m.Program.Parts {
+			var enclosed [][]datalog.Value
+			for _, part := range facts {
+				if f.Relation == d.Header && part.Relation == d.Relation && d.Matches(f.Args, part.Args) {
+					enclosed = append(enclosed, part.Args)
+				}
+			}
+			parts = append(parts, m.SetOf(enclosed...))
+		}
+		list = append(list, m.packet(f.Relation, tuple, parts))
+	}
+	return list
+}
+
+// Format writes a packet as tuples of the source.
+func (m *Machine) Format(p *Packet) string {
+	text := datalog.FormatTuple(m.Program.SourceName(p.Relation), m.tuple(p.Tuple.cells))
+	separator := " with "
+	for i, parts := range p.Parts {
+		d := &m.Program.Parts[i]
+		if parts == nil && d.Header == p.Relation {
+			text, separator = text+separator+"no "+m.Program.SourceName(d.Relation), ", "
+		}
+		for _, tuple := range m.Tuples(parts) {
+			text, separator = text+separator+datalog.FormatTuple(m.Program.SourceName(d.Relation), tuple), ", "
+		}
+	}
+	return text
+}
+
+// round is what the program gives a node at one time.
+type round struct {
+	db  database
+	due []*Packet
+}
+
+func (m *Machine) round(node, time int) *round {
+	key := [2]int{node, time}
+	if m.rounds[key] != nil {
+		return m.rounds[key]
+	}
+	p, name := m.Program, datalog.String(m.Nodes[node])
+	r := &round{db: make(database, m.relations)}
+	add := func(id datalog.RelID, tuple ...datalog.Value) {
+		if id != datalog.NoRelation {
+			r.db[id] = m.Union(r.db[id], m.SetOf(tuple))
+		}
+	}
+	for _, f := range p.Facts {
+		if f.Time == time && f.Args[0] == name {
+			add(f.Relation, f.Args...)
+		}
+	}
+	for _, f := range p.Lasting {
+		if f.Time <= time && (f.Args[0] == name || p.Relations[f.Relation].Purpose == datalog.RoleHelper) {
+			add(f.Relation, f.Args...)
+		}
+	}
+	for _, other := range m.Nodes {
+		add(p.Member, name, datalog.String(other))
+	}
+	add(p.Now, name, datalog.Int(int64(time)))
+	add(m.self, name)
+	for _, in := range m.optional {
+		if in.Args[0] == name && (slices.Contains(in.Times, time) || in.Open && time >= in.Times[0]) {
+			r.due = append(r.due, m.packet(in.Relation, m.SetOf(in.Args), nil))
+		}
+	}
+	m.rounds[key] = r
+	return r
+}
+
+// Due returns the unobserved may facts that the next step can receive.
+func (m *Machine) Due(s *State) []*Packet {
+	if m.optional == nil {
+		return nil
+	}
+	return m.round(s.node, s.time).due
+}
+
+// open fills a database with the tuples that hold before any rule is applied.
+func (m *Machine) open(db database, s *State, in *Packet) database {
+	db = append(db[:0], m.round(s.node, s.time).db...)
+	for i, id := range m.carried {
+		db[id] = m.Union(db[id], s.carried[i])
+	}
+	if s.boot && m.Program.Boot != datalog.NoRelation {
+		db[m.Program.Boot] = db[m.self]
+	}
+	m.receive(db, in)
+	return db
+}
+
+func (m *Machine) receive(db database, in *Packet) {
+	if in == nil {
+		return
+	}
+	db[in.Relation] = m.Union(db[in.Relation], in.Tuple)
+	for i, parts := range in.Parts {
+		id := m.Program.Parts[i].Relation
+		db[id] = m.Union(db[id], parts)
+	}
+}
+
+// View returns the observed relations of a state, evaluated without input.
+func (m *Machine) View(s *State) ([]*Set, error) {
+	if s.view != nil {
+		return s.view, nil
+	}
+	m.viewed = m.open(m.viewed, s, nil)
+	for i := range m.viewStrata {
+		m.close(&m.viewStrata[i], m.viewed, func(r *rule) *Set { return m.derive(r, m.viewed) })
+	}
+	if err := m.finish(); err != nil {
+		return nil, err
+	}
+	s.view = make([]*Set, len(m.Observed))
+	for i, id := range m.Observed {
+		s.view[i] = m.viewed[id]
+	}
+	return s.view, nil
+}

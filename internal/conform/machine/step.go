@@ -1,0 +1,174 @@
+package machine
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+)
+
+// maxOutcomes limits the combinations of choices in one step.
+const maxOutcomes = 4096
+
+// Outcome is one result of a step.
+type Outcome struct {
+	Next  *State
+	Fired Fired
+	sent  []*Set // by message relation; nil if nothing is sent
+}
+
+// Fired is the set of Spec.Clauses that have derived a tuple. It tracks only the first 256.
+type Fired [4]uint64
+
+func (f *Fired) add(clause int) {
+	if 0 <= clause && clause < 64*len(f) {
+		f[clause/64] |= 1 << (clause % 64)
+	}
+}
+
+// Has reports whether a clause has fired, or is not tracked.
+func (f *Fired) Has(clause int) bool {
+	return clause >= 64*len(f) || f[clause/64]&(1<<(clause%64)) != 0
+}
+
+// Merge adds the clauses of another set.
+func (f *Fired) Merge(other *Fired) {
+	for i := range f {
+		f[i] |= other[i]
+	}
+}
+
+type transition struct {
+	from *State
+	in   *Packet
+}
+
+// Step returns the outcomes of one round that receives a packet, or nothing if in is nil. There is
+// one for each combination of choices, and the first has the defaults.
+func (m *Machine) Step(s *State, in *Packet) ([]*Outcome, error) {
+	if outcomes, known := m.steps[transition{s, in}]; known {
+		return outcomes, nil
+	}
+	var outcomes []*Outcome
+	err := m.eachRound(s, in, func(db database) {
+		o := &Outcome{}
+		m.kept = append(m.kept[:0], make([]*Set, len(m.carried))...)
+		for _, r := range m.next {
+			m.kept[m.slot[r.head]] = m.Union(m.kept[m.slot[r.head]], m.derive(r, db))
+		}
+		o.Next = m.state(s.node, s.time+1, false, m.kept)
+		for _, r := range m.sends {
+			sent := m.derive(r, db)
+			if sent == nil {
+				continue
+			}
+			if o.sent == nil {
+				o.sent = make([]*Set, len(m.messages))
+			}
+			i := slices.Index(m.messages, r.head)
+			o.sent[i] = m.Union(o.sent[i], sent)
+		}
+		o.Fired = m.fired
+		outcomes = append(outcomes, o)
+	})
+	if err == nil {
+		m.steps[transition{s, in}] = outcomes
+	}
+	return outcomes, err
+}
+
+// eachRound closes a state and an input under the deductive rules, once for each combination of
+// choices.
+func (m *Machine) eachRound(s *State, in *Packet, use func(database)) error {
+	m.db, m.fired = m.open(m.db, s, in), Fired{}
+	count := 0
+	m.branch(m.db, m.strata, &count, use)
+	return m.finish()
+}
+
+func (m *Machine) branch(db database, strata []stratum, count *int, use func(database)) {
+	for i := range strata {
+		t := &strata[i]
+		if t.choice == nil {
+			m.close(t, db, func(r *rule) *Set { return m.derive(r, db) })
+			continue
+		}
+		options := db[t.choice.options]
+		if options == nil || options.size == 1 && !t.choice.Optional {
+			continue
+		}
+		fired := m.fired
+		m.eachSelection(t.choice, options, func(selected *Set) bool {
+			m.fired = fired
+			taken := slices.Clone(db)
+			taken[t.Relations[0]] = selected
+			m.branch(taken, strata[i+1:], count, use)
+			if *count > maxOutcomes {
+				m.fail(fmt.Errorf("the rule at %s has too many options in one step", t.choice.Pos.Short()))
+			}
+			return m.err == nil
+		})
+		return
+	}
+	*count++
+	use(db)
+}
+
+// eachSelection yields each set of options that a choice can take: one of each group for choose, and
+// any subset for a may rule.
+func (m *Machine) eachSelection(c *choice, options *Set, yield func(*Set) bool) {
+	if c.sendsOnly {
+		yield(options)
+		return
+	}
+	var groups [][][]value
+	for _, row := range m.rows(options) {
+		pattern := slices.Clone(row)
+		for _, column := range c.Columns {
+			pattern[column] = unbound
+		}
+		i := slices.IndexFunc(groups, func(g [][]value) bool { return matches(pattern, g[len(g)-1]) })
+		if c.Optional {
+			groups = append(groups, [][]value{nil, row})
+		} else if i < 0 {
+			groups = append(groups, [][]value{row})
+		} else {
+			groups[i] = append(groups[i], row)
+		}
+	}
+	var pick func(groups [][][]value, cells []value) bool
+	pick = func(groups [][][]value, cells []value) bool {
+		if len(groups) == 0 {
+			return yield(m.set(options.arity, cells))
+		}
+		return !slices.ContainsFunc(groups[0], func(row []value) bool {
+			return !pick(groups[1:], append(cells, row...))
+		})
+	}
+	pick(groups, nil)
+}
+
+// Silent reports whether the step sends nothing.
+func (o *Outcome) Silent() bool { return o.sent == nil }
+
+// Sends reports whether a step sends a message with exactly its parts.
+func (m *Machine) Sends(o *Outcome, p *Packet) bool {
+	sent := func(id datalog.RelID) *Set {
+		if i := slices.Index(m.messages, id); i >= 0 && o.sent != nil {
+			return o.sent[i]
+		}
+		return nil
+	}
+	header := p.Tuple.cells
+	if !sent(p.Relation).has(header) {
+		return false
+	}
+	for i, parts := range p.Parts {
+		d := &m.Program.Parts[i]
+		enclosed := func(row []value) bool { return d.Matches(m.tuple(header), m.tuple(row)) }
+		if d.Header == p.Relation && m.filter(sent(d.Relation), enclosed) != parts {
+			return false
+		}
+	}
+	return true
+}

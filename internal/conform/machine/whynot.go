@@ -1,0 +1,146 @@
+package machine
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/datalog"
+)
+
+// Failure is a premise that keeps a rule from deriving a tuple.
+type Failure struct {
+	Rule    *datalog.Rule
+	Premise *datalog.Literal // nil if the body holds, but only for other tuples
+	// Values has the value of each of the rule's variables, or the zero Value.
+	Values []datalog.Value
+	// Because explains a positive premise that deductive rules could derive. It can be nil.
+	Because *Failure
+	// Instead has a few tuples that the premise's relation does have, or that the rule does derive.
+	Instead [][]datalog.Value
+
+	score float64 // the share of the premises that hold
+}
+
+// WhyNot explains for each rule of a relation why it does not derive a tuple. For each rule it picks,
+// among the given steps, the one in which the most premises hold.
+type WhyNot struct {
+	m        *Machine
+	relation datalog.RelID
+	tuple    []value
+	rules    []*rule
+	best     map[*rule]*Failure
+}
+
+// WhyNot begins an explanation, to which Try adds steps.
+func (m *Machine) WhyNot(id datalog.RelID, tuple *Set) *WhyNot {
+	return &WhyNot{m, id, tuple.cells, m.protocol(), map[*rule]*Failure{}}
+}
+
+// Try considers one step.
+func (w *WhyNot) Try(s *State, in *Packet) {
+	// A step that fails explains nothing, and the search reports its error.
+	_ = w.m.eachRound(s, in, func(db database) {
+		for _, r := range w.writers() {
+			if f := w.attempt(r, db, w.tuple, 0); f != nil && (w.best[r] == nil || f.score > w.best[r].score) {
+				w.best[r] = f
+			}
+		}
+	})
+}
+
+// writers returns the source rules that can add a tuple to the relation.
+func (w *WhyNot) writers() []*rule {
+	p := w.m.Program
+	return slices.DeleteFunc(slices.Clone(w.rules), func(r *rule) bool {
+		stores := p.Relations[r.head].Purpose == datalog.StoredHelper && p.SourceName(r.head) == p.SourceName(w.relation)
+		return r.head != w.relation && !stores || !isRule(r.Rule) || r.Keeps()
+	})
+}
+
+// Failures returns the explanations, the closest first.
+func (w *WhyNot) Failures() (list []*Failure) {
+	for _, r := range w.rules {
+		if w.best[r] != nil {
+			list = append(list, w.best[r])
+		}
+	}
+	slices.SortStableFunc(list, func(a, b *Failure) int { return cmp.Compare(b.score, a.score) })
+	return list
+}
+
+// attempt returns the latest premise at which a rule fails for a pattern, or nil if the rule cannot
+// match the pattern or derives it.
+func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Failure {
+	const maxDepth, maxBindings = 4, 8
+	m := w.m
+	j := m.newJoin(r, db, db, mode{})
+	if !r.unify(pattern, j.env) {
+		return nil
+	}
+	w.solve(r, pattern, j.env)
+	last := -1
+	var bindings [][]value
+	j.failed = func(i int) {
+		if i > last {
+			last, bindings = i, nil
+		}
+		if i == last {
+			bindings = append(bindings, slices.Clone(j.env))
+		}
+	}
+	j.run(0)
+	if derived := m.set(len(r.result), j.cells); derived != nil {
+		if r.aggregates {
+			derived = m.aggregate(r, derived)
+		}
+		if m.filter(derived, func(row []value) bool { return matches(pattern, row) }) != nil {
+			return nil
+		}
+		return &Failure{Rule: r.Rule, Instead: m.Tuples(derived), score: 1}
+	}
+	slices.SortFunc(bindings, func(a, b []value) int { return slices.CompareFunc(b, a, m.compare) })
+	var best *Failure
+	for _, env := range bindings[:min(len(bindings), maxBindings)] {
+		p := &r.body[last]
+		f := &Failure{Rule: r.Rule, Premise: p.source, Values: m.tuple(env[:len(r.Vars)]), score: float64(last)}
+		if p.kind == datalog.Positive && p.relation != m.self && depth < maxDepth {
+			w.descend(f, p, db, env, depth)
+		}
+		f.score /= float64(len(r.body))
+		if p.source != nil && (p.kind != datalog.Positive || p.relation != m.self) && (best == nil || f.score > best.score) {
+			best = f
+		}
+	}
+	return best
+}
+
+// solve binds X in head columns of the form X + K.
+func (w *WhyNot) solve(r *rule, pattern, env []value) {
+	for i, v := range pattern {
+		t := r.result[i]
+		if v != unbound && t.kind == datalog.Expression && t.op == datalog.Add &&
+			t.left.kind == datalog.Variable && t.right.kind == datalog.Constant && env[t.left.slot] == unbound {
+			env[t.left.slot] = w.m.id(datalog.Int(w.m.get(v).Number() - w.m.get(t.right.value).Number()))
+		}
+	}
+}
+
+// descend explains a positive premise by the deductive rules of its relation.
+func (w *WhyNot) descend(f *Failure, p *premise, db database, env []value, depth int) {
+	f.Instead = w.m.Tuples(db[p.relation])
+	if w.m.slot[p.relation] >= 0 {
+		return
+	}
+	for _, r := range w.rules {
+		if r.head != p.relation || r.Timing != datalog.Deductive || !isRule(r.Rule) {
+			continue
+		}
+		cause := w.attempt(r, db, instantiate(p.args, env), depth+1)
+		if cause != nil && (f.Because == nil || cause.score > f.Because.score) {
+			f.Because = cause
+		}
+	}
+	if f.Because != nil {
+		f.score += 0.9 * f.Because.score
+	}
+}

@@ -1,0 +1,271 @@
+package mapping
+
+import (
+	"cmp"
+	"fmt"
+
+	"slices"
+	"strconv"
+
+	"molly/datalog"
+)
+
+// Usage records what applications of a rule have found.
+type Usage struct {
+	Yielded bool
+	found   uint64 // the first Names that the code had
+	missed  uint64 // the fields that an object lacked
+}
+
+// Add merges the usage of other applications.
+func (u *Usage) Add(other Usage) {
+	u.Yielded, u.found, u.missed = u.Yielded || other.Yielded, u.found|other.found, u.missed|other.missed
+}
+
+// Found reports whether the code had the i-th of the rule's Names.
+func (u Usage) Found(i int) bool { return i >= 64 || u.found&(1<<i) != 0 }
+
+// Missed reports whether the i-th of the rule's Names is a field that the rule looked for in vain, and
+// never found.
+func (u Usage) Missed(i int) bool { return !u.Found(i) && u.missed&(1<<i) != 0 }
+
+// MissedAny reports whether some object lacked a field.
+func (u Usage) MissedAny() bool { return u.missed != 0 }
+
+// application is one use of a rule.
+type application struct {
+	*Rule
+	usage Usage
+	env   []Value
+	yield func([]datalog.Value)
+	err   error
+	// lacking, if set, receives each object that lacks a field, with the field's index in Names.
+	lacking func(name int, v *Value)
+}
+
+// Apply yields the tuples for one state, message, timer or command. args are the columns of the
+// rule's source. The error reports a value that does not fit the spec.
+func (r *Rule) Apply(args []Value, yield func([]datalog.Value)) (Usage, error) {
+	a := application{Rule: r, yield: yield}
+	a.start(args)
+	return a.usage, a.err
+}
+
+// Siblings returns the fields that exist where the i-th of the rule's Names is missing.
+func (r *Rule) Siblings(args []Value, i int) (names []string) {
+	a := application{Rule: r, yield: func([]datalog.Value) {}}
+	a.lacking = func(name int, v *Value) {
+		for _, item := range v.items {
+			if name == i {
+				names = append(names, item.name)
+			}
+		}
+	}
+	a.start(args)
+	return names
+}
+
+func (a *application) start(args []Value) {
+	if a.Type != "" && args[len(args)-2].text != a.Type {
+		return
+	}
+	a.env = make([]Value, a.variables)
+	for i, e := range a.pattern {
+		switch {
+		case e.op == variable && a.env[e.slot].kind == null:
+			a.env[e.slot] = args[i]
+		case !a.compare(a.evaluate(e), datalog.Equal, args[i], e):
+			return
+		}
+	}
+	if a.Type != "" {
+		a.usage.found |= 1 << a.pattern[len(args)-2].slot
+	}
+	a.run(a.steps)
+}
+
+func (a *application) fail(e *expr, format string, args ...any) {
+	if a.err == nil {
+		a.err = fmt.Errorf("%s: %s", e.pos, fmt.Sprintf(format, args...))
+	}
+}
+
+func (a *application) run(steps []step) {
+	if len(steps) == 0 {
+		a.emit()
+		return
+	}
+	s, rest := &steps[0], steps[1:]
+	left := a.evaluate(s.left)
+	switch s.kind {
+	case eachIndex:
+		for i := range left.items {
+			a.env[s.slot] = Value{kind: integer, number: int64(i)}
+			if left.kind == object {
+				a.env[s.slot] = Value{kind: key, text: left.items[i].name}
+			}
+			a.run(rest)
+		}
+	case eachNode:
+		for _, name := range s.nodes {
+			a.env[s.slot] = String(name)
+			a.run(rest)
+		}
+	case assign:
+		a.env[s.slot] = left
+		if left.kind != null {
+			a.run(rest)
+		}
+	case inRole, notInRole:
+		if left.kind != null && slices.Contains(s.nodes, left.text) == (s.kind == inRole) {
+			a.run(rest)
+		}
+	case test:
+		right := a.evaluate(s.right)
+		if isNull(s.left) || isNull(s.right) {
+			if (left.kind == right.kind) == (s.op == datalog.Equal) {
+				a.run(rest)
+			}
+		} else if a.compare(left, s.op, right, s.left) {
+			a.run(rest)
+		}
+	}
+}
+
+func isNull(e *expr) bool { return e.op == constant && e.constant.kind == null }
+
+// compare is false if a value is missing. Values of different types are only unequal.
+func (a *application) compare(x Value, op datalog.CompareOp, y Value, at *expr) bool {
+	m, integerX := x.asInteger()
+	n, integerY := y.asInteger()
+	isText := func(v Value) bool { return v.kind == text || v.kind == key }
+	switch {
+	case x.kind == null || y.kind == null:
+		return false
+	case integerX && integerY:
+		return op.Holds(cmp.Compare(m, n))
+	case isText(x) && isText(y):
+		return op.Holds(cmp.Compare(x.text, y.text))
+	case op > datalog.NotEqual || x.kind == y.kind && x.kind != boolean:
+		a.fail(at, "cannot compare %v with %v", x.kind, y.kind)
+		return false
+	}
+	return (x.kind == y.kind && x.number == y.number) == (op == datalog.Equal)
+}
+
+func (a *application) emit() {
+	var buffer [10]Value
+	columns := buffer[:0]
+	for _, e := range a.head {
+		columns = append(columns, a.evaluate(e))
+	}
+	if slices.ContainsFunc(columns, func(v Value) bool { return v.kind == null }) {
+		return
+	}
+	tuple := make([]datalog.Value, len(columns))
+	for i, v := range columns {
+		n, isInteger := v.asInteger()
+		switch want := a.types[i]; {
+		case (v.kind == text || v.kind == key) && want != datalog.Integer:
+			tuple[i] = datalog.String(v.text)
+		case isInteger && want != datalog.Text:
+			tuple[i] = datalog.Int(n)
+		default:
+			wanted := []string{"an integer or a string", "an integer", "a string"}[want]
+			a.fail(a.head[i], "column %d of %s must be %s, but the code has %v%s", i+1, a.name, wanted, v.kind, v.advice())
+			return
+		}
+	}
+	a.usage.Yielded = true
+	a.yield(tuple)
+}
+
+func (v *Value) advice() string {
+	switch v.kind {
+	case boolean:
+		return "; test it in a premise, with == true"
+	case list, object:
+		return "; select a field or an element, as in S.log[I].term"
+	case text:
+		return ", " + strconv.Quote(v.text)
+	case integer:
+		return ", " + strconv.FormatInt(v.number, 10)
+	}
+	return ""
+}
+
+func (a *application) evaluate(e *expr) Value {
+	switch e.op {
+	case constant:
+		return e.constant
+	case variable:
+		return a.env[e.slot]
+	}
+	left := a.evaluate(e.left)
+	switch e.op {
+	case field:
+		return a.field(&left, e.slot)
+	case index:
+		return element(&left, a.evaluate(e.right))
+	case otherwise:
+		if left.kind == null {
+			return a.evaluate(e.right)
+		}
+		return left
+	}
+	return a.calculate(left, e, a.evaluate(e.right))
+}
+
+func (a *application) field(v *Value, i int) Value {
+	name := a.Names[i].Text
+	if item := v.field(name); item != nil {
+		a.usage.found |= 1 << i
+		return *item
+	}
+	if name == "length" && v.kind >= list {
+		a.usage.found |= 1 << i
+		return Value{kind: integer, number: int64(len(v.items))}
+	}
+	if v.kind == object {
+		a.usage.missed |= 1 << i
+		if a.lacking != nil {
+			a.lacking(i, new(*v))
+		}
+	}
+	return Value{}
+}
+
+func element(v *Value, at Value) Value {
+	n, isInteger := at.asInteger()
+	if v.kind == list && isInteger && 0 <= n && n < int64(len(v.items)) {
+		return v.items[n]
+	}
+	if at.kind == integer {
+		at.text = strconv.FormatInt(n, 10)
+	}
+	if item := v.field(at.text); item != nil && at.kind != null {
+		return *item
+	}
+	return Value{}
+}
+
+func (a *application) calculate(left Value, e *expr, right Value) Value {
+	x, integerX := left.asInteger()
+	y, integerY := right.asInteger()
+	if left.kind == null || right.kind == null {
+		return Value{}
+	}
+	if !integerX || !integerY {
+		a.fail(e, "%c needs two integers, but the code has %v and %v", e.op, left.kind, right.kind)
+		return Value{}
+	}
+	op := datalog.Operator(e.op)
+	n, defined := op.Apply(x, y)
+	if !defined {
+		return Value{}
+	}
+	if op.Overflows(x, y) {
+		a.fail(e, "64-bit integer overflow in %d %c %d", x, e.op, y)
+	}
+	return Value{kind: integer, number: n}
+}

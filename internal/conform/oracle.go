@@ -1,0 +1,168 @@
+package conform
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/conform/machine"
+	"molly/internal/conform/mapping"
+	"molly/node"
+)
+
+// oracle checks one execution.
+type oracle struct {
+	*checker
+	worker    *worker
+	histories []*history // by spec node; nil after an unconfirmed mismatch
+	observer  *machine.Observer
+	changed   bool // the latest event has changed the observed state
+
+	// For the coverage.
+	usage       []mapping.Usage
+	missedIn    []*record // by rule: the latest record in which it missed a field
+	types       [mapping.Command + 1][]string
+	fired       machine.Fired
+	reached     []bool // by property
+	unconfirmed map[string]string
+}
+
+func (o *oracle) begin(w *node.World) {
+	o.worker = o.acquire()
+	w.Cleanup(func() { o.release(o.worker) })
+	for i := range o.spec.Nodes {
+		if !o.InvariantsOnly {
+			o.histories = append(o.histories, o.worker.newHistory(i))
+		}
+	}
+	o.observer = o.worker.m.NewObserver()
+	o.usage, o.missedIn = make([]mapping.Usage, len(o.rules)), make([]*record, len(o.rules))
+	o.reached = make([]bool, len(o.spec.Properties()))
+}
+
+// Check implements node.Oracle.
+func (o *oracle) Check(w *node.World, e *node.Event) *node.Violation {
+	w.Events() // a search that caches states cannot use this checker, and this call tells it so
+	o.changed = false
+	if w.Err() != nil || w.Violation() != nil || e.Node < 0 {
+		return nil
+	}
+	if o.worker == nil {
+		o.begin(w)
+	}
+	o.noteTypes(e)
+	if o.specNode[e.Node] < 0 {
+		return nil
+	}
+	v, err := o.check(w, e)
+	if err != nil {
+		w.Fail(err)
+	}
+	return v
+}
+
+func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
+	n := o.specNode[e.Node]
+	if w.Status(e.Node) != node.Up {
+		return o.invariants(n, nil)
+	}
+	text := w.VisibleState(e.Node)
+	if w.Err() != nil {
+		return nil, nil
+	}
+	state, err := o.worker.record(datum{to: e.Node, body: string(text)})
+	if err != nil {
+		return nil, err
+	}
+	o.use(state)
+	if o.InvariantsOnly || o.histories[n] == nil {
+		return o.invariants(n, state.view)
+	}
+	h := o.histories[n]
+	if err := h.add(e, state, o.use); err != nil {
+		return nil, err
+	}
+	m := h.explain()
+	o.fired.Merge(&h.fired)
+	if m == nil {
+		return o.invariants(n, state.view)
+	}
+	o.histories[n] = nil
+	v, blamed := m.violation()
+	if err := o.misspelling(h, blamed); err != nil {
+		return nil, err
+	}
+	v.Text += o.missingFields()
+	if m.doubt == "" {
+		return v, nil
+	}
+	if o.unconfirmed == nil {
+		o.unconfirmed = map[string]string{}
+	}
+	o.unconfirmed[v.Fingerprint] = v.Text
+	return o.invariants(n, state.view)
+}
+
+func (o *oracle) use(r *record) {
+	for i, u := range r.usage {
+		o.usage[i].Add(u)
+		if u.MissedAny() {
+			o.missedIn[i] = r
+		}
+	}
+}
+
+// noteTypes records the types of messages, timers and commands that the code uses.
+func (o *oracle) noteTypes(e *node.Event) {
+	note := func(source mapping.Source, kind string) {
+		if !slices.Contains(o.types[source], kind) {
+			o.types[source] = append(o.types[source], kind)
+		}
+	}
+	for _, it := range e.Sent {
+		note(mapping.Message, it.Type)
+	}
+	for _, it := range e.Set {
+		note(mapping.Timer, it.Type)
+	}
+	if e.Kind == node.Command {
+		note(mapping.Command, e.Type)
+	}
+}
+
+// invariants evaluates the properties if the view of a node has changed. A node that is down has none.
+func (o *oracle) invariants(n int, view []*machine.Set) (v *node.Violation, err error) {
+	properties := o.spec.Properties()
+	o.changed = properties != nil && o.observer.Set(n, view)
+	if !o.changed {
+		return nil, nil
+	}
+	err = o.observer.Evaluate(func(i int, tuple []datalog.Value) {
+		o.reached[i] = true
+		if q := properties[i]; v == nil && !q.Claim && o.enforces(q) {
+			text := fmt.Sprintf("%s holds in the observed state (%s)", datalog.FormatTuple("never", tuple), q.Pos.Short())
+			v = &node.Violation{Fingerprint: q.Name, Text: text + o.missingFields()}
+		}
+	})
+	if err == nil && v != nil {
+		err = o.typo()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Causal implements node.Causal. The step check reads only the history of one node.
+func (o *oracle) Causal([]node.Action) bool { return o.spec.Properties() == nil }
+
+// Visibility implements node.Reducible. Ghost relations remember the order of the observed states.
+func (o *oracle) Visibility(*node.Event, []node.Action) node.Visibility {
+	if o.changed {
+		return node.Ordered
+	}
+	return node.Invisible
+}
+
+// Memory implements node.Inspectable, so that no search inspects the caches.
+func (o *oracle) Memory() any { return nil }

@@ -1,0 +1,185 @@
+package conform
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/internal/conform/machine"
+	"molly/node"
+	"molly/node/trace"
+)
+
+// The ways in which the code can differ from a state of the spec.
+const (
+	has   = "has"
+	sends = "sends"
+	lacks = "lacks"
+)
+
+func fingerprint(verb string, p *datalog.Program, id datalog.RelID) string {
+	return verb + " " + p.SourceName(id)
+}
+
+// difference is a tuple that the code has, sends or lacks, unlike the spec.
+type difference struct {
+	verb     string
+	relation datalog.RelID
+	tuple    *machine.Set
+	text     string
+}
+
+// differences compares a vertex of a search for one event with the code.
+func (s *search) differences(v *vertex) (list []difference) {
+	if v == nil {
+		return nil
+	}
+	view, _ := s.m.View(v.state) // the vertex has a distance
+	add := func(verb string, waived []bool, a, b []*machine.Set) {
+		for i, id := range s.spec.Observed {
+			for _, tuple := range s.m.Tuples(s.m.Difference(a[i], b[i])) {
+				if !waived[i] {
+					text := datalog.FormatTuple(s.spec.Program.SourceName(id), tuple)
+					list = append(list, difference{verb, id, s.m.SetOf(tuple), text})
+				}
+			}
+		}
+	}
+	add(has, s.mayHave, s.levels[0].goal, view)
+	for i, p := range s.owed {
+		if !v.said.has(i) {
+			list = append(list, difference{sends, p.Relation, p.Tuple, s.m.Format(p)})
+		}
+	}
+	add(lacks, s.mayLack, view, s.levels[0].goal)
+	return list
+}
+
+// closest returns the first vertex with the fewest differences, or nil if there is none.
+func (s *search) closest() *vertex { return s.closestWith(func(*vertex) bool { return true }) }
+
+func (s *search) closestWith(ok func(*vertex) bool) (best *vertex) {
+	for _, v := range s.vertices {
+		if (best == nil || v.distance < best.distance) && ok(v) {
+			best = v
+		}
+	}
+	return best
+}
+
+// row formats a line of a violation's text. Further lines are aligned with the first.
+func row(label string, lines ...string) string {
+	return fmt.Sprintf("\n  %-8s %s", label, strings.Join(lines, "\n           "))
+}
+
+// violation describes a mismatch, and returns the relation that it blames.
+func (m *mismatch) violation() (*node.Violation, datalog.RelID) {
+	s := m.local
+	e, closest := s.levels[0].event, s.closest()
+	name := s.names[e.Node]
+	if closest == nil {
+		return &node.Violation{Fingerprint: "error", Text: "cannot evaluate the spec: " + m.doubt}, datalog.NoRelation
+	}
+	d := s.differences(closest)[0]
+	text := fmt.Sprintf("%s takes a step that the spec cannot take: it %s %s", name, d.verb, d.text)
+	if m.doubt != "" {
+		text = fmt.Sprintf("unconfirmed mismatch, because %s: %s %s %s", m.doubt, name, d.verb, d.text)
+	}
+	text += row("event", s.describeEvent())
+	text += row("code", phrase(s.differences(s.vertices[0])))
+	// The most useful comparison is with steps that do what the code is blamed for.
+	similar := s.closestWith(func(v *vertex) bool {
+		return !slices.ContainsFunc(s.differences(v), func(other difference) bool { return other == d })
+	})
+	if similar != nil {
+		closest = similar
+	}
+	if closest.parent != nil {
+		text += row("closest", "the spec "+s.describePath(closest)+";",
+			"unlike it, the code "+phrase(s.differences(closest)))
+	}
+	if similar == nil {
+		text += s.whyNot(d)
+	}
+	v := &node.Violation{Fingerprint: fingerprint(d.verb, s.spec.Program, d.relation), Text: text, Nodes: []int{e.Node}}
+	return v, d.relation
+}
+
+func (s *search) describeEvent() string {
+	l := &s.levels[0]
+	text := trace.Words(s.names, l.event)
+	var tuples []string
+	for _, p := range l.fresh {
+		tuples = append(tuples, s.m.Format(p))
+	}
+	if tuples != nil {
+		text += ", observed as " + enumerate(slices.Compact(tuples))
+	}
+	return text
+}
+
+func enumerate(list []string) string {
+	const limit = 4
+	if len(list) > limit {
+		return fmt.Sprintf("%s and %d more", strings.Join(list[:limit], ", "), len(list)-limit)
+	}
+	return strings.Join(list, ", ")
+}
+
+// phrase lists differences by verb.
+func phrase(list []difference) string {
+	var parts []string
+	for _, verb := range []string{has, sends, lacks} {
+		var tuples []string
+		for _, d := range list {
+			if d.verb == verb {
+				tuples = append(tuples, d.text)
+			}
+		}
+		if tuples != nil {
+			parts = append(parts, verb+" "+enumerate(tuples))
+		}
+	}
+	return strings.Join(parts, "; ")
+}
+
+func (s *search) describePath(v *vertex) string {
+	var inputs []string
+	for ; v.parent != nil; v = v.parent {
+		if v.input != nil {
+			inputs = append(inputs, s.m.Format(v.input))
+		}
+	}
+	if inputs == nil {
+		return "takes a step without input"
+	}
+	slices.Reverse(inputs)
+	return "handles " + enumerate(inputs)
+}
+
+// whyNot explains a difference that no visited step removes.
+func (s *search) whyNot(d difference) (text string) {
+	const maxStates, maxInputs, maxRules = 40, 12, 2
+	if d.verb == lacks {
+		return row("why not", "the search found no spec step that removes "+d.text)
+	}
+	vertices := slices.Clone(s.vertices)
+	slices.SortStableFunc(vertices, func(a, b *vertex) int { return cmp.Compare(a.distance, b.distance) })
+	w := s.m.WhyNot(d.relation, d.tuple)
+	for rank, v := range vertices[:min(len(vertices), maxStates)] {
+		for i := 0; i < maxInputs || rank == 0; i++ {
+			in, ok := s.input(&s.levels[0], v.state, i)
+			if !ok {
+				break
+			}
+			w.Try(v.state, in)
+		}
+	}
+	failures := w.Failures()
+	for _, f := range failures[:min(len(failures), maxRules)] {
+		text += row("why not", s.describeFailure(f)...)
+	}
+	return cmp.Or(text, row("why not", "no rule of the spec derives "+d.text))
+}

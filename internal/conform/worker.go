@@ -1,0 +1,172 @@
+package conform
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/conform/machine"
+	"molly/internal/conform/mapping"
+	"molly/node"
+)
+
+// maxCache is the size in bytes at which a worker is discarded after its execution.
+const maxCache = 48 << 20
+
+// worker is a machine with the results of the mapping. One execution uses it at a time.
+type worker struct {
+	*checker
+	m       *machine.Machine
+	rules   []*mapping.Rule
+	records map[datum]*record
+	size    int
+}
+
+func (c *checker) newWorker(rules []*mapping.Rule) *worker {
+	return &worker{checker: c, m: machine.New(c.spec), rules: rules, records: map[datum]*record{}}
+}
+
+func (c *checker) acquire() *worker {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.idle) == 0 {
+		return c.newWorker(c.rules)
+	}
+	w := c.idle[len(c.idle)-1]
+	c.idle = c.idle[:len(c.idle)-1]
+	return w
+}
+
+func (c *checker) release(w *worker) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if w.size+w.m.Size() < maxCache {
+		c.idle = append(c.idle, w)
+	}
+}
+
+// datum is a state, message, timer or command of the code.
+type datum struct {
+	source   mapping.Source
+	from, to int // nodes of the code; from is only for messages
+	kind     string
+	body     string // JSON
+}
+
+func (c *checker) columns(d datum) []mapping.Value {
+	to, kind, body := mapping.String(c.names[d.to]), mapping.String(d.kind), mapping.Parse(d.body)
+	switch d.source {
+	case mapping.State:
+		return []mapping.Value{to, body}
+	case mapping.Message:
+		return []mapping.Value{mapping.String(c.names[d.from]), to, kind, body}
+	}
+	return []mapping.Value{to, kind, body}
+}
+
+// record is a datum as tuples.
+type record struct {
+	datum
+	view    []*machine.Set    // of a state
+	packets []*machine.Packet // what its node may receive
+	owed    []*machine.Packet // of a message: what its sender must be able to send
+	usage   []mapping.Usage   // by rule
+}
+
+// reads reports whether some rule can apply to a type of message, timer or command.
+func (w *worker) reads(source mapping.Source, kind string) bool {
+	return slices.ContainsFunc(w.rules, func(r *mapping.Rule) bool {
+		return r.Source == source && (r.Type == "" || r.Type == kind)
+	})
+}
+
+func encode(body any) (string, error) {
+	var text []byte
+	var err error
+	if m, ok := body.(json.Marshaler); ok {
+		text, err = m.MarshalJSON()
+	} else {
+		text, err = json.Marshal(body)
+	}
+	return string(text), err
+}
+
+// item returns the record of a message or a timer, or nil if no rule reads it.
+func (w *worker) item(it *node.Item) (*record, error) {
+	d := datum{source: mapping.Message, from: it.From, to: it.To, kind: it.Type}
+	if it.Timer {
+		d.source = mapping.Timer
+	}
+	if !w.reads(d.source, d.kind) {
+		return nil, nil
+	}
+	var err error
+	if d.body, err = encode(it.Body); err != nil {
+		return nil, fmt.Errorf("the body of %s cannot be encoded as JSON: %w", it.Type, err)
+	}
+	return w.record(d)
+}
+
+func (w *worker) record(d datum) (*record, error) {
+	if r := w.records[d]; r != nil {
+		return r, nil
+	}
+	r := &record{datum: d, usage: make([]mapping.Usage, len(w.rules))}
+	facts, err := w.facts(r)
+	if err != nil {
+		return nil, err
+	}
+	if d.source == mapping.State {
+		r.view = make([]*machine.Set, len(w.spec.Observed))
+		var tuples [][]datalog.Value
+		for i, id := range w.spec.Observed {
+			tuples = tuples[:0]
+			for _, f := range facts {
+				if f.Relation == id {
+					tuples = append(tuples, f.Args)
+				}
+			}
+			r.view[i] = w.m.SetOf(tuples...)
+		}
+		facts = slices.DeleteFunc(facts, func(f datalog.Fact) bool { return slices.Contains(w.spec.Observed, f.Relation) })
+	}
+	r.packets = w.m.Packets(facts)
+	for _, p := range r.packets {
+		if d.source == mapping.Message && w.spec.IsMessage(p.Relation) && !w.maySend[p.Relation] {
+			r.owed = append(r.owed, p)
+		}
+	}
+	w.records[d] = r
+	w.size += len(d.body) + 250 + 24*len(w.rules)
+	return r, nil
+}
+
+// facts applies the rules to the datum of a record.
+func (w *worker) facts(r *record) (facts []datalog.Fact, err error) {
+	columns, here := w.columns(r.datum), datalog.String(w.names[r.to])
+	for i, rule := range w.rules {
+		if rule.Source != r.source {
+			continue
+		}
+		first := len(facts)
+		r.usage[i], err = rule.Apply(columns, func(tuple []datalog.Value) {
+			facts = append(facts, datalog.Fact{Relation: rule.Relation, Args: tuple})
+		})
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range facts[first:] {
+			if f.Args[0] == here {
+				continue
+			}
+			owner := "its node"
+			if r.source == mapping.Message {
+				owner = "the receiver"
+			}
+			return nil, fmt.Errorf("%s: the first column of %s must be %s, %v",
+				rule.Pos, datalog.FormatTuple(w.spec.Program.SourceName(f.Relation), f.Args), owner, here)
+		}
+	}
+	return facts, nil
+}
