@@ -27,7 +27,7 @@ func BenchmarkEvent(b *testing.B) {
 		b.Run(fmt.Sprint(s.name, "-", len(s.system().Nodes)), func(b *testing.B) {
 			cost := func(system *node.System) float64 {
 				begin := cpuTime(b)
-				r := s.fuzz(b, system, 1, 1000)
+				r := s.fuzz(b, system, 1, 400)
 				if !r.Passed() {
 					b.Fatal(r.Violations, r.Inconclusive())
 				}

@@ -75,6 +75,7 @@ func (h *history) add(e *node.Event, state *record, use func(*record)) (err erro
 			continue
 		}
 		use(message)
+		h.inFlight[it] = message
 		for _, p := range message.owed {
 			if h.known[p]&sent == 0 {
 				h.known[p] |= sent

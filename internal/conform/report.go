@@ -89,16 +89,14 @@ func (m *mismatch) violation() (*node.Violation, datalog.RelID) {
 	}
 	text += row("event", s.describeEvent())
 	text += row("code", phrase(s.differences(s.vertices[0])))
-	// The most useful comparison is with steps that do what the code is blamed for.
+	// Steps that avoid this difference show what the spec would do instead.
 	similar := s.closestWith(func(v *vertex) bool {
 		return !slices.ContainsFunc(s.differences(v), func(other difference) bool { return other == d })
 	})
-	if similar != nil {
-		closest = similar
-	}
-	if closest.parent != nil {
-		text += row("closest", "the spec "+s.describePath(closest)+";",
-			"unlike it, the code "+phrase(s.differences(closest)))
+	for _, v := range []*vertex{closest, similar} {
+		if v != nil && v.parent != nil {
+			text += row("closest", "the spec "+s.describePath(v)+";", "unlike it, the code "+phrase(s.differences(v)))
+		}
 	}
 	if similar == nil {
 		text += s.whyNot(d)

@@ -20,11 +20,16 @@ type worker struct {
 	m       *machine.Machine
 	rules   []*mapping.Rule
 	records map[datum]*record
-	size    int
+	// inFlight has the messages that the current execution has sent, so that each is encoded once.
+	inFlight map[*node.Item]*record
+	size     int
 }
 
 func (c *checker) newWorker(rules []*mapping.Rule) *worker {
-	return &worker{checker: c, m: machine.New(c.spec), rules: rules, records: map[datum]*record{}}
+	return &worker{
+		checker: c, m: machine.New(c.spec), rules: rules,
+		records: map[datum]*record{}, inFlight: map[*node.Item]*record{},
+	}
 }
 
 func (c *checker) acquire() *worker {
@@ -41,6 +46,7 @@ func (c *checker) acquire() *worker {
 func (c *checker) release(w *worker) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	clear(w.inFlight)
 	if w.size+w.m.Size() < maxCache {
 		c.idle = append(c.idle, w)
 	}
@@ -94,6 +100,10 @@ func encode(body any) (string, error) {
 
 // item returns the record of a message or a timer, or nil if no rule reads it.
 func (w *worker) item(it *node.Item) (*record, error) {
+	if r := w.inFlight[it]; r != nil {
+		delete(w.inFlight, it)
+		return r, nil
+	}
 	d := datum{source: mapping.Message, from: it.From, to: it.To, kind: it.Type}
 	if it.Timer {
 		d.source = mapping.Timer

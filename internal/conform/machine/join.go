@@ -3,7 +3,6 @@ package machine
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"molly/datalog"
 )
@@ -140,41 +139,25 @@ func (j *join) emit() {
 // match joins an atom, or tests a negated one.
 func (j *join) match(p *premise, i int) (held bool) {
 	var buffer [12]value
-	pattern, prefix := buffer[:0], 0
+	pattern := buffer[:0]
 	for k := range p.args {
 		v, defined := j.column(&p.args[k])
 		if !defined {
 			return false
 		}
 		pattern = append(pattern, v)
-		if v != unbound && prefix == k {
-			prefix++
-		}
 	}
-	s := j.db[p.relation]
 	if p.kind == datalog.Negative {
-		s = j.absent[p.relation]
-	}
-	first := 0
-	if s.Len() > 8 {
-		first = s.seek(pattern[:prefix])
-	}
-	for n := first; n < s.Len() && j.err == nil; n++ {
-		row := s.row(n)
-		if !matches(pattern, row) {
-			if slices.Compare(row[:prefix], pattern[:prefix]) > 0 {
-				break
-			}
-			continue
-		}
-		if p.kind == datalog.Negative {
+		s := j.absent[p.relation]
+		if s.next(0, pattern) < s.Len() {
 			return false
 		}
-		held = j.bind(p, pattern, row, i) || held
-	}
-	if p.kind == datalog.Negative {
 		j.run(i + 1)
 		return true
+	}
+	s := j.db[p.relation]
+	for n := s.next(0, pattern); n < s.Len() && j.err == nil; n = s.next(n+1, pattern) {
+		held = j.bind(p, pattern, s.row(n), i) || held
 	}
 	return held
 }
@@ -238,6 +221,9 @@ func (j *join) holds(x value, op datalog.CompareOp, y value) bool {
 
 // column evaluates a term for a column of a tuple.
 func (j *join) column(t *term) (value, bool) {
+	if t.kind == datalog.Variable && j.ceiling == 0 {
+		return j.env[t.slot], true
+	}
 	v, defined := j.evaluate(t)
 	if j.ceiling > 0 {
 		v = j.widen(v)
@@ -283,7 +269,10 @@ func (j *join) evaluate(t *term) (value, bool) {
 
 // derive returns the exact result of a rule.
 func (m *Machine) derive(r *rule, db database) *Set {
-	result := m.apply(r, db, db, mode{})
+	result := db[r.body[0].relation]
+	if !r.copies {
+		result = m.apply(r, db, db, mode{})
+	}
 	if result == nil {
 		return nil
 	}

@@ -20,6 +20,31 @@ type Property struct {
 	Pos   datalog.Position
 
 	rule *rule
+	// If the rule has derived nothing so far, a new tuple needs a change in one of its atoms. Each
+	// variant begins with the changes of one atom, so it avoids the rest of the join.
+	variants []variant
+}
+
+type variant struct {
+	*rule
+	changed datalog.Literal
+}
+
+func (s *Spec) variants(r *datalog.Rule) (list []variant) {
+	for i, l := range r.Body {
+		if l.Kind == datalog.Comparison {
+			continue
+		}
+		first := datalog.Literal{Atom: datalog.Atom{Relation: s.delta, Args: l.Atom.Args}}
+		v := *r
+		v.Body = slices.Clone(r.Body)
+		if l.Kind == datalog.Positive {
+			v.Body = slices.Delete(v.Body, i, i+1)
+		}
+		v.Body = slices.Insert(v.Body, 0, first)
+		list = append(list, variant{s.compile(&v), l})
+	}
+	return list
 }
 
 // Unevaluated is a property that reads a relation whose tuples the mapping does not determine.
@@ -99,7 +124,7 @@ func (s *Spec) compileObserver() {
 			return l.Kind != datalog.Comparison && (hidden[l.Atom.Relation] != datalog.NoRelation || l.Atom.At > 0)
 		})
 		if k < 0 {
-			q.rule = s.compile(r)
+			q.rule, q.variants = s.compile(r), s.variants(r)
 			s.observer.properties, roots = append(s.observer.properties, q), append(roots, bodyRelations(r)...)
 		} else if a := r.Body[k].Atom; a.At > 0 {
 			s.Unevaluated = append(s.Unevaluated, Unevaluated{q, "an absolute time"})
@@ -118,18 +143,22 @@ func (s *Spec) compileObserver() {
 
 // Observer evaluates the properties in one execution.
 type Observer struct {
-	m      *Machine
-	views  [][]*Set // by node
-	up     []bool
-	fixed  database // the program's facts at the nodes that are up
-	ghosts database
-	db     database
+	m            *Machine
+	views        [][]*Set // by node
+	up           []bool
+	fixed        database // the program's facts at the nodes that are up
+	ghosts       database
+	db, previous database
+	held         []bool // by property
 }
 
 // NewObserver returns an observer of nodes that have not started.
 func (m *Machine) NewObserver() *Observer {
 	n := len(m.Nodes)
-	return &Observer{m: m, views: make([][]*Set, n), up: make([]bool, n), ghosts: make(database, m.relations)}
+	return &Observer{
+		m: m, views: make([][]*Set, n), up: make([]bool, n), ghosts: make(database, m.relations),
+		held: make([]bool, len(m.observer.properties)),
+	}
 }
 
 // Set records the observed state of a node, or with nil that it is down and shows only its stable
@@ -180,15 +209,30 @@ func (o *Observer) facts() database {
 	return db
 }
 
+// mayHold reports whether the changes since the previous round can make a property hold.
+func (o *Observer) mayHold(q *Property) bool {
+	if o.previous == nil {
+		return true
+	}
+	return slices.ContainsFunc(q.variants, func(v variant) bool {
+		now, before := o.db[v.changed.Atom.Relation], o.previous[v.changed.Atom.Relation]
+		if v.changed.Kind == datalog.Negative {
+			now, before = before, now
+		}
+		o.db[o.m.delta] = o.m.Difference(now, before)
+		return o.m.apply(v.rule, o.db, o.db, mode{}) != nil
+	})
+}
+
 // Evaluate runs the observer rules for two rounds, so that the @next rules of ghosts take effect. It
-// yields the index and the smallest tuple of each property that holds.
+// yields the index and the smallest tuple of each property that holds for the first time.
 func (o *Observer) Evaluate(yield func(property int, tuple []datalog.Value)) error {
 	m := o.m
 	if o.fixed == nil {
 		o.fixed = o.facts()
 	}
 	for range 2 {
-		o.db = append(o.db[:0], o.fixed...)
+		o.db, o.previous = append(o.previous[:0], o.fixed...), o.db
 		db := o.db
 		for _, view := range o.views {
 			for i, s := range view {
@@ -201,8 +245,13 @@ func (o *Observer) Evaluate(yield func(property int, tuple []datalog.Value)) err
 		for i := range m.observer.strata {
 			m.close(&m.observer.strata[i], db, func(r *rule) *Set { return m.derive(r, db) })
 		}
-		for i, q := range m.observer.properties {
+		for i := range m.observer.properties {
+			q := &m.observer.properties[i]
+			if o.held[i] || !o.mayHold(q) {
+				continue
+			}
 			if tuples := m.derive(q.rule, db); tuples != nil && m.err == nil {
+				o.held[i] = true
 				yield(i, m.tuple(m.rows(tuples)[0]))
 			}
 		}

@@ -35,7 +35,8 @@ type rule struct {
 	// stay distinct.
 	result     []term
 	aggregates bool
-	clause     int // its index in Spec.Clauses, or -1
+	copies     bool // the result is the relation of its only premise
+	clause     int  // its index in Spec.Clauses, or -1
 }
 
 // stratum is a datalog.Stratum with its rules.
@@ -122,6 +123,9 @@ func (s *Spec) compile(source *datalog.Rule) *rule {
 	for _, a := range source.Head.Args {
 		r.result = append(r.result, s.term(a.Term))
 	}
+	r.copies = len(r.body) == 1 && r.body[0].kind == datalog.Positive && len(r.result) == r.slots &&
+		slices.Equal(r.result, r.body[0].args) && !sums &&
+		!slices.ContainsFunc(r.result, func(t term) bool { return t.kind != datalog.Variable })
 	for slot, is := range bound {
 		if is && sums {
 			r.result = append(r.result, term{kind: datalog.Variable, slot: slot})

@@ -3,7 +3,6 @@ package machine
 import (
 	"math"
 	"slices"
-	"sort"
 	"unsafe"
 
 	"molly/datalog"
@@ -90,28 +89,85 @@ func (s *Set) Len() int {
 
 func (s *Set) row(i int) []value { return s.cells[i*s.arity : (i+1)*s.arity] }
 
-// seek returns the index of the first row that is not less than a prefix.
-func (s *Set) seek(prefix []value) int {
-	return sort.Search(s.Len(), func(i int) bool {
-		return slices.Compare(s.row(i)[:len(prefix)], prefix) >= 0
-	})
+// compareAt compares the first columns of the i-th row with a prefix.
+func (s *Set) compareAt(i int, prefix []value) int {
+	row := s.cells[i*s.arity:]
+	for k, v := range prefix {
+		if row[k] != v {
+			return int(row[k]) - int(v)
+		}
+	}
+	return 0
+}
+
+// seek returns the index of the first row from low on that is not less than a prefix.
+func (s *Set) seek(low int, prefix []value) int {
+	for high := s.Len(); low < high; {
+		if middle := (low + high) / 2; s.compareAt(middle, prefix) < 0 {
+			low = middle + 1
+		} else {
+			high = middle
+		}
+	}
+	return low
 }
 
 func (s *Set) has(row []value) bool {
-	i := s.seek(row)
-	return i < s.Len() && slices.Equal(s.row(i), row)
+	i := s.seek(0, row)
+	return i < s.Len() && s.compareAt(i, row) == 0
+}
+
+// next returns the index of the first row from i on that matches a pattern, or Len. It skips ranges
+// of rows, which is fast because the leading columns, such as the node, have few values.
+func (s *Set) next(i int, pattern []value) int {
+	var buffer [12]value
+rows:
+	for i < s.Len() {
+		row := s.row(i)
+		for k, v := range pattern {
+			switch {
+			case v == unbound || v == row[k]:
+				continue
+			case s.size-i < 6:
+				i++
+			case row[k] < v:
+				i = s.seek(i+1, append(append(buffer[:0], row[:k]...), v))
+			default: // try the next value of the last free column
+				for k >= 0 && (pattern[k] != unbound || row[k] == math.MaxInt32) {
+					k--
+				}
+				if k < 0 {
+					return s.size
+				}
+				i = s.seek(i+1, append(append(buffer[:0], row[:k]...), row[k]+1))
+			}
+			continue rows
+		}
+		break
+	}
+	return i
+}
+
+// eachExtra yields the rows of s that t lacks.
+func (s *Set) eachExtra(t *Set, yield func(row []value)) {
+	k := 0
+	for i := 0; s != t && i < s.Len(); i++ {
+		row, order := s.row(i), -1
+		for ; order < 0 && k < t.Len(); k++ {
+			order = t.compareAt(k, row)
+		}
+		if order > 0 {
+			k--
+		}
+		if order != 0 {
+			yield(row)
+		}
+	}
 }
 
 // Extra counts the tuples of s that t lacks.
 func (s *Set) Extra(t *Set) (n int) {
-	if s == t {
-		return 0
-	}
-	for i := range s.Len() {
-		if !t.has(s.row(i)) {
-			n++
-		}
-	}
+	s.eachExtra(t, func([]value) { n++ })
 	return n
 }
 
@@ -122,10 +178,14 @@ type setKey struct {
 
 // set interns rows, which can be unsorted and repeated. It does not retain them.
 func (m *Machine) set(arity int, cells []value) *Set {
+	return m.sortedSet(arity, m.sorted(arity, cells))
+}
+
+// sortedSet interns rows that are sorted and distinct.
+func (m *Machine) sortedSet(arity int, cells []value) *Set {
 	if len(cells) == 0 {
 		return nil
 	}
-	cells = m.sorted(arity, cells)
 	if s := m.sets[setKey{arity, bytesOf(cells)}]; s != nil {
 		return s
 	}
@@ -177,10 +237,30 @@ func (m *Machine) Union(s, t *Set) *Set {
 	key := [2]uint32{s.id, t.id}
 	union := m.unions[key]
 	if union == nil {
-		union = m.set(s.arity, slices.Concat(s.cells, t.cells))
+		union = m.merge(s, t)
 		m.unions[key] = union
 	}
 	return union
+}
+
+func (m *Machine) merge(s, t *Set) *Set {
+	if s.size < t.size {
+		s, t = t, s
+	}
+	cells, copied := m.sortedCells[:0], 0
+	for k := range t.size {
+		i := s.seek(copied, t.row(k))
+		cells = append(cells, s.cells[copied*s.arity:i*s.arity]...)
+		if i == s.size || s.compareAt(i, t.row(k)) != 0 {
+			cells = append(cells, t.row(k)...)
+		}
+		copied = i
+	}
+	m.sortedCells = append(cells, s.cells[copied*s.arity:]...)
+	if len(m.sortedCells) == len(s.cells) {
+		return s
+	}
+	return m.sortedSet(s.arity, m.sortedCells)
 }
 
 func (m *Machine) filter(s *Set, keep func(row []value) bool) *Set {
@@ -193,7 +273,7 @@ func (m *Machine) filter(s *Set, keep func(row []value) bool) *Set {
 	if s == nil || len(cells) == len(s.cells) {
 		return s
 	}
-	return m.set(s.arity, cells)
+	return m.sortedSet(s.arity, cells)
 }
 
 func (m *Machine) intersection(s, t *Set) *Set {
@@ -205,7 +285,20 @@ func (m *Machine) intersection(s, t *Set) *Set {
 
 // Difference returns the tuples of s that t lacks.
 func (m *Machine) Difference(s, t *Set) *Set {
-	return m.filter(s, func(row []value) bool { return !t.has(row) })
+	if s == t {
+		return nil
+	} else if s == nil || t == nil {
+		return s
+	}
+	key := [2]uint32{s.id, t.id}
+	difference, known := m.differences[key]
+	if !known {
+		m.sortedCells = m.sortedCells[:0]
+		s.eachExtra(t, func(row []value) { m.sortedCells = append(m.sortedCells, row...) })
+		difference = m.sortedSet(s.arity, m.sortedCells)
+		m.differences[key] = difference
+	}
+	return difference
 }
 
 // SetOf interns tuples of one relation.

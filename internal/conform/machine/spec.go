@@ -89,7 +89,8 @@ type Spec struct {
 	Unevaluated []Unevaluated
 
 	constants values
-	relations int           // those of the program, and self
+	relations int           // those of the program, self and delta
+	delta     datalog.RelID // holds the changes of another relation; see Property
 	self      datalog.RelID // holds only for the node that takes the step
 	rules     uint32
 
@@ -109,7 +110,7 @@ type Spec struct {
 func Compile(p *datalog.Program, nodes []string, observed []datalog.RelID, steps bool) (*Spec, error) {
 	s := &Spec{
 		Program: p, Nodes: nodes, constants: values{ids: map[datalog.Value]value{}},
-		relations: len(p.Relations) + 1, self: datalog.RelID(len(p.Relations)),
+		relations: len(p.Relations) + 2, self: datalog.RelID(len(p.Relations)), delta: datalog.RelID(len(p.Relations) + 1),
 		entries: map[datalog.RelID][]datalog.RelID{}, horizon: 1,
 	}
 	for _, id := range observed {

@@ -2,6 +2,7 @@ package machine
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"molly/datalog"
@@ -73,6 +74,10 @@ func (w *WhyNot) Failures() (list []*Failure) {
 func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Failure {
 	const maxDepth, maxBindings = 4, 8
 	m := w.m
+	derived := m.derive(r, db)
+	if derived.next(0, pattern) < derived.Len() {
+		return nil
+	}
 	j := m.newJoin(r, db, db, mode{})
 	if !r.unify(pattern, j.env) {
 		return nil
@@ -89,12 +94,9 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 		}
 	}
 	j.run(0)
-	if derived := m.set(len(r.result), j.cells); derived != nil {
-		if r.aggregates {
-			derived = m.aggregate(r, derived)
-		}
-		if m.filter(derived, func(row []value) bool { return matches(pattern, row) }) != nil {
-			return nil
+	if len(j.cells) > 0 {
+		if !r.aggregates {
+			derived = m.set(len(r.result), j.cells)
 		}
 		return &Failure{Rule: r.Rule, Instead: m.Tuples(derived), score: 1}
 	}
@@ -106,6 +108,10 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 		if p.kind == datalog.Positive && p.relation != m.self && depth < maxDepth {
 			w.descend(f, p, db, env, depth)
 		}
+		if p.kind == datalog.Comparison {
+			j.env = env
+			f.score += j.closeness(p)
+		}
 		f.score /= float64(len(r.body))
 		if p.source != nil && (p.kind != datalog.Positive || p.relation != m.self) && (best == nil || f.score > best.score) {
 			best = f
@@ -114,10 +120,20 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 	return best
 }
 
-// solve binds X in head columns of the form X + K.
+// closeness rates a failing comparison below 1, and higher if its sides are closer.
+func (j *join) closeness(p *premise) float64 {
+	x, _ := j.evaluate(&p.args[0])
+	y, _ := j.evaluate(&p.args[1])
+	return 0.1 / (1 + math.Abs(float64(j.get(x).Number())-float64(j.get(y).Number())))
+}
+
+// solve binds X in head columns of the forms X + K, max<X> and min<X>, unless another column has.
 func (w *WhyNot) solve(r *rule, pattern, env []value) {
 	for i, v := range pattern {
 		t := r.result[i]
+		if f := r.Head.Args[i].Aggregate; (f == datalog.Max || f == datalog.Min) && env[t.slot] == unbound {
+			env[t.slot] = v
+		}
 		if v != unbound && t.kind == datalog.Expression && t.op == datalog.Add &&
 			t.left.kind == datalog.Variable && t.right.kind == datalog.Constant && env[t.left.slot] == unbound {
 			env[t.left.slot] = w.m.id(datalog.Int(w.m.get(v).Number() - w.m.get(t.right.value).Number()))

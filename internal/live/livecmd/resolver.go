@@ -60,6 +60,9 @@ func (r Resolver) Open(
 		}
 		return r.Resolver.Open(ctx, own, common)
 	}
+	if common.Spec+common.SpecInvariants != "" {
+		return nil, fmt.Errorf("--spec and --spec-invariants do not apply to a .wasm target")
+	}
 	var set pflag.FlagSet
 	var c live.Config
 	targetFlags(&set, &c)
