@@ -30,6 +30,7 @@ type history struct {
 	state *machine.State     // after the spec steps that explain the events
 	said  []*machine.Outcome // those of the steps that sent something
 	fired machine.Fired
+	ended bool // a mismatch has ended the check of this node
 }
 
 // role records whether a node has received a packet, sent it, or both.

@@ -14,7 +14,7 @@ import (
 type oracle struct {
 	*checker
 	worker    *worker
-	histories []*history // by spec node; nil after an unconfirmed mismatch
+	histories []*history // by spec node
 	observer  *machine.Observer
 	changed   bool // the latest event has changed the observed state
 
@@ -75,7 +75,7 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 		return nil, err
 	}
 	o.use(state)
-	if o.InvariantsOnly || o.histories[n] == nil {
+	if o.InvariantsOnly || o.histories[n].ended {
 		return o.invariants(n, state.view)
 	}
 	h := o.histories[n]
@@ -87,7 +87,7 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 	if m == nil {
 		return o.invariants(n, state.view)
 	}
-	o.histories[n] = nil
+	h.ended = true
 	v, blamed := m.violation()
 	if err := o.misspelling(h, blamed); err != nil {
 		return nil, err

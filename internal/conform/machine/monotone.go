@@ -46,7 +46,7 @@ func (s *Spec) given(id datalog.RelID) bool {
 // received reports whether a step's input or its choices can add tuples to a relation.
 func (s *Spec) received(id datalog.RelID) bool {
 	_, observed := s.entries[id]
-	return observed || slices.Contains(s.messages, id) || id != s.self && s.Program.Relations[id].Choice != nil ||
+	return observed || slices.Contains(s.messages, id) || id < s.self && s.Program.Relations[id].Choice != nil ||
 		slices.ContainsFunc(s.Program.Inputs, func(in datalog.Input) bool { return in.Relation == id })
 }
 
