@@ -1,7 +1,9 @@
 package conform
 
 import (
+	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	"molly/internal/conform/machine"
 )
@@ -10,7 +12,8 @@ import (
 // the same on every machine.
 const (
 	localSteps = 1000    // from the current explanation
-	shortSteps = 5000    // of the first attempt to revise it, and within each slice
+	shortSteps = 2500    // of the first attempt to revise it
+	sliceSteps = 30_000  // within each slice
 	totalSteps = 150_000 // of all attempts to revise it
 )
 
@@ -18,6 +21,31 @@ const (
 // either finds another explanation of the node's whole history, or shows that there is none, or gives
 // up. The cheapest arguments come first.
 func (h *history) confirm(local *search) *mismatch {
+	// Replays, audits and minimization repeat histories.
+	key := h.digest()
+	if doubt, known := h.verdicts.Load(key); known {
+		return &mismatch{local, doubt.(string)}
+	}
+	m := h.revise(local)
+	if m != nil {
+		h.verdicts.Store(key, m.doubt)
+	}
+	return m
+}
+
+// digest identifies a history by its tuples, which determine the result of every search.
+func (h *history) digest() (key [sha256.Size]byte) {
+	var text []byte
+	for _, o := range h.events {
+		text = fmt.Append(text, h.node, o.restarts(), o.event.Lost, len(o.fresh), len(o.sends), o.state.body, "\n")
+		for _, p := range slices.Concat(o.fresh, o.sends) {
+			text = fmt.Appendln(text, p.Relation, h.m.Format(p))
+		}
+	}
+	return sha256.Sum256(text)
+}
+
+func (h *history) revise(local *search) *mismatch {
 	if h.outOfBounds() {
 		return &mismatch{local: local}
 	}
@@ -66,6 +94,10 @@ func (h *history) outOfBounds() bool {
 		if o.restarts() {
 			bounds = h.m.RestartBounds(bounds, o.event.Lost)
 		}
+		// Skipping an event only widens the bounds, and hardly does so if the next one has the same view.
+		if i+1 < len(h.events) && !h.events[i+1].restarts() && slices.Equal(o.state.view, h.events[i+1].state.view) {
+			continue
+		}
 		goal := machine.Goal{Heard: h.heard[:o.heard], View: o.state.view, Loose: h.loose, Sends: o.sends}
 		bounds, verdict = h.m.Advance(bounds, &goal)
 	}
@@ -79,7 +111,7 @@ func (h *history) refutedInSlice(local *search) bool {
 	list := local.differences(local.closest())
 	for _, d := range list[:min(len(list), maxSlices)] {
 		sliced := h.newSearch(h.events, h.m.Start(h.node), h.m.Slice(d.relation, d.tuple))
-		sliced.run(shortSteps)
+		sliced.run(sliceSteps)
 		if sliced.refuted() {
 			return true
 		}

@@ -119,8 +119,9 @@ type checker struct {
 	clauseNames, ruleKeys []string
 	files                 map[string]*syntax.File
 
-	mu   sync.Mutex
-	idle []*worker
+	shared sync.Map // see worker.verdicts
+	mu     sync.Mutex
+	idle   []*worker
 }
 
 func newChecker(p *dedalus.Program, names []string, o Options) (*checker, error) {

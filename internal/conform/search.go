@@ -195,14 +195,15 @@ func (s *search) enqueue(v *vertex, input, order int) {
 func (s *search) try(l *level, m move) {
 	v := m.from
 	in, ok := s.input(l, v.state, m.input)
+	for ok && in != nil && s.slice != nil && !s.slice.Reads(in) {
+		m.input++
+		in, ok = s.input(l, v.state, m.input)
+	}
 	if !ok {
 		return
 	}
 	s.steps++
 	s.enqueue(v, m.input+1, s.steps)
-	if in != nil && s.slice != nil && !s.slice.Reads(in) {
-		return
-	}
 	outcomes, err := s.m.Step(v.state, in)
 	if err != nil {
 		s.fail(err)

@@ -3,6 +3,7 @@ package conform
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"molly/datalog"
 	"molly/internal/base/nearest"
@@ -31,7 +32,7 @@ func (o *oracle) unknownNames(i int) (list []unknownName) {
 		case name.Type && !slices.Contains(o.types[r.Source], name.Text):
 			found, problem = slices.Clone(o.types[r.Source]), fmt.Sprintf("no %s has the type %q", noun, name.Text)
 		case o.usage[i].Missed(k):
-			found = r.Siblings(o.columns(o.missedIn[i].datum), k)
+			found = r.Siblings(o.worker.columns(o.missedIn[i].datum), k)
 		default:
 			continue
 		}
@@ -83,7 +84,7 @@ func (o *oracle) explainedWith(h *history, names ...unknownName) bool {
 		respell[u.Pos] = u.near
 	}
 	rules, _ := mapping.Compile(o.source, respell) // only names differ from the first compilation
-	again := o.newWorker(rules).newHistory(h.node)
+	again := o.newWorker(rules, &sync.Map{}).newHistory(h.node)
 	for _, old := range h.events {
 		state, err := again.record(old.state.datum)
 		if err != nil || again.add(old.event, state, func(*record) {}) != nil || again.explain() != nil {

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"sync"
 
 	"molly/datalog"
 	"molly/internal/conform/machine"
@@ -12,7 +13,7 @@ import (
 )
 
 // maxCache is the size in bytes at which a worker is discarded after its execution.
-const maxCache = 48 << 20
+const maxCache = 16 << 20
 
 // worker is a machine with the results of the mapping. One execution uses it at a time.
 type worker struct {
@@ -22,12 +23,17 @@ type worker struct {
 	records map[datum]*record
 	// inFlight has the messages that the current execution has sent, so that each is encoded once.
 	inFlight map[*node.Item]*record
-	size     int
+	verdicts *sync.Map // by the digest of a history with a mismatch: its doubt
+
+	parser mapping.Parser
+	mapper mapping.Mapper
+	tuples [][]datalog.Value
+	size   int
 }
 
-func (c *checker) newWorker(rules []*mapping.Rule) *worker {
+func (c *checker) newWorker(rules []*mapping.Rule, verdicts *sync.Map) *worker {
 	return &worker{
-		checker: c, m: machine.New(c.spec), rules: rules,
+		checker: c, m: machine.New(c.spec), rules: rules, verdicts: verdicts,
 		records: map[datum]*record{}, inFlight: map[*node.Item]*record{},
 	}
 }
@@ -36,7 +42,7 @@ func (c *checker) acquire() *worker {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if len(c.idle) == 0 {
-		return c.newWorker(c.rules)
+		return c.newWorker(c.rules, &c.shared)
 	}
 	w := c.idle[len(c.idle)-1]
 	c.idle = c.idle[:len(c.idle)-1]
@@ -60,13 +66,14 @@ type datum struct {
 	body     string // JSON
 }
 
-func (c *checker) columns(d datum) []mapping.Value {
-	to, kind, body := mapping.String(c.names[d.to]), mapping.String(d.kind), mapping.Parse(d.body)
+// columns returns the arguments for the rules of a datum. They are valid until the next call.
+func (w *worker) columns(d datum) []mapping.Value {
+	to, kind, body := mapping.String(w.names[d.to]), mapping.String(d.kind), w.parser.Parse(d.body)
 	switch d.source {
 	case mapping.State:
 		return []mapping.Value{to, body}
 	case mapping.Message:
-		return []mapping.Value{mapping.String(c.names[d.from]), to, kind, body}
+		return []mapping.Value{mapping.String(w.names[d.from]), to, kind, body}
 	}
 	return []mapping.Value{to, kind, body}
 }
@@ -129,15 +136,14 @@ func (w *worker) record(d datum) (*record, error) {
 	}
 	if d.source == mapping.State {
 		r.view = make([]*machine.Set, len(w.spec.Observed))
-		var tuples [][]datalog.Value
 		for i, id := range w.spec.Observed {
-			tuples = tuples[:0]
+			w.tuples = w.tuples[:0]
 			for _, f := range facts {
 				if f.Relation == id {
-					tuples = append(tuples, f.Args)
+					w.tuples = append(w.tuples, f.Args)
 				}
 			}
-			r.view[i] = w.m.SetOf(tuples...)
+			r.view[i] = w.m.SetOf(w.tuples...)
 		}
 		facts = slices.DeleteFunc(facts, func(f datalog.Fact) bool { return slices.Contains(w.spec.Observed, f.Relation) })
 	}
@@ -152,17 +158,17 @@ func (w *worker) record(d datum) (*record, error) {
 	return r, nil
 }
 
-// facts applies the rules to the datum of a record.
+// facts applies the rules to the datum of a record. The result is valid until the next call.
 func (w *worker) facts(r *record) (facts []datalog.Fact, err error) {
 	columns, here := w.columns(r.datum), datalog.String(w.names[r.to])
+	w.mapper.Reset()
 	for i, rule := range w.rules {
 		if rule.Source != r.source {
 			continue
 		}
 		first := len(facts)
-		r.usage[i], err = rule.Apply(columns, func(tuple []datalog.Value) {
-			facts = append(facts, datalog.Fact{Relation: rule.Relation, Args: tuple})
-		})
+		r.usage[i], err = w.mapper.Apply(rule, columns)
+		facts = w.mapper.Facts
 		if err != nil {
 			return nil, err
 		}

@@ -35,9 +35,10 @@ func (r *rule) groups(bindings *Set) (groups [][][]value) {
 
 // aggregate returns the tuples that a rule derives from its bindings.
 func (m *Machine) aggregate(r *rule, bindings *Set) *Set {
-	key := [2]uint32{r.id, bindings.id}
-	if result := m.aggregated[key]; result != nil {
-		return result
+	key := operation{kind: aggregateOperation, sets: [8]uint32{r.id, bindings.id}}
+	slot := m.cache.slot(&key)
+	if slot.operation == key {
+		return slot.result
 	}
 	var cells []value
 	for _, group := range r.groups(bindings) {
@@ -47,7 +48,7 @@ func (m *Machine) aggregate(r *rule, bindings *Set) *Set {
 	}
 	result := m.set(len(r.Head.Args), cells)
 	if m.err == nil {
-		m.aggregated[key] = result
+		*slot = cached{key, result}
 	}
 	return result
 }
@@ -86,6 +87,11 @@ func (m *Machine) aggregateBounds(r *rule, must, may *Set, ceiling int32) (lower
 	if may == nil {
 		return nil, nil
 	}
+	low := operation{lowerOperation, ceiling, [8]uint32{r.id, must.key(), may.id}}
+	high := operation{upperOperation, ceiling, low.sets}
+	if a, b := m.cache.slot(&low), m.cache.slot(&high); a.operation == low && b.operation == high {
+		return a.result, b.result
+	}
 	column := -1
 	for i, a := range r.Head.Args {
 		if a.Aggregate == datalog.Sum || a.Aggregate != datalog.NoAggregate && column >= 0 {
@@ -107,7 +113,11 @@ func (m *Machine) aggregateBounds(r *rule, must, may *Set, ceiling int32) (lower
 			certain = append(certain, possible[len(possible)-may.arity:]...)
 		}
 	}
-	return m.set(may.arity, certain), m.set(may.arity, possible)
+	lower, upper = m.set(may.arity, certain), m.set(may.arity, possible)
+	if m.err == nil {
+		*m.cache.slot(&low), *m.cache.slot(&high) = cached{low, lower}, cached{high, upper}
+	}
+	return lower, upper
 }
 
 // possibleResults lists the aggregates of the groups that contain sure and are within all.

@@ -158,6 +158,10 @@ func (m *Machine) closeBounds(given bounded, strata []stratum, b Bounds, g *Goal
 		m.close(t, d.may, func(r *rule) *Set { return m.deriveBound(r, d, true, b.ceiling) })
 		for _, id := range t.Relations {
 			m.clip(d, id, b, g)
+			if m.Program.Relations[id].Purpose == datalog.GroupHelper {
+				// Counting for more groups changes no result, and keeps a certain count from seeming 0.
+				d.must[id] = m.filter(d.may[id], func(row []value) bool { return !slices.Contains(row, large) })
+			}
 		}
 	}
 	return d

@@ -23,23 +23,10 @@ type mode struct {
 	ceiling int32
 }
 
-// application identifies a rule and the sets that it reads.
-type application struct {
-	rule    uint32
-	ceiling int32 // negative for an upper bound
-	sets    [8]uint32
-}
-
-// cached is the latest application of a rule.
-type cached struct {
-	application
-	result *Set
-}
-
 // apply returns the tuples that a rule derives, before aggregation. Positive premises read db, and
 // negated ones read absent.
 func (m *Machine) apply(r *rule, db, absent database, how mode) *Set {
-	key := application{rule: r.id, ceiling: how.ceiling}
+	key := operation{kind: r.id, ceiling: how.ceiling}
 	if how.upper {
 		key.ceiling = -how.ceiling
 	}
@@ -63,21 +50,22 @@ func (m *Machine) apply(r *rule, db, absent database, how mode) *Set {
 		n++
 	}
 	latest := &m.latest[r.id]
-	if latest.application == key {
+	if latest.operation == key {
 		return latest.result
 	}
-	result, known := m.applied[key]
-	if !known {
+	slot := m.cache.slot(&key)
+	if slot.operation != key {
 		j := m.newJoin(r, db, absent, how)
 		j.run(0)
-		result, m.derived = m.set(len(r.result), j.cells), j.cells
+		m.derived = j.cells
+		result := m.set(len(r.result), j.cells)
 		if m.err != nil || n > len(key.sets) {
 			return result
 		}
-		m.applied[key] = result
+		*slot = cached{key, result}
 	}
-	*latest = cached{key, result}
-	return result
+	*latest = *slot
+	return slot.result
 }
 
 // join enumerates the bindings of one rule.

@@ -13,18 +13,16 @@ type Machine struct {
 	*Spec
 	values
 
-	sets                map[setKey]*Set
-	cells               int // in all sets
-	unions, differences map[[2]uint32]*Set
-	aggregated          map[[2]uint32]*Set
-	applied             map[application]*Set
-	latest              []cached // by rule
-	states              map[stateKey]*State
-	packets             map[packetKey]*Packet
-	steps               map[transition][]*Outcome
-	rounds              map[[2]int]*round
-	err                 error // of the evaluation in progress
-	fired               Fired // in the step in progress
+	sets    map[setKey]*Set
+	cells   int // in all sets
+	cache   *cache
+	latest  []cached // by rule
+	states  map[stateKey]*State
+	packets map[packetKey]*Packet
+	steps   map[transition][]*Outcome
+	rounds  map[[2]int]*round
+	err     error // of the evaluation in progress
+	fired   Fired // in the step in progress
 
 	// Buffers.
 	env, derived, sortedCells []value
@@ -36,16 +34,14 @@ type Machine struct {
 func New(s *Spec) *Machine {
 	return &Machine{
 		Spec: s, values: values{slices.Clone(s.constants.list), maps.Clone(s.constants.ids)},
-		sets: map[setKey]*Set{}, unions: map[[2]uint32]*Set{}, differences: map[[2]uint32]*Set{},
-		aggregated: map[[2]uint32]*Set{},
-		applied:    map[application]*Set{}, latest: make([]cached, s.rules+1), states: map[stateKey]*State{},
+		sets: map[setKey]*Set{}, cache: new(cache), latest: make([]cached, s.rules+1), states: map[stateKey]*State{},
 		packets: map[packetKey]*Packet{}, steps: map[transition][]*Outcome{}, rounds: map[[2]int]*round{},
 	}
 }
 
 // Size estimates the bytes in the caches, which only grow.
 func (m *Machine) Size() int {
-	return 4*m.cells + 100*(len(m.sets)+len(m.applied)) + 300*(len(m.states)+len(m.steps))
+	return 4*m.cells + 100*len(m.sets) + 300*(len(m.states)+len(m.steps))
 }
 
 func (m *Machine) fail(err error) {

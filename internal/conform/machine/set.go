@@ -234,13 +234,12 @@ func (m *Machine) Union(s, t *Set) *Set {
 	case t == nil, s == t:
 		return s
 	}
-	key := [2]uint32{s.id, t.id}
-	union := m.unions[key]
-	if union == nil {
-		union = m.merge(s, t)
-		m.unions[key] = union
+	key := operation{kind: unionOperation, sets: [8]uint32{s.id, t.id}}
+	slot := m.cache.slot(&key)
+	if slot.operation != key {
+		*slot = cached{key, m.merge(s, t)}
 	}
-	return union
+	return slot.result
 }
 
 func (m *Machine) merge(s, t *Set) *Set {
@@ -290,15 +289,14 @@ func (m *Machine) Difference(s, t *Set) *Set {
 	} else if s == nil || t == nil {
 		return s
 	}
-	key := [2]uint32{s.id, t.id}
-	difference, known := m.differences[key]
-	if !known {
+	key := operation{kind: differenceOperation, sets: [8]uint32{s.id, t.id}}
+	slot := m.cache.slot(&key)
+	if slot.operation != key {
 		m.sortedCells = m.sortedCells[:0]
 		s.eachExtra(t, func(row []value) { m.sortedCells = append(m.sortedCells, row...) })
-		difference = m.sortedSet(s.arity, m.sortedCells)
-		m.differences[key] = difference
+		*slot = cached{key, m.sortedSet(s.arity, m.sortedCells)}
 	}
-	return difference
+	return slot.result
 }
 
 // SetOf interns tuples of one relation.
@@ -306,12 +304,13 @@ func (m *Machine) SetOf(tuples ...[]datalog.Value) *Set {
 	if len(tuples) == 0 {
 		return nil
 	}
-	cells := make([]value, 0, len(tuples)*len(tuples[0]))
+	cells := m.derived[:0]
 	for _, tuple := range tuples {
 		for _, v := range tuple {
 			cells = append(cells, m.id(v))
 		}
 	}
+	m.derived = cells
 	return m.set(len(tuples[0]), cells)
 }
 

@@ -32,30 +32,41 @@ func (u Usage) Missed(i int) bool { return !u.Found(i) && u.missed&(1<<i) != 0 }
 // MissedAny reports whether some object lacked a field.
 func (u Usage) MissedAny() bool { return u.missed != 0 }
 
+// Mapper applies rules, and reuses memory. The zero Mapper is ready to use.
+type Mapper struct {
+	// Facts has the results since the last call of Reset.
+	Facts []datalog.Fact
+
+	env    []Value
+	values []datalog.Value
+}
+
+// Reset discards the facts.
+func (m *Mapper) Reset() { m.Facts, m.values = m.Facts[:0], m.values[:0] }
+
 // application is one use of a rule.
 type application struct {
 	*Rule
+	*Mapper
 	usage Usage
-	env   []Value
-	yield func([]datalog.Value)
 	err   error
-	// lacking, if set, receives each object that lacks a field, with the field's index in Names.
-	lacking func(name int, v *Value)
+	// lacking, if set, receives the fields of each object that lacks one, with its index in Names.
+	lacking func(name int, fields []Value)
 }
 
-// Apply yields the tuples for one state, message, timer or command. args are the columns of the
-// rule's source. The error reports a value that does not fit the spec.
-func (r *Rule) Apply(args []Value, yield func([]datalog.Value)) (Usage, error) {
-	a := application{Rule: r, yield: yield}
+// Apply adds the facts for one state, message, timer or command. args are the columns of the rule's
+// source. The error reports a value that does not fit the spec.
+func (m *Mapper) Apply(r *Rule, args []Value) (Usage, error) {
+	a := application{Rule: r, Mapper: m}
 	a.start(args)
 	return a.usage, a.err
 }
 
 // Siblings returns the fields that exist where the i-th of the rule's Names is missing.
 func (r *Rule) Siblings(args []Value, i int) (names []string) {
-	a := application{Rule: r, yield: func([]datalog.Value) {}}
-	a.lacking = func(name int, v *Value) {
-		for _, item := range v.items {
+	a := application{Rule: r, Mapper: &Mapper{}}
+	a.lacking = func(name int, fields []Value) {
+		for _, item := range fields {
 			if name == i {
 				names = append(names, item.name)
 			}
@@ -69,7 +80,7 @@ func (a *application) start(args []Value) {
 	if a.Type != "" && args[len(args)-2].text != a.Type {
 		return
 	}
-	a.env = make([]Value, a.variables)
+	a.env = append(a.env[:0], make([]Value, a.variables)...)
 	for i, e := range a.pattern {
 		switch {
 		case e.op == variable && a.env[e.slot].kind == null:
@@ -162,7 +173,8 @@ func (a *application) emit() {
 	if slices.ContainsFunc(columns, func(v Value) bool { return v.kind == null }) {
 		return
 	}
-	tuple := make([]datalog.Value, len(columns))
+	a.values = append(a.values, make([]datalog.Value, len(columns))...)
+	tuple := a.values[len(a.values)-len(columns):]
 	for i, v := range columns {
 		n, isInteger := v.asInteger()
 		switch want := a.types[i]; {
@@ -177,7 +189,7 @@ func (a *application) emit() {
 		}
 	}
 	a.usage.Yielded = true
-	a.yield(tuple)
+	a.Facts = append(a.Facts, datalog.Fact{Relation: a.Relation, Args: tuple})
 }
 
 func (v *Value) advice() string {
@@ -229,7 +241,7 @@ func (a *application) field(v *Value, i int) Value {
 	if v.kind == object {
 		a.usage.missed |= 1 << i
 		if a.lacking != nil {
-			a.lacking(i, new(*v))
+			a.lacking(i, v.items)
 		}
 	}
 	return Value{}

@@ -39,19 +39,24 @@ type Value struct {
 func String(s string) Value { return Value{kind: text, text: s} }
 
 // Parse reads valid JSON, or the empty string as null. The result shares memory with the text.
-// Almost every state of a run is new, and encoding/json would take most of an event's time.
-func Parse(source string) Value {
-	p := parser{rest: source}
+func Parse(source string) Value { return new(Parser).Parse(source) }
+
+// Parser reuses memory. Most states of a run are new, and encoding/json would take most of the time
+// of an event.
+type Parser struct {
+	rest  string
+	stack []Value // the items of the unfinished lists and objects
+	done  []Value // those of the finished ones
+}
+
+// Parse is like the function, but its result is valid only until the next call.
+func (p *Parser) Parse(source string) Value {
+	p.rest, p.done = source, p.done[:0]
 	return p.value()
 }
 
-type parser struct {
-	rest  string
-	stack []Value // the items of the unfinished lists and objects
-}
-
 // skip returns the first byte of the next value or closing bracket, or 0.
-func (p *parser) skip() byte {
+func (p *Parser) skip() byte {
 	for ; p.rest != ""; p.rest = p.rest[1:] {
 		if c := p.rest[0]; c > ' ' && c != ',' && c != ':' {
 			return c
@@ -60,7 +65,7 @@ func (p *parser) skip() byte {
 	return 0
 }
 
-func (p *parser) value() Value {
+func (p *Parser) value() Value {
 	switch p.skip() {
 	case '"':
 		return String(p.string())
@@ -89,7 +94,7 @@ func (p *parser) value() Value {
 	return Value{kind: fraction, text: word}
 }
 
-func (p *parser) items(k kind) Value {
+func (p *Parser) items(k kind) Value {
 	p.rest = p.rest[1:]
 	first := len(p.stack)
 	for c := p.skip(); c != ']' && c != '}' && c != 0; c = p.skip() {
@@ -99,18 +104,17 @@ func (p *parser) items(k kind) Value {
 		}
 		item := p.value()
 		item.name = name
-		if p.stack == nil {
-			p.stack = make([]Value, 0, 16)
-		}
 		p.stack = append(p.stack, item)
 	}
 	p.rest = p.rest[min(1, len(p.rest)):]
-	v := Value{kind: k, items: slices.Clone(p.stack[first:])}
+	start := len(p.done)
+	p.done = append(p.done, p.stack[first:]...)
+	v := Value{kind: k, items: p.done[start:]}
 	p.stack = p.stack[:first]
 	return v
 }
 
-func (p *parser) string() (s string) {
+func (p *Parser) string() (s string) {
 	end, escaped := 1, false
 	for ; end < len(p.rest) && p.rest[end] != '"'; end++ {
 		if p.rest[end] == '\\' {
