@@ -67,6 +67,7 @@ var allCodes = []Code{
 	{"no-node", Warning, "a sender, receiver or input location that is not a node", true},
 	{"no-skew", Warning, "localtime without clock skew", true},
 	{"node-name", Warning, "a node name that looks like a list or a range of nodes", true},
+	{"observe", Error, "a mapping that does not fit its spec", false},
 	{"overflow", Error, "arithmetic that does not fit into 64 bits", false},
 	{"part", Error, "an invalid part declaration, or a header that does not identify its parts", false},
 	{"persistent", Error, "an invalid persistent or keyed relation", false},

@@ -19,6 +19,7 @@ type forms struct {
 	replacedNodes []string // the nodes that overrides have removed from roles
 	queues        []queue
 	schemas       schemas
+	mapped        []string // the heads of observe rules, which only package conform reads
 	transients    []transient
 }
 
@@ -27,6 +28,8 @@ func (ld *loading) readForm(n *syntax.Tree) {
 	switch {
 	case n.Declare != nil:
 		ld.declare(n.Declare)
+	case n.Observe != nil:
+		ld.mapped = append(ld.mapped, n.Observe.Head.Token.Value)
 	case n.Part != nil:
 		ld.parts = append(ld.parts, n.Part)
 	case n.Role != nil:

@@ -98,7 +98,7 @@ func (ch *checker) definitions() {
 			if meant := ch.byName[near]; meant != nil && meant.columns == r.columns && ch.schemas[r.name] == nil {
 				ch.fixWith(near, r.rename(near)...)
 			}
-		case ch.syncs(r.name), ch.isTransient(r.name):
+		case ch.syncs(r.name), ch.isTransient(r.name), slices.Contains(ch.mapped, r.name):
 		case ch.isHeader(r.name): // it carries its parts
 		case len(r.reads) == 0 && ch.onlyReplies(r) && nearest.Similar(r.name, ch.readNames()) == "":
 		case len(r.reads) == 0 && !failed && !outcome && (invariant || r.name != goodName && ch.declared[r.name] == nil):

@@ -1,15 +1,21 @@
 package conform_test
 
 import (
+	"cmp"
 	"os"
+	"reflect"
 	"slices"
 	"testing"
-	"time"
 
+	"molly"
 	"molly/explore/fuzz"
+	"molly/explore/reduce"
 	"molly/internal/conform"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/sample/raft"
+	"molly/verify"
 )
 
 // subject is an implementation with its mapping.
@@ -92,6 +98,83 @@ func (s subject) fuzz(tb testing.TB, system *node.System, seed uint64, runs int)
 	return r
 }
 
-func median[T int | time.Duration](list []T) T {
+func median[T cmp.Ordered](list []T) T {
 	return slices.Sorted(slices.Values(list))[len(list)/2]
+}
+
+func TestCorrectCodePasses(t *testing.T) {
+	for _, s := range correctSubjects(t) {
+		r := s.fuzz(t, s.checked(t), 1, volume.Of(12, 7000))
+		if !r.Passed() {
+			t.Errorf("%s: %v %v", s.name, r.Violations, r.Inconclusive())
+		}
+		t.Logf("%s: %d events", s.name, r.Events)
+	}
+}
+
+// The step check finds each bug early, and its failure minimizes to the same fingerprint.
+func TestBugsAreFound(t *testing.T) {
+	for _, s := range buggySubjects(t) {
+		t.Run(s.name, func(t *testing.T) {
+			if s.events > 1000 && volume.Reduced() {
+				t.Skip("needs a long campaign")
+			}
+			system := s.checked(t)
+			var events []int
+			var found *fuzz.Violation
+			for seed := range uint64(volume.Of(1, 5)) {
+				r := s.fuzz(t, system, seed+uint64(volume.Of(3, 1)), 10_000)
+				if len(r.Violations) == 0 || !slices.Contains(s.fingerprints, r.Violations[0].Fingerprint) {
+					t.Fatalf("seed %d finds %v", seed, r.Violations)
+				}
+				events, found = append(events, r.Events), r.Violations[0]
+			}
+			if !volume.Reduced() && median(events) > s.events {
+				t.Errorf("the searches take %v events; the median should be at most %d", events, s.events)
+			}
+			if !tier.Enabled() {
+				return
+			}
+			short, err := reduce.Reduce(t.Context(), system, found.Trace, reduce.Options{Runs: 200, Exhaust: 1000})
+			if err != nil || !short.Minimal || short.Violation.Fingerprint != found.Fingerprint {
+				t.Fatalf("cannot minimize: %v, %+v", err, short)
+			}
+			t.Logf("%v events; minimized from %d to %d", events, found.Events, len(short.Trace.Records))
+		})
+	}
+}
+
+// Executions share caches, which must not affect any result.
+func TestResultsDoNotDependOnJobs(t *testing.T) {
+	s := raftWith(t, "56", 3, 0)
+	var results [2][]any
+	for i, jobs := range []int{1, 3} {
+		system := s.checked(t)
+		system.Jobs = jobs
+		c := fuzz.Campaign{System: system, Plan: s.plan, Seed: 2, Runs: 5}
+		r, err := c.Run(t.Context())
+		if err != nil || len(r.Violations) == 0 || !r.Deterministic() {
+			t.Fatal(err, r)
+		}
+		results[i] = []any{r.Events, r.Coverage, r.Violations[0].Violation, r.Violations[0].Count}
+	}
+	if !reflect.DeepEqual(results[0], results[1]) {
+		t.Errorf("one job: %v\nthree jobs: %v", results[0], results[1])
+	}
+}
+
+func TestRaftSpecIsCertified(t *testing.T) {
+	tier.Slow(t, "verifies Raft")
+	p, err := molly.Load(t.Context(), "../../examples/conformance/raft.ded")
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := p.Question(molly.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	v, err := q.Verify(t.Context(), molly.Search{})
+	if err != nil || v.Kind != verify.Certified || !q.Spec.Async {
+		t.Errorf("under %v: %v, %v", q.Spec, v, err)
+	}
 }

@@ -36,8 +36,11 @@ func (c *checker) fixedCoverage(observed []datalog.RelID) *node.Coverage {
 	for _, name := range c.Waive {
 		fixed.Track(waivedDifference, name, false)
 	}
-	if p.HasInvariant() {
+	if p.StatesPrePost() {
 		fixed.Track(skippedRules, "pre and post", false)
+	}
+	for _, t := range p.Transients {
+		fixed.Track(skippedRules, p.FormatTransient(&t), false)
 	}
 	for _, q := range c.spec.Unevaluated {
 		fixed.Track(skippedRules, q.Name+" reads "+q.Reads, false)

@@ -49,14 +49,27 @@ func (c *checker) describeFailure(f *machine.Failure) (lines []string) {
 
 // instead describes the relation of a premise that matches nothing.
 func (c *checker) instead(id datalog.RelID, tuples [][]datalog.Value) string {
-	observed := slices.ContainsFunc(c.rules, func(r *mapping.Rule) bool { return r.Relation == id })
 	switch kind := machine.KindOf(c.spec.Program, id); {
-	case kind != machine.StateKind && !observed:
+	case kind == machine.InputKind && !c.observes(id):
 		return "; the mapping does not observe " + c.spec.Program.SourceName(id)
 	case kind != machine.StateKind || tuples == nil:
 		return ""
 	}
 	return "; the spec has " + c.formatTuples(id, tuples)
+}
+
+func (c *checker) observes(id datalog.RelID) bool {
+	return slices.ContainsFunc(c.rules, func(r *mapping.Rule) bool { return r.Relation == id })
+}
+
+// unobservedMessages returns a line of a violation for each hidden message on which a relation depends.
+func (c *checker) unobservedMessages(blamed datalog.RelID) (text string) {
+	for i, needed := range c.spec.Program.Cone([]datalog.RelID{blamed}, nil) {
+		if id := datalog.RelID(i); needed && c.spec.IsMessage(id) && !c.observes(id) {
+			text += row("note", "the mapping does not observe "+c.spec.Program.SourceName(id)+", so no spec node receives it")
+		}
+	}
+	return text
 }
 
 func (c *checker) formatTuples(id datalog.RelID, tuples [][]datalog.Value) string {

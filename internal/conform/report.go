@@ -101,6 +101,7 @@ func (m *mismatch) violation() (*node.Violation, datalog.RelID) {
 	if similar == nil {
 		text += s.whyNot(d)
 	}
+	text += s.unobservedMessages(d.relation)
 	v := &node.Violation{Fingerprint: fingerprint(d.verb, s.spec.Program, d.relation), Text: text, Nodes: []int{e.Node}}
 	return v, d.relation
 }

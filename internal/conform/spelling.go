@@ -61,7 +61,7 @@ func (o *oracle) misspelling(h *history, blamed datalog.RelID) error {
 		for _, u := range o.unknownNames(i) {
 			if u.near != "" {
 				suspects = append(suspects, u)
-			} else if !u.Type && len(h.events) == 1 && r.Relation == blamed {
+			} else if !u.Type && !u.Optional && len(h.events) == 1 && r.Relation == blamed {
 				return u.error()
 			}
 		}
@@ -111,7 +111,7 @@ func (o *oracle) typo() error {
 func (o *oracle) missingFields() (text string) {
 	for i := range o.rules {
 		for _, u := range o.unknownNames(i) {
-			if !u.Type && !o.usage[i].Yielded {
+			if !u.Type && !u.Optional && !o.usage[i].Yielded {
 				text += row("note", fmt.Sprintf("%s: so far, %s", u.Pos.Short(), u.problem))
 				break
 			}

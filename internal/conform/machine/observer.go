@@ -124,7 +124,9 @@ func (s *Spec) compileObserver() {
 			return l.Kind != datalog.Comparison && (hidden[l.Atom.Relation] != datalog.NoRelation || l.Atom.At > 0)
 		})
 		if k < 0 {
-			q.rule, q.variants = s.compile(r), s.variants(r)
+			whole := *r
+			whole.Head.Args = slices.Concat(r.Head.Args, r.Head.Omitted)
+			q.rule, q.variants = s.compile(&whole), s.variants(r)
 			s.observer.properties, roots = append(s.observer.properties, q), append(roots, bodyRelations(r)...)
 		} else if a := r.Body[k].Atom; a.At > 0 {
 			s.Unevaluated = append(s.Unevaluated, Unevaluated{q, "an absolute time"})
@@ -132,8 +134,9 @@ func (s *Spec) compileObserver() {
 			s.Unevaluated = append(s.Unevaluated, Unevaluated{q, p.SourceName(hidden[a.Relation])})
 		}
 	}
+	read := p.Cone(roots, nil)
 	for _, r := range rules {
-		if r.Timing == datalog.Inductive {
+		if r.Timing == datalog.Inductive && read[r.Head.Relation] {
 			s.observer.next, roots = append(s.observer.next, s.compile(r)), append(roots, bodyRelations(r)...)
 		}
 	}

@@ -57,12 +57,13 @@ type Rule struct {
 
 // Name is a word that the code must spell in the same way.
 type Name struct {
-	Text string
-	Pos  datalog.Position
-	Type bool // it is a type, not a field
+	Text     string
+	Pos      datalog.Position
+	Type     bool // it is a type, not a field
+	Optional bool // it is a field with a default
 }
 
-// expr is an expression. op is an operator of syntax.Term, "variable" or "constant".
+// expr is an expression.
 type expr struct {
 	op          operator
 	slot        int // of a variable; for a field or a type, its index in Rule.Names
@@ -246,7 +247,7 @@ func (c *compiler) addName(e *expr, text string, isType bool) string {
 		text = other
 	}
 	e.slot = len(c.Names)
-	c.Names = append(c.Names, Name{text, e.pos, isType})
+	c.Names = append(c.Names, Name{Text: text, Pos: e.pos, Type: isType})
 	return text
 }
 
@@ -281,7 +282,12 @@ func (c *compiler) expr(n *syntax.Term) *expr {
 		e.op, e.left, e.pos = field, c.expr(n.Args[0]), position(name)
 		c.addName(e, name.Value, false)
 	default:
-		e.left, e.right = c.expr(n.Args[0]), c.expr(n.Args[1])
+		first := len(c.Names)
+		e.left = c.expr(n.Args[0])
+		for i := first; t.Value == "??" && i < len(c.Names); i++ {
+			c.Names[i].Optional = true
+		}
+		e.right = c.expr(n.Args[1])
 		e.op = operator(t.Value[0])
 		if t.Value == "[" {
 			e.op = index

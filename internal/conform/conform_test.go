@@ -1,0 +1,268 @@
+package conform_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly/explore/fuzz"
+	"molly/internal/conform"
+	"molly/internal/front/render/nodetext"
+	"molly/internal/dev/tier"
+	"molly/node/actor"
+)
+
+// edit replaces a text in the Paxos mapping or its spec. An empty old text appends to the mapping.
+type edit struct{ old, new string }
+
+// outcome runs Paxos against its edited spec, and returns the verdict followed by its details.
+func outcome(t *testing.T, bug string, o conform.Options, edits ...edit) string {
+	files := map[string]string{}
+	for _, name := range []string{"paxos.ded", "paxos-map.ded"} {
+		text, err := os.ReadFile(filepath.Join("testdata", name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		files[name] = string(text)
+	}
+	for _, e := range edits {
+		name := "paxos-map.ded"
+		if e.old == "" {
+			files[name] += e.new
+			continue
+		} else if !strings.Contains(files[name], e.old) {
+			name = "paxos.ded"
+		}
+		if !strings.Contains(files[name], e.old) {
+			t.Fatalf("no file has %q", e.old)
+		}
+		files[name] = strings.Replace(files[name], e.old, e.new, 1)
+	}
+	o.File = "paxos-map.ded"
+	plan := fuzz.Plan{Events: 120, Timer: 0.1, Duplicate: 0.05, Crash: 0.005, Restart: 1}
+	return run(t, fuzz.Campaign{System: paxos(bug), Plan: plan, Runs: 6}, o, files)
+}
+
+func run(t *testing.T, c fuzz.Campaign, o conform.Options, files map[string]string) string {
+	t.Chdir(t.TempDir())
+	for name, text := range files {
+		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.System.Oracle, c.Seed, c.Until = nil, 1, 1
+	if err := conform.Add(t.Context(), c.System, o); err != nil {
+		return "error: " + err.Error()
+	}
+	r, err := c.Run(t.Context())
+	switch {
+	case err != nil:
+		return "error: " + err.Error()
+	case len(r.Violations) > 0:
+		return "violated: " + r.Violations[0].Fingerprint + "\n" + r.Violations[0].Text
+	case !r.Passed():
+		return "undecided: " + strings.Join(r.Inconclusive(), "\n")
+	}
+	return fmt.Sprint("passed:\n", nodetext.Coverage(r.Coverage), r.Coverage.Mistakes)
+}
+
+// expect checks that an outcome begins with the first text and contains the others.
+func expect(t *testing.T, got string, want ...string) {
+	t.Helper()
+	lacks := func(text string) bool { return !strings.Contains(got, text) }
+	if !strings.HasPrefix(got, want[0]) || slices.ContainsFunc(want, lacks) {
+		t.Errorf("got:\n%s\nwant %q", got, want)
+	}
+}
+
+func TestOutcomes(t *testing.T) {
+	narrow := edit{"B >= Min, accepted", "B > Min, accepted"}
+	twoVotes := edit{"", `never("two votes", A) :- voted(A, B, _), voted(A, C, _), B != C;`}
+	invariants := conform.Options{InvariantsOnly: true}
+	unreachable := `sometimes("p2 adopts the value of p1")`
+	for name, c := range map[string]struct {
+		bug     string
+		options conform.Options
+		edits   []edit
+		want    []string
+	}{
+		"a pass lists what it leaves out": {
+			edits: []edit{{"", `proposed(P, 0)@next :- start(P, 0, _); never("hidden") :- proposed(_, 0);`}},
+			want: []string{"passed", "hidden relations: ballot, proposed\n", "ignored messages: Done, Nack, P2B\n",
+				"spec rules never used: proposed (paxos-map.ded:", `properties not evaluated: never("hidden") reads proposed`},
+		},
+		"a narrow spec": {
+			edits: []edit{narrow},
+			want:  []string{"violated: sends promise", "event    a", "needs B > Min with B = "},
+		},
+		"a waiver": {
+			options: conform.Options{Waive: []string{"sends promise"}}, edits: []edit{narrow},
+			want: []string{"passed", "waived: sends promise"},
+		},
+		"a waiver of another difference": {
+			options: conform.Options{Waive: []string{"sends accept"}}, edits: []edit{narrow},
+			want: []string{"violated: sends promise"},
+		},
+		"a misspelled waiver": {
+			options: conform.Options{Waive: []string{"send promise"}},
+			want:    []string{"error", `did you mean "sends promise"?`},
+		},
+		"the closest step": {
+			bug:  "accept-keeps-floor",
+			want: []string{"violated: has", "closest  the spec handles accept(", "lacks promised("},
+		},
+		"a failing count": {
+			edits: []edit{{"2 * count<A : promise", "count<A : promise"}},
+			want:  []string{"violated: sends accept", "needs value(P, B, V) with B = ", "with count = 2, count = 3"},
+		},
+		"an unobserved message": {
+			edits: []edit{{"observe promise(", "observe start(P, 0, \"\") :- code.state(P, _); /*"}, {"observe accept(A", "*/ observe accept(A"}},
+			want:  []string{"violated: sends accept", "the mapping does not observe promise"},
+		},
+		"a misspelled type": {
+			edits: []edit{{`"P1B"`, `"P1b"`}},
+			want:  []string{"error", "paxos-map.ded:", `no message has the type "P1b"; did you mean "P1B"?`},
+		},
+		"a misspelled field": {
+			edits: []edit{{"S.Floor[0]", "S.floor[0]"}},
+			want:  []string{"error", `paxos-map.ded:3:28: no state has the field "floor"; did you mean "Floor"?`},
+		},
+		"a misspelled field with a default": {
+			edits: []edit{{"S.Vote.Value", "S.Vote.Valeu"}},
+			want:  []string{"error", `did you mean "Value"?`},
+		},
+		"an unknown field": {
+			edits: []edit{{"S.Floor[0]", "S.Promised[0]"}},
+			want:  []string{"error", `no state has the field "Promised" (found: Floor, Vote)`},
+		},
+		"a rule without tuples": {
+			edits: []edit{{"", `observe start(P, 0, "") :- code.timer(P, "Campaign", _);`}},
+			want:  []string{"undecided", `the observe rule for start never yields a tuple: no timer has the type "Campaign"; did`},
+		},
+		"a deadline": {
+			edits: []edit{{"", `proposed(P, 0)@next :- now(P, 9);`}},
+			want:  []string{"passed", "a deadline in rounds"},
+		},
+		"an invariant with the steps": {edits: []edit{twoVotes}, want: []string{`violated: never("two votes")`}},
+		"only invariants": {
+			options: invariants, edits: []edit{narrow, twoVotes},
+			want: []string{`violated: never("two votes")`, `never("two votes", "a`},
+		},
+		"an unreached claim": {options: invariants, want: []string{"undecided: " + unreachable + " is never reached"}},
+		"invariants that hold": {
+			options: conform.Options{InvariantsOnly: true, Waive: []string{unreachable}}, edits: []edit{narrow},
+			want: []string{"passed"},
+		},
+		"an invariant on hidden state": {
+			options: invariants, edits: []edit{{"", `never("hidden") :- promised(A, B), notin proposed(A, B);`}},
+			want: []string{"undecided", `never("hidden") depends on proposed`},
+		},
+		"a role with other nodes": {
+			options: conform.Options{Define: []string{"role acceptor=x,y"}},
+			want:    []string{"error", `role acceptor has the node "x", but the code's nodes are p1, p2, a1`},
+		},
+	} {
+		t.Run(name, func(t *testing.T) { expect(t, outcome(t, c.bug, c.options, c.edits...), c.want...) })
+	}
+}
+
+func TestMistakesInMappings(t *testing.T) {
+	for clause, want := range map[string]string{
+		`observe acepted(A, 1) :- code.state(A, _);`:                           "did you mean accepted?",
+		`observe promised(A) :- code.state(A, _);`:                             "promised has 2 columns in the spec, but 1 here",
+		`observe promised(A, X) :- code.state(A, _);`:                          "unbound variable X",
+		`observe promised(A, _) :- code.state(A, _);`:                          "a wildcard is allowed only",
+		`observe promised(A, 1) :- code.stat(A, _);`:                           "did you mean code.state?",
+		`observe promised(A, 1) :- code.state(A);`:                             "write code.state(Node, State)",
+		`observe promised(A, 1) :- acceptor(A);`:                               "reads nothing from the code",
+		`observe promised(A, B) :- code.state(A, _), proposed(A, B);`:          "proposed is not a role",
+		`observe promised(A, 1) :- code.state(A, S), S.Floor;`:                 "expected a comparison",
+		`observe promised(A, S.Floor[0) :- code.state(A, S);`:                  "expected `]`, found `)`",
+		`observe promised(A, 1) :- code.timer(A, _, _);`:                       "promised is state, so it cannot come from code.timer",
+		`observe accept(A, 1, "") :- code.state(A, _);`:                        "accept is a message",
+		`observe voted(A, 1, "") :- code.state(A, _);`:                         "cannot observe ghost relation",
+		`observe promised(A, S.Floor) :- code.state(A, S);`:                    "must be an integer, but the code has a list",
+		`observe promised(A, S.Mine + 1) :- code.state(A, S);`:                 "+ needs two integers",
+		`observe promised(A, 1) :- code.state(A, S), S.Mine > 1;`:              "cannot compare a string with an integer",
+		`observe accept(P, 1, "") :- code.message(P, _, "P1A", _);`:            "must be the receiver",
+		`proposed(P, B)@next :- ballot(P, B, _)@1;`:                            "a premise with an absolute time",
+		`proposed(P, B)@next :- ballot(P, B, _), promised(_, B);`:              "a rule that spans several nodes",
+		`proposed(P, 1)@next :- crash(P, _, _);`:                               "a rule that reads crash",
+		`tally(A, count<P>)@async :- ballot(P, _, _), acceptor(A);`:            "an aggregate in an @async head",
+		`stable persistent w synced by f; f(N) :- w(N); w(N)@next :- boot(N);`: "which is synced by f",
+	} {
+		t.Run(want, func(t *testing.T) {
+			expect(t, outcome(t, "", conform.Options{}, edit{"", clause}), "error", "paxos-map.ded:", want)
+		})
+	}
+}
+
+// scripted is a node whose state is the next one of a list after each timer.
+type scripted struct {
+	State json.RawMessage
+	rest  []string
+}
+
+func (s *scripted) Message(*actor.Context, string, any) {}
+func (s *scripted) Start(c *actor.Context)              { s.Timer(c, "") }
+
+func (s *scripted) Timer(c *actor.Context, _ string) {
+	s.State, s.rest = json.RawMessage(s.rest[0]), s.rest[1:]
+	if len(s.rest) > 0 {
+		c.Set("next")
+	}
+}
+
+func runScript(t *testing.T, spec string, o conform.Options, states ...string) string {
+	system := actor.System(actor.Config{
+		Name: "script", Nodes: []string{"a"}, New: func(string) actor.Actor { return &scripted{rest: states} },
+	})
+	o.File = "spec.ded"
+	spec += "\nobserve x(N, S.State) :- code.state(N, S);"
+	return run(t, fuzz.Campaign{System: system, Plan: fuzz.Plan{Events: 10, Timer: 1}, Runs: 1}, o, map[string]string{o.File: spec})
+}
+
+func TestScripts(t *testing.T) {
+	const x = "persistent x(N, V) key(N) default 0;\n"
+	const guess = x + `persistent secret; option(*, 1)@1..; option(*, 2)@1..;
+		x(N, 1)@next :- x(N, 0);
+		secret(N, choose<V>)@next :- x(N, 0), option(N, V);
+		x(N, 10 * V)@next :- x(N, 1), secret(N, V);`
+	t.Run("an earlier choice is revised", func(t *testing.T) {
+		expect(t, runScript(t, guess, conform.Options{}, "0", "1", "20"), "passed")
+	})
+	t.Run("a choice is made only once", func(t *testing.T) {
+		expect(t, runScript(t, guess, conform.Options{}, "0", "1", "20", "10"), "violated")
+	})
+	t.Run("a counter cannot go back", func(t *testing.T) {
+		expect(t, runScript(t, x+"x(N, V + 1)@next :- x(N, V);", conform.Options{}, "0", "7", "6"), "violated: has x")
+	})
+	t.Run("a search that gives up is undecided", func(t *testing.T) {
+		tier.Slow(t, "exhausts the limit on steps")
+		// The change needs a million steps of a hidden counter, so the code is in fact correct.
+		const slow = x + `persistent c(N, V) key(N) default 0; c(N, V + 1)@next :- c(N, V);
+			x(N, 1)@next :- c(N, 1000000);`
+		expect(t, runScript(t, slow, conform.Options{}, "0", "1"), "undecided: unconfirmed mismatch", `has x("a", 1)`)
+	})
+	t.Run("a fault rule never fires", func(t *testing.T) {
+		expect(t, runScript(t, x+"fault x(N, 1)@next :- x(N, 0);", conform.Options{}, "0", "1"), "violated")
+	})
+	t.Run("a check that cannot fail is an error", func(t *testing.T) {
+		waived := conform.Options{Waive: []string{"has x", "lacks x"}}
+		expect(t, runScript(t, x, waived, "0"), "error", "checks nothing")
+		expect(t, runScript(t, x, conform.Options{InvariantsOnly: true}, "0"), "error", "no never rule")
+	})
+	t.Run("invariants need no protocol", func(t *testing.T) {
+		const spec = `ghost old; old(N, V)@next :- x(N, V); never("back") :- old(N, V), x(N, W), W < V;`
+		expect(t, runScript(t, spec, conform.Options{InvariantsOnly: true}, "0", "2", "3"), "passed")
+		expect(t, runScript(t, spec, conform.Options{InvariantsOnly: true}, "0", "2", "1"), `violated: never("back")`)
+	})
+	t.Run("removing a tuple violates an invariant", func(t *testing.T) {
+		const spec = `need(*, 0)@1..; never("gone") :- need(N, V), notin x(N, V);`
+		expect(t, runScript(t, spec, conform.Options{InvariantsOnly: true}, "0", "null"), `violated: never("gone")`)
+	})
+}
