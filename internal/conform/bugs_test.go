@@ -15,13 +15,15 @@ import (
 	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/sample/raft"
+	"molly/node/trace"
 	"molly/verify"
 )
 
 // subject is an implementation with its mapping.
 type subject struct {
 	name    string
-	system  func() *node.System
+	create  func(bug string) *node.System
+	bug     string
 	plan    fuzz.Plan
 	options conform.Options
 	// The fingerprints that its bug can have, and the most events that the median search may take.
@@ -31,7 +33,7 @@ type subject struct {
 
 func paxosWith(bug, mapping string, events int, fingerprints ...string) subject {
 	return subject{
-		mapping + "/" + bug, func() *node.System { return paxos(bug) }, fuzz.Default(),
+		mapping + "/" + bug, paxos, bug, fuzz.Default(),
 		conform.Options{File: "testdata/" + mapping + "-map.ded"}, fingerprints, events,
 	}
 }
@@ -46,12 +48,15 @@ func raftWith(tb testing.TB, bug string, nodes, events int, fingerprints ...stri
 	if err != nil {
 		tb.Fatal(err)
 	}
-	o := raft.Options{Nodes: nodes}
-	for _, b := range raft.Names {
-		*b.On(&o.Bugs) = b.Name == bug
+	create := func(bug string) *node.System {
+		o := raft.Options{Nodes: nodes}
+		for _, b := range raft.Names {
+			*b.On(&o.Bugs) = b.Name == bug
+		}
+		return raft.System(o)
 	}
 	return subject{
-		"raft/" + bug, func() *node.System { return raft.System(o) }, plan,
+		"raft/" + bug, create, bug, plan,
 		conform.Options{File: directory + "raft-sample.ded", Define: []string{"MaxTerm=1000", "MaxLog=1000"}},
 		fingerprints, events,
 	}
@@ -74,8 +79,15 @@ func buggySubjects(tb testing.TB) []subject {
 		raftWith(tb, "42", 5, 246, "has commit"),
 		raftWith(tb, "58b", 3, 13_604, "has log", "has commit", "sends appended"),
 		paxosWith("last-reply", "paxos", 67_518, "sends accept"),
-		paxosWith("reuse-ballot", "paxos", 2_000_000, "sends accept"),
+		paxosWith("reuse-ballot", "paxos", 884_571, "sends accept"),
 	}
+}
+
+func (s subject) system() *node.System { return s.create(s.bug) }
+
+func (s subject) correct() subject {
+	s.bug = ""
+	return s
 }
 
 // checked returns the system with its spec as the only property.
@@ -138,6 +150,13 @@ func TestBugsAreFound(t *testing.T) {
 			short, err := reduce.Reduce(t.Context(), system, found.Trace, reduce.Options{Runs: 200, Exhaust: 1000})
 			if err != nil || !short.Minimal || short.Violation.Fingerprint != found.Fingerprint {
 				t.Fatalf("cannot minimize: %v, %+v", err, short)
+			}
+			// The short trace must still need the bug.
+			correct := s.correct().checked(t)
+			w, _ := trace.Replay(correct, short.Trace) // it may differ before the end
+			defer w.Close()
+			if w.Violation() != nil {
+				t.Errorf("the minimized trace also fails without the bug: %s", w.Violation().Text)
 			}
 			t.Logf("%v events; minimized from %d to %d", events, found.Events, len(short.Trace.Records))
 		})

@@ -53,14 +53,15 @@ const searchTime = time.Minute
 
 // Add makes a system check its executions against a spec.
 func Add(ctx context.Context, s *node.System, o Options) error {
-	p, err := load(ctx, o)
+	p, err := Load(ctx, o)
 	if err != nil {
 		return err
 	}
-	return add(s, p, o)
+	return AddLoaded(s, p, o)
 }
 
-func add(s *node.System, p *dedalus.Program, o Options) error {
+// AddLoaded is Add for the result of Load.
+func AddLoaded(s *node.System, p *dedalus.Program, o Options) error {
 	c, err := newChecker(p, s.Nodes, o)
 	if err != nil {
 		return err
@@ -73,7 +74,8 @@ func add(s *node.System, p *dedalus.Program, o Options) error {
 	return nil
 }
 
-func load(ctx context.Context, o Options) (*dedalus.Program, error) {
+// Load reads a mapping and its spec.
+func Load(ctx context.Context, o Options) (*dedalus.Program, error) {
 	l := dedalus.Loader{
 		Context: ctx, Library: protocols.Library(), Constants: map[string]string{}, Roles: map[string][]string{},
 	}

@@ -11,8 +11,8 @@ import (
 
 	"molly/explore/fuzz"
 	"molly/internal/conform"
-	"molly/internal/front/render/nodetext"
 	"molly/internal/dev/tier"
+	"molly/internal/front/render/nodetext"
 	"molly/node/actor"
 )
 
@@ -152,6 +152,9 @@ func TestOutcomes(t *testing.T) {
 			options: invariants, edits: []edit{narrow, twoVotes},
 			want: []string{`violated: never("two votes")`, `never("two votes", "a`},
 		},
+		"invariants wait for all nodes to start": {
+			edits: []edit{{"", `never("unstarted") :- acceptor(A), notin promised(A, _);`}}, want: []string{"passed"},
+		},
 		"an unreached claim": {options: invariants, want: []string{"undecided: " + unreachable + " is never reached"}},
 		"invariants that hold": {
 			options: conform.Options{InvariantsOnly: true, Waive: []string{unreachable}}, edits: []edit{narrow},
@@ -247,6 +250,11 @@ func TestScripts(t *testing.T) {
 		const slow = x + `persistent c(N, V) key(N) default 0; c(N, V + 1)@next :- c(N, V);
 			x(N, 1)@next :- c(N, 1000000);`
 		expect(t, runScript(t, slow, conform.Options{}, "0", "1"), "undecided: unconfirmed mismatch", `has x("a", 1)`)
+	})
+	t.Run("a negated premise is explained", func(t *testing.T) {
+		const spec = x + "busy(N) :- x(N, V), V < 5; x(N, 1)@next :- x(N, _), notin busy(N);"
+		expect(t, runScript(t, spec, conform.Options{}, "0", "1"),
+			"violated: has x", `needs notin busy(N) with N = "a"`, `spec.ded:2 derives busy with N = "a", V = 0`)
 	})
 	t.Run("a fault rule never fires", func(t *testing.T) {
 		expect(t, runScript(t, x+"fault x(N, 1)@next :- x(N, 0);", conform.Options{}, "0", "1"), "violated")

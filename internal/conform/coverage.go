@@ -67,11 +67,19 @@ func (o *oracle) Cover(c *node.Coverage) {
 		return
 	}
 	c.Merge(o.fixed)
+	c.Require("spec configuration", !o.reconfigured, func() string {
+		return "a node starts with another configuration than the target's, so it is not checked against the spec"
+	})
 	for fingerprint, text := range o.unconfirmed {
 		c.Require("confirm "+fingerprint, false, func() string { return text })
 	}
 	for i, r := range o.rules {
 		o.coverRule(c, i, r)
+	}
+	if o.spec.Properties() != nil {
+		c.Require("spec nodes", o.observer.Ready() || c.Single, func() string {
+			return "no execution starts all nodes of the spec, so its properties were not evaluated"
+		})
 	}
 	for i, q := range o.spec.Properties() {
 		if !q.Claim {

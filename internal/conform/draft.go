@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/internal/base/nearest"
 	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
@@ -18,17 +19,19 @@ import (
 type Draft struct {
 	file    string
 	program *datalog.Program
+	roles   []dedalus.Role
+	nodes   []string // of the code
 	// paths has, by source and type, the type of each path. States have the type "".
 	paths [mapping.Command + 1]map[string]map[string]string
 }
 
 // NewDraft loads the spec of a draft.
 func NewDraft(ctx context.Context, o Options) (*Draft, error) {
-	p, err := load(ctx, o)
+	p, err := Load(ctx, o)
 	if err != nil {
 		return nil, err
 	}
-	d := &Draft{file: o.File, program: p.Datalog()}
+	d := &Draft{file: o.File, program: p.Datalog(), roles: p.Roles()}
 	for i := range d.paths {
 		d.paths[i] = map[string]map[string]string{}
 	}
@@ -48,6 +51,7 @@ func (d *Draft) Check(w *node.World, e *node.Event) *node.Violation {
 	if e.Node < 0 || w.Status(e.Node) != node.Up {
 		return nil
 	}
+	d.nodes = w.System.Nodes
 	add(mapping.State, "", "S", w.VisibleState(e.Node))
 	for _, it := range e.Sent {
 		add(mapping.Message, it.Type, "M", it.Body)
@@ -65,7 +69,12 @@ func (d *Draft) Check(w *node.World, e *node.Event) *node.Violation {
 // relation that can be observed.
 func (d *Draft) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "include %q;\n\n// The code\n", d.file)
+	for _, r := range d.roles {
+		if slices.ContainsFunc(r.Nodes, func(name string) bool { return !slices.Contains(d.nodes, name) }) {
+			fmt.Fprintf(&b, "// molly: role=%s=<nodes>\n", r.Name)
+		}
+	}
+	fmt.Fprintf(&b, "include %q;\n\n// The code, on the nodes %s\n", d.file, strings.Join(d.nodes, ", "))
 	for source, types := range d.paths {
 		for _, kind := range slices.Sorted(maps.Keys(types)) {
 			var fields []string

@@ -1,7 +1,9 @@
 package conform
 
 import (
+	"bytes"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"molly/datalog"
@@ -13,10 +15,11 @@ import (
 // oracle checks one execution.
 type oracle struct {
 	*checker
-	worker    *worker
-	histories []*history // by spec node
-	observer  *machine.Observer
-	changed   bool // the latest event has changed the observed state
+	worker       *worker
+	histories    []*history // by spec node
+	observer     *machine.Observer
+	changed      bool // the latest event has changed the observed state
+	reconfigured bool // see reconfigures
 
 	// For the coverage.
 	usage       []mapping.Usage
@@ -51,7 +54,8 @@ func (o *oracle) Check(w *node.World, e *node.Event) *node.Violation {
 		o.begin(w)
 	}
 	o.noteTypes(e)
-	if o.specNode[e.Node] < 0 {
+	o.reconfigured = o.reconfigured || e.Kind == node.Start && reconfigures(w.System, e)
+	if o.specNode[e.Node] < 0 || o.reconfigured {
 		return nil
 	}
 	v, err := o.check(w, e)
@@ -59,6 +63,16 @@ func (o *oracle) Check(w *node.World, e *node.Event) *node.Violation {
 		w.Fail(err)
 	}
 	return v
+}
+
+// reconfigures reports whether a node starts with another configuration than the system gives it. The
+// spec does not know of that change. If minimization could shorten a list of members, for example, even
+// correct code would reach a quorum too early.
+func reconfigures(s *node.System, e *node.Event) bool {
+	return slices.ContainsFunc(s.Setup, func(a node.Action) bool {
+		return a.Kind == node.Start && a.Node == e.Node && !bytes.Equal(a.Body, e.Body) &&
+			!reflect.DeepEqual(mapping.Parse(string(a.Body)), mapping.Parse(string(e.Body)))
+	})
 }
 
 func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
@@ -88,6 +102,9 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 		return o.invariants(n, state.view)
 	}
 	h.ended = true
+	if m.local.vertices == nil {
+		return nil, fmt.Errorf("cannot evaluate the spec: %w", m.local.err)
+	}
 	v, blamed := m.violation()
 	if err := o.misspelling(h, blamed); err != nil {
 		return nil, err
@@ -134,7 +151,7 @@ func (o *oracle) noteTypes(e *node.Event) {
 func (o *oracle) invariants(n int, view []*machine.Set) (v *node.Violation, err error) {
 	properties := o.spec.Properties()
 	o.changed = properties != nil && o.observer.Set(n, view)
-	if !o.changed {
+	if !o.changed || !o.observer.Ready() {
 		return nil, nil
 	}
 	err = o.observer.Evaluate(func(i int, tuple []datalog.Value) {

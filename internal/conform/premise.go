@@ -43,8 +43,21 @@ func (c *checker) describeFailure(f *machine.Failure) (lines []string) {
 			text += c.instead(l.Atom.Relation, f.Instead)
 		}
 		lines = append(lines, at.Short()+" needs "+text)
+		if f.Witness != nil && read.For == "" {
+			lines = append(lines, describeWitness(f.Witness, read.Name))
+		}
 	}
 	return slices.Compact(lines)
+}
+
+func describeWitness(f *machine.Failure, relation string) string {
+	var values []string
+	for i, name := range f.Rule.Vars {
+		if f.Rule.Source == "" || strings.Contains(f.Rule.Source, name) { // counts have generated names
+			values = append(values, name+" = "+f.Values[i].String())
+		}
+	}
+	return strings.TrimSuffix(fmt.Sprintf("%s derives %s with %s", f.Rule.Pos.Short(), relation, strings.Join(values, ", ")), " with ")
 }
 
 // instead describes the relation of a premise that matches nothing.

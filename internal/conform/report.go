@@ -79,9 +79,6 @@ func (m *mismatch) violation() (*node.Violation, datalog.RelID) {
 	s := m.local
 	e, closest := s.levels[0].event, s.closest()
 	name := s.names[e.Node]
-	if closest == nil {
-		return &node.Violation{Fingerprint: "error", Text: "cannot evaluate the spec: " + m.doubt}, datalog.NoRelation
-	}
 	d := s.differences(closest)[0]
 	text := fmt.Sprintf("%s takes a step that the spec cannot take: it %s %s", name, d.verb, d.text)
 	if m.doubt != "" {

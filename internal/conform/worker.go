@@ -66,14 +66,14 @@ type datum struct {
 	body     string // JSON
 }
 
-// columns returns the arguments for the rules of a datum. They are valid until the next call.
-func (w *worker) columns(d datum) []mapping.Value {
-	to, kind, body := mapping.String(w.names[d.to]), mapping.String(d.kind), w.parser.Parse(d.body)
+// columns returns the arguments for the rules of a datum. They are valid until the parser is used again.
+func (c *checker) columns(d datum, p *mapping.Parser) []mapping.Value {
+	to, kind, body := mapping.String(c.names[d.to]), mapping.String(d.kind), p.Parse(d.body)
 	switch d.source {
 	case mapping.State:
 		return []mapping.Value{to, body}
 	case mapping.Message:
-		return []mapping.Value{mapping.String(w.names[d.from]), to, kind, body}
+		return []mapping.Value{mapping.String(c.names[d.from]), to, kind, body}
 	}
 	return []mapping.Value{to, kind, body}
 }
@@ -160,7 +160,7 @@ func (w *worker) record(d datum) (*record, error) {
 
 // facts applies the rules to the datum of a record. The result is valid until the next call.
 func (w *worker) facts(r *record) (facts []datalog.Fact, err error) {
-	columns, here := w.columns(r.datum), datalog.String(w.names[r.to])
+	columns, here := w.columns(r.datum, &w.parser), datalog.String(w.names[r.to])
 	w.mapper.Reset()
 	for i, rule := range w.rules {
 		if rule.Source != r.source {

@@ -184,6 +184,11 @@ func (o *Observer) Set(node int, view []*Set) bool {
 	return true
 }
 
+// Ready reports whether all nodes have started, as they have in the first round of a spec.
+func (o *Observer) Ready() bool {
+	return !slices.ContainsFunc(o.views, func(view []*Set) bool { return view == nil })
+}
+
 func (s *Spec) survives(id datalog.RelID) bool {
 	return slices.ContainsFunc(s.Program.Stable, func(stable datalog.RelID) bool {
 		h := &s.Program.Relations[stable]

@@ -16,6 +16,8 @@ type Failure struct {
 	Values []datalog.Value
 	// Because explains a positive premise that deductive rules could derive. It can be nil.
 	Because *Failure
+	// Witness is an instance of a rule that derives a negated premise. It has no Premise, and can be nil.
+	Witness *Failure
 	// Instead has a few tuples that the premise's relation does have, or that the rule does derive.
 	Instead [][]datalog.Value
 
@@ -108,7 +110,9 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 		if p.kind == datalog.Positive && p.relation != m.self && depth < maxDepth {
 			w.descend(f, p, db, env, depth)
 		}
-		if p.kind == datalog.Comparison {
+		if p.kind == datalog.Negative {
+			f.Witness = w.witness(p.relation, db, instantiate(p.args, env))
+		} else if p.kind == datalog.Comparison {
 			j.env = env
 			f.score += j.closeness(p)
 		}
@@ -118,6 +122,28 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 		}
 	}
 	return best
+}
+
+// witness returns the smallest instance of the first deductive source rule that derives a pattern.
+func (w *WhyNot) witness(id datalog.RelID, db database, pattern []value) *Failure {
+	for _, r := range w.rules {
+		if r.head != id || r.Timing != datalog.Deductive || !isRule(r.Rule) || r.aggregates {
+			continue
+		}
+		instances := *r
+		instances.result = slices.Clone(r.result)
+		for slot := range r.Vars {
+			instances.result = append(instances.result, term{kind: datalog.Variable, slot: slot})
+		}
+		j := w.m.newJoin(&instances, db, db, mode{})
+		j.run(0)
+		for _, row := range w.m.rows(w.m.set(len(instances.result), j.cells)) {
+			if matches(pattern, row) {
+				return &Failure{Rule: r.Rule, Values: w.m.tuple(row[len(pattern):])}
+			}
+		}
+	}
+	return nil
 }
 
 // closeness rates a failing comparison below 1, and higher if its sides are closer.

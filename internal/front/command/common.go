@@ -103,7 +103,7 @@ func (c Common) Apply(ctx context.Context, t *Target) error {
 		release := context.AfterFunc(ctx, stop)
 		t.Close = func() { release(); stop(); closeTarget() }
 	}
-	if err := c.addSpec(ctx, s); err != nil {
+	if err := c.addSpec(ctx, t); err != nil {
 		return err
 	}
 	return errors.Join(

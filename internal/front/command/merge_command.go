@@ -89,5 +89,8 @@ func (t *Target) versions() shardfile.Versions {
 	if t.Program != nil {
 		v.AddSource(t.System.Name, t.Program.String())
 	}
+	if t.spec != nil {
+		v.AddSource("spec", t.spec.String())
+	}
 	return v
 }

@@ -17,12 +17,15 @@ func (c Common) specOptions() conform.Options {
 }
 
 // addSpec applies --spec or --spec-invariants.
-func (c Common) addSpec(ctx context.Context, s *node.System) error {
+func (c Common) addSpec(ctx context.Context, t *Target) (err error) {
 	switch o := c.specOptions(); {
 	case c.Spec != "" && c.SpecInvariants != "":
 		return errors.New("--spec also evaluates the invariants: omit --spec-invariants")
 	case o.File != "":
-		return conform.Add(ctx, s, o)
+		if t.spec, err = conform.Load(ctx, o); err != nil {
+			return err
+		}
+		return conform.AddLoaded(t.System, t.spec, o)
 	case len(o.Define)+len(o.Waive) > 0:
 		return errors.New("--spec-define and --waive need --spec or --spec-invariants")
 	}

@@ -25,6 +25,8 @@ type Target struct {
 	Source datalog.Position
 	// Program is nil unless the target is a Dedalus program.
 	Program *dedalus.Program
+
+	spec *dedalus.Program // of --spec or --spec-invariants, or nil
 }
 
 // A Resolver turns arguments and flags into a target.
