@@ -77,9 +77,13 @@ func (c *checker) observes(id datalog.RelID) bool {
 
 // unobservedMessages returns a line of a violation for each hidden message on which a relation depends.
 func (c *checker) unobservedMessages(blamed datalog.RelID) (text string) {
-	for i, needed := range c.spec.Program.Cone([]datalog.RelID{blamed}, nil) {
+	p := c.spec.Program
+	local := func(r *datalog.Rule, _ *datalog.Literal) bool {
+		return r.Timing != datalog.Asynchronous || p.SourceName(r.Head.Relation) == p.SourceName(blamed)
+	}
+	for i, needed := range p.Cone([]datalog.RelID{blamed}, local) {
 		if id := datalog.RelID(i); needed && c.spec.IsMessage(id) && !c.observes(id) {
-			text += row("note", "the mapping does not observe "+c.spec.Program.SourceName(id)+", so no spec node receives it")
+			text += row("note", "the mapping does not observe "+p.SourceName(id)+", so no spec node receives it")
 		}
 	}
 	return text
