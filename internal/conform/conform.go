@@ -154,7 +154,7 @@ func newChecker(p *dedalus.Program, names []string, o Options) (*checker, error)
 	if err := c.waive(); err != nil {
 		return nil, err
 	}
-	c.fixed, c.clauseNames = c.fixedCoverage(observed), clauseNames(c.spec)
+	c.fixed, c.clauseNames = c.fixedCoverage(), clauseNames(c.spec)
 	for _, r := range c.rules {
 		c.ruleKeys = append(c.ruleKeys, "observe "+r.Pos.String())
 	}
@@ -175,7 +175,8 @@ func specNodes(p *dedalus.Program, names []string) (nodes []string, err error) {
 	unknown := func(name string) bool { return !slices.Contains(names, name) }
 	for _, r := range p.Roles() {
 		if i := slices.IndexFunc(r.Nodes, unknown); i >= 0 {
-			return nil, fmt.Errorf("role %s has the node %q, but the code's nodes are %s: add `// molly: role=%s=NODE,NODE` to the mapping",
+			return nil, fmt.Errorf("role %s has the node %q, but the code's nodes are %s: "+
+				"add `// molly: role=%s=NODE,NODE` to the mapping",
 				r.Name, r.Nodes[i], strings.Join(names, ", "), r.Name)
 		}
 		nodes = append(nodes, r.Nodes...)
@@ -207,7 +208,8 @@ func (c *checker) classify() (observed []datalog.RelID, err error) {
 			return nil, c.problem(r.Pos, name+" is a message, so it cannot come from code.state",
 				"read code.message; to compare stored messages, observe a relation that a rule derives from "+name)
 		case !p.Defined(r.Relation).IsValid() && kind == machine.StateKind && !c.InvariantsOnly:
-			return nil, c.problem(r.Pos, "no rule of the spec derives "+name, "use --spec-invariants to check only invariants")
+			return nil, c.problem(r.Pos, "no rule of the spec derives "+name,
+				"use --spec-invariants to check only invariants")
 		}
 		c.kinds = append(c.kinds, kind)
 		if !slices.Contains(observed, r.Relation) {
@@ -259,7 +261,8 @@ func (c *checker) checksSomething() error {
 	if c.InvariantsOnly {
 		for _, q := range c.spec.Unevaluated {
 			if !q.Claim && c.enforces(q.Property) {
-				return c.problem(q.Pos, q.Name+" depends on "+q.Reads+", which is not observed state", "observe the relations that this rule reads")
+				return c.problem(q.Pos, q.Name+" depends on "+q.Reads+", which is not observed state",
+					"observe the relations that this rule reads")
 			}
 		}
 		return fmt.Errorf("%s has no never rule to evaluate", c.File)

@@ -93,7 +93,8 @@ func TestOutcomes(t *testing.T) {
 		"a pass lists what it leaves out": {
 			edits: []edit{{"", `proposed(P, 0)@next :- start(P, 0, _); never("hidden") :- proposed(_, 0);`}},
 			want: []string{"passed", "hidden relations: ballot, proposed\n", "ignored messages: Done, Nack, P2B\n",
-				"spec rules never used: proposed (paxos-map.ded:", `properties not evaluated: never("hidden") reads proposed`},
+				"spec rules never used: proposed (paxos-map.ded:",
+				`properties not evaluated: never("hidden") reads proposed`},
 		},
 		"a narrow spec": {
 			edits: []edit{narrow},
@@ -120,7 +121,7 @@ func TestOutcomes(t *testing.T) {
 			want:  []string{"violated: sends accept", "needs value(P, B, V) with B = ", "with count = 2, count = 3"},
 		},
 		"an unobserved message": {
-			edits: []edit{{"observe promise(", "observe start(P, 0, \"\") :- code.state(P, _); /*"}, {"observe accept(A", "*/ observe accept(A"}},
+			edits: []edit{{"observe promise(", "/*"}, {"observe accept(A", "*/ observe accept(A"}},
 			want:  []string{"violated: sends accept", "the mapping does not observe promise"},
 		},
 		"a misspelled type": {
@@ -226,7 +227,8 @@ func runScript(t *testing.T, spec string, o conform.Options, states ...string) s
 	})
 	o.File = "spec.ded"
 	spec += "\nobserve x(N, S.State) :- code.state(N, S);"
-	return run(t, fuzz.Campaign{System: system, Plan: fuzz.Plan{Events: 10, Timer: 1}, Runs: 1}, o, map[string]string{o.File: spec})
+	c := fuzz.Campaign{System: system, Plan: fuzz.Plan{Events: 10, Timer: 1}, Runs: 1}
+	return run(t, c, o, map[string]string{o.File: spec})
 }
 
 func TestScripts(t *testing.T) {

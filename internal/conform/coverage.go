@@ -21,11 +21,11 @@ const (
 )
 
 // fixedCoverage returns the part of the coverage that is the same in every execution.
-func (c *checker) fixedCoverage(observed []datalog.RelID) *node.Coverage {
+func (c *checker) fixedCoverage() *node.Coverage {
 	fixed, p := node.NewCoverage(), c.spec.Program
 	for _, id := range c.spec.Variables() {
-		if name := p.SourceName(id); !slices.ContainsFunc(observed, func(o datalog.RelID) bool { return p.SourceName(o) == name }) {
-			fixed.Track(hiddenRelations, name, false)
+		if source, _ := p.Lookup(p.SourceName(id)); !c.observes(source) {
+			fixed.Track(hiddenRelations, p.SourceName(id), false)
 		}
 	}
 	for i, name := range c.names {

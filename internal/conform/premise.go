@@ -57,7 +57,11 @@ func describeWitness(f *machine.Failure, relation string) string {
 			values = append(values, name+" = "+f.Values[i].String())
 		}
 	}
-	return strings.TrimSuffix(fmt.Sprintf("%s derives %s with %s", f.Rule.Pos.Short(), relation, strings.Join(values, ", ")), " with ")
+	text := f.Rule.Pos.Short() + " derives " + relation
+	if values != nil {
+		text += " with " + strings.Join(values, ", ")
+	}
+	return text
 }
 
 // instead describes the relation of a premise that matches nothing.

@@ -76,7 +76,8 @@ func (c comparison) run(code randomSpec, r *rand.Rand, original bool) (problem s
 		if problem == "" && original && (v != nil || o.unconfirmed != nil) {
 			problem = "the spec does not conform to itself"
 		}
-		if problem != "" || w.Violation() != nil || e.Node < 0 || w.Status(e.Node) != node.Up || enumerations[e.Node] == nil {
+		if problem != "" || w.Violation() != nil || e.Node < 0 ||
+			w.Status(e.Node) != node.Up || enumerations[e.Node] == nil {
 			return v
 		}
 		explained, decided := enumerations[e.Node].advance(e, w.Node(e.Node).(*specNode).state.view)

@@ -142,7 +142,8 @@ func (r *reference) steps(s *referenceState, in letter) (list []referenceStep) {
 		step := r.run(s.State, slices.Concat(r.facts(in), todo[0]))
 		for _, option := range r.closed(s.Time, step) {
 			id := slices.IndexFunc(r.program.Relations, func(h datalog.Relation) bool {
-				return h.Choice != nil && h.Queue == 0 && h.For != "go" && h.Choice.Options == r.program.Relations[option.Relation].Name
+				return h.Choice != nil && h.Queue == 0 && h.For != "go" &&
+					h.Choice.Options == r.program.Relations[option.Relation].Name
 			})
 			if id < 0 {
 				continue
@@ -222,7 +223,8 @@ func (n *specNode) handle(in letter) node.Effect {
 		step := pick(n.random, n.steps(n.state, in)...)
 		n.state, in = step.next, pick(n.random, append(n.due(step.next), n.heard...)...)
 		for _, l := range step.sent {
-			effect.Send = append(effect.Send, node.Message{To: slices.Index(randomNodes, l.Args[0].Text()), Type: l.Name, Body: l})
+			to := slices.Index(randomNodes, l.Args[0].Text())
+			effect.Send = append(effect.Send, node.Message{To: to, Type: l.Name, Body: l})
 		}
 	}
 	return effect

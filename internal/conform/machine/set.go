@@ -54,14 +54,6 @@ func (t *values) compare(a, b value) int {
 	return t.get(a).Compare(t.get(b))
 }
 
-func (t *values) intern(tuple []datalog.Value) []value {
-	row := make([]value, len(tuple))
-	for i, v := range tuple {
-		row[i] = t.id(v)
-	}
-	return row
-}
-
 func (t *values) tuple(row []value) []datalog.Value {
 	tuple := make([]datalog.Value, len(row))
 	for i, v := range row {

@@ -168,7 +168,8 @@ func (c *compiler) compile(n *syntax.Observe) *Rule {
 			pending = append(pending, c.role(premise.Args[0], notInRole))
 		default:
 			op := datalog.CompareOp(slices.Index([]string{"==", "!=", "<", "<=", ">", ">="}, t.Value))
-			pending = append(pending, step{kind: test, op: op, left: c.expr(premise.Args[0]), right: c.expr(premise.Args[1])})
+			left, right := c.expr(premise.Args[0]), c.expr(premise.Args[1])
+			pending = append(pending, step{kind: test, op: op, left: left, right: right})
 		}
 	}
 	if c.pattern == nil {
@@ -401,7 +402,8 @@ func (c *compiler) checkBound(n *syntax.Observe) {
 		if t.Token.Value == "_" && parent != "[" && !strings.HasPrefix(parent, "code.") {
 			c.fail(t.Token, "write a value", "a wildcard is allowed only in a column of the code or as an index")
 		} else if t.Args == nil && isVariable && !c.bound[slot] {
-			c.fail(t.Token, "bind it in a premise or as an index; strings need double quotes", "unbound variable %s", t.Token.Value)
+			c.fail(t.Token, "bind it in a premise or as an index; strings need double quotes",
+				"unbound variable %s", t.Token.Value)
 		}
 		for i, arg := range t.Args {
 			if t.Token.Value != "." || i == 0 {

@@ -34,7 +34,8 @@ var directories = map[layer][]string{
 	base: {"internal/base"},
 	engine: {
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
-		"internal/conform", "internal/live", "internal/story", "internal/tolerance", "node", "protocols", "provenance", "sim", "sweep", "verify",
+		"internal/conform", "internal/live", "internal/story", "internal/tolerance",
+		"node", "protocols", "provenance", "sim", "sweep", "verify",
 	},
 	output: {"export", "internal/front/render", "internal/live/view", "viz"},
 	front: {

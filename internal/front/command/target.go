@@ -55,8 +55,10 @@ func (s *Set) merge(header []string, given Settings) (Settings, error) {
 		// Without the recorded properties, a replay would pass while checking nothing.
 		recorded = recorded.Filter(s.isCommon)
 	}
-	if given.Has("spec", "spec-invariants") {
-		recorded = recorded.Filter(func(x Setting) bool { return !s.isCommon(x) || x.Flag != "spec" && x.Flag != "spec-invariants" })
+	if given.Filter(s.isCommon).Has("spec", "spec-invariants") { // either replaces both
+		recorded = recorded.Filter(func(x Setting) bool {
+			return !s.isCommon(x) || x.Flag != "spec" && x.Flag != "spec-invariants"
+		})
 	}
 	return recorded.Override(given), err
 }
