@@ -11,10 +11,11 @@ import (
 // Limits on the steps of the searches for one event. They count steps, not time, so that results are
 // the same on every machine.
 const (
-	localSteps = 1000    // from the current explanation
-	shortSteps = 2500    // of the first attempt to revise it
-	sliceSteps = 30_000  // within each slice
-	totalSteps = 150_000 // of all attempts to revise it
+	localSteps    = 1000    // from the current explanation
+	stepsPerTuple = 10      // more, for each tuple of the event
+	shortSteps    = 2500    // of the first attempt to revise it
+	sliceSteps    = 30_000  // within each slice, and of a second search from the current explanation
+	totalSteps    = 150_000 // of all attempts to revise it
 )
 
 // confirm handles an event that a short search from the current explanation cannot explain. It
@@ -54,6 +55,12 @@ func (h *history) revise(local *search) *mismatch {
 	if whole.run(shortSteps) == nil && !whole.exhausted() {
 		if h.refutedInSlice(local) {
 			return &mismatch{local: local}
+		}
+		// The whole search would give the last event only a small share of its steps.
+		longer := h.newSearch([]observation{local.levels[0].observation}, h.state, nil)
+		if end := longer.run(sliceSteps); end != nil {
+			h.follow(end)
+			return nil
 		}
 		whole.run(totalSteps)
 	}

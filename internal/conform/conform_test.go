@@ -226,7 +226,9 @@ func runScript(t *testing.T, spec string, o conform.Options, states ...string) s
 		Name: "script", Nodes: []string{"a"}, New: func(string) actor.Actor { return &scripted{rest: states} },
 	})
 	o.File = "spec.ded"
-	spec += "\nobserve x(N, S.State) :- code.state(N, S);"
+	if !strings.Contains(spec, "observe") {
+		spec += "\nobserve x(N, S.State) :- code.state(N, S);"
+	}
 	c := fuzz.Campaign{System: system, Plan: fuzz.Plan{Events: 10, Timer: 1}, Runs: 1}
 	return run(t, c, o, map[string]string{o.File: spec})
 }
@@ -242,6 +244,13 @@ func TestScripts(t *testing.T) {
 	})
 	t.Run("a choice is made only once", func(t *testing.T) {
 		expect(t, runScript(t, guess, conform.Options{}, "0", "1", "20", "10"), "violated")
+	})
+	t.Run("a long batch is explained", func(t *testing.T) {
+		const spec = `persistent log; log(*, 0)@1; may add(*, 1)@1..;
+			log(N, I)@next :- add(N, I), log(N, I - 1);
+			observe log(N, I) :- code.state(N, S), S.State[I] == 0;
+			observe add(N, I) :- code.state(N, S), S.State[I] == 0;`
+		expect(t, runScript(t, spec, conform.Options{}, "[0]", "[0"+strings.Repeat(",0", 600)+"]"), "passed")
 	})
 	t.Run("a counter cannot go back", func(t *testing.T) {
 		expect(t, runScript(t, x+"x(N, V + 1)@next :- x(N, V);", conform.Options{}, "0", "7", "6"), "violated: has x")

@@ -138,7 +138,7 @@ func (h *history) explain() *mismatch {
 	pending := *last
 	pending.sends = owed
 	local := h.newSearch([]observation{pending}, h.state, nil)
-	if end := local.run(localSteps); end != nil {
+	if end := local.run(localSteps + stepsPerTuple*len(last.fresh)); end != nil {
 		h.follow(end)
 		return nil
 	}

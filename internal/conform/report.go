@@ -166,7 +166,7 @@ func (s *search) whyNot(d difference) (text string) {
 	w := s.m.WhyNot(d.relation, d.tuple)
 	for rank, v := range vertices[:min(len(vertices), maxStates)] {
 		for i := 0; i < maxInputs || rank == 0; i++ {
-			in, ok := s.input(&s.levels[0], v.state, i)
+			in, ok := s.input(v, i)
 			if !ok {
 				break
 			}

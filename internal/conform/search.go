@@ -46,7 +46,8 @@ type vertex struct {
 	position
 	said     bitset // indexes search.owed
 	distance int    // the number of tuples by which it differs from the code
-	cost     int    // of the steps within this event
+	cost     int    // of the steps since the distance last fell
+	resume   int    // the index of the event's tuple to try first, so that a batch is handled in order
 	parent   *vertex
 	input    *machine.Packet
 	outcome  *machine.Outcome // nil if the vertex begins an event
@@ -164,15 +165,15 @@ func (s *search) exhausted() bool {
 // refuted reports whether the search has shown that there is no explanation.
 func (s *search) refuted() bool { return s.end == nil && s.err == nil && s.exhausted() }
 
-// input returns the i-th input to try in a state: nothing, the tuples of the event, the may facts
+// input returns the i-th input to try at a vertex: nothing, the tuples of the event, the may facts
 // that are due, and then the older tuples, newest first.
-func (s *search) input(l *level, state *machine.State, i int) (p *machine.Packet, ok bool) {
-	due := s.m.Due(state)
+func (s *search) input(v *vertex, i int) (p *machine.Packet, ok bool) {
+	l, due := &s.levels[v.level], s.m.Due(v.state)
 	switch n := len(l.fresh); {
 	case i == 0:
 		return nil, true
 	case i <= n:
-		return l.fresh[i-1], true
+		return l.fresh[(v.resume+i-1)%n], true
 	case i <= n+len(due):
 		return due[i-1-n], true
 	case i <= n+len(due)+l.heard:
@@ -194,10 +195,10 @@ func (s *search) enqueue(v *vertex, input, order int) {
 
 func (s *search) try(l *level, m move) {
 	v := m.from
-	in, ok := s.input(l, v.state, m.input)
+	in, ok := s.input(v, m.input)
 	for ok && in != nil && s.slice != nil && !s.slice.Reads(in) {
 		m.input++
-		in, ok = s.input(l, v.state, m.input)
+		in, ok = s.input(v, m.input)
 	}
 	if !ok {
 		return
@@ -209,8 +210,13 @@ func (s *search) try(l *level, m move) {
 		s.fail(err)
 		return
 	}
+	resume := v.resume
+	if m.input <= len(l.fresh) {
+		resume += m.input
+	}
 	for _, o := range outcomes {
 		s.visit(vertex{
+			resume:   resume,
 			position: position{v.level, o.Next}, said: v.said.union(s.mask(o)),
 			cost: v.cost + stepCost + bits.Len(uint(m.input)), parent: v, input: in, outcome: o,
 		})
@@ -267,6 +273,9 @@ func (s *search) visit(next vertex) {
 	view, l := s.restrict(view), &s.levels[v.level]
 	v.distance = s.distance(l, view, v.said)
 	s.vertices = append(s.vertices, v)
+	if v.outcome != nil && v.distance < v.parent.distance {
+		v.cost = 0
+	}
 	if v.distance > 0 {
 		if !s.dead(l, v, view) {
 			s.enqueue(v, 0, -s.steps)
