@@ -26,6 +26,7 @@ var keywordDocs = map[string]string{
 	"role":       "`role writer = \"w1\", \"w2\";` names a set of nodes. The premise `writer(W)` tests or enumerates them, and the fact `start(writer)@1;` holds at each. `molly verify --role writer=w1,w2,w3` resizes the role.",
 	"relation":   "`relation vote(node, term, candidate);` names the columns of a relation. An argument can then be named, as in `vote(N, term: T)`, and a premise can omit columns.",
 	"queue":      "`queue try, cancel;`: in each round a node handles one waiting message of these relations. The others wait in memory. A search tries all orders.",
+	"observe":    "`observe term(N, S.term) :- code.state(N, S);` turns the JSON of running code into tuples, for `--spec`.",
 	"transient":  "`transient pending;`: from EFF on, no tuple of `pending` may hold forever. With `within 6`, none may hold for more than 6 consecutive rounds.",
 	"delete":     "`delete p(N, X)@next :- …;` removes tuples of a persistent relation. An insertion in the same round wins.",
 	"fault":      "`fault corrupt(N) :- …;` is like a `may` rule, but counts as a fault: it occurs before EFF, once in a run unless it says `up to N times`.",

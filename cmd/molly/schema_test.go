@@ -275,6 +275,8 @@ func TestSchemaIsStrict(t *testing.T) {
 
 // rare are programs that make commands print what the protocols do not.
 var rare = map[string]string{
+	"mapping.ded": `persistent number(N, K) key(N) default 0; number(N, K + 1)@next :- number(N, K);
+		observe number(N, S.Number ?? 0) :- code.state(N, S);`,
 	"apart.ded": `// molly: eot=2 eff=0 nodes=a
 		may go("a")@1; persistent yes, no; yes(N) :- go(N); no(N) :- boot(N), notin go(N);
 		never("both", N) :- yes(N), no(N);`,
@@ -379,6 +381,7 @@ explore lock --executions 1 --json
 explore lock --fires 2 --duplicates 1 --json
 verify apart.ded --json
 fuzz lock --runs 1 --never c1.missing --json
+fuzz lock --runs 1 --spec mapping.ded --json
 minimize simple.trace -o short.trace --runs 10 --json
 check mend.ded --json
 version --json

@@ -122,7 +122,7 @@ func lexicalClass(t syntax.Token) Class {
 		}
 		return Operator
 	}
-	if t.Value == ":" { // of a count or a named argument
+	if strings.Contains(":[].?", t.Value) { // of a count, a named argument or an observe rule
 		return Operator
 	}
 	return Broken

@@ -29,6 +29,7 @@ var openers = []Opener{
 	{Word: "may", Follows: RoleHead},
 	{Word: "fault", Follows: RoleHead},
 	{Word: "delete", Follows: RoleHead},
+	{Word: "observe", Follows: RoleHead},
 }
 
 // Openers lists the keywords that can begin a clause.

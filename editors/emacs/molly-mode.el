@@ -97,7 +97,7 @@ that begins a declaration.")
 (defconst molly--modifiers '("stable" "persistent" "ghost")
   "The words that declare relations.")
 
-(defconst molly--prefixes '("may" "fault" "delete")
+(defconst molly--prefixes '("may" "fault" "delete" "observe")
   "The words that can precede the head of a clause.")
 
 (defconst molly--declarers `("const" "role" "queue" "part" "relation" "transient" ,@molly--modifiers)
@@ -244,7 +244,7 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
     (molly--match-setting 0 'molly-setting-face t)
     (molly--next-name 0 molly--found)
     ("[0-9]+" 0 'molly-number-face)
-    (":-\\|[=!<>]=\\|[=<>]\\|\\.\\.\\|[-@+*/%:]" 0 'molly-operator-face)
+    (":-\\|[=!<>]=\\|[=<>]\\|\\.\\.\\|[][@+*/%:.?-]" 0 'molly-operator-face)
     ("[^ \t\r\n\f\v(),;A-Za-z0-9_]" 0 'font-lock-warning-face)))
 
 (defun molly-indent-line ()
