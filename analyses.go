@@ -201,6 +201,9 @@ func (p *Program) Rewritten() *rewrite.Program { return rewrite.New(p.Datalog())
 // there is a counterexample. It fails like Verify, or with a *verify.NarrowError if an integer
 // needs more than 32 bits.
 func (q *Question) ASP(ctx context.Context) (string, error) {
+	if err := q.Outcomes.Check(q.Datalog()); err != nil {
+		return "", err
+	}
 	if err := verify.Fit32(ctx, q.Datalog(), q.options()); err != nil {
 		return "", err
 	}

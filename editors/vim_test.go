@@ -33,6 +33,7 @@ var groups = map[string]highlight.Class{
 	"dedalusQueue":         "",
 	"dedalusOf":            highlight.Keyword,
 	"dedalusModifier":      highlight.Keyword,
+	"dedalusWithin":        highlight.Keyword,
 	"dedalusDeclaration":   highlight.Keyword,
 	"dedalusTiming":        highlight.Timing,
 	"dedalusTimingSign":    highlight.Operator,

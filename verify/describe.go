@@ -172,9 +172,9 @@ func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
 		return "no persistent relation has a tuple in the failure-free run"
 	case !p.HasInvariant():
 		return "in every admissible execution, each never rule has a premise that matches no tuple"
-	case p.Transients != nil && o != FailureFree && p.StatesPrePost():
+	case p.Transients != nil && p.StatesPrePost():
 		return "pre is empty in every admissible execution, and no transient relation holds early enough for a violation"
-	case p.Transients != nil && o != FailureFree:
+	case p.Transients != nil:
 		return "in no admissible execution does a transient relation hold early enough for a violation"
 	case o == FailureFree:
 		return "no admissible execution has a tuple of pre that is in post in the failure-free run"

@@ -38,6 +38,9 @@ func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 	if err := o.Spec.Validate(len(o.Nodes)); err != nil {
 		return nil, err
 	}
+	if err := o.Outcomes.Check(p); err != nil {
+		return nil, err
+	}
 	p, err := o.bindInputs(p)
 	if err != nil {
 		return nil, err

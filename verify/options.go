@@ -3,6 +3,7 @@ package verify
 import (
 	"fmt"
 
+	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard/solver"
@@ -49,6 +50,17 @@ const (
 	// FailureFree requires only the tuples that are in post in the failure-free run.
 	FailureFree
 )
+
+// Check returns an error if the outcomes cannot apply to the program's invariants.
+func (o Outcomes) Check(p *datalog.Program) error {
+	// A transient relation is checked as a tuple of post, so the restriction would hide its violations.
+	if o == FailureFree && p.Transients != nil {
+		t := &p.Transients[0]
+		return fmt.Errorf("--outcomes failure-free applies to pre and post, and cannot be combined with %s (%s); "+
+			"select the other invariants with --invariant", p.FormatTransient(t), t.Pos.Short())
+	}
+	return nil
+}
 
 // DefaultMaxExecutions is the default limit for the Random strategy.
 const DefaultMaxExecutions = 1000

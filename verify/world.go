@@ -48,6 +48,9 @@ func newWorld(p *datalog.Program, o Options, evalOptions eval.Options) (*World, 
 	if err := o.Spec.Validate(len(o.Nodes)); err != nil {
 		return nil, err
 	}
+	if err := o.Outcomes.Check(p); err != nil {
+		return nil, err
+	}
 	p, err := o.bindInputs(p)
 	if err != nil {
 		return nil, err

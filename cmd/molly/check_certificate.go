@@ -142,7 +142,7 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 		}
 	}
 	if !k.sources.json {
-		return text.Checked(&t.Out, t.style, program.Name(), c, cnf, lrat)
+		return text.CheckedFor(&t.Out, t.style, program.Name(), program.Datalog(), c, cnf, lrat)
 	}
 	out, err := wire.ValidCertificate(program.Datalog(), c, wire.NewWritten(cnf.Name, cnf.Bytes), wire.NewWritten(lrat.Name, lrat.Bytes))
 	if err != nil {

@@ -5,10 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
+	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/verify"
 	"molly/verify/certify"
 )
 
@@ -44,6 +47,15 @@ func NoCertificate(err error) string {
 // Checked prints that a certificate is valid and what it proves. It also prints the clause and
 // proof files, if they have names.
 func Checked(w io.Writer, style Style, program string, c *certify.Certificate, clauses, proof File) error {
+	return CheckedFor(w, style, program, nil, c, clauses, proof)
+}
+
+// CheckedFor is like [Checked], but also names the transient relations of the program, unless that is nil.
+func CheckedFor(w io.Writer, style Style, program string, source *datalog.Program, c *certify.Certificate, clauses, proof File) error {
+	var transients []datalog.Transient
+	if source != nil {
+		transients = source.Transients
+	}
 	p := &printer{Style: style, w: w}
 	p.printf("%s: ", p.Paint(Good, "valid"))
 	if c.Verdict == certify.Counterexample {
@@ -53,6 +65,13 @@ func Checked(w io.Writer, style Style, program string, c *certify.Certificate, c
 			p.printf("  inputs: %s\n", listed(c.Inputs))
 		}
 		lacks, never := c.Broken()
+		for _, t := range transients {
+			post := fmt.Sprintf("post(%q", source.Relations[t.Relation].Name)
+			if i := slices.IndexFunc(lacks, func(tuple string) bool { return strings.HasPrefix(tuple, post) }); i >= 0 {
+				lacks = slices.Delete(lacks, i, i+1)
+				p.printf("  violated: %s\n", source.FormatTransient(&t))
+			}
+		}
 		if len(lacks) > 0 {
 			p.printf("  missing: %s\n", listed(lacks))
 		}
@@ -64,6 +83,8 @@ func Checked(w io.Writer, style Style, program string, c *certify.Certificate, c
 	}
 	switch {
 	case c.Verdict == certify.Counterexample:
+	case transients != nil:
+		p.printf("  %s\n", verify.DescribeJudged(source, c.Spec.EOT))
 	case c.Invariant == certify.Never:
 		p.printf("  checked: never is empty at every time\n")
 	case c.Invariant == certify.PrePostNever:

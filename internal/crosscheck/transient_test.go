@@ -211,3 +211,40 @@ func TestResentHeaderShowsItsFix(t *testing.T) {
 		t.Errorf("%s after the fix:\n%s", v.Kind, strings.Join(lines, "\n"))
 	}
 }
+
+// The restriction to failure-free outcomes would hide every violation of a transient relation.
+func TestTransientRefusesFailureFreeOutcomes(t *testing.T) {
+	p, o := parsed(t, unfairServer), molly.Options{Outcomes: verify.FailureFree}
+	q, err := p.Question(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, verifying := q.Verify(t.Context(), molly.Search{})
+	_, proving := p.Prove(t.Context(), o, prove.Options{})
+	_, exporting := q.ASP(t.Context())
+	_, tolerating := p.Tolerance(t.Context(), o, molly.ToleranceOptions{})
+	_, sweeping := verify.NewHorizons(q.Datalog(), verify.Options{Spec: q.Spec, Nodes: q.Nodes, Outcomes: o.Outcomes})
+	for i, err := range []error{verifying, proving, exporting, tolerating, sweeping} {
+		if err == nil || !strings.Contains(err.Error(), "cannot be combined with transient waiting (spec.ded:9)") {
+			t.Errorf("analysis %d: %v", i, err)
+		}
+	}
+}
+
+func TestCertificateNamesTransient(t *testing.T) {
+	for source, want := range map[string]string{
+		unfairServer:                          "  violated: transient waiting\n",
+		retryingClient + "transient pending;": "  transient relations are checked from EFF to time 10\n",
+	} {
+		q, v := verified(t, source, molly.Options{})
+		c, err := q.Certify(t.Context(), v)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var out strings.Builder
+		err = text.CheckedFor(&out, text.Style{}, "spec.ded", q.Datalog(), c, text.File{}, text.File{})
+		if err != nil || !strings.Contains(out.String(), want) || strings.Contains(out.String(), "post") {
+			t.Errorf("%v\n%s", err, &out)
+		}
+	}
+}

@@ -54,6 +54,9 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 	if p.JudgesPersistence() && len(p.Persistent) == 0 {
 		return nil, ErrNoInvariant
 	}
+	if err := search.Outcomes.Check(p); err != nil {
+		return nil, err
+	}
 	search.Spec.Inputs = nil
 	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o}
 	a.source, a.search = source, search

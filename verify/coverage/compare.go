@@ -37,7 +37,7 @@ func (a *analysis) classify() error {
 		}
 		x := newMiter(a.original, original.Fresh(), space)
 		first := 1
-		if model.Program.Never == datalog.NoRelation {
+		if model.Program.Never == datalog.NoRelation && model.Program.Transients == nil {
 			first = model.Spec.EOT // the invariant reads only the last round
 		}
 		sc, answer, err := a.original.Solve(a.ctx, x.Circuit, x.differ(first, outcomes...))

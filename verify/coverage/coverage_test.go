@@ -244,3 +244,20 @@ func BenchmarkCoverage(b *testing.B) {
 		})
 	}
 }
+
+// A transient relation is an outcome. If no message depends on it, it states the property and is not mutated.
+func TestTransientIsOutcome(t *testing.T) {
+	got := statuses(analyze(t, `// molly: eot=8 eff=2 crashes=0 nodes=c,s
+		persistent pending, done;
+		ask("c", 1)@1; ask("c", 2)@3;
+		pending(C, I)@next :- ask(C, I);
+		req("s", C, I)@async :- pending(C, I);
+		ack(C, I)@async :- req(_, C, I), I == 1;
+		delete pending(C, I)@next, done(C)@next :- ack(C, I);
+		idle(C) :- ask(C, _), notin done(C);
+		transient pending, idle;`))
+	text := strings.Join(got, "\n")
+	if !strings.Contains(text, "I == 1: changes-outcome") || strings.Contains(text, "notin done") {
+		t.Error(text)
+	}
+}

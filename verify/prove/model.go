@@ -105,6 +105,9 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 	if err := spec.CheckNames(o.Nodes); err != nil {
 		return nil, err
 	}
+	if err := o.Outcomes.Check(p); err != nil {
+		return nil, err
+	}
 	spec.EOT = 0
 	source, err := p.WithFaults(o.Nodes, spec)
 	if err != nil {

@@ -38,14 +38,11 @@ func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
 	roles.Sending = s.Cone(messages...)
 	p := m.Program
 	for _, r := range p.Relations {
-		property := slices.Contains([]string{"pre", "post", "never"}, r.Name) || r.Claims
+		property := slices.Contains([]string{"pre", "post", "never"}, r.Name) || r.Claims || p.TransientNamed(r.Name) != nil
 		roles.Frozen[r.Name], roles.ghosts[r.Name] = r.Ghost || property && !roles.Sending[r.Name], r.Ghost
 		if property {
 			properties = append(properties, r.Name)
 		}
-	}
-	for _, t := range p.Transients {
-		properties = append(properties, p.Relations[t.Relation].Name)
 	}
 	read := s.Cone(properties...)
 	decided := map[string]bool{}
@@ -84,6 +81,9 @@ func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
 		if roles.ghosts[r.Head.Name] && roles.EditableBody(r) { // it records an effect, not a premise
 			roles.Outcomes[r.Head.Name] = true
 		}
+	}
+	for _, t := range p.Transients {
+		roles.Outcomes[p.Relations[t.Relation].Name] = true
 	}
 	if p.JudgesPersistence() {
 		for _, id := range p.Persistent {
