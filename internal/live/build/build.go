@@ -51,6 +51,7 @@ type builder struct {
 	tags      build.Context // without a platform
 
 	overlay      overlay
+	fallbacks    map[string]platform  // by import path, for packages that do not compile otherwise
 	relocated    map[string]*goModule // by path
 	replacements []string             // flags of go mod edit for the relocated modules
 }

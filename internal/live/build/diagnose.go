@@ -34,6 +34,11 @@ func (p *goPackage) isOwn() bool { return !p.Standard && (p.Module == nil || p.M
 
 var importsC = regexp.MustCompile(`(?m)^import "C"`)
 
+func usesCgo(file string) bool {
+	text, _ := os.ReadFile(file) // the compiler reports unreadable files
+	return importsC.Match(text)
+}
+
 // obstacle names a feature that a package uses on Linux, and that a module cannot have, or is "".
 func (b *builder) obstacle(p *goPackage) string {
 	if p.Standard || p.Dir == "" || strings.HasPrefix(p.ImportPath, "golang.org/x/sys/") ||
@@ -41,8 +46,7 @@ func (b *builder) obstacle(p *goPackage) string {
 		return ""
 	}
 	for _, name := range b.sourceFiles(p.Dir, linux, "cgo") {
-		text, _ := os.ReadFile(filepath.Join(p.Dir, name)) // the compiler reports unreadable files
-		if importsC.Match(text) {
+		if usesCgo(filepath.Join(p.Dir, name)) {
 			return "cgo"
 		}
 	}
@@ -94,8 +98,12 @@ func (b *builder) diagnose(packages []*goPackage) error {
 		problems = append(problems, errors.New(details))
 	}
 	for _, p := range packages {
-		if obstacle := b.obstacle(p); obstacle != "" && problems == nil {
+		switch obstacle := b.obstacle(p); {
+		case problems != nil:
+		case obstacle != "":
 			b.Warn(fmt.Sprintf("%s uses %s on Linux, so the simulator runs its fallback instead", p.ImportPath, obstacle))
+		case b.fallbacks[p.ImportPath] == webAssembly:
+			b.Warn(p.ImportPath + " does not compile for Linux, so the simulator runs its files for wasip1")
 		}
 	}
 	return errors.Join(problems...)

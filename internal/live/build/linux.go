@@ -1,6 +1,7 @@
 package build
 
 import (
+	"cmp"
 	"errors"
 	"go/build"
 	"go/build/constraint"
@@ -68,6 +69,7 @@ func (b *builder) sourceFiles(dir string, target platform, moreTags ...string) (
 }
 
 func isAssembly(name string) bool { return filepath.Ext(name) == ".s" }
+func isGo(name string) bool       { return filepath.Ext(name) == ".go" }
 
 // hasAssembly reports whether a package defines functions in assembly on a platform.
 func (b *builder) hasAssembly(p *goPackage, target platform) bool {
@@ -93,9 +95,36 @@ func (b *builder) platforms(p *goPackage) []platform {
 	return append(usable, portable[last])
 }
 
+// onlyWASIAdds reports whether the files for wasip1 extend those that a package has on a platform.
+// Using them then hides no mistake in a file for Linux.
+func (b *builder) onlyWASIAdds(p *goPackage, target platform) bool {
+	files := slices.DeleteFunc(b.sourceFiles(p.Dir, target), func(name string) bool {
+		return !isGo(name) || usesCgo(filepath.Join(p.Dir, name))
+	})
+	forWASI := slices.DeleteFunc(b.sourceFiles(p.Dir, webAssembly), func(name string) bool { return !isGo(name) })
+	missing := func(name string) bool { return !slices.Contains(forWASI, name) }
+	return len(forWASI) > len(files) && !slices.ContainsFunc(files, missing)
+}
+
+// nextPlatform returns the platform to try for a package that does not compile for another one.
+func (b *builder) nextPlatform(p *goPackage, failed platform) (next platform, ok bool) {
+	list := b.platforms(p)
+	switch i := slices.Index(list, cmp.Or(failed, list[0])); {
+	case i < 0 || p.Standard:
+		return platform{}, false
+	case i+1 < len(list):
+		return list[i+1], true
+	default:
+		return webAssembly, b.onlyWASIAdds(p, list[i])
+	}
+}
+
 // selectFiles makes the go command compile the files that a package has on a platform.
 func (b *builder) selectFiles(p *goPackage, target platform) error {
 	wanted := b.sourceFiles(p.Dir, target)
+	if !slices.ContainsFunc(wanted, isGo) { // the package is written for the simulator
+		target, wanted = webAssembly, b.sourceFiles(p.Dir, webAssembly)
+	}
 	if target.os == linux.os {
 		wanted = slices.DeleteFunc(wanted, isAssembly)
 	}
@@ -160,8 +189,8 @@ func (b *builder) enableProperties(p *goPackage) error {
 }
 
 // selectAll selects the files of every package. That changes their imports, so it repeats until no
-// new package appears. A package uses the platform with the index that attempts has for it.
-func (b *builder) selectAll(attempts map[string]int) error {
+// new package appears. A package uses its best platform, unless it has a fallback.
+func (b *builder) selectAll() error {
 	b.overlay = overlay{texts: map[string]string{}, links: map[string]string{}}
 	b.relocated, b.replacements = map[string]*goModule{}, nil
 	if err := b.overlay.editStandardLibrary(b.goEnv.GOROOT); err != nil {
@@ -185,7 +214,7 @@ func (b *builder) selectAll(attempts map[string]int) error {
 			case p.ImportPath == "molly/sim":
 				err = b.enableProperties(p)
 			default:
-				err = b.selectFiles(p, b.platforms(p)[attempts[p.ImportPath]])
+				err = b.selectFiles(p, cmp.Or(b.fallbacks[p.ImportPath], b.platforms(p)[0]))
 			}
 			if err != nil {
 				return err
@@ -197,19 +226,21 @@ func (b *builder) selectAll(attempts map[string]int) error {
 
 // compile compiles the packages and their dependencies from their files for Linux.
 func (b *builder) compile() (packages []*goPackage, err error) {
-	attempts := map[string]int{}
+	b.fallbacks = map[string]platform{}
 	for again := true; again; {
 		again = false
-		if err := b.selectAll(attempts); err != nil {
+		if err := b.selectAll(); err != nil {
 			return nil, err
 		}
 		if packages, err = b.list("-export"); err != nil {
 			return nil, err
 		}
 		for _, p := range packages {
-			if p.Error != nil && p.Dir != "" && attempts[p.ImportPath]+1 < len(b.platforms(p)) {
-				attempts[p.ImportPath]++
-				again = true
+			if p.Error == nil || p.Dir == "" {
+				continue
+			}
+			if next, ok := b.nextPlatform(p, b.fallbacks[p.ImportPath]); ok {
+				b.fallbacks[p.ImportPath], again = next, true
 			}
 		}
 	}

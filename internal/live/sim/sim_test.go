@@ -245,6 +245,9 @@ func TestBuild(t *testing.T) {
 		"-tags=extra ./selection": "<nil>",
 		"./linuxonly/lib":         "has no main package",
 		"./linuxonly/cmd":         "<nil>",
+		"./wasip1/only/...":       " <nil>",
+		"./wasip1/extended":       "runs its files for wasip1 <nil>",
+		"./wasip1/mistake":        "undefined: misspelled",
 		"./missing":               "not found",
 		".":                       "hint: name the programs",
 	} {
