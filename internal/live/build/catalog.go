@@ -92,7 +92,11 @@ func callee(function ast.Expr) *ast.Ident {
 func (c *catalog) check(p *goPackage, info *types.Info) (*types.Package, []*ast.File) {
 	var files []*ast.File
 	for _, name := range p.GoFiles {
-		file, err := parser.ParseFile(c.files, filepath.Join(p.Dir, name), nil, parser.SkipObjectResolution)
+		var source any // nil for a file on disk
+		if p.isSupplied() {
+			source = librarySource(p.ImportPath)
+		}
+		file, err := parser.ParseFile(c.files, filepath.Join(p.Dir, name), source, parser.SkipObjectResolution)
 		if err == nil { // the package has just compiled
 			files = append(files, file)
 		}

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -76,6 +77,21 @@ func TestProgramName(t *testing.T) {
 		p := goPackage{ImportPath: path, Dir: "checkout", GoFiles: []string{"first.go", "second.go"}}
 		if got := p.programName(); got != want {
 			t.Errorf("%s: got %s, want %s", path, got, want)
+		}
+	}
+}
+
+func TestLibraryIsCurrent(t *testing.T) {
+	for importPath, name := range librarySources {
+		original := filepath.Join("../../../sim", name)
+		text, err := os.ReadFile(original)
+		if err != nil || string(text) != librarySource(importPath) {
+			t.Errorf("copy %s to library/%s.txt: %v", original, name, err)
+		}
+		files, _ := filepath.Glob(filepath.Join(filepath.Dir(original), "*.go"))
+		files = slices.DeleteFunc(files, func(file string) bool { return strings.HasSuffix(file, "_test.go") })
+		if len(files) != 1 {
+			t.Errorf("%s has the files %q, but only one is embedded", importPath, files)
 		}
 	}
 }

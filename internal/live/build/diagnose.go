@@ -88,8 +88,8 @@ func (b *builder) diagnose(packages []*goPackage) error {
 			return b.unsupported(fmt.Errorf("package %s does not compile:\n  %s", p.ImportPath, details))
 		}
 		switch {
-		case p.Dir == "" && strings.HasPrefix(p.ImportPath+"/", "molly/sim/"):
-			details += "\nhint: go mod edit -require molly/sim@v0.0.0 -replace molly/sim=PATH/TO/molly/sim"
+		case p.Dir == "" && strings.HasPrefix(p.ImportPath, "molly/"):
+			details += "\nhint: Molly provides the packages molly/sim and molly/sim/client"
 		case strings.HasPrefix(details, "no Go files"):
 			details += "\nhint: name the programs, such as ./cmd/..."
 		case p.Dir != "":

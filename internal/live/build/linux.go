@@ -204,11 +204,13 @@ func (b *builder) selectAll() error {
 			return err
 		}
 		for _, p := range packages {
-			if selected[p.ImportPath] || p.Dir == "" {
+			if selected[p.ImportPath] || p.Dir == "" && librarySources[p.ImportPath] == "" {
 				continue
 			}
 			selected[p.ImportPath], again = true, true
 			switch {
+			case p.Dir == "":
+				b.supplyLibrary(p.ImportPath)
 			case p.isAntithesis():
 				err = b.selectAntithesis(p)
 			case p.ImportPath == "molly/sim":

@@ -24,18 +24,22 @@ type Target struct {
 }
 
 // Update builds the targets that are missing or stale, and returns their files. It finds their
-// packages among o.Packages, or by default among the packages and tools of the Go module. Without
-// o.Flags, a module keeps the flags that it was built with.
+// packages among o.Packages, or by default among the packages and tools of the Go module, and
+// otherwise beside the targets. Without o.Flags, a module keeps the flags that it was built with.
 func Update(ctx context.Context, o Options, targets []Target) (files []string, err error) {
 	b := &builder{Options: o, ctx: ctx, command: "go"}
-	mains, unlisted := b.findMains()
+	mains, unlisted := b.findMains(linux)
 	if unlisted != nil && (ctx.Err() != nil || len(o.Packages)+len(o.Flags) > 0) {
 		return nil, fmt.Errorf("cannot list the packages to build: %w", unlisted)
 	}
-	builds := map[string]*Options{} // by flags
+	builds := map[string]*Options{} // by directory and flags
 	for _, t := range targets {
+		owner := b
 		main, err := b.choose(mains, t.File)
 		_, missing := os.Stat(t.File)
+		if main == nil && err == nil {
+			owner, main, err = b.searchElsewhere(t.File)
+		}
 		switch {
 		case err != nil:
 			return nil, err
@@ -43,11 +47,11 @@ func Update(ctx context.Context, o Options, targets []Target) (files []string, e
 			return nil, noPackage(t.File, mains, unlisted)
 		case main == nil:
 		case !strings.HasSuffix(t.File, ".wasm"):
-			if err := b.buildNative(main, t.File); err != nil {
+			if err := owner.buildNative(main, t.File); err != nil {
 				return nil, err
 			}
 		default:
-			b.addTarget(builds, main, t.File)
+			owner.addTarget(builds, main, t.File)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(builds)) {
@@ -60,14 +64,35 @@ func Update(ctx context.Context, o Options, targets []Target) (files []string, e
 	return files, nil
 }
 
-// addTarget adds a module to the build that has its flags.
+// searchElsewhere looks for the package of a file that the Go module lacks on Linux. A client in a
+// module of its own leaves the server's module unchanged.
+func (b *builder) searchElsewhere(file string) (owner *builder, main *goPackage, err error) {
+	mains, _ := b.findMains(webAssembly) // the search for Linux has reported any error
+	if main, err = b.choose(mains, file); main != nil || err != nil {
+		return b, main, err
+	}
+	own, _ := b.run("env", "GOMOD")
+	for _, dir := range []string{strings.TrimSuffix(file, ".wasm"), filepath.Dir(file)} {
+		owner = &builder{Options: Options{Dir: dir, Warn: b.Warn}, ctx: b.ctx, command: b.command}
+		if module, err := owner.run("env", "GOMOD"); err != nil || bytes.Equal(module, own) {
+			continue
+		}
+		mains, _ = owner.findMains(linux) // the directory may be in no module
+		if main, err = owner.choose(mains, file); main != nil || err != nil {
+			break
+		}
+	}
+	return owner, main, err
+}
+
+// addTarget adds a module to the build that has its directory and flags.
 func (b *builder) addTarget(builds map[string]*Options, main *goPackage, file string) {
 	o := b.Options
 	o.Packages, o.Files, o.IfStale = nil, map[string][]string{}, true
 	if m := readManifest(file); m != nil && len(o.Flags) == 0 && len(m.Flags) > 0 {
 		o.Flags, o.FlagsAreStored = m.Flags, false
 	}
-	key := fmt.Sprintf("%q", o.Flags)
+	key := fmt.Sprintf("%q %q", o.Dir, o.Flags)
 	if builds[key] == nil {
 		builds[key] = &o
 	}
@@ -79,7 +104,7 @@ func (b *builder) addTarget(builds map[string]*Options, main *goPackage, file st
 }
 
 // findMains lists the main packages without loading their imports.
-func (b *builder) findMains() (mains []*goPackage, err error) {
+func (b *builder) findMains(target platform) (mains []*goPackage, err error) {
 	patterns := b.Packages
 	if len(patterns) == 0 {
 		patterns = []string{"work", "tool"}
@@ -90,7 +115,7 @@ func (b *builder) findMains() (mains []*goPackage, err error) {
 			"directory in the cluster file, as in \"build: {dir: ../server}\"", b.absoluteDir())
 	}
 	lister := *b
-	lister.env = []string{"GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=1"}
+	lister.env = []string{"GOOS=" + target.os, "GOARCH=" + target.arch, "CGO_ENABLED=1"}
 	list := []string{"list", "-e", "-find", "-buildvcs=false", "-json"}
 	out, err = lister.run(slices.Concat(list, b.Flags, patterns)...)
 	for decoder := json.NewDecoder(bytes.NewReader(out)); err == nil && decoder.More(); {

@@ -200,7 +200,10 @@ func testModule(w workspace) {
 		w.Fatal(err)
 	}
 	w.prepare("go mod edit -droprequire molly/sim -dropreplace molly/sim")
-	w.expect("molly build ./app", 2, `hint: go mod edit -require molly/sim`)
+	// Molly supplies molly/sim, and still lists the assertions that must be reached.
+	w.prepare("molly build -o app ./app")
+	w.write("app/cluster.yaml", "servers: [command: ./app server :1 /data]")
+	w.expect("molly live --cluster app/cluster.yaml --runs 1 --time-limit 1", 3, `no run satisfied the assertion`)
 	w.prepare("go mod edit -require molly/sim@v0.0.0 -replace " + shell.Quote("molly/sim="+library))
 	w.dir = filepath.Join(w.dir, "asserts")
 	w.prepare("molly build", "go test -c -vet=off -o campaign")
