@@ -27,6 +27,8 @@ type Config struct {
 	Simulate   bool     `json:"simulate,omitempty"`
 	StrictDisk bool     `json:"strict_disk,omitempty"`
 	Never      []string `json:"never,omitempty"` // conditions on the published state
+	// Revision selects the simulator's model, so that the traces of earlier releases replay exactly.
+	Revision int `json:"revision,omitempty"`
 
 	Workload    string   `json:"workload"`
 	Consistency string   `json:"consistency"`      // models, separated by commas
@@ -63,6 +65,10 @@ type Config struct {
 	// Tap observes one run. Its trace does not keep it.
 	Tap Tap `json:"-"`
 }
+
+// Revision is the latest Config.Revision. Revision 1 has ext4's journal and short writes, and reads
+// a key again after an anomaly.
+const Revision = 1
 
 // Tap receives the logs and messages of a run. Each field may be nil.
 type Tap struct {
@@ -151,6 +157,8 @@ func (c Config) Validate() error {
 		return fmt.Errorf("--max-messages %d: must be positive", c.MaxMessages)
 	case !(c.Availability >= 0 && c.Availability <= 1):
 		return fmt.Errorf("--availability %v: must be total or between 0 and 1", c.Availability)
+	case c.Revision > Revision:
+		return fmt.Errorf("revision %d of the simulator needs a later release of Molly", c.Revision)
 	case c.Latency < 0:
 		return fmt.Errorf("--latency %v: must not be negative", c.Latency)
 	}

@@ -89,7 +89,7 @@ func (f *flags) resolveFaults() error {
 	}
 	available, flag := live.Faults, "--nemesis"
 	if c.Simulate {
-		available = live.SimulatedFaults
+		available, c.Revision = live.SimulatedFaults, live.Revision
 	} else if c.Cluster != "" {
 		available, flag = tcp.Faults, "--cluster with --nemesis"
 	}

@@ -93,6 +93,7 @@ func (b *backend) newDisk(h *host) (*disk.Disk, *kernel.Host) {
 	for _, program := range b.programs {
 		d.Sparse = d.Sparse || program.UsesLinux()
 	}
+	d.Lenient = !d.Sparse || b.config.Revision == 0
 	var hosts strings.Builder
 	for i := range b.members {
 		fmt.Fprintln(&hosts, network.HostAddress(i).IP(), b.config.Name(i))

@@ -278,6 +278,7 @@ func loadExample(t testing.TB, name string, faults []string) func(seed uint64) *
 		t.Fatal(err)
 	}
 	c.Cluster, c.Simulate, c.Workload, c.Nodes, c.Clients = example+"/cluster.yaml", true, "lin-kv", 3, 6
+	c.Revision = live.Revision
 	file, err := cluster.Load(c.Cluster)
 	if err != nil {
 		t.Fatal(err)

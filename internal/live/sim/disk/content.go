@@ -32,6 +32,8 @@ type change struct {
 	length   int64
 	data     []byte
 	sequence Mark
+	// allocates marks a store that grows the file or fills a hole.
+	allocates bool
 }
 
 func storeAt(offset int64, data []byte) change {
@@ -51,6 +53,19 @@ func (w change) slice(from, to int64) change {
 	w.data = w.data[from-w.offset : to-w.offset]
 	w.offset, w.length = from, to-from
 	return w
+}
+
+// lacksBlocks reports whether a change is a store that is not a plain overwrite.
+func (c *content) lacksBlocks(w change) bool {
+	if w.kind != store {
+		return false
+	}
+	for i, limit := w.pages(); i < limit; i++ {
+		if c.pages[i].data == nil {
+			return true
+		}
+	}
+	return w.end() > c.size
 }
 
 func (c *content) apply(w change) {

@@ -27,8 +27,10 @@ const (
 // Disk is the storage of one host.
 type Disk struct {
 	// Strict makes a directory entry durable only when its directory is synced, and lets writes
-	// reach the disk out of order. By default any sync commits all entries, as in ext4.
+	// reach the disk out of order. By default entries are committed in order, as in ext4's journal.
 	Strict bool
+	// Lenient is the model of earlier releases: any sync commits all entries, and no write is short.
+	Lenient bool
 	// Sparse charges a file for its allocated pages instead of its size. Set it before any write.
 	Sparse bool
 	// Full makes every allocation fail.
@@ -64,6 +66,11 @@ type Inode struct {
 
 	data, durableData content
 	writes            []change // not yet durable, oldest first
+	cutShort          bool     // the latest write that had an effect was short
+
+	// The latest change of the inode, and the latest that is needed to find its data. ext4 calls
+	// them i_sync_tid and i_datasync_tid.
+	changed, reshaped Mark
 }
 
 // A relink is an atomic change of directories.
@@ -169,7 +176,11 @@ func (d *Disk) change(n *Inode, w change) bool {
 
 func (d *Disk) force(n *Inode, w change) {
 	d.sequence++
-	w.sequence = d.sequence
+	w.sequence, w.allocates = d.sequence, n.data.lacksBlocks(w)
+	n.changed = d.sequence
+	if w.kind != store || w.allocates {
+		n.reshaped = d.sequence
+	}
 	d.used -= d.usage(n)
 	n.data.apply(w)
 	d.used += d.usage(n)
@@ -190,19 +201,20 @@ func (e Entry) applyTo(entries map[string]*Inode) {
 }
 
 func (d *Disk) relink(changes ...Entry) {
+	d.sequence++
 	for _, e := range changes {
 		if e.Target != nil {
 			e.Target.links++
-			e.Target.parent = e.dir
+			e.Target.parent, e.Target.changed = e.dir, d.sequence
 		}
 		if old := e.dir.entries[e.name]; old != nil {
 			old.links--
+			old.changed = d.sequence
 			d.release(old)
 		}
 		e.applyTo(e.dir.entries)
 		e.dir.Modified = d.now()
 	}
-	d.sequence++
 	d.relinks = append(d.relinks, relink{changes, d.sequence})
 	if len(d.relinks) > maxRelinks {
 		d.relinks[0].commit()

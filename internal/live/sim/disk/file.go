@@ -50,6 +50,44 @@ func (d *Disk) Write(n *Inode, data []byte, offset int64) errno.Errno {
 	return d.checkedChange(n, storeAt(offset, slices.Clone(data)))
 }
 
+// WriteSome is Write, but stores the start of the data if only that fits, as in write(2).
+func (d *Disk) WriteSome(n *Inode, data []byte, offset int64) (int, errno.Errno) {
+	err := d.Write(n, data, offset)
+	if err == 0 {
+		n.cutShort = false
+		return len(data), 0
+	}
+	if err != errno.ENOSPC || d.Lenient {
+		return 0, err
+	}
+	length := d.fit(n, storeAt(offset, data))
+	if length == 0 {
+		return 0, err
+	}
+	n.cutShort = true
+	d.force(n, storeAt(offset, slices.Clone(data[:length])))
+	return int(length), 0
+}
+
+// fit returns how many bytes the disk takes of a store that it has refused.
+func (d *Disk) fit(n *Inode, w change) int64 {
+	free := d.Free()
+	for i, limit := w.pages(); i < limit; i++ {
+		if _, allocated := n.data.pages[i]; !allocated {
+			free -= PageSize
+		}
+		if free < 0 {
+			return max(0, i*PageSize-w.offset)
+		}
+	}
+	// The store stands for the append that would cross a page; see demand. Records of some sizes
+	// never do, or only at a sector.
+	if n.cutShort || PageSize%w.length == 0 || w.length%sectorSize == 0 {
+		return 0
+	}
+	return w.length / 2
+}
+
 // WriteBack stores data that a process has written to a mapping. That cannot fail any more.
 func (d *Disk) WriteBack(n *Inode, data []byte, offset int64) {
 	d.force(n, storeAt(offset, slices.Clone(data)))

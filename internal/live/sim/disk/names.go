@@ -104,6 +104,7 @@ func (d *Disk) Create(e Entry, mode fs.FileMode) (*Inode, errno.Errno) {
 	d.used += inodeSize
 	e.Target = d.newInode(mode)
 	d.relink(e)
+	e.Target.reshaped = d.sequence
 	return e.Target, 0
 }
 

@@ -6,14 +6,38 @@ import "slices"
 // those that other threads make while it runs.
 func (d *Disk) Mark() Mark { return d.sequence }
 
-// SyncFile completes an fsync that began at a mark.
-func (d *Disk) SyncFile(n *Inode, begun Mark) {
+// A Scope is the metadata that a sync covers.
+type Scope int
+
+// The scopes.
+const (
+	Everything Scope = iota // as for fsync and O_SYNC
+	DataOnly                // what is needed to read the data, as for fdatasync, O_DSYNC and msync
+)
+
+// SyncFile completes an fsync or fdatasync that began at a mark.
+func (d *Disk) SyncFile(n *Inode, begun Mark, scope Scope) {
+	d.commitRelinks(n, d.journalMark(n, begun, scope))
 	d.flush(n, begun)
-	d.commitRelinks(n, begun)
+}
+
+// journalMark returns how far a sync commits the journal. It follows fs/ext4/fsync.c, which waits
+// only for the transaction that has last changed the inode.
+func (d *Disk) journalMark(n *Inode, begun Mark, scope Scope) Mark {
+	// Blocks are allocated when the sync writes them, in the newest transaction.
+	allocates := func(w change) bool { return w.allocates && w.sequence <= begun }
+	switch {
+	case d.Lenient || n.Mode.IsDir() || slices.ContainsFunc(n.writes, allocates):
+		return begun
+	case scope == DataOnly:
+		return min(begun, n.reshaped)
+	}
+	return min(begun, n.changed)
 }
 
 // SyncRange completes a sync of the pages between two positions, as for msync or a write with O_SYNC.
-func (d *Disk) SyncRange(n *Inode, begun Mark, from, to int64) {
+func (d *Disk) SyncRange(n *Inode, begun Mark, scope Scope, from, to int64) {
+	d.commitRelinks(n, d.journalMark(n, begun, scope))
 	from, to = from/PageSize*PageSize, (to+PageSize-1)/PageSize*PageSize
 	for _, w := range slices.Backward(n.writes) {
 		if w.sequence <= begun && w.kind != store { // the journal orders these
@@ -37,7 +61,6 @@ func (d *Disk) SyncRange(n *Inode, begun Mark, from, to int64) {
 		}
 	}
 	n.writes = pending
-	d.commitRelinks(n, begun)
 }
 
 // SyncAll completes a sync of the whole disk that began at a mark.

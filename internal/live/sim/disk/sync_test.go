@@ -33,7 +33,7 @@ func TestSyncCoversOnlyEarlierWrites(t *testing.T) {
 		d.Write(n, []byte("a"), 0)
 		begun := d.Mark()
 		d.Write(n, []byte("b"), 1)
-		d.SyncFile(n, begun)
+		d.SyncFile(n, begun, Everything)
 	})
 	if len(seen) != 2 || !seen["a"] || !seen["ab"] {
 		t.Error(seen)
@@ -41,11 +41,11 @@ func TestSyncCoversOnlyEarlierWrites(t *testing.T) {
 }
 
 func TestSyncCoversOnlyEarlierNames(t *testing.T) {
-	d, n := sparseFile()
+	d, _ := sparseFile()
 	begun := d.Mark()
 	e, _ := d.Resolve(d.Root(), "g", true)
 	d.Create(e, fs.ModeDir)
-	d.SyncFile(n, begun)
+	d.SyncFile(d.Root(), begun, Everything)
 	if d.root.durableEntries["g"] != nil {
 		t.Error("a name that was created during the sync is durable")
 	}
@@ -54,7 +54,7 @@ func TestSyncCoversOnlyEarlierNames(t *testing.T) {
 func TestSyncRangeCoversOnlyItsPages(t *testing.T) {
 	seen := outcomes(func(d *Disk, n *Inode) {
 		d.Write(n, []byte("ab"), PageSize-1)
-		d.SyncRange(n, d.Mark(), PageSize+9, PageSize+10)
+		d.SyncRange(n, d.Mark(), DataOnly, PageSize+9, PageSize+10)
 	})
 	if len(seen) != 2 || !seen["b"] || !seen["ab"] {
 		t.Error(seen)

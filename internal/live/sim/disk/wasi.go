@@ -171,7 +171,7 @@ func (f *file) Stat() (wazero.Stat_t, sys.Errno) { return f.stat(), 0 }
 func (f *file) Datasync() sys.Errno              { return f.Sync() }
 
 func (f *file) Sync() sys.Errno {
-	f.disk.SyncFile(f.Inode, f.disk.Mark())
+	f.disk.SyncFile(f.Inode, f.disk.Mark(), Everything)
 	return 0
 }
 

@@ -36,7 +36,7 @@ var calls = map[uint64]handler{
 		return k.fchownat(args{workingDirectory, a[0], a[1], a[2], atNoFollow})
 	},
 
-	74: (*Kernel).fsync, 75: (*Kernel).fsync, 162: (*Kernel).sync, 306: (*Kernel).syncfs,
+	74: (*Kernel).fsync, 75: (*Kernel).fdatasync, 162: (*Kernel).sync, 306: (*Kernel).syncfs,
 	76: (*Kernel).truncate, 77: (*Kernel).ftruncate, 285: (*Kernel).fallocate,
 	// readahead, fadvise64 and sync_file_range, which guarantees nothing after a power failure.
 	187: (*Kernel).advise, 221: (*Kernel).advise, 277: (*Kernel).advise,

@@ -20,6 +20,7 @@ const (
 	oDataSync  = 0o10000 // O_SYNC includes it
 	oDirect    = 0o40000
 	oDirectory = 0o200000
+	oSync      = 0o4000000 // the other bit of O_SYNC
 	oNoFollow  = 0o400000
 	oCloseExec = 0o2000000
 	oTemporary = 0o20000000

@@ -65,13 +65,20 @@ func (f *file) writeAt(data []byte, offset *int64) result {
 		*offset = f.inode.Size()
 	}
 	f.checkAlignment(len(data), *offset)
-	from, to := *offset, *offset+int64(len(data))
-	k.modify(f.inode, from, to, func() errno.Errno { return k.disk.Write(f.inode, data, from) })
+	from, written := *offset, 0
+	k.modify(f.inode, from, from+int64(len(data)), func() (err errno.Errno) {
+		written, err = k.disk.WriteSome(f.inode, data, from)
+		return err
+	})
+	to, scope := from+int64(written), disk.DataOnly
 	*offset = to
 	if flags&oDataSync == 0 {
-		return value(len(data))
+		return value(written)
 	}
-	return k.synchronize(len(data), func(begun disk.Mark) { k.disk.SyncRange(f.inode, begun, from, to) })
+	if flags&oSync != 0 {
+		scope = disk.Everything
+	}
+	return k.synchronize(written, func(begun disk.Mark) { k.disk.SyncRange(f.inode, begun, scope, from, to) })
 }
 
 func (k *Kernel) readAt(fd int, list vectors, offset int64) result {
@@ -127,10 +134,13 @@ func (k *Kernel) synchronize(returned int, commit func(begun disk.Mark)) result 
 	})
 }
 
-func (k *Kernel) fsync(a args) result {
-	n := k.file(a.int(0), errno.EINVAL).inode
+func (k *Kernel) fsync(a args) result     { return k.syncFile(a.int(0), disk.Everything) }
+func (k *Kernel) fdatasync(a args) result { return k.syncFile(a.int(0), disk.DataOnly) }
+
+func (k *Kernel) syncFile(fd int, scope disk.Scope) result {
+	n := k.file(fd, errno.EINVAL).inode
 	k.collect(n, 0, disk.MaxSize)
-	return k.synchronize(0, func(begun disk.Mark) { k.disk.SyncFile(n, begun) })
+	return k.synchronize(0, func(begun disk.Mark) { k.disk.SyncFile(n, begun, scope) })
 }
 
 func (k *Kernel) syncfs(a args) result {

@@ -281,7 +281,7 @@ func (k *Kernel) msync(a args) result {
 	if a[2]&synchronous == 0 {
 		return value(0)
 	}
-	return k.synchronize(0, func(begun disk.Mark) { k.disk.SyncRange(m.inode, begun, from, to) })
+	return k.synchronize(0, func(begun disk.Mark) { k.disk.SyncRange(m.inode, begun, disk.DataOnly, from, to) })
 }
 
 func (k *Kernel) madvise(a args) result {
