@@ -7,8 +7,9 @@ const PageSize = 4096
 
 // content is the data of a file. It is sparse, because servers preallocate large logs.
 type content struct {
-	size  int64
-	pages map[int64]page // by index; bytes beyond size are zero
+	size   int64
+	extent int64          // at most size; bytes beyond it are zero
+	pages  map[int64]page // by index
 }
 
 type page struct {
@@ -82,12 +83,12 @@ func (c *content) apply(w change) {
 			}
 			rest = rest[copy(p.data[max(0, w.offset-i*PageSize):], rest):]
 		}
-		c.size = max(c.size, w.end())
+		c.size, c.extent = max(c.size, w.end()), max(c.extent, w.end())
 	case truncate:
 		if w.offset <= c.size {
 			c.deallocate(w.offset, MaxSize)
 		}
-		c.size = w.offset
+		c.size, c.extent = w.offset, min(c.extent, w.offset)
 	case reserve:
 		for i := first; i < limit; i++ {
 			c.pages[i] = page{c.pages[i].data, true}
@@ -139,5 +140,5 @@ func (c *content) clone() content {
 		}
 		pages[i] = p
 	}
-	return content{c.size, pages}
+	return content{c.size, c.extent, pages}
 }

@@ -15,6 +15,9 @@ func (n *Inode) Links() int { return n.links }
 // Size returns the length of a file.
 func (n *Inode) Size() int64 { return n.data.size }
 
+// Extent returns a position from which on a file has only zeros.
+func (n *Inode) Extent() int64 { return n.data.extent }
+
 // Allocated returns the bytes of a file's pages.
 func (n *Inode) Allocated() int64 { return int64(len(n.data.pages)) * PageSize }
 

@@ -42,6 +42,7 @@ var calls = map[uint64]handler{
 	187: (*Kernel).advise, 221: (*Kernel).advise, 277: (*Kernel).advise,
 
 	9: (*Kernel).mmap, 10: (*Kernel).mprotect, 11: (*Kernel).munmap, 26: (*Kernel).msync, 28: (*Kernel).madvise,
+	25:  (*Kernel).mremap,
 	149: constant(0), 150: constant(0), 151: constant(0), 152: constant(0), // mlock: there is no swap
 
 	41: (*Kernel).socket, 53: (*Kernel).socketpair, 42: (*Kernel).connect, 49: (*Kernel).bind,
@@ -71,7 +72,7 @@ func fails(err errno.Errno) handler { return func(*Kernel, args) result { return
 
 // unsupportedNames has the calls without a handler that Go programs are most likely to make.
 var unsupportedNames = map[uint64]string{
-	13: "rt_sigaction", 14: "rt_sigprocmask", 23: "select", 25: "mremap", 27: "mincore", 29: "shmget",
+	13: "rt_sigaction", 14: "rt_sigprocmask", 23: "select", 27: "mincore", 29: "shmget",
 	56: "clone", 57: "fork", 59: "execve", 105: "setuid", 106: "setgid", 109: "setpgid", 112: "setsid",
 	140: "getpriority", 141: "setpriority", 157: "prctl", 159: "adjtimex", 161: "chroot", 165: "mount",
 	188: "setxattr", 191: "getxattr", 194: "listxattr", 202: "futex", 203: "sched_setaffinity",

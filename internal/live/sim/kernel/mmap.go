@@ -28,7 +28,10 @@ type mapping struct {
 	mayWrite         bool // the file was open for writing
 }
 
-const protectionWrite = 2
+const (
+	protectionWrite = 2
+	maxMapping      = 1 << 47 // the address space of a process
+)
 
 func roundUp(size int64) int64 { return (size + disk.PageSize - 1) &^ (disk.PageSize - 1) }
 
@@ -47,7 +50,7 @@ func (m *mapping) window(from, to int64) ([]byte, int64) {
 
 // refresh copies a range of the file to the mapping.
 func (m *mapping) refresh(from, to int64) {
-	data, start := m.window(from, min(to, max(m.inode.Size(), m.offset+m.used)))
+	data, start := m.window(from, min(to, max(m.inode.Extent(), m.offset+m.used)))
 	clear(data[m.inode.Read(data, start):])
 	if len(data) > 0 {
 		m.used = max(m.used, start-m.offset+int64(len(data)))
@@ -96,9 +99,14 @@ func (k *Kernel) modify(n *disk.Inode, from, to int64, change func() errno.Errno
 	check(change())
 	for _, m := range k.mappings[n] {
 		m.refresh(from, to)
-		if m.backed < m.length && n.Size() > m.offset+m.backed {
-			k.Unsupported(fmt.Sprintf("growing a mapped file beyond %d MiB", m.backed>>20))
-		}
+		m.checkBacking()
+	}
+}
+
+// checkBacking reports a mapping that lacks the memory for a part of its file.
+func (m *mapping) checkBacking() {
+	if m.backed < m.length && m.inode.Size() > m.offset+m.backed {
+		m.kernel.Unsupported(fmt.Sprintf("access to a mapped file beyond its first %d MiB", m.backed>>20))
 	}
 }
 
@@ -130,10 +138,10 @@ func (k *Kernel) Fault() string {
 }
 
 func (k *Kernel) mmap(a args) result {
-	const shared, fixed, anonymous, maxLength = 1, 0x10, 0x20, 1 << 47
+	const shared, fixed, anonymous = 1, 0x10, 0x20
 	flags := a.int(3)
 	require(a[1] > 0 && flags&3 != 0 && a[5]%disk.PageSize == 0 && int64(a[5]) >= 0, errno.EINVAL)
-	require(a[1] < maxLength, errno.ENOMEM)
+	require(a[1] < maxMapping, errno.ENOMEM)
 	if flags&fixed != 0 {
 		return k.unsupported("mmap with MAP_FIXED", errno.EINVAL)
 	}
@@ -141,23 +149,40 @@ func (k *Kernel) mmap(a args) result {
 		kernel: k, length: roundUp(int64(a[1])), offset: int64(a[5]),
 		writable: a[2]&protectionWrite != 0, shared: flags&shared != 0, mayWrite: true,
 	}
-	m.backed = m.length
 	if flags&anonymous == 0 {
 		f := k.file(a.int(4), errno.ENODEV)
 		m.inode, m.mayWrite = f.inode, f.description.writable() || !m.shared
 		require(f.description.readable() && (m.mayWrite || !m.writable), errno.EACCES)
 		require(m.inode.Mode.IsRegular(), errno.ENODEV)
-		m.backed = min(m.length, max(disk.Capacity, roundUp(m.inode.Size())))
 	}
+	m.backed = m.demand()
+	return k.allocate(m, func() result { return k.establish(m) })
+}
+
+// demand returns how much memory a mapping should have.
+func (m *mapping) demand() int64 {
+	if m.inode == nil {
+		return m.length
+	}
+	return min(m.length, max(disk.Capacity, roundUp(m.inode.Size())))
+}
+
+// allocate finds the memory of a mapping, and then continues the call.
+func (k *Kernel) allocate(m *mapping, then func() result) result {
 	if k.reuse(m) {
-		return k.establish(m)
+		return then()
 	}
 	return result{m.backed, wasm.Allocate, func(address int64) result {
-		if address == 0 {
-			return k.unsupported("mapping more than the memory limit of 2 GiB", errno.ENOMEM)
+		switch {
+		case address != 0:
+			m.address = uint64(address)
+			return then()
+		case m.inode != nil && m.backed > disk.Capacity && m.inode.Extent() <= m.offset+disk.Capacity:
+			// A log that fills a huge sparse file from its start runs out of disk space first.
+			m.backed = disk.Capacity
+			return k.allocate(m, then)
 		}
-		m.address = uint64(address)
-		return k.establish(m)
+		return k.unsupported("mapping more than the memory limit of 2 GiB", errno.ENOMEM)
 	}}
 }
 
@@ -182,6 +207,7 @@ func (k *Kernel) establish(m *mapping) result {
 		k.disk.Open(m.inode)
 		k.collect(m.inode, 0, disk.MaxSize)
 		m.refresh(0, disk.MaxSize)
+		m.checkBacking()
 	}
 	k.track(m)
 	return value(m.address)
@@ -228,9 +254,7 @@ func (k *Kernel) region(address uint64) *mapping {
 
 func (m *mapping) isWhole(a args) bool { return a[0] == m.address && roundUp(int64(a[1])) >= m.length }
 
-// munmap fills the memory with a pattern, so that a later read does not find the old data.
 func (k *Kernel) munmap(a args) result {
-	const poison = 0xdb
 	m := k.region(a[0])
 	switch {
 	case m == nil:
@@ -241,9 +265,17 @@ func (k *Kernel) munmap(a args) result {
 		return k.unsupported("munmap of a part of a file mapping", errno.EINVAL)
 	}
 	k.unmap(m)
+	k.retire(m)
+	return value(0)
+}
+
+// retire fills the memory of a former mapping with a pattern, so that a later read does not find
+// the old data.
+func (k *Kernel) retire(m *mapping) {
+	const poison = 0xdb
 	if m.inode == nil {
 		m.used = m.backed
-	} else if m.writable {
+	} else if !m.tracksFile() { // its stores have not been collected
 		m.used = min(m.backed, max(m.used, roundUp(m.inode.Size())))
 	}
 	data := m.bytes()[:m.used]
@@ -251,7 +283,48 @@ func (k *Kernel) munmap(a args) result {
 		data[i] = poison
 	}
 	k.unmapped = append(k.unmapped, m)
-	return value(0)
+}
+
+// mremap replaces a mapping by one of another length, in the same memory if that suffices.
+func (k *Kernel) mremap(a args) result {
+	const mayMove = 1
+	old := k.region(a[0])
+	require(old != nil, errno.EFAULT)
+	require(a[2] > 0 && a[2] < maxMapping, errno.EINVAL)
+	if !old.isWhole(a) || a.int(3)&^mayMove != 0 {
+		return k.unsupported("mremap of a part of a mapping, or to a fixed address", errno.EINVAL)
+	}
+	m := new(*old)
+	m.length = roundUp(int64(a[2]))
+	if m.demand() <= old.backed || m.length <= old.length {
+		return k.replace(old, m)
+	}
+	require(a.int(3) == mayMove, errno.ENOMEM)
+	m.backed, m.used = m.demand(), 0
+	return k.allocate(m, func() result {
+		defer k.retire(old)
+		return k.replace(old, m)
+	})
+}
+
+func (k *Kernel) replace(old, m *mapping) result {
+	var private []byte // the stores that no file has
+	if !old.tracksFile() {
+		private = slices.Clone(old.bytes()[:min(old.backed, old.length, m.length)])
+		old.used = max(old.used, min(old.backed, old.length))
+	}
+	if m.inode != nil {
+		k.disk.Open(m.inode) // it may have no name
+		defer k.disk.Close(m.inode)
+	}
+	k.unmap(old)
+	if m.address == old.address {
+		clear(old.bytes()[:old.used])
+		m.used = 0
+	}
+	r := k.establish(m)
+	copy(m.bytes(), private)
+	return r
 }
 
 func (k *Kernel) mprotect(a args) result {
