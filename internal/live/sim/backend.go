@@ -25,13 +25,16 @@ type backend struct {
 	trace  *live.Trace
 	record func(live.Event) int
 
-	net         *network.Network // it also has the clock
-	hosts       []*host
-	processes   []*process // running, oldest first
-	outputs     []live.Output
-	properties  *properties
-	booted      bool
-	unsupported []string // features that a process has asked for
+	net        *network.Network // it also has the clock
+	hosts      []*host
+	processes  []*process // running, oldest first
+	outputs    []live.Output
+	properties *properties
+	booted     bool
+	faulted    bool // a fault has begun
+
+	missing      []missingFeature // in the order of the first requests
+	exitSuspects []string         // of the latest exit
 }
 
 type host struct {
@@ -110,6 +113,7 @@ func (b *backend) newDisk(h *host) (*disk.Disk, *kernel.Host) {
 
 // Inject implements live.Simulator.
 func (b *backend) Inject(f *live.Input, begins bool, active []*live.Input) {
+	b.faulted = true
 	b.net.SetFaults(slices.Clone(active))
 	for _, h := range b.hosts {
 		h.slow, h.disk.Full, h.skew = false, false, 0
@@ -226,11 +230,7 @@ func (b *backend) Finish() {
 		p.checkMappings()
 	}
 	b.properties.finish()
-	for _, feature := range b.unsupported {
-		b.trace.Stats.Coverage.Expect("simulated "+feature, false, func() string {
-			return "a program asked for a feature that is not simulated: " + feature
-		})
-	}
+	b.finishFeatures()
 }
 
 func (b *backend) Close() {

@@ -56,10 +56,14 @@ func (b *backend) launchAll() error {
 	}
 	var output live.Tail
 	p, err := b.runCommand(b.hosts[0], b.file.Setup, nil, b.Now()+b.config.InitTimeout, &output)
-	if err == nil && p.status != live.Success {
-		err = &live.NodeError{Text: fmt.Sprintf("setup failed (%s)%s", p.status, &output)}
+	if err != nil || p.status == live.Success {
+		return err
 	}
-	return err
+	failure := fmt.Sprintf("setup failed (%s)%s", p.status, &output)
+	if b.blameFeatures(p.suspects(), failure) {
+		return live.ErrStopped
+	}
+	return &live.NodeError{Text: failure}
 }
 
 // launchBatch starts server i on some hosts for the first time, and waits until it is ready.

@@ -34,6 +34,10 @@ type process struct {
 	status  string // after it has exited
 	log     live.Tail
 	entry   *cluster.Server // of a server in the cluster file
+	name    string          // of the program
+
+	afterFault bool                     // it has started after a fault began
+	refused    map[string]time.Duration // by missing feature: the time of the latest request
 }
 
 func (p *process) Ready(fd int32, write bool) bool { return p.sockets.Ready(fd, write) }
@@ -68,7 +72,8 @@ func (b *backend) spawn(h *host, template string, r role, log io.Writer, env clu
 	if err != nil {
 		return nil, err
 	}
-	p, name := &process{backend: b, host: h, role: r}, b.config.Name(h.index)
+	p, name := &process{backend: b, host: h, role: r, name: args[0]}, b.config.Name(h.index)
+	p.afterFault, p.refused = b.faulted, map[string]time.Duration{}
 	p.sockets = b.net.NewStack(h.index, r != server, func() { p.Wake() })
 	spec := wasm.Process{
 		Args: args, Env: []string{
@@ -113,6 +118,8 @@ func (b *backend) step(p *process) {
 			b.end(p)
 		}
 		switch {
+		case out.Kind == live.Broken && p.Aborted():
+			b.trace.Gap = p.describe(p.status)
 		case p.role == command:
 		case out.Kind == live.Exited:
 			b.exited(p, out)

@@ -17,14 +17,16 @@ const (
 
 // exited handles the exit of a server or client.
 func (b *backend) exited(p *process, out live.Output) {
-	if p.role == client {
-		b.emit(live.Output{Node: out.Node, Kind: live.Broken, Data: []byte("lost its client: " + p.status)})
-		return
-	}
 	h, exit := p.host, live.ParseExit(p.status, p.log.String())
 	diskFull := b.booted && h.refused > 0 && b.Now() < h.refused+failStop
+	b.exitSuspects = p.suspects()
 	if p.entry == nil || !p.entry.Restart.Allows(exit, diskFull) {
-		b.emit(out)
+		if p.role == client {
+			out.Kind, out.Data = live.Broken, []byte("lost its client: "+p.status)
+		}
+		if b.trace.Violation == nil && !b.blameFeatures(b.exitSuspects, p.describe("exited ("+p.status+")")) {
+			b.emit(out)
+		}
 		return
 	}
 	b.properties.setRunning(h.index, false)

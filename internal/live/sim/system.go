@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"fmt"
 	"io"
 	"math/rand/v2"
 	"slices"
@@ -29,7 +28,7 @@ func (p *process) connect(program *wasm.Program, spec *wasm.Process) {
 	p.linux = linux.Start(kernel.Config{
 		Hostname: b.config.Name(h.index), Executable: spec.Args[0], Sockets: p.sockets, Properties: reports,
 		Wake: func() { p.Wake() }, SyncDelay: p.syncDelay, BeforeDisk: p.beforeDisk,
-		Unsupported: b.unsupportedReporter(spec.Stderr),
+		Unsupported: p.unsupportedReporter(spec.Stderr),
 	})
 	spec.Linux = p.linux
 	// Garbage collection is slow in WebAssembly. A variable of the cluster file comes later, and wins.
@@ -49,22 +48,6 @@ func preemption(seed uint64) int {
 func (p *process) beforeDisk(operation string) {
 	if p.host.watched && p.role == server {
 		p.backend.emit(live.Output{Node: p.host.index, Kind: live.DiskAccess, Data: []byte(operation)})
-	}
-}
-
-// unsupportedReporter names each missing feature once in the log of a process, where it explains a
-// crash that follows, and keeps it for the report of the campaign.
-func (b *backend) unsupportedReporter(log io.Writer) func(feature string) {
-	logged := map[string]bool{}
-	return func(feature string) {
-		if logged[feature] {
-			return
-		}
-		logged[feature] = true
-		fmt.Fprintln(log, "molly: not simulated:", feature)
-		if !slices.Contains(b.unsupported, feature) {
-			b.unsupported = append(b.unsupported, feature)
-		}
 	}
 }
 

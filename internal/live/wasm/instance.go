@@ -20,6 +20,8 @@ import (
 	filesystem "github.com/tetratelabs/wazero/experimental/sys"
 	"github.com/tetratelabs/wazero/experimental/sysfs"
 	"github.com/tetratelabs/wazero/sys"
+
+	"molly/internal/base/lazy"
 )
 
 // Never is the deadline of a machine without timers.
@@ -122,7 +124,7 @@ func (p *Program) instantiate(ctx context.Context, process Process) *instance {
 			_, err = module.ExportedFunction("_start").Call(ctx)
 			if in.fuel.Get() == 0 {
 				in.abort(fmt.Errorf("ran %d loop iterations without blocking: computation takes "+
-					"no virtual time, so a busy loop never ends", in.budget))
+					"no virtual time, so a busy loop never ends%s", in.budget, stackOf(err)))
 			}
 		}
 		if in.memory.err != nil {
@@ -137,6 +139,22 @@ func (p *Program) instantiate(ctx context.Context, process Process) *instance {
 	})
 	return in
 }
+
+// stackOf lists the functions in which a module has trapped, innermost first. Go unwinds this stack
+// to switch goroutines, so it ends with the function that has last been resumed.
+func stackOf(trap error) (text string) {
+	_, frames, _ := strings.Cut(fmt.Sprint(trap), "wasm stack trace:")
+	for line := range strings.Lines(frames) {
+		name, _, isFrame := strings.Cut(strings.TrimLeft(line, "\t."), "(")
+		if isFrame && strings.Contains(name, ".") { // the others are the entry points of the runtime
+			text += "\n  in " + pointerReceiver().ReplaceAllString(name, ".(*$1).")
+		}
+	}
+	return text
+}
+
+// pointerReceiver matches a receiver such as (*Mutex) as the linker spells it in a module.
+var pointerReceiver = lazy.Regexp(`\.__(\w+)_\.`)
 
 // abort makes the running instance trap at its next loop.
 func (in *instance) abort(err error) {

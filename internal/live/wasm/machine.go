@@ -87,6 +87,9 @@ func (m *Machine) Step(now time.Duration) []live.Output {
 	return m.outputs
 }
 
+// Aborted reports whether the machine has exceeded a limit of Molly, as opposed to breaking the protocol.
+func (m *Machine) Aborted() bool { return m.err != nil }
+
 // Close releases the instance. It is never due again.
 func (m *Machine) Close() {
 	m.stop()
