@@ -53,6 +53,8 @@ type Config struct {
 	Patience time.Duration `json:"patience,omitempty"`
 	// Idle is the duration of a run without planned operations.
 	Idle time.Duration `json:"idle,omitempty"`
+	// Serving is the number of nodes that must answer the final reads, because as many do without faults.
+	Serving int `json:"serving,omitempty"`
 	// Availability is the fraction of the operations that must succeed.
 	Availability float64 `json:"availability,omitempty"`
 

@@ -33,7 +33,7 @@ func (r *run) judge() {
 	audit := workload.Audit{
 		Workload: r.workload, Subject: subject{r}, Models: r.Models(), Settle: r.Settle,
 		Patience: r.Patience, Linger: r.Linger || r.Exact() && !r.Simulate,
-		Unsupported: r.unsupported,
+		Serving: r.Serving, Unsupported: r.unsupported,
 	}
 	var v workload.Verdict
 	if r.Idle > 0 { // the final reads need something to check
@@ -43,6 +43,7 @@ func (r *run) judge() {
 	if v.Stalled == "" {
 		v = audit.Run()
 	}
+	r.trace.Stats.Serving = v.Serving
 	switch stats, patience := &r.trace.Stats, max(r.Settle, r.Patience); {
 	case r.stopped():
 	case v.Anomaly != nil:
@@ -50,9 +51,12 @@ func (r *run) judge() {
 	case v.Undecided != nil:
 		r.trace.Gap = v.Undecided.Error()
 	case v.Silent != "":
+		problem := cmp.Or(r.finalErrors[v.Silent], "is stuck or has stopped reading its input")
+		if v.Serving < r.Serving {
+			problem += fmt.Sprintf("\nthe nodes that serve requests are down from %d to %d", r.Serving, v.Serving)
+		}
 		r.trace.Gap = r.blameAndKill(r.index[v.Silent], "completed no final %s within %v after the faults "+
-			"ended: it %s", r.workload.Final.F, patience,
-			cmp.Or(r.finalErrors[v.Silent], "is stuck or has stopped reading its input"))
+			"ended: it %s", r.workload.Final.F, patience, problem)
 	case v.Stalled != "" && stats.OK == 0:
 		r.trace.Gap = strings.TrimSpace("no operation succeeded\n" + stats.LastError)
 	case v.Stalled != "":
@@ -64,6 +68,9 @@ func (r *run) judge() {
 	default:
 		if answer := r.finalErrors[v.Refusing]; answer != "" {
 			v.Warning += ": it " + answer
+		}
+		if v.Warning != "" {
+			v.Warning += fmt.Sprintf(" (seed %d)", r.Seed)
 		}
 		stats.Warning, stats.Stable = v.Warning, r.stableLatencies()
 	}

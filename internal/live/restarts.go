@@ -29,9 +29,10 @@ func (r *run) exited(node int, status, remark string) {
 func (r *run) restarting(node int, reason string) {
 	stats := &r.trace.Stats
 	if stats.Restarts == nil {
-		stats.Restarts = map[string]int{}
+		stats.Restarts, stats.RestartSeeds = map[string]int{}, map[string]uint64{}
 	}
 	stats.Restarts[reason]++
+	stats.RestartSeeds[reason] = r.Seed
 	status, _, _ := strings.Cut(reason, ": ")
 	if !r.started || len(r.faults) > 0 || status == Success {
 		return

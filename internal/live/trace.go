@@ -114,10 +114,12 @@ type Stats struct {
 	Absent              int           // expected events that a replay gave up on
 	Duration            time.Duration // on the backend's clock
 
-	Applied    map[string]bool `json:",omitempty"` // by kind of injected fault: whether one had an effect
-	Restarts   map[string]int  `json:",omitempty"` // by Exit.Reason: the exits that a restart policy excused
-	SingleNode bool            `json:",omitempty"`
-	LacksCAS   bool            `json:",omitempty"` // the nodes answered that they do not support cas
+	Applied      map[string]bool   `json:",omitempty"` // by kind of injected fault: whether one had an effect
+	Restarts     map[string]int    `json:",omitempty"` // by Exit.Reason: the exits that a restart policy excused
+	RestartSeeds map[string]uint64 `json:",omitempty"` // by Exit.Reason: the seed of the first run with one
+	Serving      int               `json:"-"`          // in one run: the nodes that have completed a final read
+	SingleNode   bool              `json:",omitempty"`
+	LacksCAS     bool              `json:",omitempty"` // the nodes answered that they do not support cas
 
 	Unchecked  bool            `json:",omitempty"` // the workload has no checker
 	Coverage   *node.Coverage  `json:",omitempty"` // of the assertions and conditions in a simulation
@@ -143,9 +145,12 @@ func (s *Stats) Add(run Stats) {
 		s.Succeeded, s.Served = map[string]bool{}, map[string]bool{}
 	}
 	if s.Applied == nil {
-		s.Applied, s.Restarts = map[string]bool{}, map[string]int{}
+		s.Applied, s.Restarts, s.RestartSeeds = map[string]bool{}, map[string]int{}, map[string]uint64{}
 	}
 	for reason, count := range run.Restarts {
+		if seed, known := run.RestartSeeds[reason]; known && s.Restarts[reason] == 0 {
+			s.RestartSeeds[reason] = seed
+		}
 		s.Restarts[reason] += count
 	}
 	s.SingleNode = s.SingleNode || run.SingleNode

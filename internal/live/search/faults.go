@@ -58,7 +58,11 @@ func RestartNotes(s live.Stats) (notes []string) {
 	reasons := slices.Sorted(maps.Keys(s.Restarts))
 	slices.SortStableFunc(reasons, func(a, b string) int { return s.Restarts[b] - s.Restarts[a] })
 	for _, reason := range reasons[:min(len(reasons), listed)] {
-		notes = append(notes, fmt.Sprintf("warning: %s after %s", numeral.Count(s.Restarts[reason], "restart"), reason))
+		note := fmt.Sprintf("warning: %s after %s", numeral.Count(s.Restarts[reason], "restart"), reason)
+		if seed, known := s.RestartSeeds[reason]; known {
+			note += fmt.Sprintf(" (seed %d)", seed)
+		}
+		notes = append(notes, note)
 	}
 	if len(reasons) > listed {
 		notes = append(notes, "warning: restarts for "+numeral.Count(len(reasons)-listed, "other reason"))

@@ -9,9 +9,11 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"molly/history"
 	"molly/internal/live"
+	"molly/internal/live/workload"
 )
 
 // Engine runs one system under test.
@@ -95,6 +97,9 @@ func (r *Result) Merge(next *Result, o Options) (ended bool) {
 }
 
 func (e *Engine) random(ctx context.Context, c live.Config, o Options, r *Result) error {
+	if c.Simulate && c.Nodes > 1 && len(o.Plan.Faults) > 0 {
+		c.Serving = e.countServing(ctx, c)
+	}
 	firstSeed := c.Seed - uint64(r.Runs)
 	config := func(run int) live.Config {
 		c := c
@@ -125,6 +130,21 @@ func (e *Engine) random(ctx context.Context, c live.Config, o Options, r *Result
 		}
 	}
 	return nil
+}
+
+// countServing returns how many nodes answer the read of one key without faults. As many must answer
+// after faults. They need not be the same nodes, because followers may refuse all clients.
+func (e *Engine) countServing(ctx context.Context, c live.Config) int {
+	if workload.Find(c.Workload).Converges || c.Workload == workload.Custom && c.Idle > 0 {
+		return 0 // all nodes must answer anyway, or there is no client
+	}
+	e.say("run without faults")
+	c.Seed, c.Idle, c.Serving = 0, time.Millisecond, c.Nodes // the same in every shard
+	t, err := live.Run(ctx, e.Open, c, nil, nil)
+	if err != nil {
+		return 0 // the first run of the search reports it
+	}
+	return t.Stats.Serving
 }
 
 type runner func(live.Config) (*live.Trace, error)
@@ -162,6 +182,8 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner,
 	r.Stats.Add(t.Stats)
 	if t.Violation != nil {
 		r.Failures = append(r.Failures, e.learnOrder(ctx, t))
+	} else if t.Gap != "" && c.Simulate {
+		r.Gap = fmt.Sprintf("%s\nFound with seed %d.", t.Gap, c.Seed)
 	} else {
 		r.Gap = t.Gap
 	}

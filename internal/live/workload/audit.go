@@ -52,6 +52,8 @@ type Audit struct {
 	// Linger reads again after Settle even if the first reads pass, because a late retry or an
 	// expiry can still corrupt the state.
 	Linger bool
+	// Serving is the number of nodes that must complete a final read. The others may refuse.
+	Serving int
 	// Unsupported, if set, reports the optional functions that the system is known to lack.
 	Unsupported func(f string) bool
 }
@@ -66,6 +68,7 @@ type Verdict struct {
 	Late     bool // earlier final reads had passed, or had only lagged
 	Warning  string
 	Refusing string // the node that Warning is about, if it refused every final read
+	Serving  int    // the nodes that have completed a final read
 }
 
 func (v Verdict) passed() bool {
@@ -173,6 +176,9 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		v = Verdict{}
 		settled, last := began >= converged, began >= deadline
 		h := History{Ops: a.Operations(), Final: v.collect(nodes, readings), Nodes: len(nodes), Models: a.Models}
+		if v.passed() && v.Serving < a.Serving {
+			v.Silent = v.Refusing
+		}
 		for _, node := range slices.Backward(silent) {
 			// In the end, other nodes may stand in for one that is slow but not stuck.
 			if !last || a.Workload.Converges || !answered[node] {
@@ -231,7 +237,9 @@ func countDone(readings [][]reading) (done int) {
 func (v *Verdict) collect(nodes []string, readings [][]reading) (results []history.Operation) {
 	succeeded := func(r reading) bool { return r.ok }
 	for n, node := range nodes {
-		if !slices.ContainsFunc(readings[n], succeeded) {
+		if slices.ContainsFunc(readings[n], succeeded) {
+			v.Serving++
+		} else {
 			v.Warning, v.Refusing = node+" refused every final "+readings[n][0].op.F, node
 		}
 		for i, r := range readings[n] {
