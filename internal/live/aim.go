@@ -24,11 +24,16 @@ var diskOperations = map[string][]string{
 	"metadata": {DiskCreate, DiskTruncate, DiskRename, DiskRemove},
 }
 
+// aimAtReply is the class of an Aim that waits until a client has the reply to an update while most
+// targets of the fault have unsynced changes. Their syncs are slow meanwhile, so that a message that
+// was sent ahead of its sync has the time to take effect.
+const aimAtReply = "reply"
+
 // Aim delays a kill or a power failure until a server of its Node is about to change the disk.
 // A fault at a random time would almost never fall between two operations. The fault begins in any
 // case when half of its time has passed.
 type Aim struct {
-	// Class is the class of operations to wait for, or "" for all.
+	// Class is the class of operations to wait for, "" for all, or aimAtReply.
 	Class string `json:"class,omitempty"`
 	// Skip is the number of operations, from the first of that class on, that still take effect.
 	Skip int `json:"skip,omitempty"`
@@ -43,8 +48,9 @@ func (a *Aim) validate(in Input, c Config) error {
 	if !c.Simulate || !in.Restarts() {
 		return errors.New("only a kill or a power failure in the simulator can be aimed")
 	}
-	if a.Skip < 0 || a.Class != "" && diskOperations[a.Class] == nil {
-		return errors.New("invalid aim: expected the class write, sync or metadata, and a skip that is not negative")
+	if a.Skip < 0 || a.Class != "" && a.Class != aimAtReply && diskOperations[a.Class] == nil {
+		return errors.New("invalid aim: expected the class write, sync, metadata or reply, " +
+			"and a skip that is not negative")
 	}
 	return nil
 }
@@ -59,7 +65,7 @@ type ambush struct {
 func (r *run) aim(in *Input) {
 	a := &ambush{in, *in.Aim}
 	r.ambushes = append(r.ambushes, a)
-	r.backend.(Simulator).WatchDisk(in.Node, true)
+	r.watchDisks(a)
 	r.timers.At(r.origin+(in.At+in.Until)/2, func() {
 		if r.disarm(a) {
 			r.beginFault(in)
@@ -69,14 +75,40 @@ func (r *run) aim(in *Input) {
 
 // disarm reports whether the ambush was still waiting.
 func (r *run) disarm(a *ambush) bool {
-	i, node := slices.Index(r.ambushes, a), a.fault.Node
+	i := slices.Index(r.ambushes, a)
 	if i < 0 {
 		return false
 	}
 	r.ambushes = slices.Delete(r.ambushes, i, i+1)
-	watched := slices.ContainsFunc(r.ambushes, func(other *ambush) bool { return other.fault.Node == node })
-	r.backend.(Simulator).WatchDisk(node, watched)
+	r.watchDisks(a)
 	return true
+}
+
+// watchDisks informs the simulator that an ambush has been added or removed.
+func (r *run) watchDisks(changed *ambush) {
+	for _, node := range changed.fault.Targets(r.Config) {
+		var watched, slowed bool
+		for _, a := range r.ambushes {
+			watched = watched || a.Class != aimAtReply && a.fault.Node == node
+			slowed = slowed || a.Class == aimAtReply && slices.Contains(a.fault.Targets(r.Config), node)
+		}
+		r.backend.(Simulator).WatchDisk(node, watched, slowed)
+	}
+}
+
+// afterUpdate begins the faults that wait for the reply to an update.
+func (r *run) afterUpdate() {
+	for _, a := range slices.Clone(r.ambushes) {
+		if a.Class != aimAtReply {
+			continue
+		}
+		targets := a.fault.Targets(r.Config)
+		synced := slices.DeleteFunc(slices.Clone(targets), r.backend.(Simulator).Unsynced)
+		if 2*len(synced) < len(targets) {
+			r.disarm(a)
+			r.after(time.Nanosecond, func() { r.beginFault(a.fault) })
+		}
+	}
 }
 
 // beforeDisk begins the faults that wait for an operation which a node has started.

@@ -58,8 +58,10 @@ type Simulator interface {
 	Boot(t *Trace, record func(Event) int) error
 	// Inject applies the beginning or end of a fault, before any Kill, Pause or Start for it.
 	Inject(f *Input, begins bool, active []*Input)
-	// WatchDisk turns the DiskAccess outputs of a node on or off.
-	WatchDisk(node int, on bool)
+	// WatchDisk turns the DiskAccess outputs of a node on or off, and sets whether its syncs are slowed.
+	WatchDisk(node int, on, slowed bool)
+	// Unsynced reports whether a node has unsynced changes from the time since its syncs were slowed.
+	Unsynced(node int) bool
 	// Finish completes the statistics of the trace. It clears Stats.Applied for faults without effect.
 	Finish()
 }

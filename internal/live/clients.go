@@ -67,6 +67,9 @@ func (r *run) dispatch(c *client) {
 			case history.OK:
 				stats.OK++
 				stats.Latencies = append(stats.Latencies, r.now()-begin)
+				if op.F != history.Read {
+					r.afterUpdate()
+				}
 			case history.Fail:
 				stats.Failed++
 			default:

@@ -100,6 +100,9 @@ func (p Plan) addFaults(inputs []Input, kinds []string, c Config, r *rand.Rand) 
 		if in.Aim != nil && r.IntN(5) == 0 { // a second crash, during recovery
 			recovering, until = in.Node, in.At-time.Microsecond
 		}
+		if in.Aim == nil && in.CutsPower() && p.Rate > 0 {
+			in.Aim = &Aim{Class: aimAtReply}
+		}
 		inputs = append(inputs, in)
 	}
 	return inputs

@@ -49,7 +49,9 @@ type host struct {
 	offset     time.Duration // of the wall clock, without faults
 	skew       time.Duration
 	slow       bool
-	watched    bool          // a fault waits for a disk operation
+	watched    bool // a fault waits for a disk operation
+	slowed     bool // a fault waits for a reply that overtakes a sync
+	slowedAt   disk.Mark
 	refused    time.Duration // when the disk was last full
 }
 
@@ -139,7 +141,19 @@ func (b *backend) Inject(f *live.Input, begins bool, active []*live.Input) {
 }
 
 // WatchDisk implements live.Simulator.
-func (b *backend) WatchDisk(node int, on bool) { b.hosts[node].watched = on }
+func (b *backend) WatchDisk(node int, on, slowed bool) {
+	h := b.hosts[node]
+	if !h.slowed {
+		h.slowedAt = h.disk.Mark()
+	}
+	h.watched, h.slowed = on, slowed
+}
+
+// Unsynced implements live.Simulator.
+func (b *backend) Unsynced(node int) bool {
+	h := b.hosts[node]
+	return h.disk.UnsyncedSince(h.slowedAt)
+}
 
 func (b *backend) note(h *host, text string) {
 	b.record(live.Event{Kind: live.Note, Node: b.config.Name(h.index), Text: text})

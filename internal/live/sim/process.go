@@ -54,6 +54,8 @@ func (p *process) syncDelay() time.Duration {
 	if p.host.slow && p.role == server {
 		least = 200 * time.Millisecond
 		p.backend.net.Felt[live.SlowDisk] = true
+	} else if p.host.slowed && p.role == server {
+		least = 10 * time.Millisecond
 	}
 	return least + time.Duration(p.backend.random(p.host.index).Int64N(int64(4*least)))
 }

@@ -28,6 +28,7 @@ var (
 	bind       = flag.String("raft", "", "address on which Raft listens")
 	staleReads = flag.Bool("stale-reads", false, "bug: answer reads from the local state")
 	noSync     = flag.Bool("no-fsync", false, "bug: do not sync the log")
+	sendFirst  = flag.Bool("send-first", false, "bug: let Raft send its messages before their entries are in the log")
 )
 
 func main() {
@@ -54,6 +55,9 @@ func main() {
 		must(0, errors.Join(first.file.Close(), os.Rename(name+".new", name)))
 	}
 	wal := must(openWAL(name, !*noSync))
+	if *sendFirst {
+		wal.writeInBackground()
+	}
 	node := must(raft.NewRaft(config, state, wal, wal, snapshots, transport))
 	go publishRole(node)
 	go func() { log.Fatal(http.ListenAndServe(string(self.ID), &api{node, state})) }()

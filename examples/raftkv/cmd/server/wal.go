@@ -18,6 +18,8 @@ type wal struct {
 	mu   sync.Mutex
 	file *os.File
 	sync bool
+
+	queue chan record // with -send-first: the records that are yet to be written
 }
 
 // A record is a line of the file.
@@ -56,10 +58,29 @@ func openWAL(name string, sync bool) (*wal, error) {
 	return w, file.Sync()
 }
 
-// append exits if the disk fails, because the end of the file is then unknown.
+// writeInBackground makes append return at once. Each record is still written and synced, in order.
+func (w *wal) writeInBackground() {
+	w.queue = make(chan record, 64)
+	go func() {
+		for r := range w.queue {
+			w.write(r)
+		}
+	}()
+}
+
 func (w *wal) append(r record) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	if w.queue != nil {
+		w.queue <- r
+	} else {
+		w.write(r)
+	}
+	return w.apply(r)
+}
+
+// write exits if the disk fails, because the end of the file is then unknown.
+func (w *wal) write(r record) {
 	err := json.NewEncoder(w.file).Encode(r)
 	if err == nil && w.sync {
 		err = w.file.Sync()
@@ -67,7 +88,6 @@ func (w *wal) append(r record) error {
 	if err != nil {
 		log.Fatal(err)
 	}
-	return w.apply(r)
 }
 
 func (w *wal) apply(r record) error {

@@ -6,6 +6,15 @@ import "slices"
 // those that other threads make while it runs.
 func (d *Disk) Mark() Mark { return d.sequence }
 
+// UnsyncedSince reports whether a change after a mark is not yet durable.
+func (d *Disk) UnsyncedSince(mark Mark) bool {
+	found := len(d.relinks) > 0 && d.relinks[len(d.relinks)-1].sequence > mark
+	d.walk(d.root, "/", map[*Inode]bool{}, func(_ string, n *Inode) {
+		found = found || len(n.writes) > 0 && n.writes[len(n.writes)-1].sequence > mark
+	})
+	return found
+}
+
 // A Scope is the metadata that a sync covers.
 type Scope int
 
