@@ -91,8 +91,8 @@ func ParseBool(text string) (value, ok bool) {
 func keysOf(t reflect.Type) map[string]reflect.StructField {
 	keys := map[string]reflect.StructField{}
 	for field := range t.Fields() {
-		if field.Tag.Get("yaml") != "-" {
-			keys[strings.ToLower(field.Name)] = field
+		if key := field.Tag.Get("yaml"); key != "-" {
+			keys[cmp.Or(key, strings.ToLower(field.Name))] = field
 		}
 	}
 	return keys
@@ -104,6 +104,7 @@ type checker struct {
 	templates []templateAt
 	// visited stops cyclic aliases, which decoding then reports.
 	visited map[visit]bool
+	ports   map[Port]bool // seen so far
 }
 
 type visit struct {
@@ -120,7 +121,7 @@ type templateAt struct {
 // check reports the first place where a node cannot be decoded as a type. name is its key.
 func (c *checker) check(n *yaml.Node, t reflect.Type, name string, tag reflect.StructTag) error {
 	n = cmp.Or(n.Alias, n)
-	if c.visited[visit{n, t, tag}] {
+	if c.visited[visit{n, t, tag}] && t != reflect.TypeFor[Port]() && t != reflect.TypeFor[[]Port]() {
 		return nil
 	}
 	c.visited[visit{n, t, tag}] = true
@@ -135,7 +136,12 @@ func (c *checker) check(n *yaml.Node, t reflect.Type, name string, tag reflect.S
 		}
 	case t.Kind() == reflect.Struct || t.Kind() == reflect.Map:
 		return c.checkMapping(n, t, name, tag)
+	case t == reflect.TypeFor[[]Port]() && n.Kind != yaml.SequenceNode:
+		return errorAt(n, "%s must list one port for each member, such as [9000, 9001, 9002]", name)
 	case t.Kind() == reflect.Slice && n.Kind != yaml.SequenceNode:
+		if name == "ports" && n.Kind == yaml.MappingNode {
+			return errorAt(n, "ports must be a list of names; their numbers belong under fixed-ports")
+		}
 		return errorAt(n, `%s must be a list: write [a, b], or start each entry with "- "`, name)
 	case t.Kind() == reflect.Slice:
 		for _, entry := range n.Content {
@@ -160,6 +166,8 @@ func (c *checker) checkScalar(n *yaml.Node, t reflect.Type, name string, tag ref
 		return errorAt(n, "%s must be yes, no, true or false", name)
 	case t.Kind() == reflect.Bool:
 		n.Tag, n.Value, n.Style = "!!bool", strconv.FormatBool(truth), 0
+	case t == reflect.TypeFor[Port]():
+		return c.checkPort(n, name)
 	case t.Kind() == reflect.Int && n.Decode(new(int)) != nil:
 		return errorAt(n, "%s must be a whole number", name)
 	case n.Kind == yaml.MappingNode:
@@ -175,6 +183,19 @@ func (c *checker) checkScalar(n *yaml.Node, t reflect.Type, name string, tag ref
 	case tag.Get("template") != "":
 		c.templates = append(c.templates, templateAt{n, tag.Get("template")})
 	}
+	return nil
+}
+
+func (c *checker) checkPort(n *yaml.Node, name string) error {
+	var port Port
+	if n.Decode(&port) != nil || port < 1 || port > 65535 {
+		return errorAt(n, "%s must be a port number from 1 to 65535", name)
+	}
+	if c.ports[port] {
+		return errorAt(n, "port %d is listed twice\nhint: in the simulator, members can share a port that is "+
+			"not listed, each at its own {{.Host}}", port)
+	}
+	c.ports[port] = true
 	return nil
 }
 

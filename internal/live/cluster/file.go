@@ -12,6 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"molly/internal/base/numeral"
 	"molly/internal/base/textfile"
 )
 
@@ -24,6 +25,8 @@ type File struct {
 	Simulation map[string]Option
 	Build      Build
 	Ports      []string
+	// FixedPorts has the number of a port on each member, by its name. Load adds the names to Ports.
+	FixedPorts map[string][]Port `yaml:"fixed-ports"`
 	// Env applies to every command except the checker.
 	Env Env `template:"member"`
 	// Servers run on every node. Each starts when the previous one is ready everywhere.
@@ -44,6 +47,28 @@ type File struct {
 
 	// Dir is the directory of the file, in which its commands run.
 	Dir string `yaml:"-"`
+}
+
+// Port is the number of a port. Each occurs once in a file.
+type Port int
+
+// FixedPort returns the number that the file gives to a port of a member, or 0.
+func (f *File) FixedPort(name string, member int) int {
+	if list := f.FixedPorts[name]; member < len(list) {
+		return int(list[member])
+	}
+	return 0
+}
+
+// CheckNodes returns an error unless the fixed ports suffice for a number of members.
+func (f *File) CheckNodes(nodes int) error {
+	for _, name := range slices.Sorted(maps.Keys(f.FixedPorts)) {
+		if count := len(f.FixedPorts[name]); count < nodes {
+			return fmt.Errorf("fixed-ports: %s has %s for %s: list one for each, or lower --nodes",
+				name, numeral.Count(count, "port"), numeral.Count(nodes, "member"))
+		}
+	}
+	return nil
 }
 
 // version is the latest version of the file format.
@@ -140,12 +165,17 @@ func (f *File) decode(text []byte) error {
 		return fmt.Errorf("unsupported version %d of cluster files: this release reads version %d",
 			*header.Version, version)
 	}
-	c := checker{visited: map[visit]bool{}}
+	c := checker{visited: map[visit]bool{}, ports: map[Port]bool{}}
 	if err := c.check(root, reflect.TypeFor[File](), "the cluster file", ""); err != nil {
 		return err
 	}
 	if err := root.Decode(f); err != nil {
 		return syntaxError(err, nil)
+	}
+	for _, name := range slices.Sorted(maps.Keys(f.FixedPorts)) {
+		if !slices.Contains(f.Ports, name) {
+			f.Ports = append(f.Ports, name)
+		}
 	}
 	if err := f.checkTemplates(c.templates); err != nil {
 		return err

@@ -88,6 +88,9 @@ func newEngine(
 		if err != nil {
 			return nil, nil, err
 		}
+		if err := file.CheckNodes(c.Nodes); err != nil {
+			return nil, nil, fmt.Errorf("%s: %w", c.Cluster, err)
+		}
 		e.Open, e.Jobs = (&tcp.Cluster{File: file}).Open, jobs
 		if c.Simulate {
 			simulator, err := sim.Load(ctx, file, c, out.showProgress)

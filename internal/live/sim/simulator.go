@@ -44,13 +44,24 @@ func newSimulator(file *cluster.File, c live.Config) *Simulator {
 	for i := range s.members {
 		ports := map[string]int{}
 		for j, name := range file.Ports {
-			ports[name] = firstPort + i*portsPerMember + j
+			ports[name] = cmp.Or(file.FixedPort(name, i), avoidFixed(file, firstPort+i*portsPerMember+j))
 		}
 		s.members[i] = &cluster.Member{
 			Index: i, Args: c.Args, Host: c.Name(i), Dir: dataDir, Port: ports, Proxy: ports, All: s.members,
 		}
 	}
 	return s
+}
+
+// avoidFixed moves a port beyond those of all members if the file has fixed it.
+func avoidFixed(file *cluster.File, port int) int {
+	const maxMembers = 200
+	for _, fixed := range file.FixedPorts {
+		if slices.Contains(fixed, cluster.Port(port)) {
+			return avoidFixed(file, port+maxMembers*portsPerMember)
+		}
+	}
+	return port
 }
 
 // Standalone returns the simulator for a Maelstrom program.

@@ -2,6 +2,7 @@
 package tcp
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -113,8 +114,10 @@ func (b *backend) allocate(c live.Config) error {
 				return err
 			}
 			defer reserved.Close() // only after all ports are chosen
-			m.Port[name] = reserved.Addr().(*net.TCPAddr).Port
-			if m.Proxy[name], err = b.network.listen(i, reserved.Addr().String()); err != nil {
+			address := *reserved.Addr().(*net.TCPAddr)
+			address.Port = cmp.Or(b.file.FixedPort(name, i), address.Port)
+			m.Port[name] = address.Port
+			if m.Proxy[name], err = b.network.listen(i, address.String()); err != nil {
 				return err
 			}
 		}

@@ -167,7 +167,7 @@ func (s *socket) bind(a Address) int64 {
 		return errNoAddress
 	}
 	port := a.port()
-	for i := 0; a.port() == 0 && i < ephemeralPorts && (i == 0 || h.bound[binding{s.udp, port}] != nil); i++ {
+	for i := 0; a.port() == 0 && i < ephemeralPorts && (i == 0 || s.isTaken(port)); i++ {
 		h.lastPort++
 		port = firstEphemeral + h.lastPort%ephemeralPorts
 	}
@@ -180,6 +180,12 @@ func (s *socket) bind(a Address) int64 {
 	}
 	s.local, h.bound[key] = a.withPort(port), append(h.bound[key], s)
 	return 0
+}
+
+// isTaken reports whether a port is in use on the socket's host, or belongs to the cluster file.
+func (s *socket) isTaken(port int) bool {
+	_, declared := s.net.Ports[port]
+	return declared || s.host.bound[binding{s.udp, port}] != nil
 }
 
 // conflicts reports whether two sockets cannot have the same port.

@@ -33,7 +33,8 @@ func (s *socket) sendDatagram(to Address, data []byte) int64 {
 		s.reached = map[*host]bool{}
 	}
 	d, p := datagram{s.source(to, target), slices.Clone(data)}, path{s.host, target, to.port(), s.external}
-	if to.port() >= firstEphemeral {
+	_, declared := n.Ports[to.port()]
+	if to.port() >= firstEphemeral && !declared {
 		p.port = s.local.port() // a reply
 	}
 	if receiver := n.receiver(target, true, to); receiver != nil && receiver.external {
