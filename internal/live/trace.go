@@ -28,6 +28,17 @@ type Trace struct {
 	Repeatable bool `json:"-"`
 }
 
+// Occurred returns the IDs of the inputs that began before the run ended.
+func (t *Trace) Occurred() map[int]bool {
+	ids := map[int]bool{}
+	for _, e := range t.Events {
+		if e.Kind == Invoke || e.Kind == Begin {
+			ids[e.Input] = true
+		}
+	}
+	return ids
+}
+
 // Violation is a failure of the system under test.
 type Violation struct {
 	Kind      string   `json:"kind"`

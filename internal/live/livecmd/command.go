@@ -179,7 +179,7 @@ func run(t *cli.Tool, f *flags) error {
 	if r.search.Runs == 0 && ctx.Err() == nil {
 		return r.err
 	}
-	r.groups, r.store = o.groups(), o.soFar.store
+	r.groups, r.undecided, r.store = o.groups(), o.soFar.undecided, o.soFar.store
 	return cmp.Or(f.finishShard(r), f.output.write(t, r), o.err, r.outcome())
 }
 

@@ -109,6 +109,12 @@ func (o *observer) fail(flag string, err error) {
 func (o *observer) record(t *live.Trace) {
 	o.soFar.search.Runs++
 	o.soFar.search.Stats.Add(t.Stats)
+	if t.Violation == nil && t.Gap != "" && t.Config.Simulate {
+		o.soFar.undecided = &group{Failure: search.Unminimized(t)}
+		if o.save != "" {
+			o.fail("--save", o.soFar.undecided.save(unusedName(o.save, "inconclusive")))
+		}
+	}
 	if t.Violation == nil {
 		return
 	}

@@ -19,12 +19,13 @@ import (
 
 // report is the result of live or minimize.
 type report struct {
-	config   live.Config
-	strategy string
-	search   *search.Result // nil for minimize
-	groups   []*group
-	store    string // the directory of the last run
-	err      error  // why the work stopped early
+	config    live.Config
+	strategy  string
+	search    *search.Result // nil for minimize
+	groups    []*group
+	undecided *group // the simulated run that has made the search inconclusive, or nil
+	store     string // the directory of the last run
+	err       error  // why the work stopped early
 }
 
 // A group is a failure with the runs that led to an equal one.

@@ -59,6 +59,10 @@ func printReport(t *cli.Tool, r *report) {
 	case r.search == nil || r.err != nil:
 	case doc.Reason != "":
 		t.Printf("Inconclusive: %s\n", doc.Reason)
+		if g := r.undecided; g != nil {
+			printList(t, view.Excerpt(g.Trace))
+			printReplayHint(t, g)
+		}
 	case len(r.groups) > 0:
 	case r.search.Exhausted:
 		t.Printf("No violation found, and the observed lineage suggests no further faults. " +
@@ -70,29 +74,38 @@ func printReport(t *cli.Tool, r *report) {
 	}
 }
 
+func printList(t *cli.Tool, lines []string) {
+	for _, line := range lines {
+		t.Printf("  %s\n", line)
+	}
+}
+
+// printLast prints a heading and the end of a list, which is nearest to the failure.
+func printLast(t *cli.Tool, heading string, lines []string) {
+	const limit = 10
+	if len(lines) == 0 {
+		return
+	}
+	t.Printf("%s:\n", heading)
+	if len(lines) > limit {
+		t.Printf("  … %d earlier\n", len(lines)-limit)
+	}
+	printList(t, lines[max(0, len(lines)-limit):])
+}
+
+func printReplayHint(t *cli.Tool, g *group) {
+	if g.file != "" {
+		t.Printf("Replay it with: %s replay %s\n", t.Name, shell.Quote(g.file))
+	} else if g.Violation == nil {
+		t.Printf("To keep its trace, add --seed %d --runs 1 --save DIR.\n", g.Config.Seed)
+	}
+}
+
 func printFailure(t *cli.Tool, g *group) {
-	const maxInputs, maxWitnesses = 20, 10
-	list := func(lines []string, limit int) {
-		for _, line := range lines[:min(len(lines), limit)] {
-			t.Printf("  %s\n", line)
-		}
-		if len(lines) > limit {
-			t.Printf("  … and %d more\n", len(lines)-limit)
-		}
-	}
 	t.Printf("%s: %s\n", g.Violation.Kind, g.Violation.Text)
-	inputs, witnesses := view.Inputs(g.Trace), view.Witnesses(g.Trace)
-	if len(inputs) <= maxInputs || len(witnesses) == 0 {
-		list(inputs, maxInputs)
-	}
-	if effects := view.Effects(g.Trace); len(effects) > 0 {
-		t.Printf("Effects on the disks:\n")
-		list(effects, maxWitnesses)
-	}
-	if len(witnesses) > 0 {
-		t.Printf("Witnesses:\n")
-		list(witnesses, maxWitnesses)
-	}
+	printList(t, view.Excerpt(g.Trace))
+	printLast(t, "Effects on the disks", view.Effects(g.Trace))
+	printLast(t, "Witnesses", view.Witnesses(g.Trace))
 	if g.Violation.Kind == live.NoProgress {
 		t.Printf("If the system may take longer to recover, raise --settle.\n")
 	}
@@ -101,13 +114,13 @@ func printFailure(t *cli.Tool, g *group) {
 	case g.Minimality == search.NotReplayable:
 		t.Printf("\nNot replayable: the program has changed, or the failure depends on threads, timers or\n" +
 			"random numbers inside a node. Try more --replays, --log-event or a WebAssembly build.")
-	case g.Minimality != search.NotMinimized || len(inputs) < g.Original:
+	case g.Minimality != search.NotMinimized || len(g.Inputs) < g.Original:
 		quality := string(g.Minimality)
 		if g.Minimality == search.NotMinimized {
 			quality = "not known to be minimal"
 		}
 		t.Printf(" Reduced from %s to %d in %s (%s).", numeral.Count(g.Original, "input"),
-			len(inputs), numeral.Count(g.Runs, "run"), quality)
+			len(g.Inputs), numeral.Count(g.Runs, "run"), quality)
 	}
 	if g.Rates == nil {
 		t.Printf("\nThe reproduction rate was not measured.\n")
@@ -117,7 +130,5 @@ func printFailure(t *cli.Tool, g *group) {
 	if g.stored != "" && g.Rates == nil {
 		t.Printf("Minimize it with: %s minimize %s\n", t.Name, shell.Quote(g.stored))
 	}
-	if g.file != "" {
-		t.Printf("Replay it with: %s replay %s\n", t.Name, shell.Quote(g.file))
-	}
+	printReplayHint(t, g)
 }

@@ -182,23 +182,47 @@ type reducer struct {
 	err     error
 }
 
+// reduce removes faults before operations. They are fewer and explain more, so an interrupted
+// reduction is already useful.
 func (r *reducer) reduce(rate live.Rate) {
 	r.rate, r.passed = rate, map[string]bool{}
 	// The checker's witnesses are often all the operations that matter.
-	r.fails(r.keep(func(_ int, in live.Input) bool {
-		return in.Op == nil || slices.Contains(r.best.Violation.Inputs, in.ID)
-	}))
-	inputs := r.best.Inputs
-	reduce.Narrow(len(inputs), func(indices []int) bool {
-		var subset []live.Input
-		for _, i := range indices {
-			subset = append(subset, inputs[i])
-		}
-		return r.fails(subset)
-	})
+	witnesses := func(_ int, in live.Input) bool {
+		return isFault(in) || slices.Contains(r.best.Violation.Inputs, in.ID)
+	}
+	r.fails(r.keep(witnesses))
+	occurred := r.best.Occurred()
+	r.fails(r.keep(func(_ int, in live.Input) bool { return occurred[in.ID] }))
+	r.narrow(isFault)
+	r.removeSingly(isFault)
+	r.fails(r.keep(witnesses))
+	r.narrow(isOperation)
 	for size := 0; size != len(r.best.Inputs); {
 		size = len(r.best.Inputs)
-		for _, removed := range r.best.Inputs {
+		r.removeSingly(isFault)
+		r.removeSingly(isOperation)
+	}
+}
+
+func isFault(in live.Input) bool     { return in.Op == nil }
+func isOperation(in live.Input) bool { return in.Op != nil }
+
+// narrow applies delta debugging to one class of inputs, and keeps the others.
+func (r *reducer) narrow(class func(live.Input) bool) {
+	members := r.keep(func(_ int, in live.Input) bool { return class(in) })
+	reduce.Narrow(len(members), func(indices []int) bool {
+		kept := map[int]bool{}
+		for _, i := range indices {
+			kept[members[i].ID] = true
+		}
+		return r.fails(r.keep(func(_ int, in live.Input) bool { return kept[in.ID] || !class(in) }))
+	})
+}
+
+// removeSingly tries the best trace without each input of a class.
+func (r *reducer) removeSingly(class func(live.Input) bool) {
+	for _, removed := range r.best.Inputs {
+		if class(removed) {
 			r.fails(r.keep(func(_ int, in live.Input) bool { return in.ID != removed.ID }))
 		}
 	}

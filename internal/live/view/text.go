@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"molly/history"
+	"molly/internal/base/numeral"
 	"molly/internal/live"
 )
 
@@ -47,6 +48,46 @@ func recovery(in *live.Input, c live.Config) string {
 
 // Inputs describes each input, with its result and the time at which it occurred.
 func Inputs(t *live.Trace) []string {
+	_, lines := timeline(t)
+	return lines
+}
+
+// Excerpt is Inputs for a report. Of a long run, it has all faults but only the last operations.
+func Excerpt(t *live.Trace) (excerpt []string) {
+	const maxInputs, lastInputs = 20, 10
+	inputs, lines := timeline(t)
+	if len(lines) <= maxInputs {
+		return lines
+	}
+	occurred, remaining, omitted := t.Occurred(), 0, 0
+	for _, in := range inputs {
+		if occurred[in.ID] {
+			remaining++
+		}
+	}
+	unused := len(inputs) - remaining
+	for i, in := range inputs {
+		if !occurred[in.ID] {
+			continue
+		}
+		remaining--
+		if in.Op != nil && remaining >= lastInputs {
+			omitted++
+			continue
+		}
+		if omitted > 0 {
+			excerpt = append(excerpt, "… "+numeral.Count(omitted, "operation"))
+		}
+		excerpt, omitted = append(excerpt, lines[i]), 0
+	}
+	if unused > 0 {
+		excerpt = append(excerpt, "… and "+numeral.Count(unused, "input")+" that did not occur")
+	}
+	return excerpt
+}
+
+// timeline returns the inputs in the order of their actual times, and their descriptions.
+func timeline(t *live.Trace) ([]live.Input, []string) {
 	inputs := slices.Clone(t.Inputs)
 	byID, results := live.ByID(inputs), map[int]string{}
 	for _, e := range t.Events {
@@ -72,7 +113,7 @@ func Inputs(t *live.Trace) []string {
 		}
 		lines[i] = seconds(in.At) + "  " + text
 	}
-	return lines
+	return inputs, lines
 }
 
 // Effects describes what the faults did to the disks.
