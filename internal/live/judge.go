@@ -47,6 +47,9 @@ func (r *run) judge() {
 	switch stats, patience := &r.trace.Stats, max(r.Settle, r.Patience); {
 	case r.stopped():
 	case v.Anomaly != nil:
+		if r.Revision > 0 {
+			r.diagnose(audit, v.Anomaly)
+		}
 		r.report(v.Anomaly, v.Late)
 	case v.Undecided != nil:
 		r.trace.Gap = v.Undecided.Error()
@@ -78,6 +81,14 @@ func (r *run) judge() {
 	if r.Simulate && r.trace.Stats.Faults > 0 && r.trace.Gap != "" && v.Silent+v.Stalled != "" {
 		r.trace.Violation, r.trace.Gap = &Violation{Kind: NoProgress, Text: r.trace.Gap}, ""
 	}
+}
+
+// diagnose adds its diagnosis to an anomaly. No later problem replaces the anomaly.
+func (r *run) diagnose(audit workload.Audit, a *check.Anomaly) {
+	if diagnosis := audit.Diagnose(a); diagnosis != "" {
+		a.Text += "\n" + diagnosis
+	}
+	r.err, r.trace.Gap = nil, ""
 }
 
 // unsupported reports whether the system lacks a function, so that its failure is no sign of a stall.

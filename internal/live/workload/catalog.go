@@ -113,11 +113,7 @@ var linKV = &Workload{
 		seen := map[string]bool{}
 		for _, op := range ops {
 			if op.F != history.Read && !seen[op.Key] {
-				key := json.RawMessage(op.Key)
-				if !is[int](key) {
-					key = encode(op.Key)
-				}
-				seen[op.Key], reads = true, append(reads, finalRead{op: Op{F: history.Read, Key: key}})
+				seen[op.Key], reads = true, append(reads, finalRead{op: readOf(op.Key)})
 			}
 		}
 		return reads
@@ -133,6 +129,15 @@ var linKV = &Workload{
 		history.Write: {argument: "value"},
 		history.CAS:   {takes: pair},
 	},
+}
+
+// readOf returns the read of a key, given its name in a history.
+func readOf(name string) Op {
+	key := json.RawMessage(name)
+	if !is[int](key) {
+		key = encode(name)
+	}
+	return Op{F: history.Read, Key: key}
 }
 
 func transactions(name, write string) *Workload {

@@ -1,0 +1,127 @@
+package workload
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"molly/history"
+	"molly/internal/live/check"
+)
+
+// Diagnose tells a stale read from a lost write. If an operation of lin-kv has missed a value, it
+// reads the key again at every node, for up to Settle. It returns "" if it cannot decide.
+func (a Audit) Diagnose(anomaly *check.Anomaly) string {
+	if a.Workload != linKV {
+		return ""
+	}
+	late, missed, ok := missedValue(anomaly.Ops, a.Operations())
+	if !ok {
+		return ""
+	}
+	old, _ := registerValues(late)
+	current := a.readAgain(late.Key, old)
+	values := slices.Compact(slices.Sorted(maps.Values(current)))
+	ops := slices.DeleteFunc(slices.Clone(a.Operations()), func(op history.Operation) bool { return op.Key != late.Key })
+	reappeared := slices.ContainsFunc(ops, func(op history.Operation) bool {
+		observed, _ := registerValues(op)
+		return op.Outcome == history.OK && op.Call > late.Return && observed == missed
+	})
+	switch {
+	case a.Stopped() || len(values) == 0:
+		return ""
+	case len(values) > 1:
+		var parts []string
+		for _, node := range slices.Sorted(maps.Keys(current)) {
+			parts = append(parts, fmt.Sprint(node, " returns ", current[node]))
+		}
+		text := fmt.Sprintf("diverged: after %v without faults, %s", a.Settle, strings.Join(parts, ", "))
+		if isolated(late.Client, a.Operations()) {
+			text += "\n" + late.Client + " never served a value that the others had, so it may never have joined"
+		}
+		return text
+	case values[0] == old:
+		return fmt.Sprintf("lost write: after %v without faults, the key is still %s instead of %s", a.Settle, old, missed)
+	case reappeared:
+		return fmt.Sprintf("stale read: %s was not lost, because a later read returned it", missed)
+	}
+	return ""
+}
+
+// registerValues returns the value that an operation finds if it succeeds, and the one that it
+// leaves. A write finds none.
+func registerValues(op history.Operation) (observed, left history.Value) {
+	switch op.F {
+	case history.Read:
+		return op.Output, op.Output
+	case history.Write:
+		return "", op.Input
+	}
+	pair := check.Decode[[2]json.RawMessage](op.Input)
+	return history.Value(pair[0]), history.Value(pair[1])
+}
+
+// missedValue returns the last witness, if it has found an older value than an earlier witness had
+// left, and that newer value.
+func missedValue(witnesses, all []history.Operation) (late history.Operation, missed history.Value, ok bool) {
+	done := slices.DeleteFunc(slices.Clone(witnesses), func(op history.Operation) bool { return op.Outcome != history.OK })
+	if len(done) < 2 {
+		return late, "", false
+	}
+	slices.SortFunc(done, func(a, b history.Operation) int { return a.Return - b.Return })
+	late = done[len(done)-1]
+	old, _ := registerValues(late)
+	for _, earlier := range slices.Backward(done) {
+		_, missed = registerValues(earlier)
+		existed := old == history.Null || slices.ContainsFunc(all, func(op history.Operation) bool {
+			_, left := registerValues(op)
+			return op.Key == late.Key && op.F != history.Read && op.Outcome != history.Fail &&
+				op.Call < earlier.Return && left == old
+		})
+		if earlier.Return < late.Call && missed != old && missed != history.Null && existed {
+			return late, missed, true
+		}
+	}
+	return late, "", false
+}
+
+// readAgain returns the value of a key at each node that answers, as soon as they agree on another
+// value than the old one.
+func (a Audit) readAgain(key string, old history.Value) (current map[string]history.Value) {
+	var requests []Request
+	for _, node := range a.Running() {
+		requests = append(requests, Request{node, readOf(key)})
+	}
+	deadline := a.Now() + a.Settle
+	a.retry(deadline, func() bool {
+		last := a.Now() >= deadline
+		current = map[string]history.Value{}
+		a.BeginRound()
+		for i, response := range a.Invoke(requests) {
+			if response.Outcome == history.OK {
+				current[requests[i].Node] = response.Output
+			}
+		}
+		values := slices.Compact(slices.Sorted(maps.Values(current)))
+		return last || len(current) == len(requests) && len(values) == 1 && values[0] != old
+	})
+	return current
+}
+
+// isolated reports whether no value has been seen both at a node and at another.
+func isolated(node string, ops []history.Operation) bool {
+	seen := map[bool]map[history.Value]bool{true: {}, false: {}} // by whether it was at the node
+	for _, op := range ops {
+		_, left := registerValues(op)
+		if op.Outcome != history.OK || left == history.Null {
+			continue
+		}
+		if seen[op.Client != node][left] {
+			return false
+		}
+		seen[op.Client == node][left] = true
+	}
+	return true
+}
