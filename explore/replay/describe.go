@@ -77,12 +77,13 @@ func (r *Result) violated() string {
 	case was.N != r.At:
 		text += fmt.Sprintf("; recorded at event %d", was.N)
 	case r.Difference == nil:
-		return text + ", as recorded"
+		text += ", as recorded"
 	}
 	if r.Difference != nil {
 		text += "; " + r.followed()
 	}
-	if !r.Same() {
+	// The text of a condition adds the values that made it true.
+	if !r.Same() || strings.HasPrefix(r.Violation.Fingerprint, "never ") {
 		text += "\n" + r.Violation.Text
 	}
 	return text

@@ -98,30 +98,42 @@ func decode(text []byte) (v any) {
 
 func (c *Cache) compare(w *node.World, n *compareNode, use *termUse) bool {
 	return c.quantify(n.Left, -1, func(i int) bool {
-		left, found := c.resolve(w, i, n.Left, n.Want, &use.paths[0])
-		switch {
-		case n.Op == "":
-			return found && use.compare(left, "==", true)
-		case n.Want != nil:
-			if found && (n.Op == "==" || n.Op == "!=") {
-				use.noteString(left, n.Want.value())
-			}
-			return found && use.compare(left, n.Op, n.Want.value())
-		}
-		// any.x == any.x would always hold if a node were compared with itself.
-		skip := -1
-		if n.Left.suffix == n.Right.suffix {
-			skip = i
-		}
-		return c.quantify(n.Right, skip, func(j int) bool {
-			if j == skip && n.Left.Node != n.Right.Node {
-				return n.Left.Node == "all"
-			}
-			right, ok := c.resolve(w, j, n.Right, nil, &use.paths[1])
-			// Null stands for "no value yet", which neither agrees nor disagrees with another node.
-			return found && ok && left != nil && right != nil && use.compare(left, n.Op, right)
-		})
+		holds, _ := c.compareAt(w, n, use, i)
+		return holds
 	})
+}
+
+// compareAt evaluates a comparison with node i on its left. It also returns the last node on its
+// right with which it holds, or -1.
+func (c *Cache) compareAt(w *node.World, n *compareNode, use *termUse, i int) (holds bool, other int) {
+	left, found := c.resolve(w, i, n.Left, n.Want, &use.paths[0])
+	switch {
+	case n.Op == "":
+		return found && use.compare(left, "==", true), -1
+	case n.Want != nil:
+		if found && (n.Op == "==" || n.Op == "!=") {
+			use.noteString(left, n.Want.value())
+		}
+		return found && use.compare(left, n.Op, n.Want.value()), -1
+	}
+	// any.x == any.x would always hold if a node were compared with itself.
+	skip, other := -1, -1
+	if n.Left.suffix == n.Right.suffix {
+		skip = i
+	}
+	holds = c.quantify(n.Right, skip, func(j int) bool {
+		if j == skip && n.Left.Node != n.Right.Node {
+			return n.Left.Node == "all"
+		}
+		right, ok := c.resolve(w, j, n.Right, nil, &use.paths[1])
+		// Null stands for "no value yet", which neither agrees nor disagrees with another node.
+		ok = found && ok && left != nil && right != nil && use.compare(left, n.Op, right)
+		if ok {
+			other = j
+		}
+		return ok
+	})
+	return holds, other
 }
 
 // quantify evaluates holds for the node of a path, or for any or all nodes other than skip.
@@ -175,10 +187,7 @@ func (c *Cache) some(w *node.World, t *tupleNode, use *termUse) (holds bool) {
 		use.arities = program.Arities()
 	}
 	for i := range c.p.nodes {
-		state, _ := c.state(w, i).(map[string]any)
-		relations, _ := state["holds"].(map[string]any)
-		rows, _ := relations[t.Relation].([]any)
-		for _, row := range rows {
+		for _, row := range c.rows(w, i, t.Relation) {
 			if cells, ok := row.([]any); ok && len(cells) == len(t.Args) {
 				use.paths[0].resolved = true
 				holds = use.fits(cells, t.Args) || holds
@@ -186,4 +195,12 @@ func (c *Cache) some(w *node.World, t *tupleNode, use *termUse) (holds bool) {
 		}
 	}
 	return holds
+}
+
+// rows returns the tuples of a relation in the last step of a node.
+func (c *Cache) rows(w *node.World, i int, relation string) []any {
+	state, _ := c.state(w, i).(map[string]any)
+	relations, _ := state["holds"].(map[string]any)
+	rows, _ := relations[relation].([]any)
+	return rows
 }

@@ -66,11 +66,12 @@ func (m *monitor) invalidate(e *node.Event) {
 
 func (m *monitor) holds(w *node.World) bool { return m.or(w, m.p.root) }
 
-func (m *monitor) violation(property, outcome string) *node.Violation {
+func (m *monitor) violation(w *node.World, property, outcome string) *node.Violation {
 	v := &node.Violation{Fingerprint: property + " " + m.p.text, Text: m.p.text + " " + outcome}
 	if mistake := m.Mistake(); mistake != "" {
 		v.Text += " (check the condition: " + mistake + ")"
 	}
+	v.Text += m.evidence(w)
 	named := slices.ContainsFunc(m.p.nodes, m.p.Names)
 	for i, name := range m.p.nodes {
 		if !named || m.p.Names(name) {
@@ -85,7 +86,7 @@ type never struct{ monitor }
 func (o *never) Check(w *node.World, e *node.Event) *node.Violation {
 	o.invalidate(e)
 	if o.holds(w) {
-		return o.violation("never", "holds"+o.absent(w))
+		return o.violation(w, "never", "holds"+o.absent(w))
 	}
 	return nil
 }
@@ -122,7 +123,7 @@ func (o *eventually) Unmet(w *node.World) *node.Violation {
 	if mistake := o.Mistake(); mistake != "" {
 		w.Fail(fmt.Errorf("eventually %s: %s", o.p.text, mistake))
 	}
-	return o.violation("eventually", "does not hold")
+	return o.violation(w, "eventually", "does not hold")
 }
 
 // Cover skips an execution without a fair suffix, in which the predicate was not evaluated.

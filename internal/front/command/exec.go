@@ -76,7 +76,7 @@ func (s *Set) authorize(launches []string, p ExecPolicy) error {
 	case p.allow:
 		return nil
 	case p.explicit:
-		return errors.New("this conversion must start the recorded commands; pass --exec if you trust them")
+		return errors.New("this output needs node states, so it must start the recorded commands; pass --exec if you trust them")
 	case !s.interactive():
 		return nil
 	}

@@ -3,6 +3,7 @@ package command
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -120,6 +121,9 @@ func (s *Set) traceLive(c *cobra.Command, f *traceFlags, file string, args []str
 	if f.check {
 		return fmt.Errorf("--check does not apply to a live trace; use %s replay", s.Name)
 	}
+	if f.states {
+		return errors.New("--states does not apply to a live trace, whose text has the published states")
+	}
 	t, err := s.readLive(file, s.given(args))
 	if err != nil {
 		return err
@@ -138,7 +142,7 @@ func (s *Set) traceLive(c *cobra.Command, f *traceFlags, file string, args []str
 	case err != nil:
 		return s.traceFailure(file, err)
 	case f.json:
-		return nodejson.Encode(&s.Out, nodejson.NewTrace(file, tr))
+		return nodejson.Encode(&s.Out, f.document(file, tr))
 	case f.as == "itf":
 		return steps.ITF(&s.Out, system, tr)
 	default:

@@ -14,6 +14,7 @@ import (
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/render/nodejson"
+	"molly/internal/front/render/nodetext"
 	"molly/internal/front/usage"
 	"molly/node/trace"
 	"molly/viz"
@@ -24,6 +25,7 @@ import (
 
 type traceFlags struct {
 	check, json bool
+	states      bool
 	as          string
 	chart       bool
 	figure      cli.FigureFlags
@@ -43,6 +45,7 @@ func (s *Set) traceCommand() *cobra.Command {
 	}
 	c.Flags().BoolVar(&f.check, "check", false,
 		"replay the trace and report the first step that differs")
+	c.Flags().BoolVar(&f.states, "states", false, "replay the trace and print how each step changes the node states")
 	formats := []string{"text", "shiviz", "itf"}
 	flagvalue.Among(c, &f.as, "as", "print as text, a ShiViz log or Informal Trace Format", formats, formats...)
 	cli.RegisterJSON(c, &f.json)
@@ -62,6 +65,9 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 	if f.json && (f.as != "text" || drawsToStdout) {
 		return errors.New("--json cannot be combined with --as or -o -")
 	}
+	if f.states && (f.as != "text" || len(f.figure.Outputs) > 0 || f.check) {
+		return errors.New("--states cannot be combined with --as, --check or -o")
+	}
 	if s.isLive(file) {
 		return s.traceLive(c, f, file, args)
 	}
@@ -78,7 +84,8 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 
 	var difference *trace.Difference
 	var mismatch error
-	if f.check || f.as == "itf" {
+	var changes [][]string
+	if f.check || f.as == "itf" || f.states {
 		f.exec.explicit = !f.check
 		t, err := s.openRecorded(file, tr, args, f.exec)
 		if err != nil {
@@ -88,19 +95,29 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 		if f.as == "itf" {
 			return s.traceFailure(file, steps.ITF(&s.Out, t.System, tr))
 		}
-		_, err = t.Check(tr)
+		if f.states {
+			changes, err = nodetext.StateChanges(t.System, tr)
+		} else {
+			_, err = t.Check(tr)
+		}
 		mismatch = s.traceFailure(file, err)
-		if err != nil && !(f.json && errors.As(err, &difference)) {
+		if err != nil && !(f.json && f.check && errors.As(err, &difference)) {
 			return mismatch
 		}
 	} else if given := s.given(args); len(given) > 0 {
 		s.Complain("warning: ignoring " + strings.Join(given.Words(), " ") +
-			": only --check and --as itf use the target")
+			": only --check, --states and --as itf use the target")
 	}
 
+	for i, lines := range changes {
+		tr.Records[i].Notes = append(tr.Records[i].Notes, lines...)
+	}
 	switch {
 	case f.json:
-		doc := nodejson.NewTrace(file, tr)
+		doc := f.document(file, tr)
+		for i, lines := range changes {
+			doc.Events[i].Changes = lines
+		}
 		if f.check {
 			doc.Checked(difference)
 		}
@@ -115,6 +132,17 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 		return tr.Text(&s.Out)
 	}
 	return nil
+}
+
+// document is the JSON form of a trace, with the bodies that --arguments requests.
+func (f *traceFlags) document(file string, tr *trace.Trace) nodejson.Trace {
+	doc := nodejson.NewTrace(file, tr)
+	for i, r := range tr.Records {
+		if f.content.Bodies {
+			doc.Events[i].Body = r.Body
+		}
+	}
+	return doc
 }
 
 // drawTrace writes the diagrams that -o requests, if any.

@@ -1,6 +1,10 @@
 package nodejson
 
-import "molly/node/trace"
+import (
+	"encoding/json"
+
+	"molly/node/trace"
+)
 
 // Trace is the result of molly trace.
 type Trace struct {
@@ -23,6 +27,9 @@ type TraceEvent struct {
 	Node string `json:"node,omitempty"` // the affected node
 	Type string `json:"type,omitempty"` // the type of the message, timer or command
 	Text string `json:"text"`           // a human-readable description
+
+	Body    json.RawMessage `json:"body,omitempty"`    // with --arguments: the body of the message, timer or command
+	Changes []string        `json:"changes,omitempty"` // with --states: the changes of node states
 }
 
 // NewTrace summarizes a trace.
@@ -32,7 +39,7 @@ func NewTrace(file string, t *trace.Trace) Trace {
 		Events: make([]TraceEvent, len(t.Records)),
 	}
 	for i, r := range t.Records {
-		j.Events[i] = TraceEvent{r.ID.String(), r.Do.String(), r.Node, r.Type, r.String()}
+		j.Events[i] = TraceEvent{ID: r.ID.String(), Do: r.Do.String(), Node: r.Node, Type: r.Type, Text: r.String()}
 	}
 	if r := t.Violation(); r != nil {
 		j.Violation = newTraceViolation(r.N, r.Violation)
