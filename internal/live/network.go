@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"time"
+
+	"molly/internal/base/jsonfile"
 )
 
 // FaultProbability is the probability that Loss, Duplicate or Reset affects a message.
@@ -36,8 +38,9 @@ func (r *run) receive(node int, line []byte) {
 	e, err := ParseEnvelope(line)
 	m := &message{Envelope: e, line: line, from: node, to: -1}
 	if err != nil {
-		r.fail(node, "wrote a line that is not a message: %.200q\nStandard output takes one JSON "+
-			"object with src, dest and body per line; write logs to standard error.", line)
+		r.fail(node, "wrote a line that is not a message: %.200q\n%v\nStandard output takes one JSON "+
+			"object with src, dest and body per line; write logs to standard error.",
+			line, jsonfile.WithToken(line, err))
 		return
 	}
 	r.lines++

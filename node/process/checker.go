@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"molly/internal/base/jsonfile"
 	"molly/node"
 	"molly/node/trace"
 )
@@ -89,7 +90,8 @@ func (o *checker) ask(r request) (reply checkerReply, err error) {
 			err = fmt.Errorf("unexpected %s", wrong.Value)
 		}
 		if err != nil {
-			err = fmt.Errorf(`invalid reply %s: expected {} or {"violation": TEXT}: %w`, excerpt(line), err)
+			err = fmt.Errorf(`invalid reply %s: expected {} or {"violation": TEXT}: %w`, excerpt(line),
+				jsonfile.WithToken(line, err))
 		}
 	}
 	if err != nil {

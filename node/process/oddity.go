@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"molly/history"
+	"molly/internal/base/jsonfile"
 )
 
 // oddityConn speaks the wire format of Oddity (github.com/uwplse/oddity): JSON in frames with a
@@ -132,7 +133,7 @@ func (n *oddityNode) step(line []byte) (any, error) {
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.UseNumber()
 	if err := decoder.Decode(&reply); err != nil {
-		return nil, fmt.Errorf("invalid Oddity reply %s: %w", excerpt(text), err)
+		return nil, fmt.Errorf("invalid Oddity reply %s: %w", excerpt(text), jsonfile.WithToken(text, err))
 	}
 	if _, err := checkKeys("Oddity reply", text); err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"molly/history"
+	"molly/internal/base/jsonfile"
 	"molly/node"
 	"molly/node/trace"
 )
@@ -99,7 +100,11 @@ func effect(line []byte, nodes []string) (e node.Effect, state json.RawMessage, 
 	}
 	if decodeStrictly(line, &r) != nil {
 		if err := json.Unmarshal(line, &r); err != nil {
-			return e, nil, fmt.Errorf("invalid response %s (write logs to stderr): %w", excerpt(line), err)
+			hint := " (write logs to stderr)"
+			if bytes.HasPrefix(line, []byte(`{"`)) {
+				hint = ""
+			}
+			return e, nil, fmt.Errorf("invalid response %s%s: %w", excerpt(line), hint, jsonfile.WithToken(line, err))
 		}
 		if e.Warnings, err = checkKeys("response", line); err != nil {
 			return e, nil, err
