@@ -14,7 +14,7 @@ import (
 // Diagnose tells a stale read from a lost write. If an operation of lin-kv has missed a value, it
 // reads the key again at every node, for up to Settle. It returns "" if it cannot decide.
 func (a Audit) Diagnose(anomaly *check.Anomaly) string {
-	if a.Workload != linKV {
+	if a.Workload.Name != linKV.Name {
 		return ""
 	}
 	late, missed, ok := missedValue(anomaly.Ops, a.Operations())

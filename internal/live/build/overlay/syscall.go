@@ -48,7 +48,7 @@ func (r *request) complete(action int32) (r1, r2 uintptr, err Errno) {
 	if int64(r.value) < 0 {
 		return ^uintptr(0), 0, Errno(-r.value)
 	}
-	return r.value, 0, 0
+	return r.value, r.args[2], 0 // r2 is the register of the third argument, which Linux preserves
 }
 
 //go:uintptrescapes
