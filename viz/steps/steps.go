@@ -10,6 +10,8 @@ package steps
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 
 	"molly/node"
@@ -96,8 +98,34 @@ func (d *drawing) event(i int) {
 		if len(r.Violation.Nodes) == 1 && r.Violation.Nodes[0] < len(d.trace.Nodes) {
 			name = d.trace.Nodes[r.Violation.Nodes[0]]
 		}
-		d.out.Outcomes = append(d.out.Outcomes, viz.Outcome{Name: "violated", Cells: []viz.Cell{{Node: name, Text: r.Violation.Summary(), Missing: true}}})
+		text, values := d.splitValues(r.Violation)
+		d.out.Outcomes = append(d.out.Outcomes, viz.Outcome{Name: "violated", Cells: []viz.Cell{{Node: name, Text: text, Missing: true}}})
+		if len(values) > 0 {
+			d.out.Outcomes = append(d.out.Outcomes, viz.Outcome{Name: "state", Cells: values})
+		}
 	}
+}
+
+// splitValues separates a violated condition from the values that package predicate lists after it,
+// so that each appears under its node.
+func (d *drawing) splitValues(v *node.Violation) (text string, values []viz.Cell) {
+	text = v.Summary()
+	property, condition, _ := strings.Cut(v.Fingerprint, " ")
+	if property != "never" && property != "eventually" || !strings.HasPrefix(text, condition) {
+		return text, nil
+	}
+	var names []string
+	for _, name := range d.trace.Nodes {
+		names = append(names, regexp.QuoteMeta(name))
+	}
+	start := regexp.MustCompile(`[:,] (` + strings.Join(names, "|") + `)(?:[.\[]| has )`)
+	for _, match := range slices.Backward(start.FindAllStringSubmatchIndex(text, -1)) {
+		if match[0] >= len(condition) {
+			values = slices.Insert(values, 0, viz.Cell{Node: text[match[2]:match[3]], Text: text[match[2]:]})
+			text = text[:match[0]]
+		}
+	}
+	return text, values
 }
 
 // links describes a run of consecutive cut or heal events that starts at event i.

@@ -54,7 +54,11 @@ func Trace(t viz.Trace, o Options) *scene.Scene {
 	}
 	for _, outcome := range t.Outcomes {
 		for _, cell := range outcome.Cells {
-			out.Footer = append(out.Footer, Paragraph{"violation", c.word("Violation: ", "× ") + cell.Text, c.Bad})
+			paragraph := Paragraph{"note", outcome.Name + ": " + cell.Text, c.Ink}
+			if cell.Missing {
+				paragraph = Paragraph{"violation", c.word("Violation: ", "× ") + cell.Text, c.Bad}
+			}
+			out.Footer = append(out.Footer, paragraph)
 		}
 	}
 	return Draw(out, o)
