@@ -92,7 +92,7 @@ func (r *run) prepare(line string) (err error) {
 	case r.request.HeartbeatTimeout < 5*time.Second:
 		return errors.New("--heartbeat-timeout must be at least 5s")
 	case r.minimize != "" && r.target.Command != "fuzz":
-		return errors.New("--minimize applies only to fuzz; live and perf minimize by default")
+		return errors.New("--minimize applies only to fuzz; live, simulate and perf minimize by default")
 	}
 	if r.request.CampaignID, err = r.target.CampaignID(r.Context(), r.request); err != nil {
 		return err

@@ -29,9 +29,9 @@ func ParseTarget(line string) (Target, error) {
 	if err != nil {
 		return Target{}, fmt.Errorf("target %q: %w", line, err)
 	}
-	if len(words) < 2 || !slices.Contains([]string{"fuzz", "perf", "live", "test"}, words[1]) {
-		return Target{}, fmt.Errorf("target %q: expected a quoted command line for fuzz, perf, live "+
-			"or test, such as 'molly fuzz raft'", line)
+	if len(words) < 2 || !slices.Contains([]string{"fuzz", "perf", "live", "simulate", "test"}, words[1]) {
+		return Target{}, fmt.Errorf("target %q: expected a quoted command line for fuzz, perf, live, "+
+			"simulate or test, such as 'molly fuzz raft'", line)
 	}
 	t := Target{words[0], words[1], words[2:]}
 	for _, arg := range t.args[:t.flagsEnd()] {
