@@ -4,8 +4,6 @@ go 1.26.0
 
 tool go.etcd.io/etcd/server/v3
 
-require molly/sim v0.0.0
-
 require (
 	github.com/beorn7/perks v1.0.1 // indirect
 	github.com/cespare/xxhash/v2 v2.1.1 // indirect
@@ -70,5 +68,3 @@ require (
 	gopkg.in/yaml.v2 v2.4.0 // indirect
 	sigs.k8s.io/yaml v1.2.0 // indirect
 )
-
-replace molly/sim => ../../sim

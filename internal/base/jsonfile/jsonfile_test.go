@@ -1,6 +1,7 @@
 package jsonfile
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -23,6 +24,24 @@ func TestCheck(t *testing.T) {
 		}
 		if !strings.HasPrefix(got, want) || want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", file, got, want)
+		}
+	}
+}
+
+func TestWithToken(t *testing.T) {
+	for line, want := range map[string]string{
+		`{"é": -Infinity}`: "invalid JSON token \"-Infinity\" at column 7, after `{\"é\": `; JSON has only finite",
+		`{"a": NaN}`:       `token "NaN" at column 7`,
+		`{"a": None}`:      `token "None"`,
+		`{"a": nil}`:       `token "nil"`,
+		`{'a': 1}`:         `token "'" at column 2`,
+		`{"a": 1,}`:        `token "}" at column 9`,
+		`{"a": 1]`:         `token "]" at column 8`,
+		`{"a": 1`:          "unexpected end",
+	} {
+		err := WithToken([]byte(line), json.Unmarshal([]byte(line), new(any)))
+		if !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %q, want %q", line, err, want)
 		}
 	}
 }

@@ -18,7 +18,10 @@ func WithToken(line []byte, err error) error {
 	}
 	inWord := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("+-._", r) }
 	at := max(0, int(syntax.Offset)-1)
-	before := strings.TrimRightFunc(string(line[:at]), inWord)
+	before := string(line[:at])
+	if strings.Contains(err.Error(), "literal") { // the decoder has accepted the start of the token
+		before = strings.TrimRightFunc(before, inWord)
+	}
 	end := len(line) - len(strings.TrimLeftFunc(string(line[at:]), inWord))
 	if end == len(before) {
 		_, size := utf8.DecodeRune(line[at:])

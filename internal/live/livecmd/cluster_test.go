@@ -77,7 +77,7 @@ func TestStartAndRestartOfProcesses(t *testing.T) {
 	}{
 		{"env: {EARLY: 1}", "--nodes 1", 2, "early failure m0"},
 		{"env: {EARLY: 1, LATE: 2, NAME: own}, restart: on-failure", "--nodes 1 --rate 0", 0,
-			"1 restart after exit status 1: early failure own\nwarning: 1 restart after exit status 1: late failure"},
+			"1 restart after exit status 1: early failure own (seed 1)\nwarning: 1 restart after exit status 1: late failure"},
 		{"env: {LATE: 1}", "--nodes 1", 1, "node-exit: n0 exited (server: exit status 1)\nstandard error of n0:\n  late failure"},
 		// The members start, but do not use their proxies.
 		{"env: {JOIN: 1, DELAY: 0.2}, start: in-order", "--nodes 2", 3, "no server connected to another"},
@@ -93,16 +93,18 @@ servers:
 	}
 }
 
+func TestTooFewFixedPorts(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeCluster(t, "servers: [command: ./s]\nfixed-ports: {peer: [9000, 9001]}")
+	expect(t, "live --cluster cluster.yaml --simulate", 2, "peer has 2 ports for 3 members")
+}
+
 func TestFaultThatCannotApply(t *testing.T) {
 	const line = patient + "-w echo --nodes 1 --runs 1 --bin 'SELF node echo correct' "
 	expect(t, line, 0, "No violation")
 	expect(t, line+"--nemesis partition", 3, "no requested fault applied", "partition needs at least 2 nodes")
-	// On a busy machine, the kills can leave no time for an operation, so the exit code varies.
-	_, output := runLine(t, line+"--nemesis loss,kill")
-	if !strings.Contains(output, "warning: loss needs at least 2 nodes") && !strings.Contains(output, "no operation succeeded") ||
-		strings.Contains(output, "no requested fault applied") {
-		t.Errorf("one applicable fault must be enough:\n%s", output)
-	}
+	// Unlike a kill, a pause fails no operation, however busy the machine is.
+	expect(t, line+"--nemesis loss,pause", 0, "warning: loss needs at least 2 nodes", "No violation")
 }
 
 func TestWithoutCompareAndSet(t *testing.T) {
@@ -117,5 +119,5 @@ func TestWithoutCompareAndSet(t *testing.T) {
 
 func TestErrorOfAFinalRead(t *testing.T) {
 	expect(t, patient+"-w broadcast --nodes 1 --runs 1 --bin 'SELF bad unreadable'", 3,
-		"completed no final read", `it answered read with error 11: "`, "stream not found")
+		"completed no final read", `it answered read with error 11: "stream not found"`)
 }

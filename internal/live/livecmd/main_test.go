@@ -167,8 +167,8 @@ func execute(args []string) (int, string) {
 // patient starts a command line whose verdict does not depend on the machine's load.
 const patient = "live --init-timeout 5m --request-timeout 5m --time-limit 200ms --rate 50 --replays 1 --settle 1ms "
 
-// runLine runs a command line in which SELF stands for the test binary.
-func runLine(t testing.TB, line string) (code int, output string) {
+// expect runs a command line, in which SELF is the test binary.
+func expect(t testing.TB, line string, code int, texts ...string) string {
 	t.Helper()
 	args, err := shell.Split(line)
 	self, err2 := os.Executable()
@@ -178,13 +178,7 @@ func runLine(t testing.TB, line string) (code int, output string) {
 	for i := range args {
 		args[i] = strings.ReplaceAll(args[i], "SELF", shell.Quote(self))
 	}
-	return execute(args)
-}
-
-// expect runs a command line, in which SELF is the test binary.
-func expect(t testing.TB, line string, code int, texts ...string) string {
-	t.Helper()
-	got, output := runLine(t, line)
+	got, output := execute(args)
 	if got != code {
 		t.Fatalf("%s: exit code %d, want %d\n%s", line, got, code, output)
 	}

@@ -80,7 +80,8 @@ func TestPrograms(t *testing.T) {
 	t.Run("busy loop", func(t *testing.T) {
 		p.Fuel = 1e7
 		_, err := live.Run(t.Context(), p.Open, program("echo", "spin"), nil, nil)
-		if err == nil || !strings.Contains(err.Error(), "without blocking") {
+		if err == nil || !strings.Contains(err.Error(), "without blocking") ||
+			!strings.Contains(err.Error(), "\n  in main.main") {
 			t.Error(err)
 		}
 	})

@@ -88,7 +88,8 @@ func describeLoss(name string, lost []change, torn int) string {
 	if len(data) == 0 {
 		return fmt.Sprintf("lost %s to the size or allocation of %s", numeral.Count(len(lost), "unsynced change"), name)
 	}
-	details := describeData(len(data), data, fmt.Sprint(" from offset ", lost[0].offset))
+	first := lost[slices.IndexFunc(lost, func(w change) bool { return w.kind == store })]
+	details := describeData(len(data), data, fmt.Sprint(" from offset ", first.offset))
 	if torn > 0 {
 		details += fmt.Sprintf("; the first is torn after %d of %d bytes", torn, len(lost[0].data))
 	}

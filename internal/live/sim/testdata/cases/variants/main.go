@@ -21,6 +21,7 @@ func main() {
 		"mmap-unsynced": mmapUnsynced, "msync-range": msyncRange, "mmap-readonly": mmapReadOnly,
 		"mmap-beyond": mmapBeyond, "sync-file-range": syncFileRange, "two-synchronous-writes": twoWrites,
 		"remove-then-rename": removeThenRename, "recovery": recovery,
+		"unrelated-sync": unrelatedSync, "short-write": shortWrite,
 		"channel-gap": channelGap, "atomic-gap": atomicGap, "rwmutex-gap": rwmutexGap,
 	}[os.Args[4]](name)
 }
@@ -136,6 +137,43 @@ func recovery(name string) {
 	kit.Must(0, os.WriteFile(name, content(name)(), 0o644))
 	f := open(name, os.O_APPEND)
 	serve(func(v string) { kit.Must(f.WriteString(v)) }, content(name))
+}
+
+// The overwrite of a counter does not make the rename durable.
+func unrelatedSync(name string) {
+	counter := open(name+".counter", 0)
+	serve(func(v string) {
+		f := open(name+".new", os.O_TRUNC)
+		defer f.Close()
+		kit.Must(f.Write(append(content(name)(), v...)))
+		kit.Must(0, f.Sync())
+		kit.Must(0, os.Rename(name+".new", name))
+		kit.Must(counter.WriteAt([]byte(v), 0))
+		kit.Must(0, syscall.Fdatasync(int(counter.Fd())))
+		if fixed {
+			kit.Must(0, f.Sync())
+		}
+	}, content(name))
+}
+
+// A failed append can leave a part of its record, which then swallows the next one.
+func shortWrite(name string) {
+	f := open(name, os.O_APPEND)
+	kit.Serve(func(v string, ack func()) {
+		size := kit.Must(f.Stat()).Size()
+		if _, err := f.WriteString("add " + v + "\n"); err == nil {
+			ack()
+		} else if fixed {
+			kit.Must(0, f.Truncate(size))
+		}
+	}, func() (values string) {
+		for line := range bytes.Lines(content(name)()) {
+			if len(line) == len("add 7000010\n") {
+				values += string(line[len("add "):])
+			}
+		}
+		return values
+	})
 }
 
 func serveGap(get func() string, set func(string)) {

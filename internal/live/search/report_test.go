@@ -1,0 +1,131 @@
+package search
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"molly/internal/live"
+	"molly/internal/live/view"
+)
+
+// refuser answers the requests of the clients to some nodes with an error.
+type refuser struct {
+	*goroutines
+	refuses func(node int, wasPaused bool) bool
+	paused  bool
+}
+
+func (r *refuser) Pause(node int, paused bool) error {
+	r.paused = true
+	return r.goroutines.Pause(node, paused)
+}
+
+func (r *refuser) Send(node int, line []byte) error {
+	e := must(live.ParseEnvelope(line))
+	head := live.ParseHead(e.Body)
+	if e.Src[0] != 'c' || head.Type == "init" || !r.refuses(node, r.paused) {
+		return r.goroutines.Send(node, line)
+	}
+	body := fmt.Appendf(nil, `{"type":"error","code":11,"in_reply_to":%s}`, head.ID)
+	r.outputs <- live.Output{Node: node, Data: live.Envelope{Src: e.Dest, Dest: e.Src, Body: body}.Line()}
+	return nil
+}
+
+func TestNodeThatStopsServing(t *testing.T) {
+	for name, c := range map[string]struct {
+		refuses func(node int, wasPaused bool) bool
+		want    string
+	}{
+		"wedged":               {func(n int, paused bool) bool { return n == 1 && paused }, "no-progress: n1 completed no final read"},
+		"witness":              {func(n int, _ bool) bool { return n == 2 }, "n2 refused every final read"},
+		"witness and wedged":   {func(n int, paused bool) bool { return n == 0 || n == 1 && paused }, "down from 2 to 1"},
+		"leader that is moved": {func(n int, paused bool) bool { return n != 0 && !paused || n != 1 && paused }, "(seed 1)"},
+	} {
+		bubble(t, name, func(t *testing.T) {
+			e, config, o := setup("lin-kv", "correct", live.Pause)
+			config.Simulate, o.Runs, o.Plan.Rate, e.Replays = true, 1, 10, 0
+			e.Open = func(ctx context.Context, config live.Config) (live.Backend, error) {
+				return &refuser{goroutines: must(openGoroutines(ctx, config)).(*goroutines), refuses: c.refuses}, nil
+			}
+			r := must(e.Random(t.Context(), config, o))
+			got := strings.Join(r.Notes, "\n")
+			for _, f := range r.Failures {
+				got += f.Violation.Kind + ": " + f.Violation.Text
+			}
+			if !strings.Contains(got, c.want) || r.Gap != "" || (r.Failures != nil) != strings.Contains(name, "wedged") {
+				t.Errorf("got %q and the gap %q", got, r.Gap)
+			}
+		})
+	}
+}
+
+func TestOneApplicableFaultIsEnough(t *testing.T) {
+	bubble(t, "echo", func(t *testing.T) {
+		e, c, o := setup("echo", "correct", live.Loss, live.Kill)
+		c.Nodes, o.Runs, o.FaultsRequested = 1, 1, true
+		r := must(e.Random(t.Context(), c, o))
+		if r.Gap != "" || r.Failures != nil || !slices.Equal(r.Notes, []string{"warning: loss needs at least 2 nodes"}) {
+			t.Errorf("%+v", r)
+		}
+	})
+}
+
+// exitsAfterKill has a node exit 1.5 s into a run with a kill and many requests.
+type exitsAfterKill struct {
+	live.Backend
+	killed   bool
+	requests int
+}
+
+func (b *exitsAfterKill) Send(node int, line []byte) error {
+	b.requests++
+	return b.Backend.Send(node, line)
+}
+
+func (b *exitsAfterKill) Kill(node int) {
+	b.killed = true
+	b.Backend.Kill(node)
+}
+
+func (b *exitsAfterKill) Next(deadline time.Duration) (live.Output, bool) {
+	if b.killed && b.requests > 20 && b.Now() > 1500*time.Millisecond {
+		return live.Output{Kind: live.Exited, Data: []byte("exit status 1")}, true
+	}
+	return b.Backend.Next(deadline)
+}
+
+func TestLongFailure(t *testing.T) {
+	bubble(t, "echo", func(t *testing.T) {
+		e, c, o := setup("echo", "correct", live.Kill)
+		o.Plan.Interval, e.Modes = 200*time.Millisecond, []live.Mode{live.Exact}
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		runs := 0
+		e.Open = func(ctx context.Context, c live.Config) (live.Backend, error) {
+			runs++
+			return &exitsAfterKill{Backend: must(openGoroutines(ctx, c))}, nil
+		}
+		tr := firstFailure(t, e, c, o)
+		excerpt := view.Excerpt(tr)
+		text := strings.Join(excerpt, "\n")
+		if strings.Count(text, "kill n") != tr.Stats.Faults || strings.Count(text, "echo") > 10 ||
+			!strings.HasPrefix(excerpt[len(excerpt)-2], "1.4") || !strings.HasSuffix(text, "did not occur") {
+			t.Errorf("the excerpt lacks one of %d faults or the last input:\n%s", tr.Stats.Faults, text)
+		}
+
+		e.Progress = func(string) {
+			if runs >= 12 {
+				cancel()
+			}
+		}
+		runs = 0
+		f, err := e.Minimize(ctx, tr)
+		if faults := slices.DeleteFunc(slices.Clone(f.Inputs), isOperation); len(faults) != 1 {
+			t.Errorf("after %d runs (%v): %q", runs, err, view.Inputs(f.Trace))
+		}
+	})
+}
