@@ -103,6 +103,8 @@ func (d *derivation) of(t reflect.Type) *schema {
 		return &schema{Type: "object", Additional: d.of(t.Elem())}
 	case reflect.Pointer:
 		return d.of(t.Elem())
+	case reflect.Interface: // the user's own data
+		return &schema{Type: []string{"object", "array", "string", "number", "boolean", "null"}}
 	case reflect.String:
 		return &schema{Type: "string"}
 	case reflect.Bool:

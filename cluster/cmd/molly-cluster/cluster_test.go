@@ -106,6 +106,29 @@ func TestLocalServer(t *testing.T) {
 	f.start("env PATH=%s molly-cluster run '%s'", bin, target).expect(2, "temporalio-cli")
 }
 
+func TestSimulate(t *testing.T) {
+	f := newFixture(t)
+	f.write("go.mod", "module server\n\ngo 1.26\n")
+	f.write("main.go", `package main
+
+import (
+	"net"
+	"os"
+	"time"
+)
+
+func main() {
+	if os.Mkdir("/data/lock", 0o700) == nil {
+		net.Listen("tcp", ":1")
+		time.Sleep(time.Hour)
+	}
+}`)
+	f.write("cluster.yaml", "servers: [command: ./server]")
+	const target = "molly simulate --nodes 1 --nemesis kill --runs 2"
+	want := f.start("%s --json", target).expect(1, "node-exit")
+	f.equal(f.start("molly-cluster run '%s' --shards 2 -- --json", target).expect(1), want)
+}
+
 func TestEqualsLocalResult(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t).serve()

@@ -138,7 +138,7 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 func (f *traceFlags) document(file string, tr *trace.Trace) nodejson.Trace {
 	doc := nodejson.NewTrace(file, tr)
 	for i, r := range tr.Records {
-		if f.content.Bodies {
+		if f.content.Bodies && r.Body != nil {
 			doc.Events[i].Body = r.Body
 		}
 	}

@@ -173,8 +173,9 @@ func noPackage(file string, mains []*goPackage, unlisted error) error {
 	for _, p := range mains {
 		names = append(names, p.programName())
 	}
-	return fmt.Errorf("no main package builds a program named %s%s\nhint: the simulator runs only Go programs; "+
-		"name one of a dependency in the cluster file, as in \"build: {packages: [./..., IMPORT/PATH]}\"",
+	return fmt.Errorf("no main package builds a program named %s%s\nhint: the simulator runs only Go programs, "+
+		"which must be in a module (go mod init); name one of a dependency in the cluster file, "+
+		"as in \"build: {packages: [./..., IMPORT/PATH]}\"",
 		name, nearest.Hint(name, names))
 }
 
