@@ -442,6 +442,7 @@ test expects.ded --json
 test lock.trace --json
 replay lock.trace --json
 trace held.trace --check --never c2.Holds --json
+trace held.trace --states --arguments --json
 run delivery/retry --eot 6 --eff 4 --crashes 1 --late a:b:1:2 --twice a:c:1:1 --outage b@2..3 --json
 explain delivery/retry 'peer("b", _)@4' --eot 6 --eff 4 --crashes 1 --outage b@2..3 --json
 explain delivery/simple 'log("b", _)@5' --eot 5 --eff 3 --late a:b:1:2 --twice a:b:1:1 --json
