@@ -108,8 +108,9 @@ func TestLocalServer(t *testing.T) {
 
 func TestSimulate(t *testing.T) {
 	f := newFixture(t)
-	f.write("go.mod", "module server\n\ngo 1.26\n")
-	f.write("main.go", `package main
+	check(os.Mkdir(f.path("server"), 0o700)) // the go command ignores a module in $TMPDIR itself
+	f.write("server/go.mod", "module server\n\ngo 1.26\n")
+	f.write("server/main.go", `package main
 
 import (
 	"net"
@@ -123,8 +124,8 @@ func main() {
 		time.Sleep(time.Hour)
 	}
 }`)
-	f.write("cluster.yaml", "servers: [command: ./server]")
-	const target = "molly simulate --nodes 1 --nemesis kill --runs 2"
+	f.write("server/cluster.yaml", "servers: [command: ./server]")
+	const target = "molly simulate server --nodes 1 --nemesis kill --runs 2"
 	want := f.start("%s --json", target).expect(1, "node-exit")
 	f.equal(f.start("molly-cluster run '%s' --shards 2 -- --json", target).expect(1), want)
 }
