@@ -28,6 +28,9 @@ type Coverage struct {
 	// Single marks the coverage of one replayed execution, which is exempt from some requirements of
 	// a search, such as that each kind of client operation succeeds.
 	Single bool
+	// Recorded is the fingerprint of the violation that a replayed trace records. A checker that can no
+	// longer detect it reports a gap.
+	Recorded string `json:"-"`
 
 	requirements map[string]string // by key: the problem, or "" once it is met
 }

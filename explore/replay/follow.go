@@ -69,6 +69,9 @@ func (r *Result) follow(ctx context.Context, s *node.System, names *renames) err
 func gaps(w *node.World, t *trace.Trace) []string {
 	c := node.NewCoverage()
 	c.Single = true
+	if r := t.Violation(); r != nil {
+		c.Recorded = r.Violation.Fingerprint
+	}
 	c.Add(w, 0)
 	list := c.Gaps()
 	recorded := func(match func(trace.Record) bool) bool { return slices.ContainsFunc(t.Records, match) }

@@ -3,6 +3,7 @@ package conform
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/internal/conform/machine"
@@ -76,6 +77,7 @@ func (o *oracle) Cover(c *node.Coverage) {
 	for i, r := range o.rules {
 		o.coverRule(c, i, r)
 	}
+	o.coverRecorded(c)
 	if o.spec.Properties() != nil {
 		c.Require("spec nodes", o.observer.Ready() || c.Single, func() string {
 			return "no execution starts all nodes of the spec, so its properties were not evaluated"
@@ -98,6 +100,24 @@ func (o *oracle) Cover(c *node.Coverage) {
 	}
 	for _, kind := range o.types[mapping.Message] {
 		c.Track(ignoredMessages, kind, o.worker.reads(mapping.Message, kind))
+	}
+}
+
+// coverRecorded requires that the mapping can still detect the violation of a replayed trace.
+func (o *oracle) coverRecorded(c *node.Coverage) {
+	for _, q := range o.spec.Unevaluated {
+		c.Require("recorded "+q.Name, q.Name != c.Recorded, func() string {
+			return fmt.Sprintf("%s depends on %s, which is not observed state", q.Name, q.Reads)
+		})
+	}
+	verb, name, _ := strings.Cut(c.Recorded, " ")
+	if !slices.Contains([]string{has, sends, lacks}, verb) {
+		return
+	}
+	if id, ok := o.spec.Program.Lookup(name); ok {
+		c.Require("recorded mismatch", o.observes(id) && !o.InvariantsOnly, func() string {
+			return name + " is no longer compared with the spec"
+		})
 	}
 }
 
