@@ -116,7 +116,9 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 	case f.json:
 		doc := f.document(file, tr)
 		for i, lines := range changes {
-			doc.Events[i].Changes = lines
+			if len(lines) > 0 {
+				doc.Events[i].Changes = &lines
+			}
 		}
 		if f.check {
 			doc.Checked(difference)

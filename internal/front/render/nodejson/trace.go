@@ -24,8 +24,8 @@ type TraceEvent struct {
 	Type string `json:"type,omitempty"` // the type of the message, timer or command
 	Text string `json:"text"`           // a human-readable description
 
-	Body    any      `json:"body,omitempty"`    // with --arguments: the body of the message, timer or command
-	Changes []string `json:"changes,omitempty"` // with --states: the changes of node states
+	Body    any       `json:"body,omitempty"`    // with --arguments: the body of the message, timer or command
+	Changes *[]string `json:"changes,omitempty"` // with --states: the changes of node states
 }
 
 // NewTrace summarizes a trace.
