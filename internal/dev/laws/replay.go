@@ -91,7 +91,7 @@ func (w *workspace) replayVerdict() {
 func abridged(tuple string) string {
 	relation, args, _ := strings.Cut(tuple, "(")
 	if relation != "never" && relation != "post" {
-		return `post("` + relation + `"`
+		return "violated: transient " + relation
 	}
 	name, _, _ := strings.Cut(strings.TrimSuffix(args, ")"), ",")
 	return relation + "(" + name + ")"
