@@ -277,6 +277,15 @@ func TestSchemaIsStrict(t *testing.T) {
 var rare = map[string]string{
 	"mapping.ded": `persistent number(N, K) key(N) default 0; number(N, K + 1)@next :- number(N, K);
 		observe number(N, S.Number ?? 0) :- code.state(N, S);`,
+	"asks.ded": `// molly: eot=6 eff=2 crashes=0 nodes=c
+		may wants("c")@1..; pending(C)@next :- wants(C); transient pending;`,
+	"asks-late.ded": `// molly: eot=6 eff=2 crashes=0 nodes=c
+		may wants("c")@1..; pending(C)@next :- wants(C);
+		pre("answered", C) :- member(C, C); post("answered", C) :- member(C, C), notin pending(C);`,
+	"starves.ded": `// molly: eot=6 eff=2 crashes=0 nodes=s
+		persistent served; job("s", 1)@1..; job("s", 2)@1..;
+		served(S, choose<J>)@next :- job(S, J);
+		waiting(S, J) :- job(S, J), notin served(S, J); transient waiting;`,
 	"apart.ded": `// molly: eot=2 eff=0 nodes=a
 		may go("a")@1; persistent yes, no; yes(N) :- go(N); no(N) :- boot(N), notin go(N);
 		never("both", N) :- yes(N), no(N);`,
@@ -366,6 +375,9 @@ var rare = map[string]string{
 const unusual = `
 verify agreement/paxos-forgets --json
 verify fifo.ded --json
+prove asks.ded --json
+verify asks-late.ded --json
+verify starves.ded --json
 verify delivery/simple --against delivery/retry --json
 explain delivery/simple --omit a:b:1 --omit b:c:1 --json
 verify agreement/raft --eot 3 --eff 2 --json
