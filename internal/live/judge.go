@@ -56,7 +56,7 @@ func (r *run) judge() {
 	case v.Silent != "":
 		problem := cmp.Or(r.finalErrors[v.Silent], "is stuck or has stopped reading its input")
 		if v.Serving < r.Serving {
-			problem += fmt.Sprintf("\nthe nodes that serve requests are down from %d to %d", r.Serving, v.Serving)
+			problem += r.describeOutage(v)
 		}
 		r.trace.Gap = r.blameAndKill(r.index[v.Silent], "completed no final %s within %v after the faults "+
 			"ended: it %s", r.workload.Final.F, patience, problem)
@@ -81,6 +81,18 @@ func (r *run) judge() {
 	if r.Simulate && r.trace.Stats.Faults > 0 && r.trace.Gap != "" && v.Silent+v.Stalled != "" {
 		r.trace.Violation, r.trace.Gap = &Violation{Kind: NoProgress, Text: r.trace.Gap}, ""
 	}
+}
+
+// describeOutage lists the other nodes that do not serve, because v.Silent may be a follower that
+// also refuses clients without faults.
+func (r *run) describeOutage(v workload.Verdict) (text string) {
+	for _, node := range v.NotServing {
+		if node != v.Silent {
+			text += "\n" + node + " " + cmp.Or(r.finalErrors[node], "did not answer")
+		}
+	}
+	return text + fmt.Sprintf("\nthe nodes that serve requests are down from %d to %d",
+		r.Serving, v.Serving)
 }
 
 // diagnose adds its diagnosis to an anomaly. No later problem replaces the anomaly.

@@ -43,6 +43,7 @@ func TestNodeThatStopsServing(t *testing.T) {
 		"wedged":               {func(n int, paused bool) bool { return n == 1 && paused }, "no-progress: n1 completed no final read"},
 		"witness":              {func(n int, _ bool) bool { return n == 2 }, "n2 refused every final read"},
 		"witness and wedged":   {func(n int, paused bool) bool { return n == 0 || n == 1 && paused }, "down from 2 to 1"},
+		"wedged and witness":   {func(n int, paused bool) bool { return n == 2 || n == 1 && paused }, "n1 answered read with"},
 		"leader that is moved": {func(n int, paused bool) bool { return n != 0 && !paused || n != 1 && paused }, "(seed 1)"},
 	} {
 		bubble(t, name, func(t *testing.T) {
@@ -61,6 +62,31 @@ func TestNodeThatStopsServing(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Only one node serves at a time, although two do so during the run without faults.
+func TestLeaderThatMovesWithoutFaults(t *testing.T) {
+	bubble(t, "lin-kv", func(t *testing.T) {
+		e, config, o := setup("lin-kv", "correct", live.Pause)
+		config.Simulate, o.Runs, o.Plan.Rate, e.Replays = true, 1, 10, 0
+		e.Open = func(ctx context.Context, config live.Config) (live.Backend, error) {
+			nodes := must(openGoroutines(ctx, config)).(*goroutines)
+			follows := func(node int, _ bool) bool {
+				if nodes.Now() < config.Settle/2 {
+					return node != 0
+				}
+				return node != 1
+			}
+			return &refuser{goroutines: nodes, refuses: follows}, nil
+		}
+		r := must(e.Random(t.Context(), config, o))
+		for _, f := range r.Failures {
+			t.Error(f.Violation.Text)
+		}
+		if r.Gap != "" {
+			t.Error(r.Gap)
+		}
+	})
 }
 
 func TestOneApplicableFaultIsEnough(t *testing.T) {

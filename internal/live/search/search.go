@@ -139,7 +139,10 @@ func (e *Engine) countServing(ctx context.Context, c live.Config) int {
 		return 0 // all nodes must answer anyway, or there is no client
 	}
 	e.say("run without faults")
-	c.Seed, c.Idle, c.Serving = 0, time.Millisecond, c.Nodes // the same in every shard
+	c.Seed, c.Idle = 0, time.Millisecond // the same in every shard
+	// Count one round of reads, after the cluster has settled. Over several rounds, successive
+	// leaders would add up.
+	c.Serving, c.Linger, c.Settle = 0, true, max(c.Settle, c.Patience)
 	t, err := live.Run(ctx, e.Open, c, nil, nil)
 	if err != nil {
 		return 0 // the first run of the search reports it

@@ -69,6 +69,8 @@ type Verdict struct {
 	Warning  string
 	Refusing string // the node that Warning is about, if it refused every final read
 	Serving  int    // the nodes that have completed a final read
+	// NotServing names the other nodes.
+	NotServing []string
 }
 
 func (v Verdict) passed() bool {
@@ -240,6 +242,7 @@ func (v *Verdict) collect(nodes []string, readings [][]reading) (results []histo
 		if slices.ContainsFunc(readings[n], succeeded) {
 			v.Serving++
 		} else {
+			v.NotServing = append(v.NotServing, node)
 			v.Warning, v.Refusing = node+" refused every final "+readings[n][0].op.F, node
 		}
 		for i, r := range readings[n] {
