@@ -80,6 +80,7 @@ func (b *backend) Boot(t *live.Trace, record func(live.Event) int) (err error) {
 		h.offset = time.Duration(b.random(i).Int64N(int64(time.Millisecond)))
 		h.disk, h.linux = b.newDisk(h)
 		h.disk.Strict, h.disk.OnFull = b.config.StrictDisk, func() { h.refused, b.net.Felt[live.DiskFull] = b.Now(), true }
+		h.disk.OnShortWrite = func(text string) { b.note(h, text) }
 		b.hosts = append(b.hosts, h)
 	}
 	if err = b.launchAll(); err != nil {

@@ -37,6 +37,8 @@ type Disk struct {
 	Full bool
 	// OnFull, if set, is called when an allocation fails.
 	OnFull func()
+	// OnShortWrite, if set, receives the description of each short write to a named file.
+	OnShortWrite func(text string)
 
 	now       func() time.Time
 	root      *Inode

@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"fmt"
 	"slices"
 
 	"molly/internal/live/sim/errno"
@@ -69,7 +70,17 @@ func (d *Disk) WriteSome(n *Inode, data []byte, offset int64) (int, errno.Errno)
 	}
 	n.cutShort = true
 	d.force(n, storeAt(offset, slices.Clone(data[:length])))
+	d.reportShortWrite(n, offset, int(length), len(data))
 	return int(length), 0
+}
+
+func (d *Disk) reportShortWrite(n *Inode, offset int64, written, requested int) {
+	d.walk(d.root, "/", map[*Inode]bool{}, func(name string, file *Inode) {
+		if file == n && d.OnShortWrite != nil {
+			d.OnShortWrite(fmt.Sprintf("had a short write to %s (%d of %d bytes from offset %d)",
+				name, written, requested, offset))
+		}
+	})
 }
 
 // fit returns how many bytes the disk takes of a store that it has refused.

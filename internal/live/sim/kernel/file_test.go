@@ -133,6 +133,19 @@ func TestStrictDiskNeedsTheSyncOfTheDirectory(t *testing.T) {
 	}
 }
 
+func TestShortWriteIsReported(t *testing.T) {
+	h, notes := newHost(), ""
+	h.disk.Install("/f", strings.Repeat("a", disk.PageSize-3))
+	h.disk.Full, h.disk.OnShortWrite = true, func(text string) { notes += text }
+	p := start(t, h)
+	fd := p.open("f", oAppend)
+	p.call(sysWrite, fd, "12345678", 8)
+	p.expectError(errno.ENOSPC, sysWrite, fd, "45678", 5)
+	if want := "had a short write to /f (3 of 8 bytes from offset 4093)"; notes != want {
+		t.Errorf("got %q, want %q", notes, want)
+	}
+}
+
 func TestShortWrite(t *testing.T) {
 	for _, c := range []struct {
 		size, length int
