@@ -68,8 +68,8 @@ type Config struct {
 	Tap Tap `json:"-"`
 }
 
-// Revision is the latest Config.Revision. Revision 1 has ext4's journal and short writes, and reads
-// a key again after an anomaly.
+// Revision is the latest Config.Revision. Revision 1 has ext4's journal and short writes, reads
+// a key again after an anomaly, and limits busy loops that poll the clock.
 const Revision = 1
 
 // Tap receives the logs and messages of a run. Each field may be nil.

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"time"
 
 	"molly/internal/live"
 	"molly/internal/live/sim/disk"
@@ -31,6 +32,9 @@ func (p *process) connect(program *wasm.Program, spec *wasm.Process) {
 		Unsupported: p.unsupportedReporter(spec.Stderr),
 	})
 	spec.Linux = p.linux
+	if b.config.Revision > 0 {
+		spec.MaxSpin = time.Second
+	}
 	// Garbage collection is slow in WebAssembly. A variable of the cluster file comes later, and wins.
 	spec.Env = slices.Insert(spec.Env, 0, "GOGC=400")
 	if p.role == server {

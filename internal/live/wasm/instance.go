@@ -48,6 +48,8 @@ type Process struct {
 	Files  filesystem.FS
 	// Preemption is the mean number of preemption points between two stalls. 0 disables them.
 	Preemption int
+	// MaxSpin is how long the instance may poll the clock in a busy loop. 0 means no limit.
+	MaxSpin time.Duration
 }
 
 // An instance is a running module, as a coroutine.
@@ -62,6 +64,11 @@ type instance struct {
 	reading bool          // input wakes it, too
 	polling bool          // so do its sockets
 	status  string        // after it has exited
+
+	// spinUntil advances twice as fast as the readings of the clock take time. It thus gains on the
+	// clock only while they take more than half of the time, even if the instance sometimes blocks.
+	spinUntil time.Duration
+	spinning  bool // spinUntil has been more than MaxSpin ahead
 
 	signal string // the status, if its kernel has ended it
 
@@ -122,7 +129,10 @@ func (p *Program) instantiate(ctx context.Context, process Process) *instance {
 			in.fuel = module.ExportedGlobal(fuelExport).(api.MutableGlobal)
 			in.fuel.Set(in.budget)
 			_, err = module.ExportedFunction("_start").Call(ctx)
-			if in.fuel.Get() == 0 {
+			if in.spinning {
+				in.abort(fmt.Errorf("polled the clock for %v: a busy loop starves the other "+
+					"goroutines in the simulator, so add a sleep to it%s", in.MaxSpin, stackOf(err)))
+			} else if in.fuel.Get() == 0 {
 				in.abort(fmt.Errorf("ran %d loop iterations without blocking: computation takes "+
 					"no virtual time, so a busy loop never ends%s", in.budget, stackOf(err)))
 			}

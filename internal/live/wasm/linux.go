@@ -105,6 +105,11 @@ func (in *instance) readClock() time.Duration {
 	if in.clock > in.now+maxLead {
 		in.Spend(0)
 	}
+	in.spinUntil = max(in.spinUntil, in.clock) + 2*cost
+	if in.MaxSpin > 0 && in.spinUntil > in.clock+in.MaxSpin {
+		in.spinning = true
+		in.fuel.Set(0) // the trap has the stack
+	}
 	return in.localTime()
 }
 
