@@ -53,6 +53,11 @@ func TestDurabilityOfData(t *testing.T) {
 		{"MS_SYNC", "new", stored(synchronous)},
 		{"MS_ASYNC", "new old", stored(1)},
 		{"fsync of a mapping", "new", func(p *process, f int64) { stored(1)(p, f); p.call(sysFsync, f) }},
+		{"fsync of a mapping without msync", "new", func(p *process, f int64) {
+			address := p.mapFile(f, 3)
+			copy(p.memory[address:], "new")
+			p.call(sysFsync, f)
+		}},
 		{"O_DSYNC", "new", func(p *process, _ int64) { p.write(p.open("f", oDataSync), "new", 0) }},
 		{"O_DSYNC of another page", "new! old!", func(p *process, f int64) {
 			p.write(f, "new", 0)
