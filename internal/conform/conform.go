@@ -96,7 +96,7 @@ func Load(ctx context.Context, o Options) (*dedalus.Program, error) {
 	}
 	p, found := l.Load(o.File)
 	if p == nil {
-		return nil, cmp.Or[error](context.Cause(ctx), &SourceError{found.Errors()})
+		return nil, cmp.Or[error](context.Cause(ctx), &SourceError{mapping.Clarify(found.Errors())})
 	}
 	return p, nil
 }

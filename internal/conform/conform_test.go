@@ -193,6 +193,13 @@ func TestMistakesInMappings(t *testing.T) {
 		`observe promised(A, S.Mine + 1) :- code.state(A, S);`:                 "+ needs two integers",
 		`observe promised(A, 1) :- code.state(A, S), S.Mine > 1;`:              "cannot compare a string with an integer",
 		`observe accept(P, 1, "") :- code.message(P, _, "P1A", _);`:            "must be the receiver",
+		`observe promised(A, 1) :- code.state(A, S), S.Ok == True;`:            "did you mean true?",
+		`observe promised(A, 1) :- code.state(A, S), S.Ok != None;`:            "did you mean null?",
+		`observe promised(A, 1) :- code.state(A, S), Mine == S.Mine;`:          "Mine is used only once",
+		`observe accept(A, 1, "") :- code.message(_, A, P2A, _);`:              `write "P2A" for a string`,
+		`accept(A, 1, "") :- code.message(_, A, "P2A", _);`:                    "rule can read code.message",
+		`promised(A, S.Ballot) :- code.state(A, S);`:                           "rule can read code.state",
+		`promised(A, S.Floor[0]) :- code.state(A, S);`:                         "begin the rule with `observe`",
 		`proposed(P, B)@next :- ballot(P, B, _)@1;`:                            "a premise with an absolute time",
 		`proposed(P, B)@next :- ballot(P, B, _), promised(_, B);`:              "a rule that spans several nodes",
 		`proposed(P, 1)@next :- crash(P, _, _);`:                               "a rule that reads crash",
@@ -267,6 +274,18 @@ func TestScripts(t *testing.T) {
 		expect(t, runScript(t, spec, conform.Options{}, "0", "1"),
 			"violated: has x", `needs notin busy(N) with N = "a"`, `spec.ded:2 derives busy with N = "a", V = 0`)
 	})
+	t.Run("a delete rule is explained", func(t *testing.T) {
+		for rule, want := range map[string]string{
+			"delete x(N, V)@next :- x(N, V), V > 5;":     "spec.ded:1 needs V > 5 with V = 1",
+			"delete x(N, _)@next :- x(N, 7);":            "spec.ded:1 needs x(N, 7)",
+			"may delete x(N, V)@next :- x(N, V), V > 5;": "spec.ded:1 needs V > 5 with V = 1",
+			"delete x(N, 2 * V)@next :- x(N, V);":        `spec.ded:1 deletes only x("a", 2)`,
+			"":                                           `no spec step that removes x("a", 1)`,
+		} {
+			got := runScript(t, "persistent x; x(*, 1)@1;"+rule, conform.Options{}, "1", "null")
+			expect(t, got, "violated: lacks x", want)
+		}
+	})
 	t.Run("a fault rule never fires", func(t *testing.T) {
 		expect(t, runScript(t, x+"fault x(N, 1)@next :- x(N, 0);", conform.Options{}, "0", "1"), "violated")
 	})
@@ -284,4 +303,22 @@ func TestScripts(t *testing.T) {
 		const spec = `need(*, 0)@1..; never("gone") :- need(N, V), notin x(N, V);`
 		expect(t, runScript(t, spec, conform.Options{InvariantsOnly: true}, "0", "null"), `violated: never("gone")`)
 	})
+}
+
+func TestRestartMismatchNamesDurability(t *testing.T) {
+	const spec = `persistent x; x(*, 1)@1; may x(N, 2)@next :- x(N, 1);
+		observe x(N, S.State[_]) :- code.state(N, S);`
+	for modifier, want := range map[string]string{
+		"stable ": "x is stable in the spec",
+		"":        "x is not stable in the spec",
+	} {
+		system := actor.System(actor.Config{
+			Name: "script", Nodes: []string{"a"},
+			New: func(string) actor.Actor { return &scripted{rest: []string{"[1]", "[1, 2]"}} },
+		})
+		plan := fuzz.Plan{Events: 20, Timer: 1, Crash: 0.5, Restart: 1}
+		c := fuzz.Campaign{System: system, Plan: plan, Runs: 10}
+		got := run(t, c, conform.Options{File: "x.ded"}, map[string]string{"x.ded": modifier + spec})
+		expect(t, got, "violated", "a: restart", want)
+	}
 }

@@ -85,12 +85,12 @@ func (d *Draft) String() string {
 			b.WriteString(strings.TrimSuffix(line, ": ") + "\n")
 		}
 	}
+	const advice = "uncomment the rules, replace each <placeholder>, and check the guesses"
 	titles := []string{"State", "Messages", "Inputs"}
 	for kind, title := range titles {
 		rules := d.rules(machine.Kind(kind))
 		if rules != nil {
-			fmt.Fprintf(&b, "\n// %s of the spec: replace each <placeholder>, and check the guesses\n// %s\n",
-				title, strings.Join(rules, "\n// "))
+			fmt.Fprintf(&b, "\n// %s of the spec: %s\n// %s\n", title, advice, strings.Join(rules, "\n// "))
 		}
 	}
 	return b.String()
@@ -111,9 +111,7 @@ func (d *Draft) rules(kind machine.Kind) (list []string) {
 	p := d.program
 	for i, r := range p.Relations {
 		id := datalog.RelID(i)
-		stored := slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
-			return rule.Timing == datalog.Inductive && p.SourceName(rule.Head.Relation) == r.Name
-		})
+		stored := isStored(p, r.Name)
 		if r.For != "" || r.Ghost || machine.KindOf(p, id) != kind || kind == machine.StateKind && !stored {
 			continue
 		}
@@ -122,9 +120,30 @@ func (d *Draft) rules(kind machine.Kind) (list []string) {
 		for column := 1; column < r.Arity(); column++ {
 			args = append(args, d.guessColumn(id, column, d.paths[source][codeType]))
 		}
-		list = append(list, fmt.Sprintf("observe %s(%s) :- %s;", r.Name, strings.Join(args, ", "), atom(source, codeType)))
+		body := atom(source, codeType)
+		if kind == machine.StateKind && r.Arity() == 1 {
+			body += ", " + guessCondition(r.Name, d.paths[source][codeType])
+		}
+		list = append(list, fmt.Sprintf("observe %s(%s) :- %s;", r.Name, strings.Join(args, ", "), body))
 	}
 	return list
+}
+
+// isStored reports whether an @next rule derives a relation.
+func isStored(p *datalog.Program, name string) bool {
+	return slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool {
+		return r.Timing == datalog.Inductive && p.SourceName(r.Head.Relation) == name
+	})
+}
+
+// guessCondition returns a test of the Boolean field named like a relation, or else a placeholder.
+func guessCondition(name string, paths map[string]string) string {
+	for _, path := range slices.Sorted(maps.Keys(paths)) {
+		if strings.EqualFold(path, "S."+name) && paths[path] == "Boolean" {
+			return path + " == true"
+		}
+	}
+	return "<condition>"
 }
 
 // guessSource returns the message, timer or command whose type resembles a relation's name.

@@ -16,7 +16,10 @@ func (c *checker) describeFailure(f *machine.Failure) (lines []string) {
 	p := c.spec.Program
 	for ; f != nil; f = f.Because {
 		if f.Premise == nil {
-			if head := f.Rule.Head.Relation; p.Relations[head].Purpose.HasTuples() {
+			switch head := f.Rule.Head.Relation; {
+			case p.Relations[head].Purpose == datalog.DeleteHelper:
+				lines = append(lines, f.Rule.Pos.Short()+" deletes only "+c.formatTuples(head, f.Instead))
+			case p.Relations[head].Purpose.HasTuples():
 				lines = append(lines, f.Rule.Pos.Short()+" derives only "+c.formatTuples(head, f.Instead))
 			}
 			continue
@@ -28,6 +31,8 @@ func (c *checker) describeFailure(f *machine.Failure) (lines []string) {
 		}
 		text := c.premiseAt(at)
 		switch {
+		case read.Purpose == datalog.OccursHelper && f.Because != nil:
+			continue
 		case read.Purpose == datalog.OccursHelper:
 			text = "the input " + read.For
 		case read.Purpose == datalog.BeatenHelper:

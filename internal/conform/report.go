@@ -98,7 +98,7 @@ func (m *mismatch) violation() (*node.Violation, datalog.RelID) {
 	if similar == nil {
 		text += s.whyNot(d)
 	}
-	text += s.unobservedMessages(d.relation)
+	text += s.durabilityNote(d) + s.unobservedMessages(d.relation)
 	v := &node.Violation{Fingerprint: fingerprint(d.verb, s.spec.Program, d.relation), Text: text, Nodes: []int{e.Node}}
 	return v, d.relation
 }
@@ -158,17 +158,25 @@ func (s *search) describePath(v *vertex) string {
 // whyNot explains a difference that no visited step removes.
 func (s *search) whyNot(d difference) (text string) {
 	const maxStates, maxInputs, maxRules = 40, 12, 2
+	head, fallback := d.relation, row("why not", "no rule of the spec derives "+d.text)
 	if d.verb == lacks {
-		return row("why not", "the search found no spec step that removes "+d.text)
+		head = deletions(s.spec.Program, d.relation)
+		fallback = row("why not", "the search found no spec step that removes "+d.text)
+	}
+	if head == datalog.NoRelation {
+		return fallback
 	}
 	vertices := slices.Clone(s.vertices)
 	slices.SortStableFunc(vertices, func(a, b *vertex) int { return cmp.Compare(a.distance, b.distance) })
-	w := s.m.WhyNot(d.relation, d.tuple)
+	w := s.m.WhyNot(head, d.tuple)
 	for rank, v := range vertices[:min(len(vertices), maxStates)] {
 		for i := 0; i < maxInputs || rank == 0; i++ {
 			in, ok := s.input(v, i)
 			if !ok {
 				break
+			}
+			if other := s.withOtherParts(d, v.state, in); other != "" {
+				return row("why not", "the spec sends other parts: "+other)
 			}
 			w.Try(v.state, in)
 		}
@@ -177,5 +185,43 @@ func (s *search) whyNot(d difference) (text string) {
 	for _, f := range failures[:min(len(failures), maxRules)] {
 		text += row("why not", s.describeFailure(f)...)
 	}
-	return cmp.Or(text, row("why not", "no rule of the spec derives "+d.text))
+	return cmp.Or(text, fallback)
+}
+
+// withOtherParts returns the message of a step that differs from the code's only in its parts, or "".
+func (s *search) withOtherParts(d difference, state *machine.State, in *machine.Packet) string {
+	if d.verb != sends || s.spec.Program.Parts == nil {
+		return ""
+	}
+	outcomes, _ := s.m.Step(state, in) // the search reports the error
+	for _, o := range outcomes {
+		if p := s.m.Message(o, d.relation, d.tuple); p != nil && s.m.Format(p) != d.text {
+			return s.m.Format(p)
+		}
+	}
+	return ""
+}
+
+// deletions returns the head of a relation's delete rules, or NoRelation if it has none.
+func deletions(p *datalog.Program, id datalog.RelID) datalog.RelID {
+	for i, r := range p.Relations {
+		if r.Purpose == datalog.DeleteHelper && r.For == p.SourceName(id) {
+			return datalog.RelID(i)
+		}
+	}
+	return datalog.NoRelation
+}
+
+// durabilityNote returns a line of a violation if code and spec disagree on whether a stored
+// relation survives a restart.
+func (s *search) durabilityNote(d difference) string {
+	p, l := s.spec.Program, &s.levels[0]
+	name, stable := p.SourceName(d.relation), slices.Contains(p.Stable, d.relation)
+	if !l.restarts() || l.event.Lost || d.verb == sends || !isStored(p, name) {
+		return ""
+	}
+	if stable {
+		return row("note", name+" is stable in the spec, so the code must restore it on restart")
+	}
+	return row("note", name+" is not stable in the spec, so a restart resets it")
 }

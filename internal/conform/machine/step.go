@@ -153,22 +153,41 @@ func (o *Outcome) Silent() bool { return o.sent == nil }
 
 // Sends reports whether a step sends a message with exactly its parts.
 func (m *Machine) Sends(o *Outcome, p *Packet) bool {
-	sent := func(id datalog.RelID) *Set {
-		if i := slices.Index(m.messages, id); i >= 0 && o.sent != nil {
-			return o.sent[i]
-		}
-		return nil
-	}
-	header := p.Tuple.cells
-	if !sent(p.Relation).has(header) {
+	if !m.sent(o, p.Relation).has(p.Tuple.cells) {
 		return false
 	}
 	for i, parts := range p.Parts {
-		d := &m.Program.Parts[i]
-		enclosed := func(row []value) bool { return d.Matches(m.tuple(header), m.tuple(row)) }
-		if d.Header == p.Relation && m.filter(sent(d.Relation), enclosed) != parts {
+		if m.enclosed(o, &m.Program.Parts[i], p.Relation, p.Tuple) != parts {
 			return false
 		}
 	}
 	return true
+}
+
+// Message returns a header with the parts that a step sends, or nil if it does not send the header.
+func (m *Machine) Message(o *Outcome, id datalog.RelID, header *Set) *Packet {
+	if !m.sent(o, id).has(header.cells) {
+		return nil
+	}
+	var parts []*Set
+	for i := range m.Program.Parts {
+		parts = append(parts, m.enclosed(o, &m.Program.Parts[i], id, header))
+	}
+	return m.packet(id, header, parts)
+}
+
+func (m *Machine) sent(o *Outcome, id datalog.RelID) *Set {
+	if i := slices.Index(m.messages, id); i >= 0 && o.sent != nil {
+		return o.sent[i]
+	}
+	return nil
+}
+
+// enclosed returns the parts of one declaration that a step sends with a header.
+func (m *Machine) enclosed(o *Outcome, d *datalog.Part, id datalog.RelID, header *Set) *Set {
+	if d.Header != id {
+		return nil
+	}
+	args := m.tuple(header.cells)
+	return m.filter(m.sent(o, d.Relation), func(row []value) bool { return d.Matches(args, m.tuple(row)) })
 }

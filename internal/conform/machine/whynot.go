@@ -173,8 +173,13 @@ func (w *WhyNot) descend(f *Failure, p *premise, db database, env []value, depth
 	if w.m.slot[p.relation] >= 0 {
 		return
 	}
+	head := p.relation
+	if r := &w.m.Program.Relations[head]; r.Purpose == datalog.OccursHelper && r.Choice != nil {
+		// A may rule lacks only its input if all of its premises hold.
+		head, _ = w.m.Program.Lookup(r.Choice.Options)
+	}
 	for _, r := range w.rules {
-		if r.head != p.relation || r.Timing != datalog.Deductive || !isRule(r.Rule) {
+		if r.head != head || r.Timing != datalog.Deductive || !isRule(r.Rule) {
 			continue
 		}
 		cause := w.attempt(r, db, instantiate(p.args, env), depth+1)

@@ -37,6 +37,10 @@ func (s Source) String() string {
 	return name
 }
 
+func sourceNames() []string {
+	return []string{State.String(), Message.String(), Timer.String(), Command.String()}
+}
+
 // Rule is a compiled observe rule.
 type Rule struct {
 	Pos      datalog.Position
@@ -109,6 +113,12 @@ func Compile(p *dedalus.Program, respell map[datalog.Position]string) ([]*Rule, 
 	var problems dedalus.Diagnostics
 	for _, s := range p.Sources() {
 		for clause := range syntax.ScanClauses(s.Name, s.Text) {
+			if t, found := sourceWithoutObserve(clause.Tokens); found {
+				problems = append(problems, Problem(p, position(t), needsObserve(t), observeHint))
+			}
+			if len(clause.Tokens) == 0 || clause.Tokens[0].Value != "observe" {
+				continue // avoids parsing the spec again
+			}
 			if n := clause.Tree().Observe; n != nil {
 				c := &compiler{program: p, respell: respell, slots: map[string]int{}}
 				rules, problems = append(rules, c.compile(n)), append(problems, c.problems...)
@@ -181,6 +191,7 @@ func (c *compiler) compile(n *syntax.Observe) *Rule {
 	if c.problems == nil {
 		c.plan(pending)
 		c.checkBound(n)
+		c.checkSingleUse(n)
 	}
 	c.variables = len(c.bound)
 	return &c.Rule
@@ -214,7 +225,7 @@ func (c *compiler) resolveHead(head *syntax.Term) {
 }
 
 func (c *compiler) readSource(atom *syntax.Term) {
-	names := []string{State.String(), Message.String(), Timer.String(), Command.String()}
+	names := sourceNames()
 	i := slices.Index(names, atom.Token.Value)
 	switch {
 	case i < 0:
@@ -402,7 +413,7 @@ func (c *compiler) checkBound(n *syntax.Observe) {
 		if t.Token.Value == "_" && parent != "[" && !strings.HasPrefix(parent, "code.") {
 			c.fail(t.Token, "write a value", "a wildcard is allowed only in a column of the code or as an index")
 		} else if t.Args == nil && isVariable && !c.bound[slot] {
-			c.fail(t.Token, "bind it in a premise or as an index; strings need double quotes",
+			c.fail(t.Token, constantHint(t.Token.Value, "bind it in a premise or as an index"),
 				"unbound variable %s", t.Token.Value)
 		}
 		for i, arg := range t.Args {

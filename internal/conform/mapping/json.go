@@ -163,12 +163,20 @@ func (v *Value) Paths(prefix string, names []string, yield func(path, kind strin
 		step := "." + item.name
 		switch {
 		case v.kind == list:
-			step = "[I]"
+			step = freshIndex(prefix, "I")
 		case slices.Contains(names, item.name) || strings.Trim(item.name, "0123456789") == "":
-			step = "[K]"
+			step = freshIndex(prefix, "K")
 		case strings.ContainsAny(item.name, " -.:/"):
 			step = "[" + strconv.Quote(item.name) + "]"
 		}
 		item.Paths(prefix+step, names, yield)
 	}
+}
+
+// freshIndex returns an index whose variable is not yet in a path: [I], then [I2], and so on.
+func freshIndex(path, variable string) string {
+	if n := strings.Count(path, "["+variable); n > 0 {
+		variable += strconv.Itoa(n + 1)
+	}
+	return "[" + variable + "]"
 }

@@ -58,6 +58,14 @@ func TestApply(t *testing.T) {
 	}
 }
 
+func TestNestedIndexesAreDistinct(t *testing.T) {
+	v, got := Parse(`{"a": {"7": [[1]]}}`), ""
+	v.Paths("S", []string{"a"}, func(path, _ string) { got = path })
+	if want := "S[K][K2][I][I2]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func randomJSON(r *rand.Rand, depth int) any {
 	switch r.IntN(4 + 2*min(depth, 1)) {
 	case 0:
