@@ -27,11 +27,22 @@ func (p *Program) VersionParts(at datalog.Position) (clauses []string, fix Fix) 
 			names = append(names, d.Relations[part.Relation].Name)
 		}
 	}
+	taken := map[string]bool{}
+	for _, name := range names {
+		id, _ := d.Lookup(name)
+		for _, column := range d.Relations[id].Columns {
+			taken[column] = true
+		}
+	}
+	column := freshName(taken, "sent")
 	fix.Title = "add the send time to " + names[0] + " and its parts"
 	for _, s := range p.sources {
 		for c := range syntax.ScanClauses(s.Name, s.Text) {
-			v := &versioning{Clause: c, roles: c.Roles(), names: names, added: map[int]string{}}
-			if !v.rewrite(d) {
+			v := &versioning{
+				Clause: c, program: d, roles: c.Roles(), names: names, column: column,
+				added: map[int]string{},
+			}
+			if !v.rewrite() {
 				return nil, Fix{}
 			}
 			if len(v.added) > 0 {
@@ -45,18 +56,20 @@ func (p *Program) VersionParts(at datalog.Position) (clauses []string, fix Fix) 
 // versioning adds the column to one clause.
 type versioning struct {
 	*syntax.Clause
-	roles []syntax.Role
-	names []string       // of the header and its parts
-	added map[int]string // the text that follows a token
+	program *datalog.Program
+	roles   []syntax.Role
+	names   []string       // of the header and its parts
+	column  string         // the name of the new column
+	added   map[int]string // the text that follows a token
 }
 
 // rewrite reports whether the clause can take the column.
-func (v *versioning) rewrite(d *datalog.Program) bool {
+func (v *versioning) rewrite() bool {
 	taken := map[string]bool{}
 	for _, t := range v.Tokens {
 		taken[t.Value] = true
 	}
-	sent, version := freshName(taken, "Sent"), freshName(taken, "Version")
+	sent := freshName(taken, "Sent")
 	uses := func(roles ...syntax.Role) (list []int) {
 		for i, t := range v.Tokens {
 			if slices.Contains(roles, v.roles[i]) && slices.Contains(v.names, t.Value) {
@@ -69,24 +82,23 @@ func (v *versioning) rewrite(d *datalog.Program) bool {
 	case "part":
 		v.extend(declared, sent)
 	case "relation":
-		v.extend(declared, "sent")
+		v.extend(declared, v.column)
 	case "queue":
 	default:
 		if declared != nil {
 			return false
 		}
 	}
-	premises := uses(syntax.RolePremise, syntax.RoleNegated)
-	if len(premises) == 1 || uses(syntax.RolePremise) == nil {
-		version = "_"
+	reads := uses(syntax.RolePremise, syntax.RoleNegated) != nil
+	if reads && (v.Tree().Body == nil || !v.extendPremises(v.Tree().Body, taken)) {
+		return false
 	}
-	v.extend(premises, version)
 	heads := uses(syntax.RoleHead)
 	if heads == nil {
 		return true
 	}
 	v.extend(heads, sent)
-	sender := senderOf(d, spanOf(v.Tokens[heads[0]]).pos)
+	sender := senderOf(v.program, spanOf(v.Tokens[heads[0]]).pos)
 	v.added[len(v.Tokens)-1] += ", now(" + sender + ", " + sent + ")"
 	return sender != "" && v.Tree().LastLimit == nil
 }
@@ -102,7 +114,7 @@ func (v *versioning) extend(atoms []int, argument string) {
 			case v.Tokens[end].Value == ")":
 				depth--
 			case v.roles[end] == syntax.RoleColumn && v.Tokens[0].Value != "relation":
-				text = ", sent: " + argument
+				text = ", " + v.column + ": " + argument
 			}
 			if depth == 0 {
 				break
