@@ -302,6 +302,24 @@ func TestChoicesAtNodesThatAreDown(t *testing.T) {
 	}
 }
 
+// A rule that only a role locates fires at a node that is down, unless its head is stored or sent.
+func TestRoleRulesAtNodesThatAreDown(t *testing.T) {
+	for _, rules := range []string{
+		`p(N, 1) :- left(N);`,
+		`ghost p; p(N, 1) :- left(N);`,
+		`persistent p; p(N, 1) :- left(N);`,
+		`p(N, 1) :- left(N), N != "b"; p(N, 2)@next :- left(N);`,
+		`p(N, 1) :- left(N); p("b", 2)@async :- left(N);`,
+	} {
+		k := newTask(t, nil, `// molly: nodes=a,b eot=3 eff=3 crashes=1 restarts=1 loss=no
+			role left = "a";`+rules)
+		k.lower()
+		for _, faults := range k.faults() {
+			k.sameBehaviors(faults, k.inputs())
+		}
+	}
+}
+
 // prove refutes a program if the interpreter finds a violation. Its witnesses are confirmed anyway.
 func TestProveAgrees(t *testing.T) {
 	plain.each(t, volume.Of(10, 1000), func(k *task) {
