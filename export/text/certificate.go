@@ -11,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -85,6 +86,9 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 	case c.Verdict == certify.Counterexample:
 	case transients != nil:
 		p.printf("  %s\n", verify.DescribeJudged(source, c.Spec.EOT))
+		for _, tuples := range tolerance.LateTuples(source, c.Spec) {
+			p.printf("  not checked: %s\n", tuples)
+		}
 	case c.Invariant == certify.Never:
 		p.printf("  checked: never is empty at every time\n")
 	case c.Invariant == certify.PrePostNever:

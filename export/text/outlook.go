@@ -5,20 +5,14 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/tolerance"
 	"molly/verify"
 )
 
 // lateTransients states which tuples of transient relations a bounded pass leaves out.
 func (p *printer) lateTransients(program *datalog.Program, spec failure.Spec) {
-	for _, t := range program.Transients {
-		last := max(spec.EFF, 1)
-		if t.Bounded {
-			last = spec.EOT - t.Within
-		}
-		if last >= max(spec.EFF, 1) && last < spec.EOT {
-			p.printf("  %s tuples of %s that appear after time %d; see molly prove\n",
-				p.Paint(Doubt, "Not covered:"), program.Relations[t.Relation].Name, last)
-		}
+	for _, tuples := range tolerance.LateTuples(program, spec) {
+		p.printf("  %s %s; see molly prove\n", p.Paint(Doubt, "Not covered:"), tuples)
 	}
 }
 

@@ -3,6 +3,7 @@ package wire
 import (
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/tolerance"
 	"molly/verify"
 )
 
@@ -18,9 +19,14 @@ type PropertyVerdict struct {
 	Note     string          `json:"note,omitempty"`   // a remark on an invariant that holds
 }
 
-func newProperties(v *verify.Verdict) (list []PropertyVerdict) {
+func newProperties(p *datalog.Program, v *verify.Verdict) (list []PropertyVerdict) {
 	for _, q := range v.Properties {
 		out := PropertyVerdict{Name: q.Name, Kind: q.Keyword(), Status: q.Status, Time: q.Time, Reason: q.Reason, Note: q.Note}
+		if q.Transient != nil && q.Status == verify.StatusHolds && q.Note == "" {
+			if tuples := tolerance.LateTuplesOf(p, *q.Transient, v.Spec); tuples != "" {
+				out.Note = tuples + " are not covered"
+			}
+		}
 		if q.Time > 0 {
 			out.Scenario = new(q.Scenario.Faults())
 		}

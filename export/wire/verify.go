@@ -133,7 +133,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 		Scenarios: digits(v.Scenarios), Combinations: digits(v.Combinations),
 		JudgedAt: judgedAt(p), Unseen: newUnseen(p, v.Unseen), Owed: newOwed(v.Vacuous, v.Owed.First), Complete: v.Complete,
 		MinimalUntil: v.MinimalUntil, Partial: newPartial(v.Partial),
-		Warnings: []Diagnostic{}, Properties: newProperties(v),
+		Warnings: []Diagnostic{}, Properties: newProperties(p, v),
 		Inconclusive: v.Inconclusive(), OnlyClaims: v.OnlyClaims,
 	}
 	if v.Kind == verify.Certified {

@@ -1,6 +1,9 @@
 package crosscheck
 
 import (
+	"math/big"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +11,7 @@ import (
 	"molly"
 	"molly/datalog"
 	"molly/export/text"
+	"molly/export/wire"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -246,5 +250,49 @@ func TestCertificateNamesTransient(t *testing.T) {
 		if err != nil || !strings.Contains(out.String(), want) || strings.Contains(out.String(), "post") {
 			t.Errorf("%v\n%s", err, &out)
 		}
+	}
+}
+
+// A tuple that appears late can hold forever in a certified program, so a pass must state this.
+func TestPassesNameLateTuples(t *testing.T) {
+	for bound, last := range map[string]string{"": "4", " within 3": "7"} {
+		q, v := verified(t, retryingClient+"transient pending"+bound+";", molly.Options{})
+		c, err := q.Certify(t.Context(), v)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var checked strings.Builder
+		err = text.CheckedFor(&checked, text.Style{}, "", q.Datalog(), c, text.File{}, text.File{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		dir := t.TempDir()
+		if _, err := q.Report(t.Context(), dir, v, molly.ReportOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		report, err := os.ReadFile(filepath.Join(dir, "index.html"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		result := wire.NewVerify(q.Datalog(), v, verify.Options{}, (*big.Int).String)
+		want := "tuples of pending that appear after time " + last
+		for name, output := range map[string]string{
+			"certificate": checked.String(), "report": string(report), "JSON": result.Properties[0].Note,
+		} {
+			if !strings.Contains(output, want) {
+				t.Errorf("the %s lacks %q", name, want)
+			}
+		}
+	}
+}
+
+// The client retransmits at times 2 to 4, but only the first answer deletes the tuple.
+func TestAgainstNamesTheEffectiveRetransmission(t *testing.T) {
+	fixed := retryingClient + "transient pending;"
+	sendsOnce := strings.Replace(fixed, ":- pending(C), server", ":- wants(C), server", 1)
+	q, v := verified(t, sendsOnce, molly.Options{})
+	got, err := q.Against(t.Context(), v.Findings[0].Scenario, parsed(t, fixed))
+	if err != nil || got.Node != "c" || got.Time != 2 {
+		t.Errorf("got %+v, %v; want the step of c at time 2", got, err)
 	}
 }

@@ -134,7 +134,7 @@ func (c *comparison) obstacles(side int, b binding) (list []*trail) {
 		var trails []*trail
 		if l.Kind == datalog.Positive {
 			trails, premises = []*trail{c.trace(side, premises[0])}, premises[1:]
-		} else if l.Kind == datalog.Negative && l.Atom.At <= b.time {
+		} else if l.Kind == datalog.Negative && l.Atom.At <= b.time && !c.deletesNothing(side, b.atom(i)) {
 			found, _ := c.across(side, b.atom(i))
 			for _, f := range found {
 				trails = append(trails, c.trace(1-side, f))
@@ -150,6 +150,19 @@ func (c *comparison) obstacles(side int, b binding) (list []*trail) {
 		return list
 	}
 	return decisive
+}
+
+// deletesNothing reports whether a fact is the deletion of a tuple that another program's run
+// already lacks. Such a repeated deletion would outrank the one that removed the tuple.
+func (c *comparison) deletesNothing(side int, f datalog.Fact) bool {
+	p := c.sides[side].program
+	helper := p.Relations[f.Relation]
+	if helper.Purpose != datalog.DeleteHelper || p == c.sides[1-side].program {
+		return false
+	}
+	f.Relation, _ = p.Lookup(helper.For)
+	found, comparable := c.across(side, f)
+	return comparable && found == nil
 }
 
 // failing returns the literals that fail in the other run's closest attempt at the same tuple. A

@@ -70,8 +70,10 @@ func (f *filler) head(written sample.Result) Report {
 		{Name: "search", Text: effort},
 		{Name: "command", Text: f.Command},
 	}
-	if kinds := tolerance.NotCovered(program, v.Spec, v.Nodes); v.Kind == verify.Certified && kinds != nil {
-		p.Facts = append(p.Facts, Fact{Name: "not covered", Text: strings.Join(kinds, ", ")})
+	omitted := tolerance.NotCovered(program, v.Spec, v.Nodes)
+	omitted = append(omitted, tolerance.LateTuples(program, v.Spec)...)
+	if v.Kind == verify.Certified && omitted != nil {
+		p.Facts = append(p.Facts, Fact{Name: "not covered", Text: strings.Join(omitted, ", ")})
 	}
 	p.Files, p.Coverage, p.Tolerance = f.files(), f.Coverage, f.Tolerance
 	return p
