@@ -24,7 +24,8 @@ type sources struct {
 
 func (s *sources) register(c *cobra.Command) {
 	c.Flags().StringArrayVarP(&s.include, "include", "I", nil, "also search `directory` for included files (repeatable)")
-	c.Flags().StringArrayVarP(&s.define, "define", "D", nil, "override a constant: `NAME=VALUE` (repeatable)")
+	c.Flags().VarP(flagvalue.Constants{Define: &s.define}, "define", "D",
+		"override a constant: `NAME=VALUE` (repeatable)")
 	c.Flags().Var(flagvalue.Roles{Define: &s.define}, "role", "replace the nodes of a role (repeatable)")
 	flagvalue.Complete(c, "define")
 	flagvalue.Complete(c, "role")

@@ -24,6 +24,22 @@ func (Roles) String() string { return "" }
 // Type implements pflag.Value.
 func (Roles) Type() string { return "NAME=a,b" }
 
+// Constants is the value of the flag --define if it shares its list with [Roles]. The string array of
+// pflag would discard the list when it is first set.
+type Constants struct{ Define *[]string }
+
+// Set implements pflag.Value.
+func (c Constants) Set(text string) error {
+	*c.Define = append(*c.Define, text)
+	return nil
+}
+
+// String implements pflag.Value.
+func (Constants) String() string { return "" }
+
+// Type implements pflag.Value.
+func (Constants) Type() string { return "stringArray" }
+
 // RoleList is [Roles] for commands that read their flags back, in order to record them.
 type RoleList struct{ Definitions []string }
 
