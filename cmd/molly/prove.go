@@ -158,7 +158,26 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 	defer cancel()
 	proof.Minimized = v
 	proof.Why, err = (&report{session: e, verdict: v, brief: f.sources.json}).explained(shown)
+	if err == nil && proof.Witness.Loop.To > 0 && proof.Why.Outlook.Clears > 0 {
+		return explainLoop(shown, e, proof)
+	}
 	return err
+}
+
+// explainLoop explains the witness instead of a minimal counterexample that only ends too early, because
+// that counterexample would hide the defect. If both violate pre and post only briefly, the minimal one stays.
+func explainLoop(ctx context.Context, e *session, proof *text.Proof) error {
+	w := proof.Witness
+	looping := verify.Finding{Judged: verify.Judged{Scenario: w.Scenario, Violated: w.Violated}, Alike: 1}
+	verdict := &verify.Verdict{Kind: verify.Counterexample, Findings: []verify.Finding{looping}}
+	why, err := (&report{session: e, verdict: verdict}).explained(ctx)
+	if err != nil {
+		return err
+	}
+	if why.Outlook.Clears == 0 || e.Datalog().TransientOf(w.Violated[0].Fact) != nil {
+		proof.Looping, proof.Why = &looping, why
+	}
+	return nil
 }
 
 func (f *proveFlags) writeCertificate(e *session, r *prove.Result) error {

@@ -41,6 +41,9 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 	p.mutants("Declarations that no invariant needs", r, func(m *coverage.Mutant) bool {
 		return m.Part.OfDeclaration() && m.Status.Survived()
 	})
+	if s.Spec.Restarts == 0 && slices.ContainsFunc(r.Mutants, survivesWithoutStorage) {
+		p.printf("  The failure model has no restarts. To test stable storage, add --crashes %d --restarts 1.\n", max(s.Spec.Crashes, 1))
+	}
 	p.mutants("Undecided", r, func(m *coverage.Mutant) bool { return m.Status == coverage.Undecided && r.Complete })
 	p.mutants("Needed only at larger bounds", r, func(m *coverage.Mutant) bool { return m.Status == coverage.ViolatesLater })
 	p.section("Invariants")
@@ -99,6 +102,10 @@ func (p *printer) annotate(mutants []*coverage.Mutant) {
 }
 
 // mutants prints a section that lists some mutants, if there are any.
+func survivesWithoutStorage(m *coverage.Mutant) bool {
+	return (m.Part == coverage.Stable || m.Part == coverage.Sync) && m.Status.Survived()
+}
+
 func (p *printer) mutants(title string, r *coverage.Result, listed func(*coverage.Mutant) bool) {
 	var lines []string
 	for _, m := range r.Mutants {

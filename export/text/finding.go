@@ -39,6 +39,7 @@ type Explained struct {
 	Against *Against
 
 	mayClear bool // nothing has shown that a transient tuple can hold forever
+	loops    bool // the run has a loop that prolongs the violation
 }
 
 const (

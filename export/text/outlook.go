@@ -19,7 +19,9 @@ func (p *printer) lateTransients(program *datalog.Program, spec failure.Spec) {
 // outlook describes how a violation depends on the end of the run or on unfair choices, or returns "".
 func outlook(s Subject, f verify.Finding, why Explained) (text string) {
 	o := why.Outlook
-	if o.Clears > 0 {
+	if o.Clears > 0 && why.loops {
+		text = fmt.Sprintf("The loop needs further inputs or choices: without them, this scenario satisfies the invariant with --eot %d.\n", o.Clears)
+	} else if o.Clears > 0 {
 		text = fmt.Sprintf("This violation disappears in a longer run: the same scenario satisfies the invariant with --eot %d.\n", o.Clears)
 	} else if why.mayClear && len(f.Violated) > 0 && f.Violated[0].Since > 0 && !f.Violated[0].Final(s.Program) {
 		text = "A longer run may clear the tuple. molly prove decides whether it can hold forever.\n"

@@ -20,7 +20,8 @@ import (
 type Proof struct {
 	*prove.Result
 	Minimized     *verify.Verdict // under the bounds of a counterexample; nil if verify found none in time
-	Why           Explained       // of Minimized
+	Looping       *verify.Finding // the witness, if it is shown because Minimized ends in a longer run
+	Why           Explained       // of Looping, or else of Minimized
 	NoPass        string          // see [prove.Result.Inconclusive]
 	Doubt         string          // see [dedalus.Diagnostics.Doubt]
 	ShowInvariant bool
@@ -240,7 +241,11 @@ func (p *printer) refuted(s Subject, r Proof) {
 	default:
 		p.printf("exceeds the bound of a transient relation under %v\n", w.Spec)
 	}
-	if v := r.Minimized; v != nil && v.Complete {
+	if r.Looping != nil {
+		p.printf("\nThis run is explained below, because the minimal counterexample under %v disappears in a longer run.\n", w.Spec)
+		r.Why.loops = true
+		p.finding(s, *r.Looping, r.Why, verdictLines-frameLines)
+	} else if v := r.Minimized; v != nil && v.Complete {
 		p.printf("\nA minimal counterexample under %v follows.\n", w.Spec)
 		p.finding(s, v.Findings[0], r.Why, verdictLines-frameLines)
 	} else {

@@ -45,6 +45,17 @@ const (
 // errEndsEarly means that the smallest violation of pre and post ends if the run continues.
 var errEndsEarly = errors.New("the smallest violation ends if the run continues")
 
+// errLateInput is errEndsEarly for a violation that needs an input shortly before the end of the run.
+var errLateInput = lateInputError{}
+
+type lateInputError struct{}
+
+func (lateInputError) Error() string {
+	return "pre and post cannot wait for a late input; declare the waiting relation transient"
+}
+
+func (lateInputError) Unwrap() error { return errEndsEarly }
+
 // decide returns the outcome. With an error, it holds the result of the search, if that finished.
 // If only minimization exceeds a limit, the outcome is a break that may not be the smallest.
 func (c *check) decide(ctx context.Context) (Outcome, error) {
@@ -192,7 +203,7 @@ func (c *check) searchLonger(ctx context.Context, spec failure.Spec) (Outcome, e
 		spec = lengthened(spec, c.options.Spec.EOT)
 	}
 	found, err := c.search(ctx, spec)
-	if errors.Is(err, errEndsEarly) {
+	if errors.Is(err, errEndsEarly) && !errors.Is(err, errLateInput) {
 		err = fmt.Errorf("even with EOT %d, %w", spec.EOT, err)
 	}
 	return found, err
@@ -235,11 +246,26 @@ func (c *check) confirm(ctx context.Context, spec failure.Spec, sc failure.Scena
 			return Outcome{}, err
 		}
 		if len(run.Violated) == 0 {
-			return Outcome{}, errEndsEarly
+			return Outcome{}, c.endsEarly(ctx, spec, sc, violated)
 		}
 		broken.Scenario, broken.Violated = run.Scenario, run.Violated
 	}
 	return broken, nil
+}
+
+// endsEarly returns the error for a counterexample that disappears in a longer run.
+func (c *check) endsEarly(ctx context.Context, spec failure.Spec, sc failure.Scenario, violated []verify.Violation) error {
+	if !slices.ContainsFunc(sc.Of(failure.Input), func(f failure.Fault) bool { return f.Time > spec.EFF }) {
+		return errEndsEarly
+	}
+	o := c.options
+	o.Spec = spec
+	o.Spec.Inputs = nil
+	world, err := verify.NewSearchWorld(c.program, o)
+	if err == nil && world.Outlook(ctx, verify.Judged{Scenario: sc, Violated: violated}).LateInput != nil {
+		return errLateInput
+	}
+	return errEndsEarly
 }
 
 // replay runs a scenario that was found under other bounds.
