@@ -148,7 +148,7 @@ func (r *run) noteError(in *Input, reply json.RawMessage) string {
 		}
 	}
 	stats.LastError = r.blame(in.Node, "%s", answer)
-	if in.ID == 0 {
+	if in.ID == 0 && in.Op.F == r.workload.Final.F {
 		r.finalErrors[r.names[in.Node]] = answer
 	}
 	return fmt.Sprintf("%.200s", failure.Text)

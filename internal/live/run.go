@@ -45,7 +45,7 @@ type run struct {
 	outstanding int // requests
 	history     history.History
 	invocations map[int]int       // by Operation.Call: the index of its event
-	finalErrors map[string]string // by node: the error reply to its latest final operation
+	finalErrors map[string]string // by node: the latest error reply to a final read
 	delivered   int               // lines, which numbers them
 }
 
