@@ -58,6 +58,7 @@ func TestMaelstromStore(t *testing.T) {
 	contains("results.edn", ":stable-latencies {0 ", ":msgs-per-op 0", ":valid? true")
 	contains("latency.svg", "latency (ms)")
 	contains("messages.svg", "broadcast 7000010")
+	expect(t, "replay store/latest/run.live --replays 1", 0, "no violation, as recorded")
 
 	expect(t, test+"-w echo -n x --nodes y --test-count 3 --bin SELF node echo wrong", 1,
 		"2 nodes: 1 run", "Witnesses:", "molly minimize store")
