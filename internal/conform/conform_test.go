@@ -148,6 +148,14 @@ func TestOutcomes(t *testing.T) {
 			edits: []edit{{"", `proposed(P, 0)@next :- now(P, 9);`}},
 			want:  []string{"passed", "a deadline in rounds"},
 		},
+		"a deadline on a node's clock": {
+			edits: []edit{{"", `proposed(P, 0)@next :- localtime(P, T), T == 9;`}},
+			want:  []string{"passed", "a deadline in rounds"},
+		},
+		"a rule for all types does not conceal ignored messages": {
+			edits: []edit{{`code.message(_, A, "P2A", M)`, `code.message(_, A, Type, M), Type == "P2A"`}},
+			want:  []string{"passed", "ignored messages: Done, Nack, P2B\n"},
+		},
 		"an invariant with the steps": {edits: []edit{twoVotes}, want: []string{`violated: never("two votes")`}},
 		"only invariants": {
 			options: invariants, edits: []edit{narrow, twoVotes},
@@ -284,6 +292,27 @@ func TestScripts(t *testing.T) {
 		} {
 			got := runScript(t, "persistent x; x(*, 1)@1;"+rule, conform.Options{}, "1", "null")
 			expect(t, got, "violated: lacks x", want)
+		}
+	})
+	t.Run("a pass lists unobserved inputs", func(t *testing.T) {
+		for _, input := range []string{
+			"may tick(*)@1..;", "may tick(N) :- x(N, _);", `role server = "a"; may tick(N) :- server(N);`,
+		} {
+			got := runScript(t, x+input+"x(N, V + 1)@next :- tick(N), x(N, V);", conform.Options{}, "0", "1")
+			expect(t, got, "passed", "hidden relations: tick\n")
+		}
+	})
+	t.Run("a constant that is an upper bound is named", func(t *testing.T) {
+		const note = "if Last = 1 only bounds verification, raise it with --spec-define Last=N"
+		for premise, want := range map[string]bool{
+			"V < Last": true, "Last>V": true, "V + 1 <= Last": true, "V < 1": false, "1 - V >= Last": false,
+		} {
+			spec := x + "const Last = 1; go(N, V) :- x(N, V), " + premise + "; x(N, V + 1)@next :- go(N, V);"
+			got := runScript(t, spec, conform.Options{}, "0", "1", "2")
+			expect(t, got, "violated: has x")
+			if strings.Contains(got, note) != want {
+				t.Errorf("%s: got:\n%s\nwant the note: %v", premise, got, want)
+			}
 		}
 	})
 	t.Run("a fault rule never fires", func(t *testing.T) {

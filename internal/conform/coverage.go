@@ -99,7 +99,7 @@ func (o *oracle) Cover(c *node.Coverage) {
 		c.Track(unusedRules, name, o.fired.Has(i))
 	}
 	for _, kind := range o.types[mapping.Message] {
-		c.Track(ignoredMessages, kind, o.worker.reads(mapping.Message, kind))
+		c.Track(ignoredMessages, kind, slices.Contains(o.mapped, kind))
 	}
 }
 

@@ -25,6 +25,7 @@ type oracle struct {
 	usage       []mapping.Usage
 	missedIn    []*record // by rule: the latest record in which it missed a field
 	types       [mapping.Command + 1][]string
+	mapped      []string // the types of the messages that have yielded a tuple
 	fired       machine.Fired
 	reached     []bool // by property
 	unconfirmed map[string]string
@@ -121,6 +122,9 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 }
 
 func (o *oracle) use(r *record) {
+	if r.source == mapping.Message && r.packets != nil && !slices.Contains(o.mapped, r.kind) {
+		o.mapped = append(o.mapped, r.kind)
+	}
 	for i, u := range r.usage {
 		o.usage[i].Add(u)
 		if u.MissedAny() {

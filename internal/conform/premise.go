@@ -55,6 +55,31 @@ func (c *checker) describeFailure(f *machine.Failure) (lines []string) {
 	return slices.Compact(lines)
 }
 
+// boundNote returns a line of a violation if the cause of a failure is that a value has reached a
+// named constant. Specs often have such bounds only to keep verification finite.
+func (c *checker) boundNote(f *machine.Failure) string {
+	for f.Because != nil {
+		f = f.Because
+	}
+	l := f.Premise
+	if l == nil || l.Kind != datalog.Comparison || l.Op == datalog.Equal || l.Op == datalog.NotEqual {
+		return ""
+	}
+	bound := l.Right
+	if l.Op == datalog.Greater || l.Op == datalog.GreaterEqual {
+		bound = l.Left
+	}
+	words := syntax.Parse("", c.premiseAt(l.Pos)).Tokens
+	for _, k := range c.source.Constants() {
+		written := slices.ContainsFunc(words, func(t syntax.Token) bool { return t.Value == k.Name })
+		if written && bound.Kind == datalog.Constant && bound.Value == k.Value {
+			return row("note", fmt.Sprintf("if %s = %v only bounds verification, raise it with --spec-define %[1]s=N",
+				k.Name, k.Value))
+		}
+	}
+	return ""
+}
+
 func describeWitness(f *machine.Failure, relation string) string {
 	var values []string
 	for i, name := range f.Rule.Vars {

@@ -181,11 +181,12 @@ func (s *search) whyNot(d difference) (text string) {
 			w.Try(v.state, in)
 		}
 	}
-	failures := w.Failures()
+	failures, note := w.Failures(), ""
 	for _, f := range failures[:min(len(failures), maxRules)] {
 		text += row("why not", s.describeFailure(f)...)
+		note = cmp.Or(note, s.boundNote(f))
 	}
-	return cmp.Or(text, fallback)
+	return cmp.Or(text, fallback) + note
 }
 
 // withOtherParts returns the message of a step that differs from the code's only in its parts, or "".

@@ -83,7 +83,7 @@ type Spec struct {
 	Observed []datalog.RelID
 	// Clauses has the position of each rule that messages or state depend on.
 	Clauses []datalog.Position
-	// Deadlines has the positions of the premises that read the round number.
+	// Deadlines has the positions of the premises that read the round number or the node's clock.
 	Deadlines []datalog.Position
 	// Unevaluated has the never and sometimes rules that read a hidden relation.
 	Unevaluated []Unevaluated
@@ -147,11 +147,16 @@ func Compile(p *datalog.Program, nodes []string, observed []datalog.RelID, steps
 // IsMessage reports whether some rule sends a relation.
 func (s *Spec) IsMessage(id datalog.RelID) bool { return slices.Contains(s.messages, id) }
 
-// Variables returns the relations that a node stores, sends or receives as may facts.
+// Variables returns the relations that a node stores, sends or receives as unobserved inputs.
 func (s *Spec) Variables() []datalog.RelID {
 	list := slices.Concat(s.carried, s.messages)
 	for _, in := range s.optional {
 		list = append(list, in.Relation)
+	}
+	for _, t := range s.strata {
+		if t.choice != nil && t.choice.Optional {
+			list = append(list, t.Relations[0])
+		}
 	}
 	return list
 }
@@ -357,12 +362,17 @@ func (s *Spec) findHorizon() {
 			s.horizon = max(s.horizon, in.Times[len(in.Times)-1]+1)
 		}
 	}
+	clock, hasClock := p.Lookup(p.LocalTime)
 	for _, r := range s.protocol() {
 		for _, l := range r.Body {
-			if l.Kind == datalog.Comparison || l.Atom.Relation != p.Now {
+			if l.Kind == datalog.Comparison {
 				continue
 			}
-			s.horizon = max(s.horizon, lastRound(r.Rule, l.Atom.Args[1])+1)
+			if l.Atom.Relation == p.Now {
+				s.horizon = max(s.horizon, lastRound(r.Rule, l.Atom.Args[1])+1)
+			} else if !hasClock || l.Atom.Relation != clock {
+				continue
+			}
 			if isRule(r.Rule) && l.Atom.Pos.IsValid() && !slices.Contains(s.Deadlines, l.Atom.Pos) {
 				s.Deadlines = append(s.Deadlines, l.Atom.Pos)
 			}
