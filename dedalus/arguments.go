@@ -44,7 +44,12 @@ func (ld *loading) placeArguments() {
 		b.broken = false
 		p := placement{b, ld.schemas, incomplete}
 		p.head(c)
-		c.atoms(func(a *atom, _ bool) { p.atom(a) })
+		c.atoms(func(a *atom, _ bool) {
+			p.atom(a)
+			if slices.Contains(ld.unknownArity, a.name) {
+				b.broken = true // the premise may omit columns
+			}
+		})
 		if b.broken {
 			ld.broken, failed[c.last] = true, true
 		}

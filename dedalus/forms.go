@@ -19,6 +19,7 @@ type forms struct {
 	replacedNodes []string // the nodes that overrides have removed from roles
 	queues        []queue
 	schemas       schemas
+	unknownArity  []string // the relations whose relation declaration has a syntax error
 	mapped        []string // the heads of observe rules, which only package conform reads
 	transients    []transient
 }

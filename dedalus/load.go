@@ -154,6 +154,7 @@ func (ld *loading) read(s *source) {
 		case n == nil:
 			ld.broken = true
 			ld.unparsed(c.Problem())
+			ld.noteUnparsedSchemas(c)
 		case n.Include != nil:
 			ld.include(s, n)
 		case n.Head == nil:

@@ -127,3 +127,19 @@ func TestRulesCiteTheirBranches(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+// A syntax error in a declaration must not make each premise that omits columns an error too.
+func TestMalformedDeclarationIsTheOnlyError(t *testing.T) {
+	const rules = `
+		owner("s", "c")@1;
+		never(S) :- owner(S);`
+	for declaration, want := range map[string]int{
+		"relation owner(server: node, client: string);": 1,
+		"relation other(a b), owner(server, client);":   1,
+		"relation other(server: node, owner: string);":  2,
+	} {
+		if _, found := dedalus.ParseString("p.ded", declaration+rules); len(found) != want {
+			t.Errorf("%s: want %d diagnostics, got\n%v", declaration, want, found)
+		}
+	}
+}

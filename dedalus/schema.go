@@ -58,6 +58,15 @@ func (ld *loading) readSchemas(list []*syntax.Pattern) {
 	}
 }
 
+// noteUnparsedSchemas records the relations that a clause with a syntax error was meant to declare.
+func (ld *loading) noteUnparsedSchemas(c *syntax.Clause) {
+	for i, role := range c.Roles() {
+		if role == syntax.RoleStable && c.Tokens[0].Value == "relation" {
+			ld.unknownArity = append(ld.unknownArity, c.Tokens[i].Value)
+		}
+	}
+}
+
 // schemaRelations checks that each relation declaration describes a relation of the program.
 func (ch *checker) schemaRelations() {
 	for _, name := range ch.schemas.names() {
