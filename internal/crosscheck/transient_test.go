@@ -296,3 +296,27 @@ func TestAgainstNamesTheEffectiveRetransmission(t *testing.T) {
 		t.Errorf("got %+v, %v; want the step of c at time 2", got, err)
 	}
 }
+
+// The lost reply is harmless by itself: the bug is that the server ignores the retries.
+func TestCauseShowsIgnoredRetry(t *testing.T) {
+	const lock = `
+		role client = "c";
+		role server = "s";
+		persistent waiting, owner, holds;
+		waiting(client)@1;
+		acquire(S, C)@async :- waiting(C), server(S);
+		owner(S, C)@next, grant(C)@async :- acquire(S, C), notin owner(S, _);
+		delete waiting(C)@next, holds(C)@next :- grant(C);`
+	for name, source := range map[string]string{
+		"transient": lock + "transient waiting;",
+		"queue":     lock + "queue acquire; transient waiting;",
+		"async":     " async=yes" + lock + "transient waiting;",
+		"post":      lock + "pre(C) :- client(C); post(C) :- holds(C);",
+	} {
+		q, v := verified(t, "// molly: eot=10 eff=3 crashes=0"+source, molly.Options{})
+		const want = `ignores acquire("s", "c") from c because owner("s", "c") holds`
+		if cause := accountOf(t, q, v).cause; !strings.Contains(cause, want) {
+			t.Errorf("%s:\n%s", name, cause)
+		}
+	}
+}

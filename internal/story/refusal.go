@@ -31,22 +31,22 @@ func (g *Guard) key() guardKey {
 }
 
 // misses lists the messages in (since, until] that fail to get through a cone, unless an equal one
-// does. Those that fail at the same guard of a node are one miss: the first one after the
-// last fault, or else the last one.
+// does and they do not follow a lost reply. Those that fail at the same guard of a node are
+// one miss: the first one after the last fault, or else the last one.
 func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 	quiet := 0
 	for _, f := range t.run.Scenario {
 		quiet = max(quiet, f.Time, f.Until)
 	}
 	var all []*miss
-	passed := map[tupleAt]bool{}
+	passed := map[tupleAt]int{} // the last time at which a message got through
 	for time := since + 1; time <= min(until, t.run.EOT()-1) && t.ctx.Err() == nil; time++ {
 		for _, relation := range c.triggers {
 			for _, f := range t.arrivalsAt(c, relation, time) {
 				m, passes := t.advance(c, f, map[eval.FactID]bool{})
 				c.passed[relation] = passes && time > quiet
 				if message := keyOf(at(t.run.Fact(f), 0)); passes {
-					passed[message] = true
+					passed[message] = time
 				} else if m != nil && (t.sent[relation] || m.guard != nil && m.guard.Kind == datalog.Comparison) {
 					m.fact, m.time, m.trigger = f, time, t.triggerOf(f)
 					all = append(all, m)
@@ -59,7 +59,8 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 		all = slices.DeleteFunc(all, func(m *miss) bool { return m.guard != nil && !aimed(m) })
 	}
 	for _, m := range all {
-		if passed[keyOf(at(t.run.Fact(m.fact), 0))] || t.repeatsCause(m, all) {
+		last := passed[keyOf(at(t.run.Fact(m.fact), 0))]
+		if (last > 0 || t.repeatsCause(m, all)) && !t.retriesLostReply(c, m, last) {
 			continue
 		}
 		i := slices.IndexFunc(list, func(known *miss) bool {
@@ -75,6 +76,18 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 		}
 	}
 	return list
+}
+
+// retriesLostReply reports whether a miss prevents progress although an equal message was answered
+// at an earlier time, because a fault dropped that reply.
+func (t *teller) retriesLostReply(c *cone, m *miss, answered int) bool {
+	if !t.progress() || m.time <= answered {
+		return false
+	}
+	node := t.nodeOf(t.run.Fact(m.fact))
+	return slices.ContainsFunc(t.messages, func(reply *Step) bool {
+		return reply.Time == answered && reply.Node == node && reply.Lost() && covers(c.pattern, reply.Tuple)
+	})
 }
 
 // repeatsCause reports whether a miss only repeats a selected message that was not refused.
