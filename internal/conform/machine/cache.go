@@ -26,8 +26,10 @@ type cached struct {
 // as a growing map, and rarely loses a result that is needed again.
 type cache [1 << 14]cached
 
+// multiplier spreads the bits of a hash. It is 2⁶⁴ divided by the golden ratio.
+const multiplier = 0x9E3779B97F4A7C15
+
 func (c *cache) slot(key *operation) *cached {
-	const multiplier = 0x9E3779B97F4A7C15
 	h := uint64(key.kind)<<32 | uint64(uint32(key.ceiling))
 	for i := 0; i < len(key.sets); i += 2 {
 		h = (h*multiplier>>7 ^ uint64(key.sets[i])<<32 ^ uint64(key.sets[i+1])) * multiplier

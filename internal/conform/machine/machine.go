@@ -13,13 +13,13 @@ type Machine struct {
 	*Spec
 	values
 
-	sets    map[setKey]*Set
+	sets    table[Set]
 	cells   int // in all sets
 	cache   *cache
 	latest  []cached // by rule
-	states  map[stateKey]*State
-	packets map[packetKey]*Packet
-	steps   map[transition][]*Outcome
+	states  table[State]
+	packets table[Packet]
+	steps   table[step]
 	rounds  map[[2]int]*round
 	err     error // of the evaluation in progress
 	fired   Fired // in the step in progress
@@ -34,14 +34,13 @@ type Machine struct {
 func New(s *Spec) *Machine {
 	return &Machine{
 		Spec: s, values: values{slices.Clone(s.constants.list), maps.Clone(s.constants.ids)},
-		sets: map[setKey]*Set{}, cache: new(cache), latest: make([]cached, s.rules+1), states: map[stateKey]*State{},
-		packets: map[packetKey]*Packet{}, steps: map[transition][]*Outcome{}, rounds: map[[2]int]*round{},
+		cache: new(cache), latest: make([]cached, s.rules+1), rounds: map[[2]int]*round{},
 	}
 }
 
 // Size estimates the bytes in the caches, which only grow.
 func (m *Machine) Size() int {
-	return 4*m.cells + 100*len(m.sets) + 300*(len(m.states)+len(m.steps))
+	return 4*m.cells + 100*m.sets.count + 300*(m.states.count+m.steps.count)
 }
 
 func (m *Machine) fail(err error) {
@@ -62,21 +61,19 @@ type State struct {
 	boot       bool
 	carried    []*Set // the results of @next rules
 	view       []*Set
-}
-
-type stateKey struct {
-	node, time int
-	boot       bool
-	carried    string
+	round      *round // of its node and time
 }
 
 func (m *Machine) state(node, time int, boot bool, carried []*Set) *State {
-	key := stateKey{node, min(time, m.horizon), boot, bytesOf(carried)}
-	s := m.states[key]
+	time = min(time, m.horizon)
+	hash := hashOf(carried, time*len(m.Nodes)+node)
+	s := m.states.find(hash, func(s *State) bool {
+		return s.node == node && s.time == time && s.boot == boot && slices.Equal(s.carried, carried)
+	})
 	if s == nil {
-		s = &State{node: node, time: key.time, boot: boot, carried: slices.Clone(carried)}
-		key.carried = bytesOf(s.carried)
-		m.states[key] = s
+		s = &State{node: node, time: time, boot: boot, carried: slices.Clone(carried)}
+		s.round = m.round(node, time)
+		m.states.add(hash, s)
 	}
 	return s
 }
@@ -106,18 +103,16 @@ type Packet struct {
 	Parts    []*Set // by declaration; nil if the program has none
 }
 
-type packetKey struct {
-	relation datalog.RelID
-	tuple    *Set
-	parts    string
-}
-
 func (m *Machine) packet(relation datalog.RelID, tuple *Set, parts []*Set) *Packet {
-	key := packetKey{relation, tuple, bytesOf(parts)}
-	if m.packets[key] == nil {
-		m.packets[key] = &Packet{relation, tuple, parts}
+	hash := hashOf(parts, int(tuple.key()))
+	p := m.packets.find(hash, func(p *Packet) bool {
+		return p.Relation == relation && p.Tuple == tuple && slices.Equal(p.Parts, parts)
+	})
+	if p == nil {
+		p = &Packet{relation, tuple, parts}
+		m.packets.add(hash, p)
 	}
-	return m.packets[key]
+	return p
 }
 
 // Packets converts the tuples that were observed together. Each part joins its headers, and a part
@@ -210,16 +205,11 @@ func (m *Machine) round(node, time int) *round {
 }
 
 // Due returns the unobserved may facts that the next step can receive.
-func (m *Machine) Due(s *State) []*Packet {
-	if m.optional == nil {
-		return nil
-	}
-	return m.round(s.node, s.time).due
-}
+func (m *Machine) Due(s *State) []*Packet { return s.round.due }
 
 // open fills a database with the tuples that hold before any rule is applied.
 func (m *Machine) open(db database, s *State, in *Packet) database {
-	db = append(db[:0], m.round(s.node, s.time).db...)
+	db = append(db[:0], s.round.db...)
 	for i, id := range m.carried {
 		db[id] = m.Union(db[id], s.carried[i])
 	}

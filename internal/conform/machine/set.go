@@ -163,11 +163,6 @@ func (s *Set) Extra(t *Set) (n int) {
 	return n
 }
 
-type setKey struct {
-	arity int
-	cells string
-}
-
 // set interns rows, which can be unsorted and repeated. It does not retain them.
 func (m *Machine) set(arity int, cells []value) *Set {
 	return m.sortedSet(arity, m.sorted(arity, cells))
@@ -178,11 +173,13 @@ func (m *Machine) sortedSet(arity int, cells []value) *Set {
 	if len(cells) == 0 {
 		return nil
 	}
-	if s := m.sets[setKey{arity, bytesOf(cells)}]; s != nil {
+	hash := hashOf(cells, arity)
+	equal := func(s *Set) bool { return s.arity == arity && bytesOf(s.cells) == bytesOf(cells) }
+	if s := m.sets.find(hash, equal); s != nil {
 		return s
 	}
-	s := &Set{uint32(len(m.sets) + 1), arity, len(cells) / arity, slices.Clone(cells)}
-	m.sets[setKey{arity, bytesOf(s.cells)}] = s
+	s := &Set{uint32(m.sets.count + 1), arity, len(cells) / arity, slices.Clone(cells)}
+	m.sets.add(hash, s)
 	m.cells += len(cells)
 	return s
 }
@@ -210,7 +207,7 @@ func (m *Machine) sorted(arity int, cells []value) []value {
 	return m.sortedCells
 }
 
-// bytesOf views a slice as a map key, without copying it.
+// bytesOf views a slice as a string, without copying it.
 func bytesOf[T value | *Set](list []T) string {
 	if len(list) == 0 {
 		return ""

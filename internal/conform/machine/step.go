@@ -2,6 +2,7 @@ package machine
 
 import (
 	"fmt"
+	"hash/maphash"
 	"slices"
 
 	"molly/datalog"
@@ -43,11 +44,19 @@ type transition struct {
 	in   *Packet
 }
 
+// step is a cached result of Step.
+type step struct {
+	transition
+	outcomes []*Outcome
+}
+
 // Step returns the outcomes of one round that receives a packet, or nothing if in is nil. There is
 // one for each combination of choices, and the first has the defaults.
 func (m *Machine) Step(s *State, in *Packet) ([]*Outcome, error) {
-	if outcomes, known := m.steps[transition{s, in}]; known {
-		return outcomes, nil
+	key := transition{s, in}
+	hash := maphash.Comparable(hashSeed, key)
+	if known := m.steps.find(hash, func(t *step) bool { return t.transition == key }); known != nil {
+		return known.outcomes, nil
 	}
 	var outcomes []*Outcome
 	err := m.eachRound(s, in, func(db database) {
@@ -72,7 +81,7 @@ func (m *Machine) Step(s *State, in *Packet) ([]*Outcome, error) {
 		outcomes = append(outcomes, o)
 	})
 	if err == nil {
-		m.steps[transition{s, in}] = outcomes
+		m.steps.add(hash, &step{key, outcomes})
 	}
 	return outcomes, err
 }
