@@ -3,6 +3,7 @@ package machine
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 )
@@ -30,24 +31,16 @@ func (m *Machine) apply(r *rule, db, absent database, how mode) *Set {
 	if how.upper {
 		key.ceiling = -how.ceiling
 	}
-	n := 0
-	for i := range r.body {
-		var s *Set
-		switch p := &r.body[i]; p.kind {
-		case datalog.Comparison:
-			continue
-		case datalog.Negative:
-			s = absent[p.relation]
-		default:
-			s = db[p.relation]
-			if s == nil {
-				return nil
-			}
+	for i, o := range r.operands {
+		s := db[o.relation]
+		if o.negated {
+			s = absent[o.relation]
+		} else if s == nil {
+			return nil
 		}
-		if s != nil && n < len(key.sets) {
-			key.sets[n] = s.id
+		if i < len(key.sets) {
+			key.sets[i] = s.key()
 		}
-		n++
 	}
 	latest := &m.latest[r.id]
 	if latest.operation == key {
@@ -59,7 +52,7 @@ func (m *Machine) apply(r *rule, db, absent database, how mode) *Set {
 		j.run(0)
 		m.derived = j.cells
 		result := m.set(len(r.result), j.cells)
-		if m.err != nil || n > len(key.sets) {
+		if m.err != nil || len(r.operands) > len(key.sets) {
 			return result
 		}
 		*slot = cached{key, result}
@@ -110,7 +103,12 @@ func (j *join) run(i int) {
 func (j *join) emit() {
 	start, overflow := len(j.cells), j.overflow
 	for i := range j.rule.result {
-		v, defined := j.column(&j.rule.result[i])
+		t := &j.rule.result[i]
+		if v, ok := j.plain(t); ok {
+			j.cells = append(j.cells, v)
+			continue
+		}
+		v, defined := j.column(t)
 		if !defined || v == large && !j.upper {
 			j.cells, j.overflow = j.cells[:start], overflow
 			return
@@ -129,7 +127,10 @@ func (j *join) match(p *premise, i int) (held bool) {
 	var buffer [12]value
 	pattern := buffer[:0]
 	for k := range p.args {
-		v, defined := j.column(&p.args[k])
+		v, defined := j.plain(&p.args[k])
+		if !defined {
+			v, defined = j.column(&p.args[k])
+		}
 		if !defined {
 			return false
 		}
@@ -143,31 +144,55 @@ func (j *join) match(p *premise, i int) (held bool) {
 		j.run(i + 1)
 		return true
 	}
+	return j.scan(p, pattern, i)
+}
+
+// binding is a column of an atom whose variable has no value yet.
+type binding struct {
+	column, slot int
+	repeated     bool // an earlier column has the same variable
+}
+
+// scan continues with the variables of an atom bound to each row that matches a pattern.
+func (j *join) scan(p *premise, pattern []value, i int) (held bool) {
 	s := j.db[p.relation]
-	for n := s.next(0, pattern); n < s.Len() && j.err == nil; n = s.next(n+1, pattern) {
-		held = j.bind(p, pattern, s.row(n), i) || held
+	n := s.next(0, pattern)
+	if n == s.Len() {
+		return false
+	}
+	free := make([]binding, 0, 8)
+	for k := range p.args {
+		if t := &p.args[k]; pattern[k] == unbound && t.kind == datalog.Variable {
+			repeated := slices.ContainsFunc(free, func(b binding) bool { return b.slot == t.slot })
+			free = append(free, binding{k, t.slot, repeated})
+		}
+	}
+	// Rows that agree in this many columns give the variables the same values.
+	width := 0
+	if len(free) > 0 {
+		width = free[len(free)-1].column + 1
+	}
+	for ; n < s.size && j.err == nil; n = s.next(s.after(n, width), pattern) {
+		if j.bind(free, s.row(n)) {
+			held = true
+			j.run(i + 1)
+		}
+	}
+	for _, b := range free {
+		j.env[b.slot] = unbound
 	}
 	return held
 }
 
-// bind continues with the variables of an atom bound to a row, unless a repeated variable differs.
-func (j *join) bind(p *premise, pattern, row []value, i int) bool {
-	agrees := true
-	for k := range p.args {
-		if t := &p.args[k]; pattern[k] == unbound && t.kind == datalog.Variable {
-			agrees = agrees && (j.env[t.slot] == unbound || j.env[t.slot] == row[k])
-			j.env[t.slot] = row[k]
+// bind gives variables the values of a row, and reports whether the repeated ones agree.
+func (j *join) bind(free []binding, row []value) bool {
+	for _, b := range free {
+		if b.repeated && j.env[b.slot] != row[b.column] {
+			return false
 		}
+		j.env[b.slot] = row[b.column]
 	}
-	if agrees {
-		j.run(i + 1)
-	}
-	for k := range p.args {
-		if t := &p.args[k]; pattern[k] == unbound && t.kind == datalog.Variable {
-			j.env[t.slot] = unbound
-		}
-	}
-	return agrees
+	return true
 }
 
 // compare tests a comparison, or binds the unbound side of an equality.
@@ -207,11 +232,16 @@ func (j *join) holds(x value, op datalog.CompareOp, y value) bool {
 	return op.Holds(-1)
 }
 
+// plain is the common case of column, small enough to inline: a variable in an exact evaluation.
+func (j *join) plain(t *term) (v value, ok bool) {
+	if t.kind != datalog.Variable || j.ceiling > 0 {
+		return 0, false
+	}
+	return j.env[t.slot], true
+}
+
 // column evaluates a term for a column of a tuple.
 func (j *join) column(t *term) (value, bool) {
-	if t.kind == datalog.Variable && j.ceiling == 0 {
-		return j.env[t.slot], true
-	}
 	v, defined := j.evaluate(t)
 	if j.ceiling > 0 {
 		v = j.widen(v)
@@ -258,6 +288,9 @@ func (j *join) evaluate(t *term) (value, bool) {
 // derive returns the exact result of a rule.
 func (m *Machine) derive(r *rule, db database) *Set {
 	result := db[r.body[0].relation]
+	if result == nil && r.body[0].kind == datalog.Positive {
+		return nil
+	}
 	if !r.copies {
 		result = m.apply(r, db, db, mode{})
 	}

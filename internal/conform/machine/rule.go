@@ -24,13 +24,20 @@ type premise struct {
 	source   *datalog.Literal // nil if the source has no such premise
 }
 
+// operand is a relation that a premise reads.
+type operand struct {
+	relation datalog.RelID
+	negated  bool
+}
+
 // rule is a compiled rule.
 type rule struct {
 	*datalog.Rule
-	id    uint32
-	head  datalog.RelID
-	body  []premise // in join order
-	slots int
+	id       uint32
+	head     datalog.RelID
+	body     []premise // in join order
+	operands []operand // of the atoms in body
+	slots    int
 	// result has the columns of the head. For a sum, all variables follow, so that equal addends
 	// stay distinct.
 	result     []term
@@ -119,6 +126,11 @@ func (s *Spec) compile(source *datalog.Rule) *rule {
 		r.body = append(r.body, p)
 	}
 	r.addReady(tests, bound)
+	for _, p := range r.body {
+		if p.kind != datalog.Comparison {
+			r.operands = append(r.operands, operand{p.relation, p.kind == datalog.Negative})
+		}
+	}
 	r.slots = len(bound)
 	for _, a := range source.Head.Args {
 		r.result = append(r.result, s.term(a.Term))

@@ -109,6 +109,23 @@ func (s *Set) has(row []value) bool {
 	return i < s.Len() && s.compareAt(i, row) == 0
 }
 
+// after returns the index of the next row that differs from the i-th in its first width columns,
+// or Len.
+func (s *Set) after(i, width int) int {
+	switch width {
+	case 0:
+		return s.size
+	case s.arity:
+		return i + 1
+	}
+	prefix := s.row(i)[:width]
+	i++
+	for i < s.size && s.compareAt(i, prefix) == 0 {
+		i++
+	}
+	return i
+}
+
 // next returns the index of the first row from i on that matches a pattern, or Len. It skips ranges
 // of rows, which is fast because the leading columns, such as the node, have few values.
 func (s *Set) next(i int, pattern []value) int {
@@ -217,11 +234,16 @@ func bytesOf[T value | *Set](list []T) string {
 
 // Union returns the tuples that are in either set.
 func (m *Machine) Union(s, t *Set) *Set {
-	switch {
-	case s == nil:
-		return t
-	case t == nil, s == t:
+	if t == nil {
 		return s
+	}
+	return m.union(s, t)
+}
+
+// union is Union for a second set that is not empty. It is separate so that Union can be inlined.
+func (m *Machine) union(s, t *Set) *Set {
+	if s == nil || s == t {
+		return t
 	}
 	key := operation{kind: unionOperation, sets: [8]uint32{s.id, t.id}}
 	slot := m.cache.slot(&key)
