@@ -11,6 +11,8 @@ type observer struct {
 	strata     []stratum
 	next       []*rule // of ghost relations
 	properties []Property
+	// incremental has the variants of the rules whose heads keep all their tuples.
+	incremental map[*rule][]variant
 }
 
 // Property is a never or sometimes rule.
@@ -27,7 +29,7 @@ type Property struct {
 
 type variant struct {
 	*rule
-	changed datalog.Literal
+	changed *datalog.Literal
 }
 
 func (s *Spec) variants(r *datalog.Rule) (list []variant) {
@@ -42,7 +44,7 @@ func (s *Spec) variants(r *datalog.Rule) (list []variant) {
 			v.Body = slices.Delete(v.Body, i, i+1)
 		}
 		v.Body = slices.Insert(v.Body, 0, first)
-		list = append(list, variant{s.compile(&v), l})
+		list = append(list, variant{s.compile(&v), &r.Body[i]})
 	}
 	return list
 }
@@ -142,12 +144,28 @@ func (s *Spec) compileObserver() {
 	}
 	needed, _ := s.needed(roots, rules, nil)
 	s.observer.strata, _ = s.stratify(needed, nil) // only choices can fail
+	s.observer.incremental = map[*rule][]variant{}
+	for _, t := range s.observer.strata {
+		for _, r := range t.rules {
+			if !t.Recursive && !r.aggregates && len(r.operands) > 1 && s.observer.keeps(r.head) {
+				s.observer.incremental[r] = s.variants(r.Rule)
+			}
+		}
+	}
+}
+
+// keeps reports whether an @next rule carries all tuples of a relation to the next round.
+func (o *observer) keeps(id datalog.RelID) bool {
+	return slices.ContainsFunc(o.next, func(r *rule) bool {
+		return r.head == id && r.copies && !r.aggregates && r.body[0].relation == id
+	})
 }
 
 // Observer evaluates the properties in one execution.
 type Observer struct {
 	m            *Machine
 	views        [][]*Set // by node
+	merged       []*Set   // by observed relation: the union of the views, or nil if it has changed
 	up           []bool
 	fixed        database // the program's facts at the nodes that are up
 	ghosts       database
@@ -160,7 +178,7 @@ func (m *Machine) NewObserver() *Observer {
 	n := len(m.Nodes)
 	return &Observer{
 		m: m, views: make([][]*Set, n), up: make([]bool, n), ghosts: make(database, m.relations),
-		held: make([]bool, len(m.observer.properties)),
+		held: make([]bool, len(m.observer.properties)), merged: make([]*Set, len(m.Observed)),
 	}
 }
 
@@ -178,6 +196,11 @@ func (o *Observer) Set(node int, view []*Set) bool {
 			if !o.m.survives(id) {
 				view[i] = nil
 			}
+		}
+	}
+	for i, s := range view {
+		if old := o.views[node]; old == nil || old[i] != s {
+			o.merged[i] = nil
 		}
 	}
 	o.views[node] = view
@@ -222,14 +245,46 @@ func (o *Observer) mayHold(q *Property) bool {
 	if o.previous == nil {
 		return true
 	}
-	return slices.ContainsFunc(q.variants, func(v variant) bool {
-		now, before := o.db[v.changed.Atom.Relation], o.previous[v.changed.Atom.Relation]
-		if v.changed.Kind == datalog.Negative {
-			now, before = before, now
+	return slices.ContainsFunc(q.variants, func(v variant) bool { return o.applyToChanges(v) != nil })
+}
+
+// applyToChanges returns the tuples that a variant derives from the changes since the previous round.
+func (o *Observer) applyToChanges(v variant) *Set {
+	now, before := o.db[v.changed.Atom.Relation], o.previous[v.changed.Atom.Relation]
+	if now == before {
+		return nil
+	}
+	if v.changed.Kind == datalog.Negative {
+		now, before = before, now
+	}
+	o.db[o.m.delta] = o.m.Difference(now, before)
+	return o.m.apply(v.rule, o.db, o.db, mode{})
+}
+
+// derive returns the result of a rule, but may omit tuples that its head has kept from earlier rounds.
+func (o *Observer) derive(r *rule) (result *Set) {
+	variants := o.m.observer.incremental[r]
+	if variants == nil || o.previous == nil {
+		return o.m.derive(r, o.db)
+	}
+	for _, v := range variants {
+		result = o.m.Union(result, o.applyToChanges(v))
+	}
+	return result
+}
+
+// observed returns the tuples of the i-th observed relation at all nodes.
+func (o *Observer) observed(i int) *Set {
+	if o.merged[i] == nil {
+		sets := make([]*Set, 0, 8)
+		for _, view := range o.views {
+			if view != nil && view[i] != nil {
+				sets = append(sets, view[i])
+			}
 		}
-		o.db[o.m.delta] = o.m.Difference(now, before)
-		return o.m.apply(v.rule, o.db, o.db, mode{}) != nil
-	})
+		o.merged[i] = o.m.concatenate(sets)
+	}
+	return o.merged[i]
 }
 
 // Evaluate runs the observer rules for two rounds, so that the @next rules of ghosts take effect. It
@@ -242,16 +297,14 @@ func (o *Observer) Evaluate(yield func(property int, tuple []datalog.Value)) err
 	for range 2 {
 		o.db, o.previous = append(o.previous[:0], o.fixed...), o.db
 		db := o.db
-		for _, view := range o.views {
-			for i, s := range view {
-				db[m.Observed[i]] = m.Union(db[m.Observed[i]], s)
-			}
+		for i, id := range m.Observed {
+			db[id] = o.observed(i)
 		}
 		for _, r := range m.observer.next {
 			db[r.head] = m.Union(db[r.head], o.ghosts[r.head])
 		}
 		for i := range m.observer.strata {
-			m.close(&m.observer.strata[i], db, func(r *rule) *Set { return m.derive(r, db) })
+			m.close(&m.observer.strata[i], db, o.derive)
 		}
 		for i := range m.observer.properties {
 			q := &m.observer.properties[i]

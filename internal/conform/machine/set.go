@@ -273,6 +273,20 @@ func (m *Machine) merge(s, t *Set) *Set {
 	return m.sortedSet(s.arity, m.sortedCells)
 }
 
+// concatenate returns the union of nonempty sets that each belong to a different node. It reorders
+// the list.
+func (m *Machine) concatenate(sets []*Set) *Set {
+	if len(sets) == 0 {
+		return nil
+	}
+	slices.SortFunc(sets, func(a, b *Set) int { return a.compareAt(0, b.row(0)) })
+	m.sortedCells = m.sortedCells[:0]
+	for _, s := range sets {
+		m.sortedCells = append(m.sortedCells, s.cells...)
+	}
+	return m.sortedSet(sets[0].arity, m.sortedCells)
+}
+
 func (m *Machine) filter(s *Set, keep func(row []value) bool) *Set {
 	var cells []value
 	for i := range s.Len() {
