@@ -17,6 +17,7 @@ type oracle struct {
 	*checker
 	worker       *worker
 	histories    []*history // by spec node
+	states       []*record  // by node of the code: its latest state
 	observer     *machine.Observer
 	changed      bool // the latest event has changed the observed state
 	reconfigured bool // see reconfigures
@@ -39,6 +40,7 @@ func (o *oracle) begin(w *node.World) {
 			o.histories = append(o.histories, o.worker.newHistory(i))
 		}
 	}
+	o.states = make([]*record, len(o.names))
 	o.observer = o.worker.m.NewObserver()
 	o.usage, o.missedIn = make([]mapping.Usage, len(o.rules)), make([]*record, len(o.rules))
 	o.reached = make([]bool, len(o.spec.Properties()))
@@ -85,7 +87,7 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 	if w.Err() != nil {
 		return nil, nil
 	}
-	state, err := o.worker.record(datum{to: e.Node, body: string(text)})
+	state, err := o.stateRecord(e.Node, text)
 	if err != nil {
 		return nil, err
 	}
@@ -121,14 +123,24 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 	return o.invariants(n, state.view)
 }
 
+// stateRecord returns the record of a node's state, which many events leave unchanged.
+func (o *oracle) stateRecord(i int, text []byte) (*record, error) {
+	if r := o.states[i]; r != nil && r.body == string(text) {
+		return r, nil
+	}
+	r, err := o.worker.record(datum{to: i, body: string(text)})
+	o.states[i] = r
+	return r, err
+}
+
 func (o *oracle) use(r *record) {
 	if r.source == mapping.Message && r.packets != nil && !slices.Contains(o.mapped, r.kind) {
 		o.mapped = append(o.mapped, r.kind)
 	}
-	for i, u := range r.usage {
-		o.usage[i].Add(u)
+	for _, u := range r.usage {
+		o.usage[u.rule].Add(u.Usage)
 		if u.MissedAny() {
-			o.missedIn[i] = r
+			o.missedIn[u.rule] = r
 		}
 	}
 }

@@ -32,7 +32,7 @@ func (o *oracle) unknownNames(i int) (list []unknownName) {
 		case name.Type && !slices.Contains(o.types[r.Source], name.Text):
 			found, problem = slices.Clone(o.types[r.Source]), fmt.Sprintf("no %s has the type %q", noun, name.Text)
 		case o.usage[i].Missed(k):
-			found = r.Siblings(o.columns(o.missedIn[i].datum, &mapping.Parser{}), k)
+			found = r.Siblings(o.columns(nil, o.missedIn[i].datum, &mapping.Parser{}), k)
 		default:
 			continue
 		}

@@ -3,6 +3,7 @@ package conform
 import (
 	"encoding/json"
 	"fmt"
+	"hash/maphash"
 	"slices"
 	"sync"
 
@@ -20,7 +21,8 @@ type worker struct {
 	*checker
 	m       *machine.Machine
 	rules   []*mapping.Rule
-	records map[datum]*record
+	records map[uint64]*record // by the hash of the datum; a collision only evicts a record
+	seed    maphash.Seed
 	// inFlight has the messages that the current execution has sent, so that each is encoded once.
 	inFlight map[*node.Item]*record
 	verdicts *sync.Map // by the digest of a history with a mismatch: its doubt
@@ -28,13 +30,14 @@ type worker struct {
 	parser mapping.Parser
 	mapper mapping.Mapper
 	tuples [][]datalog.Value
+	usage  []ruleUsage
 	size   int
 }
 
 func (c *checker) newWorker(rules []*mapping.Rule, verdicts *sync.Map) *worker {
 	return &worker{
 		checker: c, m: machine.New(c.spec), rules: rules, verdicts: verdicts,
-		records: map[datum]*record{}, inFlight: map[*node.Item]*record{},
+		records: map[uint64]*record{}, seed: maphash.MakeSeed(), inFlight: map[*node.Item]*record{},
 	}
 }
 
@@ -66,16 +69,17 @@ type datum struct {
 	body     string // JSON
 }
 
-// columns returns the arguments for the rules of a datum. They are valid until the parser is used again.
-func (c *checker) columns(d datum, p *mapping.Parser) []mapping.Value {
-	to, kind, body := mapping.String(c.names[d.to]), mapping.String(d.kind), p.Parse(d.body)
-	switch d.source {
-	case mapping.State:
-		return []mapping.Value{to, body}
-	case mapping.Message:
-		return []mapping.Value{mapping.String(c.names[d.from]), to, kind, body}
+// columns appends the arguments for the rules of a datum to a list. They are valid until the parser
+// is used again.
+func (c *checker) columns(list []mapping.Value, d datum, p *mapping.Parser) []mapping.Value {
+	if d.source == mapping.Message {
+		list = append(list, mapping.String(c.names[d.from]))
 	}
-	return []mapping.Value{to, kind, body}
+	list = append(list, mapping.String(c.names[d.to]))
+	if d.source != mapping.State {
+		list = append(list, mapping.String(d.kind))
+	}
+	return append(list, p.Parse(d.body))
 }
 
 // record is a datum as tuples.
@@ -84,7 +88,12 @@ type record struct {
 	view    []*machine.Set    // of a state
 	packets []*machine.Packet // what its node may receive
 	owed    []*machine.Packet // of a message: what its sender must be able to send
-	usage   []mapping.Usage   // by rule
+	usage   []ruleUsage       // of the rules that have found or missed anything
+}
+
+type ruleUsage struct {
+	rule int
+	mapping.Usage
 }
 
 // reads reports whether some rule can apply to a type of message, timer or command.
@@ -126,10 +135,11 @@ func (w *worker) item(it *node.Item) (*record, error) {
 }
 
 func (w *worker) record(d datum) (*record, error) {
-	if r := w.records[d]; r != nil {
+	hash := maphash.Comparable(w.seed, d)
+	if r := w.records[hash]; r != nil && r.datum == d {
 		return r, nil
 	}
-	r := &record{datum: d, usage: make([]mapping.Usage, len(w.rules))}
+	r := &record{datum: d}
 	facts, err := w.facts(r)
 	if err != nil {
 		return nil, err
@@ -153,24 +163,30 @@ func (w *worker) record(d datum) (*record, error) {
 			r.owed = append(r.owed, p)
 		}
 	}
-	w.records[d] = r
-	w.size += len(d.body) + 250 + 24*len(w.rules)
+	w.records[hash] = r
+	w.size += len(d.body) + 250 + 32*len(r.usage)
 	return r, nil
 }
 
 // facts applies the rules to the datum of a record. The result is valid until the next call.
 func (w *worker) facts(r *record) (facts []datalog.Fact, err error) {
-	columns, here := w.columns(r.datum, &w.parser), datalog.String(w.names[r.to])
+	var buffer [4]mapping.Value
+	columns := w.columns(buffer[:0], r.datum, &w.parser)
+	here := datalog.String(w.names[r.to])
 	w.mapper.Reset()
+	w.usage = w.usage[:0]
 	for i, rule := range w.rules {
 		if rule.Source != r.source {
 			continue
 		}
 		first := len(facts)
-		r.usage[i], err = w.mapper.Apply(rule, columns)
+		usage, err := w.mapper.Apply(rule, columns)
 		facts = w.mapper.Facts
 		if err != nil {
 			return nil, err
+		}
+		if usage != (mapping.Usage{}) {
+			w.usage = append(w.usage, ruleUsage{i, usage})
 		}
 		for _, f := range facts[first:] {
 			if f.Args[0] == here {
@@ -184,5 +200,6 @@ func (w *worker) facts(r *record) (facts []datalog.Fact, err error) {
 				rule.Pos, datalog.FormatTuple(w.spec.Program.SourceName(f.Relation), f.Args), owner, here)
 		}
 	}
+	r.usage = slices.Clone(w.usage)
 	return facts, nil
 }
