@@ -98,19 +98,59 @@ func (h *history) hasSaid(p *machine.Packet) bool {
 	return false
 }
 
+// unsaid returns the messages that the current explanation has not sent.
+func (h *history) unsaid(messages []*machine.Packet) (list []*machine.Packet) {
+	for _, p := range messages {
+		if !h.hasSaid(p) {
+			list = append(list, p)
+		}
+	}
+	return list
+}
+
 // follow continues the explanation along the path that ends at a vertex.
 func (h *history) follow(v *vertex) {
 	if v.parent != nil {
 		h.follow(v.parent)
 	}
+	if v.outcome != nil {
+		h.take(v.outcome)
+	}
 	h.state = v.state
-	if v.outcome == nil {
-		return
+}
+
+// take continues the explanation with one step.
+func (h *history) take(o *machine.Outcome) {
+	h.state = o.Next
+	h.fired.Merge(&o.Fired)
+	if !o.Silent() {
+		h.said = append(h.said, o)
 	}
-	h.fired.Merge(&v.outcome.Fired)
-	if !v.outcome.Silent() {
-		h.said = append(h.said, v.outcome)
+}
+
+// shows reports whether a state of the spec has the observed state of an event.
+func (h *history) shows(state *machine.State, o *observation) bool {
+	view, err := h.m.View(state) // the search reports the error
+	return err == nil && slices.Equal(view, o.state.view)
+}
+
+// directStep returns a step that explains an event by receiving its first tuple, or nil. Most events
+// that need a step have one, and it is much cheaper than a search.
+func (h *history) directStep(o *observation) *machine.Outcome {
+	if len(o.fresh) == 0 {
+		return nil
 	}
+	outcomes, err := h.m.Step(h.state, o.fresh[0])
+	if err != nil {
+		return nil // the search reports it
+	}
+	for _, step := range outcomes {
+		unsent := func(p *machine.Packet) bool { return !h.m.Sends(step, p) }
+		if !slices.ContainsFunc(o.sends, unsent) && h.shows(step.Next, o) {
+			return step
+		}
+	}
+	return nil
 }
 
 // mismatch is an event for which no explanation was found.
@@ -126,17 +166,24 @@ func (h *history) explain() *mismatch {
 	if last.restarts() {
 		h.state = h.m.Restart(h.state, last.event.Lost)
 	}
-	var owed []*machine.Packet
-	for _, p := range last.sends {
-		if !h.hasSaid(p) {
-			owed = append(owed, p)
+	pending := *last
+	unchanged := h.shows(h.state, last)
+	if unchanged {
+		pending.sends = h.unsaid(last.sends)
+		if pending.sends == nil {
+			return nil
 		}
 	}
-	if view, err := h.m.View(h.state); err == nil && owed == nil && slices.Equal(view, last.state.view) {
-		return nil
+	// With a waiver, the spec may not have to move even though the views differ.
+	if unchanged || !slices.Contains(h.loose, true) {
+		if step := h.directStep(&pending); step != nil {
+			h.take(step)
+			return nil
+		}
 	}
-	pending := *last
-	pending.sends = owed
+	if !unchanged {
+		pending.sends = h.unsaid(last.sends)
+	}
 	local := h.newSearch([]observation{pending}, h.state, nil)
 	if end := local.run(localSteps + stepsPerTuple*len(last.fresh)); end != nil {
 		h.follow(end)
