@@ -3,7 +3,6 @@ package mapping
 import (
 	"cmp"
 	"fmt"
-
 	"slices"
 	"strconv"
 
@@ -37,8 +36,9 @@ type Mapper struct {
 	// Facts has the results since the last call of Reset.
 	Facts []datalog.Fact
 
-	env    []Value
-	values []datalog.Value
+	env      []Value
+	computed []Value // a stack of the results of arithmetic
+	values   []datalog.Value
 }
 
 // Reset discards the facts.
@@ -81,11 +81,12 @@ func (a *application) start(args []Value) {
 		return
 	}
 	a.env = append(a.env[:0], make([]Value, a.variables)...)
+	a.computed = a.computed[:0]
 	for i, e := range a.pattern {
 		switch {
 		case e.op == variable && a.env[e.slot].kind == null:
 			a.env[e.slot] = args[i]
-		case !a.compare(a.evaluate(e), datalog.Equal, args[i], e):
+		case !a.compare(a.evaluate(e), datalog.Equal, &args[i], e):
 			return
 		}
 	}
@@ -102,11 +103,16 @@ func (a *application) fail(e *expr, format string, args ...any) {
 }
 
 func (a *application) run(steps []step) {
+	height := len(a.computed)
 	if len(steps) == 0 {
 		a.emit()
-		return
+	} else {
+		a.runStep(&steps[0], steps[1:])
 	}
-	s, rest := &steps[0], steps[1:]
+	a.computed = a.computed[:height]
+}
+
+func (a *application) runStep(s *step, rest []step) {
 	left := a.evaluate(s.left)
 	switch s.kind {
 	case eachIndex:
@@ -123,7 +129,7 @@ func (a *application) run(steps []step) {
 			a.run(rest)
 		}
 	case assign:
-		a.env[s.slot] = left
+		a.env[s.slot] = *left
 		if left.kind != null {
 			a.run(rest)
 		}
@@ -146,10 +152,10 @@ func (a *application) run(steps []step) {
 func isNull(e *expr) bool { return e.op == constant && e.constant.kind == null }
 
 // compare is false if a value is missing. Values of different types are only unequal.
-func (a *application) compare(x Value, op datalog.CompareOp, y Value, at *expr) bool {
+func (a *application) compare(x *Value, op datalog.CompareOp, y *Value, at *expr) bool {
 	m, integerX := x.asInteger()
 	n, integerY := y.asInteger()
-	isText := func(v Value) bool { return v.kind == text || v.kind == key }
+	isText := func(v *Value) bool { return v.kind == text || v.kind == key }
 	switch {
 	case x.kind == null || y.kind == null:
 		return false
@@ -165,12 +171,12 @@ func (a *application) compare(x Value, op datalog.CompareOp, y Value, at *expr) 
 }
 
 func (a *application) emit() {
-	var buffer [10]Value
+	var buffer [10]*Value
 	columns := buffer[:0]
 	for _, e := range a.head {
 		columns = append(columns, a.evaluate(e))
 	}
-	if slices.ContainsFunc(columns, func(v Value) bool { return v.kind == null }) {
+	if slices.ContainsFunc(columns, func(v *Value) bool { return v.kind == null }) {
 		return
 	}
 	a.values = append(a.values, make([]datalog.Value, len(columns))...)
@@ -206,19 +212,29 @@ func (v *Value) advice() string {
 	return ""
 }
 
-func (a *application) evaluate(e *expr) Value {
+// missing is the value of a path that does not exist.
+var missing Value
+
+// integer stores a computed value until the current step of the rule ends.
+func (a *application) integer(n int64) *Value {
+	a.computed = append(a.computed, Value{kind: integer, number: n})
+	return &a.computed[len(a.computed)-1]
+}
+
+// evaluate returns the value of an expression, which the caller must not modify.
+func (a *application) evaluate(e *expr) *Value {
 	switch e.op {
 	case constant:
-		return e.constant
+		return &e.constant
 	case variable:
-		return a.env[e.slot]
+		return &a.env[e.slot]
 	}
 	left := a.evaluate(e.left)
 	switch e.op {
 	case field:
-		return a.field(&left, e.slot)
+		return a.field(left, e.slot)
 	case index:
-		return element(&left, a.evaluate(e.right))
+		return element(left, a.evaluate(e.right))
 	case otherwise:
 		if left.kind == null {
 			return a.evaluate(e.right)
@@ -228,15 +244,15 @@ func (a *application) evaluate(e *expr) Value {
 	return a.calculate(left, e, a.evaluate(e.right))
 }
 
-func (a *application) field(v *Value, i int) Value {
+func (a *application) field(v *Value, i int) *Value {
 	name := a.Names[i].Text
 	if item := v.field(name); item != nil {
 		a.usage.found |= 1 << i
-		return *item
+		return item
 	}
 	if name == "length" && v.kind >= list {
 		a.usage.found |= 1 << i
-		return Value{kind: integer, number: int64(len(v.items))}
+		return a.integer(int64(len(v.items)))
 	}
 	if v.kind == object {
 		a.usage.missed |= 1 << i
@@ -244,40 +260,41 @@ func (a *application) field(v *Value, i int) Value {
 			a.lacking(i, v.items)
 		}
 	}
-	return Value{}
+	return &missing
 }
 
-func element(v *Value, at Value) Value {
+func element(v, at *Value) *Value {
 	n, isInteger := at.asInteger()
 	if v.kind == list && isInteger && 0 <= n && n < int64(len(v.items)) {
-		return v.items[n]
+		return &v.items[n]
 	}
+	name := at.text
 	if at.kind == integer {
-		at.text = strconv.FormatInt(n, 10)
+		name = strconv.FormatInt(n, 10)
 	}
-	if item := v.field(at.text); item != nil && at.kind != null {
-		return *item
+	if item := v.field(name); item != nil && at.kind != null {
+		return item
 	}
-	return Value{}
+	return &missing
 }
 
-func (a *application) calculate(left Value, e *expr, right Value) Value {
+func (a *application) calculate(left *Value, e *expr, right *Value) *Value {
 	x, integerX := left.asInteger()
 	y, integerY := right.asInteger()
 	if left.kind == null || right.kind == null {
-		return Value{}
+		return &missing
 	}
 	if !integerX || !integerY {
 		a.fail(e, "%c needs two integers, but the code has %v and %v", e.op, left.kind, right.kind)
-		return Value{}
+		return &missing
 	}
 	op := datalog.Operator(e.op)
 	n, defined := op.Apply(x, y)
 	if !defined {
-		return Value{}
+		return &missing
 	}
 	if op.Overflows(x, y) {
 		a.fail(e, "64-bit integer overflow in %d %c %d", x, e.op, y)
 	}
-	return Value{kind: integer, number: n}
+	return a.integer(n)
 }
