@@ -8,12 +8,15 @@ import (
 	"molly/datalog"
 )
 
-// groups splits the bindings of a rule by the columns of its head that are not aggregates.
-func (r *rule) groups(bindings *Set) (groups [][][]value) {
-	rows := make([][]value, bindings.Len())
-	for i := range rows {
-		rows[i] = bindings.row(i)
+// groups splits the bindings of a rule by the columns of its head that are not aggregates. The result
+// is valid until the next call.
+func (m *Machine) groups(r *rule, bindings *Set) [][][]value {
+	rows := m.groupRows[:0]
+	for i := range bindings.Len() {
+		rows = append(rows, bindings.row(i))
 	}
+	m.groupRows = rows
+	m.grouped = m.grouped[:0]
 	order := func(a, b []value) int {
 		for i, column := range r.Head.Args {
 			if column.Aggregate == datalog.NoAggregate && a[i] != b[i] {
@@ -28,9 +31,10 @@ func (r *rule) groups(bindings *Set) (groups [][][]value) {
 		for n < len(rows) && order(rows[0], rows[n]) == 0 {
 			n++
 		}
-		groups, rows = append(groups, rows[:n]), rows[n:]
+		m.grouped = append(m.grouped, rows[:n])
+		rows = rows[n:]
 	}
-	return groups
+	return m.grouped
 }
 
 // aggregate returns the tuples that a rule derives from its bindings.
@@ -40,8 +44,8 @@ func (m *Machine) aggregate(r *rule, bindings *Set) *Set {
 	if slot.operation == key {
 		return slot.result
 	}
-	var cells []value
-	for _, group := range r.groups(bindings) {
+	cells := make([]value, 0, 32)
+	for _, group := range m.groups(r, bindings) {
 		for i := range r.Head.Args {
 			cells = append(cells, m.fold(r, i, group))
 		}
@@ -59,9 +63,9 @@ func (m *Machine) fold(r *rule, column int, group [][]value) value {
 	if function == datalog.NoAggregate {
 		return group[0][column]
 	}
-	list := make([]value, len(group))
-	for i, row := range group {
-		list[i] = row[column]
+	list := make([]value, 0, 32)
+	for _, row := range group {
+		list = append(list, row[column])
 	}
 	switch function {
 	case datalog.Min:
@@ -102,7 +106,7 @@ func (m *Machine) aggregateBounds(r *rule, must, may *Set, ceiling int32) (lower
 		}
 	}
 	var certain, possible []value
-	for _, group := range r.groups(may) {
+	for _, group := range m.groups(r, may) {
 		sure := slices.DeleteFunc(slices.Clone(group), func(row []value) bool { return !must.has(row) })
 		results := m.possibleResults(r, column, sure, group, value(ceiling))
 		for _, v := range results {

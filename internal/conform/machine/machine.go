@@ -27,6 +27,8 @@ type Machine struct {
 	// Buffers.
 	env, derived, sortedCells []value
 	order                     []int
+	groupRows                 [][]value
+	grouped                   [][][]value
 	db, viewed, kept          database
 }
 
