@@ -21,7 +21,8 @@ type Failure struct {
 	// Instead has a few tuples that the premise's relation does have, or that the rule does derive.
 	Instead [][]datalog.Value
 
-	score float64 // the share of the premises that hold
+	instead *Set    // becomes Instead if the failure is reported
+	score   float64 // the share of the premises that hold
 }
 
 // WhyNot explains for each rule of a relation why it does not derive a tuple. For each rule it picks,
@@ -31,19 +32,22 @@ type WhyNot struct {
 	relation datalog.RelID
 	tuple    []value
 	rules    []*rule
+	writers  []*rule
 	best     map[*rule]*Failure
 }
 
 // WhyNot begins an explanation, to which Try adds steps.
 func (m *Machine) WhyNot(id datalog.RelID, tuple *Set) *WhyNot {
-	return &WhyNot{m, id, tuple.cells, m.protocol(), map[*rule]*Failure{}}
+	w := &WhyNot{m: m, relation: id, tuple: tuple.cells, rules: m.protocol(), best: map[*rule]*Failure{}}
+	w.writers = w.findWriters()
+	return w
 }
 
 // Try considers one step.
 func (w *WhyNot) Try(s *State, in *Packet) {
 	// A step that fails explains nothing, and the search reports its error.
 	_ = w.m.eachRound(s, in, func(db database) {
-		for _, r := range w.writers() {
+		for _, r := range w.writers {
 			if f := w.attempt(r, db, w.tuple, 0); f != nil && (w.best[r] == nil || f.score > w.best[r].score) {
 				w.best[r] = f
 			}
@@ -51,8 +55,8 @@ func (w *WhyNot) Try(s *State, in *Packet) {
 	})
 }
 
-// writers returns the source rules that can add a tuple to the relation.
-func (w *WhyNot) writers() []*rule {
+// findWriters returns the source rules that can add a tuple to the relation.
+func (w *WhyNot) findWriters() []*rule {
 	p := w.m.Program
 	return slices.DeleteFunc(slices.Clone(w.rules), func(r *rule) bool {
 		stores := p.Relations[r.head].Purpose == datalog.StoredHelper && p.SourceName(r.head) == p.SourceName(w.relation)
@@ -63,6 +67,9 @@ func (w *WhyNot) writers() []*rule {
 // Failures returns the explanations, the closest first.
 func (w *WhyNot) Failures() (list []*Failure) {
 	for _, r := range w.rules {
+		for f := w.best[r]; f != nil; f = f.Because {
+			f.Instead = w.m.Tuples(f.instead)
+		}
 		if w.best[r] != nil {
 			list = append(list, w.best[r])
 		}
@@ -100,7 +107,7 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 		if !r.aggregates {
 			derived = m.set(len(r.result), j.cells)
 		}
-		return &Failure{Rule: r.Rule, Instead: m.Tuples(derived), score: 1}
+		return &Failure{Rule: r.Rule, instead: derived, score: 1}
 	}
 	slices.SortFunc(bindings, func(a, b []value) int { return slices.CompareFunc(b, a, m.compare) })
 	var best *Failure
@@ -169,7 +176,7 @@ func (w *WhyNot) solve(r *rule, pattern, env []value) {
 
 // descend explains a positive premise by the deductive rules of its relation.
 func (w *WhyNot) descend(f *Failure, p *premise, db database, env []value, depth int) {
-	f.Instead = w.m.Tuples(db[p.relation])
+	f.instead = db[p.relation]
 	if w.m.slot[p.relation] >= 0 {
 		return
 	}
