@@ -24,14 +24,15 @@ const (
 func (h *history) confirm(local *search) *mismatch {
 	// Replays, audits and minimization repeat histories.
 	key := h.digest()
-	if doubt, known := h.verdicts.Load(key); known {
-		return &mismatch{local, doubt.(string)}
+	if v, known := h.verdicts.Load(key); known {
+		return &mismatch{local, v.(*verdict)}
 	}
-	m := h.revise(local)
-	if m != nil {
-		h.verdicts.Store(key, m.doubt)
+	v := h.revise(local)
+	if v == nil {
+		return nil
 	}
-	return m
+	h.verdicts.Store(key, v)
+	return &mismatch{local, v}
 }
 
 // digest identifies a history by its tuples, which determine the result of every search.
@@ -46,15 +47,16 @@ func (h *history) digest() (key [sha256.Size]byte) {
 	return sha256.Sum256(text)
 }
 
-func (h *history) revise(local *search) *mismatch {
+// revise returns nil if it finds an explanation.
+func (h *history) revise(local *search) *verdict {
 	if h.outOfBounds() {
-		return &mismatch{local: local}
+		return &verdict{}
 	}
 	whole := h.newSearch(h.events, h.m.Start(h.node), nil)
 	whole.prune = true
 	if whole.run(shortSteps) == nil && !whole.exhausted() {
 		if h.refutedInSlice(local) {
-			return &mismatch{local: local}
+			return &verdict{}
 		}
 		// The whole search would give the last event only a small share of its steps.
 		longer := h.newSearch([]observation{local.levels[0].observation}, h.state, nil)
@@ -70,11 +72,11 @@ func (h *history) revise(local *search) *mismatch {
 		h.follow(whole.end)
 		return nil
 	case whole.refuted():
-		return &mismatch{local: local}
+		return &verdict{}
 	case whole.err != nil:
-		return &mismatch{local, whole.err.Error()}
+		return &verdict{doubt: whole.err.Error()}
 	}
-	return &mismatch{local, fmt.Sprintf("the search stopped after %d steps", totalSteps)}
+	return &verdict{doubt: fmt.Sprintf("the search stopped after %d steps", totalSteps)}
 }
 
 // sets returns the tuples of the first packets that the node has heard, and those of a view.

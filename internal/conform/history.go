@@ -2,6 +2,7 @@ package conform
 
 import (
 	"slices"
+	"sync"
 
 	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
@@ -156,8 +157,15 @@ func (h *history) directStep(o *observation) *machine.Outcome {
 // mismatch is an event for which no explanation was found.
 type mismatch struct {
 	local *search // the search from the current explanation
-	// doubt is why the mismatch is not confirmed, or "".
-	doubt string
+	*verdict
+}
+
+// verdict is the part of a mismatch that executions with the same history share.
+type verdict struct {
+	doubt string // why the mismatch is not confirmed, or ""
+
+	describe sync.Once
+	whyNot   string // set by describe
 }
 
 // explain extends the explanation to the latest event, or revises it. It returns nil if it can.

@@ -96,7 +96,8 @@ func (m *mismatch) violation() (*node.Violation, datalog.RelID) {
 		}
 	}
 	if similar == nil {
-		text += s.whyNot(d)
+		m.describe.Do(func() { m.whyNot = s.whyNot(d) })
+		text += m.whyNot
 	}
 	text += s.durabilityNote(d) + s.unobservedMessages(d.relation)
 	v := &node.Violation{Fingerprint: fingerprint(d.verb, s.spec.Program, d.relation), Text: text, Nodes: []int{e.Node}}

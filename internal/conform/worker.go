@@ -25,7 +25,7 @@ type worker struct {
 	seed    maphash.Seed
 	// inFlight has the messages that the current execution has sent, so that each is encoded once.
 	inFlight map[*node.Item]*record
-	verdicts *sync.Map // by the digest of a history with a mismatch: its doubt
+	verdicts *sync.Map // by the digest of a history with a mismatch: its *verdict
 
 	parser mapping.Parser
 	mapper mapping.Mapper
