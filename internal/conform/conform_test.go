@@ -96,6 +96,10 @@ func TestOutcomes(t *testing.T) {
 				"spec rules never used: proposed (paxos-map.ded:",
 				`properties not evaluated: never("hidden") reads proposed`},
 		},
+		"a persistence rule is not listed as unused": {
+			edits: []edit{{"", "idle(P)@next :- idle(P);\nidle(P)@next :- start(P, 0, _);"}},
+			want:  []string{"passed", "spec rules never used: idle (paxos-map.ded:10)\n"},
+		},
 		"a narrow spec": {
 			edits: []edit{narrow},
 			want:  []string{"violated: sends promise", "event    a", "needs B > Min with B = "},

@@ -156,9 +156,7 @@ func (s *Spec) compileObserver() {
 
 // keeps reports whether an @next rule carries all tuples of a relation to the next round.
 func (o *observer) keeps(id datalog.RelID) bool {
-	return slices.ContainsFunc(o.next, func(r *rule) bool {
-		return r.head == id && r.copies && !r.aggregates && r.body[0].relation == id
-	})
+	return slices.ContainsFunc(o.next, func(r *rule) bool { return r.head == id && r.persists() })
 }
 
 // Observer evaluates the properties in one execution.

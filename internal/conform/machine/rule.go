@@ -46,6 +46,11 @@ type rule struct {
 	clause     int  // its index in Spec.Clauses, or -1
 }
 
+// persists reports whether a rule only carries all tuples of its head to the next round.
+func (r *rule) persists() bool {
+	return r.Timing == datalog.Inductive && r.copies && !r.aggregates && r.body[0].relation == r.head
+}
+
 // stratum is a datalog.Stratum with its rules.
 type stratum struct {
 	datalog.Stratum

@@ -340,6 +340,9 @@ func (s *Spec) protocol() []*rule {
 // numberClauses lists the source rules of the protocol, by the rules that derive their heads.
 func (s *Spec) numberClauses() {
 	for _, r := range s.protocol() {
+		if r.persists() {
+			continue // it fires only if the node happens to need a later step
+		}
 		purpose := s.Program.Relations[r.head].Purpose
 		if isRule(r.Rule) && (purpose == "" || purpose == datalog.StoredHelper || purpose == datalog.DeleteHelper) {
 			if !slices.Contains(s.Clauses, r.Pos) {
