@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"molly/failure"
+	"molly/internal/base/room"
 )
 
 // Lit is a node of a circuit, complemented when its lowest bit is set.
@@ -116,7 +117,7 @@ func (c *Circuit) Var(f failure.Fault) Lit {
 		return l
 	}
 	l := c.node(int32(len(c.fault)))
-	c.fault = append(c.fault, f)
+	c.fault = append(room.For(c.fault, 1), f)
 	c.byName[f] = l
 	return l
 }
@@ -124,8 +125,8 @@ func (c *Circuit) Var(f failure.Fault) Lit {
 // node appends a node whose children have been appended to lits.
 func (c *Circuit) node(variable int32) Lit {
 	n := len(c.varOf)
-	c.varOf = append(c.varOf, variable)
-	c.start = append(c.start, uint32(len(c.lits)))
+	c.varOf = append(room.For(c.varOf, 1), variable)
+	c.start = append(room.For(c.start, 1), uint32(len(c.lits)))
 	return Lit(n << 1)
 }
 
@@ -224,7 +225,7 @@ func (c *Circuit) intern(lits []Lit) Lit {
 	if len(c.varOf) >= 1<<31-1 {
 		panic(fmt.Sprintf("circuit: more than %d nodes", 1<<31-1))
 	}
-	c.lits = append(c.lits, lits...)
+	c.lits = append(room.For(c.lits, len(lits)), lits...)
 	l := c.node(-1)
 	c.table[i] = uint32(l.Node())
 	c.ands++

@@ -219,6 +219,9 @@ func (n *Network) Boots(node string, time int) Lit {
 	if time == 1 {
 		return n.Down(node, 1).Not()
 	}
+	if n.spec.Restarts == 0 || time > n.spec.EFF {
+		return False
+	}
 	var ways []Lit
 	for from := 1; from < time; from++ {
 		ways = append(ways, n.Outage(node, from, time))

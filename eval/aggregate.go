@@ -7,6 +7,7 @@ import (
 
 	"molly/circuit"
 	"molly/datalog"
+	"molly/internal/base/room"
 )
 
 // Symbolic aggregates. An aggregate rule's bindings, each with its condition, are grouped by the
@@ -85,9 +86,9 @@ func (m *machine) deriveGroup(r *rule, key []valueID, members []member) {
 	number := int32(len(m.groups))
 	first := int32(len(m.bindings))
 	for _, b := range members {
-		m.bindings = append(m.bindings, b.firing)
+		m.bindings = append(room.For(m.bindings, 1), b.firing)
 	}
-	m.groups = append(m.groups, groupRecord{
+	m.groups = append(room.For(m.groups, 1), groupRecord{
 		rule: int32(r.ID), time: int32(m.now), first: first, end: int32(len(m.bindings)),
 	})
 	var columns [][]choice
@@ -135,7 +136,7 @@ func (m *machine) deriveGroup(r *rule, key []valueID, members []member) {
 			}
 		}
 		id, _ := m.insert(t, tuple)
-		m.rows = append(m.rows, rowRecord{head: id, group: number, lit: lit, next: m.facts[id].rows})
+		m.rows = append(room.For(m.rows, 1), rowRecord{head: id, group: number, lit: lit, next: m.facts[id].rows})
 		m.facts[id].rows = int32(len(m.rows) - 1)
 	}
 	pick(0)

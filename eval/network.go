@@ -2,6 +2,7 @@ package eval
 
 import (
 	"slices"
+	"sort"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -32,15 +33,23 @@ type network interface {
 // givenFaults is the network of one concrete scenario.
 type givenFaults struct {
 	failure.Scenario
-	spec failure.Spec
+	spec     failure.Spec
+	failures failure.Scenario // its crashes and outages
+}
+
+// between returns the faults of some rounds. A solver's model of a long run can have too many faults
+// to scan them all for each message.
+func (g givenFaults) between(first, last int) failure.Scenario {
+	from := func(time int) int {
+		return sort.Search(len(g.Scenario), func(i int) bool { return g.Scenario[i].Time >= time })
+	}
+	return g.Scenario[from(first):from(last+1)]
 }
 
 func (g givenFaults) Arrives(from, to string, sent, at int) circuit.Lit {
-	arrives := false
-	if g.LastArrival(sent) == sent+1 {
-		arrives = g.Delivers(from, to, sent)
-	} else {
-		arrives = slices.Contains(g.Arrivals(g.spec, from, to, sent), at)
+	arrives := g.Lost(from, to, sent) == circuit.False
+	if arrives && g.LastArrival(sent) > sent+1 {
+		arrives = slices.Contains(g.between(sent-g.spec.Delay, sent).Arrivals(g.spec, from, to, sent), at)
 	}
 	if !arrives {
 		return circuit.False
@@ -49,7 +58,7 @@ func (g givenFaults) Arrives(from, to string, sent, at int) circuit.Lit {
 }
 
 func (g givenFaults) Lost(from, to string, sent int) circuit.Lit {
-	return constant(!g.Delivers(from, to, sent))
+	return constant(!g.failures.Delivers(from, to, sent) || !g.between(sent, sent).Delivers(from, to, sent))
 }
 
 func (g givenFaults) LastArrival(sent int) int {
@@ -57,12 +66,12 @@ func (g givenFaults) LastArrival(sent int) int {
 }
 
 func (g givenFaults) Down(node string, time int) circuit.Lit {
-	_, down := g.OutageAt(node, time)
+	_, down := g.failures.OutageAt(node, time)
 	return constant(down)
 }
 
 func (g givenFaults) Boots(node string, time int) circuit.Lit {
-	return constant(g.Scenario.Boots(node, time))
+	return constant(g.failures.Boots(node, time))
 }
 
 func (g givenFaults) Crash(node string, time int) circuit.Lit {

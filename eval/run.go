@@ -75,7 +75,7 @@ func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (
 
 // setScenario installs the faults of a scenario.
 func (m *machine) setScenario(spec failure.Spec, s failure.Scenario) {
-	m.net = givenFaults{s, spec}
+	m.net = givenFaults{s, spec, s.Of(failure.Crash, failure.Outage)}
 	m.outages = len(s.Of(failure.Outage)) > 0
 }
 

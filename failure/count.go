@@ -148,6 +148,9 @@ func (c *counting) ofNode(s Spec, links int) map[failed]polynomial {
 	for range links {
 		round = c.times(round, message)
 	}
+	if s.Crashes == 0 && c.totalOnly && c.ctx.Err() == nil { // the loop below is quadratic in EFF
+		return map[failed]polynomial{{}: {power(round[0], s.lossTimes())}}
+	}
 	fault := polynomial{new(big.Int), big.NewInt(1)}
 	c.fit(&fault)
 	ways := map[failed]polynomial{}

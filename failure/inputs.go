@@ -218,7 +218,11 @@ func (in *Inputs) Until(eot int) [][]Fault {
 // has reports whether f is an occurrence of an input at one of its times.
 func (in *Inputs) has(f Fault) bool {
 	i := in.Index(f)
-	return i >= 0 && slices.Contains(in.list[i].Times, f.Time)
+	if i < 0 {
+		return false
+	}
+	_, found := slices.BinarySearch(in.list[i].Times, f.Time)
+	return found
 }
 
 // exceeded reports whether a list exceeds the budget that f counts toward.

@@ -58,19 +58,29 @@ func withoutFaults(spec failure.Spec) failure.Spec {
 func (o Options) simpleWitness(c *circuit.Circuit, l circuit.Lit, best bool) (failure.Scenario, bool) {
 	inputs := o.Spec.Inputs.Until(o.Spec.EOT)
 	list := []failure.Scenario{nil}
-	for _, f := range slices.Concat(inputs...) {
-		list = append(list, failure.Scenario{f})
+	for _, times := range inputs { // in the order of Compare
+		for _, f := range times[:min(len(times), 4*circuit.LaneCount-len(list))] {
+			list = append(list, failure.Scenario{f})
+		}
 	}
-	slices.SortFunc(list, failure.Scenario.Compare)
-	list = list[:min(4*circuit.LaneCount, len(list))]
+	sc, found := firstSatisfying(c, l, list)
+	if found || best || len(inputs) < 2 {
+		return sc, found
+	}
 	random := rand.New(rand.NewPCG(1, 0))
-	for i := 0; i < circuit.LaneCount/2 && len(inputs) > 1 && !best; i++ {
+	list = nil
+	for range circuit.LaneCount / 2 {
 		var chosen []failure.Fault
 		for _, times := range inputs {
 			chosen = append(chosen, times[random.IntN(len(times))])
 		}
 		list = append(list, failure.NewScenario(chosen...))
 	}
+	return firstSatisfying(c, l, list)
+}
+
+// firstSatisfying returns the first scenario of a list in which l holds.
+func firstSatisfying(c *circuit.Circuit, l circuit.Lit, list []failure.Scenario) (failure.Scenario, bool) {
 	for part := range slices.Chunk(list, circuit.LaneCount) {
 		lanes := circuit.NewLanes(part)
 		c.Simulate(lanes)

@@ -3,6 +3,8 @@ package cdcl
 import (
 	"cmp"
 	"slices"
+
+	"molly/internal/base/room"
 )
 
 // A clause of three or more literals is an offset into the arena. Its header is followed by its
@@ -56,7 +58,7 @@ func (s *Solver) store(lits []lit, glue, lemma uint32) clause {
 	if c >= 1<<31 {
 		panic("cdcl: more than 8 GiB of clauses")
 	}
-	s.arena = append(room(s.arena, headerSize+len(lits)), uint32(len(lits)), glue, 1, lemma)
+	s.arena = append(room.For(s.arena, headerSize+len(lits)), uint32(len(lits)), glue, 1, lemma)
 	s.arena = append(s.arena, lits...)
 	s.attach(c)
 	return c

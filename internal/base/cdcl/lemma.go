@@ -17,19 +17,30 @@ func (s *Solver) Derive(ctx context.Context, budget int64, lemma, focus []Litera
 	}
 	s.Refocus()
 	s.focus = focus
-	conflicts := s.conflicts
 	sat, err := s.Solve(ctx, budget, negated...)
 	s.focus = nil
 	if errors.Is(err, ErrBudget) {
 		return nil
 	}
-	if sat || err != nil || s.refuted || s.conflicts == conflicts { // propagation suffices
-		return err
+	if !sat && err == nil {
+		s.KeepCore()
+	}
+	return err
+}
+
+// KeepCore adds the clause that the assumptions of the last query, which was unsatisfiable, do not
+// all hold. It does nothing, and reports false, if propagation alone showed that.
+func (s *Solver) KeepCore() bool {
+	level := len(s.levels)
+	failed := level < len(s.assumed) && s.value[s.assumed[level]] < 0
+	if !failed || s.refuted || s.conflicts == s.lastSolve {
+		return false
 	}
 	if lits := s.refutation(); len(lits) > 1 { // watching the two latest literals keeps the trail valid
 		s.store(lits, 1, s.proof.derive(lits))
 	}
-	return nil
+	s.lastSolve = s.conflicts
+	return true
 }
 
 // Core returns the assumptions that made the last query unsatisfiable.

@@ -1,5 +1,7 @@
 package cdcl
 
+import "molly/internal/base/room"
+
 // order chooses decision variables by activity (VSIDS). Only variables that took part in a
 // conflict enter the heap. The others follow by number, which keeps easy queries on large formulas
 // linear.
@@ -23,8 +25,8 @@ const (
 )
 
 func (o *order) add() {
-	o.activity = append(room(o.activity, 1), 0)
-	o.position = append(room(o.position, 1), inactive)
+	o.activity = append(room.For(o.activity, 1), 0)
+	o.position = append(room.For(o.position, 1), inactive)
 }
 
 // restore makes an unassigned variable available again.

@@ -3,6 +3,8 @@ package cdcl
 import (
 	"slices"
 	"strconv"
+
+	"molly/internal/base/room"
 )
 
 // proof records each learned clause with the learned clauses that it was derived from. A nil proof
@@ -89,7 +91,7 @@ func (s *Solver) record(lemma uint32, lits []lit) {
 	}
 	for _, l := range lits {
 		if v := l >> 1; p.seen[v] != next && s.vars[v].level > 0 {
-			p.seen[v], p.variables = next, append(room(p.variables, 1), v)
+			p.seen[v], p.variables = next, append(room.For(p.variables, 1), v)
 		}
 	}
 }

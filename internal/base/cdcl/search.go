@@ -18,6 +18,7 @@ const Unlimited = math.MaxInt64
 type schedule struct {
 	conflicts, lastRestart int64
 	lastQuery              int64 // conflicts before the last call of Refocus
+	lastSolve              int64 // conflicts before the last call of Solve
 	nextReduce, reductions int64
 	recentGlue, usualGlue  int64 // moving averages in fixed point, equal on every platform
 }
@@ -43,6 +44,7 @@ func (s *schedule) shouldRestart() bool {
 // about that much [Solver.Work], or the context's. The solver remains usable after an error.
 func (s *Solver) Solve(ctx context.Context, budget int64, assumptions ...Literal) (bool, error) {
 	s.assume(assumptions)
+	s.lastSolve = s.conflicts
 	start, poll := s.work, s.work
 	defer s.charge(ctx)
 	for !s.refuted {

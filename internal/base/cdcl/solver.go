@@ -6,6 +6,8 @@
 // Satisfiability. The same calls in the same order give the same results.
 package cdcl
 
+import "molly/internal/base/room"
+
 // A Literal is a variable, numbered from 1, or its negation, as in DIMACS.
 type Literal = int32
 
@@ -65,23 +67,14 @@ func New() *Solver {
 func (s *Solver) NewVar() Literal {
 	s.unrestrict()
 	v := len(s.vars)
-	s.vars = append(room(s.vars, 1), variable{})
-	s.value = append(room(s.value, 2), 0, 0)
-	s.blocks = append(room(s.blocks, 2), emptyBlock, emptyBlock)
-	s.phase = append(room(s.phase, 1), 1)
-	s.marks = append(room(s.marks, 1), 0)
-	s.visits = append(room(s.visits, 1), 0)
+	s.vars = append(room.For(s.vars, 1), variable{})
+	s.value = append(room.For(s.value, 2), 0, 0)
+	s.blocks = append(room.For(s.blocks, 2), emptyBlock, emptyBlock)
+	s.phase = append(room.For(s.phase, 1), 1)
+	s.marks = append(room.For(s.marks, 1), 0)
+	s.visits = append(room.For(s.visits, 1), 0)
 	s.order.add()
 	return Literal(v)
-}
-
-// room grows a full slice in larger steps than append, which copies it many times. Unused capacity
-// is not touched, so it costs little.
-func room[T any](list []T, n int) []T {
-	if len(list)+n > cap(list) {
-		return append(make([]T, 0, 2*len(list)+min(2*len(list), 1<<18)+n), list...)
-	}
-	return list
 }
 
 // Add adds a clause in which no literal occurs twice. It invalidates the model.

@@ -1,5 +1,7 @@
 package cdcl
 
+import "molly/internal/base/room"
+
 // watches lists, for each literal, the clauses to visit when it becomes false.
 //
 // Propagation mostly waits for memory, so each literal has one block of the pool, which usually
@@ -58,7 +60,7 @@ func (w *watches) allocate(binaries, watches uint32) uint32 {
 	if uint64(start)+uint64(size) >= 1<<31 {
 		panic("cdcl: more than 8 GiB of watches")
 	}
-	w.pool = room(w.pool, size)[:start+size]
+	w.pool = room.For(w.pool, size)[:start+size]
 	at := uint32(start) + binaries
 	*(*[blockHeader]uint32)(w.pool[at:]) = [...]uint32{binaryRoom: binaries, watchRoom: watches}
 	return at
