@@ -18,6 +18,7 @@ func (e *Evaluator) Extend(ctx context.Context, base *Space) (*Space, error) {
 	c, eot, known := base.Circuit, base.Spec.EOT, len(base.program.Relations)
 	m := newMachine(ctx, e, eot, c)
 	m.net, m.outages = circuit.NewNetwork(c, base.Spec), base.Spec.Restarts > 0
+	m.build.Project = true
 	m.enterFaults()
 	times := []int{eot}
 	if int(e.program.Never) >= known {

@@ -3,6 +3,7 @@ package eval
 import (
 	"molly/circuit"
 	"molly/datalog"
+	"molly/internal/base/room"
 )
 
 // apply runs a rule's join plan and derives the head for each binding.
@@ -164,7 +165,14 @@ func (m *machine) negate(s *step) bool {
 	if !ok {
 		return false
 	}
-	return m.refute(s.relation, s.at, s.index, s.key, key)
+	first := len(m.lits)
+	if !m.refute(s.relation, s.at, s.index, s.key, key) {
+		return false
+	}
+	if m.build.Project && len(m.lits)-first > sharedAbove {
+		m.lits = append(m.lits[:first], m.circuit.And(m.lits[first:]...))
+	}
+	return true
 }
 
 // refute adds the negation of every fact that matches the key to the current binding's condition.
@@ -268,19 +276,19 @@ func (m *machine) record(r *rule, head FactID, time int, lit circuit.Lit) Firing
 		rule: int32(r.ID), time: int32(m.now), head: head, lit: lit, next: none,
 		first: int32(len(m.premises)), total: int32(len(m.matched) + len(m.absent)),
 	}
-	m.premises = append(m.premises, m.matched...)
+	m.premises = append(room.For(m.premises, int(f.total)), m.matched...)
 	m.premises = append(m.premises, m.absent...)
 	if head != none {
 		f.next = m.facts[head].firings
 		m.facts[head].firings = int32(id)
 	} else {
 		f.next = int32(len(m.aggregateHeads))
-		m.aggregateHeads = append(m.aggregateHeads, m.head...)
+		m.aggregateHeads = append(room.For(m.aggregateHeads, len(m.head)), m.head...)
 		if r.Timing == datalog.Asynchronous {
 			m.aggregateHeads = append(m.aggregateHeads, valueID(time))
 		}
 	}
-	m.firings = append(m.firings, f)
+	m.firings = append(room.For(m.firings, 1), f)
 	if len(m.firings) > m.options.MaxFacts {
 		m.fail(m.limitError("rule firings"))
 	}

@@ -6,6 +6,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/internal/base/meter"
+	"molly/internal/base/room"
 )
 
 // machine is the state of an evaluation: the lineage so far and scratch space for joins.
@@ -50,16 +51,17 @@ type machine struct {
 	satSweep   *satSweep // nil if SAT sweeping is disabled
 	marks      []mark    // a checkpoint for each round, so that Resume can rewind to it
 
-	build       BuildOptions
-	reduction   *reduction      // nil unless mutual exclusions are used to simplify the circuit
-	projections [][]circuit.Lit // for each step of the running join, the facts' conditions after projection
-	projected   bool            // some join merged facts by projection, so the lineage is incomplete
+	build        BuildOptions
+	reduction    *reduction      // nil unless mutual exclusions are used to simplify the circuit
+	projections  [][]circuit.Lit // for each step of the running join, the facts' conditions after projection
+	projectSmall bool            // projection also applies to small tables
+	projected    bool            // some join merged facts by projection, so the lineage is incomplete
 }
 
 type windowBounds struct{ old, all int }
 
 func newMachine(ctx context.Context, e *Evaluator, eot int, c *circuit.Circuit) *machine {
-	m := &machine{ctx: ctx, circuit: c}
+	m := &machine{ctx: ctx, circuit: c, projectSmall: e.options.SATSweep.Always}
 	m.Lineage = Lineage{Evaluator: e, eot: eot, values: e.values.clone(), exchanges: make([][]circuit.Lit, len(e.nodes))}
 	relations := len(e.program.Relations)
 	m.tables = make([]table, (eot+1)*relations)
@@ -100,7 +102,7 @@ func (m *machine) insert(t *table, tuple []valueID) (id FactID, added bool) {
 		return t.ids[i], false
 	}
 	id = FactID(len(m.facts))
-	m.facts = append(m.facts, factRecord{
+	m.facts = append(room.For(m.facts, 1), factRecord{
 		table: t.number, local: int32(i), lit: circuit.True, firings: none, rows: none,
 	})
 	t.ids = append(t.ids, id)

@@ -19,6 +19,9 @@ const (
 	projectAfter = 3000
 )
 
+// A negated atom that matches more than sharedAbove facts gets one gate, which all firings share.
+const sharedAbove = 3
+
 // readColumns returns the columns of a positive atom that matter to its rule, or nil if the atom
 // cannot be projected.
 func readColumns(r *rule, atom *datalog.Atom) []int {
@@ -55,7 +58,7 @@ func (m *machine) project(p *plan) {
 		if s.read != nil {
 			t := m.tableFor(s.relation, s.at)
 			large := t != nil && t.n > projectAbove && len(m.firings) > projectAfter
-			if large || t != nil && m.options.SATSweep.Always {
+			if large || t != nil && t.n > 1 && m.projectSmall {
 				lits = m.projection(t, s.read)
 			}
 		}

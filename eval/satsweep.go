@@ -96,8 +96,8 @@ func (m *machine) satSweepStratum(number int) {
 	if w == nil || !w.begun || m.err != nil || m.now < w.strata[number].until {
 		return
 	}
-	if m.now >= m.eot-1 && !w.always && !w.Complete() {
-		return // in the last rounds, sweeping saves little and its SAT queries are hardest
+	if m.now == m.eot && !w.always && !w.Complete() {
+		return // in the last round, sweeping saves little and its SAT queries are hardest
 	}
 	s := &m.strata[number]
 	candidates := m.candidates(s)

@@ -16,9 +16,12 @@ import (
 // The starts and allowances of a race depend on counted work, not on time. Whether a strategy can
 // finish is therefore the same in every run; only the winner varies.
 const (
-	// headStart is the work that the symbolic search does alone.
-	headStart = meter.Second / 4
-	// IC3 may do proofAllowance work, plus one part in proofShare of the symbolic search's work.
+	// headStart is the work that the symbolic search does alone, unless the remaining rounds are
+	// expected to take more than longSearch.
+	headStart  = meter.Second / 4
+	longSearch = meter.Second
+	// IC3 may do proofAllowance work, plus one part in proofShare of the symbolic search's expected
+	// work.
 	proofAllowance = 10 * meter.Second
 	proofShare     = 4
 	// The symbolic search gives way to IC3 for one part in yieldShare of the time that it still needs.
@@ -60,7 +63,8 @@ type race struct {
 	ahead     meter.Work // the work of the remaining rounds, if each costs as much as that one
 
 	work        atomic.Int64 // of the symbolic search so far
-	solving     atomic.Int64 // the part of that work that SAT queries took
+	expected    atomic.Int64 // the largest sum of work and ahead so far
+	solving     atomic.Int64 // the part of work that SAT queries took
 	final       atomic.Bool  // the symbolic search has ended
 	enumerating atomic.Bool  // IC3 waits meanwhile, so that a race needs only two cores
 	inducing    atomic.Bool  // IC3 is running
@@ -136,13 +140,14 @@ func (r *race) observe(e Event) {
 // advance counts work of the symbolic search, and starts the rivals that are due.
 func (r *race) advance(work meter.Work) {
 	total := r.work.Add(work)
+	r.expected.Store(max(r.expected.Load(), total+r.ahead))
 	if w := r.world.satSweep; r.grounded || w != nil && w.solving {
 		r.solving.Add(work)
 	}
 	if r.options.raceAlways {
 		total = 1 << 50
 	}
-	if total < headStart || r.world.free == nil || r.confirmed || r.ctx.Err() != nil {
+	if total < headStart && r.ahead < longSearch || r.world.free == nil || r.confirmed || r.ctx.Err() != nil {
 		return
 	}
 	if !r.world.contested && r.cost.due(r.ctx, r.world, total) {
@@ -172,8 +177,11 @@ func (r *race) givesWay() bool {
 	if r.witnessing.Load() == IC3 {
 		return r.inducing.Load()
 	}
-	return r.inducing.Load() && r.waited < r.patience && r.proofWork.Load() < proofAllowance
+	return r.inducing.Load() && r.waited < r.patience && r.proofWork.Load() < r.allowance()
 }
+
+// allowance returns the work that IC3 may have done by now.
+func (r *race) allowance() meter.Work { return proofAllowance + r.expected.Load()/proofShare }
 
 // start runs a rival in the background.
 func (r *race) start(strategy Strategy) {
@@ -246,7 +254,7 @@ func (r *race) pace(ctx context.Context, giveUp func()) func(meter.Work) {
 		done := r.proofWork.Add(overhead * work)
 		for ctx.Err() == nil {
 			final := r.final.Load()
-			ahead := done > proofAllowance+r.work.Load()/proofShare
+			ahead := done > r.allowance()
 			switch {
 			case ahead && final:
 				giveUp()

@@ -199,10 +199,14 @@ func (s *system) offerChoices(run *eval.Round) {
 // keepEffectiveOrders limits the event of each input of a queue to the rounds in which the queue takes
 // that message. A concrete run has no input for its default, so it could not overrule the others.
 func (s *system) keepEffectiveOrders(run *eval.Round) {
+	tuples := map[datalog.RelID][]eval.Conditional{}
 	for _, event := range slices.Sorted(maps.Keys(s.orders)) {
 		in := s.orders[event]
 		taken, _ := s.program.Lookup(s.program.Relations[in.Relation].Choice.Taken)
-		effective := eval.Conditional{Relation: taken, Args: in.Args}.In(run.Tuples(taken))
+		if tuples[taken] == nil {
+			tuples[taken] = run.Tuples(taken)
+		}
+		effective := eval.Conditional{Relation: taken, Args: in.Args}.In(tuples[taken])
 		s.events[event].lit = s.Circuit.And(s.events[event].lit, effective)
 	}
 }

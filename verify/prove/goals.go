@@ -47,7 +47,14 @@ func (s *system) checkProperties(run, twin *eval.Round) {
 		}
 	}
 	s.violation = c.And(c.Or(missing...), s.canEnd, s.reached(s.earliestEnd))
+	if !s.withoutGoals {
+		s.addGoals(run, required)
+	}
+}
 
+// addGoals builds the goals of all properties, given the tuples that must hold at EOT.
+func (s *system) addGoals(run *eval.Round, required []eval.Conditional) {
+	c, p := s.Circuit, s.program
 	for _, q := range append(p.Invariants(), p.Claims()...) {
 		var lit circuit.Lit
 		switch q.Kind {

@@ -22,6 +22,7 @@ const maxStartup = 48
 // A proof for every bound implies the bounded result if the run leaves enough time to recover.
 func For(p *datalog.Program, o verify.Options) verify.Prover {
 	how := Options{Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: boundedFacts}
+	how.withoutGoals = true // they depend on the bounds
 	if o.MaxFacts > 0 {
 		how.MaxFacts = min(o.MaxFacts, boundedFacts)
 	}

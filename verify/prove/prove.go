@@ -43,6 +43,7 @@ type Options struct {
 	SearchEOT, SearchEFF int
 
 	earliestEnd    int  // pre and post are checked only from this time on
+	withoutGoals   bool // vacuity and claims are not decided
 	relativeTimes  bool // store times relative to the clock; see deadlines
 	skipSimulation bool // lets tests leave everything to IC3
 	skipProbe      bool // spares tests of finite programs the time of probeGrowth

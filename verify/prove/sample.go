@@ -62,7 +62,7 @@ func (b *batch) draw(inputs []input, style int, calm bool) []uint64 {
 		case nodeInput:
 			words[i] = b.rare(3 + style%5)
 		case freeInput:
-			words[i] = b.rare(1+style%7/3) ^ 0xffff // inverted, and so frequent, in 16 of the 64 executions
+			words[i] = b.rare(1+style%7*2/3) ^ 0xff // inverted, and so frequent, in 8 of the 64 executions
 		}
 	}
 	return words
@@ -108,7 +108,7 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 			}
 			b.inputs = append(b.inputs, words)
 			b.Evaluate(words)
-			meter.Charge(ctx, meter.Work(s.Circuit.Len()/8))
+			meter.Charge(ctx, meter.Work(b.Gates()/16))
 			for lanes := b.Lanes(s.calm[0]) &^ b.Lanes(s.calm[1]); lanes != 0; lanes &= lanes - 1 {
 				b.eff[bits.TrailingZeros64(lanes)] = time
 			}
@@ -166,34 +166,32 @@ func (s *system) survey(ctx context.Context, prefix ic3.Trace, widening bool) (v
 	return v
 }
 
-// samples collects reachable states, for as long as new ones are frequent. Runs from the initial
-// state rarely get far in a protocol with many phases, so short runs then continue from rare samples.
+// samples collects reachable states, with an effort in proportion to the novel ones. Runs from the
+// initial state rarely get far in a protocol with many phases, so short runs continue from those.
 func (s *system) samples(ctx context.Context) *ic3.Samples {
-	const fromStart, limit, rounds = 1 << 13, 1 << 16, 6
-	set, batches := ic3.NewSamples(&s.System), 0
-	s.simulate(ctx, 256, nil, func(b *batch) bool {
-		if len(b.inputs) == 1 {
-			batches++
-		}
-		set.Add(b.State)
-		return batches < 4+set.Len()/32 && set.Len() < fromStart && !b.Holds(s.escaped)
-	})
-	if set.Len() < fromStart {
+	const (
+		rounds        = 8
+		novelPerBatch = 8
+		thinAfter     = 1 << 13 // each time the set grows by this, it keeps half as many states that are not novel
+	)
+	set := ic3.NewSamples(&s.System)
+	if s.skipSimulation {
 		return set
 	}
 	b := &batch{Simulator: s.Simulate(), random: rand.New(rand.NewPCG(5, 5))}
-	for style := 0; style < min(maxWork/(rounds*s.Circuit.Len()), set.Len()/32) && ctx.Err() == nil; style++ {
+	for style, work := 0, 0; style < 4+set.Novel()/novelPerBatch && work < maxWork && ctx.Err() == nil; style++ {
 		set.Scatter(b.State, b.random)
 		for range rounds {
-			b.inputs = [][]uint64{b.draw(s.inputs, style, style%8 == 7)}
+			b.inputs = [][]uint64{b.draw(s.inputs, style, style%16 == 3)}
 			b.Evaluate(b.inputs[0])
-			meter.Charge(ctx, meter.Work(s.Circuit.Len()/8))
-			if b.Holds(s.escaped) || set.Len() >= limit {
+			if b.Holds(s.escaped) {
 				return set
 			}
 			b.Advance()
-			set.Add(b.State)
+			set.Add(b.State, b.rare(set.Len()/thinAfter))
 		}
+		work += rounds * b.Gates()
+		meter.Charge(ctx, meter.Work(rounds*(b.Gates()/8+len(b.State))))
 	}
 	return set
 }

@@ -10,6 +10,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/base/meter"
 	"molly/verify"
 	"molly/verify/prove/internal/ic3"
 )
@@ -31,18 +32,28 @@ type search struct {
 // and the circuit cannot grow once the prover exists.
 const window = 4
 
+// proofPerPreparation is the typical ratio of a large proof's work to that of building, simulating and
+// seeding its system. In a race, it holds back a proof that would exceed its allowance anyway.
+const proofPerPreparation = 5
+
 func (h *search) run(ctx context.Context) error {
 	var escaping ic3.Trace
+	preparing, prepared := meter.Reserving(ctx, proofPerPreparation)
 	for {
-		s, err := h.build(ctx)
+		s, err := h.build(preparing)
 		if err != nil {
 			return err
 		}
 		h.result.Latches, h.gates, h.rounds = s.base, s.Circuit.Len(), s.horizon()
-		v := s.survey(ctx, escaping, true)
+		v := s.survey(preparing, escaping, true)
 		if v.escapes == nil {
 			if err = h.review(ctx, s, v); err == nil && !h.decided() {
-				v.escape, v.escapes, err = h.decide(ctx, s)
+				var prover *ic3.Prover
+				prover, err = s.prepare(preparing, h.result.Recovery)
+				prepared()
+				if err == nil {
+					v.escape, v.escapes, err = h.decide(ctx, s, prover)
+				}
 			}
 			if err != nil || h.decided() {
 				return err
@@ -101,14 +112,12 @@ func (h *search) refute(ctx context.Context, s *system, x execution, loop Loop) 
 	return err
 }
 
-// decide runs IC3 until there is a verdict, an execution escapes, or the lower bound leaves the
-// window.
-func (h *search) decide(ctx context.Context, s *system) (ic3.Trace, []escape, error) {
-	c, r := s.Circuit, h.result
-	s.extend(r.Recovery + window - 1)
+// prepare returns a prover for the window that begins at a recovery time.
+func (s *system) prepare(ctx context.Context, recovery int) (*ic3.Prover, error) {
+	s.extend(recovery + window - 1)
 	// The prover needs all gates beforehand.
-	safety := c.Or(s.escaped, s.unsafe)
-	for k := r.Recovery; k < len(s.calm); k++ {
+	s.safety()
+	for k := recovery; k < len(s.calm); k++ {
 		s.bad(k)
 		for _, g := range s.goals {
 			s.covered(g, k)
@@ -119,12 +128,22 @@ func (h *search) decide(ctx context.Context, s *system) (ic3.Trace, []escape, er
 			s.overdue(s.program.Relations[t.Relation].Name, k)
 		}
 	}
-	prover, err := s.newProver(ctx, s.bad(r.Recovery))
+	return s.newProver(ctx, s.bad(recovery))
+}
+
+// safety returns the condition that a proof must exclude whatever the recovery time.
+func (s *system) safety() circuit.Lit { return s.Circuit.Or(s.escaped, s.unsafe) }
+
+// decide runs IC3 until there is a verdict, an execution escapes, or the lower bound leaves the
+// window.
+func (h *search) decide(ctx context.Context, s *system, prover *ic3.Prover) (ic3.Trace, []escape, error) {
+	var err error
+	r := h.result
 	for err == nil && r.Recovery < len(s.calm) && !h.decided() {
 		bad, phase := s.bad(r.Recovery), fmt.Sprint("proving recovery time ", r.Recovery)
 		progress := len(s.caps) > 0 && r.Recovery > 0
 		if progress {
-			bad, phase = safety, "proving safety"
+			bad, phase = s.safety(), "proving safety"
 		}
 		var trace ic3.Trace
 		switch trace, err = s.reach(ctx, prover, bad, phase); {

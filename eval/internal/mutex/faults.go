@@ -29,7 +29,7 @@ func (r *Reducer) subjectOf(f failure.Fault) (subject, bool) {
 // variable returns a fault's variable, and records which tracked variables it excludes or implies.
 func (r *Reducer) variable(f failure.Fault) circuit.Lit {
 	l := r.Reduced.Var(f)
-	if _, known := r.index(l); known || len(r.nodes) >= maxSlots {
+	if _, known := r.index(l); known || len(r.nodes) >= r.maxSlots {
 		return l
 	}
 	i := r.enter(l)
@@ -59,7 +59,7 @@ func (r *Reducer) variable(f failure.Fault) circuit.Lit {
 func (r *Reducer) declare() {
 	for _, group := range r.spec.Groups() {
 		for _, f := range group.Faults {
-			if _, related := r.subjectOf(f); related && len(r.nodes) < maxSlots/8 {
+			if _, related := r.subjectOf(f); related && len(r.nodes) < r.maxSlots/8 {
 				r.variable(f)
 			}
 		}

@@ -18,8 +18,18 @@ import (
 	"molly/internal/base/meter"
 )
 
-// maxSlots limits the circuit nodes that are tracked at once, because the matrix is quadratic.
-const maxSlots = 10240
+// effort limits the parts of the work that are quadratic.
+type effort struct {
+	maxSlots int // the circuit nodes that are tracked at once
+	// A literal with more than maxLemmas lemmas, such as one value of a wide counter, gets none.
+	maxLemmas int
+}
+
+// The effort is high once a SAT solver has found a constant. Its queries then cost more than the matrix.
+var (
+	usualEffort = effort{maxSlots: 10240, maxLemmas: 128}
+	highEffort  = effort{maxSlots: 16384, maxLemmas: 512}
+)
 
 // nodeWork is the typical work of simplifying a node, in the unit of package meter.
 const nodeWork = 50
@@ -28,6 +38,7 @@ const nodeWork = 50
 type Reducer struct {
 	*circuit.Reduction
 	window
+	effort
 	source *circuit.Circuit
 	spec   failure.Spec
 	faults map[subject][]circuit.Lit // the variables that can constrain each other
@@ -40,7 +51,10 @@ type Reducer struct {
 
 // New attaches an empty simplified copy to c. Read and EndRound fill it.
 func New(c *circuit.Circuit, spec failure.Spec) *Reducer {
-	r := &Reducer{Reduction: c.Reduce(), source: c, spec: spec, faults: map[subject][]circuit.Lit{}}
+	r := &Reducer{
+		Reduction: c.Reduce(), effort: usualEffort, source: c, spec: spec,
+		faults: map[subject][]circuit.Lit{},
+	}
 	r.declare()
 	r.reducedLen = r.Reduced.Len()
 	return r
@@ -80,7 +94,12 @@ func (r *Reducer) falsify(l circuit.Lit) {
 }
 
 // Refute records that a literal of the source is false in every admissible scenario.
-func (r *Reducer) Refute(l circuit.Lit) { r.merge(r.Image(r.source, l), circuit.False) }
+func (r *Reducer) Refute(l circuit.Lit) {
+	if image := r.Image(r.source, l); image != circuit.False {
+		r.effort = highEffort
+		r.merge(image, circuit.False)
+	}
+}
 
 // Read simplifies the first n nodes of the circuit. After an error the reducer is unusable.
 func (r *Reducer) Read(ctx context.Context, n int) error {
@@ -142,7 +161,7 @@ func (r *Reducer) and(lits []circuit.Lit) circuit.Lit {
 	}
 	children := make([]int32, 0, 16)
 	for _, l := range lits {
-		if _, ok := r.index(l); !ok && len(r.nodes) >= maxSlots {
+		if _, ok := r.index(l); !ok && len(r.nodes) >= r.maxSlots {
 			return r.Reduced.And(lits...)
 		}
 		children = append(children, r.enter(l))
@@ -170,7 +189,7 @@ func (r *Reducer) and(lits []circuit.Lit) circuit.Lit {
 		}
 	}
 	l := r.Oldest(r.Reduced.And(lits...))
-	if _, known := r.index(l); !known && l.Node() > 0 && len(r.nodes) < maxSlots {
+	if _, known := r.index(l); !known && l.Node() > 0 && len(r.nodes) < r.maxSlots {
 		i := r.enter(l)
 		r.excludes.row(i)[:len(r.whenTrue)].union(r.whenTrue)
 		r.excludes.row(i ^ 1)[:len(r.whenFalse)].union(r.whenFalse)

@@ -125,13 +125,13 @@ func TestOneValuePerCounter(t *testing.T) {
 // A full window needs no more probes, so cancellation must not wait for one.
 func TestCancellationWithFullWindow(t *testing.T) {
 	c := circuit.New()
-	r := New(c, failure.Spec{EOT: 2 * maxSlots, EFF: 2 * maxSlots})
-	for time := 1; time < 2*maxSlots; time++ {
+	r := New(c, failure.Spec{EOT: 2 * usualEffort.maxSlots, EFF: 2 * usualEffort.maxSlots})
+	for time := 1; time < 2*usualEffort.maxSlots; time++ {
 		c.Var(failure.Omit("a", "b", time))
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if err := r.Read(ctx, maxSlots+1); err != nil {
+	if err := r.Read(ctx, usualEffort.maxSlots+1); err != nil {
 		t.Fatal(err)
 	}
 	cancel()

@@ -54,7 +54,7 @@ func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 // costs 2.5 times as much, and pays off if few nodes are tracked or many are constant.
 func (r *Reducer) thorough() bool {
 	const smallWindow = 400
-	return len(r.nodes) < smallWindow || r.manyConstants() && r.retained < maxSlots/2
+	return len(r.nodes) < smallWindow || r.manyConstants() && r.retained < r.maxSlots/2
 }
 
 func (r *Reducer) manyConstants() bool { return 8*r.constants > r.sourceLen }
@@ -68,12 +68,8 @@ func (r *Reducer) Pays() bool {
 // Swamped reports whether the unread nodes alone exceed the number that can be tracked, and too few
 // of the earlier nodes were constant to justify that work.
 func (r *Reducer) Swamped() bool {
-	return !r.manyConstants() && r.source.Len()-len(r.Images) > maxSlots
+	return !r.manyConstants() && r.source.Len()-len(r.Images) > r.maxSlots
 }
-
-// maxLemmas bounds the lemmas of one literal. A literal with more, such as one value of a wide
-// counter, gets none, because their number would be quadratic.
-const maxLemmas = 128
 
 // recordLemmas exports the transitive reduction of the implications among the marked nodes.
 func (r *Reducer) recordLemmas(marked []bool) {
@@ -111,7 +107,7 @@ func (r *Reducer) dropImplied(set bitset, words []int) bool {
 	for _, k := range words {
 		for rest := set[k]; rest != 0; rest &= (rest - 1) & set[k] {
 			steps++
-			if steps > maxLemmas {
+			if steps > r.maxLemmas {
 				return false
 			}
 			j := int32(64*k + bits.TrailingZeros64(rest))

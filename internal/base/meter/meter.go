@@ -18,6 +18,29 @@ func With(ctx context.Context, count func(Work)) context.Context {
 	return context.WithValue(ctx, key{}, count)
 }
 
+// Counting returns a context whose work is also added to total.
+func Counting(ctx context.Context, total *Work) context.Context {
+	return With(ctx, func(work Work) {
+		*total += work
+		Charge(ctx, work)
+	})
+}
+
+// Reserving returns a context for the first part of a task that takes factor times as much work in
+// all. Until release is called, it charges for the whole task, so that a meter can stop a task early
+// if it could not finish.
+func Reserving(ctx context.Context, factor Work) (_ context.Context, release func()) {
+	var reserved Work
+	count := func(work Work) {
+		reserved += (factor - 1) * work
+		Charge(ctx, factor*work)
+	}
+	return With(ctx, count), func() {
+		Charge(ctx, -reserved)
+		reserved = 0
+	}
+}
+
 // Charge reports work to the context's meter, if it has one.
 func Charge(ctx context.Context, work Work) {
 	if count, _ := ctx.Value(key{}).(func(Work)); count != nil {

@@ -21,6 +21,13 @@ type lemma struct {
 	signature uint64
 }
 
+func (c Cube) signature() (bits uint64) {
+	for _, l := range c {
+		bits |= 1 << (l % 61)
+	}
+	return bits
+}
+
 // recycleAfter is the number of queries after which a solver is replaced, which drops the gates
 // and clauses that current queries do not need.
 const recycleAfter = 3000
@@ -48,13 +55,10 @@ func (p *Prover) solver(k int) *solver {
 
 // excluded returns the last frame from k on in which a lemma subsumes the cube, or 0.
 func (p *Prover) excluded(c Cube, k int) int {
-	in := make([]bool, 2*len(p.Latches))
-	for _, l := range c {
-		in[l] = true
-	}
+	signature := c.signature()
 	for level := len(p.frames) - 1; level >= k; level-- {
-		for _, lemma := range p.frames[level].lemmas {
-			if !slices.ContainsFunc(lemma.Cube, func(l Literal) bool { return !in[l] }) {
+		for i := range p.frames[level].lemmas {
+			if l := &p.frames[level].lemmas[i]; l.signature&^signature == 0 && l.subsumes(c) {
 				return level
 			}
 		}
@@ -64,9 +68,7 @@ func (p *Prover) excluded(c Cube, k int) int {
 
 // addLemma excludes a cube from the frames first to last.
 func (p *Prover) addLemma(l lemma, first, last int) {
-	for _, x := range l.Cube {
-		l.signature |= 1 << (x % 61)
-	}
+	l.signature = l.Cube.signature()
 	for _, f := range p.frames[first : last+1] {
 		f.dropSubsumed(l)
 		if f.solver != nil {

@@ -132,7 +132,7 @@ func (p *Prover) support(ctx context.Context, last int) error {
 		for _, step := range trace {
 			sim.Apply(step)
 			sim.Advance()
-			p.samples.Add(sim.State)
+			p.samples.Add(sim.State, 1)
 		}
 	}
 	return nil

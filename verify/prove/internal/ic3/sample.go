@@ -3,62 +3,104 @@ package ic3
 import (
 	"math/bits"
 	"math/rand/v2"
+	"slices"
+
+	"molly/internal/base/bitmatrix"
 )
 
-// Samples is a set of reachable states, stored as one bit vector per latch.
+// Samples is a set of reachable states. A state is novel if it is the first in which some pair of
+// literals holds, as in width-based planning (Lipovetzky and Geffner, 2012). Runs that continue
+// from novel states get far into a protocol with many phases.
 type Samples struct {
-	columns [][]uint64 // unused bits are zero, which is the initial state
+	columns [][]uint64 // by latch, a bit per state; unused bits are zero, which is the initial state
 	count   int
+	seen    map[uint64]bool // the hashes of the states
 
-	// Zobrist hashing finds duplicates at a cost proportional to the bits that change.
-	keys, last []uint64 // by latch
-	hashes     [64]uint64
-	seen       map[uint64]bool
+	pairs pairs
+	novel []origin
+
+	// By lane of the simulator.
+	last, next [64]state // its latest state, whose pairs are recorded; scratch
+	origins    [64]int   // the novel state at which its run began
 }
+
+// origin is a novel state, with the number of runs that began in it and the novel states that they
+// found.
+type origin struct {
+	state
+	runs, finds int
+}
+
+// yield estimates the novel states per run. Its prior favors an origin that has not been tried.
+func (o *origin) yield() float64 { return float64(1+2*o.finds) / float64(4+o.runs) }
 
 // NewSamples returns the set that contains only the initial state.
 func NewSamples(s *System) *Samples {
-	set := &Samples{count: 1, last: make([]uint64, len(s.Latches)), seen: map[uint64]bool{0: true}}
-	random := rand.NewPCG(1, 1)
-	for range s.Latches {
-		set.columns, set.keys = append(set.columns, []uint64{0}), append(set.keys, random.Uint64())
+	n := len(s.Latches)
+	set := &Samples{columns: make([][]uint64, n), seen: map[uint64]bool{}, pairs: newPairs(n)}
+	for lane := range set.last {
+		set.last[lane], set.next[lane] = newState(n), newState(n)
 	}
+	set.novel = []origin{{state: newState(n)}}
+	set.store(newState(n))
 	return set
 }
 
 // Len returns the number of states.
 func (s *Samples) Len() int { return s.count }
 
-// Add adds the states of all lanes of a simulator.
-func (s *Samples) Add(state []uint64) {
-	for i, word := range state {
-		for changed := word ^ s.last[i]; changed != 0; changed &= changed - 1 {
-			s.hashes[bits.TrailingZeros64(changed)] ^= s.keys[i]
+// Novel returns the number of novel states.
+func (s *Samples) Novel() int { return len(s.novel) }
+
+// Add adds the novel states of a simulator, and those of the lanes in keep.
+func (s *Samples) Add(states []uint64, keep uint64) {
+	for word := range s.next[0] {
+		var block [64]uint64
+		copy(block[:], states[64*word:])
+		bitmatrix.Transpose(&block)
+		for lane, latches := range block {
+			s.next[lane][word] = latches
 		}
 	}
-	copy(s.last, state)
-	for lane, hash := range s.hashes {
-		if s.seen[hash] {
-			continue
+	for lane, now := range s.next {
+		novel := s.pairs.record(s.last[lane], now)
+		if novel {
+			s.novel[s.origins[lane]].finds++
+			s.novel = append(s.novel, origin{state: slices.Clone(now)})
 		}
-		s.seen[hash] = true
-		at, bit := s.count/64, uint(s.count%64)
-		for i, word := range state {
-			if bit == 0 {
-				s.columns[i] = append(s.columns[i], 0)
-			}
-			s.columns[i][at] |= word >> uint(lane) & 1 << bit
+		if novel || keep>>lane&1 == 1 {
+			s.store(now)
 		}
-		s.count++
 	}
+	s.last, s.next = s.next, s.last
+}
+
+func (s *Samples) store(x state) {
+	var hash uint64
+	for _, word := range x {
+		high, low := bits.Mul64(hash^word^0x2545F4914F6CDD1D, 0x9E3779B97F4A7C15)
+		hash = high ^ low
+	}
+	if s.seen[hash] {
+		return
+	}
+	s.seen[hash] = true
+	if s.count%64 == 0 {
+		for i := range s.columns {
+			s.columns[i] = append(s.columns[i], 0)
+		}
+	}
+	for i, word := range x {
+		for ; word != 0; word &= word - 1 {
+			s.columns[64*i+bits.TrailingZeros64(word)][s.count/64] |= 1 << (s.count % 64)
+		}
+	}
+	s.count++
 }
 
 // find returns a state in the cube, or -1.
-func (s *Samples) find(c Cube) int { return s.findFrom(c, 0) }
-
-// findFrom is find for the states from a word of the columns on.
-func (s *Samples) findFrom(c Cube, word int) int {
-	for at, end := word, (s.count+63)/64; at < end; at++ {
+func (s *Samples) find(c Cube) int {
+	for at := range (s.count + 63) / 64 {
 		match := ^uint64(0)
 		for _, l := range c {
 			match &= s.columns[l>>1][at] ^ -uint64(l&1)
@@ -77,18 +119,29 @@ func (s *Samples) holds(state int, l Literal) bool {
 	return s.columns[l>>1][state/64]>>(state%64)&1 != uint64(l&1)
 }
 
-// Scatter puts a sample into each lane of a simulator's state. It draws two latches and then a
-// state in which both are true, so rare combinations are chosen as often as common ones.
-func (s *Samples) Scatter(state []uint64, random *rand.Rand) {
-	clear(state)
-	for lane := range 64 {
-		sample := -1
-		for try := 0; sample < 0 && try < 32; try++ {
-			pair := Cube{Literal(2 * random.IntN(len(state))), Literal(2 * random.IntN(len(state)))}
-			sample = s.findFrom(pair, random.IntN((s.count+63)/64))
+// Scatter puts a novel state into each lane of a simulator: the most productive of a few random ones.
+func (s *Samples) Scatter(states []uint64, random *rand.Rand) {
+	const tournament = 8
+	for lane := range s.last {
+		best := random.IntN(len(s.novel))
+		for range tournament - 1 {
+			if i := random.IntN(len(s.novel)); s.novel[i].yield() > s.novel[best].yield() {
+				best = i
+			}
 		}
-		for i := 0; sample >= 0 && i < len(state); i++ {
-			state[i] |= s.columns[i][sample/64] >> (sample % 64) & 1 << lane
+		if lane%8 == 0 { // the first states are few, but have the most different futures
+			best >>= random.IntN(1 + bits.Len(uint(best)))
 		}
+		s.origins[lane] = best
+		s.novel[best].runs++
+		copy(s.last[lane], s.novel[best].state)
+	}
+	for word := range s.last[0] {
+		var block [64]uint64
+		for lane := range block {
+			block[lane] = s.last[lane][word]
+		}
+		bitmatrix.Transpose(&block)
+		copy(states[64*word:], block[:])
 	}
 }

@@ -6,11 +6,9 @@ import (
 	"slices"
 
 	"molly/circuit"
+	"molly/internal/base/bitmatrix"
 	"molly/internal/base/meter"
 )
-
-// maxSeedLatches limits the quadratic search for candidates.
-const maxSeedLatches = 2500
 
 // Seed collects the cubes of one or two literals that influence root and contain no sample, and
 // keeps their largest inductive subset (Houdini). It must precede the first call of Reach.
@@ -34,7 +32,7 @@ func (p *Prover) Seed(ctx context.Context, root circuit.Lit) error {
 				}
 				stable = false
 				steps := refute(candidates, s, sim, random)
-				meter.Charge(ctx, meter.Work(steps*p.Circuit.Len()/8))
+				meter.Charge(ctx, meter.Work(steps*sim.Gates()/8))
 			}
 		}
 	}
@@ -52,7 +50,7 @@ func (p *Prover) candidates(ctx context.Context, root circuit.Lit) [][]Literal {
 		case !relevant[latch.Lit.Node()]:
 		case p.samples.find(Cube{l}) < 0:
 			candidates[l] = []Literal{l}
-		case len(varying) < 2*maxSeedLatches:
+		case p.samples.pairs.tracks(i):
 			varying = append(varying, l, l+1)
 		}
 	}
@@ -61,7 +59,7 @@ func (p *Prover) candidates(ctx context.Context, root circuit.Lit) [][]Literal {
 			return nil
 		}
 		for _, second := range varying[i|1+1:] {
-			if p.samples.find(Cube{first, second}) < 0 {
+			if !p.samples.pairs.has(first, second) {
 				candidates[first] = append(candidates[first], second)
 			}
 		}
@@ -121,22 +119,13 @@ func irredundant(candidates [][]Literal) (cubes []Cube) {
 			}
 		}
 	}
-	// If a excludes x and b excludes its negation, then a excludes b.
-	follows := func(a, b Literal) bool {
-		const even = 0x5555555555555555
-		for i, word := range excludes[a] {
-			if (word&even<<1|word>>1&even)&excludes[b][i] != 0 {
-				return true
-			}
-		}
-		return false
-	}
 	for i, list := range candidates {
 		for _, second := range list {
 			switch first := Literal(i); {
 			case first == second:
 				cubes = append(cubes, Cube{first})
-			case follows(first, second):
+			case bitmatrix.Complementary(excludes[first], excludes[second]):
+				// If a excludes x and b excludes its negation, then a excludes b.
 				toggle(first, second)
 			default:
 				cubes = append(cubes, Cube{first, second})

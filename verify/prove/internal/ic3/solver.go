@@ -106,7 +106,7 @@ func (s *solver) holds(l circuit.Lit) bool {
 
 // state returns the latches of the last model.
 func (s *solver) state() state {
-	values := make(state, len(s.Latches)/64+1)
+	values := newState(len(s.Latches))
 	for i, latch := range s.domain[:len(s.Latches)] {
 		if s.sat.Holds(latch) {
 			values[i/64] |= 1 << (i % 64)

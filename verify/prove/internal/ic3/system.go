@@ -15,6 +15,8 @@ type System struct {
 	Latches []Latch
 	// Enabled is the condition under which a step has a successor.
 	Enabled circuit.Lit
+
+	netlist *netlist // nil until the first simulation
 }
 
 // Input is a variable that takes any value in each step.
@@ -67,6 +69,13 @@ func (c Cube) subsumes(d Cube) bool {
 
 // state is the set of true latches.
 type state []uint64
+
+func newState(latches int) state { return make(state, (latches+63)/64) }
+
+// literal returns the literal of a latch that holds in s.
+func (s state) literal(latch int) Literal {
+	return Literal(2*latch) + Literal(^s[latch>>6]>>(latch&63)&1)
+}
 
 func (c Cube) contains(s state) bool {
 	for _, l := range c {
