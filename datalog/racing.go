@@ -1,6 +1,9 @@
 package datalog
 
-import "slices"
+import (
+	"math/bits"
+	"slices"
+)
 
 // maxUnfoldings limits the bodies in which one update is searched for a message and a read.
 const maxUnfoldings = 64
@@ -79,8 +82,32 @@ func (p *Program) passesOn(r *Rule) bool {
 	})
 }
 
+// unfolding is a rule that also has the premises of some of the views that it reads.
+type unfolding struct {
+	Rule
+	views int      // the number of those views
+	via   []uint64 // by premise: a bit for each view through which it came
+	next  int      // the first premise that may still be unfolded
+}
+
+// through adds the premises under which a view derives one of u's premises.
+func (u unfolding) through(premise int, view Rule) unfolding {
+	r := u.Rule
+	r.Body, r.Vars = slices.Clone(r.Body), slices.Clip(r.Vars)
+	for column := range r.Body[premise].Atom.Args {
+		r.nameColumn(premise, column) // a wildcard would also match the tuples of other derivations
+	}
+	r = withDerivation(r, r.Body[premise].Atom, view)
+	added := slices.Repeat([]uint64{u.via[premise] | 1<<u.views}, len(r.Body)-len(u.Body))
+	return unfolding{r, u.views + 1, slices.Concat(u.via, added), premise + 1}
+}
+
+// neededFor reports whether each unfolded view leads to one of two premises. Otherwise an unfolding with
+// fewer views has both, and fires whenever u does.
+func (u unfolding) neededFor(i, j int) bool { return bits.OnesCount64(u.via[i]|u.via[j]) == u.views }
+
 // unfold returns a rule, and versions of it that also have the premises of the views that it reads.
-func (x *racing) unfold(r Rule) []Rule {
+func (x *racing) unfold(r Rule) []unfolding {
 	p := x.source
 	leads := make([]bool, len(p.Relations)) // to a message or to the keyed relation
 	for id := range leads {
@@ -92,15 +119,15 @@ func (x *racing) unfold(r Rule) []Rule {
 	}
 	p.markHeads(leads, func(_ int, r *Rule) bool { return isView(r) && r.reads(leads) })
 
-	list, next := []Rule{r}, []int{0} // next is the first premise that may still be unfolded
+	list := []unfolding{{Rule: r, via: make([]uint64, len(r.Body))}}
 	for i := 0; i < len(list); i++ {
 		for j, l := range list[i].Body {
-			if j < next[i] || l.Kind != Positive || l.Atom.At > 0 {
+			if j < list[i].next || l.Kind != Positive || l.Atom.At > 0 {
 				continue
 			}
 			for _, view := range p.Rules {
 				if view.Head.Relation == l.Atom.Relation && isView(&view) && view.reads(leads) && len(list) < maxUnfoldings {
-					list, next = append(list, withDerivation(list[i], l.Atom, view)), append(next, j+1)
+					list = append(list, list[i].through(j, view))
 				}
 			}
 		}
@@ -140,17 +167,17 @@ func withDerivation(r Rule, a Atom, view Rule) Rule {
 }
 
 // record adds a rule for each message that an update reads, if it also reads the key that it writes.
-func (x *racing) record(r Rule) {
-	p, key := x.source, x.Relations[x.keyed].Key
+func (x *racing) record(u unfolding) {
+	p, r, key := x.source, u.Rule, x.Relations[x.keyed].Key
 	if !p.passesOn(&r) {
 		return
 	}
-	for _, read := range r.Body {
+	for j, read := range r.Body {
 		if read.Kind == Comparison || read.Atom.Relation != x.keyed || read.Atom.At > 0 {
 			continue
 		}
 		for i, message := range r.Body {
-			if message.Kind != Positive || message.Atom.At > 0 || !x.isEvent(message.Atom.Relation) {
+			if message.Kind != Positive || message.Atom.At > 0 || !x.isEvent(message.Atom.Relation) || !u.neededFor(i, j) {
 				continue
 			}
 			update := r
