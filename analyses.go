@@ -34,7 +34,7 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	o.Properties, o.Prover = true, q.prover()
 	v, err := w.Verify(ctx, o)
 	if err == nil && v.Kind == verify.Certified {
-		v.Warnings = append(v.Warnings, searchedWarnings(ctx, w, o.Strategy)...)
+		v.Warnings = append(v.Warnings, q.searchedWarnings(ctx, w, o.Strategy)...)
 	}
 	if v != nil {
 		v.CheckSource(q.Program.Program)

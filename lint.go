@@ -1,6 +1,7 @@
 package molly
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -52,14 +53,19 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 	if err != nil {
 		return nil
 	}
-	return searchedWarnings(ctx, w, verify.Symbolic)
+	return bounded.searchedWarnings(ctx, w, verify.Symbolic)
 }
 
 // searchedWarnings returns the warnings about a pass that need searches of their own. A resource limit
 // in those does not affect the verdict.
-func searchedWarnings(ctx context.Context, w *verify.World, strategy verify.Strategy) []verify.Warning {
+func (q *Question) searchedWarnings(ctx context.Context, w *verify.World, strategy verify.Strategy) []verify.Warning {
+	var proverFor func(*datalog.Program) verify.Prover
+	// A prover rewrites a program for its faults itself, so w's program must not have been rewritten.
+	if source := cmp.Or(q.source, q.Program).Datalog(); !source.FaultsMissing(q.Spec) {
+		proverFor = func(p *datalog.Program) verify.Prover { return prove.For(p, q.options()) }
+	}
 	crashed, _ := w.CrashedState(ctx, strategy)
-	racing, _ := w.RacingUpdates(ctx, strategy)
+	racing, _ := w.RacingUpdates(ctx, strategy, proverFor)
 	return append(crashed, racing...)
 }
 

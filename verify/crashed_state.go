@@ -25,7 +25,7 @@ func (w *World) CrashedState(ctx context.Context, strategy Strategy) ([]Warning,
 	if p == nil {
 		return nil, nil
 	}
-	survivors, found, err := w.searchVariant(ctx, p, strategy)
+	survivors, found, err := w.searchVariant(ctx, p, strategy, nil)
 	if found == nil {
 		return nil, err
 	}

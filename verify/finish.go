@@ -55,6 +55,9 @@ const countingGrace = time.Second
 
 // countScenarios sets the size of the failure model, which may have millions of digits.
 func (s *search) countScenarios() error {
+	if s.options.verdictOnly {
+		return nil
+	}
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	defer context.AfterFunc(s.ctx, func() { time.AfterFunc(countingGrace, cancel) })()

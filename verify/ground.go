@@ -16,6 +16,11 @@ func (s *search) ground(free Judged) error {
 	if err != nil {
 		return tooLarge(err)
 	}
+	if o := s.options; swept == nil && o.verdictOnly && space.Program().Never != datalog.NoRelation {
+		// The views of a variant were not checked round by round. That is much easier than one query.
+		swept = &sweeper{circuit: space.Circuit, spec: o.Spec, nodes: o.Nodes, swept: true}
+		swept.open()
+	}
 	s.satSweep = swept
 	return s.useSpace(space, free)
 }

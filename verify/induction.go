@@ -47,6 +47,9 @@ func (s *search) induction(free Judged) error {
 	if !proof.Holds {
 		return fmt.Errorf("%w: %s", ErrNoProof, proof.Reason)
 	}
+	if s.options.verdictOnly {
+		return s.done()
+	}
 	s.proved = &partialSpaces{search: s, free: free, proof: proof, built: map[failure.Spec]*eval.Space{}}
 	if err := s.proved.prepareWarnings(); err != nil {
 		return err

@@ -103,6 +103,7 @@ type Options struct {
 	beforeEvaluation func() // if set, IC3 calls it before it evaluates the whole failure model
 	beforeWitnesses  func() // if set, is called when that evaluation is needed only for witnesses
 
+	verdictOnly    bool // vacuity, warnings and the number of scenarios are not needed
 	rival          bool // the search competes with a symbolic one; see race
 	raceAlways     bool // for tests: start the rivals at once
 	satSweepAlways bool // for tests: apply SAT sweeping and the symmetry of queues even to small problems

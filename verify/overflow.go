@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/hazard/solver"
 )
 
 // reachedOverflow is an integer overflow and the scenario that triggers it.
@@ -56,6 +57,11 @@ func (s *search) checkOverflow() error {
 	lits := make([]circuit.Lit, len(overflows))
 	for i, o := range overflows {
 		lits[i] = o.Lit
+	}
+	if w := s.warmSweeper(); w != nil { // its lemmas make a refutation much faster
+		if _, found, err := w.some(s.ctx, lits, solver.Unlimited); err != nil || !found {
+			return err
+		}
 	}
 	q := s.ask(s.space.Circuit.Or(lits...))
 	sc, found, err := q.Best(s.ctx)

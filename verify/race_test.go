@@ -307,3 +307,65 @@ func TestRaceReportsPanics(t *testing.T) {
 	}()
 	_, _ = verify.Verify(t.Context(), p.Datalog(), verify.RacingAtOnce(o))
 }
+
+// A proof is charged in advance while it is prepared, and refunded before IC3 begins.
+func TestProofReservesWork(t *testing.T) {
+	_, o := problem(t, "// molly: eot=12 eff=10 crashes=0 nodes=a,b,c"+broadcast)
+	var total, refunded meter.Work
+	proof, err := o.Prover(meter.With(t.Context(), func(work meter.Work) {
+		total += work
+		refunded += max(-work, 0)
+	}))
+	if err != nil || !proof.Holds || refunded == 0 || total < refunded/4 {
+		t.Errorf("%+v, %v: charged %d after a refund of %d", proof, err, total, refunded)
+	}
+}
+
+// In a long run, a proof can rule out racing updates, but it must not hide one.
+func TestRacingUpdatesWithProver(t *testing.T) {
+	for second, want := range map[string]int{"1..2": 1, "2..3": 0} {
+		p, o := problem(t, `// molly: eot=400 eff=399 crashes=0 nodes=a,b,s
+			persistent n(S, K) key(S) default 0;
+			go("a")@1; may go("b")@`+second+`;
+			add("s", C)@async :- go(C);
+			n(S, K + 1)@next :- add(S, _), n(S, K);
+			never(S) :- n(S, K), K > 2;`)
+		w, err := verify.NewSearchWorld(p.Datalog(), o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var proof verify.Proof
+		list, err := w.RacingUpdates(t.Context(), verify.Auto, func(variant *datalog.Program) verify.Prover {
+			prover := prove.For(variant, o)
+			proof, _ = prover(t.Context())
+			return prover
+		})
+		if err != nil || len(list) != want || proof.Holds != (want == 0) {
+			t.Errorf("go(b)@%s: %v, %v, %+v", second, list, err, proof)
+		}
+	}
+}
+
+// Each view between a message and an update adds one rule, not a factor.
+func TestRacingRulesDoNotMultiply(t *testing.T) {
+	p, o := problem(t, `// molly: eot=4 eff=0 crashes=0 nodes=a,b,s
+		persistent n(S, K) key(S) default 0;
+		go("a")@1; go("b")@1;
+		add("s", C)@async :- go(C);
+		x(S, C) :- add(S, C); y(S, C) :- add(S, C); z(S, C) :- add(S, C);
+		old(S, K) :- n(S, K);
+		n(S, K + 1)@next :- x(S, _), y(S, _), z(S, _), old(S, K);
+		never(S) :- n(S, K), K > 2;`)
+	keyed, _ := p.Datalog().Lookup("n")
+	const views, columns = 3, 2
+	if added := len(p.Datalog().WithRacingUpdates(keyed).Rules) - len(p.Datalog().Rules); added != views+columns {
+		t.Errorf("%d rules were added", added)
+	}
+	w, err := verify.NewSearchWorld(p.Datalog(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if list, err := w.RacingUpdates(t.Context(), verify.Symbolic, nil); err != nil || len(list) != 1 {
+		t.Errorf("warnings %v, %v", list, err)
+	}
+}

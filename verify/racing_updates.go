@@ -12,13 +12,21 @@ import (
 
 // RacingUpdates warns about each keyed relation that two unqueued messages can update in one round,
 // although both read the same old value. It fails like [World.Verify].
-func (w *World) RacingUpdates(ctx context.Context, strategy Strategy) (list []Warning, err error) {
+//
+// proverFor may be nil. It returns a prover for a program that adds views to [World.Program].
+func (w *World) RacingUpdates(
+	ctx context.Context, strategy Strategy, proverFor func(*datalog.Program) Prover,
+) (list []Warning, err error) {
 	for id := range w.program.Relations {
 		p := w.program.WithRacingUpdates(datalog.RelID(id))
 		if p == nil {
 			continue
 		}
-		variant, found, err := w.searchVariant(ctx, p, strategy)
+		var prover Prover
+		if proverFor != nil && w.space == nil {
+			prover = proverFor(p)
+		}
+		variant, found, err := w.searchVariant(ctx, p, strategy, prover)
 		if err != nil {
 			return list, err
 		}

@@ -50,7 +50,26 @@ func (r *rounds) advance(time int, l *eval.Lineage, w *sweeper) bool {
 func (s *search) round(time int, l *eval.Lineage, c *circuit.Circuit) error {
 	r, w, left := &s.rounds, s.world.satSweep, s.options.Spec.EOT-time
 	expensive := r.advance(time, l, w) || s.options.satSweepAlways
-	if !r.check || l.Program().Never == datalog.NoRelation || left == 0 {
+	if !r.check || left == 0 {
+		return nil
+	}
+	switch err := s.checkNever(time, l, c); {
+	case err != nil:
+		return err
+	case r.violated == 0:
+		return w.learnExclusions(s.ctx, time, l, s.options.satSweepAlways)
+	case s.skipsMinimization():
+		return errUnminimized
+	case expensive && s.options.Earliest && !s.options.All:
+		return errShallow
+	}
+	return nil
+}
+
+// checkNever advances s.rounds.safe toward time, until a violation or a query that is too hard.
+func (s *search) checkNever(time int, l *eval.Lineage, c *circuit.Circuit) error {
+	r, w := &s.rounds, s.world.satSweep
+	if l.Program().Never == datalog.NoRelation {
 		return nil
 	}
 	for r.violated == 0 && r.safe < time && time >= r.retry {
@@ -77,12 +96,6 @@ func (s *search) round(time int, l *eval.Lineage, c *circuit.Circuit) error {
 		default:
 			r.safe++
 		}
-	}
-	if r.violated > 0 && s.skipsMinimization() {
-		return errUnminimized
-	}
-	if r.violated > 0 && expensive && s.options.Earliest && !s.options.All {
-		return errShallow
 	}
 	return nil
 }

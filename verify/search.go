@@ -82,7 +82,7 @@ func (w *World) decide(ctx context.Context, o Options) (*Verdict, error) {
 	s := w.begin(ctx, o)
 	defer s.claims.stop()
 	v, err := s.finish(s.search())
-	if v != nil && !errors.Is(err, errOvertaken) {
+	if v != nil && !o.verdictOnly && !errors.Is(err, errOvertaken) {
 		s.warn()
 	}
 	if v != nil && o.Properties && !errors.Is(err, errOvertaken) {
@@ -236,7 +236,7 @@ func (s *search) found(j Judged, orbitSize int) {
 
 // done marks the search as complete. If there is no counterexample, it first decides vacuity.
 func (s *search) done() error {
-	if len(s.verdict.Findings) == 0 {
+	if len(s.verdict.Findings) == 0 && !s.options.verdictOnly {
 		if wait := s.options.beforeWitnesses; wait != nil && s.options.Strategy == Symbolic {
 			wait()
 		}

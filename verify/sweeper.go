@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"
+	"molly/internal/base/meter"
 )
 
 // sweepBudget limits the solver work of one SAT sweeping query, per circuit node.
@@ -26,6 +27,9 @@ type sweeper struct {
 	relaxed *circuit.Relaxation
 	swept   bool // the evaluator has made a SAT sweeping query
 	solving bool // a query is in progress
+
+	work     meter.Work // of the calls of some
+	learning learning
 }
 
 // satSweep configures SAT sweeping, by which the evaluator finds facts that are constant over all
@@ -42,15 +46,21 @@ func (o Options) satSweep(created func(*sweeper)) satsweep.Options {
 	return satsweep.Options{Always: o.satSweepAlways, Ask: ask}
 }
 
+// open starts a new solver.
+func (w *sweeper) open() {
+	w.search = hazard.NewSearch(w.circuit, w.spec, w.nodes, solver.CDCL)
+	w.relaxed = w.circuit.Relax()
+}
+
 // some finds a scenario in which one of the literals holds. The error is satsweep.ErrUndecided if
 // the budget runs out, or the context's.
 func (w *sweeper) some(
 	ctx context.Context, lits []circuit.Lit, budget int64,
 ) (failure.Scenario, bool, error) {
 	if w.search == nil {
-		w.search = hazard.NewSearch(w.circuit, w.spec, w.nodes, solver.CDCL)
-		w.relaxed = w.circuit.Relax()
+		w.open()
 	}
+	ctx = meter.Counting(ctx, &w.work)
 	w.solving = true
 	defer func() { w.solving = false }()
 	w.search.Limit(budget)

@@ -8,12 +8,15 @@ import (
 
 // searchVariant returns the first counterexample, or nil, of a program that has other invariants than
 // w's. The programs must differ only in views, so that they can share a symbolic evaluation.
-func (w *World) searchVariant(ctx context.Context, p *datalog.Program, strategy Strategy) (*World, *Finding, error) {
+// prover is for p, and may be nil.
+func (w *World) searchVariant(
+	ctx context.Context, p *datalog.Program, strategy Strategy, prover Prover,
+) (*World, *Finding, error) {
 	variant, err := NewSearchWorld(p, w.options)
 	if err != nil {
 		return nil, nil, err
 	}
-	if strategy == IC3 { // the prover is for the original program
+	if strategy == IC3 { // it finds no counterexample
 		strategy = Auto
 	}
 	if w.space != nil && (strategy == Auto || strategy == Symbolic) {
@@ -21,7 +24,7 @@ func (w *World) searchVariant(ctx context.Context, p *datalog.Program, strategy 
 			return nil, nil, err
 		}
 	}
-	v, err := variant.Verify(ctx, Options{Strategy: strategy})
+	v, err := variant.Verify(ctx, Options{Strategy: strategy, Prover: prover, verdictOnly: true})
 	if v == nil || len(v.Findings) == 0 {
 		return nil, nil, err
 	}

@@ -142,7 +142,7 @@ func (l *linter) crashedState() error {
 
 // racingUpdates warns if two messages of one round read and update the same keyed value.
 func (l *linter) racingUpdates() error {
-	list, err := l.world.RacingUpdates(l.ctx, verify.Symbolic)
+	list, err := l.world.RacingUpdates(l.ctx, verify.Symbolic, nil)
 	l.warned(list)
 	return err
 }

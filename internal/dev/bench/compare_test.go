@@ -32,6 +32,9 @@ func medianTimesOf(b *testing.B, codes []int, commands ...[]string) (cpu, wall [
 			if !slices.Contains(codes, c.ProcessState.ExitCode()) {
 				b.Fatalf("%v: %v\n%s", words, err, out)
 			}
+			if code := c.ProcessState.ExitCode(); code == 2 || code == 3 {
+				b.Logf("no verdict from %s: exit code %d", words[0], code)
+			}
 			used := c.ProcessState.UserTime() + c.ProcessState.SystemTime()
 			cpuSamples[i] = append(cpuSamples[i], used.Seconds())
 			wallSamples[i] = append(wallSamples[i], time.Since(start).Seconds())

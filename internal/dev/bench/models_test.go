@@ -56,13 +56,20 @@ func BenchmarkModels(b *testing.B) {
 
 // BenchmarkScale compares naturally written consensus protocols and queues, from the directory that
 // MOLLY_SCALE names, with the molly binary that MOLLY_BASELINE names. A run that reaches the timeout, or
-// that the baseline refuses, is timed too, so read the verdicts from the commands themselves.
+// that the baseline refuses, is timed too, and its exit code is logged.
 func BenchmarkScale(b *testing.B) {
 	dir, baseline := os.Getenv("MOLLY_SCALE"), os.Getenv("MOLLY_BASELINE")
 	if dir == "" || baseline == "" {
 		b.Skip("MOLLY_SCALE or MOLLY_BASELINE is not set")
 	}
 	t := benchmarkTools(b)
+	compare := func(b *testing.B, args []string) {
+		args = append(args, "--timeout", "3m")
+		cpu, _ := medianTimesOf(b, []int{0, 1, 2, 3},
+			append([]string{t.molly}, args...), append([]string{baseline}, args...))
+		b.ReportMetric(cpu[1], "baseline-s")
+		b.ReportMetric(cpu[1]/cpu[0], "speedup")
+	}
 	for name, problem := range map[string]string{
 		"raft-bug":          "verify any_candidate/phantom_bug.ded",
 		"raft-fixed":        "verify any_candidate/phantom_fixed.ded",
@@ -73,13 +80,15 @@ func BenchmarkScale(b *testing.B) {
 		"bank-20":           "verify bank.ded --eot 23 --role client=" + clients(20),
 	} {
 		b.Run(name, func(b *testing.B) {
-			args := append(strings.Fields(problem), "--timeout", "5m")
+			args := strings.Fields(problem)
 			args[1] = filepath.Join(dir, args[1])
-			cpu, _ := medianTimesOf(b, []int{0, 1, 2, 3}, append([]string{t.molly}, args...), append([]string{baseline}, args...))
-			b.ReportMetric(cpu[1], "baseline-s")
-			b.ReportMetric(cpu[1]/cpu[0], "speedup")
+			compare(b, args)
 		})
 	}
+	b.Run("prove-raft", func(b *testing.B) {
+		_, args := modelCommand(b, "phantom")
+		compare(b, []string{"prove", args[1]})
+	})
 }
 
 // clients lists n nodes without a range, which release 3ea92fd does not read.
