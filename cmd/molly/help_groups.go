@@ -35,7 +35,7 @@ const specCommands = "verify prove sweep test count hazard check-certificate run
 var flagGroups = []struct{ title, commands, flags string }{
 	{"Probabilities", "count", "loss crash late twice restart curve steps draw width"},
 	{"Faults and inputs of the run", "run explain draw compile",
-		"omit crash outage late twice input fault pause clock lost-write from-clingo"},
+		"omit crash outage late twice input fault pause clock clock-offset lose arrive hold lost-write from-clingo"},
 	{"Diagram content", "draw", "show only times lanes arguments fold full style support pair title"},
 	{"Editing a figure", "draw", "hide keep rename order note figure"},
 	{"Diagram style", "draw", "width height size font mono neutral no-legend outlines"},
