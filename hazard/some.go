@@ -30,11 +30,8 @@ func (s *Search) Some(ctx context.Context, lits []circuit.Lit) (failure.Scenario
 // the literals are unsatisfiable: each proof is small and its learned clauses help with the next.
 func (s *Search) SomeInTurn(ctx context.Context, lits []circuit.Lit) (failure.Scenario, bool, error) {
 	for _, l := range s.Within(ctx).distinct(lits) {
-		if l == circuit.True {
-			return s.Any(ctx)
-		}
 		s.refocus()
-		if sc, found, err := s.assuming(ctx, s.clauses.Either(l)); found || err != nil {
+		if sc, found, err := s.assumingGate(ctx, l); found || err != nil {
 			return sc, found, err
 		}
 	}

@@ -24,6 +24,7 @@ const (
 	// work.
 	proofAllowance = 10 * meter.Second
 	proofShare     = 4
+	proofOverhead  = 2 // IC3 spends half of its time outside the solver
 	// The symbolic search gives way to IC3 for one part in yieldShare of the time that it still needs.
 	// That is wall-clock time, because much of IC3's preparation is not counted as work.
 	yieldShare = 5
@@ -69,6 +70,7 @@ type race struct {
 	enumerating atomic.Bool  // IC3 waits meanwhile, so that a race needs only two cores
 	inducing    atomic.Bool  // IC3 is running
 	proofWork   atomic.Int64 // of IC3 so far
+	reserved    atomic.Int64 // the work that IC3 expects to need after its preparation
 	witnessing  atomic.Value // the Strategy that first had only witnesses left to find
 	executions  atomic.Int64 // of the enumeration so far
 	winner      atomic.Pointer[Verdict]
@@ -180,8 +182,15 @@ func (r *race) givesWay() bool {
 	return r.inducing.Load() && r.waited < r.patience && r.proofWork.Load() < r.allowance()
 }
 
-// allowance returns the work that IC3 may have done by now.
-func (r *race) allowance() meter.Work { return proofAllowance + r.expected.Load()/proofShare }
+// allowance returns the work that IC3 may have done by now. If the symbolic search has exceeded a limit,
+// IC3 may use all of it, even if it does not expect to finish.
+func (r *race) allowance() meter.Work {
+	total := proofAllowance + r.expected.Load()/proofShare
+	if r.final.Load() {
+		return total
+	}
+	return total - proofOverhead*r.reserved.Load()
+}
 
 // start runs a rival in the background.
 func (r *race) start(strategy Strategy) {
@@ -189,7 +198,7 @@ func (r *race) start(strategy Strategy) {
 	o.Strategy, o.rival = strategy, true
 	o.Progress = func(e Event) { r.executions.Store(int64(e.Executions)) }
 	o.Prover = func(ctx context.Context) (Proof, error) {
-		ctx, cancel := context.WithCancel(ctx)
+		ctx, cancel := context.WithCancel(meter.WithReservations(ctx, &r.reserved))
 		defer cancel()
 		return r.options.Prover(meter.With(ctx, r.pace(ctx, cancel)))
 	}
@@ -249,9 +258,8 @@ func (v *Verdict) stands() bool {
 // pace returns the meter of IC3. It blocks IC3 while that exceeds its share of the work, and ends it
 // if the share can no longer grow.
 func (r *race) pace(ctx context.Context, giveUp func()) func(meter.Work) {
-	const overhead = 2 // IC3 spends half of its time outside the solver
 	return func(work meter.Work) {
-		done := r.proofWork.Add(overhead * work)
+		done := r.proofWork.Add(proofOverhead * work)
 		for ctx.Err() == nil {
 			final := r.final.Load()
 			ahead := done > r.allowance()

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"molly/datalog"
@@ -308,16 +309,21 @@ func TestRaceReportsPanics(t *testing.T) {
 	_, _ = verify.Verify(t.Context(), p.Datalog(), verify.RacingAtOnce(o))
 }
 
-// A proof is charged in advance while it is prepared, and refunded before IC3 begins.
+// A proof reserves work only while it is prepared. That must not count toward limits such as --effort.
 func TestProofReservesWork(t *testing.T) {
 	_, o := problem(t, "// molly: eot=12 eff=10 crashes=0 nodes=a,b,c"+broadcast)
-	var total, refunded meter.Work
-	proof, err := o.Prover(meter.With(t.Context(), func(work meter.Work) {
-		total += work
-		refunded += max(-work, 0)
+	var plain, charged, most, last meter.Work
+	var reserved atomic.Int64
+	if _, err := o.Prover(meter.Counting(t.Context(), &plain)); err != nil {
+		t.Fatal(err)
+	}
+	proof, err := o.Prover(meter.With(meter.WithReservations(t.Context(), &reserved), func(work meter.Work) {
+		charged += work
+		last = reserved.Load()
+		most = max(most, last)
 	}))
-	if err != nil || !proof.Holds || refunded == 0 || total < refunded/4 {
-		t.Errorf("%+v, %v: charged %d after a refund of %d", proof, err, total, refunded)
+	if err != nil || !proof.Holds || charged != plain || most == 0 || last != 0 {
+		t.Errorf("%+v, %v: charged %d, want %d; reserved %d, finally %d", proof, err, charged, plain, most, last)
 	}
 }
 

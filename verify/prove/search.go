@@ -39,6 +39,7 @@ const proofPerPreparation = 5
 func (h *search) run(ctx context.Context) error {
 	var escaping ic3.Trace
 	preparing, prepared := meter.Reserving(ctx, proofPerPreparation)
+	defer prepared()
 	for {
 		s, err := h.build(preparing)
 		if err != nil {
