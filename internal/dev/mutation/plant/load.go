@@ -11,7 +11,6 @@ import (
 	"go/token"
 	"go/types"
 	"io"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -50,7 +49,13 @@ func loadModule() (*module, error) {
 	return m, err
 }
 
-func below(path string) string { return strings.TrimPrefix(path, modulePath+"/") }
+// below returns a package's directory, relative to the module.
+func below(path string) string {
+	if path == modulePath {
+		return "."
+	}
+	return strings.TrimPrefix(path, modulePath+"/")
+}
 
 func (m *module) list(args ...string) ([]*goPackage, error) {
 	cmd := exec.Command("go", append([]string{"list", "-json"}, args...)...)
@@ -73,28 +78,41 @@ func (m *module) list(args ...string) ([]*goPackage, error) {
 	}
 }
 
-// matches reports whether a pattern, which may end in /..., includes a package.
+// matches reports whether a pattern, which may end in /..., includes a package. The pattern ./...
+// leaves out the development tools, whose mutants would change the tests themselves.
 func matches(pattern, name string) bool {
+	if pattern == "./..." {
+		return !matches("internal/dev/...", name)
+	}
 	prefix, recursive := strings.CutSuffix(pattern, "/...")
 	return name == prefix || recursive && strings.HasPrefix(name, prefix+"/")
 }
 
-// mutants lists all mutants of the packages that match the patterns.
-func (m *module) mutants(patterns []string) (all []*mutant, err error) {
-	names := slices.Sorted(maps.Keys(m.packages))
+// matching lists the packages that match a pattern and have source files other than tests.
+func (m *module) matching(patterns []string) (names []string, err error) {
 	for _, pattern := range patterns {
-		if !slices.ContainsFunc(names, func(name string) bool { return matches(pattern, name) }) {
+		before := len(names)
+		for name, p := range m.packages {
+			if matches(pattern, name) && len(p.GoFiles) > 0 {
+				names = append(names, name)
+			}
+		}
+		if len(names) == before {
 			return nil, fmt.Errorf("no package %q", pattern)
 		}
 	}
+	slices.Sort(names)
+	return slices.Compact(names), nil
+}
+
+// mutants lists all mutants of the named packages.
+func (m *module) mutants(names []string) (all []*mutant, err error) {
 	for _, name := range names {
-		if slices.ContainsFunc(patterns, func(pattern string) bool { return matches(pattern, name) }) {
-			list, err := m.packageMutants(m.packages[name])
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, list...)
+		list, err := m.packageMutants(m.packages[name])
+		if err != nil {
+			return nil, err
 		}
+		all = append(all, list...)
 	}
 	return all, nil
 }

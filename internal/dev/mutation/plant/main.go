@@ -31,23 +31,27 @@ var defaultPackages = []string{
 }
 
 type options struct {
-	perFile int
-	sample  int
-	seed    uint64
-	journal string
-	own     bool
-	again   bool
-	list    bool
-	only    string
+	perFile    int
+	perPackage int
+	sample     int
+	seed       uint64
+	journal    string
+	own        bool
+	firstTier  bool
+	again      bool
+	list       bool
+	only       string
 }
 
 func main() {
 	var o options
 	flag.IntVar(&o.perFile, "most", 4, "maximum number of mutants per file")
 	flag.IntVar(&o.sample, "sample", 0, "sample `N` mutants uniformly from all packages instead of per file")
+	flag.IntVar(&o.perPackage, "per-package", 0, "sample `N` mutants per package instead of per file")
 	flag.Uint64Var(&o.seed, "seed", 1, "seed that selects the mutants")
 	flag.StringVar(&o.journal, "journal", "", "record results in this file, and resume from it")
 	flag.BoolVar(&o.own, "own", false, "run the package's own tests only")
+	flag.BoolVar(&o.firstTier, "first-tier", false, "skip the tests marked tier.Slow")
 	flag.BoolVar(&o.again, "again", false, "retry the surviving mutants in the journal")
 	flag.BoolVar(&o.list, "list", false, "list the mutants without testing them")
 	flag.StringVar(&o.only, "only", "", "test only mutants that contain this text")

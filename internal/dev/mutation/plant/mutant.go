@@ -59,7 +59,18 @@ func (m *mutant) String() string {
 	return fmt.Sprintf("%s:%d: in %s\n\t- %s\n\t+ %s", m.file.name, m.line, m.in, m.was, m.change())
 }
 
-// choose samples mutants, per file or from all, and numbers them in source order. It takes those
+// sampleGroup returns the group that a mutant is sampled from, and the size of that sample.
+func (o options) sampleGroup(m *mutant) (group string, size int) {
+	switch {
+	case o.sample > 0:
+		return "", o.sample
+	case o.perPackage > 0:
+		return m.file.dir(), o.perPackage
+	}
+	return m.file.name, o.perFile
+}
+
+// choose samples mutants from each group, and numbers them in source order. It takes those
 // with the smallest hashes of key and seed, so an edit elsewhere hardly changes the sample.
 func choose(all []*mutant, o options) []*mutant {
 	count, ranks := map[string]int{}, map[*mutant]string{}
@@ -71,11 +82,12 @@ func choose(all []*mutant, o options) []*mutant {
 		ranks[m] = string(hash[:])
 	}
 	var chosen []*mutant
-	taken := map[*source]int{}
+	taken := map[string]int{}
 	for _, m := range slices.SortedFunc(slices.Values(all), func(a, b *mutant) int { return cmp.Compare(ranks[a], ranks[b]) }) {
-		if m.was != m.is && (len(chosen) < o.sample || o.sample == 0 && taken[m.file] < o.perFile) {
+		group, size := o.sampleGroup(m)
+		if m.was != m.is && taken[group] < size {
 			chosen = append(chosen, m)
-			taken[m.file]++
+			taken[group]++
 		}
 	}
 	slices.SortFunc(chosen, func(a, b *mutant) int {

@@ -316,3 +316,35 @@ func TestKills(t *testing.T) {
 		t.Errorf("%s", journal)
 	}
 }
+
+func TestSamplePerPackage(t *testing.T) {
+	all := sample(t)
+	for i, m := range all {
+		m.file = &source{name: []string{"root.go", "a/x.go", "a/y.go"}[i%3]}
+	}
+	counts := map[string]int{}
+	for _, m := range choose(all, options{perFile: 1, perPackage: 5}) {
+		counts[m.file.dir()]++
+	}
+	if counts[below(modulePath)] != 5 || counts["a"] != 5 {
+		t.Errorf("got %v, want 5 mutants per package", counts)
+	}
+}
+
+func TestPatterns(t *testing.T) {
+	m := &module{packages: map[string]*goPackage{"a/tests": {}}}
+	for _, name := range []string{".", "a", "a/b", "ab", "internal/dev/tier"} {
+		m.packages[name] = &goPackage{GoFiles: []string{"x.go"}}
+	}
+	for patterns, want := range map[string]string{
+		"./...":             ". a a/b ab",
+		"a/... a/b":         "a a/b",
+		"internal/dev/tier": "internal/dev/tier",
+		"a unknown":         "",
+	} {
+		got, err := m.matching(strings.Fields(patterns))
+		if strings.Join(got, " ") != want || (err != nil) != (want == "") {
+			t.Errorf("%s: got %v, %v; want %q", patterns, got, err, want)
+		}
+	}
+}

@@ -18,7 +18,11 @@ func run(ctx context.Context, o options, patterns []string) error {
 	if err != nil {
 		return err
 	}
-	all, err := m.mutants(patterns)
+	names, err := m.matching(patterns)
+	if err != nil {
+		return err
+	}
+	all, err := m.mutants(names)
 	if err != nil {
 		return err
 	}
@@ -39,8 +43,11 @@ func run(ctx context.Context, o options, patterns []string) error {
 		e, known := j.known[x.key()]
 		return known && e.Hash == x.file.hash() && !(e.Result == survived && o.again)
 	})
-	if err := testMutants(ctx, m, pending, o.own, j); err != nil {
+	if err := testMutants(ctx, m, pending, o, j); err != nil {
 		return err
+	}
+	if o.perPackage > 0 {
+		patterns = names
 	}
 	var t table
 	for _, pattern := range patterns {
@@ -60,7 +67,7 @@ func run(ctx context.Context, o options, patterns []string) error {
 }
 
 // testMutants records a result for each mutant in the journal.
-func testMutants(ctx context.Context, m *module, mutants []*mutant, own bool, j *journal) error {
+func testMutants(ctx context.Context, m *module, mutants []*mutant, o options, j *journal) error {
 	if len(mutants) == 0 {
 		return nil
 	}
@@ -75,9 +82,9 @@ func testMutants(ctx context.Context, m *module, mutants []*mutant, own bool, j 
 	}
 	alive := slices.Clone(b.mutants)
 	for _, p := range m.testOrder(b.packages()) {
-		s := &suite{build: b, pkg: p}
+		s := &suite{build: b, pkg: p, firstTier: o.firstTier}
 		for _, x := range alive {
-			if m.tests(p, x.file.dir(), own) {
+			if m.tests(p, x.file.dir(), o.own) {
 				s.alive = append(s.alive, x)
 			}
 		}

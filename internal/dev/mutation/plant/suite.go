@@ -22,10 +22,11 @@ const (
 // suite runs the tests of one package against mutants.
 type suite struct {
 	*build
-	pkg     *goPackage
-	alive   []*mutant
-	onKill  func(m *mutant, test string) error
-	seconds float64 // CPU time so far
+	pkg       *goPackage
+	firstTier bool
+	alive     []*mutant
+	onKill    func(m *mutant, test string) error
+	seconds   float64 // CPU time so far
 }
 
 // result is the outcome of one test process.
@@ -155,6 +156,9 @@ func (s *suite) execute(ctx context.Context, active []*mutant, seconds int, test
 	cmd := exec.CommandContext(limited, "sh", append([]string{"-c", script, "sh", s.path("test"), "-test.short"}, flags...)...)
 	cmd.Dir, cmd.WaitDelay = s.pkg.Dir, time.Second
 	cmd.Env = append(os.Environ(), "MOLLY_ALL=1") // with -short, this adds only the tests marked tier.Slow
+	if s.firstTier {
+		cmd.Env = append(cmd.Env, "MOLLY_ALL=", "MOLLY_LONG=")
+	}
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil || ctx.Err() != nil {
 		return result{}, cmp.Or(context.Cause(ctx), err)
