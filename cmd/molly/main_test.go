@@ -91,13 +91,14 @@ func TestScripts(t *testing.T) {
 const firstTier = `certified check counterexample defaults determinism diagnostics draw_counterexample explain
 	fmt ghost_fact lint new no_minimize overflow pass run schema silent trivial_beside_violation vacuous wrong_file`
 
-// scripts lists the scripts to run. All of them do in the second tier, or if -run selects some.
+// scripts lists the scripts to run. All of them do in the second tier, or with -run but
+// without -short; mutation testing passes both.
 func scripts(t *testing.T) []string {
 	files, err := filepath.Glob("testdata/script/*.txtar")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if tier.Enabled() || flag.Lookup("test.run").Value.String() != "" {
+	if tier.Enabled() || flag.Lookup("test.run").Value.String() != "" && !testing.Short() {
 		return files
 	}
 	return slices.DeleteFunc(files, func(file string) bool {
