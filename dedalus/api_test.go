@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/dedalus/syntax"
 )
 
@@ -27,10 +28,10 @@ func TestCodesAgreeWithTheManual(t *testing.T) {
 			parts[code] = part
 		}
 	}
-	for _, c := range Codes() {
+	for _, c := range dedalus.Codes() {
 		warning := parts[c.Name] == "Warnings" || c.Name == "inferred-nodes" || c.Name == "second-opinion"
 		// Mismatched types of pre and post are only a warning.
-		if (c.Severity == Warning) != warning || c.Warns != (warning || c.Name == "invariant") || parts[c.Name] == "" {
+		if (c.Severity == dedalus.Warning) != warning || c.Warns != (warning || c.Name == "invariant") || parts[c.Name] == "" {
 			t.Errorf("%+v is listed under %q", c, parts[c.Name])
 		}
 	}
@@ -41,17 +42,17 @@ func TestBuiltinProperties(t *testing.T) {
 		"crash": "crash(N, _, _)", "outage": "outage(N, _, _, _)", "paused": "paused(N)", "boot": "boot(N)",
 		"member": "member(N, _)", "now": "now(N, _)", "localtime": "localtime(N, _)",
 	}
-	if len(Builtins()) != len(uses) {
-		t.Errorf("the built-ins are %v", Builtins())
+	if len(dedalus.Builtins()) != len(uses) {
+		t.Errorf("the built-ins are %v", dedalus.Builtins())
 	}
-	for _, b := range Builtins() {
+	for _, b := range dedalus.Builtins() {
 		rules := fmt.Sprintf("p(\"a\")@1;\nq(N)@next :- p(N), %s;\nnever(N) :- q(N);", uses[b.Name])
-		_, found := ParseString("p.ded", rules)
+		_, found := dedalus.ParseString("p.ded", rules)
 		observerOnly := b.Name == "crash" || b.Name == "outage" || b.Name == "paused"
 		if slices.Contains(briefly(found), "remote-read:2") != observerOnly {
 			t.Errorf("a protocol rule that reads %s gives %v", b.Name, found)
 		}
-		_, found = ParseString("p.ded", "// molly: language=1\n"+rules)
+		_, found = dedalus.ParseString("p.ded", "// molly: language=1\n"+rules)
 		if isNew := slices.Contains(briefly(found), "undefined:3"); isNew != b.Free || b.Free != (b.Name != "crash") {
 			t.Errorf("%+v in version 1 gives %v", b, found)
 		}
@@ -66,7 +67,7 @@ p("a", K, Name)@1;`
 	const rules = `never("one", N) :- p(N, 1, _);
 never("two", N) :- p(N, 2, _);`
 	t.Chdir(write(t, map[string]string{"main.ded": text, "rules.ded": rules}))
-	whole := mustLoad(t, Loader{Constants: map[string]string{"K": "5"}}, "main.ded")
+	whole := mustLoad(t, dedalus.Loader{Constants: map[string]string{"K": "5"}}, "main.ded")
 	if same, err := whole.Select(); same != whole || err != nil {
 		t.Errorf("selecting nothing gives %v, %v", same, err)
 	}
@@ -77,7 +78,7 @@ never("two", N) :- p(N, 2, _);`
 	if err != nil || !slices.Equal(p.Selected(), []string{"two"}) || whole.Selected() != nil {
 		t.Fatalf("selected %v, %v", p.Selected(), err)
 	}
-	reload := func(text, rules string) (*Program, Diagnostics) {
+	reload := func(text, rules string) (*dedalus.Program, dedalus.Diagnostics) {
 		return p.Reload(t.Context(), []*syntax.File{syntax.Parse("main.ded", text), syntax.Parse("rules.ded", rules)})
 	}
 	q, found := reload(strings.Replace(text, `"x"`, `"y"`, 1), rules)
@@ -98,22 +99,22 @@ never("two", N) :- p(N, 2, _);`
 
 func TestComments(t *testing.T) {
 	const text = "// first\r\np(\"// no\")@1; /* block */ //second\n"
-	want := []Comment{
+	want := []dedalus.Comment{
 		{datalog.Position{File: "p.ded", Line: 1, Column: 1}, " first", "// first"},
 		{datalog.Position{File: "p.ded", Line: 2, Column: 27}, "second", `p("// no")@1; /* block */ //second`},
 	}
-	if got := Comments(t.Context(), "p.ded", text); !slices.Equal(got, want) {
+	if got := dedalus.Comments(t.Context(), "p.ded", text); !slices.Equal(got, want) {
 		t.Errorf("got %v", got)
 	}
-	if got := CommentsOf(syntax.Parse("p.ded", syntax.Decode(text))); !slices.Equal(got, want) {
+	if got := dedalus.CommentsOf(syntax.Parse("p.ded", syntax.Decode(text))); !slices.Equal(got, want) {
 		t.Errorf("from the syntax tree: %v", got)
 	}
-	if got := Comments(t.Context(), "p.ded", "// \xff"); got != nil {
+	if got := dedalus.Comments(t.Context(), "p.ded", "// \xff"); got != nil {
 		t.Errorf("not UTF-8: %v", got)
 	}
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
-	if got := Comments(canceled, "p.ded", strings.Repeat("// many\n", 200)); len(got) == 200 {
+	if got := dedalus.Comments(canceled, "p.ded", strings.Repeat("// many\n", 200)); len(got) == 200 {
 		t.Error("cancellation is ignored")
 	}
 }
@@ -125,12 +126,12 @@ func TestMisspelledDirectives(t *testing.T) {
 		" moly eot=3": false, " moly eot=3 is enough": false, " Molly checks eot=3": false, " Molly: eot": false,
 		" Molly: speed=3": false, " Molly:": false, " other: eot=3": false, ": eot=3": false, "molly": false,
 	} {
-		if got := (Comment{Text: text}).Misspelled(); got != want {
+		if got := (dedalus.Comment{Text: text}).Misspelled(); got != want {
 			t.Errorf("%q: got %v", text, got)
 		}
 	}
 	always := func(string) bool { return true }
-	if first, ok := Resembles("X: y", "x", always, always); first != "X" || !ok {
+	if first, ok := dedalus.Resembles("X: y", "x", always, always); first != "X" || !ok {
 		t.Errorf("a keyword of one letter gives %q, %v", first, ok)
 	}
 }
@@ -140,7 +141,7 @@ func TestSettingLength(t *testing.T) {
 		"": "", "a": "a", "a b": "a", "eot=3 eff=2": "eot=3", "nodes=a, b ,c eot=3": "nodes=a, b ,c",
 		"nodes=a, eff=2": "nodes=a,", "nodes=a, -> certified": "nodes=a,", "nodes=a, → certified": "nodes=a,",
 	} {
-		if got := text[:SettingLength(text)]; got != want {
+		if got := text[:dedalus.SettingLength(text)]; got != want {
 			t.Errorf("the first setting of %q is %q, want %q", text, got, want)
 		}
 	}
@@ -148,20 +149,20 @@ func TestSettingLength(t *testing.T) {
 
 func TestDirectable(t *testing.T) {
 	for nodes, want := range map[string]bool{"a": true, "a|n1": true, "a|b c": false, "a|b\tc": false, "a,b": false} {
-		if got := Directable(strings.Split(nodes, "|")); got != want {
+		if got := dedalus.Directable(strings.Split(nodes, "|")); got != want {
 			t.Errorf("%q: got %v", nodes, got)
 		}
 	}
-	if Directable(nil) {
+	if dedalus.Directable(nil) {
 		t.Error("a directive cannot have an empty node list")
 	}
 }
 
 func TestBoundsNeedBothSettings(t *testing.T) {
 	for _, c := range []struct {
-		settings Settings
+		settings dedalus.Settings
 		eot, eff int
-	}{{Settings{}, 0, 0}, {Settings{EOT: new(4)}, 0, 0}, {Settings{EFF: new(2)}, 0, 0}, {Settings{EOT: new(4), EFF: new(2)}, 4, 2}} {
+	}{{dedalus.Settings{}, 0, 0}, {dedalus.Settings{EOT: new(4)}, 0, 0}, {dedalus.Settings{EFF: new(2)}, 0, 0}, {dedalus.Settings{EOT: new(4), EFF: new(2)}, 4, 2}} {
 		if eot, eff := c.settings.Bounds(); eot != c.eot || eff != c.eff {
 			t.Errorf("%v: got %d and %d", c.settings, eot, eff)
 		}
@@ -169,6 +170,7 @@ func TestBoundsNeedBothSettings(t *testing.T) {
 }
 
 func TestExcerpts(t *testing.T) {
+	const lineLimit = 160
 	long := strings.Repeat("x", lineLimit)
 	for _, c := range []struct {
 		line          string
@@ -185,38 +187,39 @@ func TestExcerpts(t *testing.T) {
 		{long + "y", 1, 1, long + "…", "^"},
 		{"y" + long, lineLimit + 1, 1, "…" + long, strings.Repeat(" ", lineLimit) + "^"},
 	} {
-		var b strings.Builder
-		excerpt(&b, c.line, c.column, c.width)
-		if want := "    " + c.text + "\n    " + c.caret + "\n"; b.String() != want {
-			t.Errorf("%q at %d+%d:\n%swant:\n%s", c.line, c.column, c.width, &b, want)
+		at := datalog.Position{Line: 1, Column: c.column}
+		_, got, _ := strings.Cut(dedalus.Diagnostic{Pos: at, Line: c.line, Width: c.width}.String(), "\n")
+		if want := "    " + c.text + "\n    " + c.caret + "\n"; got != want {
+			t.Errorf("%q at %d+%d:\n%swant:\n%s", c.line, c.column, c.width, got, want)
 		}
 	}
 }
 
 // Each limit accepts the largest allowed program and rejects the next one.
 func TestSizeLimits(t *testing.T) {
+	const maxOperators, maxRangeFacts, maxSyntaxErrors = 1000, 1_000_000, 100
 	sum := func(operators int) string { return "q(N, X" + strings.Repeat(" + 1", operators) + ") :- p(N, X);\n" }
 	const fact = "p(\"a\", 1)@1;\n"
 	// The unbound variable stops the check before the ranges are expanded.
-	ranges := strings.Repeat("p(\"a\", 1)@2..100001;\n", maxRangeFacts/LargestEOT) + "q(N, Y) :- p(N, _);\n"
+	ranges := strings.Repeat("p(\"a\", 1)@2..100001;\n", maxRangeFacts/dedalus.LargestEOT) + "q(N, Y) :- p(N, _);\n"
 	for _, c := range []struct{ name, text, want string }{
 		{"most operators", fact + sum(maxOperators) + sum(maxOperators), "[]"},
 		{"too many operators", fact + sum(maxOperators+1), "[syntax:2]"},
 		{"most range facts", ranges, "[unbound:11]"},
 		{"too many range facts", ranges + "p(\"a\", 1)@2..2;\np(\"a\", 1)@2..3;", "[unbound:11 time:12]"},
 	} {
-		if _, found := ParseString("p.ded", c.text); fmt.Sprint(briefly(found.Errors())) != c.want {
+		if _, found := dedalus.ParseString("p.ded", c.text); fmt.Sprint(briefly(found.Errors())) != c.want {
 			t.Errorf("%s: got %v, want %s", c.name, briefly(found.Errors()), c.want)
 		}
 	}
 	garbage := strings.Repeat("p(;\n", maxSyntaxErrors+5)
-	_, loaded := ParseString("p.ded", garbage)
-	for _, found := range []Diagnostics{loaded, Malformed("p.ded", garbage)} {
+	_, loaded := dedalus.ParseString("p.ded", garbage)
+	for _, found := range []dedalus.Diagnostics{loaded, dedalus.Malformed("p.ded", garbage)} {
 		if len(found) != maxSyntaxErrors+1 || found[maxSyntaxErrors].Code != "given-up" {
 			t.Errorf("garbage gives %v", briefly(found))
 		}
 	}
-	if _, found := ParseString("p.ded", "// molly:"+strings.Repeat(" x", 2*maxSyntaxErrors)); len(found) != maxSyntaxErrors {
+	if _, found := dedalus.ParseString("p.ded", "// molly:"+strings.Repeat(" x", 2*maxSyntaxErrors)); len(found) != maxSyntaxErrors {
 		t.Errorf("a long directive gives %d errors", len(found))
 	}
 }
@@ -240,7 +243,7 @@ func TestClausesAfterManyFacts(t *testing.T) {
 		{`fault f("a", 1)@1;`, "[may:103]"},
 		{`delete f("a", 1)@1;`, "[delete:103]"},
 	} {
-		p, found := ParseString("p.ded", many("f")+c.last)
+		p, found := dedalus.ParseString("p.ded", many("f")+c.last)
 		got := fmt.Sprint(slices.Compact(briefly(found.Errors())))
 		if p != nil {
 			got = fmt.Sprintf("facts %d, inputs %d", len(p.Datalog().Facts), len(p.Datalog().Inputs))
@@ -251,7 +254,7 @@ func TestClausesAfterManyFacts(t *testing.T) {
 	}
 	// The facts of keyed and ghost relations are rewritten, so each must be a clause again.
 	for _, declaration := range []string{"persistent g(N, K) key(N);", "ghost g;"} {
-		p, found := ParseString("p.ded", declaration+"\n"+many("g")+many("f")+many("g")+"never(N) :- f(N, X), g(N, X);")
+		p, found := dedalus.ParseString("p.ded", declaration+"\n"+many("g")+many("f")+many("g")+"never(N) :- f(N, X), g(N, X);")
 		if p == nil {
 			t.Fatal(found)
 		}

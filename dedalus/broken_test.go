@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"flag"
@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -20,7 +22,7 @@ func TestBrokenPrograms(t *testing.T) {
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".ded")
 		t.Run(name, func(t *testing.T) {
-			p, ds := Loader{}.Load(file)
+			p, ds := dedalus.Loader{}.Load(file)
 			if p != nil || !ds.HasErrors() {
 				t.Error("the program is accepted")
 			}

@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/dedalus"
 )
 
 var wanted = regexp.MustCompile(`// want (.*)`)
@@ -23,7 +24,7 @@ func expect(t *testing.T, src string) {
 			want[i+1] = strings.Split(m[1], ", ")
 		}
 	}
-	_, ds := ParseString("t", src)
+	_, ds := dedalus.ParseString("t", src)
 	for _, d := range ds {
 		if d.Code != "unread" && d.Code != "unjudged" && d.Code != "undefined" {
 			got[d.Pos.Line] = append(got[d.Pos.Line], d.Code)
@@ -199,7 +200,7 @@ func TestTypeInference(t *testing.T) {
 		{`p(X, T) :- crash(X, _, T);`, `p(string, integer) crash(string, string, integer)`},
 		{`p(X) :- q(X), notin r(X, 1); r(X, Y) :- s(Y, X);`, `p(unknown) q(unknown) r(unknown, integer) s(integer, unknown)`},
 	} {
-		p, ds := ParseString("t", c.src)
+		p, ds := dedalus.ParseString("t", c.src)
 		if p == nil {
 			t.Errorf("%s: %v", c.src, ds)
 			continue
@@ -228,7 +229,7 @@ func TestLocations(t *testing.T) {
 		{`a(Y) :- p(_, Y);`, `_`},
 		{`a(Y)@async :- p("x", Y);`, `"x"`},
 	} {
-		p, ds := ParseString("t", c.src)
+		p, ds := dedalus.ParseString("t", c.src)
 		if p == nil {
 			t.Errorf("%s: %v", c.src, ds)
 			continue
@@ -245,7 +246,7 @@ func TestLocations(t *testing.T) {
 }
 
 func TestLowering(t *testing.T) {
-	p, ds := ParseString("t.ded", `// molly: eot=3
+	p, ds := dedalus.ParseString("t.ded", `// molly: eot=3
 log(N, P)@next :- log(N, P);
 bcast("a", -7)@2;
 pre(N, count<M>) :- log(N, P), crash(_, N, M), P > M + 1;
@@ -285,7 +286,7 @@ bcast(P, N)@next :- bcast(P, N);
 }
 
 func TestHorizon(t *testing.T) {
-	p, ds := ParseString("t.ded", "p(\"a\")@5;\np(X)@next :- p(X), notin p(X)@6, p(X)@4;\n")
+	p, ds := dedalus.ParseString("t.ded", "p(\"a\")@5;\np(X)@next :- p(X), notin p(X)@6, p(X)@4;\n")
 	if p == nil {
 		t.Fatal(ds)
 	}
@@ -293,7 +294,7 @@ func TestHorizon(t *testing.T) {
 		var got []string
 		for _, d := range p.Horizon(eot) {
 			got = append(got, fmt.Sprintf("%d:%d", d.Pos.Line, d.Pos.Column))
-			if d.Severity != Warning || d.Line == "" {
+			if d.Severity != dedalus.Warning || d.Line == "" {
 				t.Errorf("%+v", d)
 			}
 		}

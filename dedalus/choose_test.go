@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"fmt"

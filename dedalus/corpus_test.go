@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"errors"
@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/internal/dev/corpus"
 )
 
@@ -23,7 +24,7 @@ func TestCorpus(t *testing.T) {
 	corpus.Run(t, "testdata/corpus/*.txtar", *update, func(name, source string) (corpus.Answer, error) {
 		return func(query string) (string, error) {
 			view, args, _ := strings.Cut(query, " ")
-			var loader Loader
+			var loader dedalus.Loader
 			if view == "diagnostics" {
 				loader.Constants = assignments(args)
 			}
@@ -42,7 +43,7 @@ func assignments(text string) map[string]string {
 	return values
 }
 
-func corpusView(p *Program, diagnostics Diagnostics, view, args string) string {
+func corpusView(p *dedalus.Program, diagnostics dedalus.Diagnostics, view, args string) string {
 	var b strings.Builder
 	switch {
 	case p == nil:
@@ -77,7 +78,7 @@ func corpusView(p *Program, diagnostics Diagnostics, view, args string) string {
 	return b.String()
 }
 
-func writeDiagnostics(b *strings.Builder, list Diagnostics) {
+func writeDiagnostics(b *strings.Builder, list dedalus.Diagnostics) {
 	for _, d := range list {
 		b.WriteString(strings.TrimSuffix(d.String(), "\n") + "\n")
 		for _, fix := range d.Fixes {
@@ -91,15 +92,15 @@ func writeDiagnostics(b *strings.Builder, list Diagnostics) {
 }
 
 // briefly lists the code and line of each diagnostic.
-func briefly(list Diagnostics) (codes []string) {
+func briefly(list dedalus.Diagnostics) (codes []string) {
 	for _, d := range list {
 		codes = append(codes, fmt.Sprintf("%s:%d", d.Code, d.Pos.Line))
 	}
 	return codes
 }
 
-func writeSetting(b *strings.Builder, p *Program, args string) {
-	var given Settings
+func writeSetting(b *strings.Builder, p *dedalus.Program, args string) {
+	var given dedalus.Settings
 	for word := range strings.FieldsSeq(args) {
 		key, value, _ := strings.Cut(word, "=")
 		if err := given.Set(key, value); err != nil {
@@ -107,13 +108,13 @@ func writeSetting(b *strings.Builder, p *Program, args string) {
 		}
 	}
 	s, err := p.Setting(given)
-	merged := SettingsOf(s.Spec, s.Nodes)
+	merged := dedalus.SettingsOf(s.Spec, s.Nodes)
 	fmt.Fprintf(b, "%v inferred=%v inputs=%d\n", merged.Words(), s.Inferred, len(s.Spec.Inputs.List()))
 	if err != nil {
 		fmt.Fprintf(b, "error: %v\n", err)
-		if missing, ok := errors.AsType[*MissingError](err); ok {
+		if missing, ok := errors.AsType[*dedalus.MissingError](err); ok {
 			fmt.Fprintf(b, "example: %v\n", missing.Example.Words())
-		} else if conflict, ok := errors.AsType[*SpecError](err); ok {
+		} else if conflict, ok := errors.AsType[*dedalus.SpecError](err); ok {
 			fmt.Fprintf(b, "from the directive: %v\n", conflict.Directed)
 		}
 		return

@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"fmt"
@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 // randomRules is a program of random rules, a premise a line.
@@ -35,7 +37,7 @@ func TestCyclesAreReportedAtOnce(t *testing.T) {
 	several := 0
 	for seed := range uint64(600) {
 		lines := randomRules(rand.New(rand.NewPCG(seed, 1)))
-		_, found := ParseString("t", strings.Join(lines, "\n"))
+		_, found := dedalus.ParseString("t", strings.Join(lines, "\n"))
 		cycles := 0
 		mended := slices.Clone(lines)
 		for _, d := range found {
@@ -52,7 +54,7 @@ func TestCyclesAreReportedAtOnce(t *testing.T) {
 		if cycles > 1 {
 			several++
 		}
-		_, left := ParseString("t", strings.Join(mended, "\n"))
+		_, left := dedalus.ParseString("t", strings.Join(mended, "\n"))
 		for _, d := range left.Errors() {
 			if d.Code == "cycle" {
 				t.Fatalf("seed %d: this comes up only when %d cycles are mended:\n%s\n%v", seed, cycles, strings.Join(lines, "\n"), d)

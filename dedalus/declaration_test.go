@@ -1,10 +1,11 @@
-package dedalus
+package dedalus_test
 
 import (
 	"strings"
 	"testing"
 
 	"molly/datalog"
+	"molly/dedalus"
 )
 
 // What declarations become.
@@ -61,7 +62,7 @@ p(Leader, K)@1; p(N, X)@next :- p(N, X), X < K;`})
 		{map[string]string{"Leadr": "b"}, "constant Leadr is not declared in the program"},
 		{map[string]string{"Leadr": "b"}, "did you mean `Leader`?"},
 	} {
-		p, ds := Loader{Constants: c.given}.Load(dir + "/a.ded")
+		p, ds := dedalus.Loader{Constants: c.given}.Load(dir + "/a.ded")
 		var b strings.Builder
 		if p != nil {
 			b.WriteString(p.String())
@@ -74,8 +75,8 @@ p(Leader, K)@1; p(N, X)@next :- p(N, X), X < K;`})
 			t.Errorf("%v: %s", c.given, &b)
 		}
 	}
-	p := mustLoad(t, Loader{Constants: map[string]string{"K": "9"}}, dir+"/a.ded")
-	if ks := p.Constants(); len(ks) != 3 || ks[0] != (Constant{"K", datalog.Int(9), true}) || ks[1].Given {
+	p := mustLoad(t, dedalus.Loader{Constants: map[string]string{"K": "9"}}, dir+"/a.ded")
+	if ks := p.Constants(); len(ks) != 3 || ks[0] != (dedalus.Constant{"K", datalog.Int(9), true}) || ks[1].Given {
 		t.Errorf("%v", ks)
 	}
 }
@@ -96,7 +97,7 @@ p(N, X)@next :- boot(N), now(M, X), N != M; // want several-places
 
 // Absolute times beyond the end, and what holds for a time only.
 func TestHorizonOfRanges(t *testing.T) {
-	p, ds := ParseString("t", `
+	p, ds := dedalus.ParseString("t", `
 p("a")@1..9; p("a")@8..; q("a")@2..; r("a")@2..3;
 may r("a")@7; may r("b")@2..9;
 x(N)@next :- x(N); x(N) :- q(N), r(N);

@@ -21,15 +21,15 @@ func (p *Program) disjointPremises() Diagnostics {
 	if spec.Restarts > 0 && p.settings.EFF == nil {
 		spec.EFF = maxSteadyStateTime / 2
 	}
-	x := presenceOf(p.loaded, p.loaded.Inputs, spec)
-	if len(x.rows) > maxSteadyStateTime {
+	x := lifetimesOf(p.loaded, p.loaded.Inputs, spec)
+	if x.Rounds() >= maxSteadyStateTime {
 		return nil // the analysis reached no fixpoint, so its result is incomplete
 	}
 	var list Diagnostics
 	reported := map[datalog.RelID]bool{}
 	for i := range p.loaded.Rules {
 		r := &p.loaded.Rules[i]
-		at, separate := p.loaded.Blame(r, x.separate)
+		at, separate := p.loaded.Blame(r, x.Separate)
 		if !separate {
 			continue
 		}
@@ -55,23 +55,4 @@ func (p *Program) disjointPremises() Diagnostics {
 		}
 	}
 	return list
-}
-
-// separate reports whether each premise of a rule can hold at some time, but never all at once.
-func (x *presence) separate(r *datalog.Rule) bool {
-	for _, l := range r.Body {
-		if l.Kind == datalog.Positive && x.since(l.Atom) == 0 {
-			return false
-		}
-	}
-	return x.neverFires(r)
-}
-
-func (x *presence) neverFires(r *datalog.Rule) bool {
-	for t := 1; t < len(x.rows); t++ {
-		if x.fires(r, t) {
-			return false
-		}
-	}
-	return true
 }

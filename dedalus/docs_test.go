@@ -1,10 +1,12 @@
-package dedalus
+package dedalus_test
 
 import (
 	"os"
 	"regexp"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 var codeInSource = regexp.MustCompile(`(?:fail|warn)\([^"\n]*"([a-z-]+)"`)
@@ -24,7 +26,7 @@ func TestDocumentationExamples(t *testing.T) {
 		if !closed {
 			t.Fatalf("an example that does not end: %s", block)
 		}
-		p, ds := ParseString("docs", src)
+		p, ds := dedalus.ParseString("docs", src)
 		if p == nil {
 			t.Errorf("%s\n%v", src, ds.Errors())
 		}

@@ -1,6 +1,10 @@
-package dedalus
+package dedalus_test
 
-import "testing"
+import (
+	"testing"
+
+	"molly/dedalus"
+)
 
 func TestDoubt(t *testing.T) {
 	const protocol = `// molly: nodes=shop,bank,repA
@@ -23,11 +27,11 @@ func TestDoubt(t *testing.T) {
 		`ack("shpo")@async :- got(_N, _, _);`:                                        true,
 		`limit("banks", 1)@1; limit("repB", 1)@1; limit("global", 1)@1;`:             false,
 	} {
-		p, found := ParseString("spec.ded", protocol+text)
+		p, found := dedalus.ParseString("spec.ded", protocol+text)
 		if found.HasErrors() {
 			t.Fatal(text, found)
 		}
-		if got := append(found, p.Misplaced(p.settings.Nodes)...).Doubt(); (got != "") != want {
+		if got := append(found, p.Misplaced(p.Settings().Nodes)...).Doubt(); (got != "") != want {
 			t.Errorf("%s: got doubt %q", text, got)
 		}
 	}

@@ -5,32 +5,18 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/presence"
 	"molly/failure"
 )
 
-// times returns the first and last computed round in which a relation can be non-empty, or zeros.
-func (x *presence) times(r datalog.RelID) (first, last int) {
-	for t := 1; t < len(x.rows); t++ {
-		if x.rows[t][r] {
-			if first == 0 {
-				first = t
-			}
-			last = t
-		}
-	}
-	return first, last
+// lifetimes finds the expired premises of a program.
+type lifetimes struct {
+	*presence.Table
+	program *datalog.Program
 }
 
-// since returns the first time at which a premise can hold, or 0.
-func (x *presence) since(a datalog.Atom) int {
-	if a.At == 0 {
-		first, _ := x.times(a.Relation)
-		return first
-	}
-	if a.At > x.end || !x.holds(a.Relation, a.At) {
-		return 0
-	}
-	return a.At
+func lifetimesOf(p *datalog.Program, inputs []datalog.Input, spec failure.Spec) *lifetimes {
+	return &lifetimes{presence.Of(p, inputs, spec), p}
 }
 
 // expiredPremise is a premise whose relation is empty by the time it is needed.
@@ -52,10 +38,10 @@ func (p *Program) dropped(spec failure.Spec) Diagnostics {
 			inputs = append(inputs, in)
 		}
 	}
-	x, eot := presenceOf(p.loaded, inputs, spec), spec.EOT
+	x, eot := lifetimesOf(p.loaded, inputs, spec), spec.EOT
 	var found []expiredPremise
 	for _, outcome := range []datalog.RelID{p.loaded.Pre, p.loaded.Post} {
-		if outcome == datalog.NoRelation || x.holds(outcome, eot) {
+		if outcome == datalog.NoRelation || x.Holds(outcome, eot) {
 			continue
 		}
 		at, _ := x.program.TransientOrigin(outcome)
@@ -96,8 +82,8 @@ func (p *Program) resent(l expiredPremise, reported map[datalog.RelID]bool) bool
 }
 
 // neverTogether appends the expired premises of a rule whose premises never hold in the same round.
-func (x *presence) neverTogether(found []expiredPremise, r *datalog.Rule) []expiredPremise {
-	if _, idle := x.program.Blame(r, x.neverFires); !idle {
+func (x *lifetimes) neverTogether(found []expiredPremise, r *datalog.Rule) []expiredPremise {
+	if _, idle := x.program.Blame(r, x.NeverFires); !idle {
 		return found
 	}
 	var latest *datalog.Atom // the premise that is the last to become true
@@ -105,11 +91,11 @@ func (x *presence) neverTogether(found []expiredPremise, r *datalog.Rule) []expi
 		if l.Kind != datalog.Positive {
 			continue
 		}
-		first := x.since(l.Atom)
+		first := x.Since(l.Atom)
 		if first == 0 {
 			return found // it never fires for another reason
 		}
-		if latest == nil || first > x.since(*latest) {
+		if latest == nil || first > x.Since(*latest) {
 			latest = &r.Body[i].Atom
 		}
 	}
@@ -117,8 +103,8 @@ func (x *presence) neverTogether(found []expiredPremise, r *datalog.Rule) []expi
 		if l.Kind != datalog.Positive || l.Atom.At > 0 {
 			continue
 		}
-		need := x.since(*latest)
-		if _, last := x.times(l.Atom.Relation); last < need {
+		need := x.Since(*latest)
+		if _, last := x.Times(l.Atom.Relation); last < need {
 			found = x.blameAtom(found, expiredPremise{l.Atom, need, latest}, map[datalog.RelID]bool{})
 		}
 	}
@@ -127,7 +113,7 @@ func (x *presence) neverTogether(found []expiredPremise, r *datalog.Rule) []expi
 
 // blame finds the relations that must be persisted for r to be non-empty when needed. It follows
 // deductive rules down to relations that a fact, a message or an @next rule fills for one round.
-func (x *presence) blame(found []expiredPremise, r datalog.RelID, need expiredPremise, seen map[datalog.RelID]bool) []expiredPremise {
+func (x *lifetimes) blame(found []expiredPremise, r datalog.RelID, need expiredPremise, seen map[datalog.RelID]bool) []expiredPremise {
 	if seen[r] {
 		return found
 	}
@@ -138,7 +124,7 @@ func (x *presence) blame(found []expiredPremise, r datalog.RelID, need expiredPr
 			continue
 		}
 		for _, l := range rule.Body {
-			if l.Kind == datalog.Positive && l.Atom.At == 0 && !x.holds(l.Atom.Relation, need.time) {
+			if l.Kind == datalog.Positive && l.Atom.At == 0 && !x.Holds(l.Atom.Relation, need.time) {
 				found = x.blameAtom(found, expiredPremise{l.Atom, need.time, need.with}, seen)
 			}
 		}
@@ -148,9 +134,9 @@ func (x *presence) blame(found []expiredPremise, r datalog.RelID, need expiredPr
 
 // blameAtom appends an expired premise if its own relation must be persisted, and otherwise
 // follows that relation's rules with blame.
-func (x *presence) blameAtom(found []expiredPremise, l expiredPremise, seen map[datalog.RelID]bool) []expiredPremise {
+func (x *lifetimes) blameAtom(found []expiredPremise, l expiredPremise, seen map[datalog.RelID]bool) []expiredPremise {
 	r := l.atom.Relation
-	if first, _ := x.times(r); first == 0 || first > l.time {
+	if first, _ := x.Times(r); first == 0 || first > l.time {
 		return found // the relation is empty until then, so persisting it would not help
 	}
 	_, given := x.program.TransientOrigin(r)
@@ -169,7 +155,7 @@ func (x *presence) blameAtom(found []expiredPremise, l expiredPremise, seen map[
 }
 
 // mayRule returns the position of the first may or fault rule for a relation.
-func (x *presence) mayRule(r datalog.RelID) (datalog.Position, bool) {
+func (x *lifetimes) mayRule(r datalog.RelID) (datalog.Position, bool) {
 	for _, h := range x.program.Relations {
 		if h.Choice != nil && h.Choice.Optional && !h.Choice.Deletes && h.For == x.program.Relations[r].Name {
 			return h.Choice.Pos, true
@@ -179,9 +165,9 @@ func (x *presence) mayRule(r datalog.RelID) (datalog.Position, bool) {
 }
 
 // droppedDiagnostic describes an expired relation and how to persist it.
-func (p *Program) droppedDiagnostic(x *presence, l expiredPremise) Diagnostic {
+func (p *Program) droppedDiagnostic(x *lifetimes, l expiredPremise) Diagnostic {
 	relation := p.loaded.Relations[l.atom.Relation]
-	first, last := x.times(l.atom.Relation)
+	first, last := x.Times(l.atom.Relation)
 	held := fmt.Sprintf("at time %d only", first)
 	if last > first {
 		held = fmt.Sprintf("only until time %d", last)

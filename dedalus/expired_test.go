@@ -1,8 +1,10 @@
-package dedalus
+package dedalus_test
 
 import (
 	"slices"
 	"testing"
+
+	"molly/dedalus"
 )
 
 func TestExpiredPremises(t *testing.T) {
@@ -24,11 +26,11 @@ func TestExpiredPremises(t *testing.T) {
 		{"absolute time", once + `never(C) :- asked(C)@1, result(C);`, false, false},
 		{"mutual exclusion", once + `x(S) :- read(S, _); y(C) :- result(C); never(C) :- x(_), y(C);`, false, false},
 	} {
-		p, found := ParseString("spec.ded", protocol+c.text)
+		p, found := dedalus.ParseString("spec.ded", protocol+c.text)
 		if found.HasErrors() {
 			t.Fatal(c.name, found)
 		}
-		warns := slices.ContainsFunc(found, func(d Diagnostic) bool { return d.Code == "lost-history" })
+		warns := slices.ContainsFunc(found, func(d dedalus.Diagnostic) bool { return d.Code == "lost-history" })
 		if warns != c.warns || (p.Unchecked() != "") != c.unchecked {
 			t.Errorf("%s: got warning %v and Unchecked %q", c.name, warns, p.Unchecked())
 		}

@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"errors"
@@ -9,12 +9,14 @@ import (
 	"testing"
 	"testing/fstest"
 	"testing/iotest"
+
+	"molly/dedalus"
 )
 
 const directiveLine = "// molly: eot=2 eff=0\n"
 
 // hintTree makes a working directory and a library whose names resemble each other.
-func hintTree(t *testing.T) Loader {
+func hintTree(t *testing.T) dedalus.Loader {
 	files := map[string]string{
 		"specs/retry.ded":    directiveLine,
 		"specs/network.ded":  "",
@@ -36,7 +38,7 @@ func hintTree(t *testing.T) Loader {
 		}
 	}
 	t.Chdir(write(t, files))
-	return Loader{Library: fstest.MapFS{
+	return dedalus.Loader{Library: fstest.MapFS{
 		"commit/2pc.ded":       {Data: []byte(directiveLine)},
 		"commit/3pc.ded":       {Data: []byte(directiveLine)},
 		"commit/parties.ded":   {},
@@ -82,7 +84,7 @@ func TestFileHints(t *testing.T) {
 			t.Errorf("%s: got %v, want %q with the hint %q", c.name, found, c.problem, c.hint)
 		}
 	}
-	if _, found := (Loader{}).Load("gossip"); len(found) != 1 || found[0].Hint != "" {
+	if _, found := (dedalus.Loader{}).Load("gossip"); len(found) != 1 || found[0].Hint != "" {
 		t.Errorf("without a library: %v", found)
 	}
 }
@@ -116,7 +118,7 @@ func TestUnreadableSources(t *testing.T) {
 		"bad-clause.ded":    uses + `elsewhere("\q")@1;`,
 		"after-mistake.ded": `p("\q")@1; include "sub/first.ded";`,
 	}))
-	l := Loader{
+	l := dedalus.Loader{
 		IncludeDirs: []string{"inc", "."},
 		Stdin:       iotest.ErrReader(errors.New("the pipe is closed")),
 		Library:     fstest.MapFS{"lib/broken.ded": {Data: []byte(`include "gone.ded";`)}},
@@ -153,7 +155,7 @@ func TestUnreadableSources(t *testing.T) {
 func TestAbsoluteInclude(t *testing.T) {
 	other := filepath.Join(write(t, map[string]string{"other.ded": `other("x")@1;`}), "other.ded")
 	dir := write(t, map[string]string{"main.ded": fmt.Sprintf("include %q;", other)})
-	if got := facts(mustLoad(t, Loader{}, filepath.Join(dir, "main.ded"))); got != "other" {
+	if got := facts(mustLoad(t, dedalus.Loader{}, filepath.Join(dir, "main.ded"))); got != "other" {
 		t.Errorf("facts of %s", got)
 	}
 }
@@ -174,7 +176,7 @@ func TestRoots(t *testing.T) {
 		"main.ded far.ded gone.ded":   "main.ded gone.ded",
 		"cycle-one.ded cycle-two.ded": "cycle-two.ded",
 	} {
-		if got := strings.Join(Loader{}.Roots(strings.Fields(files)), " "); got != want {
+		if got := strings.Join(dedalus.Loader{}.Roots(strings.Fields(files)), " "); got != want {
 			t.Errorf("the roots of %s are %s, want %s", files, got, want)
 		}
 	}
@@ -182,13 +184,14 @@ func TestRoots(t *testing.T) {
 
 func TestSourceKeepsItsBytes(t *testing.T) {
 	const text = "p(\"a\")@1;\nq(\"a\")@1;"
+	const byteOrderMark = "\uFEFF"
 	for _, raw := range []string{text, byteOrderMark + text, strings.ReplaceAll(text, "\n", "\r\n")} {
-		p, _ := ParseString("p.ded", raw)
+		p, _ := dedalus.ParseString("p.ded", raw)
 		s := p.Sources()[0]
 		if s.Text != text || string(s.Bytes()) != raw || s.Marked != strings.HasPrefix(raw, byteOrderMark) || !s.Named {
 			t.Errorf("%q is read as %+v", raw, s)
 		}
-		if got := (Source{Text: text, Marked: s.Marked}).Bytes(); string(got) != strings.ReplaceAll(raw, "\r", "") {
+		if got := (dedalus.Source{Text: text, Marked: s.Marked}).Bytes(); string(got) != strings.ReplaceAll(raw, "\r", "") {
 			t.Errorf("a copy of %q has the bytes %q", raw, got)
 		}
 	}

@@ -1,18 +1,20 @@
-package dedalus
+package dedalus_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 // apply changes a text as a fix says. Its edits are in order and do not overlap.
-func apply(t *testing.T, text string, f Fix) string {
+func apply(t *testing.T, text string, f dedalus.Fix) string {
 	t.Helper()
 	lines := strings.Split(text, "\n")
-	last := Edit{}
+	last := dedalus.Edit{}
 	for _, e := range f.Edits {
-		if before(e.Pos, last.Pos) || e.Pos.Line == last.Pos.Line && e.Pos.Column < last.Pos.Column+last.Width {
+		if e.Pos.Line < last.Pos.Line || e.Pos.Line == last.Pos.Line && e.Pos.Column < last.Pos.Column+last.Width {
 			t.Errorf("%q: edits overlap, or are not in order: %+v", text, f.Edits)
 		}
 		last = e
@@ -28,8 +30,8 @@ func apply(t *testing.T, text string, f Fix) string {
 }
 
 // findings are those of a text, of its own directive too.
-func findings(text string) Diagnostics {
-	p, found := ParseString("t", text)
+func findings(text string) dedalus.Diagnostics {
+	p, found := dedalus.ParseString("t", text)
 	if p != nil {
 		found = p.Findings()
 	}
@@ -106,7 +108,7 @@ func TestFixesMend(t *testing.T) {
 		{"// molly: eot=5 eff=3 restarts=1 crashes=1 nodes=a,b\nw(N) :- k(N);\nk(\"a\")@1;\nk(N)@next :- k(N);", "forgotten", "stable k;\nk("},
 	} {
 		found := findings(x.text)
-		i := slices.IndexFunc(found, func(d Diagnostic) bool { return d.Code == x.code })
+		i := slices.IndexFunc(found, func(d dedalus.Diagnostic) bool { return d.Code == x.code })
 		if i < 0 || len(found[i].Fixes) == 0 {
 			t.Errorf("%s: no fix for %s:\n%v", x.text, x.code, found)
 			continue
@@ -116,7 +118,7 @@ func TestFixesMend(t *testing.T) {
 			t.Errorf("%s: the fix makes\n%s", x.text, mended)
 		}
 		after := findings(mended)
-		if slices.ContainsFunc(after, func(d Diagnostic) bool { return d.Code == x.code }) {
+		if slices.ContainsFunc(after, func(d dedalus.Diagnostic) bool { return d.Code == x.code }) {
 			t.Errorf("%s: the fix makes\n%s\nand still\n%v", x.text, mended, after)
 		}
 		if len(found.Errors()) <= 1 && after.HasErrors() {

@@ -1,12 +1,14 @@
-package dedalus
+package dedalus_test
 
 import (
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 // messages joins the messages of a list.
-func messages(ds Diagnostics) string {
+func messages(ds dedalus.Diagnostics) string {
 	var list []string
 	for _, d := range ds {
 		list = append(list, d.Message)
@@ -14,9 +16,9 @@ func messages(ds Diagnostics) string {
 	return strings.Join(list, "; ")
 }
 
-func mustParse(t *testing.T, src string) *Program {
+func mustParse(t *testing.T, src string) *dedalus.Program {
 	t.Helper()
-	p, ds := ParseString("t", src)
+	p, ds := dedalus.ParseString("t", src)
 	if p == nil {
 		t.Fatal(ds)
 	}

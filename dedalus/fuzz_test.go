@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"maps"
@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/dedalus"
 	"molly/dedalus/rewrite"
 	"molly/internal/dev/volume"
 )
@@ -33,7 +34,7 @@ func FuzzParse(f *testing.F) {
 // holdsUp checks what must be true of any text, and tells whether it is a program.
 func holdsUp(t *testing.T, src string) bool {
 	t.Helper()
-	p, ds := ParseString("fuzz", src)
+	p, ds := dedalus.ParseString("fuzz", src)
 	if p != nil {
 		ds = append(ds, p.Horizon(6)...)
 	}
@@ -92,8 +93,8 @@ func TestOrderOfClauses(t *testing.T) {
 		last := len(clauses) - 1
 		random.Shuffle(last, func(i, j int) { clauses[i], clauses[j] = clauses[j], clauses[i] })
 		shuffled := strings.Join(clauses, "\n")
-		p, ds := ParseString("t", src)
-		q, es := ParseString("t", shuffled)
+		p, ds := dedalus.ParseString("t", src)
+		q, es := dedalus.ParseString("t", shuffled)
 		if (p == nil) != (q == nil) || codes(ds) != codes(es) {
 			t.Fatalf("seed %d: %q gives %v, %q gives %v", seed, src, ds, shuffled, es)
 		}
@@ -101,7 +102,7 @@ func TestOrderOfClauses(t *testing.T) {
 }
 
 // codes lists what kinds of things were found, sorted.
-func codes(ds Diagnostics) string {
+func codes(ds dedalus.Diagnostics) string {
 	found := map[string]bool{}
 	for _, d := range ds {
 		found[d.Code] = true

@@ -1,10 +1,12 @@
-package dedalus
+package dedalus_test
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 // A comment is about the clauses on its line, or the one around it, or else those that begin on the next line with one.
@@ -58,18 +60,18 @@ func TestIgnore(t *testing.T) {
 
 // The codes are sorted, and each that the checks use is one of them.
 func TestCodes(t *testing.T) {
-	if !slices.IsSortedFunc(allCodes, func(a, b Code) int { return strings.Compare(a.Name, b.Name) }) {
+	if !slices.IsSortedFunc(dedalus.Codes(), func(a, b dedalus.Code) int { return strings.Compare(a.Name, b.Name) }) {
 		t.Error("the codes are not sorted")
 	}
-	for _, c := range Codes() {
-		if got, found := CodeNamed(c.Name); !found || got != c {
+	for _, c := range dedalus.Codes() {
+		if got, found := dedalus.CodeNamed(c.Name); !found || got != c {
 			t.Errorf("%s is not found", c.Name)
 		}
-		if c.Severity == Warning && !c.Warns || c.Summary == "" {
+		if c.Severity == dedalus.Warning && !c.Warns || c.Summary == "" {
 			t.Errorf("%+v", c)
 		}
 	}
-	if _, found := CodeNamed("nothing"); found {
+	if _, found := dedalus.CodeNamed("nothing"); found {
 		t.Error("there is no code nothing")
 	}
 }

@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"molly/dedalus"
 	"molly/internal/dev/volume"
 )
 
@@ -29,7 +30,7 @@ func write(t *testing.T, files map[string]string) string {
 }
 
 // facts tells which relations a program has facts of, in order.
-func facts(p *Program) string {
+func facts(p *dedalus.Program) string {
 	var names []string
 	for _, f := range p.Datalog().Facts {
 		names = append(names, p.Datalog().Relations[f.Relation].Name)
@@ -37,7 +38,7 @@ func facts(p *Program) string {
 	return strings.Join(names, " ")
 }
 
-func mustLoad(t *testing.T, l Loader, files ...string) *Program {
+func mustLoad(t *testing.T, l dedalus.Loader, files ...string) *dedalus.Program {
 	t.Helper()
 	p, ds := l.Load(files...)
 	if p == nil {
@@ -63,7 +64,7 @@ func TestIncludeOrder(t *testing.T) {
 		"other/other.ded": `other("x")@1;`,
 	})
 	at := func(name string) string { return filepath.Join(dir, name) }
-	p := mustLoad(t, Loader{IncludeDirs: []string{at("inc"), at("inc2")}}, at("main/main.ded"), at("other/other.ded"))
+	p := mustLoad(t, dedalus.Loader{IncludeDirs: []string{at("inc"), at("inc2")}}, at("main/main.ded"), at("other/other.ded"))
 	if got := facts(p); got != "a b_beside c_main d_other e_inc main other" {
 		t.Errorf("facts %s", got)
 	}
@@ -85,7 +86,7 @@ func TestFilesAreReadOnce(t *testing.T) {
 	if err := os.Symlink(at("sub/b.ded"), at("link.ded")); err != nil {
 		t.Skip(err)
 	}
-	p := mustLoad(t, Loader{}, at("a.ded"), at("sub/../a.ded"), at("link.ded"), at("sub/b.ded"))
+	p := mustLoad(t, dedalus.Loader{}, at("a.ded"), at("sub/../a.ded"), at("link.ded"), at("sub/b.ded"))
 	if got := facts(p); got != "a b" {
 		t.Errorf("facts %s", got)
 	}
@@ -99,7 +100,7 @@ func TestLibrary(t *testing.T) {
 	}
 	dir := write(t, map[string]string{"delivery/disk.ded": `disk("x")@1;`})
 	t.Chdir(dir)
-	l := Loader{Library: library}
+	l := dedalus.Loader{Library: library}
 	for _, name := range []string{"delivery/ack", "delivery/ack.ded", "./delivery/ack"} {
 		p := mustLoad(t, l, name)
 		if got := facts(p); got != "spec ack" {
@@ -147,7 +148,7 @@ func TestLibrary(t *testing.T) {
 func TestStandardInput(t *testing.T) {
 	dir := write(t, map[string]string{"a.ded": `a("x")@1;`})
 	t.Chdir(dir)
-	l := Loader{Stdin: strings.NewReader("// molly: eff=1\ninclude \"a.ded\"; stdin(\"x\")@1;")}
+	l := dedalus.Loader{Stdin: strings.NewReader("// molly: eff=1\ninclude \"a.ded\"; stdin(\"x\")@1;")}
 	p := mustLoad(t, l, "-", "a.ded", "-")
 	if got := facts(p); got != "stdin a" {
 		t.Errorf("facts %s", got)
@@ -155,10 +156,10 @@ func TestStandardInput(t *testing.T) {
 	if s := p.Settings(); s.EFF == nil || *s.EFF != 1 || s.Pos.String() != "<stdin>:1:1" {
 		t.Errorf("settings %+v", s)
 	}
-	if _, ds := (Loader{}).Load("-"); !ds.HasErrors() {
+	if _, ds := (dedalus.Loader{}).Load("-"); !ds.HasErrors() {
 		t.Error("there is no standard input and nobody says so")
 	}
-	if _, ds := (Loader{}).Load(); !ds.HasErrors() {
+	if _, ds := (dedalus.Loader{}).Load(); !ds.HasErrors() {
 		t.Error("no file is no error")
 	}
 }
@@ -171,7 +172,7 @@ func TestUnreadableInclude(t *testing.T) {
 	if _, err := os.ReadFile(filepath.Join(dir, "secret.ded")); err == nil {
 		t.Skip("this user can read every file")
 	}
-	if _, ds := (Loader{}).Load(filepath.Join(dir, "a.ded")); !strings.Contains(fmt.Sprint(ds), "permission denied") {
+	if _, ds := (dedalus.Loader{}).Load(filepath.Join(dir, "a.ded")); !strings.Contains(fmt.Sprint(ds), "permission denied") {
 		t.Error(ds)
 	}
 }
@@ -184,11 +185,11 @@ func TestDirectives(t *testing.T) {
 		"d.ded": "\n// molly: eff=2 eot=5\n",
 	})
 	at := func(name string) string { return filepath.Join(dir, name) }
-	s := mustLoad(t, Loader{}, at("a.ded"), at("b.ded")).Settings()
+	s := mustLoad(t, dedalus.Loader{}, at("a.ded"), at("b.ded")).Settings()
 	if s.String() != "// molly: eot=4 eff=2 crashes=1 nodes=a,b\n" || s.Pos.Short() != at("a.ded")+":1" {
 		t.Errorf("settings %+v", s)
 	}
-	_, ds := Loader{}.Load(at("b.ded"), at("d.ded"))
+	_, ds := dedalus.Loader{}.Load(at("b.ded"), at("d.ded"))
 	if len(ds.Errors()) != 1 {
 		t.Fatal(ds)
 	}
@@ -196,7 +197,7 @@ func TestDirectives(t *testing.T) {
 	if d.Pos.String() != at("d.ded")+":2:17" || len(d.Notes) != 1 || d.Notes[0].Pos.String() != at("b.ded")+":1:11" {
 		t.Error(d)
 	}
-	if _, ds := (Loader{}).Load(at("c.ded"), at("a.ded")); !ds.HasErrors() {
+	if _, ds := (dedalus.Loader{}).Load(at("c.ded"), at("a.ded")); !ds.HasErrors() {
 		t.Error("the directive of a file that is both named and included does not count")
 	}
 }
@@ -214,12 +215,12 @@ func largeProgram() string {
 
 func TestLargeProgram(t *testing.T) {
 	src := largeProgram()
-	p, ds := ParseString("large", src)
+	p, ds := dedalus.ParseString("large", src)
 	if p == nil || len(ds) != 0 || len(p.Datalog().Facts) != 10000 {
 		t.Fatal(ds)
 	}
 	wrong := strings.Replace(src, "5000)", "5000", 1)
-	if _, ds := ParseString("large", wrong); len(ds.Errors()) != 1 || ds[0].Pos.Line != 5003 {
+	if _, ds := dedalus.ParseString("large", wrong); len(ds.Errors()) != 1 || ds[0].Pos.Line != 5003 {
 		t.Error(ds)
 	}
 }
@@ -228,7 +229,7 @@ func BenchmarkLargeProgram(b *testing.B) {
 	src := largeProgram()
 	b.ReportAllocs()
 	for b.Loop() {
-		if p, ds := ParseString("large", src); p == nil {
+		if p, ds := dedalus.ParseString("large", src); p == nil {
 			b.Fatal(ds)
 		}
 	}
@@ -240,14 +241,14 @@ func TestLoadEndsWithItsContext(t *testing.T) {
 	for i := range 300 {
 		fmt.Fprintf(&text, "p%d(\"a\", %d)@1; p%d(N, X) :- p%d(N, X), q%d(N, X);\n", i, i, i+1, i, i)
 	}
-	whole, _ := Loader{Context: context.Background(), Stdin: strings.NewReader(text.String())}.Load("-")
+	whole, _ := dedalus.Loader{Context: context.Background(), Stdin: strings.NewReader(text.String())}.Load("-")
 	if whole == nil {
 		t.Fatal("it is no program")
 	}
 	ended := 0
 	for after := 0; ; after += volume.Of(5, 1) {
 		ctx := &asked{Context: context.Background(), left: after}
-		p, found := Loader{Context: ctx, Stdin: strings.NewReader(text.String())}.Load("-")
+		p, found := dedalus.Loader{Context: ctx, Stdin: strings.NewReader(text.String())}.Load("-")
 		if p != nil {
 			break
 		}

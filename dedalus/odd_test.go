@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"path/filepath"
@@ -6,18 +6,19 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/dedalus"
 )
 
 // oddPrograms loads the programs of testdata/odd, which are strange but right.
-func oddPrograms(t *testing.T) map[string]*Program {
+func oddPrograms(t *testing.T) map[string]*dedalus.Program {
 	t.Helper()
 	files, err := filepath.Glob("testdata/odd/*.ded")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no programs: %v", err)
 	}
-	programs := map[string]*Program{}
+	programs := map[string]*dedalus.Program{}
 	for _, file := range files {
-		p, ds := Loader{}.Load(file)
+		p, ds := dedalus.Loader{}.Load(file)
 		if p == nil {
 			t.Errorf("%s is refused:\n%v", file, ds.Errors())
 			continue
@@ -48,9 +49,9 @@ func TestRoundTrip(t *testing.T) {
 	}
 }
 
-func reparse(t *testing.T, p *Program) *Program {
+func reparse(t *testing.T, p *dedalus.Program) *dedalus.Program {
 	t.Helper()
-	again, ds := ParseString("printed", p.String())
+	again, ds := dedalus.ParseString("printed", p.String())
 	if again == nil {
 		t.Fatalf("a printed program is refused:\n%s\n%v", p, ds.Errors())
 	}
@@ -95,7 +96,7 @@ func TestPrinting(t *testing.T) {
 		{`p(X,Y), Y - -1 < - 1`, `p(X, Y), Y - -1 < -1`},
 		{`p(X,Y), notin p(_,Y+1)@2`, `p(X, Y), notin p(_, Y + 1)@2`},
 	} {
-		p, ds := ParseString("t", "r(X,Y):-"+c.body+";")
+		p, ds := dedalus.ParseString("t", "r(X,Y):-"+c.body+";")
 		if p == nil {
 			t.Errorf("%s: %v", c.body, ds)
 			continue

@@ -1,8 +1,10 @@
-package dedalus
+package dedalus_test
 
 import (
 	"path/filepath"
 	"testing"
+
+	"molly/dedalus"
 )
 
 // A text of the overlay stands for a file that is named, for one that is included, and for one that does
@@ -21,7 +23,7 @@ func TestOverlay(t *testing.T) {
 		filepath.Join(dir, "sub", "part.ded"): `unsaved("x")@1; include "new.ded";`,
 		filepath.Join(dir, "sub", "new.ded"):  `new("x")@1;`,
 	}
-	l := Loader{Overlay: overlay}
+	l := dedalus.Loader{Overlay: overlay}
 	for _, name := range []string{"main.ded", "./sub/../main.ded", filepath.Join(dir, "main.ded")} {
 		if got := facts(mustLoad(t, l, name)); got != "unsaved new main" {
 			t.Errorf("%s: %s", name, got)
@@ -30,7 +32,7 @@ func TestOverlay(t *testing.T) {
 	if got := facts(mustLoad(t, l, "sub/new.ded")); got != "new" {
 		t.Error(got)
 	}
-	if got := facts(mustLoad(t, Loader{}, "main.ded")); got != "part main" {
+	if got := facts(mustLoad(t, dedalus.Loader{}, "main.ded")); got != "part main" {
 		t.Error("without the overlay:", got)
 	}
 }

@@ -1,8 +1,10 @@
-package dedalus
+package dedalus_test
 
 import (
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 func TestVersionJoinsPartsOnlyWithTheirHeader(t *testing.T) {
@@ -28,7 +30,7 @@ func TestVersionJoinsPartsOnlyWithTheirHeader(t *testing.T) {
 		},
 		{"(put(N, I) or want(N, I)), notin item(N, I, _)", ""},
 	} {
-		p, found := ParseString("spec.ded", facts+sender+"never(N) :- "+c.body+";")
+		p, found := dedalus.ParseString("spec.ded", facts+sender+"never(N) :- "+c.body+";")
 		if p == nil {
 			t.Fatal(found.Errors())
 		}
@@ -37,7 +39,7 @@ func TestVersionJoinsPartsOnlyWithTheirHeader(t *testing.T) {
 		if _, got, _ := strings.Cut(strings.TrimSuffix(fixed, ";"), "never(N) :- "); got != c.want {
 			t.Errorf("%s becomes %q, want %q", c.body, got, c.want)
 		}
-		if p, found := ParseString("fixed.ded", fixed); p == nil {
+		if p, found := dedalus.ParseString("fixed.ded", fixed); p == nil {
 			t.Errorf("%s: %v", fixed, found.Errors())
 		}
 	}

@@ -1,4 +1,4 @@
-package dedalus
+package dedalus_test
 
 import (
 	"fmt"
@@ -6,14 +6,16 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 // Each setting that takes nodes means the same with a role or a range as with their nodes. The test
 // finds these settings by trying every key, so it covers a new one.
 func TestSettingsExpandRolesAndRanges(t *testing.T) {
 	const rules = "\nrole all = \"s\", \"c1\", \"c2\"; role client = \"c1\", \"c2\";\np(client)@1;"
-	setting := func(directive string, given Settings) string {
-		p, found := ParseString("spec.ded", "// molly: eot=3 eff=2 crashes=1 pauses=1 "+directive+rules)
+	setting := func(directive string, given dedalus.Settings) string {
+		p, found := dedalus.ParseString("spec.ded", "// molly: eot=3 eff=2 crashes=1 pauses=1 "+directive+rules)
 		if p == nil {
 			t.Fatal(found)
 		}
@@ -21,23 +23,23 @@ func TestSettingsExpandRolesAndRanges(t *testing.T) {
 		return fmt.Sprint(s.Spec, s.Nodes, err)
 	}
 	var keys []string
-	for _, key := range SettingKeys() {
+	for _, key := range dedalus.SettingKeys() {
 		for _, form := range [][2]string{{"s,%s", "s,c1,c2"}, {"%s->s", "c1->s,c2->s"}, {"s->%s", "s->c1,s->c2"}} {
-			if new(Settings).Set(key, form[1]) != nil {
+			if new(dedalus.Settings).Set(key, form[1]) != nil {
 				continue
 			}
-			want := setting(key+"="+form[1], Settings{})
+			want := setting(key+"="+form[1], dedalus.Settings{})
 			if !strings.HasSuffix(want, "<nil>") {
 				continue // links in a list of nodes
 			}
 			keys = append(keys, key)
 			for _, name := range []string{"client", "c1..c2"} {
 				value := fmt.Sprintf(form[0], name)
-				var given Settings
+				var given dedalus.Settings
 				if err := given.Set(key, value); err != nil {
 					t.Fatal(err)
 				}
-				if directed, flagged := setting(key+"="+value, Settings{}), setting("", given); directed != want || flagged != want {
+				if directed, flagged := setting(key+"="+value, dedalus.Settings{}), setting("", given); directed != want || flagged != want {
 					t.Errorf("%s=%s gives %s in a directive and %s as a flag, want %s", key, value, directed, flagged, want)
 				}
 			}
@@ -53,12 +55,12 @@ func TestRoleRanges(t *testing.T) {
 		"c1..c3": {"c1", "c2", "c3"}, "c9..10": {"c9", "c10"}, "c08..c10": {"c08", "c09", "c10"}, "a..c": {"a", "b", "c"},
 		"dc1-n1..dc1-n2": {"dc1-n1", "dc1-n2"}, "c1 .. c2": {"c1", "c2"}, "c2..c2": {"c2"},
 	} {
-		declared, found := ParseString("spec.ded", fmt.Sprintf("role client = %q; p(client)@1; never(N) :- p(N);", text))
+		declared, found := dedalus.ParseString("spec.ded", fmt.Sprintf("role client = %q; p(client)@1; never(N) :- p(N);", text))
 		if len(found) > 0 || !reflect.DeepEqual(declared.Roles()[0].Nodes, want) {
 			t.Fatalf("%s: got %v", text, found)
 		}
-		given, err := ParseRole("client=" + text)
-		resized, _ := declared.WithRoles(t.Context(), Role{Name: "client", Nodes: []string{text}})
+		given, err := dedalus.ParseRole("client=" + text)
+		resized, _ := declared.WithRoles(t.Context(), dedalus.Role{Name: "client", Nodes: []string{text}})
 		if err != nil || !slices.Equal(given.Nodes, want) || !slices.Equal(resized.Roles()[0].Nodes, want) {
 			t.Errorf("%s: got %v and %v, %v", text, given, resized.Roles(), err)
 		}
@@ -73,12 +75,12 @@ func TestNamesThatLookLikeSeveralNodes(t *testing.T) {
 		"c1,": true, " c1": true, "c1..c5000": true, "c1..c99999999999999999999": true,
 		"c1": false, "node-1": false, "dc1-n2": false, "10.0.0.1:80": false, "db.example.com": false,
 	} {
-		_, declared := ParseString("spec.ded", fmt.Sprintf("role client = %q;", name)+rules)
-		p, _ := ParseString("spec.ded", `role client = "c";`+rules)
-		_, given := p.WithRoles(t.Context(), Role{Name: "client", Nodes: []string{name}})
-		p, _ = ParseString("spec.ded", rules)
-		for _, found := range []Diagnostics{declared, given, p.UnboundedWarnings(Setting{Nodes: []string{name}})} {
-			if got := len(found) == 1 && found[0].Code == codeNodeName && found.Doubt() != ""; got != want {
+		_, declared := dedalus.ParseString("spec.ded", fmt.Sprintf("role client = %q;", name)+rules)
+		p, _ := dedalus.ParseString("spec.ded", `role client = "c";`+rules)
+		_, given := p.WithRoles(t.Context(), dedalus.Role{Name: "client", Nodes: []string{name}})
+		p, _ = dedalus.ParseString("spec.ded", rules)
+		for _, found := range []dedalus.Diagnostics{declared, given, p.UnboundedWarnings(dedalus.Setting{Nodes: []string{name}})} {
+			if got := len(found) == 1 && found[0].Code == "node-name" && found.Doubt() != ""; got != want {
 				t.Errorf("%q: got %v", name, found)
 			}
 		}
@@ -87,7 +89,7 @@ func TestNamesThatLookLikeSeveralNodes(t *testing.T) {
 
 func TestNumberInsteadOfNodes(t *testing.T) {
 	for roles, want := range map[string]int{`role a = "s"; role b = "3";`: 1, `role a = "1"; role b = "2";`: 0} {
-		if _, found := ParseString("spec.ded", roles+`p(b)@1; never(N) :- p(N), a(N);`); len(found) != want {
+		if _, found := dedalus.ParseString("spec.ded", roles+`p(b)@1; never(N) :- p(N), a(N);`); len(found) != want {
 			t.Errorf("%s: got %v", roles, found)
 		}
 	}
@@ -118,13 +120,15 @@ func TestMessagesToTheWrongRole(t *testing.T) {
 		wrong + handler + `never(C) :- deposit(C, C);`:                      "",
 		wrong + handler + `deposit(B, C)@async :- deposit(_N, C), bank(B);`: "",
 	} {
-		p, found := ParseString("spec.ded", roles+text)
+		p, found := dedalus.ParseString("spec.ded", roles+text)
 		if p == nil {
 			t.Fatal(found)
 		}
 		var got []string
-		for _, d := range p.misaddressed(p.settings.Nodes) {
-			got = append(got, d.Message)
+		for _, d := range p.UnboundedWarnings(dedalus.Setting{Nodes: p.Settings().Nodes}) {
+			if d.Code == "wrong-role" {
+				got = append(got, d.Message)
+			}
 		}
 		if strings.Join(got, "\n") != want {
 			t.Errorf("%s: got %q, want %q", text, got, want)
@@ -136,7 +140,7 @@ func TestRestrictionWithoutItsFault(t *testing.T) {
 	for directive, want := range map[string]string{
 		"crashable=a": "crashable is set, but crashes is 0", "pausable=a": "pausable is set, but pauses is 0",
 	} {
-		p, _ := ParseString("spec.ded", "// molly: eot=3 eff=2 nodes=a,b "+directive+"\np(\"a\")@1; never(N) :- p(N);")
+		p, _ := dedalus.ParseString("spec.ded", "// molly: eot=3 eff=2 nodes=a,b "+directive+"\np(\"a\")@1; never(N) :- p(N);")
 		if found := p.OwnHorizon(); len(found) != 1 || !strings.HasSuffix(found[0].Message, want) {
 			t.Errorf("%s: got %v", directive, found)
 		}

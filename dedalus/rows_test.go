@@ -1,10 +1,15 @@
-package dedalus
+package dedalus_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
+
+// fullFacts repeats the constant in rows.go.
+const fullFacts = 100
 
 // manyFacts returns n facts, interleaved with rules, in the form that Program.String prints.
 func manyFacts(n int) string {
@@ -21,7 +26,7 @@ func manyFacts(n int) string {
 func TestRowsKeepValuesOrderAndPositions(t *testing.T) {
 	const n = 6 * fullFacts
 	text := manyFacts(n)
-	p, found := ParseString("p.ded", text)
+	p, found := dedalus.ParseString("p.ded", text)
 	if len(found) > 0 || p.String() != text {
 		t.Fatalf("the program changed; diagnostics: %v", found)
 	}
@@ -37,7 +42,7 @@ func TestErrorsAfterManyFacts(t *testing.T) {
 		`f0("a", X)@1;`: "fact", `f0("a", 1 + 1)@1;`: "fact", `f0("\q", 1)@1;`: "escape",
 		`f0("a", 99999999999999999999)@1;`: "integer", `f0("a", 1);`: "fact-time",
 	} {
-		_, found := ParseString("p.ded", manyFacts(6*fullFacts)+fact)
+		_, found := dedalus.ParseString("p.ded", manyFacts(6*fullFacts)+fact)
 		if len(found) != 1 || found[0].Code != code || found[0].Line != fact {
 			t.Errorf("%s: got %v, want one %s error", fact, found, code)
 		}
@@ -50,7 +55,7 @@ func BenchmarkLoadFacts(b *testing.B) {
 			text := manyFacts(n)
 			b.ReportAllocs()
 			for b.Loop() {
-				if p, found := ParseString("p.ded", text); p == nil {
+				if p, found := dedalus.ParseString("p.ded", text); p == nil {
 					b.Fatal(found)
 				}
 			}

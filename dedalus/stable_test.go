@@ -1,15 +1,16 @@
-package dedalus
+package dedalus_test
 
 import (
 	"slices"
 	"testing"
 
 	"molly/datalog"
+	"molly/dedalus"
 )
 
 // Every relation of a list is stable, whatever the number and order of clauses.
 func TestStableLists(t *testing.T) {
-	p, found := ParseString("t.ded", `p("a")@1; p(N)@next :- p(N); q("a")@1; q(N)@next :- q(N); r("a")@1; r(N)@next :- r(N);
+	p, found := dedalus.ParseString("t.ded", `p("a")@1; p(N)@next :- p(N); q("a")@1; q(N)@next :- q(N); r("a")@1; r(N)@next :- r(N);
 s("a")@1; s(N)@next :- s(N); stable r, p; stable q;`)
 	if found.HasErrors() {
 		t.Fatal(found)

@@ -1,8 +1,10 @@
-package dedalus
+package dedalus_test
 
 import (
 	"strings"
 	"testing"
+
+	"molly/dedalus"
 )
 
 func TestSuggestions(t *testing.T) {
@@ -34,7 +36,7 @@ func TestSuggestions(t *testing.T) {
 		`persistent v(N, max<X>) default 0; v(N, X)@next :- put(N, X);`:                       "",
 		`never(N) :- put(N, _), count<X : put(N, X)> < 2;`:                                    "",
 	} {
-		p, found := ParseString("a.ded", common+clauses)
+		p, found := dedalus.ParseString("a.ded", common+clauses)
 		if p == nil {
 			t.Fatal(clauses, found)
 		}

@@ -1,4 +1,4 @@
-package failure
+package failure_test
 
 import (
 	"fmt"
@@ -6,14 +6,19 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/failure"
 )
 
+// minCutSize is the smallest number of losses that are reported as a cut.
+const minCutSize = 3
+
 // lost lists the omissions of what each of some nodes sends each of others at some times.
-func lost(from, to string, times ...int) (list []Fault) {
+func lost(from, to string, times ...int) (list []failure.Fault) {
 	for f := range strings.SplitSeq(from, ",") {
 		for r := range strings.SplitSeq(to, ",") {
 			for _, t := range times {
-				list = append(list, Omit(f, r, t))
+				list = append(list, failure.Omit(f, r, t))
 			}
 		}
 	}
@@ -22,7 +27,7 @@ func lost(from, to string, times ...int) (list []Fault) {
 
 func TestSummary(t *testing.T) {
 	for name, c := range map[string]struct {
-		faults []Fault
+		faults []failure.Fault
 		want   []string
 	}{
 		"nothing":           {nil, nil},
@@ -36,14 +41,14 @@ func TestSummary(t *testing.T) {
 		"three parts":       {slices.Concat(lost("a,b", "c,d", 1), lost("c,d", "a,b", 1), lost("c", "d", 1), lost("d", "c", 1)), []string{"at 1, {a,b}, {c} and {d} are partitioned from each other: 10 losses"}},
 		"all alone":         {slices.Concat(lost("a", "b,c", 1), lost("b", "a,c", 1), lost("c", "a,b", 1)), []string{"at 1, a, b and c are partitioned from each other: 6 losses"}},
 		"flapping":          {append(lost("a,b", "c", 2, 5), lost("c", "a,b", 2, 5)...), []string{"at 2, 5, {a,b} and {c} are partitioned from each other: 8 losses"}},
-		"a cut and a crash": {append(lost("c", "a,b", 1, 2), CrashAt("a", 1)), []string{"a and b receive nothing that c sends from 1 to 2: 4 losses", "a crashes at time 1: its messages are lost from then on"}},
+		"a cut and a crash": {append(lost("c", "a,b", 1, 2), failure.CrashAt("a", 1)), []string{"a and b receive nothing that c sends from 1 to 2: 4 losses", "a crashes at time 1: its messages are lost from then on"}},
 		"a rest, before and after": {append(lost("b", "c", 1, 5), lost("a", "b,c", 2, 3)...),
 			[]string{"messages from b to c at time 1 are lost", "b and c receive nothing that a sends from 2 to 3: 4 losses", "messages from b to c at time 5 are lost"}},
-		"late stays": {append(lost("a", "b", 1, 2, 3), LateBy("a", "c", 1, 2), LateBy("a", "c", 2, 2), LateBy("a", "c", 3, 2)),
+		"late stays": {append(lost("a", "b", 1, 2, 3), failure.LateBy("a", "c", 1, 2), failure.LateBy("a", "c", 2, 2), failure.LateBy("a", "c", 3, 2)),
 			[]string{"messages from a to c at time 1 are delayed by 2 rounds", "a → b lost at 1…3: 3 losses", "messages from a to c at time 2 are delayed by 2 rounds", "messages from a to c at time 3 are delayed by 2 rounds"}},
 		"odd names": {lost("a b,c&d", "x", 1, 2), []string{`x receives nothing that "a b" and "c&d" send from 1 to 2: 4 losses`}},
 	} {
-		if got := NewScenario(c.faults...).Summary(); !slices.Equal(got, c.want) {
+		if got := failure.NewScenario(c.faults...).Summary(); !slices.Equal(got, c.want) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
@@ -59,17 +64,17 @@ func TestCutsAreExact(t *testing.T) {
 		if i%50 == 0 {
 			nodes, times, share = 9, 12, 0.8 // more than are looked at
 		}
-		var faults []Fault
+		var faults []failure.Fault
 		for from := range nodes {
 			for to := range nodes {
 				for time := 1; time <= times; time++ {
 					if from != to && r.Float64() < share {
-						faults = append(faults, Omit(fmt.Sprint("n", from), fmt.Sprint("n", to), time))
+						faults = append(faults, failure.Omit(fmt.Sprint("n", from), fmt.Sprint("n", to), time))
 					}
 				}
 			}
 		}
-		s := NewScenario(append(faults, CrashAt("n0", 1+r.IntN(times+1)))...)
+		s := failure.NewScenario(append(faults, failure.CrashAt("n0", 1+r.IntN(times+1)))...)
 		cuts, rest := s.Cuts()
 		all := slices.Clone(rest)
 		for _, c := range cuts {
@@ -80,7 +85,7 @@ func TestCutsAreExact(t *testing.T) {
 			grouped += len(list)
 			all = append(all, list...)
 		}
-		slices.SortFunc(all, Fault.Compare)
+		slices.SortFunc(all, failure.Fault.Compare)
 		if want := s.Omissions(); !slices.Equal(all, want) {
 			t.Fatalf("%v is grouped as %+v and %v", s, cuts, rest)
 		}
@@ -100,17 +105,17 @@ func TestFirstCutIsTheLargest(t *testing.T) {
 	r := rand.New(rand.NewPCG(11, 5))
 	nodes := []string{"a", "b", "c", "d"}
 	for range 300 {
-		var faults []Fault
+		var faults []failure.Fault
 		for _, from := range nodes {
 			for _, to := range nodes {
 				for time := 1; time <= 2; time++ {
 					if from != to && r.IntN(3) > 0 {
-						faults = append(faults, Omit(from, to, time))
+						faults = append(faults, failure.Omit(from, to, time))
 					}
 				}
 			}
 		}
-		s := NewScenario(faults...)
+		s := failure.NewScenario(faults...)
 		most := 0
 		for choice := range 81 { // each node is on one side, on the other, or on none
 			var sides [2][]string
@@ -125,8 +130,8 @@ func TestFirstCutIsTheLargest(t *testing.T) {
 			}
 			for _, times := range [][]int{{1}, {2}, {1, 2}} {
 				for _, mutual := range []bool{false, true} {
-					list := Cut{Sides: sides[:], Mutual: mutual, Times: times}.Omissions()
-					if !slices.ContainsFunc(list, func(f Fault) bool { return !s.Has(f) }) {
+					list := failure.Cut{Sides: sides[:], Mutual: mutual, Times: times}.Omissions()
+					if !slices.ContainsFunc(list, func(f failure.Fault) bool { return !s.Has(f) }) {
 						most = max(most, len(list))
 					}
 				}
@@ -144,17 +149,17 @@ func TestFirstCutIsTheLargest(t *testing.T) {
 
 func BenchmarkCuts(b *testing.B) {
 	r := rand.New(rand.NewPCG(1, 1))
-	var faults []Fault
+	var faults []failure.Fault
 	for from := range 10 {
 		for to := range 10 {
 			for time := 1; time <= 11; time++ {
 				if from != to && r.IntN(2) == 0 {
-					faults = append(faults, Omit(fmt.Sprint(from), fmt.Sprint(to), time))
+					faults = append(faults, failure.Omit(fmt.Sprint(from), fmt.Sprint(to), time))
 				}
 			}
 		}
 	}
-	s := NewScenario(faults[:maxCutLosses-10]...)
+	s := failure.NewScenario(faults[:490]...) // just below the limit of the search
 	for b.Loop() {
 		s.Cuts()
 	}

@@ -1,14 +1,16 @@
-package failure
+package failure_test
 
 import (
 	"slices"
 	"testing"
+
+	"molly/failure"
 )
 
 // What becomes of messages is said in words.
 func TestDeliveries(t *testing.T) {
-	spec := Spec{EOT: 7, EFF: 6, Crashes: 2, Delay: 3, Twice: true, FIFO: true, Restarts: 1}
-	s := NewScenario(LateBy("a", "b", 1, 3), TwiceBy("a", "b", 2, 1), Omit("a", "c", 1), TwiceBy("a", "c", 2, 1), LateBy("a", "d", 5, 2), TwiceBy("a", "d", 4, 3), OutageOf("c", 3, 4), CrashAt("b", 3))
+	spec := failure.Spec{EOT: 7, EFF: 6, Crashes: 2, Delay: 3, Twice: true, FIFO: true, Restarts: 1}
+	s := failure.NewScenario(failure.LateBy("a", "b", 1, 3), failure.TwiceBy("a", "b", 2, 1), failure.Omit("a", "c", 1), failure.TwiceBy("a", "c", 2, 1), failure.LateBy("a", "d", 5, 2), failure.TwiceBy("a", "d", 4, 3), failure.OutageOf("c", 3, 4), failure.CrashAt("b", 3))
 	for _, c := range []struct {
 		from, to string
 		sent     int
@@ -27,7 +29,7 @@ func TestDeliveries(t *testing.T) {
 		{"c", "c", 2, []string{"lost at 3: c is down"}, "D(c,3,4)"},
 	} {
 		var got []string
-		var faults []Fault
+		var faults []failure.Fault
 		for _, d := range s.Deliveries(spec, c.from, c.to, c.sent) {
 			got = append(got, d.Describe(c.sent))
 			faults = append(faults, d.Faults()...)
@@ -35,8 +37,8 @@ func TestDeliveries(t *testing.T) {
 				t.Errorf("%s → %s of %d: %+v", c.from, c.to, c.sent, d)
 			}
 		}
-		if !slices.Equal(got, c.want) || Names(faults) != c.faults {
-			t.Errorf("%s → %s of %d: %q by %s, want %q by %s", c.from, c.to, c.sent, got, Names(faults), c.want, c.faults)
+		if !slices.Equal(got, c.want) || failure.Names(faults) != c.faults {
+			t.Errorf("%s → %s of %d: %q by %s, want %q by %s", c.from, c.to, c.sent, got, failure.Names(faults), c.want, c.faults)
 		}
 	}
 }

@@ -1,21 +1,23 @@
-package failure
+package failure_test
 
 import (
 	"strings"
 	"testing"
+
+	"molly/failure"
 )
 
 // The example of every kind survives its flag syntax and JSON, and has its own notation.
 func TestDescriptions(t *testing.T) {
-	nodes, notations := []string{"a", "b"}, map[string]Kind{}
-	for k := range AllKinds() {
+	nodes, notations := []string{"a", "b"}, map[string]failure.Kind{}
+	for k := range failure.AllKinds() {
 		d := k.Description()
 		example := strings.Trim(d.Example, "'")
-		f, err := ParseFault(d.Flag+"="+example, nodes)
+		f, err := failure.ParseFault(d.Flag+"="+example, nodes)
 		if err != nil || f.Kind != k || f.Flag() != example {
 			t.Fatalf("%s=%s parses as %v (%s), error %v", d.Flag, example, f, f.Flag(), err)
 		}
-		if got := (Scenario{f}).Faults().Scenario(); len(got) != 1 || got[0] != f {
+		if got := (failure.Scenario{f}).Faults().Scenario(); len(got) != 1 || got[0] != f {
 			t.Errorf("%v is %v after JSON", f, got)
 		}
 		symbol, _, _ := strings.Cut(f.String(), "(")
@@ -26,7 +28,7 @@ func TestDescriptions(t *testing.T) {
 		if _, err := k.Parse("nonsense", nodes); err == nil || !strings.Contains(err.Error(), d.Syntax) {
 			t.Errorf("%s: the syntax error is %v", d.Name, err)
 		}
-		if (Spec{EOT: 1}).Allows(f, nodes) == nil {
+		if (failure.Spec{EOT: 1}).Allows(f, nodes) == nil {
 			t.Errorf("a failure model without faults allows %v", f)
 		}
 	}

@@ -1,16 +1,20 @@
-package failure
+package failure_test
 
-import "testing"
+import (
+	"testing"
+
+	"molly/failure"
+)
 
 // An omission loses one message, a crash all that its node sends others from then on.
 func TestLoses(t *testing.T) {
 	for _, from := range abc {
 		for _, to := range abc {
 			for time := 1; time <= 4; time++ {
-				if got, want := Omit("a", "b", 2).Loses(from, to, time), from == "a" && to == "b" && time == 2; got != want {
+				if got, want := failure.Omit("a", "b", 2).Loses(from, to, time), from == "a" && to == "b" && time == 2; got != want {
 					t.Errorf("O(a,b,2) loses what %s sends %s at %d: %v", from, to, time, got)
 				}
-				if got, want := CrashAt("a", 2).Loses(from, to, time), from == "a" && to != "a" && time >= 2; got != want {
+				if got, want := failure.CrashAt("a", 2).Loses(from, to, time), from == "a" && to != "a" && time >= 2; got != want {
 					t.Errorf("C(a,2) loses what %s sends %s at %d: %v", from, to, time, got)
 				}
 			}
@@ -21,7 +25,7 @@ func TestLoses(t *testing.T) {
 // A scenario loses what one of its faults loses, and names it; of two, the crash, also where
 // the scenario is not in normal form.
 func TestLostBy(t *testing.T) {
-	for s := range (Spec{EOT: 3, EFF: 3, Crashes: 1}).Each(abc[:2]) {
+	for s := range (failure.Spec{EOT: 3, EFF: 3, Crashes: 1}).Each(abc[:2]) {
 		for time := 1; time <= 3; time++ {
 			some := false
 			for _, f := range s {
@@ -33,7 +37,7 @@ func TestLostBy(t *testing.T) {
 			}
 		}
 	}
-	if f, _ := (Scenario{Omit("a", "b", 2), CrashAt("a", 2)}).LostBy("a", "b", 2); f != CrashAt("a", 2) {
+	if f, _ := (failure.Scenario{failure.Omit("a", "b", 2), failure.CrashAt("a", 2)}).LostBy("a", "b", 2); f != failure.CrashAt("a", 2) {
 		t.Errorf("lost by %v", f)
 	}
 }

@@ -1,31 +1,33 @@
-package failure
+package failure_test
 
 import (
 	"fmt"
 	"math"
 	"testing"
+
+	"molly/failure"
 )
 
 // distribution is what Sampler documents, as the probability of each set of faults: crashes
 // uniform in number, nodes and times; none, one or two omissions drawn with repetition;
 // the empty set is drawn again. The sets are not in normal form yet.
-func distribution(spec Spec, nodes []string) map[string]float64 {
+func distribution(spec failure.Spec, nodes []string) map[string]float64 {
 	p := map[string]float64{}
-	var omissions, crashes []Fault
+	var omissions, crashes []failure.Fault
 	for _, f := range spec.Faults(nodes) {
-		if f.Kind == Omission {
+		if f.Kind == failure.Omission {
 			omissions = append(omissions, f)
 		} else {
 			crashes = append(crashes, f)
 		}
 	}
 	// sets lists the sets of k crashes of different nodes.
-	var sets func(k, from int) [][]Fault
-	sets = func(k, from int) [][]Fault {
+	var sets func(k, from int) [][]failure.Fault
+	sets = func(k, from int) [][]failure.Fault {
 		if k == 0 {
-			return [][]Fault{nil}
+			return [][]failure.Fault{nil}
 		}
-		var list [][]Fault
+		var list [][]failure.Fault
 		for i := from; i < len(crashes); i++ {
 			for _, rest := range sets(k-1, i+1) {
 				again := false
@@ -33,7 +35,7 @@ func distribution(spec Spec, nodes []string) map[string]float64 {
 					again = again || f.Node == crashes[i].Node
 				}
 				if !again {
-					list = append(list, append([]Fault{crashes[i]}, rest...))
+					list = append(list, append([]failure.Fault{crashes[i]}, rest...))
 				}
 			}
 		}
@@ -43,8 +45,8 @@ func distribution(spec Spec, nodes []string) map[string]float64 {
 		list := sets(k, 0)
 		for _, c := range list {
 			share := 1 / float64(spec.Crashes+1) / float64(len(list))
-			add := func(share float64, more ...Fault) {
-				p[NewScenario(append(more, c...)...).String()] += share
+			add := func(share float64, more ...failure.Fault) {
+				p[failure.NewScenario(append(more, c...)...).String()] += share
 			}
 			if len(omissions) == 0 {
 				add(share)
@@ -59,7 +61,7 @@ func distribution(spec Spec, nodes []string) map[string]float64 {
 			}
 		}
 	}
-	empty := Scenario(nil).String()
+	empty := failure.Scenario(nil).String()
 	if p[empty] < 1 {
 		none := p[empty]
 		delete(p, empty)
@@ -74,7 +76,7 @@ func distribution(spec Spec, nodes []string) map[string]float64 {
 // should come, within five standard deviations, and no other.
 func TestSamplerDistribution(t *testing.T) {
 	nodes := []string{"a", "b", "c"}
-	for _, spec := range []Spec{
+	for _, spec := range []failure.Spec{
 		{EOT: 3, EFF: 2}, {EOT: 2, EFF: 2, Crashes: 1}, {EOT: 3, EFF: 0, Crashes: 3}, {EOT: 2, EFF: 2, Crashes: 2}, {EOT: 4, EFF: 1},
 	} {
 		want := distribution(spec, nodes)
@@ -87,7 +89,7 @@ func TestSamplerDistribution(t *testing.T) {
 		}
 		const n = 60000
 		got := map[string]int{}
-		sampler := NewSampler(spec, nodes, 7)
+		sampler := failure.NewSampler(spec, nodes, 7)
 		for range n {
 			sc := sampler.Draw()
 			if err := sc.Admissible(spec, nodes); err != nil {
@@ -109,7 +111,7 @@ func TestSamplerDistribution(t *testing.T) {
 	}
 	// A seed stands for its scenarios.
 	first := func(seed uint64) string {
-		s := NewSampler(Spec{EOT: 4, EFF: 4, Crashes: 2}, nodes, seed)
+		s := failure.NewSampler(failure.Spec{EOT: 4, EFF: 4, Crashes: 2}, nodes, seed)
 		text := ""
 		for range 5 {
 			text += fmt.Sprint(s.Draw())

@@ -1,17 +1,18 @@
-package failure
+package failure_test
 
 import (
 	"math/big"
 	"math/rand/v2"
 	"testing"
 
+	"molly/failure"
 	"molly/internal/dev/volume"
 )
 
 // wide draws a specification with everything that may go wrong, and few scenarios.
-func wide(r *rand.Rand, nodes int, limit int64) Spec {
+func wide(r *rand.Rand, nodes int, limit int64) failure.Spec {
 	for {
-		s := Spec{EOT: 1 + r.IntN(4), Crashes: r.IntN(nodes + 1)}
+		s := failure.Spec{EOT: 1 + r.IntN(4), Crashes: r.IntN(nodes + 1)}
 		s.EFF = r.IntN(s.EOT + 1)
 		some := func(n int) bool { return r.IntN(n) == 0 }
 		if some(2) {
@@ -25,16 +26,16 @@ func wide(r *rand.Rand, nodes int, limit int64) Spec {
 			s.MaxFaults = 1 + r.IntN(3)
 		}
 		if some(2) {
-			s.Lossy = []Links{"a->b", "*->a", "a->b,b->*"}[r.IntN(3)]
+			s.Lossy = []failure.Links{"a->b", "*->a", "a->b,b->*"}[r.IntN(3)]
 		}
 		if some(4) {
-			s.Crashable = []NodeSet{"a", "a,b"}[r.IntN(2)]
+			s.Crashable = []failure.NodeSet{"a", "a,b"}[r.IntN(2)]
 		}
 		if some(4) {
 			s.CrashUntil = 1 + r.IntN(4)
 		}
 		if some(3) {
-			s.Inputs = NewInputs([]Choice{{Tuple: `p("a")`, Times: []int{1, 2, 5}}, {Tuple: `p("b")`, Times: []int{3}}})
+			s.Inputs = failure.NewInputs([]failure.Choice{{Tuple: `p("a")`, Times: []int{1, 2, 5}}, {Tuple: `p("b")`, Times: []int{3}}})
 		}
 		if s.Scenarios(abc[:nodes]).Cmp(big.NewInt(limit)) <= 0 {
 			return s
@@ -59,7 +60,7 @@ func TestWideScenarios(t *testing.T) {
 			if err := sc.Admissible(s, nodes); err != nil {
 				t.Fatalf("seed %d, %v, %v: %v", seed, s, sc, err)
 			}
-			if NewScenario(sc...).String() != sc.String() || seen[sc.String()] {
+			if failure.NewScenario(sc...).String() != sc.String() || seen[sc.String()] {
 				t.Fatalf("seed %d, %v: %v is no normal form, or comes twice", seed, s, sc)
 			}
 			if back := sc.Faults().Scenario(); back.String() != sc.String() {
@@ -67,7 +68,7 @@ func TestWideScenarios(t *testing.T) {
 			}
 			for _, f := range sc {
 				back, err := f.Kind.Parse(f.Flag(), nodes)
-				if err == nil && f.Kind == Input {
+				if err == nil && f.Kind == failure.Input {
 					back, err = s.Inputs.Find(back)
 				}
 				if err != nil || back != f {
@@ -93,7 +94,7 @@ func TestWideScenarios(t *testing.T) {
 		if len(byFaults) > 0 {
 			t.Fatalf("seed %d, %v: not counted: %v", seed, s, byFaults)
 		}
-		sampler := NewSampler(s, nodes, seed)
+		sampler := failure.NewSampler(s, nodes, seed)
 		for range 20 {
 			if sc := sampler.Draw(); !seen[sc.String()] {
 				t.Fatalf("seed %d, %v: the sampler draws %v", seed, s, sc)
@@ -111,7 +112,7 @@ func TestWideOrder(t *testing.T) {
 		r := rand.New(rand.NewPCG(seed, 8))
 		nodes := abc[:1+r.IntN(3)]
 		s := wide(r, len(nodes), 60)
-		var list []Scenario
+		var list []failure.Scenario
 		for sc := range s.Each(nodes) {
 			list = append(list, sc)
 		}
@@ -153,20 +154,20 @@ func TestLimits(t *testing.T) {
 		{"->b", "", "empty"},
 		{`"a"b->c`, "", "write a->b"},
 	} {
-		got, err := ParseLinks(c.text)
+		got, err := failure.ParseLinks(c.text)
 		if (err == nil) != (c.problem == "") || string(got) != c.want {
 			t.Errorf("%q: %q, %v", c.text, got, err)
 			continue
 		}
-		if again, err := ParseLinks(string(got)); got != "" && (err != nil || again != got) {
+		if again, err := failure.ParseLinks(string(got)); got != "" && (err != nil || again != got) {
 			t.Errorf("%q reads back as %q, %v", got, again, err)
 		}
 	}
-	l, _ := ParseLinks("a->b,c->*")
+	l, _ := failure.ParseLinks("a->b,c->*")
 	if !l.Has("a", "b") || l.Has("b", "a") || !l.Has("c", "x") || len(l.Names()) != 3 {
 		t.Errorf("%q: %v", l, l.Names())
 	}
-	n, err := ParseNodeSet("b, a")
+	n, err := failure.ParseNodeSet("b, a")
 	if err != nil || n != "a,b" || !n.Has("a") || n.Has("c") {
 		t.Errorf("%q %v", n, err)
 	}
@@ -176,26 +177,26 @@ func TestLimits(t *testing.T) {
 // happens to what a node would send while it is down or after it has crashed.
 func TestWideNormalForm(t *testing.T) {
 	for _, c := range []struct {
-		faults []Fault
+		faults []failure.Fault
 		want   string
 	}{
-		{[]Fault{Omit("a", "b", 1), TwiceBy("a", "b", 1, 1)}, "{O(a,b,1)}"},
-		{[]Fault{Omit("a", "b", 1), LateBy("a", "b", 1, 1)}, "{O(a,b,1)}"},
-		{[]Fault{Omit("a", "b", 2), TwiceBy("a", "b", 1, 1), LateBy("b", "a", 2, 1)}, "{T(a,b,1,1), L(b,a,2,1), O(a,b,2)}"},
-		{[]Fault{LateBy("a", "b", 1, 2), LateBy("a", "b", 1, 1), TwiceBy("a", "b", 1, 3), TwiceBy("a", "b", 1, 1)}, "{L(a,b,1,2), T(a,b,1,3)}"},
-		{[]Fault{OutageOf("a", 2, 4), LateBy("a", "b", 1, 1), Omit("a", "b", 2), TwiceBy("a", "b", 3, 1), LateBy("a", "b", 4, 1)}, "{L(a,b,1,1), D(a,2,4), L(a,b,4,1)}"},
-		{[]Fault{CrashAt("a", 2), LateBy("a", "b", 1, 1), Omit("a", "b", 2), LateBy("a", "b", 3, 1), LateBy("b", "a", 2, 1)}, "{L(a,b,1,1), L(b,a,2,1), C(a,2)}"},
+		{[]failure.Fault{failure.Omit("a", "b", 1), failure.TwiceBy("a", "b", 1, 1)}, "{O(a,b,1)}"},
+		{[]failure.Fault{failure.Omit("a", "b", 1), failure.LateBy("a", "b", 1, 1)}, "{O(a,b,1)}"},
+		{[]failure.Fault{failure.Omit("a", "b", 2), failure.TwiceBy("a", "b", 1, 1), failure.LateBy("b", "a", 2, 1)}, "{T(a,b,1,1), L(b,a,2,1), O(a,b,2)}"},
+		{[]failure.Fault{failure.LateBy("a", "b", 1, 2), failure.LateBy("a", "b", 1, 1), failure.TwiceBy("a", "b", 1, 3), failure.TwiceBy("a", "b", 1, 1)}, "{L(a,b,1,2), T(a,b,1,3)}"},
+		{[]failure.Fault{failure.OutageOf("a", 2, 4), failure.LateBy("a", "b", 1, 1), failure.Omit("a", "b", 2), failure.TwiceBy("a", "b", 3, 1), failure.LateBy("a", "b", 4, 1)}, "{L(a,b,1,1), D(a,2,4), L(a,b,4,1)}"},
+		{[]failure.Fault{failure.CrashAt("a", 2), failure.LateBy("a", "b", 1, 1), failure.Omit("a", "b", 2), failure.LateBy("a", "b", 3, 1), failure.LateBy("b", "a", 2, 1)}, "{L(a,b,1,1), L(b,a,2,1), C(a,2)}"},
 	} {
-		if got := NewScenario(c.faults...).String(); got != c.want {
-			t.Errorf("%v: %s, want %s", Scenario(c.faults), got, c.want)
+		if got := failure.NewScenario(c.faults...).String(); got != c.want {
+			t.Errorf("%v: %s, want %s", failure.Scenario(c.faults), got, c.want)
 		}
 	}
 }
 
 // An input is no fault: what needs inputs alone comes before what needs a fault.
 func TestInputsComeFirst(t *testing.T) {
-	chosen := NewScenario(Choose(`p("a")`, 1, 1), Choose(`p("b")`, 2, 3))
-	lost := NewScenario(Omit("a", "b", 1))
+	chosen := failure.NewScenario(failure.Choose(`p("a")`, 1, 1), failure.Choose(`p("b")`, 2, 3))
+	lost := failure.NewScenario(failure.Omit("a", "b", 1))
 	if chosen.Compare(lost) >= 0 || lost.Compare(chosen) <= 0 || chosen.Measure().Faults != 0 {
 		t.Errorf("%v has %d faults, and compares with %v as %d", chosen, chosen.Measure().Faults, lost, chosen.Compare(lost))
 	}

@@ -1,4 +1,4 @@
-package history
+package history_test
 
 import (
 	"encoding/json"
@@ -7,23 +7,25 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/history"
 )
 
 // bruteForce tries every order of the ok operations and of every subset of the unknown ones.
-func bruteForce(state Value, ops []Operation) bool {
-	if !slices.ContainsFunc(ops, func(op Operation) bool { return op.Outcome == OK }) {
+func bruteForce(state history.Value, ops []history.Operation) bool {
+	if !slices.ContainsFunc(ops, func(op history.Operation) bool { return op.Outcome == history.OK }) {
 		return true
 	}
 	for i, op := range ops {
-		precedes := func(other Operation) bool { return other.Outcome == OK && other.Return < op.Call }
-		if op.Outcome == Fail || slices.ContainsFunc(ops, precedes) {
+		precedes := func(other history.Operation) bool { return other.Outcome == history.OK && other.Return < op.Call }
+		if op.Outcome == history.Fail || slices.ContainsFunc(ops, precedes) {
 			continue
 		}
 		next, legal := op.Input, true
 		switch op.F {
-		case Read:
+		case history.Read:
 			next, legal = state, op.Output == state
-		case CAS:
+		case history.CAS:
 			next, legal = op.Input[3:4], op.Input[1:2] == state
 		}
 		if legal && bruteForce(next, slices.Delete(slices.Clone(ops), i, i+1)) {
@@ -37,15 +39,15 @@ func TestAgreesWithBruteForce(t *testing.T) {
 	verdicts := map[bool]int{}
 	for seed := range uint64(5000) {
 		r := rand.New(rand.NewPCG(seed, 1))
-		var h History
+		var h history.History
 		var busy [3]bool
 		for range 12 {
 			client := r.IntN(len(busy))
-			e := Event{Type: Invoke, F: []string{Read, Write, Write, CAS}[r.IntN(4)]}
+			e := history.Event{Type: history.Invoke, F: []string{history.Read, history.Write, history.Write, history.CAS}[r.IntN(4)]}
 			e.Value = fmt.Append(nil, r.IntN(3))
 			if busy[client] {
-				e.Type = []Type{OK, OK, Fail, Unknown}[r.IntN(4)]
-			} else if e.F == CAS {
+				e.Type = []history.Type{history.OK, history.OK, history.Fail, history.Unknown}[r.IntN(4)]
+			} else if e.F == history.CAS {
 				e.Value = fmt.Appendf(nil, "[%d, %d]", r.IntN(3), r.IntN(3))
 			}
 			busy[client] = !busy[client]
@@ -53,8 +55,8 @@ func TestAgreesWithBruteForce(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		got, err := Register().Linearizable(h.Operations(), "")
-		if want := bruteForce(Null, h.Operations()); got != want || err != nil {
+		got, err := history.Register().Linearizable(h.Operations(), "")
+		if want := bruteForce(history.Null, h.Operations()); got != want || err != nil {
 			t.Fatalf("seed %d: got %v, %v; want %v: %v", seed, got, err, want, h.Operations())
 		}
 		verdicts[got]++
@@ -65,28 +67,28 @@ func TestAgreesWithBruteForce(t *testing.T) {
 }
 
 func TestMalformedHistories(t *testing.T) {
-	var h History
-	add := func(kind Type, want string) {
+	var h history.History
+	add := func(kind history.Type, want string) {
 		t.Helper()
-		if _, err := h.Add("c", Event{Type: kind, ID: "1"}); !strings.Contains(fmt.Sprint(err), want) {
+		if _, err := h.Add("c", history.Event{Type: kind, ID: "1"}); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: got %v, want %s", kind, err, want)
 		}
 	}
-	add(OK, "not open")
-	add(Invoke, "<nil>")
-	add(Invoke, "still open")
+	add(history.OK, "not open")
+	add(history.Invoke, "<nil>")
+	add(history.Invoke, "still open")
 	h.Restart("c")
-	add(Invoke, "<nil>")
+	add(history.Invoke, "<nil>")
 	add("done", "expected invoke, ok")
-	add(OK, "<nil>")
-	add(OK, "not open")
-	if ops := h.Operations(); ops[0].Outcome != Unknown || ops[1].Outcome != OK {
+	add(history.OK, "<nil>")
+	add(history.OK, "not open")
+	if ops := h.Operations(); ops[0].Outcome != history.Unknown || ops[1].Outcome != history.OK {
 		t.Errorf("got %v", ops)
 	}
 }
 
 func TestCanonical(t *testing.T) {
-	got, err := Canonical(json.RawMessage(`{"b": 9007199254740993, "a": [1, 2]}`))
+	got, err := history.Canonical(json.RawMessage(`{"b": 9007199254740993, "a": [1, 2]}`))
 	if got != `{"a":[1,2],"b":9007199254740993}` || err != nil {
 		t.Errorf("got %s, %v", got, err)
 	}

@@ -1,25 +1,27 @@
-package viz
+package viz_test
 
 import (
 	"strings"
 	"testing"
+
+	"molly/viz"
 )
 
 // What is late, comes twice or after the end, outages and inputs are to be seen, and are explained.
 func TestSpaceTimeOfAsynchrony(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		trace Trace
+		trace viz.Trace
 		want  string
 	}{
 		{
 			"late, and after the end",
-			Trace{
+			viz.Trace{
 				Nodes: []string{"C", "a", "b", "d"}, First: 1, Last: 9,
-				Messages: []Message{
+				Messages: []viz.Message{
 					{Label: "prepare", From: "C", To: "a", Sent: 1, Arrives: 2}, {Label: "prepare", From: "C", To: "b", Sent: 1, Arrives: 2},
 					{Label: "precommit", From: "C", To: "a", Sent: 3, Arrives: 6, Late: 2}, {Label: "precommit", From: "C", To: "b", Sent: 3, Arrives: 4},
-					{Label: "ack", From: "b", To: "C", Sent: 4, Arrives: 6, Late: 1}, {Label: "ack", From: "d", To: "b", Sent: 8, Arrives: 12, Late: 1, Lost: true, Ending: AfterEnd},
+					{Label: "ack", From: "b", To: "C", Sent: 4, Arrives: 6, Late: 1}, {Label: "ack", From: "d", To: "b", Sent: 8, Arrives: 12, Late: 1, Lost: true, Ending: viz.AfterEnd},
 					{Label: "vote", From: "b", To: "a", Sent: 5, Arrives: 6},
 				},
 			},
@@ -41,12 +43,12 @@ time  C               a               b               d
 		},
 		{
 			"twice, an outage and inputs",
-			Trace{
+			viz.Trace{
 				Nodes: []string{"a", "b", "c"}, First: 1, Last: 6,
-				Outages: []Outage{{"b", 2, 4}}, Inputs: []Input{{Node: "a", Time: 1, Text: `bcast("x")`}, {Node: "c", Time: 3, Text: `go()`}},
-				Messages: []Message{
-					{Label: "log", From: "a", To: "b", Sent: 1, Arrives: 2, Lost: true, Ending: AtReceiver}, {Label: "log", From: "a", To: "c", Sent: 1, Arrives: 2}, {Label: "log", From: "a", To: "c", Sent: 1, Arrives: 4, Copy: true},
-					{Label: "log", From: "c", To: "b", Sent: 1, Arrives: 3, Late: 1, Lost: true, Ending: AtReceiver},
+				Outages: []viz.Outage{{"b", 2, 4}}, Inputs: []viz.Input{{Node: "a", Time: 1, Text: `bcast("x")`}, {Node: "c", Time: 3, Text: `go()`}},
+				Messages: []viz.Message{
+					{Label: "log", From: "a", To: "b", Sent: 1, Arrives: 2, Lost: true, Ending: viz.AtReceiver}, {Label: "log", From: "a", To: "c", Sent: 1, Arrives: 2}, {Label: "log", From: "a", To: "c", Sent: 1, Arrives: 4, Copy: true},
+					{Label: "log", From: "c", To: "b", Sent: 1, Arrives: 3, Late: 1, Lost: true, Ending: viz.AtReceiver},
 					{Label: "x", From: "c", To: "a", Sent: 2, Arrives: 3},
 					{Label: "hello", From: "b", To: "a", Sent: 4, Arrives: 5},
 				},
@@ -69,7 +71,7 @@ time  a               b               c
 `,
 		},
 	} {
-		if got := SpaceTime(c.trace); got != strings.TrimPrefix(c.want, "\n") {
+		if got := viz.SpaceTime(c.trace); got != strings.TrimPrefix(c.want, "\n") {
 			t.Errorf("%s: got\n%s", c.name, got)
 		}
 	}

@@ -1,21 +1,23 @@
-package viz
+package viz_test
 
 import (
 	"strings"
 	"testing"
+
+	"molly/viz"
 )
 
 func TestSpaceTime(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		trace Trace
+		trace viz.Trace
 		want  string
 	}{
 		{
 			"arrows to both sides, and a crash where the node sends",
-			Trace{
+			viz.Trace{
 				Nodes: []string{"a", "b", "c"}, First: 1, Last: 4,
-				Messages: []Message{
+				Messages: []viz.Message{
 					{Label: "log", From: "a", To: "b", Sent: 1, Arrives: 2, Lost: true},
 					{Label: "log", From: "a", To: "c", Sent: 1, Arrives: 2},
 					{Label: "ack", From: "c", To: "a", Sent: 2, Arrives: 3},
@@ -24,7 +26,7 @@ func TestSpaceTime(t *testing.T) {
 					{Label: "log", From: "a", To: "c", Sent: 3, Arrives: 4, Lost: true},
 					{Label: "log", From: "a", To: "a", Sent: 3, Arrives: 4},
 				},
-				Crashes: []Crash{{"a", 3}},
+				Crashes: []viz.Crash{{"a", 3}},
 			},
 			`
 time  a           b           c
@@ -37,10 +39,10 @@ time  a           b           c
 		},
 		{
 			"a crash where something arrives",
-			Trace{
+			viz.Trace{
 				Nodes: []string{"a", "b"}, First: 1, Last: 3,
-				Messages: []Message{{Label: "p", From: "a", To: "b", Sent: 1, Arrives: 2}, {Label: "p", From: "a", To: "b", Sent: 2, Arrives: 3}, {Label: "q", From: "b", To: "a", Sent: 2, Arrives: 3, Lost: true}},
-				Crashes:  []Crash{{"b", 1}, {"a", 2}},
+				Messages: []viz.Message{{Label: "p", From: "a", To: "b", Sent: 1, Arrives: 2}, {Label: "p", From: "a", To: "b", Sent: 2, Arrives: 3}, {Label: "q", From: "b", To: "a", Sent: 2, Arrives: 3, Lost: true}},
+				Crashes:  []viz.Crash{{"b", 1}, {"a", 2}},
 			},
 			`
 time  a           b
@@ -53,10 +55,10 @@ time  a           b
 		},
 		{
 			"long names, and times in which nothing happens",
-			Trace{
+			viz.Trace{
 				Nodes: []string{"coordinator-1", "b"}, First: 1, Last: 9, Quiet: 2,
-				Messages: []Message{{Label: "acknowledgement", From: "b", To: "coordinator-1", Sent: 3, Arrives: 4}},
-				Crashes:  []Crash{{"b", 6}},
+				Messages: []viz.Message{{Label: "acknowledgement", From: "b", To: "coordinator-1", Sent: 3, Arrives: 4}},
+				Crashes:  []viz.Crash{{"b", 6}},
 			},
 			`
 time  coordinator-1       b
@@ -70,7 +72,7 @@ time  coordinator-1       b
 `,
 		},
 	} {
-		if got := SpaceTime(c.trace); got != strings.TrimPrefix(c.want, "\n") {
+		if got := viz.SpaceTime(c.trace); got != strings.TrimPrefix(c.want, "\n") {
 			t.Errorf("%s: got\n%s", c.name, got)
 		}
 	}
@@ -78,11 +80,11 @@ time  coordinator-1       b
 
 // A long trace takes no longer than it must.
 func TestLongTrace(t *testing.T) {
-	trace := Trace{Nodes: []string{"a", "b"}, First: 1, Last: 100_000, Quiet: 2}
+	trace := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 100_000, Quiet: 2}
 	for time := 1; time <= 50_000; time++ {
-		trace.Messages = append(trace.Messages, Message{Label: "p", From: "a", To: "b", Sent: time, Arrives: time + 1})
+		trace.Messages = append(trace.Messages, viz.Message{Label: "p", From: "a", To: "b", Sent: time, Arrives: time + 1})
 	}
-	if lines := strings.Count(SpaceTime(trace), "\n"); lines != 50_002 {
+	if lines := strings.Count(viz.SpaceTime(trace), "\n"); lines != 50_002 {
 		t.Errorf("the diagram has %d lines", lines)
 	}
 }

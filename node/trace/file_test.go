@@ -1,4 +1,4 @@
-package trace
+package trace_test
 
 import (
 	"bytes"
@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"molly/node"
+	"molly/node/trace"
 )
 
 const header = `{"format":"molly-trace","version":1,"system":"s","nodes":["a","b"],"order":"any"}` + "\n"
@@ -31,8 +32,8 @@ func TestReadRefuses(t *testing.T) {
 		{header + `{"n":0,"do":"start","id":"0000000000000001","node":"a"} {}`, "more than one JSON value"},
 		{header + `{"n":0,"id":"0000000000000001"}`, "line 2: the event has no \"do\" field"},
 	} {
-		_, err := Read(strings.NewReader(c.text))
-		var where *FileError
+		_, err := trace.Read(strings.NewReader(c.text))
+		var where *trace.FileError
 		if !errors.As(err, &where) || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s\n%v, want %q", c.text, err, c.want)
 		}
@@ -51,7 +52,7 @@ func (q *quiet) Command(string, json.RawMessage) node.Effect { return node.Effec
 func (q *quiet) Restart(bool) node.Effect                    { return node.Effect{} }
 func (q *quiet) State() any                                  { return *q }
 
-func recorded(t *testing.T) (*node.System, *Trace) {
+func recorded(t *testing.T) (*node.System, *trace.Trace) {
 	t.Helper()
 	s := &node.System{Name: "s", Nodes: []string{"a", "b"}, New: func(int) node.Node { return &quiet{} },
 		Setup: []node.Action{{Kind: node.Start, Node: 0, Body: []byte(`{"peers":["b"]}`)}, {Kind: node.Start, Node: 1}}}
@@ -65,32 +66,32 @@ func recorded(t *testing.T) (*node.System, *Trace) {
 			t.Fatal(err)
 		}
 	}
-	return s, Of(w, Header{Seed: "7"})
+	return s, trace.Of(w, trace.Header{Seed: "7"})
 }
 
 // A replay that differs says at which event, and how.
 func TestReplayDiffers(t *testing.T) {
 	s, good := recorded(t)
-	if w, err := Replay(s, good); err != nil || len(w.Events()) != 4 {
+	if w, err := trace.Replay(s, good); err != nil || len(w.Events()) != 4 {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
-		change func(tr *Trace)
+		change func(tr *trace.Trace)
 		want   string
 	}{
-		{func(tr *Trace) { tr.Nodes = []string{"a"} }, "the trace has nodes [a], but the system has [a b]"},
-		{func(tr *Trace) { tr.Order = "fifo" }, `the trace has delivery order "fifo"`},
-		{func(tr *Trace) { tr.Records[2].Digest++ }, "differs at event 2: the state of b"},
-		{func(tr *Trace) { tr.Records[0].Sent[0].Body = []byte(`"bye"`) }, "differs at event 0: the messages sent"},
-		{func(tr *Trace) { tr.Records[2].Item = 5 }, "differs at event 2: deliver: no message or timer"},
-		{func(tr *Trace) { tr.Records[2].Violation = &node.Violation{Fingerprint: "bad"} }, "differs at event 2: the violation"},
-		{func(tr *Trace) { tr.Records[1].Node = "" }, `event 1: unknown node ""`},
+		{func(tr *trace.Trace) { tr.Nodes = []string{"a"} }, "the trace has nodes [a], but the system has [a b]"},
+		{func(tr *trace.Trace) { tr.Order = "fifo" }, `the trace has delivery order "fifo"`},
+		{func(tr *trace.Trace) { tr.Records[2].Digest++ }, "differs at event 2: the state of b"},
+		{func(tr *trace.Trace) { tr.Records[0].Sent[0].Body = []byte(`"bye"`) }, "differs at event 0: the messages sent"},
+		{func(tr *trace.Trace) { tr.Records[2].Item = 5 }, "differs at event 2: deliver: no message or timer"},
+		{func(tr *trace.Trace) { tr.Records[2].Violation = &node.Violation{Fingerprint: "bad"} }, "differs at event 2: the violation"},
+		{func(tr *trace.Trace) { tr.Records[1].Node = "" }, `event 1: unknown node ""`},
 	} {
 		tr := *good
-		tr.Records = append([]Record{}, good.Records...)
-		tr.Records[0].Sent = append([]Made{}, good.Records[0].Sent...)
+		tr.Records = append([]trace.Record{}, good.Records...)
+		tr.Records[0].Sent = append([]trace.Made{}, good.Records[0].Sent...)
 		c.change(&tr)
-		if _, err := Replay(s, &tr); err == nil || !strings.Contains(err.Error(), c.want) {
+		if _, err := trace.Replay(s, &tr); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v, want %q", err, c.want)
 		}
 	}
@@ -102,7 +103,7 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte(header))
 	f.Add([]byte(header + `{"n":0,"do":"start","id":"0000000000000001","node":"a"}`))
 	f.Fuzz(func(t *testing.T, file []byte) {
-		tr, err := Read(bytes.NewReader(file))
+		tr, err := trace.Read(bytes.NewReader(file))
 		if err != nil {
 			return
 		}
@@ -110,7 +111,7 @@ func FuzzRead(f *testing.F) {
 		if err := tr.Write(&first); err != nil {
 			t.Fatal(err)
 		}
-		again, err := Read(bytes.NewReader(first.Bytes()))
+		again, err := trace.Read(bytes.NewReader(first.Bytes()))
 		if err != nil {
 			t.Fatalf("%v\n%s", err, first.Bytes())
 		}

@@ -1,4 +1,4 @@
-package trace
+package trace_test
 
 import (
 	"bytes"
@@ -9,12 +9,13 @@ import (
 
 	"molly/history"
 	"molly/node"
+	"molly/node/trace"
 )
 
 func TestTruncation(t *testing.T) {
-	saved := &Trace{
-		Header:  Header{Format: Format, Nodes: []string{"a"}},
-		Records: []Record{{Do: node.Start, Node: "a"}, {N: 1, Do: node.Crash, Node: "a"}},
+	saved := &trace.Trace{
+		Header:  trace.Header{Format: trace.Format, Nodes: []string{"a"}},
+		Records: []trace.Record{{Do: node.Start, Node: "a"}, {N: 1, Do: node.Crash, Node: "a"}},
 	}
 	var file bytes.Buffer
 	if err := saved.Write(&file); err != nil {
@@ -22,14 +23,14 @@ func TestTruncation(t *testing.T) {
 	}
 	text := strings.TrimSpace(file.String())
 	for n := range len(text) + 1 {
-		if _, err := Read(strings.NewReader(text[:n])); (err == nil) != (n == len(text)) {
+		if _, err := trace.Read(strings.NewReader(text[:n])); (err == nil) != (n == len(text)) {
 			t.Errorf("%d of %d bytes: error %v", n, len(text), err)
 		}
 	}
 }
 
 func TestMigration(t *testing.T) {
-	old, err := Read(strings.NewReader(
+	old, err := trace.Read(strings.NewReader(
 		`{"format":"molly-trace","version":1,"options":["--process","a=node it's"],"nodes":["a"]}
 		{"n":0,"do":"start","node":"a","broken":"it has ended"}`))
 	if err != nil {
@@ -43,9 +44,9 @@ func TestMigration(t *testing.T) {
 // A diagram must not show a stale read as concurrent with the write that preceded it.
 func TestRanksKeepTheOrderOfOperations(t *testing.T) {
 	ops := []history.Event{{Type: history.Invoke}}
-	clients := &Trace{
-		Header:  Header{Nodes: []string{"a", "b"}},
-		Records: []Record{{Do: node.Start, Node: "a", Ops: ops}, {Do: node.Start, Node: "b", Ops: ops}},
+	clients := &trace.Trace{
+		Header:  trace.Header{Nodes: []string{"a", "b"}},
+		Records: []trace.Record{{Do: node.Start, Node: "a", Ops: ops}, {Do: node.Start, Node: "b", Ops: ops}},
 	}
 	if got := fmt.Sprint(clients.Ranks()); got != "[1 2]" {
 		t.Errorf("got %s", got)

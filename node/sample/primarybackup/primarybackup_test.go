@@ -1,4 +1,4 @@
-package primarybackup
+package primarybackup_test
 
 import (
 	"flag"
@@ -10,6 +10,7 @@ import (
 	"molly/node"
 	"molly/node/actor"
 	"molly/node/nodetest"
+	"molly/node/sample/primarybackup"
 )
 
 var control = flag.Int("control", 20_000, "how many events without a bug to check (the long run: 1000000)")
@@ -17,9 +18,9 @@ var control = flag.Int("control", 20_000, "how many events without a bug to chec
 // walk is what can happen. Data that both servers lose are lost, so crashes are rare.
 var walk = fuzz.Plan{Events: 3000, Timer: 0.1, Drop: 0.02, Duplicate: 0.03, Crash: 0.0005, Restart: 0.1, Cut: 0.002, Heal: 0.1}
 
-func run(t *testing.T, bugs Bugs, walk fuzz.Plan, seed uint64) *node.World {
+func run(t *testing.T, bugs primarybackup.Bugs, walk fuzz.Plan, seed uint64) *node.World {
 	t.Helper()
-	w, err := node.Begin(System(bugs))
+	w, err := node.Begin(primarybackup.System(bugs))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,13 +32,13 @@ func run(t *testing.T, bugs Bugs, walk fuzz.Plan, seed uint64) *node.World {
 func TestControl(t *testing.T) {
 	views, answers, events := 0, 0, 0
 	for seed := uint64(0); events < *control; seed++ {
-		w := run(t, Bugs{}, walk, seed)
+		w := run(t, primarybackup.Bugs{}, walk, seed)
 		if v := w.Violation(); v != nil {
 			t.Fatalf("seed %d, after %d events: %s", seed, len(w.Events()), v.Text)
 		}
 		events += len(w.Events())
-		views += actor.Of[*Monitor](w, 0).View.Number
-		answers += actor.Of[*Client](w, 4).Done + actor.Of[*Client](w, 5).Done
+		views += actor.Of[*primarybackup.Monitor](w, 0).View.Number
+		answers += actor.Of[*primarybackup.Client](w, 4).Done + actor.Of[*primarybackup.Client](w, 5).Done
 	}
 	t.Logf("%d events, %d views, %d answers", events, views, answers)
 	if views < events/500 || answers < events/500 {
@@ -48,13 +49,13 @@ func TestControl(t *testing.T) {
 // Each bug is found by random executions.
 func TestBugs(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
-	for _, bug := range Names {
+	for _, bug := range primarybackup.Names {
 		t.Run(bug.Name, func(t *testing.T) {
 			walk := walk
 			if bug.Name == "late-transfer" {
 				walk.Events, walk.Duplicate = 600, 0.15
 			}
-			var bugs Bugs
+			var bugs primarybackup.Bugs
 			*bug.On(&bugs) = true
 			for seed := range uint64(400) {
 				w := run(t, bugs, walk, seed)
@@ -69,5 +70,5 @@ func TestBugs(t *testing.T) {
 }
 
 func TestReplays(t *testing.T) {
-	nodetest.Replays(t, System(Bugs{}), fuzz.Faults(200), 20)
+	nodetest.Replays(t, primarybackup.System(primarybackup.Bugs{}), fuzz.Faults(200), 20)
 }

@@ -1,4 +1,4 @@
-package raft
+package raft_test
 
 import (
 	"flag"
@@ -10,6 +10,7 @@ import (
 	"molly/node"
 	"molly/node/actor"
 	"molly/node/nodetest"
+	"molly/node/sample/raft"
 )
 
 var (
@@ -19,14 +20,14 @@ var (
 
 // harsh is a plan of so many events in which servers crash and the network makes copies.
 func harsh(events int) fuzz.Plan {
-	p := Plan()
+	p := raft.Plan()
 	p.Events, p.Externals, p.Timer, p.Crash, p.Restart, p.Duplicate = events, 0, 0.05, 0.004, 0.05, 0.02
 	return p
 }
 
-func run(t *testing.T, o Options, p fuzz.Plan, seed uint64) *node.World {
+func run(t *testing.T, o raft.Options, p fuzz.Plan, seed uint64) *node.World {
 	t.Helper()
-	w, err := node.Begin(System(o))
+	w, err := node.Begin(raft.System(o))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +38,7 @@ func run(t *testing.T, o Options, p fuzz.Plan, seed uint64) *node.World {
 func TestReplays(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
 	for _, order := range []node.Order{node.Any, node.FIFO} {
-		nodetest.Replays(t, System(Options{Nodes: 4, Members: 3, Order: order}), harsh(200), 25)
+		nodetest.Replays(t, raft.System(raft.Options{Nodes: 4, Members: 3, Order: order}), harsh(200), 25)
 	}
 }
 
@@ -45,17 +46,17 @@ func TestReplays(t *testing.T) {
 func TestControl(t *testing.T) {
 	committed, changed := 0, 0
 	for seed, events := uint64(0), 0; events < *control; seed++ {
-		plan := Plan()
+		plan := raft.Plan()
 		if seed%4 < 2 {
 			plan = harsh(1500)
 		}
-		w := run(t, Options{Nodes: 3 + int(seed%3), Members: 3, Order: node.Order(seed % 2)}, plan, seed)
+		w := run(t, raft.Options{Nodes: 3 + int(seed%3), Members: 3, Order: node.Order(seed % 2)}, plan, seed)
 		if v := w.Violation(); v != nil {
 			t.Fatalf("seed %d, after %d events: %s", seed, len(w.Events()), v.Text)
 		}
 		events += len(w.Events())
 		for i := range w.System.Nodes {
-			server := actor.Of[*Server](w, i)
+			server := actor.Of[*raft.Server](w, i)
 			committed += server.Commit
 			if len(server.Members()) != 3 {
 				changed++
@@ -70,7 +71,7 @@ func TestControl(t *testing.T) {
 
 // changes is a plan with more changes of the members than requests.
 func changes() fuzz.Plan {
-	p := Plan()
+	p := raft.Plan()
 	p.Externals, p.Command = 0, 0.3
 	for i, weight := range []float64{0.1, 1, 1} {
 		p.Commands[i].Weight = weight
@@ -98,16 +99,16 @@ var bugs = []struct {
 // Each bug is found by random executions, also by one with 300 deliveries and more, as the first in DEMi's evaluation.
 func TestBugs(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
-	if len(bugs) != len(Names) {
-		t.Fatalf("%d of %d bugs are tried", len(bugs), len(Names))
+	if len(bugs) != len(raft.Names) {
+		t.Fatalf("%d of %d bugs are tried", len(bugs), len(raft.Names))
 	}
 	for _, b := range bugs {
 		t.Run(b.name, func(t *testing.T) {
-			o := Options{Nodes: b.nodes, Members: b.members, Order: b.order}
-			for _, x := range Names {
+			o := raft.Options{Nodes: b.nodes, Members: b.members, Order: b.order}
+			for _, x := range raft.Names {
 				*x.On(&o.Bugs) = x.Name == b.name
 			}
-			p := Plan()
+			p := raft.Plan()
 			p.Commands = p.Commands[:1]
 			if b.name == "early-reconfig" {
 				p = changes()

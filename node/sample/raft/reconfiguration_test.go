@@ -1,10 +1,11 @@
-package raft
+package raft_test
 
 import (
 	"bytes"
 	"os"
 	"testing"
 
+	"molly/node/sample/raft"
 	"molly/node/script"
 	"molly/node/session"
 )
@@ -16,7 +17,7 @@ func TestReconfiguration(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	x, err := session.New(System(Options{Nodes: 5, Members: 4, Bugs: Bugs{EarlyReconfig: true}}))
+	x, err := session.New(raft.System(raft.Options{Nodes: 5, Members: 4, Bugs: raft.Bugs{EarlyReconfig: true}}))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package randtree
+package randtree_test
 
 import (
 	"math/rand/v2"
@@ -9,6 +9,7 @@ import (
 	"molly/node"
 	"molly/node/actor"
 	"molly/node/nodetest"
+	"molly/node/sample/randtree"
 	"molly/node/script"
 	"molly/node/session"
 )
@@ -16,9 +17,9 @@ import (
 // walk has no crashes: a peer that comes back would have to leave the tree first, and the protocol has no such part.
 var walk = fuzz.Plan{Events: 400, Timer: 0.05, Drop: 0.05, Duplicate: 0.05, Cut: 0.02, Heal: 0.1}
 
-func run(t *testing.T, o Options, seed uint64) *node.World {
+func run(t *testing.T, o randtree.Options, seed uint64) *node.World {
 	t.Helper()
-	w, err := node.Begin(System(o))
+	w, err := node.Begin(randtree.System(o))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,13 +31,13 @@ func run(t *testing.T, o Options, seed uint64) *node.World {
 func TestControl(t *testing.T) {
 	all := 0
 	for seed := range uint64(300) {
-		w := run(t, Options{}, seed)
+		w := run(t, randtree.Options{}, seed)
 		if v := w.Violation(); v != nil {
 			t.Fatalf("seed %d, after %d events: %s", seed, len(w.Events()), v.Text)
 		}
 		joined := 0
 		for i := range w.System.Nodes {
-			if actor.Of[*Peer](w, i).State == Joined {
+			if actor.Of[*randtree.Peer](w, i).State == randtree.Joined {
 				joined++
 			}
 		}
@@ -52,7 +53,7 @@ func TestControl(t *testing.T) {
 func TestRace(t *testing.T) {
 	found := 0
 	for seed := range uint64(100) {
-		if v := run(t, Options{Race: true}, seed).Violation(); v != nil && v.Fingerprint == "two trees" {
+		if v := run(t, randtree.Options{Race: true}, seed).Violation(); v != nil && v.Fingerprint == "two trees" {
 			found++
 		}
 	}
@@ -63,7 +64,7 @@ func TestRace(t *testing.T) {
 }
 
 func TestReplays(t *testing.T) {
-	nodetest.Replays(t, System(Options{Race: true}), fuzz.Faults(150), 20)
+	nodetest.Replays(t, randtree.System(randtree.Options{Race: true}), fuzz.Faults(150), 20)
 }
 
 // The race of the paper, message by message, and the recovery that ends it.
@@ -89,7 +90,7 @@ expect B.Parent == "A" and A.Children[0] == "B"
 `
 
 func TestScript(t *testing.T) {
-	x, err := session.New(System(Options{Race: true}))
+	x, err := session.New(randtree.System(randtree.Options{Race: true}))
 	if err != nil {
 		t.Fatal(err)
 	}

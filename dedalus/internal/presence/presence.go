@@ -1,4 +1,6 @@
-package dedalus
+// Package presence over-approximates the rounds in which each relation can be non-empty, for any
+// faults and inputs. It treats all comparisons and negations as true.
+package presence
 
 import (
 	"cmp"
@@ -8,22 +10,21 @@ import (
 	"molly/failure"
 )
 
-// presence over-approximates the rounds in which each relation can be non-empty, for any faults and
-// inputs. It treats all comparisons and negations as true.
+// A Table records the relations that can be non-empty in each round.
 //
 // Invariant: rows[t] has a flag per relation for 1 ≤ t < len(rows). The last row repeats up to time
 // end.
-type presence struct {
+type Table struct {
 	program *datalog.Program
 	rows    [][]bool
 	end     int
 }
 
-// presenceOf over-approximates the rounds, up to EOT, in which each relation can be non-empty. It
+// Of over-approximates the rounds, up to EOT, in which each relation can be non-empty. It
 // does not cover delay and duplication. The inputs may include those of may rules.
-func presenceOf(p *datalog.Program, inputs []datalog.Input, spec failure.Spec) *presence {
+func Of(p *datalog.Program, inputs []datalog.Input, spec failure.Spec) *Table {
 	end := spec.EOT
-	x := &presence{program: p, rows: [][]bool{make([]bool, len(p.Relations))}, end: end}
+	x := &Table{program: p, rows: [][]bool{make([]bool, len(p.Relations))}, end: end}
 	given := slices.Repeat([]bool{true}, len(p.Relations)) // undefined relations count as non-empty
 	last := 1                                              // the last time that the program mentions
 	facts := map[int][]datalog.RelID{}                     // the relations that have a fact or an input at each time
@@ -99,15 +100,63 @@ func presenceOf(p *datalog.Program, inputs []datalog.Input, spec failure.Spec) *
 	return x
 }
 
-// holds reports whether a relation can be non-empty at a time.
-func (x *presence) holds(r datalog.RelID, t int) bool { return x.rows[min(t, len(x.rows)-1)][r] }
+// Holds reports whether a relation can be non-empty at a time.
+func (x *Table) Holds(r datalog.RelID, t int) bool { return x.rows[min(t, len(x.rows)-1)][r] }
 
 // fires reports whether a rule's positive premises can hold together at a time.
-func (x *presence) fires(r *datalog.Rule, t int) bool {
+func (x *Table) fires(r *datalog.Rule, t int) bool {
 	for _, l := range r.Body {
-		if a := l.Atom; l.Kind == datalog.Positive && (a.At > t || !x.holds(a.Relation, cmp.Or(a.At, t))) {
+		if a := l.Atom; l.Kind == datalog.Positive && (a.At > t || !x.Holds(a.Relation, cmp.Or(a.At, t))) {
 			return false
 		}
 	}
 	return true
 }
+
+// Times returns the first and last computed round in which a relation can be non-empty, or zeros.
+func (x *Table) Times(r datalog.RelID) (first, last int) {
+	for t := 1; t < len(x.rows); t++ {
+		if x.rows[t][r] {
+			if first == 0 {
+				first = t
+			}
+			last = t
+		}
+	}
+	return first, last
+}
+
+// Since returns the first time at which a premise can hold, or 0.
+func (x *Table) Since(a datalog.Atom) int {
+	if a.At == 0 {
+		first, _ := x.Times(a.Relation)
+		return first
+	}
+	if a.At > x.end || !x.Holds(a.Relation, a.At) {
+		return 0
+	}
+	return a.At
+}
+
+// Separate reports whether each premise of a rule can hold at some time, but never all at once.
+func (x *Table) Separate(r *datalog.Rule) bool {
+	for _, l := range r.Body {
+		if l.Kind == datalog.Positive && x.Since(l.Atom) == 0 {
+			return false
+		}
+	}
+	return x.NeverFires(r)
+}
+
+// NeverFires reports whether a rule's positive premises hold together at no time.
+func (x *Table) NeverFires(r *datalog.Rule) bool {
+	for t := 1; t < len(x.rows); t++ {
+		if x.fires(r, t) {
+			return false
+		}
+	}
+	return true
+}
+
+// Rounds returns the number of computed rounds. If it is less than EOT, the last round repeats.
+func (x *Table) Rounds() int { return len(x.rows) - 1 }

@@ -1,4 +1,4 @@
-package dedalus
+package presence_test
 
 import (
 	"fmt"
@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/dedalus"
+	"molly/dedalus/internal/presence"
 	"molly/failure"
 )
 
@@ -92,7 +94,7 @@ func everPresent(p *datalog.Program, end int) map[[2]int]bool {
 func TestPresence(t *testing.T) {
 	for seed := range uint64(1000) {
 		src := randomTimes(rand.New(rand.NewPCG(seed, 3)))
-		p, found := ParseString("t", src)
+		p, found := dedalus.ParseString("t", src)
 		if p == nil {
 			if found.Errors()[0].Code == "cycle" {
 				continue
@@ -100,12 +102,12 @@ func TestPresence(t *testing.T) {
 			t.Fatal(src, found)
 		}
 		const end = 14
-		want := everPresent(p.program, end)
-		x := presenceOf(p.program, p.program.Inputs, failure.Spec{EOT: end})
-		for r := range p.program.Relations {
+		want := everPresent(p.Datalog(), end)
+		x := presence.Of(p.Datalog(), p.Datalog().Inputs, failure.Spec{EOT: end})
+		for r := range p.Datalog().Relations {
 			for time := 1; time <= end; time++ {
-				if got := x.holds(datalog.RelID(r), time); got != want[[2]int{r, time}] {
-					t.Fatalf("seed %d: %s at %d: %v\n%s", seed, p.program.Relations[r].Name, time, got, src)
+				if got := x.Holds(datalog.RelID(r), time); got != want[[2]int{r, time}] {
+					t.Fatalf("seed %d: %s at %d: %v\n%s", seed, p.Datalog().Relations[r].Name, time, got, src)
 				}
 			}
 		}
