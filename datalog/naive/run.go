@@ -36,12 +36,13 @@ func RunWithin(w Work, p *datalog.Program, nodes []string, spec failure.Spec, s 
 		work: w,
 	}
 	r.addTimeless()
+	strata := deductiveRules(p)
 	for now := 1; now <= r.eot; now++ {
 		r.addBaseFacts(now)
 		r.addPending(now)
 		r.holdOver(now)
-		for _, s := range p.Strata {
-			if err := r.settle(s, now); err != nil {
+		for _, rules := range strata {
+			if err := r.settle(rules, now); err != nil {
 				return nil, err
 			}
 		}
@@ -164,20 +165,30 @@ func (r *run) instancesOf(rule *datalog.Rule, now int) (holding, overflowing []I
 	return holding, overflowing
 }
 
+// deductiveRules returns the deductive rules of each stratum.
+func deductiveRules(p *datalog.Program) [][]*datalog.Rule {
+	strata := make([][]*datalog.Rule, len(p.Strata))
+	for i := range p.Rules {
+		rule := &p.Rules[i]
+		for j, s := range p.Strata {
+			if rule.Timing == datalog.Deductive && slices.Contains(s.Relations, rule.Head.Relation) {
+				strata[j] = append(strata[j], rule)
+			}
+		}
+	}
+	return strata
+}
+
 // settle runs the deductive rules of a stratum until none of them has a new tuple to read.
-func (r *run) settle(s datalog.Stratum, now int) error {
+func (r *run) settle(rules []*datalog.Rule, now int) error {
 	changed := true
 	for round := 0; changed; round++ {
 		if round == maxRounds {
 			return r.errTooLarge(now)
 		}
 		changed = false
-		for i := range r.program.Rules {
-			rule := &r.program.Rules[i]
-			if rule.Timing != datalog.Deductive || !slices.Contains(s.Relations, rule.Head.Relation) {
-				continue
-			}
-			if r.fire(rule, now) && r.isRead(rule.Head.Relation, s) {
+		for _, rule := range rules {
+			if r.fire(rule, now) && isRead(rule.Head.Relation, rules) {
 				changed = true
 			}
 			if r.tooLarge() {
@@ -188,13 +199,13 @@ func (r *run) settle(s datalog.Stratum, now int) error {
 	return nil
 }
 
-// isRead reports whether a deductive rule of a stratum reads a relation.
-func (r *run) isRead(rel datalog.RelID, s datalog.Stratum) bool {
-	for i := range r.program.Rules {
-		rule := &r.program.Rules[i]
-		if rule.Timing == datalog.Deductive && slices.Contains(s.Relations, rule.Head.Relation) &&
-			slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool { return l.Kind != datalog.Comparison && l.Atom.Relation == rel }) {
-			return true
+// isRead reports whether one of the rules reads a relation.
+func isRead(rel datalog.RelID, rules []*datalog.Rule) bool {
+	for _, rule := range rules {
+		for _, l := range rule.Body {
+			if l.Kind != datalog.Comparison && l.Atom.Relation == rel {
+				return true
+			}
 		}
 	}
 	return false
@@ -290,10 +301,13 @@ func (r *run) groups(then int, rule *datalog.Rule) *groups {
 func (r *run) result() *Result {
 	out := &Result{EOT: r.eot, program: r.program, holds: r.holds}
 	out.Tuples = slices.Grow(out.Tuples, len(r.holds))
-	for _, list := range r.tuples {
-		out.Tuples = append(out.Tuples, list...)
+	for rel := range r.program.Relations {
+		for time := 0; time <= r.eot; time++ {
+			list := r.tuples[Where{datalog.RelID(rel), time}]
+			slices.SortFunc(list, Tuple.compare)
+			out.Tuples = append(out.Tuples, list...)
+		}
 	}
-	slices.SortFunc(out.Tuples, Tuple.compare)
 	out.Firings = slices.AppendSeq(slices.Grow(out.Firings, len(r.firings)), maps.Values(r.firings))
 	slices.SortFunc(out.Firings, Firing.Compare)
 	out.Messages = slices.SortedFunc(maps.Values(r.messages), Message.compare)
