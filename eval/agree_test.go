@@ -33,8 +33,13 @@ var (
 // and overflows whose literal holds.
 func lines(l *eval.Lineage, holds func(circuit.Lit) bool) []string {
 	p := l.Program()
+	formatted := map[eval.FactID]string{}
 	tuple := func(f eval.FactID) string {
-		return fmt.Sprintf("%s@%d", datalog.FormatTuple(p.Relations[l.Relation(f)].Name, l.Args(f)), l.Time(f))
+		if formatted[f] == "" {
+			text := datalog.FormatTuple(p.Relations[l.Relation(f)].Name, l.Args(f))
+			formatted[f] = fmt.Sprintf("%s@%d", text, l.Time(f))
+		}
+		return formatted[f]
 	}
 	var out []string
 	for r := range p.Relations {
@@ -73,6 +78,14 @@ func lines(l *eval.Lineage, holds func(circuit.Lit) bool) []string {
 		}
 	}
 	return out
+}
+
+// diffLines is cmp.Diff, which is slow even if the lines are equal.
+func diffLines(want, got []string) string {
+	if slices.Equal(want, got) {
+		return ""
+	}
+	return cmp.Diff(want, got)
 }
 
 func runLines(r *eval.Run) []string {
@@ -146,7 +159,7 @@ func referenceDiffers(t randprog.Task, run *eval.Run) string {
 	if err != nil {
 		return ""
 	}
-	if d := cmp.Diff(naiveLines(t.Program, want), runLines(run)); d != "" {
+	if d := diffLines(naiveLines(t.Program, want), runLines(run)); d != "" {
 		return fmt.Sprintf("under %v, a run differs from the reference (-reference +run):\n%s", run.Scenario, d)
 	}
 	return ""
@@ -160,7 +173,7 @@ func spaceDiffers(space *eval.Space, run *eval.Run) string {
 		return out
 	}
 	v := space.Circuit.Evaluate(run.Scenario)
-	if d := cmp.Diff(held(run.Lineage, v.Holds), held(&space.Lineage, v.Holds)); d != "" {
+	if d := diffLines(held(run.Lineage, v.Holds), held(&space.Lineage, v.Holds)); d != "" {
 		return fmt.Sprintf("under %v, the space differs from the run (-run +space):\n%s", run.Scenario, d)
 	}
 	return ""
@@ -184,7 +197,7 @@ func observersMatter(t randprog.Task, ev *eval.Evaluator, full *eval.Run) string
 				strings.HasPrefix(line, "firing")
 		})
 	}
-	if d := cmp.Diff(atEnd(full), atEnd(run)); d != "" {
+	if d := diffLines(atEnd(full), atEnd(run)); d != "" {
 		return "without observers before EOT (-full +skipping):\n" + d
 	}
 	return ""
@@ -292,7 +305,7 @@ func TestResume(t *testing.T) {
 			if prev, err = ev.Resume(ctx, prev, sc); err != nil {
 				t.Fatal(err)
 			}
-			if d := cmp.Diff(runLines(fresh), runLines(prev)); d != "" {
+			if d := diffLines(runLines(fresh), runLines(prev)); d != "" {
 				t.Fatalf("seed %d: %v resumed from %v differs (-fresh +resumed):\n%s\n%s", s, sc, from, d, task)
 			}
 		}

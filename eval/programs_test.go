@@ -6,8 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
@@ -177,7 +175,7 @@ func resumedDiffers(ev *eval.Evaluator, spec failure.Spec, last **eval.Run, sc f
 	if *last, err = ev.Resume(ctx, *last, sc); err != nil {
 		return err.Error()
 	}
-	if d := cmp.Diff(runLines(run), runLines(*last)); d != "" {
+	if d := diffLines(runLines(run), runLines(*last)); d != "" {
 		return fmt.Sprintf("%v resumed from %v differs (-fresh +resumed):\n%s", sc, from, d)
 	}
 	return ""

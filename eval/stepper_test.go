@@ -9,8 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/eval"
@@ -183,7 +181,7 @@ func lockstepDiffers(task randprog.Task, s *eval.Stepper, ev *eval.Evaluator, sc
 	want := slices.DeleteFunc(slices.Compact(runLines(run)), func(line string) bool {
 		return strings.HasPrefix(line, "crash(") || strings.HasPrefix(line, "outage(") // the steps were given them
 	})
-	if d := cmp.Diff(want, got); d != "" {
+	if d := diffLines(want, got); d != "" {
 		return fmt.Sprintf("under %v, steps in lockstep differ from the run (-run +steps):\n%s", sc, d)
 	}
 	return ""

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
@@ -148,7 +146,7 @@ func TestWideSpace(t *testing.T) {
 			if run, err = ev.Run(ctx, task.Spec, sc); err != nil {
 				t.Fatal(err)
 			}
-			if d := cmp.Diff(runLines(run), runLines(prev)); d != "" {
+			if d := diffLines(runLines(run), runLines(prev)); d != "" {
 				t.Fatalf("seed %d: %v resumed from %v differs (-fresh +resumed):\n%s\n%s", s, sc, from, d, task)
 			}
 		}
