@@ -174,7 +174,7 @@ func randomObservers(r *rand.Rand) (rules string, state func() string) {
 
 func TestTrivialInvariantsHoldInRandomStates(t *testing.T) {
 	trivial, violated, other := 0, 0, 0
-	for seed := range uint64(volume.Of(200, 20_000)) {
+	for seed := range uint64(volume.Tiered(100, 200, 20_000)) {
 		rules, state := randomObservers(rand.New(rand.NewPCG(seed, volume.Seed())))
 		p := parse(t, state()+rules)
 		c, found := firstTrivial(p)

@@ -283,7 +283,7 @@ func TestAgreesWithReference(t *testing.T) {
 // A run that resumes another one is the run from the start.
 func TestResume(t *testing.T) {
 	ctx := context.Background()
-	for i := range volume.Of(60, 300) {
+	for i := range volume.Tiered(30, 60, 300) {
 		s := *seed + uint64(i)
 		r := rand.New(rand.NewPCG(s, 3))
 		task := randprog.NewTask(r, randprog.Options{}, 5000)

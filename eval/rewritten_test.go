@@ -23,7 +23,7 @@ import (
 // at every time, and every firing with all that its binding decides. The text that it prints
 // has the same tuples, and as many firings of each rule at each time.
 func TestRewritten(t *testing.T) {
-	programs := volume.Of(40, 150)
+	programs := volume.Tiered(20, 40, 150)
 	compared, rows := 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 11))

@@ -190,10 +190,7 @@ func lockstepDiffers(task randprog.Task, s *eval.Stepper, ev *eval.Evaluator, sc
 // Steps of single nodes, in lockstep and with the losses of a scenario, are the run of the
 // scenario: every fact, firing and message of random programs.
 func TestStepsAreARun(t *testing.T) {
-	n := *programs
-	if volume.Reduced() {
-		n /= 5
-	}
+	n := *programs / volume.Tiered(10, 5, 1)
 	local, aggregates, absolute := 0, 0, 0
 	for i := range n {
 		s := *seed + uint64(i)
@@ -239,10 +236,7 @@ func TestStepsAreARun(t *testing.T) {
 
 // The same for everything that may go wrong, with what is stable and what the programs leave open.
 func TestStepsAreAWideRun(t *testing.T) {
-	n := *programs
-	if volume.Reduced() {
-		n /= 5
-	}
+	n := *programs / volume.Tiered(10, 5, 1)
 	compared := 0
 	for i := range n {
 		s := *seed + uint64(i)
@@ -293,7 +287,7 @@ func TestStepsOfProtocols(t *testing.T) {
 			}
 			r := rand.New(rand.NewPCG(*seed, 12))
 			var sc failure.Scenario
-			for range volume.Of(2, 6) {
+			for range volume.Tiered(1, 2, 6) {
 				if d := lockstepDiffers(task, stepper, ev, sc); d != "" {
 					t.Fatal(d)
 				}

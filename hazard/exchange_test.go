@@ -36,7 +36,7 @@ func TestExchangeable(t *testing.T) {
 }
 
 func exchangeable(t *testing.T, random func(r *rand.Rand, n int) failure.Spec) {
-	cases := volume.Of(300, 1200)
+	cases := volume.Tiered(150, 300, 1200)
 	ctx := context.Background()
 	none, several, crashes, moved := 0, 0, 0, 0
 	for seed := range uint64(cases) {

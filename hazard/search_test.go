@@ -132,7 +132,7 @@ func TestSearchAgreesWithEnumeration(t *testing.T) {
 }
 
 func searchAgrees(t *testing.T, random func(*rand.Rand) setting, deciding ...string) {
-	cases := volume.Of(500, 3000)
+	cases := volume.Tiered(200, 500, 3000)
 	seen := census{decided: map[string]int{}}
 	for seed := range uint64(cases) {
 		for _, b := range backends {

@@ -6,13 +6,14 @@ import (
 	"testing"
 
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
 // The check of crashed nodes' state gives the same warning with the space of a search as with an
 // enumeration.
 func TestCrashedStateReusesTheSpace(t *testing.T) {
-	n, checked, warned := *verify.Programs/2, 0, 0
+	n, checked, warned := *verify.Programs/volume.Tiered(6, 2, 2), 0, 0
 	for i := range n {
 		seed := *verify.Seed + uint64(i)
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, 11)), randprog.Options{Wide: i%2 == 1}, 200)

@@ -15,7 +15,7 @@ import (
 func TestMinimalAgreesWithEnumeration(t *testing.T) {
 	ctx := context.Background()
 	asked, minimal, above := 0, 0, 0
-	for seed := range uint64(volume.Of(75, 150)) {
+	for seed := range uint64(volume.Tiered(45, 75, 150)) {
 		r := rand.New(rand.NewPCG(seed, 11))
 		task := randprog.NewTask(r, randprog.Options{}, 300)
 		if seed%2 == 1 {
@@ -63,7 +63,7 @@ func TestMinimalAgreesWithEnumeration(t *testing.T) {
 		}
 	}
 	t.Logf("%d scenarios, %d minimal, %d above a smaller one", asked, minimal, above)
-	if minimal < volume.Of(25, 50) || above < volume.Of(10, 20) {
+	if minimal < volume.Tiered(15, 25, 50) || above < volume.Tiered(6, 10, 20) {
 		t.Error("that is too few to tell")
 	}
 }

@@ -222,10 +222,7 @@ func wideDiffers(t randprog.Task, swept bool, backend solver.Backend) (diff stri
 func TestEverythingAgreesWithReference(t *testing.T) {
 	n := *hunt
 	if n == 0 {
-		n = 5 * *programs / 2
-		if volume.Reduced() {
-			n = 60
-		}
+		n = volume.Tiered(32, 60, 5**programs/2)
 	}
 	limits := append(slices.Repeat([]int64{60}, 13), 200, 600, 1500) // many scenarios take much time
 	kinds := map[failure.Kind]int{}

@@ -106,7 +106,7 @@ func TestInterruptionKeepsCounterexample(t *testing.T) {
 }
 
 func TestNoMinimizeKeepsTheVerdict(t *testing.T) {
-	for seed, stopped := uint64(0), 0; stopped < volume.Of(25, 2000); seed++ {
+	for seed, stopped := uint64(0), 0; stopped < volume.Tiered(12, 25, 2000); seed++ {
 		r := rand.New(rand.NewPCG(seed, 78))
 		task := randprog.NewTask(r, randprog.Options{Wide: seed%3 > 0, NoOverflow: true}, 150)
 		o := Options{Spec: task.Spec, Nodes: task.Nodes, Strategy: Exhaustive}

@@ -17,7 +17,7 @@ import (
 // everything, too.
 func TestAgreesWithEnumerationOfEverything(t *testing.T) {
 	ctx := context.Background()
-	cases := volume.Of(300, 1500)
+	cases := volume.Tiered(150, 300, 1500)
 	some, kinds, limited := 0, map[failure.Kind]int{}, 0
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 12))

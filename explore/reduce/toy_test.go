@@ -101,7 +101,7 @@ func failing(t *testing.T, s *node.System, seed uint64) *trace.Trace {
 // What is left is an execution, violates the same, and needs each of its events.
 func TestToys(t *testing.T) {
 	reduced := 0
-	for seed := range uint64(volume.Of(70, 200)) {
+	for seed := range uint64(volume.Tiered(40, 70, 200)) {
 		s := toys(seed, node.Order(seed/2%2))
 		tr := failing(t, s, seed)
 		if tr == nil {
@@ -126,7 +126,7 @@ func TestToys(t *testing.T) {
 		needsAll(t, s, r, o)
 		reduced++
 	}
-	if reduced < volume.Of(21, 60) {
+	if reduced < volume.Tiered(12, 21, 60) {
 		t.Errorf("only %d executions were reduced", reduced)
 	}
 }

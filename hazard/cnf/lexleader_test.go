@@ -65,7 +65,7 @@ func inExchangeOrder(sc failure.Scenario, spec failure.Spec, nodes []string, x, 
 // question knows all faults.
 func TestExchangeOrder(t *testing.T) {
 	answers := 0
-	for seed := range uint64(volume.Of(60, 160)) {
+	for seed := range uint64(volume.Tiered(30, 60, 160)) {
 		r := rand.New(rand.NewPCG(seed, 52))
 		n := 3 + r.IntN(2)
 		spec := failure.Spec{EOT: 1 + r.IntN(3), Crashes: r.IntN(3)}
@@ -120,7 +120,7 @@ func TestExchangeOrder(t *testing.T) {
 			t.Errorf("seed %d, %v, %v equal: no answer", seed, spec, set)
 		}
 	}
-	if answers < volume.Of(1100, 3000) {
+	if answers < volume.Tiered(550, 1100, 3000) {
 		t.Errorf("only %d answers", answers)
 	}
 }

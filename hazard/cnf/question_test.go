@@ -53,7 +53,7 @@ func TestQuestionAgreesWithEnumeration(t *testing.T) {
 func questionAgrees(t *testing.T, random func(*rand.Rand) (ground, spec failure.Spec)) {
 	ctx := context.Background()
 	kinds := map[string][2]int{} // how often there was none, and one
-	for seed := range uint64(volume.Of(500, 800)) {
+	for seed := range uint64(volume.Tiered(250, 500, 800)) {
 		r := rand.New(rand.NewPCG(seed, 71))
 		ground, spec := random(r)
 		w := randcircuit.New(3, ground)

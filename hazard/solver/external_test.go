@@ -62,7 +62,7 @@ func checkAnswers(t *testing.T, b solver.Backend, formulas, variables int) {
 
 func TestCDCLModelsAndProofs(t *testing.T) {
 	checkAnswers(t, solver.CDCL, volume.Of(100, 5000), 40)
-	checkAnswers(t, solver.CDCL, volume.Of(6, 100), 170) // large enough to delete learned clauses
+	checkAnswers(t, solver.CDCL, volume.Tiered(3, 6, 100), 170) // large enough to delete learned clauses
 }
 
 func TestBudget(t *testing.T) {

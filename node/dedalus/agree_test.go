@@ -26,7 +26,7 @@ import (
 )
 
 var (
-	programs   = flag.Int("programs", volume.Of(50, 150), "how many random programs to explore in lockstep and to search by circuits")
+	programs   = flag.Int("programs", volume.Tiered(20, 50, 150), "how many random programs to explore in lockstep and to search by circuits")
 	executions = flag.Int("executions", 100, "how many executions such a program may have")
 	seed       = flag.Uint64("seed", 1, "the first seed of the random programs")
 )

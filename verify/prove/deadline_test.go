@@ -133,7 +133,7 @@ func TestRelativeTimesAreExact(t *testing.T) {
 	for i, use := range timeUses {
 		t.Run(use.name, func(t *testing.T) {
 			r := rand.New(rand.NewPCG(45, uint64(i)))
-			variants := volume.Of(2, 20)
+			variants := volume.Tiered(1, 2, 20)
 			if strings.Contains(use.rules, "synced by") { // its circuit is much larger
 				variants /= 2
 			}

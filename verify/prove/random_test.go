@@ -143,7 +143,7 @@ func TestRandomPrograms(t *testing.T) {
 // one node and one use of times. The others, which send times, are often too large to decide.
 func TestRandomDeadlines(t *testing.T) {
 	uses := slices.DeleteFunc(slices.Clone(timeUses), func(use timeUse) bool { return use.inexact })
-	counts, programs := map[string]int{}, volume.Of(30, 600)
+	counts, programs := map[string]int{}, volume.Tiered(15, 30, 600)
 	check := func(seed int, source string, o Options) {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()

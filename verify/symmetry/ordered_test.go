@@ -107,7 +107,7 @@ func TestOrderCase(t *testing.T) {
 // Symmetries map runs to runs also where names are compared by order. Renaming often
 // maps the clauses of these programs to each other where it does not map their runs.
 func TestSymmetriesOfOrderedPrograms(t *testing.T) {
-	programs := volume.Of(300, 500)
+	programs := volume.Tiered(100, 300, 500)
 	symmetric, broken := 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 22))

@@ -145,7 +145,7 @@ func tuples(r *naive.Result, p Permutation) []string {
 // the renamed run. And where a permutation maps the texts of the clauses to each other,
 // it is found, unless it moves names that are compared by order.
 func TestSymmetriesMapRuns(t *testing.T) {
-	programs := volume.Of(150, 200)
+	programs := volume.Tiered(75, 150, 200)
 	symmetric, large, texts := 0, 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 21))

@@ -55,7 +55,7 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 // Where everything may go wrong, symmetries map admissible scenarios to admissible ones, and runs to
 // runs, and none is missed that maps the texts of the clauses and the limits to themselves.
 func TestSymmetriesOfEverything(t *testing.T) {
-	programs := volume.Of(200, 600)
+	programs := volume.Tiered(100, 200, 600)
 	symmetric, limited, open, late := 0, 0, 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 23))

@@ -394,7 +394,7 @@ func TestClingoAgrees(t *testing.T) {
 
 func TestMessagesNameNoHelpers(t *testing.T) {
 	helper := regexp.MustCompile(`.*r\d\.[a-z].*`)
-	each(t, volume.Of(12, 500), func(k *task) {
+	each(t, volume.Tiered(6, 12, 500), func(k *task) {
 		q := must(must(molly.Parse("random.ded", k.source.String())).Question(molly.Options{}))
 		sc := failure.NewSampler(q.Spec, nodes, 1).Draw()
 		name := fmt.Sprint("r", 1+k.random.IntN(history))

@@ -111,7 +111,7 @@ var asynchronous = family{
 // Every run of the interpreter's network is admissible. The rules of the pool, the evaluator's own
 // delivery and its symbolic evaluation all give that run.
 func TestAsyncAgreesWithInterpreter(t *testing.T) {
-	disturbed, n := 0, cmp.Or(*programs, volume.Of(25, 1000))
+	disturbed, n := 0, cmp.Or(*programs, volume.Tiered(12, 25, 1000))
 	var in *interpreter
 	withNetwork := asynchronous
 	withNetwork.fits = func(k *task) bool {

@@ -6,6 +6,8 @@ import (
 	"flag"
 	"os"
 	"time"
+
+	"molly/internal/dev/tier"
 )
 
 // Reduced reports whether a test should run only a sample of its inputs.
@@ -24,6 +26,14 @@ func Of(sample, full int) int {
 		return sample
 	}
 	return full
+}
+
+// Tiered is like Of, with one sample size for a plain go test and a larger one for the second tier.
+func Tiered(first, second, full int) int {
+	if tier.Enabled() {
+		return Of(second, full)
+	}
+	return Of(first, full)
 }
 
 // Every returns every nth input, starting with the first, in a reduced run, and all otherwise.

@@ -22,7 +22,7 @@ import (
 
 var (
 	seed     = flag.Uint64("seed", 1, "the first seed of the random tests")
-	programs = flag.Int("programs", volume.Of(50, 150), "how many random programs to try")
+	programs = flag.Int("programs", volume.Tiered(30, 50, 150), "how many random programs to try")
 )
 
 // world is a random program with its space.

@@ -21,7 +21,7 @@ import (
 	"molly/verify"
 )
 
-var tasks = flag.Int("tasks", volume.Of(80, 300), "how many random programs to search for counterexamples to explain")
+var tasks = flag.Int("tasks", volume.Tiered(40, 80, 300), "how many random programs to search for counterexamples to explain")
 
 // TestReasonNamesEveryFault holds the law of explanations: that of a minimal counterexample names
 // every fault of it, for each tuple that is violated; in the graph and its JSON, in the text, whole

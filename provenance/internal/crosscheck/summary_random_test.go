@@ -25,7 +25,7 @@ func holdsIn(run *eval.Run, f datalog.Fact) bool {
 // every fault is either placed or redundant.
 func TestSummariesAreTrue(t *testing.T) {
 	kinds := map[provenance.StepKind]int{}
-	for i := range volume.Of(60, 1500) {
+	for i := range volume.Tiered(30, 60, 1500) {
 		n := *seed + uint64(i)
 		w, scenarios := newWideWorld(t, n, randprog.Options{})
 		if w == nil {

@@ -40,7 +40,7 @@ func violates(t *testing.T, s *sample, q *certify.Question) bool {
 // is that of running all scenarios. A certificate whose specification is changed is
 // refused, or what it says then is true.
 func TestWideVerdicts(t *testing.T) {
-	n := volume.Of(40, 150)
+	n := volume.Tiered(20, 40, 150)
 	verdicts := map[string]int{}
 	tried, still := 0, 0
 	for seed := range uint64(n) {
@@ -149,7 +149,7 @@ func TestVersions(t *testing.T) {
 
 // A certificate under a wide specification answers what it covers: then a search has the same verdict.
 func TestWideAnswers(t *testing.T) {
-	n := volume.Of(20, 60)
+	n := volume.Tiered(10, 20, 60)
 	answers := map[string]int{}
 	for seed := range uint64(n) {
 		r := rand.New(rand.NewPCG(seed, 34))
