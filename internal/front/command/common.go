@@ -47,9 +47,9 @@ func (c *Common) flags() *pflag.FlagSet {
 		"pass only if some execution reaches `condition` (repeatable)")
 	f.StringArrayVar(&c.Checkers, "checker", nil,
 		"run `command` as an invariant checker (repeatable; molly help properties)")
-	f.StringVar(&c.Spec, "spec", "",
+	f.Var((*mappingFile)(&c.Spec), "spec",
 		"check each step against the spec that the mapping `file` includes (molly help conformance)")
-	f.StringVar(&c.SpecInvariants, "spec-invariants", "",
+	f.Var((*mappingFile)(&c.SpecInvariants), "spec-invariants",
 		"like --spec, but only evaluate the invariants of `file` over the observed state")
 	f.StringArrayVar(&c.SpecDefine, "spec-define", nil,
 		"override a constant of that spec, as `NAME=VALUE` (repeatable)")

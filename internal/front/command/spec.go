@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 
 	"molly/explore/fuzz"
 	"molly/internal/conform"
@@ -29,6 +30,21 @@ func (c Common) addSpec(ctx context.Context, t *Target) (err error) {
 	case len(o.Define)+len(o.Waive) > 0:
 		return errors.New("--spec-define and --waive need --spec or --spec-invariants")
 	}
+	return nil
+}
+
+// mappingFile is the value of a flag that names a mapping. If a second file replaced the first, as
+// with other flags, a run would pass without checking the first.
+type mappingFile string
+
+func (m *mappingFile) String() string { return string(*m) }
+func (m *mappingFile) Type() string   { return "string" }
+
+func (m *mappingFile) Set(file string) error {
+	if *m != "" && string(*m) != file {
+		return fmt.Errorf("a run checks only one spec, and %s is already given", *m)
+	}
+	*m = mappingFile(file)
 	return nil
 }
 
