@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"molly/internal/dev/tier"
 )
 
 var (
@@ -20,7 +18,6 @@ var (
 
 // The pictures in docs/gallery are what the commands in docs/figures.md and the gallery draw.
 func TestGallery(t *testing.T) {
-	tier.Slow(t, "checks the whole library")
 	page := readPage(t, "docs/figures.md") + readPage(t, "docs/internals/gallery.md")
 	top, err := filepath.Abs("../..")
 	if err != nil {

@@ -30,7 +30,6 @@ const odd = "// molly: eot=3 eff=2\np(\"a\\\"<&\\\\\", \"\")@1; p(\"é→\", \"a
 // The folder has the runs, and lineages in which every goal follows from facts: on the library, on
 // random programs, whose tuples hold each other up, too.
 func TestFill(t *testing.T) {
-	tier.Slow(t, "exports many runs")
 	seen, goals := 0, 0
 	check := func(i int, name string, p *datalog.Program, o verify.Options) {
 		t.Helper()
@@ -64,7 +63,8 @@ func TestFill(t *testing.T) {
 		}
 	}
 	for i, listed := range protocols.All() {
-		if i%volume.Of(4, 1) != 0 && listed.Name != "delivery/ack" {
+		sampled := tier.Enabled() && i%volume.Of(4, 1) == 0
+		if !sampled && listed.Name != "delivery/ack" {
 			continue
 		}
 		p, o := load(t, dedalus.Loader{Context: t.Context(), Library: protocols.Library()}, listed.Name)

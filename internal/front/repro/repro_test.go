@@ -55,6 +55,20 @@ func TestFigure12(t *testing.T) {
 	}
 }
 
+func TestRowOfFigure12(t *testing.T) {
+	published := figure12[1]
+	got, err := options().broken(t.Context(), published)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got.spec.String() != published.spec.String() || got.ldfi != 3 || !(got.random > got.ldfi) {
+		t.Errorf("got %+v, want the paper's bounds, 3 LDFI executions, and more random ones", got)
+	}
+	if !strings.HasPrefix(got.cells[3], published.combinations+" ") {
+		t.Errorf("got %+v, want %s combinations", got, published.combinations)
+	}
+}
+
 // With negation ignored, ldfi ends without a certificate, and misses what only absence breaks.
 func TestNegationIgnored(t *testing.T) {
 	for _, c := range []struct {

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	guest "molly/internal/dev/wasmtest"
 	"molly/internal/live"
 	"molly/internal/live/adapter"
 	"molly/internal/live/wasm"
-	guest "molly/internal/live/wasm/wasmtest"
 	"molly/node"
 )
 

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
+	guest "molly/internal/dev/wasmtest"
 	"molly/internal/live"
 	"molly/internal/live/cluster"
 	"molly/internal/live/sim"
 	"molly/internal/live/wasm"
-	guest "molly/internal/live/wasm/wasmtest"
 )
 
 const (

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
+	guest "molly/internal/dev/wasmtest"
 	"molly/internal/live"
 	"molly/internal/live/wasm"
-	guest "molly/internal/live/wasm/wasmtest"
 )
 
 func startNodes(t *testing.T, p *wasm.Program, nodes int, seed uint64) live.Backend {

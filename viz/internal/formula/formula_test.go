@@ -18,3 +18,27 @@ func TestFontsHaveThePlainForms(t *testing.T) {
 		}
 	}
 }
+
+func TestResolve(t *testing.T) {
+	var table Table
+	label := table.Embed(`send $\alpha$ to $\beta$`)
+	s := table.Resolve(&scene.Scene{Title: label, Items: []scene.Item{{
+		Title:  label,
+		Node:   &scene.Node{Label: label},
+		Edge:   &scene.Edge{Label: label},
+		Shapes: []scene.Shape{scene.Text{String: label}, scene.Text{String: "no math"}},
+	}}})
+	item := s.Items[0]
+	text := item.Shapes[0].(scene.Text)
+	for _, got := range []string{s.Title, item.Title, item.Node.Label, item.Edge.Label, text.String} {
+		if got != "send α to β" {
+			t.Errorf("the plain text is %q", got)
+		}
+	}
+	if want := "send \x00\\alpha\x00 to \x00\\beta\x00"; text.Formulas != want {
+		t.Errorf("the source for TikZ is %q, want %q", text.Formulas, want)
+	}
+	if got := item.Shapes[1].(scene.Text).Formulas; got != "" {
+		t.Errorf("a text without math has the formulas %q", got)
+	}
+}

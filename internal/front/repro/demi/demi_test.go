@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/front/repro"
 )
@@ -26,8 +25,7 @@ func TestTable5(t *testing.T) {
 
 // One bug of each sample, measured for two seeds: a row for what is here, its spread, and the paper.
 func TestFigures(t *testing.T) {
-	tier.Slow(t, "reproduces a paper's experiments")
-	o := Options{Seeds: 2, Executions: volume.Of(30, 100)}
+	o := Options{Seeds: 2, Executions: volume.Tiered(10, 30, 100)}
 	var all []*measured
 	for _, b := range bugs {
 		if b.String() != "raft-58a" && b.String() != "spark-3150" {

@@ -8,14 +8,12 @@ import (
 	"time"
 
 	"molly/explore/perf"
-	"molly/internal/dev/tier"
 	"molly/internal/front/repro"
 )
 
 var seeds = flag.Int("seeds", 0, "run the whole reproduction with this many seeds")
 
 func TestSamples(t *testing.T) {
-	tier.Slow(t, "reproduces a paper's experiments")
 	x := experiment{t.Context(), 1, func(string) {}}
 	o := perf.Options{Seed: 1, Learn: 10, Effort: -1, Model: perf.Model{
 		Handlers: map[string]perf.Distribution{"*": {5 * time.Microsecond}},
