@@ -13,11 +13,17 @@ import (
 	"time"
 )
 
-// Limits of one test process.
-const (
-	maxSeconds   = 180 // CPU time of a test whose normal duration is unknown
-	maxKilobytes = 6_000_000
-)
+// maxKilobytes limits the memory of one test process.
+const maxKilobytes = 6_000_000
+
+// limits bound the time of one test process.
+type limits struct {
+	seconds int           // CPU time
+	elapsed time.Duration // a deadlock uses no CPU time
+}
+
+// defaultLimits apply to a test whose normal duration is unknown.
+var defaultLimits = limits{seconds: 180, elapsed: 15 * time.Minute}
 
 // suite runs the tests of one package against mutants.
 type suite struct {
@@ -34,8 +40,19 @@ type result struct {
 	test    string // the -test.run pattern
 	failed  bool
 	output  string
-	seconds float64  // CPU time
+	seconds float64 // CPU time
+	elapsed time.Duration
 	reached []string // mutant IDs
+}
+
+// limitsFor returns the limits for repeating a passing run with mutants. A group gets little time,
+// because an early timeout only causes another bisection. For a single mutant it would be a kill.
+func (r result) limitsFor(group []*mutant) limits {
+	l := limits{seconds: 3 + int(5*r.seconds), elapsed: time.Second + 3*r.elapsed}
+	if len(group) == 1 {
+		l.elapsed = 15*time.Second + 10*r.elapsed
+	}
+	return l
 }
 
 // split separates the mutants that a run executed from the others.
@@ -57,7 +74,7 @@ func (s *suite) run(ctx context.Context, killsLikely bool) error {
 		return fmt.Errorf("the tests of %s do not build: %w\n%s", s.pkg.ImportPath, err, out)
 	}
 	if !killsLikely {
-		r, err := s.execute(ctx, s.alive, maxSeconds, "")
+		r, err := s.execute(ctx, s.alive, defaultLimits, "")
 		if err != nil || !r.failed {
 			return err
 		}
@@ -65,7 +82,7 @@ func (s *suite) run(ctx context.Context, killsLikely bool) error {
 			return s.tryTests(ctx, failed)
 		}
 	}
-	list, err := s.execute(ctx, nil, maxSeconds, "", "-test.list", "^(Test|Fuzz|Example)")
+	list, err := s.execute(ctx, nil, defaultLimits, "", "-test.list", "^(Test|Fuzz|Example)")
 	if err != nil {
 		return err
 	}
@@ -91,7 +108,7 @@ func failedTests(output string) (names []string) {
 func (s *suite) tryTests(ctx context.Context, names []string) error {
 	var baselines []result
 	for _, name := range names {
-		r, err := s.execute(ctx, nil, maxSeconds, name)
+		r, err := s.execute(ctx, nil, defaultLimits, name)
 		if err != nil {
 			return err
 		}
@@ -116,7 +133,7 @@ func (s *suite) bisect(ctx context.Context, baseline result, group []*mutant) er
 	if len(group) == 0 {
 		return nil
 	}
-	r, err := s.execute(ctx, group, 3+int(5*baseline.seconds), baseline.test, "-test.failfast")
+	r, err := s.execute(ctx, group, baseline.limitsFor(group), baseline.test, "-test.failfast")
 	if err != nil {
 		return err
 	}
@@ -141,30 +158,31 @@ func (s *suite) bisect(ctx context.Context, baseline result, group []*mutant) er
 	return s.bisect(ctx, baseline, second)
 }
 
-// execute runs a test, or all tests if the name is empty, with some mutants and a CPU time limit.
-func (s *suite) execute(ctx context.Context, active []*mutant, seconds int, test string, flags ...string) (result, error) {
+// execute runs a test, or all tests if the name is empty, with some mutants.
+func (s *suite) execute(ctx context.Context, active []*mutant, l limits, test string, flags ...string) (result, error) {
 	if err := s.activate(active); err != nil {
 		return result{}, err
 	}
 	if test != "" {
 		flags = append(flags, "-test.run", "^"+strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^")+"$")
 	}
-	// A deadlock uses no CPU time.
-	limited, cancel := context.WithTimeout(ctx, time.Duration(45+5*seconds)*time.Second)
+	limited, cancel := context.WithTimeout(ctx, l.elapsed)
 	defer cancel()
-	script := fmt.Sprintf(`ulimit -t %d; ulimit -v %d; exec "$@"`, seconds, maxKilobytes)
+	script := fmt.Sprintf(`ulimit -t %d; ulimit -v %d; exec "$@"`, l.seconds, maxKilobytes)
 	cmd := exec.CommandContext(limited, "sh", append([]string{"-c", script, "sh", s.path("test"), "-test.short"}, flags...)...)
 	cmd.Dir, cmd.WaitDelay = s.pkg.Dir, time.Second
 	cmd.Env = append(os.Environ(), "MOLLY_ALL=1") // with -short, this adds only the tests marked tier.Slow
 	if s.firstTier {
 		cmd.Env = append(cmd.Env, "MOLLY_ALL=", "MOLLY_LONG=")
 	}
+	start := time.Now()
 	out, err := cmd.CombinedOutput()
 	if cmd.ProcessState == nil || ctx.Err() != nil {
 		return result{}, cmp.Or(context.Cause(ctx), err)
 	}
 	r := result{test: test, failed: !cmd.ProcessState.Success(), output: string(out)}
 	r.seconds = (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
+	r.elapsed = time.Since(start)
 	s.seconds += r.seconds
 	r.reached, err = s.reached()
 	return r, err
