@@ -175,5 +175,8 @@ func (s *schema) words() string {
 	if more, ok := s.Additional.(*schema); ok {
 		return "object of " + more.words()
 	}
+	if types, ok := s.Type.([]string); ok {
+		return strings.Join(types, " or ")
+	}
 	return fmt.Sprint(s.Type)
 }

@@ -42,7 +42,7 @@ type Verify struct {
 	Cause *Cause `json:"cause,omitempty"`
 	// how the counterexample depends on the end of the run or on unfair choices, if it does
 	Outlook *Outlook `json:"outlook,omitempty"`
-	// Against is present with --against and a counterexample.
+	// present with --against and a counterexample
 	Against *Against `json:"against,omitempty"`
 	// if a search with --all is incomplete, all minimal counterexamples with fewer faults than this
 	// are listed
