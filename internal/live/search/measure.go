@@ -11,8 +11,9 @@ import (
 
 // Measurement is the outcome of repeated replays.
 type Measurement struct {
-	passing live.Stats // of the replays without a violation
-	exit    *live.Exit // the parts of the crash that all failing replays share
+	passing live.Stats                // of the replays without a violation
+	exit    *live.Exit                // the parts of the crash that all failing replays share
+	failing map[live.Mode]*live.Trace // a replay with the recorded violation, by mode
 
 	Rates []live.Rate // best first
 	Same  *live.Trace // a replay with the recorded kind of violation
@@ -140,6 +141,7 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	modes, slots := e.modes(t.Config), make(chan struct{}, max(1, e.Jobs))
+	m.failing = map[live.Mode]*live.Trace{}
 	m.Rates = make([]live.Rate, len(modes))
 	for i, mode := range modes {
 		var script live.Script
@@ -171,6 +173,7 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 				m.add(t, replay)
 				if reproduces(t, replay) {
 					m.Rates[i].Reproduced++
+					m.failing[mode] = replay
 				} else if mode != live.WallClock && t.Follows(replay) {
 					followed = true
 				}

@@ -91,9 +91,21 @@ func (e *Engine) minimizeRepeatable(ctx context.Context, f *Failure) error {
 	}
 	f.Runs += len(m.Rates) * e.Replays
 	if m.Rates[0].Reproduced == e.Replays {
-		f.Trace, f.Minimality, result.Rates = result, OneMinimal, m.Rates
+		result.Rates = m.Rates
+		f.Trace, f.Minimality = m.witness(result, r.best.Config.Settle), OneMinimal
 	}
 	return nil
+}
+
+// witness returns the trace to report for a confirmed candidate. If the candidate was recorded with
+// a shorter settle time than its configuration has, that is a failing replay in the best mode.
+func (m *Measurement) witness(candidate *live.Trace, recordedSettle time.Duration) *live.Trace {
+	replay := m.failing[m.Rates[0].Mode]
+	if replay == nil || recordedSettle == candidate.Config.Settle {
+		return candidate
+	}
+	replay.Config, replay.Rates, replay.Expected = candidate.Config, candidate.Rates, candidate.Expected
+	return replay
 }
 
 func withSettle(t *live.Trace, settle time.Duration) *live.Trace {
@@ -103,11 +115,11 @@ func withSettle(t *live.Trace, settle time.Duration) *live.Trace {
 }
 
 func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration) error {
-	var exit *live.Exit
+	var latest Measurement
 	measure := func(t *live.Trace, replays int) error {
 		m, err := e.measure(ctx, t, replays)
 		if err == nil {
-			t.Rates, exit = m.Rates, m.exit
+			t.Rates, latest = m.Rates, m
 			f.Runs += len(m.Rates) * m.Rates[0].Replays
 		}
 		return err
@@ -128,7 +140,7 @@ func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration)
 	if settle == full {
 		f.Trace = original
 	}
-	r := &reducer{Engine: e, ctx: ctx, best: original, exit: exit}
+	r := &reducer{Engine: e, ctx: ctx, best: original, exit: latest.exit}
 	for _, rate := range original.Rates {
 		if rate.Reproduced > 0 {
 			r.reduce(rate)
@@ -153,7 +165,7 @@ func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration)
 			return err
 		}
 		if candidate.Rates[0].Reproduced > 0 {
-			f.Trace, f.Minimality = candidate, minimality
+			f.Trace, f.Minimality = latest.witness(candidate, settle), minimality
 			break
 		}
 		minimality = NotMinimized
