@@ -81,7 +81,11 @@ func (f *File) check(ctx context.Context, h workload.History) (*check.Anomaly, e
 	case ctx.Err() != nil:
 		return nil, fmt.Errorf("the checker did not finish within %v", checkerTimeout)
 	case cmd.ProcessState.ExitCode() == 1 && text != "":
-		return &check.Anomaly{Kind: "checker", Text: fmt.Sprintf("%.2000s", text), Transient: f.Converges}, nil
+		text = fmt.Sprintf("%.2000s", text)
+		if stderr := log.String(); stderr != "" { // the checker may have crashed after some output
+			text += "\nstandard error of the checker:" + stderr
+		}
+		return &check.Anomaly{Kind: "checker", Text: text, Transient: f.Converges}, nil
 	}
 	return nil, fmt.Errorf("the checker failed without reporting a violation (%v)%s", err, &log)
 }
