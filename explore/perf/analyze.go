@@ -80,7 +80,7 @@ func newAnalysis(ctx context.Context, s *node.System, o Options) (*analysis, err
 		result: &Result{Nodes: s.Nodes, Condition: o.Until, Seed: o.Seed, Model: o.Model},
 	}
 	if o.Until == "" {
-		a.result.Condition = s.Goal.Text
+		a.result.Condition, a.result.PerNode = s.Goal.Text, true
 	} else if a.until, err = predicate.Parse(o.Until, s.Nodes); err != nil {
 		return nil, err
 	}

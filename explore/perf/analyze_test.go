@@ -142,7 +142,11 @@ func TestVerdicts(t *testing.T) {
 		"panic": {sends(0, 0, "nobody").system(), Options{Until: received}, Violated, ""},
 	} {
 		c.options.Train = -1
-		if r := analyze(t, c.system, c.options); r.Verdict != c.want || !strings.Contains(r.Reason, c.reason) {
+		r := analyze(t, c.system, c.options)
+		if r.PerNode != (c.options.Until == "") {
+			t.Errorf("%s: PerNode is %t", name, r.PerNode)
+		}
+		if r.Verdict != c.want || !strings.Contains(r.Reason, c.reason) {
 			t.Errorf("%s: got %s %q, want %s %q", name, r.Verdict, r.Reason, c.want, c.reason)
 		}
 	}

@@ -41,6 +41,7 @@ type Result struct {
 	Warnings  []string
 	Nodes     []string
 	Condition string
+	PerNode   bool // the condition is the system's goal, which each node reaches by itself
 	Seed      uint64
 	Model     Model // including the trained handler durations
 

@@ -90,7 +90,7 @@ func overview(r *perf.Result) section {
 		s.add("bound      %s (%s)%s", Duration(r.Bound), r.Rule, note)
 		s.add("anomalies  %d of %s", r.Anomalies, count(r.Runs, "run"))
 	}
-	if r.Verdict == perf.Stuck && r.Slow != nil {
+	if r.Verdict == perf.Stuck && r.PerNode && r.Slow != nil {
 		var names []string
 		for i, at := range r.Slow.Completed {
 			if at < 0 {
