@@ -73,13 +73,15 @@ func (b *build) writeOverlay() error {
 	}
 	replace := map[string]string{}
 	for name, text := range files {
-		if err := os.MkdirAll(filepath.Dir(b.path(name)), 0o700); err != nil {
+		// Tests may create and remove directories beside their binary.
+		file := b.path(path.Join("overlay", name))
+		if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 			return err
 		}
-		if err := os.WriteFile(b.path(name), text, 0o600); err != nil {
+		if err := os.WriteFile(file, text, 0o600); err != nil {
 			return err
 		}
-		replace[filepath.Join(b.root, name)] = b.path(name)
+		replace[filepath.Join(b.root, name)] = file
 	}
 	overlay, err := json.Marshal(map[string]map[string]string{"Replace": replace})
 	if err != nil {
