@@ -7,12 +7,14 @@ import (
 
 	"molly/eval"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 )
 
 // What becomes of each message is what the run says of its arrivals, and every delivery that
 // does not arrive has a reason.
 func TestDeliveries(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	n := *programs
 	if volume.Reduced() {
 		n /= 2

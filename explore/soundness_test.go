@@ -10,6 +10,7 @@ import (
 
 	"molly/explore/fuzz"
 	"molly/history"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
 )
@@ -130,6 +131,7 @@ func shortestViolation(s *node.System, path, externals []node.Action, limit int)
 // Explore and Fewest agree with unreduced enumeration for every kind of checker, and Explore finds
 // every violation that the fuzzer finds within the same bounds.
 func TestSoundness(t *testing.T) {
+	tier.Slow(t, "many random systems")
 	half := func(e *node.Event) bool { return e.ID%2 == 0 }
 	for name, install := range map[string]func(s *node.System, salt uint64){
 		"undeclared": func(s *node.System, salt uint64) {

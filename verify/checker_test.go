@@ -11,6 +11,7 @@ import (
 	"molly/datalog/naive"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 )
 
@@ -18,6 +19,7 @@ import (
 // reference evaluator does: what a run lacks is told from its tuples by the definition,
 // word by word.
 func TestJudgeAgreesWithReference(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	counted := map[string]int{}
 	for i := range *programs * 2 / 5 {
 		s := *seed + uint64(i)

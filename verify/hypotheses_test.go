@@ -14,6 +14,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/provenance"
 )
 
@@ -89,6 +90,7 @@ formula: n14 = (¬C(a,1) ∧ ¬C(a,2))
 // TestHypothesesLaws holds reports on random programs against enumeration: the least
 // cut of an outcome, the candidates of the exact formula, and what became of them.
 func TestHypothesesLaws(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	for i := range *programs / 8 {
 		n := *seed + uint64(i)
 		r := rand.New(rand.NewPCG(n, 6))

@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 )
 
 // negates reports whether absence matters to a program.
@@ -22,6 +23,7 @@ func negates(p *datalog.Program) bool {
 // With negation ignored, what LDFI finds is a minimal counterexample, and it never certifies.
 // Where nothing is negated, it finds the same one as with exact formulas.
 func TestNegationIgnored(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	ctx := context.Background()
 	found, missed, plain, held := 0, 0, 0, 0
 	for i := range uint64(*programs) / 4 {

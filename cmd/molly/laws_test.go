@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/internal/dev/laws"
+	"molly/internal/dev/tier"
 )
 
 var (
@@ -13,9 +14,15 @@ var (
 	programCount = flag.Int("programs", 0, "the number of random programs; an expensive law takes a share of them")
 )
 
-func TestLawReplay(t *testing.T) { laws.Replay(run, t.TempDir()).Test(t, *firstSeed, *programCount) }
+func TestLawReplay(t *testing.T) {
+	tier.Slow(t, "many commands per program")
+	laws.Replay(run, t.TempDir()).Test(t, *firstSeed, *programCount)
+}
 
-func TestLawOutput(t *testing.T) { laws.Output(run, t.TempDir()).Test(t, *firstSeed, *programCount) }
+func TestLawOutput(t *testing.T) {
+	tier.Slow(t, "many commands per program")
+	laws.Output(run, t.TempDir()).Test(t, *firstSeed, *programCount)
+}
 
 // Each law must notice a bug that is planted in the command line.
 func TestLawsCanFail(t *testing.T) {

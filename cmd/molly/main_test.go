@@ -92,14 +92,13 @@ const firstTier = `certified check counterexample defaults determinism diagnosti
 	draw_counterexample draw_steps explain fmt ghost_fact lint new no_minimize overflow pass run schema
 	silent trivial_beside_violation vacuous wrong_file`
 
-// scripts lists the scripts to run. All of them do in the second tier, or with -run but
-// without -short; mutation testing passes both.
+// scripts lists the scripts to run.
 func scripts(t *testing.T) []string {
 	files, err := filepath.Glob("testdata/script/*.txtar")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if tier.Enabled() || flag.Lookup("test.run").Value.String() != "" && !testing.Short() {
+	if tier.RunsSlow() {
 		return files
 	}
 	return slices.DeleteFunc(files, func(file string) bool {

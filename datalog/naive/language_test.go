@@ -10,6 +10,7 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/tier"
 )
 
 func compile(t *testing.T, src string) *datalog.Program {
@@ -199,6 +200,7 @@ message from "b" to "c" at 1: got("c", "b") arrived`
 
 // A program whose values grow without bound ends with an error.
 func TestGrowth(t *testing.T) {
+	tier.Slow(t, "runs up to a limit")
 	for _, src := range []string{
 		`p("a",1)@1; p(N,X+1) :- p(N,X);`,
 		`p("a",1)@1; p(N,X+1)@next :- p(N,X); p(N,X)@next :- p(N,X); q(N,A,B,C,D,E,F) :- p(N,A), p(N,B), p(N,C), p(N,D), p(N,E), p(N,F);`,

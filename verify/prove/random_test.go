@@ -14,6 +14,7 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify"
 )
@@ -142,8 +143,9 @@ func TestRandomPrograms(t *testing.T) {
 // TestRandomDeadlines compares verdicts in relative times with those of verify. Most programs have
 // one node and one use of times. The others, which send times, are often too large to decide.
 func TestRandomDeadlines(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	uses := slices.DeleteFunc(slices.Clone(timeUses), func(use timeUse) bool { return use.inexact })
-	counts, programs := map[string]int{}, volume.Tiered(15, 30, 600)
+	counts, programs := map[string]int{}, volume.Of(30, 600)
 	check := func(seed int, source string, o Options) {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()

@@ -18,6 +18,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/scenes"
+	"molly/internal/dev/tier"
 	"molly/protocols"
 	"molly/provenance"
 	"molly/verify"
@@ -38,6 +39,7 @@ back("a")@async :- got(M, _), M != "";
 // protocols of the library and on random programs, whose messages also go to themselves and to
 // places that are no nodes.
 func TestPictureHasTheMessages(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	drawn, lost, outside := 0, 0, 0
 	check := func(name string, p *datalog.Program, o verify.Options, sc failure.Scenario) {
 		t.Helper()

@@ -28,24 +28,50 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-func TestLawMonotonic(t *testing.T)   { Monotonic().Test(t, *firstSeed, *programs) }
-func TestLawAsync(t *testing.T)       { AsyncKeepsCounterexamples().Test(t, *firstSeed, *programs) }
-func TestLawCovered(t *testing.T)     { Covered().Test(t, *firstSeed, *programs) }
-func TestLawStuttering(t *testing.T)  { Stuttering().Test(t, *firstSeed, *programs) }
-func TestLawPast(t *testing.T)        { Past().Test(t, *firstSeed, *programs) }
-func TestLawDiagnostics(t *testing.T) { Diagnostics().Test(t, *firstSeed, *programs) }
+func TestLawMonotonic(t *testing.T)  { Monotonic().Test(t, *firstSeed, *programs) }
+func TestLawCovered(t *testing.T)    { Covered().Test(t, *firstSeed, *programs) }
+func TestLawStuttering(t *testing.T) { Stuttering().Test(t, *firstSeed, *programs) }
+func TestLawCauses(t *testing.T)     { Causes().Test(t, *firstSeed, *programs) }
+
+func TestLawAsync(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	AsyncKeepsCounterexamples().Test(t, *firstSeed, *programs)
+}
+
+func TestLawPast(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	Past().Test(t, *firstSeed, *programs)
+}
+
+func TestLawDiagnostics(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	Diagnostics().Test(t, *firstSeed, *programs)
+}
+
 func TestLawNeeded(t *testing.T) {
 	tier.Slow(t, "many searches per program")
 	Needed().Test(t, *firstSeed, *programs)
 }
-func TestLawCauses(t *testing.T) { Causes().Test(t, *firstSeed, *programs) }
-func TestLawHints(t *testing.T)  { Hints().Test(t, *firstSeed, *programs) }
+
+func TestLawHints(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	Hints().Test(t, *firstSeed, *programs)
+}
+
 func TestLawStrategies(t *testing.T) {
 	tier.Slow(t, "many searches per program")
 	Strategies().Test(t, *firstSeed, *programs)
 }
-func TestLawInputs(t *testing.T)     { Inputs().Test(t, *firstSeed, *programs) }
-func TestLawTransients(t *testing.T) { Transients().Test(t, *firstSeed, *programs) }
+
+func TestLawInputs(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	Inputs().Test(t, *firstSeed, *programs)
+}
+
+func TestLawTransients(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	Transients().Test(t, *firstSeed, *programs)
+}
 
 // Queues with parts under a fault limit are rare among the programs of the other tests.
 func TestLawsOfQueuedParts(t *testing.T) {

@@ -6,10 +6,12 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/dev/tier"
 )
 
 // Programs that compare names have every operator, and min and max of names.
 func TestOrdered(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	const n = 300
 	count := map[string]int{}
 	r := seeded(5)

@@ -11,6 +11,7 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 )
 
@@ -72,6 +73,7 @@ var leastShares = map[string]float64{
 }
 
 func TestFeatures(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	n := volume.Of(150, 400)
 	count := map[string]int{}
 	r := seeded(1)
@@ -130,6 +132,7 @@ func run(t *testing.T, task Task, s failure.Scenario) *naive.Result {
 // Enough tasks have a violation, enough hold and say something, and few are wrong
 // without any fault.
 func TestShares(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	var violated, held, vacuous, overflows int
 	faults := map[int]int{}
 	r := seeded(2)

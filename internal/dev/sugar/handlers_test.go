@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
+	"molly/internal/dev/tier"
 )
 
 // This file gives the interpreter roles, queues and rules with several heads.
@@ -148,6 +149,7 @@ func (in *interpreter) dequeue(queue []*relation) {
 
 // Random programs have short queues, because their inputs must be enumerable.
 func TestLongQueue(t *testing.T) {
+	tier.Slow(t, "enumerates many runs")
 	k := newTask(t, nil, `// molly: nodes=a,b eot=4 eff=4 crashes=1 restarts=1 crashable=b crash-until=2 loss=no
 		queue put, get, stop;
 		start("a", 1)@1; start("a", 2)@1;

@@ -13,6 +13,7 @@ import (
 	"molly/dedalus/syntax"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/verify/certify"
@@ -183,6 +184,7 @@ func TestPartsAgreeWithInterpreter(t *testing.T) {
 
 // Neither a proof nor a certificate accepts a program in which the search finds an error.
 func TestPartsInProofsAndCertificates(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	results := map[string]int{}
 	models := []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=b->a crashes=1", "eot=5 eff=5 async=yes crashes=1 restarts=1",
 		"eot=5 eff=5 async=reliable crashes=1 restarts=1"}

@@ -4,6 +4,7 @@
 package tier
 
 import (
+	"flag"
 	"os"
 	"testing"
 )
@@ -14,17 +15,27 @@ func Enabled() bool { return os.Getenv("MOLLY_ALL") != "" || os.Getenv("MOLLY_LO
 // All reports whether the whole second tier runs, which -short prevents.
 func All() bool { return Enabled() && !testing.Short() }
 
+// RunsSlow reports whether slow tests run: in the second tier, or if -run or -programs asks for
+// specific tests. The latter does not apply under -short, because mutation testing names every test.
+func RunsSlow() bool {
+	requested := false
+	flag.Visit(func(f *flag.Flag) {
+		requested = requested || f.Name == "test.run" || f.Name == "programs"
+	})
+	return Enabled() || requested && !testing.Short()
+}
+
 // Second skips a test unless the whole second tier runs. Benchmarks are never skipped.
 func Second(t testing.TB, reason string) {
 	t.Helper()
 	skipUnless(t, All(), reason)
 }
 
-// Slow is like Second, but keeps the test under -short, as used by the race detector and by
-// mutation testing. It suits tests that take a few seconds and build nothing.
+// Slow skips a test unless [RunsSlow]. Unlike Second, it keeps the test for the race detector and
+// for mutation testing. It suits tests that take a few seconds and build nothing.
 func Slow(t testing.TB, reason string) {
 	t.Helper()
-	skipUnless(t, Enabled(), reason)
+	skipUnless(t, RunsSlow(), reason)
 }
 
 func skipUnless(t testing.TB, runs bool, reason string) {

@@ -199,6 +199,7 @@ func without(lines []string, i int, instead ...string) string {
 // A proof that is changed in one line is refused, or it is a proof nevertheless, which
 // another check must say.
 func TestProofMutations(t *testing.T) {
+	tier.Slow(t, "checks many certificates")
 	r := rand.New(rand.NewPCG(1, 14))
 	tried, valid := 0, 0
 	for _, s := range samples(t) {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify/certify"
@@ -132,6 +133,7 @@ post(N, P) :- voted(N, P);
 
 // An encoder in another language, written from the page alone, derives the same bytes.
 func TestSecondEncoder(t *testing.T) {
+	tier.Slow(t, "checks many certificates")
 	python, err := exec.LookPath("python3")
 	if err != nil {
 		t.Skip("python3 is not installed")
