@@ -17,3 +17,9 @@ func TestDifferences(t *testing.T) {
 		t.Errorf("got %s", got)
 	}
 }
+
+func TestDifferencesWhenTypeChanges(t *testing.T) {
+	if got := strings.Join(differences("a", 1, []any{2}), "; "); got != "a = [2] (was 1)" {
+		t.Errorf("got %s", got)
+	}
+}

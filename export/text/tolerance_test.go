@@ -1,0 +1,34 @@
+package text_test
+
+import (
+	"testing"
+
+	"molly/dedalus"
+	"molly/export/text"
+	"molly/failure"
+	"molly/internal/tolerance"
+	"molly/verify"
+)
+
+const sendOnce = `ask("a", "b")@1;
+got(To)@async :- ask(From, To);
+got(N)@next :- got(N);
+pre(To) :- ask(_, To)@1;
+post(N) :- got(N);`
+
+// A row's command must use the failure model of that row, or it does not reproduce the violation.
+func TestTolerance(t *testing.T) {
+	g := &golden{T: t}
+	s := g.written(sendOnce, failure.Spec{EOT: 3}, "a", "b")
+	source, _ := dedalus.ParseString("test.ded", sendOnce)
+	search := verify.Options{Spec: s.Spec, Nodes: s.Nodes}
+	result, err := tolerance.Analyze(t.Context(), source, search, tolerance.Options{RowTime: -1})
+	g.do(err)
+	table := text.Tolerated{Subject: s, Table: result}
+	g.title("one spec")
+	g.do(text.Tolerance(g, text.Style{}, []text.Tolerated{table}))
+	g.title("a comparison with a table without rows")
+	empty := text.Tolerated{Subject: s, Table: &tolerance.Result{Spec: s.Spec}}
+	g.do(text.Tolerance(g, text.Style{}, []text.Tolerated{table, empty}))
+	g.compare("tolerance", "Tolerance tables: text.Tolerance.")
+}
