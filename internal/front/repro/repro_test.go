@@ -172,3 +172,19 @@ func TestWrite(t *testing.T) {
 		t.Error("a file is taken for a folder")
 	}
 }
+
+// If the published bounds are certified, the row uses a sweep's first counterexample instead.
+func TestRowSweepsBeyondCertifiedBounds(t *testing.T) {
+	published, o := figure12[0], options()
+	published.spec.EFF, o.Seeds = 0, 10
+	got, err := o.broken(t.Context(), published)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got.spec.EFF == 0 || got.ldfi != 2 {
+		t.Errorf("got %+v, want message loss and a counterexample after 2 executions", got)
+	}
+	if least, most, _ := strings.Cut(got.cells[5], "…"); least == most {
+		t.Errorf("all seeds of random search took %s executions", least)
+	}
+}

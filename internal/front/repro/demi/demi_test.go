@@ -3,6 +3,8 @@ package demi
 import (
 	"context"
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -46,6 +48,16 @@ func TestFigures(t *testing.T) {
 				if found := m.methods[j][i]; found.Executions > o.Executions || found.events < r.end.events {
 					t.Errorf("%v, seed %d: %s has %v after %d executions, and all stages %v", b, i+1, variant.name, found.size, found.Executions, r.end.size)
 				}
+			}
+		}
+		table := sizes([]*measured{m}).Table
+		for j, variant := range o.methods() {
+			got := table.Rows[0][slices.Index(table.Head, variant.name)]
+			first, second := sizeOf(m.methods[j][0].Trace), sizeOf(m.methods[j][1].Trace)
+			want := fmt.Sprintf("%.1f (%.1f)",
+				float64(first.events+second.events)/2, float64(first.externals+second.externals)/2)
+			if got != want {
+				t.Errorf("%v: column %s has %s, but its traces average %s", b, variant.name, got, want)
 			}
 		}
 		all = append(all, m)

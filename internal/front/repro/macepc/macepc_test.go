@@ -61,3 +61,22 @@ func TestReproduction(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// Training measures real handlers, so this test scripts the verdicts instead of relying on them.
+func TestDetectionCountsEachRule(t *testing.T) {
+	x := experiment{t.Context(), 1, func(string) {}}
+	var rules []string
+	f, err := x.detection("bugs", "", buggy[:1], func(r *perf.Result) bool {
+		rules = append(rules, r.Rule)
+		return len(rules) == 1
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(rules) != 2 || strings.Contains(rules[0], "IQR") || !strings.Contains(rules[1], "IQR") {
+		t.Errorf("got rules %q, want the default and then the paper's", rules)
+	}
+	if want := "| randtree race | 1 of 1 | 0 of 1 |"; !strings.Contains(f.Table.Markdown(), want) {
+		t.Errorf("got %q, want %s", f.Table.Rows, want)
+	}
+}

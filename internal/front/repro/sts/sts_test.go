@@ -23,7 +23,6 @@ func TestCorrectControllerPasses(t *testing.T) {
 }
 
 func TestBugsAreFound(t *testing.T) {
-	tier.Slow(t, "reproduces a paper's experiments")
 	const exit = "node-exit: n0 exited (panic: "
 	const nilPointer = exit + "runtime error: invalid memory address"
 	violations := map[bug]string{
@@ -33,8 +32,11 @@ func TestBugsAreFound(t *testing.T) {
 	}
 	for _, x := range experiments {
 		t.Run(x.name, func(t *testing.T) {
+			if x.bug == inFlight || x.bug == floodLoop || x.bug == corruption {
+				tier.Slow(t, "needs many runs, or minimizes the failure")
+			}
 			synctest.Test(t, func(t *testing.T) {
-				r, err := x.fuzz(t.Context(), 2000)
+				r, err := x.fuzz(t.Context(), volume.Tiered(300, 2000, 2000))
 				if err != nil || len(r.Failures) == 0 {
 					t.Fatal("not found: ", err, r.Gap)
 				}
@@ -52,4 +54,19 @@ func TestBugsAreFound(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestRowPairsResultsWithPublishedSizes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		x := experiment{"", migration, 2, nil, [3]string{"inputs", "peek", "plain"}}
+		row, err := x.row(t.Context())
+		if err != nil || row[1] != "blackhole" {
+			t.Fatal(row, err)
+		}
+		for i, suffix := range []string{" (inputs)", " runs (peek)", " runs", " (plain)"} {
+			if !strings.HasSuffix(row[2+i], suffix) {
+				t.Errorf("column %d of %q does not end with %q", 2+i, row, suffix)
+			}
+		}
+	})
 }

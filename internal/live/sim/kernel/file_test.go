@@ -180,3 +180,15 @@ func TestShortWrite(t *testing.T) {
 		p.expectError(errno.ENOSPC, sysMkdirat, -100, "d")
 	}
 }
+
+func TestStatReportsTheSize(t *testing.T) {
+	const sysStat, sysFstat, sysLstat, sizeOffset = 4, 5, 6, 48
+	p := start(t, newHost())
+	fd := p.open("f", 0)
+	p.write(fd, "abc", 0)
+	for trap, file := range map[uint64]any{sysStat: "f", sysFstat: fd, sysLstat: "f"} {
+		address := p.allocate(page)
+		p.call(trap, file, address)
+		p.expectMemory(address+sizeOffset, "\x03\x00")
+	}
+}

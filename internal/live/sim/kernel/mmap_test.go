@@ -76,3 +76,19 @@ func TestRemapOfAnonymousMemory(t *testing.T) {
 	p.expectMemory(address+page, "\x00")
 	p.expectMemory(p.call(sysMremap, address, 2*page, 9*page, mayMove), "a")
 }
+
+func TestReadOnlyMappingFaultsOnlyAfterAStore(t *testing.T) {
+	const readOnly, shared = 1, 1
+	p := start(t, newHost())
+	fd := p.open("f", 0)
+	p.write(fd, "abc", 0)
+	p.expectError(errno.EINVAL, sysMmap, 0, page, readOnly, shared, fd, 1) // unaligned offset
+	address := p.call(sysMmap, 0, page, readOnly, shared, fd, 0)
+	if fault := p.kernel.Fault(); fault != "" {
+		t.Errorf("fault %q before the store", fault)
+	}
+	p.memory[address+2] = 'C'
+	if fault := p.kernel.Fault(); !strings.HasPrefix(fault, "SIGSEGV") {
+		t.Errorf("fault %q, want SIGSEGV", fault)
+	}
+}

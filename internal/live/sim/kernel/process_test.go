@@ -174,3 +174,15 @@ func TestPipeBlocksUntilItHasData(t *testing.T) {
 	p.call(sysClose, reader)
 	p.expectError(errno.EPIPE, sysWrite, writer, "x", 1)
 }
+
+// As on Linux, so two readers that both upgrade do not deadlock.
+func TestFailedUpgradeReleasesTheLock(t *testing.T) {
+	const sharedNow, exclusiveNow = 1 | 4, 2 | 4
+	p := start(t, newHost())
+	first, second := p.open("lock", 0), p.open("lock", 0)
+	p.call(sysFlock, first, sharedNow)
+	p.call(sysFlock, second, sharedNow)
+	p.expectError(errno.EAGAIN, sysFlock, first, exclusiveNow)
+	p.call(sysFlock, second, exclusiveNow)
+	p.expectError(errno.EAGAIN, sysFlock, first, sharedNow)
+}
