@@ -2,7 +2,9 @@ package crosscheck_test
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -149,7 +151,7 @@ func TestVersions(t *testing.T) {
 
 // A certificate under a wide specification answers what it covers: then a search has the same verdict.
 func TestWideAnswers(t *testing.T) {
-	n := volume.Tiered(10, 20, 60)
+	n := volume.Of(20, 60)
 	answers := map[string]int{}
 	for seed := range uint64(n) {
 		r := rand.New(rand.NewPCG(seed, 34))
@@ -162,9 +164,9 @@ func TestWideAnswers(t *testing.T) {
 		}
 		for range volume.Of(20, 40) {
 			q := s.certificate.Question
-			for _, change := range changes {
+			for _, name := range slices.Sorted(maps.Keys(changes)) {
 				if r.IntN(4) == 0 {
-					change(&q.Spec)
+					changes[name](&q.Spec)
 				}
 			}
 			q.Spec.EFF = max(0, q.Spec.EFF-r.IntN(3))
