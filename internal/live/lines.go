@@ -5,6 +5,11 @@ import (
 	"fmt"
 )
 
+// LimitError is an error of Backend.Send that makes a run inconclusive, because no node is at fault.
+type LimitError string
+
+func (e LimitError) Error() string { return string(e) }
+
 // ErrBacklog is the error of Backend.Send beyond MaxBacklog.
 var ErrBacklog = fmt.Errorf(
 	"stopped reading standard input or cannot keep up: %d MiB are waiting", MaxBacklog>>20)

@@ -290,6 +290,8 @@ func (r *run) write(node int, line []byte) {
 	tap(r.Tap.Received, line)
 	if err := r.backend.Send(node, line); errors.Is(err, ErrBacklog) {
 		r.trace.Gap = r.blameAndKill(node, "%v", err)
+	} else if errors.As(err, new(LimitError)) {
+		r.trace.Gap = err.Error()
 	} else if err != nil {
 		r.fail(node, "%v", err)
 	}

@@ -111,8 +111,7 @@ func (s *datapath) decodeActions(m ofp.Message, actions []byte, wellFormed bool)
 }
 
 func (s *datapath) receive(inPort uint16, frame []byte) {
-	header, _, _ := ofp.Unpack[ofp.Ethernet](frame)
-	if e := s.table.lookup(header.Match(inPort), s.Now()); e != nil {
+	if e := s.table.lookup(ofp.Headers(frame, inPort).Space(), s.Now()); e != nil {
 		e.used = s.Now()
 		s.output(inPort, e.outputs, frame)
 	} else {

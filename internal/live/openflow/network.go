@@ -186,7 +186,11 @@ func (n *network) serve(node int, client string, b body) error {
 	reply := body{Type: b.Type + "_ok", InReplyTo: b.ID}
 	switch {
 	case b.Type == "check":
-		reply.Violation = new(n.check(node))
+		violation, err := n.check(node)
+		if err != nil {
+			return err
+		}
+		reply.Violation = &violation
 	case b.Type == "init" && node > 0 && !n.greeted[node]:
 		// A controller that never completes a handshake must not pass.
 		n.switches[node].onHandshake = func() { n.greeted[node] = true; n.emit(node, client, reply) }

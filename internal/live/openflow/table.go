@@ -11,6 +11,7 @@ import (
 
 type entry struct {
 	ofp.Flow
+	space         ofp.Space // of Match
 	outputs       []uint16
 	rank          uint64
 	created, used time.Duration
@@ -25,13 +26,16 @@ type table struct {
 // apply executes a FlowMod, or returns why it is refused.
 func (t *table) apply(f ofp.Flow, outputs []uint16, now time.Duration) *ofp.Failure {
 	t.expire(now)
+	space := f.Match.Space()
 	deletes := f.Command == ofp.Delete || f.Command == ofp.DeleteStrict
 	overlaps := func(e *entry) bool {
-		return priority(e.Flow) == priority(f) && e.Match.Overlaps(f.Match)
+		return priority(e.Flow) == priority(f) && e.space.Overlaps(space)
 	}
 	selected := func(e *entry) bool {
-		loose := f.Command == ofp.Modify || f.Command == ofp.Delete
-		return f.Match.Covers(e.Match) && (loose || e.Priority == f.Priority && e.Match.Covers(f.Match))
+		if f.Command == ofp.Modify || f.Command == ofp.Delete {
+			return space.Covers(e.space)
+		}
+		return space == e.space && priority(e.Flow) == priority(f)
 	}
 	switch {
 	case f.Command > ofp.DeleteStrict:
@@ -56,13 +60,13 @@ func (t *table) apply(f ofp.Flow, outputs []uint16, now time.Duration) *ofp.Fail
 		// The specification leaves ties undefined, so the seed decides them.
 		tie := rand.NewPCG(t.seed, uint64(crc32.ChecksumIEEE(ofp.Pack(f.Match)))).Uint64() >> 32
 		t.entries = append(slices.DeleteFunc(t.entries, selected),
-			&entry{f, outputs, priority(f)<<32 | tie, now, now})
+			&entry{f, space, outputs, priority(f)<<32 | tie, now, now})
 	}
 	return nil
 }
 
 func priority(f ofp.Flow) uint64 {
-	if f.Match.Wildcards == 0 {
+	if f.Match.Wildcards&ofp.Any == 0 {
 		return 1 << 16 // exact matches always win
 	}
 	return uint64(f.Priority)
@@ -78,10 +82,10 @@ func (t *table) expire(now time.Duration) {
 }
 
 // lookup returns the entry for a packet, or nil.
-func (t *table) lookup(packet ofp.Match, now time.Duration) (best *entry) {
+func (t *table) lookup(packet ofp.Space, now time.Duration) (best *entry) {
 	t.expire(now)
 	for _, e := range t.entries {
-		if e.Match.Covers(packet) && (best == nil || e.rank > best.rank) {
+		if e.space.Covers(packet) && (best == nil || e.rank > best.rank) {
 			best = e
 		}
 	}

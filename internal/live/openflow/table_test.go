@@ -2,6 +2,7 @@ package openflow
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 
@@ -39,7 +40,7 @@ func TestFlowTable(t *testing.T) {
 		now, got := time.Duration(i)*time.Second, -1
 		step.flow.OutPort = ofp.PortNone
 		flows.apply(step.flow, []uint16{uint16(i)}, now)
-		if e := flows.lookup(exact, now); e != nil {
+		if e := flows.lookup(exact.Space(), now); e != nil {
 			got = int(e.outputs[0])
 		}
 		if got != step.want {
@@ -52,7 +53,9 @@ func TestRefusals(t *testing.T) {
 	s := &datapath{network: &network{}, id: 1, channel: &channel{}}
 	to := ofp.Match{Wildcards: ofp.Any &^ ofp.AnyDst, Dst: Address(2)}
 	from := ofp.Match{Wildcards: ofp.Any &^ ofp.AnySrc, Src: Address(1)}
-	subnet := func(ip uint32) ofp.Match { return ofp.Match{Wildcards: ofp.Any&^(63<<14) | 8<<14, DstIP: ip} }
+	subnet := func(ip uint32) ofp.Space {
+		return ofp.Match{Wildcards: ofp.Any&^(63<<14|ofp.AnyEtherType) | 8<<14, EtherType: 0x800, DstIP: ip}.Space()
+	}
 	flow := func(f ofp.Flow) ofp.Message {
 		f.OutPort = ofp.PortNone
 		return ofp.Message{Type: ofp.FlowMod, Body: ofp.Pack(f)}
@@ -88,5 +91,47 @@ func TestRefusals(t *testing.T) {
 	}
 	if !subnet(0x0a000001).Overlaps(subnet(0x0a0000ff)) || subnet(0x0a000001).Overlaps(subnet(0x0a000101)) {
 		t.Error("prefixes are not compared")
+	}
+}
+
+func TestInvariantsCoverEachClass(t *testing.T) {
+	type flow struct {
+		ofp.Flow
+		outputs []uint16
+	}
+	flood := []uint16{ofp.PortFlood}
+	tcp := func(port uint16) ofp.Flow {
+		const fixed = ofp.AnyEtherType | 1<<5 | 1<<7
+		return ofp.Flow{Match: ofp.Match{Wildcards: ofp.Any &^ fixed, EtherType: 0x800, Protocol: 6, DstPort: port}}
+	}
+	all := ofp.Flow{Match: ofp.Match{Wildcards: ofp.Any}}
+	urgent := ofp.Flow{Match: ofp.Match{Wildcards: ofp.Any &^ (1 << 20), VLANPriority: 7}}
+	deleteUrgent := ofp.Flow{Match: urgent.Match, Command: ofp.Delete, OutPort: ofp.PortNone}
+	multicast := ofp.Flow{Match: ofp.Match{Wildcards: ofp.Any &^ ofp.AnyDst, Dst: ofp.MAC{1}}}
+	const ssh = "packets from h1 to h2 with dl_type=0x0800,nw_proto=6,tp_dst=22"
+	for _, c := range []struct {
+		flows []flow
+		want  string
+	}{
+		{[]flow{{tcp(22), nil}}, ""},
+		{[]flow{{tcp(22), flood}, {tcp(80), nil}}, "loop: " + ssh},
+		{[]flow{{tcp(22), []uint16{9}}}, "blackhole: " + ssh},
+		{[]flow{{all, nil}}, "blackhole: packets from h1 to h2, "},
+		{[]flow{{all, flood}, {deleteUrgent, nil}}, "loop: packets from h1 to h2 circle"},
+		{[]flow{{urgent, flood}}, "loop: packets from h1 to h2 with dl_vlan=0,dl_vlan_pcp=7"},
+		{[]flow{{multicast, flood}}, "loop: packets from h1 with dl_dst=01:00:00:00:00:00"},
+	} {
+		ring := &network{switches: make([]*datapath, 4), location: []int{0, 1, 2, 3}}
+		for i := uint16(1); i <= 3; i++ {
+			s := &datapath{network: ring, ports: map[uint16]bool{1: true, 2: true, 3: true, HostPorts + i: true}}
+			delete(s.ports, i)
+			for _, f := range c.flows {
+				s.table.apply(f.Flow, f.outputs, 0)
+			}
+			ring.switches[i] = s
+		}
+		if got, err := ring.check(1); err != nil || !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("got %q, %v; want %q", got, err, c.want)
+		}
 	}
 }

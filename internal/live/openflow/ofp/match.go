@@ -18,8 +18,7 @@ const (
 	NoVLAN = 0xffff
 )
 
-// Match selects packets. The simulated hosts do not use IP, so the upper layers only serve to
-// tell flows apart.
+// Match selects packets. Without wildcards, it is the header of one packet.
 type Match struct {
 	Wildcards        uint32
 	InPort           uint16
@@ -34,39 +33,90 @@ type Match struct {
 	SrcPort, DstPort uint16
 }
 
-// Covers reports whether m selects every packet that other selects.
-func (m Match) Covers(other Match) bool {
-	field := func(bit uint32, equal bool) bool {
-		return m.Wildcards&bit != 0 || other.Wildcards&bit == 0 && equal
+// The fields of a Space.
+const (
+	inPort = iota
+	src
+	dst
+	vlan
+	vlanPriority
+	etherType
+	tos // without the two ECN bits
+	protocol
+	srcIP
+	dstIP
+	srcPort
+	dstPort
+	fieldCount
+)
+
+// widths has the number of bits of each field.
+var widths = [fieldCount]uint32{16, 48, 48, 16, 3, 16, 6, 8, 32, 32, 16, 16}
+
+// interval is a range of values, including both ends.
+type interval struct{ low, high uint64 }
+
+// Space is the set of packets that a match selects. Equivalent matches have equal spaces.
+type Space [fieldCount]interval
+
+func (a MAC) number() (n uint64) {
+	for _, b := range a {
+		n = n<<8 | uint64(b)
 	}
-	return field(AnyInPort, m.InPort == other.InPort) && field(AnyVLAN, m.VLAN == other.VLAN) &&
-		field(AnySrc, m.Src == other.Src) && field(AnyDst, m.Dst == other.Dst) &&
-		field(AnyEtherType, m.EtherType == other.EtherType)
+	return n
 }
 
-// Overlaps reports whether some packet matches both m and other.
-func (m Match) Overlaps(other Match) bool {
-	wild := m.Wildcards | other.Wildcards
-	field := func(bit uint32, equal bool) bool { return wild&bit != 0 || equal }
-	address := func(shift int, a, b uint32) bool { // six bits count the ignored bits of an address
-		return (a^b)>>max(m.Wildcards>>shift&63, other.Wildcards>>shift&63) == 0
+// Space returns the packets that m selects. As in the reference switch, a field is ignored unless
+// the match also fixes a protocol that has it.
+func (m Match) Space() (s Space) {
+	fixed := func(bit uint32) bool { return m.Wildcards&bit == 0 }
+	prefix := func(field int, applies bool, value uint64, ignoredBits uint32) {
+		if !applies {
+			value, ignoredBits = 0, widths[field]
+		}
+		mask := uint64(1)<<min(ignoredBits, widths[field]) - 1
+		s[field] = interval{value &^ mask, value | mask}
 	}
-	return field(AnyInPort, m.InPort == other.InPort) && field(AnyVLAN, m.VLAN == other.VLAN) &&
-		field(AnySrc, m.Src == other.Src) && field(AnyDst, m.Dst == other.Dst) &&
-		field(AnyEtherType, m.EtherType == other.EtherType) &&
-		field(anyVLANPriority, m.VLANPriority == other.VLANPriority) &&
-		field(anyTOS, m.TOS == other.TOS) && field(anyProtocol, m.Protocol == other.Protocol) &&
-		address(8, m.SrcIP, other.SrcIP) && address(14, m.DstIP, other.DstIP) &&
-		field(anySrcPort, m.SrcPort == other.SrcPort) && field(anyDstPort, m.DstPort == other.DstPort)
+	exact := func(field int, applies bool, value uint64) { prefix(field, applies, value, 0) }
+	untagged := fixed(AnyVLAN) && m.VLAN == NoVLAN
+	ip := fixed(AnyEtherType) && m.EtherType == ipType
+	network := ip || fixed(AnyEtherType) && m.EtherType == arpType
+	transport := ip && fixed(anyProtocol) && (m.Protocol == icmp || m.Protocol == tcp || m.Protocol == udp)
+
+	exact(inPort, fixed(AnyInPort), uint64(m.InPort))
+	exact(src, fixed(AnySrc), m.Src.number())
+	exact(dst, fixed(AnyDst), m.Dst.number())
+	exact(vlan, fixed(AnyVLAN), uint64(m.VLAN))
+	exact(vlanPriority, fixed(anyVLANPriority), uint64(m.VLANPriority&7))
+	if untagged {
+		exact(vlanPriority, true, 0)
+	}
+	exact(etherType, fixed(AnyEtherType), uint64(m.EtherType))
+	exact(tos, ip && fixed(anyTOS), uint64(m.TOS>>2))
+	exact(protocol, network && fixed(anyProtocol), uint64(m.Protocol))
+	prefix(srcIP, network, uint64(m.SrcIP), m.Wildcards>>8&63)
+	prefix(dstIP, network, uint64(m.DstIP), m.Wildcards>>14&63)
+	exact(srcPort, transport && fixed(anySrcPort), uint64(m.SrcPort))
+	exact(dstPort, transport && fixed(anyDstPort), uint64(m.DstPort))
+	return s
 }
 
-// Ethernet is the header of a frame.
-type Ethernet struct {
-	Dst, Src  MAC
-	EtherType uint16
+// Covers reports whether s has every packet of other.
+func (s Space) Covers(other Space) bool {
+	for i, x := range s {
+		if other[i].low < x.low || x.high < other[i].high {
+			return false
+		}
+	}
+	return true
 }
 
-// Match returns the exact match of a frame that arrives on a port.
-func (e Ethernet) Match(inPort uint16) Match {
-	return Match{InPort: inPort, Src: e.Src, Dst: e.Dst, VLAN: NoVLAN, EtherType: e.EtherType}
+// Overlaps reports whether some packet is in both spaces.
+func (s Space) Overlaps(other Space) bool {
+	for i, x := range s {
+		if other[i].high < x.low || x.high < other[i].low {
+			return false
+		}
+	}
+	return true
 }

@@ -1,4 +1,4 @@
-// Package ofp encodes the part of OpenFlow 1.0 that layer-2 forwarding needs.
+// Package ofp encodes the part of OpenFlow 1.0 that forwarding needs.
 package ofp
 
 import (
