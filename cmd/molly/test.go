@@ -218,6 +218,7 @@ func (t *tool) selectExpectations(f *testFlags, all []*expect.File, pattern *reg
 
 // printFile prints the results of one file.
 func (t *tool) printFile(ctx context.Context, f *testFlags, x expect.Tested) {
+	t.Concerning(x.Name)
 	t.Show(x.Warnings)
 	t.Show(x.Errors)
 	if t.Output.IsText() {

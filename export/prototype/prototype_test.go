@@ -27,6 +27,14 @@ func TestIsFolder(t *testing.T) {
 
 // A run as a graph: nodes at times, dashed from a crash on, and messages, those that are lost
 // to places of their own.
+func TestProcessIDsDoNotEndInATime(t *testing.T) {
+	for name, want := range map[string]string{"n1": "proc_n1", "1": "proc__x31", "n_1": "proc_n_x5f1"} {
+		if got := process(name); got != want {
+			t.Errorf("%s: got %s, want %s", name, got, want)
+		}
+	}
+}
+
 func TestSpaceTime(t *testing.T) {
 	r := Run{
 		FailureSpec: FailureSpec{EOT: 3, Nodes: []string{"a", `b"`}, Crashes: []Crash{{Node: "a", Time: 2}}},
@@ -39,26 +47,26 @@ func TestSpaceTime(t *testing.T) {
   rankdir=TD;
   splines=line;
   outputorder=nodesfirst;
-  { rank=same; "proc_a"; "proc_b\""; }
-  "proc_a" [label="a", group="a", shape=box];
-  "node_a_1" [label="1", group="a", shape=ellipse];
-  "proc_a" -> "node_a_1" [weight=10, arrowhead=none, style=solid];
-  "node_a_2" [label="CRASHED", group="a", shape=ellipse];
-  "node_a_1" -> "node_a_2" [weight=10, arrowhead=none, style=dashed];
-  "node_a_3" [label="3", group="a", shape=ellipse];
-  "node_a_2" -> "node_a_3" [weight=10, arrowhead=none, style=dashed];
-  "proc_b\"" [label="b\"", group="b\"", shape=box];
-  "node_b\"_1" [label="1", group="b\"", shape=ellipse];
-  "proc_b\"" -> "node_b\"_1" [weight=10, arrowhead=none, style=solid];
-  "node_b\"_2" [label="2", group="b\"", shape=ellipse];
-  "node_b\"_1" -> "node_b\"_2" [weight=10, arrowhead=none, style=solid];
-  "node_b\"_3" [label="3", group="b\"", shape=ellipse];
-  "node_b\"_2" -> "node_b\"_3" [weight=10, arrowhead=none, style=solid];
-  "node_a_1" -> "node_b\"_2" [label="log", constraint=false, weight=0, style=solid];
-  "lost_1" [label="LOST", shape=plaintext];
-  "node_a_2" -> "lost_1" [label="log", constraint=false, weight=0, style=dashed];
-  "lost_2" [label="LOST", shape=plaintext];
-  "node_b\"_2" -> "lost_2" [label="ack", constraint=false, weight=0, style=dashed];
+  { rank=same; proc_a; proc_b_x22; }
+  proc_a [label="a", group="a", shape=box];
+  node_a_1 [label="1", group="a", shape=ellipse];
+  proc_a -> node_a_1 [weight=10, arrowhead=none, style=solid];
+  node_a_2 [label="CRASHED", group="a", shape=ellipse];
+  node_a_1 -> node_a_2 [weight=10, arrowhead=none, style=dashed];
+  node_a_3 [label="3", group="a", shape=ellipse];
+  node_a_2 -> node_a_3 [weight=10, arrowhead=none, style=dashed];
+  proc_b_x22 [label="b\"", group="b\"", shape=box];
+  node_b_x22_1 [label="1", group="b\"", shape=ellipse];
+  proc_b_x22 -> node_b_x22_1 [weight=10, arrowhead=none, style=solid];
+  node_b_x22_2 [label="2", group="b\"", shape=ellipse];
+  node_b_x22_1 -> node_b_x22_2 [weight=10, arrowhead=none, style=solid];
+  node_b_x22_3 [label="3", group="b\"", shape=ellipse];
+  node_b_x22_2 -> node_b_x22_3 [weight=10, arrowhead=none, style=solid];
+  node_a_1 -> node_b_x22_2 [label="log", constraint=false, weight=0, style=solid];
+  lost1 [label="LOST", shape=plaintext];
+  node_a_2 -> lost1 [label="log", constraint=false, weight=0, style=dashed];
+  lost2 [label="LOST", shape=plaintext];
+  node_b_x22_2 -> lost2 [label="ack", constraint=false, weight=0, style=dashed];
 }
 `
 	if got := string(spaceTime(r)); got != want {

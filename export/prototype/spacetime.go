@@ -10,17 +10,20 @@ import (
 // spaceTime writes a run in DOT with the prototype's node IDs: proc_NAME for a process, and
 // node_NAME_TIME for that process at a time. The DOT library is not used because it numbers the
 // nodes.
+//
+// Nemo takes the text after the last _ of an ID as a time, and its parser keeps quotes. IDs are
+// therefore unquoted, and only those of a process at a time end in _ and a number.
 func spaceTime(r Run) []byte {
 	var b bytes.Buffer
 	f := r.FailureSpec
 	b.WriteString("digraph spacetime {\n  rankdir=TD;\n  splines=line;\n  outputorder=nodesfirst;\n  { rank=same;")
 	for _, n := range f.Nodes {
-		fmt.Fprintf(&b, " %s;", quoted("proc_"+n))
+		fmt.Fprintf(&b, " %s;", process(n))
 	}
 	b.WriteString(" }\n")
 	for _, n := range f.Nodes {
-		fmt.Fprintf(&b, "  %s [label=%s, group=%s, shape=box];\n", quoted("proc_"+n), quoted(n), quoted(n))
-		last := "proc_" + n
+		fmt.Fprintf(&b, "  %s [label=%s, group=%s, shape=box];\n", process(n), quoted(n), quoted(n))
+		last := process(n)
 		for t := 1; t <= f.EOT; t++ {
 			at, label, style := node(n, t), fmt.Sprint(t), "solid"
 			for _, c := range f.Crashes {
@@ -31,8 +34,8 @@ func spaceTime(r Run) []byte {
 					}
 				}
 			}
-			fmt.Fprintf(&b, "  %s [label=%s, group=%s, shape=ellipse];\n", quoted(at), quoted(label), quoted(n))
-			fmt.Fprintf(&b, "  %s -> %s [weight=10, arrowhead=none, style=%s];\n", quoted(last), quoted(at), style)
+			fmt.Fprintf(&b, "  %s [label=%s, group=%s, shape=ellipse];\n", at, quoted(label), quoted(n))
+			fmt.Fprintf(&b, "  %s -> %s [weight=10, arrowhead=none, style=%s];\n", last, at, style)
 			last = at
 		}
 	}
@@ -45,16 +48,32 @@ func spaceTime(r Run) []byte {
 		style := "solid"
 		if m.ReceiveTime == Never {
 			lost++
-			to, style = fmt.Sprintf("lost_%d", lost), "dashed"
-			fmt.Fprintf(&b, "  %s [label=%s, shape=plaintext];\n", quoted(to), quoted("LOST"))
+			to, style = fmt.Sprintf("lost%d", lost), "dashed"
+			fmt.Fprintf(&b, "  %s [label=%s, shape=plaintext];\n", to, quoted("LOST"))
 		}
-		fmt.Fprintf(&b, "  %s -> %s [label=%s, constraint=false, weight=0, style=%s];\n", quoted(from), quoted(to), quoted(m.Table), style)
+		fmt.Fprintf(&b, "  %s -> %s [label=%s, constraint=false, weight=0, style=%s];\n", from, to, quoted(m.Table), style)
 	}
 	b.WriteString("}\n")
 	return b.Bytes()
 }
 
-func node(name string, time int) string { return fmt.Sprintf("node_%s_%d", name, time) }
+func node(name string, time int) string { return fmt.Sprintf("node_%s_%d", identifier(name), time) }
+
+func process(name string) string { return "proc_" + identifier(name) }
+
+// identifier escapes all bytes except ASCII letters and digits as _xHH, so distinct names stay
+// distinct. It also escapes a leading digit, which could look like a time.
+func identifier(name string) string {
+	var b strings.Builder
+	for i, c := range []byte(name) {
+		if 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || i > 0 && '0' <= c && c <= '9' {
+			b.WriteByte(c)
+		} else {
+			fmt.Fprintf(&b, "_x%02x", c)
+		}
+	}
+	return b.String()
+}
 
 // quoted quotes a text for Graphviz.
 func quoted(text string) string {

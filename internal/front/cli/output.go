@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly/datalog"
 	"molly/dedalus"
 	"molly/export/github"
 	"molly/internal/base/numeral"
@@ -48,7 +49,10 @@ func (t *Tool) RegisterFormat(c *cobra.Command, json *bool) {
 	RegisterJSON(c, json)
 	flagvalue.Among(c, &t.Output.Format, "format", "output format; github adds annotations for GitHub Actions (docs/ci.md)",
 		[]string{"text", "json", "sarif", "github"}, Text, JSON, SARIF, GitHub)
-	c.PreRunE = func(c *cobra.Command, _ []string) error {
+	c.PreRunE = func(c *cobra.Command, args []string) error {
+		if len(args) > 0 {
+			t.Concerning(args[0])
+		}
 		switch {
 		case *json && c.Flags().Changed("format") && t.Output.Format != JSON:
 			return Usagef("--json and --format %s are mutually exclusive", c.Flags().Lookup("format").Value)
@@ -58,6 +62,14 @@ func (t *Tool) RegisterFormat(c *cobra.Command, json *bool) {
 		*json = t.Output.Format == JSON
 		return nil
 	}
+}
+
+// Concerning names the file at which SARIF locates the next findings that have no position.
+func (t *Tool) Concerning(file string) {
+	if t.About.Shipped != nil && t.About.Shipped(file+".ded") {
+		file += ".ded"
+	}
+	t.About.Source = datalog.Position{File: file, Line: 1, Column: 1}
 }
 
 // IsText reports whether results are printed incrementally as text.
@@ -87,7 +99,9 @@ func (t *Tool) AddFindings(list ...sariflog.Finding) {
 	}
 	switch t.Output.Format {
 	case SARIF:
-		t.Output.found = append(t.Output.found, list...)
+		for _, f := range list {
+			t.Output.found = append(t.Output.found, sariflog.Within(t.About.Source, f))
+		}
 	case GitHub:
 		_ = github.Write(&t.Out, plain) // writing to a Buffer cannot fail
 	default:

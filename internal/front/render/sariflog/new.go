@@ -1,6 +1,7 @@
 package sariflog
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"net/url"
@@ -18,6 +19,14 @@ type Finding struct {
 	dedalus.Diagnostic
 	Flow  string // a description of the steps
 	Steps []Step
+
+	source datalog.Position // see Within
+}
+
+// Within returns a finding that is located at source if it has no position, instead of at Tool.Source.
+func Within(source datalog.Position, f Finding) Finding {
+	f.source = source
+	return f
 }
 
 // Findings converts diagnostics that have no steps.
@@ -90,7 +99,8 @@ type builder struct {
 func (b *builder) result(f Finding) Result {
 	r := Result{RuleID: f.Code, Level: f.Severity.String(), Message: Message{Text: f.Message}, Fingerprints: b.fingerprint(f)}
 	if !f.Pos.IsValid() {
-		f.Pos = b.Source
+		// An error in a flag can precede every file.
+		f.Pos = cmp.Or(f.source, b.Source, datalog.Position{File: ".", Line: 1, Column: 1})
 	}
 	if f.Hint != "" {
 		r.Message.Text += "\nhint: " + f.Hint
@@ -99,6 +109,9 @@ func (b *builder) result(f Finding) Result {
 		r.Locations = []Location{{Physical: p}}
 	}
 	for i, n := range f.Notes {
+		if !n.Pos.IsValid() {
+			n.Pos = f.Pos
+		}
 		r.Related = append(r.Related, Location{ID: i + 1, Physical: b.physical(n.Pos, 1, n.Line), Message: &Message{Text: n.Text}})
 	}
 	for _, x := range f.Fixes {
