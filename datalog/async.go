@@ -152,10 +152,17 @@ func (m *messages) add(lose, arrive RelID, args []Value, now int) {
 		m.faults += len(arrival.Times)
 		m.list = append(m.list, Input{Relation: lose, Args: args, Repeats: failure.Unlimited, Fault: failure.LoseMessage(name, 0)}, arrival)
 	}
-	if loss := &m.list[i]; !slices.Contains(loss.Times, now) {
-		loss.Times = append(loss.Times, now)
-		m.faults++
+	m.addTime(&m.list[i], now)
+}
+
+// addTime allows a fault in the latest round, and reports whether that is new.
+func (m *messages) addTime(in *Input, now int) bool {
+	if n := len(in.Times); n > 0 && in.Times[n-1] == now {
+		return false
 	}
+	in.Times = append(in.Times, now)
+	m.faults++
+	return true
 }
 
 // inputs returns the faults of all messages.

@@ -83,6 +83,9 @@ func (d *domains) state(r RelID, args []Value, time int) {
 
 // round completes the tables of a round. Rounds must be completed in order.
 func (d *domains) round(now int) {
+	if d.messages != nil && d.messages.err != nil {
+		return // the analysis has failed
+	}
 	p := d.program
 	d.given(now)
 	d.settle(now)

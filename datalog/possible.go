@@ -28,9 +28,16 @@ type possibilities struct {
 	groups   map[pendingKey]*groups
 	stated   map[int][]Fact // the facts of each round
 	inputs   map[int][]Fact
-	messages *messages // nil unless the network is asynchronous
+	messages *messages       // nil unless the network is asynchronous
+	covered  map[sending]int // the last round in which a delayed arrival is recorded
 	values   interner
 	work     int
+}
+
+// sending identifies a message by its rule and its encoded tuple.
+type sending struct {
+	rule  *plan
+	tuple string
 }
 
 // pendingKey identifies the bindings from which a rule computes its aggregates for a round.
@@ -39,7 +46,7 @@ type pendingKey struct{ rule, time int }
 func newPossibilities(p *Program, nodes []string, spec failure.Spec) *possibilities {
 	x := &possibilities{
 		program: p, spec: spec, names: nodes, nodes: map[Value]bool{}, read: map[int]bool{0: true},
-		tables: map[int][]*tupleTable{}, groups: map[pendingKey]*groups{},
+		tables: map[int][]*tupleTable{}, groups: map[pendingKey]*groups{}, covered: map[sending]int{},
 		stated: map[int][]Fact{}, inputs: map[int][]Fact{}, values: interner{},
 	}
 	for _, n := range nodes {
@@ -261,14 +268,29 @@ func (x *possibilities) send(r *plan, from Value, head []Value, sure bool) {
 	if !disturbed {
 		return
 	}
-	for time := x.now + 2; time <= lastArrival(spec, x.now); time++ {
-		x.work++
-		x.conclude(r, time, head, false)
-	}
+	x.arriveLate(r, head)
 	if spec.Async && x.now < spec.EFF && p.PartOf(r.Head.Relation) == nil && x.messages.faults <= maxMessageFaults {
 		x.work += storeCost
 		lose, arrive := p.messageHelper(r.Rule, LoseHelper), p.messageHelper(r.Rule, ArriveHelper)
 		x.messages.add(lose, arrive, append([]Value{from}, head...), x.now)
+	}
+}
+
+// arriveLate records the delayed arrivals of a message. It skips the rounds that an earlier sending
+// covers, because a message that is repeated until EFF would otherwise take quadratic time.
+func (x *possibilities) arriveLate(r *plan, head []Value) {
+	first, last := x.now+2, lastArrival(x.spec, x.now)
+	if last < first {
+		return
+	}
+	x.work += last - first + 1
+	if !r.aggregates {
+		key := sending{r, string(x.values.key(nil, head))}
+		first = max(first, x.covered[key]+1)
+		x.covered[key] = last
+	}
+	for time := first; time <= last; time++ {
+		x.conclude(r, time, head, false)
 	}
 }
 

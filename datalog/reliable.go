@@ -1,7 +1,6 @@
 package datalog
 
 import (
-	"fmt"
 	"slices"
 
 	"molly/failure"
@@ -36,21 +35,25 @@ func (p *Program) companion(of RelID, purpose Purpose, more ...Type) RelID {
 	}))
 }
 
-// addHolds lists the delays of a message that can be sent now.
+// addHolds lists the delays of a message that can be sent now. Rounds are analyzed in order, so the
+// first sending has every delay, and the inputs of a message are adjacent.
 func (m *messages) addHolds(lose RelID, name string, args []Value, now int) {
-	hold := m.program.companion(lose, HoldHelper, Integer)
-	for rounds := 1; now+1+rounds <= m.spec.EFF; rounds++ {
-		key := fmt.Sprint(name, ":", rounds)
-		if _, known := m.index[key]; !known {
-			m.index[key] = len(m.list)
+	longest := m.spec.EFF - now - 1
+	first, known := m.index[name]
+	if !known {
+		first = len(m.list)
+		m.index[name] = first
+		hold := m.program.companion(lose, HoldHelper, Integer)
+		for rounds := 1; rounds <= longest; rounds++ {
 			m.list = append(m.list, Input{
 				Relation: hold, Args: append(slices.Clip(args), Int(int64(rounds))),
 				Repeats: failure.Unlimited, Fault: failure.HoldMessage(name, 0, rounds),
 			})
 		}
-		if in := &m.list[m.index[key]]; !slices.Contains(in.Times, now) {
-			in.Times = append(in.Times, now)
-			m.faults++
+	}
+	for i := range longest {
+		if !m.addTime(&m.list[first+i], now) {
+			return // another rule has sent the message in this round
 		}
 	}
 }

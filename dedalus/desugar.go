@@ -32,6 +32,9 @@ func (ch *checker) desugar() *datalog.Program {
 	list := ch.clauses
 	for _, rewrite := range s.rewritings() {
 		list = rewrite(list)
+		if ch.ended {
+			return nil
+		}
 	}
 	plain := &checker{reporter: ch.reporter, clauses: list, forms: forms{stable: ch.stable}, language: ch.language, nodes: ch.nodes}
 	plain.aliases = ch.aliases
@@ -87,13 +90,24 @@ func (s *desugaring) quoteSources(p *datalog.Program) {
 	for _, source := range s.sources {
 		for c := range syntax.ScanClauses(source.name, source.Text) {
 			for _, head := range headPositions(c) {
-				for _, r := range rules[head] {
-					r.Source = oneLine(c)
-					if r.Branches != nil {
-						r.Source = takenBranches(c, r.Branches)
-					}
-				}
+				s.quoteClause(c, rules[head])
 			}
+		}
+	}
+}
+
+// quoteClause sets the source of the rules of one head. The cases of a tuple comparison share theirs.
+func (s *desugaring) quoteClause(c *syntax.Clause, rules []*datalog.Rule) {
+	for i, r := range rules {
+		switch {
+		case s.canceled():
+			return
+		case i > 0 && slices.Equal(r.Branches, rules[i-1].Branches):
+			r.Source = rules[i-1].Source
+		case r.Branches != nil:
+			r.Source = takenBranches(c, r.Branches)
+		default:
+			r.Source = oneLine(c)
 		}
 	}
 }

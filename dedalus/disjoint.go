@@ -29,6 +29,9 @@ func (p *Program) disjointPremises() Diagnostics {
 	reported := map[datalog.RelID]bool{}
 	for i := range p.loaded.Rules {
 		r := &p.loaded.Rules[i]
+		if !x.Separate(r) {
+			continue // Blame reads all variants of the rule, which can be thousands
+		}
 		at, separate := p.loaded.Blame(r, x.Separate)
 		if !separate {
 			continue

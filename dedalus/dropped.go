@@ -83,6 +83,9 @@ func (p *Program) resent(l expiredPremise, reported map[datalog.RelID]bool) bool
 
 // neverTogether appends the expired premises of a rule whose premises never hold in the same round.
 func (x *lifetimes) neverTogether(found []expiredPremise, r *datalog.Rule) []expiredPremise {
+	if !x.NeverFires(r) {
+		return found // Blame reads all variants of the rule, which can be thousands
+	}
 	if _, idle := x.program.Blame(r, x.NeverFires); !idle {
 		return found
 	}

@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"math/big"
 	"regexp"
 	"slices"
 	"strconv"
@@ -44,13 +45,24 @@ func nodesInRange(name string) (nodes []string) {
 	}
 	first, errFirst := strconv.Atoi(m[2])
 	last, errLast := strconv.Atoi(m[4])
-	if errFirst != nil || errLast != nil || last < first || last-first >= maxRoleNodes {
+	if errFirst != nil || errLast != nil || last < first || oversizedRange(name) {
 		return []string{name}
 	}
 	for i := range last - first + 1 {
 		nodes = append(nodes, fmt.Sprintf("%s%0*d", m[1], len(m[2]), first+i))
 	}
 	return nodes
+}
+
+// oversizedRange reports whether a name is a range of more nodes than a role can have.
+func oversizedRange(name string) bool {
+	m := numberedRange.FindStringSubmatch(name)
+	if m == nil || m[3] != "" && m[3] != m[1] {
+		return false
+	}
+	first, _ := new(big.Int).SetString(m[2], 10) // the pattern admits only digits
+	last, _ := new(big.Int).SetString(m[4], 10)
+	return last.Sub(last, first).Cmp(big.NewInt(maxRoleNodes)) >= 0
 }
 
 // namesIn returns the words of a node name, if it has a separator.

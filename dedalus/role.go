@@ -199,7 +199,7 @@ func (ld *loading) checkRole(r *role, all []string) {
 	switch {
 	case len(r.Nodes) == 0:
 		fail(" has no nodes", fmt.Sprintf("write `role %s = \"a\", \"b\";`", r.Name))
-	case len(r.Nodes) > maxRoleNodes:
+	case len(r.Nodes) > maxRoleNodes || slices.ContainsFunc(r.Nodes, oversizedRange):
 		fail(fmt.Sprintf(" has more than %d nodes", maxRoleNodes), "")
 		r.Nodes = nil
 	case r.Name == "_":
@@ -258,8 +258,11 @@ func (s Settings) withoutRoles(roles []Role) Settings {
 }
 
 // checkRoleNodes returns an error if a node list lacks a node of a role. Rules would otherwise send
-// messages to a node that does not exist.
+// messages to a node that does not exist. It also rejects a range that was too large to expand.
 func (p *Program) checkRoleNodes(nodes []string) error {
+	if i := slices.IndexFunc(nodes, oversizedRange); i >= 0 {
+		return fmt.Errorf("the range %s has more than %d nodes", syntax.Brief(nodes[i]), maxRoleNodes)
+	}
 	for _, r := range p.roles {
 		for _, n := range r.Nodes {
 			if !slices.Contains(nodes, n) {

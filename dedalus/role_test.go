@@ -72,7 +72,7 @@ func TestNamesThatLookLikeSeveralNodes(t *testing.T) {
 	for name, want := range map[string]bool{
 		"c1, c2": true, "c1,c2": true, "c1 c2": true, "c1;c2": true, "c1\tc2": true, "c1|c2": true, "c1-c5": true,
 		"c5..c1": true, "c1..d5": true, "c1...c5": true, "c1…c5": true, "c1..": true, "c{1..5}": true, "c[1-5]": true,
-		"c1,": true, " c1": true, "c1..c5000": true, "c1..c99999999999999999999": true,
+		"c1,": true, " c1": true,
 		"c1": false, "node-1": false, "dc1-n2": false, "10.0.0.1:80": false, "db.example.com": false,
 	} {
 		_, declared := dedalus.ParseString("spec.ded", fmt.Sprintf("role client = %q;", name)+rules)
@@ -83,6 +83,22 @@ func TestNamesThatLookLikeSeveralNodes(t *testing.T) {
 			if got := len(found) == 1 && found[0].Code == "node-name" && found.Doubt() != ""; got != want {
 				t.Errorf("%q: got %v", name, found)
 			}
+		}
+	}
+}
+
+func TestRangeAboveTheLimitIsAnError(t *testing.T) {
+	const rules = "// molly: eot=2 eff=0 crashes=0\np(*)@1; never(N) :- p(N);"
+	plain, _ := dedalus.ParseString("spec.ded", rules)
+	small, _ := dedalus.ParseString("spec.ded", rules+`role client = "c";`)
+	for name, want := range map[string]bool{
+		"c1..c1000": false, "c1..c1001": true, "c0..1000": true, "c1..c99999999999999999999": true,
+	} {
+		_, declared := dedalus.ParseString("spec.ded", rules+fmt.Sprintf("role client = %q;", name))
+		_, given := small.WithRoles(t.Context(), dedalus.Role{Name: "client", Nodes: []string{name}})
+		_, listed := plain.Setting(dedalus.Settings{Nodes: []string{name}})
+		if declared.HasErrors() != want || given.HasErrors() != want || (listed != nil) != want {
+			t.Errorf("%s: got %v, %v and %v", name, declared, given, listed)
 		}
 	}
 }

@@ -54,7 +54,7 @@ func (b *builder) limitCases(c *clause) {
 // cases derive a helper relation instead.
 func (s *desugaring) tuples(c *clause) []*clause {
 	first := slices.IndexFunc(c.body, (*literal).lexicographic)
-	if first < 0 {
+	if first < 0 || s.canceled() {
 		return []*clause{c}
 	}
 	pairs := c.body[first:][:c.body[first].tuple]

@@ -92,6 +92,7 @@ func (m *machine) heldArrivals(name, to string, sent circuit.Lit, onLink []arriv
 			list = append(list, arrival{at, lits[at]})
 		}
 	}
+	m.tick(len(lits) - len(list)) // the caller counts only the possible arrivals
 	return list
 }
 

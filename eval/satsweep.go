@@ -52,6 +52,17 @@ type gain struct {
 	backoff int  // length of the last back-off, in rounds
 }
 
+// canSample reports whether a failure model has few enough inputs for SAT sweeping. Sweeping begins by
+// drawing hundreds of scenarios, each with half of the inputs, and cannot be canceled meanwhile.
+func canSample(spec failure.Spec) bool {
+	const maxInputs = 500_000
+	n := 0
+	for _, in := range spec.Inputs.List() {
+		n += len(in.Times)
+	}
+	return n <= maxInputs
+}
+
 func newSATSweep(o satsweep.Options, c *circuit.Circuit, spec failure.Spec, nodes []string, strata int) *satSweep {
 	return &satSweep{
 		Sweeper: satsweep.New(c, spec, nodes, o.Ask(c, spec, nodes)),
@@ -63,7 +74,7 @@ func newSATSweep(o satsweep.Options, c *circuit.Circuit, spec failure.Spec, node
 // considerSATSweep enables sweeping if the last round suggests that it will pay off.
 func (m *machine) considerSATSweep() {
 	w := m.satSweep
-	if w == nil || w.begun {
+	if w == nil || w.begun || !canSample(w.spec) {
 		return
 	}
 	last := m.firings[w.known:]

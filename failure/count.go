@@ -117,18 +117,56 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	for _, p := range ways {
 		total = c.plus(total, p)
 	}
-	for _, g := range s.Groups() {
-		ways := polynomial{Subsets(len(g.Faults), g.Max)}
-		if g.Faults[0].Kind.IsFault() {
-			ways = nil
-			for k := range g.Max + 1 {
-				ways = append(ways, new(big.Int).Binomial(int64(len(g.Faults)), int64(k)))
-			}
-			c.fit(&ways)
-		}
-		total = c.times(total, ways)
+	for _, list := range s.Inputs.Until(s.EOT) {
+		total = c.times(total, polynomial{Subsets(len(list), s.Inputs.Most(list[0]))})
 	}
-	return total
+	return c.times(total, c.declared(s))
+}
+
+// declared counts the admissible sets of declared faults. Unlike [Spec.Groups], it does not list the
+// faults, of which an asynchronous network can have millions.
+func (c *counting) declared(s Spec) polynomial {
+	type budget struct {
+		kind Kind
+		name string
+	}
+	sizes, limits := map[budget]int{}, map[budget]int{}
+	for _, in := range s.Inputs.List() {
+		if !in.Fault.Kind.IsDeclared() || c.ctx.Err() != nil {
+			continue
+		}
+		if n := len(s.admissibleTimes(in)); n > 0 {
+			b := budget{in.Fault.Kind, in.Budget}
+			sizes[b] += n
+			limits[b] = in.Repeats + 1
+		}
+	}
+	total, independent := polynomial{big.NewInt(1)}, 0
+	for b, n := range sizes {
+		if limits[b] < n {
+			total = c.times(total, c.subsets(n, limits[b]))
+		} else {
+			independent += n
+		}
+	}
+	return c.times(total, c.subsets(independent, independent))
+}
+
+// subsets counts the sets of at most limit of n faults.
+func (c *counting) subsets(n, limit int) polynomial {
+	if c.totalOnly && limit == n {
+		return polynomial{new(big.Int).Lsh(big.NewInt(1), uint(n))}
+	}
+	if c.limit > 0 {
+		limit = min(limit, c.limit)
+	}
+	ways := polynomial{big.NewInt(1)}
+	for k := 0; k < limit && c.ctx.Err() == nil; k++ {
+		next := new(big.Int).Mul(ways[k], big.NewInt(int64(n-k)))
+		ways = append(ways, next.Quo(next, big.NewInt(int64(k+1))))
+	}
+	c.fit(&ways)
+	return ways
 }
 
 // failed counts permanent crashes and outages.

@@ -170,10 +170,10 @@ func (s Spec) declaredGroups(k Kind) (groups []Group) {
 	}
 	index := map[string]int{}
 	for _, c := range s.Inputs.List() {
-		for _, t := range c.Times {
-			if c.Fault.Kind != k || t >= max(s.EFF, 2) || !s.InBounds(c.Fault.At(t)) {
-				continue
-			}
+		if c.Fault.Kind != k {
+			continue
+		}
+		for _, t := range s.admissibleTimes(c) {
 			if _, known := index[c.Budget]; !known {
 				index[c.Budget], groups = len(groups), append(groups, Group{})
 			}
@@ -185,6 +185,16 @@ func (s Spec) declaredGroups(k Kind) (groups []Group) {
 		slices.SortFunc(g.Faults, Fault.Compare)
 	}
 	return groups
+}
+
+// admissibleTimes returns the times at which the failure model allows a declared fault.
+func (s Spec) admissibleTimes(c Choice) []int {
+	if n := len(c.Times); n > 0 && c.Fault.Kind == Hold && s.InBounds(c.Fault.At(c.Times[n-1])) {
+		return c.Times // if the last sending arrives by EFF, so do the earlier ones
+	}
+	return slices.DeleteFunc(slices.Clone(c.Times), func(t int) bool {
+		return t >= max(s.EFF, 2) || !s.InBounds(c.Fault.At(t))
+	})
 }
 
 // AllowsDeclared reports whether a declared fault, pause, clock fault or lost write is admissible.

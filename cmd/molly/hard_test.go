@@ -38,6 +38,8 @@ func hardInputs() []hard {
 		{name: "a lineage to lay out", source: closureFacts(60), command: all("draw FILE --lineage violation --omit a:b:1 --fold 0 -o DIR/d.svg|draw FILE --lineage violation --omit a:b:1 --fold 0 --lanes -o DIR/d.pdf")},
 		{name: "a diagram of very many messages", source: flood(60, 120), quick: true, command: all("draw FILE -o DIR/d.svg|draw FILE -o DIR/d.png|run FILE|run FILE --json|run FILE --format itf|run FILE --format shiviz|report FILE -o DIR/r")},
 		{name: "a long body", source: longBody(40), command: all("verify FILE|run FILE|explain FILE|compile --to asp FILE")},
+		{name: "the most heads, branches and comparisons", source: widestRule(), quick: true, command: all("check FILE|verify FILE")},
+		{name: "very many delays", source: heartbeats, command: all("verify FILE --json")},
 		{name: "very many rules", source: manyRules(60_000), command: all("check FILE|compile FILE|compile --to asp FILE|verify FILE|run FILE|explain FILE|hazard FILE")},
 		{name: "very much text", source: manyFacts(700_000), command: all("check FILE|compile FILE|compile --to souffle FILE|verify FILE|run FILE|explain FILE|test DIR")},
 		{name: "a very long run", source: long, command: all("run FILE|run FILE --json|verify FILE|draw FILE -o DIR/d.svg|explain FILE 'p(_,_)@90000'|sweep FILE --max-eot 100000")},
@@ -308,6 +310,23 @@ func longBody(n int) string {
 	b.WriteString(strings.Repeat(", _", n))
 	b.WriteString(");\npost(X) :- s(X, _);\n")
 	return b.String()
+}
+
+const heartbeats = `// molly: eot=1900 eff=1899 crashes=0 nodes=a,b async=reliable
+up("a", 1)@1..;
+beat("b", K)@async :- up("a", K);
+never("wrong value") :- beat(_, K), K > 1;
+`
+
+// widestRule has a rule that is rewritten to 32 × 64 × 256 rules.
+func widestRule() string {
+	var heads []string
+	for i := range 32 {
+		heads = append(heads, fmt.Sprintf("h%d(N, X)@next", i))
+	}
+	body := "p(N, X, Y)" + strings.Repeat(", (X > 0 or Y < 9)", 6) + strings.Repeat(", (X, Y) < (20, 3)", 8)
+	return directive(3, 1, 0, 1) + `p("n0", 1, 2)@1; never(X) :- h0(_, X), X > 5;` +
+		strings.Join(heads, ", ") + " :- " + body + ";"
 }
 
 func manyRules(n int) string {

@@ -3,6 +3,7 @@ package satsweep
 import (
 	"math/rand/v2"
 	"slices"
+	"sync"
 
 	"molly/failure"
 )
@@ -13,12 +14,12 @@ type sampler struct {
 	*rand.Rand
 	spec      failure.Spec
 	nodes     []string
-	groups    []failure.Group
-	fixedKind int // if nonzero, selects the same fault for all faulty messages of a scenario
+	groups    func() []failure.Group // computed on demand, because there can be millions
+	fixedKind int                    // if nonzero, selects the same fault for all faulty messages of a scenario
 }
 
 func newSampler(spec failure.Spec, nodes []string) *sampler {
-	return &sampler{Rand: rand.New(rand.NewPCG(1, 0)), spec: spec, nodes: nodes, groups: spec.Groups()}
+	return &sampler{Rand: rand.New(rand.NewPCG(1, 0)), spec: spec, nodes: nodes, groups: sync.OnceValue(spec.Groups)}
 }
 
 // lossy reports whether messages can be lost, delayed or duplicated.
@@ -61,7 +62,7 @@ func (s *sampler) nodeFaults() []failure.Fault {
 
 // inputs adds some of the program's optional inputs.
 func (s *sampler) inputs(faults []failure.Fault) []failure.Fault {
-	for _, g := range s.groups {
+	for _, g := range s.groups() {
 		for range g.Max {
 			if s.IntN(2) == 0 {
 				faults = append(faults, g.Faults[s.IntN(len(g.Faults))])
