@@ -34,7 +34,7 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 	const roundsAfterFacts = 6
 	spec := q.Spec
 	keyed := slices.ContainsFunc(q.Datalog().Relations, func(r datalog.Relation) bool { return r.Key != nil })
-	if !keyed && (spec.Crashes == 0 || !q.Datalog().HasInvariant()) {
+	if !keyed && q.Datalog().Transients == nil && (spec.Crashes == 0 || !q.Datalog().HasInvariant()) {
 		return nil
 	}
 	spec.EOT, spec.EFF = q.Program.Settings().Bounds()
@@ -66,7 +66,13 @@ func (q *Question) searchedWarnings(ctx context.Context, w *verify.World, strate
 	}
 	crashed, _ := w.CrashedState(ctx, strategy)
 	racing, _ := w.RacingUpdates(ctx, strategy, proverFor)
-	return append(crashed, racing...)
+	hidden, _ := w.HiddenWaits(ctx, strategy)
+	list := slices.Concat(crashed, racing, hidden)
+	conflicts, _ := w.KeyConflicts(ctx, strategy, proverFor)
+	for _, c := range conflicts {
+		list = append(list, c.Warning)
+	}
+	return list
 }
 
 // Lint runs Program.Lint on the named programs and returns the diagnostics without duplicates,

@@ -52,3 +52,25 @@ func (r *Rule) PartAt(at Position) string {
 	}
 	return "branch"
 }
+
+// Expansion returns the rules whose premises stand for those of r: the branches of a rule with an
+// aggregate, which reads them through a helper, or else r itself.
+func (p *Program) Expansion(r *Rule) (list []*Rule) {
+	if len(r.Body) == 0 || r.Body[0].Kind != Positive || p.Relations[r.Body[0].Atom.Relation].Purpose != BranchHelper {
+		return []*Rule{r}
+	}
+	for i := range p.Rules {
+		if p.Rules[i].Head.Relation == r.Body[0].Atom.Relation {
+			list = append(list, &p.Rules[i])
+		}
+	}
+	return list
+}
+
+// RulesOf returns the [Program.Expansion] of each rule of a property.
+func (p *Program) RulesOf(q Property) (list []*Rule) {
+	for _, id := range q.Rules {
+		list = append(list, p.Expansion(&p.Rules[id])...)
+	}
+	return list
+}

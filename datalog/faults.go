@@ -20,6 +20,7 @@ type rewritten struct {
 	unbounded               bool
 	holds                   bool    // see reliable.go
 	dueTimes                bool    // see [Program.WithDueTimes]
+	unguardedBranches       bool    // see [Program.WithUnguardedBranches]
 	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
 

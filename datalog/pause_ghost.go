@@ -1,6 +1,10 @@
 package datalog
 
-import "slices"
+import (
+	"slices"
+
+	"molly/failure"
+)
 
 // guardGhosts keeps ghost rules from recording one step of a node in every round of its pause. An
 // instance of a rule waits while all nodes whose tuples it reads are paused. If firing it twice can
@@ -20,23 +24,82 @@ func (p *pausing) guardGhosts() {
 	}
 	sameRound := func(r *Rule, _ *Literal) bool { return r.Timing == Deductive && !r.Everywhere && !p.GhostRule(r) }
 	timed, historic := p.affected(clocks, nil, sameRound), p.affected(ghosts, nil, sameRound)
-	for i := range p.Rules {
-		r := &p.Rules[i]
-		if !p.records(r) || r.reads(aware) {
-			continue
-		}
-		served, _ := p.Lookup(p.SourceName(r.Head.Relation))
-		inserts := r.Timing == Deductive && r.Head.Relation == served && p.Relations[served].Key == nil
+	// guardOf returns the guard for the premises of r, which is the writer or one of its branches.
+	guardOf := func(writer, r *Rule) ghostGuard {
+		served, _ := p.Lookup(p.SourceName(writer.Head.Relation))
+		inserts := writer.Timing == Deductive && writer.Head.Relation == served && p.Relations[served].Key == nil
 		premises := p.observedPremises(r)
 		atEvents := slices.DeleteFunc(slices.Clone(premises), func(j int) bool { return !events[r.Body[j].Atom.Relation] })
 		switch {
+		case r.reads(aware):
+			return ghostGuard{}
 		case len(atEvents) > 0 && (!inserts || r.reads(timed) || r.reads(historic)):
-			p.requireRunning(i, atEvents, true)
+			return ghostGuard{premises: atEvents, needed: true, all: true}
 		case inserts && r.reads(timed) && !r.storesFrom(timed):
+			return ghostGuard{}
+		}
+		return ghostGuard{premises: premises, needed: true}
+	}
+	for i := range p.Rules {
+		switch r := &p.Rules[i]; {
+		case !p.records(r):
+		case p.Expansion(r)[0] != r && !p.rewritten.unguardedBranches:
+			p.guardBranches(r, guardOf)
 		default:
-			p.requireRunning(i, premises, false)
+			if g := guardOf(r, r); g.needed {
+				p.requireRunning(i, g.premises, g.all)
+			}
 		}
 	}
+}
+
+// ghostGuard lists the premises of a ghost rule whose nodes must run: all of them, or any.
+type ghostGuard struct {
+	premises    []int
+	needed, all bool
+}
+
+// guardBranches guards each branch of a ghost rule with an aggregate like a rule of its own. The groups span
+// all branches, so one that reads lasting state waits only if the others wait for the same node.
+func (p *pausing) guardBranches(writer *Rule, guardOf func(writer, r *Rule) ghostGuard) {
+	var group []string
+	for _, h := range writer.Head.Args {
+		if h.Aggregate == NoAggregate {
+			group = append(group, h.Term.Format(writer.Vars))
+		}
+	}
+	// nodeOf names the only node that a branch waits for, if it is the same in a whole group.
+	nodeOf := func(r *Rule) (name string) {
+		for _, j := range guardOf(writer, r).premises {
+			node := r.Body[j].Atom.Args[0]
+			text := node.Format(r.Vars)
+			if name != "" && name != text || node.Kind != Constant && !slices.Contains(group, text) {
+				return ""
+			}
+			name = text
+		}
+		return name
+	}
+	branches := p.Expansion(writer)
+	together := !slices.ContainsFunc(branches, func(r *Rule) bool { return nodeOf(r) != nodeOf(branches[0]) })
+	for _, r := range branches {
+		if g := guardOf(writer, r); nodeOf(r) != "" && (together || g.all) {
+			r.Body = append(slices.Clip(r.Body), not(holds(p.paused, r.Body[g.premises[0]].Atom.Args[0])))
+		}
+	}
+}
+
+// WithUnguardedBranches returns the program as release daf52bd interprets it under a failure model with
+// pauses, in which a ghost rule with an aggregate and a disjunction also fires during a pause. It returns
+// nil if there is no such rule.
+func (p *Program) WithUnguardedBranches(spec failure.Spec) *Program {
+	merges := func(r Relation) bool { return r.Ghost && r.Purpose == BranchHelper }
+	if spec.Pauses == 0 || !slices.ContainsFunc(p.Relations, merges) {
+		return nil
+	}
+	q := *p
+	q.rewritten.unguardedBranches = true
+	return &q
 }
 
 // storesFrom reports whether a value in the head can come from one of the given relations, other

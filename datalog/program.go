@@ -18,6 +18,8 @@ type Relation struct {
 	Ghost  bool  // history for invariants, which faults do not affect
 	Claims bool  // its tuples satisfy reachability claims: see [Program.Claims]
 	Key    []int // the key columns of a keyed relation
+	// Extreme is Max or Min if the other columns of a keyed relation keep their largest or smallest values.
+	Extreme Aggregate
 	// SyncedBy names the one-column relation that makes changes to this stable relation durable. If
 	// it is empty, every change is durable at once.
 	SyncedBy string

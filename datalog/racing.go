@@ -11,24 +11,26 @@ const maxUnfoldings = 64
 // racing builds the rules that detect racing updates of one keyed relation.
 type racing struct {
 	*rewriter
-	source *Program
-	keyed  RelID
-	// updates has a helper for each message relation, with the key that a message updates and then the
-	// message.
-	updates []RelID
+	source  *Program
+	keyed   RelID
+	updates []updates
+}
+
+// updates is a helper with the key that a message updates, followed by the message.
+type updates struct {
+	helper, message RelID
+	commute         bool // see [racing.commutes]
 }
 
 // WithRacingUpdates returns a program whose only invariant is violated if two messages that are not
-// queued update the same key of a relation in one round, and both read its value. The two premises of
+// in one queue update the same key of a relation in one round, and both read its value. The two premises of
 // such a violation have the key, followed by a message of the relation that they serve. The program is
 // nil if no rule updates the relation in that way.
 func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 	if p.Relations[keyed].Key == nil || p.Relations[keyed].Ghost {
 		return nil
 	}
-	q := *p
-	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
-	x := &racing{rewriter: &rewriter{Program: &q}, source: p, keyed: keyed}
+	x := &racing{rewriter: p.probing(keyed), source: p, keyed: keyed}
 	for _, r := range p.Rules {
 		h := p.Relations[r.Head.Relation]
 		if h.Purpose == UpdateHelper && h.For == p.Relations[keyed].Name && !r.Aggregates() {
@@ -37,33 +39,49 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 			}
 		}
 	}
-	if x.updates == nil {
-		return nil
-	}
-	q.Pre, q.Post, q.Never = NoRelation, NoRelation, x.helper(keyed, "race", p.Relations[keyed].Types[0])
+	recorded := len(x.Rules)
 	for i, first := range x.updates {
 		for _, second := range x.updates[i:] {
-			x.detect(first, second)
+			if !(first.commute && second.commute) && !p.sameQueue(first.message, second.message) {
+				x.detect(first, second)
+			}
 		}
 	}
-	if p.choicesFor.program == p {
-		q.choicesFor.program = &q // views add no inputs
+	if len(x.Rules) == recorded {
+		return nil
 	}
 	return x.finish()
 }
 
-// isEvent reports whether only messages derive a relation, and each is handled in the round in which it
-// arrives.
-func (x *racing) isEvent(id RelID) bool {
-	p := x.source
-	if p.Relations[id].For != "" || p.isQueued(id) || p.PartOf(id) != nil || slices.Contains(p.Persistent, id) {
+// probing returns a rewriter for a copy of p whose only invariant is a new never relation. Its column is
+// the location of the given relation. The caller must add no inputs.
+func (p *Program) probing(of RelID) *rewriter {
+	q := *p
+	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
+	w := &rewriter{Program: &q}
+	q.Pre, q.Post, q.Never = NoRelation, NoRelation, w.helper(of, "probe", p.Relations[of].Types[0])
+	if p.choicesFor.program == p {
+		q.choicesFor.program = &q
+	}
+	return w
+}
+
+func (p *Program) sameQueue(a, b RelID) bool {
+	return slices.ContainsFunc(p.Queues, func(q Queue) bool {
+		return slices.Contains(q.Relations, a) && slices.Contains(q.Relations, b)
+	})
+}
+
+// isMessage reports whether only messages derive a relation, and each holds for one round.
+func (p *Program) isMessage(id RelID) bool {
+	if p.Relations[id].For != "" || p.PartOf(id) != nil || slices.Contains(p.Persistent, id) {
 		return false
 	}
 	stated := func(f Fact) bool { return p.Delivered(f.Relation) == id }
 	sent := false
 	for _, r := range p.Rules {
 		switch {
-		case p.Delivered(r.Head.Relation) != id, !r.Pos.IsValid():
+		case p.Delivered(r.Head.Relation) != id, !r.Pos.IsValid(), p.isQueued(id) && r.Generated():
 		case r.Timing != Asynchronous, r.Aggregates():
 			return false
 		default:
@@ -85,9 +103,10 @@ func (p *Program) passesOn(r *Rule) bool {
 // unfolding is a rule that also has the premises of some of the views that it reads.
 type unfolding struct {
 	Rule
-	views int      // the number of those views
-	via   []uint64 // by premise: a bit for each view through which it came
-	next  int      // the first premise that may still be unfolded
+	views  int      // the number of those views
+	via    []uint64 // by premise: a bit for each view through which it came
+	next   int      // the first premise that may still be unfolded
+	opened []int    // the premises that were unfolded
 }
 
 // through adds the premises under which a view derives one of u's premises.
@@ -99,7 +118,7 @@ func (u unfolding) through(premise int, view Rule) unfolding {
 	}
 	r = withDerivation(r, r.Body[premise].Atom, view)
 	added := slices.Repeat([]uint64{u.via[premise] | 1<<u.views}, len(r.Body)-len(u.Body))
-	return unfolding{r, u.views + 1, slices.Concat(u.via, added), premise + 1}
+	return unfolding{r, u.views + 1, slices.Concat(u.via, added), premise + 1, append(slices.Clip(u.opened), premise)}
 }
 
 // neededFor reports whether each unfolded view leads to one of two premises. Otherwise an unfolding with
@@ -111,7 +130,7 @@ func (x *racing) unfold(r Rule) []unfolding {
 	p := x.source
 	leads := make([]bool, len(p.Relations)) // to a message or to the keyed relation
 	for id := range leads {
-		leads[id] = RelID(id) == x.keyed || x.isEvent(RelID(id))
+		leads[id] = RelID(id) == x.keyed || p.isMessage(RelID(id))
 	}
 	isView := func(r *Rule) bool {
 		head := &p.Relations[r.Head.Relation]
@@ -162,7 +181,10 @@ func withDerivation(r Rule, a Atom, view Rule) Rule {
 			body = append(body, compare(t, Equal, shift(view.Head.Args[i].Term)))
 		}
 	}
-	r.Body, r.Vars = body, slices.Concat(r.Vars, view.Vars)
+	r.Body = body
+	for _, name := range view.Vars {
+		r.newVariable(name)
+	}
 	return r
 }
 
@@ -177,7 +199,7 @@ func (x *racing) record(u unfolding) {
 			continue
 		}
 		for i, message := range r.Body {
-			if message.Kind != Positive || message.Atom.At > 0 || !x.isEvent(message.Atom.Relation) || !u.neededFor(i, j) {
+			if message.Kind != Positive || message.Atom.At > 0 || !p.isMessage(message.Atom.Relation) || !u.neededFor(i, j) {
 				continue
 			}
 			update := r
@@ -193,16 +215,17 @@ func (x *racing) record(u unfolding) {
 			for column := range message.Atom.Args {
 				columns = append(columns, update.nameColumn(i, column))
 			}
-			update.Head = headOf(x.updatesBy(message.Atom.Relation), columns, r.Head.Pos)
+			commutes := x.commutes(u, j) && !x.hasOtherEffect(message.Atom.Relation)
+			update.Head = headOf(x.updatesBy(message.Atom.Relation, commutes), columns, r.Head.Pos)
 			x.Rules = append(x.Rules, update)
 		}
 	}
 }
 
-func (x *racing) updatesBy(message RelID) RelID {
-	for _, id := range x.updates {
-		if x.Relations[id].For == x.Relations[message].Name {
-			return id
+func (x *racing) updatesBy(message RelID, commute bool) RelID {
+	for _, u := range x.updates {
+		if u.message == message && u.commute == commute {
+			return u.helper
 		}
 	}
 	var types []Type
@@ -210,23 +233,28 @@ func (x *racing) updatesBy(message RelID) RelID {
 		types = append(types, x.Relations[x.keyed].Types[column])
 	}
 	id := x.helper(message, "updates", slices.Concat(types, x.Relations[message].Types)...)
-	x.updates = append(x.updates, id)
+	x.updates = append(x.updates, updates{id, message, commute})
 	return id
 }
 
 // detect derives never if two different messages update one key.
-func (x *racing) detect(first, second RelID) {
+func (x *racing) detect(a, b updates) {
+	first, second := a.helper, b.helper
 	key, one := len(x.Relations[x.keyed].Key), x.tuple(first)
 	other := slices.Clone(one[:key])
 	for column := key; column < x.Relations[second].Arity(); column++ {
 		other = append(other, variableTerm(len(one)+column))
 	}
 	race, both := holds(x.Never, one[0]), []Literal{holds(first, one...), holds(second, other...)}
-	if first != second {
+	if a.message != b.message {
 		x.add(Deductive, race, both...)
 		return
 	}
+	differs := NotEqual
+	if first == second {
+		differs = Less // each pair once
+	}
 	for column := key; column < len(one); column++ {
-		x.add(Deductive, race, append(slices.Clip(both), compare(one[column], Less, other[column]))...)
+		x.add(Deductive, race, append(slices.Clip(both), compare(one[column], differs, other[column]))...)
 	}
 }

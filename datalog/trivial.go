@@ -17,6 +17,8 @@ type Contradiction struct {
 	Simultaneous bool
 	// Partial means that the contradiction is in one rule of an invariant, and its others may fire.
 	Partial bool
+	// Branch means that it is in one combination of the rule's branches. Pos is that of the last branch.
+	Branch bool
 }
 
 // TrivialInvariant is an invariant that says nothing about the protocol.
@@ -44,7 +46,7 @@ func (p *Program) TrivialInvariants() (found []TrivialInvariant, all bool) {
 		switch {
 		case !t.derived[q.Relation]:
 		case q.Kind == NeverProperty:
-			if reasons = never.deadClauses(rules); reasons != nil {
+			if reasons = never.deadCombinations(p.RulesOf(q)); reasons != nil {
 				c, whole := never.dead(rules)
 				if whole && c.Simultaneous {
 					reasons = slices.DeleteFunc(reasons, func(c Contradiction) bool { return !c.Simultaneous })
@@ -167,17 +169,44 @@ func (b *branch) deriveWithout(r *Rule, other RelID) bool {
 
 // deadClauses applies dead to each source clause, which may have been rewritten to several rules.
 func (t *tableau) deadClauses(rules []*Rule) (found []Contradiction) {
-	for len(rules) > 0 {
-		n := 1
-		for n < len(rules) && rules[n].Pos == rules[0].Pos {
-			n++
-		}
-		if c, dead := t.dead(rules[:n]); dead {
+	for _, clause := range adjacent(rules, samePosition) {
+		if c, dead := t.dead(clause); dead {
 			found = append(found, c)
 		}
-		rules = rules[n:]
 	}
 	return found
+}
+
+// deadCombinations is like deadClauses, but also finds each dead combination of a live clause's branches.
+func (t *tableau) deadCombinations(rules []*Rule) (found []Contradiction) {
+	sameBranches := func(a, b *Rule) bool { return slices.Equal(a.Branches, b.Branches) }
+	for _, clause := range adjacent(rules, samePosition) {
+		if dead := t.deadClauses(clause); dead != nil || clause[0].Branches == nil {
+			found = append(found, dead...)
+			continue
+		}
+		for _, combination := range adjacent(clause, sameBranches) {
+			if c, dead := t.dead(combination); dead {
+				c.Pos, c.Branch = combination[0].Origin(), true
+				found = append(found, c)
+			}
+		}
+	}
+	return found
+}
+
+func samePosition(a, b *Rule) bool { return a.Pos == b.Pos }
+
+// adjacent splits rules into runs of equivalent ones.
+func adjacent(rules []*Rule, same func(a, b *Rule) bool) (runs [][]*Rule) {
+	for len(rules) > 0 {
+		n := 1
+		for n < len(rules) && same(rules[0], rules[n]) {
+			n++
+		}
+		runs, rules = append(runs, rules[:n]), rules[n:]
+	}
+	return runs
 }
 
 // dead reports whether none of the rules fires in any state.
@@ -278,13 +307,17 @@ func (p *Program) becauseOfKey(c Contradiction) string {
 
 // Describe states what the contradiction proves about an invariant, which subject names.
 func (c Contradiction) Describe(subject string) string {
+	part := "one rule of "
+	if c.Branch {
+		part = "one case of "
+	}
 	switch {
 	case c.Simultaneous && c.Partial:
-		return "one rule of " + subject + " misses replaced values: " + c.Text
+		return part + subject + " misses replaced values: " + c.Text
 	case c.Simultaneous:
 		return subject + " misses replaced values: " + c.Text
 	case c.Partial:
-		return "one rule of " + subject + " never fires: " + c.Text
+		return part + subject + " never fires: " + c.Text
 	}
 	return "no state at all violates " + subject + ": " + c.Text
 }

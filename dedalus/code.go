@@ -48,6 +48,7 @@ var allCodes = []Code{
 	{"given-up", Error, "a program that was not read completely", false},
 	{"good", Warning, "an obsolete form of invariant that has no effect", true},
 	{"heads", Error, "heads that cannot share a body", false},
+	{"hidden-wait", Warning, "a transient declaration that can miss a long wait", true},
 	{"horizon", Warning, "a time after the end of the run", true},
 	{"ignore", Error, "a malformed lint comment", false},
 	{"inadmissible", Warning, "a requested fault that the other bounds exclude", true},

@@ -54,7 +54,7 @@ func (ch *checker) desugar() *datalog.Program {
 		r.For, r.Purpose, r.Choice, r.Ghost = h.For, h.Purpose, h.Choice, h.Ghost || ch.ghost(s.owner(r.Name))
 		r.Queue = h.Queue
 		if d := ch.declared[r.Name]; d != nil {
-			r.Key = d.key
+			r.Key, r.Extreme = d.key, d.extreme
 		}
 	}
 	for _, lower := range ch.lowerings() {

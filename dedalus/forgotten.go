@@ -43,7 +43,7 @@ func (p *Program) forgotten(s Setting) Diagnostics {
 		w.Fixes = p.InsertAbove(at, "stable "+name+";")
 		list = append(list, w)
 	}
-	return append(list, p.lostHistory(erasable)...)
+	return slices.Concat(list, p.lostHistory(erasable), p.erasedWaits(erasable))
 }
 
 // configuration reports whether a relation has no rules other than persistence, and another rule

@@ -39,6 +39,9 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 		used[id] = used[id] || read
 	}
 	for _, r := range d.Rules {
+		if purpose := d.Relations[r.Head.Relation].Purpose; purpose == datalog.BacklogHelper || purpose.OrdersQueue() {
+			continue // a waiting message is not history
+		}
 		id := owner(r.Head.Relation)
 		name := d.Relations[id].Name
 		if r.Timing != datalog.Inductive || !evidence[id] || used[id] || d.Relations[id].Ghost ||

@@ -249,6 +249,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		ch.misspelledPremises(p.program)
 		ch.expiredPremises(p.program)
 		ch.ineffectiveRules(p.program)
+		ch.transientMessages(p.program)
 	}
 	if ld.ended {
 		return nil, canceledLoad(ld.ctx)

@@ -98,7 +98,7 @@ func (ds Diagnostics) DeadInvariant() string {
 // "". Unlike the warnings of [Program.Unchecked], it can also apply to a correct program.
 func (ds Diagnostics) Doubt() string {
 	doubtful := []string{
-		"swapped", "lost-history", "no-node", "crashed-state",
+		"swapped", "lost-history", "no-node", "crashed-state", codeHiddenWait,
 		codeNoEffect, codeInadmissible, codeMisspelled, codeNoMatch, codeNoSkew, codeNodeName, codeWrongRole,
 	}
 	for _, d := range ds {

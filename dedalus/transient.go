@@ -26,6 +26,13 @@ func (ld *loading) readTransients(list []*syntax.Transient) {
 		}
 		ld.transients = append(ld.transients, t)
 	}
+	for i, n := range list[1:] {
+		if before := list[i].Name; n.Within != nil && list[i].Within == nil {
+			ld.warn(spanOf(before), codeHiddenWait,
+				fmt.Sprintf("`within %s` bounds only %s, not %s", n.Within.Value, n.Name.Value, before.Value),
+				"repeat the bound after each relation, or declare "+before.Value+" separately")
+		}
+	}
 }
 
 func (ch *checker) isTransient(name string) bool {

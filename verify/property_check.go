@@ -71,11 +71,11 @@ func (s *search) newPropertyCheck(q datalog.Property, trivial []datalog.TrivialI
 	if q.Kind == datalog.PostProperty {
 		return c
 	}
-	for _, id := range q.Rules {
-		if m, found := p.Unmatchable(&p.Rules[id], s.options.Nodes); found {
+	for _, r := range p.RulesOf(q) {
+		if m, found := p.Unmatchable(r, s.options.Nodes); found {
 			c.mismatches = append(c.mismatches, m)
 		} else if q.Kind == datalog.NeverProperty {
-			c.exercise(&p.Rules[id])
+			c.exercise(r)
 		}
 	}
 	return c

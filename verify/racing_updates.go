@@ -7,10 +7,9 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/eval"
 )
 
-// RacingUpdates warns about each keyed relation that two unqueued messages can update in one round,
+// RacingUpdates warns about each keyed relation that two messages can update in one round,
 // although both read the same old value. It fails like [World.Verify].
 //
 // proverFor may be nil. It returns a prover for a program that adds views to [World.Program].
@@ -22,31 +21,20 @@ func (w *World) RacingUpdates(
 		if p == nil {
 			continue
 		}
-		var prover Prover
-		if proverFor != nil && w.space == nil {
-			prover = proverFor(p)
-		}
-		variant, found, err := w.searchVariant(ctx, p, strategy, prover)
+		found, err := w.probeWith(ctx, p, strategy, proverFor)
 		if err != nil {
 			return list, err
 		}
-		if found == nil {
-			continue
+		if found != nil {
+			list = append(list, racingWarning(found, datalog.RelID(id)))
 		}
-		run, err := variant.Run(ctx, found.Scenario)
-		if err != nil {
-			return list, err
-		}
-		list = append(list, racingWarning(run, datalog.RelID(id), found.Violated[0].Fact))
 	}
 	return list, nil
 }
 
-func racingWarning(run *eval.Run, keyed datalog.RelID, race datalog.Fact) Warning {
+func racingWarning(found *sighting, keyed datalog.RelID) Warning {
+	run, updates := found.run, found.premises
 	p, key := run.Program(), run.Program().Relations[keyed].Key
-	derivation := func(f eval.FactID) eval.Firing { return run.Firing(slices.Min(slices.Collect(run.FiringsOf(f)))) }
-	violation, _ := run.Find(race.Relation, race.Time, race.Args)
-	updates := derivation(violation).Premises
 	value := make([]datalog.Value, p.Relations[keyed].Arity())
 	for i, column := range key {
 		value[column] = run.Args(updates[0])[i]
@@ -56,16 +44,23 @@ func racingWarning(run *eval.Run, keyed datalog.RelID, race datalog.Fact) Warnin
 		name := p.SourceName(run.Relation(f))
 		messages, relations = append(messages, datalog.FormatTuple(name, run.Args(f)[len(key):])), append(relations, name)
 	}
-	slices.Sort(relations)
-	scenario := "without faults"
-	if len(run.Scenario) > 0 {
-		scenario = "under " + run.Scenario.String()
-	}
 	return Warning{
-		Code: "racing-updates", Pos: p.Rules[derivation(updates[0]).Rule].Pos,
-		Text: fmt.Sprintf("%s and %s both read and update %s at time %d %s",
-			messages[0], messages[1], datalog.FormatTuple(p.Relations[keyed].Name, value), race.Time, scenario),
-		Hint: fmt.Sprintf("messages of one round see the same old value; to handle one at a time, declare `queue %s;`",
-			strings.Join(slices.Compact(relations), ", ")),
+		Code: "racing-updates", Pos: p.Rules[found.derivation(updates[0]).Rule].Pos,
+		Text: fmt.Sprintf("%s and %s both read and update %s %s",
+			messages[0], messages[1], datalog.FormatTuple(p.Relations[keyed].Name, value), found.when()),
+		Hint: "messages of one round see the same old value; to handle one at a time, " + queueHint(p, relations),
 	}
+}
+
+// queueHint suggests one queue for some message relations, and for those that share a queue with them.
+func queueHint(p *datalog.Program, messages []string) string {
+	verb := "declare"
+	for _, name := range messages {
+		id, _ := p.Lookup(name)
+		for _, queued := range p.QueueOf(id) {
+			verb, messages = "put them in one queue:", append(messages, p.Relations[queued.Relation].Name)
+		}
+	}
+	slices.Sort(messages)
+	return fmt.Sprintf("%s `queue %s;`", verb, strings.Join(slices.Compact(messages), ", "))
 }

@@ -2,12 +2,13 @@ package verify
 
 import (
 	"context"
+	"slices"
 
 	"molly/datalog"
 )
 
 // searchVariant returns the first counterexample, or nil, of a program that has other invariants than
-// w's. The programs must differ only in views, so that they can share a symbolic evaluation.
+// w's. If it only adds views, the programs share a symbolic evaluation.
 // prover is for p, and may be nil.
 func (w *World) searchVariant(
 	ctx context.Context, p *datalog.Program, strategy Strategy, prover Prover,
@@ -19,7 +20,10 @@ func (w *World) searchVariant(
 	if strategy == IC3 { // it finds no counterexample
 		strategy = Auto
 	}
-	if w.space != nil && (strategy == Auto || strategy == Symbolic) {
+	addsState := slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool {
+		return r.Timing != datalog.Deductive && int(r.Head.Relation) >= len(w.program.Relations)
+	})
+	if w.space != nil && !addsState && (strategy == Auto || strategy == Symbolic) {
 		if variant.space, err = variant.eval.Extend(ctx, w.space); err != nil {
 			return nil, nil, err
 		}

@@ -12,7 +12,7 @@
 //     (exemption.go);
 //   - dropped: a tuple of the failure-free run is not persisted, so a rule never fires (timing.go)
 //     or an outcome is missing (dropped.go);
-//   - crashed-state, no-node, racing-updates, silent-node: the warnings of a search.
+//   - crashed-state, hidden-wait, key-conflict, no-node, racing-updates, silent-node: the warnings of a search.
 //
 // A program without a complete directive is not evaluated.
 //
@@ -54,7 +54,7 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 // evaluatedCodes are the findings that require evaluation; commandCodes are warnings about how a
 // command was invoked.
 var (
-	evaluatedCodes = []string{"crashed-state", "dropped", "key-conflict", "no-node", "racing-updates", "silent-node", "unreachable", "vacuous", "wide-excuse"}
+	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "racing-updates", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 	commandCodes   = []string{"inferred-nodes", "second-opinion"}
 )
 
@@ -65,7 +65,7 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 		return nil, false, nil // no complete directive, so nothing to evaluate
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
-	for _, check := range []func() error{l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState, l.racingUpdates} {
+	for _, check := range []func() error{l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState, l.racingUpdates, l.hiddenWaits} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
@@ -143,6 +143,13 @@ func (l *linter) crashedState() error {
 // racingUpdates warns if two messages of one round read and update the same keyed value.
 func (l *linter) racingUpdates() error {
 	list, err := l.world.RacingUpdates(l.ctx, verify.Symbolic, nil)
+	l.warned(list)
+	return err
+}
+
+// hiddenWaits warns if a changing column restarts the count of a transient relation.
+func (l *linter) hiddenWaits() error {
+	list, err := l.world.HiddenWaits(l.ctx, verify.Symbolic)
 	l.warned(list)
 	return err
 }

@@ -25,3 +25,33 @@ never(S) :- n(S, _, K), K > 9;
 		`add("s", 0)@async, add("s", 1)@async :- go(_C); n(S, I, K + 1)@next :- add(S, I), n(S, I, K);`: "",
 	})
 }
+
+func TestRacesOfQueuesAndExtremes(t *testing.T) {
+	const frame = `// molly: eot=4 eff=0 crashes=0 nodes=a,b,s
+go("a", 1)@1; go("b", 2)@1; m("s", T)@async :- go(_, T); o("s")@async :- go("a", _);
+never(S) :- m(S, 9);
+`
+	const (
+		count   = `persistent n(S, K) key(S) default 0; n(S, K + 1)@next :- (m(S, _) or o(S)), n(S, K);`
+		largest = `persistent n(S, max<T>) default 0;`
+		raise   = largest + `n(S, T)@next :- m(S, T), n(S, U), T > U;`
+		race    = "both read and update"
+	)
+	checkCode(t, "racing-updates", frame, map[string]string{
+		count + `queue m; queue o;`: "one queue: `queue m, o;`",
+		count + `queue m;`:          "one queue: `queue m, o;`",
+		count + `queue m, o;`:       "",
+
+		raise: "",
+		largest + `up(S, U) :- m(S, U), n(S, T), T <= U; n(S, T)@next :- up(S, T);`:                           "",
+		largest + `old(S, T) :- n(S, T); n(S, T + 1)@next :- m(S, T), old(S, U), U != T + 1;`:                 "",
+		`persistent n(S, min<T>) default 9; n(S, T)@next :- m(S, T), n(S, U), T < U;`:                         "",
+		`persistent n(S, max<T, I>) default (0, 0); n(S, T, T)@next :- m(S, T), n(S, U, J), (T, T) > (U, J);`: "",
+
+		largest + `n(S, U + T)@next :- m(S, T), n(S, U);`:                        race,
+		largest + `n(S, T)@next :- m(S, T), n(S, 0);`:                            race,
+		largest + `n(S, T)@next :- m(S, T), n(S, U), U < 1;`:                     race,
+		largest + `n(S, T)@next, vote("a", T)@async :- m(S, T), n(S, U), T > U;`: race,
+		raise + `n(S, U + 1)@next :- o(S), n(S, U);`:                             race,
+	})
+}

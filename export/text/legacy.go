@@ -27,6 +27,9 @@ func LegacyScope(scope certify.Scope) string {
 		covered = append(covered, "the earlier kind of queue, which merges equal messages of different senders,\n"+
 			"mixes the parts of waiting headers, and ignores FIFO order and fairness")
 	}
+	if scope.LegacyBranches {
+		covered = append(covered, "an earlier model, in which a ghost rule with an aggregate and `or`\nalso fires during a pause")
+	}
 	if covered == nil {
 		return ""
 	}

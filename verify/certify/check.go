@@ -45,6 +45,7 @@ type Scope struct {
 	LegacyDefaults bool // it holds only for [dedalus.Program.LegacyDefaults]
 	DueTimes       bool // it holds only for [datalog.Program.WithDueTimes]
 	LegacyQueues   bool // it is for [dedalus.Program.LegacyQueues]
+	LegacyBranches bool // it holds only for [datalog.Program.WithUnguardedBranches]
 }
 
 // CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
@@ -60,6 +61,10 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 	err = c.checkVerdict(ctx, program.Datalog(), lrat)
 	if old := program.Datalog().WithDueTimes(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
 		scope.DueTimes = true
+		return scope, nil
+	}
+	if old := program.Datalog().WithUnguardedBranches(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
+		scope.LegacyBranches = true
 		return scope, nil
 	}
 	if _, wrong := err.(*InvalidError); !wrong || c.begin() == beginRevised || c.begin() == beginInboxes {

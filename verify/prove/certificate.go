@@ -144,6 +144,10 @@ func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certi
 		}
 	}
 	if _, wrong := err.(*certify.InvalidError); wrong && c.checkClaim(p) == nil {
+		if old := p.Datalog().WithUnguardedBranches(c.Spec); old != nil && c.checkInvariant(ctx, old) == nil {
+			scope.LegacyBranches = true
+			return scope, nil
+		}
 		if old := p.Datalog().WithDueTimes(c.Spec); old != nil && c.checkInvariant(ctx, old) == nil {
 			scope.DueTimes = true
 			return scope, nil

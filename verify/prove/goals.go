@@ -61,8 +61,8 @@ func (s *system) addGoals(run *eval.Round, required []eval.Conditional) {
 		case datalog.PostProperty:
 			lit = s.some(required, q.Has)
 		case datalog.NeverProperty:
-			for _, id := range q.Rules {
-				s.goals = append(s.goals, s.exercised(run, q, &p.Rules[id]))
+			for _, r := range p.RulesOf(q) {
+				s.goals = append(s.goals, s.exercised(run, q, r))
 			}
 			lit = circuit.True
 		default:

@@ -1,0 +1,91 @@
+package datalog
+
+import "slices"
+
+// commutes reports whether an update of a max or min column uses the old value, which the given premise
+// reads, only to test that the new value is better. Such updates have the same result in every order.
+func (x *racing) commutes(u unfolding, read int) bool {
+	keyed := x.Relations[x.keyed]
+	if keyed.Extreme == NoAggregate || u.Body[read].Kind != Positive {
+		return false
+	}
+	for column, old := range u.Body[read].Atom.Args {
+		if !slices.Contains(keyed.Key, column) && old.Kind != Wildcard && !u.onlyImproves(read, column, keyed.Extreme) {
+			return false
+		}
+	}
+	return true
+}
+
+// onlyImproves checks one column for [racing.commutes].
+func (u unfolding) onlyImproves(read, column int, extreme Aggregate) bool {
+	old, written := u.equalTerms(u.Body[read].Atom.Args[column]), u.equalTerms(u.Head.Args[column].Term)
+	if old[u.Head.Args[column].Term.Format(u.Vars)] {
+		return u.boundElsewhere(old, read)
+	}
+	usesOld := func(t Term) (uses bool) {
+		t.Variables(func(v VarID) { uses = uses || old[u.Vars[v]] })
+		return uses
+	}
+	if u.Body[read].Atom.Args[column].Kind != Variable || slices.ContainsFunc(u.Head.terms(), usesOld) {
+		return false
+	}
+	for i, l := range u.Body {
+		if l.Kind != Comparison {
+			if i != read && !slices.Contains(u.opened, i) && slices.ContainsFunc(l.Atom.Args, usesOld) {
+				return false
+			}
+			continue
+		}
+		smaller, larger := l.Left.Format(u.Vars), l.Right.Format(u.Vars)
+		if (l.Op == Greater || l.Op == GreaterEqual) == (extreme == Max) {
+			smaller, larger = larger, smaller
+		}
+		renames := l.Op == Equal && l.Left.Kind == Variable && l.Right.Kind == Variable
+		improves := old[smaller] && written[larger] || l.Op == NotEqual && old[larger] && written[smaller]
+		if (usesOld(l.Left) || usesOld(l.Right)) && !renames && !improves {
+			return false
+		}
+	}
+	return true
+}
+
+// boundElsewhere reports whether a premise other than read binds one of some variables.
+func (u unfolding) boundElsewhere(variables map[string]bool, read int) bool {
+	for i, l := range u.Body {
+		binds := slices.ContainsFunc(l.Atom.Args, func(t Term) bool { return variables[t.Format(u.Vars)] })
+		if binds && l.Kind == Positive && i != read && !slices.Contains(u.opened, i) {
+			return true
+		}
+	}
+	return false
+}
+
+// equalTerms returns the text of t, and of the terms that the rule's equalities connect with it.
+func (r *Rule) equalTerms(t Term) map[string]bool {
+	equal := map[string]bool{t.Format(r.Vars): true}
+	for size := 0; size < len(equal); {
+		size = len(equal)
+		for _, l := range r.Body {
+			if l.Kind != Comparison || l.Op != Equal {
+				continue
+			}
+			if left, right := l.Left.Format(r.Vars), l.Right.Format(r.Vars); equal[left] || equal[right] {
+				equal[left], equal[right] = true, true
+			}
+		}
+	}
+	return equal
+}
+
+// hasOtherEffect reports whether a message and the keyed relation together decide another write or
+// message, such as a vote. That effect can depend on the order even if the value does not.
+func (x *racing) hasOtherEffect(message RelID) bool {
+	p := x.source
+	other := func(r *Rule) bool { return p.SourceName(r.Head.Relation) != p.Relations[x.keyed].Name }
+	sameRound := func(r *Rule, _ *Literal) bool { return r.Timing == Deductive && other(r) }
+	handles, reads := p.affected([]RelID{message}, nil, sameRound), p.affected([]RelID{x.keyed}, nil, sameRound)
+	return slices.ContainsFunc(p.Rules, func(r Rule) bool {
+		return r.Timing != Deductive && other(&r) && r.reads(handles) && r.reads(reads)
+	})
+}

@@ -1,0 +1,136 @@
+package datalog
+
+import "slices"
+
+// A transient declaration times single tuples. This file finds the ways in which a tuple can end although
+// the wait that it stands for goes on.
+
+// WithRenewals returns a program whose only invariant is violated if, from EFF on, a tuple of a transient
+// relation replaces one that differs only in changing columns, such as an attempt number. The old and the new
+// tuple are the first premises of the violation. It also returns the other columns. The program is nil if no
+// column changes.
+func (p *Program) WithRenewals(t Transient) (_ *Program, steady []int) {
+	source, r := p.WithoutFaults(), p.Relations[t.Relation]
+	for column := range r.Arity() {
+		replaced := r.Key != nil && !slices.Contains(r.Key, column)
+		if !replaced && !source.changes(t.Relation, column, map[[2]int]bool{}) {
+			steady = append(steady, column)
+		}
+	}
+	if len(steady) == r.Arity() {
+		return nil, nil
+	}
+	w := p.probing(t.Relation)
+	before := w.observer(t.Relation, LastedHelper)
+	old, renewed := w.pair(t.Relation, steady)
+	w.add(Inductive, holds(before, old...), holds(t.Relation, old...))
+	w.add(Deductive, holds(w.Never, old[0]), holds(before, old...), holds(t.Relation, renewed...),
+		not(holds(t.Relation, old...)), not(holds(before, renewed...)), holds(w.rewritten.calm, nowhere))
+	return w.finish(), steady
+}
+
+// changes reports whether a column is a clock, an aggregate, a stored value that is computed from the
+// relation's earlier tuples, or a view of one of these.
+func (p *Program) changes(id RelID, column int, seen map[[2]int]bool) bool {
+	if column == 0 || seen[[2]int{int(id), column}] {
+		return false
+	}
+	seen[[2]int{int(id), column}] = true
+	if id == p.Now || p.Relations[id].Name == p.LocalTime {
+		return true
+	}
+	feeds := p.affected([]RelID{id}, nil, func(_ *Rule, l *Literal) bool { return l.Kind == Positive })
+	return slices.ContainsFunc(p.Rules, func(r Rule) bool {
+		h := p.Relations[r.Head.Relation]
+		if r.Head.Relation != id && (h.Purpose != StoredHelper || h.For != p.Relations[id].Name) {
+			return false
+		}
+		written := r.Head.Args[column]
+		if r.Timing != Deductive || p.CarriesOver(id) {
+			return r.Timing != Asynchronous && !r.Generated() && r.recomputes(id, column, feeds)
+		}
+		return written.Aggregate != NoAggregate || slices.ContainsFunc(r.Body, func(l Literal) bool {
+			for i, t := range l.Atom.Args {
+				if l.Kind == Positive && l.Atom.At == 0 && r.computedFrom(written.Term, t) && p.changes(l.Atom.Relation, i, seen) {
+					return true
+				}
+			}
+			return false
+		})
+	})
+}
+
+// recomputes reports whether a rule writes a column of a relation in response to the relation's own tuples,
+// with a value that it does not copy from them. feeds marks the relations that depend on those tuples.
+func (r *Rule) recomputes(id RelID, column int, feeds []bool) (responds bool) {
+	written := r.Head.Args[column].Term
+	for _, l := range r.Body {
+		switch {
+		case l.Kind != Positive || !feeds[l.Atom.Relation]:
+		case l.Atom.Relation == id:
+			return l.Atom.Args[column] != written
+		case !slices.Contains(l.Atom.Args, written):
+			responds = true
+		}
+	}
+	return responds
+}
+
+// computedFrom reports whether a term uses a variable, directly or through an equality.
+func (r *Rule) computedFrom(t, variable Term) bool {
+	uses := func(t Term) (found bool) {
+		t.Variables(func(v VarID) { found = found || variable == variableTerm(int(v)) })
+		return found
+	}
+	return uses(t) || slices.ContainsFunc(r.Body, func(l Literal) bool {
+		return l.Kind == Comparison && l.Op == Equal && (l.Left == t && uses(l.Right) || l.Right == t && uses(l.Left))
+	})
+}
+
+// LocalSources returns the relations without whose tuples a node has no tuple of r: r itself and, if r is
+// a view of one node's tuples, the sources of its positive premises. With all, every rule of a view must need
+// a source; otherwise one rule suffices. Only the accepted relations are returned.
+func (p *Program) LocalSources(r RelID, all bool, accept func(RelID) bool) []RelID {
+	known := map[RelID][]RelID{}
+	var sources func(id RelID) []RelID
+	sources = func(id RelID) (list []RelID) {
+		if list, seen := known[id]; seen {
+			return list
+		}
+		known[id] = nil
+		if accept(id) {
+			known[id] = []RelID{id}
+		}
+		if known[id] != nil || p.CarriesOver(id) {
+			return known[id]
+		}
+		for _, rule := range p.Rules {
+			if rule.Head.Relation != id {
+				continue
+			}
+			found := len(list)
+			for _, premise := range p.localPremises(&rule) {
+				list = append(list, sources(premise)...)
+			}
+			if all && len(list) == found {
+				return nil
+			}
+		}
+		slices.Sort(list)
+		known[id] = slices.Compact(list)
+		return known[id]
+	}
+	return sources(r)
+}
+
+// localPremises lists the relations of a deductive rule's positive premises, if all are at its head's node.
+func (p *Program) localPremises(r *Rule) (list []RelID) {
+	for _, j := range p.observedPremises(r) {
+		a := r.Body[j].Atom
+		if r.Timing != Deductive || a.Args[0] != r.Head.Args[0].Term {
+			return nil
+		}
+		list = append(list, a.Relation)
+	}
+	return list
+}

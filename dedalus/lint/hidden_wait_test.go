@@ -1,0 +1,31 @@
+package lint_test
+
+import "testing"
+
+func TestHiddenWaits(t *testing.T) {
+	const frame = `// molly: eot=6 eff=3 crashes=1 restarts=1 crashable=s nodes=c,s
+go("c")@1; req("s", 1)@async :- go(_);
+`
+	const attempt = `persistent n(C, A) key(C); n("c", 0)@1; n(C, 1 - A)@next :- n(C, A);`
+	checkCode(t, "hidden-wait", frame, map[string]string{
+		attempt + `transient n;`:                                         `n("c", 0) replaces n("c", 1) at time 3 without faults`,
+		attempt + `w(C, 7, A) :- n(C, A); transient w;`:                  "`still_w(X1, X2) :- w(X1, X2, _);",
+		attempt + `w(C) :- n(C, _); transient w;`:                        "",
+		`w("c", 0)@1; w(C, A + 1)@next :- w(C, A); transient w;`:         "replaces",
+		`w("c", T) :- now("c", T); transient w;`:                         "replaces",
+		`persistent w(C, I) key(C); w(C, 1)@next :- go(C); transient w;`: "",
+		`w("c", 1)@1..3; w("c", 2)@4..5; transient w;`:                   "",
+
+		`transient req;`:                        "req is a message",
+		`queue req; transient req;`:             "req is a message",
+		`w(S) :- req(S, _); transient w;`:       "w needs the message req",
+		`stable persistent req; transient req;`: "",
+
+		`persistent w; w(S) :- req(S, _); transient w;`:   "a restart erases w",
+		`persistent req; w(S) :- req(S, _); transient w;`: "a restart erases req",
+		`ghost w; w(S) :- req(S, _); transient w;`:        "",
+
+		`a("c")@1..; b("c")@1..; transient a, b within 2;`:          "bounds only b, not a",
+		`a("c")@1..; b("c")@1..; transient a within 1, b within 2;`: "",
+	})
+}
