@@ -15,7 +15,7 @@ import (
 //go:embed go.mod go.sum *.go protocols/*.go protocols/*/*.ded
 //go:embed export/wire/schema.json dedalus/highlight/style.css verify/certify/released.txt
 //go:embed circuit/*.go circuit/*/*.go datalog/*.go datalog/*/*.go datalog/internal/*/*.go
-//go:embed dedalus/*.go dedalus/*/*.go dedalus/internal/*/*.go
+//go:embed dedalus/*.go dedalus/*/*.go dedalus/internal/*/*.go dedalus/internal/form/*/*.go
 //go:embed eval/*.go eval/*/*.go eval/internal/mutex/*.go failure/*.go
 //go:embed hazard/*.go hazard/*/*.go provenance/*.go sweep/*.go history/*.go
 //go:embed verify/*.go verify/*/*.go verify/internal/*/*.go verify/prove/internal/*/*.go

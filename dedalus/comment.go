@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 )
 
@@ -20,25 +22,25 @@ type Comment struct {
 // may be nil, ends, the list is incomplete.
 func Comments(ctx context.Context, name, text string) []Comment {
 	s := newSource(Source{Name: name, Text: text}, directory{})
-	r := newReporter()
-	r.ctx = ctx
+	r := report.New()
+	r.Ctx = ctx
 	if !s.checkEncoding(r) {
 		return nil
 	}
-	return commentsOf(syntax.ScanComments(name, s.Text), s.line, r)
+	return commentsOf(syntax.ScanComments(name, s.Text), s.lines.Line, r)
 }
 
 // CommentsOf returns the line comments of a parsed file.
-func CommentsOf(f *syntax.File) []Comment { return commentsOf(f.Tokens, f.Line, newReporter()) }
+func CommentsOf(f *syntax.File) []Comment { return commentsOf(f.Tokens, f.Line, report.New()) }
 
-func commentsOf(tokens []syntax.Token, line func(int) string, r *reporter) []Comment {
+func commentsOf(tokens []syntax.Token, line func(int) string, r *report.Reporter) []Comment {
 	var list []Comment
 	for _, t := range tokens {
-		if r.canceled() {
+		if r.Canceled() {
 			break
 		}
 		if text, ok := lineComment(t); ok && t.Type == syntax.Comment {
-			list = append(list, Comment{position(t.Pos), text, line(t.Pos.Line)})
+			list = append(list, Comment{ast.Position(t.Pos), text, line(t.Pos.Line)})
 		}
 	}
 	return list

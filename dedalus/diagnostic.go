@@ -1,13 +1,12 @@
 package dedalus
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"slices"
 	"unicode/utf8"
 
 	"molly/datalog"
+	"molly/dedalus/internal/report"
 )
 
 // Severity distinguishes errors, warnings, suggestions and notes.
@@ -103,96 +102,6 @@ func (ds Diagnostics) of(s Severity) Diagnostics {
 	return ds.filter(func(d Diagnostic) bool { return d.Severity == s })
 }
 
-// span is a range of characters on one line.
-type span struct {
-	pos   datalog.Position
-	width int
-}
-
-// to returns the span from s to the end of t, or s if t is on another line.
-func (s span) to(t span) span {
-	if t.pos.File == s.pos.File && t.pos.Line == s.pos.Line && t.pos.Column >= s.pos.Column {
-		s.width = max(s.width, t.pos.Column+t.width-s.pos.Column)
-	}
-	return s
-}
-
-// reporter collects diagnostics and holds the sources that they quote.
-type reporter struct {
-	sources []*source
-	byName  map[string]*source
-	list    Diagnostics
-
-	ctx   context.Context // nil if loading cannot be canceled
-	steps int
-	ended bool // the context has ended, so further work is wasted
-}
-
-// canceled reports whether the context has ended. Long loops call it at each step.
-func (r *reporter) canceled() bool {
-	r.steps++
-	if r.steps&63 == 0 && r.ctx != nil && r.ctx.Err() != nil {
-		r.ended = true
-	}
-	return r.ended
-}
-
-func newReporter() *reporter { return &reporter{byName: map[string]*source{}} }
-
-// add registers a source. Diagnostics are sorted by the order of these calls.
-func (r *reporter) add(s *source) {
-	s.order = len(r.sources)
-	r.sources = append(r.sources, s)
-	r.byName[s.name] = s
-}
-
-func (r *reporter) line(p datalog.Position) string {
-	if s := r.byName[p.File]; s != nil {
-		return s.line(p.Line)
-	}
-	return ""
-}
-
-func (r *reporter) note(at span, text string) Note {
-	return Note{Pos: at.pos, Text: text, Line: r.line(at.pos)}
-}
-
-func (r *reporter) report(sev Severity, at span, code, message, hint string, notes []Note) {
-	r.list = append(r.list, Diagnostic{
-		Severity: sev, Pos: at.pos, Code: code, Message: message,
-		Line: r.line(at.pos), Width: max(1, at.width), Notes: notes, Hint: hint,
-	})
-}
-
-func (r *reporter) fail(at span, code, message, hint string, notes ...Note) {
-	r.report(Error, at, code, message, hint, notes)
-}
-
-func (r *reporter) warn(at span, code, message, hint string, notes ...Note) {
-	r.report(Warning, at, code, message, hint, notes)
-}
-
-// sorted returns the diagnostics in source order, without duplicates.
-func (r *reporter) sorted() Diagnostics {
-	order := func(p datalog.Position) int {
-		if s := r.byName[p.File]; s != nil {
-			return s.order
-		}
-		return -1
-	}
-	return sortDiagnostics(r.list, order, func(a, b Diagnostic) int { return cmp.Compare(a.Severity, b.Severity) })
-}
-
-// sortDiagnostics sorts by file, line, column and then tie, and removes duplicates.
-func sortDiagnostics(list Diagnostics, fileOrder func(datalog.Position) int, tie func(a, b Diagnostic) int) Diagnostics {
-	slices.SortStableFunc(list, func(a, b Diagnostic) int {
-		return cmp.Or(fileOrder(a.Pos)-fileOrder(b.Pos), a.Pos.Line-b.Pos.Line, a.Pos.Column-b.Pos.Column, tie(a, b))
-	})
-	return slices.CompactFunc(list, func(a, b Diagnostic) bool {
-		return a.Pos == b.Pos && a.Code == b.Code && a.Message == b.Message
-	})
-}
-
 // warning returns a warning that highlights name at a position.
 func (p *Program) warning(at datalog.Position, name, code, message, hint string) Diagnostic {
 	return Diagnostic{
@@ -201,10 +110,25 @@ func (p *Program) warning(at datalog.Position, name, code, message, hint string)
 	}
 }
 
-// didYouMean returns the hint that suggests a name, or "" if there is no suggestion.
-func didYouMean(near string) string {
-	if near == "" {
-		return ""
+// diagnosticsOf converts the findings of the passes to the exported types.
+func diagnosticsOf(findings []report.Finding) (list Diagnostics) {
+	for _, f := range findings {
+		list = append(list, diagnosticOf(f))
 	}
-	return "did you mean `" + near + "`?"
+	return list
+}
+
+func diagnosticOf(f report.Finding) Diagnostic {
+	d := Diagnostic{Severity: Severity(f.Level), Pos: f.Pos, Code: f.Code, Message: f.Message, Line: f.Line, Width: f.Width, Hint: f.Hint}
+	for _, n := range f.Notes {
+		d.Notes = append(d.Notes, Note(n))
+	}
+	for _, found := range f.Fixes {
+		fix := Fix{Title: found.Title}
+		for _, e := range found.Edits {
+			fix.Edits = append(fix.Edits, Edit(e))
+		}
+		d.Fixes = append(d.Fixes, fix)
+	}
+	return d
 }

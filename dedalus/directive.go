@@ -9,6 +9,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
@@ -17,15 +19,15 @@ import (
 // directives merges the settings of several directive lines, which must not conflict.
 type directives struct {
 	settings Settings
-	roles    roles           // the overrides of roles
-	language int             // 0 if no directive sets it
-	set      map[string]span // where each key was first set
+	roles    ast.Roles           // the overrides of roles
+	language int                 // 0 if no directive sets it
+	set      map[string]ast.Span // where each key was first set
 }
 
 func keyList() string { return "the keys are " + numeral.And(append(SettingKeys(), roleKey)) }
 
 // read parses the directives among a file's comments.
-func (d *directives) read(r *reporter, comments []syntax.Token) {
+func (d *directives) read(r *report.Reporter, comments []syntax.Token) {
 	for _, t := range comments {
 		text, ok := strings.CutPrefix(t.Value, "//")
 		if !ok {
@@ -35,20 +37,20 @@ func (d *directives) read(r *reporter, comments []syntax.Token) {
 		rest, ok := strings.CutPrefix(trimmed, directiveWord+":")
 		if !ok {
 			if first, ok := resemblesDirective(trimmed); ok {
-				at := spanOf(t)
-				at.pos.Column += utf8.RuneCountInString(t.Value[:len(t.Value)-len(trimmed)])
-				at.width = utf8.RuneCountInString(first)
-				r.fail(at, "directive", "malformed directive: it must begin with \"// molly:\"", "did you mean `molly:`? For example: // molly: eot=4 eff=2")
+				at := ast.SpanOf(t)
+				at.Pos.Column += utf8.RuneCountInString(t.Value[:len(t.Value)-len(trimmed)])
+				at.Width = utf8.RuneCountInString(first)
+				r.Fail(at, "directive", "malformed directive: it must begin with \"// molly:\"", "did you mean `molly:`? For example: // molly: eot=4 eff=2")
 				if rest := trimmed[len(first):]; strings.HasPrefix(strings.TrimLeft(rest, " \t"), ":") {
-					at.width += strings.Index(rest, ":") + 1
+					at.Width += strings.Index(rest, ":") + 1
 				}
-				r.fix("write `molly:`", at.replace(directiveWord+":"))
+				r.Fix("write `molly:`", at.Replace(directiveWord+":"))
 			}
 			continue
 		}
 		d.line(r, t, len(t.Value)-len(rest))
 		if !d.settings.Pos.IsValid() && len(d.set) > 0 {
-			d.settings.Pos = position(t.Pos)
+			d.settings.Pos = ast.Position(t.Pos)
 		}
 	}
 }
@@ -99,23 +101,23 @@ func (c Comment) Misspelled() bool {
 }
 
 // line parses the key=value words of one directive comment, starting at a byte offset.
-func (d *directives) line(r *reporter, t syntax.Token, start int) {
+func (d *directives) line(r *report.Reporter, t syntax.Token, start int) {
 	here := map[string]bool{}
 	words := 0
-	for i := start; i < len(t.Value) && len(r.list) < maxSyntaxErrors; {
+	for i := start; i < len(t.Value) && len(r.List) < maxSyntaxErrors; {
 		if c, size := utf8.DecodeRuneInString(t.Value[i:]); unicode.IsSpace(c) {
 			i += size
 			continue
 		}
 		n := SettingLength(t.Value[i:])
 		words++
-		at := spanOf(t)
-		at.pos.Column += utf8.RuneCountInString(t.Value[:i])
+		at := ast.SpanOf(t)
+		at.Pos.Column += utf8.RuneCountInString(t.Value[:i])
 		d.word(r, at, t.Value[i:i+n], here)
 		i += n
 	}
-	if words == 0 && len(r.list) < maxSyntaxErrors {
-		r.fail(spanOf(t), "directive", "empty directive", keyList())
+	if words == 0 && len(r.List) < maxSyntaxErrors {
+		r.Fail(ast.SpanOf(t), "directive", "empty directive", keyList())
 	}
 }
 
@@ -134,11 +136,11 @@ func SettingLength(text string) int {
 }
 
 // word parses one key=value setting of a directive. here holds the keys already on this line.
-func (d *directives) word(r *reporter, at span, word string, here map[string]bool) {
-	at.width = utf8.RuneCountInString(word)
+func (d *directives) word(r *report.Reporter, at ast.Span, word string, here map[string]bool) {
+	at.Width = utf8.RuneCountInString(word)
 	key, value, ok := strings.Cut(word, "=")
 	if !ok {
-		r.fail(at, "directive", fmt.Sprintf("%s is not of the form key=value", syntax.Brief(word)), keyList())
+		r.Fail(at, "directive", fmt.Sprintf("%s is not of the form key=value", syntax.Brief(word)), keyList())
 		return
 	}
 	if key == languageKey {
@@ -152,19 +154,19 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 	k := slices.IndexFunc(settingKeys, func(k settingKey) bool { return k.Key == key })
 	if k < 0 {
 		near := nearest.Word(strings.ToLower(key), append(SettingKeys(), languageKey, roleKey))
-		at.width = utf8.RuneCountInString(key)
-		r.fail(at, "directive", fmt.Sprintf("unknown setting %s", syntax.Brief(key)), cmp.Or(didYouMean(near), keyList()))
-		r.fixWith(near, at.replace(near))
+		at.Width = utf8.RuneCountInString(key)
+		r.Fail(at, "directive", fmt.Sprintf("unknown setting %s", syntax.Brief(key)), cmp.Or(ast.DidYouMean(near), keyList()))
+		r.FixWith(near, at.Replace(near))
 		return
 	}
 	if here[key] {
-		r.fail(at, "directive", fmt.Sprintf("%s is set twice", key), "")
+		r.Fail(at, "directive", fmt.Sprintf("%s is set twice", key), "")
 		return
 	}
 	here[key] = true
 	whole := at
-	at.pos.Column += utf8.RuneCountInString(key) + 1
-	at.width -= utf8.RuneCountInString(key) + 1
+	at.Pos.Column += utf8.RuneCountInString(key) + 1
+	at.Width -= utf8.RuneCountInString(key) + 1
 	var one Settings
 	if err := one.Set(key, value); err != nil {
 		d.reportInvalid(r, at, err)
@@ -173,36 +175,36 @@ func (d *directives) word(r *reporter, at span, word string, here map[string]boo
 	first, set := d.set[key]
 	if !set {
 		if d.set == nil {
-			d.set = map[string]span{}
+			d.set = map[string]ast.Span{}
 		}
 		d.set[key] = whole
 		_ = d.settings.Set(key, value) // already validated above
 		return
 	}
 	if settingKeys[k].value(&d.settings) != settingKeys[k].value(&one) {
-		r.fail(whole, "directive", fmt.Sprintf("two directives disagree on %s", key), "",
-			r.note(first, "first set here"))
+		r.Fail(whole, "directive", fmt.Sprintf("two directives disagree on %s", key), "",
+			r.Note(first, "first set here"))
 	}
 }
 
 // reportInvalid reports an invalid value. In a node list, it highlights the offending name.
-func (d *directives) reportInvalid(r *reporter, at span, err error) {
+func (d *directives) reportInvalid(r *report.Reporter, at ast.Span, err error) {
 	var v *ValueError
 	if !errors.As(err, &v) {
-		r.fail(at, "directive", err.Error(), "")
+		r.Fail(at, "directive", err.Error(), "")
 		return
 	}
 	if v.Key == "nodes" && v.Value != "" {
 		seen := map[string]bool{}
 		for n := range strings.SplitSeq(v.Value, ",") {
-			at.width = utf8.RuneCountInString(n)
+			at.Width = utf8.RuneCountInString(n)
 			n = strings.TrimSpace(n)
 			if n == "" || seen[n] {
 				break
 			}
 			seen[n] = true
-			at.pos.Column += at.width + 1
+			at.Pos.Column += at.Width + 1
 		}
 	}
-	r.fail(at, "directive", v.Problem, v.Hint)
+	r.Fail(at, "directive", v.Problem, v.Hint)
 }

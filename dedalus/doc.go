@@ -3,10 +3,9 @@
 //
 // A [Loader] reads the given files and their includes. Each file is tokenized once and split into
 // clauses at semicolons. A participle grammar parses each clause separately, so a syntax error does
-// not hide errors in later clauses. The checks then walk a small syntax tree: clause shape, names
-// and arities, variable binding, column types, rule locations, stratification and the invariant.
-// None stops at its first error. A program without errors is lowered, which resolves every name to
-// a number.
+// not hide errors in later clauses. passes.go lists the passes that follow, in order: the checks,
+// none of which stops at its first error, the rewriting of the language's forms to plain clauses, and
+// lowering, which resolves every name to a number. Each form has a package in internal/form.
 //
 // The package does not evaluate programs; [Program.Horizon] takes an EOT and finds the absolute
 // times beyond it. Premises are not reordered, and constants are not folded.

@@ -2,6 +2,7 @@ package dedalus_test
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -9,7 +10,7 @@ import (
 	"molly/dedalus"
 )
 
-var codeInSource = regexp.MustCompile(`(?:fail|warn)\([^"\n]*"([a-z-]+)"`)
+var codeInSource = regexp.MustCompile(`(?i:fail|warn)\([^"\n]*"([a-z-]+)"`)
 
 // The examples of the language reference are programs without errors.
 func TestDocumentationExamples(t *testing.T) {
@@ -44,23 +45,24 @@ func TestDocumentationHasEveryCode(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := os.ReadDir(".")
-	if err != nil {
-		t.Fatal(err)
+	var files []string
+	for _, pattern := range []string{"*.go", "internal/*/*.go", "internal/form/*/*.go"} {
+		matches, _ := filepath.Glob(pattern) // the patterns are valid
+		files = append(files, matches...)
 	}
 	codes := 0
 	for _, f := range files {
-		if !strings.HasSuffix(f.Name(), ".go") || strings.HasSuffix(f.Name(), "_test.go") {
+		if strings.HasSuffix(f, "_test.go") {
 			continue
 		}
-		src, err := os.ReadFile(f.Name())
+		src, err := os.ReadFile(f)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, m := range codeInSource.FindAllStringSubmatch(string(src), -1) {
 			codes++
 			if !strings.Contains(string(text), "\n### "+m[1]+"\n") {
-				t.Errorf("%s: the code %s is not in docs/lint.md", f.Name(), m[1])
+				t.Errorf("%s: the code %s is not in docs/lint.md", f, m[1])
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/presence"
 	"molly/failure"
 )
@@ -199,6 +200,6 @@ func (p *Program) droppedDiagnostic(x *lifetimes, l expiredPremise) Diagnostic {
 
 // Persistence returns the text of the rule that persists a relation.
 func Persistence(relation string, columns int) string {
-	args := arguments(columns)
+	args := ast.Arguments(columns)
 	return fmt.Sprintf("%s(%s)@next :- %s(%s);", relation, args, relation, args)
 }

@@ -1,9 +1,11 @@
 package dedalus
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/report"
 )
 
 // Findings returns the warnings that can be found without running the program. It omits those that
@@ -32,9 +34,9 @@ func (p *Program) Judges(code string) bool {
 	switch {
 	case slices.Contains(evaluated, code):
 		return false
-	case code == "horizon", code == codeNoEffect, code == codeInadmissible:
+	case code == "horizon", code == report.CodeNoEffect, code == codeInadmissible:
 		return p.settings.EOT != nil
-	case code == codeNoMatch, code == codeMisspelled:
+	case code == report.CodeNoMatch, code == report.CodeMisspelled:
 		return p.settings.Nodes != nil
 	case code == codeNoSkew:
 		return p.settings.Pos.IsValid()
@@ -49,5 +51,26 @@ func (p *Program) InOrder(list Diagnostics) Diagnostics {
 	order := func(at datalog.Position) int {
 		return slices.IndexFunc(p.sources, func(s Source) bool { return s.Name == at.File })
 	}
-	return sortDiagnostics(slices.Clone(list), order, func(_, _ Diagnostic) int { return 0 })
+	list = slices.Clone(list)
+	slices.SortStableFunc(list, func(a, b Diagnostic) int {
+		return cmp.Or(order(a.Pos)-order(b.Pos), a.Pos.Line-b.Pos.Line, a.Pos.Column-b.Pos.Column)
+	})
+	return slices.CompactFunc(list, func(a, b Diagnostic) bool {
+		return a.Pos == b.Pos && a.Code == b.Code && a.Message == b.Message
+	})
+}
+
+// NoEffect describes the first warning about a rule without effect or with a misspelled string, or returns "".
+func (ds Diagnostics) NoEffect() string {
+	return ds.filter(func(d Diagnostic) bool { return d.Code == report.CodeNoEffect || d.Code == report.CodeMisspelled }).Doubt()
+}
+
+// trivialInvariants warns about invariants that no state can violate. Verification skips this check,
+// because its verdict already reports such invariants.
+func (p *Program) trivialInvariants() (list Diagnostics) {
+	trivial, _ := p.program.TrivialInvariants()
+	for _, q := range trivial {
+		list = append(list, p.warning(q.Reason.Pos, p.program.Relations[q.Relation].Name, "vacuous", q.String(), q.Reason.Hint()))
+	}
+	return list
 }

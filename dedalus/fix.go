@@ -1,8 +1,6 @@
 package dedalus
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 
 	"molly/datalog"
@@ -22,23 +20,6 @@ type Edit struct {
 	Text  string
 }
 
-// fix attaches a fix to the last diagnostic.
-func (r *reporter) fix(title string, edits ...Edit) {
-	slices.SortFunc(edits, func(a, b Edit) int {
-		return cmp.Or(cmp.Compare(a.Pos.File, b.Pos.File), cmp.Compare(a.Pos.Line, b.Pos.Line), cmp.Compare(a.Pos.Column, b.Pos.Column))
-	})
-	d := &r.list[len(r.list)-1]
-	d.Fixes = append(d.Fixes, Fix{title, slices.Compact(edits)}) // heads and branches have copies of a premise
-}
-
-func (s span) replace(text string) Edit { return Edit{s.pos, s.width, text} }
-
-func (s span) insertAfter(text string) Edit {
-	at := s.pos
-	at.Column += s.width
-	return Edit{at, 0, text}
-}
-
 // InsertAbove returns a fix that inserts a clause on a new line above the clause whose name is at
 // the given position. It returns nil if that clause does not start its line.
 func (p *Program) InsertAbove(at datalog.Position, clause string) []Fix {
@@ -48,11 +29,4 @@ func (p *Program) InsertAbove(at datalog.Position, clause string) []Fix {
 	}
 	at.Column = 1
 	return []Fix{{"write `" + clause + "`", []Edit{{at, 0, clause + "\n"}}}}
-}
-
-// fixWith attaches the fix "write `text`" to the last diagnostic, unless text is empty.
-func (r *reporter) fixWith(text string, edits ...Edit) {
-	if text != "" {
-		r.fix("write `"+text+"`", edits...)
-	}
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/report"
+	"molly/dedalus/internal/warn"
 	"molly/failure"
 )
 
@@ -53,7 +55,7 @@ func (p *Program) configuration(r datalog.RelID) bool {
 	for i := range p.loaded.Rules {
 		rule := &p.loaded.Rules[i]
 		own := rule.Head.Relation == r
-		if own && !persists(rule) {
+		if own && !warn.Persists(rule) {
 			return false
 		}
 		read = read || !own && slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
@@ -63,19 +65,20 @@ func (p *Program) configuration(r datalog.RelID) bool {
 	return read
 }
 
-// persists recognizes p(X1, …, Xk)@next :- p(X1, …, Xk).
-func persists(r *datalog.Rule) bool {
-	if r.Timing != datalog.Inductive || len(r.Body) != 1 || r.Body[0].Kind != datalog.Positive {
-		return false
+// erasedWaits warns about transient relations that a restart empties.
+func (p *Program) erasedWaits(erasable func(datalog.RelID) bool) (list Diagnostics) {
+	d := p.loaded
+	inMemory := func(id datalog.RelID) bool {
+		r := d.Relations[id]
+		return d.CarriesOver(id) && r.For == "" && !r.Ghost && !slices.Contains(d.Stable, id) && !p.offNodes[r.Name] && erasable(id)
 	}
-	from := r.Body[0].Atom
-	if from.Relation != r.Head.Relation || from.At > 0 || len(r.Vars) != len(from.Args) {
-		return false
-	}
-	for i, t := range r.Head.Args {
-		if t.Aggregate != datalog.NoAggregate || t.Term.Kind != datalog.Variable || from.Args[i] != t.Term {
-			return false
+	for _, t := range d.Transients {
+		if erased := d.LocalSources(t.Relation, false, inMemory); len(erased) > 0 {
+			name := d.Relations[erased[0]].Name
+			list = append(list, p.warning(t.Pos, d.Relations[t.Relation].Name, report.CodeHiddenWait,
+				fmt.Sprintf("a restart erases %s, which counts as the end of the wait", name),
+				fmt.Sprintf("if the work must survive a restart, make %s stable, or track the wait in a ghost relation", name)))
 		}
 	}
-	return true
+	return list
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/warn"
 )
 
 // lostHistory warns about volatile state that only invariants read, if losing it can hide a violation.
@@ -54,39 +55,14 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 		}
 		w := p.warning(r.Pos, name, "lost-history",
 			fmt.Sprintf("a restart erases %s, which only invariants read, so a violation can go unnoticed", name),
-			ghostHint(d, id, "if it records past events")+
+			warn.GhostHint(d, id, "if it records past events")+
 				"; if it is a status that ends with a crash, such as leadership, ignore this warning")
-		if canBeGhost(d, id) {
+		if warn.CanBeGhost(d, id) {
 			w.Fixes = p.InsertAbove(r.Pos, "ghost "+name+";")
 		}
 		list = append(list, w)
 	}
 	return list
-}
-
-// ghostHint tells how to turn a relation into history, after a condition.
-func ghostHint(d *datalog.Program, id datalog.RelID, condition string) string {
-	name := d.Relations[id].Name
-	if canBeGhost(d, id) {
-		return fmt.Sprintf("%s, declare `ghost %s;`", condition, name)
-	}
-	args := arguments(d.Relations[id].Arity())
-	return fmt.Sprintf("%s, let the invariant read a copy: `ghost %s_history; %[2]s_history(%[3]s) :- %[2]s(%[3]s);`",
-		condition, name, args)
-}
-
-// canBeGhost reports whether a relation is neither a message, an input nor the result of a choice,
-// and whether only invariants and other ghost relations depend on it.
-func canBeGhost(d *datalog.Program, id datalog.RelID) bool {
-	name := d.Relations[id].Name
-	sentOrOptional := func(r datalog.Rule) bool {
-		return d.SourceName(r.Head.Relation) == name && (r.Timing == datalog.Asynchronous || d.IsMayRule(&r))
-	}
-	return !d.ReadByProtocol(id) && !slices.Contains(d.Stable, id) && !slices.ContainsFunc(d.Rules, sentOrOptional) &&
-		!slices.ContainsFunc(d.Inputs, func(in datalog.Input) bool { return in.Relation == id }) &&
-		!slices.ContainsFunc(d.Relations, func(r datalog.Relation) bool {
-			return r.For == name && r.Choice != nil || r.SyncedBy == name
-		})
 }
 
 // expires reports whether a relation's own @next rules decide how long its tuples last.

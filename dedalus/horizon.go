@@ -17,17 +17,17 @@ func (p *Program) horizon(spec failure.Spec) Diagnostics {
 	var list Diagnostics
 	eot := spec.EOT
 	for _, t := range p.times {
-		if t.time <= eot {
+		if t.Time <= eot {
 			continue
 		}
 		list = append(list, Diagnostic{
-			Severity: Warning, Pos: t.pos, Code: "horizon", Line: t.line, Width: t.width,
-			Message: fmt.Sprintf("the run ends at time %d, before %d, so %s", eot, t.time, t.consequence),
+			Severity: Warning, Pos: t.Pos, Code: "horizon", Line: t.Line, Width: t.Width,
+			Message: fmt.Sprintf("the run ends at time %d, before %d, so %s", eot, t.Time, t.Consequence),
 		})
 	}
 	for _, o := range p.overwrites {
-		if o.until >= eot {
-			list = append(list, o.Diagnostic)
+		if o.Until >= eot {
+			list = append(list, diagnosticOf(o.Finding))
 		}
 	}
 	return append(list, p.dropped(spec)...)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 )
 
@@ -22,13 +23,13 @@ func (s Source) Identity() string {
 		io.WriteString(h, ";\n")
 	}
 	var d directives
-	d.read(newReporter(), syntax.ScanComments(s.Name, s.Text))
+	d.read(report.New(), syntax.ScanComments(s.Name, s.Text))
 	words := d.settings.Words()
 	if d.language != 0 {
 		words = append(words, fmt.Sprintf("%s=%d", languageKey, d.language))
 	}
 	for _, r := range d.roles {
-		words = append(words, roleKey+"="+r.String())
+		words = append(words, roleKey+"="+Role{Name: r.Name, Nodes: r.Nodes}.String())
 	}
 	slices.Sort(words)
 	io.WriteString(h, strings.Join(words, " "))

@@ -9,6 +9,8 @@ import (
 	"unicode/utf8"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
 )
@@ -46,7 +48,7 @@ func before(a, b datalog.Position) bool {
 // extents returns the source range of each clause.
 func extents(s *source) []extent {
 	var list []extent
-	for c := range syntax.ScanClauses(s.name, s.Text) {
+	for c := range syntax.ScanClauses(s.Name, s.Text) {
 		first, last := c.End, c.End
 		if n := len(c.Tokens); n > 0 {
 			first = c.Tokens[0]
@@ -54,9 +56,9 @@ func extents(s *source) []extent {
 				last = c.Tokens[n-1]
 			}
 		}
-		end := position(last.Pos)
+		end := ast.Position(last.Pos)
 		end.Column += max(0, utf8.RuneCountInString(last.Value)-1)
-		list = append(list, extent{position(first.Pos), end})
+		list = append(list, extent{ast.Position(first.Pos), end})
 	}
 	return list
 }
@@ -65,7 +67,7 @@ func extents(s *source) []extent {
 const lintWord = "lint"
 
 // readIgnores parses a file's lint comments. Malformed ones are errors.
-func readIgnores(r *reporter, s *source, comments []syntax.Token) []Ignore {
+func readIgnores(r *report.Reporter, s *source, comments []syntax.Token) []Ignore {
 	var list []Ignore
 	var clauses []extent
 	for _, t := range comments {
@@ -79,15 +81,15 @@ func readIgnores(r *reporter, s *source, comments []syntax.Token) []Ignore {
 		}
 		verb, rest := cutWord(rest)
 		code, reason := cutWord(rest)
-		at := spanOf(t)
-		ig := Ignore{Pos: at.pos, Code: code, Reason: strings.TrimSpace(reason), Whole: verb == "file-ignore", width: at.width, line: s.line(at.pos.Line), named: s.Named}
+		at := ast.SpanOf(t)
+		ig := Ignore{Pos: at.Pos, Code: code, Reason: strings.TrimSpace(reason), Whole: verb == "file-ignore", width: at.Width, line: s.lines.Line(at.Pos.Line), named: s.Named}
 		if problem, hint, near := ig.problem(verb); problem != "" {
-			r.fail(at, "ignore", problem, hint)
+			r.Fail(at, "ignore", problem, hint)
 			if before, _, found := strings.Cut(t.Value, ig.Code); near != "" && found {
 				from := at
-				from.pos.Column += utf8.RuneCountInString(before)
-				from.width = utf8.RuneCountInString(ig.Code)
-				r.fixWith(near, from.replace(near))
+				from.Pos.Column += utf8.RuneCountInString(before)
+				from.Width = utf8.RuneCountInString(ig.Code)
+				r.FixWith(near, from.Replace(near))
 			}
 			continue
 		}
@@ -131,7 +133,7 @@ func (ig Ignore) problem(verb string) (problem, hint, near string) {
 			}
 		}
 		near = nearest.Word(ig.Code, names)
-		hint = cmp.Or(didYouMean(near), "the code appears in brackets after each warning")
+		hint = cmp.Or(ast.DidYouMean(near), "the code appears in brackets after each warning")
 		return fmt.Sprintf("unknown diagnostic code %s", syntax.Brief(ig.Code)), hint, near
 	case !code.Warns:
 		return fmt.Sprintf("%s is an error, which cannot be ignored", ig.Code), "fix the error instead", ""
@@ -169,7 +171,7 @@ func (ig *Ignore) attach(clauses []extent) {
 // without a position.
 func (ig Ignore) Ignores(d Diagnostic) bool {
 	// A premise without a match is the usual reason why a rule is unreachable.
-	covered := d.Code == ig.Code || d.Code == codeNoMatch && ig.Code == "unreachable"
+	covered := d.Code == ig.Code || d.Code == report.CodeNoMatch && ig.Code == "unreachable"
 	switch {
 	case d.Severity != Warning || !covered:
 		return false

@@ -5,6 +5,9 @@ import (
 	"strconv"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
+	"molly/dedalus/internal/unit"
 	"molly/dedalus/syntax"
 )
 
@@ -16,41 +19,15 @@ const (
 )
 
 // setLanguage reads the value of the language directive.
-func (d *directives) setLanguage(r *reporter, at span, value string) {
+func (d *directives) setLanguage(r *report.Reporter, at ast.Span, value string) {
 	switch n, _ := strconv.Atoi(value); {
 	case n < 1 || n > latestLanguage:
-		r.fail(at, "directive", fmt.Sprintf("unknown language version %q", syntax.Brief(value)),
+		r.Fail(at, "directive", fmt.Sprintf("unknown language version %q", syntax.Brief(value)),
 			fmt.Sprintf("this version of Molly supports 1 to %d", latestLanguage))
 	case d.language != 0 && d.language != n:
-		r.fail(at, "directive", "two directives disagree on "+languageKey, "")
+		r.Fail(at, "directive", "two directives disagree on "+languageKey, "")
 	default:
 		d.language = n
-	}
-}
-
-// hasNever reports whether the program has a never invariant.
-func (ch *checker) hasNever() bool { return ch.language >= 2 && ch.defined(neverName) }
-
-// ordinaryNever warns about the first clause that uses the invariant `never` as protocol state.
-func (ch *checker) ordinaryNever() {
-	if !ch.hasNever() {
-		return
-	}
-	warn := func(at span, use string) {
-		ch.warn(at, "never", "never is "+use+", but it is an invariant: every tuple in it is a violation",
-			"rename the relation, or add `// molly: language=1` to make it an ordinary relation")
-	}
-	for _, c := range ch.clauses {
-		if c.name == neverName && c.fact {
-			warn(c.span, "stated as a fact")
-			return
-		}
-		for _, l := range c.body {
-			if c.name != neverName && l.atom != nil && l.atom.name == neverName {
-				warn(l.span, "used to derive "+c.name)
-				return
-			}
-		}
 	}
 }
 
@@ -73,3 +50,19 @@ func (p *Program) Version1() *Program {
 
 // Language returns the language version under which the program was read.
 func (p *Program) Language() int { return p.language }
+
+// Builtin describes a built-in relation, for help texts.
+type Builtin struct {
+	Name string
+	Form string // the signature, such as crash(Observer, Node, Time)
+	Free bool   // a program may define its own relation with this name
+}
+
+// Builtins lists the built-in relations.
+func Builtins() []Builtin {
+	var list []Builtin
+	for _, b := range unit.Builtins {
+		list = append(list, Builtin{b.Name, b.Form, b.Shadowable()})
+	}
+	return list
+}

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/warn"
 )
 
 // Latched warns about relations that only record a violation, and that a `never` invariant could
@@ -37,7 +39,7 @@ func (p *Program) latched() Diagnostics {
 			continue
 		}
 		at, name := rule.Pos, d.Relations[r].Name
-		args := arguments(d.Relations[r].Arity())
+		args := ast.Arguments(d.Relations[r].Arity())
 		list = append(list, p.warning(at, name, "latched",
 			fmt.Sprintf("%s is persisted only to check that it is empty at the end", name),
 			fmt.Sprintf("use `never(%s) :- …;` instead of `%s(%s) :- …;`: it is checked at every time and needs neither an @next rule for %s nor pre and post",
@@ -60,7 +62,7 @@ func (p *Program) latch(r datalog.RelID) *datalog.Rule {
 		rule := &d.Rules[i]
 		if rule.Head.Relation == r {
 			switch {
-			case persists(rule):
+			case warn.Persists(rule):
 				continue
 			case rule.Timing != datalog.Deductive:
 				return nil

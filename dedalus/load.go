@@ -1,7 +1,6 @@
 package dedalus
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,8 +10,9 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/form/schema"
 	"molly/dedalus/syntax"
-	"molly/failure"
 )
 
 // standardInput is the name of standard input in positions.
@@ -44,7 +44,7 @@ func (ld *loading) load(files []string, open func(name string) *source) (*Progra
 		ld.read(s)
 	}
 	if len(files) == 0 {
-		ld.fail(span{}, "file", "no file is given", "")
+		ld.Fail(ast.Span{}, "file", "no file is given", "")
 	}
 	return ld.finish()
 }
@@ -90,8 +90,8 @@ func (ld *loading) root(f fileRef, text string) *source {
 
 // unreadable reports a root file that cannot be read, and returns nil.
 func (ld *loading) unreadable(name, message, hint string) *source {
-	ld.broken = true
-	ld.fail(span{pos: datalog.Position{File: name}}, "file", message, hint)
+	ld.Broken = true
+	ld.Fail(ast.Span{Pos: datalog.Position{File: name}}, "file", message, hint)
 	return nil
 }
 
@@ -134,39 +134,40 @@ func (ld *loading) openStdin() *source {
 
 // read adds the clauses of a source, expanding includes in place.
 func (ld *loading) read(s *source) {
-	ld.add(s)
-	if !s.checkEncoding(ld.reporter) {
-		ld.broken = true
+	ld.Add(s.lines)
+	ld.sources = append(ld.sources, s.Source)
+	if !s.checkEncoding(ld.Reporter) {
+		ld.Broken = true
 		return
 	}
 	comments, clauses := ld.parse(s)
 	if s.Named {
-		ld.gather.read(ld.reporter, comments)
+		ld.gather.read(ld.Reporter, comments)
 	}
-	ld.ignore = append(ld.ignore, readIgnores(ld.reporter, s, comments)...)
+	ld.ignore = append(ld.ignore, readIgnores(ld.Reporter, s, comments)...)
 	for c := range clauses {
-		if ld.canceled() || ld.tooManyErrors(c) {
-			ld.broken = true
+		if ld.Canceled() || tooManyErrors(ld.Reporter, c) {
+			ld.Broken = true
 			return
 		}
 		n := c.Tree()
 		switch {
 		case n == nil:
-			ld.broken = true
-			ld.unparsed(c.Problem())
-			ld.noteUnparsedSchemas(c)
+			ld.Broken = true
+			unparsed(ld.Reporter, c.Problem())
+			schema.NoteUnparsedSchemas(ld.Unit, c)
 		case n.Include != nil:
 			ld.include(s, n)
 		case n.Head == nil:
 			ld.readForm(n)
 		case ld.addRow(n):
 		default:
-			heads := ld.build.heads(n)
+			heads := ld.Build.Heads(n)
 			for _, built := range heads {
-				built.last = spanOf(c.Tokens[len(c.Tokens)-1])
+				built.Last = ast.SpanOf(c.Tokens[len(c.Tokens)-1])
 			}
-			ld.list = append(ld.list, heads...)
-			ld.broken = ld.broken || heads == nil
+			ld.Clauses = append(ld.Clauses, heads...)
+			ld.Broken = ld.Broken || heads == nil
 		}
 	}
 }
@@ -174,11 +175,11 @@ func (ld *loading) read(s *source) {
 // parse streams the clauses of a source, unless the loader has them cached.
 func (ld *loading) parse(s *source) (comments []syntax.Token, clauses iter.Seq[*syntax.Clause]) {
 	if ld.loader.Syntax != nil {
-		if file := ld.loader.Syntax(s.name, s.Text); file != nil {
+		if file := ld.loader.Syntax(s.Name, s.Text); file != nil {
 			return file.Comments(), slices.Values(file.Clauses)
 		}
 	}
-	return syntax.ScanComments(s.name, s.Text), syntax.ScanClauses(s.name, s.Text)
+	return syntax.ScanComments(s.Name, s.Text), syntax.ScanClauses(s.Name, s.Text)
 }
 
 // include reads the file that an include clause names.
@@ -186,21 +187,21 @@ func (ld *loading) include(from *source, n *syntax.Tree) {
 	if ld.reloading {
 		return
 	}
-	at := spanOf(*n.Include)
-	ld.build.broken = false
-	name := ld.build.text(*n.Include)
-	if ld.build.broken {
-		ld.broken = true
+	at := ast.SpanOf(*n.Include)
+	ld.Build.Broken = false
+	name := ld.Build.Text(*n.Include)
+	if ld.Build.Broken {
+		ld.Broken = true
 		return
 	}
 	f, text, problem := ld.lookUp(from, name)
 	if problem != "" {
-		ld.broken = true
+		ld.Broken = true
 		hint := ""
 		if ld.closed {
 			hint = "a program passed as a string cannot include files"
 		}
-		ld.fail(at, "include", problem, hint)
+		ld.Fail(at, "include", problem, hint)
 		return
 	}
 	if ld.once(f.key()) {
@@ -208,64 +209,32 @@ func (ld *loading) include(from *source, n *syntax.Tree) {
 	}
 }
 
-// finish checks the program and lowers it.
-func (ld *loading) finish() (*Program, Diagnostics) {
-	if ld.ended {
-		return nil, canceledLoad(ld.ctx)
-	}
-	ld.placeArguments()
-	if !ld.constants() {
-		ld.broken = true
-	}
-	ld.resolveRoles()
-	ch := &checker{reporter: ld.reporter, defaults: ld.defaults, forms: ld.forms, clauses: ld.list, broken: ld.broken}
-	ch.language = cmp.Or(ld.gather.language, latestLanguage)
-	ch.nodes = ld.gather.settings.Nodes
-	ch.check()
-	if ld.ended {
-		return nil, canceledLoad(ld.ctx)
-	}
-	if ld.reporter.list.HasErrors() {
-		return nil, withoutIgnored(ld.ignore, ld.sorted())
-	}
-	p := &Program{settings: ld.gather.settings, times: ch.times, ignores: ld.ignore, offNodes: ch.offNodes, settled: new(settledChoices)}
-	p.byName, p.language, p.roles = ld.byName, ch.language, ld.roles.values()
-	p.replacedNodes = ld.replacedNodes
-	for _, k := range ld.consts {
-		p.constants = append(p.constants, k.Constant)
-	}
-	if ch.sugared() {
-		p.program = ch.desugar()
-	} else {
-		p.program, p.order = ch.lower()
-	}
-	p.program = ch.lowerTransients(p.program)
-	if ld.reporter.list.HasErrors() && !ld.ended {
-		return nil, withoutIgnored(ld.ignore, ld.sorted())
-	}
-	if !ld.ended {
-		// Define the built-in localtime as the global time. Without faults, this cannot fail.
-		p.program, _ = p.program.WithFaults(nil, failure.Spec{})
-		ch.misspelledPremises(p.program)
-		ch.expiredPremises(p.program)
-		ch.ineffectiveRules(p.program)
-		ch.transientMessages(p.program)
-	}
-	if ld.ended {
-		return nil, canceledLoad(ld.ctx)
-	}
-	p.defaults = ch.defaults
-	p.warnings, p.misspelled, p.overwrites = ld.sorted(), ch.misspelled, ch.overwrites
-	p.loaded, p.inputs = p.program, p.program.Choices()
-	for _, s := range ld.sources {
-		p.sources = append(p.sources, s.Source)
-	}
-	return p, withoutIgnored(ld.ignore, p.warnings)
-}
-
 func reason(err error) string { return fmt.Sprintf("cannot be read: %s", describeFileError(err)) }
 
 // canceledLoad returns the diagnostic for a canceled load.
 func canceledLoad(ctx context.Context) Diagnostics {
 	return Diagnostics{{Severity: Error, Code: "given-up", Width: 1, Message: "the program was not read completely: " + context.Cause(ctx).Error()}}
+}
+
+// finish compiles the clauses that were read.
+func (ld *loading) finish() (*Program, Diagnostics) {
+	d, order := ld.compile()
+	if ld.Ended {
+		return nil, canceledLoad(ld.Ctx)
+	}
+	found := diagnosticsOf(ld.Sorted())
+	if d == nil {
+		return nil, withoutIgnored(ld.ignore, found)
+	}
+	p := &Program{
+		program: d, loaded: d, order: order, inputs: d.Choices(), settled: new(settledChoices),
+		settings: ld.gather.settings, language: ld.Language, meaning: ld.Defaults,
+		sources: ld.sources, byName: ld.FileNamed, roles: values(ld.Roles), replacedNodes: ld.ReplacedNodes,
+		warnings: found, ignores: ld.ignore, misspelled: diagnosticsOf(ld.Misspelled),
+		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes,
+	}
+	for _, k := range ld.Consts {
+		p.constants = append(p.constants, Constant{k.Name, k.Value, k.Given})
+	}
+	return p, withoutIgnored(ld.ignore, found)
 }

@@ -5,6 +5,9 @@ import (
 	"io"
 	"io/fs"
 
+	"molly/dedalus/internal/build"
+	"molly/dedalus/internal/report"
+	"molly/dedalus/internal/unit"
 	"molly/dedalus/syntax"
 )
 
@@ -34,27 +37,24 @@ type Loader struct {
 
 // loading is the state of loading one program.
 type loading struct {
-	*reporter
-	defaults
-	forms
-	loader Loader
-	closed bool            // includes are not allowed
-	roots  []directory     // directories of the root files
-	seen   map[string]bool // the files that were read, by key
-	build  builder
-	gather directives        // the settings from directives
-	list   []*clause         // the clauses of all files
-	shapes map[factShape]int // the number of plain facts per relation and column types; see addRow
-	ignore []Ignore          // the comments that suppress warnings, from all files
-	broken bool              // some text could not be read or parsed
+	*unit.Unit
+	sources []Source
+	loader  Loader
+	closed  bool              // includes are not allowed
+	roots   []directory       // directories of the root files
+	seen    map[string]bool   // the files that were read, by key
+	gather  directives        // the settings from directives
+	shapes  map[factShape]int // the number of plain facts per relation and column types; see addRow
+	ignore  []Ignore          // the comments that suppress warnings, from all files
 
 	reloading bool // the sources are given, so include clauses are ignored
 }
 
 func newLoading(l Loader) *loading {
-	r := newReporter()
-	r.ctx = l.Context
-	return &loading{reporter: r, loader: l, shapes: map[factShape]int{}, seen: map[string]bool{}, build: builder{reporter: r}}
+	r := report.New()
+	r.Ctx = l.Context
+	u := &unit.Unit{Reporter: r, Build: build.Builder{Reporter: r}}
+	return &loading{Unit: u, loader: l, shapes: map[factShape]int{}, seen: map[string]bool{}}
 }
 
 // once reports whether this is the first time that a file key is seen.

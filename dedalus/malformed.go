@@ -1,33 +1,37 @@
 package dedalus
 
-import "molly/dedalus/syntax"
+import (
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
+	"molly/dedalus/syntax"
+)
 
 // Malformed returns the encoding and syntax errors of a text. It runs no semantic checks.
 func Malformed(name, text string) Diagnostics {
-	r := newReporter()
+	r := report.New()
 	s := newSource(Source{Name: name, Text: text}, directory{})
-	r.add(s)
+	r.Add(s.lines)
 	if s.checkEncoding(r) {
 		for c := range syntax.ScanClauses(name, s.Text) {
-			if r.tooManyErrors(c) {
+			if tooManyErrors(r, c) {
 				break
 			}
 			if p := c.Problem(); p != nil {
-				r.unparsed(p)
+				unparsed(r, p)
 			}
 		}
 	}
-	return r.sorted()
+	return diagnosticsOf(r.Sorted())
 }
 
 // unparsed reports a clause's syntax error.
-func (r *reporter) unparsed(p *syntax.Problem) {
-	r.fail(span{position(p.Pos), p.Width}, "syntax", p.Message, p.Hint)
-	d := &r.list[len(r.list)-1]
+func unparsed(r *report.Reporter, p *syntax.Problem) {
+	r.Fail(ast.Span{Pos: ast.Position(p.Pos), Width: p.Width}, "syntax", p.Message, p.Hint)
+	d := &r.List[len(r.List)-1]
 	for _, f := range p.Fixes {
-		fix := Fix{Title: f.Title}
+		fix := report.Fix{Title: f.Title}
 		for _, e := range f.Edits {
-			fix.Edits = append(fix.Edits, Edit{position(e.Pos), e.Width, e.Text})
+			fix.Edits = append(fix.Edits, ast.Edit{Pos: ast.Position(e.Pos), Width: e.Width, Text: e.Text})
 		}
 		d.Fixes = append(d.Fixes, fix)
 	}
@@ -37,10 +41,10 @@ func (r *reporter) unparsed(p *syntax.Problem) {
 const maxSyntaxErrors = 100
 
 // tooManyErrors reports whether parsing should stop before a clause, and adds an error if so.
-func (r *reporter) tooManyErrors(next *syntax.Clause) bool {
-	if len(r.list) < maxSyntaxErrors || !r.list.HasErrors() {
+func tooManyErrors(r *report.Reporter, next *syntax.Clause) bool {
+	if len(r.List) < maxSyntaxErrors || !r.Failed() {
 		return false
 	}
-	r.fail(spanOf(next.End), "given-up", "too many errors; the rest of the file was not checked", "")
+	r.Fail(ast.SpanOf(next.End), "given-up", "too many errors; the rest of the file was not checked", "")
 	return true
 }

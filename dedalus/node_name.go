@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 )
 
@@ -102,12 +103,12 @@ func declaredList(names []string) string {
 func settingList(names []string) string { return strings.Join(names, ",") }
 
 // checkNodeNames warns about each node of a role whose name looks like several.
-func (ld *loading) checkNodeNames(r *role, all []string) {
+func (ld *loading) checkNodeNames(r *ast.Role, all []string) {
 	for _, node := range r.Nodes {
-		at, declared := r.written[node]
+		at, declared := r.Written[node]
 		list := declaredList
 		if !declared {
-			at, list = r.span, settingList
+			at, list = r.Span, settingList
 		}
 		hint := severalNodes(node, list)
 		numbered := func(other string) bool { return other != node && isNumber(other) }
@@ -117,9 +118,9 @@ func (ld *loading) checkNodeNames(r *role, all []string) {
 		if hint == "" {
 			continue
 		}
-		ld.warn(at, codeNodeName, fmt.Sprintf("%s is a single node of role %s", strconv.Quote(syntax.Brief(node)), r.Name), hint)
+		ld.Warn(at, codeNodeName, fmt.Sprintf("%s is a single node of role %s", strconv.Quote(syntax.Brief(node)), r.Name), hint)
 		if words := namesIn(node); declared && len(words) > 0 && !otherRange.MatchString(node) {
-			ld.fix("list the nodes separately", at.replace(declaredList(words)))
+			ld.Fix("list the nodes separately", at.Replace(declaredList(words)))
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 )
 
@@ -34,7 +35,7 @@ func (p *Program) VersionParts(at datalog.Position) (clauses []string, fix Fix) 
 			taken[column] = true
 		}
 	}
-	column := freshName(taken, "sent")
+	column := ast.FreshName(taken, "sent")
 	fix.Title = "add the send time to " + names[0] + " and its parts"
 	for _, s := range p.sources {
 		for c := range syntax.ScanClauses(s.Name, s.Text) {
@@ -69,7 +70,7 @@ func (v *versioning) rewrite() bool {
 	for _, t := range v.Tokens {
 		taken[t.Value] = true
 	}
-	sent := freshName(taken, "Sent")
+	sent := ast.FreshName(taken, "Sent")
 	uses := func(roles ...syntax.Role) (list []int) {
 		for i, t := range v.Tokens {
 			if slices.Contains(roles, v.roles[i]) && slices.Contains(v.names, t.Value) {
@@ -98,7 +99,7 @@ func (v *versioning) rewrite() bool {
 		return true
 	}
 	v.extend(heads, sent)
-	sender := senderOf(v.program, spanOf(v.Tokens[heads[0]]).pos)
+	sender := senderOf(v.program, ast.SpanOf(v.Tokens[heads[0]]).Pos)
 	v.added[len(v.Tokens)-1] += ", now(" + sender + ", " + sent + ")"
 	return sender != "" && v.Tree().LastLimit == nil
 }
@@ -148,7 +149,7 @@ func (v *versioning) text() string {
 func (v *versioning) edits() (list []Edit) {
 	for i, t := range v.Tokens {
 		if v.added[i] != "" {
-			list = append(list, spanOf(t).insertAfter(v.added[i]))
+			list = append(list, Edit(ast.SpanOf(t).InsertAfter(v.added[i])))
 		}
 	}
 	return list

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 )
 
@@ -35,7 +36,7 @@ func (v *versioning) extendPremises(body *syntax.Body, taken map[string]bool) bo
 			return false
 		}
 		if headers[0].version == "" {
-			headers[0].version = freshName(taken, "Version")
+			headers[0].version = ast.FreshName(taken, "Version")
 		}
 		part.version = headers[0].version
 	}

@@ -2,10 +2,11 @@ package dedalus
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/lower"
 	"molly/dedalus/syntax"
 )
 
@@ -30,17 +31,17 @@ func (p *Program) String() string {
 		b.WriteString("stable " + strings.Join(names, ", ") + ";\n")
 	}
 	for _, c := range p.order {
-		switch c.kind {
-		case ruleClause:
-			b.WriteString(d.FormatRule(&d.Rules[c.index]))
-		case lastingClause:
-			b.WriteString(d.FormatLasting(d.Lasting[c.index]) + ";")
-		case inputClause:
-			b.WriteString(d.FormatInput(d.Inputs[c.index]) + ";")
+		switch c.Kind {
+		case lower.RuleClause:
+			b.WriteString(d.FormatRule(&d.Rules[c.Index]))
+		case lower.LastingClause:
+			b.WriteString(d.FormatLasting(d.Lasting[c.Index]) + ";")
+		case lower.InputClause:
+			b.WriteString(d.FormatInput(d.Inputs[c.Index]) + ";")
 		default:
-			b.WriteString(d.FormatFact(d.Facts[c.index]))
-			if c.count > 1 {
-				fmt.Fprintf(&b, "..%d", d.Facts[c.index].Time+c.count-1)
+			b.WriteString(d.FormatFact(d.Facts[c.Index]))
+			if c.Count > 1 {
+				fmt.Fprintf(&b, "..%d", d.Facts[c.Index].Time+c.Count-1)
 			}
 			b.WriteByte(';')
 		}
@@ -64,33 +65,10 @@ func (p *Program) writeSources(b *strings.Builder) {
 	for _, s := range p.sources {
 		for c := range syntax.ScanClauses(s.Name, s.Text) {
 			if n := c.Tree(); n.Include == nil && n.Const == nil && n.Role == nil {
-				b.WriteString(oneLine(c) + "\n")
+				b.WriteString(ast.OneLine(c) + "\n")
 			}
 		}
 	}
-}
-
-// tokenRange is the tokens of a clause from first up to, but not including, end.
-type tokenRange struct{ first, end syntax.Token }
-
-// oneLine returns the text of a clause without comments and line breaks, and with … for each omitted range.
-func oneLine(c *syntax.Clause, omitted ...tokenRange) string {
-	var b strings.Builder
-	end, resume := c.Tokens[0].Pos.Offset, 0
-	for _, t := range c.Tokens {
-		if t.Pos.Offset >= resume {
-			if t.Pos.Offset > end {
-				b.WriteByte(' ')
-			}
-			text := t.Value
-			if i := slices.IndexFunc(omitted, func(r tokenRange) bool { return r.first == t }); i >= 0 {
-				text, resume = "…", omitted[i].end.Pos.Offset
-			}
-			b.WriteString(text)
-		}
-		end = t.Pos.Offset + len(t.Value)
-	}
-	return b.String() + ";"
 }
 
 // String formats the settings as a directive line, or returns "" if none is set.

@@ -1,51 +1,39 @@
 package dedalus
 
 import (
+	"slices"
+
 	"molly/datalog"
+	"molly/dedalus/internal/lower"
+	"molly/dedalus/internal/report"
+	"molly/dedalus/internal/unit"
 	"molly/failure"
 )
 
 // Program is a checked program.
 type Program struct {
-	program  *datalog.Program
-	loaded   *datalog.Program // program without the rules and inputs of a setting; warnings describe it
-	order    []clauseRef      // the clauses in source order; nil after desugaring or selection
-	settings Settings
-	inputs   *failure.Inputs // shared, so that failure.Spec values compare equal
-	sources  []Source
-	byName   map[string]*source
-	language int
-	defaults
+	program       *datalog.Program
+	loaded        *datalog.Program  // program without the rules and inputs of a setting; warnings describe it
+	order         []lower.ClauseRef // the clauses in source order; nil after desugaring or selection
+	settings      Settings
+	inputs        *failure.Inputs // shared, so that failure.Spec values compare equal
+	sources       []Source
+	byName        map[string]*report.File
+	language      int
+	meaning       unit.Defaults
 	constants     []Constant
 	roles         []Role
 	replacedNodes []string
-	times         []timed
+	times         []unit.Timed
 	ignores       []Ignore
 	warnings      Diagnostics // from the checks, including ignored ones
 
 	misspelled Diagnostics
-	overwrites []overwrite
+	overwrites []unit.Overwrite
 	offNodes   map[string]bool // the relations that hold history at a location that is not a node
 	selected   []string
 	settled    *settledChoices
 }
-
-// clauseRef refers to the lowered form of a source clause.
-type clauseRef struct {
-	kind  clauseKind
-	index int
-	count int // number of facts, for a time range
-}
-
-// clauseKind selects the list of the datalog.Program that an index refers to.
-type clauseKind uint8
-
-const (
-	ruleClause clauseKind = iota
-	factClause
-	lastingClause
-	inputClause
-)
 
 // Datalog returns the lowered program. It is the same value at each call and must
 // not be changed.
@@ -60,19 +48,21 @@ func (p *Program) Sources() []Source { return p.sources }
 // Line returns the source line at a position, or "".
 func (p *Program) Line(at datalog.Position) string {
 	if s := p.byName[at.File]; s != nil {
-		return s.line(at.Line)
+		return s.Line(at.Line)
 	}
 	return ""
 }
 
-// defaults records how the forms whose meaning has changed are rewritten.
-type defaults struct {
-	legacy
-	floors bool // some write competes with a default
-}
-
-// legacy selects the meanings of earlier releases, to check their certificates.
-type legacy struct {
-	legacyDefaults bool // see [Program.LegacyDefaults]
-	legacyQueues   bool // see [Program.LegacyQueues]
+// Queueable reports whether a relation is a message that is not queued yet and could be.
+func (p *Program) Queueable(name string) bool {
+	d := p.loaded
+	id, ok := d.Lookup(name)
+	if !ok || d.PartOf(id) != nil {
+		return false
+	}
+	local := func(r datalog.Rule) bool { return r.Head.Relation == id && r.Timing != datalog.Asynchronous }
+	stated := func(f datalog.Fact) bool { return f.Relation == id }
+	return d.Defined(id).IsValid() && !slices.ContainsFunc(d.Rules, local) &&
+		!slices.ContainsFunc(d.Facts, stated) && !slices.ContainsFunc(d.Lasting, stated) &&
+		!slices.ContainsFunc(d.Inputs, func(in datalog.Input) bool { return in.Relation == id })
 }

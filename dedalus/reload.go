@@ -3,6 +3,7 @@ package dedalus
 import (
 	"context"
 
+	"molly/dedalus/internal/unit"
 	"molly/dedalus/syntax"
 )
 
@@ -10,16 +11,16 @@ import (
 // [Program.Sources]. It reads no files and ignores include clauses. Overridden constants and
 // roles, and selected properties are kept. The program is nil if there is an error.
 func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, Diagnostics) {
-	return p.reload(ctx, files, p.legacy)
+	return p.reload(ctx, files, p.meaning.Legacy)
 }
 
 // LegacyDefaults returns the program as release 06d24a3 interprets it, in which a write can take a
 // max column below its default. It returns nil if the rules are the same or the context ends.
 func (p *Program) LegacyDefaults(ctx context.Context) *Program {
-	if !p.floors {
+	if !p.meaning.Floors {
 		return nil
 	}
-	old, _ := p.reload(ctx, p.parsed(), legacy{legacyDefaults: true, legacyQueues: p.legacyQueues})
+	old, _ := p.reload(ctx, p.parsed(), unit.Legacy{LegacyDefaults: true, LegacyQueues: p.meaning.LegacyQueues})
 	return old
 }
 
@@ -29,7 +30,7 @@ func (p *Program) LegacyQueues(ctx context.Context) *Program {
 	if p.loaded.Queues == nil {
 		return nil
 	}
-	old, _ := p.reload(ctx, p.parsed(), legacy{legacyDefaults: p.legacyDefaults, legacyQueues: true})
+	old, _ := p.reload(ctx, p.parsed(), unit.Legacy{LegacyDefaults: p.meaning.LegacyDefaults, LegacyQueues: true})
 	return old
 }
 
@@ -40,7 +41,7 @@ func (p *Program) parsed() (files []*syntax.File) {
 	return files
 }
 
-func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning legacy) (*Program, Diagnostics) {
+func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit.Legacy) (*Program, Diagnostics) {
 	var current *syntax.File
 	l := Loader{Context: ctx, Constants: map[string]string{}, Roles: map[string][]string{}}
 	l.Syntax = func(string, string) *syntax.File { return current }
@@ -55,7 +56,7 @@ func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning lega
 		}
 	}
 	ld := newLoading(l)
-	ld.reloading, ld.legacy = true, meaning
+	ld.reloading, ld.Legacy = true, meaning
 	for i, s := range p.sources {
 		current, s.Text = files[i], files[i].Text
 		ld.read(newSource(s, directory{}))

@@ -1,7 +1,6 @@
 package dedalus
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,13 +9,13 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 	"molly/failure"
-	"molly/internal/base/nearest"
-	"molly/internal/base/numeral"
 )
 
-// This file declares and overrides roles. role_use.go has their uses in clauses.
+// This file declares and overrides roles. Package form/role has their uses in clauses.
 
 // RolePrefix begins the override of a role in a list of definitions, as in "role writer=w1,w2".
 const RolePrefix = "role "
@@ -29,12 +28,11 @@ func DefinitionFlag(definition string) (flag, value string) {
 	return "-D", definition
 }
 
-const (
-	roleKey = "role" // of the directive, and the code of the diagnostics
+// roleKey is the key of the directive that overrides a role.
+const roleKey = "role"
 
-	// maxRoleNodes limits the nodes of one role.
-	maxRoleNodes = 1000
-)
+// maxRoleNodes limits the nodes of one role.
+const maxRoleNodes = 1000
 
 // Role is a named set of nodes, declared as role writer = "w1", "w2";
 type Role struct {
@@ -85,76 +83,31 @@ func (p *Program) WithRoles(ctx context.Context, roles ...Role) (*Program, Diagn
 	return q.Reload(ctx, p.parsed())
 }
 
-// role is a role declaration, or its override in a directive.
-type role struct {
-	span // the position of the name
-	Role
-	written map[string]span // the position of each node, unless they are overridden
-}
-
-type roles []*role
-
-func (list roles) find(name string) *role {
-	for _, r := range list {
-		if r.Name == name {
-			return r
-		}
-	}
-	return nil
-}
-
-// unknown returns the message and the hint for a name that is not a role.
-func (list roles) unknown(name string) (message, hint string) {
-	message, hint = "unknown role "+syntax.Brief(name), "declare it in the program: `role writer = \"w1\", \"w2\";`"
-	var names []string
-	for _, r := range list {
-		names = append(names, r.Name)
-	}
-	if names != nil {
-		hint = cmp.Or(didYouMean(nearest.Word(name, names)), "the program declares "+numeral.And(names))
-	}
-	return message, hint
-}
-
-// nodes returns the distinct nodes of all roles, in order.
-func (list roles) nodes() (all []string) {
-	seen := map[string]bool{}
-	for _, r := range list {
-		for _, n := range r.Nodes {
-			if !seen[n] {
-				seen[n] = true
-				all = append(all, n)
-			}
-		}
-	}
-	return all
-}
-
 func (ld *loading) readRole(n *syntax.NodeRole) {
-	r := &role{spanOf(n.Name), Role{Name: n.Name.Value}, map[string]span{}}
-	if first := ld.roles.find(r.Name); first != nil {
-		ld.fail(r.span, roleKey, fmt.Sprintf("role %s is declared twice", r.Name),
-			"list all its nodes in one declaration", ld.note(first.span, "first declared here"))
+	r := &ast.Role{Span: ast.SpanOf(n.Name), Name: n.Name.Value, Written: map[string]ast.Span{}}
+	if first := ld.Roles.Find(r.Name); first != nil {
+		ld.Fail(r.Span, report.CodeRole, fmt.Sprintf("role %s is declared twice", r.Name),
+			"list all its nodes in one declaration", ld.Note(first.Span, "first declared here"))
 		return
 	}
 	for _, node := range n.Nodes {
-		name := ld.build.text(node.Name)
-		r.Nodes, r.written[name] = append(r.Nodes, nodesInRange(name)...), spanOf(node.Name)
+		name := ld.Build.Text(node.Name)
+		r.Nodes, r.Written[name] = append(r.Nodes, nodesInRange(name)...), ast.SpanOf(node.Name)
 	}
-	ld.roles = append(ld.roles, r)
+	ld.Roles = append(ld.Roles, r)
 }
 
 // setRole reads the value of the directive key role, which can occur once for each role.
-func (d *directives) setRole(r *reporter, at span, value string) {
+func (d *directives) setRole(r *report.Reporter, at ast.Span, value string) {
 	given, err := ParseRole(value)
-	first := d.roles.find(given.Name)
+	first := d.roles.Find(given.Name)
 	switch {
 	case err != nil:
-		r.fail(at, "directive", err.Error(), "write `role=writer=w1,w2`")
+		r.Fail(at, "directive", err.Error(), "write `role=writer=w1,w2`")
 	case first == nil:
-		d.roles = append(d.roles, &role{span: at, Role: given})
+		d.roles = append(d.roles, &ast.Role{Span: at, Name: given.Name, Nodes: given.Nodes})
 	case !slices.Equal(first.Nodes, given.Nodes):
-		r.fail(at, "directive", "two directives disagree on role "+given.Name, "", r.note(first.span, "first set here"))
+		r.Fail(at, "directive", "two directives disagree on role "+given.Name, "", r.Note(first.Span, "first set here"))
 	}
 }
 
@@ -162,40 +115,40 @@ func (d *directives) setRole(r *reporter, at span, value string) {
 func (ld *loading) resolveRoles() {
 	overrides := slices.Clone(ld.gather.roles)
 	for _, name := range slices.Sorted(maps.Keys(ld.loader.Roles)) {
-		overrides = append(overrides, &role{Role: Role{name, expandRanges(ld.loader.Roles[name]), true}})
+		overrides = append(overrides, &ast.Role{Name: name, Nodes: expandRanges(ld.loader.Roles[name]), Given: true})
 	}
 	for _, o := range overrides {
-		if r := ld.roles.find(o.Name); r != nil {
-			ld.replacedNodes = append(ld.replacedNodes, r.Nodes...)
-			r.Role, r.written = o.Role, nil
-		} else if !ld.broken {
-			message, hint := ld.roles.unknown(o.Name)
-			ld.fail(o.span, roleKey, message, hint)
+		if r := ld.Roles.Find(o.Name); r != nil {
+			ld.ReplacedNodes = append(ld.ReplacedNodes, r.Nodes...)
+			r.Nodes, r.Given, r.Written = o.Nodes, o.Given, nil
+		} else if !ld.Broken {
+			message, hint := ld.Roles.Unknown(o.Name)
+			ld.Fail(o.Span, report.CodeRole, message, hint)
 		}
 	}
-	all := ld.roles.nodes()
-	for _, r := range ld.roles {
+	all := ld.Roles.Nodes()
+	for _, r := range ld.Roles {
 		ld.checkRole(r, all)
 		ld.checkNodeNames(r, all)
 	}
-	ld.gather.settings = ld.gather.settings.withoutRoles(ld.roles.values())
+	ld.gather.settings = ld.gather.settings.withoutRoles(values(ld.Roles))
 	if ld.gather.settings.Nodes == nil && all != nil {
 		ld.gather.settings.Nodes, ld.gather.settings.ofRoles = all, true
 	}
 }
 
-func (list roles) values() (values []Role) {
+func values(list ast.Roles) (values []Role) {
 	for _, r := range list {
-		values = append(values, r.Role)
+		values = append(values, Role{r.Name, r.Nodes, r.Given})
 	}
 	return values
 }
 
-func (ld *loading) checkRole(r *role, all []string) {
-	fail := func(problem, hint string, notes ...Note) {
-		ld.fail(r.span, roleKey, "role "+r.Name+problem, hint, notes...)
+func (ld *loading) checkRole(r *ast.Role, all []string) {
+	fail := func(problem, hint string, notes ...report.Note) {
+		ld.Fail(r.Span, report.CodeRole, "role "+r.Name+problem, hint, notes...)
 	}
-	constant := slices.IndexFunc(ld.consts, func(k *constant) bool { return k.Name == r.Name })
+	constant := slices.IndexFunc(ld.Consts, func(k *ast.Constant) bool { return k.Name == r.Name })
 	switch {
 	case len(r.Nodes) == 0:
 		fail(" has no nodes", fmt.Sprintf("write `role %s = \"a\", \"b\";`", r.Name))
@@ -205,7 +158,7 @@ func (ld *loading) checkRole(r *role, all []string) {
 	case r.Name == "_":
 		fail(" is the wildcard", "give it another name")
 	case constant >= 0:
-		fail(" is also a constant", "rename one of them", ld.note(ld.consts[constant].span, "the constant"))
+		fail(" is also a constant", "rename one of them", ld.Note(ld.Consts[constant].Span, "the constant"))
 	case slices.Contains(all, r.Name) && !slices.Equal(r.Nodes, []string{r.Name}):
 		fail(" is also a node, so the name is ambiguous in settings such as crashable",
 			"rename the node; only a role's single node can have its name")

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"molly/datalog"
+	"molly/dedalus/internal/check"
 	"molly/failure"
 )
 
@@ -24,7 +25,7 @@ type Setting struct {
 }
 
 // LargestEOT limits EOT, so that a mistyped number does not exhaust memory.
-const LargestEOT = 100_000
+const LargestEOT = check.MaxTime
 
 // Setting merges the given settings over the program's directive, ignoring given.Pos. If neither
 // sets them, Crashes is 0 and the nodes are inferred from the facts. An EFF from the directive

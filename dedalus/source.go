@@ -5,9 +5,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/alecthomas/participle/v2/lexer"
-
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 	"molly/internal/base/textfile"
 )
@@ -44,10 +44,8 @@ func (s Source) Bytes() []byte {
 // source is a Source with a line index.
 type source struct {
 	Source
-	name   string
-	dir    directory // where its includes are looked up first
-	starts []int     // the byte offset of each line
-	order  int       // its index in load order
+	lines *report.File
+	dir   directory // where its includes are looked up first
 }
 
 const byteOrderMark = "\uFEFF"
@@ -55,34 +53,7 @@ const byteOrderMark = "\uFEFF"
 func newSource(s Source, f directory) *source {
 	s.raw, s.Marked = s.Text, strings.HasPrefix(s.Text, byteOrderMark)
 	s.Text = syntax.Decode(s.Text)
-	src := &source{Source: s, name: s.Name, dir: f, starts: []int{0}}
-	for i := 0; i < len(s.Text); i++ {
-		if s.Text[i] == '\n' {
-			src.starts = append(src.starts, i+1)
-		}
-	}
-	return src
-}
-
-// line returns line n, counted from 1, without its terminator.
-func (s *source) line(n int) string {
-	if n < 1 || n > len(s.starts) {
-		return ""
-	}
-	if n == len(s.starts) {
-		return s.Text[s.starts[n-1]:]
-	}
-	return s.Text[s.starts[n-1] : s.starts[n]-1]
-}
-
-// at returns the position of a byte offset.
-func (s *source) at(offset int) datalog.Position {
-	n := len(s.starts)
-	for n > 1 && s.starts[n-1] > offset {
-		n--
-	}
-	column := utf8.RuneCountInString(s.Text[s.starts[n-1]:offset]) + 1
-	return datalog.Position{File: s.name, Line: n, Column: column}
+	return &source{Source: s, lines: report.NewFile(s.Name, s.Text), dir: f}
 }
 
 func (f fileRef) source(text string, named bool) Source {
@@ -93,16 +64,10 @@ func (f fileRef) source(text string, named bool) Source {
 	return s
 }
 
-func position(p lexer.Position) datalog.Position {
-	return datalog.Position{File: p.Filename, Line: p.Line, Column: p.Column}
-}
-
-func spanOf(t syntax.Token) span { return span{position(t.Pos), syntax.Width(t)} }
-
 // checkEncoding reports an oversized text, or the first byte that is not UTF-8.
-func (s *source) checkEncoding(r *reporter) bool {
+func (s *source) checkEncoding(r *report.Reporter) bool {
 	if len(s.raw) > textfile.MaxSize {
-		r.fail(span{pos: datalog.Position{File: s.name}}, "file", reason(&textfile.SizeError{Limit: textfile.MaxSize}), "")
+		r.Fail(ast.Span{Pos: datalog.Position{File: s.Name}}, "file", reason(&textfile.SizeError{Limit: textfile.MaxSize}), "")
 		return false
 	}
 	if utf8.ValidString(s.Text) {
@@ -111,7 +76,7 @@ func (s *source) checkEncoding(r *reporter) bool {
 	for i := 0; i < len(s.Text); {
 		c, size := utf8.DecodeRuneInString(s.Text[i:])
 		if c == utf8.RuneError && size == 1 {
-			r.fail(span{s.at(i), 1}, "encoding",
+			r.Fail(ast.Span{Pos: s.lines.At(i), Width: 1}, "encoding",
 				fmt.Sprintf("byte 0x%02X is not UTF-8", s.Text[i]),
 				"save the file as UTF-8")
 			return false

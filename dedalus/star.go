@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/warn"
 )
 
 // everyNode stands for every node in a fact, but only without quotes.
@@ -55,7 +56,7 @@ func (p *Program) quotedStars(nodes []string) (list Diagnostics) {
 }
 
 // canBe reports whether each premise that binds a variable can give it the value "*".
-func canBe(r *datalog.Rule, variable datalog.Term, values columnStrings) bool {
+func canBe(r *datalog.Rule, variable datalog.Term, values warn.ColumnStrings) bool {
 	bound := false
 	for _, l := range r.Body {
 		if column := slices.Index(l.Atom.Args, variable); l.Kind == datalog.Positive && column >= 0 {
@@ -83,7 +84,7 @@ func testsFor(d *datalog.Program, v datalog.Value) bool {
 // relation is global data, whose location is irrelevant.
 func readAtNodes(d *datalog.Program, id datalog.RelID) bool {
 	return slices.ContainsFunc(d.Rules, func(r datalog.Rule) bool {
-		return !r.Generated() && !persists(&r) && slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+		return !r.Generated() && !warn.Persists(&r) && slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
 			return l.Kind != datalog.Comparison && l.Atom.Relation == id && l.Atom.Args[0].Kind != datalog.Wildcard
 		})
 	})

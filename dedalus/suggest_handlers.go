@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 )
 
@@ -65,13 +66,13 @@ func (r writtenRule) timing() string {
 func isCompound(rules []writtenRule, head datalog.Position) bool {
 	return slices.ContainsFunc(rules, func(r writtenRule) bool {
 		return (r.More != nil || r.Body.Disjunctions() != nil) &&
-			slices.ContainsFunc(r.Effects(), func(e *syntax.Effect) bool { return position(e.Head.Name.Pos) == head })
+			slices.ContainsFunc(r.Effects(), func(e *syntax.Effect) bool { return ast.Position(e.Head.Name.Pos) == head })
 	})
 }
 
 func (p *Program) handlerSuggestions(rules []writtenRule) (list Diagnostics) {
 	suggest := func(at syntax.Token, format string, args ...any) {
-		s := p.warning(position(at.Pos), at.Value, Suggestion.String(), fmt.Sprintf(format, args...), "")
+		s := p.warning(ast.Position(at.Pos), at.Value, Suggestion.String(), fmt.Sprintf(format, args...), "")
 		s.Severity = Suggestion
 		list = append(list, s)
 	}
@@ -107,7 +108,7 @@ func (p *Program) roleTest(r writtenRule) *syntax.Token {
 			a := l.Atom
 			return a != nil && a.Labels[0] == nil &&
 				(a.Args[0].Token.Value == variable ||
-					a.Name.Value == memberName && a.Args[len(a.Args)-1].Token.Value == variable)
+					a.Name.Value == ast.MemberName && a.Args[len(a.Args)-1].Token.Value == variable)
 		})
 	}
 	excluded := map[string]*syntax.Token{}
@@ -132,14 +133,14 @@ func (p *Program) roleTest(r writtenRule) *syntax.Token {
 // canShareBody reports whether a rule is worth merging with another that has the same body, and keeps
 // its meaning then.
 func canShareBody(r writtenRule) bool {
-	special := slices.Contains([]string{preName, postName, neverName, sometimesName}, r.name())
+	special := slices.Contains([]string{ast.PreName, ast.PostName, ast.NeverName, ast.SometimesName}, r.name())
 	return len(r.Body.Literals) > 1 && r.May == nil && r.Fault == nil && r.aggregate() == "" && !special
 }
 
 // serializes recognizes a rule that selects one tuple of a buffer, from which another rule removes the
 // selected tuple. It returns the buffer, or "".
 func serializes(r writtenRule, rules []writtenRule) string {
-	if function := r.aggregate(); function != chooseName && function != "min" || r.timing() != "" {
+	if function := r.aggregate(); function != ast.ChooseName && function != "min" || r.timing() != "" {
 		return ""
 	}
 	for _, other := range rules {

@@ -7,11 +7,7 @@ import (
 	"strings"
 
 	"molly/datalog"
-)
-
-const (
-	codeMisspelled = "misspelled"
-	codeNoMatch    = "no-match"
+	"molly/dedalus/internal/report"
 )
 
 // unmatchedStrings warns about premises that compare a column with a string that it never holds.
@@ -20,18 +16,18 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 		nodes = nil
 	}
 	for _, m := range p.loaded.UnmatchedStrings(nodes) {
-		reported := func(d Diagnostic) bool { return d.Pos == m.Pos && d.Code == codeMisspelled }
+		reported := func(d Diagnostic) bool { return d.Pos == m.Pos && d.Code == report.CodeMisspelled }
 		if slices.ContainsFunc(p.warnings, reported) {
 			continue
 		}
 		name := p.loaded.Relations[m.Relation].Name
 		switch {
 		case m.Wanted == everyNode:
-			list = append(list, p.warning(m.Pos, name, codeMisspelled, m.Text, "to match any value, write `_`"))
+			list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, "to match any value, write `_`"))
 		case m.Meant != "":
-			list = append(list, p.warning(m.Pos, name, codeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant)))
+			list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant)))
 		case !m.Negated && !p.switchedOff(m, nodes): // a negated test may be a precaution
-			list = append(list, p.warning(m.Pos, name, codeNoMatch, m.Text, "it can hold only "+quoteSome(m.Held)))
+			list = append(list, p.warning(m.Pos, name, report.CodeNoMatch, m.Text, "it can hold only "+quoteSome(m.Held)))
 		}
 	}
 	return list

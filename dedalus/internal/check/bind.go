@@ -1,0 +1,96 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/form/count"
+	"molly/dedalus/internal/form/disjunction"
+	"molly/dedalus/internal/unit"
+)
+
+// bound checks that a rule is safe: every variable is bound by a plain column of a positive atom,
+// or by an equality with a bound term.
+func bound(u *unit.Unit, c *ast.Clause) {
+	count.CheckBound(u, c)
+	isBound := ast.BoundVariables(c)
+	reported := map[string]bool{}
+	check := func(e *ast.Expr, where, hint string) {
+		e.Variables(func(v *ast.Expr) {
+			if isBound[v.Name] || reported[v.Name] {
+				return
+			}
+			reported[v.Name] = true
+			if !disjunction.UnboundInBranch(u, c, v, where) {
+				u.Fail(v.Span, "unbound", fmt.Sprintf("unbound variable %s in %s", v.Name, where), hint)
+			}
+		})
+	}
+	const how = "a variable is bound by a column of a positive atom, or by `==`"
+	for _, col := range c.Cols {
+		check(col.Expr, "the head", how)
+	}
+	for _, l := range c.Body {
+		switch l.Kind {
+		case datalog.Comparison:
+			check(l.Left, "a comparison", how)
+			check(l.Right, "a comparison", how)
+		case datalog.Negative:
+			for _, a := range l.Atom.Args {
+				check(a, "a negated atom", "bind it in another premise, or write `_` for any value")
+			}
+		default:
+			for _, a := range l.Atom.Args {
+				check(a, "an expression", "an expression does not bind its variables; "+how)
+			}
+		}
+	}
+}
+
+// singletons warns about variables that a rule uses only once. Rules with a sum aggregate are
+// exempt, because each binding of such a variable contributes to the sum.
+func singletons(u *unit.Unit, c *ast.Clause) {
+	if slices.ContainsFunc(append(c.OtherHeads(), c), (*ast.Clause).Sums) {
+		return
+	}
+	repeated := repeatedVariables(c)
+	bound := ast.BoundVariables(c)
+	once := func(e *ast.Expr, hint, instead string) {
+		e.Variables(func(v *ast.Expr) {
+			if !repeated[v.Pos] && bound[v.Name] && !strings.HasPrefix(v.Name, "_") {
+				u.Warn(v.Span, "single-use", fmt.Sprintf("the variable %s is used only once", v.Name), hint)
+				if e == v {
+					u.FixWith(instead, v.Span.Replace(instead))
+				}
+			}
+		})
+	}
+	for _, l := range c.Body {
+		if l.Kind == datalog.Comparison {
+			once(l.Left, "this premise binds a variable that is never used", "")
+			once(l.Right, "this premise binds a variable that is never used", "")
+			continue
+		}
+		for _, a := range l.Atom.Args {
+			once(a, "use `_` to match any value", "_")
+		}
+	}
+}
+
+// repeatedVariables returns the occurrences of variables that some combination of a rule's branches uses
+// more than once.
+func repeatedVariables(c *ast.Clause) map[datalog.Position]bool {
+	repeated := map[datalog.Position]bool{}
+	for _, variant := range c.Combinations() {
+		uses := map[string]int{}
+		variant.EachSharedVariable(func(v *ast.Expr) { uses[v.Name]++ })
+		for _, k := range variant.Counts {
+			uses[k.Result.Name]++
+		}
+		variant.EachVariable(func(v *ast.Expr) { repeated[v.Pos] = repeated[v.Pos] || uses[v.Name] > 1 })
+	}
+	return repeated
+}

@@ -1,0 +1,90 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus/internal/ast"
+	"molly/dedalus/internal/report"
+	"molly/dedalus/internal/unit"
+	"molly/internal/base/nearest"
+)
+
+// disabledClaims warns about the clause that keeps an unused relation "sometimes" from stating
+// reachability claims.
+func disabledClaims(u *unit.Unit) {
+	c := u.Clauses[slices.IndexFunc(u.Clauses, u.DisablesClaims)]
+	if c.ClaimShaped() {
+		u.Warn(c.Cols[0].Span, "unread",
+			fmt.Sprintf("%v is a node, so sometimes is an unused relation instead of a claim", c.Cols[0].Value),
+			"give the claim a name that is not a node name")
+	} else {
+		u.Warn(c.Span, "unread", "unused relation sometimes",
+			"a reachability claim is a deductive rule with a name: `sometimes(\"name\") :- …;`")
+	}
+	// Count this as a broken reachability claim unless the program may predate claims: such a
+	// program has no syntactic sugar, and derives "sometimes" at the rule's own node.
+	sugared := u.Sugared()
+	if slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool {
+		return c.ClaimShaped() && (sugared || c.Home() == nil || !ast.SameTerm(c.Home().Args[0], c.Cols[0].Expr))
+	}) {
+		u.MarkMisspelled()
+	}
+}
+
+// unread warns about a relation that nothing reads, which may have been meant as a property.
+func unread(u *unit.Unit, r *unit.Relation) {
+	at, message := r.Defs[0].Span, "unused relation "+r.Name
+	meant := nearest.Typo(r.Name, []string{ast.NeverName, ast.SometimesName})
+	switch english := []string{"ever", "fever", "lever", "newer", "sever"}; {
+	case u.Language >= 2 && r.Name == ast.SometimesName && slices.ContainsFunc(u.Clauses, u.DisablesClaims):
+		disabledClaims(u)
+	case u.Language < 2 || meant == "" || meant == r.Name || slices.Contains(english, strings.ToLower(r.Name)):
+		hint := ""
+		if u.Language >= 2 && invariantShaped(u, r) {
+			hint = report.UnusedInvariantHint
+		}
+		u.Warn(at, "unread", message, hint)
+	default:
+		u.Warn(at, "unread", message, ast.DidYouMean(meant))
+		if !inDeclaration(u, r.Name) {
+			u.FixWith(meant, r.Rename(meant)...)
+		}
+		u.MarkMisspelled()
+	}
+}
+
+// invariantShaped reports whether a relation was probably meant as an invariant: a deductive rule
+// defines it, and it has a name such as "violation" or a phrase in its location column.
+func invariantShaped(u *unit.Unit, r *unit.Relation) bool {
+	names := []string{"always", "assert", "bad", "forbidden", "invariant", "unsafe", "violated", "violation"}
+	return slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool {
+		return c.Name == r.Name && !c.Fact && c.Timing == datalog.Deductive && (slices.Contains(names, r.Name) ||
+			len(c.Cols) > 0 && strings.Contains(c.Cols[0].Value.Text(), " ") && !u.IsNode(c.Cols[0].Value))
+	})
+}
+
+// OrdinaryNever warns about the first clause that uses the invariant `never` as protocol state.
+func OrdinaryNever(u *unit.Unit) {
+	if !u.HasNever() {
+		return
+	}
+	warn := func(at ast.Span, use string) {
+		u.Warn(at, "never", "never is "+use+", but it is an invariant: every tuple in it is a violation",
+			"rename the relation, or add `// molly: language=1` to make it an ordinary relation")
+	}
+	for _, c := range u.Clauses {
+		if c.Name == ast.NeverName && c.Fact {
+			warn(c.Span, "stated as a fact")
+			return
+		}
+		for _, l := range c.Body {
+			if c.Name != ast.NeverName && l.Atom != nil && l.Atom.Name == ast.NeverName {
+				warn(l.Span, "used to derive "+c.Name)
+				return
+			}
+		}
+	}
+}
