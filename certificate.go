@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 
+	"molly/datalog"
 	"molly/export/text"
 	"molly/internal/base/textfile"
 	"molly/verify"
@@ -57,13 +58,23 @@ func CheckCertificate(ctx context.Context, p *Program, c *certify.Certificate, l
 	return certify.Check(ctx, p.Program, c, lrat)
 }
 
+// CertificateAnswers is [Program.CertificateAnswers] without the program. Use it only if the program
+// has no transient relation, or if o has the certificate's EFF.
+func CertificateAnswers(c *certify.Certificate, o Options) error {
+	return certificateAnswers(datalog.NewProgram(), c, o)
+}
+
 // CertificateAnswers checks that a certificate, assumed valid, covers the failure model in o. Nil
 // options default to the certificate's values. A proof may cover more faults than o allows, with
 // the same EOT and nodes. A counterexample's faults must be admissible under o.
 //
 // It fails with a *certify.InvalidError if the model is not covered, with a *certify.SizeError, or
 // if the options are invalid.
-func CertificateAnswers(c *certify.Certificate, o Options) error {
+func (p *Program) CertificateAnswers(c *certify.Certificate, o Options) error {
+	return certificateAnswers(p.Datalog(), c, o)
+}
+
+func certificateAnswers(p *datalog.Program, c *certify.Certificate, o Options) error {
 	q := c.Question
 	given := o.Settings()
 	given.Apply(&q.Spec)
@@ -81,5 +92,5 @@ func CertificateAnswers(c *certify.Certificate, o Options) error {
 			return err
 		}
 	}
-	return c.Answers(&q)
+	return c.AnswersFor(p, &q)
 }

@@ -10,6 +10,7 @@
 //	Question                  combine the program with a failure model and nodes
 //	Prove                     decide the invariant for runs of any length
 //	Tolerance                 find the kinds of faults that the program tolerates
+//	CertificateAnswers        check that a certificate covers a failure model
 //	Findings, Lint            list static diagnostics, or also those that need evaluation
 //	Select                    keep only the named invariants and claims
 //	Name, Rewritten           return its name, and its translation to Datalog

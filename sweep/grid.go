@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/failure"
+	"molly/internal/implies"
 )
 
 // Row is the part of the table with one EOT. For each number of crashes, in increasing order, it
@@ -19,12 +20,11 @@ type Row struct {
 // Grid decides the whole table and calls visit for each row. It returns the error that ended it
 // early, if any; the remaining cells of the current row are then undecided.
 //
-// For a fixed EOT, a larger EFF and more crashes admit more scenarios. A certified cell therefore
-// certifies all smaller ones, unless it is non-vacuous only under faults: smaller cells may then be
-// vacuous, and are verified directly. An overflow carries over to all larger cells. So does a
-// counterexample, if the row's largest cell shows that the row has no overflow. For each number of
-// crashes, bisection thus finds the first EFF with a violation. There is no such monotonicity in
-// EOT.
+// For a fixed EOT, more crashes admit more violations, and so does a larger EFF unless a transient
+// relation has a bound. A certified cell certifies the cells that it covers, unless they may differ
+// in vacuity. An overflow carries over to all larger cells. So does a counterexample, if the row's
+// largest cell shows that the row has no overflow. For each number of crashes, bisection thus finds
+// the first EFF with a violation. There is no such monotonicity in EOT.
 func (s *Sweep) Grid(ctx context.Context, visit func(Row)) error {
 	for eot := 1; eot <= s.options.MaxEOT; eot++ {
 		row, err := s.row(ctx, eot)
@@ -50,7 +50,7 @@ func (s *Sweep) row(ctx context.Context, eot int) (Row, error) {
 		return row, err
 	}
 	row.overflows = largest.Answer == Overflow
-	row.spread(largest)
+	row.spread(s.traits, largest)
 	for _, cells := range row.Cells {
 		if err := s.bisect(ctx, &row, cells); err != nil {
 			return row, err
@@ -74,18 +74,18 @@ func (s *Sweep) bisect(ctx context.Context, row *Row, cells []Cell) error {
 		if err != nil {
 			return err
 		}
-		row.spread(c)
+		row.spread(s.traits, c)
 	}
 }
 
 // spread records an answer in its cell and in the cells that it implies.
-func (r *Row) spread(c Cell) {
+func (r *Row) spread(traits implies.Program, c Cell) {
 	for _, cells := range r.Cells {
 		for i := range cells {
 			switch to := &cells[i]; {
 			case to.Spec == c.Spec:
 				*to = c
-			case to.Answer == Undecided && r.follows(c, to.Spec):
+			case to.Answer == Undecided && r.follows(traits, c, to.Spec):
 				to.Answer, to.Vacuous, to.From = c.Answer, c.Vacuous, &c.Spec
 			}
 		}
@@ -93,18 +93,16 @@ func (r *Row) spread(c Cell) {
 }
 
 // follows reports whether a cell's answer also applies to another failure model of the row.
-func (r *Row) follows(c Cell, spec failure.Spec) bool {
+func (r *Row) follows(traits implies.Program, c Cell, spec failure.Spec) bool {
 	switch c.Answer {
 	case Holds:
-		// With fewer faults, the invariant may become vacuous.
-		return within(spec, c.Spec) && len(c.OnlyUnder) == 0
+		// With fewer faults, only the failure-free run is sure to keep the invariant non-vacuous.
+		sameVacuity := c.Vacuous || len(c.OnlyUnder) == 0 && traits.SameWithoutFaults(c.Spec, spec)
+		return sameVacuity && traits.Covers(c.Spec, spec) == nil
 	case Breaks:
-		return within(c.Spec, spec) && !r.overflows
+		return !r.overflows && traits.Covers(spec, c.Spec) == nil
 	case Overflow:
-		return within(c.Spec, spec)
+		return traits.Covers(spec, c.Spec) == nil
 	}
 	return false
 }
-
-// within reports whether every scenario of a is admissible under b, which has the same EOT.
-func within(a, b failure.Spec) bool { return a.EFF <= b.EFF && a.Crashes <= b.Crashes }

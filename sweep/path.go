@@ -43,6 +43,21 @@ type Path struct {
 	Err error
 }
 
+// Witness returns the first cell of a broken path whose scenario is that of the last cell, or nil. The
+// scenario of Minimal may only end too early.
+func (p *Path) Witness() *Cell {
+	if p.Minimal == nil {
+		return nil
+	}
+	for i, c := range p.Cells {
+		lasting := c.Spec.EFF == p.Minimal.Spec.EFF && c.Spec.EOT >= p.Minimal.Spec.EOT
+		if lasting && c.Answer == Breaks && slices.Equal(c.Scenario, p.Cells[len(p.Cells)-1].Scenario) {
+			return &p.Cells[i]
+		}
+	}
+	return p.Minimal
+}
+
 // Path follows the path for one number of crashes. It calls visit, if not nil, for each cell.
 func (s *Sweep) Path(ctx context.Context, crashes int, visit func(Cell)) *Path {
 	p := &walk{sweep: s, ctx: ctx, path: &Path{Crashes: crashes}, visit: visit}
@@ -95,8 +110,16 @@ func (w *walk) good(c Cell) (bool, error) {
 	if c.Answer != Holds || !c.Vacuous || !w.underFaults {
 		return c.Answer == Holds && !c.Vacuous, nil
 	}
-	largest, err := w.sweep.decide(w.ctx, w.sweep.spec(c.Spec.EOT, c.Spec.EOT, w.path.Crashes))
-	return err == nil && !largest.Vacuous, err
+	for eff := c.Spec.EOT; eff >= c.Spec.EFF; eff-- {
+		larger, err := w.sweep.decide(w.ctx, w.sweep.spec(c.Spec.EOT, eff, w.path.Crashes))
+		if err != nil || !larger.Vacuous {
+			return err == nil, err
+		}
+		if w.sweep.traits.Covers(larger.Spec, c.Spec) == nil {
+			break // the cells in between are vacuous too
+		}
+	}
+	return false, nil
 }
 
 // passed records a good cell.
@@ -133,9 +156,12 @@ func (w *walk) follow() (Ending, error) {
 			return ending, err
 		}
 		later, err := w.firstGood(eot+1, eff, w.path.Crashes)
-		if later == nil && err == nil && here.Answer == Breaks {
-			w.path.Minimal = &here
-			return Broken, nil
+		if later == nil && err == nil {
+			if w.path.Minimal = w.persistent(here); w.path.Minimal != nil {
+				return Broken, nil
+			}
+			eot = w.sweep.options.MaxEOT // this EFF is vacuous there, but a later one may not be
+			continue
 		}
 		if ending, over := endedAt(later, err); over {
 			return ending, err
@@ -150,6 +176,19 @@ func (w *walk) follow() (Ending, error) {
 		return NoGoodRun, nil
 	}
 	return Certified, nil
+}
+
+// persistent returns the first cell, from start on, whose violation persists up to the largest EOT.
+// It returns nil if there is none. All those cells must be decided.
+func (w *walk) persistent(start Cell) (first *Cell) {
+	for eot := w.sweep.options.MaxEOT; eot >= start.Spec.EOT; eot-- {
+		c := w.sweep.known[w.sweep.spec(eot, start.Spec.EFF, w.path.Crashes)]
+		if c.Answer != Breaks {
+			break
+		}
+		first = &c
+	}
+	return first
 }
 
 // firstGood increases EOT until a cell is good or has an overflow. It returns nil if there is no

@@ -41,6 +41,14 @@ func (r *Result) Broken() *Cell {
 	return nil
 }
 
+// Witness returns the [Path.Witness] of the first broken path, or nil.
+func (r *Result) Witness() *Cell {
+	if p := r.first(Broken); p != nil {
+		return p.Witness()
+	}
+	return nil
+}
+
 func (r *Result) first(e Ending) *Path {
 	for _, v := range r.Variants {
 		for _, p := range v.Paths {

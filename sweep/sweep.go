@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/implies"
 	"molly/verify"
 )
 
@@ -30,6 +31,7 @@ type Options struct {
 type Sweep struct {
 	options  Options
 	horizons *verify.Horizons
+	traits   implies.Program
 	known    map[failure.Spec]Cell // by canonical failure model; see normal
 	asked    int
 }
@@ -49,7 +51,7 @@ func New(p *datalog.Program, o Options) (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Sweep{options: o, horizons: h, known: map[failure.Spec]Cell{}}
+	s := &Sweep{options: o, horizons: h, traits: implies.For(p, o.Verify.Nodes), known: map[failure.Spec]Cell{}}
 	for _, c := range o.Known {
 		c.Spec.Inputs = o.Verify.Spec.Inputs // journals do not store the inputs
 		s.known[normal(c.Spec)] = c

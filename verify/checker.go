@@ -2,13 +2,13 @@ package verify
 
 import (
 	"slices"
-	"strings"
 	"sync"
 
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/obligation"
 )
 
 // checker checks the invariant: the relation `never` must be empty at all times, and certain tuples
@@ -27,62 +27,24 @@ type checker struct {
 
 // newChecker takes the expected tuples from the failure-free run, which may extend past eot.
 func newChecker(free *eval.Run, spec failure.Spec, outcomes Outcomes) *checker {
-	j := &checker{program: free.Program(), eot: spec.EOT, eff: spec.EFF}
-	relations := slices.Clone(j.program.Persistent)
-	slices.SortFunc(relations, func(a, b datalog.RelID) int {
-		return strings.Compare(j.program.Relations[a].Name, j.program.Relations[b].Name)
-	})
-	switch {
-	case j.program.HasInvariant():
-		relations = []datalog.RelID{j.program.Post}
-		j.expectAll = outcomes == AllRuns
-	case !j.program.JudgesPersistence():
-		relations = nil
-	}
-	for _, r := range relations {
-		first := len(j.expected)
-		for _, f := range free.At(r, j.eot) {
-			j.expected = append(j.expected, free.Fact(f))
-		}
-		slices.SortFunc(j.expected[first:], datalog.Fact.Compare)
-	}
-	return j
+	t := obligation.From(free, spec, outcomes == FailureFree)
+	return &checker{program: free.Program(), eot: t.EOT, eff: t.EFF, expected: t.Expected, expectAll: !t.OnlyExpected}
 }
 
-// counts reports whether a pre tuple with these arguments must be in post.
-func (j *checker) counts(args []datalog.Value) bool {
-	if j.expectAll {
-		return true
-	}
-	_, found := slices.BinarySearchFunc(j.expected, j.postFact(args), datalog.Fact.Compare)
-	return found
-}
-
-// postFact returns the post fact that a pre tuple requires.
-func (j *checker) postFact(args []datalog.Value) datalog.Fact {
-	return datalog.Fact{Relation: j.program.Post, Args: args, Time: j.eot}
+func (j *checker) terms() obligation.Terms {
+	return obligation.Terms{EOT: j.eot, EFF: j.eff, Expected: j.expected, OnlyExpected: !j.expectAll}
 }
 
 // nonVacuous reports whether the invariant requires some tuple in a run or, for a program with only
 // `never` rules, whether all positive premises of one such rule match.
 func (j *checker) nonVacuous(run *eval.Run) bool {
-	switch {
-	case j.program.JudgesPersistence():
-		return len(j.expected) > 0 && !j.unfair(run)
-	case !j.program.HasInvariant():
+	if !j.program.JudgesPersistence() && !j.program.HasInvariant() {
 		return j.antecedentHolds(run.Lineage, circuit.New()) == circuit.True
-	case j.unfair(run):
-		return false
 	}
-	for _, f := range run.At(j.program.Pre, j.eot) {
-		if j.counts(run.Args(f)) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(j.terms().Of(run.Lineage, circuit.New()), func(o obligation.Obligation) bool {
+		return o.Required == circuit.True
+	})
 }
-
-func (j *checker) unfair(run *eval.Run) bool { return run.Starvation(j.eff, j.eot) != nil }
 
 func (j *checker) check(run *eval.Run) Judged {
 	return Judged{Scenario: run.Scenario, Run: run, Violated: j.violated(run), Vacuous: !j.nonVacuous(run)}
@@ -135,27 +97,13 @@ func byTuple(l *eval.Lineage, facts []eval.FactID) []eval.FactID {
 }
 
 // missing lists the required tuples that a run lacks at EOT.
-func (j *checker) missing(run *eval.Run) []datalog.Fact {
-	if j.unfair(run) {
-		return nil
-	}
-	var out []datalog.Fact
-	if !j.program.HasInvariant() { // expected is empty if there are `never` rules
-		for _, f := range j.expected {
-			if _, holds := run.Find(f.Relation, f.Time, f.Args); !holds {
-				out = append(out, f)
-			}
-		}
-		return out
-	}
-	for _, f := range run.At(j.program.Pre, j.eot) {
-		args := run.Args(f)
-		if _, holds := run.Find(j.program.Post, j.eot, args); !holds && j.counts(args) {
-			out = append(out, j.postFact(args))
+func (j *checker) missing(run *eval.Run) (list []datalog.Fact) {
+	for _, o := range j.terms().Of(run.Lineage, circuit.New()) {
+		if o.Violated == circuit.True {
+			list = append(list, o.Fact)
 		}
 	}
-	slices.SortFunc(out, datalog.Fact.Compare)
-	return out
+	return list
 }
 
 // violationQuery is the invariant over all executions: each possible violation and its condition.
@@ -170,29 +118,10 @@ type violationQuery struct {
 func (j *checker) query(space *eval.Space) *violationQuery {
 	q := &violationQuery{}
 	c := space.Circuit
-	literal := func(v datalog.Fact) circuit.Lit {
-		if f, ok := space.Find(v.Relation, v.Time, v.Args); ok {
-			return space.Lit(f)
-		}
-		return circuit.False
-	}
 	var preconditions []circuit.Lit
-	fair := space.Fair(j.eff, j.eot)
-	switch {
-	case j.program.JudgesPersistence():
-		for _, v := range j.expected {
-			q.add(v, c.And(fair, literal(v).Not()))
-			preconditions = append(preconditions, fair)
-		}
-	case j.program.HasInvariant():
-		for _, f := range byTuple(&space.Lineage, space.At(j.program.Pre, j.eot)) {
-			v := j.postFact(space.Args(f))
-			if !j.counts(v.Args) {
-				continue
-			}
-			q.add(v, c.And(fair, space.Lit(f), literal(v).Not()))
-			preconditions = append(preconditions, c.And(fair, space.Lit(f)))
-		}
+	for _, o := range j.terms().Of(&space.Lineage, c) {
+		q.add(o.Fact, o.Violated)
+		preconditions = append(preconditions, o.Required)
 	}
 	q.pre = func() circuit.Lit { return c.Or(preconditions...) }
 	if never := j.program.Never; never != datalog.NoRelation {

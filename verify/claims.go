@@ -24,6 +24,9 @@ func (s *search) startClaims() {
 	if !options.Properties || len(claims) == 0 || s.rounds.violated > 0 || s.space.Firings() < smallSpace {
 		return
 	}
+	if meter.Limited(s.ctx) {
+		return // a limit cannot count work in the background
+	}
 	ctx, cancel := context.WithCancel(meter.With(s.ctx, nil)) // a meter has one goroutine
 	c := &s.claims
 	c.witnesses, c.cancel = map[string]func() witness{}, cancel

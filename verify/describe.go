@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/implies"
 	"molly/provenance"
 )
 
@@ -71,8 +72,7 @@ func (v Violation) Defined(p *datalog.Program) datalog.Position {
 
 // Final reports whether the violation also exists in every longer run.
 func (v Violation) Final(p *datalog.Program) bool {
-	t := p.TransientOf(v.Fact)
-	return v.Relation == p.Never || t != nil && t.Bounded
+	return v.Relation == p.Never || implies.KindOf(datalog.Property{Transient: p.TransientOf(v.Fact)}).LaterEOT
 }
 
 // Describe summarizes the verdict in one sentence.

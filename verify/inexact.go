@@ -204,7 +204,7 @@ func (s *search) outcomes(run *eval.Run) []eval.FactID {
 	var list []eval.FactID
 	if pre := s.checker.program.Pre; pre != datalog.NoRelation {
 		for _, f := range run.At(s.checker.program.Post, s.checker.eot) {
-			if _, may := s.space.Find(pre, s.checker.eot, run.Args(f)); may && s.checker.counts(run.Args(f)) {
+			if _, may := s.space.Find(pre, s.checker.eot, run.Args(f)); may && s.checker.terms().Counts(run.Fact(f)) {
 				list = append(list, f)
 			}
 		}

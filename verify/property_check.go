@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/obligation"
 )
 
 // probe is a query for an admissible execution that satisfies a condition.
@@ -60,7 +61,7 @@ func (s *search) newPropertyCheck(q datalog.Property, trivial []datalog.TrivialI
 		}
 	}
 	if q.Kind == datalog.PostProperty {
-		c.checkPost(s.checker)
+		c.checkPost(s.checker, s.options.Spec)
 	}
 	for _, t := range trivial {
 		if t.Kind == q.Kind && t.Name == q.Name {
@@ -99,39 +100,40 @@ func (c *propertyCheck) require(r requirement, when func(*antecedents) circuit.L
 	c.requirements = append(c.requirements, &r)
 }
 
-func (c *propertyCheck) checkPost(j *checker) {
-	pre := func(n *antecedents, withoutPost bool) circuit.Lit {
-		var some []circuit.Lit
-		for _, f := range n.lineage.At(c.Relation, n.eot) {
-			args, lit := n.lineage.Args(f), n.lineage.Lit(f)
-			if post, ok := n.lineage.Find(n.program.Post, n.eot, args); ok && withoutPost {
-				lit = n.circuit.And(lit, n.lineage.Lit(post).Not())
-			}
-			if c.Has(args) && j.counts(args) {
-				some = append(some, lit)
+// checkPost adds the queries for pre and post. j is nil if a limit ended the failure-free run.
+func (c *propertyCheck) checkPost(j *checker, spec failure.Spec) {
+	some := func(n *antecedents, condition func(obligation.Obligation) circuit.Lit) circuit.Lit {
+		terms := j.terms()
+		terms.EOT = n.eot // a witness can come from a shorter run
+		var lits []circuit.Lit
+		for _, o := range terms.Of(n.lineage, n.circuit) {
+			if c.Has(o.Args) {
+				lits = append(lits, condition(o))
 			}
 		}
-		return n.circuit.Or(some...)
+		return n.circuit.Or(lits...)
 	}
 	c.occurs.when = func(n *antecedents) []circuit.Lit {
-		return append(slices.Repeat([]circuit.Lit{circuit.False}, n.eot-1), pre(n, true))
+		violated := some(n, func(o obligation.Obligation) circuit.Lit { return o.Violated })
+		return append(slices.Repeat([]circuit.Lit{circuit.False}, n.eot-1), violated)
 	}
-	c.require(requirement{pos: c.Pos, problem: j.whyVacuous(c.Property)},
-		func(n *antecedents) circuit.Lit { return pre(n, false) })
+	c.require(requirement{pos: c.Pos, problem: whyVacuous(c.Property, spec)}, func(n *antecedents) circuit.Lit {
+		return some(n, func(o obligation.Obligation) circuit.Lit { return o.Required })
+	})
 }
 
 // whyVacuous describes why the precondition of a property can hold in no execution.
-func (j *checker) whyVacuous(q datalog.Property) string {
+func whyVacuous(q datalog.Property, spec failure.Spec) string {
 	switch t := q.Transient; {
 	case t == nil:
 		return "its precondition holds in no execution"
-	case t.Bounded && j.eot < max(j.eff, 1)+t.Within:
+	case t.Bounded && spec.EOT < max(spec.EFF, 1)+t.Within:
 		return fmt.Sprintf("the run is too short to exceed %s after EFF, which needs --eot %d",
-			numeral.Count(t.Within, "round"), max(j.eff, 1)+t.Within)
+			numeral.Count(t.Within, "round"), max(spec.EFF, 1)+t.Within)
 	case t.Bounded:
-		return fmt.Sprintf("it is empty until time %d in every execution, so it cannot exceed its bound", j.eot-t.Within)
+		return fmt.Sprintf("it is empty until time %d in every execution, so it cannot exceed its bound", spec.EOT-t.Within)
 	}
-	return fmt.Sprintf("it is empty until time %d (EFF) in every execution; raise --eff, or use molly prove", max(j.eff, 1))
+	return fmt.Sprintf("it is empty until time %d (EFF) in every execution; raise --eff, or use molly prove", max(spec.EFF, 1))
 }
 
 // exercise adds a condition for non-vacuity: in some execution, each positive premise of the `never`

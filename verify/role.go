@@ -128,7 +128,7 @@ func (s *search) outcomeFacts() []eval.FactID {
 		return list
 	}
 	for _, f := range s.space.At(p.Post, s.checker.eot) {
-		if s.checker.counts(s.space.Args(f)) {
+		if s.checker.terms().Counts(s.space.Fact(f)) {
 			list = append(list, f)
 		}
 	}

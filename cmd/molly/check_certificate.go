@@ -178,7 +178,7 @@ func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c 
 		return usageError("--cnf and --lrat require a proof, but this certificate contains a counterexample; replay it with molly run")
 	}
 	if k.asked {
-		if err := molly.CertificateAnswers(c, options(k.spec, verify.Options{Outcomes: k.outcomes})); err != nil {
+		if err := program.CertificateAnswers(c, options(k.spec, verify.Options{Outcomes: k.outcomes})); err != nil {
 			return err
 		}
 	}

@@ -122,7 +122,7 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	if err := f.reportAndDraw(c.Context(), *e, result.Broken()); err != nil {
+	if err := f.reportAndDraw(c.Context(), *e, result.Witness()); err != nil {
 		return err
 	}
 	emit(func(w io.Writer) error { return text.SweepEnd(w, e.style, f.grid, result.Stopped, f.journal) })

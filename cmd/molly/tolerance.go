@@ -197,8 +197,11 @@ func (f *toleranceFlags) outcome(specs []toleranceSpec, limit error) error {
 	code := exitOK
 	var unmet []string
 	for _, s := range specs {
-		if s.table.Own().Verdict == tolerance.Breaks {
+		switch own := s.table.Own(); {
+		case own.Verdict == tolerance.Breaks:
 			code = exitCounterexample
+		case own.Verdict == tolerance.Undecided, s.table.Inconclusive != "":
+			code = cmp.Or(code, exitInconclusive)
 		}
 		for _, name := range f.require {
 			row := s.table.Row(name)

@@ -1,10 +1,12 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
 
+	"molly/failure"
 	"molly/sweep"
 )
 
@@ -26,17 +28,17 @@ func columnWidth(o sweep.Options, crashes int) int {
 
 // tableRow prints a row of the table, with a symbol for each EFF from 1.
 func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row, checked bool) error {
-	alone := false
+	alone := map[failure.Spec]bool{}
 	for _, cells := range r.Cells {
 		for _, c := range cells {
-			alone = alone || c.Alone()
+			alone[c.Spec] = c.Alone()
 		}
 	}
 	line := fmt.Sprintf("%4d", r.EOT)
 	for i, cells := range r.Cells {
 		line += "  "
 		for _, c := range cells {
-			line += sign(style, c, alone, checked)
+			line += sign(style, c, alone[*cmp.Or(c.From, &c.Spec)], checked)
 		}
 		if i+1 < len(r.Cells) {
 			line += strings.Repeat(" ", columnWidth(o, o.MinCrashes+i)-len(cells))
@@ -46,8 +48,7 @@ func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row, checked bo
 	return err
 }
 
-// sign returns the symbol of a cell. alone means that the row's failure-free run violates the
-// invariant.
+// sign returns the symbol of a cell. alone means that its failure-free run violates the invariant.
 func sign(style Style, c sweep.Cell, alone, checked bool) string {
 	switch {
 	case c.Answer == sweep.Holds && c.Vacuous:

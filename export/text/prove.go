@@ -210,6 +210,8 @@ func (p *printer) proved(s Subject, r Proof) {
 			}
 		case q.Reached:
 			p.printf("  %s: holds, non-vacuous\n", name)
+		case q.Transient != nil && len(r.Options.Caps) > 0:
+			p.printf("  %s: %s no execution stays under the cap for long enough to violate it\n", name, p.Paint(Doubt, "VACUOUS:"))
 		case q.Transient != nil:
 			p.printf("  %s: %s the relation is empty in every covered execution\n", name, p.Paint(Doubt, "VACUOUS:"))
 		case q.Kind == datalog.SometimesProperty:

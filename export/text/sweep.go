@@ -29,8 +29,9 @@ func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) 
 		if err != nil || e.Path.Minimal == nil || len(e.Variant) > 0 { // a variant cannot be replayed from the file
 			return err
 		}
-		s.Spec = e.Path.Minimal.Spec
-		_, err = fmt.Fprintf(w, "  To reproduce: %s\n", s.Command("run", e.Path.Minimal.Scenario))
+		witness := e.Path.Witness()
+		s.Spec = witness.Spec
+		_, err = fmt.Fprintf(w, "  To reproduce: %s\n", s.Command("run", witness.Scenario))
 		return err
 	case sweep.TableBegins:
 		return tableHead(w, o)

@@ -33,6 +33,8 @@ type ToleranceRow struct {
 	Spec       Spec              `json:"spec"`             // the row's failure model
 	// the roles that have more nodes in this row, as for --role
 	Roles []string `json:"roles,omitempty"`
+	// why the added nodes do not test the spec, although the row holds
+	Idle string `json:"idle,omitempty"`
 	// an earlier row with the same failure model
 	SameAs   string            `json:"same_as,omitempty"`
 	Combines []string          `json:"combines,omitempty"` // in the last row, the rows that it combines
@@ -71,7 +73,7 @@ func NewToleranceTable(file string, r *tolerance.Result, command func(*tolerance
 		row := &r.Rows[i]
 		out := ToleranceRow{
 			Name: row.Name, Assumption: row.Assumption, Verdict: row.Verdict, Reason: row.Reason,
-			Spec: NewSpec(row.Spec, row.Nodes), SameAs: row.SameAs, Combines: row.Combines,
+			Spec: NewSpec(row.Spec, row.Nodes), SameAs: row.SameAs, Combines: row.Combines, Idle: row.Idle,
 			Safety: newToleranceOutcome(r, row, row.Safety), Progress: newToleranceOutcome(r, row, row.Progress),
 		}
 		for _, role := range row.Roles {

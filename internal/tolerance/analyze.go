@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"molly/dedalus"
+	"molly/internal/implies"
 	"molly/verify"
 )
 
@@ -161,7 +162,7 @@ func (a *analysis) finishProofs(ctx context.Context) {
 			if err != nil {
 				return err
 			}
-			c.certified = &Outcome{Verdict: Certified, Spec: row.Safety.Spec, Vacuous: row.Safety.Vacuous}
+			c.first = &searched{Outcome: Outcome{Verdict: Certified, Spec: row.Safety.Spec, Vacuous: row.Safety.Vacuous}}
 			c.proved = c.provedBy(row, safetyOf, others.smaller, others.wider, combined)
 			row.Safety, err = a.decideClass(ctx, c, row)
 			return err
@@ -231,7 +232,7 @@ func (a *analysis) checkCombination(ctx context.Context) {
 func (a *analysis) toleratedFaults() (list []assumption) {
 	for _, kind := range a.list {
 		row, wider := a.Row(kind.name), a.Row(kind.within)
-		covered := wider != nil && wider.Verdict.Holds() && admitsRuns(wider.Spec, row.Spec)
+		covered := wider != nil && wider.Verdict.Holds() && includes(implies.Program{Nodes: a.Nodes}, wider, row)
 		if kind.newNodes == 0 && row.Verdict.Holds() && !covered {
 			list = append(list, kind)
 		}

@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/implies"
 )
 
 // assumption describes a row: a kind of fault, or more nodes.
@@ -66,7 +67,7 @@ func assumptions(own failure.Spec, nodes []string) []assumption {
 }
 
 func describeDelay(s failure.Spec) string {
-	if coversLinks(s) {
+	if implies.EmulatesLinks(s) {
 		return onLinks("any delay, reordering")(s)
 	}
 	return onLinks(fmt.Sprintf("delay ≤ %d, reordering", s.Delay))(s)
@@ -157,7 +158,7 @@ func RowNames(own failure.Spec, nodes []string) []string {
 func widen(spec failure.Spec, added ...assumption) failure.Spec {
 	skew := spec.Skew
 	for _, a := range added {
-		if a.within != asyncRow || !coversLinks(spec) {
+		if a.within != asyncRow || !implies.EmulatesLinks(spec) {
 			a.allow(&spec)
 		}
 	}

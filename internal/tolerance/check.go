@@ -11,7 +11,9 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/base/within"
+	"molly/internal/implies"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -23,17 +25,25 @@ type check struct {
 	effort  int
 	// unprovable is why a smaller model has no proof, or "". This model would fare no better.
 	unprovable string
-	// postpone leaves the proof to a later check if the search finds no violation. certified, if set,
-	// is the known result of that search.
-	postpone  bool
-	certified *Outcome
-	proved    bool // by the proofs of other rows
+	// postpone leaves the proof to a later check if the search finds no violation.
+	postpone bool
+	first    *searched // the result of firstSearch, once it is known
+	ownEFF   int       // of the spec; a row can have a later one
+	proved   bool      // by the proofs of other rows
 
 	// unminimized is the latest counterexample that no search has minimized yet, or nil.
 	unminimized *prove.Witness
 }
 
+// searched is the result of check.search.
+type searched struct {
+	Outcome
+	err error
+}
+
 const (
+	// asyncSearchWork limits the search that precedes a proof for an asynchronous network.
+	asyncSearchWork = meter.Second / 2
 	// lengthenings limits how often a search is repeated with a longer run.
 	lengthenings = 3
 	// grace is the time for confirming a counterexample after a limit has ended its minimization.
@@ -59,11 +69,10 @@ func (lateInputError) Unwrap() error { return errEndsEarly }
 // decide returns the outcome. With an error, it holds the result of the search, if that finished.
 // If only minimization exceeds a limit, the outcome is a break that may not be the smallest.
 func (c *check) decide(ctx context.Context) (Outcome, error) {
-	if ctx.Err() != nil {
-		return Outcome{}, context.Cause(ctx)
-	}
-	c.unminimized = nil
 	found, err := c.searchAndProve(ctx)
+	if found.Verdict == Breaks && !invalidatesRow(err) {
+		return found, nil // the proof could only have shown that the break is permanent
+	}
 	w := c.unminimized
 	if err == nil || w == nil || invalidatesRow(err) {
 		return found, err
@@ -88,7 +97,7 @@ func invalidatesRow(err error) bool {
 func (c *check) searchAndProve(ctx context.Context) (Outcome, error) {
 	spec := c.options.Spec
 	attempt := sync.OnceValues(func() (*prove.Result, error) { return c.prove(ctx) })
-	if spec.Async { // a proof is then usually cheaper than the search
+	if spec.Async && c.first == nil { // a proof is then usually cheaper than the search
 		if proof, err := attempt(); err == nil && proof.Verdict == prove.Proved {
 			return proved(spec, proof), nil
 		}
@@ -131,11 +140,50 @@ func (c *check) searchAndProve(ctx context.Context) (Outcome, error) {
 	return found, err
 }
 
-func (c *check) firstSearch(ctx context.Context) (Outcome, error) {
-	if c.certified != nil {
-		return *c.certified, nil
+// begin runs the first search, unless that is unnecessary or likely to take longer than a proof.
+func (c *check) begin(ctx context.Context) {
+	if c.proved {
+		return
 	}
-	return c.search(ctx, c.options.Spec)
+	if c.options.Spec.Async {
+		limited, cancel := meter.WithLimit(ctx, asyncSearchWork)
+		defer cancel()
+		ctx = limited
+	}
+	found, err := c.firstSearch(ctx)
+	if !c.options.Spec.Async || ctx.Err() == nil && (err == nil || errors.Is(err, errEndsEarly)) {
+		c.first = &searched{found, err}
+	}
+}
+
+// firstSearch searches under the row's bounds. If the row has postponed EFF and that can hide a
+// violation, it searches under each EFF from the spec's own, with enough rounds to exceed every bound.
+func (c *check) firstSearch(ctx context.Context) (found Outcome, err error) {
+	if c.first != nil {
+		return c.first.Outcome, c.first.err
+	}
+	row := c.options.Spec
+	if row.EFF <= c.ownEFF || implies.For(c.program, c.options.Nodes).LaterEFF() {
+		return c.search(ctx, row)
+	}
+	for eff := max(c.ownEFF, 1); eff <= row.EFF && err == nil && found.Verdict != Breaks; eff++ {
+		spec := row
+		spec.EFF = eff
+		for _, t := range c.program.Transients {
+			spec.EOT = max(spec.EOT, eff+t.Within)
+		}
+		found, err = c.search(ctx, spec)
+	}
+	return found, err
+}
+
+// subject names the invariants of the check.
+func (c *check) subject() string {
+	var names []string
+	for _, q := range c.program.Invariants() {
+		names = append(names, q.Name)
+	}
+	return cmp.Or(quoted(names), "the default invariant")
 }
 
 func proved(spec failure.Spec, proof *prove.Result) Outcome {
@@ -291,6 +339,9 @@ func (c *check) replay(ctx context.Context, spec failure.Spec, sc failure.Scenar
 // the time, so that the verdict is the same on every machine.
 func (c *check) prove(ctx context.Context) (*prove.Result, error) {
 	o := c.options
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
 	if c.unprovable != "" {
 		return &prove.Result{Verdict: prove.Unknown, Reason: c.unprovable}, nil
 	}

@@ -68,8 +68,9 @@ func Classify(ctx context.Context, p *datalog.Program, o verify.Options) (safety
 // runSet holds all runs of a failure model or, if that is expensive, the failure-free run.
 type runSet struct {
 	*eval.Lineage
-	circuit *circuit.Circuit
-	options verify.Options
+	circuit  *circuit.Circuit
+	options  verify.Options
+	onlyFree bool
 }
 
 func newRunSet(ctx context.Context, p *datalog.Program, o verify.Options) (*runSet, error) {
@@ -83,13 +84,13 @@ func newRunSet(ctx context.Context, p *datalog.Program, o verify.Options) (*runS
 	}
 	if space != nil {
 		o.Spec = space.Spec
-		return &runSet{&space.Lineage, space.Circuit, o}, nil
+		return &runSet{&space.Lineage, space.Circuit, o, false}, nil
 	}
 	free, err := world.Free(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return &runSet{free.Lineage, circuit.New(), o}, nil
+	return &runSet{free.Lineage, circuit.New(), o, true}, nil
 }
 
 // holds returns the condition under which a tuple holds.

@@ -71,6 +71,9 @@ func (r *Result) Describe(row *Row) string {
 	if names := row.Vacuous(); names != nil {
 		text += "; VACUOUS: " + quoted(names)
 	}
+	if row.Idle != "" {
+		text += "; but " + row.Idle
+	}
 	return text
 }
 
@@ -206,7 +209,7 @@ func (r *Result) missingProofs() (list []string) {
 	}
 	for _, reason := range reasons {
 		which := strings.Join(rows[reason], ", ")
-		if rows[reason][0] == OwnRow {
+		if rows[reason][0] == OwnRow && r.Own().Verdict != Breaks {
 			which = "the own model, so none was tried for the other rows"
 		}
 		list = append(list, "No proof for "+which+": "+reason+".")
@@ -224,7 +227,7 @@ func (r *Result) Word(row *Row) string {
 		return "unsafe"
 	case row.Verdict == Breaks:
 		return "stalls"
-	case row.Verdict.Holds() && r.Inconclusive != "":
+	case row.Verdict.Holds() && (r.Inconclusive != "" || row.Idle != ""):
 		return "inconclusive"
 	case row.Verdict.Holds() && r.allVacuous(row):
 		return "vacuous"

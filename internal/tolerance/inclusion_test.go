@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/failure"
+	"molly/internal/implies"
 )
 
 // chatter sends two messages in round 1 and one in round 2. A run is the times at which they arrive.
@@ -46,7 +47,7 @@ func arrivals(t *testing.T, spec failure.Spec) map[string]bool {
 	return runs
 }
 
-func TestAdmitsRunsAgreesWithEnumeration(t *testing.T) {
+func TestInclusionAgreesWithEnumeration(t *testing.T) {
 	runs := map[failure.Spec]map[string]bool{}
 	for _, spec := range []failure.Spec{
 		{NoLoss: true}, {}, {NoLoss: true, Delay: 1}, {NoLoss: true, Delay: 2}, {NoLoss: true, Delay: 2, FIFO: true},
@@ -64,7 +65,7 @@ func TestAdmitsRunsAgreesWithEnumeration(t *testing.T) {
 	claims := 0
 	for wide := range runs {
 		for narrow := range runs {
-			if !admitsRuns(wide, narrow) {
+			if !includes(implies.Program{Nodes: []string{"a", "b"}}, &Row{Spec: wide}, &Row{Spec: narrow}) {
 				continue
 			}
 			claims++

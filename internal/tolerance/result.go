@@ -3,7 +3,7 @@
 // Each row of the result adds one assumption to the spec's own failure model (assumption.go). The
 // invariants are split into safety and progress (class.go), and each class is decided by a bounded
 // search and a proof (check.go). Rows run in parallel (analyze.go) and reuse each other's
-// results (row.go) if one failure model includes another (inclusion.go).
+// results (row.go) if one failure model includes another.
 package tolerance
 
 import (
@@ -88,6 +88,8 @@ type Row struct {
 	Combines []string
 	// Hint describes a trait of the spec that makes a break unsurprising, or is "".
 	Hint string
+	// Idle is why the nodes that the row adds do not test the spec, or "".
+	Idle string
 
 	program *datalog.Program // the spec with these roles
 	spent   time.Duration
@@ -149,12 +151,18 @@ func (r *Result) Unmet(row *Row) string {
 		return "breaks"
 	case r.Inconclusive != "":
 		return "is inconclusive: " + r.Inconclusive
-	case row.Harmless:
+	case row.Harmless && r.Own().Verdict == Breaks:
 		return ""
+	case row.Harmless:
+		return r.Unmet(r.Own()) // it has the same runs
 	case !row.Verdict.Holds():
 		return "is " + string(row.Verdict)
 	case r.allVacuous(row):
 		return "holds only vacuously"
+	case row.Vacuous() != nil:
+		return "holds, but only vacuously for " + quoted(row.Vacuous())
+	case row.Idle != "":
+		return "is inconclusive: " + row.Idle
 	}
 	return ""
 }

@@ -11,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/implies"
 	"molly/verify"
 )
 
@@ -38,45 +39,46 @@ func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Conte
 		if outcomes := row.Outcomes(); err == nil && len(outcomes) > 0 {
 			row.Verdict = weakest(outcomes)
 			row.Hint = cmp.Or(hint(a.Program, row), roleHint(row), a.partHint(ctx, row))
+			row.Idle = a.idleNode(ctx, row)
 		}
 		return err
 	})
 }
 
-// decide checks both classes of invariants in a row.
-func (a *analysis) decide(ctx context.Context, row *Row, others neighbors) error {
+// decide checks both classes of invariants in a row. Both bounded searches precede the proofs, so
+// that a slow proof of one class cannot hide a break of the other.
+func (a *analysis) decide(ctx context.Context, row *Row, others neighbors) (err error) {
 	smaller, wider := others.smaller, others.wider
+	var safety, progress *check
 	if len(a.Safety) > 0 {
-		c, err := a.newCheck(row, a.Safety, smaller.Safety)
-		if err != nil {
+		if safety, err = a.newCheck(row, a.Safety, smaller.Safety); err != nil {
 			return err
 		}
 		// One proof of the combination is cheaper than one for each kind of fault.
-		c.postpone = smaller.Safety.alwaysHolds() && row.Name != CombinedRow && len(row.Nodes) == len(a.Nodes)
-		if c.postpone && wider.Safety != nil && wider.Safety.postponed {
-			c.certified = &Outcome{Verdict: Certified, Spec: row.Spec} // as with more crashes and equal bounds
-		}
-		c.proved = c.provedBy(row, safetyOf, smaller, wider)
-		if row.Safety, err = a.decideClass(ctx, c, row); err != nil {
+		safety.postpone = smaller.Safety.alwaysHolds() && row.Name != CombinedRow && len(row.Nodes) == len(a.Nodes)
+		safety.proved = safety.provedBy(row, safetyOf, smaller, wider)
+		safety.begin(ctx)
+	}
+	if len(a.Result.Progress) > 0 || a.Program.JudgesPersistence() {
+		if progress, err = a.newCheck(row, a.Result.Progress, smaller.Progress); err != nil {
 			return err
 		}
+		progress.proved = progress.provedBy(row, progressOf, smaller, wider)
+		progress.begin(ctx)
 	}
-	if len(a.Result.Progress) == 0 && !a.Program.JudgesPersistence() {
-		return nil
+	if safety != nil {
+		row.Safety, err = a.decideClass(ctx, safety, row)
 	}
-	c, err := a.newCheck(row, a.Result.Progress, smaller.Progress)
-	if err != nil {
-		return err
+	if progress != nil && err == nil {
+		row.Progress, err = a.decideClass(ctx, progress, row)
 	}
-	c.proved = c.provedBy(row, progressOf, smaller, wider)
-	row.Progress, err = a.decideClass(ctx, c, row)
 	return err
 }
 
 // newCheck prepares the check of the named invariants, or without names of all, in a row.
 func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check, error) {
 	p, err := row.program.Select(names...)
-	c := &check{program: p, options: a.search, effort: max(a.Effort, 1)}
+	c := &check{program: p, options: a.search, effort: max(a.Effort, 1), ownEFF: a.Spec.EFF}
 	c.options.Spec, c.options.Nodes = row.Spec, row.Nodes
 	if smaller != nil && smaller.Verdict == Certified {
 		c.unprovable = smaller.Reason
@@ -90,8 +92,16 @@ func progressOf(r *Row) *Outcome { return r.Progress }
 // provedBy reports whether a row lies between two rows in which a class of invariants always holds.
 // The wider row shows that they hold, and the smaller that they are not vacuous.
 func (c *check) provedBy(row *Row, class func(*Row) *Outcome, smaller *Row, wider ...*Row) bool {
-	covers := func(w *Row) bool { return class(w).alwaysHolds() && includes(c.program, w, row) }
-	return class(smaller).alwaysHolds() && includes(c.program, row, smaller) && slices.ContainsFunc(wider, covers)
+	traits := implies.For(c.program, row.Nodes)
+	covers := func(w *Row) bool { return class(w).alwaysHolds() && includes(traits, w, row) }
+	return class(smaller).alwaysHolds() && includes(traits, row, smaller) && slices.ContainsFunc(wider, covers)
+}
+
+// includes reports whether a proof without recovery time under the row wide is also one under the row
+// narrow.
+func includes(traits implies.Program, wide, narrow *Row) bool {
+	return slices.Equal(wide.Nodes, narrow.Nodes) &&
+		traits.Covers(implies.Unbounded(wide.Spec), implies.Unbounded(narrow.Spec)) == nil
 }
 
 // decideClass runs a check, unless other rows have decided it.
@@ -101,7 +111,8 @@ func (a *analysis) decideClass(ctx context.Context, c *check, row *Row) (*Outcom
 	}
 	found, err := c.decide(ctx)
 	if err == nil && len(found.Scenario.Crashes()) > 0 && a.onlyRestarts(row) && !c.program.JudgesPersistence() {
-		c.program, c.postpone, c.certified = exemptingCrashes(c.program), false, nil
+		c.program, c.postpone = exemptingCrashes(c.program), false
+		c.first, c.unminimized = nil, nil
 		found, err = c.decide(ctx)
 		found.IfRestarted = found.Verdict.Holds()
 	}
@@ -110,7 +121,7 @@ func (a *analysis) decideClass(ctx context.Context, c *check, row *Row) (*Outcom
 	}
 	reason := describeError(ctx, err)
 	if found.Verdict == Certified {
-		reason += fmt.Sprintf(" in the proof; no violation under %v", found.Spec)
+		reason += fmt.Sprintf(" in the proof; a search certifies %s under %v", c.subject(), found.Spec)
 	}
 	return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: reason}, fatal(err, row)
 }

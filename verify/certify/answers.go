@@ -7,12 +7,17 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/implies"
 )
 
-// Answers checks that the certificate, assumed valid, covers another verification problem for the
-// same program. A proof covers failure models with fewer faults and the same runs; a counterexample
-// covers every model that admits it. The error is an *InvalidError or a *SizeError.
-func (c *Certificate) Answers(q *Question) error {
+// Answers is [Certificate.AnswersFor] without the program. A certificate does not record transient
+// relations, so use it only if the program has none, or if q has the certificate's EFF.
+func (c *Certificate) Answers(q *Question) error { return c.AnswersFor(datalog.NewProgram(), q) }
+
+// AnswersFor checks that the certificate, assumed valid for p, covers another verification problem
+// for p. A proof covers failure models with fewer violations; a counterexample covers every model
+// that admits it and counts it as a violation. The error is an *InvalidError or a *SizeError.
+func (c *Certificate) AnswersFor(p *datalog.Program, q *Question) error {
 	if err := cmp.Or(q.checkFields(), q.tooLarge()); err != nil {
 		return err
 	}
@@ -20,7 +25,6 @@ func (c *Certificate) Answers(q *Question) error {
 	same := func(x, y []string) bool {
 		return slices.Equal(slices.Sorted(slices.Values(x)), slices.Sorted(slices.Values(y)))
 	}
-	missing, _ := c.Broken()
 	switch strong := map[bool]string{true: AllOutcomes, false: FailureFree}[certified]; {
 	case c.Spec.EOT != q.Spec.EOT:
 		return invalid("the certificate covers %v: EOT is %d, but %d was requested", c.Spec, c.Spec.EOT, q.Spec.EOT)
@@ -28,17 +32,24 @@ func (c *Certificate) Answers(q *Question) error {
 		return invalid("the certificate covers nodes %s, but %s were requested", strings.Join(c.Nodes, ", "), strings.Join(q.Nodes, ", "))
 	case c.Outcomes != q.Outcomes && c.Outcomes != strong:
 		return invalid("the certificate's outcomes are %s, but %s was requested", c.Outcomes, q.Outcomes)
-	case c.Inboxes && c.Spec.FIFO != q.Spec.FIFO:
-		return invalid("the certificate covers %v, but %v was requested: only one has FIFO links", c.Spec, q.Spec)
-	case c.Inboxes && !certified && len(missing) > 0 && len(c.Inputs) > 0 && max(q.Spec.EFF, 1) < c.Spec.EFF:
-		return invalid("the certificate covers %v, and its order of a queue may be unfair under %v", c.Spec, q.Spec)
-	case certified:
-		return c.covers(q)
+	case !certified:
+		return cmp.Or(c.admittedBy(q), c.violatesUnder(p, q))
 	}
+	traits := implies.For(p, q.Nodes)
+	traits.Queues = c.Inboxes // the queues of earlier releases ignore the order of links
+	if err := traits.Covers(c.Spec, q.Spec); err != nil {
+		return invalid("the certificate covers %v: %v", c.Spec, err)
+	}
+	return nil
+}
+
+// admittedBy checks that q has the run of a counterexample.
+func (c *Certificate) admittedBy(q *Question) error {
 	// The faults that a program declares cannot be listed without the program. Check validates them
 	// under c.Spec, and they remain admissible under any failure model that includes it.
 	if slices.ContainsFunc(c.Faults, declared) {
-		if (&Certificate{Question: *q}).covers(&c.Question) != nil {
+		runs := implies.Program{Queues: c.Inboxes, Nodes: q.Nodes}
+		if runs.Covers(q.Spec, c.Spec) != nil {
 			return invalid("the certificate covers %v, which %v does not include", c.Spec, q.Spec)
 		}
 		return nil
@@ -47,66 +58,42 @@ func (c *Certificate) Answers(q *Question) error {
 	if err != nil {
 		return invalid("the certificate covers %v, and under %v %v", c.Spec, q.Spec, err)
 	}
-	if len(s.Of(failure.Late)) > 0 && c.Spec.FIFO != q.Spec.FIFO {
+	if c.Spec.FIFO != q.Spec.FIFO && (c.Inboxes || len(s.Of(failure.Late)) > 0) {
 		return invalid("the certificate covers %v, but %v was requested: only one has FIFO links", c.Spec, q.Spec)
 	}
 	return nil
 }
 
-// declared reports whether a fault's notation denotes neither a link fault, a crash nor an outage.
-func declared(notation string) bool { return strings.IndexAny(notation, "LOTCD") != 0 }
-
-// covers checks that every scenario of q, which has the same EOT and nodes, is admissible for c and
-// has the same run.
-func (c *Certificate) covers(q *Question) error {
-	s, t := c.Spec, q.Spec
-	if t.EFF == 1 {
-		t.EFF = 0 // EFF 1 and 0 are equivalent
-	}
-	if t.Crashes == 0 {
-		t.CrashUntil = 1 // irrelevant without crashes
-	}
-	for _, bound := range []struct {
-		name        string
-		here, asked int
-	}{
-		{"EFF", s.EFF, t.EFF}, {"Crashes", s.Crashes, t.Crashes}, {"delay", s.Delay, t.Delay},
-		{"restarts", s.Restarts, t.Restarts}, {"crash-until", s.LastCrash(), t.LastCrash()},
-		{"pauses", s.Pauses, t.Pauses}, {"skew", s.Skew, t.Skew},
-	} {
-		if bound.here < bound.asked {
-			return invalid("the certificate covers %v: %s is %d, but %d was requested", s, bound.name, bound.here, bound.asked)
-		}
+// violatesUnder checks that the run of a counterexample violates an invariant under the EFF of q.
+func (c *Certificate) violatesUnder(p *datalog.Program, q *Question) error {
+	missing, never := c.Broken()
+	survives := func(overtakes bool) bool {
+		return slices.ContainsFunc(missing, func(tuple string) bool {
+			return kindOfMissing(p, tuple).Survives(c.Spec.EFF, q.Spec.EFF, overtakes)
+		})
 	}
 	switch {
-	case s.Async != t.Async:
-		return invalid("the certificate covers %v, but %v was requested: only one has an asynchronous network", s, q.Spec)
-	case s.Reliable != t.Reliable:
-		return invalid("the certificate covers %v, but %v was requested: only one network is reliable", s, q.Spec)
-	case s.NoLoss && !t.NoLoss:
-		return invalid("the certificate covers %v, but message loss was requested", s)
-	case !s.Twice && t.Twice:
-		return invalid("the certificate covers %v, but duplication was requested", s)
-	case s.FIFO != t.FIFO && t.Delay > 0:
-		return invalid("the certificate covers %v, but %v was requested: only one has FIFO links", s, q.Spec)
-	case s.MaxFaults > 0 && (t.MaxFaults == 0 || s.MaxFaults < t.MaxFaults):
-		return invalid("the certificate covers %v: at most %d faults, but more were requested", s, s.MaxFaults)
+	case len(never) > 0, survives(c.Inboxes && len(c.Inputs) > 0):
+		return nil
+	case survives(false):
+		return invalid("the certificate covers %v, and its order of a queue may be unfair under %v", c.Spec, q.Spec)
 	}
-	for _, from := range q.Nodes {
-		if t.Crashes > 0 && t.Crashable.Has(from) && !s.Crashable.Has(from) {
-			return invalid("the certificate covers %v, but crashes of %s were requested", s, failure.QuoteNode(from))
-		}
-		if t.Pauses > 0 && t.Pausable.Has(from) && !s.Pausable.Has(from) {
-			return invalid("the certificate covers %v, but pauses of %s were requested", s, failure.QuoteNode(from))
-		}
-		for _, to := range q.Nodes {
-			if from != to && t.Lossy.Has(from, to) && !s.Lossy.Has(from, to) && t.EFF > 1 {
-				return invalid("the certificate covers %v, but faults on the link from %s to %s were requested", s, failure.QuoteNode(from), failure.QuoteNode(to))
-			}
-		}
-	}
-	return nil
+	return invalid("the certificate covers %v: EFF is %d, but %d was requested, and a transient relation counts from EFF",
+		c.Spec, c.Spec.EFF, q.Spec.EFF)
 }
+
+// kindOfMissing returns the kind of the invariant that requires a tuple such as post("pending")@8.
+func kindOfMissing(p *datalog.Program, tuple string) implies.Kind {
+	for _, q := range p.Invariants() {
+		if q.Transient != nil && strings.HasPrefix(tuple, "post("+datalog.String(q.Name).String()) {
+			return implies.KindOf(q)
+		}
+	}
+	return implies.Post
+}
+
+// declared reports whether a fault's notation denotes neither a link fault, a crash nor an outage.
+func declared(notation string) bool { return strings.IndexAny(notation, "LOTCD") != 0 }
 
 // scenario parses faults and inputs, such as O(a,b,1), into an admissible scenario.
 func (q *Question) scenario(faults, inputs []string) (failure.Scenario, error) {

@@ -11,6 +11,7 @@
 //   - [Causes]: each message, change and absence in a cause or figure is in the run.
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
+//   - [OneAnswer]: so do the cells of a sweep, the list of invariants and requests to a certificate.
 //   - [Inputs]: each choice and each fault of a message that a run offers is an input.
 //   - [Transients]: verdicts and least bounds of transient relations follow from their definition.
 //   - [Output]: no internal name or error reaches the output of a command.

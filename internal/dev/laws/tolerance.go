@@ -115,6 +115,9 @@ func (t *trial) checkOutcome(row *molly.ToleranceRow, o *molly.ToleranceOutcome,
 		return
 	}
 	p := t.edited(func(p *program) { p.spec, p.nodes = o.Spec, row.Nodes })
+	if o.IfRestarted && o == row.Progress && strings.Contains(p.files().String(), "transient ") {
+		return // a declaration has no premises that could exempt crashes
+	}
 	if o.IfRestarted {
 		p = p.exemptingCrashes()
 	}

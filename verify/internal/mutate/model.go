@@ -16,6 +16,7 @@ import (
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"
+	"molly/internal/obligation"
 	"molly/verify"
 )
 
@@ -149,26 +150,22 @@ func (m *Model) Solve(ctx context.Context, c *circuit.Circuit, l circuit.Lit) (f
 // nil. It does not cover the default invariant.
 func Violation(space *eval.Space, q *datalog.Property) circuit.Lit {
 	p, c := space.Program(), space.Circuit
-	selected := func(id datalog.RelID, time int) []eval.FactID {
-		if id == datalog.NoRelation || q != nil && q.Relation != id {
-			return nil
-		}
-		return slices.DeleteFunc(slices.Clone(space.At(id, time)), func(f eval.FactID) bool {
-			return q != nil && !q.Has(space.Args(f))
-		})
+	selected := func(id datalog.RelID, args []datalog.Value) bool {
+		return q == nil || q.Relation == id && q.Has(args)
 	}
 	var lits []circuit.Lit
-	for t := 1; t <= space.EOT(); t++ {
-		for _, f := range selected(p.Never, t) {
-			lits = append(lits, space.Lit(f))
+	for t := 1; t <= space.EOT() && p.Never != datalog.NoRelation; t++ {
+		for _, f := range space.At(p.Never, t) {
+			if selected(p.Never, space.Args(f)) {
+				lits = append(lits, space.Lit(f))
+			}
 		}
 	}
-	for _, f := range selected(p.Pre, space.EOT()) {
-		l := c.And(space.Lit(f), space.Fair(space.Spec.EFF, space.EOT()))
-		if post, ok := space.Find(p.Post, space.EOT(), space.Args(f)); ok {
-			l = c.And(l, space.Lit(post).Not())
+	terms := obligation.Terms{EOT: space.EOT(), EFF: space.Spec.EFF}
+	for _, o := range terms.Of(&space.Lineage, c) {
+		if selected(p.Pre, o.Args) {
+			lits = append(lits, o.Violated)
 		}
-		lits = append(lits, l)
 	}
 	return c.Or(lits...)
 }
