@@ -1,7 +1,6 @@
 package molly
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,7 +21,7 @@ import (
 
 // Verify searches for counterexamples. It uses the options Strategy, All, Group, Width,
 // IgnoreNegation, Seed, MaxExecutions and Progress. The zero Search checks all executions with one
-// SAT query.
+// SAT query. After [Program.Choose] has chosen the bounds, only All needs another search.
 //
 // A *verify.ProgramError or *verify.InternalError comes without a verdict. If a resource limit ends
 // the search, or the error is verify.ErrNegationIgnored, the verdict is partial.
@@ -30,6 +29,9 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	w, err := q.search()
 	if err != nil {
 		return nil, err
+	}
+	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
+		return q.chosenVerdict(ctx, w), nil
 	}
 	o.Properties, o.Prover = true, q.prover()
 	v, err := w.Verify(ctx, o)
@@ -44,7 +46,7 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 
 // prover returns the prover for the strategies IC3 and Auto.
 func (q *Question) prover() verify.Prover {
-	return prove.For(cmp.Or(q.source, q.Program).Datalog(), q.options())
+	return prove.For(q.Source().Datalog(), q.options())
 }
 
 // Run executes one scenario and checks the invariant. It fails with a *verify.ProgramError, an

@@ -28,6 +28,9 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if w, err := q.search(); err == nil {
 		why.Outlook = w.Outlook(ctx, f.Judged)
 	}
+	if q.Choice != nil && q.Choice.Lasts > 0 { // a much longer run has the violation again
+		why.Outlook.Clears, why.Outlook.LateInput = 0, nil
+	}
 	why.Summary, err = provenance.Summarize(ctx, run, verify.Goals(f.Violated)...)
 	return why, err
 }

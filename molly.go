@@ -8,6 +8,7 @@
 // The methods of [Program] are:
 //
 //	Question                  combine the program with a failure model and nodes
+//	Choose, ChooseForRun      the same, and choose missing bounds for a search or for one run
 //	Prove                     decide the invariant for runs of any length
 //	Tolerance                 find the kinds of faults that the program tolerates
 //	CertificateAnswers        check that a certificate covers a failure model
@@ -21,6 +22,7 @@
 //	Against                   replays a counterexample on a fixed program
 //	Summarized, Explained     give the cause of a counterexample, briefly or with its derivation
 //	Certify                   create a certificate, which CheckCertificate checks
+//	Tolerance                 add one kind of fault at a time to the failure model
 //	NotCovered                list the kinds of faults that the failure model leaves out
 //	Warnings, ProofWarnings   list the warnings about the problem, or about a proof
 //	Coverage                  delete each rule and premise, and verify the mutants
@@ -42,6 +44,7 @@
 //	System, Trace             convert to asynchronous nodes, and a scenario to their trace
 //	Space, SpaceAtEOT         evaluate all executions symbolically
 //	KnownSpace                return that evaluation if it is cached
+//	Source                    return the program without the rewriting for its faults
 //	Datalog, Subject          return the rules, and the description that package text prints
 //
 // [Test] checks the "// expect:" comments of programs. docs/library.md has short examples.

@@ -74,6 +74,9 @@ type Question struct {
 	Lowered  []dedalus.Lowered // the bounds of the directive that the options reduced
 	// Overridden has a note for each setting that an asynchronous network overrides.
 	Overridden dedalus.Diagnostics
+	// Chosen means that Molly has chosen EOT or EFF. If [Program.Choose] did, Choice has its result.
+	Chosen bool
+	Choice *Choice
 
 	source *Program // Program without the faults and inputs of the failure model
 
@@ -112,7 +115,7 @@ func (q *Question) Under(s Spec) (*Question, error) {
 		s.Inputs = p.Datalog().Choices()
 	}
 	other := *q
-	other.Program = p
+	other.Program, other.Choice = p, nil
 	other.Spec, other.searched, other.shown = s, nil, nil
 	return &other, nil
 }
@@ -163,7 +166,11 @@ func (q *Question) Datalog() *datalog.Program { return q.Program.Datalog() }
 // times beyond EOT and state that a restart loses.
 func (q *Question) Warnings() dedalus.Diagnostics {
 	list := append(dedalus.Diagnostics{}, q.Program.Warnings...)
-	return append(list, q.Program.WarningsUnder(q.Setting)...)
+	if q.boundsMatter() {
+		return append(list, q.Program.WarningsUnder(q.Setting)...)
+	}
+	expiring := slices.DeleteFunc(q.Program.Horizon(q.Spec.EOT), func(d dedalus.Diagnostic) bool { return d.Code == "horizon" })
+	return slices.Concat(list, expiring, q.Program.UnboundedWarnings(q.Setting))
 }
 
 // options returns the options that configure a verify.World.

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"molly/internal/tolerance"
-	"molly/verify"
 )
 
 // The options and results of [Program.Tolerance].
@@ -34,15 +33,23 @@ const (
 // Tolerance adds one kind of fault at a time to the failure model in o, and decides for each whether
 // the program stays safe and makes progress. It uses all cores.
 //
-// It fails like [Program.Question] and [Question.Verify], or if the program has no invariant. If the
+// It fails like [Program.Choose] and [Question.Verify], or if the program has no invariant. If the
 // context ends, it returns the table so far with the context's error.
 func (p *Program) Tolerance(ctx context.Context, o Options, how ToleranceOptions) (*Tolerance, error) {
-	s, err := p.Setting(o.Settings())
+	q, err := p.Choose(ctx, o, ChooseOptions{Modest: true})
 	if err != nil {
 		return nil, err
 	}
-	search := verify.Options{Spec: s.Spec, Nodes: s.Nodes, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts}
-	return tolerance.Analyze(ctx, p.Program, search, how)
+	return q.Tolerance(ctx, how)
+}
+
+// Tolerance is [Program.Tolerance] for the failure model of q.
+func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolerance, error) {
+	o := q.options()
+	if q.Choice != nil && q.Choice.Settled {
+		o.Spec.CrashUntil = 0 // the table leaves time to react itself, and its proofs cover later crashes
+	}
+	return tolerance.Analyze(ctx, q.Source().Program, o, how)
 }
 
 // NotCovered lists the kinds of faults that could affect the program but are outside the failure

@@ -6,7 +6,6 @@ import (
 
 	"molly/dedalus/syntax"
 	"molly/failure"
-	"molly/internal/implies"
 )
 
 // This file defines the setting async, whose values are yes, no and reliable.
@@ -51,8 +50,7 @@ func (s *Settings) useNetwork(spec *failure.Spec) {
 // raisedFor returns the settings of a directive with the bounds under which async=yes, if it is given,
 // has every run of the directive's reliable network. That network delivers one round longer, and its
 // delay is one fault instead of a loss and an arrival.
-func (p *Program) raisedFor(given Settings) (_ Settings, changes []string) {
-	s := p.settings
+func (s Settings) raisedFor(given Settings) (_ Settings, changes []string) {
 	if s.network() != reliable || given.network() != "yes" {
 		return s, nil
 	}
@@ -62,17 +60,7 @@ func (p *Program) raisedFor(given Settings) (_ Settings, changes []string) {
 			*own = &to
 		}
 	}
-	switch {
-	case s.EFF == nil || given.EFF != nil || *s.EFF <= 2:
-	case !implies.For(p.program, nil).LaterEFF():
-		// A later EFF would hide violations, so a delay of the link must deliver a message at EFF. The
-		// other messages on that link then need any number of faults to arrive earlier.
-		s.Delay = cmp.Or(s.Delay, new(0))
-		raise("delay", &s.Delay, given.Delay, *s.EFF-2)
-		if s.MaxFaults != nil && *s.MaxFaults > 0 && given.MaxFaults == nil {
-			s.MaxFaults, changes = nil, append(changes, "the directive's limit on faults is removed")
-		}
-	case given.EOT == nil || *given.EOT > *s.EFF:
+	if s.EFF != nil && given.EFF == nil && (given.EOT == nil || *given.EOT > *s.EFF) && *s.EFF > 2 {
 		raise("eff", &s.EFF, nil, *s.EFF+1)
 		raise("eot", &s.EOT, given.EOT, *s.EFF)
 	}
@@ -99,7 +87,7 @@ func (p *Program) Overridden(given Settings) (notes Diagnostics) {
 	if given.network() == reliable && given.Twice == nil && isTrue(own.Twice) {
 		note("async=reliable overrides the directive's twice=yes", "to keep the duplication, add --twice=yes")
 	}
-	_, changes := p.raisedFor(given)
+	_, changes := own.raisedFor(given)
 	for _, change := range changes {
 		note(change+", so that async=yes includes the runs of async=reliable", "")
 	}

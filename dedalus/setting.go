@@ -35,7 +35,7 @@ const LargestEOT = check.MaxTime
 // setting.
 func (p *Program) Setting(given Settings) (Setting, error) {
 	given = given.withoutRoles(p.roles)
-	own, _ := p.raisedFor(given)
+	own, _ := p.settings.raisedFor(given)
 	own, _ = own.within(given)
 	var s Setting
 	own.override(&s.Spec)

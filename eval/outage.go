@@ -59,7 +59,9 @@ func (m *machine) updateDown() {
 	}
 	m.downNow, m.downNext = m.downNow[:0], m.downNext[:0]
 	for _, name := range m.nodes {
-		m.tick(m.now * (m.eot - m.now))
+		if !m.constant { // one run only looks up its own outages
+			m.tick(m.now * (m.eot - m.now))
+		}
 		if m.err != nil { // the work is the number of possible outages that span this round
 			m.downNow, m.downNext = append(m.downNow, circuit.False), append(m.downNext, circuit.False)
 			continue

@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -93,6 +94,24 @@ func (q *request) progress(token json.RawMessage, title string) (end func()) {
 
 // question returns the verification problem that a document's directive defines.
 func (q *request) question(uri string) (*molly.Question, *document, error) {
+	p, d, err := q.rootProgram(uri)
+	if err != nil {
+		return nil, nil, err
+	}
+	ask, err := q.choose(p, molly.Options{}, molly.ChooseOptions{Modest: true})
+	return ask, d, err
+}
+
+func (q *request) choose(p *molly.Program, o molly.Options, how molly.ChooseOptions) (*molly.Question, error) {
+	ask, err := p.Choose(q.ctx, o, how)
+	if err != nil {
+		return nil, cmp.Or(context.Cause(q.ctx), errors.New(text.SettingError(err)))
+	}
+	return ask, nil
+}
+
+// rootProgram returns the program that a document belongs to.
+func (q *request) rootProgram(uri string) (*molly.Program, *document, error) {
 	d, err := q.document(uri)
 	if err != nil {
 		return nil, nil, err
@@ -102,33 +121,25 @@ func (q *request) question(uri string) (*molly.Question, *document, error) {
 	if p.Program == nil {
 		return nil, nil, errors.New("the program has errors")
 	}
-	ask, err := p.Question(molly.Options{})
-	if err != nil {
-		return nil, nil, errors.New(text.SettingError(err))
-	}
-	return ask, d, nil
+	return p.Program, d, nil
 }
 
 // verify returns the output of "molly verify" for the expectation on the target line, or else for
 // the directive.
 func (q *request) verify(t target) (string, error) {
-	ask, d, err := q.question(t.URI)
+	p, d, err := q.rootProgram(t.URI)
 	if err != nil {
 		return "", err
 	}
-	if t.Line != nil {
-		line := d.text.row(*t.Line)
-		for _, e := range q.program(q.Server.ctx, d.path).expected {
-			if e.Pos.Line == line {
-				spec := molly.Options{Nodes: e.Nodes}
-				if ask, err = ask.Program.Question(spec); err == nil {
-					ask, err = ask.Under(e.Spec)
-				}
-				if err != nil {
-					return "", err
-				}
-			}
+	var o molly.Options
+	for _, e := range q.program(q.Server.ctx, d.path).expected {
+		if t.Line != nil && e.Pos.Line == d.text.row(*t.Line) {
+			o = o.With(e.Settings())
 		}
+	}
+	ask, err := q.choose(p, o, molly.ChooseOptions{})
+	if err != nil {
+		return "", err
 	}
 	return verdict(q.ctx, ask)
 }

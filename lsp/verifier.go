@@ -217,13 +217,16 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	text := p.canonical() + p.Unchecked() // a lint:ignore comment can change the verdict
 	if at := p.Settings().Pos; at.IsValid() {
 		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
-			q, err := p.Question(molly.Options{})
+			q, err := p.Choose(ctx, molly.Options{}, molly.ChooseOptions{})
 			if err != nil {
 				return "", err
 			}
 			v, err := q.Verify(ctx, molly.Search{Earliest: true})
 			if err != nil {
 				return "", err
+			}
+			if q.Choice != nil && q.Choice.Proof != nil && v.Grade() == verify.GradePass {
+				return "✓ proved for all bounds", nil
 			}
 			return titleOf(v), nil
 		}})

@@ -9,6 +9,7 @@ import (
 	"molly"
 	"molly/export/text"
 	"molly/failure"
+	"molly/internal/front/verification"
 	"molly/provenance"
 	"molly/verify"
 	"molly/verify/expect"
@@ -22,7 +23,7 @@ func (q *request) why(t target) (string, error) { return q.explain(t, true) }
 func (q *request) whyNot(t target) (string, error) { return q.explain(t, false) }
 
 func (q *request) explain(t target, holds bool) (string, error) {
-	ask, d, err := q.question(t.URI)
+	p, d, err := q.rootProgram(t.URI)
 	if err != nil {
 		return "", err
 	}
@@ -31,9 +32,18 @@ func (q *request) explain(t target, holds bool) (string, error) {
 		if t.Position == nil {
 			return "", invalid("neither a tuple nor a position is given")
 		}
-		if tuple = q.tupleAt(d, d.text.offset(*t.Position), ask.Program); tuple == "" {
+		if tuple = q.tupleAt(d, d.text.offset(*t.Position), p); tuple == "" {
 			return "", invalid("no tuple at the cursor: select a fact or a relation in a rule")
 		}
+	}
+	var ask *molly.Question
+	if t.Faults != nil {
+		ask, err = verification.ForRun(q.ctx, p, molly.Options{}, strings.Fields(*t.Faults), tuple)
+	} else {
+		ask, err = q.choose(p, molly.Options{}, molly.ChooseOptions{Modest: true})
+	}
+	if err != nil {
+		return "", err
 	}
 	scenarios := []failure.Scenario{nil}
 	if t.Faults != nil {

@@ -42,7 +42,7 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 
 // spec is the failure model. Omitted fields come from the program's directive.
 type spec struct {
-	EOT        *int     `json:"eot,omitempty" jsonschema:"the last time of a run; times begin at 1"`
+	EOT        *int     `json:"eot,omitempty" jsonschema:"the last time of a run; times begin at 1; Molly chooses it if it is not set"`
 	EFF        *int     `json:"eff,omitempty" jsonschema:"the first time at which messages are no longer lost; 0 disables loss"`
 	Crashes    *int     `json:"crashes,omitempty" jsonschema:"maximum number of crashes"`
 	Nodes      []string `json:"nodes,omitempty" jsonschema:"the nodes of a run"`
@@ -89,7 +89,14 @@ type commonInput struct {
 }
 
 // question loads the program and returns the verification problem and its warnings.
-func (a commonInput) question(ctx context.Context) (*molly.Question, dedalus.Diagnostics, error) {
+func (a commonInput) question(ctx context.Context, how molly.ChooseOptions) (*molly.Question, dedalus.Diagnostics, error) {
+	return a.resolve(ctx, func(p *molly.Program, o molly.Options) (*molly.Question, error) { return p.Choose(ctx, o, how) })
+}
+
+// resolve is question with a function that chooses missing bounds.
+func (a commonInput) resolve(
+	ctx context.Context, choose func(*molly.Program, molly.Options) (*molly.Question, error),
+) (*molly.Question, dedalus.Diagnostics, error) {
 	p, err := a.load(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -98,7 +105,7 @@ func (a commonInput) question(ctx context.Context) (*molly.Question, dedalus.Dia
 	if err != nil {
 		return nil, nil, err
 	}
-	q, err := p.Question(o)
+	q, err := choose(p, o)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -107,8 +114,10 @@ func (a commonInput) question(ctx context.Context) (*molly.Question, dedalus.Dia
 
 // execution is like question, but also parses the faults of one execution and widens the failure
 // model to admit them.
-func (a commonInput) execution(ctx context.Context, faults []string) (*molly.Question, dedalus.Diagnostics, molly.Scenario, error) {
-	q, warnings, err := a.question(ctx)
+func (a commonInput) execution(ctx context.Context, faults []string, tuples ...string) (*molly.Question, dedalus.Diagnostics, molly.Scenario, error) {
+	q, warnings, err := a.resolve(ctx, func(p *molly.Program, o molly.Options) (*molly.Question, error) {
+		return verification.ForRun(ctx, p, o, faults, tuples...)
+	})
 	if err != nil {
 		return nil, nil, nil, err
 	}

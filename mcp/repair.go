@@ -5,6 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"molly"
+
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"molly/export/text"
@@ -40,7 +42,7 @@ func editProgress(ctx context.Context, tell progress) func(string, int, int) {
 }
 
 func repairTool(ctx context.Context, tell progress, in repairInput) (answer, error) {
-	q, warnings, err := in.question(ctx)
+	q, warnings, err := in.question(ctx, molly.ChooseOptions{Modest: true})
 	if err != nil {
 		return answer{}, err
 	}
@@ -57,7 +59,7 @@ func repairTool(ctx context.Context, tell progress, in repairInput) (answer, err
 }
 
 func coverageTool(ctx context.Context, tell progress, in commonInput) (answer, error) {
-	q, warnings, err := in.question(ctx)
+	q, warnings, err := in.question(ctx, molly.ChooseOptions{Modest: true})
 	if err != nil {
 		return answer{}, err
 	}

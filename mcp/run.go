@@ -70,7 +70,7 @@ func addExplain(s *sdk.Server, w *worker) {
 const maxDepth = 100
 
 func explainTool(ctx context.Context, _ progress, in explainInput) (answer, error) {
-	q, warnings, sc, err := in.execution(ctx, in.FaultList)
+	q, warnings, sc, err := in.execution(ctx, in.FaultList, in.Tuples...)
 	if err != nil {
 		return answer{}, err
 	}

@@ -35,7 +35,7 @@ func addVerify(s *sdk.Server, w *worker) {
 }
 
 func verifyTool(ctx context.Context, tell progress, in verifyInput) (answer, error) {
-	q, warnings, err := in.question(ctx)
+	q, warnings, err := in.question(ctx, molly.ChooseOptions{})
 	if err != nil {
 		return answer{}, err
 	}

@@ -157,7 +157,8 @@ func (w *walk) follow() (Ending, error) {
 		}
 		later, err := w.firstGood(eot+1, eff, w.path.Crashes)
 		if later == nil && err == nil {
-			if w.path.Minimal = w.persistent(here); w.path.Minimal != nil {
+			w.path.Minimal = w.persistent(here)
+			if w.path.Minimal != nil {
 				return Broken, nil
 			}
 			eot = w.sweep.options.MaxEOT // this EFF is vacuous there, but a later one may not be

@@ -1,6 +1,10 @@
 package verify
 
-import "molly/dedalus"
+import (
+	"cmp"
+
+	"molly/dedalus"
+)
 
 // This file decides whether a result counts as a pass. Text, JSON, exit codes, CI formats,
 // certificates and the interactive tools only present that decision.
@@ -93,7 +97,7 @@ func (v *Verdict) CheckSource(p *dedalus.Program) {
 }
 
 func (v *Verdict) grounds() Grounds {
-	g := Grounds{Unchecked: v.Unchecked, OnlyClaims: v.OnlyClaims, Strictness: v.Strictness}
+	g := Grounds{Unchecked: cmp.Or(v.Unchecked, v.Insufficient), OnlyClaims: v.OnlyClaims, Strictness: v.Strictness}
 	g.Vacuous = v.Vacuous || len(v.PropertiesWith(StatusVacuous, StatusUndecided)) > 0
 	if v.ClaimsFail() {
 		g.Unreached = "a sometimes claim was not reached"

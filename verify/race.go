@@ -84,7 +84,7 @@ func (w *World) race(ctx context.Context, o Options) (*Verdict, error) {
 		return w.decide(ctx, o)
 	}
 	r := &race{world: w, options: o, started: time.Now()}
-	r.ctx, r.stop = context.WithCancel(ctx)
+	r.ctx, r.stop = context.WithCancel(meter.With(ctx, nil))
 	defer r.stop()
 	ctx, r.overtake = context.WithCancelCause(ctx)
 	defer r.overtake(nil)
@@ -109,6 +109,8 @@ func (w *World) race(ctx context.Context, o Options) (*Verdict, error) {
 	}
 	if won := r.winner.Load(); won != nil && !fatal(err) {
 		v, err = r.adopt(won), nil
+	} else {
+		meter.Charge(ctx, r.work.Load()) // a loser's work would depend on timing
 	}
 	// A rival can win without a symbolic evaluation, so explanations must not find one.
 	if w.contested || r.proving && v != nil && v.Kind == Certified {

@@ -67,6 +67,8 @@ type Verdict struct {
 	// Unchecked describes a mistake in the source that disables a property. The caller sets it
 	// with [Verdict.CheckSource], because the search does not see the source.
 	Unchecked string
+	// Insufficient, if the caller sets it, is why bounds that Molly chose do not support a pass.
+	Insufficient string
 	// Strictness, if the caller sets it, makes vacuity and rules without effect inconclusive.
 	Strictness *Strictness
 	// Owed describes the executions in which the invariant is non-vacuous.

@@ -24,7 +24,7 @@ func (f *againstFlag) load(t *tool, s sources) (err error) {
 	if f.file == "-" {
 		return usageError("--against cannot read standard input")
 	}
-	if f.file != "" {
+	if f.file != "" && f.program == nil {
 		f.program, err = t.load(s, []string{f.file})
 	}
 	return err

@@ -12,7 +12,7 @@ import (
 
 // checkBounds rejects limit flags that were set to less than 1.
 func checkBounds(c *cobra.Command) error {
-	for _, name := range []string{"max-executions", "max-facts", "limit", "depth", "steps", "max-nodes", "max-values"} {
+	for _, name := range []string{"max-executions", "max-facts", "limit", "depth", "steps", "max-nodes", "max-values", "effort"} {
 		f := c.Flags().Lookup(name)
 		if f == nil || !f.Changed {
 			continue

@@ -52,6 +52,10 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 	if c.withhold(e, r.Grade() == verify.GradeInconclusive) {
 		return nil
 	}
+	if r.Choice != nil && r.Choice.Proof != nil {
+		c.save(r.Choice.Proof.Certificate(e.Source().Program).Bytes())
+		return nil
+	}
 	p := terminal.NewProgress(e.Stderr, 0)
 	p.Say("generating the certificate")
 	made, err := e.Certify(ctx, r.Verdict)
@@ -59,14 +63,15 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 	if isError[*verify.InternalError](err) {
 		return err
 	}
-	if err == nil {
-		file := made.Bytes()
-		c.bytes = len(file)
-		err = atomicfile.Write(c.file, file)
-	}
 	c.err = err
+	if err == nil {
+		c.save(made.Bytes())
+	}
 	return nil
 }
+
+// save writes the file. After an error, the verdict is still printed.
+func (c *certificate) save(file []byte) { c.bytes, c.err = len(file), atomicfile.Write(c.file, file) }
 
 // withhold reports whether a certificate would overstate the result, and records why.
 func (c *certificate) withhold(e *session, inconclusive bool) bool {

@@ -49,6 +49,9 @@ func (t *tool) compile(c *cobra.Command, f *compileFlags, files []string) error 
 	if f.engine == toDatalog {
 		return t.rewrite(c, f, files)
 	}
+	if f.engine == toASP {
+		f.choose = bySuggesting
+	}
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err

@@ -69,6 +69,7 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	if err := f.check(c); err != nil {
 		return err
 	}
+	f.choose = bySuggesting
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err

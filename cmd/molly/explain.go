@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
+	"molly/internal/front/verification"
 	"molly/provenance"
 )
 
@@ -42,6 +43,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 	if len(files) == 0 {
 		return c.Args(c, nil) // reports the missing file
 	}
+	f.rounds = verification.LastTime(asked...)
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err

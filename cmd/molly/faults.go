@@ -15,6 +15,7 @@ import (
 type scenarioFlags struct {
 	questionFlags
 	faults flagvalue.Faults
+	rounds int // the latest time that another argument names
 }
 
 func (f *scenarioFlags) register(c *cobra.Command) {
@@ -25,6 +26,9 @@ func (f *scenarioFlags) register(c *cobra.Command) {
 // begin loads the program and applies the failure model flags.
 func (f *scenarioFlags) begin(t *tool, c *cobra.Command, files []string) (*session, error) {
 	f.faults.Prepare()
+	if f.choose == nil {
+		f.choose = f.forRun
+	}
 	return f.questionFlags.begin(t, c, files)
 }
 

@@ -21,7 +21,7 @@ func TestJUnit(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
 	for name, text := range map[string]string{
-		"a <&\">\x01.ded": "// expect: eot=1 eff=0 → certified\n// expect: eot=1 → certified\np(\"a\")@1;\np(N)@next :- p(N);\n",
+		"a <&\">\x01.ded": "// expect: eot=1 eff=0 → certified\n// expect: eot=x → certified\np(\"a\")@1;\np(N)@next :- p(N);\n",
 		"b.ded":           "// expect: eot=1 eff=0 → vacuous\np(\"a\")@1\nq",
 	} {
 		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {

@@ -34,19 +34,19 @@ var kindExamples = map[string]string{
 	"within":    "transient pending within 3;",
 }
 
-// verdictCommands lists the commands that report a verdict. Each has the exit code, and a part of the
+// verdictCommands lists the commands that report a verdict. Each has the exit code, and a pattern for the
 // output, for a spec that holds and for one that is violated. A command can read an earlier one's file.
 var verdictCommands = []struct{ command, holds, violated string }{
-	{"verify SPEC --certificate DIR/c", "0 certified", "1 counterexample"},
-	{"check-certificate DIR/c SPEC --eff 2", "0 no admissible faults", "0 O(c,s,1)"},
+	{"verify SPEC --certificate DIR/c", "0 certified:|proved:", "1 counterexample"},
+	{"check-certificate DIR/c SPEC", "0 no admissible faults|holds", "0 c,s,1"},
 	{"verify SPEC --strategy exhaustive --json", `0 "certified"`, `1 "counterexample"`},
-	{"verify SPEC --strategy ldfi", "0 certified", "1 counterexample"},
+	{"verify SPEC --strategy ldfi", "0 certified:|proved:", "1 counterexample"},
 	{"prove SPEC", "0 proved", "1 counterexample"},
 	{"test SPEC", "0 it holds", "1 found counterexample"},
 	{"run SPEC --omit c:s:1", "0 ", "1 violated"},
 	{"explain SPEC --omit c:s:1", "0 ", "1 "},
-	{"count SPEC", "0 certified", "0 : 2 of"},
-	{"sweep SPEC --grid --max-eot 6 --crashes 0", "0    6  ++", "0    6  +x"},
+	{"count SPEC --eot 6 --eff 2", "0 certified", "0 : 2 of"},
+	{"sweep SPEC --grid --max-eot 6 --crashes 0", `0  6  \+\+`, `0  6  \+x`},
 	{"tolerance SPEC --require loss", "0 proved", "1 breaks"},
 	{"coverage SPEC --brief", "0 covered", "1 "},
 	{"repair SPEC --kinds once", "0 certified", "3 "},
@@ -58,23 +58,30 @@ func TestEveryKindInEveryCommand(t *testing.T) {
 	tier.Slow(t, "runs many commands")
 	for kind, property := range kindExamples {
 		for bug := range 2 {
-			dir := t.TempDir()
-			spec := filepath.Join(dir, "spec.ded")
-			if err := os.WriteFile(spec, fmt.Appendf(nil, requestSpec, "eot=6 eff=2", bug, property), 0o666); err != nil {
-				t.Fatal(err)
-			}
-			for _, c := range verdictCommands {
-				args := strings.Fields(c.command)
-				for i := range args {
-					args[i] = strings.NewReplacer("SPEC", spec, "DIR", dir).Replace(args[i])
-				}
-				var out strings.Builder
-				code := run(args, strings.NewReader(""), &out, &out)
-				wantCode, want, _ := strings.Cut([]string{c.holds, c.violated}[bug], " ")
-				if strconv.Itoa(code) != wantCode || !strings.Contains(out.String(), want) {
-					t.Errorf("%s, Bug=%d: molly %s: want exit code %s and %q, got %d:\n%s", kind, bug, c.command, wantCode, want, code, &out)
-				}
-			}
+			t.Run(fmt.Sprint(kind, "/Bug=", bug), func(t *testing.T) {
+				runVerdictCommands(t, "eot=6 eff=2", bug, property)
+				runVerdictCommands(t, "", bug, property)
+			})
+		}
+	}
+}
+
+func runVerdictCommands(t *testing.T, bounds string, bug int, property string) {
+	dir := t.TempDir()
+	spec := filepath.Join(dir, "spec.ded")
+	if err := os.WriteFile(spec, fmt.Appendf(nil, requestSpec, bounds, bug, property), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range verdictCommands {
+		args := strings.Fields(c.command)
+		for i := range args {
+			args[i] = strings.NewReplacer("SPEC", spec, "DIR", dir).Replace(args[i])
+		}
+		var out strings.Builder
+		code := run(args, strings.NewReader(""), &out, &out)
+		wantCode, want, _ := strings.Cut([]string{c.holds, c.violated}[bug], " ")
+		if strconv.Itoa(code) != wantCode || !regexp.MustCompile(want).MatchString(out.String()) {
+			t.Errorf("%q: molly %s: want exit code %s and %q, got %d:\n%s", bounds, c.command, wantCode, want, code, &out)
 		}
 	}
 }

@@ -12,7 +12,6 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/base/atomicfile"
 	"molly/internal/base/numeral"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
@@ -191,9 +190,7 @@ func (f *proveFlags) writeCertificate(e *session, r *prove.Result) error {
 	if f.certificate.withhold(e, f.inconclusive(e, r) != "") {
 		return nil
 	}
-	file := r.Certificate(e.Program.Program).Bytes()
-	f.certificate.bytes = len(file)
-	f.certificate.err = atomicfile.Write(f.certificate.file, file) // the verdict is still printed
+	f.certificate.save(r.Certificate(e.Program.Program).Bytes())
 	return nil
 }
 

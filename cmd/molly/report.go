@@ -55,15 +55,13 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		return err
 	}
 	ctx := c.Context()
+	f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Modest: true})
 	e, err := f.begin(t, c, files) // also validates --limit
 	if err != nil {
 		return err
 	}
 	if f.prototype && f.against.file != "" {
 		return usageError("--against cannot be combined with --format molly")
-	}
-	if err := f.against.load(t, f.sources); err != nil {
-		return err
 	}
 	page.against = f.against.program
 	f.options.All = true

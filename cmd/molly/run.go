@@ -47,6 +47,10 @@ func (t *tool) run(c *cobra.Command, f *runFlags, files []string) error {
 	if err := f.chooseFormat(c); err != nil {
 		return err
 	}
+	f.rounds = f.at.Value
+	if f.clingo != "" {
+		f.choose = bySuggesting
+	}
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err

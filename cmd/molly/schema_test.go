@@ -275,6 +275,13 @@ func TestSchemaIsStrict(t *testing.T) {
 
 // rare are programs that make commands print what the protocols do not.
 var rare = map[string]string{
+	"open.ded": `// molly: crashes=1
+role sender = "a";
+persistent got;
+got("b")@async :- now("a", 3);
+role receiver = "b";
+pre("b") :- now("b", _), notin crash(_, _, _);
+post(N) :- got(N);`,
 	"mapping.ded": `persistent number(N, K) key(N) default 0; number(N, K + 1)@next :- number(N, K);
 		observe number(N, S.Number ?? 0) :- code.state(N, S);`,
 	"asks.ded": `// molly: eot=6 eff=2 crashes=0 nodes=c
@@ -373,6 +380,12 @@ var rare = map[string]string{
 
 // unusual are commands that print what is there in some cases only.
 const unusual = `
+verify open.ded --json
+verify open.ded --eff 0 --json
+verify open.ded --eot 3 --json
+verify open.ded --eot 5 --eff 2 --look-further --json
+verify open.ded --eot 3 --eff 0 --json
+tolerance open.ded --no-loss --json
 verify agreement/paxos-forgets --json
 verify fifo.ded --json
 prove asks.ded --json

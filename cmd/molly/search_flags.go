@@ -20,6 +20,7 @@ type questionFlags struct {
 	sources sources
 	spec    flagvalue.Setting
 	options verify.Options
+	choose  chooser // by default, modestly
 }
 
 func (f *questionFlags) register(c *cobra.Command) {
@@ -36,7 +37,14 @@ func (f *questionFlags) begin(t *tool, c *cobra.Command, files []string) (*sessi
 	if err := checkBounds(c); err != nil {
 		return nil, err
 	}
-	e, err := t.begin(f.sources, options(f.spec, f.options), files)
+	program, err := t.load(f.sources, files)
+	if err != nil {
+		return nil, err
+	}
+	if f.choose == nil {
+		f.choose = modestly
+	}
+	e, err := t.newSession(program, options(f.spec, f.options), f.choose)
 	if err == nil {
 		f.options.Spec, f.options.Nodes = e.Spec, e.Nodes
 	}

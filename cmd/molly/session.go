@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/internal/front/cli"
+	"molly/internal/front/process"
 	"molly/internal/front/verification"
 	"molly/verify"
 )
@@ -28,12 +29,22 @@ func (t *tool) begin(s sources, o molly.Options, files []string) (*session, erro
 	if err != nil {
 		return nil, err
 	}
-	return t.newSession(program, o)
+	return t.newSession(program, o, modestly)
 }
 
 // newSession resolves the failure model and nodes of a loaded program.
-func (t *tool) newSession(program *molly.Program, o molly.Options) (*session, error) {
-	q, err := program.Question(o)
+func (t *tool) newSession(program *molly.Program, o molly.Options, choose chooser) (*session, error) {
+	q, err := choose(t, program, o)
+	if wrong, ok := errors.AsType[*molly.BoundsError](err); ok {
+		e, invalid := t.newSession(program, o.With(dedalus.SettingsOf(wrong.Spec, nil)), choose)
+		if invalid != nil {
+			return nil, invalid
+		}
+		return nil, e.failed(wrong.Err)
+	}
+	if isError[*cli.Outcome](err) || isError[*verify.InternalError](err) || process.IsBound(err) {
+		return nil, err
+	}
 	if err != nil {
 		t.Show(program.Warnings)
 		return nil, usageError("%s", text.SettingError(err))

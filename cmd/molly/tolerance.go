@@ -115,7 +115,7 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	if s.source, err = t.load(f.sources, []string{file}); err != nil {
 		return err
 	}
-	if s.session, err = t.newSession(s.source, options(f.spec, f.options)); err != nil {
+	if s.session, err = t.newSession(s.source, options(f.spec, f.options), modestly); err != nil {
 		return err
 	}
 	names := tolerance.RowNames(s.Spec, s.Nodes)
@@ -136,7 +136,7 @@ func (f *toleranceFlags) analyze(ctx context.Context, s *toleranceSpec) (err err
 			line.Say(fmt.Sprintf("%s: %d of %d rows, checking %s", s.source.Name(), done, total, strings.Join(running, ", ")))
 		}
 	}
-	s.table, err = s.source.Tolerance(ctx, options(f.spec, f.options), how)
+	s.table, err = s.Tolerance(ctx, how)
 	line.End()
 	if errors.Is(err, tolerance.ErrNoInvariant) {
 		s.Show(s.warnings)

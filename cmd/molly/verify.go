@@ -24,6 +24,8 @@ type verifyFlags struct {
 	searchFlags
 	strict      bool
 	allRounds   bool
+	effort      int
+	further     flagvalue.YesNo
 	diagram     bool
 	verbose     bool
 	certificate certificate
@@ -55,6 +57,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&f.diagram, "diagram", false,
 		"print the message diagram even if the output exceeds 40 lines")
 	flags.BoolVar(&f.verbose, "verbose", false, "print every step of the cause with its rule and premises")
+	f.registerReach(c)
 	f.against.register(c)
 	f.certificate.register(c)
 	f.picture.Register(c, "the counterexample")
@@ -67,10 +70,6 @@ func (t *tool) verifyCommand() *cobra.Command {
 func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	defer relaxCollector()()
 	ctx := c.Context()
-	e, err := f.begin(t, c, files)
-	if err != nil {
-		return err
-	}
 	if err := f.checkListing(); err != nil {
 		return usageError("%v", err)
 	}
@@ -86,7 +85,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if f.against.file != "" && f.options.All {
 		return usageError("--against cannot be combined with --all; molly report --against compares several counterexamples")
 	}
-	if err := f.against.load(t, f.sources); err != nil {
+	f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Effort: f.effort})
+	e, err := f.begin(t, c, files)
+	if err != nil {
 		return err
 	}
 	f.page.against = f.against.program
@@ -98,8 +99,15 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		c.Flags().Lookup("width").Changed = false // it is not the option of --strategy ldfi
 	}
 	f.warnUnused(c, e)
+	if e.Choice == nil {
+		e.warnings = append(e.warnings, unusedFlags(c, "specs without EOT or EFF", "effort")...)
+	} else if !f.options.All {
+		e.warnings = append(e.warnings, unusedFlags(c, "searches with EOT and EFF",
+			"strategy", "solver", "max-executions", "no-minimize", "all-rounds")...)
+	}
 	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
 	r.verbose, r.against = f.verbose, f.against.program
+	r.looksFurther = f.further.Value || !f.further.Given && t.Output.Format == cli.Text
 	if f.options.All && t.Output.Format != cli.SARIF {
 		r.list = &listing{report: r, json: f.sources.json}
 		r.options.Progress = r.list.onEvent
@@ -149,7 +157,11 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := f.path.follow(e, firstFound(r.verdict)); err != nil {
 		return err
 	}
-	return ended(r.code(ctx))
+	code := r.code(ctx)
+	if t.Output.Format == cli.Text || t.Output.Format == cli.GitHub {
+		err = r.lookFurther(ctx, code)
+	}
+	return cmp.Or(err, ended(code))
 }
 
 // settle saves a brief version of the verdict, to be printed if the time limit expires while it is
@@ -217,9 +229,10 @@ type report struct {
 	diagram bool // print the message diagram regardless of length
 	verbose bool // print every step of the cause
 
-	list        *listing // nil without --all
-	certificate certificate
-	against     *molly.Program // nil without --against
+	looksFurther bool
+	list         *listing // nil without --all
+	certificate  certificate
+	against      *molly.Program // nil without --against
 }
 
 // code returns the exit code.

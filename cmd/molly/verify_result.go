@@ -82,6 +82,10 @@ func (r *report) json(ctx context.Context) error {
 	out := r.outcome.Document(ctx, why)
 	out.Against = (*wire.Against)(why.Against)
 	out.Certificate, out.Warnings = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings))
+	if further := r.further(ctx); further != nil {
+		out.Further = wire.NewReach(further.Answer)
+		out.Further.Command = further.Command(r.Subject())
+	}
 	return wire.Encode(&r.Out, out)
 }
 
@@ -116,6 +120,7 @@ func (r *report) explained(ctx context.Context) (why text.Explained, err error) 
 		why, err = r.Summarized(ctx, r.verdict)
 	}
 	why.Verbose = r.verbose
+	r.outcome.Lengthen(ctx, &why)
 	if err == nil && r.against != nil && len(r.verdict.Findings) > 0 {
 		why.Against, err = r.Against(ctx, r.verdict.Findings[0].Scenario, r.against)
 	}

@@ -39,6 +39,7 @@ func (t *tool) watchCommand() *cobra.Command {
 		RunE:              w.run,
 	}
 	w.flags.registerSearch(w.command)
+	w.flags.registerReach(w.command)
 	t.registerEachLoss(w.command)
 	w.flags.picture.Register(w.command, "the counterexample")
 	w.flags.page.register(w.command, "the result")

@@ -11,6 +11,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/bounds"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/view"
@@ -35,6 +36,8 @@ type Explained struct {
 	Verbose bool
 	// Outlook qualifies a violation that is checked at EOT.
 	Outlook verify.Outlook
+	// Longer, if not nil, extends Outlook.Clears to all scenarios.
+	Longer *bounds.Longer
 	// Against, if not nil, compares the counterexample with a fixed spec.
 	Against *Against
 

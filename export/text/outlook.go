@@ -22,7 +22,7 @@ func outlook(s Subject, f verify.Finding, why Explained) (text string) {
 	if o.Clears > 0 && why.loops {
 		text = fmt.Sprintf("The loop needs further inputs or choices: without them, this scenario satisfies the invariant with --eot %d.\n", o.Clears)
 	} else if o.Clears > 0 {
-		text = fmt.Sprintf("This violation disappears in a longer run: the same scenario satisfies the invariant with --eot %d.\n", o.Clears)
+		text = longer(s, why)
 	} else if why.mayClear && len(f.Violated) > 0 && f.Violated[0].Since > 0 && !f.Violated[0].Final(s.Program) {
 		text = "A longer run may clear the tuple. molly prove decides whether it can hold forever.\n"
 	}

@@ -78,16 +78,16 @@ func theorem(program string, o prove.Options, recovery int) string {
 	return fmt.Sprintf("the invariant of %s holds from %s after message faults stop", program, numeral.Count(recovery, "round"))
 }
 
-// proofScope lists the executions that a proof covers.
-func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery int) {
+// provedFaults lists the faults that a proof covers. end names the time at which message faults stop.
+func provedFaults(program *datalog.Program, o prove.Options, end string) string {
 	var faults []string
 	if o.Spec.Reliable {
-		faults = append(faults, "any delay and reordering of messages until EFF")
+		faults = append(faults, "any delay and reordering of messages until "+end)
 	}
 	if o.Spec.Async && !o.Spec.Reliable {
-		faults = append(faults, "any loss, delay, reordering and duplication of messages before EFF")
+		faults = append(faults, "any loss, delay, reordering and duplication of messages before "+end)
 	} else if !o.Spec.NoLoss {
-		faults = append(faults, "any losses before EFF")
+		faults = append(faults, "any losses before "+end)
 	}
 	crashes := "no crashes"
 	if n := o.Spec.Crashes; n > 0 {
@@ -110,7 +110,12 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 			faults = append(faults, fmt.Sprintf("fault %s at most %s", r.For, numeral.Count(r.Choice.Repeats+1, "time")))
 		}
 	}
-	p.printf("  nodes %s: %s\n", strings.Join(o.Nodes, ", "), strings.Join(faults, "; "))
+	return strings.Join(faults, "; ")
+}
+
+// proofScope lists the executions that a proof covers.
+func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery int) {
+	p.printf("  nodes %s: %s\n", strings.Join(o.Nodes, ", "), provedFaults(program, o, "EFF"))
 	p.inputWindows(program)
 	if program.Never != datalog.NoRelation {
 		p.printf("  never: empty at every time, for every EOT and EFF\n")
@@ -165,21 +170,25 @@ func (p *printer) inputWindows(program *datalog.Program) {
 	}
 }
 
-func (p *printer) proved(s Subject, r Proof) {
-	noPass := cmp.Or(r.NoPass, s.Unchecked, r.Grounds().Inconclusive())
+func (p *printer) proofHeadline(s Subject, r Proof, theorem string) {
 	verdict := p.Paint(Good, "proved")
 	if len(r.Vacuous()) > 0 {
 		verdict += ", but an invariant is " + p.Paint(Doubt, "vacuous")
 	}
 	switch {
-	case noPass != "":
-		p.printf("%s: %s\nNo violation was found in %s.\n", p.Paint(Doubt, "inconclusive"), noPass, s.Name())
+	case r.NoPass != "":
+		p.printf("%s: %s\nNo violation was found in %s.\n", p.Paint(Doubt, "inconclusive"), r.NoPass, s.Name())
 	case !s.Program.OnlyClaims():
-		p.printf("%s: %s\n", verdict, theorem(s.Name(), r.Options, r.Recovery))
+		p.printf("%s: %s\n", verdict, theorem)
 		p.doubt(r.Doubt)
 	default:
 		p.printf("reached: every checked claim of %s has a witness; %s\n", s.Name(), verify.NoInvariant)
 	}
+}
+
+func (p *printer) proved(s Subject, r Proof) {
+	r.NoPass = cmp.Or(r.NoPass, s.Unchecked, r.Grounds().Inconclusive())
+	p.proofHeadline(s, r, theorem(s.Name(), r.Options, r.Recovery))
 	p.section("Covered")
 	p.proofScope(s.Program, r.Options, r.Recovery)
 	if r.Witness != nil {
@@ -188,6 +197,16 @@ func (p *printer) proved(s Subject, r Proof) {
 	}
 	p.queueAssumptions(s.Program)
 	p.notCovered(tolerance.NotProved(s.Program, r.Options.Spec, r.Options.Nodes))
+	p.provedProperties(s, r)
+	if r.ShowInvariant {
+		p.section("Inductive invariant")
+		for _, formula := range r.Invariant.Formulas() {
+			p.printf("  %s\n", formula)
+		}
+	}
+}
+
+func (p *printer) provedProperties(s Subject, r Proof) {
 	p.section("Properties")
 	for _, q := range r.Properties {
 		name := string(q.Keyword())
@@ -197,7 +216,7 @@ func (p *printer) proved(s Subject, r Proof) {
 		switch {
 		case q.Witness != nil:
 			p.printf("  %s: reachable\n    %s\n", name, s.witnessCommand(q.Witness))
-		case q.Reached && (noPass != "" || r.Doubt != ""):
+		case q.Reached && (r.NoPass != "" || r.Doubt != ""):
 			p.printf("  %s: holds as written\n", name)
 		case q.Reached && q.Separately:
 			p.printf("  %s: holds; %s\n", name, verify.NeverTogether)
@@ -222,12 +241,6 @@ func (p *printer) proved(s Subject, r Proof) {
 			p.printf("  %s: %s no covered execution requires a tuple at EOT\n", name, p.Paint(Doubt, "VACUOUS:"))
 		}
 	}
-	if r.ShowInvariant {
-		p.section("Inductive invariant")
-		for _, formula := range r.Invariant.Formulas() {
-			p.printf("  %s\n", formula)
-		}
-	}
 }
 
 func (p *printer) refuted(s Subject, r Proof) {
@@ -236,8 +249,12 @@ func (p *printer) refuted(s Subject, r Proof) {
 	switch {
 	case w.Loop.To > 0:
 		p.printf("can violate its invariant arbitrarily long after message faults stop\n")
-		p.printf("\nThis run has the same state at times %d and %d, so %s:\n  %s\n",
-			w.Loop.From, w.Loop.To, consequenceOfLoop(s.Program, r), s.witnessCommand(w))
+		state := "the same state"
+		if w.PartialLoop {
+			state += ", except for parts that cannot end the violation,"
+		}
+		p.printf("\nThis run has %s at times %d and %d, so %s:\n  %s\n",
+			state, w.Loop.From, w.Loop.To, consequenceOfLoop(s.Program, r), s.witnessCommand(w))
 	case slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Relation == s.Program.Never }):
 		p.printf("violates a never rule under %v\n", w.Spec)
 	default:

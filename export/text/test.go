@@ -60,7 +60,15 @@ func TestCommand(f *expect.File, include []string, x expect.Result) string {
 	if x.Unbounded() {
 		return s.ProveCommand(x.ProveOptions())
 	}
-	return s.Command("verify", nil)
+	command := s.Command("verify", nil)
+	openEOT, openEFF := x.Open()
+	if openEOT {
+		command = strings.Replace(command, fmt.Sprint(" --eot ", x.Spec.EOT), "", 1)
+	}
+	if openEFF {
+		command = strings.Replace(command, fmt.Sprint(" --eff ", x.Spec.EFF), "", 1)
+	}
+	return command
 }
 
 // Tests prints the totals for all files and traces.

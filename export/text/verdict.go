@@ -11,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/bounds"
 	"molly/internal/tolerance"
 	"molly/verify"
 )
@@ -26,6 +27,8 @@ type Search struct {
 
 	DeadInvariant string // see [dedalus.Diagnostics.DeadInvariant]
 	NoEffect      string // see [dedalus.Diagnostics.NoEffect]
+
+	Choice *bounds.Answer // nil unless Molly chose the bounds
 }
 
 // Verdict prints the result of a search, its evidence, and the next steps. why explains the first
@@ -35,8 +38,13 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 	switch {
 	case len(r.Findings) > 0:
 		p.counterexample(s, r, why)
+	case r.Choice != nil && r.Choice.Proof != nil:
+		p.holdsAlways(s, r)
 	case r.Kind == verify.Certified:
 		p.certified(s, r)
+	case r.Choice != nil:
+		p.printf("%s: no bounds of %s could be certified: %s\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
+		p.unprovedChoice(s, r.Choice)
 	case errors.Is(r.Err, verify.ErrNegationIgnored):
 		p.inexact(s, r)
 	default:
@@ -55,10 +63,16 @@ func (p *printer) headline(s Subject, r Search) string {
 	return words + ": " + sentence
 }
 
+const defaultApplies = "No invariant is stated, so the default applies: persistent tuples of the failure-free run must hold."
+
 // counterexample prints a violation and whether it is minimal.
 func (p *printer) counterexample(s Subject, r Search, why Explained) {
-	p.printf("%s\n", p.headline(s, r))
-	p.bounds(r.Spec)
+	if r.Choice == nil {
+		p.printf("%s\n", p.headline(s, r))
+		p.bounds(r.Spec)
+	} else {
+		p.printf("%s: %s can violate its invariant\n", p.Paint(Bad, "counterexample"), s.Name())
+	}
 	var table strings.Builder
 	(&printer{Style: p.Style, w: &table}).properties(s, r)
 	room := verdictLines - frameLines - strings.Count(table.String(), "\n")
@@ -66,13 +80,16 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		room-- // its note has a second line
 	}
 	if s.Program.JudgesPersistence() {
-		p.printf("No invariant is stated, so the default applies: persistent tuples of the failure-free run must hold.\n")
+		p.printf("%s\n", defaultApplies)
 		room--
 	}
-	why.mayClear = true
+	why.mayClear, why.loops = r.Choice == nil, r.Choice != nil && r.Choice.Loops
 	p.finding(s, r.Findings[0], why, room)
 	p.printf("%s", table.String())
 	p.printf("\n%s\n", effort(r))
+	if r.Choice != nil {
+		p.chosenBounds(r)
+	}
 	switch {
 	case r.MinimalUntil > 0:
 		p.printf("Minimal up to time %d: no violation of a never rule is earlier, and none that early "+
@@ -89,6 +106,8 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	case r.Strategy == verify.Random, r.IgnoreNegation:
 		p.printf("Minimal: no subset of these faults violates the invariant. " +
 			"A complete search may find a smaller set.\n")
+	case r.Choice != nil:
+		p.printf("Minimal: no scenario with fewer faults violates the invariant under these bounds.\n")
 	default:
 		p.printf("Minimal: no scenario with fewer faults violates the invariant.\n")
 	}
@@ -103,6 +122,9 @@ func (p *printer) certified(s Subject, r Search) {
 		p.bounds(r.Spec)
 		p.doubt(r.Doubt)
 	}
+	if r.Choice != nil {
+		p.unprovedChoice(s, r.Choice)
+	}
 	if r.Vacuous && r.Unchecked == "" {
 		p.vacuous(s, r)
 	}
@@ -110,19 +132,20 @@ func (p *printer) certified(s Subject, r Search) {
 	p.section("Covered")
 	p.printf("  %s\n", r.DescribeSize())
 	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.DescribeOn(r.Nodes))
+	if r.Unseen.Nothing() && !r.OnlyClaims { // otherwise a note or the headline has this
+		p.printf("  %s\n", verify.DescribeJudged(s.Program, r.Spec.EOT))
+	}
 	p.covered(s, r)
 	p.lateTransients(s.Program, r.Spec)
 	p.queueAssumptions(s.Program)
+	spec := r.Spec
+	if r.Choice != nil && r.Choice.Settled {
+		p.printf("  Assumed: no crash after time %d, so the protocol has time to react.\n", spec.CrashUntil)
+		spec.CrashUntil = 0
+	}
+	p.cutoffs(s.Program, spec)
 	p.notCovered(tolerance.NotCovered(s.Program, r.Spec, r.Nodes))
-	input, rounds := "this input", "in synchronous rounds"
-	if r.Spec.Inputs.HasOptional() {
-		input = "every choice of inputs"
-	}
-	if r.Spec.Delay > 0 || r.Spec.Async {
-		rounds = "in rounds"
-	}
-	p.printf("\n%s\nThe result applies to these nodes, %s and these bounds, %s; %s.\n",
-		effort(r), input, rounds, verify.DescribeJudged(s.Program, r.Spec.EOT))
+	p.printf("\n%s\n", effort(r))
 }
 
 // bounds spells out the notation ⟨EOT,EFF,Crashes⟩ of a headline.

@@ -50,7 +50,7 @@ type Prove struct {
 type ProofWitness struct {
 	Spec      Spec           `json:"spec"`      // the bounded failure model
 	Execution Counterexample `json:"execution"` // its faults and violations
-	// two times after EFF with the same state; repeating the rounds between them postpones the violation
+	// two times after EFF with the same state, as far as the violation depends on it; repeating the rounds between them postpones the violation
 	Loop []int `json:"loop,omitempty"`
 }
 

@@ -65,6 +65,12 @@ type Verify struct {
 	// loss, delay, reordering, unbounded delay, duplication, crashes, restarts, pauses, skew,
 	// a crash between sends, a crash between writes, or a clock that steps back
 	NotCovered []string `json:"not_covered,omitempty"`
+	// if certified, the crashes and inputs that stop before the run does
+	Cutoffs []string `json:"cutoffs,omitempty"`
+	// without EOT or EFF, how far the verdict reaches; spec then has the bounds that Molly chose
+	Chosen *Reach `json:"chosen,omitempty"`
+	// with --look-further, the result of a short search beyond certified bounds
+	Further *Reach `json:"further,omitempty"`
 	// the verdict on each invariant and reachability claim
 	Properties []PropertyVerdict `json:"properties,omitempty"`
 	Warnings   []Diagnostic      `json:"warnings"`  // warnings about the program
@@ -81,6 +87,8 @@ type Counterexample struct {
 type Outlook struct {
 	// the least EOT from which the same scenario satisfies the invariant
 	Clears int `json:"clears,omitempty"`
+	// the bounds with the least EOT from which every scenario satisfies it
+	Sufficient *Spec `json:"sufficient,omitempty"`
 	// an input after EFF that the violation needs, if a longer run clears the violation
 	LateInput string `json:"late_input,omitempty"`
 	// an option of choose or may that is passed over repeatedly, and would clear a transient tuple
@@ -138,6 +146,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 	}
 	if v.Kind == verify.Certified {
 		out.NotCovered = tolerance.NotCovered(p, v.Spec, v.Nodes)
+		out.Cutoffs = tolerance.Cutoffs(p, v.Spec)
 	}
 	if v.IgnoreNegation {
 		out.Negation = provenance.Ignore

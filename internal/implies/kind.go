@@ -47,7 +47,8 @@ func KindOf(q datalog.Property) Kind {
 // overtakes means that a queue may handle messages out of their default order. Such an order can be
 // unfair if fairness begins earlier, and only never applies to unfair runs.
 func (k Kind) Survives(from, to int, overtakes bool) bool {
-	switch from, to = max(from, 1), max(to, 1); {
+	from, to = max(from, 1), max(to, 1)
+	switch {
 	case to > from:
 		return k.LaterEFF
 	case to < from:

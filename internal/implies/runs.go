@@ -39,7 +39,7 @@ func (p Program) Covers(wide, narrow failure.Spec) error {
 	return cmp.Or(coversCounts(wide, narrow), coversNetwork(wide, narrow), p.coversLocations(wide, narrow))
 }
 
-var errFIFO = errors.New("only one of the failure models has FIFO links")
+var errFIFO = errors.New("of that model and the requested one, only one has FIFO links")
 
 func differs(setting string, covered, requested int) error {
 	return fmt.Errorf("%s is %d, but %d was requested", setting, covered, requested)
@@ -104,7 +104,7 @@ func coversCounts(wide, narrow failure.Spec) error {
 func coversNetwork(wide, narrow failure.Spec) error {
 	switch {
 	case wide.Async != narrow.Async:
-		return errors.New("only one of the failure models has an asynchronous network")
+		return errors.New("of that model and the requested one, only one has an asynchronous network")
 	case wide.Reliable != narrow.Reliable:
 		return errors.New("only one network is reliable")
 	case wide.NoLoss && !narrow.NoLoss:

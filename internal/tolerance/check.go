@@ -345,7 +345,7 @@ func (c *check) prove(ctx context.Context) (*prove.Result, error) {
 	if c.unprovable != "" {
 		return &prove.Result{Verdict: prove.Unknown, Reason: c.unprovable}, nil
 	}
-	if o.Spec.EFF <= 1 && (o.Spec.Skew > 0 || declaresFaults(c.program)) {
+	if o.Spec.EFF <= 1 && NeedsEFF(c.program, o.Spec) {
 		return &prove.Result{Verdict: prove.Unknown, Reason: "a proof covers every EFF, so it would add faults"}, nil
 	}
 	limited, stop := context.WithCancel(ctx)
@@ -369,6 +369,9 @@ func (c *check) prove(ctx context.Context) (*prove.Result, error) {
 	}
 	return proof, err
 }
+
+// NeedsEFF reports whether a program has faults that only an early EFF can disable.
+func NeedsEFF(p *datalog.Program, spec failure.Spec) bool { return spec.Skew > 0 || declaresFaults(p) }
 
 func declaresFaults(p *datalog.Program) bool {
 	return slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool {

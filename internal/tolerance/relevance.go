@@ -51,7 +51,7 @@ func refusesAsync(p *datalog.Program, nodes []string) string {
 // NotCovered lists the kinds of faults that a failure model leaves out although they could affect
 // the program.
 func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []string) {
-	spec = effective(spec)
+	spec = Effective(spec)
 	add := func(missing bool, kind string) {
 		if missing {
 			kinds = append(kinds, kind)
@@ -80,8 +80,8 @@ func NotProved(p *datalog.Program, spec failure.Spec, nodes []string) []string {
 	return NotCovered(p, spec, nodes)
 }
 
-// effective disables the kinds of faults for which the model has no time before EFF.
-func effective(spec failure.Spec) failure.Spec {
+// Effective disables the kinds of faults for which the model has no time before EFF.
+func Effective(spec failure.Spec) failure.Spec {
 	if spec.EFF > 1 {
 		return spec
 	}

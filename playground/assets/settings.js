@@ -5,6 +5,7 @@ const settings = {
   whole: false, // the sliders show the setting of the program that is there
   changed: () => {},
 
+  open: [], // the bounds that Molly chooses
   sliders: ["eot", "eff", "crashes"],
   numbers: ["delay", "restarts", "faults", "crashUntil", "pauses", "skew"],
   boxes: ["twice", "fifo", "noLoss", "async", "reliable"],
@@ -57,7 +58,10 @@ const settings = {
   },
 
   say() {
-    for (const key of this.sliders) byId(key + "-value").textContent = byId(key).value;
+    for (const key of this.sliders) {
+      const chosen = this.open.includes(key.toUpperCase()) && !(key in this.given);
+      byId(key + "-value").textContent = chosen ? "auto" : byId(key).value;
+    }
     byId("own").hidden = Object.keys(this.given).length === 0;
   },
 
@@ -66,6 +70,7 @@ const settings = {
     byId("problem").textContent = problem || "";
     if (!setting) return;
     this.whole = true;
+    this.open = setting.open || [];
     byId("eot").max = "eot" in this.given ? Math.max(byId("eot").max, setting.eot) : Math.max(20, 2 * setting.eot);
     byId("eff").max = Math.max(setting.eot, setting.eff);
     byId("crashes").max = Math.max(setting.count, setting.crashes);

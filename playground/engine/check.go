@@ -35,6 +35,8 @@ type Setting struct {
 	Count    int    `json:"count"` // number of nodes
 	Inferred bool   `json:"inferred"`
 	Size     string `json:"size,omitempty"` // number of admissible scenarios, as text
+	// Open names the bounds that verification chooses. Their values here are those of the failure-free run.
+	Open []string `json:"open,omitempty"`
 }
 
 // maxCountedEOT is the largest EOT for which scenarios are counted at each keystroke.
@@ -60,14 +62,21 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 		c.Files = append(c.Files, s.Name)
 	}
 	c.Findings = a.findings(program.Findings())
-	q, err := a.question(ctx, program)
+	var q *molly.Question
+	resized, o, err := a.configured(ctx, program)
+	if err == nil {
+		q, err = resized.ChooseForRun(ctx, o, 0)
+	}
 	if err != nil {
 		c.Problem = failed(err).Message
 		c.Setting = known(program, a.Settings)
 		return c, nil
 	}
 	c.Setting = settingOf(q.Setting)
-	if q.Spec.EOT <= mostTimes {
+	_, err = resized.Setting(o.Settings())
+	if missing, open := errors.AsType[*dedalus.MissingError](err); open {
+		c.Setting.Open = missing.Missing
+	} else if q.Spec.EOT <= mostTimes {
 		c.Setting.Size = numeral.CountBig(q.Spec.Scenarios(q.Nodes), "admissible scenario")
 	}
 	return c, nil

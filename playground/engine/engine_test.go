@@ -124,7 +124,7 @@ func toUTF16(text string) func(from, to int) string {
 	}
 }
 
-// The setting is that of the page, of the directive, and of the example where nothing says it.
+// The setting is that of the page, of the directive, and by default that of the failure-free run.
 func TestCheckSetting(t *testing.T) {
 	var e Engine
 	eot, nodes, bad := 9, "a,b", "a,,b"
@@ -138,7 +138,7 @@ func TestCheckSetting(t *testing.T) {
 		{p, Settings{EOT: &eot, Nodes: &nodes}, "⟨9,2,0⟩ a,b 4 admissible scenarios"},
 		{p, Settings{Nodes: &bad}, "nodes: empty node name"},
 		{p, Settings{EFF: &eot, Crashes: &eot}, "EFF is 9, after the end of the run: EOT is 4\n(EOT: from the directive at delivery/simple.ded:3)"},
-		{project(`p("a", "b")@1;`), Settings{}, "⟨6,3,0⟩ a 1 admissible scenario"},
+		{project(`p("a", "b")@1;`), Settings{}, "⟨2,1,0⟩ a "},
 		{project(`p(1)@1;`), Settings{}, "no nodes: none can be inferred from the facts; list them in the settings or in a directive"},
 	} {
 		c.project.Settings = c.settings

@@ -122,7 +122,11 @@ func (e *Engine) ask(ctx context.Context, p Project) (*molly.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	q, err := p.question(ctx, program)
+	program, o, err := p.configured(ctx, program)
+	if err != nil {
+		return nil, err
+	}
+	q, err := program.Choose(ctx, o, molly.ChooseOptions{Effort: effort, Modest: true})
 	if err != nil {
 		return nil, err
 	}
@@ -130,21 +134,16 @@ func (e *Engine) ask(ctx context.Context, p Project) (*molly.Question, error) {
 	return q, nil
 }
 
-// question applies the page's settings to a program. Required settings that are missing get the
-// example values from the MissingError.
-func (p Project) question(ctx context.Context, program *molly.Program) (*molly.Question, error) {
+// effort limits the choice of bounds. WebAssembly is several times slower than the command line.
+const effort = 5
+
+// configured returns the program with the page's roles, and the page's other settings.
+func (p Project) configured(ctx context.Context, program *molly.Program) (*molly.Program, molly.Options, error) {
 	o, err := p.Settings.options()
 	if err == nil && p.Settings.Roles != nil {
 		program, err = p.resized(ctx)
 	}
-	if err != nil {
-		return nil, err
-	}
-	q, err := program.Question(o)
-	if missing, ok := errors.AsType[*dedalus.MissingError](err); ok {
-		q, err = program.Question(o.With(missing.Example))
-	}
-	return q, err
+	return program, o, err
 }
 
 // failed converts an error to a Failure with a message for the user.

@@ -78,13 +78,22 @@ func (e Expectation) searchSource(ctx context.Context, p *dedalus.Program) (v *v
 // search is like Check but also returns the verdict, if any. With properties, it decides each
 // invariant of a program that is expected to hold.
 func (e Expectation) search(ctx context.Context, p *datalog.Program, properties bool) (v *verify.Verdict, found Outcome, difference string, err error) {
+	if e.openEOT || e.openEFF {
+		v, difference, err = e.choose(ctx, p)
+		if v == nil {
+			return nil, found, difference, err
+		}
+	}
 	o := verify.Options{Spec: e.Spec, Nodes: e.Nodes}
 	o.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
 	w, err := verify.NewSearchWorld(p, o)
 	if err != nil {
 		return nil, found, "", err
 	}
-	if v, err = w.Verify(ctx, o); err != nil {
+	if v == nil {
+		v, err = w.Verify(ctx, o)
+	}
+	if err != nil {
 		difference, err = tooLarge(err)
 		return nil, found, difference, err
 	}

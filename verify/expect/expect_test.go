@@ -72,8 +72,6 @@ func TestMalformed(t *testing.T) {
 	for _, c := range []struct {
 		line, marked, message string
 	}{
-		{"// expect: eot=4 → certified", "expect: eot=4 → certified", "eff is not set here"},
-		{"// expect: → vacuous", "expect: → vacuous", "eff and eot are not set here"},
 		{"/**/ // expect: eot=4 eff=2 → →", "→", "unknown verdict →"},
 		{"// expect: eot=4 eff=2 loss=maybe → certified", "maybe", "neither yes nor no"},
 		{"// expect: eot=4 eff=2 lossy=a->x → certified", "expect: eot=4 eff=2 lossy=a->x → certified", `lossy names "x"`},

@@ -43,8 +43,10 @@ type Expectation struct {
 	Caps     prove.Caps
 	Recovery *int // the expected number of rounds to recover after EFF, or nil
 
-	resized        *dedalus.Program // the program with Roles, or nil if there are none
-	acceptsTrivial bool             // under language version 1, a trivial invariant counts as certified
+	given            dedalus.Settings
+	openEOT, openEFF bool             // see Open
+	resized          *dedalus.Program // the program with Roles, or nil if there are none
+	acceptsTrivial   bool             // under language version 1, a trivial invariant counts as certified
 }
 
 // Setting formats the failure model, and the nodes if the expectation lists them.

@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
+	"molly/internal/bounds"
 )
 
 // keyword, followed by a colon, begins an expectation.
@@ -238,8 +239,14 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 			l.fail(at, v.Problem, v.Hint)
 		}
 	}
-	e.Own = set["nodes"]
+	e.Own, e.given = set["nodes"], given
 	s, err := p.Setting(given)
+	if errors.As(err, new(*dedalus.MissingError)) {
+		var open *bounds.Problem
+		if open, err = bounds.Open(p, given); err == nil {
+			s.Spec, e.openEOT, e.openEFF = open.Spec, open.OpenEOT, open.OpenEFF
+		}
+	}
 	e.Spec, e.Nodes = s.Spec, s.Nodes
 	if err != nil && len(l.found) == 0 {
 		l.settingError(whole, err)
@@ -248,16 +255,8 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 
 // settingError reports an incomplete or invalid failure model.
 func (l *line) settingError(whole word, err error) {
-	var missing *dedalus.MissingError
 	var none *dedalus.NoNodesError
 	switch {
-	case errors.As(err, &missing):
-		keys := slices.Sorted(slices.Values(missing.Missing))
-		are := " are"
-		if len(keys) == 1 {
-			are = " is"
-		}
-		l.fail(whole, strings.ToLower(strings.Join(keys, " and "))+are+" not set here or in the file's directive", example)
 	case errors.As(err, &none):
 		l.fail(whole, "no nodes: none are listed, and none can be inferred from the facts", "write `nodes=a,b,c`")
 	default:
@@ -268,6 +267,7 @@ func (l *line) settingError(whole word, err error) {
 // faults parses the faults after the verdict.
 func (l *line) faults(e *Expectation, words []word) {
 	var faults []failure.Fault
+	bounded := !e.openEOT && !e.openEFF // otherwise the check validates the faults
 	for _, w := range words {
 		key, value, _ := strings.Cut(w.text, "=")
 		kind, ok := failure.KindOfFlag(key)
@@ -276,7 +276,7 @@ func (l *line) faults(e *Expectation, words []word) {
 			continue
 		}
 		f, err := kind.Parse(value, e.Nodes)
-		if err == nil {
+		if err == nil && bounded {
 			f, err = e.Spec.Inputs.Find(f)
 		}
 		if e.Verdict != Counterexample {
@@ -284,7 +284,7 @@ func (l *line) faults(e *Expectation, words []word) {
 				"list faults only after `counterexample`")
 			continue
 		}
-		if err == nil && len(l.found) == 0 {
+		if err == nil && len(l.found) == 0 && bounded {
 			err = failure.Scenario{f}.Admissible(e.Spec, e.Nodes)
 		}
 		if err == nil && slices.Contains(faults, f) {
@@ -301,7 +301,7 @@ func (l *line) faults(e *Expectation, words []word) {
 	}
 	first, last := words[0], words[len(words)-1]
 	all := word{l.comment.Text[first.at : last.at+len(last.text)], first.at}
-	if err := failure.Scenario(faults).Admissible(e.Spec, e.Nodes); err != nil {
+	if err := failure.Scenario(faults).Admissible(e.Spec, e.Nodes); err != nil && bounded {
 		l.fail(all, err.Error(), "")
 		return
 	}

@@ -28,10 +28,7 @@ func (e Expectation) ProveOptions() prove.Options {
 
 // failureModel writes the specification, with stars for the bounds of an unbounded expectation.
 func (e Expectation) failureModel() string {
-	if !e.Unbounded() {
-		return e.Spec.String()
-	}
-	text := strings.Replace(e.Spec.String(), "0,0", "*,*", 1)
+	text := e.starred()
 	if e.Settle {
 		text += " settle=yes"
 	}

@@ -27,6 +27,7 @@ type model struct {
 	early      map[datalog.RelID]bool // relations that matter before EOT
 	lastNamed  int                    // the largest constant time in the program or the failure model
 
+	phases   []phase
 	timers   []*timer
 	counters []*counter
 	caps     map[column]int64
@@ -114,9 +115,10 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 		return nil, err
 	}
 	p, calm := source.WithPool(spec).WithAnyEFF()
+	p, phases := withPhases(p)
 	m := &model{
-		calmTuple: calm,
-		Options:   o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
+		calmTuple: calm, phases: phases,
+		Options: o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
 		caps: map[column]int64{}, inputIndex: map[string]int{}, labels: map[string]string{},
 		probed: o.skipProbe,
 	}
@@ -322,7 +324,7 @@ func (s *system) step(ctx context.Context, env *eval.Environment, twin bool) (*e
 			state = append(state, f)
 		}
 	}
-	env.Inputs = append(env.Inputs, s.calmInput()...)
+	env.Inputs = slices.Concat(env.Inputs, s.calmInput(), s.phaseInputs())
 	round, err := s.transition.Step(ctx, s.Circuit, env, state)
 	if err != nil {
 		return nil, err

@@ -41,6 +41,8 @@ type Options struct {
 	// SearchEOT and SearchEFF, if set, are the first bounds that are searched for a violation before
 	// the verdict is Unknown.
 	SearchEOT, SearchEFF int
+	// NoSearch leaves all bounded searches to the caller.
+	NoSearch bool
 
 	earliestEnd    int  // pre and post are checked only from this time on
 	withoutGoals   bool // vacuity and claims are not decided
@@ -136,6 +138,9 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 	r := &Result{Verdict: Unknown, Options: o}
 	proving, cancel := leaveTimeForSearch(ctx)
 	defer cancel()
+	if o.NoSearch {
+		proving = ctx
+	}
 	atLeast := 0
 	err := withModel(p, o, func(m *model) error {
 		// Each model finds its own lower bound, because the trace that shows it runs on no other.
@@ -153,7 +158,7 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 		r.Reason = fmt.Sprintf("one round has more than %d %s%s", limit.Limit, limit.What, eval.NameLargest(limit.Largest))
 		err = nil
 	}
-	if err == nil || errors.Is(err, context.DeadlineExceeded) {
+	if !o.NoSearch && (err == nil || errors.Is(err, context.DeadlineExceeded)) {
 		r.searchBounded(ctx, p)
 		if r.Verdict == Counterexample {
 			return r, nil

@@ -74,6 +74,9 @@ func (s *system) horizon() int {
 	for _, t := range s.timers {
 		longest = max(longest, int(t.bound))
 	}
+	for _, p := range s.phases {
+		longest = max(longest, int(p.last))
+	}
 	for _, k := range s.counters {
 		longest = max(longest, 2*len(k.values))
 	}

@@ -109,6 +109,7 @@ func (h *search) review(ctx context.Context, s *system, v survey) error {
 func (h *search) refute(ctx context.Context, s *system, x execution, loop Loop) (err error) {
 	if h.result.Witness, err = s.confirm(ctx, x, violates); err == nil {
 		h.result.Verdict, h.result.Recovery, h.result.Witness.Loop = Counterexample, 0, loop
+		h.result.Witness.PartialLoop = x.partial
 	}
 	return err
 }

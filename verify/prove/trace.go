@@ -14,6 +14,7 @@ type execution struct {
 	eff     int
 	last    int      // the last time at which the condition passed to replay holds
 	loop    Loop     // the first repetition of a state after EFF
+	partial bool     // only the part of the state that sustains the condition repeats
 	escapes []escape // the domain violations that ended the run
 	trace   ic3.Trace
 }
@@ -34,6 +35,7 @@ func (x execution) recovery() int {
 func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x execution) {
 	sim, seen, state := s.Simulate(), map[string]int{}, make([]byte, s.base)
 	end := len(trace)
+	var idling [][]byte // the states after the trace
 	if idle {
 		end += maxRefinements
 	}
@@ -65,11 +67,39 @@ func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x ex
 		if sim.Holds(condition) {
 			x.last = time
 		}
+		if time > len(trace) && x.loop.To == 0 {
+			idling = append(idling, slices.Clone(state))
+			if loop := s.partialLoop(idling, len(trace), x.last, condition); loop.To > 0 {
+				x.loop, x.partial, x.last = loop, true, loop.To
+				break
+			}
+		}
 		if sim.Advance() == 0 {
 			break
 		}
 	}
 	return x
+}
+
+// maxPartialPeriod limits the loops that involve only a part of the state.
+const maxPartialPeriod = 24
+
+// partialLoop returns a loop that sustains a condition although the whole state has not repeated, or
+// the zero Loop. idling has the states that follow the time start, and the condition held last at last.
+func (s *system) partialLoop(idling [][]byte, start, last int, condition circuit.Lit) Loop {
+	// Most runs repeat exactly and soon, so this is tried late, and only at powers of two.
+	n := len(idling)
+	if n < 2*maxPartialPeriod || n&(n-1) != 0 || last < start+n {
+		return Loop{}
+	}
+	for from := 1; from <= n/2; from *= 2 {
+		for period := 1; period <= maxPartialPeriod; period++ {
+			if s.Cycles(idling[from-1], period, condition, s.escaped) {
+				return Loop{start + from, start + from + period}
+			}
+		}
+	}
+	return Loop{}
 }
 
 func (s *system) reachedEscapes(sim *ic3.Simulator) []escape {

@@ -19,6 +19,8 @@ type Witness struct {
 	Violated []verify.Violation
 	// Loop, if not zero, can be repeated to postpone the violation by any number of rounds.
 	Loop Loop
+	// PartialLoop means that only the part of the state that sustains the violation repeats.
+	PartialLoop bool
 }
 
 // Loop is a pair of times after EFF at which an execution has the same state, up to timer values

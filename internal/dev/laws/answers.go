@@ -49,7 +49,7 @@ type answers struct {
 }
 
 func (a *answers) direct(p *molly.Program, o molly.Options) *verify.Verdict {
-	v := must(must(p.Question(o)).Verify(a.ctx, molly.Search{}))
+	v := must(must(p.Choose(a.ctx, o, molly.ChooseOptions{})).Verify(a.ctx, molly.Search{}))
 	a.edit(v)
 	return v
 }

@@ -12,6 +12,7 @@
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [OneAnswer]: so do the cells of a sweep, the list of invariants and requests to a certificate.
+//   - [ChosenBounds]: the answer without bounds agrees with verify on a grid of bounds.
 //   - [Inputs]: each choice and each fault of a message that a run offers is an input.
 //   - [Transients]: verdicts and least bounds of transient relations follow from their definition.
 //   - [Output]: no internal name or error reaches the output of a command.

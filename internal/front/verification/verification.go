@@ -3,17 +3,24 @@
 package verification
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/big"
+	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
+	"molly/internal/implies"
+	"molly/internal/tolerance"
 	"molly/verify"
 )
 
@@ -33,18 +40,53 @@ func SettingNotes(q *molly.Question) (list dedalus.Diagnostics) {
 	return append(list, q.Overridden...)
 }
 
+// ForRun chooses missing bounds that admit faults such as omit=a:b:1, and reach the times of the tuples.
+// It ignores invalid faults, which [molly.Question.Replay] reports.
+func ForRun(ctx context.Context, p *molly.Program, o molly.Options, words []string, tuples ...string) (*molly.Question, error) {
+	partial, _ := p.Setting(o.Settings())
+	var faults []failure.Fault
+	for _, word := range words {
+		if f, err := failure.ParseFault(word, partial.Nodes); err == nil {
+			faults = append(faults, f)
+		}
+	}
+	return p.ChooseForRun(ctx, o, LastTime(tuples...), faults...)
+}
+
+// LastTime returns the latest time that tuples such as log("b", _)@9 name, or 0.
+func LastTime(tuples ...string) (last int) {
+	for _, tuple := range tuples {
+		time, _ := strconv.Atoi(strings.TrimSpace(tuple[strings.LastIndex(tuple, "@")+1:]))
+		last = max(last, time)
+	}
+	return last
+}
+
 // Result is the outcome of a search. If Verdict is nil, Err holds the reason.
 type Result struct {
 	text.Search
 	Question *molly.Question
 	Warnings dedalus.Diagnostics // including those of the search
+
+	work meter.Work // of the search
 }
 
 // Run searches for counterexamples. The warnings, from [Warnings], qualify a pass.
 func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o verify.Options) Result {
 	r, start := Result{Question: q, Warnings: warnings}, time.Now()
-	r.Verdict, r.Err = q.Verify(ctx, o)
+	var work atomic.Int64 // an enumeration charges from several goroutines
+	count := func(more meter.Work) {
+		work.Add(more)
+		meter.Charge(ctx, more)
+	}
+	r.Verdict, r.Err = q.Verify(meter.With(ctx, count), o)
 	r.Options, r.Elapsed = o, time.Since(start)
+	if r.Verdict != nil && r.Strategy == verify.Symbolic {
+		r.work = work.Load()
+	}
+	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
+		r.Choice, r.Elapsed = q.Choice, r.Elapsed+q.Choice.Elapsed
+	}
 	if r.Verdict != nil {
 		r.Warnings = text.Warned(warnings, q.Program.Program, q.Setting, r.Verdict.Warnings)
 	}
@@ -55,6 +97,9 @@ func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o
 // MakeStrict makes vacuity and rules without effect inconclusive. It requires a verdict.
 func (r *Result) MakeStrict() {
 	r.Strict, r.Strictness = true, verify.Strict(r.Warnings)
+	if r.Choice != nil && r.Choice.Proof == nil {
+		r.Insufficient = cmp.Or(r.Insufficient, "--strict requires a proof unless EOT and EFF are set")
+	}
 }
 
 // Document returns the JSON report.
@@ -62,6 +107,13 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out := wire.NewVerify(r.Question.Datalog(), r.Verdict, r.Options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
 	out.Warnings, out.Elapsed = wire.Diagnostics(r.Warnings), wire.Seconds(r.Elapsed)
 	out.Cause, out.Outlook = wire.NewCause(why.Summary), wire.NewOutlook(why.Outlook)
+	out.Chosen = wire.NewReach(r.Choice)
+	if r.Choice != nil && r.Choice.Proof != nil {
+		out.Cutoffs = tolerance.Cutoffs(r.Question.Datalog(), implies.Unbounded(r.Choice.Proof.Options.Spec))
+	}
+	if l := why.Longer; l != nil && l.Lasting == nil {
+		out.Outlook.Sufficient = new(wire.NewSpec(l.Spec, r.Nodes))
+	}
 	return out
 }
 
@@ -85,6 +137,7 @@ func (r Result) Report(ctx context.Context, limit int) (string, wire.Verify, err
 		if why, err = r.Question.Summarized(ctx, r.Verdict); err != nil && ctx.Err() != nil {
 			why.Unexplained, err = "the explanation timed out; explain the scenario separately", nil
 		}
+		r.Lengthen(ctx, &why)
 		_ = text.Verdict(&b, text.Style{}, subject, r.Search, why)
 	}
 	return b.String(), r.Document(ctx, why), err

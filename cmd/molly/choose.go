@@ -1,0 +1,118 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"molly"
+	"molly/dedalus"
+	"molly/export/text"
+	"molly/internal/bounds"
+	"molly/internal/front/cli"
+	"molly/internal/front/terminal"
+	"molly/internal/front/verification"
+	"molly/verify"
+)
+
+// A chooser resolves the failure model of a program, and chooses EOT and EFF if they are not set.
+type chooser func(*tool, *molly.Program, molly.Options) (*molly.Question, error)
+
+// byVerifying chooses bounds as verify does.
+func byVerifying(how molly.ChooseOptions) chooser {
+	return func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+		line := terminal.NewProgress(t.Stderr, 0)
+		defer line.End()
+		how := how
+		how.Progress = line.Say
+		q, err := p.Choose(t.Context(), o, how)
+		if err == nil && how.Modest && q.Choice != nil && q.Choice.Verdict.Kind == verify.Unknown {
+			none := cli.Exit(exitInconclusive, "no bounds could be chosen: "+q.Choice.Verdict.Reason)
+			return nil, cmp.Or[error](context.Cause(t.Context()), none)
+		}
+		return q, err
+	}
+}
+
+// modestly chooses the bounds of a command that analyzes a spec further. It is the default.
+var modestly = byVerifying(molly.ChooseOptions{Modest: true})
+
+// loadAndVerify loads the fix, if there is one, and chooses bounds that are long enough for it too.
+func (f *againstFlag) loadAndVerify(s sources, how molly.ChooseOptions) chooser {
+	return func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+		if err := f.load(t, s); err != nil {
+			return nil, err
+		}
+		if f.program != nil {
+			how.Fix = f.program.Datalog()
+		}
+		return byVerifying(how)(t, p, o)
+	}
+}
+
+// bySuggesting serves the commands whose result means nothing unless the user knows the bounds.
+func bySuggesting(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	q, err := p.Question(o)
+	missing, open := errors.AsType[*dedalus.MissingError](err)
+	if !open {
+		return q, err
+	}
+	if q, err = modestly(t, p, o); err != nil {
+		return nil, err
+	}
+	flags := fmt.Sprintf("--eot %d --eff %d", q.Spec.EOT, q.Spec.EFF)
+	if q.Choice.Settled {
+		flags += fmt.Sprint(" --crash-until ", q.Spec.CrashUntil)
+	}
+	return nil, usageError("this command needs %s\nTo use the bounds that molly verify chooses, add %s",
+		strings.Join(missing.Missing, " and "), flags)
+}
+
+// forRun chooses bounds that admit the fault flags, and reach the times that other arguments name.
+func (f *scenarioFlags) forRun(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	partial, _ := p.Setting(o.Settings())
+	faults, _ := f.faults.Parse(partial.Nodes) // both errors recur later
+	return p.ChooseForRun(t.Context(), o, f.rounds, faults...)
+}
+
+// lookFurther prints the result so far, and then a note on other bounds. The exit code is final.
+func (r *report) lookFurther(ctx context.Context, code int) error {
+	if err := r.Flush(); err != nil {
+		return err
+	}
+	r.tool.Settle(r.Counted(code))
+	if further := r.further(ctx); further != nil {
+		return text.LookedFurther(&r.Out, r.style, r.Subject(), further)
+	}
+	return nil
+}
+
+func (r *report) further(ctx context.Context) *text.Further {
+	if !r.looksFurther || r.brief {
+		return nil
+	}
+	line := terminal.NewProgress(r.Stderr, 0)
+	defer line.End()
+	return r.outcome.LookFurther(ctx, line.Say)
+}
+
+// registerReach adds the flags of verify and watch that control the search for bounds.
+func (f *verifyFlags) registerReach(c *cobra.Command) {
+	c.Flags().IntVar(&f.effort, "effort", bounds.DefaultEffort, "without EOT or EFF, search for about `N` CPU seconds")
+	c.Flags().Var(&f.further, "look-further", "after certifying given bounds, briefly search beyond them (default: in text output)")
+	c.Flags().Lookup("look-further").NoOptDefVal = "yes"
+}
+
+// begin chooses missing bounds by a search if the figure depends on other runs than the one drawn.
+func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, error) {
+	f.rounds = slices.Max(append([]int{f.times.Last, verification.LastTime(f.lineage.goal)}, f.edits.Rounds...))
+	if f.counterexample || !f.faults.Given() && (f.sources.invariants != nil || f.lineage.goal != "" && f.rounds == 0) {
+		f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Modest: true})
+	}
+	return f.scenarioFlags.begin(t, c, files)
+}

@@ -1,0 +1,151 @@
+package text
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/base/numeral"
+	"molly/internal/bounds"
+	"molly/internal/implies"
+	"molly/internal/tolerance"
+	"molly/verify"
+)
+
+// Further is the result of looking beyond the bounds of a certified verdict.
+type Further struct {
+	*bounds.Answer
+	Err error // an error in the program, or in Molly, under other bounds
+}
+
+// Command returns the command that shows the counterexample or the error, or "".
+func (f *Further) Command(s Subject) string {
+	if failed, ok := errors.AsType[*bounds.Error](f.Err); ok {
+		s.Spec = failed.Spec
+		return s.Command("verify", nil)
+	}
+	if f.Verdict == nil || f.Verdict.Kind != verify.Counterexample {
+		return ""
+	}
+	// Under any fixed bounds, a smaller counterexample could be one that only ends too early.
+	if !implies.For(s.Program, s.Nodes).LaterEOT() {
+		s.Spec = f.Verdict.Spec
+		return s.Command("explain", f.Verdict.Findings[0].Scenario)
+	}
+	s.Spec = f.Verdict.Spec
+	return s.Command("verify", nil)
+}
+
+// LookedFurther prints the note that follows a certified verdict.
+func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
+	p := &printer{Style: style, w: w}
+	p.printf("\nNote: ")
+	switch command := f.Command(s); {
+	case f.Err != nil:
+		p.printf("a search beyond these bounds fails: %v\n  %s\n", f.Err, command)
+	case command != "":
+		p.printf("%s exists beyond these bounds:\n  %s\n", p.Paint(Bad, "a counterexample"), command)
+	case f.Proof != nil && f.Proof.Grounds().Vacuous:
+		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", afterRecovery(f.Answer))
+	case f.Proof != nil:
+		p.printf("the spec holds for all bounds%s.\n", afterRecovery(f.Answer))
+	default:
+		p.printf("a short search could not tell whether the spec holds beyond these bounds. " +
+			"Without eot and eff, verify searches longer.\n")
+	}
+	return p.err
+}
+
+// afterRecovery states the recovery time of a proof, as the end of a sentence.
+func afterRecovery(a *bounds.Answer) string {
+	faults := "message faults"
+	if a.Settled || a.Proof.Options.Spec.Crashes == 0 {
+		faults = "faults"
+	}
+	switch {
+	case a.Proof.Recovery > 0:
+		return fmt.Sprintf(", from %s after %s stop", numeral.Count(a.Proof.Recovery, "round"), faults)
+	case a.Settled:
+		return ", once faults stop"
+	}
+	return ""
+}
+
+// holdsAlways prints a proof that verify has found.
+func (p *printer) holdsAlways(s Subject, r Search) {
+	proof := Proof{Result: r.Choice.Proof, Doubt: r.Doubt, NoPass: r.Inconclusive()}
+	p.proofHeadline(s, proof, s.Name()+" holds for all bounds"+afterRecovery(r.Choice))
+	if len(proof.Properties) > 1 || proof.Grounds().Vacuous || r.OnlyClaims {
+		p.provedProperties(s, proof)
+	}
+	p.section("Covered")
+	faults := proof.Options
+	faults.Settle = false // it has a line of its own
+	p.printf("  runs of any length on nodes %s: %s\n", strings.Join(r.Nodes, ", "), provedFaults(s.Program, faults, "faults stop"))
+	if r.Choice.Settled {
+		p.printf("  Assumed: crashes stop too, so the protocol has time to react to them.\n")
+	}
+	if s.Program.JudgesPersistence() && !r.OnlyClaims {
+		p.printf("  %s\n", defaultApplies)
+	}
+	if !r.Unseen.Nothing() && proof.Recovery > 0 {
+		p.printf("  %s pre and post can be violated until recovery. %s\n", p.Paint(Doubt, "Note:"), everyTimeHint)
+	}
+	p.queueAssumptions(s.Program)
+	p.cutoffs(s.Program, implies.Unbounded(proof.Options.Spec))
+	p.notCovered(tolerance.NotProved(s.Program, proof.Options.Spec, r.Nodes))
+	p.printf("\n%s, %.3f s\n", numeral.Count(proof.Latches, "state bit"), r.Elapsed.Seconds())
+}
+
+// unprovedChoice explains why a search without bounds stopped at the printed ones.
+func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
+	if a.NoProof != a.Verdict.Reason {
+		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
+	}
+	if a.Beyond != nil {
+		p.printf("  %s\n", s.witnessCommand(a.Beyond))
+	}
+	switch {
+	case errors.Is(a.Limit, meter.ErrExhausted):
+		p.printf("To search further, use --effort %d.\n", min(5*a.Effort, bounds.MaxEffort))
+	case a.Limit != nil && bounds.DescribeLimit(a.Limit) != a.Verdict.Reason:
+		p.printf("The search stopped here: %s.\n", bounds.DescribeLimit(a.Limit))
+	}
+}
+
+// chosenBounds names the bounds of a counterexample that Molly has chosen.
+func (p *printer) chosenBounds(r Search) {
+	p.printf("Molly chose the bounds %v", r.Spec)
+	if r.Choice.Lasts > 0 {
+		p.printf("; the violation is still there at time %d", r.Choice.Lasts)
+	}
+	p.printf(".\n")
+}
+
+// cutoffs names the inputs and crashes that stop before the run does.
+func (p *printer) cutoffs(program *datalog.Program, spec failure.Spec) {
+	if list := tolerance.Cutoffs(program, spec); list != nil {
+		p.printf("  %s %s\n", p.Paint(Doubt, "Not covered:"), strings.Join(list, "; "))
+	}
+}
+
+// longer describes a violation that disappears in a longer run.
+func longer(s Subject, why Explained) string {
+	const disappears = "This violation disappears in a longer run"
+	l := why.Longer
+	switch {
+	case l == nil:
+		return fmt.Sprintf("%s: the same scenario satisfies the invariant with --eot %d.\n", disappears, why.Outlook.Clears)
+	case l.Lasting != nil:
+		s.Spec = l.Spec
+		return fmt.Sprintf("%s, but another does not:\n  %s\n", disappears, s.Command("explain", l.Lasting.Scenario))
+	case l.Spec.CrashUntil != s.Spec.CrashUntil:
+		return fmt.Sprintf("%s: every scenario satisfies the invariant with --eot %d --crash-until %d.\n",
+			disappears, l.Spec.EOT, l.Spec.CrashUntil)
+	}
+	return fmt.Sprintf("%s: every scenario satisfies the invariant with --eot %d.\n", disappears, l.Spec.EOT)
+}

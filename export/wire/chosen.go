@@ -1,0 +1,37 @@
+package wire
+
+import (
+	"molly/internal/bounds"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// Reach is the result of a search that is not limited to given bounds.
+type Reach struct {
+	// counterexample, proved (for all bounds), certified (up to spec) or unknown
+	Answer string `json:"answer"`
+	// the bounds of the counterexample, or the largest that are certified
+	Spec *Spec `json:"spec,omitempty"`
+	// if proved, the number of rounds after faults stop from which the invariant holds
+	Recovery *int `json:"recovery,omitempty"`
+	// crashes were assumed to stop in time for the protocol to react
+	Settle bool   `json:"settle,omitempty"`
+	Reason string `json:"reason,omitempty"` // why there is no proof
+	// for a violation that is checked at EOT, a much later time at which the scenario still has one
+	Lasts   int    `json:"still_violated_at,omitempty"`
+	Command string `json:"command,omitempty"` // with --look-further, the command that shows the counterexample
+}
+
+// NewReach converts the result of a search without bounds, which may be nil.
+func NewReach(a *bounds.Answer) *Reach {
+	if a == nil {
+		return nil
+	}
+	out := &Reach{Answer: string(verify.Unknown), Settle: a.Settled, Reason: a.NoProof, Lasts: a.Lasts}
+	if v := a.Verdict; a.Proof != nil {
+		out.Answer, out.Recovery = string(prove.Proved), &a.Proof.Recovery
+	} else if v != nil && v.Kind != verify.Unknown {
+		out.Answer, out.Spec = string(v.Kind), new(NewSpec(v.Spec, v.Nodes))
+	}
+	return out
+}

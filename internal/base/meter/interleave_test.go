@@ -1,0 +1,36 @@
+package meter_test
+
+import (
+	"context"
+	"testing"
+
+	"molly/internal/base/meter"
+)
+
+// worker returns a task that is decisive after some steps, and counts those that it takes.
+func worker(share meter.Work, steps int, taken *int) meter.Task {
+	return meter.Task{Share: share, Run: func(ctx context.Context) bool {
+		for ; *taken < steps && ctx.Err() == nil; *taken++ {
+			meter.Charge(ctx, meter.Second/100)
+		}
+		return *taken == steps
+	}}
+}
+
+func TestInterleaveSharesTheWork(t *testing.T) {
+	var slow, fast int
+	meter.Interleave(t.Context(), worker(1, 300, &slow), worker(3, 300, &fast))
+	if fast != 300 || slow < 95 || slow > 105 {
+		t.Errorf("the tasks took %d and %d steps, want about 100 and 300", slow, fast)
+	}
+}
+
+func TestLimitEndsAllTasks(t *testing.T) {
+	ctx, cancel := meter.WithLimit(t.Context(), meter.Second)
+	defer cancel()
+	var a, b int
+	meter.Interleave(ctx, worker(1, 300, &a), worker(1, 300, &b))
+	if a+b != 101 || context.Cause(ctx) != meter.ErrExhausted {
+		t.Errorf("the tasks took %d steps and ended with %v", a+b, context.Cause(ctx))
+	}
+}

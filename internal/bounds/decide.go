@@ -1,0 +1,198 @@
+package bounds
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/implies"
+	"molly/internal/tolerance"
+	"molly/verify"
+)
+
+// search is the state of one call of Decide. Its tasks never run at the same time.
+type search struct {
+	Problem
+	Answer
+	progress func(string)
+	// verdictOnly skips vacuity and claims.
+	verdictOnly bool
+
+	eventual bool // some invariant needs time to recover
+	within   int  // the largest bound of a transient relation
+	everyEFF bool // a later EFF can hide a violation
+	named    int  // the latest time that the program or the failure model names
+
+	// The next rung allows faults for horizon rounds, and then slack rounds for recovery.
+	horizon, slack int
+	narrowed       narrowing
+	certified      []*verify.Verdict // by growing horizon
+	found          *verify.Verdict   // a counterexample that no longer run clears
+	err            error             // see fatal
+}
+
+func newSearch(p Problem) *search {
+	traits := implies.For(p.Program, p.Nodes)
+	s := &search{Problem: p, eventual: !traits.LaterEOT(), everyEFF: !traits.LaterEFF(), progress: func(string) {}}
+	s.Spec.Inputs, s.named = nil, max(lastNamed(p.Program), p.Spec.CrashUntil)
+	for _, t := range p.Program.Transients {
+		s.within = max(s.within, t.Within)
+	}
+	// EFF 0 means "no message faults", but it would also exempt every transient tuple that appears after
+	// time 1. So those faults are disabled instead, if the failure model can express that.
+	if p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil && !tolerance.NeedsEFF(p.Program, p.Spec) {
+		s.Spec, s.OpenEFF = tolerance.Effective(s.Spec), true
+	}
+	s.Settled = s.eventual && s.Spec.Crashes > 0 && s.Spec.CrashUntil == 0
+	switch {
+	case !s.OpenEFF:
+		s.horizon = max(s.Spec.EFF, 1)
+	case s.everyEFF || !s.OpenEOT:
+		s.horizon = 1
+	default:
+		s.horizon = 2
+	}
+	if s.eventual {
+		s.slack = 1
+	}
+	return s
+}
+
+// Decide finds a minimal counterexample under some bounds, proves that there is none, or certifies the
+// largest bounds that it can. If the context ends, it returns the best answer so far.
+func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
+	if err := p.Outcomes.Check(p.Program); err != nil {
+		return nil, err
+	}
+	s, start := newSearch(p), time.Now()
+	s.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
+	if o.Progress != nil {
+		s.progress = o.Progress
+	}
+	work := meter.Work(s.Effort) * meter.Second
+	s.race(ctx, work, 1)
+
+	limited, cancel := meter.WithLimit(ctx, work)
+	defer cancel()
+	switch {
+	case s.err != nil:
+	case s.found != nil:
+		s.Verdict = s.minimize(limited, o.Fix)
+	case o.Modest && (s.Proof != nil || s.passes()):
+		s.Verdict = s.modest(limited)
+	}
+	if s.err == nil && s.Verdict == nil {
+		s.Verdict, s.err = s.conclude(limited)
+	}
+	if s.err != nil {
+		return nil, s.err
+	}
+	s.Elapsed = time.Since(start)
+	return &s.Answer, nil
+}
+
+// race lets the ladder and the proof take turns. The ladder gets share times as much of the work.
+func (s *search) race(ctx context.Context, work, share meter.Work) {
+	ctx, cancel := meter.WithLimit(ctx, work)
+	defer cancel()
+	climb := func(ctx context.Context) bool {
+		s.Limit = s.climb(ctx, func() bool { return false })
+		return s.found != nil || s.err != nil
+	}
+	meter.Interleave(ctx, meter.Task{Run: climb, Share: share}, meter.Task{Run: s.prove, Share: 1})
+	if s.found != nil || s.Proof != nil {
+		s.Limit, s.NoProof = nil, ""
+	} else if s.NoProof == "" {
+		s.NoProof = DescribeLimit(cmp.Or(context.Cause(ctx), meter.ErrExhausted))
+	}
+}
+
+// passes reports whether the ladder has certified the whole problem under some bounds.
+func (s *search) passes() bool { return len(s.certified) > 0 && s.narrowed == everything }
+
+func (s *search) largest() *verify.Verdict { return s.certified[len(s.certified)-1] }
+
+// exercises reports whether no invariant of a verdict is vacuous, and every claim is reached.
+func exercises(v *verify.Verdict) bool {
+	return !v.Vacuous && len(v.PropertiesWith(verify.StatusHolds, verify.StatusReached)) == len(v.Properties)
+}
+
+// conclude returns the verdict of a search without a counterexample.
+func (s *search) conclude(ctx context.Context) (*verify.Verdict, error) {
+	if s.Proof != nil {
+		return s.proofVerdict(ctx)
+	}
+	if s.passes() {
+		v := s.largest()
+		if !exercises(v) && !v.ClaimsFail() {
+			v.Insufficient = "an invariant is vacuous under the largest bounds that were checked"
+		}
+		return v, nil
+	}
+	s.horizon, s.slack = 1, 1
+	v, err := s.newVerdict(verify.Unknown, s.rung())
+	if err != nil {
+		return nil, err
+	}
+	if s.narrowed == everything {
+		v.Reason = DescribeLimit(s.Limit)
+	} else {
+		v.Reason = postponed
+	}
+	return v, nil
+}
+
+// newVerdict returns a verdict that does not come from a bounded search.
+func (s *search) newVerdict(kind verify.Kind, spec failure.Spec) (*verify.Verdict, error) {
+	p, err := s.Program.WithChoices(s.Nodes, spec)
+	if err != nil {
+		return nil, err
+	}
+	spec.Inputs = p.Choices()
+	return &verify.Verdict{
+		Kind: kind, Spec: spec, Nodes: s.Nodes, Strategy: verify.IC3, OnlyClaims: p.OnlyClaims(),
+		Scenarios: spec.Scenarios(s.Nodes), Combinations: spec.Combinations(len(s.Nodes)),
+	}, nil
+}
+
+// modest returns the first rung that exercises every property and lets faults strike throughout the
+// failure-free run. Failing that, it returns the largest one that exercises every property, or nil.
+func (s *search) modest(ctx context.Context) *verify.Verdict {
+	free, _ := ForRun(ctx, s.Problem, nil, 0) // if that fails, any rung is long enough
+	suffices := func(v *verify.Verdict) bool {
+		return exercises(v) && v.Spec.EOT >= free.EOT && (v.Spec.EFF >= free.EOT-1 || !s.OpenEFF)
+	}
+	if s.Proof != nil && s.Proof.Grounds().Grade() == verify.GradePass {
+		s.slack, s.narrowed = max(s.slack, s.Proof.Recovery), everything
+		_ = s.climb(ctx, func() bool { return slices.ContainsFunc(s.certified, suffices) }) // the proof stands
+	}
+	if i := slices.IndexFunc(s.certified, suffices); i >= 0 {
+		return s.certified[i]
+	}
+	if s.passes() && exercises(s.largest()) {
+		return s.largest()
+	}
+	return nil
+}
+
+// lastNamed returns the latest constant time in a program.
+func lastNamed(p *datalog.Program) (last int) {
+	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+		last = max(last, f.Time)
+	}
+	for _, in := range p.Inputs {
+		last = max(last, in.Times[len(in.Times)-1])
+	}
+	for _, r := range p.Rules {
+		last = max(last, p.LastRound(&r))
+		for _, l := range r.Body {
+			last = max(last, l.Atom.At)
+		}
+	}
+	return min(last, dedalus.LargestEOT/8) // several multiples of it must be valid times
+}

@@ -1,0 +1,83 @@
+package bounds
+
+import (
+	"context"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/verify"
+)
+
+// furtherShare favors the ladder, because a counterexample is the note that matters most.
+const furtherShare = 4
+
+// Further looks beyond the bounds of a certified problem, with about a second of work or the given work
+// if that is more. The verdict is an unminimized counterexample, the largest certified rung, or nil.
+func Further(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
+	given := p.Spec
+	p.OpenEOT, p.OpenEFF = true, given.EFF > 1
+	s := newSearch(p)
+	s.verdictOnly, s.progress = true, progress
+	switch {
+	case s.everyEFF:
+	case s.eventual:
+		s.horizon, s.slack = s.next(max(given.EFF, 1)), given.EOT-given.EFF
+	default:
+		s.horizon = s.next(given.EOT)
+	}
+	s.race(ctx, max(work, meter.Second), furtherShare)
+	s.Verdict = s.found
+	if s.found == nil && s.passes() {
+		s.Verdict = s.largest()
+	}
+	return &s.Answer, s.err
+}
+
+// Longer describes the runs with the faults of a failure model, but more rounds.
+type Longer struct {
+	// Spec has the least EOT from which no scenario violates the invariant, unless Lasting is set. It
+	// limits crashes to the original run if later ones would always come too late.
+	Spec failure.Spec
+	// Lasting is a counterexample under Spec that no longer run clears, or nil.
+	Lasting *verify.Finding
+}
+
+// Clears returns the time from which a counterexample satisfies the invariant in a longer run, or 0.
+// p must have the inputs of o.Spec. It gives up early, because most counterexamples last.
+func Clears(ctx context.Context, p *datalog.Program, o verify.Options, found verify.Judged) int {
+	const rounds = 80
+	ctx, cancel := meter.WithLimit(ctx, meter.Second/4)
+	defer cancel()
+	later, _ := continueRun(ctx, p, o, found, 0, rounds)
+	return later.clears
+}
+
+// longerWork is the least work that Lengthen may take.
+const longerWork = 5 * meter.Second
+
+// Lengthen follows up a counterexample that disappears at the time clears, and whose search took the
+// given work. It returns nil if it cannot tell within a few times that work.
+func Lengthen(ctx context.Context, p Problem, clears int, work meter.Work) *Longer {
+	ctx, cancel := meter.WithLimit(ctx, max(4*work, longerWork))
+	defer cancel()
+	s, spec := newSearch(p), p.Spec
+	s.verdictOnly = true
+	// Each scenario is violated just before it clears, so no step skips the least sufficient EOT.
+	for spec.EOT = clears; spec.EOT <= 4*max(clears, s.named)+32; {
+		v, later, err := s.probe(ctx, spec, verify.Options{NoMinimize: true})
+		switch {
+		case err != nil:
+			return nil
+		case v.Kind == verify.Certified:
+			return &Longer{Spec: spec}
+		case later.clears == 0:
+			return &Longer{Spec: spec, Lasting: &v.Findings[0]}
+		case spec.CrashUntil == 0 && lastEvent(v.Findings[0].Scenario.Crashes()) > p.Spec.EOT:
+			spec.CrashUntil = p.Spec.EOT
+		default:
+			spec.EOT = later.clears
+		}
+	}
+	return nil
+}

@@ -1,0 +1,232 @@
+package bounds
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/failure"
+	"molly/hazard/solver"
+	"molly/internal/base/meter"
+	"molly/internal/base/within"
+	"molly/internal/implies"
+	"molly/verify"
+)
+
+// narrowing is the part of a problem that the ladder still searches. If inputs or choices can always
+// postpone recovery, no bounds can be certified, but those runs must not hide a real violation.
+type narrowing int
+
+const (
+	everything  narrowing = iota
+	earlyInputs           // may clauses stop at the horizon
+	safetyOnly            // invariants that need time to recover are left out
+)
+
+const postponed = "late inputs or choices can always postpone recovery until the run ends; " +
+	"give may clauses a last time, or declare the waiting relation transient"
+
+const (
+	// maxPostponements is how often new inputs may use up the rounds that were added for recovery.
+	maxPostponements = 4
+	// roundsPerEffort limits the horizon, because some costs of very long runs are not counted as work.
+	roundsPerEffort = 12
+	// sizeWork is the work for each gate, clause or possible input that a search sets up.
+	sizeWork = 8
+)
+
+var (
+	errEndsEarly = errors.New("the run ends before the protocol recovers; raise --eot, or leave it out")
+	errPostponed = errors.New(postponed)
+)
+
+// rung returns the bounds for the current horizon and slack.
+func (s *search) rung() failure.Spec {
+	spec := s.Spec
+	if s.OpenEFF {
+		spec.EFF = s.horizon
+	}
+	// A crash after EFF can make a tuple exceed its bound, which no time to react would undo.
+	last := max(s.horizon, spec.EFF) + s.within
+	if s.OpenEOT {
+		spec.EOT = last + s.slack
+	}
+	if s.Settled {
+		spec.CrashUntil = last
+	}
+	return spec
+}
+
+// climb certifies growing bounds until it finds a counterexample, or has enough. It returns the limit
+// that stopped it, if any.
+func (s *search) climb(ctx context.Context, enough func() bool) error {
+	top := min(2*max(s.named, s.horizon)+roundsPerEffort*max(s.Effort, DefaultEffort), dedalus.LargestEOT/2)
+	if !s.OpenEOT {
+		top = max(s.Spec.EOT-s.within, 1)
+	}
+	for passed := 0; !enough(); {
+		v, err := s.settle(ctx, verify.Options{NoMinimize: true})
+		switch {
+		case errors.Is(err, errPostponed) && s.narrow():
+			continue
+		case errors.Is(err, errEndsEarly) && passed > 0: // the given EOT needs an earlier EFF
+			top = s.horizon - 1
+		case err != nil:
+			return err
+		case v.Kind == verify.Counterexample:
+			s.found = v
+			return nil
+		case s.narrowed == everything:
+			passed, s.certified = s.horizon, append(s.certified, v)
+		default:
+			passed = s.horizon
+		}
+		if passed >= top && s.OpenEOT {
+			return meter.ErrExhausted
+		} else if passed >= top {
+			return nil
+		}
+		s.horizon = min(s.next(passed), top)
+	}
+	return nil
+}
+
+// next returns the horizon that follows a certified one.
+func (s *search) next(horizon int) int {
+	if s.everyEFF && s.OpenEFF {
+		return horizon + 1
+	}
+	return horizon + (horizon+1)/2
+}
+
+// narrow moves to the next smaller problem, and reports whether there is one.
+func (s *search) narrow() bool {
+	s.narrowed++
+	s.slack = 1
+	return s.narrowed < safetyOnly || s.narrowed == safetyOnly && s.safety() != nil
+}
+
+// safety returns the program with the invariants whose violations are final, or nil if it has none.
+func (s *search) safety() *datalog.Program {
+	var names []string
+	for _, q := range s.Program.Invariants() {
+		if implies.KindOf(q).LaterEOT {
+			names = append(names, q.Name)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	p, _ := s.Program.Select(names...) // the names are its own
+	return p
+}
+
+// settle searches at the current horizon, and adds slack for as long as the counterexample only ends too
+// early. It returns a certified verdict, a lasting counterexample, or an error.
+func (s *search) settle(ctx context.Context, how verify.Options) (*verify.Verdict, error) {
+	for postponements, previous := 0, 0; postponements < maxPostponements; {
+		spec := s.rung()
+		v, later, err := s.probe(ctx, spec, how)
+		if err != nil {
+			return nil, err
+		}
+		if later.clears == 0 {
+			if v.Kind == verify.Counterexample {
+				s.Lasts = later.lasts
+			}
+			return v, nil
+		}
+		if !s.OpenEOT {
+			return nil, errEndsEarly
+		}
+		s.slack += max(later.clears-spec.EOT, s.slack/4)
+		// Growing geometrically tells a long chain of choices from an endless one in few steps.
+		if previous > 0 && lastEvent(v.Findings[0].Scenario) > max(s.named, s.horizon+s.within, (previous+s.horizon)/2) {
+			postponements++
+			s.slack += s.slack / 2
+		}
+		previous = spec.EOT
+	}
+	return nil, errPostponed
+}
+
+// probe runs one bounded search, and continues its counterexample. It records a fatal error.
+func (s *search) probe(ctx context.Context, spec failure.Spec, how verify.Options) (v *verify.Verdict, later future, err error) {
+	s.report(spec)
+	p, o, err := s.bind(ctx, spec)
+	if err != nil {
+		return nil, later, err
+	}
+	o.NoMinimize, o.Earliest, o.Properties = how.NoMinimize, true, !s.verdictOnly
+	if s.narrowed == earlyInputs {
+		o.Spec.Inputs = inputsUntil(p, max(s.horizon, s.named))
+	}
+	v, err = verify.Verify(ctx, p, o)
+	if fatal(err) {
+		s.err = &Error{spec, err}
+	}
+	// What a stopped search salvages depends on the clock, so it is discarded.
+	err = cmp.Or(context.Cause(ctx), err)
+	if err != nil {
+		return nil, later, err
+	}
+	if v.Kind == verify.Counterexample {
+		later, err = continueRun(ctx, p, o, v.Findings[0].Judged, s.named, longRounds)
+	}
+	if v.Kind == verify.Certified || later.clears > 0 {
+		meter.Charge(ctx, sizeWork*meter.Work(v.Size.Nodes+v.Size.Question.Clauses))
+	}
+	return v, later, cmp.Or(context.Cause(ctx), err)
+}
+
+func (s *search) report(spec failure.Spec) {
+	text := fmt.Sprint("searching under ", spec)
+	if s.found != nil {
+		text = fmt.Sprint("minimizing a counterexample under ", spec)
+	} else if s.passes() {
+		text = fmt.Sprintf("certified for %d rounds; %s", s.largest().Spec.EOT, text)
+	}
+	s.progress(text)
+}
+
+// bind returns the program with its inputs for some bounds, and the options for a search of it.
+func (s *search) bind(ctx context.Context, spec failure.Spec) (*datalog.Program, verify.Options, error) {
+	// Only the built-in solver counts its work.
+	o := verify.Options{Spec: spec, Nodes: s.Nodes, Outcomes: s.Outcomes, MaxFacts: s.MaxFacts, Solver: solver.CDCL}
+	source := s.Program
+	if s.narrowed == safetyOnly {
+		source = s.safety()
+	}
+	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(s.Nodes))); err != nil {
+		return nil, o, err
+	}
+	var p *datalog.Program
+	invalid, stopped := within.Context(ctx, func() (err error) {
+		p, err = source.WithChoices(o.Nodes, spec)
+		return err
+	})
+	if err := cmp.Or(stopped, invalid); err != nil {
+		return nil, o, err
+	}
+	o.Spec.Inputs = p.Choices()
+	for _, in := range p.Inputs {
+		meter.Charge(ctx, sizeWork*meter.Work(len(in.Times)))
+	}
+	return p, o, nil
+}
+
+// inputsUntil returns the inputs of a program without the later times of its may clauses.
+func inputsUntil(p *datalog.Program, last int) *failure.Inputs {
+	list := slices.Clone(p.Choices().List())
+	for i, in := range p.Inputs {
+		if c := p.Relations[in.Relation].Choice; c == nil || c.Optional {
+			kept, _ := slices.BinarySearch(in.Times, last+1)
+			list[i].Times = in.Times[:max(kept, 1)] // an input needs a time
+		}
+	}
+	return failure.NewInputs(list)
+}

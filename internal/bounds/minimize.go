@@ -1,0 +1,91 @@
+package bounds
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/verify"
+)
+
+// minimize returns the verdict under bounds whose minimal counterexample lasts, so that a search under
+// them finds it again. Failing that, it returns the counterexample that is known.
+func (s *search) minimize(ctx context.Context, fix *datalog.Program) *verify.Verdict {
+	known, reason := s.found, "a smaller scenario only ends too early"
+	s.horizon = max(known.Spec.EFF, 1)
+	if s.Settled && !s.OpenEFF {
+		s.horizon = max(s.horizon, known.Spec.CrashUntil)
+	}
+	s.slack = max(known.Spec.EOT-s.horizon-s.within, 0)
+	v, err := s.settle(ctx, verify.Options{})
+	if errors.Is(err, errPostponed) && !s.Loops && s.narrow() {
+		v, err = s.settle(ctx, verify.Options{})
+	}
+	if err == nil && v.Kind == verify.Counterexample {
+		known, s.Loops = s.unfold(ctx, v, fix), false
+		if s.narrowed == everything {
+			return known
+		}
+	} else if err != nil && !errors.Is(err, errPostponed) && !errors.Is(err, errEndsEarly) {
+		reason, s.Limit = DescribeLimit(err), err
+	}
+	// The whole program may have other inputs and further violations.
+	v, _, err = s.replay(context.WithoutCancel(ctx), known.Spec, known.Findings[0].Scenario)
+	if v == nil {
+		s.err = cmp.Or(s.err, err, error(&verify.InternalError{Text: "a counterexample does not replay"}))
+		return nil
+	}
+	v.Strategy, v.Complete = known.Strategy, len(v.Findings[0].Scenario) == 0
+	if !v.Complete {
+		v.Reason = reason
+	}
+	return v
+}
+
+// unfold lengthens the run of a lasting violation until the protocol has done all that it will. In a
+// shorter run, the cause could blame a message that is merely on its way.
+func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Program) *verify.Verdict {
+	if s.Lasts == 0 || !s.OpenEOT {
+		return v
+	}
+	eot := activeUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
+	if fix != nil {
+		eot = max(eot, activeUntil(ctx, Problem{Program: fix, Options: s.Options}, v.Spec, v.Findings[0].Scenario))
+	}
+	if eot <= v.Spec.EOT {
+		return v
+	}
+	s.slack += eot - v.Spec.EOT
+	if longer, err := s.settle(ctx, verify.Options{}); err == nil && longer.Kind == verify.Counterexample {
+		return longer
+	}
+	return v
+}
+
+// replay runs a scenario on the whole problem. The verdict is nil unless the scenario is admissible
+// under these bounds and violates an invariant.
+func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (v *verify.Verdict, later future, err error) {
+	whole := search{Problem: s.Problem}
+	p, o, err := whole.bind(ctx, spec)
+	if err != nil {
+		return nil, later, err
+	}
+	sc, err = o.Spec.Inputs.FindAll(sc)
+	if err != nil || sc.Admissible(o.Spec, s.Nodes) != nil {
+		return nil, later, nil
+	}
+	run, err := verify.Judge(ctx, p, o, sc)
+	if err != nil || len(run.Violated) == 0 {
+		return nil, later, err
+	}
+	if later, err = continueRun(ctx, p, o, *run, s.named, longRounds); err != nil {
+		return nil, later, err
+	}
+	if v, err = s.newVerdict(verify.Counterexample, spec); err == nil {
+		run.Run = nil
+		v.Findings, v.Executions = []verify.Finding{{Judged: *run, Alike: 1}}, 1
+	}
+	return v, later, err
+}

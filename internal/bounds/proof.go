@@ -1,0 +1,124 @@
+package bounds
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/tolerance"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// proofOverhead scales the work of a proof, which spends half of its time outside the solver.
+const proofOverhead = 2
+
+// prove attempts a proof for all bounds, and reports whether that decides the problem.
+func (s *search) prove(ctx context.Context) (decisive bool) {
+	r, err := s.attempt(ctx, s.Program, s.Settled)
+	if r.Verdict == prove.Proved && s.Settled && s.everyEFF {
+		// The bound of a transient relation leaves no time to react, so it must survive any crash.
+		if strict, failed := s.attempt(ctx, s.safety(), false); strict.Verdict != prove.Proved {
+			r, err = strict, failed
+		}
+	}
+	switch {
+	case ctx.Err() != nil:
+	case errors.As(err, new(*verify.InternalError)):
+		s.err = err
+	case fatal(err) && s.OpenEOT && s.OpenEFF:
+		s.err = &Error{r.Witness.Spec, err}
+	case r.Verdict == prove.Proved:
+		s.Proof = r
+	case r.Verdict == prove.Counterexample:
+		s.adopt(ctx, r.Witness)
+	default:
+		s.NoProof = r.Reason
+	}
+	return s.Proof != nil || s.found != nil || s.err != nil
+}
+
+func (s *search) attempt(ctx context.Context, p *datalog.Program, settle bool) (*prove.Result, error) {
+	spec := s.Spec
+	if !s.OpenEFF {
+		spec = tolerance.Effective(spec)
+	}
+	spec.EOT, spec.EFF = 1, 0
+	scaled := meter.With(ctx, func(work meter.Work) { meter.Charge(ctx, proofOverhead*work) })
+	return prove.Prove(scaled, p, prove.Options{
+		Spec: spec, Nodes: s.Nodes, Outcomes: s.Outcomes, MaxFacts: s.MaxFacts, Settle: settle, NoSearch: true,
+	})
+}
+
+// adopt takes the proof's counterexample, unless a given bound excludes it or it only ends too early.
+func (s *search) adopt(ctx context.Context, w *prove.Witness) {
+	spec := s.Spec
+	spec.CrashUntil = w.Spec.CrashUntil
+	if s.OpenEOT {
+		spec.EOT = max(w.Spec.EOT, spec.EFF)
+	}
+	if s.OpenEFF {
+		spec.EFF = min(w.Spec.EFF, spec.EOT)
+	}
+	v, later, err := s.replay(ctx, spec, w.Scenario)
+	// A transient tuple that a loop keeps is stuck, even if the loop needs inputs. In contrast, each
+	// input of such a loop can add a new tuple to pre, which is merely late.
+	stuck := w.Loop.To > 0 && slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Since > 0 })
+	switch {
+	case ctx.Err() != nil:
+	case err != nil:
+		s.NoProof = DescribeLimit(err)
+	case v == nil, later.clears > 0 && !s.OpenEOT:
+		s.Beyond, s.NoProof = w, "the invariant is violated beyond the given bound"
+	case later.clears > 0 && !stuck:
+		s.NoProof = postponed
+	default:
+		s.found, s.Lasts, s.Loops = v, later.lasts, later.clears > 0
+	}
+}
+
+// proofVerdict presents the proof as a verdict, under bounds that admit the witnesses of its claims
+// and show the whole failure-free run.
+func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
+	s.horizon, s.slack = 2, s.Proof.Recovery
+	for _, q := range s.Proof.Properties {
+		if q.Witness != nil {
+			s.horizon = max(s.horizon, q.Witness.Spec.EOT)
+		}
+	}
+	s.OpenEOT = true // a given EOT can be too short for the proof
+	s.slack = max(s.slack, activeUntil(ctx, s.Problem, s.rung(), nil)-s.horizon)
+	v, err := s.newVerdict(verify.Certified, s.rung())
+	if err != nil {
+		return nil, err
+	}
+	v.Complete, v.Vacuous = true, !v.OnlyClaims
+	for _, q := range s.Proof.Properties {
+		property := verify.PropertyVerdict{Property: q.Property, Status: verify.StatusHolds}
+		switch {
+		case q.Witness != nil:
+			property.Status, property.Time = verify.StatusReached, q.Witness.Spec.EOT
+			property.Scenario, _ = v.Spec.Inputs.FindAll(q.Witness.Scenario)
+		case q.Kind == datalog.SometimesProperty:
+			property.Status, property.Reason, property.ReasonPos = verify.StatusUnreached, "no execution satisfies it", q.Pos
+		case q.Trivial != nil:
+			property.Status, property.Reason, property.ReasonPos = verify.StatusVacuous, q.Trivial.Text, q.Trivial.Pos
+		case !q.Reached:
+			property.Status, property.Reason, property.ReasonPos = verify.StatusVacuous, "no execution exercises it", q.Pos
+		default:
+			v.Vacuous = false
+		}
+		if q.Pos.IsValid() { // a verdict does not list the default invariant
+			v.Properties = append(v.Properties, property)
+		}
+	}
+	if v.Vacuous {
+		v.Insufficient = "every invariant is vacuous under all bounds"
+	}
+	if len(s.certified) > 0 {
+		v.Unseen, v.Warnings = s.largest().Unseen, s.largest().Warnings
+	}
+	return v, nil
+}

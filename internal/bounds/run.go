@@ -1,0 +1,112 @@
+package bounds
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/implies"
+)
+
+// watchedRounds is how long after its last event a run is watched for something new.
+const watchedRounds = 128
+
+// ForRun chooses the open bounds for one scenario, whose tuples need not be resolved. EFF follows the
+// last fault. The run lasts at least the given rounds, and ends once it only repeats itself.
+//
+// With an error, the bounds only admit the faults, if any bounds do.
+func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) (failure.Spec, error) {
+	spec, events := p.Spec, lastEvent(faults)
+	if p.OpenEFF {
+		spec.EFF = 1 + lastEvent(slices.DeleteFunc(slices.Clone(faults), func(f failure.Fault) bool {
+			return f.Kind == failure.Crash || f.Kind == failure.Input
+		}))
+	}
+	if !p.OpenEOT {
+		spec.EFF = min(spec.EFF, spec.EOT)
+		return spec, nil
+	}
+	spec.EOT = max(events+1, spec.EFF, rounds, 2)
+	if spec.EOT > dedalus.LargestEOT {
+		return spec, fmt.Errorf("time %d is beyond the limit of %d", spec.EOT, dedalus.LargestEOT)
+	}
+	run, err := watch(ctx, p, spec.Allowing(faults), faults)
+	if err != nil {
+		return spec, err
+	}
+	last := lastNovelty(run, true)
+	if last > run.EOT()-watchedRounds/4 { // a counter grows forever
+		last = lastNovelty(run, false)
+	}
+	spec.EOT = max(spec.EOT, last)
+	if len(faults) > 0 { // a fault can end a run early, and that is only visible if the run goes on
+		spec.EOT = max(spec.EOT, activeUntil(ctx, p, spec, nil))
+	}
+	if p.OpenEFF && p.Program.Transients != nil && implies.For(p.Program, p.Nodes).LaterEFF() {
+		// A transient tuple counts only if it holds at EFF. One that lasts as long again is stuck.
+		spec.EFF, spec.EOT = spec.EOT, 2*spec.EOT
+	}
+	return spec, nil
+}
+
+// activeUntil returns the last time at which a scenario does something new, other than counting. It
+// returns 0 if the scenario cannot be run.
+func activeUntil(ctx context.Context, p Problem, spec failure.Spec, sc failure.Scenario) int {
+	run, err := watch(ctx, p, spec, sc)
+	if err != nil {
+		return 0
+	}
+	return lastNovelty(run, false)
+}
+
+// watch runs a scenario well beyond the EOT of spec.
+func watch(ctx context.Context, p Problem, spec failure.Spec, faults []failure.Fault) (*eval.Run, error) {
+	bound, o, err := (&search{Problem: p}).bind(ctx, spec)
+	if err != nil {
+		return nil, err
+	}
+	sc, err := o.Spec.Inputs.FindAll(faults)
+	if err != nil {
+		return nil, err
+	}
+	ev, err := eval.New(bound, p.Nodes, eval.Options{MaxFacts: p.MaxFacts})
+	if err != nil {
+		return nil, err
+	}
+	o.Spec.EOT = max(spec.EOT, lastNamed(p.Program)) + watchedRounds
+	return ev.Run(ctx, o.Spec, failure.NewScenario(sc...))
+}
+
+// lastNovelty returns the last time at which some relation of a run changes in a way that it has not
+// before. Unless exact is set, all integers count as equal.
+func lastNovelty(run *eval.Run, exact bool) (last int) {
+	p := run.Program()
+	for id := range datalog.RelID(len(p.Relations)) {
+		if p.BuiltIn(id) || p.Relations[id].Name == p.LocalTime {
+			continue
+		}
+		seen, before := map[[2]string]bool{}, ""
+		for time := 1; time <= run.EOT(); time++ {
+			var tuples []string
+			for _, f := range run.At(id, time) {
+				args := run.Args(f)
+				if !exact {
+					args = slices.DeleteFunc(args, func(v datalog.Value) bool { return v.Type() == datalog.Integer })
+				}
+				tuples = append(tuples, datalog.FormatTuple("", args))
+			}
+			slices.Sort(tuples)
+			now := strings.Join(slices.Compact(tuples), ";")
+			if change := [2]string{before, now}; now != before && !seen[change] {
+				seen[change], last = true, max(last, time)
+			}
+			before = now
+		}
+	}
+	return last
+}

@@ -1,0 +1,30 @@
+package laws
+
+import (
+	"testing"
+
+	"molly"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
+	"molly/verify"
+)
+
+func TestLawChosenBounds(t *testing.T) {
+	tier.Slow(t, "many searches per program")
+	ChosenBounds().Test(t, *firstSeed, *programs)
+}
+
+func TestChosenBoundsForRequests(t *testing.T) {
+	law := ChosenBounds()
+	testOnRequests(t, law, volume.Tiered(12, 40, 1000), law.evidence...)
+}
+
+func TestChosenBoundsCanFail(t *testing.T) {
+	hasty := chosenBounds(func(c *molly.Choice) {
+		if c.Proof != nil {
+			c.Proof.Recovery = 0
+		}
+		c.Verdict.Kind = verify.Certified
+	})
+	rejectsOnRequests(t, hasty, "false proof", "false pass")
+}

@@ -1,0 +1,60 @@
+package expect
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/internal/bounds"
+	"molly/verify"
+)
+
+// Open reports which bounds neither the expectation nor the directive sets. Checking it chooses them.
+func (e Expectation) Open() (eot, eff bool) { return e.openEOT, e.openEFF }
+
+// choose decides an expectation with open bounds. It sets them, and resolves the expected faults.
+func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify.Verdict, difference string, err error) {
+	problem := bounds.Problem{Program: p, Options: verify.Options{Spec: e.Spec, Nodes: e.Nodes}, OpenEOT: e.openEOT, OpenEFF: e.openEFF}
+	answer, err := bounds.Decide(ctx, problem, bounds.Options{})
+	if err := cmp.Or(context.Cause(ctx), err); err != nil {
+		return nil, "", err
+	}
+	v = answer.Verdict
+	if v.Kind == verify.Unknown {
+		return nil, "no verdict: " + v.Reason, nil
+	}
+	e.Spec = v.Spec
+	if v.Kind == verify.Counterexample && len(e.Faults) > 0 {
+		e.Faults, err = e.Spec.Inputs.FindAll(e.Faults)
+		if err := cmp.Or(err, e.Faults.Admissible(e.Spec, e.Nodes)); err != nil {
+			return nil, fmt.Sprintf("under the chosen bounds %v, %v; set eot and eff", e.Spec, err), nil
+		}
+	}
+	return v, "", nil
+}
+
+// starred writes the failure model with a star for each bound that is not fixed.
+func (e Expectation) starred() string {
+	eot, eff := strconv.Itoa(e.Spec.EOT), strconv.Itoa(e.Spec.EFF)
+	fixed := eot + "," + eff
+	if e.openEOT || e.Unbounded() {
+		eot = "*"
+	}
+	if e.openEFF || e.Unbounded() {
+		eff = "*"
+	}
+	return strings.Replace(e.Spec.String(), fixed, eot+","+eff, 1)
+}
+
+// Settings returns the settings with which the expectation overrides the directive.
+func (e Expectation) Settings() dedalus.Settings {
+	s := e.given
+	if e.Unbounded() {
+		s.EOT, s.EFF = nil, nil
+	}
+	return s
+}
