@@ -58,7 +58,7 @@ func (m *machine) reduceRound() {
 	if r.Reducer == nil {
 		fired := len(m.firings) - r.firings
 		r.firings = len(m.firings)
-		if fired < reduceFirings && !m.satSweep.always {
+		if fired < reduceFirings && !m.satSweep.always || !fewInputs(m.satSweep.spec) {
 			return
 		}
 		r.Reducer = mutex.New(m.circuit, m.satSweep.spec)

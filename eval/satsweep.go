@@ -52,9 +52,9 @@ type gain struct {
 	backoff int  // length of the last back-off, in rounds
 }
 
-// canSample reports whether a failure model has few enough inputs for SAT sweeping. Sweeping begins by
-// drawing hundreds of scenarios, each with half of the inputs, and cannot be canceled meanwhile.
-func canSample(spec failure.Spec) bool {
+// fewInputs reports whether a failure model is small enough for SAT sweeping and mutual exclusions.
+// Both begin by listing all inputs and faults, and cannot be canceled meanwhile.
+func fewInputs(spec failure.Spec) bool {
 	const maxInputs = 500_000
 	n := 0
 	for _, in := range spec.Inputs.List() {
@@ -74,7 +74,7 @@ func newSATSweep(o satsweep.Options, c *circuit.Circuit, spec failure.Spec, node
 // considerSATSweep enables sweeping if the last round suggests that it will pay off.
 func (m *machine) considerSATSweep() {
 	w := m.satSweep
-	if w == nil || w.begun || !canSample(w.spec) {
+	if w == nil || w.begun || !fewInputs(w.spec) {
 		return
 	}
 	last := m.firings[w.known:]

@@ -36,6 +36,9 @@ func handlerOf(e *node.Event) handler {
 func (x *walk) collect() {
 	x.coverage.Add(x.world, min(x.covered, len(x.world.Events())))
 	x.covered = len(x.world.Events())
+	if v := x.world.Undecided(); v != nil && x.undecided == nil {
+		x.undecided = trace.Of(x.world, trace.Header{About: v.Summary()})
+	}
 	x.readClock = x.readClock || x.world.ReadClock()
 }
 

@@ -58,6 +58,8 @@ type Result struct {
 	Cut bool
 	// Coverage is what the executions exercised.
 	Coverage *node.Coverage
+	// Undecided is the first execution with a possible violation, or nil; see [node.Event.Undecided].
+	Undecided *trace.Trace
 	// Shortest reports that no violating execution has fewer events than the first one found.
 	Shortest bool
 	// Identity explains why cached states are identified by their history instead of their
@@ -131,7 +133,7 @@ func runSearch(ctx context.Context, s *Space, o Options, run func(*search) error
 		err = cmp.Or(trace.CheckDeterminism(ctx, x.world, 0), err) // a violation counts only if its trace replays
 	}
 	x.result.Count, x.result.readClock = x.count, x.readClock
-	x.result.Complete = err == nil
+	x.result.Complete, x.result.Undecided = err == nil, x.undecided
 	if errors.Is(err, errStop) {
 		err = nil
 	} else if err != nil {

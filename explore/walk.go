@@ -36,8 +36,9 @@ type walk struct {
 
 	externals     []node.Action // the external events, including those of the prefix
 	coverage      *node.Coverage
-	covered       int  // number of the world's events already added to coverage
-	injected      bits // the external events that occurred in some execution
+	undecided     *trace.Trace // see Result.Undecided
+	covered       int          // number of the world's events already added to coverage
+	injected      bits         // the external events that occurred in some execution
 	handlers      map[handler]bool
 	newHandler    bool // a handler ran for the first time since the last recheck
 	recheckBudget int

@@ -196,6 +196,9 @@ func (c *Coverage) AddEvent(e *Event) {
 			return fmt.Sprintf("command %q is never accepted: %v", e.Type, e.rejected)
 		})
 	}
+	if v := e.Undecided; v != nil {
+		c.Require("confirm "+v.Fingerprint, false, func() string { return v.Text })
+	}
 	for _, step := range e.Suffix {
 		c.AddEvent(step)
 	}

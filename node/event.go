@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -50,7 +51,23 @@ type Event struct {
 	ReadClock bool
 	Sampled   bool // the node drew a random number in the step
 
+	// Undecided is a possible violation that an invariant checker could neither confirm nor rule out.
+	// The checker sets it. The execution continues, but cannot pass.
+	Undecided *Violation
+
 	rejected error
+}
+
+// Undecided returns the first [Event.Undecided] of the execution, or nil.
+func (w *World) Undecided() *Violation { return firstUndecided(w.events) }
+
+func firstUndecided(events []*Event) *Violation {
+	for _, e := range events {
+		if v := cmp.Or(e.Undecided, firstUndecided(e.Suffix)); v != nil {
+			return v
+		}
+	}
+	return nil
 }
 
 func (w *World) describe(e *Event) string {

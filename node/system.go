@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"runtime"
@@ -54,6 +55,7 @@ type System struct {
 	TimedOrder Order
 
 	watchdog *watchdog
+	ctx      context.Context // of the innermost Watch, or nil
 }
 
 // Parallelism returns how many executions a search should run concurrently.

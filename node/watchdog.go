@@ -39,12 +39,13 @@ func (e *HangError) Error() string { return e.Step + " " + e.Problem + "\n" + e.
 func Watch[T any](
 	ctx context.Context, s *System, work func(context.Context, *System) (T, error),
 ) (T, error) {
+	watched := *s
+	watched.ctx = ctx
 	if s.watchdog != nil || s.StepLimit < 0 {
-		return work(ctx, s)
+		return work(ctx, &watched)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	watched := *s
 	watched.watchdog = &watchdog{worlds: map[*World]runningStep{}}
 	var result, none T
 	var err error
@@ -78,6 +79,10 @@ func Watch[T any](
 		}
 	}
 }
+
+// Context returns the context that was passed to [Watch], or else the background context. A slow
+// invariant checker stops when it ends.
+func (w *World) Context() context.Context { return cmp.Or(w.System.ctx, context.Background()) }
 
 // watchdog detects hangs by polling the running step of each execution. It costs two atomic stores
 // per step.

@@ -29,7 +29,28 @@ type Result struct {
 	// Nondeterminism is the first difference between a sampled run and its re-execution, or nil.
 	Nondeterminism error
 
+	// Undecided has the shortest run with each possible violation; see [node.Event.Undecided].
+	Undecided []UndecidedRun `json:",omitempty"`
+
 	shapes map[uint64]int // the first run that saw each
+}
+
+// UndecidedRun is a run with a possible violation.
+type UndecidedRun struct {
+	node.Violation
+	Run, Events int
+	Trace       string // the contents of its trace file
+}
+
+func (r *Result) addUndecided(runs []UndecidedRun) {
+	for _, u := range runs {
+		i := slices.IndexFunc(r.Undecided, func(old UndecidedRun) bool { return old.Fingerprint == u.Fingerprint })
+		if i < 0 {
+			r.Undecided = append(r.Undecided, u)
+		} else if u.Events < r.Undecided[i].Events {
+			r.Undecided[i] = u
+		}
+	}
 }
 
 // Inconclusive returns the reasons why a campaign without violations is not a pass.
@@ -38,7 +59,11 @@ func (r *Result) Inconclusive() []string {
 	case len(r.Violations) > 0:
 		return nil
 	case r.Ended == Interrupted:
-		return []string{"the campaign did not finish"}
+		reasons := []string{"the campaign did not finish"}
+		for _, u := range r.Undecided {
+			reasons = append(reasons, u.Text)
+		}
+		return reasons
 	case r.Runs == 0:
 		return []string{"no run completed"}
 	case r.Nondeterminism != nil:
@@ -95,6 +120,7 @@ func (r *Result) find(fingerprint string) *Violation {
 func (r *Result) add(o outcome, all bool) (kept *Violation) {
 	r.Runs++
 	r.Coverage.Merge(o.coverage)
+	r.addUndecided(o.undecided)
 	r.Nondeterminism = cmp.Or(r.Nondeterminism, o.nondeterminism)
 	r.Events += o.events
 	for kind, n := range o.did {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"molly/node"
 	"molly/node/trace"
@@ -18,7 +19,8 @@ type outcome struct {
 	shapes         []uint64 // the distinct state shapes seen
 	broken         string   // why a node stopped responding without a panic, or empty
 	violation      *Violation
-	ended          bool // canceled before completion
+	undecided      []UndecidedRun // at most one
+	ended          bool           // canceled before completion
 	err            error
 	coverage       *node.Coverage
 	nondeterminism error
@@ -80,6 +82,11 @@ func (l *campaignRun) run(ctx context.Context, j job) outcome {
 	case w.Violation() != nil:
 		o.violation = l.examine(w, run)
 	default:
+		if v := w.Undecided(); v != nil {
+			var text strings.Builder
+			o.err = l.traceOf(w, run, v).Write(&text)
+			o.undecided = []UndecidedRun{{*v, run, o.events, text.String()}}
+		}
 		l.audit(ctx, w, &o)
 	}
 	return o
@@ -155,10 +162,7 @@ func (l *campaignRun) examine(w *node.World, run int) *Violation {
 	if !l.keeps(v) {
 		return v
 	}
-	h := l.Header
-	h.Seed = seedOf(l.Seed, run)
-	h.About = v.Summary()
-	v.Trace = trace.Of(w, h)
+	v.Trace = l.traceOf(w, run, &v.Violation)
 	w.Close()
 	again, err := trace.Replay(l.System, v.Trace)
 	if again != nil {
@@ -170,6 +174,12 @@ func (l *campaignRun) examine(w *node.World, run int) *Violation {
 		v.Differs = &trace.Difference{What: err.Error()}
 	}
 	return v
+}
+
+func (l *campaignRun) traceOf(w *node.World, run int, v *node.Violation) *trace.Trace {
+	h := l.Header
+	h.Seed, h.About = seedOf(l.Seed, run), v.Summary()
+	return trace.Of(w, h)
 }
 
 // keeps reports whether a violation's trace might be kept. A false positive is harmless.

@@ -97,6 +97,7 @@ func (r *Result) merge(g *segment, all bool) (kept *Violation, err error) {
 	r.Runs += next.Runs
 	r.Events += next.Events
 	r.Coverage.Merge(next.Coverage)
+	r.addUndecided(next.Undecided)
 	if r.Nondeterminism == nil && g.Nondeterminism != "" {
 		r.Nondeterminism = errors.New(g.Nondeterminism)
 	}

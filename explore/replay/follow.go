@@ -61,6 +61,8 @@ func (r *Result) follow(ctx context.Context, s *node.System, names *renames) err
 	}
 	if r.Violation == nil && (r.recorded() != nil || t.Expect != "") {
 		r.Gap = strings.Join(gaps(w, t), "; ")
+	} else if v := w.Undecided(); r.Violation == nil && v != nil {
+		r.Gap = v.Text
 	}
 	return nil
 }

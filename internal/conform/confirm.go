@@ -31,7 +31,9 @@ func (h *history) confirm(local *search) *mismatch {
 	if v == nil {
 		return nil
 	}
-	h.verdicts.Store(key, v)
+	if h.ctx.Err() == nil { // otherwise the searches may have stopped early
+		h.verdicts.Store(key, v)
+	}
 	return &mismatch{local, v}
 }
 
@@ -40,6 +42,7 @@ func (h *history) digest() (key [sha256.Size]byte) {
 	var text []byte
 	for _, o := range h.events {
 		text = fmt.Append(text, h.node, o.restarts(), o.event.Lost, len(o.fresh), len(o.sends), o.state.body, "\n")
+		text = fmt.Appendln(text, h.m.Tuples(o.time.Now), h.m.Tuples(o.time.Local))
 		for _, p := range slices.Concat(o.fresh, o.sends) {
 			text = fmt.Appendln(text, p.Relation, h.m.Format(p))
 		}
@@ -52,24 +55,24 @@ func (h *history) revise(local *search) *verdict {
 	if h.outOfBounds() {
 		return &verdict{}
 	}
-	whole := h.newSearch(h.events, h.m.Start(h.node), nil)
+	whole := h.searchHistory(nil)
 	whole.prune = true
 	if whole.run(shortSteps) == nil && !whole.exhausted() {
 		if h.refutedInSlice(local) {
 			return &verdict{}
 		}
 		// The whole search would give the last event only a small share of its steps.
-		longer := h.newSearch([]observation{local.levels[0].observation}, h.state, nil)
+		longer := h.searchLatest(local.levels[0].observation)
 		if end := longer.run(sliceSteps); end != nil {
-			h.follow(end)
+			h.follow(longer, end)
 			return nil
 		}
 		whole.run(totalSteps)
 	}
 	switch {
 	case whole.end != nil:
-		h.said = nil
-		h.follow(whole.end)
+		h.said, h.revised = nil, true
+		h.follow(whole, whole.end)
 		return nil
 	case whole.refuted():
 		return &verdict{}
@@ -79,9 +82,9 @@ func (h *history) revise(local *search) *verdict {
 	return &verdict{doubt: fmt.Sprintf("the search stopped after %d steps", totalSteps)}
 }
 
-// sets returns the tuples of the first packets that the node has heard, and those of a view.
-func (h *history) sets(heard int, view []*machine.Set) (list []*machine.Set) {
-	for _, p := range h.heard[:heard] {
+// sets returns the tuples of some packets, and those of a view.
+func sets(packets []*machine.Packet, view []*machine.Set) (list []*machine.Set) {
+	for _, p := range packets {
 		list = append(append(list, p.Tuple), p.Parts...)
 	}
 	return append(list, view...)
@@ -89,9 +92,10 @@ func (h *history) sets(heard int, view []*machine.Set) (list []*machine.Set) {
 
 // outOfBounds reports whether bounds on all explanations exclude some event.
 func (h *history) outOfBounds() bool {
-	known := h.sets(len(h.heard), nil)
+	known := sets(h.heard, nil)
 	for _, o := range h.events {
 		known = append(known, o.state.view...)
+		known = append(known, o.time.Now, o.time.Local)
 		for _, p := range o.sends {
 			known = append(known, p.Tuple)
 		}
@@ -103,8 +107,9 @@ func (h *history) outOfBounds() bool {
 		if o.restarts() {
 			bounds = h.m.RestartBounds(bounds, o.event.Lost)
 		}
+		bounds = h.m.BoundsAt(bounds, o.time)
 		// Skipping an event only widens the bounds, and hardly does so if the next one has the same view.
-		if i+1 < len(h.events) && !h.events[i+1].restarts() && slices.Equal(o.state.view, h.events[i+1].state.view) {
+		if i+1 < len(h.events) && h.events[i+1].continues(o) && slices.Equal(o.state.view, h.events[i+1].state.view) {
 			continue
 		}
 		goal := machine.Goal{Heard: h.heard[:o.heard], View: o.state.view, Loose: h.loose, Sends: o.sends}
@@ -119,7 +124,7 @@ func (h *history) refutedInSlice(local *search) bool {
 	const maxSlices = 2
 	list := local.differences(local.closest())
 	for _, d := range list[:min(len(list), maxSlices)] {
-		sliced := h.newSearch(h.events, h.m.Start(h.node), h.m.Slice(d.relation, d.tuple))
+		sliced := h.searchHistory(h.m.Slice(h.node, d.relation, d.tuple, d.verb == sends))
 		sliced.run(sliceSteps)
 		if sliced.refuted() {
 			return true

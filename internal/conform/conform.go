@@ -3,7 +3,8 @@
 //
 // Package mapping turns the code's JSON into tuples, and package machine runs a spec node. After each
 // event, a search looks for spec steps that explain it (search.go). If it finds none, the mismatch is
-// a violation only once it is confirmed (confirm.go).
+// a violation only once it is confirmed (confirm.go). The properties are evaluated on the run that the
+// explanations form (monitor.go).
 package conform
 
 import (
@@ -111,6 +112,7 @@ type checker struct {
 	names  []string       // of the code's nodes
 	// specNode has for each node of the code its index in spec.Nodes, or -1.
 	specNode []int
+	mapped   machine.Mapping
 	// mayHave and mayLack mark the observed relations in which that difference is waived.
 	mayHave, mayLack []bool
 	maySend          []bool // by relation
@@ -143,11 +145,10 @@ func newChecker(p *dedalus.Program, names []string, o Options) (*checker, error)
 	for _, name := range names {
 		c.specNode = append(c.specNode, slices.Index(nodes, name))
 	}
-	observed, err := c.classify()
-	if err != nil {
+	if err := c.classify(); err != nil {
 		return nil, err
 	}
-	c.spec, err = machine.Compile(p.Datalog(), nodes, observed, !o.InvariantsOnly)
+	c.spec, err = machine.Compile(p.Datalog(), nodes, c.mapped)
 	if form, ok := errors.AsType[*machine.UnsupportedError](err); ok {
 		return nil, c.problem(form.Pos, form.Message, form.Hint+", or use --spec-invariants")
 	}
@@ -190,34 +191,56 @@ func specNodes(p *dedalus.Program, names []string) (nodes []string, err error) {
 	}), nil
 }
 
-// classify finds the meaning of each rule, and returns the observed relations.
-func (c *checker) classify() (observed []datalog.RelID, err error) {
+// kindOf returns the meaning of a rule. A relation that is both received and stored, such as a
+// persistent acknowledgement, is state if the rule reads the code's state. Steps need their inputs,
+// however, and the code's state is a common source of those.
+func (c *checker) kindOf(r *mapping.Rule) machine.Kind {
+	p := c.source.Datalog()
+	kind := machine.KindOf(p, r.Relation)
+	stored := r.Source == mapping.State && isStored(p, p.SourceName(r.Relation))
+	if stored && (kind == machine.MessageKind || c.InvariantsOnly) {
+		return machine.StateKind
+	}
+	return kind
+}
+
+// classify finds the meaning of each rule, and sets c.mapped.
+func (c *checker) classify() error {
 	p := c.source.Datalog()
 	if c.InvariantsOnly {
-		c.rules = slices.DeleteFunc(c.rules, func(r *mapping.Rule) bool {
-			return machine.KindOf(p, r.Relation) != machine.StateKind
-		})
+		c.rules = slices.DeleteFunc(c.rules, func(r *mapping.Rule) bool { return c.kindOf(r) != machine.StateKind })
 	}
+	c.mapped.Steps = !c.InvariantsOnly
+	// If a difference in state is waived, an explanation no longer has the code's state.
+	c.mapped.Explained = c.mapped.Steps && !slices.ContainsFunc(c.Waive, func(name string) bool {
+		return strings.HasPrefix(name, has+" ") || strings.HasPrefix(name, lacks+" ")
+	})
 	for _, r := range c.rules {
-		kind, name := machine.KindOf(p, r.Relation), p.Relations[r.Relation].Name
+		kind, name := c.kindOf(r), p.Relations[r.Relation].Name
+		c.kinds = append(c.kinds, kind)
 		switch {
+		case r.Source == mapping.Clock:
+			c.mapped.Clock = true
 		case kind == machine.StateKind && r.Source != mapping.State:
-			return nil, c.problem(r.Pos, fmt.Sprintf("%s is state, so it cannot come from %v", name, r.Source),
+			return c.problem(r.Pos, fmt.Sprintf("%s is state, so it cannot come from %v", name, r.Source),
 				"read code.state; a message needs an @async rule in the spec, and an input needs may")
 		case kind == machine.MessageKind && r.Source == mapping.State:
-			return nil, c.problem(r.Pos, name+" is a message, so it cannot come from code.state",
-				"read code.message; to compare stored messages, observe a relation that a rule derives from "+name)
+			return c.problem(r.Pos, name+" is a message that the spec does not store, so it cannot come from code.state",
+				"read code.message")
 		case !p.Defined(r.Relation).IsValid() && kind == machine.StateKind && !c.InvariantsOnly:
-			return nil, c.problem(r.Pos, "no rule of the spec derives "+name,
+			return c.problem(r.Pos, "no rule of the spec derives "+name,
 				"use --spec-invariants to check only invariants")
-		}
-		c.kinds = append(c.kinds, kind)
-		if !slices.Contains(observed, r.Relation) {
-			observed = append(observed, r.Relation)
+		case kind == machine.StateKind && !slices.Contains(c.mapped.State, r.Relation):
+			c.mapped.State = append(c.mapped.State, r.Relation)
+		case kind != machine.StateKind && !c.receives(r.Relation):
+			c.mapped.Received = append(c.mapped.Received, r.Relation)
 		}
 	}
-	return observed, nil
+	return nil
 }
+
+// receives reports whether the mapping observes a relation as a message or an input.
+func (c *checker) receives(id datalog.RelID) bool { return slices.Contains(c.mapped.Received, id) }
 
 // waive checks the names of the waivers.
 func (c *checker) waive() error {
@@ -261,8 +284,7 @@ func (c *checker) checksSomething() error {
 	if c.InvariantsOnly {
 		for _, q := range c.spec.Unevaluated {
 			if !q.Claim && c.enforces(q.Property) {
-				return c.problem(q.Pos, q.Name+" depends on "+q.Reads+", which is not observed state",
-					"observe the relations that this rule reads")
+				return c.problem(q.Pos, q.Name+" depends on "+q.Reads+", which is not observed state", c.remedy(q))
 			}
 		}
 		return fmt.Errorf("%s has no never rule to evaluate", c.File)
@@ -276,6 +298,27 @@ func (c *checker) checksSomething() error {
 		return nil
 	}
 	return fmt.Errorf("%s checks nothing: observe a state relation or a message, and do not waive it", c.File)
+}
+
+// remedy returns the change that lets a property be evaluated.
+func (c *checker) remedy(q machine.Unevaluated) string {
+	p := c.spec.Program
+	id, named := p.Lookup(q.Reads)
+	switch {
+	case named && (id == p.Now || q.Reads == p.LocalTime):
+		return "add `" + mapping.ClockRule(p) + "`"
+	case !named || p.BuiltIn(id) || p.Relations[id].Ghost:
+		return "restate the property over the state of the nodes"
+	}
+	switch kind := machine.KindOf(p, id); {
+	case kind == machine.StateKind, isStored(p, q.Reads) && (kind == machine.MessageKind || c.InvariantsOnly):
+		return "observe " + q.Reads + " from code.state"
+	case !c.mapped.Explained:
+		return "use --spec without has or lacks waivers, so that a ghost can record " + q.Reads
+	case !c.receives(id):
+		return "observe " + q.Reads + ", so that a ghost can record it"
+	}
+	return "record " + q.Reads + " in a ghost, without negating it"
 }
 
 func (c *checker) enforces(q machine.Property) bool { return !slices.Contains(c.Waive, q.Name) }

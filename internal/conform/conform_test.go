@@ -1,19 +1,27 @@
 package conform_test
 
 import (
+	"cmp"
+	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"molly/dedalus"
 	"molly/explore/fuzz"
 	"molly/internal/conform"
 	"molly/internal/dev/tier"
 	"molly/internal/front/render/nodetext"
+	"molly/node"
 	"molly/node/actor"
+	"molly/node/script"
+	"molly/node/session"
 )
 
 // edit replaces a text in the Paxos mapping or its spec. An empty old text appends to the mapping.
@@ -99,6 +107,10 @@ func TestOutcomes(t *testing.T) {
 		"a persistence rule is not listed as unused": {
 			edits: []edit{{"", "idle(P)@next :- idle(P);\nidle(P)@next :- start(P, 0, _);"}},
 			want:  []string{"passed", "spec rules never used: idle (paxos-map.ded:10)\n"},
+		},
+		"a pass lists messages that lack a field": {
+			edits: []edit{{"", `may tip(*, "")@1; observe tip(P, M.Vote.Value) :- code.message(_, P, "P1B", M);`}},
+			want:  []string{"passed", `skipped messages: P1B without "Vote" (paxos-map.ded:9)`},
 		},
 		"a narrow spec": {
 			edits: []edit{narrow},
@@ -240,10 +252,14 @@ func (s *scripted) Timer(c *actor.Context, _ string) {
 	}
 }
 
-func runScript(t *testing.T, spec string, o conform.Options, states ...string) string {
-	system := actor.System(actor.Config{
+func scriptedSystem(states ...string) *node.System {
+	return actor.System(actor.Config{
 		Name: "script", Nodes: []string{"a"}, New: func(string) actor.Actor { return &scripted{rest: states} },
 	})
+}
+
+func runScript(t *testing.T, spec string, o conform.Options, states ...string) string {
+	system := scriptedSystem(states...)
 	o.File = "spec.ded"
 	if !strings.Contains(spec, "observe") {
 		spec += "\nobserve x(N, S.State) :- code.state(N, S);"
@@ -296,6 +312,48 @@ func TestScripts(t *testing.T) {
 		} {
 			got := runScript(t, "persistent x; x(*, 1)@1;"+rule, conform.Options{}, "1", "null")
 			expect(t, got, "violated: lacks x", want)
+		}
+	})
+	t.Run("a view is explained by the stored state below it", func(t *testing.T) {
+		const spec = `persistent y; y(*, 1)@1; x(N, V) :- z(N, V); z(N, V) :- y(N, V);
+			y(N, V + 1)@next :- y(N, V), V > 3;
+			delete y(N, V)@next :- y(N, V), V > 5;`
+		expect(t, runScript(t, spec, conform.Options{}, "1", "2"), "violated: has x", "needs V > 3 with V = 1")
+		expect(t, runScript(t, spec, conform.Options{}, "1", "null"), "violated: lacks x", "needs V > 5 with V = 1")
+	})
+	t.Run("a message to itself is received once", func(t *testing.T) {
+		const spec = x + "m(N)@async :- boot(N); x(N, V + 1)@next :- m(N), x(N, V);"
+		expect(t, runScript(t, spec, conform.Options{}, "0", "1"), "passed")
+		expect(t, runScript(t, spec, conform.Options{}, "0", "1", "2"), "violated: has x")
+	})
+	t.Run("ghosts follow a revised explanation", func(t *testing.T) {
+		const spec = x + `persistent secret; option(*, 1)@1..; option(*, 2)@1..;
+			pick(N, choose<V>) :- x(N, 0), option(N, V);
+			x(N, V)@next, secret(N, V)@next :- pick(N, V);
+			x(N, 3)@next :- x(N, V), option(N, V);
+			x(N, 10 * V)@next :- x(N, 3), secret(N, V);
+			ghost was; was(N, V) :- x(N, V);
+			never("other path") :- x(N, 20), (was(N, 1) or notin was(N, 2));`
+		expect(t, runScript(t, spec, conform.Options{}, "0", "3", "20"), "passed")
+		expect(t, runScript(t, spec+`never("path") :- was(_, 2);`, conform.Options{}, "0", "3", "20"),
+			`violated: never("path")`)
+	})
+	t.Run("a search stops with its context", func(t *testing.T) {
+		const slow = x + `persistent c(N, V) key(N) default 0; c(N, V + 1)@next :- c(N, V);
+			x(N, 1)@next :- c(N, 1000000); observe x(N, S.State) :- code.state(N, S);`
+		system := scriptedSystem("1")
+		system.StepLimit = -1
+		p, _ := dedalus.ParseString("spec.ded", slow)
+		if err := conform.AddLoaded(system, p, conform.Options{}); err != nil {
+			t.Fatal(err)
+		}
+		ctx, cancel := context.WithCancel(t.Context())
+		cancel()
+		_, err := node.Watch(ctx, system, func(_ context.Context, s *node.System) (*node.World, error) {
+			return node.Begin(s)
+		})
+		if !errors.Is(err, context.Canceled) {
+			t.Errorf("got %v", err)
 		}
 	})
 	t.Run("a pass lists unobserved inputs", func(t *testing.T) {
@@ -353,5 +411,47 @@ func TestRestartMismatchNamesDurability(t *testing.T) {
 		c := fuzz.Campaign{System: system, Plan: plan, Runs: 10}
 		got := run(t, c, conform.Options{File: "x.ded"}, map[string]string{"x.ded": modifier + spec})
 		expect(t, got, "violated", "a: restart", want)
+	}
+}
+
+// lazyRaft is a single Raft node that plays a list of states, and restarts with another one.
+type lazyRaft struct {
+	scripted
+	saved string
+}
+
+func (r *lazyRaft) Restart(*actor.Context) { r.State = json.RawMessage(r.saved) }
+
+func TestRaftSpecAdmitsLazyCommitAndSteppingDown(t *testing.T) {
+	spec, err := os.ReadFile("../../examples/conformance/raft.ded")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, _ := dedalus.ParseString("map.ded", strings.Replace(string(spec), "nodes=a,b,c", "nodes=a", 1)+`
+		observe term(N, S.State[0]) :- code.state(N, S);
+		observe commit(N, S.State[1]) :- code.state(N, S);
+		observe leader(N, S.State[0]) :- code.state(N, S), S.State[2] == true;
+		observe timeout(N) :- code.timer(N, _, _);`)
+	for _, c := range []struct{ last, saved, want string }{
+		{"[1, 2]", "[1, 1]", ""}, {"[1, 2]", "[1, 0]", ""}, {"[1, 2, true]", "[1, 2]", ""},
+		{"[1, 1]", "[1, 1]", "has commit"}, {"[1, 2]", "[1, 2, true]", "has leader"},
+	} {
+		system := actor.System(actor.Config{Name: "raft", Nodes: []string{"a"}, New: func(string) actor.Actor {
+			return &lazyRaft{scripted{rest: []string{"[0, 0]", "[1, 2, true]", c.last}}, c.saved}
+		}})
+		if err := conform.AddLoaded(system, p, conform.Options{}); err != nil {
+			t.Fatal(err)
+		}
+		x, err := session.New(system)
+		if err != nil {
+			t.Fatal(err)
+		}
+		runner := script.Runner{Session: x, Out: io.Discard}
+		err = runner.Run(t.Context(), "", strings.NewReader("fire a next\nfire a next\ncrash a\nrestart a"))
+		got := cmp.Or(x.World.Violation(), &node.Violation{})
+		if err != nil || runner.Undecided != nil || got.Fingerprint != c.want {
+			t.Errorf("%v: %v %v %s", c, err, runner.Undecided, got.Text)
+		}
+		x.Close()
 	}
 }

@@ -15,6 +15,7 @@ import (
 const (
 	hiddenRelations  = "hidden relations"
 	ignoredMessages  = "ignored messages"
+	skippedMessages  = "skipped messages"
 	ignoredNodes     = "nodes outside the spec"
 	unusedRules      = "spec rules never used"
 	skippedRules     = "properties not evaluated"
@@ -44,15 +45,15 @@ func (c *checker) fixedCoverage() *node.Coverage {
 		fixed.Track(skippedRules, p.FormatTransient(&t), false)
 	}
 	for _, q := range c.spec.Unevaluated {
-		fixed.Track(skippedRules, q.Name+" reads "+q.Reads, false)
+		fixed.Track(skippedRules, q.Name+" reads "+q.Reads+" ("+c.remedy(q)+")", false)
 		fixed.Require("evaluate "+q.Name, !c.InvariantsOnly || !c.enforces(q.Property), func() string {
-			return fmt.Sprintf("%s: %s depends on %s, which is not observed state: observe it, or waive the property",
-				q.Pos.Short(), q.Name, q.Reads)
+			return fmt.Sprintf("%s: %s depends on %s, which is not observed state: %s, or waive the property",
+				q.Pos.Short(), q.Name, q.Reads, c.remedy(q))
 		})
 	}
 	for _, at := range c.spec.Deadlines {
 		fixed.Mistakes[at.Short()+": a deadline in rounds can reject correct code, because each message takes a "+
-			"round of its own; use a may input for the timeout"] = true
+			"round of its own; add `"+mapping.ClockRule(p)+"`, or use a may input for the timeout"] = true
 	}
 	for _, f := range slices.Concat(p.Facts, p.Lasting) {
 		if at := f.Args[0]; at.Type() == datalog.Text && !slices.Contains(c.names, at.Text()) {
@@ -71,15 +72,19 @@ func (o *oracle) Cover(c *node.Coverage) {
 	c.Require("spec configuration", !o.reconfigured, func() string {
 		return "a node starts with another configuration than the target's, so it is not checked against the spec"
 	})
-	for fingerprint, text := range o.unconfirmed {
-		c.Require("confirm "+fingerprint, false, func() string { return text })
-	}
 	for i, r := range o.rules {
-		o.coverRule(c, i, r)
+		if r.Source != mapping.Clock {
+			o.coverRule(c, i, r)
+		}
+	}
+	if o.mapped.Clock {
+		c.Require("spec clock", o.now > 0 || c.Single, func() string {
+			return "the mapping reads code.clock, but the clock never advanced: use fuzz, with timers that have durations"
+		})
 	}
 	o.coverRecorded(c)
 	if o.spec.Properties() != nil {
-		c.Require("spec nodes", o.observer.Ready() || c.Single, func() string {
+		c.Require("spec nodes", o.monitor.ready() || c.Single, func() string {
 			return "no execution starts all nodes of the spec, so its properties were not evaluated"
 		})
 	}
@@ -99,7 +104,10 @@ func (o *oracle) Cover(c *node.Coverage) {
 		c.Track(unusedRules, name, o.fired.Has(i))
 	}
 	for _, kind := range o.types[mapping.Message] {
-		c.Track(ignoredMessages, kind, slices.Contains(o.mapped, kind))
+		c.Track(ignoredMessages, kind, slices.Contains(o.yielding, kind))
+	}
+	for _, text := range o.skipped {
+		c.Track(skippedMessages, text, false)
 	}
 }
 

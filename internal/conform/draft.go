@@ -93,6 +93,10 @@ func (d *Draft) String() string {
 			fmt.Fprintf(&b, "\n// %s of the spec: %s\n// %s\n", title, advice, strings.Join(rules, "\n// "))
 		}
 	}
+	if p := d.program; p.LocalTime != "" || p.Now != datalog.NoRelation && p.Relations[p.Now].For == "" {
+		fmt.Fprintf(&b, "\n// The spec's clock, in milliseconds: set its durations with --spec-define\n// %s\n",
+			mapping.ClockRule(p))
+	}
 	return b.String()
 }
 
@@ -111,8 +115,11 @@ func (d *Draft) rules(kind machine.Kind) (list []string) {
 	p := d.program
 	for i, r := range p.Relations {
 		id := datalog.RelID(i)
-		stored := isStored(p, r.Name)
-		if r.For != "" || r.Ghost || machine.KindOf(p, id) != kind || kind == machine.StateKind && !stored {
+		fits := machine.KindOf(p, id) == kind
+		if kind == machine.StateKind {
+			fits = isStored(p, r.Name) && machine.KindOf(p, id) != machine.InputKind
+		}
+		if r.For != "" || r.Ghost || !fits {
 			continue
 		}
 		source, codeType := d.guessSource(kind, r.Name)
@@ -132,7 +139,8 @@ func (d *Draft) rules(kind machine.Kind) (list []string) {
 // isStored reports whether an @next rule derives a relation.
 func isStored(p *datalog.Program, name string) bool {
 	return slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool {
-		return r.Timing == datalog.Inductive && p.SourceName(r.Head.Relation) == name
+		head := &p.Relations[r.Head.Relation]
+		return r.Timing == datalog.Inductive && (head.Name == name || head.Purpose == datalog.StoredHelper && head.For == name)
 	})
 }
 

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+
+	"molly/dedalus"
 )
 
 // randomSpec is a small program on the nodes a and b, with finitely many states.
@@ -14,12 +16,13 @@ type randomSpec struct {
 	observed     []string // state relations
 	parts        bool
 	seen         bool // x is the largest value of seen
+	clock        bool // the mapping observes now
 }
 
 func pick[T any](r *rand.Rand, list ...T) T { return list[r.IntN(len(list))] }
 
 func newRandomSpec(r *rand.Rand) randomSpec {
-	s := randomSpec{parts: r.IntN(4) == 0, seen: r.IntN(3) == 0}
+	s := randomSpec{parts: r.IntN(4) == 0, seen: r.IntN(3) == 0, clock: r.IntN(3) == 0}
 	stable := func() string { return pick(r, "", "stable ") }
 	x := stable() + pick(r, "persistent x(N, V) key(N) default 0;", "persistent x(N, max<V>) default 0;")
 	if s.seen {
@@ -38,11 +41,17 @@ func newRandomSpec(r *rand.Rand) randomSpec {
 	if s.parts {
 		s.declarations += "\npart p(N, V, _) of m(N, V);"
 	}
+	if s.clock {
+		s.declarations += "\nexpired(N, V) :- y(N, V), now(N, T), V < T;"
+	}
 	// Every relation has a rule, and the first rules start the protocol.
 	for i := range 7 + r.IntN(3) {
 		s.rules = append(s.rules, s.rule(r, i))
 	}
 	s.observed = slices.DeleteFunc([]string{"x", "y", "h", "total"}, func(string) bool { return r.IntN(5) < 2 })
+	if s.clock && r.IntN(2) == 0 {
+		s.observed = append(s.observed, "expired")
+	}
 	return s
 }
 
@@ -53,6 +62,9 @@ func (s randomSpec) rule(r *rand.Rand, i int) string {
 	}
 	if s.parts {
 		triggers = append(triggers, "p(N, _, V)", "m(N, V), notin p(N, V, _)")
+	}
+	if s.clock {
+		triggers = append(triggers, "expired(N, V)", "go(N), now(N, V)", "m(N, V), now(N, T), T <= V")
 	}
 	body := pick(r, triggers...)
 	if i < 2 {
@@ -110,9 +122,22 @@ func (s randomSpec) String() string {
 	if s.parts {
 		lines = append(lines, `observe p(N, M.Args[1], M.Parts[_]) :- code.message(_, N, "m", M);`)
 	}
+	if s.clock {
+		lines = append(lines, "observe now(N, T % 4) :- code.clock(N, T);")
+	}
 	return strings.Join(append(lines,
 		`observe go(N) :- code.timer(N, "go", _);`,
 		`observe m(N, M.Args[1]) :- code.message(_, N, "m", M);`,
 		`observe k(N, From, M.Args[2]) :- code.message(From, N, "k", M);`,
 	), "\n")
+}
+
+// references returns the nodes of the spec. An observed clock becomes a relation that reference.at sets.
+func (s randomSpec) references() []*reference {
+	text := s.String()
+	if s.clock {
+		text = strings.ReplaceAll(text, "now(", "time(") + "\ntime(N, T)@next :- time(N, T);"
+	}
+	p, _ := dedalus.ParseString("code.ded", text)
+	return newReferences(p.Datalog(), s.observed)
 }

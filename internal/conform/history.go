@@ -3,6 +3,7 @@ package conform
 import (
 	"slices"
 	"sync"
+	"time"
 
 	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
@@ -16,11 +17,25 @@ type observation struct {
 	fresh []*machine.Packet // what the event gives the node
 	heard int               // the length of history.heard after the event
 	sends []*machine.Packet // the messages that no earlier event has sent
+	time  machine.Time
+
+	// The current explanation of the event. A later event can revise it.
+	steps []*machine.Outcome
+	after *machine.State
 }
 
 func (o *observation) restarts() bool { return o.event.Kind == node.Restart }
 
+// continues reports whether every step that is possible at the end of the previous event is also
+// possible at the start of this one.
+func (o *observation) continues(previous *observation) bool {
+	return !o.restarts() && o.time == previous.time
+}
+
 // history is the behavior of one node, and its current explanation.
+//
+// Invariant: unless ended is set, the steps of all events form one run of the spec node. At the end of
+// each event, that run shows the code's state and has sent all the code's messages so far.
 type history struct {
 	*worker
 	node   int // in the spec
@@ -30,8 +45,41 @@ type history struct {
 
 	state *machine.State     // after the spec steps that explain the events
 	said  []*machine.Outcome // those of the steps that sent something
+	own   inbox              // after the steps
 	fired machine.Fired
-	ended bool // a mismatch has ended the check of this node
+	local time.Duration // the node's clock at the latest event
+
+	revised bool // the latest event has changed the explanation of earlier ones
+	ended   bool // a mismatch has ended the check of this node
+}
+
+// inbox has the messages that a spec node has sent to itself and not yet received, oldest first. Code
+// often handles those with a function call, so they need no delivery. An inbox is immutable.
+type inbox []*machine.Packet
+
+// after returns the inbox after a step that has received in.
+func (b inbox) after(in *machine.Packet, step *machine.Outcome) inbox {
+	if i := slices.Index(b, in); i >= 0 {
+		b = slices.Concat(b[:i], b[i+1:])
+	}
+	for _, p := range step.Own {
+		if !slices.Contains(b, p) {
+			b = append(slices.Clip(b), p)
+		}
+	}
+	return b
+}
+
+func (b inbox) within(other inbox) bool {
+	return !slices.ContainsFunc(b, func(p *machine.Packet) bool { return !slices.Contains(other, p) })
+}
+
+// enter returns the state and the inbox with which a spec node begins an event.
+func (h *history) enter(o *observation, state *machine.State, own inbox) (*machine.State, inbox) {
+	if o.restarts() {
+		state, own = h.m.Restart(state, o.event.Lost), nil
+	}
+	return h.m.At(state, o.time), own
 }
 
 // role records whether a node has received a packet, sent it, or both.
@@ -49,6 +97,10 @@ func (w *worker) newHistory(specNode int) *history {
 // add appends an event. It passes the records of its cause and its messages to use.
 func (h *history) add(e *node.Event, state *record, use func(*record)) (err error) {
 	o := observation{event: e, state: state, fresh: state.packets}
+	h.local = max(h.local, e.At+e.Skew)
+	if o.time, err = h.time(e.Node, e.At, h.local); err != nil {
+		return err
+	}
 	var cause *record
 	if e.Kind == node.Command {
 		cause, err = h.record(datum{source: mapping.Command, to: e.Node, kind: e.Type, body: string(e.Body)})
@@ -109,20 +161,24 @@ func (h *history) unsaid(messages []*machine.Packet) (list []*machine.Packet) {
 	return list
 }
 
-// follow continues the explanation along the path that ends at a vertex.
-func (h *history) follow(v *vertex) {
+// follow continues the explanation along the path that a search for the latest events has found.
+func (h *history) follow(s *search, v *vertex) {
 	if v.parent != nil {
-		h.follow(v.parent)
+		h.follow(s, v.parent)
 	}
-	if v.outcome != nil {
-		h.take(v.outcome)
+	event := &h.events[len(h.events)-len(s.levels)+v.level]
+	if v.outcome == nil {
+		event.steps = nil
+	} else {
+		h.take(event, v.input, v.outcome)
 	}
-	h.state = v.state
+	h.state, h.own, event.after = v.state, v.own, v.state
 }
 
-// take continues the explanation with one step.
-func (h *history) take(o *machine.Outcome) {
-	h.state = o.Next
+// take continues the explanation of an event with one step.
+func (h *history) take(event *observation, in *machine.Packet, o *machine.Outcome) {
+	h.state, h.own = o.Next, h.own.after(in, o)
+	event.steps, event.after = append(event.steps, o), o.Next
 	h.fired.Merge(&o.Fired)
 	if !o.Silent() {
 		h.said = append(h.said, o)
@@ -171,9 +227,8 @@ type verdict struct {
 // explain extends the explanation to the latest event, or revises it. It returns nil if it can.
 func (h *history) explain() *mismatch {
 	last := &h.events[len(h.events)-1]
-	if last.restarts() {
-		h.state = h.m.Restart(h.state, last.event.Lost)
-	}
+	h.state, h.own = h.enter(last, h.state, h.own)
+	last.after, h.revised = h.state, false
 	pending := *last
 	unchanged := h.shows(h.state, last)
 	if unchanged {
@@ -185,16 +240,16 @@ func (h *history) explain() *mismatch {
 	// With a waiver, the spec may not have to move even though the views differ.
 	if unchanged || !slices.Contains(h.loose, true) {
 		if step := h.directStep(&pending); step != nil {
-			h.take(step)
+			h.take(last, last.fresh[0], step)
 			return nil
 		}
 	}
 	if !unchanged {
 		pending.sends = h.unsaid(last.sends)
 	}
-	local := h.newSearch([]observation{pending}, h.state, nil)
+	local := h.searchLatest(pending)
 	if end := local.run(localSteps + stepsPerTuple*len(last.fresh)); end != nil {
-		h.follow(end)
+		h.follow(local, end)
 		return nil
 	}
 	return h.confirm(local)

@@ -2,9 +2,11 @@ package conform
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"reflect"
 	"slices"
+	"time"
 
 	"molly/datalog"
 	"molly/internal/conform/machine"
@@ -18,22 +20,28 @@ type oracle struct {
 	worker       *worker
 	histories    []*history // by spec node
 	states       []*record  // by node of the code: its latest state
-	observer     *machine.Observer
+	monitor      *monitor
 	changed      bool // the latest event has changed the observed state
 	reconfigured bool // see reconfigures
 
+	// For a mapping with a clock.
+	now     time.Duration
+	delayed []string // the types of the timers that were set with a duration
+	early   bool     // such a timer has fired although the execution has no clock
+
 	// For the coverage.
-	usage       []mapping.Usage
-	missedIn    []*record // by rule: the latest record in which it missed a field
-	types       [mapping.Command + 1][]string
-	mapped      []string // the types of the messages that have yielded a tuple
-	fired       machine.Fired
-	reached     []bool // by property
-	unconfirmed map[string]string
+	usage    []mapping.Usage
+	missedIn []*record // by rule: the latest record in which it missed a field
+	types    [mapping.Command + 1][]string
+	skipped  []string // see record.skipped
+	yielding []string // the types of the messages that have yielded a tuple
+	fired    machine.Fired
+	reached  []bool // by property
 }
 
 func (o *oracle) begin(w *node.World) {
 	o.worker = o.acquire()
+	o.worker.ctx = w.Context()
 	w.Cleanup(func() { o.release(o.worker) })
 	for i := range o.spec.Nodes {
 		if !o.InvariantsOnly {
@@ -41,7 +49,7 @@ func (o *oracle) begin(w *node.World) {
 		}
 	}
 	o.states = make([]*record, len(o.names))
-	o.observer = o.worker.m.NewObserver()
+	o.monitor = &monitor{worker: o.worker, histories: o.histories}
 	o.usage, o.missedIn = make([]mapping.Usage, len(o.rules)), make([]*record, len(o.rules))
 	o.reached = make([]bool, len(o.spec.Properties()))
 }
@@ -61,11 +69,36 @@ func (o *oracle) Check(w *node.World, e *node.Event) *node.Violation {
 	if o.specNode[e.Node] < 0 || o.reconfigured {
 		return nil
 	}
+	if o.mapped.Clock {
+		o.noteTime(w, e)
+	}
 	v, err := o.check(w, e)
 	if err != nil {
 		w.Fail(err)
 	}
+	if v != nil && o.early {
+		v.Text = "unconfirmed, because a timer fired while the clock stood still (use fuzz --clock): " + v.Text
+		leaveUndecided(e, v)
+		return nil
+	}
 	return v
+}
+
+// leaveUndecided marks an event. The note shows the problem in traces and in the debugger.
+func leaveUndecided(e *node.Event, v *node.Violation) {
+	e.Undecided, e.Notes = v, append(slices.Clip(e.Notes), v.Summary())
+}
+
+// noteTime detects a timer that fires before its deadline, as all do in step and explore. Correct code
+// may trust its timers, so it is not to blame for the consequences.
+func (o *oracle) noteTime(w *node.World, e *node.Event) {
+	o.now = e.At
+	o.early = o.early || !w.Timed() && e.Kind == node.Fire && slices.Contains(o.delayed, e.Item.Type)
+	for _, t := range e.Timers {
+		if t.After+t.Jitter > 0 && !slices.Contains(o.delayed, t.Type) {
+			o.delayed = append(o.delayed, t.Type)
+		}
+	}
 }
 
 // reconfigures reports whether a node starts with another configuration than the system gives it. The
@@ -81,7 +114,7 @@ func reconfigures(s *node.System, e *node.Event) bool {
 func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 	n := o.specNode[e.Node]
 	if w.Status(e.Node) != node.Up {
-		return o.invariants(n, nil)
+		return o.invariants(e, nil)
 	}
 	text := w.VisibleState(e.Node)
 	if w.Err() != nil {
@@ -93,7 +126,7 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 	}
 	o.use(state)
 	if o.InvariantsOnly || o.histories[n].ended {
-		return o.invariants(n, state.view)
+		return o.invariants(e, state)
 	}
 	h := o.histories[n]
 	if err := h.add(e, state, o.use); err != nil {
@@ -102,9 +135,12 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 	m := h.explain()
 	o.fired.Merge(&h.fired)
 	if m == nil {
-		return o.invariants(n, state.view)
+		return o.invariants(e, state)
 	}
 	h.ended = true
+	if cause := context.Cause(h.ctx); cause != nil && m.doubt != "" {
+		return nil, cause
+	}
 	if m.local.vertices == nil {
 		return nil, fmt.Errorf("cannot evaluate the spec: %w", m.local.err)
 	}
@@ -116,11 +152,8 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 	if m.doubt == "" {
 		return v, nil
 	}
-	if o.unconfirmed == nil {
-		o.unconfirmed = map[string]string{}
-	}
-	o.unconfirmed[v.Fingerprint] = v.Text
-	return o.invariants(n, state.view)
+	leaveUndecided(e, v)
+	return o.invariants(e, state)
 }
 
 // stateRecord returns the record of a node's state, which many events leave unchanged.
@@ -134,8 +167,13 @@ func (o *oracle) stateRecord(i int, text []byte) (*record, error) {
 }
 
 func (o *oracle) use(r *record) {
-	if r.source == mapping.Message && r.packets != nil && !slices.Contains(o.mapped, r.kind) {
-		o.mapped = append(o.mapped, r.kind)
+	if r.source == mapping.Message && r.packets != nil && !slices.Contains(o.yielding, r.kind) {
+		o.yielding = append(o.yielding, r.kind)
+	}
+	for _, text := range r.skipped {
+		if !slices.Contains(o.skipped, text) {
+			o.skipped = append(o.skipped, text)
+		}
 	}
 	for _, u := range r.usage {
 		o.usage[u.rule].Add(u.Usage)
@@ -163,19 +201,25 @@ func (o *oracle) noteTypes(e *node.Event) {
 	}
 }
 
-// invariants evaluates the properties if the view of a node has changed. A node that is down has none.
-func (o *oracle) invariants(n int, view []*machine.Set) (v *node.Violation, err error) {
+// invariants evaluates the properties after an event. state is nil if the event's node is down.
+func (o *oracle) invariants(e *node.Event, state *record) (v *node.Violation, err error) {
 	properties := o.spec.Properties()
-	o.changed = properties != nil && o.observer.Set(n, view)
-	if !o.changed || !o.observer.Ready() {
+	if properties == nil {
 		return nil, nil
 	}
-	err = o.observer.Evaluate(func(i int, tuple []datalog.Value) {
+	o.changed, err = o.monitor.advance(e, state, func(i int, tuple []datalog.Value) {
 		o.reached[i] = true
-		if q := properties[i]; v == nil && !q.Claim && o.enforces(q) {
-			text := fmt.Sprintf("%s holds in the observed state (%s)", datalog.FormatTuple("never", tuple), q.Pos.Short())
-			v = &node.Violation{Fingerprint: q.Name, Text: text + o.missingFields()}
+		q := properties[i]
+		// After an unconfirmed mismatch the ghosts miss steps, and the execution is undecided anyway.
+		unreliable := q.NeedsAllSteps && slices.ContainsFunc(o.histories, func(h *history) bool { return h.ended })
+		if v != nil || q.Claim || !o.enforces(q) || unreliable {
+			return
 		}
+		text := fmt.Sprintf("%s holds in the observed state (%s)", datalog.FormatTuple("never", tuple), q.Pos.Short())
+		if q.NeedsAllSteps && !o.mapped.Explained {
+			text += row("note", "ghosts miss the states within an event, except with --spec and no has or lacks waiver")
+		}
+		v = &node.Violation{Fingerprint: q.Name, Text: text + o.missingFields()}
 	})
 	if err == nil && v != nil {
 		err = o.typo()

@@ -116,8 +116,9 @@ func (c *checker) unobservedMessages(blamed datalog.RelID) (text string) {
 		return r.Timing != datalog.Asynchronous || p.SourceName(r.Head.Relation) == p.SourceName(blamed)
 	}
 	for i, needed := range p.Cone([]datalog.RelID{blamed}, local) {
-		if id := datalog.RelID(i); needed && c.spec.IsMessage(id) && !c.observes(id) {
-			text += row("note", "the mapping does not observe "+p.SourceName(id)+", so no spec node receives it")
+		if id := datalog.RelID(i); needed && c.spec.IsMessage(id) && !c.receives(id) {
+			text += row("note", "the mapping does not observe "+p.SourceName(id)+
+				" in code.message, so no spec node receives it from another")
 		}
 	}
 	return text

@@ -39,7 +39,7 @@ func TestAgreesWithEnumeration(t *testing.T) {
 		if err != nil {
 			t.Fatalf("seed %d: %v\n%v", seed, err, spec)
 		}
-		references := newReferences(p.Datalog(), spec.observed)
+		references := spec.references()
 		for k, code := range []randomSpec{spec, spec.mutant(r), spec.mutant(r)} {
 			comparison := comparison{c, references, tally}
 			problem := comparison.run(code, r, k == 0)
@@ -67,13 +67,12 @@ type comparison struct {
 
 // run returns the first disagreement in a random execution of the code, or "".
 func (c comparison) run(code randomSpec, r *rand.Rand, original bool) (problem string) {
-	p, _ := dedalus.ParseString("code.ded", code.String())
-	references := newReferences(p.Datalog(), code.observed)
+	references := code.references()
 	o := &oracle{checker: c.checker}
 	enumerations := []*enumeration{c.references[0].enumerate(), c.references[1].enumerate()}
 	check := func(w *node.World, e *node.Event) *node.Violation {
 		v := o.Check(w, e)
-		if problem == "" && original && (v != nil || o.unconfirmed != nil) {
+		if problem == "" && original && (v != nil || e.Undecided != nil) {
 			problem = "the spec does not conform to itself"
 		}
 		if problem != "" || w.Violation() != nil || e.Node < 0 ||
@@ -113,7 +112,7 @@ func (c comparison) run(code randomSpec, r *rand.Rand, original bool) (problem s
 	}
 	w := must(node.BeginSeeded(system, r.Uint64()))
 	defer w.Close()
-	fuzz.Plan{Events: 24, Timer: 0.5, Duplicate: 0.05, Crash: 0.1, Restart: 2, Lose: 0.1}.Run(w, r)
+	fuzz.Plan{Events: 24, Timer: 0.5, Duplicate: 0.05, Crash: 0.1, Restart: 2, Lose: 0.1, Clock: true}.Run(w, r)
 	return problem
 }
 
@@ -123,12 +122,12 @@ func (f checkFunc) Check(w *node.World, e *node.Event) *node.Violation { return 
 
 // compareRefutations tries each argument against a history, even if the checker did not need it.
 func (c comparison) compareRefutations(h *history, explained bool) string {
-	last, start := &h.events[len(h.events)-1], h.m.Start(h.node)
-	whole := h.newSearch(h.events, start, nil)
+	last, start := &h.events[len(h.events)-1], h.m.At(h.m.Start(h.node), h.events[0].time)
+	whole := h.searchHistory(nil)
 	whole.prune = true
 	whole.run(totalSteps)
 	// These slices are for the tuples that the node has gained or lost since its start.
-	sliced := h.refutedInSlice(h.newSearch([]observation{*last}, start, nil))
+	sliced := h.refutedInSlice(h.newSearch([]observation{*last}, start, nil, nil))
 	for argument, rejects := range map[string]bool{
 		"out of bounds": h.outOfBounds(), "refuted in a slice": sliced, "refuted": whole.refuted(),
 	} {

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"time"
 
 	"molly/datalog"
 	"molly/eval"
@@ -112,6 +113,20 @@ func (r *reference) restart(s *referenceState, lost bool) *referenceState {
 	return r.state(r.stepper.Restart(s.State, s.Time))
 }
 
+// at sets the clock of a state, if the program has one.
+func (r *reference) at(s *referenceState, now time.Duration) *referenceState {
+	id, timed := r.program.Lookup("time")
+	if !timed {
+		return s
+	}
+	next := s.State
+	next.Facts = slices.DeleteFunc(slices.Clone(s.Facts), func(f datalog.Fact) bool { return f.Relation == id })
+	args := []datalog.Value{datalog.String(r.name), datalog.Int(now.Milliseconds() % 4)}
+	next.Facts = append(next.Facts, datalog.Fact{Relation: id, Args: args, Time: s.Time})
+	slices.SortFunc(next.Facts, datalog.Fact.Compare)
+	return r.state(next)
+}
+
 // facts returns the tuples with which a letter arrives: in a queue, if the program has one.
 func (r *reference) facts(l letter) (list []datalog.Fact) {
 	add := func(name string, args ...datalog.Value) {
@@ -176,13 +191,17 @@ func (r *reference) letters(sent []eval.Message) (list []letter) {
 	return list
 }
 
-// specNode runs a spec as code, which can ignore, defer and batch messages.
+// specNode runs a spec as code, which can ignore, defer and batch messages, and keep its own.
 type specNode struct {
 	*reference
 	state  *referenceState
 	heard  []letter
+	own    []letter // to itself, which it handles without the network
 	random *rand.Rand
+	now    time.Duration
 }
+
+func (n *specNode) SetClock(now time.Duration) { n.now = now }
 
 func (n *specNode) Seed(seed uint64) { n.random = rand.New(rand.NewPCG(seed, 0)) }
 func (n *specNode) State() any       { return n.state.view }
@@ -193,7 +212,7 @@ func (n *specNode) Start(json.RawMessage) node.Effect {
 }
 
 func (n *specNode) Restart(lost bool) node.Effect {
-	n.state = n.restart(n.state, lost)
+	n.state, n.own = n.restart(n.state, lost), nil
 	return n.handle(letter{})
 }
 
@@ -217,14 +236,22 @@ func (r *reference) due(s *referenceState) []letter {
 }
 
 func (n *specNode) handle(in letter) node.Effect {
-	effect := node.Effect{Set: []node.Timer{{Type: "go"}, {Type: "tick"}}}
+	effect := node.Effect{Set: []node.Timer{{Type: "go"}, {Type: "tick", After: time.Millisecond}}}
+	n.state = n.at(n.state, n.now)
 	n.heard = append(n.heard, in)
 	for range pick(n.random, 0, 1, 1, 1, 1, 2, 3) {
 		step := pick(n.random, n.steps(n.state, in)...)
 		n.state, in = step.next, pick(n.random, append(n.due(step.next), n.heard...)...)
 		for _, l := range step.sent {
+			if l.Args[0].Text() == n.name && n.random.IntN(2) == 0 {
+				n.own = []letter{l}
+				continue
+			}
 			to := slices.Index(randomNodes, l.Args[0].Text())
 			effect.Send = append(effect.Send, node.Message{To: to, Type: l.Name, Body: l})
+		}
+		if n.own != nil && n.random.IntN(2) == 0 {
+			in, n.own = n.own[0], nil
 		}
 	}
 	return effect
@@ -234,17 +261,20 @@ func (n *specNode) handle(in letter) node.Effect {
 type enumeration struct {
 	*reference
 	heard    map[string]letter
-	numbers  map[string]int // of the messages
+	numbers  map[string]int    // of the messages
+	own      map[string]letter // the messages to itself in any explanation
 	frontier map[configuration]bool
 }
 
 type configuration struct {
-	state *referenceState
-	said  [2]uint64
+	state       *referenceState
+	said, inbox [2]uint64
 }
 
 func (r *reference) enumerate() *enumeration {
-	return &enumeration{r, map[string]letter{}, map[string]int{}, map[configuration]bool{{state: r.start()}: true}}
+	return &enumeration{
+		r, map[string]letter{}, map[string]int{}, map[string]letter{}, map[configuration]bool{{state: r.start()}: true},
+	}
 }
 
 func (x *enumeration) with(said [2]uint64, l letter) [2]uint64 {
@@ -255,6 +285,22 @@ func (x *enumeration) with(said [2]uint64, l letter) [2]uint64 {
 	}
 	said[n/64] |= 1 << (n % 64)
 	return said
+}
+
+func (x *enumeration) after(c configuration, in letter, step referenceStep) configuration {
+	c.state = step.next
+	if _, isOwn := x.own[in.String()]; isOwn {
+		for i, bit := range x.with([2]uint64{}, in) {
+			c.inbox[i] &^= bit
+		}
+	}
+	for _, l := range step.sent {
+		c.said = x.with(c.said, l)
+		if l.Args[0].Text() == x.name {
+			c.inbox, x.own[l.String()] = x.with(c.inbox, l), l
+		}
+	}
+	return c
 }
 
 // advance reports whether the event has an explanation. decided is false if there are too many.
@@ -270,17 +316,21 @@ func (x *enumeration) advance(e *node.Event, view map[string][]datalog.Value) (e
 	reached, heard := map[configuration]bool{}, slices.Collect(maps.Values(x.heard))
 	for c := range x.frontier {
 		if e.Kind == node.Restart {
-			c.state = x.restart(c.state, e.Lost)
+			c.state, c.inbox = x.restart(c.state, e.Lost), [2]uint64{}
 		}
+		c.state = x.at(c.state, e.At)
 		reached[c] = true
 	}
 	for todo := slices.Collect(maps.Keys(reached)); len(todo) > 0; todo = todo[1:] {
-		for _, in := range append(x.due(todo[0].state), heard...) {
+		inputs := append(x.due(todo[0].state), heard...)
+		for _, l := range x.own {
+			if x.with(todo[0].inbox, l) == todo[0].inbox {
+				inputs = append(inputs, l)
+			}
+		}
+		for _, in := range inputs {
 			for _, step := range x.steps(todo[0].state, in) {
-				next := configuration{step.next, todo[0].said}
-				for _, l := range step.sent {
-					next.said = x.with(next.said, l)
-				}
+				next := x.after(todo[0], in, step)
 				if !reached[next] {
 					reached[next], todo = true, append(todo, next)
 				}

@@ -8,6 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/conform/machine"
+	"molly/internal/conform/mapping"
 	"molly/node"
 	"molly/node/trace"
 )
@@ -99,7 +100,7 @@ func (m *mismatch) violation() (*node.Violation, datalog.RelID) {
 		m.describe.Do(func() { m.whyNot = s.whyNot(d) })
 		text += m.whyNot
 	}
-	text += s.durabilityNote(d) + s.unobservedMessages(d.relation)
+	text += s.durabilityNote(d) + s.unobservedMessages(d.relation) + s.clockNote(d.relation)
 	v := &node.Violation{Fingerprint: fingerprint(d.verb, s.spec.Program, d.relation), Text: text, Nodes: []int{e.Node}}
 	return v, d.relation
 }
@@ -110,6 +111,9 @@ func (s *search) describeEvent() string {
 	var tuples []string
 	for _, p := range l.fresh {
 		tuples = append(tuples, s.m.Format(p))
+	}
+	if l.time.Now != nil {
+		text += fmt.Sprintf(" at time %v", s.m.Tuples(l.time.Now)[0][1])
 	}
 	if tuples != nil {
 		text += ", observed as " + enumerate(slices.Compact(tuples))
@@ -158,18 +162,32 @@ func (s *search) describePath(v *vertex) string {
 
 // whyNot explains a difference that no visited step removes.
 func (s *search) whyNot(d difference) (text string) {
+	p := s.spec.Program
+	if d.verb != lacks {
+		fallback := "no rule of the spec derives " + d.text
+		if d.verb == has && s.spec.IsMessage(d.relation) {
+			fallback = "no spec step receives and stores " + d.text
+		}
+		return cmp.Or(s.whyNotDerived(d, d.relation, d.tuple), row("why not", fallback))
+	}
+	for _, support := range s.m.Supports(s.closest().state, d.relation, d.tuple) {
+		head := support.Relation
+		if !support.Absent {
+			head = deletions(p, head)
+		}
+		if head != datalog.NoRelation {
+			text += s.whyNotDerived(d, head, support.Tuple)
+		}
+	}
+	return cmp.Or(text, row("why not", "the search found no spec step that removes "+d.text))
+}
+
+// whyNotDerived names the failing premises of the rules for a tuple that would remove a difference.
+func (s *search) whyNotDerived(d difference, head datalog.RelID, tuple *machine.Set) (text string) {
 	const maxStates, maxInputs, maxRules = 40, 12, 2
-	head, fallback := d.relation, row("why not", "no rule of the spec derives "+d.text)
-	if d.verb == lacks {
-		head = deletions(s.spec.Program, d.relation)
-		fallback = row("why not", "the search found no spec step that removes "+d.text)
-	}
-	if head == datalog.NoRelation {
-		return fallback
-	}
 	vertices := slices.Clone(s.vertices)
 	slices.SortStableFunc(vertices, func(a, b *vertex) int { return cmp.Compare(a.distance, b.distance) })
-	w := s.m.WhyNot(head, d.tuple)
+	w := s.m.WhyNot(head, tuple, d.verb == sends)
 	for rank, v := range vertices[:min(len(vertices), maxStates)] {
 		for i := 0; i < maxInputs || rank == 0; i++ {
 			in, ok := s.input(v, i)
@@ -187,7 +205,7 @@ func (s *search) whyNot(d difference) (text string) {
 		text += row("why not", s.describeFailure(f)...)
 		note = cmp.Or(note, s.boundNote(f))
 	}
-	return cmp.Or(text, fallback) + note
+	return text + note
 }
 
 // withOtherParts returns the message of a step that differs from the code's only in its parts, or "".
@@ -226,4 +244,16 @@ func (s *search) durabilityNote(d difference) string {
 		return row("note", name+" is stable in the spec, so the code must restore it on restart")
 	}
 	return row("note", name+" is not stable in the spec, so a restart resets it")
+}
+
+// clockNote returns a line of a violation if the spec and the code may disagree on the time.
+func (s *search) clockNote(blamed datalog.RelID) string {
+	p := s.spec.Program
+	if t := s.levels[0].time; t.Local != t.Now && p.LocalTime == "" {
+		return row("note", "the node's clock is skewed, but the spec reads now instead of localtime")
+	}
+	if s.spec.Deadlines != nil && p.Cone([]datalog.RelID{blamed}, nil)[p.Now] {
+		return row("note", "the spec's clock counts rounds; to use the code's, add `"+mapping.ClockRule(p)+"`")
+	}
+	return ""
 }

@@ -11,6 +11,20 @@ import (
 // search looks for spec steps that explain some consecutive events of a node. It is best-first within
 // each event, and takes turns among the events, so that an infinite space in one of them does not
 // keep it from revising the others. If it runs out of steps to try, there is no explanation.
+//
+// Invariant: every vertex ends a run of the spec node that explains all events before its level. If an
+// explanation exists and none has been found, then one passes through a queued move. The first half
+// makes a found path an explanation, and the second makes empty queues a proof. A vertex is therefore
+// left unexpanded for only three reasons:
+//
+//   - It is dominated: another has the same position, has sent as much, and has as much in its inbox.
+//     Sent messages can be lost and an inbox can be ignored, so having more never hurts.
+//   - It is dead: an over-approximation of its future misses the code's state.
+//   - It explains its event, and the next event allows the same steps.
+//
+// Priorities only order the moves. They affect how soon the search ends, but not its answer. A step that
+// cannot be evaluated breaks the second half, so err rules out a proof. In a slice only the second half
+// holds, so a slice can refute a history but not explain it.
 type search struct {
 	*history
 	levels []level
@@ -45,9 +59,10 @@ type position struct {
 type vertex struct {
 	position
 	said     bitset // indexes search.owed
-	distance int    // the number of tuples by which it differs from the code
-	cost     int    // of the steps since the distance last fell
-	resume   int    // the index of the event's tuple to try first, so that a batch is handled in order
+	own      inbox
+	distance int // the number of tuples by which it differs from the code
+	cost     int // of the steps since the distance last fell
+	resume   int // the index of the event's tuple to try first, so that a batch is handled in order
 	parent   *vertex
 	input    *machine.Packet
 	outcome  *machine.Outcome // nil if the vertex begins an event
@@ -114,8 +129,18 @@ func (q *queue) pop() move {
 	return m
 }
 
-// newSearch begins a search from the state at the start of the first event, after any restart.
-func (h *history) newSearch(events []observation, start *machine.State, slice *machine.Slice) *search {
+// searchLatest begins a search that extends the current explanation to the latest event.
+func (h *history) searchLatest(o observation) *search {
+	return h.newSearch([]observation{o}, h.state, h.own, nil)
+}
+
+// searchHistory begins a search for a new explanation of all events. The slice can be nil.
+func (h *history) searchHistory(slice *machine.Slice) *search {
+	return h.newSearch(h.events, h.m.At(h.m.Start(h.node), h.events[0].time), nil, slice)
+}
+
+// newSearch begins a search from a state that has entered the first event.
+func (h *history) newSearch(events []observation, start *machine.State, own inbox, slice *machine.Slice) *search {
 	s := &search{history: h, slice: slice, visited: map[position][]*vertex{}, levels: make([]level, len(events))}
 	for i, o := range events {
 		for _, p := range o.sends {
@@ -125,7 +150,7 @@ func (h *history) newSearch(events []observation, start *machine.State, slice *m
 		}
 		s.levels[i] = level{observation: o, goal: s.restrict(o.state.view), owed: len(s.owed)}
 	}
-	s.visit(vertex{position: position{0, start}})
+	s.visit(vertex{position: position{0, start}, own: own})
 	return s
 }
 
@@ -144,6 +169,10 @@ func (s *search) restrict(view []*machine.Set) []*machine.Set {
 // explanation, or nil.
 func (s *search) run(limit int) *vertex {
 	for s.end == nil && s.steps < limit && !s.exhausted() {
+		// Short searches ignore the context, so that an interrupted command can still replay its result.
+		if s.steps > shortSteps && s.ctx.Err() != nil {
+			break
+		}
 		for i := range s.levels {
 			if l := &s.levels[i]; len(l.queue) > 0 && s.end == nil {
 				s.try(l, l.queue.pop())
@@ -165,10 +194,14 @@ func (s *search) exhausted() bool {
 // refuted reports whether the search has shown that there is no explanation.
 func (s *search) refuted() bool { return s.end == nil && s.err == nil && s.exhausted() }
 
-// input returns the i-th input to try at a vertex: nothing, the tuples of the event, the may facts
-// that are due, and then the older tuples, newest first.
+// input returns the i-th input to try at a vertex: nothing, the tuples of the event, the node's
+// own messages, the may facts that are due, and then the older tuples, newest first. That is the order
+// in which code is likely to use them.
 func (s *search) input(v *vertex, i int) (p *machine.Packet, ok bool) {
 	l, due := &s.levels[v.level], s.m.Due(v.state)
+	if len(v.own) > 0 {
+		due = slices.Concat(v.own, due)
+	}
 	switch n := len(l.fresh); {
 	case i == 0:
 		return nil, true
@@ -182,7 +215,9 @@ func (s *search) input(v *vertex, i int) (p *machine.Packet, ok bool) {
 	return nil, false
 }
 
-// Weights of the priority of a move. A step also costs the logarithm of its input's index.
+// Weights of the priority of a move. A step also costs the logarithm of its input's index. Distance
+// weighs most, because most steps of a batch each remove a difference. Steps are not free, because a
+// hidden counter could otherwise run forever at the same distance.
 const (
 	tupleCost = 6
 	stepCost  = 2
@@ -193,6 +228,8 @@ func (s *search) enqueue(v *vertex, input, order int) {
 	s.levels[v.level].queue.push(move{priority, order, v, input})
 }
 
+// try takes one step, and queues the vertex again for its next input. A node can have heard thousands
+// of tuples, so expanding a vertex with all of them at once would waste most of the steps.
 func (s *search) try(l *level, m move) {
 	v := m.from
 	in, ok := s.input(v, m.input)
@@ -216,7 +253,7 @@ func (s *search) try(l *level, m move) {
 	}
 	for _, o := range outcomes {
 		s.visit(vertex{
-			resume:   resume,
+			resume: resume, own: v.own.after(in, o),
 			position: position{v.level, o.Next}, said: v.said.union(s.mask(o)),
 			cost: v.cost + stepCost + bits.Len(uint(m.input)), parent: v, input: in, outcome: o,
 		})
@@ -254,13 +291,15 @@ func (s *search) mask(o *machine.Outcome) (mask bitset) {
 	return mask
 }
 
-// visit adds a vertex, unless an earlier one has the same position and has sent at least as much.
+// visit adds a vertex, unless an earlier one dominates it.
 func (s *search) visit(next vertex) {
 	if s.slice != nil {
 		next.state = s.slice.Project(next.state)
+		next.own = slices.DeleteFunc(slices.Clone(next.own), func(p *machine.Packet) bool { return !s.slice.Reads(p) })
 	}
 	others := s.visited[next.position]
-	if s.end != nil || slices.ContainsFunc(others, func(other *vertex) bool { return next.said.within(other.said) }) {
+	dominates := func(other *vertex) bool { return next.said.within(other.said) && next.own.within(other.own) }
+	if s.end != nil || slices.ContainsFunc(others, dominates) {
 		return
 	}
 	v := new(next)
@@ -274,7 +313,7 @@ func (s *search) visit(next vertex) {
 	v.distance = s.distance(l, view, v.said)
 	s.vertices = append(s.vertices, v)
 	if v.outcome != nil && v.distance < v.parent.distance {
-		v.cost = 0
+		v.cost = 0 // a long batch that makes progress must not lose its turn
 	}
 	if v.distance > 0 {
 		if !s.dead(l, v, view) {
@@ -286,15 +325,15 @@ func (s *search) visit(next vertex) {
 		s.end = v
 		return
 	}
-	// Further steps can wait for the next event, unless that is a restart.
-	state := v.state
-	if following := &s.levels[v.level+1]; following.restarts() {
-		s.enqueue(v, 0, -s.steps)
-		state = s.m.Restart(state, following.event.Lost)
+	following := &s.levels[v.level+1].observation
+	if !following.continues(&l.observation) {
+		s.enqueue(v, 0, -s.steps) // further steps cannot wait until after a restart, or until a later time
 	}
-	s.visit(vertex{position: position{v.level + 1, state}, said: v.said, parent: v})
+	state, own := s.enter(following, v.state, v.own)
+	s.visit(vertex{position: position{v.level + 1, state}, said: v.said, own: own, parent: v})
 }
 
+// distance counts the differences from the code that are not waived. It is 0 if the event is explained.
 func (s *search) distance(l *level, view []*machine.Set, said bitset) (n int) {
 	for i := range l.owed {
 		if !said.has(i) {
@@ -334,7 +373,8 @@ func (s *search) dead(l *level, v *vertex, view []*machine.Set) bool {
 		return false
 	}
 	s.steps += boundsCost
-	bounds, ok := s.m.Bound(v.state, s.sets(l.heard, l.state.view))
+	goal.Heard = append(slices.Clip(goal.Heard), v.own...)
+	bounds, ok := s.m.Bound(v.state, sets(goal.Heard, l.state.view))
 	if !ok {
 		return false
 	}

@@ -26,7 +26,7 @@ func (o *oracle) unknownNames(i int) (list []unknownName) {
 	r := o.rules[i]
 	for k, name := range r.Names {
 		var found []string
-		noun := []string{"state", "message", "timer", "command"}[r.Source]
+		noun := []string{"state", "message", "timer", "command", "clock"}[r.Source]
 		problem := fmt.Sprintf("no %s has the field %q", noun, name.Text)
 		switch {
 		case name.Type && !slices.Contains(o.types[r.Source], name.Text):
@@ -85,6 +85,7 @@ func (o *oracle) explainedWith(h *history, names ...unknownName) bool {
 	}
 	rules, _ := mapping.Compile(o.source, respell) // only names differ from the first compilation
 	again := o.newWorker(rules, &sync.Map{}).newHistory(h.node)
+	again.ctx = h.ctx
 	for _, old := range h.events {
 		state, err := again.record(old.state.datum)
 		if err != nil || again.add(old.event, state, func(*record) {}) != nil || again.explain() != nil {

@@ -1,11 +1,14 @@
 package conform
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"hash/maphash"
 	"slices"
+	"strconv"
 	"sync"
+	"time"
 
 	"molly/datalog"
 	"molly/internal/conform/machine"
@@ -19,6 +22,7 @@ const maxCache = 16 << 20
 // worker is a machine with the results of the mapping. One execution uses it at a time.
 type worker struct {
 	*checker
+	ctx     context.Context // of the current execution
 	m       *machine.Machine
 	rules   []*mapping.Rule
 	records map[uint64]*record // by the hash of the datum; a collision only evicts a record
@@ -36,7 +40,7 @@ type worker struct {
 
 func (c *checker) newWorker(rules []*mapping.Rule, verdicts *sync.Map) *worker {
 	return &worker{
-		checker: c, m: machine.New(c.spec), rules: rules, verdicts: verdicts,
+		checker: c, ctx: context.Background(), m: machine.New(c.spec), rules: rules, verdicts: verdicts,
 		records: map[uint64]*record{}, seed: maphash.MakeSeed(), inFlight: map[*node.Item]*record{},
 	}
 }
@@ -61,7 +65,7 @@ func (c *checker) release(w *worker) {
 	}
 }
 
-// datum is a state, message, timer or command of the code.
+// datum is a state, message, timer, command or clock reading of the code.
 type datum struct {
 	source   mapping.Source
 	from, to int // nodes of the code; from is only for messages
@@ -76,7 +80,7 @@ func (c *checker) columns(list []mapping.Value, d datum, p *mapping.Parser) []ma
 		list = append(list, mapping.String(c.names[d.from]))
 	}
 	list = append(list, mapping.String(c.names[d.to]))
-	if d.source != mapping.State {
+	if d.source.Typed() {
 		list = append(list, mapping.String(d.kind))
 	}
 	return append(list, p.Parse(d.body))
@@ -88,6 +92,8 @@ type record struct {
 	view    []*machine.Set    // of a state
 	packets []*machine.Packet // what its node may receive
 	owed    []*machine.Packet // of a message: what its sender must be able to send
+	time    *machine.Set      // of a clock reading
+	skipped []string          // of a message: the missing values that have cost it a tuple
 	usage   []ruleUsage       // of the rules that have found or missed anything
 }
 
@@ -144,6 +150,13 @@ func (w *worker) record(d datum) (*record, error) {
 	if err != nil {
 		return nil, err
 	}
+	if d.source == mapping.Clock {
+		if r.time, err = w.reading(d, facts); err != nil {
+			return nil, err
+		}
+		facts = nil
+	}
+	r.skipped = w.skipped(r)
 	if d.source == mapping.State {
 		r.view = make([]*machine.Set, len(w.spec.Observed))
 		for i, id := range w.spec.Observed {
@@ -166,6 +179,56 @@ func (w *worker) record(d datum) (*record, error) {
 	w.records[hash] = r
 	w.size += len(d.body) + 250 + 32*len(r.usage)
 	return r, nil
+}
+
+// reading returns the only tuple that the clock rules yield.
+func (w *worker) reading(d datum, facts []datalog.Fact) (*machine.Set, error) {
+	var times *machine.Set
+	for _, f := range facts {
+		times = w.m.Union(times, w.m.SetOf(f.Args))
+	}
+	if times.Len() != 1 {
+		i := slices.IndexFunc(w.rules, func(r *mapping.Rule) bool { return r.Source == mapping.Clock })
+		return nil, fmt.Errorf("%s: the rules for code.clock must give each node one time, but %s has %d at %s ms",
+			w.rules[i].Pos, w.names[d.to], times.Len(), d.body)
+	}
+	return times, nil
+}
+
+// time converts the true time, and the clock of a node of the code, to the spec's units.
+func (w *worker) time(node int, now, local time.Duration) (machine.Time, error) {
+	var sets [2]*machine.Set
+	for i, t := range []time.Duration{now, local} {
+		if !w.mapped.Clock {
+			break
+		}
+		r, err := w.record(datum{source: mapping.Clock, to: node, body: strconv.FormatInt(t.Milliseconds(), 10)})
+		if err != nil {
+			return machine.Time{}, err
+		}
+		sets[i] = r.time
+	}
+	return machine.Time{Now: sets[0], Local: sets[1]}, nil
+}
+
+// skipped describes each rule that lacks a value in a message, unless another rule for the same
+// relation covers the message.
+func (w *worker) skipped(r *record) (list []string) {
+	for _, u := range r.usage {
+		rule := w.rules[u.rule]
+		covers := func(other ruleUsage) bool {
+			return other.rule != u.rule && other.Yielded && w.rules[other.rule].Relation == rule.Relation
+		}
+		if u.Lacking == nil || slices.ContainsFunc(r.usage, covers) {
+			continue
+		}
+		value := "a value"
+		if i := slices.IndexFunc(rule.Names, func(n mapping.Name) bool { return n.Pos == *u.Lacking }); i >= 0 {
+			value = strconv.Quote(rule.Names[i].Text)
+		}
+		list = append(list, fmt.Sprintf("%s without %s (%s)", r.kind, value, u.Lacking.Short()))
+	}
+	return list
 }
 
 // facts applies the rules to the datum of a record. The result is valid until the next call.

@@ -3,6 +3,7 @@ package script
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -49,6 +50,9 @@ type Runner struct {
 	Explain func(w *node.World, tuple string, out io.Writer) error
 	// Verbose prints every step.
 	Verbose bool
+
+	// Undecided is the first [node.Event.Undecided] on any path of the script, or nil.
+	Undecided *node.Violation
 
 	marks map[string]*session.State
 }
@@ -121,7 +125,9 @@ func (r *Runner) Do(ctx context.Context, text string) error {
 		known := slices.Sorted(maps.Keys(verbs))
 		return fmt.Errorf("unknown statement %q; expected one of %s", verb, strings.Join(known, ", "))
 	}
-	return do(r, ctx, strings.TrimSpace(rest))
+	err := do(r, ctx, strings.TrimSpace(rest))
+	r.Undecided = cmp.Or(r.Undecided, r.Session.World.Undecided())
+	return err
 }
 
 // act executes an action and reports its event.

@@ -10,6 +10,8 @@ import (
 const (
 	maxBound      = 20_000 // tuples of a relation
 	maxIterations = 300
+	// maxTimes limits the round numbers. A lease joins each of them with each deadline.
+	maxTimes = 200
 )
 
 // Bounds describes a set of states of one node by the carried tuples that all of them have, and those
@@ -92,7 +94,7 @@ func (m *Machine) Advance(b Bounds, g *Goal) (Bounds, Verdict) {
 	}
 	b.must, b.may, b.sent = slices.Clone(b.must), slices.Clone(b.may), slices.Clone(b.sent)
 	for round, changed := 0, true; changed && m.err == nil; round++ {
-		changed = m.stepBounds(&b, m.closeBounds(stepping, m.strata, b, g))
+		changed = m.stepBounds(&b, m.closeBounds(stepping, m.strata, b, g)) || m.receiveOwn(stepping.may, b.sent)
 		if round == maxIterations || slices.ContainsFunc(b.may, func(s *Set) bool { return s.Len() > maxBound }) {
 			m.fail(errImprecise)
 		}
@@ -103,6 +105,16 @@ func (m *Machine) Advance(b Bounds, g *Goal) (Bounds, Verdict) {
 		return b, Unknown
 	}
 	return b, verdict
+}
+
+// receiveOwn adds the messages that the node may have sent to itself, and reports whether any is new.
+func (m *Machine) receiveOwn(may database, sent []*Set) (grew bool) {
+	for i, id := range m.messages {
+		before := may[id]
+		may[id] = m.Union(before, m.locatedAt(may[m.self], sent[i]))
+		grew = grew || may[id] != before
+	}
+	return grew
 }
 
 // bounded is a lower and an upper bound on a database.
@@ -126,11 +138,12 @@ func (m *Machine) givenBounds(b Bounds) bounded {
 	node := first[m.self].cells[0]
 	if p.Now != datalog.NoRelation {
 		cells := []value{node, large}
-		for time := 1; time <= min(int(b.ceiling), maxBound); time++ {
+		last := min(int(b.ceiling), m.horizon)
+		for time := 1; time <= min(last, maxTimes); time++ {
 			cells = append(cells, node, value(time))
 		}
 		d.must[p.Now], d.may[p.Now] = nil, m.set(2, cells)
-		if b.ceiling > maxBound {
+		if last > maxTimes {
 			m.fail(errImprecise)
 		}
 	}

@@ -62,7 +62,7 @@ type State struct {
 	node, time int
 	boot       bool
 	carried    []*Set // the results of @next rules
-	view       []*Set
+	view       []*Set // of Spec.shown, once it is known
 	round      *round // of its node and time
 }
 
@@ -235,19 +235,24 @@ func (m *Machine) receive(db database, in *Packet) {
 
 // View returns the observed relations of a state, evaluated without input.
 func (m *Machine) View(s *State) ([]*Set, error) {
-	if s.view != nil {
-		return s.view, nil
+	if s.view == nil {
+		m.viewed = m.open(m.viewed, s, nil)
+		for i := range m.viewStrata {
+			m.close(&m.viewStrata[i], m.viewed, func(r *rule) *Set { return m.derive(r, m.viewed) })
+		}
+		if err := m.finish(); err != nil {
+			return nil, err
+		}
+		s.view = m.show(m.viewed)
 	}
-	m.viewed = m.open(m.viewed, s, nil)
-	for i := range m.viewStrata {
-		m.close(&m.viewStrata[i], m.viewed, func(r *rule) *Set { return m.derive(r, m.viewed) })
+	return s.view[:len(m.Observed)], nil
+}
+
+// show selects the relations of Spec.shown.
+func (m *Machine) show(db database) []*Set {
+	view := make([]*Set, len(m.shown))
+	for i, id := range m.shown {
+		view[i] = db[id]
 	}
-	if err := m.finish(); err != nil {
-		return nil, err
-	}
-	s.view = make([]*Set, len(m.Observed))
-	for i, id := range m.Observed {
-		s.view[i] = m.viewed[id]
-	}
-	return s.view, nil
+	return view
 }

@@ -6,215 +6,139 @@ import (
 	"molly/datalog"
 )
 
-// observer holds the rules that can be evaluated over the observed state of all nodes.
-type observer struct {
-	strata     []stratum
-	next       []*rule // of ghost relations
-	properties []Property
-	// incremental has the variants of the rules whose heads keep all their tuples.
-	incremental map[*rule][]variant
-}
-
-// Property is a never or sometimes rule.
-type Property struct {
-	Claim bool   // it is a sometimes rule
-	Name  string // such as never("two leaders")
-	Pos   datalog.Position
-
-	rule *rule
-	// If the rule has derived nothing so far, a new tuple needs a change in one of its atoms. Each
-	// variant begins with the changes of one atom, so it avoids the rest of the join.
-	variants []variant
-}
-
-type variant struct {
-	*rule
-	changed *datalog.Literal
-}
-
-func (s *Spec) variants(r *datalog.Rule) (list []variant) {
-	for i, l := range r.Body {
-		if l.Kind == datalog.Comparison {
-			continue
-		}
-		first := datalog.Literal{Atom: datalog.Atom{Relation: s.delta, Args: l.Atom.Args}}
-		v := *r
-		v.Body = slices.Clone(r.Body)
-		if l.Kind == datalog.Positive {
-			v.Body = slices.Delete(v.Body, i, i+1)
-		}
-		v.Body = slices.Insert(v.Body, 0, first)
-		list = append(list, variant{s.compile(&v), &r.Body[i]})
-	}
-	return list
-}
-
-// Unevaluated is a property that reads a relation whose tuples the mapping does not determine.
-type Unevaluated struct {
-	Property
-	Reads string
-}
-
-// Properties returns the rules that Observe evaluates.
-func (s *Spec) Properties() []Property { return s.observer.properties }
-
-// hiddenSources returns for each relation one on which it depends and that is neither observed nor
-// constant, or NoRelation.
-func (s *Spec) hiddenSources() []datalog.RelID {
-	p := s.Program
-	hidden := slices.Repeat([]datalog.RelID{datalog.NoRelation}, len(p.Relations))
-	hide := func(id, source datalog.RelID) bool {
-		if id == datalog.NoRelation || hidden[id] != datalog.NoRelation || slices.Contains(s.Observed, id) {
-			return false
-		}
-		hidden[id] = source
-		return true
-	}
-	for _, id := range []datalog.RelID{p.Crash, p.Outage, p.Boot, p.Now} {
-		hide(id, id)
-	}
-	for i, r := range p.Relations {
-		if id := datalog.RelID(i); r.Choice != nil || p.BuiltIn(id) && id != p.Member {
-			hide(id, id)
-		}
-	}
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
-		lasts := slices.ContainsFunc(p.Lasting, f.Equal) || p.Relations[f.Relation].Purpose == datalog.FactHelper
-		if f.Time > 1 || !lasts {
-			hide(f.Relation, f.Relation)
-		}
-	}
-	for _, in := range p.Inputs {
-		hide(in.Relation, in.Relation)
-	}
-	for i := range p.Rules {
-		r := &p.Rules[i]
-		timed := slices.ContainsFunc(r.Body, func(l datalog.Literal) bool { return l.Atom.At > 0 })
-		if timed && r.Head.Relation != p.Never || r.Timing != datalog.Deductive && !p.GhostRule(r) {
-			hide(r.Head.Relation, r.Head.Relation)
-		}
-	}
-	for again := true; again; {
-		again = false
-		for i := range p.Rules {
-			for _, id := range bodyRelations(&p.Rules[i]) {
-				again = hidden[id] != datalog.NoRelation && hide(p.Rules[i].Head.Relation, hidden[id]) || again
-			}
-		}
-	}
-	return hidden
-}
-
-func (s *Spec) compileObserver() {
-	p, hidden := s.Program, s.hiddenSources()
-	var rules []*datalog.Rule
-	var roots []datalog.RelID
-	for i := range p.Rules {
-		r := &p.Rules[i]
-		head := r.Head.Relation
-		if head != p.Never && head != p.Sometimes() {
-			if hidden[head] == datalog.NoRelation && !slices.Contains(s.Observed, head) {
-				rules = append(rules, r)
-			}
-			continue
-		}
-		q := Property{Claim: head != p.Never, Name: p.Relations[head].Name, Pos: r.Pos}
-		if first := r.Head.Args[0].Term; first.Kind == datalog.Constant {
-			q.Name += "(" + first.Value.String() + ")"
-		}
-		k := slices.IndexFunc(r.Body, func(l datalog.Literal) bool {
-			return l.Kind != datalog.Comparison && (hidden[l.Atom.Relation] != datalog.NoRelation || l.Atom.At > 0)
-		})
-		if k < 0 {
-			whole := *r
-			whole.Head.Args = slices.Concat(r.Head.Args, r.Head.Omitted)
-			q.rule, q.variants = s.compile(&whole), s.variants(r)
-			s.observer.properties, roots = append(s.observer.properties, q), append(roots, bodyRelations(r)...)
-		} else if a := r.Body[k].Atom; a.At > 0 {
-			s.Unevaluated = append(s.Unevaluated, Unevaluated{q, "an absolute time"})
-		} else {
-			s.Unevaluated = append(s.Unevaluated, Unevaluated{q, p.SourceName(hidden[a.Relation])})
-		}
-	}
-	read := p.Cone(roots, nil)
-	for _, r := range rules {
-		if r.Timing == datalog.Inductive && read[r.Head.Relation] {
-			s.observer.next, roots = append(s.observer.next, s.compile(r)), append(roots, bodyRelations(r)...)
-		}
-	}
-	needed, _ := s.needed(roots, rules, nil)
-	s.observer.strata, _ = s.stratify(needed, nil) // only choices can fail
-	s.observer.incremental = map[*rule][]variant{}
-	for _, t := range s.observer.strata {
-		for _, r := range t.rules {
-			if !t.Recursive && !r.aggregates && len(r.operands) > 1 && s.observer.keeps(r.head) {
-				s.observer.incremental[r] = s.variants(r.Rule)
-			}
-		}
-	}
-}
-
-// keeps reports whether an @next rule carries all tuples of a relation to the next round.
-func (o *observer) keeps(id datalog.RelID) bool {
-	return slices.ContainsFunc(o.next, func(r *rule) bool { return r.head == id && r.persists() })
-}
-
 // Observer evaluates the properties in one execution.
 type Observer struct {
-	m            *Machine
-	views        [][]*Set // by node
-	merged       []*Set   // by observed relation: the union of the views, or nil if it has changed
-	up           []bool
-	fixed        database // the program's facts at the nodes that are up
-	ghosts       database
-	db, previous database
-	held         []bool // by property
+	m      *Machine
+	views  [][]*Set // by node, of Spec.shown
+	merged []*Set   // by shown relation: the union of the views, or nil if it has changed
+	status []status // by node
+	fixed  database // the program's facts at the nodes that are up
+	ghosts database // the results of the latest round's @next rules
+
+	db, previous database // the latest two rounds
+	checked      database // the latest round in which the properties were evaluated
+	settled      bool     // another round would equal the latest
+	changed      bool     // since the properties were evaluated
+	held         []bool   // by property
 }
+
+// status is the part that a node takes in a round of the observer.
+type status uint8
+
+const (
+	down    status = iota
+	running        // it takes a step, or could take one that changes nothing
+	stalled        // its next step would change its view, so it counts as paused
+)
 
 // NewObserver returns an observer of nodes that have not started.
 func (m *Machine) NewObserver() *Observer {
 	n := len(m.Nodes)
 	return &Observer{
-		m: m, views: make([][]*Set, n), up: make([]bool, n), ghosts: make(database, m.relations),
-		held: make([]bool, len(m.observer.properties)), merged: make([]*Set, len(m.Observed)),
+		m: m, views: make([][]*Set, n), status: make([]status, n), ghosts: make(database, m.relations),
+		held: make([]bool, len(m.observer.properties)), merged: make([]*Set, len(m.shown)),
 	}
 }
 
-// Set records the observed state of a node, or with nil that it is down and shows only its stable
-// relations. It reports whether that changes anything.
-func (o *Observer) Set(node int, view []*Set) bool {
-	if up := view != nil; up != o.up[node] {
-		o.up[node], o.fixed = up, nil
-	} else if !up || slices.Equal(view, o.views[node]) {
-		return false
+func (o *Observer) set(node int, view []*Set, now status) {
+	old, before := o.views[node], o.status[node]
+	if now == before && slices.Equal(view, old) {
+		return
 	}
-	if view == nil {
-		view = slices.Clone(o.views[node])
-		for i, id := range o.m.Observed {
-			if !o.m.survives(id) {
-				view[i] = nil
-			}
-		}
+	if (now == down) != (before == down) {
+		o.fixed = nil
 	}
 	for i, s := range view {
-		if old := o.views[node]; old == nil || old[i] != s {
+		if old == nil || old[i] != s {
 			o.merged[i] = nil
 		}
 	}
-	o.views[node] = view
-	return true
+	o.views[node], o.status[node] = view, now
+	o.changed, o.settled = true, false
 }
 
-// Ready reports whether all nodes have started, as they have in the first round of a spec.
-func (o *Observer) Ready() bool {
-	return !slices.ContainsFunc(o.views, func(view []*Set) bool { return view == nil })
+// Changed reports whether Evaluate has anything new to evaluate.
+func (o *Observer) Changed() bool { return o.changed }
+
+// ShowCode records the latest observed state of a node that has no explanation.
+func (o *Observer) ShowCode(node int, observed []*Set, t Time, up bool) {
+	m := o.m
+	view := make([]*Set, len(m.shown))
+	// If the effect of a crash is unknown, the node keeps its view, as in a run in which it is paused
+	// and crashes just before its restart.
+	if up || slices.Contains(m.observer.fates, mixed) {
+		copy(view, observed)
+		for i, c := range m.clocks {
+			view[len(observed)+i] = t.of(c)
+		}
+		o.set(node, view, running)
+		return
+	}
+	for i, f := range m.observer.fates {
+		if f == kept {
+			view[i] = observed[i]
+		}
+	}
+	o.set(node, view, down)
 }
 
-func (s *Spec) survives(id datalog.RelID) bool {
-	return slices.ContainsFunc(s.Program.Stable, func(stable datalog.RelID) bool {
-		h := &s.Program.Relations[stable]
-		return stable == id || h.Purpose == datalog.StoredHelper && h.For == s.Program.Relations[id].Name
-	})
+// ShowState records the state of a spec node between two steps.
+func (o *Observer) ShowState(s *State, up bool) error {
+	m := o.m
+	if _, err := m.View(s); err != nil {
+		return err
+	}
+	switch {
+	case !up:
+		o.set(s.node, m.downView(m.initialized(s)), down)
+	case m.observer.stepwise == nil || m.canIdle(s):
+		o.set(s.node, s.view, running)
+	default:
+		o.set(s.node, s.view, stalled)
+	}
+	return m.finish()
+}
+
+// canIdle reports whether steps without input keep the view of a state, and soon change nothing.
+func (m *Machine) canIdle(s *State) bool {
+	const maxSteps = 8
+	view := s.view
+	for range maxSteps {
+		outcomes, err := m.Step(s, nil)
+		if err != nil || !slices.Equal(outcomes[0].view, view) {
+			return false
+		}
+		next := outcomes[0].Next
+		if !s.boot && slices.Equal(next.carried, s.carried) {
+			return true
+		}
+		s = next
+	}
+	return false
+}
+
+// ShowStep lets the ghosts record one step of a spec node.
+func (o *Observer) ShowStep(step *Outcome) error {
+	if step.view == nil {
+		return nil
+	}
+	o.set(step.Next.node, step.view, running)
+	if !o.settled {
+		o.changed = true
+		o.round()
+	}
+	return o.m.finish()
+}
+
+// at returns the tuples of a set that are located at the nodes with a status.
+func (o *Observer) at(which status, s *Set) (located *Set) {
+	m := o.m
+	for node, status := range o.status {
+		if status == which {
+			located = m.Union(located, m.locatedAt(m.round(node, 1).db[m.self], s))
+		}
+	}
+	return located
 }
 
 func (o *Observer) facts() database {
@@ -225,30 +149,30 @@ func (o *Observer) facts() database {
 			db[f.Relation] = m.Union(db[f.Relation], m.SetOf(f.Args))
 		}
 	}
-	for node, up := range o.up {
+	for node, status := range o.status {
 		for id, s := range m.round(node, 1).db {
-			if up {
+			if status != down || id < int(m.self) && m.Program.Relations[id].Purpose == datalog.RoleHelper {
 				db[id] = m.Union(db[id], s)
 			}
 		}
 	}
-	for _, id := range m.Observed {
+	for _, id := range m.shown {
 		db[id] = nil
 	}
 	return db
 }
 
-// mayHold reports whether the changes since the previous round can make a property hold.
+// mayHold reports whether the changes since the last evaluation can make a property hold.
 func (o *Observer) mayHold(q *Property) bool {
-	if o.previous == nil {
+	if o.checked == nil {
 		return true
 	}
-	return slices.ContainsFunc(q.variants, func(v variant) bool { return o.applyToChanges(v) != nil })
+	return slices.ContainsFunc(q.variants, func(v variant) bool { return o.applyToChanges(v, o.checked) != nil })
 }
 
-// applyToChanges returns the tuples that a variant derives from the changes since the previous round.
-func (o *Observer) applyToChanges(v variant) *Set {
-	now, before := o.db[v.changed.Atom.Relation], o.previous[v.changed.Atom.Relation]
+// applyToChanges returns the tuples that a variant derives from the changes since an earlier round.
+func (o *Observer) applyToChanges(v variant, earlier database) *Set {
+	now, before := o.db[v.changed.Atom.Relation], earlier[v.changed.Atom.Relation]
 	if now == before {
 		return nil
 	}
@@ -263,15 +187,19 @@ func (o *Observer) applyToChanges(v variant) *Set {
 func (o *Observer) derive(r *rule) (result *Set) {
 	variants := o.m.observer.incremental[r]
 	if variants == nil || o.previous == nil {
-		return o.m.derive(r, o.db)
+		result = o.m.derive(r, o.db)
+		if !o.m.passive[r.head] {
+			result = o.m.Difference(result, o.at(down, result))
+		}
+		return result
 	}
 	for _, v := range variants {
-		result = o.m.Union(result, o.applyToChanges(v))
+		result = o.m.Union(result, o.applyToChanges(v, o.previous))
 	}
 	return result
 }
 
-// observed returns the tuples of the i-th observed relation at all nodes.
+// observed returns the tuples of the i-th shown relation at all nodes.
 func (o *Observer) observed(i int) *Set {
 	if o.merged[i] == nil {
 		sets := make([]*Set, 0, 8)
@@ -285,46 +213,64 @@ func (o *Observer) observed(i int) *Set {
 	return o.merged[i]
 }
 
-// Evaluate runs the observer rules for two rounds, so that the @next rules of ghosts take effect. It
-// yields the index and the smallest tuple of each property that holds for the first time.
-func (o *Observer) Evaluate(yield func(property int, tuple []datalog.Value)) error {
+// round applies the observer rules to the current views.
+func (o *Observer) round() {
 	m := o.m
 	if o.fixed == nil {
 		o.fixed = o.facts()
 	}
+	o.db, o.previous = append(o.previous[:0], o.fixed...), o.db
+	db := o.db
+	for i, id := range m.shown {
+		db[id] = o.observed(i)
+	}
+	for _, r := range m.observer.next {
+		db[r.head] = m.Union(db[r.head], o.ghosts[r.head])
+	}
+	for i := range m.observer.strata {
+		m.close(&m.observer.strata[i], db, o.derive)
+	}
+	clear(o.ghosts)
+	for _, r := range m.observer.next {
+		o.ghosts[r.head] = m.Union(o.ghosts[r.head], m.derive(r, db))
+	}
+	for _, id := range m.observer.stepwise {
+		moving := m.Difference(o.ghosts[id], o.at(stalled, o.ghosts[id]))
+		o.ghosts[id] = m.Union(moving, o.at(stalled, db[id]))
+	}
+	o.settled = !slices.ContainsFunc(m.observer.next, func(r *rule) bool { return o.ghosts[r.head] != db[r.head] })
+}
+
+// Evaluate runs the observer rules for two rounds, so that the @next rules of ghosts take effect. It
+// yields the index and the smallest tuple of each property that holds for the first time. If yield
+// is nil, it only updates the ghosts.
+func (o *Observer) Evaluate(yield func(property int, tuple []datalog.Value)) error {
+	o.changed = false
 	for range 2 {
-		o.db, o.previous = append(o.previous[:0], o.fixed...), o.db
-		db := o.db
-		for i, id := range m.Observed {
-			db[id] = o.observed(i)
+		if !o.settled {
+			o.round()
 		}
-		for _, r := range m.observer.next {
-			db[r.head] = m.Union(db[r.head], o.ghosts[r.head])
+		if yield != nil {
+			o.check(yield)
 		}
-		for i := range m.observer.strata {
-			m.close(&m.observer.strata[i], db, o.derive)
-		}
-		for i := range m.observer.properties {
-			q := &m.observer.properties[i]
-			if o.held[i] || !o.mayHold(q) {
-				continue
-			}
-			if tuples := m.derive(q.rule, db); tuples != nil && m.err == nil {
-				o.held[i] = true
-				yield(i, m.tuple(m.rows(tuples)[0]))
-			}
-		}
-		clear(o.ghosts)
-		settled := true
-		for _, r := range m.observer.next {
-			o.ghosts[r.head] = m.Union(o.ghosts[r.head], m.derive(r, db))
-		}
-		for _, r := range m.observer.next {
-			settled = settled && o.ghosts[r.head] == db[r.head]
-		}
-		if settled {
+		if o.settled {
 			break
 		}
 	}
-	return m.finish()
+	return o.m.finish()
+}
+
+func (o *Observer) check(yield func(property int, tuple []datalog.Value)) {
+	m := o.m
+	for i := range m.observer.properties {
+		q := &m.observer.properties[i]
+		if o.held[i] || !o.mayHold(q) {
+			continue
+		}
+		if tuples := m.derive(q.rule, o.db); tuples != nil && m.err == nil {
+			o.held[i] = true
+			yield(i, m.tuple(m.rows(tuples)[0]))
+		}
+	}
+	o.checked = append(o.checked[:0], o.db...)
 }

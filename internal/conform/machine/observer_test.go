@@ -29,7 +29,7 @@ func TestIncrementalGhostsAgreeWithFullEvaluation(t *testing.T) {
 	}
 	p, _ := source.Datalog().Lookup("p")
 	q, _ := source.Datalog().Lookup("q")
-	spec, err := Compile(source.Datalog(), []string{"a", "b", "c"}, []datalog.RelID{p, q}, false)
+	spec, err := Compile(source.Datalog(), []string{"a", "b", "c"}, Mapping{State: []datalog.RelID{p, q}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,11 +55,9 @@ func TestIncrementalGhostsAgreeWithFullEvaluation(t *testing.T) {
 				unchanged := r.IntN(len(view))
 				view[unchanged] = old[unchanged]
 			}
-			if r.IntN(8) == 0 {
-				view = nil // a crash
-			}
-			fast.Set(node, view)
-			full.Set(node, view)
+			up := r.IntN(8) > 0
+			fast.ShowCode(node, view, Time{}, up)
+			full.ShowCode(node, view, Time{}, up)
 			clear(full.merged)
 			for _, view := range full.views {
 				for i, s := range view {

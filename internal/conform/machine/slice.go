@@ -10,14 +10,15 @@ import (
 // about one ballot. Within it, steps have the same results as in the whole spec.
 type Slice struct {
 	m        *Machine
+	node     int
 	patterns [][][]value // by relation
 	states   map[*State]*State
 }
 
-// Slice returns the slice for a tuple of a relation.
-func (m *Machine) Slice(id datalog.RelID, tuple *Set) *Slice {
-	s := &Slice{m, make([][][]value, m.relations), map[*State]*State{}}
-	s.demand(m.protocol(), id, tuple.cells, slices.Contains(m.messages, id))
+// Slice returns the slice for a tuple that a node has, or that it sends.
+func (m *Machine) Slice(node int, id datalog.RelID, tuple *Set, sent bool) *Slice {
+	s := &Slice{m, node, make([][][]value, m.relations), map[*State]*State{}}
+	s.demand(m.protocol(), id, tuple.cells, sent)
 	return s
 }
 
@@ -39,11 +40,12 @@ func (s *Slice) demand(rules []*rule, id datalog.RelID, pattern []value, sent bo
 		}
 	}
 	for _, r := range rules {
-		if r.head != id || sent != (r.Timing == datalog.Asynchronous) {
+		sends := r.Timing == datalog.Asynchronous
+		if r.head != id || sent && !sends {
 			continue
 		}
 		env := slices.Repeat([]value{unbound}, r.slots)
-		if !r.unify(pattern, env) {
+		if !r.unify(pattern, env) || sends && !sent && !s.mayLoopBack(r, env) {
 			continue
 		}
 		for _, p := range r.body {
@@ -52,6 +54,33 @@ func (s *Slice) demand(rules []*rule, id datalog.RelID, pattern []value, sent bo
 			}
 		}
 	}
+}
+
+// mayLoopBack reports whether an @async rule may send to its own node, so that a received message also
+// depends on the rule's premises. It binds the sender and the receiver, and tests roles and inequalities.
+func (s *Slice) mayLoopBack(r *rule, env []value) bool {
+	given := s.m.round(s.node, 1).db
+	self := given[s.m.self].cells
+	if !r.unify(self, env) {
+		return false
+	}
+	if at := r.Location; at != nil && at.Kind == datalog.Variable {
+		if env[at.Var] != unbound && env[at.Var] != self[0] {
+			return false
+		}
+		env[at.Var] = self[0]
+	}
+	return !slices.ContainsFunc(r.body, func(p premise) bool {
+		args := instantiate(p.args, env)
+		switch {
+		case slices.Contains(args, unbound):
+			return false
+		case p.kind == datalog.Comparison:
+			return p.op == datalog.NotEqual && args[0] == args[1]
+		}
+		return p.kind == datalog.Positive && p.relation != s.m.self && s.m.Program.TestsRole(*p.source) &&
+			!given[p.relation].has(args)
+	})
 }
 
 // unify binds the variables of a rule's head to a pattern, and reports whether they can agree.
@@ -106,7 +135,7 @@ func (s *Slice) Reads(p *Packet) bool { return p.Parts != nil || s.covers(p.Rela
 
 // Decides reports whether the slice has all the state and inputs on which sending a message depends.
 func (s *Slice) Decides(p *Packet) bool {
-	for id, patterns := range s.m.Slice(p.Relation, p.Tuple).patterns {
+	for id, patterns := range s.m.Slice(s.node, p.Relation, p.Tuple, true).patterns {
 		id := datalog.RelID(id)
 		outside := func(pattern []value) bool { return !s.covers(id, pattern) }
 		if (s.m.slot[id] >= 0 || s.m.received(id)) && slices.ContainsFunc(patterns, outside) {

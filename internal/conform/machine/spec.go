@@ -75,6 +75,16 @@ func refuse(at datalog.Position, form, hint string) error {
 	return &UnsupportedError{at, "the steps of code cannot be compared with " + form, hint}
 }
 
+// Mapping describes how much of a spec the code shows.
+type Mapping struct {
+	State    []datalog.RelID // the relations that are compared with the code's state
+	Received []datalog.RelID // the observed messages and inputs
+	Clock    bool            // the code's clock replaces now and localtime
+	Steps    bool            // steps are compared; otherwise only properties are evaluated
+	// Explained means that the observer sees the spec's steps, not only the code's states.
+	Explained bool
+}
+
 // Spec is a compiled spec. It is immutable, and shared by machines.
 type Spec struct {
 	Program *datalog.Program
@@ -87,6 +97,12 @@ type Spec struct {
 	Deadlines []datalog.Position
 	// Unevaluated has the never and sometimes rules that read a hidden relation.
 	Unevaluated []Unevaluated
+
+	// shown lists the relations that a node shows to the observer: Observed, then those of clocks, then
+	// the messages and inputs that ghosts record.
+	shown   []datalog.RelID
+	clocks  []clock
+	passive []bool // by relation: no step depends on it, so its rules also fire while a node is down
 
 	constants values
 	relations int           // those of the program, self and delta
@@ -105,24 +121,25 @@ type Spec struct {
 	observer           observer
 }
 
-// Compile prepares a program for the given nodes and observed relations. Without steps, it prepares
-// only the invariants. The error is an *UnsupportedError.
-func Compile(p *datalog.Program, nodes []string, observed []datalog.RelID, steps bool) (*Spec, error) {
+// Compile prepares a program for the given nodes. The error is an *UnsupportedError.
+func Compile(p *datalog.Program, nodes []string, mapping Mapping) (*Spec, error) {
+	var clocks []clock
+	if mapping.Clock {
+		p, clocks = withClocks(p)
+	}
 	s := &Spec{
 		Program: p, Nodes: nodes, constants: values{ids: map[datalog.Value]value{}},
 		relations: len(p.Relations) + 2, self: datalog.RelID(len(p.Relations)), delta: datalog.RelID(len(p.Relations) + 1),
 		entries: map[datalog.RelID][]datalog.RelID{}, horizon: 1,
+		Observed: mapping.State, clocks: clocks, passive: p.Observed(),
 	}
-	for _, id := range observed {
-		switch KindOf(p, id) {
-		case StateKind:
-			s.Observed = append(s.Observed, id)
-		case InputKind:
+	for _, id := range mapping.Received {
+		if KindOf(p, id) == InputKind {
 			s.entries[id] = inputsOf(p, id)
 		}
 	}
-	s.compileObserver()
-	if !steps {
+	s.compileObserver(mapping)
+	if !mapping.Steps {
 		return s, nil
 	}
 	for _, r := range p.Stable {
@@ -132,7 +149,7 @@ func Compile(p *datalog.Program, nodes []string, observed []datalog.RelID, steps
 		}
 	}
 	for _, d := range p.Parts {
-		if slices.Contains(observed, d.Header) != slices.Contains(observed, d.Relation) {
+		if slices.Contains(mapping.Received, d.Header) != slices.Contains(mapping.Received, d.Relation) {
 			return nil, refuse(d.Pos, "only one of a header and its part", "observe both")
 		}
 	}
@@ -149,7 +166,7 @@ func (s *Spec) IsMessage(id datalog.RelID) bool { return slices.Contains(s.messa
 
 // Variables returns the relations that a node stores, sends or receives as unobserved inputs.
 func (s *Spec) Variables() []datalog.RelID {
-	list := slices.Concat(s.carried, s.messages)
+	list := slices.DeleteFunc(slices.Concat(s.carried, s.messages), s.isClock)
 	for _, in := range s.optional {
 		list = append(list, in.Relation)
 	}
@@ -252,7 +269,7 @@ func (s *Spec) compileProtocol() error {
 		return err
 	}
 	var temporal []*datalog.Rule
-	roots := slices.Clone(s.Observed)
+	roots := slices.Clone(s.shown)
 	for _, r := range rules {
 		if r.Timing != datalog.Deductive {
 			temporal, roots = append(temporal, r), append(roots, bodyRelations(r)...)
@@ -267,7 +284,7 @@ func (s *Spec) compileProtocol() error {
 	if s.strata, err = s.stratify(deductive, choices); err != nil {
 		return err
 	}
-	viewRules, _ := s.needed(s.Observed, deductive, nil)
+	viewRules, _ := s.needed(s.shown, deductive, nil)
 	s.viewStrata, _ = s.stratify(viewRules, nil)
 	s.slot = slices.Repeat([]int{-1}, s.relations)
 	for _, r := range temporal {
@@ -373,7 +390,7 @@ func (s *Spec) findHorizon() {
 			}
 			if l.Atom.Relation == p.Now {
 				s.horizon = max(s.horizon, lastRound(r.Rule, l.Atom.Args[1])+1)
-			} else if !hasClock || l.Atom.Relation != clock {
+			} else if !hasClock || l.Atom.Relation != clock || s.isClock(clock) {
 				continue
 			}
 			if isRule(r.Rule) && l.Atom.Pos.IsValid() && !slices.Contains(s.Deadlines, l.Atom.Pos) {

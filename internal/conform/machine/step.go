@@ -15,7 +15,10 @@ const maxOutcomes = 4096
 type Outcome struct {
 	Next  *State
 	Fired Fired
-	sent  []*Set // by message relation; nil if nothing is sent
+	Own   []*Packet // the messages that the node sends to itself
+
+	sent []*Set // by message relation; nil if nothing is sent
+	view []*Set // of Spec.shown during the round, with its input; nil if no ghost needs it
 }
 
 // Fired is the set of Spec.Clauses that have derived a tuple. It tracks only the first 256.
@@ -77,7 +80,10 @@ func (m *Machine) Step(s *State, in *Packet) ([]*Outcome, error) {
 			i := slices.Index(m.messages, r.head)
 			o.sent[i] = m.Union(o.sent[i], sent)
 		}
-		o.Fired = m.fired
+		o.Fired, o.Own = m.fired, m.ownMessages(o, db[m.self])
+		if m.observer.next != nil {
+			o.view = m.show(db)
+		}
 		outcomes = append(outcomes, o)
 	})
 	if err == nil {
@@ -155,6 +161,27 @@ func (m *Machine) eachSelection(c *choice, options *Set, yield func(*Set) bool) 
 		})
 	}
 	pick(groups, nil)
+}
+
+// locatedAt returns the tuples of a set whose first column is a node.
+func (m *Machine) locatedAt(node, s *Set) *Set {
+	if s.next(0, node.cells) == s.Len() {
+		return nil
+	}
+	return m.filter(s, func(row []value) bool { return row[0] == node.cells[0] })
+}
+
+func (m *Machine) ownMessages(o *Outcome, node *Set) (list []*Packet) {
+	for i, sent := range o.sent {
+		own := m.locatedAt(node, sent)
+		if own == nil || m.Program.PartOf(m.messages[i]) != nil {
+			continue
+		}
+		for _, row := range m.rows(own) {
+			list = append(list, m.Message(o, m.messages[i], m.set(len(row), row)))
+		}
+	}
+	return list
 }
 
 // Silent reports whether the step sends nothing.

@@ -8,13 +8,16 @@ import (
 	"molly/datalog"
 )
 
+// maxDepth limits the chain of rules in an explanation.
+const maxDepth = 4
+
 // Failure is a premise that keeps a rule from deriving a tuple.
 type Failure struct {
 	Rule    *datalog.Rule
 	Premise *datalog.Literal // nil if the body holds, but only for other tuples
 	// Values has the value of each of the rule's variables, or the zero Value.
 	Values []datalog.Value
-	// Because explains a positive premise that deductive rules could derive. It can be nil.
+	// Because explains a positive premise that other rules could derive. It can be nil.
 	Because *Failure
 	// Witness is an instance of a rule that derives a negated premise. It has no Premise, and can be nil.
 	Witness *Failure
@@ -28,19 +31,65 @@ type Failure struct {
 // WhyNot explains for each rule of a relation why it does not derive a tuple. For each rule it picks,
 // among the given steps, the one in which the most premises hold.
 type WhyNot struct {
-	m        *Machine
-	relation datalog.RelID
-	tuple    []value
-	rules    []*rule
-	writers  []*rule
-	best     map[*rule]*Failure
+	m       *Machine
+	path    []*rule // the rules whose failing premises are being explained
+	tuple   []value
+	rules   []*rule
+	writers []*rule
+	best    map[*rule]*Failure
 }
 
-// WhyNot begins an explanation, to which Try adds steps.
-func (m *Machine) WhyNot(id datalog.RelID, tuple *Set) *WhyNot {
-	w := &WhyNot{m: m, relation: id, tuple: tuple.cells, rules: m.protocol(), best: map[*rule]*Failure{}}
-	w.writers = w.findWriters()
+// WhyNot begins to explain why a node does not have a tuple, or does not send it. Try adds steps.
+func (m *Machine) WhyNot(id datalog.RelID, tuple *Set, sent bool) *WhyNot {
+	w := &WhyNot{m: m, tuple: tuple.cells, rules: m.protocol(), best: map[*rule]*Failure{}}
+	w.writers = w.findWriters(id, sent)
 	return w
+}
+
+// Support is a condition on stored state without which a view would lose a tuple.
+type Support struct {
+	Relation datalog.RelID
+	Tuple    *Set // can have wildcards, so it is only for WhyNot
+	Absent   bool // the view needs the tuple to be absent
+}
+
+// Supports follows one derivation of a tuple in a state through deductive rules to the stored relations.
+func (m *Machine) Supports(s *State, id datalog.RelID, tuple *Set) (list []Support) {
+	w := &WhyNot{m: m, rules: m.protocol()}
+	var follow func(db database, id datalog.RelID, pattern []value, absent bool, depth int)
+	follow = func(db database, id datalog.RelID, pattern []value, absent bool, depth int) {
+		if i := db[id].next(0, pattern); i < db[id].Len() {
+			pattern = db[id].row(i)
+		}
+		if absent || w.stores(id) {
+			list = append(list, Support{id, m.set(len(pattern), pattern), absent})
+			return
+		}
+		r, env := w.instance(id, db, pattern)
+		for i := 0; r != nil && depth < maxDepth && i < len(r.body); i++ {
+			if p := &r.body[i]; p.kind != datalog.Comparison && p.relation != m.self {
+				follow(db, p.relation, instantiate(p.args, env), p.kind == datalog.Negative, depth+1)
+			}
+		}
+	}
+	// A step that fails explains nothing, and the search reports its error.
+	_ = m.eachRound(s, nil, func(db database) {
+		if list == nil {
+			follow(db, id, tuple.cells, false, 0)
+		}
+	})
+	return list
+}
+
+// writes reports whether a rule derives a relation, directly or through the helper that stores it.
+func (w *WhyNot) writes(r *rule, id datalog.RelID) bool {
+	p := w.m.Program
+	head := &p.Relations[r.head]
+	return r.head == id || head.Purpose == datalog.StoredHelper && head.For == p.Relations[id].Name
+}
+
+func (w *WhyNot) stores(id datalog.RelID) bool {
+	return slices.ContainsFunc(w.m.next, func(r *rule) bool { return w.writes(r, id) })
 }
 
 // Try considers one step.
@@ -55,12 +104,10 @@ func (w *WhyNot) Try(s *State, in *Packet) {
 	})
 }
 
-// findWriters returns the source rules that can add a tuple to the relation.
-func (w *WhyNot) findWriters() []*rule {
-	p := w.m.Program
+// findWriters returns the source rules that can add a tuple to a relation, or that send it.
+func (w *WhyNot) findWriters(id datalog.RelID, sent bool) []*rule {
 	return slices.DeleteFunc(slices.Clone(w.rules), func(r *rule) bool {
-		stores := p.Relations[r.head].Purpose == datalog.StoredHelper && p.SourceName(r.head) == p.SourceName(w.relation)
-		return r.head != w.relation && !stores || !isRule(r.Rule) || r.Keeps()
+		return !w.writes(r, id) || !isRule(r.Rule) || r.Keeps() || sent != (r.Timing == datalog.Asynchronous)
 	})
 }
 
@@ -81,7 +128,7 @@ func (w *WhyNot) Failures() (list []*Failure) {
 // attempt returns the latest premise at which a rule fails for a pattern, or nil if the rule cannot
 // match the pattern or derives it.
 func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Failure {
-	const maxDepth, maxBindings = 4, 8
+	const maxBindings = 8
 	m := w.m
 	derived := m.derive(r, db)
 	if derived.next(0, pattern) < derived.Len() {
@@ -115,6 +162,7 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 		p := &r.body[last]
 		f := &Failure{Rule: r.Rule, Premise: p.source, Values: m.tuple(env[:len(r.Vars)]), score: float64(last)}
 		if p.kind == datalog.Positive && p.relation != m.self && depth < maxDepth {
+			w.path = append(w.path[:depth], r)
 			w.descend(f, p, db, env, depth)
 		}
 		if p.kind == datalog.Negative {
@@ -131,26 +179,35 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 	return best
 }
 
-// witness returns the smallest instance of the first deductive source rule that derives a pattern.
+// witness explains why a negated pattern holds, or returns nil.
 func (w *WhyNot) witness(id datalog.RelID, db database, pattern []value) *Failure {
+	r, env := w.instance(id, db, pattern)
+	if r == nil {
+		return nil
+	}
+	return &Failure{Rule: r.Rule, Values: w.m.tuple(env[:len(r.Vars)])}
+}
+
+// instance returns the first deductive source rule that derives a pattern, and its smallest binding.
+func (w *WhyNot) instance(id datalog.RelID, db database, pattern []value) (*rule, []value) {
 	for _, r := range w.rules {
 		if r.head != id || r.Timing != datalog.Deductive || !isRule(r.Rule) || r.aggregates {
 			continue
 		}
 		instances := *r
 		instances.result = slices.Clone(r.result)
-		for slot := range r.Vars {
+		for slot := range r.slots {
 			instances.result = append(instances.result, term{kind: datalog.Variable, slot: slot})
 		}
 		j := w.m.newJoin(&instances, db, db, mode{})
 		j.run(0)
 		for _, row := range w.m.rows(w.m.set(len(instances.result), j.cells)) {
 			if matches(pattern, row) {
-				return &Failure{Rule: r.Rule, Values: w.m.tuple(row[len(pattern):])}
+				return r, row[len(pattern):]
 			}
 		}
 	}
-	return nil
+	return nil, nil
 }
 
 // closeness rates a failing comparison below 1, and higher if its sides are closer.
@@ -174,23 +231,33 @@ func (w *WhyNot) solve(r *rule, pattern, env []value) {
 	}
 }
 
-// descend explains a positive premise by the deductive rules of its relation.
+// descend explains a positive premise by the rules of its relation. Stored state is a sufficient reason
+// why a step does not happen, but a view only mirrors it, so below a view the @next rules count too.
 func (w *WhyNot) descend(f *Failure, p *premise, db database, env []value, depth int) {
 	f.instead = db[p.relation]
-	if w.m.slot[p.relation] >= 0 {
+	path := w.path[:depth+1]
+	inView := !slices.ContainsFunc(path, func(r *rule) bool {
+		return r.Timing != datalog.Deductive || w.m.Program.Relations[r.head].Purpose == datalog.DeleteHelper
+	})
+	if w.m.slot[p.relation] >= 0 && (!inView || w.m.received(p.relation)) {
 		return
+	}
+	circular := func(cause *Failure) bool {
+		l := cause.Premise
+		return l != nil && l.Kind == datalog.Positive && cause.Rule.Timing == datalog.Inductive &&
+			slices.ContainsFunc(path, func(r *rule) bool { return r.head == l.Atom.Relation })
 	}
 	head := p.relation
 	if r := &w.m.Program.Relations[head]; r.Purpose == datalog.OccursHelper && r.Choice != nil {
 		// A may rule lacks only its input if all of its premises hold.
 		head, _ = w.m.Program.Lookup(r.Choice.Options)
 	}
-	for _, r := range w.rules {
-		if r.head != head || r.Timing != datalog.Deductive || !isRule(r.Rule) {
+	for _, r := range w.findWriters(head, false) {
+		if r.Timing != datalog.Deductive && !inView {
 			continue
 		}
 		cause := w.attempt(r, db, instantiate(p.args, env), depth+1)
-		if cause != nil && (f.Because == nil || cause.score > f.Because.score) {
+		if cause != nil && !circular(cause) && (f.Because == nil || cause.score > f.Because.score) {
 			f.Because = cause
 		}
 	}

@@ -14,6 +14,8 @@ type Usage struct {
 	Yielded bool
 	found   uint64 // the first Names that the code had
 	missed  uint64 // the fields that an object lacked
+	// Lacking is the position of a missing or null value that has cost a message a tuple, or nil.
+	Lacking *datalog.Position
 }
 
 // Add merges the usage of other applications.
@@ -116,6 +118,7 @@ func (a *application) runStep(s *step, rest []step) {
 	left := a.evaluate(s.left)
 	switch s.kind {
 	case eachIndex:
+		a.exists(left, s.left)
 		for i := range left.items {
 			a.env[s.slot] = Value{kind: integer, number: int64(i)}
 			if left.kind == object {
@@ -130,11 +133,11 @@ func (a *application) runStep(s *step, rest []step) {
 		}
 	case assign:
 		a.env[s.slot] = *left
-		if left.kind != null {
+		if a.exists(left, s.left) {
 			a.run(rest)
 		}
 	case inRole, notInRole:
-		if left.kind != null && slices.Contains(s.nodes, left.text) == (s.kind == inRole) {
+		if a.exists(left, s.left) && slices.Contains(s.nodes, left.text) == (s.kind == inRole) {
 			a.run(rest)
 		}
 	case test:
@@ -143,10 +146,18 @@ func (a *application) runStep(s *step, rest []step) {
 			if (left.kind == right.kind) == (s.op == datalog.Equal) {
 				a.run(rest)
 			}
-		} else if a.compare(left, s.op, right, s.left) {
+		} else if a.exists(left, s.left) && a.exists(right, s.right) && a.compare(left, s.op, right, s.left) {
 			a.run(rest)
 		}
 	}
+}
+
+// exists reports whether the value of an expression is not null, and otherwise records its position.
+func (a *application) exists(v *Value, e *expr) bool {
+	if v.kind == null && a.usage.Lacking == nil && a.Source == Message {
+		a.usage.Lacking = &cmp.Or(e.find(true, func(part *expr) bool { return a.evaluate(part).kind == null }), e).pos
+	}
+	return v.kind != null
 }
 
 func isNull(e *expr) bool { return e.op == constant && e.constant.kind == null }
@@ -176,8 +187,10 @@ func (a *application) emit() {
 	for _, e := range a.head {
 		columns = append(columns, a.evaluate(e))
 	}
-	if slices.ContainsFunc(columns, func(v *Value) bool { return v.kind == null }) {
-		return
+	for i, v := range columns {
+		if !a.exists(v, a.head[i]) {
+			return
+		}
 	}
 	a.values = append(a.values, make([]datalog.Value, len(columns))...)
 	tuple := a.values[len(a.values)-len(columns):]

@@ -3,6 +3,7 @@
 package mapping
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -24,12 +25,13 @@ const (
 	Message
 	Timer
 	Command
+	Clock
 )
 
 // signatures has the form of each source.
 var signatures = []string{
 	"code.state(Node, State)", "code.message(From, To, Type, Body)",
-	"code.timer(Node, Type, Body)", "code.command(Node, Type, Body)",
+	"code.timer(Node, Type, Body)", "code.command(Node, Type, Body)", "code.clock(Node, Milliseconds)",
 }
 
 func (s Source) String() string {
@@ -38,8 +40,11 @@ func (s Source) String() string {
 }
 
 func sourceNames() []string {
-	return []string{State.String(), Message.String(), Timer.String(), Command.String()}
+	return []string{State.String(), Message.String(), Timer.String(), Command.String(), Clock.String()}
 }
+
+// Typed reports whether the source has a column for a type.
+func (s Source) Typed() bool { return s != State && s != Clock }
 
 // Rule is a compiled observe rule.
 type Rule struct {
@@ -189,6 +194,7 @@ func (c *compiler) compile(n *syntax.Observe) *Rule {
 		c.head = append(c.head, c.expr(arg))
 	}
 	if c.problems == nil {
+		c.checkClock(n.Head.Token)
 		c.plan(pending)
 		c.checkBound(n)
 		c.checkSingleUse(n)
@@ -206,6 +212,10 @@ func (c *compiler) resolveHead(head *syntax.Term) {
 		}
 	}
 	c.name = head.Token.Value
+	if !slices.Contains(names, c.name) && (c.name == "now" || c.name == "localtime") {
+		c.fail(head.Token, "observe the clock that the spec reads, now or localtime, or remove this rule",
+			"the spec does not read %s", c.name)
+	}
 	if !slices.Contains(names, c.name) {
 		c.fail(head.Token, suggest(c.name, names, "include the spec, or define the relation with a rule"),
 			"the spec has no relation %s", c.name)
@@ -219,8 +229,25 @@ func (c *compiler) resolveHead(head *syntax.Term) {
 		c.fail(head.Token, "", "%s has %d columns in the spec, but %d here", c.name, r.Arity(), len(head.Args))
 	case r.Ghost:
 		c.fail(head.Token, "observe the state that its rules read", "cannot observe ghost relation %s", c.name)
-	case p.BuiltIn(c.Relation) || c.Relation == p.Never || r.Claims:
+	case p.BuiltIn(c.Relation) && c.Relation != p.Now || c.Relation == p.Never || r.Claims:
 		c.fail(head.Token, "", "cannot observe %s, which is not a part of the protocol", c.name)
+	}
+}
+
+// ClockRule returns the rule that gives the spec's clock the code's time in milliseconds.
+func ClockRule(p *datalog.Program) string {
+	return "observe " + cmp.Or(p.LocalTime, "now") + "(N, T) :- code.clock(N, T);"
+}
+
+// checkClock requires that the code's clock and the spec's occur only together.
+func (c *compiler) checkClock(head syntax.Token) {
+	p := c.program.Datalog()
+	hint := "write `" + ClockRule(p) + "`"
+	switch isClock := c.Relation == p.Now || c.name == p.LocalTime; {
+	case isClock && c.Source != Clock:
+		c.fail(head, hint, "%s can come only from code.clock", c.name)
+	case !isClock && c.Source == Clock:
+		c.fail(head, hint+", and read the time in an ordinary rule", "code.clock can define only now or localtime")
 	}
 }
 
@@ -233,7 +260,11 @@ func (c *compiler) readSource(atom *syntax.Term) {
 			"unknown relation %s", atom.Token.Value)
 		return
 	case c.pattern != nil:
-		c.fail(atom.Token, "write one rule for each", "an observe rule reads the code only once")
+		hint := "write one rule for each"
+		if c.Source == Clock || Source(i) == Clock {
+			hint = "observe the deadline, and compare it with now in an ordinary rule"
+		}
+		c.fail(atom.Token, hint, "an observe rule reads the code only once")
 	case len(atom.Args) != strings.Count(signatures[i], ",")+1:
 		c.fail(atom.Token, "write "+signatures[i], "wrong number of columns for %s", atom.Token.Value)
 	}
@@ -245,7 +276,7 @@ func (c *compiler) readSource(atom *syntax.Term) {
 			c.bound[e.slot] = true
 		case e.op != constant:
 			c.fail(arg.Token, "bind a variable, and compare it in another premise", "expected a variable or a constant")
-		case c.Source != State && k == len(atom.Args)-2:
+		case c.Source.Typed() && k == len(atom.Args)-2:
 			c.Type = c.addName(e, e.constant.text, true)
 			e.constant.text = c.Type
 		}

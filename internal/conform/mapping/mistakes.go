@@ -76,7 +76,7 @@ func (c *compiler) checkSingleUse(n *syntax.Observe) {
 			for _, side := range premise.Args {
 				check(side, "!= null for any value")
 			}
-		case name == c.Source.String() && c.Source != State:
+		case name == c.Source.String() && c.Source.Typed():
 			check(premise.Args[len(premise.Args)-2], "_ for any type")
 		}
 	}

@@ -189,6 +189,13 @@ func (s Subject) Explore(ctx context.Context, x *Explore) (*Explored, error) {
 	case err == nil:
 		out.Reason = fmt.Sprintf("reached the limit of --executions %d", x.Executions)
 	}
+	if t := r.Undecided; t != nil && out.Verdict == Undecided && x.Output != "" {
+		t.Options = s.Words
+		if err := t.WriteFile(x.Output); err != nil {
+			out.unsaved = true
+			return out, fmt.Errorf("-o: %w", err)
+		}
+	}
 	if cause := context.Cause(ctx); cause != nil && !r.Complete && !out.Least {
 		out.Reason, err = ending(cause), cause
 	}
@@ -264,6 +271,9 @@ func (s Subject) fewest(ctx context.Context, x *Explore, out *Explored) error {
 
 // Hint returns advice on using the saved trace, or "".
 func (x *Explore) Hint(program string, r *Explored) string {
+	if r.Trace == nil && r.Undecided != nil && x.Output != "" {
+		return "saved " + x.Output + "\n"
+	}
 	if r.Trace == nil {
 		return ""
 	}

@@ -44,9 +44,10 @@ type Found struct {
 	Files   map[string]string // the saved trace, by fingerprint
 	Elapsed time.Duration
 
-	first   time.Duration // the time until the first violation
-	saving  bool
-	stopped string // why the context ended the campaign, or ""
+	first     time.Duration // the time until the first violation
+	saving    bool
+	undecided []string // the saved traces of Result.Undecided
+	stopped   string   // why the context ended the campaign, or ""
 }
 
 // Fuzz runs random executions and saves their violations. It returns both a result and an error if
@@ -104,7 +105,7 @@ func (s Subject) Fuzz(ctx context.Context, o Fuzz) (*Found, error) {
 	if err != nil && f.Ended == fuzz.Interrupted {
 		f.stopped = ending(cmp.Or(context.Cause(ctx), err))
 	}
-	return f, cmp.Or(unsaved, err)
+	return f, cmp.Or(unsaved, saver.saveUndecided(f), err)
 }
 
 // count formats a number with its noun.
@@ -147,12 +148,35 @@ func campaignMark(s Subject, o Fuzz) string {
 	return node.ID(node.HashString(fmt.Sprintf("%q %d %s", s.Words, o.Seed, plan))).String()[:6]
 }
 
+func (s *saver) name(fingerprint string, run int) string {
+	return filepath.Join(s.dir, fmt.Sprintf("%s-%s-%s-run%d.trace", slug(s.system.Name), slug(fingerprint), s.mark, run))
+}
+
+// saveUndecided writes the traces of the possible violations, unless the campaign found a certain one.
+func (s *saver) saveUndecided(f *Found) error {
+	if s.dir == "" || len(f.Violations) > 0 {
+		return nil
+	}
+	for _, u := range f.Undecided {
+		file := s.name("undecided "+u.Fingerprint, u.Run)
+		t, err := trace.Read(strings.NewReader(u.Trace))
+		if err == nil {
+			err = t.WriteFile(file)
+		}
+		if err != nil {
+			return fmt.Errorf("--save: %w", err)
+		}
+		f.undecided = append(f.undecided, file)
+	}
+	return nil
+}
+
 // save writes a trace. Unless all is set, it deletes the earlier trace of the same violation.
 func (s *saver) save(v fuzz.Violation) error {
 	if s.dir == "" {
 		return nil
 	}
-	file := filepath.Join(s.dir, fmt.Sprintf("%s-%s-%s-run%d.trace", slug(s.system.Name), slug(v.Fingerprint), s.mark, v.Run))
+	file := s.name(v.Fingerprint, v.Run)
 	if err := v.Trace.WriteFile(file); err != nil {
 		return fmt.Errorf("--save: %w", err)
 	}

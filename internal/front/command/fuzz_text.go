@@ -43,6 +43,12 @@ func (f *Found) Text(w io.Writer) error {
 	}
 	if reasons := f.Inconclusive(); len(reasons) > 0 {
 		fmt.Fprintf(&b, "undecided: %s\n", strings.Join(reasons, "\nundecided: "))
+		for _, file := range f.undecided {
+			fmt.Fprintf(&b, "saved %s\n", file)
+		}
+		if f.Undecided != nil && !f.saving {
+			b.WriteString("Use --save DIR to keep the undecided traces.\n")
+		}
 	} else if len(f.Violations) == 0 {
 		b.WriteString("no violation\n")
 	} else {

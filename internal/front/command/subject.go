@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 
 	"molly/debug"
 	"molly/explore/fuzz"
+	"molly/internal/front/cli"
 	"molly/node"
 	"molly/node/script"
 	"molly/node/session"
@@ -124,6 +126,11 @@ func (s Subject) runScript(ctx context.Context, system *node.System, o Step) err
 	}
 	r := script.Runner{Session: x, Out: o.Out, Save: save, Explain: s.Explain, Verbose: o.Verbose}
 	err = r.Run(ctx, o.Name, o.Script)
+	if v := cmp.Or(r.Undecided, x.World.Undecided()); err == nil {
+		err = undecided(v)
+	} else if v != nil {
+		err = fmt.Errorf("%w\nundecided: %s", err, v.Text)
+	}
 	if o.Save != "" {
 		if failed := save(o.Save, x.Save(trace.Header{})); failed != nil {
 			return errors.Join(err, fmt.Errorf("--save: %w", failed))
@@ -132,13 +139,22 @@ func (s Subject) runScript(ctx context.Context, system *node.System, o Step) err
 	return err
 }
 
-// Check replays a trace and returns its number of events. The error is that of trace.Replay.
-func (s Subject) Check(t *trace.Trace) (events int, err error) {
-	return node.Watch(context.Background(), s.System, func(_ context.Context, system *node.System) (int, error) {
+// undecided returns the outcome for a possible violation, or nil if v is nil.
+func undecided(v *node.Violation) error {
+	if v == nil {
+		return nil
+	}
+	return cli.Exit(cli.Inconclusive, "undecided: "+v.Text)
+}
+
+// Check replays a trace and returns its [node.World.Undecided]. The error is that of trace.Replay.
+func (s Subject) Check(ctx context.Context, t *trace.Trace) (*node.Violation, error) {
+	return node.Watch(ctx, s.System, func(_ context.Context, system *node.System) (*node.Violation, error) {
 		w, err := trace.Replay(system, t)
-		if w != nil {
-			defer w.Close()
+		if w == nil {
+			return nil, err
 		}
-		return len(t.Records), err
+		defer w.Close()
+		return w.Undecided(), err
 	})
 }

@@ -16,6 +16,7 @@ import (
 	"molly/internal/front/render/nodejson"
 	"molly/internal/front/render/nodetext"
 	"molly/internal/front/usage"
+	"molly/node"
 	"molly/node/trace"
 	"molly/viz"
 	"molly/viz/lamport"
@@ -95,12 +96,13 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 		if f.as == "itf" {
 			return s.traceFailure(file, steps.ITF(&s.Out, t.System, tr))
 		}
+		var doubt *node.Violation
 		if f.states {
 			changes, err = nodetext.StateChanges(t.System, tr)
 		} else {
-			_, err = t.Check(tr)
+			doubt, err = t.Check(s.Context(), tr)
 		}
-		mismatch = s.traceFailure(file, err)
+		mismatch = cmp.Or(s.traceFailure(file, err), undecided(doubt))
 		if err != nil && !(f.json && f.check && errors.As(err, &difference)) {
 			return mismatch
 		}
@@ -125,7 +127,7 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 		}
 		return cmp.Or(nodejson.Encode(&s.Out, doc), mismatch)
 	case f.as == "shiviz":
-		return steps.ShiViz(&s.Out, tr)
+		return cmp.Or(steps.ShiViz(&s.Out, tr), mismatch)
 	case f.check && !drawsToStdout:
 		s.Printf("%s, all as recorded\n", numeral.Count(len(tr.Records), "event"))
 	case len(f.figure.Outputs) == 0 && f.content.Bodies:
@@ -133,7 +135,7 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 	case len(f.figure.Outputs) == 0:
 		return tr.Text(&s.Out)
 	}
-	return nil
+	return mismatch
 }
 
 // document is the JSON form of a trace, with the bodies that --arguments requests.
