@@ -49,6 +49,9 @@ func minimize(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*
 		return nil, err
 	}
 	v := w.Violation()
+	if doubt := w.Undecided(); v == nil && doubt != nil {
+		return nil, errors.New("only a confirmed violation can be minimized, but the trace is undecided: " + doubt.Summary())
+	}
 	if v == nil {
 		return nil, errors.New("the trace has no violation to minimize")
 	}

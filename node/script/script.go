@@ -125,9 +125,7 @@ func (r *Runner) Do(ctx context.Context, text string) error {
 		known := slices.Sorted(maps.Keys(verbs))
 		return fmt.Errorf("unknown statement %q; expected one of %s", verb, strings.Join(known, ", "))
 	}
-	err := do(r, ctx, strings.TrimSpace(rest))
-	r.Undecided = cmp.Or(r.Undecided, r.Session.World.Undecided())
-	return err
+	return do(r, ctx, strings.TrimSpace(rest))
 }
 
 // act executes an action and reports its event.
@@ -142,6 +140,10 @@ func (r *Runner) act(a node.Action) error {
 
 // report prints an event if Verbose is set, or if it has a violation or a node failure.
 func (r *Runner) report(e *node.Event) {
+	r.Undecided = cmp.Or(r.Undecided, e.Undecided)
+	for _, step := range e.Suffix {
+		r.Undecided = cmp.Or(r.Undecided, step.Undecided)
+	}
 	if r.Verbose || e.Violation != nil || e.Broken != nil {
 		r.print(e)
 	}
