@@ -454,7 +454,7 @@ func contradiction(t *testing.T, r *Result, row *Row) string {
 }
 
 // BenchmarkTables reports the median time of a table. Run it with -cpu 1 to measure CPU time.
-// MOLLY_MODELS is a pattern for the spec files, such as "bugs/*_fixed.ded".
+// MOLLY_MODELS is a pattern for the spec files, such as "../dev/testdata/bugs/*_fixed.ded".
 func BenchmarkTables(b *testing.B) {
 	specs := []string{"delivery/ack", "commit/2pc-log", "agreement/paxos", "replication/wal-batch", "replication/lease"}
 	if pattern := os.Getenv("MOLLY_MODELS"); pattern != "" {

@@ -25,6 +25,12 @@ func medianTimes(b *testing.B, commands ...[]string) (cpu, wall []float64) {
 // medianTimesOf is medianTimes for commands that must exit with one of the given codes.
 func medianTimesOf(b *testing.B, codes []int, commands ...[]string) (cpu, wall []float64) {
 	cpuSamples, wallSamples := make([][]float64, len(commands)), make([][]float64, len(commands))
+	for i, words := range commands {
+		// Only the search within the bounds is timed. An older baseline has neither the flag nor the note.
+		if len(words) > 1 && words[1] == "verify" && exec.Command(words[0], "verify", withinBounds, "--help").Run() == nil {
+			commands[i] = append(slices.Clip(words), withinBounds)
+		}
+	}
 	for b.Loop() {
 		for i, words := range commands {
 			c, start := exec.Command(words[0], words[1:]...), time.Now()
@@ -124,12 +130,8 @@ func (t *tools) clingoCommand(b *testing.B, args ...string) []string {
 	return []string{t.clingo, "--quiet=2", file}
 }
 
-// BenchmarkBaseline compares large problems with the molly binary that MOLLY_BASELINE names.
+// BenchmarkBaseline times large problems, beside the molly binary that MOLLY_BASELINE names, if any.
 func BenchmarkBaseline(b *testing.B) {
-	baseline := os.Getenv("MOLLY_BASELINE")
-	if baseline == "" {
-		b.Skip("MOLLY_BASELINE is not set")
-	}
 	t := benchmarkTools(b)
 	ack, err := t.arguments(task{
 		program: programs.Delivery("ack", 100), spec: failure.Spec{EOT: 16, EFF: 15, Crashes: 1},
@@ -149,14 +151,7 @@ func BenchmarkBaseline(b *testing.B) {
 		"prove-raft":  "prove agreement/raft",
 		"prove-paxos": "prove agreement/multi-paxos",
 	} {
-		b.Run(name, func(b *testing.B) {
-			args := strings.Fields(command)
-			cpu, wall := medianTimes(b, append([]string{t.molly}, args...), append([]string{baseline}, args...))
-			b.ReportMetric(cpu[1], "baseline-s")
-			b.ReportMetric(cpu[1]/cpu[0], "speedup")
-			b.ReportMetric(wall[0], "molly-wall-s")
-			b.ReportMetric(wall[1], "baseline-wall-s")
-		})
+		b.Run(name, func(b *testing.B) { t.besideBaseline(b, []int{0, 1}, strings.Fields(command)) })
 	}
 }
 

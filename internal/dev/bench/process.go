@@ -70,7 +70,7 @@ func (t *tools) verify(ctx context.Context, q task) (*process, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t.time(ctx, t.molly, append([]string{"verify"}, args...), func(code int, _ string) string {
+	return t.time(ctx, t.molly, append([]string{"verify", withinBounds}, args...), func(code int, _ string) string {
 		switch code {
 		case 0:
 			return "certified"
@@ -156,3 +156,6 @@ func (t *tools) time(ctx context.Context, path string, args []string, answer fun
 	p.Repeats, p.MinMs, p.MedianMs = len(samples), smallest(samples), median(samples)
 	return p, nil
 }
+
+// withinBounds keeps verify from searching beyond the bounds that are measured.
+const withinBounds = "--look-further=no"

@@ -17,6 +17,8 @@ var models = []string{
 	"observed_ts", "stale_isr", "tcc", "zab_sync",
 }
 
+var directories = map[string]string{"original": "../testdata/bugs", "rewritten": "testdata/rewritten"}
+
 var verdicts = map[string]verify.Kind{"bug": verify.Counterexample, "fixed": verify.Certified}
 
 // specs returns the expected verdict of each spec, such as tcc_bug, and the sorted names.
@@ -32,7 +34,7 @@ func specs() (want map[string]verify.Kind, names []string) {
 
 func load(t testing.TB, version, spec string) *molly.Program {
 	t.Helper()
-	p, err := molly.Load(t.Context(), filepath.Join("testdata", version, spec+".ded"))
+	p, err := molly.Load(t.Context(), filepath.Join(directories[version], spec+".ded"))
 	if err != nil {
 		t.Fatal(err)
 	}

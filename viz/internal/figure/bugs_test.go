@@ -37,7 +37,7 @@ type bug struct {
 }
 
 func bugs() (list []bug) {
-	for line := range strings.Lines(string(must(os.ReadFile("testdata/bugs/scenarios.tsv")))) {
+	for line := range strings.Lines(string(must(os.ReadFile("testdata/scenarios.tsv")))) {
 		fields := strings.Split(strings.TrimSpace(line), "\t")
 		list = append(list, bug{fields[0], fields[1], fields[2:]})
 	}
@@ -52,10 +52,10 @@ func bugNamed(name string) bug {
 // replay runs the counterexample on the "bug" or the "fixed" variant.
 func (b bug) replay(t *testing.T, variant string) (*molly.Question, *molly.Execution) {
 	t.Helper()
-	p := must(molly.Load(t.Context(), "testdata/bugs/"+b.name+"_"+variant+".ded"))
+	p := must(molly.Load(t.Context(), models+b.name+"_"+variant+".ded"))
 	q := must(p.Question(molly.Options{}))
 	if variant == "fixed" {
-		buggy := must(must(molly.Load(t.Context(), "testdata/bugs/"+b.name+"_bug.ded")).Question(molly.Options{}))
+		buggy := must(must(molly.Load(t.Context(), models+b.name+"_bug.ded")).Question(molly.Options{}))
 		q = must(q.Under(buggy.Spec))
 	}
 	q, scenario, err := q.Replay(b.faults...)
@@ -132,7 +132,7 @@ func TestFiguresOfBugs(t *testing.T) {
 // BenchmarkSelection compares the choice of the steps, with the cause text, to the search.
 func BenchmarkSelection(b *testing.B) {
 	for _, bug := range bugs() {
-		q := must(must(molly.Load(b.Context(), "testdata/bugs/"+bug.name+"_bug.ded")).Question(molly.Options{}))
+		q := must(must(molly.Load(b.Context(), models+bug.name+"_bug.ded")).Question(molly.Options{}))
 		b.Run(bug.name+"/search", func(b *testing.B) {
 			for b.Loop() {
 				must(must(q.Under(q.Spec)).Verify(b.Context(), molly.Search{}))
@@ -150,3 +150,5 @@ func BenchmarkSelection(b *testing.B) {
 		})
 	}
 }
+
+const models = "../../../internal/dev/testdata/bugs/"
