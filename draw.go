@@ -3,6 +3,7 @@ package molly
 import (
 	"cmp"
 	"context"
+	"maps"
 	"strings"
 
 	"molly/failure"
@@ -71,6 +72,16 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 	return s.Lineage(ctx, goals, p.Lineage)
 }
 
+// DrawSteps draws the steps by which the goals hold or fail as a step chart or, if p.Style selects it, as
+// a state table. It fails like Run.
+func (q *Question) DrawSteps(ctx context.Context, sc Scenario, p Picture, goals ...provenance.Goal) (*scene.Scene, error) {
+	s, err := q.subject(ctx, sc, p)
+	if err != nil {
+		return nil, err
+	}
+	return s.Steps(ctx, goals, p.Diagram)
+}
+
 // DrawPair draws a lineage, as DrawLineage does, and the run's space-time diagram beside it or, in a
 // narrow figure, below it. Both use the style of p.Diagram; only the space-time diagram shows the
 // notes of p.Edits.
@@ -103,6 +114,8 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 		half.Title, half.Diagram.Style, half.Difference = &titles[1], style, false
 		if p.LDFI != nil {
 			half.Style = view.LamportDiagram // as in the paper
+		} else if p.Style == view.StepChart || p.Style == view.StateTable {
+			return keep(q.DrawSteps(ctx, sc, half, goals...))
 		}
 		return keep(q.Draw(ctx, sc, half))
 	})
@@ -114,10 +127,13 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 
 func (q *Question) subject(ctx context.Context, sc Scenario, p Picture) (s view.Subject, err error) {
 	s.Space, s.Show, s.Authored = q.cheapSpaceAtEOT, p.Show, p.Title != nil
-	s.Edits, s.LDFI, s.Difference, s.AllMessages = p.Edits, p.LDFI, p.Difference, p.AllMessages
+	s.LDFI, s.Difference, s.AllMessages = p.LDFI, p.Difference, p.AllMessages
+	s.Edits, _ = q.StoredLabels(ctx)
 	if p.Edits != nil {
 		edits := *p.Edits
 		edits.Order = q.Program.Nodes(edits.Order)
+		edits.Labels = s.Edits.Labels
+		maps.Copy(edits.Labels, p.Edits.Labels)
 		s.Edits = &edits
 		if err := edits.Check(q.Datalog(), q.Nodes, q.Spec.EOT); err != nil {
 			return s, err

@@ -4,12 +4,14 @@ package molly
 
 import (
 	"context"
+	"slices"
 
 	"molly/dedalus"
 	"molly/eval"
 	"molly/export/prototype"
 	"molly/export/text"
 	"molly/failure"
+	"molly/verify"
 	"molly/verify/coverage"
 	"molly/viz/report"
 	"molly/viz/sample"
@@ -102,10 +104,22 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 			return fixed, result.String(), nil
 		}
 	}
+	labels, _ := q.StoredLabels(ctx)
 	return w.Fill(ctx, report.Search{
 		Source: source, Program: q.Program.Program, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
-		Coverage: o.Coverage, Tolerance: table, Against: against,
+		Coverage: o.Coverage, Tolerance: table, Against: against, Labels: labels,
 		Command: subject.SearchCommand(o.Search),
 		Replay:  func(sc failure.Scenario) string { return subject.Command("run", sc) },
-	}, runs, bounds)
+	}, withWitnesses(runs, v), bounds)
+}
+
+// withWitnesses adds the runs that reach the claims of a certified spec, which show why it works.
+func withWitnesses(runs []sample.Run, v *Verdict) []sample.Run {
+	for _, p := range v.Properties {
+		known := slices.ContainsFunc(runs, func(r sample.Run) bool { return slices.Equal(r.Scenario, p.Scenario) })
+		if v.Kind == verify.Certified && p.Status == verify.StatusReached && !known {
+			runs = append(runs, sample.Run{Scenario: p.Scenario})
+		}
+	}
+	return runs
 }

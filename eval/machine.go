@@ -14,10 +14,10 @@ type machine struct {
 	Lineage
 	ctx        context.Context
 	circuit    *circuit.Circuit
-	net        network            // nil in a Stepper, whose messages go to the outbox
-	unreliable *asyncNetwork      // nil unless single messages have faults
-	delivers   func(Message) bool // nil unless only some messages are delivered
-	constant   bool               // the faults are fixed, so every condition is the constant true
+	net        network                   // nil in a Stepper, whose messages go to the outbox
+	unreliable *asyncNetwork             // nil unless single messages have faults
+	delivers   func(Message) circuit.Lit // nil unless only some messages are delivered
+	constant   bool                      // the faults are fixed, so every condition is the constant true
 
 	now     int     // the current round
 	next    int     // the time at which @next and @async heads hold

@@ -138,13 +138,17 @@ func (m *machine) send(r *rule, head []valueID) {
 	if m.unreliable != nil {
 		arrivals = m.asyncArrivals(r, from, head, arrivals)
 	}
-	if len(arrivals) == 0 || m.withholds(r, from, head) {
+	delivered := m.delivered(r, from, head)
+	if len(arrivals) == 0 || delivered == circuit.False {
 		m.lose(r, from, head)
 		return
 	}
 	lits := len(m.lits)
 	for _, a := range arrivals {
 		m.lits = append(m.lits[:lits], a.lit)
+		if delivered != circuit.True {
+			m.lits = append(m.lits, delivered)
+		}
 		lit := m.circuit.And(m.lits...)
 		if r.terminal {
 			m.circuit.MarkRelaxable(lit, a.lit)

@@ -112,3 +112,14 @@ func TestReliableNetwork(t *testing.T) {
 	v.verified("counterexample")
 	v.Expect(`document.getElementById("reliable").checked`, "false")
 }
+
+func TestCertifiedSpecShowsWitness(t *testing.T) {
+	v := open(t, browser(t), site(t, nil))
+	v.Run(`(e => {
+		e.value = [...e.options].find(o => /starter.cache(?!-)/.test(o.textContent)).value;
+		e.dispatchEvent(new Event("change"));
+	})(document.getElementById("examples"))`)
+	v.click("#verify")
+	v.verified("certified")
+	v.Wait(`document.querySelector("#view-lineage svg")?.textContent.includes("Goal “a written value is cached”")`)
+}

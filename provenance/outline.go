@@ -30,7 +30,10 @@ type Moment struct {
 	Time    int
 	Clauses []Clause
 	Links   []Link // the earlier moments that this one depends on
-	Folds   []int  // no longer set, because Links pass through the omitted steps
+	// Folds are the entries of Outline.Folds that begin by this moment's time. The last moment has all.
+	//
+	// Deprecated: Links pass through the omitted steps, and Outline.Folds lists them.
+	Folds []int
 
 	echo bool // it is the previous moment at another node, so the text has one line for both
 }
@@ -174,6 +177,11 @@ func (s *Summary) outlineAt(level int, options OutlineOptions) *Outline {
 	}
 	out.Folds = s.folds(out.Shown, options)
 	out.lines += len(out.Folds)
+	for i := range out.Moments {
+		if m := &out.Moments[i]; out.Folds != nil && (out.Folds[0].First <= m.Time || i == len(out.Moments)-1) {
+			m.Folds = []int{0}
+		}
+	}
 	return out
 }
 

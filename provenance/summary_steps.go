@@ -92,6 +92,11 @@ func (c *converter) convert(s *story.Step) {
 	c.addFaults(&step, s.Faults)
 	l := c.add(step, level, s.Causes)
 	l.through, c.of[s] = through, l
+	if s.Ignored && c.story.Blocks(s) { // the message is ignored, and the tuple that it would derive is blocked
+		blocked := step
+		blocked.Kind, blocked.Tuple, blocked.State = StepBlocked, s.Tuple, c.story.IsStored(s.Tuple.Relation)
+		c.add(blocked, level+c.story.MaxLevel()+1, s.Causes)
+	}
 	if s.Kind == story.Gain && !step.State {
 		c.views[c.Program.FormatFact(s.Tuple)] = l
 	}
@@ -129,7 +134,7 @@ func kindOf(s *story.Step, rule *datalog.Rule, p *datalog.Program) StepKind {
 		return StepHeld
 	case s.Ignored:
 		return StepIgnored
-	case s.Kind == story.Refusal && p.Relations[rule.Head.Relation].Purpose == datalog.DeleteHelper:
+	case s.Kind == story.Refusal && (s.Guard.Keeps || p.Relations[rule.Head.Relation].Purpose == datalog.DeleteHelper):
 		return StepKept
 	case s.Kind == story.Refusal:
 		return StepBlocked

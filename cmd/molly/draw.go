@@ -120,9 +120,25 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 		scenario = found.Findings[0].Scenario
 	}
 	ctx := c.Context()
+	claimed := len(e.Program.Selected()) > 0 && e.Datalog().OnlyClaims()
+	if claimed && !f.faults.Given() && !f.failureFree {
+		if scenario, err = e.findWitness(ctx); err != nil {
+			return err
+		}
+	}
 	e.single = true
 	if _, err := e.execute(ctx, scenario); err != nil {
 		return err
+	}
+	x, err := e.Run(ctx, scenario)
+	if err != nil {
+		return err
+	}
+	f.lineage.noteEarlier(e, x, goals)
+	if f.lineage.goal == witness || claimed && f.lineage.goal == "" && f.style != "lamport" && !f.difference {
+		if goals = view.Claims(x.Run); goals == nil && f.lineage.goal == witness {
+			return usageError("--lineage witness: this run reaches no sometimes claim; --invariant CLAIM finds one that does")
+		}
 	}
 	if f.difference {
 		if _, err := e.execute(ctx, nil); err != nil {
@@ -161,6 +177,11 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 
 var runStyles = map[string]view.RunStyle{"steps": view.StepChart, "lamport": view.LamportDiagram, "table": view.StateTable}
 
+// charted reports whether the goal of --lineage is drawn as a step chart or a state table.
+func (f *drawFlags) charted() bool {
+	return f.lineage.goal != "" && !f.lineage.pair && (f.style == "steps" || f.style == "table")
+}
+
 // check rejects flags that contradict each other.
 func (f *drawFlags) check(c *cobra.Command) error {
 	faults := f.faults.Given()
@@ -169,11 +190,13 @@ func (f *drawFlags) check(c *cobra.Command) error {
 	switch {
 	case f.edits.Rounds != nil && f.style != "table":
 		return usageError("--rounds requires --style table")
-	case ofRun && f.lineage.goal != "" && !f.lineage.pair:
+	case f.charted() && (f.lineage.lanes || f.lineage.full || c.Flags().Changed("fold")):
+		return usageError("--style %s cannot be combined with --lanes, --full or --fold", f.style)
+	case f.style == "lamport" && f.lineage.goal != "" && !f.lineage.pair:
 		return usageError("--style %s cannot be combined with --lineage, unless --pair draws both", f.style)
 	case f.difference && f.against.file == "" && ofRun && f.style != "lamport":
 		return usageError("--difference with --style %s requires --against", f.style)
-	case f.against.file != "" && (f.style == "lamport" || f.lineage.ldfi || f.lineage.goal != "" && !f.lineage.ofSteps(c)):
+	case f.against.file != "" && (f.style == "lamport" || f.lineage.ldfi || f.lineage.goal != "" && (f.lineage.goal != violation || !f.lineage.ofSteps(c))):
 		return usageError("--against requires a step chart, a state table or the default diagram of --lineage violation")
 	case f.against.file != "" && f.difference && f.lineage.goal != "":
 		return usageError("--against with --difference cannot be combined with --lineage")
@@ -183,7 +206,7 @@ func (f *drawFlags) check(c *cobra.Command) error {
 		return usageError("--failure-free cannot be combined with --omit, --crash or --counterexample")
 	case f.difference && !faults && !f.counterexample && f.against.file == "":
 		return usageError("--difference requires a run with faults: add --omit, --crash or --counterexample")
-	case f.lineage.pair: // the second half uses the flags of space-time diagrams
+	case f.lineage.pair, f.charted(): // these use the flags of space-time diagrams
 	case f.lineage.goal != "" && c.Flags().Changed("only"):
 		return usageError("--only cannot be combined with --lineage")
 	case f.lineage.goal != "" && c.Flags().Changed("show") && (f.difference || !f.lineage.ofSteps(c)):
@@ -219,7 +242,7 @@ func (f *drawFlags) smaller() string {
 	switch {
 	case f.style == "table":
 		return "--rounds and --show select fewer columns and rows"
-	case f.lineage.goal == "":
+	case f.lineage.goal == "", f.charted():
 		return "--only lineage draws fewer messages"
 	case f.lineage.lanes:
 		return "remove --lanes for a narrower graph"
@@ -254,8 +277,11 @@ func (f *drawFlags) options(c *cobra.Command) molly.Picture {
 
 // picture draws the kind of figure that the flags select.
 func (f *drawFlags) picture(ctx context.Context, q *molly.Question, sc failure.Scenario, how molly.Picture, goals []provenance.Goal) (*scene.Scene, error) {
-	if first := f.times.First; first >= q.Spec.EOT && (f.lineage.goal == "" || f.lineage.pair) {
+	if first := f.times.First; first >= q.Spec.EOT && (f.lineage.goal == "" || f.lineage.pair || f.charted()) {
 		return nil, usageError("--times %v: the run ends at time EOT = %d", &f.times, q.Spec.EOT)
+	}
+	if f.charted() || f.lineage.goal == "" && goals != nil {
+		return q.DrawSteps(ctx, sc, how, goals...)
 	}
 	if f.lineage.goal == "" {
 		return q.Draw(ctx, sc, how)

@@ -1,7 +1,10 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -11,6 +14,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/lazy"
 	"molly/internal/front/flagvalue"
+	"molly/internal/story"
 	"molly/viz/scene"
 	"molly/viz/view"
 )
@@ -18,7 +22,7 @@ import (
 // editFlags are an author's changes to a figure.
 type editFlags struct {
 	view.Edits
-	renames, notes []string
+	renames, notes, lines []string
 }
 
 func (f *editFlags) register(c *cobra.Command) {
@@ -27,10 +31,11 @@ func (f *editFlags) register(c *cobra.Command) {
 	flags.StringSliceVar(&f.Keep, "keep", nil, "draw the messages and state changes of this `relation`, or its steps as in --mark (repeatable)")
 	flags.StringSliceVar(&f.Mark, "mark", nil, "add and emphasize `steps`: [NODE:]RELATION[@ROUND[..ROUND]], such as vote@3 (repeatable)")
 	flags.BoolVar(&f.Number, "number", false, "number the steps of a counterexample, or only the marked ones")
-	flags.StringArrayVar(&f.renames, "rename", nil, "label a node, relation or value: `NAME=LABEL`, such as 'a=$p_1$' (repeatable)")
+	flags.StringArrayVar(&f.renames, "rename", nil, "label a node, relation or value: `NAME=LABEL`, such as 'a=$p_1$' or 'ask=Vote(term {2})' (repeatable)")
+	flags.StringArrayVar(&f.lines, "line", nil, "replace the line violation, goal, cut, initially or columns: `NAME=TEXT`; NAME= removes it (repeatable)")
 	flags.StringSliceVar(&f.Order, "order", nil, "put these `nodes` first, from left to right")
 	flags.StringArrayVar(&f.notes, "note", nil, "annotate an event: `NODE@TIME=TEXT`, such as 'b@3=votes again' (repeatable)")
-	for _, name := range []string{"hide", "keep", "mark", "rename", "order", "note"} {
+	for _, name := range []string{"hide", "keep", "mark", "rename", "order", "note", "line"} {
 		flagvalue.Complete(c, name)
 	}
 }
@@ -58,6 +63,14 @@ func (f *editFlags) resolve(e *session) error {
 		time, _ := strconv.Atoi(m[2])
 		f.Notes = append(f.Notes, view.Note{Node: m[1], Time: time, Text: m[3]})
 	}
+	f.Lines = map[string]string{}
+	for _, line := range f.lines {
+		name, text, ok := strings.Cut(line, "=")
+		if !ok {
+			return usageError("--line %q: expected NAME=TEXT, such as 'violation=Two leaders', or NAME= to remove the line", line)
+		}
+		f.Lines[strings.ToLower(name)] = strings.TrimSpace(text)
+	}
 	f.Order = e.Program.Nodes(f.Order)
 	if err := f.Check(e.Datalog(), e.Nodes, e.Spec.EOT); err != nil {
 		return usageError("--%v", err)
@@ -71,7 +84,16 @@ func (f *editFlags) warnUnapplied(ctx context.Context, e *session, sc failure.Sc
 	if err != nil {
 		return err
 	}
-	for _, text := range f.Unapplied(x.Run, figure) {
+	stored, warnings := e.StoredLabels(ctx)
+	e.warnings = append(e.warnings, warnings...)
+	edits := f.Edits
+	edits.Labels = maps.Clone(f.Labels)
+	for _, name := range slices.Concat(f.Keep, f.Mark) { // the figure shows these under their stored labels
+		if s, _ := story.ParseSelector(name); stored.Labels[s.Relation] != "" {
+			edits.Labels[s.Relation] = cmp.Or(f.Labels[s.Relation], stored.Labels[s.Relation])
+		}
+	}
+	for _, text := range edits.Unapplied(x.Run, figure) {
 		e.warnings = append(e.warnings, dedalus.Warned("unused-flag", "--%s", text))
 	}
 	return nil
@@ -85,6 +107,10 @@ func (f *drawFlags) labels() []label {
 	for _, text := range f.edits.renames {
 		_, text, _ = strings.Cut(text, "=")
 		list = append(list, label{"--rename", text})
+	}
+	for _, text := range f.edits.lines {
+		_, text, _ = strings.Cut(text, "=")
+		list = append(list, label{"--line", text})
 	}
 	for _, text := range f.edits.notes {
 		if m := noteSyntax().FindStringSubmatch(text); m != nil {

@@ -22,7 +22,7 @@ func (f *drawFlags) remedies(figure *scene.Scene, how molly.Picture, eot int, dr
 	add := func(flag string, how molly.Picture) {
 		list = append(list, cli.Remedy{Flag: flag, Draw: func() *scene.Scene { return draw(how) }})
 	}
-	if f.lineage.goal != "" {
+	if f.lineage.goal != "" && !f.charted() {
 		if how.Lineage.Fold > 0 {
 			how.Lineage.Fold, how.Lineage.Rules = max(min(how.Lineage.Fold, lineage.Readable)/4, 1), true
 			add(fmt.Sprint("--fold ", how.Lineage.Fold), how)

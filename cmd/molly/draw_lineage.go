@@ -1,12 +1,18 @@
 package main
 
 import (
+	"context"
+	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"molly"
+	"molly/failure"
+	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/provenance"
+	"molly/verify"
 	"molly/viz/lineage"
 )
 
@@ -22,17 +28,20 @@ type lineageFlags struct {
 	support    int
 }
 
-// violation is the value of --lineage that selects the run's violation.
-const violation = "violation"
+// The values of --lineage that select the run's violation, and the claims that it reaches.
+const (
+	violation = "violation"
+	witness   = "witness"
+)
 
 func (f *lineageFlags) register(c *cobra.Command) {
 	flags := c.Flags()
 	flags.StringVar(&f.goal, "lineage", "", "draw the lineage of a `tuple`, such as 'log(\"b\", "+
-		"_)@4'; 'violation' selects the violating tuples")
+		"_)@4'; 'violation' selects the violating tuples, 'witness' the claim of --invariant")
 	flags.BoolVar(&f.lanes, "lanes", false, "draw the lineage with one column per node")
 	flags.IntVar(&f.fold, "fold", lineage.Readable, "collapse the lineage graph to about `N` boxes")
 	flags.BoolVar(&f.full, "full", false, "draw the complete lineage graph")
-	flagvalue.Complete(c, "lineage", violation)
+	flagvalue.Complete(c, "lineage", violation, witness)
 	flags.IntVar(&f.support, "support", 1, "with --style ldfi, highlight the `N`th smallest support (0: none)")
 	flags.BoolVar(&f.pair, "pair", false, "draw the lineage and the space-time diagram in one figure")
 	flagvalue.Complete(c, "support")
@@ -61,14 +70,14 @@ func (f *lineageFlags) check(c *cobra.Command) error {
 	return nil
 }
 
-// ofSteps reports whether the flags select the lineage of a violation's selected steps.
+// ofSteps reports whether the flags select the lineage of the selected steps.
 func (f *lineageFlags) ofSteps(c *cobra.Command) bool {
-	return f.goal == violation && !f.ldfi && !f.lanes && !f.full && !c.Flags().Changed("fold") && !c.Flags().Changed("order")
+	return !f.ldfi && !f.lanes && !f.full && !c.Flags().Changed("fold") && !c.Flags().Changed("order")
 }
 
 // parse returns the goal, or nil for the violation.
 func (f *lineageFlags) parse(e *session) ([]provenance.Goal, error) {
-	if f.goal == "" || f.goal == violation {
+	if f.goal == "" || f.goal == violation || f.goal == witness {
 		return nil, nil
 	}
 	g, err := e.Goal(f.goal)
@@ -76,4 +85,40 @@ func (f *lineageFlags) parse(e *session) ([]provenance.Goal, error) {
 		return nil, usageError("--lineage: %v", err)
 	}
 	return []provenance.Goal{g}, nil
+}
+
+// findWitness returns the run that reaches the claim that --invariant selects.
+func (e *session) findWitness(ctx context.Context) (failure.Scenario, error) {
+	if n := len(e.Datalog().Claims()); n > 1 {
+		return nil, usageError("--invariant selects %d claims, but a figure shows the witness of one", n)
+	}
+	v, err := e.search(ctx, verify.Options{})
+	if v == nil {
+		return nil, e.failed(err)
+	}
+	for _, p := range v.Properties {
+		if p.Status == verify.StatusReached {
+			return p.Scenario, nil
+		} else if p.Status == verify.StatusUnreached {
+			return nil, usageError("no witness to draw: no execution under %v reaches %q", e.Spec, p.Name)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return nil, cli.Exit(exitInconclusive, "no witness was found: "+v.Reason)
+}
+
+// noteEarlier points out that a goal without a time, such as a message, holds only before EOT.
+func (f *lineageFlags) noteEarlier(e *session, x *molly.Execution, goals []provenance.Goal) {
+	if len(goals) == 0 || strings.Contains(f.goal, "@") || len(goals[0].Matches(x.Run)) > 0 {
+		return
+	}
+	earlier := goals[0]
+	for earlier.Time = 1; earlier.Time < e.Spec.EOT; earlier.Time++ {
+		if len(earlier.Matches(x.Run)) > 0 {
+			e.Complain(fmt.Sprintf("note: %s does not hold at the end of the run; add @%d to draw why it first holds", f.goal, earlier.Time))
+			return
+		}
+	}
 }

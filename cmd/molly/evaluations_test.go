@@ -35,9 +35,9 @@ func TestEvaluations(t *testing.T) {
 		evaluators, spaces, runs int
 	}{
 		{"verify delivery/simple", 3, 1, 5}, // one of each runs the counterexample for longer
-		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 3, 1, 8},
+		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 3, 1, 9},
 		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 2, 1, 5},
-		{"report delivery/simple -o DIR/c", 2, 1, 8},
+		{"report delivery/simple -o DIR/c", 2, 1, 9}, // one run confirms the cut of the good outcome
 		{"run delivery/simple --omit a:b:1", 1, 0, 1},
 		{"explain delivery/simple --omit a:b:1", 1, 1, 2},
 		{"hazard delivery/simple", 1, 1, 3},

@@ -147,7 +147,7 @@ func TestCausesShowTheBug(t *testing.T) {
 		"chord_join":                 {`stores knows\("b", "c"\)`, `crashes before its messages leave, so a lacks knows\("a", "b"\)`},
 		"deciding/tcc":               {`cannot derive settles\("stock", "cancel"\) because branch\("stock", "tried"\) is missing`},
 		"deciding/elr":               {`deletes isr\("ctl", "c"\)`, `stores lead\("ctl", "a", 2\), replacing lead\("ctl", "none", 1\)`},
-		"deciding/swim":              {`stores status\("b", "a", 0, 2\)`, `cannot derive talks\("b", "a"\) because S < 2 is false`},
+		"deciding/swim":              {`stores status\("b", "a", 0, 2\)`, `cannot send gossip\("a", "b", "b", 0, 0\) because S < 2 is false`},
 		"deciding/zyzzyva":           {`chooses to send status\("b", "z", 0, "-", 1, "y"\)`, `receives status from z; sends order\(_, 3, "y"\)`},
 		"deciding/ibft_lock":         {`from a, c and d.*stores lock\("a", "a"\)`, `because lock\("a", "a"\) holds`},
 		"deciding/orswot":            {`receives their_vv from a; keeps dot\("b", "a", 1\)`},

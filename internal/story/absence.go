@@ -135,12 +135,8 @@ func (t *teller) earliest(g *Guard) *Guard {
 func (t *teller) moreOf(g *Guard, depth int) []Cause {
 	causes := t.guardReads(g).causes
 	if counted := g.counted; t.isSource(counted.Relation) && t.ask(counted, depth) {
-		if t.stored[counted.Relation] {
-			for _, s := range t.changesOf(counted.Relation, counted.Time) {
-				if s.Kind == Loss && covers(counted, s.Tuple) && !t.has(at(s.Tuple, counted.Time)) {
-					causes = append(causes, Cause{Step: s, Absence: true})
-				}
-			}
+		for _, s := range t.removals(counted) {
+			causes = append(causes, Cause{Step: s, Absence: true})
 		}
 		causes = append(causes, t.unwritten(at(counted, t.story.Violated.Time), 0, depth)...)
 	}
@@ -191,12 +187,8 @@ func (t *teller) overlooked(m *Step) bool {
 
 // unwritten explains why no message after some time makes a node derive a pattern. It follows the
 // messages that would be needed back to their senders.
-func (t *teller) unwritten(pattern datalog.Fact, since, depth int) []Cause {
-	return t.unchangedBy(t.coneOf(pattern, false), pattern, since, depth)
-}
-
-// unchangedBy is unwritten for the rules of any cone, such as those that could remove a tuple.
-func (t *teller) unchangedBy(c *cone, pattern datalog.Fact, since, depth int) (causes []Cause) {
+func (t *teller) unwritten(pattern datalog.Fact, since, depth int) (causes []Cause) {
+	c := t.coneOf(pattern, false)
 	for _, m := range t.misses(c, since, pattern.Time) {
 		if m.guard == nil {
 			continue
@@ -214,43 +206,17 @@ func (t *teller) unchangedBy(c *cone, pattern datalog.Fact, since, depth int) (c
 		}
 		if t.sent[relation] && !c.passed[relation] && t.ask(wanted, depth+1) {
 			causes = append(causes, t.unwritten(wanted, since, depth+1)...)
-			if _, arrived := c.passed[relation]; !arrived && t.progress() {
-				causes = append(causes, t.blocked(wanted, depth+1)...)
-			}
 		}
 	}
 	return causes
 }
 
-// deepen explains why a refusal goes on: the state that the refused message reflects stays as it
-// is, or a count stays too low.
+// deepen explains why the count of a refusal is too low.
 func (t *teller) deepen(refusal *Step, depth int) {
-	var causes []Cause
-	progress := t.progress()
-	if g := refusal.Guard; g.Counted != datalog.NoRelation && (progress || depth == 0) {
-		causes = t.moreOf(g, depth+1)
+	if refusal.Guard.Counted == datalog.NoRelation || depth > 0 && !t.progress() {
+		return
 	}
-	if progress && refusal.Trigger != nil {
-		own := t.values(refusal.Trigger)
-		if c := t.supplier(refusal.Trigger, own, own); c != nil && c.Kind == Gain && !c.received && !t.isTick(c) {
-			c.essential = true
-			if depth == 0 {
-				causes = append(causes, t.unchanged(c, t.run.EOT(), false)...)
-			}
-		}
-	}
-	if g := refusal.Guard; progress && g.Kind == datalog.Negative {
-		for _, ending := range t.endings(at(g.Tuple, t.story.Violated.Time)) {
-			causes = append(causes, t.lack(ending, depth+1)...)
-		}
-	}
-	for _, c := range refusal.Causes {
-		if progress && refusal.Trigger == nil && c.Kind == Gain {
-			c.essential = true
-			causes = append(causes, t.unchanged(c.Step, t.run.EOT(), false)...)
-		}
-	}
-	for _, c := range causes {
+	for _, c := range t.moreOf(refusal.Guard, depth+1) {
 		if c.Kind == Refusal || c.Kind == Loss { // the others are causes of the refusal itself
 			t.link(&t.story.Violated.Causes, c)
 		}

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -33,11 +34,19 @@ const maxSequel = 8
 func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	tellers := [2]*teller{s.teller, newTeller(ctx, fixed)}
 	c := compare(tellers[0].history, tellers[1].history)
+	tellers[1].reconfigured = func(f datalog.Fact) bool {
+		found, comparable := c.across(1, f)
+		return !comparable || (found != nil) != tellers[1].has(f)
+	}
 	start := c.ofViolation(s.Violated)
 	if start == nil {
 		return nil
 	}
 	end := start.end()
+	if c.onlyQueued(tellers, end) && end != start {
+		links := start.links()
+		end = links[len(links)-2] // the receiver decides, not the sender
+	}
 	ending := tellers[end.side]
 	if end.binding.rule == nil || ending.location(end.binding) == "" ||
 		ending.ofInvariant(end.fact) && ending.observer[end.binding.rule.Head.Relation] {
@@ -76,12 +85,74 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	for _, step := range d.Bug {
 		if tuple := step.Tuple; len(d.Fix) == 0 && d.Refusal == nil && step.Kind != Loss {
 			tuple.Relation = c.relation[0][tuple.Relation]
-			if r := tellers[1].refusalOf(d.Node, d.Time, tuple); r != nil && c.sharesOperands(r.Guard) {
+			r := tellers[1].refusalOf(d.Node, d.Time, tuple, c.counterparts(s, step))
+			if r != nil && c.sharesOperands(r.Guard) {
 				d.Refusal = r
 			}
 		}
 	}
+	if end.next != nil && len(d.Fix) == 0 {
+		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.next.side, tellers[end.next.side].stepOn(end.next)))
+	}
 	return d
+}
+
+// onlyQueued reports whether a trail ends at a message of the violating run that the fixed run
+// sends too, but does not handle at once.
+func (c *comparison) onlyQueued(tellers [2]*teller, end *trail) bool {
+	m := tellers[end.side].stepOn(end)
+	if end.side != 0 || m == nil || m.Kind != Message {
+		return false
+	}
+	twin := c.twin(tellers, 0, m)
+	return twin != nil && c.sides[1].program.QueueOf(twin.Tuple.Relation) != nil
+}
+
+// handledInstead returns the step in which a node leaves an arriving message in its queue, or nil.
+func (t *teller) handledInstead(m *Step) *Step {
+	for r := range datalog.RelID(len(t.sent)) {
+		for _, tuple := range t.story.Holding(r, m.To, m.Arrives) {
+			waiting := t.deferred(tuple)
+			if !slices.ContainsFunc(waiting, func(f datalog.Fact) bool { return covers(f, m.Tuple) }) {
+				continue
+			}
+			if s := t.triggerOf(t.find(tuple)[0]); s != nil {
+				return &Step{
+					Kind: Handle, Node: m.To, Time: m.Arrives, Tuple: tuple, Trigger: cmp.Or(s.Trigger, s), Before: waiting,
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// counterparts returns the rules of the fixed program that can stand for the rule of a step: the same
+// rule, or else those that are new or react to the same event.
+func (c *comparison) counterparts(bug *Story, step *Step) (list []*datalog.Rule) {
+	old, fixed := c.sides[0], c.sides[1]
+	relation := c.relation[0][step.Tuple.Relation]
+	if relation == datalog.NoRelation {
+		return nil
+	}
+	own, _ := bug.Firings(step)
+	var events []datalog.RelID
+	if own.Rule != nil {
+		_, events = old.below([]*datalog.Rule{own.Rule}, false)
+	}
+	for _, rule := range fixed.writers(relation) {
+		same := func(r *datalog.Rule) bool { return old.program.FormatRule(r) == fixed.program.FormatRule(rule) }
+		if own.Rule != nil && same(own.Rule) {
+			return []*datalog.Rule{rule}
+		}
+		_, others := fixed.below([]*datalog.Rule{rule}, false)
+		shared := slices.ContainsFunc(others, func(r datalog.RelID) bool {
+			return slices.Contains(events, c.relation[1][r])
+		})
+		if shared || !slices.ContainsFunc(old.writers(step.Tuple.Relation), same) {
+			list = append(list, rule)
+		}
+	}
+	return list
 }
 
 // sharesOperands reports whether the violating run has the state that a guard of the fixed run
@@ -95,11 +166,8 @@ func (c *comparison) sharesOperands(g *Guard) bool {
 }
 
 // refusalOf returns the guard that keeps a node from storing or sending a tuple in a round, or nil.
-func (t *teller) refusalOf(node string, time int, tuple datalog.Fact) *Step {
-	if tuple.Relation == datalog.NoRelation {
-		return nil
-	}
-	for _, rule := range t.writers(tuple.Relation) {
+func (t *teller) refusalOf(node string, time int, tuple datalog.Fact, rules []*datalog.Rule) *Step {
+	for _, rule := range rules {
 		want := at(tuple, time)
 		if rule.Timing != datalog.Deductive {
 			want.Time++

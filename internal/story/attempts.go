@@ -192,7 +192,7 @@ func (h *history) possible(b binding) bool {
 		l := &b.rule.Body[i]
 		if l.Kind != datalog.Comparison {
 			failures := l.Atom.Relation == h.program.Crash || l.Atom.Relation == h.program.Outage
-			return h.constant[l.Atom.Relation] && !failures
+			return h.constant[l.Atom.Relation] && !failures && (h.reconfigured == nil || !h.reconfigured(b.atom(i)))
 		}
 		left, ok := eval.Compute(l.Left, b.vars)
 		identity := l.Op == datalog.Equal || l.Op == datalog.NotEqual

@@ -26,7 +26,8 @@ func (t *teller) gain(f eval.FactID) *Step {
 	s.Old = t.replaced(fact)
 	if outage := t.restart(fact); outage != nil && !t.program.Relations[fact.Relation].Ghost &&
 		t.revertsTo(fact) {
-		s.basis = func() *reads { return outage }
+		s.restored = true
+		s.basis = func() *reads { return t.undoing(fact, outage) }
 		return s
 	}
 	s.basis = func() *reads { return t.expand(f) }
@@ -43,6 +44,17 @@ func (t *teller) gain(f eval.FactID) *Step {
 		}
 	}
 	return s
+}
+
+// undoing adds the unsynced change that removed a tuple to the faults that bring the tuple back.
+func (t *teller) undoing(tuple datalog.Fact, outage *reads) *reads {
+	if f, held := t.lastHeld(tuple); held {
+		if undone := t.loss(f); undone != nil {
+			undone.essential = true
+			outage.add(Cause{Step: undone, Absence: true})
+		}
+	}
+	return outage
 }
 
 // explainDefault attributes the return of a default value to the deletion or restart before it.
@@ -105,10 +117,44 @@ func (t *teller) changed(tuple datalog.Fact) (added, removed []datalog.Fact) {
 // replaced returns the only tuple that makes way for a new one, or nil.
 func (t *teller) replaced(tuple datalog.Fact) *datalog.Fact {
 	added, removed := t.changed(tuple)
-	if len(added) == 1 && len(removed) == 1 && t.stored[tuple.Relation] && !t.hasBystander(tuple, removed[0]) {
+	if len(added) == 1 && len(removed) == 1 && t.stored[tuple.Relation] && !t.hasBystander(tuple, removed[0]) &&
+		(t.program.Relations[tuple.Relation].Key != nil || !t.independent(tuple, removed[0])) {
 		return &removed[0]
 	}
 	return nil
+}
+
+// independent reports whether a tuple is deleted for a reason that the write of another does not read.
+func (t *teller) independent(added, removed datalog.Fact) bool {
+	write, written := t.writing(t.find(added)[0])
+	keep, deleted := t.unkept(at(removed, added.Time))
+	if !written || !deleted {
+		return false
+	}
+	var obstacles []eval.FactID
+	for _, pattern := range keep.negated() {
+		obstacles = append(obstacles, t.find(pattern)...)
+	}
+	reasons := append(t.withPremises(obstacles), t.find(removed)...)
+	shared := func(f eval.FactID) bool { return slices.Contains(reasons, f) }
+	return obstacles != nil && !slices.ContainsFunc(t.withPremises(write.premises), shared)
+}
+
+// withPremises returns some facts and those that their views read, except configuration.
+func (h *history) withPremises(facts []eval.FactID) (list []eval.FactID) {
+	for work := slices.Clone(facts); len(work) > 0; work = work[1:] {
+		f := work[0]
+		if h.constant[h.run.Relation(f)] || slices.Contains(list, f) {
+			continue
+		}
+		list = append(list, f)
+		if d := h.derive(f); d != nil && d.rule.Timing == datalog.Deductive {
+			for _, b := range d.winners {
+				work = append(work, b.premises...)
+			}
+		}
+	}
+	return list
 }
 
 // hasBystander reports whether a third tuple with the same key is as similar to a new tuple as the

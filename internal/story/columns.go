@@ -10,17 +10,21 @@ import (
 )
 
 // Columns names the columns of the relations in some steps and in the conflict, if they have
-// several.
-func (w Wording) Columns(steps []*Step) string {
+// several and their labels do not name them. The cells of a table never do.
+func (w Wording) Columns(steps []*Step, inCells bool) string {
 	var list []string
 	add := func(r datalog.RelID, message bool) {
 		names := w.teller.columnNames(r)
-		shown := names[1:]
+		columns := w.columnsFrom(r, 1)
 		if message {
-			shown = nil
-			for _, column := range w.payloadColumns(r) {
-				shown = append(shown, names[column])
-			}
+			columns = w.payloadColumns(r)
+		}
+		if _, ok := w.template(r); ok || !inCells && w.namesColumns(r, columns) {
+			return
+		}
+		var shown []string
+		for _, column := range columns {
+			shown = append(shown, names[column])
 		}
 		if text := w.Relation(r) + "(" + strings.Join(shown, ",") + ")"; len(shown) > 1 && !slices.Contains(list, text) {
 			list = append(list, text)

@@ -126,6 +126,8 @@ func (t *teller) ofInvariant(f eval.FactID) bool {
 		return false
 	case !t.isSource(fact.Relation), fact.Relation == t.program.Never, fact.Relation == t.program.Pre:
 		return true
+	case t.story.Outcome != nil && (fact.Relation == t.program.Post || fact.Relation == t.program.Sometimes()):
+		return true
 	case !t.observer[fact.Relation] || t.constant[fact.Relation]:
 		return false
 	}
@@ -191,14 +193,8 @@ func (t *teller) explainConflict() {
 	}
 	for i := range conflict {
 		if c := &conflict[i]; c.Holds && t.stored[c.Relation] && !t.onlyGrows(c.Relation) && len(c.Causes) == 1 {
-			stored := c.Causes[0].Step
-			causes := t.unchanged(stored, c.Time, true)
-			if causes == nil && t.story.Transient != nil {
-				causes = t.unchangedBy(t.coneOf(c.Fact, true), c.Fact, stored.Time, 0)
-			}
-			for _, cause := range causes {
+			for _, cause := range t.unchanged(c.Causes[0].Step, c.Time, true) {
 				t.link(&c.Causes, cause)
-				cause.essential = cause.essential || t.story.Transient != nil
 			}
 		}
 	}
@@ -237,6 +233,13 @@ func (t *teller) survival(stored *Step, until int) *Step {
 
 func (t *teller) explainPresence(c *Claim) {
 	f := t.find(c.Fact)[0]
+	// A message that waits, or follows an equal one, is no change of its relation.
+	message := t.sent[c.Relation] && !t.stored[c.Relation] && t.triggerOf(f) != nil &&
+		(t.program.QueueOf(c.Relation) != nil || t.has(at(c.Fact, c.Time-1)))
+	if message {
+		t.link(&c.Causes, Cause{Step: t.receipt(f)})
+		return
+	}
 	if t.input[c.Relation] || t.program.BuiltIn(c.Relation) {
 		for _, cause := range t.read(f).causes {
 			t.link(&c.Causes, cause)
@@ -258,7 +261,7 @@ func (t *teller) explainPresence(c *Claim) {
 	if s.Old != nil {
 		t.link(&s.Causes, Cause{Step: t.gain(t.find(*s.Old)[0]), weak: true})
 	}
-	if t.stored[c.Relation] {
+	if t.stored[c.Relation] || t.story.Outcome != nil {
 		return
 	}
 	for _, f := range t.readsOf(s).firings {

@@ -109,6 +109,11 @@ func (c *comparison) trace(side int, f eval.FactID) *trail {
 			c.traceGroup(t, d, consider)
 		}
 	}
+	if t.next == nil && !comparable && h.purpose(fact.Relation) == datalog.NonzeroHelper {
+		for _, next := range c.uncounted(side, fact) {
+			consider(next, t.binding)
+		}
+	}
 	if t.next == nil && !comparable {
 		return nil
 	}
@@ -135,7 +140,10 @@ func (c *comparison) obstacles(side int, b binding) (list []*trail) {
 		if l.Kind == datalog.Positive {
 			trails, premises = []*trail{c.trace(side, premises[0])}, premises[1:]
 		} else if l.Kind == datalog.Negative && l.Atom.At <= b.time && !c.deletesNothing(side, b.atom(i)) {
-			found, _ := c.across(side, b.atom(i))
+			found, comparable := c.across(side, b.atom(i))
+			if !comparable && c.sides[side].purpose(l.Atom.Relation) == datalog.NonzeroHelper {
+				trails = c.uncounted(side, b.atom(i))
+			}
 			for _, f := range found {
 				trails = append(trails, c.trace(1-side, f))
 			}
@@ -150,6 +158,30 @@ func (c *comparison) obstacles(side int, b binding) (list []*trail) {
 		return list
 	}
 	return decisive
+}
+
+// uncounted traces the tuples by which a count would be higher in the other run. The helpers of counts
+// are numbered, so those of two programs cannot be matched by name.
+func (c *comparison) uncounted(side int, count datalog.Fact) (list []*trail) {
+	h := c.sides[side]
+	for _, rule := range h.rules[count.Relation] {
+		b, unifies := h.forHead(rule, count, false)
+		for i, l := range rule.Body {
+			switch {
+			case !unifies:
+			case l.Kind == datalog.Positive:
+				found, _ := c.across(side, b.atom(i))
+				for _, f := range found {
+					list = append(list, c.trace(1-side, f))
+				}
+			case l.Kind == datalog.Negative:
+				for _, f := range h.find(b.atom(i)) {
+					list = append(list, c.trace(side, f))
+				}
+			}
+		}
+	}
+	return list
 }
 
 // deletesNothing reports whether a fact is the deletion of a tuple that another program's run

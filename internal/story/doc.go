@@ -14,6 +14,10 @@
 //   - A fault, or an input that no derivation reads, is connected to its effect by comparing the
 //     run with the run that lacks it (difference.go, faults.go).
 //
+// A stuck run is followed from the rules that would end its wait (wait.go, loop.go), and a value
+// through the variables of the rules (flow.go). [Reach] selects the steps of a goal that holds
+// (goal.go, redundancy.go).
+//
 // Each step then gets a level (levels.go), so that a figure can leave out the remote ones.
 // [Story.Against] uses the same comparison on a fixed program to find the deciding step.
 package story

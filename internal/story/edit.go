@@ -59,6 +59,7 @@ type Edit struct {
 // Apply changes the selection.
 func (s *Story) Apply(e Edit) {
 	t, p := s.teller, s.Run.Program()
+	s.edit = e
 	last := s.Violated.Time
 	if e.State != nil {
 		s.State = e.State
@@ -79,13 +80,13 @@ func (s *Story) Apply(e Edit) {
 		}
 	}
 	for _, step := range s.Steps {
-		hide := func(sel Selector) bool { return sel.Matches(p, step) }
-		step.Hidden = step.Hidden || step.Kind != Fault && slices.ContainsFunc(e.Hide, hide)
+		step.Hidden = step.Hidden || step.Kind != Fault && s.hides(step)
 	}
 	for i, sel := range slices.Concat(e.Keep, e.Mark) {
 		marks := i >= len(e.Keep)
 		steps := slices.DeleteFunc(slices.Clone(s.Steps), func(step *Step) bool {
-			return !sel.Matches(p, step) || step.Node == "" || step.received && !step.Conflict || step.Kind == Input && step.Hidden && e.Hide == nil
+			return !sel.Matches(p, step) || step.Node == "" || step.passing ||
+				step.received && !step.Conflict || step.Kind == Input && step.Hidden && e.Hide == nil
 		})
 		if !marks || len(steps) == 0 { // a mark prefers the steps that the story has
 			steps = append(steps, s.Named(sel)...)
@@ -184,4 +185,18 @@ func Links(causes []Cause, shown func(*Step) bool) (list []Link) {
 type Link struct {
 	Cause
 	Indirect bool
+}
+
+// Requested reports whether the author asks for the changes of a relation.
+func (s *Story) Requested(r datalog.RelID) bool {
+	names := func(sel Selector) bool { return sel.Relation == s.Run.Program().SourceName(r) }
+	return slices.Contains(s.edit.State, r) ||
+		slices.ContainsFunc(slices.Concat(s.edit.Keep, s.edit.Mark), names)
+}
+
+// hides reports whether the author leaves out a step.
+func (s *Story) hides(step *Step) bool {
+	return slices.ContainsFunc(s.edit.Hide, func(sel Selector) bool {
+		return sel.Matches(s.Run.Program(), step)
+	})
 }

@@ -142,14 +142,14 @@ func (t *teller) isTrivial(b binding, literal int) bool {
 		l.Op == datalog.Greater && l.Right.Value == datalog.Int(0)
 }
 
-// KeptBy returns the rule of the source program that carries the tuple of a Gain into its second
+// KeptBy returns the rule or declaration that carries the tuple of a Gain into a later
 // round, or nil.
 func (s *Story) KeptBy(step *Step) *datalog.Rule {
 	t := s.teller
-	for _, f := range t.find(at(step.Tuple, step.Tuple.Time+1)) {
-		d := t.derive(f)
-		if d != nil && d.rule.Timing == datalog.Inductive && t.copied(d.rule) >= 0 && !d.rule.Generated() {
-			return d.rule
+	for time := step.Tuple.Time + 1; t.has(at(step.Tuple, time)); time++ {
+		b, ok := t.writing(t.find(at(step.Tuple, time))[0])
+		if ok && b.rule.Timing == datalog.Inductive && t.copied(b.rule) >= 0 && b.rule.Pos.IsValid() {
+			return b.rule
 		}
 	}
 	return nil
@@ -173,4 +173,11 @@ func (s *Story) Votes(step *Step) (list []*Step) {
 		}
 	}
 	return list
+}
+
+// Blocks reports whether the guard of a Refusal keeps its tuple from being derived.
+func (s *Story) Blocks(step *Step) bool {
+	g := step.Guard
+	return step.Kind == Refusal && g != nil && !g.Keeps && !s.teller.deletes(g.attempt.rule) &&
+		!s.teller.inVain(g, step.Tuple)
 }

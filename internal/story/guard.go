@@ -21,6 +21,9 @@ type Guard struct {
 	// Counted is the source relation whose number of tuples the comparison tests, or NoRelation.
 	Counted datalog.RelID
 
+	// Keeps is set if the guard prevents the deletion of a tuple, not its derivation.
+	Keeps bool
+
 	attempt   binding
 	literal   int
 	counted   datalog.Fact  // the pattern of the counted tuples

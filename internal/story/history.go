@@ -16,6 +16,8 @@ type history struct {
 	run     *eval.Run
 	nodes   map[string]int // the position of each node, from 1
 	derived map[eval.FactID]*derivation
+	// reconfigured, if not nil, reports whether a compared program has other configuration for a pattern.
+	reconfigured func(datalog.Fact) bool
 }
 
 func newHistory(ctx context.Context, run *eval.Run, s *schema) *history {

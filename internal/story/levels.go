@@ -23,96 +23,6 @@ func (s *Story) Roots() []Cause {
 	return list
 }
 
-// followValues marks the chains of steps that supply the values of the conflict.
-func (t *teller) followValues() {
-	for _, root := range t.story.Roots() {
-		if root.Lost() || root.Kind == Fault {
-			continue
-		}
-		for _, c := range root.Causes {
-			if root.Conflict && !root.Chain && !c.weak && !c.Absence && (root.Old == nil || c.Tuple.Relation != root.Tuple.Relation) {
-				t.noteAge(c.Step, root.Step)
-			}
-		}
-		carried := t.values(root.Step)
-		for s := root.Step; s != nil && !s.Chain; {
-			s.Chain = true
-			own := t.values(s)
-			if common := intersect(carried, own); common != nil {
-				carried = common
-			} else {
-				carried = own
-			}
-			next := t.supplier(s, carried, own)
-			if s.Kind == Message && next != nil && intersect(own, t.values(next)) != nil {
-				t.noteAge(next, s)
-			}
-			s = next
-		}
-	}
-}
-
-// values returns the arguments of a step's tuple that do not name its nodes.
-func (t *teller) values(s *Step) (list []datalog.Value) {
-	for _, v := range s.Tuple.Args {
-		if !isAny(v) && v != datalog.String(s.Node) && v != datalog.String(s.To) {
-			list = append(list, v)
-		}
-	}
-	return list
-}
-
-func intersect(a, b []datalog.Value) (list []datalog.Value) {
-	for _, v := range a {
-		if slices.Contains(b, v) && !slices.Contains(list, v) {
-			list = append(list, v)
-		}
-	}
-	return list
-}
-
-// supplier returns the cause that has most of the carried values, or else the latest one.
-func (t *teller) supplier(s *Step, carried, own []datalog.Value) (best *Step) {
-	if s.Trigger != nil {
-		return s.Trigger
-	}
-	shared := func(c *Step, values []datalog.Value) (n int) {
-		for _, v := range intersect(values, t.values(c)) {
-			n++
-			if v.Type() == datalog.Text { // equal numbers are more often a coincidence
-				n++
-			}
-		}
-		return n
-	}
-	for _, c := range s.Causes {
-		if c.weak || c.Absence || c.Initial() || c.Kind == Still {
-			continue
-		}
-		if best == nil || cmp.Or(
-			shared(c.Step, carried)-shared(best, carried), shared(c.Step, own)-shared(best, own),
-			c.Tuple.Time-best.Tuple.Time, int(c.Kind)-int(best.Kind),
-		) > 0 {
-			best = c.Step
-		}
-	}
-	return best
-}
-
-// noteAge remarks that a step uses a stored tuple although another node has a newer one.
-func (t *teller) noteAge(stored, user *Step) {
-	if stored == nil || stored.Kind != Gain || user.Time-stored.Time < oldAge {
-		return
-	}
-	newer := slices.ContainsFunc(t.story.Steps, func(s *Step) bool {
-		return s.Kind == Gain && s.Tuple.Relation == stored.Tuple.Relation && s.Node != stored.Node &&
-			stored.Time < s.Time && s.Time < user.Time && !slices.Equal(s.Tuple.Args[1:], stored.Tuple.Args[1:])
-	})
-	if newer && len(t.find(t.keyPattern(at(stored.Tuple, user.Time)))) == 1 {
-		t.link(&user.Causes, Cause{Step: t.still(stored, user)})
-	}
-}
-
 // chooseState selects the relations whose changes are shown: those of the conflict, and then those
 // that faults or guards involve, those on a chain, those that lose a tuple, and the others.
 func (t *teller) chooseState() {
@@ -173,7 +83,8 @@ func (t *teller) chooseState() {
 
 // implied reports whether a change tells a reader nothing new.
 func (t *teller) implied(s *Step) bool {
-	return s.received || t.isTick(s) || t.program.Relations[s.Tuple.Relation].Ghost || t.isBallot(s) ||
+	return s.received || t.isTick(s) && !s.essential && !s.passedOn ||
+		t.program.Relations[s.Tuple.Relation].Ghost || t.isBallot(s) ||
 		slices.ContainsFunc(t.readsOf(s).causes, func(c Cause) bool {
 			return s.Kind == Gain && c.Kind == Input && c.Time == s.Time && covers(c.Tuple, s.Tuple)
 		})
@@ -195,14 +106,14 @@ func (t *teller) hideState() {
 		if s.IsChange() {
 			s.ballot = t.isBallot(s)
 			shown := slices.Contains(t.story.State, s.Tuple.Relation) && !s.Initial() &&
-				(!t.implied(s) || s.essential && t.isTick(s))
+				!t.implied(s)
 			s.Hidden = !shown && !s.Conflict || t.crashedBefore(s.Node, s.Time) && !s.Conflict
 		}
 		overtaken := func(m *Step) bool {
 			return m.Kind == Message && m != s.Trigger && m.To == s.Node && s.Trigger.Arrives <= m.Arrives && m.Arrives < s.Time
 		}
 		s.Hidden = s.Hidden || s.Node == "" ||
-			s.Kind == Handle && s.Faults == nil && !slices.ContainsFunc(t.story.Steps, overtaken)
+			s.Kind == Handle && s.Faults == nil && !s.Conflict && !slices.ContainsFunc(t.story.Steps, overtaken)
 	}
 }
 
@@ -231,7 +142,8 @@ func (t *teller) assignLevels() {
 		s := work[0]
 		for _, c := range s.Causes {
 			level := max(s.Level, OnChain)
-			if !s.Hidden && s.Kind != Handle && (!s.Conflict || c.weak) && !t.sameQuorum(c.Step, s) {
+			held := c.Late() && c.Arrives == s.Time // otherwise the step would seem to have no trigger
+			if !s.Hidden && s.Kind != Handle && (!s.Conflict || c.weak) && !t.sameQuorum(c.Step, s) && !held {
 				level++
 			}
 			if level < c.Level {
@@ -304,7 +216,7 @@ func (t *teller) addCompanions() {
 func (t *teller) addAsides() {
 	for _, r := range t.story.State {
 		for _, s := range t.changesOf(r, t.story.Violated.Time) {
-			if s.selected || !t.stored[r] || t.implied(s) {
+			if s.selected || !t.stored[r] || t.implied(s) || t.endsConflict(s) {
 				continue
 			}
 			for _, c := range t.readsOf(s).causes {
@@ -315,6 +227,13 @@ func (t *teller) addAsides() {
 			}
 		}
 	}
+}
+
+// endsConflict reports whether a change takes effect after the violation, and makes a claim false.
+func (t *teller) endsConflict(s *Step) bool {
+	return s.Tuple.Time > t.story.Violated.Time && slices.ContainsFunc(t.story.Conflict, func(c Claim) bool {
+		return c.Relation == s.Tuple.Relation && t.has(at(c.Fact, s.Tuple.Time)) != c.Holds
+	})
 }
 
 // repeated reports whether a selected step already stands for a lost retransmission.

@@ -176,3 +176,15 @@ func (t *teller) deferred(handled datalog.Fact) (list []datalog.Fact) {
 func (s *schema) isPart(r datalog.RelID) bool {
 	return slices.ContainsFunc(s.program.Parts, func(p datalog.Part) bool { return s.served[p.Relation] == r })
 }
+
+// receipt returns a step of the conflict in which a node handles a message.
+func (t *teller) receipt(f eval.FactID) *Step {
+	s := t.triggerOf(f)
+	if message := s; s.Kind == Message {
+		s, _ = t.step(Handle, t.run.Fact(f))
+		s.Trigger = message
+		s.basis = func() *reads { return &reads{causes: []Cause{{Step: message}}} }
+	}
+	s.Conflict, s.essential = true, true
+	return s
+}

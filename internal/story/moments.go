@@ -89,6 +89,9 @@ func (n *narrator) act(steps []*Step) {
 		for i, g := range tests {
 			p.Text += [...]string{" because ", " and "}[min(i, 1)] + g.source() + g.values()
 		}
+		if s.Period > 0 {
+			p.Text += " (loop: " + s.every() + ")"
+		}
 		if s.Kind == Message {
 			for _, m := range group {
 				if n.fate(m) == "" { // the choice to send it

@@ -65,7 +65,8 @@ func (p Prose) Actions(steps []*Step) (list []string) {
 func (p Prose) broadcasts(steps []*Step) (groups [][]*Step) {
 	for _, s := range steps {
 		i := slices.IndexFunc(groups, func(g []*Step) bool {
-			return s.Kind == Message && g[0].Kind == Message && p.teller.samePayload(g[0], s)
+			return s.Kind == Message && g[0].Kind == Message && p.teller.samePayload(g[0], s) &&
+				g[0].Period == s.Period
 		})
 		if i < 0 {
 			groups = append(groups, []*Step{s})
@@ -175,6 +176,10 @@ func (p Prose) change(s *Step) string {
 		return "deletes " + text + " because " + p.tuple(premise, s.Node) + " holds"
 	case s.Discarded && !p.teller.stored[relation]:
 		return "loses the waiting " + text
+	case s.restored && s.Old != nil:
+		return "reverts to " + text + ", losing " + p.tuple(*s.Old, s.Node)
+	case s.restored:
+		return "reverts to " + text
 	case s.defaulted && s.Old != nil:
 		return "has the default " + text + " after deleting " + p.tuple(*s.Old, s.Node)
 	case s.defaulted:
@@ -272,10 +277,11 @@ func (p Prose) refusal(s *Step) string {
 
 func (p Prose) verb(refusal *Step) string {
 	switch rule := refusal.Guard.attempt.rule; {
-	case rule.Timing == datalog.Asynchronous:
-		return "send"
-	case p.teller.deletes(rule):
+	case p.teller.deletes(rule), refusal.Guard.Keeps:
 		return "delete"
+	case rule.Timing == datalog.Asynchronous, p.teller.sent[refusal.Tuple.Relation] &&
+		!p.teller.stored[refusal.Tuple.Relation]:
+		return "send"
 	case p.teller.stored[refusal.Tuple.Relation]:
 		return "store"
 	}

@@ -21,32 +21,36 @@ type miss struct {
 	repeats []int
 }
 
-type guardKey struct{ rule, literal int }
+// guardKey identifies a premise of the source program. The heads of one rule share it.
+type guardKey struct {
+	pos           datalog.Position
+	rule, literal int // of a generated premise
+}
 
 func (g *Guard) key() guardKey {
 	if g == nil {
-		return guardKey{-1, -1}
+		return guardKey{literal: -1}
 	}
-	return guardKey{g.attempt.rule.ID, g.literal}
+	if pos := g.attempt.rule.Body[g.literal].Pos; pos.IsValid() {
+		return guardKey{pos: pos}
+	}
+	return guardKey{rule: g.attempt.rule.ID, literal: g.literal}
 }
 
 // misses lists the messages in (since, until] that fail to get through a cone, unless an equal one
-// does and they do not follow a lost reply. Those that fail at the same guard of a node are
+// does. Those that fail at the same guard of a node are
 // one miss: the first one after the last fault, or else the last one.
 func (t *teller) misses(c *cone, since, until int) (list []*miss) {
-	quiet := 0
-	for _, f := range t.run.Scenario {
-		quiet = max(quiet, f.Time, f.Until)
-	}
+	quiet := t.lastEvent()
 	var all []*miss
-	passed := map[tupleAt]int{} // the last time at which a message got through
+	passed := map[tupleAt]bool{}
 	for time := since + 1; time <= min(until, t.run.EOT()-1) && t.ctx.Err() == nil; time++ {
 		for _, relation := range c.triggers {
 			for _, f := range t.arrivalsAt(c, relation, time) {
 				m, passes := t.advance(c, f, map[eval.FactID]bool{})
 				c.passed[relation] = passes && time > quiet
 				if message := keyOf(at(t.run.Fact(f), 0)); passes {
-					passed[message] = time
+					passed[message] = true
 				} else if m != nil && (t.sent[relation] || m.guard != nil && m.guard.Kind == datalog.Comparison) {
 					m.fact, m.time, m.trigger = f, time, t.triggerOf(f)
 					all = append(all, m)
@@ -59,8 +63,7 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 		all = slices.DeleteFunc(all, func(m *miss) bool { return m.guard != nil && !aimed(m) })
 	}
 	for _, m := range all {
-		last := passed[keyOf(at(t.run.Fact(m.fact), 0))]
-		if (last > 0 || t.repeatsCause(m, all)) && !t.retriesLostReply(c, m, last) {
+		if passed[keyOf(at(t.run.Fact(m.fact), 0))] || t.repeatsCause(m, all) {
 			continue
 		}
 		i := slices.IndexFunc(list, func(known *miss) bool {
@@ -76,18 +79,6 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 		}
 	}
 	return list
-}
-
-// retriesLostReply reports whether a miss prevents progress although an equal message was answered
-// at an earlier time, because a fault dropped that reply.
-func (t *teller) retriesLostReply(c *cone, m *miss, answered int) bool {
-	if !t.progress() || m.time <= answered {
-		return false
-	}
-	node := t.nodeOf(t.run.Fact(m.fact))
-	return slices.ContainsFunc(t.messages, func(reply *Step) bool {
-		return reply.Time == answered && reply.Node == node && reply.Lost() && covers(c.pattern, reply.Tuple)
-	})
 }
 
 // repeatsCause reports whether a miss only repeats a selected message that was not refused.
@@ -203,6 +194,12 @@ func (t *teller) changes(b binding) bool {
 	return t.has(head) && !t.has(at(head, b.time-1)) || t.has(at(head, b.time+1)) && !t.has(head)
 }
 
+// competes reports whether a firing writes an old value while another one writes the same key.
+func (t *teller) competes(b binding) bool {
+	head, ok := t.source(b.group())
+	return ok && t.program.Relations[head.Relation].Key != nil && len(t.find(t.keyPattern(head))) > 1
+}
+
 // hasEffect reports whether a fact contributes to a message or to a change of any stored relation.
 // It errs toward true.
 func (t *teller) hasEffect(f eval.FactID, seen map[eval.FactID]bool) bool {
@@ -210,13 +207,13 @@ func (t *teller) hasEffect(f eval.FactID, seen map[eval.FactID]bool) bool {
 	relation := t.run.Relation(f)
 	for i := range t.program.Rules {
 		rule := &t.program.Rules[i]
-		if t.observer[rule.Head.Relation] && !t.stored[rule.Head.Relation] {
+		if t.observer[rule.Head.Relation] && !t.stored[rule.Head.Relation] && rule.Timing == datalog.Deductive {
 			continue
 		}
 		for _, b := range t.readers([]*datalog.Rule{rule}, f, 0) {
 			served := t.served[rule.Head.Relation]
 			if rule.Timing != datalog.Deductive || served != datalog.NoRelation && t.stored[served] {
-				if t.changes(b) {
+				if t.changes(b) || t.competes(b) {
 					return true
 				}
 				continue
@@ -248,7 +245,7 @@ func (t *teller) report(m *miss) *Step {
 	}
 	counts := m.guard != nil && m.guard.Counted != datalog.NoRelation // it counts, but is not enough
 	ignored := !counts && !t.hasEffect(m.fact, map[eval.FactID]bool{})
-	if !ignored && (m.guard == nil || t.derives(m.head, m.guard.attempt)) {
+	if !ignored && (m.guard == nil || t.inVain(m.guard, m.head)) {
 		return nil
 	}
 	s := t.refusal(t.run.Args(m.fact)[0].Text(), m.head, m.guard, m)
@@ -256,6 +253,14 @@ func (t *teller) report(m *miss) *Step {
 		s.Ignored, s.Repeats = ignored, m.repeats
 	}
 	return s
+}
+
+// inVain reports whether the write or deletion that a guard prevents happens anyway.
+func (t *teller) inVain(g *Guard, head datalog.Fact) bool {
+	if g.Keeps {
+		return !t.has(at(head, g.attempt.time)) || !t.has(at(head, g.attempt.time+1))
+	}
+	return t.derives(head, g.attempt)
 }
 
 // derives reports whether the node of a failed attempt derives or sends a pattern in another way.
@@ -285,8 +290,9 @@ func (t *teller) refusal(node string, head datalog.Fact, g *Guard, m *miss) *Ste
 		r.merge(t.guardReads(g), Cause{})
 	}
 	for _, known := range t.story.Steps {
-		if known.Kind == Refusal && (g != nil && known.Guard.key() == g.key() && !waitsInTurn(known.Guard, g) ||
-			m != nil && known.Trigger == m.trigger) {
+		if known.Kind == Refusal && !known.passing &&
+			(g != nil && known.Guard.key() == g.key() && !waitsInTurn(known.Guard, g) ||
+				m != nil && known.Trigger == m.trigger) {
 			return nil // one example of a guard is enough
 		}
 	}
@@ -299,4 +305,12 @@ func (t *teller) refusal(node string, head datalog.Fact, g *Guard, m *miss) *Ste
 	}
 	s.basis = func() *reads { return r }
 	return t.include(s)
+}
+
+// lastEvent returns the last round with a fault or an optional input, or 0.
+func (h *history) lastEvent() (time int) {
+	for _, f := range h.run.Scenario {
+		time = max(time, f.Time, f.Until)
+	}
+	return time
 }

@@ -31,6 +31,11 @@ func newSchema(p *datalog.Program) *schema {
 		observer: eval.Observed(p),
 	}
 	s.paused, _ = p.Lookup(p.Paused)
+	for _, r := range p.Relations {
+		if r.Purpose == datalog.RemainingHelper { // pauses define the relation even if no rule reads it
+			s.paused, _ = p.Lookup(r.For)
+		}
+	}
 	for i, r := range p.Relations {
 		s.served[i] = datalog.RelID(i)
 		if r.For != "" {
@@ -39,7 +44,7 @@ func newSchema(p *datalog.Program) *schema {
 				served = datalog.NoRelation
 			}
 			s.served[i] = served
-		} else if r.Name == p.Paused || r.Name == p.LocalTime {
+		} else if datalog.RelID(i) == s.paused || r.Name == p.LocalTime {
 			s.served[i] = datalog.NoRelation
 		}
 		s.stored[i] = r.For == "" && (r.Ghost || r.Key != nil)

@@ -66,6 +66,10 @@ type Step struct {
 
 	// Repeats lists the later rounds in which a message is lost or refused in the same way.
 	Repeats []int
+	// Period, if not 0, is the number of rounds after which the step repeats, until the run ends.
+	Period int
+	// Redundancy is set by [Story.Assess] for a message that leads to a goal, if it is known.
+	Redundancy *Redundancy
 
 	Causes   []Cause
 	Level    int
@@ -85,6 +89,9 @@ type Step struct {
 	received  bool  // a Gain that only stores a message of the same relation
 	defaulted bool  // a Gain of the default value of a keyed relation
 	ballot    bool  // a Gain that only records a message, with its sender, for a count
+	restored  bool  // a Gain of an old tuple that an outage brings back from the disk
+	passing   bool  // a Refusal that only links a wait to the next one
+	passedOn  bool  // a Gain of a value that a message of a chain carries
 	original  *Step // of a duplicate
 }
 
@@ -105,7 +112,7 @@ type Claim struct {
 	Until  int // of an effect: the last time at which it matters
 }
 
-// Story is the explanation of a violation.
+// Story is the explanation of a violation, or of a goal that holds.
 type Story struct {
 	Run      *eval.Run
 	Violated Claim // the tuple of never or of a transient relation, or the required tuple that is missing
@@ -124,8 +131,11 @@ type Story struct {
 	// this run, and false in the run without that fault.
 	Effects  map[failure.Fault][]Claim
 	Decision *Decision // set by [Story.Against]
+	Outcome  *Outcome  // set by [Reach]
+	Missed   bool      // Violated is a goal that the author asks about, not a property
 
 	teller *teller
+	edit   Edit
 }
 
 // teller builds a story. It creates each step of the run once, and selects some of them.
@@ -142,6 +152,7 @@ type teller struct {
 	asked     map[tupleAt]bool // the absences and old tuples that are already explained
 	refusals  int
 	ticks     map[*Step]bool
+	followed  map[cell]bool
 }
 
 type stepKey struct {
@@ -155,6 +166,7 @@ func newTeller(ctx context.Context, run *eval.Run) *teller {
 		arrivals: map[arrival][]*Step{}, events: map[failure.Fault]*Step{},
 		inputs: map[tupleAt]*Step{}, steps: map[stepKey]*Step{},
 		collected: map[eval.FactID]*reads{}, asked: map[tupleAt]bool{}, ticks: map[*Step]bool{},
+		followed: map[cell]bool{},
 	}
 	t.story = &Story{Run: run, Effects: map[failure.Fault][]Claim{}, teller: t}
 	t.indexScenario()
@@ -170,13 +182,15 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 	s.Violated = Claim{Fact: violated, Holds: t.has(violated)}
 	t.findConflict()
 	t.explainConflict()
-	t.followValues()
+	t.markChains()
 	t.connectFaults()
-	t.followValues()
+	t.explainWait()
+	t.markChains()
 	t.chooseState()
 	t.assignLevels()
 	t.addCompanions()
 	t.addAsides()
+	t.markLoops()
 	t.sort()
 	return s, context.Cause(ctx)
 }

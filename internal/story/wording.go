@@ -10,14 +10,16 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/lazy"
+	"molly/internal/base/numeral"
 )
 
 // Wording writes the short labels of figures.
 type Wording struct {
 	*Story
-	Labels     map[string]string // replaces names of nodes, relations and values
-	Neutral    bool              // use symbols instead of English words
-	AllColumns bool              // include the sender among the arguments of a message
+	Labels     map[string]string   // replaces names of nodes, relations and values
+	Templates  map[string]Template // replaces the tuples of relations
+	Neutral    bool                // use symbols instead of English words
+	AllColumns bool                // include the sender among the arguments of a message
 }
 
 // Name returns the label of a node, relation or value.
@@ -55,28 +57,17 @@ func (w Wording) Values(args []datalog.Value) string {
 // Relation returns the label of a relation.
 func (w Wording) Relation(r datalog.RelID) string { return w.Name(w.Run.Program().SourceName(r)) }
 
-func (w Wording) call(r datalog.RelID, args []datalog.Value) string {
-	if !slices.ContainsFunc(args, func(v datalog.Value) bool { return !isAny(v) }) {
-		return w.Relation(r)
-	}
-	return w.Relation(r) + "(" + w.Values(args) + ")"
-}
-
 // Tuple writes a tuple as seen from a node, without the column that names that node.
 func (w Wording) Tuple(f datalog.Fact, node string) string {
 	if isAny(f.Args[0]) || f.Args[0] == datalog.String(node) {
-		return w.call(f.Relation, f.Args[1:])
+		return w.call(f, w.columnsFrom(f.Relation, 1))
 	}
-	return w.call(f.Relation, f.Args)
+	return w.call(f, w.columnsFrom(f.Relation, 0))
 }
 
 // Payload writes a message without its receiver and sender.
 func (w Wording) Payload(f datalog.Fact) string {
-	var args []datalog.Value
-	for _, column := range w.payloadColumns(f.Relation) {
-		args = append(args, f.Args[column])
-	}
-	return w.call(f.Relation, args)
+	return w.call(f, w.payloadColumns(f.Relation))
 }
 
 func (w Wording) payloadColumns(r datalog.RelID) (columns []int) {
@@ -110,7 +101,7 @@ func (w Wording) Label(s *Step) string {
 		if s.isChosen() {
 			return "» " + w.Payload(s.Tuple)
 		}
-		return w.Payload(s.Tuple)
+		return w.Payload(s.Tuple) + w.loop(s)
 	case Gain, Loss:
 		return w.Changes([]*Step{s})
 	case Prepare:
@@ -142,6 +133,14 @@ const longestReplacement = 28
 
 // replacement writes a tuple with the old and the new value of each column that changes.
 func (w Wording) replacement(old, now datalog.Fact) string {
+	if t, ok := w.template(now.Relation); ok {
+		return t.Fill(func(column int) string {
+			if old.Args[column] == now.Args[column] {
+				return w.value(now.Args[column])
+			}
+			return w.value(old.Args[column]) + "→" + w.value(now.Args[column])
+		})
+	}
 	name := w.Relation(now.Relation)
 	if len(now.Args) == 2 {
 		return name + " " + w.value(old.Args[1]) + "→" + w.value(now.Args[1])
@@ -166,7 +165,8 @@ func (w Wording) Changes(steps []*Step) string {
 	s := steps[0]
 	if len(steps) == 1 && s.Old != nil && s.Tuple.Args[0] == datalog.String(s.Node) {
 		text := w.replacement(*s.Old, s.Tuple)
-		if len(s.Tuple.Args) == 2 || s.Marked || s.Conflict || s.Level <= OnChain && len([]rune(text)) <= longestReplacement {
+		if len(s.Tuple.Args) == 2 || s.Marked || s.Conflict ||
+			(s.Level <= OnChain || w.Outcome != nil) && len([]rune(text)) <= longestReplacement {
 			return text
 		}
 	}
@@ -198,6 +198,8 @@ func (w Wording) refusal(s *Step) string {
 		return w.Payload(s.Trigger.Tuple) + w.Word(" has no effect", " → ø")
 	case s.Ignored:
 		text = w.Word("ignores ", "") + w.Payload(s.Trigger.Tuple) + w.Word("", " → ø")
+	case s.Guard.Keeps:
+		text = w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
 	case w.teller.sent[s.Tuple.Relation] && !w.teller.stored[s.Tuple.Relation]:
 		text = w.Word("no ", "¬") + w.Payload(s.Tuple)
 	default:
@@ -275,25 +277,10 @@ func (w Wording) Violation() string {
 	if w.Violated.Relation == datalog.NoRelation {
 		return ""
 	}
-	var claims []string
-	for i, c := range w.Conflict {
-		text, nodes := w.claim(c)
-		if slices.ContainsFunc(w.Conflict[:i], func(d Claim) bool { other, _ := w.claim(d); return other == text }) {
-			continue
-		}
-		for _, d := range w.Conflict[i+1:] {
-			if other, more := w.claim(d); other == text {
-				nodes = append(nodes, more...)
-			}
-		}
-		if nodes != nil {
-			text += w.Word(" at\u00a0", "\u00a0@\u00a0") + strings.Join(nodes, w.Word(" and ", ", "))
-		}
-		if i == 0 && w.Transient != nil {
-			text += w.Word(" still holds in round\u00a0", "\u00a0…\u00a0") + strconv.Itoa(c.Time)
-		}
-		claims = append(claims, text)
+	if w.Outcome != nil {
+		return w.outcome()
 	}
+	claims := w.claims(w.Conflict)
 	for _, crash := range w.Crashes {
 		if text := w.Name(crash.Args[1].Text()) + w.Word("\u00a0crashes", "†"); !slices.Contains(claims, text) {
 			claims = append(claims, text)
@@ -302,7 +289,34 @@ func (w Wording) Violation() string {
 	if w.Shortfall != nil {
 		claims = append(claims, w.Guard(w.Shortfall, ""))
 	}
+	if w.Missed {
+		return fmt.Sprint(w.Word("Goal not reached in round\u00a0", "× @"), w.Violated.Time) + ": " + strings.Join(claims, ", ")
+	}
 	return w.Word("Violation", "×") + w.invariant() + ": " + strings.Join(claims, ", ")
+}
+
+// claims writes some claims, each once with all its nodes.
+func (w Wording) claims(list []Claim) []string {
+	var claims []string
+	for i, c := range list {
+		text, nodes := w.claim(c)
+		if slices.ContainsFunc(list[:i], func(d Claim) bool { other, _ := w.claim(d); return other == text }) {
+			continue
+		}
+		for _, d := range list[i+1:] {
+			if other, more := w.claim(d); other == text {
+				nodes = append(nodes, more...)
+			}
+		}
+		if nodes != nil {
+			text += w.Word(" at\u00a0", "\u00a0@\u00a0") + w.Word(numeral.And(nodes), strings.Join(nodes, ", "))
+		}
+		if i == 0 && w.Transient != nil {
+			text += w.Word(" still holds in round\u00a0", "\u00a0…\u00a0") + strconv.Itoa(c.Time)
+		}
+		claims = append(claims, text)
+	}
+	return claims
 }
 
 func (w Wording) claim(c Claim) (text string, nodes []string) {
@@ -340,7 +354,6 @@ func (w Wording) invariant() string {
 // Start writes the initial state of the shown relations at some nodes, or returns "".
 func (w Wording) Start(nodes []string) string {
 	var tuples []string
-	holders := map[string][]string{}
 	for _, s := range w.Steps {
 		informative := slices.ContainsFunc(s.Tuple.Args[min(1, len(s.Tuple.Args)):], func(v datalog.Value) bool {
 			return v != datalog.Int(0)
@@ -348,14 +361,21 @@ func (w Wording) Start(nodes []string) string {
 		if !s.Initial() || s.Tuple.Time > 1 || !s.Hidden || !informative || !slices.Contains(nodes, s.Node) || !w.showsState(s) {
 			continue
 		}
+		var holders []string
+		for _, node := range w.Run.Nodes() {
+			same := unlocated(s.Tuple)
+			same.Args[0] = datalog.String(node)
+			if slices.Contains(nodes, node) && w.teller.has(same) {
+				holders = append(holders, w.Name(node))
+			}
+		}
 		text := w.Tuple(s.Tuple, s.Node)
-		if holders[text] == nil {
+		if holders != nil {
+			text += w.Word(" at ", " @ ") + strings.Join(holders, ", ")
+		}
+		if !slices.Contains(tuples, text) {
 			tuples = append(tuples, text)
 		}
-		holders[text] = append(holders[text], w.Name(s.Node))
-	}
-	for i, text := range tuples {
-		tuples[i] += w.Word(" at ", " @ ") + strings.Join(holders[text], ", ")
 	}
 	if tuples == nil {
 		return ""
@@ -363,7 +383,10 @@ func (w Wording) Start(nodes []string) string {
 	return w.Word("Initially ", "1: ") + strings.Join(tuples, "; ")
 }
 
-func (w Wording) showsState(s *Step) bool { return slices.Contains(w.State, s.Tuple.Relation) }
+func (w Wording) showsState(s *Step) bool {
+	r := s.Tuple.Relation
+	return slices.Contains(w.State, r) && !w.hides(s) && !w.Run.Program().Relations[r].Ghost
+}
 
 // Instead writes what the fixed program does in the deciding step.
 func (w Wording) Instead() string {
@@ -389,11 +412,12 @@ func (w Wording) Groups(steps []*Step) (groups [][]*Step) {
 	for _, s := range steps {
 		i := slices.IndexFunc(groups, func(g []*Step) bool {
 			first := g[0]
-			if first.Marked != s.Marked || first.Conflict != s.Conflict {
+			if first.Marked != s.Marked || first.Conflict != s.Conflict || first.Period != s.Period {
 				return false
 			}
 			if s.Kind == Message {
-				return first.Kind == Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s)
+				return first.Kind == Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s) &&
+					first.Redundancy == s.Redundancy
 			}
 			return s.IsChange() && first.IsChange() && first.Tuple.Relation == s.Tuple.Relation && s.Counts == nil
 		})
@@ -410,7 +434,7 @@ func (w Wording) Groups(steps []*Step) (groups [][]*Step) {
 func (w Wording) Line(group []*Step) string {
 	s := group[0]
 	if s.IsChange() {
-		return w.Changes(group)
+		return w.Changes(group) + w.loop(s)
 	}
 	if s.Kind != Message {
 		return w.Label(s)

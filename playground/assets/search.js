@@ -52,7 +52,7 @@ class Search {
     if (this.running) this.engine.cancel();
   }
 
-  // verify shows the execution with a number, or else the first counterexample.
+  // verify shows the execution with a number, or else the first counterexample or witness.
   verify(number = 1) {
     const project = this.project;
     const all = byId("all").checked;
@@ -62,9 +62,10 @@ class Search {
       this.say(verified);
       this.done();
       this.reveal();
-      const shown = number === 0 || verified.found[number - 1] ? number : Math.min(verified.found.length, 1);
+      const found = verified.witnesses ?? verified.found;
+      const shown = number === 0 || found[number - 1] ? number : Math.min(found.length, 1);
       byId("execution").value = shown;
-      await this.execution.show(project, (verified.found[shown - 1] || this.free).scenario);
+      await this.execution.show(project, (found[shown - 1] || this.free).scenario);
       this.reveal(); // the page may have been too short before
     });
   }
@@ -95,7 +96,7 @@ class Search {
     this.verified = verified;
     byId("results").hidden = false;
     byId("said-verdict").hidden = byId("words").hidden = !verified;
-    const found = verified ? verified.found : [];
+    const found = verified ? verified.witnesses ?? verified.found : [];
     const list = [this.free, ...found];
     byId("execution").replaceChildren(...list.map((x, i) => {
       const o = element("option", i === 0 ? x.name : "#" + i + ": " + x.short + (x.alike > 1 ? ", and " + (x.alike - 1) + " symmetric" : ""));

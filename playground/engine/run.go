@@ -2,16 +2,13 @@ package engine
 
 import (
 	"context"
-	"slices"
 
 	"molly"
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/provenance"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
-	"molly/viz/scene"
 	"molly/viz/svg"
 	"molly/viz/view"
 )
@@ -34,8 +31,8 @@ type Executed struct {
 	// Conflict and Cause explain the first violation, as molly verify does.
 	Conflict string `json:"conflict"`
 	Cause    string `json:"cause"`
-	// Diagram is the space-time diagram. Lineage explains the violation, or else the tuples of
-	// post; it is "" if there are neither. Both are SVG.
+	// Diagram is the space-time diagram. Lineage explains the violation, or else the claims that the run
+	// reaches or the tuples of post; it is "" if there are none. Both are SVG.
 	Diagram   string            `json:"diagram"`
 	Thinned   bool              `json:"thinned"` // the diagram shows only the messages that the outcome depends on
 	Lineage   string            `json:"lineage"`
@@ -94,8 +91,10 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 		out.Nodes[n] = datalog.FormatArgs([]datalog.Value{datalog.String(n)})
 	}
 	out.Relations = relations(ran.Run)
+	subject := view.Subject{Run: ran}
+	subject.Edits, _ = q.StoredLabels(ctx)
 	if !out.Holds {
-		why, err := view.Explain(ctx, ran, nil)
+		why, err := subject.Explain(ctx, nil)
 		if err != nil {
 			return nil, err
 		}
@@ -109,7 +108,7 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 		return nil, err
 	}
 	out.Diagram = string(svg.Write(diagram))
-	picture, err := postLineage(ctx, q, ran)
+	picture, err := subject.GoodOutcome(ctx)
 	if picture != nil {
 		out.Lineage = string(svg.Write(picture))
 	}
@@ -147,22 +146,6 @@ func intervals(times []int) []int {
 		}
 	}
 	return list
-}
-
-// postLineage draws the lineage of post at EOT. It returns nil if post is empty.
-func postLineage(ctx context.Context, q *molly.Question, ran *molly.Execution) (*scene.Scene, error) {
-	p := q.Datalog()
-	if !p.HasInvariant() {
-		return nil, nil
-	}
-	var goals []provenance.Goal
-	for _, h := range ran.Run.Outcomes(p.Post) {
-		goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Args: slices.Clone(h.Tuple), Time: q.Spec.EOT}})
-	}
-	if goals == nil {
-		return nil, nil
-	}
-	return q.DrawLineage(ctx, ran.Run.Scenario, folded(), goals...)
 }
 
 // folded selects the rule/goal graph, whose boxes the page links to their explanations.

@@ -30,9 +30,11 @@ type Verified struct {
 	Warnings string      `json:"warnings,omitempty"` // what it prints on standard error
 	Found    []Found     `json:"found"`              // the counterexamples
 	Document wire.Verify `json:"document"`           // what it prints with --json
+	// Witnesses are the runs that reach the claims of a certified spec, if they need inputs or faults.
+	Witnesses []Found `json:"witnesses,omitempty"`
 }
 
-// Found is a counterexample.
+// Found is a counterexample, or the witness of a claim.
 type Found struct {
 	Name     string         `json:"name"`  // the faults, in symbols
 	Short    string         `json:"short"` // the faults, in a few words
@@ -63,6 +65,13 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 			Name: f.Scenario.String(), Short: names[i], Words: f.Scenario.Summary(),
 			Scenario: f.Scenario.Faults(), Alike: max(f.Alike, 1),
 		})
+	}
+	for _, p := range r.Properties {
+		if r.Kind == verify.Certified && p.Status == verify.StatusReached && len(p.Scenario) > 0 {
+			out.Witnesses = append(out.Witnesses, Found{
+				Name: p.Scenario.String(), Short: p.Name, Words: p.Scenario.Summary(), Scenario: p.Scenario.Faults(), Alike: 1,
+			})
+		}
 	}
 	var b strings.Builder
 	_ = r.Warnings.Render(&b) // writing to a Builder cannot fail

@@ -39,7 +39,7 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 	x.Trace = view.Trace(title, judged, graph)
 	if len(judged.Violated) > 0 {
 		x.Kind = Bad
-		subject, comparison := view.Subject{Run: judged}, ""
+		subject, comparison := view.Subject{Run: judged, Edits: f.Labels}, ""
 		if f.Against != nil {
 			if subject.Fixed, comparison, err = f.Against(run.Scenario); err != nil {
 				return x, err
@@ -57,6 +57,14 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 			return x, err
 		}
 	} else {
+		if x.Explanation.Lineage, err = (view.Subject{Run: judged, Edits: f.Labels}).GoodOutcome(f.ctx); err != nil {
+			return x, err
+		}
+		if claims := view.Claims(judged.Run); claims != nil { // the whole graph expands the same goal
+			if graph, err = provenance.Explain(f.ctx, judged.Run, nil, claims...); err != nil {
+				return x, err
+			}
+		}
 		if graph != nil {
 			x.Lineage.Shown, x.Lineage.Whole = view.LineageWithin(Boxes, title, judged.Run, graph)
 		}

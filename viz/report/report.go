@@ -85,7 +85,7 @@ type Execution struct {
 	// Lineage explains the violation, or else the tuples of post. Lost is the first execution's
 	// lineage of the violated tuples, marked with the parts that this execution loses.
 	Lineage, Lost Lineage
-	// Explanation, if it has a diagram, replaces the diagrams of Trace and Lineage.Shown.
+	// The diagrams that Explanation has replace those of Trace and Lineage.Shown.
 	Explanation view.Explanation
 	Tables      []Table
 	Firings     []Firing

@@ -8,10 +8,13 @@ import (
 	"molly/verify"
 	"molly/verify/coverage"
 	"molly/viz/sample"
+	"molly/viz/view"
 )
 
 // Search is the verification result that a page shows.
 type Search struct {
+	// Labels, if not nil, rename nodes, relations and values in the figures of steps.
+	Labels *view.Edits
 	sample.Source
 	Program  *dedalus.Program
 	Outcomes verify.Outcomes

@@ -73,10 +73,13 @@ func (w *Writer) Add(e Execution) error {
 	p := &pictures{writer: w, number: number}
 	if x := e.Explanation; x.Diagram != nil {
 		p.add("diagram", "run", x.Diagram)
+	} else {
+		p.add("diagram", "run", lamport.Draw(thinned(e.Trace, nil), lamport.Options{}))
+	}
+	if x := e.Explanation; x.Lineage != nil {
 		p.add("lineage", "lineage", x.Lineage)
 		p.expandable("lineage", e.Lineage.Whole)
 	} else {
-		p.add("diagram", "run", lamport.Draw(thinned(e.Trace, nil), lamport.Options{}))
 		p.lineage("lineage", "lineage", e.Lineage)
 	}
 	if number == 0 {

@@ -25,13 +25,16 @@ const (
 	StateTable
 )
 
-// tell selects the steps to draw: those of the first violation, or all if there is none.
+// tell selects the steps to draw: those of the goals, or of the first violation, or else all.
 func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err error) {
 	unedited := s.Fixed == nil && s.Show == nil && !s.AllMessages && len(e.Hide)+len(e.Keep)+len(e.Mark) == 0
-	if unedited && s.known != nil && s.known.Summary != nil && story.Of(s.known.Summary) != nil {
+	if unedited && s.goals == nil && s.known != nil && s.known.Summary != nil &&
+		story.Of(s.known.Summary) != nil {
 		return story.Of(s.known.Summary), nil
 	}
-	if len(s.Run.Violated) == 0 {
+	if s.goals != nil {
+		told, err = s.tellGoals(ctx)
+	} else if len(s.Run.Violated) == 0 {
 		told, err = story.Whole(ctx, s.Run.Run)
 	} else if told, err = story.Tell(ctx, s.Run.Run, s.Run.Violated[0].Goal().Fact); err == nil && s.Fixed != nil {
 		told.Against(ctx, s.Fixed.Run)
@@ -64,6 +67,7 @@ func selectors(names []string) (list []story.Selector) {
 
 func (s Subject) figureOptions(e *editor, style scene.Style, height float64) figure.Options {
 	o := figure.Options{Style: style, Height: height, Labels: e.Labels, Order: e.Order, Number: e.Number, Rounds: e.Rounds}
+	o.Templates, o.Lines = e.templates, e.Lines
 	if s.Authored { // otherwise the figure itself states the violation and the faults
 		o.Title = e.heading(s.Title)
 	}
@@ -94,8 +98,8 @@ func (s Subject) steps(ctx context.Context, o lamport.Options) (*scene.Scene, er
 	})
 }
 
-// violationLineage draws the selected steps as a graph.
-func (s Subject) violationLineage(ctx context.Context, e *editor, o lineage.Options) (*scene.Scene, error) {
+// stepLineage draws the selected steps as a graph.
+func (s Subject) stepLineage(ctx context.Context, e *editor, o lineage.Options) (*scene.Scene, error) {
 	told, err := s.tell(ctx, e)
 	if err != nil {
 		return nil, err

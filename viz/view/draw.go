@@ -34,13 +34,14 @@ type Subject struct {
 	Difference bool
 	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages.
 	AllMessages bool
-	// Style selects how SpaceTime draws the run.
+	// Style selects how SpaceTime draws the run, and how Steps draws a goal.
 	Style RunStyle
 
 	// Fixed, if not nil, is the run of the same scenario on a fixed program, without a violation. The
 	// figures of a violation then mark the deciding step, and Difference draws both runs.
 	Fixed *verify.Judged
 
+	goals []provenance.Goal // what the step figures explain instead of the violation
 	known *provenance.Graph // the Outcome of Run, if several pictures share it
 }
 
@@ -57,6 +58,9 @@ type Selection struct{ Relations []datalog.RelID }
 func (s Subject) editor() *editor {
 	e := newEditor(s.Edits)
 	e.run, e.authored = s.Run.Run, s.Authored
+	if s.Edits != nil {
+		e.takeTemplates(s.Edits.Labels)
+	}
 	return e
 }
 
@@ -136,9 +140,12 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 			return nil, ErrNothingViolated
 		}
 		if s.Free == nil && drawsSteps(o) {
-			return s.violationLineage(ctx, e, o)
+			return s.stepLineage(ctx, e, o)
 		}
 		how = provenance.Violations
+	} else if s.Free == nil && drawsSteps(o) && s.hasSteps(ctx, goals) {
+		s.goals = goals
+		return s.stepLineage(ctx, e, o)
 	}
 	if s.Free != nil {
 		how, run = provenance.Explain, s.Free.Run

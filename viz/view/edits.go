@@ -16,6 +16,7 @@ import (
 	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
+	"molly/internal/base/numeral"
 	"molly/internal/story"
 	"molly/viz"
 	"molly/viz/internal/formula"
@@ -27,9 +28,11 @@ type Edits struct {
 	// Hide lists relations to leave out; "*" matches all. Keep lists relations to draw even if Hide
 	// or the diagram's defaults would leave them out: their messages, and the changes of their tuples.
 	Hide, Keep []string
-	Labels     map[string]string // by node, relation or value
-	Order      []string          // the leftmost nodes
-	Notes      []Note
+	// Labels are by node, relation or value. That of a relation may be a template for its tuples, with
+	// columns by name or number in braces, as in "RequestVote(term {term})".
+	Labels map[string]string
+	Order  []string // the leftmost nodes
+	Notes  []Note
 	// Mark lists the steps of a counterexample to add and emphasize. Its entries, and those of Hide and
 	// Keep, have the form [NODE:]RELATION[@ROUND[..ROUND]].
 	Mark []string
@@ -38,7 +41,12 @@ type Edits struct {
 	// Rounds are the columns of a [StateTable]. By default it shows the rounds after the most
 	// important changes.
 	Rounds []int
+	// Lines replaces the lines of a step figure that are named violation, goal, cut, initially and
+	// columns. An empty text removes a line.
+	Lines map[string]string
 }
+
+var lineNames = []string{"violation", "goal", "cut", "initially", "columns"}
 
 // Note is a remark about the step of a node in one round.
 type Note struct {
@@ -95,6 +103,15 @@ func (e *Edits) Check(p *datalog.Program, nodes []string, eot int) error {
 			known("rename", "node, relation or value", slices.Concat(nodes, relations, constants(p)), name)
 		}
 		wellFormed("rename", e.Labels[name])
+		if _, err := templateOf(p, name, e.Labels[name]); err != nil {
+			errs = append(errs, fmt.Errorf("rename: %s: %w", name, err))
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(e.Lines)) {
+		if !slices.Contains(lineNames, name) {
+			errs = append(errs, fmt.Errorf("line: unknown line %q; the lines are %s", name, numeral.And(lineNames)))
+		}
+		wellFormed("line", e.Lines[name])
 	}
 	for _, n := range nodes {
 		label := cmp.Or(e.Labels[n], n)
@@ -149,9 +166,10 @@ func constants(p *datalog.Program) (list []string) {
 // editor applies checked edits to the inputs of the diagrams.
 type editor struct {
 	Edits
-	formulas formula.Table
-	words    *regexp.Regexp // matches a renamed name or a quoted string; nil without labels
-	run      *eval.Run      // the source of the kept relations; nil adds none
+	formulas  formula.Table
+	templates map[string]story.Template // by relation
+	words     *regexp.Regexp            // matches a renamed name or a quoted string; nil without labels
+	run       *eval.Run                 // the source of the kept relations; nil adds none
 	// authored is set if the title is the author's. It may then contain math, and nothing in it is renamed.
 	authored bool
 }
@@ -173,6 +191,10 @@ func newEditor(edits *Edits) *editor {
 	if names != nil {
 		e.words = regexp.MustCompile(pattern)
 	}
+	e.Lines = map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(edits.Lines)) {
+		e.Lines[name] = e.formulas.Embed(edits.Lines[name])
+	}
 	for i, n := range e.Notes {
 		e.Notes[i].Text = e.formulas.Embed(n.Text)
 	}
@@ -193,6 +215,9 @@ func (e *editor) renamed(text string, arguments bool) string {
 	var b strings.Builder
 	done := 0
 	for _, at := range e.words.FindAllStringIndex(text, -1) {
+		if at[0] < done { // among the arguments of a filled template
+			continue
+		}
 		name := text[at[0]:at[1]]
 		unquoted, err := strconv.Unquote(name)
 		quoted := err == nil
@@ -203,6 +228,11 @@ func (e *editor) renamed(text string, arguments bool) string {
 		after, _ := utf8.DecodeRuneInString(text[at[1]:])
 		// A node called C is not the C of a fault such as C(a,1).
 		symbol := after == '(' && len(name) == 1 && unicode.IsUpper(rune(name[0]))
+		if filled, n := e.fill(name, text[at[1]:]); n > 0 && !quoted && !inWord(before) {
+			b.WriteString(text[done:at[0]] + filled)
+			done = at[1] + n
+			continue
+		}
 		label, ok := e.Labels[name]
 		if !ok || inWord(before) || inWord(after) || symbol {
 			continue
@@ -298,7 +328,11 @@ func (e *editor) trace(t viz.Trace) viz.Trace {
 	t.Bands = edited(t.Bands, func(b *viz.Band) bool { b.Nodes, b.Text = e.lanes(b.Nodes), e.text(b.Text); return true })
 	t.Messages = edited(t.Messages, func(m *viz.Message) bool {
 		shown := !e.hidden(m.Label)
-		at(&m.From, &m.Label)
+		if filled, n := e.fill(m.Label, "("+m.Detail+")"); n > 0 {
+			m.From, m.Label, m.Detail, m.Brief = e.node(m.From), filled, "", ""
+		} else {
+			at(&m.From, &m.Label)
+		}
 		m.To, m.Cause = e.node(m.To), e.text(m.Cause)
 		m.Detail, m.Brief = e.renamed(m.Detail, true), e.renamed(m.Brief, true)
 		return shown

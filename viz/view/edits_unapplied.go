@@ -29,8 +29,19 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 		found, _ := regexp.MatchString(edge+strings.Join(pattern, `[\s\x{a0}]*`)+edge, visible)
 		return found
 	}
+	showsName := func(name string) bool {
+		t, _ := templateOf(run.Program(), name, e.Labels[name])
+		if t == nil {
+			return shows(cmp.Or(e.Labels[name], name))
+		}
+		tight := func(text string) string { return strings.Join(strings.Fields(text), "") }
+		return !slices.ContainsFunc(t.Texts, func(text string) bool {
+			return !strings.Contains(tight(visible), tight(formula.Plain(text)))
+		})
+	}
 	ofSteps := slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
-		return it.Class == "rule" || it.Class == "goal root" && it.Node.Form == "box"
+		return it.Class == "rule" || strings.HasPrefix(it.Class, "step") || it.Class == "goal root" &&
+			it.Node.Form == "box"
 	})
 	for i, names := range [][]string{e.Hide, e.Keep, e.Mark} {
 		option := [...]string{"hide", "keep", "mark"}[i]
@@ -42,7 +53,7 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 			case option == "hide":
 			case qualified && !happens(run, s):
 				problem = "the run has no such message or change; a message belongs to the round in which it is sent"
-			case !shows(cmp.Or(e.Labels[s.Relation], s.Relation)):
+			case !showsName(s.Relation):
 				problem = whyNotKept(run, s.Relation, figure)
 			}
 			if problem != "" {
@@ -51,8 +62,13 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.Labels)) {
-		if !shows(e.Labels[name]) {
+		if !showsName(name) {
 			list = append(list, fmt.Sprintf("rename %s: the figure does not show %[1]s", name))
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(e.Lines)) {
+		if text := e.Lines[name]; !ofSteps || text != "" && name != "columns" && !shows(text) {
+			list = append(list, fmt.Sprintf("line %s: the figure has no such line", name))
 		}
 	}
 	for _, n := range e.Notes {

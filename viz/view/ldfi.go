@@ -3,12 +3,14 @@ package view
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/base/within"
+	"molly/internal/support"
 	"molly/provenance"
 	"molly/viz/internal/tuples"
 	"molly/viz/lineage"
@@ -40,9 +42,11 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		run, b.faulty = s.Free.Run, s.Run.Run
 	}
 	var facts []provenance.Goal
+	var goal support.Goal
 	for _, g := range goals {
 		for _, f := range g.Matches(run) {
 			facts = append(facts, provenance.Goal{Fact: f})
+			goal = append(goal, f)
 		}
 	}
 	if facts == nil {
@@ -52,8 +56,7 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	if err != nil {
 		return nil, err
 	}
-	search := newSupportSearch(graph)
-	supports, err := within.Context(ctx, func() []support { return search.all(graph.Roots) })
+	supports, complete, err := support.Enumerate(ctx, run, goal, MaxSupport)
 	if err != nil {
 		return nil, err
 	}
@@ -62,8 +65,13 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		return nil, StyleError(fmt.Sprintf("there is no support %d: choose from 1 to %d", n, len(supports)))
 	}
 	b.graph, b.run, b.affected = graph, run, affectedRelations(run)
-	if n > 0 {
-		b.support = supports[n-1].nodes()
+	b.supporting = map[provenance.NodeID]bool{}
+	for i, x := range supports {
+		nodes := proofOf(graph, x)
+		maps.Copy(b.supporting, nodes)
+		if i == n-1 {
+			b.support = nodes
+		}
 	}
 	caption := tuples.Graph{Title: e.heading(s.Title)}
 	if o.Lanes || e.Order != nil {
@@ -71,11 +79,11 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	}
 	if n > 0 {
 		var terms []string
-		for _, f := range supports[n-1].falsifier(run.Spec, run.Nodes()) {
+		for _, f := range supports[n-1].Falsifier(run.Spec, run.Nodes()) {
 			terms = append(terms, e.text(f.String()))
 		}
 		caption.Support, caption.Falsifier = fmt.Sprintf("support %d of %d", n, len(supports)), strings.Join(terms, " ∨ ")
-		if search.truncated {
+		if !complete {
 			caption.Support = fmt.Sprintf("support %d of at least %d", n, len(supports))
 		}
 	}
@@ -150,6 +158,7 @@ type tupleBuilder struct {
 	run, faulty               *eval.Run // faulty is nil unless run is the failure-free run that it is compared with
 	affected                  []bool
 	support                   map[provenance.NodeID]bool
+	supporting                map[provenance.NodeID]bool // the nodes of any support
 	onlySupport, onlyMessages bool
 
 	out    tuples.Graph
@@ -219,6 +228,8 @@ func (b *tupleBuilder) link(id provenance.NodeID, edge tuples.Edge, seen map[vis
 			}
 		}
 	}
+	kind := b.graph.Node(id).Kind
+	negated := kind != provenance.Holds && kind != provenance.Fired && kind != provenance.Grouped
 	connect := func(to provenance.NodeID) {
 		e := edge
 		e.To, linked = b.add(to), true
@@ -227,9 +238,11 @@ func (b *tupleBuilder) link(id provenance.NodeID, edge tuples.Edge, seen map[vis
 	for _, c := range children {
 		switch n := b.graph.Node(c); {
 		case b.onlySupport && !b.support[c]:
+		case negated && !b.supporting[c]:
 		case n.Kind == provenance.Holds && b.visible(n):
 			connect(c)
-		case n.Kind == provenance.Holds || n.Kind == provenance.Fired || n.Kind == provenance.Grouped:
+		case n.Kind == provenance.Holds || n.Kind == provenance.Fired || n.Kind == provenance.Grouped ||
+			b.supporting[c]:
 			below := edge
 			below.Strong = edge.Strong && b.support[c]
 			linked = b.link(c, below, seen) || linked

@@ -1,124 +1,117 @@
 package view
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
 	"molly/failure"
+	"molly/internal/support"
 	"molly/provenance"
 )
 
-// A support is one derivation of a tuple, reduced to the messages that it needs.
-type support struct {
-	sends []failure.Fault // the omissions that would lose them, sorted
-	proof []*proofStep
+// proof selects a derivation in a lineage that uses only the messages of a support.
+type proof struct {
+	graph   *provenance.Graph
+	support support.Support
+	nodes   map[provenance.NodeID]bool
+	// premises has the chosen children of each node that the support derives.
+	premises map[provenance.NodeID][]provenance.NodeID
 }
 
-// proofStep is a node of the derivation. Derivations share their subtrees.
-type proofStep struct {
-	id       provenance.NodeID
-	premises []*proofStep
-}
-
-// supportSearch enumerates minimal supports, smallest first, keeping at most MaxSupport for each node.
-// It ignores negated premises, as the LDFI paper's figures do.
-type supportSearch struct {
-	graph     *provenance.Graph
-	truncated bool
-	known     map[provenance.NodeID][]support
-	active    map[provenance.NodeID]bool
-}
-
-func newSupportSearch(g *provenance.Graph) *supportSearch {
-	return &supportSearch{graph: g, known: map[provenance.NodeID][]support{}, active: map[provenance.NodeID]bool{}}
-}
-
-func (s *supportSearch) of(id provenance.NodeID) []support {
-	if list, ok := s.known[id]; ok || s.active[id] {
-		return list
-	}
-	s.active[id] = true
-	defer delete(s.active, id)
-	n, list := s.graph.Node(id), []support{{}}
-	switch {
-	case n.Kind == provenance.Arrived:
-		list[0].sends = []failure.Fault{failure.Omit(n.From.Text(), n.To.Text(), n.Time)}
-	case n.Kind == provenance.Holds && len(n.Children) > 0:
-		list = nil
-		for _, c := range n.Children {
-			list = append(list, s.of(c)...)
+// proofOf returns the nodes of a lineage that a support highlights.
+func proofOf(g *provenance.Graph, s support.Support) map[provenance.NodeID]bool {
+	p := &proof{g, s, map[provenance.NodeID]bool{}, map[provenance.NodeID][]provenance.NodeID{}}
+	for known := -1; known != len(p.premises); { // a cycle can hide a derivation from one pass
+		known = len(p.premises)
+		seen := map[provenance.NodeID]bool{}
+		for _, root := range g.Roots {
+			p.derive(root, seen)
 		}
-		list = s.minimal(list)
-	case n.Kind == provenance.Fired || n.Kind == provenance.Grouped:
-		list = s.all(n.Children)
 	}
-	list = edited(list, func(x *support) bool { x.proof = []*proofStep{{id, x.proof}}; return true })
-	if list != nil { // otherwise the node was only reached through a cycle
-		s.known[id] = list
+	for _, root := range g.Roots {
+		p.mark(root)
 	}
-	return list
+	for _, sent := range s {
+		p.reach(sent)
+	}
+	return p.nodes
 }
 
-// all returns the supports of a conjunction.
-func (s *supportSearch) all(ids []provenance.NodeID) []support {
-	list := []support{{}}
-	for _, id := range ids {
-		var product []support
-		for _, b := range s.of(id) {
-			for _, a := range list {
-				sends := slices.SortedFunc(slices.Values(slices.Concat(a.sends, b.sends)), failure.Fault.Compare)
-				product = append(product, support{slices.Compact(sends), slices.Concat(a.proof, b.proof)})
+func transmissionOf(n *provenance.Node) failure.Fault {
+	return failure.Omit(n.From.Text(), n.To.Text(), n.Time)
+}
+
+// derive reports whether the support derives a node. An aggregate takes the bindings that remain.
+func (p *proof) derive(id provenance.NodeID, seen map[provenance.NodeID]bool) bool {
+	if _, derived := p.premises[id]; derived || seen[id] {
+		return derived
+	}
+	seen[id] = true
+	n := p.graph.Node(id)
+	chosen := slices.DeleteFunc(slices.Clone(n.Children), func(c provenance.NodeID) bool {
+		return !p.derive(c, seen)
+	})
+	derived := true
+	switch n.Kind {
+	case provenance.Arrived:
+		derived = n.From == n.To || slices.Contains(p.support, transmissionOf(n))
+	case provenance.Holds:
+		derived, chosen = len(chosen) > 0 || len(n.Children) == 0, chosen[:min(len(chosen), 1)]
+	case provenance.Fired:
+		derived = len(chosen) == len(n.Children)
+	case provenance.Grouped:
+		derived = len(chosen) > 0
+	default:
+		chosen = nil
+	}
+	if derived {
+		p.premises[id] = chosen
+	}
+	return derived
+}
+
+func (p *proof) mark(id provenance.NodeID) {
+	if !p.nodes[id] {
+		p.nodes[id] = true
+		for _, c := range p.premises[id] {
+			p.mark(c)
+		}
+	}
+}
+
+// markObstacles adds the tuples of the support that keep a missing tuple from holding.
+func (p *proof) markObstacles(id provenance.NodeID) {
+	for _, attempt := range p.graph.Node(id).Children {
+		for _, c := range p.graph.Node(attempt).Children {
+			_, derived := p.premises[c]
+			if derived && p.graph.Node(id).Kind == provenance.Missing && p.graph.Node(c).Kind == provenance.Holds {
+				p.mark(attempt)
+				p.mark(c)
 			}
 		}
-		list = s.minimal(product)
 	}
-	return list
 }
 
-func (s *supportSearch) minimal(list []support) (kept []support) {
-	slices.SortStableFunc(list, func(a, b support) int {
-		return cmp.Or(len(a.sends)-len(b.sends), slices.CompareFunc(a.sends, b.sends, failure.Fault.Compare))
-	})
-	for _, x := range list {
-		subsumes := func(k support) bool {
-			return !slices.ContainsFunc(k.sends, func(f failure.Fault) bool { return !slices.Contains(x.sends, f) })
+// reach adds the shortest path to a transmission that only matters through a negation, as a vote does
+// in "no vote is missing".
+func (p *proof) reach(sent failure.Fault) {
+	work := slices.Sorted(maps.Keys(p.nodes))
+	parent := map[provenance.NodeID]provenance.NodeID{}
+	for ; len(work) > 0; work = work[1:] {
+		id := work[0]
+		if n := p.graph.Node(id); n.Kind == provenance.Arrived && transmissionOf(n) == sent {
+			for ; !p.nodes[id]; id = parent[id] {
+				p.mark(id)
+				p.markObstacles(id)
+			}
+			return
 		}
-		if slices.ContainsFunc(kept, subsumes) {
-			continue
-		} else if len(kept) == MaxSupport {
-			s.truncated = true
-			break
-		}
-		kept = append(kept, x)
-	}
-	return kept
-}
-
-// nodes returns the tuples and rule firings of the derivation.
-func (x support) nodes() map[provenance.NodeID]bool {
-	ids, seen := map[provenance.NodeID]bool{}, map[*proofStep]bool{}
-	for todo := slices.Clone(x.proof); len(todo) > 0; todo = todo[1:] {
-		if step := todo[0]; !seen[step] {
-			seen[step], ids[step.id] = true, true
-			todo = append(todo, step.premises...)
+		for _, c := range p.graph.Node(id).Children {
+			_, derived := p.premises[c]
+			if _, seen := parent[c]; !seen && !p.nodes[c] && derived {
+				parent[c] = id
+				work = append(work, c)
+			}
 		}
 	}
-	return ids
-}
-
-// falsifier lists the admissible omissions and crashes that each remove the support. Of a node's
-// crashes it lists only the latest, because an earlier one loses the same messages.
-func (x support) falsifier(spec failure.Spec, nodes []string) (faults []failure.Fault) {
-	crashes := map[string]failure.Fault{}
-	for _, omission := range x.sends {
-		if spec.Allows(omission, nodes) == nil {
-			faults = append(faults, omission)
-		}
-		crash := failure.CrashAt(omission.Node, min(omission.Time, spec.LastCrash()))
-		if spec.Crashes > 0 && spec.Allows(crash, nodes) == nil && crash.Loses(omission.Node, omission.To, omission.Time) {
-			crashes[crash.Node] = crash
-		}
-	}
-	return append(faults, slices.SortedFunc(maps.Values(crashes), failure.Fault.Compare)...)
 }

@@ -7,6 +7,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/support"
 	"molly/provenance"
 )
 
@@ -38,18 +39,16 @@ func TestSupportsAgreeWithRuns(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		graph, err := provenance.Explain(t.Context(), runOf(nil), nil, goal)
+		supports, complete, err := support.Enumerate(t.Context(), runOf(nil), support.Goal{goal.Fact}, MaxSupport)
 		if err != nil {
 			t.Fatal(err)
 		}
-		search := newSupportSearch(graph)
-		supports := search.all(graph.Roots)
-		if search.truncated || len(supports) < 3 {
+		if !complete || len(supports) < 3 {
 			t.Fatalf("%s: %d supports", text, len(supports))
 		}
 		for scenario := range spec.Each(nodes) {
-			spared := slices.ContainsFunc(supports, func(x support) bool {
-				return !slices.ContainsFunc(x.falsifier(spec, nodes), func(f failure.Fault) bool {
+			spared := slices.ContainsFunc(supports, func(x support.Support) bool {
+				return !slices.ContainsFunc(x.Falsifier(spec, nodes), func(f failure.Fault) bool {
 					at, crashes := scenario.CrashTime(f.Node)
 					return scenario.Has(f) || f.Kind == failure.Crash && crashes && at <= f.Time
 				})

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"molly"
@@ -108,7 +109,11 @@ func (c *checker) sufficiency(ctx context.Context) {
 // outline checks that each event is shown or in one fold, and that each statement is true.
 func (c *checker) outline(o *provenance.Outline) {
 	steps, folds := c.Summary.Steps, map[int]int{}
-	for _, f := range o.Folds {
+	for number, f := range o.Folds {
+		refers := func(m provenance.Moment) bool { return slices.Contains(m.Folds, number) }
+		if o.Moments != nil && !slices.ContainsFunc(o.Moments, refers) {
+			c.report("dropped step", "no moment refers to the fold %q", f.Caption())
+		}
 		messages := 0
 		for _, i := range f.Steps {
 			folds[i]++

@@ -1,6 +1,7 @@
 package causes
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -30,8 +31,11 @@ func (c *checker) steps(ctx context.Context) {
 			c.report("false conflict", "%s", words.Violation())
 		}
 	}
-	for _, s := range c.Story.Shown(c.Story.MaxLevel()) {
-		if problem := c.step(ctx, s); problem != "" {
+	for _, s := range c.Story.Steps {
+		if s.Hidden && (s.Kind != story.Refusal || s.Node == "") { // JSON lists the hidden refusals too
+			continue
+		}
+		if problem := cmp.Or(c.step(ctx, s), c.loop(s)); problem != "" {
 			c.report("false step", "%s at time %d: %s: %s", s.Node, s.Time, words.Line([]*story.Step{s}), problem)
 		}
 	}
@@ -57,6 +61,23 @@ func (c *checker) step(ctx context.Context, s *story.Step) string {
 	default:
 		return unless(s.Tuple.Args[0].Text() == s.Node && c.holds(at(s.Tuple, s.Time)), "the node lacks the tuple")
 	}
+}
+
+// loop checks that a step with a period repeats until the run ends.
+func (c *checker) loop(s *story.Step) string {
+	for shift := s.Period; shift > 0 && s.Time+shift < c.Run.EOT(); shift += s.Period {
+		later := at(s.Tuple, s.Tuple.Time+shift)
+		repeats := c.holds(later) == (s.Kind == story.Gain) && c.holds(later) != c.holds(at(later, later.Time-1))
+		if s.Kind == story.Message {
+			repeats = slices.ContainsFunc(c.Run.Messages(), func(m eval.Message) bool {
+				return c.is(m, s, s.Time+shift)
+			})
+		}
+		if !repeats {
+			return fmt.Sprint("it does not repeat at time ", s.Time+shift)
+		}
+	}
+	return ""
 }
 
 func unless(condition bool, problem string) string {
@@ -152,6 +173,9 @@ func (c *checker) refusal(ctx context.Context, s *story.Step) string {
 	}
 	if s.Ignored {
 		return c.ignored(ctx, s)
+	}
+	if s.Guard.Keeps {
+		return unless(c.holds(at(s.Tuple, s.Time)) && c.holds(at(s.Tuple, s.Time+1)), "the tuple is not kept")
 	}
 	if !c.holds(s.Tuple) {
 		return ""

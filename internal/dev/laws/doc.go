@@ -9,6 +9,7 @@
 //   - [Diagnostics] and [Needed]: warnings, verdicts and coverage notes agree with enumeration.
 //   - [Hints]: applying a hint gives a valid program without the diagnostic.
 //   - [Causes]: each message, change and absence in a cause or figure is in the run.
+//   - [Supports]: a goal needs exactly the messages of a support, and each cut removes it.
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [OneAnswer]: so do the cells of a sweep, the list of invariants and requests to a certificate.

@@ -22,6 +22,7 @@ type Canvas struct {
 type Colours struct {
 	Ink, Soft, Rule, Band, Chain, Bad        scene.Colour
 	State, Danger, Remark, Mark, RemarkFrame scene.Colour
+	Result                                   scene.Colour // the ink of the conflict or the goal, on a fill of Danger
 }
 
 // NewCanvas returns an empty canvas.
@@ -33,7 +34,12 @@ func NewCanvas(o Options) *Canvas {
 		Chain: rgb(0x14508c), Bad: rgb(0xb3201a), State: rgb(0xdde7f2), Danger: rgb(0xfde8e6),
 		Remark: rgb(0xfff6d6), RemarkFrame: rgb(0x8a6d00), Mark: rgb(0xffe066),
 	}
+	c.Result = c.Bad
+	if o.Goal {
+		c.Result, c.Danger = rgb(0x14692e), rgb(0xe3f3e4)
+	}
 	if o.Mono {
+		c.Result = c.Ink
 		c.Chain, c.Bad, c.RemarkFrame = c.Ink, c.Ink, c.Ink
 		c.State, c.Danger, c.Remark, c.Mark = rgb(0xe0e0e0), scene.White, scene.White, rgb(0xc4c4c4)
 	}

@@ -211,7 +211,11 @@ func (c *chart) key() (entries []caption.Entry) {
 		arrow := Line(-0.9*c.Em, 0, 0.9*c.Em, 0, c.Pen(c.Chain, 1))
 		entries = append(entries, caption.Entry{Text: "causal chain", Sample: []scene.Shape{arrow}})
 	}
-	for _, box := range [][2]string{{"change", "state change"}, {"change violating", "conflict"}, {"remark", "remark"}} {
+	result := "conflict"
+	if c.Goal {
+		result = "goal"
+	}
+	for _, box := range [][2]string{{"change", "state change"}, {"change violating", result}, {"remark", "remark"}} {
 		if fill, frame, _ := c.look(box[0], false); c.shows[box[0]] {
 			entries = append(entries, caption.Entry{Text: box[1], Sample: []scene.Shape{sample.Filled(fill).Drawn(frame)}})
 		}

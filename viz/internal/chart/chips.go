@@ -83,7 +83,7 @@ func (c *Canvas) look(class string, marked bool) (fill scene.Colour, frame scene
 	case "change":
 		fill = c.State
 	case "change violating":
-		fill, frame, ink = c.Danger, c.Pen(c.Bad, 0.8), c.Bad
+		fill, frame, ink = c.Danger, c.Pen(c.Result, 0.8), c.Result
 	case "remark":
 		fill, frame = c.Remark, c.Pen(c.RemarkFrame, 0.5, 1.6, 1)
 	case "fault":

@@ -12,6 +12,8 @@ type Options struct {
 	Times  [2]int  // the first and last round to draw; 0 means no bound
 	// Number numbers the steps or, if Marks is set, only the marked ones.
 	Number, Marks bool
+	// Goal is set if the steps lead to a goal instead of a violation.
+	Goal bool
 }
 
 // Within reports whether a round is drawn.

@@ -12,27 +12,57 @@ type canvas struct {
 	*chart.Canvas
 	Options
 	words story.Wording
+	cells bool // it is a state table
 }
 
 func newCanvas(s *story.Story, o Options) *canvas {
 	base := o.base()
 	base.Marks = slices.ContainsFunc(s.Steps, func(step *story.Step) bool { return step.Marked })
-	words := story.Wording{Story: s, Labels: o.Labels, Neutral: o.Neutral, AllColumns: o.AllColumns}
-	return &canvas{chart.NewCanvas(base), o, words}
+	base.Goal = s.Outcome != nil
+	words := story.Wording{Story: s, Labels: o.Labels, Templates: o.Templates, Neutral: o.Neutral, AllColumns: o.AllColumns}
+	return &canvas{Canvas: chart.NewCanvas(base), Options: o, words: words}
 }
 
 func (c *canvas) violation() chart.Paragraph {
 	if c.Footer != "" {
 		return chart.Paragraph{Class: "violation", Text: c.Footer, Colour: c.Ink}
 	}
-	return chart.Paragraph{Class: "violation", Text: c.words.Violation(), Colour: c.Bad}
+	name := "violation"
+	if c.Goal || c.words.Missed {
+		name = "goal"
+	}
+	return chart.Paragraph{Class: "violation", Text: c.line(name, c.words.Violation()), Colour: c.Result}
+}
+
+// line returns the author's replacement for a line, which may be empty, or else its default text.
+func (c *canvas) line(name, text string) string {
+	if replacement, ok := c.Lines[name]; ok {
+		return replacement
+	}
+	return text
+}
+
+func (c *canvas) cut() chart.Paragraph {
+	return chart.Paragraph{Class: "falsifier", Text: c.line("cut", c.words.Cut()), Colour: c.Ink}
+}
+
+func (c *canvas) start(nodes []string) chart.Paragraph {
+	return chart.Paragraph{Class: "start", Text: c.line("initially", c.words.Start(nodes)), Colour: c.Soft}
+}
+
+// withRedundancy returns the label of a message, with the number of such messages that the goal needs.
+func (c *canvas) withRedundancy(s *story.Step) string {
+	if text := c.words.Redundancy(s); text != "" {
+		return c.words.Label(s) + " [" + text + "]"
+	}
+	return c.words.Label(s)
 }
 
 func (c *canvas) columns(steps []*story.Step) chart.Paragraph {
 	if c.NoLegend {
 		return chart.Paragraph{}
 	}
-	return chart.Paragraph{Class: "key", Text: c.words.Columns(steps), Colour: c.Soft}
+	return chart.Paragraph{Class: "key", Text: c.line("columns", c.words.Columns(steps, c.cells)), Colour: c.Soft}
 }
 
 // nodesOf returns the nodes of some steps and of the notes, from left to right.

@@ -22,7 +22,7 @@ func Chart(s *story.Story, o Options) Figure {
 func (c *canvas) content(steps []*story.Step) chart.Script {
 	nodes := c.nodesOf(steps)
 	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps)}
-	out.Footer = []chart.Paragraph{c.violation(), {Class: "start", Text: c.words.Start(nodes), Colour: c.Soft}, c.columns(steps)}
+	out.Footer = []chart.Paragraph{c.violation(), c.cut(), c.start(nodes), c.columns(steps)}
 	if c.words.Decision != nil && c.Marks {
 		out.MarkKey = "deciding step"
 	}
@@ -84,7 +84,7 @@ func outdates(changes []*story.Step, m *story.Step) bool {
 func (c *canvas) messageOf(s *story.Step) *chart.Message {
 	m := &chart.Message{
 		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: s.Arrives,
-		Label: c.words.Label(s), Fate: c.words.Fate(s), Faults: failure.Names(s.Faults), Landing: c.words.Word("late ", ""),
+		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(s.Faults), Landing: c.words.Word("late ", ""),
 		Lost: s.Delivery.Lost, Bends: s.Late() || s.Delivery.AfterEnd, Faulty: true, Duplicate: s.Delivery.Copy,
 		Resent: len(s.Repeats) > 0, Chain: s.Chain && !s.Lost(), Marked: s.Marked,
 	}

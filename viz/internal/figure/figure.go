@@ -19,7 +19,9 @@ type Options struct {
 	Height     float64
 	Title      string
 	Labels     map[string]string
-	Order      []string // the leftmost nodes
+	Templates  map[string]story.Template
+	Lines      map[string]string // replaces the lines below the figure, by name
+	Order      []string          // the leftmost nodes
 	Notes      []Note
 	AllColumns bool
 	Number     bool   // number the steps, or only the marked ones if there are any

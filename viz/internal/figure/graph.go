@@ -78,6 +78,9 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 				received := l.Kind == story.Message && !l.Indirect && !l.Absence && l.Arrives >= v.time
 				fixed := received || l.Kind == story.Fault || l.Lost() || l.Late()
 				onChain := chain && l.Chain && !l.Indirect && !l.Absence
+				if c.Goal && l.Kind != story.Loss && l.Kind != story.Fault {
+					l.Absence = false // a tuple that ends a wait, as in "no vote is missing", supports a goal
+				}
 				v.connect(edge{to: to, kind: kindOf(l), fixed: fixed, minor: v != root && !fixed && !onChain})
 			} else if l.Kind == story.Fault && !v.reaches(to, nil) { // a message is lost to a later outage
 				to.connect(edge{to: v, kind: absenceEdge})
@@ -165,6 +168,7 @@ func (c *canvas) mergeEqual(boxes []*vertex) (merged []*vertex) {
 		for _, other := range merged {
 			if other.nodes != nil && other.time == v.time && v.notes == nil && other.notes == nil &&
 				slices.Equal(c.words.Lines(other.steps), c.words.Lines(v.steps)) &&
+				slices.EqualFunc(other.steps, v.steps, func(a, b *story.Step) bool { return c.words.Redundancy(a) == c.words.Redundancy(b) }) &&
 				!slices.ContainsFunc(slices.Concat(v.steps, other.steps), func(s *story.Step) bool { return s.Marked }) &&
 				!v.hasEdgeInRound(boxes) && !other.hasEdgeInRound(boxes) {
 				other.nodes, into[v] = append(other.nodes, v.nodes...), other

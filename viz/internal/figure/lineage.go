@@ -51,7 +51,8 @@ type card struct {
 
 type row struct {
 	chart.Block
-	fill scene.Colour
+	fill   scene.Colour
+	suffix chart.Block // at the end of the row, and included in its width
 }
 
 // drawLineage returns a picture and its number of edge crossings.
@@ -61,6 +62,9 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 		c.W = 44 * c.Em
 	}
 	boxes := c.graph(steps)
+	if c.violation().Text == "" && len(boxes) > 1 { // the author removes the root
+		boxes = boxes[1:]
+	}
 	cards := make([]card, len(boxes))
 	for i := len(boxes) - 1; i >= 0; i-- { // the earliest step has the first number
 		cards[i] = c.card(boxes[i], (c.W-2*c.Em)/perRow-c.Em)
@@ -79,7 +83,7 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 		items = append(items, c.paintCard(card, i, layout.Boxes[i]))
 	}
 	items = scene.Moved(items, (c.W-layout.W)/2, 0.2*c.Em)
-	footer := []chart.Paragraph{{}, {Class: "start", Text: c.words.Start(c.nodesOf(steps)), Colour: c.Soft}, c.columns(steps)}
+	footer := []chart.Paragraph{{}, c.cut(), c.start(c.nodesOf(steps)), c.columns(steps)}
 	picture := c.Finish(items, layout.H+0.5*c.Em, footer, c.edgeKey(kinds))
 	if o.Title == "" {
 		picture.Title = c.words.Violation()
@@ -104,7 +108,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 	k := card{vertex: v}
 	room := width - 2*cardPad*c.Em
 	if v.nodes == nil {
-		k.rows = []row{{Block: c.Wrap(c.words.Violation(), true, c.Bad, c.W-2*c.Em, "")}}
+		k.rows = []row{{Block: c.Wrap(c.violation().Text, true, c.Result, c.W-2*c.Em, "")}}
 	} else {
 		var names []string
 		for _, n := range v.nodes {
@@ -114,10 +118,10 @@ func (c *canvas) card(v *vertex, width float64) card {
 		k.round = c.Wrap(fmt.Sprint("@", v.time), false, c.Soft, room, "")
 	}
 	for _, group := range c.words.Groups(v.steps) {
-		k.rows = append(k.rows, c.row(group, room))
+		k.rows = append(k.rows, c.annotate(c.row(group, room), c.words.Redundancy(group[0]), room)...)
 	}
 	for _, note := range v.notes {
-		k.rows = append(k.rows, row{c.Wrap(note, false, c.Ink, room, ""), caption.NoteColour(c.Style)})
+		k.rows = append(k.rows, row{Block: c.Wrap(note, false, c.Ink, room, ""), fill: caption.NoteColour(c.Style)})
 	}
 	header := k.name.W + k.round.W + 0.7*c.Em
 	k.inline = v.nodes == nil || len(k.name.Lines) == 1 && len(k.rows[0].Lines) == 1 && header+k.rows[0].W <= room
@@ -137,7 +141,9 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 	s := group[0]
 	colour, fill := c.Ink, scene.Colour(0)
 	switch {
-	case s.Conflict, s.Kind == story.Fault, s.Kind == story.Message && c.words.Fate(s) != "":
+	case s.Conflict:
+		colour = c.Result
+	case s.Kind == story.Fault, s.Kind == story.Message && c.words.Fate(s) != "":
 		colour = c.Bad
 	case s.Kind == story.Message:
 		colour = c.Chain
@@ -151,7 +157,20 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 	if s.Kind == story.Fault && absenceOf(s.Faults[0]) >= chart.Down && !c.Neutral {
 		text += fmt.Sprint(" until @", s.Faults[0].Until)
 	}
-	return row{c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(s.Marked)), fill}
+	return row{Block: c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(s.Marked)), fill: fill}
+}
+
+// annotate adds the redundancy of a message to its row or, if it does not fit, below it.
+func (c *canvas) annotate(r row, text string, width float64) []row {
+	if text == "" {
+		return []row{r}
+	}
+	suffix := c.Wrap(text, true, c.Result, width, "")
+	if len(r.Lines) > 1 || r.W+0.6*c.Em+suffix.W > width {
+		return []row{r, {Block: suffix}}
+	}
+	r.suffix, r.W = suffix, r.W+0.6*c.Em+suffix.W
+	return []row{r}
 }
 
 // arrange puts each box in the highest layer below its effects that has room for it. If the edges
@@ -167,7 +186,10 @@ func (c *canvas) arrange(cards []card, edges []layered.Edge, kinds []edgeKind) (
 				return
 			}
 			done[i] = true
-			layer := min(i, 1)
+			layer := 0
+			if i > 0 && cards[0].nodes == nil {
+				layer = 1
+			}
 			for _, e := range edges {
 				if e.To == i {
 					assign(e.From)
@@ -296,7 +318,7 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 		class, frame = "step cut", c.Pen(c.Bad, 0.7)
 	}
 	if k.nodes == nil {
-		class, fill, frame = "goal root", c.Danger, c.Pen(c.Bad, 0.9)
+		class, fill, frame = "goal root", c.Danger, c.Pen(c.Result, 0.9)
 	}
 	outline := scene.Rectangle(b, 0.2*c.Em)
 	shapes := []scene.Shape{outline.Filled(fill)}
@@ -316,7 +338,8 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 			shapes = append(shapes, scene.Rectangle(chart.Box(x-0.15*c.Em, y-0.05*c.Em, r.W+0.3*c.Em, r.H+0.1*c.Em), 0).Filled(r.fill))
 		}
 		shapes = append(shapes, c.Text(r.Block, x, y)...)
-		lines = append(lines, strings.Join(r.Lines, " "))
+		shapes = append(shapes, c.Text(r.suffix, x+r.W-r.suffix.W, y)...)
+		lines = append(lines, strings.Join(slices.Concat(r.Lines, r.suffix.Lines), " "))
 		x, y = left, y+r.H+rowGap*c.Em
 	}
 	label := strings.Join(lines, "\n")

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/internal/story"
@@ -30,6 +31,7 @@ type tableRow struct {
 // Table draws the shown relations at the rounds after the most important changes.
 func Table(s *story.Story, o Options) Figure {
 	t := &table{canvas: newCanvas(s, o)}
+	t.cells = true
 	var changes []*story.Step
 	for _, step := range s.Steps {
 		if step.IsChange() && slices.Contains(s.State, step.Tuple.Relation) && (!step.Hidden || step.Initial()) {
@@ -44,7 +46,27 @@ func Table(s *story.Story, o Options) Figure {
 	t.rows = slices.DeleteFunc(t.rows, func(r tableRow) bool {
 		return !slices.ContainsFunc(rounds, func(time int) bool { return s.Holding(r.relation, r.node, time) != nil })
 	})
+	if varying := slices.DeleteFunc(slices.Clone(t.rows), t.isBackground); len(varying) > 0 {
+		t.rows = varying
+	}
 	return Figure{t.draw(rounds, changes), changes}
+}
+
+// isBackground reports whether a row never changes, and neither the story nor the author needs it.
+func (t *table) isBackground(r tableRow) bool {
+	for time := 2; time <= t.words.Violated.Time; time++ {
+		if !slices.Equal(t.cell(r, time), t.cell(r, 1)) {
+			return false
+		}
+	}
+	inRow := func(f datalog.Fact) bool {
+		return f.Relation == r.relation && f.Args[0] == datalog.String(r.node)
+	}
+	return !t.words.Requested(r.relation) &&
+		!slices.ContainsFunc(t.words.Conflict, func(c story.Claim) bool { return inRow(c.Fact) }) &&
+		!slices.ContainsFunc(t.words.Steps, func(s *story.Step) bool {
+			return s.Kind == story.Still && inRow(s.Tuple)
+		})
 }
 
 // findRows lists each shown relation at the nodes that take part in the story.
@@ -79,8 +101,8 @@ func (t *table) chooseRounds(changes []*story.Step) []int {
 	for _, s := range changes {
 		candidates = append(candidates, s.Tuple.Time)
 	}
-	for _, distance := range []int{2, 1} { // neighboring rounds differ little, so they come last
-		for _, time := range append(candidates, max(t.Times[0], 1)) {
+	add := func(times []int, distance int) {
+		for _, time := range times {
 			near := func(other int) bool {
 				return max(time-other, other-time) < distance || t.snapshot(other) == t.snapshot(time)
 			}
@@ -91,6 +113,14 @@ func (t *table) chooseRounds(changes []*story.Step) []int {
 			}
 		}
 	}
+	for _, s := range changes {
+		if s.Conflict && (s.Old != nil || s.Kind == story.Loss) { // the value that the conflict overwrites
+			add([]int{s.Tuple.Time - 1}, 1)
+		}
+	}
+	candidates = append(candidates, max(t.Times[0], 1))
+	add(candidates, 2) // neighboring rounds differ little, so they come last
+	add(candidates, 1)
 	slices.Sort(rounds)
 	return rounds
 }
@@ -103,14 +133,10 @@ func (t *table) snapshot(time int) string {
 	return fmt.Sprint(cells)
 }
 
-// cell returns the values of a row at a time. A tuple without values is a dot.
+// cell returns the values of a row at a time.
 func (t *table) cell(r tableRow, time int) (values []string) {
 	for _, f := range t.words.Holding(r.relation, r.node, time) {
-		if len(f.Args) == 1 {
-			values = append(values, "•")
-		} else {
-			values = append(values, t.words.Values(f.Args[1:]))
-		}
+		values = append(values, t.words.Cell(f))
 	}
 	return values
 }
@@ -204,7 +230,7 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 		y = bottom
 	}
 	items = append(items, scene.Item{Class: "rule", Shapes: []scene.Shape{chart.Line(0, y, t.W, y, t.Pen(t.Ink, 0.5))}})
-	footer := []chart.Paragraph{t.violation()}
+	footer := []chart.Paragraph{t.violation(), t.redundancy(), t.cut()}
 	for _, n := range t.remarks() {
 		footer = append(footer, chart.Paragraph{Class: "note", Text: fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), Colour: t.Ink})
 	}
@@ -214,6 +240,17 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 		key = nil
 	}
 	return t.Finish(items, y+0.1*t.Em, append(footer, t.columns(changes)), key)
+}
+
+// redundancy lists the messages of a goal, because a table has no arrows.
+func (t *table) redundancy() chart.Paragraph {
+	var list []string
+	for _, s := range t.words.Shown(story.OnChain) {
+		if t.words.Redundancy(s) != "" && !slices.Contains(list, t.withRedundancy(s)) {
+			list = append(list, t.withRedundancy(s))
+		}
+	}
+	return chart.Paragraph{Class: "redundancy", Text: strings.Join(list, "; "), Colour: t.Ink}
 }
 
 // paintCell draws the values of a row at the last of some rounds, and returns their lower edge.
@@ -230,7 +267,7 @@ func (t *table) paintCell(r tableRow, rounds []int, area scene.Box) (items []sce
 			class, frame = "value new", t.Pen(t.Ink, 1)
 		}
 		if slices.ContainsFunc(t.words.Conflict, func(c story.Claim) bool { return c.Holds && c.Equal(tuples[i]) }) {
-			class, frame.Colour, ink = class+" violating", t.Bad, t.Bad
+			class, frame.Colour, ink = class+" violating", t.Result, t.Result
 		}
 		if t.isMarked(tuples[i]) {
 			class, fill = class+" marked", t.Mark

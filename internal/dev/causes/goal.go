@@ -1,0 +1,135 @@
+package causes
+
+import (
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/story"
+	"molly/internal/support"
+)
+
+// Outcome is a goal that a run reaches, with its steps and its smallest supports.
+type Outcome struct {
+	Story    *story.Story
+	Supports []support.Support
+	Complete bool
+}
+
+// Reach explains a tuple that holds.
+func Reach(ctx context.Context, run *eval.Run, tuple datalog.Fact) (o Outcome, err error) {
+	if o.Story, err = story.Reach(ctx, run, []datalog.Fact{tuple}); err != nil {
+		return o, err
+	}
+	if err = o.Story.Assess(ctx); err != nil {
+		return o, err
+	}
+	o.Supports, o.Complete, err = support.Enumerate(ctx, run, o.Story.Outcome.Goal, 8)
+	return o, err
+}
+
+// Check tests an outcome with concrete runs. The faults are tried as cuts of one fault.
+func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
+	c := &checker{Explanation: &Explanation{Run: o.Story.Run, Story: o.Story}}
+	c.steps(ctx)
+	c.supports(ctx, o)
+	c.cut(ctx, faults)
+	for _, s := range o.Story.Steps {
+		if r := s.Redundancy; r != nil && r.Group[0] == s {
+			c.redundancy(ctx, r)
+		}
+	}
+	return c.problems
+}
+
+// reaches reports whether a run has the goal.
+func (c *checker) reaches(run *eval.Run, err error) bool {
+	if err != nil {
+		c.report("error", "%v", err)
+		return false
+	}
+	goal := c.Story.Outcome.Goal[0]
+	for time := 1; time <= run.EOT(); time++ {
+		if (goal.Time == 0 || goal.Time == time) && holds(run, at(goal, time)) {
+			return true
+		}
+	}
+	return false
+}
+
+// maxEnumerated is the most transmissions of which every subset is tried.
+const maxEnumerated = 7
+
+func (c *checker) supports(ctx context.Context, o Outcome) {
+	var all []failure.Fault
+	transmission := map[string]failure.Fault{}
+	for _, m := range c.Run.Messages() {
+		if m.Arrived && m.From != m.To {
+			all = append(all, failure.Omit(m.From.Text(), m.To.Text(), m.Sent))
+			transmission[c.key(m.Relation, m.From.Text(), m.Args, m.Sent)] = all[len(all)-1]
+		}
+	}
+	suffices := func(set []failure.Fault) bool {
+		return c.reaches(c.Run.Restricted(ctx, func(m eval.Message) bool {
+			return m.From == m.To || slices.Contains(set, transmission[c.key(m.Relation, m.From.Text(), m.Args, m.Sent)])
+		}))
+	}
+	for _, s := range o.Supports {
+		if !suffices(s) {
+			c.report("insufficient support", "%v", s)
+		}
+		for i := range s {
+			if suffices(slices.Delete(slices.Clone(s), i, i+1)) {
+				c.report("needless message", "%v in %v", s[i], s)
+			}
+		}
+	}
+	all = failure.NewScenario(all...)
+	for subset := 0; o.Complete && len(all) <= maxEnumerated && subset < 1<<len(all); subset++ {
+		set := slices.DeleteFunc(slices.Clone(all), func(f failure.Fault) bool {
+			return subset>>slices.Index(all, f)&1 == 0
+		})
+		inSet := func(s support.Support) bool {
+			return !slices.ContainsFunc(s, func(f failure.Fault) bool { return !slices.Contains(set, f) })
+		}
+		if !slices.ContainsFunc(o.Supports, inSet) && suffices(set) {
+			c.report("missing support", "%v", set)
+		}
+	}
+}
+
+func (c *checker) cut(ctx context.Context, faults []failure.Fault) {
+	cut := c.Story.Outcome.Cut
+	removes := func(more ...failure.Fault) bool {
+		sc := failure.NewScenario(append(more, c.Run.Scenario...)...)
+		return sc.Admissible(c.Run.Spec, c.Run.Nodes()) == nil &&
+			!c.reaches(c.Run.Evaluator.Run(ctx, c.Run.Spec, sc))
+	}
+	if cut.Unknown {
+		c.report("unknown cut", "the search for a cut failed")
+	} else if cut.Faults != nil && !removes(slices.Clone(cut.Faults)...) {
+		c.report("false cut", "%v", cut.Faults)
+	}
+	if bound := c.Run.Spec.MaxFaults; bound > 0 && c.Run.Scenario.Size() == bound {
+		return // a further fault is only admissible if it replaces one
+	}
+	for _, f := range faults {
+		if len(cut.Faults) != 1 && f.Kind != failure.Input && removes(f) {
+			c.report("smaller cut", "%v instead of %v", f, cut.Faults)
+		}
+	}
+}
+
+// redundancy delivers each prefix of a group.
+func (c *checker) redundancy(ctx context.Context, r *story.Redundancy) {
+	for n := range r.Group {
+		reached := c.reaches(c.Run.Restricted(ctx, func(m eval.Message) bool {
+			return !slices.ContainsFunc(r.Group[n:], func(s *story.Step) bool { return c.is(m, s, m.Sent) })
+		}))
+		if reached != (n >= r.Needed) {
+			c.report("false redundancy", "%d of %d are needed, but with %d the goal is %v", r.Needed, len(r.Group), n, reached)
+		}
+	}
+}

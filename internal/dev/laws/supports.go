@@ -1,0 +1,73 @@
+package laws
+
+import (
+	"context"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/dev/causes"
+)
+
+// Supports is the law that a goal holds if only the messages of a support arrive, and fails without any
+// one of them, that each cut removes the goal, and that the steps of its figures are in the run.
+func Supports() Law { return supported(func(*causes.Outcome) {}) }
+
+// supported is [Supports] for outcomes that a function has edited.
+func supported(edit func(*causes.Outcome)) Law {
+	check := func(t *trial) {
+		s := t.load(t.program)
+		if s == nil {
+			return
+		}
+		sc := s.draw(t.Rand)
+		if t.IntN(2) == 0 {
+			sc = failure.NewScenario(sc.Of(failure.Input)...)
+		}
+		if !s.admits(sc) {
+			return
+		}
+		run := must(s.Run(t.ctx, sc)).Run
+		goals := goalsOf(t.ctx, run)
+		var faults []failure.Fault
+		for range 8 {
+			faults = append(faults, s.draw(t.Rand)...)
+		}
+		for range min(len(goals), 3) {
+			goal := pick(t.Rand, goals...)
+			o := must(causes.Reach(t.ctx, run, goal))
+			edit(&o)
+			t.checked("goal")
+			if len(o.Supports) > 1 {
+				t.checked("several supports")
+			}
+			if o.Story.Outcome.Cut.Faults != nil {
+				t.checked("cut")
+			}
+			for _, p := range o.Check(t.ctx, faults) {
+				t.fail(p.Kind, "%s\nfor %s under %v", p.Detail, run.Program().FormatFact(goal), sc)
+			}
+		}
+	}
+	return Law{check: check, decides: 0.5, evidence: []string{"goal", "several supports", "cut"}, share: 1.2}
+}
+
+// goalsOf lists the tuples of a run that need a message between nodes or, if none does, all of them.
+func goalsOf(ctx context.Context, run *eval.Run) []datalog.Fact {
+	isolated := must(run.Restricted(ctx, func(m eval.Message) bool { return m.From == m.To }))
+	var all, remote []datalog.Fact
+	for f := range eval.FactID(run.Facts()) {
+		fact := run.Fact(f)
+		if p := run.Program(); p.Relations[fact.Relation].For != "" || p.BuiltIn(fact.Relation) {
+			continue
+		}
+		all = append(all, fact)
+		if _, local := isolated.Find(fact.Relation, fact.Time, fact.Args); !local {
+			remote = append(remote, fact)
+		}
+	}
+	if remote == nil {
+		return all
+	}
+	return remote
+}

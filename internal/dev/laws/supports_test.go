@@ -1,0 +1,34 @@
+package laws
+
+import (
+	"slices"
+	"testing"
+
+	"molly/failure"
+	"molly/internal/dev/causes"
+	"molly/internal/dev/tier"
+)
+
+func TestLawSupports(t *testing.T) { Supports().Test(t, *firstSeed, *programs) }
+
+func TestSupportsRejectsFalseOutcomes(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	for kind, edit := range map[string]func(*causes.Outcome){
+		"insufficient support": func(o *causes.Outcome) { o.Supports[0] = nil },
+		"needless message":     func(o *causes.Outcome) { o.Supports[0] = slices.Concat(o.Supports...) },
+		"missing support":      func(o *causes.Outcome) { o.Supports = o.Supports[1:] },
+		"false cut":            func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = []failure.Fault{} },
+		"smaller cut":          func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = nil },
+		"false redundancy": func(o *causes.Outcome) {
+			for _, s := range o.Story.Steps {
+				if s.Redundancy != nil {
+					s.Redundancy.Needed = 0
+				}
+			}
+		},
+	} {
+		if !supported(edit).Rejects(t.Context(), kind) {
+			t.Errorf("the law does not report a %s", kind)
+		}
+	}
+}

@@ -1,0 +1,291 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// cell is one column of a fact.
+type cell struct {
+	fact   eval.FactID
+	column int
+}
+
+// markChains marks the steps that supply the values of the conflict, and those that trigger them.
+func (t *teller) markChains() {
+	for _, root := range t.story.Roots() {
+		if root.Lost() || root.Kind == Fault || root.passing {
+			continue
+		}
+		for _, c := range root.Causes {
+			replaces := root.Old != nil && c.Tuple.Relation == root.Tuple.Relation
+			if root.Conflict && !root.Chain && !c.weak && !c.Absence && !replaces {
+				t.noteAge(c.Step, root.Step)
+			}
+		}
+		root.Chain = true
+		t.followStep(root.Step)
+		t.markTrigger(root.Step)
+	}
+	for grown := true; grown; {
+		grown = false
+		for _, s := range t.story.Steps {
+			if s.Chain && !s.continues() && t.markTrigger(s) {
+				grown = true
+			}
+		}
+	}
+}
+
+// continues reports whether a chain goes on from a step: through a message of its round, if it reads
+// one, or else through any cause.
+func (s *Step) continues() bool {
+	arrives := func(c Cause) bool {
+		return c.drives() && (c.Kind == Message || c.Kind == Handle) && c.readable() == s.Time
+	}
+	reacts := slices.ContainsFunc(s.Causes, arrives)
+	return slices.ContainsFunc(s.Causes, func(c Cause) bool {
+		return c.Chain && c.drives() && arrives(c) == reacts
+	})
+}
+
+// drives reports whether a cause is an event that leads to its effect, not background.
+func (c Cause) drives() bool { return !c.weak && !c.Absence && !c.Initial() && c.Kind != Still }
+
+// markTrigger extends a chain to the latest cause of a step, and reports whether that is new.
+func (t *teller) markTrigger(s *Step) bool {
+	trigger := s.latestCause()
+	if trigger == nil || trigger.Chain {
+		return false
+	}
+	trigger.Chain = true
+	t.followStep(trigger)
+	return true
+}
+
+// latestCause returns the cause that completes the premises of a step, or nil.
+func (s *Step) latestCause() (latest *Step) {
+	if s.Trigger != nil {
+		return s.Trigger
+	}
+	for _, c := range s.Causes {
+		if !c.drives() {
+			continue
+		}
+		order := 1
+		if latest != nil {
+			order = cmp.Or(c.readable()-latest.readable(), c.urgency()-latest.urgency())
+		}
+		if order > 0 || order == 0 && c.Chain {
+			latest = c.Step
+		}
+	}
+	return latest
+}
+
+// urgency orders the causes of one round: a message comes after the state that it meets.
+func (s *Step) urgency() int {
+	if s.Kind == Handle {
+		return int(Message)
+	}
+	return int(s.Kind)
+}
+
+// readable returns the first round in which a rule can read the result of a step.
+func (s *Step) readable() int { return max(s.Tuple.Time, s.Arrives) }
+
+// followStep follows the values that a step stores, receives or compares.
+func (t *teller) followStep(s *Step) {
+	switch {
+	case s.Kind == Refusal && s.Guard != nil && s.Guard.Kind == datalog.Comparison:
+		b := s.Guard.attempt
+		l := b.rule.Body[s.Guard.literal]
+		t.followTerms(b, s, l.Left, l.Right)
+	case s.Kind == Gain, s.Kind == Handle, s.Kind == Message:
+		for _, f := range t.find(s.Tuple) {
+			for column := 1; column < len(s.Tuple.Args); column++ {
+				t.follow(cell{f, column}, s)
+			}
+		}
+	}
+}
+
+// follow marks the steps through which a value reaches the step that uses it.
+func (t *teller) follow(c cell, user *Step) {
+	relation := t.run.Relation(c.fact)
+	if t.constant[relation] || t.ctx.Err() != nil {
+		return
+	}
+	if t.stored[relation] {
+		stored := t.gain(c.fact)
+		if !stored.selected {
+			return
+		}
+		t.supply(stored, c.column, user)
+		c.fact, user = t.find(stored.Tuple)[0], stored
+	}
+	d := t.derive(c.fact)
+	if t.followed[c] || d == nil {
+		return
+	}
+	t.followed[c] = true
+	if d.rule.Head.Args[c.column].Aggregate != datalog.NoAggregate && d.rule.Timing == datalog.Deductive {
+		if loss := t.withdrawn(c, d.rule, d.winners[0].group()); loss != nil {
+			t.link(&user.Causes, Cause{Step: loss, Absence: true})
+			loss.Chain = true
+		}
+	}
+	for _, b := range d.winners {
+		next := user
+		if b.rule.Timing == datalog.Asynchronous {
+			if next = t.delivery(b, t.run.Time(c.fact)); next == nil || !next.selected {
+				continue
+			}
+			next.Chain = true
+		}
+		t.followTerms(b, next, b.rule.Head.Args[c.column].Term)
+	}
+}
+
+// supply puts a change on the chain of a step that uses its value.
+func (t *teller) supply(stored *Step, column int, user *Step) {
+	stored.Chain = true
+	if user.Kind == Message {
+		t.noteAge(stored, user)
+	}
+	// Of the steps of a counter, only the one whose value is passed on matters.
+	counts := stored.Old == nil || stored.Old.Args[column] != stored.Tuple.Args[column]
+	if counts && (user.Kind == Message || user.Conflict) {
+		stored.passedOn = true
+	}
+}
+
+// followTerms follows the variables of some terms to the premises that bind them.
+func (t *teller) followTerms(b binding, user *Step, terms ...datalog.Term) {
+	seen := map[datalog.VarID]bool{}
+	var visit func(datalog.VarID)
+	visit = func(v datalog.VarID) {
+		if seen[v] || b.rule.Location != nil && isVar(*b.rule.Location, v) {
+			return
+		}
+		seen[v] = true
+		if source, ok := t.binder(b, v); ok {
+			t.follow(source, user)
+			return
+		}
+		for _, l := range b.rule.Body {
+			if l.Kind == datalog.Comparison && l.Op == datalog.Equal && (isVar(l.Left, v) || isVar(l.Right, v)) {
+				l.Left.Variables(visit)
+				l.Right.Variables(visit)
+			}
+		}
+	}
+	for _, term := range terms {
+		term.Variables(visit)
+	}
+}
+
+// binder returns the premise that gives a variable its value. In a join, that is the newest one.
+func (t *teller) binder(b binding, v datalog.VarID) (source cell, found bool) {
+	newest := 0
+	for i, l := range b.rule.Body {
+		column := slices.IndexFunc(l.Atom.Args, func(term datalog.Term) bool { return isVar(term, v) })
+		if l.Kind != datalog.Positive || column < 0 || t.onlySelects(l.Atom.Relation) {
+			continue
+		}
+		for _, p := range b.premises {
+			if since := t.since(p); covers(b.atom(i), t.run.Fact(p)) && (!found || since > newest) {
+				source, found, newest = cell{p, column}, true, since
+			}
+		}
+	}
+	return source, found
+}
+
+// onlySelects reports whether a helper picks among values that other premises supply.
+func (s *schema) onlySelects(r datalog.RelID) bool {
+	p := s.purpose(r)
+	return p == datalog.OccursHelper || p == datalog.ChoiceHelper || p == datalog.GroupHelper
+}
+
+// since returns the time of the last step that a fact needs, or 0.
+func (t *teller) since(f eval.FactID) (time int) {
+	for _, c := range t.read(f).causes {
+		if !c.weak && !c.Absence {
+			time = max(time, c.readable())
+		}
+	}
+	return time
+}
+
+// withdrawn returns the last removal of a tuple that would give an aggregate another value, or nil. The
+// rule is that of the aggregate or of one of its branches, which have the same variables.
+func (t *teller) withdrawn(result cell, rule *datalog.Rule, group datalog.Fact) (last *Step) {
+	b, unifies := t.forHead(rule, group, false)
+	for i, l := range rule.Body {
+		if !unifies || l.Kind != datalog.Positive {
+			continue
+		}
+		if t.purpose(l.Atom.Relation) == datalog.BranchHelper {
+			for _, branch := range t.rules[l.Atom.Relation] {
+				last = cmp.Or(t.withdrawn(result, branch, b.atom(i)), last)
+			}
+		}
+		for _, loss := range t.removals(b.atom(i)) {
+			for column, term := range l.Atom.Args {
+				if t.alters(result, term.Format(rule.Vars), loss.Tuple.Args[column]) {
+					last = loss
+				}
+			}
+		}
+	}
+	return last
+}
+
+// alters reports whether one more value of a variable would change an aggregate.
+func (t *teller) alters(result cell, variable string, v datalog.Value) bool {
+	rule := t.derive(result.fact).rule
+	column := rule.Head.Args[result.column]
+	if column.Term.Format(rule.Vars) != variable {
+		return false
+	}
+	switch value := t.run.Args(result.fact)[result.column]; column.Aggregate {
+	case datalog.Max:
+		return v.Compare(value) > 0
+	case datalog.Min:
+		return v.Compare(value) < 0
+	default:
+		return true
+	}
+}
+
+// removals returns the steps that have removed stored tuples of a pattern by its time.
+func (t *teller) removals(pattern datalog.Fact) (list []*Step) {
+	if !t.stored[pattern.Relation] {
+		return nil
+	}
+	for _, s := range t.changesOf(pattern.Relation, pattern.Time) {
+		gone := s.Kind == Loss && s.Tuple.Time <= pattern.Time && !t.has(at(s.Tuple, pattern.Time))
+		if gone && covers(pattern, s.Tuple) {
+			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// noteAge remarks that a step uses a stored tuple although another node has a newer one.
+func (t *teller) noteAge(stored, user *Step) {
+	if stored == nil || stored.Kind != Gain || user.Time-stored.Time < oldAge || t.story.Outcome != nil {
+		return
+	}
+	newer := slices.ContainsFunc(t.story.Steps, func(s *Step) bool {
+		return s.Kind == Gain && s.Tuple.Relation == stored.Tuple.Relation && s.Node != stored.Node &&
+			stored.Time < s.Time && s.Time < user.Time && !slices.Equal(s.Tuple.Args[1:], stored.Tuple.Args[1:])
+	})
+	if newer && len(t.find(t.keyPattern(at(stored.Tuple, user.Time)))) == 1 {
+		t.link(&user.Causes, Cause{Step: t.still(stored, user)})
+	}
+}

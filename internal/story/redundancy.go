@@ -1,0 +1,180 @@
+package story
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+const (
+	maxQuorum = 7   // the messages of a group whose subsets are all tried
+	maxTrials = 600 // the runs that measure the redundancy of one outcome
+)
+
+// Redundancy states which of a group of messages a goal needs, if all other messages arrive. The group
+// is a broadcast, equal replies or a single message, each with its retransmissions.
+type Redundancy struct {
+	Group []*Step
+	// Needed is the number such that the goal holds exactly if at least so many of the group arrive.
+	Needed int
+	// Attempts, if above 1, is the least number of transmissions of a message that each suffice.
+	Attempts int
+}
+
+// trials repeats a run without some messages.
+type trials struct {
+	*teller
+	runs   int
+	failed bool // a run exceeded a limit, so that its answer is unknown
+}
+
+// markRedundancy sets the redundancy of the messages on the chains.
+func (t *teller) markRedundancy() {
+	x := &trials{teller: t}
+	tried := map[*Step]bool{}
+	for _, m := range t.story.Steps {
+		if m.Kind != Message || !m.Chain || m.Lost() || m.Node == m.To || tried[m] {
+			continue
+		}
+		group := t.groupOf(m)
+		r := x.measure(group)
+		for _, member := range group {
+			tried[member] = true
+			if r != nil && !x.failed && slices.Contains(r.Group, member) {
+				t.includeAlone(member)
+				member.Redundancy, member.Level = r, min(m.Level, OnChain)
+			}
+		}
+	}
+	t.sort()
+}
+
+// groupOf returns the equal replies of a message's round or, if there are none, its broadcast.
+func (t *teller) groupOf(m *Step) []*Step {
+	var replies, broadcast []*Step
+	for _, other := range t.messages {
+		if other.Time != m.Time || other.Lost() || other.Node == other.To || other.original != nil {
+			continue
+		}
+		if other.To == m.To && covers(anonymous(m), anonymous(other)) {
+			replies = append(replies, other)
+		}
+		if other.Node == m.Node && t.samePayload(m, other) {
+			broadcast = append(broadcast, other)
+		}
+	}
+	if len(replies) > 1 {
+		return replies
+	}
+	return broadcast
+}
+
+// measure returns the redundancy of a group. If no threshold describes it, it tries the messages of
+// the group that the derivation reads, and otherwise returns nil.
+func (x *trials) measure(group []*Step) *Redundancy {
+	needed, ok := x.threshold(group)
+	used := slices.DeleteFunc(slices.Clone(group), func(m *Step) bool { return !m.Chain })
+	if (!ok || needed == 0) && len(used) < len(group) {
+		return x.measure(used)
+	} else if !ok {
+		return nil
+	}
+	r := &Redundancy{Group: group, Needed: needed}
+	for i := 0; i < len(group) && needed > 0; i++ {
+		others := slices.Delete(slices.Clone(group), i, i+1)
+		attempts := x.attemptsOf(group[i], others[needed-1:])
+		if i == 0 || attempts < r.Attempts {
+			r.Attempts = attempts
+		}
+	}
+	return r
+}
+
+// threshold tries every subset of a group.
+func (x *trials) threshold(group []*Step) (needed int, ok bool) {
+	if len(group) == 0 || len(group) > maxQuorum {
+		return 0, false
+	}
+	leastPassing, mostFailing := len(group), -1
+	for subset := 1; subset < 1<<len(group); subset++ {
+		var lost []*Step
+		for i, m := range group {
+			if subset&(1<<i) != 0 {
+				lost = append(lost, m)
+			}
+		}
+		if x.survives(func(m eval.Message) bool { return x.isCopy(m, lost...) }) {
+			leastPassing = min(leastPassing, len(group)-len(lost))
+		} else {
+			mostFailing = max(mostFailing, len(group)-len(lost))
+		}
+	}
+	return leastPassing, mostFailing < leastPassing
+}
+
+// attemptsOf counts the transmissions of a message that each suffice while some others are lost. That
+// includes those that are only sent if the earlier ones are lost.
+func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
+	times := map[int]bool{}
+	x.survives(func(m eval.Message) bool {
+		if x.isCopy(m, message) {
+			times[m.Sent] = true
+		}
+		return x.isCopy(m, message) || x.isCopy(m, lost...)
+	})
+	for time := range times {
+		if x.survives(func(m eval.Message) bool { return x.isCopy(m, message) && m.Sent != time || x.isCopy(m, lost...) }) {
+			n++
+		}
+	}
+	return n
+}
+
+// isCopy reports whether a message has the sender and tuple of one of some steps.
+func (s *schema) isCopy(m eval.Message, steps ...*Step) bool {
+	tuple, ok := s.source(datalog.Fact{Relation: m.Relation, Args: m.Args})
+	return ok && slices.ContainsFunc(steps, func(step *Step) bool {
+		return step.Node == m.From.Text() && covers(step.Tuple, tuple)
+	})
+}
+
+// survives reports whether the goal holds if some messages are lost.
+func (x *trials) survives(loses func(eval.Message) bool) bool {
+	x.runs++
+	if x.failed || x.runs > maxTrials {
+		x.failed = true
+		return false
+	}
+	run, err := x.run.Restricted(x.ctx, func(m eval.Message) bool { return !loses(m) })
+	x.failed = err != nil
+	return err == nil && x.story.Outcome.Goal.Holds(run)
+}
+
+// Redundancy writes how many messages like a step the goal needs, or returns "".
+func (w Wording) Redundancy(s *Step) string {
+	r := s.Redundancy
+	if r == nil {
+		return ""
+	}
+	var parts []string
+	switch n := len(r.Group); {
+	case r.Needed == 0:
+		return w.Word("redundant", fmt.Sprint("0/", n))
+	case n == 1:
+	case w.Neutral:
+		parts = append(parts, fmt.Sprintf("%d/%d", r.Needed, n))
+	case r.Needed < n:
+		parts = append(parts, fmt.Sprintf("any %d of %d", r.Needed, n))
+	case n == 2:
+		parts = append(parts, "both")
+	default:
+		parts = append(parts, fmt.Sprint("all ", n))
+	}
+	if r.Attempts > 1 {
+		parts = append(parts, fmt.Sprintf(w.Word("any of %d attempts", "1/%d×"), r.Attempts))
+	}
+	return strings.Join(parts, ", ")
+}

@@ -1,0 +1,145 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"molly/datalog"
+	"molly/internal/base/latex"
+	"molly/internal/base/lazy"
+)
+
+// Template is a label for the tuples of a relation: texts, with the value of a column between each two.
+type Template struct {
+	Texts   []string
+	Columns []int
+}
+
+// placeholder matches an escaped brace, a column in braces, or a stray brace.
+var placeholder = lazy.Regexp(`\{\{|\}\}|\{[^{}]*\}|[{}]`)
+
+// ParseTemplate reads a label such as "RequestVote(term {term})" for a relation. A column is given by
+// its name or its number from 1, and {} stands for none. Braces in math are LaTeX. It returns nil for
+// a label without braces, which only replaces the name.
+func ParseTemplate(p *datalog.Program, relation datalog.RelID, label string) (*Template, error) {
+	parts, err := latex.Split(label)
+	if err != nil || !slices.ContainsFunc(parts, func(x latex.Part) bool { return !x.Math && strings.Contains(x.Text, "{") }) {
+		return nil, err
+	}
+	names := newSchema(p).columnNames(relation)
+	t := &Template{Texts: []string{""}}
+	write := func(text string) { t.Texts[len(t.Columns)] += text }
+	for _, part := range parts {
+		if part.Math {
+			write("$" + part.Text + "$")
+			continue
+		}
+		text, done := strings.ReplaceAll(part.Text, "$", `\$`), 0
+		for _, span := range placeholder().FindAllStringIndex(text, -1) {
+			write(text[done:span[0]])
+			done = span[1]
+			switch field := text[span[0]:span[1]]; field {
+			case "{{", "}}":
+				write(field[1:])
+			case "{", "}":
+				return nil, fmt.Errorf("unmatched %s; write %[1]s%[1]s for a brace", field)
+			case "{}":
+			default:
+				column, err := columnNamed(names, strings.Trim(field, "{ }"))
+				if err != nil {
+					return nil, err
+				}
+				t.Texts, t.Columns = append(t.Texts, ""), append(t.Columns, column)
+			}
+		}
+		write(text[done:])
+	}
+	return t, nil
+}
+
+func columnNamed(names []string, field string) (int, error) {
+	var found []int
+	var valid []string
+	for i, name := range names {
+		if field == name || field == strconv.Itoa(i+1) {
+			found = append(found, i)
+		}
+		valid = append(valid, strings.TrimSuffix(fmt.Sprintf("{%d} or {%s}", i+1, name), " or {_}"))
+	}
+	if len(found) > 1 {
+		return 0, fmt.Errorf("several columns are called {%s}; use a number: %s", field, strings.Join(valid, ", "))
+	} else if found == nil {
+		return 0, fmt.Errorf("unknown column {%s}; the columns are %s", field, strings.Join(valid, ", "))
+	}
+	return found[0], nil
+}
+
+// Fill writes the label for the values of a tuple.
+func (t Template) Fill(value func(column int) string) string {
+	text := t.Texts[0]
+	for i, column := range t.Columns {
+		text += value(column) + t.Texts[i+1]
+	}
+	return text
+}
+
+func (w Wording) template(r datalog.RelID) (Template, bool) {
+	t, ok := w.Templates[w.Run.Program().SourceName(r)]
+	return t, ok
+}
+
+// longestNamed is the most characters for which a label includes the declared names of its columns.
+const longestNamed = 32
+
+// call writes some columns of a tuple, or fills the template of its relation.
+func (w Wording) call(f datalog.Fact, columns []int) string {
+	if t, ok := w.template(f.Relation); ok {
+		return t.Fill(func(column int) string { return w.value(f.Args[column]) })
+	}
+	var args []datalog.Value
+	var named []string
+	for _, column := range columns {
+		args = append(args, f.Args[column])
+		if !isAny(f.Args[column]) && w.namesColumns(f.Relation, columns) {
+			named = append(named, w.Run.Program().Relations[f.Relation].Columns[column]+"\u00a0"+w.value(f.Args[column]))
+		}
+	}
+	if !slices.ContainsFunc(args, func(v datalog.Value) bool { return !isAny(v) }) {
+		return w.Relation(f.Relation)
+	}
+	return w.Relation(f.Relation) + "(" + cmp.Or(strings.Join(named, ", "), w.Values(args)) + ")"
+}
+
+// namesColumns reports whether the declared names of some columns fit into a label. It assumes short
+// values, so that all tuples of a relation look the same.
+func (w Wording) namesColumns(r datalog.RelID, columns []int) bool {
+	declared := w.Run.Program().Relations[r].Columns
+	if declared == nil {
+		return false
+	}
+	length := utf8.RuneCountInString(w.Relation(r))
+	for _, column := range columns {
+		length += utf8.RuneCountInString(declared[column]) + len(" 1, ")
+	}
+	return length <= longestNamed
+}
+
+// columnsFrom lists the columns of a relation from one on.
+func (w Wording) columnsFrom(r datalog.RelID, first int) (list []int) {
+	for column := first; column < w.Run.Program().Relations[r].Arity(); column++ {
+		list = append(list, column)
+	}
+	return list
+}
+
+// Cell writes a tuple for the row of its node and relation. A tuple without values is a dot.
+func (w Wording) Cell(f datalog.Fact) string {
+	if _, ok := w.template(f.Relation); ok {
+		return w.call(f, nil)
+	}
+	return cmp.Or(w.Values(f.Args[1:]), "•")
+}

@@ -1,0 +1,56 @@
+package figure_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"molly"
+	"molly/internal/dev/causes"
+	"molly/internal/story"
+	"molly/viz/internal/figure"
+)
+
+// The figures of a good outcome fit a column and have every phase of their protocol.
+func TestGoodOutcomes(t *testing.T) {
+	for _, c := range []struct{ spec, inputs, goal, phases string }{
+		{"starter/paxos", `start("p1")@1`, `chosen("p1", "x")`, "prepare promise accept"},
+		{"starter/2pc", "", `state("p1", "committed")`, "prepare yes outcome"},
+		{"starter/cache", `write("db")@1 get("c")@1`, `entry(_, 1)@4`, "read fill"},
+		{"starter/job-queue", `submit("broker",1)@1`, `done(_, 1)@5`, "poll grant done"},
+		{"starter/outbox", `place("shop",1)@1`, `post(_, _)`, "event"},
+		{"starter/saga", "", `outcome(_, "completed")`, "run done"},
+		{"starter/table-commit", `append("w1")@1`, `head(_, "w1")`, "load loaded put stored swap"},
+		{"agreement/raft", `timeout("a")@1 command("a","x")@3`, `committed("a", 1, 1, "x", 1)`, "request_vote vote append appended"},
+		{"replication/kafka-fixed", "", `acked(_, _)`, "write heartbeat insync copy holds done"},
+	} {
+		var inputs []string
+		for _, input := range strings.Fields(c.inputs) {
+			inputs = append(inputs, "input="+input)
+		}
+		q, scenario, err := must(must(molly.Load(t.Context(), c.spec)).Question(molly.Options{})).Replay(inputs...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := must(q.Run(t.Context(), scenario)).Run
+		outcome := must(causes.Reach(t.Context(), run, must(q.Goal(c.goal)).Matches(run)[0]))
+		for _, p := range outcome.Check(t.Context(), nil) {
+			t.Errorf("%s: %s: %s", c.spec, p.Kind, p.Detail)
+		}
+		for _, f := range []figure.Figure{figure.Lineage(outcome.Story, column), figure.Chart(outcome.Story, column)} {
+			checkFits(t, c.spec, f.Scene)
+			t.Logf("%s: %.0f mm", c.spec, f.H/millimetre)
+			if f.H > 100*millimetre {
+				t.Errorf("%s is taller than 100 mm", c.spec)
+			}
+			for _, phase := range strings.Fields(c.phases) {
+				sends := func(s *story.Step) bool {
+					return s.Kind == story.Message && q.Datalog().SourceName(s.Tuple.Relation) == phase
+				}
+				if !slices.ContainsFunc(f.Steps, sends) {
+					t.Errorf("%s lacks %s", c.spec, phase)
+				}
+			}
+		}
+	}
+}

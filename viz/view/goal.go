@@ -1,0 +1,93 @@
+package view
+
+import (
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/story"
+	"molly/provenance"
+	"molly/viz/lamport"
+	"molly/viz/lineage"
+	"molly/viz/scene"
+)
+
+// reached returns the tuples that match some goals, or nil if a goal has none.
+func reached(run *eval.Run, goals []provenance.Goal) (tuples []datalog.Fact) {
+	for _, g := range goals {
+		found := g.Matches(run)
+		if len(found) == 0 {
+			return nil
+		}
+		for _, f := range found {
+			f.Time = g.Time // the tuples of crash have no time
+			tuples = append(tuples, f)
+		}
+	}
+	return tuples
+}
+
+// hasSteps reports whether steps of the run explain some goals. A tuple can also be missing because
+// nothing happens, which only the rule/goal graph can show.
+func (s Subject) hasSteps(ctx context.Context, goals []provenance.Goal) bool {
+	if reached(s.Run.Run, goals) != nil {
+		return true
+	}
+	s.goals = goals
+	told, err := s.tellGoals(ctx)
+	return err == nil && len(goals) == 1 && slices.ContainsFunc(told.Roots(), func(c story.Cause) bool {
+		return !c.Hidden
+	})
+}
+
+// tellGoals selects the steps that lead to the goals, or those that explain the first missing one.
+func (s Subject) tellGoals(ctx context.Context) (*story.Story, error) {
+	run := s.Run.Run
+	for _, g := range s.goals {
+		if len(g.Matches(run)) == 0 {
+			told, err := story.Tell(ctx, run, g.Fact)
+			told.Missed = true
+			return told, err
+		}
+	}
+	told, err := story.Reach(ctx, run, reached(run, s.goals))
+	if err != nil {
+		return nil, err
+	}
+	return told, told.Assess(ctx)
+}
+
+// Steps draws why goals hold or do not hold as a step chart or, if Style selects it, as a state table.
+func (s Subject) Steps(ctx context.Context, goals []provenance.Goal, o lamport.Options) (*scene.Scene, error) {
+	s.goals = goals
+	return s.steps(ctx, o)
+}
+
+// Claims returns the first tuple of each sometimes claim that a run reaches.
+func Claims(run *eval.Run) (goals []provenance.Goal) {
+	for _, claim := range run.Program().Claims() {
+		for time := 1; time <= run.EOT(); time++ {
+			tuples := run.History(claim.Relation, time)
+			if i := slices.IndexFunc(tuples, func(h eval.History) bool { return claim.Has(h.Tuple) }); i >= 0 {
+				goals = append(goals, provenance.Goal{Fact: datalog.Fact{Relation: claim.Relation, Args: tuples[i].Tuple, Time: time}})
+				break
+			}
+		}
+	}
+	return goals
+}
+
+// GoodOutcome draws, for the web pages, the lineage of the claims that a run reaches or else of its
+// tuples of post. It returns nil if there are neither.
+func (s Subject) GoodOutcome(ctx context.Context) (*scene.Scene, error) {
+	goals := Claims(s.Run.Run)
+	if p := s.Run.Run.Program(); goals == nil && p.HasInvariant() && p.Relations[p.Post].For == "" {
+		goals = achieved(s.Run.Run)
+	}
+	if goals == nil {
+		return nil, nil
+	}
+	s.Space = NoSpace
+	return s.Lineage(ctx, goals, lineage.Options{Style: scene.Style{Width: screenWidth}, Fold: lineage.Readable})
+}
