@@ -102,7 +102,7 @@ func (p *proof) reach(sent failure.Fault) {
 		if n := p.graph.Node(id); n.Kind == provenance.Arrived && transmissionOf(n) == sent {
 			for ; !p.nodes[id]; id = parent[id] {
 				p.mark(id)
-				p.markObstacles(id)
+				p.markObstacles(parent[id])
 			}
 			return
 		}
