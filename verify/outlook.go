@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/obligation"
 )
 
 // Outlook describes how a violation that is checked at EOT depends on the end of the run, or on unfair
@@ -23,14 +24,14 @@ type Outlook struct {
 
 // The limits on the concrete runs for an Outlook.
 const (
-	extraRounds    = 20
+	extraRounds    = 40
 	starvedOptions = 16
 )
 
 // Outlook examines a counterexample. A part that exceeds a resource limit is omitted.
 func (w *World) Outlook(ctx context.Context, f Judged) (o Outlook) {
 	p := w.program
-	if len(f.Violated) == 0 || !p.HasInvariant() {
+	if len(f.Violated) == 0 {
 		return o
 	}
 	if !slices.ContainsFunc(f.Violated, func(v Violation) bool { return v.Final(p) }) {
@@ -48,36 +49,15 @@ func (w *World) Outlook(ctx context.Context, f Judged) (o Outlook) {
 // invariant holds until the end of that run, or 0.
 func (w *World) clears(ctx context.Context, sc failure.Scenario) int {
 	o := w.options
-	o.Spec.EOT, o.Spec.Inputs = o.Spec.EOT+extraRounds, nil
-	longer, err := NewWorld(w.program, o)
+	ev, err := eval.New(w.program, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
 	if err != nil {
 		return 0
 	}
-	sc, err = longer.options.Spec.Inputs.FindAll(sc)
-	if err != nil {
-		return 0
-	}
-	run, err := longer.Run(ctx, sc)
+	run, err := obligation.Continue(ctx, ev, o.Spec, sc, o.Outcomes == FailureFree, 2*(o.Spec.EOT+extraRounds))
 	if err != nil || len(run.Overflows()) > 0 {
 		return 0
 	}
-	free := run // the checker reads it only for these outcomes
-	if o.Outcomes == FailureFree {
-		if free, err = longer.Free(ctx); err != nil {
-			return 0
-		}
-	}
-	from := 0
-	for spec := o.Spec; spec.EOT > w.options.Spec.EOT; spec.EOT-- {
-		if newChecker(free, spec, o.Outcomes).violated(run) != nil {
-			break
-		}
-		from = spec.EOT
-	}
-	if from > o.Spec.EOT-extraRounds/4 { // the violation may only come and go
-		return 0
-	}
-	return from
+	return run.Clears()
 }
 
 // lateInput returns the last input of a may clause, if it occurs after EFF and the violation needs it.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
@@ -26,8 +25,8 @@ const (
 )
 
 // continueRun doubles the length of a counterexample's run until its second half is free of
-// violations, or it has the given rounds or longFirings. p must have the inputs of o.Spec, and name no time after named.
-func continueRun(ctx context.Context, p *datalog.Program, o verify.Options, found verify.Judged, named, rounds int) (later future, err error) {
+// violations, or it is very long. p must have the inputs of o.Spec, and name no time after named.
+func continueRun(ctx context.Context, p *datalog.Program, o verify.Options, found verify.Judged, named int) (later future, err error) {
 	if slices.ContainsFunc(found.Violated, func(v verify.Violation) bool { return v.Final(p) }) {
 		return later, nil
 	}
@@ -35,33 +34,24 @@ func continueRun(ctx context.Context, p *datalog.Program, o verify.Options, foun
 	if err != nil {
 		return later, err
 	}
-	onlyExpected, spec, extended := o.Outcomes == verify.FailureFree, o.Spec, false
-	for spec.EOT = 2*max(spec.EOT, named) + 32; ; spec.EOT *= 2 {
-		run, err := ev.Run(ctx, spec, found.Scenario)
-		free := run // it is read only in the following cases
-		if err == nil && (onlyExpected || p.JudgesPersistence()) {
-			free, err = ev.Run(ctx, spec, nil)
-		}
-		if err != nil && later.lasts > 0 && ctx.Err() == nil {
+	wasLong := false
+	for until := 2*max(o.Spec.EOT, named) + 32; ; until *= 2 {
+		run, err := obligation.Continue(ctx, ev, o.Spec, found.Scenario, o.Outcomes == verify.FailureFree, until)
+		switch {
+		case err != nil && later.lasts > 0 && ctx.Err() == nil:
 			return later, nil // the previous run was the longest within the size limit
-		} else if err != nil {
+		case err != nil:
 			return future{}, err
+		case run.Clears() > 0:
+			return future{clears: run.Clears()}, nil
 		}
-		last, constants := spec, circuit.New()
-		violated := func(o obligation.Obligation) bool { return o.Violated == circuit.True }
-		for last.EOT > o.Spec.EOT && !slices.ContainsFunc(obligation.From(free, last, onlyExpected).Of(run.Lineage, constants), violated) {
-			last.EOT--
-		}
-		if last.EOT <= spec.EOT/2 {
-			return future{clears: last.EOT + 1}, nil
-		}
-		later.lasts = last.EOT
+		later.lasts = run.Last
 		// A violation that has just ended gets one more doubling to come back.
-		if long := spec.EOT >= rounds || run.Firings() >= longFirings; long && (last.EOT == spec.EOT || extended) {
+		long := until >= longRounds || run.Firings() >= longFirings
+		if wasLong || long && run.Last == until {
 			return later, nil
-		} else if long {
-			extended = true
 		}
+		wasLong = long
 	}
 }
 

@@ -3,7 +3,6 @@ package bounds
 import (
 	"context"
 
-	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/verify"
@@ -41,16 +40,6 @@ type Longer struct {
 	Spec failure.Spec
 	// Lasting is a counterexample under Spec that no longer run clears, or nil.
 	Lasting *verify.Finding
-}
-
-// Clears returns the time from which a counterexample satisfies the invariant in a longer run, or 0.
-// p must have the inputs of o.Spec. It gives up early, because most counterexamples last.
-func Clears(ctx context.Context, p *datalog.Program, o verify.Options, found verify.Judged) int {
-	const rounds = 80
-	ctx, cancel := meter.WithLimit(ctx, meter.Second/4)
-	defer cancel()
-	later, _ := continueRun(ctx, p, o, found, 0, rounds)
-	return later.clears
 }
 
 // longerWork is the least work that Lengthen may take.

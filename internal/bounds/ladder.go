@@ -175,7 +175,7 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, how verify.Option
 		return nil, later, err
 	}
 	if v.Kind == verify.Counterexample {
-		later, err = continueRun(ctx, p, o, v.Findings[0].Judged, s.named, longRounds)
+		later, err = continueRun(ctx, p, o, v.Findings[0].Judged, s.named)
 	}
 	if v.Kind == verify.Certified || later.clears > 0 {
 		meter.Charge(ctx, sizeWork*meter.Work(v.Size.Nodes+v.Size.Question.Clauses))

@@ -80,7 +80,7 @@ func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scena
 	if err != nil || len(run.Violated) == 0 {
 		return nil, later, err
 	}
-	if later, err = continueRun(ctx, p, o, *run, s.named, longRounds); err != nil {
+	if later, err = continueRun(ctx, p, o, *run, s.named); err != nil {
 		return nil, later, err
 	}
 	if v, err = s.newVerdict(verify.Counterexample, spec); err == nil {

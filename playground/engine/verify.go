@@ -77,6 +77,11 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	_ = r.Warnings.Render(&b) // writing to a Builder cannot fail
 	out.Warnings = b.String()
 	out.Text, out.Document, err = r.Report(ctx, len(r.Findings))
+	if further := r.LookFurther(ctx, func(string) {}); further != nil {
+		b.Reset()
+		_ = text.LookedFurther(&b, text.Style{}, q.Subject(), further)
+		out.Text += b.String()
+	}
 	return out, err
 }
 

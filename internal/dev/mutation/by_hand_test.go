@@ -32,7 +32,7 @@ var byHand = []mutant{
 	},
 	{
 		name: "a counterexample is one for all larger cells, though a number does not fit there", file: "sweep/grid.go",
-		old: "return within(c.Spec, spec) && !r.overflows", new: "return within(c.Spec, spec)",
+		old: "return !r.overflows && traits", new: "return traits",
 		packages: "./sweep",
 	},
 	{

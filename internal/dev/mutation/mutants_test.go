@@ -194,8 +194,8 @@ var mutants = []mutant{
 		packages: "./eval",
 	},
 	{
-		name: "pre alone decides", file: "verify/checker.go",
-		old: "q.add(v, c.And(fair, space.Lit(f), literal(v).Not()))", new: "q.add(v, c.And(fair, literal(v).Not()))",
+		name: "pre alone decides", file: "internal/obligation/obligation.go",
+		old: "c.And(fair, precondition, missing)", new: "c.And(fair, missing)",
 		packages: "./verify",
 	},
 	{
@@ -249,8 +249,8 @@ var mutants = []mutant{
 		packages: "./eval ./verify",
 	},
 	{
-		name: "failure-free outcomes are all outcomes", file: "verify/checker.go",
-		old: "\tif j.expectAll {\n\t\treturn true\n\t}\n\t_, found", new: "\tif j.expectAll || len(args) > 0 {\n\t\treturn true\n\t}\n\t_, found",
+		name: "failure-free outcomes are all outcomes", file: "internal/obligation/obligation.go",
+		old: "expected || !t.OnlyExpected", new: "expected || true",
 		packages: "./verify",
 	},
 	{

@@ -4,28 +4,28 @@ package mutation
 var tolerance = []mutant{
 	{
 		name: "a row outside the combination inherits its proof", file: "internal/tolerance/row.go",
-		old: "class(w).alwaysHolds() && includes(c.program, w, row)", new: "class(w).alwaysHolds() && (w.Name == CombinedRow || includes(c.program, w, row))",
-		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+		old: "class(w).alwaysHolds() && includes(traits, w, row)", new: "class(w).alwaysHolds() && (w.Name == CombinedRow || includes(traits, w, row))",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
 		name: "the reordering row keeps FIFO", file: "internal/tolerance/assumption.go",
 		old: "max(s.Delay, addedDelay), false }", new: "max(s.Delay, addedDelay), s.FIFO }",
-		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
-		name: "async covers the faults of links under a limit on faults", file: "internal/tolerance/inclusion.go",
+		name: "async covers the faults of links under a limit on faults", file: "internal/implies/runs.go",
 		old: "!spec.Reliable && spec.MaxFaults == 0", new: "!spec.Reliable",
-		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
-		name: "reordering covers FIFO links under a limit on faults", file: "internal/tolerance/inclusion.go",
-		old: "narrow.Delay > 0 && !wide.FIFO", new: "false",
-		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+		name: "reordering covers FIFO links under a limit on faults", file: "internal/implies/runs.go",
+		old: "!wide.FIFO && wide.MaxFaults == 0", new: "!wide.FIFO",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
-		name: "async covers a late message in the last round", file: "internal/tolerance/inclusion.go",
-		old: "if lateAtEnd && (", new: "if lateAtEnd && false && (",
-		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Admits",
+		name: "async covers a late message in the last round", file: "internal/implies/runs.go",
+		old: "p.LaterEFF() && p.LaterEOT()", new: "p.LaterEFF()",
+		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
 		name: "pausable does not expand a role", file: "dedalus/role.go",

@@ -16,14 +16,7 @@ func (r Result) problem() bounds.Problem {
 
 // Lengthen adds to the explanation of a run that ends too early how long all runs need to be.
 func (r Result) Lengthen(ctx context.Context, why *text.Explained) {
-	o := &why.Outlook
-	if r.Question == nil || r.Choice != nil || len(r.Findings) == 0 || o.LateInput != nil {
-		return
-	}
-	if o.Clears == 0 { // the outlook covers only a few more rounds
-		o.Clears = bounds.Clears(ctx, r.Question.Datalog(), r.problem().Options, r.Findings[0].Judged)
-	}
-	if o.Clears > 0 {
+	if o := why.Outlook; r.Question != nil && r.Choice == nil && o.Clears > 0 && o.LateInput == nil {
 		why.Longer = bounds.Lengthen(ctx, r.problem(), o.Clears, r.work)
 	}
 }

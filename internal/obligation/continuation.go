@@ -1,0 +1,48 @@
+package obligation
+
+import (
+	"context"
+	"slices"
+
+	"molly/circuit"
+	"molly/eval"
+	"molly/failure"
+)
+
+// Continuation is the run of a counterexample with more rounds, but no further faults or inputs.
+type Continuation struct {
+	*eval.Run
+	Last int // the last time at which the run could end with a violated obligation
+}
+
+// Clears returns the time from which the invariants hold, or 0. A violation can come and go, so they must
+// hold throughout the second half of the run.
+func (c Continuation) Clears() int {
+	if c.Last > c.EOT()/2 {
+		return 0
+	}
+	return c.Last + 1
+}
+
+// Continue runs a counterexample under spec up to a later time. The evaluator must derive all relations
+// in every round. onlyExpected is as in [Terms].
+func Continue(
+	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool, until int,
+) (Continuation, error) {
+	longer := spec
+	longer.EOT = until
+	run, err := ev.Run(ctx, longer, sc)
+	free := run // it is read only in the following cases
+	if err == nil && (onlyExpected || ev.Program().JudgesPersistence()) {
+		free, err = ev.Run(ctx, longer, nil)
+	}
+	if err != nil {
+		return Continuation{}, err
+	}
+	constants := circuit.New()
+	violated := func(o Obligation) bool { return o.Violated == circuit.True }
+	for longer.EOT > spec.EOT && !slices.ContainsFunc(From(free, longer, onlyExpected).Of(run.Lineage, constants), violated) {
+		longer.EOT--
+	}
+	return Continuation{run, longer.EOT}, nil
+}
