@@ -34,7 +34,7 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 	const roundsAfterFacts = 6
 	spec := q.Spec
 	keyed := slices.ContainsFunc(q.Datalog().Relations, func(r datalog.Relation) bool { return r.Key != nil })
-	if !keyed && q.Datalog().Transients == nil && (spec.Crashes == 0 || !q.Datalog().HasInvariant()) {
+	if !keyed && q.Datalog().Transients == nil && q.Datalog().Linearizables == nil && (spec.Crashes == 0 || !q.Datalog().HasInvariant()) {
 		return nil
 	}
 	spec.EOT, spec.EFF = q.Program.Settings().Bounds()
@@ -53,12 +53,25 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 	if err != nil {
 		return nil
 	}
-	return bounded.searchedWarnings(ctx, w, verify.Symbolic)
+	missing, _ := w.MissingReturns(ctx, verify.Symbolic, func(l *datalog.Linearizable, name datalog.Value) bool {
+		model := bounded.options()
+		model.Spec.EFF = model.Spec.EOT // so that the proof covers message faults
+		never, err := prove.For(q.Source().Datalog().WithOperation(l, name, true), model)(ctx)
+		return err == nil && never.Holds
+	})
+	return append(bounded.witnessedWarnings(ctx, w, verify.Symbolic), missing...)
 }
 
 // searchedWarnings returns the warnings about a pass that need searches of their own. A resource limit
 // in those does not affect the verdict.
 func (q *Question) searchedWarnings(ctx context.Context, w *verify.World, strategy verify.Strategy) []verify.Warning {
+	list := q.witnessedWarnings(ctx, w, strategy)
+	missing, _ := w.MissingReturns(ctx, strategy, nil)
+	return append(list, missing...)
+}
+
+// witnessedWarnings returns those that have a scenario, and so also apply to longer runs.
+func (q *Question) witnessedWarnings(ctx context.Context, w *verify.World, strategy verify.Strategy) []verify.Warning {
 	var proverFor func(*datalog.Program) verify.Prover
 	// A prover rewrites a program for its faults itself, so w's program must not have been rewritten.
 	if source := cmp.Or(q.source, q.Program).Datalog(); !source.FaultsMissing(q.Spec) {

@@ -159,7 +159,7 @@ func (p *Program) IsDefault(r *Rule) bool {
 func (p Purpose) HasTuples() bool {
 	switch p {
 	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper, RoleHelper, LeadingHelper,
-		BranchHelper,
+		BranchHelper, ArmedHelper, TickHelper, TimeoutHelper, JudgedHelper, UnorderedHelper, MonitorHelper,
 		CalmHelper, BeganHelper, SeenHelper, AgeHelper, AgedHelper, LateHelper, ExercisedHelper, ClearedHelper,
 		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper,
 		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper,

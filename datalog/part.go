@@ -181,6 +181,9 @@ func (w *rewriter) checkParts(d *Part) {
 
 // AbortReason describes the error that an instance of an aborting rule detects, given its head.
 func (p *Program) AbortReason(r *Rule, head []Value, time int) string {
+	if a := p.Relations[r.Head.Relation].Abort; a != nil {
+		return a.reason(head, time)
+	}
 	d := p.PartOf(r.Head.Relation)
 	if p.Relations[r.Head.Relation].Purpose == MixedHelper {
 		return p.mixedReason(d, head, time)
@@ -202,6 +205,9 @@ func (p *Program) AbortReason(r *Rule, head []Value, time int) string {
 
 // AbortFix suggests how to fix the error that an aborting rule detects.
 func (p *Program) AbortFix(r *Rule) string {
+	if a := p.Relations[r.Head.Relation].Abort; a != nil {
+		return a.Fix
+	}
 	switch p.Relations[r.Head.Relation].Purpose {
 	case OrphanedHelper:
 		return "send a part only in a round in which its header is sent, with the same values in the shared columns"

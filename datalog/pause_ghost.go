@@ -123,7 +123,8 @@ func (r *Rule) storesFrom(relations []bool) bool {
 // records reports whether a rule stands for a source rule that writes or deletes a ghost's tuples.
 func (p *Program) records(r *Rule) bool {
 	writers := []Purpose{"", UpdateHelper, WriteHelper, StoredHelper, DeleteHelper, OptionHelper}
-	return p.GhostRule(r) && !r.Generated() && slices.Contains(writers, p.Relations[r.Head.Relation].Purpose)
+	purpose := p.Relations[r.Head.Relation].Purpose
+	return p.GhostRule(r) && !r.Generated() && slices.Contains(writers, purpose) || purpose == RecordedHelper
 }
 
 func (r *Rule) reads(relations []bool) bool {

@@ -28,6 +28,7 @@ type Relation struct {
 	Purpose Purpose      // of a helper relation
 	Choice  *ChoicePoint // set if the relation's inputs resolve a choose rule or a may rule
 	Queue   int          // for the waiting messages of a queue and for its inputs: its number, from 1
+	Abort   *Abort       // set if each tuple of a helper is an error, other than one of a part declaration
 	// Envelope is the number of columns that a queue has appended to the tuples of a helper, beginning
 	// with their sender. See [Program.Payload].
 	Envelope int
@@ -73,6 +74,8 @@ type Program struct {
 	Queues    []Queue
 	// Transients are the relations that are declared transient. Each has a tuple in Pre and Post.
 	Transients []Transient
+	// Linearizables are the linearizable declarations. Each has a tuple in Never.
+	Linearizables []Linearizable
 
 	// Crash is the built-in relation crash(Observer, Node, Time), or NoRelation if the program does
 	// not read it. No rule or fact defines it.

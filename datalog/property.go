@@ -151,6 +151,7 @@ func (p *Program) Select(names ...string) (*Program, error) {
 		}
 	}
 	s.keepTransients(func(t Transient) bool { return slices.Contains(names, p.Relations[t.Relation].Name) })
+	s.keepLinearizables(names)
 	if kept[p.Never] == nil {
 		s.Never = NoRelation
 	}

@@ -64,10 +64,8 @@ func (ld *loading) constants() bool {
 			v.Kind, v.Value, v.Name = datalog.Constant, k.Value, ""
 		}
 	}
-	for _, t := range ld.Transients {
-		if t.Within != nil {
-			t.Within.Variables(substitute)
-		}
+	for _, e := range ld.DeclaredValues() {
+		e.Variables(substitute)
 	}
 	for _, c := range ld.Clauses {
 		if ld.Canceled() {

@@ -30,18 +30,22 @@ func (p *Program) lostHistory(erasable func(datalog.RelID) bool) (list Diagnosti
 			used[id] = used[id] || read && (r.Timing == datalog.Asynchronous || datalog.RelID(id) != owner(r.Head.Relation))
 		}
 	}
-	var syncs []datalog.RelID
+	var effects []datalog.RelID
 	for _, r := range d.Relations {
 		if id, synced := d.Lookup(r.SyncedBy); synced {
-			syncs = append(syncs, id)
+			effects = append(effects, id)
 		}
 	}
-	for id, read := range d.Cone(syncs, nil) {
+	for _, l := range d.Linearizables { // a client's state is part of the protocol, and the monitor keeps the history
+		effects = append(effects, l.Call, l.Done)
+	}
+	for id, read := range d.Cone(effects, nil) {
 		used[id] = used[id] || read
 	}
 	for _, r := range d.Rules {
-		if purpose := d.Relations[r.Head.Relation].Purpose; purpose == datalog.BacklogHelper || purpose.OrdersQueue() {
-			continue // a waiting message is not history
+		if purpose := d.Relations[r.Head.Relation].Purpose; purpose == datalog.BacklogHelper || purpose.OrdersQueue() ||
+			purpose == datalog.TickHelper {
+			continue // neither a waiting message nor a timer is history
 		}
 		id := owner(r.Head.Relation)
 		name := d.Relations[id].Name

@@ -101,7 +101,7 @@ func (v *versioning) rewrite() bool {
 	v.extend(heads, sent)
 	sender := senderOf(v.program, ast.SpanOf(v.Tokens[heads[0]]).Pos)
 	v.added[len(v.Tokens)-1] += ", now(" + sender + ", " + sent + ")"
-	return sender != "" && v.Tree().LastLimit == nil
+	return sender != "" && v.Tree().LastLimit == nil && v.Tree().Timer == nil
 }
 
 // extend appends an argument to the atoms that begin at some tokens.

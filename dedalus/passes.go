@@ -12,12 +12,14 @@ import (
 	"molly/dedalus/internal/form/everywhere"
 	"molly/dedalus/internal/form/extreme"
 	"molly/dedalus/internal/form/heads"
+	"molly/dedalus/internal/form/linearizable"
 	"molly/dedalus/internal/form/may"
 	"molly/dedalus/internal/form/part"
 	"molly/dedalus/internal/form/persist"
 	"molly/dedalus/internal/form/queue"
 	"molly/dedalus/internal/form/role"
 	"molly/dedalus/internal/form/schema"
+	"molly/dedalus/internal/form/timer"
 	"molly/dedalus/internal/form/transient"
 	"molly/dedalus/internal/form/tuples"
 	"molly/dedalus/internal/lower"
@@ -33,12 +35,12 @@ import (
 // before it.
 var checks = []func(*unit.Unit){
 	// Timings, names and types.
-	persist.MergeDeclarations, role.Mark, check.Shapes, check.NameSenders, check.Collect, check.Arities,
+	linearizable.TakeObjects, persist.MergeDeclarations, role.Mark, check.Shapes, check.NameSenders, check.Collect, check.Arities,
 	check.Reserved, check.Rules, check.InferTypes, persist.FindOffNodes, check.Observers,
 	// The forms.
 	persist.CheckStable, persist.Check, persist.CheckDefaults, persist.CheckSynced, persist.CheckGhosts,
 	part.Check, role.Check, queue.Check, heads.Check, extreme.Check, may.Check,
-	schema.Check, schema.CheckVariables, disjunction.Check, transient.Check,
+	schema.Check, schema.CheckVariables, disjunction.Check, transient.Check, timer.Check, linearizable.Check,
 	// The whole program.
 	check.Cycles, check.Invariant,
 }
@@ -52,6 +54,7 @@ var absenceChecks = []func(*unit.Unit){
 // Certificates depend on the rules of released forms and on their order.
 var rewritings = []rewriting{
 	role.Locate,
+	timer.Rewrite,
 	each(disjunction.Rewrite),
 	each(count.Rewrite),
 	each(persist.RewriteDeletion),
@@ -63,18 +66,19 @@ var rewritings = []rewriting{
 	persist.Rewrite,
 	each(everywhere.Rewrite),
 	each(persist.RewriteGhostFact),
+	linearizable.Rewrite,
 	each(tuples.Rewrite),
 	role.Rewrite,
 }
 
 // lowerings record forms in the lowered program.
 var lowerings = []func(*unit.Unit, *datalog.Program){
-	persist.LowerSynced, part.Lower, queue.Lower, schema.Lower, lower.HideBuiltins, choose.Lower,
+	persist.LowerSynced, part.Lower, queue.Lower, schema.Lower, lower.HideBuiltins, choose.Lower, linearizable.Lower,
 }
 
 // analyses warn about the lowered program. Those that need a failure model run in [Program.WarningsUnder].
 var analyses = []func(*unit.Unit, *datalog.Program){
-	warn.MisspelledPremises, warn.ExpiredPremises, warn.IneffectiveRules, warn.TransientMessages,
+	warn.MisspelledPremises, warn.ExpiredPremises, warn.IneffectiveRules, warn.TransientMessages, timer.WarnEvents,
 }
 
 // readForm reads a clause that is not a fact, a rule or an include.
@@ -92,6 +96,8 @@ func (ld *loading) readForm(n *syntax.Tree) {
 		queue.Read(ld.Unit, n.Queue)
 	case n.Transient != nil:
 		transient.Read(ld.Unit, n.Transient)
+	case n.Linearizable != nil:
+		linearizable.Read(ld.Unit, n.Linearizable)
 	case n.Columns != nil:
 		schema.Read(ld.Unit, n.Columns)
 	case n.Stable != nil:

@@ -17,7 +17,7 @@ func (ds Diagnostics) DeadInvariant() string {
 // "". Unlike the warnings of [Program.Unchecked], it can also apply to a correct program.
 func (ds Diagnostics) Doubt() string {
 	doubtful := []string{
-		"swapped", "lost-history", "no-node", "crashed-state", report.CodeHiddenWait,
+		"swapped", "lost-history", "no-node", "no-return", "crashed-state", "timer-reset", report.CodeHiddenWait,
 		report.CodeNoEffect, codeInadmissible, report.CodeMisspelled, report.CodeNoMatch, codeNoSkew, codeNodeName, codeWrongRole,
 	}
 	for _, d := range ds {

@@ -22,7 +22,7 @@ func (p *Program) Suggestions() (list Diagnostics) {
 	for i := range d.Rules {
 		r := &d.Rules[i]
 		head := d.Relations[r.Head.Relation]
-		if head.For != "" && head.Purpose != datalog.StoredHelper || r.Generated() || isCompound(written, r.Pos) {
+		if head.For != "" && head.Purpose != datalog.StoredHelper || r.Generated() || isCompound(written, r.Pos) || d.Timed(r) {
 			continue
 		}
 		id := r.Head.Relation

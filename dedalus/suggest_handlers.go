@@ -22,7 +22,7 @@ func (p *Program) writtenRules() (list []writtenRule) {
 	for _, f := range p.parsed() {
 		for _, c := range f.Clauses {
 			arrow := slices.IndexFunc(c.Tokens, func(t syntax.Token) bool { return t.Type == syntax.Implies })
-			if arrow < 0 || c.Tree().Observe != nil {
+			if arrow < 0 || c.Tree().Observe != nil || c.Tree().Timer != nil {
 				continue
 			}
 			var words []string

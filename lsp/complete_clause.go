@@ -50,6 +50,8 @@ func (c *completer) beforeBody() {
 		c.keywords(0, "within")
 	case first.Word == "transient" && last == "within":
 		c.constants(0)
+	case first.Word == "linearizable":
+		c.inLinearizable()
 	case first.Word == "part" && (len(c.tokens) == 1 || last == "of" && c.previous(2) == ")"):
 		c.relations(false)
 	case first.Word == "part" && last == ")":
@@ -60,6 +62,32 @@ func (c *completer) beforeBody() {
 		c.keywords(2, "delete")
 	case last == "delete":
 		c.relations(false)
+	}
+}
+
+// inLinearizable completes a linearizable declaration.
+func (c *completer) inLinearizable() {
+	offer := func(words ...string) {
+		for _, word := range words {
+			c.add(0, word, word+" ", completeKeyword, "", keywordDocs["linearizable"])
+		}
+	}
+	switch last := c.previous(1); {
+	case len(c.tokens) == 1, last == ",":
+		c.relationNames(func(string) bool { return true })
+	case len(c.tokens) == 2:
+	case len(c.tokens) == 4:
+		offer("as")
+	case last == "as":
+		offer("register", "lock", "counter")
+	case last == "from", last == "to":
+		c.constants(0)
+	case c.previous(2) == "as":
+		offer("from")
+	case c.previous(2) == "to":
+		offer("open")
+	default:
+		offer("per key", "up to")
 	}
 }
 

@@ -133,6 +133,11 @@ func (c *completer) inClause() {
 		c.premise()
 	case inBranch && (last.Value == ")" || afterOperand):
 		c.keywords(0, "or")
+	case open < 0 && (last.Value == "after" || last.Value == "every"):
+		c.constants(0)
+		c.variables(1)
+	case open < 0 && last.Value == ")":
+		c.keywords(0, "after", "every")
 	case last.Value == "@", afterOperand:
 	case open >= 0 && declaresColumns(c.clause):
 	case open >= 0 && !inBranch:

@@ -41,6 +41,8 @@ func (q *request) hover(p positionParams) (*hover, error) {
 		token, doc = s.token, q.explainRole(s)
 	case q.includedAt(d, offset) != "":
 		doc = q.includedAt(d, offset)
+	case token.Type == syntax.Ident && f.ClauseAt(token.Pos.Offset).Tokens[0].Value == "linearizable":
+		doc = keywordDocs["linearizable"]
 	default:
 		doc = keywordDocs[token.Value]
 	}
@@ -110,6 +112,8 @@ func (q *request) explainRelation(s symbol) string {
 			b.WriteString("Queued by `" + oneLine(o.clause.Tokens) + ";`: a node handles one message of the queue per round.\n\n")
 		} else if o.clause.Tokens[0].Value == "transient" {
 			b.WriteString("Checked by `" + oneLine(o.clause.Tokens) + ";`: its tuples must not last.\n\n")
+		} else if o.clause.Tokens[0].Value == "linearizable" {
+			b.WriteString("Part of the property `" + oneLine(o.clause.Tokens) + ";`.\n\n")
 		}
 	}
 	b.WriteString(explainHead(s))

@@ -49,7 +49,7 @@ var unbreakable = []string{
 	"agreement/paxos", "agreement/paxos-stable", "agreement/raft-election", "agreement/raft-stable",
 	"agreement/multi-paxos", "agreement/multi-paxos-parts", "agreement/raft", "agreement/pbft", "replication/wal-batch",
 	"replication/abd-atomic", "replication/append-indexed", "replication/lease-fenced",
-	"starter/paxos", "starter/table-commit",
+	"starter/paxos", "starter/table-commit", "starter/register",
 }
 
 func TestProtocolsAreComplete(t *testing.T) {

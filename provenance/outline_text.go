@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"molly/internal/base/numeral"
+	"molly/internal/story"
 )
 
 // The size aims of the explanation that [Summary.Cause] returns.
@@ -31,6 +32,7 @@ func (s *Summary) Cause() string {
 		Width: max(causeWidth-margin, causeWidth/2),
 	}
 	var b strings.Builder
+	b.WriteString(story.Prose{Story: s.told()}.Unordered())
 	outline := s.Outline(options)
 	moments := outline.Moments
 	for i, m := range moments {

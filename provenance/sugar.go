@@ -90,6 +90,15 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.ExercisedHelper: {"is checked", "is not checked"},
 	datalog.ClearedHelper:   {"is transient", "is not transient"},
 
+	datalog.ArmedHelper:   {"runs", "does not run"},
+	datalog.TickHelper:    {"has a certain age", "does not have a certain age"},
+	datalog.TimeoutHelper: {"expires", "does not expire"},
+
+	datalog.RecordedHelper:  {"enters the history", "does not enter the history"},
+	datalog.JudgedHelper:    {"has a new result to check", "has no new result to check"},
+	datalog.UnorderedHelper: {"has no valid order", "has no new result that rules out every order"},
+	datalog.MonitorHelper:   {"has a certain form", "does not have a certain form"},
+
 	datalog.LeavingHelper:  {"is sent", "is not sent"},
 	datalog.EnclosedHelper: {"is sent with a header", "is not sent with a header"},
 	datalog.HistoryHelper:  {"was sent earlier", "was not sent earlier"},
@@ -168,6 +177,10 @@ func helperSubject(p *datalog.Program, f datalog.Fact) string {
 		return tuple
 	} else if form, ok := nodeSubjects[helper.Purpose]; ok {
 		return fmt.Sprintf(form, show(f.Args[0]))
+	} else if helper.Purpose.OfTimer() {
+		return timerSubject(helper, f.Args)
+	} else if helper.Purpose.OfMonitor() {
+		return "the history of " + helper.For
 	} else if helper.Purpose == datalog.CalmHelper || helper.Purpose == datalog.BeganHelper {
 		return "EFF"
 	} else if helper.Purpose == datalog.RoleHelper {
@@ -207,6 +220,10 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 			pattern[i] = v
 		}
 		subject = datalog.FormatTuple(helper.For, pattern)
+	case datalog.TickHelper:
+		if age := f.Args[len(f.Args)-1]; age.Type() == datalog.Integer && strings.Contains(helper.Name, ".elapsed") {
+			predicate = strings.Replace(predicate, "a certain age", "age "+age.String(), 1)
+		}
 	case datalog.OffsetHelper, datalog.StartHelper:
 		predicate = strings.TrimSuffix(predicate, " by that much")
 		if !isPattern(f.Args[1:]) {
@@ -218,7 +235,14 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 
 // turnReasons returns the waiting messages and inputs that decide whether a message is handled. They
 // are printed instead of the given derivations, which pass through many generated relations.
-func (t *textWriter) turnReasons(ways []family) (reasons []family) {
+func (t *textWriter) turnReasons(ways []family) []family {
+	return t.reasonsBehind(ways, datalog.Purpose.OrdersQueue, func(n *Node) bool {
+		return t.purpose(n) == datalog.WaitingHelper || n.Kind == Holds && t.purpose(n) == datalog.ChoiceHelper
+	})
+}
+
+// reasonsBehind looks through the skipped helpers in some derivations, and returns the goals that it keeps.
+func (t *textWriter) reasonsBehind(ways []family, skip func(datalog.Purpose) bool, keep func(*Node) bool) (reasons []family) {
 	seen := map[NodeID]bool{}
 	var visit func(NodeID)
 	visit = func(id NodeID) {
@@ -227,8 +251,8 @@ func (t *textWriter) turnReasons(ways []family) (reasons []family) {
 		}
 		seen[id] = true
 		n := t.graph.Node(id)
-		if (n.Kind == Holds || n.Kind == Missing) && !t.purpose(n).OrdersQueue() {
-			if purpose := t.purpose(n); purpose == datalog.WaitingHelper || n.Kind == Holds && purpose == datalog.ChoiceHelper {
+		if (n.Kind == Holds || n.Kind == Missing) && !skip(t.purpose(n)) {
+			if keep(n) {
 				reasons = append(reasons, family{id})
 			}
 			return

@@ -65,6 +65,7 @@ const (
 	StepHeld       StepKind = "held"       // the rule derives the message, but a pause begins before it leaves
 	StepOld        StepKind = "old"        // the node uses the tuple, which it stored long ago
 	StepIgnored    StepKind = "ignored"    // the tuple is a message that arrives and has no effect
+	StepTimeout    StepKind = "timeout"    // a timer expires; like a fault, it has no tuple
 	StepFault      StepKind = "fault"      // a fault that is not on a message, such as a crash or an outage
 )
 

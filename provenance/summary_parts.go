@@ -51,6 +51,6 @@ func (s Step) AfterCrash() bool {
 // shows or counts every event. The other steps are initial state, absences, remarks, and tuples that
 // deductive rules compute from events.
 func (s Step) IsEvent() bool {
-	return s.told != nil && !s.told.IsRemark() && !s.View && !s.told.Initial() &&
+	return s.told != nil && !s.told.IsRemark() && !s.View && !s.told.Initial() && s.Kind != StepTimeout &&
 		(s.Kind != StepExpired || s.State)
 }

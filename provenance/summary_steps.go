@@ -124,6 +124,8 @@ func kindOf(s *story.Step, rule *datalog.Rule, p *datalog.Program) StepKind {
 	switch {
 	case s.Kind == story.Fault:
 		return StepFault
+	case s.Kind == story.Timeout:
+		return StepTimeout
 	case (s.Kind == story.Input || s.Kind == story.Handle) && s.Faults != nil:
 		return StepInput
 	case s.Kind == story.Input, s.Initial() && rule == nil:

@@ -196,6 +196,9 @@ func (t *timeline) describe(step Step) string {
 	if step.Kind == StepFault {
 		return t.describeFault(step) + t.effects(step)
 	}
+	if step.Kind == StepTimeout {
+		return step.told.TimesOut()
+	}
 	text, premises := t.tuple(step.Tuple), listOf(step.Premises, maxListed)
 	if len(step.Faults) > 0 {
 		text += " to " + locationOf(step.Tuple)

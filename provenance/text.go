@@ -52,10 +52,14 @@ func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
 		return keeps && k.derivation == child
 	})
 	line := prefix + t.claimWithPast(ids, all)
-	if purpose := t.purpose(t.graph.Node(ids[0])); purpose == datalog.RejectedHelper || purpose == datalog.DeferredHelper || purpose.OrdersQueue() {
-		if purpose == datalog.RejectedHelper {
+	if purpose := t.purpose(t.graph.Node(ids[0])); purpose == datalog.RejectedHelper || purpose == datalog.DeferredHelper ||
+		purpose.OrdersQueue() || purpose == datalog.TimeoutHelper || purpose.OfMonitor() {
+		switch purpose {
+		case datalog.RejectedHelper:
 			ways = t.choiceReasons(ways)
-		} else {
+		case datalog.TimeoutHelper:
+			ways = t.timerReasons(ways)
+		default:
 			ways = t.turnReasons(ways)
 		}
 		if len(ways) == 0 {

@@ -19,6 +19,9 @@ func (b *builder) why(id NodeID) {
 		b.child(id, crashed)
 		return
 	}
+	if b.unordered(id, fact) {
+		return
+	}
 	b.given(id)
 	firings := slices.Collect(b.run.FiringsOf(fact))
 	slices.SortFunc(firings, func(x, y eval.FiringID) int {

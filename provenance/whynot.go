@@ -16,7 +16,7 @@ func (b *builder) whyNot(id NodeID) {
 	}
 	b.graph.Nodes[id].Possible = len(possible) > 0
 	switch {
-	case b.timeless(n.Relation):
+	case b.timeless(n.Relation), b.program.Relations[n.Relation].Purpose.OfMonitor():
 		b.child(id, about(NoRule, n.Goal))
 		return
 	case len(possible) > 0 && isPattern(n.Args):

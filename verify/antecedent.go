@@ -85,7 +85,10 @@ func (n *antecedents) visit(r datalog.RelID) {
 	}
 	n.nonempty[r] = n.ever(r, nil)
 	n.matched[r] = n.nonempty[r]
-	if n.state[r] {
+	if n.program.Relations[r].Purpose == datalog.UnorderedHelper {
+		n.matched[r] = circuit.True // it describes the forbidden state
+	}
+	if n.state[r] || n.program.Relations[r].Purpose.OfMonitor() {
 		return
 	}
 	for i := range n.program.Rules {
@@ -120,11 +123,17 @@ func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
 func (n *antecedents) exercised(r *datalog.Rule) circuit.Lit {
 	var all []circuit.Lit
 	for _, l := range r.Body {
-		if l.Kind == datalog.Positive && n.program.Relations[l.Atom.Relation].For == "" {
+		if n.mustMatch(l) {
 			all = append(all, n.premise(r, l.Atom))
 		}
 	}
 	return n.circuit.And(all...)
+}
+
+// mustMatch reports whether a rule is vacuous unless a premise matches a tuple.
+func (n *antecedents) mustMatch(l datalog.Literal) bool {
+	r := &n.program.Relations[l.Atom.Relation]
+	return l.Kind == datalog.Positive && (r.For == "" || r.Purpose == datalog.JudgedHelper)
 }
 
 // byTime returns, for each time, the condition that a relation has a tuple that the filter accepts.

@@ -23,7 +23,10 @@ func (s *search) overflowAt(r reachedOverflow) error {
 func overflowError(p *datalog.Program, r reachedOverflow, bits int) error {
 	if rule := &p.Rules[r.overflow.Rule]; rule.Aborts {
 		fix := p.AbortFix(rule)
-		return &ProgramError{Text: r.overflow.Reason, Pos: rule.Pos, Scenario: r.scenario, Fix: fix, Resent: fix == datalog.ResentFix}
+		return &ProgramError{
+			Text: r.overflow.Reason, Pos: rule.Pos, Scenario: r.scenario, Fix: fix, Resent: fix == datalog.ResentFix,
+			abort: p.Relations[rule.Head.Relation].Abort,
+		}
 	}
 	return &ProgramError{
 		Text:     fmt.Sprintf("%d-bit integer overflow in this rule at time %d", bits, r.overflow.Time),

@@ -162,12 +162,13 @@ func (c *propertyCheck) matchPremises(n *antecedents) {
 			continue
 		}
 		i := slices.IndexFunc(r.rule.Body, func(l datalog.Literal) bool {
-			return l.Kind == datalog.Positive && n.program.Relations[l.Atom.Relation].For == "" &&
-				n.premise(r.rule, l.Atom) == circuit.False
+			return n.mustMatch(l) && n.premise(r.rule, l.Atom) == circuit.False
 		})
 		r.found = i < 0
 		if r.found {
 			c.note = NeverTogether
+		} else if n.program.LinearizableNamed(c.Name) != nil {
+			r.pos, r.problem = c.Pos, "no execution has both an update and a result that constrains the order"
 		} else {
 			l := r.rule.Body[i]
 			r.pos, r.problem = l.Atom.Pos, n.program.FormatLiteral(r.rule, l)+" matches no tuple in any execution"

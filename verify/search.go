@@ -71,6 +71,9 @@ func (w *World) Verify(ctx context.Context, o Options) (*Verdict, error) {
 	if o.Strategy == Random && o.MaxExecutions == 0 {
 		o.MaxExecutions = DefaultMaxExecutions
 	}
+	if err := w.checkHistories(ctx, o); err != nil {
+		return nil, err
+	}
 	if o.Strategy == Auto {
 		return w.race(ctx, o)
 	}

@@ -122,14 +122,22 @@ type ProgramError struct {
 	Text     string
 	Pos      datalog.Position
 	Scenario failure.Scenario // the scenario that triggers it
-	// Fix is set if a message violates its part declaration, and suggests a correction.
+	// Fix suggests a correction. It is empty for an overflow.
 	Fix string
 	// Resent means that the violation is a header that is sent again with other parts.
 	Resent bool
+
+	abort *datalog.Abort
 }
+
+// Inconclusive reports whether the program is valid, but exceeds a limit that it can raise.
+func (e *ProgramError) Inconclusive() bool { return e.abort != nil && e.abort.Limit }
 
 // Code returns the error's diagnostic code.
 func (e *ProgramError) Code() string {
+	if e.abort != nil {
+		return e.abort.Code
+	}
 	if e.Fix != "" {
 		return "part"
 	}

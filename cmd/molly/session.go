@@ -75,6 +75,9 @@ func (e *session) failed(err error) error {
 		if !e.single {
 			ending += "\nTo reproduce: " + e.Subject().Command("run", program.Scenario)
 		}
+		if program.Inconclusive() {
+			return cli.Exit(exitInconclusive, "inconclusive: "+ending)
+		}
 		return cli.Exit(exitUsage, ending)
 	case errors.As(err, &narrow):
 		e.Show(dedalus.Diagnostics{text.Narrow(e.Program.Program, narrow)})

@@ -33,6 +33,11 @@ type element struct {
 
 func (e element) isOr() bool { return e.role == syntax.RoleWord && e.Value == "or" }
 
+// precedesOperand reports whether a parenthesis or a sign after a keyword begins something new.
+func (e element) precedesOperand() bool {
+	return e.role == syntax.RoleWord && slices.Contains([]string{"or", "after", "every", "from"}, e.Value)
+}
+
 // clause adds the rows of a clause. A fact that shares a line with the previous one, last, stays
 // there if it fits.
 func (f *formatter) clause(c, last *syntax.Clause) {

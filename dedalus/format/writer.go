@@ -209,7 +209,7 @@ func (w *writer) breaksAfter(e element, rest []element) bool {
 
 // operand reports whether an operand ends with a token.
 func operand(t element) bool {
-	return t.Type == syntax.Ident && !t.isOr() || t.Type == syntax.Int || t.Type == syntax.String || t.closes
+	return t.Type == syntax.Ident && !t.precedesOperand() || t.Type == syntax.Int || t.Type == syntax.String || t.closes
 }
 
 // spaced reports whether a space comes before a token.
@@ -225,7 +225,7 @@ func (w *writer) spaced(t element) bool {
 	case p.opens || p.Value == "@" || t.Value == "@" || w.sign && p.Value == "-":
 		return false
 	case t.opens:
-		return p.Type != syntax.Ident || w.value || p.isOr()
+		return p.Type != syntax.Ident || w.value || p.precedesOperand()
 	case t.Type == syntax.Dots:
 		return p.Type == syntax.Ident // a name can have dots
 	case p.Type == syntax.Dots:

@@ -54,7 +54,7 @@ func Program(ctx context.Context, p *dedalus.Program) (dedalus.Diagnostics, erro
 // evaluatedCodes are the findings that require evaluation; commandCodes are warnings about how a
 // command was invoked.
 var (
-	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "racing-updates", "silent-node", "unreachable", "vacuous", "wide-excuse"}
+	evaluatedCodes = []string{"crashed-state", "dropped", "hidden-wait", "key-conflict", "no-node", "no-return", "racing-updates", "silent-node", "unreachable", "vacuous", "wide-excuse"}
 	commandCodes   = []string{"inferred-nodes", "second-opinion"}
 )
 
@@ -65,7 +65,7 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 		return nil, false, nil // no complete directive, so nothing to evaluate
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
-	for _, check := range []func() error{l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState, l.racingUpdates, l.hiddenWaits} {
+	for _, check := range []func() error{l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState, l.racingUpdates, l.hiddenWaits, l.missingReturns} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
@@ -154,10 +154,17 @@ func (l *linter) hiddenWaits() error {
 	return err
 }
 
+// missingReturns warns about operations that are called but never return.
+func (l *linter) missingReturns() error {
+	list, err := l.world.MissingReturns(l.ctx, verify.Symbolic, nil)
+	l.warned(list)
+	return err
+}
+
 // overflow converts an arithmetic overflow to a diagnostic.
 func (l *linter) overflow(err *verify.ProgramError) dedalus.Diagnostic {
 	d := l.warning(err.Pos, 1, err.Code(), err.Text)
-	d.Severity = dedalus.Error
+	d.Severity, d.Hint = dedalus.Error, err.Fix
 	return d
 }
 

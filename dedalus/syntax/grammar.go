@@ -14,25 +14,27 @@ import (
 // The words that begin a clause are keywords only before a name, so relations can have these names.
 // One lookahead for two names lets facts and rules skip all declarations.
 //
-// Invariant: one of Include, Declare, Stable, Const, Part, Role, Queue, Transient, Columns, Observe and
-// Head is set; the other fields need a Head.
+// Invariant: one of Include, Declare, Stable, Const, Part, Role, Queue, Transient, Linearizable, Columns,
+// Observe and Head is set; the other fields need a Head.
 type Tree struct {
-	Include   *Token       `parser:"  'include' @String"`
-	Declare   *Declaration `parser:"| (?= Ident Ident ) ( (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
-	Stable    []*Name      `parser:"| (?= 'stable' Ident ) 'stable' @@ ( ',' @@ )*"`
-	Const     *Const       `parser:"| (?= 'const' Ident ) @@"`
-	Part      *Part        `parser:"| (?= 'part' Ident ) @@"`
-	Role      *NodeRole    `parser:"| (?= 'role' Ident ) @@"`
-	Queue     []*Name      `parser:"| (?= 'queue' Ident ) 'queue' @@ ( ',' @@ )*"`
-	Transient []*Transient `parser:"| (?= 'transient' Ident ) 'transient' @@ ( ',' @@ )*"`
-	Columns   []*Pattern   `parser:"| (?= 'relation' Ident ) 'relation' @@ ( ',' @@ )* )"`
-	May       *Token       `parser:"| ( (?= 'may' Ident ) @'may' )?"`
-	Fault     *Token       `parser:"  ( (?= 'fault' Ident ) @'fault' )?"`
-	Delete    *Token       `parser:"  ( (?= 'delete' Ident ) @'delete' )?"`
-	Head      *Head        `parser:"  ( @@"`
-	More      []*Effect    `parser:"    ( ',' @@ )*"`
-	Limit     *Token       `parser:"    ( 'up' 'to' @( Int | Ident ) 'times' )?"`
-	Body      *Body        `parser:"    ( ':-' @@"`
+	Include      *Token        `parser:"  'include' @String"`
+	Declare      *Declaration  `parser:"| (?= Ident Ident ) ( (?= 'stable'? ( 'persistent' | 'ghost' ) Ident ) @@"`
+	Stable       []*Name       `parser:"| (?= 'stable' Ident ) 'stable' @@ ( ',' @@ )*"`
+	Const        *Const        `parser:"| (?= 'const' Ident ) @@"`
+	Part         *Part         `parser:"| (?= 'part' Ident ) @@"`
+	Role         *NodeRole     `parser:"| (?= 'role' Ident ) @@"`
+	Queue        []*Name       `parser:"| (?= 'queue' Ident ) 'queue' @@ ( ',' @@ )*"`
+	Transient    []*Transient  `parser:"| (?= 'transient' Ident ) 'transient' @@ ( ',' @@ )*"`
+	Linearizable *Linearizable `parser:"| (?= 'linearizable' Ident ) @@"`
+	Columns      []*Pattern    `parser:"| (?= 'relation' Ident ) 'relation' @@ ( ',' @@ )* )"`
+	May          *Token        `parser:"| ( (?= 'may' Ident ) @'may' )?"`
+	Fault        *Token        `parser:"  ( (?= 'fault' Ident ) @'fault' )?"`
+	Delete       *Token        `parser:"  ( (?= 'delete' Ident ) @'delete' )?"`
+	Head         *Head         `parser:"  ( @@"`
+	More         []*Effect     `parser:"    ( ',' @@ )*"`
+	Limit        *Token        `parser:"    ( 'up' 'to' @( Int | Ident ) 'times' )?"`
+	Body         *Body         `parser:"    ( ':-' @@"`
+	Timer        *Timer        `parser:"      @@?"`
 	// LastLimit is a Limit that follows the body.
 	LastLimit *Token `parser:"      ( 'up' 'to' @( Int | Ident ) 'times' )? )? )"`
 

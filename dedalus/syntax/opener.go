@@ -25,6 +25,7 @@ var openers = []Opener{
 	{Word: "queue", Follows: RoleStable, List: true},
 	{Word: "relation", Follows: RoleStable, List: true},
 	{Word: "transient", Follows: RoleStable, List: true},
+	{Word: "linearizable", Follows: RoleStable},
 	{Word: "part", Follows: RoleStable},
 	{Word: "may", Follows: RoleHead},
 	{Word: "fault", Follows: RoleHead},

@@ -90,6 +90,8 @@ func (r *reader) contextual(i int) bool {
 		return false
 	case r.Word == "transient":
 		return word == "within" && !r.afterWord && list[i-1].Type == Ident
+	case r.Word == "linearizable":
+		return isLinearizableWord(list, i, r.afterWord)
 	case r.Word == "part":
 		return word == "of" && i+1 < len(list) && list[i+1].Type == Ident
 	case r.Modifier:
@@ -99,6 +101,8 @@ func (r *reader) contextual(i int) bool {
 			named && (word == "default" || word == "synced" || word == "at") || word == "by" && before == "synced" && r.afterWord
 	case isPrefix(word) && i+1 < len(list) && list[i+1].Type == Ident:
 		return isPrefix(list[i-1].Value) || list[i-1].Value == "," && !r.inBody
+	case r.inBody && !r.afterWord && beginsDuration(list, i):
+		return true
 	case r.inBody:
 		limit := len(list) - 4 // up to N times
 		return i >= limit && i != limit+2 && limit > 0 && list[limit].Value == "up" && list[limit+1].Value == "to"
@@ -125,7 +129,8 @@ func (r *reader) name(i int) Role {
 	switch t := list[i]; {
 	case r.depth > 0 && t.Value != "_" && (r.Word == "relation" || isLabel(list, i)):
 		return RoleColumn
-	case r.Follows == RoleHead && p.Value == "to", keyword == "default", keyword == "within":
+	case r.Follows == RoleHead && p.Value == "to", keyword == "default", keyword == "within",
+		r.Word == "linearizable" && i > objectIndex:
 		return RoleConstant
 	case r.Word == "role", keyword == "at":
 		return RoleNodeSet

@@ -4,7 +4,7 @@ package syntax
 // a syntax error in it.
 var standalone = map[string]func(stuck) (expected, hint string){
 	"part": stuck.inPart, "role": stuck.inRole, "queue": stuck.inQueue, "relation": stuck.inRelation,
-	"transient": stuck.inTransient,
+	"transient": stuck.inTransient, "linearizable": stuck.inLinearizable,
 }
 
 // declaration returns the keyword that begins the clause, if a name follows or could follow it.

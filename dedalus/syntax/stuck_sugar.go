@@ -1,6 +1,10 @@
 package syntax
 
-import "slices"
+import (
+	"slices"
+
+	"molly/internal/base/nearest"
+)
 
 const (
 	persistentHint = "write `persistent p, q;`, or with a key `persistent p(N, K, V) key(N, K);`"
@@ -18,6 +22,9 @@ func (s stuck) sugar() (expected, hint string) {
 	t, p, inside := s.token(), s.previous(1), s.opener() >= 0
 	if explain := standalone[s.declaration()]; explain != nil {
 		return explain(s)
+	}
+	if expected, hint := s.inTimer(); hint != "" {
+		return expected, hint
 	}
 	if expected, hint := s.inHeads(); expected+hint != "" && modifiers(s.before) == 0 {
 		return expected, hint
@@ -39,6 +46,9 @@ func (s stuck) sugar() (expected, hint string) {
 		}
 		if slices.Contains([]string{"remove", "retract", "del", "erase", "drop"}, p.Value) {
 			return "", deleteHint
+		}
+		if nearest.Typo(p.Value, []string{"linearizable"}) != "" || p.Value == "linearizability" {
+			return "", "did you mean `linearizable`?"
 		}
 	case s.previous(2).Value == "delete" && p.Value == "may" && t.Type == Ident:
 		return "", "write `may delete`"

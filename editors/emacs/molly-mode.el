@@ -100,7 +100,8 @@ that begins a declaration.")
 (defconst molly--prefixes '("may" "fault" "delete" "observe")
   "The words that can precede the head of a clause.")
 
-(defconst molly--declarers `("const" "role" "queue" "part" "relation" "transient" ,@molly--modifiers)
+(defconst molly--declarers
+  `("const" "role" "queue" "part" "relation" "transient" "linearizable" ,@molly--modifiers)
   "The words that begin a clause other than a fact or rule.")
 
 (defvar molly--found nil
@@ -149,11 +150,11 @@ that begins a declaration.")
         t))))
 
 (defconst molly--after-at
-  (concat "[ \t]+" molly--name "\\(?:[ \t\r]*\\(?:[,;/]\\|$\\)\\|[ \t]+synced[ \t]+by\\)")
+  (concat "[ \t]+" molly--name "\\(?:[ \t\r]*\\(?:[,;/]\\|$\\)\\|[ \t]+\\(?:synced[ \t]+by\\|default[ \t]\\)\\)")
   "What follows `at' if it is a keyword and not the name of a relation.")
 
 (defun molly--joins-branches (last)
-  "Return whether the word `or' before point is the keyword.
+  "Return whether `or', `after' or `every' before point is a keyword.
 It is if LAST, the token before it, ends a premise."
   (if (equal last ">")
       (looking-at "[ \t]+[A-Za-z0-9_\"(]")
@@ -168,12 +169,20 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
           (and (member declares molly--modifiers)
                (or (and (member name molly--modifiers) (looking-at "[ \t]+[A-Za-z_]"))
                    (and (member name '("key" "default")) (equal last ")"))
+                   (and (equal name "default") (= depth 0)
+                        (looking-back (concat "[ \t]at[ \t]+" molly--name "[ \t]+default")
+                                      (line-beginning-position)))
                    (and (equal name "synced") (looking-at "[ \t]+by[ \t]"))
                    (and (equal name "at") (looking-at molly--after-at))
                    (and (equal name "by") (equal last "synced"))))
           (and body (> depth 0) (equal name "or") (molly--joins-branches last))
           (and (equal declares "transient") (equal name "within") (> count 1) (not (equal last ","))
                (looking-at "[ \t]+[A-Za-z0-9_]"))
+          (and body (= depth 0) (member name '("after" "every")) (molly--joins-branches last)
+               (not (member last '("after" "every"))))
+          (and (equal declares "linearizable") (= depth 0) (> count 3)
+               (member name (if (= count 5) '("register" "lock" "counter")
+                              '("as" "from" "per" "key" "up" "to" "open"))))
           (and (equal declares "part") (equal name "of") (looking-at "[ \t]+[A-Za-z_]"))
           (and (or (member last molly--prefixes) (and (equal last ",") (not body)))
                (member name molly--prefixes) (not (member declares molly--declarers))
@@ -190,9 +199,10 @@ DEPTH, BODY, COUNT, LAST and DECLARES are as in `molly--scan'."
       (if (= count 1) 'font-lock-constant-face 'font-lock-variable-name-face))
      ((or (and (member declares molly--prefixes) (equal last "to"))
           (and (equal declares "transient") (equal last "within"))
+          (and (equal declares "linearizable") (> count 5))
           (and (member declares molly--modifiers) (equal last "default"))
           (and (member declares molly--modifiers) (equal last "at")
-               (looking-at "[ \t\r]*\\(?:[,;/]\\|$\\)\\|[ \t]+synced[ \t]+by")))
+               (looking-at "[ \t\r]*\\(?:[,;/]\\|$\\)\\|[ \t]+\\(?:synced[ \t]+by\\|default[ \t]\\)")))
       'font-lock-constant-face)
      ((if body (and (eq next ?\() (or (= depth 0) (member last '(":" "," "(" "notin" "or")))) (= depth 0))
       (cond ((member name molly--builtins) 'font-lock-builtin-face)

@@ -27,7 +27,7 @@ type CauseTuple struct {
 // CauseStep is a state change, message or fault that contributes to a violation.
 type CauseStep struct {
 	// fact, input, derived, sent, expired, discarded, blocked, kept, missing, held, lost, delayed,
-	// duplicated, old, ignored or fault
+	// duplicated, old, ignored, timeout or fault
 	Kind      string    `json:"kind"`
 	Node      string    `json:"node,omitempty"`       // the node at which it happens
 	Time      int       `json:"time"`                 // the time at which it happens
@@ -89,7 +89,7 @@ func (c causeEncoder) step(step provenance.Step) CauseStep {
 		Position: newPosition(c.Position(step)), KeptBy: c.rule(step.KeptBy), Premises: step.Premises,
 		Conflicting: step.Conflicting, Rank: step.Rank, Effects: c.claims(step.Effects),
 	}
-	if step.Kind != provenance.StepFault {
+	if step.Kind != provenance.StepFault && step.Kind != provenance.StepTimeout {
 		out.Tuple, out.TupleTime = c.tuple(step.Tuple), step.Tuple.Time
 	}
 	if step.ReplacedBy != nil {

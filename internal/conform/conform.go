@@ -253,6 +253,9 @@ func (c *checker) waive() error {
 		}
 		return slices.Contains(c.Waive, name)
 	}
+	for _, l := range c.spec.Histories {
+		waived(l.Name)
+	}
 	for i, id := range c.spec.Observed {
 		c.mayHave[i], c.mayLack[i] = waived(fingerprint(has, p, id)), waived(fingerprint(lacks, p, id))
 		c.loose = append(c.loose, c.mayHave[i] || c.mayLack[i])
@@ -286,6 +289,9 @@ func (c *checker) checksSomething() error {
 			if !q.Claim && c.enforces(q.Property) {
 				return c.problem(q.Pos, q.Name+" depends on "+q.Reads+", which is not observed state", c.remedy(q))
 			}
+		}
+		if l := c.spec.Histories; l != nil {
+			return c.problem(l[0].Pos, l[0].Name+" is not evaluated on code", "let the nodes report their operations instead")
 		}
 		return fmt.Errorf("%s has no never rule to evaluate", c.File)
 	}

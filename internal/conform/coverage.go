@@ -44,6 +44,16 @@ func (c *checker) fixedCoverage() *node.Coverage {
 	for _, t := range p.Transients {
 		fixed.Track(skippedRules, p.FormatTransient(&t), false)
 	}
+	for _, at := range c.spec.Timers {
+		fixed.Track(skippedRules, "the duration at "+at.Short(), false)
+	}
+	for _, l := range c.spec.Histories {
+		fixed.Track(skippedRules, l.Name+" at "+l.Pos.Short(), false)
+		fixed.Require("evaluate "+l.Name, !c.InvariantsOnly || slices.Contains(c.Waive, l.Name), func() string {
+			return fmt.Sprintf("%s: %s is not evaluated on code: let the nodes report their operations, and waive the property",
+				l.Pos.Short(), l.Name)
+		})
+	}
 	for _, q := range c.spec.Unevaluated {
 		fixed.Track(skippedRules, q.Name+" reads "+q.Reads+" ("+c.remedy(q)+")", false)
 		fixed.Require("evaluate "+q.Name, !c.InvariantsOnly || !c.enforces(q.Property), func() string {

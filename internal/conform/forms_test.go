@@ -1,6 +1,7 @@
 package conform_test
 
 import (
+	"strings"
 	"testing"
 
 	"molly/explore/fuzz"
@@ -83,4 +84,22 @@ func TestLanguageForms(t *testing.T) {
 			expect(t, run(t, c, conform.Options{File: "spec.ded"}, files), want...)
 		})
 	}
+}
+
+// A timer can expire at any step, but only while its premises hold. A history is reported as unchecked.
+func TestTimersAndHistories(t *testing.T) {
+	spec := strings.Replace(snapshotSpec, "may publish(N, V) :- data(N, V), source(N);",
+		`publish(N, V) :- data(N, V), source(N) after 400 every V;
+		call(N, 1, "read") :- pick(N, _); done(N, 1, X) :- pick(N, X); linearizable call, done as register;`, 1)
+	check := func(bug string, o conform.Options) string {
+		system := actor.System(actor.Config{
+			Name: "snapshot", Nodes: []string{"a", "b"}, Messages: []any{Snapshot{}},
+			New: func(string) actor.Actor { return &replica{bug: bug} },
+		})
+		o.File = "spec.ded"
+		return run(t, fuzz.Campaign{System: system, Plan: fuzz.Plan{Events: 10, Timer: 1}, Runs: 3}, o, map[string]string{o.File: spec})
+	}
+	expect(t, check("none", conform.Options{}), "passed")
+	expect(t, check("wrong role", conform.Options{}), "violated: sends snapshot", "needs source(N)")
+	expect(t, check("none", conform.Options{InvariantsOnly: true}), "error: spec.ded:7:", "linearizable is not evaluated")
 }

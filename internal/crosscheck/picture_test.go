@@ -165,6 +165,12 @@ func spaceTimeOf(t *testing.T, q *molly.Question, faults failure.Scenario, why *
 	}
 	readable(t, name, s, style.Width)
 	faultsShown(t, name, s, faults)
+	if why.Order != nil { // the title names operations instead of tuples
+		if !strings.Contains(s.Title, " returns ") {
+			t.Errorf("%s: the title %q names no result", name, s.Title)
+		}
+		return s
+	}
 	for _, c := range why.Conflict {
 		if !strings.Contains(s.Title, q.Datalog().SourceName(c.Relation)) {
 			t.Errorf("%s: the conflicting %s has no mark", name, q.Datalog().FormatFact(c.Fact))

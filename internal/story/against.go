@@ -219,6 +219,9 @@ func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
 	if s.Kind == Fault || s.IsRemark() {
 		return nil
 	}
+	if s.Kind == Timeout {
+		return other.timeoutAt(s.Node, s.Time)
+	}
 	tuple.Relation = c.relation[side][tuple.Relation]
 	if tuple.Relation == datalog.NoRelation {
 		return nil

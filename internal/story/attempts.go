@@ -90,6 +90,7 @@ func (s *attemptSearch) extend(b binding, done []bool) {
 			b.failed = append(slices.Clip(b.failed), i)
 		}
 	}
+	b.failed = s.withoutTimer(b)
 	switch {
 	case len(b.failed) > s.failures:
 	case next >= 0:
@@ -113,7 +114,7 @@ func (s *attemptSearch) extend(b binding, done []bool) {
 // consistent checks the expression columns that could not be computed when their atoms matched.
 func (s *attemptSearch) consistent(b binding) bool {
 	for i, l := range b.rule.Body {
-		if l.Kind == datalog.Positive && !slices.Contains(b.failed, i) && !s.has(b.atom(i)) {
+		if l.Kind == datalog.Positive && !slices.Contains(b.failed, i) && !s.has(b.atom(i)) && !s.purpose(l.Atom.Relation).OfTimer() {
 			return false
 		}
 	}

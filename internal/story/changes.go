@@ -238,6 +238,9 @@ func (t *teller) unkept(gone datalog.Fact) (binding, bool) {
 	keeping := slices.DeleteFunc(slices.Clone(t.rules[gone.Relation]), func(r *datalog.Rule) bool {
 		return t.copied(r) < 0 || !r.Pos.IsValid()
 	})
+	if slices.ContainsFunc(keeping, (*datalog.Rule).Generated) { // other rules only restate what a declaration keeps
+		keeping = slices.DeleteFunc(keeping, func(r *datalog.Rule) bool { return !r.Generated() })
+	}
 	attempts := t.failedAttempts(keeping, gone)
 	for _, b := range attempts {
 		if !slices.Contains(b.failed, t.copied(b.rule)) {

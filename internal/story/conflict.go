@@ -16,6 +16,8 @@ func (t *teller) findConflict() {
 	case declared != nil && violated.Holds:
 		t.story.Transient = declared
 		t.unfoldWait(t.find(violated.Fact)[0], seen)
+	case violated.Holds && t.program.LinearizableOf(violated.Fact) != nil:
+		t.findOrderConflict(t.program.LinearizableOf(violated.Fact))
 	case violated.Relation == t.program.Never:
 		for _, f := range t.find(violated.Fact) {
 			t.unfold(f, seen)

@@ -208,7 +208,7 @@ func (t *teller) binder(b binding, v datalog.VarID) (source cell, found bool) {
 // onlySelects reports whether a helper picks among values that other premises supply.
 func (s *schema) onlySelects(r datalog.RelID) bool {
 	p := s.purpose(r)
-	return p == datalog.OccursHelper || p == datalog.ChoiceHelper || p == datalog.GroupHelper
+	return p == datalog.OccursHelper || p == datalog.ChoiceHelper || p == datalog.GroupHelper || p == datalog.TimeoutHelper
 }
 
 // since returns the time of the last step that a fact needs, or 0.

@@ -107,7 +107,7 @@ func (t *teller) hideState() {
 			s.ballot = t.isBallot(s)
 			shown := slices.Contains(t.story.State, s.Tuple.Relation) && !s.Initial() &&
 				!t.implied(s)
-			s.Hidden = !shown && !s.Conflict || t.crashedBefore(s.Node, s.Time) && !s.Conflict
+			s.Hidden = !shown && !s.Conflict && !s.followsTimeout() || t.crashedBefore(s.Node, s.Time) && !s.Conflict
 		}
 		overtaken := func(m *Step) bool {
 			return m.Kind == Message && m != s.Trigger && m.To == s.Node && s.Trigger.Arrives <= m.Arrives && m.Arrives < s.Time
@@ -143,6 +143,7 @@ func (t *teller) assignLevels() {
 		for _, c := range s.Causes {
 			level := max(s.Level, OnChain)
 			held := c.Late() && c.Arrives == s.Time // otherwise the step would seem to have no trigger
+			held = held || c.Kind == Timeout && c.Time == s.Time
 			if !s.Hidden && s.Kind != Handle && (!s.Conflict || c.weak) && !t.sameQuorum(c.Step, s) && !held {
 				level++
 			}

@@ -65,7 +65,7 @@ func (n *narrator) narrate() {
 		switch {
 		case s.Kind == Fault && (s.Faults[0].Kind == failure.Crash || s.Faults[0].Unsent):
 			last = append(last, s)
-		case s.Kind == Fault, s.Kind == Input, s.ErasedBy() != nil:
+		case s.Kind == Fault, s.Kind == Input, s.Kind == Timeout, s.ErasedBy() != nil:
 			triggers = append(triggers, s)
 		default:
 			actions = append(actions, s)

@@ -94,6 +94,8 @@ func (p Prose) action(group []*Step) string {
 		return p.fault(s)
 	case Input:
 		return s.InputVerb() + " " + p.tuple(s.Tuple, "")
+	case Timeout:
+		return s.TimesOut()
 	case Handle:
 		return "handles " + p.event(s) + p.Overtaken(s)
 	case Still:

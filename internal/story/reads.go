@@ -66,6 +66,8 @@ func (t *teller) read(f eval.FactID) *reads {
 	case relation == t.program.Crash || relation == t.program.Outage || relation == t.program.Boot:
 		r.add(Cause{Step: t.observedFailure(t.run.Fact(f))})
 	case t.ctx.Err() != nil:
+	case t.purpose(relation) == datalog.TimeoutHelper:
+		*r = *t.timeout(f)
 	case t.stored[relation] && !t.constant[relation], t.repeatsConflict(f):
 		r.add(Cause{Step: t.gain(f)})
 	default:

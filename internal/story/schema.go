@@ -40,7 +40,7 @@ func newSchema(p *datalog.Program) *schema {
 		s.served[i] = datalog.RelID(i)
 		if r.For != "" {
 			served, ok := p.Lookup(r.For)
-			if !ok || !r.Purpose.HasTuples() || r.Arity() < p.Relations[served].Arity() {
+			if !ok || !r.Purpose.HasTuples() || r.Purpose.OfMonitor() || r.Arity() < p.Relations[served].Arity() {
 				served = datalog.NoRelation
 			}
 			s.served[i] = served
@@ -52,6 +52,9 @@ func newSchema(p *datalog.Program) *schema {
 	for i := range p.Rules {
 		r := &p.Rules[i]
 		head := r.Head.Relation
+		if s.purpose(head).OfTimer() || s.purpose(head).OfMonitor() {
+			continue // see timeout.go and operations.go
+		}
 		s.rules[head] = append(s.rules[head], r)
 		if served := s.served[head]; served != datalog.NoRelation {
 			s.sent[served] = s.sent[served] || r.Timing == datalog.Asynchronous

@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/linear"
 )
 
 // Kind is the kind of a [Step]. Within a round, a node's steps are in this order.
@@ -17,6 +18,7 @@ type Kind uint8
 const (
 	Fault   Kind = iota // a fault of a node; a fault of a link belongs to its Message
 	Input               // an optional input, a choice, or a fact for one time
+	Timeout             // a timer expires; the step has no Tuple
 	Handle              // the node takes Tuple from its queue, after a wait or out of order
 	Still               // the node uses Tuple, which it stored long ago, or keeps it on a Trigger
 	Prepare             // the node derives the message Tuple, and a pause begins before it leaves
@@ -47,6 +49,7 @@ type Step struct {
 	Counts []datalog.Fact // of a conflicting Gain: the counts that its rule reads
 	Before []datalog.Fact // of a Handle: the messages that keep waiting
 
+	Waited int // of a Timeout: the rounds that the node has counted
 	// Discarded is set for a Loss of a tuple that the node writes just before an outage, or that
 	// waits in its queue, and that therefore never holds.
 	Discarded bool
@@ -118,9 +121,10 @@ type Story struct {
 	Violated Claim // the tuple of never or of a transient relation, or the required tuple that is missing
 	// Transient is the declaration that Violated violates, or nil.
 	Transient *datalog.Transient
-	Conflict  []Claim        // the tuples that together violate the invariant
-	Invariant *datalog.Rule  // the rule that reads the conflict, or nil
-	Crashes   []datalog.Fact // the tuples of crash that are part of the conflict
+	Order     *linear.Conflict // set if Violated stands for a linearizable declaration
+	Conflict  []Claim          // the tuples that together violate the invariant
+	Invariant *datalog.Rule    // the rule that reads the conflict, or nil
+	Crashes   []datalog.Fact   // the tuples of crash that are part of the conflict
 	// Shortfall is the comparison of a count that the invariant fails, or nil.
 	Shortfall *Guard
 	Steps     []*Step         // sorted by time, kind and node

@@ -221,7 +221,7 @@ func (s *schema) isMomentary(r datalog.RelID) bool {
 	if s.isView(r) {
 		return !slices.ContainsFunc(s.rules[r], func(rule *datalog.Rule) bool { return !s.needsEvent(rule) })
 	}
-	return s.isEvent(r) && !s.stored[r] || r == s.program.Boot || s.purpose(r) == datalog.OccursHelper
+	return s.isEvent(r) && !s.stored[r] || r == s.program.Boot || s.purpose(r) == datalog.OccursHelper || s.purpose(r).OfTimer()
 }
 
 // triggerIn returns the message or input that an attempt reads, with its fact, or nil.

@@ -111,6 +111,8 @@ func (w Wording) Label(s *Step) string {
 			return w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
 		}
 		return w.Word("still ", "") + w.Tuple(s.Tuple, s.Node)
+	case Timeout:
+		return w.timeout(s)
 	case Handle:
 		return w.Word("handles ", "» ") + w.Payload(s.Tuple)
 	case Input:
@@ -279,6 +281,9 @@ func (w Wording) Violation() string {
 	}
 	if w.Outcome != nil {
 		return w.outcome()
+	}
+	if w.Order != nil && !w.Neutral && len(w.Labels) == 0 {
+		return "Not linearizable: " + w.Order.Reason
 	}
 	claims := w.claims(w.Conflict)
 	for _, crash := range w.Crashes {

@@ -46,7 +46,11 @@ func System(name string, p *datalog.Program, nodes []string, o Options) (*node.S
 	if p.Transients != nil && o.Unchecked == "" {
 		o.Unchecked = "asynchronous runs have no EFF, so transient relations are not checked: use molly verify or molly prove"
 	}
-	p = p.WithoutTransients().WithoutPartChecks().GhostsAsStable()
+	if p.Linearizables != nil && o.Unchecked == "" {
+		o.Unchecked = fmt.Sprintf("asynchronous runs do not check the linearizable declaration at %s: use molly verify --async",
+			p.Linearizables[0].Pos.Short())
+	}
+	p = p.WithoutLinearizables().WithoutTransients().WithoutPartChecks().GhostsAsStable()
 	t := &target{program: p, nodes: nodes, options: o}
 	first, err := t.newStepper()
 	if err != nil {

@@ -202,7 +202,7 @@ func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 		return err
 	}
 	if len(r.Overflows) > 0 && k.program.Rules[r.Overflows[0].Rule].Aborts {
-		return invalid("a message violates its part declaration in the run of %v: the program has no result", s)
+		return invalid("the run of %v has an error at %s: the program has no result", s, k.program.Rules[r.Overflows[0].Rule].Pos.Short())
 	} else if len(r.Overflows) > 0 {
 		return invalid("64-bit integer overflow in the run of %v: the program has no result", s)
 	}

@@ -63,7 +63,7 @@ func TestPictureHasTheMessages(t *testing.T) {
 			} else {
 				lost++
 			}
-			text := p.SourceName(m.Relation)
+			text := run.Run.Program().SourceName(m.Relation)
 			if args := m.Args[1:]; len(args) > 0 {
 				text += "(" + datalog.FormatArgs(args) + ")"
 			}

@@ -109,7 +109,7 @@ func marks(words story.Wording, steps []*story.Step) (list []viz.Change) {
 			add(s.Node, s.Time, viz.Removed, s.Tuple, s.Conflict)
 		case story.Still:
 			add(s.Node, s.Time, viz.Held, s.Tuple, false)
-		case story.Refusal, story.Prepare:
+		case story.Refusal, story.Prepare, story.Timeout:
 			list = append(list, viz.Change{Node: s.Node, Time: s.Time, Kind: viz.Blocked, Text: words.Label(s)})
 		default: // the trace has its messages, inputs and faults
 		}

@@ -151,7 +151,7 @@ func (c *Clause) EachSharedVariable(yield func(*Expr)) {
 
 // KeepsRelation recognizes p(X1, …, Xk)@next :- p(X1, …, Xk).
 func KeepsRelation(c *Clause) bool {
-	if c.Fact || c.May || c.Deletes || c.Timing != datalog.Inductive || len(c.Body) != 1 || c.Body[0].Kind != datalog.Positive {
+	if c.Fact || c.May || c.Timer != nil || c.Deletes || c.Timing != datalog.Inductive || len(c.Body) != 1 || c.Body[0].Kind != datalog.Positive {
 		return false
 	}
 	from := c.Body[0].Atom
@@ -212,10 +212,7 @@ func OnlyRoles(premises []*Literal) bool {
 // roleHome returns the role premise that gives a rule its location if no other premise does: the
 // one for the location of a head that is not a message, or else the first.
 func (c *Clause) roleHome() (home *Atom) {
-	heads := c.Heads
-	if heads == nil {
-		heads = []*Clause{c}
-	}
+	heads := c.AllHeads()
 	for _, l := range c.Body {
 		if l.Kind != datalog.Positive || !l.TestsRole() || l.Count != nil || len(l.Atom.Args) == 0 {
 			continue

@@ -94,6 +94,7 @@ type Clause struct {
 	DefaultAt   *Named         // the role whose nodes have that default, or nil for all nodes
 	Timing      datalog.Timing // set only for a rule
 	Body        []*Literal     // the premises, followed by those inside count<…> expressions
+	Timer       *Timer         // or nil
 	Counts      []*Count
 	Heads       []*Clause        // the clauses of all heads of the rule, if it has several
 	Branches    []*syntax.Branch // the branch that it takes in each disjunction of its rule
@@ -173,6 +174,10 @@ func (c *Clause) exprs(yield func(*Expr)) {
 	}
 	for _, k := range c.Counts {
 		yield(k.Variable)
+	}
+	if c.Timer != nil {
+		yield(c.Timer.After)
+		yield(c.Timer.Every)
 	}
 }
 

@@ -51,6 +51,7 @@ func (b *Builder) clause(n *syntax.Tree, e *syntax.Effect, body combination) *as
 		premises := b.premises(body.premises)
 		c.Body, b.counting = append(premises, c.Body...), nil
 		b.limitCases(c)
+		c.Timer = b.timer(n.Timer)
 	}
 	return c
 }

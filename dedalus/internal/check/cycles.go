@@ -26,7 +26,7 @@ func Cycles(u *unit.Unit) {
 		}
 		// A count<…> that can be 0 is desugared to an aggregate over the rule's other premises
 		// too.
-		aggregates := c.Aggregates() || slices.ContainsFunc(c.Counts, func(k *ast.Count) bool { return !k.Binds })
+		aggregates := c.Aggregates() || c.Timer.Varies() || slices.ContainsFunc(c.Counts, func(k *ast.Count) bool { return !k.Binds })
 		for _, l := range c.Body {
 			if l.Atom == nil {
 				continue

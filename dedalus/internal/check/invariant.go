@@ -21,7 +21,7 @@ func Invariant(u *unit.Unit) {
 		unpaired(u, pre, ast.PostName, "the postcondition")
 	case hasPost && !u.Broken:
 		unpaired(u, post, ast.PreName, "the precondition")
-	case u.HasNever(), u.Transients != nil:
+	case u.HasNever(), u.DeclaresProperty():
 	case !u.Broken:
 		defaultInvariant(u)
 	}

@@ -143,7 +143,7 @@ func Observers(u *unit.Unit) {
 		}
 	}
 	for _, c := range u.Clauses {
-		if c.Fact || c.Timing == datalog.Deductive || u.Ghost(c.Name) || u.OffNodes[c.Name] {
+		if c.Fact || c.Timing == datalog.Deductive && !u.NodeTimer(c) || u.Ghost(c.Name) || u.OffNodes[c.Name] {
 			continue
 		}
 		c.Atoms(func(a *ast.Atom, _ bool) {

@@ -63,7 +63,7 @@ func Arities(u *unit.Unit) {
 			uses = slices.Insert(uses, 0, unit.Use{Span: s.Span, Columns: len(s.Columns)})
 		}
 		r.Columns, r.First = uses[0].Columns, uses[0].Span
-		if r.Name == ast.NeverName && namesEveryNever(u) {
+		if r.Name == ast.NeverName && NamesEveryNever(u) {
 			continue
 		}
 		for _, use := range uses[1:] {
@@ -84,7 +84,7 @@ func Definitions(u *unit.Unit) {
 		defined = append(defined, r.Name)
 	}
 	failed := u.Failed()
-	invariant := u.Defined(ast.PreName) || u.Defined(ast.PostName) || u.HasNever() || u.Transients != nil
+	invariant := u.Defined(ast.PreName) || u.Defined(ast.PostName) || u.HasNever() || u.DeclaresProperty()
 	for _, r := range u.Relations {
 		outcome := r.Name == ast.PreName || r.Name == ast.PostName || r.Name == ast.NeverName && u.HasNever()
 		switch {
@@ -98,7 +98,7 @@ func Definitions(u *unit.Unit) {
 			if meant := u.ByName[near]; meant != nil && meant.Columns == r.Columns && u.Schemas[r.Name] == nil {
 				u.FixWith(near, r.Rename(near)...)
 			}
-		case u.Syncs(r.Name), u.IsTransient(r.Name), slices.Contains(u.Mapped, r.Name):
+		case u.Syncs(r.Name), u.IsTransient(r.Name), u.IsHistory(r.Name), slices.Contains(u.Mapped, r.Name):
 		case u.IsHeader(r.Name): // it carries its parts
 		case len(r.Reads) == 0 && heads.OnlyReplies(u, r) && nearest.Similar(r.Name, readNames(u)) == "":
 		case len(r.Reads) == 0 && !failed && !outcome && (invariant || r.Name != ast.GoodName && u.Declared[r.Name] == nil):

@@ -9,8 +9,8 @@ import (
 // Named never rules can have different columns. The relation then has only the column of the name, and
 // each rule keeps its other columns for reports.
 
-// namesEveryNever reports whether the first column of never only names independent invariants.
-func namesEveryNever(u *unit.Unit) bool {
+// NamesEveryNever reports whether the first column of never only names independent invariants.
+func NamesEveryNever(u *unit.Unit) bool {
 	if !u.HasNever() || u.ByName[ast.NeverName].Reads != nil || u.Schemas[ast.NeverName] != nil || u.Declared[ast.NeverName] != nil {
 		return false
 	}

@@ -9,11 +9,11 @@ import (
 	"molly/dedalus/internal/unit"
 )
 
-// NameSenders gives a variable to each sender that is written _, because a message needs its value. All
+// NameSenders gives a variable to each sender that is written _, because a message or timer needs its value. All
 // heads and branches of the rule get the same one, which the input of an optional rule refers to.
 func NameSenders(u *unit.Unit) {
 	for _, c := range u.Clauses {
-		if c.Timing != datalog.Asynchronous || !anonymousLocation(c) {
+		if c.Timing != datalog.Asynchronous && !u.NodeTimer(c) || !anonymousLocation(c) {
 			continue
 		}
 		var copies []*ast.Clause

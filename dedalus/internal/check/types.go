@@ -35,7 +35,7 @@ func InferTypes(u *unit.Unit) {
 	}
 	var variables map[string]unit.TypeVar
 	var neverHeads [][]side
-	namedNevers := namesEveryNever(u)
+	namedNevers := NamesEveryNever(u)
 	for _, c := range u.Clauses {
 		if u.Canceled() {
 			return
@@ -138,6 +138,11 @@ func clauseTypes(u *unit.Unit, c *ast.Clause, variables map[string]unit.TypeVar)
 		for i, arg := range l.Atom.Args {
 			operands(arg)
 			columnType(u, l.Atom.Name, i, arg, term(arg))
+		}
+	}
+	if t := c.Timer; t != nil {
+		for _, duration := range []*ast.Expr{t.After, t.Every} {
+			duration.Leaves(func(l *ast.Expr) { integer(l, "a duration needs an integer here") })
 		}
 	}
 	for _, col := range c.Cols {

@@ -63,10 +63,13 @@ func MarkHelpers(s *unit.Desugaring, p *datalog.Program) {
 		r := &p.Relations[i]
 		h := s.Helpers[r.Name]
 		r.For, r.Purpose, r.Choice, r.Ghost = h.For, h.Purpose, h.Choice, h.Ghost || s.Ghost(s.Owner(r.Name))
-		r.Queue = h.Queue
+		r.Queue, r.Abort = h.Queue, h.Abort
 		if d := s.Declared[r.Name]; d != nil {
 			r.Key, r.Extreme = d.Key, d.Extreme
 		}
+	}
+	for i := range p.Rules {
+		p.Rules[i].Aborts = p.Relations[p.Rules[i].Head.Relation].Abort != nil
 	}
 }
 

@@ -68,10 +68,10 @@ func (u *Unit) Competes(c *ast.Clause) bool {
 
 // Sugared reports whether the program needs desugaring.
 func (u *Unit) Sugared() bool {
-	declared := len(u.Declarations) + len(u.Parts) + len(u.Roles) + len(u.Queues) + len(u.Schemas) + len(u.Transients)
+	declared := len(u.Declarations) + len(u.Parts) + len(u.Roles) + len(u.Queues) + len(u.Schemas) + len(u.Transients) + len(u.Linearizables)
 	return declared > 0 || slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool {
 		return c.Chooses() || c.Heads != nil || c.FirstTupleColumn() >= 0 || c.Everywhere || c.Counts != nil || c.May && !c.Fact ||
-			c.Variants != nil || c.NamedSender || slices.ContainsFunc(c.Body, (*ast.Literal).Lexicographic)
+			c.Variants != nil || c.Timer != nil || c.NamedSender || slices.ContainsFunc(c.Body, (*ast.Literal).Lexicographic)
 	})
 }
 
@@ -96,7 +96,7 @@ func (u *Unit) Dependencies(set map[string]bool, through func(*ast.Clause) bool)
 func (u *Unit) ProtocolRelations() map[string]bool {
 	protocol := map[string]bool{}
 	for _, c := range u.Clauses {
-		if c.Timing != datalog.Deductive || u.Declared[c.Name] != nil {
+		if c.Timing != datalog.Deductive || u.Declared[c.Name] != nil || u.NodeTimer(c) {
 			protocol[c.Name] = true
 		}
 	}
@@ -236,4 +236,33 @@ func (u *Unit) Syncs(name string) bool {
 // IsTransient reports whether a relation is declared transient.
 func (u *Unit) IsTransient(name string) bool {
 	return slices.ContainsFunc(u.Transients, func(t ast.Transient) bool { return t.Name == name })
+}
+
+// OnlyObserves reports whether a clause derives a ghost relation or states a property.
+func (u *Unit) OnlyObserves(c *ast.Clause) bool {
+	return u.Ghost(c.Name) || slices.Contains([]string{ast.NeverName, ast.PreName, ast.PostName, ast.SometimesName}, c.Name)
+}
+
+// NodeTimer reports whether a rule has a timer that is part of a node's state.
+func (u *Unit) NodeTimer(c *ast.Clause) bool {
+	return c.Timer != nil && slices.ContainsFunc(c.AllHeads(), func(h *ast.Clause) bool { return !u.OnlyObserves(h) })
+}
+
+// DeclaresProperty reports whether a declaration states an invariant.
+func (u *Unit) DeclaresProperty() bool { return u.Transients != nil || u.Linearizables != nil }
+
+// IsHistory reports whether a relation has the calls or returns of a linearizable declaration.
+func (u *Unit) IsHistory(name string) bool {
+	return slices.ContainsFunc(u.Linearizables, func(l *ast.Linearizable) bool { return l.Call.Name == name || l.Done.Name == name })
+}
+
+// DeclaredValues lists the expressions in declarations, in which constants can occur.
+func (u *Unit) DeclaredValues() (list []*ast.Expr) {
+	for _, t := range u.Transients {
+		list = append(list, t.Within)
+	}
+	for _, l := range u.Linearizables {
+		list = append(append(list, l.Initial...), l.Open)
+	}
+	return slices.DeleteFunc(list, func(e *ast.Expr) bool { return e == nil })
 }

@@ -57,6 +57,7 @@ type Forms struct {
 	UnknownArity  []string // the relations whose relation declaration has a syntax error
 	Mapped        []string // the heads of observe rules, which only package conform reads
 	Transients    []ast.Transient
+	Linearizables []*ast.Linearizable
 }
 
 // Defaults records how the forms whose meaning has changed are rewritten.

@@ -58,11 +58,15 @@ call s:match('dedalusInclude', 'include' . s:stop, '')
 call s:match('dedalusMay', '\%(may\|fault\|delete\|observe\)\ze[ \t]\+\h', '')
 call s:match('dedalusModifier', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h\|key\ze[ \t]*(\|synced[ \t]\+by\ze[ \t]', 'contained')
 call s:match('dedalusDefault', 'default\ze\%([ \t]*[-0-9"]\|[ \t]\+\%((\|\%(synced\)\@!\h\)\)', 'contained skipwhite nextgroup=dedalusVariable')
-call s:match('dedalusAt', 'at\ze[ \t]\+' . s:name . '\%([ \t\r]*\%([,;/]\|$\)\|[ \t]\+synced[ \t]\+by\)', 'contained skipwhite nextgroup=dedalusVariable')
+call s:match('dedalusAt', 'at\ze[ \t]\+' . s:name . '\%([ \t\r]*\%([,;/]\|$\)\|[ \t]\+\%(synced[ \t]\+by\|default[ \t]\)\)', 'contained skipwhite nextgroup=dedalusVariable')
 " The keyword or follows a complete premise. Elsewhere the word is a name.
 let s:operand = '\%([)"]\|[A-Za-z0-9_.?]\%(\%([^A-Za-z0-9_.?]\|^\)\%(or\|notin\)\)\@<![ \t]\)'
 call s:match('dedalusOr', '\%(' . s:operand . '[ \t]*\)\@<=or' . s:stop, 'contained')
 call s:match('dedalusOr', '\%(\%(^\|>\)[ \t]*\)\@<=or\ze[ \t]\+[A-Za-z0-9_"(]', 'contained')
+call s:match('dedalusTimer', '\%(' . s:operand . '[ \t]*\)\@<=\%(after\|every\)\ze[ \t]\+[-A-Za-z0-9_("]', 'contained')
+call s:match('dedalusTimer', '\%(\%(^\|>\)[ \t]*\)\@<=\%(after\|every\)\ze[ \t]\+\w', 'contained')
+call s:match('dedalusObject', 'as\%([ \t]\+\%(register\|lock\|counter\)' . s:stop . '\|\ze[ \t]\)\|per[ \t]\+key\|open\ze[ \t]*;', 'contained')
+call s:match('dedalusObject', '\%(from\|up[ \t]\+to\)\ze[ \t]', 'contained skipwhite nextgroup=dedalusVariable')
 call s:match('dedalusWithin', 'within\ze[ \t]\+\%(within[ \t]\+\w\)\@!\w', 'contained skipwhite nextgroup=dedalusVariable')
 call s:match('dedalusOf', 'of\ze[ \t]\+\h', 'contained')
 call s:region('dedalusLimit', 'dedalusMay', 'up[ \t]\+to' . s:stop, 'dedalusMay', [['times', '']], 'oneline contains=dedalusNumber,dedalusVariable')
@@ -73,10 +77,11 @@ let s:clause = [[';', ''], [s:open, 'me=s-1']]
 call s:region('dedalusArguments', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contains=@dedalusTerms,dedalusAggregate')
 call s:region('dedalusGroup', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusOr')
 call s:region('dedalusColumns', 'dedalusParen', '(', 'dedalusParen', [[')', '']] + s:unclosed, 'contained contains=@dedalusTerms,dedalusAggregate')
-call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime,dedalusLimit')
+call s:region('dedalusBody', 'dedalusImplies', ':-', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusRelation,dedalusBuiltin,dedalusInvariant,dedalusTiming,dedalusOtherTime,dedalusLimit,dedalusTimer')
 call s:region('dedalusConst', 'dedalusDeclaration', '\%(const\|role\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusTerms,dedalusAssign')
 call s:region('dedalusStable', 'dedalusDeclaration', '\%(stable\|persistent\|ghost\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusModifier,dedalusDefault,dedalusAt,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusNotin,dedalusInclude,dedalusString,dedalusOpenString')
 call s:region('dedalusQueue', 'dedalusDeclaration', '\%(queue\|relation\|transient\)\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusWithin,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusString,dedalusOpenString')
+call s:region('dedalusLinearizable', 'dedalusDeclaration', 'linearizable\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusObject,dedalusIllegal,dedalusNumber,dedalusHead,dedalusStableBuiltin,dedalusColumns,dedalusParenAlone,dedalusOperator,dedalusComma,dedalusString,dedalusOpenString')
 call s:region('dedalusPart', 'dedalusDeclaration', 'part\ze[ \t]\+\h', 'dedalusEnd', s:clause, 'contains=@dedalusComments,dedalusIllegal,dedalusHead,dedalusStableBuiltin,dedalusNumber,dedalusOperator,dedalusImplies,dedalusOf,dedalusColumns,dedalusParenAlone,dedalusComma,dedalusString,dedalusOpenString')
 
 " Strings and comments come last: nothing begins inside them.
@@ -105,6 +110,8 @@ highlight default link dedalusCount dedalusAggregate
 highlight default link dedalusDefault dedalusModifier
 highlight default link dedalusAt dedalusModifier
 highlight default link dedalusWithin dedalusModifier
+highlight default link dedalusTimer dedalusModifier
+highlight default link dedalusObject dedalusModifier
 highlight default link dedalusOf dedalusModifier
 highlight default link dedalusNumber Number
 highlight default link dedalusString String

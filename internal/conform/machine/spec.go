@@ -97,6 +97,10 @@ type Spec struct {
 	Deadlines []datalog.Position
 	// Unevaluated has the never and sometimes rules that read a hidden relation.
 	Unevaluated []Unevaluated
+	// Timers has the positions of the timers, which can expire at any step.
+	Timers []datalog.Position
+	// Histories has the linearizable declarations, which are not evaluated.
+	Histories []datalog.Linearizable
 
 	// shown lists the relations that a node shows to the observer: Observed, then those of clocks, then
 	// the messages and inputs that ghosts record.
@@ -123,6 +127,8 @@ type Spec struct {
 
 // Compile prepares a program for the given nodes. The error is an *UnsupportedError.
 func Compile(p *datalog.Program, nodes []string, mapping Mapping) (*Spec, error) {
+	histories := p.Linearizables
+	p, timers := p.WithoutLinearizables().WithFreeTimers()
 	var clocks []clock
 	if mapping.Clock {
 		p, clocks = withClocks(p)
@@ -132,6 +138,7 @@ func Compile(p *datalog.Program, nodes []string, mapping Mapping) (*Spec, error)
 		relations: len(p.Relations) + 2, self: datalog.RelID(len(p.Relations)), delta: datalog.RelID(len(p.Relations) + 1),
 		entries: map[datalog.RelID][]datalog.RelID{}, horizon: 1,
 		Observed: mapping.State, clocks: clocks, passive: p.Observed(),
+		Timers: timers, Histories: histories,
 	}
 	for _, id := range mapping.Received {
 		if KindOf(p, id) == InputKind {

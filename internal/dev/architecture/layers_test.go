@@ -34,7 +34,7 @@ var directories = map[layer][]string{
 	base: {"internal/base"},
 	engine: {
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
-		"internal/conform", "internal/live", "internal/story", "internal/tolerance",
+		"internal/conform", "internal/linear", "internal/live", "internal/story", "internal/tolerance",
 		"internal/bounds", "internal/implies", "internal/obligation", "internal/support",
 		"node", "protocols", "provenance", "sim", "sweep", "verify",
 	},

@@ -46,6 +46,9 @@ func (c *checker) step(ctx context.Context, s *story.Step) string {
 	if s.Kind == story.Fault || s.Kind == story.Input && s.Faults != nil {
 		return unless(c.Run.Scenario.Has(s.Faults[0]) && s.Faults[0].Time == s.Time, "it is not in the scenario")
 	}
+	if s.Kind == story.Timeout {
+		return unless(c.expires(s), "no timer that has run for so long expires")
+	}
 	if c.Run.Program().Relations[s.Tuple.Relation].For != "" {
 		return "it shows a helper relation"
 	}
@@ -213,4 +216,19 @@ func (c *checker) ignored(ctx context.Context, s *story.Step) string {
 		return text
 	}
 	return unless(step(other) == step(c.Run), "the message has an effect")
+}
+
+func (c *checker) expires(s *story.Step) bool {
+	p := c.Run.Program()
+	for id, r := range p.Relations {
+		if r.Purpose != datalog.TimeoutHelper {
+			continue
+		}
+		for _, f := range c.Run.At(datalog.RelID(id), s.Time) {
+			if c.Run.Args(f)[0].Text() == s.Node && c.holds(at(p.Armed(c.Run.Fact(f)), s.Time-s.Waited)) {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -4,6 +4,7 @@
 //   - [Monotonic]: enabling a fault kind, or raising its bound, removes no counterexample.
 //   - [Covered]: some admissible scenario reaches each limit that a verdict prints.
 //   - [Stuttering]: pausing all nodes for the same rounds only shifts a run that reads no clock.
+//   - [Branches]: a disjunction of equal premises changes no run.
 //   - [Past]: p(…)@k reads the tuples that p has in round k, also at a paused node.
 //   - [Replay]: saved counterexamples and printed commands give the same violation.
 //   - [Diagnostics] and [Needed]: warnings, verdicts and coverage notes agree with enumeration.

@@ -42,6 +42,8 @@ var forms = []feature{
 	{"localtime", guard(clock("localtime"))},
 	{"strings", stage(labels)},
 	{"deadlines", stage(deadline)},
+	{"timers", stage(timer)},
+	{"linearizable", finisher(linearizable)},
 	{"feedback", observer(feedback)},
 	{"observer rules", observer(view)},
 	{"never", func(g *generator) { g.never = true }},

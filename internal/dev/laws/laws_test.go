@@ -43,6 +43,11 @@ func TestLawPast(t *testing.T) {
 	Past().Test(t, *firstSeed, *programs)
 }
 
+func TestLawBranches(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	Branches().Test(t, *firstSeed, *programs)
+}
+
 func TestLawDiagnostics(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	Diagnostics().Test(t, *firstSeed, *programs)

@@ -87,9 +87,11 @@ func (t *trial) compareModels(s *subject, verdict *verify.Verdict, wider *subjec
 	t.checked("same run")
 	sc = s.withoutUnavailable(sc, wider)
 	same, missing := wider.translate(sc)
+	// A transient relation adds tuples to the program's pre and post, and those depend on EFF by definition.
+	showsEFF := wider.Spec.EFF != s.Spec.EFF && s.Datalog().Transients != nil && s.Datalog().StatesPrePost()
 	if missing != nil || !wider.admits(same) {
 		t.fail(kind+" removes a scenario", "%v is not admissible under %v", sc, wider.Spec)
-	} else if d := s.run(sc).difference(wider.run(same)); d != "" {
+	} else if d := s.run(sc).difference(wider.run(same)); d != "" && !showsEFF {
 		t.fail(kind+" changes a run", "the run of %v differs under %v: %s", sc, wider.Spec, d)
 	}
 

@@ -28,6 +28,7 @@ type program struct {
 type clause struct {
 	head     string // with its keywords and time; a whole fact or declaration
 	premises []string
+	timer string // such as " after 1"
 	limit    string // such as " up to 2 times"
 	included bool   // it is in the included file
 }
@@ -36,7 +37,7 @@ func (c clause) String() string {
 	if len(c.premises) == 0 {
 		return c.head + c.limit + ";"
 	}
-	return c.head + " :- " + strings.Join(c.premises, ", ") + c.limit + ";"
+	return c.head + " :- " + strings.Join(c.premises, ", ") + c.timer + c.limit + ";"
 }
 
 // files maps file names to their text.

@@ -15,7 +15,7 @@ type Rule struct {
 	Premises []Span         // a disjunction is one premise
 	Branches []Branch       // of all disjunctions, including nested ones
 	Atoms    []Atom         // the atoms of the body, including those inside a count, but no roles
-	Tokens   []syntax.Token // the tokens of the premises, without a limit that follows them
+	Tokens   []syntax.Token // the tokens of the premises, without a timer or limit that follows them
 
 	Effect   Span    // the head with its time, and with delete if it has that keyword
 	Shared   []*Rule // the rules of all heads of the clause, including this one
@@ -44,14 +44,10 @@ type Declaration struct {
 	syncs map[string]Span // by relation: the words "synced by" with the name that follows
 }
 
-// limitWords is the form of the limit that can follow the premises of a may or fault rule.
-var limitWords = [...]string{"up", "to", "N", "times"}
-
 // newRules returns a rule for each head of a clause.
 func (s *Source) newRules(whole Span, c *syntax.Clause) (list []*Rule) {
 	t := c.Tree()
-	arrow := slices.IndexFunc(c.Tokens, func(t syntax.Token) bool { return t.Value == ":-" })
-	body := newBody(whole, c.Tokens[arrow+1:], t)
+	body := newBody(whole, c.Premises(), t)
 	atoms := s.atoms(whole.File, c)
 	heads := atoms[:len(t.Effects())]
 	body.Atoms = slices.DeleteFunc(atoms[len(heads):], s.IsRole)
@@ -78,9 +74,6 @@ func (s *Source) newRules(whole Span, c *syntax.Clause) (list []*Rule) {
 // newBody returns a rule without a head.
 func newBody(whole Span, tokens []syntax.Token, t *syntax.Tree) *Rule {
 	r := &Rule{Span: whole, Tokens: tokens, Optional: t.May != nil || t.Fault != nil}
-	if t.LastLimit != nil {
-		r.Tokens = r.Tokens[:len(r.Tokens)-len(limitWords)]
-	}
 	r.Premises = premises(whole.File, r.Tokens, t.Body)
 	r.findBranches(t.Body)
 	return r

@@ -44,6 +44,11 @@ func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
 			properties = append(properties, r.Name)
 		}
 	}
+	for _, l := range p.Linearizables {
+		for _, name := range []string{p.SourceName(l.Call), p.SourceName(l.Done)} {
+			properties, roles.Outcomes[name] = append(properties, name), true
+		}
+	}
 	read := s.Cone(properties...)
 	decided := map[string]bool{}
 	for _, r := range s.Rules {

@@ -46,6 +46,7 @@ func Parse(p *dedalus.Program) *Source {
 		for _, c := range f.Clauses {
 			whole := Span{i, c.Tokens[0].Pos.Offset, c.End.Pos.Offset + 1}
 			switch t := c.Tree(); {
+			case t.Body != nil && p.Datalog().IsObject(t.Head.Name.Value): // it is part of a property
 			case t.Body != nil:
 				s.Rules = append(s.Rules, s.newRules(whole, c)...)
 			case t.Declare != nil, t.Stable != nil, t.Queue != nil:

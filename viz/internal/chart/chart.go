@@ -23,6 +23,7 @@ type chart struct {
 	ground      scene.Colour
 	flights     []*flight
 	absences    []absence
+	bars        []bar
 
 	bands, lines, boxes []scene.Item // the layers, from the back
 	shows               map[string]bool
@@ -55,6 +56,7 @@ func (c *chart) draw() *scene.Scene {
 	c.measure()
 	header := 1.55 * c.Em
 	c.bottom = header
+	c.openEarlierBars()
 	for time := 1; time <= c.Last; time++ {
 		if c.Within(time) {
 			c.round(time)
@@ -65,7 +67,7 @@ func (c *chart) draw() *scene.Scene {
 	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{
 		Line(0, header, c.W, header, rule), Line(0, c.bottom, c.W, c.bottom, rule),
 	}}
-	items := slices.Concat(c.bands, c.lifelines(header), []scene.Item{rules}, c.lines, c.boxes)
+	items := slices.Concat(c.bands, c.lifelines(header), c.drawBars(), []scene.Item{rules}, c.lines, c.boxes)
 	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
 }
 
@@ -219,6 +221,10 @@ func (c *chart) key() (entries []caption.Entry) {
 		if fill, frame, _ := c.look(box[0], false); c.shows[box[0]] {
 			entries = append(entries, caption.Entry{Text: box[1], Sample: []scene.Shape{sample.Filled(fill).Drawn(frame)}})
 		}
+	}
+	if c.bars != nil {
+		bar := c.barShape(scene.Around(Point(0.4*c.Em, 0), barWidth*c.Em, c.Em))
+		entries = append(entries, caption.Entry{Text: "operation", Sample: []scene.Shape{bar}})
 	}
 	if c.MarkKey != "" {
 		entries = append(entries, caption.Entry{Text: c.MarkKey, Sample: []scene.Shape{sample.Filled(c.Mark)}})

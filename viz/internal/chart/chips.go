@@ -63,7 +63,7 @@ func (c *chart) interleave(stacks [][]Chip) (list []Chip) {
 			}
 			next := stack[row]
 			if last := len(list) - 1; adjacent && list[last].Text == next.Text && list[last].Class == next.Class &&
-				list[last].Marked == next.Marked && next.Class != "fault" && next.Class != "input" &&
+				list[last].Marked == next.Marked && next.Class != "fault" && next.Class != "input" && next.Operation == 0 &&
 				c.crossings(c.x(list[last].Nodes[0]), c.x(next.Nodes[0])) == 0 {
 				list[last].Nodes = append(slices.Clip(list[last].Nodes), next.Nodes...)
 				list[last].Chain = list[last].Chain || next.Chain
@@ -84,6 +84,8 @@ func (c *Canvas) look(class string, marked bool) (fill scene.Colour, frame scene
 		fill = c.State
 	case "change violating":
 		fill, frame, ink = c.Danger, c.Pen(c.Result, 0.8), c.Result
+	case "operation":
+		fill, frame = scene.White, c.Pen(c.Ink, 0.5)
 	case "remark":
 		fill, frame = c.Remark, c.Pen(c.RemarkFrame, 0.5, 1.6, 1)
 	case "fault":
@@ -151,6 +153,7 @@ func (c *chart) chip(ch Chip) {
 		Node:   &scene.Node{ID: fmt.Sprint("box ", len(c.boxes)), Label: ch.Text, Box: b, Form: "box", Style: frame},
 	})
 	c.noteAbsence(ch, b.Centre().Y)
+	c.noteOperation(ch, b.Centre().Y)
 }
 
 // freeAround returns the width between the late messages that pass some lifelines on either side.

@@ -67,6 +67,8 @@ type Chip struct {
 	Chain   bool // it supplies a value of the conflict
 	Last    bool // it goes after the messages of its round
 	Absence AbsenceKind
+	// Operation numbers, from 1, the operation that the box begins or ends. A bar joins the two boxes.
+	Operation int
 }
 
 // AbsenceKind tells how a box changes the lifeline below it.

@@ -22,6 +22,7 @@ func Chart(s *story.Story, o Options) Figure {
 func (c *canvas) content(steps []*story.Step) chart.Script {
 	nodes := c.nodesOf(steps)
 	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps)}
+	operations, steps := c.operations(nodes, steps)
 	out.Footer = []chart.Paragraph{c.violation(), c.cut(), c.start(nodes), c.columns(steps)}
 	if c.words.Decision != nil && c.Marks {
 		out.MarkKey = "deciding step"
@@ -53,6 +54,7 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 			out.Chips = append(out.Chips, chips...)
 		}
 	}
+	out.Chips = append(out.Chips, operations...)
 	for _, n := range c.remarks() {
 		out.Chips = append(out.Chips, chart.Chip{
 			Nodes: []string{c.words.Name(n.Node)}, Time: n.Time, Text: n.Text, Class: "note", Last: true,

@@ -16,7 +16,7 @@ import (
 // are local to the count, and are renamed if an earlier count uses the same name.
 func Scope(u *unit.Unit, c *ast.Clause) {
 	outside := map[string]bool{}
-	(&ast.Clause{Span: c.Span, Cols: c.Cols, Body: c.OuterPremises(), Heads: c.Heads}).EachSharedVariable(func(v *ast.Expr) {
+	(&ast.Clause{Span: c.Span, Cols: c.Cols, Body: c.OuterPremises(), Heads: c.Heads, Timer: c.Timer}).EachSharedVariable(func(v *ast.Expr) {
 		outside[v.Name] = true
 	})
 	taken, earlier := c.VariableNames(), map[string]bool{}

@@ -1,0 +1,87 @@
+package datalog
+
+import (
+	"slices"
+
+	"molly/failure"
+)
+
+// The purposes of the helpers for `after` and `every`. They begin with the timer's location and the
+// variables of its rule's heads.
+const (
+	ArmedHelper   Purpose = "armed"   // the body of the rule holds
+	TickHelper    Purpose = "tick"    // the age of a timer, and the other steps from armed to timeout
+	TimeoutHelper Purpose = "timeout" // the rule fires
+)
+
+// OfTimer reports whether a helper belongs to a timer.
+func (p Purpose) OfTimer() bool { return p == ArmedHelper || p == TickHelper || p == TimeoutHelper }
+
+// Timed reports whether a rule has `after` or `every`.
+func (p *Program) Timed(r *Rule) bool {
+	return slices.ContainsFunc(r.Body, func(l Literal) bool {
+		return l.Kind == Positive && p.Relations[l.Atom.Relation].Purpose == TimeoutHelper
+	})
+}
+
+// TimedEvents returns a premise of each timer that runs only during events, such as messages and inputs.
+func (p *Program) TimedEvents() (list []Atom) {
+	var events []bool
+	for _, r := range p.Rules {
+		if p.Relations[r.Head.Relation].Purpose != ArmedHelper {
+			continue
+		}
+		if events == nil {
+			events = p.events()
+		}
+		i := slices.IndexFunc(r.Body, func(l Literal) bool {
+			id := l.Atom.Relation
+			return l.Kind == Positive && l.Atom.At == 0 && events[id] && p.Relations[id].For == "" && p.Defined(id).IsValid()
+		})
+		if i >= 0 && events[r.Head.Relation] {
+			list = append(list, r.Body[i].Atom)
+		}
+	}
+	return list
+}
+
+// Armed returns the pattern that holds whenever the body of a timeout's rule does.
+func (p *Program) Armed(timeout Fact) Fact {
+	timeout.Relation = p.armedOf(timeout.Relation)
+	durations := p.Relations[timeout.Relation].Arity() - len(timeout.Args)
+	timeout.Args = slices.Concat(timeout.Args, make([]Value, durations))
+	return timeout
+}
+
+// armedOf follows the first premises of a timer's rules, which lead to its body.
+func (p *Program) armedOf(id RelID) RelID {
+	for p.Relations[id].Purpose != ArmedHelper {
+		id = p.Rules[slices.IndexFunc(p.Rules, func(r Rule) bool { return r.Head.Relation == id })].Body[0].Atom.Relation
+	}
+	return id
+}
+
+// WithFreeTimers returns the program with timers that can expire whenever their bodies hold, for runtimes whose
+// steps are not rounds. It also returns the positions of the timers.
+func (p *Program) WithFreeTimers() (_ *Program, timers []Position) {
+	q := *p
+	q.Relations, q.Stable = slices.Clone(p.Relations), slices.Clone(p.Stable)
+	for _, r := range p.Rules {
+		if timeout := &q.Relations[r.Head.Relation]; timeout.Purpose == TimeoutHelper {
+			armed := &q.Relations[p.armedOf(r.Head.Relation)]
+			armed.Types, timers = timeout.Types, append(timers, r.Pos)
+			timeout.Choice = &ChoicePoint{Options: armed.Name, Optional: true, Repeats: failure.Unlimited, Pos: r.Pos}
+		}
+	}
+	if timers == nil {
+		return p, nil
+	}
+	q.Rules = nil
+	for _, r := range p.Rules {
+		if head := q.Relations[r.Head.Relation]; head.Purpose != TickHelper && head.Purpose != TimeoutHelper {
+			r.Head.Args = r.Head.Args[:head.Arity()]
+			q.Rules = append(q.Rules, r)
+		}
+	}
+	return (&rewriter{Program: &q}).finish(), timers
+}

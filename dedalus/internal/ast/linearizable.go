@@ -1,0 +1,17 @@
+package ast
+
+// Linearizable is the declaration `linearizable call, done as register from 0`.
+type Linearizable struct {
+	Span               // the position of the keyword
+	Call, Done, Object Named
+	Initial            []*Expr
+	PerKey             bool
+	Open               *Expr // the limit on a client's open operations, or nil
+
+	// The passes of package linearizable set the other fields.
+	Steps     []*Clause // the rules of the object
+	Unchecked []string  // the operations that can return anything
+	Clients   []string
+	Slots     int               // for each client
+	Helpers   map[string]string // the generated relations, by their names in the monitor's rules
+}
