@@ -77,6 +77,9 @@ func TestGrammar(t *testing.T) {
 // columnsBelow finds a relation whose columns begin on another line: a grammar does not see that it is one.
 var columnsBelow = regexp.MustCompile(`[\w.?]\s*\n\s*\(`)
 
+// headBelow finds a modifier whose head is on another line, which a grammar does not see either.
+var headBelow = regexp.MustCompile(`(?m)^(may|fault|delete|observe)[ \t]*$`)
+
 // What is being typed is coloured, too: programs with a piece left out, twice, or from elsewhere.
 func TestGrammarOnBrokenPrograms(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
@@ -92,7 +95,7 @@ func TestGrammarOnBrokenPrograms(t *testing.T) {
 			p.text = p.text[:at] + piece + p.text[min(len(p.text), at+r.IntN(6)):]
 		}
 		p.text = strings.ToValidUTF8(p.text, "?")
-		if columnsBelow.MatchString(p.text) {
+		if columnsBelow.MatchString(p.text) || headBelow.MatchString(p.text) {
 			continue
 		}
 		compare(t, p, classify(p.text))

@@ -276,7 +276,7 @@ func TestStepsOfProtocols(t *testing.T) {
 	for _, p := range protocols.All() {
 		t.Run(p.Name, func(t *testing.T) {
 			task := protocolTask(t, p.Name)
-			task.Program = task.Program.WithoutTransients() // a stepper has no end of time
+			task.Program = task.Program.WithoutTransients().WithoutLinearizables() // a stepper checks neither
 			stepper, err := eval.NewStepper(task.Program, task.Nodes, eval.Options{})
 			if err != nil {
 				t.Fatal(err)

@@ -44,6 +44,9 @@ func TestCounterexamplesAsTraces(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", p.Name, err)
 		}
+		if q.Datalog().Linearizables != nil {
+			continue // asynchronous nodes do not check it
+		}
 		if w.Violation() == nil {
 			t.Errorf("%s: the trace violates nothing", p.Name)
 		}

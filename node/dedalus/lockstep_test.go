@@ -19,6 +19,7 @@ import (
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/protocols"
+	"molly/verify"
 )
 
 var scenarios = flag.Int("scenarios", volume.Of(5, 20), "how many scenarios of each protocol to hold against runs in lockstep")
@@ -82,7 +83,7 @@ func differs(t *testing.T, s *node.System, q *molly.Question, sc failure.Scenari
 	}
 	p := q.Datalog()
 	want, got := []string{}, []string{}
-	observed := eval.Observed(p.GhostsAsStable())
+	observed := eval.Observed(p.WithoutLinearizables().GhostsAsStable())
 	recording := *s
 	recording.Oracle = func() node.Oracle {
 		return recorder{s.Oracle(), func(w *node.World, i int) {
@@ -122,7 +123,8 @@ func differs(t *testing.T, s *node.System, q *molly.Question, sc failure.Scenari
 	if d := cmp.Diff(want, got); d != "" {
 		return "-run +nodes\n" + d, false
 	}
-	bad := len(x.Violated) > 0
+	// Nodes do not check linearizability.
+	bad := slices.ContainsFunc(x.Violated, func(v verify.Violation) bool { return p.LinearizableOf(v.Fact) == nil })
 	if bad != (w.Violation() != nil) {
 		return fmt.Sprintf("the run violates %v, the nodes %v", x.Violated, w.Violation()), bad
 	}
