@@ -14,6 +14,8 @@ import (
 // network did not deliver together. The author may have meant them as one message.
 type Separation struct {
 	Header, Part eval.Message // which is which is a guess
+
+	run *eval.Run // nil unless [Separated] found the pair
 }
 
 // Separated finds a separation in a run. It returns the one that most resembles a header and its
@@ -35,6 +37,7 @@ func Separated(run *eval.Run) (s Separation, found bool) {
 			}
 			if next := guessHeader(p, a, b); !found || next.likeness(p) > s.likeness(p) {
 				s, found = next, true
+				s.run = run
 			}
 		}
 	}
@@ -63,9 +66,9 @@ func (s Separation) likeness(p *datalog.Program) (rank int) {
 func guessHeader(p *datalog.Program, a, b eval.Message) Separation {
 	premises := cmp.Compare(len(p.Rules[a.Rule].Body), len(p.Rules[b.Rule].Body))
 	if isHeader(p, b) || !isHeader(p, a) && cmp.Or(premises, cmp.Compare(len(a.Args), len(b.Args))) > 0 {
-		return Separation{b, a}
+		return Separation{Header: b, Part: a}
 	}
-	return Separation{a, b}
+	return Separation{Header: a, Part: b}
 }
 
 func isHeader(p *datalog.Program, m eval.Message) bool {
@@ -73,7 +76,8 @@ func isHeader(p *datalog.Program, m eval.Message) bool {
 }
 
 // Declaration returns a part declaration that joins the two tuples, or "" if the rules need other
-// changes too. It shares the columns that have the same variable name and value.
+// changes too, as when the run would violate the declaration. It shares the columns that have the same
+// variable name and value.
 func (s Separation) Declaration(p *datalog.Program) string {
 	headerRule, partRule := &p.Rules[s.Header.Rule], &p.Rules[s.Part.Rule]
 	if s.Header.Relation == s.Part.Relation || isHeader(p, s.Part) || headerRule.Aggregates() || partRule.Aggregates() {
@@ -82,16 +86,52 @@ func (s Separation) Declaration(p *datalog.Program) string {
 	header, part := slices.Repeat([]string{"_"}, len(s.Header.Args)), slices.Repeat([]string{"_"}, len(s.Part.Args))
 	header[0] = cmp.Or(headVariable(headerRule, 0), "Receiver")
 	part[0] = header[0]
+	shared := [][2]int{{0, 0}}
 	for i := 1; i < len(header); i++ {
 		name := headVariable(headerRule, i)
 		for j := 1; j < len(part) && name != "" && !slices.Contains(part, name); j++ {
 			if headVariable(partRule, j) == name && s.Part.Args[j] == s.Header.Args[i] {
 				header[i], part[j] = name, name
+				shared = append(shared, [2]int{i, j})
 			}
 		}
 	}
+	if s.run != nil && !s.identifiesParts(shared) {
+		return ""
+	}
 	return fmt.Sprintf("part %s(%s) of %s(%s);",
 		p.SourceName(s.Part.Relation), strings.Join(part, ", "), p.SourceName(s.Header.Relation), strings.Join(header, ", "))
+}
+
+// identifiesParts reports whether each part of the run has exactly one header, and a resent header has
+// the same parts. Each pair in shared is a column of the header and one of the part.
+func (s Separation) identifiesParts(shared [][2]int) bool {
+	var headers, parts []eval.Message
+	for _, m := range s.run.Messages() {
+		switch m.Relation {
+		case s.Header.Relation:
+			headers = append(headers, m)
+		case s.Part.Relation:
+			parts = append(parts, m)
+		}
+	}
+	owners, contents := make([]int, len(parts)), map[string][]string{}
+	for _, h := range headers {
+		var enclosed []string
+		for i, part := range parts {
+			differs := func(columns [2]int) bool { return h.Args[columns[0]] != part.Args[columns[1]] }
+			if part.From == h.From && part.Sent == h.Sent && !slices.ContainsFunc(shared, differs) {
+				owners[i]++
+				enclosed = append(enclosed, datalog.FormatArgs(part.Args))
+			}
+		}
+		key := datalog.FormatTuple(h.From.String(), h.Args)
+		if earlier, resent := contents[key]; resent && !slices.Equal(earlier, enclosed) {
+			return false
+		}
+		contents[key] = enclosed
+	}
+	return !slices.ContainsFunc(owners, func(n int) bool { return n != 1 })
 }
 
 // headVariable returns the name of the variable in a column of a rule's head, or "".
