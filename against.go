@@ -49,7 +49,7 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 	}
 	result.Node, result.Time = d.Node, d.Time
 	buggy, repaired := story.Prose{Story: told}, story.Prose{Story: d.Fixed}
-	result.On, result.Bug, result.Fix = buggy.Events(d.Triggers), buggy.Actions(d.Bug), repaired.Actions(d.Instead())
+	result.On, result.Bug, result.Fix = buggy.Events(d.Triggers), buggy.Actions(d.Taken()), repaired.Actions(d.Instead())
 	return result, fixed, context.Cause(ctx)
 }
 

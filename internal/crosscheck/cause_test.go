@@ -188,7 +188,6 @@ func TestCausesShowTheBug(t *testing.T) {
 
 // The message that fails to make progress is in the cause, and a failed count has both numbers.
 func TestCausesOfFailedProgress(t *testing.T) {
-	files := os.DirFS("../../viz/internal/figure/testdata")
 	for name, want := range map[string]string{
 		"bugs/cache_bug":             `receives invalidate("cache") from redis, which has no effect`,
 		"bugs/rejoin_bug":            `ignores refused("a", "c", 2, 1) from c because Prev > M is false`,
@@ -199,6 +198,10 @@ func TestCausesOfFailedProgress(t *testing.T) {
 	} {
 		if volume.Reduced() && name == "bugs/rejoin_bug" {
 			continue // its search is slow
+		}
+		files := os.DirFS("../../viz/internal/figure/testdata")
+		if strings.HasPrefix(name, "bugs/") {
+			files = os.DirFS("../dev/testdata")
 		}
 		if cause := explainProgram(t, files, name+".ded").cause; !strings.Contains(cause, want) {
 			t.Errorf("%s lacks %s:\n%s", name, want, cause)

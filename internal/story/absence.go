@@ -171,6 +171,25 @@ func (t *teller) unchanged(stored *Step, time int, early bool) []Cause {
 	return nil
 }
 
+// explainOld selects, for each old tuple that a node still uses, the last message that only a
+// comparison keeps from replacing it. Lost messages alone would suggest that no update arrived.
+func (t *teller) explainOld() {
+	for _, s := range t.story.Steps {
+		if s.Kind != Still || s.Trigger != nil || t.progress() {
+			continue
+		}
+		var last *miss
+		since := t.gain(t.find(s.Tuple)[0]).Time
+		for _, m := range t.misses(t.coneOf(s.Tuple, true), since, s.Time-1) {
+			narrowly := m.guard != nil && m.guard.Kind == datalog.Comparison && len(m.guard.attempt.failed) == 1
+			if narrowly && m.trigger.selected && (last == nil || last.time < m.time) {
+				last = m
+			}
+		}
+		t.link(&s.Causes, Cause{Step: t.report(last), Absence: true})
+	}
+}
+
 // overlooked reports whether a message follows from a selected step, other than initial state,
 // although the story has no such message.
 func (t *teller) overlooked(m *Step) bool {

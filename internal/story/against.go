@@ -19,6 +19,8 @@ type Decision struct {
 	Bug, Fix []*Step
 	// Refusal is the guard by which the fixed run does not take the step, if Fix is empty, or nil.
 	Refusal *Step
+	// BugRefusal is the same for the violating run, if Bug is empty.
+	BugRefusal *Step
 	// Triggers are the messages and inputs of that round that the step reads in the violating run.
 	Triggers []*Step
 	// Fixed has the steps of the fixed run that correspond to the story's, or follow from Fix.
@@ -82,14 +84,10 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	}
 	d.Bug, d.Fix = only[0], only[1]
 	d.Triggers = c.triggers(tellers, d, end)
-	for _, step := range d.Bug {
-		if tuple := step.Tuple; len(d.Fix) == 0 && d.Refusal == nil && step.Kind != Loss {
-			tuple.Relation = c.relation[0][tuple.Relation]
-			r := tellers[1].refusalOf(d.Node, d.Time, tuple, c.counterparts(s, step))
-			if r != nil && c.sharesOperands(r.Guard) {
-				d.Refusal = r
-			}
-		}
+	if len(d.Fix) == 0 {
+		d.Refusal = c.refusal(tellers, 0, d.Bug)
+	} else if len(d.Bug) == 0 {
+		d.BugRefusal = c.refusal(tellers, 1, d.Fix)
 	}
 	if end.next != nil && len(d.Fix) == 0 {
 		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.next.side, tellers[end.next.side].stepOn(end.next)))
@@ -126,60 +124,12 @@ func (t *teller) handledInstead(m *Step) *Step {
 	return nil
 }
 
-// counterparts returns the rules of the fixed program that can stand for the rule of a step: the same
-// rule, or else those that are new or react to the same event.
-func (c *comparison) counterparts(bug *Story, step *Step) (list []*datalog.Rule) {
-	old, fixed := c.sides[0], c.sides[1]
-	relation := c.relation[0][step.Tuple.Relation]
-	if relation == datalog.NoRelation {
-		return nil
+// Taken returns what the violating run does in the deciding step, or why it does nothing.
+func (d *Decision) Taken() []*Step {
+	if d.BugRefusal != nil {
+		return []*Step{d.BugRefusal}
 	}
-	own, _ := bug.Firings(step)
-	var events []datalog.RelID
-	if own.Rule != nil {
-		_, events = old.below([]*datalog.Rule{own.Rule}, false)
-	}
-	for _, rule := range fixed.writers(relation) {
-		same := func(r *datalog.Rule) bool { return old.program.FormatRule(r) == fixed.program.FormatRule(rule) }
-		if own.Rule != nil && same(own.Rule) {
-			return []*datalog.Rule{rule}
-		}
-		_, others := fixed.below([]*datalog.Rule{rule}, false)
-		shared := slices.ContainsFunc(others, func(r datalog.RelID) bool {
-			return slices.Contains(events, c.relation[1][r])
-		})
-		if shared || !slices.ContainsFunc(old.writers(step.Tuple.Relation), same) {
-			list = append(list, rule)
-		}
-	}
-	return list
-}
-
-// sharesOperands reports whether the violating run has the state that a guard of the fixed run
-// compares. Otherwise the guard's values would contradict the figure.
-func (c *comparison) sharesOperands(g *Guard) bool {
-	fixed := c.sides[1]
-	return !slices.ContainsFunc(g.operands, func(f eval.FactID) bool {
-		found, comparable := c.across(1, fixed.run.Fact(f))
-		return comparable && found == nil && !fixed.constant[fixed.run.Relation(f)]
-	})
-}
-
-// refusalOf returns the guard that keeps a node from storing or sending a tuple in a round, or nil.
-func (t *teller) refusalOf(node string, time int, tuple datalog.Fact, rules []*datalog.Rule) *Step {
-	for _, rule := range rules {
-		want := at(tuple, time)
-		if rule.Timing != datalog.Deductive {
-			want.Time++
-		}
-		for _, b := range t.failedAttempts([]*datalog.Rule{rule}, want) {
-			g := t.rootGuard(b, b.failed[0], 0)
-			if len(b.failed) == 1 && g != nil && !t.awaitsEvent(g) && t.location(b) == node && !t.derives(tuple, b) {
-				return &Step{Kind: Refusal, Node: node, Time: time, Tuple: tuple, Guard: g}
-			}
-		}
-	}
-	return nil
+	return d.Bug
 }
 
 // Instead returns what the fixed program does in the deciding step, or why it does nothing.

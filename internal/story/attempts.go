@@ -69,6 +69,8 @@ type attemptSearch struct {
 	found           []binding
 }
 
+// extend decides every literal that it can, and then branches on the atom with the fewest facts. An
+// atom fails only if no fact matches it, so a reported pattern is really absent.
 func (s *attemptSearch) extend(b binding, done []bool) {
 	b.vars, done = slices.Clone(b.vars), slices.Clone(done)
 	eval.BindByEqualities(b.rule, b.vars)

@@ -70,8 +70,36 @@ func (t *teller) explainDefault(s *Step) {
 			}
 		}
 	} else if r != nil {
-		s.basis = func() *reads { return r }
+		s.basis = func() *reads {
+			r.add(Cause{Step: t.erased(s.Tuple), Absence: true})
+			return r
+		}
 	}
+}
+
+// erased returns the loss of the value that a default replaces after a restart, or nil. A write in the
+// round before the outage never holds, so only its rule shows it.
+func (t *teller) erased(fallback datalog.Fact) *Step {
+	outage, _ := t.run.Scenario.OutageAt(t.nodeOf(fallback), fallback.Time-1)
+	key := at(t.keyPattern(fallback), outage.Time)
+	for _, rule := range t.writers(key.Relation) {
+		start, unifies := t.forHead(rule, key, false)
+		if !unifies || rule.Timing != datalog.Inductive || rule.Aggregates() || t.stable[key.Relation] {
+			continue
+		}
+		for _, b := range t.attempts(start, 0) {
+			tuple, ok := t.source(b.head())
+			if ok && covers(key, tuple) && !covers(fallback, tuple) && !t.has(at(tuple, b.time)) {
+				return t.discarded(tuple, b)
+			}
+		}
+	}
+	for _, f := range t.find(at(key, key.Time-1)) {
+		if old := t.run.Fact(f); !covers(fallback, old) && !t.has(at(old, key.Time)) {
+			return t.loss(f)
+		}
+	}
+	return nil
 }
 
 // revertsTo reports whether a fault of the disk brings back a tuple.

@@ -25,10 +25,8 @@ func (t *teller) coneOf(tuple datalog.Fact, removals bool) *cone {
 		pattern = t.keyPattern(tuple)
 	}
 	c := &cone{pattern: pattern, writers: t.writers(pattern.Relation), passed: map[datalog.RelID]bool{}}
-	for r, served := range t.served {
-		if removals && served == pattern.Relation && t.purpose(datalog.RelID(r)) == datalog.DeleteHelper {
-			c.writers = append(c.writers, t.rules[r]...)
-		}
+	if removals {
+		c.writers = append(c.writers, t.deleters(pattern.Relation)...)
 	}
 	c.writers = slices.DeleteFunc(c.writers, func(r *datalog.Rule) bool {
 		_, unifies := t.forHead(r, at(pattern, 2), false)
@@ -115,4 +113,14 @@ func (s *schema) below(roots []*datalog.Rule, stores bool) (rules []*datalog.Rul
 func (s *schema) needsEvent(r *datalog.Rule) bool {
 	_, events := s.below([]*datalog.Rule{r}, false)
 	return slices.ContainsFunc(events, func(e datalog.RelID) bool { return !s.stored[e] })
+}
+
+// deleters returns the delete rules of a stored relation.
+func (s *schema) deleters(relation datalog.RelID) (list []*datalog.Rule) {
+	for r, served := range s.served {
+		if served == relation && s.purpose(datalog.RelID(r)) == datalog.DeleteHelper {
+			list = append(list, s.rules[r]...)
+		}
+	}
+	return list
 }

@@ -85,7 +85,7 @@ func (c *comparison) trace(side int, f eval.FactID) *trail {
 	if known, ok := c.traced[key]; ok || c.sides[side].ctx.Err() != nil {
 		return known
 	}
-	c.traced[key] = nil
+	c.traced[key] = nil // ends a cycle, which can pass through both runs
 	h := c.sides[side]
 	fact := h.run.Fact(f)
 	found, comparable := c.across(side, fact)

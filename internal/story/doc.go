@@ -20,4 +20,14 @@
 //
 // Each step then gets a level (levels.go), so that a figure can leave out the remote ones.
 // [Story.Against] uses the same comparison on a fixed program to find the deciding step.
+//
+// # Invariants
+//
+// The selection is a heuristic, but its statements are not: internal/dev/causes checks them on the run.
+//
+//   - Each message and change has one Step, so pointers identify them. Creating a step does not select
+//     it; only [teller.include] and [teller.includeAlone] do.
+//   - Every fault and input of the scenario has a selected step.
+//   - A limit, such as maxDepth, may leave a step out, but must not make a statement false.
+//   - Facts and bindings are sorted before one is picked, so the selection is deterministic.
 package story

@@ -66,6 +66,9 @@ func (n *narrator) addEffect(p *Phrase, steps []*Step) {
 	if len(nodes) > 1 {
 		tuple, verb = unlocated(tuple), "lack"
 	}
+	if !n.teller.stored[tuple.Relation] {
+		verb = "does not receive"
+	}
 	if n.effect.Equal(tuple) {
 		p.Text += ", with the same effect"
 		return
@@ -100,6 +103,25 @@ func (n *narrator) lacking(s *Step) (Claim, bool) {
 				}
 			}
 			return Claim{Fact: at(c.Fact, c.Until)}, true
+		}
+	}
+	return n.unsent(s)
+}
+
+// unsent returns the message that a crash prevents, unless a shown step loses one in that crash. A
+// crashed node has no later steps, so nothing else would connect the crash to the violation.
+func (n *narrator) unsent(s *Step) (Claim, bool) {
+	if s.Kind != Fault || s.Faults[0].Kind != failure.Crash {
+		return Claim{}, false
+	}
+	for other := range n.shown {
+		if other.Lost() && other.Delivery.Taken == s.Faults[0] {
+			return Claim{}, false
+		}
+	}
+	for _, c := range n.Effects[s.Faults[0]] {
+		if !c.Holds && n.teller.sent[c.Relation] && n.teller.nodeOf(c.Fact) != "" {
+			return Claim{Fact: c.Fact}, true
 		}
 	}
 	return Claim{}, false

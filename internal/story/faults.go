@@ -181,6 +181,7 @@ func (t *teller) connect(c *comparison, start *trail, f failure.Fault, from *Ste
 	k.finish(start.end(), f)
 }
 
+// reach makes a step the next cause, unless that would link forward in time or close a cycle.
 func (k *connection) reach(s *Step) {
 	if s == nil || s == k.affected || k.affected != nil && (s.Time > k.affected.Time || dependsOn(s, k.affected)) {
 		return

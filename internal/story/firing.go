@@ -41,23 +41,23 @@ func (s *schema) deletes(r *datalog.Rule) bool {
 	return s.purpose(r.Head.Relation) == datalog.DeleteHelper
 }
 
-// deletedOn returns the first other premise of the rule that deletes the tuple of a Loss.
-func (t *teller) deletedOn(loss *Step) (datalog.Fact, bool) {
-	if loss.Kind != Loss || loss.reads == nil {
-		return datalog.Fact{}, false
+// deletedOn reports whether a delete rule causes a Loss, and returns its first other premise, if any.
+func (t *teller) deletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
+	if loss.Kind != Loss {
+		return premise, false
 	}
-	for _, f := range loss.reads.firings {
+	for _, f := range t.readsOf(loss).firings {
 		if !t.deletes(f.bindings[0].rule) || !covers(loss.Tuple, f.tuple) {
 			continue
 		}
+		deleted = true
 		for _, p := range f.bindings[0].premises {
-			premise := t.run.Fact(p)
-			if t.isSource(premise.Relation) && !covers(loss.Tuple, premise) {
-				return premise, true
+			if other := t.run.Fact(p); t.isSource(other.Relation) && !covers(loss.Tuple, other) {
+				return other, true
 			}
 		}
 	}
-	return datalog.Fact{}, false
+	return premise, deleted
 }
 
 // Firings returns the rule that takes a step or fails to, and the views that the step reads,

@@ -158,7 +158,8 @@ func (t *teller) supply(stored *Step, column int, user *Step) {
 	}
 	// Of the steps of a counter, only the one whose value is passed on matters.
 	counts := stored.Old == nil || stored.Old.Args[column] != stored.Tuple.Args[column]
-	if counts && (user.Kind == Message || user.Conflict) {
+	copies := user.Kind == Gain && user.Tuple.Relation != stored.Tuple.Relation && !t.isTick(user)
+	if counts && (user.Kind == Message || user.Conflict || copies) {
 		stored.passedOn = true
 	}
 }
@@ -188,7 +189,8 @@ func (t *teller) followTerms(b binding, user *Step, terms ...datalog.Term) {
 	}
 }
 
-// binder returns the premise that gives a variable its value. In a join, that is the newest one.
+// binder returns the premise that gives a variable its value. In a join, that is the newest one,
+// because the older premises only accept the value that it brings.
 func (t *teller) binder(b binding, v datalog.VarID) (source cell, found bool) {
 	newest := 0
 	for i, l := range b.rule.Body {

@@ -194,6 +194,7 @@ func (t *teller) guardReads(g *Guard) *reads {
 		r.merge(t.read(t.find(g.Tuple)[0]), Cause{})
 	case datalog.Positive:
 		r.merge(t.lapsed(g.Tuple), Cause{Absence: true})
+		r.merge(t.ended(g.Tuple), Cause{Absence: true})
 		if other, ok := t.instead(g.Tuple); ok {
 			r.merge(t.read(other), Cause{})
 		}
@@ -203,4 +204,35 @@ func (t *teller) guardReads(g *Guard) *reads {
 		}
 	}
 	return r
+}
+
+// ended returns the changes of state since which a missing view no longer holds.
+func (t *teller) ended(view datalog.Fact) *reads {
+	r := &reads{}
+	if f, held := t.lastHeld(view); held && t.isView(view.Relation) && !t.isMomentary(view.Relation) {
+		if loss := t.loss(f); loss != nil {
+			r.merge(t.readsOf(loss), Cause{})
+		}
+	}
+	return r
+}
+
+// behind returns the comparisons by which the view of a Negative guard holds. They are those of the
+// nearest rule that has any, because the name of a view hides the test that may be the bug.
+func (t *teller) behind(g *Guard) (list []*Guard) {
+	if g.Kind != datalog.Negative || !t.isView(g.Tuple.Relation) {
+		return nil
+	}
+	for _, f := range t.withPremises(t.find(g.Tuple)) {
+		d := t.derive(f)
+		if d == nil || list != nil || !t.isView(t.run.Relation(f)) {
+			continue
+		}
+		for i, l := range d.rule.Body {
+			if l.Kind == datalog.Comparison && !t.isTrivial(d.winners[0], i) {
+				list = append(list, t.guard(d.winners[0], i))
+			}
+		}
+	}
+	return list
 }

@@ -184,6 +184,7 @@ func (h *history) findDerivation(f eval.FactID) *derivation {
 	var firings []binding
 	for id := range h.run.FiringsOf(f) {
 		firing := h.run.Firing(id)
+		// Facts are numbered in the order of derivation, so earlier premises cannot form a cycle.
 		later := func(p eval.FactID) bool { return p >= f }
 		if firing.Then > firing.Time || !slices.ContainsFunc(firing.Premises, later) {
 			firings = append(firings, h.bindingOf(firing))

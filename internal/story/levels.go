@@ -138,6 +138,7 @@ func (t *teller) assignLevels() {
 			work = append(work, c.Step)
 		}
 	}
+	// Levels only decrease, so the search ends although a step can be visited again.
 	for ; len(work) > 0; work = work[1:] {
 		s := work[0]
 		for _, c := range s.Causes {

@@ -10,7 +10,6 @@ import (
 
 // sameStep returns the occurrence of a message or change in another round, or nil.
 func (t *teller) sameStep(s *Step, time int) *Step {
-
 	if s.Kind == Message {
 		for _, m := range t.arrivals[arrival{s.Node, keyOf(at(s.Tuple, time+1))}] {
 			if m.Time == time && m.Faults == nil && !m.Lost() && !m.Late() {
@@ -32,7 +31,7 @@ func (t *teller) sameStep(s *Step, time int) *Step {
 }
 
 // period returns the number of rounds after which a step repeats until the run ends, or 0. The step
-// must occur three times, or twice in the same state.
+// must occur three times, or twice in the same state, because two occurrences alone may be a single retry.
 func (t *teller) period(s *Step) int {
 	if s.Kind == Handle {
 		s = s.Trigger

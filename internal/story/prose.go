@@ -174,6 +174,8 @@ func (p Prose) change(s *Step) string {
 	text, relation := p.tuple(s.Tuple, s.Node), s.Tuple.Relation
 	premise, deleted := p.teller.deletedOn(s)
 	switch {
+	case deleted && premise.Args == nil:
+		return "deletes " + text
 	case deleted:
 		return "deletes " + text + " because " + p.tuple(premise, s.Node) + " holds"
 	case s.Discarded && !p.teller.stored[relation]:
@@ -187,7 +189,7 @@ func (p Prose) change(s *Step) string {
 	case s.defaulted:
 		return "has the default " + text
 	case s.Discarded:
-		return "loses its write of " + text
+		return fmt.Sprintf("loses its write of %s from time %d", text, s.Time-1)
 	case s.Kind == Loss && s.Guard != nil:
 		return "loses " + text + " because " + p.guard(s.Guard, s.Node)
 	case s.Kind == Loss && !p.teller.stored[relation] && p.teller.isEvent(relation):
@@ -264,15 +266,15 @@ func (p Prose) refusal(s *Step) string {
 	case s.Guard == nil:
 		text = "receives " + p.event(s.Trigger) + ", which has no effect"
 	case s.Ignored:
-		text = "ignores " + p.event(s.Trigger) + " because " + p.guard(s.Guard, s.Node)
+		text = "ignores " + p.event(s.Trigger) + " because " + p.obstacle(s.Guard, s.Node)
 	default:
-		text = "cannot " + p.verb(s) + " " + p.tuple(s.Tuple, s.Node) + " because " + p.guard(s.Guard, s.Node)
+		text = "cannot " + p.verb(s) + " " + p.tuple(s.Tuple, s.Node) + " because " + p.obstacle(s.Guard, s.Node)
 	}
 	for _, other := range s.Others {
 		text += ", and " + p.guard(other, s.Node)
 	}
 	if n := len(s.Repeats); n > 0 {
-		text += ", " + numeral.Count(n+1, "time") + " in all"
+		text += fmt.Sprintf(", %d times from time %d to %d", n+1, s.Time, s.Repeats[n-1])
 	}
 	return text
 }
@@ -288,6 +290,15 @@ func (p Prose) verb(refusal *Step) string {
 		return "store"
 	}
 	return "derive"
+}
+
+// obstacle describes the guard of a refusal, with the comparisons behind it.
+func (p Prose) obstacle(g *Guard, node string) string {
+	text := p.guard(g, node)
+	for i, test := range p.teller.behind(g) {
+		text += [...]string{" with ", " and "}[min(i, 1)] + test.source() + test.values()
+	}
+	return text
 }
 
 // guard describes a premise that fails.

@@ -24,6 +24,7 @@ func (r *reads) add(c Cause) {
 		return
 	}
 	known := &r.causes[i]
+	// One direct use makes a cause direct, whatever its other uses are.
 	known.Absence, known.weak = known.Absence && c.Absence, known.weak && c.weak
 }
 
@@ -47,7 +48,7 @@ func (r *reads) merge(other *reads, as Cause) {
 
 func (t *teller) readsOf(s *Step) *reads {
 	if s.reads == nil {
-		s.reads = &reads{}
+		s.reads = &reads{} // ends the recursion if the basis reaches this step again
 		if s.basis != nil {
 			s.reads = s.basis()
 		}

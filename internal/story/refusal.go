@@ -5,6 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
 )
 
 // maxRefusals limits the refusals of a story, because each takes a line of text.
@@ -18,7 +19,7 @@ type miss struct {
 	guard   *Guard // nil if a writer fires but changes nothing
 	head    datalog.Fact
 	refused datalog.Fact // the head of the rule that fails, which may be a view
-	repeats []int
+	ignored bool         // the message has no effect at all
 }
 
 // guardKey identifies a premise of the source program. The heads of one rule share it.
@@ -44,6 +45,7 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 	quiet := t.lastEvent()
 	var all []*miss
 	passed := map[tupleAt]bool{}
+	// The last round is left out, because the run ends before a write would show. See [teller.repeats].
 	for time := since + 1; time <= min(until, t.run.EOT()-1) && t.ctx.Err() == nil; time++ {
 		for _, relation := range c.triggers {
 			for _, f := range t.arrivalsAt(c, relation, time) {
@@ -63,7 +65,7 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 		all = slices.DeleteFunc(all, func(m *miss) bool { return m.guard != nil && !aimed(m) })
 	}
 	for _, m := range all {
-		if passed[keyOf(at(t.run.Fact(m.fact), 0))] || t.repeatsCause(m, all) {
+		if passed[keyOf(at(t.run.Fact(m.fact), 0))] || t.repeatsCause(m, all) || t.superseded(m, all) {
 			continue
 		}
 		i := slices.IndexFunc(list, func(known *miss) bool {
@@ -72,13 +74,20 @@ func (t *teller) misses(c *cone, since, until int) (list []*miss) {
 		switch {
 		case i < 0:
 			list = append(list, m)
-		case list[i].time <= quiet:
+		case t.disturbed(list[i].time):
 			list[i] = m
-		case covers(t.run.Fact(list[i].fact), t.run.Fact(m.fact)) && m.time > list[i].time:
-			list[i].repeats = append(list[i].repeats, m.time)
 		}
 	}
 	return list
+}
+
+// superseded reports whether a miss precedes all faults, and its rule fails again after them. The run
+// without faults has the early miss too, so only the later one explains a lack of progress.
+func (t *teller) superseded(m *miss, all []*miss) bool {
+	early := !slices.ContainsFunc(t.run.Scenario, func(f failure.Fault) bool { return f.Time < m.time })
+	return t.progress() && early && t.disturbed(m.time) && slices.ContainsFunc(all, func(later *miss) bool {
+		return !t.disturbed(later.time) && later.guard != nil && covers(later.head, m.head)
+	})
 }
 
 // repeatsCause reports whether a miss only repeats a selected message that was not refused.
@@ -186,6 +195,8 @@ func (t *teller) changes(b binding) bool {
 	switch {
 	case !ok || !t.stored[head.Relation] || b.rule.Timing == datalog.Asynchronous:
 		return true
+	case b.time == t.run.EOT() && !t.deletes(b.rule) && !t.has(at(head, b.time)):
+		return true // the write would take effect after the run
 	case t.purpose(b.rule.Head.Relation) == datalog.DeleteHelper:
 		return t.has(head) && !t.has(at(head, b.time+1))
 	case b.rule.Timing == datalog.Inductive:
@@ -201,7 +212,7 @@ func (t *teller) competes(b binding) bool {
 }
 
 // hasEffect reports whether a fact contributes to a message or to a change of any stored relation.
-// It errs toward true.
+// It errs toward true, because "ignores" must never be printed for a message that has an effect.
 func (t *teller) hasEffect(f eval.FactID, seen map[eval.FactID]bool) bool {
 	seen[f] = true
 	relation := t.run.Relation(f)
@@ -248,11 +259,47 @@ func (t *teller) report(m *miss) *Step {
 	if !ignored && (m.guard == nil || t.inVain(m.guard, m.head)) {
 		return nil
 	}
-	s := t.refusal(t.run.Args(m.fact)[0].Text(), m.head, m.guard, m)
-	if s != nil {
-		s.Ignored, s.Repeats = ignored, m.repeats
+	m.ignored = ignored
+	return t.refusal(t.run.Args(m.fact)[0].Text(), m.head, m.guard, m)
+}
+
+// repeats returns the later rounds, up to the violation, for which the whole description of a refusal
+// is true: the same message arrives, and the same guard fails with the same values.
+func (t *teller) repeats(s *Step) (times []int) {
+	for time := s.Time + 1; time <= t.story.Violated.Time && !t.crashedBefore(s.Node, time); time++ {
+		again := t.find(at(s.Trigger.Tuple, time))
+		if again == nil || t.triggerOf(again[0]) == nil || s.Ignored && t.hasEffect(again[0], map[eval.FactID]bool{}) {
+			continue
+		}
+		if !slices.ContainsFunc(s.guards(), func(g *Guard) bool { return !t.failsAgain(s, g, time-s.Time) }) {
+			times = append(times, time)
+		}
 	}
-	return s
+	return times
+}
+
+// failsAgain reports whether a guard of a refusal fails in the same way some rounds later.
+func (t *teller) failsAgain(s *Step, g *Guard, rounds int) bool {
+	head := g.attempt.group()
+	start, _ := t.forHead(g.attempt.rule, at(head, head.Time+rounds), false)
+	return slices.ContainsFunc(t.attempts(start, maxFailures), func(b binding) bool {
+		return t.location(b) == t.location(g.attempt) && slices.ContainsFunc(b.failed, func(literal int) bool {
+			later := t.guard(b, literal)
+			if later.key() != g.key() {
+				return false
+			}
+			later.Keeps = g.Keeps
+			words := Prose{Story: t.story}
+			return words.obstacle(later, "") == words.obstacle(g, "") &&
+				t.inVain(later, at(s.Tuple, s.Tuple.Time+rounds)) == t.inVain(g, s.Tuple)
+		})
+	})
+}
+
+// standsFor reports whether a refusal includes the arrival that another one refuses.
+func (s *Step) standsFor(other *Step) bool {
+	return s.Trigger != nil && other.Trigger != nil && (s.Trigger == other.Trigger ||
+		covers(s.Trigger.Tuple, other.Trigger.Tuple) && slices.Contains(s.Repeats, other.Time))
 }
 
 // inVain reports whether the write or deletion that a guard prevents happens anyway.
@@ -282,17 +329,20 @@ func (t *teller) refusal(node string, head datalog.Fact, g *Guard, m *miss) *Ste
 	s := &Step{Kind: Refusal, Node: node, Tuple: head, Guard: g, essential: true}
 	r := &reads{}
 	if m != nil {
-		s.Time, s.Trigger = m.time, m.trigger
+		s.Time, s.Trigger, s.Ignored = m.time, m.trigger, m.ignored
 		r.add(Cause{Step: m.trigger})
 	}
 	if g != nil {
 		s.Time, s.Others = g.attempt.time, t.alternatives(g)
 		r.merge(t.guardReads(g), Cause{})
 	}
+	if m != nil {
+		s.Repeats = t.repeats(s)
+	}
 	for _, known := range t.story.Steps {
 		if known.Kind == Refusal && !known.passing &&
 			(g != nil && known.Guard.key() == g.key() && !waitsInTurn(known.Guard, g) ||
-				m != nil && known.Trigger == m.trigger) {
+				known.standsFor(s) || s.standsFor(known)) {
 			return nil // one example of a guard is enough
 		}
 	}
@@ -313,4 +363,10 @@ func (h *history) lastEvent() (time int) {
 		time = max(time, f.Time, f.Until)
 	}
 	return time
+}
+
+// disturbed reports whether a fault or an optional input acts in a round or later. A node that returns
+// in that round already works normally.
+func (h *history) disturbed(time int) bool {
+	return slices.ContainsFunc(h.run.Scenario, func(f failure.Fault) bool { return time <= f.Time || time < f.Until })
 }

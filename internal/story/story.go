@@ -85,16 +85,17 @@ type Step struct {
 	// Aside is set for a change that the violation does not depend on, but that a shown message makes.
 	Aside bool
 
-	basis     func() *reads // computes what the step reads; nil if nothing
+	// basis computes what the step reads; nil if nothing. It is lazy because most steps are never selected.
+	basis     func() *reads
 	reads     *reads
 	selected  bool
-	essential bool
+	essential bool  // it gets the level Essential
 	received  bool  // a Gain that only stores a message of the same relation
 	defaulted bool  // a Gain of the default value of a keyed relation
 	ballot    bool  // a Gain that only records a message, with its sender, for a count
 	restored  bool  // a Gain of an old tuple that an outage brings back from the disk
 	passing   bool  // a Refusal that only links a wait to the next one
-	passedOn  bool  // a Gain of a value that a message of a chain carries
+	passedOn  bool  // a Gain of a value that a chain carries into a message or another relation
 	original  *Step // of a duplicate
 }
 
@@ -186,15 +187,16 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 	s.Violated = Claim{Fact: violated, Holds: t.has(violated)}
 	t.findConflict()
 	t.explainConflict()
-	t.markChains()
+	t.markChains() // finds the old tuples, to which connectFaults links the lost updates
 	t.connectFaults()
-	t.explainWait()
-	t.markChains()
-	t.chooseState()
+	t.explainWait() // continues from the refusals selected so far
+	t.markChains()  // again, for the roots that faults and waits add
+	t.explainOld()
+	t.chooseState() // before the levels, because a hidden step adds no distance
 	t.assignLevels()
-	t.addCompanions()
+	t.addCompanions() // companions and asides take their levels from selected steps, and add no others
 	t.addAsides()
-	t.markLoops()
+	t.markLoops() // last, to hide the later turns that any pass selects
 	t.sort()
 	return s, context.Cause(ctx)
 }
@@ -302,9 +304,10 @@ func (s *Step) IsChange() bool { return s.Kind == Gain || s.Kind == Loss }
 // IsRemark reports whether the step explains why something does not change, or changes late.
 func (s *Step) IsRemark() bool { return s.Kind == Still || s.Kind == Prepare || s.Kind == Refusal }
 
-// Initial reports whether the step only gives a node its first state.
+// Initial reports whether the step only gives a node its first state. A replacement in round 1 is
+// already a step of the protocol.
 func (s *Step) Initial() bool {
-	return s.Kind == Gain && s.Time == 1 && !slices.ContainsFunc(s.Causes, func(c Cause) bool {
+	return s.Kind == Gain && s.Time == 1 && s.Old == nil && !slices.ContainsFunc(s.Causes, func(c Cause) bool {
 		return c.Kind != Gain || len(c.Causes) > 0
 	})
 }

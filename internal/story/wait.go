@@ -36,6 +36,7 @@ func (t *teller) explainWait() {
 	}
 	w := &waitSearch{teller: t, end: t.story.Violated.Time}
 	absence := slices.ContainsFunc(t.story.Conflict, func(c Claim) bool { return !c.Holds })
+	// If something is missing, the tuples that hold are only the precondition, and need not end.
 	for _, c := range t.story.Conflict {
 		if !c.Holds || t.story.Transient != nil || !absence && t.story.Shortfall == nil {
 			w.push(c.Fact, c.Holds)
@@ -59,6 +60,7 @@ func (t *teller) explainWait() {
 	t.addLoops()
 }
 
+// push adds a new wait, unless no rule can end it: it is about configuration or a crashed node.
 func (w *waitSearch) push(f datalog.Fact, holds bool) {
 	known := slices.ContainsFunc(w.waits, func(k wait) bool { return k.holds == holds && covers(k.Fact, f) })
 	if !known && !w.constant[f.Relation] && !w.program.BuiltIn(f.Relation) && f.Relation != w.paused &&
@@ -82,11 +84,7 @@ func (w *waitSearch) whyStays(tuple datalog.Fact) {
 		return
 	}
 	if w.stored[tuple.Relation] {
-		for r, served := range w.served {
-			if served == tuple.Relation && w.purpose(datalog.RelID(r)) == datalog.DeleteHelper {
-				w.tryRules(w.rules[r], tuple)
-			}
-		}
+		w.tryRules(w.deleters(tuple.Relation), tuple)
 		for _, ending := range w.endings(tuple) {
 			w.push(ending, false)
 		}
@@ -167,7 +165,7 @@ func (w *waitSearch) try(start binding) {
 		} else if trigger != nil && w.deletes(b.rule) { // it comes too early, or a write undoes it
 			w.showWithEffects(trigger)
 		}
-		if trigger != nil && w.period(trigger) > 0 {
+		if trigger != nil && w.period(trigger) > 0 { // the event does recur, so the run does not wait for it
 			return
 		}
 		break
@@ -237,10 +235,15 @@ func (w *waitSearch) triggerIn(b binding) (*Step, eval.FactID) {
 }
 
 // firstOfStreak goes back from a failed attempt to the first that has failed in the same way since.
-// It also returns the later rounds.
-func (w *waitSearch) firstOfStreak(start, last binding) (first binding, repeats []int) {
-	first = last
+// A round in which the obstacle is gone ends the streak even if no message arrives in it: the attempts
+// before that round were only early.
+func (w *waitSearch) firstOfStreak(start, last binding) binding {
+	first, g := last, w.rootGuard(last, last.failed[0], 0)
+	lasting := g != nil && g.Kind != datalog.Comparison && !w.isMomentary(g.Tuple.Relation)
 	for time := last.time - 1; time >= 1; time-- {
+		if lasting && w.has(at(g.Tuple, time)) != w.has(g.Tuple) {
+			break
+		}
 		b, ok := w.closest(start, time)
 		if !ok || w.awaited(b) >= 0 {
 			continue
@@ -250,9 +253,9 @@ func (w *waitSearch) firstOfStreak(start, last binding) (first binding, repeats 
 			!w.sameObstacle(b, last) {
 			break
 		}
-		first, repeats = b, slices.Insert(repeats, 0, first.time)
+		first = b
 	}
-	return first, repeats
+	return first
 }
 
 // sameObstacle reports whether two attempts fail at the same guard, with the same tuple or count.
@@ -301,7 +304,7 @@ func (w *waitSearch) isBystander(b binding, g *Guard) bool {
 }
 
 // refuse selects the guard of an attempt that has all its events, and asks why it keeps failing.
-func (w *waitSearch) refuse(b binding, repeats []int) {
+func (w *waitSearch) refuse(b binding) {
 	trigger, fact := w.triggerIn(b)
 	literal := b.failed[0]
 	g := w.rootGuard(b, literal, 0)
@@ -319,11 +322,7 @@ func (w *waitSearch) refuse(b binding, repeats []int) {
 	case (trigger == nil || trigger.Kind == Input) && !w.standsOut(b, g):
 		w.note(b, g)
 	case trigger != nil:
-		repeats = slices.DeleteFunc(repeats, func(time int) bool {
-			again := w.find(at(trigger.Tuple, time))
-			return again == nil || w.hasEffect(again[0], map[eval.FactID]bool{}) != w.hasEffect(fact, map[eval.FactID]bool{})
-		})
-		w.show(w.report(&miss{fact: fact, trigger: trigger, time: b.time, guard: g, head: head, repeats: repeats}))
+		w.show(w.report(&miss{fact: fact, trigger: trigger, time: b.time, guard: g, head: head}))
 	default:
 		w.show(w.refusal(w.location(b), head, g, nil))
 	}

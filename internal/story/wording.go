@@ -221,16 +221,27 @@ func (w Wording) Guard(g *Guard, node string) string {
 	case datalog.Positive:
 		return w.Word("needs ", "¬") + w.Tuple(g.Tuple, node)
 	case datalog.Negative:
-		return w.Word("has ", "") + w.Tuple(g.Tuple, node)
+		text := w.Word("has ", "") + w.Tuple(g.Tuple, node)
+		for _, test := range w.teller.behind(g) {
+			needed, found := w.comparison(test)
+			text += w.Word(" with ", " ← ") + needed + " (" + found + ")"
+		}
+		return text
 	default:
-		tight := strings.NewReplacer(" * ", "·", " + ", "+", " - ", "−", ", ", ",").Replace
-		needed := tight(g.Left) + " " + operators[g.Op] + " " + tight(g.Right)
-		found := w.side(g.Values[0]) + [...]string{" < ", " = ", " > "}[g.Order()+1] + w.side(g.Values[1])
+		needed, found := w.comparison(g)
 		if g.isThreshold() && !w.Neutral {
 			return "needs " + needed + ", has " + w.side(g.Values[0])
 		}
 		return w.Word("needs "+needed+", but "+found, "¬("+needed+"), "+found)
 	}
+}
+
+// comparison writes a comparison as in the rule, and the order of its values.
+func (w Wording) comparison(g *Guard) (needed, found string) {
+	tight := strings.NewReplacer(" * ", "·", " + ", "+", " - ", "−", ", ", ",").Replace
+	needed = tight(g.Left) + " " + operators[g.Op] + " " + tight(g.Right)
+	found = w.side(g.Values[0]) + [...]string{" < ", " = ", " > "}[g.Order()+1] + w.side(g.Values[1])
+	return needed, found
 }
 
 func (w Wording) side(values []datalog.Value) string {
@@ -249,9 +260,6 @@ func (w Wording) fault(s *Step) string {
 	case failure.Crash:
 		return "crashes"
 	case failure.Outage:
-		if f.Until == f.Time+1 {
-			return "restarts"
-		}
 		return "goes down"
 	case failure.Pause:
 		return "pauses"
@@ -423,6 +431,9 @@ func (w Wording) Groups(steps []*Step) (groups [][]*Step) {
 			if s.Kind == Message {
 				return first.Kind == Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s) &&
 					first.Redundancy == s.Redundancy
+			}
+			if s.Old != nil && slices.ContainsFunc(g, func(old *Step) bool { return old.Tuple.Equal(*s.Old) }) {
+				return false // one line would suggest that both values hold
 			}
 			return s.IsChange() && first.IsChange() && first.Tuple.Relation == s.Tuple.Relation && s.Counts == nil
 		})

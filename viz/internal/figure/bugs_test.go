@@ -117,7 +117,7 @@ func TestFiguresOfBugs(t *testing.T) {
 	for _, kind := range []string{"chart", "lineage"} {
 		tuned, other := contained[kind+" tuned"], contained[kind+" other"]
 		t.Logf("%s: %d of %d tuned bugs, %d of %d others", kind, tuned, all["tuned"], other, all["other"])
-		if tuned+other < 27 {
+		if tuned+other < map[string]int{"chart": 32, "lineage": 31}[kind] {
 			t.Errorf("only %d %ss contain the deciding step", tuned+other, kind)
 		}
 	}

@@ -142,7 +142,7 @@ func absenceOf(f failure.Fault) chart.AbsenceKind {
 	switch {
 	case f.Kind == failure.Crash:
 		return chart.Crashed
-	case f.Kind == failure.Outage && f.Until > f.Time+1:
+	case f.Kind == failure.Outage:
 		return chart.Down
 	case f.Kind == failure.Pause:
 		return chart.Paused

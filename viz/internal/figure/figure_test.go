@@ -34,9 +34,9 @@ func texts(s *scene.Scene) (list []string) {
 func TestChartsExplainAbsences(t *testing.T) {
 	for name, wanted := range map[string][]string{
 		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
-		"cdc":       {"cdc@9 cursor(1)", "pg@11 ignores poll(1) ×15: needs wal(2,_)"},
+		"cdc":       {"cdc@9 cursor(1)", "pg@11 ignores poll(1) ×16: needs wal(2,_)"},
 		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1) ×15: needs Prev > M, but 1 = 1"},
-		"tcc":       {"stock@6 no settles(cancel): needs branch(tried)"},
+		"tcc":       {"stock@6 no settles(cancel) ×2: needs branch(tried)"},
 		"ibft_lock": {"a@7 no decided(b): needs #commit ≥ 3, has 2"},
 		"redlock":   {"y@3 loses the write of key(p,4)"},
 		"kubelet":   {"api2@11 still pod(1,k1,running)", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
