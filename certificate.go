@@ -60,6 +60,8 @@ func CheckCertificate(ctx context.Context, p *Program, c *certify.Certificate, l
 
 // CertificateAnswers is [Program.CertificateAnswers] without the program. Use it only if the program
 // has no transient relation, or if o has the certificate's EFF.
+//
+// Deprecated: Use [Program.CertificateAnswers], which is right for every program.
 func CertificateAnswers(c *certify.Certificate, o Options) error {
 	return certificateAnswers(datalog.NewProgram(), c, o)
 }

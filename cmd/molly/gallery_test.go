@@ -18,7 +18,11 @@ var (
 
 // The pictures in docs/gallery are what the commands in docs/figures.md and the gallery draw.
 func TestGallery(t *testing.T) {
-	page := readPage(t, "docs/figures.md") + readPage(t, "docs/internals/gallery.md")
+	page := readPage(t, "docs/figures.md") + readPage(t, "docs/internals/gallery.md") + readPage(t, "docs/bugs.md")
+	// The worked design draws its own programs.
+	design, programs := readPage(t, "docs/design.md"), t.TempDir()
+	writePrograms(t, design, programs)
+	page += strings.NewReplacer("molly draw ", "molly draw "+programs+"/", " -o ", " -o docs/gallery/").Replace(design)
 	top, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
@@ -26,6 +30,9 @@ func TestGallery(t *testing.T) {
 	if !*update {
 		t.Chdir(t.TempDir())
 		if err := os.MkdirAll("docs/gallery", 0o777); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.CopyFS("examples/bugs", os.DirFS(filepath.Join(top, "examples/bugs"))); err != nil {
 			t.Fatal(err)
 		}
 	} else {

@@ -22,6 +22,8 @@ var inputLimits = [][5]string{
 	{"", "facts stated by time ranges", "dedalus/internal/check/range.go", "maxRangeFacts"},
 	{"", "cases of a rule's tuple comparisons", "dedalus/internal/build/tuples.go", "maxCases"},
 	{"", "heads of a rule", "dedalus/internal/build/heads.go", "maxHeads"},
+	{"", "combinations of the `or` branches of a rule", "dedalus/internal/build/disjunction.go", "maxCombinations"},
+	{"", "rounds in `within`", "datalog/transient.go", "MaxWithin"},
 	{"", "columns of `max<…>` and `min<…>`", "dedalus/internal/build/extreme.go", "maxExtremeColumns"},
 	{"", "nodes of a role", "dedalus/role.go", "maxRoleNodes"},
 	{"", "relations of a queue", "dedalus/internal/form/queue/queue.go", "maxQueued"},

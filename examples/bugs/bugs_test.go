@@ -1,6 +1,8 @@
 package bugs
 
 import (
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"molly"
@@ -8,13 +10,18 @@ import (
 
 // The faulty version of each model has a counterexample, and the fixed version is certified.
 func TestVerdicts(t *testing.T) {
-	for _, name := range []string{"dup_vote", "ledger_fence", "redlock", "stale_nack", "stale_vote"} {
+	cores, _ := filepath.Glob("*.core.ded")
+	if len(cores) == 0 {
+		t.Fatal("no models")
+	}
+	for _, core := range cores {
+		name := strings.TrimSuffix(core, ".core.ded")
 		for version, want := range map[string]string{"_bug.ded": "counterexample", "_fixed.ded": "certified"} {
 			p, err := molly.Sources{}.Load(t.Context(), name+version)
 			if err != nil {
 				t.Fatal(err)
 			}
-			q, err := p.Question(molly.Options{})
+			q, err := p.Choose(t.Context(), molly.Options{}, molly.ChooseOptions{})
 			if err != nil {
 				t.Fatal(err)
 			}

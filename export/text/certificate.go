@@ -47,6 +47,8 @@ func NoCertificate(err error) string {
 
 // Checked prints that a certificate is valid and what it proves. It also prints the clause and
 // proof files, if they have names.
+//
+// Deprecated: Use [CheckedFor], which can describe transient relations.
 func Checked(w io.Writer, style Style, program string, c *certify.Certificate, clauses, proof File) error {
 	return CheckedFor(w, style, program, nil, c, clauses, proof)
 }

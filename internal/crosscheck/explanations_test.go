@@ -40,7 +40,7 @@ func explanations(t *testing.T, path string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	q, err := p.Question(molly.Options{})
+	q, err := p.Choose(t.Context(), molly.Options{}, molly.ChooseOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -27,12 +27,14 @@ func invalid(format string, args ...any) error { return &InvalidError{fmt.Sprint
 // If lrat is not nil, it receives the proof in LRAT format as it is checked, and write errors are
 // returned too.
 func Check(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) error {
-	_, err := CheckVersion(ctx, program, c, lrat)
+	_, err := CheckScope(ctx, program, c, lrat)
 	return err
 }
 
 // CheckVersion is [Check], and also reports whether the certificate holds only under version 1 of
 // the language.
+//
+// Deprecated: Use [CheckScope], which reports every limit of an old certificate.
 func CheckVersion(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (version1 bool, err error) {
 	scope, err := CheckScope(ctx, program, c, lrat)
 	return scope.Version1, err

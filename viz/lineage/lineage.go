@@ -33,8 +33,8 @@ type Options struct {
 	Of int
 	// Lanes gives each place a separate column.
 	Lanes bool
-	// Rules asks for the rule/goal graph of a violation. Its diagram is otherwise that of
-	// [DrawSlice] if Fold is [Readable] and neither Lanes nor Neutral is set.
+	// Rules asks for the rule/goal graph of a violation. Its diagram is otherwise a graph of the
+	// selected steps if Fold is [Readable] and neither Lanes nor Neutral is set.
 	Rules bool
 	// Height, if not 0, is the height in points that the diagram should not exceed.
 	Height float64

@@ -48,6 +48,8 @@ type textLine struct {
 // DrawSlice draws the causal slice of a violation with time upward. The root is at the top, above
 // its Goal children, which are the conflicting tuples. Every other node is a box that lists what
 // one place does at one time.
+//
+// Deprecated: Molly draws violations with view.Subject.Lineage.
 func DrawSlice(g viz.Graph, style scene.Style) (s *scene.Scene) {
 	d := &sliceDiagram{Graph: g, Style: style, face: scene.NewTypeface(style.Family), palette: style.Palette()}
 	d.Nodes = slices.Clone(g.Nodes)
