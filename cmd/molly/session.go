@@ -40,6 +40,8 @@ func (t *tool) newSession(program *molly.Program, o molly.Options, choose choose
 		if invalid != nil {
 			return nil, invalid
 		}
+		e.Chosen = true
+		e.warnings = verification.Warnings(e.Question)
 		return nil, e.failed(wrong.Err)
 	}
 	if isError[*cli.Outcome](err) || isError[*verify.InternalError](err) || process.IsBound(err) {

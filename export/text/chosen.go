@@ -31,12 +31,11 @@ func (f *Further) Command(s Subject) string {
 	if f.Verdict == nil || f.Verdict.Kind != verify.Counterexample {
 		return ""
 	}
-	// Under any fixed bounds, a smaller counterexample could be one that only ends too early.
+	s.Spec = f.Verdict.Spec
+	// verify could print a smaller counterexample that only ends too early.
 	if !implies.For(s.Program, s.Nodes).LaterEOT() {
-		s.Spec = f.Verdict.Spec
 		return s.Command("explain", f.Verdict.Findings[0].Scenario)
 	}
-	s.Spec = f.Verdict.Spec
 	return s.Command("verify", nil)
 }
 
@@ -81,6 +80,9 @@ func (p *printer) holdsAlways(s Subject, r Search) {
 	p.proofHeadline(s, proof, s.Name()+" holds for all bounds"+afterRecovery(r.Choice))
 	if len(proof.Properties) > 1 || proof.Grounds().Vacuous || r.OnlyClaims {
 		p.provedProperties(s, proof)
+	}
+	for _, reason := range r.Choice.Vacuity {
+		p.printf("  %s\n", reason)
 	}
 	p.section("Covered")
 	faults := proof.Options

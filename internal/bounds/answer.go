@@ -71,6 +71,8 @@ type Answer struct {
 	// Proof is set if the invariant holds for all bounds. For another pass, NoProof is why it is not.
 	Proof   *prove.Result
 	NoProof string
+	// Vacuity explains the vacuous never invariants of a proof.
+	Vacuity []string
 	// Beyond is a counterexample that a given bound excludes, or nil.
 	Beyond *prove.Witness
 	// Settled means that crashes were assumed to stop in time for the protocol to react.

@@ -30,6 +30,7 @@ type search struct {
 
 	// The next rung allows faults for horizon rounds, and then slack rounds for recovery.
 	horizon, slack int
+	first          failure.Spec // the first rung
 	narrowed       narrowing
 	certified      []*verify.Verdict // by growing horizon
 	found          *verify.Verdict   // a counterexample that no longer run clears
@@ -60,6 +61,7 @@ func newSearch(p Problem) *search {
 	if s.eventual {
 		s.slack = 1
 	}
+	s.first = s.rung()
 	return s
 }
 
@@ -134,8 +136,7 @@ func (s *search) conclude(ctx context.Context) (*verify.Verdict, error) {
 		}
 		return v, nil
 	}
-	s.horizon, s.slack = 1, 1
-	v, err := s.newVerdict(verify.Unknown, s.rung())
+	v, err := s.newVerdict(verify.Unknown, s.first)
 	if err != nil {
 		return nil, err
 	}
@@ -160,24 +161,45 @@ func (s *search) newVerdict(kind verify.Kind, spec failure.Spec) (*verify.Verdic
 	}, nil
 }
 
-// modest returns the first rung that exercises every property and lets faults strike throughout the
-// failure-free run. Failing that, it returns the largest one that exercises every property, or nil.
+// A modest rung allows faults and inputs for modestRounds, unless it already has modestFirings.
+const (
+	modestRounds  = 12
+	modestFirings = 10_000
+)
+
+// modest returns a small rung that exercises every property, or nil. It is long enough to expose most
+// mistakes in an edited spec, and lets an edited spec recover more slowly.
 func (s *search) modest(ctx context.Context) *verify.Verdict {
-	free, _ := ForRun(ctx, s.Problem, nil, 0) // if that fails, any rung is long enough
+	active := activeUntil(ctx, s.Problem, s.first, nil)
 	suffices := func(v *verify.Verdict) bool {
-		return exercises(v) && v.Spec.EOT >= free.EOT && (v.Spec.EFF >= free.EOT-1 || !s.OpenEFF)
+		rounds := v.Spec.EOT
+		if s.OpenEFF {
+			rounds = v.Spec.EFF
+		}
+		return exercises(v) && v.Spec.EOT >= active && (rounds >= max(active, modestRounds) || v.Size.Firings >= modestFirings)
 	}
 	if s.Proof != nil && s.Proof.Grounds().Grade() == verify.GradePass {
 		s.slack, s.narrowed = max(s.slack, s.Proof.Recovery), everything
 		_ = s.climb(ctx, func() bool { return slices.ContainsFunc(s.certified, suffices) }) // the proof stands
 	}
+	if !s.passes() {
+		return nil
+	}
+	v := s.largest()
 	if i := slices.IndexFunc(s.certified, suffices); i >= 0 {
-		return s.certified[i]
+		v = s.certified[i]
 	}
-	if s.passes() && exercises(s.largest()) {
-		return s.largest()
+	if !exercises(v) {
+		return nil
 	}
-	return nil
+	if s.eventual && s.OpenEOT {
+		spec := v.Spec
+		spec.EOT, spec.Inputs = spec.EOT+s.slack+2, nil
+		if longer, _, err := s.probe(ctx, spec, false); err == nil && longer.Kind == verify.Certified && exercises(longer) {
+			return longer
+		}
+	}
+	return v
 }
 
 // lastNamed returns the latest constant time in a program.

@@ -54,7 +54,7 @@ func Lengthen(ctx context.Context, p Problem, clears int, work meter.Work) *Long
 	s.verdictOnly = true
 	// Each scenario is violated just before it clears, so no step skips the least sufficient EOT.
 	for spec.EOT = clears; spec.EOT <= 4*max(clears, s.named)+32; {
-		v, later, err := s.probe(ctx, spec, verify.Options{NoMinimize: true})
+		v, later, err := s.probe(ctx, spec, false)
 		switch {
 		case err != nil:
 			return nil

@@ -69,7 +69,7 @@ func (s *search) climb(ctx context.Context, enough func() bool) error {
 		top = max(s.Spec.EOT-s.within, 1)
 	}
 	for passed := 0; !enough(); {
-		v, err := s.settle(ctx, verify.Options{NoMinimize: true})
+		v, err := s.settle(ctx, false)
 		switch {
 		case errors.Is(err, errPostponed) && s.narrow():
 			continue
@@ -127,10 +127,10 @@ func (s *search) safety() *datalog.Program {
 
 // settle searches at the current horizon, and adds slack for as long as the counterexample only ends too
 // early. It returns a certified verdict, a lasting counterexample, or an error.
-func (s *search) settle(ctx context.Context, how verify.Options) (*verify.Verdict, error) {
+func (s *search) settle(ctx context.Context, minimal bool) (*verify.Verdict, error) {
 	for postponements, previous := 0, 0; postponements < maxPostponements; {
 		spec := s.rung()
-		v, later, err := s.probe(ctx, spec, how)
+		v, later, err := s.probe(ctx, spec, minimal)
 		if err != nil {
 			return nil, err
 		}
@@ -155,13 +155,13 @@ func (s *search) settle(ctx context.Context, how verify.Options) (*verify.Verdic
 }
 
 // probe runs one bounded search, and continues its counterexample. It records a fatal error.
-func (s *search) probe(ctx context.Context, spec failure.Spec, how verify.Options) (v *verify.Verdict, later future, err error) {
+func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v *verify.Verdict, later future, err error) {
 	s.report(spec)
 	p, o, err := s.bind(ctx, spec)
 	if err != nil {
 		return nil, later, err
 	}
-	o.NoMinimize, o.Earliest, o.Properties = how.NoMinimize, true, !s.verdictOnly
+	o.NoMinimize, o.Earliest, o.Properties = !minimal, true, !s.verdictOnly
 	if s.narrowed == earlyInputs {
 		o.Spec.Inputs = inputsUntil(p, max(s.horizon, s.named))
 	}

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/implies"
 	"molly/verify"
 )
 
@@ -19,14 +21,14 @@ func (s *search) minimize(ctx context.Context, fix *datalog.Program) *verify.Ver
 		s.horizon = max(s.horizon, known.Spec.CrashUntil)
 	}
 	s.slack = max(known.Spec.EOT-s.horizon-s.within, 0)
-	v, err := s.settle(ctx, verify.Options{})
+	v, err := s.settle(ctx, true)
 	if errors.Is(err, errPostponed) && !s.Loops && s.narrow() {
-		v, err = s.settle(ctx, verify.Options{})
+		v, err = s.settle(ctx, true)
 	}
 	if err == nil && v.Kind == verify.Counterexample {
 		known, s.Loops = s.unfold(ctx, v, fix), false
 		if s.narrowed == everything {
-			return known
+			return withoutGuesses(known)
 		}
 	} else if err != nil && !errors.Is(err, errPostponed) && !errors.Is(err, errEndsEarly) {
 		reason, s.Limit = DescribeLimit(err), err
@@ -40,6 +42,18 @@ func (s *search) minimize(ctx context.Context, fix *datalog.Program) *verify.Ver
 	v.Strategy, v.Complete = known.Strategy, len(v.Findings[0].Scenario) == 0
 	if !v.Complete {
 		v.Reason = reason
+	}
+	return v
+}
+
+// withoutGuesses leaves a property undecided if its status may be due to the bounds, which were chosen for
+// the counterexample alone.
+func withoutGuesses(v *verify.Verdict) *verify.Verdict {
+	for i, q := range v.Properties {
+		lasts := implies.KindOf(q.Property).LaterEOT || slices.Equal(q.Scenario, v.Findings[0].Scenario)
+		if q.Status != verify.StatusReached && (q.Status != verify.StatusViolated || !lasts) {
+			v.Properties[i] = verify.PropertyVerdict{Property: q.Property, Status: verify.StatusUndecided}
+		}
 	}
 	return v
 }
@@ -58,7 +72,7 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 		return v
 	}
 	s.slack += eot - v.Spec.EOT
-	if longer, err := s.settle(ctx, verify.Options{}); err == nil && longer.Kind == verify.Counterexample {
+	if longer, err := s.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
 		return longer
 	}
 	return v

@@ -3,6 +3,7 @@ package bounds
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"molly/datalog"
@@ -114,6 +115,7 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 			v.Properties = append(v.Properties, property)
 		}
 	}
+	s.explainVacuity(ctx, v)
 	if v.Vacuous {
 		v.Insufficient = "every invariant is vacuous under all bounds"
 	}
@@ -121,4 +123,23 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 		v.Unseen, v.Warnings = s.largest().Unseen, s.largest().Warnings
 	}
 	return v, nil
+}
+
+// explainVacuity names the premise that keeps a never rule vacuous. Only a bounded search finds it.
+func (s *search) explainVacuity(ctx context.Context, v *verify.Verdict) {
+	if len(v.PropertiesWith(verify.StatusVacuous)) == 0 {
+		return
+	}
+	ctx, cancel := meter.WithLimit(ctx, meter.Second)
+	defer cancel()
+	s.horizon = max(s.horizon, s.named+modestRounds)
+	bounded, _, err := s.probe(ctx, s.rung(), false)
+	if err != nil {
+		return
+	}
+	for _, q := range bounded.PropertiesWith(verify.StatusVacuous) {
+		if q.Kind == datalog.NeverProperty && slices.Contains(s.Proof.Vacuous(), q.Name) {
+			s.Vacuity = append(s.Vacuity, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
+		}
+	}
 }

@@ -28,11 +28,28 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 		return nil, "no verdict: " + v.Reason, nil
 	}
 	e.Spec = v.Spec
-	if v.Kind == verify.Counterexample && len(e.Faults) > 0 {
-		e.Faults, err = e.Spec.Inputs.FindAll(e.Faults)
-		if err := cmp.Or(err, e.Faults.Admissible(e.Spec, e.Nodes)); err != nil {
-			return nil, fmt.Sprintf("under the chosen bounds %v, %v; set eot and eff", e.Spec, err), nil
+	if v.Kind != verify.Counterexample || len(e.Faults) == 0 {
+		return v, "", nil
+	}
+	// The expected faults can be later than those of the first counterexample.
+	if e.openEOT {
+		own, _ := bounds.ForRun(ctx, problem, e.Faults, 0) // an invalid fault is reported below
+		recovery := e.Spec.EOT - e.Spec.EFF
+		e.Spec.EFF = max(e.Spec.EFF, own.EFF)
+		for _, f := range e.Faults {
+			if answer.Settled {
+				e.Spec.CrashUntil = max(e.Spec.CrashUntil, f.Time)
+			}
 		}
+		e.Spec.EOT = max(own.EOT, e.Spec.EFF) + recovery
+	}
+	if p, err = p.WithChoices(e.Nodes, e.Spec); err != nil {
+		return nil, "", err
+	}
+	e.Spec.Inputs = p.Choices()
+	e.Faults, err = e.Spec.Inputs.FindAll(e.Faults)
+	if err := cmp.Or(err, e.Faults.Admissible(e.Spec, e.Nodes)); err != nil {
+		return nil, fmt.Sprintf("under the chosen bounds %v, %v", e.Spec, err), nil
 	}
 	return v, "", nil
 }
