@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -105,7 +106,10 @@ func (p *printer) holdsAlways(s Subject, r Search) {
 
 // unprovedChoice explains why a search without bounds stopped at the printed ones.
 func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
-	if a.NoProof != a.Verdict.Reason {
+	printed := func(reason string) bool {
+		return strings.HasSuffix(cmp.Or(a.Verdict.Reason, a.Verdict.Insufficient), reason)
+	}
+	if !printed(a.NoProof) {
 		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
 	}
 	if a.Beyond != nil {
@@ -114,7 +118,7 @@ func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
 	switch {
 	case errors.Is(a.Limit, meter.ErrExhausted):
 		p.printf("To search further, use --effort %d.\n", min(5*a.Effort, bounds.MaxEffort))
-	case a.Limit != nil && bounds.DescribeLimit(a.Limit) != a.Verdict.Reason:
+	case a.Limit != nil && !printed(bounds.DescribeLimit(a.Limit)):
 		p.printf("The search stopped here: %s.\n", bounds.DescribeLimit(a.Limit))
 	}
 }

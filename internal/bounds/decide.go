@@ -94,6 +94,9 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	if s.err != nil {
 		return nil, s.err
 	}
+	if cause := context.Cause(ctx); cause != nil && s.Proof == nil {
+		s.Verdict.Insufficient = "the search ended early: " + DescribeLimit(cause)
+	}
 	s.Elapsed = time.Since(start)
 	return &s.Answer, nil
 }
