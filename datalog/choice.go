@@ -36,7 +36,8 @@ type ChoicePoint struct {
 // HoldsWhileDown reports whether the inputs of a relation hold even at a node that is down.
 func (p *Program) HoldsWhileDown(r RelID) bool {
 	c := p.Relations[r].Choice
-	return c != nil && c.WhileDown || p.Relations[r].Purpose == StartHelper || p.Relations[r].Purpose == FlushHelper
+	return c != nil && c.WhileDown || p.Relations[r].Purpose == StartHelper || p.Relations[r].Purpose == FlushHelper ||
+		p.Relations[r].Purpose == HoldHelper && p.Relations[r].Ghost
 }
 
 // HasChoices reports whether the program has a choose rule or a may rule.
@@ -156,4 +157,31 @@ func (p *Program) InputName(in Input) string {
 		return failure.HandlingName(chooser, FormatTuple(name, args))
 	}
 	return failure.ChoiceName(chooser, FormatTuple(name, args))
+}
+
+// OffersOnce reports whether the inputs of a relation have options in a single round, as for may p(*)@1.
+func (p *Program) OffersOnce(r RelID) bool {
+	c := p.Relations[r].Choice
+	return c != nil && !slices.ContainsFunc(p.Rules, func(rule Rule) bool {
+		return p.Relations[rule.Head.Relation].Name == c.Options && !rule.firesOnce(p.Now)
+	})
+}
+
+// firesOnce reports whether a deductive rule reads the time and confines it to one round.
+func (r *Rule) firesOnce(now RelID) bool {
+	first, last := int64(1), int64(0)
+	for _, l := range r.Body {
+		bindsLeft := func(k Literal) bool {
+			return k.Kind == Positive && k.Atom.Relation == now && k.Atom.At == 0 && k.Atom.Args[1].Kind == Variable &&
+				k.Atom.Args[1].Var == l.Left.Var
+		}
+		switch {
+		case l.Kind != Comparison || l.Left.Kind != Variable || l.Right.Kind != Constant || !slices.ContainsFunc(r.Body, bindsLeft):
+		case l.Op == GreaterEqual:
+			first = l.Right.Value.Number()
+		case l.Op == LessEqual:
+			last = l.Right.Value.Number()
+		}
+	}
+	return r.Timing == Deductive && first == last
 }

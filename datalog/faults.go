@@ -21,10 +21,12 @@ type rewritten struct {
 	holds                   bool    // see reliable.go
 	dueTimes                bool    // see [Program.WithDueTimes]
 	unguardedBranches       bool    // see [Program.WithUnguardedBranches]
+	mergedCopies            bool    // see [Program.WithMergedCopies]
 	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs
 
 	paused, begins, stalls, step, offset, start, failing, outage, crashed, calm RelID      // helpers, valid if their rewriting was applied
+	busyLinks                                                                   RelID      // the rounds until the delayed messages of each FIFO link arrive
 	storedCopies                                                                [][2]RelID // for each stable relation that is read as p(…)@k: p.carried and p.timed
 	// If the program is result, it is an unmodified rewriting of source.
 	source, result *Program
@@ -154,6 +156,10 @@ func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input,
 	if spec.EOT == 0 {
 		eff = 2
 	}
+	morePauses := spec.Pauses - 1
+	if spec.Pauses == failure.Unlimited {
+		morePauses = failure.Unlimited
+	}
 	add := func(r RelID, f failure.Fault, value, repeats int) {
 		in := Input{Relation: r, Args: []Value{String(f.Node), Int(int64(value))}, Repeats: repeats, Fault: f}
 		for t := 1; t+max(1, f.Until) <= eff && room >= 0; t++ {
@@ -163,9 +169,10 @@ func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input,
 	}
 	for _, n := range nodes {
 		for length := 1; length < eff && spec.Pauses > 0 && spec.Pausable.Has(n); length++ {
-			add(w.rewritten.begins, failure.PauseOf(n, 0, length), length, spec.Pauses-1)
-			if !w.rewritten.legacy {
-				add(w.rewritten.stalls, failure.PauseBeforeSending(n, 0, length), length, spec.Pauses-1)
+			add(w.rewritten.begins, failure.PauseOf(n, 0, length), length, morePauses)
+			// Held-back messages would leave with those of a later step, which could then overtake them.
+			if !w.rewritten.legacy && !(spec.Reliable && spec.FIFO) {
+				add(w.rewritten.stalls, failure.PauseBeforeSending(n, 0, length), length, morePauses)
 			}
 		}
 		if w.rewritten.skew > 0 && eff > 1 {

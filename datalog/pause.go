@@ -24,8 +24,13 @@ type pausing struct {
 //	paused(N) :- remaining(N, _);
 //
 // Its @next, @async and may rules, and those that empty its queues, get the premise notin paused(N).
+//
+// Invariant: a node resumes with the tuples that @next rules brought into its pause, and with all
+// messages and facts that were due since. Without a pause, every source relation is unchanged. Other
+// deductive rules still fire, because invariants must see what a paused node believes.
 func (w *rewriter) pauses() {
 	p := &pausing{rewriter: w, legacy: w.rewritten.legacy, inboxes: map[inboxKey]RelID{}}
+	// The analyses precede all edits, and only the rules that exist now get guards.
 	active, rules := w.activeWhilePaused(!p.legacy), len(w.Rules)
 	p.framed = make([]bool, len(w.Relations))
 	p.paused, _ = w.Lookup(w.Paused)
@@ -59,6 +64,7 @@ func (w *rewriter) pauses() {
 			p.guard(i)
 		}
 	}
+	// The guards come first, so that the rules that freeze copies have them too.
 	for _, id := range slices.Sorted(maps.Keys(state)) {
 		p.freeze(id, state[id], active[id])
 	}
@@ -72,6 +78,7 @@ func (w *rewriter) pauses() {
 	w.add(Inductive, holds(remaining, node, plus(k, -1)), holds(remaining, node, k), compare(k, Greater, integerTerm(1)))
 	w.add(Deductive, holds(p.paused, node), holds(remaining, node, wildcardTerm))
 	if !p.legacy {
+		// A node still takes its step in the round in which it stalls, so it is paused only from the next.
 		done.paused, done.stalls = p.paused, w.helper(p.paused, StallsHelper, Text, Integer)
 		w.add(Inductive, holds(remaining, node, plus(k, -1)), holds(done.stalls, node, k), compare(k, Greater, integerTerm(1)))
 		p.holdMessages(rules)
@@ -149,7 +156,8 @@ func (p *pausing) guard(i int) {
 //
 //	p(X)@next :- p(X), paused(N);
 //
-// If p is active, it also has other tuples then, so a helper repeats its @next rules:
+// If p is active, it also has other tuples then. That rule would make them outlast their premises, so a
+// helper repeats the @next rules instead:
 //
 //	p.carried(X)@next :- the body of each @next rule;
 //	p.carried(X)@next :- p.carried(X), paused(N);
@@ -159,7 +167,7 @@ func (p *pausing) freeze(id RelID, rules []int, active bool) {
 	x, from := p.tuple(id), id
 	if active {
 		from = p.helper(id, CarriedHelper)
-		if slices.Contains(p.Stable, id) {
+		if slices.Contains(p.Stable, id) { // a node can pause in the round in which it restarts
 			p.Stable = append(p.Stable, from)
 		}
 		for _, i := range rules {

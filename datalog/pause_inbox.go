@@ -42,6 +42,7 @@ func (p *pausing) holdBack(rules int) {
 	p.dropInputs()
 }
 
+// holdBackFacts redirects the facts. Of a range, only the last round can be missed, so only that waits.
 func (p *pausing) holdBackFacts() {
 	ranged := p.rangeFacts()
 	p.Facts = slices.Clone(p.Facts)
@@ -60,6 +61,7 @@ func (p *pausing) holdBackFacts() {
 	}
 }
 
+// dropInputs ignores the may facts of a paused node. The inputs of rules are left to the guards of those.
 func (p *pausing) dropInputs() {
 	offered := map[RelID]RelID{}
 	for i, in := range p.Inputs {
@@ -81,7 +83,7 @@ func (p *pausing) dropInputs() {
 // inboxOfFact returns the relation that takes a fact with a single time.
 func (p *pausing) inboxOfFact(id RelID, time int) RelID {
 	if time == 1 && p.framed[id] {
-		return id
+		return id // its frame rule already keeps it during a pause
 	}
 	return p.inbox(id, time == 1 && !p.legacy)
 }

@@ -9,7 +9,8 @@ import "slices"
 //	p.outbox(N, X)@next :- p.outbox(N, X), paused(N) or stalls(N, _);
 //	p(X)@async :- p.outbox(N, X), notin paused(N), notin stalls(N, _);
 //
-// The outbox is volatile, so an outage loses it.
+// Invariant: each message either leaves or is in the next outbox, never both. It meets the faults of the
+// round in which it leaves. The outbox is volatile, so an outage loses it.
 func (p *pausing) holdMessages(rules int) {
 	for i := range rules {
 		r := &p.Rules[i]
@@ -22,6 +23,7 @@ func (p *pausing) holdMessages(rules int) {
 func (p *pausing) holdMessagesOf(i int) {
 	r := *p.edit(i)
 	sender := r.nameColumn(r.home(), 0)
+	// The outbox is a set, so equal terms of a sum need their bindings to stay apart.
 	columns := slices.Concat([]Term{sender}, r.summed(), r.Head.terms())
 	variables, types := p.VariableTypes(&r), []Type{}
 	for _, column := range columns {

@@ -23,7 +23,7 @@ func (p *Program) WithPool(spec failure.Spec) *Program {
 	}
 	q := *p
 	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
-	q.rewritten.pool, q.rewritten.crashed = true, NoRelation
+	q.rewritten.pool, q.rewritten.crashed, q.rewritten.busyLinks = true, NoRelation, NoRelation
 	w := &rewriter{Program: &q, source: "a message can be lost, and can arrive again in any later round"}
 	if spec.Reliable {
 		w.source = "a message can be delayed, and arrives once"
@@ -63,7 +63,7 @@ func (w *rewriter) sendThroughPool(i int, sentBy map[RelID]RelID, spec failure.S
 		} else {
 			sentBy[lose] = sent
 		}
-		w.add(Asynchronous, holds(head, x[1:]...), holds(sent, x...), not(holds(lose, x...)))
+		w.add(Asynchronous, holds(head, x[1:]...), holds(sent, x...), not(holds(lose, w.faultTuple(lose)...)))
 		w.addPool(head, sent, lose, arrive, spec)
 	}
 	w.Rules[i] = w.recordSending(r, sent)
@@ -83,6 +83,10 @@ func (w *rewriter) recordSending(r Rule, sent RelID) Rule {
 //	p(X)@async :- p.enclosed(S, H, X), notin h.lose(S, H);
 //	p(X) :- member(N, N), h.pool(S, H), h.arrive(S, H), p.history(S, H, X);
 func (w *rewriter) sendWithHeader(d *Part) {
+	if w.hasStamp(w.findHelper(d.Header, LoseHelper)) {
+		w.sendWithStampedHeader(d)
+		return
+	}
 	head := d.Relation // or its inbox
 	for i, r := range w.Rules {
 		if r.Timing == Asynchronous && w.PartOf(r.Head.Relation) == d {
@@ -98,6 +102,32 @@ func (w *rewriter) sendWithHeader(d *Part) {
 	}
 	w.add(Asynchronous, arrives, part(EnclosedHelper), not(header(LoseHelper)))
 	w.add(Deductive, arrives, holds(w.Member, e.part[0], e.part[0]), header(PoolHelper), header(ArriveHelper), part(HistoryHelper))
+}
+
+// sendWithStampedHeader is sendWithHeader for a queue that keeps copies. A part must arrive with the
+// envelope E of its header, so a punctual one is sent by its own rule:
+//
+//	p.held(S, X) :- p.enclosed(S, H, X), h.lose(S, H);
+//	p(X, E)@async :- body, notin p.held(S, X);
+//	p(X, E) :- member(N, N), h.pool(S, H, E), p.history(S, H, X);
+func (w *rewriter) sendWithStampedHeader(d *Part) {
+	e, head := w.enclosure(d), d.Relation
+	held := w.messageRelation(w.findHelper(d.Relation, LeavingHelper), PossibleHelper)
+	for i, r := range w.Rules {
+		if r.Timing == Asynchronous && w.PartOf(r.Head.Relation) == d {
+			head = r.Head.Relation
+			edited := w.edit(i)
+			edited.Body = append(edited.Body, not(holds(held, append([]Term{*r.Location}, r.Head.terms()[:len(e.part)]...)...)))
+		}
+	}
+	header := func(purpose Purpose, time Term) Literal {
+		return holds(w.findHelper(d.Header, purpose), append(e.withHeader(), e.sender[0], time)...)
+	}
+	part := func(purpose Purpose) Literal { return holds(w.findHelper(d.Relation, purpose), e.all()...) }
+	time := variableTerm(len(e.all()))
+	arrives := holds(head, append(slices.Clip(e.part), e.sender[0], time)...)
+	w.add(Deductive, holds(held, e.withPart()...), part(EnclosedHelper), header(LoseHelper, unstamped))
+	w.add(Deductive, arrives, holds(w.Member, e.part[0], e.part[0]), header(PoolHelper, time), part(HistoryHelper))
 }
 
 func (w *rewriter) messageRelation(like RelID, purpose Purpose) RelID {
@@ -128,14 +158,16 @@ func (w *rewriter) addPool(head, sent, lose, arrive RelID, spec failure.Spec) {
 	case !spec.Reliable:
 		w.add(Inductive, holds(pool, x...), enters...)
 		w.add(Inductive, holds(pool, x...), holds(pool, x...))
+	case spec.EOT == 0 && w.ListsCopies(lose, spec):
+		w.listCopies(pool, lose, arrive, enters)
 	case spec.EOT == 0:
 		w.countCopies(pool, arrive, append(enters, holds(lose, x...)))
 	default:
-		w.countDown(pool, lose, arrive, enters)
+		w.countDown(pool, lose, arrive, enters, spec.FIFO)
 	}
 	w.builtin(&w.Member, "member", head, Text, Text)
 	w.add(Deductive, holds(head, x[1:]...), holds(w.Member, x[1], x[1]), holds(pool, x...), holds(arrive, x...))
-	if !spec.Reliable || spec.EOT == 0 {
+	if !spec.Reliable || spec.EOT == 0 && !w.ListsCopies(lose, spec) {
 		w.offer(lose, sent, failure.Lose)
 		w.offer(arrive, pool, failure.Arrive)
 	}

@@ -52,6 +52,8 @@ type queueMode struct {
 	fifo       bool // a node handles the messages of a link in the order in which they were sent
 	duplicates bool // the links are FIFO, but duplicates ignore their order
 	stamped    bool // envelopes have the send time instead of 0
+	copies     bool // no sending merges with another; see queue_copies.go
+	ranked     bool // envelopes have FreshStamp instead of the send time
 }
 
 func (p *Program) queueMode(spec failure.Spec) queueMode {
@@ -61,7 +63,11 @@ func (p *Program) queueMode(spec failure.Spec) queueMode {
 	// If two copies of a header arrive together, only their send times tell their parts apart.
 	together := spec.Delay > 0 || spec.Twice || spec.Pauses > 0
 	headers := slices.ContainsFunc(p.Parts, func(d Part) bool { return p.isQueued(d.Header) })
-	return queueMode{spec.FIFO, spec.FIFO && spec.Twice, spec.FIFO || headers && together && !spec.Async}
+	copies := p.KeepsCopies(spec)
+	return queueMode{
+		fifo: spec.FIFO, duplicates: spec.FIFO && spec.Twice, copies: copies, ranked: copies && spec.EOT == 0,
+		stamped: copies || spec.FIFO || headers && together && !spec.Async,
+	}
 }
 
 func (p *Program) isQueued(r RelID) bool {
@@ -128,6 +134,10 @@ func (b *inbox) message() []Term { return enveloped(b.tuple, stamp) }
 //	p.deferred(M) :- p.waiting(M), notin p.taken(M);
 //	p.backlog(M)@next :- p.waiting(M), p.deferred(M);
 //	p(X) :- p.waiting(M), notin p.deferred(M);
+//
+// Invariant: in each round, a node that has waiting messages takes exactly one of them, and the others
+// form the next backlog. The last rule reads p.deferred instead of p.taken, so that the lineage of p(X)
+// is the path of its message, without the rules that chose it.
 //
 // The files queue_*.go define p.taken, the order of FIFO links, fairness and parts.
 func (w *rewriter) queues(mode queueMode) {
@@ -203,6 +213,7 @@ func (q *queueing) shared(suffix string, more ...Term) Literal {
 func (q *queueing) open(r RelID, position Position) {
 	b := &inbox{relation: r, position: position, tuple: q.tuple(r)}
 	q.at(b)
+	// The rules of another mode go, but its helpers stay, because relations must keep their numbers.
 	q.Rules = slices.DeleteFunc(q.Rules, func(r Rule) bool { return r.Source == q.source })
 	b.arrived, b.gathered = q.divert(r)
 	b.backlog = q.marking(b, BacklogHelper)
@@ -230,12 +241,14 @@ func (q *queueing) divert(r RelID) (arrived RelID, gathered bool) {
 		from, time := *rule.Location, unstamped
 		if gathered {
 			from = rule.Head.Args[0].Term
+		} else if q.ranked {
+			time = integerTerm(FreshStamp)
 		} else if q.stamped {
 			time = rule.newVariable("_Sent")
 			q.builtin(&q.Now, "now", r, Text, Integer)
 			rule.Body = append(rule.Body, holds(q.Now, from, time))
 		}
-		columns := q.Relations[r].Arity()
+		columns := q.Relations[r].Arity() // an earlier call may have added an envelope
 		rule.Head.Relation = arrived
 		rule.Head.Args = append(rule.Head.Args[:columns:columns], HeadTerm{Term: from}, HeadTerm{Term: time})
 	}
@@ -267,13 +280,16 @@ func (q *queueing) wait(b *inbox) {
 	}
 }
 
-// enter adds the rules by which an arriving header or part begins to wait. A message that has no place
-// in the order of its link loses its send time, so it merges with a waiting copy.
+// enter adds the rules by which an arriving header or part begins to wait. Unless the queue keeps
+// copies, a message that has no place in the order of its link loses its send time. It then merges with
+// a waiting copy, so retransmissions cannot make the queue grow without bound.
 func (q *queueing) enter(b *inbox, header []Term, arrives Literal, waits func(time Term) Literal) {
 	if premises, possible := q.unordered(b); possible {
 		q.add(Deductive, waits(unstamped), append([]Literal{arrives}, premises...)...)
 	}
-	if q.inOrder(b) {
+	if q.keepsCopies(b) {
+		q.add(Deductive, waits(stamp), arrives)
+	} else if q.inOrder(b) {
 		merged := holds(q.marking(b, MergedHelper), enveloped(header, stamp)...)
 		q.add(Deductive, waits(stamp), append(q.original(arrives), not(merged))...)
 	}

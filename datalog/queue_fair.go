@@ -6,6 +6,8 @@ import "slices"
 // so that it excludes starvation but few other orders. A node works in passes. A pass begins with the
 // messages that are left at the end of a round, and ends when it has handled those. Taking a newer
 // message is unfair if the pass has already taken a newer message of that relation and sender.
+//
+// Invariant: every due message still waits, and none is unfair, so a node always has a fair choice.
 
 // Starving returns the relation of the nodes that take a message unfairly in a round, or NoRelation.
 // Only an input causes that. If it has a tuple from EFF on, a run need not satisfy pre and post, or the

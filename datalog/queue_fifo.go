@@ -2,17 +2,21 @@ package datalog
 
 // This file keeps the order of FIFO links in a queue. The messages that a node sends to another in one
 // round form a batch, in which they have no order.
+//
+// Invariant: the network delivers the batches of a link in order, although several can arrive together.
+// The smallest send time that waits is therefore the head of the link. The time 0 marks a message outside
+// that order, which neither waits for others nor holds them up.
 
 // inOrder reports whether the messages of a relation keep the order of their links.
 func (q *queueing) inOrder(b *inbox) bool { return q.fifo && !b.gathered }
 
-// unordered returns the premises under which an arriving message has no place in the order of its
-// link, and whether that is possible.
+// unordered returns the premises under which an arriving message loses its send time,
+// and whether that is possible.
 func (q *queueing) unordered(b *inbox) (premises []Literal, possible bool) {
 	if q.inOrder(b) && q.duplicates {
 		return []Literal{q.shared("duplicate", sender, stamp)}, true
 	}
-	return nil, !q.inOrder(b)
+	return nil, !q.inOrder(b) && !q.keepsCopies(b)
 }
 
 // original returns the premises that a message arrives and is no duplicate.
@@ -33,7 +37,9 @@ func (q *queueing) orderLinks(b *inbox) {
 	pending, behind := q.shared("pending", sender, stamp), q.shared("behind", sender, stamp)
 	q.add(Deductive, pending, holds(b.waiting, m...), compare(stamp, Greater, unstamped))
 	q.add(Deductive, holds(q.marking(b, EligibleHelper), m...), holds(b.waiting, m...), not(behind))
-	q.mergeRetransmissions(b)
+	if !q.copies {
+		q.mergeRetransmissions(b)
+	}
 	if q.ordering {
 		return
 	}
@@ -67,6 +73,7 @@ func (q *queueing) mergeRetransmissions(b *inbox) {
 }
 
 // detectDuplicates marks the batches that are no newer than one that arrived in an earlier round.
+// Originals arrive in order, so such a batch can only be a duplicate.
 func (q *queueing) detectDuplicates() {
 	batch, duplicate := q.shared("batch", sender, stamp), q.shared("duplicate", sender, stamp)
 	seen, latest := q.shared("seen", sender, stamp), q.shared("latest", sender, stamp)

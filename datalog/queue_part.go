@@ -27,6 +27,7 @@ func (c *parcel) headerIn(helper RelID, time Term) Literal {
 //	r.backlog(Y, E, H)@next :- r.waiting(Y, E, H), h.deferred(H, E);
 //	r(Y) :- r.waiting(Y, E, H), notin h.deferred(H, E);
 //
+// Invariant: a part waits exactly as long as its header, so a rule never sees half a message.
 // A part that arrives without a header does not wait.
 func (q *queueing) waitWithHeader(b *inbox) {
 	for i := range q.Parts {
@@ -50,13 +51,14 @@ func (q *queueing) waitWithHeader(b *inbox) {
 		q.add(Deductive, holds(d.Relation, c.part...), waits, not(deferred))
 		q.add(Deductive, holds(d.Relation, c.part...), arrives, not(holds(b.arrived, enveloped(c.anyHeader(d), stamp)...)))
 		q.rejectMixedParts(b, d, c)
-		if q.inOrder(b) {
+		if q.inOrder(b) && !q.copies {
 			q.separateVersions(b, d, c)
 		}
 	}
 }
 
-// rejectMixedParts aborts a run in which a header merges with a copy that has other parts.
+// rejectMixedParts aborts a run in which a header merges with a copy that has other parts. The
+// node would handle the union of their parts, which is a message that nobody sent.
 func (q *queueing) rejectMixedParts(b *inbox, d *Part, c *parcel) {
 	premises, possible := q.unordered(b)
 	if !possible {

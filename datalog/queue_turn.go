@@ -4,6 +4,9 @@ import "slices"
 
 // This file decides which waiting message a node takes. The rules are linear in the number of
 // possible messages, because no rule compares two of them.
+//
+// Invariant: any set of inputs yields one taken message. Inputs only narrow the candidates, and those
+// that name no eligible message are ignored, so the solver needs no constraints on them.
 
 // take adds the rules that take the smallest candidate of the first relation that has one. The
 // candidates are the messages that inputs name, or else all messages that it is fair to take:
@@ -16,6 +19,8 @@ func (q *queueing) take(b *inbox) {
 	eligible, candidate := holds(b.waiting, m...), holds(q.marking(b, CandidateHelper), m...)
 	if q.inOrder(b) {
 		eligible = holds(q.marking(b, EligibleHelper), m...)
+	} else if q.keepsCopies(b) && q.fair {
+		eligible = q.preferDueCopies(b)
 	}
 	smallest := q.takeSmallest(b, candidate)
 	overridden := q.shared("overridden")
@@ -33,7 +38,7 @@ func (q *queueing) take(b *inbox) {
 
 // takeSmallest defines p.taken one column at a time, and returns the helper for each prefix of a
 // message. Among copies that differ only in their send times, it takes the one that has a time, because
-// a duplicate can wait without holding up its link.
+// a duplicate can wait without holding up its link. If the queue keeps copies, it takes the oldest.
 //
 //	p.first1(N) :- p.candidate(N, _, …), no earlier relation has a candidate;
 //	p.first2(N, min<X>) :- p.first1(N), p.candidate(N, X, _, …);
@@ -58,6 +63,8 @@ func (q *queueing) takeSmallest(b *inbox, candidate Literal) (prefixes []RelID) 
 	r := q.add(Deductive, holds(q.marking(b, TakenHelper), m...), holds(prefixes[len(m)-2], m[:len(m)-1]...), candidate)
 	if q.duplicates {
 		r.Head.Args[len(m)-1].Aggregate = Max
+	} else if q.keepsCopies(b) && !q.fifo {
+		r.Head.Args[len(m)-1].Aggregate = Min
 	}
 	return prefixes
 }

@@ -87,6 +87,10 @@ func (p *Program) Overridden(given Settings) (notes Diagnostics) {
 	if given.network() == reliable && given.Twice == nil && isTrue(own.Twice) {
 		note("async=reliable overrides the directive's twice=yes", "to keep the duplication, add --twice=yes")
 	}
+	ordered := cmp.Or(given.network(), own.network()) == reliable && isTrue(cmp.Or(given.FIFO, own.FIFO))
+	if ordered && given.Delay == nil && own.Delay != nil && *own.Delay > 0 {
+		note(fmt.Sprintf("async=reliable with fifo replaces the directive's delay=%d by any delay that ends by EFF", *own.Delay), "")
+	}
 	_, changes := own.raisedFor(given)
 	for _, change := range changes {
 		note(change+", so that async=yes includes the runs of async=reliable", "")

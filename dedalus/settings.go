@@ -84,6 +84,12 @@ func (s *Settings) Set(key, value string) error {
 	case setting.Number:
 		n, err := strconv.Atoi(value)
 		hint := fmt.Sprintf("write `%s=3`", key)
+		if k.Any {
+			hint += fmt.Sprintf(" or `%s=any`", key)
+		}
+		if k.Any && value == "any" {
+			n, err = failure.Unlimited, nil
+		}
 		if value == "" {
 			return wrong(hint, "a number is missing")
 		}
@@ -168,6 +174,9 @@ func (s *Settings) override(spec *failure.Spec) {
 	}
 	setting.Copy(spec, s)
 	s.useNetwork(spec)
+	if spec.Reliable && spec.FIFO && s.Delay == nil && (s.network() == reliable || s.FIFO != nil) {
+		spec.Delay = 0 // any delay replaces an inherited bound
+	}
 }
 
 // Words formats the settings as key=value words in directive order, with nodes last.
@@ -192,6 +201,8 @@ func (k settingKey) value(s *Settings) string {
 	switch value, set := setting.Get(s, k.Field); {
 	case !set:
 		return ""
+	case k.Any && value == failure.Unlimited:
+		return "any"
 	case k.Kind != setting.YesNo:
 		return fmt.Sprint(value)
 	case value != k.Negated:

@@ -300,13 +300,19 @@ func (m *machine) summands(members []member, column int) []sum {
 
 // addSummand extends the reachable sums by one conditional summand, merging equal sums.
 func (m *machine) addSummand(reached []sum, step sum) []sum {
-	var next []sum
-	at := map[string]int{}
+	type key struct {
+		small int64
+		large string // formatting is slow, so only values beyond 64 bits have one
+	}
+	next, at := make([]sum, 0, 2*len(reached)), make(map[key]int, len(reached))
 	add := func(value *big.Int, lit circuit.Lit) {
 		if lit == circuit.False {
 			return
 		}
-		name := value.String()
+		name := key{small: value.Int64()}
+		if !value.IsInt64() {
+			name = key{large: value.String()}
+		}
 		if i, seen := at[name]; seen {
 			next[i].lit = m.circuit.Or(next[i].lit, lit)
 			return

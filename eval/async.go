@@ -14,12 +14,20 @@ type asyncNetwork struct {
 	spec     failure.Spec
 	arrivals map[string][]arrival // by message, for those that were sent in the round below
 	sent     int
+	// delayed has the conditions that some message on a FIFO link is sent, and delayed by a fault of its own.
+	delayed map[passage][]circuit.Lit
+}
+
+// passage is a link with the times at which a message enters and leaves it.
+type passage struct {
+	from, to string
+	sent, at int
 }
 
 // useAsync makes the machine apply the faults of single messages, unless the program's rules do.
 func (m *machine) useAsync(spec failure.Spec) {
 	if spec.Async && !m.program.Pooled() {
-		m.unreliable = &asyncNetwork{spec: spec, arrivals: map[string][]arrival{}}
+		m.unreliable = &asyncNetwork{spec: spec, arrivals: map[string][]arrival{}, delayed: map[passage][]circuit.Lit{}}
 	}
 }
 
@@ -37,6 +45,9 @@ func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, onLink 
 	}
 	args := m.decode(head)
 	name := m.program.MessageName(r.Head.Relation, from, args)
+	if n.spec.FIFO && m.program.PartOf(r.Head.Relation) == nil {
+		m.occupyLink(name, from.Text(), to.Text())
+	}
 	list, known := n.arrivals[name]
 	if known {
 		return list
@@ -51,11 +62,36 @@ func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, onLink 
 	return list
 }
 
+// occupyLink records the delays of the message that the current firing sends on a FIFO link.
+func (m *machine) occupyLink(name, from, to string) {
+	n, fires := m.unreliable, m.circuit.And(m.lits...)
+	for at := m.next + 2; at <= n.spec.EFF; at++ { // a shorter delay holds up no later message
+		if lit := m.circuit.And(fires, m.net.Occurs(failure.HoldMessage(name, m.now, at-m.next))); lit != circuit.False {
+			key := passage{from, to, m.now, at}
+			n.delayed[key] = append(n.delayed[key], lit)
+		}
+	}
+	m.tick(n.spec.EFF - m.now)
+}
+
+// occupied returns the condition that a message of an earlier round is delayed on a FIFO link until a time.
+func (m *machine) occupied(from, to string, at int) circuit.Lit {
+	n, some := m.unreliable, circuit.False
+	for sent := 1; sent < m.now && len(n.delayed) > 0; sent++ {
+		key := passage{from, to, sent, at}
+		if len(n.delayed[key]) > 1 { // its round is over
+			n.delayed[key] = []circuit.Lit{m.circuit.Or(n.delayed[key]...)}
+		}
+		some = m.circuit.Or(some, m.circuit.Or(n.delayed[key]...))
+	}
+	return some
+}
+
 func (m *machine) messageArrivals(name string, from, to datalog.Value, onLink []arrival) (list []arrival) {
 	n, c := m.unreliable, m.circuit
 	sent := m.crashedSender(from.Text(), to.Text()).Not()
 	if n.spec.Reliable {
-		return m.heldArrivals(name, to.Text(), sent, onLink)
+		return m.heldArrivals(name, from.Text(), to.Text(), sent, onLink)
 	}
 	kept := m.net.Occurs(failure.LoseMessage(name, m.now)).Not()
 	for at := m.next; at <= min(max(m.net.LastArrival(m.now), n.spec.EFF-1), m.eot); at++ {
@@ -72,11 +108,11 @@ func (m *machine) messageArrivals(name string, from, to datalog.Value, onLink []
 }
 
 // heldArrivals is messageArrivals for a reliable network, in which the longest delay counts.
-func (m *machine) heldArrivals(name, to string, sent circuit.Lit, onLink []arrival) (list []arrival) {
+func (m *machine) heldArrivals(name, from, to string, sent circuit.Lit, onLink []arrival) (list []arrival) {
 	c := m.circuit
 	lits, held := map[int]circuit.Lit{}, circuit.False
 	for at := m.unreliable.spec.EFF; at > m.next; at-- {
-		hold := m.net.Occurs(failure.HoldMessage(name, m.now, at-m.next))
+		hold := c.Or(m.net.Occurs(failure.HoldMessage(name, m.now, at-m.next)), m.occupied(from, to, at))
 		lits[at] = c.And(sent, hold, held.Not(), m.net.Down(to, at).Not())
 		held = c.Or(held, hold)
 	}
@@ -153,11 +189,15 @@ func (r *Run) carrier(m Message) string {
 // attributeArrivals keeps, for each arrival of a message that was sent several times, only the
 // firings that [Run.Deliveries] attributes it to. The others would duplicate its lineage.
 func (r *Run) attributeArrivals() {
-	r.sendTimes = map[string][]int{}
+	r.sendTimes, r.linkHolds = map[string][]int{}, map[[2]datalog.Value][]failure.Fault{}
 	for _, m := range r.sendings() {
 		name := r.carrier(m)
 		if !slices.Contains(r.sendTimes[name], m.Sent) {
 			r.sendTimes[name] = append(r.sendTimes[name], m.Sent)
+		}
+		if hold, held := r.Scenario.HoldOf(name, m.Sent); held && r.Spec.FIFO {
+			link := [2]datalog.Value{m.From, m.To}
+			r.linkHolds[link] = append(r.linkHolds[link], hold)
 		}
 	}
 	for i := range r.facts {

@@ -19,6 +19,7 @@ func (r *Run) Deliveries(m Message) []failure.Delivery {
 	name := r.carrier(m)
 	return r.Scenario.AsyncDeliveries(r.Spec, failure.Sending{
 		Message: name, From: m.From.Text(), To: m.To.Text(), Time: m.Sent, Times: r.sendTimes[name],
+		Holds: r.linkHolds[[2]datalog.Value{m.From, m.To}],
 	})
 }
 

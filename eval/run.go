@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/circuit"
+	"molly/datalog"
 	"molly/failure"
 )
 
@@ -13,7 +14,8 @@ type Run struct {
 	Spec      failure.Spec
 	Scenario  failure.Scenario
 	machine   *machine
-	sendTimes map[string][]int // by message; nil unless the network is asynchronous
+	sendTimes map[string][]int                     // by message; nil unless the network is asynchronous
+	linkHolds map[[2]datalog.Value][]failure.Fault // by FIFO link of such a network: the delays of its messages
 }
 
 // Run executes the program under an admissible scenario. It fails with ctx's error or a

@@ -80,7 +80,8 @@ type Sending struct {
 	Message  string // as [MessageName] returns it
 	From, To string // nodes
 	Time     int
-	Times    []int // all times at which the run sends the message, sorted
+	Times    []int   // all times at which the run sends the message, sorted
+	Holds    []Fault // on a FIFO link, the delays of all messages that the run sends on it
 }
 
 // AsyncDeliveries is [Scenario.Deliveries] for an asynchronous network. If a message is sent several
@@ -92,8 +93,8 @@ func (s Scenario) AsyncDeliveries(spec Spec, m Sending) []Delivery {
 	if crashed(m.Time) {
 		return list
 	}
-	if hold, held := s.HoldOf(m.Message, m.Time); held {
-		d := Delivery{Time: hold.arrival(), Late: hold.D, By: hold}
+	if hold, held := s.decidingHold(m); held {
+		d := Delivery{Time: hold.arrival(), Late: hold.arrival() - m.Time - 1, By: hold}
 		d.Taken, d.Lost = s.OutageAt(m.To, d.Time)
 		return []Delivery{d}
 	}

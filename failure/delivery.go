@@ -96,7 +96,7 @@ func (d Delivery) Describe(sent int) string {
 	if d.Late > 0 {
 		text += ", " + rounds(d.Late) + " late"
 	}
-	if d.By.Kind == Late && d.By != (Fault{}) && d.By.Time < sent {
+	if (d.By.Kind == Late || d.By.Kind == Hold) && d.By != (Fault{}) && d.By.Time < sent {
 		text += fmt.Sprintf(", queued behind the message sent at %d", d.By.Time)
 	}
 	return text

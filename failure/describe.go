@@ -2,6 +2,7 @@ package failure
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,14 +41,21 @@ func (f Fault) interval() string {
 	return fmt.Sprintf("from time %d to %d", f.Time, f.Until-1)
 }
 
+// ruleNumber matches the start of a tuple's name, up to the number that tells a relation's rules apart.
+var ruleNumber = regexp.MustCompile(`^([^(]*)#\d+\(`)
+
+// Label returns the name of an input or declared fault for prose. Unlike Node, which flags need, it
+// does not number the rule, as in wants#2("a").
+func (f Fault) Label() string { return ruleNumber.ReplaceAllString(f.Node, "$1(") }
+
 func describeInput(f Fault) string {
 	if f.IsChoice() {
-		return fmt.Sprintf("%s at time %d", f.Node, f.Time)
+		return fmt.Sprintf("%s at time %d", f.Label(), f.Time)
 	}
-	return fmt.Sprintf("input %s occurs at time %d", f.Node, f.Time)
+	return fmt.Sprintf("input %s occurs at time %d", f.Label(), f.Time)
 }
 
-func describeDeclared(f Fault) string { return fmt.Sprintf("%s occurs at time %d", f.Node, f.Time) }
+func describeDeclared(f Fault) string { return fmt.Sprintf("%s occurs at time %d", f.Label(), f.Time) }
 
 func describePause(f Fault) string {
 	if f.Unsent {
@@ -101,7 +109,11 @@ func (s Spec) Describe() string {
 	}
 	if s.allowsMessageFault(Hold) {
 		async = true
-		parts = append(parts, fmt.Sprintf("single messages delayed in any order until time %d", s.EFF))
+		order := "any"
+		if s.FIFO {
+			order = "FIFO"
+		}
+		parts = append(parts, fmt.Sprintf("single messages delayed in %s order until time %d", order, s.EFF))
 	}
 	if times != "" && s.Delay > 0 {
 		order := ""
@@ -144,7 +156,11 @@ func (s Spec) Describe() string {
 		if s.Pausable != "" {
 			of = " of " + string(s.Pausable)
 		}
-		parts = append(parts, fmt.Sprintf("at most %s%s ending by time %d", numeral.Count(s.Pauses, "pause"), of, s.EFF))
+		pauses := "at most " + numeral.Count(s.Pauses, "pause")
+		if s.Pauses == Unlimited {
+			pauses = "any pauses"
+		}
+		parts = append(parts, fmt.Sprintf("%s%s ending by time %d", pauses, of, s.EFF))
 	}
 	if s.declaredGroups(Clock) != nil || s.declaredGroups(Offset) != nil {
 		parts = append(parts, fmt.Sprintf("clocks up to %s ahead", numeral.Count(s.Skew, "tick")))

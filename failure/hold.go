@@ -25,6 +25,18 @@ func (s Scenario) HoldOf(message string, time int) (_ Fault, held bool) {
 	return Fault{}, false
 }
 
+// decidingHold returns the fault that delays a sending most: its own, or that of an earlier message on
+// its FIFO link.
+func (s Scenario) decidingHold(m Sending) (hold Fault, held bool) {
+	hold, held = s.HoldOf(m.Message, m.Time)
+	for _, f := range m.Holds {
+		if f.Time < m.Time && f.arrival() > max(hold.arrival(), m.Time+1) {
+			hold, held = f, true
+		}
+	}
+	return hold, held
+}
+
 // arrival returns the time at which the message of a Hold arrives.
 func (f Fault) arrival() int { return f.Time + 1 + f.D }
 

@@ -19,7 +19,9 @@ func (s Spec) DescribeOn(nodes []string) string {
 	reached.Crashes = s.most(s.Crashes, slices.Concat(crashes, outages), nodes)
 	reached.Restarts = s.most(s.Restarts, outages, nodes)
 	pauses = slices.DeleteFunc(pauses, func(f Fault) bool { return !s.Pausable.Has(f.Node) })
-	reached.Pauses = s.withinTotal(min(s.Pauses, len(pauses)))
+	if s.Pauses != Unlimited || len(pauses) == 0 {
+		reached.Pauses = s.withinTotal(min(s.Pauses, len(pauses)))
+	}
 	if unlimited := s; s.MaxFaults > 0 {
 		unlimited.MaxFaults = 0
 		if unlimited.Scenarios(nodes).Cmp(s.Scenarios(nodes)) == 0 {

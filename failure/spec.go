@@ -28,7 +28,7 @@ type Spec struct {
 	Crashable  NodeSet `json:",omitempty"` // the nodes that may crash or go down
 	CrashUntil int     `json:",omitempty"` // the last round in which a node crashes or goes down; 0 means EOT
 
-	Pauses   int     `json:",omitempty"` // maximum number of pauses
+	Pauses   int     `json:",omitempty"` // maximum number of pauses, or Unlimited
 	Pausable NodeSet `json:",omitempty"` // the nodes that may pause
 	Skew     int     `json:",omitempty"` // maximum offset of a node's clock, in ticks
 
@@ -36,6 +36,7 @@ type Spec struct {
 	// later round, any number of times. Set it with [Spec.AddAsync] or [Spec.WithAsync].
 	Async bool `json:",omitempty"`
 	// Reliable restricts Async: the only fault of a single message is a delay that ends by EFF.
+	// With FIFO, it also holds up the messages that are sent on its link in later rounds.
 	Reliable bool `json:",omitempty"`
 
 	// Legacy selects the weaker faults of release 06d24a3, to check the files that it stored: a node
@@ -75,7 +76,8 @@ func (s Spec) More() string {
 	add(s.Lossy != "", "lossy %s", s.Lossy)
 	add(s.Crashable != "", "crashable %s", s.Crashable)
 	add(s.CrashUntil > 0, "crash-until %d", s.CrashUntil)
-	add(s.Pauses > 0, "pauses %d", s.Pauses)
+	add(s.Pauses > 0 && s.Pauses != Unlimited, "pauses %d", s.Pauses)
+	add(s.Pauses == Unlimited, "pauses any")
 	add(s.Pausable != "", "pausable %s", s.Pausable)
 	add(s.Skew > 0, "skew %d", s.Skew)
 	return strings.Join(more, ", ")
@@ -147,9 +149,12 @@ func (s Spec) Validate(nodes int) error {
 		return fmt.Errorf("crashes is %d, but there is only one node", s.Crashes)
 	case s.Restarts <= 0 && s.Crashes > nodes:
 		return fmt.Errorf("crashes is %d, but there are only %d nodes", s.Crashes, nodes)
-	case s.Async && s.FIFO:
+	case s.Async && s.FIFO && !s.Reliable:
 		return errors.New("an asynchronous network reorders messages, so it cannot be FIFO: " +
-			"for ordered links use --delay N --fifo, or remove the order with --fifo=no")
+			"for ordered links use --async=reliable --fifo, or remove the order with --fifo=no")
+	case s.Async && s.FIFO && (!s.NoLoss || s.Twice || s.Delay > 0):
+		return errors.New("async=reliable with fifo delivers each message once, in order, after any delay: " +
+			"remove loss, twice and delay, or use --async=no")
 	case s.Reliable && !s.Async:
 		return errors.New("only an asynchronous network can be Reliable: set Async too")
 	case s.Delay < 0:
@@ -162,8 +167,8 @@ func (s Spec) Validate(nodes int) error {
 		return fmt.Errorf("faults is %d: it must not be negative", s.MaxFaults)
 	case s.CrashUntil < 0:
 		return fmt.Errorf("crash-until is %d: it must not be negative", s.CrashUntil)
-	case s.Pauses < 0 || s.Pauses > MaxOccurrences:
-		return fmt.Errorf("pauses is %d: it must be between 0 and %d", s.Pauses, MaxOccurrences)
+	case s.Pauses < 0 || s.Pauses > MaxOccurrences && s.Pauses != Unlimited:
+		return fmt.Errorf("pauses is %d: it must be between 0 and %d, or any", s.Pauses, MaxOccurrences)
 	case s.Skew < 0 || s.Skew > maxSkew:
 		return fmt.Errorf("skew is %d: it must be between 0 and %d", s.Skew, maxSkew)
 	case s.Delay > maxDelay:

@@ -74,7 +74,7 @@ var settingDocs = map[string]string{
 	"lossy":       "the only links that lose messages: `lossy=a->b,b->*`",
 	"crashable":   "the only nodes that may crash",
 	"crash-until": "the last time at which a node may crash",
-	"pauses":      "maximum number of pauses",
+	"pauses":      "maximum number of pauses, or any",
 	"async":       "single messages can be lost, delayed without bound, reordered and duplicated before EFF; with `reliable`, each arrives exactly once, in any order",
 	"pausable":    "the only nodes that may pause",
 	"skew":        "maximum number of ticks that `localtime` is ahead of `now`",

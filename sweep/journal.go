@@ -22,6 +22,7 @@ type Journal struct {
 	nodes []string
 	cells map[string][]Cell // by variant
 
+	queues        bool
 	pausesChanged bool // as in Subject
 }
 
@@ -63,7 +64,8 @@ type head struct {
 type line struct {
 	Shift string `json:"shift,omitempty"` // the variant
 	// Revision is 1 if the failure model has restarts, pauses or skew, without failure.Spec.Legacy. It is
-	// 2 instead if it has pauses and Subject.PausesChanged.
+	// 2 instead if it has pauses and Subject.PausesChanged, and 3 if it has a reliable asynchronous network and
+	// the program has a queue.
 	Revision int `json:"revision,omitempty"`
 	Entry
 }
@@ -92,7 +94,7 @@ func OpenJournal(name string, about Subject) (*Journal, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	j := &Journal{nodes: about.Nodes, pausesChanged: about.PausesChanged, cells: map[string][]Cell{}}
+	j := &Journal{nodes: about.Nodes, pausesChanged: about.PausesChanged, queues: about.QueuesChanged, cells: map[string][]Cell{}}
 	current, err := j.read(textfile.Decode(stored), about)
 	if err != nil {
 		return nil, err
@@ -182,6 +184,9 @@ func (j *Journal) parse(text []byte) (l line, c Cell, err error) {
 
 // revisionOf returns line.Revision for a new cell.
 func (j *Journal) revisionOf(spec failure.Spec) int {
+	if j.queues && spec.Reliable {
+		return 3
+	}
 	if j.pausesChanged && spec.Pauses > 0 && !spec.Legacy {
 		return 2
 	}

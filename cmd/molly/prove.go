@@ -56,6 +56,9 @@ func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 	line := terminal.NewProgress(t.Stderr, 0)
 	f.Progress = func(p prove.Progress) {
 		line.At(0, func() string {
+			if p.States > 0 {
+				return fmt.Sprintf("%s: %s, %s", p.Phase, numeral.Count(p.Lemmas, "lemma"), numeral.Count(p.States, "state"))
+			}
 			if p.Lemmas == 0 {
 				return p.Phase + ": " + numeral.Count(p.Latches, "state bit")
 			}
@@ -99,6 +102,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 		return cli.Exit(exitInconclusive, "nothing to prove: the program has no invariant")
 	}
 	end := f.unbounded.showProgress(t)
+	f.unbounded.PreferClauses = f.showProof
 	result, err := prove.Prove(ctx, e.Datalog(), f.unbounded.Options)
 	end()
 	if result.Witness != nil {

@@ -98,7 +98,7 @@ func (p *printer) holdsAlways(s Subject, r Search) {
 	if !r.Unseen.Nothing() && proof.Recovery > 0 {
 		p.printf("  %s pre and post can be violated until recovery. %s\n", p.Paint(Doubt, "Note:"), everyTimeHint)
 	}
-	p.queueAssumptions(s.Program)
+	p.networkAssumptions(s.Program, implies.Unbounded(proof.Options.Spec))
 	p.cutoffs(s.Program, implies.Unbounded(proof.Options.Spec))
 	p.notCovered(tolerance.NotProved(s.Program, proof.Options.Spec, r.Nodes))
 	p.printf("\n%s, %.3f s\n", numeral.Count(proof.Latches, "state bit"), r.Elapsed.Seconds())

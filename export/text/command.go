@@ -62,6 +62,8 @@ func WiderFlags(spec failure.Spec, own dedalus.Settings) (words []string) {
 		}
 		switch {
 		case !enabled && !declared, s.Kind == setting.Network:
+		case s.Any && value == failure.Unlimited:
+			words = append(words, flag, "any")
 		case s.Kind != setting.YesNo && enabled:
 			words = append(words, flag, fmt.Sprint(value))
 		case s.Kind != setting.YesNo:

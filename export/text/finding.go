@@ -84,7 +84,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())
 	}
-	section("Note", separation(cmp.Or(why.Run, f.Run))+outlook(s, f, why))
+	section("Note", separation(cmp.Or(why.Run, f.Run))+merge(s, cmp.Or(why.Run, f.Run))+outlook(s, f, why))
 	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {
 		diagram, without := view.Terminal(why.Run, why.Reason)
 		if without != "" {
@@ -117,7 +117,7 @@ func separation(run *eval.Run) string {
 func inputLines(sc failure.Scenario) string {
 	var lines []string
 	for _, in := range sc.Of(failure.Input) {
-		item := fmt.Sprintf("%s at time %d", in.Node, in.Time)
+		item := fmt.Sprintf("%s at time %d", in.Label(), in.Time)
 		if last := len(lines) - 1; last >= 0 && len(lines[last])+len(item) < listWidth {
 			lines[last] += "; " + item
 		} else {

@@ -11,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/prove"
@@ -35,7 +36,11 @@ func Prove(w io.Writer, style Style, s Subject, r Proof) error {
 	switch r.Verdict {
 	case prove.Proved:
 		p.proved(s, r)
-		size += ", " + numeral.Count(len(r.Invariant.Clauses), "invariant clause")
+		if r.Invariant.States > 0 {
+			size += ", " + numeral.Count(r.Invariant.States, "reachable state")
+		} else {
+			size += ", " + numeral.Count(len(r.Invariant.Clauses), "invariant clause")
+		}
 	case prove.Counterexample:
 		p.refuted(s, r)
 	default:
@@ -81,7 +86,9 @@ func theorem(program string, o prove.Options, recovery int) string {
 // provedFaults lists the faults that a proof covers. end names the time at which message faults stop.
 func provedFaults(program *datalog.Program, o prove.Options, end string) string {
 	var faults []string
-	if o.Spec.Reliable {
+	if o.Spec.Reliable && o.Spec.FIFO {
+		faults = append(faults, "any delay of messages, in FIFO order, until "+end)
+	} else if o.Spec.Reliable {
 		faults = append(faults, "any delay and reordering of messages until "+end)
 	}
 	if o.Spec.Async && !o.Spec.Reliable {
@@ -144,6 +151,17 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 	}
 }
 
+// capacity states the bound on messages in flight that a proof has shown.
+func (p *printer) capacity(o prove.Options, n int) {
+	switch {
+	case n == 0 || int64(n) == o.Caps[prove.InFlight]:
+	case o.Spec.FIFO:
+		p.printf("  capacity: no link ever holds the messages of more than %s\n", numeral.Count(n, "round"))
+	case n > 1:
+		p.printf("  capacity: at most %d copies of a queued message are ever in flight\n", n)
+	}
+}
+
 // inputWindows lists the may facts, because a proof for every EOT does not extend their ranges.
 func (p *printer) inputWindows(program *datalog.Program) {
 	const maxListed = 8
@@ -191,11 +209,12 @@ func (p *printer) proved(s Subject, r Proof) {
 	p.proofHeadline(s, r, theorem(s.Name(), r.Options, r.Recovery))
 	p.section("Covered")
 	p.proofScope(s.Program, r.Options, r.Recovery)
+	p.capacity(r.Options, r.Invariant.Capacity)
 	if r.Witness != nil {
 		p.printf("  The recovery time %d is the least possible. This run ends one round too early:\n    %s\n",
 			r.Recovery, s.witnessCommand(r.Witness))
 	}
-	p.queueAssumptions(s.Program)
+	p.networkAssumptions(s.Program, implies.Unbounded(r.Options.Spec))
 	p.notCovered(tolerance.NotProved(s.Program, r.Options.Spec, r.Options.Nodes))
 	p.provedProperties(s, r)
 	if r.ShowInvariant {
@@ -313,6 +332,8 @@ func (p *printer) unproved(s Subject, r Proof) {
 	if r.Cap != "" {
 		p.printf("If the values are bounded, raise --max-values. Otherwise, prove safety under a cap:\n  %s --cap %s\n",
 			s.ProveCommand(r.Options), Quote(r.Cap+"=3"))
+	} else if r.Falling {
+		p.printf("If the values are bounded, raise --max-values. Otherwise, give the rule that lowers them a lower limit, such as K > -3.\n")
 	}
 	p.printf("To check particular bounds, use molly verify or molly sweep.\n")
 }
@@ -322,6 +343,8 @@ func CheckedProof(w io.Writer, style Style, name string, program *datalog.Progra
 	p := &printer{Style: style, w: w}
 	p.printf("%s: %s\n", p.Paint(Good, "valid"), theorem(name, c.Options(), c.Recovery))
 	p.proofScope(program, c.Options(), c.Recovery)
+	p.capacity(c.Options(), c.Capacity)
+	p.ownMessages(program, c.Spec)
 	if len(c.Constants) > 0 {
 		p.printf("  constants: %s\n", listed(c.Constants))
 	}

@@ -1,13 +1,64 @@
 package text
 
-import "molly/datalog"
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/verify"
+)
+
+// networkAssumptions states what a pass assumes about an asynchronous network and about queues.
+func (p *printer) networkAssumptions(program *datalog.Program, spec failure.Spec) {
+	p.ownMessages(program, spec)
+	if spec.Async && spec.Pauses != failure.Unlimited {
+		p.printf("  Assumed: no node falls behind unless it is paused. For nodes of any speed, add --pauses any.\n")
+	}
+	p.queueAssumptions(program, spec)
+}
+
+// ownMessages qualifies the claim that an asynchronous network delays any message.
+func (p *printer) ownMessages(program *datalog.Program, spec failure.Spec) {
+	toSelf := func(r datalog.Rule) bool {
+		if r.Timing != datalog.Asynchronous {
+			return false
+		}
+		from, to := *r.Location, r.Head.Args[0].Term
+		return from.Kind != datalog.Constant || to.Kind != datalog.Constant || from.Value == to.Value
+	}
+	if spec.Async && slices.ContainsFunc(program.Rules, toSelf) {
+		p.printf("  Assumed: a message from a node to itself arrives in the next round.\n")
+	}
+}
+
+// merge gives the remedy if a counterexample handles two equal messages as one.
+func merge(s Subject, run *eval.Run) string {
+	m, found := verify.Merged(context.Background(), run, s.Outcomes)
+	if !found {
+		return ""
+	}
+	relation := run.Program().SourceName(m.First.Relation)
+	copies := fmt.Sprintf("%s sends %s at times %d and %d",
+		m.First.From.Text(), datalog.FormatTuple(relation, m.First.Args), m.First.Sent, m.Second.Sent)
+	if m.Queued {
+		return fmt.Sprintf("%s, and the copies merge in the queue at time %d.\n"+
+			"To handle both, use --async=reliable, or add a column such as a request ID.\n", copies, m.Time)
+	}
+	return fmt.Sprintf("%s, and the copies merge into one tuple at time %d.\n"+
+		"If each copy must count, declare `queue %s;` or add a column such as a request ID.\n", copies, m.Time, relation)
+}
 
 // queueAssumptions states what a pass assumes about queues.
-func (p *printer) queueAssumptions(program *datalog.Program) {
+func (p *printer) queueAssumptions(program *datalog.Program, spec failure.Spec) {
 	if program.Queues == nil {
 		return
 	}
-	p.printf("  Assumed: a retransmission merges with a copy that still waits in a queue.\n")
+	if !spec.Reliable {
+		p.printf("  Assumed: a retransmission merges with a copy that still waits in a queue.\n")
+	}
 	switch {
 	case program.Starving() == datalog.NoRelation:
 	case program.Transients != nil:

@@ -137,7 +137,7 @@ func (p *printer) certified(s Subject, r Search) {
 	}
 	p.covered(s, r)
 	p.lateTransients(s.Program, r.Spec)
-	p.queueAssumptions(s.Program)
+	p.networkAssumptions(s.Program, r.Spec)
 	spec := r.Spec
 	if r.Choice != nil && r.Choice.Settled {
 		p.printf("  Assumed: no crash after time %d, so the protocol has time to react.\n", spec.CrashUntil)

@@ -92,7 +92,8 @@ func (c CheckCertificate) Within(scope certify.Scope) CheckCertificate {
 	if scope.Version1 {
 		c.Language = 1
 	}
-	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults || scope.DueTimes || scope.LegacyQueues || scope.LegacyBranches
+	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults || scope.DueTimes || scope.LegacyQueues || scope.LegacyBranches ||
+		scope.MergedCopies
 	c.LegacyQueues = scope.LegacyQueues
 	return c
 }

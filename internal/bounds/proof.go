@@ -44,7 +44,7 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 func (s *search) attempt(ctx context.Context, p *datalog.Program, settle bool) (*prove.Result, error) {
 	spec := s.Spec
 	if !s.OpenEFF {
-		spec = tolerance.Effective(spec)
+		spec = tolerance.EffectiveFor(p, spec)
 	}
 	spec.EOT, spec.EFF = 1, 0
 	scaled := meter.With(ctx, func(work meter.Work) { meter.Charge(ctx, proofOverhead*work) })

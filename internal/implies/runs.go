@@ -111,7 +111,7 @@ func coversNetwork(wide, narrow failure.Spec) error {
 		return errors.New("message loss was requested")
 	case !wide.Twice && narrow.Twice:
 		return errors.New("duplication was requested")
-	case wide.FIFO != narrow.FIFO && narrow.Delay > 0:
+	case wide.FIFO != narrow.FIFO && (narrow.Delay > 0 || narrow.Reliable):
 		return errFIFO
 	}
 	return nil

@@ -127,6 +127,11 @@ func (s *Step) isChosen() bool {
 	return slices.ContainsFunc(s.Faults, func(f failure.Fault) bool { return f.Kind == failure.Input })
 }
 
+// deletes reports whether an Input is that of a `may delete` rule.
+func (s *Step) deletes() bool {
+	return s.Faults != nil && strings.HasPrefix(s.Faults[0].Node, "delete ")
+}
+
 // InputVerb returns the word that introduces an Input.
 func (s *Step) InputVerb() string {
 	switch {
@@ -134,6 +139,8 @@ func (s *Step) InputVerb() string {
 		return "is given"
 	case s.Faults[0].IsChoice():
 		return s.Faults[0].ChoiceVerb()
+	case s.deletes():
+		return "input delete"
 	}
 	return "input"
 }

@@ -122,6 +122,9 @@ func (w Wording) Label(s *Step) string {
 		if s.Faults != nil && s.Faults[0].IsChoice() {
 			return w.Word(s.Faults[0].ChoiceVerb()+" ", "» ") + w.Tuple(s.Tuple, s.Node)
 		}
+		if s.deletes() {
+			return "» delete " + w.Tuple(s.Tuple, s.Node)
+		}
 		return "» " + w.Tuple(s.Tuple, s.Node)
 	case Refusal:
 		return w.refusal(s)

@@ -93,7 +93,7 @@ func (a *analysis) budget(ctx context.Context, spent time.Duration) (context.Con
 // checkOwn classifies the invariants, checks the own model, and chooses the base of the other rows.
 func (a *analysis) checkOwn(ctx context.Context) {
 	own := a.Own()
-	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: Effective(a.Spec), Nodes: a.Nodes}
+	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: EffectiveFor(a.Program, a.Spec), Nodes: a.Nodes}
 	own.program, a.base = a.Program, own
 	a.runRow(ctx, own, func(ctx context.Context) (err error) {
 		if a.Safety, a.Result.Progress, err = Classify(ctx, a.Program, a.search); err != nil {
@@ -180,6 +180,9 @@ func (a *analysis) newRow(ctx context.Context, added assumption) Row {
 	row.Harmless = row.Reason != ""
 	if added.unsupported != nil && !row.Harmless {
 		row.Reason = added.unsupported(a.Program, a.Nodes)
+	}
+	if s := row.Spec; s.Reliable && s.FIFO && (!s.NoLoss || s.Twice) && !row.Harmless {
+		row.Reason = "async=reliable with fifo cannot have this fault"
 	}
 	if added.newNodes > 0 {
 		row.Reason = a.addNodes(ctx, &row, added.newNodes)

@@ -57,13 +57,20 @@ func assumptions(own failure.Spec, nodes []string) []assumption {
 		unsupported: refusesAsync, allow: allowAsync,
 	}, assumption{
 		name:  "pauses",
-		words: func(s failure.Spec) string { return numeral.Count(s.Pauses, "pause") + of(s.Pausable) },
+		words: describePauses,
 		allow: func(s *failure.Spec) { s.Pauses = max(s.Pauses, 1) },
 	}, assumption{
 		name: "skew", irrelevant: ignoresSkew,
 		words: func(s failure.Spec) string { return "clock skew of " + numeral.Count(s.Skew, "tick") },
 		allow: func(s *failure.Spec) { s.Skew = max(s.Skew, 1) },
 	}, nodeAssumption(1), nodeAssumption(2))
+}
+
+func describePauses(s failure.Spec) string {
+	if s.Pauses == failure.Unlimited {
+		return "any pauses" + of(s.Pausable)
+	}
+	return numeral.Count(s.Pauses, "pause") + of(s.Pausable)
 }
 
 func describeDelay(s failure.Spec) string {
@@ -165,7 +172,7 @@ func widen(spec failure.Spec, added ...assumption) failure.Spec {
 	if spec.Async {
 		spec = spec.AddAsync()
 	}
-	if spec.EFF <= 1 && (Effective(spec) != spec || spec.Skew > skew) {
+	if spec.EFF <= 1 && (Effective(spec) != spec && !onlyKeepsCopies(spec) || spec.Skew > skew) {
 		spec.EOT = max(spec.EOT, 3)
 		spec.EFF = spec.EOT - 1
 		if spec.Async {
@@ -173,6 +180,13 @@ func widen(spec failure.Spec, added ...assumption) failure.Spec {
 		}
 	}
 	return spec
+}
+
+// onlyKeepsCopies reports whether a model has no faults before EFF but those that [EffectiveFor] keeps.
+func onlyKeepsCopies(spec failure.Spec) bool {
+	quiet := withoutFiniteFaults(spec)
+	quiet.Async, quiet.Reliable = true, true
+	return quiet == spec
 }
 
 // faultless returns a model with the bounds and restrictions of spec, but no built-in faults.

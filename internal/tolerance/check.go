@@ -371,7 +371,9 @@ func (c *check) prove(ctx context.Context) (*prove.Result, error) {
 }
 
 // NeedsEFF reports whether a program has faults that only an early EFF can disable.
-func NeedsEFF(p *datalog.Program, spec failure.Spec) bool { return spec.Skew > 0 || declaresFaults(p) }
+func NeedsEFF(p *datalog.Program, spec failure.Spec) bool {
+	return spec.Skew > 0 || declaresFaults(p) || p.KeepsCopies(spec)
+}
 
 func declaresFaults(p *datalog.Program) bool {
 	return slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool {

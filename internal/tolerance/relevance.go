@@ -59,6 +59,7 @@ func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []
 	}
 	if spec.Reliable && ignoresMessageFaults(p, nodes) == "" {
 		add(spec.NoLoss, "loss")
+		add(spec.FIFO, "reordering")
 		add(!spec.Twice, "duplication")
 	} else if !spec.Async && ignoresMessageFaults(p, nodes) == "" {
 		add(spec.NoLoss, "loss")
@@ -86,6 +87,15 @@ func Effective(spec failure.Spec) failure.Spec {
 		return spec
 	}
 	return withoutFiniteFaults(spec)
+}
+
+// EffectiveFor is [Effective], but keeps a reliable network if the queues of a program depend on it.
+func EffectiveFor(p *datalog.Program, spec failure.Spec) failure.Spec {
+	effective := Effective(spec)
+	if p.KeepsCopies(spec) {
+		effective.Async, effective.Reliable = true, true
+	}
+	return effective
 }
 
 // withoutFiniteFaults disables the kinds of faults that occur only before EFF. It keeps FIFO, which

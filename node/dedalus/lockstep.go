@@ -33,6 +33,8 @@ func Lockstep(w *node.World, p *datalog.Program, spec failure.Spec, sc failure.S
 }
 
 type lockstep struct {
+	passages []passage // on the FIFO links of a reliable asynchronous network
+
 	*node.World
 	program  *datalog.Program
 	spec     failure.Spec
@@ -236,16 +238,16 @@ func (l *lockstep) withMessageFaults(times []int, m *node.Item, t int) []int {
 			l.copied = append(l.copied, f)
 		}
 	}
+	if l.spec.Reliable && l.spec.FIFO && times != nil {
+		times[0] = l.behindEarlier(passage{m.From, m.To, t, times[0]})
+	}
 	return append(times, again...)
 }
 
 // names reports whether the fault of a single message refers to m.
 func (l *lockstep) names(f failure.Fault, m *node.Item) bool {
-	in, ok := l.program.InputOf(f)
 	sent, _ := l.running().Lookup(m.Type)
-	args := slices.Concat([]datalog.Value{datalog.String(l.System.Nodes[m.From])}, m.Body.(Tuple).Args)
-	return ok && l.program.SourceName(in.Relation) == l.running().SourceName(sent) &&
-		slices.Equal(in.Args[:min(len(in.Args), len(args))], args) // a delay has one more column
+	return f.Node == l.running().MessageName(sent, datalog.String(l.System.Nodes[m.From]), m.Body.(Tuple).Args)
 }
 
 // send applies the scenario's faults to a message.

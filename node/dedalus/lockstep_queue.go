@@ -50,3 +50,17 @@ func (l *lockstep) addOrder(input datalog.Fact) {
 	})
 	l.orders = append(l.orders, input)
 }
+
+// passage is a message on a link, with its times of departure and arrival.
+type passage struct{ from, to, sent, arrives int }
+
+// behindEarlier returns the time at which a message arrives if it overtakes none of an earlier round.
+func (l *lockstep) behindEarlier(m passage) int {
+	for _, earlier := range l.passages {
+		if earlier.from == m.from && earlier.to == m.to && earlier.sent < m.sent {
+			m.arrives = max(m.arrives, earlier.arrives)
+		}
+	}
+	l.passages = append(l.passages, m)
+	return m.arrives
+}

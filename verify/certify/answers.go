@@ -58,7 +58,10 @@ func (c *Certificate) admittedBy(q *Question) error {
 	if err != nil {
 		return invalid("the certificate covers %v, and under %v %v", c.Spec, q.Spec, err)
 	}
-	if c.Spec.FIFO != q.Spec.FIFO && (c.Inboxes || len(s.Of(failure.Late)) > 0) {
+	if c.Spec.Reliable != q.Spec.Reliable && c.Inboxes {
+		return invalid("the certificate covers %v, but %v was requested: only one has queues that keep each copy", c.Spec, q.Spec)
+	}
+	if c.Spec.FIFO != q.Spec.FIFO && (c.Inboxes || len(s.Of(failure.Late, failure.Hold)) > 0) {
 		return invalid("the certificate covers %v, but %v was requested: only one has FIFO links", c.Spec, q.Spec)
 	}
 	return nil

@@ -48,6 +48,7 @@ type Scope struct {
 	DueTimes       bool // it holds only for [datalog.Program.WithDueTimes]
 	LegacyQueues   bool // it is for [dedalus.Program.LegacyQueues]
 	LegacyBranches bool // it holds only for [datalog.Program.WithUnguardedBranches]
+	MergedCopies   bool // it holds only for [datalog.Program.WithMergedCopies]
 }
 
 // CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
@@ -68,6 +69,14 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 	if old := program.Datalog().WithUnguardedBranches(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
 		scope.LegacyBranches = true
 		return scope, nil
+	}
+	if old := program.Datalog().WithMergedCopies(c.Spec); old != nil && isInvalid(err) {
+		for _, p := range []*datalog.Program{old, old.WithUnguardedBranches(c.Spec)} {
+			if p != nil && c.checkVerdict(ctx, p, lrat) == nil {
+				scope.MergedCopies, scope.LegacyBranches = true, p != old
+				return scope, nil
+			}
+		}
 	}
 	if _, wrong := err.(*InvalidError); !wrong || c.begin() == beginRevised || c.begin() == beginInboxes {
 		return scope, err

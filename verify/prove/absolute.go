@@ -24,7 +24,7 @@ func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
 		return list
 	}
 	removed := s.removedValues(trace)
-	p, clock := s.program, s.timerOf(column{s.program.Now, 1})
+	p := s.program
 	options := map[string]datalog.Input{}
 	for _, in := range s.optional {
 		if s.isChoice(in) {
@@ -36,15 +36,21 @@ func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
 		if !isOption || !f.Kind.OfTuple() {
 			continue
 		}
-		in.Args = slices.Clone(in.Args)
-		for j, v := range in.Args {
-			if clock.has(column{in.Relation, j}) {
-				in.Args[j] = datalog.Int(absolute(v.Number(), removed[f.Time-1]))
-			}
-		}
+		in.Args = s.absoluteArgs(in.Relation, in.Args, removed[f.Time-1])
 		list[i].Node = p.InputName(in)
 	}
 	return list
+}
+
+// absoluteArgs returns a tuple with absolute times, given the values that earlier rounds removed.
+func (s *system) absoluteArgs(r datalog.RelID, args []datalog.Value, removed []int64) []datalog.Value {
+	args = slices.Clone(args)
+	for i, v := range args {
+		if s.relativeTimes && s.timerOf(column{s.program.Now, 1}).has(column{r, i}) {
+			args[i] = datalog.Int(absolute(v.Number(), removed))
+		}
+	}
+	return args
 }
 
 // removedValues returns, for each round of a trace, the values that the earlier rounds removed.

@@ -25,6 +25,8 @@ const (
 	revisedHeader = formatName + " 2"
 	// inboxHeader is for certificates with the field Inboxes.
 	inboxHeader = formatName + " 3"
+	// statesHeader is for certificates with the field States or Capacity.
+	statesHeader = formatName + " 4"
 )
 
 // ErrOtherFormat means that a file is not a certificate of Prove.
@@ -81,7 +83,9 @@ func (c *Certificate) Options() Options {
 // Bytes returns the certificate's file: a header line and a JSON object.
 func (c *Certificate) Bytes() []byte {
 	file := bytes.NewBufferString(header + "\n")
-	if c.Inboxes {
+	if c.States > 0 || c.Capacity > 0 {
+		file = bytes.NewBufferString(statesHeader + "\n")
+	} else if c.Inboxes {
 		file = bytes.NewBufferString(inboxHeader + "\n")
 	} else if c.Spec.Revised() && !c.Spec.Legacy {
 		file = bytes.NewBufferString(revisedHeader + "\n")
@@ -101,8 +105,8 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 		return nil, ErrOtherFormat
 	}
 	version := string(bytes.TrimSpace(first))
-	if version != header && version != revisedHeader && version != inboxHeader {
-		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 3: the file may come from a newer release", formatName)
+	if !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader}, version) {
+		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 4: the file may come from a newer release", formatName)
 	}
 	c, d := &Certificate{}, json.NewDecoder(bytes.NewReader(body))
 	d.DisallowUnknownFields()
@@ -136,6 +140,15 @@ func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certi
 		return certify.Scope{}, err
 	}
 	scope := certify.Scope{LegacyFaults: p.Datalog().Weakened(c.Spec), LegacyQueues: legacyQueues}
+	if old := p.Datalog().WithMergedCopies(c.Spec); old != nil && c.Capacity == 0 && c.checkClaim(p) == nil {
+		scope.MergedCopies = true
+		err = c.checkInvariant(ctx, old)
+		if older := old.WithUnguardedBranches(c.Spec); err != nil && older != nil {
+			scope.LegacyBranches = true
+			err = c.checkInvariant(ctx, older)
+		}
+		return scope, err
+	}
 	err = c.check(ctx, p)
 	if _, wrong := err.(*certify.InvalidError); wrong && !c.Inboxes && (c.Spec.Legacy || !c.Spec.Revised()) {
 		if old := p.LegacyDefaults(ctx); old != nil && c.check(ctx, old) == nil {
@@ -176,11 +189,12 @@ func (c *Certificate) checkInvariant(ctx context.Context, p *datalog.Program) er
 		return err
 	}
 	s.extend(max(c.Rounds, c.Recovery))
-	cubes, err := s.cubes(&c.Invariant)
-	if err != nil {
-		return err
+	var cubes []ic3.Cube
+	if c.States > 0 {
+		err = s.checkStates(ctx, s.bad(c.Recovery))
+	} else if cubes, err = s.cubes(&c.Invariant); err == nil {
+		err = s.Check(ctx, cubes, s.bad(c.Recovery))
 	}
-	err = s.Check(ctx, cubes, s.bad(c.Recovery))
 	if wrong, ok := errors.AsType[*ic3.InvalidError](err); ok {
 		return invalid("%v", wrong)
 	}

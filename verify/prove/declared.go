@@ -24,6 +24,11 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 			s.release(env, in)
 			continue
 		}
+		listed := in.Fault.Kind == failure.Lose && s.program.ListsCopies(in.Relation, s.Spec)
+		if listed && s.freeTransit() {
+			env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: s.calm[0].Not()})
+			continue
+		}
 		limit := s.program.Budget(in)
 		if budgets[limit] == nil && in.Repeats < failure.Unlimited {
 			budgets[limit] = s.openBudget("uses of "+limit, 1+in.Repeats)
@@ -49,7 +54,9 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 		}
 		request := s.input(kind, s.requestName(in))
 		lit := s.spend(c.And(possible, continues.Not(), request), budgets[limit], faults)
-		s.events = append(s.events, event{in.Fault, lit})
+		if !listed { // see transitDelays
+			s.events = append(s.events, event{in.Fault, lit})
+		}
 		lit = c.Or(lit, continues)
 		if in.Fault.Kind == failure.Pause {
 			paused[node] = append(paused[node], lit)
@@ -64,6 +71,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 		}
 	}
 	s.closeBudgets(opened...)
+	s.holdInTransit(env)
 }
 
 func pausedName(node string) string { return "[" + quote(node) + " is paused]" }

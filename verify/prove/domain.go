@@ -23,12 +23,13 @@ type counter struct {
 }
 
 // escape is the condition that a round leaves the assumed finite domains: it needs a new counter
-// value or a higher timer bound.
+// value, a higher timer bound or a larger capacity.
 type escape struct {
 	lit     circuit.Lit
 	counter *counter
 	timer   *timer
-	value   int64 // the new value, or the largest one with which the timer is compared
+	crowded string // the relation of a channel that is full
+	value   int64  // the new value, or the largest one with which the timer is compared
 }
 
 // UnsupportedError reports that a program has no exact finite model.
@@ -37,7 +38,8 @@ type UnsupportedError struct {
 	Growing []string // relations whose values kept growing
 	Cap     string   // a relation whose cap would limit them, or ""
 
-	times bool // the growing values derive from the clock
+	falling bool // the values decrease
+	times   bool // the growing values derive from the clock
 }
 
 func (e *UnsupportedError) Error() string { return e.Reason }
@@ -141,7 +143,7 @@ func (m *model) capped(c column) bool {
 func (m *model) resolveCaps(growing []column) error {
 	names := m.storedNames(growing)
 	for _, name := range slices.Sorted(maps.Keys(m.Caps)) {
-		if !slices.Contains(names, name) {
+		if name != InFlight && !slices.Contains(names, name) {
 			return fmt.Errorf("cannot cap %s: it does not store a counter (relations that do: %s)",
 				name, cmp.Or(strings.Join(names, ", "), "none"))
 		}
@@ -151,7 +153,7 @@ func (m *model) resolveCaps(growing []column) error {
 			}
 		}
 	}
-	return nil
+	return m.checkInFlight()
 }
 
 // relationName returns the name under which the user knows a relation.
@@ -258,16 +260,23 @@ func (m *model) widen(escapes []escape) error {
 				underCap = max(underCap, m.caps[c])
 			}
 			if int64(len(k.values))-underCap >= limit {
-				return m.growing(k.columns, fmt.Sprintf("take more than %d values", len(k.values)))
+				err := m.growing(k.columns, fmt.Sprintf("take more than %d values", len(k.values)))
+				if e.value < k.values[0] { // a cap is an upper limit
+					err.Cap, err.falling, err.Reason = "", true, strings.Replace(err.Reason, "may grow", "may fall", 1)
+				}
+				return err
 			}
 			k.values = append(k.values, e.value)
 			slices.Sort(k.values)
 		}
 	}
+	if i := slices.IndexFunc(escapes, func(e escape) bool { return e.crowded != "" }); i >= 0 {
+		return m.widenChannels(escapes[i].crowded)
+	}
 	return nil
 }
 
-func (m *model) growing(columns []column, how string) error {
+func (m *model) growing(columns []column, how string) *UnsupportedError {
 	err := &UnsupportedError{Growing: m.storedNames(columns), times: slices.Contains(columns, column{m.program.Now, 1})}
 	if i := slices.IndexFunc(columns, func(c column) bool { return m.program.BuiltIn(c.relation) }); i >= 0 {
 		err.Growing = append(err.Growing, m.relationName(columns[i].relation))

@@ -157,7 +157,7 @@ func (s *system) requestName(in datalog.Input) string {
 
 // choose returns the condition that an input of the program occurs now.
 func (s *system) choose(in datalog.Input, name string) circuit.Lit {
-	request := s.input(freeInput, mayPrefix+name)
+	request := s.request(in)
 	times, occasions := []circuit.Lit{circuit.True}, failure.Unlimited
 	if in.Open {
 		times[0] = s.reached(in.Times[0])
@@ -168,7 +168,8 @@ func (s *system) choose(in datalog.Input, name string) circuit.Lit {
 		}
 	}
 	var uses *budget
-	if in.Repeats < occasions-1 {
+	// Earlier releases counted uses that cannot repeat, and their certificates refer to the count.
+	if in.Repeats < occasions-1 && (!s.program.OffersOnce(in.Relation) || slices.Contains(s.listed, "[uses of "+name+" >= 1]")) {
 		uses = s.openBudget("uses of "+name, 1+in.Repeats)
 	}
 	defer s.closeBudgets(uses)
@@ -187,9 +188,11 @@ func (s *system) offerChoices(run *eval.Round) {
 				continue
 			}
 			in := s.program.OptionInput(datalog.RelID(id), f.Args)
-			if index, known := s.inputIndex[s.requestName(in)]; !known {
+			name := s.requestName(in)
+			if index, known := s.inputIndex[name]; !known && !s.offered[name] {
 				s.optional = append(s.optional, in)
-			} else if in.Fault.Kind.OfMessage() {
+				s.offered[name] = true
+			} else if known && in.Fault.Kind.OfMessage() {
 				s.exists[index] = f.Lit
 			}
 		}

@@ -62,8 +62,12 @@ func (m *model) runFixed(ctx context.Context, rounds int, value func(in input, t
 		for _, v := range m.variables {
 			s.current[v.name] = circuit.True
 		}
+		offered := len(m.optional)
 		if _, _, err := s.advance(ctx); err != nil || s.Enabled == circuit.False {
 			return err
+		}
+		if m.ranksStamps() && len(m.optional) > offered {
+			continue // a new message had no input yet, so it has overtaken those in transit
 		}
 		if s.escaped == circuit.True { // widen, and repeat the round
 			if err := m.widen(slices.DeleteFunc(s.escapes, func(e escape) bool { return e.lit != circuit.True })); err != nil {

@@ -2,6 +2,7 @@ package prove
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -18,12 +19,18 @@ type Invariant struct {
 	Counters map[string][]int64 `json:"counters,omitempty"`
 	// Relative means that the stored times are relative to now.
 	Relative bool `json:"relative_times,omitempty"`
+	// Capacity is the most sendings that a FIFO link, or a queue for one message, holds on a reliable
+	// asynchronous network. It is 0 for other programs and networks.
+	Capacity int `json:"capacity,omitempty"`
 	// Rounds is the number of rounds after EFF that the state counts.
 	Rounds int `json:"rounds"`
 	// State lists groups of variables that are always equal. All others are always false.
 	State [][]string `json:"state"`
 	// Clauses are disjunctions. The number n stands for the nth group of State, −n for its negation.
 	Clauses [][]int `json:"clauses"`
+	// States, if positive, replaces Clauses: the invariant is the set of reachable states, of which there
+	// are that many, apart from the variables that cannot influence the property.
+	States int `json:"reachable_states,omitempty"`
 
 	labels [][]string // State in the terms of the source; nil if it was read from a certificate
 }
@@ -32,6 +39,9 @@ func (s *system) export(cubes []ic3.Cube) *Invariant {
 	inv := &Invariant{
 		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.calm) - 1,
 		Relative: s.relativeTimes, State: s.groups(), Clauses: [][]int{}, labels: s.labeledGroups(),
+	}
+	if s.ranksStamps() {
+		inv.Capacity = s.capacity
 	}
 	for _, t := range s.timers {
 		inv.Timers[t.columns[0].name(s.program)] = t.bound
@@ -87,12 +97,19 @@ func (inv *Invariant) Formulas() (lines []string) {
 		}
 		lines = append(lines, strings.Join(premises, " & ")+" -> "+cmp.Or(strings.Join(conclusions, " | "), "false"))
 	}
+	if inv.States > 0 {
+		lines = append(lines, fmt.Sprintf("[the state is one of the %d reachable states]", inv.States))
+	}
 	return lines
 }
 
 // adopt takes the timer bounds and counter values from an invariant. Any choice is sound, provided
 // that each timer saturates above the constants with which it is compared.
 func (m *model) adopt(inv *Invariant) error {
+	m.capacity, m.listed = inv.Capacity, slices.Concat(inv.State...)
+	if m.ranksStamps() && (m.capacity < 1 || m.capacity > maxTime) {
+		return invalid("the capacity must be between 1 and %d", maxTime)
+	}
 	for _, t := range m.timers {
 		name := t.columns[0].name(m.program)
 		t.bound = inv.Timers[name]

@@ -59,6 +59,9 @@ func (m *model) describe(f datalog.Fact) string {
 	if r := &m.program.Relations[f.Relation]; r.Purpose == datalog.CopiesHelper {
 		last := len(f.Args) - 1
 		return fmt.Sprintf("[at least %v copies of %s are delayed]", f.Args[last], m.program.MessageName(f.Relation, f.Args[0], f.Args[1:last]))
+	} else if r.Purpose == datalog.TransitHelper {
+		name := m.program.MessageName(f.Relation, f.Args[0], f.Args[1:])
+		return fmt.Sprintf("[%s is in transit at position %v]", name, f.Args[len(f.Args)-1])
 	} else if r.Purpose == datalog.PoolHelper && m.Spec.Reliable {
 		return "[" + m.program.MessageName(f.Relation, f.Args[0], f.Args[1:]) + " is delayed]"
 	}
@@ -77,7 +80,9 @@ func (m *model) describe(f datalog.Fact) string {
 		}
 	}
 	envelope := f.Args[len(m.program.Payload(f.Relation, f.Args)):]
-	if len(envelope) > 1 && envelope[1].Number() > 0 {
+	if stamped := len(envelope) > 1 && envelope[1].Number() > 0; stamped && m.ranksStamps() {
+		subject += ", at position " + envelope[1].String() + ","
+	} else if stamped {
 		subject += ", sent at time " + envelope[1].String() + ","
 	}
 	if d := m.program.PartOf(f.Relation); len(envelope) > 2 {

@@ -31,13 +31,16 @@ type model struct {
 	timers   []*timer
 	counters []*counter
 	caps     map[column]int64
-	probed   bool // probeGrowth has run
+	capacity int      // of each channel; see stamps.go
+	listed   []string // the variables of the certificate that is being checked
+	probed   bool     // probeGrowth has run
 
 	misdirects bool // in the latest system, a message may have an end that is not a node
 
 	variables []variable
 	labels    map[string]string // by name, for the variables without a tuple whose name is not readable
 	optional  []datalog.Input   // the `may` facts, and the options of choose rules found so far
+	offered   map[string]bool   // the request names of those options
 	// Inputs keep their indexes, so that a trace of one system runs on the next.
 	inputs     []input
 	inputIndex map[string]int
@@ -85,11 +88,13 @@ type system struct {
 	goals     []goal
 	removals  []removal // of relative times
 
-	exists    map[int]circuit.Lit // by input for a fault of a message: the message is sent, or in the pool
-	events    []event
-	orders    map[int]datalog.Input // by event, for the inputs of queues
-	prolonged []event               // the latest pause of a node lasts for this round too
-	down      []circuit.Lit         // by node
+	exists     map[int]circuit.Lit  // by input for a fault of a message: the message is sent, or in the pool
+	selectors  map[string]*selector // by column of a choice
+	passengers []passenger
+	events     []event
+	orders     map[int]datalog.Input // by event, for the inputs of queues
+	prolonged  []event               // the latest pause of a node lasts for this round too
+	down       []circuit.Lit         // by node
 }
 
 type update struct {
@@ -120,11 +125,11 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 		calmTuple: calm, phases: phases,
 		Options: o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
 		caps: map[column]int64{}, inputIndex: map[string]int{}, labels: map[string]string{},
-		probed: o.skipProbe,
+		probed: o.skipProbe, capacity: 1, offered: map[string]bool{},
 	}
 	m.optional = slices.DeleteFunc(slices.Clone(p.Inputs), m.isChoice)
 	m.relativeTimes = o.relativeTimes && p.Now != datalog.NoRelation
-	if m.transition, err = eval.NewTransition(p, o.Nodes, o.MaxFacts); err != nil {
+	if m.transition, err = eval.NewTransition(withDirectChoices(p), o.Nodes, o.MaxFacts); err != nil {
 		return nil, err
 	}
 	if err := m.classify(); err != nil {
@@ -158,7 +163,7 @@ func (m *model) checkSupported() error {
 	if n := max(m.lastNamed, m.Spec.Delay, m.Spec.MaxFaults); n > maxTime {
 		return unsupported("a time, delay or fault limit is %d, and prove supports at most %d", n, maxTime)
 	}
-	if m.needsTwin() && len(m.caps) > 0 {
+	if m.needsTwin() && len(m.Caps) > 0 {
 		return unsupported("a cap cannot be combined with an invariant that refers to the failure-free run")
 	}
 	return m.checkReliable()
@@ -176,6 +181,7 @@ func (m *model) needsTwin() bool {
 
 func (m *model) newSystem() *system {
 	s := &system{model: m, current: map[string]circuit.Lit{}, exists: map[int]circuit.Lit{}, orders: map[int]datalog.Input{}}
+	s.selectors = map[string]*selector{}
 	s.Circuit, s.Enabled = circuit.New(), circuit.True
 	return s
 }
@@ -286,6 +292,7 @@ func (s *system) round(ctx context.Context) error {
 	run, twin, err := s.advance(ctx)
 	if err == nil {
 		s.checkProperties(run, twin)
+		s.avoidDefaults(run)
 	}
 	return err
 }
@@ -329,7 +336,7 @@ func (s *system) step(ctx context.Context, env *eval.Environment, twin bool) (*e
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range s.confine(s.forgetVersions(round)) {
+	for _, f := range s.rank(s.confine(s.forgetVersions(round))) {
 		name := datalog.FormatTuple(s.program.Relations[f.Relation].Name, f.Args)
 		if f.At > 0 {
 			name += fmt.Sprint("@", f.At)

@@ -2,8 +2,8 @@
 //
 // One round of the program becomes a sequential circuit (model.go) whose inputs are the faults
 // (environment.go) and whose state is finite (domain.go). Random runs estimate the recovery time,
-// and IC3 proves it or finds a slower execution (search.go). A concrete run confirms every
-// witness, and a new solver checks every inductive invariant.
+// and a race of IC3 and an enumeration of the states (race.go) proves it or finds a slower execution
+// (search.go). A concrete run confirms every witness, and a new solver checks every invariant of IC3.
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package prove
@@ -31,6 +31,7 @@ type Options struct {
 	Settle bool
 	// Caps restricts the proof to executions that store or send no larger counter value in the
 	// named relations. A cap hides failures of progress, so the recovery time must then be 0.
+	// The name InFlight caps messages instead.
 	Caps Caps
 	// MaxValues is the number of values after which a counter is taken to be unbounded.
 	MaxValues int
@@ -43,11 +44,14 @@ type Options struct {
 	SearchEOT, SearchEFF int
 	// NoSearch leaves all bounded searches to the caller.
 	NoSearch bool
+	// PreferClauses gives IC3 much longer to find an invariant before the states are enumerated.
+	PreferClauses bool
 
 	earliestEnd    int  // pre and post are checked only from this time on
 	withoutGoals   bool // vacuity and claims are not decided
 	relativeTimes  bool // store times relative to the clock; see deadlines
 	skipSimulation bool // lets tests leave everything to IC3
+	engines        engines
 	skipProbe      bool // spares tests of finite programs the time of probeGrowth
 }
 
@@ -55,6 +59,7 @@ type Options struct {
 type Progress struct {
 	Phase                  string
 	Latches, Depth, Lemmas int
+	States                 int // enumerated so far
 }
 
 func (o *Options) report(p Progress) {
@@ -91,6 +96,7 @@ type Result struct {
 	Reason  string
 	Growing []string
 	Cap     string
+	Falling bool // the values decrease, so no cap limits them
 	// Searched is the largest EOT up to which a bounded search found no `never` violation, or 0.
 	Searched int
 
@@ -153,7 +159,7 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 	r.Recovery = max(r.Recovery, atLeast)
 	r.Reason = err.Error()
 	if u, ok := errors.AsType[*UnsupportedError](err); ok {
-		r.Growing, r.Cap, err = u.Growing, u.Cap, nil
+		r.Growing, r.Cap, r.Falling, err = u.Growing, u.Cap, u.falling, nil
 	} else if limit, ok := errors.AsType[*eval.LimitError](err); ok {
 		r.Reason = fmt.Sprintf("one round has more than %d %s%s", limit.Limit, limit.What, eval.NameLargest(limit.Largest))
 		err = nil

@@ -67,10 +67,14 @@ func delays(events []failure.Fault) (faults []failure.Fault, exact bool) {
 	return faults, exact
 }
 
-// checkReliable rejects a message with several pools, whose arrivals the events cannot separate.
+// checkReliable rejects a limit that would count held-up messages as faults, and a message with several
+// pools, whose arrivals the events cannot separate.
 func (m *model) checkReliable() error {
+	if m.Spec.Reliable && m.Spec.FIFO && m.Spec.MaxFaults > 0 {
+		return unsupported("prove does not count the delays of async=reliable with fifo: remove the limit with --faults 0")
+	}
 	for _, r := range m.program.Relations {
-		if !m.Spec.Reliable || r.Purpose != datalog.ArriveHelper {
+		if !m.Spec.Reliable || r.Purpose != datalog.ArriveHelper || r.Choice == nil {
 			continue
 		}
 		if options, _ := m.program.Lookup(r.Choice.Options); m.program.Relations[options].Purpose != datalog.PoolHelper {

@@ -3,7 +3,6 @@ package prove
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -15,7 +14,7 @@ import (
 	"molly/verify/prove/internal/ic3"
 )
 
-// search raises a lower bound on the recovery time until IC3 proves it, or a violation recurs.
+// search raises a lower bound on the recovery time until a race proves it, or a violation recurs.
 type search struct {
 	*model
 	result    *Result
@@ -49,7 +48,7 @@ func (h *search) run(ctx context.Context) error {
 		v := s.survey(preparing, escaping, true)
 		if v.escapes == nil {
 			if err = h.review(ctx, s, v); err == nil && !h.decided() {
-				var prover *ic3.Prover
+				var prover *race
 				prover, err = s.prepare(preparing, h.result.Recovery)
 				prepared()
 				if err == nil {
@@ -114,10 +113,9 @@ func (h *search) refute(ctx context.Context, s *system, x execution, loop Loop) 
 	return err
 }
 
-// prepare returns a prover for the window that begins at a recovery time.
-func (s *system) prepare(ctx context.Context, recovery int) (*ic3.Prover, error) {
+// openWindow builds the gates for the window that begins at a recovery time. IC3 needs all beforehand.
+func (s *system) openWindow(recovery int) {
 	s.extend(recovery + window - 1)
-	// The prover needs all gates beforehand.
 	s.safety()
 	for k := recovery; k < len(s.calm); k++ {
 		s.bad(k)
@@ -130,25 +128,31 @@ func (s *system) prepare(ctx context.Context, recovery int) (*ic3.Prover, error)
 			s.overdue(s.program.Relations[t.Relation].Name, k)
 		}
 	}
-	return s.newProver(ctx, s.bad(recovery))
+}
+
+// prepare returns a prover for the window that begins at a recovery time.
+func (s *system) prepare(ctx context.Context, recovery int) (*race, error) {
+	s.openWindow(recovery)
+	prover := s.newRace(s.safety(), s.bad(recovery), s.bad(len(s.calm)-1))
+	return prover, prover.seed(ctx)
 }
 
 // safety returns the condition that a proof must exclude whatever the recovery time.
 func (s *system) safety() circuit.Lit { return s.Circuit.Or(s.escaped, s.unsafe) }
 
-// decide runs IC3 until there is a verdict, an execution escapes, or the lower bound leaves the
+// decide runs the race until there is a verdict, an execution escapes, or the lower bound leaves the
 // window.
-func (h *search) decide(ctx context.Context, s *system, prover *ic3.Prover) (ic3.Trace, []escape, error) {
+func (h *search) decide(ctx context.Context, s *system, prover *race) (ic3.Trace, []escape, error) {
 	var err error
 	r := h.result
 	for err == nil && r.Recovery < len(s.calm) && !h.decided() {
 		bad, phase := s.bad(r.Recovery), fmt.Sprint("proving recovery time ", r.Recovery)
-		progress := len(s.caps) > 0 && r.Recovery > 0
+		progress := len(s.Caps) > 0 && r.Recovery > 0
 		if progress {
 			bad, phase = s.safety(), "proving safety"
 		}
 		var trace ic3.Trace
-		switch trace, err = s.reach(ctx, prover, bad, phase); {
+		switch trace, err = prover.reach(ctx, bad, phase); {
 		case err != nil:
 		case trace != nil:
 			x := s.replay(trace, s.unsafe, false)
@@ -164,47 +168,28 @@ func (h *search) decide(ctx context.Context, s *system, prover *ic3.Prover) (ic3
 			if s.program.Never != datalog.NoRelation {
 				reason = "never is empty under the cap, but " + reason
 			}
-			err = cmp.Or(s.recheck(ctx, prover.Invariant(), bad), error(&UnsupportedError{Reason: reason}))
+			err = cmp.Or(prover.recheck(ctx, bad), error(&UnsupportedError{Reason: reason}))
 		default:
 			err = h.conclude(ctx, s, prover)
+		}
+		if err == nil && r.Recovery >= len(s.calm) && prover.enumerated() {
+			s.openWindow(r.Recovery) // the states stay the same
 		}
 	}
 	return nil, nil, err
 }
 
-func (s *system) newProver(ctx context.Context, bad circuit.Lit) (*ic3.Prover, error) {
-	s.report(Progress{Phase: "deriving invariants from random runs", Latches: s.base})
-	prover := ic3.NewProver(&s.System, s.samples(ctx))
-	if s.skipSimulation {
-		return prover, nil
-	}
-	return prover, prover.Seed(ctx, bad)
-}
-
-func (s *system) reach(ctx context.Context, prover *ic3.Prover, target circuit.Lit, phase string) (ic3.Trace, error) {
-	prover.Progress = func(depth, lemmas int) { s.report(Progress{phase, s.base, depth, lemmas}) }
-	return prover.Reach(ctx, target)
-}
-
-func (s *system) recheck(ctx context.Context, invariant []ic3.Cube, bad circuit.Lit) error {
-	s.report(Progress{Phase: "checking the inductive invariant", Latches: s.base})
-	err := s.Check(ctx, invariant, bad)
-	if invalid, ok := errors.AsType[*ic3.InvalidError](err); ok {
-		return &verify.InternalError{Text: "IC3 returned a wrong invariant: " + invalid.Reason}
-	}
-	return err
-}
-
 // conclude checks a proof and its minimality, and decides vacuity and the sometimes claims.
-func (h *search) conclude(ctx context.Context, s *system, prover *ic3.Prover) error {
-	r, invariant := h.result, prover.Invariant()
-	if err := s.recheck(ctx, invariant, s.bad(r.Recovery)); err != nil {
+func (h *search) conclude(ctx context.Context, s *system, prover *race) error {
+	r := h.result
+	if err := prover.recheck(ctx, s.bad(r.Recovery)); err != nil {
 		return err
 	}
 	if h.available != nil {
 		r.Verdict = Proved
 		return nil
 	}
+	invariant := prover.invariant()
 	properties, err := s.reachGoals(ctx, prover, r.Recovery)
 	if err == nil {
 		err = s.leastBounds(ctx, prover, r.Recovery, properties)
@@ -214,7 +199,7 @@ func (h *search) conclude(ctx context.Context, s *system, prover *ic3.Prover) er
 		r.Witness, err = s.confirm(ctx, s.shortest(ctx, h.slowest, late), violates)
 	}
 	if err == nil {
-		r.Verdict, r.Properties, r.Invariant = Proved, properties, s.export(invariant)
+		r.Verdict, r.Properties, r.Invariant = Proved, properties, invariant
 	}
 	return err
 }
@@ -227,7 +212,7 @@ func (s *system) covered(g goal, recovery int) circuit.Lit {
 	return g.lit
 }
 
-func (s *system) reachGoals(ctx context.Context, prover *ic3.Prover, recovery int) (list []Property, err error) {
+func (s *system) reachGoals(ctx context.Context, prover *race, recovery int) (list []Property, err error) {
 	traces, open := make([]ic3.Trace, len(s.goals)), len(s.goals)
 	s.simulate(ctx, 2+s.base/8, nil, func(b *batch) bool {
 		for i, g := range s.goals {
@@ -242,13 +227,13 @@ func (s *system) reachGoals(ctx context.Context, prover *ic3.Prover, recovery in
 	for i, g := range s.goals {
 		target, phase := s.covered(g, recovery), fmt.Sprintf("searching for a run that exercises %q", g.Name)
 		if traces[i] == nil {
-			traces[i], err = s.reach(ctx, prover, target, phase)
+			traces[i], err = prover.reach(ctx, target, phase)
 		}
 		q := Property{Property: g.Property, Reached: traces[i] != nil}
 		switch {
 		case err != nil:
 		case !q.Reached:
-			err = s.recheck(ctx, prover.Invariant(), target)
+			err = prover.recheck(ctx, target)
 		case g.Kind == datalog.SometimesProperty:
 			q.Witness, err = s.confirm(ctx, s.shortest(ctx, traces[i], target), g.satisfiedBy)
 		}
@@ -256,7 +241,7 @@ func (s *system) reachGoals(ctx context.Context, prover *ic3.Prover, recovery in
 			q.Separately = s.exercisedSeparately(g, func(atom circuit.Lit) bool {
 				if _, known := reached[atom]; !known && err == nil {
 					var trace ic3.Trace
-					trace, err = s.reach(ctx, prover, atom, phase)
+					trace, err = prover.reach(ctx, atom, phase)
 					reached[atom] = trace != nil
 				}
 				return reached[atom]
@@ -299,10 +284,8 @@ func (m *model) closed(ctx context.Context) (*system, error) {
 		}
 		trace = s.survey(ctx, trace, true).escape
 		if trace == nil {
-			prover, err := s.newProver(ctx, s.escaped)
-			if err == nil {
-				trace, err = s.reach(ctx, prover, s.escaped, "proving that the state is finite")
-			}
+			prover := s.newRace(s.escaped, s.escaped, s.escaped)
+			trace, err = prover.reach(ctx, s.escaped, "proving that the state is finite")
 			if trace == nil {
 				return s, err
 			}

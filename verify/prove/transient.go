@@ -26,7 +26,7 @@ func (s *system) overdue(name string, rounds int) circuit.Lit {
 
 // leastBounds sets Within for the transient relations that have no declared bound. The prover has
 // proved the given recovery time.
-func (s *system) leastBounds(ctx context.Context, prover *ic3.Prover, recovery int, list []Property) error {
+func (s *system) leastBounds(ctx context.Context, prover *race, recovery int, list []Property) error {
 	for i, q := range list {
 		if q.Transient == nil || q.Transient.Bounded {
 			continue
@@ -45,15 +45,15 @@ func (s *system) leastBounds(ctx context.Context, prover *ic3.Prover, recovery i
 }
 
 // leastBound returns the longest time for which a tuple can hold from EFF on, and a run in which it does.
-func (s *system) leastBound(ctx context.Context, prover *ic3.Prover, name string, recovery int) (within int, slowest ic3.Trace, err error) {
+func (s *system) leastBound(ctx context.Context, prover *race, name string, recovery int) (within int, slowest ic3.Trace, err error) {
 	for within < recovery {
 		target := s.overdue(name, within)
-		trace, err := s.reach(ctx, prover, target, fmt.Sprintf("proving that %s is transient within %d", name, within))
+		trace, err := prover.reach(ctx, target, fmt.Sprintf("proving that %s is transient within %d", name, within))
 		if err != nil {
 			return 0, nil, err
 		}
 		if trace == nil {
-			return within, slowest, s.recheck(ctx, prover.Invariant(), target)
+			return within, slowest, prover.recheck(ctx, target)
 		}
 		x := s.replay(trace, s.late[name], true)
 		within, slowest = x.recovery(), x.trace[:x.last]

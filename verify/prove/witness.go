@@ -72,6 +72,7 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 	events, exact := s.absoluteFaults(x.trace[:x.last]), true
 	if s.Spec.Reliable {
 		events, exact = delays(events)
+		events = append(events, s.transitDelays(x.trace[:x.last])...)
 	}
 	for _, f := range events {
 		if f.Kind.OfInput() {

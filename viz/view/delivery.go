@@ -52,6 +52,9 @@ func addNodeEvents(t *viz.Trace, run *eval.Run) {
 			in, _ := p.InputOf(f)
 			node, rest, _ := About(run.Nodes(), in.Args)
 			name := p.SourceName(in.Relation)
+			if c := p.Relations[in.Relation].Choice; c != nil && c.Deletes {
+				name = "delete " + name
+			}
 			if f.IsChoice() {
 				name = f.ChoiceVerb() + " " + name
 			}

@@ -26,7 +26,9 @@ type Setting struct {
 	Kind  Kind
 	// Negated means that the field and the flag, whose name begins with no-, are the opposite of the key.
 	Negated bool
-	Usage   string // the help for its flag
+	// Any means that the number can also be the word any, which stands for failure.Unlimited.
+	Any   bool
+	Usage string // the help for its flag
 }
 
 // Bounds lists the settings of the LDFI paper, and Wider the others. Both are in output order.
@@ -46,7 +48,7 @@ var (
 		{Key: "lossy", Field: "Lossy", Kind: Links, Usage: "restrict loss, delay and duplication to these links"},
 		{Key: "crashable", Field: "Crashable", Kind: Nodes, Usage: "restrict crashes and outages to these nodes"},
 		{Key: "crash-until", Field: "CrashUntil", Usage: "last round in which a node can crash (0: EOT)"},
-		{Key: "pauses", Field: "Pauses", Usage: "pause nodes at most `N` times"},
+		{Key: "pauses", Field: "Pauses", Any: true, Usage: "pause nodes at most `N` times; any lets them run at any speed"},
 		{Key: "pausable", Field: "Pausable", Kind: Nodes, Usage: "restrict pauses to these nodes"},
 		{Key: "skew", Field: "Skew", Usage: "let localtime run at most `N` ticks ahead of now"},
 		{

@@ -43,3 +43,31 @@ func BenchmarkTLC(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkExamples proves protocols of the repository tlaplus/Examples. If TLC_JAR is set, it also runs
+// TLC on those that have a TLA+ module here.
+func BenchmarkExamples(b *testing.B) {
+	const specs = "internal/dev/bench/testdata/tlc/"
+	t, jar := benchmarkTools(b), os.Getenv("TLC_JAR")
+	for _, problem := range []struct{ name, molly, module string }{
+		{"coins", "coins.ded", "Coins"},
+		{"lamport-mutex-2", "lamport_mutex.ded -N a,b", ""},
+		{"lamport-mutex-3", "lamport_mutex.ded", ""},
+		{"ewd998-2", "ewd998.ded -N n0,n1", ""},
+		{"chang-roberts-6", "chang_roberts.ded -N n01..n06", ""},
+		{"store", "store.ded -D Keys=3", ""},
+	} {
+		b.Run(problem.name, func(b *testing.B) {
+			commands := [][]string{append([]string{t.molly, "prove"}, strings.Fields(specs+problem.molly)...)}
+			if jar != "" && problem.module != "" {
+				commands = append(commands, []string{
+					"java", "-XX:+UseParallelGC", "-cp", jar, "tlc2.TLC", "-workers", "1", "-deadlock",
+					"-metadir", b.TempDir(), specs + problem.module + ".tla",
+				})
+			}
+			if cpu, _ := medianTimesOf(b, []int{0}, commands...); len(cpu) > 1 {
+				b.ReportMetric(cpu[1], "tlc-s")
+			}
+		})
+	}
+}

@@ -92,7 +92,7 @@ func (a *answers) checkCertificate(verdict *verify.Verdict) {
 
 // checkAsync replaces a reliable network as the flag --async does.
 func (a *answers) checkAsync(verdict *verify.Verdict) {
-	if !a.spec.Reliable || verdict.Kind != verify.Counterexample || a.spec.EFF == a.spec.EOT {
+	if !a.spec.Reliable || a.spec.FIFO || verdict.Kind != verify.Counterexample || a.spec.EFF == a.spec.EOT {
 		return
 	}
 	a.checked("replaced network")

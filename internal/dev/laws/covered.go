@@ -33,12 +33,12 @@ var limits = []limit{
 	phrase("duplicates", `messages sent`+timesPhrase+` may be duplicated up to (?P<n>\d+) rounds? after the original`,
 		linkFault(failure.Twice)),
 	phrase("asynchrony", `an asynchronous network`+timesPhrase, asynchronousNetwork),
-	phrase("reliable asynchrony", `single messages delayed in any order until time (?P<time>\d+)`, heldMessage),
+	phrase("reliable asynchrony", `single messages delayed in (?:any|FIFO) order until time (?P<time>\d+)`, heldMessage),
 	phrase("links", `restricted to the links \S+`, anyLinkFault),
 	phrase("crashes", `at most (?P<n>\d+) crash(?:es)?(?: of \S+)?(?: up to time (?P<time>\d+))?`, crashes),
 	phrase("restarts", `(?:with restarts|of which (?P<n>\d+) may restart) up to time (?P<time>\d+)`, restarts),
 	phrase("lost writes", `a restart may undo unsynced writes`, lostWrites),
-	phrase("pauses", `at most (?P<n>\d+) pauses?(?: of \S+)? ending by time (?P<time>\d+)`, pauses),
+	phrase("pauses", `(?:any|at most (?P<n>\d+)) pauses?(?: of \S+)? ending by time (?P<time>\d+)`, pauses),
 	phrase("skew", `clocks up to (?P<n>\d+) ticks? ahead`, skew),
 	phrase("declared faults", `fault (?P<name>\S+) at most (?P<n>\d+) times?`+timesPhrase, declaredFaults),
 	phrase("total", `at most (?P<n>\d+) faults? in total`, totalFaults),
@@ -207,7 +207,7 @@ func lostWrites(w *witnesses, _ match) bool {
 }
 
 func pauses(w *witnesses, m match) bool {
-	return w.extends(nil, m.number("n"), w.faultsOf(failure.Pause)) &&
+	return (m["n"] == "" || w.extends(nil, m.number("n"), w.faultsOf(failure.Pause))) &&
 		w.occurs(1, failure.Pause, func(f failure.Fault) bool { return f.Until == m.number("time") })
 }
 

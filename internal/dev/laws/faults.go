@@ -1,6 +1,10 @@
 package laws
 
-import "molly/failure"
+import (
+	"slices"
+
+	"molly/failure"
+)
 
 // A faultKind is a kind of fault that a failure model can enable.
 type faultKind struct {
@@ -21,7 +25,7 @@ var faultKinds = []faultKind{
 	{"crashes", func(s *failure.Spec) { s.Crashes = min(s.Crashes+1, 2) }, planMessages},
 	{"restarts", addRestart, nil},
 	{"lost writes", addRestart, planSync},
-	{"pauses", func(s *failure.Spec) { s.Pauses++ }, nil},
+	{"pauses", func(s *failure.Spec) { s.Pauses = min(s.Pauses+1, failure.Unlimited) }, nil},
 	{"skew", func(s *failure.Spec) { s.Skew++ }, guard(clock("localtime"))},
 }
 
@@ -53,6 +57,17 @@ func (k faultKind) plan(g *generator) {
 	}
 	if k.expose != nil {
 		k.expose(g)
+	}
+}
+
+// varyFaults selects the variants of the planned fault kinds that exclude too much to be features.
+func (g *generator) varyFaults() {
+	s := &g.spec
+	if s.Reliable && s.NoLoss && !s.Twice && s.Delay == 0 && !slices.Contains(g.excluded, "fifo") {
+		s.FIFO = g.oneIn(2)
+	}
+	if s.Pauses > 1 && g.oneIn(2) {
+		s.Pauses = failure.Unlimited
 	}
 }
 

@@ -90,6 +90,7 @@ func (g *generator) generate(features []feature) error {
 		g.features = append(g.features, f.name)
 		f.plan(g)
 	}
+	g.varyFaults()
 	g.build()
 	if err := g.addInvariants(); err != nil {
 		return err

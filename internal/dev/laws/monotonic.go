@@ -64,15 +64,20 @@ func (p *program) widensTo(wider failure.Spec) bool {
 	if wider.EFF != own.EFF && p.boundsTransient() { // the rounds before the later EFF no longer count
 		return false
 	}
+	if wider.Reliable != own.Reliable && p.hasQueue() { // its copies no longer merge
+		return false
+	}
 	if own.Async {
 		own = own.AddAsync()
 	}
 	if wider.Async {
 		sums := strings.Contains(p.files().String(), "sum<V>)@async")
-		return !sums && !wider.FIFO && wider.AddAsync() != own
+		return !sums && (!wider.FIFO || wider.Validate(len(p.nodes)) == nil) && wider.AddAsync() != own
 	}
 	return wider != own
 }
+
+func (p *program) hasQueue() bool { return strings.Contains(p.files().String(), "queue ") }
 
 func (t *trial) compareModels(s *subject, verdict *verify.Verdict, wider *subject, kind string) {
 	sc := s.draw(t.Rand)

@@ -49,7 +49,8 @@ func (in *interpreter) arrival(m message) (time int, arrives bool) {
 	}
 	if in.spec.Async && in.time < in.spec.EFF && in.spec.Lossy.Has(from, to) {
 		for at := in.spec.EFF; at > next && in.spec.Reliable; at-- {
-			if in.strikes(failure.HoldMessage(m.name(), in.time, at-next)) {
+			if in.strikes(failure.HoldMessage(m.name(), in.time, at-next)) || in.holdsUp(from, to, at) {
+				in.delayed = append(in.delayed, passage{from, to, in.time, at})
 				return at, true
 			}
 		}
@@ -61,6 +62,18 @@ func (in *interpreter) arrival(m message) (time int, arrives bool) {
 		}
 	}
 	return in.linkArrival(from, to)
+}
+
+type passage struct {
+	from, to      string
+	sent, arrives int
+}
+
+// holdsUp reports whether a message of an earlier round arrives on a FIFO link at a time.
+func (in *interpreter) holdsUp(from, to string, time int) bool {
+	return in.spec.FIFO && slices.ContainsFunc(in.delayed, func(p passage) bool {
+		return p.from == from && p.to == to && p.sent < in.time && p.arrives == time
+	})
 }
 
 // linkArrival is arrival without the faults of single messages.
@@ -80,7 +93,7 @@ func (in *interpreter) hasCrashed(node string) bool {
 func (in *interpreter) fromPool(relation string) (tuples table) {
 	for _, m := range in.pool {
 		if m.relation == relation && in.time < in.spec.EFF && in.strikes(failure.ArriveAt(m.name(), in.time)) {
-			tuples = append(tuples, in.byName[relation].signed(m.tuple, m.from))
+			tuples = append(tuples, in.signed(in.byName[relation], m.tuple, m.from))
 		}
 	}
 	return tuples
@@ -103,6 +116,8 @@ var asynchronous = family{
 		"eot=5 eff=4 async=yes delay=1 crashes=1 faults=50",
 		"eot=5 eff=5 async=reliable crashes=1",
 		"eot=6 eff=5 async=reliable crashes=2 restarts=2 pauses=1 delay=1",
+		"eot=6 eff=6 async=reliable fifo=yes",
+		"eot=6 eff=5 async=reliable fifo=yes crashes=2 restarts=1 pauses=any",
 	},
 	faults: true, messages: true,
 	fits: func(k *task) bool { return k.sendsMessages() && k.drawFaults() },
@@ -249,7 +264,8 @@ func TestAsyncProofsAndCertificates(t *testing.T) {
 	verdicts, n := map[prove.Verdict]int{}, volume.Of(10, 1000)
 	small := family{
 		models: []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=a->b crashes=1", "eot=4 eff=4 async=yes crashes=1 restarts=1",
-			"eot=5 eff=5 async=reliable crashes=1", "eot=4 eff=4 async=reliable crashes=1 restarts=1"},
+			"eot=5 eff=5 async=reliable crashes=1", "eot=4 eff=4 async=reliable crashes=1 restarts=1",
+			"eot=5 eff=5 async=reliable fifo=yes crashes=1 restarts=1", "eot=4 eff=4 async=reliable fifo=yes pauses=any"},
 		messages: true,
 		fits: func(k *task) bool {
 			return k.sendsMessages() && k.explored(func(failure.Fault) bool { return false }).Scenarios(nodes).Cmp(big.NewInt(64)) <= 0

@@ -91,12 +91,38 @@ func (r *relation) knowsSenders() bool {
 	return r.queue != nil && !slices.ContainsFunc(r.rules, gathers)
 }
 
-// signed appends the sender to a message that needs it.
-func (r *relation) signed(t tuple, from string) tuple {
+// signed appends the sender to a message that needs it, and the time if a queue keeps each copy.
+func (in *interpreter) signed(r *relation, t tuple, from string) tuple {
+	if !r.knowsSenders() {
+		return t
+	}
+	time := 0
+	if in.spec.Reliable {
+		time = in.time
+	}
+	return append(slices.Clip(t), datalog.String(from), datalog.Int(int64(time)))
+}
+
+func (r *relation) unsigned(t tuple) tuple {
 	if r.knowsSenders() {
-		return append(slices.Clip(t), datalog.String(from))
+		return t[:len(t)-2]
 	}
 	return t
+}
+
+// eligible returns the indexes of the waiting messages that the order of FIFO links lets a node take.
+func (in *interpreter) eligible(waiting []message) (indexes []int) {
+	envelope := func(m message) tuple { return m.tuple[len(in.byName[m.relation].unsigned(m.tuple)):] }
+	for i, m := range waiting {
+		precedes := func(other message) bool {
+			a, b := envelope(other), envelope(m)
+			return len(a) > 0 && len(b) > 0 && a[0] == b[0] && a[1].Number() < b[1].Number()
+		}
+		if !in.spec.FIFO || !slices.ContainsFunc(waiting, precedes) {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
 }
 
 // arrivals returns the messages and events of a relation that reach running nodes now.
@@ -132,15 +158,14 @@ func (in *interpreter) dequeue(queue []*relation) {
 	for _, n := range nodes {
 		taken := -1
 		if len(waiting[n]) > 0 && !in.isPaused(n) {
-			taken = in.decide(len(waiting[n]))
+			eligible := in.eligible(waiting[n])
+			taken = eligible[in.decide(len(eligible))]
 		}
 		for i, m := range waiting[n] {
 			at := slot{"waiting " + m.relation, in.time + 1}
 			if i == taken {
 				at = slot{"handled " + m.relation, in.time}
-				if in.byName[m.relation].knowsSenders() {
-					m.tuple = m.tuple[:len(m.tuple)-1]
-				}
+				m.tuple = in.byName[m.relation].unsigned(m.tuple)
 			}
 			in.arriving[at] = union(in.arriving[at], table{m.tuple})
 		}

@@ -92,6 +92,7 @@ type interpreter struct {
 	syncedAt map[slot]int     // the last round whose stored tuples are durable
 	decided  map[firing]table // the tuples of may and fault rules
 	pool     []message        // every message that an asynchronous network has accepted
+	delayed  []passage        // by a reliable asynchronous network
 	parcels                   // the messages with parts
 }
 
@@ -179,6 +180,7 @@ func (in *interpreter) run(eot int) {
 	clear(in.decided)
 	clear(in.syncedAt)
 	in.pool, in.parcels = nil, parcels{}
+	in.delayed = nil
 	for in.time = 1; ; in.time++ {
 		in.read("boot") // it waits during a pause even if no rule reads it now
 		for _, r := range in.relations {
@@ -348,7 +350,11 @@ func (in *interpreter) send(r *relation) {
 				sent = union(sent, in.derive(r, rule, from))
 			}
 		}
-		for _, m := range in.leaving(r.name, from, sent) {
+		for i, m := range sent { // before a pause can hold it back
+			sent[i] = in.signed(r, m, from)
+		}
+		for _, signed := range in.leaving(r.name, from, sent) {
+			m := r.unsigned(signed)
 			in.unpacked = append(in.unpacked, message{r.name, from, m})
 			if r.part != nil && in.spec.Async {
 				continue
@@ -358,7 +364,7 @@ func (in *interpreter) send(r *relation) {
 				continue
 			}
 			at := slot{r.name, time}
-			in.arriving[at] = append(in.arriving[at], r.signed(m, from))
+			in.arriving[at] = append(in.arriving[at], signed)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package flagvalue
 
 import (
 	"errors"
+	"strconv"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -71,6 +72,8 @@ func (w *Wider) newValue(s setting.Setting) (optional, []string) {
 		return new(YesNo), []string{"yes", "no"}
 	case s.Kind == setting.Network:
 		return &w.async, []string{"yes", "no", "reliable"}
+	case s.Any:
+		return new(limit), nil
 	case s.Kind == setting.Links:
 		return &Text[failure.Links]{parse: failure.ParseLinks, word: "a->b,b->*"}, nil
 	case s.Kind == setting.Nodes:
@@ -101,6 +104,30 @@ func (w *Wider) Settings() dedalus.Settings {
 }
 
 func (n *Number) given() (any, bool) { return n.Value, n.Given }
+
+// limit is a number, or the word any.
+type limit struct{ Number }
+
+// Set implements pflag.Value.
+func (l *limit) Set(text string) error {
+	if text == "any" {
+		text = strconv.Itoa(failure.Unlimited)
+	} else if _, err := strconv.Atoi(text); err != nil {
+		return errors.New("expected an integer or any")
+	}
+	if l.Number.Set(text) != nil {
+		return errors.New("already set to " + l.String())
+	}
+	return nil
+}
+
+// String implements pflag.Value.
+func (l *limit) String() string {
+	if l.Value == failure.Unlimited {
+		return "any"
+	}
+	return l.Number.String()
+}
 
 // YesNo is an optional boolean. A flag without a value means yes.
 type YesNo struct{ Value, Given bool }

@@ -52,3 +52,11 @@ func OnlyReplies(u *unit.Unit, r *unit.Relation) bool {
 		return c.Name == r.Name && (c.Timing != datalog.Asynchronous || !slices.ContainsFunc(c.Heads, read))
 	})
 }
+
+// OnlyNamesInput reports whether a relation is only the first of several heads of may or fault rules.
+// Its columns decide which of the other heads fire together, so it needs no reader.
+func OnlyNamesInput(u *unit.Unit, r *unit.Relation) bool {
+	return !slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool {
+		return c.Name == r.Name && (!c.May || c.Heads == nil || c.Heads[0].Pos != c.Pos)
+	})
+}

@@ -11,7 +11,7 @@ import (
 // AIGER returns the part of the system that influences bad in the binary AIGER format. Its only
 // output is bad. The comment is one line.
 func (s *System) AIGER(bad circuit.Lit, comment string) []byte {
-	relevant := s.influence(bad)
+	relevant := s.Influence(bad)
 	number := make([]uint64, len(relevant)) // by circuit node: its AIGER literal
 	number[0] = 1
 	lit := func(l circuit.Lit) uint64 { return number[l.Node()] ^ uint64(l&1) }

@@ -43,7 +43,7 @@ func (p *Prover) Seed(ctx context.Context, root circuit.Lit) error {
 // literal that holds in none is paired with itself.
 func (p *Prover) candidates(ctx context.Context, root circuit.Lit) [][]Literal {
 	candidates := make([][]Literal, 2*len(p.Latches))
-	relevant := p.influence(root)
+	relevant := p.Influence(root)
 	var varying []Literal
 	for i, latch := range p.Latches {
 		switch l := Literal(2 * i); {

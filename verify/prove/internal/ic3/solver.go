@@ -93,6 +93,9 @@ func (s *solver) solve(ctx context.Context, all, some []circuit.Lit) (bool, erro
 		s.sat.Add(s.need([]cdcl.Literal{-s.active}, slices.Compact(slices.Sorted(slices.Values(some))))...)
 		s.domain, s.assumed = append(s.domain, s.active), append(s.assumed, s.active)
 	}
+	if s.Canonical != circuit.True {
+		s.assumed = s.need(s.assumed, []circuit.Lit{s.Canonical})
+	}
 	s.assumed = s.need(s.assumed, all)
 	s.sat.Restrict(s.domain)
 	return s.sat.Solve(ctx, cdcl.Unlimited, s.assumed...)

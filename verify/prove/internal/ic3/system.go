@@ -15,6 +15,9 @@ type System struct {
 	Latches []Latch
 	// Enabled is the condition under which a step has a successor.
 	Enabled circuit.Lit
+	// Canonical restricts the inputs that IC3 tries. Any other inputs must have the same effect as some
+	// that satisfy it. [System.Check] does not rely on that.
+	Canonical circuit.Lit
 
 	netlist *netlist // nil until the first simulation
 }
@@ -110,14 +113,14 @@ func (s *System) enters(c Cube) []circuit.Lit {
 	return all
 }
 
-// influence marks the circuit nodes on which root or Enabled depends in any number of steps.
-func (s *System) influence(root circuit.Lit) []bool {
+// Influence marks the circuit nodes on which a root or Enabled depends in any number of steps.
+func (s *System) Influence(roots ...circuit.Lit) []bool {
 	next := map[int]circuit.Lit{}
 	for _, l := range s.Latches {
 		next[l.Lit.Node()] = l.Next
 	}
 	marked := make([]bool, s.Circuit.Len())
-	for stack := []circuit.Lit{root, s.Enabled}; len(stack) > 0; {
+	for stack := append([]circuit.Lit{s.Enabled}, roots...); len(stack) > 0; {
 		l := stack[len(stack)-1]
 		stack = stack[:len(stack)-1]
 		if marked[l.Node()] {

@@ -1,0 +1,94 @@
+package verify
+
+import (
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+)
+
+// Merge is a pair of equal messages of one sender that their receiver handles as one.
+type Merge struct {
+	First, Second eval.Message
+	Time          int  // at which they meet
+	Queued        bool // they meet in a queue
+}
+
+// Merged finds a merge that a violating run may depend on. Relations are sets, so most merges are
+// intended. It reports only those on a reliable asynchronous network that a fault causes, and those in a
+// queue without which the scenario satisfies the invariant.
+func Merged(ctx context.Context, run *eval.Run, outcomes Outcomes) (_ Merge, found bool) {
+	if run == nil || run.Spec.Async && !run.Spec.Reliable {
+		return Merge{}, false
+	}
+	p, earlier := run.Program(), map[string][]eval.Message{}
+	for _, m := range run.Messages() {
+		queued := p.QueueOf(p.Delivered(m.Relation)) != nil
+		if !m.Arrived || queued == run.Spec.Reliable || p.PartOf(m.Relation) != nil || p.Rules[m.Rule].Aggregates() {
+			continue
+		}
+		name := p.MessageName(m.Relation, m.From, m.Args)
+		for _, first := range slices.Backward(earlier[name]) {
+			if time, meet := meeting(run, first, m); meet {
+				return Merge{first, m, time, queued}, !queued || passesWithCopies(ctx, run, outcomes)
+			}
+		}
+		earlier[name] = append(earlier[name], m)
+	}
+	return Merge{}, false
+}
+
+// meeting returns the time at which the later of two equal messages arrives, and whether it merges then.
+func meeting(run *eval.Run, a, b eval.Message) (time int, meet bool) {
+	p, relation := run.Program(), run.Program().Delivered(a.Relation)
+	time = max(a.Arrivals[0], b.Arrivals[0])
+	holds := func(purpose datalog.Purpose, time int, tuple []datalog.Value) bool {
+		helper, exists := p.Lookup(p.SourceName(relation) + "." + string(purpose))
+		if exists {
+			_, exists = run.Find(helper, time, tuple)
+		}
+		return exists
+	}
+	if run.Spec.FIFO && p.QueueOf(relation) != nil {
+		return time, holds(datalog.MergedHelper, time, b.Tuple())
+	}
+	waiting := append(slices.Clip(a.Args), a.From, datalog.Int(0))
+	for t := min(a.Arrivals[0], b.Arrivals[0]); t < time; t++ {
+		if !holds(datalog.BacklogHelper, t+1, waiting) && !pausedAt(run, a.To.Text(), t) {
+			return time, false
+		}
+	}
+	return time, true
+}
+
+func pausedAt(run *eval.Run, node string, time int) bool {
+	return slices.ContainsFunc(run.Scenario.Of(failure.Pause), func(f failure.Fault) bool {
+		return f.Node == node && time < f.Until && (f.Time < time || f.Time == time && !f.Unsent)
+	})
+}
+
+// passesWithCopies reports whether a run's scenario satisfies the invariant if queues keep each copy.
+func passesWithCopies(ctx context.Context, run *eval.Run, outcomes Outcomes) bool {
+	spec := run.Spec
+	spec.Async, spec.Reliable = true, true
+	if len(run.Scenario.Of(failure.Omission, failure.Late, failure.Twice)) == 0 {
+		spec.NoLoss, spec.Delay, spec.Twice = true, 0, false // FIFO links would otherwise be invalid
+	}
+	p, err := run.Program().WithChoices(run.Nodes(), spec)
+	if err != nil {
+		return false
+	}
+	spec.Inputs = p.Choices()
+	scenario, err := spec.Inputs.FindAll(run.Scenario)
+	if err != nil {
+		return false
+	}
+	world, err := NewWorld(p, Options{Spec: spec, Nodes: run.Nodes(), Outcomes: outcomes})
+	if err != nil {
+		return false
+	}
+	judged, err := world.Judge(ctx, scenario)
+	return err == nil && len(judged.Violated) == 0
+}

@@ -1,0 +1,46 @@
+package explicit
+
+import (
+	"context"
+
+	"molly/circuit"
+	"molly/verify/prove/internal/ic3"
+)
+
+// Check verifies with [ic3.System.CheckStates], which trusts nothing in this package, that the states
+// of a complete search are closed under steps and exclude bad.
+func (s *Search) Check(ctx context.Context, bad circuit.Lit) error {
+	s.computeAges(ctx)
+	loaded := -1
+	successors := func(i int) (list []int) {
+		if first := i - i%lanes; first != loaded {
+			loaded = first
+			s.round.load(min(lanes, s.states.count-first), func(lane int) state { return s.states.at(first + lane) })
+		}
+		s.round.choose(i % lanes)
+		s.successors(func(next state) bool {
+			index, _ := s.states.add(next)
+			list = append(list, index)
+			return true
+		})
+		return list
+	}
+	return s.CheckStates(ctx, ic3.States{Count: s.states.count, Cube: s.cube, Successors: successors}, bad)
+}
+
+// cube returns the stored latches of a state, and the clock latches that its age leaves false.
+func (s *Search) cube(index int) ic3.Cube {
+	cube, stored := make(ic3.Cube, len(s.latches), len(s.Latches)), s.states.at(index)
+	for i, latch := range s.latches {
+		cube[i] = ic3.Literal(2 * latch)
+		if !stored.has(i) {
+			cube[i]++
+		}
+	}
+	for latch := s.Clock; latch < len(s.Latches) && s.ages.tracked(); latch++ {
+		if latch-s.Clock >= int(s.ages.of[index]) {
+			cube = append(cube, ic3.Literal(2*latch+1))
+		}
+	}
+	return cube
+}

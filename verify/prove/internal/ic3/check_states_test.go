@@ -1,0 +1,33 @@
+package ic3
+
+import (
+	"testing"
+
+	"molly/circuit"
+	"molly/failure"
+)
+
+func TestCheckStates(t *testing.T) {
+	// An input sets a for one step unless a or b holds, and b follows a. They never hold together.
+	c := circuit.New()
+	variable := func(name string) circuit.Lit { return c.Var(failure.Choose(name, 0, 0)) }
+	in, a, b := variable("in"), variable("a"), variable("b")
+	s := &System{Circuit: c, Latches: []Latch{{Lit: a, Next: c.And(in, a.Not(), b.Not())}, {Lit: b, Next: a}}}
+	neither, onlyA, onlyB := Cube{1, 3}, Cube{0, 3}, Cube{1, 2}
+	for _, test := range []struct {
+		name  string
+		cubes []Cube
+		count int
+		bad   circuit.Lit
+	}{
+		{"valid", []Cube{neither, onlyA, onlyB}, 3, c.And(a, b)},
+		{"a bad state", []Cube{neither, onlyA, onlyB}, 3, c.And(in, b)},
+		{"a missing successor", []Cube{neither, onlyB, onlyA}, 2, c.And(a, b)},
+		{"no initial state", []Cube{onlyA, onlyB, neither}, 3, c.And(a, b)},
+	} {
+		states := States{test.count, func(i int) Cube { return test.cubes[i] }, func(int) []int { return []int{0, 1, 2} }}
+		if err := s.CheckStates(t.Context(), states, test.bad); (err == nil) != (test.name == "valid") {
+			t.Errorf("%s: the error is %v", test.name, err)
+		}
+	}
+}

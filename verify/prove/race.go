@@ -1,0 +1,214 @@
+package prove
+
+import (
+	"context"
+	"errors"
+
+	"molly/circuit"
+	"molly/internal/base/meter"
+	"molly/verify"
+	"molly/verify/prove/internal/explicit"
+	"molly/verify/prove/internal/ic3"
+)
+
+// engines selects the searches of a race. Only tests use one alone.
+type engines uint8
+
+const (
+	bothEngines engines = iota
+	onlyIC3
+	onlyEnumeration
+)
+
+// The work of IC3 up to which the enumeration waits. Clauses are the better proof, because they can be read.
+const (
+	headStart         = meter.Second / 10
+	readableHeadStart = 10 * meter.Second
+)
+
+// If IC3 succeeds at all, it rarely needs more than patience for each latch. Until then the enumeration
+// gets only minShare of IC3's work, which suffices for small systems and costs the others little.
+const (
+	patience = meter.Second / 200
+	minShare = 0.08
+	maxShare = 16
+)
+
+// race answers reachability queries about a system with IC3 and with an enumeration of the states.
+// The enumeration advances whenever IC3 charges work, so the winner is the same in every run.
+type race struct {
+	*system
+	root   circuit.Lit // the condition for which IC3 is seeded
+	prover *ic3.Prover // nil until it is seeded, and after it has lost
+
+	problem  explicit.Problem
+	states   *explicit.Search // nil before its first turn
+	tooLarge bool             // the enumeration has given up
+
+	proving, enumerating meter.Work // spent so far
+	progress             Progress
+}
+
+// newRace returns a race that is prepared for queries about root and observed. The enumeration ends
+// early if stop can hold.
+func (s *system) newRace(stop, root, observed circuit.Lit) *race {
+	problem := explicit.Problem{System: &s.System, Stop: stop, Clock: s.base, Started: s.calm[1]}
+	problem.Observed = []circuit.Lit{observed}
+	return &race{system: s, root: root, problem: problem, tooLarge: s.engines == onlyIC3}
+}
+
+// enumerated reports whether the enumeration has won.
+func (r *race) enumerated() bool {
+	return r.states != nil && (r.states.Complete() || r.states.Stopped != nil)
+}
+
+// due reports whether it is the enumeration's turn.
+func (r *race) due() bool {
+	switch {
+	case r.tooLarge || r.enumerated():
+		return false
+	case r.engines == onlyEnumeration:
+		return true
+	case r.proving < headStart, r.PreferClauses && r.proving < readableHeadStart:
+		return false
+	case r.states == nil:
+		return true
+	}
+	share := minShare
+	if r.proving > patience*meter.Work(r.base) {
+		// The fraction of expanded states stays small while the states multiply, and nears 1 at the end.
+		found, expanded := r.states.States()
+		done := float64(expanded) / float64(found)
+		share = max(share, maxShare*done*done*done)
+	}
+	return float64(r.enumerating) < share*float64(r.proving)
+}
+
+func (r *race) enumerate(ctx context.Context) {
+	for r.due() && ctx.Err() == nil {
+		if r.states == nil {
+			r.states = explicit.New(r.problem)
+		}
+		work, err := r.states.Advance()
+		r.enumerating += work
+		meter.Charge(ctx, work)
+		r.progress.States, _ = r.states.States()
+		if err != nil {
+			r.states, r.tooLarge, r.progress.States = nil, true, 0
+		}
+		r.report(r.progress)
+	}
+}
+
+// run calls a function that uses IC3, and interrupts it if the enumeration wins.
+func (r *race) run(ctx context.Context, phase string, prove func(context.Context) error) (err error) {
+	r.progress.Phase, r.progress.Latches = phase, r.base
+	r.report(r.progress)
+	proving, interrupt := context.WithCancel(ctx)
+	defer interrupt()
+	count := func(work meter.Work) {
+		meter.Charge(ctx, work)
+		r.proving += work
+		r.enumerate(ctx)
+		if r.enumerated() {
+			interrupt()
+		}
+	}
+	count(0)
+	if !r.enumerated() {
+		err = prove(meter.With(proving, count))
+	}
+	if r.enumerated() {
+		r.prover = nil
+		return context.Cause(ctx)
+	}
+	return err
+}
+
+// seed creates the prover, unless it exists or the enumeration wins first.
+func (r *race) seed(ctx context.Context) error {
+	if r.prover != nil || r.enumerated() {
+		return nil
+	}
+	return r.run(ctx, "deriving invariants from random runs", func(ctx context.Context) error {
+		r.prover = ic3.NewProver(&r.System, r.samples(ctx))
+		r.prover.Progress = func(depth, lemmas int) {
+			r.progress.Depth, r.progress.Lemmas = depth, lemmas
+			r.report(r.progress)
+		}
+		if r.skipSimulation {
+			return nil
+		}
+		return r.prover.Seed(ctx, r.root)
+	})
+}
+
+// reach returns a trace in whose last step a target holds, or nil if there is none. The target must
+// follow from the race's stop condition, unless that is known to be unreachable.
+func (r *race) reach(ctx context.Context, target circuit.Lit, phase string) (trace ic3.Trace, err error) {
+	if r.states == nil || r.states.Stopped == nil && !r.states.Covers(target) {
+		r.states, r.enumerating = nil, 0
+		r.problem.Observed = append(r.problem.Observed[:1], target)
+	}
+	if err = r.seed(ctx); err == nil {
+		err = r.run(ctx, phase, func(ctx context.Context) (err error) {
+			trace, err = r.prover.Reach(ctx, target)
+			return err
+		})
+	}
+	if err != nil || !r.enumerated() {
+		return trace, err
+	}
+	if r.states.Stopped != nil {
+		return r.states.Stopped, nil
+	}
+	trace, err = r.states.Reach(ctx, target)
+	if errors.Is(err, explicit.ErrTooLarge) {
+		r.states, r.tooLarge = nil, true
+		return r.reach(ctx, target, phase)
+	}
+	return trace, err
+}
+
+// recheck checks the invariant with which IC3 has excluded a target. Enumerated states are checked
+// only in a certificate, because that takes many times as long as finding them.
+func (r *race) recheck(ctx context.Context, target circuit.Lit) error {
+	if r.enumerated() {
+		return nil
+	}
+	r.report(Progress{Phase: "checking the inductive invariant", Latches: r.base})
+	err := r.Check(ctx, r.prover.Invariant(), target)
+	if invalid, ok := errors.AsType[*ic3.InvalidError](err); ok {
+		return &verify.InternalError{Text: "IC3 returned a wrong invariant: " + invalid.Reason}
+	}
+	return err
+}
+
+// invariant returns the proof that the latest target is unreachable.
+func (r *race) invariant() *Invariant {
+	if !r.enumerated() {
+		return r.export(r.prover.Invariant())
+	}
+	inv := r.export(nil)
+	inv.States, _ = r.states.States()
+	return inv
+}
+
+// checkStates enumerates the states again, and checks that they exclude bad. Their number can differ from
+// that in the proof, because it depends on how far the circuit is simplified.
+func (s *system) checkStates(ctx context.Context, bad circuit.Lit) error {
+	states := explicit.New(s.newRace(s.safety(), bad, bad).problem)
+	for !states.Complete() {
+		work, err := states.Advance()
+		meter.Charge(ctx, work)
+		switch {
+		case ctx.Err() != nil:
+			return context.Cause(ctx)
+		case err != nil:
+			return invalid("%v", err)
+		case states.Stopped != nil:
+			return invalid("a reachable state violates the property, or has a value that the certificate does not list")
+		}
+	}
+	return states.Check(ctx, bad)
+}
