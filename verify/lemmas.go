@@ -123,7 +123,8 @@ func roundEnds(plain *certify.Plain, eot int) []int {
 	return ends
 }
 
-// inEvaluationOrder sorts facts by time and stratum.
+// inEvaluationOrder sorts facts by time and stratum. It omits those of the rules that stand for an
+// asynchronous network, which the evaluation does not have.
 func inEvaluationOrder(space *eval.Space, facts []*certify.Fact) []*certify.Fact {
 	stratum := make([]int, len(space.Program().Relations))
 	for i, s := range space.Program().Strata {
@@ -131,6 +132,7 @@ func inEvaluationOrder(space *eval.Space, facts []*certify.Fact) []*certify.Fact
 			stratum[r] = i
 		}
 	}
+	facts = slices.DeleteFunc(slices.Clone(facts), func(f *certify.Fact) bool { return int(f.Relation) >= len(stratum) })
 	return slices.SortedStableFunc(slices.Values(facts), func(f, g *certify.Fact) int {
 		return cmp.Or(f.Time-g.Time, stratum[f.Relation]-stratum[g.Relation])
 	})
