@@ -65,7 +65,7 @@ func narrower(spec failure.Spec) (list []failure.Spec) {
 		case field.IsZero():
 			continue
 		case field.CanInt():
-			field.SetInt(field.Int() - 1)
+			field.SetInt(min(field.Int()-1, failure.MaxOccurrences)) // pauses can be unlimited
 		default:
 			field.SetZero()
 		}
