@@ -157,7 +157,9 @@ func newNode(g *provenance.Graph, id provenance.NodeID) Node {
 		rule := newRule(g.Program, r)
 		j.Rule = &rule
 		for v, value := range n.Vars {
-			if value.Type() != datalog.Unknown {
+			// The rewritings of pauses and queues add variables that the user's rule does not have.
+			added := strings.HasPrefix(r.Vars[v], "_") && !strings.Contains(g.Program.SourceRule(r), r.Vars[v])
+			if value.Type() != datalog.Unknown && !added {
 				if j.Vars == nil {
 					j.Vars = map[string]datalog.Value{}
 				}
