@@ -27,24 +27,24 @@ var keywordDocs = map[string]string{
 	"relation":   "`relation vote(node, term, candidate);` names the columns of a relation. An argument can then be named, as in `vote(N, term: T)`, and a premise can omit columns.",
 	"queue":      "`queue try, cancel;`: in each round a node handles one waiting message of these relations. The others wait in memory. A search tries all orders.",
 	"observe":    "`observe term(N, S.term) :- code.state(N, S);` turns the JSON of running code into tuples, for `--spec`.",
-	"after": "`p(N) :- q(N) after 2 every 4;` fires once its premises have held for 2 rounds, and then in every 4th. One round without them resets the timer.",
+	"after":      "`p(N) :- q(N) after 2 every 4;` fires once its premises have held for 2 rounds, and then in every 4th. One round without them resets the timer.",
 	"linearizable": "`linearizable call, done as register from 0;` checks the history of `call(Client, Id, Operation, Argument…)` and `done(Client, Id, Result)`. " +
 		"The object is `register`, `lock`, `counter` or custom. With `per key` the first argument is a key, and `up to 2 open` lets a client overlap two operations.",
-	"transient":  "`transient pending;`: from EFF on, no tuple of `pending` may hold forever. With `within 6`, none may hold for more than 6 consecutive rounds.",
-	"delete":     "`delete p(N, X)@next :- …;` removes tuples of a persistent relation. An insertion in the same round wins.",
-	"fault":      "`fault corrupt(N) :- …;` is like a `may` rule, but counts as a fault: it occurs before EFF, once in a run unless it says `up to N times`.",
-	"synced":     "`stable persistent log synced by flush;`: a restart can undo the changes to `log` since `flush` last held at the node.",
-	"part":       "`part report(P, R, _) of promise(P, R);`: in an asynchronous network, a `report` arrives exactly when the `promise` that it was sent with does.",
-	"ghost":      "`ghost p;`: `p` records history for invariants. It persists, faults do not affect it, and the protocol cannot read it.",
-	"choose":     "`choose<X>` is any one value of `X` in a group. A search tries all choices.",
-	"times":      "`may p(\"a\")@1..9 up to 3 times;` is an input that holds at no more than 3 of these times.",
+	"transient": "`transient pending;`: from EFF on, no tuple of `pending` may hold forever. With `within 6`, none may hold for more than 6 consecutive rounds.",
+	"delete":    "`delete p(N, X)@next :- …;` removes tuples of a persistent relation. An insertion in the same round wins.",
+	"fault":     "`fault corrupt(N) :- …;` is like a `may` rule, but counts as a fault: it occurs before EFF, once in a run unless it says `up to N times`.",
+	"synced":    "`stable persistent log synced by flush;`: a restart can undo the changes to `log` since `flush` last held at the node.",
+	"part":      "`part report(P, R, _) of promise(P, R);`: in an asynchronous network, a `report` arrives exactly when the `promise` that it was sent with does.",
+	"ghost":     "`ghost p;`: `p` records history for invariants. It persists, faults do not affect it, and the protocol cannot read it.",
+	"choose":    "`choose<X>` is any one value of `X` in a group. A search tries all choices.",
+	"times":     "`may p(\"a\")@1..9 up to 3 times;` is an input that holds at no more than 3 of these times.",
 }
 
 // The other words of a phrase share the text of its main word.
 func init() {
 	for word, main := range map[string]string{
-"by": "synced", "of": "part", "within": "transient", "up": "times", "to": "times", "every": "after",
-} {
+		"by": "synced", "of": "part", "within": "transient", "up": "times", "to": "times", "every": "after",
+	} {
 		keywordDocs[word] = keywordDocs[main]
 	}
 }
