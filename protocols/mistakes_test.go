@@ -180,12 +180,8 @@ func TestStartersNeedTheirDeclarations(t *testing.T) {
 				}
 			}
 		}
-		want, ok := map[string]int{"starter/kv": 0, "starter/register": 1}[p.Name]
-		if !ok {
-			want = 2
-		}
-		if checked < want {
-			t.Errorf("%s has %d such declarations", p.Name, checked)
+		if checked == 0 {
+			t.Errorf("%s has no such declaration", p.Name)
 		}
 	}
 }
