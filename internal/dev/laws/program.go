@@ -28,7 +28,7 @@ type program struct {
 type clause struct {
 	head     string // with its keywords and time; a whole fact or declaration
 	premises []string
-	timer string // such as " after 1"
+	timer    string // such as " after 1"
 	limit    string // such as " up to 2 times"
 	included bool   // it is in the included file
 }
