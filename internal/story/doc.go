@@ -19,6 +19,7 @@
 // (goal.go, redundancy.go).
 //
 // Each step then gets a level (levels.go), so that a figure can leave out the remote ones.
+// If a shown step removes a shown tuple, a figure adds that change (endings.go).
 // [Story.Against] uses the same comparison on a fixed program to find the deciding step.
 //
 // # Invariants

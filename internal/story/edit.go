@@ -92,10 +92,15 @@ func (s *Story) Apply(e Edit) {
 			steps = append(steps, s.Named(sel)...)
 		}
 		for _, step := range steps {
+			replaces := func(next *Step) bool { return next.replacesAtOnce(step) }
+			if step.Initial() && !step.Conflict && slices.ContainsFunc(steps, replaces) {
+				continue // the replacement shows the initial value
+			}
 			t.add(step)
 			step.Marked = step.Marked || marks
 		}
 	}
+	t.findEndings()
 	t.sort()
 }
 
@@ -192,6 +197,15 @@ func (s *Story) Requested(r datalog.RelID) bool {
 	names := func(sel Selector) bool { return sel.Relation == s.Run.Program().SourceName(r) }
 	return slices.Contains(s.edit.State, r) ||
 		slices.ContainsFunc(slices.Concat(s.edit.Keep, s.edit.Mark), names)
+}
+
+// AuthorMarks reports whether the author emphasizes any step.
+func (s *Story) AuthorMarks() bool {
+	return slices.ContainsFunc(s.Steps, func(step *Step) bool {
+		return step.Marked && slices.ContainsFunc(s.edit.Mark, func(sel Selector) bool {
+			return sel.Matches(s.Run.Program(), step)
+		})
+	})
 }
 
 // hides reports whether the author leaves out a step.

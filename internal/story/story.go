@@ -82,7 +82,7 @@ type Step struct {
 	// Hidden is set for a step that only connects others, such as a change of a relation that is
 	// not shown.
 	Hidden bool
-	// Aside is set for a change that the violation does not depend on, but that a shown message makes.
+	// Aside is set for a change that the violation does not depend on, but that a shown step makes.
 	Aside bool
 
 	// basis computes what the step reads; nil if nothing. It is lazy because most steps are never selected.
@@ -139,8 +139,9 @@ type Story struct {
 	Outcome  *Outcome  // set by [Reach]
 	Missed   bool      // Violated is a goal that the author asks about, not a property
 
-	teller *teller
-	edit   Edit
+	teller  *teller
+	edit    Edit
+	endings map[*Step]int // the level from which [Story.Drawn] adds each change
 }
 
 // teller builds a story. It creates each step of the run once, and selects some of them.
@@ -197,6 +198,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 	t.addCompanions() // companions and asides take their levels from selected steps, and add no others
 	t.addAsides()
 	t.markLoops() // last, to hide the later turns that any pass selects
+	t.findEndings()
 	t.sort()
 	return s, context.Cause(ctx)
 }
@@ -268,8 +270,10 @@ func (t *teller) link(causes *[]Cause, c Cause) {
 	}
 }
 
-func (t *teller) sort() {
-	slices.SortStableFunc(t.story.Steps, func(a, b *Step) int {
+func (t *teller) sort() { t.sortSteps(t.story.Steps) }
+
+func (t *teller) sortSteps(steps []*Step) {
+	slices.SortStableFunc(steps, func(a, b *Step) int {
 		return cmp.Or(
 			a.Time-b.Time, a.phase()-b.phase(), int(a.Kind)-int(b.Kind), t.nodes[a.Node]-t.nodes[b.Node],
 			int(a.Tuple.Relation-b.Tuple.Relation), t.nodes[a.To]-t.nodes[b.To],
@@ -312,7 +316,7 @@ func (s *Step) Initial() bool {
 	})
 }
 
-// Shown lists the steps that a figure draws at a level of detail.
+// Shown lists the selected steps that a figure draws at a level of detail.
 func (s *Story) Shown(level int) (list []*Step) {
 	for _, step := range s.Steps {
 		if !step.Hidden && step.Level <= level {

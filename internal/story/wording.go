@@ -187,6 +187,8 @@ func (w Wording) Changes(steps []*Step) string {
 			if slices.ContainsFunc(steps, func(g *Step) bool { return g.Kind == Gain && covers(g.Tuple, s.Tuple) }) {
 				text = w.Word("then ", "") + text
 			}
+		} else if w.needsOld(s) {
+			text = w.replacement(*s.Old, s.Tuple)
 		}
 		for i, count := range s.Counts {
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
@@ -194,6 +196,14 @@ func (w Wording) Changes(steps []*Step) string {
 		parts = append(parts, text)
 	}
 	return strings.Join(parts, ", ")
+}
+
+// needsOld reports whether a step replaces a tuple of the same round that the figure shows or the
+// author requests. Without the old values, both tuples would seem to hold.
+func (w Wording) needsOld(s *Step) bool {
+	return s.Old != nil && s.Tuple.Args[0] == datalog.String(s.Node) &&
+		(s.Time == 1 && w.Requested(s.Tuple.Relation) ||
+			slices.ContainsFunc(w.Steps, func(gain *Step) bool { return !gain.Hidden && s.replacesAtOnce(gain) }))
 }
 
 func (w Wording) refusal(s *Step) string {
@@ -371,10 +381,7 @@ func (w Wording) invariant() string {
 func (w Wording) Start(nodes []string) string {
 	var tuples []string
 	for _, s := range w.Steps {
-		informative := slices.ContainsFunc(s.Tuple.Args[min(1, len(s.Tuple.Args)):], func(v datalog.Value) bool {
-			return v != datalog.Int(0)
-		})
-		if !s.Initial() || s.Tuple.Time > 1 || !s.Hidden || !informative || !slices.Contains(nodes, s.Node) || !w.showsState(s) {
+		if !w.startsWith(s) || !slices.Contains(nodes, s.Node) {
 			continue
 		}
 		var holders []string
@@ -399,9 +406,13 @@ func (w Wording) Start(nodes []string) string {
 	return w.Word("Initially ", "1: ") + strings.Join(tuples, "; ")
 }
 
-func (w Wording) showsState(s *Step) bool {
-	r := s.Tuple.Relation
-	return slices.Contains(w.State, r) && !w.hides(s) && !w.Run.Program().Relations[r].Ghost
+// startsWith reports whether [Wording.Start] lists the tuple of a step.
+func (s *Story) startsWith(step *Step) bool {
+	r := step.Tuple.Relation
+	informative := func(v datalog.Value) bool { return v != datalog.Int(0) }
+	return step.Initial() && step.Tuple.Time == 1 && step.Hidden && step.Node != "" &&
+		slices.ContainsFunc(step.Tuple.Args[min(1, len(step.Tuple.Args)):], informative) &&
+		slices.Contains(s.State, r) && !s.hides(step) && !s.Run.Program().Relations[r].Ghost
 }
 
 // Instead writes what the fixed program does in the deciding step.

@@ -41,12 +41,12 @@ type Edits struct {
 	// Rounds are the columns of a [StateTable]. By default it shows the rounds after the most
 	// important changes.
 	Rounds []int
-	// Lines replaces the lines of a step figure that are named violation, goal, cut, initially and
-	// columns. An empty text removes a line.
+	// Lines replaces the lines of a step figure that are named violation, goal, cut, initially,
+	// columns and fix. An empty text removes a line.
 	Lines map[string]string
 }
 
-var lineNames = []string{"violation", "goal", "cut", "initially", "columns"}
+var lineNames = []string{"violation", "goal", "cut", "initially", "columns", "fix"}
 
 // Note is a remark about the step of a node in one round.
 type Note struct {

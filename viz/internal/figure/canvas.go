@@ -17,7 +17,7 @@ type canvas struct {
 
 func newCanvas(s *story.Story, o Options) *canvas {
 	base := o.base()
-	base.Marks = slices.ContainsFunc(s.Steps, func(step *story.Step) bool { return step.Marked })
+	base.Marks = s.AuthorMarks()
 	base.Goal = s.Outcome != nil
 	words := story.Wording{Story: s, Labels: o.Labels, Templates: o.Templates, Neutral: o.Neutral, AllColumns: o.AllColumns}
 	return &canvas{Canvas: chart.NewCanvas(base), Options: o, words: words}

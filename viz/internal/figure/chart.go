@@ -24,7 +24,8 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps)}
 	operations, steps := c.operations(nodes, steps)
 	out.Footer = []chart.Paragraph{c.violation(), c.cut(), c.start(nodes), c.columns(steps)}
-	if c.words.Decision != nil && c.Marks {
+	marked := func(s *story.Step) bool { return s.Marked }
+	if c.words.Decision != nil && slices.ContainsFunc(c.words.Steps, marked) {
 		out.MarkKey = "deciding step"
 	}
 	for _, n := range nodes {
@@ -153,7 +154,9 @@ func absenceOf(f failure.Fault) chart.AbsenceKind {
 // remarks returns the author's notes, and the note on what the fix does instead.
 func (c *canvas) remarks() []Note {
 	if d := c.words.Decision; d != nil && !c.BesideFix {
-		return append(slices.Clip(c.Notes), Note{d.Node, d.Time, c.words.Instead()})
+		if text := c.line("fix", c.words.Instead()); text != "" {
+			return append(slices.Clip(c.Notes), Note{d.Node, d.Time, text})
+		}
 	}
 	return c.Notes
 }

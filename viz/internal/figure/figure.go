@@ -24,7 +24,7 @@ type Options struct {
 	Order      []string          // the leftmost nodes
 	Notes      []Note
 	AllColumns bool
-	Number     bool   // number the steps, or only the marked ones if there are any
+	Number     bool   // number the steps, or only the marked ones if the author marks any
 	Times      [2]int // the first and last round to draw; 0 means no bound
 	Rounds     []int  // the columns of a state table
 	// ChainsOnly leaves out the steps that are neither essential nor on a chain.
@@ -67,7 +67,7 @@ func mostDetailed(s *story.Story, o Options, tallest float64, draw func([]*story
 	}
 	var best Figure
 	for level := story.OnChain; level <= s.MaxLevel() && (best.Scene == nil || !o.ChainsOnly); level++ {
-		steps := slices.DeleteFunc(s.Shown(level), func(step *story.Step) bool {
+		steps := slices.DeleteFunc(s.Drawn(level), func(step *story.Step) bool {
 			return !o.base().Within(step.Time) && !(step.Late() && o.base().Within(step.Arrives))
 		})
 		if best.Scene != nil && len(steps) == len(best.Steps) {

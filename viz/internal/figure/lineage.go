@@ -22,7 +22,7 @@ const maxCrossings = 1
 // is one step of a node.
 func Lineage(s *story.Story, o Options) Figure {
 	f := mostDetailed(s, o, tallestLineage, func(steps []*story.Step) (best *scene.Scene, clear bool) {
-		steps = slices.DeleteFunc(slices.Clone(steps), func(step *story.Step) bool { return step.Aside })
+		steps = withoutAsides(s, steps)
 		least := math.Inf(1)
 		for _, perRow := range []float64{1, 2, 3} { // how many boxes of full width fit side by side
 			next, crossings := drawLineage(s, steps, o, perRow)
@@ -36,8 +36,19 @@ func Lineage(s *story.Story, o Options) Figure {
 		}
 		return best, clear
 	})
-	f.Steps = slices.DeleteFunc(f.Steps, func(step *story.Step) bool { return step.Aside })
+	f.Steps = withoutAsides(s, f.Steps)
 	return f
+}
+
+// withoutAsides drops the changes that the violation does not depend on, except those that remove a
+// shown tuple in a box that is drawn anyway.
+func withoutAsides(told *story.Story, steps []*story.Step) []*story.Step {
+	return slices.DeleteFunc(slices.Clone(steps), func(s *story.Step) bool {
+		sharesBox := func(other *story.Step) bool {
+			return !other.Aside && other.Node == s.Node && other.Time == s.Time
+		}
+		return s.Aside && !(told.EndsTuple(s) && slices.ContainsFunc(steps, sharesBox))
+	})
 }
 
 // card is a laid-out box.

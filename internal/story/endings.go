@@ -1,0 +1,88 @@
+package story
+
+import "slices"
+
+// findEndings records each change that replaces or deletes a shown tuple, if a figure has the step of
+// the node that makes the change. Otherwise the tuple would seem to outlast that step. The changes are
+// not selected, because the cause text does not need them.
+func (t *teller) findEndings() {
+	t.story.endings = map[*Step]int{}
+	for _, s := range t.story.Steps {
+		if t.story.startsWith(s) {
+			t.followTuple(s, OnChain)
+		} else if !s.Hidden {
+			t.followTuple(s, max(s.Level, OnChain))
+		}
+	}
+}
+
+// followTuple records the successive endings of a tuple that is shown at a level.
+func (t *teller) followTuple(s *Step, level int) {
+	for s.Kind == Gain {
+		s = t.ending(s)
+		if s == nil || s.Hidden || t.story.hides(s) || t.implied(s) || t.crashedBefore(s.Node, s.Time) {
+			return
+		}
+		level = max(level, t.levelOfOccasion(s))
+		if known, ok := t.story.endings[s]; level == unreached || ok && known <= level {
+			return
+		}
+		t.story.endings[s] = level
+		if !s.selected {
+			s.Aside, s.Level = true, level
+		}
+	}
+}
+
+// Drawn is [Story.Shown] with the changes by which those steps remove shown tuples.
+func (s *Story) Drawn(level int) []*Step {
+	list := s.Shown(level)
+	for step, from := range s.endings {
+		if from <= level && !slices.Contains(list, step) {
+			list = append(list, step)
+		}
+	}
+	s.teller.sortSteps(list)
+	return list
+}
+
+// EndsTuple reports whether a change replaces or deletes a shown tuple.
+func (s *Story) EndsTuple(step *Step) bool { return s.endings[step] > 0 }
+
+// ending returns the step that removes the stored tuple of a Gain before the violation, or nil.
+func (t *teller) ending(gain *Step) *Step {
+	held := t.find(gain.Tuple)
+	if held == nil || !t.stored[gain.Tuple.Relation] {
+		return nil
+	}
+	for time := gain.Tuple.Time + 1; time <= t.story.Violated.Time; time++ {
+		if next := t.find(at(gain.Tuple, time)); next != nil {
+			held = next
+		} else if !t.isPaused(gain.Node, time) {
+			return t.loss(held[0])
+		}
+	}
+	return nil
+}
+
+// levelOfOccasion returns the lowest level that shows a change's node acting in the same round, or
+// receiving a message that the change reads. It returns unreached if there is none.
+func (t *teller) levelOfOccasion(change *Step) int {
+	level := unreached
+	for _, s := range t.story.Steps {
+		if !s.Hidden && s.Node == change.Node && s.Time == change.Time {
+			level = min(level, s.Level)
+		}
+	}
+	for _, c := range t.readsOf(change).causes {
+		if c.Kind == Message && c.selected && !c.Hidden && c.Arrives == change.Time {
+			level = min(level, c.Level)
+		}
+	}
+	return level
+}
+
+// replacesAtOnce reports whether a step replaces the tuple of a Gain of the same round.
+func (s *Step) replacesAtOnce(gain *Step) bool {
+	return gain.Kind == Gain && s.Time == gain.Time && s.Old != nil && gain.Tuple.Equal(*s.Old)
+}
