@@ -28,7 +28,7 @@ type overapproximation interface {
 }
 
 // WithCoarseChoices returns a program for which [Program.WithChoices] lists every combination of the
-// values of an option's columns. The certificates of release 3ea92fd and earlier depend on that.
+// values of an option's columns. The certificates of release 0.5.0 and earlier depend on that.
 func (p *Program) WithCoarseChoices() *Program {
 	q := *p
 	q.coarse = true

@@ -89,7 +89,7 @@ func (p *pausing) guardBranches(writer *Rule, guardOf func(writer, r *Rule) ghos
 	}
 }
 
-// WithUnguardedBranches returns the program as release daf52bd interprets it under a failure model with
+// WithUnguardedBranches returns the program as release 0.6.0 interprets it under a failure model with
 // pauses, in which a ghost rule with an aggregate and a disjunction also fires during a pause. It returns
 // nil if there is no such rule.
 func (p *Program) WithUnguardedBranches(spec failure.Spec) *Program {

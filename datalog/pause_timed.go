@@ -7,7 +7,7 @@ import (
 	"molly/failure"
 )
 
-// WithDueTimes returns the program as release 3ea92fd interprets it under a failure model with pauses,
+// WithDueTimes returns the program as release 0.5.0 interprets it under a failure model with pauses,
 // to check the certificates that it stored. There p(…)@k reads the facts and messages that were due in
 // round k, even if they had to wait. It returns nil if the rules are the same. The program must not
 // come from [Program.WithFaults].

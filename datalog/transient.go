@@ -10,6 +10,9 @@ import (
 // A transient relation is a progress property: from EFF on, none of its tuples may hold for long. It is
 // rewritten to ghost rules that measure this, and to one tuple of pre and post that has the relation's
 // name in its first column. The rules learn EFF from a fact, whose time [Program.WithFaults] sets.
+//
+// The added rules only read the protocol's relations, so they cannot change a run. They are ghosts so
+// that a pause or a restart does not stop or erase the measurement.
 
 // MaxWithin limits [Transient.Within], because each round needs a rule.
 const MaxWithin = 200
@@ -84,6 +87,7 @@ func (p *Program) WithTransients(list []Transient) *Program {
 		w.source = w.FormatTransient(&t) + ";"
 		added := len(w.Rules)
 		w.judgeTransient(&t)
+		// The shared position is how keepTransients finds the rules of one declaration.
 		for i := added; i < len(w.Rules); i++ {
 			w.Rules[i].Pos, w.Rules[i].Head.Pos = t.Pos, t.Pos
 		}
@@ -149,12 +153,13 @@ func (w *rewriter) olderThan(p RelID, k int) RelID {
 	with := func(r RelID, rounds Term) Literal { return holds(r, append(slices.Clone(x), rounds)...) }
 	present, overdue := holds(p, x...), holds(w.observer(p, OverdueHelper), x...)
 	w.add(Deductive, with(age, integerTerm(1)), present, holds(w.rewritten.calm, nowhere))
+	// Constants instead of A + 1 keep the ages finite, which prove needs.
 	for a := 1; a <= k; a++ {
 		w.add(Deductive, with(age, integerTerm(a+1)), present, with(aged, integerTerm(a)))
 	}
 	w.add(Inductive, with(aged, variableTerm(len(x))), with(age, variableTerm(len(x))))
 	w.add(Deductive, overdue, with(age, integerTerm(k+1)))
-	w.add(Inductive, overdue, overdue)
+	w.add(Inductive, overdue, overdue) // post is read at EOT, and a late end must not repair it
 	return overdue.Atom.Relation
 }
 
@@ -179,11 +184,13 @@ func (w *rewriter) judgeTransient(t *Transient) {
 	t.Overdue = overdue(t.Relation)
 
 	late, violates := holds(w.helper(t.Relation, LateHelper, Integer), nowhere), []Literal{holds(t.Overdue, x...)}
+	// A node that crashed for good cannot end its tuples, so it is excused.
 	if w.Relations[t.Relation].Types[0] == Text {
 		violates = append(violates, not(holds(w.Crash, wildcardTerm, x[0], wildcardTerm)))
 	}
 	w.add(Deductive, late, violates...)
 
+	// The program's own pre and post may have more columns, which any constant can fill.
 	name := []Term{{Kind: Constant, Value: String(w.Relations[t.Relation].Name)}}
 	for _, column := range w.Relations[w.Pre].Types[1:] {
 		if column == Integer {

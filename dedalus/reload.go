@@ -14,7 +14,7 @@ func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, D
 	return p.reload(ctx, files, p.meaning.Legacy)
 }
 
-// LegacyDefaults returns the program as release 06d24a3 interprets it, in which a write can take a
+// LegacyDefaults returns the program as release 0.4.0 interprets it, in which a write can take a
 // max column below its default. It returns nil if the rules are the same or the context ends.
 func (p *Program) LegacyDefaults(ctx context.Context) *Program {
 	if !p.meaning.Floors {
@@ -24,7 +24,7 @@ func (p *Program) LegacyDefaults(ctx context.Context) *Program {
 	return old
 }
 
-// LegacyQueues returns the program as release 3ea92fd interprets it, in which a queue is a set of tuples
+// LegacyQueues returns the program as release 0.5.0 interprets it, in which a queue is a set of tuples
 // without senders, link order or fairness. It returns nil if there is no queue or the context ends.
 func (p *Program) LegacyQueues(ctx context.Context) *Program {
 	if p.loaded.Queues == nil {

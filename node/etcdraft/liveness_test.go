@@ -154,7 +154,7 @@ func TestControlLiveness(t *testing.T) {
 	}
 }
 
-// Release 4ac0442 recorded this trace. Its leader never aborts a leadership transfer.
+// Release 0.2.0 recorded this trace. Its leader never aborts a leadership transfer.
 func TestReleasedTrace(t *testing.T) {
 	recorded, err := trace.ReadFile("testdata/4ac0442.trace")
 	if err != nil {

@@ -175,7 +175,7 @@ func removeConstraints(text string) string {
 	})
 }
 
-// enableProperties keeps the assertions of molly/sim from release 06d24a3 working. It recognizes the
+// enableProperties keeps the assertions of molly/sim from release 0.4.0 working. It recognizes the
 // simulator by runtime.GOOS.
 func (b *builder) enableProperties(p *goPackage) error {
 	const test = `runtime.GOOS != "wasip1"`

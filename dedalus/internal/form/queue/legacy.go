@@ -9,7 +9,7 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// This file rewrites queues as release 3ea92fd did, because its certificates depend on the rules. Such
+// This file rewrites queues as release 0.5.0 did, because its certificates depend on the rules. Such
 // a queue is a set of tuples: it knows neither senders nor the order of links, and it is not fair.
 
 // RewriteLegacy rewrites the queues. The input p.choice overrides the default, which is the smallest tuple
