@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/clock"
 	"molly/internal/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -214,7 +215,7 @@ func lastNamed(p *datalog.Program) (last int) {
 		last = max(last, in.Times[len(in.Times)-1])
 	}
 	for _, r := range p.Rules {
-		last = max(last, p.LastRound(&r))
+		last = max(last, clock.LastRound(p, &r))
 		for _, l := range r.Body {
 			last = max(last, l.Atom.At)
 		}

@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/clock"
 )
 
 // Cutoffs describes the crashes and inputs that a failure model leaves out because crash-until or a may
@@ -33,7 +34,7 @@ func Cutoffs(p *datalog.Program, spec failure.Spec) (list []string) {
 	for _, r := range p.Relations {
 		for i := range p.Rules { // a range at every node is a rule that reads the clock
 			if c := r.Choice; c != nil && c.Optional && !c.Fault.IsDeclared() && p.Relations[p.Rules[i].Head.Relation].Name == c.Options {
-				ends(r.For, p.LastRound(&p.Rules[i]))
+				ends(r.For, clock.LastRound(p, &p.Rules[i]))
 			}
 		}
 	}

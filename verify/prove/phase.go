@@ -7,6 +7,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/clock"
 )
 
 // A phase stands in for the time from now inside remainders such as T % 3, which only need the time
@@ -59,7 +60,7 @@ func (w *phaseRewriter) rewrite(r *datalog.Rule, term datalog.Term) datalog.Term
 	}
 	sum := linearForm(r, *term.Left, nil)
 	if sum == nil || len(sum.factors) != 1 || !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
-		time, reads := w.ClockVariable(l)
+		time, reads := clock.Variable(&w.Program, l)
 		return reads && sum.factors[time] == 1
 	}) {
 		return term
