@@ -42,6 +42,7 @@ func (s *Solver) learn(conflict clause) uint32 {
 	}
 	kept = s.shrink(kept)
 	s.bump(kept)
+	s.analyzed += int64(len(s.marked))
 	s.unmark()
 	glue, level := max(1, s.glue(kept)-1), int32(0)
 	if len(kept) > 1 {

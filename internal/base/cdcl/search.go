@@ -88,11 +88,10 @@ func (s *Solver) Solve(ctx context.Context, budget int64, assumptions ...Literal
 	return false, context.Cause(ctx)
 }
 
-// charge reports the latest work to the context's meter.
 func (s *Solver) charge(ctx context.Context) {
-	if s.work > s.charged {
-		meter.Charge(ctx, s.work-s.charged)
-		s.charged = s.work
+	if total := s.work + s.analyzed; total > s.charged {
+		meter.Charge(ctx, total-s.charged)
+		s.charged = total
 	}
 }
 

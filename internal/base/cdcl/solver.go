@@ -43,12 +43,13 @@ type Solver struct {
 	analysis
 	schedule
 	domain
-	assumed []lit
-	focus   []Literal // variables to prefer at the next decision
-	refuted bool      // the clauses are unsatisfiable without assumptions
-	proof   *proof    // nil unless a proof is recorded
-	work    int64
-	charged int64 // the part of work that a meter has counted
+	assumed  []lit
+	focus    []Literal // variables to prefer at the next decision
+	refuted  bool      // the clauses are unsatisfiable without assumptions
+	proof    *proof    // nil unless a proof is recorded
+	work     int64
+	analyzed int64 // variables visited in conflicts; meters count them, but budgets do not
+	charged  int64 // the part of both that a meter has counted
 }
 
 // New returns a solver without clauses.
