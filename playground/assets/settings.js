@@ -70,7 +70,7 @@ const settings = {
     byId("problem").textContent = problem || "";
     if (!setting) return;
     this.whole = true;
-    this.open = setting.open || [];
+    this.open = (setting.open || "").split(",");
     byId("eot").max = "eot" in this.given ? Math.max(byId("eot").max, setting.eot) : Math.max(20, 2 * setting.eot);
     byId("eff").max = Math.max(setting.eot, setting.eff);
     byId("crashes").max = Math.max(setting.count, setting.crashes);

@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"molly"
 	"molly/dedalus"
@@ -35,8 +36,9 @@ type Setting struct {
 	Count    int    `json:"count"` // number of nodes
 	Inferred bool   `json:"inferred"`
 	Size     string `json:"size,omitempty"` // number of admissible scenarios, as text
-	// Open names the bounds that verification chooses. Their values here are those of the failure-free run.
-	Open []string `json:"open,omitempty"`
+	// Open names the bounds that verification chooses, as in "EOT,EFF". Their values here are those of
+	// the failure-free run.
+	Open string `json:"open,omitempty"`
 }
 
 // maxCountedEOT is the largest EOT for which scenarios are counted at each keystroke.
@@ -75,7 +77,7 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 	c.Setting = settingOf(q.Setting)
 	_, err = resized.Setting(o.Settings())
 	if missing, open := errors.AsType[*dedalus.MissingError](err); open {
-		c.Setting.Open = missing.Missing
+		c.Setting.Open = strings.Join(missing.Missing, ",")
 	} else if q.Spec.EOT <= mostTimes {
 		c.Setting.Size = numeral.CountBig(q.Spec.Scenarios(q.Nodes), "admissible scenario")
 	}

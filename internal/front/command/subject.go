@@ -147,8 +147,14 @@ func undecided(v *node.Violation) error {
 	return cli.Exit(cli.Inconclusive, "undecided: "+v.Text)
 }
 
-// Check replays a trace and returns its [node.World.Undecided]. The error is that of trace.Replay.
-func (s Subject) Check(ctx context.Context, t *trace.Trace) (*node.Violation, error) {
+// Check replays a trace and returns its number of events. The error is that of trace.Replay.
+func (s Subject) Check(t *trace.Trace) (events int, err error) {
+	_, err = s.checkTrace(context.Background(), t)
+	return len(t.Records), err
+}
+
+// checkTrace is like Check, but returns the trace's [node.World.Undecided].
+func (s Subject) checkTrace(ctx context.Context, t *trace.Trace) (*node.Violation, error) {
 	return node.Watch(ctx, s.System, func(_ context.Context, system *node.System) (*node.Violation, error) {
 		w, err := trace.Replay(system, t)
 		if w == nil {

@@ -100,7 +100,7 @@ func (s *Set) trace(c *cobra.Command, f *traceFlags, file string, args []string)
 		if f.states {
 			changes, err = nodetext.StateChanges(t.System, tr)
 		} else {
-			doubt, err = t.Check(s.Context(), tr)
+			doubt, err = t.checkTrace(s.Context(), tr)
 		}
 		mismatch = cmp.Or(s.traceFailure(file, err), undecided(doubt))
 		if err != nil && !(f.json && f.check && errors.As(err, &difference)) {

@@ -62,7 +62,7 @@ func record(t *command.Target, q *molly.Question, sc failure.Scenario) (*trace.T
 	}
 	saved, err := trace.Read(&file)
 	if err == nil {
-		_, err = t.Check(context.Background(), saved)
+		_, err = t.Check(saved)
 	}
 	return tr, err
 }
