@@ -8,7 +8,7 @@ import (
 // pausing is the rewriting of pauses.
 type pausing struct {
 	*rewriter
-	legacy         bool // rewrite as release 06d24a3 did, because stored certificates depend on the rules
+	legacy         bool // rewrite as release 0.4.0 did, because stored certificates depend on the rules
 	paused         RelID
 	inboxes        map[inboxKey]RelID
 	timed, arrived map[RelID]RelID // only for [Program.WithDueTimes]

@@ -15,7 +15,7 @@ func (p *Program) KeepsCopies(spec failure.Spec) bool {
 	return p.Queues != nil && spec.Reliable && !p.rewritten.mergedCopies
 }
 
-// WithMergedCopies returns the program as release daf52bd interprets it on a reliable asynchronous
+// WithMergedCopies returns the program as release 0.6.0 interprets it on a reliable asynchronous
 // network, to check the certificates that it stored. It returns nil if the rules are the same.
 func (p *Program) WithMergedCopies(spec failure.Spec) *Program {
 	if !p.KeepsCopies(spec) || spec.FIFO {

@@ -39,7 +39,7 @@ type Spec struct {
 	// With FIFO, it also holds up the messages that are sent on its link in later rounds.
 	Reliable bool `json:",omitempty"`
 
-	// Legacy selects the weaker faults of release 06d24a3, to check the files that it stored: a node
+	// Legacy selects the weaker faults of release 0.4.0, to check the files that it stored: a node
 	// fails at most once, clocks start equal, a pause never holds back a message that its node has
 	// sent, and a lost write restores at most one value of a key.
 	Legacy bool `json:"-"`

@@ -180,8 +180,12 @@ func TestStartersNeedTheirDeclarations(t *testing.T) {
 				}
 			}
 		}
-		if checked == 0 {
-			t.Errorf("%s has no such declaration", p.Name)
+		want := 2
+		if p.Name == "starter/kv" || p.Name == "starter/register" {
+			want = 1 // they have only one
+		}
+		if checked < want {
+			t.Errorf("%s has %d such declarations", p.Name, checked)
 		}
 	}
 }

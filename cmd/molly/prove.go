@@ -45,7 +45,8 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 	}
 	// No fact lies beyond the end of every run, so the warnings about EOT do not apply.
 	e.warnings = slices.Concat(e.Program.Warnings, e.Program.UnboundedWarnings(e.Setting),
-		unusedFlags(c, "bounded searches such as verify", "eot", "eff"), verification.SettingNotes(e.Question))
+		unusedFlags(c, "bounded searches such as verify", "eot", "eff"), verification.SettingNotes(e.Question),
+		verification.IgnoredDirective(e.Program))
 	f.Spec, f.Nodes, f.Outcomes, f.MaxFacts = e.Spec, e.Nodes, e.Outcomes, e.MaxFacts
 	f.SearchEOT, f.SearchEFF = e.Program.Settings().Bounds()
 	return e, nil

@@ -112,6 +112,9 @@ func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
 	if !printed(a.NoProof) {
 		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
 	}
+	if a.Cap != "" {
+		p.printf("To prove safety for small values, use molly prove with --cap %s.\n", Quote(a.Cap+"=3"))
+	}
 	if a.Beyond != nil {
 		p.printf("  %s\n", s.witnessCommand(a.Beyond))
 	}

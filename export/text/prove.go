@@ -172,7 +172,11 @@ func (p *printer) inputWindows(program *datalog.Program) {
 		p.printf("  inputs, only within these windows:\n")
 	}
 	for _, in := range inputs[:min(len(inputs), maxListed)] {
-		p.printf("    %s\n", program.FormatInput(in))
+		once := ""
+		if in.Repeats == 0 && (in.Open || len(in.Times) > 1) {
+			once = " (at most once)"
+		}
+		p.printf("    %s%s\n", program.FormatInput(in), once)
 	}
 	if len(inputs) > maxListed {
 		p.printf("    and %d more\n", len(inputs)-maxListed)

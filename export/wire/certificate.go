@@ -21,7 +21,7 @@ type CheckCertificate struct {
 	Counterexample  *Counterexample `json:"counterexample,omitempty"`    // the confirmed counterexample
 	Language        int             `json:"language,omitempty"`          // 1 if the certificate holds only under language version 1
 	Legacy          bool            `json:"legacy,omitempty"`            // the certificate covers only the model of an earlier release
-	LegacyQueues    bool            `json:"legacy_queues,omitempty"`     // it assumes the queues of release 3ea92fd, which ignore senders, link order and fairness
+	LegacyQueues    bool            `json:"legacy_queues,omitempty"`     // it assumes the queues of release 0.5.0, which ignore senders, link order and fairness
 	CNF             *Written        `json:"cnf,omitempty"`               // with --cnf: the file with the clauses
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof
 	Unbounded       *Unbounded      `json:"unbounded,omitempty"`         // present for a certificate from prove; eot and eff of spec are then 0

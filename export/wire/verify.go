@@ -65,7 +65,7 @@ type Verify struct {
 	// loss, delay, reordering, unbounded delay, duplication, crashes, restarts, pauses, skew,
 	// a crash between sends, a crash between writes, or a clock that steps back
 	NotCovered []string `json:"not_covered,omitempty"`
-	// if certified, the crashes and inputs that stop before the run does
+	// if certified, the crashes and inputs that stop before the run does, or cannot repeat
 	Cutoffs []string `json:"cutoffs,omitempty"`
 	// without EOT or EFF, how far the verdict reaches; spec then has the bounds that Molly chose
 	Chosen *Reach `json:"chosen,omitempty"`

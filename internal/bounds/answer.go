@@ -71,6 +71,7 @@ type Answer struct {
 	// Proof is set if the invariant holds for all bounds. For another pass, NoProof is why it is not.
 	Proof   *prove.Result
 	NoProof string
+	Cap     string // a relation whose growing integers prevent the proof
 	// Vacuity explains the vacuous never invariants of a proof.
 	Vacuity []string
 	// Beyond is a counterexample that a given bound excludes, or nil.

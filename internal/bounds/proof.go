@@ -36,7 +36,7 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 	case r.Verdict == prove.Counterexample:
 		s.adopt(ctx, r.Witness)
 	default:
-		s.NoProof = r.Reason
+		s.NoProof, s.Cap = r.Reason, r.Cap
 	}
 	return s.Proof != nil || s.found != nil || s.err != nil
 }

@@ -37,7 +37,30 @@ func SettingNotes(q *molly.Question) (list dedalus.Diagnostics) {
 	for _, l := range q.Lowered {
 		list = append(list, l.Diagnostic())
 	}
+	if q.Chosen {
+		list = append(list, IgnoredDirective(q.Program)...)
+	}
 	return append(list, q.Overridden...)
+}
+
+// IgnoredDirective reports a directive that only an included file has. Without bounds such a program
+// runs under the default failure model, and could pass where the included file fails.
+func IgnoredDirective(p *molly.Program) dedalus.Diagnostics {
+	if p.Settings().Pos.IsValid() {
+		return nil
+	}
+	for _, s := range p.Sources() {
+		for _, c := range dedalus.Comments(context.Background(), s.Name, s.Text) {
+			if strings.HasPrefix(strings.TrimSpace(c.Text), "molly:") {
+				return dedalus.Diagnostics{{
+					Severity: dedalus.Info, Code: "ignored-directive", Pos: c.Pos, Line: c.Line, Width: len("//"),
+					Message: "the directive of an included file has no effect",
+					Hint:    "to use this failure model, copy the line to the including file",
+				}}
+			}
+		}
+	}
+	return nil
 }
 
 // ForRun chooses missing bounds that admit faults such as omit=a:b:1, and reach the times of the tuples.

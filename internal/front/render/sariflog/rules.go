@@ -15,6 +15,7 @@ var summaries = map[string]string{
 	"undecided":          "a resource limit was exceeded before a verdict was reached",
 	"inconclusive":       "no violation was found, but the result is not a pass",
 	"changed":            "the verdict differs from the baseline",
+	"ignored-directive":  "only an included file has a directive",
 	"overridden-setting": "an asynchronous network overrides a setting of the failure model",
 	"lowered-bound":      "a bound of the directive was lowered to fit a flag",
 
