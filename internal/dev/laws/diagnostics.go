@@ -88,9 +88,12 @@ func diagnostics(lint func(*trial, files) dedalus.Diagnostics) Law {
 		if s == nil {
 			return
 		}
+		verdict, err := s.Verify(t.ctx, molly.Search{Properties: true})
+		if errors.As(err, new(*verify.ProgramError)) {
+			return // a planted mistake can send a part without its header, which makes the program invalid
+		}
 		e := t.enumerate(t.program, s)
-		verdict := must(s.Verify(t.ctx, molly.Search{Properties: true}))
-		for _, q := range verdict.Properties {
+		for _, q := range must(verdict, err).Properties {
 			e.checkProperty(q)
 		}
 		if verdict.Kind == verify.Certified {
@@ -200,6 +203,8 @@ func neverFires(e *enumeration, d dedalus.Diagnostic, _ match) func(*run) string
 		marked := rule.Pos.File == d.Pos.File && rule.Pos.Line == d.Pos.Line
 		if strings.Contains(d.Message, "this branch") {
 			marked = slices.Contains(rule.Branches, d.Pos)
+		} else if strings.Contains(d.Message, "this message") { // the clause's other heads may fire
+			marked = rule.Pos == d.Pos || rule.Head.Pos == d.Pos
 		}
 		if f.Time == e.Spec.EOT && p.Relations[rule.Head.Relation].For != "" {
 			return false // it may prepare a message or a write for the next round
