@@ -33,7 +33,6 @@ func TestSliceIsDrawn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	//lint:ignore SA1019 released functions must keep working
 	drawn := lineage.DrawSlice(Slice("relay", summary, 10, 20), scene.Style{})
 	for _, problem := range scenes.Unreadable(drawn) {
 		t.Error(problem)
