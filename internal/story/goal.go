@@ -19,7 +19,7 @@ type Outcome struct {
 	Goal support.Goal
 	Cut  *support.Cut // set by [Story.Assess]
 
-	sufficient int // the claims of Story.Conflict after so many are alternatives
+	sufficient int // the claims of Story.Conflict from this index on are alternatives
 }
 
 // Reach explains why some tuples hold in a run. They take the place of the violation, and the tuples

@@ -18,7 +18,7 @@ const (
 // is a broadcast, equal replies or a single message, each with its retransmissions.
 type Redundancy struct {
 	Group []*Step
-	// Needed is the number such that the goal holds exactly if at least so many of the group arrive.
+	// Needed is the N such that the goal holds exactly if at least N of the group arrive.
 	Needed int
 	// Attempts, if above 1, is the least number of transmissions of a message that each suffice.
 	Attempts int
