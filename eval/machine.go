@@ -55,6 +55,7 @@ type machine struct {
 	reduction    *reduction      // nil unless mutual exclusions are used to simplify the circuit
 	projections  [][]circuit.Lit // for each step of the running join, the facts' conditions after projection
 	projectSmall bool            // projection also applies to small tables
+	transition   bool            // the state is symbolic; see Transition
 	projected    bool            // some join merged facts by projection, so the lineage is incomplete
 }
 

@@ -159,6 +159,7 @@ func (t *Transition) evaluate(ctx context.Context, c *circuit.Circuit, env *Envi
 	m := newMachine(ctx, t.evaluator, row+len(env.Arrives[0][0]), c)
 	m.net, m.outages = roundNetwork{env: env, machine: m}, true
 	m.build.Project, m.projectSmall = true, true // nothing reads the lineage of a transition
+	m.transition = true
 	m.begin(row)
 	for _, f := range env.Faults {
 		m.facts[m.enterTuple(f.Relation, 0, f.Args)].lit = f.Lit
