@@ -59,7 +59,7 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 		never, err := prove.For(q.Source().Datalog().WithOperation(l, name, true), model)(ctx)
 		return err == nil && never.Holds
 	})
-	return append(bounded.witnessedWarnings(ctx, w, verify.Symbolic), missing...)
+	return append(bounded.witnessedWarnings(ctx, w, verify.Symbolic, proof.UniqueKeys...), missing...)
 }
 
 // searchedWarnings returns the warnings about a pass that need searches of their own. A resource limit
@@ -71,7 +71,9 @@ func (q *Question) searchedWarnings(ctx context.Context, w *verify.World, strate
 }
 
 // witnessedWarnings returns those that have a scenario, and so also apply to longer runs.
-func (q *Question) witnessedWarnings(ctx context.Context, w *verify.World, strategy verify.Strategy) []verify.Warning {
+func (q *Question) witnessedWarnings(
+	ctx context.Context, w *verify.World, strategy verify.Strategy, uniqueKeys ...datalog.RelID,
+) []verify.Warning {
 	var proverFor func(*datalog.Program) verify.Prover
 	// A prover rewrites a program for its faults itself, so w's program must not have been rewritten.
 	if source := cmp.Or(q.source, q.Program).Datalog(); !source.FaultsMissing(q.Spec) {
@@ -81,7 +83,7 @@ func (q *Question) witnessedWarnings(ctx context.Context, w *verify.World, strat
 	racing, _ := w.RacingUpdates(ctx, strategy, proverFor)
 	hidden, _ := w.HiddenWaits(ctx, strategy)
 	list := slices.Concat(crashed, racing, hidden)
-	conflicts, _ := w.KeyConflicts(ctx, strategy, proverFor)
+	conflicts, _ := w.KeyConflicts(ctx, strategy, proverFor, uniqueKeys...)
 	for _, c := range conflicts {
 		list = append(list, c.Warning)
 	}

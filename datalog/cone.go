@@ -1,5 +1,7 @@
 package datalog
 
+import "slices"
+
 // Cone marks the roots and every relation that they depend on through the atoms that follow
 // accepts; nil accepts all. Roots may be NoRelation.
 func (p *Program) Cone(roots []RelID, follow func(*Rule, *Literal) bool) []bool {
@@ -20,4 +22,19 @@ func (p *Program) Cone(roots []RelID, follow func(*Rule, *Literal) bool) []bool 
 		}
 	}
 	return marked
+}
+
+// WithoutUnreadViews returns the program without the rules of the views that influence neither a later
+// round nor a property. An evaluator cannot skip those that may overflow. The program must already have
+// the rules for its faults, which can read views.
+func (p *Program) WithoutUnreadViews() *Program {
+	roots := []RelID{p.Pre, p.Post, p.Never, p.Sometimes()}
+	for _, r := range p.Rules {
+		if r.Timing != Deductive || p.Relations[r.Head.Relation].For != "" {
+			roots = append(roots, r.Head.Relation)
+		}
+	}
+	read, w := p.Cone(roots, nil), p.withSameInputs()
+	w.Rules = slices.DeleteFunc(w.Rules, func(r Rule) bool { return !read[r.Head.Relation] })
+	return w.finish()
 }

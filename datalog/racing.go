@@ -56,14 +56,19 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 // probing returns a rewriter for a copy of p whose only invariant is a new never relation. Its column is
 // the location of the given relation. The caller must add no inputs.
 func (p *Program) probing(of RelID) *rewriter {
+	w := p.withSameInputs()
+	w.Pre, w.Post, w.Never = NoRelation, NoRelation, w.helper(of, "probe", p.Relations[of].Types[0])
+	return w
+}
+
+// withSameInputs returns a rewriter for a copy of p that keeps the inputs of [Program.WithChoices].
+func (p *Program) withSameInputs() *rewriter {
 	q := *p
-	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
-	w := &rewriter{Program: &q}
-	q.Pre, q.Post, q.Never = NoRelation, NoRelation, w.helper(of, "probe", p.Relations[of].Types[0])
+	q.Relations, q.Rules, q.Stable = slices.Clone(p.Relations), slices.Clone(p.Rules), slices.Clone(p.Stable)
 	if p.choicesFor.program == p {
 		q.choicesFor.program = &q
 	}
-	return w
+	return &rewriter{Program: &q}
 }
 
 func (p *Program) sameQueue(a, b RelID) bool {

@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/verify/internal/renaming"
 	"molly/verify/symmetry"
 )
 
@@ -21,55 +22,12 @@ type classes struct {
 	group     *symmetry.Group        // nil if no symmetry is used
 }
 
-// newClasses uses no symmetry if a rule names a node that a symmetry moves. The symmetry could then
-// exchange two rules or properties, whose results are reported separately.
 func newClasses(p *datalog.Program, o Options) *classes {
-	group, c := symmetriesOf(p, o), &classes{}
-	for _, orbit := range group.Orbits() {
-		if len(orbit) > 1 && slices.ContainsFunc(orbit, func(node string) bool { return rulesName(p, node) }) {
-			return c
-		}
+	group := symmetriesOf(p, o)
+	if renaming.MovesRules(group, p) {
+		return &classes{}
 	}
-	compose := func(outer, inner symmetry.Permutation) symmetry.Permutation {
-		both := symmetry.Permutation{}
-		for _, node := range o.Nodes {
-			both[node] = outer.Of(inner.Of(node))
-		}
-		return both
-	}
-	key := func(p symmetry.Permutation) (text string) {
-		for _, node := range o.Nodes {
-			text += p.Of(node) + "\x00"
-		}
-		return text
-	}
-	for p := range symmetry.Orbit(group, symmetry.Permutation{}, compose, key) {
-		c.renamings = append(c.renamings, p)
-		if len(c.renamings) == maxRenamings {
-			break
-		}
-	}
-	c.renamings, c.group = c.renamings[1:], group
-	return c
-}
-
-// rulesName reports whether a node's name is a constant in a rule, or names a property.
-func rulesName(p *datalog.Program, node string) bool {
-	is := func(t datalog.Term) bool { return t.Kind == datalog.Constant && t.Value == datalog.String(node) }
-	for i := range p.Rules {
-		r := &p.Rules[i]
-		if slices.ContainsFunc(r.Head.Args, func(h datalog.HeadTerm) bool { return is(h.Term) }) {
-			return true
-		}
-		for _, l := range r.Body {
-			if slices.ContainsFunc(l.Atom.Args, is) || is(l.Left) || is(l.Right) {
-				return true
-			}
-		}
-	}
-	return slices.ContainsFunc(append(p.Invariants(), p.Claims()...), func(q datalog.Property) bool {
-		return q.Name == node
-	})
+	return &classes{renaming.List(group, o.Nodes, maxRenamings-1), group}
 }
 
 // leads reports whether no renaming of sc precedes it.

@@ -15,13 +15,16 @@ type KeyConflict struct {
 	Writers  []datalog.Position // the rules that write such values; the first is at Pos
 }
 
-// KeyConflicts finds the keyed relations that have a conflict in some admissible execution. Its
-// arguments and errors are those of [World.RacingUpdates].
+// KeyConflicts finds the keyed relations that have a conflict in some admissible execution. It skips
+// those that are known to have none. Its other arguments and errors are those of [World.RacingUpdates].
 func (w *World) KeyConflicts(
-	ctx context.Context, strategy Strategy, proverFor func(*datalog.Program) Prover,
+	ctx context.Context, strategy Strategy, proverFor func(*datalog.Program) Prover, unique ...datalog.RelID,
 ) (list []KeyConflict, err error) {
 	p := w.program
 	for _, keyed := range p.DoubtfulKeys() {
+		if slices.Contains(unique, keyed) {
+			continue
+		}
 		found, err := w.probeWith(ctx, p.WithKeyConflict(keyed, nil), strategy, proverFor)
 		if err != nil {
 			return list, err

@@ -1,11 +1,11 @@
 package verify
 
 import (
-	"fmt"
 	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
+	"molly/verify/internal/renaming"
 	"molly/verify/symmetry"
 )
 
@@ -53,43 +53,11 @@ func (s *search) interchangeableSenders() [][]string {
 	if p.Queues == nil || refersToFree || len(s.options.Nodes) < least {
 		return nil
 	}
-	sets := symmetry.Find(withoutDefaultOrder(p), s.options.Nodes, s.options.Spec).Interchangeable()
+	sets := symmetry.Find(renaming.WithoutDefaults(p), s.options.Nodes, s.options.Spec).Interchangeable()
 	if !slices.ContainsFunc(sets, func(set []string) bool { return len(set) >= least }) {
 		return nil
 	}
 	return sets
-}
-
-// withoutDefaultOrder returns a program whose symmetries map the runs of p to runs of p. It cannot be
-// evaluated: its queues compare no messages, and a fact stands for each other input with its limits.
-func withoutDefaultOrder(p *datalog.Program) *datalog.Program {
-	q := *p
-	q.Rules, q.Facts, q.Inputs = slices.Clone(p.Rules), slices.Clone(p.Facts), nil
-	for i := range q.Rules {
-		r := &q.Rules[i]
-		if !p.Relations[r.Head.Relation].Purpose.OrdersQueue() {
-			continue
-		}
-		r.Head.Args = slices.Clone(r.Head.Args)
-		for j := range r.Head.Args {
-			r.Head.Args[j].Aggregate = datalog.NoAggregate
-		}
-		r.Body = slices.DeleteFunc(slices.Clone(r.Body), func(l datalog.Literal) bool {
-			return l.Kind == datalog.Comparison && l.Op != datalog.Equal && l.Op != datalog.NotEqual
-		})
-	}
-	limits := map[string]int{}
-	for _, in := range p.Inputs {
-		if p.Relations[in.Relation].Queue > 0 {
-			continue
-		}
-		key := fmt.Sprint(in.Times, in.Repeats, in.Fault.Kind)
-		if limits[key] == 0 {
-			limits[key] = len(limits) + 1
-		}
-		q.Facts = append(q.Facts, datalog.Fact{Relation: in.Relation, Args: in.Args, Time: -limits[key]})
-	}
-	return &q
 }
 
 // handledSoFar returns, for each node and round, the condition that a queue has taken a message that

@@ -25,7 +25,7 @@ func (w *World) probeWith(
 	if proverFor != nil && w.space == nil {
 		prover = proverFor(p)
 	}
-	variant, found, err := w.searchVariant(ctx, p, strategy, prover)
+	variant, found, err := w.searchVariant(ctx, p.WithoutUnreadViews(), strategy, prover)
 	if found == nil {
 		return nil, err
 	}

@@ -38,6 +38,9 @@ func Prove(w io.Writer, style Style, s Subject, r Proof) error {
 		p.proved(s, r)
 		if r.Invariant.States > 0 {
 			size += ", " + numeral.Count(r.Invariant.States, "reachable state")
+			if r.Invariant.Symmetric {
+				size += " after symmetry reduction"
+			}
 		} else {
 			size += ", " + numeral.Count(len(r.Invariant.Clauses), "invariant clause")
 		}

@@ -45,7 +45,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 			possible = c.And(possible, s.couldRevert(env, in))
 		}
 		if in.Fault.Kind == failure.Pause && !in.Fault.Unsent {
-			continues = c.And(possible, s.get(pausedName(in.Fault.Node)), s.input(freeInput, quote(in.Fault.Node)+" stays paused"))
+			continues = c.And(possible, s.get(s.pausedName(in.Fault.Node)), s.input(freeInput, quote(in.Fault.Node)+" stays paused"))
 			s.prolonged = append(s.prolonged, event{in.Fault, continues})
 		}
 		kind := nodeInput
@@ -64,7 +64,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 		env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: lit})
 	}
 	for i, node := range s.Nodes {
-		s.set(pausedName(node), c.Or(paused[i]...))
+		s.set(s.pausedName(node), c.Or(paused[i]...))
 		if failing := s.program.Failing(); failing != datalog.NoRelation {
 			lit := c.And(env.DownNext[i], env.Down[i].Not())
 			env.Inputs = append(env.Inputs, eval.Conditional{Relation: failing, Args: []datalog.Value{datalog.String(node)}, Lit: lit})
@@ -74,4 +74,4 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 	s.holdInTransit(env)
 }
 
-func pausedName(node string) string { return "[" + quote(node) + " is paused]" }
+func (m *model) pausedName(node string) string { return m.nodeVariable(node, "is paused") }

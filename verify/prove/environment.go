@@ -171,6 +171,9 @@ func (s *system) choose(in datalog.Input, name string) circuit.Lit {
 	// Earlier releases counted uses that cannot repeat, and their certificates refer to the count.
 	if in.Repeats < occasions-1 && (!s.program.OffersOnce(in.Relation) || slices.Contains(s.listed, "[uses of "+name+" >= 1]")) {
 		uses = s.openBudget("uses of "+name, 1+in.Repeats)
+		for n := 1; n < len(uses.atLeast); n++ {
+			s.about(uses.variable(n), fmt.Sprint(n, " uses of ", s.program.Relations[in.Relation].Name), in.Args...)
+		}
 	}
 	defer s.closeBudgets(uses)
 	return s.spend(s.Circuit.And(request, s.Circuit.Or(times...)), uses)
@@ -216,12 +219,15 @@ func (s *system) keepEffectiveOrders(run *eval.Round) {
 
 // nodeState holds the conditions of one node's faults in the current round.
 type nodeState struct {
-	name             string // quoted if necessary
+	name             string                   // quoted if necessary
+	variable         func(text string) string // names a variable of the node
 	crashes, crashed circuit.Lit
 	down, restarts   circuit.Lit
 }
 
-func (n nodeState) variable(text string) string { return "[" + n.name + " " + text + "]" }
+func (m *model) nodeVariable(node, text string) string {
+	return m.about("["+quote(node)+" "+text+"]", text, datalog.String(node))
+}
 
 // nodeFaults encodes crashes, outages and the choice of EFF. The rules must know which nodes are
 // down in the next round, so an outage is requested one round ahead, unless it begins at time 1.
@@ -243,6 +249,7 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 	for i, name := range s.Nodes {
 		n := &nodes[i]
 		n.name = quote(name)
+		n.variable = func(text string) string { return s.nodeVariable(name, text) }
 		n.down = c.Or(s.get(n.variable("is down")), s.spend(c.And(request(i, "starts down", 0), s.at(1)), restarts, crashes, faults))
 		n.restarts = s.get(n.variable("restarts"))
 		env.Down[i], env.Boots[i] = n.down, c.Or(s.at(1), n.restarts)
@@ -304,7 +311,10 @@ func (s *system) link(from, to string, crashed, down circuit.Lit, faults *budget
 	}
 	late, copied := rounds(failure.Late, spec.Delay), rounds(failure.Twice, spec.CopyDelay())
 	if spec.FIFO {
-		backlog := func(d int) string { return fmt.Sprintf("[backlog of %s >= %d]", name, d) }
+		backlog := func(d int) string {
+			variable := fmt.Sprintf("[backlog of %s >= %d]", name, d)
+			return s.about(variable, fmt.Sprint("backlog ", d), datalog.String(from), datalog.String(to))
+		}
 		for d := 1; d < spec.Delay; d++ {
 			s.set(backlog(d), c.Or(c.And(late[d+1], down.Not()), s.get(backlog(d+1))))
 			late[d] = c.Or(late[d], s.get(backlog(d)))

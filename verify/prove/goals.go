@@ -30,7 +30,8 @@ func (s *system) checkProperties(run, twin *eval.Round) {
 
 	required, held := s.requirements(run, twin)
 	if starving := p.Starving(); starving != datalog.NoRelation {
-		unfair := s.ever("[a queue was unfair after EFF]", c.And(s.calm[0], s.some(run.Tuples(starving), nil)))
+		name := s.about("[a queue was unfair after EFF]", "unfair") // "a" is not a node
+		unfair := s.ever(name, c.And(s.calm[0], s.some(run.Tuples(starving), nil)))
 		for i := range required {
 			required[i].Lit = c.And(required[i].Lit, unfair.Not())
 		}

@@ -31,6 +31,8 @@ type Invariant struct {
 	// States, if positive, replaces Clauses: the invariant is the set of reachable states, of which there
 	// are that many, apart from the variables that cannot influence the property.
 	States int `json:"reachable_states,omitempty"`
+	// Symmetric means that States omits states that differ from others only by a renaming of nodes.
+	Symmetric bool `json:"symmetry_reduced,omitempty"`
 
 	labels [][]string // State in the terms of the source; nil if it was read from a certificate
 }
@@ -97,7 +99,9 @@ func (inv *Invariant) Formulas() (lines []string) {
 		}
 		lines = append(lines, strings.Join(premises, " & ")+" -> "+cmp.Or(strings.Join(conclusions, " | "), "false"))
 	}
-	if inv.States > 0 {
+	if inv.Symmetric {
+		lines = append(lines, fmt.Sprintf("[the state is symmetric to one of %d reachable states]", inv.States))
+	} else if inv.States > 0 {
 		lines = append(lines, fmt.Sprintf("[the state is one of the %d reachable states]", inv.States))
 	}
 	return lines

@@ -35,12 +35,14 @@ type model struct {
 	listed   []string // the variables of the certificate that is being checked
 	probed   bool     // probeGrowth has run
 
-	misdirects bool // in the latest system, a message may have an end that is not a node
+	doubtfulKeys []datalog.RelID // the relations whose keys the proof checks too
+	misdirects   bool            // in the latest system, a message may have an end that is not a node
 
 	variables []variable
-	labels    map[string]string // by name, for the variables without a tuple whose name is not readable
-	optional  []datalog.Input   // the `may` facts, and the options of choose rules found so far
-	offered   map[string]bool   // the request names of those options
+	labels    map[string]string  // by name, for the variables without a tuple whose name is not readable
+	subjects  map[string]subject // by name, for the variables without a tuple that mention nodes
+	optional  []datalog.Input    // the `may` facts, and the options of choose rules found so far
+	offered   map[string]bool    // the request names of those options
 	// Inputs keep their indexes, so that a trace of one system runs on the next.
 	inputs     []input
 	inputIndex map[string]int
@@ -86,7 +88,8 @@ type system struct {
 	escaped   circuit.Lit
 	escapes   []escape
 	goals     []goal
-	removals  []removal // of relative times
+	conflicts []circuit.Lit // by doubtful key
+	removals  []removal     // of relative times
 
 	exists     map[int]circuit.Lit  // by input for a fault of a message: the message is sent, or in the pool
 	selectors  map[string]*selector // by column of a choice
@@ -125,7 +128,7 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 		calmTuple: calm, phases: phases,
 		Options: o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
 		caps: map[column]int64{}, inputIndex: map[string]int{}, labels: map[string]string{},
-		probed: o.skipProbe, capacity: 1, offered: map[string]bool{},
+		probed: o.skipProbe, capacity: 1, offered: map[string]bool{}, subjects: map[string]subject{},
 	}
 	m.optional = slices.DeleteFunc(slices.Clone(p.Inputs), m.isChoice)
 	m.relativeTimes = o.relativeTimes && p.Now != datalog.NoRelation
@@ -293,6 +296,7 @@ func (s *system) round(ctx context.Context) error {
 	if err == nil {
 		s.checkProperties(run, twin)
 		s.avoidDefaults(run)
+		s.watchKeys(run)
 	}
 	return err
 }

@@ -35,7 +35,8 @@ func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(no
 			args := append([]datalog.Value{{}, datalog.String(s.Nodes[i])}, f.Args...)
 			if s.early[relation] {
 				name := "guess " + datalog.FormatTuple(relationName, args)
-				guess := s.ever("["+name+"]", s.spend(c.And(s.at(1), s.input(nodeInput, name)), guesses, once))
+				variable := s.about("["+name+"]", "guess "+relationName, args...)
+				guess := s.ever(variable, s.spend(c.And(s.at(1), s.input(nodeInput, name)), guesses, once))
 				s.canEnd = c.And(s.canEnd, c.Or(guess, f.Lit.Not()), c.Or(guess.Not(), f.Lit))
 				f.Lit = guess
 			}

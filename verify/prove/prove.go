@@ -47,12 +47,13 @@ type Options struct {
 	// PreferClauses gives IC3 much longer to find an invariant before the states are enumerated.
 	PreferClauses bool
 
-	earliestEnd    int  // pre and post are checked only from this time on
-	withoutGoals   bool // vacuity and claims are not decided
-	relativeTimes  bool // store times relative to the clock; see deadlines
-	skipSimulation bool // lets tests leave everything to IC3
-	engines        engines
-	skipProbe      bool // spares tests of finite programs the time of probeGrowth
+	earliestEnd     int  // pre and post are checked only from this time on
+	withoutGoals    bool // vacuity and claims are not decided
+	relativeTimes   bool // store times relative to the clock; see deadlines
+	skipSimulation  bool // lets tests leave everything to IC3
+	engines         engines
+	withoutSymmetry bool // lets tests enumerate all states
+	skipProbe       bool // spares tests of finite programs the time of probeGrowth
 }
 
 // Progress describes the current work.
@@ -91,6 +92,8 @@ type Result struct {
 	// Properties and Invariant are set if the verdict is proved.
 	Properties []Property
 	Invariant  *Invariant
+	// UniqueKeys lists those of [datalog.Program.DoubtfulKeys] for which the proof excludes a conflict.
+	UniqueKeys []datalog.RelID
 
 	// Reason explains an unknown verdict. Growing and Cap are those of an [UnsupportedError].
 	Reason  string
@@ -151,6 +154,9 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 	err := withModel(p, o, func(m *model) error {
 		// Each model finds its own lower bound, because the trace that shows it runs on no other.
 		atLeast, r.Recovery = r.Recovery, 0
+		if len(o.Caps) == 0 {
+			m.doubtfulKeys = p.DoubtfulKeys()
+		}
 		return (&search{model: m, result: r}).run(proving)
 	})
 	if err == nil {

@@ -28,6 +28,7 @@ const (
 
 // If IC3 succeeds at all, it rarely needs more than patience for each latch. Until then the enumeration
 // gets only minShare of IC3's work, which suffices for small systems and costs the others little.
+// Afterward it gets up to equal work, and up to maxShare if it seems to be nearly complete.
 const (
 	patience = meter.Second / 200
 	minShare = 0.08
@@ -53,7 +54,7 @@ type race struct {
 // early if stop can hold.
 func (s *system) newRace(stop, root, observed circuit.Lit) *race {
 	problem := explicit.Problem{System: &s.System, Stop: stop, Clock: s.base, Started: s.calm[1]}
-	problem.Observed = []circuit.Lit{observed}
+	problem.Observed, problem.Untimed = []circuit.Lit{observed}, s.violation == circuit.False
 	return &race{system: s, root: root, problem: problem, tooLarge: s.engines == onlyIC3}
 }
 
@@ -75,11 +76,11 @@ func (r *race) due() bool {
 		return true
 	}
 	share := minShare
-	if r.proving > patience*meter.Work(r.base) {
+	if overdue := float64(r.proving) / float64(patience*meter.Work(r.base)); overdue > 1 {
 		// The fraction of expanded states stays small while the states multiply, and nears 1 at the end.
 		found, expanded := r.states.States()
 		done := float64(expanded) / float64(found)
-		share = max(share, maxShare*done*done*done)
+		share = max(min(1, minShare*overdue*overdue), maxShare*done*done*done)
 	}
 	return float64(r.enumerating) < share*float64(r.proving)
 }
@@ -87,7 +88,7 @@ func (r *race) due() bool {
 func (r *race) enumerate(ctx context.Context) {
 	for r.due() && ctx.Err() == nil {
 		if r.states == nil {
-			r.states = explicit.New(r.problem)
+			r.states = explicit.New(r.problem, r.symmetries()...)
 		}
 		work, err := r.states.Advance()
 		r.enumerating += work
@@ -191,11 +192,12 @@ func (r *race) invariant() *Invariant {
 	}
 	inv := r.export(nil)
 	inv.States, _ = r.states.States()
+	inv.Symmetric = r.states.Symmetric()
 	return inv
 }
 
 // checkStates enumerates the states again, and checks that they exclude bad. Their number can differ from
-// that in the proof, because it depends on how far the circuit is simplified.
+// that in the proof, because the check does not trust symmetries.
 func (s *system) checkStates(ctx context.Context, bad circuit.Lit) error {
 	states := explicit.New(s.newRace(s.safety(), bad, bad).problem)
 	for !states.Complete() {
@@ -205,7 +207,7 @@ func (s *system) checkStates(ctx context.Context, bad circuit.Lit) error {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case err != nil:
-			return invalid("%v", err)
+			return unsupported("the certificate cannot be checked: %v without symmetry reduction", err)
 		case states.Stopped != nil:
 			return invalid("a reachable state violates the property, or has a value that the certificate does not list")
 		}

@@ -200,6 +200,7 @@ func (h *search) conclude(ctx context.Context, s *system, prover *race) error {
 	}
 	if err == nil {
 		r.Verdict, r.Properties, r.Invariant = Proved, properties, invariant
+		r.UniqueKeys = prover.uniqueKeys(ctx)
 	}
 	return err
 }

@@ -44,10 +44,7 @@ func (s *system) forgetVersions(round *eval.Round) []eval.Conditional {
 		}
 		helper := p.Relations[f.Relation]
 		served, _ := p.Lookup(helper.For)
-		var key []datalog.Value
-		for _, index := range p.Relations[served].Key {
-			key = append(key, f.Args[index])
-		}
+		key := keyOf(&p.Relations[served], f.Args)
 		replaced := s.input(freeInput, "replace "+datalog.FormatTuple(helper.Name, key))
 		old := s.get(datalog.FormatTuple(helper.Name, f.Args))
 		round.Next[i].Lit = c.And(f.Lit, c.Or(c.And(replaced, old.Not()), c.And(replaced.Not(), old)))

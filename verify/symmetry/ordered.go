@@ -32,6 +32,7 @@ func ordered(p *datalog.Program, number map[string]int32) []bool {
 			}
 		}
 	}
+	f.addSupplied()
 	holds := func(r datalog.RelID, args []datalog.Value) {
 		for j, v := range args {
 			f.columns[r][j].add(f.constant(v))
@@ -84,6 +85,23 @@ type flow struct {
 }
 
 func (f *flow) none() names { return make(names, len(f.number)) }
+
+// addSupplied lets the helpers for choices and faults hold any node. In a program for runs of any length,
+// the caller supplies their tuples, and the inputs do not list them.
+func (f *flow) addSupplied() {
+	derived := make([]bool, len(f.columns))
+	for _, r := range f.program.Rules {
+		derived[r.Head.Relation] = true
+	}
+	for id, r := range f.program.Relations {
+		supplied := r.Choice != nil || r.Purpose != "" && !derived[id]
+		for j, t := range r.Types {
+			if supplied && t == datalog.Text {
+				f.columns[id][j].addAll()
+			}
+		}
+	}
+}
 
 // compares reports whether the program has any order comparison, min or max.
 func (f *flow) compares() bool {

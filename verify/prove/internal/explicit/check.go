@@ -8,7 +8,7 @@ import (
 )
 
 // Check verifies with [ic3.System.CheckStates], which trusts nothing in this package, that the states
-// of a complete search are closed under steps and exclude bad.
+// of a complete search are closed under steps and exclude bad. The search must not use symmetries.
 func (s *Search) Check(ctx context.Context, bad circuit.Lit) error {
 	s.computeAges(ctx)
 	loaded := -1
@@ -18,11 +18,9 @@ func (s *Search) Check(ctx context.Context, bad circuit.Lit) error {
 			s.round.load(min(lanes, s.states.count-first), func(lane int) state { return s.states.at(first + lane) })
 		}
 		s.round.choose(i % lanes)
-		s.successors(func(next state) bool {
-			index, _ := s.states.add(next)
-			list = append(list, index)
-			return true
-		})
+		for _, index := range s.states.addAll(s.successors()) {
+			list = append(list, int(index))
+		}
 		return list
 	}
 	return s.CheckStates(ctx, ic3.States{Count: s.states.count, Cube: s.cube, Successors: successors}, bad)

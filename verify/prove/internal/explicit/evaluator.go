@@ -22,12 +22,18 @@ type evaluator struct {
 	outputs               []circuit.Lit // the literals to compute, in terms of the evaluator's nodes
 	firstInput, firstGate int
 	gates                 [][2]circuit.Lit
-	inputs                []int // by variable of the diagram: the index of the system's input
 
 	forced []uint64 // by literal: the lanes in which it holds whatever the inputs are
 	lane   uint64   // the bit of the selected state
 	visit  uint32   // counts the selections
 	memo   []memo   // by node
+	// The inputs that matter in the selected state become variables in the order of their first use. That
+	// keeps related inputs together, and lets states share functions although their inputs differ.
+	inputs []int // by variable
+
+	// If the first outputs are the next values of the latches, these hold a state for each lane: the
+	// latches that become true whatever the inputs are, and those that the simulation does not decide.
+	certain, undecided []uint64
 }
 
 // memo is the function of a node in the state of one selection.
@@ -36,16 +42,18 @@ type memo struct {
 	value function
 }
 
-// newEvaluator compiles outputs that depend on no latches but the given ones.
+// newEvaluator compiles outputs as functions of the given latches. It takes all others to be false.
 func newEvaluator(s *ic3.System, latches []int, outputs []circuit.Lit) *evaluator {
 	e := &evaluator{firstInput: 1 + len(latches), firstGate: 1 + len(latches) + len(s.Inputs)}
 	images := make([]circuit.Lit, s.Circuit.Len())
+	for _, latch := range s.Latches {
+		images[latch.Lit.Node()] = circuit.False
+	}
 	for i, latch := range latches {
 		images[s.Latches[latch].Lit.Node()] = circuit.Lit(2 * (1 + i))
 	}
-	inputAt := map[int]int{}
 	for i, in := range s.Inputs {
-		inputAt[in.Lit.Node()] = i
+		images[in.Lit.Node()] = circuit.Lit(2 * (e.firstInput + i))
 	}
 	var conjoin func(...circuit.Lit) circuit.Lit
 	conjoin = func(lits ...circuit.Lit) circuit.Lit {
@@ -55,13 +63,8 @@ func newEvaluator(s *ic3.System, latches []int, outputs []circuit.Lit) *evaluato
 			return circuit.Lit(2 * (e.firstGate + len(e.gates) - 1))
 		}
 		l := lits[0]
-		switch children := s.Circuit.Children(l); {
-		case l.Node() == 0 || images[l.Node()] != 0:
-		case len(children) > 0:
-			images[l.Node()] = conjoin(children...)
-		default: // depth-first order keeps related inputs together, and so the diagram small
-			images[l.Node()] = circuit.Lit(2 * (e.firstInput + len(e.inputs)))
-			e.inputs = append(e.inputs, inputAt[l.Node()])
+		if l.Node() != 0 && images[l.Node()] == 0 {
+			images[l.Node()] = conjoin(s.Circuit.Children(l)...)
 		}
 		return images[l.Node()] ^ l&1
 	}
@@ -96,15 +99,48 @@ func (e *evaluator) load(count int, stateAt func(lane int) state) {
 		results[2*i+1] = forced[g[0]^1] | forced[g[1]^1]
 	}
 	e.steps += len(e.memo) / 4
+	if e.certain != nil {
+		e.transpose()
+	}
+}
+
+// transpose fills certain and undecided. Most latches are false in most states, so it skips those.
+func (e *evaluator) transpose() {
+	width := len(e.certain) / lanes
+	scatter := func(to []uint64, latch int, holds uint64) {
+		for ; holds != 0; holds &= holds - 1 {
+			state(to[bits.TrailingZeros64(holds)*width:]).flip(latch)
+		}
+	}
+	clear(e.certain)
+	clear(e.undecided)
+	for latch, next := range e.outputs[:e.firstInput-1] {
+		scatter(e.certain, latch, e.forced[next])
+		scatter(e.undecided, latch, ^(e.forced[next] | e.forced[next^1]))
+	}
+}
+
+// decided returns the parts of certain and undecided for the selected state.
+func (e *evaluator) decided() (certain, undecided state) {
+	width := len(e.certain) / lanes
+	first := width * bits.TrailingZeros64(e.lane)
+	return e.certain[first:][:width], e.undecided[first:][:width]
 }
 
 // choose selects one of the loaded states. It invalidates all functions.
 func (e *evaluator) choose(lane int) {
 	e.lane = 1 << lane
 	e.visit++
+	e.inputs = e.inputs[:0]
 	if len(e.nodes) > maxDecisions/2 {
 		e.reset()
 	}
+}
+
+// chooseOnly loads and selects one state.
+func (e *evaluator) chooseOnly(x state) {
+	e.load(1, func(int) state { return x })
+	e.choose(0)
 }
 
 // value returns the function of a literal in the selected state.
@@ -119,7 +155,8 @@ func (e *evaluator) value(l circuit.Lit) function {
 	switch {
 	case m.visit == e.visit:
 	case l.Node() < e.firstGate:
-		m.value = e.decide(int32(l.Node()-e.firstInput), never, always)
+		m.value = e.variable(len(e.inputs))
+		e.inputs = append(e.inputs, l.Node()-e.firstInput)
 	default:
 		g := e.gates[l.Node()-e.firstGate]
 		m.value = e.and(e.value(g[0]), e.value(g[1]))

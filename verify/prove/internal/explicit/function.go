@@ -22,15 +22,18 @@ const maxDecisions = 1 << 19
 
 // diagram holds functions. Most states have the same few, so nearly all operations hit the cache.
 type diagram struct {
-	nodes  []decision
-	unique map[decision]function
-	cache  [1 << 16]struct{ f, g, both function }
-	steps  int // the work done
+	nodes     []decision
+	unique    map[decision]function
+	variables []function // spares the most frequent lookups in unique
+	tours     tours
+	cache     [1 << 16]struct{ f, g, both function }
+	steps     int // the work done
 }
 
 func (d *diagram) reset() {
 	d.nodes = append(d.nodes[:0], decision{variable: math.MaxInt32})
 	d.unique = map[decision]function{}
+	d.variables, d.tours = nil, tours{}
 	clear(d.cache[:])
 }
 
@@ -50,6 +53,13 @@ func (d *diagram) decide(variable int32, low, high function) function {
 		d.unique[node] = f
 	}
 	return f ^ sign
+}
+
+func (d *diagram) variable(index int) function {
+	for len(d.variables) <= index {
+		d.variables = append(d.variables, d.decide(int32(len(d.variables)), never, always))
+	}
+	return d.variables[index]
 }
 
 // branches returns f for both values of a variable that no variable of f precedes.

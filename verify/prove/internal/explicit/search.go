@@ -36,6 +36,9 @@ type Problem struct {
 	// latches must not depend on them.
 	Clock   int
 	Started circuit.Lit
+	// Untimed means that no target observes the clock, and that a target which can hold after Started has
+	// become true can also hold in the step that sets it.
+	Untimed bool
 }
 
 // Search is a search in progress.
@@ -51,34 +54,50 @@ type Search struct {
 	expanded int     // the successors of the states before this one are known
 	ages     ages
 
-	next    state     // scratch for successors
-	varying []varying // likewise
-}
+	symmetries []symmetry
+	skipsStart bool // Started is not stored
 
-// varying is a set of latches whose next values are the same function of the inputs, or its complement.
-type varying struct {
-	when    function
-	latches []int
+	// Scratch space for one state. Under its condition on the inputs, each mask is flipped in next.
+	next, image  state
+	conditions   []function
+	masks, found []uint64
 }
 
 // New returns a search that has found only the initial state.
-func New(p Problem) *Search {
+func New(p Problem, symmetries ...Permutation) *Search {
 	s := &Search{Problem: p, parents: []int32{0}}
-	var outputs []circuit.Lit
-	timed := false
-	for _, i := range p.influencing(append(slices.Clip(p.Observed), p.Stop)...) {
-		timed = timed || i >= p.Clock
-		if i < p.Clock {
-			s.latches = append(s.latches, i)
-			outputs = append(outputs, p.Latches[i].Next)
+	s.latches = p.influencing(append(slices.Clip(p.Observed), p.Stop)...)
+	stored, _ := slices.BinarySearch(s.latches, p.Clock)
+	timed := stored < len(s.latches)
+	s.latches = s.latches[:stored]
+	if others := slices.DeleteFunc(slices.Clone(s.latches), p.isStart); p.Untimed && !p.readStart(others) {
+		s.latches, s.skipsStart = others, true // it would double the states
+	}
+	s.ages.started = slices.IndexFunc(s.latches, func(i int) bool { return timed && p.isStart(i) })
+	for _, permutation := range symmetries {
+		if y, usable := permutation.restrict(s.latches); usable {
+			s.symmetries = append(s.symmetries, y)
 		}
 	}
-	s.ages.started = slices.IndexFunc(s.latches, func(i int) bool { return timed && p.Latches[i].Lit == p.Started })
-	s.round = newEvaluator(p.System, s.latches, append(outputs, p.Enabled, p.Stop))
-	s.next = newState(len(s.latches))
+	s.next, s.image = newState(len(s.latches)), newState(len(s.latches))
+	s.round = newEvaluator(p.System, s.latches, append(p.nextValues(s.latches), p.Enabled, p.Stop))
+	s.round.certain, s.round.undecided = make([]uint64, lanes*len(s.next)), make([]uint64, lanes*len(s.next))
 	s.states.width = len(s.next)
-	s.states.add(s.next)
+	s.states.addAll(s.next)
 	return s
+}
+
+func (p Problem) isStart(latch int) bool { return p.Latches[latch].Lit == p.Started }
+
+func (p Problem) readStart(latches []int) bool {
+	return slices.ContainsFunc(p.influencing(p.nextValues(latches)...), p.isStart)
+}
+
+func (p Problem) nextValues(latches []int) (next []circuit.Lit) {
+	for _, i := range latches {
+		next = append(next, p.Latches[i].Next)
+	}
+	return next
 }
 
 func (p Problem) influencing(roots ...circuit.Lit) (latches []int) {
@@ -95,7 +114,8 @@ func (p Problem) influencing(roots ...circuit.Lit) (latches []int) {
 func (s *Search) Covers(target circuit.Lit) bool {
 	return !slices.ContainsFunc(s.influencing(target), func(i int) bool {
 		_, stored := slices.BinarySearch(s.latches, i)
-		return !stored && (i < s.Clock || !s.ages.tracked())
+		implicit := i >= s.Clock && s.ages.tracked() || s.skipsStart && s.isStart(i)
+		return !stored && !implicit
 	})
 }
 
@@ -136,105 +156,25 @@ func (e *evaluator) work() meter.Work {
 // expand adds the successors of the selected state, and reports whether they fit the limits.
 func (s *Search) expand() bool {
 	const lookupCost = 8
-	aging, count := s.aging(s.expanded), 0
-	s.successors(func(next state) bool {
-		index, added := s.states.add(next)
-		if added {
-			s.parents = append(s.parents, int32(s.expanded))
-		}
-		if aging {
-			s.ages.edges = append(s.ages.edges, int32(index))
-		}
-		count++
-		return count <= maxSuccessors
-	})
-	s.round.steps += count * (lookupCost + len(s.next)/2)
-	bytes := 8*(len(s.states.words)+len(s.states.slots)) + 4*len(s.ages.edges) + 8*s.states.count
-	if count > maxSuccessors || bytes > maxBytes || s.round.full() {
+	found := s.successors()
+	if s.tooMany() || s.round.full() {
+		return false
+	}
+	for i := 0; i < len(found) && s.Symmetric(); i += len(s.next) {
+		s.reduce(found[i:][:len(s.next)])
+	}
+	indexes := s.states.addAll(found)
+	for len(s.parents) < s.states.count {
+		s.parents = append(s.parents, int32(s.expanded))
+	}
+	if s.aging(s.expanded) {
+		s.ages.edges = append(s.ages.edges, indexes...)
+	}
+	s.round.steps += lookupCost*len(indexes) + len(found)/2
+	if s.states.bytes()+4*len(s.ages.edges)+8*s.states.count > maxBytes {
 		return false
 	}
 	s.ages.ends = append(s.ages.ends, int32(len(s.ages.edges)))
 	s.expanded++
 	return true
-}
-
-// successors yields each successor of the selected state once, in a buffer that it reuses.
-func (s *Search) successors(yield func(state) bool) {
-	e := s.round
-	clear(s.next)
-	s.varying = s.varying[:0]
-	for i, output := range e.outputs[:len(s.latches)] {
-		if e.forced[output^1]&e.lane != 0 {
-			continue // by far the most common case
-		}
-		// next starts as the successor in which no latch's varying.when holds.
-		f := e.value(output)
-		if f&1 == 0 {
-			s.next.flip(i)
-		}
-		if f > never {
-			s.vary(i, f|1)
-		}
-	}
-	e.steps += len(s.latches) / 4
-	s.split(e.value(e.outputs[len(s.latches)]), s.varying, yield)
-}
-
-func (s *Search) vary(latch int, when function) {
-	i := slices.IndexFunc(s.varying, func(v varying) bool { return v.when == when })
-	if i < 0 {
-		i = len(s.varying)
-		s.varying = slices.Grow(s.varying, 1)[:i+1]
-		s.varying[i] = varying{when, s.varying[i].latches[:0]}
-	}
-	s.varying[i].latches = append(s.varying[i].latches, latch)
-}
-
-// split yields the values that the remaining latches take under some inputs, until yield returns false.
-func (s *Search) split(inputs function, rest []varying, yield func(state) bool) bool {
-	for i := 0; i < len(rest) && inputs != never; i++ {
-		v := &rest[i]
-		flipping := s.round.and(inputs, v.when)
-		if flipping == never {
-			continue
-		}
-		v.flip(s.next)
-		if !s.split(flipping, rest[i+1:], yield) {
-			return false
-		}
-		v.flip(s.next)
-		if flipping == inputs {
-			return true
-		}
-		inputs = s.round.and(inputs, v.when^1)
-	}
-	return inputs == never || yield(s.next)
-}
-
-func (v *varying) flip(s state) {
-	for _, latch := range v.latches {
-		s.flip(latch)
-	}
-}
-
-// trace returns the inputs that lead from the initial state through a path, which is given backward.
-func (s *Search) trace(path []int) (trace ic3.Trace) {
-	for last := path[len(path)-1]; last != 0; {
-		last = int(s.parents[last])
-		path = append(path, last)
-	}
-	e := s.round
-	for i := len(path) - 1; i > 0; i-- {
-		e.load(1, func(int) state { return s.states.at(path[i]) })
-		e.choose(0)
-		inputs := e.value(e.outputs[len(s.latches)])
-		for latch, output := range e.outputs[:len(s.latches)] {
-			if !s.states.at(path[i-1]).has(latch) {
-				output = output.Not()
-			}
-			inputs = e.and(inputs, e.value(output))
-		}
-		trace = append(trace, e.step(inputs))
-	}
-	return trace
 }

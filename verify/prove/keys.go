@@ -1,0 +1,60 @@
+package prove
+
+import (
+	"context"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/base/meter"
+)
+
+// A pass warns if a key can hold two values. A search of its own for that can take longer than the
+// proof, whereas the proof's lemmas or states usually exclude it at once.
+
+// watchKeys builds the condition that a key has two values, for each doubtful relation.
+func (s *system) watchKeys(run *eval.Round) {
+	c := s.Circuit
+	for _, keyed := range s.doubtfulKeys {
+		relation := &s.program.Relations[keyed]
+		var conflicts []circuit.Lit
+		taken := map[string]circuit.Lit{} // by key: one of the earlier tuples holds
+		for _, f := range run.Tuples(keyed) {
+			key := datalog.FormatTuple(relation.Name, keyOf(relation, f.Args))
+			if earlier, exists := taken[key]; exists {
+				conflicts = append(conflicts, c.And(earlier, f.Lit))
+				f.Lit = c.Or(earlier, f.Lit)
+			}
+			taken[key] = f.Lit
+		}
+		s.conflicts = append(s.conflicts, c.Or(conflicts...))
+	}
+}
+
+func keyOf(r *datalog.Relation, tuple []datalog.Value) (key []datalog.Value) {
+	for _, column := range r.Key {
+		key = append(key, tuple[column])
+	}
+	return key
+}
+
+// uniqueKeys returns the relations whose conflicts a fraction of the proof's work excludes. It can
+// interrupt the race, which is then useless.
+func (r *race) uniqueKeys(ctx context.Context) (unique []datalog.RelID) {
+	const fraction = 8
+	ctx, cancel := meter.WithLimit(ctx, (headStart+r.proving+r.enumerating)/fraction)
+	defer cancel()
+	for i, conflict := range r.conflicts {
+		if r.enumerated() && !r.states.Covers(conflict) {
+			continue
+		}
+		trace, err := r.reach(ctx, conflict, "checking keys")
+		if err != nil {
+			break
+		}
+		if trace == nil {
+			unique = append(unique, r.doubtfulKeys[i])
+		}
+	}
+	return unique
+}
