@@ -28,15 +28,8 @@ func BenchmarkTLC(b *testing.B) {
 		{"raft", "agreement/raft", "Raft", "MaxTerm = 2 MaxLog = 2 INVARIANT Safety"},
 	} {
 		b.Run(problem.name, func(b *testing.B) {
-			config := filepath.Join(b.TempDir(), "model.cfg")
-			if err := os.WriteFile(config, []byte("INIT Init NEXT Next CONSTANTS "+problem.constants+"\n"), 0o600); err != nil {
-				b.Fatal(err)
-			}
 			prove := append([]string{t.molly, "prove", "--async"}, strings.Fields(problem.molly)...)
-			tlc := []string{
-				"java", "-XX:+UseParallelGC", "-cp", jar, "tlc2.TLC", "-workers", "1", "-deadlock",
-				"-metadir", b.TempDir(), "-config", config, specs + problem.module + ".tla",
-			}
+			tlc := tlcCommand(b, jar, specs+problem.module, "INIT Init NEXT Next CONSTANTS "+problem.constants)
 			cpu, _ := medianTimesOf(b, []int{0}, prove, tlc)
 			b.ReportMetric(cpu[1], "tlc-s")
 			b.ReportMetric(cpu[1]/cpu[0], "tlc/molly")
@@ -44,28 +37,55 @@ func BenchmarkTLC(b *testing.B) {
 	}
 }
 
-// BenchmarkExamples proves protocols of the repository tlaplus/Examples. If TLC_JAR is set, it also runs
-// TLC on those that have a TLA+ module here.
+// tlcCommand returns the command that checks a module with a configuration.
+func tlcCommand(b *testing.B, jar, module, configuration string) []string {
+	// TLC resolves a configuration and other modules relative to the module's directory.
+	dir := b.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(filepath.Dir(module))); err != nil {
+		b.Fatal(err)
+	}
+	module = filepath.Join(dir, filepath.Base(module))
+	if err := os.WriteFile(module+".cfg", []byte(configuration+"\n"), 0o600); err != nil {
+		b.Fatal(err)
+	}
+	return []string{
+		"java", "-XX:+UseParallelGC", "-cp", jar, "tlc2.TLC", "-workers", "1", "-deadlock",
+		"-metadir", b.TempDir(), module + ".tla",
+	}
+}
+
+// BenchmarkExamples proves protocols of the repository tlaplus/Examples. If TLC_JAR is set and
+// TLA_EXAMPLES names a clone of that repository, it also runs TLC on the original modules.
 func BenchmarkExamples(b *testing.B) {
-	const specs = "internal/dev/bench/testdata/tlc/"
-	t, jar := benchmarkTools(b), os.Getenv("TLC_JAR")
-	for _, problem := range []struct{ name, molly, module string }{
-		{"coins", "coins.ded", "Coins"},
-		{"lamport-mutex-2", "lamport_mutex.ded -N a,b", ""},
-		{"lamport-mutex-3", "lamport_mutex.ded", ""},
-		{"ewd998-2", "ewd998.ded -N n0,n1", ""},
-		{"chang-roberts-6", "chang_roberts.ded -N n01..n06", ""},
-		{"store", "store.ded -D Keys=3", ""},
+	const (
+		specs = "internal/dev/bench/testdata/tlc/"
+		mutex = "MaxNat = 7 maxClock = 6 Nat <- NatOverride INVARIANTS BoundedNetwork Mutex CONSTRAINT ClockConstraint"
+		safra = "INVARIANTS TerminationDetection Inv PROPERTY Liveness CONSTRAINT StateConstraint"
+		ring  = "INVARIANT Correctness PROPERTY Liveness"
+	)
+	t, jar, clone := benchmarkTools(b), os.Getenv("TLC_JAR"), os.Getenv("TLA_EXAMPLES")
+	original := func(name string) string { return filepath.Join(clone, "specifications", name) }
+	sized := func(n int, rest string) string { return fmt.Sprintf("SPECIFICATION Spec CONSTANTS N = %d %s", n, rest) }
+	lamport, ewd998, chang := original("lamport_mutex/MCLamportMutex"), original("ewd998/EWD998"), original("chang_roberts/MCChangRoberts")
+	for _, problem := range []struct{ name, molly, module, configuration string }{
+		{"coins", "coins.ded", specs + "Coins", "INIT Init NEXT Next INVARIANT Inv"},
+		{"lamport-mutex-2", "lamport_mutex.ded -N a,b", lamport, sized(2, mutex)},
+		{"lamport-mutex-3", "lamport_mutex.ded", lamport, sized(3, mutex)},
+		{"lamport-fifo-2", "lamport_fifo.ded --cap stamp=6 -N a,b", "", ""},
+		{"lamport-fifo-3", "lamport_fifo.ded --cap stamp=6", "", ""},
+		{"ewd998-2", "ewd998.ded -N n0,n1", ewd998, sized(2, safra)},
+		{"ewd998-3", "ewd998.ded", ewd998, sized(3, safra)},
+		{"chang-roberts-6", "chang_roberts.ded -N n01..n06", chang, sized(6, ring)},
+		{"chang-roberts-7", "chang_roberts.ded -N n01..n07", chang, sized(7, ring)},
+		{"store", "store.ded -D Keys=3", "", ""},
+		{"purses", "purses.ded", "", ""},
 	} {
 		b.Run(problem.name, func(b *testing.B) {
-			commands := [][]string{append([]string{t.molly, "prove"}, strings.Fields(specs+problem.molly)...)}
-			if jar != "" && problem.module != "" {
-				commands = append(commands, []string{
-					"java", "-XX:+UseParallelGC", "-cp", jar, "tlc2.TLC", "-workers", "1", "-deadlock",
-					"-metadir", b.TempDir(), specs + problem.module + ".tla",
-				})
+			commands := [][]string{append([]string{t.molly, "prove", "--timeout", "5m"}, strings.Fields(specs+problem.molly)...)}
+			if jar != "" && clone != "" && problem.module != "" {
+				commands = append(commands, tlcCommand(b, jar, problem.module, problem.configuration))
 			}
-			if cpu, _ := medianTimesOf(b, []int{0}, commands...); len(cpu) > 1 {
+			if cpu, _ := medianTimesOf(b, []int{0, 3}, commands...); len(cpu) > 1 {
 				b.ReportMetric(cpu[1], "tlc-s")
 			}
 		})
