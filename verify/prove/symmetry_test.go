@@ -3,6 +3,7 @@ package prove
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/protocols"
 	"molly/verify"
 	"molly/verify/prove/internal/explicit"
 	"molly/verify/prove/internal/ic3"
@@ -60,27 +62,56 @@ func TestSymmetriesPreserveSteps(t *testing.T) {
 	programs, checked := volume.Of(40, 3000), 0
 	for seed := range programs {
 		source, p, o := nearlySymmetric(t, seed)
-		o.withoutGoals = true
-		m, err := newModel(p.Datalog(), o)
-		if err != nil {
-			continue
-		}
-		s, err := m.build(t.Context())
-		must(t, err)
-		for _, images := range s.symmetries() {
-			if slices.Contains(images, explicit.NoImage) {
-				continue
-			}
-			checked++
-			if !preservesSteps(t, s, images) {
-				t.Errorf("seed %d: the image of a step is impossible\n%s", seed, source)
-			}
-		}
+		checked += checkSymmetries(t, source, p, o)
 	}
 	t.Log(checked, "symmetries")
 	if checked < programs/5 {
 		t.Errorf("only %d symmetries were checked", checked)
 	}
+}
+
+// The library adds timers, histories, roles and the other language forms.
+func TestSymmetriesOfLibrary(t *testing.T) {
+	names, err := fs.Glob(protocols.Library(), "*/*.ded")
+	must(t, err)
+	checked := 0
+	for _, name := range volume.Every(12, names) {
+		p, _ := dedalus.Loader{Library: protocols.Library()}.Load(name)
+		if p == nil || p.Settings().Crashes == nil {
+			continue
+		}
+		for _, faults := range volume.Every(4, []string{"", "pauses=1", "crashes=1 restarts=1", "delay=1"}) {
+			p, o := problem(t, name, faults)
+			checked += checkSymmetries(t, name+" "+faults, p, o)
+		}
+	}
+	t.Log(checked, "symmetries")
+	if checked == 0 {
+		t.Error("no symmetry was checked")
+	}
+}
+
+func checkSymmetries(t *testing.T, name string, p *dedalus.Program, o Options) (checked int) {
+	o.withoutGoals = true
+	m, err := newModel(p.Datalog(), o)
+	if err != nil || m.renamings() == nil {
+		return 0
+	}
+	for _, k := range m.counters {
+		k.values = []int64{0, 1, 2}
+	}
+	s, err := m.build(t.Context())
+	must(t, err)
+	for _, images := range s.symmetries() {
+		if slices.Contains(images, explicit.NoImage) {
+			continue
+		}
+		checked++
+		if !preservesSteps(t, s, images) {
+			t.Errorf("the image of a step is impossible in:\n%s", name)
+		}
+	}
+	return checked
 }
 
 func preservesSteps(t *testing.T, s *system, images explicit.Permutation) bool {
