@@ -136,6 +136,13 @@ func (s Sources) Lint(ctx context.Context, names ...string) (dedalus.Diagnostics
 		p, more, err := s.load(ctx, []string{name})
 		if p != nil {
 			more, err = p.Lint(ctx)
+			for i := range more {
+				// Among several programs, a warning about a whole program must name its file.
+				if d := &more[i]; !d.Pos.IsValid() {
+					d.Pos = datalog.Position{File: name, Line: 1, Column: 1}
+					d.Line = p.Line(d.Pos)
+				}
+			}
 		}
 		add(more)
 		if err != nil {

@@ -78,7 +78,10 @@ func checkViolation(ctx context.Context, q *molly.Question, sc failure.Scenario,
 	for _, v := range run.Violated {
 		violations = append(violations, dedalus.Fingerprint(q.Datalog(), v.Fact))
 	}
+	history := q.Datalog().LinearizableOf(run.Violated[0].Fact)
 	switch {
+	case recorded == nil && history != nil:
+		return fmt.Errorf("asynchronous nodes do not check the linearizable declaration at %s", history.Pos.Short())
 	case recorded == nil && q.Datalog().JudgesPersistence():
 		return errors.New("asynchronous nodes do not check the default invariant: state it with pre and post")
 	case recorded == nil && run.Violated[0].Since > 0:
