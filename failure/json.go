@@ -18,7 +18,7 @@ type Bounds struct {
 	Crashable  string `json:"crashable,omitempty"`  // the nodes that may crash or go down, such as a,b
 	CrashUntil int    `json:"crashUntil,omitempty"` // the last time at which a node crashes or goes down
 
-	Pauses   int    `json:"pauses,omitempty"`   // maximum number of pauses
+	Pauses   int    `json:"pauses,omitempty"`   // maximum number of pauses; 1073741824 means any number
 	Pausable string `json:"pausable,omitempty"` // the nodes that may pause, such as a,b
 	Skew     int    `json:"skew,omitempty"`     // maximum offset of a node's clock, in ticks
 

@@ -57,7 +57,7 @@ type spec struct {
 	Lossy      string   `json:"lossy,omitempty" jsonschema:"only these links lose, delay or duplicate messages, such as a->b,b->*"`
 	Crashable  string   `json:"crashable,omitempty" jsonschema:"only these nodes crash or go down, such as a,b"`
 	CrashUntil *int     `json:"crash_until,omitempty" jsonschema:"the last time at which a node crashes or goes down"`
-	Pauses     *int     `json:"pauses,omitempty" jsonschema:"maximum number of pauses"`
+	Pauses     *int     `json:"pauses,omitempty" jsonschema:"maximum number of pauses; 1073741824 means any number"`
 	Pausable   string   `json:"pausable,omitempty" jsonschema:"only these nodes pause, such as a,b"`
 	Skew       *int     `json:"skew,omitempty" jsonschema:"maximum number of ticks that localtime is ahead of now"`
 }

@@ -188,6 +188,12 @@ func TestVerify(t *testing.T) {
 	v.click("#own")
 	v.Wait(`document.getElementById("eff-value").textContent === "2" && !document.getElementById("noLoss").checked`)
 
+	v.slide("pauses", `"any"`)
+	v.click("#verify")
+	v.verified("counterexample: delivery/simple can violate its invariant under ⟨4,2,0; pauses any⟩")
+	v.Expect(`document.getElementById("pauses").value`, "any")
+	v.click("#own")
+
 	// All counterexamples of another example.
 	v.Run(`(e => { e.value = "delivery/classic.ded"; e.dispatchEvent(new Event("change")); document.getElementById("all").checked = true; })(document.getElementById("examples"))`)
 	v.Wait(`document.getElementById("results").hidden && [...document.querySelectorAll("#files button")].some(b => b.textContent === "classic.ded")`)

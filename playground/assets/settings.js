@@ -15,12 +15,24 @@ const settings = {
     for (const key of [...this.sliders, ...this.numbers]) {
       byId(key).oninput = () => {
         const value = byId(key).value;
-        this.give(key, value === "" ? undefined : Number(value));
+        this.give(key, value === "" ? undefined : this.parse(value));
       };
     }
     for (const key of this.boxes) byId(key).onchange = () => this.give(key, byId(key).checked);
     for (const key of this.lists) byId(key).onchange = () => this.give(key, byId(key).value.trim() || undefined);
     byId("own").onclick = () => this.set({});
+  },
+
+  unlimited: 2 ** 30, // failure.Unlimited
+
+  /** @param {string} text @returns {number} */
+  parse(text) {
+    return text.trim() === "any" ? this.unlimited : Number(text);
+  },
+
+  /** @param {number | string} value @returns {string} */
+  format(value) {
+    return value === this.unlimited ? "any" : String(value);
   },
 
   give(key, value) {
@@ -49,7 +61,7 @@ const settings = {
   // show shows what the page says.
   show() {
     for (const key of [...this.sliders, ...this.numbers, ...this.lists]) {
-      if (key in this.given) byId(key).value = this.given[key];
+      if (key in this.given) byId(key).value = this.format(this.given[key]);
     }
     for (const key of this.boxes) {
       if (key in this.given) byId(key).checked = this.given[key];
@@ -76,7 +88,7 @@ const settings = {
     byId("crashes").max = Math.max(setting.count, setting.crashes);
     for (const key of this.sliders) byId(key).value = setting[key];
     const active = document.activeElement;
-    for (const key of this.numbers) if (byId(key) !== active) byId(key).value = setting[key] || 0;
+    for (const key of this.numbers) if (byId(key) !== active) byId(key).value = this.format(setting[key] || 0);
     for (const key of this.boxes) byId(key).checked = Boolean(setting[key]);
     byId("roles").parentElement.hidden = !roles && !("roles" in this.given);
     // A list stays as it was typed, because the engine replaces role names by their nodes.
