@@ -17,15 +17,16 @@ type States struct {
 
 // CheckStates is [System.Check] for a union of cubes.
 func (s *System) CheckStates(ctx context.Context, states States, bad circuit.Lit) error {
-	const batch = 64 // cubes per SAT query
+	// The cubes of one SAT query share the inputs, so each decision propagates through all their gates.
+	const maxCubes, maxGates = 64, 500
 	if states.Count == 0 || !states.Cube(0).initial() {
 		return &InvalidError{"the states do not include the initial state"}
 	}
 	r := &restriction{from: s, images: make([]circuit.Lit, s.Circuit.Len())}
-	for first := 0; first < states.Count; first += batch {
+	for i := 0; i < states.Count; {
 		c := circuit.New()
 		var failures []circuit.Lit
-		for i := first; i < min(first+batch, states.Count); i++ {
+		for end := min(i+maxCubes, states.Count); i < end && c.Len() < maxGates; i++ {
 			r.assume(states.Cube(i), c)
 			leaves := []circuit.Lit{r.image(s.Enabled)}
 			for _, next := range states.Successors(i) {
