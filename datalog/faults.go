@@ -170,8 +170,7 @@ func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input,
 	for _, n := range nodes {
 		for length := 1; length < eff && spec.Pauses > 0 && spec.Pausable.Has(n); length++ {
 			add(w.rewritten.begins, failure.PauseOf(n, 0, length), length, morePauses)
-			// Held-back messages would leave with those of a later step, which could then overtake them.
-			if !w.rewritten.legacy && !(spec.Reliable && spec.FIFO) {
+			if !w.rewritten.legacy && spec.PausesHoldMessages() {
 				add(w.rewritten.stalls, failure.PauseBeforeSending(n, 0, length), length, morePauses)
 			}
 		}

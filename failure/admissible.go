@@ -114,7 +114,7 @@ func checkPause(s Spec, f Fault) error {
 	switch {
 	case s.Pauses == 0:
 		return s.allowsNo("pauses")
-	case f.Unsent && s.Reliable && s.FIFO:
+	case f.Unsent && !s.PausesHoldMessages():
 		return errors.New("under async=reliable with fifo, messages leave before a pause: delay them with --hold")
 	case !s.Pausable.Has(f.Node):
 		return fmt.Errorf("only these nodes pause: %s", s.Pausable)

@@ -125,6 +125,10 @@ func (s Spec) Untimely() bool { return s.Delay > 0 || s.Twice || s.Async }
 // Revised reports whether the failure model has a kind of fault that Legacy can weaken.
 func (s Spec) Revised() bool { return s.Restarts > 0 || s.Pauses > 0 || s.Skew > 0 }
 
+// PausesHoldMessages reports whether the network lets a pause fall between a step and its messages. On a
+// reliable FIFO network, those would leave with the messages of a later step, which could overtake them.
+func (s Spec) PausesHoldMessages() bool { return s.Pauses > 0 && (!s.Reliable || !s.FIFO) }
+
 // RepeatsFailures reports whether a node can fail again after a restart.
 func (s Spec) RepeatsFailures() bool { return s.Restarts > 0 && s.Crashes > 1 && !s.Legacy }
 

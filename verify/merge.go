@@ -9,7 +9,7 @@ import (
 	"molly/failure"
 )
 
-// Merge is a pair of equal messages of one sender that their receiver handles as one.
+// Merge is a pair of equal messages that their receiver handles as one.
 type Merge struct {
 	First, Second eval.Message
 	Time          int  // at which they meet
@@ -17,8 +17,8 @@ type Merge struct {
 }
 
 // Merged finds a merge that a violating run may depend on. Relations are sets, so most merges are
-// intended. It reports only those on a reliable asynchronous network that a fault causes, and those in a
-// queue without which the scenario satisfies the invariant.
+// intended. It reports only those on a reliable asynchronous network, and those in a queue
+// without which the scenario satisfies the invariant.
 func Merged(ctx context.Context, run *eval.Run, outcomes Outcomes) (_ Merge, found bool) {
 	if run == nil || run.Spec.Async && !run.Spec.Reliable {
 		return Merge{}, false
@@ -30,6 +30,9 @@ func Merged(ctx context.Context, run *eval.Run, outcomes Outcomes) (_ Merge, fou
 			continue
 		}
 		name := p.MessageName(m.Relation, m.From, m.Args)
+		if !queued { // only a queue separates the senders
+			name = datalog.FormatTuple(p.SourceName(m.Relation), m.Args)
+		}
 		for _, first := range slices.Backward(earlier[name]) {
 			if time, meet := meeting(run, first, m); meet {
 				return Merge{first, m, time, queued}, !queued || passesWithCopies(ctx, run, outcomes)

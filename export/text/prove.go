@@ -351,7 +351,7 @@ func CheckedProof(w io.Writer, style Style, name string, program *datalog.Progra
 	p.printf("%s: %s\n", p.Paint(Good, "valid"), theorem(name, c.Options(), c.Recovery))
 	p.proofScope(program, c.Options(), c.Recovery)
 	p.capacity(c.Options(), c.Capacity)
-	p.ownMessages(program, c.Spec)
+	p.promptMessages(program, c.Spec)
 	if len(c.Constants) > 0 {
 		p.printf("  constants: %s\n", listed(c.Constants))
 	}

@@ -13,15 +13,15 @@ import (
 
 // networkAssumptions states what a pass assumes about an asynchronous network and about queues.
 func (p *printer) networkAssumptions(program *datalog.Program, spec failure.Spec) {
-	p.ownMessages(program, spec)
+	p.promptMessages(program, spec)
 	if spec.Async && spec.Pauses != failure.Unlimited {
 		p.printf("  Assumed: no node falls behind unless it is paused. For nodes of any speed, add --pauses any.\n")
 	}
 	p.queueAssumptions(program, spec)
 }
 
-// ownMessages qualifies the claim that an asynchronous network delays any message.
-func (p *printer) ownMessages(program *datalog.Program, spec failure.Spec) {
+// promptMessages qualifies the claim that an asynchronous network delays any message.
+func (p *printer) promptMessages(program *datalog.Program, spec failure.Spec) {
 	toSelf := func(r datalog.Rule) bool {
 		if r.Timing != datalog.Asynchronous {
 			return false
@@ -31,6 +31,9 @@ func (p *printer) ownMessages(program *datalog.Program, spec failure.Spec) {
 	}
 	if spec.Async && slices.ContainsFunc(program.Rules, toSelf) {
 		p.printf("  Assumed: a message from a node to itself arrives in the next round.\n")
+	}
+	if spec.Pauses > 0 && !spec.PausesHoldMessages() {
+		p.printf("  Assumed: messages leave before their sender pauses, so a later outage cannot lose them.\n")
 	}
 }
 
@@ -43,6 +46,10 @@ func merge(s Subject, run *eval.Run) string {
 	relation := run.Program().SourceName(m.First.Relation)
 	copies := fmt.Sprintf("%s sends %s at times %d and %d",
 		m.First.From.Text(), datalog.FormatTuple(relation, m.First.Args), m.First.Sent, m.Second.Sent)
+	if m.First.From != m.Second.From {
+		copies = fmt.Sprintf("%s and %s both send %s",
+			m.First.From.Text(), m.Second.From.Text(), datalog.FormatTuple(relation, m.First.Args))
+	}
 	if m.Queued {
 		return fmt.Sprintf("%s, and the copies merge in the queue at time %d.\n"+
 			"To handle both, use --async=reliable, or add a column such as a request ID.\n", copies, m.Time)

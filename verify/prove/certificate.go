@@ -206,7 +206,11 @@ func (c *Certificate) checkClaim(p *dedalus.Program) error {
 		return errors.New("the certificate is for another program, or the program has changed; reissue it with prove --certificate")
 	}
 	if constants, _ := certify.Constants(p); !slices.Equal(constants, c.Constants) {
-		return fmt.Errorf("the certificate is for the constants %s; set them with -D", strings.Join(c.Constants, ", "))
+		flags := "-D"
+		if slices.ContainsFunc(c.Constants, func(text string) bool { return strings.HasPrefix(text, "role ") }) {
+			flags = "-D and --role"
+		}
+		return fmt.Errorf("the certificate is for the constants %s; set them with %s", strings.Join(c.Constants, ", "), flags)
 	}
 	if !slices.Equal(invariantNames(p), c.Properties) {
 		return fmt.Errorf("the certificate covers the invariants %q, not %q", c.Properties, invariantNames(p))

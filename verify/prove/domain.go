@@ -141,11 +141,14 @@ func (m *model) capped(c column) bool {
 }
 
 func (m *model) resolveCaps(growing []column) error {
-	names := m.storedNames(growing)
+	names, other := m.storedNames(growing), ""
+	if m.ranksStamps() {
+		other = "; to limit messages, cap " + InFlight
+	}
 	for _, name := range slices.Sorted(maps.Keys(m.Caps)) {
 		if name != InFlight && !slices.Contains(names, name) {
-			return fmt.Errorf("cannot cap %s: it does not store a counter (relations that do: %s)",
-				name, cmp.Or(strings.Join(names, ", "), "none"))
+			return fmt.Errorf("cannot cap %s: it does not store a counter (relations that do: %s)%s",
+				name, cmp.Or(strings.Join(names, ", "), "none"), other)
 		}
 		for _, c := range growing {
 			if m.relationName(c.relation) == name && stored(m.program, c.relation) {

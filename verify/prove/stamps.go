@@ -41,29 +41,46 @@ type channelStamps struct {
 	ranks    map[int64][]circuit.Lit // by stamp: the conditions that 0, 1, … smaller stamps are in use
 }
 
+// stampColumn is a column of a tuple that holds a stamp of a channel.
+type stampColumn struct {
+	index int
+	of    *channelStamps
+}
+
+// leavesLater reports whether a column is the departure of a message that a pause can hold back.
+// Departures then have ranks of their own, because one message would otherwise take two of the channel's.
+func (m *model) leavesLater(id datalog.RelID, column int) bool {
+	r := &m.program.Relations[id]
+	return m.Spec.PausesHoldMessages() && r.Purpose == datalog.TransitHelper && column == r.Arity()-1
+}
+
 // rank replaces the stamps in a next state by their ranks.
 func (s *system) rank(next []eval.Conditional) (ranked []eval.Conditional) {
 	if !s.ranksStamps() {
 		return next
 	}
 	channels := map[string]*channelStamps{}
-	of, columns := make([]*channelStamps, len(next)), make([][]int, len(next))
+	columns := make([][]stampColumn, len(next))
 	for i, f := range next {
 		k := s.program.StampsOf(f.Relation, f.Args)
 		for _, column := range k.Columns {
 			name, stamp := s.channel(f.Relation, k), f.Args[column].Number()
+			if s.leavesLater(f.Relation, column) {
+				name += " leaves"
+			}
 			if channels[name] == nil {
 				channels[name] = &channelStamps{f.Relation, map[int64][]circuit.Lit{}, map[int64][]circuit.Lit{}}
 			}
-			of[i], columns[i] = channels[name], k.Columns
-			of[i].tuples[stamp] = append(of[i].tuples[stamp], f.Lit)
+			of := channels[name]
+			of.tuples[stamp] = append(of.tuples[stamp], f.Lit)
+			columns[i] = append(columns[i], stampColumn{column, of})
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(channels)) {
 		s.countStamps(channels[name])
 	}
 	for i, f := range next {
-		ranked = s.appendRanked(ranked, f, columns[i], of[i])
+		ranked = s.appendRanked(ranked, f, columns[i])
 	}
 	return eval.Unite(s.Circuit, ranked)
 }
@@ -87,23 +104,23 @@ func (s *system) countStamps(k *channelStamps) {
 }
 
 // appendRanked appends a tuple once for each rank that the stamps in some of its columns can have.
-func (s *system) appendRanked(list []eval.Conditional, f eval.Conditional, columns []int, k *channelStamps) []eval.Conditional {
+func (s *system) appendRanked(list []eval.Conditional, f eval.Conditional, columns []stampColumn) []eval.Conditional {
 	if len(columns) == 0 || f.Lit == circuit.False {
 		return append(list, f)
 	}
-	stamp := f.Args[columns[0]]
+	stamp, k := f.Args[columns[0].index], columns[0].of
 	for smaller, lit := range k.ranks[stamp.Number()] {
 		ranked := f
 		ranked.Args, ranked.Lit = slices.Clone(f.Args), s.Circuit.And(f.Lit, lit)
-		var others []int
+		var others []stampColumn
 		for _, column := range columns {
-			if f.Args[column] == stamp {
-				ranked.Args[column] = datalog.Int(int64(smaller + 1))
+			if column.of == k && f.Args[column.index] == stamp {
+				ranked.Args[column.index] = datalog.Int(int64(smaller + 1))
 			} else {
 				others = append(others, column)
 			}
 		}
-		list = s.appendRanked(list, ranked, others, k)
+		list = s.appendRanked(list, ranked, others)
 	}
 	return list
 }

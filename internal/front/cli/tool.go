@@ -43,14 +43,28 @@ func (t *Tool) Execute(root *cobra.Command, args []string, classify func(error) 
 	root.SetIn(t.Stdin)
 	root.SetOut(&t.Out)
 	root.SetErr(t.Stderr)
-	end := t.finish(classify(root.ExecuteContext(t.Context())))
+	command, err := root.ExecuteContextC(t.Context())
+	end := t.finish(classify(err))
 	if err := t.Flush(); err != nil {
 		end = Exit(Internal, "cannot write the result: "+err.Error())
 	}
 	if end.Text != "" {
 		t.Complain(end.Text)
 	}
+	if end.Code == Usage {
+		t.hintAtDetachedValue(command, args)
+	}
 	return end.Code
+}
+
+// hintAtDetachedValue explains an error such as that of `--async reliable`, in which the value became an argument.
+func (t *Tool) hintAtDetachedValue(c *cobra.Command, args []string) {
+	for i := 1; i < len(args); i++ {
+		name, isFlag := strings.CutPrefix(args[i-1], "--")
+		if f := c.Flags().Lookup(name); isFlag && f != nil && f.NoOptDefVal != "" && f.Value.Set(args[i]) == nil {
+			t.Complain(fmt.Sprintf("the value of --%s is optional, so it needs an equals sign: --%[1]s=%s", name, args[i]))
+		}
+	}
 }
 
 // Abandon ends the process while the command is still running.
