@@ -93,6 +93,11 @@ func prove(
 		if guide == nil || int(f.Relation) >= len(guide.Program().Relations) || guide.Skips(f.Relation, f.Time) {
 			return false
 		}
+		// The direct encoding derives these from a delay, whereas the evaluator applies the delay itself.
+		switch guide.Program().Relations[f.Relation].Purpose {
+		case datalog.LoseHelper, datalog.ArriveHelper, datalog.HoldHelper:
+			return false
+		}
 		_, possible := guide.Find(f.Relation, f.Time, f.Args)
 		return !possible
 	})

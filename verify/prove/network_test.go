@@ -72,6 +72,9 @@ func (n *network) program(r *rand.Rand, letters []letter, h history) string {
 	if n.fifo {
 		settings = "fifo=yes"
 	}
+	if r.IntN(3) == 0 { // a slow sender adds no history, because it counts its own steps
+		settings += " pauses=any pausable=a"
+	}
 	text := fmt.Sprintf("// molly: nodes=a,b,s eot=%d eff=%[1]d async=reliable %s\n", lastObserved+1, settings)
 	text += `m("s", V)@async :- send(_N, V);`
 	if n.queued {
@@ -85,8 +88,9 @@ func (n *network) program(r *rand.Rand, letters []letter, h history) string {
 		observed = "item"
 		text += `part item(N, V) of m(N, V); item("s", V)@async :- send(_N, V);`
 	}
+	text += "step(N, 1) :- boot(N); step(N, 2)@next :- step(N, 1); step(N, 3)@next :- step(N, 2);"
 	for _, l := range letters {
-		text += fmt.Sprintf("send(%q, %d)@%d;", l.from, l.value, l.sent)
+		text += fmt.Sprintf("send(%q, %d) :- step(%[1]q, %[3]d);", l.from, l.value, l.sent)
 	}
 	text += `matched("s", 2)@next :- boot("s");`
 	for time := 2; time <= lastObserved; time++ {
