@@ -113,7 +113,7 @@ func (t *teller) hideState() {
 			return m.Kind == Message && m != s.Trigger && m.To == s.Node && s.Trigger.Arrives <= m.Arrives && m.Arrives < s.Time
 		}
 		s.Hidden = s.Hidden || s.Node == "" ||
-			s.Kind == Handle && s.Faults == nil && !s.Conflict && !slices.ContainsFunc(t.story.Steps, overtaken)
+			s.Kind == Handle && s.Faults == nil && !s.Conflict && !s.overtakes && !slices.ContainsFunc(t.story.Steps, overtaken)
 	}
 }
 

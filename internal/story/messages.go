@@ -148,17 +148,49 @@ func (t *teller) handling(tuple datalog.Fact, waiting *reads) *reads {
 	if chosen != nil && chosen.Hidden { // the sender's choice of an equal message
 		chosen = nil
 	}
-	if i < 0 || chosen == nil && (waiting.causes[i].Arrives == tuple.Time || t.isPart(tuple.Relation)) {
+	if i < 0 {
+		return waiting
+	}
+	passed := t.leftBehind(waiting.causes[i].Step, tuple)
+	if chosen == nil && passed == nil && (waiting.causes[i].Arrives == tuple.Time || t.isPart(tuple.Relation)) {
 		return waiting
 	}
 	s, _ := t.step(Handle, tuple)
 	s.Trigger, s.Before = waiting.causes[i].Step, t.deferred(tuple)
-	s.basis = func() *reads { return &reads{causes: []Cause{{Step: s.Trigger}}} }
+	s.overtakes = passed != nil
+	s.basis = func() *reads {
+		r := &reads{causes: []Cause{{Step: s.Trigger}}}
+		if passed != nil {
+			r.causes = append(r.causes, Cause{Step: passed, Absence: true})
+		}
+		return r
+	}
 	if chosen != nil {
 		s.Faults, s.essential = chosen.Faults, true
 		t.events[chosen.Faults[0]] = s
 	}
 	return &reads{causes: []Cause{{Step: s}}}
+}
+
+// leftBehind returns an earlier message of the same sender that a handled one overtakes, and that still
+// waits at the violation, or nil. The default order can cause that, so no input or later step shows it.
+func (t *teller) leftBehind(message *Step, handled datalog.Fact) *Step {
+	for _, waiting := range t.deferred(handled) {
+		for _, m := range t.messages {
+			earlier := m.Node == message.Node && m.Time < message.Time && !m.Lost() && m.Arrives <= handled.Time
+			if !earlier || !covers(waiting, m.Tuple) {
+				continue
+			}
+			taken := m.Arrives
+			for taken < t.story.Violated.Time && !t.has(at(waiting, taken)) {
+				taken++
+			}
+			if taken > handled.Time && taken == t.story.Violated.Time {
+				return m
+			}
+		}
+	}
+	return nil
 }
 
 // deferred lists the messages that keep waiting while a node handles one.

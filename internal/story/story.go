@@ -89,6 +89,7 @@ type Step struct {
 	basis     func() *reads
 	reads     *reads
 	selected  bool
+	overtakes bool  // of a Handle: see leftBehind
 	essential bool  // it gets the level Essential
 	received  bool  // a Gain that only stores a message of the same relation
 	defaulted bool  // a Gain of the default value of a keyed relation
