@@ -134,7 +134,7 @@ var mutants = []mutant{
 		packages: "./eval",
 	},
 	{
-		name: "an empty sum has a row", file: "eval/aggregate.go",
+		name: "an empty sum has a row", file: "eval/sum.go",
 		old: "lit := m.circuit.And(s.lit, nonEmpty)", new: "lit := s.lit\n\t\t_ = nonEmpty",
 		packages: "./eval",
 	},
@@ -239,7 +239,7 @@ var mutants = []mutant{
 		packages: "./failure ./hazard ./verify",
 	},
 	{
-		name: "sum over values instead of bindings", file: "eval/aggregate.go",
+		name: "sum over values instead of bindings", file: "eval/sum.go",
 		old: "steps[i].value.Add(steps[i].value, big.NewInt(v))", new: "steps[i].value.Set(big.NewInt(v))",
 		packages: "./eval",
 	},
