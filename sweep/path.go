@@ -11,7 +11,8 @@ type Ending string
 
 // The endings of a path.
 const (
-	// Broken means that a violation persists up to the largest EOT. Path.Minimal is its first cell.
+	// Broken means that a violation persists up to the largest EOT, and no longer run was found to
+	// resolve it. Path.Minimal is its first cell.
 	Broken Ending = "broken"
 	// Certified means that the path reached the largest EOT without a persistent violation.
 	Certified Ending = "certified"
@@ -37,7 +38,8 @@ type Path struct {
 	Minimal *Cell
 	// Largest is the last cell of the path that is certified and not vacuous.
 	Largest *Cell
-	// Transient lists the cells with a violation that a later EOT resolves.
+	// Transient lists the cells with a violation that a later EOT resolves. For the last values of EFF,
+	// that EOT can exceed the largest one of the sweep.
 	Transient []Cell
 	// Err is the reason why a stopped path ended.
 	Err error
@@ -157,11 +159,13 @@ func (w *walk) follow() (Ending, error) {
 		}
 		later, err := w.firstGood(eot+1, eff, w.path.Crashes)
 		if later == nil && err == nil {
-			w.path.Minimal = w.persistent(here)
+			if err := w.atLargestEOT(here); err != nil {
+				return Stopped, err
+			}
 			if w.path.Minimal != nil {
 				return Broken, nil
 			}
-			eot = w.sweep.options.MaxEOT // this EFF is vacuous there, but a later one may not be
+			eot = w.sweep.options.MaxEOT // a later EFF may still be non-vacuous, or have a lasting violation
 			continue
 		}
 		if ending, over := endedAt(later, err); over {
@@ -177,6 +181,24 @@ func (w *walk) follow() (Ending, error) {
 		return NoGoodRun, nil
 	}
 	return Certified, nil
+}
+
+// atLargestEOT classifies an EFF that has no good cell from start on. The last values of EFF leave even a
+// correct protocol no time to recover, so their violations count only if a longer run does not resolve them.
+func (w *walk) atLargestEOT(start Cell) error {
+	first := w.persistent(start)
+	if first == nil {
+		return nil
+	}
+	if w.path.Largest != nil && w.sweep.recoversLater(w.ctx, first.Spec) {
+		w.path.Transient = append(w.path.Transient, *first)
+		return nil
+	}
+	if err := context.Cause(w.ctx); err != nil {
+		return err
+	}
+	w.path.Minimal = first
+	return nil
 }
 
 // persistent returns the first cell, from start on, whose violation persists up to the largest EOT.

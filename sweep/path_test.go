@@ -19,6 +19,7 @@ import (
 // paper is the way of the LDFI paper's §2.1.1, written down once more, over a whole table.
 type paper struct {
 	at                  func(eot, eff, crashes int) sweep.Cell
+	recovers            func(failure.Spec) bool // beyond the table
 	maxEOT, crashes     int
 	cells, transient    []failure.Spec
 	largest, minimal    *failure.Spec
@@ -48,6 +49,24 @@ func (p *paper) grow(from, eff, crashes int) (c sweep.Cell, ending sweep.Ending)
 	return c, sweep.NoGoodRun
 }
 
+// broken reports whether the cells of an EFF end in violations that no longer run resolves.
+func (p *paper) broken(from, eff int) bool {
+	first := p.maxEOT + 1
+	for first > from && p.at(first-1, eff, p.crashes).Answer == sweep.Breaks {
+		first--
+	}
+	if first > p.maxEOT {
+		return false
+	}
+	spec := p.at(first, eff, p.crashes).Spec
+	if p.largest != nil && p.recovers(spec) {
+		p.transient = append(p.transient, spec)
+		return false
+	}
+	p.minimal = &spec
+	return true
+}
+
 func (p *paper) follow() sweep.Ending {
 	c, ending := p.grow(1, 1, 0)
 	if ending == sweep.NoGoodRun {
@@ -71,9 +90,12 @@ func (p *paper) follow() sweep.Ending {
 		}
 		if !good {
 			later, ending := p.grow(eot+1, eff, p.crashes)
-			if ending == sweep.NoGoodRun && c.Answer == sweep.Breaks {
-				p.minimal = &c.Spec
-				return sweep.Broken
+			if ending == sweep.NoGoodRun {
+				if p.broken(eot, eff) {
+					return sweep.Broken
+				}
+				eot = p.maxEOT
+				continue
 			}
 			if ending != "" {
 				return ending
@@ -112,6 +134,17 @@ func checkPath(t *testing.T, p *datalog.Program, o sweep.Options, crashes int) s
 	want := &paper{maxEOT: o.MaxEOT, crashes: crashes, at: func(eot, eff, crashes int) sweep.Cell {
 		return table[failure.Spec{EOT: eot, EFF: eff, Crashes: crashes}]
 	}}
+	want.recovers = func(spec failure.Spec) bool {
+		longer := o.Verify
+		longer.Spec = spec
+		// Several lengths, because a violation can come and go.
+		for longer.Spec.EOT = 2 * o.MaxEOT; longer.Spec.EOT < 3*o.MaxEOT; longer.Spec.EOT++ {
+			if v, err := verify.Verify(t.Context(), p, longer); err != nil || v.Kind != verify.Certified {
+				return false
+			}
+		}
+		return true
+	}
 	ending := want.follow()
 	s, err := sweep.New(p, o)
 	if err != nil {
@@ -171,6 +204,41 @@ func TestPathsAreThePapers(t *testing.T) {
 	t.Log(endings)
 	if endings[sweep.Broken] == 0 || endings[sweep.Certified] == 0 || endings[sweep.NoGoodRun] == 0 {
 		t.Errorf("some endings do not occur: %v", endings)
+	}
+}
+
+// The last values of EFF leave no time to recover. That must not break a correct protocol, nor hide a
+// violation that only those values admit.
+func TestLastEFF(t *testing.T) {
+	const request = `persistent pending, answered;
+		pending("c")@1;
+		reply(C)@async :- request(_, C);
+		answered(C) :- reply(C);
+		pre(C) :- pending(C);
+		post(C) :- answered(C);`
+	for _, c := range []struct {
+		name, rules string
+		ending      sweep.Ending
+		largestEFF  int
+	}{
+		{"retries forever", `request("s", C)@async :- pending(C);`, sweep.Certified, 6},
+		{"gives up after time 6", `request("s", C)@async :- pending(C), now(C, T), T <= 6;`, sweep.Broken, 6},
+	} {
+		p, diagnostics := dedalus.ParseString("test.ded", request+c.rules)
+		if diagnostics.HasErrors() {
+			t.Fatal(diagnostics)
+		}
+		s, err := sweep.New(p.Datalog(), sweep.Options{MaxEOT: 8, Verify: verify.Options{Nodes: []string{"c", "s"}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		path := s.Path(t.Context(), 0, nil)
+		if last := path.Cells[len(path.Cells)-1]; last.Answer != sweep.Breaks {
+			t.Errorf("%s: the last cell %v is %s", c.name, last.Spec, last.Answer)
+		}
+		if path.Ending != c.ending || path.Largest.Spec.EFF != c.largestEFF {
+			t.Errorf("%s: %s after %v, want %s after EFF %d", c.name, path.Ending, path.Largest.Spec, c.ending, c.largestEFF)
+		}
 	}
 }
 

@@ -8,6 +8,8 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/bounds"
 	"molly/internal/implies"
 	"molly/verify"
 )
@@ -29,6 +31,7 @@ type Options struct {
 
 // Sweep verifies one program under many failure models, and caches the results.
 type Sweep struct {
+	program  *datalog.Program
 	options  Options
 	horizons *verify.Horizons
 	traits   implies.Program
@@ -51,7 +54,10 @@ func New(p *datalog.Program, o Options) (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Sweep{options: o, horizons: h, traits: implies.For(p, o.Verify.Nodes), known: map[failure.Spec]Cell{}}
+	s := &Sweep{
+		program: p, options: o, horizons: h,
+		traits: implies.For(p, o.Verify.Nodes), known: map[failure.Spec]Cell{},
+	}
 	for _, c := range o.Known {
 		c.Spec.Inputs = o.Verify.Spec.Inputs // journals do not store the inputs
 		s.known[normal(c.Spec)] = c
@@ -99,6 +105,17 @@ func (s *Sweep) decide(ctx context.Context, spec failure.Spec) (Cell, error) {
 		return c, s.options.Asked(c)
 	}
 	return c, nil
+}
+
+// recoversLater reports whether the faults of a cell are certified at some EOT beyond the largest. Its
+// work is limited, so false can also mean that this is unknown.
+func (s *Sweep) recoversLater(ctx context.Context, spec failure.Spec) bool {
+	problem := bounds.Problem{Program: s.program, Options: s.options.Verify}
+	problem.Spec = spec
+	problem.Spec.EOT, problem.Spec.Inputs = s.options.MaxEOT, nil
+	longer := bounds.Lengthen(ctx, problem, s.options.MaxEOT, meter.Second*bounds.DefaultEffort/4)
+	// A sweep allows crashes until EOT, so a result that needs them to stop earlier does not count.
+	return longer != nil && longer.Lasting == nil && longer.Spec.CrashUntil == spec.CrashUntil
 }
 
 // IsBound reports whether an error is a cancellation, a time limit or a limit on the program's

@@ -15,6 +15,7 @@ import (
 
 	"molly"
 	"molly/datalog"
+	source "molly/dedalus"
 	"molly/explore/fuzz"
 	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
@@ -94,7 +95,9 @@ func program(ctx context.Context, files []string, o Options) (*command.Target, e
 		options.EOT = new(1)
 	}
 	q, err := p.Question(options)
-	if err != nil {
+	if _, open := errors.AsType[*source.MissingError](err); open {
+		return nil, missingEOT(ctx, p, options)
+	} else if err != nil {
 		return nil, err
 	}
 	until := q.Spec.EOT
@@ -109,6 +112,17 @@ func program(ctx context.Context, files []string, o Options) (*command.Target, e
 	t.Ends = !unbounded
 	t.Plan = programPlan(p, until)
 	return &command.Target{Subject: t, Close: func() {}, Program: p.Program}, nil
+}
+
+// missingEOT suggests a number of steps. It does not choose one, because the cost of a search grows
+// quickly with that number, and a saved trace must replay with the same one.
+func missingEOT(ctx context.Context, p *molly.Program, o molly.Options) error {
+	q, err := p.ChooseForRun(ctx, o, 0)
+	if err != nil {
+		return err
+	}
+	return fmt.Errorf("this command needs EOT, the number of steps that each node takes\n"+
+		"The failure-free run needs --eot %d; add steps to recover from delays and faults", q.Spec.EOT)
 }
 
 // suggestSample adds the samples as a hint to a missing-file error, if the name has no directory

@@ -39,7 +39,7 @@ func Coverage(c *node.Coverage) string {
 		fmt.Fprintf(&b, "  %s: %s\n", kind, shortList(omitted[kind]))
 	}
 	if !c.Checked {
-		b.WriteString("  warning: no property is given, so only node failures are detected\n")
+		b.WriteString("  warning: no property is checked, so only node failures are detected\n")
 	}
 	for _, warning := range c.AllWarnings() {
 		fmt.Fprintf(&b, "  warning: %s\n", warning)
