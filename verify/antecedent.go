@@ -195,8 +195,17 @@ func (n *antecedents) premise(r *datalog.Rule, a datalog.Atom) circuit.Lit {
 func stateRelations(p *datalog.Program) []bool {
 	var roots []datalog.RelID
 	for i := range p.Rules {
-		for _, l := range p.Rules[i].Body {
-			if r := &p.Rules[i]; l.Kind != datalog.Comparison && r.Timing != datalog.Deductive && r.Head.Relation != p.Never {
+		r := &p.Rules[i]
+		stores := r.Timing != datalog.Deductive && r.Head.Relation != p.Never
+		// A timer remembers its premises, but its expiry may be the forbidden state.
+		if purpose := p.Relations[r.Head.Relation].Purpose; purpose.OfTimer() {
+			stores = purpose == datalog.ArmedHelper
+		}
+		if !stores {
+			continue
+		}
+		for _, l := range r.Body {
+			if l.Kind != datalog.Comparison {
 				roots = append(roots, l.Atom.Relation)
 			}
 		}
