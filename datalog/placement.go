@@ -65,6 +65,16 @@ func (p *Program) Placement(nodes []string) *Placement {
 // Nodes returns a superset of the nodes that a term of a rule can stand for when the rule fires.
 func (x *Placement) Nodes(r *Rule, t Term) []string { return x.names(x.values(r, t)) }
 
+// Apart reports whether two premises have the same variable as their location, but never the same
+// location. It also returns a superset of the nodes of each.
+func (x *Placement) Apart(a, b Atom) (nodesA, nodesB []string, apart bool) {
+	if a.Args[0].Kind != Variable || a.Args[0] != b.Args[0] {
+		return nil, nil, false
+	}
+	atA, atB := x.columns[a.Relation][0], x.columns[b.Relation][0]
+	return x.names(atA), x.names(atB), new(big.Int).And(atA, atB).Sign() == 0
+}
+
 func (x *Placement) names(set *big.Int) (nodes []string) {
 	for i, n := range x.nodes {
 		if set.Bit(i) == 1 {

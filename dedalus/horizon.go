@@ -43,7 +43,8 @@ func (p *Program) UnboundedWarnings(s Setting) Diagnostics { return p.Unignored(
 
 func (p *Program) unbounded(s Setting) Diagnostics {
 	mistakes := p.InOrder(slices.Concat(
-		p.oddNodes(s), p.misplaced(s.Nodes), p.misaddressed(s.Nodes), p.unmatchedStrings(s.Nodes), p.unskewed(s.Spec)))
+		p.oddNodes(s), p.misplaced(s.Nodes), p.misaddressed(s.Nodes),
+		p.unmatchedStrings(s.Nodes), p.unmatchedLocations(s.Nodes), p.unskewed(s.Spec)))
 	return append(mistakes, p.forgotten(s)...)
 }
 

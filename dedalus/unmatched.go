@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"molly/datalog"
 	"molly/dedalus/internal/report"
@@ -28,6 +29,52 @@ func (p *Program) unmatchedStrings(nodes []string) (list Diagnostics) {
 			list = append(list, p.warning(m.Pos, name, report.CodeMisspelled, m.Text, fmt.Sprintf("did you mean %q?", m.Meant)))
 		case !m.Negated && !p.switchedOff(m, nodes): // a negated test may be a precaution
 			list = append(list, p.warning(m.Pos, name, report.CodeNoMatch, m.Text, "it can hold only "+quoteSome(m.Held)))
+		}
+	}
+	return list
+}
+
+// unmatchedLocations warns about an invariant that joins two relations at one node, although they exist
+// on different nodes. Each premise matches by itself, so the check for vacuity accepts the rule.
+func (p *Program) unmatchedLocations(nodes []string) (list Diagnostics) {
+	d := p.loaded
+	if len(nodes) == 0 {
+		return nil
+	}
+	placement := sync.OnceValue(func() *datalog.Placement { return d.Placement(nodes) })
+	for i := range d.Rules {
+		r := &d.Rules[i]
+		if r.Head.Relation != d.Never && r.Head.Relation != d.Pre || r.Generated() {
+			continue
+		}
+		premises := derivedPremises(d, r)
+		for k, b := range premises {
+			for _, a := range premises[:k] {
+				atA, atB, apart := placement().Apart(a, b)
+				reported := slices.ContainsFunc(list, func(w Diagnostic) bool { return w.Pos == b.Pos })
+				if !apart || atA == nil || atB == nil || reported {
+					continue
+				}
+				nameA, nameB := d.Relations[a.Relation].Name, d.Relations[b.Relation].Name
+				text := fmt.Sprintf("%s and %s never hold at the same node: %s can hold only at %s, and %s only at %s",
+					nameA, nameB, nameA, quoteSome(atA), nameB, quoteSome(atB))
+				list = append(list, p.warning(b.Pos, nameB, report.CodeNoMatch, text,
+					"the first column is the location; to match any node, write `_`"))
+			}
+		}
+	}
+	return list
+}
+
+// derivedPremises returns the positive premises of a rule, except for roles and configuration. An
+// invariant that reads those may state exactly that a relation stays away from their nodes.
+func derivedPremises(d *datalog.Program, r *datalog.Rule) (list []datalog.Atom) {
+	for _, l := range r.Body {
+		derives := func(other datalog.Rule) bool {
+			return d.SourceName(other.Head.Relation) == d.Relations[l.Atom.Relation].Name && !other.Generated() && !other.Keeps()
+		}
+		if l.Kind == datalog.Positive && slices.ContainsFunc(d.Rules, derives) {
+			list = append(list, l.Atom)
 		}
 	}
 	return list

@@ -64,6 +64,27 @@ never(N) :- out(N), now(N, 1);
 	})
 }
 
+func TestUnmatchedLocations(t *testing.T) {
+	const frame = `// molly: nodes=a,b,o
+role client = "a", "b";
+persistent holds, freed, spare;
+start(client)@1; owns("o")@1..; spare("o")@1;
+holds(C) :- start(C);
+freed(O)@next :- owns(O);
+`
+	const apart = `holds can hold only at "a", "b", and freed only at "o"`
+	checkCode(t, "no-match", frame, map[string]string{
+		`never(C) :- holds(C), freed(C);`:                               apart,
+		`never(C) :- holds(C), (freed(C) or owns(_));`:                  apart,
+		`pre(C) :- holds(C), freed(C); post(C) :- holds(C);`:            apart,
+		`never(C) :- holds(C), freed(_);`:                               "",
+		`never(C) :- holds(C), notin freed(C);`:                         "",
+		`never(C) :- freed(C), client(C);`:                              "",
+		`never(C) :- holds(C), owns(C), spare(C);`:                      "",
+		`freed("a")@async :- owns(_O); never(C) :- holds(C), freed(C);`: "",
+	})
+}
+
 func TestQuotedStar(t *testing.T) {
 	checkCode(t, "no-node", "never(N) :- got(N), now(N, 1);\n", map[string]string{
 		`wants("*")@1; got(M)@async :- wants(N), member(N, M);`:                             "without quotes",
