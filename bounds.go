@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/bounds"
 	"molly/internal/implies"
@@ -72,6 +73,7 @@ func (p *Program) openProblem(o Options) (*bounds.Problem, error) {
 
 // chosen returns the Question for a failure model whose bounds Molly has chosen.
 func (p *Program) chosen(o Options, spec Spec) (*Question, error) {
+	excluded := p.excludedFaults(o, spec.EOT)
 	o.EOT, o.EFF, o.CrashUntil = &spec.EOT, &spec.EFF, &spec.CrashUntil
 	q, err := p.Question(o)
 	if err != nil {
@@ -84,9 +86,25 @@ func (p *Program) chosen(o Options, spec Spec) (*Question, error) {
 			return nil, err
 		}
 	}
-	q.Chosen = true
+	q.Chosen, q.excluded = true, excluded
 	return q, nil
 }
+
+// excludedFaults returns the warnings about kinds of faults that are enabled, but that no choice of the
+// open bounds admits, such as restarts under eff=0.
+func (p *Program) excludedFaults(o Options, eot int) dedalus.Diagnostics {
+	const leastEFF = 4 // it admits the shortest fault of every kind
+	own := p.Settings()
+	o.EOT = cmp.Or(o.EOT, own.EOT, new(max(eot, leastEFF)))
+	o.EFF = cmp.Or(o.EFF, own.EFF, o.EOT)
+	widest, err := p.Question(o)
+	if err != nil {
+		return nil // the caller resolves the same settings
+	}
+	return slices.DeleteFunc(widest.Warnings(), func(d dedalus.Diagnostic) bool { return !isInadmissible(d) })
+}
+
+func isInadmissible(d dedalus.Diagnostic) bool { return d.Code == "inadmissible" }
 
 // keepingCounterexamples is Program.Question, except if async=yes replaces the directive's reliable
 // network. That raises EFF, and if this hides all counterexamples, the reliable network stays.

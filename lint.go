@@ -13,6 +13,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/dedalus/lint"
+	"molly/internal/bounds"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/expect"
@@ -31,7 +32,6 @@ func (p *Program) Lint(ctx context.Context) (dedalus.Diagnostics, error) {
 // proof. It searches within the bounds of the directive or, by default, in short runs, and returns
 // nil if a resource limit ends the search.
 func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []verify.Warning {
-	const roundsAfterFacts = 6
 	spec := q.Spec
 	keyed := slices.ContainsFunc(q.Datalog().Relations, func(r datalog.Relation) bool { return r.Key != nil })
 	if !keyed && q.Datalog().Transients == nil && q.Datalog().Linearizables == nil && (spec.Crashes == 0 || !q.Datalog().HasInvariant()) {
@@ -39,10 +39,8 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 	}
 	spec.EOT, spec.EFF = q.Program.Settings().Bounds()
 	if spec.EOT == 0 {
-		for _, f := range q.Datalog().Facts {
-			spec.EFF = max(spec.EFF, f.Time)
-		}
-		spec.EFF += roundsAfterFacts
+		problem := bounds.Problem{Program: q.Source().Datalog(), Options: q.options()}
+		spec.EFF = bounds.ShortHorizon(ctx, problem)
 		spec.EOT = spec.EFF + proof.Recovery + 1
 	}
 	bounded, err := q.Under(spec)

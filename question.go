@@ -78,7 +78,8 @@ type Question struct {
 	Chosen bool
 	Choice *Choice
 
-	source *Program // Program without the faults and inputs of the failure model
+	source   *Program            // Program without the faults and inputs of the failure model
+	excluded dedalus.Diagnostics // see excludedFaults
 
 	// Lazily created evaluators. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.
@@ -167,10 +168,15 @@ func (q *Question) Datalog() *datalog.Program { return q.Program.Datalog() }
 func (q *Question) Warnings() dedalus.Diagnostics {
 	list := append(dedalus.Diagnostics{}, q.Program.Warnings...)
 	if q.boundsMatter() {
-		return append(list, q.Program.WarningsUnder(q.Setting)...)
+		list = append(list, q.Program.WarningsUnder(q.Setting)...)
+	} else {
+		expiring := slices.DeleteFunc(q.Program.Horizon(q.Spec.EOT), func(d dedalus.Diagnostic) bool { return d.Code == "horizon" })
+		list = slices.Concat(list, expiring, q.Program.UnboundedWarnings(q.Setting))
 	}
-	expiring := slices.DeleteFunc(q.Program.Horizon(q.Spec.EOT), func(d dedalus.Diagnostic) bool { return d.Code == "horizon" })
-	return slices.Concat(list, expiring, q.Program.UnboundedWarnings(q.Setting))
+	if slices.ContainsFunc(list, isInadmissible) {
+		return list
+	}
+	return append(list, q.excluded...)
 }
 
 // options returns the options that configure a verify.World.

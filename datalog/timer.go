@@ -24,6 +24,16 @@ func (p *Program) Timed(r *Rule) bool {
 	})
 }
 
+// TimerAges returns the helpers that carry the age of a timer into the next round, in their last column.
+func (p *Program) TimerAges() (list []RelID) {
+	for _, r := range p.WithoutFaults().Rules {
+		if r.Timing == Inductive && p.Relations[r.Head.Relation].Purpose == TickHelper {
+			list = append(list, r.Head.Relation)
+		}
+	}
+	return list
+}
+
 // TimedEvents returns a premise of each timer that runs only during events, such as messages and inputs.
 func (p *Program) TimedEvents() (list []Atom) {
 	var events []bool

@@ -112,7 +112,7 @@ func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
 	if !printed(a.NoProof) {
 		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
 	}
-	if a.Cap != "" {
+	if a.Cap != "" && capHelps(s.Program) {
 		p.printf("To prove safety for small values, use molly prove with --cap %s.\n", Quote(a.Cap+"=3"))
 	}
 	if a.Beyond != nil {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/verify"
 )
@@ -39,6 +40,8 @@ func (p *printer) outcomes(s Subject, r *verify.HazardReport) {
 	p.section("Outcomes")
 	switch {
 	case len(r.Outcomes) > 0:
+	case s.Program.Pre == datalog.NoRelation && !s.Program.JudgesPersistence():
+		p.printf("  none: the spec has no pre and post\n")
 	case r.Vacuous:
 		p.printf("  none: %s\n", s.Outcomes.DescribeVacuous(s.Program))
 	case r.Owed.OnlyUnderFaults():

@@ -336,13 +336,22 @@ func (p *printer) unproved(s Subject, r Proof) {
 	if len(r.Options.Caps) > 0 && r.Recovery > 0 && len(s.Program.Invariants()) > 1 {
 		p.printf("To prove only the safety invariants, select them with --invariant NAME.\n")
 	}
-	if r.Cap != "" {
+	if r.Cap != "" && !capHelps(s.Program) {
+		p.printf("If the values are bounded, raise --max-values.\n")
+	} else if r.Cap != "" {
 		p.printf("If the values are bounded, raise --max-values. Otherwise, prove safety under a cap:\n  %s --cap %s\n",
 			s.ProveCommand(r.Options), Quote(r.Cap+"=3"))
 	} else if r.Falling {
 		p.printf("If the values are bounded, raise --max-values. Otherwise, give the rule that lowers them a lower limit, such as K > -3.\n")
 	}
 	p.printf("To check particular bounds, use molly verify or molly sweep.\n")
+}
+
+// capHelps reports whether a program may have a safety property, the only kind that a cap can prove.
+func capHelps(p *datalog.Program) bool {
+	return p.JudgesPersistence() || slices.ContainsFunc(p.Invariants(), func(q datalog.Property) bool {
+		return implies.KindOf(q) != implies.Transient
+	})
 }
 
 // CheckedProof writes that a certificate from prove is valid, and what it shows.

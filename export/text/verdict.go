@@ -166,7 +166,7 @@ func (p *printer) bounds(spec failure.Spec) {
 // doubt qualifies a pass.
 func (p *printer) doubt(warning string) {
 	if warning != "" {
-		p.printf("%s a warning may hide a violation: %s\nTo fail on warnings, add --werror.\n",
+		p.printf("%s a warning may hide a violation: %s\nWith --werror, any warning is an error.\n",
 			p.Paint(Doubt, "Note:"), warning)
 	}
 }

@@ -18,7 +18,8 @@ type future struct {
 	lasts  int // otherwise, the latest time at which one was seen to be violated
 }
 
-// A violation lasts if it is still there after this many rounds or rule firings.
+// A violation lasts if it is still there after this many rounds or rule firings, and after
+// watchedTimeouts periods of the slowest timer.
 const (
 	longRounds  = 1000
 	longFirings = 200_000
@@ -47,7 +48,7 @@ func continueRun(ctx context.Context, p *datalog.Program, o verify.Options, foun
 		}
 		later.lasts = run.Last
 		// A violation that has just ended gets one more doubling to come back.
-		long := until >= longRounds || run.Firings() >= longFirings
+		long := (until >= longRounds || run.Firings() >= longFirings) && until >= watchedTimeouts*longestWait(run.Run)
 		if wasLong || long && run.Last == until {
 			return later, nil
 		}

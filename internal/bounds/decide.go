@@ -42,9 +42,7 @@ func newSearch(p Problem) *search {
 	traits := implies.For(p.Program, p.Nodes)
 	s := &search{Problem: p, eventual: !traits.LaterEOT(), everyEFF: !traits.LaterEFF(), progress: func(string) {}}
 	s.Spec.Inputs, s.named = nil, max(lastNamed(p.Program), p.Spec.CrashUntil)
-	for _, t := range p.Program.Transients {
-		s.within = max(s.within, t.Within)
-	}
+	s.within = longestBound(p.Program)
 	// EFF 0 means "no message faults", but it would also exempt every transient tuple that appears after
 	// time 1. So those faults are disabled instead, if the failure model can express that.
 	if p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil && !tolerance.NeedsEFF(p.Program, p.Spec) {

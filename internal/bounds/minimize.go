@@ -66,7 +66,12 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 	}
 	eot := activeUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
 	if fix != nil {
-		eot = max(eot, activeUntil(ctx, Problem{Program: fix, Options: s.Options}, v.Spec, v.Findings[0].Scenario))
+		fixed := &search{Problem: Problem{Program: fix, Options: s.Options}, named: lastNamed(fix)}
+		eot = max(eot, activeUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
+		// The replay on the fix reports an error in it.
+		if _, later, err := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); err == nil {
+			eot = max(eot, later.clears)
+		}
 	}
 	if eot <= v.Spec.EOT {
 		return v

@@ -13,8 +13,12 @@ import (
 	"molly/internal/implies"
 )
 
-// watchedRounds is how long after its last event a run is watched for something new.
-const watchedRounds = 128
+// After its last event, a run is watched for something new for watchedRounds, and for watchedTimeouts
+// periods of its slowest timer, because one timeout can start the next.
+const (
+	watchedRounds   = 128
+	watchedTimeouts = 8
+)
 
 // ForRun chooses the open bounds for one scenario, whose tuples need not be resolved. EFF follows the
 // last fault. The run lasts at least the given rounds, and ends once it only repeats itself.
@@ -40,7 +44,7 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 		return spec, err
 	}
 	last := lastNovelty(run, true)
-	if last > run.EOT()-watchedRounds/4 { // a counter grows forever
+	if last > run.EOT()-watchedRounds/4-longestWait(run) { // a counter grows forever
 		last = lastNovelty(run, false)
 	}
 	spec.EOT = max(spec.EOT, last)
@@ -52,6 +56,20 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 		spec.EFF, spec.EOT = spec.EOT, 2*spec.EOT
 	}
 	return spec, nil
+}
+
+// ShortHorizon returns an EFF for a quick search. It lets faults affect each step of the failure-free run
+// that soon follows the last fact, and the reactions to them.
+func ShortHorizon(ctx context.Context, p Problem) int {
+	const reaction = 6
+	lastFact := 0
+	for _, f := range p.Program.Facts {
+		lastFact = max(lastFact, f.Time)
+	}
+	spec := p.Spec
+	spec.EOT, spec.EFF, spec.CrashUntil = 1, 0, 0
+	active := min(activeUntil(ctx, p, spec, nil), lastFact+modestRounds)
+	return max(lastFact, active) + reaction
 }
 
 // activeUntil returns the last time at which a scenario does something new, other than counting. It
@@ -78,8 +96,41 @@ func watch(ctx context.Context, p Problem, spec failure.Spec, faults []failure.F
 	if err != nil {
 		return nil, err
 	}
-	o.Spec.EOT = max(spec.EOT, lastNamed(p.Program)) + watchedRounds
-	return ev.Run(ctx, o.Spec, failure.NewScenario(sc...))
+	least := max(spec.EOT, lastNamed(p.Program)) + longestBound(p.Program) + watchedRounds
+	for o.Spec.EOT = least; ; {
+		run, err := ev.Run(ctx, o.Spec, failure.NewScenario(sc...))
+		if err != nil {
+			return nil, err
+		}
+		enough := min(least+watchedTimeouts*longestWait(run), dedalus.LargestEOT)
+		if o.Spec.EOT >= enough {
+			return run, nil
+		}
+		o.Spec.EOT = enough
+	}
+}
+
+// longestWait returns the greatest age of a timer in a run. The age of a timer that is still running is
+// only a lower bound on its period.
+func longestWait(run *eval.Run) (longest int) {
+	p := run.Program()
+	for _, id := range p.TimerAges() {
+		for time := 1; time <= run.EOT(); time++ {
+			for _, f := range run.At(id, time) {
+				args := run.Args(f)
+				longest = max(longest, int(args[len(args)-1].Number()))
+			}
+		}
+	}
+	return longest
+}
+
+// longestBound returns the largest bound of a transient relation.
+func longestBound(p *datalog.Program) (longest int) {
+	for _, t := range p.Transients {
+		longest = max(longest, t.Within)
+	}
+	return longest
 }
 
 // lastNovelty returns the last time at which some relation of a run changes in a way that it has not
