@@ -79,6 +79,7 @@ func (s *Set) printFuzz(t *Target, f *Found) (err error) {
 	s.warnOfMistakes(f.Coverage)
 	if s.Output.Format == cli.JSON {
 		doc := nodejson.NewFuzz(f.Target, f.Seed, t.System.Nodes, f.Result, f.Files, f.Elapsed)
+		doc.UndecidedFiles = f.undecided
 		return nodejson.Encode(&s.Out, doc)
 	}
 	if s.Output.IsText() {

@@ -26,6 +26,8 @@ type Fuzz struct {
 	Verdict  string        `json:"verdict"`            // passed, violated or undecided
 	Reason   string        `json:"reason,omitempty"`   // why the verdict is undecided
 	Coverage *NodeCoverage `json:"coverage,omitempty"` // what the runs exercised
+	// the saved traces of possible violations that could not be confirmed
+	UndecidedFiles []string `json:"undecided_files,omitempty"`
 }
 
 // BrokenRuns counts the runs in which a node stopped responding.
