@@ -118,6 +118,13 @@ func inferSorts(p *datalog.Program) [][]sort {
 		if r.Timing != datalog.Deductive && r.Location != nil && !p.GhostRule(&r) {
 			join(0, *r.Location)
 			join(0, r.Head.Args[0].Term)
+			// A constant location joins no variables, but its column holds a node all the same.
+			parent[find(columns[head][0])] = 0
+			for _, l := range r.Body {
+				if l.Kind == datalog.Positive && l.Atom.Args[0] == *r.Location {
+					parent[find(columns[l.Atom.Relation][0])] = 0
+				}
+			}
 		}
 		for _, l := range r.Body {
 			for i, t := range l.Atom.Args {
