@@ -87,7 +87,7 @@ func (w *World) Memo(i int) *any {
 // which cached states do not have.
 func (w *World) needsPast(method string) {
 	if w.view != nil {
-		w.Fail(fmt.Errorf("a checker calls World.%s", method))
+		w.Fail(fmt.Errorf("a checker reads the history of the execution (World.%s)", method))
 	}
 }
 

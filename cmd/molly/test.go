@@ -267,7 +267,11 @@ func (f *testFlags) end(found outcomes, why error) *cli.Outcome {
 		case n > 0:
 			all += " and " + numeral.Count(n, "trace")
 		}
-		return cli.Exit(exitInconclusive, fmt.Sprintf("%d of %s not decided in %v", sum.Undecided+traces[replay.Undecided], all, f.each))
+		message := fmt.Sprintf("%d of %s not decided", sum.Undecided+traces[replay.Undecided], all)
+		if f.each > 0 {
+			message += fmt.Sprint(" in ", f.each)
+		}
+		return cli.Exit(exitInconclusive, message)
 	}
 	return end
 }

@@ -128,6 +128,11 @@ func (o *oracle) coverRecorded(c *node.Coverage) {
 			return fmt.Sprintf("%s depends on %s, which is not observed state", q.Name, q.Reads)
 		})
 	}
+	for _, q := range o.spec.Properties() {
+		if q.Name == c.Recorded {
+			o.coverNames(c, o.spec.Program.Cone(q.Premises(), nil))
+		}
+	}
 	verb, name, _ := strings.Cut(c.Recorded, " ")
 	if !slices.Contains([]string{has, sends, lacks}, verb) {
 		return
@@ -136,6 +141,28 @@ func (o *oracle) coverRecorded(c *node.Coverage) {
 		c.Require("recorded mismatch", o.observes(id) && !o.InvariantsOnly, func() string {
 			return name + " is no longer compared with the spec"
 		})
+		compared := make([]bool, len(o.spec.Program.Relations))
+		compared[id] = true
+		o.coverNames(c, compared)
+	}
+}
+
+// coverNames requires that the code still has the names in the rules for some relations. One execution
+// need not yield a tuple for each rule, but after a rename no execution can.
+func (o *oracle) coverNames(c *node.Coverage, relations []bool) {
+	p := o.spec.Program
+	for i, r := range o.rules {
+		source, _ := p.Lookup(p.SourceName(r.Relation))
+		if r.Source == mapping.Clock || o.usage[i].Yielded || !relations[source] {
+			continue
+		}
+		for _, u := range o.unknownNames(i) {
+			// A fix can stop sending a message, so a missing type counts only if it looks misspelled.
+			if !u.Optional && (!u.Type || u.near != "") {
+				c.Require("recorded "+o.ruleKeys[i], false, u.error().Error)
+				break
+			}
+		}
 	}
 }
 

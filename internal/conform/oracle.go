@@ -148,7 +148,7 @@ func (o *oracle) check(w *node.World, e *node.Event) (*node.Violation, error) {
 	if err := o.misspelling(h, blamed); err != nil {
 		return nil, err
 	}
-	v.Text += o.missingFields()
+	v.Text += o.missingNames(e)
 	if m.doubt == "" {
 		return v, nil
 	}
@@ -219,7 +219,7 @@ func (o *oracle) invariants(e *node.Event, state *record) (v *node.Violation, er
 		if q.NeedsAllSteps && !o.mapped.Explained {
 			text += row("note", "ghosts miss the states within an event, except with --spec and no has or lacks waiver")
 		}
-		v = &node.Violation{Fingerprint: q.Name, Text: text + o.missingFields()}
+		v = &node.Violation{Fingerprint: q.Name, Text: text + o.missingNames(e)}
 	})
 	if err == nil && v != nil {
 		err = o.typo()

@@ -9,6 +9,7 @@ import (
 	"molly/internal/base/nearest"
 	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/node"
 )
 
 // A field or type that an execution lacks may be misspelled, or merely optional. It counts as
@@ -107,12 +108,15 @@ func (o *oracle) typo() error {
 	return nil
 }
 
-// missingFields returns a line of a violation for each rule that has yielded nothing for lack of a
-// field.
-func (o *oracle) missingFields() (text string) {
-	for i := range o.rules {
+// missingNames returns a line of a violation for each rule that has yielded nothing for lack of a field
+// or a type. A type may just not have occurred yet, so it is suspect only if the mapping ignores the type
+// of the event that has failed.
+func (o *oracle) missingNames(e *node.Event) (text string) {
+	ignored := e.Item != nil && !o.readsType(e.Item.Type)
+	for i, r := range o.rules {
 		for _, u := range o.unknownNames(i) {
-			if !u.Type && !u.Optional && !o.usage[i].Yielded {
+			suspect := !u.Type || ignored && slices.Contains(o.types[r.Source], e.Item.Type)
+			if suspect && !u.Optional && !o.usage[i].Yielded {
 				text += row("note", fmt.Sprintf("%s: so far, %s", u.Pos.Short(), u.problem))
 				break
 			}

@@ -34,6 +34,16 @@ type Property struct {
 	variants []variant
 }
 
+// Premises returns the relations that the rule reads.
+func (q Property) Premises() (list []datalog.RelID) {
+	for _, l := range q.rule.Body {
+		if l.Kind != datalog.Comparison {
+			list = append(list, l.Atom.Relation)
+		}
+	}
+	return list
+}
+
 type variant struct {
 	*rule
 	changed *datalog.Literal

@@ -215,6 +215,8 @@ func (v *Value) advice() string {
 	switch v.kind {
 	case boolean:
 		return "; test it in a premise, with == true"
+	case fraction:
+		return "; if it comes from now_ms, which can have a fraction, round it down in the code"
 	case list, object:
 		return "; select a field or an element, as in S.log[I].term"
 	case text:
