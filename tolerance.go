@@ -1,6 +1,7 @@
 package molly
 
 import (
+	"cmp"
 	"context"
 
 	"molly/internal/tolerance"
@@ -33,10 +34,13 @@ const (
 // Tolerance adds one kind of fault at a time to the failure model in o, and decides for each whether
 // the program stays safe and makes progress. It uses all cores.
 //
-// It fails like [Program.Choose] and [Question.Verify], or if the program has no invariant. If the
-// context ends, it returns the table so far with the context's error.
+// It fails like [Program.Choose] and [Question.Verify], or if the program has no invariant or no bounds
+// can be chosen. If the context ends, it returns the table so far with the context's error.
 func (p *Program) Tolerance(ctx context.Context, o Options, how ToleranceOptions) (*Tolerance, error) {
 	q, err := p.Choose(ctx, o, ChooseOptions{Modest: true})
+	if err == nil && q.Choice.NoBounds() != nil {
+		err = cmp.Or(context.Cause(ctx), q.Choice.NoBounds())
+	}
 	if err != nil {
 		return nil, err
 	}

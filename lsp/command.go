@@ -99,6 +99,9 @@ func (q *request) question(uri string) (*molly.Question, *document, error) {
 		return nil, nil, err
 	}
 	ask, err := q.choose(p, molly.Options{}, molly.ChooseOptions{Modest: true})
+	if err == nil {
+		err = ask.Choice.NoBounds()
+	}
 	return ask, d, err
 }
 

@@ -28,6 +28,23 @@ post(N, Q) :- answer(N, _, Q);
 
 const patientPing = ping + "ask(N, M, Q)@next :- ask(N, M, Q);\n"
 
+// Under arbitrary bounds, a request in the last round would look like a counterexample.
+func TestNoBoundsToChoose(t *testing.T) {
+	const program = `// molly: nodes=a,b loss=no
+persistent want, got;
+may want("a")@1..;
+got("b")@async :- want("a");
+pre("b") :- want(_);
+post(N) :- got(N);`
+	s := session(t, bounded, nil)
+	for _, tool := range []string{"repair", "coverage"} {
+		text, _, wrong := call(t, s, tool, map[string]any{"program": program})
+		if !wrong || !strings.Contains(text, "no bounds could be chosen") {
+			t.Errorf("%s: %v\n%s", tool, wrong, text)
+		}
+	}
+}
+
 // An assistant writes a program, mends it, and verifies, runs and explains it.
 func TestSession(t *testing.T) {
 	s := session(t, bounded, nil)

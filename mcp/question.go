@@ -90,7 +90,13 @@ type commonInput struct {
 
 // question loads the program and returns the verification problem and its warnings.
 func (a commonInput) question(ctx context.Context, how molly.ChooseOptions) (*molly.Question, dedalus.Diagnostics, error) {
-	return a.resolve(ctx, func(p *molly.Program, o molly.Options) (*molly.Question, error) { return p.Choose(ctx, o, how) })
+	return a.resolve(ctx, func(p *molly.Program, o molly.Options) (*molly.Question, error) {
+		q, err := p.Choose(ctx, o, how)
+		if err == nil && how.Modest {
+			err = q.Choice.NoBounds()
+		}
+		return q, err
+	})
 }
 
 // resolve is question with a function that chooses missing bounds.

@@ -17,7 +17,6 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
-	"molly/verify"
 )
 
 // A chooser resolves the failure model of a program, and chooses EOT and EFF if they are not set.
@@ -31,8 +30,8 @@ func byVerifying(how molly.ChooseOptions) chooser {
 		how := how
 		how.Progress = line.Say
 		q, err := p.Choose(t.Context(), o, how)
-		if err == nil && how.Modest && q.Choice != nil && q.Choice.Verdict.Kind == verify.Unknown {
-			none := cli.Exit(exitInconclusive, "no bounds could be chosen: "+q.Choice.Verdict.Reason)
+		if err == nil && how.Modest && q.Choice.NoBounds() != nil {
+			none := cli.Exit(exitInconclusive, q.Choice.NoBounds().Error())
 			return nil, cmp.Or[error](context.Cause(t.Context()), none)
 		}
 		return q, err
@@ -113,6 +112,19 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 	f.rounds = slices.Max(append([]int{f.times.Last, verification.LastTime(f.lineage.goal)}, f.edits.Rounds...))
 	if f.counterexample || !f.faults.Given() && (f.sources.invariants != nil || f.lineage.goal != "" && f.rounds == 0) {
 		f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Modest: true})
+	} else if f.against.file != "" {
+		f.choose = f.forBothRuns
 	}
 	return f.scenarioFlags.begin(t, c, files)
+}
+
+// forBothRuns is forRun, but leaves the fix enough time to recover from the faults too.
+func (f *drawFlags) forBothRuns(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	if err := f.against.load(t, f.sources); err != nil {
+		return nil, err
+	}
+	if fixed, err := f.forRun(t, f.against.program, o); err == nil { // the replay reports an error
+		f.rounds = max(f.rounds, fixed.Spec.EOT)
+	}
+	return f.forRun(t, p, o)
 }

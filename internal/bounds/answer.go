@@ -90,6 +90,15 @@ type Answer struct {
 	Elapsed time.Duration
 }
 
+// NoBounds returns an error if the bounds of the verdict are arbitrary, so that a search under them could
+// mislead. It returns nil for a nil Answer.
+func (a *Answer) NoBounds() error {
+	if a == nil || a.Verdict.Kind != verify.Unknown {
+		return nil
+	}
+	return errors.New("no bounds could be chosen: " + a.Verdict.Reason)
+}
+
 // Error is an error that occurs under certain bounds, such as a *verify.ProgramError.
 type Error struct {
 	Spec failure.Spec

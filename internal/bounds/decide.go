@@ -169,10 +169,19 @@ const (
 	modestFirings = 10_000
 )
 
+// reactionRounds is the time that a protocol gets to react to its last fact or input.
+const reactionRounds = 6
+
 // modest returns a small rung that exercises every property, or nil. It is long enough to expose most
 // mistakes in an edited spec, and lets an edited spec recover more slowly.
 func (s *search) modest(ctx context.Context) *verify.Verdict {
-	active := activeUntil(ctx, s.Problem, s.first, nil)
+	active, lastStart := activeUntil(ctx, s.Problem, s.first, nil), 1
+	for _, in := range s.Program.Inputs {
+		lastStart = max(lastStart, in.Times[0])
+	}
+	if lastStart > 1 { // the failure-free run has no inputs, so it does not show their effects
+		active = max(active, lastStart+reactionRounds)
+	}
 	suffices := func(v *verify.Verdict) bool {
 		rounds := v.Spec.EOT
 		if s.OpenEFF {
@@ -205,18 +214,6 @@ func (s *search) modest(ctx context.Context) *verify.Verdict {
 }
 
 // lastNamed returns the latest constant time in a program.
-func lastNamed(p *datalog.Program) (last int) {
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
-		last = max(last, f.Time)
-	}
-	for _, in := range p.Inputs {
-		last = max(last, in.Times[len(in.Times)-1])
-	}
-	for _, r := range p.Rules {
-		last = max(last, clock.LastRound(p, &r))
-		for _, l := range r.Body {
-			last = max(last, l.Atom.At)
-		}
-	}
-	return min(last, dedalus.LargestEOT/8) // several multiples of it must be valid times
+func lastNamed(p *datalog.Program) int {
+	return min(clock.LastNamed(p), dedalus.LargestEOT/8) // several multiples of it must be valid times
 }

@@ -60,12 +60,12 @@ func Lengthen(ctx context.Context, p Problem, clears int, work meter.Work) *Long
 			return nil
 		case v.Kind == verify.Certified:
 			return &Longer{Spec: spec}
-		case later.clears == 0:
+		case later.Clears == 0:
 			return &Longer{Spec: spec, Lasting: &v.Findings[0]}
 		case spec.CrashUntil == 0 && lastEvent(v.Findings[0].Scenario.Crashes()) > p.Spec.EOT:
 			spec.CrashUntil = p.Spec.EOT
 		default:
-			spec.EOT = later.clears
+			spec.EOT = later.Clears
 		}
 	}
 	return nil

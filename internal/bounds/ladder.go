@@ -14,6 +14,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/within"
 	"molly/internal/implies"
+	"molly/internal/obligation"
 	"molly/verify"
 )
 
@@ -134,16 +135,16 @@ func (s *search) settle(ctx context.Context, minimal bool) (*verify.Verdict, err
 		if err != nil {
 			return nil, err
 		}
-		if later.clears == 0 {
+		if later.Clears == 0 {
 			if v.Kind == verify.Counterexample {
-				s.Lasts = later.lasts
+				s.Lasts = later.Lasts
 			}
 			return v, nil
 		}
 		if !s.OpenEOT {
 			return nil, errEndsEarly
 		}
-		s.slack += max(later.clears-spec.EOT, s.slack/4)
+		s.slack += max(later.Clears-spec.EOT, s.slack/4)
 		// Growing geometrically tells a long chain of choices from an endless one in few steps.
 		if previous > 0 && lastEvent(v.Findings[0].Scenario) > max(s.named, s.horizon+s.within, (previous+s.horizon)/2) {
 			postponements++
@@ -155,7 +156,7 @@ func (s *search) settle(ctx context.Context, minimal bool) (*verify.Verdict, err
 }
 
 // probe runs one bounded search, and continues its counterexample. It records a fatal error.
-func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v *verify.Verdict, later future, err error) {
+func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v *verify.Verdict, later obligation.Future, err error) {
 	s.report(spec)
 	p, o, err := s.bind(ctx, spec)
 	if err != nil {
@@ -175,9 +176,9 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 		return nil, later, err
 	}
 	if v.Kind == verify.Counterexample {
-		later, err = continueRun(ctx, p, o, v.Findings[0].Judged, s.named)
+		later, err = continueRun(ctx, p, o, v.Findings[0].Judged)
 	}
-	if v.Kind == verify.Certified || later.clears > 0 {
+	if v.Kind == verify.Certified || later.Clears > 0 {
 		meter.Charge(ctx, sizeWork*meter.Work(v.Size.Nodes+v.Size.Question.Clauses))
 	}
 	return v, later, cmp.Or(context.Cause(ctx), err)

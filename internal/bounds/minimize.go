@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/implies"
+	"molly/internal/obligation"
 	"molly/verify"
 )
 
@@ -66,11 +67,11 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 	}
 	eot := activeUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
 	if fix != nil {
-		fixed := &search{Problem: Problem{Program: fix, Options: s.Options}, named: lastNamed(fix)}
+		fixed := &search{Problem: Problem{Program: fix, Options: s.Options}}
 		eot = max(eot, activeUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
 		// The replay on the fix reports an error in it.
 		if _, later, err := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); err == nil {
-			eot = max(eot, later.clears)
+			eot = max(eot, later.Clears)
 		}
 	}
 	if eot <= v.Spec.EOT {
@@ -85,7 +86,7 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 
 // replay runs a scenario on the whole problem. The verdict is nil unless the scenario is admissible
 // under these bounds and violates an invariant.
-func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (v *verify.Verdict, later future, err error) {
+func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (v *verify.Verdict, later obligation.Future, err error) {
 	whole := search{Problem: s.Problem}
 	p, o, err := whole.bind(ctx, spec)
 	if err != nil {
@@ -99,7 +100,7 @@ func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scena
 	if err != nil || len(run.Violated) == 0 {
 		return nil, later, err
 	}
-	if later, err = continueRun(ctx, p, o, *run, s.named); err != nil {
+	if later, err = continueRun(ctx, p, o, *run); err != nil {
 		return nil, later, err
 	}
 	if v, err = s.newVerdict(verify.Counterexample, spec); err == nil {

@@ -71,12 +71,12 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness) {
 	case ctx.Err() != nil:
 	case err != nil:
 		s.NoProof = DescribeLimit(err)
-	case v == nil, later.clears > 0 && !s.OpenEOT:
+	case v == nil, later.Clears > 0 && !s.OpenEOT:
 		s.Beyond, s.NoProof = w, "the invariant is violated beyond the given bound"
-	case later.clears > 0 && !stuck:
+	case later.Clears > 0 && !stuck:
 		s.NoProof = postponed
 	default:
-		s.found, s.Lasts, s.Loops = v, later.lasts, later.clears > 0
+		s.found, s.Lasts, s.Loops = v, later.Lasts, later.Clears > 0
 	}
 }
 

@@ -11,14 +11,11 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/implies"
+	"molly/internal/obligation"
 )
 
-// After its last event, a run is watched for something new for watchedRounds, and for watchedTimeouts
-// periods of its slowest timer, because one timeout can start the next.
-const (
-	watchedRounds   = 128
-	watchedTimeouts = 8
-)
+// watchedRounds is how long after its last event and its timers a run is watched for something new.
+const watchedRounds = 128
 
 // ForRun chooses the open bounds for one scenario, whose tuples need not be resolved. EFF follows the
 // last fault. The run lasts at least the given rounds, and ends once it only repeats itself.
@@ -43,11 +40,7 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 	if err != nil {
 		return spec, err
 	}
-	last := lastNovelty(run, true)
-	if last > run.EOT()-watchedRounds/4-longestWait(run) { // a counter grows forever
-		last = lastNovelty(run, false)
-	}
-	spec.EOT = max(spec.EOT, last)
+	spec.EOT = max(spec.EOT, repeatsFrom(run))
 	if len(faults) > 0 { // a fault can end a run early, and that is only visible if the run goes on
 		spec.EOT = max(spec.EOT, activeUntil(ctx, p, spec, nil))
 	}
@@ -61,7 +54,6 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 // ShortHorizon returns an EFF for a quick search. It lets faults affect each step of the failure-free run
 // that soon follows the last fact, and the reactions to them.
 func ShortHorizon(ctx context.Context, p Problem) int {
-	const reaction = 6
 	lastFact := 0
 	for _, f := range p.Program.Facts {
 		lastFact = max(lastFact, f.Time)
@@ -69,7 +61,7 @@ func ShortHorizon(ctx context.Context, p Problem) int {
 	spec := p.Spec
 	spec.EOT, spec.EFF, spec.CrashUntil = 1, 0, 0
 	active := min(activeUntil(ctx, p, spec, nil), lastFact+modestRounds)
-	return max(lastFact, active) + reaction
+	return max(lastFact, active) + reactionRounds
 }
 
 // activeUntil returns the last time at which a scenario does something new, other than counting. It
@@ -79,7 +71,25 @@ func activeUntil(ctx context.Context, p Problem, spec failure.Spec, sc failure.S
 	if err != nil {
 		return 0
 	}
-	return lastNovelty(run, false)
+	last := 0
+	for id := range datalog.RelID(len(run.Program().Relations)) {
+		last = max(last, lastNovelty(run, id, false))
+	}
+	return last
+}
+
+// repeatsFrom returns the time from which a watched run only repeats itself, except that some counters
+// may grow forever. The values of all other relations count.
+func repeatsFrom(run *eval.Run) (last int) {
+	endless := run.EOT() - watchedRounds/4 - obligation.LongestWait(run)
+	for id := range datalog.RelID(len(run.Program().Relations)) {
+		time := lastNovelty(run, id, true)
+		if time > endless {
+			time = lastNovelty(run, id, false)
+		}
+		last = max(last, time)
+	}
+	return last
 }
 
 // watch runs a scenario well beyond the EOT of spec.
@@ -102,27 +112,12 @@ func watch(ctx context.Context, p Problem, spec failure.Spec, faults []failure.F
 		if err != nil {
 			return nil, err
 		}
-		enough := min(least+watchedTimeouts*longestWait(run), dedalus.LargestEOT)
+		enough := min(least+obligation.TimerSpan(run), dedalus.LargestEOT)
 		if o.Spec.EOT >= enough {
 			return run, nil
 		}
 		o.Spec.EOT = enough
 	}
-}
-
-// longestWait returns the greatest age of a timer in a run. The age of a timer that is still running is
-// only a lower bound on its period.
-func longestWait(run *eval.Run) (longest int) {
-	p := run.Program()
-	for _, id := range p.TimerAges() {
-		for time := 1; time <= run.EOT(); time++ {
-			for _, f := range run.At(id, time) {
-				args := run.Args(f)
-				longest = max(longest, int(args[len(args)-1].Number()))
-			}
-		}
-	}
-	return longest
 }
 
 // longestBound returns the largest bound of a transient relation.
@@ -133,31 +128,28 @@ func longestBound(p *datalog.Program) (longest int) {
 	return longest
 }
 
-// lastNovelty returns the last time at which some relation of a run changes in a way that it has not
-// before. Unless exact is set, all integers count as equal.
-func lastNovelty(run *eval.Run, exact bool) (last int) {
-	p := run.Program()
-	for id := range datalog.RelID(len(p.Relations)) {
-		if p.BuiltIn(id) || p.Relations[id].Name == p.LocalTime {
-			continue
-		}
-		seen, before := map[[2]string]bool{}, ""
-		for time := 1; time <= run.EOT(); time++ {
-			var tuples []string
-			for _, f := range run.At(id, time) {
-				args := run.Args(f)
-				if !exact {
-					args = slices.DeleteFunc(args, func(v datalog.Value) bool { return v.Type() == datalog.Integer })
-				}
-				tuples = append(tuples, datalog.FormatTuple("", args))
+// lastNovelty returns the last time at which a relation changes in a way that it has not before. Unless
+// exact is set, all integers count as equal.
+func lastNovelty(run *eval.Run, id datalog.RelID, exact bool) (last int) {
+	if p := run.Program(); p.BuiltIn(id) || p.Relations[id].Name == p.LocalTime {
+		return 0
+	}
+	seen, before := map[[2]string]bool{}, ""
+	for time := 1; time <= run.EOT(); time++ {
+		var tuples []string
+		for _, f := range run.At(id, time) {
+			args := run.Args(f)
+			if !exact {
+				args = slices.DeleteFunc(args, func(v datalog.Value) bool { return v.Type() == datalog.Integer })
 			}
-			slices.Sort(tuples)
-			now := strings.Join(slices.Compact(tuples), ";")
-			if change := [2]string{before, now}; now != before && !seen[change] {
-				seen[change], last = true, max(last, time)
-			}
-			before = now
+			tuples = append(tuples, datalog.FormatTuple("", args))
 		}
+		slices.Sort(tuples)
+		now := strings.Join(slices.Compact(tuples), ";")
+		if change := [2]string{before, now}; now != before && !seen[change] {
+			seen[change], last = true, time
+		}
+		before = now
 	}
 	return last
 }

@@ -10,10 +10,12 @@ import (
 	"time"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/within"
 	"molly/internal/implies"
+	"molly/internal/obligation"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -275,30 +277,45 @@ func lengthened(spec failure.Spec, rounds int) failure.Spec {
 	return spec
 }
 
-// longRun returns a time by which a protocol that recovers at all has usually recovered.
-func longRun(spec failure.Spec) int { return 4*spec.EOT + 40 }
-
-// confirm turns a counterexample into a break. A violation of pre and post must still be there in a
-// run that is twice as long, which the outcome shows, and in a much longer one.
+// confirm turns a counterexample into a break. A violation of pre and post must outlast a much longer
+// run. The outcome shows it in a run that is twice as long, unless it comes and goes and is absent then.
 func (c *check) confirm(ctx context.Context, spec failure.Spec, sc failure.Scenario, violated []verify.Violation) (Outcome, error) {
 	broken := Outcome{Verdict: Breaks, Spec: spec, Scenario: sc, Violated: violated}
 	broken.Spec.Inputs, broken.Spec.CrashUntil = nil, c.options.Spec.CrashUntil
 	if slices.ContainsFunc(violated, func(v verify.Violation) bool { return v.Final(c.program) }) {
 		return broken, nil
 	}
-	broken.Lasts = longRun(spec)
-	for _, eot := range []int{broken.Lasts, 2 * spec.EOT} {
-		broken.Spec.EOT = eot
-		run, err := c.replay(ctx, broken.Spec, sc)
-		if err != nil {
-			return Outcome{}, err
-		}
-		if len(run.Violated) == 0 {
-			return Outcome{}, c.endsEarly(ctx, spec, sc, violated)
-		}
-		broken.Scenario, broken.Violated = run.Scenario, run.Violated
+	later, err := c.follow(ctx, broken.Spec, sc)
+	if err != nil {
+		return Outcome{}, err
+	}
+	if later.Clears > 0 {
+		return Outcome{}, c.endsEarly(ctx, spec, sc, violated)
+	}
+	broken.Lasts = later.Lasts
+	doubled := broken.Spec
+	doubled.EOT *= 2
+	run, err := c.replay(ctx, doubled, sc)
+	if err != nil {
+		return Outcome{}, err
+	}
+	if len(run.Violated) > 0 {
+		broken.Spec, broken.Scenario, broken.Violated = doubled, run.Scenario, run.Violated
 	}
 	return broken, nil
+}
+
+// follow continues a counterexample beyond its EOT.
+func (c *check) follow(ctx context.Context, spec failure.Spec, sc failure.Scenario) (obligation.Future, error) {
+	p, o, sc, err := c.bind(spec, sc)
+	if err != nil {
+		return obligation.Future{}, err
+	}
+	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
+	if err != nil {
+		return obligation.Future{}, err
+	}
+	return obligation.Follow(ctx, ev, o.Spec, sc, o.Outcomes == verify.FailureFree)
 }
 
 // endsEarly returns the error for a counterexample that disappears in a longer run.
@@ -318,14 +335,8 @@ func (c *check) endsEarly(ctx context.Context, spec failure.Spec, sc failure.Sce
 
 // replay runs a scenario that was found under other bounds.
 func (c *check) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (*verify.Judged, error) {
-	o := c.options
-	p, err := c.program.WithChoices(o.Nodes, spec)
+	p, o, sc, err := c.bind(spec, sc)
 	if err != nil {
-		return nil, err
-	}
-	o.Spec = spec
-	o.Spec.Inputs = p.Choices()
-	if sc, err = o.Spec.Inputs.FindAll(sc); err != nil {
 		return nil, err
 	}
 	world, err := verify.NewSearchWorld(p, o)
@@ -333,6 +344,19 @@ func (c *check) replay(ctx context.Context, spec failure.Spec, sc failure.Scenar
 		return nil, err
 	}
 	return world.Judge(ctx, sc)
+}
+
+// bind returns the program with its inputs for a failure model, and a scenario matched to those inputs.
+func (c *check) bind(spec failure.Spec, sc failure.Scenario) (*datalog.Program, verify.Options, failure.Scenario, error) {
+	o := c.options
+	p, err := c.program.WithChoices(o.Nodes, spec)
+	if err != nil {
+		return nil, o, nil, err
+	}
+	o.Spec = spec
+	o.Spec.Inputs = p.Choices()
+	sc, err = o.Spec.Inputs.FindAll(sc)
+	return p, o, sc, err
 }
 
 // prove attempts a proof in which crashes stop with the other faults. It limits the work instead of

@@ -157,3 +157,6 @@ func (r *runSet) some(ctx context.Context, conditions []circuit.Lit) (bool, erro
 	_, found, err := search.Any(ctx)
 	return found, err
 }
+
+// longRun returns a time by which a run without faults has usually shown a temporary violation.
+func longRun(spec failure.Spec) int { return 4*spec.EOT + 40 }

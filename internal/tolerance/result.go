@@ -167,6 +167,13 @@ func (r *Result) Unmet(row *Row) string {
 	return ""
 }
 
+// ChecksNothing reports whether no row has exercised an invariant.
+func (r *Result) ChecksNothing() bool {
+	return !slices.ContainsFunc(r.Rows, func(row Row) bool {
+		return row.Verdict == Breaks || row.Verdict.Holds() && !r.allVacuous(&row)
+	})
+}
+
 func (r *Result) allVacuous(row *Row) bool {
 	return len(row.Vacuous()) >= max(len(r.Safety)+len(r.Progress), 1)
 }

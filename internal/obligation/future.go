@@ -1,0 +1,68 @@
+package obligation
+
+import (
+	"context"
+
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/clock"
+)
+
+// Future describes a counterexample in a much longer run without further faults or inputs.
+type Future struct {
+	Clears int // the time from which the invariants hold, or 0
+	Lasts  int // otherwise, the latest time at which one was seen to be violated
+}
+
+// A violation lasts if it is still there after this many rounds or rule firings, and after [TimerSpan].
+const (
+	longRounds  = 1000
+	longFirings = 200_000
+)
+
+// Follow decides whether a counterexample only ends too early. It doubles the length of the run until its
+// second half is free of violations, or it is very long. Its arguments are those of [Continue].
+func Follow(
+	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool,
+) (later Future, err error) {
+	wasLong := false
+	for until := 2*max(spec.EOT, clock.LastNamed(ev.Program())) + 32; ; until *= 2 {
+		run, err := Continue(ctx, ev, spec, sc, onlyExpected, until)
+		switch {
+		case err != nil && later.Lasts > 0 && ctx.Err() == nil:
+			return later, nil // the previous run was the longest within the size limit
+		case err != nil:
+			return Future{}, err
+		case run.Clears() > 0:
+			return Future{Clears: run.Clears()}, nil
+		}
+		later.Lasts = run.Last
+		// A violation that has just ended gets one more doubling to come back.
+		long := (until >= longRounds || run.Firings() >= longFirings) && until >= TimerSpan(run.Run)
+		if wasLong || long && run.Last == until {
+			return later, nil
+		}
+		wasLong = long
+	}
+}
+
+// TimerSpan returns the number of rounds for which the timers of a run may still have something new to do.
+// It allows several periods of the slowest timer, because one timeout can start the next.
+func TimerSpan(run *eval.Run) int {
+	const timeouts = 8
+	return timeouts * LongestWait(run)
+}
+
+// LongestWait returns the greatest age of a timer in a run. For a timer that is still running, that is
+// only a lower bound on its period.
+func LongestWait(run *eval.Run) (longest int) {
+	for _, id := range run.Program().TimerAges() {
+		for time := 1; time <= run.EOT(); time++ {
+			for _, f := range run.At(id, time) {
+				args := run.Args(f)
+				longest = max(longest, int(args[len(args)-1].Number()))
+			}
+		}
+	}
+	return longest
+}
