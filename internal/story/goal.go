@@ -125,10 +125,24 @@ func (w Wording) outcome() string {
 		claims = w.Conflict[:w.Outcome.sufficient]
 	}
 	text := strings.Join(w.claims(claims), ", ")
-	if time := w.Outcome.Goal[0].Time; time > 0 && time < w.Run.EOT() {
-		text += fmt.Sprint(w.Word(" in round\u00a0", " @"), time)
+	return w.Word("Goal"+strings.Join(names, ",")+": ", "") + text + w.deadline()
+}
+
+// deadline writes when the goal must hold, with a leading space. Redundancy and cuts are only true
+// for that deadline: a protocol that retries may reach the goal later.
+func (w Wording) deadline() string {
+	p := w.Run.Program()
+	var rounds []string
+	for _, f := range w.Outcome.Goal {
+		text := fmt.Sprint(w.Word(" in round\u00a0", " @"), f.Time)
+		if f.Time == 0 || f.Relation == p.Crash || f.Relation == p.Outage { // any round will do
+			text = fmt.Sprint(w.Word(" by round\u00a0", " @≤"), w.Run.EOT())
+		}
+		if !slices.Contains(rounds, text) {
+			rounds = append(rounds, text)
+		}
 	}
-	return w.Word("Goal"+strings.Join(names, ",")+": ", "") + text
+	return strings.Join(rounds, w.Word(" and", ","))
 }
 
 // Cut writes the smallest cut of an outcome, or returns "".
@@ -137,23 +151,26 @@ func (w Wording) Cut() string {
 		return ""
 	}
 	cut := w.Outcome.Cut
+	// Molly may have chosen the bounds, and the figure has no heading that states them.
+	model := w.Word(". Failure model: "+w.Run.Spec.Describe(), "")
 	switch {
 	case cut.Unknown:
 		return w.Word("Smallest cut: unknown, because the search exceeded its limit", "min cut = ?")
 	case cut.Faults == nil && len(w.Run.Scenario) > len(w.Run.Scenario.Of(failure.Input)):
-		return w.Word("No cut: no further faults of the failure model remove the goal", "min cut = ∞")
+		return w.Word("No cut: no further faults remove the goal", "min cut = ∞") + model
 	case cut.Faults == nil:
-		return w.Word("No cut: no faults of the failure model remove the goal", "min cut = ∞")
+		return w.Word("No cut: no faults remove the goal", "min cut = ∞") + model
 	}
 	var faults []string
 	for _, f := range cut.Faults {
 		faults = append(faults, w.cutFault(f))
 	}
 	text := w.Word("Smallest cut: ", "min cut = ") + strings.Join(faults, ", ")
+	text += w.Word("; the goal is then not reached"+w.deadline(), "")
 	if w.exempts(cut.Run) {
-		text += w.Word("; the precondition then fails too", " (¬pre)")
+		text += w.Word(", and the precondition fails too", " (¬pre)")
 	}
-	return text
+	return text + model
 }
 
 func (w Wording) cutFault(f failure.Fault) string {

@@ -21,6 +21,7 @@ type Redundancy struct {
 	// Needed is the N such that the goal holds exactly if at least N of the group arrive.
 	Needed int
 	// Attempts, if above 1, is the least number of transmissions of a message that each suffice.
+	// There may be further ones, which are too late for the goal's deadline.
 	Attempts int
 }
 
@@ -174,7 +175,7 @@ func (w Wording) Redundancy(s *Step) string {
 		parts = append(parts, fmt.Sprint("all ", n))
 	}
 	if r.Attempts > 1 {
-		parts = append(parts, fmt.Sprintf(w.Word("any of %d attempts", "1/%d×"), r.Attempts))
+		parts = append(parts, fmt.Sprintf(w.Word("any of %d attempts in time", "1/%d×"), r.Attempts))
 	}
 	return strings.Join(parts, ", ")
 }
