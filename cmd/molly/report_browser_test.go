@@ -314,3 +314,13 @@ func TestReportView(t *testing.T) {
 	v.Expect(`document.getElementById("name").textContent.startsWith("#2: ") && !document.querySelector(".filtered")`, "true")
 	v.quiet(folder)
 }
+
+// The end of a name distinguishes its execution, and the end of the result describes the fix.
+func TestReportClipsNeitherNamesNorResult(t *testing.T) {
+	folder := writeReport(t, "starter/saga-bug", "--against", "starter/saga", "--limit", "3")
+	v := open(t, browser(t), filepath.Join(folder, "index.html"))
+	v.drawn("diagram")
+	v.Expect(`document.getElementById("taught").textContent.includes("with the fix")`, "true")
+	v.Run(`document.querySelector("#executions span").append(" and a further input".repeat(8))`)
+	v.Expect(`[...document.querySelectorAll("#executions span, #taught")].filter(e => e.scrollHeight > e.clientHeight + 1).length`, "0")
+}
