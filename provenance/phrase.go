@@ -58,6 +58,9 @@ func (t *textWriter) short(goals family, ways []family) (reason string, ok bool)
 				return " …", true
 			}
 		}
+		if t.purpose(t.graph.Node(goals[0])) != "" { // "cannot" does not continue a claim such as "is not deleted"
+			return ", as in every run of this failure model", true
+		}
 		return ", and cannot under this failure model", true
 	}
 	if len(ways) > 1 {
