@@ -110,7 +110,8 @@ type Step struct {
 	Input failure.Fault
 	// Repeats lists the later times at which the rule of a blocked step fails in the same way.
 	Repeats []int
-	// Keeps is set if the tuple already held, and the rule derives it again from a message or input.
+	// Keeps is set if the tuple already held, and the rule derives it again from a message or input,
+	// or despite a deletion.
 	Keeps bool
 	// Handles is set if the node takes the tuple from a queue. Before lists the messages that keep waiting.
 	Handles bool

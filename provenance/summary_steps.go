@@ -87,7 +87,7 @@ func (c *converter) convert(s *story.Step) {
 	if s.Kind == story.Refusal {
 		step.Repeats = s.Repeats
 	}
-	step.Keeps = s.Kind == story.Still && s.Trigger != nil
+	step.Keeps = s.Kind == story.Still && (s.Trigger != nil || s.Overrides)
 	step.Tuple.Pos = c.givenAt(step)
 	c.addFaults(&step, s.Faults)
 	l := c.add(step, level, s.Causes)
@@ -130,7 +130,7 @@ func kindOf(s *story.Step, rule *datalog.Rule, p *datalog.Program) StepKind {
 		return StepInput
 	case s.Kind == story.Input, s.Initial() && rule == nil:
 		return StepFact
-	case s.Kind == story.Still && s.Trigger == nil:
+	case s.Kind == story.Still && s.Trigger == nil && !s.Overrides:
 		return StepOld
 	case s.Kind == story.Prepare:
 		return StepHeld

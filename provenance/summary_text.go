@@ -152,8 +152,7 @@ func (t *timeline) notes() (lines []string) {
 	if t.Insufficient {
 		lines = append(lines, "Note: the violation also needs messages that are not listed, because they prevent other steps.")
 	}
-	if len(t.Batches) > 0 {
-		b := t.relevantBatch()
+	if b, found := t.relevantBatch(); found {
 		lines = append(lines,
 			fmt.Sprintf("Note: %s, sent at %d, and %s, sent at %d, both arrive at %d.",
 				t.tuple(b.First), b.First.Time, t.tuple(b.Second), b.Second.Time, b.Arrives),
@@ -162,12 +161,16 @@ func (t *timeline) notes() (lines []string) {
 	return lines
 }
 
-// relevantBatch picks a pair of FIFO messages that arrive together, preferably in a round in which
-// the summary shows a step of their receiver.
-func (t *timeline) relevantBatch() Batch {
-	return t.Batches[max(0, slices.IndexFunc(t.Batches, func(b Batch) bool {
+// relevantBatch picks a pair of FIFO messages that arrive together by the time of the violation,
+// preferably in a round in which the summary shows a step of their receiver.
+func (t *timeline) relevantBatch() (_ Batch, found bool) {
+	early := slices.DeleteFunc(slices.Clone(t.Batches), func(b Batch) bool { return b.Arrives > t.Violated.Time })
+	if len(early) == 0 {
+		return Batch{}, false
+	}
+	return early[max(0, slices.IndexFunc(early, func(b Batch) bool {
 		return slices.ContainsFunc(t.Steps, func(s Step) bool { return s.Node == b.To && s.Time == b.Arrives })
-	}))]
+	}))], true
 }
 
 // cite returns a step's source positions in brackets.
@@ -227,6 +230,9 @@ func (t *timeline) describe(step Step) string {
 		}
 		if premises != "" {
 			text += " :- " + premises
+		}
+		if step.told != nil && step.told.Overrides {
+			text += " (overrides a deletion)"
 		}
 	case StepExpired:
 		text = "loses " + text

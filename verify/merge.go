@@ -2,6 +2,7 @@ package verify
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"molly/datalog"
@@ -20,6 +21,11 @@ type Merge struct {
 // intended. It reports only those on a reliable asynchronous network, and those in a queue
 // without which the scenario satisfies the invariant.
 func Merged(ctx context.Context, run *eval.Run, outcomes Outcomes) (_ Merge, found bool) {
+	return MergedBy(ctx, run, outcomes, math.MaxInt)
+}
+
+// MergedBy is [Merged] for the merges up to a time, such as that of the violation.
+func MergedBy(ctx context.Context, run *eval.Run, outcomes Outcomes, last int) (_ Merge, found bool) {
 	if run == nil || run.Spec.Async && !run.Spec.Reliable {
 		return Merge{}, false
 	}
@@ -34,7 +40,7 @@ func Merged(ctx context.Context, run *eval.Run, outcomes Outcomes) (_ Merge, fou
 			name = datalog.FormatTuple(p.SourceName(m.Relation), m.Args)
 		}
 		for _, first := range slices.Backward(earlier[name]) {
-			if time, meet := meeting(run, first, m); meet {
+			if time, meet := meeting(run, first, m); meet && time <= last {
 				return Merge{first, m, time, queued}, !queued || passesWithCopies(ctx, run, outcomes)
 			}
 		}

@@ -84,7 +84,8 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())
 	}
-	section("Note", separation(cmp.Or(why.Run, f.Run))+merge(s, cmp.Or(why.Run, f.Run))+outlook(s, f, why))
+	run, last := cmp.Or(why.Run, f.Run), lastViolation(f)
+	section("Note", separation(run, last)+merge(s, run, last)+outlook(s, f, why))
 	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {
 		diagram, without := view.Terminal(why.Run, why.Reason)
 		if without != "" {
@@ -97,10 +98,19 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	section("To reproduce", s.Command("run", f.Scenario)+"\n"+s.Command("explain", f.Scenario)+"\n")
 }
 
-// separation mentions the part declaration if a run separates tuples that were sent together.
-func separation(run *eval.Run) string {
+// lastViolation returns the time after which no event can be a cause of a finding.
+func lastViolation(f verify.Finding) (time int) {
+	for _, v := range f.Violated {
+		time = max(time, v.Goal().Time)
+	}
+	return time
+}
+
+// separation mentions the part declaration if a run separates tuples that were sent together
+// before some time.
+func separation(run *eval.Run, last int) string {
 	s, found := verify.Separated(run)
-	if !found {
+	if !found || s.Header.Sent >= last {
 		return ""
 	}
 	p := run.Program()

@@ -37,9 +37,9 @@ func (p *printer) promptMessages(program *datalog.Program, spec failure.Spec) {
 	}
 }
 
-// merge gives the remedy if a counterexample handles two equal messages as one.
-func merge(s Subject, run *eval.Run) string {
-	m, found := verify.Merged(context.Background(), run, s.Outcomes)
+// merge gives the remedy if a counterexample handles two equal messages as one by some time.
+func merge(s Subject, run *eval.Run, last int) string {
+	m, found := verify.MergedBy(context.Background(), run, s.Outcomes, last)
 	if !found {
 		return ""
 	}

@@ -194,6 +194,8 @@ func TestCausesOfFailedProgress(t *testing.T) {
 		"bugs/stale_nack_bug":        `replacing length("b", 2)`,
 		"small/count_cause":          `the count of pod is 1 and must be exactly 2`,
 		"small/3-wrong-lost-message": `(also at times 2 and 3), so b lacks log("b", 2)`,
+		"small/override":             `receives copy from a; keeps holds("b") because a new insertion overrides its deletion`,
+		"small/fifo_wait":            `delayed until time 5, behind the message of time 1`,
 		"small/clock_as_state":       `is given go("a"); stores until("a", 3)`,
 	} {
 		if volume.Reduced() && name == "bugs/rejoin_bug" {

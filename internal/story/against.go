@@ -19,7 +19,7 @@ type Decision struct {
 	Bug, Fix []*Step
 	// Refusal is the guard by which the fixed run does not take the step, if Fix is empty, or nil.
 	Refusal *Step
-	// BugRefusal is the same for the violating run, if Bug is empty.
+	// BugRefusal is the same for the violating run, if Bug is empty, or its overridden deletion.
 	BugRefusal *Step
 	// Triggers are the messages and inputs of that round that the step reads in the violating run.
 	Triggers []*Step
@@ -87,7 +87,7 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	if len(d.Fix) == 0 {
 		d.Refusal = c.refusal(tellers, 0, d.Bug)
 	} else if len(d.Bug) == 0 {
-		d.BugRefusal = c.refusal(tellers, 1, d.Fix)
+		d.BugRefusal = cmp.Or(s.overrideAt(d.Node, d.Time), c.refusal(tellers, 1, d.Fix))
 	}
 	if end.next != nil && len(d.Fix) == 0 {
 		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.next.side, tellers[end.next.side].stepOn(end.next)))
@@ -248,6 +248,9 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	for _, step := range slices.Concat(d.Bug, d.Triggers) {
 		t.add(step)
 		step.Marked = len(d.Bug) == 0 || slices.Contains(d.Bug, step)
+	}
+	if d.BugRefusal != nil && d.BugRefusal.Overrides {
+		d.BugRefusal.Marked = true
 	}
 	s.Decision = d
 	t.sort()

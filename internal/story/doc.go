@@ -20,7 +20,8 @@
 //
 // Each step then gets a level (levels.go), so that a figure can leave out the remote ones.
 // If a shown step removes a shown tuple, a figure adds that change (endings.go).
-// [Story.Against] uses the same comparison on a fixed program to find the deciding step.
+// [Story.Against] uses the same comparison on a fixed program to find the deciding step, and
+// [Story.Align] makes the selections of both runs comparable.
 //
 // # Invariants
 //

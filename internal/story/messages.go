@@ -71,6 +71,22 @@ func (t *teller) indexMessages() {
 	}
 }
 
+// ahead returns the delayed message behind which another one waits on a FIFO link, or nil. Both have
+// the fault, but the scenario names only the first.
+func (t *teller) ahead(m *Step) (first *Step) {
+	delay := m.Delivery.By
+	if delay.Kind != failure.Late && delay.Kind != failure.Hold || delay.Time >= m.Time {
+		return nil
+	}
+	for _, other := range t.messages {
+		named := other.Time == delay.Time && other.Delivery.By == delay
+		if named && (first == nil || other.selected && !first.selected) {
+			first = other
+		}
+	}
+	return first
+}
+
 // absorbChoice lets a message stand for the input that makes its sender send it.
 func (t *teller) absorbChoice(m *Step) {
 	for _, f := range t.run.Scenario {

@@ -99,6 +99,9 @@ func (p Prose) action(group []*Step) string {
 	case Handle:
 		return "handles " + p.event(s) + p.Overtaken(s)
 	case Still:
+		if s.Overrides {
+			return "keeps " + p.tuple(s.Tuple, s.Node) + " because a new insertion overrides its deletion"
+		}
 		if s.Trigger != nil {
 			return "keeps " + p.tuple(s.Tuple, s.Node)
 		}
@@ -239,6 +242,8 @@ func (p Prose) fate(m *Step) string {
 		return "lost" + m.LossDetail()
 	case d.Copy:
 		return fmt.Sprintf("delivered twice, again at time %d", m.Arrives)
+	case p.teller.ahead(m) != nil:
+		return fmt.Sprintf("delayed until time %d, behind the message of time %d", m.Arrives, d.By.Time)
 	case d.Time > m.Time+1:
 		return fmt.Sprintf("delayed until time %d", m.Arrives)
 	case m.Late():

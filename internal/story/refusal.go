@@ -256,11 +256,22 @@ func (t *teller) report(m *miss) *Step {
 	}
 	counts := m.guard != nil && m.guard.Counted != datalog.NoRelation // it counts, but is not enough
 	ignored := !counts && !t.hasEffect(m.fact, map[eval.FactID]bool{})
-	if !ignored && (m.guard == nil || t.inVain(m.guard, m.head)) {
+	if !ignored && (m.guard == nil || t.inVain(m.guard, m.head) || t.isRoutine(m)) {
 		return nil
 	}
 	m.ignored = ignored
 	return t.refusal(t.run.Args(m.fact)[0].Text(), m.head, m.guard, m)
+}
+
+// isRoutine reports whether a message of a stuck run only takes another branch, before any fault.
+// The run without faults does the same, and the obstacle ends with the round, so nothing waits for it.
+func (t *teller) isRoutine(m *miss) bool {
+	faults := slices.DeleteFunc(slices.Clone(t.run.Scenario), func(f failure.Fault) bool { return f.Kind == failure.Input })
+	early := len(faults) > 0 && !slices.ContainsFunc(faults, func(f failure.Fault) bool { return f.Time <= m.time })
+	if !t.progress() || !early || m.guard.Kind != datalog.Negative || !t.isView(m.guard.Tuple.Relation) {
+		return false
+	}
+	return slices.Contains(t.withPremises(t.find(m.guard.Tuple)), m.fact)
 }
 
 // repeats returns the later rounds, up to the violation, for which the whole description of a refusal
@@ -290,8 +301,9 @@ func (t *teller) failsAgain(s *Step, g *Guard, rounds int) bool {
 			}
 			later.Keeps = g.Keeps
 			words := Prose{Story: t.story}
+			unnamed := s.Ignored && s.mirrored // its label does not have the tuple
 			return words.obstacle(later, "") == words.obstacle(g, "") &&
-				t.inVain(later, at(s.Tuple, s.Tuple.Time+rounds)) == t.inVain(g, s.Tuple)
+				(unnamed || t.inVain(later, at(s.Tuple, s.Tuple.Time+rounds)) == t.inVain(g, s.Tuple))
 		})
 	})
 }

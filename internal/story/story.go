@@ -54,6 +54,9 @@ type Step struct {
 	// waits in its queue, and that therefore never holds.
 	Discarded bool
 
+	// Overrides is set for a Still whose tuple a rule deletes, while another inserts it again.
+	Overrides bool
+
 	// Of a Message. Arrives is when the receiver can read it, which a pause postpones.
 	To       string
 	Delivery failure.Delivery
@@ -96,6 +99,7 @@ type Step struct {
 	ballot    bool  // a Gain that only records a message, with its sender, for a count
 	restored  bool  // a Gain of an old tuple that an outage brings back from the disk
 	passing   bool  // a Refusal that only links a wait to the next one
+	mirrored  bool  // a remark of a fixed run, which only a figure shows
 	passedOn  bool  // a Gain of a value that a chain carries into a message or another relation
 	original  *Step // of a duplicate
 }
@@ -194,6 +198,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 	t.explainWait() // continues from the refusals selected so far
 	t.markChains()  // again, for the roots that faults and waits add
 	t.explainOld()
+	t.explainOverrides()
 	t.chooseState() // before the levels, because a hidden step adds no distance
 	t.assignLevels()
 	t.addCompanions() // companions and asides take their levels from selected steps, and add no others
@@ -247,6 +252,10 @@ func (t *teller) include(s *Step) *Step {
 	}
 	for _, c := range t.readsOf(s).causes {
 		t.link(&s.Causes, c)
+	}
+	if ahead := t.ahead(s); ahead != nil {
+		t.link(&s.Causes, Cause{Step: ahead, Absence: true})
+		ahead.essential = true
 	}
 	s.Causes = slices.DeleteFunc(s.Causes, func(c Cause) bool { return c.Step == s })
 	return s

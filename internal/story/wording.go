@@ -107,6 +107,9 @@ func (w Wording) Label(s *Step) string {
 	case Prepare:
 		return w.Word("prepares ", "… ") + w.Payload(s.Tuple)
 	case Still:
+		if tuple := w.Tuple(s.Tuple, s.Node); s.Overrides {
+			return w.Word("keeps "+tuple+": insert overrides delete", "−"+tuple+", +"+tuple)
+		}
 		if s.Trigger != nil {
 			return w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
 		}

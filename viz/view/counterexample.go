@@ -93,7 +93,7 @@ func (s Subject) steps(ctx context.Context, o lamport.Options) (*scene.Scene, er
 		if !s.Difference || told.Decision == nil {
 			return e.formulas.Resolve(draw(told, options).Scene)
 		}
-		told.Decision.Fixed.Apply(story.Edit{Hide: selectors(e.Hide)})
+		told.Align()
 		return e.formulas.Resolve(figure.BesideFix(told, options, draw))
 	})
 }

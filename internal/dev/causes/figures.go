@@ -39,6 +39,21 @@ func (c *checker) figures() {
 		}
 	}
 	c.placement()
+	c.delays()
+}
+
+// delays checks that a delay is shown on the message that it names, and not only on a later one that
+// waits behind that message on a FIFO link.
+func (c *checker) delays() {
+	shown := c.Story.Shown(story.OnChain)
+	for _, m := range c.Run.Messages() {
+		f := c.Run.Deliveries(m)[0].By
+		named := func(s *story.Step) bool { return s.Delivery.By == f && s.Time == f.Time }
+		waits := func(s *story.Step) bool { return s.Delivery.By == f && s.Time > f.Time }
+		if f.Time == m.Sent && slices.ContainsFunc(shown, waits) && !slices.ContainsFunc(shown, named) {
+			c.report("dropped fault", "only a later message shows %v", f)
+		}
+	}
 }
 
 // connected reports whether the violation depends on a box of a lineage.

@@ -33,6 +33,9 @@ type Options struct {
 	BesideFix bool
 	// Footer, if not empty, replaces the violation.
 	Footer string
+
+	level int          // if not 0, the level of detail, whatever the height
+	other *story.Story // that of the other panel, which may have more levels
 }
 
 // Note is an author's remark about a node in one round.
@@ -46,6 +49,9 @@ type Note struct {
 type Figure struct {
 	*scene.Scene
 	Steps []*story.Step
+
+	level  int   // the highest level of detail that fits
+	rounds []int // the columns of a state table
 }
 
 // The defaults of Options.Height, in font sizes: 120 mm and 110 mm at 7 points.
@@ -66,7 +72,16 @@ func mostDetailed(s *story.Story, o Options, tallest float64, draw func([]*story
 		limit = tallest * o.base().FontSize()
 	}
 	var best Figure
-	for level := story.OnChain; level <= s.MaxLevel() && (best.Scene == nil || !o.ChainsOnly); level++ {
+	first, last := story.OnChain, s.MaxLevel()
+	switch {
+	case o.level > 0:
+		first, last = o.level, o.level
+	case o.ChainsOnly:
+		last = first
+	case o.other != nil:
+		last = max(last, o.other.MaxLevel())
+	}
+	for level := first; level <= last; level++ {
 		steps := slices.DeleteFunc(s.Drawn(level), func(step *story.Step) bool {
 			return !o.base().Within(step.Time) && !(step.Late() && o.base().Within(step.Arrives))
 		})
@@ -74,18 +89,20 @@ func mostDetailed(s *story.Story, o Options, tallest float64, draw func([]*story
 			continue
 		}
 		picture, clear := draw(steps)
-		next := Figure{picture, steps}
+		next := Figure{Scene: picture, Steps: steps}
 		tooWide := o.Width > 0 && next.W > o.Width+0.01
 		if best.Scene != nil && (next.H > math.Max(limit, best.H) || tooWide || !clear) {
-			break
+			best.level = level - 1
+			return best
 		}
 		best = next
 	}
+	best.level = last
 	return best
 }
 
-// BesideFix draws the violating run and the fixed run of a story that has a deciding step. A title
-// of the form "LEFT|RIGHT" names them.
+// BesideFix draws the violating run and the fixed run of a story that has a deciding step, after
+// [story.Story.Align]. A title of the form "LEFT|RIGHT" names them.
 func BesideFix(s *story.Story, o Options, draw func(*story.Story, Options) Figure) *scene.Scene {
 	words := story.Wording{Neutral: o.Neutral}
 	titles := [2]string{words.Word("(a) With the bug", "(a)"), words.Word("(b) With the fix", "(b)")}
@@ -93,17 +110,25 @@ func BesideFix(s *story.Story, o Options, draw func(*story.Story, Options) Figur
 		titles[0], titles[1], _ = strings.Cut(o.Title, "|")
 	}
 	o.BesideFix = true
+	fixAt := func(style scene.Style, bug Figure, level int) Figure {
+		fix := o
+		fix.Style, fix.Title, fix.Notes, fix.Number, fix.level = style, titles[1], nil, false, level
+		fix.Order = newCanvas(s, o).nodesOf(bug.Steps)
+		fix.other, fix.Rounds = s, bug.rounds
+		fix.Footer = words.Word("The invariant holds.", " ")
+		return draw(s.Decision.Fixed, fix)
+	}
 	var first Figure
+	bug := o
+	bug.other = s.Decision.Fixed
 	return scene.Pair(o.Style, func(style scene.Style) *scene.Scene {
-		bug := o
-		bug.Style, bug.Title = style, titles[0]
+		bug.Style, bug.Title, bug.level = style, titles[0], 0
+		first = draw(s, bug)
+		// With more detail in one panel, the other run would seem to lack those steps.
+		bug.level = min(first.level, fixAt(style, first, 0).level)
 		first = draw(s, bug)
 		return first.Scene
 	}, func(style scene.Style) *scene.Scene {
-		fix := o
-		fix.Style, fix.Title, fix.Notes, fix.Number = style, titles[1], nil, false
-		fix.Order = newCanvas(s, o).nodesOf(first.Steps)
-		fix.Footer = words.Word("The invariant holds.", " ")
-		return draw(s.Decision.Fixed, fix).Scene
+		return fixAt(style, first, bug.level).Scene
 	})
 }

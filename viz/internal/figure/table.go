@@ -46,10 +46,11 @@ func Table(s *story.Story, o Options) Figure {
 	t.rows = slices.DeleteFunc(t.rows, func(r tableRow) bool {
 		return !slices.ContainsFunc(rounds, func(time int) bool { return s.Holding(r.relation, r.node, time) != nil })
 	})
-	if varying := slices.DeleteFunc(slices.Clone(t.rows), t.isBackground); len(varying) > 0 {
+	// In a comparison, a row that is constant in one run may vary in the other.
+	if varying := slices.DeleteFunc(slices.Clone(t.rows), t.isBackground); len(varying) > 0 && !o.BesideFix {
 		t.rows = varying
 	}
-	return Figure{t.draw(rounds, changes), changes}
+	return Figure{Scene: t.draw(rounds, changes), Steps: changes, rounds: rounds}
 }
 
 // isBackground reports whether a row never changes, and neither the story nor the author needs it.

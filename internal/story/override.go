@@ -1,0 +1,113 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// explainOverrides selects the deletions that a tuple of the conflict or of a chain survives, because
+// a rule inserts it again. Such a round changes nothing, so no other step shows it.
+func (t *teller) explainOverrides() {
+	for i := range t.story.Conflict {
+		if c := &t.story.Conflict[i]; c.Holds {
+			t.linkOverrides(&c.Causes, t.read(t.find(c.Fact)[0]).causes, c.Time)
+		}
+	}
+	for _, s := range slices.Clone(t.story.Steps) {
+		if s.Chain {
+			t.linkOverrides(&s.Causes, t.readsOf(s).causes, s.Time)
+		}
+	}
+}
+
+// linkOverrides adds to a list the last overridden deletion of each tuple that is read at a time.
+func (t *teller) linkOverrides(causes *[]Cause, read []Cause, until int) {
+	for _, c := range read {
+		if c.Kind != Gain || c.weak || c.Absence || !t.stored[c.Tuple.Relation] || t.nodeOf(c.Tuple) == "" {
+			continue
+		}
+		for time := until - 1; time >= c.Tuple.Time; time-- {
+			if s := t.override(c.Step, time); s != nil {
+				t.link(causes, Cause{Step: s})
+				break
+			}
+		}
+	}
+}
+
+// override returns the remark that a tuple outlasts its deletion in a round, or nil. A step that both
+// deletes and inserts only replaces a value by the same one, and gets no remark.
+func (t *teller) override(stored *Step, time int) *Step {
+	deletion, deleted := t.deletion(at(stored.Tuple, time))
+	next := t.find(at(stored.Tuple, time+1))
+	if !deleted || next == nil || t.crashedBefore(t.nodeOf(stored.Tuple), time+1) {
+		return nil
+	}
+	write, written := t.writing(next[0])
+	if !written || t.copied(write.rule) >= 0 || t.program.IsDefault(write.rule) || write.rule.Generated() {
+		return nil
+	}
+	round := time + 1
+	if write.rule.Timing == datalog.Inductive {
+		round = time
+	}
+	inserting, deleting := t.expand(next[0]), t.read(deletion)
+	inserts, deletes := inserting.eventsAt(round), deleting.eventsAt(time)
+	if slices.Equal(inserts, deletes) || slices.ContainsFunc(inserts, func(s *Step) bool { return slices.Contains(deletes, s) }) {
+		return nil
+	}
+	s, _ := t.step(Still, at(stored.Tuple, round))
+	if s.selected { // another remark already explains the tuple in this round
+		return s
+	}
+	s.Overrides, s.essential = true, true
+	for _, event := range slices.Concat(inserts, deletes) {
+		event.essential = true
+	}
+	if inserts != nil {
+		s.Trigger = inserts[0]
+	}
+	s.basis = func() *reads {
+		r := &reads{}
+		r.merge(deleting, Cause{})
+		r.merge(inserting, Cause{})
+		r.add(Cause{Step: stored, weak: true})
+		return r
+	}
+	return s
+}
+
+// overrideAt returns the selected remark about an overridden deletion of a node in a round, or nil.
+func (s *Story) overrideAt(node string, time int) *Step {
+	for _, step := range s.Steps {
+		if step.Overrides && step.Node == node && step.Time == time {
+			return step
+		}
+	}
+	return nil
+}
+
+// deletion returns the fact by which a delete rule fires for a tuple at the tuple's time.
+func (t *teller) deletion(tuple datalog.Fact) (eval.FactID, bool) {
+	for _, rule := range t.deleters(tuple.Relation) {
+		for _, f := range t.run.At(rule.Head.Relation, tuple.Time) {
+			if deleted, ok := t.source(t.run.Fact(f)); ok && t.deletes(rule) && covers(tuple, deleted) {
+				return f, true
+			}
+		}
+	}
+	return 0, false
+}
+
+// eventsAt returns the messages, inputs and timeouts of one round among the causes.
+func (r *reads) eventsAt(time int) (list []*Step) {
+	for _, c := range r.causes {
+		event := c.Kind == Message || c.Kind == Input || c.Kind == Handle || c.Kind == Timeout
+		if event && !c.Absence && c.readable() == time {
+			list = append(list, c.Step)
+		}
+	}
+	return list
+}

@@ -1,0 +1,155 @@
+package figure_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly"
+	"molly/datalog"
+	"molly/internal/dev/tier"
+	"molly/internal/story"
+	"molly/viz/internal/figure"
+	"molly/viz/scene"
+)
+
+// panel is a story with the steps that its half of a comparison draws.
+type panel struct {
+	*story.Story
+	drawn []*story.Step
+}
+
+func beside(t *testing.T, bug, fixed *molly.Execution, edit story.Edit) [2]panel {
+	t.Helper()
+	s := tell(t, bug)
+	if !s.Against(t.Context(), fixed.Run) {
+		t.Fatal("there is no deciding step")
+	}
+	s.Apply(edit)
+	s.Align()
+	drawn := map[*story.Story][]*story.Step{}
+	page := figure.Options{Style: scene.Style{Width: 178 * millimetre}}
+	figure.BesideFix(s, page, func(s *story.Story, o figure.Options) figure.Figure {
+		f := figure.Chart(s, o)
+		drawn[s] = f.Steps
+		return f
+	})
+	return [2]panel{{s, drawn[s]}, {s.Decision.Fixed, drawn[s.Decision.Fixed]}}
+}
+
+// events identifies the messages and changes among some steps, independently of their program.
+func events(s *story.Story, steps []*story.Step) (list []string) {
+	for _, step := range steps {
+		if step.Kind != story.Message && !step.IsChange() {
+			continue
+		}
+		tuple := datalog.FormatTuple(s.Run.Program().SourceName(step.Tuple.Relation), step.Tuple.Args)
+		for _, time := range append([]int{step.Time}, step.Repeats...) {
+			list = append(list, fmt.Sprint(step.Node, "@", time, " ", step.Kind, " ", tuple, step.Late()))
+		}
+	}
+	return list
+}
+
+// checkAligned requires both panels to draw each drawn message and change that both runs have.
+func checkAligned(t *testing.T, name string, panels [2]panel) {
+	t.Helper()
+	for side, p := range panels {
+		other := panels[1-side]
+		whole := must(story.Whole(t.Context(), other.Run))
+		happen, drawn := events(whole, whole.Steps), events(other.Story, other.drawn)
+		early := slices.DeleteFunc(slices.Clone(p.drawn), func(s *story.Step) bool { return s.Time > other.Violated.Time })
+		for _, event := range events(p.Story, early) {
+			if slices.Contains(happen, event) && !slices.Contains(drawn, event) {
+				t.Errorf("%s: both runs have %s, but only panel %d draws it", name, event, side)
+			}
+		}
+	}
+}
+
+func TestPanelsOfBugsAreAligned(t *testing.T) {
+	tier.Slow(t, "checks the whole library")
+	for _, b := range bugs() {
+		_, x := b.replay(t, "bug")
+		_, fixed := b.replay(t, "fixed")
+		checkAligned(t, b.name, beside(t, x, fixed, story.Edit{}))
+	}
+}
+
+func replayPair(t *testing.T, name string, faults ...string) (runs [2]*molly.Execution) {
+	t.Helper()
+	for i, variant := range []string{"bug", "fixed"} {
+		p := must(molly.Load(t.Context(), "testdata/pairs/"+name+"_"+variant+".ded"))
+		q, scenario, err := must(p.Question(molly.Options{})).Replay(faults...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		runs[i] = must(q.Run(t.Context(), scenario))
+	}
+	return runs
+}
+
+// The scenarios of the pairs.
+var (
+	lostProbe = []string{"omit=r:s:5", "omit=s:r:8"}
+	drops     = []string{`input=pass("a", "b", "obj")@1`, `input=drop("a", "obj")@2`, `input=drop("b", "obj")@4`}
+)
+
+func TestPanelsShowOnlyTrueDifferences(t *testing.T) {
+	for _, c := range []struct {
+		name      string
+		faults    []string
+		edit      story.Edit
+		both, fix []string
+	}{
+		{"listing", drops, story.Edit{}, []string{"a@2 −holds(obj)", "b@5 clean(obj) → o"}, []string{"o@6 −listed(b,obj)"}},
+		{"window", lostProbe, story.Edit{}, []string{"r@6 no ack(2,1): needs buffered"}, []string{"r@19 delivered(2)"}},
+		{
+			"window", lostProbe, story.Edit{Keep: []story.Selector{{Relation: "nxt"}}},
+			[]string{"s@3 nxt 1→2"}, []string{"s@17 nxt 2→3"},
+		},
+	} {
+		runs := replayPair(t, c.name, c.faults...)
+		panels := beside(t, runs[0], runs[1], c.edit)
+		checkAligned(t, c.name, panels)
+		for side, p := range panels {
+			lines := listing(p.Story, p.drawn)
+			for _, line := range slices.Concat(c.both, c.fix) {
+				if want := side == 1 || slices.Contains(c.both, line); slices.Contains(lines, line) != want {
+					t.Errorf("%s: panel %d should have %q: %v\n%s", c.name, side, line, want, strings.Join(lines, "\n"))
+				}
+			}
+		}
+	}
+}
+
+// Before the first fault, a segment is accepted instead of being answered as a duplicate.
+func TestRoutineBranchIsNoRefusal(t *testing.T) {
+	s := tell(t, replayPair(t, "window", lostProbe...)[0])
+	refusals := slices.DeleteFunc(s.Shown(s.MaxLevel()), func(s *story.Step) bool { return s.Kind != story.Refusal })
+	want := []string{"r@6 no ack(2,1): needs buffered", "s@9 no probe: has probed"}
+	if got := listing(s, refusals); !slices.Equal(got, want) {
+		t.Errorf("the refusals are %q, want %q", got, want)
+	}
+}
+
+func TestTablesHaveTheSameRounds(t *testing.T) {
+	runs := replayPair(t, "listing", drops...)
+	s := beside(t, runs[0], runs[1], story.Edit{})[0].Story
+	headings := slices.DeleteFunc(texts(figure.BesideFix(s, column, figure.Table)), func(text string) bool {
+		return !strings.HasPrefix(text, "round ")
+	})
+	if half := len(headings) / 2; half < 2 || !slices.Equal(headings[:half], headings[half:]) {
+		t.Errorf("the columns are %q", headings)
+	}
+}
+
+func TestOverriddenDeletionDecides(t *testing.T) {
+	runs := replayPair(t, "listing", drops...)
+	s := beside(t, runs[0], runs[1], story.Edit{})[0].Story
+	want := []string{"b@4 keeps holds(obj): insert overrides delete"}
+	if got := listing(s, s.Decision.Taken()); !slices.Equal(got, want) {
+		t.Errorf("the deciding step is %q, want %q", got, want)
+	}
+}
