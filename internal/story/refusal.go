@@ -200,9 +200,17 @@ func (t *teller) changes(b binding) bool {
 	case t.purpose(b.rule.Head.Relation) == datalog.DeleteHelper:
 		return t.has(head) && !t.has(at(head, b.time+1))
 	case b.rule.Timing == datalog.Inductive:
-		return t.has(head) && (b.rule.Aggregates() || !t.has(at(head, b.time)))
+		return t.has(head) && (b.rule.Aggregates() || !t.has(at(head, b.time)) || !t.carries(head.Relation))
 	}
 	return t.has(head) && !t.has(at(head, b.time-1)) || t.has(at(head, b.time+1)) && !t.has(head)
+}
+
+// carries reports whether a relation keeps its tuples by itself. Otherwise even a write of an old tuple
+// has an effect.
+func (t *teller) carries(id datalog.RelID) bool {
+	return t.program.Relations[id].Key != nil || slices.ContainsFunc(t.rules[id], func(r *datalog.Rule) bool {
+		return r.Timing == datalog.Inductive && t.copied(r) >= 0
+	})
 }
 
 // competes reports whether a firing writes an old value while another one writes the same key.
