@@ -2,7 +2,6 @@ package verify
 
 import (
 	"context"
-	"math"
 	"slices"
 
 	"molly/datalog"
@@ -19,13 +18,8 @@ type Merge struct {
 
 // Merged finds a merge that a violating run may depend on. Relations are sets, so most merges are
 // intended. It reports only those on a reliable asynchronous network, and those in a queue
-// without which the scenario satisfies the invariant.
-func Merged(ctx context.Context, run *eval.Run, outcomes Outcomes) (_ Merge, found bool) {
-	return MergedBy(ctx, run, outcomes, math.MaxInt)
-}
-
-// MergedBy is [Merged] for the merges up to a time, such as that of the violation.
-func MergedBy(ctx context.Context, run *eval.Run, outcomes Outcomes, last int) (_ Merge, found bool) {
+// without which the scenario satisfies the invariant. It ignores merges after the time last.
+func Merged(ctx context.Context, run *eval.Run, outcomes Outcomes, last int) (_ Merge, found bool) {
 	if run == nil || run.Spec.Async && !run.Spec.Reliable {
 		return Merge{}, false
 	}

@@ -39,7 +39,7 @@ func (p *printer) promptMessages(program *datalog.Program, spec failure.Spec) {
 
 // merge gives the remedy if a counterexample handles two equal messages as one by some time.
 func merge(s Subject, run *eval.Run, last int) string {
-	m, found := verify.MergedBy(context.Background(), run, s.Outcomes, last)
+	m, found := verify.Merged(context.Background(), run, s.Outcomes, last)
 	if !found {
 		return ""
 	}

@@ -151,7 +151,7 @@ func (w Wording) Cut() string {
 		return ""
 	}
 	cut := w.Outcome.Cut
-	// Molly may have chosen the bounds, and the figure has no heading that states them.
+	// The absence of a cut depends on the bounds, which Molly may have chosen and no heading states.
 	model := w.Word(". Failure model: "+w.Run.Spec.Describe(), "")
 	switch {
 	case cut.Unknown:
@@ -165,12 +165,11 @@ func (w Wording) Cut() string {
 	for _, f := range cut.Faults {
 		faults = append(faults, w.cutFault(f))
 	}
-	text := w.Word("Smallest cut: ", "min cut = ") + strings.Join(faults, ", ")
-	text += w.Word("; the goal is then not reached"+w.deadline(), "")
+	text := w.Word("Smallest cut (goal"+w.deadline()+"): ", "min cut = ") + strings.Join(faults, ", ")
 	if w.exempts(cut.Run) {
-		text += w.Word(", and the precondition fails too", " (¬pre)")
+		text += w.Word("; the precondition then fails too", " (¬pre)")
 	}
-	return text + model
+	return text
 }
 
 func (w Wording) cutFault(f failure.Fault) string {

@@ -60,13 +60,13 @@ func TestCutNamesItsDeadline(t *testing.T) {
 	q := must(must(molly.Load(t.Context(), "testdata/small/retry_claim.ded")).Question(molly.Options{}))
 	run := must(q.Run(t.Context(), nil)).Run
 	for goal, want := range map[string]string{
-		`got("b")@3`:     "in round 3|loss a→b @1; the goal is then not reached in round 3",
-		`got("b")@4`:     "in round 4|loss a→b @1, loss a→b @2; the goal is then not reached in round 4",
-		`sometimes(_)@3`: "by round 4|loss a→b @1, loss a→b @2; the goal is then not reached by round 4",
+		`got("b")@3`:     "in round 3|loss a→b @1",
+		`got("b")@4`:     "in round 4|loss a→b @1, loss a→b @2",
+		`sometimes(_)@3`: "by round 4|loss a→b @1, loss a→b @2",
 	} {
 		words := story.Wording{Story: must(causes.Reach(t.Context(), run, must(q.Goal(goal)).Matches(run)[0])).Story}
 		round, cut, _ := strings.Cut(want, "|")
-		want = round + "\nSmallest cut: " + cut + ". Failure model: " + run.Spec.Describe()
+		want = round + "\nSmallest cut (goal " + round + "): " + cut
 		if got := strings.ReplaceAll(words.Violation()+"\n"+words.Cut(), "\u00a0", " "); !strings.HasSuffix(got, want) {
 			t.Errorf("%s:\n got %s\nwant %s", goal, got, want)
 		}
