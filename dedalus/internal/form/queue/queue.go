@@ -55,7 +55,8 @@ func queuedRelation(u *unit.Unit, n ast.Named) {
 	switch sent := slices.ContainsFunc(u.Clauses, sends); {
 	case u.Broken && !sent: // the rule may be in the text that was not read
 	case !u.Defined(n.Name) && u.BuiltinOf(n.Name) == nil:
-		near := nearest.Similar(n.Name, u.DefinedNames())
+		unqueued := slices.DeleteFunc(slices.Clone(u.DefinedNames()), func(name string) bool { return Queued(u, name) })
+		near := nearest.Similar(n.Name, unqueued)
 		u.Fail(n.Span, "queue", "queued relation "+n.Name+" is not defined", cmp.Or(ast.DidYouMean(near), "send it with an @async rule"))
 		u.FixWith(near, n.Replace(near))
 	case !sent:
