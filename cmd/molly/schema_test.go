@@ -275,6 +275,11 @@ func TestSchemaIsStrict(t *testing.T) {
 
 // rare are programs that make commands print what the protocols do not.
 var rare = map[string]string{
+	"unconfirmed.ded": `role server = "server";
+stable persistent number(S, K) key(S) default 0 at server;
+number(S, K + 9223372036854775807 + 1)@next :- number(S, K);
+observe number(N, S.Number) :- code.state(N, S);
+`,
 	"open.ded": `// molly: crashes=1
 role sender = "a";
 persistent got;
@@ -400,6 +405,7 @@ perf randtree --bug race --train 0 --json
 fuzz lock --runs 2 --shard 1/1 --shard-dir shards --json
 merge shards --json
 fuzz lock --bug any-unlock --runs 50 --until 0 --save traces --json
+fuzz lock --spec unconfirmed.ded --runs 1 --save undecided --json
 verify delivery/simple --trace simple.trace --json
 explore lock --never 'c1.Holds > 0' -o held.trace --json
 explore lock --executions 1 --json
