@@ -138,6 +138,7 @@ func (m *messages) add(lose, arrive RelID, args []Value, now int) {
 		return
 	}
 	name := m.program.MessageName(lose, args[0], args[1:])
+	m.spend(nameCost + m.spec.EFF - now)
 	if m.spec.Reliable {
 		m.addHolds(lose, name, args, now)
 		return

@@ -1,6 +1,7 @@
 package datalog
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
@@ -67,13 +68,41 @@ type choicesFor struct {
 // If spec.EOT is 0, the inputs cover runs of any length. Their Times are then meaningless, and the
 // caller must allow each of them in every round.
 func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, error) {
+	return p.WithChoicesContext(context.Background(), nodes, spec)
+}
+
+// WithChoicesContext is [Program.WithChoices] with cancellation. If the context ends, the error is a
+// *ListingError that wraps its cause.
+func (p *Program) WithChoicesContext(ctx context.Context, nodes []string, spec failure.Spec) (*Program, error) {
 	p, err := p.WithFaults(nodes, spec)
-	bounds := fmt.Sprintf("%q %v %t", nodes, spec, spec.Legacy)
-	if err != nil || !p.inputsDependOnBounds() || p.choicesFor == (choicesFor{p, bounds}) {
-		return p, err
+	if err != nil {
+		return nil, err
 	}
+	bounds := fmt.Sprintf("%q %v %t", nodes, spec, spec.Legacy)
+	if !p.inputsDependOnBounds() && !p.unlisted || p.choicesFor == (choicesFor{p, bounds}) {
+		return p, nil
+	}
+	q := p.withoutOptions(spec.EOT)
+	q.unlisted, q.choicesFor = false, choicesFor{q, bounds}
+	added, err := q.listInputs(ctx, nodes, spec)
+	if err != nil {
+		return nil, err
+	}
+	q.insertOptions(added)
+	same := func(a, b Input) bool {
+		return a.Relation == b.Relation && slices.Equal(a.Args, b.Args) && slices.Equal(a.Times, b.Times)
+	}
+	if p.choicesAdded && !p.unlisted && slices.EqualFunc(p.Inputs, q.Inputs, same) {
+		return p, nil
+	}
+	return q, nil
+}
+
+// withoutOptions returns a copy without the inputs of choice points and messages, in which open input
+// windows last until eot.
+func (p *Program) withoutOptions(eot int) *Program {
 	q := *p
-	q.choicesAdded, q.choicesFor = true, choicesFor{&q, bounds}
+	q.choicesAdded = true
 	if p.rewritten.result == p {
 		q.rewritten.result = &q
 	}
@@ -83,24 +112,22 @@ func (p *Program) WithChoices(nodes []string, spec failure.Spec) (*Program, erro
 	for i, in := range q.Inputs {
 		if in.Open {
 			q.Inputs[i].Times = []int{in.Times[0]}
-			for t := in.Times[0] + 1; t <= spec.EOT; t++ {
+			for t := in.Times[0] + 1; t <= eot; t++ {
 				q.Inputs[i].Times = append(q.Inputs[i].Times, t)
 			}
 		}
 	}
-	added, err := q.listInputs(nodes, spec)
-	if err != nil {
-		return nil, err
-	}
-	// Pauses and clock faults come last, because their number depends on EFF.
-	q.Inputs = slices.Insert(q.Inputs, len(q.Inputs)-len(q.rewritten.inputs), added...)
-	same := func(a, b Input) bool {
-		return a.Relation == b.Relation && slices.Equal(a.Args, b.Args) && slices.Equal(a.Times, b.Times)
-	}
-	if p.choicesAdded && slices.EqualFunc(p.Inputs, q.Inputs, same) {
-		return p, nil
-	}
-	return &q, nil
+	return &q
+}
+
+// insertOptions adds inputs. Pauses and clock faults stay last, because their number depends on EFF.
+func (p *Program) insertOptions(list []Input) {
+	p.Inputs = slices.Insert(p.Inputs, len(p.Inputs)-len(p.rewritten.inputs), list...)
+}
+
+// Admits reports whether an option can be an input at a time. A lost write needs an outage to follow.
+func (c *ChoicePoint) Admits(spec failure.Spec, option []Value, time int) bool {
+	return c.Fault != failure.LostWrite || spec.Crashable.Has(option[0].Text()) && (spec.CrashUntil == 0 || time < spec.CrashUntil)
 }
 
 // OptionInput returns the input of r, without its times, that takes an option of r's choice point.

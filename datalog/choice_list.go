@@ -1,6 +1,8 @@
 package datalog
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -25,7 +27,22 @@ type overapproximation interface {
 	alternatives(input RelID, time, room int) (list [][]Value, ok bool)
 	// messageFaults lists the faults of an asynchronous network in all rounds.
 	messageFaults() ([]Input, error)
+	// spend counts the caller's work, and reports whether the context has ended.
+	spend(steps int) (ended bool)
 }
+
+// ListingError reports that the inputs of all runs were not listed, because there are too many or the
+// context ended. Single runs are still possible: see [Program.WithScenario].
+type ListingError struct {
+	Err error
+	// Relation has the most possible inputs and messages that were found, and Pos is its rule. Both can
+	// be zero.
+	Relation string
+	Pos      Position
+}
+
+func (e *ListingError) Error() string { return e.Err.Error() }
+func (e *ListingError) Unwrap() error { return e.Err }
 
 // WithCoarseChoices returns a program for which [Program.WithChoices] lists every combination of the
 // values of an option's columns. The certificates of release 0.5.0 and earlier depend on that.
@@ -43,27 +60,52 @@ func (p *Program) RefinedChoices() bool { return p.refined }
 
 // listInputs lists the inputs that depend on the bounds. Each analysis can succeed if the other fails.
 // The columns of a queued message always depend on each other, because one of them is its sender.
-func (p *Program) listInputs(nodes []string, spec failure.Spec) ([]Input, error) {
+func (p *Program) listInputs(ctx context.Context, nodes []string, spec failure.Spec) ([]Input, error) {
 	p.refined = false
-	coarse := func(options, messageFaults int) ([]Input, error) {
-		return p.inputsOf(newDomains(p, nodes, spec, messageFaults), spec, options)
-	}
-	if p.coarse || spec.EOT == 0 {
-		return coarse(maxChoices, maxMessageFaults)
-	}
-	if p.Queues == nil {
-		if list, err := coarse(fewInputs, fewInputs); err == nil {
-			return list, nil
+	var longest []Input // of the attempts that fail
+	attempt := func(possible overapproximation, room int) ([]Input, error) {
+		list, err := p.inputsOf(possible, spec, room)
+		if len(list) > len(longest) {
+			longest = list
 		}
-	}
-	if list, err := p.inputsOf(newPossibilities(p, nodes, spec), spec, maxChoices); err == nil {
-		p.refined = true
+		if err := cmp.Or(context.Cause(ctx), err); err != nil {
+			return nil, p.listingError(err, longest)
+		}
 		return list, nil
 	}
-	return coarse(maxChoices, maxMessageFaults)
+	refinable := !p.coarse && spec.EOT > 0
+	if refinable && p.Queues == nil {
+		if list, err := attempt(newDomains(ctx, p, nodes, spec, fewInputs), fewInputs); err == nil || ctx.Err() != nil {
+			return list, err
+		}
+	}
+	if refinable {
+		if list, err := attempt(newPossibilities(ctx, p, nodes, spec), maxChoices); err == nil || ctx.Err() != nil {
+			p.refined = true
+			return list, err
+		}
+	}
+	return attempt(newDomains(ctx, p, nodes, spec, maxMessageFaults), maxChoices)
 }
 
-// inputsOf orders the inputs by their first time, so that a longer run does not renumber them.
+// listingError names the relation with the most inputs in an incomplete list.
+func (p *Program) listingError(err error, list []Input) error {
+	e, count := &ListingError{Err: err}, map[string]int{}
+	for _, in := range list {
+		name := p.SourceName(in.Relation)
+		count[name]++
+		if count[name] > count[e.Relation] {
+			e.Relation, e.Pos = name, in.Pos
+		}
+	}
+	if id, found := p.Lookup(e.Relation); found && !e.Pos.IsValid() {
+		e.Pos = p.WithoutFaults().Defined(id)
+	}
+	return e
+}
+
+// inputsOf orders the inputs by their first time, so that a longer run does not renumber them. With an
+// error, it returns those that it has found.
 func (p *Program) inputsOf(possible overapproximation, spec failure.Spec, room int) (list []Input, err error) {
 	index := map[string]int{}
 	for t := 1; t <= max(1, spec.EOT); t++ {
@@ -73,13 +115,14 @@ func (p *Program) inputsOf(possible overapproximation, spec failure.Spec, room i
 				continue
 			}
 			tuples, ok := possible.alternatives(RelID(id), t, room)
-			if !ok {
-				return nil, r.tooManyOptions()
+			if !ok || possible.spend(nameCost*len(tuples)) {
+				messages, _ := possible.messageFaults()
+				return append(list, messages...), r.tooManyOptions()
 			}
 			room -= len(tuples)
 			for _, args := range tuples {
-				if r.Choice.Fault == failure.LostWrite && (!spec.Crashable.Has(args[0].Text()) || spec.CrashUntil > 0 && t >= spec.CrashUntil) {
-					continue // no outage can follow
+				if !r.Choice.Admits(spec, args, t) {
+					continue
 				}
 				name := FormatTuple(r.Name, args)
 				if _, known := index[name]; !known {

@@ -1,6 +1,7 @@
 package datalog
 
 import (
+	"context"
 	"slices"
 
 	"molly/failure"
@@ -12,6 +13,7 @@ const maxDomainWork = 100_000_000
 // domains over-approximates, round by round, the tuples that the options of choose and may rules
 // depend on. It ignores negation and the correlation between columns other than the location.
 type domains struct {
+	*effort
 	program  *Program
 	nodes    domain
 	names    []string          // of the nodes
@@ -19,12 +21,11 @@ type domains struct {
 	needed   []bool            // by relation
 	tables   map[[2]int]table  // by relation and round
 	counts   map[[2]int]domain // by rule and column: the values counted so far
-	work     int
-	messages *messages // nil unless the network is asynchronous
+	messages *messages         // nil unless the network is asynchronous
 }
 
-func newDomains(p *Program, nodes []string, spec failure.Spec, messageFaults int) *domains {
-	d := &domains{program: p, names: nodes, spec: spec, tables: map[[2]int]table{}, counts: map[[2]int]domain{}}
+func newDomains(ctx context.Context, p *Program, nodes []string, spec failure.Spec, messageFaults int) *domains {
+	d := &domains{effort: &effort{ctx: ctx}, program: p, names: nodes, spec: spec, tables: map[[2]int]table{}, counts: map[[2]int]domain{}}
 	for _, n := range nodes {
 		d.nodes = d.nodes.union(domainOf(String(n)))
 	}
@@ -55,7 +56,7 @@ func newDomains(p *Program, nodes []string, spec failure.Spec, messageFaults int
 	return d
 }
 
-func (d *domains) exhausted() bool { return d.work > maxDomainWork }
+func (d *domains) exhausted() bool { return d.exceeds(maxDomainWork) }
 
 func (d *domains) unbounded() bool { return d.spec.EOT == 0 }
 
@@ -83,7 +84,7 @@ func (d *domains) state(r RelID, args []Value, time int) {
 
 // round completes the tables of a round. Rounds must be completed in order.
 func (d *domains) round(now int) {
-	if d.messages != nil && d.messages.err != nil {
+	if d.spend(len(d.program.Rules)) || d.messages != nil && d.messages.err != nil {
 		return // the analysis has failed
 	}
 	p := d.program

@@ -76,6 +76,11 @@ func (p *Program) Failing() RelID {
 // If spec.EOT is 0, the result is for runs of any length. The caller must then allow each fault in
 // every round, build longer pauses from those of one round, and supply [Program.Failing].
 func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error) {
+	return p.withFaults(nodes, spec, func(failure.Fault) bool { return true })
+}
+
+// withFaults lists only the pauses, given at time 0, that are wanted.
+func (p *Program) withFaults(nodes []string, spec failure.Spec, wanted func(pause failure.Fault) bool) (*Program, error) {
 	done := p.rewritten
 	if !p.FaultsMissing(spec) && !done.pauses && !done.storage && !done.clocks && !p.effMissing(spec) {
 		return p, nil
@@ -89,7 +94,7 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 		if done.result != p {
 			return nil, errors.New("the program was prepared for another failure model and then modified")
 		}
-		return done.source.WithFaults(nodes, spec)
+		return done.source.withFaults(nodes, spec, wanted)
 	}
 	w := newRewriter(p)
 	if spec.Revised() {
@@ -126,7 +131,7 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 	if w.rewritten.storage {
 		w.defineFailing(spec.EOT == 0)
 	}
-	inputs, err := w.faultInputs(nodes, spec)
+	inputs, err := w.faultInputs(nodes, spec, wanted)
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +156,7 @@ func (p *Program) WithoutFaults() *Program {
 }
 
 // faultInputs lists the pauses and clock faults of a failure model.
-func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input, err error) {
+func (w *rewriter) faultInputs(nodes []string, spec failure.Spec, wanted func(pause failure.Fault) bool) (list []Input, err error) {
 	eff, room := spec.EFF, 2*maxChoices // there are two pauses for each interval
 	if spec.EOT == 0 {
 		eff = 2
@@ -161,6 +166,9 @@ func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input,
 		morePauses = failure.Unlimited
 	}
 	add := func(r RelID, f failure.Fault, value, repeats int) {
+		if f.Kind == failure.Pause && !wanted(f) {
+			return
+		}
 		in := Input{Relation: r, Args: []Value{String(f.Node), Int(int64(value))}, Repeats: repeats, Fault: f}
 		for t := 1; t+max(1, f.Until) <= eff && room >= 0; t++ {
 			in.Times, room = append(in.Times, t), room-1
@@ -183,8 +191,8 @@ func (w *rewriter) faultInputs(nodes []string, spec failure.Spec) (list []Input,
 			list = append(list, Input{Relation: w.rewritten.start, Args: args, Times: []int{1}, Fault: f})
 		}
 		if room < 0 {
-			return nil, fmt.Errorf("%d nodes with EFF %d have too many possible pauses and clock faults: the limit is %d",
-				len(nodes), spec.EFF, 2*maxChoices)
+			return nil, &ListingError{Err: fmt.Errorf("%d nodes with EFF %d have too many possible pauses and clock faults: the limit is %d",
+				len(nodes), spec.EFF, 2*maxChoices)}
 		}
 	}
 	return list, nil

@@ -1,6 +1,7 @@
 package datalog
 
 import (
+	"context"
 	"errors"
 	"slices"
 
@@ -14,6 +15,7 @@ const maxPossibleWork = 40_000_000
 // admissible run, and among them some that are sure to hold in all. Sure tuples make negation and
 // aggregates useful: a program without faults and inputs has exactly the tuples of its one run.
 type possibilities struct {
+	*effort
 	program *Program
 	spec    failure.Spec
 	nodes   map[Value]bool
@@ -31,7 +33,6 @@ type possibilities struct {
 	messages *messages       // nil unless the network is asynchronous
 	covered  map[sending]int // the last round in which a delayed arrival is recorded
 	values   interner
-	work     int
 }
 
 // sending identifies a message by its rule and its encoded tuple.
@@ -43,9 +44,9 @@ type sending struct {
 // pendingKey identifies the bindings from which a rule computes its aggregates for a round.
 type pendingKey struct{ rule, time int }
 
-func newPossibilities(p *Program, nodes []string, spec failure.Spec) *possibilities {
+func newPossibilities(ctx context.Context, p *Program, nodes []string, spec failure.Spec) *possibilities {
 	x := &possibilities{
-		program: p, spec: spec, names: nodes, nodes: map[Value]bool{}, read: map[int]bool{0: true},
+		effort: &effort{ctx: ctx}, program: p, spec: spec, names: nodes, nodes: map[Value]bool{}, read: map[int]bool{0: true},
 		tables: map[int][]*tupleTable{}, groups: map[pendingKey]*groups{}, covered: map[sending]int{},
 		stated: map[int][]Fact{}, inputs: map[int][]Fact{}, values: interner{},
 	}
@@ -58,7 +59,7 @@ func newPossibilities(p *Program, nodes []string, spec failure.Spec) *possibilit
 		roots = append(roots, d.Head, d.Body)
 	}
 	if spec.Async {
-		x.messages = &messages{domains: &domains{program: p, names: nodes, spec: spec}, index: map[string]int{}}
+		x.messages = &messages{domains: &domains{effort: x.effort, program: p, names: nodes, spec: spec}, index: map[string]int{}}
 		for _, r := range p.Rules {
 			if r.Timing == Asynchronous {
 				roots = append(roots, r.Head.Relation)
@@ -69,6 +70,7 @@ func newPossibilities(p *Program, nodes []string, spec failure.Spec) *possibilit
 	var cycles []*CycleError
 	if x.strata, cycles = Stratify(len(p.Relations), append(p.Dependencies(), extra...)); cycles != nil {
 		x.work = maxPossibleWork + 1 // options that depend on the absence of their own inputs
+		x.charged = x.work
 	}
 	x.plans = make([][]*plan, len(p.Relations))
 	guards := newGuards(p)
@@ -92,11 +94,12 @@ func newPossibilities(p *Program, nodes []string, spec failure.Spec) *possibilit
 	return x
 }
 
-func (x *possibilities) exhausted() bool { return x.work > maxPossibleWork }
+func (x *possibilities) exhausted() bool { return x.exceeds(maxPossibleWork) }
 
 func (x *possibilities) messageFaults() ([]Input, error) {
 	if x.exhausted() || x.messages != nil && x.messages.faults > maxMessageFaults {
-		return nil, errors.New("too many possible tuples")
+		list, _ := x.messages.inputs()
+		return list, errors.New("too many possible tuples")
 	}
 	return x.messages.inputs()
 }

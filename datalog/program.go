@@ -98,6 +98,7 @@ type Program struct {
 	Persistent []RelID
 
 	choicesAdded bool // by WithChoices
+	unlisted     bool // see Unlisted
 	coarse       bool // see WithCoarseChoices
 	refined      bool // see RefinedChoices
 	choicesFor   choicesFor

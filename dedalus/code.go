@@ -96,6 +96,7 @@ var allCodes = []Code{
 	{"type", Error, "integers and strings mixed", false},
 	{"unbound", Error, "an unbound variable", false},
 	{"undefined", Warning, "a relation that is used but not defined", true},
+	{"unfinished", Warning, "a search for warnings that a limit has cut short", true},
 	{"unjudged", Warning, "a program without an invariant", true},
 	{"unkept", Warning, "a stable relation that is never persisted", true},
 	{"unreachable", Warning, "a rule that fires in no admissible execution", true},

@@ -33,6 +33,9 @@ func (p *Program) dropped(spec failure.Spec) Diagnostics {
 	if spec.Untimely() {
 		return nil // a tuple that normally holds once may hold again
 	}
+	if p.program.Unlisted() {
+		return nil // a may rule could derive tuples at other times
+	}
 	inputs := slices.Clip(p.loaded.Inputs)
 	for _, in := range p.program.Inputs {
 		if int(in.Relation) < len(p.loaded.Relations) && p.loaded.Relations[in.Relation].Purpose == datalog.OccursHelper {

@@ -34,6 +34,21 @@ const LargestEOT = check.MaxTime
 // On a *MissingError, *NoNodesError, *NodeNameError or *SpecError, it also returns the partial
 // setting.
 func (p *Program) Setting(given Settings) (Setting, error) {
+	s, err := p.UnlistedSetting(given)
+	if err != nil {
+		return s, err
+	}
+	bound, err := p.WithChoices(s)
+	if err != nil {
+		return s, &SpecError{Problem: err}
+	}
+	s.Spec.Inputs = bound.inputs
+	return s, nil
+}
+
+// UnlistedSetting is [Program.Setting] without the inputs that depend on the bounds, which can take long
+// to list.
+func (p *Program) UnlistedSetting(given Settings) (Setting, error) {
 	given = given.withoutRoles(p.roles)
 	own, _ := p.settings.raisedFor(given)
 	own, _ = own.within(given)
@@ -86,34 +101,39 @@ func (p *Program) Setting(given Settings) (Setting, error) {
 	if s.Spec.EOT > LargestEOT {
 		return s, &SpecError{Problem: fmt.Errorf("EOT is %d: the limit is %d", s.Spec.EOT, LargestEOT)}
 	}
-	bound, err := p.WithChoices(s)
-	if err != nil {
-		return s, &SpecError{Problem: err}
-	}
-	s.Spec.Inputs = bound.inputs
 	return s, nil
 }
 
 // WithChoices returns the program with the inputs that its choose rules need in a setting: see
 // [datalog.Program.WithChoices].
 func (p *Program) WithChoices(s Setting) (*Program, error) {
+	q, _, err := p.WithInputs(s, func() (*datalog.Program, error) { return p.program.WithChoices(s.Nodes, s.Spec) })
+	return q, err
+}
+
+// WithInputs is like [Program.WithChoices], but calls list to add the inputs to [Program.Datalog], unless
+// all of them are known. It also returns them, for Spec.Inputs.
+func (p *Program) WithInputs(s Setting, list func() (*datalog.Program, error)) (*Program, *failure.Inputs, error) {
 	bounds := fmt.Sprintf("%q %v %t", s.Nodes, s.Spec, s.Spec.Legacy)
 	latest := p.settled.latest.Load()
 	if latest == nil || latest.source != p.program || latest.bounds != bounds {
-		bound, err := p.program.WithChoices(s.Nodes, s.Spec)
+		bound, err := list()
 		if err != nil {
-			return p, err
+			return p, nil, err
 		}
 		latest = &boundProgram{p.program, bound, bounds}
-		p.settled.latest.Store(latest)
 	}
 	if latest.bound == p.program {
-		return p, nil
+		return p, p.inputs, nil
 	}
-	inputs, _ := p.settled.inputs.LoadOrStore(bounds, latest.bound.Choices())
 	q := *p
-	q.program, q.inputs = latest.bound, inputs.(*failure.Inputs)
-	return &q, nil
+	q.program, q.inputs = latest.bound, latest.bound.Choices()
+	if !q.program.Unlisted() {
+		p.settled.latest.Store(latest)
+		inputs, _ := p.settled.inputs.LoadOrStore(bounds, q.inputs)
+		q.inputs = inputs.(*failure.Inputs)
+	}
+	return &q, q.inputs, nil
 }
 
 // settledChoices caches the results of [Program.WithChoices] for all copies of a program.

@@ -18,6 +18,9 @@ type asyncNetwork struct {
 	delayed map[passage][]circuit.Lit
 }
 
+// nameTicks is the work of naming a message.
+const nameTicks = 8
+
 // passage is a link with the times at which a message enters and leaves it.
 type passage struct {
 	from, to string
@@ -36,7 +39,9 @@ func (m *machine) useAsync(spec failure.Spec) {
 func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, onLink []arrival) []arrival {
 	n := m.unreliable
 	from, to := m.values.list[sender], m.values.list[head[0]]
-	if m.now >= n.spec.EFF || !datalog.Unreliable(n.spec, m.nodes, from, to) {
+	_, fromNode := m.nodeOf[sender]
+	_, toNode := m.nodeOf[head[0]]
+	if m.now >= n.spec.EFF || !fromNode || !toNode || from == to || !n.spec.Lossy.Has(from.Text(), to.Text()) {
 		return onLink
 	}
 	if n.sent != m.now {
@@ -57,13 +62,14 @@ func (m *machine) asyncArrivals(r *rule, sender valueID, head []valueID, onLink 
 	} else {
 		list = m.messageArrivals(name, from, to, onLink)
 	}
-	m.tick(len(list))
+	m.tick(nameTicks + n.spec.EFF - m.now)
 	n.arrivals[name] = list
 	return list
 }
 
 // occupyLink records the delays of the message that the current firing sends on a FIFO link.
 func (m *machine) occupyLink(name, from, to string) {
+	m.walker.decideMessage(name, from)
 	n, fires := m.unreliable, m.circuit.And(m.lits...)
 	for at := m.next + 2; at <= n.spec.EFF; at++ { // a shorter delay holds up no later message
 		if lit := m.circuit.And(fires, m.net.Occurs(failure.HoldMessage(name, m.now, at-m.next))); lit != circuit.False {
@@ -88,6 +94,7 @@ func (m *machine) occupied(from, to string, at int) circuit.Lit {
 }
 
 func (m *machine) messageArrivals(name string, from, to datalog.Value, onLink []arrival) (list []arrival) {
+	m.walker.decideMessage(name, from.Text())
 	n, c := m.unreliable, m.circuit
 	sent := m.crashedSender(from.Text(), to.Text()).Not()
 	if n.spec.Reliable {
@@ -128,7 +135,6 @@ func (m *machine) heldArrivals(name, from, to string, sent circuit.Lit, onLink [
 			list = append(list, arrival{at, lits[at]})
 		}
 	}
-	m.tick(len(lits) - len(list)) // the caller counts only the possible arrivals
 	return list
 }
 

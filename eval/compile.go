@@ -69,6 +69,7 @@ type rule struct {
 	deltas       []delta // semi-naive plans, if the rule reads its own stratum
 	overflowPlan *plan   // the plan for overflow detection; nil if the rule cannot overflow
 	outage       outageInfo
+	selection    *choicePoint // see selection.go; nil for most rules
 	// only is the one node at which a Stepper fires a rule without positive premises. It is
 	// noValue for all other rules.
 	only valueID
@@ -204,7 +205,7 @@ func (c *compiler) rule(d *datalog.Rule) *rule {
 	if computes {
 		r.overflowPlan = c.overflowPlan(r)
 	}
-	r.outage = c.outageInfo(r)
+	r.outage, r.selection = c.outageInfo(r), c.selectionOf(r)
 	return r
 }
 

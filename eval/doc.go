@@ -1,7 +1,8 @@
 // Package eval evaluates Dedalus programs. It is low-level: most users need only package molly. One
 // engine gives three results:
 //
-//   - a [Run] is one execution: every tuple and rule firing under one scenario;
+//   - a [Run] is one execution: every tuple and rule firing under one scenario, which a
+//     [Walker] can also decide while the run unfolds;
 //   - a [Space] is all executions of a failure model at once: every tuple and firing that some
 //     admissible scenario can produce, each with a circuit literal for the scenarios that do;
 //   - a [Step] is one step of one node, from a given state and inbox.

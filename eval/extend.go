@@ -46,6 +46,7 @@ func (e *Evaluator) Extend(ctx context.Context, base *Space) (*Space, error) {
 			}
 		}
 	}
+	m.charge()
 	if m.err != nil {
 		return nil, m.err
 	}

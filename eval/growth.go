@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 
+	"molly/datalog"
 	"molly/internal/base/memlimit"
 )
 
@@ -18,6 +19,9 @@ type Growth struct {
 	// activity that starts or stops later.
 	Factor   float64
 	Expected float64 // the estimated memory use at EOT, in bytes
+
+	// Largest names the relation with the most possible tuples in that round, including those of its helpers.
+	Largest string
 
 	previous float64 // Bytes after the previous round
 }
@@ -42,6 +46,7 @@ func (g *Growth) grow(m *machine) {
 	}
 	m.past += tableBytes(m.tablesOf(m.now - 1)) // the previous round's tables are final
 	*g = Growth{Time: m.now, EOT: m.eot, Firings: len(m.firings), Bytes: m.bytes(), previous: float64(before)}
+	g.Largest = m.largestNow()
 	last := float64(g.Bytes - before)
 	if m.now < 3 || added <= 0 || last <= 0 {
 		return
@@ -52,6 +57,20 @@ func (g *Growth) grow(m *machine) {
 		rounds = f * (math.Pow(f, rounds) - 1) / (f - 1)
 	}
 	g.Expected = min(float64(g.Bytes)+last*rounds, 1e30)
+}
+
+func (m *machine) largestNow() (name string) {
+	sizes := map[string]int{}
+	for id := range datalog.RelID(len(m.program.Relations)) {
+		source := m.program.SourceName(id)
+		if n := m.table(int(id), m.now).n; n > 0 && !m.program.BuiltIn(id) {
+			sizes[source] += n
+		}
+		if sizes[source] > sizes[name] {
+			name = source
+		}
+	}
+	return name
 }
 
 // bytes estimates the memory used by the lineage and the circuit.

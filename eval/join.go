@@ -11,7 +11,7 @@ func (m *machine) apply(p *plan) {
 	if m.err != nil || p.rule.only != noValue && p.rule.only != m.node {
 		return
 	}
-	m.running = p.rule
+	m.running, m.rivals = p.rule, m.rivalsOf(p.rule.selection)
 	if n := len(p.rule.positives); cap(m.matched) < n {
 		m.matched = make([]FactID, n)
 	}
@@ -81,6 +81,9 @@ func (m *machine) keyOf(s *step) (key []valueID, ok bool) {
 func (m *machine) match(p *plan, i int) {
 	s := &p.steps[i]
 	t := m.tableFor(s.relation, s.at)
+	if m.rivals != nil && s.premise == rivalPremise {
+		t = m.rivals
+	}
 	if t == nil || t.n == 0 {
 		return
 	}

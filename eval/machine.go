@@ -17,6 +17,7 @@ type machine struct {
 	net        network                   // nil in a Stepper, whose messages go to the outbox
 	unreliable *asyncNetwork             // nil unless single messages have faults
 	delivers   func(Message) circuit.Lit // nil unless only some messages are delivered
+	walker     *walker                   // nil unless the faults are decided during the run
 	constant   bool                      // the faults are fixed, so every condition is the constant true
 
 	now     int     // the current round
@@ -24,6 +25,7 @@ type machine struct {
 	skip    []bool  // by relation: it is not computed in this round; may be nil
 	node    valueID // the node that a Stepper is running
 	running *rule   // the rule whose join is running
+	rivals  *table  // replaces the rivals of the running rule, unless it is nil; see selection.go
 	err     error   // aborts the evaluation once set
 	ticks   int
 
@@ -62,14 +64,19 @@ type machine struct {
 type windowBounds struct{ old, all int }
 
 func newMachine(ctx context.Context, e *Evaluator, eot int, c *circuit.Circuit) *machine {
-	m := &machine{ctx: ctx, circuit: c, projectSmall: e.options.SATSweep.Always}
-	m.Lineage = Lineage{Evaluator: e, eot: eot, values: e.values.clone(), exchanges: make([][]circuit.Lit, len(e.nodes))}
+	m := machineWithoutTables(ctx, e, eot, c)
 	relations := len(e.program.Relations)
 	m.tables = make([]table, (eot+1)*relations)
 	for i := range m.tables {
 		m.tables[i].number = int32(i)
 		m.tables[i].arity = e.program.Relations[i%relations].Arity()
 	}
+	return m
+}
+
+func machineWithoutTables(ctx context.Context, e *Evaluator, eot int, c *circuit.Circuit) *machine {
+	m := &machine{ctx: ctx, circuit: c, projectSmall: e.options.SATSweep.Always}
+	m.Lineage = Lineage{Evaluator: e, eot: eot, values: e.values.clone(), exchanges: make([][]circuit.Lit, len(e.nodes))}
 	slots := 0
 	for _, r := range e.rules {
 		slots = max(slots, r.slots)
@@ -77,7 +84,7 @@ func newMachine(ctx context.Context, e *Evaluator, eot int, c *circuit.Circuit) 
 	m.slots = make([]valueID, slots)
 	m.arithmetic = arithmetic{m.slotNumber, e.options.MaxInteger}
 	m.key = make([]valueID, e.scratch)
-	m.windows = make([]windowBounds, relations)
+	m.windows = make([]windowBounds, len(e.program.Relations))
 	m.overflowed = map[*rule]bool{}
 	m.links = make([][]link, len(e.nodes))
 	m.waiting = map[waiting][]FiringID{}
@@ -93,6 +100,7 @@ func (m *machine) run() error {
 		m.step(t)
 		m.tick(len(m.program.Relations))
 	}
+	m.charge()
 	return m.err
 }
 
@@ -129,8 +137,7 @@ func (m *machine) tick(work int) {
 	if m.ticks < 4096 {
 		return
 	}
-	meter.Charge(m.ctx, tickWork*meter.Work(m.ticks))
-	m.ticks = 0
+	m.charge()
 	if err := context.Cause(m.ctx); err != nil {
 		m.fail(m.describeMemoryError(err))
 	}
@@ -140,6 +147,17 @@ func (m *machine) tick(work int) {
 	if len(m.values.list) > m.options.MaxFacts {
 		m.fail(m.limitError("numbers and strings"))
 	}
+}
+
+// charge reports the ticks so far to the meter. Every evaluation must end with it, because many small
+// ones add up.
+func (m *machine) charge() {
+	work := tickWork * meter.Work(m.ticks)
+	if m.walker != nil {
+		work /= 2 // its tables are reused, and so stay in the cache
+	}
+	meter.Charge(m.ctx, work)
+	m.ticks = 0
 }
 
 func (t *table) index(number int, columns []int) *index {

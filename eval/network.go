@@ -120,6 +120,9 @@ func (m *machine) arrivals(from, to valueID) []arrival {
 	l := &m.links[f][t]
 	if l.sent != int32(m.now) {
 		l.sent, l.first = int32(m.now), int32(len(m.inFlight))
+		if w := m.walker; w != nil {
+			w.inject(w.adversary.Link(m.nodes[f], m.nodes[t], m.now))
+		}
 		for at := m.next; at <= min(m.net.LastArrival(m.now), m.eot) && m.err == nil; at++ {
 			m.tick(at - m.now)
 			if lit := m.net.Arrives(m.nodes[f], m.nodes[t], m.now, at); lit != circuit.False {

@@ -27,6 +27,7 @@ func (m *machine) rewind(t int) {
 	for t++; t <= m.eot && m.err == nil; t++ {
 		m.step(t)
 	}
+	m.charge()
 }
 
 // recycle takes over the memory of a machine for the same program and EOT. Growing the tables would

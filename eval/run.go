@@ -2,6 +2,7 @@ package eval
 
 import (
 	"context"
+	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -110,4 +111,25 @@ func (e *Evaluator) firstEffect(f failure.Fault, spec failure.Spec) int {
 		return f.Time - 1
 	}
 	return f.Time
+}
+
+// Unoffered lists the inputs of choice points, and the faults of messages, that the run has no option or
+// message for. They have no effect.
+func (r *Run) Unoffered() (list []failure.Fault) {
+	for _, f := range r.Scenario {
+		in, isInput := r.program.InputOf(f)
+		sent, offered := r.sendTimes[f.Node], true
+		switch {
+		case f.Kind == failure.Arrive:
+			offered = len(sent) > 0 && slices.Min(sent) < f.Time
+		case f.Kind.OfMessage():
+			offered = slices.Contains(sent, f.Time)
+		case isInput && r.program.Relations[in.Relation].Choice != nil:
+			_, offered = r.Find(newChoicePoint(r.program, in.Relation).options, f.Time, in.Args)
+		}
+		if !offered {
+			list = append(list, f)
+		}
+	}
+	return list
 }

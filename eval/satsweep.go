@@ -134,7 +134,10 @@ func (m *machine) satSweepStratum(number int) {
 // candidates lists the facts of a stratum that are constant in all simulated scenarios.
 func (m *machine) candidates(s *stratum) []candidate {
 	var list []candidate
-	m.satSweep.Simulate()
+	if err := m.satSweep.SimulateContext(m.ctx); err != nil {
+		m.fail(m.describeMemoryError(err))
+		return nil
+	}
 	for _, relation := range s.relations {
 		for _, id := range m.table(relation, m.now).ids {
 			l := m.facts[id].lit

@@ -2,6 +2,7 @@ package eval
 
 import (
 	"context"
+	"errors"
 
 	"molly/circuit"
 	"molly/failure"
@@ -32,6 +33,9 @@ func (e *Evaluator) Space(ctx context.Context, spec failure.Spec) (*Space, error
 	return e.Build(ctx, spec, BuildOptions{})
 }
 
+// ErrUnlisted rejects an analysis of all runs of a program that has only the inputs of some.
+var ErrUnlisted = errors.New("the program has only the inputs of one scenario: call datalog.Program.WithChoices first")
+
 // BuildOptions configure [Evaluator.Build].
 type BuildOptions struct {
 	// Project merges facts that differ only in columns that a rule ignores before joining them.
@@ -47,6 +51,9 @@ func (e *Evaluator) Build(ctx context.Context, spec failure.Spec, o BuildOptions
 	spec, err := e.check(spec)
 	if err != nil {
 		return nil, err
+	}
+	if e.program.Unlisted() {
+		return nil, ErrUnlisted
 	}
 	c := circuit.New()
 	m := newMachine(ctx, e, spec.EOT, c)

@@ -8,6 +8,9 @@ package eval
 // outbox arrives at t+1 or later.
 func (m *machine) step(t int) {
 	m.begin(t)
+	if m.walker != nil {
+		m.walker.beginRound()
+	}
 	m.receive()
 	m.complete()
 	m.marks[t] = m.mark()
@@ -43,7 +46,11 @@ func (m *machine) complete() {
 		if m.err != nil {
 			return
 		}
-		m.closeStratum(i)
+		if m.walker != nil {
+			m.walker.decideStratum(i)
+		} else {
+			m.closeStratum(i)
+		}
 	}
 }
 

@@ -172,8 +172,10 @@ func (t *Transition) evaluate(ctx context.Context, c *circuit.Circuit, env *Envi
 		}
 	}
 	t.receive(m, env)
+	m.tick(len(m.facts) + len(m.rules))
 	m.complete()
 	m.deriveNextRound()
+	m.charge()
 	return m
 }
 
@@ -204,9 +206,10 @@ func (t *Transition) receive(m *machine, env *Environment) {
 	for i, name := range m.nodes {
 		node := datalog.String(name)
 		give(p.Boot, env.Boots[i], node)
-		for _, other := range m.nodes {
-			give(p.Member, circuit.True, node, datalog.String(other))
+		for k := 0; p.Member != datalog.NoRelation && k < len(m.nodes); k++ {
+			give(p.Member, circuit.True, node, datalog.String(m.nodes[k]))
 		}
+		m.tick(1 + env.LastNow)
 		for time := 1; time < env.LastNow; time++ {
 			give(p.Now, env.at(c, time), node, datalog.Int(int64(time)))
 		}

@@ -80,14 +80,13 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 	if !f.Kind.OfTuple() || f.Kind.IsFault() && in.Index(f) >= 0 {
 		return f, nil
 	}
-	plain := func(tuple string) string { return strings.ReplaceAll(tuple, " ", "") }
 	var offered []string
 	for i, c := range in.List() {
 		found := c.At(i, f.Time)
 		if found.Kind != f.Kind {
 			continue
 		}
-		if plain(found.Node) == plain(f.Node) {
+		if SameName(found.Node, f.Node) {
 			if f.Kind.IsFault() {
 				found.D = f.D
 				return found, nil // the fault's times are validated later, by Spec.Allows
@@ -117,6 +116,11 @@ func (in *Inputs) Find(f Fault) (Fault, error) {
 		return Fault{}, fmt.Errorf("%s is not an input: the program has no `may` clause", f.Node)
 	}
 	return Fault{}, fmt.Errorf("%s is not an input: the program declares %s", f.Node, strings.Join(offered, ", "))
+}
+
+// SameName reports whether two names of inputs differ only in spaces.
+func SameName(a, b string) bool {
+	return strings.ReplaceAll(a, " ", "") == strings.ReplaceAll(b, " ", "")
 }
 
 // maxListed limits the alternatives in an error message.

@@ -61,7 +61,7 @@ func TestLearnedLanesAreBounded(t *testing.T) {
 	const modelsPerLanes = circuit.LaneCount / neighbors
 	var filled []*circuit.Lanes
 	for i := 1; i <= (learnedLanes+2)*modelsPerLanes; i++ {
-		lanes := p.learn(failure.NewScenario(failure.Omit("a", "b", 1)))
+		lanes := p.learn(t.Context(), failure.NewScenario(failure.Omit("a", "b", 1)))
 		if holds := lanes.Holds(lost); holds&1 == 0 || holds == 1<<circuit.LaneCount-1 && i == 1 {
 			t.Fatalf("the model and its neighbors have the fault in %b", holds)
 		}
@@ -76,7 +76,7 @@ func TestLearnedLanesAreBounded(t *testing.T) {
 		t.Error("new lanes are not simulated")
 	}
 	later := c.And(lost, c.Var(failure.Omit("b", "a", 2)).Not())
-	p.simulate()
+	_ = p.simulate(t.Context())
 	if alwaysFalse(p.learned, later) || len(p.drawn) != drawnLanes || p.drawn[0].Holds(lost)&1 != 0 {
 		t.Errorf("%d drawn lanes; new nodes must be simulated, and the first scenario has no faults", len(p.drawn))
 	}

@@ -1,10 +1,12 @@
 package satsweep
 
 import (
+	"context"
 	"slices"
 
 	"molly/circuit"
 	"molly/failure"
+	"molly/internal/base/meter"
 )
 
 // patterns simulates a circuit under many admissible scenarios: a fixed random sample, plus the
@@ -17,7 +19,8 @@ type patterns struct {
 	learned []*circuit.Lanes // the most recent solver models and their neighbors
 	models  []failure.Scenario
 	// complete means that the sample contains every admissible scenario.
-	complete bool
+	complete  bool
+	simulated int // the size of the circuit at the latest call of simulate
 }
 
 const (
@@ -27,27 +30,49 @@ const (
 	fewScenarios = 1024
 )
 
-// simulate evaluates the circuit's new nodes under all stored scenarios.
-func (p *patterns) simulate() {
+// The work of drawing one fault of a scenario, and the circuit nodes that one unit of work simulates.
+const (
+	faultWork    = 24
+	nodesPerWork = 3
+)
+
+// simulate evaluates the circuit's new nodes under all stored scenarios. The error is the context's.
+func (p *patterns) simulate(ctx context.Context) error {
 	if p.drawn == nil {
 		list := p.enumerate()
 		p.complete = list != nil
 		if !p.complete {
 			list = append(list, nil) // without faults
-			for len(list) < drawnLanes*circuit.LaneCount {
-				list = append(list, p.scenario())
+			for len(list) < drawnLanes*circuit.LaneCount && ctx.Err() == nil {
+				list = append(list, charged(ctx, p.scenario()))
 			}
 		}
 		for part := range slices.Chunk(list, circuit.LaneCount) {
-			p.drawn = append(p.drawn, circuit.NewLanes(part))
+			p.drawn = append(p.drawn, newLanes(ctx, part))
 		}
 	}
-	for _, l := range p.drawn {
+	for _, l := range slices.Concat(p.drawn, p.learned) {
 		p.circuit.Simulate(l)
 	}
-	for _, l := range p.learned {
-		p.circuit.Simulate(l)
+	meter.Charge(ctx, meter.Work((len(p.drawn)+len(p.learned))*(p.circuit.Len()-p.simulated)/nodesPerWork))
+	p.simulated = p.circuit.Len()
+	return context.Cause(ctx)
+}
+
+func charged(ctx context.Context, sc failure.Scenario) failure.Scenario {
+	meter.Charge(ctx, faultWork*meter.Work(len(sc)))
+	return sc
+}
+
+// newLanes is circuit.NewLanes, which takes too long for large scenarios not to be charged.
+func newLanes(ctx context.Context, list []failure.Scenario) *circuit.Lanes {
+	if ctx.Err() != nil {
+		return circuit.NewLanes([]failure.Scenario{nil}) // the caller discards it
 	}
+	for _, sc := range list {
+		meter.Charge(ctx, faultWork/4*meter.Work(len(sc)))
+	}
+	return circuit.NewLanes(list)
 }
 
 // enumerate returns all admissible scenarios, or nil if there are more than fewScenarios.
@@ -68,17 +93,22 @@ func alwaysFalse(lanes []*circuit.Lanes, l circuit.Lit) bool {
 	return true
 }
 
-// learn records a solver model. It returns a simulation of that scenario and of similar ones.
-func (p *patterns) learn(sc failure.Scenario) *circuit.Lanes {
+// learn records a solver model. It returns a simulation of that scenario and of similar ones, which is
+// invalid if the context has ended.
+func (p *patterns) learn(ctx context.Context, sc failure.Scenario) *circuit.Lanes {
 	list := []failure.Scenario{sc}
 	for len(list) < circuit.LaneCount {
-		list = append(list, p.neighbor(sc))
+		if ctx.Err() != nil {
+			return nil
+		}
+		list = append(list, charged(ctx, p.neighbor(sc)))
 	}
-	lanes := circuit.NewLanes(list)
+	lanes := newLanes(ctx, list)
 	p.circuit.Simulate(lanes)
+	meter.Charge(ctx, meter.Work(p.circuit.Len()/nodesPerWork))
 	p.models = append(p.models, list[:neighbors]...)
 	if len(p.models) == circuit.LaneCount {
-		l := circuit.NewLanes(p.models)
+		l := newLanes(ctx, p.models)
 		p.circuit.Simulate(l)
 		p.models = nil
 		if len(p.learned) == learnedLanes {

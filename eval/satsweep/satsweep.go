@@ -55,7 +55,10 @@ func New(c *circuit.Circuit, spec failure.Spec, nodes []string, ask Question) *S
 func (s *Sweeper) Complete() bool { return s.complete }
 
 // Simulate evaluates the circuit's new nodes under the sampled scenarios.
-func (s *Sweeper) Simulate() { s.simulate() }
+func (s *Sweeper) Simulate() { _ = s.simulate(context.Background()) }
+
+// SimulateContext is [Sweeper.Simulate] with cancellation. After an error the sweeper is unusable.
+func (s *Sweeper) SimulateContext(ctx context.Context) error { return s.simulate(ctx) }
 
 // Candidate returns l or its complement, whichever is false in all sampled scenarios. It reports
 // false if neither is.
@@ -102,7 +105,10 @@ func (s *Sweeper) Refuted(ctx context.Context, candidates []circuit.Lit) ([]bool
 		if !found {
 			break
 		}
-		lanes, before := s.learn(sc), len(left)
+		lanes, before := s.learn(ctx, sc), len(left)
+		if err := context.Cause(ctx); err != nil {
+			return nil, err
+		}
 		refute(func(l circuit.Lit) bool { return lanes.Holds(l) != 0 })
 		if len(left) == before {
 			panic("satsweep: a scenario that is said to refute a candidate refutes none")

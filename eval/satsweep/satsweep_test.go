@@ -195,7 +195,7 @@ func TestLearnedPatterns(t *testing.T) {
 	if refuted, err := s.Refuted(t.Context(), []circuit.Lit{just}); err != nil || !refuted[0] || asked != before || before != circuit.LaneCount/neighbors {
 		t.Errorf("%v %v after %d questions, %d before", refuted, err, asked, before)
 	}
-	if l := s.learn(rare); l.Holds(just) == 0 || l.Holds(just) == ^uint64(0) {
+	if l := s.learn(t.Context(), rare); l.Holds(just) == 0 || l.Holds(just) == ^uint64(0) {
 		t.Errorf("the rare scenario and others like it: %x", l.Holds(just))
 	}
 }

@@ -5,6 +5,8 @@ import (
 
 	"github.com/go-air/gini"
 	"github.com/go-air/gini/z"
+
+	"molly/internal/base/meter"
 )
 
 // giniSolver is an incremental gini instance. Assumptions last for one query.
@@ -59,6 +61,9 @@ func (s *giniSolver) backtrack() {
 	}
 }
 
+// giniPollWork is the work of gini between two polls.
+const giniPollWork = 4 * 20_000
+
 // run returns gini's result: 1 if satisfiable, -1 if not, 0 if ctx ended.
 //
 // gini polls for control messages every 20,000 propagations. Pausing there to check ctx, unlike a
@@ -73,6 +78,7 @@ func (s *giniSolver) run(ctx context.Context) int {
 		if !paused {
 			return answer
 		}
+		meter.Charge(ctx, giniPollWork)
 		running.Unpause()
 		if context.Cause(ctx) != nil {
 			return running.Stop()

@@ -6,12 +6,17 @@ import (
 	"fmt"
 
 	gophersat "github.com/crillab/gophersat/solver"
+
+	"molly/internal/base/meter"
 )
 
 // gophersatTurn lets one gophersat run at a time in the process: gophersat learns
 // clauses in a package-level buffer. It is a channel, not a sync.Mutex, so that
 // waiting for it can end with a context.
 var gophersatTurn = make(chan struct{}, 1)
+
+// conflictWork is the typical work for each clause that gophersat learns.
+const conflictWork = 2000
 
 // runGophersat returns a model of the clauses, or nil if there is none.
 // If ctx ends, the search stops at its next conflict and releases its turn.
@@ -56,6 +61,7 @@ func runGophersat(ctx context.Context, variables int, clauses [][]int) ([]bool, 
 				}
 				return model, nil
 			}
+			meter.Charge(ctx, conflictWork)
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
 		}

@@ -58,6 +58,7 @@ func (r *Reducer) variable(f failure.Fault) circuit.Lit {
 // known to exclude a later occurrence of that input.
 func (r *Reducer) declare() {
 	for _, group := range r.spec.Groups() {
+		r.steps += nodeSteps * len(group.Faults)
 		for _, f := range group.Faults {
 			if _, related := r.subjectOf(f); related && len(r.nodes) < r.maxSlots/8 {
 				r.variable(f)

@@ -31,8 +31,20 @@ var (
 	highEffort  = effort{maxSlots: 16384, maxLemmas: 512}
 )
 
-// nodeWork is the typical work of simplifying a node, in the unit of package meter.
-const nodeWork = 50
+const (
+	stepsPerWork = 40  // converts window.steps to the unit of package meter
+	nodeSteps    = 800 // of simplifying a node, without its rows of the matrix
+)
+
+// charge reports the steps so far to the meter, and returns the context's error.
+func (r *Reducer) charge(ctx context.Context) error {
+	if r.steps < 1<<18 {
+		return nil
+	}
+	meter.Charge(ctx, meter.Work(r.steps/stepsPerWork))
+	r.steps = 0
+	return context.Cause(ctx)
+}
 
 // Reducer maintains a simplified copy of a circuit as the circuit grows.
 type Reducer struct {
@@ -107,7 +119,9 @@ func (r *Reducer) Read(ctx context.Context, n int) error {
 	if n <= first {
 		return nil
 	}
-	meter.Charge(ctx, nodeWork*meter.Work(n-first))
+	if err := context.Cause(ctx); err != nil {
+		return err
+	}
 	// Failed-literal probing costs the same for 1 node as for 32, so it is delayed until a gate needs
 	// its result. Nodes are read in order of depth, because those of one depth are independent.
 	depth, order := make([]int32, n-first), make([]int, n-first)
@@ -134,13 +148,15 @@ func (r *Reducer) Read(ctx context.Context, n int) error {
 			if slices.ContainsFunc(children, r.unprobed) {
 				r.settle()
 			}
+			r.steps += (2*len(children) + 4) * r.excludes.words
 			r.Images[first+i] = r.and(r.joinCases(children))
 		}
 		if k+1 == len(order) && r.thorough() || len(r.nodes)/32 > r.probed/32 {
 			r.settle()
 		}
-		if k%32 == 0 && ctx.Err() != nil {
-			return context.Cause(ctx)
+		r.steps += nodeSteps
+		if err := r.charge(ctx); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -220,6 +236,7 @@ func (r *Reducer) settle() {
 		}
 	}
 	for ; r.probed < len(r.nodes); r.probed++ {
+		r.steps += 4 * r.excludes.words
 		i := int32(2 * r.probed)
 		l, _ := r.equivalent(r.excludes.row(i), r.excludes.row(i+1)) // at worst the node itself
 		r.merge(r.literal(i), l)

@@ -37,7 +37,9 @@ func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 		}
 	}
 	mark(round.State)
-	r.recordLemmas(marked)
+	if err := r.recordLemmas(ctx, marked); err != nil {
+		return err
+	}
 	mark(round.Pending)
 	for slot, node := range r.nodes {
 		f, isVariable := r.Reduced.Fault(node)
@@ -47,7 +49,7 @@ func (r *Reducer) EndRound(ctx context.Context, round Round) error {
 	r.reducedLen = r.Reduced.Len()
 	r.retain(marked)
 	r.retained = len(r.nodes)
-	return nil
+	return r.charge(ctx)
 }
 
 // thorough reports whether to keep tracking the previous round's nodes and to probe twice. That
@@ -72,7 +74,7 @@ func (r *Reducer) Swamped() bool {
 }
 
 // recordLemmas exports the transitive reduction of the implications among the marked nodes.
-func (r *Reducer) recordLemmas(marked []bool) {
+func (r *Reducer) recordLemmas(ctx context.Context, marked []bool) error {
 	among, direct := make(bitset, r.excludes.words), make(bitset, r.excludes.words)
 	for slot, is := range marked {
 		if is {
@@ -81,6 +83,10 @@ func (r *Reducer) recordLemmas(marked []bool) {
 	}
 	var words []int // the indexes at which direct can be non-zero
 	for i := range among.each {
+		r.steps += 4 * len(direct)
+		if err := r.charge(ctx); err != nil {
+			return err
+		}
 		words = words[:0]
 		for k, word := range r.excludes.row(i) {
 			direct[k] = word & among[k]
@@ -98,6 +104,7 @@ func (r *Reducer) recordLemmas(marked []bool) {
 			}
 		}
 	}
+	return nil
 }
 
 // dropImplied removes from a set of excluded literals those that imply another one. The set is zero
@@ -107,6 +114,7 @@ func (r *Reducer) dropImplied(set bitset, words []int) bool {
 	for _, k := range words {
 		for rest := set[k]; rest != 0; rest &= (rest - 1) & set[k] {
 			steps++
+			r.steps += 2 * len(words)
 			if steps > r.maxLemmas {
 				return false
 			}

@@ -19,6 +19,7 @@ type window struct {
 
 	retained int // number of slots in use at the start of the round
 	work     int // blocks of the matrix probed so far
+	steps    int // operations on words of the matrix that the meter has not seen yet
 
 	falsified, before []uint64 // scratch space for probe
 	touched           []int32
@@ -75,9 +76,11 @@ func (w *window) learn(i, j int32) {
 	implyI, implyJ := w.excludes.row(i^1), w.excludes.row(j^1)
 	for k := range implyI.each {
 		w.excludes.row(k).union(implyJ)
+		w.steps += len(implyJ)
 	}
 	for k := range implyJ.each {
 		w.excludes.row(k).union(implyI)
+		w.steps += len(implyI)
 	}
 }
 
@@ -94,6 +97,7 @@ func (w *window) define(output int32, children []int32) {
 func (w *window) probe(from, to int, transitive bool) (again bool) {
 	m := &w.excludes
 	w.work += m.words
+	w.steps += 256*m.words + 4*len(w.children)
 	w.falsified = slices.Grow(w.falsified[:0], 64*m.words)[:64*m.words]
 	falsified := w.falsified // by literal: the assumptions under which it is false
 	var rows [64]bitset
@@ -113,6 +117,7 @@ func (w *window) probe(from, to int, transitive bool) (again bool) {
 		w.forward(falsified)
 	}
 	w.touched = nonZero(w.touched, falsified)
+	w.steps += 8 * len(w.touched) // each is a cache miss
 	var failed uint64
 	for _, j := range w.touched {
 		m.bits[int(j)*m.stride+from/64] |= falsified[j]
@@ -123,8 +128,10 @@ func (w *window) probe(from, to int, transitive bool) (again bool) {
 			row := m.row(int32(from&^63 + bits.TrailingZeros64(word)))
 			if transitive && !row.has(j) {
 				row.union(m.row(j ^ 1))
+				w.steps += m.words
 				again = true
 			}
+			w.steps++
 			row.set(j)
 		}
 	}
@@ -194,6 +201,7 @@ func (w *window) retain(marked []bool) {
 			w.slots[node.Node()] = int32(len(w.nodes))
 		}
 	}
+	w.steps += 8 * len(w.nodes) * w.excludes.words
 	w.excludes.restrict(keep)
 	w.impossible, w.probed = make(bitset, w.excludes.words), len(w.nodes)
 	for was := range old.impossible.each {

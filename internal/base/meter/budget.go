@@ -3,6 +3,7 @@ package meter
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 )
 
 // ErrExhausted is the cause with which a context ends if its work exceeds a limit.
@@ -13,13 +14,34 @@ type limitKey struct{}
 // WithLimit returns a context that ends once its work exceeds a limit. The work also counts toward an
 // outer meter. Unlike a timeout, the limit stops a computation at the same point in every run.
 func WithLimit(parent context.Context, limit Work) (context.Context, context.CancelFunc) {
+	return NewBudget(limit).Limit(parent)
+}
+
+// Budget is a limit that several tasks of [Interleave] can share.
+type Budget struct{ left atomic.Int64 }
+
+// NewBudget returns a budget for some work.
+func NewBudget(limit Work) *Budget {
+	b := &Budget{}
+	b.left.Store(limit)
+	return b
+}
+
+// Lower leaves at most the given work.
+func (b *Budget) Lower(left Work) { b.left.Store(min(b.left.Load(), left)) }
+
+// Take moves the work that is left of another budget to b.
+func (b *Budget) Take(other *Budget) { b.left.Add(max(other.left.Swap(0), 0)) }
+
+// Limit is [WithLimit] for the work that is left of the budget.
+func (b *Budget) Limit(parent context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(context.WithValue(parent, limitKey{}, true))
 	count := func(work Work) {
-		limit -= work
-		if limit < 0 {
+		b.left.Add(-work)
+		Charge(parent, work) // other tasks can spend the budget meanwhile
+		if b.left.Load() < 0 {
 			cancel(ErrExhausted)
 		}
-		Charge(parent, work)
 	}
 	return With(ctx, count), func() { cancel(nil) }
 }

@@ -12,10 +12,15 @@ type Task struct {
 	Run func(context.Context) (decisive bool)
 	// Share is the task's part of the work, relative to the other tasks. It must be positive.
 	Share Work
+	// Later, if it is not 0, replaces Share after a few turns, when the problem has turned out to be hard.
+	Later Work
 }
 
 // quantum is the work that a task does in one turn, for each unit of its share.
 const quantum = Second / 50
+
+// earlyTurns is the number of turns for which a task has its first share.
+const earlyTurns = 5
 
 // Interleave runs tasks in turns until one is decisive or all have ended. Turns are measured in work,
 // so the same task wins in every run. Only one task runs at a time, and all have returned when
@@ -26,12 +31,16 @@ func Interleave(parent context.Context, tasks ...Task) {
 	var turns []func() (struct{}, bool)
 	for _, task := range tasks {
 		turn, stop := iter.Pull(func(yield func(struct{}) bool) {
-			left := task.Share * quantum
+			left, turn := task.Share*quantum, 1
 			count := func(work Work) {
 				Charge(parent, work)
 				for left -= work; left < 0 && ctx.Err() == nil; left += task.Share * quantum {
 					if !yield(struct{}{}) {
 						cancel() // another task has panicked
+					}
+					turn++
+					if turn > earlyTurns && task.Later > 0 {
+						task.Share = task.Later
 					}
 				}
 			}
