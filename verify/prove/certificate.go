@@ -73,7 +73,7 @@ func invariantNames(p *dedalus.Program) []string {
 
 // Options returns the verification problem that the certificate answers.
 func (c *Certificate) Options() Options {
-	o := Options{Spec: c.Spec, Nodes: c.Nodes, Settle: c.Settle, Caps: c.Caps, relativeTimes: c.Relative}
+	o := Options{Spec: c.Spec, Nodes: c.Nodes, Settle: c.Settle, Caps: c.Caps, relativeTimes: c.Relative, pastCrashes: c.PastCrashes}
 	if c.FailureFree {
 		o.Outcomes = verify.FailureFree
 	}

@@ -19,7 +19,26 @@ import (
 // counter is a set of columns whose stored values are enumerated.
 type counter struct {
 	columns []column
-	values  []int64 // sorted
+	values  []int64       // sorted
+	held    map[cell]bool // the values that each column may hold
+}
+
+type cell struct {
+	column
+	value int64
+}
+
+// spread returns the columns that may hold at least half of the values. A guard can limit the others.
+func (k *counter) spread() []column {
+	count := map[column]int{}
+	for c := range k.held {
+		count[c.column]++
+	}
+	wide := slices.DeleteFunc(slices.Clone(k.columns), func(c column) bool { return 2*count[c] < len(k.values) })
+	if len(wide) == 0 {
+		return k.columns
+	}
+	return wide
 }
 
 // escape is the condition that a round leaves the assumed finite domains: it needs a new counter
@@ -86,7 +105,7 @@ func (m *model) classify() error {
 	}
 	for _, cycle := range all {
 		if m.timerOf(cycle[0]) == nil {
-			m.counters = append(m.counters, &counter{columns: cycle})
+			m.counters = append(m.counters, &counter{columns: cycle, held: map[cell]bool{}})
 		}
 	}
 	for _, t := range m.timers {
@@ -194,7 +213,11 @@ func (s *system) confine(next []eval.Conditional) []eval.Conditional {
 				}
 			}
 			for _, k := range s.counters {
-				if slices.Contains(k.columns, at) && !slices.Contains(k.values, n) {
+				if !slices.Contains(k.columns, at) {
+					continue
+				}
+				k.held[cell{at, n}] = true
+				if !slices.Contains(k.values, n) {
 					s.escapes = append(s.escapes, escape{lit: c.And(f.Lit, s.Enabled), counter: k, value: n})
 					next[i].Lit = circuit.False
 				}
@@ -263,7 +286,7 @@ func (m *model) widen(escapes []escape) error {
 				underCap = max(underCap, m.caps[c])
 			}
 			if int64(len(k.values))-underCap >= limit {
-				err := m.growing(k.columns, fmt.Sprintf("take more than %d values", len(k.values)))
+				err := m.growing(k.spread(), fmt.Sprintf("take more than %d values", len(k.values)))
 				if e.value < k.values[0] { // a cap is an upper limit
 					err.Cap, err.falling, err.Reason = "", true, strings.Replace(err.Reason, "may grow", "may fall", 1)
 				}

@@ -125,6 +125,7 @@ func (s *system) environment() *eval.Environment {
 			env.Inputs = append(env.Inputs, eval.Conditional{Relation: crashed, Args: []datalog.Value{datalog.String(s.Nodes[i])}, Lit: n.crashed})
 		}
 	}
+	env.Inputs = append(env.Inputs, s.pastCrashTuples(nodes)...)
 	s.declaredFaults(env, faults)
 	s.closeBudgets(faults)
 	env.Faults = append(s.observe(p.Crash, nodes, s.crashTuples), s.observe(p.Outage, nodes, s.outageTuples)...)

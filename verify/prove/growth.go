@@ -19,7 +19,7 @@ func (m *model) probeGrowth(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	probe.phases = m.phases // its program is already rewritten
+	probe.phases, probe.pastCrash = m.phases, m.pastCrash // its program is already rewritten
 	random := rand.New(rand.NewPCG(4, 4))
 	for run := range runs {
 		rates := map[inputKind]float64{linkInput: 1 - float64(run)/runs, freeInput: 0.5}

@@ -19,6 +19,8 @@ type Invariant struct {
 	Counters map[string][]int64 `json:"counters,omitempty"`
 	// Relative means that the stored times are relative to now.
 	Relative bool `json:"relative_times,omitempty"`
+	// PastCrashes means that comparisons of a crash's time with now are replaced by whether it has happened.
+	PastCrashes bool `json:"past_crashes,omitempty"`
 	// Capacity is the most sendings that a FIFO link, or a queue for one message, holds on a reliable
 	// asynchronous network. It is 0 for other programs and networks.
 	Capacity int `json:"capacity,omitempty"`
@@ -40,7 +42,7 @@ type Invariant struct {
 func (s *system) export(cubes []ic3.Cube) *Invariant {
 	inv := &Invariant{
 		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.calm) - 1,
-		Relative: s.relativeTimes, State: s.groups(), Clauses: [][]int{}, labels: s.labeledGroups(),
+		Relative: s.relativeTimes, PastCrashes: s.pastCrashes, State: s.groups(), Clauses: [][]int{}, labels: s.labeledGroups(),
 	}
 	if s.ranksStamps() {
 		inv.Capacity = s.capacity

@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/verify"
 	"molly/verify/prove/internal/ic3"
 )
@@ -19,6 +20,8 @@ const maxRefinements = 2 * maxTime
 // model holds the analysis of a program and the current domains of its timers and counters. Each
 // widening of a domain builds a new transition system from it.
 type model struct {
+	pastCrash datalog.RelID // see withPastCrashes
+
 	Options
 	source     *datalog.Program // with its faults; program also has the rules of an asynchronous network
 	program    *datalog.Program
@@ -124,8 +127,12 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 	}
 	p, calm := source.WithPool(spec).WithAnyEFF()
 	p, phases := withPhases(p)
+	pastCrash := datalog.NoRelation
+	if o.pastCrashes {
+		p, pastCrash = withPastCrashes(p)
+	}
 	m := &model{
-		calmTuple: calm, phases: phases,
+		calmTuple: calm, phases: phases, pastCrash: pastCrash,
 		Options: o, source: source, program: p, early: readBeforeEnd(p, p.Never, p.Sometimes()),
 		caps: map[column]int64{}, inputIndex: map[string]int{}, labels: map[string]string{},
 		probed: o.skipProbe, capacity: 1, offered: map[string]bool{}, subjects: map[string]subject{},
@@ -301,8 +308,19 @@ func (s *system) round(ctx context.Context) error {
 	return err
 }
 
+// The work that a round takes outside the evaluator: for each link, and to name and sort each tuple of the
+// state and each input.
+const (
+	linkWork  = 4
+	tupleWork = 50
+)
+
 // advance builds the next state and the escapes of a round, which do not depend on the properties.
 func (s *system) advance(ctx context.Context) (run, twin *eval.Round, err error) {
+	meter.Charge(ctx, linkWork*meter.Work(len(s.Nodes)*len(s.Nodes)))
+	if err := context.Cause(ctx); err != nil {
+		return nil, nil, err
+	}
 	if run, err = s.step(ctx, s.environment(), false); err != nil {
 		return nil, nil, err
 	}
@@ -338,6 +356,10 @@ func (s *system) step(ctx context.Context, env *eval.Environment, twin bool) (*e
 	env.Inputs = slices.Concat(env.Inputs, s.calmInput(), s.phaseInputs())
 	round, err := s.transition.Step(ctx, s.Circuit, env, state)
 	if err != nil {
+		return nil, err
+	}
+	meter.Charge(ctx, tupleWork*meter.Work(len(round.Next)+len(env.Inputs)))
+	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
 	for _, f := range s.rank(s.confine(s.forgetVersions(round))) {

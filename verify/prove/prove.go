@@ -49,6 +49,7 @@ type Options struct {
 
 	earliestEnd     int  // pre and post are checked only from this time on
 	withoutGoals    bool // vacuity and claims are not decided
+	pastCrashes     bool // see withPastCrashes
 	relativeTimes   bool // store times relative to the clock; see deadlines
 	skipSimulation  bool // lets tests leave everything to IC3
 	engines         engines
@@ -180,13 +181,18 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 }
 
 // withModel calls use with a model whose times are absolute. If these grow without bound, it
-// retries with times that are relative to the clock.
+// retries without the times of past crashes, and then with times that are relative to the clock.
 func withModel(p *datalog.Program, o Options, use func(*model) error) error {
 	m, err := newModel(p, o)
 	if err == nil {
 		err = use(m)
 	}
-	if u, ok := errors.AsType[*UnsupportedError](err); ok && u.times && !o.relativeTimes {
+	u, unsupported := errors.AsType[*UnsupportedError](err)
+	if _, past := withPastCrashes(p); unsupported && u.Growing != nil && past != datalog.NoRelation && !o.pastCrashes {
+		o.pastCrashes = true
+		return withModel(p, o, use)
+	}
+	if unsupported && u.times && !o.relativeTimes {
 		o.relativeTimes = true
 		if relative := withModel(p, o, use); !errors.Is(relative, errNoDeadlines) {
 			return relative

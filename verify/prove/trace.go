@@ -6,6 +6,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/verify/prove/internal/ic3"
 )
 
@@ -131,6 +132,7 @@ func (s *system) shrink(ctx context.Context, trace ic3.Trace, acceptable func(ic
 		if work < 0 || ctx.Err() != nil {
 			return false
 		}
+		meter.Charge(ctx, meter.Work(len(trace)*s.Circuit.Len()/16))
 		candidate := slices.Concat(trace[:from], steps, trace[to:])
 		ok := acceptable(candidate)
 		if ok {

@@ -63,17 +63,17 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 		return nil, &verify.InternalError{Text: "a trace does not reach its goal in the transition system"}
 	}
 	w := &Witness{Spec: s.Bounded(x.last, x.eff)}
-	p, err := s.source.WithChoices(s.Nodes, w.Spec)
-	if err != nil {
-		return nil, unsupported("a witness under %v cannot be run: %v", w.Spec, err)
-	}
-	w.Spec.Inputs = p.Choices()
 	var faults []failure.Fault
 	events, exact := s.absoluteFaults(x.trace[:x.last]), true
 	if s.Spec.Reliable {
 		events, exact = delays(events)
 		events = append(events, s.transitDelays(x.trace[:x.last])...)
 	}
+	p, err := s.source.ForRuns(context.WithoutCancel(ctx), s.Nodes, w.Spec, events)
+	if err != nil {
+		return nil, unsupported("a witness under %v cannot be run: %v", w.Spec, err)
+	}
+	w.Spec.Inputs = p.Choices()
 	for _, f := range events {
 		if f.Kind.OfInput() {
 			if f, err = w.Spec.Inputs.Find(f); err != nil || w.Spec.Allows(f, s.Nodes) != nil {
