@@ -55,16 +55,14 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 
 // replayOn runs a scenario of q on another program.
 func (q *Question) replayOn(ctx context.Context, sc Scenario, p *Program) (*Execution, error) {
-	other, err := p.Question(Options{
+	other, err := p.unboundQuestion(Options{
 		EOT: &q.Spec.EOT, EFF: &q.Spec.EFF, Crashes: &q.Spec.Crashes, Nodes: q.Nodes,
 		Outcomes: q.Outcomes, MaxFacts: q.MaxFacts,
 	})
 	if err != nil {
 		return nil, err
 	}
-	spec := q.Spec
-	spec.Inputs = other.Spec.Inputs
-	if other, err = other.Under(spec); err != nil {
+	if other, err = other.UnderForRun(ctx, q.Spec, sc...); err != nil {
 		return nil, err
 	}
 	other, faults, err := other.Allowing(sc)

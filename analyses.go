@@ -10,6 +10,7 @@ import (
 	"molly/export/asp"
 	"molly/export/souffle"
 	"molly/export/text"
+	"molly/internal/bounds"
 	"molly/provenance"
 	"molly/sweep"
 	"molly/verify"
@@ -20,26 +21,55 @@ import (
 )
 
 // Verify searches for counterexamples. It uses the options Strategy, All, Group, Width,
-// IgnoreNegation, Seed, MaxExecutions and Progress. The zero Search checks all executions with one
-// SAT query. After [Program.Choose] has chosen the bounds, only All needs another search.
+// IgnoreNegation, Seed, MaxExecutions, DeferWarnings, Effort and Progress. The zero Search checks all
+// executions with one SAT query. If a timeout or a size limit ends the strategy Auto, random runs may still
+// find a counterexample. After [Program.Choose] has chosen the bounds, only All needs another search.
 //
 // A *verify.ProgramError or *verify.InternalError comes without a verdict. If a resource limit ends
 // the search, or the error is verify.ErrNegationIgnored, the verdict is partial.
 func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
-	w, err := q.search()
-	if err != nil {
-		return nil, err
-	}
-	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
-		return q.chosenVerdict(ctx, w), nil
-	}
-	o.Properties, o.Prover = true, q.prover()
-	v, err := w.Verify(ctx, o)
-	if err == nil && v.Kind == verify.Certified {
-		v.Warnings = append(v.Warnings, q.searchedWarnings(ctx, w, o.Strategy)...)
+	v, err := q.verdict(ctx, o)
+	if err == nil && !o.DeferWarnings {
+		v.Warnings = append(v.Warnings, q.PassWarnings(ctx, v, o)...)
 	}
 	if v != nil {
 		v.CheckSource(q.Program.Program)
+	}
+	return v, err
+}
+
+func (q *Question) verdict(ctx context.Context, o Search) (v *Verdict, err error) {
+	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
+		return q.chosenVerdict(), nil
+	}
+	if q.stopped != nil {
+		return new(*q.stopped.verdict), q.stopped.err
+	}
+	w, err := q.searchAll(ctx)
+	if err != nil {
+		return nil, err
+	}
+	o.Properties, o.Prover = true, q.prover()
+	if o.Strategy != verify.Auto || o.All || o.MaxExecutions > 0 {
+		return w.Verify(ctx, o)
+	}
+	problem := q.problem()
+	problem.Program = w.Program() // so that a finding has the numbers of its inputs
+	answer, failed := bounds.Fallback(ctx, problem, func() error {
+		v, err = w.Verify(ctx, o)
+		if v != nil && len(v.Findings) > 0 {
+			return nil
+		}
+		return err
+	})
+	switch {
+	case failed != nil:
+		return nil, failed
+	case answer == nil || v == nil:
+	case answer.Verdict.Kind == verify.Counterexample:
+		answer.Verdict.Spec, v = v.Spec, answer.Verdict
+	default:
+		v.Simulated = answer.Verdict.Simulated
 	}
 	return v, err
 }
@@ -52,6 +82,10 @@ func (q *Question) prover() verify.Prover {
 // Run executes one scenario and checks the invariant. It fails with a *verify.ProgramError, an
 // *eval.LimitError or the context's error, or if the scenario is not admissible.
 func (q *Question) Run(ctx context.Context, sc Scenario) (*Execution, error) {
+	q, sc, err := q.admitting(sc)
+	if err != nil {
+		return nil, err
+	}
 	w, err := q.show()
 	if err != nil {
 		return nil, err
@@ -62,6 +96,10 @@ func (q *Question) Run(ctx context.Context, sc Scenario) (*Execution, error) {
 // RunAtEOT is like Run, but computes the relations that only the invariant reads just at EOT. That
 // is enough to explain a counterexample.
 func (q *Question) RunAtEOT(ctx context.Context, sc Scenario) (*eval.Run, error) {
+	q, sc, err := q.admitting(sc)
+	if err != nil {
+		return nil, err
+	}
 	w, err := q.search()
 	if err != nil {
 		return nil, err
@@ -97,6 +135,9 @@ func (q *Question) ExplainKnown(ctx context.Context, sc Scenario, goals ...prove
 	if err != nil {
 		return nil, err
 	}
+	if q.shown == nil { // another Question has run the scenario
+		return q.explain(ctx, x, nil, goals)
+	}
 	return q.explain(ctx, x, q.shown.Known(), goals)
 }
 
@@ -121,7 +162,7 @@ type HazardOptions struct {
 //
 // It fails like Verify. If a resource limit ends the search, the report is partial.
 func (q *Question) Hazard(ctx context.Context, o HazardOptions) (*verify.HazardReport, error) {
-	w, err := q.search()
+	w, err := q.searchAll(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +179,7 @@ type CountOptions struct {
 // with a *verify.ProgramError, a *verify.InternalError, an *eval.LimitError, a *bdd.TooLargeError
 // or the context's error.
 func (q *Question) Count(ctx context.Context, o CountOptions) (*verify.Tally, error) {
-	w, err := q.search()
+	w, err := q.searchAll(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -206,6 +247,10 @@ func (q *Question) ASP(ctx context.Context) (string, error) {
 	if err := q.Outcomes.Check(q.Datalog()); err != nil {
 		return "", err
 	}
+	q, err := q.listed(ctx)
+	if err != nil {
+		return "", err
+	}
 	if err := verify.Fit32(ctx, q.Datalog(), q.options()); err != nil {
 		return "", err
 	}
@@ -226,6 +271,10 @@ func (q *Question) Answer(output []byte) (Scenario, error) {
 // Souffle returns a Soufflé program that computes the run of one scenario. It fails like Run, or
 // with a *verify.NarrowError if an integer needs more than 32 bits.
 func (q *Question) Souffle(ctx context.Context, sc Scenario) (string, error) {
+	q, sc, err := q.admitting(sc)
+	if err != nil {
+		return "", err
+	}
 	if err := verify.Fit32Run(ctx, q.Datalog(), q.options(), sc); err != nil {
 		return "", err
 	}

@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/base/meter"
 	"molly/internal/bounds"
 	"molly/internal/implies"
 	"molly/verify"
@@ -35,13 +35,13 @@ func (p *Program) Choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 		return nil, err
 	}
 	if problem == nil {
-		return p.keepingCounterexamples(ctx, o)
+		return p.underGivenBounds(ctx, o, how)
 	}
 	choice, err := bounds.Decide(ctx, *problem, how)
 	if err != nil {
 		return nil, err
 	}
-	q, err := p.chosen(o, choice.Verdict.Spec)
+	q, err := p.chosen(ctx, o, choice.Verdict.Spec, known(choice.Bound))
 	if err == nil {
 		q.Choice, choice.Verdict.Spec = choice, q.Spec
 	}
@@ -56,10 +56,10 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 		return nil, err
 	}
 	if problem == nil {
-		return p.Question(o)
+		return p.question(o, inputsForRuns(ctx, faults))
 	}
 	spec, _ := bounds.ForRun(ctx, *problem, faults, rounds) // the run itself reports invalid faults and limits
-	return p.chosen(o, spec)
+	return p.chosen(ctx, o, spec, inputsForRuns(ctx, faults))
 }
 
 // openProblem returns nil if the options and the directive set both bounds.
@@ -71,20 +71,22 @@ func (p *Program) openProblem(o Options) (*bounds.Problem, error) {
 	return problem, err
 }
 
+// known is the lister for a program that a search has prepared.
+func known(bound *datalog.Program) lister {
+	return func(*datalog.Program, dedalus.Setting) (*datalog.Program, error) { return bound, nil }
+}
+
 // chosen returns the Question for a failure model whose bounds Molly has chosen.
-func (p *Program) chosen(o Options, spec Spec) (*Question, error) {
-	excluded := p.excludedFaults(o, spec.EOT)
+func (p *Program) chosen(ctx context.Context, o Options, spec Spec, list lister) (*Question, error) {
+	excluded := p.excludedFaults(ctx, o, spec.EOT)
 	o.EOT, o.EFF, o.CrashUntil = &spec.EOT, &spec.EFF, &spec.CrashUntil
-	q, err := p.Question(o)
+	q, err := p.unboundQuestion(o)
 	if err != nil {
 		return nil, err
 	}
-	spec.Inputs = q.Spec.Inputs
-	if spec != q.Spec { // the faults that EFF 0 stands for are disabled
-		q.Program = p
-		if q, err = q.Under(spec); err != nil {
-			return nil, err
-		}
+	// The settings do not show that spec disables the faults that EFF 0 stands for.
+	if q, err = q.under(spec, list); err != nil {
+		return nil, &dedalus.SpecError{Problem: err}
 	}
 	q.Chosen, q.excluded = true, excluded
 	return q, nil
@@ -92,24 +94,63 @@ func (p *Program) chosen(o Options, spec Spec) (*Question, error) {
 
 // excludedFaults returns the warnings about kinds of faults that are enabled, but that no choice of the
 // open bounds admits, such as restarts under eff=0.
-func (p *Program) excludedFaults(o Options, eot int) dedalus.Diagnostics {
+func (p *Program) excludedFaults(ctx context.Context, o Options, eot int) dedalus.Diagnostics {
 	const leastEFF = 4 // it admits the shortest fault of every kind
 	own := p.Settings()
 	o.EOT = cmp.Or(o.EOT, own.EOT, new(max(eot, leastEFF)))
 	o.EFF = cmp.Or(o.EFF, own.EFF, o.EOT)
-	widest, err := p.Question(o)
+	widest, err := p.question(o, func(p *datalog.Program, s dedalus.Setting) (*datalog.Program, error) {
+		if slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool { return r.Choice != nil && r.Choice.Fault.IsDeclared() }) {
+			return p.ForRuns(ctx, s.Nodes, s.Spec, nil) // the list has the first time of each fault rule
+		}
+		return p.WithScenario(s.Nodes, s.Spec, nil)
+	})
 	if err != nil {
 		return nil // the caller resolves the same settings
 	}
-	return slices.DeleteFunc(widest.Warnings(), func(d dedalus.Diagnostic) bool { return !isInadmissible(d) })
+	return widest.Program.Inadmissible(widest.Setting)
 }
 
 func isInadmissible(d dedalus.Diagnostic) bool { return d.Code == "inadmissible" }
 
+// stoppedListing is the result of a search that could not begin.
+type stoppedListing struct {
+	verdict *Verdict
+	err     error
+}
+
+// underGivenBounds is Program.Question for a search. If the inputs are too many to list, random runs
+// replace that search, and the Question holds their result.
+func (p *Program) underGivenBounds(ctx context.Context, o Options, how ChooseOptions) (q *Question, err error) {
+	unbound, err := p.unboundQuestion(o)
+	if err != nil || how.Modest {
+		return p.keepingCounterexamples(ctx, o)
+	}
+	answer, failed := bounds.Fallback(ctx, unbound.problem(), func() error {
+		q, err = p.keepingCounterexamples(ctx, o)
+		return err
+	})
+	if failed != nil {
+		return nil, failed
+	} else if answer == nil {
+		return q, err
+	}
+	stopped := &stoppedListing{answer.Verdict, answer.Limit}
+	if q, err = p.question(o, known(answer.Bound)); err == nil {
+		q.stopped, answer.Verdict.Spec = stopped, q.Spec
+	}
+	return q, err
+}
+
+// problem returns the verification problem of q, whose bounds are set.
+func (q *Question) problem() bounds.Problem {
+	return bounds.Problem{Program: q.Source().Datalog(), Options: q.options()}
+}
+
 // keepingCounterexamples is Program.Question, except if async=yes replaces the directive's reliable
 // network. That raises EFF, and if this hides all counterexamples, the reliable network stays.
 func (p *Program) keepingCounterexamples(ctx context.Context, o Options) (*Question, error) {
-	q, err := p.Question(o)
+	q, err := p.question(o, allInputs(ctx))
 	if err != nil || o.EFF != nil || q.Spec.EFF <= *p.Settings().EFF || implies.For(p.Datalog(), q.Nodes).LaterEFF() {
 		return q, err
 	}
@@ -118,7 +159,7 @@ func (p *Program) keepingCounterexamples(ctx context.Context, o Options) (*Quest
 		return v != nil && v.Kind == verify.Counterexample
 	}
 	o.Async, o.Reliable = nil, nil
-	own, err := p.Question(o)
+	own, err := p.question(o, allInputs(ctx))
 	if err != nil || !violated(own) || violated(q) {
 		return q, nil
 	}
@@ -129,20 +170,15 @@ func (p *Program) keepingCounterexamples(ctx context.Context, o Options) (*Quest
 	return own, nil
 }
 
-// chosenVerdict returns the verdict of q.Choice with the warnings that do not depend on its bounds.
-func (q *Question) chosenVerdict(ctx context.Context, w *verify.World) *Verdict {
+// chosenVerdict returns the verdict of q.Choice without the warnings that depend on its bounds.
+func (q *Question) chosenVerdict() *Verdict {
 	v := *q.Choice.Verdict
 	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(w verify.Warning) bool {
 		return w.Code == "silent-node" && !q.boundsMatter()
 	})
-	ctx, cancel := meter.WithLimit(ctx, meter.Work(q.Choice.Effort)*meter.Second/4)
-	defer cancel()
-	if proof := q.Choice.Proof; proof != nil {
-		v.Warnings = append(v.Warnings, q.ProofWarnings(ctx, proof)...)
-	} else if v.Kind == verify.Certified {
-		v.Warnings = append(v.Warnings, q.searchedWarnings(ctx, w, verify.Symbolic)...)
+	if v.Kind == verify.Certified && q.Choice.Proof == nil && len(q.Program.Inadmissible(q.Setting)) > len(q.excluded) {
+		v.Insufficient = cmp.Or(v.Insufficient, "the largest bounds that were checked are too small for some kind of fault")
 	}
-	v.CheckSource(q.Program.Program)
 	return &v
 }
 

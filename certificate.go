@@ -22,6 +22,9 @@ import (
 // if that encoding disagrees with the search, or the context's error.
 func (q *Question) Certify(ctx context.Context, v *Verdict) (*certify.Certificate, error) {
 	w, err := q.search()
+	if v.Kind == verify.Certified {
+		w, err = q.searchAll(ctx)
+	}
 	if err != nil {
 		return nil, err
 	}

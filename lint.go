@@ -1,7 +1,6 @@
 package molly
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -13,11 +12,8 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/dedalus/lint"
-	"molly/internal/bounds"
 	"molly/protocols"
-	"molly/verify"
 	"molly/verify/expect"
-	"molly/verify/prove"
 )
 
 // Lint returns [Program.Findings] plus the diagnostics that need evaluation under the program's
@@ -26,66 +22,6 @@ import (
 // On an *eval.LimitError or the context's error, it also returns the diagnostics found so far.
 func (p *Program) Lint(ctx context.Context) (dedalus.Diagnostics, error) {
 	return lint.Program(ctx, p.Program)
-}
-
-// ProofWarnings returns the warnings that [Question.Verify] adds to a certified verdict, for a
-// proof. It searches within the bounds of the directive or, by default, in short runs, and returns
-// nil if a resource limit ends the search.
-func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []verify.Warning {
-	spec := q.Spec
-	keyed := slices.ContainsFunc(q.Datalog().Relations, func(r datalog.Relation) bool { return r.Key != nil })
-	if !keyed && q.Datalog().Transients == nil && q.Datalog().Linearizables == nil && (spec.Crashes == 0 || !q.Datalog().HasInvariant()) {
-		return nil
-	}
-	spec.EOT, spec.EFF = q.Program.Settings().Bounds()
-	if spec.EOT == 0 {
-		problem := bounds.Problem{Program: q.Source().Datalog(), Options: q.options()}
-		spec.EFF = bounds.ShortHorizon(ctx, problem)
-		spec.EOT = spec.EFF + proof.Recovery + 1
-	}
-	bounded, err := q.Under(spec)
-	if err != nil {
-		return nil
-	}
-	w, err := bounded.search()
-	if err != nil {
-		return nil
-	}
-	missing, _ := w.MissingReturns(ctx, verify.Symbolic, func(l *datalog.Linearizable, name datalog.Value) bool {
-		model := bounded.options()
-		model.Spec.EFF = model.Spec.EOT // so that the proof covers message faults
-		never, err := prove.For(q.Source().Datalog().WithOperation(l, name, true), model)(ctx)
-		return err == nil && never.Holds
-	})
-	return append(bounded.witnessedWarnings(ctx, w, verify.Symbolic, proof.UniqueKeys...), missing...)
-}
-
-// searchedWarnings returns the warnings about a pass that need searches of their own. A resource limit
-// in those does not affect the verdict.
-func (q *Question) searchedWarnings(ctx context.Context, w *verify.World, strategy verify.Strategy) []verify.Warning {
-	list := q.witnessedWarnings(ctx, w, strategy)
-	missing, _ := w.MissingReturns(ctx, strategy, nil)
-	return append(list, missing...)
-}
-
-// witnessedWarnings returns those that have a scenario, and so also apply to longer runs.
-func (q *Question) witnessedWarnings(
-	ctx context.Context, w *verify.World, strategy verify.Strategy, uniqueKeys ...datalog.RelID,
-) []verify.Warning {
-	var proverFor func(*datalog.Program) verify.Prover
-	// A prover rewrites a program for its faults itself, so w's program must not have been rewritten.
-	if source := cmp.Or(q.source, q.Program).Datalog(); !source.FaultsMissing(q.Spec) {
-		proverFor = func(p *datalog.Program) verify.Prover { return prove.For(p, q.options()) }
-	}
-	crashed, _ := w.CrashedState(ctx, strategy)
-	racing, _ := w.RacingUpdates(ctx, strategy, proverFor)
-	hidden, _ := w.HiddenWaits(ctx, strategy)
-	list := slices.Concat(crashed, racing, hidden)
-	conflicts, _ := w.KeyConflicts(ctx, strategy, proverFor, uniqueKeys...)
-	for _, c := range conflicts {
-		list = append(list, c.Warning)
-	}
-	return list
 }
 
 // Lint runs Program.Lint on the named programs and returns the diagnostics without duplicates,

@@ -25,6 +25,7 @@
 //	Tolerance                 add one kind of fault at a time to the failure model
 //	NotCovered                list the kinds of faults that the failure model leaves out
 //	Warnings, ProofWarnings   list the warnings about the problem, or about a proof
+//	PassWarnings              search for the warnings about a pass
 //	Coverage                  delete each rule and premise, and verify the mutants
 //	Repair                    suggest verified edits that remove the counterexamples
 //	Hazard                    derive candidate faults from the failure-free run and try them
@@ -33,6 +34,7 @@
 //	OpenJournal               store the results of a sweep, or resume it
 //	Scenario, Replay          build a scenario from faults, or from their text
 //	Under, Allowing           change the failure model, or widen it to admit given faults
+//	UnderForRun               change the failure model without listing the inputs of other runs
 //	Run, RunAtEOT             execute one scenario
 //	Goal, View                parse a tuple pattern, or select relations by name
 //	Explain, ExplainKnown     explain why a tuple holds, or does not hold, in a run

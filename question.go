@@ -65,6 +65,10 @@ func (o Options) With(s dedalus.Settings) Options {
 //
 // Its fields must not be changed. A Question is not safe for concurrent use, but separate Questions
 // can be used concurrently.
+//
+// If the possible inputs and messages of all runs are too many to list quickly, a Question from
+// [Program.Choose] or [Program.ChooseForRun] has only those of its own scenario in Spec.Inputs. The
+// methods that need the others list them.
 type Question struct {
 	Program *Program
 	dedalus.Setting
@@ -80,6 +84,8 @@ type Question struct {
 
 	source   *Program            // Program without the faults and inputs of the failure model
 	excluded dedalus.Diagnostics // see excludedFaults
+	complete *Question           // see listed
+	stopped  *stoppedListing     // set if Choose could not list the inputs under given bounds
 
 	// Lazily created evaluators. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.
@@ -88,44 +94,103 @@ type Question struct {
 
 // Question combines the program with a failure model. It fails like dedalus.Program.Setting.
 func (p *Program) Question(o Options) (*Question, error) {
-	s, err := p.Setting(o.Settings())
+	return p.question(o, allInputs(context.Background()))
+}
+
+// A lister adds the inputs that depend on the bounds to a program.
+type lister func(*datalog.Program, dedalus.Setting) (*datalog.Program, error)
+
+func allInputs(ctx context.Context) lister {
+	return func(p *datalog.Program, s dedalus.Setting) (*datalog.Program, error) {
+		return p.WithChoicesContext(ctx, s.Nodes, s.Spec)
+	}
+}
+
+// inputsForRuns settles for the inputs of some faults if there are many others.
+func inputsForRuns(ctx context.Context, faults []Fault) lister {
+	return func(p *datalog.Program, s dedalus.Setting) (*datalog.Program, error) {
+		return p.ForRuns(ctx, s.Nodes, s.Spec, faults)
+	}
+}
+
+func (p *Program) question(o Options, list lister) (*Question, error) {
+	q, err := p.unboundQuestion(o)
 	if err != nil {
 		return nil, err
 	}
-	source := p
-	if p, err = p.with(p.WithChoices(s)); err != nil {
+	if q, err = q.under(q.Spec, list); err != nil {
+		return nil, &dedalus.SpecError{Problem: err}
+	}
+	return q, nil
+}
+
+// unboundQuestion returns a Question that needs a call of under before it can be evaluated.
+func (p *Program) unboundQuestion(o Options) (*Question, error) {
+	s, err := p.UnlistedSetting(o.Settings())
+	if err != nil {
 		return nil, err
 	}
 	return &Question{
 		Program: p, Setting: s, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts,
-		Lowered: p.Lowered(o.Settings()), Overridden: p.Overridden(o.Settings()), source: source,
+		Lowered: p.Lowered(o.Settings()), Overridden: p.Overridden(o.Settings()), source: p,
 	}, nil
 }
 
 // Under returns a Question like q with a different failure model. It shares no caches with q.
 func (q *Question) Under(s Spec) (*Question, error) {
+	return q.under(s, allInputs(context.Background()))
+}
+
+// UnderForRun is like [Question.Under] for a caller that only runs some faults. Like
+// [Program.ChooseForRun], it does not wait for the inputs of all other runs.
+func (q *Question) UnderForRun(ctx context.Context, s Spec, faults ...Fault) (*Question, error) {
+	return q.under(s, inputsForRuns(ctx, faults))
+}
+
+func (q *Question) under(s Spec, list lister) (*Question, error) {
 	if err := cmp.Or(s.Validate(len(q.Nodes)), s.CheckNames(q.Nodes)); err != nil {
 		return nil, err
 	}
-	p, err := q.Program.with(q.Program.WithChoices(dedalus.Setting{Spec: s, Nodes: q.Nodes}))
+	setting := dedalus.Setting{Spec: s, Nodes: q.Nodes}
+	bound, inputs, err := q.Program.WithInputs(setting, func() (*datalog.Program, error) { return list(q.Datalog(), setting) })
 	if err != nil {
 		return nil, err
 	}
-	s.Inputs = q.Spec.Inputs
-	if p != q.Program {
-		s.Inputs = p.Datalog().Choices()
-	}
 	other := *q
-	other.Program, other.Choice = p, nil
-	other.Spec, other.searched, other.shown = s, nil, nil
+	other.Program, _ = q.Program.with(bound, nil)
+	other.Spec, other.Spec.Inputs = s, inputs
+	other.Choice, other.stopped, other.complete, other.searched, other.shown = nil, nil, nil, nil, nil
 	return &other, nil
+}
+
+// listed returns q or, if q has only the inputs of some runs, an equal Question that has all of them.
+func (q *Question) listed(ctx context.Context) (_ *Question, err error) {
+	if !q.Datalog().Unlisted() {
+		return q, nil
+	}
+	if q.complete == nil {
+		q.complete, err = q.under(q.Spec, allInputs(ctx))
+	}
+	return q.complete, err
+}
+
+// admitting returns q or, if q lacks the inputs of a scenario, an equal Question that has them.
+func (q *Question) admitting(sc Scenario) (*Question, Scenario, error) {
+	if !q.Datalog().Unlisted() || sc.Admissible(q.Spec, q.Nodes) == nil {
+		return q, sc, nil
+	}
+	other, err := q.UnderForRun(context.Background(), q.Spec, sc...)
+	if err == nil {
+		sc, err = other.Spec.Inputs.FindAll(sc)
+	}
+	return other, sc, err
 }
 
 // Allowing prepares the replay of parsed faults. It returns q with its failure model widened to
 // allow their kinds, and the faults matched to the program's inputs by [failure.Inputs.Find].
 func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err error) {
-	if wider := q.Spec.Allowing(faults); wider != q.Spec {
-		if q, err = q.Under(wider); err != nil {
+	if wider := q.Spec.Allowing(faults); wider != q.Spec || q.Datalog().Unlisted() {
+		if q, err = q.UnderForRun(context.Background(), wider, faults...); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -173,10 +238,10 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 		expiring := slices.DeleteFunc(q.Program.Horizon(q.Spec.EOT), func(d dedalus.Diagnostic) bool { return d.Code == "horizon" })
 		list = slices.Concat(list, expiring, q.Program.UnboundedWarnings(q.Setting))
 	}
-	if slices.ContainsFunc(list, isInadmissible) {
-		return list
+	if q.Chosen { // the user is not to blame for a fault that only the chosen bounds exclude
+		return append(slices.DeleteFunc(list, isInadmissible), q.excluded...)
 	}
-	return append(list, q.excluded...)
+	return list
 }
 
 // options returns the options that configure a verify.World.
@@ -196,6 +261,15 @@ func (q *Question) search() (*verify.World, error) {
 	return q.searched, nil
 }
 
+// searchAll returns the evaluator for searches of all runs.
+func (q *Question) searchAll(ctx context.Context) (*verify.World, error) {
+	q, err := q.listed(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return q.search()
+}
+
 // show returns the evaluator for complete runs.
 func (q *Question) show() (*verify.World, error) {
 	if q.shown == nil {
@@ -211,6 +285,10 @@ func (q *Question) show() (*verify.World, error) {
 // Space returns the symbolic evaluation of all executions, or nil if it exceeds MaxFacts. It fails
 // only with the context's error.
 func (q *Question) Space(ctx context.Context) (*eval.Space, error) {
+	q, err := q.listed(ctx)
+	if err != nil {
+		return nil, context.Cause(ctx)
+	}
 	w, err := q.show()
 	if err != nil {
 		return nil, err
@@ -224,7 +302,7 @@ func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 	if known := q.KnownSpace(); known != nil {
 		return known, nil
 	}
-	if q.searched != nil {
+	if q.searched != nil && !q.Datalog().Unlisted() {
 		return q.searched.Space(ctx)
 	}
 	return q.Space(ctx)

@@ -51,9 +51,11 @@ func certificate(
 	if o.Outcomes == FailureFree {
 		c.Outcomes = certify.FailureFree
 	}
-	bound, err := p.Datalog().WithChoices(v.Nodes, v.Spec)
-	if err != nil {
-		return nil, err
+	bound, err := p.Datalog(), error(nil)
+	if v.Kind == Certified || !bound.Unlisted() { // the check of a counterexample needs no list
+		if bound, err = bound.WithChoicesContext(ctx, v.Nodes, v.Spec); err != nil {
+			return nil, err
+		}
 	}
 	c.Inboxes, c.Refined = bound.Queues != nil, bound.RefinedChoices()
 	switch v.Kind {
@@ -73,8 +75,8 @@ func certificate(
 		slices.Sort(c.Violated)
 	case Certified:
 		o.Spec, o.Nodes = v.Spec, v.Nodes
-		if space, err = guide(ctx, p.Datalog(), o, space); err == nil {
-			err = prove(ctx, p.Datalog(), o, space, c)
+		if space, err = guide(ctx, bound, o, space); err == nil {
+			err = prove(ctx, bound, o, space, c)
 		}
 	default:
 		err = fmt.Errorf("an %s verdict has no certificate", v.Kind)

@@ -112,6 +112,9 @@ func ShortenFormula(formula string) string {
 
 // DescribeSize describes the number of scenarios that the verdict covers.
 func (v *Verdict) DescribeSize() string {
+	if v.Scenarios == nil {
+		return "an unknown number of admissible scenarios"
+	}
 	size := numeral.CountBig(v.Scenarios, "admissible scenario")
 	if !v.Spec.Classic() {
 		return size // the paper counts only message loss and crashes

@@ -79,7 +79,7 @@ func passesWithCopies(ctx context.Context, run *eval.Run, outcomes Outcomes) boo
 	if len(run.Scenario.Of(failure.Omission, failure.Late, failure.Twice)) == 0 {
 		spec.NoLoss, spec.Delay, spec.Twice = true, 0, false // FIFO links would otherwise be invalid
 	}
-	p, err := run.Program().WithChoices(run.Nodes(), spec)
+	p, err := run.Program().ForRuns(ctx, run.Nodes(), spec, run.Scenario)
 	if err != nil {
 		return false
 	}

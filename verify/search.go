@@ -63,6 +63,9 @@ func (w *World) Verify(ctx context.Context, o Options) (*Verdict, error) {
 	if err := o.validate(); err != nil {
 		return nil, err
 	}
+	if w.program.Unlisted() {
+		return nil, eval.ErrUnlisted
+	}
 	if o.IgnoreNegation {
 		if err := w.supportsInexact(); err != nil {
 			return nil, err

@@ -3,6 +3,7 @@ package verify
 import (
 	"fmt"
 	"math/big"
+	"time"
 
 	"molly/datalog"
 	"molly/failure"
@@ -31,7 +32,7 @@ type Verdict struct {
 	// MinimizationExecutions counts the runs that only minimized a counterexample.
 	Executions             int
 	MinimizationExecutions int
-	Scenarios              *big.Int // admissible scenarios in normal form
+	Scenarios              *big.Int // admissible scenarios in normal form; nil if their inputs were too many to list
 	Combinations           *big.Int // the LDFI paper's count
 	Size                   Size
 
@@ -46,6 +47,8 @@ type Verdict struct {
 	// Partial describes the progress of a search that a limit ended. It is nil if the search did
 	// not evaluate the program symbolically.
 	Partial *Partial
+	// Simulated describes the random runs of a search that did not end with an exact result, or is nil.
+	Simulated *Simulated
 	// MinimalUntil is the earliest time at which a `never` rule is violated, if Options.Earliest
 	// ended the search there, else 0. No scenario with fewer faults violates one by that time.
 	MinimalUntil int
@@ -77,6 +80,17 @@ type Verdict struct {
 	Unseen Unseen
 	// Warnings are the warnings from evaluation, in a stable order.
 	Warnings []Warning
+}
+
+// Simulated describes random runs that stood in for an exact search. They are no evidence for a pass.
+type Simulated struct {
+	Runs   int // those without a violation
+	Rounds int // of the longest one
+	// Growing names the relation with the most tuples, among the possible ones if those are known.
+	Growing    string
+	GrowingPos datalog.Position
+	// Elapsed is, under given bounds, the wall-clock time of the exact search and the runs.
+	Elapsed time.Duration
 }
 
 // Size is the size of a symbolic search. It is zero for strategies that use only concrete runs.

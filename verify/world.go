@@ -33,7 +33,8 @@ type World struct {
 	contested   bool // an enumeration races the current search, and may win without a space
 }
 
-// NewWorld creates an evaluator. It uses the options Spec, Nodes, Outcomes, Solver and MaxFacts.
+// NewWorld creates an evaluator. It uses the options Spec, Nodes, Outcomes, Solver and MaxFacts. For a
+// program from [datalog.Program.WithScenario], searches fail with eval.ErrUnlisted.
 func NewWorld(p *datalog.Program, o Options) (*World, error) {
 	return newWorld(p, o, eval.Options{MaxFacts: o.MaxFacts})
 }
@@ -50,6 +51,10 @@ func newWorld(p *datalog.Program, o Options, evalOptions eval.Options) (*World, 
 	}
 	if err := o.Outcomes.Check(p); err != nil {
 		return nil, err
+	}
+	if p.Unlisted() && !p.ChoicesMissing() && !p.FaultsMissing(o.Spec) {
+		o.Spec.Inputs = p.Choices()
+		return worldOf(p, o, evalOptions)
 	}
 	p, err := o.bindInputs(p)
 	if err != nil {
@@ -221,7 +226,7 @@ func (w *World) build(ctx context.Context, o eval.BuildOptions) (*eval.Space, er
 	w.progress = nil // no search is active
 	space, err := w.eval.Build(ctx, w.options.Spec, o)
 	var limit *eval.LimitError
-	if errors.As(err, &limit) {
+	if errors.As(err, &limit) || errors.Is(err, eval.ErrUnlisted) {
 		err = nil
 	}
 	if err == nil {

@@ -72,9 +72,14 @@ func bySuggesting(t *tool, p *molly.Program, o molly.Options) (*molly.Question, 
 		strings.Join(missing.Missing, " and "), flags)
 }
 
+// withoutSearch prepares the failure-free run.
+func withoutSearch(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	return p.ChooseForRun(t.Context(), o, 0)
+}
+
 // forRun chooses bounds that admit the fault flags, and reach the times that other arguments name.
 func (f *scenarioFlags) forRun(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-	partial, _ := p.Setting(o.Settings())
+	partial, _ := p.UnlistedSetting(o.Settings())
 	faults, _ := f.faults.Parse(partial.Nodes) // both errors recur later
 	return p.ChooseForRun(t.Context(), o, f.rounds, faults...)
 }
@@ -102,7 +107,7 @@ func (r *report) further(ctx context.Context) *text.Further {
 
 // registerReach adds the flags of verify and watch that control the search for bounds.
 func (f *verifyFlags) registerReach(c *cobra.Command) {
-	c.Flags().IntVar(&f.effort, "effort", bounds.DefaultEffort, "without EOT or EFF, search for about `N` CPU seconds")
+	c.Flags().IntVar(&f.effort, "effort", bounds.DefaultEffort, "without EOT or EFF, search for about `N` CPU seconds; warnings get a fifth more")
 	c.Flags().Var(&f.further, "look-further", "after certifying given bounds, briefly search beyond them (default: in text output)")
 	c.Flags().Lookup("look-further").NoOptDefVal = "yes"
 }

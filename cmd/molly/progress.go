@@ -49,6 +49,9 @@ func describeProgress(e verify.Event) string {
 	}
 	if e.Kind == verify.Grounding {
 		text = e.Growth.String()
+		if e.Growth.Largest != "" {
+			text += "; the largest relation is " + e.Growth.Largest
+		}
 	}
 	if e.SafeUntil > 0 {
 		text = fmt.Sprintf("safe up to time %d; %s", e.SafeUntil, text)

@@ -13,6 +13,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/numeral"
+	"molly/internal/bounds"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
@@ -108,7 +109,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	end()
 	if result.Witness != nil {
 		var wrong error
-		if e.Question, wrong = e.Under(result.Witness.Spec); wrong != nil {
+		if e.Question, wrong = e.UnderForRun(ctx, result.Witness.Spec, result.Witness.Scenario...); wrong != nil {
 			return wrong
 		}
 	}
@@ -117,7 +118,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	} else if err != nil {
 		return e.failed(err)
 	}
-	if result.Verdict == prove.Proved {
+	if result.Verdict == prove.Proved && f.sources.json {
 		e.warn(e.ProofWarnings(ctx, result))
 	}
 	proof := text.Proof{Result: result, Doubt: e.warnings.Doubt(), ShowInvariant: f.showProof, Elapsed: time.Since(start)}
@@ -133,7 +134,11 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 		e.Show(e.warnings)
 	}
 	proof.Elapsed = time.Since(start)
-	return cmp.Or(f.print(e, proof), ended(f.code(ctx, e, result)))
+	code := f.code(ctx, e, result)
+	if err = f.print(e, proof); err == nil && result.Verdict == prove.Proved && !f.sources.json {
+		err = e.warnLate(code, func() []verify.Warning { return e.ProofWarnings(ctx, result) })
+	}
+	return cmp.Or(err, ended(code))
 }
 
 // minimize passes the bounds of a counterexample to verify. The verdict stands if that runs out
@@ -150,7 +155,7 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 	e.Output = before
 	v, err := e.search(ctx, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
 	switch {
-	case v == nil && !process.IsBound(err):
+	case v == nil && !process.IsBound(err) && !bounds.TooLarge(err):
 		return err
 	case v != nil && v.Kind == verify.Certified:
 		return &verify.InternalError{Text: fmt.Sprintf("verify certifies %v, but %v violates the invariant", e.Spec, proof.Witness.Scenario)}

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"math"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -11,6 +12,7 @@ import (
 	"molly/export/text"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
+	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
 	"molly/verify"
 )
@@ -36,7 +38,7 @@ func (t *tool) begin(s sources, o molly.Options, files []string) (*session, erro
 func (t *tool) newSession(program *molly.Program, o molly.Options, choose chooser) (*session, error) {
 	q, err := choose(t, program, o)
 	if wrong, ok := errors.AsType[*molly.BoundsError](err); ok {
-		e, invalid := t.newSession(program, o.With(dedalus.SettingsOf(wrong.Spec, nil)), choose)
+		e, invalid := t.newSession(program, o.With(dedalus.SettingsOf(wrong.Spec, nil)), withoutSearch)
 		if invalid != nil {
 			return nil, invalid
 		}
@@ -57,6 +59,29 @@ func (t *tool) newSession(program *molly.Program, o molly.Options, choose choose
 // warn adds the warnings from executions.
 func (e *session) warn(list []verify.Warning) {
 	e.warnings = text.Warned(e.warnings, e.Program.Program, e.Setting, list)
+}
+
+// warnLate prints the text of a pass, and then the warnings that need searches of their own.
+func (e *session) warnLate(code int, search func() []verify.Warning) error {
+	if err := e.Flush(); err != nil {
+		return err
+	}
+	if e.Output.Werror { // a search that does not return must not pass
+		e.tool.Settle(exitUsage)
+	} else {
+		e.tool.Settle(code)
+	}
+	line := terminal.NewProgress(e.Stderr, 0)
+	line.Say("searching for warnings")
+	found := search()
+	line.End()
+	earlier, late := e.warnings, text.Warned(nil, e.Program.Program, e.Setting, found)
+	e.warnings = slices.Concat(earlier, late)
+	e.Show(late)
+	if code == exitInconclusive || earlier.Doubt() != "" {
+		return nil
+	}
+	return text.LateDoubt(&e.Out, e.style, late.Doubt())
 }
 
 // note adds a warning without a source position.

@@ -99,9 +99,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		c.Flags().Lookup("width").Changed = false // it is not the option of --strategy ldfi
 	}
 	f.warnUnused(c, e)
-	if e.Choice == nil {
-		e.warnings = append(e.warnings, unusedFlags(c, "specs without EOT or EFF", "effort")...)
-	} else if !f.options.All {
+	if e.Choice != nil && !f.options.All {
 		e.warnings = append(e.warnings, unusedFlags(c, "searches with EOT and EFF",
 			"strategy", "solver", "max-executions", "no-minimize", "all-rounds")...)
 	}
@@ -112,6 +110,8 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		r.list = &listing{report: r, json: f.sources.json}
 		r.options.Progress = r.list.onEvent
 	}
+	// A page and a JSON document include the warnings, so only text can precede them.
+	r.options.Effort, r.options.DeferWarnings = f.effort, t.Output.Format == cli.Text && f.page.dir == ""
 	log := f.page.watch(&r.options)
 	r.outcome = e.verify(ctx, r.options)
 	r.verdict = r.outcome.Verdict
@@ -158,7 +158,10 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		return err
 	}
 	code := r.code(ctx)
-	if t.Output.Format == cli.Text || t.Output.Format == cli.GitHub {
+	if r.options.DeferWarnings && r.verdict.Kind == verify.Certified {
+		err = e.warnLate(code, func() []verify.Warning { return e.PassWarnings(ctx, r.verdict, r.options) })
+	}
+	if err == nil && (t.Output.Format == cli.Text || t.Output.Format == cli.GitHub) {
 		err = r.lookFurther(ctx, code)
 	}
 	return cmp.Or(err, ended(code))

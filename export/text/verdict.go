@@ -45,6 +45,7 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 	case r.Choice != nil:
 		p.printf("%s: no bounds of %s could be certified: %s\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
 		p.unprovedChoice(s, r.Choice)
+		p.simulated(r)
 	case errors.Is(r.Err, verify.ErrNegationIgnored):
 		p.inexact(s, r)
 	default:
@@ -95,6 +96,8 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		p.printf("Minimal up to time %d: no violation of a never rule is earlier, and none that early "+
 			"has fewer faults.\nA later violation may need fewer; --all-rounds searches up to EOT.\n",
 			r.MinimalUntil)
+	case !r.Complete && r.Simulated != nil:
+		p.shrunk(s, r)
 	case !r.Complete:
 		p.printf("%s The search ended early: %s.\nA run confirms this counterexample, but it is not proved minimal.\n"+
 			"There may be counterexamples with fewer faults.\n", p.Paint(Doubt,
@@ -124,6 +127,7 @@ func (p *printer) certified(s Subject, r Search) {
 	}
 	if r.Choice != nil {
 		p.unprovedChoice(s, r.Choice)
+		p.simulated(r)
 	}
 	if r.Vacuous && r.Unchecked == "" {
 		p.vacuous(s, r)
@@ -258,6 +262,7 @@ func (p *printer) unknown(s Subject, r Search) {
 	p.printf("  of %s\n", r.DescribeSize())
 	p.printf("  No violation was found, but the search is incomplete.\n")
 	p.partial(r)
+	p.simulated(r)
 	if r.Executions > 0 && r.Owed.Nothing() {
 		p.printf("  %s all of these executions were vacuous.\n", p.Paint(Doubt, "Note:"))
 	}
@@ -265,6 +270,10 @@ func (p *printer) unknown(s Subject, r Search) {
 
 // effort describes the cost of a search.
 func effort(r Search) string {
+	if r.Simulated != nil && r.Kind == verify.Counterexample {
+		return fmt.Sprintf("%s and %d to shrink the last, %.3f s",
+			numeral.Count(r.Executions, "random run"), r.MinimizationExecutions, r.Elapsed.Seconds())
+	}
 	text := numeral.Count(r.Executions, "execution")
 	if r.MinimizationExecutions > 0 {
 		text += fmt.Sprintf(" and %d to minimize", r.MinimizationExecutions)
@@ -273,7 +282,7 @@ func effort(r Search) string {
 	if r.IgnoreNegation {
 		text += ", negation ignored"
 	}
-	if r.Strategy == verify.Random {
+	if r.Strategy == verify.Random && r.Simulated == nil {
 		text += fmt.Sprintf(" with seed %d", r.Options.Seed)
 	}
 	return fmt.Sprintf("%s, %.3f s", text, r.Elapsed.Seconds())

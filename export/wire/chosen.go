@@ -35,3 +35,17 @@ func NewReach(a *bounds.Answer) *Reach {
 	}
 	return out
 }
+
+// Simulated describes random runs. They are no evidence for a pass.
+type Simulated struct {
+	Runs    int    `json:"runs"`              // the runs without a violation
+	Rounds  int    `json:"rounds"`            // the length of the longest one
+	Growing string `json:"growing,omitempty"` // the relation with the most tuples
+}
+
+func newSimulated(s *verify.Simulated) *Simulated {
+	if s == nil {
+		return nil
+	}
+	return &Simulated{s.Runs, s.Rounds, s.Growing}
+}

@@ -30,7 +30,7 @@ type Verify struct {
 	// the number of runs used to minimize the counterexample
 	MinimizationExecutions int `json:"minimization_executions"`
 	// exact number of admissible scenarios in normal form, or an estimate such as "about 1.06e37" if
-	// printing it times out
+	// printing it times out; "unknown" if the spec has too many possible inputs to list
 	Scenarios string `json:"scenarios"`
 	// the size of the fault space as the LDFI paper counts it; exact or estimated, like scenarios
 	Combinations string `json:"combinations"`
@@ -58,9 +58,11 @@ type Verify struct {
 	Complete bool `json:"complete"`
 	// if the search stopped at the earliest violation of a never rule, its time; the
 	// counterexample is minimal among those with a violation by then
-	MinimalUntil int      `json:"minimal_until,omitempty"`
-	Partial      *Partial `json:"partial,omitempty"`     // search progress, if a limit was exceeded
-	Certificate  *Written `json:"certificate,omitempty"` // with --certificate: the certificate file
+	MinimalUntil int `json:"minimal_until,omitempty"`
+	// the random runs, if no exact search has decided the result
+	Simulated   *Simulated `json:"simulated,omitempty"`
+	Partial     *Partial   `json:"partial,omitempty"`     // search progress, if a limit was exceeded
+	Certificate *Written   `json:"certificate,omitempty"` // with --certificate: the certificate file
 	// if certified, the kinds of faults that could affect the spec but are outside the failure model:
 	// loss, delay, reordering, unbounded delay, duplication, crashes, restarts, pauses, skew,
 	// a crash between sends, a crash between writes, or a clock that steps back
@@ -138,11 +140,14 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 	out := Verify{
 		Schema: Schema, Verdict: v.Kind, Reason: v.Reason, Spec: NewSpec(v.Spec, v.Nodes), Strategy: v.Strategy,
 		Executions: v.Executions, MinimizationExecutions: v.MinimizationExecutions,
-		Scenarios: digits(v.Scenarios), Combinations: digits(v.Combinations),
+		Scenarios: "unknown", Simulated: newSimulated(v.Simulated), Combinations: digits(v.Combinations),
 		JudgedAt: judgedAt(p), Unseen: newUnseen(p, v.Unseen), Owed: newOwed(v.Vacuous, v.Owed.First), Complete: v.Complete,
 		MinimalUntil: v.MinimalUntil, Partial: newPartial(v.Partial),
 		Warnings: []Diagnostic{}, Properties: newProperties(p, v),
 		Inconclusive: v.Inconclusive(), OnlyClaims: v.OnlyClaims,
+	}
+	if v.Scenarios != nil {
+		out.Scenarios = digits(v.Scenarios)
 	}
 	if v.Kind == verify.Certified {
 		out.NotCovered = tolerance.NotCovered(p, v.Spec, v.Nodes)

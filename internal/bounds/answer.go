@@ -1,7 +1,7 @@
 // Package bounds verifies a program whose EOT or EFF is not given.
 //
-// A proof for all bounds (proof.go) takes turns with searches under growing bounds (ladder.go). A
-// violation counts only if it outlasts a much longer run (continuation.go). All limits are counted in
+// A proof for all bounds (proof.go) takes turns with searches under growing bounds (ladder.go) and with
+// random runs (simulation.go). A violation counts only if it outlasts a much longer run (continuation.go). All limits are counted in
 // work, so the answer is the same on every machine.
 package bounds
 
@@ -43,7 +43,7 @@ func Open(p *dedalus.Program, given dedalus.Settings) (*Problem, error) {
 	}
 	given.EFF = cmp.Or(eff, new(0))
 	given.EOT = cmp.Or(eot, new(max(*given.EFF, 1)))
-	s, err := p.Setting(given)
+	s, err := p.UnlistedSetting(given)
 	if err != nil {
 		return nil, err
 	}
@@ -68,6 +68,8 @@ type Options struct {
 type Answer struct {
 	// Verdict has the chosen bounds. If it comes from Proof, its properties are those for all bounds.
 	Verdict *verify.Verdict
+	// Bound is the program with the inputs of Verdict.Spec. It can be [datalog.Program.Unlisted].
+	Bound *datalog.Program
 	// Proof is set if the invariant holds for all bounds. For another pass, NoProof is why it is not.
 	Proof   *prove.Result
 	NoProof string
@@ -85,6 +87,8 @@ type Answer struct {
 	// Limit is what kept the search from going further, or nil: [meter.ErrExhausted], a size limit or
 	// the context's error.
 	Limit error
+	// Simulated describes the random runs. The Verdict has it too, unless an exact search has decided it.
+	Simulated verify.Simulated
 	// Effort and Elapsed are the allowed effort and the wall-clock time.
 	Effort  int
 	Elapsed time.Duration

@@ -35,14 +35,17 @@ type search struct {
 	narrowed       narrowing
 	certified      []*verify.Verdict // by growing horizon
 	found          *verify.Verdict   // a counterexample that no longer run clears
-	err            error             // see fatal
+	exactWork      meter.Work        // of the ladder and the proof
+	simulated      *failingRun
+	bound          map[*verify.Verdict]*datalog.Program // see Answer.Bound
+	err            error                                // see fatal
 }
 
 func newSearch(p Problem) *search {
 	traits := implies.For(p.Program, p.Nodes)
 	s := &search{Problem: p, eventual: !traits.LaterEOT(), everyEFF: !traits.LaterEFF(), progress: func(string) {}}
 	s.Spec.Inputs, s.named = nil, max(lastNamed(p.Program), p.Spec.CrashUntil)
-	s.within = longestBound(p.Program)
+	s.within, s.bound = longestBound(p.Program), map[*verify.Verdict]*datalog.Program{}
 	// EFF 0 means "no message faults", but it would also exempt every transient tuple that appears after
 	// time 1. So those faults are disabled instead, if the failure model can express that.
 	if p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil && !tolerance.NeedsEFF(p.Program, p.Spec) {
@@ -76,14 +79,15 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 		s.progress = o.Progress
 	}
 	work := meter.Work(s.Effort) * meter.Second
-	s.race(ctx, work, 1)
+	s.race(ctx, work, 1, work/simulationPart)
 
 	limited, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
 	switch {
 	case s.err != nil:
 	case s.found != nil:
-		s.Verdict = s.minimize(limited, o.Fix)
+		s.Verdict = s.minimize(limited, o.Fix, work)
+	case s.simulated != nil:
 	case o.Modest && (s.Proof != nil || s.passes()):
 		s.Verdict = s.modest(limited)
 	}
@@ -96,19 +100,56 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	if cause := context.Cause(ctx); cause != nil && s.Proof == nil {
 		s.Verdict.Insufficient = "the search ended early: " + DescribeLimit(cause)
 	}
-	s.Elapsed = time.Since(start)
+	s.Bound, s.Elapsed = s.bound[s.Verdict], time.Since(start)
 	return &s.Answer, nil
 }
 
-// race lets the ladder and the proof take turns. The ladder gets share times as much of the work.
-func (s *search) race(ctx context.Context, work, share meter.Work) {
-	ctx, cancel := meter.WithLimit(ctx, work)
-	defer cancel()
+const (
+	// simulationPart divides the effort to give that of the random runs, which is in addition to it.
+	simulationPart = 4
+	// gracePart divides the effort to give the work of the exact searches if a random run finds a
+	// counterexample. Theirs is minimal, so it is worth a short wait.
+	gracePart = 32
+)
+
+// race lets the ladder, the proof and random runs take turns. The first two divide some work, of which the
+// ladder gets share times as much.
+func (s *search) race(ctx context.Context, work, share, simulationWork meter.Work) {
+	exact, sampling := meter.NewBudget(work), meter.NewBudget(simulationWork)
+	running := 2
+	exactly := func(run func(context.Context) (decisive bool)) func(context.Context) bool {
+		return func(ctx context.Context) bool {
+			ctx, cancel := exact.Limit(meter.Counting(ctx, &s.exactWork))
+			defer cancel()
+			decisive := run(ctx)
+			running--
+			if running == 0 && TooLarge(s.Limit) {
+				sampling.Take(exact) // only random runs can still tell anything
+			} else if running == 0 && ctx.Err() == nil {
+				sampling.Lower(work / gracePart) // the exact searches have ended by themselves
+			}
+			return decisive || running == 0 && (s.simulated != nil || s.passes() && exercises(s.largest()))
+		}
+	}
 	climb := func(ctx context.Context) bool {
 		s.Limit = s.climb(ctx, func() bool { return false })
 		return s.found != nil || s.err != nil
 	}
-	meter.Interleave(ctx, meter.Task{Run: climb, Share: share}, meter.Task{Run: s.prove, Share: 1})
+	random := func(ctx context.Context) bool {
+		limited, cancel := sampling.Limit(ctx)
+		defer cancel()
+		s.simulate(limited)
+		if s.simulated != nil {
+			exact.Lower(work/gracePart - s.exactWork)
+		}
+		return s.err != nil
+	}
+	// Random runs come first, because they need no preparation.
+	tasks := []meter.Task{{Run: random, Share: 1, Later: 4}, {Run: exactly(climb), Share: 2 * share}, {Run: exactly(s.prove), Share: 2}}
+	meter.Interleave(ctx, tasks...)
+	if s.Proof != nil && s.simulated != nil && s.simulated.final {
+		s.err = &verify.InternalError{Text: "a random run contradicts the proof: " + failure.Names(s.simulated.faults)}
+	}
 	if s.found != nil || s.Proof != nil {
 		s.Limit, s.NoProof = nil, ""
 	} else if s.NoProof == "" {
@@ -126,10 +167,21 @@ func exercises(v *verify.Verdict) bool {
 	return !v.Vacuous && len(v.PropertiesWith(verify.StatusHolds, verify.StatusReached)) == len(v.Properties)
 }
 
-// conclude returns the verdict of a search without a counterexample.
+// conclude returns the verdict of a search in which the solver has found no counterexample.
 func (s *search) conclude(ctx context.Context) (*verify.Verdict, error) {
 	if s.Proof != nil {
 		return s.proofVerdict(ctx)
+	}
+	v, err := s.bestVerdict(ctx)
+	if err == nil && !v.Grade().Passes() {
+		v.Simulated = &s.Simulated
+	}
+	return v, err
+}
+
+func (s *search) bestVerdict(ctx context.Context) (*verify.Verdict, error) {
+	if s.simulated != nil {
+		return s.simulatedVerdict(ctx)
 	}
 	if s.passes() {
 		v := s.largest()
@@ -138,29 +190,28 @@ func (s *search) conclude(ctx context.Context) (*verify.Verdict, error) {
 		}
 		return v, nil
 	}
-	v, err := s.newVerdict(verify.Unknown, s.first)
+	p, err := s.Program.ForRuns(ctx, s.Nodes, s.first, nil)
 	if err != nil {
 		return nil, err
 	}
+	v := s.newVerdict(verify.Unknown, s.first, p)
+	v.Reason = postponed
 	if s.narrowed == everything {
 		v.Reason = DescribeLimit(s.Limit)
-	} else {
-		v.Reason = postponed
 	}
 	return v, nil
 }
 
-// newVerdict returns a verdict that does not come from a bounded search.
-func (s *search) newVerdict(kind verify.Kind, spec failure.Spec) (*verify.Verdict, error) {
-	p, err := s.Program.WithChoices(s.Nodes, spec)
-	if err != nil {
-		return nil, err
-	}
+// newVerdict returns a verdict that does not come from a bounded search. p has the inputs of spec.
+func (s *search) newVerdict(kind verify.Kind, spec failure.Spec, p *datalog.Program) *verify.Verdict {
 	spec.Inputs = p.Choices()
-	return &verify.Verdict{
-		Kind: kind, Spec: spec, Nodes: s.Nodes, Strategy: verify.IC3, OnlyClaims: p.OnlyClaims(),
-		Scenarios: spec.Scenarios(s.Nodes), Combinations: spec.Combinations(len(s.Nodes)),
-	}, nil
+	v := &verify.Verdict{Kind: kind, Spec: spec, Nodes: s.Nodes, Strategy: verify.IC3, OnlyClaims: p.OnlyClaims()}
+	v.Combinations = spec.Combinations(len(s.Nodes))
+	if !p.Unlisted() {
+		v.Scenarios = spec.Scenarios(s.Nodes)
+	}
+	s.bound[v] = p
+	return v
 }
 
 // A modest rung allows faults and inputs for modestRounds, unless it already has modestFirings.

@@ -25,9 +25,14 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 	default:
 		s.horizon = s.next(given.EOT)
 	}
-	s.race(ctx, max(work, meter.Second), furtherShare)
+	work = max(work, meter.Second)
+	s.race(ctx, work, furtherShare, work/simulationPart)
 	s.Verdict = s.found
-	if s.found == nil && s.passes() {
+	if s.found == nil && s.simulated != nil && s.Proof == nil && s.err == nil {
+		limited, cancel := meter.WithLimit(ctx, work/simulationPart)
+		defer cancel()
+		s.Verdict, s.err = s.simulatedVerdict(limited)
+	} else if s.found == nil && s.passes() {
 		s.Verdict = s.largest()
 	}
 	return &s.Answer, s.err

@@ -9,10 +9,10 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/eval"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
-	"molly/internal/base/within"
 	"molly/internal/implies"
 	"molly/internal/obligation"
 	"molly/verify"
@@ -46,15 +46,17 @@ var (
 )
 
 // rung returns the bounds for the current horizon and slack.
-func (s *search) rung() failure.Spec {
+func (s *search) rung() failure.Spec { return s.rungAt(s.horizon, s.slack) }
+
+func (s *search) rungAt(horizon, slack int) failure.Spec {
 	spec := s.Spec
 	if s.OpenEFF {
-		spec.EFF = s.horizon
+		spec.EFF = horizon
 	}
 	// A crash after EFF can make a tuple exceed its bound, which no time to react would undo.
-	last := max(s.horizon, spec.EFF) + s.within
+	last := max(horizon, spec.EFF) + s.within
 	if s.OpenEOT {
-		spec.EOT = last + s.slack
+		spec.EOT = last + slack
 	}
 	if s.Settled {
 		spec.CrashUntil = last
@@ -160,7 +162,13 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 	s.report(spec)
 	p, o, err := s.bind(ctx, spec)
 	if err != nil {
+		s.noteGrowth(err)
 		return nil, later, err
+	}
+	o.Progress = func(e verify.Event) {
+		if g := e.Growth; e.Kind == verify.Grounding && g.Largest != "" && g.Time > 1 {
+			s.grows(g.Largest, datalog.Position{})
+		}
 	}
 	o.NoMinimize, o.Earliest, o.Properties = !minimal, true, !s.verdictOnly
 	if s.narrowed == earlyInputs {
@@ -175,6 +183,7 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 	if err != nil {
 		return nil, later, err
 	}
+	s.bound[v] = p
 	if v.Kind == verify.Counterexample {
 		later, err = continueRun(ctx, p, o, v.Findings[0].Judged)
 	}
@@ -191,13 +200,37 @@ func (s *search) report(spec failure.Spec) {
 	} else if s.passes() {
 		text = fmt.Sprintf("certified for %d rounds; %s", s.largest().Spec.EOT, text)
 	}
+	if s.Simulated.Growing != "" {
+		text += "; the largest relation is " + s.Simulated.Growing
+	}
 	s.progress(text)
+}
+
+// noteGrowth records the relation that made the inputs too many to list.
+func (s *search) noteGrowth(err error) {
+	if listing, failed := errors.AsType[*datalog.ListingError](err); failed && listing.Relation != "" {
+		s.grows(listing.Relation, listing.Pos)
+	} else if limit, failed := errors.AsType[*eval.LimitError](err); failed && len(limit.Largest) > 0 {
+		s.grows(limit.Largest[0].Name, datalog.Position{})
+	}
+}
+
+func (s *search) grows(relation string, at datalog.Position) {
+	if id, declared := s.Program.Lookup(relation); declared && !at.IsValid() {
+		at = s.Program.Defined(id)
+	}
+	s.Simulated.Growing, s.Simulated.GrowingPos = relation, at
+}
+
+// options returns the options for a search or a run under some bounds.
+func (p Problem) options(spec failure.Spec) verify.Options {
+	// Only the built-in solver counts its work.
+	return verify.Options{Spec: spec, Nodes: p.Nodes, Outcomes: p.Outcomes, MaxFacts: p.MaxFacts, Solver: solver.CDCL}
 }
 
 // bind returns the program with its inputs for some bounds, and the options for a search of it.
 func (s *search) bind(ctx context.Context, spec failure.Spec) (*datalog.Program, verify.Options, error) {
-	// Only the built-in solver counts its work.
-	o := verify.Options{Spec: spec, Nodes: s.Nodes, Outcomes: s.Outcomes, MaxFacts: s.MaxFacts, Solver: solver.CDCL}
+	o := s.options(spec)
 	source := s.Program
 	if s.narrowed == safetyOnly {
 		source = s.safety()
@@ -205,12 +238,8 @@ func (s *search) bind(ctx context.Context, spec failure.Spec) (*datalog.Program,
 	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(s.Nodes))); err != nil {
 		return nil, o, err
 	}
-	var p *datalog.Program
-	invalid, stopped := within.Context(ctx, func() (err error) {
-		p, err = source.WithChoices(o.Nodes, spec)
-		return err
-	})
-	if err := cmp.Or(stopped, invalid); err != nil {
+	p, err := source.WithChoicesContext(ctx, o.Nodes, spec)
+	if err != nil {
 		return nil, o, err
 	}
 	o.Spec.Inputs = p.Choices()

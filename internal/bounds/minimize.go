@@ -8,15 +8,23 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/implies"
 	"molly/internal/obligation"
+	"molly/internal/simulate"
 	"molly/verify"
 )
 
 // minimize returns the verdict under bounds whose minimal counterexample lasts, so that a search under
 // them finds it again. Failing that, it returns the counterexample that is known.
-func (s *search) minimize(ctx context.Context, fix *datalog.Program) *verify.Verdict {
+func (s *search) minimize(whole context.Context, fix *datalog.Program, work meter.Work) *verify.Verdict {
 	known, reason := s.found, "a smaller scenario only ends too early"
+	if known.Strategy != verify.Symbolic {
+		// No search has succeeded under these bounds. It may take far longer than the proof did.
+		work = max(work/gracePart, s.exactWork)
+	}
+	ctx, cancel := meter.WithLimit(whole, work)
+	defer cancel()
 	s.horizon = max(known.Spec.EFF, 1)
 	if s.Settled && !s.OpenEFF {
 		s.horizon = max(s.horizon, known.Spec.CrashUntil)
@@ -33,6 +41,7 @@ func (s *search) minimize(ctx context.Context, fix *datalog.Program) *verify.Ver
 		}
 	} else if err != nil && !errors.Is(err, errPostponed) && !errors.Is(err, errEndsEarly) {
 		reason, s.Limit = DescribeLimit(err), err
+		known = s.shrunk(whole, known)
 	}
 	// The whole program may have other inputs and further violations.
 	v, _, err = s.replay(context.WithoutCancel(ctx), known.Spec, known.Findings[0].Scenario)
@@ -44,6 +53,21 @@ func (s *search) minimize(ctx context.Context, fix *datalog.Program) *verify.Ver
 	if !v.Complete {
 		v.Reason = reason
 	}
+	return v
+}
+
+// shrunk deletes faults and inputs from a counterexample that the solver could not minimize.
+func (s *search) shrunk(ctx context.Context, known *verify.Verdict) *verify.Verdict {
+	o, fit := s.options(known.Spec), simulate.Fit{EOT: s.OpenEOT, EFF: s.OpenEFF}
+	small, err := simulate.Shrink(ctx, s.Program, o, known.Findings[0].Scenario, fit)
+	if err != nil {
+		return known
+	}
+	v, later, err := s.replay(ctx, small.Spec, small.Scenario)
+	if v == nil || err != nil || later.Clears > 0 {
+		return known
+	}
+	v.Strategy, s.Lasts, s.Loops = known.Strategy, later.Lasts, false
 	return v
 }
 
@@ -67,7 +91,7 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 	}
 	eot := activeUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
 	if fix != nil {
-		fixed := &search{Problem: Problem{Program: fix, Options: s.Options}}
+		fixed := newSearch(Problem{fix, s.Options, s.OpenEOT, s.OpenEFF})
 		eot = max(eot, activeUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
 		// The replay on the fix reports an error in it.
 		if _, later, err := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); err == nil {
@@ -87,12 +111,27 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 // replay runs a scenario on the whole problem. The verdict is nil unless the scenario is admissible
 // under these bounds and violates an invariant.
 func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (v *verify.Verdict, later obligation.Future, err error) {
-	whole := search{Problem: s.Problem}
-	p, o, err := whole.bind(ctx, spec)
+	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(s.Nodes))); err != nil {
+		return nil, later, err
+	}
+	p, err := s.Program.ForRuns(ctx, s.Nodes, spec, sc)
 	if err != nil {
 		return nil, later, err
 	}
-	sc, err = o.Spec.Inputs.FindAll(sc)
+	return s.replayOn(ctx, p, spec, sc)
+}
+
+// replayOn is replay for a program that has the inputs of the scenario.
+func (s *search) replayOn(
+	ctx context.Context, p *datalog.Program, spec failure.Spec, sc failure.Scenario,
+) (v *verify.Verdict, later obligation.Future, err error) {
+	o := s.options(spec)
+	o.Spec.Inputs = p.Choices()
+	// A random run can name the default of a choice, which the whole list leaves out.
+	sc, err = o.Spec.Inputs.FindAll(slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool {
+		_, err := o.Spec.Inputs.Find(f)
+		return err != nil && f.IsChoice()
+	}))
 	if err != nil || sc.Admissible(o.Spec, s.Nodes) != nil {
 		return nil, later, nil
 	}
@@ -100,12 +139,13 @@ func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scena
 	if err != nil || len(run.Violated) == 0 {
 		return nil, later, err
 	}
-	if later, err = continueRun(ctx, p, o, *run); err != nil {
-		return nil, later, err
+	if s.OpenEOT || s.OpenEFF {
+		if later, err = continueRun(ctx, p, o, *run); err != nil {
+			return nil, later, err
+		}
 	}
-	if v, err = s.newVerdict(verify.Counterexample, spec); err == nil {
-		run.Run = nil
-		v.Findings, v.Executions = []verify.Finding{{Judged: *run, Alike: 1}}, 1
-	}
-	return v, later, err
+	run.Run = nil
+	v = s.newVerdict(verify.Counterexample, spec, p)
+	v.Findings, v.Executions = []verify.Finding{{Judged: *run, Alike: 1}}, 1
+	return v, later, nil
 }

@@ -7,7 +7,9 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/simulate"
 	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/prove"
@@ -30,7 +32,7 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 	case errors.As(err, new(*verify.InternalError)):
 		s.err = err
 	case fatal(err) && s.OpenEOT && s.OpenEFF:
-		s.err = &Error{r.Witness.Spec, err}
+		s.err = s.shrunkError(ctx, r.Witness, err)
 	case r.Verdict == prove.Proved:
 		s.Proof = r
 	case r.Verdict == prove.Counterexample:
@@ -39,6 +41,17 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 		s.NoProof, s.Cap = r.Reason, r.Cap
 	}
 	return s.Proof != nil || s.found != nil || s.err != nil
+}
+
+// shrunkError deletes the faults and inputs that an error in the program does not need.
+func (s *search) shrunkError(ctx context.Context, w *prove.Witness, err error) error {
+	small, failed := simulate.Shrink(ctx, s.Program, s.options(w.Spec), w.Scenario, simulate.Fit{EOT: true, EFF: true})
+	if failed == nil {
+		if _, _, again := s.replay(ctx, small.Spec, small.Scenario); errors.As(again, new(*verify.ProgramError)) {
+			return &Error{small.Spec, again}
+		}
+	}
+	return &Error{w.Spec, err}
 }
 
 func (s *search) attempt(ctx context.Context, p *datalog.Program, settle bool) (*prove.Result, error) {
@@ -84,17 +97,20 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness) {
 // and show the whole failure-free run.
 func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 	s.horizon, s.slack = 2, s.Proof.Recovery
+	var witnesses []failure.Fault
 	for _, q := range s.Proof.Properties {
 		if q.Witness != nil {
+			witnesses = append(witnesses, q.Witness.Scenario...)
 			s.horizon = max(s.horizon, q.Witness.Spec.EOT)
 		}
 	}
 	s.OpenEOT = true // a given EOT can be too short for the proof
 	s.slack = max(s.slack, activeUntil(ctx, s.Problem, s.rung(), nil)-s.horizon)
-	v, err := s.newVerdict(verify.Certified, s.rung())
+	p, err := s.Program.ForRuns(ctx, s.Nodes, s.rung(), witnesses)
 	if err != nil {
 		return nil, err
 	}
+	v := s.newVerdict(verify.Certified, s.rung(), p)
 	v.Complete, v.Vacuous = true, !v.OnlyClaims
 	for _, q := range s.Proof.Properties {
 		property := verify.PropertyVerdict{Property: q.Property, Status: verify.StatusHolds}

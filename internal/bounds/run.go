@@ -94,10 +94,15 @@ func repeatsFrom(run *eval.Run) (last int) {
 
 // watch runs a scenario well beyond the EOT of spec.
 func watch(ctx context.Context, p Problem, spec failure.Spec, faults []failure.Fault) (*eval.Run, error) {
-	bound, o, err := (&search{Problem: p}).bind(ctx, spec)
+	o := p.options(spec)
+	if err := spec.Validate(len(p.Nodes)); err != nil {
+		return nil, err
+	}
+	bound, err := p.Program.WithScenario(p.Nodes, spec, faults)
 	if err != nil {
 		return nil, err
 	}
+	o.Spec.Inputs = bound.Choices()
 	sc, err := o.Spec.Inputs.FindAll(faults)
 	if err != nil {
 		return nil, err

@@ -75,10 +75,10 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 		return c, nil
 	}
 	c.Setting = settingOf(q.Setting)
-	_, err = resized.Setting(o.Settings())
+	_, err = resized.UnlistedSetting(o.Settings())
 	if missing, open := errors.AsType[*dedalus.MissingError](err); open {
 		c.Setting.Open = strings.Join(missing.Missing, ",")
-	} else if q.Spec.EOT <= mostTimes {
+	} else if q.Spec.EOT <= mostTimes && !q.Datalog().Unlisted() {
 		c.Setting.Size = numeral.CountBig(q.Spec.Scenarios(q.Nodes), "admissible scenario")
 	}
 	return c, nil
@@ -95,6 +95,6 @@ func known(p *molly.Program, given Settings) *Setting {
 	if err != nil {
 		o = molly.Options{}
 	}
-	s, _ := p.Setting(o.Settings()) // s is partially filled on error
+	s, _ := p.UnlistedSetting(o.Settings()) // s is partially filled on error
 	return settingOf(s)
 }

@@ -100,29 +100,45 @@ func declared(notation string) bool { return strings.IndexAny(notation, "LOTCD")
 
 // scenario parses faults and inputs, such as O(a,b,1), into an admissible scenario.
 func (q *Question) scenario(faults, inputs []string) (failure.Scenario, error) {
-	var s failure.Scenario
-	for _, f := range q.Spec.Faults(q.Nodes) {
-		list := &faults
-		if f.Kind == failure.Input {
-			list = &inputs
-		}
-		if len(*list) > 0 && f.String() == (*list)[0] {
-			s, *list = append(s, f), (*list)[1:]
-		}
-	}
-	if len(faults) > 0 || len(failure.NewScenario(s...)) < len(s) {
+	given, ok := q.find(faults)
+	if !ok || len(failure.Scenario(given).Of(failure.Input)) > 0 || !slices.Equal(failure.NewScenario(given...), given) {
 		return nil, invalid("its faults are not all admissible, in order and in normal form")
 	}
-	if len(inputs) > 0 {
+	chosen, ok := q.find(inputs)
+	if !ok || failure.Scenario(chosen).Size() > 0 || !slices.Equal(failure.NewScenario(chosen...), chosen) {
 		return nil, invalid("its inputs are not all those of the program, in order")
 	}
+	s := failure.NewScenario(slices.Concat(given, chosen)...)
 	if err := s.Admissible(q.Spec, q.Nodes); err != nil {
 		return nil, invalid("its faults are not admissible: %v", err)
 	}
 	return s, nil
 }
 
-// Scenario returns the counterexample's scenario. p must come from [datalog.Program.WithChoices].
+// find parses notations, and reports whether the failure model allows each of them.
+func (q *Question) find(notations []string) (list []failure.Fault, ok bool) {
+	for _, text := range notations {
+		f, parsed := failure.ParseNotation(text)
+		f, err := q.Spec.Inputs.Find(f)
+		if !parsed || err != nil || f.String() != text || q.Spec.Allows(f, q.Nodes) != nil {
+			return nil, false
+		}
+		list = append(list, f)
+	}
+	return list, true
+}
+
+// named returns the faults and inputs of a counterexample that can be parsed.
+func (c *Certificate) named() (list []failure.Fault) {
+	for _, text := range slices.Concat(c.Faults, c.Inputs) {
+		if f, ok := failure.ParseNotation(text); ok {
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
+// Scenario returns the counterexample's scenario. p must come from [Certificate.WithChoices].
 func (c *Certificate) Scenario(p *datalog.Program) (failure.Scenario, error) {
 	return c.of(p).scenario(c.Faults, c.Inputs)
 }

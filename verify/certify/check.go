@@ -111,6 +111,9 @@ func WithQueuesOf(ctx context.Context, p *dedalus.Program, inboxes bool) (_ *ded
 
 // WithChoices returns a program with the inputs that the certificate's scenarios and clauses refer to.
 func (c *Certificate) WithChoices(p *datalog.Program) (*datalog.Program, error) {
+	if c.Verdict == Counterexample {
+		return c.listing(p).ForRuns(context.Background(), c.Nodes, c.Spec, c.named())
+	}
 	return c.listing(p).WithChoices(c.Nodes, c.Spec)
 }
 
@@ -125,7 +128,7 @@ func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat
 	if c.Invariant != InvariantOf(p) {
 		return invalid("its invariant does not match the program")
 	}
-	k, err := newCheck(ctx, c.listing(p), &c.Question)
+	k, err := c.newCheck(ctx, p)
 	switch {
 	case err != nil:
 		return err
@@ -166,13 +169,26 @@ type check struct {
 	prunes    func(*Fact) bool // reports whether a fact is claimed to hold in no run; may be nil
 }
 
+// newCheck lists only the inputs of a counterexample.
+func (c *Certificate) newCheck(ctx context.Context, p *datalog.Program) (*check, error) {
+	if c.Verdict != Counterexample {
+		return newCheck(ctx, c.listing(p), &c.Question)
+	}
+	return c.checkWith(ctx, func() (*datalog.Program, error) { return p.WithScenario(c.Nodes, c.Spec, c.named()) })
+}
+
 func newCheck(ctx context.Context, p *datalog.Program, q *Question) (*check, error) {
+	return q.checkWith(ctx, func() (*datalog.Program, error) { return p.WithChoicesContext(ctx, q.Nodes, q.Spec) })
+}
+
+// checkWith calls list for the program with its inputs, once the problem is known to be valid.
+func (q *Question) checkWith(ctx context.Context, list func() (*datalog.Program, error)) (*check, error) {
 	if err := cmp.Or(q.checkFields(), q.tooLarge()); err != nil {
 		return nil, err
 	}
-	p, err := p.WithChoices(q.Nodes, q.Spec)
+	p, err := list()
 	if err != nil {
-		return nil, &SizeError{err.Error()}
+		return nil, cmp.Or(context.Cause(ctx), error(&SizeError{err.Error()}))
 	}
 	p = p.WithPool(q.Spec)
 	k := &check{q.of(p), p, InvariantOf(p), nil, nil}

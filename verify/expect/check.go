@@ -1,9 +1,11 @@
 package expect
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 
 	"molly/datalog"
 	"molly/dedalus"
@@ -86,12 +88,21 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	}
 	o := verify.Options{Spec: e.Spec, Nodes: e.Nodes}
 	o.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
-	w, err := verify.NewSearchWorld(p, o)
-	if err != nil {
-		return nil, found, "", err
-	}
+	world := sync.OnceValues(func() (*verify.World, error) { // a search without bounds may have needed none
+		listed, err := p.WithChoicesContext(ctx, o.Nodes, o.Spec)
+		if err != nil {
+			return nil, cmp.Or(context.Cause(ctx), err)
+		}
+		if listed != p {
+			o.Spec.Inputs = listed.Choices()
+		}
+		return verify.NewSearchWorld(listed, o)
+	})
 	if v == nil {
-		v, err = w.Verify(ctx, o)
+		var w *verify.World
+		if w, err = world(); err == nil {
+			v, err = w.Verify(ctx, o)
+		}
 	}
 	if err != nil {
 		difference, err = tooLarge(err)
@@ -116,6 +127,10 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	}
 	if len(e.Faults) == 0 || found.Faults.Compare(e.Faults) == 0 {
 		return v, found, "", nil
+	}
+	w, err := world()
+	if err != nil {
+		return v, found, "", err
 	}
 	m, err := w.Minimal(ctx, o, e.Faults)
 	switch {

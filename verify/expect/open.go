@@ -43,7 +43,7 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 		}
 		e.Spec.EOT = max(own.EOT, e.Spec.EFF) + recovery
 	}
-	if p, err = p.WithChoices(e.Nodes, e.Spec); err != nil {
+	if p, err = p.WithChoicesContext(ctx, e.Nodes, e.Spec); err != nil {
 		return nil, "", err
 	}
 	e.Spec.Inputs = p.Choices()

@@ -35,7 +35,7 @@ var directories = map[layer][]string{
 	engine: {
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
 		"internal/conform", "internal/linear", "internal/live", "internal/story", "internal/tolerance",
-		"internal/bounds", "internal/clock", "internal/implies", "internal/obligation", "internal/support",
+		"internal/bounds", "internal/clock", "internal/implies", "internal/obligation", "internal/simulate", "internal/support",
 		"node", "protocols", "provenance", "sim", "sweep", "verify",
 	},
 	output: {"export", "internal/front/render", "internal/live/view", "viz"},

@@ -66,7 +66,7 @@ func IgnoredDirective(p *molly.Program) dedalus.Diagnostics {
 // ForRun chooses missing bounds that admit faults such as omit=a:b:1, and reach the times of the tuples.
 // It ignores invalid faults, which [molly.Question.Replay] reports.
 func ForRun(ctx context.Context, p *molly.Program, o molly.Options, words []string, tuples ...string) (*molly.Question, error) {
-	partial, _ := p.Setting(o.Settings())
+	partial, _ := p.UnlistedSetting(o.Settings())
 	var faults []failure.Fault
 	for _, word := range words {
 		if f, err := failure.ParseFault(word, partial.Nodes); err == nil {
@@ -109,6 +109,9 @@ func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o
 	}
 	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
 		r.Choice, r.Elapsed = q.Choice, r.Elapsed+q.Choice.Elapsed
+	}
+	if r.Verdict != nil && r.Simulated != nil { // Choose may have run them
+		r.Elapsed = max(r.Elapsed, r.Simulated.Elapsed)
 	}
 	if r.Verdict != nil {
 		r.Warnings = text.Warned(warnings, q.Program.Program, q.Setting, r.Verdict.Warnings)

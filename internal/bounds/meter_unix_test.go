@@ -1,0 +1,76 @@
+//go:build unix
+
+package bounds_test
+
+import (
+	"context"
+	"path/filepath"
+	"syscall"
+	"testing"
+	"time"
+
+	"molly/dedalus"
+	"molly/internal/base/meter"
+	"molly/internal/bounds"
+	"molly/internal/dev/tier"
+)
+
+// longestStretch is several times the longest that the specs below have, so that a busy machine passes.
+const longestStretch = 750 * time.Millisecond
+
+func cpuTime() time.Duration {
+	var usage syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // it cannot fail for the own process
+	return time.Duration(usage.Utime.Nano())
+}
+
+// unmetered returns the longest stretch of CPU time between two charges, and the work in all.
+func unmetered(ctx context.Context, compute func(context.Context)) (longest time.Duration, total meter.Work) {
+	last := cpuTime()
+	observe := func(work meter.Work) {
+		now := cpuTime()
+		longest, last, total = max(longest, now-last), now, total+work
+	}
+	compute(meter.With(ctx, observe))
+	observe(0)
+	return longest, total
+}
+
+// A loop that does not charge the meter does not observe the effort either.
+func TestAllWorkIsMetered(t *testing.T) {
+	tier.Second(t, "large specs")
+	const effort = 2
+	for _, name := range []string{"bank", "clock_ballots", "draw", "one_run", "ppaxos", "raft", "tendermint"} {
+		p, found := dedalus.Loader{}.Load(filepath.Join("testdata", name+".ded"))
+		if p == nil {
+			t.Fatal(found.Errors())
+		}
+		longest, total := unmetered(t.Context(), func(ctx context.Context) {
+			problem, err := bounds.Open(p, dedalus.Settings{})
+			if err == nil {
+				_, err = bounds.Decide(ctx, *problem, bounds.Options{Effort: effort})
+			}
+			if err != nil {
+				t.Errorf("%s: %v", name, err)
+			}
+		})
+		if longest > longestStretch || total > effort*meter.Second*3/2 {
+			t.Errorf("%s: %v without a charge, and %.2f times the effort", name, longest, float64(total)/float64(effort*meter.Second))
+		}
+	}
+}
+
+func TestUnmeteredWorkIsSeen(t *testing.T) {
+	tier.Second(t, "spins")
+	longest, _ := unmetered(t.Context(), func(ctx context.Context) {
+		meter.Charge(ctx, 1)
+		for start, sum := cpuTime(), 0; cpuTime()-start <= longestStretch; {
+			for i := range 1_000_000 {
+				sum += i
+			}
+		}
+	})
+	if longest <= longestStretch {
+		t.Errorf("the longest stretch is %v", longest)
+	}
+}

@@ -1,0 +1,189 @@
+package molly
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/bounds"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// This file finds the warnings about a pass that need searches of their own.
+
+// warningsPart divides the effort of a search to give that of its warnings.
+const warningsPart = 5
+
+// PassWarnings returns the warnings that [Question.Verify] adds to a certified verdict, unless
+// o.DeferWarnings is set. If a limit ends the search for some of them, a warning names those.
+func (q *Question) PassWarnings(ctx context.Context, v *Verdict, o Search) []verify.Warning {
+	if v.Kind != verify.Certified {
+		return nil
+	}
+	checks := &passChecks{Question: q, strategy: o.Strategy, effort: o.Effort}
+	if v.Strategy == verify.Classes { // the symbolic search has lost the race
+		checks.strategy = v.Strategy
+	}
+	if q.Choice != nil {
+		checks.strategy, checks.effort, checks.proof = verify.Symbolic, q.Choice.Effort, q.Choice.Proof
+	}
+	return checks.run(ctx)
+}
+
+// ProofWarnings is [Question.PassWarnings] for a proof. It searches within the bounds of the directive
+// or, by default, in short runs.
+func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []verify.Warning {
+	return (&passChecks{Question: q, proof: proof}).run(ctx)
+}
+
+// passChecks are the searches for the warnings about one pass.
+type passChecks struct {
+	*Question
+	strategy verify.Strategy
+	effort   int
+	proof    *prove.Result // nil for a bounded verdict
+}
+
+// passCheck is the search for one kind of warning.
+type passCheck struct {
+	code    string
+	applies func() bool // otherwise the search would end at once
+	search  func(context.Context, *verify.World) ([]verify.Warning, error)
+}
+
+func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
+	checks := c.checks()
+	if c.proof != nil { // a proof has no evaluation yet, which can be expensive
+		checks = slices.DeleteFunc(checks, func(k passCheck) bool { return !k.applies() })
+	}
+	if len(checks) == 0 {
+		return nil
+	}
+	effort := min(cmp.Or(c.effort, bounds.DefaultEffort), bounds.MaxEffort)
+	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second/warningsPart)
+	defer cancel()
+	w, limit := c.world(ctx)
+	var unfinished []string
+	for _, k := range checks {
+		err := limit
+		if w != nil {
+			var found []verify.Warning
+			found, err = k.search(ctx, w)
+			list = append(list, found...)
+		}
+		if err != nil {
+			unfinished, limit = append(unfinished, k.code), cmp.Or(limit, err)
+		}
+	}
+	if unfinished == nil {
+		return list
+	}
+	return append(list, verify.Warning{
+		Code: "unfinished",
+		Text: fmt.Sprintf("the search for %s was cut short: %s", strings.Join(unfinished, ", "), bounds.DescribeLimit(limit)),
+		Hint: fmt.Sprintf("the verdict stands; to search longer, use molly verify with --effort %d", min(5*effort, bounds.MaxEffort)),
+	})
+}
+
+// world returns the evaluator for the searches. For a proof, it also gives c bounds.
+func (c *passChecks) world(ctx context.Context) (*verify.World, error) {
+	if c.proof != nil {
+		spec := c.Spec
+		spec.EOT, spec.EFF = c.Program.Settings().Bounds()
+		if spec.EOT == 0 {
+			spec.EFF = bounds.ShortHorizon(ctx, c.problem())
+			spec.EOT = spec.EFF + c.proof.Recovery + 1
+		}
+		bounded, err := c.under(spec, allInputs(ctx))
+		if err != nil {
+			return nil, err
+		}
+		c.Question = bounded
+	}
+	return c.searchAll(ctx)
+}
+
+func (c *passChecks) checks() []passCheck {
+	return []passCheck{
+		{"crashed-state", c.mayNeedCrashedState, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+			return w.CrashedState(ctx, c.strategy)
+		}},
+		{"racing-updates", c.mayRace, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+			return w.RacingUpdates(ctx, c.strategy, c.proverFor())
+		}},
+		{"hidden-wait", c.mayHideWait, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+			return w.HiddenWaits(ctx, c.strategy)
+		}},
+		{"key-conflict", c.mayConflict, c.keyConflicts},
+		{"no-return", func() bool { return c.Datalog().Linearizables != nil }, c.missingReturns},
+	}
+}
+
+func (c *passChecks) mayNeedCrashedState() bool {
+	if c.Spec.Crashes == 0 {
+		return false
+	}
+	probe, _ := c.Datalog().WithSurvivorsOnly(c.Nodes, c.Spec.Crashable.Has)
+	return probe != nil
+}
+
+func (c *passChecks) mayRace() bool {
+	for id := range datalog.RelID(len(c.Datalog().Relations)) {
+		if c.Datalog().WithRacingUpdates(id) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+func (c *passChecks) mayHideWait() bool {
+	return slices.ContainsFunc(c.Datalog().Transients, func(t datalog.Transient) bool {
+		probe, _ := c.Datalog().WithRenewals(t)
+		return probe != nil
+	})
+}
+
+func (c *passChecks) mayConflict() bool {
+	return slices.ContainsFunc(c.Datalog().DoubtfulKeys(), func(keyed datalog.RelID) bool {
+		return !slices.Contains(c.proof.UniqueKeys, keyed)
+	})
+}
+
+// proverFor returns nil if the searched program is rewritten for its faults, which a prover does itself.
+func (c *passChecks) proverFor() func(*datalog.Program) verify.Prover {
+	if c.Source().Datalog().FaultsMissing(c.Spec) {
+		return nil
+	}
+	return func(p *datalog.Program) verify.Prover { return prove.For(p, c.options()) }
+}
+
+func (c *passChecks) keyConflicts(ctx context.Context, w *verify.World) (list []verify.Warning, err error) {
+	var unique []datalog.RelID
+	if c.proof != nil {
+		unique = c.proof.UniqueKeys
+	}
+	conflicts, err := w.KeyConflicts(ctx, c.strategy, c.proverFor(), unique...)
+	for _, conflict := range conflicts {
+		list = append(list, conflict.Warning)
+	}
+	return list, err
+}
+
+// missingReturns needs a proof for each warning about a proof, because it has no scenario.
+func (c *passChecks) missingReturns(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+	if c.proof == nil {
+		return w.MissingReturns(ctx, c.strategy, nil)
+	}
+	list, err := w.MissingReturns(ctx, c.strategy, func(l *datalog.Linearizable, name datalog.Value) bool {
+		model := c.options()
+		model.Spec.EFF = model.Spec.EOT // so that the proof covers message faults
+		never, err := prove.For(c.Source().Datalog().WithOperation(l, name, true), model)(ctx)
+		return err == nil && never.Holds
+	})
+	return list, cmp.Or(err, context.Cause(ctx))
+}
