@@ -7,8 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"gonum.org/v1/gonum/stat"
-
+	"molly/internal/base/stats"
 	"molly/node"
 )
 
@@ -63,7 +62,7 @@ func compare(before, after []float64, tolerance float64) []Change {
 			}
 			differences[i] = statistic(y) - statistic(x)
 		}
-		low, high := quantile(differences, 0.025), quantile(differences, 0.975)
+		low, high := stats.Quantile(differences, 0.025), stats.Quantile(differences, 0.975)
 		return Change{
 			Statistic: name, Regressed: low > tolerance*statistic(before),
 			Before: nanoseconds(1e9 * statistic(before)), After: nanoseconds(1e9 * statistic(after)),
@@ -71,20 +70,10 @@ func compare(before, after []float64, tolerance float64) []Change {
 		}
 	}
 	return []Change{
-		change("mean", func(x []float64) float64 { return stat.Mean(x, nil) }),
-		change("median", func(x []float64) float64 { return quantile(x, 0.5) }),
-		change("p95", func(x []float64) float64 { return quantile(x, 0.95) }),
+		change("mean", stats.Mean),
+		change("median", func(x []float64) float64 { return stats.Quantile(x, 0.5) }),
+		change("p95", func(x []float64) float64 { return stats.Quantile(x, 0.95) }),
 	}
-}
-
-// quantile returns an empirical quantile, or 0 without values.
-func quantile(values []float64, p float64) float64 {
-	if len(values) == 0 {
-		return 0
-	}
-	values = slices.Clone(values)
-	slices.Sort(values)
-	return stat.Quantile(p, stat.Empirical, values, nil)
 }
 
 func floats(times []time.Duration) []float64 {

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"gonum.org/v1/gonum/stat"
+	"molly/internal/base/stats"
 )
 
 // maxSamples bounds the runs of the search whose event counts are kept.
@@ -98,7 +98,7 @@ func (f *frequencies) correlate(periodic bool) (list []Correlation) {
 			}
 			c.Event += ", sending " + x.sends
 		}
-		c.R = math.Round(1000*stat.Correlation(counts, f.seconds, nil)) / 1000
+		c.R = math.Round(1000*stats.Correlation(counts, f.seconds)) / 1000
 		if math.Abs(c.R) <= 1 { // NaN if either is constant
 			list = append(list, c)
 		}

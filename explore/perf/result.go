@@ -3,6 +3,7 @@ package perf
 import (
 	"time"
 
+	"molly/internal/base/stats"
 	"molly/node"
 	"molly/node/trace"
 )
@@ -70,7 +71,7 @@ func (r *Result) Passed() bool { return r.Verdict == Passed }
 
 // Quantile returns a quantile of Times.
 func (r *Result) Quantile(p float64) time.Duration {
-	return time.Duration(quantile(floats(r.Times), p))
+	return time.Duration(stats.Quantile(floats(r.Times), p))
 }
 
 // Run is a recorded run.

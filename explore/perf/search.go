@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"molly/internal/base/nearest"
+	"molly/internal/base/stats"
 	"molly/node"
 )
 
@@ -90,8 +91,8 @@ func (a *analysis) learn(f *findings, runs []*outcome) {
 			f.maxNoise = max(f.maxNoise, o.time-a.cost(o))
 		}
 	}
-	p10, q1, q3 := quantile(times, 0.1), quantile(times, 0.25), quantile(times, 0.75)
-	f.p10, f.q3 = nanoseconds(quantile(costs, 0.1)), nanoseconds(q3)
+	p10, q1, q3 := stats.Quantile(times, 0.1), stats.Quantile(times, 0.25), stats.Quantile(times, 0.75)
+	f.p10, f.q3 = nanoseconds(stats.Quantile(costs, 0.1)), nanoseconds(q3)
 	switch o, r := a.options, a.result; {
 	case o.Deadline > 0:
 		r.Bound, r.Rule = o.Deadline, "deadline"

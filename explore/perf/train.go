@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"molly/internal/base/stats"
 )
 
 const (
@@ -47,7 +49,7 @@ func fit(times []float64) Distribution {
 	slices.Sort(times)
 	d := make(Distribution, trainedQuantiles)
 	for i := range d {
-		q := quantile(times, 0.01+0.98*float64(i)/(trainedQuantiles-1))
+		q := stats.Quantile(times, 0.01+0.98*float64(i)/(trainedQuantiles-1))
 		d[i] = max(time.Duration(q).Round(time.Microsecond), time.Microsecond)
 	}
 	return d

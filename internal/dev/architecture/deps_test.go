@@ -7,7 +7,7 @@ import (
 )
 
 // What molly links has a permissive licence, needs no Graphviz, and costs no start-up time:
-// svgo has another licence, go-graphviz and gonum's canvas do much before main begins.
+// svgo has another licence, go-graphviz does much before main begins, and gonum is slow to compile.
 func TestLinked(t *testing.T) {
 	out, err := exec.Command("go", "list", "-deps", "molly/cmd/molly").Output()
 	if err != nil {
@@ -16,7 +16,7 @@ func TestLinked(t *testing.T) {
 	if !strings.Contains(string(out), "molly/viz/svg\n") {
 		t.Fatalf("this is no list of what molly links:\n%s", out)
 	}
-	for _, bad := range []string{"svgo", "go-graphviz", "gonum.org/v1/plot", "jepsen-io"} {
+	for _, bad := range []string{"svgo", "go-graphviz", "gonum.org", "jepsen-io"} {
 		if strings.Contains(string(out), bad) {
 			t.Errorf("molly links %s", bad)
 		}

@@ -7,9 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"gonum.org/v1/gonum/stat"
-
 	"molly/explore/perf"
+	"molly/internal/base/stats"
 	"molly/viz/plot"
 	"molly/viz/scene"
 )
@@ -71,7 +70,7 @@ func causes(r *perf.Result) (groups [][]perf.Correlation) {
 	const together = 0.9
 	for _, c := range correlated(r) {
 		i := slices.IndexFunc(groups, func(g []perf.Correlation) bool {
-			return math.Abs(stat.Correlation(g[0].Counts, c.Counts, nil)) >= together
+			return math.Abs(stats.Correlation(g[0].Counts, c.Counts)) >= together
 		})
 		if i >= 0 {
 			groups[i] = append(groups[i], c)
@@ -93,8 +92,8 @@ func causes(r *perf.Result) (groups [][]perf.Correlation) {
 // known cause is accounted for. It uses first-order partial correlations.
 func explainsMore(c perf.Correlation, known [][]perf.Correlation) bool {
 	return !slices.ContainsFunc(known, func(g []perf.Correlation) bool {
-		shared := stat.Correlation(g[0].Counts, c.Counts, nil)
-		first, own := stat.Correlation(g[0].Counts, c.Seconds, nil), stat.Correlation(c.Counts, c.Seconds, nil)
+		shared := stats.Correlation(g[0].Counts, c.Counts)
+		first, own := stats.Correlation(g[0].Counts, c.Seconds), stats.Correlation(c.Counts, c.Seconds)
 		const explained = 0.98 // then the rest of the variance is noise
 		return math.Abs(first) >= explained ||
 			math.Abs(own-first*shared) < minCorrelation*math.Sqrt((1-first*first)*(1-shared*shared))

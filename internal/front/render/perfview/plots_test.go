@@ -5,9 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"gonum.org/v1/gonum/stat"
-
 	"molly/explore/perf"
+	"molly/internal/base/stats"
 	"molly/node"
 	"molly/node/sample/randtree"
 	"molly/viz/scene"
@@ -24,7 +23,7 @@ func TestOnePlotPerCause(t *testing.T) {
 	r := &perf.Result{Slow: &perf.Run{Path: []perf.Wait{{Activity: "a waited for timer expire"}}}}
 	add := func(event string, counts []float64) {
 		r.Correlations = append(r.Correlations,
-			perf.Correlation{Event: event, R: stat.Correlation(counts, seconds, nil), Counts: counts, Seconds: seconds})
+			perf.Correlation{Event: event, R: stats.Correlation(counts, seconds), Counts: counts, Seconds: seconds})
 	}
 	add("message poll", polls)
 	add("timer expire", timeouts)
