@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
+	"slices"
 	"strings"
 
 	"molly/dedalus"
@@ -19,41 +19,62 @@ var (
 	nearLabelComment = lazy.Regexp(`(?i)^[\s/\pZ]*labels?:?[\s\pZ]+[^\s=:]+\s*(=|:.*\{)`)
 )
 
+// storedLabel is a comment that is meant as a label.
+type storedLabel struct {
+	comment    dedalus.Comment
+	name, text string
+	problem    error // why it is ignored
+}
+
 // StoredLabels returns the labels of the program's "// label NAME=LABEL" comments, which every figure
 // uses, and a warning for each comment that is ignored. A file overrides those that it includes.
 func (q *Question) StoredLabels(ctx context.Context) (*view.Edits, dedalus.Diagnostics) {
+	stored := q.readLabels(ctx)
+	for q.rejectAmbiguousLabel(stored) { // a node gets its name back, which another label may have
+	}
 	labels := map[string]string{}
 	var warnings dedalus.Diagnostics
+	for _, l := range stored {
+		if l.problem == nil {
+			labels[l.name] = l.text
+			continue
+		}
+		warning := dedalus.Warned("figure-comment", "this label is ignored: %v", l.problem)
+		warning.Pos, warning.Line = l.comment.Pos, l.comment.Line
+		warnings = append(warnings, warning)
+	}
+	return &view.Edits{Labels: labels}, warnings
+}
+
+// readLabels reads the label comments, those of included files first, and checks each by itself.
+func (q *Question) readLabels(ctx context.Context) (list []*storedLabel) {
 	for _, named := range []bool{false, true} {
 		for _, source := range q.Program.Sources() {
 			if source.Named != named {
 				continue
 			}
 			for _, comment := range dedalus.Comments(ctx, source.Name, source.Text) {
-				if err := q.addLabel(labels, comment.Text); err != nil {
-					warning := dedalus.Warned("figure-comment", "this label is ignored: %v", err)
-					warning.Pos = comment.Pos
-					warnings = append(warnings, warning)
+				if m := labelComment().FindStringSubmatch(comment.Text); m != nil && m[2] != "" {
+					name := strings.Trim(m[1], `"`)
+					list = append(list, &storedLabel{comment, name, m[2], q.checkLabel(name, m[2])})
+				} else if nearLabelComment().MatchString(comment.Text) {
+					problem := errors.New("a stored label has the form // label NAME=LABEL")
+					list = append(list, &storedLabel{comment: comment, problem: problem})
 				}
 			}
 		}
 	}
-	return &view.Edits{Labels: labels}, warnings
+	return list
 }
 
-// addLabel adds the label of a comment, if it has a valid one.
-func (q *Question) addLabel(labels map[string]string, comment string) error {
-	m := labelComment().FindStringSubmatch(comment)
-	if m == nil || m[2] == "" {
-		if nearLabelComment().MatchString(comment) {
-			return errors.New("a stored label has the form // label NAME=LABEL")
-		}
-		return nil
+// checkLabel checks everything about a label that does not depend on the other labels.
+func (q *Question) checkLabel(name, label string) error {
+	nodes := q.Nodes
+	if slices.Contains(nodes, name) {
+		nodes = []string{name} // it may take the name of a node that has a label too
 	}
-	name, label := strings.Trim(m[1], `"`), m[2]
-	with := view.Edits{Labels: maps.Clone(labels)}
-	with.Labels[name] = label
-	if err := with.Check(q.Datalog(), q.Nodes, q.Spec.EOT); err != nil {
+	edits := view.Edits{Labels: map[string]string{name: label}}
+	if err := edits.Check(q.Datalog(), nodes, q.Spec.EOT); err != nil {
 		return errors.New(strings.TrimPrefix(err.Error(), "rename: "))
 	}
 	parts, _ := latex.Split(label)
@@ -62,6 +83,33 @@ func (q *Question) addLabel(labels map[string]string, comment string) error {
 			return fmt.Errorf("a stored label may use only standard math commands, not %s", command)
 		}
 	}
-	labels[name] = label
 	return nil
+}
+
+// rejectAmbiguousLabel rejects the last label that gives a node the same text as another node, and
+// reports whether there is one.
+func (q *Question) rejectAmbiguousLabel(stored []*storedLabel) bool {
+	applied := map[string]*storedLabel{}
+	for _, l := range stored {
+		if l.problem == nil {
+			applied[l.name] = l
+		}
+	}
+	called := map[string][]string{} // the nodes, by their text in a figure
+	for _, node := range q.Nodes {
+		text := node
+		if l := applied[node]; l != nil {
+			text = l.text
+		}
+		called[text] = append(called[text], node)
+	}
+	for _, l := range slices.Backward(stored) {
+		nodes := called[l.text]
+		if i := slices.Index(nodes, l.name); applied[l.name] == l && i >= 0 && len(nodes) > 1 {
+			i = max(i, 1)
+			l.problem = fmt.Errorf("nodes %s and %s would both be called %s", nodes[0], nodes[i], l.text)
+			return true
+		}
+	}
+	return false
 }

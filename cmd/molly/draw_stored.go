@@ -80,7 +80,7 @@ func (t *tool) storedFigures(ctx context.Context, program *molly.Program) (names
 				lines[m[1]] = append(lines[m[1]], storedLine{comment.Pos, m[2]})
 			} else if nearFigureComment().MatchString(comment.Text) {
 				warning := dedalus.Warned("figure-comment", "this comment is ignored: %s", figureMistake(comment.Text))
-				warning.Pos = comment.Pos
+				warning.Pos, warning.Line = comment.Pos, comment.Line
 				t.Show(dedalus.Diagnostics{warning})
 			}
 		}

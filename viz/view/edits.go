@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf8"
 
@@ -98,9 +99,10 @@ func (e *Edits) Check(p *datalog.Program, nodes []string, eot int) error {
 	}
 	known("order", "node", nodes, e.Order...)
 	labelled := map[string]string{}
+	names := sync.OnceValue(func() []string { return slices.Concat(nodes, relations, constants(p)) })
 	for _, name := range slices.Sorted(maps.Keys(e.Labels)) {
-		if !isInteger(name) {
-			known("rename", "node, relation or value", slices.Concat(nodes, relations, constants(p)), name)
+		if !isInteger(name) && !slices.Contains(relations, name) {
+			known("rename", "node, relation or value", names(), name)
 		}
 		wellFormed("rename", e.Labels[name])
 		if _, err := templateOf(p, name, e.Labels[name]); err != nil {
