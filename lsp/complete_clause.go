@@ -79,7 +79,7 @@ func (c *completer) inLinearizable() {
 	case len(c.tokens) == 4:
 		offer("as")
 	case last == "as":
-		offer("register", "lock", "counter")
+		offer(builtinObjects...)
 	case last == "from", last == "to":
 		c.constants(0)
 	case c.previous(2) == "as":

@@ -153,14 +153,14 @@ func (s *Server) notified(r *jsonrpc2.Request) error {
 }
 
 type cancelParams struct {
-	ID jsonrpc2.ID `json:"id"`
+	Request signedID `json:"id"`
 }
 
 // cancelled handles $/cancelRequest.
 func (s *Server) cancelled(p cancelParams) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if cancel := s.requests[p.ID]; cancel != nil {
+	if cancel := s.requests[p.Request.id]; cancel != nil {
 		cancel()
 	}
 	return nil

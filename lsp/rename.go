@@ -46,6 +46,15 @@ var outcomes = []string{"pre", "post", "never", "sometimes"}
 // reserved are the words that cannot be names.
 var reserved = []string{"notin", "include", "_", "clock"}
 
+// builtinObjects are the objects of a linearizable declaration that need no rules.
+var builtinObjects = []string{"register", "lock", "counter"}
+
+// namesObject reports whether s is the object in a linearizable declaration.
+func (s symbol) namesObject() bool {
+	tree := s.clause.Tree()
+	return tree != nil && tree.Linearizable != nil && tree.Linearizable.Object.Pos == s.token.Pos
+}
+
 var nameForm = lazy.Regexp(`^[A-Za-z_][A-Za-z0-9_.?]*$`)
 
 // rename renames all occurrences of a symbol.
@@ -69,7 +78,7 @@ func (q *request) rename(p renameParams) (*WorkspaceEdit, error) {
 		}
 	}
 	edits := map[string][]TextEdit{}
-	for _, o := range q.allOccurrences(s) {
+	for _, o := range slices.Concat(q.allOccurrences(s), q.commentOccurrences(s)) {
 		edits[o.file] = append(edits[o.file], TextEdit{q.span(o.file, o.token), p.NewName})
 	}
 	return q.workspaceEdit(edits), nil
@@ -107,6 +116,9 @@ func (q *request) checkNewName(s symbol, name string) error {
 	}
 	if s.kind != constant && slices.ContainsFunc(dedalus.Builtins(), func(b dedalus.Builtin) bool { return b.Name == name }) {
 		return invalid("%s is built in", name)
+	}
+	if s.kind == relation && slices.Contains(builtinObjects, name) && slices.ContainsFunc(q.allOccurrences(s), symbol.namesObject) {
+		return invalid("%s is a built-in object", name)
 	}
 	// A role is written both like a relation and like a constant, so it conflicts with both.
 	for _, file := range q.scopeFiles(s.file, s.name) {

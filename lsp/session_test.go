@@ -247,3 +247,23 @@ func TestNamesOfDocuments(t *testing.T) {
 	}
 	c.bye()
 }
+
+// A response repeats a negative ID, and a cancellation can name one.
+func TestNegativeID(t *testing.T) {
+	const hover = `{"jsonrpc":"2.0","id":-5,"method":"textDocument/hover","params":{}}`
+	in := framed(hover) + framed(`{"jsonrpc":"2.0","id":-6,"method":"initialize","params":{"capabilities":{}}}`) +
+		framed(`{"jsonrpc":"2.0","method":"exit"}`)
+	var out strings.Builder
+	if err := Serve(t.Context(), strings.NewReader(in), &out, Options{}); !errors.Is(err, ErrNoShutdown) {
+		t.Error(err)
+	}
+	if !strings.Contains(out.String(), `"id":-5,`) || !strings.Contains(out.String(), `"id":-6,`) {
+		t.Errorf("responses: %s", &out)
+	}
+	var request jsonrpc2.Request
+	var cancel cancelParams
+	err := errors.Join(json.Unmarshal([]byte(hover), &request), json.Unmarshal([]byte(`{"id":-5}`), &cancel))
+	if err != nil || cancel.Request.id != request.ID {
+		t.Errorf("the cancellation names %v, not %v: %v", cancel.Request.id, request.ID, err)
+	}
+}

@@ -14,6 +14,8 @@ import (
 	"sync"
 
 	"github.com/sourcegraph/jsonrpc2"
+
+	"molly/internal/base/lazy"
 )
 
 // maxMessage is the size limit of one message, in bytes.
@@ -117,6 +119,9 @@ func (s *stream) line() (string, error) {
 // WriteObject implements jsonrpc2.ObjectStream.
 func (s *stream) WriteObject(v any) error {
 	body, err := json.Marshal(v)
+	if err == nil {
+		body, err = withSignedID(body)
+	}
 	if err != nil {
 		return err
 	}
@@ -128,6 +133,36 @@ func (s *stream) WriteObject(v any) error {
 	message := fmt.Appendf(nil, "Content-Length: %d\r\n\r\n", len(body))
 	_, s.err = s.out.Write(append(message, body...))
 	return s.err
+}
+
+var longID = lazy.Regexp(`"id":\d{19}`)
+
+// withSignedID restores the sign of a message's ID. Package jsonrpc2 converts the signed ID of a
+// request to uint64, and writes that number in the response.
+func withSignedID(body []byte) ([]byte, error) {
+	if !longID().Match(body) {
+		return body, nil
+	}
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal(body, &fields); err != nil {
+		return nil, err
+	}
+	if id, err := strconv.ParseUint(string(fields["id"]), 10, 64); err == nil {
+		fields["id"] = strconv.AppendInt(nil, int64(id), 10)
+	}
+	return json.Marshal(fields)
+}
+
+// signedID is a request ID in the parameters of a message. jsonrpc2.ID rejects a negative one there.
+type signedID struct{ id jsonrpc2.ID }
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (s *signedID) UnmarshalJSON(text []byte) error {
+	if n, err := strconv.ParseInt(string(text), 10, 64); err == nil {
+		s.id = jsonrpc2.ID{Num: uint64(n)}
+		return nil
+	}
+	return s.id.UnmarshalJSON(text)
 }
 
 // Close implements jsonrpc2.ObjectStream. It leaves standard input and output open.
