@@ -278,8 +278,14 @@ func TestCancel(t *testing.T) {
 		default:
 		}
 	}}
-	stopped := make(chan struct{}, 1)
-	s := session(t, bounded, client, detector{context.Canceled.Error(), stopped})
+	cancelled, answered := make(chan struct{}, 1), make(chan struct{}, 1)
+	// This runs after the session's cleanup, which fails unless the search has stopped.
+	t.Cleanup(func() {
+		if len(answered) > 0 {
+			t.Error("the server answered the cancelled request")
+		}
+	})
+	s := session(t, bounded, client, detector{"notifications/cancelled", cancelled}, detector{`"isError":true`, answered})
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	ended := make(chan error, 1)
@@ -303,11 +309,11 @@ func TestCancel(t *testing.T) {
 	if err := <-ended; err == nil {
 		t.Error("the call ended before it was cancelled")
 	}
-	// The client returns at once, so only the server's response shows that the search has stopped.
+	// The client sends its cancellation in the background. The session must stay open until it has.
 	select {
-	case <-stopped:
+	case <-cancelled:
 	case <-time.After(30 * time.Second):
-		t.Error("the server did not interrupt the search")
+		t.Error("the client did not send the cancellation")
 	}
 }
 

@@ -1,7 +1,6 @@
 package mcp
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -50,9 +49,7 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 	addLint(s, w)
 	addFormat(s, w)
 	addLibrary(s, w)
-	output := &lockedWriter{out: out}
-	input := &messageReader{in: bufio.NewReader(in), out: output}
-	err := s.Run(ctx, drainingTransport{&sdk.IOTransport{Reader: io.NopCloser(input), Writer: output}})
+	err := s.Run(ctx, newConnection(in, out))
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)

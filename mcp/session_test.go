@@ -15,14 +15,15 @@ import (
 )
 
 // session is a client of a server in this process, over two pipes. The taps also receive the
-// server's output.
+// server's input and output.
 func session(t *testing.T, o Options, c *mcp.ClientOptions, taps ...io.Writer) *mcp.ClientSession {
 	t.Helper()
 	fromClient, toServer := io.Pipe()
 	fromServer, toClient := io.Pipe()
+	tap := io.MultiWriter(taps...)
 	served := make(chan error, 1)
 	go func() {
-		served <- Serve(context.Background(), fromClient, io.MultiWriter(append([]io.Writer{toClient}, taps...)...), o)
+		served <- Serve(context.Background(), io.TeeReader(fromClient, tap), io.MultiWriter(toClient, tap), o)
 		_ = toClient.Close()
 	}()
 	s, err := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, c).
