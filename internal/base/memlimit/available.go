@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Available returns the machine's memory in bytes, or the control group's limit if that is lower. 0
-// means unknown.
+// Available returns the machine's memory in bytes, or less if the control group or a resource limit
+// (ulimit -v or -d) allows less. 0 means unknown.
 func Available() int64 { return available(os.ReadFile) }
 
 func available(read func(string) ([]byte, error)) int64 {
@@ -21,6 +21,16 @@ func available(read func(string) ([]byte, error)) int64 {
 	}
 	if text, err := read("/proc/meminfo"); err == nil {
 		note(1024 * field(string(text), "MemTotal:"))
+	}
+	limits, _ := read("/proc/self/limits")
+	status, _ := read("/proc/self/status")
+	for name, used := range map[string]string{"Max address space": "VmSize:", "Max data size": "VmData:"} {
+		// The Go runtime aborts at these limits, and they count more than live memory: its initial
+		// reservations, freed pages, and both copies of a growing slice. So plan with half of the rest.
+		if limit := field(string(limits), name); limit > 0 { // "unlimited" parses as 0
+			free := max(limit-1024*field(string(status), used), 0)
+			note(1024*field(string(status), "RssAnon:") + free/2)
+		}
 	}
 	groups, err := read("/proc/self/cgroup")
 	if err != nil {

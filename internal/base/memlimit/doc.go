@@ -6,5 +6,5 @@
 // the limit the garbage collector runs more often (debug.SetMemoryLimit), so only live memory
 // counts. The context's cause reports the amount; callers add what they were computing.
 //
-// [Available] returns the machine's memory, or the limit of its control group.
+// [Available] returns the machine's memory, or what the control group and ulimit allow.
 package memlimit

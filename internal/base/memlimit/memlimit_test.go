@@ -38,6 +38,7 @@ func TestFormat(t *testing.T) {
 
 func TestAvailable(t *testing.T) {
 	meminfo := "MemFree: 7 kB\nMemTotal:       1000 kB\n"
+	status := "VmSize:\t300 kB\nRssAnon:\t1 kB\nVmData:\t100 kB\n"
 	for name, c := range map[string]struct {
 		files map[string]string
 		want  int64
@@ -48,6 +49,8 @@ func TestAvailable(t *testing.T) {
 		"a container":       {map[string]string{"/proc/meminfo": meminfo, "/proc/self/cgroup": "0::/../x\n", "/sys/fs/cgroup/memory.max": "7000\n"}, 7000},
 		"version 1":         {map[string]string{"/proc/meminfo": meminfo, "/proc/self/cgroup": "3:cpu,memory:/d\n", "/sys/fs/cgroup/memory/d/memory.limit_in_bytes": "6000\n"}, 6000},
 		"no limit":          {map[string]string{"/proc/meminfo": meminfo, "/proc/self/cgroup": "3:memory:/\n", "/sys/fs/cgroup/memory/memory.limit_in_bytes": "9223372036854771712\n"}, 1_024_000},
+		"ulimit -v":         {map[string]string{"/proc/meminfo": meminfo, "/proc/self/status": status, "/proc/self/limits": "Max data size unlimited unlimited bytes\nMax address space 512000 unlimited bytes\n"}, 1024 + 102_400},
+		"ulimit -d":         {map[string]string{"/proc/meminfo": meminfo, "/proc/self/status": status, "/proc/self/limits": "Max data size 512000 unlimited bytes\nMax address space unlimited unlimited bytes\n"}, 1024 + 204_800},
 		"nonsense in files": {map[string]string{"/proc/meminfo": "MemTotal:\n", "/proc/self/cgroup": "x\n0::\n"}, 0},
 	} {
 		got := available(func(name string) ([]byte, error) {
