@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
@@ -70,6 +71,27 @@ func syntaxError(err error, text []byte) error {
 	}
 	if line, err := strconv.Atoi(match[1]); err == nil {
 		return &lineError{line, problem}
+	}
+	return errors.New(problem)
+}
+
+// unicodeSpace matches a line up to its first invisible character that is not ASCII, unless a
+// comment or a quotation begins earlier.
+var unicodeSpace = lazy.Regexp(`(?m)^[^#"'\n]*?([^\PZ ]|\x{200B})`)
+
+// withSpaceHint adds a hint to an error if the file has a character that only looks like a space, as
+// in text from a web page. YAML reads it as part of a word, and can then fail on a later line.
+func withSpaceHint(err error, text []byte) error {
+	at := unicodeSpace().FindSubmatchIndex(text)
+	if at == nil {
+		return err
+	}
+	character, _ := utf8.DecodeRune(text[at[2]:])
+	line := 1 + bytes.Count(text[:at[2]], []byte("\n"))
+	problem := fmt.Sprintf("%s\nhint: line %d has the character %U, which YAML does not read as a space; replace it",
+		strings.TrimSuffix(err.Error(), quoteHint), line, character)
+	if located, ok := errors.AsType[*lineError](err); ok {
+		return &lineError{located.line, problem}
 	}
 	return errors.New(problem)
 }

@@ -143,6 +143,9 @@ func Load(file string) (*File, error) {
 	}
 	f := &File{Dir: filepath.Dir(file)}
 	err = f.decode(text)
+	if err != nil {
+		err = withSpaceHint(err, text)
+	}
 	if at, ok := errors.AsType[*lineError](err); ok {
 		return nil, fmt.Errorf("%s:%d: %w", file, at.line, err)
 	} else if err != nil {

@@ -36,6 +36,8 @@ func TestErrors(t *testing.T) {
 		{oneServer + "    files: [a]", ":3: files must consist of keys and values"},
 		{oneServer + "---\nports: [a]", ":3: a cluster file has one YAML document"},
 		{oneServer + "---\n---\n- x", "one YAML document"},
+		{"version:\u00a0 1\n" + oneServer, "line 1 has the character U+00A0"},
+		{oneServer + "\u2003\u2003start: in-order", "line 3 has the character U+2003"},
 		{oneServer + "ports: a", ":3: ports must be a list"},
 		{oneServer + "ports: {a: 1}", ":3: ports must be a list of names; their numbers belong under fixed-ports"},
 		{oneServer + "fixed-ports: {a: 9000}", ":3: a must list one port for each member"},
