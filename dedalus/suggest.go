@@ -19,10 +19,11 @@ func (p *Program) Suggestions() (list Diagnostics) {
 	}
 	written := p.writtenRules()
 	list = p.handlerSuggestions(written)
+	compound := compoundHeads(written)
 	for i := range d.Rules {
 		r := &d.Rules[i]
 		head := d.Relations[r.Head.Relation]
-		if head.For != "" && head.Purpose != datalog.StoredHelper || r.Generated() || isCompound(written, r.Pos) || d.Timed(r) {
+		if head.For != "" && head.Purpose != datalog.StoredHelper || r.Generated() || compound[r.Pos] || d.Timed(r) {
 			continue
 		}
 		id := r.Head.Relation

@@ -62,12 +62,17 @@ func (r writtenRule) timing() string {
 	return r.Head.Time.Word.Value
 }
 
-// isCompound reports whether a head belongs to a rule with several heads or with a disjunction.
-func isCompound(rules []writtenRule, head datalog.Position) bool {
-	return slices.ContainsFunc(rules, func(r writtenRule) bool {
-		return (r.More != nil || r.Body.Disjunctions() != nil) &&
-			slices.ContainsFunc(r.Effects(), func(e *syntax.Effect) bool { return ast.Position(e.Head.Name.Pos) == head })
-	})
+// compoundHeads returns the positions of the heads of rules with several heads or with a disjunction.
+func compoundHeads(rules []writtenRule) map[datalog.Position]bool {
+	heads := map[datalog.Position]bool{}
+	for _, r := range rules {
+		if r.More != nil || r.Body.Disjunctions() != nil {
+			for _, e := range r.Effects() {
+				heads[ast.Position(e.Head.Name.Pos)] = true
+			}
+		}
+	}
+	return heads
 }
 
 func (p *Program) handlerSuggestions(rules []writtenRule) (list Diagnostics) {

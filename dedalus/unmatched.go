@@ -42,12 +42,18 @@ func (p *Program) unmatchedLocations(nodes []string) (list Diagnostics) {
 		return nil
 	}
 	placement := sync.OnceValue(func() *datalog.Placement { return d.Placement(nodes) })
+	derived := map[string]bool{}
+	for i := range d.Rules {
+		if r := &d.Rules[i]; !r.Generated() && !r.Keeps() {
+			derived[d.SourceName(r.Head.Relation)] = true
+		}
+	}
 	for i := range d.Rules {
 		r := &d.Rules[i]
 		if r.Head.Relation != d.Never && r.Head.Relation != d.Pre || r.Generated() {
 			continue
 		}
-		premises := derivedPremises(d, r)
+		premises := derivedPremises(d, r, derived)
 		for k, b := range premises {
 			for _, a := range premises[:k] {
 				atA, atB, apart := placement().Apart(a, b)
@@ -68,12 +74,9 @@ func (p *Program) unmatchedLocations(nodes []string) (list Diagnostics) {
 
 // derivedPremises returns the positive premises of a rule, except for roles and configuration. An
 // invariant that reads those may state exactly that a relation stays away from their nodes.
-func derivedPremises(d *datalog.Program, r *datalog.Rule) (list []datalog.Atom) {
+func derivedPremises(d *datalog.Program, r *datalog.Rule, derived map[string]bool) (list []datalog.Atom) {
 	for _, l := range r.Body {
-		derives := func(other datalog.Rule) bool {
-			return d.SourceName(other.Head.Relation) == d.Relations[l.Atom.Relation].Name && !other.Generated() && !other.Keeps()
-		}
-		if l.Kind == datalog.Positive && slices.ContainsFunc(d.Rules, derives) {
+		if l.Kind == datalog.Positive && derived[d.Relations[l.Atom.Relation].Name] {
 			list = append(list, l.Atom)
 		}
 	}

@@ -249,6 +249,12 @@ func (c *compiler) indexFor(relation int, columns []int) int {
 // or a reachability claim depends on it.
 func (c *compiler) endOnlyRelations() []bool {
 	needed := make([]bool, len(c.program.Relations))
+	deductive := make([][]*rule, len(needed)) // by head
+	for _, r := range c.rules {
+		if r.Timing == datalog.Deductive {
+			deductive[r.Head.Relation] = append(deductive[r.Head.Relation], r)
+		}
+	}
 	var need func(relation datalog.RelID)
 	needBody := func(r *rule) {
 		for _, l := range r.Body {
@@ -262,10 +268,8 @@ func (c *compiler) endOnlyRelations() []bool {
 			return
 		}
 		needed[relation] = true
-		for _, r := range c.rules {
-			if r.Timing == datalog.Deductive && r.Head.Relation == relation {
-				needBody(r)
-			}
+		for _, r := range deductive[relation] {
+			needBody(r)
 		}
 	}
 	for _, r := range c.rules {

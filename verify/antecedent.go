@@ -40,6 +40,7 @@ type antecedents struct {
 	ever    func(datalog.RelID, Pattern) circuit.Lit // a matching tuple holds at some time
 	precise bool                                     // use the stricter check described at premise
 	state   []bool                                   // by relation: it is part of the protocol's state
+	rules   [][]*datalog.Rule                        // by head
 	order   []datalog.RelID                          // the relations with an equation, premises first
 
 	nonempty, matched map[datalog.RelID]circuit.Lit // for the relations that `never` depends on
@@ -59,6 +60,11 @@ func (j *checker) antecedents(l *eval.Lineage, c *circuit.Circuit, precise bool)
 
 func (n *antecedents) solve() *antecedents {
 	n.state = stateRelations(n.program)
+	n.rules = make([][]*datalog.Rule, len(n.program.Relations))
+	for i := range n.program.Rules {
+		rule := &n.program.Rules[i]
+		n.rules[rule.Head.Relation] = append(n.rules[rule.Head.Relation], rule)
+	}
 	n.nonempty, n.matched = map[datalog.RelID]circuit.Lit{}, map[datalog.RelID]circuit.Lit{}
 	if n.program.Never != datalog.NoRelation {
 		n.visit(n.program.Never)
@@ -91,9 +97,9 @@ func (n *antecedents) visit(r datalog.RelID) {
 	if n.state[r] || n.program.Relations[r].Purpose.OfMonitor() {
 		return
 	}
-	for i := range n.program.Rules {
-		for _, l := range n.program.Rules[i].Body {
-			if n.program.Rules[i].Head.Relation == r && l.Kind == datalog.Positive {
+	for _, rule := range n.rules[r] {
+		for _, l := range rule.Body {
+			if l.Kind == datalog.Positive {
 				n.visit(l.Atom.Relation)
 			}
 		}
@@ -104,16 +110,14 @@ func (n *antecedents) visit(r datalog.RelID) {
 // equation returns the condition that r has a tuple or all premises of one of its rules match.
 func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
 	disjuncts := []circuit.Lit{n.nonempty[r]}
-	for i := range n.program.Rules {
-		if rule := &n.program.Rules[i]; rule.Head.Relation == r {
-			var premises []circuit.Lit
-			for _, l := range rule.Body {
-				if l.Kind == datalog.Positive {
-					premises = append(premises, n.premise(rule, l.Atom))
-				}
+	for _, rule := range n.rules[r] {
+		var premises []circuit.Lit
+		for _, l := range rule.Body {
+			if l.Kind == datalog.Positive {
+				premises = append(premises, n.premise(rule, l.Atom))
 			}
-			disjuncts = append(disjuncts, n.circuit.And(premises...))
 		}
+		disjuncts = append(disjuncts, n.circuit.And(premises...))
 	}
 	return n.circuit.Or(disjuncts...)
 }
