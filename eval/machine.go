@@ -22,6 +22,7 @@ type machine struct {
 
 	now     int     // the current round
 	next    int     // the time at which @next and @async heads hold
+	present int     // in a Stepper, the time that row now stores; otherwise 0
 	skip    []bool  // by relation: it is not computed in this round; may be nil
 	node    valueID // the node that a Stepper is running
 	running *rule   // the rule whose join is running

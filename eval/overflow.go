@@ -1,6 +1,7 @@
 package eval
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/circuit"
@@ -41,7 +42,7 @@ func (m *machine) inspectRule(r *rule) {
 
 // abort records an instance of a rule that detects an error in the program.
 func (m *machine) abort(r *rule, head []valueID, lit circuit.Lit) {
-	reason := m.program.AbortReason(r.Rule, m.decode(head), m.now)
+	reason := m.program.AbortReason(r.Rule, m.decode(head), cmp.Or(m.present, m.now))
 	m.overflows = append(m.overflows, Overflow{Rule: r.ID, Time: m.now, Lit: lit, Reason: reason})
 }
 

@@ -87,14 +87,20 @@ type Step struct {
 	stepper *Stepper
 }
 
-// OverflowError reports an integer overflow in a rule.
+// OverflowError reports an integer overflow in a rule, or another error in the program that a rule
+// detects, such as an invalid duration.
 type OverflowError struct {
 	Rule int
 	Time int
 	Pos  datalog.Position
+	// Reason describes the other error, and Fix suggests a correction. Both are empty for an overflow.
+	Reason, Fix string
 }
 
 func (e *OverflowError) Error() string {
+	if e.Reason != "" {
+		return fmt.Sprintf("%s, in the rule at %s; %s", e.Reason, e.Pos.Short(), e.Fix)
+	}
 	return fmt.Sprintf("64-bit integer overflow at time %d, in the rule at %s", e.Time, e.Pos.Short())
 }
 
@@ -215,6 +221,7 @@ func (s *Stepper) begin(ctx context.Context, time int) error {
 	}
 	s.clock.present, s.inbox = time, 0
 	m.now, _ = s.clock.row(time)
+	m.present = time
 	return context.Cause(ctx)
 }
 
@@ -230,7 +237,11 @@ func (s *Stepper) failed() error {
 	}
 	if len(m.overflows) > 0 {
 		r := m.rules[m.overflows[0].Rule]
-		return &OverflowError{r.ID, s.clock.present, r.Pos}
+		err := &OverflowError{Rule: r.ID, Time: s.clock.present, Pos: r.Pos}
+		if r.Aborts {
+			err.Reason, err.Fix = m.overflows[0].Reason, m.program.AbortFix(r.Rule)
+		}
+		return err
 	}
 	return nil
 }

@@ -466,6 +466,23 @@ func TestStepErrors(t *testing.T) {
 	}
 }
 
+// An error that a rule detects is reported as such, with the time of the step, not as an overflow.
+func TestStepReportsInvalidDuration(t *testing.T) {
+	p := parse(t, `wait("a", 501)@7; ping(N)@async :- wait(N, K) after K; never(N) :- ping(N);`)
+	s, err := eval.NewStepper(p, []string{"a"}, eval.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	step, err := s.Step(t.Context(), "a", eval.State{Time: 7}, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = s.Observe(t.Context(), 7, step.Facts(), nil)
+	if err == nil || !strings.HasPrefix(err.Error(), "invalid duration 501 at time 7,") {
+		t.Errorf("got %v", err)
+	}
+}
+
 // A message that several rules or firings send is sent once, by the first rule; one that is
 // aggregated where it arrives is sent once for each binding.
 func TestSentOnce(t *testing.T) {
