@@ -81,7 +81,13 @@ func CheckVariables(u *unit.Unit) {
 			}
 		}
 		misplacedIn(u, c.Name, args, labels, c.Timing == datalog.Asynchronous)
-		c.Atoms(func(a *ast.Atom, _ bool) { misplacedIn(u, a.Name, a.Args, a.Labels, false) })
+		c.Atoms(func(a *ast.Atom, _ bool) {
+			args := a.Args
+			if c.NamedSender && len(args) > 0 && args[0] == c.Location() {
+				args = slices.Concat([]*ast.Expr{{Kind: datalog.Wildcard}}, args[1:]) // as in the source
+			}
+			misplacedIn(u, a.Name, args, a.Labels, false)
+		})
 	}
 }
 
