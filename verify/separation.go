@@ -62,7 +62,14 @@ func (s Separation) likeness(p *datalog.Program) (rank int) {
 	return rank
 }
 
-// guessHeader relies on a part needing the premises of its header, and more.
+// guessHeader decides which of two messages that were sent together is the header. The first of
+// these tests that applies decides:
+//
+//  1. A declared header is the header; b, if both are.
+//  2. The message whose rule has fewer premises is, because a part's rule needs the header's premises
+//     and one more that enumerates the elements.
+//  3. The message with fewer columns is, because a part repeats the header's and adds an element.
+//  4. Otherwise a is.
 func guessHeader(p *datalog.Program, a, b eval.Message) Separation {
 	premises := cmp.Compare(len(p.Rules[a.Rule].Body), len(p.Rules[b.Rule].Body))
 	if isHeader(p, b) || !isHeader(p, a) && cmp.Or(premises, cmp.Compare(len(a.Args), len(b.Args))) > 0 {

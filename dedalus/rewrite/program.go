@@ -63,7 +63,9 @@ type Column struct {
 	Kind ColumnKind
 	// Premise is the index in the source rule's body of a Wildcard's premise.
 	Premise int
-	// Argument is the index of a Wildcard in its premise, of a Computed column in the head.
+	// Argument is a position in the source rule, from 0. For a Wildcard, it is the position of the _
+	// among the arguments of that premise. For a Computed column, it is the position of the expression
+	// in the head. In p(N, X + 1) :- q(N, X, _), it is 2 for the wildcard and 1 for X + 1.
 	Argument int
 }
 
