@@ -62,7 +62,7 @@ var inputLimits = [][5]string{
 	{"`--eventually`", "events in a fair suffix", "node/liveness.go", "maxSuffixEvents"},
 	{"Linearizability", "model steps per check", "history/linearizable.go", "MaxSteps"},
 	{"`--spec`", "spec steps to explain or confirm one event", "internal/conform/confirm.go", "totalSteps"},
-	{"", "combinations of choices in one spec step", "internal/conform/machine/step.go", "maxOutcomes"},
+	{"", "combinations of choices in one spec step", "internal/machine/step.go", "maxOutcomes"},
 	{"Node process (a violation after startup)", "response size", "node/process/connection.go", "defaultSize", "B"},
 	{"Debugger", "request size (a larger one is rejected)", "debug/server.go", "maxBody", "B"},
 	{"Language server", "message size (a larger one ends the session)", "lsp/stream.go", "maxMessage", "B"},

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"molly/internal/conform/machine"
+	"molly/internal/machine"
 )
 
 // Limits on the steps of the searches for one event. They count steps, not time, so that results are

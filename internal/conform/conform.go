@@ -21,8 +21,8 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
-	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/internal/machine"
 	"molly/node"
 	"molly/protocols"
 )

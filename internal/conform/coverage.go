@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/internal/machine"
 	"molly/node"
 )
 

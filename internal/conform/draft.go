@@ -10,8 +10,8 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/base/nearest"
-	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/internal/machine"
 	"molly/node"
 )
 

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/internal/machine"
 	"molly/node"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"molly/datalog"
-	"molly/internal/conform/machine"
+	"molly/internal/machine"
 	"molly/node"
 )
 

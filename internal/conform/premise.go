@@ -7,8 +7,8 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus/syntax"
-	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/internal/machine"
 )
 
 // describeFailure returns a line for a failing premise, and one for each of its causes.

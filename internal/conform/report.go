@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/internal/machine"
 	"molly/node"
 	"molly/node/trace"
 )

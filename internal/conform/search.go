@@ -5,7 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"molly/internal/conform/machine"
+	"molly/internal/machine"
 )
 
 // search looks for spec steps that explain some consecutive events of a node. It is best-first within

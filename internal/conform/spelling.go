@@ -7,8 +7,8 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/nearest"
-	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/internal/machine"
 	"molly/node"
 )
 

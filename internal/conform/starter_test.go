@@ -9,8 +9,8 @@ import (
 	"molly/datalog"
 	"molly/explore/fuzz"
 	"molly/internal/conform"
-	"molly/internal/conform/machine"
 	"molly/internal/dev/volume"
+	"molly/internal/machine"
 	"molly/node/actor"
 	"molly/protocols"
 )

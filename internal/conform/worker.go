@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"molly/datalog"
-	"molly/internal/conform/machine"
 	"molly/internal/conform/mapping"
+	"molly/internal/machine"
 	"molly/node"
 )
 

@@ -34,7 +34,7 @@ var directories = map[layer][]string{
 	base: {"internal/base"},
 	engine: {
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
-		"internal/conform", "internal/linear", "internal/live", "internal/story", "internal/tolerance",
+		"internal/conform", "internal/linear", "internal/live", "internal/machine", "internal/story", "internal/tolerance",
 		"internal/bounds", "internal/clock", "internal/implies", "internal/obligation", "internal/simulate", "internal/support",
 		"node", "protocols", "provenance", "sim", "sweep", "verify",
 	},

@@ -23,6 +23,7 @@ type Machine struct {
 	rounds  map[[2]int]*round
 	err     error // of the evaluation in progress
 	fired   Fired // in the step in progress
+	effort  int   // see [Machine.Effort]
 
 	// Buffers.
 	env, derived, sortedCells []value

@@ -84,6 +84,7 @@ func (m *Machine) newJoin(r *rule, db, absent database, how mode) join {
 
 // run evaluates the premises from the i-th on.
 func (j *join) run(i int) {
+	j.effort++
 	if i == len(j.rule.body) {
 		j.emit()
 		return
@@ -287,6 +288,7 @@ func (j *join) evaluate(t *term) (value, bool) {
 
 // derive returns the exact result of a rule.
 func (m *Machine) derive(r *rule, db database) *Set {
+	m.effort++
 	result := db[r.body[0].relation]
 	if result == nil && r.body[0].kind == datalog.Positive {
 		return nil
