@@ -29,7 +29,11 @@ func (p *printer) promptMessages(program *datalog.Program, spec failure.Spec) {
 		from, to := *r.Location, r.Head.Args[0].Term
 		return from.Kind != datalog.Constant || to.Kind != datalog.Constant || from.Value == to.Value
 	}
-	if spec.Async && slices.ContainsFunc(program.Rules, toSelf) {
+	switch {
+	case !spec.Async || !slices.ContainsFunc(program.Rules, toSelf):
+	case spec.PausesHoldMessages() && !spec.Legacy:
+		p.printf("  Assumed: a message from a node to itself arrives in the next round, unless a pause holds it.\n")
+	default:
 		p.printf("  Assumed: a message from a node to itself arrives in the next round.\n")
 	}
 	if spec.Pauses > 0 && !spec.PausesHoldMessages() {
