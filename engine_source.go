@@ -24,7 +24,7 @@ import (
 //go:embed internal/base/*/*.go internal/story/*.go internal/support/*.go internal/tolerance/*.go
 //go:embed internal/front/render/*/*.go internal/front/verification/*.go
 //go:embed internal/bounds/*.go internal/clock/*.go internal/implies/*.go internal/linear/*.go internal/obligation/*.go
-//go:embed internal/simulate/*.go
+//go:embed internal/machine/*.go internal/simulate/*.go
 //go:embed playground/engine/*.go playground/wasm/*.go
 var engineSource embed.FS
 

@@ -59,7 +59,9 @@ type passCheck struct {
 func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	checks := c.checks()
 	if c.proof != nil { // a proof has no evaluation yet, which can be expensive
-		checks = slices.DeleteFunc(checks, func(k passCheck) bool { return !k.applies() })
+		checks = slices.DeleteFunc(checks, func(k passCheck) bool {
+			return slices.Contains(c.proof.ExcludedWarnings, k.code) || !k.applies()
+		})
 	}
 	if len(checks) == 0 {
 		return nil

@@ -12,6 +12,7 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/bounds"
 	"molly/internal/front/cli"
@@ -141,6 +142,9 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	return cmp.Or(err, ended(code))
 }
 
+// minimizationWork limits the minimization of a counterexample that a search without a circuit has found.
+const minimizationWork = 3 * meter.Second
+
 // minimize passes the bounds of a counterexample to verify. The verdict stands if that runs out
 // of time or memory.
 func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof) error {
@@ -153,18 +157,25 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 	}
 	e.tool.Settle(e.Counted(exitCounterexample))
 	e.Output = before
-	v, err := e.search(ctx, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
+	minimizing, stop := ctx, func() {}
+	if proof.Latches == 0 { // no circuit was needed, so the solver may be hopeless
+		minimizing, stop = meter.WithLimit(ctx, minimizationWork)
+	}
+	defer stop()
+	v, err := e.search(minimizing, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
 	switch {
-	case v == nil && !process.IsBound(err) && !bounds.TooLarge(err):
+	case v == nil && !process.IsBound(err) && !bounds.TooLarge(err) && minimizing.Err() == nil:
 		return err
 	case v != nil && v.Kind == verify.Certified:
 		return &verify.InternalError{Text: fmt.Sprintf("verify certifies %v, but %v violates the invariant", e.Spec, proof.Witness.Scenario)}
-	case v == nil || len(v.Findings) == 0:
-		return nil
 	}
-	e.warn(v.Warnings)
 	shown, cancel := process.Late(ctx)
 	defer cancel()
+	if v == nil || len(v.Findings) == 0 || !v.Complete {
+		proof.Unminimized, proof.Why, err = explainWitness(shown, e, proof.Witness, f.sources.json)
+		return err
+	}
+	e.warn(v.Warnings)
 	proof.Minimized = v
 	proof.Why, err = (&report{session: e, verdict: v, brief: f.sources.json}).explained(shown)
 	if err == nil && proof.Witness.Loop.To > 0 && proof.Why.Outlook.Clears > 0 {
@@ -173,18 +184,24 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 	return err
 }
 
+// explainWitness explains the execution that prove has found.
+func explainWitness(ctx context.Context, e *session, w *prove.Witness, brief bool) (*verify.Finding, text.Explained, error) {
+	finding := verify.Finding{Judged: verify.Judged{Scenario: w.Scenario, Violated: w.Violated}, Alike: 1}
+	verdict := &verify.Verdict{Kind: verify.Counterexample, Findings: []verify.Finding{finding}}
+	why, err := (&report{session: e, verdict: verdict, brief: brief}).explained(ctx)
+	return &finding, why, err
+}
+
 // explainLoop explains the witness instead of a minimal counterexample that only ends too early, because
 // that counterexample would hide the defect. If both violate pre and post only briefly, the minimal one stays.
 func explainLoop(ctx context.Context, e *session, proof *text.Proof) error {
 	w := proof.Witness
-	looping := verify.Finding{Judged: verify.Judged{Scenario: w.Scenario, Violated: w.Violated}, Alike: 1}
-	verdict := &verify.Verdict{Kind: verify.Counterexample, Findings: []verify.Finding{looping}}
-	why, err := (&report{session: e, verdict: verdict}).explained(ctx)
+	looping, why, err := explainWitness(ctx, e, w, false)
 	if err != nil {
 		return err
 	}
 	if why.Outlook.Clears == 0 || e.Datalog().TransientOf(w.Violated[0].Fact) != nil {
-		proof.Looping, proof.Why = &looping, why
+		proof.Looping, proof.Why = looping, why
 	}
 	return nil
 }

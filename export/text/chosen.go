@@ -101,7 +101,7 @@ func (p *printer) holdsAlways(s Subject, r Search) {
 	p.networkAssumptions(s.Program, implies.Unbounded(proof.Options.Spec))
 	p.cutoffs(s.Program, implies.Unbounded(proof.Options.Spec))
 	p.notCovered(tolerance.NotProved(s.Program, proof.Options.Spec, r.Nodes))
-	p.printf("\n%s, %.3f s\n", numeral.Count(proof.Latches, "state bit"), r.Elapsed.Seconds())
+	p.printf("\n%s, %.3f s\n", proofSize(proof.Result), r.Elapsed.Seconds())
 }
 
 // unprovedChoice explains why a search without bounds stopped at the printed ones.
@@ -112,6 +112,7 @@ func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
 	if !printed(a.NoProof) {
 		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
 	}
+	p.provedSafety(a.Safe, nil)
 	if a.Cap != "" && capHelps(s.Program) {
 		p.printf("To prove safety for small values, use molly prove with --cap %s.\n", Quote(a.Cap+"=3"))
 	}

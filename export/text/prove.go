@@ -22,7 +22,8 @@ type Proof struct {
 	*prove.Result
 	Minimized     *verify.Verdict // under the bounds of a counterexample; nil if verify found none in time
 	Looping       *verify.Finding // the witness, if it is shown because Minimized ends in a longer run
-	Why           Explained       // of Looping, or else of Minimized
+	Unminimized   *verify.Finding // the witness, if it is shown because there is no Minimized
+	Why           Explained       // of Looping or Unminimized, or else of Minimized
 	NoPass        string          // see [prove.Result.Inconclusive]
 	Doubt         string          // see [dedalus.Diagnostics.Doubt]
 	ShowInvariant bool
@@ -32,16 +33,16 @@ type Proof struct {
 // Prove writes the verdict for all bounds. The subject has the bounds of the witness, if any.
 func Prove(w io.Writer, style Style, s Subject, r Proof) error {
 	p := &printer{Style: style, w: w}
-	size := numeral.Count(r.Latches, "state bit")
+	size := proofSize(r.Result)
 	switch r.Verdict {
 	case prove.Proved:
 		p.proved(s, r)
-		if r.Invariant.States > 0 {
+		if r.Invariant.States > 0 && !r.Invariant.Interleaved {
 			size += ", " + numeral.Count(r.Invariant.States, "reachable state")
 			if r.Invariant.Symmetric {
 				size += " after symmetry reduction"
 			}
-		} else {
+		} else if !r.Invariant.Interleaved {
 			size += ", " + numeral.Count(len(r.Invariant.Clauses), "invariant clause")
 		}
 	case prove.Counterexample:
@@ -49,10 +50,18 @@ func Prove(w io.Writer, style Style, s Subject, r Proof) error {
 	default:
 		p.unproved(s, r)
 	}
-	if r.Latches > 0 {
+	if r.Latches > 0 || r.Verdict == prove.Proved && r.Invariant.Interleaved {
 		p.printf("\n%s, %.3f s\n", size, r.Elapsed.Seconds())
 	}
 	return p.err
+}
+
+// proofSize describes the system that a search has decided.
+func proofSize(r *prove.Result) string {
+	if r.Invariant != nil && r.Invariant.Interleaved {
+		return numeral.Count(r.Invariant.States, "state") + " of interleaved steps"
+	}
+	return numeral.Count(r.Latches, "state bit")
 }
 
 // ProveCommand writes the command line that runs prove with the given options.
@@ -293,6 +302,9 @@ func (p *printer) refuted(s Subject, r Proof) {
 	} else if v := r.Minimized; v != nil && v.Complete {
 		p.printf("\nA minimal counterexample under %v follows.\n", w.Spec)
 		p.finding(s, v.Findings[0], r.Why, verdictLines-frameLines)
+	} else if r.Unminimized != nil {
+		p.finding(s, *r.Unminimized, r.Why, verdictLines-frameLines)
+		p.printf("\nMinimization did not finish. To repeat it: %s\n", s.Command("verify", nil))
 	} else {
 		p.section("Violated")
 		for _, violation := range w.Violated {
@@ -323,6 +335,7 @@ func consequenceOfLoop(program *datalog.Program, r Proof) string {
 
 func (p *printer) unproved(s Subject, r Proof) {
 	p.printf("%s: no verdict on %s for every EOT and EFF: %s\n\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
+	p.provedSafety(r.ProvedInvariants(), r.Options.Caps)
 	if r.Recovery > 0 {
 		p.printf("The recovery time, if there is one, is at least %s.\n", numeral.Count(r.Recovery, "round"))
 	}
@@ -347,6 +360,25 @@ func (p *printer) unproved(s Subject, r Proof) {
 	p.printf("To check particular bounds, use molly verify or molly sweep.\n")
 }
 
+// provedSafety lists the never invariants that are proved, although the progress properties are not.
+func (p *printer) provedSafety(names []string, caps prove.Caps) {
+	var list []string
+	for _, name := range names {
+		if name == string(datalog.NeverProperty) {
+			list = append(list, name)
+		} else {
+			list = append(list, fmt.Sprintf("never %q", name))
+		}
+	}
+	capped := ""
+	if len(caps) > 0 {
+		capped = fmt.Sprint(" under the cap ", caps)
+	}
+	if list != nil {
+		p.printf("Proved for all bounds%s: %s. Progress is undecided.\n", capped, strings.Join(list, ", "))
+	}
+}
+
 // capHelps reports whether a program may have a safety property, the only kind that a cap can prove.
 func capHelps(p *datalog.Program) bool {
 	return p.JudgesPersistence() || slices.ContainsFunc(p.Invariants(), func(q datalog.Property) bool {
@@ -364,7 +396,11 @@ func CheckedProof(w io.Writer, style Style, name string, program *datalog.Progra
 	if len(c.Constants) > 0 {
 		p.printf("  constants: %s\n", listed(c.Constants))
 	}
-	p.printf("  trusted: the translation of the program to a circuit, and the SAT solver\n")
+	if c.Interleaved {
+		p.printf("  trusted: the reduction of rounds to interleaved steps, and the reference evaluator\n")
+	} else {
+		p.printf("  trusted: the translation of the program to a circuit, and the SAT solver\n")
+	}
 	p.printf("  not checked: vacuity, sometimes claims, and whether a shorter recovery time suffices\n")
 	return p.err
 }

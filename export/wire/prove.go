@@ -20,6 +20,8 @@ type Prove struct {
 	Recovery *int     `json:"recovery,omitempty"`
 	Reason   string   `json:"reason,omitempty"`  // why the verdict is unknown
 	Growing  []string `json:"growing,omitempty"` // relations whose values may grow without bound
+	// if the verdict is unknown, the never invariants that are proved and not vacuous
+	Proved []string `json:"proved_invariants,omitempty"`
 	// if the verdict is unknown, the largest EOT for which a bounded search found no violation of
 	// a never rule
 	Searched int  `json:"searched_eot,omitempty"`
@@ -39,7 +41,7 @@ type Prove struct {
 	Witness *ProofWitness `json:"witness,omitempty"`
 	// the minimal counterexample under the bounds of the witness, unless minimization was cut short
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
-	StateBits      int             `json:"state_bits"`            // the number of state bits (latches) of the transition system
+	StateBits      int             `json:"state_bits"`            // the number of state bits (latches) of the transition system; 0 if the search of interleaved steps has decided
 	Proof          []string        `json:"proof,omitempty"`       // with --show-proof: the inductive invariant
 	Certificate    *Written        `json:"certificate,omitempty"` // with --certificate: the file
 	Warnings       []Diagnostic    `json:"warnings"`              // warnings about the program
@@ -73,7 +75,7 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 	out := Prove{
 		Schema: Schema, Verdict: r.Verdict, Reason: r.Reason, Growing: r.Growing, Spec: NewSpec(o.Spec, o.Nodes),
 		Settle: o.Settle, Caps: o.Caps.String(), Vacuous: r.Vacuous(), Unreachable: r.Unreachable(), StateBits: r.Latches,
-		OnlyClaims: p.OnlyClaims(), Searched: r.Searched,
+		OnlyClaims: p.OnlyClaims(), Searched: r.Searched, Proved: r.ProvedInvariants(),
 	}
 	if r.Verdict == prove.Proved {
 		out.NotCovered = tolerance.NotProved(p, o.Spec, o.Nodes)

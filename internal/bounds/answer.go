@@ -74,6 +74,8 @@ type Answer struct {
 	Proof   *prove.Result
 	NoProof string
 	Cap     string // a relation whose growing integers prevent the proof
+	// Safe names the never invariants that are proved for all bounds, if the other invariants are not.
+	Safe []string
 	// Vacuity explains the vacuous never invariants of a proof.
 	Vacuity []string
 	// Beyond is a counterexample that a given bound excludes, or nil.

@@ -144,8 +144,11 @@ func (s *search) race(ctx context.Context, work, share, simulationWork meter.Wor
 		}
 		return s.err != nil
 	}
+	outOfTurn, cancel := exact.Limit(meter.Counting(ctx, &s.exactWork))
+	defer cancel()
+	prove := func(ctx context.Context) bool { return s.prove(favoringSteps(ctx, outOfTurn)) }
 	// Random runs come first, because they need no preparation.
-	tasks := []meter.Task{{Run: random, Share: 1, Later: 4}, {Run: exactly(climb), Share: 2 * share}, {Run: exactly(s.prove), Share: 2}}
+	tasks := []meter.Task{{Run: random, Share: 1, Later: 4}, {Run: exactly(climb), Share: 2 * share}, {Run: exactly(prove), Share: 2}}
 	meter.Interleave(ctx, tasks...)
 	if s.Proof != nil && s.simulated != nil && s.simulated.final {
 		s.err = &verify.InternalError{Text: "a random run contradicts the proof: " + failure.Names(s.simulated.faults)}

@@ -18,6 +18,17 @@ import (
 // proofOverhead scales the work of a proof, which spends half of its time outside the solver.
 const proofOverhead = 2
 
+// stepsFactor lengthens the turns of the search of interleaved steps, which rarely loses if it applies.
+const stepsFactor = 4
+
+// favoringSteps returns the context for a proof's turn. Most work of that search is charged to outOfTurn instead.
+func favoringSteps(turn, outOfTurn context.Context) context.Context {
+	return meter.WithFavored(turn, func(work meter.Work) {
+		meter.Charge(outOfTurn, work-work/stepsFactor)
+		meter.Charge(turn, work/stepsFactor)
+	})
+}
+
 // prove attempts a proof for all bounds, and reports whether that decides the problem.
 func (s *search) prove(ctx context.Context) (decisive bool) {
 	r, err := s.attempt(ctx, s.Program, s.Settled)
@@ -27,6 +38,7 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 			r, err = strict, failed
 		}
 	}
+	s.Safe = r.ProvedInvariants()
 	switch {
 	case ctx.Err() != nil:
 	case errors.As(err, new(*verify.InternalError)):
@@ -106,7 +118,13 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 	}
 	s.OpenEOT = true // a given EOT can be too short for the proof
 	s.slack = max(s.slack, activeUntil(ctx, s.Problem, s.rung(), nil)-s.horizon)
-	p, err := s.Program.ForRuns(ctx, s.Nodes, s.rung(), witnesses)
+	listing := ctx
+	if s.Proof.Invariant.Interleaved { // listing the inputs of all runs would take longer than the proof did
+		var cancel context.CancelFunc
+		listing, cancel = meter.WithLimit(ctx, meter.Second/100)
+		defer cancel()
+	}
+	p, err := s.Program.ForRuns(listing, s.Nodes, s.rung(), witnesses)
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,7 @@ import (
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/serialcheck"
 )
 
 const (
@@ -27,6 +28,8 @@ const (
 	inboxHeader = formatName + " 3"
 	// statesHeader is for certificates with the field States or Capacity.
 	statesHeader = formatName + " 4"
+	// interleavedHeader is for certificates with the field Interleaved.
+	interleavedHeader = formatName + " 5"
 )
 
 // ErrOtherFormat means that a file is not a certificate of Prove.
@@ -58,6 +61,9 @@ func (r *Result) Certificate(p *dedalus.Program) *Certificate {
 		FailureFree: o.Outcomes == verify.FailureFree, Settle: o.Settle, Caps: o.Caps,
 		Recovery: r.Recovery, Invariant: *r.Invariant, Inboxes: p.Datalog().Queues != nil,
 	}
+	if c.Interleaved {
+		c.Capacity = 0 // the check does not confirm it
+	}
 	c.Constants, _ = certify.Constants(p)
 	c.Spec.EOT, c.Spec.EFF, c.Spec.Inputs = 0, 0, nil
 	return c
@@ -83,7 +89,9 @@ func (c *Certificate) Options() Options {
 // Bytes returns the certificate's file: a header line and a JSON object.
 func (c *Certificate) Bytes() []byte {
 	file := bytes.NewBufferString(header + "\n")
-	if c.States > 0 || c.Capacity > 0 {
+	if c.Interleaved {
+		file = bytes.NewBufferString(interleavedHeader + "\n")
+	} else if c.States > 0 || c.Capacity > 0 {
 		file = bytes.NewBufferString(statesHeader + "\n")
 	} else if c.Inboxes {
 		file = bytes.NewBufferString(inboxHeader + "\n")
@@ -105,8 +113,8 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 		return nil, ErrOtherFormat
 	}
 	version := string(bytes.TrimSpace(first))
-	if !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader}, version) {
-		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 4: the file may come from a newer release", formatName)
+	if !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader, interleavedHeader}, version) {
+		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 5: the file may come from a newer release", formatName)
 	}
 	c, d := &Certificate{}, json.NewDecoder(bytes.NewReader(body))
 	d.DisallowUnknownFields()
@@ -115,6 +123,9 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 	}
 	if len(bytes.TrimSpace(body[d.InputOffset():])) > 0 {
 		return nil, errors.New("there is text after the JSON object")
+	}
+	if c.Interleaved != (version == interleavedHeader) {
+		return nil, errors.New("the field interleaved does not match the version in line 1")
 	}
 	c.Spec.Legacy = c.Spec.Revised() && version == header
 	return c, nil
@@ -128,6 +139,8 @@ func invalid(format string, args ...any) error {
 // does not. It builds the transition system again and trusts that construction, package eval and
 // the SAT solver, but nothing that the search computed. It does not check that the recovery time is
 // minimal, and checks neither vacuity nor `sometimes` claims.
+//
+// For a proof by interleaved steps, it trusts their reduction and the reference evaluator instead.
 func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
 	_, err := c.CheckScope(ctx, p)
 	return err
@@ -135,6 +148,9 @@ func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
 
 // CheckScope is [Certificate.Check], and also returns the limits of a certificate of an earlier release.
 func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certify.Scope, error) {
+	if c.Interleaved {
+		return certify.Scope{}, c.checkInterleaved(ctx, p)
+	}
 	p, legacyQueues, err := certify.WithQueuesOf(ctx, p, c.Inboxes)
 	if err != nil {
 		return certify.Scope{}, err
@@ -197,6 +213,29 @@ func (c *Certificate) checkInvariant(ctx context.Context, p *datalog.Program) er
 	}
 	if wrong, ok := errors.AsType[*ic3.InvalidError](err); ok {
 		return invalid("%v", wrong)
+	}
+	return err
+}
+
+// checkInterleaved searches the states again, with the reference evaluator.
+func (c *Certificate) checkInterleaved(ctx context.Context, source *dedalus.Program) error {
+	if err := c.checkClaim(source); err != nil {
+		return invalid("%v", err)
+	}
+	p := source.Datalog()
+	if p.HasInvariant() || c.Recovery != 0 || c.Capacity != 0 || c.Inboxes != (p.Queues != nil) {
+		return invalid("interleaved steps prove only never invariants, without a recovery time or a capacity")
+	}
+	_, system, err := reduce(p, c.Options())
+	if err != nil {
+		return invalid("%v", err)
+	}
+	_, err = serialcheck.Check(ctx, system)
+	switch {
+	case errors.Is(err, serialcheck.ErrViolated):
+		return invalid("%v", err)
+	case err != nil && ctx.Err() == nil:
+		return unsupported("the certificate cannot be checked: %v", err)
 	}
 	return err
 }

@@ -36,6 +36,11 @@ type Invariant struct {
 	// Symmetric means that States omits states that differ from others only by a renaming of nodes.
 	Symmetric bool `json:"symmetry_reduced,omitempty"`
 
+	// Interleaved means that States counts the states between the steps of single nodes, without the messages
+	// that cannot have an effect. Capacity is then only an upper bound, or 0 if there is none, and the other
+	// fields are empty.
+	Interleaved bool `json:"interleaved,omitempty"`
+
 	labels [][]string // State in the terms of the source; nil if it was read from a certificate
 }
 

@@ -1,6 +1,7 @@
 package prove_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -157,7 +158,13 @@ func decidesEverywhere(t *testing.T, text string, violated bool) error {
 	if scope, err := certify.CheckScope(t.Context(), p, bounded, nil); err != nil || scope != (certify.Scope{}) {
 		return fmt.Errorf("the certificate has the scope %+v (error: %v)", scope, err)
 	}
-	r, err := prove.Prove(t.Context(), p.Datalog(), prove.Options{Spec: s.Spec, Nodes: s.Nodes, NoSearch: true})
+	all := prove.Options{Spec: s.Spec, Nodes: s.Nodes, NoSearch: true}
+	return errors.Join(proves(t, p, all, violated), proves(t, p, all.OnlyCircuit(), violated))
+}
+
+// proves checks the verdict of prove and its certificate.
+func proves(t *testing.T, p *dedalus.Program, o prove.Options, violated bool) error {
+	r, err := prove.Prove(t.Context(), p.Datalog(), o)
 	switch {
 	case violated && r.Verdict == prove.Counterexample:
 		return nil

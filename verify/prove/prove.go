@@ -5,6 +5,9 @@
 // and a race of IC3 and an enumeration of the states (race.go) proves it or finds a slower execution
 // (search.go). A concrete run confirms every witness, and a new solver checks every invariant of IC3.
 //
+// On a reliable asynchronous network, a search of interleaved steps (interleaving.go) takes turns with all
+// that (turns.go). It needs no circuit, and decides only never invariants and claims.
+//
 // This package is low-level; docs/library.md lists the packages that most users need.
 package prove
 
@@ -17,6 +20,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/verify"
+	"molly/verify/prove/internal/serial"
 )
 
 // DefaultMaxValues is the default of Options.MaxValues.
@@ -53,8 +57,9 @@ type Options struct {
 	relativeTimes   bool // store times relative to the clock; see deadlines
 	skipSimulation  bool // lets tests leave everything to IC3
 	engines         engines
-	withoutSymmetry bool // lets tests enumerate all states
-	skipProbe       bool // spares tests of finite programs the time of probeGrowth
+	withoutSymmetry bool             // lets tests enumerate all states
+	skipProbe       bool             // spares tests of finite programs the time of probeGrowth
+	waived          serial.Condition // lets tests show that it is needed
 }
 
 // Progress describes the current work.
@@ -93,8 +98,14 @@ type Result struct {
 	// Properties and Invariant are set if the verdict is proved.
 	Properties []Property
 	Invariant  *Invariant
+	// Safety has the never invariants and the claims, if the verdict is unknown although those are proved.
+	// Only progress properties are then undecided.
+	Safety []Property
 	// UniqueKeys lists those of [datalog.Program.DoubtfulKeys] for which the proof excludes a conflict.
 	UniqueKeys []datalog.RelID
+	// ExcludedWarnings has the codes of the warnings about a pass that need no search, because the proof shows
+	// that they do not apply.
+	ExcludedWarnings []string
 
 	// Reason explains an unknown verdict. Growing and Cap are those of an [UnsupportedError].
 	Reason  string
@@ -104,7 +115,7 @@ type Result struct {
 	// Searched is the largest EOT up to which a bounded search found no `never` violation, or 0.
 	Searched int
 
-	Latches int // the size of the state
+	Latches int // the size of the circuit's state; 0 if the search of interleaved steps has decided
 }
 
 // Property is an invariant or a `sometimes` claim of a proved program.
@@ -129,6 +140,16 @@ func (r *Result) Vacuous() []string { return r.unreached(false) }
 // Unreachable returns the names of the `sometimes` claims that no execution satisfies.
 func (r *Result) Unreachable() []string { return r.unreached(true) }
 
+// ProvedInvariants returns the names of the invariants in Safety that are not vacuous.
+func (r *Result) ProvedInvariants() (names []string) {
+	for _, q := range r.Safety {
+		if q.Kind == datalog.NeverProperty && q.Reached {
+			names = append(names, q.Name)
+		}
+	}
+	return names
+}
+
 func (r *Result) unreached(claims bool) (names []string) {
 	for _, q := range r.Properties {
 		if !q.Reached && (q.Kind == datalog.SometimesProperty) == claims {
@@ -151,19 +172,10 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 	if o.NoSearch {
 		proving = ctx
 	}
-	atLeast := 0
-	err := withModel(p, o, func(m *model) error {
-		// Each model finds its own lower bound, because the trace that shows it runs on no other.
-		atLeast, r.Recovery = r.Recovery, 0
-		if len(o.Caps) == 0 {
-			m.doubtfulKeys = p.DoubtfulKeys()
-		}
-		return (&search{model: m, result: r}).run(proving)
-	})
+	err := r.race(proving, p)
 	if err == nil {
 		return r, nil
 	}
-	r.Recovery = max(r.Recovery, atLeast)
 	r.Reason = err.Error()
 	if u, ok := errors.AsType[*UnsupportedError](err); ok {
 		r.Growing, r.Cap, r.Falling, err = u.Growing, u.Cap, u.falling, nil
@@ -178,6 +190,23 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 		}
 	}
 	return r, err
+}
+
+// searchCircuit decides the problem with the searches of the circuit.
+func (r *Result) searchCircuit(ctx context.Context, p *datalog.Program) error {
+	atLeast := 0
+	err := withModel(p, r.Options, func(m *model) error {
+		// Each model finds its own lower bound, because the trace that shows it runs on no other.
+		atLeast, r.Recovery = r.Recovery, 0
+		if len(m.Caps) == 0 {
+			m.doubtfulKeys = p.DoubtfulKeys()
+		}
+		return (&search{model: m, result: r}).run(ctx)
+	})
+	if err != nil {
+		r.Recovery = max(r.Recovery, atLeast)
+	}
+	return err
 }
 
 // withModel calls use with a model whose times are absolute. If these grow without bound, it

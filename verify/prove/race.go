@@ -15,9 +15,11 @@ import (
 type engines uint8
 
 const (
-	bothEngines engines = iota
+	allEngines engines = iota
+	onlyCircuit
 	onlyIC3
 	onlyEnumeration
+	onlyInterleaving
 )
 
 // The work of IC3 up to which the enumeration waits. Clauses are the better proof, because they can be read.

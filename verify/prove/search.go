@@ -268,19 +268,25 @@ func (s *system) reachGoals(ctx context.Context, prover *race, recovery int) (li
 		if err != nil {
 			return nil, err
 		}
-		for _, t := range trivial {
-			if t.Kind == q.Kind && t.Name == q.Name {
-				q.Reached, q.Trivial = false, &t.Reason
-			}
-		}
-		if last := len(list) - 1; last >= 0 && list[last].Name == q.Name && list[last].Kind == q.Kind {
-			list[last].Reached = list[last].Reached && q.Reached
-			list[last].Separately = list[last].Separately || q.Separately
-		} else {
-			list = append(list, q)
-		}
+		list = addGoal(list, q, trivial)
 	}
 	return list, nil
+}
+
+// addGoal adds the result of a goal to a list of properties. A property needs all of its goals.
+func addGoal(list []Property, q Property, trivial []datalog.TrivialInvariant) []Property {
+	for _, t := range trivial {
+		if t.Kind == q.Kind && t.Name == q.Name {
+			q.Reached, q.Trivial = false, &t.Reason
+		}
+	}
+	last := len(list) - 1
+	if last < 0 || list[last].Name != q.Name || list[last].Kind != q.Kind {
+		return append(list, q)
+	}
+	list[last].Reached = list[last].Reached && q.Reached
+	list[last].Separately = list[last].Separately || q.Separately
+	return list
 }
 
 func (g goal) satisfiedBy(x *verify.Judged) bool {

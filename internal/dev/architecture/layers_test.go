@@ -50,8 +50,8 @@ var directories = map[layer][]string{
 // independent lists packages that cross-check the optimized engine. They must not import it,
 // directly or indirectly, or they would inherit its bugs.
 var (
-	independent = []string{"datalog/naive", "verify/certify", "export/asp", "export/souffle"}
-	optimized   = []string{"circuit", "eval", "hazard", "provenance"}
+	independent = []string{"datalog/naive", "verify/certify", "verify/prove/internal/serialcheck", "export/asp", "export/souffle"}
+	optimized   = []string{"circuit", "eval", "hazard", "provenance", "internal/machine", "verify/prove/internal/interleave"}
 )
 
 func within(pkg, directory string) bool {

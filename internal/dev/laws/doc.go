@@ -15,6 +15,7 @@
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [OneAnswer]: so do the cells of a sweep, the list of invariants and requests to a certificate.
 //   - [ChosenBounds]: the answer without bounds agrees with verify on a grid of bounds.
+//   - [Interleaving]: on a reliable asynchronous network, prove misses no state of a random run.
 //   - [Inputs]: each choice and each fault of a message that a run offers is an input.
 //   - [LazyRuns]: given and random runs without the list of all inputs equal those with it.
 //   - [Transients]: verdicts and least bounds of transient relations follow from their definition.

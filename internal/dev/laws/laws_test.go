@@ -16,6 +16,7 @@ import (
 	"molly/internal/story"
 	"molly/verify"
 	"molly/verify/coverage"
+	"molly/verify/prove"
 )
 
 var (
@@ -76,6 +77,11 @@ func TestLawInputs(t *testing.T) {
 func TestLawTransients(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	Transients().Test(t, *firstSeed, *programs)
+}
+
+func TestLawInterleaving(t *testing.T) {
+	tier.Slow(t, "many searches per program")
+	Interleaving().Test(t, *firstSeed, *programs)
 }
 
 // Queues with parts under a fault limit are rare among the programs of the other tests.
@@ -146,6 +152,7 @@ func TestLawsCanFail(t *testing.T) {
 				}
 			}
 		}), "false step"},
+		{interleaving(func(r *prove.Result) { r.Verdict = prove.Proved }), "false proof"},
 		{monotonic(narrowing), "removes a counterexample"},
 		{monotonic(narrowing), "removes a scenario"},
 		{monotonic(replacing), "async removes a scenario"},

@@ -1,0 +1,169 @@
+package prove
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"molly/dedalus"
+	"molly/internal/base/meter"
+	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
+	"molly/verify"
+	"molly/verify/prove/internal/serial"
+	"molly/verify/prove/internal/serialcheck"
+)
+
+var (
+	firstSeed = flag.Int("seed", 0, "the first random program of TestInterleavingAgrees")
+	programs  = flag.Int("programs", 0, "the number of its programs, instead of the default")
+)
+
+// messagingProblem returns a random program on a reliable asynchronous network.
+func messagingProblem(t testing.TB, seed int) (string, *dedalus.Program, Options) {
+	r := rand.New(rand.NewPCG(81, uint64(seed)))
+	source := randprog.Messaging(r)
+	p := parse(t, source)
+	o := optionsOfDirective(t, p)
+	if r.IntN(8) == 0 {
+		o.Caps = Caps{"s": 1}
+	}
+	return source, p, o
+}
+
+func optionsOfDirective(t testing.TB, p *dedalus.Program) Options {
+	s, err := p.Setting(dedalus.Settings{EOT: new(1), EFF: new(0)})
+	must(t, err)
+	return Options{Spec: s.Spec, Nodes: s.Nodes, NoSearch: true}
+}
+
+// decideWith runs some searches for a while, and returns nil if they reach no verdict.
+func decideWith(t testing.TB, p *dedalus.Program, o Options, only engines) (*Result, error) {
+	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/4)
+	defer cancel()
+	o.engines = only
+	r, err := Prove(ctx, p.Datalog(), o)
+	if r.Verdict == Unknown && !errors.As(err, new(*verify.ProgramError)) && !errors.As(err, new(*verify.InternalError)) {
+		return nil, nil
+	}
+	return r, err
+}
+
+// disagreement compares a result of interleaved steps with the searches of the circuit, or else with a bounded
+// search. It returns which of them has decided, and any difference.
+func disagreement(t testing.TB, p *dedalus.Program, o Options, r *Result, err error) (oracle, difference string) {
+	got := conclusions(r, err)
+	if other, err := decideWith(t, p, o, onlyCircuit); other != nil {
+		// A sequence of steps can have premises together that no run has, and then omits that note.
+		for i := range min(len(r.Properties), len(other.Properties)) {
+			other.Properties[i].Separately = other.Properties[i].Separately && r.Properties[i].Separately
+		}
+		// A counterexample is valid even if it exceeds a cap.
+		if want := conclusions(other, err); got != want && (got != "violated" || o.Caps == nil) {
+			difference = fmt.Sprintf("interleaved steps: %s\ncircuit: %s", got, want)
+		}
+		return "the circuit", difference
+	}
+	if o.Caps != nil {
+		return "nothing", ""
+	}
+	spec := o.Bounded(6, 6)
+	if r.Witness != nil {
+		spec = o.Bounded(r.Witness.Spec.EOT, r.Witness.Spec.EFF)
+	}
+	v, err := verify.Verify(t.Context(), p.Datalog(), verify.Options{Spec: spec, Nodes: o.Nodes, NoMinimize: true})
+	violated := errors.As(err, new(*verify.ProgramError)) || err == nil && v.Kind == verify.Counterexample
+	if violated != (got == "violated") {
+		difference = fmt.Sprintf("interleaved steps: %s\nviolated under %v: %t, %v", got, spec, violated, err)
+	}
+	return "bounds", difference
+}
+
+// checkerAgrees compares the search with the checker of certificates, also if no run confirms its violation.
+func checkerAgrees(ctx context.Context, x *interleaving) (compared bool, err error) {
+	ctx, cancel := meter.WithLimit(ctx, meter.Second/2)
+	defer cancel()
+	found, err := x.search.Run(ctx)
+	if err != nil {
+		return false, nil
+	}
+	states, err := serialcheck.Check(ctx, x.system)
+	violated := errors.Is(err, serialcheck.ErrViolated)
+	if err != nil && !violated {
+		return false, nil
+	}
+	if violated != (found.Violation != nil) {
+		return true, fmt.Errorf("the search finds a violation: %t; the checker: %t", !violated, violated)
+	}
+	// On FIFO links neither of them omits a state.
+	if !violated && x.Spec.FIFO && states != found.States {
+		return true, fmt.Errorf("the search finds %d states; the checker: %d", found.States, states)
+	}
+	return true, nil
+}
+
+func TestInterleavingAgrees(t *testing.T) {
+	n, counts := volume.Tiered(40, 150, 5000), map[string]int{}
+	if *programs > 0 {
+		n = *programs
+	}
+	for seed := *firstSeed; seed < *firstSeed+n; seed++ {
+		source, p, o := messagingProblem(t, seed)
+		x, err := newInterleaving(p.Datalog(), o)
+		if _, violates := errors.AsType[*serial.ConditionError](err); violates {
+			counts["violate a condition"]++
+			continue
+		} else if err != nil {
+			counts["unsupported"]++
+			continue
+		}
+		if compared, err := checkerAgrees(t.Context(), x); err != nil {
+			t.Errorf("seed %d: %v\n%s", seed, err, source)
+		} else if compared {
+			counts["checked"]++
+		}
+		r, err := decideWith(t, p, o, onlyInterleaving)
+		if r == nil {
+			counts["undecided"]++
+			continue
+		}
+		oracle, difference := disagreement(t, p, o, r, err)
+		counts[string(r.Verdict)]++
+		counts["compared with "+oracle]++
+		if difference != "" {
+			t.Errorf("seed %d, caps %v:\n%s\n%s", seed, o.Caps, difference, source)
+		}
+	}
+	t.Log(n, "programs:", counts)
+	if counts["violate a condition"] < n/volume.Of(10, 5) || counts["proved"] < n/8 ||
+		counts["counterexample"] < n/8 || counts["checked"] < n/2 {
+		t.Error("too few programs of some kind")
+	}
+}
+
+// Without any one condition, the search proves a program of TestInterleavingAgrees that has a counterexample.
+func TestEachConditionIsNeeded(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	for condition := serial.CompleteSteps; condition <= serial.LateSelfMessages; condition++ {
+		found := false
+		for seed := 0; seed < 5000 && !found; seed++ {
+			_, p, o := messagingProblem(t, seed)
+			o.waived = condition
+			if r, err := decideWith(t, p, o, onlyInterleaving); r != nil && r.Verdict == Proved {
+				o.waived = 0
+				if strict, _ := decideWith(t, p, o, onlyInterleaving); strict == nil || strict.Verdict != Proved {
+					_, difference := disagreement(t, p, o, r, err)
+					found = strings.Contains(difference, "violated")
+				}
+			}
+		}
+		if !found {
+			t.Errorf("no program needs condition %d", condition)
+		}
+	}
+}

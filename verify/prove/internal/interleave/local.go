@@ -1,0 +1,239 @@
+package interleave
+
+import (
+	"errors"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/machine"
+	"molly/verify/prove/internal/serial"
+)
+
+// evaluator runs the rules of nodes, and remembers the results.
+type evaluator struct {
+	machine                                            *machine.Machine
+	stepBlock, pauseBlock, observerBlock, monitorBlock *machine.Block
+
+	facts    [][]*machine.Set // by node and relation
+	roles    []*machine.Set   // by relation
+	names    []datalog.Value  // of the nodes
+	messages []datalog.RelID
+	db       []*machine.Set
+
+	sets     lists[*machine.Set] // local states, views, records and the monitor's states
+	locals   []local
+	localIDs map[uint64]int32
+	outcomes map[uint64][]outcome // by local state and input
+	outboxes lists[delivery]
+	watched  map[[3]int32]bool // by watch and sets
+}
+
+// local is the state of a node between two rounds.
+type local struct {
+	node int32
+	sets int32 // of [serial.System.State], or halted
+}
+
+// halted is the state after a move that exceeds a cap.
+const halted = -1
+
+// pausing is the input of a move in which a node is paused.
+const pausing = -1
+
+// outcome is the result of a move. Moves with equal outcomes are interchangeable.
+type outcome struct {
+	next   int32 // the local state
+	view   int32 // the sets of [serial.System.Visible]
+	record int32 // the sets of [serial.System.Recorded]
+	outbox int32
+	seen   Mask
+}
+
+// delivery has the messages that a step sends to one node, as an inbox.
+type delivery struct{ to, batch int32 }
+
+func newEvaluator(system *serial.System, m *machine.Machine, blocks []*machine.Block) evaluator {
+	e := evaluator{
+		machine: m, stepBlock: blocks[0], pauseBlock: blocks[1], observerBlock: blocks[2], monitorBlock: blocks[3],
+		sets: newLists[*machine.Set](), outboxes: newLists[delivery](),
+		localIDs: map[uint64]int32{}, outcomes: map[uint64][]outcome{}, watched: map[[3]int32]bool{},
+	}
+	database := func(facts []datalog.Fact) []*machine.Set {
+		db := make([]*machine.Set, len(system.Program.Relations))
+		for _, f := range facts {
+			db[f.Relation] = m.Union(db[f.Relation], m.SetOf(f.Args))
+		}
+		return db
+	}
+	e.roles = database(system.Roles)
+	for node, name := range system.Nodes {
+		e.facts = append(e.facts, database(system.Facts[node]))
+		e.names = append(e.names, datalog.String(name))
+	}
+	for _, r := range system.Step {
+		if r.Timing == datalog.Asynchronous && !slices.Contains(e.messages, r.Head.Relation) {
+			e.messages = append(e.messages, r.Head.Relation)
+		}
+	}
+	return e
+}
+
+func (s *Search) local(node, sets int32) int32 {
+	id, known := s.localIDs[pair(node, sets)]
+	if !known {
+		id = int32(len(s.locals))
+		s.locals, s.localIDs[pair(node, sets)] = append(s.locals, local{node, sets}), id
+	}
+	return id
+}
+
+// initial returns the first local state of a node.
+func (s *Search) initial(node int) int32 {
+	id := s.local(int32(node), 0)
+	proceeds := func(o outcome) bool { return s.locals[o.next].sets != halted }
+	if !slices.ContainsFunc(s.outcomesOf(id, 0), proceeds) {
+		s.fail(errors.New("the first step of a node exceeds the cap"))
+	}
+	return id
+}
+
+// store returns the number of the sets that some relations have in a database. It is 0 if all are empty.
+func (s *Search) store(relations []datalog.RelID, db []*machine.Set) int32 {
+	sets := make([]*machine.Set, 0, 32)
+	for _, id := range relations {
+		sets = append(sets, db[id])
+	}
+	for len(sets) > 0 && sets[len(sets)-1] == nil {
+		sets = sets[:len(sets)-1]
+	}
+	return s.sets.id(sets)
+}
+
+// load adds stored sets to s.db.
+func (s *Search) load(relations []datalog.RelID, stored int32) {
+	for i, set := range s.sets.items[stored] {
+		s.db[relations[i]] = s.machine.Union(s.db[relations[i]], set)
+	}
+}
+
+// run evaluates a block on s.db.
+func (s *Search) run(b *machine.Block, use func(machine.Result)) {
+	s.fail(s.machine.Evaluate(b, s.db, func(r machine.Result) error {
+		use(r)
+		effort := s.machine.Effort()
+		s.spend(evaluationCost + effortCost*meter.Work(effort-s.effort))
+		s.effort = effort
+		return s.err
+	}))
+}
+
+// outcomesOf returns the distinct outcomes of a move from a local state.
+func (s *Search) outcomesOf(from, input int32) []outcome {
+	list, known := s.outcomes[pair(from, input)]
+	if known {
+		return list
+	}
+	s.evaluate(from, input, func(o outcome, _ machine.Result) {
+		s.work += meter.Work(len(list) / comparisonsPerUnit)
+		if !slices.Contains(list, o) {
+			list = append(list, o)
+		}
+	})
+	s.outcomes[pair(from, input)] = list
+	return list
+}
+
+// evaluate runs the rules of a move, and yields its outcome for each combination of choices.
+func (s *Search) evaluate(from, input int32, yield func(outcome, machine.Result)) {
+	l, block := s.locals[from], s.stepBlock
+	s.db = append(s.db[:0], s.facts[l.node]...)
+	s.load(s.State, l.sets)
+	if self := s.machine.SetOf(s.names[l.node:][:1]); input == pausing {
+		block, s.db[s.Paused] = s.pauseBlock, self
+	} else if input != 0 {
+		s.db[s.Receiving] = self
+		for _, id := range s.inputs.items[input] {
+			p := &s.packets[id]
+			s.db[p.relation] = s.machine.Union(s.db[p.relation], p.tuple)
+		}
+	}
+	s.run(block, func(r machine.Result) {
+		for i, set := range s.sets.items[l.sets] {
+			if id := s.State[i]; input == pausing && !s.Program.Relations[id].Ghost {
+				r.Next[id] = set
+			}
+		}
+		o := outcome{view: s.store(s.Visible, r.Now), record: s.store(s.Recorded, r.Now), seen: s.see(r.Now)}
+		if s.exceedsCap(r) {
+			o.next = s.local(l.node, halted)
+		} else {
+			o.next, o.outbox = s.local(l.node, s.store(s.State, r.Next)), s.outbox(l.node, r.Sent)
+		}
+		yield(o, r)
+	})
+}
+
+// see returns the watches that hold in a database.
+func (s *Search) see(db []*machine.Set) (seen Mask) {
+	for i, w := range s.watches {
+		first, second := db[w.Relations[0]], db[w.Relations[1]]
+		if first == nil || second == nil {
+			continue
+		}
+		key := [3]int32{int32(i), first.ID(), second.ID()}
+		holds, known := s.watched[key]
+		if !known {
+			holds = w.Holds(s.machine.Tuples(first), s.machine.Tuples(second))
+			s.watched[key] = holds
+		}
+		if holds {
+			seen |= 1 << i
+		}
+	}
+	if slices.ContainsFunc(s.Errors, func(id datalog.RelID) bool { return db[id] != nil }) {
+		seen |= failed
+	}
+	return seen
+}
+
+func (s *Search) exceedsCap(r machine.Result) bool {
+	for c := range s.Caps {
+		exceeds := func(tuple []datalog.Value) bool { return s.Exceeds(c.Relation, tuple) }
+		arrives := func(tuple []datalog.Value) bool { return slices.Contains(s.names, tuple[0]) && exceeds(tuple) }
+		if slices.ContainsFunc(s.machine.Tuples(r.Next[c.Relation]), exceeds) ||
+			slices.ContainsFunc(s.machine.Tuples(r.Sent[c.Relation]), arrives) {
+			return true
+		}
+	}
+	return false
+}
+
+// outbox groups the messages of a step by their receivers. Those for other locations than nodes are lost.
+func (s *Search) outbox(from int32, sent []*machine.Set) int32 {
+	batches := make([][]letter, len(s.Nodes))
+	for _, id := range s.messages {
+		for _, tuple := range s.machine.Tuples(sent[id]) {
+			to := slices.Index(s.names, tuple[0])
+			if to < 0 {
+				continue
+			}
+			m := letter{packet: s.packet(id, tuple)}
+			if s.Spec.FIFO {
+				m.sender = int16(from)
+			}
+			if to == int(from) && s.Prompt(id) {
+				m.arrived = 1
+			}
+			batches[to] = append(batches[to], m)
+			s.mayReceive(to, s.Queue[id])
+		}
+	}
+	var list []delivery
+	for to, batch := range batches {
+		if batch != nil {
+			list = append(list, delivery{int32(to), s.inbox(batch)})
+		}
+	}
+	return s.outboxes.id(list)
+}

@@ -1,0 +1,210 @@
+// Package serial reduces the runs of a program on a reliable asynchronous network to sequences of moves,
+// each by one node. The search of those sequences and the check of its proofs both rest on it.
+//
+// In a round, each node either takes a step or is paused. Its move depends only on its own state and on
+// messages of earlier rounds, so the moves of one round can be made one after another. Every run is
+// then such a sequence if five conditions hold:
+//
+//  1. [CompleteSteps]
+//  2. [NoGlobalTime]
+//  3. [JointRounds]
+//  4. [CommutingGhosts]
+//  5. [LateSelfMessages]
+//
+// [Reduce] rejects a program that violates the second or the fourth. The others are obligations of a
+// search, which [System] describes.
+//
+// The converse does not hold: a sequence can delay any message, and lets any node fall behind, even if
+// the failure model does not. A violation therefore counts only if a concrete run confirms it.
+package serial
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// Condition is a condition under which the sequences of moves cover every run.
+type Condition int
+
+// The conditions.
+const (
+	// CompleteSteps: a step can receive nothing, any set of unqueued messages, and one of each queue.
+	CompleteSteps Condition = iota + 1
+	// NoGlobalTime: no rule, fact or input depends on the number of the round, except on the first.
+	NoGlobalTime
+	// JointRounds: the observer's rules see every combination of one move of each node.
+	JointRounds
+	// CommutingGhosts: the observer has no state. Each ghost belongs to one node, or is the union of the
+	// tuples that single nodes have added.
+	CommutingGhosts
+	// LateSelfMessages: a message from a node to itself can be late if a pause can hold it.
+	LateSelfMessages
+)
+
+// ConditionError reports that a program violates a condition.
+type ConditionError struct {
+	Condition Condition
+	Pos       datalog.Position
+}
+
+func (e *ConditionError) Error() string {
+	if e.Condition == NoGlobalTime {
+		return fmt.Sprintf("the clause at %s depends on the number of the round", e.Pos.Short())
+	}
+	return fmt.Sprintf("the rule at %s can depend on which nodes take a step in the same round", e.Pos.Short())
+}
+
+// Column is an argument position of a relation.
+type Column struct {
+	Relation datalog.RelID
+	Index    int
+}
+
+// Options describe the runs to reduce.
+type Options struct {
+	Nodes []string
+	Spec  failure.Spec
+	// Caps has the largest values that the covered runs store or send, by the head of a rule.
+	Caps map[Column]int64
+	// Probes are relations that the system must derive although no property depends on them.
+	Probes []datalog.RelID
+	// Waived is ignored by the reduction and the search, so that a test can show that it is needed.
+	Waived Condition
+}
+
+// System is a program as four sets of rules, in which a relation with a choice point holds any selection of
+// its options.
+//
+// A step of a node evaluates Step on Facts, the node's State, its messages and Receiving. The @next
+// rules give its next state. A pause evaluates Pause on Facts, State and Paused. Its @next rules give the next
+// state of the ghosts, and the other relations stay as they are. A move that exceeds a cap is the node's last.
+//
+// Observer is evaluated on Roles and the union of the Visible relations in one move of each node. Monitor is
+// evaluated on Memory and the Recorded relations of each move that has any, and gives the next Memory. That
+// orders operations which a round leaves concurrent, and so hides no violation of linearizability.
+//
+// The system is correct if no evaluation overflows or has a tuple in Errors.
+type System struct {
+	Options
+	// Program has the relations of the given program under their numbers, and some more. It has no rules.
+	Program *datalog.Program
+
+	Step, Pause, Observer, Monitor   []*datalog.Rule
+	State, Visible, Recorded, Memory []datalog.RelID
+	Errors                           []datalog.RelID
+	Returns                          []datalog.RelID // those of Recorded that hold returns instead of calls
+
+	// Choices has the relations with a choice point. No options depend on their own choice or on a later one.
+	Choices []datalog.RelID
+
+	Facts [][]datalog.Fact // by node, including Roles
+	Roles []datalog.Fact
+	// Paused is NoRelation if nodes cannot pause. A node's first step then receives nothing.
+	Paused datalog.RelID
+	// Started is in State, and is empty before a node's first step. It is NoRelation if that step is
+	// like any other.
+	Started datalog.RelID
+	// Receiving holds at a node in a step that receives a message, which cannot be in round 1.
+	Receiving datalog.RelID
+	Queue     map[datalog.RelID]int // the number of the queue of each queued relation, from 1
+
+	modeled []bool // by relation: it can have tuples, and the rules derive all of them
+}
+
+// Models reports whether the system derives a relation. It omits those that are always empty, those on
+// which no property depends, and the helpers of queues and pauses.
+func (s *System) Models(id datalog.RelID) bool { return s.modeled[id] }
+
+// Prompt reports whether a message from a node to itself counts as arrived at its next step. Without FIFO
+// links a queued one need not, because covering more sequences then takes fewer states.
+func (s *System) Prompt(message datalog.RelID) bool {
+	return !s.Spec.PausesHoldMessages() && (s.Spec.FIFO || s.Queue[message] == 0) || s.Waived == LateSelfMessages
+}
+
+// Exceeds reports whether a tuple that is stored or sent exceeds a cap.
+func (s *System) Exceeds(id datalog.RelID, tuple []datalog.Value) bool {
+	for i, v := range tuple {
+		if limit, capped := s.Caps[Column{id, i}]; capped && v.Number() > limit {
+			return true
+		}
+	}
+	return false
+}
+
+// Supports reports whether sequences of moves cover the faults of a failure model. A message that is lost,
+// also through a crash of its sender, is like one that is never received.
+func Supports(spec failure.Spec) bool {
+	return spec.Reliable && !spec.Twice && spec.Restarts == 0 && !spec.Legacy
+}
+
+// Reduce returns the system for the never rules and the claims of a program, which must come from
+// [datalog.Program.WithFaults] for runs of any length. An error explains why there is none.
+func Reduce(p *datalog.Program, o Options) (*System, error) {
+	switch {
+	case !Supports(o.Spec):
+		return nil, errors.New("the failure model needs async=reliable, without duplication and restarts")
+	case p.Never == datalog.NoRelation:
+		return nil, errors.New("the program has no never rule")
+	case p.Parts != nil:
+		return nil, errors.New("the program has messages with parts")
+	}
+	r := newReducer(p.WithoutTransients(), o)
+	for _, pass := range []func() error{r.copyRules, r.addFacts, r.addInputs, r.slice, r.split, r.orderChoices} {
+		if err := pass(); err != nil {
+			return nil, err
+		}
+	}
+	return r.System, nil
+}
+
+// reducer builds a system.
+type reducer struct {
+	*System
+	source *datalog.Program
+	rules  []*datalog.Rule
+	self   datalog.RelID // holds at each node, with its name
+	given  []bool        // by relation: it has tuples that no rule derives
+	// problems has the reason why a relation cannot be modeled, which matters only if it is needed.
+	problems map[datalog.RelID]error
+}
+
+func newReducer(p *datalog.Program, o Options) *reducer {
+	bare := datalog.NewProgram()
+	bare.Relations = slices.Clone(p.Relations)
+	s := &System{
+		Options: o, Program: bare, Facts: make([][]datalog.Fact, len(o.Nodes)),
+		Paused: datalog.NoRelation, Queue: map[datalog.RelID]int{},
+	}
+	s.Caps = maps.Clone(o.Caps)
+	r := &reducer{System: s, source: p, given: make([]bool, len(p.Relations)), problems: map[datalog.RelID]error{}}
+	r.self, r.Started, r.Receiving = r.relation(datalog.Text), r.relation(datalog.Text), r.relation(datalog.Text)
+	r.given[r.Receiving] = true
+	for i, q := range p.Queues {
+		for _, id := range q.Relations {
+			s.Queue[id] = i + 1
+		}
+	}
+	for _, h := range p.Relations {
+		if h.Purpose == datalog.BeginsHelper && o.Spec.Pauses > 0 {
+			s.Paused, _ = p.Lookup(h.For)
+			r.given[s.Paused] = true
+		}
+	}
+	return r
+}
+
+// violates records that a relation violates a condition, unless that is waived.
+func (r *reducer) violates(id datalog.RelID, c Condition, at datalog.Position) {
+	if r.Waived != c {
+		r.problems[id] = &ConditionError{c, at}
+	}
+}
+
+func refuse(at datalog.Position, what string) error {
+	return fmt.Errorf("the clause at %s %s", at.Short(), what)
+}

@@ -1,0 +1,185 @@
+package serialcheck
+
+import (
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/datalog/naive"
+	"molly/failure"
+	"molly/verify/prove/internal/serial"
+)
+
+// rules is a set of rules as a program that runs for one round. Its @next and @async rules are deductive, and
+// derive copies of their relations.
+type rules struct {
+	program   *datalog.Program
+	relations datalog.RelID // of the system; the copies for @next, and then for @async, follow them
+	choices   []datalog.RelID
+}
+
+func newRules(s *serial.System, list []*datalog.Rule) *rules {
+	p, all := datalog.NewProgram(), s.Program.Relations
+	p.Relations = slices.Concat(all, all, all)
+	r := &rules{program: p, relations: datalog.RelID(len(all))}
+	used := make([]bool, len(p.Relations))
+	for i, source := range list {
+		rule := *source
+		switch rule.Timing {
+		case datalog.Inductive:
+			rule.Head.Relation += r.relations
+		case datalog.Asynchronous:
+			rule.Head.Relation += 2 * r.relations
+		}
+		rule.ID, rule.Timing = i, datalog.Deductive
+		p.Rules, used[rule.Head.Relation] = append(p.Rules, rule), true
+		for _, l := range rule.Body {
+			if l.Kind != datalog.Comparison {
+				used[l.Atom.Relation] = true
+			}
+		}
+	}
+	strata, _ := datalog.Stratify(len(p.Relations), p.Dependencies())
+	p.Strata = slices.DeleteFunc(strata, func(t datalog.Stratum) bool { return !used[t.Relations[0]] })
+	r.choices = slices.DeleteFunc(slices.Clone(s.Choices), func(id datalog.RelID) bool { return !used[id] })
+	return r
+}
+
+// round has the tuples that some rules derive.
+type round struct{ now, next, sent []datalog.Fact }
+
+// run evaluates rules on some facts, and fails if the result has an error.
+func (c *checker) run(r *rules, facts []datalog.Fact) (out round) {
+	const costOfRule = 10
+	if !c.spend(costOfRule * len(r.program.Rules)) {
+		return out
+	}
+	p := *r.program
+	for _, f := range facts {
+		p.Facts = append(p.Facts, datalog.Fact{Relation: f.Relation, Args: f.Args, Time: 1})
+	}
+	result, err := naive.Run(&p, nil, failure.Spec{EOT: 1}, nil)
+	if err != nil {
+		c.fail(err)
+		return out
+	}
+	lists := []*[]datalog.Fact{&out.now, &out.next, &out.sent}
+	for _, t := range result.Tuples {
+		list := lists[t.Relation/r.relations]
+		*list = append(*list, datalog.Fact{Relation: t.Relation % r.relations, Args: t.Args})
+	}
+	if len(result.Overflows) > 0 || len(only(out.now, c.Errors...)) > 0 {
+		c.fail(ErrViolated)
+	}
+	return out
+}
+
+// eachRound yields the result of some rules for each selection of options, of the choices from one on. Without
+// an input, a choice takes its default.
+func (c *checker) eachRound(r *rules, facts []datalog.Fact, from int, yield func(round)) {
+	result := c.run(r, facts)
+	yield(result)
+	for i := from; i < len(r.choices); i++ {
+		for _, inputs := range c.alternatives(r.choices[i], result.now) {
+			c.eachRound(r, slices.Concat(facts, inputs), i+1, yield)
+		}
+	}
+}
+
+// alternatives lists the nonempty sets of inputs for a choice: any options of a may rule, and at most one
+// from each group of a choose rule.
+func (c *checker) alternatives(choice datalog.RelID, now []datalog.Fact) [][]datalog.Fact {
+	point := c.Program.Relations[choice].Choice
+	id, _ := c.Program.Lookup(point.Options)
+	var groups numbered[[]datalog.Fact]
+	for _, option := range only(now, id) {
+		rest := slices.Clone(option.Args)
+		for _, column := range point.Columns {
+			rest[column] = datalog.Value{}
+		}
+		i := groups.number(datalog.FormatArgs(rest), nil)
+		groups.items[i] = append(groups.items[i], datalog.Fact{Relation: choice, Args: option.Args})
+	}
+	if !point.Optional {
+		groups.items = slices.DeleteFunc(groups.items, func(group []datalog.Fact) bool { return len(group) == 1 })
+	}
+	sets, err := atMostOneOfEach(groups.items)
+	c.fail(err)
+	return sets[1:]
+}
+
+// only returns the facts of some relations.
+func only(facts []datalog.Fact, relations ...datalog.RelID) (list []datalog.Fact) {
+	for _, f := range facts {
+		if slices.Contains(relations, f.Relation) {
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
+func (c *checker) format(f datalog.Fact) string {
+	return datalog.FormatTuple(c.Program.Relations[f.Relation].Name, f.Args)
+}
+
+// database returns the number of a set of facts. That of the empty set is 0.
+func (c *checker) database(facts []datalog.Fact) int {
+	var lines []string
+	for _, f := range facts {
+		lines = append(lines, c.format(f))
+	}
+	slices.Sort(lines)
+	return c.databases.number(strings.Join(slices.Compact(lines), "\n"), facts)
+}
+
+func (c *checker) union(databases ...int) (facts []datalog.Fact) {
+	for _, number := range databases {
+		facts = append(facts, c.databases.items[number]...)
+	}
+	return facts
+}
+
+// outcome is the result of a move.
+type outcome struct {
+	state, view, record int
+	sends               []int // a batch for each node; nil if there are no messages
+}
+
+func (o outcome) equal(other outcome) bool {
+	return o.state == other.state && o.view == other.view && o.record == other.record && slices.Equal(o.sends, other.sends)
+}
+
+// pausing is the input of a node that is paused.
+const pausing = -1
+
+// outcomesOf returns the outcomes of a step with some input, or of a pause.
+func (c *checker) outcomesOf(n node, input int) []outcome {
+	key := [3]int{n.index, n.state, input}
+	list, known := c.outcomes[key]
+	if known {
+		return list
+	}
+	r, state := c.stepRules, c.union(n.state)
+	facts := slices.Concat(c.Facts[n.index], state)
+	var frozen []datalog.Fact
+	if self := []datalog.Value{datalog.String(c.Nodes[n.index])}; input == pausing {
+		r, facts = c.pauseRules, append(facts, datalog.Fact{Relation: c.Paused, Args: self})
+		frozen = slices.DeleteFunc(state, func(f datalog.Fact) bool { return c.Program.Relations[f.Relation].Ghost })
+	} else if input != 0 {
+		facts = slices.Concat(facts, c.union(input), []datalog.Fact{{Relation: c.Receiving, Args: self}})
+	}
+	c.eachRound(r, facts, 0, func(result round) {
+		view, record := only(result.now, c.Visible...), only(result.now, c.Recorded...)
+		o := outcome{state: halted, view: c.database(view), record: c.database(record)}
+		exceeds := func(f datalog.Fact) bool { return c.Exceeds(f.Relation, f.Args) }
+		sent := slices.DeleteFunc(result.sent, func(f datalog.Fact) bool { return c.receiver(f) < 0 })
+		if !slices.ContainsFunc(slices.Concat(result.next, sent), exceeds) {
+			o.state, o.sends = c.database(slices.Concat(frozen, result.next)), c.batchesOf(n.index, sent)
+		}
+		if !slices.ContainsFunc(list, o.equal) {
+			list = append(list, o)
+		}
+	})
+	c.outcomes[key] = list
+	return list
+}
