@@ -77,6 +77,10 @@ func (r *race) due() bool {
 	case r.states == nil:
 		return true
 	}
+	// share is the work that the enumeration may do for each unit of IC3's. Once IC3 has used up its
+	// patience, it is the larger of two terms. The first grows with the square of the overrun, and
+	// reaches equal work at about 3.5 times the patience. The second favors an enumeration that is
+	// nearly complete: it passes equal work if done is 0.4, and nears maxShare at the end.
 	share := minShare
 	if overdue := float64(r.proving) / float64(patience*meter.Work(r.base)); overdue > 1 {
 		// The fraction of expanded states stays small while the states multiply, and nears 1 at the end.
