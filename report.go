@@ -110,7 +110,7 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 		Coverage: o.Coverage, Tolerance: table, Against: against, Labels: labels,
 		Command: subject.SearchCommand(o.Search),
 		Replay:  func(sc failure.Scenario) string { return subject.Command("run", sc) },
-	}, withWitnesses(runs, v), bounds)
+	}, q.withWork(ctx, withWitnesses(runs, v), v), bounds)
 }
 
 // withWitnesses adds the runs that reach the claims of a certified spec, which show why it works.
@@ -123,3 +123,37 @@ func withWitnesses(runs []sample.Run, v *Verdict) []sample.Run {
 	}
 	return runs
 }
+
+// withWork adds to the runs of a certified spec one in which its work happens: one that exercises the
+// invariant, and one with a message if there is none yet and inputs can cause one.
+func (q *Question) withWork(ctx context.Context, runs []sample.Run, v *Verdict) []sample.Run {
+	if v.Kind != verify.Certified {
+		return runs
+	}
+	known := func(r sample.Run) bool { return slices.Equal(r.Scenario, v.Owed.First) }
+	if !slices.ContainsFunc(runs, known) {
+		runs = append(runs, sample.Run{Scenario: v.Owed.First})
+	}
+	works := func(r sample.Run) bool {
+		x, err := q.Run(ctx, r.Scenario)
+		return err == nil && len(x.Violated) == 0 && len(x.Run.Messages()) > 0
+	}
+	if slices.ContainsFunc(runs, works) {
+		return runs
+	}
+	var inputs []failure.Fault
+	for _, group := range q.Spec.Inputs.Until(q.Spec.EOT) {
+		more := failure.NewScenario(append(slices.Clone(inputs), group[0])...)
+		if len(inputs) == maxTriedInputs || more.Admissible(q.Spec, q.Nodes) != nil {
+			continue
+		}
+		inputs = more
+		if works(sample.Run{Scenario: more}) {
+			return append(runs, sample.Run{Scenario: more})
+		}
+	}
+	return runs
+}
+
+// maxTriedInputs limits the inputs that a report combines to find a run with a message.
+const maxTriedInputs = 32

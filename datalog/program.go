@@ -76,6 +76,8 @@ type Program struct {
 	Transients []Transient
 	// Linearizables are the linearizable declarations. Each has a tuple in Never.
 	Linearizables []Linearizable
+	// Roles has the first declared role of each node that has one, for figures.
+	Roles map[string]string
 
 	// Crash is the built-in relation crash(Observer, Node, Time), or NoRelation if the program does
 	// not read it. No rule or fact defines it.

@@ -233,6 +233,12 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		warnings: found, ignores: ld.ignore, misspelled: diagnosticsOf(ld.Misspelled),
 		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes,
 	}
+	d.Roles = map[string]string{}
+	for _, r := range slices.Backward(p.roles) {
+		for _, node := range r.Nodes {
+			d.Roles[node] = r.Name
+		}
+	}
 	for _, k := range ld.Consts {
 		p.constants = append(p.constants, Constant{k.Name, k.Value, k.Given})
 	}

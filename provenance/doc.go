@@ -39,10 +39,10 @@
 //
 // # Summaries
 //
-// [Summarize] lists the causal slice of a violation. Package internal/story selects its steps from
-// concrete runs, for the figures too, and summary_steps.go adds their rules and premises.
-// [Summary.Outline] describes as many of them as fit on a slide, for [Summary.Cause], and counts the
-// other messages and state changes in a [Fold].
+// [Summarize] lists the steps of a run up to its violation. Package internal/story finds them in the
+// concrete run, for the figures too, and summary_steps.go adds their rules and premises.
+// [Summary.Cause] prints all of them and folds only repetition. [Summary.Outline] describes as many as
+// fit on a slide, and counts the other messages and state changes in a [Fold].
 //
 // The package neither parses programs nor draws diagrams.
 //

@@ -34,8 +34,6 @@ type Moment struct {
 	//
 	// Deprecated: Links pass through the omitted steps, and Outline.Folds lists them.
 	Folds []int
-
-	echo bool // it is the previous moment at another node, so the text has one line for both
 }
 
 // Link is a dependency on an earlier [Moment], which is one node's activity in one round.
@@ -102,13 +100,14 @@ func (f Fold) Caption() string {
 	return f.Text + "; " + numeral.Count(f.Messages, "message")
 }
 
-// Outline describes the steps that the figures show, at the greatest level of detail that fits.
+// Outline describes the whole run if it fits the limits. Otherwise it describes the derivation of the
+// conflict, at the greatest level of detail that fits.
 func (s *Summary) Outline(options OutlineOptions) *Outline {
 	if s.told() == nil {
 		return &Outline{Shown: make([]bool, len(s.Steps))}
 	}
 	best := s.outlineAt(story.OnChain, options)
-	for level := story.OnChain + 1; level <= s.told().MaxLevel(); level++ {
+	for level := story.OnChain + 1; level <= s.told().MaxLevel()+1; level++ {
 		next := s.outlineAt(level, options)
 		if next.lines > max(options.Lines, best.lines) || next.tuples > max(options.Tuples, best.tuples) {
 			break
@@ -118,31 +117,46 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 	return best
 }
 
-// shows reports whether an outline has a step at a level of detail.
-func (o OutlineOptions) shows(s *story.Step, level int) bool {
+// shows reports whether an outline has a step at a level of detail, or of the whole run.
+func (o OutlineOptions) shows(s *story.Step, level int, whole bool) bool {
 	selects := func(test func(datalog.RelID) bool) bool {
 		return test != nil && s.Tuple.Relation != datalog.NoRelation && test(s.Tuple.Relation)
 	}
 	switch {
-	case s.Faults != nil && (!s.Hidden || s.Node == ""), selects(o.Keep):
+	case s.Faults != nil && (s.InDerivation() || whole), selects(o.Keep):
 		return true
 	case selects(o.Hide):
 		return false
 	}
-	return !s.Hidden && s.Level <= level
+	return whole || s.InDerivation() && !s.Hidden && s.Level <= level
+}
+
+// momentsAt returns the moments of the run with only the steps of a level. A level above those of the
+// derivation has all.
+func (s *Summary) momentsAt(level int, options OutlineOptions) (list []*story.Moment) {
+	whole := level > s.told().MaxLevel()
+	omitted := func(step *story.Step) bool { return !options.shows(step, level, whole) }
+	for _, m := range s.told().Moments {
+		part := *m
+		part.Steps = slices.DeleteFunc(slices.Clone(m.Steps), omitted)
+		if len(part.Steps) > 0 || whole {
+			list = append(list, &part)
+		}
+	}
+	return list
 }
 
 func (s *Summary) outlineAt(level int, options OutlineOptions) *Outline {
 	out := &Outline{Shown: make([]bool, len(s.Steps))}
-	prose := story.Prose{Story: s.told(), Format: func(f datalog.Fact, node string) string {
+	prose := story.Prose{Story: s.told(), Consequences: true, Format: func(f datalog.Fact, node string) string {
 		out.tuples++
 		if options.Tuple != nil {
 			return options.Tuple(f, node)
 		}
 		return s.tuple(f)
 	}}
-	omitted := func(step *story.Step) bool { return !options.shows(step, level) }
-	moments := prose.Moments(slices.DeleteFunc(slices.Clone(s.told().Steps), omitted))
+	moments := s.momentsAt(level, options)
+	phrases := prose.Phrases(moments)
 	home := map[*story.Step]int{}
 	for i, m := range moments {
 		for _, step := range m.Steps {
@@ -155,18 +169,16 @@ func (s *Summary) outlineAt(level int, options OutlineOptions) *Outline {
 		for _, step := range m.Steps {
 			causes = append(causes, step.Causes...)
 			s.markShown(out, step)
+			s.markShown(out, s.told().Votes(step)...) // its line has the tuples that it counts
 		}
-		for _, p := range m.Phrases {
+		for _, p := range phrases[i] {
 			moment.Clauses = append(moment.Clauses, s.clause(p))
 			s.markShown(out, p.Received...)
 		}
 		moment.Links = slices.DeleteFunc(s.links(causes, home), func(l Link) bool {
 			return l.Moment == i || moments[l.Moment].Time > m.Time
 		})
-		moment.echo = i > 0 && moment.repeats(out.Moments[i-1])
-		if !moment.echo {
-			out.lines += len(moment.wrap(options.Width))
-		}
+		out.lines += len(wrap(story.Join(phrases[i]), options.Width))
 		out.Moments = append(out.Moments, moment)
 	}
 	for _, c := range s.told().Conflict {
@@ -196,7 +208,7 @@ func (s *Summary) markShown(out *Outline, steps ...*story.Step) {
 func (s *Summary) clause(p story.Phrase) Clause {
 	c := Clause{
 		Text: p.Text, Claims: claims(p.Claims), Effects: claims(p.Effects),
-		Redundant: p.Received != nil, Faults: p.Faults,
+		Redundant: p.Received != nil && p.Step.Kind == story.Message, Faults: p.Faults,
 	}
 	if i, listed := s.index[p.Step]; listed && i < len(s.Steps) {
 		c.Step = &s.Steps[i]

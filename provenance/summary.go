@@ -10,7 +10,7 @@ import (
 	"molly/internal/story"
 )
 
-// Summary is the causal slice of a violation: the steps of a run that lead to the conflict.
+// Summary explains a violation by the steps of its run.
 type Summary struct {
 	Program *datalog.Program
 	// Violated is the tuple that a never rule derives, or the required tuple that is absent.
@@ -19,12 +19,11 @@ type Summary struct {
 	Conflict []Claim
 	// Invariant is the ID of the rule that reads the conflicting tuples, or NoRuleID.
 	Invariant int
-	// Steps are the causes of the conflict, sorted by time, then node, then causal order.
+	// Steps are all steps up to the violation, sorted by time, then node, then causal order.
 	Steps []Step
-	// Omitted is 0: Steps has the whole slice, however long.
+	// Omitted is 0: Steps has the whole run, however long.
 	Omitted int
-	// Insufficient is set if the violation does not occur when only the messages of Steps are
-	// delivered, because the search for the others exceeded its limit.
+	// Insufficient is false: Steps has every message, so the violation occurs if only those are delivered.
 	Insufficient bool
 	// Redundant is a set of faults without which the violation still occurs.
 	Redundant []failure.Fault
@@ -90,11 +89,11 @@ type Step struct {
 	State bool
 	// Conflicting is set if the tuple is part of Summary.Conflict.
 	Conflicting bool
-	// Rank orders steps by importance. The steps that every explanation must include have rank 0;
-	// other ranks are unique.
+	// Rank orders steps by their distance from the conflict in its derivation; the others come last. The
+	// conflict, the faults and the inputs have rank 0. Other ranks are unique.
 	Rank int
 
-	// Faults has the step's fault and, for a lost message, the omissions of its retransmissions.
+	// Faults are the faults that the step is, or that affect its message.
 	Faults []failure.Fault
 	// Erased lists the relevant tuples that an outage erases because they are not stable.
 	Erased []datalog.Fact
@@ -151,11 +150,10 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	if err != nil {
 		return nil, err
 	}
-	preventing, suffices := told.Complete()
 	s := &Summary{
 		Program: run.Program(), Violated: Claim{told.Violated.Fact, told.Violated.Holds},
 		Conflict: claims(told.Conflict), Invariant: ruleID(told.Invariant),
-		Insufficient: !suffices, Redundant: told.Redundant, Batches: batches(run), selection: story.Carry(told),
+		Redundant: told.Redundant, Batches: batches(run), selection: story.Carry(told),
 	}
 	for _, crash := range told.Crashes {
 		s.Conflict = append(s.Conflict, Claim{crash, true})
@@ -166,7 +164,7 @@ func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, 
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
-	s.listSteps(slices.Concat(told.Steps, preventing))
+	s.listSteps(told.All())
 	return s, nil
 }
 

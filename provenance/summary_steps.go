@@ -12,10 +12,11 @@ import (
 // converter lists the steps of a story with their rules, and with the views that they read.
 type converter struct {
 	*Summary
-	story *story.Story
-	steps []*listed
-	of    map[*story.Step]*listed
-	views map[string]*listed
+	story  *story.Story
+	steps  []*listed
+	of     map[*story.Step]*listed
+	views  map[string]*listed
+	beyond int // above every level of the derivation
 }
 
 // listed is a [Step] before it has an index.
@@ -29,8 +30,9 @@ type listed struct {
 func (s *Summary) listSteps(steps []*story.Step) {
 	told := s.told()
 	c := &converter{Summary: s, story: told, of: map[*story.Step]*listed{}, views: map[string]*listed{}}
+	c.beyond = told.MaxLevel() + 1
 	for _, step := range steps {
-		if !told.IsDetail(step) && (step.ErasedBy() == nil || step.Discarded) {
+		if !step.IsDetail() && (step.ErasedBy() == nil || step.Discarded) {
 			c.convert(step)
 		}
 	}
@@ -59,8 +61,10 @@ func ruleID(r *datalog.Rule) int {
 func (c *converter) convert(s *story.Step) {
 	own, views := c.story.Firings(s)
 	level := s.Level
-	if s.Hidden && s.Faults == nil {
-		level += c.story.MaxLevel() + 1
+	if !s.InDerivation() {
+		level = 2 * c.beyond
+	} else if s.Hidden && s.Faults == nil {
+		level += c.beyond
 	}
 	var through []*listed
 	for _, v := range views {
@@ -85,7 +89,7 @@ func (c *converter) convert(s *story.Step) {
 		step.KeptBy = ruleID(c.story.KeptBy(s))
 	}
 	if s.Kind == story.Refusal {
-		step.Repeats = s.Repeats
+		step.Repeats = c.story.Repeats(s)
 	}
 	step.Keeps = s.Kind == story.Still && (s.Trigger != nil || s.Overrides)
 	step.Tuple.Pos = c.givenAt(step)
@@ -95,7 +99,7 @@ func (c *converter) convert(s *story.Step) {
 	if s.Ignored && c.story.Blocks(s) { // the message is ignored, and the tuple that it would derive is blocked
 		blocked := step
 		blocked.Kind, blocked.Tuple, blocked.State = StepBlocked, s.Tuple, c.story.IsStored(s.Tuple.Relation)
-		c.add(blocked, level+c.story.MaxLevel()+1, s.Causes)
+		c.add(blocked, level+c.beyond, s.Causes)
 	}
 	if s.Kind == story.Gain && !step.State {
 		c.views[c.Program.FormatFact(s.Tuple)] = l

@@ -149,9 +149,6 @@ func (t *timeline) notes() (lines []string) {
 	if len(t.Redundant) > 0 {
 		lines = append(lines, "Note: this violation also occurs without "+failure.Names(t.Redundant)+".")
 	}
-	if t.Insufficient {
-		lines = append(lines, "Note: the violation also needs messages that are not listed, because they prevent other steps.")
-	}
 	if b, found := t.relevantBatch(); found {
 		lines = append(lines,
 			fmt.Sprintf("Note: %s, sent at %d, and %s, sent at %d, both arrive at %d.",

@@ -30,7 +30,9 @@ func (v Violation) Describe(p *datalog.Program) string {
 func (v Violation) describeOverdue(p *datalog.Program, t *datalog.Transient) string {
 	first := v.Tuples[0]
 	tuple := datalog.FormatTuple(p.Relations[first.Relation].Name, first.Args)
-	if !t.Bounded {
+	if !t.Bounded && v.Since <= 1 { // EFF may be 0
+		return tuple + " is transient, but holds throughout the run"
+	} else if !t.Bounded {
 		return fmt.Sprintf("%s is transient, but holds from time %d (EFF) to the end of the run", tuple, v.Since)
 	}
 	return fmt.Sprintf("%s is transient within %s, but holds from time %d to %d",

@@ -32,7 +32,7 @@ func (f *editFlags) register(c *cobra.Command) {
 	flags.StringSliceVar(&f.Mark, "mark", nil, "add and emphasize `steps`: [NODE:]RELATION[@ROUND[..ROUND]], such as vote@3 (repeatable)")
 	flags.BoolVar(&f.Number, "number", false, "number the steps of a counterexample, or only the marked ones")
 	flags.StringArrayVar(&f.renames, "rename", nil, "label a node, relation or value: `NAME=LABEL`, such as 'a=$p_1$' or 'ask=Vote(term {2})' (repeatable)")
-	flags.StringArrayVar(&f.lines, "line", nil, "replace the line violation, goal, cut, initially, columns or fix: `NAME=TEXT`; NAME= removes it (repeatable)")
+	flags.StringArrayVar(&f.lines, "line", nil, "replace the line violation, goal, cut, initially, columns or fix: `NAME=TEXT`; NAME= removes it, and redundancy= the labels of quorums (repeatable)")
 	flags.StringSliceVar(&f.Order, "order", nil, "put these `nodes` first, from left to right")
 	flags.StringArrayVar(&f.notes, "note", nil, "annotate an event: `NODE@TIME=TEXT`, such as 'b@3=votes again' (repeatable)")
 	for _, name := range []string{"hide", "keep", "mark", "rename", "order", "note", "line"} {

@@ -21,7 +21,7 @@ type showFlag struct {
 
 func (f *showFlag) register(c *cobra.Command) {
 	c.Flags().StringSliceVar(&f.names, "show", nil,
-		"mark the changes of this `relation`, or none (repeatable; default: those that cause the violation)")
+		"mark the changes of this `relation`, or none (repeatable; default: all that change before a violation)")
 	flagvalue.Complete(c, "show", "none")
 }
 

@@ -46,9 +46,10 @@ func ExampleVerdict() {
 	//     conflict: log("a", "hello"), but no log("b", "hello") [invariant.ded:15]
 	//
 	// Cause
-	//   time 1  a  is given bcast("a", "hello"); stores log("a", "hello"); sends log("b", "hello") to b;
-	//                the message is lost and never resent, so b lacks log("b", "hello") at time 4
-	//   time 2  a  loses bcast("a", "hello") because no rule persists it
+	//   time 1  a  is given bcast("a", "hello"); stores log("a", "hello"); sends log(_, "hello") to b and c;
+	//                the message to b is lost
+	//   time 2  c  receives log("c", "hello") from a
+	//   at end  a  cannot send log("b", "hello") because bcast("a", "hello") is missing, and no rule persists it
 	//   time 4  violation: post("b", "hello") fails: log("a", "hello"), but no log("b", "hello")
 	//
 	// Execution

@@ -11,8 +11,8 @@ import (
 type Cause struct {
 	Conflict  []CauseTuple    `json:"conflict"`            // the tuples that together violate the invariant
 	Invariant *Position       `json:"invariant,omitempty"` // the rule that reads the conflicting tuples
-	Steps     []CauseStep     `json:"steps"`               // the steps that lead to the conflict, in time order
-	Omitted   int             `json:"omitted,omitempty"`   // no longer set, because steps has the whole slice
+	Steps     []CauseStep     `json:"steps"`               // all steps up to the violation, in time order
+	Omitted   int             `json:"omitted,omitempty"`   // no longer set, because steps has the whole run
 	Redundant *failure.Faults `json:"redundant,omitempty"` // faults without which the violation still occurs
 	Batches   []CauseBatch    `json:"batches,omitempty"`   // messages of a FIFO link that arrive in one round
 }
@@ -40,7 +40,7 @@ type CauseStep struct {
 	ReplacedBy  string          `json:"replaced_by,omitempty"` // the new tuple with the key of an expired one
 	Replaces    string          `json:"replaces,omitempty"`    // the tuple that this step overwrites
 	Conflicting bool            `json:"conflicting,omitempty"` // whether the tuple is part of the conflict
-	Rank        int             `json:"rank"`                  // order of importance; every explanation includes the steps of rank 0
+	Rank        int             `json:"rank"`                  // order by distance from the conflict; faults and inputs have rank 0 too
 	Faults      *failure.Faults `json:"faults,omitempty"`      // the faults that cause this step
 	Erased      []string        `json:"erased,omitempty"`      // relevant volatile tuples that an outage erases
 	// the causal chain from the step's first fault to the violation; each tuple's presence is

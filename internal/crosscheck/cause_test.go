@@ -97,11 +97,11 @@ func explainProgram(t *testing.T, files fs.FS, name string) *account {
 	return accountOf(t, q, v)
 }
 
-// accountSizes collects the lines of causes and the heights of diagrams in mm.
+// accountSizes collects the lines of causes, before they wrap, and the heights of diagrams in mm.
 type accountSizes struct{ causes, figures, runs []int }
 
 func (s *accountSizes) add(a *account) {
-	s.causes = append(s.causes, strings.Count(a.cause, "\n"))
+	s.causes = append(s.causes, strings.Count(a.cause, "\n")-strings.Count(a.cause, "\n "))
 	s.figures = append(s.figures, int(math.Ceil(a.figure.H/millimetre)))
 	s.runs = append(s.runs, int(math.Ceil(a.run.H/millimetre)))
 }
@@ -126,47 +126,47 @@ func TestCausesShowTheBug(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	var sizes accountSizes
 	for name, patterns := range map[string][]string{
-		"flush":  {`input flush\("f"\); stores saved\("f"\)`, `ignores entry\("f"\) from l because saved\("f"\) holds`},
-		"remove": {`input remove\("a"\); loses has\("a"\)`, `receives gone from a; keeps has\("b"\)`},
+		"flush":  {`input flush\("f"\);.* stores saved\("f"\)`, `ignores entry\("f"\) from l because saved\("f"\) holds`},
+		"remove": {`input remove\("a"\); loses has\("a"\)`, `receives gone\("b"\) from a; keeps has\("b"\)`},
 		"redlock": {
-			`the message to x is lost, so x lacks key\("x", "p"`, `y  goes down .* loses its write of key\("y", "p"`,
-			`x  receives set from q;.* sends ok\("q", "x"\) to q; likewise y`,
+			`the message to x is lost`, `y  goes down .* loses its write of key\("y", "p"`,
+			`y  restarts; receives set\("y", "q"\) from q;.* sends ok\("q", "y"\) to q`,
 		},
-		"zab_sync":   {`time 5 +b .* sends ack\("a", "b", 1\)`, `loses its write of queue\("b"`, `still has disk\("b", 0\)`},
+		"zab_sync":   {`time 5 +b .*\s+sends ack\("a", "b", 1\)`, `loses its write of queue\("b"`, `restarts; input elect\("b", 2\); has disk\("b", 0\)`},
 		"stale_nack": {`stores length\("b", 1\), replacing length\("b", 2\)`},
 		"kip279":     {`cannot derive drops\("b", 1\) because I > C is false \(I = 1, C = 1\)`},
 		"deadlock": {
 			`ignores acquire\("x", "b"\) from b because owner\("x", "a"\) holds`,
 			`ignores acquire\("y", "a"\) from a because owner\("y", "b"\) holds`,
 		},
-		"gap":                        {`lost and never resent`, `ignores data\("r", 2\) from s because expects\("r", 2\) is missing`},
-		"pause":                      {`a  is paused`, `time 7  a  still has checked\("a", 1\); sends write\("s", 1\) to s`},
+		"gap":                        {`the message is lost`, `Loop: .* every round until time 10`, `ignores data\("r", 2\) from s because expects\("r", 2\) is missing`},
+		"pause":                      {`a  is paused`, `time 7  a  loses checked\("a", 1\); sends write\("s", 1\) to s`},
 		"unsynced":                   {`log\("f", 1\) is not synced`},
 		"delete":                     {`deletes lock\("s", "a"\) because expire\("s"\) holds`},
-		"fault":                      {`fault corrupt\("a"\) occurs; stores value\("a", 0\)`, `receives report from a.* #report >= 1 \(#report = 1\)`},
-		"chord_join":                 {`stores knows\("b", "c"\)`, `crashes before its messages leave, so a lacks knows\("a", "b"\)`},
+		"fault":                      {`fault corrupt\("a"\) occurs; stores value\("a", 0\)`, `receives report\("r", "a", 0\) from a.*\s+.* #report >= 1 \(#report = 1\)`},
+		"chord_join":                 {`stores knows\("b", "c"\)`, `crashes before its messages leave`, `loses knows\("b", "c"\) because waits`},
 		"deciding/tcc":               {`cannot derive settles\("stock", "cancel"\) because branch\("stock", "tried"\) is missing`},
 		"deciding/elr":               {`deletes isr\("ctl", "c"\)`, `stores lead\("ctl", "a", 2\), replacing lead\("ctl", "none", 1\)`},
-		"deciding/swim":              {`stores status\("b", "a", 0, 2\)`, `cannot send gossip\("a", "b", "b", 0, 0\) because S < 2 is false`},
-		"deciding/zyzzyva":           {`chooses to send status\("b", "z", 0, "-", 1, "y"\)`, `receives status from z; sends order\(_, 3, "y"\)`},
-		"deciding/ibft_lock":         {`from a, c and d.*stores lock\("a", "a"\)`, `because lock\("a", "a"\) holds`},
-		"deciding/orswot":            {`receives their_vv from a; keeps dot\("b", "a", 1\)`},
+		"deciding/swim":              {`stores status\("b", "a", 0, 2\)`, `(?s)Loop: .*status\("b", "a", 0, 2\)`},
+		"deciding/zyzzyva":           {`chooses to send status\("b", "z", 0, "-", 1, "y"\)`, `(?s)receives status\("b", "z", 0, "-", 1, "y"\) from z;.*sends order\(_, 3, "y"\)`},
+		"deciding/ibft_lock":         {`stores lock\("a", "a"\)`, `because lock\("a", "a"\) holds`},
+		"deciding/orswot":            {`(?s)receives [^;]*their_vv\("b", [^;]* from a;.*keeps dot\("b", "a", 1\)`},
 		"deciding/observed_ts":       {`V <= L is false \(V = 5, L = 3\), and V <= T is false \(V = 5, T = 2\)`},
-		"deciding/apply_conf":        {`Not shown: \d+ messages`, `still has applied\("c", 0\)`, `#votes = 2, #voter = 3`},
-		"deciding/lease_pause":       {`time 9  b  receives keepalive from c; receives revoke from a; records promised`},
-		"deciding/survives":          {`receives del from a; has shortcut\("b"\); keeps item\("b"\)`},
+		"deciding/apply_conf":        {`input timeout\("c"\); .*\s+.*applied\("c", 0\)`, `#votes = 2, #voter = 3`},
+		"deciding/lease_pause":       {`(?s)time 9  b  receives .*revoke\("b", 1\) from a; receives keepalive.*records promised`},
+		"deciding/survives":          {`receives del\("b"\) from a; has shortcut\("b"\); keeps item\("b"\)`},
 		"deciding/second_guard":      {`limit\("b", 3\)`, `V <= L is false .*, and V <= T is false`},
-		"deciding/ghost_node":        {`time 2  b  receives keepalive from c; records promised`},
-		"deciding/busy_rounds":       {`Not shown: \d+ messages at times \d+ to \d+;`, `likewise c and d`, `receives vote from b, c and d`},
+		"deciding/ghost_node":        {`time 2  b  receives keepalive\("b", "c"\) from c; records promised`},
+		"deciding/busy_rounds":       {`every 2 rounds until time 16, ending with ping\("a", 16\)`, `likewise c and d`, `receives vote\("a", _\) from b, c and d`},
 		"deciding/tuple_order":       {`\(T, I\) >= \(U, J\) is false \(T = 2, I = 3, U = 2, J = 5\)`},
-		"deciding/heartbeat":         {`Not shown: 6 messages at times 1 to 6;`},
+		"deciding/heartbeat":         {`sends beat\("b"\) to b; again every round until time 7`},
 		"deciding/two_posts":         {`fails: no got\(_, "hello"\)`},
-		"deciding/second_outage":     {`time 8 +s  deletes journal\("s", "x"\) because boot\("s"\) holds`},
+		"deciding/second_outage":     {`time 8 +s  restarts; deletes journal\("s", "x"\) because boot\("s"\) holds`},
 		"deciding/async_delay":       {`time 1  a  is given publish\("a", 1\); sends entry.*the message is delayed until time 3`},
 		"deciding/pause_before_send": {`time 3  a +has until\("a", 3\); prepares write\("disk", "a"\) to disk because T <= U`},
 		"deaf_candidate": {
 			`a  ignores probe\("a", "c", 2, 2\) from c because candidate\("a", 2\) holds`,
-			`cannot derive grants\("c", 2, _\) because L >= K is false`,
+			`cannot derive grants\("c", 1, _\) because L >= K is false`,
 		},
 	} {
 		if volume.Reduced() && slices.Contains([]string{"deciding/elr", "deciding/zyzzyva"}, name) {
@@ -193,8 +193,8 @@ func TestCausesOfFailedProgress(t *testing.T) {
 		"bugs/rejoin_bug":            `ignores refused("a", "c", 2, 1) from c because Prev > M is false`,
 		"bugs/stale_nack_bug":        `replacing length("b", 2)`,
 		"small/count_cause":          `the count of pod is 1 and must be exactly 2`,
-		"small/3-wrong-lost-message": `(also at times 2 and 3), so b lacks log("b", 2)`,
-		"small/override":             `receives copy from a; keeps holds("b") because a new insertion overrides its deletion`,
+		"small/3-wrong-lost-message": `again at times 2 and 3`,
+		"small/override":             `keeps holds("b") because a new insertion overrides its deletion`,
 		"small/fifo_wait":            `delayed until time 5, behind the message of time 1`,
 		"small/clock_as_state":       `is given go("a"); stores until("a", 3)`,
 	} {

@@ -23,12 +23,9 @@ type Decision struct {
 	BugRefusal *Step
 	// Triggers are the messages and inputs of that round that the step reads in the violating run.
 	Triggers []*Step
-	// Fixed has the steps of the fixed run that correspond to the story's, or follow from Fix.
+	// Fixed is the fixed run. [Story.Against] lists its steps.
 	Fixed *Story
 }
-
-// maxSequel limits the steps of the fixed run that are shown after the deciding one.
-const maxSequel = 8
 
 // Decide finds the deciding step, given the run of the same scenario on a fixed program, without
 // changing the story's selection. It returns nil if the violation's cause has no such step, as when
@@ -44,7 +41,7 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	if start == nil {
 		return nil
 	}
-	end := start.end()
+	end := c.firstInSameState(start.end())
 	if c.onlyQueued(tellers, end) && end != start {
 		links := start.links()
 		end = links[len(links)-2] // the receiver decides, not the sender
@@ -57,7 +54,7 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	d := &Decision{Node: ending.location(end.binding), Time: end.binding.time, Fixed: tellers[1].story}
 	var own *Step // the last step on the trail, if it is in the deciding round
 	side := 0
-	for link := start; link != nil; link = link.next {
+	for _, link := range append(start.links(), end) {
 		if step := tellers[link.side].stepOn(link); step != nil && step.Node == d.Node && step.Time == d.Time {
 			own, side = step, link.side
 		}
@@ -166,11 +163,8 @@ func (c *comparison) hasTwin(tellers [2]*teller, side int, s *Step) bool {
 // twin returns the same message or change in the other run, or nil.
 func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
 	other, tuple := tellers[1-side], s.Tuple
-	if s.Kind == Fault || s.IsRemark() {
+	if s.Kind == Fault || s.Kind == Timeout || s.IsRemark() {
 		return nil
-	}
-	if s.Kind == Timeout {
-		return other.timeoutAt(s.Node, s.Time)
 	}
 	tuple.Relation = c.relation[side][tuple.Relation]
 	if tuple.Relation == datalog.NoRelation {
@@ -225,19 +219,20 @@ func (c *comparison) triggers(tellers [2]*teller, d *Decision, end *trail) (list
 }
 
 // Contains reports whether some steps show the deciding one: what only the violating run does or,
-// if that does nothing, the event that it fails to act on.
+// if that does nothing, the event that it fails to act on. If the effect comes after the violation, any step
+// of that node and round will do.
 func (d *Decision) Contains(shown []*Step) bool {
 	wanted := d.Bug
 	if len(wanted) == 0 {
 		wanted = d.Triggers
 	}
-	if len(wanted) == 0 {
+	if !slices.ContainsFunc(wanted, func(s *Step) bool { return s.inRun || s.selected }) {
 		return slices.ContainsFunc(shown, func(s *Step) bool { return s.Node == d.Node && s.Time == d.Time })
 	}
-	return slices.ContainsFunc(shown, func(s *Step) bool { return slices.Contains(wanted, s) })
+	return slices.ContainsFunc(wanted, func(s *Step) bool { return slices.Contains(shown, s.first()) || slices.Contains(shown, s) })
 }
 
-// Against adds the deciding step to the story and marks it, and selects the steps of the fixed run.
+// Against adds the deciding step to the story and marks it, and lists the steps of the fixed run.
 // It reports whether there is such a step; see [Story.Decide].
 func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	d := s.Decide(ctx, fixed)
@@ -250,57 +245,84 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 		step.Marked = len(d.Bug) == 0 || slices.Contains(d.Bug, step)
 	}
 	if d.BugRefusal != nil && d.BugRefusal.Overrides {
+		t.add(d.BugRefusal)
 		d.BugRefusal.Marked = true
 	}
 	s.Decision = d
 	t.sort()
-	d.Fixed.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: fixed.EOT()}}
-	d.Fixed.teller.mirror(t, d)
+	last := s.Violated.Time
+	if t.progress() {
+		last = fixed.EOT()
+	}
+	d.Fixed.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: last}}
+	d.Fixed.teller.listRun()
+	for _, step := range d.Instead() {
+		step = d.Fixed.listed(step)
+		d.Fixed.teller.add(step)
+		step.Marked = true
+	}
 	return true
 }
 
-// mirror selects the steps of a fixed run for a comparison with the story of the bug.
-func (t *teller) mirror(bug *teller, d *Decision) {
-	tellers := [2]*teller{bug, t}
-	c := compare(bug.history, t.history)
-	for _, r := range bug.story.State {
-		if same := c.relation[0][r]; same != datalog.NoRelation {
-			t.story.State = append(t.story.State, same)
+// listed returns the refusal of the run that fails at the same guard as a step, or else that step.
+func (s *Story) listed(step *Step) *Step {
+	for _, known := range s.All() {
+		if step.Kind == Refusal && known.Kind == Refusal && known.Node == step.Node && known.Time == step.Time &&
+			known.Guard.key() == step.Guard.key() {
+			return known
 		}
 	}
-	for _, s := range bug.story.Steps {
-		if twin := c.twin(tellers, 0, s); twin != nil && !s.Hidden {
-			t.includeAlone(twin)
-			twin.Level, twin.Chain = s.Level, s.Chain && s.Time < d.Time
+	return step
+}
+
+// Align applies the author's edit of a story with a [Decision] to the fixed run too, except the marks.
+func (s *Story) Align() {
+	fixed, e := s.Decision.Fixed, s.edit
+	e.Mark = nil
+	if e.State != nil {
+		e.State = []datalog.RelID{}
+		for _, r := range s.edit.State {
+			if same, ok := fixed.Run.Program().Lookup(s.Run.Program().SourceName(r)); ok {
+				e.State = append(e.State, same)
+			}
 		}
 	}
-	for _, f := range t.run.Scenario {
-		if s := t.events[f]; s != nil && s.Node != "" {
-			t.includeAlone(s)
+	fixed.Apply(e)
+}
+
+// firstInSameState goes back from the end of a trail to an earlier difference of the same rule and node,
+// if the state of the node already differs. That difference is then the reason for the later one.
+func (c *comparison) firstInSameState(end *trail) *trail {
+	h, b := c.sides[end.side], end.binding
+	if b.rule == nil || c.sameState(h.location(b), b.time) {
+		return end
+	}
+	for time := b.time - 1; time >= 1; time-- {
+		for _, f := range h.tuplesAt(h.run.Relation(end.fact), h.run.Time(end.fact)+time-b.time) {
+			earlier := c.traced[sideFact{end.side, f}] // only those that the violation depends on
+			if earlier != nil && earlier.next == nil && earlier.binding.rule == b.rule &&
+				h.location(earlier.binding) == h.location(b) && c.sameState(h.location(b), time) {
+				return earlier
+			}
 		}
 	}
-	follows := map[*Step]bool{}
-	for _, s := range d.Instead() {
-		t.includeAlone(s)
-		s.Marked, s.Level, follows[s] = true, Essential, true
-	}
-	later := append(t.allChanges(), t.messages...)
-	slices.SortStableFunc(later, func(a, b *Step) int { return a.Time - b.Time })
-	var sequel []*Step
-	for _, s := range later {
-		if s.Time < d.Time || s.selected || c.hasTwin(tellers, 1, s) {
-			continue
-		}
-		follows[s] = d.Fix == nil || slices.ContainsFunc(t.readsOf(s).causes, func(c Cause) bool {
-			return follows[c.Step] || follows[c.Trigger]
-		})
-		repeats := slices.ContainsFunc(sequel, func(known *Step) bool { return known.Node == s.Node && covers(known.Tuple, s.Tuple) })
-		shown := s.Kind == Message || slices.Contains(t.story.State, s.Tuple.Relation) && !t.implied(s)
-		if follows[s] && shown && !repeats && len(sequel) < maxSequel {
-			sequel = append(sequel, s)
-			t.includeAlone(s)
-			s.Level, s.Chain = OnChain, true
+	return end
+}
+
+// sameState reports whether a node stores and receives the same tuples in both runs, in the relations that both have.
+func (c *comparison) sameState(node string, time int) bool {
+	for side, h := range c.sides {
+		for r := range datalog.RelID(len(h.stored)) {
+			if !h.stored[r] && !h.sent[r] || h.program.Relations[r].Ghost {
+				continue
+			}
+			for _, f := range h.tuplesAt(r, time) {
+				found, comparable := c.across(side, h.run.Fact(f))
+				if comparable && found == nil && h.nodeOf(h.run.Fact(f)) == node {
+					return false
+				}
+			}
 		}
 	}
-	t.sort()
+	return true
 }

@@ -43,7 +43,7 @@ func (c *comparison) counterparts(side int, step *Step, own *datalog.Rule) (list
 	}
 	var events []datalog.RelID
 	if own != nil {
-		_, events = here.below([]*datalog.Rule{own}, false)
+		_, events = here.below([]*datalog.Rule{own})
 	}
 	var spontaneous []*datalog.Rule
 	for _, rule := range rulesFor(there.schema, c.relation[side][step.Tuple.Relation]) {
@@ -51,7 +51,7 @@ func (c *comparison) counterparts(side int, step *Step, own *datalog.Rule) (list
 		if own != nil && same(own) {
 			return []*datalog.Rule{rule}
 		}
-		_, others := there.below([]*datalog.Rule{rule}, false)
+		_, others := there.below([]*datalog.Rule{rule})
 		shared := slices.ContainsFunc(others, func(r datalog.RelID) bool {
 			return slices.Contains(events, c.relation[1-side][r])
 		})

@@ -223,7 +223,11 @@ func (t *teller) restart(tuple datalog.Fact) *reads {
 // another tuple replaces it. It is nil if the tuple is only hidden by a pause.
 func (t *teller) loss(f eval.FactID) *Step {
 	gone := at(t.run.Fact(f), t.run.Time(f)+1)
-	if t.isPaused(t.nodeOf(gone), gone.Time) {
+	resumed := gone.Time
+	for t.isPaused(t.nodeOf(gone), resumed) {
+		resumed++
+	}
+	if resumed > gone.Time && (resumed > t.run.EOT() || t.has(at(gone, resumed))) {
 		return nil
 	}
 	if added, _ := t.changed(gone); len(added) == 1 && t.replaced(added[0]) != nil {
@@ -314,22 +318,52 @@ func (t *teller) readObstacles(r *reads, b binding) {
 	}
 }
 
-// changesOf returns the steps that change a source relation up to a time.
-func (t *teller) changesOf(relation datalog.RelID, last int) (list []*Step) {
-	for time := 1; time <= min(last+1, t.run.EOT()); time++ {
+// changesOf returns the steps that change a source relation at its nodes, up to a time.
+func (t *teller) changesOf(relation datalog.RelID, last int) []*Step {
+	return slices.DeleteFunc(t.changesUntil(relation, last+1), func(s *Step) bool {
+		return s.Node == "" || s.Time > last || t.crashedBefore(s.Node, s.Time)
+	})
+}
+
+// changesUntil returns the changes of a source relation that take effect by some time.
+func (t *teller) changesUntil(relation datalog.RelID, last int) (list []*Step) {
+	seen := map[*Step]bool{nil: true}
+	add := func(s *Step) {
+		if !seen[s] {
+			list, seen[s] = append(list, s), true
+		}
+	}
+	for time := 1; time <= min(last, t.run.EOT()); time++ {
 		added, removed := t.run.Changes(relation, time)
-		var steps []*Step
 		for _, args := range added {
 			f, _ := t.run.Find(relation, time, args)
-			steps = append(steps, t.gain(f))
+			add(t.gain(f))
 		}
 		for _, args := range removed {
 			f, _ := t.run.Find(relation, time-1, args)
-			steps = append(steps, t.loss(f))
+			add(t.loss(f))
 		}
-		for _, s := range steps {
-			if s != nil && s.Node != "" && s.Time <= last && !t.crashedBefore(s.Node, s.Time) && !slices.Contains(list, s) {
-				list = append(list, s)
+	}
+	return list
+}
+
+// discardedBy returns the writes and the waiting messages that an outage drops before they take effect.
+func (t *teller) discardedBy(outage failure.Fault) (list []*Step) {
+	for id, served := range t.served {
+		backlog := t.purpose(datalog.RelID(id)) == datalog.BacklogHelper
+		if served == datalog.NoRelation || !backlog && (!t.stored[served] || t.stable[served]) {
+			continue
+		}
+		for _, rule := range t.rules[id] {
+			if rule.Timing != datalog.Inductive || rule.Aggregates() ||
+				!backlog && (t.copied(rule) >= 0 || !slices.Contains(t.writers(served), rule)) {
+				continue
+			}
+			for _, b := range t.attempts(newBinding(rule, outage.Time-1), 0) {
+				tuple, _ := t.source(b.head())
+				if t.nodeOf(tuple) == outage.Node && !t.has(tuple) && !t.has(at(tuple, b.time)) {
+					list = append(list, t.discarded(tuple, b))
+				}
 			}
 		}
 	}
@@ -368,4 +402,17 @@ func (t *teller) isTick(s *Step) bool {
 	}
 	t.ticks[s] = own && driven
 	return own && driven
+}
+
+// discarded returns the step for a write that an outage in the next round undoes.
+func (t *teller) discarded(fact datalog.Fact, write binding) *Step {
+	s, _ := t.step(Loss, fact)
+	s.Discarded = true
+	s.basis = func() *reads {
+		r := t.restart(fact)
+		t.readBinding(r, write)
+		t.noteFiring(r, write.head(), []binding{write})
+		return r
+	}
+	return s
 }

@@ -11,8 +11,7 @@ import (
 
 // Columns names the columns of the relations in some steps and in the conflict, if they have
 // several and their labels do not name them. The cells of a table never do.
-func (w Wording) Columns(steps []*Step, inCells bool) string {
-	var list []string
+func (w Wording) Columns(steps []*Step, inCells bool) (list []string) {
 	add := func(r datalog.RelID, message bool) {
 		names := w.teller.columnNames(r)
 		columns := w.columnsFrom(r, 1)
@@ -26,7 +25,18 @@ func (w Wording) Columns(steps []*Step, inCells bool) string {
 		for _, column := range columns {
 			shown = append(shown, names[column])
 		}
-		if text := w.Relation(r) + "(" + strings.Join(shown, ",") + ")"; len(shown) > 1 && !slices.Contains(list, text) {
+		text := w.Relation(r) + "(" + strings.Join(shown, ",") + ")"
+		if !message && !inCells {
+			tuple := datalog.Fact{Relation: r}
+			for _, name := range names {
+				tuple.Args = append(tuple.Args, datalog.String(strings.ReplaceAll(name, "_", "any")))
+			}
+			if _, values := w.keyed(tuple); values != nil {
+				text = Wording{Story: w.Story}.Stored(tuple, tuple.Args[0].Text())
+				text = w.Relation(r) + strings.TrimPrefix(text, w.Run.Program().SourceName(r))
+			}
+		}
+		if len(shown) > 1 && !slices.Contains(list, text) {
 			list = append(list, text)
 		}
 	}
@@ -40,10 +50,7 @@ func (w Wording) Columns(steps []*Step, inCells bool) string {
 			add(c.Relation, false)
 		}
 	}
-	if list == nil {
-		return ""
-	}
-	return w.Word("Columns: ", "") + strings.Join(list, " ")
+	return list
 }
 
 // columnNames returns the declared names of a relation's columns, or else the variables that the

@@ -41,19 +41,19 @@ func (t *teller) claim(f datalog.Fact, holds bool) {
 func (t *teller) progress() bool { return !t.story.Violated.Holds || t.story.Transient != nil }
 
 // unfoldWait adds a tuple that holds for too long to the conflict. If rules derive it in every round,
-// it adds the stored tuples and the absences on which they rest.
+// it adds their premises too, present or absent.
 func (t *teller) unfoldWait(f eval.FactID, seen map[eval.FactID]bool) {
 	fact := t.run.Fact(f)
+	if fact.Relation == t.program.Crash {
+		t.unfold(f, seen)
+	}
 	if seen[f] || t.constant[fact.Relation] && fact.Relation != t.story.Violated.Relation || t.program.BuiltIn(fact.Relation) {
 		return
 	}
 	seen[f] = true
 	d := t.derive(f)
-	view := d != nil && d.rule.Timing == datalog.Deductive && !t.stored[fact.Relation]
-	if !view || fact.Relation == t.story.Violated.Relation {
-		t.claim(fact, true)
-	}
-	if !view {
+	t.claim(fact, true)
+	if d == nil || d.rule.Timing != datalog.Deductive || t.stored[fact.Relation] {
 		return
 	}
 	for _, b := range d.winners {
@@ -94,7 +94,7 @@ func (t *teller) unfoldPost(post datalog.Fact, seen map[eval.FactID]bool) {
 		switch guard := t.guard(best, i); {
 		case guard != nil && guard.Counted != datalog.NoRelation:
 			t.story.Shortfall = guard
-			for _, c := range t.moreOf(guard, 0) {
+			for _, c := range t.guardReads(guard).causes {
 				t.link(&t.story.Violated.Causes, c)
 			}
 		case best.rule.Body[i].Kind == datalog.Positive:
@@ -133,11 +133,15 @@ func (t *teller) ofInvariant(f eval.FactID) bool {
 	case !t.observer[fact.Relation] || t.constant[fact.Relation]:
 		return false
 	}
-	here := d.rule.Head.Args[0].Term.Format(d.rule.Vars)
-	remote := func(l datalog.Literal) bool {
-		return l.Kind != datalog.Comparison && !t.constant[l.Atom.Relation] && l.Atom.Args[0].Format(d.rule.Vars) != here
-	}
-	return t.nodeOf(fact) == "" || slices.ContainsFunc(d.rule.Body, remote)
+	return t.nodeOf(fact) == "" || t.readsRemote(d.rule)
+}
+
+// readsRemote reports whether a rule reads the state of another node than that of its head.
+func (s *schema) readsRemote(r *datalog.Rule) bool {
+	here := r.Head.Args[0].Term.Format(r.Vars)
+	return slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+		return l.Kind != datalog.Comparison && !s.constant[l.Atom.Relation] && l.Atom.Args[0].Format(r.Vars) != here
+	})
 }
 
 // unfold adds a fact to the conflict or, if it is part of the invariant, its premises.
@@ -170,7 +174,7 @@ func (t *teller) unfold(f eval.FactID, seen map[eval.FactID]bool) {
 	}
 }
 
-// explainConflict selects the causes of each claim, those that hold first.
+// explainConflict adds the causes of each claim to the derivation, those that hold first.
 func (t *teller) explainConflict() {
 	conflict := t.story.Conflict
 	for i := range conflict {
@@ -179,58 +183,70 @@ func (t *teller) explainConflict() {
 		}
 	}
 	for i := range conflict {
-		c := &conflict[i]
-		if c.Holds {
-			continue
-		}
-		for _, cause := range t.lack(c.Fact, 0) {
-			t.link(&c.Causes, cause)
-			cause.essential = true
-			removes := cause.Kind == Loss && covers(c.Fact, cause.Tuple) || cause.Old != nil && covers(c.Fact, *cause.Old)
-			cause.Conflict = cause.Conflict || removes
-			if removes && cause.Kind == Loss {
-				t.linkGain(cause.Step)
-			}
+		if c := &conflict[i]; !c.Holds {
+			t.explainAbsence(c)
 		}
 	}
-	for i := range conflict {
-		if c := &conflict[i]; c.Holds && t.stored[c.Relation] && !t.onlyGrows(c.Relation) && len(c.Causes) == 1 {
-			for _, cause := range t.unchanged(c.Causes[0].Step, c.Time, true) {
-				t.link(&c.Causes, cause)
-			}
+}
+
+// explainAbsence adds the step that removed a missing tuple, and the one that stored the tuple in its place.
+func (t *teller) explainAbsence(c *Claim) {
+	var steps []*Step
+	if f, held := t.lastHeld(c.Fact); held && (t.stored[c.Relation] || t.isView(c.Relation)) {
+		if s := t.loss(f); s != nil && (t.stored[c.Relation] || len(t.readsOf(s).causes) > 0) {
+			s.Conflict, steps = true, append(steps, s)
 		}
 	}
-	for i := range conflict {
-		if c := &conflict[i]; c.Holds {
-			for _, stored := range t.read(t.find(c.Fact)[0]).causes {
-				t.link(&c.Causes, Cause{Step: t.survival(stored.Step, c.Time)})
+	if other, ok := t.instead(c.Fact); ok && t.stored[c.Relation] && !t.constant[c.Relation] {
+		steps = append(steps, t.gain(other))
+	}
+	for _, s := range steps {
+		t.link(&c.Causes, Cause{Step: s})
+		s.essential = true
+		if s.Kind == Loss {
+			t.linkGain(s)
+		}
+	}
+}
+
+// linkRemarks adds the remarks about the tuples of the derivation to it.
+func (t *teller) linkRemarks() {
+	for i := range t.story.Conflict {
+		c := &t.story.Conflict[i]
+		t.linkRefusals(c.Fact, &c.Causes)
+	}
+	for _, m := range t.story.Moments {
+		for _, s := range m.Steps {
+			if s.Kind != Still || s.Into != nil {
+				continue
+			}
+			if kept := t.gain(t.find(s.Tuple)[0]); kept.Conflict || kept.Chain && s.Overrides {
+				s.essential = true
+				t.link(&t.story.Violated.Causes, Cause{Step: s})
 			}
 		}
 	}
 }
 
-// survival returns the remark that a message could have removed a stored tuple before some time,
-// but a rule that reads both keeps it. It returns nil if there is no such message.
-func (t *teller) survival(stored *Step, until int) *Step {
-	if stored.Kind != Gain || !t.stored[stored.Tuple.Relation] || t.isEvent(stored.Tuple.Relation) {
-		return nil
+// linkRefusals adds to a list the last refusal at each guard that keeps a pattern from changing.
+func (t *teller) linkRefusals(pattern datalog.Fact, causes *[]Cause) {
+	holds := t.has(at(pattern, t.story.Violated.Time))
+	if t.program.Relations[pattern.Relation].Key != nil {
+		pattern = t.keyPattern(pattern)
 	}
-	for time := stored.Tuple.Time; time < until; time++ {
-		for _, f := range t.find(at(stored.Tuple, time+1)) {
-			r := t.expand(f)
-			arrives := func(c Cause) bool { return c.Kind == Message && c.Arrives == time && !c.Absence }
-			i := slices.IndexFunc(r.causes, arrives)
-			if i < 0 || !slices.ContainsFunc(r.causes, func(c Cause) bool { return c.Step == stored }) {
+	seen := map[guardKey]bool{}
+	for _, m := range slices.Backward(t.story.Moments) {
+		for _, s := range m.Steps {
+			if s.Guard == nil || s.Kind != Refusal || s.Into != nil || seen[s.Guard.key()] ||
+				s.Tuple.Relation != pattern.Relation || !agree(s.Tuple.Args, pattern.Args) {
 				continue
 			}
-			s, _ := t.step(Still, at(stored.Tuple, time))
-			s.Trigger, s.essential = r.causes[i].Step, true
-			s.Trigger.essential = true
-			s.basis = func() *reads { return r }
-			return s
+			if s.Guard.Keeps == holds || t.program.Relations[pattern.Relation].Key != nil {
+				seen[s.Guard.key()], s.essential = true, true
+				t.link(causes, Cause{Step: s, Absence: true})
+			}
 		}
 	}
-	return nil
 }
 
 func (t *teller) explainPresence(c *Claim) {
@@ -255,36 +271,18 @@ func (t *teller) explainPresence(c *Claim) {
 	if slices.ContainsFunc(counts, func(count datalog.Fact) bool { return !t.constant[count.Relation] }) {
 		s.Counts = counts
 	}
-	// A ghost, or a tuple of no node, belongs to the step that it records.
-	recorded := slices.IndexFunc(s.Causes, func(c Cause) bool { return c.Tuple.Time >= s.Time && c.Node != "" })
-	if recorded >= 0 && (s.Node == "" || t.program.Relations[c.Relation].Ghost) {
-		s.Node = cmp.Or(s.Causes[recorded].To, s.Causes[recorded].Node)
-	}
+	t.locate(s)
 	if s.Old != nil {
 		t.link(&s.Causes, Cause{Step: t.gain(t.find(*s.Old)[0]), weak: true})
 	}
-	if t.stored[c.Relation] || t.story.Outcome != nil {
-		return
-	}
-	for _, f := range t.readsOf(s).firings {
-		for _, pattern := range f.bindings[0].negated() {
-			t.link(&s.Causes, Cause{Step: t.nearMiss(pattern), Absence: true})
-		}
-	}
 }
 
-// nearMiss returns the refusal of a negated view that only one comparison keeps from holding, or nil.
-func (t *teller) nearMiss(pattern datalog.Fact) *Step {
-	if !t.isSource(pattern.Relation) || !t.isView(pattern.Relation) {
-		return nil
+// locate moves the change of a ghost, or of a tuple of no node, to the step that it records.
+func (t *teller) locate(s *Step) {
+	recorded := slices.IndexFunc(s.Causes, func(c Cause) bool { return c.Tuple.Time >= s.Time && c.Node != "" })
+	if recorded >= 0 && (s.Node == "" || t.program.Relations[s.Tuple.Relation].Ghost) {
+		s.Node = cmp.Or(s.Causes[recorded].To, s.Causes[recorded].Node)
 	}
-	for _, b := range t.failedAttempts(t.rules[pattern.Relation], pattern) {
-		g := t.guard(b, b.failed[0])
-		if len(b.failed) == 1 && g != nil && g.Kind == datalog.Comparison && t.location(b) != "" {
-			return t.refusal(t.location(b), b.group(), g, nil)
-		}
-	}
-	return nil
 }
 
 // linkGain selects the step that stored the tuple which another step loses.

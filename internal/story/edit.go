@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/lazy"
 )
 
@@ -65,6 +66,7 @@ func (s *Story) Apply(e Edit) {
 		s.State = e.State
 		for _, step := range s.Steps {
 			step.Hidden = step.Hidden || step.IsChange()
+			step.kept = step.kept && !step.IsChange()
 		}
 		for _, r := range e.State {
 			for _, step := range t.changesOf(r, last) {
@@ -75,17 +77,24 @@ func (s *Story) Apply(e Edit) {
 		}
 	}
 	for _, m := range t.messages {
-		if e.AllMessages && m.Time < last && !t.repeated(m) {
+		if e.AllMessages && m.Time < last {
 			t.add(m)
 		}
 	}
 	for _, step := range s.Steps {
-		step.Hidden = step.Hidden || step.Kind != Fault && s.hides(step)
+		step.Hidden = step.Hidden || s.hides(step)
+		step.kept = step.kept && !s.hides(step)
 	}
+	s.State = slices.DeleteFunc(slices.Clone(s.State), func(r datalog.RelID) bool {
+		whole := func(sel Selector) bool {
+			return sel == Selector{Relation: p.SourceName(r)} || sel == Selector{Relation: "*"}
+		}
+		return slices.ContainsFunc(e.Hide, whole) && !s.Requested(r)
+	})
 	for i, sel := range slices.Concat(e.Keep, e.Mark) {
 		marks := i >= len(e.Keep)
-		steps := slices.DeleteFunc(slices.Clone(s.Steps), func(step *Step) bool {
-			return !sel.Matches(p, step) || step.Node == "" || step.passing ||
+		steps := slices.DeleteFunc(s.All(), func(step *Step) bool {
+			return !sel.Matches(p, step) || step.Node == "" || step.Into != nil && sel.First == 0 ||
 				step.received && !step.Conflict || step.Kind == Input && step.Hidden && e.Hide == nil
 		})
 		if !marks || len(steps) == 0 { // a mark prefers the steps that the story has
@@ -118,28 +127,34 @@ func (s *Story) Named(sel Selector) (list []*Step) {
 	}
 	for _, step := range steps {
 		transient := step.Kind == Loss && !t.stored[step.Tuple.Relation] && !t.has(at(step.Tuple, step.Tuple.Time-2))
-		if sel.Matches(p, step) && step.Time <= last && !step.received && !transient && !t.repeated(step) {
+		if sel.Matches(p, step) && step.Time <= last && !step.received && !transient {
 			list = append(list, step)
 		}
 	}
 	return list
 }
 
-// add shows a step at every level. Its causes stay hidden unless the story has them already.
+// add shows a step in every figure. Its causes stay hidden unless the story has them already.
 func (t *teller) add(s *Step) {
 	known := len(t.story.Steps)
 	t.include(s)
 	for _, cause := range t.story.Steps[known:] {
 		cause.Hidden = true
 	}
-	s.Level, s.Hidden, s.Aside = Essential, false, false
+	s.Level, s.Hidden, s.Aside, s.kept = Essential, false, false, true
+	s.unfold()
 }
 
 // Omitted counts the messages between nodes, up to the violation, that some steps do not stand for.
-func (s *Story) Omitted(shown []*Step) int {
+func (w Wording) Omitted(shown []*Step) int {
+	drawn := map[*Step]bool{}
+	for _, step := range shown {
+		drawn[step] = true
+	}
 	n := 0
-	for _, m := range s.teller.messages {
-		if m.Node != m.To && m.Time < s.Violated.Time && !slices.Contains(shown, m) && !s.teller.repeated(m) {
+	for _, m := range w.teller.messages {
+		counted := (w.Charted || m.Lost()) && drawn[m.first()]
+		if m.Node != m.To && m.Time < w.Violated.Time && !drawn[m] && !counted {
 			n++
 		}
 	}
@@ -208,9 +223,12 @@ func (s *Story) AuthorMarks() bool {
 	})
 }
 
-// hides reports whether the author leaves out a step.
+// hides reports whether the author leaves out a step. Of the faults, only declared ones have a relation.
 func (s *Story) hides(step *Step) bool {
+	if step.Kind == Fault && step.Faults[0].Kind != failure.Declared {
+		return false
+	}
 	return slices.ContainsFunc(s.edit.Hide, func(sel Selector) bool {
-		return sel.Matches(s.Run.Program(), step)
+		return sel.Matches(s.Run.Program(), step) && (step.Kind != Fault || sel.Relation != "*")
 	})
 }

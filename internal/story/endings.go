@@ -4,7 +4,7 @@ import "slices"
 
 // findEndings records each change that replaces or deletes a shown tuple, if a figure has the step of
 // the node that makes the change. Otherwise the tuple would seem to outlast that step. The changes are
-// not selected, because the cause text does not need them.
+// not part of the derivation.
 func (t *teller) findEndings() {
 	t.story.endings = map[*Step]int{}
 	for _, s := range t.story.Steps {
@@ -34,9 +34,13 @@ func (t *teller) followTuple(s *Step, level int) {
 	}
 }
 
-// Drawn is [Story.Shown] with the changes by which those steps remove shown tuples.
+// Drawn is [Story.Shown] with the changes by which those steps remove shown tuples. A lost message stands
+// for its retransmissions.
 func (s *Story) Drawn(level int) []*Step {
-	list := s.Shown(level)
+	shown := s.Shown(level)
+	list := slices.DeleteFunc(slices.Clone(shown), func(step *Step) bool {
+		return step.Lost() && slices.Contains(shown, step.Into)
+	})
 	for step, from := range s.endings {
 		if from <= level && !slices.Contains(list, step) {
 			list = append(list, step)

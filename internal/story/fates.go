@@ -45,6 +45,9 @@ func (n *narrator) fates(broadcast []*Step) {
 // addEffect names the tuple that some nodes lack because of the faults of some steps, if it is the
 // same for all of them.
 func (n *narrator) addEffect(p *Phrase, steps []*Step) {
+	if !n.Consequences {
+		return
+	}
 	var effects []Claim
 	var nodes []string
 	for _, s := range steps {

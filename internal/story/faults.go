@@ -10,7 +10,8 @@ import (
 // maxComparisons limits the runs with which a story compares its own.
 const maxComparisons = 60
 
-// connectFaults selects every fault and input, and links it to the step that it affects.
+// connectFaults adds every fault and input to the derivation, and links it to the step that it affects.
+// A goal gets only the inputs that it needs.
 func (t *teller) connectFaults() {
 	scenario, comparisons := t.run.Scenario, 0
 	for _, f := range t.run.Scenario {
@@ -24,7 +25,8 @@ func (t *teller) connectFaults() {
 			scenario = without // leaving it out from now on exposes the faults that it masks
 			t.story.Redundant = append(t.story.Redundant, f)
 		}
-		if t.stepFor(f) == nil {
+		unrelated := t.story.Outcome != nil && f.Kind == failure.Input && slices.Contains(t.story.Redundant, f)
+		if t.stepFor(f) == nil && !unrelated {
 			t.include(t.defaultStep(f))
 		}
 	}
@@ -32,37 +34,8 @@ func (t *teller) connectFaults() {
 		erased := s.Kind == Loss && slices.ContainsFunc(s.Causes, func(c Cause) bool { return c.Kind == Fault })
 		if erased {
 			t.linkGain(s)
-		} else if t.isFinal(s) {
-			t.explainFinal(s)
 		}
 		s.essential = s.essential || s.Faults != nil || erased
-	}
-}
-
-// isFinal reports whether progress fails although the sender of a lost message could send it again.
-func (t *teller) isFinal(m *Step) bool {
-	violated, last := t.story.Violated, slices.Max(append([]int{m.Time}, m.Repeats...))
-	again := func(other *Step) bool {
-		return other.Time > last && other.Node == m.Node && covers(m.Tuple, other.Tuple)
-	}
-	absent := slices.ContainsFunc(t.story.Conflict, func(c Claim) bool { return !c.Holds })
-	return m.Kind == Message && m.Delivery.Lost && !violated.Holds && absent && last+1 < violated.Time &&
-		!t.crashedBefore(m.Node, violated.Time+1) && !slices.ContainsFunc(t.messages, again)
-}
-
-// explainFinal selects the end of an input for which a lost message is sent only once.
-func (t *teller) explainFinal(m *Step) {
-	for _, c := range m.Causes {
-		if c.Kind != Input || t.has(at(c.Tuple, m.Time+1)) {
-			continue
-		}
-		for _, f := range t.find(c.Tuple) {
-			if end := t.loss(f); end != nil && end.Kind == Loss && end.Time == m.Time+1 {
-				t.link(&t.story.Violated.Causes, Cause{Step: end, Absence: true})
-				t.link(&end.Causes, c)
-				end.essential = true
-			}
-		}
 	}
 }
 
@@ -109,7 +82,7 @@ func (t *teller) defaultStep(f failure.Fault) *Step {
 	}
 	for _, m := range t.messages {
 		if slices.Contains(m.Faults, f) {
-			return t.firstLoss(m)
+			return m
 		}
 	}
 	s := &Step{Kind: Fault, Node: f.Location(), Time: f.Time, Faults: []failure.Fault{f}}
@@ -117,25 +90,8 @@ func (t *teller) defaultStep(f failure.Fault) *Step {
 	if t.nodes[s.Node] == 0 {
 		s.Node = ""
 	}
+	t.events[f] = s
 	return s
-}
-
-// firstLoss merges a lost retransmission into the selected step for the same message.
-func (t *teller) firstLoss(m *Step) *Step {
-	if m.selected || !m.Delivery.Lost || m.Delivery.Taken.Kind.OfNode() || m.Late() {
-		return m
-	}
-	for _, s := range t.story.Steps {
-		if s.Lost() && !s.Late() && s.Delivery.Taken.Kind == m.Delivery.Taken.Kind &&
-			s.Node == m.Node && s.Time < m.Time && covers(s.Tuple, m.Tuple) {
-			if !slices.Contains(s.Repeats, m.Time) {
-				s.Repeats = append(s.Repeats, m.Time)
-				s.Faults = append(slices.Clip(s.Faults), m.Faults...)
-			}
-			return s
-		}
-	}
-	return m
 }
 
 // connectOld links a fault to the old tuples that would have been replaced without it.
@@ -250,26 +206,13 @@ func (k *connection) ownBinding(end *trail) (binding, bool) {
 	return b, b.rule != nil
 }
 
-// discarded returns the step for a write that an outage in the next round undoes.
-func (t *teller) discarded(fact datalog.Fact, write binding) *Step {
-	s, _ := t.step(Loss, fact)
-	s.Discarded = true
-	s.basis = func() *reads {
-		r := t.restart(fact)
-		t.readBinding(r, write)
-		t.noteFiring(r, write.head(), []binding{write})
-		return r
-	}
-	return s
-}
-
 // finish reaches the step of the fault. If a crash keeps a node from answering, it also selects the
 // request.
 func (k *connection) finish(end *trail, f failure.Fault) {
 	if b := end.binding; b.rule != nil && b.rule.Timing == datalog.Asynchronous {
 		tuple, _ := k.source(at(b.head(), b.time))
 		if m := k.sentAt(k.location(b), tuple); m != nil && slices.Contains(m.Faults, f) {
-			k.reach(k.firstLoss(m))
+			k.reach(m)
 		} else if m == nil && end.side == 1 {
 			k.addRequests(b)
 		}
@@ -324,8 +267,10 @@ func (t *teller) still(stored, user *Step) *Step {
 			return known
 		}
 	}
-	s, _ := t.step(Still, tuple)
+	s, fresh := t.step(Still, tuple)
 	s.essential = true
-	s.basis = func() *reads { return &reads{causes: []Cause{{Step: stored}}} }
+	if fresh {
+		s.basis = func() *reads { return &reads{causes: []Cause{{Step: stored}}} }
+	}
 	return s
 }

@@ -155,10 +155,8 @@ func (s *Story) KeptBy(step *Step) *datalog.Rule {
 	return nil
 }
 
-// IsDetail reports whether a hidden step only stores a message or advances a counter.
-func (s *Story) IsDetail(step *Step) bool {
-	return step.Hidden && (step.received || s.teller.isTick(step))
-}
+// IsDetail reports whether a step only stores a message of the same relation.
+func (s *Step) IsDetail() bool { return s.received && !s.Conflict && s.Old == nil }
 
 // Votes returns the messages that a step counts. A nil step has none.
 func (s *Story) Votes(step *Step) (list []*Step) {

@@ -17,7 +17,7 @@ type cell struct {
 // markChains marks the steps that supply the values of the conflict, and those that trigger them.
 func (t *teller) markChains() {
 	for _, root := range t.story.Roots() {
-		if root.Lost() || root.Kind == Fault || root.passing {
+		if root.Lost() || root.Kind == Fault {
 			continue
 		}
 		for _, c := range root.Causes {

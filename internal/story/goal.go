@@ -50,7 +50,7 @@ func Reach(ctx context.Context, run *eval.Run, tuples []datalog.Fact) (*Story, e
 	t.markChains()
 	t.keepPhases()
 	t.connectFaults()
-	t.chooseState()
+	t.hideDetails()
 	t.assignLevels()
 	t.sort()
 	return s, context.Cause(ctx)

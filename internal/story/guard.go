@@ -121,22 +121,6 @@ func (g *Guard) isThreshold() bool {
 	return g.Counted != datalog.NoRelation && g.Right == g.Values[1][0].String()
 }
 
-// alternatives returns the comparisons that keep other rules from deriving the same tuple from a
-// message or input of that round.
-func (t *teller) alternatives(g *Guard) (list []*Guard) {
-	seen := map[datalog.Position]bool{g.attempt.rule.Pos: true}
-	for _, b := range t.failedAttempts(t.rules[g.attempt.rule.Head.Relation], g.attempt.group()) {
-		if len(b.failed) > 1 || seen[b.rule.Pos] || b.time != g.attempt.time || !t.needsEvent(b.rule) {
-			continue
-		}
-		other := t.guard(b, b.failed[0])
-		if other != nil && other.Kind == datalog.Comparison && other.source() != g.source() {
-			list, seen[b.rule.Pos] = append(list, other), true
-		}
-	}
-	return list
-}
-
 // countedBy returns the pattern of the tuples whose number a variable holds.
 func (t *teller) countedBy(b binding, v datalog.VarID) (datalog.Fact, bool) {
 	for i, l := range b.rule.Body {
@@ -229,10 +213,45 @@ func (t *teller) behind(g *Guard) (list []*Guard) {
 			continue
 		}
 		for i, l := range d.rule.Body {
-			if l.Kind == datalog.Comparison && !t.isTrivial(d.winners[0], i) {
-				list = append(list, t.guard(d.winners[0], i))
+			if l.Kind != datalog.Comparison || t.isTrivial(d.winners[0], i) {
+				continue
+			}
+			test := t.guard(d.winners[0], i) // the columns of a tuple comparison give the same one
+			if !slices.ContainsFunc(list, func(known *Guard) bool { return known.source() == test.source() }) {
+				list = append(list, test)
 			}
 		}
 	}
 	return list
 }
+
+// instead returns the tuple that holds in place of a missing one: the only one with its key.
+func (t *teller) instead(pattern datalog.Fact) (eval.FactID, bool) {
+	if !t.isSource(pattern.Relation) || t.isEvent(pattern.Relation) {
+		return 0, false
+	}
+	found := t.find(t.keyPattern(pattern))
+	if len(found) != 1 || isAny(pattern.Args[0]) && len(t.program.Relations[pattern.Relation].Key) < 2 {
+		return 0, false
+	}
+	return found[0], true
+}
+
+// guardKey identifies a premise of the source program. The heads of one rule share it.
+type guardKey struct {
+	pos           datalog.Position
+	rule, literal int // of a generated premise
+}
+
+func (g *Guard) key() guardKey {
+	if g == nil {
+		return guardKey{literal: -1}
+	}
+	if pos := g.attempt.rule.Body[g.literal].Pos; pos.IsValid() {
+		return guardKey{pos: pos}
+	}
+	return guardKey{rule: g.attempt.rule.ID, literal: g.literal}
+}
+
+// maxDepth limits how many missing views in a row a guard looks into.
+const maxDepth = 4

@@ -244,3 +244,14 @@ func (h *history) bindingOf(f eval.Firing) binding {
 	eval.BindByEqualities(rule, b.vars)
 	return b
 }
+
+// tuplesAt returns all facts of a relation at a time, sorted.
+func (h *history) tuplesAt(relation datalog.RelID, time int) []eval.FactID {
+	args := make([]datalog.Value, h.program.Relations[relation].Arity())
+	return h.find(datalog.Fact{Relation: relation, Args: args, Time: time})
+}
+
+// newBinding returns a binding without values.
+func newBinding(rule *datalog.Rule, time int) binding {
+	return binding{rule: rule, time: time, vars: make([]datalog.Value, len(rule.Vars))}
+}

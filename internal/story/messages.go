@@ -75,7 +75,7 @@ func (t *teller) indexMessages() {
 // the fault, but the scenario names only the first.
 func (t *teller) ahead(m *Step) (first *Step) {
 	delay := m.Delivery.By
-	if delay.Kind != failure.Late && delay.Kind != failure.Hold || delay.Time >= m.Time {
+	if delay == (failure.Fault{}) || delay.Kind != failure.Late && delay.Kind != failure.Hold || delay.Time >= m.Time {
 		return nil
 	}
 	for _, other := range t.messages {
@@ -188,21 +188,16 @@ func (t *teller) handling(tuple datalog.Fact, waiting *reads) *reads {
 	return &reads{causes: []Cause{{Step: s}}}
 }
 
-// leftBehind returns an earlier message of the same sender that a handled one overtakes, and that still
-// waits at the violation, or nil. The default order can cause that, so no input or later step shows it.
+// leftBehind returns an earlier message of the same sender that a handled one overtakes, or nil. The
+// default order can cause that, so no input shows it.
 func (t *teller) leftBehind(message *Step, handled datalog.Fact) *Step {
 	for _, waiting := range t.deferred(handled) {
-		for _, m := range t.messages {
-			earlier := m.Node == message.Node && m.Time < message.Time && !m.Lost() && m.Arrives <= handled.Time
-			if !earlier || !covers(waiting, m.Tuple) {
-				continue
-			}
-			taken := m.Arrives
-			for taken < t.story.Violated.Time && !t.has(at(waiting, taken)) {
-				taken++
-			}
-			if taken > handled.Time && taken == t.story.Violated.Time {
-				return m
+		for _, m := range slices.Backward(t.messages) {
+			if m.Node == message.Node && !m.Lost() && m.Arrives <= handled.Time && covers(waiting, m.Tuple) {
+				if m.Time < message.Time {
+					return m
+				}
+				break
 			}
 		}
 	}
@@ -235,4 +230,20 @@ func (t *teller) receipt(f eval.FactID) *Step {
 	}
 	s.Conflict, s.essential = true, true
 	return s
+}
+
+// triggerOf returns the message, handling or input that delivers a fact in the fact's round, or nil.
+func (t *teller) triggerOf(f eval.FactID) *Step {
+	for _, c := range t.expand(f).causes {
+		current := c.Kind == Handle || c.Kind == Message && c.Arrives == t.run.Time(f) ||
+			c.Kind == Input && c.Time == t.run.Time(f)
+		if current && covers(c.Tuple, t.run.Fact(f)) { // not a contribution to an aggregate
+			return c.Step
+		}
+	}
+	return nil
+}
+
+func (t *teller) samePayload(a, b *Step) bool {
+	return a.Tuple.Relation == b.Tuple.Relation && slices.Equal(a.Tuple.Args[1:], b.Tuple.Args[1:])
 }

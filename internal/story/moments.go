@@ -9,190 +9,281 @@ import (
 	"molly/failure"
 )
 
-// Moment is what one node does in one round.
+// Moment is what one node does in one round. Its content depends only on that step of the node.
 type Moment struct {
-	Node    string
-	Time    int
-	Steps   []*Step
-	Phrases []Phrase
+	Node     string // empty for a tuple that only serves the invariant
+	Time     int
+	Received []*Step // the messages that the node reads without a Handle
+	Restarts bool
+	Steps    []*Step
 }
 
-// Phrase is a part of the text about a [Moment].
-type Phrase struct {
-	Text     string
-	Step     *Step   // nil for the tuples that the steps read
-	Received []*Step // the messages whose receipt it describes
-	Faults   []failure.Fault
-	Claims   []Claim // the tuples that it states to be present or absent
-	Effects  []Claim // those that it attributes to its faults
+// listing collects the moments of a run.
+type listing struct {
+	*teller
+	last    int
+	moments map[place]*Moment
 }
 
-// narrator writes the moments of some steps in time order.
-type narrator struct {
-	Prose
-	shown     map[*Step]bool
-	explained map[datalog.Position]bool // the comparisons that the text has
-	effect    Claim                     // the last effect of a fault that the text has
-	moment    *Moment
+type place struct {
+	node string
+	time int
 }
 
-// Moments describes some of the story's steps, which must be in the story's order.
-func (p Prose) Moments(steps []*Step) (list []Moment) {
-	n := &narrator{Prose: p, shown: map[*Step]bool{}, explained: map[datalog.Position]bool{}}
-	steps = slices.Clone(steps)
-	slices.SortStableFunc(steps, func(a, b *Step) int { return cmp.Or(a.Time-b.Time, cmp.Compare(a.Node, b.Node)) })
-	for _, s := range steps {
-		n.shown[s] = true
-		if last := len(list) - 1; last < 0 || list[last].Time != s.Time || list[last].Node != s.Node {
-			list = append(list, Moment{Node: s.Node, Time: s.Time})
-		}
-		list[len(list)-1].Steps = append(list[len(list)-1].Steps, s)
-	}
-	for i := range list {
-		n.moment = &list[i]
-		n.narrate()
-	}
-	return list
-}
-
-func (n *narrator) add(p Phrase) { n.moment.Phrases = append(n.moment.Phrases, p) }
-
-// narrate describes what triggers a node, then what it reads, then what it does. A node still acts
-// in the round of its crash, or of a pause that holds its messages.
-func (n *narrator) narrate() {
-	var triggers, actions, last []*Step
-	for _, s := range n.moment.Steps {
-		switch {
-		case s.Kind == Fault && (s.Faults[0].Kind == failure.Crash || s.Faults[0].Unsent):
-			last = append(last, s)
-		case s.Kind == Fault, s.Kind == Input, s.Kind == Timeout, s.ErasedBy() != nil:
-			triggers = append(triggers, s)
-		default:
-			actions = append(actions, s)
-		}
-	}
-	n.act(triggers)
-	n.receipts(actions)
-	n.act(actions)
-	n.act(last)
-}
-
-func (n *narrator) act(steps []*Step) {
-	for _, group := range n.broadcasts(steps) {
-		s := group[0]
-		if slices.ContainsFunc(n.moment.Phrases, func(p Phrase) bool { return s.holdsOneOf(p.Received) }) {
-			continue
-		}
-		tests := n.tests(s)
-		n.premises(s, tests)
-		p := Phrase{Text: n.action(group), Step: s, Claims: s.claims()}
-		for i, g := range tests {
-			p.Text += [...]string{" because ", " and "}[min(i, 1)] + g.source() + g.values()
-		}
-		if s.Period > 0 {
-			p.Text += " (loop: " + s.every() + ")"
-		}
-		if s.Kind == Message {
-			for _, m := range group {
-				if n.fate(m) == "" { // the choice to send it
-					p.Faults = append(p.Faults, m.Faults...)
+// listRun lists everything that takes effect by the time of the violation, and every fault and input.
+func (t *teller) listRun() {
+	l := &listing{teller: t, last: t.story.Violated.Time, moments: map[place]*Moment{}}
+	for _, m := range t.messages {
+		// A crashed node computes on, which matters only if the invariant reads the result.
+		if m.Time < l.last && (m.selected || !l.crashedBefore(m.Node, m.Time)) {
+			l.add(m)
+		} else if t.paused != datalog.NoRelation { // it may have been prepared in time
+			for _, c := range t.readsOf(m).causes {
+				if c.Kind == Prepare && c.Time < l.last {
+					l.add(c.Step)
 				}
 			}
-			n.add(p)
-			n.fates(group)
+		}
+	}
+	l.addChanges()
+	for _, e := range l.listEvents() {
+		l.addEvent(e)
+	}
+	for _, s := range t.story.Steps {
+		if s.Conflict && (s.Node != "" || s.Kind == Gain) {
+			l.add(s)
+		}
+	}
+	l.addScenario()
+	for _, m := range l.moments {
+		// The effects of a message that arrives in the last round may come after the violation.
+		if m.Steps != nil || m.Time < l.last {
+			t.sortSteps(m.Steps)
+			t.story.Moments = append(t.story.Moments, m)
+		}
+	}
+	slices.SortFunc(t.story.Moments, func(a, b *Moment) int {
+		return cmp.Or(a.Time-b.Time, cmp.Compare(a.Node, b.Node))
+	})
+	t.fold()
+}
+
+func (l *listing) moment(node string, time int) *Moment {
+	key := place{node, time}
+	if l.moments[key] == nil {
+		l.moments[key] = &Moment{Node: node, Time: time}
+		l.moments[key].Restarts = slices.ContainsFunc(l.run.Scenario, func(f failure.Fault) bool {
+			return f.Kind == failure.Outage && f.Node == node && f.Until == time
+		})
+	}
+	return l.moments[key]
+}
+
+// resolve sets the causes of a step that is not in the derivation.
+func (t *teller) resolve(s *Step) {
+	if s.Causes == nil && !s.selected {
+		s.Causes = slices.DeleteFunc(slices.Clone(t.readsOf(s).causes), func(c Cause) bool { return c.Step == s })
+	}
+}
+
+// add lists a step, and the steps without a tuple of their own that it reads.
+func (l *listing) add(s *Step) {
+	if s.inRun || l.ctx.Err() != nil {
+		return
+	}
+	l.resolve(s)
+	s.inRun = true
+	m := l.moment(s.Node, s.Time)
+	m.Steps = append(m.Steps, s)
+	for _, c := range l.readsOf(s).causes {
+		if c.Kind == Prepare || c.Kind == Timeout || c.Kind == Handle || s.Kind == Handle && c.Step == s.Trigger {
+			l.add(c.Step)
+		}
+	}
+}
+
+// addChanges lists the changes of stored state, and the writes and deletions that come to nothing.
+func (l *listing) addChanges() {
+	var changes []*Step
+	for r := range datalog.RelID(len(l.stored)) {
+		if l.stored[r] {
+			changes = append(changes, l.changesUntil(r, l.last)...)
+		}
+	}
+	for _, f := range l.run.Scenario.Of(failure.Outage) {
+		if f.Time <= l.last {
+			changes = append(changes, l.discardedBy(f)...)
+		}
+	}
+	for time := 1; time < l.last; time++ {
+		changes = append(changes, l.overrides(time)...)
+	}
+	for _, s := range changes {
+		l.resolve(s)
+	}
+	for _, s := range changes {
+		if s.Kind == Gain {
+			l.locate(s)
+		}
+		r := s.Tuple.Relation
+		// A crashed node computes on, and can still write the ghost of another.
+		if s.isStart() || l.crashedBefore(s.Node, s.Time) && l.crashedBefore(cmp.Or(l.nodeOf(s.Tuple), s.Node), s.Time) {
 			continue
 		}
-		if s.Kind == Fault {
-			p.Faults = s.Faults
-			if slices.ContainsFunc(n.moment.Steps, (*Step).diesWithSender) && s.Faults[0].Kind == failure.Crash {
-				p.Text += " before its messages leave"
+		l.add(s)
+		if l.stored[r] && s.Node != "" && !slices.Contains(l.story.State, r) {
+			l.story.State = append(l.story.State, r)
+		}
+	}
+}
+
+// isStart reports whether a step only states a tuple with which the run begins.
+func (s *Step) isStart() bool { return s.Initial() && s.Tuple.Time == 1 }
+
+// addScenario lists each fault and input, even after the violation, which may observe a later crash.
+func (l *listing) addScenario() {
+	for _, f := range l.run.Scenario {
+		hits := func(m *Step) bool { return m.inRun && slices.Contains(m.Faults, f) }
+		if l.events[f] != nil || !slices.ContainsFunc(l.messages, hits) {
+			l.add(l.defaultStep(f))
+		}
+	}
+}
+
+// event is a message, an input, a timeout or a restart, with the fact by which the rules see it.
+type event struct {
+	place
+	step  *Step // nil for a restart, and for a timer without `after`
+	facts []eval.FactID
+}
+
+// listEvents lists the events up to the violation. A message in a queue counts when its node handles it.
+func (l *listing) listEvents() (list []event) {
+	for _, m := range l.messages {
+		if m.Lost() || m.Arrives > l.last || l.program.QueueOf(m.Tuple.Relation) != nil {
+			continue
+		}
+		e := event{place: place{m.To, m.Arrives}, step: m}
+		if tuple := at(m.Tuple, m.Arrives); !l.stored[tuple.Relation] || !l.has(at(tuple, m.Arrives-1)) {
+			e.facts = l.find(tuple)
+		}
+		list = append(list, e)
+	}
+	for r := range datalog.RelID(len(l.stored)) {
+		queued := l.sent[r] && l.program.QueueOf(r) != nil
+		timer := l.purpose(r) == datalog.TimeoutHelper && !l.program.Relations[r].Ghost
+		for time := 1; time <= l.last && (queued || l.input[r] || timer || r == l.program.Boot); time++ {
+			for _, f := range l.tuplesAt(r, time) {
+				fact := l.run.Fact(f)
+				e := event{place: place{l.nodeOf(fact), time}, facts: []eval.FactID{f}}
+				occurs := time > 1 // a boot
+				if timer {
+					e.step, occurs = l.timeoutOf(f), !l.has(at(fact, time-1))
+				} else if r != l.program.Boot {
+					e.step = l.triggerOf(f)
+					occurs = e.step != nil && (queued || e.step.Kind == Input)
+				}
+				if occurs && e.node != "" {
+					list = append(list, e)
+				}
 			}
-			n.addEffect(&p, group)
 		}
-		n.add(p)
+	}
+	return slices.DeleteFunc(list, func(e event) bool { return l.crashedBefore(e.node, e.time) })
+}
+
+// timeoutOf returns the step of an expired timer, or nil.
+func (t *teller) timeoutOf(f eval.FactID) *Step {
+	for _, c := range t.read(f).causes {
+		return c.Step
+	}
+	return nil
+}
+
+// addEvent lists an event, and the remarks on the rules that read it.
+func (l *listing) addEvent(e event) {
+	if e.step != nil && e.step.Kind == Message {
+		m := l.moment(e.node, e.time)
+		if slices.Contains(m.Received, e.step) {
+			return
+		}
+		m.Received = append(m.Received, e.step)
+	} else if e.step != nil {
+		l.add(e.step)
+	}
+	for _, f := range e.facts {
+		for _, s := range l.remarksOn(e, f) {
+			m := l.moment(e.node, e.time)
+			if s.Ignored || !slices.ContainsFunc(m.Steps, s.sameRefusal) {
+				l.add(s)
+			}
+		}
 	}
 }
 
-// holdsOneOf reports whether a step only states that its node has one of some messages.
-func (s *Step) holdsOneOf(messages []*Step) bool {
-	return s.Kind == Gain && slices.ContainsFunc(messages, func(m *Step) bool { return covers(m.Tuple, s.Tuple) })
-}
-
-// claims returns the tuples whose presence or absence the description of a step states.
-func (s *Step) claims() (list []Claim) {
-	if s.IsChange() || s.Kind == Still || s.Kind == Handle {
-		list = append(list, Claim{Fact: s.Tuple, Holds: s.Kind != Loss})
-	}
-	for _, g := range s.guards() {
-		if g.Kind != datalog.Comparison {
-			list = append(list, Claim{Fact: g.Tuple, Holds: g.Kind == datalog.Negative})
+// Reads returns the stored tuples that the rules of some steps of a moment read, present or absent.
+// Views and aggregates are looked through. Configuration counts only if a guard compares it, or
+// if it keeps a tuple.
+func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
+	t := s.teller
+	note := func(f datalog.Fact, holds bool) {
+		f, r := at(f, m.Time), f.Relation
+		state := t.isSource(r) && (t.stored[r] || t.constant[r]) && !t.program.BuiltIn(r) && !t.program.Relations[r].Ghost
+		known := slices.ContainsFunc(list, func(c Claim) bool { return c.Holds == holds && covers(c.Fact, f) })
+		if state && !known && t.nodeOf(f) == m.Node && t.has(f) == holds {
+			list = append(list, Claim{Fact: f, Holds: holds})
 		}
 	}
+	noteAll := func(r *reads) {
+		for _, c := range r.causes {
+			if c.Kind == Gain && !c.weak {
+				note(c.Tuple, true)
+			}
+		}
+	}
+	noteGuard := func(g *Guard) {
+		noteAll(t.guardReads(g))
+		for _, f := range g.operands {
+			note(t.run.Fact(f), true)
+		}
+	}
+	for _, step := range steps {
+		noteAll(t.readsOf(step))
+		for _, g := range slices.Concat(step.guards(), t.tests(step)) {
+			noteGuard(g)
+		}
+		for _, f := range t.readsOf(step).firings {
+			for _, premise := range f.bindings[0].premises {
+				if step.Kind == Still {
+					note(t.run.Fact(premise), true)
+				}
+			}
+			for _, pattern := range f.bindings[0].negated() {
+				if pattern.Time != m.Time || !t.isSource(pattern.Relation) || t.constant[pattern.Relation] {
+					continue
+				}
+				if g := t.whyNot(pattern); g != nil {
+					noteGuard(g)
+					pattern = g.Tuple
+					if g.Kind != datalog.Positive || t.constant[pattern.Relation] {
+						continue
+					}
+				}
+				note(pattern, false)
+			}
+		}
+	}
+	slices.SortFunc(list, func(a, b Claim) int { return a.Fact.Compare(b.Fact) })
 	return list
 }
 
-func (s *Step) guards() []*Guard {
-	if s.Guard == nil {
+// whyNot returns the guard of the closest attempt to derive a missing view, or nil.
+func (t *teller) whyNot(view datalog.Fact) *Guard {
+	if !t.isView(view.Relation) {
 		return nil
 	}
-	return append([]*Guard{s.Guard}, s.Others...)
-}
-
-// tests returns the comparisons that let a node take a step of the conflict, or prepare a message.
-// The text has each one once.
-func (n *narrator) tests(s *Step) (list []*Guard) {
-	if s.reads == nil || !(s.Conflict && s.Kind == Gain) && s.Kind != Prepare {
-		return nil
+	for _, b := range t.failedAttempts(t.rules[view.Relation], view) {
+		return t.rootGuard(b, b.failed[0], 0)
 	}
-	for _, f := range s.reads.firings {
-		b := f.bindings[0]
-		for i, l := range b.rule.Body {
-			if l.Kind != datalog.Comparison || n.explained[l.Pos] || n.teller.isTrivial(b, i) {
-				continue
-			}
-			g := n.teller.guard(b, i)
-			if !slices.ContainsFunc(list, func(known *Guard) bool { return known.source() == g.source() }) {
-				list = append(list, g)
-			}
-			n.explained[l.Pos] = true
-		}
-	}
-	return list
-}
-
-// premises names the state and the configuration that a step compares, or by which it keeps a tuple.
-func (n *narrator) premises(s *Step, tests []*Guard) {
-	t := n.teller
-	var read []eval.FactID
-	for _, g := range slices.Concat(s.guards(), tests) {
-		read = append(read, g.operands...)
-	}
-	if s.Kind == Still && s.Trigger != nil {
-		for _, f := range s.reads.firings {
-			read = append(read, f.bindings[0].premises...)
-		}
-	}
-	var p Phrase
-	var list []datalog.Fact
-	for _, f := range read {
-		fact := t.run.Fact(f)
-		r := fact.Relation
-		state := t.isSource(r) && (t.stored[r] || t.constant[r]) && !t.sent[r] && !t.program.BuiltIn(r)
-		known := covers(s.Tuple, fact) || n.states(fact) || slices.ContainsFunc(list, fact.Equal)
-		if state && t.nodeOf(fact) == s.Node && !known {
-			list = append(list, fact)
-			p.Claims = append(p.Claims, Claim{Fact: fact, Holds: true})
-		}
-	}
-	if list != nil {
-		p.Text = "has " + n.tuples(list, s.Node)
-		n.add(p)
-	}
-}
-
-// states reports whether the text about the moment has a tuple already.
-func (n *narrator) states(f datalog.Fact) bool {
-	return slices.ContainsFunc(n.moment.Phrases, func(p Phrase) bool {
-		return slices.ContainsFunc(p.Claims, func(c Claim) bool { return c.Holds && c.Equal(f) })
-	})
+	return nil
 }

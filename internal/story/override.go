@@ -7,34 +7,23 @@ import (
 	"molly/eval"
 )
 
-// explainOverrides selects the deletions that a tuple of the conflict or of a chain survives, because
-// a rule inserts it again. Such a round changes nothing, so no other step shows it.
-func (t *teller) explainOverrides() {
-	for i := range t.story.Conflict {
-		if c := &t.story.Conflict[i]; c.Holds {
-			t.linkOverrides(&c.Causes, t.read(t.find(c.Fact)[0]).causes, c.Time)
-		}
-	}
-	for _, s := range slices.Clone(t.story.Steps) {
-		if s.Chain {
-			t.linkOverrides(&s.Causes, t.readsOf(s).causes, s.Time)
-		}
-	}
-}
-
-// linkOverrides adds to a list the last overridden deletion of each tuple that is read at a time.
-func (t *teller) linkOverrides(causes *[]Cause, read []Cause, until int) {
-	for _, c := range read {
-		if c.Kind != Gain || c.weak || c.Absence || !t.stored[c.Tuple.Relation] || t.nodeOf(c.Tuple) == "" {
+// overrides returns the deletions of a round that a new insertion overrides. Such a round changes
+// nothing, so no other step shows it.
+func (t *teller) overrides(time int) (list []*Step) {
+	for id, r := range t.program.Relations {
+		if r.Purpose != datalog.DeleteHelper {
 			continue
 		}
-		for time := until - 1; time >= c.Tuple.Time; time-- {
-			if s := t.override(c.Step, time); s != nil {
-				t.link(causes, Cause{Step: s})
-				break
+		for _, f := range t.tuplesAt(datalog.RelID(id), time) {
+			tuple, ok := t.source(t.run.Fact(f))
+			if held := t.find(tuple); ok && held != nil && t.nodeOf(tuple) != "" {
+				if s := t.override(t.gain(held[0]), time); s != nil {
+					list = append(list, s)
+				}
 			}
 		}
 	}
+	return list
 }
 
 // override returns the remark that a tuple outlasts its deletion in a round, or nil. A step that both
@@ -59,13 +48,7 @@ func (t *teller) override(stored *Step, time int) *Step {
 		return nil
 	}
 	s, _ := t.step(Still, at(stored.Tuple, round))
-	if s.selected { // another remark already explains the tuple in this round
-		return s
-	}
-	s.Overrides, s.essential = true, true
-	for _, event := range slices.Concat(inserts, deletes) {
-		event.essential = true
-	}
+	s.Overrides = true
 	if inserts != nil {
 		s.Trigger = inserts[0]
 	}
@@ -79,9 +62,9 @@ func (t *teller) override(stored *Step, time int) *Step {
 	return s
 }
 
-// overrideAt returns the selected remark about an overridden deletion of a node in a round, or nil.
+// overrideAt returns the remark about an overridden deletion of a node in a round, or nil.
 func (s *Story) overrideAt(node string, time int) *Step {
-	for _, step := range s.Steps {
+	for _, step := range s.All() {
 		if step.Overrides && step.Node == node && step.Time == time {
 			return step
 		}

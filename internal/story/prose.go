@@ -15,6 +15,8 @@ type Prose struct {
 	*Story
 	// Format, if not nil, writes a tuple in the text about a node. The default is Dedalus syntax.
 	Format func(f datalog.Fact, node string) string
+	// Consequences adds to each fault the tuple that a node lacks because of it.
+	Consequences bool
 }
 
 func (p Prose) tuple(f datalog.Fact, node string) string {
@@ -26,13 +28,6 @@ func (p Prose) tuple(f datalog.Fact, node string) string {
 
 func (p Prose) name(r datalog.RelID) string { return p.Run.Program().SourceName(r) }
 
-func (p Prose) tuples(list []datalog.Fact, node string) string {
-	var texts []string
-	for _, f := range list {
-		texts = append(texts, p.tuple(f, node))
-	}
-	return numeral.And(texts)
-}
 
 // Events describes messages and inputs as their receiver sees them.
 func (p Prose) Events(steps []*Step) (list []string) {
@@ -65,8 +60,7 @@ func (p Prose) Actions(steps []*Step) (list []string) {
 func (p Prose) broadcasts(steps []*Step) (groups [][]*Step) {
 	for _, s := range steps {
 		i := slices.IndexFunc(groups, func(g []*Step) bool {
-			return s.Kind == Message && g[0].Kind == Message && p.teller.samePayload(g[0], s) &&
-				g[0].Period == s.Period
+			return s.Kind == Message && g[0].Kind == Message && p.teller.samePayload(g[0], s)
 		})
 		if i < 0 {
 			groups = append(groups, []*Step{s})
@@ -202,11 +196,9 @@ func (p Prose) change(s *Step) string {
 		return fmt.Sprintf("loses its write of %s from time %d", text, s.Time-1)
 	case s.Kind == Loss && s.Guard != nil:
 		return "loses " + text + " because " + p.guard(s.Guard, s.Node)
-	case s.Kind == Loss && !p.teller.stored[relation] && p.teller.isEvent(relation):
-		return "loses " + text + " because no rule persists it"
 	case s.Kind == Loss:
 		return "loses " + text
-	case s.received, s.Initial() && p.teller.stored[relation]:
+	case s.received && s.Old == nil, s.Initial() && s.Tuple.Time == 1 && p.teller.stored[relation]:
 		return "has " + text
 	case p.Run.Program().Relations[relation].Ghost:
 		return "records " + text
@@ -236,8 +228,6 @@ func (p Prose) fault(s *Step) string {
 // fate describes what a fault does to a message, or returns "".
 func (p Prose) fate(m *Step) string {
 	switch d := m.Delivery; {
-	case d.Lost && p.teller.isFinal(m):
-		return "lost" + m.LossDetail() + " and never resent"
 	case d.Lost:
 		return "lost" + m.LossDetail()
 	case d.Copy:
@@ -259,13 +249,6 @@ func (s *Step) LossDetail() string {
 		return " in the crash"
 	case f.Kind == failure.Outage:
 		return " because " + f.Node + " is down"
-	case len(s.Repeats) == 1:
-		return fmt.Sprintf(" (also at time %d)", s.Repeats[0])
-	case len(s.Repeats) == 2:
-		return fmt.Sprintf(" (also at times %d and %d)", slices.Min(s.Repeats), slices.Max(s.Repeats))
-	case len(s.Repeats) > 2:
-		times := numeral.Ranges(slices.Sorted(slices.Values(s.Repeats)))
-		return " (also at times " + strings.ReplaceAll(times, "…", " to ") + ")"
 	}
 	return ""
 }
@@ -273,7 +256,7 @@ func (s *Step) LossDetail() string {
 func (p Prose) refusal(s *Step) string {
 	var text string
 	switch {
-	case s.Guard == nil && s.Trigger.Kind != Message:
+	case s.Guard == nil && s.Trigger.isNotable():
 		text = p.tuple(s.Trigger.Tuple, s.Node) + " has no effect"
 	case s.Guard == nil:
 		text = "receives " + p.event(s.Trigger) + ", which has no effect"
@@ -282,11 +265,11 @@ func (p Prose) refusal(s *Step) string {
 	default:
 		text = "cannot " + p.verb(s) + " " + p.tuple(s.Tuple, s.Node) + " because " + p.obstacle(s.Guard, s.Node)
 	}
+	if s.Lasting && s.Guard.Kind == datalog.Positive && p.teller.isFleeting(s.Guard.Tuple) {
+		text += ", and no rule persists it"
+	}
 	for _, other := range s.Others {
 		text += ", and " + p.guard(other, s.Node)
-	}
-	if n := len(s.Repeats); n > 0 {
-		text += fmt.Sprintf(", %d times from time %d to %d", n+1, s.Time, s.Repeats[n-1])
 	}
 	return text
 }

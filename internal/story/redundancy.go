@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -32,30 +33,50 @@ type trials struct {
 	failed bool // a run exceeded a limit, so that its answer is unknown
 }
 
-// markRedundancy sets the redundancy of the messages on the chains.
+// markRedundancy sets the redundancy of the messages of the derivation, beginning with those on the chains.
 func (t *teller) markRedundancy() {
 	x := &trials{teller: t}
 	tried := map[*Step]bool{}
-	for _, m := range t.story.Steps {
-		if m.Kind != Message || !m.Chain || m.Lost() || m.Node == m.To || tried[m] {
+	steps := slices.Clone(t.story.Steps)
+	slices.SortStableFunc(steps, func(a, b *Step) int { return a.Level - b.Level })
+	for _, m := range steps {
+		if m.Kind != Message || m.Lost() || m.Node == m.To || tried[m] {
 			continue
 		}
-		group := t.groupOf(m)
-		r := x.measure(group)
+		r, group := x.measureGroupOf(m)
 		for _, member := range group {
 			tried[member] = true
-			if r != nil && !x.failed && slices.Contains(r.Group, member) {
-				t.includeAlone(member)
-				member.Redundancy, member.Level = r, min(m.Level, OnChain)
+			if r == nil || x.failed || !slices.Contains(r.Group, member) || member.Redundancy != nil {
+				continue
 			}
+			if !member.selected || m.Level < member.Level {
+				member.Level = m.Level
+			}
+			t.includeAlone(member)
+			member.Redundancy = r
 		}
 	}
 	t.sort()
 }
 
-// groupOf returns the equal replies of a message's round or, if there are none, its broadcast.
-func (t *teller) groupOf(m *Step) []*Step {
-	var replies, broadcast []*Step
+// measureGroupOf returns the redundancy of the equal replies of a message's round, or of its broadcast. A
+// message that neither needs by itself can still be part of a quorum in the other.
+func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
+	replies, broadcast := x.groupsOf(m)
+	if len(replies) < 2 {
+		return x.measure(broadcast), broadcast
+	}
+	r = x.measure(replies)
+	if len(broadcast) > 1 && (r == nil || r.Needed == 0 || len(r.Group) < len(replies)) {
+		if other := x.measure(broadcast); other != nil && other.Needed > 0 {
+			return other, broadcast
+		}
+	}
+	return r, replies
+}
+
+// groupsOf returns the equal replies of a message's round, and its broadcast.
+func (t *teller) groupsOf(m *Step) (replies, broadcast []*Step) {
 	for _, other := range t.messages {
 		if other.Time != m.Time || other.Lost() || other.Node == other.To || other.original != nil {
 			continue
@@ -67,17 +88,14 @@ func (t *teller) groupOf(m *Step) []*Step {
 			broadcast = append(broadcast, other)
 		}
 	}
-	if len(replies) > 1 {
-		return replies
-	}
-	return broadcast
+	return replies, broadcast
 }
 
 // measure returns the redundancy of a group. If no threshold describes it, it tries the messages of
 // the group that the derivation reads, and otherwise returns nil.
 func (x *trials) measure(group []*Step) *Redundancy {
 	needed, ok := x.threshold(group)
-	used := slices.DeleteFunc(slices.Clone(group), func(m *Step) bool { return !m.Chain })
+	used := slices.DeleteFunc(slices.Clone(group), func(m *Step) bool { return !m.selected })
 	if (!ok || needed == 0) && len(used) < len(group) {
 		return x.measure(used)
 	} else if !ok {
@@ -117,7 +135,7 @@ func (x *trials) threshold(group []*Step) (needed int, ok bool) {
 }
 
 // attemptsOf counts the transmissions of a message that each suffice while some others are lost. That
-// includes those that are only sent if the earlier ones are lost.
+// includes those that are only sent if the earlier ones are lost. It returns 0 unless the message itself is among them.
 func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
 	times := map[int]bool{}
 	x.survives(func(m eval.Message) bool {
@@ -126,9 +144,11 @@ func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
 		}
 		return x.isCopy(m, message) || x.isCopy(m, lost...)
 	})
-	for time := range times {
+	for _, time := range slices.Sorted(maps.Keys(times)) {
 		if x.survives(func(m eval.Message) bool { return x.isCopy(m, message) && m.Sent != time || x.isCopy(m, lost...) }) {
 			n++
+		} else if time == message.Time {
+			return 0
 		}
 	}
 	return n

@@ -9,8 +9,9 @@ import (
 
 // schema classifies the relations of a program. All slices are indexed by relation.
 type schema struct {
-	program *datalog.Program
-	rules   [][]*datalog.Rule // by head
+	program   *datalog.Program
+	rules     [][]*datalog.Rule // by head
+	readersOf [][]*datalog.Rule // by positive premise
 	// served is the source relation whose tuples a relation ends with: itself, the relation that a
 	// helper serves, or NoRelation.
 	served   []datalog.RelID
@@ -18,6 +19,7 @@ type schema struct {
 	stable   []bool // a source relation that survives an outage
 	sent     []bool // a source relation that @async rules derive
 	input    []bool // a source relation with optional or timed facts
+	optional []bool // an input that only a scenario supplies
 	constant []bool // configuration: it does not change while a node is up
 	observer []bool
 	paused   datalog.RelID
@@ -28,7 +30,7 @@ func newSchema(p *datalog.Program) *schema {
 	s := &schema{
 		program: p, rules: make([][]*datalog.Rule, n), served: make([]datalog.RelID, n),
 		stored: make([]bool, n), sent: make([]bool, n), input: make([]bool, n),
-		observer: eval.Observed(p),
+		observer: eval.Observed(p), readersOf: make([][]*datalog.Rule, n),
 	}
 	s.paused, _ = p.Lookup(p.Paused)
 	for _, r := range p.Relations {
@@ -56,6 +58,11 @@ func newSchema(p *datalog.Program) *schema {
 			continue // see timeout.go and operations.go
 		}
 		s.rules[head] = append(s.rules[head], r)
+		for _, l := range r.Body {
+			if l.Kind == datalog.Positive && !slices.Contains(s.readersOf[l.Atom.Relation], r) {
+				s.readersOf[l.Atom.Relation] = append(s.readersOf[l.Atom.Relation], r)
+			}
+		}
 		if served := s.served[head]; served != datalog.NoRelation {
 			s.sent[served] = s.sent[served] || r.Timing == datalog.Asynchronous
 			keeps := head == served || s.purpose(head) == datalog.StoredHelper
@@ -67,6 +74,7 @@ func newSchema(p *datalog.Program) *schema {
 			s.markInput(in.Relation)
 		}
 	}
+	s.optional = slices.Clone(s.input)
 	s.stable = make([]bool, n)
 	for i, r := range p.Relations {
 		if served := s.served[i]; served != datalog.NoRelation && (r.Ghost || slices.Contains(p.Stable, datalog.RelID(i))) {
@@ -197,13 +205,6 @@ func (s *schema) writers(relation datalog.RelID) (list []*datalog.Rule) {
 	return list
 }
 
-// onlyGrows reports whether a rule keeps all tuples of a relation, so that no message can remove one.
-func (s *schema) onlyGrows(relation datalog.RelID) bool {
-	return slices.ContainsFunc(s.rules[relation], func(r *datalog.Rule) bool {
-		return r.Timing == datalog.Inductive && len(r.Body) == 1 && r.Body[0].Atom.Relation == relation && s.copied(r) == 0
-	})
-}
-
 // counted returns the relation whose tuples a column counts, or NoRelation.
 func (s *schema) counted(relation datalog.RelID, column int) datalog.RelID {
 	for _, r := range s.rules[relation] {
@@ -247,4 +248,59 @@ func (s *schema) keyPattern(f datalog.Fact) datalog.Fact {
 	}
 	f.Args = args
 	return f
+}
+
+// endings returns the patterns that a rule which persists a tuple negates, at the tuple's time.
+func (t *teller) endings(tuple datalog.Fact) (list []datalog.Fact) {
+	for _, r := range t.rules[tuple.Relation] {
+		b, unifies := t.forHead(r, at(tuple, tuple.Time+1), false)
+		if unifies && r.Timing == datalog.Inductive && t.copied(r) >= 0 {
+			list = append(list, b.negated()...)
+		}
+	}
+	return slices.DeleteFunc(list, func(f datalog.Fact) bool { return !t.isSource(f.Relation) })
+}
+
+// below returns some rules with those of the views that they read, and the events that all read.
+func (s *schema) below(roots []*datalog.Rule) (rules []*datalog.Rule, events []datalog.RelID) {
+	rules = slices.Clone(roots)
+	seen := map[datalog.RelID]bool{}
+	for i := 0; i < len(rules); i++ {
+		for _, l := range rules[i].Body {
+			r := l.Atom.Relation
+			if l.Kind != datalog.Positive || seen[r] {
+				continue
+			}
+			seen[r] = true
+			if s.isEvent(r) {
+				events = append(events, r)
+			} else if s.isView(r) {
+				rules = append(rules, s.rules[r]...)
+			}
+		}
+	}
+	return rules, events
+}
+
+// deleters returns the delete rules of a stored relation.
+func (s *schema) deleters(relation datalog.RelID) (list []*datalog.Rule) {
+	for r, served := range s.served {
+		if served == relation && s.purpose(datalog.RelID(r)) == datalog.DeleteHelper {
+			list = append(list, s.rules[r]...)
+		}
+	}
+	return list
+}
+
+func (s *schema) needsEvent(r *datalog.Rule) bool {
+	_, events := s.below([]*datalog.Rule{r})
+	return slices.ContainsFunc(events, func(e datalog.RelID) bool { return !s.stored[e] })
+}
+
+// isMomentary reports whether a relation holds only in rounds with a message, an input or a restart.
+func (s *schema) isMomentary(r datalog.RelID) bool {
+	if s.isView(r) {
+		return !slices.ContainsFunc(s.rules[r], func(rule *datalog.Rule) bool { return !s.needsEvent(rule) })
+	}
+	return s.isEvent(r) && !s.stored[r] || r == s.program.Boot || s.purpose(r) == datalog.OccursHelper || s.purpose(r).OfTimer()
 }

@@ -28,7 +28,7 @@ const (
 	Message
 )
 
-// The levels of steps. Higher levels are further from these.
+// The levels of the steps of a derivation. Higher levels are further from these.
 const (
 	Essential = 0 // the conflict, the faults and inputs, and the remarks
 	OnChain   = 1 // the steps that supply the values of the conflict
@@ -70,9 +70,15 @@ type Step struct {
 	Others  []*Guard
 	Ignored bool
 
-	// Repeats lists the later rounds in which a message is lost or refused in the same way.
-	Repeats []int
-	// Period, if not 0, is the number of rounds after which the step repeats, until the run ends.
+	// Lasting is set for a Refusal of [Story.Waits].
+	Lasting bool
+
+	// Again lists the later steps for which this one stands in a figure, and Into is the inverse. They
+	// are equal unless Varies is set. In that case each number changes by a constant.
+	Again  []*Step
+	Into   *Step
+	Varies bool
+	// Period, if not 0, is that of the [Loop] whose first turn has the step.
 	Period int
 	// Redundancy is set by [Story.Assess] for a message that leads to a goal, if it is known.
 	Redundancy *Redundancy
@@ -82,24 +88,22 @@ type Step struct {
 	Chain    bool // it supplies a value of the conflict
 	Conflict bool // it makes a claim of the conflict true
 	Marked   bool // the author or [Story.Against] emphasizes it
-	// Hidden is set for a step that only connects others, such as a change of a relation that is
-	// not shown.
+	// Hidden is set for a step of the derivation that only connects others, such as a counter's step.
 	Hidden bool
-	// Aside is set for a change that the violation does not depend on, but that a shown step makes.
+	// Aside is set for a change outside the derivation that removes one of its tuples.
 	Aside bool
 
-	// basis computes what the step reads; nil if nothing. It is lazy because most steps are never selected.
-	basis     func() *reads
+	basis     func() *reads // computes what the step reads; nil if nothing
 	reads     *reads
-	selected  bool
+	selected  bool  // it is in Story.Steps
+	inRun     bool  // it is in a moment, or is a wait
+	kept      bool  // the author or [Story.Against] asks for it, so no figure folds or omits it
 	overtakes bool  // of a Handle: see leftBehind
 	essential bool  // it gets the level Essential
 	received  bool  // a Gain that only stores a message of the same relation
 	defaulted bool  // a Gain of the default value of a keyed relation
 	ballot    bool  // a Gain that only records a message, with its sender, for a count
 	restored  bool  // a Gain of an old tuple that an outage brings back from the disk
-	passing   bool  // a Refusal that only links a wait to the next one
-	mirrored  bool  // a remark of a fixed run, which only a figure shows
 	passedOn  bool  // a Gain of a value that a chain carries into a message or another relation
 	original  *Step // of a duplicate
 }
@@ -133,8 +137,14 @@ type Story struct {
 	Crashes   []datalog.Fact   // the tuples of crash that are part of the conflict
 	// Shortfall is the comparison of a count that the invariant fails, or nil.
 	Shortfall *Guard
-	Steps     []*Step         // sorted by time, kind and node
-	State     []datalog.RelID // the relations whose changes are shown, most important first
+	// Moments are the run up to the violation, by time and node. The story of a goal has none.
+	Moments []*Moment
+	Lines   []*Line // the moments without their repetition
+	Loop    *Loop   // how the run ends, or nil
+	Waits   []*Step // the refusals that keep a stuck run from continuing
+	// Steps are the derivation of the conflict, which a lineage draws, sorted by time, kind and node.
+	Steps []*Step
+	State []datalog.RelID // the relations that change, or those that the author chooses
 	// Redundant lists faults and inputs that can all be removed without ending the violation.
 	Redundant []failure.Fault
 	// Effects has the causal chain from a fault or input to the violation. Each claim is true in
@@ -149,7 +159,7 @@ type Story struct {
 	endings map[*Step]int // the level from which [Story.Drawn] adds each change
 }
 
-// teller builds a story. It creates each step of the run once, and selects some of them.
+// teller builds a story. It creates each step of the run once.
 type teller struct {
 	*history
 	story *Story
@@ -160,8 +170,6 @@ type teller struct {
 	inputs    map[tupleAt]*Step
 	steps     map[stepKey]*Step
 	collected map[eval.FactID]*reads
-	asked     map[tupleAt]bool // the absences and old tuples that are already explained
-	refusals  int
 	ticks     map[*Step]bool
 	followed  map[cell]bool
 }
@@ -176,7 +184,7 @@ func newTeller(ctx context.Context, run *eval.Run) *teller {
 		history:  newHistory(ctx, run, newSchema(run.Program())),
 		arrivals: map[arrival][]*Step{}, events: map[failure.Fault]*Step{},
 		inputs: map[tupleAt]*Step{}, steps: map[stepKey]*Step{},
-		collected: map[eval.FactID]*reads{}, asked: map[tupleAt]bool{}, ticks: map[*Step]bool{},
+		collected: map[eval.FactID]*reads{}, ticks: map[*Step]bool{},
 		followed: map[cell]bool{},
 	}
 	t.story = &Story{Run: run, Effects: map[failure.Fault][]Claim{}, teller: t}
@@ -193,41 +201,24 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 	s.Violated = Claim{Fact: violated, Holds: t.has(violated)}
 	t.findConflict()
 	t.explainConflict()
+	t.listRun()
+	t.findWaits()  // in the last turn of the loop
 	t.markChains() // finds the old tuples, to which connectFaults links the lost updates
 	t.connectFaults()
-	t.explainWait() // continues from the refusals selected so far
-	t.markChains()  // again, for the roots that faults and waits add
-	t.explainOld()
-	t.explainOverrides()
-	t.chooseState() // before the levels, because a hidden step adds no distance
+	t.linkRemarks()
+	t.markChains()  // again, for the roots that faults and remarks add
+	t.hideDetails() // before the levels, because a hidden step adds no distance
 	t.assignLevels()
-	t.addCompanions() // companions and asides take their levels from selected steps, and add no others
-	t.addAsides()
-	t.markLoops() // last, to hide the later turns that any pass selects
 	t.findEndings()
 	t.sort()
 	return s, context.Cause(ctx)
 }
 
-// Whole selects all messages, faults and inputs of a run, and the changes of a few relations. It
-// serves a run without a violation.
+// Whole lists a run without a violation. Its story has no derivation.
 func Whole(ctx context.Context, run *eval.Run) (*Story, error) {
 	t := newTeller(ctx, run)
 	t.story.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: run.EOT()}}
-	for _, m := range t.messages {
-		t.include(m).essential = true
-	}
-	for _, f := range run.Scenario {
-		if t.stepFor(f) == nil {
-			t.include(t.defaultStep(f))
-		}
-	}
-	for _, s := range t.allChanges() {
-		t.include(s).essential = true
-	}
-	t.chooseState()
-	t.assignLevels()
-	t.sort()
+	t.listRun()
 	return t.story, context.Cause(ctx)
 }
 
@@ -241,7 +232,7 @@ func (t *teller) step(kind Kind, tuple datalog.Fact) (*Step, bool) {
 	return t.steps[key], true
 }
 
-// include selects a step and, transitively, its causes.
+// include adds a step to the derivation and, transitively, its causes.
 func (t *teller) include(s *Step) *Step {
 	if s.selected || t.ctx.Err() != nil {
 		return s
@@ -261,7 +252,7 @@ func (t *teller) include(s *Step) *Step {
 	return s
 }
 
-// includeAlone selects a step without its causes.
+// includeAlone adds a step to the derivation without its causes.
 func (t *teller) includeAlone(s *Step) {
 	if !s.selected {
 		s.selected = true
@@ -296,6 +287,9 @@ func (t *teller) sortSteps(steps []*Step) {
 // change comes after those on which it may depend.
 func (s *Step) phase() int {
 	const perKind = 4
+	if s.Kind == Refusal && !s.Ignored { // it may read the changes of its round
+		return perKind*int(Message) - 1
+	}
 	if !s.IsChange() {
 		return perKind * int(s.Kind)
 	}
@@ -326,7 +320,7 @@ func (s *Step) Initial() bool {
 	})
 }
 
-// Shown lists the selected steps that a figure draws at a level of detail.
+// Shown lists the steps of the derivation at a level of detail.
 func (s *Story) Shown(level int) (list []*Step) {
 	for _, step := range s.Steps {
 		if !step.Hidden && step.Level <= level {
@@ -355,3 +349,21 @@ func (c Carrier) carried() *Story { return c.story }
 
 // Of returns the story of a value that embeds a [Carrier], or nil.
 func Of(v interface{ carried() *Story }) *Story { return v.carried() }
+
+// All lists the steps of the run, of its waits and of the derivation, in the order of [Story.Steps].
+func (s *Story) All() []*Step {
+	list := slices.Clone(s.Waits)
+	for _, m := range s.Moments {
+		list = append(list, m.Steps...)
+	}
+	for _, step := range s.Steps {
+		if !step.inRun {
+			list = append(list, step)
+		}
+	}
+	s.teller.sortSteps(list)
+	return list
+}
+
+// InDerivation reports whether a step is among [Story.Steps].
+func (s *Step) InDerivation() bool { return s.selected }

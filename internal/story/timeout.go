@@ -12,10 +12,10 @@ import (
 // A timer is one step, its timeout. The story does not look into the rules that count its rounds.
 
 // timeout returns what the premise that stands for a timer reads. That is nothing if the rule fires as soon
-// as its body holds, or if the timer belongs to an invariant.
+// as its body holds, as a periodic one does, or if the timer belongs to an invariant.
 func (t *teller) timeout(f eval.FactID) *reads {
 	r, fact := &reads{}, t.run.Fact(f)
-	if t.program.Relations[fact.Relation].Ghost {
+	if t.program.Relations[fact.Relation].Ghost || t.startsAtOnce(fact.Relation) {
 		return r
 	}
 	node, armed := t.nodeOf(fact), t.program.Armed(fact)
@@ -45,21 +45,6 @@ func (t *teller) timeout(f eval.FactID) *reads {
 	return r
 }
 
-// timeoutAt returns a timeout of a node in some round, or nil.
-func (t *teller) timeoutAt(node string, time int) *Step {
-	for id, r := range t.program.Relations {
-		if r.Purpose != datalog.TimeoutHelper {
-			continue
-		}
-		for _, f := range t.find(datalog.Fact{Relation: datalog.RelID(id), Args: make([]datalog.Value, r.Arity()), Time: time}) {
-			if causes := t.read(f).causes; len(causes) > 0 && causes[0].Node == node && causes[0].Time == time {
-				return causes[0].Step
-			}
-		}
-	}
-	return nil
-}
-
 // withoutTimer drops a timer from the literals that fail, if it only fails because the others do.
 func (s *schema) withoutTimer(b binding) []int {
 	if len(b.failed) < 2 {
@@ -79,4 +64,14 @@ func (w Wording) timeout(s *Step) string { return w.Word("timeout", fmt.Sprint("
 // followsTimeout reports whether a step is what a node does when a timer expires.
 func (s *Step) followsTimeout() bool {
 	return slices.ContainsFunc(s.Causes, func(c Cause) bool { return c.Kind == Timeout && c.Time == s.Time })
+}
+
+// startsAtOnce reports whether a timer has no `after`, so that it first expires at age 0.
+func (s *schema) startsAtOnce(timeout datalog.RelID) bool {
+	return slices.ContainsFunc(s.program.Rules, func(r datalog.Rule) bool {
+		return r.Head.Relation == timeout && slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+			return l.Kind == datalog.Positive && s.purpose(l.Atom.Relation) == datalog.TickHelper &&
+				tail(l.Atom.Args, 1)[0].Value == datalog.Int(0)
+		})
+	})
 }

@@ -20,6 +20,9 @@ type Wording struct {
 	Templates  map[string]Template // replaces the tuples of relations
 	Neutral    bool                // use symbols instead of English words
 	AllColumns bool                // include the sender among the arguments of a message
+	// Charted is set for a figure of [Story.Charted]. It has the earlier values of the state, frames its
+	// inputs and marks its loop, and each step stands for its repetitions.
+	Charted bool
 }
 
 // Name returns the label of a node, relation or value.
@@ -101,7 +104,7 @@ func (w Wording) Label(s *Step) string {
 		if s.isChosen() {
 			return "» " + w.Payload(s.Tuple)
 		}
-		return w.Payload(s.Tuple) + w.loop(s)
+		return w.Payload(s.Tuple) + w.repetition(s)
 	case Gain, Loss:
 		return w.Changes([]*Step{s})
 	case Prepare:
@@ -125,97 +128,38 @@ func (w Wording) Label(s *Step) string {
 		if s.Faults != nil && s.Faults[0].IsChoice() {
 			return w.Word(s.Faults[0].ChoiceVerb()+" ", "» ") + w.Tuple(s.Tuple, s.Node)
 		}
-		if s.deletes() {
-			return "» delete " + w.Tuple(s.Tuple, s.Node)
+		mark := "» "
+		if w.Charted {
+			mark = ""
 		}
-		return "» " + w.Tuple(s.Tuple, s.Node)
+		if s.deletes() {
+			mark += "delete "
+		}
+		return mark + w.Tuple(s.Tuple, s.Node)
 	case Refusal:
-		return w.refusal(s)
+		return w.refusal([]*Step{s})
 	default:
 		return w.fault(s)
 	}
 }
 
-// longestReplacement is the most characters for which an ordinary change shows the old values.
-const longestReplacement = 28
-
-// replacement writes a tuple with the old and the new value of each column that changes.
-func (w Wording) replacement(old, now datalog.Fact) string {
-	if t, ok := w.template(now.Relation); ok {
-		return t.Fill(func(column int) string {
-			if old.Args[column] == now.Args[column] {
-				return w.value(now.Args[column])
-			}
-			return w.value(old.Args[column]) + "→" + w.value(now.Args[column])
-		})
-	}
-	name := w.Relation(now.Relation)
-	if len(now.Args) == 2 {
-		return name + " " + w.value(old.Args[1]) + "→" + w.value(now.Args[1])
-	}
-	var columns []string
-	declared := w.Run.Program().Relations[now.Relation].Columns
-	for i := 1; i < len(now.Args); i++ {
-		text := w.value(now.Args[i])
-		if old.Args[i] != now.Args[i] {
-			text = w.value(old.Args[i]) + "→" + text
-			if declared != nil {
-				text = declared[i] + "\u00a0" + text
-			}
-		}
-		columns = append(columns, text)
-	}
-	return name + "(" + strings.Join(columns, ", ") + ")"
-}
-
-// Changes writes the changes of one relation in one step of a node.
-func (w Wording) Changes(steps []*Step) string {
-	s := steps[0]
-	if len(steps) == 1 && s.Old != nil && s.Tuple.Args[0] == datalog.String(s.Node) {
-		text := w.replacement(*s.Old, s.Tuple)
-		if len(s.Tuple.Args) == 2 || s.Marked || s.Conflict ||
-			(s.Level <= OnChain || w.Outcome != nil) && len([]rune(text)) <= longestReplacement {
-			return text
+// refusal writes a refusal, or several messages that a node ignores for the same reason.
+func (w Wording) refusal(group []*Step) string {
+	s := group[0]
+	var messages []string
+	for _, other := range group {
+		if other.Ignored && !slices.Contains(messages, w.Payload(other.Trigger.Tuple)) {
+			messages = append(messages, w.Payload(other.Trigger.Tuple))
 		}
 	}
-	var parts []string
-	for _, s := range steps {
-		text := w.Tuple(s.Tuple, s.Node)
-		if s.Discarded && !w.teller.stored[s.Tuple.Relation] {
-			text = w.Word("loses the waiting ", "−") + w.Payload(s.Tuple)
-		} else if s.Discarded {
-			text = w.Word("loses the write of ", "−") + text
-		} else if s.Kind == Loss {
-			text = "−" + text
-			if slices.ContainsFunc(steps, func(g *Step) bool { return g.Kind == Gain && covers(g.Tuple, s.Tuple) }) {
-				text = w.Word("then ", "") + text
-			}
-		} else if w.needsOld(s) {
-			text = w.replacement(*s.Old, s.Tuple)
-		}
-		for i, count := range s.Counts {
-			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
-		}
-		parts = append(parts, text)
-	}
-	return strings.Join(parts, ", ")
-}
-
-// needsOld reports whether a step replaces a tuple of the same round that the figure shows or the
-// author requests. Without the old values, both tuples would seem to hold.
-func (w Wording) needsOld(s *Step) bool {
-	return s.Old != nil && s.Tuple.Args[0] == datalog.String(s.Node) &&
-		(s.Time == 1 && w.Requested(s.Tuple.Relation) ||
-			slices.ContainsFunc(w.Steps, func(gain *Step) bool { return !gain.Hidden && s.replacesAtOnce(gain) }))
-}
-
-func (w Wording) refusal(s *Step) string {
-	var text string
+	text := strings.Join(messages, ", ")
 	switch {
+	case s.Ignored && s.Guard == nil && len(messages) > 1:
+		text += w.Word(" have no effect", " → ø")
 	case s.Ignored && s.Guard == nil:
-		return w.Payload(s.Trigger.Tuple) + w.Word(" has no effect", " → ø")
+		text += w.Word(" has no effect", " → ø")
 	case s.Ignored:
-		text = w.Word("ignores ", "") + w.Payload(s.Trigger.Tuple) + w.Word("", " → ø")
+		text = w.Word("ignores ", "") + text + w.Word("", " → ø")
 	case s.Guard.Keeps:
 		text = w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
 	case w.teller.sent[s.Tuple.Relation] && !w.teller.stored[s.Tuple.Relation]:
@@ -223,10 +167,15 @@ func (w Wording) refusal(s *Step) string {
 	default:
 		text = w.Word("no ", "¬") + w.Tuple(s.Tuple, s.Node)
 	}
-	if len(s.Repeats) > 0 {
-		text += fmt.Sprintf(" ×%d", len(s.Repeats)+1)
+	return text + w.repetition(s) + w.reason(s)
+}
+
+// reason writes the guard of a refusal after a colon, or returns "".
+func (w Wording) reason(s *Step) string {
+	if s.Guard == nil {
+		return ""
 	}
-	return text + ": " + w.Guard(s.Guard, s.Node)
+	return ": " + w.Guard(s.Guard, s.Node)
 }
 
 var operators = [...]string{"=", "≠", "<", "≤", ">", "≥"}
@@ -252,11 +201,21 @@ func (w Wording) Guard(g *Guard, node string) string {
 	}
 }
 
-// comparison writes a comparison as in the rule, and the order of its values.
+// comparison writes a comparison as in the rule, and the values of its sides.
 func (w Wording) comparison(g *Guard) (needed, found string) {
 	tight := strings.NewReplacer(" * ", "·", " + ", "+", " - ", "−", ", ", ",").Replace
 	needed = tight(g.Left) + " " + operators[g.Op] + " " + tight(g.Right)
-	found = w.side(g.Values[0]) + [...]string{" < ", " = ", " > "}[g.Order()+1] + w.side(g.Values[1])
+	left, right := w.side(g.Values[0]), w.side(g.Values[1])
+	switch {
+	case g.Right == g.Values[1][0].String():
+		found = tight(g.Left) + " = " + left
+	case g.Left == g.Values[0][0].String():
+		found = tight(g.Right) + " = " + right
+	case g.Order() == 0:
+		found = w.Word("both are ", tight(g.Left)+" = "+tight(g.Right)+" = ") + left
+	default:
+		found = left + [...]string{" < ", " = ", " > "}[g.Order()+1] + right
+	}
 	return needed, found
 }
 
@@ -324,6 +283,21 @@ func (w Wording) Violation() string {
 	return w.Word("Violation", "×") + w.invariant() + ": " + strings.Join(claims, ", ")
 }
 
+// ViolationBelow is [Wording.Violation] for a chart of some steps. The name of the invariant suffices if
+// each claim of the conflict is a step.
+func (w Wording) ViolationBelow(steps []*Step) string {
+	undrawn := func(c Claim) bool {
+		return !slices.ContainsFunc(c.Causes, func(cause Cause) bool {
+			return cause.Conflict && slices.Contains(steps, cause.Step)
+		})
+	}
+	if !w.Charted || w.Violated.Relation == datalog.NoRelation || w.invariant() == "" || w.Missed || w.Transient != nil ||
+		w.Order != nil || w.Crashes != nil || w.Shortfall != nil || slices.ContainsFunc(w.Conflict, undrawn) {
+		return w.Violation()
+	}
+	return w.Word("Violation", "×") + w.invariant()
+}
+
 // claims writes some claims, each once with all its nodes.
 func (w Wording) claims(list []Claim) []string {
 	var claims []string
@@ -380,44 +354,6 @@ func (w Wording) invariant() string {
 	return ""
 }
 
-// Start writes the initial state of the shown relations at some nodes, or returns "".
-func (w Wording) Start(nodes []string) string {
-	var tuples []string
-	for _, s := range w.Steps {
-		if !w.startsWith(s) || !slices.Contains(nodes, s.Node) {
-			continue
-		}
-		var holders []string
-		for _, node := range w.Run.Nodes() {
-			same := unlocated(s.Tuple)
-			same.Args[0] = datalog.String(node)
-			if slices.Contains(nodes, node) && w.teller.has(same) {
-				holders = append(holders, w.Name(node))
-			}
-		}
-		text := w.Tuple(s.Tuple, s.Node)
-		if holders != nil {
-			text += w.Word(" at ", " @ ") + strings.Join(holders, ", ")
-		}
-		if !slices.Contains(tuples, text) {
-			tuples = append(tuples, text)
-		}
-	}
-	if tuples == nil {
-		return ""
-	}
-	return w.Word("Initially ", "1: ") + strings.Join(tuples, "; ")
-}
-
-// startsWith reports whether [Wording.Start] lists the tuple of a step.
-func (s *Story) startsWith(step *Step) bool {
-	r := step.Tuple.Relation
-	informative := func(v datalog.Value) bool { return v != datalog.Int(0) }
-	return step.Initial() && step.Tuple.Time == 1 && step.Hidden && step.Node != "" &&
-		slices.ContainsFunc(step.Tuple.Args[min(1, len(step.Tuple.Args)):], informative) &&
-		slices.Contains(s.State, r) && !s.hides(step) && !s.Run.Program().Relations[r].Ghost
-}
-
 // Instead writes what the fixed program does in the deciding step.
 func (w Wording) Instead() string {
 	d, fixed := w.Decision, w
@@ -442,12 +378,15 @@ func (w Wording) Groups(steps []*Step) (groups [][]*Step) {
 	for _, s := range steps {
 		i := slices.IndexFunc(groups, func(g []*Step) bool {
 			first := g[0]
-			if first.Marked != s.Marked || first.Conflict != s.Conflict || first.Period != s.Period {
+			if first.Marked != s.Marked || first.Conflict != s.Conflict || w.repetition(first) != w.repetition(s) {
 				return false
 			}
 			if s.Kind == Message {
 				return first.Kind == Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s) &&
 					first.Redundancy == s.Redundancy
+			}
+			if s.Ignored && first.Ignored {
+				return w.reason(first) == w.reason(s)
 			}
 			if s.Old != nil && slices.ContainsFunc(g, func(old *Step) bool { return old.Tuple.Equal(*s.Old) }) {
 				return false // one line would suggest that both values hold
@@ -467,10 +406,13 @@ func (w Wording) Groups(steps []*Step) (groups [][]*Step) {
 func (w Wording) Line(group []*Step) string {
 	s := group[0]
 	if s.IsChange() {
-		return w.Changes(group) + w.loop(s)
+		return w.Changes(group) + w.repetition(s)
+	}
+	if s.Kind == Refusal {
+		return w.refusal(group)
 	}
 	if s.Kind != Message {
-		return w.Label(s)
+		return w.Label(s) + w.repetition(s)
 	}
 	var receivers []string
 	for _, m := range group {
@@ -482,8 +424,8 @@ func (w Wording) Line(group []*Step) string {
 // Fate writes what happens to a message, or returns "" if it arrives on time.
 func (w Wording) Fate(s *Step) string {
 	switch d := s.Delivery; {
-	case d.Lost && len(s.Repeats) > 0:
-		return fmt.Sprintf("%s×%d", w.Word("lost ", "× "), len(s.Repeats)+1)
+	case d.Lost && len(s.Again) > 0:
+		return fmt.Sprintf("%s×%d", w.Word("lost ", "× "), len(s.Again)+1)
 	case d.Lost:
 		return w.Word("lost", "×")
 	case d.AfterEnd || s.Arrives > w.Run.EOT():
@@ -494,4 +436,27 @@ func (w Wording) Fate(s *Step) string {
 		return fmt.Sprintf("%s@%d", w.Word("late ", ""), s.Arrives)
 	}
 	return ""
+}
+
+// repetition returns the mark of a step that recurs, with a leading space, or "". A lost message has it
+// in its fate.
+func (w Wording) repetition(s *Step) string {
+	switch {
+	case !w.Charted && s.Period > 0 && !s.Varies:
+		return w.Word(" (loop: "+Every(s.Period)+")", fmt.Sprintf(" (@%d, %d, …)", s.Time, s.Time+s.Period))
+	case !w.Charted || len(s.Again) == 0 || s.Delivery.Lost:
+		return ""
+	case s.Varies:
+		return fmt.Sprintf(" …\u00a0×%d", len(s.Again)+1)
+	}
+	return fmt.Sprintf(" ×%d", len(s.Again)+1)
+}
+
+// Looping writes the label of the loop that ends a run.
+func (w Wording) Looping() string {
+	text := fmt.Sprintf("loop: %s until round %d", Every(w.Loop.Period), w.Violated.Time)
+	if w.Loop.Varies {
+		text += ", as numbers change"
+	}
+	return w.Word(text, fmt.Sprintf("@%d, %d, …", w.Loop.Start, w.Loop.Start+w.Loop.Period))
 }

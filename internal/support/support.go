@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"molly/circuit"
+	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard"
@@ -23,6 +24,21 @@ type traffic map[string]bool
 
 func keyOf(m eval.Message) string { return fmt.Sprint(m.Relation, m.From, m.Sent, m.Args) }
 
+func arrivedIn(run *eval.Run) traffic {
+	arrived := traffic{}
+	for _, m := range run.Messages() {
+		arrived[keyOf(m)] = arrived[keyOf(m)] || m.Arrived && m.From != m.To
+	}
+	return arrived
+}
+
+// restrict repeats a run with only some transmissions.
+func (arrived traffic) restrict(ctx context.Context, run *eval.Run, kept Support) (*eval.Run, error) {
+	return run.Restricted(ctx, func(m eval.Message) bool {
+		return m.From == m.To || arrived[keyOf(m)] && slices.Contains(kept, transmission(m))
+	})
+}
+
 func transmission(m eval.Message) failure.Fault {
 	return failure.Omit(m.From.Text(), m.To.Text(), m.Sent)
 }
@@ -30,10 +46,9 @@ func transmission(m eval.Message) failure.Fault {
 // Enumerate returns the smallest supports of a goal that holds, at least one and at most limit, and
 // reports whether there are no others. The error is the context's.
 func Enumerate(ctx context.Context, run *eval.Run, goal Goal, limit int) (list []Support, complete bool, err error) {
-	arrived, all := traffic{}, Support{}
+	arrived, all := arrivedIn(run), Support{}
 	for _, m := range run.Messages() {
 		if m.Arrived && m.From != m.To {
-			arrived[keyOf(m)] = true
 			all = append(all, transmission(m))
 		}
 	}
@@ -82,9 +97,7 @@ func (arrived traffic) shrink(ctx context.Context, run *eval.Run, goal Goal, kep
 		before = len(kept)
 		for i := len(kept) - 1; i >= 0 && ctx.Err() == nil; i-- {
 			fewer := slices.Delete(slices.Clone(kept), i, i+1)
-			other, err := run.Restricted(ctx, func(m eval.Message) bool {
-				return m.From == m.To || arrived[keyOf(m)] && slices.Contains(fewer, transmission(m))
-			})
+			other, err := arrived.restrict(ctx, run, fewer)
 			if err == nil && goal.Holds(other) {
 				kept = fewer
 			}
@@ -108,4 +121,36 @@ func (s Support) Falsifier(spec failure.Spec, nodes []string) (faults []failure.
 		}
 	}
 	return append(faults, slices.SortedFunc(maps.Values(crashes), failure.Fault.Compare)...)
+}
+
+// Alone repeats a run with only the transmissions of a support. Only its lineage is meaningful.
+func (s Support) Alone(ctx context.Context, run *eval.Run) (*eval.Run, error) {
+	return arrivedIn(run).restrict(ctx, run, s)
+}
+
+// Losses lists the losses of single messages in an asynchronous network that each remove the support.
+func (s Support) Losses(ctx context.Context, run *eval.Run, goal Goal) (faults []failure.Fault) {
+	spec, arrived := run.Spec, arrivedIn(run)
+	if !spec.Async || spec.Reliable {
+		return nil
+	}
+	spec.MaxFaults = 0 // as in Falsifier, a loss need not be admissible together with the faults of the run
+	for _, m := range run.Messages() {
+		if !m.Arrived || m.Sent >= spec.EFF || !slices.Contains(s, transmission(m)) ||
+			!datalog.Unreliable(spec, run.Nodes(), m.From, m.To) {
+			continue
+		}
+		loss := failure.LoseMessage(run.Program().MessageName(m.Relation, m.From, m.Args), m.Sent)
+		if slices.Contains(faults, loss) || spec.Allows(loss, run.Nodes()) != nil {
+			continue
+		}
+		faulty, err := run.Evaluator.Run(ctx, spec, failure.NewScenario(append(slices.Clone(run.Scenario), loss)...))
+		if err == nil {
+			faulty, err = arrived.restrict(ctx, faulty, s)
+		}
+		if err == nil && !goal.Holds(faulty) {
+			faults = append(faults, loss)
+		}
+	}
+	return faults
 }

@@ -39,6 +39,7 @@ type Writer struct {
 type entry struct {
 	Name, Short string
 	Kind        Kind
+	Idle        bool // no message is sent, so the page opens with another execution if it can
 }
 
 // NewWriter starts a page at a path. The caller must call Close or Abandon.
@@ -64,7 +65,7 @@ func (w *Writer) Add(e Execution) error {
 	if number > 0 {
 		short = fmt.Sprintf("#%d: %s", number, short)
 	}
-	w.listed = append(w.listed, entry{e.Name, short, e.Kind})
+	w.listed = append(w.listed, entry{e.Name, short, e.Kind, len(e.Trace.Messages) == 0})
 	d := executionData{
 		Short: short, Cause: e.Explanation.Cause, Nodes: e.Trace.Nodes,
 		Name: e.Name, Kind: e.Kind, Tried: e.Tried, Taught: e.Taught, Command: e.Command,

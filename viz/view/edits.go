@@ -43,11 +43,12 @@ type Edits struct {
 	// important changes.
 	Rounds []int
 	// Lines replaces the lines of a step figure that are named violation, goal, cut, initially,
-	// columns and fix. An empty text removes a line.
+	// columns and fix. An empty text removes a line. With the name redundancy, it removes labels such as
+	// "any 2 of 3".
 	Lines map[string]string
 }
 
-var lineNames = []string{"violation", "goal", "cut", "initially", "columns", "fix"}
+var lineNames = []string{"violation", "goal", "cut", "initially", "columns", "fix", "redundancy"}
 
 // Note is a remark about the step of a node in one round.
 type Note struct {

@@ -83,7 +83,7 @@ func (e *Edits) Unapplied(run *eval.Run, figure *scene.Scene) (list []string) {
 func happens(run *eval.Run, s story.Selector) bool {
 	whole, _ := story.Whole(context.Background(), run) // it fails only if the context ends
 	return len(whole.Named(s)) > 0 ||
-		slices.ContainsFunc(whole.Steps, func(step *story.Step) bool { return s.Matches(run.Program(), step) })
+		slices.ContainsFunc(whole.All(), func(step *story.Step) bool { return s.Matches(run.Program(), step) })
 }
 
 // visibleText returns the text of a figure without its heading and legend.

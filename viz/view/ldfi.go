@@ -65,21 +65,24 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		return nil, StyleError(fmt.Sprintf("there is no support %d: choose from 1 to %d", n, len(supports)))
 	}
 	b.graph, b.run, b.affected = graph, run, affectedRelations(run)
-	b.supporting = map[provenance.NodeID]bool{}
-	for i, x := range supports {
-		nodes := proofOf(graph, x)
-		maps.Copy(b.supporting, nodes)
-		if i == n-1 {
-			b.support = nodes
-		}
-	}
 	caption := tuples.Graph{Title: e.heading(s.Title)}
+	if derived := b.highlight(supports, n); !derived {
+		alone, err := supports[n-1].Alone(ctx, run)
+		if err != nil {
+			return nil, err
+		}
+		if b.graph, err = provenance.Explain(ctx, alone, nil, facts...); err != nil {
+			return nil, err
+		}
+		b.highlight(supports[n-1:n], 1)
+		b.faulty, caption.Remark = nil, "This is the run in which only this support arrives."
+	}
 	if o.Lanes || e.Order != nil {
 		caption.Lanes = e.lanes(run.Nodes())
 	}
 	if n > 0 {
 		var terms []string
-		for _, f := range supports[n-1].Falsifier(run.Spec, run.Nodes()) {
+		for _, f := range append(supports[n-1].Losses(ctx, run, goal), supports[n-1].Falsifier(run.Spec, run.Nodes())...) {
 			terms = append(terms, e.text(f.String()))
 		}
 		caption.Support, caption.Falsifier = fmt.Sprintf("support %d of %d", n, len(supports)), strings.Join(terms, " ∨ ")
@@ -88,6 +91,20 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		}
 	}
 	return b.fit(ctx, caption, o)
+}
+
+// highlight marks the nodes of all supports, and those of the n-th unless n is 0. It reports false if the
+// lineage has no derivation from that support.
+func (b *tupleBuilder) highlight(supports []support.Support, n int) (derived bool) {
+	b.supporting, derived = map[provenance.NodeID]bool{}, true
+	for i, x := range supports {
+		nodes, ok := proofOf(b.graph, x)
+		maps.Copy(b.supporting, nodes)
+		if i == n-1 {
+			b.support, derived = nodes, ok
+		}
+	}
+	return derived
 }
 
 // fit draws the most detailed graph that has at most o.Fold tuples and fits the width.
@@ -102,9 +119,10 @@ func (b *tupleBuilder) fit(ctx context.Context, g tuples.Graph, o lineage.Option
 	if b.support == nil {
 		details = details[:2]
 	}
-	for i := 0; ; i++ {
+	for i, remark := 0, g.Remark; ; i++ {
 		last := o.Fold == 0 || i == len(details)-1
-		b.onlySupport, b.onlyMessages, g.Remark = details[i].onlySupport, details[i].onlyMessages, details[i].remark
+		b.onlySupport, b.onlyMessages = details[i].onlySupport, details[i].onlyMessages
+		g.Remark = strings.TrimSpace(remark + " " + details[i].remark)
 		g.Nodes, g.Edges = b.build(o.Fold)
 		if !last && len(g.Nodes) > o.Fold {
 			continue

@@ -18,7 +18,7 @@ import (
 // columnHeight is the height, in points, that a diagram with a given width should not exceed.
 const columnHeight = 150 * 72 / 25.4
 
-// slanted draws the selected steps of a violation as a Lamport diagram.
+// slanted draws the derivation of a violation as a Lamport diagram.
 func (s Subject) slanted(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
 	e := s.editor()
 	all := s.AllMessages
@@ -38,7 +38,7 @@ func (s Subject) slanted(ctx context.Context, o lamport.Options) (*scene.Scene, 
 			level = story.OnChain
 		}
 		for drawn := -1; level >= story.OnChain && (picture == nil || o.Height > 0 && picture.H > o.Height); level-- {
-			if steps := told.Shown(level); len(steps) != drawn {
+			if steps := told.Drawn(level); len(steps) != drawn {
 				picture, drawn = lamport.Draw(e.trace(s.selectedTrace(told, steps, o, all)), o), len(steps)
 			}
 		}
@@ -49,6 +49,9 @@ func (s Subject) slanted(ctx context.Context, o lamport.Options) (*scene.Scene, 
 // selectedTrace returns the trace of some steps, up to the violation.
 func (s Subject) selectedTrace(told *story.Story, steps []*story.Step, o lamport.Options, all bool) viz.Trace {
 	words := story.Wording{Story: told, Neutral: o.Neutral}
+	if s.Show != nil { // the author chooses the boxes
+		steps = slices.DeleteFunc(steps, func(step *story.Step) bool { return step.Lasting })
+	}
 	t := withMessages(Trace(s.Title, s.Run, nil), words, steps, all)
 	t.Changes = marks(words, steps)
 	if s.Show != nil {
@@ -78,11 +81,11 @@ func withMessages(t viz.Trace, words story.Wording, steps []*story.Step, all boo
 			m.Faint = m.Cause == "" || m.Faint
 			return all
 		}
-		_, arguments, _ := strings.Cut(words.Label(steps[i]), "(")
+		_, arguments, _ := strings.Cut(words.Payload(steps[i].Tuple), "(")
 		m.Faint, m.Brief = false, strings.ReplaceAll(strings.TrimSuffix(arguments, ")"), ",", ", ")
-		if !all && len(steps[i].Repeats) > 0 {
-			m.Resent = len(steps[i].Repeats)
-			m.Cause = failure.Names(steps[i].Faults)
+		if !all && steps[i].Delivery.Lost && len(steps[i].Again) > 0 {
+			m.Resent = len(steps[i].Again)
+			m.Cause = failure.Names(steps[i].AllFaults())
 		}
 		return true
 	})

@@ -47,7 +47,7 @@ func TestSliceIsDrawn(t *testing.T) {
 	}
 	for _, want := range []string{
 		`no post("done")`, `no log("b")`, "sends log to b", "effect of a fault",
-		"the message is lost and never resent, so b lacks log at time 3",
+		"the message is lost, so b lacks log at time 3",
 	} {
 		if !slices.Contains(texts, want) {
 			t.Errorf("the diagram lacks %q: %q", want, texts)

@@ -18,8 +18,9 @@ type proof struct {
 	premises map[provenance.NodeID][]provenance.NodeID
 }
 
-// proofOf returns the nodes of a lineage that a support highlights.
-func proofOf(g *provenance.Graph, s support.Support) map[provenance.NodeID]bool {
+// proofOf returns the nodes of a lineage that a support highlights, and whether they derive its roots. They
+// may not, because the goal can hold in another way once the other messages are lost.
+func proofOf(g *provenance.Graph, s support.Support) (nodes map[provenance.NodeID]bool, derived bool) {
 	p := &proof{g, s, map[provenance.NodeID]bool{}, map[provenance.NodeID][]provenance.NodeID{}}
 	for known := -1; known != len(p.premises); { // a cycle can hide a derivation from one pass
 		known = len(p.premises)
@@ -34,7 +35,10 @@ func proofOf(g *provenance.Graph, s support.Support) map[provenance.NodeID]bool 
 	for _, sent := range s {
 		p.reach(sent)
 	}
-	return p.nodes
+	return p.nodes, !slices.ContainsFunc(g.Roots, func(root provenance.NodeID) bool {
+		_, derived := p.premises[root]
+		return !derived
+	})
 }
 
 func transmissionOf(n *provenance.Node) failure.Fault {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 
 	"molly"
 	"molly/datalog"
@@ -23,7 +22,7 @@ import (
 // Column is the width in points of the diagrams that are checked.
 const Column = 84 * 72 / 25.4
 
-// Explanation is a violating run with its slice, its selected steps and its figures.
+// Explanation is a violating run with its summary, its steps and its figures.
 type Explanation struct {
 	Run            *eval.Run
 	Summary        *provenance.Summary
@@ -69,6 +68,7 @@ func (c *checker) report(kind, format string, args ...any) {
 func (e *Explanation) Check(ctx context.Context) []Problem {
 	c := &checker{Explanation: e}
 	c.sufficiency(ctx)
+	c.completeness(ctx)
 	for _, lines := range []int{1, 14} {
 		c.outline(e.Summary.Outline(provenance.OutlineOptions{Lines: lines, Tuples: 3 * lines, Width: 100}))
 	}
@@ -84,8 +84,7 @@ func (c *checker) key(relation datalog.RelID, from string, args []datalog.Value,
 
 func holds(run *eval.Run, f datalog.Fact) bool { return len(provenance.Goal{Fact: f}.Matches(run)) > 0 }
 
-// sufficiency checks that the messages of the slice alone lead to the violation, unless the cause
-// states otherwise.
+// sufficiency checks that the messages of the summary alone lead to the violation.
 func (c *checker) sufficiency(ctx context.Context) {
 	inSlice := map[string]bool{}
 	for _, m := range c.Summary.Messages() {
@@ -101,7 +100,7 @@ func (c *checker) sufficiency(ctx context.Context) {
 	if violated.Relation == p.Post {
 		suffices = suffices && holds(run, datalog.Fact{Relation: p.Pre, Args: violated.Args, Time: violated.Time})
 	}
-	if !suffices && !strings.Contains(c.Summary.Cause(), "also needs messages") {
+	if !suffices {
 		c.report("insufficient", "the messages of the slice do not lead to the violation")
 	}
 }
@@ -138,7 +137,7 @@ func (c *checker) outline(o *provenance.Outline) {
 	}
 	for _, m := range o.Moments {
 		for _, clause := range m.Clauses {
-			if clause.Step != nil && clause.Step.IsMessage() {
+			if clause.Step != nil && clause.Step.IsMessage() && !clause.Redundant {
 				c.votes(o, *clause.Step)
 			}
 			for _, claim := range clause.Claims {

@@ -1,15 +1,21 @@
 package causes
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
+	"molly"
 	"molly/datalog"
 	"molly/internal/dev/scenes"
 	"molly/internal/story"
+	"molly/provenance"
+	"molly/viz/lineage"
 	"molly/viz/scene"
+	"molly/viz/view"
 )
 
 func attribute(it scene.Item, name string) string {
@@ -39,19 +45,50 @@ func (c *checker) figures() {
 		}
 	}
 	c.placement()
-	c.delays()
+	c.order()
+	c.state()
 }
 
-// delays checks that a delay is shown on the message that it names, and not only on a later one that
-// waits behind that message on a FIFO link.
-func (c *checker) delays() {
-	shown := c.Story.Shown(story.OnChain)
-	for _, m := range c.Run.Messages() {
-		f := c.Run.Deliveries(m)[0].By
-		named := func(s *story.Step) bool { return s.Delivery.By == f && s.Time == f.Time }
-		waits := func(s *story.Step) bool { return s.Delivery.By == f && s.Time > f.Time }
-		if f.Time == m.Sent && slices.ContainsFunc(shown, waits) && !slices.ContainsFunc(shown, named) {
-			c.report("dropped fault", "only a later message shows %v", f)
+// order checks that no arrowhead touches a lifeline above a message that the node sends before that arrival.
+func (c *checker) order() {
+	number := func(it scene.Item, name string) int {
+		n, _ := strconv.Atoi(attribute(it, name))
+		return n
+	}
+	arrows := slices.DeleteFunc(slices.Clone(c.Chart.Items), func(it scene.Item) bool { return it.Edge == nil })
+	for _, in := range arrows {
+		head := in.Edge.Route.Steps[len(in.Edge.Route.Steps)-1].To
+		for _, out := range arrows {
+			earlier := attribute(in, "to") == attribute(out, "from") && number(out, "sent") < number(in, "arrives")
+			if earlier && in.Edge.Arrow && head.Y < out.Edge.Route.Steps[0].To.Y-0.01 {
+				c.report("false order", "%s arrives above %s", in.Title, out.Title)
+			}
+		}
+	}
+}
+
+// state checks that the chart has a box for each relation that a rule changes, or names it as omitted.
+func (c *checker) state() {
+	var text strings.Builder
+	for _, it := range c.Chart.Items {
+		if strings.HasPrefix(it.Class, "change") || it.Class == "key" || it.Class == "input" || it.Edge != nil ||
+			it.Class == "self" || it.Class == "operation" {
+			text.WriteString(it.Title + "\n")
+		}
+	}
+	changed := map[datalog.RelID]bool{}
+	for _, m := range c.Story.Moments {
+		for _, s := range m.Steps {
+			changed[s.Tuple.Relation] = changed[s.Tuple.Relation] || s.IsChange() && s.Node != ""
+		}
+	}
+	for r, changes := range changed {
+		isOperation := func(l datalog.Linearizable) bool { return l.Call == r || l.Done == r }
+		if !changes || slices.ContainsFunc(c.Run.Program().Linearizables, isOperation) {
+			continue // a bar stands for an operation
+		}
+		if name := c.Run.Program().SourceName(r); c.Story.IsStored(r) && !strings.Contains(text.String(), name) {
+			c.report("dropped state", "the chart neither shows nor omits %s", name)
 		}
 	}
 }
@@ -77,7 +114,7 @@ func (c *checker) placement() {
 		}
 	}
 	selected := map[string]bool{}
-	for _, s := range c.Story.Shown(c.Story.MaxLevel()) {
+	for _, s := range c.Story.All() {
 		if s.Kind != story.Message || s.Node == s.To {
 			continue
 		}
@@ -87,7 +124,7 @@ func (c *checker) placement() {
 		}
 		key := fmt.Sprintln(tuple, s.Node, s.To, s.Time, s.Arrives, s.Delivery.Lost)
 		selected[key] = true
-		if s.Level <= story.OnChain && !drawn[key] {
+		if s.Into == nil && s.Time < c.Story.Violated.Time && !drawn[key] {
 			c.report("dropped message", "%s", key)
 		}
 	}
@@ -96,4 +133,13 @@ func (c *checker) placement() {
 			c.report("false arrow", "%s", key)
 		}
 	}
+}
+
+// DrawsSupport reports whether the LDFI style highlights an edge for the first support of a goal.
+func DrawsSupport(ctx context.Context, run *molly.Execution, goal datalog.Fact) (bool, error) {
+	subject := view.Subject{Run: run, Space: view.NoSpace, LDFI: &view.LDFIStyle{Support: 1}}
+	figure, err := subject.Lineage(ctx, []provenance.Goal{{Fact: goal}}, lineage.Options{Fold: lineage.Readable})
+	return err == nil && slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
+		return it.Edge != nil && strings.Contains(it.Class, "support")
+	}), err
 }

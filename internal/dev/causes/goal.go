@@ -16,6 +16,7 @@ type Outcome struct {
 	Story    *story.Story
 	Supports []support.Support
 	Complete bool
+	Losses   []failure.Fault // the losses of single messages that remove the first support
 }
 
 // Reach explains a tuple that holds.
@@ -27,6 +28,9 @@ func Reach(ctx context.Context, run *eval.Run, tuple datalog.Fact) (o Outcome, e
 		return o, err
 	}
 	o.Supports, o.Complete, err = support.Enumerate(ctx, run, o.Story.Outcome.Goal, 8)
+	if err == nil {
+		o.Losses = o.Supports[0].Losses(ctx, run, o.Story.Outcome.Goal)
+	}
 	return o, err
 }
 
@@ -35,10 +39,12 @@ func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	c := &checker{Explanation: &Explanation{Run: o.Story.Run, Story: o.Story}}
 	c.steps(ctx)
 	c.supports(ctx, o)
+	c.losses(ctx, o)
 	c.cut(ctx, faults)
 	for _, s := range o.Story.Steps {
 		if r := s.Redundancy; r != nil && r.Group[0] == s {
 			c.redundancy(ctx, r)
+			c.attempt(ctx, r)
 		}
 	}
 	return c.problems
@@ -131,5 +137,36 @@ func (c *checker) redundancy(ctx context.Context, r *story.Redundancy) {
 		if reached != (n >= r.Needed) {
 			c.report("false redundancy", "%d of %d are needed, but with %d the goal is %v", r.Needed, len(r.Group), n, reached)
 		}
+	}
+}
+
+// losses compares the falsifier of a support in an asynchronous network with runs that lack one message.
+func (c *checker) losses(ctx context.Context, o Outcome) {
+	p := c.Run.Program()
+	if c.Run.Scenario.Of(failure.Arrive) != nil || p.Parts != nil {
+		return // a lost message may arrive later, or take its parts with it
+	}
+	key := func(m eval.Message) string { return c.key(m.Relation, m.From.Text(), m.Args, m.Sent) }
+	supporting := map[string]bool{}
+	for _, m := range c.Run.Messages() {
+		supporting[key(m)] = m.Arrived && slices.Contains(o.Supports[0], failure.Omit(m.From.Text(), m.To.Text(), m.Sent))
+	}
+	for _, lost := range c.Run.Messages() {
+		loss := failure.LoseMessage(p.MessageName(lost.Relation, lost.From, lost.Args), lost.Sent)
+		removes := supporting[key(lost)] && c.Run.Spec.Allows(loss, c.Run.Nodes()) == nil &&
+			!c.reaches(c.Run.Restricted(ctx, func(m eval.Message) bool {
+				return m.From == m.To || supporting[key(m)] && key(m) != key(lost)
+			}))
+		if removes != slices.Contains(o.Losses, loss) {
+			c.report("false falsifier", "%v removes the support %v: %v", loss, o.Supports[0], removes)
+		}
+	}
+}
+
+// attempt checks that a message with the label "any of n attempts" suffices without its retransmissions.
+func (c *checker) attempt(ctx context.Context, r *story.Redundancy) {
+	if s := r.Group[0]; r.Attempts > 1 && len(r.Group) == 1 &&
+		!c.reaches(c.Run.Restricted(ctx, func(m eval.Message) bool { return !c.is(m, s, m.Sent) || m.Sent == s.Time })) {
+		c.report("false redundancy", "the attempt of time %d does not suffice", s.Time)
 	}
 }

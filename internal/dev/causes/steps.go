@@ -23,7 +23,7 @@ func (c *checker) holds(f datalog.Fact) bool {
 	return f.Time >= 1 && f.Time <= c.Run.EOT() && holds(c.Run, f)
 }
 
-// steps checks that each claim and each selected step is in the run, at its node and round.
+// steps checks that each claim and each step is in the run, at its node and round.
 func (c *checker) steps(ctx context.Context) {
 	words := story.Wording{Story: c.Story}
 	for _, claim := range c.Story.Conflict {
@@ -31,8 +31,8 @@ func (c *checker) steps(ctx context.Context) {
 			c.report("false conflict", "%s", words.Violation())
 		}
 	}
-	for _, s := range c.Story.Steps {
-		if s.Hidden && (s.Kind != story.Refusal || s.Node == "") { // JSON lists the hidden refusals too
+	for _, s := range c.Story.All() {
+		if s.Node == "" && s.Kind != story.Gain {
 			continue
 		}
 		if problem := cmp.Or(c.step(ctx, s), c.loop(s)); problem != "" {
@@ -66,9 +66,10 @@ func (c *checker) step(ctx context.Context, s *story.Step) string {
 	}
 }
 
-// loop checks that a step with a period repeats until the run ends.
+// loop checks that a step with a period repeats until the violation.
 func (c *checker) loop(s *story.Step) string {
-	for shift := s.Period; shift > 0 && s.Time+shift < c.Run.EOT(); shift += s.Period {
+	for shift := s.Period; shift > 0 && !s.Varies && (s.IsChange() || s.Kind == story.Message) &&
+		s.Time+shift < c.Story.Violated.Time; shift += s.Period {
 		later := at(s.Tuple, s.Tuple.Time+shift)
 		repeats := c.holds(later) == (s.Kind == story.Gain) && c.holds(later) != c.holds(at(later, later.Time-1))
 		if s.Kind == story.Message {
@@ -101,22 +102,11 @@ func (c *checker) message(s *story.Step) string {
 	if crash, crashes := c.Run.Scenario.CrashTime(s.Node); crashes && crash < s.Time && s.Node != s.To {
 		return "its sender has crashed"
 	}
-	for i, sent := range append([]int{s.Time}, s.Repeats...) {
-		found := slices.ContainsFunc(c.Run.Messages(), func(m eval.Message) bool {
-			if !c.is(m, s, sent) {
-				return false
-			}
-			deliveries := c.Run.Deliveries(m)
-			if i > 0 {
-				return deliveries[0].Lost
-			}
-			return slices.Contains(deliveries, s.Delivery) && (s.Lost() || slices.Contains(m.Arrivals, s.Delivery.Time))
-		})
-		if !found {
-			return fmt.Sprint("the run has no such delivery at time ", sent)
-		}
-	}
-	return ""
+	found := slices.ContainsFunc(c.Run.Messages(), func(m eval.Message) bool {
+		return c.is(m, s, s.Time) && slices.Contains(c.Run.Deliveries(m), s.Delivery) &&
+			(s.Lost() || slices.Contains(m.Arrivals, s.Delivery.Time))
+	})
+	return unless(found, "the run has no such delivery")
 }
 
 // prepared checks that a message waits in its sender's outbox from the next round on.
@@ -167,18 +157,14 @@ func (c *checker) refusal(ctx context.Context, s *story.Step) string {
 			return "the guard does not fail"
 		}
 	}
-	if s.Trigger != nil {
-		for _, time := range append([]int{s.Time}, s.Repeats...) {
-			if !c.holds(at(s.Trigger.Tuple, time)) || s.Trigger.Tuple.Args[0].Text() != s.Node {
-				return fmt.Sprint("the node does not get the message at time ", time)
-			}
-		}
+	if s.Trigger != nil && (!c.holds(at(s.Trigger.Tuple, s.Time)) || s.Trigger.Tuple.Args[0].Text() != s.Node) {
+		return "the node does not get the message"
 	}
 	if s.Ignored {
 		return c.ignored(ctx, s)
 	}
 	if s.Guard.Keeps {
-		return unless(c.holds(at(s.Tuple, s.Time)) && c.holds(at(s.Tuple, s.Time+1)), "the tuple is not kept")
+		return unless(c.holds(at(s.Tuple, s.Time)) && c.holds(at(s.Tuple, min(s.Time+1, c.Run.EOT()))), "the tuple is not kept")
 	}
 	if !c.holds(s.Tuple) {
 		return ""

@@ -9,8 +9,9 @@ import (
 	"molly/internal/story"
 )
 
-// Causes is the law that the cause and the diagrams of a violation are true: each message, change
-// and absence that they show is in the run, at that node and round.
+// Causes is the law that the cause and the diagrams of a violation are true and complete. Each
+// message, change and absence that they show is in the run, at that node and round and in that order.
+// Before folding, the cause has every message, change, input and fault up to the violation.
 func Causes() Law { return explained(func(*causes.Explanation) {}) }
 
 // explained is [Causes] for explanations that a function has edited.
@@ -34,11 +35,14 @@ func explained(edit func(*causes.Explanation)) Law {
 			if len(e.Summary.Messages()) > 0 {
 				t.checked("messages")
 			}
-			if slices.ContainsFunc(e.Story.Steps, func(s *story.Step) bool { return s.Kind == story.Refusal }) {
+			if slices.ContainsFunc(e.Story.All(), func(s *story.Step) bool { return s.Kind == story.Refusal }) {
 				t.checked("refusal")
 			}
-			if e.Summary.Insufficient {
-				t.checked("insufficient, with a note")
+			if e.Story.Loop != nil {
+				t.checked("loop")
+			}
+			if slices.ContainsFunc(e.Story.Lines, func(l *story.Line) bool { return l.Again != nil }) {
+				t.checked("repetition")
 			}
 			for _, p := range e.Check(t.ctx) {
 				t.fail(p.Kind, "%s\nunder %v\n%s", p.Detail, sc, strings.TrimSpace(e.Summary.Cause()))

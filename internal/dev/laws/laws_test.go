@@ -3,6 +3,7 @@ package laws
 import (
 	"flag"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 
@@ -153,6 +154,26 @@ func TestLawsCanFail(t *testing.T) {
 			}
 		}), "false step"},
 		{interleaving(func(r *prove.Result) { r.Verdict = prove.Proved }), "false proof"},
+		{lacking(story.Message), "missing message"},
+		{lacking(story.Message), "unsent message"},
+		{lacking(story.Gain), "missing change"},
+		{lacking(story.Gain), "false read"},
+		{lacking(story.Fault), "missing fault"},
+		{lacking(story.Refusal), "nonlocal line"},
+		{explained(func(e *causes.Explanation) { e.Story.Lines = nil }), "dropped step"},
+		{explained(func(e *causes.Explanation) { e.Chart.Items = nil }), "dropped state"},
+		{explained(func(e *causes.Explanation) {
+			for _, m := range e.Story.Moments {
+				m.Received = nil
+			}
+		}), "missing receipt"},
+		{explained(func(e *causes.Explanation) {
+			for _, it := range e.Chart.Items {
+				if it.Edge != nil {
+					it.Edge.Route.Steps[len(it.Edge.Route.Steps)-1].To.Y = 0
+				}
+			}
+		}), "false order"},
 		{monotonic(narrowing), "removes a counterexample"},
 		{monotonic(narrowing), "removes a scenario"},
 		{monotonic(replacing), "async removes a scenario"},
@@ -229,4 +250,13 @@ func TestRangeFactEndsInPause(t *testing.T) {
 			t.Errorf("log is empty at time %d", time)
 		}
 	}
+}
+
+// lacking is [Causes] for causes that lack the steps of a kind.
+func lacking(kind story.Kind) Law {
+	return explained(func(e *causes.Explanation) {
+		for _, m := range e.Story.Moments {
+			m.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *story.Step) bool { return s.Kind == kind })
+		}
+	})
 }

@@ -27,7 +27,8 @@ func supported(edit func(*causes.Outcome)) Law {
 		if !s.admits(sc) {
 			return
 		}
-		run := must(s.Run(t.ctx, sc)).Run
+		judged := must(s.Run(t.ctx, sc))
+		run := judged.Run
 		goals := goalsOf(t.ctx, run)
 		var faults []failure.Fault
 		for range 8 {
@@ -43,6 +44,12 @@ func supported(edit func(*causes.Outcome)) Law {
 			}
 			if o.Story.Outcome.Cut.Faults != nil {
 				t.checked("cut")
+			}
+			if o.Losses != nil {
+				t.checked("loss of a single message")
+			}
+			if len(o.Supports[0]) > 0 && !must(causes.DrawsSupport(t.ctx, judged, goal)) {
+				t.fail("undrawn support", "%s under %v", run.Program().FormatFact(goal), sc)
 			}
 			for _, p := range o.Check(t.ctx, faults) {
 				t.fail(p.Kind, "%s\nfor %s under %v", p.Detail, run.Program().FormatFact(goal), sc)

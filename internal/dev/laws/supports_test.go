@@ -17,6 +17,7 @@ func TestSupportsRejectsFalseOutcomes(t *testing.T) {
 		"insufficient support": func(o *causes.Outcome) { o.Supports[0] = nil },
 		"needless message":     func(o *causes.Outcome) { o.Supports[0] = slices.Concat(o.Supports...) },
 		"missing support":      func(o *causes.Outcome) { o.Supports = o.Supports[1:] },
+		"false falsifier":      func(o *causes.Outcome) { o.Losses = nil },
 		"false cut":            func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = []failure.Fault{} },
 		"smaller cut":          func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = nil },
 		"false redundancy": func(o *causes.Outcome) {

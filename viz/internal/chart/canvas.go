@@ -20,7 +20,7 @@ type Canvas struct {
 
 // Colours is the palette.
 type Colours struct {
-	Ink, Soft, Rule, Band, Chain, Bad        scene.Colour
+	Ink, Soft, Rule, Band, Start, Chain, Bad scene.Colour
 	State, Danger, Remark, Mark, RemarkFrame scene.Colour
 	Result                                   scene.Colour // the ink of the conflict or the goal, on a fill of Danger
 }
@@ -30,7 +30,7 @@ func NewCanvas(o Options) *Canvas {
 	c := &Canvas{Options: o, Face: scene.NewTypeface(o.Family), Em: o.FontSize(), W: o.Width}
 	rgb := scene.RGB
 	c.Colours = Colours{
-		Ink: rgb(0x111111), Soft: rgb(0x555555), Rule: rgb(0xa8a8a8), Band: rgb(0xf4f4f4),
+		Ink: rgb(0x111111), Soft: rgb(0x555555), Rule: rgb(0xa8a8a8), Band: rgb(0xf4f4f4), Start: rgb(0xebebeb),
 		Chain: rgb(0x14508c), Bad: rgb(0xb3201a), State: rgb(0xdde7f2), Danger: rgb(0xfde8e6),
 		Remark: rgb(0xfff6d6), RemarkFrame: rgb(0x8a6d00), Mark: rgb(0xffe066),
 	}

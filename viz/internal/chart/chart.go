@@ -1,11 +1,12 @@
 package chart
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
+	"molly/internal/base/numeral"
 	"molly/viz/internal/caption"
 	"molly/viz/scene"
 )
@@ -17,6 +18,7 @@ type chart struct {
 	Script
 	gutter float64 // the width of the round numbers
 	lane   float64
+	header float64 // the height of the column heads
 
 	top, bottom float64     // of the current round
 	placed      []scene.Box // in the current round
@@ -54,8 +56,8 @@ func Draw(content Script, o Options) (best *scene.Scene) {
 
 func (c *chart) draw() *scene.Scene {
 	c.measure()
-	header := 1.55 * c.Em
-	c.bottom = header
+	heads := c.heads()
+	c.bottom = c.header
 	c.openEarlierBars()
 	for time := 1; time <= c.Last; time++ {
 		if c.Within(time) {
@@ -65,9 +67,9 @@ func (c *chart) draw() *scene.Scene {
 	c.landRemaining()
 	rule := c.Pen(c.Ink, 0.5)
 	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{
-		Line(0, header, c.W, header, rule), Line(0, c.bottom, c.W, c.bottom, rule),
+		Line(0, c.header, c.W, c.header, rule), Line(0, c.bottom, c.W, c.bottom, rule),
 	}}
-	items := slices.Concat(c.bands, c.lifelines(header), c.drawBars(), []scene.Item{rules}, c.lines, c.boxes)
+	items := slices.Concat(c.bands, c.lifelines(), heads, c.drawBars(), []scene.Item{rules}, c.lines, c.boxes)
 	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
 }
 
@@ -144,6 +146,9 @@ func (c *chart) round(time int) {
 	if len(c.bands)%2 == 1 {
 		c.ground = c.Band
 	}
+	if time == c.Loop.Start {
+		c.markLoop()
+	}
 	c.land(time)
 	for _, ch := range c.stacked(time, false) {
 		c.chip(ch)
@@ -151,6 +156,7 @@ func (c *chart) round(time int) {
 	for _, w := range c.waves(time) {
 		c.wave(w)
 	}
+	c.landCrossing()
 	for _, ch := range c.stacked(time, true) {
 		c.chip(ch)
 	}
@@ -168,6 +174,16 @@ func (c *chart) round(time int) {
 	}})
 }
 
+// markLoop draws the line below which all rounds repeat.
+func (c *chart) markLoop() {
+	text := c.Wrap(c.Loop.Text, false, c.Soft, c.room(), "")
+	x := c.W - text.W - 0.3*c.Em
+	y := c.place(Box(x, 0, text.W, text.H+0.1*c.Em))
+	ground := scene.Rectangle(Box(x-0.1*c.Em, y, text.W+0.2*c.Em, text.H), 0).Filled(c.ground)
+	shapes := []scene.Shape{ground, Line(0, c.top, c.W, c.top, c.Pen(c.Ink, 0.6, 3, 1.5))}
+	c.boxes = append(c.boxes, scene.Item{Class: "loop", Title: c.Loop.Text, Shapes: append(shapes, c.Text(text, x, y)...)})
+}
+
 // absence is a part of a lifeline in which its node is down or paused.
 type absence struct {
 	node     string
@@ -175,9 +191,9 @@ type absence struct {
 	kind     AbsenceKind
 }
 
-func (c *chart) lifelines(header float64) (items []scene.Item) {
+func (c *chart) lifelines() (items []scene.Item) {
 	for _, name := range c.Nodes {
-		x, y := c.x(name), header
+		x, y := c.x(name), c.header
 		var shapes []scene.Shape
 		for _, a := range c.absences {
 			if a.node != name {
@@ -195,39 +211,27 @@ func (c *chart) lifelines(header float64) (items []scene.Item) {
 			}
 		}
 		shapes = append(shapes, Line(x, y, x, c.bottom, c.Pen(c.Rule, 0.5)))
-		label := scene.Text{String: name, At: Point(x, 1.1*c.Em), Anchor: scene.Middle, Size: c.Em, Bold: true, Colour: c.Ink}
-		items = append(items,
-			scene.Item{Class: "life", Data: Attributes("node", name), Shapes: shapes},
-			scene.Item{
-				Class: "node", Title: name, Data: Attributes("node", name), Shapes: []scene.Shape{label},
-				Node: &scene.Node{ID: "node " + name, Label: name, Box: label.Box(c.Face), Form: "plaintext"},
-			})
+		items = append(items, scene.Item{Class: "life", Data: Attributes("node", name), Shapes: shapes})
 	}
 	return items
 }
 
-// key explains the symbols that the chart uses, and counts the messages that it leaves out.
+// key states what the chart leaves out, and explains its symbols as far as they fit into the same line.
 func (c *chart) key() (entries []caption.Entry) {
 	sample := scene.Rectangle(scene.Around(Point(0, 0), 1.4*c.Em, 0.8*c.Em), 0.15*c.Em)
-	if c.shows["chain"] {
-		arrow := Line(-0.9*c.Em, 0, 0.9*c.Em, 0, c.Pen(c.Chain, 1))
-		entries = append(entries, caption.Entry{Text: "causal chain", Sample: []scene.Shape{arrow}})
+	omits := c.Omits
+	if c.Omitted > 0 {
+		omits = strings.TrimPrefix(omits+"; "+numeral.Count(c.Omitted, "message")+" not shown", "; ")
 	}
-	result := "conflict"
-	if c.Goal {
-		result = "goal"
+	if omits != "" {
+		entries = append(entries, caption.Entry{Text: omits})
 	}
-	for _, box := range [][2]string{{"change", "state change"}, {"change violating", result}, {"remark", "remark"}} {
-		if fill, frame, _ := c.look(box[0], false); c.shows[box[0]] {
-			entries = append(entries, caption.Entry{Text: box[1], Sample: []scene.Shape{sample.Filled(fill).Drawn(frame)}})
-		}
+	if c.MarkKey != "" {
+		entries = append(entries, caption.Entry{Text: c.MarkKey, Sample: []scene.Shape{sample.Filled(c.Mark)}})
 	}
 	if c.bars != nil {
 		bar := c.barShape(scene.Around(Point(0.4*c.Em, 0), barWidth*c.Em, c.Em))
 		entries = append(entries, caption.Entry{Text: "operation", Sample: []scene.Shape{bar}})
-	}
-	if c.MarkKey != "" {
-		entries = append(entries, caption.Entry{Text: c.MarkKey, Sample: []scene.Shape{sample.Filled(c.Mark)}})
 	}
 	if c.shows["input"] {
 		entries = append(entries, caption.Entry{Text: "» input"})
@@ -241,10 +245,16 @@ func (c *chart) key() (entries []caption.Entry) {
 		ring := scene.Circle(Point(0.4*c.Em, 0), 0.36*c.Em).Drawn(c.Pen(c.Soft, 0.55))
 		entries = append(entries, caption.Entry{Text: "to itself", Sample: []scene.Shape{ring}})
 	}
-	if n := c.Omitted; n == 1 {
-		entries = append(entries, caption.Entry{Text: "1 message not shown"})
-	} else if n > 1 {
-		entries = append(entries, caption.Entry{Text: fmt.Sprintf("%d messages not shown", n)})
+	for _, text := range c.Key {
+		entries = append(entries, caption.Entry{Text: text})
+	}
+	layout := caption.New(c.Style, c.Face, c.Em, c.W)
+	height := func(n int) float64 {
+		_, h := layout.Legend(entries[:min(n, len(entries))])
+		return h
+	}
+	for height(len(entries)) > height(1) {
+		entries = entries[:len(entries)-1]
 	}
 	return entries
 }

@@ -23,7 +23,7 @@ func (c *chart) stacked(time int, last bool) []Chip {
 			case next.Absence == Back:
 				stack = slices.Insert(stack, 0, next)
 			case top >= 0 && c.joins(stack[top], next):
-				stack[top].Text += ", " + next.Text
+				stack[top].Text = joined(stack[top].Text, next.Text)
 				stack[top].Faults = strings.TrimSpace(stack[top].Faults + " " + next.Faults)
 			default:
 				stack = append(stack, next)
@@ -45,11 +45,19 @@ func (c *chart) selfMessages() (list []Chip) {
 	return list
 }
 
+// joined joins two texts. A comma would be ambiguous after the values of a keyed relation.
+func joined(a, b string) string {
+	if strings.Contains(a+b, ": ") {
+		return a + "; " + b
+	}
+	return a + ", " + b
+}
+
 // joins reports whether two boxes of a node fit on one line.
 func (c *chart) joins(a, b Chip) bool {
-	return a.Class == b.Class && a.Marked == b.Marked && a.Chain == b.Chain &&
-		(a.Class == "change" || a.Class == "input") &&
-		c.Face.Width(a.Text+", "+b.Text, c.Em, false) < math.Max(c.lane, 0.45*c.W)
+	return a.Class == b.Class && a.Marked == b.Marked && a.Framed == b.Framed &&
+		(strings.HasPrefix(a.Class, "change") || a.Class == "input") && a.Operation+b.Operation == 0 &&
+		c.Face.Width(a.Text+", "+b.Text, c.Em, false) < math.Max(c.lane, 0.55*c.W)
 }
 
 // interleave orders the nodes' boxes row by row. Equal changes of neighbors share a box.
@@ -66,7 +74,6 @@ func (c *chart) interleave(stacks [][]Chip) (list []Chip) {
 				list[last].Marked == next.Marked && next.Class != "fault" && next.Class != "input" && next.Operation == 0 &&
 				c.crossings(c.x(list[last].Nodes[0]), c.x(next.Nodes[0])) == 0 {
 				list[last].Nodes = append(slices.Clip(list[last].Nodes), next.Nodes...)
-				list[last].Chain = list[last].Chain || next.Chain
 			} else {
 				list = append(list, next)
 			}
@@ -100,8 +107,8 @@ func (c *Canvas) look(class string, marked bool) (fill scene.Colour, frame scene
 func (c *chart) chip(ch Chip) {
 	fill, frame, ink := c.look(ch.Class, ch.Marked)
 	bold := ch.Class == "change violating" || ch.Class == "fault"
-	if ch.Chain && ch.Class == "change" && !ch.Marked {
-		bold, ink = true, c.Chain
+	if ch.Framed && !ch.Marked {
+		fill, frame = scene.White, c.Pen(c.Ink, 0.7)
 	}
 	number := ""
 	if ch.Class != "note" {
@@ -120,9 +127,9 @@ func (c *chart) chip(ch Chip) {
 	left := c.chipLeft(first, last, w)
 	if fill == 0 && ch.Class != "note" {
 		fill = c.ground
-		if w < 1.5*c.lane && math.Abs(left+w/2-first) < c.Em { // it is clear which lifeline has the text
-			wedge = 0
-		}
+	}
+	if w < 1.5*c.lane && math.Abs(left+w/2-first) < c.Em && ch.Class != "note" { // it is clear which lifeline has the text
+		wedge = 0
 	}
 	b := Box(left, c.place(Box(left, 0, w, wedge+h))+wedge, w, h)
 
@@ -145,7 +152,7 @@ func (c *chart) chip(ch Chip) {
 	if ch.Marked {
 		class += " marked"
 	}
-	c.shows[ch.Class] = c.shows[ch.Class] || ch.Class != "input" || strings.HasPrefix(ch.Text, "»")
+	c.shows["input"] = c.shows["input"] || strings.HasPrefix(ch.Text, "»")
 	c.boxes = append(c.boxes, scene.Item{
 		Class: class, Title: fmt.Sprintf("%s %s@%d", ch.Text, strings.Join(ch.Nodes, ", "), ch.Time),
 		Data:   Attributes("node", ch.Nodes[0], "time", strconv.Itoa(ch.Time), "faults", ch.Faults),

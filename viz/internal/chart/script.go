@@ -32,12 +32,28 @@ func (o Options) FontSize() float64 {
 // Script is the content of a step chart, in the words that it shows.
 type Script struct {
 	Nodes    []string
-	Last     int // the last round
+	Heads    map[string]Head // by node
+	Last     int             // the last round
+	Loop     Loop
 	Messages []*Message
 	Chips    []Chip
 	Footer   []Paragraph
-	MarkKey  string // the legend of the marked steps, if any
-	Omitted  int    // the number of messages that are not drawn
+	MarkKey  string   // the legend of the marked steps, if any
+	Key      []string // further entries of the legend, as far as its line has room
+	Omitted  int      // the number of messages that are not drawn
+	Omits    string   // names what else the chart leaves out
+}
+
+// Head is the text above a lifeline, besides the name of its node.
+type Head struct {
+	Role  string
+	State []string
+}
+
+// Loop labels the round from which the rest of a chart repeats. Its zero value is no loop.
+type Loop struct {
+	Start int
+	Text  string
 }
 
 // Message is one delivery of a message.
@@ -49,11 +65,13 @@ type Message struct {
 	// Fate describes a loss or a late arrival. Messages share an arrow only if it is equal.
 	Fate   string
 	Faults string
-	// Landing is written before the label where the message arrives, if it bends.
-	Landing string
+	// Landing is written before the label where the message arrives, if it bends, and Delay after it.
+	Landing, Delay string
+	// Broadcast distinguishes the equal messages of a sender that have different reasons.
+	Broadcast string
 	// Bends is set if the message leaves its round, and Faulty if a fault is the reason.
 	Lost, Bends, Faulty, Duplicate, Resent bool
-	Chain, Marked                          bool
+	Marked                                 bool
 }
 
 // Chip is a box of text on the lifelines of one node, or of several neighbors.
@@ -64,7 +82,7 @@ type Chip struct {
 	Class   string // change, change violating, remark, note, input or fault
 	Faults  string
 	Marked  bool
-	Chain   bool // it supplies a value of the conflict
+	Framed  bool // it is an event from outside
 	Last    bool // it goes after the messages of its round
 	Absence AbsenceKind
 	// Operation numbers, from 1, the operation that the box begins or ends. A bar joins the two boxes.

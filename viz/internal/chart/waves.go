@@ -18,8 +18,12 @@ type arrow struct {
 	text     string // the labels, joined
 	tuples   []string
 	causes   string // the faults, joined
-	bold     bool
+	// crosses is set if the receiver sends a message of the same round further down.
+	crosses bool
 }
+
+// arrowWidth is the width of a message that arrives on time.
+const arrowWidth = 0.7
 
 // wave is one horizontal line: a broadcast with several heads, or equal replies with several dots.
 type wave []*arrow
@@ -38,7 +42,6 @@ func (c *chart) arrows(time int) (list []*arrow) {
 		}
 		list[i].labels = append(list[i].labels, s.Label)
 		list[i].tuples = append(list[i].tuples, s.Tuple)
-		list[i].bold = list[i].bold || s.Chain
 		if !strings.Contains(list[i].causes, s.Faults) {
 			list[i].causes = strings.TrimSpace(list[i].causes + " " + s.Faults)
 		}
@@ -49,19 +52,21 @@ func (c *chart) arrows(time int) (list []*arrow) {
 	return list
 }
 
-// waves groups the messages of a round into lines. A node's sends come before its receipts if
-// possible, because it reads those only in the next round.
+// waves groups the messages of a round into lines. A node's sends come before its receipts, because
+// it reads those only in the next round. If no order of the lines achieves that, the messages cross.
 func (c *chart) waves(time int) (ordered []wave) {
 	arrows := c.arrows(time)
 	var waves []wave
 	for _, a := range arrows {
 		alike := func(b *arrow) bool { return b.text == a.text && b.Marked == a.Marked }
 		broadcast := func(a *arrow) bool {
-			return slices.ContainsFunc(arrows, func(b *arrow) bool { return b != a && b.From == a.From && alike(b) })
+			return slices.ContainsFunc(arrows, func(b *arrow) bool {
+				return b != a && b.From == a.From && b.Broadcast == a.Broadcast && alike(b)
+			})
 		}
 		i := slices.IndexFunc(waves, func(w wave) bool {
 			if broadcast(a) || broadcast(w[0]) {
-				return alike(w[0]) && w[0].From == a.From
+				return alike(w[0]) && w[0].From == a.From && w[0].Broadcast == a.Broadcast
 			}
 			return alike(w[0]) && w[0].To == a.To && w[0].Fate == a.Fate
 		})
@@ -77,6 +82,9 @@ func (c *chart) waves(time int) (ordered []wave) {
 		}))
 		ordered = append(ordered, waves[i])
 		waves = slices.Delete(waves, i, i+1)
+		for _, a := range ordered[len(ordered)-1] {
+			a.crosses = slices.ContainsFunc(waves, wave{a}.reaches)
+		}
 	}
 	return ordered
 }
@@ -88,7 +96,7 @@ func (w wave) reaches(other wave) bool {
 	})
 }
 
-// flight is a late message on its way down a channel between two lifelines.
+// flight is a late or crossing message on its way down a channel between two lifelines.
 type flight struct {
 	*arrow
 	start  scene.Point
@@ -109,6 +117,9 @@ func (c *chart) crossings(left, right float64) (n int) {
 // channel returns a free position between a late message's receiver and the lifeline before it.
 func (c *chart) channel(a *arrow) float64 {
 	toward := math.Copysign(1, c.x(a.From)-c.x(a.To))
+	if a.crosses {
+		return c.x(a.To) + toward*math.Min(1.3*c.Em, 0.4*c.lane)
+	}
 	for _, share := range c.shares {
 		if x := c.x(a.To) + toward*share*c.lane; c.crossings(x, x) == 0 {
 			return x
@@ -119,20 +130,18 @@ func (c *chart) channel(a *arrow) float64 {
 
 func (c *chart) wave(w wave) {
 	left, right := math.Inf(1), math.Inf(-1)
-	lost, chain := true, false
+	lost := true
 	for _, a := range w {
 		end := c.x(a.To)
 		if a.Bends {
 			end = c.channel(a)
 		}
 		left, right = min(left, c.x(a.From), end), max(right, c.x(a.From), end)
-		lost, chain = lost && a.Lost, chain || a.bold
+		lost = lost && a.Lost
 	}
-	colour, width, label := c.Soft, 0.55, w[0].text
+	colour, label := c.Chain, w[0].text
 	if lost {
 		colour = c.Bad
-	} else if chain {
-		colour, width, c.shows["chain"] = c.Chain, 1, true
 	}
 	for _, a := range w {
 		if a.Resent && lost && len(w) == 1 {
@@ -142,10 +151,10 @@ func (c *chart) wave(w wave) {
 		}
 	}
 	ink := colour
-	if colour == c.Soft || w[0].Marked {
+	if w[0].Marked {
 		ink = c.Ink
 	}
-	text := c.Wrap(label, chain, ink, c.room(), c.NextNumber(w[0].Marked))
+	text := c.Wrap(label, false, ink, c.room(), c.NextNumber(w[0].Marked))
 	c.shows["input"] = c.shows["input"] || strings.HasPrefix(label, "» ")
 	half := 0.3 * c.Em
 	labelBox := func(x float64) scene.Box { return Box(x-c.Em/2, -text.H-0.34*c.Em, text.W+c.Em, text.H) }
@@ -163,10 +172,10 @@ func (c *chart) wave(w wave) {
 	})
 	for _, a := range arrows {
 		from, to := Point(c.x(a.From), y), Point(c.x(a.To), y)
-		if a.Bends {
+		if a.Bends || a.crosses {
 			c.flights = append(c.flights, &flight{arrow: a, start: from, corner: Point(c.channel(a), y)})
 		} else {
-			c.message(a, []scene.Point{from, to}, c.Pen(colour, width), false)
+			c.message(a, []scene.Point{from, to}, c.Pen(colour, arrowWidth), false)
 		}
 	}
 }
@@ -247,19 +256,19 @@ func (c *chart) land(time int) {
 	for _, s := range c.Messages { // those that were sent before the first round that is drawn
 		if s.Bends && s.Arrives == time && !c.Within(s.Sent) && s.From != s.To {
 			a := &arrow{Message: s, text: s.Label, causes: s.Faults, tuples: []string{s.Tuple}}
-			from := Point(c.channel(a), 1.55*c.Em)
+			from := Point(c.channel(a), c.header)
 			c.flights = append(c.flights, &flight{arrow: a, start: from, corner: from})
 		}
 	}
 	for _, f := range c.flights {
-		if f.Arrives != time || f.landed {
+		if f.Arrives != time || f.landed || f.crosses {
 			continue
 		}
 		f.landed = true
 		channel, receiver := f.corner.X, c.x(f.To)
 		left, right, gap := math.Min(channel, receiver), math.Max(channel, receiver), 0.4*c.Em
 		before, after := left-gap-c.gutter, c.W-right-gap
-		text := c.Wrap(f.Landing+f.text+c.origin(f), false, c.latePen(f.arrow).Colour, math.Max(before, after), "")
+		text := c.Wrap(c.landing(f), false, c.latePen(f.arrow).Colour, math.Max(before, after), "")
 		sides := []float64{right + gap, left - gap - text.W} // beside the corner if possible
 		if channel < receiver {
 			slices.Reverse(sides)
@@ -272,6 +281,39 @@ func (c *chart) land(time int) {
 		c.label(text, x, y-c.Em/2, false, Attributes("sender", f.From))
 		c.message(f.arrow, []scene.Point{f.start, f.corner, Point(channel, y), Point(receiver, y)}, c.latePen(f.arrow), true)
 	}
+}
+
+// landCrossing ends the crossing messages of a round, below the sends of their receivers.
+func (c *chart) landCrossing() {
+	heights := map[float64]float64{} // by channel
+	for _, f := range c.flights {
+		if !f.crosses || f.landed {
+			continue
+		}
+		f.landed = true
+		channel, receiver := f.corner.X, c.x(f.To)
+		y, placed := heights[channel]
+		if !placed {
+			y = c.place(Box(math.Min(channel, receiver), -0.1*c.Em, math.Abs(channel-receiver), 0.35*c.Em))
+			heights[channel] = y
+		}
+		route := []scene.Point{f.start, f.corner, Point(channel, y), Point(receiver, y)}
+		c.message(f.arrow, route, c.Pen(c.Chain, arrowWidth), false)
+	}
+}
+
+// landing returns the text at the arrival of a late message. It needs no name if no other is under way.
+func (c *chart) landing(f *flight) string {
+	name := f.Landing + f.text + c.origin(f)
+	if f.Delay == "" {
+		return name
+	}
+	if c.Within(f.Sent) && !slices.ContainsFunc(c.flights, func(other *flight) bool {
+		return other != f && other.Bends && other.Arrives > f.Sent
+	}) {
+		return f.Delay
+	}
+	return name + ", " + f.Delay
 }
 
 // origin names the sender of a late message whose channel is not next to that sender's lifeline.
@@ -287,7 +329,7 @@ func (c *chart) latePen(a *arrow) scene.Pen {
 		return c.Pen(c.Bad, 0.8, 4, 1.2)
 	}
 	if !a.Faulty {
-		return c.Pen(c.Soft, 0.55)
+		return c.Pen(c.Chain, arrowWidth)
 	}
 	return c.Pen(c.Bad, 0.8)
 }

@@ -45,21 +45,22 @@ func events(s *story.Story, steps []*story.Step) (list []string) {
 			continue
 		}
 		tuple := datalog.FormatTuple(s.Run.Program().SourceName(step.Tuple.Relation), step.Tuple.Args)
-		for _, time := range append([]int{step.Time}, step.Repeats...) {
-			list = append(list, fmt.Sprint(step.Node, "@", time, " ", step.Kind, " ", tuple, step.Late()))
-		}
+		list = append(list, fmt.Sprint(step.Node, "@", step.Time, " ", step.Kind, " ", tuple, step.Late()))
 	}
 	return list
 }
 
-// checkAligned requires both panels to draw each drawn message and change that both runs have.
+// checkAligned requires each panel to draw or fold each message and change that the other draws, if its run has it.
 func checkAligned(t *testing.T, name string, panels [2]panel) {
 	t.Helper()
 	for side, p := range panels {
 		other := panels[1-side]
 		whole := must(story.Whole(t.Context(), other.Run))
-		happen, drawn := events(whole, whole.Steps), events(other.Story, other.drawn)
-		early := slices.DeleteFunc(slices.Clone(p.drawn), func(s *story.Step) bool { return s.Time > other.Violated.Time })
+		folded := slices.DeleteFunc(other.All(), func(s *story.Step) bool { return s.Into == nil })
+		happen, drawn := events(whole, whole.All()), events(other.Story, slices.Concat(other.drawn, folded))
+		early := slices.DeleteFunc(slices.Clone(p.drawn), func(s *story.Step) bool {
+			return s.Time >= other.Violated.Time || s.Conflict || s.Marked
+		})
 		for _, event := range events(p.Story, early) {
 			if slices.Contains(happen, event) && !slices.Contains(drawn, event) {
 				t.Errorf("%s: both runs have %s, but only panel %d draws it", name, event, side)
@@ -103,11 +104,11 @@ func TestPanelsShowOnlyTrueDifferences(t *testing.T) {
 		edit      story.Edit
 		both, fix []string
 	}{
-		{"listing", drops, story.Edit{}, []string{"a@2 −holds(obj)", "b@5 clean(obj) → o"}, []string{"o@6 −listed(b,obj)"}},
-		{"window", lostProbe, story.Edit{}, []string{"r@6 no ack(2,1): needs buffered"}, []string{"r@19 delivered(2)"}},
+		{"listing", drops, story.Edit{}, []string{"a@2 −holds(obj)", "o@5 listed(b,obj)"}, []string{"o@6 −listed(b,obj)"}},
+		{"window", lostProbe, story.Edit{}, []string{"r@5 ack(2,1) → s lost"}, []string{"r@19 delivered(2)"}},
 		{
 			"window", lostProbe, story.Edit{Keep: []story.Selector{{Relation: "nxt"}}},
-			[]string{"s@3 nxt 1→2"}, []string{"s@17 nxt 2→3"},
+			[]string{"s@3 nxt: 2"}, []string{"s@17 nxt: 3"},
 		},
 	} {
 		runs := replayPair(t, c.name, c.faults...)
@@ -127,10 +128,12 @@ func TestPanelsShowOnlyTrueDifferences(t *testing.T) {
 // Before the first fault, a segment is accepted instead of being answered as a duplicate.
 func TestRoutineBranchIsNoRefusal(t *testing.T) {
 	s := tell(t, replayPair(t, "window", lostProbe...)[0])
-	refusals := slices.DeleteFunc(s.Shown(s.MaxLevel()), func(s *story.Step) bool { return s.Kind != story.Refusal })
-	want := []string{"r@6 no ack(2,1): needs buffered", "s@9 no probe: has probed"}
-	if got := listing(s, refusals); !slices.Equal(got, want) {
-		t.Errorf("the refusals are %q, want %q", got, want)
+	refusals := slices.DeleteFunc(s.All(), func(s *story.Step) bool { return s.Kind != story.Refusal || s.Lasting })
+	if got := listing(s, refusals); len(got) > 0 {
+		t.Errorf("the refusals are %q, want none", got)
+	}
+	if got := listing(s, s.Waits); !slices.Contains(got, "s@22 no probe: has probed") {
+		t.Errorf("the waits %q lack the guard of the probe", got)
 	}
 }
 

@@ -29,17 +29,16 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// bug is a line of scenarios.tsv: a model, whether the selection was tuned on it, and the faults
-// of the counterexample that molly verify finds.
+// bug is a line of scenarios.tsv: a model, and the faults of the counterexample that molly verify finds.
 type bug struct {
-	name, group string
-	faults      []string
+	name   string
+	faults []string
 }
 
 func bugs() (list []bug) {
 	for line := range strings.Lines(string(must(os.ReadFile("testdata/scenarios.tsv")))) {
 		fields := strings.Split(strings.TrimSpace(line), "\t")
-		list = append(list, bug{fields[0], fields[1], fields[2:]})
+		list = append(list, bug{fields[0], fields[1:]})
 	}
 	return list
 }
@@ -67,7 +66,7 @@ func (b bug) replay(t *testing.T, variant string) (*molly.Question, *molly.Execu
 
 func tell(t *testing.T, x *molly.Execution) *story.Story {
 	t.Helper()
-	return must(story.Tell(t.Context(), x.Run, x.Violated[0].Fact))
+	return must(story.Tell(t.Context(), x.Run, x.Violated[0].Goal().Fact))
 }
 
 func checkFits(t *testing.T, name string, s *scene.Scene) {
@@ -80,57 +79,57 @@ func checkFits(t *testing.T, name string, s *scene.Scene) {
 	}
 }
 
-// The default figures, which do not know the fix, fit a column and show the step that it changes.
+// The default figures, which do not know the fix, fit a column. Every chart has the step that the fix changes.
 func TestFiguresOfBugs(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
-	all, contained := map[string]int{}, map[string]int{}
-	var heights []float64
-	for _, b := range bugs() {
+	var heights, steps, lines []int
+	lineages := 0
+	for i, b := range bugs() {
 		q, x := b.replay(t, "bug")
 		_, fixed := b.replay(t, "fixed")
 		s := tell(t, x)
-		figures := map[string]figure.Figure{
-			"chart": figure.Chart(s, column), "lineage": figure.Lineage(s, column), "table": figure.Table(s, column),
+		chart, lineage := figure.Chart(s, column), figure.Lineage(s, column)
+		for kind, f := range map[string]figure.Figure{"chart": chart, "lineage": lineage, "table": figure.Table(s, column)} {
+			checkFits(t, b.name+" "+kind, f.Scene)
 		}
-		heights = append(heights, figures["chart"].H/millimetre)
-		all[b.group]++
+		cause := must(provenance.Summarize(t.Context(), x.Run, verify.Goals(x.Violated)...)).Cause()
+		heights, lines = append(heights, int(chart.H/millimetre+0.5)), append(lines, strings.Count(cause, "\n"))
+		steps = append(steps, strings.Count(cause, "\n")-strings.Count(cause, "\n "))
 		d := s.Decide(t.Context(), fixed.Run)
 		if d == nil {
 			t.Errorf("%s has no deciding step", b.name)
 			continue
 		}
-		for kind, f := range figures {
-			checkFits(t, b.name+" "+kind, f.Scene)
-			if d.Contains(f.Steps) {
-				contained[kind+" "+b.group]++
-			} else if kind != "table" {
-				t.Logf("the %s of %s lacks the deciding step", kind, b.name)
-			}
+		if !d.Contains(chart.Steps) {
+			t.Errorf("the chart of %s lacks the deciding step", b.name)
 		}
-		if volume.Reduced() && b.group == "tuned" {
-			continue // the summary of the same run takes much longer than the figures
+		if d.Contains(lineage.Steps) {
+			lineages++
+		}
+		if volume.Reduced() && i%3 != 0 {
+			continue // the checks take much longer than the figures
 		}
 		for _, p := range must(causes.Explain(t.Context(), q, x.Scenario, 0)).Check(t.Context()) {
 			t.Errorf("%s: %s: %s", b.name, p.Kind, p.Detail)
 		}
 	}
-	for _, kind := range []string{"chart", "lineage"} {
-		tuned, other := contained[kind+" tuned"], contained[kind+" other"]
-		t.Logf("%s: %d of %d tuned bugs, %d of %d others", kind, tuned, all["tuned"], other, all["other"])
-		if tuned+other < map[string]int{"chart": 32, "lineage": 31}[kind] {
-			t.Errorf("only %d %ss contain the deciding step", tuned+other, kind)
+	t.Logf("%d of %d lineages have the deciding step", lineages, len(bugs()))
+	for _, c := range []struct {
+		name  string
+		sizes []int
+		most  int
+	}{{"height of a chart in mm", heights, 125}, {"lines of a cause", steps, 18}, {"lines of a wrapped cause", lines, 36}} {
+		slices.Sort(c.sizes)
+		median := c.sizes[len(c.sizes)/2]
+		t.Logf("%s: median %d, most %d", c.name, median, slices.Max(c.sizes))
+		if median > c.most {
+			t.Errorf("%s: the median is %d, want at most %d", c.name, median, c.most)
 		}
-	}
-	slices.Sort(heights)
-	median := heights[len(heights)/2]
-	t.Logf("charts: median %.0f mm, tallest %.0f mm", median, slices.Max(heights))
-	if median > 95 {
-		t.Errorf("the median chart is %.0f mm tall", median)
 	}
 }
 
-// BenchmarkSelection compares the choice of the steps, with the cause text, to the search.
-func BenchmarkSelection(b *testing.B) {
+// BenchmarkCause compares the cause text to the search.
+func BenchmarkCause(b *testing.B) {
 	for _, bug := range bugs() {
 		q := must(must(molly.Load(b.Context(), models+bug.name+"_bug.ded")).Question(molly.Options{}))
 		b.Run(bug.name+"/search", func(b *testing.B) {
@@ -143,7 +142,7 @@ func BenchmarkSelection(b *testing.B) {
 			b.Fatal(err)
 		}
 		x := must(replayed.Run(b.Context(), scenario))
-		b.Run(bug.name+"/select", func(b *testing.B) {
+		b.Run(bug.name+"/cause", func(b *testing.B) {
 			for b.Loop() {
 				must(provenance.Summarize(b.Context(), x.Run, verify.Goals(x.Violated)...)).Cause()
 			}

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"slices"
+	"strings"
 
 	"molly/internal/story"
 	"molly/viz/internal/chart"
@@ -11,8 +12,9 @@ import (
 type canvas struct {
 	*chart.Canvas
 	Options
-	words story.Wording
-	cells bool // it is a state table
+	words    story.Wording
+	cells    bool                       // it is a state table
+	labelled map[*story.Redundancy]bool // the groups that have their label in a lineage
 }
 
 func newCanvas(s *story.Story, o Options) *canvas {
@@ -20,10 +22,11 @@ func newCanvas(s *story.Story, o Options) *canvas {
 	base.Marks = s.AuthorMarks()
 	base.Goal = s.Outcome != nil
 	words := story.Wording{Story: s, Labels: o.Labels, Templates: o.Templates, Neutral: o.Neutral, AllColumns: o.AllColumns}
-	return &canvas{Canvas: chart.NewCanvas(base), Options: o, words: words}
+	return &canvas{Canvas: chart.NewCanvas(base), Options: o, words: words, labelled: map[*story.Redundancy]bool{}}
 }
 
-func (c *canvas) violation() chart.Paragraph {
+// violation returns the line of the violation or goal. It need not repeat the conflict if some steps have it.
+func (c *canvas) violation(steps []*story.Step) chart.Paragraph {
 	if c.Footer != "" {
 		return chart.Paragraph{Class: "violation", Text: c.Footer, Colour: c.Ink}
 	}
@@ -31,7 +34,7 @@ func (c *canvas) violation() chart.Paragraph {
 	if c.Goal || c.words.Missed {
 		name = "goal"
 	}
-	return chart.Paragraph{Class: "violation", Text: c.line(name, c.words.Violation()), Colour: c.Result}
+	return chart.Paragraph{Class: "violation", Text: c.line(name, c.words.ViolationBelow(steps)), Colour: c.Result}
 }
 
 // line returns the author's replacement for a line, which may be empty, or else its default text.
@@ -50,19 +53,33 @@ func (c *canvas) start(nodes []string) chart.Paragraph {
 	return chart.Paragraph{Class: "start", Text: c.line("initially", c.words.Start(nodes)), Colour: c.Soft}
 }
 
-// withRedundancy returns the label of a message, with the number of such messages that the goal needs.
-func (c *canvas) withRedundancy(s *story.Step) string {
-	if text := c.words.Redundancy(s); text != "" {
-		return c.words.Label(s) + " [" + text + "]"
+// redundancyOf returns the number of messages like a step that the goal needs, unless the author removes it.
+func (c *canvas) redundancyOf(s *story.Step) string {
+	if _, removed := c.Lines["redundancy"]; removed {
+		return ""
 	}
-	return c.words.Label(s)
+	return c.words.Redundancy(s)
+}
+
+// withRedundancy returns the label of a message with its redundancy. Only the messages that look like the
+// first of their group have it, and those share an arrow.
+func (c *canvas) withRedundancy(s *story.Step) string {
+	label := c.words.Label(s)
+	if text := c.redundancyOf(s); text != "" && label == c.words.Label(s.Redundancy.Group[0]) {
+		return label + " [" + text + "]"
+	}
+	return label
 }
 
 func (c *canvas) columns(steps []*story.Step) chart.Paragraph {
 	if c.NoLegend {
 		return chart.Paragraph{}
 	}
-	return chart.Paragraph{Class: "key", Text: c.line("columns", c.words.Columns(steps, c.cells)), Colour: c.Soft}
+	text := strings.Join(c.words.Columns(steps, c.cells), "; ")
+	if text != "" {
+		text = c.words.Word("Columns: ", "") + text
+	}
+	return chart.Paragraph{Class: "key", Text: c.line("columns", text), Colour: c.Soft}
 }
 
 // nodesOf returns the nodes of some steps and of the notes, from left to right.

@@ -2,32 +2,106 @@ package figure
 
 import (
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/numeral"
 	"molly/internal/story"
 	"molly/viz/internal/chart"
 	"molly/viz/scene"
 )
 
-// Chart draws a step chart: a lifeline for each node, a band for each round in which something is
-// shown, horizontal arrows for messages, and boxes for the other steps.
+// Chart draws a step chart: a lifeline for each node, a band for each round in which something
+// happens, horizontal arrows for messages, and boxes for the other steps. It has the whole run, or
+// the derivation of a goal.
 func Chart(s *story.Story, o Options) Figure {
-	return mostDetailed(s, o, tallestChart, func(steps []*story.Step) (*scene.Scene, bool) {
-		c := newCanvas(s, o)
-		return chart.Draw(c.content(steps), c.Canvas.Options), true
-	})
+	if s.Outcome != nil || o.ChainsOnly && s.Violated.Relation != datalog.NoRelation {
+		return mostDetailed(s, o, tallestChart, func(steps []*story.Step) (*scene.Scene, bool) {
+			c := newCanvas(s, o)
+			return chart.Draw(c.content(steps), c.Canvas.Options), true
+		})
+	}
+	draw := func(omitted []string) Figure {
+		o := o
+		o.omitted = omitted
+		c, steps := newCanvas(s, o), o.within(s.Charted(omitted))
+		c.words.Charted = true
+		picture := chart.Draw(c.content(steps), c.Canvas.Options)
+		if o.Title == "" {
+			picture.Title = c.violation(nil).Text // with the conflict
+		}
+		return Figure{Scene: picture, Steps: steps, omitted: omitted}
+	}
+	whole := draw(o.omitted)
+	if o.omitted != nil || whole.H <= o.limit(tallestRun) {
+		return whole
+	}
+	omissible := s.Omissible()
+	shortest := draw(omissible)
+	if shortest.H > o.limit(tallestRun) && o.Height <= 0 {
+		return whole // it needs more than a page anyway
+	}
+	for n := 1; n < len(omissible); n++ {
+		if cut := draw(omissible[:n]); cut.H <= o.limit(tallestRun) {
+			return cut
+		}
+	}
+	return shortest
+}
+
+// heads returns the role and the initial state of some nodes.
+func (c *canvas) heads(nodes []string) map[string]chart.Head {
+	_, replaced := c.Lines["initially"]
+	heads, states := map[string]chart.Head{}, map[string]bool{}
+	for _, node := range nodes {
+		var head chart.Head
+		// A label of the author, or a name such as client1, already tells what the node is.
+		if role := c.words.Run.Program().Roles[node]; c.Labels[node] == "" && !strings.HasPrefix(node, role) {
+			head.Role = c.words.Name(role)
+		}
+		if !replaced && c.Times[0] <= 1 {
+			head.State = c.words.Initially(node, c.omitted)
+		}
+		heads[c.words.Name(node)] = head
+		states[strings.Join(head.State, "; ")] = true
+	}
+	for name, head := range heads {
+		if len(states) == 1 && len(nodes) > 1 && head.State != nil { // one box spans all nodes
+			heads[name] = chart.Head{Role: head.Role, State: []string{strings.Join(head.State, "; ")}}
+		}
+	}
+	return heads
+}
+
+// footer sets the text below a chart: the violation, the lines that the author words, and the legend.
+func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
+	out.Footer = []chart.Paragraph{c.violation(steps), c.cut(), {Class: "start", Text: c.Lines["initially"], Colour: c.Soft}}
+	if text, replaced := c.Lines["columns"]; !replaced {
+		out.Key = c.words.Columns(steps, false)
+	} else if !c.NoLegend {
+		out.Footer = append(out.Footer, chart.Paragraph{Class: "key", Text: text, Colour: c.Soft})
+	}
+	if len(c.omitted) > 0 {
+		var names []string
+		for _, name := range c.omitted {
+			names = append(names, c.words.Name(name))
+		}
+		out.Omits = "Changes of " + numeral.And(names) + " not shown"
+	}
+	if c.words.Decision != nil && slices.ContainsFunc(steps, func(s *story.Step) bool { return s.Marked }) {
+		out.MarkKey = "deciding step"
+	}
 }
 
 func (c *canvas) content(steps []*story.Step) chart.Script {
 	nodes := c.nodesOf(steps)
-	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps)}
-	operations, steps := c.operations(nodes, steps)
-	out.Footer = []chart.Paragraph{c.violation(), c.cut(), c.start(nodes), c.columns(steps)}
-	marked := func(s *story.Step) bool { return s.Marked }
-	if c.words.Decision != nil && slices.ContainsFunc(c.words.Steps, marked) {
-		out.MarkKey = "deciding step"
+	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps), Heads: c.heads(nodes)}
+	if c.words.Charted && c.words.Loop != nil {
+		out.Loop = chart.Loop{Start: c.words.Loop.Start, Text: c.words.Looping()}
 	}
+	c.footer(&out, steps)
+	operations, steps := c.operations(nodes, steps)
 	for _, n := range nodes {
 		out.Nodes = append(out.Nodes, c.words.Name(n))
 	}
@@ -87,9 +161,9 @@ func outdates(changes []*story.Step, m *story.Step) bool {
 func (c *canvas) messageOf(s *story.Step) *chart.Message {
 	m := &chart.Message{
 		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: s.Arrives,
-		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(s.Faults), Landing: c.words.Word("late ", ""),
+		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(s.AllFaults()),
 		Lost: s.Delivery.Lost, Bends: s.Late() || s.Delivery.AfterEnd, Faulty: true, Duplicate: s.Delivery.Copy,
-		Resent: len(s.Repeats) > 0, Chain: s.Chain && !s.Lost(), Marked: s.Marked,
+		Resent: s.Delivery.Lost && len(s.Again) > 0, Marked: s.Marked, Broadcast: c.words.Broadcast(s),
 	}
 	m.Tuple = c.words.Run.Program().SourceName(s.Tuple.Relation)
 	if len(s.Tuple.Args) > 1 {
@@ -97,6 +171,8 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 	}
 	if m.Duplicate {
 		m.Landing = c.words.Word("duplicate ", "+")
+	} else {
+		m.Delay = c.words.Word(numeral.Count(s.Arrives-s.Time-1, "round")+" late", "")
 	}
 	return m
 }
@@ -106,11 +182,9 @@ func (c *canvas) chipsOf(group []*story.Step) []chart.Chip {
 	s := group[0]
 	first := chart.Chip{
 		Nodes: []string{c.words.Name(s.Node)}, Time: s.Time, Text: c.words.Line(group),
-		Class: classOf(s), Marked: s.Marked, Faults: failure.Names(s.Faults),
+		Class: classOf(s), Marked: s.Marked, Faults: failure.Names(s.AllFaults()),
+		Framed: s.Kind == story.Input && c.words.Charted,
 	}
-	first.Chain = slices.ContainsFunc(group, func(s *story.Step) bool {
-		return s.IsChange() && (s.Chain || s.Level == story.Essential)
-	})
 	if s.Kind != story.Fault {
 		return []chart.Chip{first}
 	}

@@ -1,4 +1,4 @@
-// Package figure draws the selected steps of a counterexample for print: as a step chart
+// Package figure draws the steps of a counterexample for print: as a step chart
 // (chart.go), as a lineage (lineage.go) or as a state table (table.go).
 package figure
 
@@ -15,7 +15,7 @@ import (
 // Options configure a figure. Its texts may contain the marks of package formula.
 type Options struct {
 	scene.Style
-	// Height is the height in points above which remote steps are left out. 0 selects a default.
+	// Height is the height in points above which steps are left out. 0 selects a default.
 	Height     float64
 	Title      string
 	Labels     map[string]string
@@ -27,15 +27,14 @@ type Options struct {
 	Number     bool   // number the steps, or only the marked ones if the author marks any
 	Times      [2]int // the first and last round to draw; 0 means no bound
 	Rounds     []int  // the columns of a state table
-	// ChainsOnly leaves out the steps that are neither essential nor on a chain.
+	// ChainsOnly draws only the essential steps of the derivation and its chains.
 	ChainsOnly bool
 	// BesideFix is set if the fixed run is drawn too, so that no note needs to describe it.
 	BesideFix bool
 	// Footer, if not empty, replaces the violation.
 	Footer string
 
-	level int          // if not 0, the level of detail, whatever the height
-	other *story.Story // that of the other panel, which may have more levels
+	omitted []string // if not nil, the relations that a chart leaves out, whatever its height
 }
 
 // Note is an author's remark about a node in one round.
@@ -50,12 +49,13 @@ type Figure struct {
 	*scene.Scene
 	Steps []*story.Step
 
-	level  int   // the highest level of detail that fits
-	rounds []int // the columns of a state table
+	omitted []string // the relations that a chart leaves out
+	rounds  []int    // the columns of a state table
 }
 
-// The defaults of Options.Height, in font sizes: 120 mm and 110 mm at 7 points.
+// The defaults of Options.Height, in font sizes at 7 points. The chart of a run may fill a column of a page.
 const (
+	tallestRun     = 200 * 72 / 25.4 / scene.Legible
 	tallestChart   = 120 * 72 / 25.4 / scene.Legible
 	tallestLineage = 110 * 72 / 25.4 / scene.Legible
 )
@@ -64,40 +64,41 @@ func (o Options) base() chart.Options {
 	return chart.Options{Style: o.Style, Title: o.Title, Height: o.Height, Times: o.Times, Number: o.Number}
 }
 
-// mostDetailed draws a story at the highest level that fits the height, or else with its chains.
+// limit returns the height to which a figure is cut, given its default.
+func (o Options) limit(tallest float64) float64 {
+	if o.Height > 0 {
+		return o.Height
+	}
+	return tallest * o.base().FontSize()
+}
+
+// within drops the steps outside the drawn rounds.
+func (o Options) within(steps []*story.Step) []*story.Step {
+	return slices.DeleteFunc(steps, func(step *story.Step) bool {
+		return !o.base().Within(step.Time) && !(step.Late() && o.base().Within(step.Arrives))
+	})
+}
+
+// mostDetailed draws a derivation at the highest level that fits the height, or else with its chains.
 // draw also reports whether its picture is easy to read.
 func mostDetailed(s *story.Story, o Options, tallest float64, draw func([]*story.Step) (*scene.Scene, bool)) Figure {
-	limit := o.Height
-	if limit <= 0 {
-		limit = tallest * o.base().FontSize()
-	}
 	var best Figure
-	first, last := story.OnChain, s.MaxLevel()
-	switch {
-	case o.level > 0:
-		first, last = o.level, o.level
-	case o.ChainsOnly:
-		last = first
-	case o.other != nil:
-		last = max(last, o.other.MaxLevel())
+	last := s.MaxLevel()
+	if o.ChainsOnly {
+		last = story.OnChain
 	}
-	for level := first; level <= last; level++ {
-		steps := slices.DeleteFunc(s.Drawn(level), func(step *story.Step) bool {
-			return !o.base().Within(step.Time) && !(step.Late() && o.base().Within(step.Arrives))
-		})
+	for level := story.OnChain; level <= last; level++ {
+		steps := o.within(s.Drawn(level))
 		if best.Scene != nil && len(steps) == len(best.Steps) {
 			continue
 		}
 		picture, clear := draw(steps)
-		next := Figure{Scene: picture, Steps: steps}
-		tooWide := o.Width > 0 && next.W > o.Width+0.01
-		if best.Scene != nil && (next.H > math.Max(limit, best.H) || tooWide || !clear) {
-			best.level = level - 1
-			return best
+		tooWide := o.Width > 0 && picture.W > o.Width+0.01
+		if best.Scene != nil && (picture.H > math.Max(o.limit(tallest), best.H) || tooWide || !clear) {
+			break
 		}
-		best = next
+		best = Figure{Scene: picture, Steps: steps}
 	}
-	best.level = last
 	return best
 }
 
@@ -109,26 +110,19 @@ func BesideFix(s *story.Story, o Options, draw func(*story.Story, Options) Figur
 	if o.Title != "" {
 		titles[0], titles[1], _ = strings.Cut(o.Title, "|")
 	}
-	o.BesideFix = true
-	fixAt := func(style scene.Style, bug Figure, level int) Figure {
-		fix := o
-		fix.Style, fix.Title, fix.Notes, fix.Number, fix.level = style, titles[1], nil, false, level
-		fix.Order = newCanvas(s, o).nodesOf(bug.Steps)
-		fix.other, fix.Rounds = s, bug.rounds
-		fix.Footer = words.Word("The invariant holds.", " ")
-		return draw(s.Decision.Fixed, fix)
-	}
-	var first Figure
-	bug := o
-	bug.other = s.Decision.Fixed
+	o.BesideFix, o.ChainsOnly = true, false
+	var bug Figure
 	return scene.Pair(o.Style, func(style scene.Style) *scene.Scene {
-		bug.Style, bug.Title, bug.level = style, titles[0], 0
-		first = draw(s, bug)
-		// With more detail in one panel, the other run would seem to lack those steps.
-		bug.level = min(first.level, fixAt(style, first, 0).level)
-		first = draw(s, bug)
-		return first.Scene
+		o.Style, o.Title = style, titles[0]
+		bug = draw(s, o)
+		return bug.Scene
 	}, func(style scene.Style) *scene.Scene {
-		return fixAt(style, first, bug.level).Scene
+		fix := o
+		fix.Style, fix.Title, fix.Notes, fix.Number = style, titles[1], nil, false
+		fix.Order = newCanvas(s, o).nodesOf(bug.Steps)
+		// With more relations in one panel, the other run would seem to lack their changes.
+		fix.Rounds, fix.omitted = bug.rounds, append([]string{}, bug.omitted...)
+		fix.Footer = words.Word("The invariant holds.", " ")
+		return draw(s.Decision.Fixed, fix).Scene
 	})
 }

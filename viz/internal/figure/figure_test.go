@@ -15,7 +15,7 @@ import (
 // listing writes one line for each step, as in "b@3 vote(1) → a".
 func listing(s *story.Story, steps []*story.Step) (lines []string) {
 	for _, step := range steps {
-		lines = append(lines, fmt.Sprintf("%s@%d %s", step.Node, step.Time, story.Wording{Story: s}.Line([]*story.Step{step})))
+		lines = append(lines, fmt.Sprintf("%s@%d %s", step.Node, step.Time, story.Wording{Story: s, Charted: true}.Line([]*story.Step{step})))
 	}
 	return lines
 }
@@ -34,12 +34,12 @@ func texts(s *scene.Scene) (list []string) {
 func TestChartsExplainAbsences(t *testing.T) {
 	for name, wanted := range map[string][]string{
 		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
-		"cdc":       {"cdc@9 cursor(1)", "pg@11 ignores poll(1) ×16: needs wal(2,_)"},
-		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1) ×15: needs Prev > M, but 1 = 1"},
-		"tcc":       {"stock@6 no settles(cancel) ×2: needs branch(tried)"},
+		"cdc":       {"cdc@9 cursor: 1", "pg@12 ignores poll(1): needs wal(2,_)"},
+		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs Prev > M, but both are 1"},
+		"tcc":       {"stock@8 branch: tried", "tc@16 no order(cancel): has finished(stock)"},
 		"ibft_lock": {"a@7 no decided(b): needs #commit ≥ 3, has 2"},
 		"redlock":   {"y@3 loses the write of key(p,4)"},
-		"kubelet":   {"api2@11 still pod(1,k1,running)", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
+		"kubelet":   {"api2@11 listed(1,k1,running) → k1", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
 		"epaxos":    {"A@10 had(4,2,v2) → p4", "C@10 had(4,3,v1) → p4"},
 	} {
 		_, x := bugNamed(name).replay(t, "bug")
@@ -55,10 +55,10 @@ func TestChartsExplainAbsences(t *testing.T) {
 
 func TestDecidingSteps(t *testing.T) {
 	for name, want := range map[string]string{
-		"cache":  "cache@6 [slot(empty→full, 0→1)] []",
-		"cdc":    "cdc@9 [cursor(1)] [cursor(0)]",
+		"cache":  "cache@6 [slot: empty→full, 0→1] []",
+		"cdc":    "cdc@9 [cursor: 1] [cursor: 0]",
 		"epaxos": "C@10 [had(4,3,v1) → p4] [had(4,1,v1) → p4]",
-		"tcc":    "stock@6 [] [branch none→suspended]",
+		"tcc":    "stock@6 [] [branch: none→suspended]",
 	} {
 		_, x := bugNamed(name).replay(t, "bug")
 		_, fixed := bugNamed(name).replay(t, "fixed")
@@ -114,18 +114,18 @@ func TestEdits(t *testing.T) {
 // Each of these programs once had a false statement in its figure.
 func TestSmallCases(t *testing.T) {
 	for name, want := range map[string]string{
-		"1-unchanged-state":    "b@3 » tick; b@3 bad; Violation “old term”: bad at b",
-		"2-decisive-loss":      "a@1 » put; a@1 acked; a@2 crashes; a@2 mark(2) → b lost; b@5 led; b@6 still hw(0); b@6 cut; Violation “lost”: led at b, cut at b",
-		"3-wrong-lost-message": "a@1 append(2) → b lost ×3; b@5 vote → a; a@6 vote(b); Violation “votes with a short log”: vote(b) at a",
-		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) → b; b@20 pong(19) → c; c@21 ping(21) → b",
-		"5-delete-round":       "a@1 » ask; a@1 promised 0→2; a@3 » wipe; a@3 promised 2→0; a@5 » old; a@5 takes; Violation “breaks promise”: takes at a",
-		"6-queued-message":     "a@1 » go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both”: done(1) at b, done(2) at b",
-		"7-keep-twice":         "a@1 » go; a@1 update(a) → b; b@2 owner b→a; Violation of “mine”: no owner(b) at b",
+		"1-unchanged-state":    "b@3 tick; b@3 bad; Violation “old term”: bad at b",
+		"2-decisive-loss":      "a@1 put; a@1 acked; a@2 crashes; a@2 mark(2) → b lost; a@2 beat → b lost; b@5 led; b@6 cut; Violation “lost”: led at b, cut at b",
+		"3-wrong-lost-message": "a@1 append(1) → b lost ×3; a@1 append(2) → b lost ×3; a@4 append(1) → b",
+		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) … ×9 → b; b@4 job: 3 … ×9; b@4 pong(3) … ×9 → c; c@21 ping(21) → b",
+		"5-delete-round":       "a@1 ask; a@1 promised: 2; a@3 wipe; a@3 promised: 0; a@5 old; a@5 takes; Violation “breaks promise”: takes at a",
+		"6-queued-message":     "a@1 go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both”: done(1) at b, done(2) at b",
+		"7-keep-twice":         "a@1 go; a@1 update(a) → b; b@2 owner: a; b@5 no owner(b): needs update(b); Violation of “mine”: no owner(b) at b",
 		"8-fold-nodes":         "a@21 heartbeat_request(6) → b; b@22 highest_seen(6)",
-		"override":             "b@3 » drop; b@3 keeps holds: insert overrides delete",
-		"fifo_wait":            "a@1 beat → b late @5; a@3 timeout; a@3 beat → b late @5",
-		"clock_as_state":       "a@2 » go; a@2 until(3); Violation “set”: until(3) at a",
-		"count_cause":          "api@2 » kill(2); api@2 −pod(2); Violation of “two pods”: needs #pod = 2, has 1",
+		"override":             "b@3 drop; b@3 keeps holds: insert overrides delete",
+		"fifo_wait":            "a@1 beat → b late @5; a@3 beat → b late @5",
+		"clock_as_state":       "a@2 go; a@2 until(3); Violation “set”: until(3) at a",
+		"count_cause":          "api@2 kill(2); api@2 −pod(2); Violation of “two pods”: needs #pod = 2, has 1",
 		"crash_guard":          "crashes",
 	} {
 		q := must(must(molly.Load(t.Context(), "testdata/small/"+name+".ded")).Question(molly.Options{}))

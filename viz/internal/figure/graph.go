@@ -66,6 +66,11 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	for _, s := range steps {
 		boxOf[s] = boxAt(s.Node, s.Time)
 		boxOf[s].steps = append(boxOf[s].steps, s)
+		for _, later := range s.Again {
+			if later.Lost() {
+				boxOf[later] = boxOf[s]
+			}
+		}
 	}
 	for _, n := range c.remarks() {
 		v := boxAt(n.Node, n.Time)
@@ -107,7 +112,7 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 
 // needed reports whether a step has a fault or input without which the violation would end.
 func (c *canvas) needed(s *story.Step) bool {
-	for _, f := range s.Faults {
+	for _, f := range s.AllFaults() {
 		if !slices.Contains(c.words.Redundant, f) {
 			return true
 		}

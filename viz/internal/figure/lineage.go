@@ -73,7 +73,7 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 		c.W = 44 * c.Em
 	}
 	boxes := c.graph(steps)
-	if c.violation().Text == "" && len(boxes) > 1 { // the author removes the root
+	if c.violation(nil).Text == "" && len(boxes) > 1 { // the author removes the root
 		boxes = boxes[1:]
 	}
 	cards := make([]card, len(boxes))
@@ -119,7 +119,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 	k := card{vertex: v}
 	room := width - 2*cardPad*c.Em
 	if v.nodes == nil {
-		k.rows = []row{{Block: c.Wrap(c.violation().Text, true, c.Result, c.W-2*c.Em, "")}}
+		k.rows = []row{{Block: c.Wrap(c.violation(nil).Text, true, c.Result, c.W-2*c.Em, "")}}
 	} else {
 		var names []string
 		for _, n := range v.nodes {
@@ -129,7 +129,11 @@ func (c *canvas) card(v *vertex, width float64) card {
 		k.round = c.Wrap(fmt.Sprint("@", v.time), false, c.Soft, room, "")
 	}
 	for _, group := range c.words.Groups(v.steps) {
-		k.rows = append(k.rows, c.annotate(c.row(group, room), c.words.Redundancy(group[0]), room)...)
+		label := ""
+		if r := group[0].Redundancy; !c.labelled[r] {
+			label, c.labelled[r] = c.redundancyOf(group[0]), true
+		}
+		k.rows = append(k.rows, c.annotate(c.row(group, room), label, room)...)
 	}
 	for _, note := range v.notes {
 		k.rows = append(k.rows, row{Block: c.Wrap(note, false, c.Ink, room, ""), fill: caption.NoteColour(c.Style)})
@@ -317,7 +321,7 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 	class, fill, frame := "step", scene.White, c.Pen(c.Rule, 0.5)
 	var faults []failure.Fault
 	for _, s := range slices.Concat(k.steps, k.equal) {
-		faults = append(faults, s.Faults...)
+		faults = append(faults, s.AllFaults()...)
 		if s.IsChange() && fill == scene.White {
 			fill = c.State
 		}

@@ -28,13 +28,13 @@ type tableRow struct {
 	relation datalog.RelID
 }
 
-// Table draws the shown relations at the rounds after the most important changes.
+// Table draws the relations that change, at the rounds after the changes nearest to the conflict.
 func Table(s *story.Story, o Options) Figure {
 	t := &table{canvas: newCanvas(s, o)}
 	t.cells = true
 	var changes []*story.Step
-	for _, step := range s.Steps {
-		if step.IsChange() && slices.Contains(s.State, step.Tuple.Relation) && (!step.Hidden || step.Initial()) {
+	for _, step := range s.All() {
+		if step.IsChange() && slices.Contains(s.State, step.Tuple.Relation) {
 			changes = append(changes, step)
 		}
 	}
@@ -72,7 +72,7 @@ func (t *table) isBackground(r tableRow) bool {
 
 // findRows lists each shown relation at the nodes that take part in the story.
 func (t *table) findRows(changes []*story.Step) {
-	for _, node := range t.nodesOf(slices.Concat(changes, t.words.Shown(t.words.MaxLevel()))) {
+	for _, node := range t.nodesOf(t.words.All()) {
 		for _, relation := range t.words.State {
 			changed := func(s *story.Step) bool { return s.Node == node && s.Tuple.Relation == relation }
 			if t.words.IsStored(relation) || slices.ContainsFunc(changes, changed) {
@@ -92,7 +92,13 @@ func (t *table) chooseRounds(changes []*story.Step) []int {
 	rounds := []int{last}
 	changes = slices.Clone(changes)
 	slices.Reverse(changes)
-	slices.SortStableFunc(changes, func(a, b *story.Step) int { return a.Level - b.Level })
+	level := func(s *story.Step) int {
+		if !s.InDerivation() || s.Hidden {
+			return math.MaxInt32
+		}
+		return s.Level
+	}
+	slices.SortStableFunc(changes, func(a, b *story.Step) int { return level(a) - level(b) })
 	var candidates []int
 	for _, s := range t.words.Shown(story.Essential) {
 		if s.IsRemark() {
@@ -231,7 +237,7 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 		y = bottom
 	}
 	items = append(items, scene.Item{Class: "rule", Shapes: []scene.Shape{chart.Line(0, y, t.W, y, t.Pen(t.Ink, 0.5))}})
-	footer := []chart.Paragraph{t.violation(), t.redundancy(), t.cut()}
+	footer := []chart.Paragraph{t.violation(nil), t.redundancy(), t.cut()}
 	for _, n := range t.remarks() {
 		footer = append(footer, chart.Paragraph{Class: "note", Text: fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), Colour: t.Ink})
 	}
@@ -247,7 +253,7 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 func (t *table) redundancy() chart.Paragraph {
 	var list []string
 	for _, s := range t.words.Shown(story.OnChain) {
-		if t.words.Redundancy(s) != "" && !slices.Contains(list, t.withRedundancy(s)) {
+		if t.withRedundancy(s) != t.words.Label(s) && !slices.Contains(list, t.withRedundancy(s)) {
 			list = append(list, t.withRedundancy(s))
 		}
 	}

@@ -230,6 +230,7 @@ func (d *diagram) legend() []caption.Entry {
 	add(slices.ContainsFunc(d.Edges, func(e Edge) bool { return e.Fault != "" }), "lost message", d.cross(scene.Point{}))
 	add(slices.ContainsFunc(d.Nodes, func(n Node) bool { return n.Lost }), "removed by the faults", lost)
 	add(strings.Contains(d.Falsifier, "O("), "O(x,y,t): loss from x to y at time t")
+	add(strings.Contains(d.Falsifier, "X("), "X(m,t): loss of message m, sent at time t")
 	add(strings.Contains(d.Falsifier, "C("), "C(x,t): crash of x by time t")
 	add(d.Remark != "", d.Remark)
 	return entries

@@ -52,44 +52,80 @@ func (g *Graph) Connect(e Edge) {
 	}
 }
 
-// MergeRounds joins each tuple that merely persists with its previous round, unless the graph is
-// small enough to show every round.
+// MergeRounds joins each tuple with its previous round if it persists, or is derived again from the
+// same tuples, unless the graph is small enough to show every round.
 func (g *Graph) MergeRounds() {
 	const smallLayers, smallNodes = 8, 16
 	if layers, _ := g.layers(); len(g.Nodes) <= smallNodes && slices.Max(layers) < smallLayers {
 		return
 	}
-	premises := make([][]Edge, len(g.Nodes))
-	for _, e := range g.Edges {
-		premises[e.From] = append(premises[e.From], e)
-	}
-	first := func(i int) int {
-		for len(premises[i]) == 1 {
-			e := premises[i][0]
-			n, before := g.Nodes[i], g.Nodes[e.To]
-			if n.Root || e.Message || n.Tuple != before.Tuple || n.Lost != before.Lost || before.Time >= n.Time {
-				break
-			}
-			i = e.To
-		}
-		return i
-	}
+	first := g.firstRounds()
 	old, number := *g, map[int]int{}
 	var nodes []Node
 	for i, n := range old.Nodes {
-		if first(i) == i {
+		if first[i] == i {
 			number[i], nodes = len(nodes), append(nodes, n)
 		}
 	}
 	for i, n := range old.Nodes {
-		number[i] = number[first(i)]
-		nodes[number[i]].Until = max(nodes[number[i]].Until, n.Until)
+		number[i] = number[first[i]]
+		merged := &nodes[number[i]]
+		merged.Until, merged.Strong = max(merged.Until, n.Until), merged.Strong || n.Strong
 	}
+	for i := range old.Edges {
+		e := &old.Edges[i]
+		e.From, e.To = number[e.From], number[e.To]
+	}
+	slices.SortStableFunc(old.Edges, func(a, b Edge) int { return a.From - b.From }) // for Connect
 	g.Nodes, g.Edges = nodes, nil
 	for _, e := range old.Edges {
-		e.From, e.To = number[e.From], number[e.To]
 		g.Connect(e)
 	}
+}
+
+// firstRounds returns, for each node, the first one of the rounds that merge with it.
+func (g *Graph) firstRounds() []int {
+	type tupleAt struct {
+		tuple string
+		time  int
+	}
+	premises, index := make([][]Edge, len(g.Nodes)), map[tupleAt]int{}
+	for _, e := range g.Edges {
+		premises[e.From] = append(premises[e.From], e)
+	}
+	for i, n := range g.Nodes {
+		index[tupleAt{n.Tuple, n.Time}] = i
+	}
+	first := slices.Repeat([]int{-1}, len(g.Nodes))
+	var find func(i int) int
+	find = func(i int) int {
+		if first[i] >= 0 {
+			return first[i]
+		}
+		first[i] = i // ends a cycle
+		n := g.Nodes[i]
+		previous, found := index[tupleAt{n.Tuple, n.Time - 1}]
+		if k := slices.IndexFunc(premises[i], func(e Edge) bool {
+			return g.Nodes[e.To].Tuple == n.Tuple && g.Nodes[e.To].Time < n.Time
+		}); k >= 0 {
+			previous, found = premises[i][k].To, true
+		}
+		if !found || n.Root || n.Lost != g.Nodes[previous].Lost || len(premises[i]) == 0 {
+			return i
+		}
+		isNew := func(e Edge) bool {
+			same := func(old Edge) bool { return !old.Message && find(old.To) == find(e.To) }
+			return e.Message || e.To != previous && !slices.ContainsFunc(premises[previous], same)
+		}
+		if !slices.ContainsFunc(premises[i], isNew) {
+			first[i] = find(previous)
+		}
+		return first[i]
+	}
+	for i := range first {
+		find(i)
+	}
+	return first
 }
 
 // layers puts later tuples above earlier ones, and a tuple above its premises of the same round.

@@ -597,7 +597,9 @@ const report = (() => {
     // The files of data call these.
     shared: (count, data) => {
       common = data;
-      if (!restore()) choose(Math.max(entries.findIndex((e) => e.className === "bad"), 0)); // what the page is about
+      // The page opens with a counterexample, or else with a run in which something is sent.
+      const bad = entries.findIndex((e) => e.className === "bad");
+      if (!restore()) choose(bad >= 0 ? bad : Math.max(entries.findIndex((e) => !("idle" in e.dataset)), 0));
     },
     execution: (n, data) => {
       known.set(n, data);

@@ -1,0 +1,97 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// Charted lists the steps of the run that a chart draws, without the changes of some relations. A step
+// stands for those that are folded into it.
+func (s *Story) Charted(omitted []string) []*Step {
+	t := s.teller
+	return slices.DeleteFunc(s.All(), func(step *Step) bool {
+		switch {
+		case step.Node == "", step.isStart() && !step.Marked && !step.Conflict:
+			return true
+		case step.kept:
+			return false
+		case !step.inRun, step.Into != nil, s.hides(step), t.isRoutine(step):
+			return true
+		case step.Kind == Refusal && !step.Ignored, step.Kind == Still && !step.Overrides:
+			return !step.selected // a chart has no room for every rule that changes nothing
+		case !step.IsChange() || step.Discarded && !t.stored[step.Tuple.Relation]:
+			return false
+		case s.edit.State != nil:
+			return !slices.Contains(s.edit.State, step.Tuple.Relation)
+		case step.Conflict:
+			return false
+		}
+		relation := t.program.Relations[step.Tuple.Relation]
+		drawnAlready := step.Old == nil && (step.received || t.storesInput(step))
+		return drawnAlready || slices.Contains(omitted, relation.Name)
+	})
+}
+
+// Omissible lists the relations whose changes a chart can leave out to fit, those with the most first.
+func (s *Story) Omissible() []string {
+	changes := map[string]int{}
+	for _, step := range s.Charted(nil) {
+		if step.IsChange() && !step.Conflict && !step.kept && s.IsStored(step.Tuple.Relation) {
+			changes[s.Run.Program().SourceName(step.Tuple.Relation)]++
+		}
+	}
+	for _, c := range s.Conflict {
+		delete(changes, s.Run.Program().SourceName(c.Relation))
+	}
+	return slices.SortedFunc(maps.Keys(changes), func(a, b string) int {
+		return cmp.Or(changes[b]-changes[a], cmp.Compare(a, b))
+	})
+}
+
+// initially returns the first state of a node, in the relations that change or are in the conflict.
+func (s *Story) initially(node string, omitted []string) (list []datalog.Fact) {
+	t := s.teller
+	for r := range datalog.RelID(len(t.stored)) {
+		relation := t.program.Relations[r]
+		inConflict := s.edit.State == nil && slices.ContainsFunc(s.Conflict, func(c Claim) bool { return c.Relation == r })
+		if !t.stored[r] || relation.Ghost || slices.Contains(omitted, relation.Name) ||
+			!slices.Contains(s.State, r) && !inConflict && !s.Requested(r) {
+			continue
+		}
+		for _, tuple := range s.Holding(r, node, 1) {
+			step := t.gain(t.find(tuple)[0])
+			later := func(c Cause) bool { return c.Kind != Gain || len(t.readsOf(c.Step).causes) > 0 }
+			if !slices.ContainsFunc(t.readsOf(step).causes, later) && (step.kept || !s.hides(step)) {
+				list = append(list, tuple)
+			}
+		}
+	}
+	return list
+}
+
+// Broadcast returns a key that two messages of a node and round share if one rule sends both for the
+// same reason.
+func (s *Story) Broadcast(message *Step) string {
+	key := ""
+	for _, event := range s.teller.readsOf(message).eventsAt(message.Time) {
+		key += fmt.Sprintln(event.Node, keyOf(event.Tuple))
+	}
+	if own, _ := s.Firings(message); own.Rule != nil {
+		key += own.Rule.Pos.String()
+	}
+	return key
+}
+
+// AllFaults returns the faults of a step and of those for which it stands.
+func (s *Step) AllFaults() []failure.Fault {
+	faults := slices.Clone(s.Faults)
+	for _, later := range s.Again {
+		faults = append(faults, later.Faults...)
+	}
+	return faults
+}
