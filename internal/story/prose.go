@@ -28,7 +28,6 @@ func (p Prose) tuple(f datalog.Fact, node string) string {
 
 func (p Prose) name(r datalog.RelID) string { return p.Run.Program().SourceName(r) }
 
-
 // Events describes messages and inputs as their receiver sees them.
 func (p Prose) Events(steps []*Step) (list []string) {
 	for _, s := range steps {
