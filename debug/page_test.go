@@ -15,12 +15,14 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"molly"
+	"molly/explore/fuzz"
 	"molly/internal/dev/chromium"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/node/process"
 	"molly/node/sample/raft"
 	"molly/node/session"
+	"molly/node/trace"
 )
 
 // browser starts a headless browser, or skips the test.
@@ -82,6 +84,28 @@ func page5(t *testing.T, o raft.Options) string {
 		t.Fatal(err)
 	}
 	return serve(t, x, Options{Title: "raft", Commands: []string{"Request", "AddServer", "RemoveServer"}})
+}
+
+// A run of the fuzzer has its own setup. It opens as one path, with the step numbers of its text.
+func TestOpenedTraceIsOnePath(t *testing.T) {
+	s := raft.System(raft.Options{Nodes: 3})
+	w, err := node.BeginSeeded(s, 7)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer w.Close()
+	fuzz.Plan{Events: 6, Timer: 1}.Run(w, fuzz.Random(1, 0))
+	x := session.NewEmpty(s)
+	if err := x.Open(trace.Of(w, trace.Header{})); err != nil {
+		t.Fatal(err)
+	}
+	if len(x.States) != 7 || x.Begun.Depth != len(s.Setup) {
+		t.Fatalf("%d states, and the setup ends at depth %d", len(x.States), x.Begun.Depth)
+	}
+	p := visit(t, browser(t), serve(t, x, Options{}))
+	p.Expect(`[...document.querySelectorAll(".step .number, .fork")].map(e => e.textContent).join()`, ",0,1,2,3,4,5")
+	p.ask("g", "3")
+	p.Wait(`view.path.length === 4`)
 }
 
 // In the browser, steps are taken, branches made and travelled to, a message is changed, and a page that is loaded
@@ -292,7 +316,7 @@ func TestLineageInThePage(t *testing.T) {
 	p.Wait(`document.getElementById("detail-body").textContent.includes("a message from a arrived")`)
 	p.Expect(`$("detail").offsetWidth > 700 && $("detail-body").scrollWidth <= $("detail").offsetWidth`, "true")
 	p.Expect(`/arrived in step (\d+)/.exec($("detail-body").textContent)[1]`,
-		p.Text(`view.path.find(s => s.kind === "deliver" && s.node === 1).n`))
+		p.Text(`view.path.findIndex(s => s.kind === "deliver" && s.node === 1)`))
 	p.Picture("why")
 	p.Text(`explain('bcast("c", _)')`)
 	p.Wait(`document.getElementById("detail-body").textContent.includes("took no step")`)

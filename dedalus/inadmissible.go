@@ -77,7 +77,7 @@ func (p *Program) unskewed(spec failure.Spec) Diagnostics {
 			if l.Kind != datalog.Comparison && d.Relations[l.Atom.Relation].Name == d.LocalTime {
 				return Diagnostics{p.warning(l.Atom.Pos, d.LocalTime, codeNoSkew,
 					"skew is not set, so localtime equals now at every node",
-					"to let clocks differ, add `skew=1` to the directive or pass --skew; "+
+					"to let clocks differ, add `skew=1` to the directive or use verify --skew; "+
 						"for exact clocks, add `skew=0` to the directive")}
 			}
 		}

@@ -29,6 +29,18 @@ func stepRegister(state Value, op Operation) (Value, bool) {
 	return state, op.Outcome != OK || op.Output == state
 }
 
+// RegisterValues returns the values that a key may hold: Null, and those that the operations write.
+func RegisterValues(ops []Operation, key string) []Value {
+	values := []Value{Null}
+	for _, op := range ops {
+		if op.Key == key && op.F != Read {
+			written, _ := stepRegister(Null, op)
+			values = append(values, written)
+		}
+	}
+	return values
+}
+
 func validateRegister(op Operation) error {
 	switch op.F {
 	case Read, Write:

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"molly/history"
+	"molly/internal/base/jsontype"
 )
 
 var register = history.Register()
@@ -40,10 +41,13 @@ func (w *World) checkOperation(e *Event, reported history.Event) error {
 	}
 	ok, err := model.Linearizable(w.Operations(), op.Key)
 	if err == nil && !ok {
-		e.Violation = &Violation{
-			Fingerprint: "not linearizable", Nodes: []int{e.Node},
-			Text: fmt.Sprintf("%v is not linearizable", op),
+		text := fmt.Sprintf("%v is not linearizable", op)
+		if model == register && op.F == history.Read {
+			if hint := jsontype.Mismatch(op.Output, history.RegisterValues(w.Operations(), op.Key)...); hint != "" {
+				text += "; " + hint
+			}
 		}
+		e.Violation = &Violation{Fingerprint: "not linearizable", Nodes: []int{e.Node}, Text: text}
 	}
 	return err
 }

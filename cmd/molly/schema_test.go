@@ -235,9 +235,9 @@ func TestOutputFitsSchema(t *testing.T) {
 		Cause:   &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}, Omitted: 1},
 	})
 	j.encode(t, "live", wire.Live{
-		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &wire.LiveQuantiles{}, Assertions: map[string]bool{"a": true}},
+		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &wire.LiveQuantiles{}, Assertions: map[string]bool{"a": true}, Untried: []string{"kill"}},
 		Store:    "store",
-		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Witnesses: []string{}, Effects: []string{""}, Rates: []wire.LiveRate{{}}}},
+		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Witnesses: []string{}, Effects: []string{""}, Messages: []string{""}, Unconfirmed: true, Rates: []wire.LiveRate{{}}}},
 	})
 	for name, def := range j.defs {
 		properties, _ := def["properties"].(map[string]any)

@@ -73,7 +73,7 @@ function derivation(text) {
   const root = el("div", { class: "derivation" }), ancestors = [{ depth: -2, element: root }];
   lines.forEach((line, k) => {
     // The server numbers events along the path; the step list numbers them across branches.
-    const content = line.trim().replace(/"(?:\\.|[^"\\])*"|\bevent (\d+)/g, (match, index) => (view.path[index] ? `step ${view.path[index].n}` : match));
+    const content = line.trim().replace(/"(?:\\.|[^"\\])*"|\bevent (\d+)/g, (match, index) => (view.path[index] ? `step ${index}` : match));
     const depth = indent(line), rule = content.startsWith("by the rule");
     while (ancestors.at(-1).depth >= depth) ancestors.pop();
     const parent = ancestors.at(-1).element;

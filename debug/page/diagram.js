@@ -146,7 +146,7 @@ function pretty(v, margin = "") {
 const known = new Map(); // by state: body and what the node showed then
 
 async function detailEvent(e) {
-  const show = (more) => detail(`${e.n}. ${stepText(e)}`, () => {
+  const show = (more) => detail(`${stepNumber(e)}. ${stepText(e)}`, () => {
     const parts = [];
     if (e.bad) parts.push(el("p", { class: "broken" }, `violation: ${e.bad}`));
     if (e.broken) parts.push(el("p", { class: "broken" }, e.broken));

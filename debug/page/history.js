@@ -33,6 +33,9 @@ function branch() {
   return steps;
 }
 
+/** Returns the number that traces and the command line give a step. @param {Step} s */
+const stepNumber = (s) => (s.depth > 0 ? String(s.depth - 1) : "");
+
 /** @param {Step} s */
 const stepText = (s) => (view.recorded || s.kind === "crash" ? s.text.replace(": command ", ": ") : s.text);
 
@@ -49,12 +52,12 @@ function stepRow(s) {
       class: `step${s.depth > view.path.length ? " ahead" : ""}${fault ? " fault" : ""}`, tabindex: "-1",
       "data-state": s.n, "aria-current": s.n === view.current && "step", onclick: () => travel(s.n),
       style: { "--c": affectsNetwork(s) ? "transparent" : colour(view.nodes[s.node].name) },
-    }, line("number", String(s.n)), el("span", { class: "what" },
+    }, el("span", { class: "number" }, stepNumber(s)), el("span", { class: "what" },
       line("clock", s.clock && (view.explains ? `@${s.clock}` : s.clock)), stepText(s), line("tag", view.names[s.n]),
       line("tag", s.stop && "breakpoint"), line("body", s.summary), ...stepNotes(s).map((note) => line("body", note)),
       line("broken", s.broken || s.firstBad && s.bad.split("\n")[0]))),
     ...others.map((n) => el("button", { class: "fork", "data-state": n, tabindex: "-1", onclick: () => travel(n) },
-      `↳ other branch: ${n}. ${stepText(view.states[n])}`)));
+      `↳ other branch: ${stepNumber(s)}. ${stepText(view.states[n])}`)));
 }
 
 /** Lists the steps that match the filter. @param {number} depth The step to scroll to. */
@@ -95,10 +98,12 @@ async function across(by) {
 
 const nameState = () => askText("state name", view.names[view.current] || "", (name) => post("name", { state: view.current, name }));
 
-const goTo = () => askText("go to state (name or number)", "", (text) => {
+const goTo = () => askText("go to (state name or step number)", "", (text) => {
   const named = Object.entries(view.names).find(([, name]) => name === text);
-  if (!named && !/^\d+$/.test(text)) return { error: `no state is named ${text}` };
-  return post("travel", { state: Number(named ? named[0] : text) });
+  if (named) return travel(Number(named[0]));
+  if (!/^\d+$/.test(text)) return { error: `no state is named ${text}` };
+  const step = branch()[Number(text) + 1];
+  return step ? travel(step.n) : { error: `this branch has no step ${text}` };
 });
 
 $("filter").addEventListener("input", () => view && listSteps(view.path.length));

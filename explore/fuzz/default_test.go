@@ -27,7 +27,7 @@ func campaign(t testing.TB, s *node.System, plan fuzz.Plan, seed uint64, runs in
 func TestDefaultPlan(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
 	more := slices.Concat(replicated[1:], heldOut, heldOutReplicated)
-	for _, p := range slices.Concat(protocols, replicated[:1], more[:volume.Of(0, len(more))]) {
+	for _, p := range slices.Concat(protocols, floods, replicated[:1], more[:volume.Of(0, len(more))]) {
 		// These bugs need thousands of runs; the benchmark tracks them.
 		easy := p.name != "paxos-subtle" && p.name != "volatile-promise" && p.name != "vr-state-transfer"
 		if easy && len(campaign(t, p.system(true), fuzz.Default(), 1, 0).Violations) == 0 {
@@ -44,14 +44,16 @@ func TestDefaultPlan(t *testing.T) {
 }
 
 // BenchmarkDefaultPlan reports in how many of ten seeds a default campaign finds each bug, and the events
-// executed per find. The baselines are swarm testing alone, the mix without guidance, and the
-// default without bare quorums.
+// executed per find. The baselines are swarm testing alone, the mix without guidance, the
+// guided mix without bare quorums, and the default without heavy loss.
 func BenchmarkDefaultPlan(b *testing.B) {
-	guided := fuzz.Default()
+	quorum := fuzz.Default()
+	quorum.Lossy = false
+	guided := quorum
 	guided.Quorum = false
 	swarm, mix := guided, guided
 	swarm.Mix, swarm.Guide, mix.Guide = false, 0, 0
-	for _, p := range slices.Concat(protocols, replicated, heldOut, heldOutReplicated) {
+	for _, p := range slices.Concat(protocols, floods, replicated, heldOut, heldOutReplicated) {
 		measure := func(name string, plan fuzz.Plan) {
 			b.Run(p.name+"/"+name, func(b *testing.B) {
 				for b.Loop() {
@@ -68,6 +70,7 @@ func BenchmarkDefaultPlan(b *testing.B) {
 		measure("swarm", swarm)
 		measure("mix", mix)
 		measure("guided", guided)
+		measure("quorum", quorum)
 		measure("default", fuzz.Default())
 	}
 }

@@ -72,6 +72,9 @@ type Plan struct {
 	// Quorum makes half of the runs keep only a bare majority of the nodes connected, and aim faults
 	// at the node that has just changed its role. It has no effect without Mix.
 	Quorum bool `json:"quorum,omitempty"`
+	// Lossy makes some runs drop most messages of one class, such as those to one node, and all
+	// messages on cut links. It has no effect without Drop.
+	Lossy bool `json:"lossy,omitempty"`
 }
 
 // Command is a kind of client command.
@@ -103,7 +106,7 @@ func Default(commands ...string) Plan {
 	p := Plan{
 		Events: 1000, Timer: 0.1, Drop: 0.02, Duplicate: 0.02, Crash: 0.002, Restart: 0.05,
 		Partition: 0.002, Reunite: 0.05, Swarm: true, Idle: 2, Clock: true, Pause: 0.005,
-		Mix: true, Guide: 1024, Quorum: true,
+		Mix: true, Guide: 1024, Quorum: true, Lossy: true,
 	}
 	for _, kind := range commands {
 		p.Command = 0.1

@@ -330,11 +330,18 @@ func (p protocol) system(bug bool) *node.System {
 		Messages: slices.Concat(replicationMessages, heldOutMessages, []any{
 			Prepare{}, Promise{}, Accept{}, Accepted{}, Get{}, Got{}, Put{}, Stored{},
 			Ask{}, Vote{}, Decision{}, Query{}, Request{}, Grant{},
-			Fetch{}, Version{}, Work{}, Token{},
+			Fetch{}, Version{}, Work{}, Token{}, Rumor{},
 		}),
 	})
 	if _, ok := p.create(bug).(replica); ok {
 		s.Oracle = func() node.Oracle { return new(logAgreement) }
+	}
+	if _, ok := p.create(bug).(*flood); ok {
+		goal, err := predicate.Parse("all.Informed", s.Nodes)
+		if err != nil {
+			panic(err)
+		}
+		predicate.Eventually(s, goal)
 	}
 	if err := predicate.NeverAll(s, p.never); err != nil {
 		panic(err)

@@ -14,7 +14,7 @@ func TestRead(t *testing.T) {
 	want := Plan{
 		Events: 500, Externals: 20, Fair: 400, Skew: 2, Timer: 0.05, Timers: map[string]float64{"election": 0.02, "none": 0}, Drop: 0.01, Duplicate: 0.02, Crash: 0.003, Restart: 0.1,
 		Lose: 0.5, Cut: 0.1, Heal: 0.2, Partition: 0.3, Reunite: 0.4, Command: 0.1,
-		Swarm: true, Idle: 2, Down: 1, ReliableSelf: true, Version: 1, Clock: true, Pause: 0.1, ClockSkewMS: 2.5, Mix: true, Guide: 512, Quorum: true,
+		Swarm: true, Idle: 2, Down: 1, ReliableSelf: true, Version: 1, Clock: true, Pause: 0.1, ClockSkewMS: 2.5, Mix: true, Guide: 512, Quorum: true, Lossy: true,
 		Commands: []Command{{Type: "Request", Body: json.RawMessage(`{"Data":"$n"}`), Nodes: []string{"S1"}, Weight: 2}, {Type: "Stop"}},
 		Waits:    []Wait{{For: `any.role == "leader"`}, {After: 3, For: Quiescence}},
 	}

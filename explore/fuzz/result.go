@@ -31,6 +31,8 @@ type Result struct {
 
 	// Undecided has the shortest run with each possible violation; see [node.Event.Undecided].
 	Undecided []UndecidedRun `json:",omitempty"`
+	// LossStreak is the most messages that one link has dropped in a row, in any run.
+	LossStreak int `json:",omitempty"`
 
 	shapes map[uint64]int // the first run that saw each
 }
@@ -123,6 +125,7 @@ func (r *Result) add(o outcome, all bool) (kept *Violation) {
 	r.addUndecided(o.undecided)
 	r.Nondeterminism = cmp.Or(r.Nondeterminism, o.nondeterminism)
 	r.Events += o.events
+	r.LossStreak = max(r.LossStreak, o.lossStreak)
 	for kind, n := range o.did {
 		if n > 0 {
 			r.Did[node.Kind(kind)] += n

@@ -16,6 +16,7 @@ type outcome struct {
 	run            int
 	events         int
 	did            [kindCount]int
+	lossStreak     int
 	shapes         []uint64 // the distinct state shapes seen
 	broken         string   // why a node stopped responding without a panic, or empty
 	violation      *Violation
@@ -141,7 +142,7 @@ func (k *Walker) coverage() *node.Coverage {
 
 // count tallies the events of an execution.
 func (o *outcome) count(w *node.World) {
-	o.events = len(w.Events())
+	o.events, o.lossStreak = len(w.Events()), lossStreak(w)
 	for _, e := range w.Events() {
 		o.did[e.Kind]++
 		if e.Broken != nil && e.Violation == nil && o.broken == "" {

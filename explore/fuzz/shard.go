@@ -96,6 +96,7 @@ func (r *Result) merge(g *segment, all bool) (kept *Violation, err error) {
 	next := g.Result
 	r.Runs += next.Runs
 	r.Events += next.Events
+	r.LossStreak = max(r.LossStreak, next.LossStreak)
 	r.Coverage.Merge(next.Coverage)
 	r.addUndecided(next.Undecided)
 	if r.Nondeterminism == nil && g.Nondeterminism != "" {

@@ -34,6 +34,7 @@ type Walker struct {
 	priorities *priorities // nil: uniform scheduling
 	minorities *minorities // or nil
 	quorum     *bareQuorum // or nil
+	loss       *heavyLoss  // or nil
 	events     int         // the limit of this run
 	idleFaults int
 	recovering bool // no more faults while the system is idle
@@ -63,6 +64,9 @@ func (c *compiled) walker(w *node.World, r *rand.Rand) *Walker {
 		k.c, k.priorities = c.vary(r), drawPriorities(r)
 	case style > 1:
 		k.minorities = drawMinorities(r)
+	}
+	if c.plan.Lossy && c.drop > 0 && k.quorum == nil && r.IntN(lossyRuns) == 0 {
+		k.loss = drawHeavyLoss(r, len(c.system.Nodes))
 	}
 	return k
 }
@@ -102,6 +106,12 @@ func (k *Walker) step() bool {
 	k.begin()
 	if fair := k.c.plan.Fair; fair > 0 && k.maxTicks >= fair {
 		return k.fair()
+	}
+	if k.loss != nil {
+		if k.dropOnCutLink() {
+			return true
+		}
+		k.loss.advance(k.random, len(k.c.system.Nodes))
 	}
 	limit := k.c.plan.Externals
 	held := limit > 0 && k.externals >= limit || k.waiting()
@@ -184,6 +194,9 @@ func (k *Walker) choose(internal, external uint64) bool {
 	messages := uint64(len(k.messages)) * k.message()
 	if at < messages {
 		it, fate := k.messages[at/k.message()], k.fate(at%k.message())
+		if k.loss != nil && k.loss.lost(it) {
+			fate = node.Drop
+		}
 		if k.c.plan.ReliableSelf && it.From == it.To {
 			fate = node.Deliver
 		}

@@ -134,17 +134,12 @@ func (r *reduction) replayed() []*node.Event {
 // finish records and replays the best execution. It skips the replay after an interrupt, because
 // node processes may have exited.
 func (r *reduction) finish(t *trace.Trace) error {
-	h := t.Header
-	h.About = fmt.Sprintf("%s: minimized from %d to %d events (external: %d to %d) in %d executions",
-		r.violation().Summary(), len(t.Records), len(r.best), countExternal(t), externals(r.best), r.result.Executions)
-	r.result.Violation = r.violation()
+	best := r.checkpoint()
 	if r.ctx.Err() != nil {
-		r.result.Ending, r.result.Trace = Interrupted, &trace.Trace{Header: h}
-		for _, e := range r.events {
-			r.result.Trace.Records = append(r.result.Trace.Records, trace.RecordOf(r.system.Nodes, e))
-		}
+		r.result = *best.interrupted(t)
 		return nil
 	}
+	r.result.Violation = r.violation()
 	if r.stopped() {
 		r.result.Ending = Spent
 	}
@@ -160,7 +155,7 @@ func (r *reduction) finish(t *trace.Trace) error {
 	if v := w.Violation(); v == nil || v.Fingerprint != r.violation().Fingerprint {
 		return fmt.Errorf("the system is not deterministic: the same %d events no longer violate %q", len(r.best), r.violation().Fingerprint)
 	}
-	r.result.Trace = trace.Of(w, h)
+	r.result.Trace = trace.Of(w, best.header(t))
 	w.Close()
 	again, err := trace.Replay(r.system, r.result.Trace)
 	if again != nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"molly/node"
@@ -26,18 +27,28 @@ type reduction struct {
 	round     int   // the number of successful random searches
 	begun     time.Time
 	pauses    bool // the smallest execution needs pauses or clock skew
+
+	latest *atomic.Pointer[checkpoint] // outlives a reduction that hangs
 }
 
 // Reduce minimizes a trace that ends in a violation. If the context ends after the initial replay,
 // it returns the smallest execution so far, marked Interrupted, and no error. It fails if
-// trace.Replay fails or the trace has no violation.
+// trace.Replay fails or the trace has no violation. After a later error, such as a handler that
+// hangs, it also returns the smallest execution so far, if it has made progress.
 func Reduce(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*Result, error) {
-	return node.Watch(ctx, s, func(ctx context.Context, s *node.System) (*Result, error) {
-		return minimize(ctx, s, t, o)
+	var latest atomic.Pointer[checkpoint]
+	r, err := node.Watch(ctx, s, func(ctx context.Context, s *node.System) (*Result, error) {
+		return minimize(ctx, s, t, o, &latest)
 	})
+	if c := latest.Load(); err != nil && c != nil {
+		r = c.interrupted(t)
+	}
+	return r, err
 }
 
-func minimize(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*Result, error) {
+func minimize(
+	ctx context.Context, s *node.System, t *trace.Trace, o Options, latest *atomic.Pointer[checkpoint],
+) (*Result, error) {
 	w, err := trace.Replay(s, t)
 	if w != nil {
 		w.Close() // its processes are needed for the attempts
@@ -63,6 +74,7 @@ func minimize(ctx context.Context, s *node.System, t *trace.Trace, o Options) (*
 		}
 	}
 	r := &reduction{ctx: ctx, system: s, options: o.withDefaults(s.Remote, len(events[len(events)-1].Suffix)), failed: map[uint64]bool{}, best: stepsOf(events), events: events}
+	r.latest = latest
 	fingerprint := v.Fingerprint
 	if o.Any {
 		fingerprint = ""
@@ -252,6 +264,7 @@ func (r *reduction) adopt(list []step) {
 	if last := r.result.Pace[len(r.result.Pace)-1]; len(list) < last.Events {
 		r.result.Pace = append(r.result.Pace, Pace{r.result.Executions, len(list)})
 	}
+	r.latest.Store(r.checkpoint())
 }
 
 // without returns the best execution minus the steps whose stage index is marked. The result is

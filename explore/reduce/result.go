@@ -56,7 +56,7 @@ type Ending int
 const (
 	Fixpoint    Ending = iota // no stage makes progress
 	Spent                     // the execution budget ran out
-	Interrupted               // by its context
+	Interrupted               // by its context or an error
 )
 
 func (e Ending) String() string { return [...]string{"fixpoint", "spent", "interrupted"}[e] }

@@ -21,7 +21,7 @@ func (r *Result) Text(out io.Writer) error {
 	fmt.Fprintln(&b)
 	steps := *r.Trace
 	steps.About = ""
-	_ = steps.Text(&b)
+	_ = steps.TextWithBodies(&b)
 	fmt.Fprintf(&b, "\n%s\n", r.describe())
 	r.without(&b)
 	if t := r.Lower.Tried; t > 0 {

@@ -219,6 +219,33 @@ func TestEndedEarly(t *testing.T) {
 	}
 }
 
+// silent reports no violation.
+type silent struct{}
+
+func (silent) Check(*node.World, *node.Event) *node.Violation { return nil }
+
+// The violation vanishes during the reduction, as it can if the nodes are not deterministic.
+func TestErrorKeepsTheBestExecution(t *testing.T) {
+	s := toys(3, node.Any)
+	var tr *trace.Trace
+	for seed := uint64(0); tr == nil; seed++ {
+		tr = failing(t, s, seed)
+	}
+	changing, smallest := *s, len(tr.Records)
+	changing.Oracle = func() node.Oracle {
+		if smallest < len(tr.Records) {
+			return silent{}
+		}
+		return s.Oracle()
+	}
+	o := Options{Stages: Externals | Internals, Progress: func(p Progress) { smallest = p.Events }}
+	r, err := Reduce(t.Context(), &changing, tr, o)
+	if err == nil || r == nil || len(r.Trace.Records) >= len(tr.Records) || r.Ending != Interrupted {
+		t.Fatalf("got %+v, %v", r, err)
+	}
+	replays(t, s, r)
+}
+
 func replays(t *testing.T, s *node.System, r *Result) {
 	t.Helper()
 	w, err := trace.Replay(s, r.Trace)

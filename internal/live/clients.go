@@ -206,9 +206,9 @@ func (r *run) setUp(node int, body map[string]any, then func()) {
 		switch {
 		case r.status[node] == down: // killed again
 		case reply == nil && r.OpenFlow():
-			r.fail(0, "did not complete an OpenFlow handshake within --init-timeout %v", r.InitTimeout)
+			r.failSlowStart(0, "did not complete an OpenFlow handshake within --init-timeout %v", r.InitTimeout)
 		case reply == nil:
-			r.fail(node, "did not answer %s within %v: end each message with a newline and flush "+
+			r.failSlowStart(node, "did not answer %s within %v: end each message with a newline and flush "+
 				"standard output, or raise --init-timeout", kind, r.InitTimeout)
 		case ParseHead(reply).Type != kind+"_ok":
 			r.fail(node, "answered %s with %.200s: expected type %q", kind, reply, kind+"_ok")

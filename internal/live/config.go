@@ -57,6 +57,8 @@ type Config struct {
 	Serving int `json:"serving,omitempty"`
 	// Availability is the fraction of the operations that must succeed.
 	Availability float64 `json:"availability,omitempty"`
+	// Maelstrom keeps the verdict of Maelstrom's checker for a lost commit.
+	Maelstrom bool `json:"maelstrom,omitempty"`
 
 	Epsilon   time.Duration `json:"epsilon"`              // how long a replay waits for a late event
 	LogEvents []string      `json:"log_events,omitempty"` // patterns of log lines to record

@@ -30,10 +30,12 @@ func (r *run) judge() {
 		r.report(a, false)
 		return
 	}
+	// A delay has not ended until its messages have arrived.
+	settle := r.Settle + max(0, r.delayed-r.now())
 	audit := workload.Audit{
-		Workload: r.workload, Subject: subject{r}, Models: r.Models(), Settle: r.Settle,
+		Workload: r.workload, Subject: subject{r}, Models: r.Models(), Settle: settle,
 		Patience: r.Patience, Linger: r.Linger || r.Exact() && !r.Simulate,
-		Serving: r.Serving, Unsupported: r.unsupported,
+		Serving: r.Serving, Unsupported: r.unsupported, Maelstrom: r.Maelstrom,
 	}
 	var v workload.Verdict
 	if r.Idle > 0 { // the final reads need something to check
@@ -66,7 +68,7 @@ func (r *run) judge() {
 		r.trace.Gap = strings.TrimSpace(fmt.Sprintf("no %s operation succeeded at any node within %v after "+
 			"the faults ended\n%s", v.Stalled, patience, stats.LastError))
 		if v.Stalled == history.CAS && !stats.Succeeded[history.CAS] {
-			r.trace.Gap += "\nhint: if the server has no compare-and-set, use --no-cas"
+			r.trace.Gap += "\nhint: if the server has no compare-and-set, use --no-cas with molly live or simulate"
 		}
 	default:
 		if answer := r.finalErrors[v.Refusing]; answer != "" {
@@ -149,7 +151,7 @@ func (r *run) unavailable() *check.Anomaly {
 		return a
 	}
 	a := &check.Anomaly{Kind: "unavailable", Text: strings.TrimSpace(fmt.Sprintf(
-		"%d of %d operations succeeded, but --availability requires %.4g%%\n%s",
+		"%d of %d operations succeeded, but the required availability is %.4g%%\n%s",
 		ok, len(ops), 100*r.Availability, r.trace.Stats.LastError))}
 	for _, op := range ops {
 		if op.Outcome != history.OK {

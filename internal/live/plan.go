@@ -20,6 +20,11 @@ type Plan struct {
 	Recovery  time.Duration `json:",omitempty"` // the mean time between faults; 0 is half of Interval
 	// Overlap gives each run a random subset of Faults, and each layer its own sequence of faults.
 	Overlap bool `json:",omitempty"`
+	// Background has further kinds of faults. They take turns in a sequence of their own, which
+	// overlaps that of Faults.
+	Background []string `json:",omitempty"`
+	// Varied multiplies Rate by a factor that depends on the seed, and adds bursts.
+	Varied bool `json:",omitempty"`
 	workload.Mix
 }
 
@@ -47,33 +52,63 @@ func (p Plan) Validate() error {
 func (p Plan) Inputs(c Config) []Input {
 	r := rand.New(rand.NewPCG(c.Seed, 0))
 	inputs := p.operations(c, r)
-	kinds := slices.DeleteFunc(slices.Clone(p.Faults), func(kind string) bool {
-		return c.Nodes == 1 && slices.Contains(faultLayers[0], kind)
-	})
-	if !p.Overlap {
-		inputs = p.addFaults(inputs, kinds, c, r)
+	addRandom := func(kinds []string) {
+		if len(kinds) > 0 {
+			inputs = p.addFaults(inputs, func() string { return kinds[r.IntN(len(kinds))] }, c, r)
+		}
+	}
+	if kinds := c.Applicable(p.Faults); !p.Overlap {
+		addRandom(kinds)
 	} else if len(kinds) > 0 {
 		// Swarm testing (Groce et al., 2012): a run with all kinds would rarely repeat any of them.
 		r.Shuffle(len(kinds), func(i, j int) { kinds[i], kinds[j] = kinds[j], kinds[i] })
 		kinds = kinds[:1+r.IntN(len(kinds))]
 		for _, layer := range faultLayers {
 			absent := func(kind string) bool { return !slices.Contains(kinds, kind) }
-			inputs = p.addFaults(inputs, slices.DeleteFunc(slices.Clone(layer), absent), c, r)
+			addRandom(slices.DeleteFunc(slices.Clone(layer), absent))
 		}
 	}
+	inputs = p.addBackground(inputs, c, r)
 	SortInputs(inputs)
 	return inputs
 }
 
-// addFaults appends a sequence of faults that do not overlap.
-func (p Plan) addFaults(inputs []Input, kinds []string, c Config, r *rand.Rand) []Input {
+// maxBackground bounds the mean duration of a background fault. A long pause would only make
+// clients time out, and fill the node's input.
+const maxBackground = 2 * time.Second
+
+// addBackground appends faults of the kinds in Background, each for about a third of the time.
+func (p Plan) addBackground(inputs []Input, c Config, r *rand.Rand) []Input {
+	kinds, turn := c.Applicable(p.Background), c.Seed
+	if len(kinds) == 0 {
+		return inputs
+	}
+	p.Interval = min(p.TimeLimit/3, maxBackground)
+	p.Recovery = max(0, 3*p.Interval/time.Duration(len(kinds))-p.Interval)
+	// A campaign has too few faults to leave it to chance whether a kind occurs.
+	nextKind := func() string {
+		turn++
+		return kinds[turn%uint64(len(kinds))]
+	}
+	return p.addFaults(inputs, nextKind, c, r)
+}
+
+// Applicable returns the kinds of faults, without those of the network if there is only one node.
+func (c Config) Applicable(kinds []string) []string {
+	return slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool {
+		return c.Nodes == 1 && slices.Contains(faultLayers[0], kind)
+	})
+}
+
+// addFaults appends a sequence of faults that do not overlap, from the last to the first.
+func (p Plan) addFaults(inputs []Input, nextKind func() string, c Config, r *rand.Rand) []Input {
 	interval := cmp.Or(p.Interval, p.TimeLimit/3)
 	around := func(d time.Duration) time.Duration { return scale(d, 0.5+r.Float64()) }
 	recovering := -1 // the node that the following fault strikes while it restarts
 	// The last fault outlasts the operations, because later writes often repair a loss.
-	for until := p.TimeLimit + interval/10; until > 0 && len(kinds) > 0; {
+	for until := p.TimeLimit + interval/10; until > 0; {
 		in := Input{ID: len(inputs)*p.Stride() + 1, At: max(0, until-around(interval)), Until: until}
-		in.Fault = kinds[r.IntN(len(kinds))]
+		in.Fault = nextKind()
 		switch in.Fault {
 		case Partition, Cut:
 			nodes, split := r.Perm(c.Nodes), 1+r.IntN(c.Nodes-1)
@@ -115,6 +150,10 @@ func (p Plan) operations(c Config, r *rand.Rand) (inputs []Input) {
 		if i > 0 && r.IntN(4) == 0 { // bursts provoke races even at low rates
 			times[i] = times[i-1] + scale(time.Millisecond, r.Float64())
 		}
+	}
+	if p.Varied {
+		extra := p.extraLoad(c.Seed, r)
+		times = append(times, extra[:min(len(extra), max(0, workload.MaxID/p.Stride()-len(times)))]...)
 	}
 	slices.Sort(times)
 	generator := workload.Find(c.Workload).Generator(r, p.Mix)

@@ -1,6 +1,8 @@
 package live
 
 import (
+	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -33,6 +35,55 @@ func TestMix(t *testing.T) {
 	}
 	if longest != 25 || len(writes) > len(values)/5+4 || len(ByID(inputs)) != len(inputs) {
 		t.Errorf("longest %d, %d keys, %d values", longest, len(writes), len(values))
+	}
+}
+
+// Any three consecutive seeds have each load, with bursts, and each run has every kind of fault.
+func TestVariedPlan(t *testing.T) {
+	c := Defaults()
+	c.Workload = "echo"
+	p := Plan{
+		TimeLimit: 5 * time.Second, Rate: 10, Varied: true,
+		Faults: []string{Partition}, Background: []string{Delay, Pause},
+	}
+	for first := range uint64(10) {
+		var counts []int
+		for c.Seed = first; c.Seed < first+3; c.Seed++ {
+			inputs, kinds := p.Inputs(c), map[string]bool{}
+			var times []time.Duration
+			for _, in := range inputs {
+				kinds[in.Fault] = true
+				if in.Op != nil {
+					times = append(times, in.At)
+				}
+			}
+			densest := p.TimeLimit
+			for i := burstSize - 1; i < len(times); i++ {
+				densest = min(densest, times[i]-times[i-burstSize+1])
+			}
+			if len(kinds) != 4 || len(ByID(inputs)) != len(inputs) || densest > burstSize*time.Millisecond ||
+				times[0] < 0 || times[len(times)-1] > p.TimeLimit+10*time.Millisecond {
+				t.Errorf("seed %d: %v, and %d operations in %v", c.Seed, kinds, burstSize, densest)
+			}
+			counts = append(counts, len(times))
+		}
+		slices.Sort(counts)
+		if !slices.Equal(counts, []int{110, 330, 1100}) {
+			t.Errorf("seeds from %d: %v operations", first, counts)
+		}
+	}
+}
+
+// Background faults are added to the inputs that the seed has without them.
+func TestBackgroundKeepsOtherInputs(t *testing.T) {
+	c := Defaults()
+	c.Workload = "echo"
+	p := Plan{TimeLimit: 5 * time.Second, Rate: 10, Faults: []string{Partition}}
+	want := p.Inputs(c)
+	p.Background = []string{Pause}
+	got := slices.DeleteFunc(p.Inputs(c), func(in Input) bool { return in.Fault == Pause })
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }
 

@@ -86,13 +86,23 @@ func (r *run) awaitStep(s step, due time.Duration) bool {
 	case s.isInput():
 		return true
 	case s.isMessage():
-		return r.await(due+r.Epsilon, func() bool { return p.held[p.position] != nil })
+		return r.await(due+r.tolerance(), func() bool { return p.held[p.position] != nil })
 	case s.Kind == Log || s.Kind == Send:
-		due += r.Epsilon
+		due += r.tolerance()
 	default: // replies and restarts are rarely absent, so waiting longer is cheap
 		due += p.patience
 	}
 	return r.await(due, func() bool { return p.observed[s.key] > 0 })
+}
+
+// tolerance returns how long to wait for a late message. It shrinks once many events were absent,
+// because a candidate with half of the inputs may lack hundreds, and each wait delays the replay.
+func (r *run) tolerance() time.Duration {
+	const fullWaits = 10
+	if absent := r.trace.Stats.Absent; absent > fullWaits && !r.Exact() {
+		return r.Epsilon * fullWaits / time.Duration(absent)
+	}
+	return r.Epsilon
 }
 
 // hold reports whether a message matches a future step, which then routes it.

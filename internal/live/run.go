@@ -34,6 +34,7 @@ type run struct {
 	faults    []*Input // active
 	ambushes  []*ambush
 	recovered time.Duration  // when the latest fault ended
+	delayed   time.Duration  // when the last message that a fault has delayed arrives
 	failures  []failureCount // by node
 	inFlight  int            // bytes
 	lines     int            // read from standard output
@@ -58,7 +59,10 @@ const (
 )
 
 // NodeError reports a program that cannot be tested, for example because it breaks the protocol.
-type NodeError struct{ Text string }
+type NodeError struct {
+	Text      string
+	SlowStart bool // a node has missed Config.InitTimeout
+}
 
 func (e *NodeError) Error() string { return e.Text }
 
@@ -280,7 +284,13 @@ func (r *run) blameAndKill(node int, format string, args ...any) string {
 
 func (r *run) fail(node int, format string, args ...any) {
 	if !r.stopped() {
-		r.err = &NodeError{r.blameAndKill(node, format, args...)}
+		r.err = &NodeError{Text: r.blameAndKill(node, format, args...)}
+	}
+}
+
+func (r *run) failSlowStart(node int, format string, args ...any) {
+	if !r.stopped() {
+		r.err = &NodeError{Text: r.blameAndKill(node, format, args...), SlowStart: true}
 	}
 }
 

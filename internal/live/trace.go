@@ -29,9 +29,11 @@ type Trace struct {
 }
 
 // Occurred returns the IDs of the inputs that began before the run ended.
-func (t *Trace) Occurred() map[int]bool {
+func (t *Trace) Occurred() map[int]bool { return occurred(t.Events) }
+
+func occurred(events []Event) map[int]bool {
 	ids := map[int]bool{}
-	for _, e := range t.Events {
+	for _, e := range events {
 		if e.Kind == Invoke || e.Kind == Begin {
 			ids[e.Input] = true
 		}

@@ -117,10 +117,25 @@ func (n *Node) start(r request) node.Effect {
 	return e
 }
 
-// Start starts the process, or resets a reused one.
+// startAttempts is how often a node's first request is sent to a new process if it times out.
+const startAttempts = 3
+
+// Start starts the process, or resets a reused one. Once a program has started, a slow start is
+// probably caused by the machine's load, and is retried.
 func (n *Node) Start(content json.RawMessage) node.Effect {
 	n.content = content
-	return n.start(request{})
+	e := n.start(request{})
+	programs, ours := n.source.(*programSource)
+	if !ours {
+		return e
+	}
+	for attempt := 1; attempt < startAttempts && errors.Is(e.Err, errSilent) && programs.started.Load(); attempt++ {
+		e = n.start(request{})
+	}
+	if e.Err == nil {
+		programs.started.Store(true)
+	}
+	return e
 }
 
 // Restart resets the process after a crash, or starts a new one if it has exited.

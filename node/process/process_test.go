@@ -224,6 +224,24 @@ func TestStrayOutputDoesNotCutAStepShort(t *testing.T) {
 	}
 }
 
+// The reused process does not answer its second start, so a new one takes its place.
+func TestSlowStartIsRetried(t *testing.T) {
+	silent := []string{"env", "MOLLY_TEST_PROCESS=silent", os.Args[0]}
+	s, done, err := System("test", []Program{{"a", silent}}, node.Any, patient)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer done()
+	for range 2 {
+		w, err := node.Begin(s)
+		if err != nil || w.Err() != nil || len(w.Pending()) != 1 {
+			t.Fatalf("the node has not started: %v", err)
+		}
+		w.Node(0).(*Node).c.limit.Answer = time.Millisecond
+		w.Close()
+	}
+}
+
 func TestNoProgram(t *testing.T) {
 	s, done, err := System("test", []Program{{"a", []string{"/there/is/no/such/program"}}}, node.Any, Limits{})
 	if err != nil {

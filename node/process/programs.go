@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"molly/internal/base/logtail"
@@ -59,6 +60,7 @@ type programSource struct {
 	programs []Program
 	limit    Limits
 	dirs     directories
+	started  atomic.Bool // some process has answered its first request
 
 	mu     sync.Mutex
 	idle   [][]*connection // by node: processes that are free for the next execution

@@ -41,8 +41,7 @@ type Session struct {
 
 // New begins a session, with the system's setup done.
 func New(s *node.System) (*Session, error) {
-	root := &State{Node: -1}
-	x := &Session{System: s, World: node.NewWorld(s), Current: root, States: []*State{root}}
+	x := NewEmpty(s)
 	for _, a := range s.Setup {
 		if _, err := x.Do(a); err != nil {
 			x.Close()
@@ -51,6 +50,13 @@ func New(s *node.System) (*Session, error) {
 	}
 	x.Begun = x.Current
 	return x, nil
+}
+
+// NewEmpty begins a session without the system's setup, for opening a trace. A trace has its own
+// setup, whose seeds and clock may differ, so it would be a second branch in a session from New.
+func NewEmpty(s *node.System) *Session {
+	root := &State{Node: -1}
+	return &Session{System: s, World: node.NewWorld(s), Current: root, States: []*State{root}, Begun: root}
 }
 
 // Close closes the nodes.
@@ -153,10 +159,15 @@ func (x *Session) Open(t *trace.Trace) error {
 	if err := x.Travel(x.States[0]); err != nil {
 		return err
 	}
+	inSetup := len(x.States) == 1 // the session takes its setup from the trace
 	for i, a := range actions {
 		e, err := x.Do(a)
 		if err != nil {
 			return &trace.Difference{N: i, What: err.Error()}
+		}
+		inSetup = inSetup && i < len(x.System.Setup) && a.Kind == x.System.Setup[i].Kind
+		if inSetup {
+			x.Begun = x.Current
 		}
 		if d := t.Compare(x.System.Nodes, e); d != nil {
 			return d

@@ -111,7 +111,8 @@ func (t *Trace) numbers() map[string]int {
 // Text writes the events as text, with the nodes' notes and any violations.
 func (t *Trace) Text(w io.Writer) error { return t.text(w, false) }
 
-// TextWithBodies is like [Trace.Text], but also writes the body of each delivered message.
+// TextWithBodies is like [Trace.Text], but also writes the body of each delivered message,
+// unless it is empty.
 func (t *Trace) TextWithBodies(w io.Writer) error { return t.text(w, true) }
 
 func (t *Trace) text(w io.Writer, bodies bool) error {
@@ -120,7 +121,7 @@ func (t *Trace) text(w io.Writer, bodies bool) error {
 		fmt.Fprintln(&b, t.About)
 	}
 	for _, r := range t.Records {
-		if bodies && r.Do == node.Deliver && r.Body != nil {
+		if empty := r.Body == nil || string(r.Body) == "{}"; bodies && r.Do == node.Deliver && !empty {
 			r.Notes = append([]string{"body: " + string(r.Body)}, r.Notes...)
 		}
 		_ = r.Text(&b) // writing to a Buffer cannot fail

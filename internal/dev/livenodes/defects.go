@@ -27,6 +27,9 @@ func Defects(workload string) []string {
 	}
 	for _, f := range Functions[workload] {
 		list = append(list, "ignores-"+f)
+		if !slices.Contains([]string{"echo", "read", "poll", "list_committed_offsets"}, f) {
+			list = append(list, "discards-"+f) // it acknowledges the operation and does nothing
+		}
 	}
 	return list
 }
@@ -69,7 +72,9 @@ func (s *server) sharedLog(workload, defect string) {
 	}
 	var updates atomic.Int64
 	execute := func(q request, refuseUpdates bool) (body, bool, error) {
-		for drop := updates.Load()%3 == 1 && defect == "drops-some" || defect == "drops-all"; ; {
+		drop := updates.Load()%3 == 1 && defect == "drops-some" || defect == "drops-all" ||
+			defect == "discards-"+q.Type
+		for {
 			log := []string{}
 			if err := kv.ReadInto(s.ctx, key(), &log); err != nil &&
 				maelstrom.ErrorCode(err) != maelstrom.KeyDoesNotExist {

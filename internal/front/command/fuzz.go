@@ -142,9 +142,13 @@ func newSaver(s Subject, o Fuzz, files map[string]string) *saver {
 }
 
 func campaignMark(s Subject, o Fuzz) string {
-	// A plan that uses no field from Version on keeps the file names of earlier releases.
-	_, unused, _ := strings.Cut(fmt.Sprintf("%+v", fuzz.Plan{}), " Version:")
-	plan := strings.Replace(fmt.Sprintf("%+v", o.Plan), " Version:"+unused, "}", 1)
+	// A plan that uses no field from Version on, or from Lossy on, keeps the file names of the
+	// releases before that field.
+	plan := fmt.Sprintf("%+v", o.Plan)
+	for _, field := range []string{" Version:", " Lossy:"} {
+		_, unused, _ := strings.Cut(fmt.Sprintf("%+v", fuzz.Plan{}), field)
+		plan = strings.Replace(plan, field+unused, "}", 1)
+	}
 	return node.ID(node.HashString(fmt.Sprintf("%q %d %s", s.Words, o.Seed, plan))).String()[:6]
 }
 

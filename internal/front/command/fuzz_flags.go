@@ -60,6 +60,8 @@ func (f *FuzzFlags) Register(flags *pflag.FlagSet) {
 	flags.BoolVar(&p.Mix, "mix", false, "vary the scheduler and the length per run (on by default for custom nodes)")
 	flags.BoolVar(&p.Quorum, "quorum", false,
 		"with --mix, connect only a bare majority in half of the runs (on in the default plan)")
+	flags.BoolVar(&p.Lossy, "lossy", false,
+		"with --drop, lose most messages of one class in some runs (on in the default plan)")
 	flags.BoolVar(&p.Clock, "clock", false, "advance the nodes' clocks (on by default for custom nodes)")
 	flags.DurationVar(&f.clockSkew, "clock-skew", 0, "let two clocks differ by at most this `time`")
 	for name, n := range integers(p) {
@@ -184,13 +186,17 @@ func (f *FuzzFlags) plan(s Subject) (fuzz.Plan, error) {
 		}
 	}
 	if f.flags.Changed("swarm") {
-		p.Swarm, p.Mix = f.given.Swarm, p.Mix && f.given.Swarm // --swarm=false asks for fixed weights
+		p.Swarm = f.given.Swarm
+		p.Mix, p.Lossy = p.Mix && p.Swarm, p.Lossy && p.Swarm // --swarm=false asks for fixed weights
 	}
 	if f.flags.Changed("mix") {
 		p.Mix = f.given.Mix
 	}
 	if f.flags.Changed("quorum") {
 		p.Quorum = f.given.Quorum
+	}
+	if f.flags.Changed("lossy") {
+		p.Lossy = f.given.Lossy
 	}
 	f.setClock(&p)
 	for _, condition := range f.waits {

@@ -14,6 +14,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/base/shell"
 	"molly/internal/front/render/nodetext"
+	"molly/node"
 )
 
 // Text writes a summary of the campaign and its violations.
@@ -33,6 +34,7 @@ func (f *Found) Text(w io.Writer) error {
 		fmt.Fprintf(&b, "  in %s a node stopped responding, first in run %d: %s\n", count(f.Broken, "run"), f.FirstBroken, f.WhyBroken)
 	}
 	if len(f.Violations) == 0 && f.Runs > 0 {
+		fmt.Fprintf(&b, "  message loss: %s\n", f.describeLoss())
 		b.WriteString(nodetext.Coverage(f.Coverage))
 	}
 	switch f.Ended {
@@ -57,6 +59,20 @@ func (f *Found) Text(w io.Writer) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// describeLoss states how much loss the runs had. A sender that retries more often than the longest
+// streak has not been tested to its limit.
+func (f *Found) describeLoss() string {
+	dropped := f.Did[node.Drop]
+	if dropped == 0 {
+		return "none"
+	}
+	text := fmt.Sprintf("%.3g%%", 100*float64(dropped)/float64(dropped+f.Did[node.Deliver]))
+	if f.LossStreak > 0 { // the shards of earlier releases lack it
+		text += fmt.Sprintf(", up to %d in a row on one link", f.LossStreak)
+	}
+	return text
 }
 
 // name returns the target's command line, preceded by the system's name if it starts with a flag.

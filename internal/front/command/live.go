@@ -33,6 +33,11 @@ type Live interface {
 	Read(file string) (LiveTrace, error)
 }
 
+// LiveFlags returns the names of the flags that Live.Register adds.
+func LiveFlags() []string {
+	return []string{"bin", "replays", "peek", "init-timeout", "settle", "max-messages"}
+}
+
 // LiveTrace is a recorded run of programs with their own threads and clocks.
 type LiveTrace interface {
 	Text() string
@@ -92,7 +97,7 @@ func (s *Set) authorizeLive(t LiveTrace, p ExecPolicy) error {
 
 func (s *Set) minimizeLive(f *minimizeFlags, file string, args []string) error {
 	t, err := s.readLive(file, s.given(args))
-	applicable := strings.Fields("output json draw width jobs exec no-exec timeout max-memory bin replays peek")
+	applicable := append(strings.Fields("output json draw width jobs exec no-exec timeout max-memory"), LiveFlags()...)
 	f.flags.Visit(func(flag *pflag.Flag) {
 		if !slices.Contains(applicable, flag.Name) {
 			err = fmt.Errorf("--%s does not apply to a live trace", flag.Name)

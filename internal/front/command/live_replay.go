@@ -50,7 +50,7 @@ func (s *Set) checkLiveFlags(flags *pflag.FlagSet, files ...string) error {
 	if s.live == nil || other < 0 {
 		return nil
 	}
-	for _, name := range []string{"bin", "replays", "peek"} {
+	for _, name := range LiveFlags() {
 		if flags.Changed(name) && (name == "bin" || !slices.ContainsFunc(files, s.isLive)) {
 			return fmt.Errorf("--%s applies only to %s traces, not to %s", name, LiveExtension, files[other])
 		}

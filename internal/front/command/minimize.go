@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -90,8 +91,10 @@ func (m *Minimize) options() (reduce.Options, error) {
 	return o, nil
 }
 
-// Minimize minimizes an execution and saves the result. Stopping early is not an error. If only
-// saving fails, it returns both the result and the error.
+var errUnsaved = errors.New("-o")
+
+// Minimize minimizes an execution and saves the result. Stopping early is not an error. If
+// minimization fails after some progress, or saving fails, it returns both a result and the error.
 func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*reduce.Result, error) {
 	o, err := m.options()
 	if err != nil {
@@ -103,16 +106,16 @@ func (s Subject) Minimize(ctx context.Context, t *trace.Trace, m *Minimize) (*re
 		}
 	}
 	r, err := reduce.Reduce(ctx, s.System, t, o)
-	if err != nil {
+	if r == nil {
 		return nil, err
 	}
 	r.Trace.Options = s.Words
 	if m.Output != "" {
 		if err := r.Trace.WriteFile(m.Output); err != nil {
-			return r, fmt.Errorf("-o: %w", err)
+			return r, fmt.Errorf("%w: %w", errUnsaved, err)
 		}
 	}
-	return r, nil
+	return r, err
 }
 
 // Hint returns advice on using the saved trace, or "".

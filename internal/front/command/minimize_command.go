@@ -3,6 +3,7 @@ package command
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -11,6 +12,7 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/internal/front/render/nodejson"
+	"molly/internal/front/terminal"
 	"molly/internal/front/usage"
 	"molly/node/trace"
 	"molly/viz/lamport"
@@ -57,15 +59,15 @@ func (s *Set) minimize(f *minimizeFlags, file string, args []string) error {
 		return err
 	}
 	defer t.Close()
-	update, end := s.progress()
+	update, end := terminal.NewLog(s.Stderr)
 	f.Tell = update
 	r, err := t.Minimize(s.Context(), tr, &f.Minimize)
 	end()
 	if r == nil {
 		return s.traceFailure(file, err)
 	}
-	if err != nil {
-		f.Output = "" // it was not saved
+	if errors.Is(err, errUnsaved) {
+		f.Output = ""
 	}
 	return cmp.Or(s.printMinimize(f, file, r), err, minimizeOutcome(s.Context(), r, f.Executions))
 }

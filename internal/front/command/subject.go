@@ -59,8 +59,16 @@ func (s Subject) Debug(ctx context.Context, d Debug) error {
 	return err
 }
 
+// beginSession runs the system's setup, unless a trace will supply it.
+func beginSession(system *node.System, t *trace.Trace) (*session.Session, error) {
+	if t != nil {
+		return session.NewEmpty(system), nil
+	}
+	return session.New(system)
+}
+
 func (s Subject) serve(ctx context.Context, system *node.System, d Debug) error {
-	x, err := session.New(system)
+	x, err := beginSession(system, d.Path)
 	if err != nil {
 		return err
 	}

@@ -155,7 +155,7 @@ func programPlan(p *molly.Program, until int) fuzz.Plan {
 	s := p.Settings()
 	lossy := s.EFF != nil && *s.EFF > 1 && !*cmp.Or(s.NoLoss, s.Reliable, new(false))
 	if lossy && s.Lossy == nil && s.MaxFaults == nil {
-		plan.Drop, plan.ReliableSelf = 0.1, true
+		plan.Drop, plan.Lossy, plan.ReliableSelf = 0.1, true, true
 	}
 	if s.Crashes != nil && *s.Crashes > 0 && s.Crashable == nil && s.CrashUntil == nil && s.MaxFaults == nil {
 		plan.Crash, plan.Down = 0.01, *s.Crashes

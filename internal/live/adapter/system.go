@@ -56,7 +56,7 @@ var commands = map[string][]string{
 	},
 	"kafka": {
 		`send {"key":"1","value":"$n"}`, `poll {}`,
-		`commit_offsets {"value":{"1":0}}`, `list_committed_offsets {"value":["1"]}`,
+		`commit_offsets {"value":{"1":1}}`, `list_committed_offsets {"value":["1"]}`,
 	},
 
 	"txn-rw-register": transactions("w"),

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"molly/history"
+	"molly/internal/base/jsontype"
 )
 
 // Anomaly is a violation of a workload's specification.
@@ -26,6 +27,12 @@ type Anomaly struct {
 
 func anomaly(kind, text string, ops ...history.Operation) *Anomaly {
 	return &Anomaly{Kind: kind, Text: text, Ops: ops}
+}
+
+// withMismatch adds a line to the text of an anomaly if a value differs from an expected one only
+// in its type.
+func withMismatch(text string, got history.Value, expected ...history.Value) string {
+	return strings.TrimSpace(text + "\n" + jsontype.Mismatch(got, expected...))
 }
 
 // Decode converts a validated value.
@@ -54,7 +61,8 @@ func Elements(list history.Value) (elements []history.Value) {
 func Echo(ops []history.Operation) *Anomaly {
 	for _, op := range ops {
 		if op.Outcome == history.OK && op.Input != op.Output {
-			return anomaly("wrong-echo", fmt.Sprintf("echo of %s returned %s", op.Input, op.Output), op)
+			text := fmt.Sprintf("echo of %s returned %s", op.Input, op.Output)
+			return anomaly("wrong-echo", withMismatch(text, op.Output, op.Input), op)
 		}
 	}
 	return nil
@@ -116,9 +124,11 @@ func nonlinearizable(ops []history.Operation, key string) *Anomaly {
 		return !ok && err == nil
 	})]
 	_, text, _ := strings.Cut(last.String(), ": ")
-	return anomaly("nonlinearizable",
-		fmt.Sprintf("no order of the operations on key %s explains `%s` at %s", key, text, last.Client),
-		witnesses(prefix(last.Return), key)...)
+	text = fmt.Sprintf("no order of the operations on key %s explains `%s` at %s", key, text, last.Client)
+	if last.F == history.Read {
+		text = withMismatch(text, last.Output, history.RegisterValues(ops, key)...)
+	}
+	return anomaly("nonlinearizable", text, witnesses(prefix(last.Return), key)...)
 }
 
 // witnesses removes operations while the rest has no linearization. It keeps the writes whose value

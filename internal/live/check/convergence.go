@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -31,7 +32,7 @@ func Set(ops, final []history.Operation) *Anomaly {
 			add, ok := added[v]
 			if !ok || add.Call > op.Return {
 				text := fmt.Sprintf("%s read %s, which had not been added", op.Client, v)
-				return anomaly("unexpected-value", text, op)
+				return anomaly("unexpected-value", withMismatch(text, v, slices.Sorted(maps.Keys(added))...), op)
 			}
 			if lastRead[add.Input] == op.Return {
 				return anomaly("duplicate-value", fmt.Sprintf("a read at %s has %s twice", op.Client, v), add, op)

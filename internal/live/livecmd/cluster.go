@@ -13,7 +13,6 @@ import (
 	"molly/internal/live"
 	"molly/internal/live/cluster"
 	"molly/internal/live/sim"
-	"molly/internal/live/tcp"
 	"molly/internal/live/wasm"
 	"molly/internal/live/workload"
 	"molly/node/predicate"
@@ -74,7 +73,7 @@ func (f *flags) applyCluster(set *pflag.FlagSet, args []string) error {
 
 // resolveFaults checks the flags that depend on the backend. A module from molly build always runs in
 // the simulator.
-func (f *flags) resolveFaults() error {
+func (f *flags) resolveFaults(set *pflag.FlagSet) error {
 	c, plan := &f.config, &f.search.Plan
 	if c.Cluster == "" && len(c.Command) > 0 {
 		var module []byte
@@ -87,12 +86,13 @@ func (f *flags) resolveFaults() error {
 		}
 		c.Simulate = built
 	}
-	available, flag := live.Faults, "--nemesis"
+	available, flag := availableFaults(*c), "--nemesis"
 	if c.Simulate {
-		available, c.Revision = live.SimulatedFaults, live.Revision
+		c.Revision = live.Revision
 	} else if c.Cluster != "" {
-		available, flag = tcp.Faults, "--cluster with --nemesis"
+		flag = "--cluster with --nemesis"
 	}
+	f.diversify(set)
 	plan.Faults = splitList(plan.Faults...)
 	switch strings.Join(plan.Faults, ",") {
 	case "none", "no":

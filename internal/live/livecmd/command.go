@@ -43,6 +43,9 @@ PROGRAM speaks Maelstrom's protocol on standard input and output. A Go program b
 GOOS=wasip1 GOARCH=wasm runs deterministically, in virtual time. --cluster runs TCP servers,
 and --simulate runs their modules from molly build, as molly simulate does after building them.
 
+By default, the runs have different rates, with bursts, and partitions overlap with delays and
+pauses. A pass names the faults that it did not try.
+
 The last run waits for all of --settle and reads again. A run has at most 200 nodes, 10,000 clients
 and 299,999 operations. The guide is docs/live.md, which lists the other limits.
 
@@ -170,9 +173,14 @@ func run(t *cli.Tool, f *flags) error {
 		if err := context.Cause(ctx); err != nil {
 			r.err = cmp.Or(r.err, err)
 		} else if f.replays > 0 {
+			if !f.noMinimize {
+				out.beginMinimizing()
+			}
+			update := o.updater(i)
+			e.Reduced = update
 			failure, err := examine(ctx, e, trace, !f.noMinimize)
 			r.err = cmp.Or(r.err, err)
-			o.update(i, failure)
+			update(failure)
 		}
 	}
 	done()

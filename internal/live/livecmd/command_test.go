@@ -13,11 +13,12 @@ import (
 func TestWorkflow(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	t.Chdir(t.TempDir())
-	expect(t, patient+"-w echo --node-count 1 --bin 'SELF node echo wrong' --no-minimize --save found", 1,
+	expect(t, patient+"-w echo --node-count 1 --nemesis none --bin 'SELF node echo wrong' --no-minimize --save found", 1,
 		"wrong-echo: ", "Reproduced in 1 of 1 ordered and 1 of 1 wall-clock replays")
 	expect(t, "minimize found/wrong-echo-1.live --no-exec", 2, "--no-exec forbids")
 	expect(t, "minimize found/wrong-echo-1.live --exhaust 5", 2, "--exhaust does not apply")
 	expect(t, "minimize found/wrong-echo-1.live --replays 1 -o small.live", 0, "from 10 inputs to 1")
+	expect(t, "minimize small.live --bin 'SELF bad mute' --init-timeout 20ms", 2, "did not answer init within 20ms")
 	expect(t, "trace small.live", 0, "n0: echo", "final reads")
 	expect(t, "trace small.live -o - --format svg", 0, "<svg")
 	expect(t, "trace small.live --json", 0, `"fingerprint":"wrong-echo"`)

@@ -134,7 +134,7 @@ func (f *flags) register(c *cobra.Command) {
 		set.StringVar(&f.nodesFile, "nodes-file", "", "read the names of the nodes from `file`, one on each line")
 		set.BoolVar(&f.minimize, "minimize", false, "minimize a failure and measure its reproduction rate")
 	} else {
-		plan.Faults = []string{live.Partition}
+		plan.Faults = defaultFaults
 	}
 	set.StringVar(&f.save, "save", "", "save failing traces in `dir`")
 	f.draw = &cli.DrawFlag{}
@@ -150,6 +150,10 @@ func (f *flags) register(c *cobra.Command) {
 	usage.Flags(c, "Logs", "store", "log-stderr", "log-net-send", "log-net-recv")
 
 	set.Float64Var(&plan.Rate, "rate", 10, "invoke `N` operations per second")
+	if c.Name() == "live" {
+		rate := set.Lookup("rate")
+		rate.Usage, rate.DefValue = rate.Usage+" (default: 10, 30 or 100 by seed, with bursts)", "0"
+	}
 	set.StringVar(&f.concurrency, "concurrency", "2n", "run `N` clients; 2n is two for each node")
 	set.StringVar(&config.Topology, "topology", config.Topology,
 		"`graph` for broadcast and openflow: "+list(workload.Topologies))
@@ -231,11 +235,12 @@ func (f *flags) resolve(set *pflag.FlagSet, args []string) error {
 func (f *flags) complete(set *pflag.FlagSet, args []string) error {
 	c, plan := &f.config, &f.search.Plan
 	f.search.FaultsRequested, plan.NoCAS = set.Changed("nemesis"), c.NoCAS
+	c.Maelstrom = f.maelstrom && c.Workload == "kafka"
 	if err := f.apply(c); err != nil {
 		return err
 	}
 	c.Command = append(c.Command, args...)
-	if err := f.resolveFaults(); err != nil {
+	if err := f.resolveFaults(set); err != nil {
 		return err
 	}
 	if plan.Rate == 0 {

@@ -22,11 +22,26 @@ type console struct {
 	mu       sync.Mutex
 	stderr   io.Writer
 	progress *terminal.Progress
+	log      func(string) // replaces progress, or is nil
+}
+
+// beginMinimizing also shows progress if standard error is no terminal, because minimization has
+// no time limit.
+func (c *console) beginMinimizing() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !terminal.Dynamic(c.stderr) {
+		c.log, _ = terminal.NewLog(c.stderr) // a log needs no end
+	}
 }
 
 func (c *console) showProgress(text string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if c.log != nil {
+		c.log(text)
+		return
+	}
 	if c.progress == nil {
 		c.progress = terminal.NewProgress(c.stderr, 0)
 	}
@@ -140,14 +155,15 @@ func (o *observer) settle() {
 	}
 }
 
-// update replaces violation i of the search by its examined form.
-func (o *observer) update(i int, failure *search.Failure) {
+// updater returns a function that replaces violation i of the search by a more examined form.
+func (o *observer) updater(i int) func(*search.Failure) {
 	g := o.soFar.groups[i]
-	g.Failure = failure
-	if g.file != "" {
-		o.fail("--save", g.save(g.file))
+	k := &keeper{file: g.file, original: g.file}
+	return func(failure *search.Failure) {
+		g.Failure = failure
+		o.fail("--save", k.save(g))
+		o.settle()
 	}
-	o.settle()
 }
 
 // groups merges equal failures, and keeps one saved trace of each.

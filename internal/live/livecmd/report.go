@@ -52,6 +52,14 @@ func (g *group) save(file string) error {
 	return err
 }
 
+// messages describes the messages of a reduced failure. Those of a whole run are too many to help.
+func (g *group) messages() []string {
+	if g.Minimality != search.Minimal && g.Minimality != search.OneMinimal {
+		return nil
+	}
+	return view.Messages(g.Trace)
+}
+
 // outcome decides the exit code of live. A violation outweighs everything but an interrupt.
 func (r *report) outcome() error {
 	switch end := cli.Classify(r.err); {
@@ -74,13 +82,15 @@ func (r *report) document() nodejson.Live {
 	}
 	if doc.Reason != "" {
 		doc.Verdict = "inconclusive"
+	} else if r.search != nil && len(r.groups) == 0 {
+		doc.Search.Untried = untriedFaults(r.config, r.search.Stats)
 	}
 	for _, g := range r.groups {
 		f := nodejson.LiveFailure{
 			Kind: g.Violation.Kind, Text: g.Violation.Text, Seeds: g.seeds, Original: g.Original,
 			Inputs: view.Inputs(g.Trace), Minimality: string(g.Minimality), Runs: g.Runs,
 			Rates: []nodejson.LiveRate{}, File: g.file, Witnesses: view.Witnesses(g.Trace),
-			Effects: view.Effects(g.Trace),
+			Effects: view.Effects(g.Trace), Messages: g.messages(), Unconfirmed: g.Unconfirmed,
 		}
 		for _, rate := range g.Rates {
 			f.Rates = append(f.Rates, nodejson.LiveRate{

@@ -72,6 +72,9 @@ func printReport(t *cli.Tool, r *report) {
 	default:
 		t.Printf("No violation found.\n")
 	}
+	if s := doc.Search; s != nil && len(s.Untried) > 0 {
+		t.Printf("Faults not tried: %s. Choose faults with --nemesis.\n", strings.Join(s.Untried, ", "))
+	}
 }
 
 func printList(t *cli.Tool, lines []string) {
@@ -104,6 +107,10 @@ func printReplayHint(t *cli.Tool, g *group) {
 func printFailure(t *cli.Tool, g *group) {
 	t.Printf("%s: %s\n", g.Violation.Kind, g.Violation.Text)
 	printList(t, view.Excerpt(g.Trace))
+	if messages := g.messages(); len(messages) > 0 {
+		t.Printf("Messages:\n")
+		printList(t, messages)
+	}
 	printLast(t, "Effects on the disks", view.Effects(g.Trace))
 	printLast(t, "Witnesses", view.Witnesses(g.Trace))
 	if g.Violation.Kind == live.NoProgress {
@@ -113,7 +120,8 @@ func printFailure(t *cli.Tool, g *group) {
 	switch {
 	case g.Minimality == search.NotReplayable:
 		t.Printf("\nNot replayable: the program has changed, or the failure depends on threads, timers or\n" +
-			"random numbers inside a node. Try more --replays, --log-event or a WebAssembly build.")
+			"random numbers inside a node. Try more --replays, a WebAssembly build, or a new search\n" +
+			"with molly live --log-event.")
 	case g.Minimality != search.NotMinimized || len(g.Inputs) < g.Original:
 		quality := string(g.Minimality)
 		if g.Minimality == search.NotMinimized {
@@ -121,6 +129,9 @@ func printFailure(t *cli.Tool, g *group) {
 		}
 		t.Printf(" Reduced from %s to %d in %s (%s).", numeral.Count(g.Original, "input"),
 			len(g.Inputs), numeral.Count(g.Runs, "run"), quality)
+	}
+	if g.Unconfirmed {
+		t.Printf("\nUnconfirmed: these inputs have only failed with a shorter time than --settle.")
 	}
 	if g.Rates == nil {
 		t.Printf("\nThe reproduction rate was not measured.\n")

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -30,15 +31,27 @@ import (
 type Traces struct {
 	tool  *cli.Tool
 	flags replayFlags
+	// limits has the values that replace the recorded ones, or 0.
+	limits struct {
+		initTimeout, settle time.Duration
+		maxMessages         int
+	}
 }
 
 // NewTraces returns the reader of live traces.
-func NewTraces(t *cli.Tool) *Traces { return &Traces{t, replayFlags{replays: defaultReplays}} }
+func NewTraces(t *cli.Tool) *Traces {
+	return &Traces{tool: t, flags: replayFlags{replays: defaultReplays}}
+}
 
 // Register implements command.Live.
 func (l *Traces) Register(c *cobra.Command) {
 	l.flags.register(c, "for .live traces, run `program` instead of the recorded one")
-	usage.Flags(c, "Live traces", "bin", "replays", "peek")
+	const recorded = " (default: as recorded)"
+	set, limits := c.Flags(), &l.limits
+	set.Var(duration{&limits.initTimeout, time.Second}, "init-timeout", "time for a node to start"+recorded)
+	set.Var(duration{&limits.settle, time.Second}, "settle", "time for the nodes to converge"+recorded)
+	set.IntVar(&limits.maxMessages, "max-messages", 0, "give up on a run after `N` messages"+recorded)
+	usage.Flags(c, "Live traces", command.LiveFlags()...)
 }
 
 // Read implements command.Live.
@@ -55,6 +68,10 @@ func (l *Traces) Read(file string) (command.LiveTrace, error) {
 	if err := l.flags.apply(&t.Config); err != nil {
 		return nil, err
 	}
+	c := &t.Config
+	c.InitTimeout = cmp.Or(l.limits.initTimeout, c.InitTimeout)
+	c.Settle = cmp.Or(l.limits.settle, c.Settle)
+	c.MaxMessages = cmp.Or(l.limits.maxMessages, c.MaxMessages)
 	return &saved{l, t, file, fmt.Sprintf("sha256:%x", sha256.Sum256(text))}, t.Config.Validate()
 }
 
@@ -108,22 +125,25 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 			return fmt.Errorf("-o: %w", err)
 		}
 	}
-	c := s.trace.Config
-	e, done, err := newEngine(ctx, &console{stderr: s.tool.Stderr}, c, s.flags, o.Jobs)
+	c, out := s.trace.Config, &console{stderr: s.tool.Stderr}
+	e, done, err := newEngine(ctx, out, c, s.flags, o.Jobs)
 	if err != nil {
 		return err
 	}
+	out.beginMinimizing()
+	k := &keeper{file: o.Output, original: s.file}
+	e.Reduced = func(f *search.Failure) { _ = k.save(&group{Failure: f}) } // the last save reports errors
 	failure, err := e.Minimize(ctx, s.trace)
 	done()
-	if err != nil && ctx.Err() == nil {
-		return err
+	if err != nil && ctx.Err() == nil && failure.Runs == 0 {
+		return err // no replay has completed
 	}
 	g := &group{Failure: failure, seeds: []string{fmt.Sprint(c.Seed)}}
 	r := &report{config: c, groups: []*group{g}, err: err}
 	if failure.Minimality == search.NotReplayable {
 		err = cli.Exit(cli.Inconclusive, "")
-	} else if o.Output != "" {
-		err = cmp.Or(g.save(o.Output), err)
+	} else {
+		err = cmp.Or(k.save(g), err)
 	}
 	return cmp.Or((&output{json: o.JSON, draw: o.Draw}).write(s.tool, r), err)
 }

@@ -2,6 +2,7 @@ package search
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -77,6 +78,33 @@ func TestWeakIsolationStillNeedsDurability(t *testing.T) {
 		c.Consistency, o.Runs = "read-committed", 1
 		if r := must(e.Random(t.Context(), c, o)); len(r.Notes) != 1 || !strings.Contains(r.Notes[0], "disagree") {
 			t.Errorf("%+v", r)
+		}
+	})
+}
+
+func TestLostCommit(t *testing.T) {
+	for _, maelstrom := range []bool{false, true} {
+		bubble(t, fmt.Sprint("maelstrom ", maelstrom), func(t *testing.T) {
+			e, c, o := setup("kafka", "log:discards-commit_offsets")
+			c.Maelstrom, c.Clients, o.Runs, e.Replays = maelstrom, 3, 1, 0
+			r := must(e.Random(t.Context(), c, o))
+			warned := strings.Contains(strings.Join(r.Notes, ""), "no node lists it")
+			failed := len(r.Failures) == 1 && r.Failures[0].Violation.Kind == "lost-commit"
+			if r.Gap != "" || warned != maelstrom || failed == maelstrom {
+				t.Errorf("%+v", r)
+			}
+		})
+	}
+}
+
+// Messages are still in flight when a delay ends, which must not shorten the time to converge.
+func TestSettleBeginsAfterDelayedMessages(t *testing.T) {
+	bubble(t, "broadcast", func(t *testing.T) {
+		e, c, o := setup("broadcast", "wrong", live.Delay) // it only lacks retries
+		c.Settle, c.Topology, o.Runs = 20*time.Millisecond, "total", 5
+		o.Plan.TimeLimit, o.Plan.Rate = 100*time.Millisecond, 200
+		if got := outcome(t, e, c, o); got != "pass" {
+			t.Error(got)
 		}
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"molly/internal/base/numeral"
 	"molly/internal/live"
@@ -50,6 +51,18 @@ func (r *Result) whyNotApplied(kind string) string {
 		return "had no effect: no server needed space on a full disk"
 	}
 	return "had no effect: no server synced a slow disk"
+}
+
+// overlap reports whether two faults among sorted inputs are active at the same time.
+func overlap(inputs []live.Input) bool {
+	var until time.Duration
+	for _, in := range inputs {
+		if isFault(in) && in.At < until {
+			return true
+		}
+		until = max(until, in.Until)
+	}
+	return false
 }
 
 // RestartNotes describes the exits that a restart policy has excused, the most frequent first.

@@ -71,7 +71,7 @@ func (e *Engine) Retest(ctx context.Context, t *live.Trace) (Measurement, error)
 		return m, err
 	}
 	ops := slices.DeleteFunc(slices.Clone(t.Inputs), func(in live.Input) bool { return in.Op == nil })
-	control, err := live.Run(ctx, e.Open, t.Config, ops, nil)
+	control, err := e.replay(ctx, t.Config, ops, nil)
 	if err != nil {
 		return m, err
 	}
@@ -99,7 +99,7 @@ func (e *Engine) reseed(ctx context.Context, t *live.Trace, m *Measurement) erro
 		if m.Seeds%2 == 1 && (c.Cluster == "" || !c.Simulate) {
 			script = t.Script(t.Inputs)
 		}
-		replay, err := live.Run(ctx, e.Open, c, t.Inputs, script)
+		replay, err := e.replay(ctx, c, t.Inputs, script)
 		if err != nil {
 			return err
 		}
@@ -162,7 +162,7 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 			wait.Go(func() {
 				defer config.OnReady()
 				defer func() { <-slots }()
-				replay, err := live.Run(ctx, e.Open, config, t.Inputs, script)
+				replay, err := e.replay(ctx, config, t.Inputs, script)
 				mu.Lock()
 				defer mu.Unlock()
 				if err != nil {

@@ -31,6 +31,9 @@ type Failure struct {
 	Original   int // inputs before minimization
 	Runs       int // spent on minimization and measurement
 	Minimality Minimality
+	// Unconfirmed marks the result of an unfinished minimization that has only failed with a shorter
+	// settle time than its configuration has. It does not replace the original trace.
+	Unconfirmed bool
 }
 
 // Unminimized returns a failing trace as it was found.
@@ -47,7 +50,7 @@ const (
 )
 
 // Minimize finds a minimal causal sequence by delta debugging. After an error, the failure has the
-// smallest trace that is known to fail.
+// smallest trace that has failed.
 func (e *Engine) Minimize(ctx context.Context, t *live.Trace) (*Failure, error) {
 	f := Unminimized(t)
 	if t.Repeatable && e.Modes == nil {
@@ -75,7 +78,8 @@ func candidateSettle(t *live.Trace) time.Duration {
 // minimizeRepeatable runs each candidate once, without measuring flakiness first. It keeps the
 // result only if every replay of it in one mode fails.
 func (e *Engine) minimizeRepeatable(ctx context.Context, f *Failure) error {
-	r := &reducer{Engine: e, ctx: ctx, best: withSettle(f.Trace, candidateSettle(f.Trace)), exit: f.Violation.Exit}
+	r := &reducer{Engine: e, ctx: ctx, failure: f, exit: f.Violation.Exit}
+	r.best = withSettle(f.Trace, candidateSettle(f.Trace))
 	r.reduce(live.Rate{Mode: live.Ordered, Reproduced: 1, Replays: 1})
 	if len(r.best.Inputs) > 2 { // the modes hardly differ for the single inputs of a pair
 		r.reduce(live.Rate{Mode: live.WallClock, Reproduced: 1, Replays: 1})
@@ -84,9 +88,7 @@ func (e *Engine) minimizeRepeatable(ctx context.Context, f *Failure) error {
 	m, err := e.Measure(ctx, result)
 	f.Runs += r.runs
 	if err := cmp.Or(r.err, err); err != nil {
-		if r.best.Config.Settle == f.Config.Settle {
-			f.Trace = result
-		}
+		f.salvage(r.best)
 		return err
 	}
 	f.Runs += len(m.Rates) * e.Replays
@@ -95,6 +97,14 @@ func (e *Engine) minimizeRepeatable(ctx context.Context, f *Failure) error {
 		f.Trace, f.Minimality = m.witness(result, r.best.Config.Settle), OneMinimal
 	}
 	return nil
+}
+
+// salvage keeps the best candidate of a minimization that ends early.
+func (f *Failure) salvage(best *live.Trace) {
+	if len(best.Inputs) < len(f.Inputs) {
+		f.Unconfirmed = best.Config.Settle != f.Config.Settle
+		f.Trace = withSettle(best, f.Config.Settle)
+	}
 }
 
 // witness returns the trace to report for a confirmed candidate. If the candidate was recorded with
@@ -140,7 +150,7 @@ func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration)
 	if settle == full {
 		f.Trace = original
 	}
-	r := &reducer{Engine: e, ctx: ctx, best: original, exit: latest.exit}
+	r := &reducer{Engine: e, ctx: ctx, failure: f, best: original, exit: latest.exit}
 	for _, rate := range original.Rates {
 		if rate.Reproduced > 0 {
 			r.reduce(rate)
@@ -153,15 +163,14 @@ func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration)
 	}
 	f.Runs += r.runs
 	if r.err != nil {
-		if settle == full {
-			f.Trace = r.best
-		}
+		f.salvage(r.best)
 		return r.err
 	}
 	// A candidate may have failed by luck. Fall back to earlier ones until one reproduces.
-	for _, candidate := range slices.Backward(append(r.earlier, r.best)) {
-		candidate = withSettle(candidate, full)
+	for _, best := range slices.Backward(append(r.earlier, r.best)) {
+		candidate := withSettle(best, full)
 		if err := measure(candidate, e.Replays); err != nil {
+			f.salvage(best)
 			return err
 		}
 		if candidate.Rates[0].Reproduced > 0 {
@@ -185,6 +194,7 @@ func repeats(rate live.Rate) int {
 type reducer struct {
 	*Engine
 	ctx     context.Context
+	failure *Failure // as it was before this reduction
 	best    *live.Trace
 	exit    *live.Exit // the crash that a candidate must have, or nil
 	earlier []*live.Trace
@@ -198,15 +208,17 @@ type reducer struct {
 // reduction is already useful.
 func (r *reducer) reduce(rate live.Rate) {
 	r.rate, r.passed = rate, map[string]bool{}
+	// Later inputs cannot have caused the violation. Removing them leaves the schedule before it
+	// alone, whereas removing an earlier input often changes the schedule and hides the violation.
+	r.fails(r.best.Leading())
 	// The checker's witnesses are often all the operations that matter.
 	witnesses := func(_ int, in live.Input) bool {
 		return isFault(in) || slices.Contains(r.best.Violation.Inputs, in.ID)
 	}
 	r.fails(r.keep(witnesses))
-	occurred := r.best.Occurred()
-	r.fails(r.keep(func(_ int, in live.Input) bool { return occurred[in.ID] }))
 	r.narrow(isFault)
 	r.removeSingly(isFault)
+	r.fails(r.best.Leading()) // the violation may have moved
 	r.fails(r.keep(witnesses))
 	r.narrow(isOperation)
 	for size := 0; size != len(r.best.Inputs); {
@@ -223,6 +235,9 @@ func isOperation(in live.Input) bool { return in.Op != nil }
 func (r *reducer) narrow(class func(live.Input) bool) {
 	members := r.keep(func(_ int, in live.Input) bool { return class(in) })
 	reduce.Narrow(len(members), func(indices []int) bool {
+		if r.err != nil {
+			return false
+		}
 		kept := map[int]bool{}
 		for _, i := range indices {
 			kept[members[i].ID] = true
@@ -234,7 +249,7 @@ func (r *reducer) narrow(class func(live.Input) bool) {
 // removeSingly tries the best trace without each input of a class.
 func (r *reducer) removeSingly(class func(live.Input) bool) {
 	for _, removed := range r.best.Inputs {
-		if class(removed) {
+		if class(removed) && r.err == nil {
 			r.fails(r.keep(func(_ int, in live.Input) bool { return in.ID != removed.ID }))
 		}
 	}
@@ -286,11 +301,21 @@ func (r *reducer) fails(inputs []live.Input) bool {
 		}
 		if reproduces(r.best, t) && (r.exit == nil || r.exit.Matches(t.Violation.Exit)) {
 			r.best, r.earlier = t, append(r.earlier, r.best)
+			r.announce()
 			return true
 		}
 	}
 	r.passed[string(key)] = true
 	return false
+}
+
+func (r *reducer) announce() {
+	if r.Reduced != nil {
+		f := *r.failure
+		f.Runs += r.runs
+		f.salvage(r.best)
+		r.Reduced(&f)
+	}
 }
 
 func (r *reducer) run(inputs []live.Input) (*live.Trace, error) {
@@ -307,5 +332,5 @@ func (r *reducer) run(inputs []live.Input) (*live.Trace, error) {
 		}
 	}
 	r.runs++
-	return live.Run(r.ctx, r.Open, r.best.Config, inputs, script)
+	return r.replay(r.ctx, r.best.Config, inputs, script)
 }

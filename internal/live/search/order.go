@@ -26,7 +26,7 @@ func (e *Engine) learnOrder(ctx context.Context, t *live.Trace) *live.Trace {
 		e.say("finding the order of handlers: replay %d", run+1)
 		script := candidates[0]
 		candidates = candidates[1:]
-		replay, err := live.Run(ctx, e.Open, c, t.Inputs, script)
+		replay, err := e.replay(ctx, c, t.Inputs, script)
 		if err != nil {
 			break // the measurement of t reports a persistent error
 		}

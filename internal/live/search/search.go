@@ -29,6 +29,8 @@ type Engine struct {
 	Modes    []live.Mode
 	Progress func(string) // may be nil
 	Stale    string       // why the programs are out of date, which makes a pass inconclusive
+	// Reduced, if set, gets what Minimize would return after an error, each time that improves.
+	Reduced func(*Failure)
 	// Observe, if set, may tap each run of a search. The function that it returns gets the trace, or
 	// nil after an error, before anything is replayed.
 	Observe func(*live.Config) func(*live.Trace)
@@ -69,7 +71,7 @@ func (e *Engine) Random(ctx context.Context, c live.Config, o Options) (*Result,
 	r := &Result{}
 	err := e.random(ctx, c, o, r)
 	r.RunGap = r.Gap
-	r.checkCoverage()
+	r.checkCoverage(o)
 	r.checkFaults(o)
 	return r, err
 }
@@ -78,7 +80,7 @@ func (e *Engine) Random(ctx context.Context, c live.Config, o Options) (*Result,
 func ResultOf(t *live.Trace) *Result {
 	r := &Result{Runs: 1, Stats: t.Stats, Gap: t.Gap}
 	if t.Violation == nil {
-		r.checkCoverage()
+		r.checkCoverage(Options{})
 	}
 	return r
 }
@@ -90,7 +92,7 @@ func (r *Result) Merge(next *Result, o Options) (ended bool) {
 	r.Stats.Add(next.Stats)
 	r.Failures, r.Gap = append(r.Failures, next.Failures...), next.RunGap
 	if ended = r.Runs == o.Runs || r.decided(o); ended {
-		r.checkCoverage()
+		r.checkCoverage(o)
 		r.checkFaults(o)
 	}
 	return ended
@@ -169,12 +171,12 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner,
 	if err == nil && t.Violation != nil && t.Violation.Kind == live.NoProgress {
 		// The faults are only to blame if the system works without them.
 		ops := slices.DeleteFunc(slices.Clone(t.Inputs), func(in live.Input) bool { return in.Op == nil })
-		if control, err := live.Run(ctx, e.Open, t.Config, ops, nil); err == nil && control.Gap != "" {
+		if control, err := e.replay(ctx, t.Config, ops, nil); err == nil && control.Gap != "" {
 			t = control
 		}
 	}
-	// Overlapping faults may keep a simulated cluster down for a whole run.
-	if err == nil && t.Violation == nil && t.Stats.OK == 0 && c.Idle == 0 && !c.Simulate {
+	// Overlapping faults may keep a cluster down for a whole run. The campaign still needs a success.
+	if err == nil && t.Violation == nil && t.Stats.OK == 0 && c.Idle == 0 && !c.Simulate && !overlap(t.Inputs) {
 		t.Gap = cmp.Or(t.Gap, strings.TrimSpace("no operation succeeded\n"+t.Stats.LastError))
 	}
 	observed(t)
@@ -195,7 +197,7 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner,
 
 // checkCoverage rejects a pass in which some function never worked. A cas may always mismatch before
 // the final one, and a follower may refuse all clients, so those cause only warnings.
-func (r *Result) checkCoverage() {
+func (r *Result) checkCoverage(o Options) {
 	if r.Gap != "" || len(r.Failures) > 0 {
 		return
 	}
@@ -215,7 +217,8 @@ func (r *Result) checkCoverage() {
 	} else if invoked && !ok {
 		r.Notes = append(r.Notes, "warning: no cas succeeded except the final one")
 	}
-	if s := r.Stats; s.Skipped > s.OK+s.Failed+s.Unknown {
+	// The heaviest load of a varied plan is meant to saturate a slow program.
+	if s := r.Stats; s.Skipped > s.OK+s.Failed+s.Unknown && !o.Plan.Varied {
 		r.Notes = append(r.Notes, fmt.Sprintf("warning: the clients could not keep up with --rate, and skipped "+
 			"%d operations", s.Skipped))
 	}

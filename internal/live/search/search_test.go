@@ -112,6 +112,10 @@ func TestFaultsAreMinimizedAndGrouped(t *testing.T) {
 				t.Errorf("got %q", got)
 			}
 			checkViews(t, f.Trace)
+			messages := strings.Join(view.Messages(f.Trace), "\n")
+			if value := string(live.ByID(f.Inputs)[f.Violation.Inputs[0]].Op.Value); !strings.Contains(messages, value) {
+				t.Errorf("no message has the lost value %s:\n%s", value, messages)
+			}
 		})
 	}
 }

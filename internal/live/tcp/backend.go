@@ -213,8 +213,8 @@ func (b *backend) awaitReady(h *host, s cluster.Server) error {
 			}
 		}
 	}
-	return &live.NodeError{Text: fmt.Sprintf("member %d opened no port within --init-timeout %v%s",
-		h.Index, b.timeout, &h.log)}
+	return &live.NodeError{SlowStart: true, Text: fmt.Sprintf(
+		"member %d opened no port within --init-timeout %v%s", h.Index, b.timeout, &h.log)}
 }
 
 // run runs a command, if necessary repeatedly on the hosts in turn, and returns the index of the
@@ -246,7 +246,7 @@ func (b *backend) run(command string, env cluster.Env, repeat bool, hosts ...*ho
 			}
 			time.Sleep(100 * time.Millisecond)
 		case <-ctx.Done():
-			return 0, &live.NodeError{Text: fmt.Sprintf(
+			return 0, &live.NodeError{SlowStart: true, Text: fmt.Sprintf(
 				"`%s` did not succeed within --init-timeout %v%s\nserver log:%s",
 				cmd, b.timeout, &output, &hosts[i].log)}
 		}

@@ -9,7 +9,6 @@ import (
 	"unicode"
 
 	"molly/history"
-	"molly/internal/base/numeral"
 	"molly/internal/live"
 )
 
@@ -50,40 +49,6 @@ func recovery(in *live.Input, c live.Config) string {
 func Inputs(t *live.Trace) []string {
 	_, lines := timeline(t)
 	return lines
-}
-
-// Excerpt is Inputs for a report. Of a long run, it has all faults but only the last operations.
-func Excerpt(t *live.Trace) (excerpt []string) {
-	const maxInputs, lastInputs = 20, 10
-	inputs, lines := timeline(t)
-	if len(lines) <= maxInputs {
-		return lines
-	}
-	occurred, remaining, omitted := t.Occurred(), 0, 0
-	for _, in := range inputs {
-		if occurred[in.ID] {
-			remaining++
-		}
-	}
-	unused := len(inputs) - remaining
-	for i, in := range inputs {
-		if !occurred[in.ID] {
-			continue
-		}
-		remaining--
-		if in.Op != nil && remaining >= lastInputs {
-			omitted++
-			continue
-		}
-		if omitted > 0 {
-			excerpt = append(excerpt, "… "+numeral.Count(omitted, "operation"))
-		}
-		excerpt, omitted = append(excerpt, lines[i]), 0
-	}
-	if unused > 0 {
-		excerpt = append(excerpt, "… and "+numeral.Count(unused, "input")+" that did not occur")
-	}
-	return excerpt
 }
 
 // timeline returns the inputs in the order of their actual times, and their descriptions.
@@ -205,7 +170,7 @@ func describe(e, ref live.Event, in *live.Input, c live.Config) string {
 			text := fmt.Sprintf("%s %s → %s %s %s", e.Kind, ref.Node, ref.To, ref.Text, ref.Body)
 			return strings.TrimSuffix(text, " {}")
 		}
-		return fmt.Sprintf("%s %s → %s %s", e.Kind, ref.Node, ref.To, shorten(string(ref.Body), 100))
+		return fmt.Sprintf("%s %s → %s %s", e.Kind, ref.Node, ref.To, shorten(string(ref.Body), 200))
 	case live.Log:
 		return fmt.Sprintf("%s logs %q", e.Node, e.Text)
 	case live.Begin:

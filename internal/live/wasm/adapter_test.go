@@ -77,7 +77,7 @@ func testAdapter(t *testing.T, p *wasm.Program, program func(workload, variant s
 			t.Errorf("%s with the defect %q: got %q", cell[0], cell[1], got)
 		}
 	}
-	for name, want := range map[string]string{"broadcast": "lost-value", "kafka": "lost-value"} {
+	for name, want := range map[string]string{"broadcast": "lost-value", "kafka": "inconsistent-offset"} {
 		if got := fuzz(program(name, "wrong"), 100); got != want {
 			t.Errorf("%s: got %q, want %s", name, got, want)
 		}

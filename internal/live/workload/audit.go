@@ -54,6 +54,8 @@ type Audit struct {
 	Linger bool
 	// Serving is the number of nodes that must complete a final read. The others may refuse.
 	Serving int
+	// Maelstrom makes a lost commit a warning, because Maelstrom's checker accepts it.
+	Maelstrom bool
 	// Unsupported, if set, reports the optional functions that the system is known to lack.
 	Unsupported func(f string) bool
 }
@@ -155,18 +157,17 @@ func (a Audit) retry(deadline time.Duration, attempt func() bool) {
 // converged on, once two rounds agree on it. Missing results count from the time deadline on, which
 // each new result postpones, because reading many keys takes time.
 func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
-	nodes, restart, previous, largest, mostDone := a.Running(), true, "", 0, 0
+	nodes, previous, largest, mostDone := a.Running(), "", 0, 0
 	if len(nodes) == 0 {
 		return Verdict{Stalled: reads[0].op.F}
 	}
 	readings, answered := make([][]reading, len(nodes)), map[string]bool{}
-	a.retry(deadline, func() bool {
-		for n := 0; restart && n < len(nodes); n++ {
-			readings[n] = nil
-			for _, r := range reads {
-				readings[n] = append(readings[n], reading{finalRead: r})
-			}
+	for n := range nodes {
+		for _, r := range reads {
+			readings[n] = append(readings[n], reading{finalRead: r})
 		}
+	}
+	a.retry(deadline, func() bool {
 		began := a.Now()
 		silent := a.round(nodes, readings, answered)
 		if a.Stopped() {
@@ -178,6 +179,11 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		v = Verdict{}
 		settled, last := began >= converged, began >= deadline
 		h := History{Ops: a.Operations(), Final: v.collect(nodes, readings), Nodes: len(nodes), Models: a.Models}
+		for _, node := range v.NotServing {
+			if !slices.Contains(silent, node) {
+				h.Refusing++
+			}
+		}
 		if v.passed() && v.Serving < a.Serving {
 			v.Silent = v.Refusing
 		}
@@ -190,13 +196,19 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		var anomaly *check.Anomaly
 		var undecided error
 		a.Compute(func() { anomaly, undecided = a.Workload.Check(h) })
+		if anomaly != nil && anomaly.Kind == check.LostCommit && a.Maelstrom {
+			anomaly.Legal = true
+			anomaly.Text += "; Maelstrom accepts this, but molly live does not"
+		}
 		if anomaly != nil && anomaly.Legal {
 			if settled {
 				v.Warning, v.Refusing = anomaly.Text, ""
 			}
 			anomaly = nil
 		}
-		restart = a.Workload.Converges || anomaly != nil && reads[0].resume == nil
+		if a.Workload.Converges || anomaly != nil {
+			restart(readings)
+		}
 		if anomaly == nil {
 			previous = ""
 			if undecided != nil {
@@ -224,6 +236,17 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 		return true
 	})
 	return v
+}
+
+// restart discards the results of the readings, except of those that resume after a partial result.
+func restart(readings [][]reading) {
+	for _, atNode := range readings {
+		for i, r := range atNode {
+			if r.resume == nil {
+				atNode[i] = reading{finalRead: r.finalRead}
+			}
+		}
+	}
 }
 
 func countDone(readings [][]reading) (done int) {

@@ -32,7 +32,7 @@ var kafka = &Workload{
 		}
 		return Op{F: "list_committed_offsets", Value: encode(keys)}
 	},
-	readAll: pollAll,
+	readAll: func(ops []history.Operation) []finalRead { return append(pollAll(ops), listCommits(ops)...) },
 	updates: func(value int) []Op {
 		return []Op{
 			{"send", encode("0"), encode(value)}, {F: "commit_offsets"},
@@ -44,7 +44,10 @@ var kafka = &Workload{
 		if a := check.Logs(h.Ops); a != nil {
 			return a, nil
 		}
-		return check.Delivered(h.Ops, h.Final), nil
+		if a := check.Delivered(h.Ops, h.Final); a != nil {
+			return a, nil
+		}
+		return check.Committed(h.Ops, h.Final, h.Nodes-h.Refusing), nil
 	},
 	calls: map[string]call{
 		"send": {"msg", "offset", integer, integer},
@@ -79,6 +82,15 @@ func pollAll(ops []history.Operation) (reads []finalRead) {
 		}})
 	}
 	return reads
+}
+
+// listCommits lists the offsets of the keys with a commit that must remain, if there are any.
+func listCommits(ops []history.Operation) []finalRead {
+	keys := slices.Sorted(maps.Keys(check.RequiredCommits(ops)))
+	if len(keys) == 0 {
+		return nil
+	}
+	return []finalRead{{op: Op{F: "list_committed_offsets", Value: encode(keys)}}}
 }
 
 // bindOffsets makes a consumer commit the entries of its last poll, and resume after them or from

@@ -28,9 +28,10 @@ func (o Op) String() string {
 type History struct {
 	Ops []history.Operation
 	// Final has the latest successful final reads. Their Client is the name of the node.
-	Final  []history.Operation
-	Nodes  int      // running
-	Models []string // for transactions, from check.Models
+	Final    []history.Operation
+	Nodes    int      // running
+	Refusing int      // those of them that have answered every final read with an error
+	Models   []string // for transactions, from check.Models
 }
 
 // Workload is a kind of service under test.

@@ -28,6 +28,8 @@ type Fuzz struct {
 	Coverage *NodeCoverage `json:"coverage,omitempty"` // what the runs exercised
 	// the saved traces of possible violations that could not be confirmed
 	UndecidedFiles []string `json:"undecided_files,omitempty"`
+	// the most messages that one link dropped in a row
+	LossStreak int `json:"loss_streak,omitempty"`
 }
 
 // BrokenRuns counts the runs in which a node stopped responding.
@@ -55,6 +57,7 @@ func NewFuzz(target []string, seed uint64, names []string, r *fuzz.Result, files
 	j := Fuzz{
 		Schema: Schema, Target: append([]string{}, target...), Seed: seed, Ended: string(r.Ended), Runs: r.Runs, Events: r.Events, Did: map[string]int{},
 		Shapes: r.Shapes, LastShape: r.LastShape, Violations: []FuzzFound{}, Elapsed: Seconds(elapsed),
+		LossStreak: r.LossStreak,
 	}
 	j.Verdict, j.Reason = "undecided", strings.Join(r.Inconclusive(), "; ")
 	if r.Passed() {

@@ -36,6 +36,8 @@ type LiveSearch struct {
 
 	Assertions map[string]bool `json:"assertions,omitempty"` // in the simulator, by name: whether one evaluation was true
 	Restarts   map[string]int  `json:"restarts,omitempty"`   // by reason: the exits that a restart policy excused
+
+	Untried []string `json:"untried_faults,omitempty"` // for a pass: the kinds of faults that no run applied
 }
 
 // LiveQuantiles summarizes durations.
@@ -61,6 +63,11 @@ type LiveFailure struct {
 	File       string     `json:"file"`       // the saved trace, or empty
 
 	Effects []string `json:"effects,omitempty"` // in the simulator: the writes that were lost, human-readable
+
+	// after minimization: the first messages that carry the values of the inputs, human-readable
+	Messages []string `json:"messages,omitempty"`
+	// minimization ended early, and the inputs have only failed with a shorter settle time
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
 
 // LiveRate is a reproduction rate.
