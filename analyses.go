@@ -33,6 +33,7 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 		v.Warnings = append(v.Warnings, q.PassWarnings(ctx, v, o)...)
 	}
 	if v != nil {
+		v.Warnings = append(v.Warnings, q.lateCalls(ctx, v)...)
 		v.CheckSource(q.Program.Program)
 	}
 	return v, err
@@ -221,6 +222,7 @@ func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 		Program: certify.Identity(p) + constants, Nodes: q.Nodes, Outcomes: q.Outcomes,
 		LanguageChanged: p.Version1() != nil, DefaultsChanged: p.LegacyDefaults(context.Background()) != nil,
 		QueuesChanged: p.Datalog().Queues != nil, PausesChanged: p.Datalog().WithDueTimes(Spec{Pauses: 1}) != nil,
+		Changed: func(s Spec) bool { return p.Datalog().AsRelease7(s) != nil },
 	}
 	for _, digest := range certify.LegacyDigests(p) {
 		about.Aliases = append(about.Aliases, digest+constants)

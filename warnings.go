@@ -41,6 +41,18 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 	return (&passChecks{Question: q, proof: proof}).run(ctx)
 }
 
+// lateCalls returns the warnings that put a counterexample to linearizability in doubt.
+func (q *Question) lateCalls(ctx context.Context, v *Verdict) []verify.Warning {
+	if len(v.Findings) == 0 || q.Spec.Pauses == 0 || q.Datalog().Linearizables == nil {
+		return nil
+	}
+	run, err := q.Run(ctx, v.Findings[0].Scenario)
+	if err != nil {
+		return nil // the counterexample stands without the warning
+	}
+	return verify.LateCalls(run.Run)
+}
+
 // passChecks are the searches for the warnings about one pass.
 type passChecks struct {
 	*Question
@@ -123,6 +135,12 @@ func (c *passChecks) checks() []passCheck {
 		}},
 		{"key-conflict", c.mayConflict, c.keyConflicts},
 		{"no-return", func() bool { return c.Datalog().Linearizables != nil }, c.missingReturns},
+		{"history", func() bool { return c.Datalog().Linearizables != nil }, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+			return w.ReusedIDs(ctx, c.strategy)
+		}},
+		{"timer-reset", c.mayResetTimer, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+			return w.TimerResets(ctx, c.strategy)
+		}},
 	}
 }
 
@@ -147,6 +165,14 @@ func (c *passChecks) mayHideWait() bool {
 	return slices.ContainsFunc(c.Datalog().Transients, func(t datalog.Transient) bool {
 		probe, _ := c.Datalog().WithRenewals(t)
 		return probe != nil
+	})
+}
+
+func (c *passChecks) mayResetTimer() bool {
+	p := c.Datalog()
+	return slices.ContainsFunc(p.Timers(), func(t datalog.Timer) bool {
+		probe, _ := p.WithRestarts(t)
+		return probe != nil || c.Spec.Pauses > 0 && p.OnlyInvariantsRead(t)
 	})
 }
 

@@ -21,6 +21,7 @@ type rewritten struct {
 	holds                   bool    // see reliable.go
 	dueTimes                bool    // see [Program.WithDueTimes]
 	unguardedBranches       bool    // see [Program.WithUnguardedBranches]
+	pausedGhostTimers       bool    // see [Program.AsRelease7]
 	mergedCopies            bool    // see [Program.WithMergedCopies]
 	legacy                  bool    // as in [failure.Spec]
 	inputs                  []Input // the pauses and clock faults, which end Program.Inputs

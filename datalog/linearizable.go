@@ -27,12 +27,13 @@ const (
 	RecordedHelper  Purpose = "recorded"  // the calls or returns of the clients that are not paused
 	JudgedHelper    Purpose = "judged"    // a return constrains the order of the operations
 	UnorderedHelper Purpose = "unordered" // the history has no valid order
+	CrossingHelper  Purpose = "crossing"  // the part of the monitor for clients that change keys in one round
 	MonitorHelper   Purpose = "monitor"   // any other relation of the monitor
 )
 
 // OfMonitor reports whether a helper belongs to a linearizable declaration.
 func (p Purpose) OfMonitor() bool {
-	return p == RecordedHelper || p == JudgedHelper || p == UnorderedHelper || p == MonitorHelper
+	return p == RecordedHelper || p == JudgedHelper || p == UnorderedHelper || p == CrossingHelper || p == MonitorHelper
 }
 
 // LinearizableNamed returns the declaration that states a never property, or nil.
@@ -60,6 +61,19 @@ func (p *Program) WithOperation(l *Linearizable, name Value, returned bool) *Pro
 		body = append(body, holds(l.Returns, nowhere, call[client], call[id], wildcardTerm))
 	}
 	w.add(Deductive, holds(w.Never, nowhere), body...)
+	return w.finish()
+}
+
+// WithReusedIDs returns a program whose only invariant is violated if a client repeats a call after its
+// return. That call is the first premise of the violation.
+func (p *Program) WithReusedIDs(l *Linearizable) *Program {
+	w := p.probing(l.Call)
+	call := w.tuple(l.Call)
+	client, id := call[0], call[1]
+	held, ended := w.observer(l.Call, LastedHelper), w.observer(l.Done, LastedHelper, w.Relations[l.Call].Types[:2]...)
+	w.add(Inductive, holds(held, call...), holds(l.Call, call...))
+	w.add(Inductive, holds(ended, client, id), holds(l.Returns, nowhere, client, id, wildcardTerm))
+	w.add(Deductive, holds(w.Never, client), holds(l.Call, call...), holds(ended, client, id), not(holds(held, call...)))
 	return w.finish()
 }
 

@@ -10,7 +10,7 @@ import (
 // instance of a rule waits while all nodes whose tuples it reads are paused. If firing it twice can
 // differ from firing it once, it also waits while any node at which it reads an event is paused.
 // Rules that ask whether a node is paused always fire, as do rules that record a lasting state once a
-// clock passes some time.
+// clock passes some time or a timer expires.
 func (p *pausing) guardGhosts() {
 	notGhost := func(r *Rule, _ *Literal) bool { return !p.GhostRule(r) }
 	aware, events := p.affected([]RelID{p.paused}, nil, notGhost), p.events()
@@ -35,7 +35,7 @@ func (p *pausing) guardGhosts() {
 			return ghostGuard{}
 		case len(atEvents) > 0 && (!inserts || r.reads(timed) || r.reads(historic)):
 			return ghostGuard{premises: atEvents, needed: true, all: true}
-		case inserts && r.reads(timed) && !r.storesFrom(timed):
+		case inserts && r.reads(timed) && !r.storesFrom(timed), p.Timed(r) && !p.rewritten.pausedGhostTimers:
 			return ghostGuard{}
 		}
 		return ghostGuard{premises: premises, needed: true}

@@ -115,6 +115,8 @@ type Rule struct {
 	// Aborts marks a generated rule that detects an error in the program. Each of its instances
 	// counts as an overflow, and derives nothing. See [Program.AbortReason].
 	Aborts bool
+	// Dead, if set, is a warning's reason why this rule of an invariant cannot fire. See [Program.CannotFire].
+	Dead *Mismatch
 }
 
 // Aggregates reports whether the rule's head has an aggregate.

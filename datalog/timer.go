@@ -24,6 +24,60 @@ func (p *Program) Timed(r *Rule) bool {
 	})
 }
 
+// Timer describes the `after` and `every` of one rule.
+type Timer struct {
+	Pos            Position
+	Armed, Timeout RelID
+	After, Every   int // both are 0 if one of them is a variable
+}
+
+// Timers lists the timers of a program.
+func (p *Program) Timers() (list []Timer) {
+	source, wraps := p.WithoutFaults(), map[RelID]int{} // by age helper: After + Every
+	for _, r := range source.Rules {
+		for _, l := range r.Body {
+			if source.Relations[r.Head.Relation].Purpose == TickHelper && l.Kind == Comparison && l.Right.Kind == Constant {
+				wraps[r.Head.Relation] = int(l.Right.Value.Number())
+			}
+		}
+	}
+	for _, r := range source.Rules {
+		if source.Relations[r.Head.Relation].Purpose != TimeoutHelper {
+			continue
+		}
+		t, age := Timer{Pos: r.Pos, Armed: source.armedOf(r.Body[0].Atom.Relation), Timeout: r.Head.Relation}, r.Body[1].Atom
+		if after := age.Args[len(age.Args)-1]; after.Kind == Constant {
+			t.After = int(after.Value.Number())
+			t.Every = wraps[age.Relation] - t.After
+		}
+		list = append(list, t)
+	}
+	return list
+}
+
+// Awaited lists the timers that must expire before a rule can fire: its own, and those of the helpers
+// that it reads and that have no other rule.
+func (p *Program) Awaited(r *Rule) (list []Timer) {
+	writers := map[RelID]int{}
+	for _, r := range p.WithoutFaults().Rules {
+		if !r.Keeps() {
+			writers[r.Head.Relation]++
+		}
+	}
+	var premises []RelID
+	for _, l := range r.Body {
+		if l.Kind == Positive {
+			premises = append(premises, l.Atom.Relation)
+		}
+	}
+	needed := p.WithoutFaults().Cone(slices.DeleteFunc(premises, func(id RelID) bool { return writers[id] == 0 }), func(r *Rule, l *Literal) bool {
+		id := r.Head.Relation
+		observes := r.Timing == Deductive && !p.Relations[id].Purpose.OfTimer() && p.Relations[id].Purpose != NonzeroHelper
+		return observes && l.Kind == Positive && writers[id] == 1 && !p.hasStated(id)
+	})
+	return slices.DeleteFunc(p.Timers(), func(t Timer) bool { return !needed[t.Timeout] })
+}
+
 // TimerAges returns the helpers that carry the age of a timer into the next round, in their last column.
 func (p *Program) TimerAges() (list []RelID) {
 	for _, r := range p.WithoutFaults().Rules {

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"molly/failure"
 	"molly/internal/base/nearest"
 )
 
@@ -16,6 +17,7 @@ type Mismatch struct {
 	Undefined bool   // nothing defines the relation; otherwise a column cannot hold a string
 	Text      string // a human-readable description
 	Meant     string // the string that was probably misspelled, or empty
+	Timely    bool   // it applies only if no fault delays a message or a node, or restarts one
 }
 
 // UnmatchedString is a comparison of a column with a string that cannot reach it.
@@ -24,6 +26,14 @@ type UnmatchedString struct {
 	Wanted  string
 	Held    []string // a superset of the strings that the column can hold, sorted
 	Negated bool     // the premise tests that the string is absent, so that test always succeeds
+}
+
+// CannotFire is [Program.Unmatchable], but also reports a dead rule of an invariant.
+func (p *Program) CannotFire(r *Rule, nodes []string, spec failure.Spec) (m Mismatch, found bool) {
+	if m, found = p.Unmatchable(r, nodes); found || r.Dead == nil {
+		return m, found
+	}
+	return *r.Dead, !r.Dead.Timely || !spec.Untimely() && spec.Pauses == 0 && spec.Restarts == 0
 }
 
 // Unmatchable finds a positive premise of r whose relation is undefined, or that requires a string
@@ -137,9 +147,10 @@ func (r *Rule) Fixed(t Term) (Value, bool) {
 
 func (p *Program) defines(id RelID) bool {
 	derives := func(r Rule) bool { return r.Head.Relation == id }
-	if p.BuiltIn(id) || p.Relations[id].For != "" || slices.ContainsFunc(p.Rules, derives) {
-		return true
-	}
+	return p.BuiltIn(id) || p.Relations[id].For != "" || slices.ContainsFunc(p.Rules, derives) || p.hasStated(id)
+}
+
+func (p *Program) hasStated(id RelID) bool {
 	for range p.stated(id) {
 		return true
 	}

@@ -17,13 +17,12 @@ func (p *Program) disjointPremises() Diagnostics {
 	if spec.Untimely() || spec.Pauses > 0 {
 		return nil // these faults can bring the premises together
 	}
-	spec.EOT = maxSteadyStateTime
 	if spec.Restarts > 0 && p.settings.EFF == nil {
 		spec.EFF = maxSteadyStateTime / 2
 	}
-	x := lifetimesOf(p.loaded, p.loaded.Inputs, spec)
-	if x.Rounds() >= maxSteadyStateTime {
-		return nil // the analysis reached no fixpoint, so its result is incomplete
+	x := p.steadyLifetimes(spec)
+	if x == nil {
+		return nil
 	}
 	var list Diagnostics
 	reported := map[datalog.RelID]bool{}
@@ -58,4 +57,13 @@ func (p *Program) disjointPremises() Diagnostics {
 		}
 	}
 	return list
+}
+
+// steadyLifetimes returns the lifetimes in runs of any length, or nil if the analysis reaches no fixpoint.
+func (p *Program) steadyLifetimes(spec failure.Spec) *lifetimes {
+	spec.EOT = maxSteadyStateTime
+	if x := lifetimesOf(p.loaded, p.loaded.Inputs, spec); x.Rounds() < maxSteadyStateTime {
+		return x
+	}
+	return nil
 }

@@ -242,5 +242,6 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	for _, k := range ld.Consts {
 		p.constants = append(p.constants, Constant{k.Name, k.Value, k.Given})
 	}
+	p.markDeadRules()
 	return p, withoutIgnored(ld.ignore, found)
 }

@@ -17,8 +17,11 @@ func (ds Diagnostics) DeadInvariant() string {
 // "". Unlike the warnings of [Program.Unchecked], it can also apply to a correct program.
 func (ds Diagnostics) Doubt() string {
 	doubtful := []string{
-		"swapped", "lost-history", "no-node", "no-return", "crashed-state", "timer-reset", report.CodeHiddenWait,
+		"swapped", "lost-history", "no-node", "no-return", "crashed-state", "timer-reset", "history", report.CodeHiddenWait,
 		report.CodeNoEffect, codeInadmissible, report.CodeMisspelled, report.CodeNoMatch, codeNoSkew, codeNodeName, codeWrongRole,
+		"self-send", "remote-read", "remote-write", "several-places", "same-queue", "dropped", "forgotten", "unkept",
+		"never-defined", "undefined", "unreachable", "wide-excuse", "wrong-column", "case", "single-use",
+		"racing-updates", "key-conflict",
 	}
 	for _, d := range ds {
 		if slices.Contains(doubtful, d.Code) || d.Hint == report.UnusedInvariantHint {

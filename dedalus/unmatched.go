@@ -48,11 +48,7 @@ func (p *Program) unmatchedLocations(nodes []string) (list Diagnostics) {
 			derived[d.SourceName(r.Head.Relation)] = true
 		}
 	}
-	for i := range d.Rules {
-		r := &d.Rules[i]
-		if r.Head.Relation != d.Never && r.Head.Relation != d.Pre || r.Generated() {
-			continue
-		}
+	for _, r := range observerRules(d, d.Never, d.Pre) {
 		premises := derivedPremises(d, r, derived)
 		for k, b := range premises {
 			for _, a := range premises[:k] {

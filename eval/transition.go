@@ -53,6 +53,7 @@ type Round struct {
 
 	circuit *circuit.Circuit
 	cases   []timeCase
+	tuples  map[datalog.RelID][]Conditional // the results of Tuples, which has to sort them
 }
 
 // timeCase is a round evaluated under an assumption about the current time. At time k, a premise
@@ -88,7 +89,7 @@ func NewTransition(p *datalog.Program, nodes []string, maxFacts int) (*Transitio
 // Step evaluates a round. The state of the first round is empty. The error is the context's or a
 // *LimitError.
 func (t *Transition) Step(ctx context.Context, c *circuit.Circuit, env *Environment, state []Conditional) (*Round, error) {
-	r := &Round{circuit: c, Overflow: circuit.False, OverflowNext: circuit.False}
+	r := &Round{circuit: c, tuples: map[datalog.RelID][]Conditional{}, Overflow: circuit.False, OverflowNext: circuit.False}
 	var carried []Conditional
 	for _, phase := range t.phases(c, env) {
 		if phase.when == circuit.False {
@@ -234,12 +235,15 @@ func (r *Round) Tuples(relation datalog.RelID) []Conditional {
 	if relation == datalog.NoRelation {
 		return nil
 	}
-	return r.combine(func(m *machine) (list []Conditional) {
-		for _, id := range m.At(relation, m.now) {
-			list = append(list, Conditional{Relation: relation, Args: m.Args(id), Lit: m.Lit(id)})
-		}
-		return list
-	})
+	if _, known := r.tuples[relation]; !known {
+		r.tuples[relation] = r.combine(func(m *machine) (list []Conditional) {
+			for _, id := range m.At(relation, m.now) {
+				list = append(list, Conditional{Relation: relation, Args: m.Args(id), Lit: m.Lit(id)})
+			}
+			return list
+		})
+	}
+	return slices.Clone(r.tuples[relation])
 }
 
 // Misdirects reports whether a message of the round may have a sender or receiver that is not a node.

@@ -18,9 +18,10 @@ import (
 // Journal is a file that makes a sweep resumable. It has a header line that identifies the sweep,
 // and a line for each verified cell. A nil Journal stores nothing.
 type Journal struct {
-	file  *os.File
-	nodes []string
-	cells map[string][]Cell // by variant
+	changed func(failure.Spec) bool // see Subject
+	file    *os.File
+	nodes   []string
+	cells   map[string][]Cell // by variant
 
 	queues        bool
 	pausesChanged bool // as in Subject
@@ -49,6 +50,8 @@ type Subject struct {
 	QueuesChanged bool
 	// PausesChanged reports the same for its cells with pauses, because it has a premise p(…)@k.
 	PausesChanged bool
+	// Changed, if set, reports whether the program had another meaning under a failure model before revision 4.
+	Changed func(failure.Spec) bool
 }
 
 // head is the first line of a journal.
@@ -65,7 +68,7 @@ type line struct {
 	Shift string `json:"shift,omitempty"` // the variant
 	// Revision is 1 if the failure model has restarts, pauses or skew, without failure.Spec.Legacy. It is
 	// 2 instead if it has pauses and Subject.PausesChanged, and 3 if it has a reliable asynchronous network and
-	// the program has a queue.
+	// the program has a queue. It is 4 if Subject.Changed.
 	Revision int `json:"revision,omitempty"`
 	Entry
 }
@@ -95,6 +98,7 @@ func OpenJournal(name string, about Subject) (*Journal, error) {
 		return nil, err
 	}
 	j := &Journal{nodes: about.Nodes, pausesChanged: about.PausesChanged, queues: about.QueuesChanged, cells: map[string][]Cell{}}
+	j.changed = about.Changed
 	current, err := j.read(textfile.Decode(stored), about)
 	if err != nil {
 		return nil, err
@@ -184,6 +188,9 @@ func (j *Journal) parse(text []byte) (l line, c Cell, err error) {
 
 // revisionOf returns line.Revision for a new cell.
 func (j *Journal) revisionOf(spec failure.Spec) int {
+	if j.changed != nil && j.changed(spec) && !spec.Legacy {
+		return 4
+	}
 	if j.queues && spec.Reliable {
 		return 3
 	}

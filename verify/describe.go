@@ -2,6 +2,7 @@ package verify
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"molly/datalog"
@@ -175,6 +176,10 @@ func (o Outcomes) DescribeVacuous(p *datalog.Program) string {
 		return trivial[0].Reason.Describe(fmt.Sprintf("invariant %q", trivial[0].Name))
 	case p.JudgesPersistence():
 		return "no persistent relation has a tuple in the failure-free run"
+	case !p.HasInvariant() && slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool {
+		return r.Head.Relation == p.Never && (r.Dead != nil || len(p.Awaited(&r)) > 0)
+	}):
+		return "in every admissible execution, each never rule has a premise that cannot match or a timer that cannot expire"
 	case !p.HasInvariant():
 		return "in every admissible execution, each never rule has a premise that matches no tuple"
 	case p.Transients != nil && p.StatesPrePost():

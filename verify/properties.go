@@ -101,7 +101,7 @@ func (s *search) decideProperties() error {
 	unmatchable := !p.HasInvariant() && p.Never != datalog.NoRelation
 	for _, c := range checks {
 		v.Properties = append(v.Properties, c.verdict())
-		unmatchable = unmatchable && (c.Kind != datalog.NeverProperty || len(c.mismatches) == len(c.Rules))
+		unmatchable = unmatchable && (c.Kind != datalog.NeverProperty || len(c.mismatches)+c.lateTimers() >= len(c.Rules))
 	}
 	v.OnlyClaims = p.OnlyClaims()
 	v.Vacuous = v.Kind == Certified && (v.Vacuous || unmatchable) && !v.OnlyClaims

@@ -36,6 +36,7 @@ type propertyCheck struct {
 	occurs       probe // the invariant is violated, or the claim is reached
 	requirements []*requirement
 	mismatches   []datalog.Mismatch
+	timers       []*awaitedTimer
 	trivial      *datalog.Contradiction
 	note         string
 }
@@ -73,10 +74,11 @@ func (s *search) newPropertyCheck(q datalog.Property, trivial []datalog.TrivialI
 		return c
 	}
 	for _, r := range p.RulesOf(q) {
-		if m, found := p.Unmatchable(r, s.options.Nodes); found {
+		if m, found := p.CannotFire(r, s.options.Nodes, s.options.Spec); found {
 			c.mismatches = append(c.mismatches, m)
 		} else if q.Kind == datalog.NeverProperty {
 			c.exercise(r)
+			c.await(p.Awaited(r), s.options.Spec.EOT)
 		}
 	}
 	return c
@@ -181,6 +183,9 @@ func (c *propertyCheck) probes() []*probe {
 	for _, r := range c.requirements {
 		list = append(list, &r.probe)
 	}
+	for _, t := range c.timers {
+		list = append(list, &t.starts, &t.startsInTime)
+	}
 	return list
 }
 
@@ -202,6 +207,8 @@ func (c *propertyCheck) verdict() PropertyVerdict {
 		if claim {
 			v.Status = StatusUnreached
 		}
+	case c.lateTimer() != nil:
+		v.Status, v.Reason, v.ReasonPos = StatusVacuous, c.lateTimer().problem(), c.lateTimer().Pos
 	case claim:
 		v.Status, v.Reason, v.ReasonPos = StatusUnreached, "no execution within these bounds satisfies it", c.Pos
 	case unmet >= 0:

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/eval"
 )
 
 // RacingUpdates warns about each keyed relation that two messages can update in one round,
@@ -44,12 +45,38 @@ func racingWarning(found *sighting, keyed datalog.RelID) Warning {
 		name := p.SourceName(run.Relation(f))
 		messages, relations = append(messages, datalog.FormatTuple(name, run.Args(f)[len(key):])), append(relations, name)
 	}
+	hint := "messages of one round see the same old value; to handle one at a time, "
+	if declaration := partDeclaration(found, relations); declaration != "" {
+		hint = "one node sends both at once; if they are one message, declare `" + declaration + "` and otherwise "
+	}
 	return Warning{
 		Code: "racing-updates", Pos: p.Rules[found.derivation(updates[0]).Rule].Pos,
 		Text: fmt.Sprintf("%s and %s both read and update %s %s",
 			messages[0], messages[1], datalog.FormatTuple(p.Relations[keyed].Name, value), found.when()),
-		Hint: "messages of one round see the same old value; to handle one at a time, " + queueHint(p, relations),
+		Hint: hint + queueHint(p, relations),
 	}
+}
+
+// partDeclaration suggests a part for two racing messages that one node has sent together, or returns "". A
+// queue would split them.
+func partDeclaration(found *sighting, relations []string) string {
+	p := found.run.Program()
+	var pair []eval.Message
+	for i, update := range found.premises[:2] {
+		args := found.run.Args(update)
+		for _, m := range found.run.Messages() {
+			same := p.SourceName(m.Relation) == relations[i] && slices.Equal(m.Args, args[len(args)-len(m.Args):])
+			if same && len(pair) == i && m.Arrived && m.Sent == found.time-1 {
+				pair = append(pair, m)
+			}
+		}
+	}
+	if len(pair) < 2 || pair[0].From != pair[1].From {
+		return ""
+	}
+	s := guessHeader(p, pair[0], pair[1])
+	s.run = found.run
+	return s.Declaration(p)
 }
 
 // queueHint suggests one queue for some message relations, and for those that share a queue with them.

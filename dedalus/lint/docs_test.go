@@ -67,7 +67,7 @@ func codesOf(t *testing.T, text string) ([]string, dedalus.Diagnostics) {
 // the right one none.
 func TestPage(t *testing.T) {
 	// What no program by itself can show.
-	outside := []string{"32-bits", "encoding", "file", "given-up", "inferred-nodes", "observe", "second-opinion"}
+	outside := []string{"32-bits", "encoding", "file", "given-up", "inferred-nodes", "observe", "second-opinion", "unfinished"}
 	page := sections(t)
 	for _, c := range dedalus.Codes() {
 		programs, there := page[c.Name]

@@ -65,7 +65,11 @@ func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expecta
 		return nil, false, nil // no complete directive, so nothing to evaluate
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
-	for _, check := range []func() error{l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState, l.racingUpdates, l.hiddenWaits, l.missingReturns} {
+	for _, check := range []func() error{
+		l.evaluate, l.unreachable, l.expiredPostconditions, l.vacuity, l.keyConflicts, l.uncompared, l.crashedState,
+		l.racingUpdates, l.searching((*verify.World).HiddenWaits), l.missingReturns, l.searching((*verify.World).ReusedIDs),
+		l.searching((*verify.World).TimerResets),
+	} {
 		var wrong *verify.ProgramError
 		switch err := check(); {
 		case errors.As(err, &wrong):
@@ -147,11 +151,13 @@ func (l *linter) racingUpdates() error {
 	return err
 }
 
-// hiddenWaits warns if a changing column restarts the count of a transient relation.
-func (l *linter) hiddenWaits() error {
-	list, err := l.world.HiddenWaits(l.ctx, verify.Symbolic)
-	l.warned(list)
-	return err
+// searching returns the check that reports the warnings of a search.
+func (l *linter) searching(search func(*verify.World, context.Context, verify.Strategy) ([]verify.Warning, error)) func() error {
+	return func() error {
+		list, err := search(l.world, l.ctx, verify.Symbolic)
+		l.warned(list)
+		return err
+	}
 }
 
 // missingReturns warns about operations that are called but never return.

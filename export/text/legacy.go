@@ -33,6 +33,9 @@ func LegacyScope(scope certify.Scope) string {
 	if scope.MergedCopies {
 		covered = append(covered, "an earlier model, in which a queue merges equal messages of one sender\neven under async=reliable")
 	}
+	if scope.Release7 {
+		covered = append(covered, "an earlier model, in which a pause holds back a ghost rule with a timer,\nand `per key` ignores the order between keys")
+	}
 	if covered == nil {
 		return ""
 	}

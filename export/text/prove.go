@@ -271,11 +271,23 @@ func (p *printer) provedProperties(s Subject, r Proof) {
 		case q.Kind == datalog.SometimesProperty:
 			p.printf("  %s: %s in every covered execution\n", name, p.Paint(Bad, "UNREACHABLE"))
 		case q.Kind == datalog.NeverProperty:
-			p.printf("  %s: %s one of its rules is not exercised in any covered execution\n", name, p.Paint(Doubt, "VACUOUS:"))
+			p.printf("  %s: %s %s\n", name, p.Paint(Doubt, "VACUOUS:"), whyUnexercised(s.Program, r.Options, q.Name))
 		default:
 			p.printf("  %s: %s no covered execution requires a tuple at EOT\n", name, p.Paint(Doubt, "VACUOUS:"))
 		}
 	}
+}
+
+// whyUnexercised explains a vacuous never invariant of a proof.
+func whyUnexercised(program *datalog.Program, o prove.Options, name string) string {
+	for _, q := range program.Invariants() {
+		for _, rule := range program.RulesOf(q) {
+			if m, dead := program.CannotFire(rule, o.Nodes, o.Spec); dead && rule.Dead != nil && q.Name == name {
+				return fmt.Sprintf("%s (%s)", m.Text, m.Pos.Short())
+			}
+		}
+	}
+	return "one of its rules is not exercised in any covered execution"
 }
 
 func (p *printer) refuted(s Subject, r Proof) {

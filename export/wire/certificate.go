@@ -93,7 +93,7 @@ func (c CheckCertificate) Within(scope certify.Scope) CheckCertificate {
 		c.Language = 1
 	}
 	c.Legacy = scope.LegacyFaults || scope.LegacyDefaults || scope.DueTimes || scope.LegacyQueues || scope.LegacyBranches ||
-		scope.MergedCopies
+		scope.MergedCopies || scope.Release7
 	c.LegacyQueues = scope.LegacyQueues
 	return c
 }

@@ -20,6 +20,7 @@ const (
 	unusedRules      = "spec rules never used"
 	skippedRules     = "properties not evaluated"
 	waivedDifference = "waived"
+	skippedStates    = "states not checked"
 )
 
 // fixedCoverage returns the part of the coverage that is the same in every execution.
@@ -34,6 +35,9 @@ func (c *checker) fixedCoverage() *node.Coverage {
 		if c.specNode[i] < 0 {
 			fixed.Track(ignoredNodes, name, false)
 		}
+	}
+	if c.InvariantsOnly {
+		fixed.Track(skippedStates, "those inside an event, which only --spec checks", false)
 	}
 	for _, name := range c.Waive {
 		fixed.Track(waivedDifference, name, false)

@@ -51,7 +51,7 @@ func Explain(run *eval.Run, violation datalog.Fact) *Conflict {
 			return x.describe(operations, x.fewest(operations, returned))
 		}
 	}
-	return nil
+	return x.acrossKeys(all)
 }
 
 // Evidence returns the last event of each operation of a conflict, beginning with the wrong one. Without a

@@ -48,6 +48,7 @@ func (x object) apply(state []datalog.Value, o *Operation) []effect {
 type search struct {
 	object
 	operations, required []*Operation
+	crossings            []move     // each leaving operation precedes those that arrive at its key in that round
 	open                 *Operation // a required operation that can have any result, or nil
 
 	seen    map[string]bool
@@ -82,7 +83,7 @@ func (s *search) extend(state []datalog.Value, placed []byte, result datalog.Val
 		return
 	}
 	for i, o := range s.operations {
-		if placed[i] == 1 || slices.ContainsFunc(waiting, func(first *Operation) bool { return first.precedes(o) }) {
+		if placed[i] == 1 || slices.ContainsFunc(waiting, func(first *Operation) bool { return first.precedes(o) || meet(s.crossings, first, o) }) {
 			continue
 		}
 		placed[i] = 1

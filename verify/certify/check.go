@@ -49,6 +49,7 @@ type Scope struct {
 	LegacyQueues   bool // it is for [dedalus.Program.LegacyQueues]
 	LegacyBranches bool // it holds only for [datalog.Program.WithUnguardedBranches]
 	MergedCopies   bool // it holds only for [datalog.Program.WithMergedCopies]
+	Release7       bool // it holds only for [datalog.Program.AsRelease7]
 }
 
 // CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
@@ -62,6 +63,10 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 	}
 	scope.LegacyFaults = program.Datalog().Weakened(c.Spec)
 	err = c.checkVerdict(ctx, program.Datalog(), lrat)
+	if old := program.Datalog().AsRelease7(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
+		scope.Release7 = true
+		return scope, nil
+	}
 	if old := program.Datalog().WithDueTimes(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
 		scope.DueTimes = true
 		return scope, nil

@@ -177,6 +177,10 @@ func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certi
 			scope.LegacyBranches = true
 			return scope, nil
 		}
+		if old := p.Datalog().AsRelease7(c.Spec); old != nil && c.checkInvariant(ctx, old) == nil {
+			scope.Release7 = true
+			return scope, nil
+		}
 		if old := p.Datalog().WithDueTimes(c.Spec); old != nil && c.checkInvariant(ctx, old) == nil {
 			scope.DueTimes = true
 			return scope, nil

@@ -120,6 +120,9 @@ func (s *system) exercised(run *eval.Round, q datalog.Property, r *datalog.Rule)
 		g.atoms[atom] = s.ever("[seen "+atom+"]", s.some(run.Tuples(relation), pattern.Matches))
 		return g.atoms[atom]
 	})
+	if _, dead := s.program.CannotFire(r, s.Nodes, s.Spec); dead { // stored certificates have the latches above
+		return goal{Property: q, lit: circuit.False}
+	}
 	g.lit = s.Circuit.And(g.lit, s.canEnd)
 	return g
 }

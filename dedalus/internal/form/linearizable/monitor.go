@@ -19,6 +19,8 @@ type monitor struct {
 	t     unit.Template
 	slots []*ast.Expr // two variables for each slot
 	rules []*ast.Clause
+	// strict means that the rules being added are those of crossingRules and of its second search.
+	strict bool
 }
 
 // Rewrite adds a monitor for each declaration.
@@ -28,7 +30,10 @@ func Rewrite(s *unit.Desugaring, list []*ast.Clause) []*ast.Clause {
 		m.recordHistory()
 		m.describeOperations()
 		m.seatOperations()
-		m.searchOrders()
+		m.add(verdictRules, m.searchOrders())
+		if l.PerKey && len(l.Clients) > 1 {
+			m.checkCrossings()
+		}
 		list = append(list, m.rules...)
 	}
 	return list
@@ -54,6 +59,9 @@ func newMonitor(s *unit.Desugaring, l *ast.Linearizable) *monitor {
 
 // declare binds a name in the rules to a new helper.
 func (m *monitor) declare(name string, h datalog.Relation) {
+	if m.strict {
+		h.Purpose = datalog.CrossingHelper
+	}
 	h.For, h.Purpose, h.Ghost = cmp.Or(h.For, m.Call.Name), cmp.Or(h.Purpose, datalog.MonitorHelper), true
 	m.Helpers[name] = m.t.Declare(name, h)
 }
@@ -162,7 +170,17 @@ func (m *monitor) seatOperations() {
 	m.add(slotRules+`overfull(C) :- passed(C, AnyK, _);`, nil)
 }
 
-func (m *monitor) searchOrders() {
+// checkCrossings repeats the search for the keys between which clients cross; see crossingRules.
+func (m *monitor) checkCrossings() {
+	m.strict, m.Helpers["lenient"] = true, m.Helpers["kept"]
+	delete(m.Helpers, "config")
+	delete(m.Helpers, "kept")
+	m.add(crossingRules, nil)
+	m.add(strictVerdictRules, m.searchOrders())
+}
+
+// searchOrders adds the rules from config to out, and returns the values for the rules of the verdict.
+func (m *monitor) searchOrders() unit.Values {
 	m.Helpers["out"], _ = m.relation("config")
 	initial := m.Initial
 	for i := range len(m.Clients) * m.Slots {
@@ -177,9 +195,9 @@ func (m *monitor) searchOrders() {
 		m.add(returnRules, values)
 		initial = slices.Concat(initial, m.t.Number(0), m.t.Values["Zero"])
 	}
-	m.add(verdictRules, unit.Values{
+	return unit.Values{
 		"Initial": initial, "Slots": m.slots, "AnyConfig": wildcards(m.Span, len(initial)), "Name": m.neverColumns(),
-	})
+	}
 }
 
 // inline adds the effectRules for a rule of the object and the i-th of all slots.
@@ -192,6 +210,12 @@ func (m *monitor) inline(c *ast.Clause, i int, t unit.Template) {
 		for other := range m.Slots {
 			if j := i - i%m.Slots + other; j != i {
 				text += fmt.Sprintf(", notin blocked(Client, K, Slot, %d, %d, %s)", turn+1, other+1, m.slots[2*j].Name)
+			}
+		}
+		for j := 0; m.strict && j < len(m.Clients)*m.Slots; j++ {
+			if peer := fmt.Sprint("Peer", j/m.Slots); j/m.Slots != i/m.Slots {
+				t = t.With(unit.Values{peer: m.t.Text(m.Clients[j/m.Slots])})
+				text += fmt.Sprintf(", notin waits(Client, K, Slot, %d, %s, %d, %s)", turn+1, peer, j%m.Slots+1, m.slots[2*j].Name)
 			}
 		}
 		rule := t.Clauses(text + ";")[0]

@@ -81,3 +81,33 @@ kept(K, S, Slots)@next :- out(K, S, Slots);
 violated() :- ends(C, Id), operation(C, Id, _, K, AnyA), notin out(K, AnyConfig);
 judged() :- violated();
 never(Name) :- judged(), violated();`
+
+// crossingRules make `per key` sound. Within a round, only a client's own return and call are ordered. That
+// is no interval order, so each key can have a valid order although the whole history has none. The orders
+// then form a cycle: in one round, each of some clients goes from one key to the next, and on each of these
+// keys the call of the client that arrives takes effect before the return of the one that leaves.
+//
+// From its first such crossing on, a key gets a second, strict search, in which the call waits for the return.
+const crossingRules = `
+moves(C, K, Id, To, New) :-
+    ends(C, Id), operation(C, Id, _, K, AnyA), begins(C, To, New), K != To, (notin begins(C, K, Id) or notin ends(C, New));
+leads(K, To) :- moves(_, K, _, To, _);
+leads(K, To) :- leads(K, Via), moves(_, Via, _, To, _);
+crossing(K, To) :- moves(_, K, _, To, _), leads(To, K);
+waits(D, K, I, Turn, C, J, T) :-
+    moves(D, _, _, K, Id), seated(D, K, I, Turn, Id), moves(C, K, Other, To, _), crossing(K, To), seated(C, K, J, U, Other),
+    C != D, (T == 0 or T == 1, U == 2);`
+
+// strictVerdictRules start the strict search from the configurations of the first. The violation is a cycle
+// of crossings whose keys all have no strict order.
+const strictVerdictRules = `
+config(K, Initial) :- crossing(K, _), notin called(_, _, _, K, AnyA);
+config(K, S, Slots) :- crossing(K, _), notin crossed(K, _), lenient(K, S, Slots);
+config(K, S, Slots) :- kept(K, S, Slots);
+kept(K, S, Slots)@next :- out(K, S, Slots);
+crosses(K, To) :- (crossing(K, To) or crossed(K, To));
+crossed(K, To)@next :- crosses(K, To);
+overtaken(K, To) :- crosses(K, To), notin out(K, AnyConfig);
+chain(K, To) :- overtaken(K, To);
+chain(K, To) :- chain(K, Via), overtaken(Via, To);
+violated() :- chain(K, K);`

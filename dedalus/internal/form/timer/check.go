@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/unit"
+	"molly/internal/base/numeral"
 )
 
 const (
@@ -30,6 +31,7 @@ func Check(u *unit.Unit) {
 			checkLocal(u, c)
 		}
 		checkClocks(u, c)
+		checkOwnUpdates(u, c)
 	}
 }
 
@@ -88,6 +90,45 @@ func checkClocks(u *unit.Unit, c *ast.Clause) {
 				"put the timer on a rule without the time, as in `tick(N) :- leader(N) every 3;`, and read tick here")
 		}
 	}
+}
+
+// checkOwnUpdates warns if a periodic rule replaces the value of one of its heads' variables. The new value
+// has a timer of its own, so `every` never applies.
+func checkOwnUpdates(u *unit.Unit, c *ast.Clause) {
+	after, _ := c.Timer.After.Number()
+	every, _ := c.Timer.Every.Number()
+	if c.Timer.Varies() || every <= after+1 {
+		return
+	}
+	for _, v := range headVariables(c) {
+		if slices.ContainsFunc(c.AllHeads(), func(head *ast.Clause) bool { return replaces(u, c, head, v) }) {
+			u.Warn(v.Span, codeReset,
+				fmt.Sprintf("this rule changes %s, which restarts its timer: without faults it fires again after %s, not %d",
+					v.Name, numeral.Count(int(after)+1, "round"), every),
+				fmt.Sprintf("put the timer on a rule without %s, as in `tick(N) :- leader(N) every %d;`, and read tick here", v.Name, every))
+			return
+		}
+	}
+}
+
+// replaces reports whether a head of a rule computes a new value for the column of a keyed relation from
+// which the rule reads a variable.
+func replaces(u *unit.Unit, c, head *ast.Clause, variable *ast.Expr) (found bool) {
+	declared := u.Declared[head.Name]
+	if declared == nil || declared.Key == nil || head.Timing != datalog.Inductive || head.Deletes {
+		return false
+	}
+	written := head.Args()
+	c.Atoms(func(a *ast.Atom, negated bool) {
+		if negated || a.Name != head.Name || len(a.Args) != len(written) {
+			return
+		}
+		sameKey := !slices.ContainsFunc(declared.Key, func(i int) bool { return i >= len(written) || !ast.SameTerm(a.Args[i], written[i]) })
+		for i, read := range a.Args {
+			found = found || sameKey && ast.SameTerm(read, variable) && written[i].Kind == datalog.Expression
+		}
+	})
+	return found
 }
 
 // headVariables returns the distinct variables of all heads of a rule.

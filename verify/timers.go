@@ -1,0 +1,109 @@
+package verify
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/internal/base/numeral"
+)
+
+// awaitedTimer is a timer that must expire before a never rule fires. In a correct protocol it never does,
+// but the rule is vacuous if the only reason is the end of the run.
+type awaitedTimer struct {
+	datalog.Timer
+	eot                  int
+	starts, startsInTime probe
+}
+
+// await adds the queries for the slowest of a rule's timers.
+func (c *propertyCheck) await(timers []datalog.Timer, eot int) {
+	if len(timers) == 0 {
+		return
+	}
+	t := &awaitedTimer{Timer: slices.MaxFunc(timers, func(a, b datalog.Timer) int { return a.After - b.After }), eot: eot}
+	t.starts.when = func(n *antecedents) []circuit.Lit { return n.byTime(t.Armed, Pattern(nil).Matches) }
+	t.startsInTime.when = func(n *antecedents) []circuit.Lit {
+		return t.starts.when(n)[:max(min(eot-t.After, n.eot), 0)]
+	}
+	c.timers = append(c.timers, t)
+}
+
+func (t *awaitedTimer) late() bool {
+	return t.After >= t.eot || t.starts.found && t.startsInTime.decided && !t.startsInTime.found
+}
+
+func (t *awaitedTimer) problem() string {
+	return fmt.Sprintf("no execution starts its timer of %s early enough to expire by time %d; raise --eot",
+		numeral.Count(t.After, "round"), t.eot)
+}
+
+// lateTimer returns a timer that cannot expire by EOT, or nil.
+func (c *propertyCheck) lateTimer() *awaitedTimer {
+	if i := slices.IndexFunc(c.timers, (*awaitedTimer).late); i >= 0 {
+		return c.timers[i]
+	}
+	return nil
+}
+
+func (c *propertyCheck) lateTimers() int {
+	return len(slices.DeleteFunc(slices.Clone(c.timers), func(t *awaitedTimer) bool { return !t.late() }))
+}
+
+// TimerResets warns about each timer that never expires because a changing variable restarts it, and about
+// each that a pause stops although only invariants depend on it. It fails like [World.Verify].
+func (w *World) TimerResets(ctx context.Context, strategy Strategy) (list []Warning, err error) {
+	for _, t := range w.program.Timers() {
+		for _, check := range []func(context.Context, datalog.Timer, Strategy) (*Warning, error){w.restartedTimer, w.stoppedTimer} {
+			found, err := check(ctx, t, strategy)
+			if err != nil {
+				return list, err
+			}
+			if found != nil {
+				found.Code, found.Pos = "timer-reset", t.Pos
+				list = append(list, *found)
+			}
+		}
+	}
+	return list, nil
+}
+
+func (w *World) restartedTimer(ctx context.Context, t datalog.Timer, strategy Strategy) (*Warning, error) {
+	probe, changing := w.program.WithRestarts(t)
+	// A timer of the protocol may simply need a longer run. One of an invariant has not expired in the pass.
+	if probe == nil || 2*t.After >= w.options.Spec.EOT && !w.program.Relations[t.Timeout].Ghost && !w.program.OnlyInvariantsRead(t) {
+		return nil, nil
+	}
+	found, err := w.probeWith(ctx, probe, strategy, nil)
+	if found == nil {
+		return nil, err
+	}
+	if expires, err := w.probeWith(ctx, w.program.WithExpiry(t), strategy, nil); expires != nil || err != nil {
+		return nil, err
+	}
+	old, renewed := found.run.Args(found.premises[0]), found.run.Args(found.premises[1])
+	column := changing[max(slices.IndexFunc(changing, func(i int) bool { return old[i] != renewed[i] }), 0)]
+	name := headVariable(found.run.Program().Rule(found.derivation(found.premises[1]).Rule), column)
+	return &Warning{
+		Text: fmt.Sprintf("this timer never expires up to time %d, and restarts when %s changes from %v to %v %s",
+			w.options.Spec.EOT, name, old[column], renewed[column], found.when()),
+		Hint: fmt.Sprintf("each value of a head's variable has a timer of its own; leave %s out of the head", name),
+	}, nil
+}
+
+func (w *World) stoppedTimer(ctx context.Context, t datalog.Timer, strategy Strategy) (*Warning, error) {
+	probe := w.program.WithStoppedTimer(t)
+	if probe == nil {
+		return nil, nil
+	}
+	found, err := w.probeWith(ctx, probe, strategy, nil)
+	if found == nil {
+		return nil, err
+	}
+	return &Warning{
+		Text: "only invariants depend on this timer, but it runs at a node, whose pause stops it " + found.when(),
+		Hint: "to count every round, put the timer on the `never` rule, or declare its head `ghost`",
+	}, nil
+}
