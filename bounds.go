@@ -8,7 +8,6 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/bounds"
-	"molly/internal/implies"
 	"molly/verify"
 )
 
@@ -147,21 +146,16 @@ func (q *Question) problem() bounds.Problem {
 	return bounds.Problem{Program: q.Source().Datalog(), Options: q.options()}
 }
 
-// keepingCounterexamples is Program.Question, except if async=yes replaces the directive's reliable
-// network. That raises EFF, and if this hides all counterexamples, the reliable network stays.
+// keepingCounterexamples is Program.Question, but keeps the directive's network if [bounds.KeepsReliable].
 func (p *Program) keepingCounterexamples(ctx context.Context, o Options) (*Question, error) {
 	q, err := p.question(o, allInputs(ctx))
-	if err != nil || o.EFF != nil || q.Spec.EFF <= *p.Settings().EFF || implies.For(p.Datalog(), q.Nodes).LaterEFF() {
+	if err != nil || !bounds.KeepsReliable(ctx, p.Program, o.Settings(), q.options()) {
 		return q, err
-	}
-	violated := func(q *Question) bool {
-		v, _ := verify.Verify(ctx, q.Datalog(), q.options()) // the caller's search reports an error
-		return v != nil && v.Kind == verify.Counterexample
 	}
 	o.Async, o.Reliable = nil, nil
 	own, err := p.question(o, allInputs(ctx))
-	if err != nil || !violated(own) || violated(q) {
-		return q, nil
+	if err != nil {
+		return nil, err
 	}
 	note := q.Overridden[0]
 	note.Message = "the directive's async=reliable stays, because it has a counterexample that the later EFF of async=yes would hide"

@@ -108,7 +108,7 @@ func (r *report) further(ctx context.Context) *text.Further {
 // registerReach adds the flags of verify and watch that control the search for bounds.
 func (f *verifyFlags) registerReach(c *cobra.Command) {
 	c.Flags().IntVar(&f.effort, "effort", bounds.DefaultEffort, "without EOT or EFF, search for about `N` CPU seconds; warnings get a fifth more")
-	c.Flags().Var(&f.further, "look-further", "after certifying given bounds, briefly search beyond them (default: in text output)")
+	c.Flags().Var(&f.further, "look-further", "after a pass, briefly search beyond the given bounds, or with one more node (default: in text output)")
 	c.Flags().Lookup("look-further").NoOptDefVal = "yes"
 }
 

@@ -16,6 +16,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/nearest"
+	"molly/internal/bounds"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
@@ -50,7 +51,7 @@ func (t *tool) toleranceCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.StringSliceVar(&f.require, "require", nil, "fail unless these `ROWS` hold, such as crashes=1,async (repeatable)")
 	flags.DurationVar(&f.how.RowTime, "timeout-each", tolerance.DefaultRowTime, "leave a row undecided after this `time` (0: no limit)")
-	flags.IntVar(&f.how.Effort, "effort", 1, "let each proof take `N` times the default work")
+	flags.IntVar(&f.how.Effort, "effort", 1, "let the searches of each row take `N` times the default work")
 	formats := []string{"text", "json", "markdown", "latex"}
 	flagvalue.Among(c, &f.format, "format", "output format", formats, formats...)
 	flagvalue.Complete(c, "require", "own", "loss", "crashes=1", "restarts", "delay", "duplication", "async", "pauses", "skew", "combined")
@@ -59,7 +60,7 @@ func (t *tool) toleranceCommand() *cobra.Command {
 }
 
 // maxEffort keeps the work limit of a proof from overflowing.
-const maxEffort = 1_000_000
+const maxEffort = bounds.MaxEffort
 
 func (f *toleranceFlags) validate(c *cobra.Command, files []string) error {
 	switch {

@@ -21,10 +21,15 @@ import (
 type Further struct {
 	*bounds.Answer
 	Err error // an error in the program, or in Molly, under other bounds
+	// Grown is set if the search had more nodes instead of larger bounds.
+	Grown *tolerance.Row
 }
 
 // Command returns the command that shows the counterexample or the error, or "".
 func (f *Further) Command(s Subject) string {
+	if f.Grown != nil {
+		s = s.withNodesOf(f.Grown)
+	}
 	if failed, ok := errors.AsType[*bounds.Error](f.Err); ok {
 		s.Spec = failed.Spec
 		return s.Command("verify", nil)
@@ -44,15 +49,22 @@ func (f *Further) Command(s Subject) string {
 func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	p := &printer{Style: style, w: w}
 	p.printf("\nNote: ")
+	beyond, quiet := "beyond these bounds", ""
+	if f.Grown != nil {
+		beyond = "with " + f.Grown.Assumption
+	}
+	if s.Spec.EFF <= 1 {
+		quiet = " without message faults"
+	}
 	switch command := f.Command(s); {
 	case f.Err != nil:
-		p.printf("a search beyond these bounds fails: %v\n  %s\n", f.Err, command)
+		p.printf("a search %s fails: %v\n  %s\n", beyond, f.Err, command)
 	case command != "":
-		p.printf("%s exists beyond these bounds:\n  %s\n", p.Paint(Bad, "a counterexample"), command)
+		p.printf("%s exists %s:\n  %s\n", p.Paint(Bad, "a counterexample"), beyond, command)
 	case f.Proof != nil && f.Proof.Grounds().Vacuous:
-		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", afterRecovery(f.Answer))
+		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", quiet+afterRecovery(f.Answer))
 	case f.Proof != nil:
-		p.printf("the spec holds for all bounds%s.\n", afterRecovery(f.Answer))
+		p.printf("the spec holds for all bounds%s.\n", quiet+afterRecovery(f.Answer))
 	default:
 		p.printf("a short search could not tell whether the spec holds beyond these bounds. " +
 			"Without eot and eff, verify searches longer.\n")

@@ -18,13 +18,19 @@ type Tolerated struct {
 
 // Command returns the command line that replays the scenario of a row that breaks.
 func (t Tolerated) Command(row *tolerance.Row) string {
-	s, broken := t.Subject, row.Decisive()
-	s.Spec, s.Nodes = broken.Spec, row.Nodes
+	s, broken := t.Subject.withNodesOf(row), row.Decisive()
+	s.Spec = broken.Spec
+	return s.Command("run", broken.Scenario)
+}
+
+// withNodesOf returns the subject with the nodes and roles of a row.
+func (s Subject) withNodesOf(row *tolerance.Row) Subject {
+	s.Nodes = row.Nodes
 	for _, role := range row.Roles {
 		replaced := func(d string) bool { return strings.HasPrefix(d, dedalus.RolePrefix+role.Name+"=") }
 		s.Define = append(slices.DeleteFunc(slices.Clone(s.Define), replaced), dedalus.RolePrefix+role.String())
 	}
-	return s.Command("run", broken.Scenario)
+	return s
 }
 
 // cells returns the table with its header.
@@ -115,4 +121,5 @@ func (p *printer) notCovered(kinds []string) {
 	}
 	line("molly tolerance", tolerance.HasRecipe)
 	line("molly help cookbook", func(kind string) bool { return !tolerance.HasRecipe(kind) })
+	p.printf("  %s %s\n", p.Paint(Doubt, "Not covered:"), tolerance.OtherSizes)
 }

@@ -1,8 +1,8 @@
 // Package bounds verifies a program whose EOT or EFF is not given.
 //
 // A proof for all bounds (proof.go) takes turns with searches under growing bounds (ladder.go) and with
-// random runs (simulation.go). A violation counts only if it outlasts a much longer run (continuation.go). All limits are counted in
-// work, so the answer is the same on every machine.
+// random runs (simulation.go). A violation counts only if it outlasts a much longer run (continuation.go),
+// and long runs audit a pass (audit.go). All limits are counted in work, so the answer is the same on every machine.
 package bounds
 
 import (
@@ -60,6 +60,11 @@ type Options struct {
 	Modest bool
 	// Fix, if set, is a corrected program. A counterexample then leaves it enough time to recover.
 	Fix *datalog.Program
+	// Least, if set, has bounds that a pass without a proof must cover, whatever the effort. The search then goes
+	// only as far beyond them as the timers need. That suits a caller with many problems.
+	Least *failure.Spec
+	// NoProof, if set, is why a proof is not worth trying.
+	NoProof string
 	// Progress, if set, receives a description of the current step.
 	Progress func(string)
 }
@@ -91,6 +96,8 @@ type Answer struct {
 	Limit error
 	// Simulated describes the random runs. The Verdict has it too, unless an exact search has decided it.
 	Simulated verify.Simulated
+	// Asked is the problem that [Decide] was given.
+	Asked Problem
 	// Effort and Elapsed are the allowed effort and the wall-clock time.
 	Effort  int
 	Elapsed time.Duration

@@ -3,6 +3,8 @@ package bounds
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -12,7 +14,6 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/clock"
 	"molly/internal/implies"
-	"molly/internal/tolerance"
 	"molly/verify"
 )
 
@@ -28,10 +29,17 @@ type search struct {
 	within   int  // the largest bound of a transient relation
 	everyEFF bool // a later EFF can hide a violation
 	named    int  // the latest time that the program or the failure model names
+	reach    int  // see clock.Reach
+	// exempts means that the given EFF leaves the tuples of transient relations after time 1 unchecked.
+	exempts bool
+	// unprovable skips the proof. refuted means that it has a counterexample, which no bounds confirm.
+	unprovable, refuted bool
 
 	// The next rung allows faults for horizon rounds, and then slack rounds for recovery.
 	horizon, slack int
+	top            int          // the last horizon
 	first          failure.Spec // the first rung
+	atTop          bool         // the last horizon is certified
 	narrowed       narrowing
 	certified      []*verify.Verdict // by growing horizon
 	found          *verify.Verdict   // a counterexample that no longer run clears
@@ -48,8 +56,11 @@ func newSearch(p Problem) *search {
 	s.within, s.bound = longestBound(p.Program), map[*verify.Verdict]*datalog.Program{}
 	// EFF 0 means "no message faults", but it would also exempt every transient tuple that appears after
 	// time 1. So those faults are disabled instead, if the failure model can express that.
-	if p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil && !tolerance.NeedsEFF(p.Program, p.Spec) {
-		s.Spec, s.OpenEFF = tolerance.Effective(s.Spec), true
+	if p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil {
+		s.exempts = NeedsEFF(p.Program, p.Spec)
+		if !s.exempts {
+			s.Spec, s.OpenEFF = Effective(s.Spec), true
+		}
 	}
 	s.Settled = s.eventual && s.Spec.Crashes > 0 && s.Spec.CrashUntil == 0
 	switch {
@@ -63,7 +74,8 @@ func newSearch(p Problem) *search {
 	if s.eventual {
 		s.slack = 1
 	}
-	s.first = s.rung()
+	s.first, s.reach = s.rung(), min(clock.Reach(p.Program), dedalus.LargestEOT/8)
+	s.top = s.lastHorizon(DefaultEffort)
 	return s
 }
 
@@ -79,7 +91,15 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 		s.progress = o.Progress
 	}
 	work := meter.Work(s.Effort) * meter.Second
+	s.top, s.NoProof, s.unprovable = s.lastHorizon(s.Effort), o.NoProof, o.NoProof != ""
+	if o.Least != nil {
+		s.top = max(s.horizonOf(*o.Least), s.reach+modestRounds)
+	}
 	s.race(ctx, work, 1, work/simulationPart)
+	if o.Least != nil && !s.decided() && s.simulated == nil {
+		s.Limit = s.cover(ctx, *o.Least)
+	}
+	s.audit(ctx)
 
 	limited, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
@@ -100,7 +120,7 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	if cause := context.Cause(ctx); cause != nil && s.Proof == nil {
 		s.Verdict.Insufficient = "the search ended early: " + DescribeLimit(cause)
 	}
-	s.Bound, s.Elapsed = s.bound[s.Verdict], time.Since(start)
+	s.Asked, s.Bound, s.Elapsed = p, s.bound[s.Verdict], time.Since(start)
 	return &s.Answer, nil
 }
 
@@ -128,11 +148,14 @@ func (s *search) race(ctx context.Context, work, share, simulationWork meter.Wor
 			} else if running == 0 && ctx.Err() == nil {
 				sampling.Lower(work / gracePart) // the exact searches have ended by themselves
 			}
-			return decisive || running == 0 && (s.simulated != nil || s.passes() && exercises(s.largest()))
+			return decisive || running == 0 && (s.simulated != nil || s.passes() && (s.atTop || exercises(s.largest())))
 		}
 	}
 	climb := func(ctx context.Context) bool {
 		s.Limit = s.climb(ctx, func() bool { return false })
+		if s.atTop {
+			s.fillGaps(ctx)
+		}
 		return s.found != nil || s.err != nil
 	}
 	random := func(ctx context.Context) bool {
@@ -160,6 +183,9 @@ func (s *search) race(ctx context.Context, work, share, simulationWork meter.Wor
 	}
 }
 
+// decided reports whether an exact search has the answer.
+func (s *search) decided() bool { return s.Proof != nil || s.found != nil || s.err != nil }
+
 // passes reports whether the ladder has certified the whole problem under some bounds.
 func (s *search) passes() bool { return len(s.certified) > 0 && s.narrowed == everything }
 
@@ -176,7 +202,8 @@ func (s *search) conclude(ctx context.Context) (*verify.Verdict, error) {
 		return s.proofVerdict(ctx)
 	}
 	v, err := s.bestVerdict(ctx)
-	if err == nil && !v.Grade().Passes() {
+	tooHard := !s.atTop && s.Limit != nil && !errors.Is(s.Limit, errEndsEarly) && !errors.Is(s.Limit, errPostponed)
+	if err == nil && !v.Grade().Passes() && (tooHard || v.Kind == verify.Counterexample) {
 		v.Simulated = &s.Simulated
 	}
 	return v, err
@@ -188,9 +215,7 @@ func (s *search) bestVerdict(ctx context.Context) (*verify.Verdict, error) {
 	}
 	if s.passes() {
 		v := s.largest()
-		if !exercises(v) && !v.ClaimsFail() {
-			v.Insufficient = "an invariant is vacuous under the largest bounds that were checked"
-		}
+		v.Insufficient = cmp.Or(v.Insufficient, s.shortcoming(v))
 		return v, nil
 	}
 	p, err := s.Program.ForRuns(ctx, s.Nodes, s.first, nil)
@@ -198,11 +223,30 @@ func (s *search) bestVerdict(ctx context.Context) (*verify.Verdict, error) {
 		return nil, err
 	}
 	v := s.newVerdict(verify.Unknown, s.first, p)
-	v.Reason = postponed
+	v.Reason = Postponed
 	if s.narrowed == everything {
 		v.Reason = DescribeLimit(s.Limit)
 	}
 	return v, nil
+}
+
+// Vacuous is one of the values of [verify.Verdict.Insufficient].
+const Vacuous = "an invariant is vacuous under the largest bounds that were checked"
+
+// shortcoming returns why the largest certified rung is no pass, or "".
+func (s *search) shortcoming(v *verify.Verdict) string {
+	slow := slices.IndexFunc(s.Program.Timers(), func(t datalog.Timer) bool { return t.After >= v.Spec.EOT })
+	switch {
+	case s.refuted:
+		return Postponed
+	case s.exempts:
+		return "with this EFF, transient applies only to the tuples of time 1; leave out eff"
+	case !exercises(v) && !v.ClaimsFail():
+		return Vacuous
+	case slow >= 0 && s.OpenEOT:
+		return fmt.Sprintf("the largest bounds that were checked end before a timer can expire (%s)", s.Program.Timers()[slow].Pos.Short())
+	}
+	return ""
 }
 
 // newVerdict returns a verdict that does not come from a bounded search. p has the inputs of spec.
@@ -254,7 +298,7 @@ func (s *search) modest(ctx context.Context) *verify.Verdict {
 	if i := slices.IndexFunc(s.certified, suffices); i >= 0 {
 		v = s.certified[i]
 	}
-	if !exercises(v) {
+	if !exercises(v) || s.Proof == nil && s.shortcoming(s.largest()) != "" {
 		return nil
 	}
 	if s.eventual && s.OpenEOT {

@@ -25,7 +25,18 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 	default:
 		s.horizon = s.next(given.EOT)
 	}
-	work = max(work, meter.Second)
+	s.top = s.lastHorizon(DefaultEffort)
+	return s.probeBriefly(ctx, max(work, meter.Second))
+}
+
+// Briefly is like [Further] for a problem with open bounds. It takes about the given work in all.
+func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
+	s := newSearch(p)
+	s.verdictOnly, s.progress = true, progress
+	return s.probeBriefly(ctx, work*simulationPart/(simulationPart+1))
+}
+
+func (s *search) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
 	s.race(ctx, work, furtherShare, work/simulationPart)
 	s.Verdict = s.found
 	if s.found == nil && s.simulated != nil && s.Proof == nil && s.err == nil {

@@ -28,7 +28,8 @@ const (
 	safetyOnly            // invariants that need time to recover are left out
 )
 
-const postponed = "late inputs or choices can always postpone recovery until the run ends; " +
+// Postponed is one of the reasons for an unknown or insufficient verdict.
+const Postponed = "late inputs or choices can always postpone recovery until the run ends; " +
 	"give may clauses a last time, or declare the waiting relation transient"
 
 const (
@@ -42,7 +43,7 @@ const (
 
 var (
 	errEndsEarly = errors.New("the run ends before the protocol recovers; raise --eot, or leave it out")
-	errPostponed = errors.New(postponed)
+	errPostponed = errors.New(Postponed)
 )
 
 // rung returns the bounds for the current horizon and slack.
@@ -64,13 +65,67 @@ func (s *search) rungAt(horizon, slack int) failure.Spec {
 	return spec
 }
 
+// lastHorizon returns the horizon at which the ladder ends, if the effort lasts.
+func (s *search) lastHorizon(effort int) int {
+	if !s.OpenEOT {
+		return max(s.Spec.EOT-s.within, 1)
+	}
+	return min(max(2*max(s.named, s.horizon), s.reach)+roundsPerEffort*max(effort, DefaultEffort), dedalus.LargestEOT/2)
+}
+
+// horizonOf returns the least horizon that has the faults of some bounds.
+func (s *search) horizonOf(spec failure.Spec) int {
+	if s.OpenEFF && s.eventual && spec.EFF > 1 || s.OpenEFF && !s.eventual && !s.everyEFF && s.Spec.Crashes == 0 {
+		return max(spec.EFF, 1)
+	}
+	return max(spec.EOT-s.within-s.slack, 1)
+}
+
+// cover climbs until a rung includes some bounds, and returns the limit that stopped it, if any.
+func (s *search) cover(ctx context.Context, least failure.Spec) error {
+	horizon := s.horizonOf(least)
+	if s.passes() && s.largest().Spec.EOT >= least.EOT && (s.atTop || s.horizon > horizon && s.largest().Spec.EFF >= least.EFF) {
+		return s.Limit
+	} else if s.narrowed != everything || TooLarge(s.Limit) {
+		s.certified = nil
+		return s.Limit
+	}
+	if !s.everyEFF {
+		s.horizon = max(horizon, s.horizon)
+	}
+	s.top = max(horizon, s.horizon)
+	s.slack, s.atTop = max(s.slack, least.EOT-s.top-s.within), false
+	err := s.climb(ctx, func() bool { return false })
+	if !s.atTop {
+		s.certified = nil
+	}
+	return err
+}
+
+// fillGaps searches at the horizons that the ladder has skipped, with as much work again. A violation that
+// comes and goes, such as one of a periodic protocol, can be absent at every rung.
+func (s *search) fillGaps(ctx context.Context) {
+	if !s.eventual || !s.passes() || s.everyEFF && s.OpenEFF {
+		return
+	}
+	ctx, cancel := meter.WithLimit(ctx, s.exactWork)
+	defer cancel()
+	reached, slack := s.horizon, s.slack
+	for s.horizon = max(s.first.EFF, 1); s.horizon < reached; s.horizon++ {
+		if v, err := s.settle(ctx, false); err != nil {
+			break
+		} else if v.Kind == verify.Counterexample {
+			s.found = v
+			return
+		}
+	}
+	s.horizon, s.slack = reached, slack
+}
+
 // climb certifies growing bounds until it finds a counterexample, or has enough. It returns the limit
 // that stopped it, if any.
 func (s *search) climb(ctx context.Context, enough func() bool) error {
-	top := min(2*max(s.named, s.horizon)+roundsPerEffort*max(s.Effort, DefaultEffort), dedalus.LargestEOT/2)
-	if !s.OpenEOT {
-		top = max(s.Spec.EOT-s.within, 1)
-	}
+	top := s.top
 	for passed := 0; !enough(); {
 		v, err := s.settle(ctx, false)
 		switch {
@@ -88,9 +143,10 @@ func (s *search) climb(ctx context.Context, enough func() bool) error {
 		default:
 			passed = s.horizon
 		}
-		if passed >= top && s.OpenEOT {
+		s.atTop = passed >= top
+		if s.atTop && s.OpenEOT {
 			return meter.ErrExhausted
-		} else if passed >= top {
+		} else if s.atTop {
 			return nil
 		}
 		s.horizon = min(s.next(passed), top)

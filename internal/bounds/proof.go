@@ -10,7 +10,6 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/simulate"
-	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -31,6 +30,9 @@ func favoringSteps(turn, outOfTurn context.Context) context.Context {
 
 // prove attempts a proof for all bounds, and reports whether that decides the problem.
 func (s *search) prove(ctx context.Context) (decisive bool) {
+	if s.unprovable {
+		return false
+	}
 	r, err := s.attempt(ctx, s.Program, s.Settled)
 	if r.Verdict == prove.Proved && s.Settled && s.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
@@ -45,6 +47,8 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 		s.err = err
 	case fatal(err) && s.OpenEOT && s.OpenEFF:
 		s.err = s.shrunkError(ctx, r.Witness, err)
+	case r.Verdict == prove.Proved && !s.fits(r):
+		s.NoProof = "the spec holds only in runs that are longer than the given EOT"
 	case r.Verdict == prove.Proved:
 		s.Proof = r
 	case r.Verdict == prove.Counterexample:
@@ -52,7 +56,24 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 	default:
 		s.NoProof, s.Cap = r.Reason, r.Cap
 	}
-	return s.Proof != nil || s.found != nil || s.err != nil
+	return s.decided()
+}
+
+// fits reports whether a given EOT leaves time for the recovery and the claims of a proof.
+func (s *search) fits(proof *prove.Result) bool {
+	last := s.Spec.EOT - proof.Recovery // the latest EFF
+	return s.OpenEOT || last >= max(s.first.EFF, 1) && !slices.ContainsFunc(proof.Properties, func(q prove.Property) bool {
+		return q.Witness != nil && (q.Witness.Spec.EOT > s.Spec.EOT || s.OpenEFF && q.Witness.Spec.EFF > last)
+	})
+}
+
+// Refuted reports whether a proof attempt shows, within some effort, that no recovery time is enough.
+func Refuted(ctx context.Context, p Problem, effort int) bool {
+	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second)
+	defer cancel()
+	s := newSearch(p)
+	r, _ := s.attempt(ctx, s.Program, s.Settled) // an error leaves the verdict unknown
+	return r.Verdict == prove.Counterexample
 }
 
 // shrunkError deletes the faults and inputs that an error in the program does not need.
@@ -69,7 +90,7 @@ func (s *search) shrunkError(ctx context.Context, w *prove.Witness, err error) e
 func (s *search) attempt(ctx context.Context, p *datalog.Program, settle bool) (*prove.Result, error) {
 	spec := s.Spec
 	if !s.OpenEFF {
-		spec = tolerance.EffectiveFor(p, spec)
+		spec = EffectiveFor(p, spec)
 	}
 	spec.EOT, spec.EFF = 1, 0
 	scaled := meter.With(ctx, func(work meter.Work) { meter.Charge(ctx, proofOverhead*work) })
@@ -99,7 +120,7 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness) {
 	case v == nil, later.Clears > 0 && !s.OpenEOT:
 		s.Beyond, s.NoProof = w, "the invariant is violated beyond the given bound"
 	case later.Clears > 0 && !stuck:
-		s.NoProof = postponed
+		s.NoProof, s.refuted = Postponed, true
 	default:
 		s.found, s.Lasts, s.Loops = v, later.Lasts, later.Clears > 0
 	}
@@ -116,8 +137,12 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 			s.horizon = max(s.horizon, q.Witness.Spec.EOT)
 		}
 	}
-	s.OpenEOT = true // a given EOT can be too short for the proof
-	s.slack = max(s.slack, activeUntil(ctx, s.Problem, s.rung(), nil)-s.horizon)
+	if s.OpenEOT {
+		s.slack = max(s.slack, activeUntil(ctx, s.Problem, s.rung(), nil)-s.horizon)
+	} else {
+		s.horizon = s.Spec.EOT - s.slack
+		s.within = 0 // the proof of a bound covers every crash
+	}
 	listing := ctx
 	if s.Proof.Invariant.Interleaved { // listing the inputs of all runs would take longer than the proof did
 		var cancel context.CancelFunc
@@ -152,6 +177,8 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 	s.explainVacuity(ctx, v)
 	if v.Vacuous {
 		v.Insufficient = "every invariant is vacuous under all bounds"
+	} else if len(s.Proof.Vacuous()) > 0 {
+		v.Insufficient = "an invariant is vacuous under all bounds"
 	}
 	if len(s.certified) > 0 {
 		v.Unseen, v.Warnings = s.largest().Unseen, s.largest().Warnings
@@ -166,7 +193,9 @@ func (s *search) explainVacuity(ctx context.Context, v *verify.Verdict) {
 	}
 	ctx, cancel := meter.WithLimit(ctx, meter.Second)
 	defer cancel()
-	s.horizon = max(s.horizon, s.named+modestRounds)
+	if s.OpenEOT {
+		s.horizon = max(s.horizon, s.named+modestRounds)
+	}
 	bounded, _, err := s.probe(ctx, s.rung(), false)
 	if err != nil {
 		return

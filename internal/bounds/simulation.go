@@ -108,12 +108,8 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 
 // lasts reports whether a violation outlasts a much longer run. If not, later runs get more time to recover.
 func (r *simulation) lasts(ctx context.Context, run *failingRun) (bool, error) {
-	p, err := r.Program.WithScenario(r.Nodes, run.spec, run.faults)
-	if err != nil {
-		return false, err
-	}
-	v, later, err := r.replayOn(ctx, p, run.spec, run.faults)
-	if v == nil || err != nil {
+	later, violated, err := r.future(ctx, run)
+	if !violated {
 		return false, err
 	}
 	if later.Clears > 0 && r.OpenEOT {
@@ -121,6 +117,16 @@ func (r *simulation) lasts(ctx context.Context, run *failingRun) (bool, error) {
 		clear(r.simulators)
 	}
 	return later.Clears == 0, nil
+}
+
+// future replays a run on the ordinary evaluator, and follows its violation.
+func (s *search) future(ctx context.Context, run *failingRun) (later obligation.Future, violated bool, err error) {
+	p, err := s.Program.WithScenario(s.Nodes, run.spec, run.faults)
+	if err != nil {
+		return later, false, err
+	}
+	v, later, err := s.replayOn(ctx, p, run.spec, run.faults)
+	return later, v != nil && err == nil, err
 }
 
 // lateShrinking is the work for shrinking a counterexample after the context has ended.

@@ -22,3 +22,55 @@ func LastNamed(p *datalog.Program) (last int) {
 	}
 	return last
 }
+
+// longestWait excludes the constants that stand for infinity.
+const longestWait = 4000
+
+// TimersEnd returns a time by which a run without faults has passed every constant time of a program, and
+// each of its constant timers can have expired twice, even if one starts the next.
+func TimersEnd(p *datalog.Program) int {
+	wait := 0
+	for _, t := range p.Timers() {
+		wait += t.After + t.Every
+	}
+	return LastNamed(p) + 2*min(wait, longestWait)
+}
+
+// Reach is like [TimersEnd], but takes any integer of the program for a duration too. A constant can reach a
+// deadline through messages and state, or be the limit of a count of rounds.
+func Reach(p *datalog.Program) int {
+	largest := 0
+	value := func(v datalog.Value) {
+		if v.Type() == datalog.Integer && v.Number() <= longestWait {
+			largest = max(largest, int(v.Number()))
+		}
+	}
+	var term func(datalog.Term)
+	term = func(t datalog.Term) {
+		if t.Kind == datalog.Expression {
+			term(*t.Left)
+			term(*t.Right)
+		} else if t.Kind == datalog.Constant {
+			value(t.Value)
+		}
+	}
+	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+		for _, v := range f.Args {
+			value(v)
+		}
+	}
+	for _, r := range p.WithoutFaults().Rules {
+		if p.Relations[r.Head.Relation].Purpose.OfTimer() && p.Relations[r.Head.Relation].Purpose != datalog.ArmedHelper {
+			continue // TimersEnd has their durations
+		}
+		for _, h := range r.Head.Args {
+			term(h.Term)
+		}
+		for _, l := range r.Body {
+			for _, t := range append([]datalog.Term{l.Left, l.Right}, l.Atom.Args...) {
+				term(t)
+			}
+		}
+	}
+	return TimersEnd(p) + 2*largest
+}

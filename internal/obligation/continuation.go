@@ -13,6 +13,8 @@ import (
 type Continuation struct {
 	*eval.Run
 	Last int // the last time at which the run could end with a violated obligation
+
+	violatedAt func(time int) bool
 }
 
 // Clears returns the time from which the invariants hold, or 0. A violation can come and go, so they must
@@ -22,6 +24,17 @@ func (c Continuation) Clears() int {
 		return 0
 	}
 	return c.Last + 1
+}
+
+// FirstFrom returns the first time from the given one at which the run could end with a violated
+// obligation, or 0.
+func (c Continuation) FirstFrom(time int) int {
+	for ; time <= c.Last; time++ {
+		if c.violatedAt(time) {
+			return time
+		}
+	}
+	return 0
 }
 
 // Continue runs a counterexample under spec up to a later time. The evaluator must derive all relations
@@ -40,9 +53,14 @@ func Continue(
 		return Continuation{}, err
 	}
 	constants := circuit.New()
-	violated := func(o Obligation) bool { return o.Violated == circuit.True }
-	for longer.EOT > spec.EOT && !slices.ContainsFunc(From(free, longer, onlyExpected).Of(run.Lineage, constants), violated) {
-		longer.EOT--
+	c := Continuation{Run: run, Last: until, violatedAt: func(time int) bool {
+		longer.EOT = time
+		return slices.ContainsFunc(From(free, longer, onlyExpected).Of(run.Lineage, constants), func(o Obligation) bool {
+			return o.Violated == circuit.True
+		})
+	}}
+	for c.Last > spec.EOT && !c.violatedAt(c.Last) {
+		c.Last--
 	}
-	return Continuation{run, longer.EOT}, nil
+	return c, nil
 }

@@ -3,6 +3,7 @@ package obligation
 import (
 	"context"
 
+	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/clock"
@@ -20,13 +21,19 @@ const (
 	longFirings = 200_000
 )
 
+// A run in which a slow timer still produces new tuples gets this many timeouts or rule firings.
+const (
+	slowTimeouts = 128
+	slowFirings  = 5 * longFirings
+)
+
 // Follow decides whether a counterexample only ends too early. It doubles the length of the run until its
 // second half is free of violations, or it is very long. Its arguments are those of [Continue].
 func Follow(
 	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool,
 ) (later Future, err error) {
 	wasLong := false
-	for until := 2*max(spec.EOT, clock.LastNamed(ev.Program())) + 32; ; until *= 2 {
+	for until := 2*max(spec.EOT, clock.TimersEnd(ev.Program())) + 32; ; until *= 2 {
 		run, err := Continue(ctx, ev, spec, sc, onlyExpected, until)
 		switch {
 		case err != nil && later.Lasts > 0 && ctx.Err() == nil:
@@ -38,12 +45,41 @@ func Follow(
 		}
 		later.Lasts = run.Last
 		// A violation that has just ended gets one more doubling to come back.
-		long := (until >= longRounds || run.Firings() >= longFirings) && until >= TimerSpan(run.Run)
+		long := (until >= longRounds || run.Firings() >= longFirings) && until >= TimerSpan(run.Run) && !progresses(run.Run)
 		if wasLong || long && run.Last == until {
 			return later, nil
 		}
 		wasLong = long
 	}
+}
+
+// progresses reports whether a run may be on its way to recovery, like a transfer whose chunks still arrive:
+// a relation on which the invariants depend gains a new tuple in the second half of the run.
+func progresses(run *eval.Run) bool {
+	if run.EOT() >= slowTimeouts*LongestWait(run) || run.Firings() >= slowFirings {
+		return false
+	}
+	p := run.Program()
+	judged := []datalog.RelID{p.Pre, p.Post}
+	if p.JudgesPersistence() {
+		judged = p.Persistent
+	}
+	for id, matters := range p.Cone(judged, nil) {
+		if r := p.Relations[id]; !matters || r.For != "" || p.BuiltIn(datalog.RelID(id)) || r.Name == p.LocalTime {
+			continue
+		}
+		seen := map[string]bool{}
+		for time := 1; time <= run.EOT(); time++ {
+			for _, f := range run.At(datalog.RelID(id), time) {
+				tuple := datalog.FormatArgs(run.Args(f))
+				if !seen[tuple] && time > run.EOT()/2 {
+					return true
+				}
+				seen[tuple] = true
+			}
+		}
+	}
+	return false
 }
 
 // TimerSpan returns the number of rounds for which the timers of a run may still have something new to do.

@@ -74,17 +74,25 @@ func failureTime(l *eval.Lineage, terms obligation.Terms, last int) (time int, f
 	if errors := l.Overflows(); len(errors) > 0 { // the run has no result, whatever preceded the error
 		return errors[0].Time, true
 	}
-	never := l.Program().Never
-	for time := 1; never != datalog.NoRelation && time <= last; time++ {
-		if len(l.At(never, time)) > 0 {
-			return time, true
-		}
+	if time := firstNever(l, last); time > 0 {
+		return time, true
 	}
 	violated := func(o obligation.Obligation) bool { return o.Violated == circuit.True }
 	if last == terms.EOT && slices.ContainsFunc(terms.Of(l, circuit.New()), violated) {
 		return last, false
 	}
 	return 0, false
+}
+
+// firstNever returns the first time up to last at which a run has a tuple of never, or 0.
+func firstNever(l *eval.Lineage, last int) int {
+	never := l.Program().Never
+	for time := 1; never != datalog.NoRelation && time <= last; time++ {
+		if len(l.At(never, time)) > 0 {
+			return time
+		}
+	}
+	return 0
 }
 
 // needsEFF returns the least EFF that admits some faults.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"molly/dedalus"
+	"molly/internal/bounds"
 	"molly/internal/implies"
 	"molly/verify"
 )
@@ -26,8 +27,8 @@ type Options struct {
 	// RowTime is the time after which a row is undecided. 0 means DefaultRowTime, and a negative
 	// value means no limit.
 	RowTime time.Duration
-	// Effort multiplies the work that a proof may take. 0 means 1. A row whose proof needs more is
-	// certified instead of proved.
+	// Effort multiplies the work that the searches of a row may take. 0 means 1. A row whose proof needs
+	// more is certified instead of proved.
 	Effort int
 	// Progress, if set, is called when a row starts or ends, by one goroutine at a time.
 	Progress func(done, total int, running []string)
@@ -67,23 +68,21 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 	a.checkOwn(ctx)
 	a.checkAssumptions(ctx)
 	a.checkCombination(ctx)
-	a.finishProofs(ctx)
-	a.checkCombination(ctx) // a proof attempt can have refuted a row
 	if err := a.pool.failure(); err != nil {
 		return nil, err
 	}
 	return a.Result, context.Cause(ctx)
 }
 
-// budget limits a context to the time of one row, of which some is already spent.
-func (a *analysis) budget(ctx context.Context, spent time.Duration) (context.Context, context.CancelFunc) {
+// budget limits a context to the time of one row.
+func (a *analysis) budget(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	limit := cmp.Or(a.RowTime, DefaultRowTime)
 	if limit < 0 {
 		return ctx, func() { cancel(nil) }
 	}
 	// A deadline would make prove reserve part of the time for a bounded search.
-	timer := time.AfterFunc(limit-spent, func() { cancel(fmt.Errorf("timed out after %v", limit)) })
+	timer := time.AfterFunc(limit, func() { cancel(fmt.Errorf("timed out after %v", limit)) })
 	return ctx, func() {
 		timer.Stop()
 		cancel(nil)
@@ -93,7 +92,7 @@ func (a *analysis) budget(ctx context.Context, spent time.Duration) (context.Con
 // checkOwn classifies the invariants, checks the own model, and chooses the base of the other rows.
 func (a *analysis) checkOwn(ctx context.Context) {
 	own := a.Own()
-	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: EffectiveFor(a.Program, a.Spec), Nodes: a.Nodes}
+	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: bounds.EffectiveFor(a.Program, a.Spec), Nodes: a.Nodes}
 	own.program, a.base = a.Program, own
 	a.runRow(ctx, own, func(ctx context.Context) (err error) {
 		if a.Safety, a.Result.Progress, err = Classify(ctx, a.Program, a.search); err != nil {
@@ -136,7 +135,7 @@ func (a *analysis) eachRow(visit func(row *Row, others neighbors)) {
 // neighbors are finished rows that may have fewer and more runs than some row. Their outcomes can be nil.
 type neighbors struct{ smaller, wider *Row }
 
-// checkAssumptions fills the rows between the first and the last, except for postponed proofs.
+// checkAssumptions fills the rows between the first and the last.
 func (a *analysis) checkAssumptions(ctx context.Context) {
 	for i, added := range a.list {
 		a.Rows[i+1] = a.newRow(ctx, added)
@@ -147,27 +146,6 @@ func (a *analysis) checkAssumptions(ctx context.Context) {
 	}
 	a.eachRow(func(row *Row, others neighbors) { a.checkRow(ctx, row, others) })
 	evidence.Wait()
-}
-
-// finishProofs decides the safety of the rows that waited for the combination. Its proof covers the
-// rows that it includes, and the others get their own.
-func (a *analysis) finishProofs(ctx context.Context) {
-	combined := a.Row(CombinedRow)
-	a.eachRow(func(row *Row, others neighbors) {
-		if row.Safety == nil || !row.Safety.postponed {
-			return
-		}
-		a.runRow(ctx, row, func(ctx context.Context) error {
-			c, err := a.newCheck(row, a.Safety, others.smaller.Safety)
-			if err != nil {
-				return err
-			}
-			c.first = &searched{Outcome: Outcome{Verdict: Certified, Spec: row.Safety.Spec, Vacuous: row.Safety.Vacuous}}
-			c.proved = c.provedBy(row, safetyOf, others.smaller, others.wider, combined)
-			row.Safety, err = a.decideClass(ctx, c, row)
-			return err
-		})
-	})
 }
 
 // newRow returns the row of an assumption, with a verdict if it needs no check.
@@ -210,16 +188,12 @@ func (r *Row) reuse(finished []Row) {
 }
 
 // checkCombination fills the last row with all kinds of faults that the spec tolerates separately.
-// A second call keeps the result of the first if it is still valid.
 func (a *analysis) checkCombination(ctx context.Context) {
 	last := len(a.Rows) - 1
 	row := Row{Name: CombinedRow, Assumption: "all tolerated faults", Nodes: a.Nodes, program: a.Program}
 	added := a.toleratedFaults()
 	for _, kind := range added {
 		row.Combines = append(row.Combines, kind.name)
-	}
-	if first := a.Rows[last]; first.Verdict != "" && first.SameAs == "" && slices.Equal(first.Combines, row.Combines) {
-		return
 	}
 	row.Spec = widen(a.base.Spec, added...)
 	if added == nil && a.Own().Verdict == Breaks {
@@ -245,11 +219,16 @@ func (a *analysis) toleratedFaults() (list []assumption) {
 
 // checkEvidence runs verify on the whole program, for the findings that put a pass in doubt.
 func (a *analysis) checkEvidence(ctx context.Context) error {
-	ctx, cancel := a.budget(ctx, 0)
+	ctx, cancel := a.budget(ctx)
 	defer cancel()
 	o := a.search
 	o.Properties, o.Earliest = true, true
-	v, err := verifyPromptly(ctx, a.Program, o)
+	var v *verify.Verdict
+	p, err := a.Program.WithChoicesContext(ctx, o.Nodes, o.Spec)
+	if err == nil {
+		o.Spec.Inputs = p.Choices()
+		v, err = verify.Verify(ctx, p, o)
+	}
 	if err != nil {
 		a.Inconclusive = "the check for vacuity and unreachable claims ended early: " + describeError(ctx, err)
 		return fatal(err, a.Own())

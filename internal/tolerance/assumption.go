@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/bounds"
 	"molly/internal/implies"
 )
 
@@ -172,7 +173,7 @@ func widen(spec failure.Spec, added ...assumption) failure.Spec {
 	if spec.Async {
 		spec = spec.AddAsync()
 	}
-	if spec.EFF <= 1 && (Effective(spec) != spec && !onlyKeepsCopies(spec) || spec.Skew > skew) {
+	if spec.EFF <= 1 && (bounds.Effective(spec) != spec && !onlyKeepsCopies(spec) || spec.Skew > skew) {
 		spec.EOT = max(spec.EOT, 3)
 		spec.EFF = spec.EOT - 1
 		if spec.Async {
@@ -182,16 +183,16 @@ func widen(spec failure.Spec, added ...assumption) failure.Spec {
 	return spec
 }
 
-// onlyKeepsCopies reports whether a model has no faults before EFF but those that [EffectiveFor] keeps.
+// onlyKeepsCopies reports whether a model has no faults before EFF but those that [bounds.EffectiveFor] keeps.
 func onlyKeepsCopies(spec failure.Spec) bool {
-	quiet := withoutFiniteFaults(spec)
+	quiet := bounds.WithoutFiniteFaults(spec)
 	quiet.Async, quiet.Reliable = true, true
 	return quiet == spec
 }
 
 // faultless returns a model with the bounds and restrictions of spec, but no built-in faults.
 func faultless(spec failure.Spec) failure.Spec {
-	spec = withoutFiniteFaults(spec)
+	spec = bounds.WithoutFiniteFaults(spec)
 	spec.Crashes, spec.Skew = 0, 0
 	return spec
 }

@@ -22,8 +22,10 @@ func Classify(ctx context.Context, p *datalog.Program, o verify.Options) (safety
 	})
 	quiet := faultless(o.Spec)
 	quiet.EFF = 0
+	long := quiet
+	long.EOT = longRun(quiet)
 	// The last model has the violations that outlast EOT, but may be too large for all inputs.
-	for i, spec := range []failure.Spec{o.Spec, quiet, lengthened(quiet, longRun(quiet)-quiet.EOT)} {
+	for i, spec := range []failure.Spec{o.Spec, quiet, long} {
 		if len(undecided) == 0 {
 			break
 		}

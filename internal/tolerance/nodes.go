@@ -13,6 +13,16 @@ import (
 	"molly/internal/base/numeral"
 )
 
+// OneMoreNode returns the row nodes+1 of a failure model, without a verdict, or nil if it is not applicable.
+func OneMoreNode(ctx context.Context, source *dedalus.Program, spec failure.Spec, nodes []string) *Row {
+	a := &analysis{Result: &Result{Program: source.Datalog(), Nodes: nodes}, source: source}
+	row := &Row{Assumption: "1 more node", Spec: spec, Nodes: nodes, program: a.Program}
+	if a.addNodes(ctx, row, 1) != "" || ctx.Err() != nil {
+		return nil
+	}
+	return row
+}
+
 // addNodes gives a row n more nodes. They join the largest role, unless more nodes have no role and
 // rules find them through member. It returns why that is impossible, or "".
 func (a *analysis) addNodes(ctx context.Context, row *Row, n int) string {

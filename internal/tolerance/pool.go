@@ -24,12 +24,11 @@ func newPool(workers, total int, progress func(int, int, []string)) *pool {
 	return &pool{slots: make(chan struct{}, workers), total: total, progress: progress, done: map[string]bool{}}
 }
 
-// run is runUnlisted for a task that counts toward the total. Tasks with the same name count once.
+// run is runUnlisted for a task that counts toward the total.
 func (p *pool) run(name string, task func() error) {
 	p.runUnlisted(func() error {
 		p.update(func() {
 			p.running = append(p.running, name)
-			delete(p.done, name)
 		})
 		defer p.update(func() {
 			p.running = slices.DeleteFunc(p.running, func(other string) bool { return other == name })

@@ -5,6 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/bounds"
 )
 
 // The functions in this file return why a kind of fault does not apply to a program, or "".
@@ -48,10 +49,13 @@ func refusesAsync(p *datalog.Program, nodes []string) string {
 	return ""
 }
 
+// OtherSizes is what no pass covers, whatever its failure model.
+const OtherSizes = "other numbers of nodes"
+
 // NotCovered lists the kinds of faults that a failure model leaves out although they could affect
 // the program.
 func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []string) {
-	spec = Effective(spec)
+	spec = bounds.Effective(spec)
 	add := func(missing bool, kind string) {
 		if missing {
 			kinds = append(kinds, kind)
@@ -79,29 +83,4 @@ func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []
 func NotProved(p *datalog.Program, spec failure.Spec, nodes []string) []string {
 	spec.EFF = 2
 	return NotCovered(p, spec, nodes)
-}
-
-// Effective disables the kinds of faults for which the model has no time before EFF.
-func Effective(spec failure.Spec) failure.Spec {
-	if spec.EFF > 1 {
-		return spec
-	}
-	return withoutFiniteFaults(spec)
-}
-
-// EffectiveFor is [Effective], but keeps a reliable network if the queues of a program depend on it.
-func EffectiveFor(p *datalog.Program, spec failure.Spec) failure.Spec {
-	effective := Effective(spec)
-	if p.KeepsCopies(spec) {
-		effective.Async, effective.Reliable = true, true
-	}
-	return effective
-}
-
-// withoutFiniteFaults disables the kinds of faults that occur only before EFF. It keeps FIFO, which
-// also orders the messages in a queue.
-func withoutFiniteFaults(spec failure.Spec) failure.Spec {
-	spec.NoLoss, spec.Delay, spec.Twice = true, 0, false
-	spec.Async, spec.Reliable, spec.Restarts, spec.Pauses = false, false, 0, 0
-	return spec
 }

@@ -1,14 +1,13 @@
 // Package tolerance finds the kinds of faults that a spec tolerates.
 //
 // Each row of the result adds one assumption to the spec's own failure model (assumption.go). The
-// invariants are split into safety and progress (class.go), and each class is decided by a bounded
-// search and a proof (check.go). Rows run in parallel (analyze.go) and reuse each other's
+// invariants are split into safety and progress (class.go), and each class is decided as
+// verify does without bounds (check.go). Rows run in parallel (analyze.go) and reuse each other's
 // results (row.go) if one failure model includes another.
 package tolerance
 
 import (
 	"slices"
-	"time"
 
 	"molly/datalog"
 	"molly/dedalus"
@@ -92,7 +91,6 @@ type Row struct {
 	Idle string
 
 	program *datalog.Program // the spec with these roles
-	spent   time.Duration
 }
 
 // Outcome is the result for one class of invariants in one row.
@@ -117,8 +115,6 @@ type Outcome struct {
 	// violates a never rule. Permanent means that prove shows that no recovery time is enough.
 	Lasts     int
 	Permanent bool
-
-	postponed bool // certified, with the proof still to be attempted
 }
 
 // Outcomes returns the outcomes that the row has, safety first.

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/implies"
 	"molly/verify"
 )
@@ -28,14 +28,12 @@ func (a *analysis) checkRow(ctx context.Context, row *Row, others neighbors) {
 	})
 }
 
-// runRow runs a task on a row within the row's remaining time, and then updates its verdict.
+// runRow runs a task on a row within the time limit, and then updates its verdict.
 func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Context) error) {
 	a.pool.run(row.Name, func() error {
-		ctx, cancel := a.budget(ctx, row.spent)
+		ctx, cancel := a.budget(ctx)
 		defer cancel()
-		start := time.Now()
 		err := task(ctx)
-		row.spent += time.Since(start)
 		if outcomes := row.Outcomes(); err == nil && len(outcomes) > 0 {
 			row.Verdict = weakest(outcomes)
 			row.Hint = cmp.Or(hint(a.Program, row), roleHint(row), a.partHint(ctx, row))
@@ -45,45 +43,33 @@ func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Conte
 	})
 }
 
-// decide checks both classes of invariants in a row. Both bounded searches precede the proofs, so
-// that a slow proof of one class cannot hide a break of the other.
-func (a *analysis) decide(ctx context.Context, row *Row, others neighbors) (err error) {
-	smaller, wider := others.smaller, others.wider
-	var safety, progress *check
+// decide checks both classes of invariants in a row. They take turns, so that a slow proof of one class
+// cannot hide a break of the other.
+func (a *analysis) decide(ctx context.Context, row *Row, others neighbors) error {
+	var tasks []meter.Task
+	var errs [2]error
+	add := func(outcome **Outcome, names []string, class func(*Row) *Outcome) {
+		err := &errs[len(tasks)]
+		tasks = append(tasks, meter.Task{Share: 1, Run: func(ctx context.Context) bool {
+			*outcome, *err = a.decideClass(ctx, row, names, class, others)
+			return false
+		}})
+	}
 	if len(a.Safety) > 0 {
-		if safety, err = a.newCheck(row, a.Safety, smaller.Safety); err != nil {
-			return err
-		}
-		// One proof of the combination is cheaper than one for each kind of fault.
-		safety.postpone = smaller.Safety.alwaysHolds() && row.Name != CombinedRow && len(row.Nodes) == len(a.Nodes)
-		safety.proved = safety.provedBy(row, safetyOf, smaller, wider)
-		safety.begin(ctx)
+		row.Safety = &Outcome{Verdict: Undecided, Spec: row.Spec}
+		add(&row.Safety, a.Safety, safetyOf)
 	}
 	if len(a.Result.Progress) > 0 || a.Program.JudgesPersistence() {
-		if progress, err = a.newCheck(row, a.Result.Progress, smaller.Progress); err != nil {
-			return err
+		row.Progress = &Outcome{Verdict: Undecided, Spec: row.Spec}
+		add(&row.Progress, a.Result.Progress, progressOf)
+	}
+	meter.Interleave(ctx, tasks...)
+	for _, o := range row.Outcomes() {
+		if o.Verdict == Undecided && o.Reason == "" { // the context ended before its first turn
+			o.Reason = describeError(ctx, nil)
 		}
-		progress.proved = progress.provedBy(row, progressOf, smaller, wider)
-		progress.begin(ctx)
 	}
-	if safety != nil {
-		row.Safety, err = a.decideClass(ctx, safety, row)
-	}
-	if progress != nil && err == nil {
-		row.Progress, err = a.decideClass(ctx, progress, row)
-	}
-	return err
-}
-
-// newCheck prepares the check of the named invariants, or without names of all, in a row.
-func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check, error) {
-	p, err := row.program.Select(names...)
-	c := &check{program: p, options: a.search, effort: max(a.Effort, 1), ownEFF: a.Spec.EFF}
-	c.options.Spec, c.options.Nodes = row.Spec, row.Nodes
-	if smaller != nil && smaller.Verdict == Certified {
-		c.unprovable = smaller.Reason
-	}
-	return c, err
+	return cmp.Or(errs[:]...)
 }
 
 func safetyOf(r *Row) *Outcome   { return r.Safety }
@@ -91,10 +77,10 @@ func progressOf(r *Row) *Outcome { return r.Progress }
 
 // provedBy reports whether a row lies between two rows in which a class of invariants always holds.
 // The wider row shows that they hold, and the smaller that they are not vacuous.
-func (c *check) provedBy(row *Row, class func(*Row) *Outcome, smaller *Row, wider ...*Row) bool {
-	traits := implies.For(c.program, row.Nodes)
-	covers := func(w *Row) bool { return class(w).alwaysHolds() && includes(traits, w, row) }
-	return class(smaller).alwaysHolds() && includes(traits, row, smaller) && slices.ContainsFunc(wider, covers)
+func (c *check) provedBy(row *Row, class func(*Row) *Outcome, others neighbors) bool {
+	traits := implies.For(c.Program, row.Nodes)
+	return class(others.smaller).alwaysHolds() && includes(traits, row, others.smaller) &&
+		class(others.wider).alwaysHolds() && includes(traits, others.wider, row)
 }
 
 // includes reports whether a proof without recovery time under the row wide is also one under the row
@@ -105,25 +91,21 @@ func includes(traits implies.Program, wide, narrow *Row) bool {
 }
 
 // decideClass runs a check, unless other rows have decided it.
-func (a *analysis) decideClass(ctx context.Context, c *check, row *Row) (*Outcome, error) {
-	if c.proved {
+func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, class func(*Row) *Outcome, others neighbors) (*Outcome, error) {
+	c, err := a.newCheck(row, names, class(others.smaller))
+	if err != nil {
+		return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: err.Error()}, err
+	}
+	if c.provedBy(row, class, others) {
 		return &Outcome{Verdict: Proved, Spec: row.Spec}, nil
 	}
 	found, err := c.decide(ctx)
-	if err == nil && len(found.Scenario.Crashes()) > 0 && a.onlyRestarts(row) && !c.program.JudgesPersistence() {
-		c.program, c.postpone = exemptingCrashes(c.program), false
-		c.first, c.unminimized = nil, nil
+	if len(found.Scenario.Crashes()) > 0 && a.onlyRestarts(row) && !c.Program.JudgesPersistence() {
+		c.Program = exemptingCrashes(c.Program)
 		found, err = c.decide(ctx)
 		found.IfRestarted = found.Verdict.Holds()
 	}
-	if err == nil {
-		return &found, nil
-	}
-	reason := describeError(ctx, err)
-	if found.Verdict == Certified {
-		reason += fmt.Sprintf(" in the proof; a search certifies %s under %v", c.subject(), found.Spec)
-	}
-	return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: reason}, fatal(err, row)
+	return found, fatal(err, row)
 }
 
 // alwaysHolds reports whether o is a proof without recovery time, exemptions or vacuous invariants.
@@ -136,16 +118,6 @@ func (o *Outcome) alwaysHolds() bool {
 func (a *analysis) onlyRestarts(row *Row) bool {
 	combinesCrashes := slices.ContainsFunc(row.Combines, func(name string) bool { return a.Row(name).Crashes() > 0 })
 	return a.base.Spec.Crashes == 0 && row.Spec.Restarts > 0 && !combinesCrashes
-}
-
-// fatal returns err if it invalidates the whole table instead of leaving one row undecided.
-func fatal(err error, row *Row) error {
-	_, internal := errors.AsType[*verify.InternalError](err)
-	_, overflow := errors.AsType[*verify.ProgramError](err)
-	if internal || overflow && row.Name == OwnRow {
-		return err
-	}
-	return nil
 }
 
 func describeError(ctx context.Context, err error) string {
@@ -187,10 +159,7 @@ func (a *analysis) partHint(ctx context.Context, row *Row) string {
 	if row.Verdict != Breaks || !row.Spec.Async || ctx.Err() != nil {
 		return ""
 	}
-	broken := row.Decisive()
-	c := check{program: row.program, options: a.search}
-	c.options.Nodes = row.Nodes
-	judged, err := c.replay(ctx, broken.Spec, broken.Scenario)
+	judged, err := replay(ctx, row.program, row.Problem(a.search).Options, row.Decisive())
 	if err != nil {
 		return "" // the break stands without the hint
 	}

@@ -15,6 +15,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/bounds"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 	"molly/protocols"
@@ -81,7 +82,7 @@ func TestRows(t *testing.T) {
 			"nodes+1":   "not applicable: no rule reads the built-in member",
 		}},
 		{"without a proof the run is lengthened", "// molly: eot=4 eff=4 nodes=a,b\n" + retry + unbounded, map[string]string{
-			"own":       "certified within ⟨8,4,0⟩",
+			"own":       "certified within ⟨14,13,0⟩",
 			"crashes=1": "breaks progress with 1 fault",
 		}},
 		{"eff=0 means no loss", `// molly: eot=4 eff=0 nodes=a,b
@@ -317,32 +318,28 @@ func TestLimitsLeaveRowsUndecided(t *testing.T) {
 }
 
 func TestWorkLimitLeavesACertifiedRow(t *testing.T) {
-	p, o := load(t, "delivery/ack")
-	c := check{program: p.Datalog(), options: o, effort: 0}
+	p, o := load(t, "agreement/raft")
+	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
+	c := check{row.Problem(o), bounds.Options{Effort: 1, Least: &row.Spec}}
 	found, err := c.decide(t.Context())
-	if err != nil || found.Verdict != Certified || !strings.Contains(found.Reason, "--effort") {
+	if err != nil || found.Verdict != Certified || !strings.Contains(found.Reason, "effort") || found.Spec.EOT < o.Spec.EOT {
 		t.Errorf("got %+v, %v", found, err)
 	}
 }
 
-// The proof finds a violation beyond the bounds, and the second search is interrupted.
 func TestBreakSurvivesItsMinimization(t *testing.T) {
 	p, o := load(t, `// molly: eot=2 eff=2 nodes=a,b
 		persistent got;
 		got("b")@async :- now("a", _);
 		never("silent", N) :- now(N, 12), N == "b", notin got(N);`)
-	c := check{program: p.Datalog(), options: o, effort: 1}
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	searches := 0
-	c.options.Progress = func(e verify.Event) {
-		if e.Kind == verify.Executed && len(e.Scenario) == 0 {
-			searches++
-		}
-		if searches == 2 {
+	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
+	c := check{row.Problem(o), bounds.Options{Progress: func(step string) {
+		if strings.HasPrefix(step, "minimizing") {
 			cancel()
 		}
-	}
+	}}}
 	found, err := c.decide(ctx)
 	if err != nil || found.Verdict != Breaks || found.Minimal {
 		t.Errorf("got %+v, %v", found, err)
@@ -409,9 +406,6 @@ func TestRowsAgreeWithVerify(t *testing.T) {
 		}
 		for _, row := range r.Rows {
 			seen[row.Verdict]++
-			if row.Safety != nil && row.Safety.postponed {
-				t.Fatalf("the proof of row %s was never attempted\n%s", row.Name, task.Source)
-			}
 			if problem := contradiction(t, r, &row); problem != "" {
 				t.Fatalf("%v, row %s %s, but %s\n%s", task.Spec, row.Name, r.Describe(&row), problem, task.Source)
 			}
@@ -438,8 +432,7 @@ func contradiction(t *testing.T, r *Result, row *Row) string {
 			return fmt.Sprint("verify finds a violation under ", spec)
 		}
 	case Breaks:
-		c := check{program: r.Program, options: verify.Options{Nodes: row.Nodes}}
-		run, err := c.replay(t.Context(), row.Decisive().Spec, row.Decisive().Scenario)
+		run, err := replay(t.Context(), r.Program, verify.Options{Nodes: row.Nodes}, row.Decisive())
 		if err != nil || len(run.Violated) == 0 {
 			return fmt.Sprint("its scenario does not replay: ", err)
 		}

@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/bounds"
 	"molly/verify"
 )
 
@@ -57,9 +58,22 @@ func (e Expectation) CheckSource(ctx context.Context, p *dedalus.Program) (found
 	if e.Unbounded() {
 		_, found, difference, err = e.proveSource(ctx, p)
 	} else {
-		_, found, difference, err = e.searchSource(ctx, p)
+		_, found, difference, err = e.keepingCounterexamples(ctx, p).searchSource(ctx, p)
 	}
 	return found, difference, err
+}
+
+// keepingCounterexamples returns the expectation with the network that verify would use.
+func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Program) Expectation {
+	p, own := e.program(p), e.given
+	if e.openEOT || e.openEFF || !bounds.KeepsReliable(ctx, p, own, verify.Options{}) {
+		return e
+	}
+	own.Async, own.Reliable = nil, nil
+	if s, err := p.Setting(own); err == nil { // KeepsReliable has searched under it
+		e.Spec = s.Spec
+	}
+	return e
 }
 
 // searchSource is like CheckSource but also returns the verdict, if any.

@@ -82,6 +82,7 @@ func checkOne(ctx context.Context, f *File, line int) Result {
 	if r.Unbounded() {
 		f.prove(limited, &r)
 	} else {
+		r.Expectation = r.keepingCounterexamples(limited, f.Program)
 		var v *verify.Verdict
 		v, r.Found, r.Difference, r.Err = r.searchSource(limited, f.Program)
 		if r.Err == nil {

@@ -174,6 +174,7 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 	}
 	err := r.race(proving, p)
 	if err == nil {
+		r.auditCaps(ctx, p)
 		return r, nil
 	}
 	r.Reason = err.Error()

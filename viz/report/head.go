@@ -72,7 +72,8 @@ func (f *filler) head(written sample.Result) Report {
 	}
 	omitted := tolerance.NotCovered(program, v.Spec, v.Nodes)
 	omitted = append(omitted, tolerance.LateTuples(program, v.Spec)...)
-	if v.Kind == verify.Certified && omitted != nil {
+	if v.Kind == verify.Certified {
+		omitted = append(omitted, tolerance.OtherSizes)
 		p.Facts = append(p.Facts, Fact{Name: "not covered", Text: strings.Join(omitted, ", ")})
 	}
 	p.Files, p.Coverage, p.Tolerance = f.files(), f.Coverage, f.Tolerance

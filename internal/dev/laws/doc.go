@@ -21,6 +21,8 @@
 //   - [Transients]: verdicts and least bounds of transient relations follow from their definition.
 //   - [Output]: no internal name or error reaches the output of a command.
 //
+// TestLawNoRunContradictsAPass checks passes without bounds against long runs, on programs of its own.
+//
 // Replay and Output run the command line in process, so their tests are in cmd/molly.
 //
 // To extend the generator, add a row to [forms], [faultKinds] or [mistakes]. Every law then covers

@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"molly/export/text"
+	"molly/internal/base/meter"
 	"molly/internal/bounds"
+	"molly/internal/tolerance"
 	"molly/verify"
 )
 
@@ -21,11 +23,33 @@ func (r Result) Lengthen(ctx context.Context, why *text.Explained) {
 	}
 }
 
-// LookFurther searches beyond the given bounds of a certified verdict. It returns nil for any other result.
+// LookFurther searches beyond the given bounds of a certified verdict or, after a pass without bounds, with
+// one more node. It returns nil for any other result, and if the new node shows nothing.
 func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Further {
-	if r.Choice != nil || r.Kind != verify.Certified || r.OnlyClaims || r.Unchecked != "" {
+	if r.Kind != verify.Certified || r.OnlyClaims || r.Unchecked != "" {
 		return nil
+	} else if r.Choice != nil {
+		return r.oneMoreNode(ctx, progress)
 	}
 	answer, err := bounds.Further(ctx, r.problem(), r.work, progress)
 	return &text.Further{Answer: answer, Err: err}
+}
+
+// moreNodesEffort limits the search with one more node.
+const moreNodesEffort = 3
+
+func (r Result) oneMoreNode(ctx context.Context, progress func(string)) *text.Further {
+	asked := r.Choice.Asked
+	row := tolerance.OneMoreNode(ctx, r.Question.Source().Program, asked.Spec, asked.Nodes)
+	if row == nil || !r.Grade().Passes() {
+		return nil
+	}
+	grown := row.Problem(asked.Options)
+	grown.OpenEOT, grown.OpenEFF = asked.OpenEOT, asked.OpenEFF
+	work := meter.Work(min(moreNodesEffort, r.Choice.Effort)) * meter.Second
+	answer, err := bounds.Briefly(ctx, grown, work, func(step string) { progress("with " + row.Assumption + ": " + step) })
+	if err == nil && (answer.Verdict == nil || answer.Verdict.Kind != verify.Counterexample) {
+		return nil
+	}
+	return &text.Further{Answer: answer, Err: err, Grown: row}
 }
