@@ -7,7 +7,7 @@ import (
 
 // pausing is the rewriting of pauses.
 type pausing struct {
-	*rewriter
+	w              *rewriter
 	legacy         bool // rewrite as release 0.4.0 did, because stored certificates depend on the rules
 	paused         RelID
 	inboxes        map[inboxKey]RelID
@@ -29,7 +29,7 @@ type pausing struct {
 // messages and facts that were due since. Without a pause, every source relation is unchanged. Other
 // deductive rules still fire, because invariants must see what a paused node believes.
 func (w *rewriter) pauses() {
-	p := &pausing{rewriter: w, legacy: w.rewritten.legacy, inboxes: map[inboxKey]RelID{}}
+	p := &pausing{w: w, legacy: w.rewritten.legacy, inboxes: map[inboxKey]RelID{}}
 	// The analyses precede all edits, and only the rules that exist now get guards.
 	active, rules := w.activeWhilePaused(!p.legacy), len(w.Rules)
 	p.framed = make([]bool, len(w.Relations))
@@ -45,14 +45,14 @@ func (w *rewriter) pauses() {
 	}
 	premature := make([]bool, rules)
 	if !p.legacy {
-		premature = p.prematureWrites()
+		premature = p.w.prematureWrites()
 		p.guardGhosts()
 		if w.rewritten.dueTimes {
 			p.separateTimes(premature)
 		}
 		for id, rules := range state {
 			_, timed := p.timed[id]
-			p.framed[id] = !timed && !slices.Contains(p.Stable, id) && p.hasFrame(rules)
+			p.framed[id] = !timed && !slices.Contains(p.w.Stable, id) && p.w.hasFrame(rules)
 			active[id] = timed || active[id] && !p.framed[id]
 		}
 	}
@@ -142,12 +142,12 @@ func (r *Rule) nameColumn(premise, column int) Term {
 
 // guard adds the premise that the node at which a rule runs is not paused.
 func (p *pausing) guard(i int) {
-	r := p.edit(i)
+	r := p.w.edit(i)
 	node, located := r.Head.Args[0].Term, r.Head.Relation
 	if home := r.home(); home >= 0 {
 		node, located = r.nameColumn(home, 0), r.Body[home].Atom.Relation
 	}
-	if p.atNodes(located) {
+	if p.w.atNodes(located) {
 		r.Body = append(r.Body, not(holds(p.paused, node)))
 	}
 }
@@ -163,20 +163,20 @@ func (p *pausing) guard(i int) {
 //	p.carried(X)@next :- p.carried(X), paused(N);
 //	p(X)@next :- p.carried(X), paused(N);
 func (p *pausing) freeze(id RelID, rules []int, active bool) {
-	p.source = "a paused node keeps its state"
-	x, from := p.tuple(id), id
+	p.w.source = "a paused node keeps its state"
+	x, from := p.w.tuple(id), id
 	if active {
-		from = p.helper(id, CarriedHelper)
-		if slices.Contains(p.Stable, id) { // a node can pause in the round in which it restarts
-			p.Stable = append(p.Stable, from)
+		from = p.w.helper(id, CarriedHelper)
+		if slices.Contains(p.w.Stable, id) { // a node can pause in the round in which it restarts
+			p.w.Stable = append(p.w.Stable, from)
 		}
 		for _, i := range rules {
-			p.copyRule(i, from, Inductive)
+			p.w.copyRule(i, from, Inductive)
 		}
-		p.add(Inductive, holds(from, x...), holds(from, x...), holds(p.paused, x[0]))
+		p.w.add(Inductive, holds(from, x...), holds(from, x...), holds(p.paused, x[0]))
 		p.keepTimed(id, from)
-	} else if p.hasFrame(rules) {
+	} else if p.w.hasFrame(rules) {
 		return
 	}
-	p.add(Inductive, holds(id, x...), holds(from, x...), holds(p.paused, x[0]))
+	p.w.add(Inductive, holds(id, x...), holds(from, x...), holds(p.paused, x[0]))
 }

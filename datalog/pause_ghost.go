@@ -12,38 +12,38 @@ import (
 // Rules that ask whether a node is paused always fire, as do rules that record a lasting state once a
 // clock passes some time or a timer expires.
 func (p *pausing) guardGhosts() {
-	notGhost := func(r *Rule, _ *Literal) bool { return !p.GhostRule(r) }
-	aware, events := p.affected([]RelID{p.paused}, nil, notGhost), p.events()
+	notGhost := func(r *Rule, _ *Literal) bool { return !p.w.GhostRule(r) }
+	aware, events := p.w.affected([]RelID{p.paused}, nil, notGhost), p.w.events()
 	var clocks, ghosts []RelID
-	for id, r := range p.Relations {
-		if RelID(id) == p.Now || r.Name == p.LocalTime {
+	for id, r := range p.w.Relations {
+		if RelID(id) == p.w.Now || r.Name == p.w.LocalTime {
 			clocks = append(clocks, RelID(id))
 		} else if r.Ghost {
 			ghosts = append(ghosts, RelID(id))
 		}
 	}
-	sameRound := func(r *Rule, _ *Literal) bool { return r.Timing == Deductive && !r.Everywhere && !p.GhostRule(r) }
-	timed, historic := p.affected(clocks, nil, sameRound), p.affected(ghosts, nil, sameRound)
+	sameRound := func(r *Rule, _ *Literal) bool { return r.Timing == Deductive && !r.Everywhere && !p.w.GhostRule(r) }
+	timed, historic := p.w.affected(clocks, nil, sameRound), p.w.affected(ghosts, nil, sameRound)
 	// guardOf returns the guard for the premises of r, which is the writer or one of its branches.
 	guardOf := func(writer, r *Rule) ghostGuard {
-		served, _ := p.Lookup(p.SourceName(writer.Head.Relation))
-		inserts := writer.Timing == Deductive && writer.Head.Relation == served && p.Relations[served].Key == nil
-		premises := p.observedPremises(r)
+		served, _ := p.w.Lookup(p.w.SourceName(writer.Head.Relation))
+		inserts := writer.Timing == Deductive && writer.Head.Relation == served && p.w.Relations[served].Key == nil
+		premises := p.w.observedPremises(r)
 		atEvents := slices.DeleteFunc(slices.Clone(premises), func(j int) bool { return !events[r.Body[j].Atom.Relation] })
 		switch {
 		case r.reads(aware):
 			return ghostGuard{}
 		case len(atEvents) > 0 && (!inserts || r.reads(timed) || r.reads(historic)):
 			return ghostGuard{premises: atEvents, needed: true, all: true}
-		case inserts && r.reads(timed) && !r.storesFrom(timed), p.Timed(r) && !p.rewritten.pausedGhostTimers:
+		case inserts && r.reads(timed) && !r.storesFrom(timed), p.w.Timed(r) && !p.w.rewritten.pausedGhostTimers:
 			return ghostGuard{}
 		}
 		return ghostGuard{premises: premises, needed: true}
 	}
-	for i := range p.Rules {
-		switch r := &p.Rules[i]; {
-		case !p.records(r):
-		case p.Expansion(r)[0] != r && !p.rewritten.unguardedBranches:
+	for i := range p.w.Rules {
+		switch r := &p.w.Rules[i]; {
+		case !p.w.records(r):
+		case p.w.Expansion(r)[0] != r && !p.w.rewritten.unguardedBranches:
 			p.guardBranches(r, guardOf)
 		default:
 			if g := guardOf(r, r); g.needed {
@@ -80,7 +80,7 @@ func (p *pausing) guardBranches(writer *Rule, guardOf func(writer, r *Rule) ghos
 		}
 		return name
 	}
-	branches := p.Expansion(writer)
+	branches := p.w.Expansion(writer)
 	together := !slices.ContainsFunc(branches, func(r *Rule) bool { return nodeOf(r) != nodeOf(branches[0]) })
 	for _, r := range branches {
 		if g := guardOf(writer, r); nodeOf(r) != "" && (together || g.all) {
@@ -157,7 +157,7 @@ func (p *Program) observedPremises(r *Rule) []int {
 
 // requireRunning lets a rule fire only if the nodes of all, or of any, of some premises are not paused.
 func (p *pausing) requireRunning(i int, premises []int, all bool) {
-	r := *p.edit(i)
+	r := *p.w.edit(i)
 	var nodes []Term
 	for _, j := range premises {
 		if node := r.nameColumn(j, 0); !slices.Contains(nodes, node) {
@@ -178,9 +178,9 @@ func (p *pausing) requireRunning(i int, premises []int, all bool) {
 		}
 		r.Body = append(slices.Clip(r.Body), not(holds(p.paused, node)))
 		if all || k == 0 {
-			p.Rules[i] = r
+			p.w.Rules[i] = r
 		} else {
-			p.Rules = append(p.Rules, r)
+			p.w.Rules = append(p.w.Rules, r)
 		}
 	}
 }

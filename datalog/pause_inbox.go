@@ -17,46 +17,46 @@ type inboxKey struct {
 // A fact with a range of times also holds directly, because it states a condition, not an event.
 func (p *pausing) holdBack(rules int) {
 	for i := range rules {
-		r := p.Rules[i]
+		r := p.w.Rules[i]
 		id := r.Head.Relation
 		switch {
-		case p.GhostRule(&r) || !p.atNodes(id):
+		case p.w.GhostRule(&r) || !p.w.atNodes(id):
 		case r.Timing == Asynchronous:
 			entry := p.entry(id)
-			p.edit(i).Head.Relation = entry
+			p.w.edit(i).Head.Relation = entry
 		case r.Everywhere && r.singleRound():
 			inbox := p.inboxOfFact(id, int(r.lastRound()))
-			p.edit(i).Head.Relation = inbox
+			p.w.edit(i).Head.Relation = inbox
 		case r.Everywhere && r.lastRound() > 0:
-			p.copyRule(i, p.inbox(id, !p.legacy), Deductive)
+			p.w.copyRule(i, p.inbox(id, !p.legacy), Deductive)
 		}
 	}
 	p.holdBackFacts()
-	if p.Boot != NoRelation {
-		boot, node := p.Boot, variableTerm(0)
+	if p.w.Boot != NoRelation {
+		boot, node := p.w.Boot, variableTerm(0)
 		inbox := p.inbox(boot, !p.legacy)
-		p.Boot = p.helper(boot, BuiltinHelper)
-		p.add(Deductive, holds(inbox, node), holds(p.Boot, node))
-		p.alsoTimed(boot, holds(p.Boot, node))
+		p.w.Boot = p.w.helper(boot, BuiltinHelper)
+		p.w.add(Deductive, holds(inbox, node), holds(p.w.Boot, node))
+		p.alsoTimed(boot, holds(p.w.Boot, node))
 	}
 	p.dropInputs()
 }
 
 // holdBackFacts redirects the facts. Of a range, only the last round can be missed, so only that waits.
 func (p *pausing) holdBackFacts() {
-	ranged := p.rangeFacts()
-	p.Facts = slices.Clone(p.Facts)
-	for i, f := range p.Facts {
-		if !p.atNodes(f.Relation) || int(f.Relation) >= len(p.framed) { // a helper of separateTimes
+	ranged := p.w.rangeFacts()
+	p.w.Facts = slices.Clone(p.w.Facts)
+	for i, f := range p.w.Facts {
+		if !p.w.atNodes(f.Relation) || int(f.Relation) >= len(p.framed) { // a helper of separateTimes
 			continue
 		}
 		if !ranged[i] {
-			p.Facts[i].Relation = p.inboxOfFact(f.Relation, f.Time)
+			p.w.Facts[i].Relation = p.inboxOfFact(f.Relation, f.Time)
 			continue
 		}
 		f.Relation = p.inbox(f.Relation, !p.legacy)
-		if i+1 == len(ranged) || !p.Facts[i].continuedBy(p.Facts[i+1]) {
-			p.Facts = append(p.Facts, f)
+		if i+1 == len(ranged) || !p.w.Facts[i].continuedBy(p.w.Facts[i+1]) {
+			p.w.Facts = append(p.w.Facts, f)
 		}
 	}
 }
@@ -64,19 +64,19 @@ func (p *pausing) holdBackFacts() {
 // dropInputs ignores the may facts of a paused node. The inputs of rules are left to the guards of those.
 func (p *pausing) dropInputs() {
 	offered := map[RelID]RelID{}
-	for i, in := range p.Inputs {
+	for i, in := range p.w.Inputs {
 		id := in.Relation
-		if p.Relations[id].Choice != nil || !p.atNodes(id) {
+		if p.w.Relations[id].Choice != nil || !p.w.atNodes(id) {
 			continue
 		}
 		if _, known := offered[id]; !known {
-			offered[id], p.source = p.helper(id, OfferedHelper), "a paused node gets no inputs"
-			x := p.tuple(id)
+			offered[id], p.w.source = p.w.helper(id, OfferedHelper), "a paused node gets no inputs"
+			x := p.w.tuple(id)
 			taken := []Literal{holds(offered[id], x...), not(holds(p.paused, x[0]))}
-			p.add(Deductive, holds(id, x...), taken...)
+			p.w.add(Deductive, holds(id, x...), taken...)
 			p.alsoTimed(id, taken...)
 		}
-		p.Inputs[i].Relation = offered[id]
+		p.w.Inputs[i].Relation = offered[id]
 	}
 }
 
@@ -97,17 +97,17 @@ func (p *pausing) inbox(id RelID, initial bool) RelID {
 	if inbox, known := p.inboxes[key]; known {
 		return inbox
 	}
-	inbox, x := p.helper(id, InboxHelper), p.tuple(id)
+	inbox, x := p.w.helper(id, InboxHelper), p.w.tuple(id)
 	p.inboxes[key] = inbox
 	waits, paused := holds(inbox, x...), holds(p.paused, x[0])
 	if initial {
-		p.source = "a paused node keeps its initial facts and its facts with a range of times"
-		p.add(Deductive, holds(id, x...), waits)
+		p.w.source = "a paused node keeps its initial facts and its facts with a range of times"
+		p.w.add(Deductive, holds(id, x...), waits)
 	} else {
-		p.source = "messages and facts wait until a paused node resumes"
-		p.add(Deductive, holds(id, x...), waits, not(paused))
+		p.w.source = "messages and facts wait until a paused node resumes"
+		p.w.add(Deductive, holds(id, x...), waits, not(paused))
 	}
-	p.add(Inductive, waits, waits, paused)
+	p.w.add(Inductive, waits, waits, paused)
 	return inbox
 }
 

@@ -13,31 +13,31 @@ import "slices"
 // round in which it leaves. The outbox is volatile, so an outage loses it.
 func (p *pausing) holdMessages(rules int) {
 	for i := range rules {
-		r := &p.Rules[i]
-		if r.Timing == Asynchronous && r.home() >= 0 && p.atNodes(r.Body[r.home()].Atom.Relation) {
+		r := &p.w.Rules[i]
+		if r.Timing == Asynchronous && r.home() >= 0 && p.w.atNodes(r.Body[r.home()].Atom.Relation) {
 			p.holdMessagesOf(i)
 		}
 	}
 }
 
 func (p *pausing) holdMessagesOf(i int) {
-	r := *p.edit(i)
+	r := *p.w.edit(i)
 	sender := r.nameColumn(r.home(), 0)
 	// The outbox is a set, so equal terms of a sum need their bindings to stay apart.
 	columns := slices.Concat([]Term{sender}, r.summed(), r.Head.terms())
-	variables, types := p.VariableTypes(&r), []Type{}
+	variables, types := p.w.VariableTypes(&r), []Type{}
 	for _, column := range columns {
 		types = append(types, column.Type(variables))
 	}
-	outbox := p.helper(r.Head.Relation, OutboxHelper, types...)
-	x := p.tuple(outbox)
+	outbox := p.w.helper(r.Head.Relation, OutboxHelper, types...)
+	x := p.w.tuple(outbox)
 	waits, paused := holds(outbox, x...), holds(p.paused, x[0])
-	stalls := func(node Term) Literal { return holds(p.rewritten.stalls, node, wildcardTerm) }
+	stalls := func(node Term) Literal { return holds(p.w.rewritten.stalls, node, wildcardTerm) }
 
-	p.source = "the messages of a paused node leave when it resumes"
-	p.add(Inductive, waits, waits, paused)
-	p.add(Inductive, waits, waits, stalls(x[0]))
-	release := p.rule(Asynchronous, holds(r.Head.Relation, x[len(x)-len(r.Head.Args):]...), waits, not(paused), not(stalls(x[0])))
+	p.w.source = "the messages of a paused node leave when it resumes"
+	p.w.add(Inductive, waits, waits, paused)
+	p.w.add(Inductive, waits, waits, stalls(x[0]))
+	release := p.w.rule(Asynchronous, holds(r.Head.Relation, x[len(x)-len(r.Head.Args):]...), waits, not(paused), not(stalls(x[0])))
 	release.Pos, release.Source = r.Pos, r.Source
 
 	held := r
@@ -47,14 +47,14 @@ func (p *pausing) holdMessagesOf(i int) {
 		for j, column := range r.Head.Args {
 			release.Head.Args[j].Aggregate = column.Aggregate
 		}
-		held.Timing, p.Rules[i] = Deductive, release
-		p.Rules = append(p.Rules, held)
+		held.Timing, p.w.Rules[i] = Deductive, release
+		p.w.Rules = append(p.w.Rules, held)
 		return
 	}
 	held.Timing, held.Body = Inductive, append(slices.Clip(r.Body), stalls(sender))
 	r.Body = append(slices.Clip(r.Body), not(stalls(sender)))
-	p.Rules[i] = r
-	p.Rules = append(p.Rules, held, release)
+	p.w.Rules[i] = r
+	p.w.Rules = append(p.w.Rules, held, release)
 }
 
 // summed returns the variables that distinguish the bindings of a sum, after naming its wildcards.

@@ -29,69 +29,69 @@ func (p *Program) WithDueTimes(spec failure.Spec) *Program {
 func (p *pausing) separateTimes(premature []bool) {
 	p.timed, p.arrived = map[RelID]RelID{}, map[RelID]RelID{}
 	sameRound := func(r *Rule, l *Literal) bool {
-		return r.Timing == Deductive && l.Atom.At == 0 && !p.GhostRule(r)
+		return r.Timing == Deductive && l.Atom.At == 0 && !p.w.GhostRule(r)
 	}
 	// No event waits at time 1, so only skipped writes make a difference then.
-	skipped := p.affected(nil, premature, sameRound)
-	moved := p.affected(p.heldBack(), premature, sameRound)
+	skipped := p.w.affected(nil, premature, sameRound)
+	moved := p.w.affected(p.w.heldBack(), premature, sameRound)
 	differs := func(l Literal) bool {
 		return l.Kind != Comparison && (l.Atom.At == 1 && skipped[l.Atom.Relation] || l.Atom.At > 1 && moved[l.Atom.Relation])
 	}
 	var roots []RelID
-	for _, r := range p.Rules {
+	for _, r := range p.w.Rules {
 		for _, l := range r.Body {
 			if differs(l) {
 				roots = append(roots, l.Atom.Relation)
 			}
 		}
 	}
-	observed := p.Observed()
-	for id, needed := range p.Cone(roots, sameRound) {
+	observed := p.w.Observed()
+	for id, needed := range p.w.Cone(roots, sameRound) {
 		if needed && moved[id] {
 			p.addTimed(RelID(id), !observed[id])
 		}
 	}
-	for i := range p.Rules {
+	for i := range p.w.Rules {
 		p.readTimed(i, differs)
 	}
-	for i := range p.Rules {
-		timed, copied := p.timed[p.Rules[i].Head.Relation]
-		if !copied || p.Rules[i].Timing != Deductive {
+	for i := range p.w.Rules {
+		timed, copied := p.timed[p.w.Rules[i].Head.Relation]
+		if !copied || p.w.Rules[i].Timing != Deductive {
 			continue
 		}
-		p.copyRule(i, timed, Deductive)
-		last := len(p.Rules) - 1
+		p.w.copyRule(i, timed, Deductive)
+		last := len(p.w.Rules) - 1
 		p.readTimed(last, func(l Literal) bool { return l.Kind != Comparison && l.Atom.At == 0 })
-		if p.IsMayRule(&p.Rules[last]) {
+		if p.w.IsMayRule(&p.w.Rules[last]) {
 			p.guard(last)
 		}
 	}
-	p.Facts, p.Lasting = p.withTimedFacts(p.Facts), p.withTimedFacts(p.Lasting)
+	p.w.Facts, p.w.Lasting = p.withTimedFacts(p.w.Facts), p.withTimedFacts(p.w.Lasting)
 }
 
 func (p *pausing) addTimed(id RelID, protocol bool) {
-	timed := p.helper(id, TimedHelper)
-	p.Relations[timed].Purpose = cmp.Or(p.Relations[id].Purpose, TimedHelper)
+	timed := p.w.helper(id, TimedHelper)
+	p.w.Relations[timed].Purpose = cmp.Or(p.w.Relations[id].Purpose, TimedHelper)
 	p.timed[id] = timed
 	if !protocol {
 		return
 	}
 	// Neither may become an observer relation, whose rules fire while a node is down. An @next rule
 	// that reads both prevents that, although it never fires.
-	p.source = "a node derives nothing while it is down"
-	x, zero := p.tuple(id), integerTerm(0)
-	p.add(Inductive, holds(p.helper(id, AnchorHelper), x...), holds(id, x...), holds(timed, x...), compare(zero, Less, zero))
+	p.w.source = "a node derives nothing while it is down"
+	x, zero := p.w.tuple(id), integerTerm(0)
+	p.w.add(Inductive, holds(p.w.helper(id, AnchorHelper), x...), holds(id, x...), holds(timed, x...), compare(zero, Less, zero))
 }
 
 // keepTimed gives the copy of a relation, if it has one, the tuples that @next rules store.
 func (p *pausing) keepTimed(id, carried RelID) {
 	timed, copied := p.timed[id]
-	if copied && slices.Contains(p.Stable, id) {
-		p.Stable = append(p.Stable, timed)
-		p.rewritten.storedCopies = append(p.rewritten.storedCopies, [2]RelID{carried, timed})
+	if copied && slices.Contains(p.w.Stable, id) {
+		p.w.Stable = append(p.w.Stable, timed)
+		p.w.rewritten.storedCopies = append(p.w.rewritten.storedCopies, [2]RelID{carried, timed})
 		return
 	}
-	p.alsoTimed(id, holds(carried, p.tuple(id)...))
+	p.alsoTimed(id, holds(carried, p.w.tuple(id)...))
 }
 
 // storeTimed writes the copies of stable relations to stable storage too, so that they hold while a
@@ -106,9 +106,9 @@ func (w *rewriter) storeTimed() {
 
 // readTimed lets the selected premises of a rule read the copies of their relations.
 func (p *pausing) readTimed(i int, selected func(Literal) bool) {
-	for j, l := range p.Rules[i].Body {
+	for j, l := range p.w.Rules[i].Body {
 		if timed, copied := p.timed[l.Atom.Relation]; copied && selected(l) {
-			p.edit(i).Body[j].Atom.Relation = timed
+			p.w.edit(i).Body[j].Atom.Relation = timed
 		}
 	}
 }
@@ -127,7 +127,7 @@ func (p *pausing) withTimedFacts(facts []Fact) []Fact {
 // alsoTimed adds a rule for the copy of a relation, if it has one. The first premise has its columns.
 func (p *pausing) alsoTimed(id RelID, body ...Literal) {
 	if timed, copied := p.timed[id]; copied {
-		p.add(Deductive, holds(timed, body[0].Atom.Args...), body...)
+		p.w.add(Deductive, holds(timed, body[0].Atom.Args...), body...)
 	}
 }
 
@@ -138,9 +138,9 @@ func (p *pausing) entry(id RelID) RelID {
 		return inbox
 	}
 	if _, known := p.arrived[id]; !known {
-		p.arrived[id] = p.helper(id, InboxHelper)
-		arrives := holds(p.arrived[id], p.tuple(id)...)
-		p.add(Deductive, holds(inbox, p.tuple(id)...), arrives)
+		p.arrived[id] = p.w.helper(id, InboxHelper)
+		arrives := holds(p.arrived[id], p.w.tuple(id)...)
+		p.w.add(Deductive, holds(inbox, p.w.tuple(id)...), arrives)
 		p.alsoTimed(id, arrives)
 	}
 	return p.arrived[id]

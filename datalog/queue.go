@@ -94,7 +94,7 @@ func (p *Program) queuesMissing(spec failure.Spec) bool {
 
 // queueing is the rewriting of one queue.
 type queueing struct {
-	*rewriter
+	w *rewriter
 	*rewrittenQueues
 	number   int // from 1
 	inboxes  []*inbox
@@ -147,7 +147,7 @@ func (w *rewriter) queues(mode queueMode) {
 	}
 	done.helpers, done.queueMode = maps.Clone(done.helpers), mode
 	for i, declared := range w.Queues {
-		q := &queueing{rewriter: w, rewrittenQueues: done, number: i + 1}
+		q := &queueing{w: w, rewrittenQueues: done, number: i + 1}
 		for j, r := range declared.Relations {
 			q.open(r, declared.Positions[j])
 		}
@@ -162,12 +162,12 @@ func (w *rewriter) queues(mode queueMode) {
 
 // at attributes the following rules to the declaration of a relation.
 func (q *queueing) at(b *inbox) {
-	q.source, q.position = "queue "+q.Relations[b.relation].Name+";", b.position
+	q.w.source, q.position = "queue "+q.w.Relations[b.relation].Name+";", b.position
 }
 
 func (q *queueing) add(timing Timing, head Literal, body ...Literal) *Rule {
-	q.rewriter.add(timing, head, body...)
-	r := &q.Rules[len(q.Rules)-1]
+	q.w.add(timing, head, body...)
+	r := &q.w.Rules[len(q.w.Rules)-1]
 	r.Pos, r.Head.Pos = q.position, q.position
 	for i := range r.Vars {
 		r.Vars[i] = "X" + Int(int64(i+1)).String()
@@ -178,15 +178,15 @@ func (q *queueing) add(timing Timing, head Literal, body ...Literal) *Rule {
 // named returns a helper of a relation, which it adds on first use. The helper has the relation's
 // columns, and then those of an envelope.
 func (q *queueing) named(of RelID, suffix string, purpose Purpose, envelope ...Type) RelID {
-	id := q.declare(of, suffix, purpose, slices.Concat(q.Relations[of].Types, envelope))
-	q.Relations[id].Envelope = len(envelope)
+	id := q.declare(of, suffix, purpose, slices.Concat(q.w.Relations[of].Types, envelope))
+	q.w.Relations[id].Envelope = len(envelope)
 	return id
 }
 
 func (q *queueing) declare(of RelID, suffix string, purpose Purpose, types []Type) RelID {
-	key, name := queueHelper{of, suffix}, q.Relations[of].Name
+	key, name := queueHelper{of, suffix}, q.w.Relations[of].Name
 	if _, known := q.helpers[key]; !known {
-		q.helpers[key] = q.relation(Relation{Name: name + "." + suffix, Types: types, For: name, Purpose: purpose})
+		q.helpers[key] = q.w.relation(Relation{Name: name + "." + suffix, Types: types, For: name, Purpose: purpose})
 	}
 	return q.helpers[key]
 }
@@ -199,7 +199,7 @@ func (q *queueing) marking(b *inbox, purpose Purpose) RelID {
 // shared returns a helper of the whole queue, applied to the receiver and other shared variables.
 func (q *queueing) shared(suffix string, more ...Term) Literal {
 	first := q.inboxes[0].relation
-	types := q.Relations[first].Types[:1:1]
+	types := q.w.Relations[first].Types[:1:1]
 	for _, t := range more {
 		if t == sender {
 			types = append(types, Text)
@@ -211,15 +211,15 @@ func (q *queueing) shared(suffix string, more ...Term) Literal {
 }
 
 func (q *queueing) open(r RelID, position Position) {
-	b := &inbox{relation: r, position: position, tuple: q.tuple(r)}
+	b := &inbox{relation: r, position: position, tuple: q.w.tuple(r)}
 	q.at(b)
 	// The rules of another mode go, but its helpers stay, because relations must keep their numbers.
-	q.Rules = slices.DeleteFunc(q.Rules, func(r Rule) bool { return r.Source == q.source })
+	q.w.Rules = slices.DeleteFunc(q.w.Rules, func(r Rule) bool { return r.Source == q.w.source })
 	b.arrived, b.gathered = q.divert(r)
 	b.backlog = q.marking(b, BacklogHelper)
 	b.waiting = q.marking(b, WaitingHelper)
 	b.deferred = q.marking(b, DeferredHelper)
-	q.Relations[b.waiting].Queue = q.number
+	q.w.Relations[b.waiting].Queue = q.number
 	q.inboxes = append(q.inboxes, b)
 }
 
@@ -229,15 +229,15 @@ func (q *queueing) divert(r RelID) (arrived RelID, gathered bool) {
 	arrived = q.named(r, "arrived", ArrivedHelper, Text, Integer)
 	delivers := func(rule Rule) bool {
 		// The only deductive rules of a queued relation take the largest or smallest arriving tuple.
-		own := rule.Timing == Asynchronous || rule.Timing == Deductive && q.isQueued(r)
+		own := rule.Timing == Asynchronous || rule.Timing == Deductive && q.w.isQueued(r)
 		return rule.Head.Relation == arrived || rule.Head.Relation == r && own
 	}
-	gathered = slices.ContainsFunc(q.Rules, func(rule Rule) bool { return delivers(rule) && rule.Aggregates() })
-	for i := range q.Rules {
-		if !delivers(q.Rules[i]) {
+	gathered = slices.ContainsFunc(q.w.Rules, func(rule Rule) bool { return delivers(rule) && rule.Aggregates() })
+	for i := range q.w.Rules {
+		if !delivers(q.w.Rules[i]) {
 			continue
 		}
-		rule := q.edit(i)
+		rule := q.w.edit(i)
 		from, time := *rule.Location, unstamped
 		if gathered {
 			from = rule.Head.Args[0].Term
@@ -245,10 +245,10 @@ func (q *queueing) divert(r RelID) (arrived RelID, gathered bool) {
 			time = integerTerm(FreshStamp)
 		} else if q.stamped {
 			time = rule.newVariable("_Sent")
-			q.builtin(&q.Now, "now", r, Text, Integer)
-			rule.Body = append(rule.Body, holds(q.Now, from, time))
+			q.w.builtin(&q.w.Now, "now", r, Text, Integer)
+			rule.Body = append(rule.Body, holds(q.w.Now, from, time))
 		}
-		columns := q.Relations[r].Arity() // an earlier call may have added an envelope
+		columns := q.w.Relations[r].Arity() // an earlier call may have added an envelope
 		rule.Head.Relation = arrived
 		rule.Head.Args = append(rule.Head.Args[:columns:columns], HeadTerm{Term: from}, HeadTerm{Term: time})
 	}

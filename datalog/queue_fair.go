@@ -24,7 +24,7 @@ func (p *Program) Starving() RelID {
 //	p.unfair(M) :- p.eligible(M), p.overtook(N, S), notin p.due(M);
 //	starves(N) :- p.taken(M), p.unfair(M);
 func (q *queueing) limitOvertaking(b *inbox, eligible Literal) (unfair Literal) {
-	m, location := b.message(), q.Relations[b.relation].Types[0]
+	m, location := b.message(), q.w.Relations[b.relation].Types[0]
 	deferred := holds(b.deferred, m...)
 	taken, due := holds(q.marking(b, TakenHelper), m...), holds(q.marking(b, DueHelper), m...)
 	overtook := holds(q.declare(b.relation, "overtook", OvertookHelper, []Type{location, Text}), receiver, sender)
@@ -40,10 +40,10 @@ func (q *queueing) limitOvertaking(b *inbox, eligible Literal) (unfair Literal) 
 	if location != Text {
 		return unfair // no message arrives
 	}
-	if q.Starving() == NoRelation {
+	if q.w.Starving() == NoRelation {
 		q.declare(b.relation, "starves", StarvesHelper, []Type{Text})
 	}
-	starves := holds(q.Starving(), receiver)
+	starves := holds(q.w.Starving(), receiver)
 	q.add(Deductive, starves, taken, unfair)
 	// Evaluators skip relations that the protocol does not read. This rule derives nothing new.
 	q.add(Deductive, unfinished, starves, deferred, due)

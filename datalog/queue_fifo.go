@@ -77,7 +77,7 @@ func (q *queueing) mergeRetransmissions(b *inbox) {
 func (q *queueing) detectDuplicates() {
 	batch, duplicate := q.shared("batch", sender, stamp), q.shared("duplicate", sender, stamp)
 	seen, latest := q.shared("seen", sender, stamp), q.shared("latest", sender, stamp)
-	q.Relations[latest.Atom.Relation].Purpose = LatestHelper
+	q.w.Relations[latest.Atom.Relation].Purpose = LatestHelper
 	q.add(Deductive, seen, batch)
 	q.add(Deductive, seen, latest)
 	q.add(Inductive, latest, seen).Head.Args[2].Aggregate = Max

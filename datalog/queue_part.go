@@ -30,14 +30,14 @@ func (c *parcel) headerIn(helper RelID, time Term) Literal {
 // Invariant: a part waits exactly as long as its header, so a rule never sees half a message.
 // A part that arrives without a header does not wait.
 func (q *queueing) waitWithHeader(b *inbox) {
-	for i := range q.Parts {
-		d := &q.Parts[i]
+	for i := range q.w.Parts {
+		d := &q.w.Parts[i]
 		if d.Header != b.relation {
 			continue
 		}
 		arrived, _ := q.divert(d.Relation)
-		envelope := slices.Concat([]Type{Text, Integer}, q.Relations[d.Header].Types[1:])
-		c := &parcel{enclosure: q.enclosure(d)}
+		envelope := slices.Concat([]Type{Text, Integer}, q.w.Relations[d.Header].Types[1:])
+		c := &parcel{enclosure: q.w.enclosure(d)}
 		c.enclosed = q.named(d.Relation, "enclosed", ArrivedHelper, envelope...)
 		c.backlog = q.named(d.Relation, "backlog", BacklogHelper, envelope...)
 		c.waiting = q.named(d.Relation, "waiting", WaitingHelper, envelope...)
@@ -64,7 +64,7 @@ func (q *queueing) rejectMixedParts(b *inbox, d *Part, c *parcel) {
 	if !possible {
 		return
 	}
-	mixed := c.in(q.named(d.Relation, "mixed", MixedHelper, q.Relations[c.waiting].Types[len(c.part):]...), unstamped)
+	mixed := c.in(q.named(d.Relation, "mixed", MixedHelper, q.w.Relations[c.waiting].Types[len(c.part):]...), unstamped)
 	for _, body := range [][]Literal{
 		{c.headerIn(b.arrived, stamp), c.in(c.waiting, unstamped), not(c.in(c.enclosed, stamp))},
 		{c.in(c.enclosed, stamp), c.headerIn(b.backlog, unstamped), not(c.in(c.backlog, unstamped))},
@@ -84,7 +84,7 @@ func (p *Program) mixedReason(d *Part, head []Value, time int) string {
 
 // separateVersions keeps a header on a FIFO link from merging with a copy that has other parts.
 func (q *queueing) separateVersions(b *inbox, d *Part, c *parcel) {
-	present := q.named(d.Relation, "present", PresentHelper, q.Relations[c.waiting].Types[len(c.part):]...)
+	present := q.named(d.Relation, "present", PresentHelper, q.w.Relations[c.waiting].Types[len(c.part):]...)
 	gap, earlier := q.shared("gap", sender, stamp, barrier), compare(barrier, Less, stamp)
 	q.add(Deductive, c.in(present, stamp), c.in(c.backlog, stamp), compare(stamp, Greater, unstamped))
 	q.add(Deductive, c.in(present, stamp), q.original(c.in(c.enclosed, stamp))...)

@@ -43,7 +43,7 @@ func (q *queueing) take(b *inbox) {
 //	p.first1(N) :- p.candidate(N, _, …), no earlier relation has a candidate;
 //	p.first2(N, min<X>) :- p.first1(N), p.candidate(N, X, _, …);
 func (q *queueing) takeSmallest(b *inbox, candidate Literal) (prefixes []RelID) {
-	m, types := b.message(), q.Relations[b.waiting].Types
+	m, types := b.message(), q.w.Relations[b.waiting].Types
 	starting := func(of *inbox, prefix []Term) Literal {
 		rest := slices.Repeat([]Term{wildcardTerm}, len(of.message())-len(prefix))
 		return holds(q.marking(of, CandidateHelper), slices.Concat(prefix, rest)...)
@@ -75,13 +75,13 @@ func (q *queueing) inputs(b *inbox, eligible Literal, prefixes []RelID) [][]Lite
 	input := func(suffix string, options Literal, envelope ...Type) Literal {
 		id, args := q.named(b.relation, suffix, ChoiceHelper, envelope...), options.Atom.Args
 		point := &ChoicePoint{
-			Options: q.Relations[options.Atom.Relation].Name, Taken: q.Relations[prefixes[len(args)-1]].Name,
+			Options: q.w.Relations[options.Atom.Relation].Name, Taken: q.w.Relations[prefixes[len(args)-1]].Name,
 			Number: 1, Pos: b.position, Outranked: true,
 		}
 		for i := 1; i < len(args); i++ {
 			point.Columns = append(point.Columns, i)
 		}
-		q.Relations[id].Choice, q.Relations[id].Queue = point, q.number
+		q.w.Relations[id].Choice, q.w.Relations[id].Queue = point, q.number
 		return holds(id, args...)
 	}
 	option := holds(q.named(b.relation, "option", EligibleHelper), b.tuple...)
@@ -105,7 +105,7 @@ func (q *queueing) tupleNamesSender(b *inbox) bool {
 		other := func(r Rule) bool {
 			return r.Head.Relation == b.arrived && r.Head.Args[column] != r.Head.Args[len(b.tuple)]
 		}
-		if !slices.ContainsFunc(q.Rules, other) {
+		if !slices.ContainsFunc(q.w.Rules, other) {
 			return true
 		}
 	}

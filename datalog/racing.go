@@ -10,7 +10,7 @@ const maxUnfoldings = 64
 
 // racing builds the rules that detect racing updates of one keyed relation.
 type racing struct {
-	*rewriter
+	w       *rewriter
 	source  *Program
 	keyed   RelID
 	updates []updates
@@ -30,7 +30,7 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 	if p.Relations[keyed].Key == nil || p.Relations[keyed].Ghost {
 		return nil
 	}
-	x := &racing{rewriter: p.probing(keyed), source: p, keyed: keyed}
+	x := &racing{w: p.probing(keyed), source: p, keyed: keyed}
 	for _, r := range p.Rules {
 		h := p.Relations[r.Head.Relation]
 		if h.Purpose == UpdateHelper && h.For == p.Relations[keyed].Name && !r.Aggregates() {
@@ -39,7 +39,7 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 			}
 		}
 	}
-	recorded := len(x.Rules)
+	recorded := len(x.w.Rules)
 	for i, first := range x.updates {
 		for _, second := range x.updates[i:] {
 			if !(first.commute && second.commute) && !p.sameQueue(first.message, second.message) {
@@ -47,10 +47,10 @@ func (p *Program) WithRacingUpdates(keyed RelID) *Program {
 			}
 		}
 	}
-	if len(x.Rules) == recorded {
+	if len(x.w.Rules) == recorded {
 		return nil
 	}
-	return x.finish()
+	return x.w.finish()
 }
 
 // probing returns a rewriter for a copy of p whose only invariant is a new never relation. Its column is
@@ -195,7 +195,7 @@ func withDerivation(r Rule, a Atom, view Rule) Rule {
 
 // record adds a rule for each message that an update reads, if it also reads the key that it writes.
 func (x *racing) record(u unfolding) {
-	p, r, key := x.source, u.Rule, x.Relations[x.keyed].Key
+	p, r, key := x.source, u.Rule, x.w.Relations[x.keyed].Key
 	if !p.passesOn(&r) {
 		return
 	}
@@ -222,7 +222,7 @@ func (x *racing) record(u unfolding) {
 			}
 			commutes := x.commutes(u, j) && !x.hasOtherEffect(message.Atom.Relation)
 			update.Head = headOf(x.updatesBy(message.Atom.Relation, commutes), columns, r.Head.Pos)
-			x.Rules = append(x.Rules, update)
+			x.w.Rules = append(x.w.Rules, update)
 		}
 	}
 }
@@ -234,10 +234,10 @@ func (x *racing) updatesBy(message RelID, commute bool) RelID {
 		}
 	}
 	var types []Type
-	for _, column := range x.Relations[x.keyed].Key {
-		types = append(types, x.Relations[x.keyed].Types[column])
+	for _, column := range x.w.Relations[x.keyed].Key {
+		types = append(types, x.w.Relations[x.keyed].Types[column])
 	}
-	id := x.helper(message, "updates", slices.Concat(types, x.Relations[message].Types)...)
+	id := x.w.helper(message, "updates", slices.Concat(types, x.w.Relations[message].Types)...)
 	x.updates = append(x.updates, updates{id, message, commute})
 	return id
 }
@@ -245,14 +245,14 @@ func (x *racing) updatesBy(message RelID, commute bool) RelID {
 // detect derives never if two different messages update one key.
 func (x *racing) detect(a, b updates) {
 	first, second := a.helper, b.helper
-	key, one := len(x.Relations[x.keyed].Key), x.tuple(first)
+	key, one := len(x.w.Relations[x.keyed].Key), x.w.tuple(first)
 	other := slices.Clone(one[:key])
-	for column := key; column < x.Relations[second].Arity(); column++ {
+	for column := key; column < x.w.Relations[second].Arity(); column++ {
 		other = append(other, variableTerm(len(one)+column))
 	}
-	race, both := holds(x.Never, one[0]), []Literal{holds(first, one...), holds(second, other...)}
+	race, both := holds(x.w.Never, one[0]), []Literal{holds(first, one...), holds(second, other...)}
 	if a.message != b.message {
-		x.add(Deductive, race, both...)
+		x.w.add(Deductive, race, both...)
 		return
 	}
 	differs := NotEqual
@@ -260,6 +260,6 @@ func (x *racing) detect(a, b updates) {
 		differs = Less // each pair once
 	}
 	for column := key; column < len(one); column++ {
-		x.add(Deductive, race, append(slices.Clip(both), compare(one[column], differs, other[column]))...)
+		x.w.add(Deductive, race, append(slices.Clip(both), compare(one[column], differs, other[column]))...)
 	}
 }

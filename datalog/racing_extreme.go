@@ -5,7 +5,7 @@ import "slices"
 // commutes reports whether an update of a max or min column uses the old value, which the given premise
 // reads, only to test that the new value is better. Such updates have the same result in every order.
 func (x *racing) commutes(u unfolding, read int) bool {
-	keyed := x.Relations[x.keyed]
+	keyed := x.w.Relations[x.keyed]
 	if keyed.Extreme == NoAggregate || u.Body[read].Kind != Positive {
 		return false
 	}

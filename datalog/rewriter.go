@@ -6,7 +6,8 @@ import (
 	"slices"
 )
 
-// rewriter adds relations and rules to a copy of a program.
+// rewriter adds relations and rules to a copy of a program. Keep it in a named field: the compiler
+// generates wrappers for its more than 200 methods in each struct that embeds it.
 type rewriter struct {
 	*Program
 	source string // the Source of the rules that add creates

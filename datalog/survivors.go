@@ -4,7 +4,7 @@ import "slices"
 
 // survivors rewrites pre and post so that they do not read the state of crashed nodes.
 type survivors struct {
-	*rewriter
+	w       *rewriter
 	theory  *theory
 	strings func(RelID, int) map[string]bool
 	crashes func(node string) bool
@@ -32,10 +32,10 @@ func (p *Program) WithSurvivorsOnly(nodes []string, crashes func(node string) bo
 	q := *p
 	q.Relations, q.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
 	s := &survivors{
-		rewriter: &rewriter{Program: &q}, theory: newTheory(p),
+		w: &rewriter{Program: &q}, theory: newTheory(p),
 		strings: p.ColumnStrings(nodes), crashes: crashes, copies: map[RelID]RelID{},
 	}
-	s.builtin(&q.Crash, "crash", p.Post, Text, Text, Integer)
+	s.w.builtin(&q.Crash, "crash", p.Post, Text, Text, Integer)
 	s.guards = s.mayReadCrashed
 	post := s.copyOf(p.Post)
 	read := s.guarded
@@ -45,15 +45,15 @@ func (p *Program) WithSurvivorsOnly(nodes []string, crashes func(node string) bo
 	s.copies, s.guards = map[RelID]RelID{}, func(_ *Rule, a Atom) bool {
 		return slices.ContainsFunc(read, func(x Premise) bool { return x.Atom.Relation == a.Relation })
 	}
-	x := s.tuple(p.Pre)
+	x := s.w.tuple(p.Pre)
 	body := []Literal{holds(p.Pre, x...), holds(p.Post, x...), holds(s.copyOf(p.Pre), x...)}
 	for column, t := range p.Relations[p.Pre].Types {
 		if t == Text {
 			body = append(body, s.survives(x[column]))
 		}
 	}
-	q.Pre, q.Post, q.Never = s.helper(p.Pre, "owed"), post, NoRelation
-	s.add(Deductive, holds(q.Pre, x...), body...)
+	q.Pre, q.Post, q.Never = s.w.helper(p.Pre, "owed"), post, NoRelation
+	s.w.add(Deductive, holds(q.Pre, x...), body...)
 	for i := range q.Rules {
 		q.Rules[i].ID = i
 	}
@@ -73,7 +73,7 @@ func (s *survivors) copyOf(id RelID) RelID {
 	if known, found := s.copies[id]; found {
 		return known
 	}
-	copied := s.helper(id, "surviving")
+	copied := s.w.helper(id, "surviving")
 	s.copies[id] = copied
 	for _, source := range s.theory.rules[id] {
 		r := *source
@@ -81,7 +81,7 @@ func (s *survivors) copyOf(id RelID) RelID {
 		for i, l := range source.Body {
 			switch a := l.Atom; {
 			case l.Kind != Positive || a.At > 0:
-			case s.isView(a.Relation) && s.Relations[a.Relation].Name != s.LocalTime:
+			case s.isView(a.Relation) && s.w.Relations[a.Relation].Name != s.w.LocalTime:
 				r.Body[i].Atom.Relation = s.copyOf(a.Relation)
 			case s.guards(source, a):
 				s.guarded = append(s.guarded, Premise{source, a})
@@ -93,13 +93,13 @@ func (s *survivors) copyOf(id RelID) RelID {
 				r.Body = append(r.Body, s.survives(node))
 			}
 		}
-		s.Rules = append(s.Rules, r)
+		s.w.Rules = append(s.w.Rules, r)
 	}
 	return copied
 }
 
 func (s *survivors) survives(node Term) Literal {
-	return not(holds(s.Crash, Term{Kind: Wildcard}, node, Term{Kind: Wildcard}))
+	return not(holds(s.w.Crash, Term{Kind: Wildcard}, node, Term{Kind: Wildcard}))
 }
 
 // mayReadCrashed reports whether a premise of post can match the state of a crashed node, which

@@ -41,7 +41,7 @@ func (w *rewriter) defineFailing(unbounded bool) {
 
 // disk is the rewriting of one relation p that is declared with synced by.
 type disk struct {
-	*rewriter
+	w             *rewriter
 	id            RelID
 	x, key        []Term // a variable for each column, and those of the key
 	keyTypes      []Type
@@ -108,7 +108,7 @@ func (w *rewriter) unsynced(id RelID) {
 }
 
 func (w *rewriter) newDisk(id RelID) *disk {
-	d, r := &disk{rewriter: w, id: id, x: w.tuple(id)}, w.Relations[id]
+	d, r := &disk{w: w, id: id, x: w.tuple(id)}, w.Relations[id]
 	w.source = "stable " + r.Name + " synced by " + r.SyncedBy + ";"
 	flush, _ := w.Lookup(r.SyncedBy)
 	node := d.x[0]
@@ -150,18 +150,18 @@ func (d *disk) otherValues(relation RelID) (cases [][]Literal) {
 	return cases
 }
 
-func (d *disk) keepUntilFlush(l Literal) { d.add(Inductive, l, l, d.unflushed) }
+func (d *disk) keepUntilFlush(l Literal) { d.w.add(Inductive, l, l, d.unflushed) }
 
 // beforeOutage extends premises by those for an outage in the next round without a flush.
 func (d *disk) beforeOutage(body ...Literal) []Literal {
-	return append(body, holds(d.rewritten.failing, d.x[0]), d.unflushed)
+	return append(body, holds(d.w.rewritten.failing, d.x[0]), d.unflushed)
 }
 
 // lostWrite adds the tuples that a lost write can name, and the fault itself.
 func (d *disk) lostWrite(optionsPurpose, inputPurpose Purpose) (options, input RelID) {
-	options, input = d.helper(d.id, optionsPurpose), d.helper(d.id, inputPurpose)
-	d.Relations[input].Choice = &ChoicePoint{
-		Options: d.Relations[options].Name, Optional: true, Repeats: failure.Unlimited, Fault: failure.LostWrite, Pos: d.Defined(d.id),
+	options, input = d.w.helper(d.id, optionsPurpose), d.w.helper(d.id, inputPurpose)
+	d.w.Relations[input].Choice = &ChoicePoint{
+		Options: d.w.Relations[options].Name, Optional: true, Repeats: failure.Unlimited, Fault: failure.LostWrite, Pos: d.w.Defined(d.id),
 	}
 	return options, input
 }
@@ -169,9 +169,9 @@ func (d *disk) lostWrite(optionsPurpose, inputPurpose Purpose) (options, input R
 // fault adds a lost write of the round before an outage, and the tuples that it affects.
 func (d *disk) fault(purposes [3]Purpose, body []Literal, unless ...Literal) (options, input, affected RelID) {
 	options, input = d.lostWrite(purposes[0], purposes[1])
-	affected = d.helper(d.id, purposes[2])
-	d.add(Deductive, holds(options, d.x...), d.beforeOutage(body...)...)
-	d.add(Deductive, holds(affected, d.x...), append([]Literal{holds(options, d.x...), holds(input, d.x...)}, unless...)...)
+	affected = d.w.helper(d.id, purposes[2])
+	d.w.add(Deductive, holds(options, d.x...), d.beforeOutage(body...)...)
+	d.w.add(Deductive, holds(affected, d.x...), append([]Literal{holds(options, d.x...), holds(input, d.x...)}, unless...)...)
 	return options, input, affected
 }
 
@@ -181,17 +181,17 @@ func (d *disk) fault(purposes [3]Purpose, body []Literal, unless ...Literal) (op
 //	p.reverted(K, V) :- failing(N), notin flush(N), p.version(K, V), notin p.next(K, V), p.reverts(K, V);
 func (d *disk) revert(lost RelID) RelID {
 	x := d.x
-	version, ambiguous := d.helper(d.id, VersionHelper), d.helper(d.id, AmbiguousHelper, d.keyTypes...)
-	d.add(Deductive, holds(version, x...), holds(d.carried, x...))
+	version, ambiguous := d.w.helper(d.id, VersionHelper), d.w.helper(d.id, AmbiguousHelper, d.keyTypes...)
+	d.w.add(Deductive, holds(version, x...), holds(d.carried, x...))
 	d.keepUntilFlush(holds(version, x...))
 	options, reverts, reverted := d.fault([3]Purpose{RevertibleHelper, RevertsHelper, RevertedHelper},
 		[]Literal{holds(version, x...), not(holds(d.next, x...))}, d.lacksKey(lost, x), not(holds(ambiguous, d.key...)))
 	for _, other := range d.otherValues(reverts) {
-		d.add(Deductive, holds(ambiguous, d.key...), append([]Literal{holds(reverts, x...)}, other...)...)
+		d.w.add(Deductive, holds(ambiguous, d.key...), append([]Literal{holds(reverts, x...)}, other...)...)
 	}
-	d.add(Inductive, holds(d.id, x...), holds(reverted, x...))
-	d.add(Inductive, holds(d.carried, x...), holds(reverted, x...))
-	if len(d.key) < len(x) && !d.rewritten.legacy {
+	d.w.add(Inductive, holds(d.id, x...), holds(reverted, x...))
+	d.w.add(Inductive, holds(d.carried, x...), holds(reverted, x...))
+	if len(d.key) < len(x) && !d.w.rewritten.legacy {
 		d.revertSets(options, reverted, d.lacksKey(lost, x), d.lacksKey(reverts, x))
 	}
 	return reverted
@@ -207,29 +207,29 @@ func (d *disk) revert(lost RelID) RelID {
 //	p.reverted(K, V) :- p.marked(K, V), failing(N), notin flush(N), if no other fault names K;
 func (d *disk) revertSets(revertible, reverted RelID, noOtherFault ...Literal) {
 	x, stored := d.x, holds(d.carried, d.x...)
-	crowded, alone := holds(d.helper(d.id, CrowdedHelper, d.keyTypes...), d.key...), holds(d.helper(d.id, AloneHelper), x...)
+	crowded, alone := holds(d.w.helper(d.id, CrowdedHelper, d.keyTypes...), d.key...), holds(d.w.helper(d.id, AloneHelper), x...)
 	for _, other := range d.otherValues(d.carried) {
-		d.add(Deductive, crowded, append([]Literal{stored}, other...)...)
+		d.w.add(Deductive, crowded, append([]Literal{stored}, other...)...)
 	}
-	d.add(Deductive, alone, stored, not(crowded))
+	d.w.add(Deductive, alone, stored, not(crowded))
 	d.keepUntilFlush(alone)
 	for _, other := range d.otherValues(d.next) {
-		d.add(Deductive, holds(revertible, x...), d.beforeOutage(slices.Concat([]Literal{alone, holds(d.next, x...)}, other)...)...)
+		d.w.add(Deductive, holds(revertible, x...), d.beforeOutage(slices.Concat([]Literal{alone, holds(d.next, x...)}, other)...)...)
 	}
 
 	options, durable := d.lostWrite(VersionHelper, DurableHelper)
-	marked, earlier := holds(d.helper(d.id, MarkedHelper), x...), d.helper(d.id, MarkedHelper)
-	d.add(Deductive, holds(options, x...), stored, crowded, d.unflushed, d.lacksKey(earlier, x))
-	named := d.tuple(d.id)
+	marked, earlier := holds(d.w.helper(d.id, MarkedHelper), x...), d.w.helper(d.id, MarkedHelper)
+	d.w.add(Deductive, holds(options, x...), stored, crowded, d.unflushed, d.lacksKey(earlier, x))
+	named := d.w.tuple(d.id)
 	for i, column := range x {
 		if !slices.Contains(d.key, column) {
 			named[i] = variableTerm(len(x) + i)
 		}
 	}
-	d.add(Deductive, marked, holds(durable, named...), holds(options, named...), stored)
-	d.add(Deductive, marked, holds(earlier, x...))
-	d.add(Inductive, holds(earlier, x...), marked, d.unflushed)
-	d.add(Deductive, holds(reverted, x...), append(d.beforeOutage(marked), noOtherFault...)...)
+	d.w.add(Deductive, marked, holds(durable, named...), holds(options, named...), stored)
+	d.w.add(Deductive, marked, holds(earlier, x...))
+	d.w.add(Inductive, holds(earlier, x...), marked, d.unflushed)
+	d.w.add(Deductive, holds(reverted, x...), append(d.beforeOutage(marked), noOtherFault...)...)
 }
 
 // nextRules lists the @next rules of a relation.
