@@ -52,7 +52,7 @@ func (p *Program) WithExpiry(t Timer) *Program {
 }
 
 // WithStoppedTimer returns a program whose only invariant is violated if a pause stops a timer. It is nil
-// unless p has pauses, the timer runs at a node, and only invariants depend on it.
+// unless p has pauses and [Program.OnlyInvariantsRead] the timer.
 func (p *Program) WithStoppedTimer(t Timer) *Program {
 	if !p.rewritten.pauses || p.rewritten.legacy || !p.OnlyInvariantsRead(t) {
 		return nil
@@ -63,7 +63,8 @@ func (p *Program) WithStoppedTimer(t Timer) *Program {
 	return w.finish()
 }
 
-// OnlyInvariantsRead reports whether a timer runs at a node although no message or state depends on it.
+// OnlyInvariantsRead reports whether a timer runs at a node although no message or state depends on it, and
+// its expiry leads to a violation. A timer that invariants read under a negation models what the node believes.
 func (p *Program) OnlyInvariantsRead(t Timer) bool {
 	source := p.WithoutFaults()
 	var effects []RelID
@@ -72,5 +73,6 @@ func (p *Program) OnlyInvariantsRead(t Timer) bool {
 			effects = append(effects, r.Head.Relation)
 		}
 	}
-	return !p.Relations[t.Timeout].Ghost && !source.Cone(effects, nil)[t.Timeout]
+	accuses := source.Cone([]RelID{source.Never, source.Pre}, func(_ *Rule, l *Literal) bool { return l.Kind == Positive })
+	return !p.Relations[t.Timeout].Ghost && accuses[t.Timeout] && !source.Cone(effects, nil)[t.Timeout]
 }

@@ -275,6 +275,27 @@ func TestSchemaIsStrict(t *testing.T) {
 
 // rare are programs that make commands print what the protocols do not.
 var rare = map[string]string{
+	"wide.ded": `// molly: async=reliable
+role proposer = "p1", "p2", "p3";
+role acceptor = "a1", "a2", "a3";
+const Spread = 50;
+queue accept;
+queue report;
+persistent vote(A, B, V) key(A) default (-1, -1) at acceptor;
+number(proposer, 0)@1;
+number(P, K + 1) :- number(P, K), K + 1 < Spread;
+draws(P, choose<B>, choose<V>) :- number(P, B), number(P, V);
+accept(A, P, B, V)@async :- draws(P, B, V), acceptor(A);
+vote(A, B, V)@next, report(P, A, OB, OV)@async :- accept(A, P, B, V), vote(A, OB, OV), B >= OB;
+never("out of range") :- report(_, _, B, _), B >= Spread;`,
+	"only-safe.ded": `// molly: async=reliable pauses=any nodes=a,b
+queue ping;
+persistent got;
+ping("b", 1)@async :- boot("a");
+ping(M, 2 * K)@async, got(N)@next :- ping(N, K), member(N, M), M != N, K < 1000000;
+never("zero") :- ping(_, K), K < 1;
+pre(N) :- member(N, N);
+post(N) :- got(N);`,
 	"unconfirmed.ded": `role server = "server";
 stable persistent number(S, K) key(S) default 0 at server;
 number(S, K + 9223372036854775807 + 1)@next :- number(S, K);
@@ -385,6 +406,9 @@ post(N) :- got(N);`,
 
 // unusual are commands that print what is there in some cases only.
 const unusual = `
+verify only-safe.ded --effort 1 --json
+prove only-safe.ded --cap ping=8 --json
+verify wide.ded --effort 1 --json
 verify open.ded --json
 verify open.ded --eff 0 --json
 verify open.ded --eot 3 --json

@@ -125,7 +125,7 @@ func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
 		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
 	}
 	p.provedSafety(a.Safe, nil)
-	if a.Cap != "" && capHelps(s.Program) {
+	if a.Cap != "" && a.Safe == nil && capHelps(s.Program) {
 		p.printf("To prove safety for small values, use molly prove with --cap %s.\n", Quote(a.Cap+"=3"))
 	}
 	if a.Beyond != nil {

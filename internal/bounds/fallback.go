@@ -14,6 +14,9 @@ import (
 // fallbackWork limits the random runs that stand in for a search under given bounds.
 const fallbackWork = DefaultEffort * meter.Second / simulationPart
 
+// fallbackPatience is how long they may take to end after a timeout.
+const fallbackPatience = 150 * time.Millisecond
+
 // TooLarge reports whether a size limit has ended the listing or the evaluation of all runs.
 func TooLarge(err error) bool {
 	listing, failed := errors.AsType[*datalog.ListingError](err)
@@ -42,29 +45,44 @@ func Fallback(ctx context.Context, p Problem, exact func() error) (*Answer, erro
 		case <-begin:
 		case <-halfTime:
 		}
-		limited, cancel := meter.WithLimit(background, fallbackWork)
+		sampling, cancel := meter.WithLimit(background, fallbackWork)
 		defer cancel()
-		s.simulate(limited)
+		s.simulate(sampling)
+		if s.simulated != nil {
+			shrinking, cancel := meter.WithLimit(background, fallbackWork)
+			defer cancel()
+			s.Verdict, s.err = s.simulatedVerdict(shrinking)
+		}
 	}()
 	err := exact()
+	var patience <-chan time.Time
 	if !TooLarge(err) {
 		stop()
+		patience = time.After(fallbackPatience)
 	}
 	close(begin)
-	<-done
 	if !TooLarge(err) && !errors.Is(err, context.DeadlineExceeded) {
 		return nil, nil
-	} else if s.err != nil {
+	}
+	select {
+	case <-done:
+	case <-patience: // one run of this spec takes too long, and its confirmation cannot be cancelled
+		return nil, nil
+	}
+	if s.err != nil {
 		return nil, s.err
 	}
 	s.Limit = err
 	s.noteGrowth(err)
-	limited, cancel := meter.WithLimit(ctx, fallbackWork)
-	defer cancel()
-	s.Verdict, s.err = s.conclude(limited)
+	if s.Verdict == nil {
+		limited, cancel := meter.WithLimit(ctx, fallbackWork)
+		defer cancel()
+		s.Verdict, s.err = s.bestVerdict(limited)
+	}
 	if s.err != nil {
 		return nil, s.err
 	}
+	s.Verdict.Simulated = &s.Simulated
 	if v := s.Verdict; v.Kind == verify.Unknown {
 		v.Strategy, v.Executions = verify.Random, s.Simulated.Runs
 	}

@@ -13,6 +13,9 @@ import (
 // effortUnit is the effort of verify that one unit of Options.Effort stands for.
 const effortUnit = 10
 
+// proofShare divides that effort if no proof is tried, which would take most of it.
+const proofShare = 4
+
 const lateInput = "pre and post cannot wait for a late input; declare the waiting relation transient"
 
 // check decides one class of invariants in a row, as verify does without bounds.
@@ -28,6 +31,7 @@ func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check,
 	c.Program, c.how = p, bounds.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec}
 	if smaller != nil && smaller.Verdict == Certified {
 		c.how.NoProof = smaller.Reason // a wider model would fare no better
+		c.how.Effort /= proofShare
 	}
 	return c, err
 }

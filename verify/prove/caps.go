@@ -53,7 +53,7 @@ const auditedRounds = 24
 // failure-free run.
 func (r *Result) auditCaps(ctx context.Context, p *datalog.Program) {
 	o := r.Options
-	if r.Verdict != Proved || len(o.Caps) == 0 {
+	if r.Verdict != Proved || len(o.Caps) == 0 || o.skipAudit {
 		return
 	}
 	limited, cancel := meter.WithLimit(ctx, simulate.AuditWork(0))

@@ -58,6 +58,7 @@ type Options struct {
 	skipSimulation  bool // lets tests leave everything to IC3
 	engines         engines
 	withoutSymmetry bool             // lets tests enumerate all states
+	skipAudit       bool             // lets tests prove a program that fails beyond its caps
 	skipProbe       bool             // spares tests of finite programs the time of probeGrowth
 	waived          serial.Condition // lets tests show that it is needed
 }

@@ -12,6 +12,7 @@ type Linearizable struct {
 	Steps     []*Clause // the rules of the object
 	Unchecked []string  // the operations that can return anything
 	Clients   []string
+	Keys      []string          // with PerKey, a superset of the keys that are strings
 	Slots     int               // for each client
 	Helpers   map[string]string // the generated relations, by their names in the monitor's rules
 }

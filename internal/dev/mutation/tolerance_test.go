@@ -3,8 +3,8 @@ package mutation
 // tolerance are bugs in the failure models of a tolerance table, and in the roles that they name.
 var tolerance = []mutant{
 	{
-		name: "a row outside the combination inherits its proof", file: "internal/tolerance/row.go",
-		old: "class(w).alwaysHolds() && includes(traits, w, row)", new: "class(w).alwaysHolds() && (w.Name == CombinedRow || includes(traits, w, row))",
+		name: "a row inherits the proof of one that does not include it", file: "internal/tolerance/row.go",
+		old: "class(others.wider).alwaysHolds() && includes(traits, others.wider, row)", new: "class(others.wider).alwaysHolds()",
 		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{

@@ -31,7 +31,7 @@ func Rewrite(s *unit.Desugaring, list []*ast.Clause) []*ast.Clause {
 		m.describeOperations()
 		m.seatOperations()
 		m.add(verdictRules, m.searchOrders())
-		if l.PerKey && len(l.Clients) > 1 {
+		if m.mayCross() {
 			m.checkCrossings()
 		}
 		list = append(list, m.rules...)
@@ -168,6 +168,14 @@ func (m *monitor) seatOperations() {
 		m.add(seatRules, values)
 	}
 	m.add(slotRules+`overfull(C) :- passed(C, AnyK, _);`, nil)
+}
+
+// mayCross reports whether there can be several clients and several keys.
+func (m *monitor) mayCross() bool {
+	if !m.PerKey || len(m.Clients) < 2 {
+		return false
+	}
+	return m.types(m.Call.Name)[fixedColumns] != datalog.Text || len(m.Keys) > 1
 }
 
 // checkCrossings repeats the search for the keys between which clients cross; see crossingRules.

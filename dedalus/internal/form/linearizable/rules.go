@@ -95,8 +95,8 @@ leads(K, To) :- moves(_, K, _, To, _);
 leads(K, To) :- leads(K, Via), moves(_, Via, _, To, _);
 crossing(K, To) :- moves(_, K, _, To, _), leads(To, K);
 waits(D, K, I, Turn, C, J, T) :-
-    moves(D, _, _, K, Id), seated(D, K, I, Turn, Id), moves(C, K, Other, To, _), crossing(K, To), seated(C, K, J, U, Other),
-    C != D, (T == 0 or T == 1, U == 2);`
+    moves(D, From, _, K, Id), crossing(From, K), seated(D, K, I, Turn, Id),
+    moves(C, K, Other, To, _), crossing(K, To), seated(C, K, J, U, Other), C != D, (T == 0 or T == 1, U == 2);`
 
 // strictVerdictRules start the strict search from the configurations of the first. The violation is a cycle
 // of crossings whose keys all have no strict order.

@@ -19,7 +19,9 @@ const (
 )
 
 func (d declaration) allotSlots() {
-	d.Clients = slices.Sorted(maps.Keys(columnStrings(d.u)[column{d.Call.Name, 0}]))
+	held := columnStrings(d.u)
+	d.Clients = slices.Sorted(maps.Keys(held[column{d.Call.Name, 0}]))
+	d.Keys = slices.Sorted(maps.Keys(held[column{d.Call.Name, fixedColumns}]))
 	d.Slots = max(1, min(d.estimateOpen(), maxOpen, maxSlots/max(1, len(d.Clients))))
 	if d.Open != nil {
 		n, ok := d.Open.Number()
