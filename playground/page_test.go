@@ -124,7 +124,7 @@ func TestVerify(t *testing.T) {
 		v.Expect(`(e => [e.clientWidth > 0, e.scrollWidth - e.clientWidth, e.scrollHeight - e.clientHeight])(
 			document.getElementById("verdict"))`, "true,0,0")
 	}
-	v.Wait(`document.querySelectorAll("#view-diagram .message").length === 1`)
+	v.Wait(`document.querySelectorAll("#view-diagram .message").length === 2`)
 	var e engine.Engine
 	native := string(e.Call(t.Context(), "verify", []byte(`{"main": "delivery/simple.ded", "settings": {}, "all": false}`), nil))
 	words := seconds.ReplaceAllString(v.Text(`document.getElementById("verdict").textContent`), "0.000 s")

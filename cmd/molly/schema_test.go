@@ -275,7 +275,7 @@ func TestSchemaIsStrict(t *testing.T) {
 
 // rare are programs that make commands print what the protocols do not.
 var rare = map[string]string{
-	"wide.ded": `// molly: async=reliable
+	"ballots.ded": `// molly: async=reliable
 role proposer = "p1", "p2", "p3";
 role acceptor = "a1", "a2", "a3";
 const Spread = 50;
@@ -408,7 +408,7 @@ post(N) :- got(N);`,
 const unusual = `
 verify only-safe.ded --effort 1 --json
 prove only-safe.ded --cap ping=8 --json
-verify wide.ded --effort 1 --json
+verify ballots.ded --effort 1 --json
 verify open.ded --json
 verify open.ded --eff 0 --json
 verify open.ded --eot 3 --json

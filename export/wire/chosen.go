@@ -17,8 +17,6 @@ type Reach struct {
 	// crashes were assumed to stop in time for the protocol to react
 	Settle bool   `json:"settle,omitempty"`
 	Reason string `json:"reason,omitempty"` // why there is no proof
-	// the never invariants that are proved for all bounds, although the other invariants are not
-	Proved []string `json:"proved_invariants,omitempty"`
 	// for a violation that is checked at EOT, a much later time at which the scenario still has one
 	Lasts   int    `json:"still_violated_at,omitempty"`
 	Command string `json:"command,omitempty"` // with --look-further, the command that shows the counterexample
@@ -29,7 +27,7 @@ func NewReach(a *bounds.Answer) *Reach {
 	if a == nil {
 		return nil
 	}
-	out := &Reach{Answer: string(verify.Unknown), Settle: a.Settled, Reason: a.NoProof, Proved: a.Safe, Lasts: a.Lasts}
+	out := &Reach{Answer: string(verify.Unknown), Settle: a.Settled, Reason: a.NoProof, Lasts: a.Lasts}
 	if v := a.Verdict; a.Proof != nil {
 		out.Answer, out.Recovery = string(prove.Proved), &a.Proof.Recovery
 	} else if v != nil && v.Kind != verify.Unknown {

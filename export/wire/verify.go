@@ -71,7 +71,9 @@ type Verify struct {
 	Cutoffs []string `json:"cutoffs,omitempty"`
 	// without EOT or EFF, how far the verdict reaches; spec then has the bounds that Molly chose
 	Chosen *Reach `json:"chosen,omitempty"`
-	// with --look-further, the result of a short search beyond certified bounds
+	// without EOT or EFF, the never invariants that are proved for all bounds, although the others are not
+	Proved []string `json:"proved_invariants,omitempty"`
+	// with --look-further, the result of a short search beyond certified bounds, or with one more node
 	Further *Reach `json:"further,omitempty"`
 	// the verdict on each invariant and reachability claim
 	Properties []PropertyVerdict `json:"properties,omitempty"`

@@ -35,8 +35,9 @@ func (t *teller) gain(f eval.FactID) *Step {
 		s.defaulted = true
 		t.explainDefault(s)
 	} else if ok {
-		s.received = b.rule.Timing == datalog.Asynchronous
-		if b.rule.Timing == datalog.Inductive {
+		waited := t.program.Relations[b.rule.Head.Relation].Purpose == datalog.InboxHelper // for a pause to end
+		s.received = b.rule.Timing == datalog.Asynchronous || waited && t.sent[fact.Relation]
+		if b.rule.Timing == datalog.Inductive && !waited {
 			s.Time--
 		}
 		if s.Node == "" && !s.received {

@@ -134,6 +134,9 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out.Warnings, out.Elapsed = wire.Diagnostics(r.Warnings), wire.Seconds(r.Elapsed)
 	out.Cause, out.Outlook = wire.NewCause(why.Summary), wire.NewOutlook(why.Outlook)
 	out.Chosen = wire.NewReach(r.Choice)
+	if r.Choice != nil {
+		out.Proved = r.Choice.Safe
+	}
 	if r.Choice != nil && r.Choice.Proof != nil {
 		out.Cutoffs = tolerance.Cutoffs(r.Question.Datalog(), implies.Unbounded(r.Choice.Proof.Options.Spec))
 	}
