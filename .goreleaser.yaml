@@ -48,12 +48,14 @@ archives:
       - hazard/cnf/lexleader.go
       - internal/dev/architecture/layers_test.go
       - internal/dev/bench/programs/*.ded
+      - internal/dev/bench/testdata/interleaved
       - internal/dev/bench/testdata/tlc
       - internal/dev/laws/doc.go
       - node/etcdraft/README.md
       - node/process/samples
       - node/sample/lock/lock.go
       - verify/certify/testdata/{acl2.lsp,second.py}
+      - verify/prove/testdata/corner
       - verify/testdata/failure-cases.md
       - src: packed/man/*
         dst: man/man1
