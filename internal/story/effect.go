@@ -14,6 +14,9 @@ func agree(a, b []datalog.Value) bool {
 // readers returns the attempts of some rules that read a fact.
 func (t *teller) readers(rules []*datalog.Rule, f eval.FactID, failures int) (list []binding) {
 	for _, rule := range rules {
+		if t.purpose(rule.Head.Relation) == datalog.RejectedHelper {
+			continue // it only ranks the options of a choice, pair by pair
+		}
 		for _, l := range rule.Body {
 			if l.Kind != datalog.Positive || l.Atom.Relation != t.run.Relation(f) || l.Atom.At > 0 {
 				continue

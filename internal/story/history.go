@@ -59,6 +59,12 @@ func (h *history) find(pattern datalog.Fact) (list []eval.FactID) {
 	if pattern.Time < 1 || pattern.Time > h.run.EOT() {
 		return nil
 	}
+	if len(pattern.Args) == h.program.Relations[pattern.Relation].Arity() && !slices.ContainsFunc(pattern.Args, isAny) {
+		if f, found := h.run.Find(pattern.Relation, pattern.Time, pattern.Args); found {
+			return []eval.FactID{f}
+		}
+		return nil
+	}
 	for _, f := range h.run.At(pattern.Relation, pattern.Time) {
 		if covers(pattern, datalog.Fact{Relation: pattern.Relation, Args: h.run.Args(f)}) {
 			list = append(list, f)
