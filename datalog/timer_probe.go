@@ -23,11 +23,7 @@ func (p *Program) WithRestarts(t Timer) (_ *Program, changing []int) {
 		return nil, nil
 	}
 	w := p.probing(t.Armed)
-	before := w.observer(t.Armed, LastedHelper)
-	old, renewed := w.pair(t.Armed, steady)
-	w.add(Inductive, holds(before, old...), holds(t.Armed, old...))
-	w.add(Deductive, holds(w.Never, old[0]), holds(before, old...), holds(t.Armed, renewed...),
-		not(holds(t.Armed, old...)), not(holds(before, renewed...)))
+	w.forbidRenewal(t.Armed, steady)
 	return w.finish(), changing
 }
 

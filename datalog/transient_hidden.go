@@ -21,12 +21,20 @@ func (p *Program) WithRenewals(t Transient) (_ *Program, steady []int) {
 		return nil, nil
 	}
 	w := p.probing(t.Relation)
-	before := w.observer(t.Relation, LastedHelper)
-	old, renewed := w.pair(t.Relation, steady)
-	w.add(Inductive, holds(before, old...), holds(t.Relation, old...))
-	w.add(Deductive, holds(w.Never, old[0]), holds(before, old...), holds(t.Relation, renewed...),
-		not(holds(t.Relation, old...)), not(holds(before, renewed...)), holds(w.rewritten.calm, nowhere))
+	w.forbidRenewal(t.Relation, steady, holds(w.rewritten.calm, nowhere))
 	return w.finish(), steady
+}
+
+// forbidRenewal adds the invariant that, under the given conditions, no tuple of a relation replaces one
+// that has the same steady columns.
+func (w *rewriter) forbidRenewal(id RelID, steady []int, conditions ...Literal) {
+	before := w.observer(id, LastedHelper)
+	old, renewed := w.pair(id, steady)
+	w.add(Inductive, holds(before, old...), holds(id, old...))
+	replaced := []Literal{
+		holds(before, old...), holds(id, renewed...), not(holds(id, old...)), not(holds(before, renewed...)),
+	}
+	w.add(Deductive, holds(w.Never, old[0]), append(replaced, conditions...)...)
 }
 
 // changes reports whether a column is a clock, an aggregate, a stored value that is computed from the
