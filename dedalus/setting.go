@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"unicode"
 	"unicode/utf8"
 
@@ -115,13 +114,13 @@ func (p *Program) WithChoices(s Setting) (*Program, error) {
 // all of them are known. It also returns them, for Spec.Inputs.
 func (p *Program) WithInputs(s Setting, list func() (*datalog.Program, error)) (*Program, *failure.Inputs, error) {
 	bounds := fmt.Sprintf("%q %v %t", s.Nodes, s.Spec, s.Spec.Legacy)
-	latest := p.settled.latest.Load()
-	if latest == nil || latest.source != p.program || latest.bounds != bounds {
+	latest := p.settled.last()
+	if latest.source != p.program || latest.bounds != bounds {
 		bound, err := list()
 		if err != nil {
 			return p, nil, err
 		}
-		latest = &boundProgram{p.program, bound, bounds}
+		latest = boundProgram{p.program, bound, bounds}
 	}
 	if latest.bound == p.program {
 		return p, p.inputs, nil
@@ -129,17 +128,37 @@ func (p *Program) WithInputs(s Setting, list func() (*datalog.Program, error)) (
 	q := *p
 	q.program, q.inputs = latest.bound, latest.bound.Choices()
 	if !q.program.Unlisted() {
-		p.settled.latest.Store(latest)
-		inputs, _ := p.settled.inputs.LoadOrStore(bounds, q.inputs)
-		q.inputs = inputs.(*failure.Inputs)
+		q.inputs = p.settled.add(latest, q.inputs)
 	}
 	return &q, q.inputs, nil
 }
 
 // settledChoices caches the results of [Program.WithChoices] for all copies of a program.
 type settledChoices struct {
-	inputs sync.Map                     // of each setting, so that equal failure.Spec values compare equal
-	latest atomic.Pointer[boundProgram] // listing the inputs can take seconds
+	mu     sync.Mutex
+	inputs map[string]*failure.Inputs // of each setting, so that equal failure.Spec values compare equal
+	latest boundProgram               // listing the inputs can take seconds
+}
+
+func (s *settledChoices) last() boundProgram {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.latest
+}
+
+// add records a program with its inputs, and returns the first inputs that were recorded for its bounds.
+func (s *settledChoices) add(p boundProgram, inputs *failure.Inputs) *failure.Inputs {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.latest = p
+	if first, known := s.inputs[p.bounds]; known {
+		return first
+	}
+	if s.inputs == nil {
+		s.inputs = map[string]*failure.Inputs{}
+	}
+	s.inputs[p.bounds] = inputs
+	return inputs
 }
 
 type boundProgram struct {
