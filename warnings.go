@@ -25,7 +25,7 @@ func (q *Question) PassWarnings(ctx context.Context, v *Verdict, o Search) []ver
 	if v.Kind != verify.Certified {
 		return nil
 	}
-	checks := &passChecks{Question: q, strategy: o.Strategy, effort: o.Effort}
+	checks := &passChecks{question: q, strategy: o.Strategy, effort: o.Effort}
 	if v.Strategy == verify.Classes { // the symbolic search has lost the race
 		checks.strategy = v.Strategy
 	}
@@ -38,7 +38,7 @@ func (q *Question) PassWarnings(ctx context.Context, v *Verdict, o Search) []ver
 // ProofWarnings is [Question.PassWarnings] for a proof. It searches within the bounds of the directive
 // or, by default, in short runs.
 func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []verify.Warning {
-	return (&passChecks{Question: q, proof: proof}).run(ctx)
+	return (&passChecks{question: q, proof: proof}).run(ctx)
 }
 
 // lateCalls returns the warnings that put a counterexample to linearizability in doubt.
@@ -55,7 +55,7 @@ func (q *Question) lateCalls(ctx context.Context, v *Verdict) []verify.Warning {
 
 // passChecks are the searches for the warnings about one pass.
 type passChecks struct {
-	*Question
+	question *Question
 	strategy verify.Strategy
 	effort   int
 	proof    *prove.Result // nil for a bounded verdict
@@ -107,19 +107,19 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 // world returns the evaluator for the searches. For a proof, it also gives c bounds.
 func (c *passChecks) world(ctx context.Context) (*verify.World, error) {
 	if c.proof != nil {
-		spec := c.Spec
-		spec.EOT, spec.EFF = c.Program.Settings().Bounds()
+		spec := c.question.Spec
+		spec.EOT, spec.EFF = c.question.Program.Settings().Bounds()
 		if spec.EOT == 0 {
-			spec.EFF = bounds.ShortHorizon(ctx, c.problem())
+			spec.EFF = bounds.ShortHorizon(ctx, c.question.problem())
 			spec.EOT = spec.EFF + c.proof.Recovery + 1
 		}
-		bounded, err := c.under(spec, allInputs(ctx))
+		bounded, err := c.question.under(spec, allInputs(ctx))
 		if err != nil {
 			return nil, err
 		}
-		c.Question = bounded
+		c.question = bounded
 	}
-	return c.searchAll(ctx)
+	return c.question.searchAll(ctx)
 }
 
 func (c *passChecks) checks() []passCheck {
@@ -134,8 +134,8 @@ func (c *passChecks) checks() []passCheck {
 			return w.HiddenWaits(ctx, c.strategy)
 		}},
 		{"key-conflict", c.mayConflict, c.keyConflicts},
-		{"no-return", func() bool { return c.Datalog().Linearizables != nil }, c.missingReturns},
-		{"history", func() bool { return c.Datalog().Linearizables != nil }, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+		{"no-return", c.hasHistory, c.missingReturns},
+		{"history", c.hasHistory, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
 			return w.ReusedIDs(ctx, c.strategy)
 		}},
 		{"timer-reset", c.mayResetTimer, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
@@ -145,16 +145,18 @@ func (c *passChecks) checks() []passCheck {
 }
 
 func (c *passChecks) mayNeedCrashedState() bool {
-	if c.Spec.Crashes == 0 {
+	if c.question.Spec.Crashes == 0 {
 		return false
 	}
-	probe, _ := c.Datalog().WithSurvivorsOnly(c.Nodes, c.Spec.Crashable.Has)
+	probe, _ := c.question.Datalog().WithSurvivorsOnly(c.question.Nodes, c.question.Spec.Crashable.Has)
 	return probe != nil
 }
 
+func (c *passChecks) hasHistory() bool { return c.question.Datalog().Linearizables != nil }
+
 func (c *passChecks) mayRace() bool {
-	for id := range datalog.RelID(len(c.Datalog().Relations)) {
-		if c.Datalog().WithRacingUpdates(id) != nil {
+	for id := range datalog.RelID(len(c.question.Datalog().Relations)) {
+		if c.question.Datalog().WithRacingUpdates(id) != nil {
 			return true
 		}
 	}
@@ -162,32 +164,32 @@ func (c *passChecks) mayRace() bool {
 }
 
 func (c *passChecks) mayHideWait() bool {
-	return slices.ContainsFunc(c.Datalog().Transients, func(t datalog.Transient) bool {
-		probe, _ := c.Datalog().WithRenewals(t)
+	return slices.ContainsFunc(c.question.Datalog().Transients, func(t datalog.Transient) bool {
+		probe, _ := c.question.Datalog().WithRenewals(t)
 		return probe != nil
 	})
 }
 
 func (c *passChecks) mayResetTimer() bool {
-	p := c.Datalog()
+	p := c.question.Datalog()
 	return slices.ContainsFunc(p.Timers(), func(t datalog.Timer) bool {
 		probe, _ := p.WithRestarts(t)
-		return probe != nil || c.Spec.Pauses > 0 && p.OnlyInvariantsRead(t)
+		return probe != nil || c.question.Spec.Pauses > 0 && p.OnlyInvariantsRead(t)
 	})
 }
 
 func (c *passChecks) mayConflict() bool {
-	return slices.ContainsFunc(c.Datalog().DoubtfulKeys(), func(keyed datalog.RelID) bool {
+	return slices.ContainsFunc(c.question.Datalog().DoubtfulKeys(), func(keyed datalog.RelID) bool {
 		return !slices.Contains(c.proof.UniqueKeys, keyed)
 	})
 }
 
 // proverFor returns nil if the searched program is rewritten for its faults, which a prover does itself.
 func (c *passChecks) proverFor() func(*datalog.Program) verify.Prover {
-	if c.Source().Datalog().FaultsMissing(c.Spec) {
+	if c.question.Source().Datalog().FaultsMissing(c.question.Spec) {
 		return nil
 	}
-	return func(p *datalog.Program) verify.Prover { return prove.For(p, c.options()) }
+	return func(p *datalog.Program) verify.Prover { return prove.For(p, c.question.options()) }
 }
 
 func (c *passChecks) keyConflicts(ctx context.Context, w *verify.World) (list []verify.Warning, err error) {
@@ -208,9 +210,9 @@ func (c *passChecks) missingReturns(ctx context.Context, w *verify.World) ([]ver
 		return w.MissingReturns(ctx, c.strategy, nil)
 	}
 	list, err := w.MissingReturns(ctx, c.strategy, func(l *datalog.Linearizable, name datalog.Value) bool {
-		model := c.options()
+		model := c.question.options()
 		model.Spec.EFF = model.Spec.EOT // so that the proof covers message faults
-		never, err := prove.For(c.Source().Datalog().WithOperation(l, name, true), model)(ctx)
+		never, err := prove.For(c.question.Source().Datalog().WithOperation(l, name, true), model)(ctx)
 		return err == nil && never.Holds
 	})
 	return list, cmp.Or(err, context.Cause(ctx))

@@ -15,13 +15,13 @@ import "molly/circuit"
 //
 // Each coefficient collects its disjuncts and becomes a single OR when it is used.
 type elimination struct {
-	*machine
-	base  [][]circuit.Lit // the disjuncts of each equation's constant term b_i
-	row   [][]int         // for each equation i, its coefficients a_ij as indices into cells
-	col   [][]int         // for each unknown j, its coefficients a_ij as indices into cells
-	cells []cell
-	at    map[[2]int]int // maps (i, j) to the index of a_ij in cells
-	gone  []bool
+	machine *machine
+	base    [][]circuit.Lit // the disjuncts of each equation's constant term b_i
+	row     [][]int         // for each equation i, its coefficients a_ij as indices into cells
+	col     [][]int         // for each unknown j, its coefficients a_ij as indices into cells
+	cells   []cell
+	at      map[[2]int]int // maps (i, j) to the index of a_ij in cells
+	gone    []bool
 }
 
 // cell is the coefficient of unknown j in equation i, as a list of disjuncts.
@@ -55,7 +55,7 @@ func (e *elimination) add(i, j int, guard circuit.Lit) {
 
 // merged replaces a list of disjuncts with their OR and returns it.
 func (e *elimination) merged(or *[]circuit.Lit) circuit.Lit {
-	l := e.circuit.Or(*or...)
+	l := e.machine.circuit.Or(*or...)
 	*or = append((*or)[:0], l)
 	return l
 }
@@ -63,7 +63,7 @@ func (e *elimination) merged(or *[]circuit.Lit) circuit.Lit {
 func (e *elimination) solve() []circuit.Lit {
 	order := make([]int, 0, len(e.base))
 	for range e.base {
-		if e.err != nil {
+		if e.machine.err != nil {
 			break
 		}
 		p := e.choose()
@@ -75,10 +75,10 @@ func (e *elimination) solve() []circuit.Lit {
 		p := order[k]
 		or := e.base[p]
 		for _, c := range e.row[p] { // these unknowns were eliminated after p, so they are already solved
-			or = append(or, e.circuit.And(e.merged(&e.cells[c].or), values[e.cells[c].j]))
+			or = append(or, e.machine.circuit.And(e.merged(&e.cells[c].or), values[e.cells[c].j]))
 		}
-		e.tick(len(or))
-		values[p] = e.circuit.Or(or...)
+		e.machine.tick(len(or))
+		values[p] = e.machine.circuit.Or(or...)
 	}
 	return values
 }
@@ -96,7 +96,7 @@ func (e *elimination) choose() int {
 			best, least = p, n
 		}
 	}
-	e.tick(len(e.base))
+	e.machine.tick(len(e.base))
 	return best
 }
 
@@ -116,14 +116,14 @@ func (e *elimination) eliminate(p int) {
 	base := e.merged(&e.base[p])
 	for _, c := range e.col[p] {
 		i, use := e.cells[c].i, e.merged(&e.cells[c].or)
-		if also := e.circuit.And(use, base); also != circuit.False {
+		if also := e.machine.circuit.And(use, base); also != circuit.False {
 			e.base[i] = append(e.base[i], also)
 		}
 		for _, d := range e.row[p] {
 			if j := e.cells[d].j; j != i {
-				e.add(i, j, e.circuit.And(use, e.merged(&e.cells[d].or)))
+				e.add(i, j, e.machine.circuit.And(use, e.merged(&e.cells[d].or)))
 			}
 		}
-		e.tick(1 + len(e.row[p]))
+		e.machine.tick(1 + len(e.row[p]))
 	}
 }

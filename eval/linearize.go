@@ -37,20 +37,20 @@ func (s *system) linearize() bool {
 				return false
 			}
 		}
-		if s.err != nil {
+		if s.machine.err != nil {
 			return false
 		}
 	}
 	base := make([]circuit.Lit, len(s.equations))
 	for i := range base {
-		base[i] = s.circuit.Or(s.equations[i].base...)
+		base[i] = s.machine.circuit.Or(s.equations[i].base...)
 	}
 	for h := range s.equations {
 		e := &s.equations[h]
 		kept := e.terms[:0]
 		for _, f := range e.terms {
 			if len(f.with) == 2 {
-				f = term{s.circuit.And(f.guard, base[f.with[1]]), f.with[:1]}
+				f = term{s.machine.circuit.And(f.guard, base[f.with[1]]), f.with[:1]}
 			}
 			if f.guard != circuit.False {
 				kept = append(kept, f)
@@ -63,7 +63,7 @@ func (s *system) linearize() bool {
 
 // rotations indexes the terms of an equation system by their unknowns, for linearize.
 type rotations struct {
-	*system
+	system *system
 	pairs  []int32        // at index a·n+b: the number of a term with the unknowns a and b, or 0
 	terms  []production   // all terms; number 0 is unused
 	single map[[2]int]int // maps (h, a) to the number of a term of equation h whose only unknown is a
@@ -102,9 +102,9 @@ func (s *system) rotations() *rotations {
 // from h ← a, (b ← c, d) to h ← (e ← a, c), d, whichever term derives b.
 func (t *rotations) rotates(h int, f term) bool {
 	a, b := f.with[0], f.with[1]
-	n := len(t.equations)
-	t.tick(len(t.equations[b].terms))
-	for _, g := range t.equations[b].terms {
+	n := len(t.system.equations)
+	t.system.machine.tick(len(t.system.equations[b].terms))
+	for _, g := range t.system.equations[b].terms {
 		c := g.with[0]
 		last := c // the last premise of the term that derives b
 		if len(g.with) == 2 {

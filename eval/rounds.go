@@ -18,7 +18,7 @@ func (s *system) iterate() []circuit.Lit {
 	others, cuts := s.cut()
 	base := make([]circuit.Lit, len(s.equations))
 	for i := range base {
-		base[i] = s.circuit.Or(s.equations[i].base...)
+		base[i] = s.machine.circuit.Or(s.equations[i].base...)
 	}
 	changed := make([]bool, len(s.equations)) // by unknown: its dependents must be recomputed
 	compute := func(i int, first bool) (circuit.Lit, bool) {
@@ -27,8 +27,8 @@ func (s *system) iterate() []circuit.Lit {
 		for _, t := range e.terms {
 			stale = stale || slices.ContainsFunc(t.with, func(w int) bool { return changed[w] })
 		}
-		s.tick(1)
-		if !stale || s.err != nil {
+		s.machine.tick(1)
+		if !stale || s.machine.err != nil {
 			return value[i], false
 		}
 		or := []circuit.Lit{base[i]}
@@ -38,10 +38,10 @@ func (s *system) iterate() []circuit.Lit {
 			for _, w := range t.with {
 				lits = append(lits, value[w])
 			}
-			or = append(or, s.circuit.And(lits...))
+			or = append(or, s.machine.circuit.And(lits...))
 		}
-		s.tick(len(e.terms))
-		l := s.circuit.Or(or...)
+		s.machine.tick(len(e.terms))
+		l := s.machine.circuit.Or(or...)
 		return l, l != value[i]
 	}
 	next := make([]circuit.Lit, len(cuts))
@@ -61,7 +61,7 @@ func (s *system) iterate() []circuit.Lit {
 			grown = grown || changed[i]
 			value[i] = next[k]
 		}
-		if !grown || s.err != nil {
+		if !grown || s.machine.err != nil {
 			break
 		}
 	}
@@ -116,7 +116,7 @@ func (s *system) cut() (others, cuts []int) {
 		}
 		cuts = append(cuts, best)
 		remove(best)
-		s.tick(n)
+		s.machine.tick(n)
 	}
 	return others, cuts
 }

@@ -18,7 +18,7 @@ import (
 
 // A system holds one monotone Boolean equation for each of some mutually recursive facts.
 type system struct {
-	*machine
+	machine   *machine
 	equations []equation
 }
 
@@ -67,7 +67,7 @@ func (s *system) solveLinear() []circuit.Lit {
 			yield(t.with[0])
 		}
 	}, func(members []int) {
-		if s.err != nil {
+		if s.machine.err != nil {
 			return
 		}
 		for i, v := range members {
@@ -81,7 +81,7 @@ func (s *system) solveLinear() []circuit.Lit {
 				if j := position[t.with[0]]; j >= 0 {
 					e.add(i, j, t.guard)
 				} else {
-					e.base[i] = append(e.base[i], s.circuit.And(t.guard, solution[t.with[0]]))
+					e.base[i] = append(e.base[i], s.machine.circuit.And(t.guard, solution[t.with[0]]))
 				}
 			}
 		}

@@ -59,8 +59,8 @@ type Round struct {
 // timeCase is a round evaluated under an assumption about the current time. At time k, a premise
 // p@k reads the current round, so each such k needs its own case.
 type timeCase struct {
-	*machine
-	when circuit.Lit
+	machine *machine
+	when    circuit.Lit
 }
 
 // NewTransition prepares a program for symbolic rounds. maxFacts is as in [Options].
@@ -248,7 +248,7 @@ func (r *Round) Tuples(relation datalog.RelID) []Conditional {
 
 // Misdirects reports whether a message of the round may have a sender or receiver that is not a node.
 func (r *Round) Misdirects() bool {
-	return slices.ContainsFunc(r.cases, func(k timeCase) bool { return len(k.Misdirected()) > 0 })
+	return slices.ContainsFunc(r.cases, func(k timeCase) bool { return len(k.machine.Misdirected()) > 0 })
 }
 
 // combine merges the tuples of the round's time cases, guarding each with its case's condition. A

@@ -31,7 +31,7 @@ type Adversary interface {
 type Walker struct{ state *walker }
 
 type walker struct {
-	*machine
+	machine   *machine
 	spec      failure.Spec
 	decisions [][]*decision // by stratum
 
@@ -113,7 +113,7 @@ func decisionsOf(p *datalog.Program) (list []*decision) {
 }
 
 // Evaluator returns an evaluator for the same program, for runs that are given.
-func (w *Walker) Evaluator() *Evaluator { return w.state.Evaluator }
+func (w *Walker) Evaluator() *Evaluator { return w.state.machine.Evaluator }
 
 // Walk executes one run. It fails like [Evaluator.Run].
 func (w *Walker) Walk(ctx context.Context, adversary Adversary) (Walk, error) {
@@ -122,21 +122,23 @@ func (w *Walker) Walk(ctx context.Context, adversary Adversary) (Walk, error) {
 
 func (w *walker) walk(ctx context.Context, adversary Adversary) (Walk, error) {
 	w.restart(ctx, adversary)
-	w.enterFaults()
-	for t := 1; t <= w.eot && w.err == nil; t++ {
+	w.machine.enterFaults()
+	for t := 1; t <= w.machine.eot && w.machine.err == nil; t++ {
 		clear(w.decided)
-		w.step(t)
-		w.tick(len(w.program.Relations) + len(w.rules)/2)
-		if never := w.program.Never; len(w.overflows) > 0 || never != datalog.NoRelation && w.table(int(never), t).n > 0 {
+		w.machine.step(t)
+		w.machine.tick(len(w.machine.program.Relations) + len(w.machine.rules)/2)
+		never := w.machine.program.Never
+		violated := never != datalog.NoRelation && w.machine.table(int(never), t).n > 0
+		if violated || len(w.machine.overflows) > 0 {
 			break
 		}
 	}
-	w.charge()
-	return Walk{&w.Lineage, w.now, slices.Concat(w.faults.Scenario, w.options)}, w.err
+	w.machine.charge()
+	return Walk{&w.machine.Lineage, w.machine.now, slices.Concat(w.faults.Scenario, w.options)}, w.machine.err
 }
 
 func (w *walker) restart(ctx context.Context, adversary Adversary) {
-	m := machineWithoutTables(ctx, w.Evaluator, w.eot, w.circuit)
+	m := machineWithoutTables(ctx, w.machine.Evaluator, w.machine.eot, w.machine.circuit)
 	m.recycle(w.machine)
 	m.constant, m.walker, m.net = true, w, &w.faults
 	m.useAsync(w.spec)
@@ -154,25 +156,25 @@ func (w *walker) inject(faults []failure.Fault) {
 	for _, f := range faults {
 		if i, known := slices.BinarySearchFunc(w.faults.Scenario, f, failure.Fault.Compare); !known {
 			w.faults.Scenario = slices.Insert(w.faults.Scenario, i, f)
-			w.tick(1 + (len(w.faults.Scenario)-i)/32)
+			w.machine.tick(1 + (len(w.faults.Scenario)-i)/32)
 		}
 	}
 }
 
 // beginRound precedes the base facts of a round.
 func (w *walker) beginRound() {
-	faults := w.adversary.Round(w.now)
+	faults := w.adversary.Round(w.machine.now)
 	w.inject(faults)
 	for _, f := range failure.Scenario(faults).Of(failure.Pause) {
-		begins := w.program.PauseInput(f)
-		tuple := []valueID{w.values.id(begins.Args[0]), w.values.id(begins.Args[1])}
+		begins := w.machine.program.PauseInput(f)
+		tuple := []valueID{w.machine.values.id(begins.Args[0]), w.machine.values.id(begins.Args[1])}
 		w.giveInput(begins.Relation, tuple)
 	}
 }
 
 func (w *walker) giveInput(relation datalog.RelID, tuple []valueID) {
-	if w.program.HoldsWhileDown(relation) || w.isUp(tuple[0]) == circuit.True {
-		w.give(givenFact{int(relation), tuple}, circuit.True)
+	if w.machine.program.HoldsWhileDown(relation) || w.machine.isUp(tuple[0]) == circuit.True {
+		w.machine.give(givenFact{int(relation), tuple}, circuit.True)
 	}
 }
 
@@ -180,7 +182,7 @@ func (w *walker) giveInput(relation datalog.RelID, tuple []valueID) {
 func (w *walker) decideMessage(name, from string) {
 	if w != nil && !w.decided[name] {
 		w.decided[name] = true
-		w.inject(w.adversary.Message(name, from, w.now))
+		w.inject(w.adversary.Message(name, from, w.machine.now))
 	}
 }
 
@@ -193,28 +195,28 @@ func (w *walker) decideStratum(number int) {
 		return grown
 	}
 	decide()
-	w.closeStratum(number)
+	w.machine.closeStratum(number)
 	// A may rule that reads its own head gains options while its stratum grows.
-	for w.strata[number].recursive && w.err == nil && decide() {
-		w.closeStratum(number)
+	for w.machine.strata[number].recursive && w.machine.err == nil && decide() {
+		w.machine.closeStratum(number)
 	}
 }
 
 // decide offers the new options of a decision, and reports whether it has added an input.
 func (w *walker) decide(d *decision) (grown bool) {
-	first := d.time != w.now
+	first := d.time != w.machine.now
 	if first {
-		d.time, d.offered = w.now, 0
+		d.time, d.offered = w.machine.now, 0
 	}
 	c := &d.points[0]
 	if !c.Optional {
 		return first && w.choose(d)
 	}
-	options := w.table(int(c.options), w.now)
+	options := w.machine.table(int(c.options), w.machine.now)
 	for ; d.offered < options.n; d.offered++ {
 		row := options.row(d.offered)
-		w.tick(1)
-		if w.adversary.Takes(c.input, w.now, options.n, func() []datalog.Value { return w.decode(row) }) {
+		w.machine.tick(1)
+		if w.adversary.Takes(c.input, w.machine.now, options.n, func() []datalog.Value { return w.machine.decode(row) }) {
 			w.take(c.input, row)
 			grown = true
 		}
@@ -231,22 +233,22 @@ func (w *walker) choose(d *decision) (grown bool) {
 	var competing [][]option
 	groups := tupleSet{arity: len(d.points[0].group)}
 	for _, c := range d.points {
-		options := w.table(int(c.options), w.now)
+		options := w.machine.table(int(c.options), w.machine.now)
 		for i := range options.n {
 			row := options.row(i)
-			group, added := groups.add(w.columns(row, c.group))
+			group, added := groups.add(w.machine.columns(row, c.group))
 			if added {
 				competing = append(competing, nil)
 			}
 			competing[group] = append(competing[group], option{c.input, row})
 		}
-		w.tick(options.n)
+		w.machine.tick(options.n)
 	}
 	for _, options := range competing {
 		if len(options) == 1 {
 			continue // it is the default
 		}
-		if i, chosen := w.adversary.Choose(w.now, len(options)); chosen {
+		if i, chosen := w.adversary.Choose(w.machine.now, len(options)); chosen {
 			w.take(options[i].input, options[i].row)
 			grown = true
 		}
@@ -256,5 +258,5 @@ func (w *walker) choose(d *decision) (grown bool) {
 
 func (w *walker) take(input datalog.RelID, option []valueID) {
 	w.giveInput(input, option)
-	w.options = append(w.options, w.program.OptionFault(input, w.decode(option), w.now))
+	w.options = append(w.options, w.machine.program.OptionFault(input, w.machine.decode(option), w.machine.now))
 }

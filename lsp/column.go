@@ -105,7 +105,7 @@ func (c *completer) labels(rank int) {
 	if last := c.previous(1); open < 1 || last != "(" && last != "," {
 		return
 	}
-	declared := c.declaredColumns(c.d.path, c.tokens[open-1].Value)
+	declared := c.request.declaredColumns(c.d.path, c.tokens[open-1].Value)
 	unused, column := slices.Clone(declared), -1
 	before := atom{open: open, closed: len(c.tokens) - 1}
 	for _, arg := range before.arguments(c.clause) {

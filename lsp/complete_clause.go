@@ -43,7 +43,7 @@ func (c *completer) beforeBody() {
 	case first.Word == "queue" && (len(c.tokens) == 1 || last == ","):
 		c.relationNames(c.canQueue)
 	case first.Word == "relation" && (len(c.tokens) == 1 || last == ","):
-		c.relationNames(func(name string) bool { return c.declaredColumns(c.d.path, name) == nil })
+		c.relationNames(func(name string) bool { return c.request.declaredColumns(c.d.path, name) == nil })
 	case first.Word == "transient" && (len(c.tokens) == 1 || last == ","):
 		c.relationNames(func(string) bool { return true })
 	case first.Word == "transient" && (len(c.tokens) == 2 || c.previous(2) == ","):
@@ -136,8 +136,8 @@ func (c *completer) inDeclaration() {
 // relationNames offers the names of the defined relations that satisfy keep.
 func (c *completer) relationNames(keep func(name string) bool) {
 	seen := map[string]bool{}
-	for _, file := range c.programFiles(c.d.path) {
-		x := c.index(file)
+	for _, file := range c.request.programFiles(c.d.path) {
+		x := c.request.index(file)
 		for _, name := range x.order {
 			i := slices.IndexFunc(x.relations[name], symbol.defines)
 			if i < 0 || seen[name] || slices.Contains(outcomes, name) {
@@ -145,7 +145,7 @@ func (c *completer) relationNames(keep func(name string) bool) {
 			}
 			seen[name] = true
 			if keep(name) {
-				c.add(0, name, name, completeFunction, c.signatureOf(x.relations[name][i]), "")
+				c.add(0, name, name, completeFunction, c.request.signatureOf(x.relations[name][i]), "")
 			}
 		}
 	}
@@ -154,8 +154,8 @@ func (c *completer) relationNames(keep func(name string) bool) {
 // canQueue reports whether a relation is a message that no queue lists yet.
 func (c *completer) canQueue(name string) (sent bool) {
 	_, base := c.d.text.body()
-	for _, file := range c.programFiles(c.d.path) {
-		for _, s := range c.occurrences(file, name, relation) {
+	for _, file := range c.request.programFiles(c.d.path) {
+		for _, s := range c.request.occurrences(file, name, relation) {
 			listed := s.role == syntax.RoleStable && s.clause.Tokens[0].Value == "queue"
 			if listed && (s.clause != c.clause || s.token.Pos.Offset+base < c.from) {
 				return false

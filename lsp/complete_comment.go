@@ -43,7 +43,7 @@ func (c *completer) comment(typed string) {
 			c.add(i/10, key, key+"=", completeProperty, settingDocs[key], "")
 		}
 	}
-	if len(c.roles(c.d.path)) > 0 { // it can occur once for each role
+	if len(c.request.roles(c.d.path)) > 0 { // it can occur once for each role
 		c.add(1, roleKey, roleKey+"=", completeProperty, settingDocs[roleKey], "")
 	}
 	if keyword == "expect" {

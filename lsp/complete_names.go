@@ -15,19 +15,20 @@ import (
 // also offers the roles and the built-in relations.
 func (c *completer) relations(builtins bool) {
 	seen := map[string]bool{}
-	for _, r := range c.roles(c.d.path) {
+	for _, r := range c.request.roles(c.d.path) {
 		seen[r.Name] = true
 	}
-	for _, file := range c.programFiles(c.d.path) {
-		x := c.index(file)
+	for _, file := range c.request.programFiles(c.d.path) {
+		x := c.request.index(file)
 		for _, name := range x.order {
 			uses := slices.DeleteFunc(slices.Clone(x.relations[name]), func(s symbol) bool {
 				// Skip the clause being typed, and the declarations that may have no columns.
 				return s.clause == c.clause || s.role == syntax.RoleStable && !declaresColumns(s.clause)
 			})
-			if len(uses) > 0 && !seen[name] && c.builtin(file, name) == nil {
+			if len(uses) > 0 && !seen[name] && c.request.builtin(file, name) == nil {
 				seen[name] = true
-				c.add(0, name, call(name, c.columns(uses[0])), completeFunction, c.signatureOf(uses[0]), outcomeDocs[name])
+				snippet := call(name, c.request.columns(uses[0]))
+				c.add(0, name, snippet, completeFunction, c.request.signatureOf(uses[0]), outcomeDocs[name])
 			}
 		}
 	}
@@ -41,7 +42,7 @@ func (c *completer) relations(builtins bool) {
 	}
 	c.roleNames(0, func(name string) string { return call(name, columnsOf(roleSignature(name))) })
 	for _, b := range dedalus.Builtins() {
-		if !seen[b.Name] || c.builtin(c.d.path, b.Name) != nil {
+		if !seen[b.Name] || c.request.builtin(c.d.path, b.Name) != nil {
 			c.add(1, b.Name, call(b.Name, columnsOf(b.Form)), completeFunction, b.Form, builtinDocs[b.Name])
 		}
 	}
@@ -62,7 +63,7 @@ func (c *completer) variables(rank int) {
 		return
 	}
 	_, base := c.d.text.body()
-	declared := c.declared(c.d.path)
+	declared := c.request.declared(c.d.path)
 	seen := map[string]bool{}
 	for i, role := range c.clause.Roles() {
 		t := c.clause.Tokens[i]
@@ -74,7 +75,7 @@ func (c *completer) variables(rank int) {
 }
 
 func (c *completer) constants(rank int) {
-	declared := c.declared(c.d.path)
+	declared := c.request.declared(c.d.path)
 	for _, name := range sortedKeys(declared) {
 		if declared[name] == constant {
 			c.add(rank, name, name, completeConstant, "constant", "")
@@ -84,7 +85,7 @@ func (c *completer) constants(rank int) {
 
 // nodes offers the program's node names.
 func (c *completer) nodes(quoted bool) {
-	for _, name := range c.nodeNames(c.d.path, c.clause) {
+	for _, name := range c.request.nodeNames(c.d.path, c.clause) {
 		if quoted {
 			name = strconv.Quote(name)
 		}
@@ -144,7 +145,7 @@ func (n *snapshot) nodeNames(path string, skip *syntax.Clause) (names []string) 
 // files offers the files that can be included, by relative path.
 func (c *completer) files(typed string) {
 	dir := filepath.Dir(c.d.path)
-	for _, file := range c.folders.nearby(c.d.path) {
+	for _, file := range c.request.folders.nearby(c.d.path) {
 		if rel, err := filepath.Rel(dir, file); err == nil && file != c.d.path {
 			rel = filepath.ToSlash(rel)
 			if strings.HasPrefix(rel, typed) {

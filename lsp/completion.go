@@ -36,13 +36,13 @@ const snippet = 2
 
 // completer collects the completions at one cursor position.
 type completer struct {
-	*request
-	d      *document
-	clause *syntax.Clause
-	tokens []syntax.Token // the clause's tokens before the current word
-	from   int            // offset of the current word
-	to     int            // offset of the cursor
-	list   []completionItem
+	request *request
+	d       *document
+	clause  *syntax.Clause
+	tokens  []syntax.Token // the clause's tokens before the current word
+	from    int            // offset of the current word
+	to      int            // offset of the cursor
+	list    []completionItem
 }
 
 // completion returns the completions at a cursor position.
@@ -103,7 +103,7 @@ func (c *completer) add(rank int, label, insert string, kind int, detail, doc st
 		item.Documentation = &m
 	}
 	if strings.Contains(insert, "$") {
-		if !c.client.TextDocument.Completion.CompletionItem.SnippetSupport {
+		if !c.request.client.TextDocument.Completion.CompletionItem.SnippetSupport {
 			item.TextEdit.NewText = label
 		} else {
 			item.InsertTextFormat = snippet

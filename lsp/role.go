@@ -127,7 +127,7 @@ func (q *request) checkRoleName(s symbol, name string) error {
 
 // roleNames offers the program's roles. insert returns the text to insert for a name.
 func (c *completer) roleNames(rank int, insert func(name string) string) {
-	for _, r := range c.roles(c.d.path) {
+	for _, r := range c.request.roles(c.d.path) {
 		c.add(rank, r.Name, insert(r.Name), completeEnum, "role "+r.String(), "")
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // search is a ruleSearch over the facts of a run.
 type search struct {
-	*builder
+	builder *builder
 	ruleSearch
 	then int // the time at which the head should hold
 }
@@ -32,14 +32,14 @@ func (b *builder) matchingTuples(pattern datalog.Fact) (list [][]datalog.Value) 
 func (s *search) faultFailure(vars []datalog.Value) []failedPremise {
 	head, _ := eval.Compute(s.rule.Head.Args[0].Term, vars)
 	end := failedPremise{Lost, len(s.rule.Body) + 1, fmt.Sprint(vars)}
-	if s.stopped(s.rule, vars, head, s.time, s.then) {
+	if s.builder.stopped(s.rule, vars, head, s.time, s.then) {
 		end.kind = Down // for the implicit stable storage rule, this is later reported as Up
 		return []failedPremise{end}
 	}
 	if s.rule.Timing == datalog.Asynchronous {
 		from, to := s.route(vars)
-		sent := datalog.Fact{Relation: s.rule.Head.Relation, Args: s.message(s.rule, vars), Time: s.time}
-		if !s.isNode(from) || !s.isNode(to) || !s.delivers(from, sent, s.then) {
+		sent := datalog.Fact{Relation: s.rule.Head.Relation, Args: s.builder.message(s.rule, vars), Time: s.time}
+		if !s.builder.isNode(from) || !s.builder.isNode(to) || !s.builder.delivers(from, sent, s.then) {
 			return []failedPremise{end}
 		}
 	}
@@ -108,17 +108,17 @@ func (s *search) addFailures(id NodeID, want []datalog.Value, deep bool) {
 	if s.rule.Timing != datalog.Deductive {
 		when--
 	}
-	if f, ok := s.actualAggregate(s.rule, when, want); s.rule.Aggregates() && ok {
-		parent = s.child(id, ofRule(Regrouped, s.rule.ID, when, nil))
-		s.link(parent, s.holds(f))
+	if f, ok := s.builder.actualAggregate(s.rule, when, want); s.rule.Aggregates() && ok {
+		parent = s.builder.child(id, ofRule(Regrouped, s.rule.ID, when, nil))
+		s.builder.link(parent, s.builder.holds(f))
 		s.failed = slices.DeleteFunc(s.failed, func(d failedDerivation) bool { return d.failures[0].kind != Lost })
 	}
 	if more := len(s.failed) - maxShown; more > 0 {
-		s.graph.Nodes[id].More += more
+		s.builder.graph.Nodes[id].More += more
 		s.failed = s.failed[:maxShown]
 	}
 	for _, d := range s.failed {
-		blocked := s.child(parent, ofRule(Blocked, s.rule.ID, s.time, d.vars))
+		blocked := s.builder.child(parent, ofRule(Blocked, s.rule.ID, s.time, d.vars))
 		for _, f := range d.failures {
 			s.failure(blocked, d.vars, f, deep)
 		}
@@ -133,22 +133,22 @@ func (s *search) failure(blocked NodeID, vars []datalog.Value, f failedPremise, 
 	}
 	switch f.kind {
 	case Missing:
-		s.link(blocked, s.missing(atom.Relation, readTime(atom, s.time), eval.Pattern(atom, vars), deep))
+		s.builder.link(blocked, s.builder.missing(atom.Relation, readTime(atom, s.time), eval.Pattern(atom, vars), deep))
 	case Holds:
-		s.addBlockers(blocked, atom, s.time, vars)
+		s.builder.addBlockers(blocked, atom, s.time, vars)
 	case Lost:
 		from, to := s.route(vars)
-		s.delivery(blocked, s.rule, vars, from, to, s.then)
+		s.builder.delivery(blocked, s.rule, vars, from, to, s.then)
 	case Down:
 		head, _ := eval.Compute(s.rule.Head.Args[0].Term, vars)
-		s.addOutage(blocked, s.rule, vars, head, s.time, s.then)
+		s.builder.addOutage(blocked, s.rule, vars, head, s.time, s.then)
 	case NotYet, Unmatched:
 		n := about(f.kind, Goal{atomAt(atom, vars, s.time)})
 		n.Text = f.text
-		s.child(blocked, n)
+		s.builder.child(blocked, n)
 	default:
 		n := about(f.kind, Goal{})
 		n.Text = f.text
-		s.child(blocked, n)
+		s.builder.child(blocked, n)
 	}
 }

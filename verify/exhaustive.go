@@ -57,7 +57,7 @@ func (s *search) withdraws(j Judged) bool {
 
 // enumeration collects the results of an exhaustive search.
 type enumeration struct {
-	*search
+	search      *search
 	bad         []Judged         // the smallest violating run; with Options.All, every one
 	overflow    *reachedOverflow // the integer overflow of the first scenario that has one
 	nonVacuous  failure.Scenario // the first scenario with a fault in which the invariant is non-vacuous
@@ -92,7 +92,7 @@ func (e *enumeration) all() error {
 	stop := make(chan struct{})
 	var workers sync.WaitGroup
 	cores := runtime.GOMAXPROCS(0)
-	if e.options.rival {
+	if e.search.options.rival {
 		cores = max(1, cores-1)
 	}
 	for range cores {
@@ -138,7 +138,7 @@ func (e *enumeration) all() error {
 }
 
 func (e *enumeration) merge(b batch) {
-	e.verdict.Executions += b.executed
+	e.search.verdict.Executions += b.executed
 	e.silent.intersect(b.silent)
 	e.misdirected = union(e.misdirected, b.misdirected)
 	for _, j := range b.bad {
@@ -150,7 +150,7 @@ func (e *enumeration) merge(b batch) {
 	if o := b.overflow; o != nil && (e.overflow == nil || o.scenario.Compare(e.overflow.scenario) < 0) {
 		e.overflow = o
 	}
-	e.emit(Event{Kind: Executed, Violated: len(e.bad) > 0})
+	e.search.emit(Event{Kind: Executed, Violated: len(e.bad) > 0})
 }
 
 // union merges two lists of messages into a sorted one.
@@ -187,15 +187,15 @@ func (e *enumeration) dispatch(work chan<- job, stop <-chan struct{}) (bounded b
 		}
 	}
 	dispatched := 0
-	for sc := range e.options.Spec.Each(e.options.Nodes) {
-		if !e.selects(sc) {
+	for sc := range e.search.options.Spec.Each(e.search.options.Nodes) {
+		if !e.search.selects(sc) {
 			continue
 		}
 		dispatched++
 		if dispatched == 1 {
 			continue // the failure-free run has been executed
 		}
-		if limit := e.options.MaxExecutions; limit > 0 && dispatched > limit {
+		if limit := e.search.options.MaxExecutions; limit > 0 && dispatched > limit {
 			bounded = true
 			break
 		}
@@ -212,25 +212,25 @@ func (e *enumeration) dispatch(work chan<- job, stop <-chan struct{}) (bounded b
 
 // worker runs scenarios in sequence, resuming each from the first round that differs from the last.
 type worker struct {
-	*search
-	last *eval.Run
+	search *search
+	last   *eval.Run
 }
 
 func (w *worker) run(list []failure.Scenario) batch {
-	b := batch{silent: slices.Clone(w.options.Nodes)}
+	b := batch{silent: slices.Clone(w.search.options.Nodes)}
 	for _, sc := range list {
 		var err error
 		if w.last == nil {
-			w.last, err = w.eval.Run(w.ctx, w.options.Spec, sc)
+			w.last, err = w.search.eval.Run(w.search.ctx, w.search.options.Spec, sc)
 		} else {
-			w.last, err = w.eval.Resume(w.ctx, w.last, sc)
+			w.last, err = w.search.eval.Resume(w.search.ctx, w.last, sc)
 		}
 		if err != nil {
 			b.err, w.last = err, nil
 			return b
 		}
 		b.executed++
-		if (b.nonVacuous == nil || sc.Compare(b.nonVacuous) < 0) && w.checker.nonVacuous(w.last) {
+		if (b.nonVacuous == nil || sc.Compare(b.nonVacuous) < 0) && w.search.checker.nonVacuous(w.last) {
 			b.nonVacuous = sc
 		}
 		if o := w.last.Overflows(); len(o) > 0 && (b.overflow == nil || sc.Compare(b.overflow.scenario) < 0) {
@@ -240,13 +240,13 @@ func (w *worker) run(list []failure.Scenario) batch {
 			b.silent.intersect(w.last.Silent())
 		}
 		b.misdirected = union(b.misdirected, w.last.Misdirected())
-		violated := w.checker.violated(w.last)
-		if w.withdraws(Judged{Run: w.last, Violated: violated}) {
+		violated := w.search.checker.violated(w.last)
+		if w.search.withdraws(Judged{Run: w.last, Violated: violated}) {
 			b.err = errWithdrawn
 			return b
 		}
 		if len(violated) > 0 {
-			b.bad = append(b.bad, Judged{Scenario: sc, Violated: violated, Vacuous: !w.checker.nonVacuous(w.last)})
+			b.bad = append(b.bad, Judged{Scenario: sc, Violated: violated, Vacuous: !w.search.checker.nonVacuous(w.last)})
 		}
 	}
 	return b
@@ -256,7 +256,7 @@ func (w *worker) run(list []failure.Scenario) batch {
 func (e *enumeration) record(j Judged) {
 	switch {
 	case len(j.Violated) == 0:
-	case e.options.All || len(e.bad) == 0:
+	case e.search.options.All || len(e.bad) == 0:
 		e.bad = append(e.bad, j)
 	case j.Scenario.Compare(e.bad[0].Scenario) < 0:
 		e.bad[0] = j
@@ -276,10 +276,10 @@ func (e *enumeration) report() {
 		if represented[m.String()] {
 			continue
 		}
-		orbit := e.orbit(m)
+		orbit := e.search.orbit(m)
 		for _, other := range orbit {
 			represented[other.String()] = true
 		}
-		e.found(judged[m.String()], len(orbit))
+		e.search.found(judged[m.String()], len(orbit))
 	}
 }

@@ -130,7 +130,7 @@ func (w *World) Hypotheses(ctx context.Context, o Options, negation provenance.N
 }
 
 type hazardBuilder struct {
-	*search
+	search   *search
 	negation provenance.Negation
 	limit    int
 	report   *HazardReport
@@ -139,17 +139,17 @@ type hazardBuilder struct {
 }
 
 func (h *hazardBuilder) all() (err error) {
-	if h.free, err = h.begin(); err != nil {
+	if h.free, err = h.search.begin(); err != nil {
 		return err
 	}
-	if err := h.ground(h.free); err != nil {
+	if err := h.search.ground(h.free); err != nil {
 		return err
 	}
-	if err := h.checkVacuity(); err != nil {
+	if err := h.search.checkVacuity(); err != nil {
 		return err
 	}
-	h.report.Vacuous = h.verdict.Owed.Nothing()
-	outcomes := h.outcomes(h.free.Run)
+	h.report.Vacuous = h.search.verdict.Owed.Nothing()
+	outcomes := h.search.outcomes(h.free.Run)
 	formulas := h.formulas(outcomes)
 	for i, f := range outcomes {
 		if err := h.outcome(f, formulas[i]); err != nil {
@@ -157,12 +157,12 @@ func (h *hazardBuilder) all() (err error) {
 		}
 	}
 	joint := h.joint(formulas)
-	h.report.Formula = h.space.Circuit.Format(joint)
+	h.report.Formula = h.search.space.Circuit.Format(joint)
 	ended := h.solutions(joint)
 	if ended != nil && !errors.Is(ended, errExecutionLimit) {
 		return ended
 	}
-	rules, messages, err := h.roles()
+	rules, messages, err := h.search.roles()
 	if err != nil {
 		h.report.Complete = false
 		return err
@@ -175,7 +175,7 @@ func (h *hazardBuilder) all() (err error) {
 // remove it.
 func (h *hazardBuilder) formulas(outcomes []eval.FactID) []circuit.Lit {
 	if h.negation != provenance.Exact {
-		return provenance.Clocks(h.free.Run, outcomes, h.options.Spec, h.negation, h.space.Circuit)
+		return provenance.Clocks(h.free.Run, outcomes, h.search.options.Spec, h.negation, h.search.space.Circuit)
 	}
 	list := make([]circuit.Lit, len(outcomes))
 	for i, f := range outcomes {
@@ -187,17 +187,17 @@ func (h *hazardBuilder) formulas(outcomes []eval.FactID) []circuit.Lit {
 // literal returns the condition under which a fact of the failure-free run holds.
 func (h *hazardBuilder) literal(f eval.FactID) circuit.Lit {
 	held := h.free.Run.Fact(f)
-	may, ok := h.space.Find(held.Relation, held.Time, held.Args)
+	may, ok := h.search.space.Find(held.Relation, held.Time, held.Args)
 	if !ok {
 		return circuit.False
 	}
-	return h.space.Lit(may)
+	return h.search.space.Lit(may)
 }
 
 // unjustified returns the condition that the faults falsify l's justification in the failure-free
 // run: the sufficient condition for l that hazard.Justify derives from that run.
 func (h *hazardBuilder) unjustified(l circuit.Lit) circuit.Lit {
-	c := h.space.Circuit
+	c := h.search.space.Circuit
 	v := c.Evaluate(nil)
 	if !v.Holds(l) {
 		return circuit.True
@@ -211,9 +211,9 @@ func (h *hazardBuilder) joint(formulas []circuit.Lit) circuit.Lit {
 	case len(h.free.Violated) > 0:
 		return circuit.True
 	case h.negation == provenance.Exact:
-		return h.unjustified(h.query.any.Not())
+		return h.unjustified(h.search.query.any.Not())
 	default:
-		return h.space.Circuit.Or(formulas...)
+		return h.search.space.Circuit.Or(formulas...)
 	}
 }
 
@@ -221,12 +221,12 @@ func (h *hazardBuilder) joint(formulas []circuit.Lit) circuit.Lit {
 func (h *hazardBuilder) outcome(f eval.FactID, formula circuit.Lit) (err error) {
 	o := Outcome{
 		Fact:    h.free.Run.Fact(f),
-		Formula: h.space.Circuit.Format(formula),
+		Formula: h.search.space.Circuit.Format(formula),
 	}
-	if o.Hypothesis, o.Breakable, err = h.ask(formula).Best(h.ctx); err != nil {
+	if o.Hypothesis, o.Breakable, err = h.search.ask(formula).Best(h.search.ctx); err != nil {
 		return err
 	}
-	if o.Cut, o.Cuttable, err = h.ask(h.literal(f).Not()).Best(h.ctx); err != nil {
+	if o.Cut, o.Cuttable, err = h.search.ask(h.literal(f).Not()).Best(h.search.ctx); err != nil {
 		return err
 	}
 	if o.Cuttable {
@@ -240,17 +240,17 @@ func (h *hazardBuilder) outcome(f eval.FactID, formula circuit.Lit) (err error) 
 
 // cuts counts the scenarios that satisfy l with the given number of faults, which is the minimum.
 func (h *hazardBuilder) cuts(l circuit.Lit, faults int) (*big.Int, error) {
-	n, more, err := h.ask(l).CountFewest(h.ctx, MostCuts)
+	n, more, err := h.search.ask(l).CountFewest(h.search.ctx, MostCuts)
 	if err != nil {
 		return nil, err
 	}
 	if !more {
 		return big.NewInt(int64(n)), nil
 	}
-	function, err := h.compile(l, maxCutNodes)
+	function, err := h.search.compile(l, maxCutNodes)
 	if err == nil {
 		var byFaults []*big.Int
-		if byFaults, err = function.ByFaults(h.ctx); err == nil {
+		if byFaults, err = function.ByFaults(h.search.ctx); err == nil {
 			return byFaults[faults], nil
 		}
 	}
@@ -263,10 +263,10 @@ func (h *hazardBuilder) cuts(l circuit.Lit, faults int) (*big.Int, error) {
 
 // solutions enumerates the minimal scenarios that satisfy a formula and runs each.
 func (h *hazardBuilder) solutions(formula circuit.Lit) error {
-	q := h.ask(formula)
+	q := h.search.ask(formula)
 	var ended error
 	for {
-		sc, found, err := q.Best(h.ctx)
+		sc, found, err := q.Best(h.search.ctx)
 		if err != nil {
 			return err
 		}
@@ -279,7 +279,7 @@ func (h *hazardBuilder) solutions(formula circuit.Lit) error {
 			return ended
 		}
 		h.search.candidates++
-		h.emit(Event{Kind: Proposed, Scenario: sc})
+		h.search.emit(Event{Kind: Proposed, Scenario: sc})
 		c := Hypothesis{Judged{Scenario: sc}, FateNotRun}
 		if ended == nil {
 			err = h.try(&c)
@@ -300,11 +300,11 @@ func (h *hazardBuilder) try(c *Hypothesis) error {
 	j := h.free
 	if len(c.Scenario) > 0 {
 		var err error
-		if j, err = h.run(c.Scenario); err != nil {
+		if j, err = h.search.run(c.Scenario); err != nil {
 			return err
 		}
 	}
-	if err := h.crossCheck(j, h.space.Circuit.Evaluate(c.Scenario)); err != nil {
+	if err := h.search.crossCheck(j, h.search.space.Circuit.Evaluate(c.Scenario)); err != nil {
 		return err
 	}
 	c.Judged, c.Fate = j.dropRun(), FateRefuted

@@ -63,56 +63,58 @@ func (s *search) induction(free Judged) error {
 // partialSpaces finds witnesses for a proved program in evaluations of parts of its failure model. A
 // concrete run under the whole model confirms each witness.
 type partialSpaces struct {
-	*search
-	free  Judged
-	proof Proof
-	built map[failure.Spec]*eval.Space
+	search *search
+	free   Judged
+	proof  Proof
+	built  map[failure.Spec]*eval.Space
 }
 
 // build evaluates a failure model with little SAT sweeping, which would prove much of the invariant
 // again. Sweeping is needed only if a round outgrows that of the proof, through values that the proof
 // has shown to be unreachable.
 func (p *partialSpaces) build(spec failure.Spec) (space *eval.Space, err error) {
-	spec.Skew = p.options.Spec.Skew // the program has been rewritten for it
+	spec.Skew = p.search.options.Spec.Skew // the program has been rewritten for it
 	if p.built[spec] == nil {
 		how := eval.BuildOptions{Project: true, SweepAbove: 2 * p.proof.RoundSize}
 		if p.faultless() {
 			how.SweepAbove = 0 // sweeping is cheap, and every later round would repeat what it removes
 		}
-		p.built[spec], err = p.eval.Build(p.ctx, spec, how)
+		p.built[spec], err = p.search.eval.Build(p.search.ctx, spec, how)
 	}
 	return p.built[spec], tooLarge(err)
 }
 
 // faultless reports whether the whole failure model has only inputs.
-func (p *partialSpaces) faultless() bool { return withoutFaults(p.options.Spec) == p.options.Spec }
+func (p *partialSpaces) faultless() bool {
+	return withoutFaults(p.search.options.Spec) == p.search.options.Spec
+}
 
 // complete evaluates the whole failure model.
 func (p *partialSpaces) complete() error {
-	if p.space != nil {
+	if p.search.space != nil {
 		return nil
 	}
-	if p.options.rival && p.faultless() {
+	if p.search.options.rival && p.faultless() {
 		return errWithdrawn // the symbolic search is making the same evaluation
 	}
-	if wait := p.options.beforeEvaluation; wait != nil {
+	if wait := p.search.options.beforeEvaluation; wait != nil {
 		wait()
 	}
-	space, err := p.build(p.options.Spec)
+	space, err := p.build(p.search.options.Spec)
 	if err != nil {
 		return err
 	}
-	p.setSpace(space)
-	if wait := p.options.beforeWitnesses; wait != nil {
+	p.search.setSpace(space)
+	if wait := p.search.options.beforeWitnesses; wait != nil {
 		wait()
 	}
-	return p.crossCheck(p.free, space.Circuit.Evaluate(nil))
+	return p.search.crossCheck(p.free, space.Circuit.Evaluate(nil))
 }
 
 // short lists the failure models that end much earlier.
 func (p *partialSpaces) short() (list []failure.Spec) {
 	for _, eot := range shortHorizons {
-		if spec := p.options.Spec; 2*eot <= spec.EOT {
+		if spec := p.search.options.Spec; 2*eot <= spec.EOT {
 			list = append(list, shortened(spec, eot))
 		}
 	}
@@ -158,19 +160,19 @@ func (p *partialSpaces) prepareWarnings() error {
 // checkVacuity sets Verdict.Owed if a simple scenario decides it, and otherwise evaluates the whole
 // failure model for search.done.
 func (p *partialSpaces) checkVacuity() error {
-	o, spec := &p.verdict.Owed, p.options.Spec
+	o, spec := &p.search.verdict.Owed, p.search.options.Spec
 	var candidates []failure.Scenario
 	switch {
-	case p.space != nil:
+	case p.search.space != nil:
 		return nil
 	case o.FailureFree:
 		const early = 12 // a long run has too many faults to list
-		faults := shortened(spec, early).Faults(p.options.Nodes)
+		faults := shortened(spec, early).Faults(p.search.options.Nodes)
 		for _, f := range faults[max(0, len(faults)-3):] {
 			candidates = append(candidates, failure.Scenario{f})
 		}
 	case spec.Inputs.HasOptional() && !p.faultless():
-		nonVacuous := func(space *eval.Space) circuit.Lit { return p.checker.query(space).pre() }
+		nonVacuous := func(space *eval.Space) circuit.Lit { return p.search.checker.query(space).pre() }
 		w := p.witness(withoutFaults(spec), nonVacuous, true)
 		if w.err != nil {
 			return w.err
@@ -184,7 +186,7 @@ func (p *partialSpaces) checkVacuity() error {
 		if err != nil {
 			return err
 		}
-		if run != nil && p.checker.nonVacuous(run) {
+		if run != nil && p.search.checker.nonVacuous(run) {
 			o.UnderFaults = true
 			if !o.FailureFree {
 				o.First = sc
@@ -201,17 +203,17 @@ func (p *partialSpaces) witness(spec failure.Spec, condition func(*eval.Space) c
 	if err != nil {
 		return witness{err: err}
 	}
-	o := p.options
+	o := p.search.options
 	o.Spec = spec
-	return o.witness(p.ctx, space.Circuit, condition(space), first)
+	return o.witness(p.search.ctx, space.Circuit, condition(space), first)
 }
 
 // confirm runs a scenario of a smaller failure model. The run is nil if the whole model lacks it.
 func (p *partialSpaces) confirm(sc failure.Scenario) (*eval.Run, error) {
-	if sc.Admissible(p.options.Spec, p.options.Nodes) != nil {
+	if sc.Admissible(p.search.options.Spec, p.search.options.Nodes) != nil {
 		return nil, nil
 	}
-	return p.world.Run(p.ctx, sc)
+	return p.search.world.Run(p.search.ctx, sc)
 }
 
 // decideProbes decides the probes in the smallest failure models that suffice. A scenario without
@@ -220,13 +222,13 @@ func (p *partialSpaces) decideProbes(probes []*probe) error {
 	needsFirst := func() bool {
 		return slices.ContainsFunc(probes, func(q *probe) bool { return q.witness && !q.decided })
 	}
-	if spec := p.options.Spec; p.space == nil && needsFirst() && spec.Inputs.HasOptional() && !p.faultless() {
+	if spec := p.search.options.Spec; p.search.space == nil && needsFirst() && spec.Inputs.HasOptional() && !p.faultless() {
 		if err := p.solveIn(withoutFaults(spec), probes); err != nil {
 			return err
 		}
 	}
 	for _, spec := range p.short() {
-		if p.space != nil || needsFirst() {
+		if p.search.space != nil || needsFirst() {
 			break
 		}
 		if err := p.solveIn(spec, probes); err != nil {
@@ -240,12 +242,12 @@ func (p *partialSpaces) decideProbes(probes []*probe) error {
 	if err := p.complete(); err != nil {
 		return err
 	}
-	return p.solveProbes(probes, p.space)
+	return p.search.solveProbes(probes, p.search.space)
 }
 
 // solveIn decides the probes that have a witness in a smaller failure model.
 func (p *partialSpaces) solveIn(spec failure.Spec, probes []*probe) error {
-	j := *p.checker
+	j := *p.search.checker
 	j.eot = spec.EOT
 	var n *antecedents
 	for _, q := range probes {
@@ -269,7 +271,7 @@ func (p *partialSpaces) solveIn(spec failure.Spec, probes []*probe) error {
 			return err
 		}
 		if run != nil {
-			p.observe(probes, run)
+			p.search.observe(probes, run)
 			q.decided = q.found && (!q.witness || slices.Equal(q.scenario, w.scenario))
 		}
 	}

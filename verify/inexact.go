@@ -39,7 +39,7 @@ func (w *World) supportsInexact() error {
 // to restore neither, which is true without negation. If an outcome was absent under fewer faults but
 // appears in a run, a new query covers the supersets of that run's faults.
 type inexactLDFI struct {
-	*search
+	search     *search
 	runs       []passedRun
 	open       []openOutcome
 	candidates *hazard.Search
@@ -76,20 +76,20 @@ func (c *inexactLDFI) loop(run *eval.Run) error {
 		known := len(c.open)
 		c.learn(run)
 		if left := c.untried(); c.candidates == nil || len(c.open) > known {
-			c.candidates = c.ask(left) // constraints cannot be retracted, so start a new query
-			c.asked = append(c.asked, c.candidates)
+			c.candidates = c.search.ask(left) // constraints cannot be retracted, so start a new query
+			c.search.asked = append(c.search.asked, c.candidates)
 		} else {
 			c.candidates.Require(left)
 		}
-		sc, found, err := c.candidates.Best(c.ctx)
+		sc, found, err := c.candidates.Best(c.search.ctx)
 		if err != nil {
 			return err
 		}
 		if !found {
 			return ErrNegationIgnored
 		}
-		c.propose(sc)
-		j, err := c.runCrossChecked(sc)
+		c.search.propose(sc)
+		j, err := c.search.runCrossChecked(sc)
 		if err != nil {
 			return err
 		}
@@ -106,17 +106,17 @@ func (c *inexactLDFI) untried() circuit.Lit {
 	for i, a := range c.open {
 		some[i] = a.faults
 	}
-	return c.space.Circuit.Or(some...)
+	return c.search.space.Circuit.Or(some...)
 }
 
 // learn strengthens the queries with a passing run's lineage, and adds queries for its new tuples.
 func (c *inexactLDFI) learn(run *eval.Run) {
-	outcomes := c.outcomes(run)
-	cuts := provenance.Clocks(run, outcomes, c.options.Spec, provenance.Ignore, c.space.Circuit)
+	outcomes := c.search.outcomes(run)
+	cuts := provenance.Clocks(run, outcomes, c.search.options.Spec, provenance.Ignore, c.search.space.Circuit)
 	r := passedRun{run.Scenario, map[string]circuit.Lit{}}
 	var names []string
 	for i, f := range outcomes {
-		name := datalog.FormatTuple(c.checker.program.Relations[run.Relation(f)].Name, run.Args(f))
+		name := datalog.FormatTuple(c.search.checker.program.Relations[run.Relation(f)].Name, run.Args(f))
 		names = append(names, name)
 		r.cut[name] = cuts[i]
 	}
@@ -134,21 +134,22 @@ func (c *inexactLDFI) learn(run *eval.Run) {
 		}
 	}
 	left := c.untried()
-	c.emit(Event{Kind: Learned, Scenario: run.Scenario, Lesson: func() string { return c.space.Circuit.Format(left) }})
+	lesson := func() string { return c.search.space.Circuit.Format(left) }
+	c.search.emit(Event{Kind: Learned, Scenario: run.Scenario, Lesson: lesson})
 }
 
 // narrow removes from query a the candidate scenarios that the passing run r rules out.
 func (c *inexactLDFI) narrow(a *openOutcome, r passedRun) {
 	if cut, held := r.cut[a.outcome]; held {
-		a.faults = c.space.Circuit.And(a.faults, cut)
+		a.faults = c.search.space.Circuit.And(a.faults, cut)
 	} else if a.base.AtMost(r.scenario) {
-		a.faults = c.space.Circuit.And(a.faults, c.supersets(r.scenario).Not())
+		a.faults = c.search.space.Circuit.And(a.faults, c.supersets(r.scenario).Not())
 	}
 }
 
 // supersets returns the condition that all faults of sc occur, with crashes possibly earlier.
 func (c *inexactLDFI) supersets(sc failure.Scenario) circuit.Lit {
-	all := c.space.Circuit
+	all := c.search.space.Circuit
 	parts := make([]circuit.Lit, len(sc))
 	for i, f := range sc {
 		if f.Kind == failure.Omission {
@@ -163,39 +164,39 @@ func (c *inexactLDFI) supersets(sc failure.Scenario) circuit.Lit {
 
 // crashed returns the condition that a node crashes at or before a time.
 func (c *inexactLDFI) crashed(node string, by int) circuit.Lit {
-	if c.options.Spec.Crashes == 0 {
+	if c.search.options.Spec.Crashes == 0 {
 		return circuit.False
 	}
 	some := make([]circuit.Lit, by)
 	for t := range some {
-		some[t] = c.space.Circuit.Var(failure.CrashAt(node, t+1))
+		some[t] = c.search.space.Circuit.Var(failure.CrashAt(node, t+1))
 	}
-	return c.space.Circuit.Or(some...)
+	return c.search.space.Circuit.Or(some...)
 }
 
 // reportMinimal reports the first counterexample that is a subset of j's scenario.
 func (c *inexactLDFI) reportMinimal(j Judged) error {
-	least, found, err := c.subsumedBy(j.Scenario).Best(c.ctx)
+	least, found, err := c.search.subsumedBy(j.Scenario).Best(c.search.ctx)
 	if err != nil {
-		c.found(j, 1) // still a counterexample, though not minimal
+		c.search.found(j, 1) // still a counterexample, though not minimal
 		return err
 	}
 	if !found {
 		return &InternalError{fmt.Sprintf("the concrete run of %v violates the invariant, but symbolic evaluation disagrees", j.Scenario)}
 	}
 	if least.Compare(j.Scenario) == 0 {
-		c.found(j, 1)
-		return c.done()
+		c.search.found(j, 1)
+		return c.search.done()
 	}
-	c.minimizing = true
-	defer func() { c.minimizing = false }()
-	smaller, err := c.confirm(least, Judged{})
+	c.search.minimizing = true
+	defer func() { c.search.minimizing = false }()
+	smaller, err := c.search.confirm(least, Judged{})
 	if err != nil {
-		c.found(j, 1)
+		c.search.found(j, 1)
 		return err
 	}
-	c.found(smaller, 1)
-	return c.done()
+	c.search.found(smaller, 1)
+	return c.search.done()
 }
 
 // outcomes returns the facts of a run that the invariant may require, sorted: the post tuples at

@@ -92,7 +92,7 @@ func (t *tool) run(c *cobra.Command, f *runFlags, files []string) error {
 
 // execution is a run and the selection of it to print.
 type execution struct {
-	*session
+	session *session
 	*verify.Judged
 	view eval.View
 }

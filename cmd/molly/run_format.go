@@ -52,31 +52,32 @@ func (f *runFlags) chooseFormat(c *cobra.Command) error {
 }
 
 func (x *execution) printText() error {
-	x.Show(x.warnings)
-	return text.Run(x.Context(), &x.Out, x.style, x.Subject(), x.Judged, x.view)
+	x.session.Show(x.session.warnings)
+	return text.Run(x.session.Context(), &x.session.Out, x.session.style, x.session.Subject(), x.Judged, x.view)
 }
 
 // printJSON includes the warnings in the document instead of printing them.
 func (x *execution) printJSON() error {
-	out, err := wire.NewRun(x.Context(), x.Datalog(), x.Nodes, x.Judged, x.view)
+	out, err := wire.NewRun(x.session.Context(), x.session.Datalog(), x.session.Nodes, x.Judged, x.view)
 	if err != nil {
 		return err
 	}
-	out.Warnings = wire.Diagnostics(x.warnings)
-	return wire.EncodeUntil(x.Context(), &x.Out, out)
+	out.Warnings = wire.Diagnostics(x.session.warnings)
+	return wire.EncodeUntil(x.session.Context(), &x.session.Out, out)
 }
 
 func (x *execution) printShiViz() error {
-	x.Show(x.warnings)
-	notes := shiviz.Violations(x.Datalog(), x.Nodes, x.Violated)
-	return shiviz.Write(x.Context(), &x.Out, x.Datalog(), x.Nodes, x.Run, notes)
+	x.session.Show(x.session.warnings)
+	notes := shiviz.Violations(x.session.Datalog(), x.session.Nodes, x.Violated)
+	return shiviz.Write(x.session.Context(), &x.session.Out, x.session.Datalog(), x.session.Nodes, x.Run, notes)
 }
 
 func (x *execution) printITF() error {
-	x.Show(x.warnings)
-	trace, err := itf.New(x.Context(), x.Datalog(), x.Run, x.view.Relations, x.Program.Name(), len(x.Violated) > 0)
+	s := x.session
+	s.Show(s.warnings)
+	trace, err := itf.New(s.Context(), s.Datalog(), x.Run, x.view.Relations, s.Program.Name(), len(x.Violated) > 0)
 	if err != nil {
 		return err
 	}
-	return wire.EncodeUntil(x.Context(), &x.Out, trace)
+	return wire.EncodeUntil(s.Context(), &s.Out, trace)
 }

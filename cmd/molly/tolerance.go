@@ -35,13 +35,13 @@ type toleranceFlags struct {
 
 // toleranceSpec is one argument of molly tolerance.
 type toleranceSpec struct {
-	*session
-	source *molly.Program // without the rewriting for its own failure model
-	table  *molly.Tolerance
+	session *session
+	source  *molly.Program // without the rewriting for its own failure model
+	table   *molly.Tolerance
 }
 
 func (s toleranceSpec) tolerated() text.Tolerated {
-	return text.Tolerated{Subject: s.Subject(), Table: s.table}
+	return text.Tolerated{Subject: s.session.Subject(), Table: s.table}
 }
 
 func (t *tool) toleranceCommand() *cobra.Command {
@@ -119,7 +119,7 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	if s.session, err = t.newSession(s.source, options(f.spec, f.options), modestly); err != nil {
 		return err
 	}
-	names := tolerance.RowNames(s.Spec, s.Nodes)
+	names := tolerance.RowNames(s.session.Spec, s.session.Nodes)
 	for _, name := range f.require {
 		if !slices.Contains(names, name) {
 			return usageError("--require: there is no row %q%s\nThe rows are %s",
@@ -130,23 +130,23 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 }
 
 func (f *toleranceFlags) analyze(ctx context.Context, s *toleranceSpec) (err error) {
-	line := terminal.NewProgress(s.Stderr, 0)
+	line := terminal.NewProgress(s.session.Stderr, 0)
 	how := f.how
 	how.Progress = func(done, total int, running []string) {
 		if len(running) > 0 {
 			line.Say(fmt.Sprintf("%s: %d of %d rows, checking %s", s.source.Name(), done, total, strings.Join(running, ", ")))
 		}
 	}
-	s.table, err = s.Tolerance(ctx, how)
+	s.table, err = s.session.Tolerance(ctx, how)
 	line.End()
 	if errors.Is(err, tolerance.ErrNoInvariant) {
-		s.Show(s.warnings)
+		s.session.Show(s.session.warnings)
 		return cli.Exit(exitInconclusive, "nothing to check: "+s.source.Name()+" has no invariant")
 	}
 	if s.table == nil {
-		return s.failed(err)
+		return s.session.failed(err)
 	}
-	s.warn(s.table.Warnings)
+	s.session.warn(s.table.Warnings)
 	return nil
 }
 
@@ -155,7 +155,7 @@ func (f *toleranceFlags) print(t *tool, specs []toleranceSpec, complete bool, el
 		out := wire.Tolerance{Schema: wire.Schema, Complete: complete, Elapsed: wire.Seconds(elapsed)}
 		for _, s := range specs {
 			table := wire.NewToleranceTable(s.source.Name(), s.table, s.tolerated().Command)
-			table.Warnings = wire.Diagnostics(s.warnings)
+			table.Warnings = wire.Diagnostics(s.session.warnings)
 			out.Tables = append(out.Tables, table)
 		}
 		return wire.Encode(&t.Out, out)
@@ -163,7 +163,7 @@ func (f *toleranceFlags) print(t *tool, specs []toleranceSpec, complete bool, el
 	var tables []text.Tolerated
 	var warnings dedalus.Diagnostics
 	for _, s := range specs {
-		tables, warnings = append(tables, s.tolerated()), append(warnings, s.warnings...)
+		tables, warnings = append(tables, s.tolerated()), append(warnings, s.session.warnings...)
 	}
 	t.Show(warnings)
 	switch f.format {
@@ -182,15 +182,15 @@ func (f *toleranceFlags) writePage(ctx context.Context, s toleranceSpec) (err er
 		return nil
 	}
 	f.page.tolerance = s.table
-	if own := s.table.Own(); own.Verdict == tolerance.Breaks && own.Decisive().Spec.EOT > s.Spec.EOT {
-		if s.Question, err = s.Under(own.Decisive().Spec); err != nil {
+	if own := s.table.Own(); own.Verdict == tolerance.Breaks && own.Decisive().Spec.EOT > s.session.Spec.EOT {
+		if s.session.Question, err = s.session.Under(own.Decisive().Spec); err != nil {
 			return err
 		}
 	}
 	shown, cancel := process.Late(ctx)
 	defer cancel()
 	f.page.cachedOnly = ctx.Err() != nil
-	return f.page.search(shown, shown, s.session, verify.Options{Spec: s.Spec, Nodes: s.Nodes})
+	return f.page.search(shown, shown, s.session, verify.Options{Spec: s.session.Spec, Nodes: s.session.Nodes})
 }
 
 // outcome returns the exit code, with a message for each required row that does not hold.

@@ -21,7 +21,7 @@ import (
 
 // watching holds the state of molly watch.
 type watching struct {
-	*tool
+	tool    *tool
 	command *cobra.Command
 	flags   verifyFlags
 	files   []string
@@ -54,7 +54,7 @@ func (w *watching) run(c *cobra.Command, files []string) error {
 		return err
 	}
 	if !slices.ContainsFunc(files, exists) {
-		if _, err := w.load(w.flags.sources, files); err != nil {
+		if _, err := w.tool.load(w.flags.sources, files); err != nil {
 			return err
 		}
 		return usageError("cannot watch the bundled protocol %s\nCopy it first: molly protocols copy %[1]s .", quote(files[0]))
@@ -78,13 +78,13 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 	if err != nil {
 		return err
 	}
-	terminal.Clear(w.Stdout)
-	t, flags := newTool(w.Within(w.command.Context())), w.flags
+	terminal.Clear(w.tool.Stdout)
+	t, flags := newTool(w.tool.Within(w.command.Context())), w.flags
 	program, err := t.read(flags.sources, w.files)
 	w.watch(program, err)
 	if len(changed) > 0 {
-		_ = text.Saved(&t.Out, w.style, changed) // writing to a buffer cannot fail
-		_ = t.Flush()                            // a write error is reported at the end of the round
+		_ = text.Saved(&t.Out, w.tool.style, changed) // writing to a buffer cannot fail
+		_ = t.Flush()                                 // a write error is reported at the end of the round
 	}
 	end := classify(t.verify(w.command, &flags, w.files))
 	if cause := context.Cause(ctx); cause != nil {
@@ -110,11 +110,11 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 			t.Complain(classify(err).Text)
 		}
 	}
-	_ = text.Since(&t.Out, w.style, w.last, now)
+	_ = text.Since(&t.Out, w.tool.style, w.last, now)
 	if now.Verdict != nil {
 		w.last = now.Verdict
 	}
-	if len(changed) == 0 || terminal.Dynamic(w.Stdout) {
+	if len(changed) == 0 || terminal.Dynamic(w.tool.Stdout) {
 		_ = text.Watching(&t.Out, w.watcher.Files())
 	}
 	return t.Flush()

@@ -46,7 +46,7 @@ func (l *linter) timingBlocker(r *datalog.Rule) (expiredTuple, bool, error) {
 
 // bindingTimes examines when a rule's premises hold under one variable binding.
 type bindingTimes struct {
-	*linter
+	linter *linter
 	run    *eval.Run
 	rule   *datalog.Rule
 	values map[datalog.VarID]datalog.Value
@@ -55,7 +55,7 @@ type bindingTimes struct {
 // expiredPremise finds the premise that no longer holds when the last one becomes true. together reports
 // that all hold at some time.
 func (m *bindingTimes) expiredPremise() (g expiredTuple, missed, together bool) {
-	eot := m.setting.Spec.EOT
+	eot := m.linter.setting.Spec.EOT
 	var latest *datalog.Literal
 	need := 0
 	common := make([]bool, eot+1)
@@ -101,9 +101,9 @@ func (m *bindingTimes) expiredPremise() (g expiredTuple, missed, together bool) 
 			continue
 		}
 		other := facts[latest][0]
-		name, _ := m.name(latest.Atom.Relation)
+		name, _ := m.linter.name(latest.Atom.Relation)
 		n := expiredTuple{need: need, with: datalog.FormatTuple(name, m.run.Args(other))}
-		if g, missed = m.lost(m.run, lit, last, n, map[eval.FactID]bool{}); missed {
+		if g, missed = m.linter.lost(m.run, lit, last, n, map[eval.FactID]bool{}); missed {
 			return g, true, false
 		}
 	}

@@ -41,10 +41,10 @@ type point struct {
 // Each later one branches from an earlier one at a delivery, delivers another pending message with
 // the same receiver and type, and then follows the remaining steps.
 type backtracking struct {
-	*reduction
-	points []point
-	seen   map[uint64]bool // prefixes of executions
-	items  []*node.Item
+	reduction *reduction
+	points    []point
+	seen      map[uint64]bool // prefixes of executions
+	items     []*node.Item
 }
 
 // withoutBacktracking minimizes with one schedule per event set: first as STSSched does, which TFB
@@ -96,8 +96,8 @@ func (r *reduction) backtrack(steps []step) bool {
 
 // follow continues a run with the expected steps, and records its backtrack points.
 func (b *backtracking) follow(at *run, prefix uint64, stageIndexes []int, steps []step) bool {
-	w := b.attempt.world
-	b.countExecution()
+	w := b.reduction.attempt.world
+	b.reduction.countExecution()
 	events := len(w.Events())
 	note := func(i int) {
 		for _, e := range w.Events()[events:] { // the previous step, if it was executed
@@ -110,11 +110,11 @@ func (b *backtracking) follow(at *run, prefix uint64, stageIndexes []int, steps 
 		b.branch(at, prefix, stageIndexes, steps[i:])
 	}
 	if w.Violation() == nil {
-		if done := b.attempt.follow(steps, note); len(w.Events()) > events {
+		if done := b.reduction.attempt.follow(steps, note); len(w.Events()) > events {
 			stageIndexes = append(stageIndexes, steps[done[len(done)-1]].stageIndex)
 		}
 	}
-	if !b.attempt.fails() {
+	if !b.reduction.attempt.fails() {
 		return false
 	}
 	// Delta debugging is under way, and its groups refer to the old positions.
@@ -122,7 +122,7 @@ func (b *backtracking) follow(at *run, prefix uint64, stageIndexes []int, steps 
 	for i, stageIndex := range stageIndexes {
 		list[i].stageIndex = stageIndex
 	}
-	b.adopt(list)
+	b.reduction.adopt(list)
 	return true
 }
 
@@ -133,8 +133,8 @@ func (b *backtracking) branch(at *run, prefix uint64, stageIndexes []int, steps 
 	if s.Action.Kind != node.Deliver {
 		return // a node has one timer of a type at most
 	}
-	w := b.attempt.world
-	chosen, bytes := b.attempt.matcher.Find(w, &s.Step), s.Key.Bytes
+	w := b.reduction.attempt.world
+	chosen, bytes := b.reduction.attempt.matcher.Find(w, &s.Step), s.Key.Bytes
 	if chosen != nil {
 		bytes = chosen.Keys().Bytes
 	}

@@ -39,7 +39,7 @@ func (e *encoder) stable() {
 // up adds the premises that neither the rule's node nor the head's node is down. For messages, the
 // receiver is checked in the arrival rules.
 func (r *ruleEncoder) up(head datalog.Term) {
-	if !r.down() || r.plain.Observes(r.Rule) {
+	if !r.encoder.down() || r.encoder.plain.Observes(r.Rule) {
 		return
 	}
 	place, ok := r.Place()
@@ -48,10 +48,10 @@ func (r *ruleEncoder) up(head datalog.Term) {
 	}
 	elsewhere := !ok || head != place
 	switch {
-	case r.Source.Timing == datalog.Inductive && !r.keeps(r.Source.Head.Relation):
+	case r.Source.Timing == datalog.Inductive && !r.encoder.keeps(r.Source.Head.Relation):
 		r.not("down", head, r.now+"+1")
 	case r.Source.Timing == datalog.Inductive && elsewhere:
-		r.remote = true
+		r.encoder.remote = true
 		r.not("asleep", head, r.now)
 	case r.Source.Timing == datalog.Deductive && elsewhere:
 		r.not("down", head, r.now)
@@ -65,5 +65,5 @@ func (r *ruleEncoder) not(relation string, place datalog.Term, time string) {
 // named reports whether a wildcard's variable must be named, because it is the rule's location.
 func (r *ruleEncoder) named(v datalog.VarID) bool {
 	place, ok := r.Place()
-	return r.down() && ok && place.Kind == datalog.Variable && place.Var == v
+	return r.encoder.down() && ok && place.Kind == datalog.Variable && place.Var == v
 }

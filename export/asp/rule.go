@@ -11,7 +11,7 @@ import (
 
 // ruleEncoder writes one rule of the program.
 type ruleEncoder struct {
-	*encoder
+	encoder *encoder
 	rewrite.Rule
 	firing *flat.Rule // the rule that derives its firings
 	now    string     // the variable of the time at which the premises hold
@@ -51,7 +51,7 @@ func (e *encoder) rule(w rewrite.Rule) {
 
 // arrives reports whether the rule sends messages with several possible arrival times.
 func (r *ruleEncoder) arrives() bool {
-	return r.Source.Timing == datalog.Asynchronous && r.timed()
+	return r.Source.Timing == datalog.Asynchronous && r.encoder.timed()
 }
 
 // bindTime binds the current time if no premise does. crash and outage do not, because they have no
@@ -74,11 +74,11 @@ func comment(text string) string {
 }
 
 func (r *ruleEncoder) derive(args []string) {
-	name := r.name(r.Source.Head.Relation)
-	if r.Source.Timing == datalog.Inductive && r.keeps(r.Source.Head.Relation) {
-		name = r.kept(r.Source.Head.Relation)
+	name := r.encoder.name(r.Source.Head.Relation)
+	if r.Source.Timing == datalog.Inductive && r.encoder.keeps(r.Source.Head.Relation) {
+		name = r.encoder.kept(r.Source.Head.Relation)
 	}
-	r.line("%s(%s) :- %s.", name, strings.Join(args, ","), strings.Join(r.body, ", "))
+	r.encoder.line("%s(%s) :- %s.", name, strings.Join(args, ","), strings.Join(r.body, ", "))
 }
 
 func (r *ruleEncoder) term(t datalog.Term) string {
@@ -124,13 +124,13 @@ func (r *ruleEncoder) literal(l flat.Literal) {
 
 func (r *ruleEncoder) positive(a datalog.Atom) {
 	switch a.Relation {
-	case r.plain.Times:
+	case r.encoder.plain.Times:
 		r.bindTime()
-	case r.plain.Clock:
+	case r.encoder.plain.Clock:
 		r.clock(a)
 	default:
 		now := a.Args[len(a.Args)-1]
-		r.bound = r.bound || now.Kind == datalog.Variable && !r.timeless(a.Relation)
+		r.bound = r.bound || now.Kind == datalog.Variable && !r.encoder.timeless(a.Relation)
 		r.body = append(r.body, r.atom(a))
 	}
 }
@@ -144,19 +144,19 @@ func (r *ruleEncoder) clock(a datalog.Atom) {
 		return
 	}
 	if r.Source.Timing == datalog.Asynchronous {
-		r.body = append(r.body, fmt.Sprintf("%sdelivers(%s)", r.prefix, strings.Join(r.terms(a.Args[:3]), ",")))
+		r.body = append(r.body, fmt.Sprintf("%sdelivers(%s)", r.encoder.prefix, strings.Join(r.terms(a.Args[:3]), ",")))
 	}
-	r.body = append(r.body, fmt.Sprintf("%s < %d", r.now, r.Spec.EOT))
+	r.body = append(r.body, fmt.Sprintf("%s < %d", r.now, r.encoder.Spec.EOT))
 }
 
 // atom writes an atom of a relation of the program, or of a snapshot.
 func (r *ruleEncoder) atom(a datalog.Atom) string {
 	args := r.terms(a.Args)
-	if r.timeless(a.Relation) {
+	if r.encoder.timeless(a.Relation) {
 		args = args[:len(args)-1]
 	}
-	name := r.name(a.Relation)
-	r.use(name, len(args))
+	name := r.encoder.name(a.Relation)
+	r.encoder.use(name, len(args))
 	return fmt.Sprintf("%s(%s)", name, strings.Join(args, ","))
 }
 
@@ -234,9 +234,9 @@ func (r *ruleEncoder) aggregate(head []datalog.HeadTerm) {
 		at = r.then
 	}
 	binding := func(args []string) string {
-		return fmt.Sprintf("%sfired%d(%s)", r.prefix, r.Source.ID+1, strings.Join(append(args, at), ","))
+		return fmt.Sprintf("%sfired%d(%s)", r.encoder.prefix, r.Source.ID+1, strings.Join(append(args, at), ","))
 	}
-	r.line("%s :- %s.", binding(all), strings.Join(r.body, ", "))
+	r.encoder.line("%s :- %s.", binding(all), strings.Join(r.body, ", "))
 	r.body = []string{binding(some)}
 	for i, a := range head {
 		if a.Aggregate != datalog.NoAggregate {

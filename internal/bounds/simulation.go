@@ -24,7 +24,7 @@ const simulatedSlack = 16
 
 // simulation is the random search for a problem.
 type simulation struct {
-	*search
+	search     *search
 	slack      int
 	simulators []*simulate.Simulator // by horizon; nil until needed
 }
@@ -58,15 +58,15 @@ func (s *search) simulate(ctx context.Context) {
 
 // bounds returns the failure model of a turn, and the time after which its runs are left alone.
 func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
-	if !r.OpenEOT && !r.OpenEFF {
-		return r.Spec, r.Spec.EOT
+	if !r.search.OpenEOT && !r.search.OpenEFF {
+		return r.search.Spec, r.search.Spec.EOT
 	}
-	horizon := max(r.named, r.first.EFF) + simulatedHorizons[turn]
-	if !r.OpenEOT {
-		horizon = min(horizon, max(r.Spec.EOT-r.within-min(r.slack, r.Spec.EOT/2), 1))
+	horizon := max(r.search.named, r.search.first.EFF) + simulatedHorizons[turn]
+	if !r.search.OpenEOT {
+		horizon = min(horizon, max(r.search.Spec.EOT-r.search.within-min(r.slack, r.search.Spec.EOT/2), 1))
 	}
-	spec = r.rungAt(horizon, r.slack)
-	if r.eventual {
+	spec = r.search.rungAt(horizon, r.slack)
+	if r.search.eventual {
 		return spec, horizon
 	}
 	return spec, spec.EOT
@@ -75,10 +75,10 @@ func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
 // try executes one run.
 func (r *simulation) try(ctx context.Context, turn int) (err error) {
 	spec, quiet := r.bounds(turn)
-	o := r.options(spec)
+	o := r.search.options(spec)
 	if r.simulators[turn] == nil {
-		o.Seed = uint64(r.Simulated.Runs)
-		if r.simulators[turn], err = simulate.New(ctx, r.Program, o, quiet); err != nil {
+		o.Seed = uint64(r.search.Simulated.Runs)
+		if r.simulators[turn], err = simulate.New(ctx, r.search.Program, o, quiet); err != nil {
 			return err
 		}
 	}
@@ -86,14 +86,14 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 	if err != nil {
 		return err
 	}
-	if r.Simulated.Growing == "" && r.Simulated.Runs == 0 { // until an exact search has a better guess
+	if r.search.Simulated.Growing == "" && r.search.Simulated.Runs == 0 { // until an exact search has a better guess
 		if largest := run.Largest(); len(largest) > 0 {
-			r.grows(largest[0].Name, datalog.Position{})
+			r.search.grows(largest[0].Name, datalog.Position{})
 		}
 	}
 	if !run.Fails {
-		r.Simulated.Runs++
-		r.Simulated.Rounds = max(r.Simulated.Rounds, spec.EOT)
+		r.search.Simulated.Runs++
+		r.search.Simulated.Rounds = max(r.search.Simulated.Rounds, spec.EOT)
 		return nil
 	}
 	found := &failingRun{spec, run.Faults, run.Final}
@@ -102,17 +102,17 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 			return err
 		}
 	}
-	r.simulated = found
+	r.search.simulated = found
 	return nil
 }
 
 // lasts reports whether a violation outlasts a much longer run. If not, later runs get more time to recover.
 func (r *simulation) lasts(ctx context.Context, run *failingRun) (bool, error) {
-	later, violated, err := r.future(ctx, run)
+	later, violated, err := r.search.future(ctx, run)
 	if !violated {
 		return false, err
 	}
-	if later.Clears > 0 && r.OpenEOT {
+	if later.Clears > 0 && r.search.OpenEOT {
 		r.slack += later.Clears - run.spec.EOT + r.slack/2
 		clear(r.simulators)
 	}

@@ -187,44 +187,44 @@ func (r *run) report(a *check.Anomaly, late bool) {
 }
 
 // subject implements workload.Subject.
-type subject struct{ *run }
+type subject struct{ run *run }
 
-func (s subject) Operations() []history.Operation { return s.history.Operations() }
-func (s subject) Now() time.Duration              { return s.now() }
-func (s subject) Stopped() bool                   { return s.stopped() }
+func (s subject) Operations() []history.Operation { return s.run.history.Operations() }
+func (s subject) Now() time.Duration              { return s.run.now() }
+func (s subject) Stopped() bool                   { return s.run.stopped() }
 
 func (s subject) Running() (names []string) {
-	for n, status := range s.status {
+	for n, status := range s.run.status {
 		if status != down {
-			names = append(names, s.names[n])
+			names = append(names, s.run.names[n])
 		}
 	}
 	return names
 }
 
 func (s subject) BeginRound() {
-	s.record(Event{Kind: Final})
-	s.stores.BeStale(s.workload.Converges)
+	s.run.record(Event{Kind: Final})
+	s.run.stores.BeStale(s.run.workload.Converges)
 }
 
 func (s subject) SleepUntil(t time.Duration) {
-	s.stores.BeStale(false)
-	s.sleepUntil(t)
+	s.run.stores.BeStale(false)
+	s.run.sleepUntil(t)
 }
 
 func (s subject) Compute(f func()) {
-	if s.Exact() {
+	if s.run.Exact() {
 		f()
 		return
 	}
 	done := make(chan struct{})
 	go func() { defer close(done); f() }()
-	for !s.stopped() {
+	for !s.run.stopped() {
 		select {
 		case <-done:
 			return
 		case <-time.After(time.Microsecond): // f finishes first if a test has replaced the clock
-			s.sleepUntil(s.now() + time.Millisecond)
+			s.run.sleepUntil(s.run.now() + time.Millisecond)
 		}
 	}
 	<-done
@@ -233,11 +233,11 @@ func (s subject) Compute(f func()) {
 func (s subject) Invoke(requests []workload.Request) []workload.Response {
 	responses := make([]workload.Response, len(requests))
 	for i, q := range requests {
-		n := s.index[q.Node]
-		s.invoke(s.admin(n), &Input{Node: n, Op: &q.Op}, func(op history.Operation, answered bool) {
+		n := s.run.index[q.Node]
+		s.run.invoke(s.run.admin(n), &Input{Node: n, Op: &q.Op}, func(op history.Operation, answered bool) {
 			responses[i] = workload.Response{Operation: op, Answered: answered}
 		})
 	}
-	s.loop(s.idle)
+	s.run.loop(s.run.idle)
 	return responses
 }

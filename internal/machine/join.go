@@ -63,7 +63,7 @@ func (m *Machine) apply(r *rule, db, absent database, how mode) *Set {
 
 // join enumerates the bindings of one rule.
 type join struct {
-	*Machine
+	machine *Machine
 	mode
 	rule       *rule
 	db, absent database
@@ -79,12 +79,12 @@ func (m *Machine) newJoin(r *rule, db, absent database, how mode) join {
 	for range r.slots {
 		m.env = append(m.env, unbound)
 	}
-	return join{Machine: m, mode: how, rule: r, db: db, absent: absent, env: m.env, cells: m.derived[:0]}
+	return join{machine: m, mode: how, rule: r, db: db, absent: absent, env: m.env, cells: m.derived[:0]}
 }
 
 // run evaluates the premises from the i-th on.
 func (j *join) run(i int) {
-	j.effort++
+	j.machine.effort++
 	if i == len(j.rule.body) {
 		j.emit()
 		return
@@ -117,9 +117,9 @@ func (j *join) emit() {
 		j.cells = append(j.cells, v)
 	}
 	if j.overflow {
-		j.fail(fmt.Errorf("64-bit integer overflow in the rule at %s", j.rule.Pos.Short()))
+		j.machine.fail(fmt.Errorf("64-bit integer overflow in the rule at %s", j.rule.Pos.Short()))
 	} else if len(j.cells) > maxRows*len(j.rule.result) {
-		j.fail(fmt.Errorf("the rule at %s derives too many tuples in one step", j.rule.Pos.Short()))
+		j.machine.fail(fmt.Errorf("the rule at %s derives too many tuples in one step", j.rule.Pos.Short()))
 	}
 }
 
@@ -173,7 +173,7 @@ func (j *join) scan(p *premise, pattern []value, i int) (held bool) {
 	if len(free) > 0 {
 		width = free[len(free)-1].column + 1
 	}
-	for ; n < s.size && j.err == nil; n = s.next(s.after(n, width), pattern) {
+	for ; n < s.size && j.machine.err == nil; n = s.next(s.after(n, width), pattern) {
 		if j.bind(free, s.row(n)) {
 			held = true
 			j.run(i + 1)
@@ -224,7 +224,7 @@ func (j *join) compare(p *premise, i int) bool {
 func (j *join) holds(x value, op datalog.CompareOp, y value) bool {
 	switch {
 	case x != large && y != large:
-		return op.Holds(j.values.compare(x, y))
+		return op.Holds(j.machine.values.compare(x, y))
 	case j.widen(x) == j.widen(y):
 		return true
 	case x == large:
@@ -251,7 +251,7 @@ func (j *join) column(t *term) (value, bool) {
 }
 
 func (j *join) widen(v value) value {
-	if v > value(j.ceiling) || v < 0 && j.get(v).Number() > int64(j.ceiling) {
+	if v > value(j.ceiling) || v < 0 && j.machine.get(v).Number() > int64(j.ceiling) {
 		return large
 	}
 	return v
@@ -276,14 +276,14 @@ func (j *join) evaluate(t *term) (value, bool) {
 		other := max(x, y)
 		staysLarge := t.op == datalog.Add && other >= 0 || t.op == datalog.Mul && other > 0
 		if !staysLarge && (other != large || t.op != datalog.Add && t.op != datalog.Mul) {
-			j.fail(errImprecise)
+			j.machine.fail(errImprecise)
 		}
 		return large, true
 	}
-	a, b := j.get(x).Number(), j.get(y).Number()
+	a, b := j.machine.get(x).Number(), j.machine.get(y).Number()
 	n, defined := t.op.Apply(a, b)
 	j.overflow = j.overflow || t.op.Overflows(a, b)
-	return j.id(datalog.Int(n)), defined
+	return j.machine.id(datalog.Int(n)), defined
 }
 
 // derive returns the exact result of a rule.

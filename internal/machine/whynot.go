@@ -214,7 +214,7 @@ func (w *WhyNot) instance(id datalog.RelID, db database, pattern []value) (*rule
 func (j *join) closeness(p *premise) float64 {
 	x, _ := j.evaluate(&p.args[0])
 	y, _ := j.evaluate(&p.args[1])
-	return 0.1 / (1 + math.Abs(float64(j.get(x).Number())-float64(j.get(y).Number())))
+	return 0.1 / (1 + math.Abs(float64(j.machine.get(x).Number())-float64(j.machine.get(y).Number())))
 }
 
 // solve binds X in head columns of the forms X + K, max<X> and min<X>, unless another column has.

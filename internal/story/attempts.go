@@ -64,7 +64,7 @@ func (h *history) attempts(start binding, failures int) []binding {
 }
 
 type attemptSearch struct {
-	*history
+	history         *history
 	failures, tried int
 	found           []binding
 }
@@ -79,9 +79,9 @@ func (s *attemptSearch) extend(b binding, done []bool) {
 		if done[i] {
 			continue
 		}
-		holds, decided := s.test(b, i)
+		holds, decided := s.history.test(b, i)
 		if l.Kind == datalog.Positive {
-			found := s.candidates(b, i)
+			found := s.history.candidates(b, i)
 			holds, decided = false, found == nil
 			if found != nil && (next < 0 || len(found) < len(domain)) {
 				next, domain = i, found
@@ -92,7 +92,7 @@ func (s *attemptSearch) extend(b binding, done []bool) {
 			b.failed = append(slices.Clip(b.failed), i)
 		}
 	}
-	b.failed = s.withoutTimer(b)
+	b.failed = s.history.withoutTimer(b)
 	switch {
 	case len(b.failed) > s.failures:
 	case next >= 0:
@@ -104,7 +104,7 @@ func (s *attemptSearch) extend(b binding, done []bool) {
 			}
 			with := b
 			with.vars, with.premises = slices.Clone(b.vars), append(slices.Clip(b.premises), f)
-			bind(b.rule.Body[next].Atom.Args, s.run.Args(f), with.vars)
+			bind(b.rule.Body[next].Atom.Args, s.history.run.Args(f), with.vars)
 			s.extend(with, done)
 		}
 	case s.consistent(b):
@@ -116,7 +116,8 @@ func (s *attemptSearch) extend(b binding, done []bool) {
 // consistent checks the expression columns that could not be computed when their atoms matched.
 func (s *attemptSearch) consistent(b binding) bool {
 	for i, l := range b.rule.Body {
-		if l.Kind == datalog.Positive && !slices.Contains(b.failed, i) && !s.has(b.atom(i)) && !s.purpose(l.Atom.Relation).OfTimer() {
+		assumed := l.Kind == datalog.Positive && !slices.Contains(b.failed, i)
+		if assumed && !s.history.has(b.atom(i)) && !s.history.purpose(l.Atom.Relation).OfTimer() {
 			return false
 		}
 	}

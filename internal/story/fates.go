@@ -19,10 +19,10 @@ func (s *Step) diesWithSender() bool {
 func (n *narrator) fates(broadcast []*Step) {
 	var groups [][]*Step
 	for _, m := range broadcast {
-		i := slices.IndexFunc(groups, func(g []*Step) bool { return n.fate(g[0]) == n.fate(m) })
+		i := slices.IndexFunc(groups, func(g []*Step) bool { return n.prose.fate(g[0]) == n.prose.fate(m) })
 		if i >= 0 {
 			groups[i] = append(groups[i], m)
-		} else if n.fate(m) != "" && !m.diesWithSender() {
+		} else if n.prose.fate(m) != "" && !m.diesWithSender() {
 			groups = append(groups, []*Step{m})
 		}
 	}
@@ -36,7 +36,7 @@ func (n *narrator) fates(broadcast []*Step) {
 		for _, m := range group {
 			p.Faults = append(p.Faults, m.Faults...)
 		}
-		p.Text += n.fate(group[0])
+		p.Text += n.prose.fate(group[0])
 		n.addEffect(&p, group)
 		n.add(p)
 	}
@@ -45,7 +45,7 @@ func (n *narrator) fates(broadcast []*Step) {
 // addEffect names the tuple that some nodes lack because of the faults of some steps, if it is the
 // same for all of them.
 func (n *narrator) addEffect(p *Phrase, steps []*Step) {
-	if !n.Consequences {
+	if !n.prose.Consequences {
 		return
 	}
 	var effects []Claim
@@ -58,7 +58,7 @@ func (n *narrator) addEffect(p *Phrase, steps []*Step) {
 		if effects != nil && (c.Time != effects[0].Time || !covers(unlocated(effects[0].Fact), c.Fact)) {
 			return
 		}
-		effects, nodes = append(effects, c), append(nodes, n.teller.nodeOf(c.Fact))
+		effects, nodes = append(effects, c), append(nodes, n.prose.teller.nodeOf(c.Fact))
 	}
 	if effects == nil {
 		return
@@ -69,7 +69,7 @@ func (n *narrator) addEffect(p *Phrase, steps []*Step) {
 	if len(nodes) > 1 {
 		tuple, verb = unlocated(tuple), "lack"
 	}
-	if !n.teller.stored[tuple.Relation] {
+	if !n.prose.teller.stored[tuple.Relation] {
 		verb = "does not receive"
 	}
 	if n.effect.Equal(tuple) {
@@ -77,7 +77,7 @@ func (n *narrator) addEffect(p *Phrase, steps []*Step) {
 		return
 	}
 	n.effect = Claim{Fact: tuple}
-	p.Text += fmt.Sprintf(", so %s %s %s at time %d", numeral.And(nodes), verb, n.tuple(tuple, nodes[0]), tuple.Time)
+	p.Text += fmt.Sprintf(", so %s %s %s at time %d", numeral.And(nodes), verb, n.prose.tuple(tuple, nodes[0]), tuple.Time)
 }
 
 func unlocated(f datalog.Fact) datalog.Fact {
@@ -88,12 +88,12 @@ func unlocated(f datalog.Fact) datalog.Fact {
 // lacking returns the first stored tuple that is absent because of the fault of a step, unless a
 // shown step loses it.
 func (n *narrator) lacking(s *Step) (Claim, bool) {
-	t := n.teller
+	t := n.prose.teller
 	for _, f := range s.Faults {
 		if s.Kind == Message && (f.Kind.OfNode() || !s.Lost()) {
 			continue // a later step shows the effect
 		}
-		for _, c := range n.Effects[f] {
+		for _, c := range n.prose.Effects[f] {
 			if c.Holds && t.stored[c.Relation] {
 				break
 			}
@@ -122,8 +122,8 @@ func (n *narrator) unsent(s *Step) (Claim, bool) {
 			return Claim{}, false
 		}
 	}
-	for _, c := range n.Effects[s.Faults[0]] {
-		if !c.Holds && n.teller.sent[c.Relation] && n.teller.nodeOf(c.Fact) != "" {
+	for _, c := range n.prose.Effects[s.Faults[0]] {
+		if !c.Holds && n.prose.teller.sent[c.Relation] && n.prose.teller.nodeOf(c.Fact) != "" {
 			return Claim{Fact: c.Fact}, true
 		}
 	}

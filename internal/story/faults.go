@@ -108,7 +108,7 @@ func (t *teller) connectOld(c *comparison, f failure.Fault) {
 
 // connection walks a trail from an effect to its fault, and links the steps that it passes.
 type connection struct {
-	*teller
+	teller *teller
 	*comparison
 	affected *Step    // the last step reached; nil at the violation
 	causes   *[]Cause // those of the affected step
@@ -142,50 +142,51 @@ func (k *connection) reach(s *Step) {
 	if s == nil || s == k.affected || k.affected != nil && (s.Time > k.affected.Time || dependsOn(s, k.affected)) {
 		return
 	}
-	k.link(k.causes, Cause{Step: s, Absence: k.absence})
+	k.teller.link(k.causes, Cause{Step: s, Absence: k.absence})
 	k.affected, k.causes, k.absence = s, &s.Causes, false
 }
 
 // passOwn reaches the steps for a fact that only the violating run has.
 func (k *connection) passOwn(link *trail, fact datalog.Fact) {
-	if k.stored[fact.Relation] || k.steps[stepKey{Gain, keyOf(fact)}] != nil {
-		s := k.gain(link.fact)
+	if k.teller.stored[fact.Relation] || k.teller.steps[stepKey{Gain, keyOf(fact)}] != nil {
+		s := k.teller.gain(link.fact)
 		if found, _ := k.across(0, s.Tuple); found == nil {
 			k.reach(s)
 		} else if k.affected != nil && fact.Time == k.affected.Time { // the other run has replaced it by now
-			k.reach(k.still(s, k.affected))
+			k.reach(k.teller.still(s, k.affected))
 		}
 	}
 	if link.binding.rule != nil && link.binding.rule.Timing == datalog.Asynchronous {
-		k.reach(k.delivery(link.binding, fact.Time))
+		k.reach(k.teller.delivery(link.binding, fact.Time))
 	}
 }
 
 // passOther reaches the step that removes a stored fact which the other run keeps, or that the
 // violating run takes instead of storing it.
 func (k *connection) passOther(link *trail, fact datalog.Fact) {
-	if k.affected != nil && !k.absence && !k.isTick(k.affected) {
+	if k.affected != nil && !k.absence && !k.teller.isTick(k.affected) {
 		k.affected.essential = true
 	}
 	k.absence = true
-	waits := k.purpose(fact.Relation) == datalog.BacklogHelper
-	if tuple, _ := k.source(fact); waits && k.restart(tuple) != nil && !k.has(at(tuple, tuple.Time-1)) {
+	waits := k.teller.purpose(fact.Relation) == datalog.BacklogHelper
+	tuple, _ := k.teller.source(fact)
+	if waits && k.teller.restart(tuple) != nil && !k.teller.has(at(tuple, tuple.Time-1)) {
 		if waiting, ok := k.ownBinding(link.end()); ok && waiting.time == fact.Time-1 {
-			k.reach(k.discarded(tuple, waiting))
+			k.reach(k.teller.discarded(tuple, waiting))
 		}
 	}
-	if !k.stored[fact.Relation] || k.crashedBefore(k.nodeOf(fact), fact.Time) {
+	if !k.teller.stored[fact.Relation] || k.teller.crashedBefore(k.teller.nodeOf(fact), fact.Time) {
 		return
 	}
 	var s *Step
-	if before := k.find(at(fact, fact.Time-1)); before != nil {
-		s = k.loss(before[0])
-	} else if write, ok := k.ownBinding(link.end()); ok && k.restart(fact) != nil && write.time == fact.Time-1 {
-		s = k.discarded(fact, write)
-	} else if _, removed := k.changed(fact); removed != nil && !k.sides[1].has(at(fact, fact.Time-1)) {
-		s = k.loss(k.find(removed[0])[0])
+	if before := k.teller.find(at(fact, fact.Time-1)); before != nil {
+		s = k.teller.loss(before[0])
+	} else if write, ok := k.ownBinding(link.end()); ok && k.teller.restart(fact) != nil && write.time == fact.Time-1 {
+		s = k.teller.discarded(fact, write)
+	} else if _, removed := k.teller.changed(fact); removed != nil && !k.sides[1].has(at(fact, fact.Time-1)) {
+		s = k.teller.loss(k.teller.find(removed[0])[0])
 	}
-	if s != nil && (s.Discarded || !k.isTick(s)) {
+	if s != nil && (s.Discarded || !k.teller.isTick(s)) {
 		k.reach(s)
 		s.essential = true
 	}
@@ -197,7 +198,7 @@ func (k *connection) ownBinding(end *trail) (binding, bool) {
 	b := end.binding
 	b.premises = nil
 	for _, p := range end.binding.premises {
-		found := k.find(k.sides[end.side].run.Fact(p))
+		found := k.teller.find(k.sides[end.side].run.Fact(p))
 		if found == nil {
 			return b, false
 		}
@@ -210,20 +211,20 @@ func (k *connection) ownBinding(end *trail) (binding, bool) {
 // request.
 func (k *connection) finish(end *trail, f failure.Fault) {
 	if b := end.binding; b.rule != nil && b.rule.Timing == datalog.Asynchronous {
-		tuple, _ := k.source(at(b.head(), b.time))
-		if m := k.sentAt(k.location(b), tuple); m != nil && slices.Contains(m.Faults, f) {
+		tuple, _ := k.teller.source(at(b.head(), b.time))
+		if m := k.teller.sentAt(k.teller.location(b), tuple); m != nil && slices.Contains(m.Faults, f) {
 			k.reach(m)
 		} else if m == nil && end.side == 1 {
 			k.addRequests(b)
 		}
 	}
-	s := k.stepFor(f)
+	s := k.teller.stepFor(f)
 	if s == nil {
-		s = k.defaultStep(f)
+		s = k.teller.defaultStep(f)
 	}
 	k.reach(s)
 	if !s.selected {
-		k.link(&k.story.Violated.Causes, Cause{Step: s, Absence: true})
+		k.teller.link(&k.teller.story.Violated.Causes, Cause{Step: s, Absence: true})
 	}
 }
 
@@ -231,9 +232,9 @@ func (k *connection) addRequests(answer binding) {
 	for _, p := range answer.premises {
 		found, _ := k.across(1, k.sides[1].run.Fact(p))
 		for _, f := range found {
-			for _, c := range k.read(f).causes {
+			for _, c := range k.teller.read(f).causes {
 				if c.Kind == Message && c.Arrives == answer.time && (k.affected == nil || c.Time <= k.affected.Time) {
-					k.link(k.causes, Cause{Step: c.Step, Absence: true})
+					k.teller.link(k.causes, Cause{Step: c.Step, Absence: true})
 					c.essential = true
 				}
 			}

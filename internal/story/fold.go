@@ -39,7 +39,7 @@ var numberOrString = lazy.Regexp(`"(?:[^"\\]|\\.)*"|-?\b\d+\b`)
 
 // folder finds the repetition in a run.
 type folder struct {
-	*teller
+	teller       *teller
 	patterns     map[*Moment]pattern
 	byPlace      map[place]*Moment
 	folded       map[*Moment]bool
@@ -151,13 +151,13 @@ func (f *folder) addLines(m *Moment, handlers []*Moment) {
 			continue
 		}
 		lines[i].Varies = lines[i].Varies || varies
-		lines[i].Moment = f.merged(lines[i].Moment, h)
+		lines[i].Moment = f.teller.merged(lines[i].Moment, h)
 		for k, later := range again {
-			lines[i].Again[k] = f.merged(lines[i].Again[k], later)
+			lines[i].Again[k] = f.teller.merged(lines[i].Again[k], later)
 		}
 	}
 	slices.SortStableFunc(lines, func(a, b *Line) int { return len(a.Again) - len(b.Again) })
-	f.story.Lines = append(f.story.Lines, lines...)
+	f.teller.story.Lines = append(f.teller.story.Lines, lines...)
 }
 
 func (t *teller) patternOf(m *Moment) (p pattern) {
@@ -165,7 +165,7 @@ func (t *teller) patternOf(m *Moment) (p pattern) {
 		p.shape += fmt.Sprintln(s.Kind, s.Node, s.To, s.Tuple.Relation)
 	}
 	p.faulty = slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.Faults != nil })
-	for _, phrase := range (&narrator{Prose: Prose{Story: t.story}, bare: true}).narrate(m) {
+	for _, phrase := range (&narrator{prose: Prose{Story: t.story}, bare: true}).narrate(m) {
 		p.shape += numberOrString().ReplaceAllStringFunc(phrase.Text, func(token string) string {
 			n, err := strconv.Atoi(token)
 			if err != nil {
@@ -204,7 +204,7 @@ func (m *Moment) inConflict() bool {
 // turnsOf returns the moments of a node at intervals of a period, from a moment up to the last round,
 // which is incomplete. It returns nil unless they repeat without faults.
 func (f *folder) turnsOf(first *Moment, period int) (turns []*Moment, varies bool) {
-	for time := first.Time; time < f.story.Violated.Time; time += period {
+	for time := first.Time; time < f.teller.story.Violated.Time; time += period {
 		m := f.byPlace[place{first.Node, time}]
 		if m == nil || f.patterns[m].faulty {
 			return nil, false
@@ -238,20 +238,20 @@ func (f *folder) covered(loop *Loop, moments []*Moment) (folded int) {
 
 // foldLoop finds the loop that folds the most moments.
 func (f *folder) foldLoop() {
-	last, most := f.story.Violated.Time, 0
-	moments := slices.DeleteFunc(slices.Clone(f.story.Moments), func(m *Moment) bool { return m.Time >= last })
+	last, most := f.teller.story.Violated.Time, 0
+	moments := slices.DeleteFunc(slices.Clone(f.teller.story.Moments), func(m *Moment) bool { return m.Time >= last })
 	for i, m := range moments {
 		if i > 0 && moments[i-1].Time == m.Time {
 			continue
 		}
-		for period := 1; m.Time+period < last && len(moments)-i > most && f.ctx.Err() == nil; period++ {
+		for period := 1; m.Time+period < last && len(moments)-i > most && f.teller.ctx.Err() == nil; period++ {
 			loop := &Loop{Start: m.Time, Period: period}
 			if n := f.covered(loop, moments[i:]); n > most {
-				f.story.Loop, most = loop, n
+				f.teller.story.Loop, most = loop, n
 			}
 		}
 	}
-	loop := f.story.Loop
+	loop := f.teller.story.Loop
 	for _, m := range moments {
 		if loop == nil || m.Time < loop.Start || m.Time >= loop.Start+loop.Period {
 			continue
@@ -296,7 +296,7 @@ func (s *Step) counterpart(m *Moment, varies bool) *Step {
 // and a change only if it is regular, because a reader would otherwise lose track of the state.
 func (f *folder) foldSeries(handlers []*Moment) {
 	for i, first := range handlers {
-		if f.folded[first] || f.ctx.Err() != nil {
+		if f.folded[first] || f.teller.ctx.Err() != nil {
 			continue
 		}
 		var equal []*Moment
@@ -354,25 +354,25 @@ func (f *folder) continues(series []*Moment, m *Moment) bool {
 // foldSteps folds the steps of the folded moments, for the figures. A message stays if a moment that is
 // not folded acts on it.
 func (f *folder) foldSteps() {
-	for _, m := range f.story.Moments {
+	for _, m := range f.teller.story.Moments {
 		for _, later := range f.turns[m] {
 			for _, s := range m.Steps {
-				s.Period = f.story.Loop.Period
+				s.Period = f.teller.story.Loop.Period
 			}
-			foldInto(m, later, f.story.Loop.Varies)
+			foldInto(m, later, f.teller.story.Loop.Varies)
 		}
 	}
-	for _, l := range f.story.Lines {
+	for _, l := range f.teller.story.Lines {
 		for _, later := range l.Again {
 			for _, s := range foldInto(l.Moment, later, l.Varies) {
 				s.Into.Again = append(s.Into.Again, s)
 			}
 		}
 	}
-	for _, m := range f.story.Moments {
+	for _, m := range f.teller.story.Moments {
 		for _, s := range m.Steps {
 			for _, c := range s.Causes {
-				if s.Into == nil && c.Kind == Message && (c.Arrives == m.Time || s.Kind == Handle) && !f.isRoutine(s) {
+				if s.Into == nil && c.Kind == Message && (c.Arrives == m.Time || s.Kind == Handle) && !f.teller.isRoutine(s) {
 					c.unfold()
 				}
 			}

@@ -20,7 +20,7 @@ type Moment struct {
 
 // listing collects the moments of a run.
 type listing struct {
-	*teller
+	teller  *teller
 	last    int
 	moments map[place]*Moment
 }
@@ -35,7 +35,7 @@ func (t *teller) listRun() {
 	l := &listing{teller: t, last: t.story.Violated.Time, moments: map[place]*Moment{}}
 	for _, m := range t.messages {
 		// A crashed node computes on, which matters only if the invariant reads the result.
-		if m.Time < l.last && (m.selected || !l.crashedBefore(m.Node, m.Time)) {
+		if m.Time < l.last && (m.selected || !l.teller.crashedBefore(m.Node, m.Time)) {
 			l.add(m)
 		} else if t.paused != datalog.NoRelation { // it may have been prepared in time
 			for _, c := range t.readsOf(m).causes {
@@ -72,7 +72,7 @@ func (l *listing) moment(node string, time int) *Moment {
 	key := place{node, time}
 	if l.moments[key] == nil {
 		l.moments[key] = &Moment{Node: node, Time: time}
-		l.moments[key].Restarts = slices.ContainsFunc(l.run.Scenario, func(f failure.Fault) bool {
+		l.moments[key].Restarts = slices.ContainsFunc(l.teller.run.Scenario, func(f failure.Fault) bool {
 			return f.Kind == failure.Outage && f.Node == node && f.Until == time
 		})
 	}
@@ -88,14 +88,14 @@ func (t *teller) resolve(s *Step) {
 
 // add lists a step, and the steps without a tuple of their own that it reads.
 func (l *listing) add(s *Step) {
-	if s.inRun || l.ctx.Err() != nil {
+	if s.inRun || l.teller.ctx.Err() != nil {
 		return
 	}
-	l.resolve(s)
+	l.teller.resolve(s)
 	s.inRun = true
 	m := l.moment(s.Node, s.Time)
 	m.Steps = append(m.Steps, s)
-	for _, c := range l.readsOf(s).causes {
+	for _, c := range l.teller.readsOf(s).causes {
 		if c.Kind == Prepare || c.Kind == Timeout || c.Kind == Handle || s.Kind == Handle && c.Step == s.Trigger {
 			l.add(c.Step)
 		}
@@ -105,34 +105,35 @@ func (l *listing) add(s *Step) {
 // addChanges lists the changes of stored state, and the writes and deletions that come to nothing.
 func (l *listing) addChanges() {
 	var changes []*Step
-	for r := range datalog.RelID(len(l.stored)) {
-		if l.stored[r] {
-			changes = append(changes, l.changesUntil(r, l.last)...)
+	for r := range datalog.RelID(len(l.teller.stored)) {
+		if l.teller.stored[r] {
+			changes = append(changes, l.teller.changesUntil(r, l.last)...)
 		}
 	}
-	for _, f := range l.run.Scenario.Of(failure.Outage) {
+	for _, f := range l.teller.run.Scenario.Of(failure.Outage) {
 		if f.Time <= l.last {
-			changes = append(changes, l.discardedBy(f)...)
+			changes = append(changes, l.teller.discardedBy(f)...)
 		}
 	}
 	for time := 1; time < l.last; time++ {
-		changes = append(changes, l.overrides(time)...)
+		changes = append(changes, l.teller.overrides(time)...)
 	}
 	for _, s := range changes {
-		l.resolve(s)
+		l.teller.resolve(s)
 	}
 	for _, s := range changes {
 		if s.Kind == Gain {
-			l.locate(s)
+			l.teller.locate(s)
 		}
 		r := s.Tuple.Relation
 		// A crashed node computes on, and can still write the ghost of another.
-		if s.isStart() || l.crashedBefore(s.Node, s.Time) && l.crashedBefore(cmp.Or(l.nodeOf(s.Tuple), s.Node), s.Time) {
+		owner := cmp.Or(l.teller.nodeOf(s.Tuple), s.Node)
+		if s.isStart() || l.teller.crashedBefore(s.Node, s.Time) && l.teller.crashedBefore(owner, s.Time) {
 			continue
 		}
 		l.add(s)
-		if l.stored[r] && s.Node != "" && !slices.Contains(l.story.State, r) {
-			l.story.State = append(l.story.State, r)
+		if l.teller.stored[r] && s.Node != "" && !slices.Contains(l.teller.story.State, r) {
+			l.teller.story.State = append(l.teller.story.State, r)
 		}
 	}
 }
@@ -142,10 +143,10 @@ func (s *Step) isStart() bool { return s.Initial() && s.Tuple.Time == 1 }
 
 // addScenario lists each fault and input, even after the violation, which may observe a later crash.
 func (l *listing) addScenario() {
-	for _, f := range l.run.Scenario {
+	for _, f := range l.teller.run.Scenario {
 		hits := func(m *Step) bool { return m.inRun && slices.Contains(m.Faults, f) }
-		if l.events[f] != nil || !slices.ContainsFunc(l.messages, hits) {
-			l.add(l.defaultStep(f))
+		if l.teller.events[f] != nil || !slices.ContainsFunc(l.teller.messages, hits) {
+			l.add(l.teller.defaultStep(f))
 		}
 	}
 }
@@ -159,28 +160,28 @@ type event struct {
 
 // listEvents lists the events up to the violation. A message in a queue counts when its node handles it.
 func (l *listing) listEvents() (list []event) {
-	for _, m := range l.messages {
-		if m.Lost() || m.Arrives > l.last || l.program.QueueOf(m.Tuple.Relation) != nil {
+	for _, m := range l.teller.messages {
+		if m.Lost() || m.Arrives > l.last || l.teller.program.QueueOf(m.Tuple.Relation) != nil {
 			continue
 		}
 		e := event{place: place{m.To, m.Arrives}, step: m}
-		if tuple := at(m.Tuple, m.Arrives); !l.stored[tuple.Relation] || !l.has(at(tuple, m.Arrives-1)) {
-			e.facts = l.find(tuple)
+		if tuple := at(m.Tuple, m.Arrives); !l.teller.stored[tuple.Relation] || !l.teller.has(at(tuple, m.Arrives-1)) {
+			e.facts = l.teller.find(tuple)
 		}
 		list = append(list, e)
 	}
-	for r := range datalog.RelID(len(l.stored)) {
-		queued := l.sent[r] && l.program.QueueOf(r) != nil
-		timer := l.purpose(r) == datalog.TimeoutHelper && !l.program.Relations[r].Ghost
-		for time := 1; time <= l.last && (queued || l.input[r] || timer || r == l.program.Boot); time++ {
-			for _, f := range l.tuplesAt(r, time) {
-				fact := l.run.Fact(f)
-				e := event{place: place{l.nodeOf(fact), time}, facts: []eval.FactID{f}}
+	for r := range datalog.RelID(len(l.teller.stored)) {
+		queued := l.teller.sent[r] && l.teller.program.QueueOf(r) != nil
+		timer := l.teller.purpose(r) == datalog.TimeoutHelper && !l.teller.program.Relations[r].Ghost
+		for time := 1; time <= l.last && (queued || l.teller.input[r] || timer || r == l.teller.program.Boot); time++ {
+			for _, f := range l.teller.tuplesAt(r, time) {
+				fact := l.teller.run.Fact(f)
+				e := event{place: place{l.teller.nodeOf(fact), time}, facts: []eval.FactID{f}}
 				occurs := time > 1 // a boot
 				if timer {
-					e.step, occurs = l.timeoutOf(f), !l.has(at(fact, time-1))
-				} else if r != l.program.Boot {
-					e.step = l.triggerOf(f)
+					e.step, occurs = l.teller.timeoutOf(f), !l.teller.has(at(fact, time-1))
+				} else if r != l.teller.program.Boot {
+					e.step = l.teller.triggerOf(f)
 					occurs = e.step != nil && (queued || e.step.Kind == Input)
 				}
 				if occurs && e.node != "" {
@@ -189,7 +190,7 @@ func (l *listing) listEvents() (list []event) {
 			}
 		}
 	}
-	return slices.DeleteFunc(list, func(e event) bool { return l.crashedBefore(e.node, e.time) })
+	return slices.DeleteFunc(list, func(e event) bool { return l.teller.crashedBefore(e.node, e.time) })
 }
 
 // timeoutOf returns the step of an expired timer, or nil.

@@ -42,7 +42,7 @@ func Join(phrases []Phrase) (texts []string) {
 
 // narrator writes the phrases of moments.
 type narrator struct {
-	Prose
+	prose   Prose
 	shown   map[*Step]bool // the steps of all moments
 	effect  Claim          // the last effect of a fault that the text has
 	moment  *Moment
@@ -53,7 +53,7 @@ type narrator struct {
 
 // Phrases describes each of some moments.
 func (p Prose) Phrases(moments []*Moment) (list [][]Phrase) {
-	n := &narrator{Prose: p, shown: map[*Step]bool{}}
+	n := &narrator{prose: p, shown: map[*Step]bool{}}
 	for _, m := range moments {
 		for _, s := range m.Steps {
 			n.shown[s] = true
@@ -103,15 +103,15 @@ func (n *narrator) narrate(m *Moment) []Phrase {
 func (n *narrator) reads(steps []*Step) {
 	var p Phrase
 	var texts [2][]string
-	for _, c := range n.Reads(n.moment, steps) {
+	for _, c := range n.prose.Reads(n.moment, steps) {
 		if slices.ContainsFunc(n.moment.Steps, func(s *Step) bool { return s.implies(c) }) {
 			continue
 		}
 		p.Claims = append(p.Claims, c)
 		if c.Holds {
-			texts[0] = append(texts[0], n.tuple(c.Fact, n.moment.Node))
+			texts[0] = append(texts[0], n.prose.tuple(c.Fact, n.moment.Node))
 		} else {
-			texts[1] = append(texts[1], "no "+n.tuple(c.Fact, n.moment.Node))
+			texts[1] = append(texts[1], "no "+n.prose.tuple(c.Fact, n.moment.Node))
 		}
 	}
 	if p.Claims != nil {
@@ -132,7 +132,7 @@ func (s *Step) implies(read Claim) bool {
 }
 
 func (n *narrator) act(steps []*Step) {
-	for _, group := range n.broadcasts(steps) {
+	for _, group := range n.prose.broadcasts(steps) {
 		s := group[0]
 		if n.mergeReceived(s) {
 			continue
@@ -142,14 +142,14 @@ func (n *narrator) act(steps []*Step) {
 		if s.Ignored && s.Trigger.Kind == Message {
 			p.Received = []*Step{s.Trigger}
 		}
-		for i, g := range n.teller.tests(s) {
+		for i, g := range n.prose.teller.tests(s) {
 			if !n.bare {
 				p.Text += [...]string{" because ", " and "}[min(i, 1)] + g.source() + g.values()
 			}
 		}
 		if s.Kind == Message {
 			for _, m := range group {
-				if n.fate(m) == "" { // the choice to send it
+				if n.prose.fate(m) == "" { // the choice to send it
 					p.Faults = append(p.Faults, m.Faults...)
 				} else if !m.diesWithSender() {
 					p.object = "" // the next phrase is about this message alone
@@ -172,10 +172,10 @@ func (n *narrator) act(steps []*Step) {
 
 // describe returns the text of some steps, and the tuple that it is about.
 func (n *narrator) describe(group []*Step) (text, object string) {
-	s, noting := group[0], n.Prose
+	s, noting := group[0], n.prose
 	var tuples []string
 	noting.Format = func(f datalog.Fact, node string) string {
-		tuples = append(tuples, n.tuple(f, node))
+		tuples = append(tuples, n.prose.tuple(f, node))
 		return tuples[len(tuples)-1]
 	}
 	text = noting.action(group)

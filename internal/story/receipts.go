@@ -35,7 +35,7 @@ func (n *narrator) receipts() {
 			tuple = anonymous(m)
 		}
 		from := numeral.And(slices.Compact(slices.Sorted(slices.Values(senders))))
-		p := Phrase{Step: m, Received: group, object: lateness(m) + n.tuple(tuple, m.To)}
+		p := Phrase{Step: m, Received: group, object: lateness(m) + n.prose.tuple(tuple, m.To)}
 		p.Text = "receives " + p.object + " from " + from
 		n.add(p)
 	}

@@ -28,7 +28,7 @@ type Redundancy struct {
 
 // trials repeats a run without some messages.
 type trials struct {
-	*teller
+	teller *teller
 	runs   int
 	failed bool // a run exceeded a limit, so that its answer is unknown
 }
@@ -62,7 +62,7 @@ func (t *teller) markRedundancy() {
 // measureGroupOf returns the redundancy of the equal replies of a message's round, or of its broadcast. A
 // message that neither needs by itself can still be part of a quorum in the other.
 func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
-	replies, broadcast := x.groupsOf(m)
+	replies, broadcast := x.teller.groupsOf(m)
 	if len(replies) < 2 {
 		return x.measure(broadcast), broadcast
 	}
@@ -125,7 +125,7 @@ func (x *trials) threshold(group []*Step) (needed int, ok bool) {
 				lost = append(lost, m)
 			}
 		}
-		if x.survives(func(m eval.Message) bool { return x.isCopy(m, lost...) }) {
+		if x.survives(func(m eval.Message) bool { return x.teller.isCopy(m, lost...) }) {
 			leastPassing = min(leastPassing, len(group)-len(lost))
 		} else {
 			mostFailing = max(mostFailing, len(group)-len(lost))
@@ -139,13 +139,15 @@ func (x *trials) threshold(group []*Step) (needed int, ok bool) {
 func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
 	times := map[int]bool{}
 	x.survives(func(m eval.Message) bool {
-		if x.isCopy(m, message) {
+		if x.teller.isCopy(m, message) {
 			times[m.Sent] = true
 		}
-		return x.isCopy(m, message) || x.isCopy(m, lost...)
+		return x.teller.isCopy(m, message) || x.teller.isCopy(m, lost...)
 	})
 	for _, time := range slices.Sorted(maps.Keys(times)) {
-		if x.survives(func(m eval.Message) bool { return x.isCopy(m, message) && m.Sent != time || x.isCopy(m, lost...) }) {
+		if x.survives(func(m eval.Message) bool {
+			return x.teller.isCopy(m, message) && m.Sent != time || x.teller.isCopy(m, lost...)
+		}) {
 			n++
 		} else if time == message.Time {
 			return 0
@@ -169,9 +171,9 @@ func (x *trials) survives(loses func(eval.Message) bool) bool {
 		x.failed = true
 		return false
 	}
-	run, err := x.run.Restricted(x.ctx, func(m eval.Message) bool { return !loses(m) })
+	run, err := x.teller.run.Restricted(x.teller.ctx, func(m eval.Message) bool { return !loses(m) })
 	x.failed = err != nil
-	return err == nil && x.story.Outcome.Goal.Holds(run)
+	return err == nil && x.teller.story.Outcome.Goal.Holds(run)
 }
 
 // Redundancy writes how many messages like a step the goal needs, or returns "".

@@ -68,28 +68,30 @@ func (s *schema) observes(r *datalog.Rule) bool {
 
 // remarksOn returns the guards that refuse an event, and the tuples that a rule keeps because of it.
 func (l *listing) remarksOn(e event, f eval.FactID) (list []*Step) {
-	r, relation := l.react(f), l.run.Relation(f)
-	refusals := l.refusalsIn(r, e)
-	observed := l.observer[relation]
+	r, relation := l.teller.react(f), l.teller.run.Relation(f)
+	refusals := l.teller.refusalsIn(r, e)
+	observed := l.teller.observer[relation]
 	for _, b := range r.fired {
 		head := b.head()
-		observed = observed || l.isSource(head.Relation) && !l.stored[head.Relation] && l.observer[head.Relation]
-		if e.step == nil || e.time == l.last || !l.keeps(b) || l.nodeOf(head) != e.node {
+		id := head.Relation
+		observed = observed || l.teller.isSource(id) && !l.teller.stored[id] && l.teller.observer[id]
+		if e.step == nil || e.time == l.last || !l.teller.keeps(b) || l.teller.nodeOf(head) != e.node {
 			continue
 		}
-		if _, isNew := r.seen[l.find(at(head, b.time))[0]]; !isNew {
-			list = append(list, l.keeping(b, e.step))
+		if _, isNew := r.seen[l.teller.find(at(head, b.time))[0]]; !isNew {
+			list = append(list, l.teller.keeping(b, e.step))
 		}
 	}
 	// A message that is counted, or that an invariant reads, is not ignored. In the last round, its
 	// effects are unknown.
 	counts := slices.ContainsFunc(refusals, func(s *Step) bool { return s.Guard.Counted != datalog.NoRelation })
 	message := e.step != nil && (e.step.Kind == Message || e.step.Kind == Handle)
-	if message && !counts && (!observed || refusals != nil) && e.time < l.last && !l.hasEffect(f, map[eval.FactID]bool{}) {
-		return append(list, l.ignoring(e, refusals))
+	if message && !counts && (!observed || refusals != nil) && e.time < l.last &&
+		!l.teller.hasEffect(f, map[eval.FactID]bool{}) {
+		return append(list, l.teller.ignoring(e, refusals))
 	}
 	for _, s := range refusals {
-		if len(s.Guard.attempt.failed) == 1 && l.refuses(s) && s.Tuple.Time <= l.last {
+		if len(s.Guard.attempt.failed) == 1 && l.teller.refuses(s) && s.Tuple.Time <= l.last {
 			list = append(list, s)
 		}
 	}

@@ -28,7 +28,7 @@ func withoutRow(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []
 	if spec.Restarts > 0 && s.writesSeveral(spec) {
 		kinds = append(kinds, betweenWrites)
 	}
-	if clock, reads := s.Lookup(s.LocalTime); reads && s.matters[clock] {
+	if clock, reads := s.program.Lookup(s.program.LocalTime); reads && s.matters[clock] {
 		kinds = append(kinds, clockStepBack)
 	}
 	return kinds
@@ -42,8 +42,8 @@ func (s *steps) sendsSeveral(spec failure.Spec) bool {
 		return false
 	}
 	sends, exposed := map[string][]effect{}, map[string]bool{}
-	for i := range s.Rules {
-		r := &s.Rules[i]
+	for i := range s.program.Rules {
+		r := &s.program.Rules[i]
 		if !sendsToOthers(*r) || !s.matters[r.Head.Relation] || s.isPart(r.Head.Relation) {
 			continue
 		}
@@ -63,7 +63,9 @@ func (s *steps) sendsSeveral(spec failure.Spec) bool {
 }
 
 func (s *steps) isPart(id datalog.RelID) bool {
-	return slices.ContainsFunc(s.Parts, func(part datalog.Part) bool { return s.SourceName(part.Relation) == s.SourceName(id) })
+	return slices.ContainsFunc(s.program.Parts, func(part datalog.Part) bool {
+		return s.program.SourceName(part.Relation) == s.program.SourceName(id)
+	})
 }
 
 // writesSeveral reports whether a node that may restart can make several writes durable in one step.
@@ -83,14 +85,16 @@ func (s *steps) writesSeveral(spec failure.Spec) bool {
 // durableWrites returns the rules that change a stable relation, except those whose writes are synced
 // in a later step. A restart can already undo each of those separately.
 func (s *steps) durableWrites() (list []*datalog.Rule) {
-	for i := range s.Rules {
-		r := &s.Rules[i]
-		id, _ := s.Lookup(s.SourceName(r.Head.Relation))
-		writes := r.Timing == datalog.Inductive && !carries(r) || s.Relations[r.Head.Relation].Purpose == datalog.DeleteHelper
-		if !writes || r.Generated() || !slices.Contains(s.Stable, id) || !s.matters[id] || s.Relations[id].Ghost {
+	for i := range s.program.Rules {
+		r := &s.program.Rules[i]
+		id, _ := s.program.Lookup(s.program.SourceName(r.Head.Relation))
+		deletes := s.program.Relations[r.Head.Relation].Purpose == datalog.DeleteHelper
+		writes := r.Timing == datalog.Inductive && !carries(r) || deletes
+		durable := slices.Contains(s.program.Stable, id)
+		if !writes || r.Generated() || !durable || !s.matters[id] || s.program.Relations[id].Ghost {
 			continue
 		}
-		sync, buffered := s.Lookup(s.Relations[id].SyncedBy)
+		sync, buffered := s.program.Lookup(s.program.Relations[id].SyncedBy)
 		atOnce := func(flush *datalog.Rule) bool { return flush.Timing == datalog.Deductive && s.together(flush, r) }
 		if !buffered || s.lasting[sync] || slices.ContainsFunc(s.rules[sync], atOnce) {
 			list = append(list, r)

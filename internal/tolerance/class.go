@@ -69,7 +69,7 @@ func Classify(ctx context.Context, p *datalog.Program, o verify.Options) (safety
 
 // runSet holds all runs of a failure model or, if that is expensive, the failure-free run.
 type runSet struct {
-	*eval.Lineage
+	lineage  *eval.Lineage
 	circuit  *circuit.Circuit
 	options  verify.Options
 	onlyFree bool
@@ -97,8 +97,8 @@ func newRunSet(ctx context.Context, p *datalog.Program, o verify.Options) (*runS
 
 // holds returns the condition under which a tuple holds.
 func (r *runSet) holds(relation datalog.RelID, time int, args []datalog.Value) circuit.Lit {
-	if f, found := r.Find(relation, time, args); found {
-		return r.Lit(f)
+	if f, found := r.lineage.Find(relation, time, args); found {
+		return r.lineage.Lit(f)
 	}
 	return circuit.False
 }
@@ -106,10 +106,10 @@ func (r *runSet) holds(relation datalog.RelID, time int, args []datalog.Value) c
 // obligations returns a condition for each time and each tuple that an invariant can have in pre.
 // Each is the conjunction of that tuple and the result of also.
 func (r *runSet) obligations(q datalog.Property, also func(time int, args []datalog.Value) circuit.Lit) (list []circuit.Lit) {
-	for time := 1; time <= r.EOT(); time++ {
-		for _, f := range r.At(q.Relation, time) {
-			if args := r.Args(f); q.Has(args) {
-				list = append(list, r.circuit.And(r.Lit(f), also(time, args)))
+	for time := 1; time <= r.lineage.EOT(); time++ {
+		for _, f := range r.lineage.At(q.Relation, time) {
+			if args := r.lineage.Args(f); q.Has(args) {
+				list = append(list, r.circuit.And(r.lineage.Lit(f), also(time, args)))
 			}
 		}
 	}
@@ -120,7 +120,7 @@ func (r *runSet) obligations(q datalog.Property, also func(time int, args []data
 // for it in the next round.
 func (r *runSet) endsViolation(ctx context.Context, q datalog.Property, ended func(int, []datalog.Value) circuit.Lit) (bool, error) {
 	return r.some(ctx, r.obligations(q, func(time int, args []datalog.Value) circuit.Lit {
-		if time == r.EOT() {
+		if time == r.lineage.EOT() {
 			return circuit.False
 		}
 		return r.circuit.And(r.post(time, args).Not(), ended(time+1, args))
@@ -128,7 +128,7 @@ func (r *runSet) endsViolation(ctx context.Context, q datalog.Property, ended fu
 }
 
 func (r *runSet) post(time int, args []datalog.Value) circuit.Lit {
-	return r.holds(r.Program().Post, time, args)
+	return r.holds(r.lineage.Program().Post, time, args)
 }
 
 // lag reports whether some run adds a tuple to post in the round after it was missing, or no run has

@@ -55,17 +55,17 @@ func (a *analysis) idleNode(ctx context.Context, row *Row) string {
 
 // activities returns an upper bound on the activity of each node.
 func (r *runSet) activities() map[string]activity {
-	p, levels := r.Program(), map[string]activity{}
-	for f := range eval.FactID(r.Facts()) {
-		id := r.Relation(f)
+	p, levels := r.lineage.Program(), map[string]activity{}
+	for f := range eval.FactID(r.lineage.Facts()) {
+		id := r.lineage.Relation(f)
 		observer := id == p.Pre || id == p.Post || p.Relations[id].Ghost
 		if !observer && !p.BuiltIn(id) && p.Relations[id].For == "" {
-			levels[r.Args(f)[0].Text()] = holdsTuples
+			levels[r.lineage.Args(f)[0].Text()] = holdsTuples
 		}
 	}
-	for id := range eval.FiringID(r.Firings()) {
-		if p.Rule(r.Firing(id).Rule).Timing == datalog.Asynchronous {
-			levels[r.Sender(id).Text()] = sendsMessages
+	for id := range eval.FiringID(r.lineage.Firings()) {
+		if p.Rule(r.lineage.Firing(id).Rule).Timing == datalog.Asynchronous {
+			levels[r.lineage.Sender(id).Text()] = sendsMessages
 		}
 	}
 	return levels

@@ -8,7 +8,7 @@ import (
 
 // steps estimates from the rules which effects one step of a node can have together.
 type steps struct {
-	*datalog.Program
+	program   *datalog.Program
 	nodes     []string
 	placement *datalog.Placement                // nil until it is needed
 	rules     [][]*datalog.Rule                 // by head
@@ -20,7 +20,7 @@ type steps struct {
 
 func newSteps(p *datalog.Program, nodes []string) *steps {
 	n := len(p.Relations)
-	s := &steps{Program: p, nodes: nodes, rules: make([][]*datalog.Rule, n), lasting: make([]bool, n)}
+	s := &steps{program: p, nodes: nodes, rules: make([][]*datalog.Rule, n), lasting: make([]bool, n)}
 	roots := []datalog.RelID{p.Pre, p.Post, p.Never}
 	if p.JudgesPersistence() {
 		roots = p.Persistent
@@ -50,7 +50,7 @@ func (s *steps) setsOfFacts() map[datalog.RelID]bool {
 		time     int
 	}
 	sets, first := map[datalog.RelID]bool{}, map[place][]datalog.Value{}
-	for _, f := range slices.Concat(s.Facts, s.Lasting) {
+	for _, f := range slices.Concat(s.program.Facts, s.program.Lasting) {
 		at := place{f.Relation, f.Args[0], f.Time}
 		if s.lasting[f.Relation] {
 			at.time = 0
@@ -75,7 +75,7 @@ func carries(r *datalog.Rule) bool {
 // at returns the nodes that a term of a rule can stand for.
 func (s *steps) at(r *datalog.Rule, t datalog.Term) []string {
 	if s.placement == nil {
-		s.placement = s.Placement(s.nodes)
+		s.placement = s.program.Placement(s.nodes)
 	}
 	return s.placement.Nodes(r, t)
 }
@@ -112,7 +112,7 @@ func (s *steps) triggers(r *datalog.Rule) []datalog.RelID {
 // isEvent reports whether a relation that does not last has a source other than deductive rules.
 func (s *steps) isEvent(id datalog.RelID) bool {
 	return s.rules[id] == nil || slices.ContainsFunc(s.rules[id], func(r *datalog.Rule) bool {
-		return r.Timing != datalog.Deductive || s.Dequeues(r)
+		return r.Timing != datalog.Deductive || s.program.Dequeues(r)
 	})
 }
 
@@ -157,13 +157,13 @@ func (s *steps) fansOut(r *datalog.Rule, given ...datalog.Term) bool {
 
 // unique reports whether a premise matches at most one tuple in a step, given its known terms.
 func (s *steps) unique(r *datalog.Rule, a datalog.Atom, known func(datalog.Term) bool) bool {
-	relation := s.Relations[a.Relation]
+	relation := s.program.Relations[a.Relation]
 	switch {
 	case relation.Key != nil:
 		return !slices.ContainsFunc(relation.Key, func(column int) bool { return !known(a.Args[column]) })
-	case a.Relation == s.Now || relation.Name == s.LocalTime:
+	case a.Relation == s.program.Now || relation.Name == s.program.LocalTime:
 		return true
-	case a.Relation == s.Member || relation.Purpose == datalog.RoleHelper:
+	case a.Relation == s.program.Member || relation.Purpose == datalog.RoleHelper:
 		return len(s.at(r, a.Args[1])) <= 1
 	}
 	return !s.isSet(a.Relation)
@@ -176,11 +176,11 @@ func (s *steps) isSet(id datalog.RelID) bool {
 		return set
 	}
 	s.sets[id] = false // a recursive rule fans out only through its other premises
-	set := s.lasting[id] && slices.ContainsFunc(s.Inputs, func(in datalog.Input) bool { return in.Relation == id })
+	set := s.lasting[id] && slices.ContainsFunc(s.program.Inputs, func(in datalog.Input) bool { return in.Relation == id })
 	var local []effect
 	for _, r := range s.rules[id] {
 		set = set || s.lasting[id] && !carries(r)
-		if !set && r.Timing != datalog.Asynchronous && !s.Dequeues(r) && !carries(r) {
+		if !set && r.Timing != datalog.Asynchronous && !s.program.Dequeues(r) && !carries(r) {
 			local = append(local, effect{r, s.fansOut(r)})
 		}
 	}

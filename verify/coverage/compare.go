@@ -40,18 +40,18 @@ func (a *analysis) classify() error {
 		if model.Program.Never == datalog.NoRelation && model.Program.Transients == nil {
 			first = model.Spec.EOT // the invariant reads only the last round
 		}
-		sc, answer, err := a.original.Solve(a.ctx, x.Circuit, x.differ(first, outcomes...))
+		sc, answer, err := a.original.Solve(a.ctx, x.space.Circuit, x.differ(first, outcomes...))
 		if answer == mutate.Satisfiable {
 			i := slices.IndexFunc(outcomes, func(name string) bool {
 				l := x.differ(first, name) // this adds gates, so it must precede Evaluate
-				return x.Circuit.Evaluate(sc).Holds(l)
+				return x.space.Circuit.Evaluate(sc).Holds(l)
 			})
 			m.Status, m.Names = ChangesOutcome, outcomes[i:i+1]
 		}
 		if answer != mutate.Unsatisfiable || !x.exact {
 			return err
 		}
-		_, answer, err = a.original.Solve(a.ctx, x.Circuit, x.differ(1, slices.Concat(outcomes, others)...))
+		_, answer, err = a.original.Solve(a.ctx, x.space.Circuit, x.differ(1, slices.Concat(outcomes, others)...))
 		if answer == mutate.Satisfiable {
 			m.Status = ChangesState
 		} else if answer == mutate.Unsatisfiable {
@@ -63,17 +63,17 @@ func (a *analysis) classify() error {
 
 // miter is the original's space with a copy of a mutant's circuit over the same fault variables.
 type miter struct {
-	*eval.Space
+	space  *eval.Space
 	mutant *eval.Space
 	copies []circuit.Lit // by node of the mutant's circuit
 	exact  bool          // false if the mutant has inputs that the original lacks
 }
 
 func newMiter(m *mutate.Model, original, mutant *eval.Space) *miter {
-	x := &miter{Space: original, mutant: mutant, copies: []circuit.Lit{circuit.True}, exact: true}
+	x := &miter{space: original, mutant: mutant, copies: []circuit.Lit{circuit.True}, exact: true}
 	variable := func(f failure.Fault) circuit.Lit {
 		if f, ok := m.Translate(f); ok {
-			return x.Circuit.Var(f)
+			return x.space.Circuit.Var(f)
 		}
 		x.exact = false
 		return circuit.False
@@ -88,7 +88,7 @@ func newMiter(m *mutate.Model, original, mutant *eval.Space) *miter {
 		for _, child := range mutant.Circuit.Children(l) {
 			children = append(children, x.copyOf(child))
 		}
-		x.copies = append(x.copies, x.Circuit.And(children...))
+		x.copies = append(x.copies, x.space.Circuit.And(children...))
 	}
 	return x
 }
@@ -98,20 +98,20 @@ func (x *miter) copyOf(l circuit.Lit) circuit.Lit { return x.copies[l.Node()] ^ 
 // differ returns the condition that one of the relations differs at some time from first on.
 func (x *miter) differ(first int, relations ...string) circuit.Lit {
 	var lits []circuit.Lit
-	c := x.Circuit
+	c := x.space.Circuit
 	for _, name := range relations {
-		own, _ := x.Program().Lookup(name)
+		own, _ := x.space.Program().Lookup(name)
 		other, ok := x.mutant.Program().Lookup(name)
-		for t := first; ok && t <= x.Spec.EOT; t++ { // a mutant can lack a built-in relation
-			for _, f := range x.At(own, t) {
-				l, m := x.Lit(f), circuit.False
-				if g, found := x.mutant.Find(other, t, x.Args(f)); found {
+		for t := first; ok && t <= x.space.Spec.EOT; t++ { // a mutant can lack a built-in relation
+			for _, f := range x.space.At(own, t) {
+				l, m := x.space.Lit(f), circuit.False
+				if g, found := x.mutant.Find(other, t, x.space.Args(f)); found {
 					m = x.copyOf(x.mutant.Lit(g))
 				}
 				lits = append(lits, c.And(l, m.Not()), c.And(l.Not(), m))
 			}
 			for _, g := range x.mutant.At(other, t) {
-				if _, found := x.Find(own, t, x.mutant.Args(g)); !found {
+				if _, found := x.space.Find(own, t, x.mutant.Args(g)); !found {
 					lits = append(lits, x.copyOf(x.mutant.Lit(g)))
 				}
 			}

@@ -44,7 +44,7 @@ func (r *race) uniqueKeys(ctx context.Context) (unique []datalog.RelID) {
 	const fraction = 8
 	ctx, cancel := meter.WithLimit(ctx, (headStart+r.proving+r.enumerating)/fraction)
 	defer cancel()
-	for i, conflict := range r.conflicts {
+	for i, conflict := range r.system.conflicts {
 		if r.enumerated() && !r.states.Covers(conflict) {
 			continue
 		}
@@ -53,7 +53,7 @@ func (r *race) uniqueKeys(ctx context.Context) (unique []datalog.RelID) {
 			break
 		}
 		if trace == nil {
-			unique = append(unique, r.doubtfulKeys[i])
+			unique = append(unique, r.system.doubtfulKeys[i])
 		}
 	}
 	return unique

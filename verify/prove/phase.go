@@ -20,10 +20,10 @@ type phase struct {
 // withPhases rewrites each (T + C) % K, in which T comes from now, to read a phase instead. The time
 // itself can then saturate, or be relative.
 func withPhases(p *datalog.Program) (*datalog.Program, []phase) {
-	w := &phaseRewriter{Program: *p}
-	w.Relations, w.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
-	for i := range w.Rules {
-		r := &w.Rules[i]
+	w := &phaseRewriter{program: *p}
+	w.program.Relations, w.program.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
+	for i := range w.program.Rules {
+		r := &w.program.Rules[i]
 		r.Head.Args, r.Body = slices.Clone(r.Head.Args), slices.Clone(r.Body)
 		for j, head := range r.Head.Args {
 			r.Head.Args[j].Term = w.rewrite(r, head.Term)
@@ -39,13 +39,13 @@ func withPhases(p *datalog.Program) (*datalog.Program, []phase) {
 	if w.phases == nil {
 		return p, nil
 	}
-	w.Strata, _ = datalog.Stratify(len(w.Relations), w.Dependencies()) // no rule derives a phase
-	return &w.Program, w.phases
+	w.program.Strata, _ = datalog.Stratify(len(w.program.Relations), w.program.Dependencies()) // no rule derives a phase
+	return &w.program, w.phases
 }
 
 type phaseRewriter struct {
-	datalog.Program
-	phases []phase
+	program datalog.Program
+	phases  []phase
 }
 
 // rewrite returns a term of r with phases, and appends the premises that bind them.
@@ -60,7 +60,7 @@ func (w *phaseRewriter) rewrite(r *datalog.Rule, term datalog.Term) datalog.Term
 	}
 	sum := linearForm(r, *term.Left, nil)
 	if sum == nil || len(sum.factors) != 1 || !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
-		time, reads := clock.Variable(&w.Program, l)
+		time, reads := clock.Variable(&w.program, l)
 		return reads && sum.factors[time] == 1
 	}) {
 		return term
@@ -82,10 +82,11 @@ func integer(n int64) datalog.Term {
 // phase returns the relation of a phase, which it adds if necessary.
 func (w *phaseRewriter) phase(last, period int64) datalog.RelID {
 	name := fmt.Sprintf("now.phase.%d.%d", last, period)
-	id, known := w.Lookup(name)
+	id, known := w.program.Lookup(name)
 	if !known {
-		id = datalog.RelID(len(w.Relations))
-		w.Relations = append(w.Relations, datalog.Relation{Name: name, For: "now", Types: []datalog.Type{datalog.Integer, datalog.Integer}})
+		id = datalog.RelID(len(w.program.Relations))
+		types := []datalog.Type{datalog.Integer, datalog.Integer}
+		w.program.Relations = append(w.program.Relations, datalog.Relation{Name: name, For: "now", Types: types})
 		w.phases = append(w.phases, phase{id, last, period})
 	}
 	return id

@@ -40,7 +40,7 @@ const (
 // race answers reachability queries about a system with IC3 and with an enumeration of the states.
 // The enumeration advances whenever IC3 charges work, so the winner is the same in every run.
 type race struct {
-	*system
+	system *system
 	root   circuit.Lit // the condition for which IC3 is seeded
 	prover *ic3.Prover // nil until it is seeded, and after it has lost
 
@@ -70,9 +70,9 @@ func (r *race) due() bool {
 	switch {
 	case r.tooLarge || r.enumerated():
 		return false
-	case r.engines == onlyEnumeration:
+	case r.system.engines == onlyEnumeration:
 		return true
-	case r.proving < headStart, r.PreferClauses && r.proving < readableHeadStart:
+	case r.proving < headStart, r.system.PreferClauses && r.proving < readableHeadStart:
 		return false
 	case r.states == nil:
 		return true
@@ -82,7 +82,7 @@ func (r *race) due() bool {
 	// reaches equal work at about 3.5 times the patience. The second favors an enumeration that is
 	// nearly complete: it passes equal work if done is 0.4, and nears maxShare at the end.
 	share := minShare
-	if overdue := float64(r.proving) / float64(patience*meter.Work(r.base)); overdue > 1 {
+	if overdue := float64(r.proving) / float64(patience*meter.Work(r.system.base)); overdue > 1 {
 		// The fraction of expanded states stays small while the states multiply, and nears 1 at the end.
 		found, expanded := r.states.States()
 		done := float64(expanded) / float64(found)
@@ -94,7 +94,7 @@ func (r *race) due() bool {
 func (r *race) enumerate(ctx context.Context) {
 	for r.due() && ctx.Err() == nil {
 		if r.states == nil {
-			r.states = explicit.New(r.problem, r.symmetries()...)
+			r.states = explicit.New(r.problem, r.system.symmetries()...)
 		}
 		work, err := r.states.Advance()
 		r.enumerating += work
@@ -103,14 +103,14 @@ func (r *race) enumerate(ctx context.Context) {
 		if err != nil {
 			r.states, r.tooLarge, r.progress.States = nil, true, 0
 		}
-		r.report(r.progress)
+		r.system.report(r.progress)
 	}
 }
 
 // run calls a function that uses IC3, and interrupts it if the enumeration wins.
 func (r *race) run(ctx context.Context, phase string, prove func(context.Context) error) (err error) {
-	r.progress.Phase, r.progress.Latches = phase, r.base
-	r.report(r.progress)
+	r.progress.Phase, r.progress.Latches = phase, r.system.base
+	r.system.report(r.progress)
 	proving, interrupt := context.WithCancel(ctx)
 	defer interrupt()
 	count := func(work meter.Work) {
@@ -138,12 +138,12 @@ func (r *race) seed(ctx context.Context) error {
 		return nil
 	}
 	return r.run(ctx, "deriving invariants from random runs", func(ctx context.Context) error {
-		r.prover = ic3.NewProver(&r.System, r.samples(ctx))
+		r.prover = ic3.NewProver(&r.system.System, r.system.samples(ctx))
 		r.prover.Progress = func(depth, lemmas int) {
 			r.progress.Depth, r.progress.Lemmas = depth, lemmas
-			r.report(r.progress)
+			r.system.report(r.progress)
 		}
-		if r.skipSimulation {
+		if r.system.skipSimulation {
 			return nil
 		}
 		return r.prover.Seed(ctx, r.root)
@@ -183,8 +183,8 @@ func (r *race) recheck(ctx context.Context, target circuit.Lit) error {
 	if r.enumerated() {
 		return nil
 	}
-	r.report(Progress{Phase: "checking the inductive invariant", Latches: r.base})
-	err := r.Check(ctx, r.prover.Invariant(), target)
+	r.system.report(Progress{Phase: "checking the inductive invariant", Latches: r.system.base})
+	err := r.system.Check(ctx, r.prover.Invariant(), target)
 	if invalid, ok := errors.AsType[*ic3.InvalidError](err); ok {
 		return &verify.InternalError{Text: "IC3 returned a wrong invariant: " + invalid.Reason}
 	}
@@ -194,9 +194,9 @@ func (r *race) recheck(ctx context.Context, target circuit.Lit) error {
 // invariant returns the proof that the latest target is unreachable.
 func (r *race) invariant() *Invariant {
 	if !r.enumerated() {
-		return r.export(r.prover.Invariant())
+		return r.system.export(r.prover.Invariant())
 	}
-	inv := r.export(nil)
+	inv := r.system.export(nil)
 	inv.States, _ = r.states.States()
 	inv.Symmetric = r.states.Symmetric()
 	return inv

@@ -17,11 +17,11 @@ var errUnconfirmed = errors.New("a concrete run does not confirm a sequence of i
 
 // replay is a concrete run that shows the goal of a trace.
 type replay struct {
-	*interleaving
-	shows func(*verify.Judged) bool
-	spec  failure.Spec
-	world *verify.World
-	run   *verify.Judged
+	interleaving *interleaving
+	shows        func(*verify.Judged) bool
+	spec         failure.Spec
+	world        *verify.World
+	run          *verify.Judged
 }
 
 // replay runs the schedule of a trace. With a *verify.ProgramError, the result has the bounds of that run.
@@ -43,20 +43,21 @@ const compileWork = 200
 // start runs those of some faults that a failure model allows. The others name default options, or
 // messages that cannot be delayed.
 func (r *replay) start(ctx context.Context, spec failure.Spec, faults []failure.Fault) error {
-	p, err := cmp.Or(r.bounded, r.source).WithScenario(r.Nodes, spec, faults)
+	p, err := cmp.Or(r.interleaving.bounded, r.interleaving.source).WithScenario(r.interleaving.Nodes, spec, faults)
 	if err != nil {
 		return err
 	}
-	r.bounded = cmp.Or(r.bounded, p) // its queues and pauses need no further rewriting
+	r.interleaving.bounded = cmp.Or(r.interleaving.bounded, p) // its queues and pauses need no further rewriting
 	meter.Charge(ctx, compileWork*meter.Work(len(p.Rules)))
 	r.spec, r.spec.Inputs = spec, p.Choices()
 	var allowed []failure.Fault
 	for _, f := range faults {
-		if f, err := r.spec.Inputs.Find(f); err == nil && r.spec.Allows(f, r.Nodes) == nil {
+		if f, err := r.spec.Inputs.Find(f); err == nil && r.spec.Allows(f, r.interleaving.Nodes) == nil {
 			allowed = append(allowed, f)
 		}
 	}
-	r.world, err = verify.NewWorld(p, verify.Options{Spec: r.spec, Nodes: r.Nodes, MaxFacts: r.MaxFacts})
+	options := verify.Options{Spec: r.spec, Nodes: r.interleaving.Nodes, MaxFacts: r.interleaving.MaxFacts}
+	r.world, err = verify.NewWorld(p, options)
 	if err != nil {
 		return err
 	}
@@ -65,7 +66,7 @@ func (r *replay) start(ctx context.Context, spec failure.Spec, faults []failure.
 
 // try adopts a scenario if its run shows the goal.
 func (r *replay) try(ctx context.Context, sc failure.Scenario) error {
-	if sc.Admissible(r.spec, r.Nodes) != nil {
+	if sc.Admissible(r.spec, r.interleaving.Nodes) != nil {
 		return errUnconfirmed
 	}
 	run, err := r.world.Judge(ctx, sc)
@@ -127,7 +128,7 @@ func (r *replay) lowerBounds(ctx context.Context) {
 	}
 	for eot := max(r.spec.EOT-1, eff); eot >= eff; eot-- {
 		shorter := *r
-		if shorter.start(ctx, r.Bounded(eot, eff), r.run.Scenario) != nil {
+		if shorter.start(ctx, r.interleaving.Bounded(eot, eff), r.run.Scenario) != nil {
 			return
 		}
 		*r = shorter

@@ -16,7 +16,7 @@ import (
 
 // search raises a lower bound on the recovery time until a race proves it, or a violation recurs.
 type search struct {
-	*model
+	model     *model
 	result    *Result
 	slowest   ic3.Trace // violates the invariant result.Recovery-1 rounds after EFF
 	transient int       // the largest survey.transient so far
@@ -40,7 +40,7 @@ func (h *search) run(ctx context.Context) error {
 	preparing, prepared := meter.Reserving(ctx, proofPerPreparation)
 	defer prepared()
 	for {
-		s, err := h.build(preparing)
+		s, err := h.model.build(preparing)
 		if err != nil {
 			return err
 		}
@@ -59,7 +59,7 @@ func (h *search) run(ctx context.Context) error {
 				return err
 			}
 		}
-		if growing := h.widenAfter(ctx, s, v.escapes); growing != nil {
+		if growing := h.model.widenAfter(ctx, s, v.escapes); growing != nil {
 			if h.available != nil {
 				return growing
 			}
@@ -214,7 +214,7 @@ func (h *search) conclude(ctx context.Context, s *system, prover *race) error {
 
 // checkStarts rejects caps under which the protocol cannot take a single step.
 func (r *race) checkStarts(ctx context.Context) error {
-	trace, err := r.reach(ctx, r.Enabled, "checking the cap")
+	trace, err := r.reach(ctx, r.system.Enabled, "checking the cap")
 	if err == nil && trace == nil {
 		return unsupported("every execution exceeds the cap in its first round: raise the cap")
 	}

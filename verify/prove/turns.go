@@ -15,8 +15,8 @@ import (
 // turns lets the search of interleaved steps run whenever the searches of the circuit charge work, so
 // the winner is the same in every run.
 type turns struct {
-	*interleaving
-	resume func() (struct{}, bool)
+	interleaving *interleaving
+	resume       func() (struct{}, bool)
 
 	stepping meter.Work // spent on steps
 	circuit  meter.Work // spent on the other searches
@@ -106,8 +106,8 @@ func (x *interleaving) takeTurns(parent context.Context) (_ *turns, stop func())
 func (t *turns) count(work meter.Work) {
 	const interval = meter.Second / 20
 	if (t.stepping+work)/interval > t.stepping/interval {
-		states, _ := t.search.States()
-		t.report(Progress{Phase: "searching interleaved steps", States: states})
+		states, _ := t.interleaving.search.States()
+		t.interleaving.report(Progress{Phase: "searching interleaved steps", States: states})
 	}
 	t.stepping += work
 }
@@ -116,10 +116,10 @@ func (t *turns) count(work meter.Work) {
 // to, and nodes must have queues, whose many orders make a circuit hard. If far more states wait than have been
 // expanded, they still multiply with each step, and the search will hardly end.
 func (t *turns) promising() bool {
-	if t.ended || t.written.Queues == nil || t.written.HasInvariant() {
+	if t.ended || t.interleaving.written.Queues == nil || t.interleaving.written.HasInvariant() {
 		return false
 	}
-	found, expanded := t.search.States()
+	found, expanded := t.interleaving.search.States()
 	return t.stepping < slowPace.first || 5*expanded >= 2*found
 }
 
@@ -136,12 +136,13 @@ func (t *turns) decided() bool {
 		return false
 	}
 	wrong := errors.As(t.err, new(*verify.ProgramError))
-	return wrong || t.result.Verdict == Counterexample || t.result.Verdict == Proved && !t.written.HasInvariant()
+	proved := t.result.Verdict == Proved && !t.interleaving.written.HasInvariant()
+	return wrong || proved || t.result.Verdict == Counterexample
 }
 
 // allowance returns the work that the search of steps may have spent by now.
 func (t *turns) allowance() meter.Work {
-	if t.PreferClauses && t.circuit < readableHeadStart {
+	if t.interleaving.PreferClauses && t.circuit < readableHeadStart {
 		return 0
 	}
 	p := slowPace

@@ -24,7 +24,7 @@ const (
 
 // behavior is a run with the tuples that the invariants and claims read.
 type behavior struct {
-	*eval.Run
+	run      *eval.Run
 	outcomes map[string]outcome // the tuples that properties read, by their text
 	fired    map[datalog.Position]bool
 }
@@ -193,7 +193,7 @@ func (s *search) screen(c *candidate) error {
 	var runs []behavior
 	scenarios := slices.Clone(s.counterexamples)
 	for _, b := range s.references {
-		scenarios = append(scenarios, b.Scenario)
+		scenarios = append(scenarios, b.run.Scenario)
 	}
 	for _, sc := range scenarios {
 		run, ok, err := s.replay(m, sc)
@@ -230,12 +230,12 @@ func (s *search) screen(c *candidate) error {
 
 // distance counts the tuples of source relations that only one of two runs has, over all rounds.
 func distance(a, b behavior) (n int) {
-	for id, r := range a.Program().Relations {
-		other, ok := b.Program().Lookup(r.Name)
-		for t := 1; ok && r.For == "" && t <= a.EOT(); t++ {
-			n += len(b.At(other, t))
-			for _, f := range a.At(datalog.RelID(id), t) {
-				if _, shared := b.Find(other, t, a.Args(f)); shared {
+	for id, r := range a.run.Program().Relations {
+		other, ok := b.run.Program().Lookup(r.Name)
+		for t := 1; ok && r.For == "" && t <= a.run.EOT(); t++ {
+			n += len(b.run.At(other, t))
+			for _, f := range a.run.At(datalog.RelID(id), t) {
+				if _, shared := b.run.Find(other, t, a.run.Args(f)); shared {
 					n--
 				} else {
 					n++
@@ -273,11 +273,11 @@ func (s *search) compare(c *candidate, runs []behavior) *Objection {
 		if len(want.outcomes) > 0 {
 			productive++
 		}
-		if want.Scenario.Size() > 0 {
+		if want.run.Scenario.Size() > 0 {
 			continue
 		}
 		o := s.faultFreeObjection(want, runs[i], lost)
-		if len(want.Scenario) == 0 {
+		if len(want.run.Scenario) == 0 {
 			failureFree = o
 		} else {
 			faultFree++
@@ -343,9 +343,9 @@ func newSelfSend(want, got []behavior) *Objection {
 	selfSent := func(runs []behavior) map[string]bool {
 		names := map[string]bool{}
 		for _, b := range runs {
-			for _, m := range b.Messages() {
+			for _, m := range b.run.Messages() {
 				if m.From == m.To {
-					names[b.Program().SourceName(m.Relation)] = true
+					names[b.run.Program().SourceName(m.Relation)] = true
 				}
 			}
 		}

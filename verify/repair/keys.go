@@ -46,8 +46,8 @@ func brokenKey(relation string) *Objection {
 // key conflict that the original's run lacks.
 func newConflict(want, got []behavior) *Objection {
 	for i := range want {
-		known := sharedKeys(want[i].Lineage)
-		for _, name := range slices.Sorted(maps.Keys(sharedKeys(got[i].Lineage))) {
+		known := sharedKeys(want[i].run.Lineage)
+		for _, name := range slices.Sorted(maps.Keys(sharedKeys(got[i].run.Lineage))) {
 			if known[name] == nil {
 				return brokenKey(name)
 			}

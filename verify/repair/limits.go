@@ -69,10 +69,10 @@ func (s *search) shrinks(want, got []behavior) *Objection {
 // largest returns the largest value of an integer column in the runs, if the relation has a tuple.
 func largest(runs []behavior, relation string, column int) (n int64, found bool) {
 	for _, b := range runs {
-		id, ok := b.Program().Lookup(relation)
-		for t := 1; ok && t <= b.EOT(); t++ {
-			for _, f := range b.At(id, t) {
-				if v := b.Args(f)[column].Number(); !found || v > n {
+		id, ok := b.run.Program().Lookup(relation)
+		for t := 1; ok && t <= b.run.EOT(); t++ {
+			for _, f := range b.run.At(id, t) {
+				if v := b.run.Args(f)[column].Number(); !found || v > n {
 					n, found = v, true
 				}
 			}

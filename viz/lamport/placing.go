@@ -10,12 +10,12 @@ import (
 
 // placing positions the labels of one row.
 type placing struct {
-	*diagram
-	height float64
-	axis   float64 // the right edge of the time axis
-	tags   []tag
-	arrows []*arrow
-	marks  []scene.Box
+	diagram *diagram
+	height  float64
+	axis    float64 // the right edge of the time axis
+	tags    []tag
+	arrows  []*arrow
+	marks   []scene.Box
 }
 
 // shares are the candidate positions of a label as fractions of its arrow, best first.
@@ -25,7 +25,7 @@ var shares = [...]float64{0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0
 func (w *placing) clearance(t *tag, p, q scene.Point) scene.Point {
 	length := math.Copysign(p.Distance(q), q.X-p.X)
 	nx, ny := (p.Y-q.Y)/length, (q.X-p.X)/length
-	distance := (math.Abs(nx)*t.w+ny*t.h)/2 + 0.05*w.size
+	distance := (math.Abs(nx)*t.w+ny*t.h)/2 + 0.05*w.diagram.size
 	return scene.Point{X: nx * distance, Y: ny * distance}
 }
 
@@ -37,9 +37,9 @@ func (w *placing) beside(t *tag, a *arrow, share, side float64) (scene.Point, bo
 	}
 	if a.from == a.to {
 		right := slices.MaxFunc(a.route, func(p, q scene.Point) int { return cmp.Compare(p.X, q.X) })
-		at.X = right.X + t.w/2 + 0.15*w.size
+		at.X = right.X + t.w/2 + 0.15*w.diagram.size
 		if side > 0 {
-			at.X = w.x[a.from] - t.w/2 - 0.5*w.size
+			at.X = w.diagram.x[a.from] - t.w/2 - 0.5*w.diagram.size
 		}
 		return at, true
 	}
@@ -70,7 +70,7 @@ func (w *placing) place(i int) float64 {
 }
 
 func (w *placing) inRow(b scene.Box) bool {
-	return b.Y0 >= 0 && b.Y1 <= w.height && b.X0 >= w.axis && b.X1 <= w.right()
+	return b.Y0 >= 0 && b.Y1 <= w.height && b.X0 >= w.axis && b.X1 <= w.diagram.right()
 }
 
 // within converts a fraction of an arrow's path through the row to a fraction of its whole path.
@@ -96,7 +96,7 @@ func (w *placing) taken(i int, b scene.Box) bool {
 // clearOfArrows reports whether a label covers no arrow, and is not so close to an arrow with
 // another label that it could belong to that one.
 func (w *placing) clearOfArrows(t *tag, b scene.Box) bool {
-	around := b.Grown(0.3 * w.size)
+	around := b.Grown(0.3 * w.diagram.size)
 	return !slices.ContainsFunc(w.arrows, func(a *arrow) bool {
 		if a.label == t.arrows[0].label {
 			return a.meets(b)
@@ -116,7 +116,7 @@ func (a *arrow) meets(b scene.Box) bool {
 
 // coveredLifelines returns the cost of the lifelines behind a label.
 func (w *placing) coveredLifelines(b scene.Box) (cost float64) {
-	for _, x := range w.x {
+	for _, x := range w.diagram.x {
 		if b.X0 < x && x < b.X1 {
 			cost += 1.2
 		}

@@ -22,7 +22,7 @@ func (d *diagram) thinLayers(room float64) (layers [][]int, ok bool) {
 
 // schedule is a layer assignment under construction.
 type schedule struct {
-	*diagram
+	diagram    *diagram
 	room       float64
 	maxNodes   int     // the maximum number of nodes in a layer
 	neighbours [][]int // by node: its premises and conclusions
@@ -73,11 +73,11 @@ func (s *schedule) fill(order []int, ready func(int) bool, number int) []int {
 	var list []int
 	width, passing := 0.0, len(s.open)
 	for _, i := range candidates {
-		w, p := width+s.cells[i].w, passing-s.waiting(i)
+		w, p := width+s.diagram.cells[i].w, passing-s.waiting(i)
 		if len(list) > 0 {
-			w += s.nodes * s.size
+			w += s.diagram.nodes * s.diagram.size
 		}
-		if len(list) < s.maxNodes && w+float64(p)*s.setting.edges*s.size <= s.room {
+		if len(list) < s.maxNodes && w+float64(p)*s.diagram.setting.edges*s.diagram.size <= s.room {
 			width, passing, list = w, p, append(list, i)
 		}
 	}

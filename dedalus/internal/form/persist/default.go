@@ -87,8 +87,8 @@ func (p *storage) hasDefault(c *ast.Clause) []*ast.Literal {
 //	p.kept(N)@next :- N has a value that is not deleted, or an update;
 //	p(N, D) :- member(N, N), notin p.kept(N), notin p.write(N, _);
 func (p *storage) applyDefault(survives []*ast.Literal, update, write string) {
-	kept, node := p.Helper(p.Name, datalog.KeptHelper), p.tuple[:1]
-	reasons := [][]*ast.Literal{{p.IsUp(node[0])}} // without deletion, a node that is up keeps some value
+	kept, node := p.desugaring.Helper(p.Name, datalog.KeptHelper), p.tuple[:1]
+	reasons := [][]*ast.Literal{{p.desugaring.IsUp(node[0])}} // without deletion, a node that is up keeps some value
 	if p.Deleted || p.Ghost {
 		reasons[0] = survives
 		if update != "" {
@@ -99,12 +99,12 @@ func (p *storage) applyDefault(survives []*ast.Literal, update, write string) {
 		rule := p.Rule(kept, node, body...)
 		rule.Timing, p.list = datalog.Inductive, append(p.list, rule)
 	}
-	if p.IsStable(p.Name) {
-		p.Stable = append(p.Stable, ast.Named{Span: p.Span, Name: kept})
+	if p.desugaring.IsStable(p.Name) {
+		p.desugaring.Stable = append(p.desugaring.Stable, ast.Named{Span: p.Span, Name: kept})
 	}
 	for _, c := range p.Initial {
 		c.Fact, c.Everywhere, c.Cols[0].Expr = false, false, node[0]
-		c.Body = append([]*ast.Literal{p.IsUp(node[0]), p.lacks(kept, node)}, p.hasDefault(c)...)
+		c.Body = append([]*ast.Literal{p.desugaring.IsUp(node[0]), p.lacks(kept, node)}, p.hasDefault(c)...)
 		if write != "" {
 			c.Body = append(c.Body, p.lacks(write, p.pattern))
 		}

@@ -57,7 +57,7 @@ func (p *storage) displace(written string, writers []*ast.Clause, old []*ast.Lit
 	if p.Extreme == datalog.NoAggregate {
 		return p.lacks(written, p.pattern)
 	}
-	beaten, other := p.Helper(p.Name, datalog.BeatenHelper), slices.Clone(p.tuple)
+	beaten, other := p.desugaring.Helper(p.Name, datalog.BeatenHelper), slices.Clone(p.tuple)
 	taken := p.Rule("", p.tuple).VariableNames()
 	var value, otherValue []*ast.Expr
 	for i, e := range p.pattern {
@@ -96,7 +96,7 @@ func (p *storage) displace(written string, writers []*ast.Clause, old []*ast.Lit
 // versusDefaults returns, for each default of max or min columns, the premises that compare p.tuple with
 // it. It returns nil if the tuple need not compete with a default.
 func (p *storage) versusDefaults(ifMax, ifMin datalog.CompareOp) (cases [][]*ast.Literal) {
-	if p.Extreme == datalog.NoAggregate || !p.floored || p.LegacyDefaults {
+	if p.Extreme == datalog.NoAggregate || !p.floored || p.desugaring.LegacyDefaults {
 		return nil
 	}
 	op := ifMax
@@ -104,7 +104,7 @@ func (p *storage) versusDefaults(ifMax, ifMin datalog.CompareOp) (cases [][]*ast
 		op = ifMin
 	}
 	for _, c := range p.Initial {
-		p.Floors = true
+		p.desugaring.Floors = true
 		cases = append(cases, append(ast.CompareTuples(p.tuple[1:], op, c.Args()[1:]), p.hasDefault(c)...))
 	}
 	return cases
@@ -119,7 +119,7 @@ func (p *storage) notBeatenByDefault(written string, purpose datalog.Purpose) st
 	if cases == nil {
 		return written
 	}
-	name := p.Helper(p.Name, purpose)
+	name := p.desugaring.Helper(p.Name, purpose)
 	for _, atLeast := range cases {
 		p.list = append(p.list, p.Rule(name, p.tuple, append([]*ast.Literal{p.holds(written, p.tuple)}, atLeast...)...))
 	}

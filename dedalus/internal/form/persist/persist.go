@@ -51,7 +51,7 @@ func RewriteDeletion(s *unit.Desugaring, c *ast.Clause) []*ast.Clause {
 
 // storage holds the state of desugaring one persistent or ghost declaration.
 type storage struct {
-	*unit.Desugaring
+	desugaring *unit.Desugaring
 	*ast.Declaration
 	list    []*ast.Clause // the clauses of the whole program
 	tuple   []*ast.Expr   // a variable for each column
@@ -82,7 +82,7 @@ func Rewrite(s *unit.Desugaring, list []*ast.Clause) []*ast.Clause {
 //	p.write(K, V) :- the body of each other rule for p;
 //	p(K, V) :- p.stored(K, V), notin p.write(K, _);
 func persist(s *unit.Desugaring, list []*ast.Clause, d *ast.Declaration) []*ast.Clause {
-	p := &storage{Desugaring: s, Declaration: d, list: list, tuple: d.Variables("X", s.ByName[d.Name].Columns)}
+	p := &storage{desugaring: s, Declaration: d, list: list, tuple: d.Variables("X", s.ByName[d.Name].Columns)}
 	p.pattern = slices.Repeat([]*ast.Expr{{Span: d.Span, Kind: datalog.Wildcard}}, len(p.tuple))
 	for _, i := range d.Key {
 		p.pattern[i] = p.tuple[i]
@@ -155,7 +155,7 @@ func (p *storage) lacks(name string, args []*ast.Expr) *ast.Literal {
 
 // copyWriters generates a relation with the tuples that some clauses write, and returns its name.
 func (p *storage) copyWriters(purpose datalog.Purpose, writers []*ast.Clause) string {
-	name := p.Helper(p.Name, purpose)
+	name := p.desugaring.Helper(p.Name, purpose)
 	for _, c := range writers {
 		written := *c
 		written.Name, written.Timing, written.Rows = name, datalog.Deductive, nil

@@ -52,7 +52,7 @@ func PlaceArguments(u *unit.Unit) {
 
 // placement orders the arguments of one clause.
 type placement struct {
-	*build.Builder
+	builder    *build.Builder
 	schemas    ast.Schemas
 	incomplete bool
 }
@@ -67,7 +67,7 @@ func (p placement) head(c *ast.Clause) {
 		if col.Expr == nil {
 			missing = append(missing, s.Columns[i])
 		} else if col.Star && i > 0 {
-			p.MisplacedStar(col.Span)
+			p.builder.MisplacedStar(col.Span)
 		}
 	}
 	c.Cols = placed
@@ -84,7 +84,7 @@ func (p placement) head(c *ast.Clause) {
 	if len(missing) > 1 {
 		which = "columns "
 	}
-	p.Fail(c.Span, report.CodeColumn, subject+c.Name+" has no value for "+which+strings.Join(missing, ", "), hint)
+	p.builder.Fail(c.Span, report.CodeColumn, subject+c.Name+" has no value for "+which+strings.Join(missing, ", "), hint)
 }
 
 func (p placement) atom(a *ast.Atom) {
@@ -126,18 +126,18 @@ func (p placement) place(relation ast.Named, written []ast.Column) (*ast.Schema,
 				return nil, nil
 			}
 		case byName && !continues:
-			p.Fail(col.Span, report.CodeColumn, "a positional argument cannot follow a named one",
+			p.builder.Fail(col.Span, report.CodeColumn, "a positional argument cannot follow a named one",
 				"name its column too; the columns are "+strings.Join(s.Columns, ", "))
 			return nil, nil
 		}
 		if at >= len(placed) {
-			p.Fail(col.Span, "arity", fmt.Sprintf("too many arguments: %s has %s", s.Name, ast.Columns(len(placed))),
+			p.builder.Fail(col.Span, "arity", fmt.Sprintf("too many arguments: %s has %s", s.Name, ast.Columns(len(placed))),
 				"it is declared as `"+s.String()+"`")
 			return nil, nil
 		}
 		if placed[at].Expr != nil {
 			where := cmp.Or(col.Label, &ast.Named{Span: col.Span})
-			p.Fail(where.Span, report.CodeColumn, p.schemas.Describe(s.Name, at)+" has two arguments",
+			p.builder.Fail(where.Span, report.CodeColumn, p.schemas.Describe(s.Name, at)+" has two arguments",
 				"remove one of them; the relation is declared as `"+s.String()+"`")
 			return nil, nil
 		}
@@ -151,9 +151,9 @@ func (p placement) column(s *ast.Schema, label *ast.Named) int {
 	i := slices.Index(s.Columns, label.Name)
 	if i < 0 {
 		near := nearest.Word(label.Name, s.Columns)
-		p.Fail(label.Span, report.CodeColumn, s.Name+" has no column "+label.Name,
+		p.builder.Fail(label.Span, report.CodeColumn, s.Name+" has no column "+label.Name,
 			cmp.Or(ast.DidYouMean(near), "the columns are "+strings.Join(s.Columns, ", ")))
-		p.FixWith(near, label.Replace(near))
+		p.builder.FixWith(near, label.Replace(near))
 	}
 	return i
 }
@@ -164,7 +164,7 @@ func (p placement) undeclared(relation ast.Named, written []ast.Column) {
 	if i < 0 {
 		return
 	}
-	p.Broken = true
+	p.builder.Broken = true
 	if p.incomplete {
 		return
 	}
@@ -174,5 +174,5 @@ func (p placement) undeclared(relation ast.Named, written []ast.Column) {
 		hint = ast.DidYouMean(near)
 	}
 	const format = "%s has no column %s, because no `relation` declaration names its columns"
-	p.Fail(label.Span, report.CodeColumn, fmt.Sprintf(format, relation.Name, label.Name), hint)
+	p.builder.Fail(label.Span, report.CodeColumn, fmt.Sprintf(format, relation.Name, label.Name), hint)
 }
