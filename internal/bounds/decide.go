@@ -273,6 +273,9 @@ const reactionRounds = 6
 // modest returns a small rung that exercises every property, or nil. It is long enough to expose most
 // mistakes in an edited spec, and lets an edited spec recover more slowly.
 func (s *search) modest(ctx context.Context) *verify.Verdict {
+	if s.Proof != nil && s.Program.OnlyClaims() {
+		return nil // the bounds of the proof's witnesses suffice
+	}
 	active, lastStart := activeUntil(ctx, s.Problem, s.first, nil), 1
 	for _, in := range s.Program.Inputs {
 		lastStart = max(lastStart, in.Times[0])

@@ -60,8 +60,8 @@ func reduce(p *datalog.Program, o Options) (*model, *serial.System, error) {
 
 // newInterleaving returns an error if the search does not apply.
 func newInterleaving(p *datalog.Program, o Options) (*interleaving, error) {
-	if !serial.Supports(o.Spec) || p.Never == datalog.NoRelation {
-		return nil, errors.New("interleaved steps need a never rule and a reliable asynchronous network")
+	if !serial.Supports(o.Spec) || p.Never == datalog.NoRelation && !p.OnlyClaims() {
+		return nil, errors.New("interleaved steps need a never rule or only claims, and a reliable asynchronous network")
 	}
 	m, system, err := reduce(p, o)
 	if err != nil {

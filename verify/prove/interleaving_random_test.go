@@ -138,10 +138,20 @@ func TestInterleavingAgrees(t *testing.T) {
 		if difference != "" {
 			t.Errorf("seed %d, caps %v:\n%s\n%s", seed, o.Caps, difference, source)
 		}
+		if claims := p.Datalog().Claims(); claims != nil && seed%3 == 0 {
+			alone, err := p.Select(claims[0].Name)
+			must(t, err)
+			if r, err := decideWith(t, alone, o, onlyInterleaving); r != nil {
+				counts["claims alone"]++
+				if _, difference := disagreement(t, alone, o, r, err); difference != "" {
+					t.Errorf("seed %d, only its first claim:\n%s\n%s", seed, difference, source)
+				}
+			}
+		}
 	}
 	t.Log(n, "programs:", counts)
 	if counts["violate a condition"] < n/volume.Of(10, 5) || counts["proved"] < n/8 ||
-		counts["counterexample"] < n/8 || counts["checked"] < n/2 {
+		counts["counterexample"] < n/8 || counts["checked"] < n/2 || counts["claims alone"] == 0 {
 		t.Error("too few programs of some kind")
 	}
 }

@@ -148,8 +148,8 @@ func Reduce(p *datalog.Program, o Options) (*System, error) {
 	switch {
 	case !Supports(o.Spec):
 		return nil, errors.New("the failure model needs async=reliable, without duplication and restarts")
-	case p.Never == datalog.NoRelation:
-		return nil, errors.New("the program has no never rule")
+	case p.Never == datalog.NoRelation && p.Sometimes() == datalog.NoRelation:
+		return nil, errors.New("the program has no never rule or claim")
 	case p.Parts != nil:
 		return nil, errors.New("the program has messages with parts")
 	}

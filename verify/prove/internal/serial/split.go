@@ -11,7 +11,9 @@ import (
 func (r *reducer) slice() error {
 	live := r.nonempty()
 	r.rules = slices.DeleteFunc(r.rules, func(rule *datalog.Rule) bool { return !canFire(rule, live) })
-	r.Errors = []datalog.RelID{r.source.Never}
+	if r.source.Never != datalog.NoRelation {
+		r.Errors = []datalog.RelID{r.source.Never}
+	}
 	roots := append([]datalog.RelID{r.source.Never, r.source.Sometimes()}, r.Probes...)
 	for _, rule := range r.rules {
 		dropTruePremises(rule, live)
