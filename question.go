@@ -189,6 +189,9 @@ func (q *Question) admitting(sc Scenario) (*Question, Scenario, error) {
 // Allowing prepares the replay of parsed faults. It returns q with its failure model widened to
 // allow their kinds, and the faults matched to the program's inputs by [failure.Inputs.Find].
 func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err error) {
+	if len(faults) == 0 { // another Question would lack the result of [Program.Choose]
+		return q, nil, nil
+	}
 	if wider := q.Spec.Allowing(faults); wider != q.Spec || q.Datalog().Unlisted() {
 		if q, err = q.UnderForRun(context.Background(), wider, faults...); err != nil {
 			return nil, nil, err

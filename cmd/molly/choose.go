@@ -112,15 +112,51 @@ func (f *verifyFlags) registerReach(c *cobra.Command) {
 	c.Flags().Lookup("look-further").NoOptDefVal = "yes"
 }
 
-// begin chooses missing bounds by a search if the figure depends on other runs than the one drawn.
+// begin chooses missing bounds by a search only if the figure needs the result of one.
 func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, error) {
 	f.rounds = slices.Max(append([]int{f.times.Last, verification.LastTime(f.lineage.goal)}, f.edits.Rounds...))
-	if f.counterexample || !f.faults.Given() && (f.sources.invariants != nil || f.lineage.goal != "" && f.rounds == 0) {
-		f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Modest: true})
-	} else if f.against.file != "" {
-		f.choose = f.forBothRuns
+	f.choose = func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+		claimed := len(p.Selected()) > 0 && p.Datalog().OnlyClaims()
+		switch {
+		case f.counterexample: // exactly as verify does
+			return f.against.loadAndVerify(f.sources, molly.ChooseOptions{})(t, p, o)
+		case !f.faults.Given() && (claimed || f.lineage.goal == witness):
+			return modestly(t, p, o)
+		case f.against.file != "":
+			return f.forBothRuns(t, p, o)
+		case !f.faults.Given() && f.lineage.isTuple():
+			return f.forGoal(t, p, o)
+		}
+		return f.forRun(t, p, o)
 	}
 	return f.scenarioFlags.begin(t, c, files)
+}
+
+// forGoal is forRun for the lineage of a tuple in the failure-free run. Unless EOT is given, a tuple
+// without a time gets the round in which the run reaches it. Faults can occur until then, for the cut.
+func (f *drawFlags) forGoal(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	timed := verification.LastTime(f.lineage.goal) > 0
+	if !timed && cmp.Or(o.EOT, p.Settings().EOT) != nil {
+		return modestly(t, p, o) // only a search finds an EFF that leaves time to recover
+	}
+	q, err := f.forRun(t, p, o)
+	if err != nil {
+		return nil, err
+	}
+	goal, err := q.Goal(f.lineage.goal)
+	if err != nil {
+		return q, nil // the error recurs later, as does that of the run
+	}
+	if x, err := q.Run(t.Context(), nil); err == nil && !timed {
+		goal.Time = holdsSince(x, goal)
+		f.lineage.time = goal.Time
+	}
+	if cmp.Or(o.EFF, p.Settings().EFF) != nil || q.Spec.EFF >= goal.Time {
+		return q, nil
+	}
+	spec := q.Spec
+	spec.EFF = goal.Time
+	return q.UnderForRun(t.Context(), spec)
 }
 
 // forBothRuns is forRun, but leaves the fix enough time to recover from the faults too.

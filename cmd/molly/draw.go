@@ -156,6 +156,7 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 		return err
 	}
 	f.show.noteEmpty(e, picture)
+	e.warnUnknownCut(picture)
 	if err := f.edits.warnUnapplied(ctx, e, scenario, picture); err != nil {
 		return err
 	}
@@ -234,7 +235,7 @@ func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) 
 	case err != nil:
 		return nil, err
 	}
-	return nil, cli.Exit(exitInconclusive, "no counterexample was found: "+v.Reason)
+	return nil, cli.Exit(exitInconclusive, "no counterexample was found: "+v.Reason+"\n"+searchLonger)
 }
 
 // smaller suggests a flag that shrinks the figure.

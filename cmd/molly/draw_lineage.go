@@ -1,24 +1,30 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"molly"
+	"molly/datalog"
+	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/lineage"
+	"molly/viz/scene"
 )
 
 // lineageFlags select a lineage diagram.
 type lineageFlags struct {
 	goal  string
+	time  int // if not 0, it replaces EOT as the default time of the goal
 	lanes bool
 	fold  int
 	rules bool // --fold was given, and so asks for the rule/goal graph
@@ -75,16 +81,47 @@ func (f *lineageFlags) ofSteps(c *cobra.Command) bool {
 	return !f.ldfi && !f.lanes && !f.full && !c.Flags().Changed("fold") && !c.Flags().Changed("order")
 }
 
+// isTuple reports whether --lineage names a tuple.
+func (f *lineageFlags) isTuple() bool {
+	return f.goal != "" && f.goal != violation && f.goal != witness
+}
+
 // parse returns the goal, or nil for the violation.
 func (f *lineageFlags) parse(e *session) ([]provenance.Goal, error) {
-	if f.goal == "" || f.goal == violation || f.goal == witness {
+	if !f.isTuple() {
 		return nil, nil
 	}
 	g, err := e.Goal(f.goal)
 	if err != nil {
 		return nil, usageError("--lineage: %v", err)
 	}
+	g.Time = cmp.Or(f.time, g.Time)
 	return []provenance.Goal{g}, nil
+}
+
+// holdsSince returns the first round from which a goal has the same tuples as at its time, or that time
+// if it has none.
+func holdsSince(x *molly.Execution, goal provenance.Goal) int {
+	tuples := goal.Matches(x.Run)
+	same := func(a, b datalog.Fact) bool { return slices.Equal(a.Args, b.Args) }
+	for len(tuples) > 0 && goal.Time > 1 {
+		earlier := goal
+		earlier.Time--
+		if !slices.EqualFunc(earlier.Matches(x.Run), tuples, same) {
+			break
+		}
+		goal = earlier
+	}
+	return goal.Time
+}
+
+// warnUnknownCut warns if a figure states that its smallest cut is unknown.
+func (e *session) warnUnknownCut(picture *scene.Scene) {
+	if slices.ContainsFunc(picture.Items, func(it scene.Item) bool { return it.Class == "falsifier unknown" }) {
+		w := dedalus.Warned("unfinished", "the smallest cut is unknown, because its search under %v exceeded the limit", e.Spec)
+		w.Hint = "give the tuple an earlier time, as in --lineage 'TUPLE@5', or lower --eot and --eff; --line cut= removes the line"
+		e.warnings = append(e.warnings, w)
+	}
 }
 
 // findWitness returns the run that reaches the claim that --invariant selects.
@@ -100,13 +137,27 @@ func (e *session) findWitness(ctx context.Context) (failure.Scenario, error) {
 		if p.Status == verify.StatusReached {
 			return p.Scenario, nil
 		} else if p.Status == verify.StatusUnreached {
-			return nil, usageError("no witness to draw: no execution under %v reaches %q", e.Spec, p.Name)
+			return nil, e.unreached(p)
 		}
 	}
 	if err != nil {
 		return nil, err
 	}
-	return nil, cli.Exit(exitInconclusive, "no witness was found: "+v.Reason)
+	return nil, cli.Exit(exitInconclusive, "no witness was found: "+v.Reason+"\n"+searchLonger)
+}
+
+const searchLonger = "Run molly verify with a larger --effort, and give molly draw the flags of the run that it prints."
+
+// unreached explains why a claim has no witness.
+func (e *session) unreached(claim verify.PropertyVerdict) error {
+	problem := fmt.Sprintf("no witness to draw: no execution under %v reaches %q\n", e.Spec, claim.Name)
+	switch {
+	case e.Choice == nil:
+		return usageError("%sRaise --eot and --eff, or check the claim at %s.", problem, claim.Pos.Short())
+	case e.Choice.Proof != nil:
+		return usageError("no witness to draw: no execution of any length reaches %q\nCheck the claim at %s.", claim.Name, claim.Pos.Short())
+	}
+	return usageError("%sThese are the largest bounds that the search reached.\n%s", problem, searchLonger)
 }
 
 // noteEarlier points out that a goal without a time, such as a message, holds only before EOT.
