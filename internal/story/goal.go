@@ -185,6 +185,28 @@ func (w Wording) cutFault(f failure.Fault) string {
 		return fmt.Sprintf("crash\u00a0of\u00a0%s\u00a0@%d", f.Node, f.Time)
 	case f.Kind == failure.Outage:
 		return fmt.Sprintf("outage\u00a0of\u00a0%s\u00a0@%d until\u00a0@%d", f.Node, f.Time, f.Until)
+	case f.Kind == failure.Pause && !f.Unsent:
+		return fmt.Sprintf("pause\u00a0of\u00a0%s\u00a0@%d until\u00a0@%d", f.Node, f.Time, f.Until)
+	case f.Kind == failure.Lose || f.Kind == failure.Hold:
+		return w.cutMessage(f)
+	}
+	return f.Describe()
+}
+
+// cutMessage writes the loss or delay of a single message as its arrow is labeled.
+func (w Wording) cutMessage(f failure.Fault) string {
+	run := w.Outcome.Cut.Run
+	for _, m := range run.Messages() {
+		tuple, ok := w.teller.source(datalog.Fact{Relation: m.Relation, Args: m.Args})
+		deliveries := run.Deliveries(m)
+		if !ok || m.Sent != f.Time || deliveries == nil || !slices.Contains(deliveries[0].Faults(), f) {
+			continue
+		}
+		message := fmt.Sprintf("%s %s→%s\u00a0@%d", w.Payload(tuple), w.Name(m.From.Text()), w.Name(m.To.Text()), f.Time)
+		if f.Kind == failure.Lose {
+			return "loss of " + message
+		}
+		return fmt.Sprintf("delay of %s until\u00a0@%d", message, deliveries[0].Time)
 	}
 	return f.Describe()
 }

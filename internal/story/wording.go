@@ -280,22 +280,11 @@ func (w Wording) Violation() string {
 	if w.Missed {
 		return fmt.Sprint(w.Word("Goal not reached in round\u00a0", "× @"), w.Violated.Time) + ": " + strings.Join(claims, ", ")
 	}
-	return w.Word("Violation", "×") + w.invariant() + ": " + strings.Join(claims, ", ")
-}
-
-// ViolationBelow is [Wording.Violation] for a chart of some steps. The name of the invariant suffices if
-// each claim of the conflict is a step.
-func (w Wording) ViolationBelow(steps []*Step) string {
-	undrawn := func(c Claim) bool {
-		return !slices.ContainsFunc(c.Causes, func(cause Cause) bool {
-			return cause.Conflict && slices.Contains(steps, cause.Step)
-		})
+	round := ""
+	if w.Violated.Holds && w.Transient == nil { // the other violations are at the end of the run
+		round = fmt.Sprint(w.Word(" in round\u00a0", " @"), w.Violated.Time)
 	}
-	if !w.Charted || w.Violated.Relation == datalog.NoRelation || w.invariant() == "" || w.Missed || w.Transient != nil ||
-		w.Order != nil || w.Crashes != nil || w.Shortfall != nil || slices.ContainsFunc(w.Conflict, undrawn) {
-		return w.Violation()
-	}
-	return w.Word("Violation", "×") + w.invariant()
+	return w.Word("Violation", "×") + w.invariant() + round + ": " + strings.Join(claims, ", ")
 }
 
 // claims writes some claims, each once with all its nodes.

@@ -50,6 +50,7 @@ func (w Wording) replacement(old, now datalog.Fact) string {
 // Changes writes the changes of one relation in one step of a node.
 func (w Wording) Changes(steps []*Step) string {
 	var parts []string
+	removes := false
 	for _, s := range steps {
 		text := w.Stored(s.Tuple, s.Node)
 		if s.Discarded && !w.teller.stored[s.Tuple.Relation] {
@@ -63,7 +64,10 @@ func (w Wording) Changes(steps []*Step) string {
 			}
 		} else if w.needsOld(s) {
 			text = w.replacement(*s.Old, s.Tuple)
+		} else if removes && !strings.Contains(text, ": ") { // otherwise the minus would seem to cover it
+			text = "+" + text
 		}
+		removes = removes || s.Kind == Loss
 		for i, count := range s.Counts {
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
 		}

@@ -32,12 +32,14 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 	addNodeEvents(&t, run)
 	t.Faults = faultsOf(run.Scenario)
 	t.Bands = bands(run.Scenario)
+	kinds := kindColumns(p)
 	var faults [][]failure.Fault // of each message
 	for _, m := range run.Messages() {
 		drawn := viz.Message{
 			Label: p.SourceName(m.Relation), Detail: datalog.FormatArgs(m.Args[1:]), From: lane(&t, run, m.From), To: lane(&t, run, m.To),
 			Sent: m.Sent, Arrives: m.Sent + 1, Faint: matters != nil && !matters[keyOf(m)] || m.Sent >= decided,
 		}
+		drawn.Brief = kindOf(p, m, kinds[m.Relation])
 		for _, d := range run.Deliveries(m) {
 			t.Messages = append(t.Messages, delivered(drawn, d))
 			faults = append(faults, d.Faults())
@@ -51,6 +53,48 @@ func Trace(title string, judged *verify.Judged, about *provenance.Graph) viz.Tra
 		}
 	}
 	return t
+}
+
+// kindColumns lists, by relation, the columns that distinguish kinds of messages: two rules send different
+// string constants in them.
+func kindColumns(p *datalog.Program) map[datalog.RelID][]int {
+	type column struct {
+		relation datalog.RelID
+		index    int
+	}
+	first, kinds := map[column]datalog.Value{}, map[datalog.RelID][]int{}
+	for _, r := range p.Rules {
+		for i, arg := range r.Head.Args {
+			v := arg.Term.Value
+			if r.Timing != datalog.Asynchronous || i == 0 || arg.Term.Kind != datalog.Constant || v.Type() != datalog.Text {
+				continue
+			}
+			at := column{r.Head.Relation, i}
+			if known, ok := first[at]; !ok {
+				first[at] = v
+			} else if known != v && !slices.Contains(kinds[at.relation], i) {
+				kinds[at.relation] = append(kinds[at.relation], i)
+			}
+		}
+	}
+	return kinds
+}
+
+// kindOf joins the values of a message in some columns, with their names if they are declared.
+func kindOf(p *datalog.Program, m eval.Message, columns []int) string {
+	names := p.Relations[p.Delivered(m.Relation)].Columns
+	var values []string
+	for i, v := range m.Args {
+		if !slices.Contains(columns, i) || v.Type() != datalog.Text {
+			continue
+		}
+		text := v.Text()
+		if len(names) == len(m.Args) {
+			text = names[i] + "\u00a0" + text
+		}
+		values = append(values, text)
+	}
+	return strings.Join(values, ", ")
 }
 
 // showFaults keeps every fault visible: omitted, delayed and duplicated messages are never faint.

@@ -146,6 +146,9 @@ func (c *chart) round(time int) {
 	if len(c.bands)%2 == 1 {
 		c.ground = c.Band
 	}
+	if time == c.Violated && c.continuesAfter(time) {
+		c.markViolation()
+	}
 	if time == c.Loop.Start {
 		c.markLoop()
 	}
@@ -182,6 +185,24 @@ func (c *chart) markLoop() {
 	ground := scene.Rectangle(Box(x-0.1*c.Em, y, text.W+0.2*c.Em, text.H), 0).Filled(c.ground)
 	shapes := []scene.Shape{ground, Line(0, c.top, c.W, c.top, c.Pen(c.Ink, 0.6, 3, 1.5))}
 	c.boxes = append(c.boxes, scene.Item{Class: "loop", Title: c.Loop.Text, Shapes: append(shapes, c.Text(text, x, y)...)})
+}
+
+// continuesAfter reports whether the chart has a later round.
+func (c *chart) continuesAfter(time int) bool {
+	later := func(other int) bool { return time < other && other <= c.Last && c.Within(other) }
+	return slices.ContainsFunc(c.Chips, func(ch Chip) bool { return later(ch.Time) }) ||
+		slices.ContainsFunc(c.Messages, func(m *Message) bool { return later(m.Sent) || m.Bends && later(m.Arrives) })
+}
+
+// markViolation shades and labels the round of the violation, so that the later rounds do not seem to lead to it.
+func (c *chart) markViolation() {
+	c.ground = c.Danger
+	text := c.Wrap(c.word("violation", "×"), true, c.Result, c.room(), "")
+	x := c.gutter
+	for c.crossings(x, x+text.W) > 0 && x+text.W < c.W-c.Em {
+		x += 0.5 * c.Em
+	}
+	c.label(text, x, c.place(Box(x, 0, text.W, text.H)), false, nil)
 }
 
 // absence is a part of a lifeline in which its node is down or paused.

@@ -23,6 +23,10 @@ func (c *chart) stacked(time int, last bool) []Chip {
 			case next.Absence == Back:
 				stack = slices.Insert(stack, 0, next)
 			case top >= 0 && c.joins(stack[top], next):
+				if stack[top].Removes && next.Adds { // otherwise the minus would seem to cover it
+					next.Text = "+" + next.Text
+				}
+				stack[top].Removes = stack[top].Removes || next.Removes
 				stack[top].Text = joined(stack[top].Text, next.Text)
 				stack[top].Faults = strings.TrimSpace(stack[top].Faults + " " + next.Faults)
 			default:

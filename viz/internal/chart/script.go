@@ -34,6 +34,7 @@ type Script struct {
 	Nodes    []string
 	Heads    map[string]Head // by node
 	Last     int             // the last round
+	Violated int             // the round of the violation, or 0
 	Loop     Loop
 	Messages []*Message
 	Chips    []Chip
@@ -76,15 +77,17 @@ type Message struct {
 
 // Chip is a box of text on the lifelines of one node, or of several neighbors.
 type Chip struct {
-	Nodes   []string
-	Time    int
-	Text    string
-	Class   string // change, change violating, remark, note, input or fault
-	Faults  string
-	Marked  bool
-	Framed  bool // it is an event from outside
-	Last    bool // it goes after the messages of its round
-	Absence AbsenceKind
+	Nodes  []string
+	Time   int
+	Text   string
+	Class  string // change, change violating, remark, note, input or fault
+	Faults string
+	Marked bool
+	Framed bool // it is an event from outside
+	// Removes is set if the text has a removal, and Adds if it begins with a tuple that is added.
+	Removes, Adds bool
+	Last          bool // it goes after the messages of its round
+	Absence       AbsenceKind
 	// Operation numbers, from 1, the operation that the box begins or ends. A bar joins the two boxes.
 	Operation int
 }

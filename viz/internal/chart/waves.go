@@ -228,6 +228,14 @@ func (c *chart) labelLeft(w wave, left, right, width float64, drop func(float64)
 	} else {
 		candidates = append(candidates, left+gap, right-gap-width)
 	}
+	for _, f := range c.flights { // beside a bent arrow, if a good part of the label is still above its own line
+		for _, x := range []float64{f.corner.X + gap, f.corner.X - gap - width} {
+			above := math.Min(right, x+width) - math.Max(left, x)
+			if !f.landed && c.crossings(left, right) > 0 && above >= 0.5*math.Min(width, right-left) {
+				candidates = append(candidates, x)
+			}
+		}
+	}
 	best, least := 0.0, math.Inf(1)
 	for _, x := range candidates {
 		x = c.inside(x, width)
@@ -266,21 +274,34 @@ func (c *chart) land(time int) {
 		}
 		f.landed = true
 		channel, receiver := f.corner.X, c.x(f.To)
-		left, right, gap := math.Min(channel, receiver), math.Max(channel, receiver), 0.4*c.Em
-		before, after := left-gap-c.gutter, c.W-right-gap
-		text := c.Wrap(c.landing(f), false, c.latePen(f.arrow).Colour, math.Max(before, after), "")
-		sides := []float64{right + gap, left - gap - text.W} // beside the corner if possible
-		if channel < receiver {
-			slices.Reverse(sides)
-		}
-		x := c.inside(slices.MinFunc(sides, func(a, b float64) int {
-			cost := func(x float64) int { return 100*count(c.inside(x, text.W) != x) + c.crossings(x, x+text.W) }
-			return cost(a) - cost(b)
-		}), text.W)
-		y := c.place(Box(x, -c.Em/2, text.W, text.H), Box(left, -0.3*c.Em, right-left, 0.6*c.Em))
+		left, right := math.Min(channel, receiver), math.Max(channel, receiver)
+		text, x := c.landingLabel(f, left, right)
+		y := c.place(Box(x, -c.Em/2, text.W, text.H), Box(left, -0.3*c.Em, right-left, text.H-0.4*c.Em))
 		c.label(text, x, y-c.Em/2, false, Attributes("sender", f.From))
 		c.message(f.arrow, []scene.Point{f.start, f.corner, Point(channel, y), Point(receiver, y)}, c.latePen(f.arrow), true)
 	}
+}
+
+// landingLabel returns the text at the arrival of a late message, and its left edge. It is beside the
+// corner, unless it hides fewer late messages or needs fewer lines beyond the arrowhead.
+func (c *chart) landingLabel(f *flight, left, right float64) (best Block, bestX float64) {
+	gap, least := 0.4*c.Em, math.MaxInt
+	cornerIsLeft := f.corner.X < c.x(f.To)
+	for _, before := range []bool{cornerIsLeft, !cornerIsLeft} {
+		room := c.W - right - gap - 0.15*c.Em
+		if before {
+			room = left - gap - c.gutter
+		}
+		text := c.Wrap(c.landing(f), false, c.latePen(f.arrow).Colour, room, "")
+		x := right + gap
+		if before {
+			x = left - gap - text.W
+		}
+		if cost := 100*count(c.inside(x, text.W) != x) + 2*c.crossings(x, x+text.W) + len(text.Lines); cost < least {
+			best, bestX, least = text, c.inside(x, text.W), cost
+		}
+	}
+	return best, bestX
 }
 
 // landCrossing ends the crossing messages of a round, below the sends of their receivers.
@@ -313,7 +334,7 @@ func (c *chart) landing(f *flight) string {
 	}) {
 		return f.Delay
 	}
-	return name + ", " + f.Delay
+	return name + ", " + strings.ReplaceAll(f.Delay, " ", "\u00a0")
 }
 
 // origin names the sender of a late message whose channel is not next to that sender's lifeline.

@@ -25,8 +25,8 @@ func newCanvas(s *story.Story, o Options) *canvas {
 	return &canvas{Canvas: chart.NewCanvas(base), Options: o, words: words, labelled: map[*story.Redundancy]bool{}}
 }
 
-// violation returns the line of the violation or goal. It need not repeat the conflict if some steps have it.
-func (c *canvas) violation(steps []*story.Step) chart.Paragraph {
+// violation returns the line of the violation or goal.
+func (c *canvas) violation() chart.Paragraph {
 	if c.Footer != "" {
 		return chart.Paragraph{Class: "violation", Text: c.Footer, Colour: c.Ink}
 	}
@@ -34,7 +34,7 @@ func (c *canvas) violation(steps []*story.Step) chart.Paragraph {
 	if c.Goal || c.words.Missed {
 		name = "goal"
 	}
-	return chart.Paragraph{Class: "violation", Text: c.line(name, c.words.ViolationBelow(steps)), Colour: c.Result}
+	return chart.Paragraph{Class: "violation", Text: c.line(name, c.words.Violation()), Colour: c.Result}
 }
 
 // line returns the author's replacement for a line, which may be empty, or else its default text.
@@ -46,7 +46,11 @@ func (c *canvas) line(name, text string) string {
 }
 
 func (c *canvas) cut() chart.Paragraph {
-	return chart.Paragraph{Class: "falsifier", Text: c.line("cut", c.words.Cut()), Colour: c.Ink}
+	p := chart.Paragraph{Class: "falsifier", Text: c.line("cut", c.words.Cut()), Colour: c.Ink}
+	if _, replaced := c.Lines["cut"]; !replaced && p.Text != "" && c.words.Outcome.Cut.Unknown {
+		p.Class += " unknown"
+	}
+	return p
 }
 
 func (c *canvas) start(nodes []string) chart.Paragraph {

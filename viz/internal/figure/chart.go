@@ -27,11 +27,7 @@ func Chart(s *story.Story, o Options) Figure {
 		o.omitted = omitted
 		c, steps := newCanvas(s, o), o.within(s.Charted(omitted))
 		c.words.Charted = true
-		picture := chart.Draw(c.content(steps), c.Canvas.Options)
-		if o.Title == "" {
-			picture.Title = c.violation(nil).Text // with the conflict
-		}
-		return Figure{Scene: picture, Steps: steps, omitted: omitted}
+		return Figure{Scene: chart.Draw(c.content(steps), c.Canvas.Options), Steps: steps, omitted: omitted}
 	}
 	whole := draw(o.omitted)
 	if o.omitted != nil || whole.H <= o.limit(tallestRun) {
@@ -50,18 +46,25 @@ func Chart(s *story.Story, o Options) Figure {
 	return shortest
 }
 
-// heads returns the role and the initial state of some nodes.
-func (c *canvas) heads(nodes []string) map[string]chart.Head {
+// heads returns the role and the initial state of some nodes. It omits a relation that has undrawn changes
+// at the node, because its initial value would seem to outlast them.
+func (c *canvas) heads(nodes []string, undrawn []*story.Step) map[string]chart.Head {
 	_, replaced := c.Lines["initially"]
 	heads, states := map[string]chart.Head{}, map[string]bool{}
 	for _, node := range nodes {
 		var head chart.Head
-		// A label of the author, or a name such as client1, already tells what the node is.
-		if role := c.words.Run.Program().Roles[node]; c.Labels[node] == "" && !strings.HasPrefix(node, role) {
-			head.Role = c.words.Name(role)
+		role := c.words.Name(c.words.Run.Program().Roles[node])
+		if !strings.HasPrefix(strings.ToLower(c.words.Name(node)), strings.ToLower(role)) { // unlike client1
+			head.Role = role
 		}
 		if !replaced && c.Times[0] <= 1 {
-			head.State = c.words.Initially(node, c.omitted)
+			omitted := slices.Clone(c.omitted)
+			for _, s := range undrawn {
+				if s.Node == node {
+					omitted = append(omitted, c.words.Run.Program().SourceName(s.Tuple.Relation))
+				}
+			}
+			head.State = c.words.Initially(node, omitted)
 		}
 		heads[c.words.Name(node)] = head
 		states[strings.Join(head.State, "; ")] = true
@@ -74,9 +77,42 @@ func (c *canvas) heads(nodes []string) map[string]chart.Head {
 	return heads
 }
 
+// undrawn lists the changes of stored state that the chart of a derivation lacks.
+func (c *canvas) undrawn(steps []*story.Step) (list []*story.Step) {
+	p := c.words.Run.Program()
+	for r := range datalog.RelID(len(p.Relations)) {
+		if c.words.Charted || !c.words.IsStored(r) {
+			continue
+		}
+		for _, s := range c.words.Named(story.Selector{Relation: p.Relations[r].Name}) {
+			if s.IsChange() && !s.Initial() && !slices.Contains(steps, s) {
+				list = append(list, s)
+			}
+		}
+	}
+	return list
+}
+
+// gaps names the relations of which a node has an undrawn change before a drawn one.
+func (c *canvas) gaps(steps, undrawn []*story.Step) chart.Paragraph {
+	var names []string
+	for _, missing := range undrawn {
+		follows := func(s *story.Step) bool {
+			return s.IsChange() && s.Tuple.Relation == missing.Tuple.Relation && s.Node == missing.Node && s.Time > missing.Time
+		}
+		if name := c.words.Relation(missing.Tuple.Relation); !slices.Contains(names, name) && slices.ContainsFunc(steps, follows) {
+			names = append(names, name)
+		}
+	}
+	if names == nil || c.NoLegend || c.Neutral {
+		return chart.Paragraph{}
+	}
+	return chart.Paragraph{Class: "key", Text: "Some changes of " + numeral.And(names) + " not shown", Colour: c.Soft}
+}
+
 // footer sets the text below a chart: the violation, the lines that the author words, and the legend.
 func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
-	out.Footer = []chart.Paragraph{c.violation(steps), c.cut(), {Class: "start", Text: c.Lines["initially"], Colour: c.Soft}}
+	out.Footer = []chart.Paragraph{c.violation(), c.cut(), {Class: "start", Text: c.Lines["initially"], Colour: c.Soft}}
 	if text, replaced := c.Lines["columns"]; !replaced {
 		out.Key = c.words.Columns(steps, false)
 	} else if !c.NoLegend {
@@ -95,12 +131,16 @@ func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
 }
 
 func (c *canvas) content(steps []*story.Step) chart.Script {
-	nodes := c.nodesOf(steps)
-	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps), Heads: c.heads(nodes)}
+	nodes, undrawn := c.nodesOf(steps), c.undrawn(steps)
+	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps), Heads: c.heads(nodes, undrawn)}
 	if c.words.Charted && c.words.Loop != nil {
 		out.Loop = chart.Loop{Start: c.words.Loop.Start, Text: c.words.Looping()}
 	}
+	if v := c.words.Violated; v.Relation != datalog.NoRelation && !c.Goal && !c.words.Missed && c.Footer == "" {
+		out.Violated = v.Time
+	}
 	c.footer(&out, steps)
+	out.Footer = append(out.Footer, c.gaps(steps, undrawn))
 	operations, steps := c.operations(nodes, steps)
 	for _, n := range nodes {
 		out.Nodes = append(out.Nodes, c.words.Name(n))
@@ -124,7 +164,7 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	}
 	for _, at := range places {
 		for _, group := range c.words.Groups(own[at]) {
-			chips := c.chipsOf(group)
+			chips := c.chipsOf(group, steps)
 			chips[0].Last = chips[0].Last || slices.ContainsFunc(steps, func(m *story.Step) bool { return outdates(group, m) })
 			out.Chips = append(out.Chips, chips...)
 		}
@@ -178,12 +218,18 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 }
 
 // chipsOf returns the box for some steps and, after an outage or a pause, that of the node's return.
-func (c *canvas) chipsOf(group []*story.Step) []chart.Chip {
+func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 	s := group[0]
 	first := chart.Chip{
 		Nodes: []string{c.words.Name(s.Node)}, Time: s.Time, Text: c.words.Line(group),
 		Class: classOf(s), Marked: s.Marked, Faults: failure.Names(s.AllFaults()),
 		Framed: s.Kind == story.Input && c.words.Charted,
+	}
+	first.Removes = slices.ContainsFunc(group, func(s *story.Step) bool { return s.Kind == story.Loss })
+	first.Adds = s.Kind == story.Gain && strings.HasPrefix(first.Text, c.words.Tuple(s.Tuple, s.Node)) &&
+		!strings.Contains(first.Text, ": ")
+	if c.needsSender(s, steps) {
+		first.Text += c.words.Word(" from\u00a0", " ←\u00a0") + c.words.Name(s.Trigger.Node)
 	}
 	if s.Kind != story.Fault {
 		return []chart.Chip{first}
@@ -197,6 +243,14 @@ func (c *canvas) chipsOf(group []*story.Step) []chart.Chip {
 		}}
 	}
 	return []chart.Chip{first}
+}
+
+// needsSender reports whether a node takes a message from its queue that looks like one from another sender.
+func (c *canvas) needsSender(s *story.Step, steps []*story.Step) bool {
+	return s.Kind == story.Handle && s.Trigger != nil && len(s.Again) == 0 && slices.ContainsFunc(steps, func(m *story.Step) bool {
+		return m.Kind == story.Message && m.To == s.Node && m.Node != s.Trigger.Node && m.Time < s.Time &&
+			c.words.Payload(m.Tuple) == c.words.Payload(s.Tuple)
+	})
 }
 
 func classOf(s *story.Step) string {

@@ -114,17 +114,17 @@ func TestEdits(t *testing.T) {
 // Each of these programs once had a false statement in its figure.
 func TestSmallCases(t *testing.T) {
 	for name, want := range map[string]string{
-		"1-unchanged-state":    "b@3 tick; b@3 bad; Violation “old term”: bad at b",
-		"2-decisive-loss":      "a@1 put; a@1 acked; a@2 crashes; a@2 mark(2) → b lost; a@2 beat → b lost; b@5 led; b@6 cut; Violation “lost”: led at b, cut at b",
+		"1-unchanged-state":    "b@3 tick; b@3 bad; Violation “old term” in round 3: bad at b",
+		"2-decisive-loss":      "a@1 put; a@1 acked; a@2 crashes; a@2 mark(2) → b lost; a@2 beat → b lost; b@5 led; b@6 cut; Violation “lost” in round 6: led at b, cut at b",
 		"3-wrong-lost-message": "a@1 append(1) → b lost ×3; a@1 append(2) → b lost ×3; a@4 append(1) → b",
 		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) … ×9 → b; b@4 job: 3 … ×9; b@4 pong(3) … ×9 → c; c@21 ping(21) → b",
-		"5-delete-round":       "a@1 ask; a@1 promised: 2; a@3 wipe; a@3 promised: 0; a@5 old; a@5 takes; Violation “breaks promise”: takes at a",
-		"6-queued-message":     "a@1 go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both”: done(1) at b, done(2) at b",
+		"5-delete-round":       "a@1 ask; a@1 promised: 2; a@3 wipe; a@3 promised: 0; a@5 old; a@5 takes; Violation “breaks promise” in round 5: takes at a",
+		"6-queued-message":     "a@1 go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both” in round 4: done(1) at b, done(2) at b",
 		"7-keep-twice":         "a@1 go; a@1 update(a) → b; b@2 owner: a; b@5 no owner(b): needs update(b); Violation of “mine”: no owner(b) at b",
 		"8-fold-nodes":         "a@21 heartbeat_request(6) → b; b@22 highest_seen(6)",
 		"override":             "b@3 drop; b@3 keeps holds: insert overrides delete",
 		"fifo_wait":            "a@1 beat → b late @5; a@3 beat → b late @5",
-		"clock_as_state":       "a@2 go; a@2 until(3); Violation “set”: until(3) at a",
+		"clock_as_state":       "a@2 go; a@2 until(3); Violation “set” in round 3: until(3) at a",
 		"count_cause":          "api@2 kill(2); api@2 −pod(2); Violation of “two pods”: needs #pod = 2, has 1",
 		"crash_guard":          "crashes",
 	} {

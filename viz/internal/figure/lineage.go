@@ -73,7 +73,7 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 		c.W = 44 * c.Em
 	}
 	boxes := c.graph(steps)
-	if c.violation(nil).Text == "" && len(boxes) > 1 { // the author removes the root
+	if c.violation().Text == "" && len(boxes) > 1 { // the author removes the root
 		boxes = boxes[1:]
 	}
 	cards := make([]card, len(boxes))
@@ -119,7 +119,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 	k := card{vertex: v}
 	room := width - 2*cardPad*c.Em
 	if v.nodes == nil {
-		k.rows = []row{{Block: c.Wrap(c.violation(nil).Text, true, c.Result, c.W-2*c.Em, "")}}
+		k.rows = []row{{Block: c.Wrap(c.violation().Text, true, c.Result, c.W-2*c.Em, "")}}
 	} else {
 		var names []string
 		for _, n := range v.nodes {

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -19,8 +20,8 @@ const maxRounds = 5
 // table is a state table: a row for each node and relation, and a column for each of a few rounds.
 type table struct {
 	*canvas
-	rows   []tableRow
-	values map[datalog.RelID][]string // in order of appearance, which selects their colours
+	rows    []tableRow
+	colours map[string]scene.Colour // by value
 }
 
 type tableRow struct {
@@ -206,7 +207,7 @@ func (t *table) edges(rounds []int) []float64 {
 }
 
 func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
-	t.values = map[datalog.RelID][]string{}
+	t.chooseColours(rounds)
 	edges := t.edges(rounds)
 	names, _ := t.margins()
 	plain := func(text string, bold bool, colour scene.Colour, x, y float64) scene.Shape {
@@ -237,7 +238,7 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 		y = bottom
 	}
 	items = append(items, scene.Item{Class: "rule", Shapes: []scene.Shape{chart.Line(0, y, t.W, y, t.Pen(t.Ink, 0.5))}})
-	footer := []chart.Paragraph{t.violation(nil), t.redundancy(), t.cut()}
+	footer := []chart.Paragraph{t.violation(), t.redundancy(), t.cut()}
 	for _, n := range t.remarks() {
 		footer = append(footer, chart.Paragraph{Class: "note", Text: fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), Colour: t.Ink})
 	}
@@ -269,7 +270,7 @@ func (t *table) paintCell(r tableRow, rounds []int, area scene.Box) (items []sce
 		if x > area.X0 && x+w > area.X1-0.4*t.Em {
 			x, y = area.X0, y+1.5*t.Em
 		}
-		class, frame, ink, fill := "value", t.Pen(t.Rule, 0.4), t.Ink, t.colourOf(r.relation, value)
+		class, frame, ink, fill := "value", t.Pen(t.Rule, 0.4), t.Ink, cmp.Or(t.colours[value], scene.White)
 		if len(rounds) > 1 && !slices.Contains(t.cell(r, rounds[len(rounds)-2]), value) {
 			class, frame = "value new", t.Pen(t.Ink, 1)
 		}
@@ -302,21 +303,39 @@ func (t *table) isMarked(tuple datalog.Fact) bool {
 }
 
 var (
-	valueColours = []uint32{0xffffff, 0xcfe3f5, 0xfde2b8, 0xd5ecc9, 0xe6d5f0, 0xf6d0d8, 0xd0eeea, 0xe0e0e0}
-	valueGreys   = []uint32{0xffffff, 0xe8e8e8, 0xd4d4d4}
+	valueColours = []uint32{0xcfe3f5, 0xfde2b8, 0xd5ecc9, 0xe6d5f0, 0xf6d0d8, 0xbfeee6, 0xf7f3a8, 0xdcdcdc}
+	valueGreys   = []uint32{0xe8e8e8, 0xcccccc}
 )
 
-// colourOf gives equal values of a relation equal colours. When the colours run out, it uses none.
-func (t *table) colourOf(relation datalog.RelID, value string) scene.Colour {
-	if !slices.Contains(t.values[relation], value) {
-		t.values[relation] = append(t.values[relation], value)
+// chooseColours gives each value one colour of its own in the whole table. If the colours run out, the
+// values in the fewest rows stay white, as does the mark of a tuple without values.
+func (t *table) chooseColours(rounds []int) {
+	var values []string
+	rows := map[string]int{}
+	for _, r := range t.rows {
+		if t.words.Run.Program().Relations[r.relation].Arity() == 1 {
+			continue
+		}
+		inRow := map[string]bool{}
+		for _, time := range rounds {
+			for _, value := range t.cell(r, time) {
+				if rows[value] == 0 {
+					values = append(values, value)
+				}
+				if !inRow[value] {
+					rows[value]++
+				}
+				inRow[value] = true
+			}
+		}
 	}
-	palette, i := valueColours, slices.Index(t.values[relation], value)
+	slices.SortStableFunc(values, func(a, b string) int { return rows[b] - rows[a] })
+	palette := valueColours
 	if t.Mono {
 		palette = valueGreys
 	}
-	if i >= len(palette) {
-		return scene.White
+	t.colours = map[string]scene.Colour{}
+	for i, value := range values[:min(len(values), len(palette))] {
+		t.colours[value] = scene.RGB(palette[i])
 	}
-	return scene.RGB(palette[i])
 }
