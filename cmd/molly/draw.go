@@ -220,9 +220,12 @@ func (f *drawFlags) check(c *cobra.Command) error {
 	return f.lineage.check(c)
 }
 
+// asVerify has the default options of molly verify, so that draw shows the same run.
+var asVerify = verify.Options{Strategy: verify.Auto, Earliest: true}
+
 // findCounterexample searches for the scenario to draw.
 func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) {
-	v, err := e.search(c.Context(), verify.Options{Earliest: true})
+	v, err := e.search(c.Context(), asVerify)
 	switch {
 	case v == nil:
 		return nil, e.failed(err)

@@ -129,7 +129,7 @@ func (e *session) findWitness(ctx context.Context) (failure.Scenario, error) {
 	if n := len(e.Datalog().Claims()); n > 1 {
 		return nil, usageError("--invariant selects %d claims, but a figure shows the witness of one", n)
 	}
-	v, err := e.search(ctx, verify.Options{})
+	v, err := e.search(ctx, asVerify)
 	if v == nil {
 		return nil, e.failed(err)
 	}
