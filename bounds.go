@@ -78,6 +78,7 @@ func known(bound *datalog.Program) lister {
 // chosen returns the Question for a failure model whose bounds Molly has chosen.
 func (p *Program) chosen(ctx context.Context, o Options, spec Spec, list lister) (*Question, error) {
 	excluded := p.excludedFaults(ctx, o, spec.EOT)
+	choseEOT := cmp.Or(o.EOT, p.Settings().EOT) == nil
 	o.EOT, o.EFF, o.CrashUntil = &spec.EOT, &spec.EFF, &spec.CrashUntil
 	q, err := p.unboundQuestion(o)
 	if err != nil {
@@ -87,7 +88,7 @@ func (p *Program) chosen(ctx context.Context, o Options, spec Spec, list lister)
 	if q, err = q.under(spec, list); err != nil {
 		return nil, &dedalus.SpecError{Problem: err}
 	}
-	q.Chosen, q.excluded = true, excluded
+	q.Chosen, q.choseEOT, q.excluded = true, choseEOT, excluded
 	return q, nil
 }
 

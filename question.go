@@ -86,6 +86,7 @@ type Question struct {
 	excluded dedalus.Diagnostics // see excludedFaults
 	complete *Question           // see listed
 	stopped  *stoppedListing     // set if Choose could not list the inputs under given bounds
+	choseEOT bool                // Chosen applies to EOT, not only to EFF
 
 	// Lazily created evaluators. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.

@@ -78,6 +78,9 @@ func (c *converter) convert(s *story.Step) {
 	if s.Discarded {
 		step.Time-- // the round of the write
 	}
+	if s.Rival != nil {
+		step.Tuple.Time = s.Rival.Tuple.Time // when the write takes effect
+	}
 	if s.Ignored {
 		step.Tuple = atTime(s.Trigger.Tuple, s.Time)
 	}

@@ -228,7 +228,9 @@ func (t *timeline) describe(step Step) string {
 		if premises != "" {
 			text += " :- " + premises
 		}
-		if step.told != nil && step.told.Overrides {
+		if step.told != nil && step.told.Rival != nil {
+			text += " (its key has several values)"
+		} else if step.told != nil && step.told.Overrides {
 			text += " (overrides a deletion)"
 		}
 	case StepExpired:

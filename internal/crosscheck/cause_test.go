@@ -211,6 +211,28 @@ func TestCausesOfFailedProgress(t *testing.T) {
 	}
 }
 
+// The write of the old value changes no tuple, so a comparison of the rounds alone would not miss it.
+func TestCauseWithoutARewriteIsIncomplete(t *testing.T) {
+	q, v := verified(t, `// molly: nodes=a eot=3 eff=1 crashes=0
+		persistent line(C, S) key(C) default "I";
+		grant("a")@2;
+		line(C, "E")@next, line(C, "I")@next :- grant(C);
+		never(C) :- line(C, "E");`, molly.Options{})
+	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if problems := e.Check(t.Context()); problems != nil {
+		t.Errorf("the whole cause has problems: %v", problems)
+	}
+	for _, m := range e.Story.Moments {
+		m.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *story.Step) bool { return s.Rival != nil })
+	}
+	if !slices.ContainsFunc(e.Check(t.Context()), func(p causes.Problem) bool { return p.Kind == "missing change" }) {
+		t.Error("a cause without the second write passes")
+	}
+}
+
 var modelLine = regexp.MustCompile(`(?m)^// (?:molly: (.*)|expect: (.*)→ counterexample)`)
 
 func TestCausesOfBundledCounterexamples(t *testing.T) {

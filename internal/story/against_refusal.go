@@ -9,6 +9,9 @@ import (
 
 // refusal returns the guard by which the other run does not take one of a side's steps, or nil.
 func (c *comparison) refusal(tellers [2]*teller, side int, steps []*Step) *Step {
+	other := tellers[1-side]
+	other.edited = func(r *datalog.Rule) bool { return !c.sides[side].hasRule(other.program, r) }
+	defer func() { other.edited = nil }() // the lines of a run do not depend on the comparison
 	for _, step := range steps {
 		tuple := step.Tuple
 		tuple.Relation = c.relation[side][tuple.Relation]
@@ -16,7 +19,7 @@ func (c *comparison) refusal(tellers [2]*teller, side int, steps []*Step) *Step 
 			continue
 		}
 		own, _ := tellers[side].story.Firings(step)
-		other, rules := tellers[1-side], c.counterparts(side, step, own.Rule)
+		rules := c.counterparts(side, step, own.Rule)
 		r := other.refusalOf(step.Node, step.Time, tuple, rules)
 		// The exact values may need a message that nobody sends. Ask why the one that arrives yields nothing.
 		if r != nil && other.awaitsEvent(r.Guard) {
@@ -65,6 +68,14 @@ func (c *comparison) counterparts(side int, step *Step, own *datalog.Rule) (list
 		return spontaneous
 	}
 	return list
+}
+
+// hasRule reports whether a rule of another program is in this one too.
+func (s *schema) hasRule(other *datalog.Program, r *datalog.Rule) bool {
+	head, found := s.program.Lookup(other.Relations[r.Head.Relation].Name)
+	return found && slices.ContainsFunc(s.rules[head], func(own *datalog.Rule) bool {
+		return s.program.FormatRule(own) == other.FormatRule(r)
+	})
 }
 
 func (s *schema) readsBoot(r *datalog.Rule) bool {

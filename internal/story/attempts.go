@@ -192,6 +192,9 @@ func closerFirst(a, b binding) int {
 // possible reports whether some other run could satisfy the literals that fail: none of them tests
 // only configuration or the identity of nodes.
 func (h *history) possible(b binding) bool {
+	if h.edited != nil && h.edited(b.rule) { // any of its premises may be the fix
+		return true
+	}
 	return !slices.ContainsFunc(b.failed, func(i int) bool {
 		l := &b.rule.Body[i]
 		if l.Kind != datalog.Comparison {

@@ -153,8 +153,12 @@ func (t *teller) replaced(tuple datalog.Fact) *datalog.Fact {
 	return nil
 }
 
-// independent reports whether a tuple is deleted for a reason that the write of another does not read.
+// independent reports whether a tuple has its own reason to end: a delete rule, or a premise that the
+// write of another tuple does not read.
 func (t *teller) independent(added, removed datalog.Fact) bool {
+	if _, explicit := t.deletion(removed); explicit {
+		return true
+	}
 	write, written := t.writing(t.find(added)[0])
 	keep, deleted := t.unkept(at(removed, added.Time))
 	if !written || !deleted {

@@ -220,7 +220,7 @@ func (t *teller) linkRemarks() {
 			if s.Kind != Still || s.Into != nil {
 				continue
 			}
-			if kept := t.gain(t.find(s.Tuple)[0]); kept.Conflict || kept.Chain && s.Overrides {
+			if kept := t.gain(t.find(s.Tuple)[0]); kept.Conflict || kept.Chain && s.Overrides || s.Rival != nil && s.Rival.Chain {
 				s.essential = true
 				t.link(&t.story.Violated.Causes, Cause{Step: s})
 			}

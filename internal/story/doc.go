@@ -10,7 +10,7 @@
 // A counterexample is minimal already, so [Tell] selects nothing from it. A [Moment] has all that a node
 // does in one round (moments.go), including the guards that refuse its messages (refusal.go). A [Line] is
 // a moment without what only repeats an earlier one (fold.go). A stuck run ends with its [Loop] and with
-// what it waits for (wait.go). The cause prints the lines, and charts draw their steps (charted.go).
+// what it waits for (wait*.go). The cause prints the lines, and charts draw their steps (charted.go).
 //
 // # The derivation
 //
@@ -30,7 +30,7 @@
 //
 // Package internal/dev/causes checks these on the run.
 //
-//   - The moments have every message, change, input and fault up to the violation.
+//   - The moments have every message, change, offered input and fault up to the violation.
 //   - The content of a moment depends only on its own step.
 //   - Each message and change has one Step, so pointers identify them.
 //   - A limit, such as maxDepth, may leave out a guard, but must not make a statement false.

@@ -82,9 +82,6 @@ func (t *teller) hasEffect(f eval.FactID, seen map[eval.FactID]bool) bool {
 	relation := t.run.Relation(f)
 	for i := range t.program.Rules {
 		rule := &t.program.Rules[i]
-		if t.observer[rule.Head.Relation] && !t.stored[rule.Head.Relation] && rule.Timing == datalog.Deductive {
-			continue
-		}
 		for _, b := range t.readers([]*datalog.Rule{rule}, f, 0) {
 			served := t.served[rule.Head.Relation]
 			if rule.Timing != datalog.Deductive || served != datalog.NoRelation && t.stored[served] {
@@ -99,8 +96,17 @@ func (t *teller) hasEffect(f eval.FactID, seen map[eval.FactID]bool) bool {
 				}
 			}
 		}
-		for j, l := range rule.Body { // the fact can also keep a rule from firing
-			if l.Kind != datalog.Negative || l.Atom.Relation != relation {
+		if t.observer[rule.Head.Relation] && !t.stored[rule.Head.Relation] && rule.Timing == datalog.Deductive {
+			continue // such a view matters only if it leads to a ghost
+		}
+		for j, l := range rule.Body { // the fact can also keep a rule from firing, or be read in a later round
+			if l.Kind == datalog.Comparison || l.Atom.Relation != relation {
+				continue
+			}
+			if l.Atom.At == t.run.Time(f) {
+				return true
+			}
+			if l.Kind != datalog.Negative {
 				continue
 			}
 			start := newBinding(rule, t.run.Time(f))

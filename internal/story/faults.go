@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 )
 
@@ -13,8 +14,16 @@ const maxComparisons = 60
 // connectFaults adds every fault and input to the derivation, and links it to the step that it affects.
 // A goal gets only the inputs that it needs.
 func (t *teller) connectFaults() {
-	scenario, comparisons := t.run.Scenario, 0
+	var scenario failure.Scenario
 	for _, f := range t.run.Scenario {
+		if t.isUnoffered(f) {
+			t.story.Redundant = append(t.story.Redundant, f)
+		} else {
+			scenario = append(scenario, f)
+		}
+	}
+	comparisons := 0
+	for _, f := range scenario {
 		read := t.stepFor(f) != nil
 		if read && f.Kind == failure.Input {
 			continue
@@ -73,6 +82,28 @@ func (t *teller) stepFor(f failure.Fault) *Step {
 		}
 	}
 	return nil
+}
+
+// isUnoffered reports whether the scenario names an option of a may, fault or choose rule, or of a queue,
+// that its node does not have in that round. Such an entry is not a step of the run.
+func (t *teller) isUnoffered(f failure.Fault) bool {
+	in, ok := t.program.InputOf(f)
+	if !ok || f.Kind != failure.Input && f.Kind != failure.Declared || t.program.Relations[in.Relation].Choice == nil {
+		return false
+	}
+	choice := t.program.Relations[in.Relation].Choice
+	find := func(name string) []eval.FactID {
+		r, _ := t.program.Lookup(name)
+		return t.find(datalog.Fact{Relation: r, Args: in.Args, Time: f.Time})
+	}
+	if !choice.Optional {
+		return find(choice.Options) == nil || choice.Taken != "" && find(choice.Taken) == nil
+	}
+	// The options of a may rule do not tell: a pause keeps the rule from firing, and a search omits them.
+	supplied := find(t.program.Relations[in.Relation].Name)
+	return supplied == nil || !slices.ContainsFunc(t.readers(t.readersOf[in.Relation], supplied[0], 0), func(b binding) bool {
+		return slices.Contains(b.premises, supplied[0])
+	})
 }
 
 // defaultStep returns a step for a fault: its own, or the first message that it affects.

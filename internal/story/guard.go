@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/eval"
@@ -23,6 +24,8 @@ type Guard struct {
 
 	// Keeps is set if the guard prevents the deletion of a tuple, not its derivation.
 	Keeps bool
+	// Option is set for a Positive guard of a wait if the node only has to take Tuple.
+	Option *Option
 
 	attempt   binding
 	literal   int
@@ -113,12 +116,24 @@ func (t *teller) operands(b binding, name string) (list []eval.FactID) {
 	return list
 }
 
+// isMissing reports whether a guard lacks a tuple that other rules would have to derive.
+func (g *Guard) isMissing() bool { return g.Kind == datalog.Positive && g.Option == nil }
+
 // Order compares the sides of a comparison, and returns -1, 0 or 1.
 func (g *Guard) Order() int { return cmp.Compare(datalog.CompareTuples(g.Values[0], g.Values[1]), 0) }
 
 // isThreshold reports whether a guard compares a count with a constant.
 func (g *Guard) isThreshold() bool {
 	return g.Counted != datalog.NoRelation && g.Right == g.Values[1][0].String()
+}
+
+// needsMore reports whether the count of a failed comparison is too small.
+func (g *Guard) needsMore(counted string) bool {
+	order, strict := g.Order(), datalog.Greater
+	if !strings.Contains(g.Left, "#"+counted) {
+		order, strict = -order, datalog.Less
+	}
+	return order < 0 || order == 0 && g.Op == strict
 }
 
 // countedBy returns the pattern of the tuples whose number a variable holds.
@@ -148,20 +163,35 @@ func (t *teller) countedBy(b binding, v datalog.VarID) (datalog.Fact, bool) {
 	return datalog.Fact{}, false
 }
 
-// rootGuard is like guard, but looks into a missing view if a single premise keeps it from holding.
+// rootGuard is like guard, but looks into a missing view if a single premise keeps it from holding. An
+// input of the scenario that its may rule does not offer is such a view.
 func (t *teller) rootGuard(b binding, literal, depth int) *Guard {
-	if l := &b.rule.Body[literal]; l.Kind == datalog.Positive && t.isView(l.Atom.Relation) && depth < maxDepth {
-		attempts := t.failedAttempts(t.rules[l.Atom.Relation], b.atom(literal))
-		for _, inner := range attempts {
-			if len(inner.failed) > 1 {
-				break
-			}
-			if g := t.rootGuard(inner, inner.failed[0], depth+1); g != nil && !t.awaitsEvent(g) {
-				return g
-			}
-		}
+	return t.deepGuard(b, literal, depth, func(g *Guard) bool { return !t.awaitsEvent(g) })
+}
+
+// deepGuard is rootGuard with a test for the guards inside views. Of several rules for a view, it prefers
+// one that a compared program lacks.
+func (t *teller) deepGuard(b binding, literal, depth int, wanted func(*Guard) bool) *Guard {
+	l := &b.rule.Body[literal]
+	derived := l.Kind == datalog.Positive && (t.isView(l.Atom.Relation) || t.isMay(l.Atom.Relation))
+	if !derived || l.Atom.At > 0 || depth >= maxDepth { // a guard belongs to the round of its step
+		return t.guard(b, literal)
 	}
-	return t.guard(b, literal)
+	var first *Guard
+	for _, inner := range t.failedAttempts(t.rules[l.Atom.Relation], b.atom(literal)) {
+		if len(inner.failed) > 1 {
+			break
+		}
+		g := t.deepGuard(inner, inner.failed[0], depth+1, wanted)
+		if g == nil || !wanted(g) {
+			continue
+		}
+		if t.edited == nil || t.edited(inner.rule) || t.edited(g.attempt.rule) {
+			return g
+		}
+		first = cmp.Or(first, g)
+	}
+	return cmp.Or(first, t.guard(b, literal))
 }
 
 // awaitsEvent reports whether a guard only fails because no message or input arrives.
@@ -173,6 +203,10 @@ func (t *teller) awaitsEvent(g *Guard) bool {
 // guardReads returns the steps by which a guard fails.
 func (t *teller) guardReads(g *Guard) *reads {
 	r := &reads{}
+	if g.Option != nil {
+		t.readBinding(r, g.attempt)
+		return r
+	}
 	switch g.Kind {
 	case datalog.Negative:
 		r.merge(t.read(t.find(g.Tuple)[0]), Cause{})

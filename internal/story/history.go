@@ -18,6 +18,8 @@ type history struct {
 	derived map[eval.FactID]*derivation
 	// reconfigured, if not nil, reports whether a compared program has other configuration for a pattern.
 	reconfigured func(datalog.Fact) bool
+	// edited, if not nil, reports whether a compared program lacks a rule.
+	edited func(*datalog.Rule) bool
 }
 
 func newHistory(ctx context.Context, run *eval.Run, s *schema) *history {

@@ -156,6 +156,21 @@ func (t *teller) sentAt(from string, tuple datalog.Fact) *Step {
 	return t.messages[i]
 }
 
+// lastDelivered returns the last message that matches the tuple of a wait and that its node has sent, if
+// that message has arrived.
+func (t *teller) lastDelivered(wait *Step) *Step {
+	var last *Step
+	for _, m := range t.messages {
+		if wait.Lasting && m.Node == wait.Node && covers(wait.Tuple, m.Tuple) && (last == nil || m.Time > last.Time) {
+			last = m
+		}
+	}
+	if last == nil || last.Lost() || last.Arrives > t.story.Violated.Time {
+		return nil
+	}
+	return last
+}
+
 // handling returns what a node reads when it takes a message from a queue: the message itself, or a
 // step that shows that the message has waited or is out of order.
 func (t *teller) handling(tuple datalog.Fact, waiting *reads) *reads {

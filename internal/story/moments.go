@@ -110,6 +110,9 @@ func (l *listing) addChanges() {
 			changes = append(changes, l.teller.changesUntil(r, l.last)...)
 		}
 	}
+	for _, s := range changes {
+		changes = append(changes, l.teller.rewrites(s)...)
+	}
 	for _, f := range l.teller.run.Scenario.Of(failure.Outage) {
 		if f.Time <= l.last {
 			changes = append(changes, l.teller.discardedBy(f)...)
@@ -144,6 +147,9 @@ func (s *Step) isStart() bool { return s.Initial() && s.Tuple.Time == 1 }
 // addScenario lists each fault and input, even after the violation, which may observe a later crash.
 func (l *listing) addScenario() {
 	for _, f := range l.teller.run.Scenario {
+		if l.teller.isUnoffered(f) {
+			continue
+		}
 		hits := func(m *Step) bool { return m.inRun && slices.Contains(m.Faults, f) }
 		if l.teller.events[f] != nil || !slices.ContainsFunc(l.teller.messages, hits) {
 			l.add(l.teller.defaultStep(f))
@@ -252,6 +258,13 @@ func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
 		noteAll(t.readsOf(step))
 		for _, g := range slices.Concat(step.guards(), t.tests(step)) {
 			noteGuard(g)
+		}
+		if step.Lasting { // no other step of this moment shows how far the node has come
+			for _, f := range step.Guard.attempt.premises {
+				if t.stored[t.run.Relation(f)] && !t.constant[t.run.Relation(f)] {
+					note(t.run.Fact(f), true)
+				}
+			}
 		}
 		for _, f := range t.readsOf(step).firings {
 			for _, premise := range f.bindings[0].premises {

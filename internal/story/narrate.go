@@ -76,6 +76,8 @@ func (n *narrator) narrate(m *Moment) []Phrase {
 		ignores := func(other *Step) bool { return other.Ignored && other.Trigger == s }
 		switch {
 		case s.Kind == Handle && !s.isNotable() && slices.ContainsFunc(m.Steps, ignores):
+		case s.Kind == Handle && slices.Contains(m.Received, s.Trigger): // see mergeReceived
+			actions = append(actions, s)
 		case s.Kind == Fault && (s.Faults[0].Kind == failure.Crash || s.Faults[0].Unsent):
 			last = append(last, s)
 		case s.Kind == Fault, s.Kind == Input, s.Kind == Timeout, s.Kind == Handle, s.ErasedBy() != nil,
@@ -93,6 +95,7 @@ func (n *narrator) narrate(m *Moment) []Phrase {
 	n.act(triggers)
 	n.receipts()
 	n.act(ignored)
+	n.backlog()
 	n.reads(slices.Concat(ignored, actions))
 	n.act(actions)
 	n.act(last)
@@ -167,6 +170,9 @@ func (n *narrator) act(steps []*Step) {
 			n.addEffect(&p, group)
 		}
 		n.add(p)
+		if s.Underway != nil {
+			n.add(Phrase{Text: n.prose.underway(s.Underway)})
+		}
 	}
 }
 
@@ -189,7 +195,7 @@ func (n *narrator) describe(group []*Step) (text, object string) {
 func (n *narrator) mergeReceived(s *Step) bool {
 	for i, p := range n.phrases {
 		has := func(m *Step) bool { return covers(m.Tuple, s.Tuple) }
-		if s.Kind == Gain && s.Old == nil && slices.ContainsFunc(p.Received, has) {
+		if (s.Kind == Gain && s.Old == nil || s.Kind == Handle) && slices.ContainsFunc(p.Received, has) {
 			n.phrases[i].Claims = append(p.Claims, s.claims()...)
 			return true
 		}
@@ -206,7 +212,7 @@ func (s *Step) claims() (list []Claim) {
 		list = append(list, Claim{Fact: at(*s.Old, s.Tuple.Time)})
 	}
 	for _, g := range s.guards() {
-		if g.Kind != datalog.Comparison {
+		if g.Kind != datalog.Comparison && g.Option == nil {
 			list = append(list, Claim{Fact: g.Tuple, Holds: g.Kind == datalog.Negative})
 		}
 	}

@@ -62,6 +62,29 @@ func (t *teller) override(stored *Step, time int) *Step {
 	return s
 }
 
+// rewrites returns the remarks that a node writes old values of a key again, in the round in which it
+// writes a new one. They change nothing, but are the reason why the new value does not replace them.
+func (t *teller) rewrites(rival *Step) (list []*Step) {
+	if rival.Kind != Gain || t.program.Relations[rival.Tuple.Relation].Key == nil {
+		return nil
+	}
+	for _, f := range t.find(t.keyPattern(rival.Tuple)) {
+		tuple := t.run.Fact(f)
+		write, written := t.writing(f)
+		if !written || t.gain(f).Tuple.Time == tuple.Time {
+			continue
+		}
+		if write.rule.Timing == datalog.Inductive {
+			tuple.Time--
+		}
+		s, _ := t.step(Still, tuple)
+		s.Overrides, s.Rival = true, rival
+		s.basis = func() *reads { return t.expand(f) }
+		list = append(list, s)
+	}
+	return list
+}
+
 // overrideAt returns the remark about an overridden deletion of a node in a round, or nil.
 func (s *Story) overrideAt(node string, time int) *Step {
 	for _, step := range s.All() {

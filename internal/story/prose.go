@@ -92,6 +92,9 @@ func (p Prose) action(group []*Step) string {
 	case Handle:
 		return "handles " + p.event(s) + p.Overtaken(s)
 	case Still:
+		if s.Rival != nil {
+			return "stores " + p.tuple(s.Tuple, s.Node) + " again, so its key has several values"
+		}
 		if s.Overrides {
 			return "keeps " + p.tuple(s.Tuple, s.Node) + " because a new insertion overrides its deletion"
 		}
@@ -146,21 +149,26 @@ const maxOvertaken = 2
 
 // Overtaken names the messages that keep waiting during a Handle, as in " before try(1)".
 func (p Prose) Overtaken(s *Step) string {
-	var names []string
-	for _, f := range s.Before[:min(len(s.Before), maxOvertaken)] {
-		if covers(f, s.Tuple) {
-			names = append(names, "an equal message")
-		} else {
-			names = append(names, p.tuple(f, s.Node))
-		}
-	}
-	if more := len(s.Before) - len(names); more > 0 {
-		names = append(names, numeral.Count(more, "other message"))
-	}
-	if names == nil {
+	if len(s.Before) == 0 {
 		return ""
 	}
-	return " before " + numeral.And(names)
+	return " before " + p.waiting(s.Before, s.Tuple)
+}
+
+// waiting names some messages that stay in a queue while their node handles another.
+func (p Prose) waiting(messages []datalog.Fact, handled datalog.Fact) string {
+	var names []string
+	for _, f := range messages[:min(len(messages), maxOvertaken)] {
+		if covers(f, handled) {
+			names = append(names, "an equal message")
+		} else {
+			names = append(names, p.tuple(f, p.teller.nodeOf(f)))
+		}
+	}
+	if more := len(messages) - len(names); more > 0 {
+		names = append(names, numeral.Count(more, "other message"))
+	}
+	return numeral.And(names)
 }
 
 // ErasedBy returns the outage that causes a Loss, or nil.
@@ -262,15 +270,31 @@ func (p Prose) refusal(s *Step) string {
 	case s.Ignored:
 		text = "ignores " + p.event(s.Trigger) + " because " + p.obstacle(s.Guard, s.Node)
 	default:
-		text = "cannot " + p.verb(s) + " " + p.tuple(s.Tuple, s.Node) + " because " + p.obstacle(s.Guard, s.Node)
+		text = "cannot " + p.verb(s) + " " + p.tuple(s.Tuple, s.Node)
+		if m := p.teller.lastDelivered(s); m != nil { // the wait is not for the first such message
+			text += fmt.Sprintf(", last sent at time %d,", m.Time)
+		}
+		if o := s.Guard.Option; o != nil && covers(s.Tuple, o.Fact) {
+			text += " because " + p.untaken(o, "this option")
+		} else {
+			text += " because " + p.obstacle(s.Guard, s.Node)
+		}
 	}
-	if s.Lasting && s.Guard.Kind == datalog.Positive && p.teller.isFleeting(s.Guard.Tuple) {
+	if s.Lasting && s.Guard.isMissing() && p.teller.isFleeting(s.Guard.Tuple) {
 		text += ", and no rule persists it"
 	}
 	for _, other := range s.Others {
 		text += ", and " + p.guard(other, s.Node)
 	}
 	return text
+}
+
+// underway describes a message for which a node still waits at the end of the run.
+func (p Prose) underway(m *Step) string {
+	if !m.Delivery.AfterEnd && m.Arrives <= p.Violated.Time {
+		return p.event(m) + " waits in the queue"
+	}
+	return fmt.Sprintf("%s, sent at time %d, is in transit", p.event(m), m.Time)
 }
 
 func (p Prose) verb(refusal *Step) string {
@@ -298,6 +322,8 @@ func (p Prose) obstacle(g *Guard, node string) string {
 // guard describes a premise that fails.
 func (p Prose) guard(g *Guard, node string) string {
 	switch {
+	case g.Option != nil:
+		return p.untaken(g.Option, p.tuple(g.Tuple, node))
 	case g.Kind == datalog.Positive:
 		return p.tuple(g.Tuple, node) + " is missing"
 	case g.Kind == datalog.Negative:
@@ -307,6 +333,14 @@ func (p Prose) guard(g *Guard, node string) string {
 		return fmt.Sprintf("the count of %s is %v and must be %s %s", g.Left[1:], g.Values[0][0], needed, g.Right)
 	}
 	return g.source() + " is false" + g.values()
+}
+
+// untaken describes an option under a name.
+func (p Prose) untaken(o *Option, name string) string {
+	if o.First < o.Last && o.Last == p.Violated.Time {
+		return fmt.Sprintf("%s stays enabled from time %d on, but is never taken", name, o.First)
+	}
+	return fmt.Sprintf("%s is enabled at time %d, but is not taken", name, o.Last)
 }
 
 func (g *Guard) source() string { return g.Left + " " + g.Op.String() + " " + g.Right }

@@ -41,6 +41,17 @@ func (n *narrator) receipts() {
 	}
 }
 
+// backlog names the messages that stay in a queue while the node receives another. A Handle names them itself.
+func (n *narrator) backlog() {
+	for _, m := range n.moment.Received {
+		tuple := at(m.Tuple, n.moment.Time)
+		if waiting := n.prose.teller.deferred(tuple); waiting != nil {
+			n.add(Phrase{Text: "leaves " + n.prose.waiting(waiting, tuple) + " in its queue"})
+			return
+		}
+	}
+}
+
 // lateness returns the words before a message that does not arrive on time, or "".
 func lateness(m *Step) string {
 	switch {

@@ -174,12 +174,20 @@ func (t *teller) isOtherBranch(fired, attempt binding) bool {
 			}
 		case l.Kind != datalog.Comparison && failing.Kind != datalog.Comparison && l.Atom.Relation == failing.Atom.Relation:
 			if l.Kind != failing.Kind && agree(fired.atom(i).Args, attempt.atom(attempt.failed[0]).Args) ||
-				l.Kind == datalog.Positive && failing.Kind == datalog.Positive && hasConstant(l.Atom) && hasConstant(failing.Atom) {
+				l.Kind == datalog.Positive && failing.Kind == datalog.Positive && hasConstant(failing.Atom) &&
+					(hasConstant(l.Atom) || t.advances(fired, attempt.atom(attempt.failed[0]))) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// advances reports whether a firing gives the key of a missing tuple a new value, as a counter does. The
+// line of that change has the old value already.
+func (t *teller) advances(fired binding, missing datalog.Fact) bool {
+	head, _ := t.source(fired.group())
+	return t.program.Relations[missing.Relation].Key != nil && covers(t.keyPattern(missing), head) && t.changes(fired)
 }
 
 func hasConstant(a datalog.Atom) bool {

@@ -69,9 +69,9 @@ func newSchema(p *datalog.Program) *schema {
 			s.stored[served] = s.stored[served] || r.Timing == datalog.Inductive && keeps
 		}
 	}
-	for _, in := range p.Inputs {
-		if choice := p.Relations[in.Relation].Choice; choice == nil || choice.Optional {
-			s.markInput(in.Relation)
+	for _, r := range inputRelations(p) {
+		if choice := p.Relations[r].Choice; choice == nil || choice.Optional {
+			s.markInput(r)
 		}
 	}
 	s.optional = slices.Clone(s.input)
@@ -88,6 +88,19 @@ func newSchema(p *datalog.Program) *schema {
 		}
 	}
 	return s
+}
+
+// inputRelations lists the relations that a scenario can supply. A program may list only the inputs of one run.
+func inputRelations(p *datalog.Program) (list []datalog.RelID) {
+	for _, in := range p.Inputs {
+		list = append(list, in.Relation)
+	}
+	for id, r := range p.Relations {
+		if r.Purpose == datalog.OccursHelper || r.Purpose == datalog.ChoiceHelper {
+			list = append(list, datalog.RelID(id))
+		}
+	}
+	return list
 }
 
 func (s *schema) markInput(r datalog.RelID) {
@@ -108,8 +121,8 @@ func (s *schema) findConstants() {
 	for _, f := range p.Lasting {
 		s.constant[f.Relation] = s.constant[f.Relation] && f.Time == 1
 	}
-	for _, in := range p.Inputs {
-		s.constant[in.Relation] = false
+	for _, r := range inputRelations(p) {
+		s.constant[r] = false
 	}
 	varies := func(l datalog.Literal) bool {
 		return l.Kind != datalog.Comparison && !s.constant[l.Atom.Relation] && l.Atom.Relation != s.paused
@@ -137,6 +150,11 @@ func (s *schema) isEvent(r datalog.RelID) bool { return s.sent[r] || s.input[r] 
 // isView reports whether a relation is computed from others within a round. That includes helpers.
 func (s *schema) isView(r datalog.RelID) bool {
 	return !s.stored[r] && !s.isEvent(r) && !s.constant[r] && len(s.rules[r]) > 0
+}
+
+// isMay reports whether may rules derive a relation within a round.
+func (s *schema) isMay(r datalog.RelID) bool {
+	return s.optional[r] && !s.sent[r] && len(s.rules[r]) > 0
 }
 
 // source returns a tuple as the program's author knows it. A queued or delayed message travels in a

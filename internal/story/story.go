@@ -56,6 +56,8 @@ type Step struct {
 
 	// Overrides is set for a Still whose tuple a rule deletes, while another inserts it again.
 	Overrides bool
+	// Rival is set in addition if no rule deletes the tuple, but this Gain would have replaced it.
+	Rival *Step
 
 	// Of a Message. Arrives is when the receiver can read it, which a pause postpones.
 	To       string
@@ -70,8 +72,10 @@ type Step struct {
 	Others  []*Guard
 	Ignored bool
 
-	// Lasting is set for a Refusal of [Story.Waits].
-	Lasting bool
+	// Lasting is set for a Refusal of [Story.Waits]. Underway is a message that its guard lacks, and that
+	// is still in transit or in a queue, or nil.
+	Lasting  bool
+	Underway *Step
 
 	// Again lists the later steps for which this one stands in a figure, and Into is the inverse. They
 	// are equal unless Varies is set. In that case each number changes by a constant.
@@ -288,6 +292,9 @@ func (t *teller) sortSteps(steps []*Step) {
 func (s *Step) phase() int {
 	const perKind = 4
 	if s.Kind == Refusal && !s.Ignored { // it may read the changes of its round
+		return perKind*int(Message) - 1
+	}
+	if s.Rival != nil { // it follows every change
 		return perKind*int(Message) - 1
 	}
 	if !s.IsChange() {

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -11,204 +12,228 @@ import (
 type wait struct {
 	datalog.Fact
 	holds bool
+
+	blocks   []*block
+	underway *Step // a message that would end the wait
+	remote   bool  // only remote blocks raise the question
+}
+
+// block is an attempt to end a wait, with the guard at which it fails and the questions that this raises.
+type block struct {
+	attempt binding
+	guard   *Guard
+	known   *Step // the refusal in the loop that has the guard, or nil
+	next    []*wait
+	// remote is set if the block is only worth a line as a part of an open chain.
+	remote bool
+}
+
+// inquiry collects the waits of a run.
+type inquiry struct {
+	teller *teller
+	waits  []*wait
 }
 
 // findWaits explains what a run without progress waits for. It follows each missing tuple to the rules
 // that come closest to deriving it, until a comparison or a tuple that holds blocks them, or the loop shows
 // how they refuse a message.
+//
+// A chain of waits is open if it ends at an option that is not taken or at a message that is underway.
+// An open chain also continues through the state behind a guard, and displaces the chains without a reason.
 func (t *teller) findWaits() {
 	if !t.progress() {
 		return
 	}
-	var waits []wait
-	// One question for each relation and node ends the search, even if a rule counts down.
-	asked := func(list []wait, f datalog.Fact, holds bool) bool {
-		return slices.ContainsFunc(list, func(w wait) bool {
-			return w.holds == holds && w.Relation == f.Relation && agree(w.Args[:1], f.Args[:1])
-		})
-	}
-	push := func(f datalog.Fact, holds bool) {
-		if !asked(waits, f, holds) && !t.constant[f.Relation] && !t.program.BuiltIn(f.Relation) && t.isSource(f.Relation) {
-			waits = append(waits, wait{f, holds})
-		}
-	}
+	q := &inquiry{teller: t}
 	for _, c := range t.story.Conflict {
 		if !c.Holds || t.story.Transient != nil && t.stored[c.Relation] {
-			push(c.Fact, c.Holds)
+			q.ask(c.Fact, c.Holds, false)
 		}
 	}
 	if g := t.story.Shortfall; g != nil {
-		push(g.counted, false)
+		q.ask(g.counted, false, false)
 	}
-	for i := 0; i < len(waits) && t.ctx.Err() == nil; i++ {
-		t.linkRefusals(waits[i].Fact, &t.story.Violated.Causes)
-		for _, b := range t.closestAttempts(waits[i]) {
-			g := t.rootGuard(b, b.failed[0], 0)
-			if g == nil || g.Kind == datalog.Positive && asked(waits[:i], g.Tuple, false) { // a circle explains nothing
-				continue
-			}
-			g.Keeps = t.deletes(b.rule)
-			if inLoop := t.addWait(b, g); !inLoop && g.Kind == datalog.Positive {
-				push(g.Tuple, false)
+	roots := slices.Clone(q.waits)
+	q.answer()
+	open := q.leadingTo(func(b *block) bool { return b.guard.Option != nil || b.underway() != nil })
+	reasoned := q.leadingTo(func(b *block) bool { return !b.remote && t.isReason(b) })
+	anyOpen := slices.ContainsFunc(roots, func(w *wait) bool { return w.hasAny(open) })
+	for _, w := range q.waits {
+		if !w.remote {
+			t.linkRefusals(w.Fact, &t.story.Violated.Causes)
+		}
+		for _, b := range w.blocks {
+			if open[b] || !b.remote && (reasoned[b] || !anyOpen) {
+				t.addWait(b)
 			}
 		}
 	}
 }
 
-// addWait records the guard at which an attempt fails, unless the loop or an earlier wait has it.
-func (t *teller) addWait(b binding, g *Guard) (inLoop bool) {
-	head, ok := t.source(b.group())
-	node := t.location(b)
-	if !ok || node == "" || !t.isHandler(b.rule) || t.inVain(g, head) {
-		return false
-	}
-	known := slices.Clone(t.story.Waits)
-	for _, m := range t.story.Lines {
-		if loop := t.story.Loop; loop != nil && m.Time >= loop.Start {
-			known = append(known, m.Steps...)
+// asked returns the wait among some for the relation and node of a tuple, or nil. One question for each
+// relation and node ends the search, even if a rule counts down.
+func asked(waits []*wait, f datalog.Fact, holds bool) *wait {
+	for _, w := range waits {
+		if w.holds == holds && w.Relation == f.Relation && agree(w.Args[:1], f.Args[:1]) {
+			return w
 		}
 	}
-	i := slices.IndexFunc(known, func(s *Step) bool {
-		return s.Kind == Refusal && s.Node == node && s.Guard.key() == g.key()
-	})
-	if i < 0 {
-		s := t.refusal(node, head, g, nil)
-		s.Lasting, s.inRun = true, true
-		t.story.Waits = append(t.story.Waits, s)
-		i, known = len(known), append(known, s)
-	}
-	known[i].essential = true
-	t.link(&t.story.Violated.Causes, Cause{Step: known[i], Absence: true})
-	return !known[i].Lasting
+	return nil
 }
 
-// closestAttempts returns the attempts to end a wait that fail at the fewest premises, one for each rule
-// and node. It returns none if a rule fires, as for a message that is sent but has not arrived yet.
-func (t *teller) closestAttempts(w wait) (list []binding) {
-	try := func(rules []*datalog.Rule, pattern datalog.Fact) {
-		for _, rule := range rules {
-			var all, involved []binding
-			for _, node := range t.run.Nodes() {
-				if b, ok := t.lastingAttempt(rule, node, pattern); ok && !t.isFutile(b, w) {
-					all = append(all, b)
-					if t.isInvolved(b) {
-						involved = append(involved, b)
-					}
-				}
-			}
-			if involved != nil || len(all) > 1 {
-				all = involved
-			}
-			list = append(list, all...)
-		}
-	}
-	if !w.holds {
-		try(t.derivers(w.Relation), w.Fact)
-	} else {
-		try(t.deleters(w.Relation), w.Fact)
-		for _, ending := range t.endings(w.Fact) {
-			try(t.derivers(ending.Relation), ending)
-		}
-		if t.program.Relations[w.Relation].Key != nil {
-			same := func(r *datalog.Rule) bool { return t.onlyWrites(r, w.Fact) }
-			try(slices.DeleteFunc(t.writers(w.Relation), same), t.keyPattern(w.Fact))
-		}
-	}
-	slices.SortStableFunc(list, func(a, b binding) int { return len(a.failed) - len(b.failed) })
-	if len(list) == 0 || list[0].failed == nil {
+// ask returns the wait for a tuple, which it adds if necessary. There is none for configuration.
+func (q *inquiry) ask(f datalog.Fact, holds, remote bool) []*wait {
+	t := q.teller
+	if t.constant[f.Relation] || t.program.BuiltIn(f.Relation) || !t.isSource(f.Relation) {
 		return nil
 	}
-	fewest := len(list[0].failed)
-	return slices.DeleteFunc(list, func(b binding) bool { return len(b.failed) > fewest })
+	w := asked(q.waits, f, holds)
+	if w == nil {
+		w = &wait{Fact: f, holds: holds, remote: remote}
+		q.waits = append(q.waits, w)
+	}
+	return []*wait{w}
 }
 
-// derivers returns the rules that make new tuples of a source relation.
-func (s *schema) derivers(relation datalog.RelID) []*datalog.Rule {
-	if s.stored[relation] || s.sent[relation] {
-		return s.writers(relation)
-	}
-	return s.rules[relation]
-}
-
-// lastingAttempt returns the closest attempt of a live node at the end of the run: in the last turn of
-// the loop, or else in the last round. One that has its messages is closer than any other.
-func (t *teller) lastingAttempt(rule *datalog.Rule, node string, pattern datalog.Fact) (best binding, found bool) {
-	first, last := t.story.Violated.Time, t.story.Violated.Time
-	if loop := t.story.Loop; loop != nil {
-		first -= loop.Period
-	}
-	start, unifies := t.forHead(rule, at(pattern, 2), false)
-	if !unifies || rule.Location == nil || t.crashedBefore(node, last+1) ||
-		!bind([]datalog.Term{*rule.Location}, []datalog.Value{datalog.String(node)}, start.vars) {
-		return best, false
-	}
-	cost := func(b binding) int {
-		if slices.ContainsFunc(b.failed, func(i int) bool { return t.awaits(b.rule.Body[i]) }) {
-			return maxFailures + len(b.failed)
+// answer finds the blocks of each wait. The remote waits come last, so that they take the place of no other.
+func (q *inquiry) answer() {
+	t := q.teller
+	var postponed []*block
+	for i := 0; i < len(q.waits) && t.ctx.Err() == nil; i++ {
+		w := q.waits[i]
+		if !w.holds {
+			w.underway = t.underway(w.Fact)
 		}
-		return len(b.failed)
+		closest, remote := t.closestAttempts(w)
+		for k, attempt := range slices.Concat(closest, remote) {
+			if w.underway != nil && w.underway.Node == t.location(attempt) { // this node has done its part
+				continue
+			}
+			g := t.lastingGuard(attempt)
+			if g == nil || g.isMissing() && asked(q.waits[:i], g.Tuple, false) != nil { // a circle explains nothing
+				continue
+			}
+			g.Keeps = t.deletes(attempt.rule)
+			b := &block{attempt: attempt, guard: g, known: t.refusalInLoop(t.location(attempt), g)}
+			b.remote = w.remote || k >= len(closest)
+			w.blocks = append(w.blocks, b)
+			if b.known == nil && g.isMissing() && !b.remote {
+				b.next = q.ask(g.Tuple, false, false)
+			} else if b.known == nil {
+				postponed = append(postponed, b)
+			}
+		}
+		for ; i == len(q.waits)-1 && len(postponed) > 0; postponed = postponed[1:] {
+			q.askRemote(postponed[0])
+		}
 	}
-	for start.time = last; start.time >= max(first, 1); start.time-- {
-		for _, b := range t.attempts(start, maxFailures) {
-			head, _ := t.source(b.group())
-			if (!found || cost(b) < cost(best)) && t.possible(b) && agree(head.Args, pattern.Args) {
-				best, found = b, true
+}
+
+// askRemote raises the remote questions of a block: why its tuple is missing, or why the state does not
+// change by which its comparison or negated premise fails.
+func (q *inquiry) askRemote(b *block) {
+	t, g, facts := q.teller, b.guard, b.guard.operands
+	switch {
+	case g.isMissing():
+		b.next = q.ask(g.Tuple, false, true)
+		return
+	case g.Counted != datalog.NoRelation:
+		if g.needsMore(t.program.SourceName(g.Counted)) {
+			b.next = q.ask(g.counted, false, true)
+		}
+		return
+	case g.Kind == datalog.Negative:
+		facts = t.find(g.Tuple)
+	}
+	for _, f := range t.withPremises(facts) {
+		if t.stored[t.run.Relation(f)] {
+			b.next = append(b.next, q.ask(t.run.Fact(f), true, true)...)
+		}
+	}
+}
+
+// leadingTo returns the blocks from which a chain of waits leads to one that passes a test.
+func (q *inquiry) leadingTo(test func(*block) bool) map[*block]bool {
+	leads := map[*block]bool{}
+	continues := func(next *wait) bool { return next.hasAny(leads) }
+	for known := -1; known < len(leads); {
+		known = len(leads)
+		for _, w := range q.waits {
+			for _, b := range w.blocks {
+				if test(b) || slices.ContainsFunc(b.next, continues) {
+					leads[b] = true
+				}
 			}
 		}
 	}
-	return best, found
+	return leads
 }
 
-// awaits reports whether a premise needs a message, an input, a timeout or a restart.
-func (s *schema) awaits(l datalog.Literal) bool {
-	return l.Kind == datalog.Positive && s.isMomentary(l.Atom.Relation)
+func (w *wait) hasAny(blocks map[*block]bool) bool {
+	return slices.ContainsFunc(w.blocks, func(b *block) bool { return blocks[b] })
 }
 
-// isFutile reports whether an attempt to end a wait needs an optional input or a restart, on which progress
-// cannot rely, a fact that its node was never given, or another tuple of the same relation first.
-func (t *teller) isFutile(b binding, w wait) bool {
-	return slices.ContainsFunc(b.failed, func(i int) bool {
-		if b.rule.Body[i].Kind != datalog.Positive {
-			return false
-		}
-		missing := b.atom(i)
-		if g := t.rootGuard(b, i, 0); g != nil && g.Kind == datalog.Positive {
-			missing = g.Tuple
-		}
-		r := missing.Relation
-		return t.purpose(r) == datalog.OccursHelper || t.optional[r] || r == t.program.Boot ||
-			t.input[r] && !t.sent[r] && !t.isFleeting(missing) || r == w.Relation && t.nodeOf(missing) == t.nodeOf(w.Fact)
-	})
-}
-
-// isInvolved reports whether the node of an attempt has state for it, or has ever had the relations that
-// it lacks. A rule that does not name its node can be tried at every node, but most have no part in it.
-func (t *teller) isInvolved(b binding) bool {
-	return !slices.ContainsFunc(b.failed, func(i int) bool {
-		if b.rule.Body[i].Kind != datalog.Positive {
-			return false
-		}
-		local := datalog.Fact{Relation: b.rule.Body[i].Atom.Relation, Time: b.time + 1}
-		local.Args = make([]datalog.Value, len(b.rule.Body[i].Atom.Args))
-		local.Args[0] = b.atom(i).Args[0]
-		_, held := t.lastHeld(local)
-		return !held && t.withPremises(b.premises) == nil
-	})
-}
-
-// onlyWrites reports whether a rule can give the key of a tuple no other value.
-func (s *schema) onlyWrites(r *datalog.Rule, tuple datalog.Fact) bool {
-	key := s.keyPattern(tuple)
-	for i, column := range s.headColumns(r, len(tuple.Args)) {
-		if isAny(key.Args[i]) && (column.Term.Kind != datalog.Constant || column.Term.Value != tuple.Args[i]) {
-			return false
+// underway returns a message that would get a block past its guard, or nil.
+func (b *block) underway() *Step {
+	for _, w := range b.next {
+		if m := w.underway; m != nil && (covers(b.guard.Tuple, m.Tuple) || covers(b.guard.counted, m.Tuple)) {
+			return m
 		}
 	}
-	return true
+	return nil
 }
 
-// isFleeting reports whether a missing tuple is a fact that the program gave for an earlier time.
-func (t *teller) isFleeting(missing datalog.Fact) bool {
-	_, held := t.lastHeld(missing)
-	return held && t.input[missing.Relation] && !t.sent[missing.Relation]
+// isReason reports whether a block needs no further question: state refuses the attempt, or it lacks a
+// tuple that was lost or has expired.
+func (t *teller) isReason(b *block) bool {
+	g := b.guard
+	return b.known != nil || !g.isMissing() || t.isFleeting(g.Tuple) || t.isReplaced(g) ||
+		slices.ContainsFunc(t.messages, func(m *Step) bool { return m.Delivery.Lost && covers(g.Tuple, m.Tuple) })
+}
+
+// lastingGuard returns the guard of an attempt to end a wait. Unlike that of a refusal, it can be a message
+// that a view lacks.
+func (t *teller) lastingGuard(b binding) *Guard {
+	if g := t.passedOver(b, 0); g != nil {
+		return g
+	}
+	return t.deepGuard(b, b.failed[0], 0, func(g *Guard) bool { return !t.awaitsEvent(g) || t.sent[g.Tuple.Relation] })
+}
+
+// refusalInLoop returns the step of the loop in which a node fails at a guard, or nil.
+func (t *teller) refusalInLoop(node string, g *Guard) *Step {
+	for _, m := range t.story.Lines {
+		if loop := t.story.Loop; loop != nil && m.Time >= loop.Start {
+			if s := refusalAt(m.Steps, node, g); s != nil {
+				return s
+			}
+		}
+	}
+	return nil
+}
+
+func refusalAt(steps []*Step, node string, g *Guard) *Step {
+	for _, s := range steps {
+		if s.Kind == Refusal && s.Node == node && s.Guard.key() == g.key() {
+			return s
+		}
+	}
+	return nil
+}
+
+// addWait records the guard of a block, unless the loop or an earlier wait has it.
+func (t *teller) addWait(b *block) {
+	head, ok := t.source(b.attempt.group())
+	node := t.location(b.attempt)
+	if !ok || node == "" || !t.isHandler(b.attempt.rule) || t.inVain(b.guard, head) {
+		return
+	}
+	s := cmp.Or(b.known, refusalAt(t.story.Waits, node, b.guard))
+	if s == nil {
+		s = t.refusal(node, head, b.guard, nil)
+		s.Lasting, s.inRun, s.Underway = true, true, b.underway()
+		t.story.Waits = append(t.story.Waits, s)
+	}
+	s.essential = true
+	t.link(&t.story.Violated.Causes, Cause{Step: s, Absence: true})
 }

@@ -110,6 +110,9 @@ func (w Wording) Label(s *Step) string {
 	case Prepare:
 		return w.Word("prepares ", "… ") + w.Payload(s.Tuple)
 	case Still:
+		if s.Rival != nil {
+			return w.Word("also ", "+") + w.Stored(s.Tuple, s.Node)
+		}
 		if tuple := w.Tuple(s.Tuple, s.Node); s.Overrides {
 			return w.Word("keeps "+tuple+": insert overrides delete", "−"+tuple+", +"+tuple)
 		}
@@ -184,6 +187,9 @@ var operators = [...]string{"=", "≠", "<", "≤", ">", "≥"}
 func (w Wording) Guard(g *Guard, node string) string {
 	switch g.Kind {
 	case datalog.Positive:
+		if g.Option != nil {
+			return w.Word("does not take ", "¬» ") + w.Tuple(g.Tuple, node)
+		}
 		return w.Word("needs ", "¬") + w.Tuple(g.Tuple, node)
 	case datalog.Negative:
 		text := w.Word("has ", "") + w.Tuple(g.Tuple, node)

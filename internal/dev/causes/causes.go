@@ -74,7 +74,7 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 	}
 	c.wording(e.Summary.Cause())
 	c.steps(ctx)
-	c.figures()
+	c.figures(ctx)
 	return c.problems
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/story"
 )
@@ -18,7 +19,8 @@ func (c *checker) completeness(ctx context.Context) {
 		steps = append(steps, m.Steps...)
 	}
 	for _, f := range c.Run.Scenario {
-		if !slices.ContainsFunc(steps, func(s *story.Step) bool { return slices.Contains(s.Faults, f) }) {
+		shown := slices.ContainsFunc(steps, func(s *story.Step) bool { return slices.Contains(s.Faults, f) })
+		if !shown && !c.isVoid(ctx, f) {
 			c.report("missing fault", "%v", f)
 		}
 	}
@@ -27,6 +29,31 @@ func (c *checker) completeness(ctx context.Context) {
 	c.replay(steps)
 	c.folding()
 	c.locality(ctx)
+}
+
+// isVoid reports whether an entry of the scenario is an input or a declared fault without which the
+// source relations and the messages are the same.
+func (c *checker) isVoid(ctx context.Context, f failure.Fault) bool {
+	if f.Kind != failure.Input && f.Kind != failure.Declared {
+		return false
+	}
+	without := slices.DeleteFunc(slices.Clone(c.Run.Scenario), func(other failure.Fault) bool { return other == f })
+	other, err := c.Run.Evaluator.Run(ctx, c.Run.Spec, without)
+	if err != nil {
+		return false
+	}
+	describe := func(run *eval.Run) (lines []string) {
+		for id, r := range run.Program().Relations {
+			if r.For == "" {
+				lines = append(lines, fmt.Sprint(run.History(datalog.RelID(id), 1, run.EOT())))
+			}
+		}
+		for _, m := range run.Messages() {
+			lines = append(lines, c.key(m.Relation, m.From.Text(), m.Args, m.Sent))
+		}
+		return slices.Sorted(slices.Values(lines))
+	}
+	return slices.Equal(describe(other), describe(c.Run))
 }
 
 // isRunning reports whether a location is a node that has not crashed before a round.
@@ -60,6 +87,7 @@ func (c *checker) receipts(steps []*story.Step) {
 				messages = append(messages, s.Trigger)
 			}
 		}
+		c.namedOnce(m)
 		for _, s := range messages {
 			received[s] = true
 			if !slices.Contains(steps, s) || s.Time >= m.Time || s.Arrives > m.Time || s.To != m.Node || s.Lost() {
@@ -75,8 +103,20 @@ func (c *checker) receipts(steps []*story.Step) {
 	}
 }
 
-// replay applies the changes of the cause to the first state. The result must be the state of the run in
-// each round, and agree with what the moments read.
+// namedOnce checks that the text of a moment does not both handle and receive a message.
+func (c *checker) namedOnce(m *story.Moment) {
+	phrases := story.Prose{Story: c.Story}.Phrases([]*story.Moment{m})[0]
+	for _, p := range phrases {
+		receives := func(other story.Phrase) bool { return slices.Contains(other.Received, p.Step.Trigger) }
+		if p.Step != nil && p.Step.Kind == story.Handle && slices.ContainsFunc(phrases, receives) {
+			c.report("repeated receipt", "%s at time %d %s", m.Node, m.Time, p.Text)
+		}
+	}
+}
+
+// replay applies the changes of the cause to the first state, as a reader would: a new value of a key ends
+// the others, unless the cause writes them again. The result must be the state of the run in each round,
+// and agree with what the moments read.
 func (c *checker) replay(steps []*story.Step) {
 	p := c.Run.Program()
 	name := func(f datalog.Fact) string { return p.FormatFact(at(f, 0)) }
@@ -86,6 +126,7 @@ func (c *checker) replay(steps []*story.Step) {
 		if time == 1 {
 			maps.Copy(state, actual)
 		}
+		c.replaceKeys(state, steps, time)
 		for _, s := range steps {
 			if !s.IsChange() || s.Tuple.Time != time || !c.Story.IsStored(s.Tuple.Relation) {
 				continue
@@ -111,6 +152,26 @@ func (c *checker) replay(steps []*story.Step) {
 				c.reads(m, state)
 			}
 		}
+	}
+}
+
+// replaceKeys removes the old values of each key that gets a new one at a time, except those that are
+// written again.
+func (c *checker) replaceKeys(state map[string]datalog.Fact, steps []*story.Step, time int) {
+	sameKey := func(a, b datalog.Fact) bool {
+		key := c.Run.Program().Relations[a.Relation].Key
+		return a.Relation == b.Relation && key != nil && a.Args[0] == b.Args[0] &&
+			!slices.ContainsFunc(key, func(column int) bool { return a.Args[column] != b.Args[column] })
+	}
+	for _, write := range steps {
+		if write.Kind != story.Gain || write.Tuple.Time != time || time == 1 {
+			continue
+		}
+		maps.DeleteFunc(state, func(_ string, old datalog.Fact) bool {
+			return sameKey(old, write.Tuple) && !slices.ContainsFunc(steps, func(s *story.Step) bool {
+				return s.Rival != nil && s.Rival.Tuple.Time == time && at(s.Tuple, 0).Equal(at(old, 0))
+			})
+		})
 	}
 }
 

@@ -27,7 +27,7 @@ func attribute(it scene.Item, name string) string {
 
 // figures checks that the figures are legible and show every fault and input, that the chart draws
 // the steps where they are, and that the lineage connects what the violation needs.
-func (c *checker) figures() {
+func (c *checker) figures(ctx context.Context) {
 	for name, figure := range map[string]*scene.Scene{"chart": c.Chart, "lineage": c.Lineage} {
 		for _, problem := range scenes.Unreadable(figure) {
 			if !strings.Contains(problem, "hides the message") { // a box may lie on a late message in a crowded chart
@@ -37,9 +37,9 @@ func (c *checker) figures() {
 		for _, f := range c.Run.Scenario {
 			named := func(it scene.Item) bool { return strings.Contains(attribute(it, "faults"), f.String()) }
 			i := slices.IndexFunc(figure.Items, named)
-			if i < 0 {
+			if i < 0 && !c.isVoid(ctx, f) {
 				c.report("dropped fault", "%s: %v", name, f)
-			} else if figure == c.Lineage && !slices.Contains(c.Story.Redundant, f) && !connected(figure, figure.Items[i].Node.ID) {
+			} else if i >= 0 && figure == c.Lineage && !slices.Contains(c.Story.Redundant, f) && !connected(figure, figure.Items[i].Node.ID) {
 				c.report("unconnected fault", "%v", f)
 			}
 		}

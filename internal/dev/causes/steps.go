@@ -44,6 +44,9 @@ func (c *checker) steps(ctx context.Context) {
 // step returns what is false about a step, or "".
 func (c *checker) step(ctx context.Context, s *story.Step) string {
 	if s.Kind == story.Fault || s.Kind == story.Input && s.Faults != nil {
+		if in, ok := c.Run.Program().InputOf(s.Faults[0]); ok && s.Kind == story.Input && !c.offers(in.Relation, in.Args, s.Time) {
+			return "the run does not offer it"
+		}
 		return unless(c.Run.Scenario.Has(s.Faults[0]) && s.Faults[0].Time == s.Time, "it is not in the scenario")
 	}
 	if s.Kind == story.Timeout {
@@ -64,6 +67,36 @@ func (c *checker) step(ctx context.Context, s *story.Step) string {
 	default:
 		return unless(s.Tuple.Args[0].Text() == s.Node && c.holds(at(s.Tuple, s.Time)), "the node lacks the tuple")
 	}
+}
+
+// offers reports whether an input is among the options of its rule, if it has one.
+func (c *checker) offers(input datalog.RelID, args []datalog.Value, time int) bool {
+	choice := c.Run.Program().Relations[input].Choice
+	if choice == nil {
+		return true
+	}
+	options, _ := c.Run.Program().Lookup(choice.Options)
+	return c.holds(datalog.Fact{Relation: options, Args: args, Time: time})
+}
+
+// option checks that a rule offers a tuple in some rounds, and that the run does not take it.
+func (c *checker) option(o *story.Option) string {
+	p := c.Run.Program()
+	for id, r := range p.Relations {
+		if r.Choice == nil || r.For != p.SourceName(o.Relation) {
+			continue
+		}
+		args := slices.Concat(make([]datalog.Value, r.Arity()-len(o.Args)), o.Args) // any sender
+		untaken := true
+		for time := o.First; time <= o.Last; time++ {
+			taken := !r.Choice.Sent && c.holds(datalog.Fact{Relation: datalog.RelID(id), Args: args, Time: time})
+			untaken = untaken && c.offers(datalog.RelID(id), args, time) && !(taken && r.Choice.Optional)
+		}
+		if untaken {
+			return ""
+		}
+	}
+	return "the option is not enabled, or is taken"
 }
 
 // loop checks that a step with a period repeats until the violation.
@@ -148,7 +181,14 @@ func (c *checker) change(s *story.Step) string {
 }
 
 func (c *checker) refusal(ctx context.Context, s *story.Step) string {
-	if g := s.Guard; g != nil {
+	if m := s.Underway; m != nil && c.holds(at(m.Tuple, s.Time)) {
+		return "the message is not underway"
+	}
+	if g := s.Guard; g != nil && g.Option != nil {
+		if problem := c.option(g.Option); problem != "" {
+			return problem
+		}
+	} else if g != nil {
 		fails := !g.Op.Holds(datalog.CompareTuples(g.Values[0], g.Values[1]))
 		if g.Kind != datalog.Comparison {
 			fails = c.holds(g.Tuple) == (g.Kind == datalog.Negative) && g.Tuple.Time <= s.Time

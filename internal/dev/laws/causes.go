@@ -38,6 +38,16 @@ func explained(edit func(*causes.Explanation)) Law {
 			if slices.ContainsFunc(e.Story.All(), func(s *story.Step) bool { return s.Kind == story.Refusal }) {
 				t.checked("refusal")
 			}
+			for _, s := range e.Story.All() {
+				switch {
+				case s.Rival != nil:
+					t.checked("rewritten key")
+				case s.Underway != nil:
+					t.checked("message underway")
+				case s.Guard != nil && s.Guard.Option != nil:
+					t.checked("option not taken")
+				}
+			}
 			if e.Story.Loop != nil {
 				t.checked("loop")
 			}
