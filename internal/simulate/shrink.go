@@ -27,6 +27,7 @@ type shrinker struct {
 	source  *datalog.Program
 	options verify.Options
 	fit     Fit
+	final   bool // no longer run can undo the failure of Scenario
 
 	evaluator *eval.Evaluator
 	terms     obligation.Terms
@@ -34,7 +35,8 @@ type shrinker struct {
 }
 
 // Shrink confirms the faults of a failing [Run], and then deletes faults and inputs for as long as the
-// run still fails. If the context ends meanwhile, it returns the smallest scenario so far.
+// run still fails. A final failure stays final. If the context ends meanwhile, it returns the smallest
+// scenario so far.
 //
 // It fails with a *verify.InternalError if the ordinary evaluator disagrees with the run.
 func Shrink(ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault, fit Fit) (Counterexample, error) {
@@ -106,10 +108,11 @@ func (s *shrinker) try(ctx context.Context, sc failure.Scenario) (fails bool, er
 		return false, err
 	}
 	time, final := failureTime(s.previous.Lineage, s.terms, s.Spec.EOT)
-	if time == 0 {
+	// Fewer faults can leave a run that merely ends before the protocol recovers.
+	if time == 0 || s.final && !final {
 		return false, nil
 	}
-	s.Scenario = sc
+	s.Scenario, s.final = sc, final
 	if final {
 		s.shorten(ctx, time)
 	}
