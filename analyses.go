@@ -32,8 +32,10 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	if err == nil && !o.DeferWarnings {
 		v.Warnings = append(v.Warnings, q.PassWarnings(ctx, v, o)...)
 	}
+	if v != nil && len(v.Findings) > 0 {
+		v.Warnings = append(v.Warnings, q.ScenarioWarnings(ctx, v.Findings[0].Scenario)...)
+	}
 	if v != nil {
-		v.Warnings = append(v.Warnings, q.lateCalls(ctx, v)...)
 		v.CheckSource(q.Program.Program)
 	}
 	return v, err

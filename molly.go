@@ -26,6 +26,7 @@
 //	NotCovered                list the kinds of faults that the failure model leaves out
 //	Warnings, ProofWarnings   list the warnings about the problem, or about a proof
 //	PassWarnings              search for the warnings about a pass
+//	ScenarioWarnings          list the warnings about a counterexample
 //	Coverage                  delete each rule and premise, and verify the mutants
 //	Repair                    suggest verified edits that remove the counterexamples
 //	Hazard                    derive candidate faults from the failure-free run and try them

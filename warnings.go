@@ -14,7 +14,7 @@ import (
 	"molly/verify/prove"
 )
 
-// This file finds the warnings about a pass that need searches of their own.
+// This file finds the warnings about a verdict that need searches or runs of their own.
 
 // warningsPart divides the effort of a search to give that of its warnings.
 const warningsPart = 5
@@ -41,16 +41,21 @@ func (q *Question) ProofWarnings(ctx context.Context, proof *prove.Result) []ver
 	return (&passChecks{question: q, proof: proof}).run(ctx)
 }
 
-// lateCalls returns the warnings that put a counterexample to linearizability in doubt.
-func (q *Question) lateCalls(ctx context.Context, v *Verdict) []verify.Warning {
-	if len(v.Findings) == 0 || q.Spec.Pauses == 0 || q.Datalog().Linearizables == nil {
-		return nil
+// ScenarioWarnings returns the warnings that put a counterexample in doubt, because its run shows a
+// mistake in the model. [Question.Verify] adds them for its first finding.
+func (q *Question) ScenarioWarnings(ctx context.Context, sc Scenario) (list []verify.Warning) {
+	// The counterexample stands without the warnings, so errors do not matter.
+	if slices.ContainsFunc(q.Datalog().Relations, func(r datalog.Relation) bool { return r.Key != nil }) {
+		if run, err := q.RunAtEOT(ctx, sc); err == nil {
+			list = verify.KeyConflictsIn(ctx, run)
+		}
 	}
-	run, err := q.Run(ctx, v.Findings[0].Scenario)
-	if err != nil {
-		return nil // the counterexample stands without the warning
+	if q.Spec.Pauses > 0 && q.Datalog().Linearizables != nil {
+		if run, err := q.Run(ctx, sc); err == nil {
+			list = append(list, verify.LateCalls(run.Run)...)
+		}
 	}
-	return verify.LateCalls(run.Run)
+	return list
 }
 
 // passChecks are the searches for the warnings about one pass.

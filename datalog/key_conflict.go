@@ -56,10 +56,20 @@ func (w *rewriter) pair(r RelID, shared []int) (one, other []Term) {
 	return one, other
 }
 
-// UnqueuedMessages lists the relations that a rule reads and that could be put in a queue.
+// UnqueuedMessages lists the relations that a rule reads, directly or through views, and that could be put
+// in a queue.
 func (p *Program) UnqueuedMessages(r *Rule) (names []string) {
+	var premises []RelID
 	for _, l := range r.Body {
-		if id := l.Atom.Relation; l.Kind == Positive && p.isMessage(id) && !p.isQueued(id) {
+		if l.Kind == Positive {
+			premises = append(premises, l.Atom.Relation)
+		}
+	}
+	read := p.Cone(premises, func(view *Rule, l *Literal) bool {
+		return l.Kind == Positive && p.passesOn(view) && p.Relations[view.Head.Relation].Key == nil
+	})
+	for id := range RelID(len(p.Relations)) {
+		if read[id] && p.isMessage(id) && !p.isQueued(id) {
 			names = append(names, p.Relations[id].Name)
 		}
 	}

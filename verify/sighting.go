@@ -34,10 +34,32 @@ func (w *World) probeWith(
 		return nil, err
 	}
 	fact := found.Violated[0].Fact
-	s := &sighting{run: run, time: fact.Time}
 	violation, _ := run.Find(fact.Relation, fact.Time, fact.Args)
+	return newSighting(run, violation, fact.Time), nil
+}
+
+// probeRun repeats a run with a probe for its program. It returns nil if the probe never fires.
+func probeRun(ctx context.Context, probe *datalog.Program, of *eval.Run) (*sighting, error) {
+	ev, err := eval.New(probe, of.Nodes(), eval.Options{})
+	if err != nil {
+		return nil, err
+	}
+	run, err := ev.Run(ctx, of.Spec, of.Scenario)
+	if err != nil {
+		return nil, err
+	}
+	for time := 1; time <= run.EOT(); time++ {
+		if violations := run.At(probe.Never, time); len(violations) > 0 {
+			return newSighting(run, violations[0], time), nil
+		}
+	}
+	return nil, nil
+}
+
+func newSighting(run *eval.Run, violation eval.FactID, time int) *sighting {
+	s := &sighting{run: run, time: time}
 	s.premises = s.derivation(violation).Premises
-	return s, nil
+	return s
 }
 
 func (s *sighting) derivation(f eval.FactID) eval.Firing {

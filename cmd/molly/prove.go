@@ -172,6 +172,7 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 	shown, cancel := process.Late(ctx)
 	defer cancel()
 	if v == nil || len(v.Findings) == 0 || !v.Complete {
+		e.warn(e.ScenarioWarnings(shown, proof.Witness.Scenario))
 		proof.Unminimized, proof.Why, err = explainWitness(shown, e, proof.Witness, f.sources.json)
 		return err
 	}
