@@ -14,6 +14,7 @@ import (
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
+	"molly/internal/base/setting"
 )
 
 // directives merges the settings of several directive lines, which must not conflict.
@@ -140,7 +141,11 @@ func (d *directives) word(r *report.Reporter, at ast.Span, word string, here map
 	at.Width = utf8.RuneCountInString(word)
 	key, value, ok := strings.Cut(word, "=")
 	if !ok {
-		r.Fail(at, "directive", fmt.Sprintf("%s is not of the form key=value", syntax.Brief(word)), keyList())
+		hint := keyList()
+		if slices.ContainsFunc(setting.Wider, func(s setting.Setting) bool { return s.Key == key && s.IsSwitch() }) {
+			hint = fmt.Sprintf("write `%s=yes`", key)
+		}
+		r.Fail(at, "directive", fmt.Sprintf("%s is not of the form key=value", syntax.Brief(word)), hint)
 		return
 	}
 	if key == languageKey {

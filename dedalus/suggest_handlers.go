@@ -96,7 +96,7 @@ func (p *Program) handlerSuggestions(rules []writtenRule) (list Diagnostics) {
 			}
 		}
 		if buffer := serializes(r, rules); buffer != "" {
-			suggest(r.Head.Name, "%s and %s handle one tuple at a time; for messages, `queue request;` does that and checks every order", r.name(), buffer)
+			suggest(r.Head.Name, "%s and %s handle one tuple at a time; for messages, a `queue` does that and checks every order", r.name(), buffer)
 		}
 		if first := breaksTie(r, rules); first != "" {
 			suggest(r.Head.Name, "%s breaks a tie in %s; one head with `%s<T, I>` selects the pair", r.name(), first, r.aggregate())

@@ -104,10 +104,8 @@ func (e *session) execute(ctx context.Context, sc failure.Scenario) (*verify.Jud
 		return nil, e.failed(err)
 	}
 	e.warn(x.Warnings())
-	if x.Run.Program().Unlisted() { // otherwise the list of all inputs has rejected a mistyped one
-		for _, f := range x.Run.Unoffered() {
-			e.note("unused-flag", "--%s %s has no effect: it is not an option at time %d of this run", f.Kind.Flag(), quote(f.Flag()), f.Time)
-		}
+	for _, f := range x.Run.Unoffered() {
+		e.note("unused-flag", "--%s %s has no effect: it is not an option at time %d of this run", f.Kind.Flag(), quote(f.Flag()), f.Time)
 	}
 	return x, nil
 }

@@ -61,6 +61,9 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 		p.printf("a search %s fails: %v\n  %s\n", beyond, f.Err, command)
 	case command != "":
 		p.printf("%s exists %s:\n  %s\n", p.Paint(Bad, "a counterexample"), beyond, command)
+		if f.Grown != nil {
+			p.printf("The new node has only the facts that are stated for its role or for *.\n")
+		}
 	case f.Proof != nil && f.Proof.Grounds().Vacuous:
 		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", quiet+afterRecovery(f.Answer))
 	case f.Proof != nil:

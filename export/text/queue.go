@@ -29,16 +29,26 @@ func (p *printer) promptMessages(program *datalog.Program, spec failure.Spec) {
 		from, to := *r.Location, r.Head.Args[0].Term
 		return from.Kind != datalog.Constant || to.Kind != datalog.Constant || from.Value == to.Value
 	}
-	switch {
-	case !spec.Async || !slices.ContainsFunc(program.Rules, toSelf):
-	case spec.PausesHoldMessages() && !spec.Legacy:
-		p.printf("  Assumed: a message from a node to itself arrives in the next round, unless a pause holds it.\n")
-	default:
-		p.printf("  Assumed: a message from a node to itself arrives in the next round.\n")
+	if spec.Async && slices.ContainsFunc(program.Rules, toSelf) {
+		unless := ""
+		if spec.PausesHoldMessages() && !spec.Legacy {
+			unless = ", unless a pause holds it"
+		}
+		p.printf("  Assumed: a message from a node to itself%s arrives in the next round%s.\n", selfMessage(program), unless)
 	}
 	if spec.Pauses > 0 && !spec.PausesHoldMessages() {
 		p.printf("  Assumed: messages leave before their sender pauses, so a later outage cannot lose them.\n")
 	}
+}
+
+// selfMessage names a message that a rule always sends to its own node, as an aside, or returns "".
+func selfMessage(program *datalog.Program) string {
+	for _, r := range program.WithoutFaults().Rules {
+		if r.Timing == datalog.Asynchronous && *r.Location == r.Head.Args[0].Term {
+			return ", such as " + program.SourceName(r.Head.Relation) + ","
+		}
+	}
+	return ""
 }
 
 // merge gives the remedy if a counterexample handles two equal messages as one by some time.

@@ -102,6 +102,9 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		p.printf("%s The search ended early: %s.\nA run confirms this counterexample, but it is not proved minimal.\n"+
 			"There may be counterexamples with fewer faults.\n", p.Paint(Doubt,
 			"Incomplete."), r.Reason)
+		if r.Choice != nil && r.Reason == bounds.Unminimized {
+			p.printf("To let the solver take as long as it needs:\n  %s\n", s.Command("verify", nil))
+		}
 	case len(r.Findings[0].Scenario) == 0:
 		p.printf("The program violates its invariant without faults.\n")
 	case r.Findings[0].Scenario.Size() == 0:

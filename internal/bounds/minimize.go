@@ -15,6 +15,9 @@ import (
 	"molly/verify"
 )
 
+// Unminimized is the reason for an incomplete verdict if minimization got only a part of the effort.
+const Unminimized = "the solver did not minimize the counterexample in a short time"
+
 // minimize returns the verdict under bounds whose minimal counterexample lasts, so that a search under
 // them finds it again. Failing that, it returns the counterexample that is known.
 func (s *search) minimize(whole context.Context, fix *datalog.Program, work meter.Work) *verify.Verdict {
@@ -41,6 +44,9 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program, work mete
 		}
 	} else if err != nil && !errors.Is(err, errPostponed) && !errors.Is(err, errEndsEarly) {
 		reason, s.Limit = DescribeLimit(err), err
+		if whole.Err() == nil && errors.Is(err, meter.ErrExhausted) {
+			reason = Unminimized
+		}
 		known = s.shrunk(whole, known)
 	}
 	// The whole program may have other inputs and further violations.

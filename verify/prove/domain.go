@@ -166,8 +166,13 @@ func (m *model) resolveCaps(growing []column) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(m.Caps)) {
 		if name != InFlight && !slices.Contains(names, name) {
+			written := m.source.WithoutFaults()
+			own := slices.DeleteFunc(names, func(name string) bool {
+				id, declared := written.Lookup(name)
+				return !declared || written.BuiltIn(id) // such as the countdown of a pause
+			})
 			return fmt.Errorf("cannot cap %s: it does not store a counter (relations that do: %s)%s",
-				name, cmp.Or(strings.Join(names, ", "), "none"), other)
+				name, cmp.Or(strings.Join(own, ", "), "none"), other)
 		}
 		for _, c := range growing {
 			if m.relationName(c.relation) == name && stored(m.program, c.relation) {

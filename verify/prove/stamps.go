@@ -136,6 +136,13 @@ func (m *model) widenChannels(relation string) error {
 	err := unsupported("more than %d messages can be in flight on a link that carries %s, and their number may grow without bound",
 		m.capacity, relation)
 	err.Growing, err.Cap = []string{relation}, InFlight
+	for _, k := range m.counters {
+		// A counter that has grown with the messages would need a cap anyway, and that often limits them too.
+		if len(k.values) > m.capacity && !slices.ContainsFunc(k.columns, m.capped) {
+			err.Cap = cmp.Or(m.growing(k.spread(), "").Cap, InFlight)
+			break
+		}
+	}
 	return err
 }
 

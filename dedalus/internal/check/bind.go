@@ -61,6 +61,10 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 	once := func(e *ast.Expr, hint, instead string) {
 		e.Variables(func(v *ast.Expr) {
 			if !repeated[v.Pos] && bound[v.Name] && !strings.HasPrefix(v.Name, "_") {
+				hint := hint
+				if e == v && instead != "" && hasString(u, v.Name) {
+					hint += fmt.Sprintf(", or `%q` to match that string", v.Name)
+				}
 				u.Warn(v.Span, "single-use", fmt.Sprintf("the variable %s is used only once", v.Name), hint)
 				if e == v {
 					u.FixWith(instead, v.Span.Replace(instead))
@@ -78,6 +82,12 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 			once(a, "use `_` to match any value", "_")
 		}
 	}
+}
+
+// hasString reports whether a fact or a head has a string. Other languages write such values without quotes.
+func hasString(u *unit.Unit, text string) bool {
+	matches := func(col ast.Column) bool { return col.Kind == datalog.Constant && col.Value == datalog.String(text) }
+	return slices.ContainsFunc(u.Clauses, func(c *ast.Clause) bool { return slices.ContainsFunc(c.Cols, matches) })
 }
 
 // repeatedVariables returns the occurrences of variables that some combination of a rule's branches uses

@@ -66,6 +66,9 @@ func (s Setting) Flag() string {
 	return s.Key
 }
 
+// IsSwitch reports whether the setting takes the values yes and no.
+func (s Setting) IsSwitch() bool { return s.Kind == YesNo || s.Kind == Network }
+
 // Fields lists the names of the fields of all settings.
 func Fields() (names []string) {
 	for _, list := range [][]Setting{Bounds, Wider} {
