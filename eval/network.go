@@ -222,6 +222,9 @@ func (m *machine) enterFaults() {
 	if m.readOutage {
 		for _, name := range m.nodes {
 			for from := 1; from <= m.eot && m.err == nil; from++ {
+				if m.constant && m.net.Down(name, from) == circuit.False {
+					continue // or a long run would take quadratic time
+				}
 				for until := from + 1; until <= m.eot && m.err == nil; until++ {
 					m.observe(m.program.Outage, m.net.Outage(name, from, until), name, from, until)
 				}
