@@ -3,14 +3,10 @@
 package main
 
 import (
-	"context"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
 )
 
 // BenchmarkInterleaved proves specs whose nodes handle one message at a time. It also runs the original
@@ -19,7 +15,7 @@ import (
 func BenchmarkInterleaved(b *testing.B) {
 	const (
 		specs  = "internal/dev/bench/testdata/interleaved/"
-		verify = "verify --look-further=no " + specs
+		verify = "verify " + specs
 		mutex  = "N = 3 MaxNat = 7 maxClock = 6 Nat <- NatOverride INVARIANTS BoundedNetwork Mutex CONSTRAINT ClockConstraint"
 		ring   = "N = 8 INVARIANT Correctness"
 	)
@@ -36,7 +32,7 @@ func BenchmarkInterleaved(b *testing.B) {
 	} {
 		b.Run(problem.name, func(b *testing.B) {
 			for b.Loop() {
-				out := reportUsage(b, "molly", append([]string{t.molly}, strings.Fields(problem.molly)...))
+				out := t.reportBothFlags(b, strings.Fields(problem.molly))
 				if !strings.HasPrefix(out, "proved") {
 					b.Errorf("no proof:\n%s", out)
 				}
@@ -51,21 +47,4 @@ func BenchmarkInterleaved(b *testing.B) {
 			b.ReportMetric(0, "ns/op")
 		})
 	}
-}
-
-// reportUsage reports the CPU time and the peak memory of a command, and returns its output. It stops the command
-// after five minutes.
-func reportUsage(b *testing.B, tool string, words []string) string {
-	ctx, cancel := context.WithTimeout(b.Context(), 5*time.Minute)
-	defer cancel()
-	c := exec.CommandContext(ctx, words[0], words[1:]...)
-	out, err := c.Output()
-	if c.ProcessState == nil {
-		b.Fatal(err)
-	} else if err != nil {
-		b.Logf("no verdict from %s: %v", tool, err)
-	}
-	b.ReportMetric((c.ProcessState.UserTime() + c.ProcessState.SystemTime()).Seconds(), tool+"-s")
-	b.ReportMetric(float64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss), tool+"-max-rss")
-	return string(out)
 }
