@@ -136,7 +136,7 @@ const (
 // ladder gets share times as much.
 func (s *search) race(ctx context.Context, work, share, simulationWork meter.Work) {
 	exact, sampling := meter.NewBudget(work), meter.NewBudget(simulationWork)
-	running := 2
+	running, sampled := 2, false
 	exactly := func(run func(context.Context) (decisive bool)) func(context.Context) bool {
 		return func(ctx context.Context) bool {
 			ctx, cancel := exact.Limit(meter.Counting(ctx, &s.exactWork))
@@ -148,7 +148,11 @@ func (s *search) race(ctx context.Context, work, share, simulationWork meter.Wor
 			} else if running == 0 && ctx.Err() == nil {
 				sampling.Lower(work / gracePart) // the exact searches have ended by themselves
 			}
-			return decisive || running == 0 && (s.simulated != nil || s.passes() && (s.atTop || exercises(s.largest())))
+			passes := running == 0 && s.passes() && (s.atTop || exercises(s.largest()))
+			if passes && !sampled { // without a proof, a pass waits for the first turn of the random runs
+				sampling.Lower(meter.Quantum)
+			}
+			return decisive || passes && sampled || running == 0 && s.simulated != nil
 		}
 	}
 	climb := func(ctx context.Context) bool {
@@ -161,6 +165,7 @@ func (s *search) race(ctx context.Context, work, share, simulationWork meter.Wor
 	random := func(ctx context.Context) bool {
 		limited, cancel := sampling.Limit(ctx)
 		defer cancel()
+		sampled = true
 		s.simulate(limited)
 		if s.simulated != nil {
 			exact.Lower(work/gracePart - s.exactWork)
@@ -170,8 +175,10 @@ func (s *search) race(ctx context.Context, work, share, simulationWork meter.Wor
 	outOfTurn, cancel := exact.Limit(meter.Counting(ctx, &s.exactWork))
 	defer cancel()
 	prove := func(ctx context.Context) bool { return s.prove(favoringSteps(ctx, outOfTurn)) }
-	// Random runs come first, because they need no preparation.
-	tasks := []meter.Task{{Run: random, Share: 1, Later: 4}, {Run: exactly(climb), Share: 2 * share}, {Run: exactly(prove), Share: 2}}
+	// Random runs come last, because an exact search decides most small problems in its first turn.
+	tasks := []meter.Task{
+		{Run: exactly(climb), Share: 2 * share}, {Run: exactly(prove), Share: 2}, {Run: random, Share: 1, Later: 4},
+	}
 	meter.Interleave(ctx, tasks...)
 	if s.Proof != nil && s.simulated != nil && s.simulated.final {
 		s.err = &verify.InternalError{Text: "a random run contradicts the proof: " + failure.Names(s.simulated.faults)}

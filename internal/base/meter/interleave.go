@@ -16,8 +16,8 @@ type Task struct {
 	Later Work
 }
 
-// quantum is the work that a task does in one turn, for each unit of its share.
-const quantum = Second / 50
+// Quantum is the work that a task does in one turn, for each unit of its share.
+const Quantum = Second / 50
 
 // earlyTurns is the number of turns for which a task has its first share.
 const earlyTurns = 5
@@ -31,10 +31,10 @@ func Interleave(parent context.Context, tasks ...Task) {
 	var turns []func() (struct{}, bool)
 	for _, task := range tasks {
 		turn, stop := iter.Pull(func(yield func(struct{}) bool) {
-			left, turn := task.Share*quantum, 1
+			left, turn := task.Share*Quantum, 1
 			count := func(work Work) {
 				Charge(parent, work)
-				for left -= work; left < 0 && ctx.Err() == nil; left += task.Share * quantum {
+				for left -= work; left < 0 && ctx.Err() == nil; left += task.Share * Quantum {
 					if !yield(struct{}{}) {
 						cancel() // another task has panicked
 					}
