@@ -221,7 +221,7 @@ func (x *possibilities) derive(s Stratum) (changed bool) {
 		}
 		waitsAlone := x.uncontested(id)
 		for _, r := range x.plans[id] {
-			if r.Timing == Deductive {
+			if r.rule.Timing == Deductive {
 				x.join(r, func(from Value, head []Value, sure bool) {
 					if !waitsAlone(head[0]) {
 						changed = x.conclude(r, x.now, head, sure && !x.mayBeDown(from, x.now)) || changed
@@ -238,12 +238,12 @@ func (x *possibilities) derive(s Stratum) (changed bool) {
 func (x *possibilities) advance() {
 	now := x.now
 	for _, r := range slices.Concat(x.plans...) {
-		if r.Timing == Deductive {
+		if r.rule.Timing == Deductive {
 			continue
 		}
 		x.join(r, func(from Value, head []Value, sure bool) {
 			sure = sure && !x.mayBeDown(from, now)
-			if r.Timing == Inductive {
+			if r.rule.Timing == Inductive {
 				x.conclude(r, now+1, head, sure)
 			} else {
 				x.send(r, from, head, sure)
@@ -272,9 +272,9 @@ func (x *possibilities) send(r *plan, from Value, head []Value, sure bool) {
 		return
 	}
 	x.arriveLate(r, head)
-	if spec.Async && x.now < spec.EFF && p.PartOf(r.Head.Relation) == nil && x.messages.faults <= maxMessageFaults {
+	if spec.Async && x.now < spec.EFF && p.PartOf(r.rule.Head.Relation) == nil && x.messages.faults <= maxMessageFaults {
 		x.work += storeCost
-		lose, arrive := p.messageHelper(r.Rule, LoseHelper), p.messageHelper(r.Rule, ArriveHelper)
+		lose, arrive := p.messageHelper(r.rule, LoseHelper), p.messageHelper(r.rule, ArriveHelper)
 		x.messages.add(lose, arrive, append([]Value{from}, head...), x.now)
 	}
 }
@@ -300,26 +300,26 @@ func (x *possibilities) arriveLate(r *plan, head []Value) {
 // conclude records the head of a firing, or its contribution to an aggregate.
 func (x *possibilities) conclude(r *plan, time int, head []Value, sure bool) (changed bool) {
 	if !r.aggregates {
-		return x.add(r.Head.Relation, time, head, sure)
+		return x.add(r.rule.Head.Relation, time, head, sure)
 	}
-	key := pendingKey{r.ID, time}
+	key := pendingKey{r.rule.ID, time}
 	if x.groups[key] == nil {
 		x.groups[key] = &groups{index: map[string]int{}}
 	}
 	x.work += storeCost
-	x.groups[key].add(r.Rule, x.values, head, sure)
+	x.groups[key].add(r.rule, x.values, head, sure)
 	return false
 }
 
 // aggregate adds the results of a rule's aggregates in this round.
 func (x *possibilities) aggregate(r *plan) (changed bool) {
-	key := pendingKey{r.ID, x.now}
+	key := pendingKey{r.rule.ID, x.now}
 	if x.groups[key] == nil {
 		return false
 	}
 	for _, members := range x.groups[key].list {
-		x.results(r.Rule, members, func(head []Value, sure bool) {
-			changed = x.add(r.Head.Relation, x.now, head, sure) || changed
+		x.results(r.rule, members, func(head []Value, sure bool) {
+			changed = x.add(r.rule.Head.Relation, x.now, head, sure) || changed
 		})
 	}
 	delete(x.groups, key)

@@ -4,7 +4,7 @@ import "slices"
 
 // plan is a rule with its premises in the order in which to join them.
 type plan struct {
-	*Rule
+	rule       *Rule
 	aggregates bool
 	steps      []joinStep
 	variables  int // those of the rule, and one for each expression in a positive atom
@@ -23,7 +23,7 @@ type joinStep struct {
 // newPlan tests each premise as soon as possible, and otherwise joins the atom with the fewest
 // unknown columns.
 func newPlan(r *Rule) *plan {
-	p := &plan{Rule: r, aggregates: r.Aggregates(), variables: len(r.Vars)}
+	p := &plan{rule: r, aggregates: r.Aggregates(), variables: len(r.Vars)}
 	var left []Literal
 	for _, l := range r.Body {
 		l.Atom.Args = slices.Clone(l.Atom.Args)
@@ -131,11 +131,11 @@ func (b binding) value(t Term) (Value, bool) {
 
 // joining enumerates the possible firings of a rule in the current round.
 type joining struct {
-	*possibilities
-	rule    *plan
-	binding binding
-	buffer  []Value
-	yield   func(location Value, head []Value, sure bool)
+	possibilities *possibilities
+	rule          *plan
+	binding       binding
+	buffer        []Value
+	yield         func(location Value, head []Value, sure bool)
 }
 
 // join yields the location and head of each possible firing. The head is valid only during the call.
@@ -145,8 +145,8 @@ func (x *possibilities) join(r *plan, yield func(location Value, head []Value, s
 }
 
 func (j *joining) from(step int, sure bool) {
-	j.work++
-	if j.exhausted() {
+	j.possibilities.work++
+	if j.possibilities.exhausted() {
 		return
 	}
 	if step == len(j.rule.steps) {
@@ -170,7 +170,7 @@ func (j *joining) from(step int, sure bool) {
 			}
 		}
 	case !slices.ContainsFunc(rows, func(i int) bool { return table.sure[i] }):
-		j.work += len(rows)
+		j.possibilities.work += len(rows)
 		j.from(step+1, sure && len(rows) == 0)
 	}
 }
@@ -195,13 +195,13 @@ func (j *joining) lookup(s *joinStep) (table *tupleTable, rows []int, defined bo
 		}
 		j.buffer = append(j.buffer, v)
 	}
-	time := j.now
-	if s.Atom.At > j.now {
+	time := j.possibilities.now
+	if s.Atom.At > j.possibilities.now {
 		return nil, nil, true
 	} else if s.Atom.At > 0 {
 		time = s.Atom.At
 	}
-	table = j.at(s.Atom.Relation, time)
+	table = j.possibilities.at(s.Atom.Relation, time)
 	return table, table.matching(s.known, j.buffer), true
 }
 
@@ -216,7 +216,7 @@ func (j *joining) bind(s *joinStep, row []Value) bool {
 
 func (j *joining) fire(sure bool) {
 	j.buffer = j.buffer[:0]
-	for _, a := range j.rule.Head.Args {
+	for _, a := range j.rule.rule.Head.Args {
 		v, defined := j.binding.value(a.Term)
 		if !defined {
 			return
@@ -225,7 +225,7 @@ func (j *joining) fire(sure bool) {
 	}
 	// A location that is a wildcard needs no test, because a sure premise is at a node that is up.
 	location := j.buffer[0]
-	if l := j.rule.Location; l != nil {
+	if l := j.rule.rule.Location; l != nil {
 		location, _ = j.binding.value(*l)
 	}
 	j.yield(location, j.buffer, sure)

@@ -12,24 +12,24 @@ const reduceFirings = 120
 
 // reduction is the state of circuit simplification by mutual exclusions (package mutex).
 type reduction struct {
-	*mutex.Reducer // nil until a round is large enough
-	network        *circuit.Network
-	rounds         []mutex.Round // completed rounds that the reducer has not seen yet
-	firings        int           // the number of firings before the current round
+	reducer *mutex.Reducer // nil until a round is large enough
+	network *circuit.Network
+	rounds  []mutex.Round // completed rounds that the reducer has not seen yet
+	firings int           // the number of firings before the current round
 }
 
 // reduceStratum replaces the facts of a complete stratum by constants if the known mutual
 // exclusions prove them always true or always false.
 func (m *machine) reduceStratum(s *stratum) {
 	r := m.reduction
-	if r == nil || r.Reducer == nil || m.err != nil {
+	if r == nil || r.reducer == nil || m.err != nil {
 		return
 	}
-	if r.Swamped() {
+	if r.reducer.Swamped() {
 		m.dropReduction()
 		return
 	}
-	if err := r.Read(m.ctx, m.circuit.Len()); err != nil {
+	if err := r.reducer.Read(m.ctx, m.circuit.Len()); err != nil {
 		m.fail(m.describeMemoryError(err))
 		return
 	}
@@ -38,9 +38,9 @@ func (m *machine) reduceStratum(s *stratum) {
 		for _, id := range m.table(relation, m.now).ids {
 			switch l := m.facts[id].lit; {
 			case l == circuit.True:
-			case r.Image(m.circuit, l) == circuit.False:
+			case r.reducer.Image(m.circuit, l) == circuit.False:
 				constants = append(constants, candidate{id, l})
-			case r.Image(m.circuit, l) == circuit.True:
+			case r.reducer.Image(m.circuit, l) == circuit.True:
 				constants = append(constants, candidate{id, l.Not()})
 			}
 		}
@@ -55,20 +55,20 @@ func (m *machine) reduceRound() {
 		return
 	}
 	r.rounds = append(r.rounds, m.completeRound(r.network))
-	if r.Reducer == nil {
+	if r.reducer == nil {
 		fired := len(m.firings) - r.firings
 		r.firings = len(m.firings)
 		if fired < reduceFirings && !m.satSweep.always || !fewInputs(m.satSweep.spec) {
 			return
 		}
-		r.Reducer = mutex.New(m.circuit, m.satSweep.spec)
+		r.reducer = mutex.New(m.circuit, m.satSweep.spec)
 	}
 	for _, round := range r.rounds {
-		if err := r.EndRound(m.ctx, round); err != nil {
+		if err := r.reducer.EndRound(m.ctx, round); err != nil {
 			m.fail(m.describeMemoryError(err))
 			return
 		}
-		if !r.Pays() {
+		if !r.reducer.Pays() {
 			m.dropReduction()
 			return
 		}

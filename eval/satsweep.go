@@ -193,8 +193,8 @@ func (m *machine) replace(s *stratum, constants []candidate) {
 		return
 	}
 	for _, c := range constants {
-		if r := m.reduction; r != nil && r.Reducer != nil {
-			r.Refute(c.lit)
+		if r := m.reduction; r != nil && r.reducer != nil {
+			r.reducer.Refute(c.lit)
 		}
 		f := &m.facts[c.fact]
 		if f.lit != c.lit {

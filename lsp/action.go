@@ -43,7 +43,7 @@ func (q *request) codeActions(p codeActionParams) ([]codeAction, error) {
 	if program == nil {
 		return list, nil
 	}
-	if tuple := q.tupleAt(d, d.text.offset(p.Range.Start), program.Program); tuple != "" {
+	if tuple := q.tupleAt(d, d.text.offset(p.Range.Start), program.loaded); tuple != "" {
 		t := target{URI: d.uri, Tuple: tuple, Show: true}
 		list = append(list,
 			codeAction{Title: "why does " + tuple + " hold?", Kind: whyKind, Command: &Command{"why", whyCommand, []any{t}}},

@@ -121,10 +121,10 @@ func (q *request) rootProgram(uri string) (*molly.Program, *document, error) {
 	}
 	roots, _ := q.programsOf(d.path)
 	p := q.program(q.Server.ctx, roots[0])
-	if p.Program == nil {
+	if p.loaded == nil {
 		return nil, nil, errors.New("the program has errors")
 	}
-	return p.Program, d, nil
+	return p.loaded, d, nil
 }
 
 // verify returns the output of "molly verify" for the expectation on the target line, or else for

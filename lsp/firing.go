@@ -39,7 +39,7 @@ func (q *request) failureFree(p *program) *failureFree {
 }
 
 func runFree(ctx context.Context, p *program) *failureFree {
-	ask, err := p.ChooseForRun(ctx, molly.Options{}, 0)
+	ask, err := p.loaded.ChooseForRun(ctx, molly.Options{}, 0)
 	if err != nil {
 		return &failureFree{problem: firstLine(text.SettingError(err))}
 	}

@@ -80,7 +80,7 @@ func wordAround(text string, offset int) (from, to int) {
 func (q *request) validProgram(path string) *program {
 	roots, _ := q.programsOf(path)
 	for _, root := range roots {
-		if p := q.program(q.Server.ctx, root); p.Program != nil {
+		if p := q.program(q.Server.ctx, root); p.loaded != nil {
 			return p
 		}
 	}
@@ -125,11 +125,11 @@ func (q *request) explainRelation(s symbol) string {
 	if p == nil {
 		return b.String()
 	}
-	id, ok := p.Datalog().Lookup(s.name)
+	id, ok := p.loaded.Datalog().Lookup(s.name)
 	if !ok {
 		return b.String()
 	}
-	if slices.Contains(p.Datalog().Persistent, id) {
+	if slices.Contains(p.loaded.Datalog().Persistent, id) {
 		b.WriteString("Persistent: its tuples carry over to the next round.\n\n")
 	}
 	run := q.failureFree(p)
@@ -139,11 +139,11 @@ func (q *request) explainRelation(s symbol) string {
 		b.WriteString("With an explicit time column:\n" + codeBlock(timed(p, id)...))
 		return b.String()
 	}
-	variants := p.Datalog().Variants(rule)
+	variants := p.loaded.Datalog().Variants(rule)
 	b.WriteString(run.fires(variants))
 	var plain []string
 	for _, r := range variants {
-		if usesHelper(p.Datalog(), r) {
+		if usesHelper(p.loaded.Datalog(), r) {
 			return b.String()
 		}
 		plain = append(plain, rewritten(p, r.ID)...)
@@ -183,8 +183,8 @@ func shortName(path string) string { return path[strings.LastIndexAny(path, `/\`
 func (q *request) signatureOf(s symbol) string {
 	names := q.columns(s)
 	if p := q.validProgram(s.file); p != nil {
-		if id, ok := p.Datalog().Lookup(s.name); ok {
-			for i, typ := range p.Datalog().Relations[id].Types {
+		if id, ok := p.loaded.Datalog().Lookup(s.name); ok {
+			for i, typ := range p.loaded.Datalog().Relations[id].Types {
 				if i < len(names) && typ != datalog.Unknown {
 					names[i] += ": " + typ.String()
 				}
@@ -237,10 +237,10 @@ func (q *request) ruleOf(p *program, s symbol) *datalog.Rule {
 	if s.role != syntax.RoleHead {
 		return nil
 	}
-	rules := p.Datalog().Rules
+	rules := p.loaded.Datalog().Rules
 	for i := range rules {
 		// A head can be rewritten to several rules. The others only prepare the one that derives its tuples.
-		purpose := p.Datalog().Relations[rules[i].Head.Relation].Purpose
+		purpose := p.loaded.Datalog().Relations[rules[i].Head.Relation].Purpose
 		if !purpose.HasTuples() || purpose == datalog.PossibleHelper {
 			continue
 		}
@@ -254,9 +254,9 @@ func (q *request) ruleOf(p *program, s symbol) *datalog.Rule {
 // timed returns a relation's signature in the plain Datalog rewriting, which has a time column,
 // followed by the rules that derive it, unless they use helper relations.
 func timed(p *program, id datalog.RelID) []string {
-	r := p.Rewritten()
+	r := p.loaded.Rewritten()
 	var columns []string
-	for _, typ := range p.Datalog().Relations[id].Types {
+	for _, typ := range p.loaded.Datalog().Relations[id].Types {
 		columns = append(columns, typ.String())
 	}
 	lines := []string{r.Datalog.Relations[id].Name + "(" + strings.Join(append(columns, "Time"), ", ") + ")"}
@@ -264,7 +264,7 @@ func timed(p *program, id datalog.RelID) []string {
 		if rule.Source.Head.Relation != id {
 			continue
 		}
-		if usesHelper(p.Datalog(), rule.Source) {
+		if usesHelper(p.loaded.Datalog(), rule.Source) {
 			return lines[:1]
 		}
 		lines = append(lines, r.Datalog.FormatRule(&r.Datalog.Rules[rule.Head]))
@@ -278,7 +278,7 @@ func timed(p *program, id datalog.RelID) []string {
 
 // rewritten returns the two plain Datalog rules that a rule is rewritten to.
 func rewritten(p *program, id int) []string {
-	r := p.Rewritten()
+	r := p.loaded.Rewritten()
 	rule := r.Rules[id]
 	return []string{r.Datalog.FormatRule(&r.Datalog.Rules[rule.Body]), r.Datalog.FormatRule(&r.Datalog.Rules[rule.Head])}
 }
@@ -313,7 +313,7 @@ func (q *request) typeOf(s symbol) datalog.Type {
 		head.role, head.token = role, s.clause.Tokens[i]
 		if rule := q.ruleOf(p, head); rule != nil {
 			if v := slices.Index(rule.Vars, s.name); v >= 0 {
-				return p.Datalog().VariableTypes(rule)[v]
+				return p.loaded.Datalog().VariableTypes(rule)[v]
 			}
 		}
 	}

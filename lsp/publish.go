@@ -14,9 +14,9 @@ import (
 // publisher sends the diagnostics of the latest snapshot. It is a single goroutine, so stale
 // diagnostics never overtake newer ones.
 type publisher struct {
-	*Server
-	woken wakeup
-	sent  map[string]sent // the diagnostics last sent, by path
+	server *Server
+	woken  wakeup
+	sent   map[string]sent // the diagnostics last sent, by path
 }
 
 // sent is a published set of diagnostics, with the document.opening that it belongs to.
@@ -26,13 +26,13 @@ type sent struct {
 }
 
 func newPublisher(s *Server) *publisher {
-	return &publisher{Server: s, woken: make(wakeup, 1), sent: map[string]sent{}}
+	return &publisher{server: s, woken: make(wakeup, 1), sent: map[string]sent{}}
 }
 
 func (p *publisher) run() {
 	for {
 		select {
-		case <-p.ctx.Done():
+		case <-p.server.ctx.Done():
 			return
 		case <-p.woken:
 			p.publishLatest()
@@ -42,11 +42,11 @@ func (p *publisher) run() {
 
 // publishLatest publishes the diagnostics of the latest snapshot.
 func (p *publisher) publishLatest() {
-	defer p.recovered("publishing diagnostics", nil)
-	p.mu.Lock()
-	n := p.current
-	p.mu.Unlock()
-	found := n.diagnose(p.Server)
+	defer p.server.recovered("publishing diagnostics", nil)
+	p.server.mu.Lock()
+	n := p.server.current
+	p.server.mu.Unlock()
+	found := n.diagnose(p.server)
 	for _, path := range sortedKeys(p.sent) {
 		if _, ok := found[path]; !ok {
 			p.send(n, path, nil)
@@ -66,7 +66,7 @@ func (p *publisher) publishLatest() {
 			}
 		}
 	}
-	p.verdicts.consider(n)
+	p.server.verdicts.consider(n)
 }
 
 // send publishes a file's diagnostics, unless the client already has them.
@@ -82,7 +82,7 @@ func (p *publisher) send(n *snapshot, path string, list []finding) {
 		return
 	}
 	p.sent[path] = params
-	p.notify("textDocument/publishDiagnostics", params.publishDiagnosticsParams)
+	p.server.notify("textDocument/publishDiagnostics", params.publishDiagnosticsParams)
 }
 
 // finding pairs a diagnostic with its protocol form.
@@ -159,7 +159,7 @@ func (n *snapshot) suppressed(s *Server, d dedalus.Diagnostic, root string) bool
 		return false
 	}
 	p := n.program(s.ctx, root)
-	return p.Program == nil || !p.Datalog().HasInvariant() && p.Datalog().Never == datalog.NoRelation
+	return p.loaded == nil || !p.loaded.Datalog().HasInvariant() && p.loaded.Datalog().Never == datalog.NoRelation
 }
 
 // fileOf returns the path of the file that a position is in. The default is root.

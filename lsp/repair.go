@@ -22,7 +22,7 @@ func (q *request) repairAction(d *document, r Range) []codeAction {
 	if program == nil {
 		return nil
 	}
-	at := program.Settings().Pos
+	at := program.loaded.Settings().Pos
 	if !at.IsValid() || q.fileOf(at, program.root) != d.path || d.text.row(r.Start.Line) != at.Line {
 		return nil
 	}

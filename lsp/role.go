@@ -103,7 +103,7 @@ func (q *request) explainRole(s symbol) string {
 		return ""
 	}
 	if p := q.validProgram(s.file); p != nil {
-		nodes := p.Nodes([]string{s.name})
+		nodes := p.loaded.Nodes([]string{s.name})
 		b.WriteString("In " + shortName(p.root) + " the role has " + numeral.Count(len(nodes), "node") +
 			": `" + failure.QuoteNodes(nodes) + "`.\n\n")
 	}

@@ -213,7 +213,7 @@ func (s *scripted) settled() bool {
 	s.server.mu.Unlock()
 	for path, d := range n.docs {
 		if o := n.outline(path); o != nil && o.program {
-			if p := n.program(s.server.ctx, path); p.Program != nil && p.linted.Load() == nil {
+			if p := n.program(s.server.ctx, path); p.loaded != nil && p.linted.Load() == nil {
 				return false
 			}
 		}

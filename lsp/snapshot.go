@@ -210,12 +210,12 @@ func (n *snapshot) nearby(path string) []string {
 
 // program is a loaded and checked program of the snapshot.
 type program struct {
-	once           sync.Once
-	root           string
-	*molly.Program // nil if the program has errors
-	found          dedalus.Diagnostics
-	expected       []expect.Expectation
-	linted         atomic.Pointer[dedalus.Diagnostics] // found plus the diagnostics that need evaluation; nil until computed
+	once     sync.Once
+	root     string
+	loaded   *molly.Program // nil if the program has errors
+	found    dedalus.Diagnostics
+	expected []expect.Expectation
+	linted   atomic.Pointer[dedalus.Diagnostics] // found plus the diagnostics that need evaluation; nil until computed
 
 	written sync.Once
 	text    string // cached result of canonical
@@ -245,7 +245,7 @@ func (p *program) load(ctx context.Context, n *snapshot) {
 		}
 		return
 	}
-	p.Program, p.found = loaded, loaded.Findings()
+	p.loaded, p.found = loaded, loaded.Findings()
 	for _, s := range loaded.Sources() {
 		if s.Named {
 			list, wrong := expect.Parse(dedalus.CommentsOf(n.work.parse(s.Name, s.Text)), loaded.Program)

@@ -28,8 +28,8 @@ const (
 // time, and then runs the lints that need evaluation. Results are keyed by program and failure
 // model, so an edit that changes neither does not verify again.
 type verifier struct {
-	*Server
-	woken wakeup
+	server *Server
+	woken  wakeup
 
 	guard   sync.Mutex
 	latest  *snapshot
@@ -37,7 +37,7 @@ type verifier struct {
 }
 
 func newVerifier(s *Server) *verifier {
-	return &verifier{Server: s, woken: make(wakeup, 1), results: map[string]string{}}
+	return &verifier{server: s, woken: make(wakeup, 1), results: map[string]string{}}
 }
 
 // consider schedules the jobs of n, replacing those of earlier snapshots.
@@ -49,7 +49,7 @@ func (v *verifier) consider(n *snapshot) {
 }
 
 // stop drops all pending jobs.
-func (v *verifier) stop() { v.consider(newSnapshot(v.folders, nil)) }
+func (v *verifier) stop() { v.consider(newSnapshot(v.server.folders, nil)) }
 
 // title returns the code lens title of a finished job, or "".
 func (v *verifier) title(key string) string {
@@ -77,7 +77,7 @@ func (v *verifier) run() {
 // session ends.
 func (v *verifier) awaitChange() bool {
 	select {
-	case <-v.ctx.Done():
+	case <-v.server.ctx.Done():
 		return false
 	case <-v.woken:
 		return v.awaitQuiet()
@@ -89,7 +89,7 @@ func (v *verifier) awaitChange() bool {
 func (v *verifier) awaitQuiet() bool {
 	for {
 		select {
-		case <-v.ctx.Done():
+		case <-v.server.ctx.Done():
 			return false
 		case <-v.woken:
 		case <-time.After(debounce):
@@ -105,7 +105,7 @@ func (v *verifier) jobs() []job {
 	v.guard.Unlock()
 	var list []job
 	for _, path := range sortedKeys(n.docs) {
-		list = append(list, n.jobsOf(v.Server, path)...)
+		list = append(list, n.jobsOf(v.server, path)...)
 	}
 	return list
 }
@@ -129,20 +129,20 @@ func (v *verifier) next() (job, bool) {
 // verify runs a job, cancelling it if an edit makes it obsolete. It returns false if the session
 // ends.
 func (v *verifier) verify(j job) bool {
-	ctx, cancel := context.WithTimeoutCause(v.ctx, verifyTimeout, errVerifyTimeout)
+	ctx, cancel := context.WithTimeoutCause(v.server.ctx, verifyTimeout, errVerifyTimeout)
 	defer cancel()
-	ctx, stop := memlimit.Watch(ctx, v.options.Memory)
+	ctx, stop := memlimit.Watch(ctx, v.server.options.Memory)
 	defer stop()
 	done := make(chan string, 1)
 	go func() {
 		defer close(done)
-		defer v.recovered("verifying "+j.name, nil)
+		defer v.server.recovered("verifying "+j.name, nil)
 		done <- j.answer(ctx)
 	}()
 	for {
 		select {
 		case title := <-done:
-			if v.ctx.Err() != nil {
+			if v.server.ctx.Err() != nil {
 				return false
 			}
 			if j.done != nil {
@@ -172,8 +172,8 @@ var errVerifyTimeout = errors.New("timed out after " + verifyTimeout.String())
 
 // refresh asks the client to request code lenses again.
 func (v *verifier) refresh() {
-	if v.client.Workspace.CodeLens.RefreshSupport {
-		v.ask("workspace/codeLens/refresh", nil)
+	if v.server.client.Workspace.CodeLens.RefreshSupport {
+		v.server.ask("workspace/codeLens/refresh", nil)
 	}
 }
 
@@ -210,14 +210,14 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 		return nil
 	}
 	p := n.program(s.ctx, path)
-	if p.Program == nil {
+	if p.loaded == nil {
 		return nil
 	}
 	var list []job
-	text := p.canonical() + p.Unchecked() // a lint:ignore comment can change the verdict
-	if at := p.Settings().Pos; at.IsValid() {
+	text := p.canonical() + p.loaded.Unchecked() // a lint:ignore comment can change the verdict
+	if at := p.loaded.Settings().Pos; at.IsValid() {
 		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
-			q, err := p.Choose(ctx, molly.Options{}, molly.ChooseOptions{})
+			q, err := p.loaded.Choose(ctx, molly.Options{}, molly.ChooseOptions{})
 			if err != nil {
 				return "", err
 			}
@@ -234,7 +234,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	for _, e := range p.expected {
 		list = append(list, job{key: text + "\x00" + e.String() + "\x00" + strings.Join(e.Nodes, ","), line: e.Pos.Line, name: e.Place(),
 			ask: func(ctx context.Context) (string, error) {
-				_, difference, err := e.CheckSource(ctx, p.Program.Program)
+				_, difference, err := e.CheckSource(ctx, p.loaded.Program)
 				switch {
 				case err != nil:
 					return "", err
@@ -246,7 +246,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	}
 	return append(list, job{key: "lint", name: path, program: p, done: func() bool { return p.linted.Load() != nil },
 		ask: func(ctx context.Context) (string, error) {
-			found, err := p.Lint(ctx)
+			found, err := p.loaded.Lint(ctx)
 			if !errors.Is(context.Cause(ctx), context.Canceled) { // partial results after a timeout are still valid
 				p.linted.Store(&found)
 				s.publish.woken.signal()
@@ -257,7 +257,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 
 // canonical returns the program's text without layout and comments.
 func (p *program) canonical() string {
-	p.written.Do(func() { p.text = p.Program.Program.String() })
+	p.written.Do(func() { p.text = p.loaded.Program.String() })
 	return p.text
 }
 

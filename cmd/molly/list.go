@@ -10,7 +10,7 @@ import (
 
 // A listing prints all minimal counterexamples in order, each as soon as it is confirmed.
 type listing struct {
-	*report
+	report  *report
 	json    bool
 	printed int
 	err     error // a write error on standard output, which the tool reports on exit
@@ -19,12 +19,12 @@ type listing struct {
 // onEvent prints a confirmed counterexample. The random strategy's are sorted only at the end, so
 // they wait for printRest.
 func (l *listing) onEvent(e verify.Event) {
-	if e.Kind != verify.Confirmed || l.options.Strategy == verify.Random || l.err != nil {
+	if e.Kind != verify.Confirmed || l.report.options.Strategy == verify.Random || l.err != nil {
 		return
 	}
 	l.err = l.print(e.Finding)
 	if l.err == nil {
-		l.err = l.Flush()
+		l.err = l.report.Flush()
 	}
 }
 
@@ -33,7 +33,7 @@ func (l *listing) printRest() error {
 	if l == nil {
 		return nil
 	}
-	for _, f := range l.verdict.Findings[l.printed:] {
+	for _, f := range l.report.verdict.Findings[l.printed:] {
 		if err := l.print(f); err != nil {
 			return err
 		}
@@ -45,9 +45,9 @@ func (l *listing) printRest() error {
 func (l *listing) print(f verify.Finding) error {
 	l.printed++
 	if l.json {
-		return wire.Encode(&l.Out, wire.NewListed(l.Datalog(), f, l.options.Group))
+		return wire.Encode(&l.report.Out, wire.NewListed(l.report.Datalog(), f, l.report.options.Group))
 	}
-	return text.Listed(&l.Out, l.style, l.Subject(), l.printed, f, l.options.Group)
+	return text.Listed(&l.report.Out, l.report.style, l.report.Subject(), l.printed, f, l.report.options.Group)
 }
 
 // checkListing rejects invalid combinations with --all and --group.

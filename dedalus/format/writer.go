@@ -9,10 +9,10 @@ import (
 
 // writer writes the elements of one clause as rows.
 type writer struct {
-	*formatter
-	layout  layout
-	oneHead bool // break the line after each head
-	rule    bool
+	formatter *formatter
+	layout    layout
+	oneHead   bool // break the line after each head
+	rule      bool
 
 	code   strings.Builder // of the current row
 	indent int
@@ -39,10 +39,10 @@ func (f *formatter) write(list []element, l layout, oneHead bool) *formatter {
 		switch {
 		case e.forces:
 			w.end()
-			w.comment(e.index, w.indentation(), w.blankKept())
+			w.formatter.comment(e.index, w.indentation(), w.blankKept())
 		case e.comment && w.breaks && !e.starts && rest[0].starts:
 			w.end() // it describes the preceding code
-			w.comment(e.index, 0, false)
+			w.formatter.comment(e.index, 0, false)
 		default:
 			w.token(e, rest)
 		}
@@ -57,7 +57,7 @@ func (w *writer) end() {
 	if w.code.Len() == 0 {
 		return
 	}
-	w.add(w.first, w.indent, w.code.String(), w.blank)
+	w.formatter.add(w.first, w.indent, w.code.String(), w.blank)
 	w.code.Reset()
 }
 
@@ -84,7 +84,7 @@ const (
 // indentation returns the indentation of a new row.
 func (w *writer) indentation() int {
 	switch {
-	case len(w.list) == 0 && w.code.Len() == 0:
+	case len(w.formatter.list) == 0 && w.code.Len() == 0:
 		return 0
 	case w.depth > 0:
 		return deepest

@@ -11,11 +11,11 @@ import (
 // minimization simplifies a slow run by delta debugging. Every accepted run is slow, has no more
 // events than the previous one, and waits longest for the same event type.
 type minimization struct {
-	*diagnosis
-	best    plan
-	current *outcome // the outcome of best, with steps
-	budget  int      // the value of Result.Events at which the search stops
-	stopped bool     // the budget ran out during a phase
+	diagnosis *diagnosis
+	best      plan
+	current   *outcome // the outcome of best, with steps
+	budget    int      // the value of Result.Events at which the search stops
+	stopped   bool     // the budget ran out during a phase
 }
 
 // minimize removes activity first, which makes the runs of the second phase short, and then
@@ -56,7 +56,7 @@ func (d *diagnosis) minimize() {
 // narrow finds a small subset of n elements whose plan is accepted.
 func (m *minimization) narrow(n int, planOf func(kept []int) plan) {
 	try := func(kept []int) bool {
-		if m.err != nil || m.result.Events >= m.budget {
+		if m.diagnosis.err != nil || m.diagnosis.result.Events >= m.budget {
 			m.stopped = true
 			return false
 		}
@@ -68,10 +68,10 @@ func (m *minimization) narrow(n int, planOf func(kept []int) plan) {
 }
 
 func (m *minimization) accept(p plan) bool {
-	m.maxEvents = m.current.events
-	o := m.recorded(p)
-	if o.ending != Completed || !m.exceedsBound(o) ||
-		criticalPath(m.system.Nodes, o.steps)[0].eventType != m.result.Slow.Path[0].eventType ||
+	m.diagnosis.maxEvents = m.current.events
+	o := m.diagnosis.recorded(p)
+	if o.ending != Completed || !m.diagnosis.exceedsBound(o) ||
+		criticalPath(m.diagnosis.system.Nodes, o.steps)[0].eventType != m.diagnosis.result.Slow.Path[0].eventType ||
 		len(p.withheld) > 0 && !m.controlIsFast(p) {
 		return false
 	}
@@ -83,11 +83,11 @@ func (m *minimization) accept(p plan) bool {
 // swapped, or else the nearest good run. Withholding a message can make any system slow, and the
 // control shows that the removed events are not the reason.
 func (m *minimization) controlIsFast(p plan) bool {
-	if m.swapped != nil {
-		p.swap = m.swapped
+	if m.diagnosis.swapped != nil {
+		p.swap = m.diagnosis.swapped
 	} else {
-		withheld, prefix := p.withheld, m.slow.steps[:m.good.prefix]
-		p = m.good
+		withheld, prefix := p.withheld, m.diagnosis.slow.steps[:m.diagnosis.good.prefix]
+		p = m.diagnosis.good
 		p.withheld = withheld
 		gone := map[int]bool{}
 		for i, s := range prefix {
@@ -97,11 +97,11 @@ func (m *minimization) controlIsFast(p plan) bool {
 			}
 		}
 	}
-	m.maxEvents = m.options.Events
-	horizon := m.horizon
-	m.horizon = min(m.cutoff, horizon)
-	defer func() { m.horizon = horizon }()
-	return m.fast(m.once(p))
+	m.diagnosis.maxEvents = m.diagnosis.options.Events
+	horizon := m.diagnosis.horizon
+	m.diagnosis.horizon = min(m.diagnosis.cutoff, horizon)
+	defer func() { m.diagnosis.horizon = horizon }()
+	return m.diagnosis.fast(m.diagnosis.once(p))
 }
 
 // withhold removes groups of deliveries and timer firings, and with them everything they cause.
@@ -155,7 +155,7 @@ func (m *minimization) useMedians() {
 }
 
 func (m *minimization) races(s step) bool {
-	return m.swapped != nil && (s.key == m.swapped.first || s.key == m.swapped.second)
+	return m.diagnosis.swapped != nil && (s.key == m.diagnosis.swapped.first || s.key == m.diagnosis.swapped.second)
 }
 
 // causalPast returns the steps up to the race or the last step in happens-before order, with their

@@ -16,7 +16,7 @@ import (
 // code. The code's own states would not do: they omit the steps within an event, and the views of a
 // node that is down. Properties are evaluated only between events, when the spec has the code's state.
 type monitor struct {
-	*worker
+	worker    *worker
 	histories []*history
 	observer  *machine.Observer
 	past      []moment // to show the execution again if an explanation is revised
@@ -37,13 +37,13 @@ type moment struct {
 const unexplained = -1
 
 // ready reports whether all nodes have started, as they have in the first round of a spec.
-func (x *monitor) ready() bool { return x.started == len(x.spec.Nodes) }
+func (x *monitor) ready() bool { return x.started == len(x.worker.spec.Nodes) }
 
 // advance adds an event, yields the properties that now hold, and reports whether the observer has seen
 // a change. state is nil if the node is down.
 func (x *monitor) advance(e *node.Event, state *record, yield func(int, []datalog.Value)) (bool, error) {
-	n := x.specNode[e.Node]
-	explained := state != nil && x.mapped.Explained && !x.histories[n].ended
+	n := x.worker.specNode[e.Node]
+	explained := state != nil && x.worker.mapped.Explained && !x.histories[n].ended
 	revised := explained && x.histories[n].revised
 	if x.observer == nil || revised {
 		if err := x.replay(); err != nil {
@@ -67,7 +67,7 @@ func (x *monitor) advance(e *node.Event, state *record, yield func(int, []datalo
 
 // replay shows the past to a new observer.
 func (x *monitor) replay() error {
-	x.observer, x.latest = x.m.NewObserver(), make([]moment, len(x.spec.Nodes))
+	x.observer, x.latest = x.worker.m.NewObserver(), make([]moment, len(x.worker.spec.Nodes))
 	x.now, x.started = 0, 0
 	if err := x.showAll(); err != nil {
 		return err
@@ -83,8 +83,8 @@ func (x *monitor) replay() error {
 // play shows the passage of time, the steps of an event, and their result. Unless force is set, it
 // evaluates the properties only after a change.
 func (x *monitor) play(next moment, force bool, yield func(int, []datalog.Value)) (changed bool, err error) {
-	n := x.specNode[next.state.to]
-	if x.mapped.Clock && next.now != x.now {
+	n := x.worker.specNode[next.state.to]
+	if x.worker.mapped.Clock && next.now != x.now {
 		x.now = next.now // a lease also expires at a node that takes no step
 		if err := x.showAll(); err != nil {
 			return false, err
@@ -123,15 +123,15 @@ func (x *monitor) showAll() error {
 // show passes the latest state of a spec node to the observer, at the current time.
 func (x *monitor) show(n int) error {
 	latest := &x.latest[n]
-	t, err := x.time(slices.Index(x.specNode, n), x.now, max(x.now, latest.local))
+	t, err := x.worker.time(slices.Index(x.worker.specNode, n), x.now, max(x.now, latest.local))
 	switch {
-	case err != nil, latest.state == nil && !x.mapped.Explained:
+	case err != nil, latest.state == nil && !x.worker.mapped.Explained:
 		return err
 	case latest.state == nil:
-		return x.observer.ShowState(x.m.At(x.m.Start(n), t), true)
+		return x.observer.ShowState(x.worker.m.At(x.worker.m.Start(n), t), true)
 	case latest.event == unexplained:
 		x.observer.ShowCode(n, latest.state.view, t, latest.up)
 		return nil
 	}
-	return x.observer.ShowState(x.m.At(x.histories[n].events[latest.event].after, t), latest.up)
+	return x.observer.ShowState(x.worker.m.At(x.histories[n].events[latest.event].after, t), latest.up)
 }

@@ -190,7 +190,7 @@ func (s *steps) isSet(id datalog.RelID) bool {
 
 // effect is a rule that can send or write at a node. Several means that it can do so more than once.
 type effect struct {
-	*datalog.Rule
+	rule    *datalog.Rule
 	several bool
 }
 
@@ -198,8 +198,8 @@ type effect struct {
 func (s *steps) several(effects []effect) bool {
 	for i, e := range effects {
 		accompanies := func(other effect) bool {
-			variant := other.Head.Pos == e.Head.Pos // desugaring has split one rule
-			return !variant && s.together(other.Rule, e.Rule)
+			variant := other.rule.Head.Pos == e.rule.Head.Pos // desugaring has split one rule
+			return !variant && s.together(other.rule, e.rule)
 		}
 		if e.several || slices.ContainsFunc(effects[:i], accompanies) {
 			return true

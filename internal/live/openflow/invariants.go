@@ -56,7 +56,7 @@ func (w *walk) violation(fields string) string {
 	if fields != "" {
 		packets += " with " + fields
 	}
-	isolated := slices.Contains(w.config.Isolate, w.from) && slices.Contains(w.config.Isolate, w.to)
+	isolated := slices.Contains(w.network.config.Isolate, w.from) && slices.Contains(w.network.config.Isolate, w.to)
 	// Pings must arrive. A firewall may drop other traffic, and a router may send it to another host.
 	handled := w.delivered != "" || w.deferred || fields != "" && w.diverted
 	switch {
@@ -65,7 +65,7 @@ func (w *walk) violation(fields string) string {
 	case isolated && w.delivered != "":
 		return "isolation: " + packets + " are delivered via " + w.delivered
 	case !isolated && !handled && w.to != elsewhere:
-		return fmt.Sprintf("blackhole: %s, which is at n%d, are dropped after %s", packets, w.location[w.to], w.last)
+		return fmt.Sprintf("blackhole: %s, which is at n%d, are dropped after %s", packets, w.network.location[w.to], w.last)
 	}
 	return ""
 }
@@ -73,7 +73,7 @@ func (w *walk) violation(fields string) string {
 type hop struct{ node, inPort int }
 
 type walk struct {
-	*network
+	network               *network
 	from, to              int
 	finished              map[hop]bool // false while on the current path
 	packet                ofp.Space
@@ -93,8 +93,8 @@ func (w *walk) visit(h hop, path []string) {
 	}
 	w.finished[h], w.last = false, text
 	defer func() { w.finished[h] = true }()
-	s := w.switches[h.node]
-	e := s.table.lookup(w.packet.At(uint16(h.inPort)), w.Now())
+	s := w.network.switches[h.node]
+	e := s.table.lookup(w.packet.At(uint16(h.inPort)), w.network.Now())
 	w.deferred = w.deferred || e == nil || slices.Contains(e.outputs, ofp.PortController)
 	if e == nil {
 		return

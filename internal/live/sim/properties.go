@@ -34,7 +34,7 @@ type report struct {
 
 // properties checks the assertions of the programs, and conditions on their published state.
 type properties struct {
-	*backend
+	backend   *backend
 	satisfied map[string]bool // by name of assertion
 	// checksInvariant reports that an assertion that could have failed was evaluated.
 	checksInvariant bool
@@ -94,7 +94,7 @@ func (p *properties) read(line live.Output) {
 	if len(r.State) > 0 {
 		maps.Copy(p.nodes[line.Node].fields, r.State)
 		state, _ := json.Marshal(p.nodes[line.Node].fields)
-		p.record(live.Event{Kind: live.State, Node: p.config.Name(line.Node), Body: state})
+		p.backend.record(live.Event{Kind: live.State, Node: p.backend.config.Name(line.Node), Body: state})
 		p.evaluate(line.Node)
 	}
 	a := r.Assertion
@@ -105,7 +105,7 @@ func (p *properties) read(line live.Output) {
 	violated := a.Type == "always" && !a.Condition || a.Type == "reachability" && !a.MustHit
 	p.satisfied[a.Message] = p.satisfied[a.Message] || a.Condition
 	if violated {
-		text := fmt.Sprintf("%q is violated at %s (%s:%d)", a.Message, p.config.Name(line.Node),
+		text := fmt.Sprintf("%q is violated at %s (%s:%d)", a.Message, p.backend.config.Name(line.Node),
 			path.Base(a.Location.File), a.Location.Line)
 		if details := string(a.Details); !slices.Contains([]string{"", "null", "{}"}, details) {
 			text += fmt.Sprintf("\n  details: %.500s", details)
@@ -119,19 +119,19 @@ func (p *properties) evaluate(changed int) {
 		if !condition.Eval(p.world, changed) {
 			continue
 		}
-		text := p.config.Never[i] + " holds"
-		for n, name := range p.config.Names() {
+		text := p.backend.config.Never[i] + " holds"
+		for n, name := range p.backend.config.Names() {
 			if state := p.world.VisibleState(n); state != nil {
 				text += fmt.Sprintf("\n  %s: %.200s", name, state)
 			}
 		}
-		p.violate(&live.Violation{Kind: "never", Text: text, Property: p.config.Never[i]})
+		p.violate(&live.Violation{Kind: "never", Text: text, Property: p.backend.config.Never[i]})
 	}
 }
 
 func (p *properties) violate(v *live.Violation) {
-	if p.trace.Violation == nil {
-		p.trace.Violation = v
+	if p.backend.trace.Violation == nil {
+		p.backend.trace.Violation = v
 	}
 }
 
@@ -145,7 +145,7 @@ func (p *properties) finish() {
 		return func() string { return fmt.Sprintf("no run satisfied the assertion %q", name) }
 	}
 	declared := map[string]bool{}
-	for _, program := range p.programs {
+	for _, program := range p.backend.programs {
 		if program.Manifest != nil {
 			for _, name := range program.Manifest.Assertions {
 				declared[name] = true
@@ -158,8 +158,8 @@ func (p *properties) finish() {
 			coverage.Expect("assertion "+name, satisfied, problem(name))
 		}
 	}
-	check, traffic := coverage.Expect, len(p.hosts) == 1 || p.trace.Stats.Messages > 0
-	if !p.standalone && (traffic || slices.ContainsFunc(p.trace.Inputs, live.Input.AffectsNetwork)) {
+	check, traffic := coverage.Expect, len(p.backend.hosts) == 1 || p.backend.trace.Stats.Messages > 0
+	if !p.backend.standalone && (traffic || slices.ContainsFunc(p.backend.trace.Inputs, live.Input.AffectsNetwork)) {
 		check = coverage.Require
 	}
 	check("traffic", traffic, func() string {
@@ -167,15 +167,15 @@ func (p *properties) finish() {
 	})
 	p.clearUnfeltFaults()
 	coverage.Checked = p.checksInvariant || len(p.conditions) > 0
-	p.trace.Stats.Coverage, p.trace.Stats.Assertions = coverage, p.satisfied
+	p.backend.trace.Stats.Coverage, p.backend.trace.Stats.Assertions = coverage, p.satisfied
 }
 
 // clearUnfeltFaults marks the kinds of faults that met no packet or disk operation.
 func (p *properties) clearUnfeltFaults() {
-	for kind := range p.trace.Stats.Applied {
-		onLinks := live.Input{Fault: kind}.AffectsNetwork() && !p.standalone
+	for kind := range p.backend.trace.Stats.Applied {
+		onLinks := live.Input{Fault: kind}.AffectsNetwork() && !p.backend.standalone
 		if onLinks || kind == live.SlowDisk || kind == live.DiskFull {
-			p.trace.Stats.Applied[kind] = p.net.Felt[kind]
+			p.backend.trace.Stats.Applied[kind] = p.backend.net.Felt[kind]
 		}
 	}
 }

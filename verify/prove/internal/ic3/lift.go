@@ -5,7 +5,7 @@ import "molly/circuit"
 // lifter widens the state of a model to a cube: it keeps only the latches that justify the value
 // of some gates under the model's inputs.
 type lifter struct {
-	*solver
+	solver *solver
 	// By circuit node.
 	cost   []float32 // one more than an estimate of the latches that justify it; 0 if not known
 	needed []bool
@@ -46,13 +46,13 @@ func (f *lifter) justify(l circuit.Lit) {
 
 // reasons returns all children of a true gate, or the cheapest false child of a false gate.
 func (f *lifter) reasons(l circuit.Lit) []circuit.Lit {
-	children := f.Circuit.Children(l)
-	if len(children) == 0 || f.holds(l.Positive()) {
+	children := f.solver.Circuit.Children(l)
+	if len(children) == 0 || f.solver.holds(l.Positive()) {
 		return children
 	}
 	best := -1
 	for i, child := range children {
-		if !f.holds(child) && (best < 0 || f.estimate(child) < f.estimate(children[best])) {
+		if !f.solver.holds(child) && (best < 0 || f.estimate(child) < f.estimate(children[best])) {
 			best = i
 		}
 	}

@@ -106,7 +106,7 @@ func (r *reducer) cone(roots []datalog.RelID) []bool {
 
 // placement finds the rules that a node can evaluate alone.
 type placement struct {
-	*reducer
+	reducer *reducer
 	// shared marks the relations of which a node may lack tuples with its own location, or have others.
 	shared []bool
 	// observed marks those of them that have a rule which no node can evaluate.
@@ -132,7 +132,7 @@ func (r *reducer) site(rule *datalog.Rule) (site datalog.Term, found bool) {
 // atNode reports whether a rule derives the same tuples if each node evaluates it on its own tuples, and
 // whether their location is then that node.
 func (p *placement) atNode(rule *datalog.Rule) (evaluable, stays bool) {
-	site, found := p.site(rule)
+	site, found := p.reducer.site(rule)
 	if !found || slices.ContainsFunc(atoms(rule), func(a datalog.Atom) bool { return p.shared[a.Relation] }) {
 		return false, false
 	}
@@ -146,7 +146,7 @@ func (p *placement) atNode(rule *datalog.Rule) (evaluable, stays bool) {
 // keepsShare reports whether a rule is the frame rule of a ghost that only grows, by rules that each read
 // one node. Every node can then keep the tuples that it has added.
 func (p *placement) keepsShare(rule *datalog.Rule) bool {
-	return p.Program.GhostRule(rule) && !p.observed[rule.Head.Relation] && isFrame(rule)
+	return p.reducer.Program.GhostRule(rule) && !p.observed[rule.Head.Relation] && isFrame(rule)
 }
 
 // isFrame reports whether a rule is p(X1, …, Xk)@next :- p(X1, …, Xk).
@@ -213,30 +213,30 @@ func (r *reducer) split() error {
 }
 
 func (p *placement) addToNodes(rule *datalog.Rule) error {
-	head, ghost := rule.Head.Relation, p.Program.GhostRule(rule)
+	head, ghost := rule.Head.Relation, p.reducer.Program.GhostRule(rule)
 	for _, a := range atoms(rule) {
-		options := p.options(a.Relation)
+		options := p.reducer.options(a.Relation)
 		if options == datalog.NoRelation {
 			continue
 		}
 		// A pause does not always stop a ghost rule, but it has no inputs.
-		if p.shared[options] || ghost && p.Program.Relations[a.Relation].Choice.Optional {
+		if p.shared[options] || ghost && p.reducer.Program.Relations[a.Relation].Choice.Optional {
 			return refuse(rule.Pos, "makes a choice that belongs to no node")
 		}
 	}
-	p.Step = append(p.Step, rule)
-	if (rule.Timing == datalog.Deductive || ghost) && !p.Program.IsMayRule(rule) {
-		p.Pause = append(p.Pause, rule)
+	p.reducer.Step = append(p.reducer.Step, rule)
+	if (rule.Timing == datalog.Deductive || ghost) && !p.reducer.Program.IsMayRule(rule) {
+		p.reducer.Pause = append(p.reducer.Pause, rule)
 	}
 	if rule.Timing == datalog.Inductive {
-		p.State = with(p.State, head)
+		p.reducer.State = with(p.reducer.State, head)
 	}
-	if p.records(rule) {
-		p.Recorded = with(p.Recorded, head)
+	if p.reducer.records(rule) {
+		p.reducer.Recorded = with(p.reducer.Recorded, head)
 	}
 	returns := func(l datalog.Linearizable) bool { return requires(rule, l.Done) }
-	if p.records(rule) && slices.ContainsFunc(p.source.Linearizables, returns) {
-		p.Returns = with(p.Returns, head)
+	if p.reducer.records(rule) && slices.ContainsFunc(p.reducer.source.Linearizables, returns) {
+		p.reducer.Returns = with(p.reducer.Returns, head)
 	}
 	return nil
 }
