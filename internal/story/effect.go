@@ -69,10 +69,24 @@ func (t *teller) carries(id datalog.RelID) bool {
 	})
 }
 
-// competes reports whether a firing writes an old value while another one writes the same key.
+// competes reports whether a firing writes an old value while another one writes the same key, or has
+// written it for this round.
 func (t *teller) competes(b binding) bool {
 	head, ok := t.source(b.group())
-	return ok && t.program.Relations[head.Relation].Key != nil && len(t.find(t.keyPattern(head))) > 1
+	if !ok || t.program.Relations[head.Relation].Key == nil {
+		return false
+	}
+	key := t.keyPattern(head)
+	for id := range datalog.RelID(len(t.program.Relations)) {
+		if t.served[id] == head.Relation && t.purpose(id) == datalog.StoredHelper {
+			before := datalog.Fact{Relation: id, Args: key.Args, Time: b.time}
+			overridden := func(f eval.FactID) bool { return !agree(t.run.Args(f), head.Args) }
+			if slices.ContainsFunc(t.find(before), overridden) {
+				return true
+			}
+		}
+	}
+	return len(t.find(key)) > 1
 }
 
 // hasEffect reports whether a fact contributes to a message or to a change of any stored relation.

@@ -85,6 +85,9 @@ func (l *listing) remarksOn(e event, f eval.FactID) (list []*Step) {
 	// A message that is counted, or that an invariant reads, is not ignored. In the last round, its
 	// effects are unknown.
 	counts := slices.ContainsFunc(refusals, func(s *Step) bool { return s.Guard.Counted != datalog.NoRelation })
+	counts = counts || slices.ContainsFunc(l.teller.rules[relation], func(r *datalog.Rule) bool {
+		return r.Timing == datalog.Asynchronous && r.Aggregates()
+	})
 	message := e.step != nil && (e.step.Kind == Message || e.step.Kind == Handle)
 	if message && !counts && (!observed || refusals != nil) && e.time < l.last &&
 		!l.teller.hasEffect(f, map[eval.FactID]bool{}) {
