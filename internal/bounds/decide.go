@@ -114,6 +114,11 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	if s.err == nil && s.Verdict == nil {
 		s.Verdict, s.err = s.conclude(limited)
 	}
+	if s.err == nil && s.Verdict.Kind == verify.Counterexample {
+		simulated := s.Verdict.Simulated
+		s.Verdict = s.withoutPassing(limited, s.Verdict)
+		s.Verdict.Simulated = simulated
+	}
 	if s.err != nil {
 		return nil, s.err
 	}

@@ -28,11 +28,7 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program, work mete
 	}
 	ctx, cancel := meter.WithLimit(whole, work)
 	defer cancel()
-	s.horizon = max(known.Spec.EFF, 1)
-	if s.Settled && !s.OpenEFF {
-		s.horizon = max(s.horizon, known.Spec.CrashUntil)
-	}
-	s.slack = max(known.Spec.EOT-s.horizon-s.within, 0)
+	s.horizon, s.slack = s.position(known.Spec)
 	v, err := s.settle(ctx, true)
 	if errors.Is(err, errPostponed) && !s.Loops && s.narrow() {
 		v, err = s.settle(ctx, true)
@@ -60,6 +56,15 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program, work mete
 		v.Reason = reason
 	}
 	return v
+}
+
+// position returns the horizon and the slack of a rung that includes some bounds.
+func (s *search) position(spec failure.Spec) (horizon, slack int) {
+	horizon = max(spec.EFF, 1)
+	if s.Settled && !s.OpenEFF {
+		horizon = max(horizon, spec.CrashUntil)
+	}
+	return horizon, max(spec.EOT-horizon-s.within, 0)
 }
 
 // shrunk deletes faults and inputs from a counterexample that the solver could not minimize.
