@@ -3,7 +3,7 @@ package main
 import "molly/internal/front/flagvalue"
 
 // prototypeFlags suggests replacements for the flags and flag values of the original Molly
-// prototype, and for a flag that users expect in other commands.
+// prototype, and for flags that users expect in other commands.
 var prototypeFlags = flagvalue.Foreign{
 	Flags: map[string]string{
 		"negative-support": "this flag of the prototype is not supported, because negation is exact by default\n" +
@@ -16,7 +16,8 @@ var prototypeFlags = flagvalue.Foreign{
 			"symmetric counterexamples, use molly verify --all --group",
 		"find-all-counterexamples": "use --all: molly verify --all lists every minimal counterexample",
 
-		"cap": "only a proof takes a cap: use molly prove",
+		"against": "to compare a counterexample with the fix, use molly verify, draw or report",
+		"cap":     "only a proof takes a cap: use molly prove",
 	},
 	Words: map[string]map[string]string{
 		"strategy": {

@@ -129,7 +129,7 @@ func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
 	}
 	p.provedSafety(a.Safe, nil)
 	if a.Cap != "" && a.Safe == nil && capHelps(s.Program) {
-		p.printf("To prove safety for small values, use molly prove with --cap %s.\n", Quote(a.Cap+"=3"))
+		p.printf("To prove safety for small values, use molly prove with --cap %s.\n", Quote(a.SuggestedCap))
 	}
 	if a.Beyond != nil {
 		p.printf("  %s\n", s.witnessCommand(a.Beyond))

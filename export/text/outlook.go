@@ -20,7 +20,11 @@ func (p *printer) lateTransients(program *datalog.Program, spec failure.Spec) {
 func outlook(s Subject, f verify.Finding, why Explained) (text string) {
 	o := why.Outlook
 	if o.Clears > 0 && why.loops {
-		text = fmt.Sprintf("The loop needs further inputs or choices: without them, this scenario satisfies the invariant with --eot %d.\n", o.Clears)
+		needs := "The loop needs further inputs or choices: without them"
+		if len(f.Scenario.Crashes()) > 0 {
+			needs = "The loop needs further inputs or choices, or a later crash: without that"
+		}
+		text = fmt.Sprintf("%s, this scenario satisfies the invariant with --eot %d.\n", needs, o.Clears)
 	} else if o.Clears > 0 {
 		text = longer(s, why)
 	} else if why.mayClear && len(f.Violated) > 0 && f.Violated[0].Since > 0 && !f.Violated[0].Final(s.Program) {

@@ -330,6 +330,9 @@ func (p *printer) refuted(s Subject, r Proof) {
 	}
 	if w.Loop.To > 0 && slices.ContainsFunc(w.Scenario.Crashes(), func(f failure.Fault) bool { return f.Time >= w.Loop.To }) {
 		p.printf("\n%s a node crashes shortly before EOT. To allow time to recover from crashes too, use --settle.\n", note)
+		if s.Program.Crash != datalog.NoRelation && s.Program.TransientOf(w.Violated[0].Fact) != nil {
+			p.printf("The built-in crash holds from time 1, so a wait that begins with it begins before the node fails.\n")
+		}
 	}
 }
 
@@ -365,7 +368,7 @@ func (p *printer) unproved(s Subject, r Proof) {
 		p.printf("If the values are bounded, raise --max-values.\n")
 	} else if r.Cap != "" {
 		p.printf("If the values are bounded, raise --max-values. Otherwise, prove safety under a cap:\n  %s --cap %s\n",
-			s.ProveCommand(r.Options), Quote(r.Cap+"=3"))
+			s.ProveCommand(r.Options), Quote(r.SuggestedCap))
 	} else if r.Falling {
 		p.printf("If the values are bounded, raise --max-values. Otherwise, give the rule that lowers them a lower limit, such as K > -3.\n")
 	}

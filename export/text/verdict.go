@@ -100,8 +100,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		p.shrunk(s, r)
 	case !r.Complete:
 		p.printf("%s The search ended early: %s.\nA run confirms this counterexample, but it is not proved minimal.\n"+
-			"There may be counterexamples with fewer faults.\n", p.Paint(Doubt,
-			"Incomplete."), r.Reason)
+			"There may be counterexamples with fewer %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason, fewer(r.Findings[0]))
 		if r.Choice != nil && r.Reason == bounds.Unminimized {
 			p.printf("To let the solver take as long as it needs:\n  %s\n", s.Command("verify", nil))
 		}
@@ -117,6 +116,14 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	default:
 		p.printf("Minimal: no scenario with fewer faults violates the invariant.\n")
 	}
+}
+
+// fewer names what a smaller counterexample would have less of.
+func fewer(f verify.Finding) string {
+	if f.Scenario.Size() == 0 {
+		return "inputs"
+	}
+	return "faults"
 }
 
 // certified prints a pass and its scope.

@@ -79,6 +79,8 @@ type Answer struct {
 	Proof   *prove.Result
 	NoProof string
 	Cap     string // a relation whose growing integers prevent the proof
+	// SuggestedCap is a value for the flag --cap, if Cap is set.
+	SuggestedCap string
 	// Safe names the never invariants that are proved for all bounds, if the other invariants are not.
 	Safe []string
 	// Vacuity explains the vacuous never invariants of a proof.

@@ -54,7 +54,7 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 	case r.Verdict == prove.Counterexample:
 		s.adopt(ctx, r.Witness)
 	default:
-		s.NoProof, s.Cap = r.Reason, r.Cap
+		s.NoProof, s.Cap, s.SuggestedCap = r.Reason, r.Cap, r.SuggestedCap
 	}
 	return s.decided()
 }

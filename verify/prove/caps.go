@@ -46,6 +46,54 @@ func (c Caps) String() string {
 	return strings.Join(items, ",")
 }
 
+// initialValues returns, for each relation, the largest counter value that the failure-free run both begins
+// with and stores for its second round.
+func initialValues(ctx context.Context, p *datalog.Program, o Options) map[string]int64 {
+	spec := o.Bounded(2, 0)
+	bound, err := p.WithScenario(o.Nodes, spec, nil)
+	if err != nil {
+		return nil
+	}
+	spec.Inputs = bound.Choices()
+	run, err := verify.Judge(ctx, bound, verify.Options{Spec: spec, Nodes: o.Nodes, MaxFacts: o.MaxFacts}, nil)
+	if err != nil {
+		return nil // the searches report such errors
+	}
+	first, kept := map[string]int64{}, map[string]int64{}
+	raise := func(largest map[string]int64, c column, time int) {
+		name := bound.SourceName(c.relation)
+		for _, f := range run.Run.At(c.relation, time) {
+			largest[name] = max(largest[name], run.Run.Args(f)[c.index].Number())
+		}
+	}
+	for _, c := range slices.Concat(cycles(bound)...) {
+		raise(first, c, 1)
+		if stored(bound, c.relation) {
+			raise(kept, c, 2)
+		}
+	}
+	for name, value := range kept {
+		kept[name] = min(value, first[name])
+	}
+	return kept
+}
+
+// checkInitialValues withdraws a proof whose cap is below the value with which a relation begins. Such a cap
+// admits little more than the runs in which the node is paused.
+func (r *Result) checkInitialValues(ctx context.Context, p *datalog.Program) {
+	if r.Verdict != Proved || len(r.Options.Caps) == 0 {
+		return
+	}
+	initial := initialValues(ctx, p, r.Options)
+	for _, name := range slices.Sorted(maps.Keys(initial)) {
+		if limit, capped := r.Options.Caps[name]; capped && initial[name] > limit {
+			reason := fmt.Sprintf("%s begins with at least %d, so it exceeds the cap in its first round: raise the cap", name, initial[name])
+			*r = Result{Verdict: Unknown, Options: r.Options, Reason: reason, Latches: r.Latches}
+			return
+		}
+	}
+}
+
 // auditedRounds is how long the random runs of auditCaps have faults.
 const auditedRounds = 24
 

@@ -113,6 +113,8 @@ type Result struct {
 	Growing []string
 	Cap     string
 	Falling bool // the values decrease, so no cap limits them
+	// SuggestedCap is a value for the flag --cap, if Cap is set. It lets the counter take a few steps.
+	SuggestedCap string
 	// Searched is the largest EOT up to which a bounded search found no `never` violation, or 0.
 	Searched int
 
@@ -176,11 +178,15 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 	err := r.race(proving, p)
 	if err == nil {
 		r.auditCaps(ctx, p)
+		r.checkInitialValues(ctx, p)
 		return r, nil
 	}
 	r.Reason = err.Error()
 	if u, ok := errors.AsType[*UnsupportedError](err); ok {
 		r.Growing, r.Cap, r.Falling, err = u.Growing, u.Cap, u.falling, nil
+		if r.Cap != "" {
+			r.SuggestedCap = fmt.Sprint(r.Cap, "=", max(3, initialValues(ctx, p, o)[r.Cap]+2))
+		}
 	} else if limit, ok := errors.AsType[*eval.LimitError](err); ok {
 		r.Reason = fmt.Sprintf("one round has more than %d %s%s", limit.Limit, limit.What, eval.NameLargest(limit.Largest))
 		err = nil
