@@ -378,6 +378,28 @@ func (f *folder) foldSteps() {
 			}
 		}
 	}
+	f.unfoldInterleaved()
+}
+
+// unfoldInterleaved keeps a repeated change if a chart shows single changes of that relation in between.
+// Those would otherwise seem to follow each other.
+func (f *folder) unfoldInterleaved() {
+	type state struct {
+		node     string
+		relation datalog.RelID
+	}
+	single := map[state]int{} // the time of the latest such change
+	for _, m := range f.teller.story.Moments {
+		for _, s := range m.Steps {
+			switch key := (state{s.Node, s.Tuple.Relation}); {
+			case !s.IsChange() || f.teller.program.Relations[key.relation].Key == nil:
+			case s.Into == nil && len(s.Again) == 0 && s.Period == 0:
+				single[key] = s.Time
+			case s.Into != nil && single[key] > s.Into.Time:
+				s.unfold()
+			}
+		}
+	}
 }
 
 // isRoutine reports whether a step only states that a message has no effect, after an equal one has arrived.
