@@ -13,7 +13,7 @@ import (
 // solver's latest models and their neighbors. Models that refuted candidates in one round are
 // likely to do so in the next.
 type patterns struct {
-	sampler *sampler
+	*sampler
 	circuit *circuit.Circuit
 	drawn   []*circuit.Lanes
 	learned []*circuit.Lanes // the most recent solver models and their neighbors
@@ -44,7 +44,7 @@ func (p *patterns) simulate(ctx context.Context) error {
 		if !p.complete {
 			list = append(list, nil) // without faults
 			for len(list) < drawnLanes*circuit.LaneCount && ctx.Err() == nil {
-				list = append(list, charged(ctx, p.sampler.scenario()))
+				list = append(list, charged(ctx, p.scenario()))
 			}
 		}
 		for part := range slices.Chunk(list, circuit.LaneCount) {
@@ -77,10 +77,10 @@ func newLanes(ctx context.Context, list []failure.Scenario) *circuit.Lanes {
 
 // enumerate returns all admissible scenarios, or nil if there are more than fewScenarios.
 func (p *patterns) enumerate() []failure.Scenario {
-	if n := p.sampler.spec.Scenarios(p.sampler.nodes); !n.IsInt64() || n.Int64() > fewScenarios {
+	if n := p.spec.Scenarios(p.nodes); !n.IsInt64() || n.Int64() > fewScenarios {
 		return nil
 	}
-	return slices.Collect(p.sampler.spec.Each(p.sampler.nodes))
+	return slices.Collect(p.spec.Each(p.nodes))
 }
 
 // alwaysFalse reports whether l is false in every simulated scenario.
@@ -101,7 +101,7 @@ func (p *patterns) learn(ctx context.Context, sc failure.Scenario) *circuit.Lane
 		if ctx.Err() != nil {
 			return nil
 		}
-		list = append(list, charged(ctx, p.sampler.neighbor(sc)))
+		list = append(list, charged(ctx, p.neighbor(sc)))
 	}
 	lanes := newLanes(ctx, list)
 	p.circuit.Simulate(lanes)
