@@ -22,7 +22,7 @@ func TestShrinkKeepsAFinalViolation(t *testing.T) {
 	}
 	needed, unneeded := failure.Omit("a", "b", 1), failure.Omit("b", "a", 1)
 	o := verify.Options{Spec: failure.Spec{EOT: 4, EFF: 2}, Nodes: []string{"a", "b"}}
-	small, err := simulate.Shrink(t.Context(), p.Datalog(), o, []failure.Fault{needed, unneeded}, simulate.Fit{})
+	small, err := simulate.Shrink(t.Context(), p.Datalog(), o, []failure.Fault{needed, unneeded}, simulate.Fit{EOT: true})
 	if err != nil || len(small.Scenario) != 1 || small.Scenario[0] != needed {
 		t.Errorf("got %v, %v; want only %v", small.Scenario, err, needed)
 	}

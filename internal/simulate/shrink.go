@@ -27,7 +27,9 @@ type shrinker struct {
 	source  *datalog.Program
 	options verify.Options
 	fit     Fit
-	final   bool // no longer run can undo the failure of Scenario
+	// open means that the bounds are not given, so a run that only ends too early is no counterexample.
+	open  bool
+	final bool // no longer run can undo the failure of Scenario
 
 	evaluator *eval.Evaluator
 	terms     obligation.Terms
@@ -35,12 +37,12 @@ type shrinker struct {
 }
 
 // Shrink confirms the faults of a failing [Run], and then deletes faults and inputs for as long as the
-// run still fails. A final failure stays final. If the context ends meanwhile, it returns the smallest
-// scenario so far.
+// run still fails. If it may fit the bounds, a final failure stays final. If the context ends meanwhile, it
+// returns the smallest scenario so far.
 //
 // It fails with a *verify.InternalError if the ordinary evaluator disagrees with the run.
 func Shrink(ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault, fit Fit) (Counterexample, error) {
-	s := &shrinker{source: source, options: o, fit: fit}
+	s := &shrinker{source: source, options: o, fit: fit, open: fit != Fit{}}
 	confirming := context.WithoutCancel(ctx) // it costs no more than the run that is being confirmed
 	if err := s.prepare(confirming, o.Spec, faults); err != nil {
 		return Counterexample{}, err
@@ -108,8 +110,7 @@ func (s *shrinker) try(ctx context.Context, sc failure.Scenario) (fails bool, er
 		return false, err
 	}
 	time, final := failureTime(s.previous.Lineage, s.terms, s.Spec.EOT)
-	// Fewer faults can leave a run that merely ends before the protocol recovers.
-	if time == 0 || s.final && !final {
+	if time == 0 || s.open && s.final && !final {
 		return false, nil
 	}
 	s.Scenario, s.final = sc, final
