@@ -42,7 +42,7 @@ func (w *World) KeyConflicts(
 func KeyConflictsIn(ctx context.Context, run *eval.Run) (list []Warning) {
 	replay := func(probe *datalog.Program) (*sighting, error) { return probeRun(ctx, probe, run) }
 	for keyed := range datalog.RelID(len(run.Program().Relations)) {
-		if !repeatsKey(run, keyed) {
+		if ctx.Err() != nil || !repeatsKey(run, keyed) {
 			continue
 		}
 		if c, _ := keyConflict(run.Program(), keyed, replay); c != nil { // the run stands without the warning

@@ -84,7 +84,7 @@ func (r *Result) checkInitialValues(ctx context.Context, p *datalog.Program) {
 	if r.Verdict != Proved || len(r.Options.Caps) == 0 {
 		return
 	}
-	initial := initialValues(ctx, p, r.Options)
+	initial := initialValues(context.WithoutCancel(ctx), p, r.Options) // a timeout must not leave the proof unchecked
 	for _, name := range slices.Sorted(maps.Keys(initial)) {
 		if limit, capped := r.Options.Caps[name]; capped && initial[name] > limit {
 			reason := fmt.Sprintf("%s begins with at least %d, so it exceeds the cap in its first round: raise the cap", name, initial[name])
