@@ -124,15 +124,55 @@ const (
 	ClearedHelper   Purpose = "cleared"   // likewise post
 )
 
-// OrdersQueue reports whether a helper only serves to decide which waiting message a node takes.
-func (p Purpose) OrdersQueue() bool {
-	switch p {
-	case PresentHelper, MergedHelper, EligibleHelper, CandidateHelper, TakenHelper, DueHelper, OvertookHelper, UnfairHelper,
-		StarvesHelper, LatestHelper, TurnHelper:
-		return true
-	}
-	return false
+// traits classifies a purpose.
+type traits struct {
+	hasTuples   bool // see [Purpose.HasTuples]
+	undelivered bool // see [Program.Delivered]
+	ordersQueue bool
+	ofTimer     bool
+	ofMonitor   bool
+	ofParts     bool
 }
+
+// traits lists every purpose, so that a new one fails the exhaustiveness check until it is classified.
+func (p Purpose) traits() traits {
+	switch p {
+	case OptionHelper, ChoiceHelper, RejectedHelper, UpdateHelper, WriteHelper, StoredHelper,
+		PossibleHelper, OccursHelper, DeleteHelper, BeatenHelper, DeferredHelper, CarriedHelper,
+		NextHelper, VersionHelper, UnsyncedHelper, LosesHelper, LostHelper, RevertibleHelper,
+		RevertsHelper, RevertedHelper, OutboxHelper, AnchorHelper, AloneHelper, DurableHelper,
+		MarkedHelper, LoseHelper, ArriveHelper, SentHelper, PoolHelper, BindingHelper,
+		FlushHelper, MixedHelper, LastedHelper, OverdueHelper:
+		return traits{hasTuples: true}
+	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper,
+		RoleHelper, LeadingHelper, BranchHelper, FreshHelper, AmbiguousHelper, FailingHelper,
+		BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper, StartHelper,
+		StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper, HoldHelper, OutlastedHelper,
+		TransitHelper, CopiesHelper, CalmHelper, BeganHelper, SeenHelper, AgeHelper, AgedHelper,
+		LateHelper, ExercisedHelper, ClearedHelper:
+		return traits{}
+	case WaitingHelper, ArrivedHelper, InboxHelper, OfferedHelper, TimedHelper, BacklogHelper:
+		return traits{hasTuples: true, undelivered: true}
+	case LeavingHelper, EnclosedHelper, HistoryHelper, OrphanedHelper, ContestedHelper,
+		AddedHelper, RemovedHelper:
+		return traits{hasTuples: true, ofParts: true}
+	case PresentHelper, MergedHelper, EligibleHelper, CandidateHelper, TakenHelper, DueHelper,
+		UnfairHelper:
+		return traits{hasTuples: true, ordersQueue: true}
+	case LatestHelper, OvertookHelper, StarvesHelper, TurnHelper:
+		return traits{ordersQueue: true}
+	case ArmedHelper, TickHelper, TimeoutHelper:
+		return traits{ofTimer: true}
+	case RecordedHelper:
+		return traits{hasTuples: true, ofMonitor: true}
+	case JudgedHelper, UnorderedHelper, CrossingHelper, MonitorHelper:
+		return traits{ofMonitor: true}
+	}
+	return traits{hasTuples: true} // a source relation has no purpose
+}
+
+// OrdersQueue reports whether a helper only serves to decide which waiting message a node takes.
+func (p Purpose) OrdersQueue() bool { return p.traits().ordersQueue }
 
 // SourceName returns the name of a relation or, for a helper, of the relation that it serves.
 func (p *Program) SourceName(r RelID) string { return cmp.Or(p.Relations[r].For, p.Relations[r].Name) }
@@ -140,8 +180,7 @@ func (p *Program) SourceName(r RelID) string { return cmp.Or(p.Relations[r].For,
 // Delivered returns the relation that the tuples of r become once their node takes them, which a
 // pause or a queue can delay. For most relations that is r itself.
 func (p *Program) Delivered(r RelID) RelID {
-	switch h := &p.Relations[r]; h.Purpose {
-	case InboxHelper, OfferedHelper, TimedHelper, WaitingHelper, ArrivedHelper, BacklogHelper:
+	if h := &p.Relations[r]; h.Purpose.traits().undelivered {
 		r, _ = p.Lookup(h.For)
 	}
 	return r
@@ -156,18 +195,7 @@ func (p *Program) IsDefault(r *Rule) bool {
 
 // HasTuples reports whether a helper ends with the columns of the relation that it serves, except
 // for an envelope.
-func (p Purpose) HasTuples() bool {
-	switch p {
-	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper, RoleHelper, LeadingHelper,
-		BranchHelper, ArmedHelper, TickHelper, TimeoutHelper, JudgedHelper, UnorderedHelper, MonitorHelper,
-		CalmHelper, BeganHelper, SeenHelper, AgeHelper, AgedHelper, LateHelper, ExercisedHelper, ClearedHelper,
-		FreshHelper, AmbiguousHelper, FailingHelper, BuiltinHelper, BeginsHelper, RemainingHelper, StepHelper, OffsetHelper,
-		StartHelper, StallsHelper, SyncsHelper, CrowdedHelper, CrashedHelper,
-		HoldHelper, OutlastedHelper, TransitHelper, CopiesHelper, TurnHelper, StarvesHelper, OvertookHelper, LatestHelper:
-		return false
-	}
-	return true
-}
+func (p Purpose) HasTuples() bool { return p.traits().hasTuples }
 
 // SourceRule is FormatRule, except that it returns the source clause of a desugared rule.
 func (p *Program) SourceRule(r *Rule) string {

@@ -32,9 +32,7 @@ const (
 )
 
 // OfMonitor reports whether a helper belongs to a linearizable declaration.
-func (p Purpose) OfMonitor() bool {
-	return p == RecordedHelper || p == JudgedHelper || p == UnorderedHelper || p == CrossingHelper || p == MonitorHelper
-}
+func (p Purpose) OfMonitor() bool { return p.traits().ofMonitor }
 
 // LinearizableNamed returns the declaration that states a never property, or nil.
 func (p *Program) LinearizableNamed(name string) *Linearizable {

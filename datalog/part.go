@@ -42,9 +42,7 @@ func (p *Program) findHelper(of RelID, purpose Purpose) RelID {
 	return RelID(slices.IndexFunc(p.Relations, func(h Relation) bool { return h.For == p.Relations[of].Name && h.Purpose == purpose }))
 }
 
-func (p Purpose) ofParts() bool {
-	return slices.Contains([]Purpose{LeavingHelper, EnclosedHelper, HistoryHelper, OrphanedHelper, ContestedHelper, AddedHelper, RemovedHelper}, p)
-}
+func (p Purpose) ofParts() bool { return p.traits().ofParts }
 
 // parts adds the rules that match parts with their headers, and that abort a run in which a header
 // does not identify its parts. For a sender S, a header H and a part X:
@@ -192,6 +190,8 @@ func (p *Program) AbortReason(r *Rule, head []Value, time int) string {
 	header := func(i int) string { return FormatTuple(p.Relations[d.Header].Name, head[1+i*width:][:width]) }
 	part := FormatTuple(p.Relations[d.Relation].Name, head[len(head)-p.Relations[d.Relation].Arity():])
 	const different = "%s does not identify its parts: %s sends it %s %s at time %d, but sent it %s that part earlier"
+	// Only the errors of parts remain.
+	//exhaustive:ignore
 	switch p.Relations[r.Head.Relation].Purpose {
 	case OrphanedHelper:
 		return fmt.Sprintf("%s has no header: %s sends it at time %d without a matching %s", part, sender, time, p.Relations[d.Header].Name)
@@ -208,6 +208,8 @@ func (p *Program) AbortFix(r *Rule) string {
 	if a := p.Relations[r.Head.Relation].Abort; a != nil {
 		return a.Fix
 	}
+	// Only the errors of parts remain.
+	//exhaustive:ignore
 	switch p.Relations[r.Head.Relation].Purpose {
 	case OrphanedHelper:
 		return "send a part only in a round in which its header is sent, with the same values in the shared columns"

@@ -15,7 +15,7 @@ const (
 )
 
 // OfTimer reports whether a helper belongs to a timer.
-func (p Purpose) OfTimer() bool { return p == ArmedHelper || p == TickHelper || p == TimeoutHelper }
+func (p Purpose) OfTimer() bool { return p.traits().ofTimer }
 
 // Timed reports whether a rule has `after` or `every`.
 func (p *Program) Timed(r *Rule) bool {

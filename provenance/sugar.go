@@ -65,6 +65,19 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.AloneHelper:      {"was the only value since the last sync", "was not the only value since the last sync"},
 	datalog.DurableHelper:    {"has lost writes from here on", "has no lost writes from here on"},
 	datalog.MarkedHelper:     {"is the last durable value", "is not marked as the last durable value"},
+	datalog.AnchorHelper:     {"is read at an absolute time", "is not read at an absolute time"},
+
+	datalog.LoseHelper:      {"is kept from arriving", "is not kept from arriving"},
+	datalog.ArriveHelper:    {"arrives late", "does not arrive late"},
+	datalog.SentHelper:      {"is sent", "is not sent"},
+	datalog.PoolHelper:      {"was sent earlier", "was not sent earlier"},
+	datalog.BindingHelper:   {"has an arriving contribution", "has no arriving contribution"},
+	datalog.CrashedHelper:   {"has crashed", "has not crashed"},
+	datalog.HoldHelper:      {"is delayed", "is not delayed"},
+	datalog.OutlastedHelper: {"has a longer delay", "has no longer delay"},
+	datalog.TransitHelper:   {"is in transit", "is not in transit"},
+	datalog.CopiesHelper:    {"has that many delayed copies", "does not have that many delayed copies"},
+	datalog.FlushHelper:     {"has all its delayed copies arrive", "does not have all its delayed copies arrive"},
 
 	datalog.BacklogHelper:   {"is left from the previous round", "is not left from the previous round"},
 	datalog.PresentHelper:   {"arrives or is in the queue", "neither arrives nor is in the queue"},
@@ -97,11 +110,17 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.RecordedHelper:  {"enters the history", "does not enter the history"},
 	datalog.JudgedHelper:    {"has a new result to check", "has no new result to check"},
 	datalog.UnorderedHelper: {"has no valid order", "has no new result that rules out every order"},
+	datalog.CrossingHelper:  {"has a certain order across keys", "does not have a certain order across keys"},
 	datalog.MonitorHelper:   {"has a certain form", "does not have a certain form"},
 
-	datalog.LeavingHelper:  {"is sent", "is not sent"},
-	datalog.EnclosedHelper: {"is sent with a header", "is not sent with a header"},
-	datalog.HistoryHelper:  {"was sent earlier", "was not sent earlier"},
+	datalog.LeavingHelper:   {"is sent", "is not sent"},
+	datalog.EnclosedHelper:  {"is sent with a header", "is not sent with a header"},
+	datalog.HistoryHelper:   {"was sent earlier", "was not sent earlier"},
+	datalog.OrphanedHelper:  {"is sent without a header", "is not sent without a header"},
+	datalog.ContestedHelper: {"has two headers", "has at most one header"},
+	datalog.AddedHelper:     {"is added to a resent header", "is not added to a resent header"},
+	datalog.RemovedHelper:   {"is missing from a resent header", "is not missing from a resent header"},
+	datalog.MixedHelper:     {"is in only some waiting copies", "is in all waiting copies or none"},
 }
 
 // helperClaim returns the verb phrase, such as "is deleted", for a tuple of a relation that
@@ -152,12 +171,15 @@ func countText(p *datalog.Program, id datalog.RelID, args []datalog.Value) strin
 }
 
 // nodeSubjects has the sentence subject for each generated relation that describes a node.
+// For the other purposes, see helperSubject.
+//
+//exhaustive:ignore
 var nodeSubjects = map[datalog.Purpose]string{
 	datalog.BeginsHelper: "a pause of %s", datalog.RemainingHelper: "a pause of %s",
 	datalog.StepHelper: "the clock of %s", datalog.OffsetHelper: "the clock of %s", datalog.FailingHelper: "%s",
 	datalog.StartHelper: "the clock of %s", datalog.StallsHelper: "%s", datalog.SyncsHelper: "%s",
 	datalog.OvertookHelper: "the queue of %s", datalog.StarvesHelper: "the queue of %s", datalog.TurnHelper: "the queue of %s",
-	datalog.LatestHelper: "the queue of %s",
+	datalog.LatestHelper: "the queue of %s", datalog.CrashedHelper: "%s",
 }
 
 func (t *textWriter) purpose(n *Node) datalog.Purpose {
@@ -207,6 +229,8 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 	}
 	subject, predicate = helperSubject(p, f), helperClaim(p, f, kind)
 	// A diagram has no surrounding text, so it needs the columns that distinguish similar tuples.
+	// This refines helperClaims, which covers every purpose.
+	//exhaustive:ignore
 	switch helper.Purpose {
 	case datalog.BuiltinHelper, datalog.RoleHelper:
 		predicate = ""

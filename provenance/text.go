@@ -54,6 +54,8 @@ func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
 	line := prefix + t.claimWithPast(ids, all)
 	if purpose := t.purpose(t.graph.Node(ids[0])); purpose == datalog.RejectedHelper || purpose == datalog.DeferredHelper ||
 		purpose.OrdersQueue() || purpose == datalog.TimeoutHelper || purpose.OfMonitor() {
+		// The condition above selects the purposes.
+		//exhaustive:ignore
 		switch purpose {
 		case datalog.RejectedHelper:
 			ways = t.choiceReasons(ways)

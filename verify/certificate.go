@@ -96,8 +96,8 @@ func prove(
 			return false
 		}
 		// The direct encoding derives these from a delay, whereas the evaluator applies the delay itself.
-		switch guide.Program().Relations[f.Relation].Purpose {
-		case datalog.LoseHelper, datalog.ArriveHelper, datalog.HoldHelper:
+		purpose := guide.Program().Relations[f.Relation].Purpose
+		if purpose == datalog.LoseHelper || purpose == datalog.ArriveHelper || purpose == datalog.HoldHelper {
 			return false
 		}
 		_, possible := guide.Find(f.Relation, f.Time, f.Args)

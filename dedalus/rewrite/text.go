@@ -95,6 +95,9 @@ func (p *Program) outside(b *strings.Builder) {
 }
 
 // faultNotes defines the helper relations whose tuples are faults.
+// The other helpers need no note.
+//
+//exhaustive:ignore
 var faultNotes = map[datalog.Purpose]string{
 	datalog.BeginsHelper: "(Node, Rounds) is a fault: Node pauses for that many rounds.",
 	datalog.StallsHelper: "(Node, Rounds) is a fault: the messages of this step leave that many rounds later.",

@@ -66,6 +66,8 @@ func (m *model) describe(f datalog.Fact) string {
 		return "[" + m.program.MessageName(f.Relation, f.Args[0], f.Args[1:]) + " is delayed]"
 	}
 	subject, predicate := provenance.Phrase(m.program, f, true)
+	// This refines Phrase, which covers every purpose.
+	//exhaustive:ignore
 	switch d := m.program.PartOf(f.Relation); m.program.Relations[f.Relation].Purpose {
 	case datalog.PoolHelper:
 		predicate = "was sent by " + quote(f.Args[0].Text())

@@ -67,7 +67,7 @@ func tooLarge(err error) bool {
 // faultsOf lists the admissible faults of some kinds.
 func (s *subject) faultsOf(kinds ...failure.Kind) (list []failure.Fault) {
 	if s.faults == nil {
-		s.faults = map[failure.Kind][]failure.Fault{}
+		s.faults = make(map[failure.Kind][]failure.Fault)
 		for _, f := range s.Spec.Faults(s.Nodes) {
 			s.faults[f.Kind] = append(s.faults[f.Kind], f)
 		}

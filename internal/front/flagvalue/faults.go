@@ -18,7 +18,7 @@ type Faults struct {
 
 // Register adds a flag for each kind. --twice also accepts yes or no, which is passed on to wider.
 func (f *Faults) Register(c *cobra.Command, wider *Wider) {
-	f.wider, f.texts = wider, map[failure.Kind]*[]string{}
+	f.wider, f.texts = wider, make(map[failure.Kind]*[]string)
 	for k := range failure.AllKinds() {
 		d := k.Description()
 		usage := fmt.Sprintf("%s: `%s`, such as %s (repeatable)", d.Usage, d.Syntax, d.Example)
