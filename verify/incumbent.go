@@ -9,6 +9,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
+	"molly/internal/base/meter"
 )
 
 // Time allowed to shrink and confirm the best counterexample so far after a limit ends the search.
@@ -16,6 +17,9 @@ const (
 	shrinkGrace  = 150 * time.Millisecond
 	confirmGrace = 5 * time.Second
 )
+
+// shrinkGates replaces shrinkGrace under a work limit: the number of gates that may be evaluated.
+const shrinkGates = 10_000_000
 
 // incumbent is the smallest counterexample that a solver has found so far.
 type incumbent struct {
@@ -91,16 +95,32 @@ func (s *search) salvage() error {
 	if s.incumbent.circuit == nil {
 		return nil
 	}
+	sc := s.incumbent.shrink(s.shrinkingGrace())
+	ctx := context.WithoutCancel(s.ctx)
+	if !meter.Limited(ctx) {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, confirmGrace)
+		defer cancel()
+	}
+	err := s.report(ctx, sc)
+	s.verdict.Salvaged = err == nil
+	return err
+}
+
+// shrinkingGrace returns a function that reports whether salvage may evaluate one more scenario.
+func (s *search) shrinkingGrace() func() bool {
+	if meter.Limited(s.ctx) { // the result must not depend on the clock
+		gates := shrinkGates
+		return func() bool {
+			gates -= s.incumbent.circuit.Len()
+			return gates > 0
+		}
+	}
 	deadline := time.Now().Add(confirmGrace) // a size limit should give a repeatable result
 	if s.ctx.Err() != nil {
 		deadline = time.Now().Add(shrinkGrace)
 	}
-	sc := s.incumbent.shrink(func() bool { return time.Now().Before(deadline) })
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), confirmGrace)
-	defer cancel()
-	err := s.report(ctx, sc)
-	s.verdict.Salvaged = err == nil
-	return err
+	return func() bool { return time.Now().Before(deadline) }
 }
 
 // report confirms a counterexample by a concrete run and adds it to the verdict.

@@ -136,10 +136,25 @@ func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
 	}
 	switch {
 	case errors.Is(a.Limit, meter.ErrExhausted):
-		p.printf("To search further, use --effort %d.\n", min(5*a.Effort, bounds.MaxEffort))
+		p.moreEffort(a)
 	case a.Limit != nil && !printed(bounds.DescribeLimit(a.Limit)):
 		p.printf("The search stopped here: %s.\n", bounds.DescribeLimit(a.Limit))
 	}
+}
+
+// unresolved prints a violation whose longer run a limit has ended.
+func (p *printer) unresolved(s Subject, a *bounds.Answer) {
+	p.printf("%s: a run of %s violates its invariant, but a longer run might recover\n", p.Paint(Doubt, "unknown"), s.Name())
+	run := verify.Judged{Scenario: a.Unresolved.Scenario, Violated: a.Unresolved.Violated}
+	p.finding(s, verify.Finding{Judged: run}, Explained{}, 0)
+	p.printf("\nThe violation could be followed only until time %d: %s.\n", a.Lasts, bounds.DescribeLimit(a.Limit))
+	if errors.Is(a.Limit, meter.ErrExhausted) {
+		p.moreEffort(a)
+	}
+}
+
+func (p *printer) moreEffort(a *bounds.Answer) {
+	p.printf("To search further, use --effort %d.\n", min(5*a.Effort, bounds.MaxEffort))
 }
 
 // chosenBounds names the bounds of a counterexample that Molly has chosen.

@@ -42,6 +42,8 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 		p.holdsAlways(s, r)
 	case r.Kind == verify.Certified:
 		p.certified(s, r)
+	case r.Choice != nil && r.Choice.Unresolved != nil:
+		p.unresolved(s, r.Choice)
 	case r.Choice != nil:
 		p.printf("%s: no bounds of %s could be certified: %s\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
 		p.unprovedChoice(s, r.Choice)

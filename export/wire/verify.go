@@ -73,6 +73,8 @@ type Verify struct {
 	Chosen *Reach `json:"chosen,omitempty"`
 	// without EOT or EFF, the never invariants that are proved for all bounds, although the others are not
 	Proved []string `json:"proved_invariants,omitempty"`
+	// without EOT or EFF, a violation under spec that a longer run might clear; a limit has ended that run
+	Unresolved *Counterexample `json:"unresolved,omitempty"`
 	// with --look-further, the result of a short search beyond certified bounds, or with one more node
 	Further *Reach `json:"further,omitempty"`
 	// the verdict on each invariant and reachability claim

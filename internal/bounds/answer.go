@@ -1,7 +1,7 @@
 // Package bounds verifies a program whose EOT or EFF is not given.
 //
 // A proof for all bounds (proof.go) takes turns with searches under growing bounds (ladder.go) and with
-// random runs (simulation.go). A violation counts only if it outlasts a much longer run (continuation.go),
+// random runs (simulation.go). A violation counts only if it outlasts a much longer run (violation.go),
 // and long runs audit a pass (audit.go). All limits are counted in work, so the answer is the same on every machine.
 package bounds
 
@@ -28,10 +28,13 @@ const (
 // Problem is a verification problem whose bounds may be open.
 type Problem struct {
 	Program *datalog.Program // before datalog.Program.WithChoices
-	// Options has Spec, Nodes, Outcomes and MaxFacts. An open bound of Spec is ignored.
+	// Options has Spec, Nodes, Outcomes, MaxFacts, and Progress for each bounded search. An open
+	// bound of Spec is ignored.
 	verify.Options
 	OpenEOT, OpenEFF bool
 }
+
+func (p Problem) open() bool { return p.OpenEOT || p.OpenEFF }
 
 // Open returns the problem that some settings define for a program, or nil if both bounds are set. It
 // fails like [dedalus.Program.Setting].
@@ -87,6 +90,9 @@ type Answer struct {
 	Vacuity []string
 	// Beyond is a counterexample that a given bound excludes, or nil.
 	Beyond *prove.Witness
+	// Unresolved is a violation that a limit has kept from being followed beyond the time Lasts, or nil.
+	// A longer run might clear it, so the verdict is unknown.
+	Unresolved *prove.Witness
 	// Settled means that crashes were assumed to stop in time for the protocol to react.
 	Settled bool
 	// Lasts is, for a violation that is checked at EOT, a much later time at which the scenario still

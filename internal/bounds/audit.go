@@ -55,12 +55,9 @@ func (s *search) confirm(ctx context.Context, suspect simulate.Suspect) bool {
 		s.err = &verify.InternalError{Text: text}
 		return true
 	}
-	run := &failingRun{suspect.Spec, suspect.Faults, suspect.Final}
-	if !run.final {
-		// The budget must not discard a finding, and the run that shows whether it lasts has its own limit.
-		if later, violated, _ := s.future(context.WithoutCancel(ctx), run); !violated || later.Clears > 0 {
-			return false
-		}
+	run := &violation{spec: suspect.Spec, faults: suspect.Faults, final: suspect.Final}
+	if later, err := s.pursue(ctx, run); err != nil || later.Clears > 0 {
+		return false
 	}
 	s.simulated = run
 	return true

@@ -5,28 +5,18 @@ import (
 	"context"
 	"slices"
 
-	"molly/datalog"
-	"molly/eval"
 	"molly/failure"
 	"molly/internal/obligation"
 	"molly/verify"
 )
 
-// continueRun follows a counterexample beyond its EOT. Both times of the result are 0 if the violation
-// is final. p must have the inputs of o.Spec.
-func continueRun(ctx context.Context, p *datalog.Program, o verify.Options, found verify.Judged) (obligation.Future, error) {
-	if slices.ContainsFunc(found.Violated, func(v verify.Violation) bool { return v.Final(p) }) {
-		return obligation.Future{}, nil
-	}
-	return follow(ctx, p, o, found.Scenario)
-}
-
-func follow(ctx context.Context, p *datalog.Program, o verify.Options, sc failure.Scenario) (obligation.Future, error) {
-	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
+// follow continues a run beyond its EOT. It fails like [obligation.Follow].
+func (p Problem) follow(ctx context.Context, spec failure.Spec, faults []failure.Fault) (obligation.Future, error) {
+	r, err := p.prepare(spec, faults)
 	if err != nil {
 		return obligation.Future{}, err
 	}
-	return obligation.Follow(ctx, ev, o.Spec, sc, o.Outcomes == verify.FailureFree)
+	return obligation.Follow(ctx, obligation.Slice(r.evaluator, spec), r.spec, r.scenario, p.Outcomes == verify.FailureFree)
 }
 
 // withoutPassing lengthens a counterexample with a final violation until its other violations have cleared,
@@ -37,7 +27,7 @@ func (s *search) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.
 	if !s.OpenEOT || final(found.Violated[0]) || !slices.ContainsFunc(found.Violated, final) {
 		return v
 	}
-	later, err := follow(ctx, p, s.options(v.Spec), found.Scenario)
+	later, err := s.follow(ctx, v.Spec, found.Scenario)
 	if err != nil || later.Clears == 0 {
 		return v
 	}
@@ -49,7 +39,7 @@ func (s *search) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.
 			return withoutGuesses(longer)
 		}
 	}
-	longer, _, err := s.replay(ctx, spec, found.Scenario)
+	longer, err := s.replay(ctx, spec, found.Scenario)
 	if longer == nil || err != nil {
 		return v
 	}

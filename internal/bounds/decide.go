@@ -15,6 +15,7 @@ import (
 	"molly/internal/clock"
 	"molly/internal/implies"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // search is the state of one call of Decide. Its tasks never run at the same time.
@@ -41,10 +42,12 @@ type search struct {
 	first          failure.Spec // the first rung
 	atTop          bool         // the last horizon is certified
 	narrowed       narrowing
-	certified      []*verify.Verdict // by growing horizon
-	found          *verify.Verdict   // a counterexample that no longer run clears
-	exactWork      meter.Work        // of the ladder and the proof
-	simulated      *failingRun
+	certified      []*verify.Verdict                    // by growing horizon
+	found          *verify.Verdict                      // a counterexample that no longer run clears
+	exactWork      meter.Work                           // of the ladder and the proof
+	simulated      *violation                           // a random run that no longer run clears
+	violations     []*violation                         // all that were seen, and that no longer run has cleared
+	unwitnessed    *prove.Result                        // see witnessClaims
 	bound          map[*verify.Verdict]*datalog.Program // see Answer.Bound
 	err            error                                // see fatal
 }
@@ -82,15 +85,19 @@ func newSearch(p Problem) *search {
 // Decide finds a minimal counterexample under some bounds, proves that there is none, or certifies the
 // largest bounds that it can. If the context ends, it returns the best answer so far.
 func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
+	o.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
+	return decideWithin(ctx, p, o, meter.Work(o.Effort)*meter.Second)
+}
+
+func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*Answer, error) {
 	if err := p.Outcomes.Check(p.Program); err != nil {
 		return nil, err
 	}
 	s, start := newSearch(p), time.Now()
-	s.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
+	s.Effort = o.Effort
 	if o.Progress != nil {
 		s.progress = o.Progress
 	}
-	work := meter.Work(s.Effort) * meter.Second
 	s.top, s.NoProof, s.unprovable = s.lastHorizon(s.Effort), o.NoProof, o.NoProof != ""
 	if o.Least != nil {
 		s.top = max(s.horizonOf(*o.Least), s.reach+modestRounds)
@@ -103,13 +110,17 @@ func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 
 	limited, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
+	var modest *verify.Verdict
+	if o.Modest && s.err == nil && s.found == nil && s.simulated == nil && (s.Proof != nil || s.passes()) {
+		modest = s.modest(limited)
+	}
+	s.resolve(ctx, work)
 	switch {
 	case s.err != nil:
 	case s.found != nil:
 		s.Verdict = s.minimize(limited, o.Fix, work)
-	case s.simulated != nil:
-	case o.Modest && (s.Proof != nil || s.passes()):
-		s.Verdict = s.modest(limited)
+	case s.simulated == nil && (s.Proof != nil || s.violations == nil):
+		s.Verdict = modest
 	}
 	if s.err == nil && s.Verdict == nil {
 		s.Verdict, s.err = s.conclude(limited)
@@ -161,11 +172,11 @@ func (s *search) race(ctx context.Context, work, share, simulationWork meter.Wor
 		}
 	}
 	climb := func(ctx context.Context) bool {
-		s.Limit = s.climb(ctx, func() bool { return false })
-		if s.atTop {
+		s.Limit = s.climb(ctx, s.witnessClaims)
+		if s.atTop && !s.witnessClaims() {
 			s.fillGaps(ctx)
 		}
-		return s.found != nil || s.err != nil
+		return s.decided()
 	}
 	random := func(ctx context.Context) bool {
 		limited, cancel := sampling.Limit(ctx)
@@ -212,6 +223,9 @@ func exercises(v *verify.Verdict) bool {
 func (s *search) conclude(ctx context.Context) (*verify.Verdict, error) {
 	if s.Proof != nil {
 		return s.proofVerdict(ctx)
+	}
+	if s.simulated == nil && s.violations != nil {
+		return s.unresolvedVerdict(ctx)
 	}
 	v, err := s.bestVerdict(ctx)
 	tooHard := !s.atTop && s.Limit != nil && !errors.Is(s.Limit, errEndsEarly) && !errors.Is(s.Limit, errPostponed)

@@ -38,12 +38,13 @@ func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(stri
 
 func (s *search) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
 	s.race(ctx, work, furtherShare, work/simulationPart)
+	s.resolve(ctx, work)
 	s.Verdict = s.found
 	if s.found == nil && s.simulated != nil && s.Proof == nil && s.err == nil {
 		limited, cancel := meter.WithLimit(ctx, work/simulationPart)
 		defer cancel()
 		s.Verdict, s.err = s.simulatedVerdict(limited)
-	} else if s.found == nil && s.passes() {
+	} else if s.found == nil && s.violations == nil && s.passes() {
 		s.Verdict = s.largest()
 	}
 	return &s.Answer, s.err

@@ -222,6 +222,9 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 		return nil, later, err
 	}
 	o.Progress = func(e verify.Event) {
+		if s.Options.Progress != nil {
+			s.Options.Progress(e)
+		}
 		if g := e.Growth; e.Kind == verify.Grounding && g.Largest != "" && g.Time > 1 {
 			s.grows(g.Largest, datalog.Position{})
 		}
@@ -234,14 +237,17 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 	if fatal(err) {
 		s.err = &Error{spec, err}
 	}
-	// What a stopped search salvages depends on the clock, so it is discarded.
-	err = cmp.Or(context.Cause(ctx), err)
-	if err != nil {
-		return nil, later, err
+	if v == nil {
+		return nil, later, cmp.Or(context.Cause(ctx), err)
 	}
 	s.bound[v] = p
-	if v.Kind == verify.Counterexample {
-		later, err = continueRun(ctx, p, o, v.Findings[0].Judged)
+	if v.Kind == verify.Counterexample { // a stopped search can have one too
+		var unfinished error
+		later, unfinished = s.pursue(ctx, s.violationOf(v))
+		err = cmp.Or(err, unfinished)
+	}
+	if err != nil {
+		return nil, later, cmp.Or(context.Cause(ctx), err)
 	}
 	if v.Kind == verify.Certified || later.Clears > 0 {
 		meter.Charge(ctx, sizeWork*meter.Work(v.Size.Nodes+v.Size.Question.Clauses))

@@ -10,7 +10,6 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/implies"
-	"molly/internal/obligation"
 	"molly/internal/simulate"
 	"molly/verify"
 )
@@ -46,7 +45,10 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program, work mete
 		known = s.shrunk(whole, known)
 	}
 	// The whole program may have other inputs and further violations.
-	v, _, err = s.replay(context.WithoutCancel(ctx), known.Spec, known.Findings[0].Scenario)
+	v, err = s.replay(context.WithoutCancel(ctx), known.Spec, known.Findings[0].Scenario)
+	if TooLarge(err) { // the search derived fewer relations than a whole run does
+		v = withoutGuesses(known)
+	}
 	if v == nil {
 		s.err = cmp.Or(s.err, err, error(&verify.InternalError{Text: "a counterexample does not replay"}))
 		return nil
@@ -74,12 +76,22 @@ func (s *search) shrunk(ctx context.Context, known *verify.Verdict) *verify.Verd
 	if err != nil {
 		return known
 	}
-	v, later, err := s.replay(ctx, small.Spec, small.Scenario)
-	if v == nil || err != nil || later.Clears > 0 {
+	v, _ := s.replay(ctx, small.Spec, small.Scenario) // an error leaves the known one
+	if v == nil || !s.lasts(ctx, v) {
 		return known
 	}
-	v.Strategy, s.Lasts, s.Loops = known.Strategy, later.Lasts, false
+	v.Strategy, s.Loops = known.Strategy, false
 	return v
+}
+
+// lasts reports whether a shrunk counterexample is known to outlast a longer run, and then sets Lasts.
+func (s *search) lasts(ctx context.Context, v *verify.Verdict) bool {
+	later, err := s.pursue(ctx, s.violationOf(v))
+	if err != nil || later.Clears > 0 {
+		return false
+	}
+	s.Lasts = later.Lasts
+	return true
 }
 
 // withoutGuesses leaves a property undecided if its status may be due to the bounds, which were chosen for
@@ -100,12 +112,13 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 	if s.Lasts == 0 || !s.OpenEOT {
 		return v
 	}
-	eot := activeUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
+	eot := recoveringUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
 	if fix != nil {
 		fixed := newSearch(Problem{fix, s.Options, s.OpenEOT, s.OpenEFF})
-		eot = max(eot, activeUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
+		eot = max(eot, recoveringUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
 		// The replay on the fix reports an error in it.
-		if _, later, err := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); err == nil {
+		if failing, _ := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); failing != nil {
+			later, _ := fixed.pursue(ctx, fixed.violationOf(failing))
 			eot = max(eot, later.Clears)
 		}
 	}
@@ -120,14 +133,15 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 }
 
 // replay runs a scenario on the whole problem. The verdict is nil unless the scenario is admissible
-// under these bounds and violates an invariant.
-func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (v *verify.Verdict, later obligation.Future, err error) {
-	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(s.Nodes))); err != nil {
-		return nil, later, err
+// under these bounds and violates an invariant. The context limits only the listing of the inputs,
+// because its end must not discard a finding.
+func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (v *verify.Verdict, err error) {
+	if err := spec.Validate(len(s.Nodes)); err != nil {
+		return nil, err
 	}
 	p, err := s.Program.ForRuns(ctx, s.Nodes, spec, sc)
 	if err != nil {
-		return nil, later, err
+		return nil, err
 	}
 	return s.replayOn(ctx, p, spec, sc)
 }
@@ -135,7 +149,7 @@ func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scena
 // replayOn is replay for a program that has the inputs of the scenario.
 func (s *search) replayOn(
 	ctx context.Context, p *datalog.Program, spec failure.Spec, sc failure.Scenario,
-) (v *verify.Verdict, later obligation.Future, err error) {
+) (v *verify.Verdict, err error) {
 	o := s.options(spec)
 	o.Spec.Inputs = p.Choices()
 	// A random run can name the default of a choice, which the whole list leaves out.
@@ -144,19 +158,14 @@ func (s *search) replayOn(
 		return err != nil && f.IsChoice()
 	}))
 	if err != nil || sc.Admissible(o.Spec, s.Nodes) != nil {
-		return nil, later, nil
+		return nil, nil
 	}
-	run, err := verify.Judge(ctx, p, o, sc)
+	run, err := verify.Judge(context.WithoutCancel(ctx), p, o, sc)
 	if err != nil || len(run.Violated) == 0 {
-		return nil, later, err
-	}
-	if s.OpenEOT || s.OpenEFF {
-		if later, err = continueRun(ctx, p, o, *run); err != nil {
-			return nil, later, err
-		}
+		return nil, err
 	}
 	run.Run = nil
 	v = s.newVerdict(verify.Counterexample, spec, p)
 	v.Findings, v.Executions = []verify.Finding{{Judged: *run, Alike: 1}}, 1
-	return v, later, nil
+	return v, nil
 }

@@ -42,29 +42,71 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 	}
 	s.Safe = r.ProvedInvariants()
 	switch {
+	case s.decided(): // by another search, which has ended this one
+	case r.Verdict == prove.Counterexample:
+		s.adopt(ctx, r.Witness)
+	case errors.As(err, new(*verify.ProgramError)) && s.OpenEOT && s.OpenEFF:
+		s.err = s.shrunkError(ctx, r.Witness, err)
 	case ctx.Err() != nil:
 	case errors.As(err, new(*verify.InternalError)):
 		s.err = err
-	case fatal(err) && s.OpenEOT && s.OpenEFF:
-		s.err = s.shrunkError(ctx, r.Witness, err)
-	case r.Verdict == prove.Proved && !s.fits(r):
+	case r.Verdict == prove.Proved && !s.OpenEOT && s.Spec.EOT-r.Recovery < max(s.first.EFF, 1):
 		s.NoProof = "the spec holds only in runs that are longer than the given EOT"
 	case r.Verdict == prove.Proved:
-		s.Proof = r
-	case r.Verdict == prove.Counterexample:
-		s.adopt(ctx, r.Witness)
+		s.unwitnessed = r
+		s.NoProof = "the invariants hold, but a claim was reached only beyond the given bound"
+		s.witnessClaims()
 	default:
 		s.NoProof, s.Cap, s.SuggestedCap = r.Reason, r.Cap, r.SuggestedCap
 	}
 	return s.decided()
 }
 
-// fits reports whether a given EOT leaves time for the recovery and the claims of a proof.
-func (s *search) fits(proof *prove.Result) bool {
-	last := s.Spec.EOT - proof.Recovery // the latest EFF
-	return s.OpenEOT || last >= max(s.first.EFF, 1) && !slices.ContainsFunc(proof.Properties, func(q prove.Property) bool {
-		return q.Witness != nil && (q.Witness.Spec.EOT > s.Spec.EOT || s.OpenEFF && q.Witness.Spec.EFF > last)
-	})
+// witnessClaims accepts a proof once each claim has a witness within the given bound, and reports whether
+// it has. The prover knows no bounds, so the ladder may have to supply such a witness.
+func (s *search) witnessClaims() bool {
+	proof := s.unwitnessed
+	if proof == nil {
+		return false
+	}
+	for i, q := range proof.Properties {
+		if q.Witness == nil || s.verdictOnly {
+			continue
+		}
+		candidates := append([]*prove.Witness{q.Witness}, s.certifiedWitnesses(q.Name)...)
+		fitting := slices.IndexFunc(candidates, func(w *prove.Witness) bool { return s.admits(w, proof.Recovery) })
+		if fitting < 0 {
+			return false
+		}
+		proof.Properties[i].Witness = candidates[fitting]
+	}
+	s.Proof = proof
+	return true
+}
+
+// certifiedWitnesses returns the runs in which the ladder has reached a claim.
+func (s *search) certifiedWitnesses(claim string) (list []*prove.Witness) {
+	for _, v := range s.certified {
+		for _, q := range v.PropertiesWith(verify.StatusReached) {
+			if q.Name == claim {
+				list = append(list, &prove.Witness{Spec: v.Spec, Scenario: q.Scenario})
+			}
+		}
+	}
+	return list
+}
+
+// admits reports whether a run is within the given bound, and leaves some time for recovery.
+func (s *search) admits(w *prove.Witness, recovery int) bool {
+	switch {
+	case !s.OpenEOT:
+		return w.Spec.EOT <= s.Spec.EOT && w.Spec.EFF <= s.Spec.EOT-recovery
+	case !s.OpenEFF:
+		spec := w.Spec
+		spec.EOT, spec.EFF = max(spec.EOT, s.Spec.EFF), s.Spec.EFF
+		return w.Scenario.Admissible(spec, s.Nodes) == nil
+	}
+	return true
 }
 
 // Refuted reports whether a proof attempt shows, within some effort, that no recovery time is enough.
@@ -80,7 +122,7 @@ func Refuted(ctx context.Context, p Problem, effort int) bool {
 func (s *search) shrunkError(ctx context.Context, w *prove.Witness, err error) error {
 	small, failed := simulate.Shrink(ctx, s.Program, s.options(w.Spec), w.Scenario, simulate.Fit{EOT: true, EFF: true})
 	if failed == nil {
-		if _, _, again := s.replay(ctx, small.Spec, small.Scenario); errors.As(again, new(*verify.ProgramError)) {
+		if _, again := s.replay(ctx, small.Spec, small.Scenario); errors.As(again, new(*verify.ProgramError)) {
 			return &Error{small.Spec, again}
 		}
 	}
@@ -109,20 +151,31 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness) {
 	if s.OpenEFF {
 		spec.EFF = min(w.Spec.EFF, spec.EOT)
 	}
-	v, later, err := s.replay(ctx, spec, w.Scenario)
+	const beyond = "the invariant is violated beyond the given bound"
+	v, err := s.replay(ctx, spec, w.Scenario)
+	if err != nil {
+		s.NoProof = DescribeLimit(err)
+		s.violations = append(s.violations, &violation{spec: spec, faults: w.Scenario, limit: err})
+		return
+	} else if v == nil {
+		s.Beyond, s.NoProof = w, beyond
+		return
+	}
+	seen := s.violationOf(v)
+	later, err := s.pursue(ctx, seen)
 	// A transient tuple that a loop keeps is stuck, even if the loop needs inputs. In contrast, each
 	// input of such a loop can add a new tuple to pre, which is merely late.
 	stuck := w.Loop.To > 0 && slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Since > 0 })
 	switch {
-	case ctx.Err() != nil:
-	case err != nil:
-		s.NoProof = DescribeLimit(err)
-	case v == nil, later.Clears > 0 && !s.OpenEOT:
-		s.Beyond, s.NoProof = w, "the invariant is violated beyond the given bound"
-	case later.Clears > 0 && !stuck:
-		s.NoProof, s.refuted = Postponed, true
+	case err == nil && later.Clears == 0:
+		s.accept(seen)
+	case !s.OpenEOT:
+		s.Beyond, s.NoProof = w, beyond
+	case stuck:
+		s.accept(seen)
+		s.Loops = true
 	default:
-		s.found, s.Lasts, s.Loops = v, later.Lasts, later.Clears > 0
+		s.NoProof, s.refuted = Postponed, true
 	}
 }
 

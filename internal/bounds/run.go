@@ -36,7 +36,11 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 	if spec.EOT > dedalus.LargestEOT {
 		return spec, fmt.Errorf("time %d is beyond the limit of %d", spec.EOT, dedalus.LargestEOT)
 	}
-	run, err := watch(ctx, p, spec.Allowing(faults), faults)
+	r, err := p.prepare(spec.Allowing(faults), faults)
+	if err != nil {
+		return spec, err
+	}
+	run, err := r.watch(ctx)
 	if err != nil {
 		return spec, err
 	}
@@ -67,7 +71,25 @@ func ShortHorizon(ctx context.Context, p Problem) int {
 // activeUntil returns the last time at which a scenario does something new, other than counting. It
 // returns 0 if the scenario cannot be run.
 func activeUntil(ctx context.Context, p Problem, spec failure.Spec, sc failure.Scenario) int {
-	run, err := watch(ctx, p, spec, sc)
+	r, err := p.prepare(spec, sc)
+	if err != nil {
+		return 0
+	}
+	return r.activeUntil(ctx)
+}
+
+// recoveringUntil is like [activeUntil], but ignores the state that cannot affect recovery.
+func recoveringUntil(ctx context.Context, p Problem, spec failure.Spec, sc failure.Scenario) int {
+	r, err := p.prepare(spec, sc)
+	if err != nil {
+		return 0
+	}
+	r.evaluator = obligation.Slice(r.evaluator, spec)
+	return r.activeUntil(ctx)
+}
+
+func (r preparedRun) activeUntil(ctx context.Context) int {
+	run, err := r.watch(ctx)
 	if err != nil {
 		return 0
 	}
@@ -92,9 +114,15 @@ func repeatsFrom(run *eval.Run) (last int) {
 	return last
 }
 
-// watch runs a scenario well beyond the EOT of spec.
-func watch(ctx context.Context, p Problem, spec failure.Spec, faults []failure.Fault) (*eval.Run, error) {
-	o := p.options(spec)
+// preparedRun is a scenario with an evaluator that has only its inputs.
+type preparedRun struct {
+	source    *datalog.Program
+	evaluator *eval.Evaluator
+	spec      failure.Spec
+	scenario  failure.Scenario
+}
+
+func (p Problem) prepare(spec failure.Spec, faults []failure.Fault) (*preparedRun, error) {
 	if err := spec.Validate(len(p.Nodes)); err != nil {
 		return nil, err
 	}
@@ -102,26 +130,28 @@ func watch(ctx context.Context, p Problem, spec failure.Spec, faults []failure.F
 	if err != nil {
 		return nil, err
 	}
-	o.Spec.Inputs = bound.Choices()
-	sc, err := o.Spec.Inputs.FindAll(faults)
+	spec.Inputs = bound.Choices()
+	sc, err := spec.Inputs.FindAll(faults)
 	if err != nil {
 		return nil, err
 	}
 	ev, err := eval.New(bound, p.Nodes, eval.Options{MaxFacts: p.MaxFacts})
-	if err != nil {
-		return nil, err
-	}
-	least := max(spec.EOT, lastNamed(p.Program)) + longestBound(p.Program) + watchedRounds
-	for o.Spec.EOT = least; ; {
-		run, err := ev.Run(ctx, o.Spec, failure.NewScenario(sc...))
+	return &preparedRun{p.Program, ev, spec, failure.NewScenario(sc...)}, err
+}
+
+// watch runs the scenario well beyond its EOT.
+func (r preparedRun) watch(ctx context.Context) (*eval.Run, error) {
+	least := max(r.spec.EOT, lastNamed(r.source)) + longestBound(r.source) + watchedRounds
+	for r.spec.EOT = least; ; {
+		run, err := r.evaluator.Run(ctx, r.spec, r.scenario)
 		if err != nil {
 			return nil, err
 		}
 		enough := min(least+obligation.TimerSpan(run), dedalus.LargestEOT)
-		if o.Spec.EOT >= enough {
+		if r.spec.EOT >= enough {
 			return run, nil
 		}
-		o.Spec.EOT = enough
+		r.spec.EOT = enough
 	}
 }
 

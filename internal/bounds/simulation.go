@@ -5,12 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
-	"molly/internal/obligation"
 	"molly/internal/simulate"
 	"molly/verify"
 )
@@ -27,13 +27,6 @@ type simulation struct {
 	search     *search
 	slack      int
 	simulators []*simulate.Simulator // by horizon; nil until needed
-}
-
-// failingRun is a random run with a lasting violation or an error.
-type failingRun struct {
-	spec   failure.Spec
-	faults []failure.Fault
-	final  bool // see simulate.Run
 }
 
 // simulate tries random runs until one violates an invariant or the context ends.
@@ -58,7 +51,7 @@ func (s *search) simulate(ctx context.Context) {
 
 // bounds returns the failure model of a turn, and the time after which its runs are left alone.
 func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
-	if !r.search.OpenEOT && !r.search.OpenEFF {
+	if !r.search.open() {
 		return r.search.Spec, r.search.Spec.EOT
 	}
 	horizon := max(r.search.named, r.search.first.EFF) + simulatedHorizons[turn]
@@ -96,37 +89,18 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 		r.search.Simulated.Rounds = max(r.search.Simulated.Rounds, spec.EOT)
 		return nil
 	}
-	found := &failingRun{spec, run.Faults, run.Final}
-	if !found.final {
-		if lasts, err := r.lasts(ctx, found); !lasts {
-			return err
-		}
-	}
-	r.search.simulated = found
-	return nil
-}
-
-// lasts reports whether a violation outlasts a much longer run. If not, later runs get more time to recover.
-func (r *simulation) lasts(ctx context.Context, run *failingRun) (bool, error) {
-	later, violated, err := r.search.future(ctx, run)
-	if !violated {
-		return false, err
-	}
-	if later.Clears > 0 && r.search.OpenEOT {
-		r.slack += later.Clears - run.spec.EOT + r.slack/2
+	// Under given bounds, there is no longer run.
+	found := &violation{spec: spec, faults: slices.Clone(run.Faults), final: run.Final || !r.search.open()}
+	later, err := r.search.pursue(ctx, found)
+	switch {
+	case err != nil:
+	case later.Clears == 0:
+		r.search.accept(found)
+	case r.search.OpenEOT: // later runs get more time to recover
+		r.slack += later.Clears - spec.EOT + r.slack/2
 		clear(r.simulators)
 	}
-	return later.Clears == 0, nil
-}
-
-// future replays a run on the ordinary evaluator, and follows its violation.
-func (s *search) future(ctx context.Context, run *failingRun) (later obligation.Future, violated bool, err error) {
-	p, err := s.Program.WithScenario(s.Nodes, run.spec, run.faults)
-	if err != nil {
-		return later, false, err
-	}
-	v, later, err := s.replayOn(ctx, p, run.spec, run.faults)
-	return later, v != nil && err == nil, err
+	return err
 }
 
 // lateShrinking is the work for shrinking a counterexample after the context has ended.
@@ -135,13 +109,6 @@ const lateShrinking = meter.Second / 16
 // simulatedVerdict shrinks the failing run, which the ordinary evaluator confirms.
 func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) {
 	run, listing := s.simulated, ctx
-	replay := func(spec failure.Spec, sc failure.Scenario) (*verify.Verdict, obligation.Future, error) {
-		p, err := s.Program.ForRuns(listing, s.Nodes, spec, sc)
-		if err != nil {
-			return nil, obligation.Future{}, err
-		}
-		return s.replayOn(context.WithoutCancel(ctx), p, spec, sc) // a timeout must not discard the finding
-	}
 	if ctx.Err() != nil {
 		late, cancel := meter.WithLimit(context.WithoutCancel(ctx), lateShrinking)
 		defer cancel()
@@ -152,9 +119,11 @@ func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) 
 	if err != nil {
 		return nil, err
 	}
-	v, later, err := replay(small.Spec, small.Scenario)
-	if err == nil && later.Clears > 0 { // the smaller scenario only ends too early
-		v, later, err = replay(run.spec, run.faults)
+	v, err := s.replay(listing, small.Spec, small.Scenario)
+	s.Lasts = 0
+	if v != nil && !run.final && !s.lasts(ctx, v) {
+		v, err = s.replay(listing, run.spec, run.faults)
+		s.Lasts = run.lasts
 	}
 	if fatal(err) {
 		err = &Error{small.Spec, err}
@@ -167,6 +136,6 @@ func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) 
 	if !v.Complete {
 		v.Reason = "the solver did not minimize the counterexample of a random run"
 	}
-	s.Lasts, s.NoProof = later.Lasts, ""
+	s.NoProof = ""
 	return v, nil
 }

@@ -1,6 +1,7 @@
 package obligation
 
 import (
+	"cmp"
 	"context"
 
 	"molly/datalog"
@@ -15,7 +16,8 @@ type Future struct {
 	Lasts  int // otherwise, the latest time at which one was seen to be violated
 }
 
-// A violation lasts if it is still there after this many rounds or rule firings, and after [TimerSpan].
+// A violation lasts if it is still there after this many rounds or rule firings, after [TimerSpan],
+// and after [clock.Reach].
 const (
 	longRounds  = 1000
 	longFirings = 200_000
@@ -29,29 +31,47 @@ const (
 
 // Follow decides whether a counterexample only ends too early. It doubles the length of the run until its
 // second half is free of violations, or it is very long. Its arguments are those of [Continue].
+//
+// If a limit ends the runs before they can tell, that is the error, and Lasts is how far they got.
 func Follow(
 	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool,
 ) (later Future, err error) {
-	wasLong := false
-	for until := 2*max(spec.EOT, clock.TimersEnd(ev.Program())) + 32; ; until *= 2 {
-		run, err := Continue(ctx, ev, spec, sc, onlyExpected, until)
-		switch {
-		case err != nil && later.Lasts > 0 && ctx.Err() == nil:
-			return later, nil // the previous run was the longest within the size limit
-		case err != nil:
-			return Future{}, err
-		case run.Clears() > 0:
-			return Future{Clears: run.Clears()}, nil
+	// Until expired, a timer can bring a cleared violation back. Until due, a retry can still clear it.
+	expired := 2*max(spec.EOT, clock.TimersEnd(ev.Program())) + spareRounds
+	due := max(expired, spec.EOT+clock.Reach(ev.Program()))
+	overdue, wasLong := false, false
+	for until := 2*spec.EOT + spareRounds; ; until *= 2 {
+		if until < expired && expired < 2*until { // a slightly shorter run would only double the cost
+			until = expired
 		}
-		later.Lasts = run.Last
+		run, err := Continue(ctx, ev, spec, sc, onlyExpected, until)
+		if err != nil {
+			longestThatFits := overdue && ctx.Err() == nil
+			if later.Clears > 0 || longestThatFits {
+				return later, nil
+			}
+			return later, cmp.Or(context.Cause(ctx), err)
+		}
+		if run.Clears() > 0 {
+			later = Future{Clears: run.Clears()}
+			if until >= expired {
+				return later, nil
+			}
+			continue
+		}
+		later = Future{Lasts: run.Last}
+		overdue = until >= due && (until >= longRounds || run.Firings() >= longFirings)
+		long := overdue && until >= TimerSpan(run.Run) && !progresses(run.Run)
 		// A violation that has just ended gets one more doubling to come back.
-		long := (until >= longRounds || run.Firings() >= longFirings) && until >= TimerSpan(run.Run) && !progresses(run.Run)
-		if wasLong || long && run.Last == until {
+		if wasLong || (long && run.Last == until) {
 			return later, nil
 		}
 		wasLong = long
 	}
 }
+
+// spareRounds lengthens the shortest runs.
+const spareRounds = 32
 
 // progresses reports whether a run may be on its way to recovery, like a transfer whose chunks still arrive:
 // a relation on which the invariants depend gains a new tuple in the second half of the run.
@@ -60,11 +80,7 @@ func progresses(run *eval.Run) bool {
 		return false
 	}
 	p := run.Program()
-	judged := []datalog.RelID{p.Pre, p.Post}
-	if p.JudgesPersistence() {
-		judged = p.Persistent
-	}
-	for id, matters := range p.Cone(judged, nil) {
+	for id, matters := range p.Cone(judged(p), nil) {
 		if r := p.Relations[id]; !matters || r.For != "" || p.BuiltIn(datalog.RelID(id)) || r.Name == p.LocalTime {
 			continue
 		}

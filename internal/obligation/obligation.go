@@ -96,3 +96,18 @@ func preconditions(l *eval.Lineage, time int) (list []eval.Conditional) {
 	slices.SortFunc(list, func(a, b eval.Conditional) int { return datalog.CompareTuples(a.Args, b.Args) })
 	return list
 }
+
+// judged returns the relations that have the tuples of the obligations.
+func judged(p *datalog.Program) []datalog.RelID {
+	if p.JudgesPersistence() {
+		return p.Persistent
+	}
+	return []datalog.RelID{p.Pre, p.Post}
+}
+
+// Slice returns an evaluator whose runs have the same obligations, but omit the state that cannot
+// affect them, such as a growing log.
+func Slice(ev *eval.Evaluator, spec failure.Spec) *eval.Evaluator {
+	p := ev.Program()
+	return ev.Slice(spec, append([]datalog.RelID{p.Starving()}, judged(p)...)...)
+}

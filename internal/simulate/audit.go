@@ -36,17 +36,21 @@ type Suspect struct {
 func Audit(ctx context.Context, source *datalog.Program, o verify.Options, quiet int) iter.Seq[Suspect] {
 	return func(yield func(Suspect) bool) {
 		reach := clock.Reach(source)
-		goesOn := func(faults []failure.Fault, rounds int) bool {
-			suspect, err := Outlast(ctx, source, o, faults, reach+rounds)
-			return err == nil && (suspect == nil || yield(*suspect))
+		goesOn := func(run Run, rounds int) bool {
+			suspect, err := Outlast(ctx, source, o, run.Faults, reach+rounds)
+			if err != nil && run.Fails { // the limit must not hide what the short run has shown
+				suspect = &Suspect{o.Spec, run.Faults, run.Final}
+			}
+			wanted := suspect == nil || yield(*suspect)
+			return wanted && err == nil
 		}
-		if !goesOn(nil, freeRounds) {
+		if !goesOn(Run{}, freeRounds) {
 			return
 		}
 		s, err := New(ctx, source, o, quiet)
 		for i := 0; err == nil && i < auditRuns; i++ {
 			var run Run
-			if run, err = s.Next(ctx); err == nil && !goesOn(run.Faults, randomRounds) {
+			if run, err = s.Next(ctx); err == nil && !goesOn(run, randomRounds) {
 				return
 			}
 		}

@@ -59,6 +59,8 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 		o.Permanent = answer.Loops || o.Lasts > 0 && c.how.NoProof == "" && bounds.Refuted(ctx, c.Problem, c.how.Effort/2)
 	case answer.Proof != nil:
 		o.Verdict, o.Spec, o.Recovery, o.Vacuous = Proved, c.Spec, answer.Proof.Recovery, answer.Proof.Vacuous()
+	case answer.Unresolved != nil:
+		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && bounds.TooLarge(answer.Limit):
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: describeError(ctx, answer.Limit)}
 	case v.Kind == verify.Certified && (v.Insufficient == "" || v.Insufficient == bounds.Vacuous):

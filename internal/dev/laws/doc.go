@@ -18,10 +18,12 @@
 //   - [Interleaving]: on a reliable asynchronous network, prove misses no state of a random run.
 //   - [Inputs]: each choice and each fault of a message that a run offers is an input.
 //   - [LazyRuns]: given and random runs without the list of all inputs equal those with it.
+//   - [Slices]: a relation has the same tuples in a run of only the rules that can affect it.
 //   - [Transients]: verdicts and least bounds of transient relations follow from their definition.
 //   - [Output]: no internal name or error reaches the output of a command.
 //
 // TestLawNoRunContradictsAPass checks passes without bounds against long runs, on programs of its own.
+// TestLawLimitsOnlyWeaken, in internal/bounds, ends a search at many points.
 //
 // Replay and Output run the command line in process, so their tests are in cmd/molly.
 //

@@ -137,6 +137,10 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	if r.Choice != nil {
 		out.Proved = r.Choice.Safe
 	}
+	if r.Choice != nil && r.Choice.Unresolved != nil {
+		run := verify.Judged{Scenario: r.Choice.Unresolved.Scenario, Violated: r.Choice.Unresolved.Violated}
+		out.Unresolved = new(wire.NewCounterexample(r.Question.Datalog(), run))
+	}
 	if r.Choice != nil && r.Choice.Proof != nil {
 		out.Cutoffs = tolerance.Cutoffs(r.Question.Datalog(), implies.Unbounded(r.Choice.Proof.Options.Spec))
 	}

@@ -1,0 +1,4 @@
+package bounds
+
+// DecideWithin lets a test end the effort at any point.
+var DecideWithin = decideWithin
