@@ -203,20 +203,22 @@ func (s *schema) headColumns(r *datalog.Rule, n int) []datalog.HeadTerm {
 	return columns(s, r.Head.Relation, r.Head.Args, n)
 }
 
+// writtenPurposes are the purposes of the relations whose rules can be writers.
+var writtenPurposes = []datalog.Purpose{
+	"", datalog.StoredHelper, datalog.OptionHelper, datalog.InboxHelper, datalog.WaitingHelper,
+	datalog.ArrivedHelper,
+}
+
 // writers returns the rules that decide the tuples of a source relation, except those that only
 // pass them on.
 func (s *schema) writers(relation datalog.RelID) (list []*datalog.Rule) {
 	for r, served := range s.served {
-		if served != relation {
+		if served != relation || !slices.Contains(writtenPurposes, s.purpose(datalog.RelID(r))) {
 			continue
 		}
-		switch s.purpose(datalog.RelID(r)) {
-		case "", datalog.StoredHelper, datalog.OptionHelper, datalog.InboxHelper,
-			datalog.WaitingHelper, datalog.ArrivedHelper:
-			for _, rule := range s.rules[r] {
-				if s.copied(rule) < 0 && !s.program.IsDefault(rule) {
-					list = append(list, rule)
-				}
+		for _, rule := range s.rules[r] {
+			if s.copied(rule) < 0 && !s.program.IsDefault(rule) {
+				list = append(list, rule)
 			}
 		}
 	}
