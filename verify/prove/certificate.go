@@ -227,8 +227,14 @@ func (c *Certificate) checkInterleaved(ctx context.Context, source *dedalus.Prog
 		return invalid("%v", err)
 	}
 	p := source.Datalog()
-	if p.HasInvariant() || c.Recovery != 0 || c.Capacity != 0 || c.Inboxes != (p.Queues != nil) {
+	switch {
+	case !onlySafety(p):
+		return invalid("interleaved steps prove only never invariants, not pre and post, " +
+			"transient relations or the default invariant")
+	case c.Recovery != 0 || c.Capacity != 0:
 		return invalid("interleaved steps prove only never invariants, without a recovery time or a capacity")
+	case c.Inboxes != (p.Queues != nil):
+		return invalid("the field inboxes does not match the program's queues")
 	}
 	_, system, err := reduce(p, c.Options())
 	if err != nil {

@@ -58,6 +58,12 @@ func reduce(p *datalog.Program, o Options) (*model, *serial.System, error) {
 	return m, system, err
 }
 
+// onlySafety reports whether never rules and claims are all that a program states, so that interleaved steps
+// can prove it. Transient relations are part of pre and post.
+func onlySafety(p *datalog.Program) bool {
+	return p.Never != datalog.NoRelation && !p.HasInvariant() || p.OnlyClaims()
+}
+
 // newInterleaving returns an error if the search does not apply.
 func newInterleaving(p *datalog.Program, o Options) (*interleaving, error) {
 	if !serial.Supports(o.Spec) || p.Never == datalog.NoRelation && !p.OnlyClaims() {

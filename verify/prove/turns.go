@@ -116,7 +116,7 @@ func (t *turns) count(work meter.Work) {
 // to, and nodes must have queues, whose many orders make a circuit hard. If far more states wait than have been
 // expanded, they still multiply with each step, and the search will hardly end.
 func (t *turns) promising() bool {
-	if t.ended || t.interleaving.written.Queues == nil || t.interleaving.written.HasInvariant() {
+	if t.ended || t.interleaving.written.Queues == nil || !onlySafety(t.interleaving.written) {
 		return false
 	}
 	found, expanded := t.interleaving.search.States()
@@ -136,7 +136,7 @@ func (t *turns) decided() bool {
 		return false
 	}
 	wrong := errors.As(t.err, new(*verify.ProgramError))
-	proved := t.result.Verdict == Proved && !t.interleaving.written.HasInvariant()
+	proved := t.result.Verdict == Proved && onlySafety(t.interleaving.written)
 	return wrong || proved || t.result.Verdict == Counterexample
 }
 
