@@ -2,13 +2,16 @@ package prove
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/simulate"
 	"molly/verify"
@@ -46,97 +49,90 @@ func (c Caps) String() string {
 	return strings.Join(items, ",")
 }
 
-// initialValues returns, for each relation, the largest counter value that the failure-free run both begins
-// with and stores for its second round.
-func initialValues(ctx context.Context, p *datalog.Program, o Options) map[string]int64 {
-	spec := o.Bounded(2, 0)
-	bound, err := p.WithScenario(o.Nodes, spec, nil)
-	if err != nil {
-		return nil
+// checkCaps tests a proof under caps against runs without them. It returns a counterexample, or an error if
+// the proof must be withdrawn, or neither.
+func checkCaps(ctx context.Context, p *datalog.Program, o Options) (*Witness, error) {
+	if w, err := auditCaps(ctx, p, o); w != nil || err != nil {
+		return w, err
 	}
-	spec.Inputs = bound.Choices()
-	run, err := verify.Judge(ctx, bound, verify.Options{Spec: spec, Nodes: o.Nodes, MaxFacts: o.MaxFacts}, nil)
-	if err != nil {
-		return nil // the searches report such errors
-	}
-	first, kept := map[string]int64{}, map[string]int64{}
-	raise := func(largest map[string]int64, c column, time int) {
-		name := bound.SourceName(c.relation)
-		for _, f := range run.Run.At(c.relation, time) {
-			largest[name] = max(largest[name], run.Run.Args(f)[c.index].Number())
+	for _, name := range slices.Sorted(maps.Keys(o.Caps)) {
+		least, err := leastCap(ctx, p, o, name)
+		if err != nil {
+			return nil, unsupported("the failure-free run cannot be checked against the cap: %v", err)
+		}
+		if o.Caps[name] < least {
+			return nil, unsupported("the failure-free run exceeds the cap %s=%d: raise the cap to at least %d",
+				name, o.Caps[name], least)
 		}
 	}
-	for _, c := range slices.Concat(cycles(bound)...) {
-		raise(first, c, 1)
-		if stored(bound, c.relation) {
-			raise(kept, c, 2)
-		}
-	}
-	for name, value := range kept {
-		kept[name] = min(value, first[name])
-	}
-	return kept
+	return nil, nil
 }
 
-// checkInitialValues withdraws a proof whose cap is below the value with which a relation begins. Such a cap
-// admits little more than the runs in which the node is paused.
-func (r *Result) checkInitialValues(ctx context.Context, p *datalog.Program) {
-	if r.Verdict != Proved || len(r.Options.Caps) == 0 {
-		return
+// suggestCap returns a cap that checkCaps accepts, with room for a few more steps of a counter.
+func suggestCap(ctx context.Context, p *datalog.Program, o Options, name string) string {
+	limit, _ := leastCap(ctx, p, o, name) // a proof under the cap reports the error
+	if name != InFlight {
+		limit = min(limit, math.MaxInt64-2) + 2
 	}
-	initial := initialValues(context.WithoutCancel(ctx), p, r.Options) // a timeout must not leave the proof unchecked
-	for _, name := range slices.Sorted(maps.Keys(initial)) {
-		if limit, capped := r.Options.Caps[name]; capped && initial[name] > limit {
-			reason := fmt.Sprintf("%s begins with at least %d, so it exceeds the cap in its first round: raise the cap", name, initial[name])
-			*r = Result{Verdict: Unknown, Options: r.Options, Reason: reason, Latches: r.Latches}
-			return
-		}
-	}
+	return Caps{name: max(3, limit)}.String()
 }
 
 // auditedRounds is how long the random runs of auditCaps have faults.
 const auditedRounds = 24
 
 // auditCaps looks for a violation among the runs that the caps of a proof exclude. They can include the
-// failure-free run.
-func (r *Result) auditCaps(ctx context.Context, p *datalog.Program) {
-	o := r.Options
-	if r.Verdict != Proved || len(o.Caps) == 0 || o.skipAudit {
-		return
+// failure-free run. Once it has seen a violation, it returns a witness or an error.
+func auditCaps(ctx context.Context, p *datalog.Program, o Options) (*Witness, error) {
+	if o.skipAudit {
+		return nil, nil
 	}
 	limited, cancel := meter.WithLimit(ctx, simulate.AuditWork(0))
 	defer cancel()
-	bounded := verify.Options{Spec: o.Bounded(auditedRounds, auditedRounds), Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts}
+	bounded := o.runOptions(auditedRounds, auditedRounds)
 	for suspect := range simulate.Audit(limited, p, bounded, auditedRounds) {
 		if !suspect.Final {
 			continue // a cap says nothing about progress
 		}
 		bounded.Spec = suspect.Spec
-		small, err := simulate.Shrink(ctx, p, bounded, suspect.Faults, simulate.Fit{EOT: true, EFF: true})
-		if err != nil {
-			continue
+		w, err := confirmSuspect(ctx, p, bounded, suspect.Faults)
+		if err != nil && !errors.As(err, new(*verify.InternalError)) {
+			err = unsupported("a run beyond the cap violates an invariant by round %d, but its replay did not finish: %v",
+				suspect.Spec.EOT, err)
 		}
-		if w := confirmed(ctx, p, bounded, small); w != nil {
-			*r = Result{Verdict: Counterexample, Options: o, Witness: w, Latches: r.Latches}
-			return
-		}
+		return w, err
 	}
+	return nil, nil
 }
 
-// confirmed returns the witness for a shrunk run, or nil if a limit prevents that.
-func confirmed(ctx context.Context, source *datalog.Program, o verify.Options, c simulate.Counterexample) *Witness {
+// runOptions returns the options for concrete runs with some bounds.
+func (o Options) runOptions(eot, eff int) verify.Options {
+	return verify.Options{Spec: o.Bounded(eot, eff), Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts}
+}
+
+// confirmSuspect minimizes and replays a violating run.
+func confirmSuspect(
+	ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault,
+) (*Witness, error) {
+	c, err := simulate.Shrink(ctx, source, o, faults, simulate.Fit{EOT: true, EFF: true})
+	if err != nil {
+		return nil, err
+	}
 	p, err := source.ForRuns(ctx, o.Nodes, c.Spec, c.Scenario)
 	if err != nil {
-		return nil
+		return nil, err
 	}
-	o.Spec, o.Spec.Inputs = c.Spec, p.Choices()
+	o.Spec = c.Spec
+	o.Spec.Inputs = p.Choices()
 	sc, err := o.Spec.Inputs.FindAll(c.Scenario)
 	if err != nil {
-		return nil
+		return nil, err
 	}
-	run, err := verify.Judge(ctx, p, o, sc)
-	if err != nil || len(run.Violated) == 0 {
-		return nil
+	run, err := verify.Judge(context.WithoutCancel(ctx), p, o, sc) // it is no longer than the audited run
+	if err != nil {
+		return nil, err
 	}
-	return &Witness{Spec: o.Spec, Scenario: sc, Violated: run.Violated}
+	if len(run.Violated) == 0 {
+		return nil, &verify.InternalError{Text: "the audited run of " + sc.String() + " does not replay"}
+	}
+	return &Witness{Spec: o.Spec, Scenario: sc, Violated: run.Violated}, nil
 }

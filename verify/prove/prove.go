@@ -176,16 +176,24 @@ func Prove(ctx context.Context, p *datalog.Program, o Options) (*Result, error) 
 		proving = ctx
 	}
 	err := r.race(proving, p)
+	if proved := r.Verdict == Proved || r.Safety != nil; proved && len(o.Caps) > 0 {
+		w, withdrawn := checkCaps(ctx, p, o)
+		if w != nil {
+			return &Result{Verdict: Counterexample, Options: o, Witness: w, Latches: r.Latches}, nil
+		}
+		if withdrawn != nil {
+			r = &Result{Verdict: Unknown, Options: o, Latches: r.Latches}
+			err = withdrawn
+		}
+	}
 	if err == nil {
-		r.auditCaps(ctx, p)
-		r.checkInitialValues(ctx, p)
 		return r, nil
 	}
 	r.Reason = err.Error()
 	if u, ok := errors.AsType[*UnsupportedError](err); ok {
 		r.Growing, r.Cap, r.Falling, err = u.Growing, u.Cap, u.falling, nil
 		if r.Cap != "" {
-			r.SuggestedCap = fmt.Sprint(r.Cap, "=", max(3, initialValues(ctx, p, o)[r.Cap]+2))
+			r.SuggestedCap = suggestCap(ctx, p, o, r.Cap)
 		}
 	} else if limit, ok := errors.AsType[*eval.LimitError](err); ok {
 		r.Reason = fmt.Sprintf("one round has more than %d %s%s", limit.Limit, limit.What, eval.NameLargest(limit.Largest))

@@ -202,21 +202,9 @@ func (h *search) conclude(ctx context.Context, s *system, prover *race) error {
 		late := s.Circuit.And(s.calm[r.Recovery-1], s.violation)
 		r.Witness, err = s.confirm(ctx, s.shortest(ctx, h.slowest, late), violates)
 	}
-	if err == nil && len(s.Caps) > 0 {
-		err = prover.checkStarts(ctx)
-	}
 	if err == nil {
 		r.Verdict, r.Properties, r.Invariant = Proved, properties, invariant
 		r.UniqueKeys = prover.uniqueKeys(ctx)
-	}
-	return err
-}
-
-// checkStarts rejects caps under which the protocol cannot take a single step.
-func (r *race) checkStarts(ctx context.Context) error {
-	trace, err := r.reach(ctx, r.system.Enabled, "checking the cap")
-	if err == nil && trace == nil {
-		return unsupported("every execution exceeds the cap in its first round: raise the cap")
 	}
 	return err
 }

@@ -1,7 +1,6 @@
 package interleave
 
 import (
-	"errors"
 	"slices"
 
 	"molly/datalog"
@@ -84,16 +83,6 @@ func (s *Search) local(node, sets int32) int32 {
 	if !known {
 		id = int32(len(s.locals))
 		s.locals, s.localIDs[pair(node, sets)] = append(s.locals, local{node, sets}), id
-	}
-	return id
-}
-
-// initial returns the first local state of a node.
-func (s *Search) initial(node int) int32 {
-	id := s.local(int32(node), 0)
-	proceeds := func(o outcome) bool { return s.locals[o.next].sets != halted }
-	if !slices.ContainsFunc(s.outcomesOf(id, 0), proceeds) {
-		s.fail(errors.New("the first step of a node exceeds the cap"))
 	}
 	return id
 }

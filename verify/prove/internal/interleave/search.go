@@ -171,7 +171,7 @@ func (s *Search) explore(ctx context.Context, visit func(state int32, seen Mask)
 func (s *Search) begin() {
 	first := make([]int32, len(s.Nodes)+1, len(s.Nodes)+3)
 	for node := range s.Nodes {
-		first[node] = s.config(s.initial(node), 0)
+		first[node] = s.config(s.local(int32(node), 0), 0)
 	}
 	if s.tracked != 0 {
 		first = append(first, 0, 0)

@@ -1,0 +1,109 @@
+package prove
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"molly/internal/base/meter"
+	"molly/internal/simulate"
+)
+
+const (
+	terms = `persistent term(N, T) key(N); never("square") :- term(_, T), T * T == 2;`
+	// mayTick leaves the term constant in the failure-free run.
+	mayTick     = terms + `may tick(N) :- term(N, _); term(N, T + 1)@next :- tick(N), term(N, T);`
+	alwaysTicks = terms + `term(N, T + 1)@next :- term(N, T);`
+	bootsAtTen  = `term(N, 10)@next :- boot(N);`
+	// backlog sends two messages for each write, and its receiver handles one in each round.
+	backlog = `queue entry, commit; entry("b", I)@async, commit("b", I)@async :- write(_, I);
+		never("zero") :- commit(_, I), I * I == 0;`
+)
+
+func TestLeastCap(t *testing.T) {
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	for _, test := range []struct {
+		name, program, capped string
+		want                  int64
+	}{
+		{"initial value", mayTick + `term("a", 32)@1;`, "term", 32},
+		{"set at boot", mayTick + bootsAtTen, "term", 10},
+		{"set later", mayTick + `term("a", 0)@1; go("a")@9; term(N, 10)@next :- go(N);`, "term", 10},
+		{"reset at once", mayTick + `term("a", 32)@1;` + bootsAtTen, "term", 10},
+		{"settles", terms + `term("a", 0)@1; term(N, T + 1)@next :- term(N, T), T < 5;`, "term", 5},
+		{"grows", alwaysTicks + `term("a", 0)@1;`, "term", 1},
+		{"grows after boot", alwaysTicks + bootsAtTen, "term", 11},
+		{"late node", alwaysTicks + `term("a", 0)@1; go("b")@3; term(N, 10)@next :- go(N);`, "term", 11},
+		{"overflows", terms + `term("a", 1)@1; term(N, T * 2)@next :- term(N, T);`, "term", 2},
+		{"burst", backlog + `write("a", 1)@1; write("a", 2)@2; write("a", 3)@3; write("a", 4)@4;`, InFlight, 3},
+		{"flood", backlog + `write("a", 1)@1..;`, InFlight, 1},
+	} {
+		p, o := problem(t, test.program, "nodes=a,b async=reliable fifo=yes pauses=any")
+		// A timeout must not change the result.
+		if got, err := leastCap(ended, p.Datalog(), o, test.capped); got != test.want || err != nil {
+			t.Errorf("%s: got %d, %v; want %d", test.name, got, err, test.want)
+		}
+	}
+}
+
+func TestLowCapIsNoProof(t *testing.T) {
+	const progress = `pre(N) :- member(N, N); post(N) :- term(N, _);`
+	for _, property := range []string{"", progress} {
+		for _, only := range []engines{onlyCircuit, onlyInterleaving} {
+			p, o := problem(t, mayTick+bootsAtTen+property, "nodes=a async=reliable pauses=any cap=term=3")
+			o.engines = only
+			o.NoSearch = true
+			r, err := Prove(t.Context(), p.Datalog(), o)
+			must(t, err)
+			explained := property != "" || strings.HasSuffix(r.Reason, "raise the cap to at least 10")
+			if r.Verdict != Unknown || r.Safety != nil || !explained {
+				t.Errorf("%q, engines %v: %s (%s), with safety %v", property, only, r.Verdict, r.Reason, r.Safety)
+			}
+		}
+	}
+}
+
+func TestSuggestedCapIsAccepted(t *testing.T) {
+	for program, want := range map[string]string{mayTick: "term=12", alwaysTicks: "term=13"} {
+		p, o := problem(t, program+bootsAtTen, "nodes=a")
+		o.NoSearch = true
+		r, err := Prove(t.Context(), p.Datalog(), o)
+		must(t, err)
+		must(t, o.Caps.Set(r.SuggestedCap))
+		if got := summary(Prove(t.Context(), p.Datalog(), o)); got != "K=0" || r.SuggestedCap != want {
+			t.Errorf("got %s under %s, want K=0 under %s", got, r.SuggestedCap, want)
+		}
+	}
+}
+
+// A limit only weakens an answer: a violation that the audit has seen excludes a proof.
+func TestAuditKeepsViolationAtAnyLimit(t *testing.T) {
+	source, o := problem(t, mayTick+`term("a", 0)@1; never("five") :- term(_, 5);`, "nodes=a cap=term=3")
+	p := source.Datalog()
+	o.skipAudit = false
+	sees := func(limit meter.Work) bool {
+		ctx, cancel := meter.WithLimit(t.Context(), limit)
+		defer cancel()
+		for range simulate.Audit(ctx, p, o.runOptions(auditedRounds, auditedRounds), auditedRounds) {
+			return true
+		}
+		return false
+	}
+	var total meter.Work
+	if w, err := auditCaps(meter.Counting(t.Context(), &total), p, o); w == nil {
+		t.Fatalf("no witness without a limit: %v", err)
+	}
+	interrupted := 0
+	for limit := total - 1; limit > 0 && sees(limit); limit -= total/20 + 1 {
+		ctx, cancel := meter.WithLimit(t.Context(), limit)
+		if w, err := checkCaps(ctx, p, o); w == nil && err == nil {
+			t.Errorf("the proof stands at %d of %d units of work", limit, total)
+		}
+		cancel()
+		interrupted++
+	}
+	if interrupted < 3 {
+		t.Errorf("only %d limits fell after the violation", interrupted)
+	}
+}
