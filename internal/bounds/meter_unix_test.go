@@ -18,6 +18,9 @@ import (
 // longestStretch is several times the longest that the specs below have, so that a busy machine passes.
 const longestStretch = 750 * time.Millisecond
 
+// slowestSecond is likewise several times the CPU time of one unit of effort.
+const slowestSecond = 5 * time.Second
+
 func cpuTime() time.Duration {
 	var usage syscall.Rusage
 	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // it cannot fail for the own process
@@ -40,11 +43,12 @@ func unmetered(ctx context.Context, compute func(context.Context)) (longest time
 func TestAllWorkIsMetered(t *testing.T) {
 	tier.Second(t, "large specs")
 	const effort = 2
-	for _, name := range []string{"bank", "clock_ballots", "draw", "one_run", "ppaxos", "raft", "tendermint"} {
+	for _, name := range []string{"bank", "clock_ballots", "draw", "one_run", "ppaxos", "raft", "stream", "tendermint"} {
 		p, found := dedalus.Loader{}.Load(filepath.Join("testdata", name+".ded"))
 		if p == nil {
 			t.Fatal(found.Errors())
 		}
+		start := cpuTime()
 		longest, total := unmetered(t.Context(), func(ctx context.Context) {
 			problem, err := bounds.Open(p, dedalus.Settings{})
 			if err == nil {
@@ -56,6 +60,10 @@ func TestAllWorkIsMetered(t *testing.T) {
 		})
 		if longest > longestStretch || total > effort*meter.Second*3/2 {
 			t.Errorf("%s: %v without a charge, and %.2f times the effort", name, longest, float64(total)/float64(effort*meter.Second))
+		}
+		// Frequent charges can still be far too small.
+		if spent := cpuTime() - start; spent > effort*slowestSecond {
+			t.Errorf("%s: effort %d takes %v of CPU time", name, effort, spent)
 		}
 	}
 }

@@ -16,6 +16,7 @@ func (m *Machine) groups(r *rule, bindings *Set) [][][]value {
 		rows = append(rows, bindings.row(i))
 	}
 	m.groupRows = rows
+	m.setWork += comparedWork * len(rows) * len(r.Head.Args)
 	m.grouped = m.grouped[:0]
 	order := func(a, b []value) int {
 		for i, column := range r.Head.Args {

@@ -99,8 +99,18 @@ func (m *Machine) Evaluate(b *Block, db []*Set, use func(Result) error) error {
 	return m.finish()
 }
 
-// Effort returns the number of rules and premises that the machine has evaluated.
-func (m *Machine) Effort() int { return m.effort }
+// The cost of operations, relative to copying one cell of a set.
+const (
+	premiseWork  = 64
+	newCellWork  = 4 // it is allocated and kept
+	comparedWork = 4 // for each row that is compared or skipped
+	seekWork     = 32
+	decodedWork  = 128 // for each row that becomes a tuple
+)
+
+// Effort measures the machine's work so far, in evaluated rules and premises. It includes the operations
+// whose time grows with the size of a set.
+func (m *Machine) Effort() int { return m.effort + m.setWork/premiseWork }
 
 // ID identifies a set among those of its machine. The empty set has the ID 0.
 func (s *Set) ID() int32 { return int32(s.key()) }

@@ -139,7 +139,7 @@ func (j *join) match(p *premise, i int) (held bool) {
 	}
 	if p.kind == datalog.Negative {
 		s := j.absent[p.relation]
-		if s.next(0, pattern) < s.Len() {
+		if j.machine.nextMatch(s, 0, pattern) < s.Len() {
 			return false
 		}
 		j.run(i + 1)
@@ -157,7 +157,7 @@ type binding struct {
 // scan continues with the variables of an atom bound to each row that matches a pattern.
 func (j *join) scan(p *premise, pattern []value, i int) (held bool) {
 	s := j.db[p.relation]
-	n := s.next(0, pattern)
+	n := j.machine.nextMatch(s, 0, pattern)
 	if n == s.Len() {
 		return false
 	}
@@ -173,11 +173,16 @@ func (j *join) scan(p *premise, pattern []value, i int) (held bool) {
 	if len(free) > 0 {
 		width = free[len(free)-1].column + 1
 	}
-	for ; n < s.size && j.machine.err == nil; n = s.next(s.after(n, width), pattern) {
+	for n < s.size && j.machine.err == nil {
 		if j.bind(free, s.row(n)) {
 			held = true
 			j.run(i + 1)
 		}
+		following := s.after(n, width)
+		if width > 0 {
+			j.machine.setWork += comparedWork * (following - n)
+		}
+		n = j.machine.nextMatch(s, following, pattern)
 	}
 	for _, b := range free {
 		j.env[b.slot] = unbound

@@ -23,7 +23,8 @@ type Machine struct {
 	rounds  map[[2]int]*round
 	err     error // of the evaluation in progress
 	fired   Fired // in the step in progress
-	effort  int   // see [Machine.Effort]
+	effort  int   // rules and premises; see [Machine.Effort]
+	setWork int   // in copied cells; see [Machine.Effort]
 
 	// Buffers.
 	env, derived, sortedCells []value

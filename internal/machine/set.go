@@ -126,9 +126,9 @@ func (s *Set) after(i, width int) int {
 	return i
 }
 
-// next returns the index of the first row from i on that matches a pattern, or Len. It skips ranges
+// nextMatch returns the first row from i on that matches a pattern, or Len. It skips ranges
 // of rows, which is fast because the leading columns, such as the node, have few values.
-func (s *Set) next(i int, pattern []value) int {
+func (m *Machine) nextMatch(s *Set, i int, pattern []value) int {
 	var buffer [12]value
 rows:
 	for i < s.Len() {
@@ -140,6 +140,7 @@ rows:
 			case s.size-i < 6:
 				i++
 			case row[k] < v:
+				m.setWork += seekWork
 				i = s.seek(i+1, append(append(buffer[:0], row[:k]...), v))
 			default: // try the next value of the last free column
 				for k >= 0 && (pattern[k] != unbound || row[k] == math.MaxInt32) {
@@ -148,6 +149,7 @@ rows:
 				if k < 0 {
 					return s.size
 				}
+				m.setWork += seekWork
 				i = s.seek(i+1, append(append(buffer[:0], row[:k]...), row[k]+1))
 			}
 			continue rows
@@ -198,6 +200,7 @@ func (m *Machine) sortedSet(arity int, cells []value) *Set {
 	s := &Set{uint32(m.sets.count + 1), arity, len(cells) / arity, slices.Clone(cells)}
 	m.sets.add(hash, s)
 	m.cells += len(cells)
+	m.setWork += newCellWork * len(cells)
 	return s
 }
 
@@ -267,6 +270,7 @@ func (m *Machine) merge(s, t *Set) *Set {
 		copied = i
 	}
 	m.sortedCells = append(cells, s.cells[copied*s.arity:]...)
+	m.setWork += len(m.sortedCells) + seekWork*t.size
 	if len(m.sortedCells) == len(s.cells) {
 		return s
 	}
@@ -341,6 +345,7 @@ func (m *Machine) SetOf(tuples ...[]datalog.Value) *Set {
 
 // rows returns the rows in the order of their values, which is the same on every machine.
 func (m *Machine) rows(s *Set) (rows [][]value) {
+	m.setWork += decodedWork * s.Len()
 	for i := range s.Len() {
 		rows = append(rows, s.row(i))
 	}

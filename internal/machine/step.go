@@ -166,7 +166,7 @@ func (m *Machine) eachSelection(c *choice, options *Set, yield func(*Set) bool) 
 
 // locatedAt returns the tuples of a set whose first column is a node.
 func (m *Machine) locatedAt(node, s *Set) *Set {
-	if s.next(0, node.cells) == s.Len() {
+	if m.nextMatch(s, 0, node.cells) == s.Len() {
 		return nil
 	}
 	return m.filter(s, func(row []value) bool { return row[0] == node.cells[0] })

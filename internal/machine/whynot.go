@@ -58,7 +58,7 @@ func (m *Machine) Supports(s *State, id datalog.RelID, tuple *Set) (list []Suppo
 	w := &WhyNot{m: m, rules: m.protocol()}
 	var follow func(db database, id datalog.RelID, pattern []value, absent bool, depth int)
 	follow = func(db database, id datalog.RelID, pattern []value, absent bool, depth int) {
-		if i := db[id].next(0, pattern); i < db[id].Len() {
+		if i := m.nextMatch(db[id], 0, pattern); i < db[id].Len() {
 			pattern = db[id].row(i)
 		}
 		if absent || w.stores(id) {
@@ -131,7 +131,7 @@ func (w *WhyNot) attempt(r *rule, db database, pattern []value, depth int) *Fail
 	const maxBindings = 8
 	m := w.m
 	derived := m.derive(r, db)
-	if derived.next(0, pattern) < derived.Len() {
+	if w.m.nextMatch(derived, 0, pattern) < derived.Len() {
 		return nil
 	}
 	j := m.newJoin(r, db, db, mode{})

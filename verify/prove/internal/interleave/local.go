@@ -173,7 +173,7 @@ func (s *Search) see(db []*machine.Set) (seen Mask) {
 		key := [3]int32{int32(i), first.ID(), second.ID()}
 		holds, known := s.watched[key]
 		if !known {
-			holds = w.Holds(s.machine.Tuples(first), s.machine.Tuples(second))
+			holds = s.holds(w, first, second)
 			s.watched[key] = holds
 		}
 		if holds {
@@ -184,6 +184,17 @@ func (s *Search) see(db []*machine.Set) (seen Mask) {
 		seen |= failed
 	}
 	return seen
+}
+
+// holds evaluates a watch. A watch on two relations can compare all pairs of their tuples.
+func (s *Search) holds(w Watch, first, second *machine.Set) bool {
+	tuples := s.machine.Tuples(first)
+	s.work += watchCost * meter.Work(len(tuples))
+	if w.Relations[0] == w.Relations[1] {
+		return w.Holds(tuples, tuples)
+	}
+	s.work += meter.Work(first.Len() * second.Len() / comparisonsPerUnit)
+	return w.Holds(tuples, s.machine.Tuples(second))
 }
 
 func (s *Search) exceedsCap(r machine.Result) bool {

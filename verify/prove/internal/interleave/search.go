@@ -243,6 +243,7 @@ const (
 	listCost           = 12      // a new inbox or configuration, or an attempt to take messages
 	evaluationCost     = 40
 	effortCost         = 2 // see [machine.Machine.Effort]
+	watchCost          = 2 // for each tuple
 	comparisonsPerUnit = 16
 	chargeStep         = meter.Second / 1000
 )

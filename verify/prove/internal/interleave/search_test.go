@@ -121,3 +121,21 @@ func TestVectors(t *testing.T) {
 		}
 	}
 }
+
+// Each step copies a growing set. If that were free, the memory would grow with the square of the work.
+func TestWorkBoundsMemory(t *testing.T) {
+	s, err := New(systemOf(t, `// molly: nodes=a async=reliable
+		persistent log;
+		put("a", 0)@async :- boot("a");
+		put(N, K + 1)@async, log(N, K)@next :- put(N, K);
+		never(N) :- put(N, K), log(N, K);`), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const work, bytesPerUnit = meter.Second / 20, 32
+	ctx, cancel := meter.WithLimit(t.Context(), work)
+	defer cancel()
+	if _, err := s.Run(ctx); err == nil || meter.Work(s.size()) > bytesPerUnit*work {
+		t.Errorf("%d bytes after %d units of work: %v", s.size(), work, err)
+	}
+}
