@@ -58,7 +58,11 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 		return p.question(o, inputsForRuns(ctx, faults))
 	}
 	spec, _ := bounds.ForRun(ctx, *problem, faults, rounds) // the run itself reports invalid faults and limits
-	return p.chosen(ctx, o, spec, inputsForRuns(ctx, faults))
+	q, err := p.chosen(ctx, o, spec, inputsForRuns(ctx, faults))
+	if err == nil {
+		q.effOfRun = problem.OpenEFF
+	}
+	return q, err
 }
 
 // openProblem returns nil if the options and the directive set both bounds.

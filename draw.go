@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"slices"
 	"strings"
 
+	"molly/datalog"
 	"molly/failure"
 	"molly/provenance"
 	"molly/viz/lamport"
@@ -61,7 +63,13 @@ func (q *Question) Draw(ctx context.Context, sc Scenario, p Picture) (*scene.Sce
 
 // DrawLineage draws why the goals hold or do not hold in the run of a scenario. Without goals, it
 // draws the run's violations, or returns view.ErrNothingViolated. Otherwise it fails like Run.
+//
+// If [Program.ChooseForRun] chose EFF, a cut can have faults until the time of the last goal.
 func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goals ...provenance.Goal) (*scene.Scene, error) {
+	q, sc, err := q.forCuts(ctx, sc, goals)
+	if err != nil {
+		return nil, err
+	}
 	s, err := q.subject(ctx, sc, p)
 	if err != nil {
 		return nil, err
@@ -75,11 +83,40 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 // DrawSteps draws the steps by which the goals hold or fail as a step chart or, if p.Style selects it, as
 // a state table. It fails like Run.
 func (q *Question) DrawSteps(ctx context.Context, sc Scenario, p Picture, goals ...provenance.Goal) (*scene.Scene, error) {
+	q, sc, err := q.forCuts(ctx, sc, goals)
+	if err != nil {
+		return nil, err
+	}
 	s, err := q.subject(ctx, sc, p)
 	if err != nil {
 		return nil, err
 	}
 	return s.Steps(ctx, goals, p.Diagram)
+}
+
+// forCuts returns q and its scenario under an EFF that lets faults occur until the last goal. An
+// EFF that only admits the run's own faults would hide the cuts that need a later one.
+func (q *Question) forCuts(
+	ctx context.Context, sc Scenario, goals []provenance.Goal,
+) (*Question, Scenario, error) {
+	spec := q.Spec
+	for _, g := range goals {
+		deadline := min(cmp.Or(g.Time, spec.EOT), spec.EOT)
+		isGoal := func(claim datalog.Property) bool { return claim.Relation == g.Relation }
+		if slices.ContainsFunc(q.Datalog().Claims(), isGoal) {
+			deadline = spec.EOT // any round can reach a claim
+		}
+		spec.EFF = max(spec.EFF, deadline)
+	}
+	if !q.effOfRun || spec.EFF == q.Spec.EFF {
+		return q, sc, nil
+	}
+	wider, err := q.UnderForRun(ctx, spec, sc...)
+	if err != nil {
+		return nil, nil, err
+	}
+	sc, err = wider.Spec.Inputs.FindAll(sc)
+	return wider, sc, err
 }
 
 // DrawPair draws a lineage, as DrawLineage does, and the run's space-time diagram beside it or, in a

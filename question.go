@@ -87,6 +87,7 @@ type Question struct {
 	complete *Question           // see listed
 	stopped  *stoppedListing     // set if Choose could not list the inputs under given bounds
 	choseEOT bool                // Chosen applies to EOT, not only to EFF
+	effOfRun bool                // EFF was chosen only to admit the faults of one run
 
 	// Lazily created evaluators. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.
@@ -160,6 +161,7 @@ func (q *Question) under(s Spec, list lister) (*Question, error) {
 	other := *q
 	other.Program, _ = q.Program.with(bound, nil)
 	other.Spec, other.Spec.Inputs = s, inputs
+	other.effOfRun = q.effOfRun && s.EFF == q.Spec.EFF
 	other.Choice, other.stopped, other.complete, other.searched, other.shown = nil, nil, nil, nil, nil
 	return &other, nil
 }

@@ -133,10 +133,12 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 }
 
 // forGoal is forRun for the lineage of a tuple in the failure-free run. Unless EOT is given, a tuple
-// without a time gets the round in which the run reaches it. Faults can occur until then, for the cut.
+// without a time gets the round in which the run reaches it.
 func (f *drawFlags) forGoal(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-	timed := verification.LastTime(f.lineage.goal) > 0
-	if !timed && cmp.Or(o.EOT, p.Settings().EOT) != nil {
+	if verification.LastTime(f.lineage.goal) > 0 {
+		return f.forRun(t, p, o)
+	}
+	if cmp.Or(o.EOT, p.Settings().EOT) != nil {
 		return modestly(t, p, o) // only a search finds an EFF that leaves time to recover
 	}
 	q, err := f.forRun(t, p, o)
@@ -147,16 +149,10 @@ func (f *drawFlags) forGoal(t *tool, p *molly.Program, o molly.Options) (*molly.
 	if err != nil {
 		return q, nil // the error recurs later, as does that of the run
 	}
-	if x, err := q.Run(t.Context(), nil); err == nil && !timed {
-		goal.Time = holdsSince(x, goal)
-		f.lineage.time = goal.Time
+	if x, err := q.Run(t.Context(), nil); err == nil {
+		f.lineage.time = holdsSince(x, goal)
 	}
-	if cmp.Or(o.EFF, p.Settings().EFF) != nil || q.Spec.EFF >= goal.Time {
-		return q, nil
-	}
-	spec := q.Spec
-	spec.EFF = goal.Time
-	return q.UnderForRun(t.Context(), spec)
+	return q, nil
 }
 
 // forBothRuns is forRun, but leaves the fix enough time to recover from the faults too.

@@ -118,7 +118,7 @@ func holdsSince(x *molly.Execution, goal provenance.Goal) int {
 // warnUnknownCut warns if a figure states that its smallest cut is unknown.
 func (e *session) warnUnknownCut(picture *scene.Scene) {
 	if slices.ContainsFunc(picture.Items, func(it scene.Item) bool { return it.Class == "falsifier unknown" }) {
-		w := dedalus.Warned("unfinished", "the smallest cut is unknown, because its search under %v exceeded the limit", e.Spec)
+		w := dedalus.Warned("unfinished", "the smallest cut is unknown, because its search exceeded the limit")
 		w.Hint = "give the tuple an earlier time, as in --lineage 'TUPLE@5', or lower --eot and --eff; --line cut= removes the line"
 		e.warnings = append(e.warnings, w)
 	}
