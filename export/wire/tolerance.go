@@ -105,7 +105,7 @@ func newToleranceOutcome(r *tolerance.Result, row *tolerance.Row, o *tolerance.O
 		out.Spec = new(NewSpec(o.Spec, row.Nodes))
 	case tolerance.Breaks:
 		out.Spec = new(NewSpec(o.Spec, row.Nodes))
-		out.Counterexample = newCounterexample(r.Program, o.Scenario, o.Violated)
+		out.Counterexample = newCounterexample(r.ProgramOf(row), o.Scenario, o.Violated)
 	}
 	return out
 }

@@ -135,7 +135,7 @@ func (r *Result) FirstWithBreak(row *Row) *Row {
 // DescribeViolation returns sentences about the violation in a row that breaks.
 func (r *Result) DescribeViolation(row *Row) []string {
 	o := row.Decisive()
-	violation := o.Violated[0].Describe(r.Program)
+	violation := o.Violated[0].Describe(r.ProgramOf(row))
 	if more := len(o.Violated) - 1; more > 0 {
 		violation += " (and " + numeral.Count(more, "more violation") + ")"
 	}

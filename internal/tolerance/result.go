@@ -7,6 +7,7 @@
 package tolerance
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -66,6 +67,10 @@ func (r *Result) Row(name string) *Row {
 	return &r.Rows[i]
 }
 
+// ProgramOf returns the program to which the violations of a row refer. A row with a larger role
+// has its own compilation, which can number the relations differently.
+func (r *Result) ProgramOf(row *Row) *datalog.Program { return cmp.Or(row.program, r.Program) }
+
 // Row is the result for one assumption.
 type Row struct {
 	Name       string // such as "duplication" or "crashes=2"
@@ -107,7 +112,7 @@ type Outcome struct {
 	// Reason explains an undecided verdict, or why a certified one is not proved.
 	Reason string
 
-	// Scenario breaks the invariants, with these violations.
+	// Scenario breaks the invariants, with these violations of [Result.ProgramOf] the row.
 	Scenario failure.Scenario
 	Violated []verify.Violation
 	Minimal  bool // no scenario of the search has fewer faults

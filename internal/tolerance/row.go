@@ -36,7 +36,7 @@ func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Conte
 		err := task(ctx)
 		if outcomes := row.Outcomes(); err == nil && len(outcomes) > 0 {
 			row.Verdict = weakest(outcomes)
-			row.Hint = cmp.Or(hint(a.Program, row), roleHint(row), a.partHint(ctx, row))
+			row.Hint = cmp.Or(hint(row.program, row), roleHint(row), a.partHint(ctx, row))
 			row.Idle = a.idleNode(ctx, row)
 		}
 		return err
