@@ -48,11 +48,14 @@ func TestOutside(t *testing.T) {
 	_, requirements, _ := strings.Cut(string(mod), "\n") // all but the module's name
 	folder := t.TempDir()
 	code := blocks(t)
+	onClaim := strings.NewReplacer("TestAck", "TestClaim", "delivery/ack", "claim.ded")
 	for name, text := range map[string]string{
 		"go.mod":         "module outside\n" + requirements + "\nrequire molly v0.0.0\nreplace molly => " + repository + "\n",
 		"go.sum":         string(sums),
 		"main.go":        code["main.go"],
 		"simple_test.go": code["simple_test.go"],
+		"claim_test.go":  onClaim.Replace(code["simple_test.go"]),
+		"claim.ded":      unreachedClaim,
 	} {
 		if text == "" {
 			t.Fatalf("docs/library.md has no %s", name)
@@ -61,12 +64,12 @@ func TestOutside(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	run := func(args ...string) string {
+	run := func(exit int, args ...string) string {
 		cmd := exec.Command("go", args...)
 		cmd.Dir = folder
-		cmd.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOPROXY=off", "GOWORK=off")
+		cmd.Env = append(os.Environ(), "GOFLAGS=-mod=mod "+os.Getenv("GOFLAGS"), "GOPROXY=off", "GOWORK=off")
 		out, err := cmd.CombinedOutput()
-		if err != nil {
+		if cmd.ProcessState.ExitCode() != exit {
 			t.Fatalf("go %s: %v\n%s", strings.Join(args, " "), err, out)
 		}
 		return string(out)
@@ -76,17 +79,27 @@ func TestOutside(t *testing.T) {
 	if n := strings.Count(body, "\n") + 1; n > 15 {
 		t.Errorf("main has %d lines", n)
 	}
-	out := run("run", ".")
+	out := run(0, "run", ".")
 	if want := "counterexample {O(a,b,1)}\n"; !strings.HasPrefix(out, want) || !strings.Contains(out, "is lost to the omission O(a,b,1)") {
 		t.Errorf("it prints\n%s", out)
 	}
 	if picture, err := os.ReadFile(filepath.Join(folder, "simple.svg")); err != nil || !strings.Contains(string(picture), "<svg") {
 		t.Errorf("it draws %d bytes, %v", len(picture), err)
 	}
-	if out := run("test", "-vet=off", "-v", "."); !strings.Contains(out, "--- PASS: TestAck") {
-		t.Errorf("go test prints\n%s", out)
+	out = run(1, "test", "-vet=off", "-v", ".")
+	for _, want := range []string{"--- PASS: TestAck", "--- FAIL: TestClaim", "Kind:certified"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("go test does not print %q:\n%s", want, out)
+		}
 	}
 }
+
+// unreachedClaim is certified under the example's bounds only because they are too small.
+const unreachedClaim = `// molly: nodes=a,b
+persistent n(N, K) key(N) default 0;
+n(N, K + 1)@next :- n(N, K), K < 9;
+never("too large", N) :- n(N, K), K > 8;
+sometimes("counts to eight") :- n(_, 8);`
 
 var update = flag.Bool("update", false, "rewrite the examples in docs/library.md")
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly"
+	"molly/verify"
 )
 
 // The faulty version of each model has a counterexample, and the fixed version is certified.
@@ -14,9 +15,10 @@ func TestVerdicts(t *testing.T) {
 	if len(cores) == 0 {
 		t.Fatal("no models")
 	}
+	grades := map[string]verify.Grade{"_bug.ded": verify.GradeViolated, "_fixed.ded": verify.GradePass}
 	for _, core := range cores {
 		name := strings.TrimSuffix(core, ".core.ded")
-		for version, want := range map[string]string{"_bug.ded": "counterexample", "_fixed.ded": "certified"} {
+		for version, want := range grades {
 			p, err := molly.Sources{}.Load(t.Context(), name+version)
 			if err != nil {
 				t.Fatal(err)
@@ -25,8 +27,8 @@ func TestVerdicts(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if v, err := q.Verify(t.Context(), molly.Search{NoMinimize: true}); err != nil || string(v.Kind) != want {
-				t.Errorf("%s%s: got %v, %v; want %s", name, version, v, err, want)
+			if v, err := q.Verify(t.Context(), molly.Search{NoMinimize: true}); err != nil || v.Grade() != want {
+				t.Errorf("%s%s: got %v, %v; want grade %v", name, version, v, err, want)
 			}
 		}
 	}

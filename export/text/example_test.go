@@ -7,7 +7,6 @@ import (
 
 	"molly"
 	"molly/export/text"
-	"molly/verify"
 )
 
 // A test that finds a counterexample can show it in words, with the command line that runs it.
@@ -25,7 +24,7 @@ func ExampleVerdict() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	if v.Kind != verify.Certified {
+	if !v.Grade().Passes() {
 		why, err := q.Explained(ctx, v)
 		if err != nil {
 			log.Fatal(err)
