@@ -8,6 +8,7 @@ package itf
 import (
 	"context"
 	"slices"
+	"strconv"
 
 	"molly/datalog"
 	"molly/eval"
@@ -55,7 +56,8 @@ func New(ctx context.Context, p *datalog.Program, run *eval.Run, relations []dat
 			return nil, context.Cause(ctx)
 		}
 		state := out.AddState()
-		state[timeVar], state[messagesVar] = t, viewer.Set(sent[t])
+		state[timeVar] = integer(t)
+		state[messagesVar] = viewer.Set(sent[t])
 		for _, r := range relations {
 			var tuples []any
 			for _, h := range run.History(r, t) {
@@ -85,7 +87,7 @@ func message(p *datalog.Program, run *eval.Run, m eval.Message) map[string]any {
 		var times []any
 		for _, d := range run.Deliveries(m) {
 			if d.Arrived() {
-				times = append(times, d.Time)
+				times = append(times, integer(d.Time))
 			}
 		}
 		j["arrivals"] = viewer.Set(times)
@@ -107,3 +109,6 @@ func value(v datalog.Value) any {
 	}
 	return v.Text()
 }
+
+// integer wraps n, because ITF allows plain JSON numbers only in metadata.
+func integer(n int) any { return viewer.Integer(strconv.Itoa(n)) }

@@ -3,6 +3,7 @@ package itf_test
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -138,8 +139,13 @@ func TestITFOfAsynchrony(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	values := regexp.MustCompile(`"#meta":{.*?}`).ReplaceAll(text, nil)
+	if regexp.MustCompile(`[:,\[]-?\d`).Match(values) {
+		t.Errorf("the trace has a plain number:\n%s", text)
+	}
 	for _, want := range []string{
-		`"vars":["time","got","messages","down_"]`, `"arrivals":{"#set":[3,4]},"arrives":true`, // the program has a relation down
+		`"vars":["time","got","messages","down_"]`, // the program has a relation down
+		`"arrivals":{"#set":[{"#bigint":"3"},{"#bigint":"4"}]},"arrives":true`, `"time":{"#bigint":"5"}`,
 		`{"#meta":{"index":2},"down_":{"#set":["a"]},"got":{"#set":[{"#tup":["b"]}]}`, `{"#meta":{"index":3},"down_":{"#set":[]}`,
 	} {
 		if !strings.Contains(string(text), want) {
