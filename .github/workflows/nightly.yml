@@ -15,6 +15,8 @@ jobs:
     timeout-minutes: 350
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # .ci/sim needs an earlier release
       - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod

@@ -114,6 +114,9 @@ func TestFiguresOfBugs(t *testing.T) {
 		}
 	}
 	t.Logf("%d of %d lineages have the deciding step", lineages, len(bugs()))
+	if want := 29; lineages < want {
+		t.Errorf("only %d lineages have the deciding step, want at least %d", lineages, want)
+	}
 	for _, c := range []struct {
 		name  string
 		sizes []int
