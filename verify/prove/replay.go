@@ -82,7 +82,7 @@ func (r *replay) try(ctx context.Context, sc failure.Scenario) error {
 
 // witness returns a short run that shows the goal of a trace.
 func (x *interleaving) witness(ctx context.Context, t *interleave.Trace, shows func(*verify.Judged) bool) (*Witness, error) {
-	r, err := x.replay(ctx, t, shows)
+	r, err := x.replay(context.WithoutCancel(ctx), t, shows) // a limit must not discard a violation
 	if wrong, is := errors.AsType[*verify.ProgramError](err); is {
 		return &Witness{Spec: r.spec, Scenario: wrong.Scenario}, err
 	} else if err != nil {
