@@ -167,6 +167,7 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness) {
 	// input of such a loop can add a new tuple to pre, which is merely late.
 	stuck := w.Loop.To > 0 && slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Since > 0 })
 	switch {
+	case s.decided(): // by another search, during the longer run
 	case err == nil && later.Clears == 0:
 		s.accept(seen)
 	case !s.OpenEOT:
