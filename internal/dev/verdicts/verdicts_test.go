@@ -1,0 +1,156 @@
+// Package verdicts tests that no spec of the project loses its verdict without bounds.
+package verdicts
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"molly"
+	"molly/internal/base/meter"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
+	"molly/verify"
+)
+
+var update = flag.Bool("update", false, "verify the slow specs too, and rewrite the records")
+
+const (
+	recordFile = "testdata/verdicts.tsv"
+	quickWork  = meter.Second // the most that a quick spec takes
+)
+
+// record is the answer of verify at the default effort.
+type record struct {
+	verdict string
+	speed   string // quick or slow
+}
+
+var (
+	directive   = regexp.MustCompile(`(?m)^// *molly:.*`)
+	givenBounds = regexp.MustCompile(` eot=\d+| eff=[1-9]\d*`) // eff=0 is part of the failure model
+)
+
+func withoutBounds(directive []byte) []byte {
+	rest := givenBounds.ReplaceAll(directive, nil)
+	if !slices.Contains(rest, '=') {
+		return nil
+	}
+	return rest
+}
+
+// openSpecs returns the project's Dedalus files without their bounds, and the names of those that
+// have a directive. The others are only included.
+func openSpecs(t *testing.T) (files fstest.MapFS, specs []string) {
+	project := os.DirFS("../../..")
+	files = fstest.MapFS{}
+	add := func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(name, ".ded") {
+			return err
+		}
+		text, err := fs.ReadFile(project, name)
+		name = strings.TrimPrefix(name, "protocols/") // as an include names a bundled spec
+		files[name] = &fstest.MapFile{Data: directive.ReplaceAllFunc(text, withoutBounds)}
+		if directive.Match(text) {
+			specs = append(specs, name)
+		}
+		return err
+	}
+	for _, root := range []string{"protocols", "internal/dev"} {
+		if err := fs.WalkDir(project, root, add); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return files, specs
+}
+
+// verdictOf returns the first word that verify prints.
+func verdictOf(ctx context.Context, files fs.FS, name string) (string, error) {
+	p, err := molly.LoadFS(ctx, files, name)
+	if err != nil {
+		return "", err
+	}
+	q, err := p.Choose(ctx, molly.Options{}, molly.ChooseOptions{})
+	if err != nil {
+		return "", err
+	}
+	v, err := q.Verify(ctx, molly.Search{DeferWarnings: true})
+	switch {
+	case err != nil:
+		return "", err
+	case v.Kind == verify.Certified && !v.Grade().Passes():
+		return "inconclusive", nil
+	case q.Choice.Proof != nil:
+		return "proved", nil
+	}
+	return string(v.Kind), nil
+}
+
+func readRecords(t *testing.T) map[string]record {
+	text, err := os.ReadFile(recordFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	records := map[string]record{}
+	for line := range strings.Lines(string(text)) {
+		fields := strings.Fields(line)
+		if len(fields) != 3 {
+			t.Fatalf("%s: %q is not a spec, a verdict and a speed", recordFile, line)
+		}
+		records[fields[0]] = record{fields[1], fields[2]}
+	}
+	return records
+}
+
+func writeRecords(t *testing.T, records map[string]record) {
+	var text []byte
+	for _, name := range slices.Sorted(maps.Keys(records)) {
+		text = fmt.Appendf(text, "%s\t%s\t%s\n", name, records[name].verdict, records[name].speed)
+	}
+	if err := os.WriteFile(recordFile, text, 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// A stronger verdict fails too, because it could otherwise be lost again unnoticed.
+func TestRecordedVerdicts(t *testing.T) {
+	tier.Second(t, "verifies every spec")
+	files, specs := openSpecs(t)
+	records := readRecords(t)
+	for name := range records {
+		if !slices.Contains(specs, name) {
+			t.Errorf("%s has a record of %s, which is no spec", recordFile, name)
+		}
+	}
+	for _, name := range specs {
+		if records[name].speed == "slow" && volume.Reduced() && !*update {
+			continue
+		}
+		t.Run(strings.ReplaceAll(name, "/", "_"), func(t *testing.T) {
+			var work meter.Work
+			got, err := verdictOf(meter.Counting(t.Context(), &work), files, name)
+			t.Logf("%s after an effort of %.2f", got, float64(work)/float64(meter.Second))
+			switch want := records[name].verdict; {
+			case err != nil:
+				t.Error(err)
+			case *update && work <= quickWork:
+				records[name] = record{got, "quick"}
+			case *update:
+				records[name] = record{got, "slow"}
+			case got != want:
+				t.Errorf("the verdict is %q, but the record is %q", got, want)
+			}
+		})
+	}
+	if *update {
+		writeRecords(t, records)
+	}
+}
