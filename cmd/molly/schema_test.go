@@ -296,6 +296,11 @@ ping(M, 2 * K)@async, got(N)@next :- ping(N, K), member(N, M), M != N, K < 10000
 never("zero") :- ping(_, K), K < 1;
 pre(N) :- member(N, N);
 post(N) :- got(N);`,
+	"unresolved.ded": `// molly: nodes=a
+persistent log;
+log(N, T) :- now(N, T);
+pre(N) :- log(N, 1);
+post(N) :- log(N, 500);`,
 	"unconfirmed.ded": `role server = "server";
 stable persistent number(S, K) key(S) default 0 at server;
 number(S, K + 9223372036854775807 + 1)@next :- number(S, K);
@@ -409,6 +414,7 @@ const unusual = `
 verify only-safe.ded --effort 1 --json
 prove only-safe.ded --cap ping=8 --json
 verify ballots.ded --effort 1 --json
+verify unresolved.ded --effort 1 --max-facts 5000 --json
 verify open.ded --json
 verify open.ded --eff 0 --json
 verify open.ded --eot 3 --json

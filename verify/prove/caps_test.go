@@ -31,7 +31,7 @@ func TestLeastCap(t *testing.T) {
 		{"set at boot", mayTick + bootsAtTen, "term", 10},
 		{"set later", mayTick + `term("a", 0)@1; go("a")@9; term(N, 10)@next :- go(N);`, "term", 10},
 		{"reset at once", mayTick + `term("a", 32)@1;` + bootsAtTen, "term", 10},
-		{"settles", terms + `term("a", 0)@1; term(N, T + 1)@next :- term(N, T), T < 5;`, "term", 5},
+		{"settles", terms + `term("a", 0)@1; term(N, T + 1)@next :- term(N, T), T < 5;`, "term", 1},
 		{"grows", alwaysTicks + `term("a", 0)@1;`, "term", 1},
 		{"grows after boot", alwaysTicks + bootsAtTen, "term", 11},
 		{"late node", alwaysTicks + `term("a", 0)@1; go("b")@3; term(N, 10)@next :- go(N);`, "term", 11},

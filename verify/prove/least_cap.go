@@ -17,7 +17,7 @@ const (
 	settlingWork   = meter.Second / 10
 )
 
-// leastCap returns the lowest cap that does not cut the failure-free run short. A lower one can admit little
+// leastCap returns the lowest cap under which the failure-free run gets going. A lower one can admit little
 // more than the runs in which nodes are paused.
 //
 // It has its own budget and ignores the end of the context, because a timeout must not let a cap pass.
@@ -92,13 +92,9 @@ type counterHistory []int64
 
 const noValue int64 = math.MinInt64
 
-// leastCap returns the largest value of a counter that settles. No cap admits all values of one that keeps
-// growing, so only those up to its first increase count. A cap does not apply to round 1.
+// leastCap returns the largest value up to the counter's first increase. Excluding the later ones is the
+// purpose of a cap. A cap does not apply to round 1.
 func (h counterHistory) leastCap() int64 {
-	peak := slices.Max(h[1:])
-	if settles := slices.Contains(h[1:len(h)/2], peak); settles {
-		return peak
-	}
 	previous := noValue
 	for i, value := range h {
 		if previous != noValue && value > previous {
@@ -108,7 +104,7 @@ func (h counterHistory) leastCap() int64 {
 			previous = value
 		}
 	}
-	return peak
+	return slices.Max(h[1:])
 }
 
 // leastCapacity is leastCap for InFlight and a run of some length. Only the model counts messages in flight.
