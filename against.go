@@ -7,8 +7,8 @@ import (
 
 	"molly/eval"
 	"molly/export/text"
-	"molly/internal/obligation"
-	"molly/internal/story"
+	"molly/internal/explain/story"
+	"molly/internal/spec/obligation"
 	"molly/verify"
 	"molly/viz/view"
 )

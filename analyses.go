@@ -10,7 +10,7 @@ import (
 	"molly/export/asp"
 	"molly/export/souffle"
 	"molly/export/text"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/provenance"
 	"molly/sweep"
 	"molly/verify"
@@ -58,7 +58,7 @@ func (q *Question) verdict(ctx context.Context, o Search) (v *Verdict, err error
 	}
 	problem := q.problem()
 	problem.Program = w.Program() // so that a finding has the numbers of its inputs
-	answer, failed := bounds.Fallback(ctx, problem, func() error {
+	answer, failed := decide.Fallback(ctx, problem, func() error {
 		v, err = w.Verify(ctx, o)
 		if v != nil && len(v.Findings) > 0 {
 			return nil

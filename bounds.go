@@ -7,7 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
@@ -15,12 +15,12 @@ import (
 type (
 	// ChooseOptions has the fields Effort, the work in about CPU seconds (default 20); Modest, which
 	// prefers small bounds for a pass; Fix, a program for [Question.Against]; and Progress, a callback.
-	ChooseOptions = bounds.Options
+	ChooseOptions = decide.Options
 	// Choice is the result of a search without bounds. It has the Verdict under the chosen bounds and,
 	// for a pass, a Proof for all bounds or the reason NoProof.
-	Choice = bounds.Answer
+	Choice = decide.Answer
 	// BoundsError wraps an error, such as an overflow, with the Spec under which it occurs.
-	BoundsError = bounds.Error
+	BoundsError = decide.Error
 )
 
 // Choose is like [Program.Question], but chooses EOT and EFF if they are not set. It tries a proof and
@@ -36,7 +36,7 @@ func (p *Program) Choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 	if problem == nil {
 		return p.underGivenBounds(ctx, o, how)
 	}
-	choice, err := bounds.Decide(ctx, *problem, how)
+	choice, err := decide.Decide(ctx, *problem, how)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 	if problem == nil {
 		return p.question(o, inputsForRuns(ctx, faults))
 	}
-	spec, _ := bounds.ForRun(ctx, *problem, faults, rounds) // the run itself reports invalid faults and limits
+	spec, _ := decide.ForRun(ctx, *problem, faults, rounds) // the run itself reports invalid faults and limits
 	q, err := p.chosen(ctx, o, spec, inputsForRuns(ctx, faults))
 	if err == nil {
 		q.effOfRun = problem.OpenEFF
@@ -66,8 +66,8 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 }
 
 // openProblem returns nil if the options and the directive set both bounds.
-func (p *Program) openProblem(o Options) (*bounds.Problem, error) {
-	problem, err := bounds.Open(p.Program, o.Settings())
+func (p *Program) openProblem(o Options) (*decide.Problem, error) {
+	problem, err := decide.Open(p.Program, o.Settings())
 	if problem != nil {
 		problem.Outcomes, problem.MaxFacts = o.Outcomes, o.MaxFacts
 	}
@@ -130,7 +130,7 @@ func (p *Program) underGivenBounds(ctx context.Context, o Options, how ChooseOpt
 	if err != nil || how.Modest {
 		return p.keepingCounterexamples(ctx, o)
 	}
-	answer, failed := bounds.Fallback(ctx, unbound.problem(), func() error {
+	answer, failed := decide.Fallback(ctx, unbound.problem(), func() error {
 		q, err = p.keepingCounterexamples(ctx, o)
 		return err
 	})
@@ -147,14 +147,14 @@ func (p *Program) underGivenBounds(ctx context.Context, o Options, how ChooseOpt
 }
 
 // problem returns the verification problem of q, whose bounds are set.
-func (q *Question) problem() bounds.Problem {
-	return bounds.Problem{Program: q.Source().Datalog(), Options: q.options()}
+func (q *Question) problem() decide.Problem {
+	return decide.Problem{Program: q.Source().Datalog(), Options: q.options()}
 }
 
-// keepingCounterexamples is Program.Question, but keeps the directive's network if [bounds.KeepsReliable].
+// keepingCounterexamples is Program.Question, but keeps the directive's network if [decide.KeepsReliable].
 func (p *Program) keepingCounterexamples(ctx context.Context, o Options) (*Question, error) {
 	q, err := p.question(o, allInputs(ctx))
-	if err != nil || !bounds.KeepsReliable(ctx, p.Program, o.Settings(), q.options()) {
+	if err != nil || !decide.KeepsReliable(ctx, p.Program, o.Settings(), q.options()) {
 		return q, err
 	}
 	o.Async, o.Reliable = nil, nil

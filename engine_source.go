@@ -21,10 +21,9 @@ import (
 //go:embed verify/*.go verify/*/*.go verify/internal/*/*.go verify/prove/internal/*/*.go
 //go:embed export/*/*.go viz/*.go viz/*/*.go viz/internal/*/*.go explore/*.go explore/*/*.go
 //go:embed node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go
-//go:embed internal/base/*/*.go internal/story/*.go internal/support/*.go internal/tolerance/*.go
+//go:embed internal/base/*/*.go internal/spec/*/*.go internal/explain/*/*.go
 //go:embed internal/front/render/*/*.go internal/front/verification/*.go
-//go:embed internal/bounds/*.go internal/clock/*.go internal/implies/*.go internal/linear/*.go internal/obligation/*.go
-//go:embed internal/machine/*.go internal/simulate/*.go
+//go:embed internal/decide/*.go internal/machine/*.go internal/random/*.go internal/tolerance/*.go
 //go:embed playground/engine/*.go playground/wasm/*.go
 var engineSource embed.FS
 

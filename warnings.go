@@ -9,7 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -83,7 +83,7 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	if len(checks) == 0 {
 		return nil
 	}
-	effort := min(cmp.Or(c.effort, bounds.DefaultEffort), bounds.MaxEffort)
+	effort := min(cmp.Or(c.effort, decide.DefaultEffort), decide.MaxEffort)
 	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second/warningsPart)
 	defer cancel()
 	w, limit := c.world(ctx)
@@ -104,8 +104,8 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	}
 	return append(list, verify.Warning{
 		Code: "unfinished",
-		Text: fmt.Sprintf("the search for %s was cut short: %s", strings.Join(unfinished, ", "), bounds.DescribeLimit(limit)),
-		Hint: fmt.Sprintf("the verdict stands; to search longer, use molly verify with --effort %d", min(5*effort, bounds.MaxEffort)),
+		Text: fmt.Sprintf("the search for %s was cut short: %s", strings.Join(unfinished, ", "), decide.DescribeLimit(limit)),
+		Hint: fmt.Sprintf("the verdict stands; to search longer, use molly verify with --effort %d", min(5*effort, decide.MaxEffort)),
 	})
 }
 
@@ -115,7 +115,7 @@ func (c *passChecks) world(ctx context.Context) (*verify.World, error) {
 		spec := c.question.Spec
 		spec.EOT, spec.EFF = c.question.Program.Settings().Bounds()
 		if spec.EOT == 0 {
-			spec.EFF = bounds.ShortHorizon(ctx, c.question.problem())
+			spec.EFF = decide.ShortHorizon(ctx, c.question.problem())
 			spec.EOT = spec.EFF + c.proof.Recovery + 1
 		}
 		bounded, err := c.question.under(spec, allInputs(ctx))

@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 	"molly/internal/base/lazy"
 	"molly/internal/base/numeral"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 // causeWidth is the width at which the lines of a cause wrap.

@@ -39,7 +39,7 @@
 //
 // # Summaries
 //
-// [Summarize] lists the steps of a run up to its violation. Package internal/story finds them in the
+// [Summarize] lists the steps of a run up to its violation. Package internal/explain/story finds them in the
 // concrete run, for the figures too, and summary_steps.go adds their rules and premises.
 // [Summary.Cause] prints all of them and folds only repetition. [Summary.Outline] describes as many as
 // fit on a slide, and counts the other messages and state changes in a [Fold].

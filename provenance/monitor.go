@@ -2,7 +2,7 @@ package provenance
 
 import (
 	"molly/eval"
-	"molly/internal/linear"
+	"molly/internal/explain/linear"
 )
 
 // unordered explains a violation of linearizability by its calls and returns, instead of by the monitor's

@@ -6,7 +6,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 // Outline is a short version of a [Summary], which text and diagrams present. Each event of the

@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 // Summary explains a violation by the steps of its run.

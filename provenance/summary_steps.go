@@ -6,7 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 // converter lists the steps of a story with their rules, and with the views that they read.

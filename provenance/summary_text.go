@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"molly/failure"
-	"molly/internal/implies"
+	"molly/internal/spec/implies"
 )
 
 // Row is the part of the table with one EOT. For each number of crashes, in increasing order, it

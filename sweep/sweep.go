@@ -9,8 +9,8 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/bounds"
-	"molly/internal/implies"
+	"molly/internal/decide"
+	"molly/internal/spec/implies"
 	"molly/verify"
 )
 
@@ -110,10 +110,10 @@ func (s *Sweep) decide(ctx context.Context, spec failure.Spec) (Cell, error) {
 // recoversLater reports whether the faults of a cell are certified at some EOT beyond the largest. Its
 // work is limited, so false can also mean that this is unknown.
 func (s *Sweep) recoversLater(ctx context.Context, spec failure.Spec) bool {
-	problem := bounds.Problem{Program: s.program, Options: s.options.Verify}
+	problem := decide.Problem{Program: s.program, Options: s.options.Verify}
 	problem.Spec = spec
 	problem.Spec.EOT, problem.Spec.Inputs = s.options.MaxEOT, nil
-	longer := bounds.Lengthen(ctx, problem, s.options.MaxEOT, meter.Second*bounds.DefaultEffort/4)
+	longer := decide.Lengthen(ctx, problem, s.options.MaxEOT, meter.Second*decide.DefaultEffort/4)
 	// A sweep allows crashes until EOT, so a result that needs them to stop earlier does not count.
 	return longer != nil && longer.Lasting == nil && longer.Spec.CrashUntil == spec.CrashUntil
 }

@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/obligation"
+	"molly/internal/spec/obligation"
 )
 
 // checker checks the invariant: the relation `never` must be empty at all times, and certain tuples

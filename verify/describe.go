@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/implies"
+	"molly/internal/spec/implies"
 	"molly/provenance"
 )
 

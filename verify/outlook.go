@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/obligation"
+	"molly/internal/spec/obligation"
 )
 
 // Outlook describes how a violation that is checked at EOT depends on the end of the run, or on unfair

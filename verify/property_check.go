@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/obligation"
+	"molly/internal/spec/obligation"
 )
 
 // probe is a query for an admissible execution that satisfies a condition.

@@ -58,7 +58,7 @@ func (w *World) takeTurns(ctx context.Context, o Options) (v *Verdict, err error
 		}
 		return proved
 	}
-	meter.Interleave(ctx, meter.Task{Run: search, Share: 1}, meter.Task{Run: prove, Share: 1})
+	meter.Interleave(ctx, meter.Task{Run: search, Share: meter.Quanta(1)}, meter.Task{Run: prove, Share: meter.Quanta(1)})
 	if proved {
 		return nil, nil
 	} else if v == nil {

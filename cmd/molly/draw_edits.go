@@ -13,8 +13,8 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/lazy"
+	"molly/internal/explain/story"
 	"molly/internal/front/flagvalue"
-	"molly/internal/story"
 	"molly/viz/scene"
 	"molly/viz/view"
 )

@@ -24,7 +24,7 @@ delete pending(C)@next, done(C)@next :- ack(C);
 %s
 `
 
-// kindExamples has a property for each kind in internal/implies, and for each keyword of an invariant.
+// kindExamples has a property for each kind in internal/spec/implies, and for each keyword of an invariant.
 var kindExamples = map[string]string{
 	"never": "tried(C)@next :- pending(C), now(C, T), (Bug == 0 or T == 1);\n" +
 		"never(C) :- pending(C), now(C, T), T > 3, notin tried(C);",
@@ -89,8 +89,8 @@ func runVerdictCommands(t *testing.T, bounds string, bug int, property string) {
 // A new kind of invariant fails this test until it has an example, which every command must then handle.
 func TestEveryKindHasAnExample(t *testing.T) {
 	for file, declaration := range map[string]string{
-		"../../datalog/property.go":      `PropertyKind = "(\w+)"`,
-		"../../internal/implies/kind.go": `Kind\{Name: "(\w+)"`,
+		"../../datalog/property.go":           `PropertyKind = "(\w+)"`,
+		"../../internal/spec/implies/kind.go": `Kind\{Name: "(\w+)"`,
 	} {
 		source, err := os.ReadFile(file)
 		kinds := regexp.MustCompile(declaration).FindAllStringSubmatch(string(source), -1)

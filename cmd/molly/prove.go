@@ -14,7 +14,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
@@ -164,7 +164,7 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 	defer stop()
 	v, err := e.search(minimizing, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
 	switch {
-	case v == nil && !process.IsBound(err) && !bounds.TooLarge(err) && minimizing.Err() == nil:
+	case v == nil && !process.IsBound(err) && !decide.TooLarge(err) && minimizing.Err() == nil:
 		return err
 	case v != nil && v.Kind == verify.Certified:
 		return &verify.InternalError{Text: fmt.Sprintf("verify certifies %v, but %v violates the invariant", e.Spec, proof.Witness.Scenario)}

@@ -16,7 +16,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/nearest"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
@@ -60,7 +60,7 @@ func (t *tool) toleranceCommand() *cobra.Command {
 }
 
 // maxEffort keeps the work limit of a proof from overflowing.
-const maxEffort = bounds.MaxEffort
+const maxEffort = decide.MaxEffort
 
 func (f *toleranceFlags) validate(c *cobra.Command, files []string) error {
 	switch {

@@ -11,15 +11,15 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
-	"molly/internal/bounds"
-	"molly/internal/implies"
+	"molly/internal/decide"
+	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
 )
 
 // Further is the result of looking beyond the bounds of a certified verdict.
 type Further struct {
-	*bounds.Answer
+	*decide.Answer
 	Err error // an error in the program, or in Molly, under other bounds
 	// Grown is set if the search had more nodes instead of larger bounds.
 	Grown *tolerance.Row
@@ -30,7 +30,7 @@ func (f *Further) Command(s Subject) string {
 	if f.Grown != nil {
 		s = s.withNodesOf(f.Grown)
 	}
-	if failed, ok := errors.AsType[*bounds.Error](f.Err); ok {
+	if failed, ok := errors.AsType[*decide.Error](f.Err); ok {
 		s.Spec = failed.Spec
 		return s.Command("verify", nil)
 	}
@@ -76,7 +76,7 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 }
 
 // afterRecovery states the recovery time of a proof, as the end of a sentence.
-func afterRecovery(a *bounds.Answer) string {
+func afterRecovery(a *decide.Answer) string {
 	faults := "message faults"
 	if a.Settled || a.Proof.Options.Spec.Crashes == 0 {
 		faults = "faults"
@@ -120,7 +120,7 @@ func (p *printer) holdsAlways(s Subject, r Search) {
 }
 
 // unprovedChoice explains why a search without bounds stopped at the printed ones.
-func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
+func (p *printer) unprovedChoice(s Subject, a *decide.Answer) {
 	printed := func(reason string) bool {
 		return strings.HasSuffix(cmp.Or(a.Verdict.Reason, a.Verdict.Insufficient), reason)
 	}
@@ -137,24 +137,24 @@ func (p *printer) unprovedChoice(s Subject, a *bounds.Answer) {
 	switch {
 	case errors.Is(a.Limit, meter.ErrExhausted):
 		p.moreEffort(a)
-	case a.Limit != nil && !printed(bounds.DescribeLimit(a.Limit)):
-		p.printf("The search stopped here: %s.\n", bounds.DescribeLimit(a.Limit))
+	case a.Limit != nil && !printed(decide.DescribeLimit(a.Limit)):
+		p.printf("The search stopped here: %s.\n", decide.DescribeLimit(a.Limit))
 	}
 }
 
 // unresolved prints a violation whose longer run a limit has ended.
-func (p *printer) unresolved(s Subject, a *bounds.Answer) {
+func (p *printer) unresolved(s Subject, a *decide.Answer) {
 	p.printf("%s: a run of %s violates its invariant, but a longer run might recover\n", p.Paint(Doubt, "unknown"), s.Name())
 	run := verify.Judged{Scenario: a.Unresolved.Scenario, Violated: a.Unresolved.Violated}
 	p.finding(s, verify.Finding{Judged: run}, Explained{}, 0)
-	p.printf("\nThe violation could be followed only until time %d: %s.\n", a.Lasts, bounds.DescribeLimit(a.Limit))
+	p.printf("\nThe violation could be followed only until time %d: %s.\n", a.Lasts, decide.DescribeLimit(a.Limit))
 	if errors.Is(a.Limit, meter.ErrExhausted) {
 		p.moreEffort(a)
 	}
 }
 
-func (p *printer) moreEffort(a *bounds.Answer) {
-	p.printf("To search further, use --effort %d.\n", min(5*a.Effort, bounds.MaxEffort))
+func (p *printer) moreEffort(a *decide.Answer) {
+	p.printf("To search further, use --effort %d.\n", min(5*a.Effort, decide.MaxEffort))
 }
 
 // chosenBounds names the bounds of a counterexample that Molly has chosen.

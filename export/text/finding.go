@@ -11,7 +11,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/view"
@@ -37,7 +37,7 @@ type Explained struct {
 	// Outlook qualifies a violation that is checked at EOT.
 	Outlook verify.Outlook
 	// Longer, if not nil, extends Outlook.Clears to all scenarios.
-	Longer *bounds.Longer
+	Longer *decide.Longer
 	// Against, if not nil, compares the counterexample with a fixed spec.
 	Against *Against
 

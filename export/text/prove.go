@@ -11,7 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/implies"
+	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/prove"

@@ -11,7 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/internal/tolerance"
 	"molly/verify"
 )
@@ -28,7 +28,7 @@ type Search struct {
 	DeadInvariant string // see [dedalus.Diagnostics.DeadInvariant]
 	NoEffect      string // see [dedalus.Diagnostics.NoEffect]
 
-	Choice *bounds.Answer // nil unless Molly chose the bounds
+	Choice *decide.Answer // nil unless Molly chose the bounds
 }
 
 // Verdict prints the result of a search, its evidence, and the next steps. why explains the first
@@ -103,7 +103,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	case !r.Complete:
 		p.printf("%s The search ended early: %s.\nA run confirms this counterexample, but it is not proved minimal.\n"+
 			"There may be counterexamples with fewer %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason, fewer(r.Findings[0]))
-		if r.Choice != nil && r.Reason == bounds.Unminimized {
+		if r.Choice != nil && r.Reason == decide.Unminimized {
 			p.printf("To let the solver take as long as it needs:\n  %s\n", s.Command("verify", nil))
 		}
 	case len(r.Findings[0].Scenario) == 0:

@@ -1,7 +1,7 @@
 package wire
 
 import (
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -23,7 +23,7 @@ type Reach struct {
 }
 
 // NewReach converts the result of a search without bounds, which may be nil.
-func NewReach(a *bounds.Answer) *Reach {
+func NewReach(a *decide.Answer) *Reach {
 	if a == nil {
 		return nil
 	}

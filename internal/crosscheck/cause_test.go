@@ -16,7 +16,7 @@ import (
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/protocols"
 	"molly/viz/lineage"
 	"molly/viz/scene"

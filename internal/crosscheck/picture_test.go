@@ -11,7 +11,7 @@ import (
 	"molly/internal/dev/scenes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/verify/expect"
 	"molly/viz/lamport"
 	"molly/viz/lineage"

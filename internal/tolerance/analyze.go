@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"molly/dedalus"
-	"molly/internal/bounds"
-	"molly/internal/implies"
+	"molly/internal/decide"
+	"molly/internal/spec/implies"
 	"molly/verify"
 )
 
@@ -92,7 +92,7 @@ func (a *analysis) budget(ctx context.Context) (context.Context, context.CancelF
 // checkOwn classifies the invariants, checks the own model, and chooses the base of the other rows.
 func (a *analysis) checkOwn(ctx context.Context) {
 	own := a.Own()
-	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: bounds.EffectiveFor(a.Program, a.Spec), Nodes: a.Nodes}
+	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: decide.EffectiveFor(a.Program, a.Spec), Nodes: a.Nodes}
 	own.program, a.base = a.Program, own
 	a.runRow(ctx, own, func(ctx context.Context) (err error) {
 		if a.Safety, a.Result.Progress, err = Classify(ctx, a.Program, a.search); err != nil {

@@ -8,8 +8,8 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/bounds"
-	"molly/internal/implies"
+	"molly/internal/decide"
+	"molly/internal/spec/implies"
 )
 
 // assumption describes a row: a kind of fault, or more nodes.
@@ -173,7 +173,7 @@ func widen(spec failure.Spec, added ...assumption) failure.Spec {
 	if spec.Async {
 		spec = spec.AddAsync()
 	}
-	if spec.EFF <= 1 && (bounds.Effective(spec) != spec && !onlyKeepsCopies(spec) || spec.Skew > skew) {
+	if spec.EFF <= 1 && (decide.Effective(spec) != spec && !onlyKeepsCopies(spec) || spec.Skew > skew) {
 		spec.EOT = max(spec.EOT, 3)
 		spec.EFF = spec.EOT - 1
 		if spec.Async {
@@ -183,16 +183,16 @@ func widen(spec failure.Spec, added ...assumption) failure.Spec {
 	return spec
 }
 
-// onlyKeepsCopies reports whether a model has no faults before EFF but those that [bounds.EffectiveFor] keeps.
+// onlyKeepsCopies reports whether a model has no faults before EFF but those that [decide.EffectiveFor] keeps.
 func onlyKeepsCopies(spec failure.Spec) bool {
-	quiet := bounds.WithoutFiniteFaults(spec)
+	quiet := decide.WithoutFiniteFaults(spec)
 	quiet.Async, quiet.Reliable = true, true
 	return quiet == spec
 }
 
 // faultless returns a model with the bounds and restrictions of spec, but no built-in faults.
 func faultless(spec failure.Spec) failure.Spec {
-	spec = bounds.WithoutFiniteFaults(spec)
+	spec = decide.WithoutFiniteFaults(spec)
 	spec.Crashes, spec.Skew = 0, 0
 	return spec
 }

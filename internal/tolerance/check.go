@@ -6,7 +6,7 @@ import (
 	"errors"
 
 	"molly/datalog"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
@@ -20,15 +20,15 @@ const lateInput = "pre and post cannot wait for a late input; declare the waitin
 
 // check decides one class of invariants in a row, as verify does without bounds.
 type check struct {
-	bounds.Problem
-	how bounds.Options
+	decide.Problem
+	how decide.Options
 }
 
 // newCheck prepares the check of the named invariants, or without names of all.
 func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check, error) {
 	p, err := row.program.Select(names...)
 	c := &check{Problem: row.Problem(a.search)}
-	c.Program, c.how = p, bounds.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec}
+	c.Program, c.how = p, decide.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec}
 	if smaller != nil && smaller.Verdict == Certified {
 		c.how.NoProof = smaller.Reason // a wider model would fare no better
 		c.how.Effort /= proofShare
@@ -37,14 +37,14 @@ func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check,
 }
 
 // Problem returns the row without its bounds. The options supply Outcomes and MaxFacts.
-func (r *Row) Problem(o verify.Options) bounds.Problem {
+func (r *Row) Problem(o verify.Options) decide.Problem {
 	o.Spec, o.Nodes = r.Spec, r.Nodes
-	return bounds.Problem{Program: r.program, Options: o, OpenEOT: true, OpenEFF: r.Spec.EFF > 1}
+	return decide.Problem{Program: r.program, Options: o, OpenEOT: true, OpenEFF: r.Spec.EFF > 1}
 }
 
 // decide returns an outcome also with an error, which then is its reason.
 func (c *check) decide(ctx context.Context) (*Outcome, error) {
-	answer, err := bounds.Decide(ctx, c.Problem, c.how)
+	answer, err := decide.Decide(ctx, c.Problem, c.how)
 	if err != nil {
 		return &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: describeError(ctx, err)}, err
 	}
@@ -56,16 +56,16 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 		found := v.Findings[0]
 		o.Verdict, o.Vacuous, o.Scenario, o.Violated, o.Minimal = Breaks, nil, found.Scenario, found.Violated, v.Complete
 		o.Lasts = answer.Lasts
-		o.Permanent = answer.Loops || o.Lasts > 0 && c.how.NoProof == "" && bounds.Refuted(ctx, c.Problem, c.how.Effort/2)
+		o.Permanent = answer.Loops || o.Lasts > 0 && c.how.NoProof == "" && decide.Refuted(ctx, c.Problem, c.how.Effort/2)
 	case answer.Proof != nil:
 		o.Verdict, o.Spec, o.Recovery, o.Vacuous = Proved, c.Spec, answer.Proof.Recovery, answer.Proof.Vacuous()
 	case answer.Unresolved != nil:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
-	case ctx.Err() != nil, v.Kind == verify.Unknown && bounds.TooLarge(answer.Limit):
+	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: describeError(ctx, answer.Limit)}
-	case v.Kind == verify.Certified && (v.Insufficient == "" || v.Insufficient == bounds.Vacuous):
+	case v.Kind == verify.Certified && (v.Insufficient == "" || v.Insufficient == decide.Vacuous):
 		o.Verdict, o.Reason = Certified, answer.NoProof
-	case cmp.Or(v.Insufficient, v.Reason) == bounds.Postponed: // a table needs a shorter text
+	case cmp.Or(v.Insufficient, v.Reason) == decide.Postponed: // a table needs a shorter text
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: lateInput}
 	default:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}

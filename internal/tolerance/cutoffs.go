@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/clock"
+	"molly/internal/spec/clock"
 )
 
 // Cutoffs describes the crashes and inputs that a failure model leaves out because crash-until or a may

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"molly/internal/base/numeral"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 )
 
 // Introduction returns sentences that describe the own model and the classes of the invariants.
@@ -16,7 +16,7 @@ func (r *Result) Introduction() []string {
 	switch {
 	case r.Own().Verdict != Breaks:
 		list = append(list, "Each row adds one assumption to it.")
-	case bounds.DeclaresFaults(r.Program):
+	case decide.DeclaresFaults(r.Program):
 		list = append(list, "The spec fails under it, so each other row allows only its own faults and those of fault rules.")
 	default:
 		list = append(list, "The spec fails under it, so each other row allows only the faults that it names.")

@@ -9,7 +9,7 @@ import (
 	"molly/datalog"
 	"molly/datalog/naive"
 	"molly/failure"
-	"molly/internal/implies"
+	"molly/internal/spec/implies"
 )
 
 // chatter sends two messages in round 1 and one in round 2. A run is the times at which they arrive.

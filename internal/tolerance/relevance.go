@@ -5,7 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 )
 
 // The functions in this file return why a kind of fault does not apply to a program, or "".
@@ -55,7 +55,7 @@ const OtherSizes = "other numbers of nodes"
 // NotCovered lists the kinds of faults that a failure model leaves out although they could affect
 // the program.
 func NotCovered(p *datalog.Program, spec failure.Spec, nodes []string) (kinds []string) {
-	spec = bounds.Effective(spec)
+	spec = decide.Effective(spec)
 	add := func(missing bool, kind string) {
 		if missing {
 			kinds = append(kinds, kind)

@@ -11,7 +11,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/implies"
+	"molly/internal/spec/implies"
 	"molly/verify"
 )
 
@@ -50,7 +50,7 @@ func (a *analysis) decide(ctx context.Context, row *Row, others neighbors) error
 	var errs [2]error
 	add := func(outcome **Outcome, names []string, class func(*Row) *Outcome) {
 		err := &errs[len(tasks)]
-		tasks = append(tasks, meter.Task{Share: 1, Run: func(ctx context.Context) bool {
+		tasks = append(tasks, meter.Task{Share: meter.Quanta(1), Run: func(ctx context.Context) bool {
 			*outcome, *err = a.decideClass(ctx, row, names, class, others)
 			return false
 		}})

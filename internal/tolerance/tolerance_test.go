@@ -15,7 +15,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 	"molly/protocols"
@@ -320,7 +320,7 @@ func TestLimitsLeaveRowsUndecided(t *testing.T) {
 func TestWorkLimitLeavesACertifiedRow(t *testing.T) {
 	p, o := load(t, "agreement/raft")
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
-	c := check{row.Problem(o), bounds.Options{Effort: 1, Least: &row.Spec}}
+	c := check{row.Problem(o), decide.Options{Effort: 1, Least: &row.Spec}}
 	found, err := c.decide(t.Context())
 	if err != nil || found.Verdict != Certified || !strings.Contains(found.Reason, "effort") || found.Spec.EOT < o.Spec.EOT {
 		t.Errorf("got %+v, %v", found, err)
@@ -335,7 +335,7 @@ func TestBreakSurvivesItsMinimization(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
-	c := check{row.Problem(o), bounds.Options{Progress: func(step string) {
+	c := check{row.Problem(o), decide.Options{Progress: func(step string) {
 		if strings.HasPrefix(step, "minimizing") {
 			cancel()
 		}

@@ -7,7 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/implies"
+	"molly/internal/spec/implies"
 )
 
 // Answers is [Certificate.AnswersFor] without the program. A certificate does not record transient

@@ -11,7 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
@@ -66,7 +66,7 @@ func (e Expectation) CheckSource(ctx context.Context, p *dedalus.Program) (found
 // keepingCounterexamples returns the expectation with the network that verify would use.
 func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Program) Expectation {
 	p, own := e.program(p), e.given
-	if e.openEOT || e.openEFF || !bounds.KeepsReliable(ctx, p, own, verify.Options{}) {
+	if e.openEOT || e.openEFF || !decide.KeepsReliable(ctx, p, own, verify.Options{}) {
 		return e
 	}
 	own.Async, own.Reliable = nil, nil

@@ -9,7 +9,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
@@ -18,8 +18,8 @@ func (e Expectation) Open() (eot, eff bool) { return e.openEOT, e.openEFF }
 
 // choose decides an expectation with open bounds. It sets them, and resolves the expected faults.
 func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify.Verdict, difference string, err error) {
-	problem := bounds.Problem{Program: p, Options: verify.Options{Spec: e.Spec, Nodes: e.Nodes}, OpenEOT: e.openEOT, OpenEFF: e.openEFF}
-	answer, err := bounds.Decide(ctx, problem, bounds.Options{})
+	problem := decide.Problem{Program: p, Options: verify.Options{Spec: e.Spec, Nodes: e.Nodes}, OpenEOT: e.openEOT, OpenEFF: e.openEFF}
+	answer, err := decide.Decide(ctx, problem, decide.Options{})
 	if err := cmp.Or(context.Cause(ctx), err); err != nil {
 		return nil, "", err
 	}
@@ -33,7 +33,7 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 	}
 	// The expected faults can be later than those of the first counterexample.
 	if e.openEOT {
-		own, _ := bounds.ForRun(ctx, problem, e.Faults, 0) // an invalid fault is reported below
+		own, _ := decide.ForRun(ctx, problem, e.Faults, 0) // an invalid fault is reported below
 		recovery := e.Spec.EOT - e.Spec.EFF
 		e.Spec.EFF = max(e.Spec.EFF, own.EFF)
 		for _, f := range e.Faults {

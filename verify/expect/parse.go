@@ -13,7 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 )
 
 // keyword, followed by a colon, begins an expectation.
@@ -242,8 +242,8 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 	e.Own, e.given = set["nodes"], given
 	s, err := p.Setting(given)
 	if errors.As(err, new(*dedalus.MissingError)) {
-		var open *bounds.Problem
-		if open, err = bounds.Open(p, given); err == nil {
+		var open *decide.Problem
+		if open, err = decide.Open(p, given); err == nil {
 			s.Spec, e.openEOT, e.openEFF = open.Spec, open.OpenEOT, open.OpenEFF
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/simulate"
+	"molly/internal/random"
 	"molly/verify"
 )
 
@@ -86,10 +86,10 @@ func auditCaps(ctx context.Context, p *datalog.Program, o Options) (*Witness, er
 	if o.skipAudit {
 		return nil, nil
 	}
-	limited, cancel := meter.WithLimit(ctx, simulate.AuditWork(0))
+	limited, cancel := meter.WithLimit(ctx, random.AuditWork(0))
 	defer cancel()
 	bounded := o.runOptions(auditedRounds, auditedRounds)
-	for suspect := range simulate.Audit(limited, p, bounded, auditedRounds) {
+	for suspect := range random.Audit(limited, p, bounded, auditedRounds) {
 		if !suspect.Final {
 			continue // a cap says nothing about progress
 		}
@@ -113,7 +113,7 @@ func (o Options) runOptions(eot, eff int) verify.Options {
 func confirmSuspect(
 	ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault,
 ) (*Witness, error) {
-	c, err := simulate.Shrink(ctx, source, o, faults, simulate.Fit{EOT: true, EFF: true})
+	c, err := random.Shrink(ctx, source, o, faults, random.Fit{EOT: true, EFF: true})
 	if err != nil {
 		return nil, err
 	}

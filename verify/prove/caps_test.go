@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"molly/internal/base/meter"
-	"molly/internal/simulate"
+	"molly/internal/random"
 )
 
 const (
@@ -85,7 +85,7 @@ func TestAuditKeepsViolationAtAnyLimit(t *testing.T) {
 	sees := func(limit meter.Work) bool {
 		ctx, cancel := meter.WithLimit(t.Context(), limit)
 		defer cancel()
-		for range simulate.Audit(ctx, p, o.runOptions(auditedRounds, auditedRounds), auditedRounds) {
+		for range random.Audit(ctx, p, o.runOptions(auditedRounds, auditedRounds), auditedRounds) {
 			return true
 		}
 		return false

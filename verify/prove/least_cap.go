@@ -7,7 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/clock"
+	"molly/internal/spec/clock"
 	"molly/verify"
 )
 

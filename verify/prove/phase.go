@@ -7,7 +7,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/clock"
+	"molly/internal/spec/clock"
 )
 
 // A phase stands in for the time from now inside remainders such as T % 3, which only need the time

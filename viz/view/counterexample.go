@@ -6,7 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/within"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
 	"molly/viz/lamport"
 	"molly/viz/lineage"

@@ -18,7 +18,7 @@ import (
 	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz"
 	"molly/viz/internal/formula"
 )

@@ -6,7 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/lazy"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 // templateOf parses a label. It returns nil unless the label is a template for a relation.

@@ -11,7 +11,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/formula"
 	"molly/viz/scene"
 )

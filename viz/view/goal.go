@@ -6,7 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/viz/lamport"
 	"molly/viz/lineage"

@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/base/within"
-	"molly/internal/support"
+	"molly/internal/explain/support"
 	"molly/provenance"
 	"molly/viz/internal/tuples"
 	"molly/viz/lineage"

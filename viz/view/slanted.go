@@ -9,7 +9,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/within"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz"
 	"molly/viz/lamport"
 	"molly/viz/scene"

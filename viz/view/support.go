@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"molly/failure"
-	"molly/internal/support"
+	"molly/internal/explain/support"
 	"molly/provenance"
 )
 

@@ -7,7 +7,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/support"
+	"molly/internal/explain/support"
 	"molly/provenance"
 )
 

@@ -10,53 +10,84 @@ import (
 type Task struct {
 	// Run reports whether its result makes the other tasks unnecessary.
 	Run func(context.Context) (decisive bool)
-	// Share is the task's part of the work, relative to the other tasks. It must be positive.
-	Share Work
-	// Later, if it is not 0, replaces Share after a few turns, when the problem has turned out to be hard.
-	Later Work
+	// Share returns the work of the task's next turn, or 0 if it must wait for another task. Work
+	// beyond the end of a turn is deducted from the following ones.
+	Share func() Work
 }
 
-// Quantum is the work that a task does in one turn, for each unit of its share.
+// Quantum is the length of a short turn.
 const Quantum = Second / 50
 
-// earlyTurns is the number of turns for which a task has its first share.
-const earlyTurns = 5
+// Quanta returns a constant share.
+func Quanta(n Work) func() Work {
+	return func() Work { return n * Quantum }
+}
 
-// Interleave runs tasks in turns until one is decisive or all have ended. Turns are measured in work,
-// so the same task wins in every run. Only one task runs at a time, and all have returned when
-// Interleave does.
+// Interleave runs tasks in turns until one is decisive, or each has ended or waits. It then ends the
+// context of those that have begun, and lets them return. Only one task runs at a time. Turns are
+// measured in work, so the same task wins in every run.
 func Interleave(parent context.Context, tasks ...Task) {
 	ctx, cancel := context.WithCancel(parent)
 	defer cancel()
-	var turns []func() (struct{}, bool)
+	var running []*coroutine
 	for _, task := range tasks {
-		turn, stop := iter.Pull(func(yield func(struct{}) bool) {
-			left, turn := task.Share*Quantum, 1
-			count := func(work Work) {
-				Charge(parent, work)
-				for left -= work; left < 0 && ctx.Err() == nil; left += task.Share * Quantum {
-					if !yield(struct{}{}) {
-						cancel() // another task has panicked
-					}
-					turn++
-					if turn > earlyTurns && task.Later > 0 {
-						task.Share = task.Later
-					}
-				}
-			}
-			if ctx.Err() == nil && task.Run(With(ctx, count)) {
-				cancel()
-			}
-		})
-		defer stop()
-		turns = append(turns, turn)
+		c := newCoroutine(ctx, cancel, task)
+		defer c.stop()
+		running = append(running, c)
 	}
-	for i := 0; len(turns) > 0; {
-		i %= len(turns)
-		if _, suspended := turns[i](); suspended {
-			i++
-		} else {
-			turns = slices.Delete(turns, i, i+1)
+	for len(running) > 0 {
+		allWait := true
+		for _, c := range running {
+			if c.takeTurn(ctx) {
+				allWait = false
+			}
+		}
+		if allWait {
+			cancel()
+		}
+		running = slices.DeleteFunc(running, func(c *coroutine) bool { return c.ended })
+	}
+}
+
+// coroutine is the state of a Task.
+type coroutine struct {
+	share  func() Work
+	left   Work // of the current turn; negative while the task is suspended
+	resume func() (struct{}, bool)
+	stop   func()
+	ended  bool
+}
+
+func newCoroutine(ctx context.Context, endAll func(), task Task) *coroutine {
+	c := &coroutine{share: task.Share}
+	c.resume, c.stop = iter.Pull(func(yield func(struct{}) bool) {
+		count := func(work Work) {
+			Charge(ctx, work)
+			c.left -= work
+			if c.left < 0 && ctx.Err() == nil && !yield(struct{}{}) {
+				endAll() // another task has panicked
+			}
+		}
+		if ctx.Err() == nil && task.Run(With(ctx, count)) {
+			endAll()
+		}
+	})
+	return c
+}
+
+// takeTurn reports false if the task waits.
+func (c *coroutine) takeTurn(ctx context.Context) bool {
+	if ctx.Err() == nil {
+		share := c.share()
+		if share <= 0 {
+			return false
+		}
+		c.left += share
+		if c.left < 0 {
+			return true // an earlier turn has used up this one
 		}
 	}
+	_, suspended := c.resume()
+	c.ended = !suspended
+	return true
 }

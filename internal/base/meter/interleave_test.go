@@ -9,7 +9,7 @@ import (
 
 // worker returns a task that is decisive after some steps, and counts those that it takes.
 func worker(share meter.Work, steps int, taken *int) meter.Task {
-	return meter.Task{Share: share, Run: func(ctx context.Context) bool {
+	return meter.Task{Share: meter.Quanta(share), Run: func(ctx context.Context) bool {
 		for ; *taken < steps && ctx.Err() == nil; *taken++ {
 			meter.Charge(ctx, meter.Second/100)
 		}
@@ -32,5 +32,19 @@ func TestLimitEndsAllTasks(t *testing.T) {
 	meter.Interleave(ctx, worker(1, 300, &a), worker(1, 300, &b))
 	if a+b != 101 || context.Cause(ctx) != meter.ErrExhausted {
 		t.Errorf("the tasks took %d steps and ended with %v", a+b, context.Cause(ctx))
+	}
+}
+
+func TestWaitingTask(t *testing.T) {
+	var first, second, never int
+	late := worker(1, 10, &second)
+	late.Share = func() meter.Work { return meter.Work(first/100) * meter.Quantum }
+	meter.Interleave(t.Context(), worker(1, 300, &first), late)
+	if second != 10 || first < 100 || first > 115 {
+		t.Errorf("the tasks took %d and %d steps, want about 110 and 10", first, second)
+	}
+	meter.Interleave(t.Context(), worker(0, 10, &never))
+	if never != 0 {
+		t.Errorf("a task without a share took %d steps", never)
 	}
 }

@@ -34,8 +34,8 @@ var directories = map[layer][]string{
 	base: {"internal/base"},
 	engine: {
 		"circuit", "datalog", "dedalus", "eval", "explore", "failure", "hazard", "history",
-		"internal/conform", "internal/linear", "internal/live", "internal/machine", "internal/story", "internal/tolerance",
-		"internal/bounds", "internal/clock", "internal/implies", "internal/obligation", "internal/simulate", "internal/support",
+		"internal/conform", "internal/decide", "internal/explain", "internal/live", "internal/machine",
+		"internal/random", "internal/spec", "internal/tolerance",
 		"node", "protocols", "provenance", "sim", "sweep", "verify",
 	},
 	output: {"export", "internal/front/render", "internal/live/view", "viz"},

@@ -12,7 +12,7 @@ import (
 )
 
 // largeSpecs holds specs with too many possible tuples to ground quickly.
-const largeSpecs = "internal/bounds/testdata/"
+const largeSpecs = "internal/decide/testdata/"
 
 var replayCommand = regexp.MustCompile(`(?m)^  molly (run .*)$`)
 

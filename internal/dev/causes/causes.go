@@ -10,7 +10,7 @@ import (
 	"molly"
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/lamport"

@@ -9,7 +9,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 // completeness checks that the moments of a cause are the whole run, and that its lines lose only repetition.

@@ -11,7 +11,7 @@ import (
 	"molly"
 	"molly/datalog"
 	"molly/internal/dev/scenes"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/viz/lineage"
 	"molly/viz/scene"

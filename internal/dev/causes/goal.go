@@ -7,8 +7,8 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/story"
-	"molly/internal/support"
+	"molly/internal/explain/story"
+	"molly/internal/explain/support"
 )
 
 // Outcome is a goal that a run reaches, with its steps and its smallest supports.

@@ -8,7 +8,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 func at(f datalog.Fact, time int) datalog.Fact {

@@ -6,7 +6,7 @@ import (
 
 	"molly"
 	"molly/internal/dev/causes"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 // Causes is the law that the cause and the diagrams of a violation are true and complete. Each

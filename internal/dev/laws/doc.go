@@ -23,7 +23,7 @@
 //   - [Output]: no internal name or error reaches the output of a command.
 //
 // TestLawNoRunContradictsAPass checks passes without bounds against long runs, on programs of its own.
-// TestLawLimitsOnlyWeaken, in internal/bounds, ends a search at many points.
+// TestLawLimitsOnlyWeaken, in internal/decide, ends a search at many points.
 //
 // Replay and Output run the command line in process, so their tests are in cmd/molly.
 //

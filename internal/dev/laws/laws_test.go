@@ -14,7 +14,7 @@ import (
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/verify"
 	"molly/verify/coverage"
 	"molly/verify/prove"

@@ -9,7 +9,7 @@ import (
 	"molly/datalog/naive"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/simulate"
+	"molly/internal/random"
 	"molly/verify"
 )
 
@@ -28,7 +28,7 @@ func lazyRuns(edit func([]failure.Fault) []failure.Fault) Law {
 			t.checkGivenRun(s, edit)
 		}
 		o := verify.Options{Spec: s.Spec, Nodes: s.Nodes, Seed: t.Uint64()}
-		simulator := must(simulate.New(t.ctx, s.Source().Datalog(), o, s.Spec.EOT))
+		simulator := must(random.New(t.ctx, s.Source().Datalog(), o, s.Spec.EOT))
 		for range 6 {
 			run := must(simulator.Next(t.ctx))
 			run.Faults = edit(run.Faults)
@@ -73,7 +73,7 @@ func (t *trial) checkGivenRun(s *subject, edit func([]failure.Fault) []failure.F
 	}
 }
 
-func (t *trial) checkRandomRun(s *subject, random simulate.Run) {
+func (t *trial) checkRandomRun(s *subject, random random.Run) {
 	sc, unlisted := s.translate(random.Faults)
 	if i := slices.IndexFunc(unlisted, func(f failure.Fault) bool { return !f.IsChoice() }); i >= 0 { // except defaults
 		t.fail("inadmissible random run", "%v", unlisted[i])
@@ -98,7 +98,7 @@ func (t *trial) checkRandomRun(s *subject, random simulate.Run) {
 	} else if random.Fails {
 		t.checked("random failure")
 		o := verify.Options{Spec: s.Spec, Nodes: s.Nodes}
-		small := must(simulate.Shrink(t.ctx, s.Source().Datalog(), o, random.Faults, simulate.Fit{}))
+		small := must(random.Shrink(t.ctx, s.Source().Datalog(), o, random.Faults, random.Fit{}))
 		t.checkShrunk(s, small.Scenario)
 	}
 }

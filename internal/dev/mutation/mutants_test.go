@@ -194,7 +194,7 @@ var mutants = []mutant{
 		packages: "./eval",
 	},
 	{
-		name: "pre alone decides", file: "internal/obligation/obligation.go",
+		name: "pre alone decides", file: "internal/spec/obligation/obligation.go",
 		old: "c.And(fair, precondition, missing)", new: "c.And(fair, missing)",
 		packages: "./verify",
 	},
@@ -249,7 +249,7 @@ var mutants = []mutant{
 		packages: "./eval ./verify",
 	},
 	{
-		name: "failure-free outcomes are all outcomes", file: "internal/obligation/obligation.go",
+		name: "failure-free outcomes are all outcomes", file: "internal/spec/obligation/obligation.go",
 		old: "expected || !t.OnlyExpected", new: "expected || true",
 		packages: "./verify",
 	},

@@ -13,17 +13,17 @@ var tolerance = []mutant{
 		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
-		name: "async covers the faults of links under a limit on faults", file: "internal/implies/runs.go",
+		name: "async covers the faults of links under a limit on faults", file: "internal/spec/implies/runs.go",
 		old: "!spec.Reliable && spec.MaxFaults == 0", new: "!spec.Reliable",
 		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
-		name: "reordering covers FIFO links under a limit on faults", file: "internal/implies/runs.go",
+		name: "reordering covers FIFO links under a limit on faults", file: "internal/spec/implies/runs.go",
 		old: "!wide.FIFO && wide.MaxFaults == 0", new: "!wide.FIFO",
 		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
-		name: "async covers a late message in the last round", file: "internal/implies/runs.go",
+		name: "async covers a late message in the last round", file: "internal/spec/implies/runs.go",
 		old: "p.LaterEFF() && p.LaterEOT()", new: "p.LaterEFF()",
 		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},

@@ -5,21 +5,21 @@ import (
 
 	"molly/export/text"
 	"molly/internal/base/meter"
-	"molly/internal/bounds"
+	"molly/internal/decide"
 	"molly/internal/tolerance"
 	"molly/verify"
 )
 
-func (r Result) problem() bounds.Problem {
+func (r Result) problem() decide.Problem {
 	q := r.Question
 	o := verify.Options{Spec: q.Spec, Nodes: q.Nodes, Outcomes: q.Outcomes, MaxFacts: q.MaxFacts}
-	return bounds.Problem{Program: q.Source().Datalog(), Options: o}
+	return decide.Problem{Program: q.Source().Datalog(), Options: o}
 }
 
 // Lengthen adds to the explanation of a run that ends too early how long all runs need to be.
 func (r Result) Lengthen(ctx context.Context, why *text.Explained) {
 	if o := why.Outlook; r.Question != nil && r.Choice == nil && o.Clears > 0 && o.LateInput == nil {
-		why.Longer = bounds.Lengthen(ctx, r.problem(), o.Clears, r.work)
+		why.Longer = decide.Lengthen(ctx, r.problem(), o.Clears, r.work)
 	}
 }
 
@@ -31,7 +31,7 @@ func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Fu
 	} else if r.Choice != nil {
 		return r.oneMoreNode(ctx, progress)
 	}
-	answer, err := bounds.Further(ctx, r.problem(), r.work, progress)
+	answer, err := decide.Further(ctx, r.problem(), r.work, progress)
 	return &text.Further{Answer: answer, Err: err}
 }
 
@@ -47,7 +47,7 @@ func (r Result) oneMoreNode(ctx context.Context, progress func(string)) *text.Fu
 	grown := row.Problem(asked.Options)
 	grown.OpenEOT, grown.OpenEFF = asked.OpenEOT, asked.OpenEFF
 	work := meter.Work(min(moreNodesEffort, r.Choice.Effort)) * meter.Second
-	answer, err := bounds.Briefly(ctx, grown, work, func(step string) { progress("with " + row.Assumption + ": " + step) })
+	answer, err := decide.Briefly(ctx, grown, work, func(step string) { progress("with " + row.Assumption + ": " + step) })
 	if err == nil && (answer.Verdict == nil || answer.Verdict.Kind != verify.Counterexample) {
 		return nil
 	}

@@ -19,7 +19,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
-	"molly/internal/implies"
+	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
 )

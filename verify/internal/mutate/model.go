@@ -16,7 +16,7 @@ import (
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"
-	"molly/internal/obligation"
+	"molly/internal/spec/obligation"
 	"molly/verify"
 )
 

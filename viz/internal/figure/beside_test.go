@@ -9,7 +9,7 @@ import (
 	"molly"
 	"molly/datalog"
 	"molly/internal/dev/tier"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/chart"
 )
 

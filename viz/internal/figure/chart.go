@@ -7,7 +7,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/chart"
 	"molly/viz/scene"
 )

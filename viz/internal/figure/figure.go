@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/chart"
 	"molly/viz/scene"
 )

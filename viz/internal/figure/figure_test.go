@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"molly"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )

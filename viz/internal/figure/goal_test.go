@@ -7,7 +7,7 @@ import (
 
 	"molly"
 	"molly/internal/dev/causes"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
 )
 

@@ -3,7 +3,7 @@ package figure
 import (
 	"slices"
 
-	"molly/internal/story"
+	"molly/internal/explain/story"
 )
 
 // vertex is a box of a lineage: the step of a node in one round, or the same step of several nodes.

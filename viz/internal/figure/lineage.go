@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"molly/failure"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/caption"
 	"molly/viz/internal/chart"
 	"molly/viz/layered"

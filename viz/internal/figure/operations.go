@@ -5,7 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/chart"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/internal/story"
+	"molly/internal/explain/story"
 	"molly/viz/internal/caption"
 	"molly/viz/internal/chart"
 	"molly/viz/scene"

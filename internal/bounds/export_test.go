@@ -1,4 +1,0 @@
-package bounds
-
-// DecideWithin lets a test end the effort at any point.
-var DecideWithin = decideWithin

@@ -1,0 +1,148 @@
+// Package decide verifies a program whose EOT or EFF is not given.
+//
+// A proof for all bounds (proof.go) takes turns with searches under growing bounds (ladder.go) and with
+// random runs (simulation.go). A violation counts only if it outlasts a much longer run (violation.go),
+// and long runs audit a pass (audit.go). All limits are counted in work, so the answer is the same on every machine.
+package decide
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// DefaultEffort is the default of Options.Effort, and MaxEffort its limit.
+const (
+	DefaultEffort = 20
+	MaxEffort     = 1_000_000
+)
+
+// Problem is a verification problem whose bounds may be open.
+type Problem struct {
+	Program *datalog.Program // before datalog.Program.WithChoices
+	// Options has Spec, Nodes, Outcomes, MaxFacts, and Progress for each bounded search. An open
+	// bound of Spec is ignored.
+	verify.Options
+	OpenEOT, OpenEFF bool
+}
+
+func (p Problem) open() bool { return p.OpenEOT || p.OpenEFF }
+
+// Open returns the problem that some settings define for a program, or nil if both bounds are set. It
+// fails like [dedalus.Program.Setting].
+func Open(p *dedalus.Program, given dedalus.Settings) (*Problem, error) {
+	own := p.Settings()
+	eot, eff := cmp.Or(given.EOT, own.EOT), cmp.Or(given.EFF, own.EFF)
+	if eot != nil && eff != nil {
+		return nil, nil
+	}
+	given.EFF = cmp.Or(eff, new(0))
+	given.EOT = cmp.Or(eot, new(max(*given.EFF, 1)))
+	s, err := p.UnlistedSetting(given)
+	if err != nil {
+		return nil, err
+	}
+	return &Problem{p.Datalog(), verify.Options{Spec: s.Spec, Nodes: s.Nodes}, eot == nil, eff == nil}, nil
+}
+
+// Options configure [Decide].
+type Options struct {
+	// Effort limits the search, in units of work that take about one CPU second. Minimization has the
+	// same limit again.
+	Effort int
+	// Modest selects, for a pass, small bounds that exercise every property instead of the largest
+	// ones. That suits a caller which searches under them repeatedly.
+	Modest bool
+	// Fix, if set, is a corrected program. A counterexample then leaves it enough time to recover.
+	Fix *datalog.Program
+	// Least, if set, has bounds that a pass without a proof must cover, whatever the effort. The search then goes
+	// only as far beyond them as the timers need. That suits a caller with many problems.
+	Least *failure.Spec
+	// NoProof, if set, is why a proof is not worth trying.
+	NoProof string
+	// Progress, if set, receives a description of the current step.
+	Progress func(string)
+}
+
+// Answer is the result for a problem with open bounds.
+type Answer struct {
+	// Verdict has the chosen bounds. If it comes from Proof, its properties are those for all bounds.
+	Verdict *verify.Verdict
+	// Bound is the program with the inputs of Verdict.Spec. It can be [datalog.Program.Unlisted].
+	Bound *datalog.Program
+	// Proof is set if the invariant holds for all bounds. For another pass, NoProof is why it is not.
+	Proof   *prove.Result
+	NoProof string
+	Cap     string // a relation whose growing integers prevent the proof
+	// SuggestedCap is a value for the flag --cap, if Cap is set.
+	SuggestedCap string
+	// Safe names the never invariants that are proved for all bounds, if the other invariants are not.
+	Safe []string
+	// Vacuity explains the vacuous never invariants of a proof.
+	Vacuity []string
+	// Beyond is a counterexample that a given bound excludes, or nil.
+	Beyond *prove.Witness
+	// Unresolved is a violation that a limit has kept from being followed beyond the time Lasts, or nil.
+	// A longer run might clear it, so the verdict is unknown.
+	Unresolved *prove.Witness
+	// Settled means that crashes were assumed to stop in time for the protocol to react.
+	Settled bool
+	// Lasts is, for a violation that is checked at EOT, a much later time at which the scenario still
+	// has one. Loops means instead that inputs or choices can prolong the violation forever.
+	Lasts int
+	Loops bool
+	// Limit is what kept the search from going further, or nil: [meter.ErrExhausted], a size limit or
+	// the context's error.
+	Limit error
+	// Simulated describes the random runs. The Verdict has it too, unless an exact search has decided it.
+	Simulated verify.Simulated
+	// Asked is the problem that [Decide] was given.
+	Asked Problem
+	// Effort and Elapsed are the allowed effort and the wall-clock time.
+	Effort  int
+	Elapsed time.Duration
+}
+
+// NoBounds returns an error if the bounds of the verdict are arbitrary, so that a search under them could
+// mislead. It returns nil for a nil Answer.
+func (a *Answer) NoBounds() error {
+	if a == nil || a.Verdict.Kind != verify.Unknown {
+		return nil
+	}
+	return errors.New("no bounds could be chosen: " + a.Verdict.Reason)
+}
+
+// Error is an error that occurs under certain bounds, such as a *verify.ProgramError.
+type Error struct {
+	Spec failure.Spec
+	Err  error
+}
+
+func (e *Error) Error() string { return e.Err.Error() }
+func (e *Error) Unwrap() error { return e.Err }
+
+// fatal reports whether an error invalidates the answer, unlike an exceeded limit.
+func fatal(err error) bool {
+	return errors.As(err, new(*verify.ProgramError)) || errors.As(err, new(*verify.InternalError))
+}
+
+// DescribeLimit phrases an error that ended a search.
+func DescribeLimit(err error) string {
+	switch {
+	case errors.Is(err, meter.ErrExhausted):
+		return "the effort was used up"
+	case errors.Is(err, context.DeadlineExceeded):
+		return "timed out"
+	case errors.Is(err, context.Canceled):
+		return "interrupted"
+	}
+	return err.Error()
+}

@@ -1,0 +1,64 @@
+package decide
+
+import (
+	"context"
+	"fmt"
+
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/random"
+	"molly/verify"
+)
+
+// audit checks a pass against long runs, which do not depend on the bounds that the search chose. A run that
+// contradicts the ladder becomes the counterexample. One that contradicts the proof is an error in Molly.
+func (s *search) audit(ctx context.Context) {
+	if !s.OpenEOT || s.found != nil || s.simulated != nil || s.err != nil || s.Proof == nil && !s.passes() {
+		return
+	}
+	ctx, cancel := meter.WithLimit(ctx, random.AuditWork(s.exactWork))
+	defer cancel()
+	slack := s.slack
+	if s.Proof != nil {
+		slack = s.Proof.Recovery
+	}
+	// The first runs have early faults, and the others also have faults after the timers have expired.
+	horizons := []int{max(s.named, s.first.EFF) + reactionRounds}
+	if s.reach > horizons[0] {
+		horizons = append(horizons, s.reach+reactionRounds)
+	}
+	for _, horizon := range horizons {
+		spec := s.rungAt(horizon, slack)
+		if s.exempts && s.Proof == nil {
+			s.auditTransients(ctx, spec, horizon)
+		}
+		for suspect := range random.Audit(ctx, s.Program, s.options(spec), horizon) {
+			if s.simulated != nil || s.confirm(ctx, suspect) {
+				return
+			}
+		}
+	}
+}
+
+// auditTransients judges the failure-free run under a later EFF, which adds no fault to it.
+func (s *search) auditTransients(ctx context.Context, spec failure.Spec, horizon int) {
+	spec.EFF = horizon
+	if suspect, _ := random.Outlast(ctx, s.Program, s.options(spec), nil, 1); suspect != nil { // an error leaves no pass
+		s.confirm(ctx, *suspect)
+	}
+}
+
+// confirm reports whether a run overturns the pass, and records that.
+func (s *search) confirm(ctx context.Context, suspect random.Suspect) bool {
+	if s.Proof != nil {
+		text := fmt.Sprintf("the run of %v under %v contradicts the proof", failure.Names(suspect.Faults), suspect.Spec)
+		s.err = &verify.InternalError{Text: text}
+		return true
+	}
+	run := &violation{spec: suspect.Spec, faults: suspect.Faults, final: suspect.Final}
+	if later, err := s.pursue(ctx, run); err != nil || later.Clears > 0 {
+		return false
+	}
+	s.simulated = run
+	return true
+}

@@ -1,0 +1,63 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/failure"
+	"molly/internal/spec/obligation"
+	"molly/verify"
+)
+
+// follow continues a run beyond its EOT. It fails like [obligation.Follow].
+func (p Problem) follow(ctx context.Context, spec failure.Spec, faults []failure.Fault) (obligation.Future, error) {
+	r, err := p.prepare(spec, faults)
+	if err != nil {
+		return obligation.Future{}, err
+	}
+	return obligation.Follow(ctx, obligation.Slice(r.evaluator, spec), r.spec, r.scenario, p.Outcomes == verify.FailureFree)
+}
+
+// withoutPassing lengthens a counterexample with a final violation until its other violations have cleared,
+// if they do. They are due to the chosen EOT, and the cause would explain them instead.
+func (s *search) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.Verdict {
+	p, found := s.bound[v], v.Findings[0]
+	final := func(w verify.Violation) bool { return w.Final(p) }
+	if !s.OpenEOT || final(found.Violated[0]) || !slices.ContainsFunc(found.Violated, final) {
+		return v
+	}
+	later, err := s.follow(ctx, v.Spec, found.Scenario)
+	if err != nil || later.Clears == 0 {
+		return v
+	}
+	spec := v.Spec
+	spec.EOT, spec.Inputs = later.Clears, nil
+	if v.Complete && len(found.Scenario) > 0 { // only the solver can tell whether it is still minimal
+		s.horizon, s.slack = s.position(spec)
+		if longer, err := s.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
+			return withoutGuesses(longer)
+		}
+	}
+	longer, err := s.replay(ctx, spec, found.Scenario)
+	if longer == nil || err != nil {
+		return v
+	}
+	longer.Strategy, longer.Executions, longer.MinimizationExecutions = v.Strategy, v.Executions, v.MinimizationExecutions
+	longer.Complete = len(found.Scenario) == 0
+	if !longer.Complete {
+		longer.Reason = cmp.Or(v.Reason, Unminimized)
+	}
+	return longer
+}
+
+// lastEvent returns the last time at which a fault or input of a scenario is in effect.
+func lastEvent(faults []failure.Fault) (last int) {
+	for _, f := range faults {
+		last = max(last, f.Time, f.Until-1)
+		if f.Kind == failure.Hold {
+			last = max(last, f.Time+f.D)
+		}
+	}
+	return last
+}

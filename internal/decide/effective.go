@@ -1,0 +1,45 @@
+package decide
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// Effective disables the kinds of faults for which the model has no time before EFF.
+func Effective(spec failure.Spec) failure.Spec {
+	if spec.EFF > 1 {
+		return spec
+	}
+	return WithoutFiniteFaults(spec)
+}
+
+// EffectiveFor is [Effective], but keeps a reliable network if the queues of a program depend on it.
+func EffectiveFor(p *datalog.Program, spec failure.Spec) failure.Spec {
+	effective := Effective(spec)
+	if p.KeepsCopies(spec) {
+		effective.Async, effective.Reliable = true, true
+	}
+	return effective
+}
+
+// WithoutFiniteFaults disables the kinds of faults that occur only before EFF. It keeps FIFO, which
+// also orders the messages in a queue.
+func WithoutFiniteFaults(spec failure.Spec) failure.Spec {
+	spec.NoLoss, spec.Delay, spec.Twice = true, 0, false
+	spec.Async, spec.Reliable, spec.Restarts, spec.Pauses = false, false, 0, 0
+	return spec
+}
+
+// NeedsEFF reports whether a program has faults that only an early EFF can disable.
+func NeedsEFF(p *datalog.Program, spec failure.Spec) bool {
+	return spec.Skew > 0 || DeclaresFaults(p) || p.KeepsCopies(spec)
+}
+
+// DeclaresFaults reports whether a program has fault rules.
+func DeclaresFaults(p *datalog.Program) bool {
+	return slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool {
+		return r.Choice != nil && r.Choice.Fault == failure.Declared
+	})
+}

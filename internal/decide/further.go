@@ -1,0 +1,89 @@
+package decide
+
+import (
+	"context"
+
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/verify"
+)
+
+// furtherShare favors the ladder, because a counterexample is the note that matters most.
+const furtherShare = 4
+
+// Further looks beyond the bounds of a certified problem, with about a second of work or the given work
+// if that is more. The verdict is an unminimized counterexample, the largest certified rung, or nil.
+func Further(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
+	given := p.Spec
+	p.OpenEOT, p.OpenEFF = true, given.EFF > 1
+	s := newSearch(p)
+	s.verdictOnly, s.progress = true, progress
+	switch {
+	case s.everyEFF:
+	case s.eventual:
+		s.horizon, s.slack = s.next(max(given.EFF, 1)), given.EOT-given.EFF
+	default:
+		s.horizon = s.next(given.EOT)
+	}
+	s.top = s.lastHorizon(DefaultEffort)
+	return s.probeBriefly(ctx, max(work, meter.Second))
+}
+
+// Briefly is like [Further] for a problem with open bounds. It takes about the given work in all.
+func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
+	s := newSearch(p)
+	s.verdictOnly, s.progress = true, progress
+	return s.probeBriefly(ctx, work*simulationPart/(simulationPart+1))
+}
+
+func (s *search) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
+	s.race(ctx, work, furtherShare, work/simulationPart)
+	s.resolve(ctx, work)
+	s.Verdict = s.found
+	if s.found == nil && s.simulated != nil && s.Proof == nil && s.err == nil {
+		limited, cancel := meter.WithLimit(ctx, work/simulationPart)
+		defer cancel()
+		s.Verdict, s.err = s.simulatedVerdict(limited)
+	} else if s.found == nil && s.violations == nil && s.passes() {
+		s.Verdict = s.largest()
+	}
+	return &s.Answer, s.err
+}
+
+// Longer describes the runs with the faults of a failure model, but more rounds.
+type Longer struct {
+	// Spec has the least EOT from which no scenario violates the invariant, unless Lasting is set. It
+	// limits crashes to the original run if later ones would always come too late.
+	Spec failure.Spec
+	// Lasting is a counterexample under Spec that no longer run clears, or nil.
+	Lasting *verify.Finding
+}
+
+// longerWork is the least work that Lengthen may take.
+const longerWork = 5 * meter.Second
+
+// Lengthen follows up a counterexample that disappears at the time clears, and whose search took the
+// given work. It returns nil if it cannot tell within a few times that work.
+func Lengthen(ctx context.Context, p Problem, clears int, work meter.Work) *Longer {
+	ctx, cancel := meter.WithLimit(ctx, max(4*work, longerWork))
+	defer cancel()
+	s, spec := newSearch(p), p.Spec
+	s.verdictOnly = true
+	// Each scenario is violated just before it clears, so no step skips the least sufficient EOT.
+	for spec.EOT = clears; spec.EOT <= 4*max(clears, s.named)+32; {
+		v, later, err := s.probe(ctx, spec, false)
+		switch {
+		case err != nil:
+			return nil
+		case v.Kind == verify.Certified:
+			return &Longer{Spec: spec}
+		case later.Clears == 0:
+			return &Longer{Spec: spec, Lasting: &v.Findings[0]}
+		case spec.CrashUntil == 0 && lastEvent(v.Findings[0].Scenario.Crashes()) > p.Spec.EOT:
+			spec.CrashUntil = p.Spec.EOT
+		default:
+			spec.EOT = later.Clears
+		}
+	}
+	return nil
+}

@@ -1,0 +1,171 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/random"
+	"molly/internal/spec/implies"
+	"molly/verify"
+)
+
+// Unminimized is the reason for an incomplete verdict if minimization got only a part of the effort.
+const Unminimized = "the solver did not minimize the counterexample in a short time"
+
+// minimize returns the verdict under bounds whose minimal counterexample lasts, so that a search under
+// them finds it again. Failing that, it returns the counterexample that is known.
+func (s *search) minimize(whole context.Context, fix *datalog.Program, work meter.Work) *verify.Verdict {
+	known, reason := s.found, "a smaller scenario only ends too early"
+	if known.Strategy != verify.Symbolic {
+		// No search has succeeded under these bounds. It may take far longer than the proof did.
+		work = max(work/gracePart, s.exactWork)
+	}
+	ctx, cancel := meter.WithLimit(whole, work)
+	defer cancel()
+	s.horizon, s.slack = s.position(known.Spec)
+	v, err := s.settle(ctx, true)
+	if errors.Is(err, errPostponed) && !s.Loops && s.narrow() {
+		v, err = s.settle(ctx, true)
+	}
+	if err == nil && v.Kind == verify.Counterexample {
+		known, s.Loops = s.unfold(ctx, v, fix), false
+		if s.narrowed == everything {
+			return withoutGuesses(known)
+		}
+	} else if err != nil && !errors.Is(err, errPostponed) && !errors.Is(err, errEndsEarly) {
+		reason, s.Limit = DescribeLimit(err), err
+		if whole.Err() == nil && errors.Is(err, meter.ErrExhausted) {
+			reason = Unminimized
+		}
+		known = s.shrunk(whole, known)
+	}
+	// The whole program may have other inputs and further violations.
+	v, err = s.replay(context.WithoutCancel(ctx), known.Spec, known.Findings[0].Scenario)
+	if TooLarge(err) { // the search derived fewer relations than a whole run does
+		v = withoutGuesses(known)
+	}
+	if v == nil {
+		s.err = cmp.Or(s.err, err, error(&verify.InternalError{Text: "a counterexample does not replay"}))
+		return nil
+	}
+	v.Strategy, v.Complete = known.Strategy, len(v.Findings[0].Scenario) == 0
+	if !v.Complete {
+		v.Reason = reason
+	}
+	return v
+}
+
+// position returns the horizon and the slack of a rung that includes some bounds.
+func (s *search) position(spec failure.Spec) (horizon, slack int) {
+	horizon = max(spec.EFF, 1)
+	if s.Settled && !s.OpenEFF {
+		horizon = max(horizon, spec.CrashUntil)
+	}
+	return horizon, max(spec.EOT-horizon-s.within, 0)
+}
+
+// shrunk deletes faults and inputs from a counterexample that the solver could not minimize.
+func (s *search) shrunk(ctx context.Context, known *verify.Verdict) *verify.Verdict {
+	o, fit := s.options(known.Spec), random.Fit{EOT: s.OpenEOT, EFF: s.OpenEFF}
+	small, err := random.Shrink(ctx, s.Program, o, known.Findings[0].Scenario, fit)
+	if err != nil {
+		return known
+	}
+	v, _ := s.replay(ctx, small.Spec, small.Scenario) // an error leaves the known one
+	if v == nil || !s.lasts(ctx, v) {
+		return known
+	}
+	v.Strategy, s.Loops = known.Strategy, false
+	return v
+}
+
+// lasts reports whether a shrunk counterexample is known to outlast a longer run, and then sets Lasts.
+func (s *search) lasts(ctx context.Context, v *verify.Verdict) bool {
+	later, err := s.pursue(ctx, s.violationOf(v))
+	if err != nil || later.Clears > 0 {
+		return false
+	}
+	s.Lasts = later.Lasts
+	return true
+}
+
+// withoutGuesses leaves a property undecided if its status may be due to the bounds, which were chosen for
+// the counterexample alone.
+func withoutGuesses(v *verify.Verdict) *verify.Verdict {
+	for i, q := range v.Properties {
+		lasts := implies.KindOf(q.Property).LaterEOT || slices.Equal(q.Scenario, v.Findings[0].Scenario)
+		if q.Status != verify.StatusReached && (q.Status != verify.StatusViolated || !lasts) {
+			v.Properties[i] = verify.PropertyVerdict{Property: q.Property, Status: verify.StatusUndecided}
+		}
+	}
+	return v
+}
+
+// unfold lengthens the run of a lasting violation until the protocol has done all that it will. In a
+// shorter run, the cause could blame a message that is merely on its way.
+func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Program) *verify.Verdict {
+	if s.Lasts == 0 || !s.OpenEOT {
+		return v
+	}
+	eot := recoveringUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
+	if fix != nil {
+		fixed := newSearch(Problem{fix, s.Options, s.OpenEOT, s.OpenEFF})
+		eot = max(eot, recoveringUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
+		// The replay on the fix reports an error in it.
+		if failing, _ := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); failing != nil {
+			later, _ := fixed.pursue(ctx, fixed.violationOf(failing))
+			eot = max(eot, later.Clears)
+		}
+	}
+	if eot <= v.Spec.EOT {
+		return v
+	}
+	s.slack += eot - v.Spec.EOT
+	if longer, err := s.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
+		return longer
+	}
+	return v
+}
+
+// replay runs a scenario on the whole problem. The verdict is nil unless the scenario is admissible
+// under these bounds and violates an invariant. The context limits only the listing of the inputs,
+// because its end must not discard a finding.
+func (s *search) replay(ctx context.Context, spec failure.Spec, sc failure.Scenario) (v *verify.Verdict, err error) {
+	if err := spec.Validate(len(s.Nodes)); err != nil {
+		return nil, err
+	}
+	p, err := s.Program.ForRuns(ctx, s.Nodes, spec, sc)
+	if err != nil {
+		return nil, err
+	}
+	return s.replayOn(ctx, p, spec, sc)
+}
+
+// replayOn is replay for a program that has the inputs of the scenario.
+func (s *search) replayOn(
+	ctx context.Context, p *datalog.Program, spec failure.Spec, sc failure.Scenario,
+) (v *verify.Verdict, err error) {
+	o := s.options(spec)
+	o.Spec.Inputs = p.Choices()
+	// A random run can name the default of a choice, which the whole list leaves out.
+	sc, err = o.Spec.Inputs.FindAll(slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool {
+		_, err := o.Spec.Inputs.Find(f)
+		return err != nil && f.IsChoice()
+	}))
+	if err != nil || sc.Admissible(o.Spec, s.Nodes) != nil {
+		return nil, nil
+	}
+	run, err := verify.Judge(context.WithoutCancel(ctx), p, o, sc)
+	if err != nil || len(run.Violated) == 0 {
+		return nil, err
+	}
+	run.Run = nil
+	v = s.newVerdict(verify.Counterexample, spec, p)
+	v.Findings, v.Executions = []verify.Finding{{Judged: *run, Alike: 1}}, 1
+	return v, nil
+}

@@ -1,0 +1,141 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/base/numeral"
+	"molly/internal/random"
+	"molly/verify"
+)
+
+// simulatedHorizons are the numbers of rounds, after the last time that the program names, for which random
+// runs have faults and inputs. The runs take turns.
+var simulatedHorizons = []int{24, 48}
+
+// simulatedSlack is the first guess at the rounds that a protocol needs to recover.
+const simulatedSlack = 16
+
+// simulation is the random search for a problem.
+type simulation struct {
+	search     *search
+	slack      int
+	simulators []*random.Simulator // by horizon; nil until needed
+}
+
+// simulate tries random runs until one violates an invariant or the context ends.
+func (s *search) simulate(ctx context.Context) {
+	r := &simulation{search: s, simulators: make([]*random.Simulator, len(simulatedHorizons))}
+	if s.eventual {
+		r.slack = simulatedSlack
+	}
+	turns := len(r.simulators)
+	for i := 0; ctx.Err() == nil && s.simulated == nil && s.err == nil; i++ {
+		err := r.try(ctx, i%turns)
+		switch {
+		case errors.As(err, new(*verify.InternalError)):
+			s.err = err
+		case err != nil && i%turns == 0:
+			return
+		case err != nil: // the runs of this length and longer exceed a size limit
+			turns = i % turns
+		}
+	}
+}
+
+// bounds returns the failure model of a turn, and the time after which its runs are left alone.
+func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
+	if !r.search.open() {
+		return r.search.Spec, r.search.Spec.EOT
+	}
+	horizon := max(r.search.named, r.search.first.EFF) + simulatedHorizons[turn]
+	if !r.search.OpenEOT {
+		horizon = min(horizon, max(r.search.Spec.EOT-r.search.within-min(r.slack, r.search.Spec.EOT/2), 1))
+	}
+	spec = r.search.rungAt(horizon, r.slack)
+	if r.search.eventual {
+		return spec, horizon
+	}
+	return spec, spec.EOT
+}
+
+// try executes one run.
+func (r *simulation) try(ctx context.Context, turn int) (err error) {
+	spec, quiet := r.bounds(turn)
+	o := r.search.options(spec)
+	if r.simulators[turn] == nil {
+		o.Seed = uint64(r.search.Simulated.Runs)
+		if r.simulators[turn], err = random.New(ctx, r.search.Program, o, quiet); err != nil {
+			return err
+		}
+	}
+	run, err := r.simulators[turn].Next(ctx)
+	if err != nil {
+		return err
+	}
+	if r.search.Simulated.Growing == "" && r.search.Simulated.Runs == 0 { // until an exact search has a better guess
+		if largest := run.Largest(); len(largest) > 0 {
+			r.search.grows(largest[0].Name, datalog.Position{})
+		}
+	}
+	if !run.Fails {
+		r.search.Simulated.Runs++
+		r.search.Simulated.Rounds = max(r.search.Simulated.Rounds, spec.EOT)
+		return nil
+	}
+	// Under given bounds, there is no longer run.
+	found := &violation{spec: spec, faults: slices.Clone(run.Faults), final: run.Final || !r.search.open()}
+	later, err := r.search.pursue(ctx, found)
+	switch {
+	case err != nil:
+	case later.Clears == 0:
+		r.search.accept(found)
+	case r.search.OpenEOT: // later runs get more time to recover
+		r.slack += later.Clears - spec.EOT + r.slack/2
+		clear(r.simulators)
+	}
+	return err
+}
+
+// lateShrinking is the work for shrinking a counterexample after the context has ended.
+const lateShrinking = meter.Second / 16
+
+// simulatedVerdict shrinks the failing run, which the ordinary evaluator confirms.
+func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) {
+	run, listing := s.simulated, ctx
+	if ctx.Err() != nil {
+		late, cancel := meter.WithLimit(context.WithoutCancel(ctx), lateShrinking)
+		defer cancel()
+		ctx = late
+	}
+	s.progress(fmt.Sprint("shrinking a counterexample after ", numeral.Count(s.Simulated.Runs+1, "random run")))
+	small, err := random.Shrink(ctx, s.Program, s.options(run.spec), run.faults, random.Fit{EOT: s.OpenEOT, EFF: s.OpenEFF})
+	if err != nil {
+		return nil, err
+	}
+	v, err := s.replay(listing, small.Spec, small.Scenario)
+	s.Lasts = 0
+	if v != nil && !run.final && !s.lasts(ctx, v) {
+		v, err = s.replay(listing, run.spec, run.faults)
+		s.Lasts = run.lasts
+	}
+	if fatal(err) {
+		err = &Error{small.Spec, err}
+	}
+	if v == nil || err != nil {
+		return nil, cmp.Or(err, error(&verify.InternalError{Text: "the counterexample of a random run does not replay"}))
+	}
+	v.Strategy, v.Executions, v.MinimizationExecutions = verify.Random, s.Simulated.Runs+1, small.Runs
+	v.Complete = len(v.Findings[0].Scenario) == 0
+	if !v.Complete {
+		v.Reason = "the solver did not minimize the counterexample of a random run"
+	}
+	s.NoProof = ""
+	return v, nil
+}
