@@ -8,6 +8,7 @@ import (
 	"molly/eval"
 	"molly/export/text"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/internal/spec/obligation"
 	"molly/verify"
 	"molly/viz/view"
@@ -57,7 +58,7 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 		return result, nil, context.Cause(ctx)
 	}
 	result.Node, result.Time = d.Node, d.Time
-	buggy, repaired := story.Prose{Story: told}, story.Prose{Story: d.Fixed}
+	buggy, repaired := wording.Prose{Story: told}, wording.Prose{Story: d.Fixed}
 	result.On, result.Bug, result.Fix = buggy.Events(d.Triggers), buggy.Actions(d.Taken()), repaired.Actions(d.Instead())
 	return result, fixed, context.Cause(ctx)
 }

@@ -11,6 +11,7 @@ import (
 	"molly/internal/base/lazy"
 	"molly/internal/base/numeral"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 )
 
 // causeWidth is the width at which the lines of a cause wrap.
@@ -29,7 +30,7 @@ type causeLine struct {
 // Cause returns the default explanation of the violation: one line for each node and round in which
 // something happens, what a stuck run waits for, and the conflict. Only repetition is left out.
 func (s *Summary) Cause() string {
-	prose := story.Prose{Story: s.told(), Format: func(f datalog.Fact, _ string) string { return s.tuple(f) }}
+	prose := wording.Prose{Story: s.told(), Format: func(f datalog.Fact, _ string) string { return s.tuple(f) }}
 	lines, loopAt := s.causeLines(prose)
 	whenWidth, nodeWidth := 0, 0
 	for _, l := range lines {
@@ -40,7 +41,7 @@ func (s *Summary) Cause() string {
 	b.WriteString(prose.Unordered())
 	for i, l := range lines {
 		if i == loopAt {
-			fmt.Fprintf(&b, "Loop: the following steps repeat %s until time %d.\n", story.Every(prose.Loop.Period), s.Violated.Time)
+			fmt.Fprintf(&b, "Loop: the following steps repeat %s until time %d.\n", wording.Every(prose.Loop.Period), s.Violated.Time)
 		}
 		if l.likewise != nil {
 			l.clauses = append(l.clauses, "likewise "+numeral.And(l.likewise))
@@ -59,7 +60,7 @@ func (s *Summary) Cause() string {
 }
 
 // causeLines returns the lines of the moments and of the waits, and the index of the loop's first line or -1.
-func (s *Summary) causeLines(prose story.Prose) (lines []causeLine, loopAt int) {
+func (s *Summary) causeLines(prose wording.Prose) (lines []causeLine, loopAt int) {
 	var moments []*story.Moment
 	for _, l := range prose.Lines {
 		moments = append(moments, l.Moment)
@@ -75,7 +76,7 @@ func (s *Summary) causeLines(prose story.Prose) (lines []causeLine, loopAt int) 
 	}
 	for i, phrases := range prose.Phrases(moments) {
 		m := prose.Lines[i]
-		l := causeLine{when: fmt.Sprint("time ", m.Time), node: m.Node, clauses: story.Join(phrases)}
+		l := causeLine{when: fmt.Sprint("time ", m.Time), node: m.Node, clauses: wording.Join(phrases)}
 		if loop := prose.Loop; loop != nil && m.Time >= loop.Start {
 			if loopAt < 0 {
 				loopAt = len(lines)
@@ -91,7 +92,7 @@ func (s *Summary) causeLines(prose story.Prose) (lines []causeLine, loopAt int) 
 	}
 	for _, wait := range prose.Waits {
 		m := &story.Moment{Node: wait.Node, Time: wait.Time, Steps: []*story.Step{wait}}
-		add(causeLine{when: atEnd, node: m.Node, clauses: story.Join(prose.Phrases([]*story.Moment{m})[0])}, false)
+		add(causeLine{when: atEnd, node: m.Node, clauses: wording.Join(prose.Phrases([]*story.Moment{m})[0])}, false)
 	}
 	return lines, loopAt
 }

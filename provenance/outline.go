@@ -7,6 +7,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 )
 
 // Outline is a short version of a [Summary], which text and diagrams present. Each event of the
@@ -118,7 +119,7 @@ func (s *Summary) Outline(options OutlineOptions) *Outline {
 }
 
 // shows reports whether an outline has a step at a level of detail, or of the whole run.
-func (o OutlineOptions) shows(s *story.Step, level int, whole bool) bool {
+func (o OutlineOptions) shows(told *story.Story, s *story.Step, level int, whole bool) bool {
 	selects := func(test func(datalog.RelID) bool) bool {
 		return test != nil && s.Tuple.Relation != datalog.NoRelation && test(s.Tuple.Relation)
 	}
@@ -128,14 +129,14 @@ func (o OutlineOptions) shows(s *story.Step, level int, whole bool) bool {
 	case selects(o.Hide):
 		return false
 	}
-	return whole || s.InDerivation() && !s.Hidden && s.Level <= level
+	return whole || s.InDerivation() && !told.Look(s).Hidden && s.Level <= level
 }
 
 // momentsAt returns the moments of the run with only the steps of a level. A level above those of the
 // derivation has all.
 func (s *Summary) momentsAt(level int, options OutlineOptions) (list []*story.Moment) {
 	whole := level > s.told().MaxLevel()
-	omitted := func(step *story.Step) bool { return !options.shows(step, level, whole) }
+	omitted := func(step *story.Step) bool { return !options.shows(s.told(), step, level, whole) }
 	for _, m := range s.told().Moments {
 		part := *m
 		part.Steps = slices.DeleteFunc(slices.Clone(m.Steps), omitted)
@@ -148,7 +149,7 @@ func (s *Summary) momentsAt(level int, options OutlineOptions) (list []*story.Mo
 
 func (s *Summary) outlineAt(level int, options OutlineOptions) *Outline {
 	out := &Outline{Shown: make([]bool, len(s.Steps))}
-	prose := story.Prose{Story: s.told(), Consequences: true, Format: func(f datalog.Fact, node string) string {
+	prose := wording.Prose{Story: s.told(), Consequences: true, Format: func(f datalog.Fact, node string) string {
 		out.tuples++
 		if options.Tuple != nil {
 			return options.Tuple(f, node)
@@ -178,7 +179,7 @@ func (s *Summary) outlineAt(level int, options OutlineOptions) *Outline {
 		moment.Links = slices.DeleteFunc(s.links(causes, home), func(l Link) bool {
 			return l.Moment == i || moments[l.Moment].Time > m.Time
 		})
-		out.lines += len(wrap(story.Join(phrases[i]), options.Width))
+		out.lines += len(wrap(wording.Join(phrases[i]), options.Width))
 		out.Moments = append(out.Moments, moment)
 	}
 	for _, c := range s.told().Conflict {
@@ -205,7 +206,7 @@ func (s *Summary) markShown(out *Outline, steps ...*story.Step) {
 	}
 }
 
-func (s *Summary) clause(p story.Phrase) Clause {
+func (s *Summary) clause(p wording.Phrase) Clause {
 	c := Clause{
 		Text: p.Text, Claims: claims(p.Claims), Effects: claims(p.Effects),
 		Redundant: p.Received != nil && p.Step.Kind == story.Message, Faults: p.Faults,

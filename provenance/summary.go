@@ -184,7 +184,7 @@ func (s *Summary) Changes() []Change {
 		}
 		if step.IsChange() && step.Conflict {
 			conflicting = append(conflicting, c)
-		} else if step.IsChange() && !step.Aside {
+		} else if step.IsChange() && !s.told().Look(step).Aside {
 			others = append(others, c)
 		}
 	}

@@ -63,7 +63,7 @@ func (c *converter) convert(s *story.Step) {
 	level := s.Level
 	if !s.InDerivation() {
 		level = 2 * c.beyond
-	} else if s.Hidden && s.Faults == nil {
+	} else if c.story.Look(s).Hidden && s.Faults == nil {
 		level += c.beyond
 	}
 	var through []*listed

@@ -10,7 +10,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 )
 
 const (
@@ -66,7 +66,7 @@ func (s *Summary) shortfall() string {
 	if s.told() == nil {
 		return ""
 	}
-	return story.Prose{Story: s.told()}.Shortage()
+	return wording.Prose{Story: s.told()}.Shortage()
 }
 
 // Timeline prints one line for each step, with its premises and rule, then notes on redundant
@@ -197,20 +197,20 @@ func (t *timeline) describe(step Step) string {
 		return t.describeFault(step) + t.effects(step)
 	}
 	if step.Kind == StepTimeout {
-		return step.told.TimesOut()
+		return wording.TimesOut(step.told)
 	}
 	text, premises := t.tuple(step.Tuple), listOf(step.Premises, maxListed)
 	if len(step.Faults) > 0 {
 		text += " to " + locationOf(step.Tuple)
 	}
 	if step.Handles {
-		return "handles " + text + story.Prose{Story: t.told()}.Overtaken(step.told) + t.cite(step) + t.effects(step)
+		return "handles " + text + wording.Prose{Story: t.told()}.Overtaken(step.told) + t.cite(step) + t.effects(step)
 	}
 	switch step.Kind {
 	case StepFact:
 		text = "fact " + text
 	case StepInput:
-		text = step.told.InputVerb() + " " + text
+		text = wording.InputVerb(step.told) + " " + text
 	case StepMissing:
 		text = "no " + text
 	case StepDerived, StepSent, StepDiscarded:
@@ -266,7 +266,7 @@ func (t *timeline) describe(step Step) string {
 	case StepDuplicated:
 		text += fmt.Sprintf(" arrives again at %d", step.Tuple.Time)
 	case StepLost:
-		text += " is lost" + step.told.LossDetail()
+		text += " is lost" + wording.LossDetail(step.told)
 	}
 	return text + t.cite(step) + t.effects(step)
 }

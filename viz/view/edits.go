@@ -19,6 +19,7 @@ import (
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/viz"
 	"molly/viz/internal/formula"
 )
@@ -170,9 +171,9 @@ func constants(p *datalog.Program) (list []string) {
 type editor struct {
 	Edits
 	formulas  formula.Table
-	templates map[string]story.Template // by relation
-	words     *regexp.Regexp            // matches a renamed name or a quoted string; nil without labels
-	run       *eval.Run                 // the source of the kept relations; nil adds none
+	templates map[string]wording.Template // by relation
+	words     *regexp.Regexp              // matches a renamed name or a quoted string; nil without labels
+	run       *eval.Run                   // the source of the kept relations; nil adds none
 	// authored is set if the title is the author's. It may then contain math, and nothing in it is renamed.
 	authored bool
 }

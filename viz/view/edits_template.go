@@ -6,20 +6,20 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/lazy"
-	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 )
 
 // templateOf parses a label. It returns nil unless the label is a template for a relation.
-func templateOf(p *datalog.Program, name, label string) (*story.Template, error) {
+func templateOf(p *datalog.Program, name, label string) (*wording.Template, error) {
 	if relation, ok := p.Lookup(name); ok {
-		return story.ParseTemplate(p, relation, label)
+		return wording.ParseTemplate(p, relation, label)
 	}
 	return nil, nil
 }
 
 // takeTemplates moves the templates out of the labels, so that their relations keep their names.
 func (e *editor) takeTemplates(labels map[string]string) {
-	e.templates = map[string]story.Template{}
+	e.templates = map[string]wording.Template{}
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		if t, _ := templateOf(e.run.Program(), name, labels[name]); t != nil { // Edits.Check reports the error
 			for i, text := range t.Texts {

@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/within"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/viz"
 	"molly/viz/lamport"
 	"molly/viz/scene"
@@ -48,7 +49,7 @@ func (s Subject) slanted(ctx context.Context, o lamport.Options) (*scene.Scene, 
 
 // selectedTrace returns the trace of some steps, up to the violation.
 func (s Subject) selectedTrace(told *story.Story, steps []*story.Step, o lamport.Options, all bool) viz.Trace {
-	words := story.Wording{Story: told, Neutral: o.Neutral}
+	words := wording.Labeler{Story: told, Neutral: o.Neutral}
 	if s.Show != nil { // the author chooses the boxes
 		steps = slices.DeleteFunc(steps, func(step *story.Step) bool { return step.Lasting })
 	}
@@ -70,7 +71,7 @@ func (s Subject) selectedTrace(told *story.Story, steps []*story.Step, o lamport
 
 // withMessages leaves out the messages that are not among some steps or, with all set, makes them
 // faint.
-func withMessages(t viz.Trace, words story.Wording, steps []*story.Step, all bool) viz.Trace {
+func withMessages(t viz.Trace, words wording.Labeler, steps []*story.Step, all bool) viz.Trace {
 	p, total := words.Run.Program(), len(t.Messages)
 	t.Messages = edited(t.Messages, func(m *viz.Message) bool {
 		i := slices.IndexFunc(steps, func(s *story.Step) bool {
@@ -83,9 +84,9 @@ func withMessages(t viz.Trace, words story.Wording, steps []*story.Step, all boo
 		}
 		_, arguments, _ := strings.Cut(words.Payload(steps[i].Tuple), "(")
 		m.Faint, m.Brief = false, strings.ReplaceAll(strings.TrimSuffix(arguments, ")"), ",", ", ")
-		if !all && steps[i].Delivery.Lost && len(steps[i].Again) > 0 {
-			m.Resent = len(steps[i].Again)
-			m.Cause = failure.Names(steps[i].AllFaults())
+		if !all && steps[i].Delivery.Lost && len(words.Look(steps[i]).Again) > 0 {
+			m.Resent = len(words.Look(steps[i]).Again)
+			m.Cause = failure.Names(words.AllFaults(steps[i]))
 		}
 		return true
 	})
@@ -96,7 +97,7 @@ func withMessages(t viz.Trace, words story.Wording, steps []*story.Step, all boo
 }
 
 // marks returns the boxes on the lifelines.
-func marks(words story.Wording, steps []*story.Step) (list []viz.Change) {
+func marks(words wording.Labeler, steps []*story.Step) (list []viz.Change) {
 	add := func(node string, time int, kind viz.ChangeKind, tuple datalog.Fact, violating bool) {
 		text := strings.ReplaceAll(words.Tuple(tuple, node), ",", ", ")
 		list = append(list, viz.Change{Node: node, Time: time, Kind: kind, Text: text, Violating: violating})

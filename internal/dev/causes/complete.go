@@ -10,6 +10,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 )
 
 // completeness checks that the moments of a cause are the whole run, and that its lines lose only repetition.
@@ -105,9 +106,9 @@ func (c *checker) receipts(steps []*story.Step) {
 
 // namedOnce checks that the text of a moment does not both handle and receive a message.
 func (c *checker) namedOnce(m *story.Moment) {
-	phrases := story.Prose{Story: c.Story}.Phrases([]*story.Moment{m})[0]
+	phrases := wording.Prose{Story: c.Story}.Phrases([]*story.Moment{m})[0]
 	for _, p := range phrases {
-		receives := func(other story.Phrase) bool { return slices.Contains(other.Received, p.Step.Trigger) }
+		receives := func(other wording.Phrase) bool { return slices.Contains(other.Received, p.Step.Trigger) }
 		if p.Step != nil && p.Step.Kind == story.Handle && slices.ContainsFunc(phrases, receives) {
 			c.report("repeated receipt", "%s at time %d %s", m.Node, m.Time, p.Text)
 		}
@@ -276,7 +277,7 @@ func (c *checker) locality(ctx context.Context) {
 				// The conflict adds the views and the messages that the invariant reads.
 				own := step.Kind != story.Handle && (!step.IsChange() || s.IsStored(step.Tuple.Relation))
 				if own && (m.Node == "" || c.isRunning(m.Node, m.Time)) && m.Time < c.Story.Violated.Time && !(step.Initial() && step.Tuple.Time == 1) {
-					list = append(list, fmt.Sprint(m.Node, m.Time, story.Prose{Story: s}.Actions([]*story.Step{step})))
+					list = append(list, fmt.Sprint(m.Node, m.Time, wording.Prose{Story: s}.Actions([]*story.Step{step})))
 				}
 			}
 		}

@@ -124,7 +124,7 @@ func (c *checker) placement() {
 		}
 		key := fmt.Sprintln(tuple, s.Node, s.To, s.Time, s.Arrives, s.Delivery.Lost)
 		selected[key] = true
-		if s.Into == nil && s.Time < c.Story.Violated.Time && !drawn[key] {
+		if c.Story.Look(s).Into == nil && s.Time < c.Story.Violated.Time && !drawn[key] {
 			c.report("dropped message", "%s", key)
 		}
 	}

@@ -8,7 +8,9 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 )
 
 func at(f datalog.Fact, time int) datalog.Fact {
@@ -25,7 +27,7 @@ func (c *checker) holds(f datalog.Fact) bool {
 
 // steps checks that each claim and each step is in the run, at its node and round.
 func (c *checker) steps(ctx context.Context) {
-	words := story.Wording{Story: c.Story}
+	words := wording.Labeler{Story: c.Story}
 	for _, claim := range c.Story.Conflict {
 		if c.holds(claim.Fact) != claim.Holds {
 			c.report("false conflict", "%s", words.Violation())
@@ -80,7 +82,7 @@ func (c *checker) offers(input datalog.RelID, args []datalog.Value, time int) bo
 }
 
 // option checks that a rule offers a tuple in some rounds, and that the run does not take it.
-func (c *checker) option(o *story.Option) string {
+func (c *checker) option(o *facts.Option) string {
 	p := c.Run.Program()
 	for id, r := range p.Relations {
 		if r.Choice == nil || r.For != p.SourceName(o.Relation) {
@@ -101,8 +103,8 @@ func (c *checker) option(o *story.Option) string {
 
 // loop checks that a step with a period repeats until the violation.
 func (c *checker) loop(s *story.Step) string {
-	for shift := s.Period; shift > 0 && !s.Varies && (s.IsChange() || s.Kind == story.Message) &&
-		s.Time+shift < c.Story.Violated.Time; shift += s.Period {
+	for shift := c.Story.Look(s).Period; shift > 0 && !c.Story.Look(s).Varies && (s.IsChange() || s.Kind == story.Message) &&
+		s.Time+shift < c.Story.Violated.Time; shift += c.Story.Look(s).Period {
 		later := at(s.Tuple, s.Tuple.Time+shift)
 		repeats := c.holds(later) == (s.Kind == story.Gain) && c.holds(later) != c.holds(at(later, later.Time-1))
 		if s.Kind == story.Message {

@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/facts"
 )
 
 // Decision is the step of a violation's cause that a fixed program takes differently, although the
@@ -25,6 +26,8 @@ type Decision struct {
 	Triggers []*Step
 	// Fixed is the fixed run. [Story.Against] lists its steps.
 	Fixed *Story
+
+	violating *Story
 }
 
 // Decide finds the deciding step, given the run of the same scenario on a fixed program, without
@@ -32,31 +35,31 @@ type Decision struct {
 // only the invariants differ.
 func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	tellers := [2]*teller{s.teller, newTeller(ctx, fixed)}
-	c := compare(tellers[0].history, tellers[1].history)
-	tellers[1].reconfigured = func(f datalog.Fact) bool {
-		found, comparable := c.across(1, f)
-		return !comparable || (found != nil) != tellers[1].has(f)
+	c := compare(tellers[0].History, tellers[1].History)
+	tellers[1].Reconfigured = func(f datalog.Fact) bool {
+		found, comparable := c.Across(1, f)
+		return !comparable || (found != nil) != tellers[1].Has(f)
 	}
 	start := c.ofViolation(s.Violated)
 	if start == nil {
 		return nil
 	}
-	end := c.firstInSameState(start.end())
+	end := c.FirstInSameState(start.End())
 	if c.onlyQueued(tellers, end) && end != start {
-		links := start.links()
+		links := start.Links()
 		end = links[len(links)-2] // the receiver decides, not the sender
 	}
-	ending := tellers[end.side]
-	if end.binding.rule == nil || ending.location(end.binding) == "" ||
-		ending.ofInvariant(end.fact) && ending.observer[end.binding.rule.Head.Relation] {
+	ending := tellers[end.Side]
+	if end.Binding.Rule == nil || ending.Location(end.Binding) == "" ||
+		ending.ofInvariant(end.Fact) && ending.Observer[end.Binding.Rule.Head.Relation] {
 		return nil
 	}
-	d := &Decision{Node: ending.location(end.binding), Time: end.binding.time, Fixed: tellers[1].story}
+	d := &Decision{Node: ending.Location(end.Binding), Time: end.Binding.Time, Fixed: tellers[1].story, violating: s}
 	var own *Step // the last step on the trail, if it is in the deciding round
 	side := 0
-	for _, link := range append(start.links(), end) {
-		if step := tellers[link.side].stepOn(link); step != nil && step.Node == d.Node && step.Time == d.Time {
-			own, side = step, link.side
+	for _, link := range append(start.Links(), end) {
+		if step := tellers[link.Side].stepOn(link); step != nil && step.Node == d.Node && step.Time == d.Time {
+			own, side = step, link.Side
 		}
 	}
 	only := [2][]*Step{}
@@ -67,13 +70,13 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 			}
 		}
 	}
-	if own == nil && only[0] == nil && only[1] == nil && ending.isSource(ending.run.Relation(end.fact)) {
-		own, side = ending.gain(end.fact), end.side
+	if own == nil && only[0] == nil && only[1] == nil && ending.IsSource(ending.Run.Relation(end.Fact)) {
+		own, side = ending.gain(end.Fact), end.Side
 	}
 	if own != nil {
 		only[side] = []*Step{own}
 		same := slices.DeleteFunc(slices.Clone(only[1-side]), func(other *Step) bool {
-			return c.relation[side][own.Tuple.Relation] != other.Tuple.Relation
+			return c.Relation[side][own.Tuple.Relation] != other.Tuple.Relation
 		})
 		if len(same) > 0 || side == 1 {
 			only[1-side] = same
@@ -86,32 +89,32 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	} else if len(d.Bug) == 0 {
 		d.BugRefusal = cmp.Or(s.overrideAt(d.Node, d.Time), c.refusal(tellers, 1, d.Fix))
 	}
-	if end.next != nil && len(d.Fix) == 0 {
-		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.next.side, tellers[end.next.side].stepOn(end.next)))
+	if end.Next != nil && len(d.Fix) == 0 {
+		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.Next.Side, tellers[end.Next.Side].stepOn(end.Next)))
 	}
 	return d
 }
 
 // onlyQueued reports whether a trail ends at a message of the violating run that the fixed run
 // sends too, but does not handle at once.
-func (c *comparison) onlyQueued(tellers [2]*teller, end *trail) bool {
-	m := tellers[end.side].stepOn(end)
-	if end.side != 0 || m == nil || m.Kind != Message {
+func (c *comparison) onlyQueued(tellers [2]*teller, end *facts.Trail) bool {
+	m := tellers[end.Side].stepOn(end)
+	if end.Side != 0 || m == nil || m.Kind != Message {
 		return false
 	}
 	twin := c.twin(tellers, 0, m)
-	return twin != nil && c.sides[1].program.QueueOf(twin.Tuple.Relation) != nil
+	return twin != nil && c.Sides[1].Program.QueueOf(twin.Tuple.Relation) != nil
 }
 
 // handledInstead returns the step in which a node leaves an arriving message in its queue, or nil.
 func (t *teller) handledInstead(m *Step) *Step {
-	for r := range datalog.RelID(len(t.sent)) {
+	for r := range datalog.RelID(len(t.Sent)) {
 		for _, tuple := range t.story.Holding(r, m.To, m.Arrives) {
-			waiting := t.deferred(tuple)
-			if !slices.ContainsFunc(waiting, func(f datalog.Fact) bool { return covers(f, m.Tuple) }) {
+			waiting := t.Deferred(tuple)
+			if !slices.ContainsFunc(waiting, func(f datalog.Fact) bool { return facts.Covers(f, m.Tuple) }) {
 				continue
 			}
-			if s := t.triggerOf(t.find(tuple)[0]); s != nil {
+			if s := t.triggerOf(t.Find(tuple)[0]); s != nil {
 				return &Step{
 					Kind: Handle, Node: m.To, Time: m.Arrives, Tuple: tuple, Trigger: cmp.Or(s.Trigger, s), Before: waiting,
 				}
@@ -138,20 +141,20 @@ func (d *Decision) Instead() []*Step {
 }
 
 // stepOn returns the message or change that a fact on a trail stands for, or nil.
-func (t *teller) stepOn(link *trail) *Step {
-	switch rule := link.binding.rule; {
+func (x *Index) stepOn(link *facts.Trail) *Step {
+	switch rule := link.Binding.Rule; {
 	case rule != nil && rule.Timing == datalog.Asynchronous:
-		return t.delivery(link.binding, t.run.Time(link.fact))
-	case t.stored[t.run.Relation(link.fact)]:
-		return t.gain(link.fact)
+		return x.delivery(link.Binding, x.Run.Time(link.Fact))
+	case x.Stored[x.Run.Relation(link.Fact)]:
+		return x.gain(link.Fact)
 	}
 	return nil
 }
 
 // stepsAt returns the messages and changes of a node in one round.
-func (t *teller) stepsAt(node string, time int) []*Step {
-	return slices.DeleteFunc(append(t.allChanges(), t.messages...), func(s *Step) bool {
-		return s.Node != node || s.Time != time || s.received || s.original != nil
+func (x *Index) stepsAt(node string, time int) []*Step {
+	return slices.DeleteFunc(append(x.allChanges(), x.Messages...), func(s *Step) bool {
+		return s.Node != node || s.Time != time || s.OnArrival || s.original != nil
 	})
 }
 
@@ -166,14 +169,14 @@ func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
 	if s.Kind == Fault || s.Kind == Timeout || s.IsRemark() {
 		return nil
 	}
-	tuple.Relation = c.relation[side][tuple.Relation]
+	tuple.Relation = c.Relation[side][tuple.Relation]
 	if tuple.Relation == datalog.NoRelation {
 		return nil
 	}
-	now, before := other.find(tuple), other.find(at(tuple, tuple.Time-1))
+	now, before := other.Find(tuple), other.Find(facts.At(tuple, tuple.Time-1))
 	switch {
 	case s.Kind == Message:
-		for _, m := range other.arrivals[arrival{s.Node, keyOf(tuple)}] {
+		for _, m := range other.arrivals[arrival{s.Node, facts.KeyOf(tuple)}] {
 			if m.Time == s.Time {
 				return m
 			}
@@ -183,7 +186,7 @@ func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
 	case s.Kind == Loss && now == nil && before != nil:
 		return other.loss(before[0])
 	case s.Kind == Input && now != nil:
-		if in := other.steps[stepKey{Input, keyOf(tuple)}]; in != nil {
+		if in := other.steps[stepKey{Input, facts.KeyOf(tuple)}]; in != nil {
 			return in
 		}
 		return other.given(tuple)
@@ -192,23 +195,23 @@ func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
 }
 
 // triggers returns the events of the deciding round that the differing rule reads.
-func (c *comparison) triggers(tellers [2]*teller, d *Decision, end *trail) (list []*Step) {
+func (c *comparison) triggers(tellers [2]*teller, d *Decision, end *facts.Trail) (list []*Step) {
 	r := &reads{}
-	tellers[end.side].readBinding(r, end.binding)
-	for _, step := range [2][]*Step{d.Bug, d.Fix}[end.side] {
-		r.merge(tellers[end.side].readsOf(step), Cause{})
+	tellers[end.Side].readBinding(r, end.Binding)
+	for _, step := range [2][]*Step{d.Bug, d.Fix}[end.Side] {
+		r.merge(tellers[end.Side].readsOf(step), Cause{})
 	}
 	for i := 0; i < len(r.causes); i++ {
 		cause := r.causes[i]
 		step := cause.Step
 		if step.Kind == Gain && step.Time == d.Time { // a message that is stored at once
-			r.merge(tellers[end.side].readsOf(step), cause)
+			r.merge(tellers[end.Side].readsOf(step), cause)
 		}
 		current := step.Kind == Message && step.Arrives == d.Time || step.Time == d.Time && (step.Kind == Input || step.Kind == Handle)
 		if step.Kind == Handle {
 			step = step.Trigger
 		}
-		if end.side == 1 {
+		if end.Side == 1 {
 			step = c.twin(tellers, 1, step)
 		}
 		if current && step != nil && !cause.weak && !slices.Contains(list, step) {
@@ -229,7 +232,9 @@ func (d *Decision) Contains(shown []*Step) bool {
 	if !slices.ContainsFunc(wanted, func(s *Step) bool { return s.inRun || s.selected }) {
 		return slices.ContainsFunc(shown, func(s *Step) bool { return s.Node == d.Node && s.Time == d.Time })
 	}
-	return slices.ContainsFunc(wanted, func(s *Step) bool { return slices.Contains(shown, s.first()) || slices.Contains(shown, s) })
+	return slices.ContainsFunc(wanted, func(s *Step) bool {
+		return slices.Contains(shown, d.violating.Representative(s)) || slices.Contains(shown, s)
+	})
 }
 
 // Against adds the deciding step to the story and marks it, and lists the steps of the fixed run.
@@ -242,11 +247,11 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	t := s.teller
 	for _, step := range slices.Concat(d.Bug, d.Triggers) {
 		t.add(step)
-		step.Marked = len(d.Bug) == 0 || slices.Contains(d.Bug, step)
+		s.look(step).Marked = len(d.Bug) == 0 || slices.Contains(d.Bug, step)
 	}
 	if d.BugRefusal != nil && d.BugRefusal.Overrides {
 		t.add(d.BugRefusal)
-		d.BugRefusal.Marked = true
+		s.look(d.BugRefusal).Marked = true
 	}
 	s.Decision = d
 	t.sort()
@@ -259,7 +264,7 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	for _, step := range d.Instead() {
 		step = d.Fixed.listed(step)
 		d.Fixed.teller.add(step)
-		step.Marked = true
+		s.look(step).Marked = true
 	}
 	return true
 }
@@ -268,7 +273,7 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 func (s *Story) listed(step *Step) *Step {
 	for _, known := range s.All() {
 		if step.Kind == Refusal && known.Kind == Refusal && known.Node == step.Node && known.Time == step.Time &&
-			known.Guard.key() == step.Guard.key() {
+			known.Guard.Key() == step.Guard.Key() {
 			return known
 		}
 	}
@@ -288,41 +293,4 @@ func (s *Story) Align() {
 		}
 	}
 	fixed.Apply(e)
-}
-
-// firstInSameState goes back from the end of a trail to an earlier difference of the same rule and node,
-// if the state of the node already differs. That difference is then the reason for the later one.
-func (c *comparison) firstInSameState(end *trail) *trail {
-	h, b := c.sides[end.side], end.binding
-	if b.rule == nil || c.sameState(h.location(b), b.time) {
-		return end
-	}
-	for time := b.time - 1; time >= 1; time-- {
-		for _, f := range h.tuplesAt(h.run.Relation(end.fact), h.run.Time(end.fact)+time-b.time) {
-			earlier := c.traced[sideFact{end.side, f}] // only those that the violation depends on
-			if earlier != nil && earlier.next == nil && earlier.binding.rule == b.rule &&
-				h.location(earlier.binding) == h.location(b) && c.sameState(h.location(b), time) {
-				return earlier
-			}
-		}
-	}
-	return end
-}
-
-// sameState reports whether a node stores and receives the same tuples in both runs, in the relations that both have.
-func (c *comparison) sameState(node string, time int) bool {
-	for side, h := range c.sides {
-		for r := range datalog.RelID(len(h.stored)) {
-			if !h.stored[r] && !h.sent[r] || h.program.Relations[r].Ghost {
-				continue
-			}
-			for _, f := range h.tuplesAt(r, time) {
-				found, comparable := c.across(side, h.run.Fact(f))
-				if comparable && found == nil && h.nodeOf(h.run.Fact(f)) == node {
-					return false
-				}
-			}
-		}
-	}
-	return true
 }

@@ -6,51 +6,52 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/facts"
 )
 
 // gain returns the step since which a fact of a source relation has held.
-func (t *teller) gain(f eval.FactID) *Step {
-	fact := t.run.Fact(f)
+func (x *Index) gain(f eval.FactID) *Step {
+	fact := x.Run.Fact(f)
 	for time := fact.Time - 1; time >= 1; time-- {
-		if before, held := t.run.Find(fact.Relation, time, fact.Args); held {
+		if before, held := x.Run.Find(fact.Relation, time, fact.Args); held {
 			f = before
-		} else if !t.isPaused(t.nodeOf(fact), time) { // a pause hides derived tuples, but keeps them
+		} else if !x.IsPaused(x.NodeOf(fact), time) { // a pause hides derived tuples, but keeps them
 			break
 		}
 	}
-	fact = t.run.Fact(f)
-	s, fresh := t.step(Gain, fact)
+	fact = x.Run.Fact(f)
+	s, fresh := x.step(Gain, fact)
 	if !fresh {
 		return s
 	}
-	s.Old = t.replaced(fact)
-	if outage := t.restart(fact); outage != nil && !t.program.Relations[fact.Relation].Ghost &&
-		t.revertsTo(fact) {
-		s.restored = true
-		s.basis = func() *reads { return t.undoing(fact, outage) }
+	s.Old = x.Replaced(fact)
+	if outage := x.restart(fact); outage != nil && !x.Program.Relations[fact.Relation].Ghost &&
+		x.RevertsTo(fact) {
+		s.Restored = true
+		s.basis = func() *reads { return x.undoing(fact, outage) }
 		return s
 	}
-	s.basis = func() *reads { return t.expand(f) }
-	if b, ok := t.writing(f); ok && t.program.IsDefault(b.rule) {
-		s.defaulted = true
-		t.explainDefault(s)
+	s.basis = func() *reads { return x.expand(f) }
+	if b, ok := x.Writing(f); ok && x.Program.IsDefault(b.Rule) {
+		s.Defaulted = true
+		x.explainDefault(s)
 	} else if ok {
-		waited := t.program.Relations[b.rule.Head.Relation].Purpose == datalog.InboxHelper // for a pause to end
-		s.received = b.rule.Timing == datalog.Asynchronous || waited && t.sent[fact.Relation]
-		if b.rule.Timing == datalog.Inductive && !waited {
+		waited := x.Program.Relations[b.Rule.Head.Relation].Purpose == datalog.InboxHelper // for a pause to end
+		s.OnArrival = b.Rule.Timing == datalog.Asynchronous || waited && x.Sent[fact.Relation]
+		if b.Rule.Timing == datalog.Inductive && !waited {
 			s.Time--
 		}
-		if s.Node == "" && !s.received {
-			s.Node = t.location(b)
+		if s.Node == "" && !s.OnArrival {
+			s.Node = x.Location(b)
 		}
 	}
 	return s
 }
 
 // undoing adds the unsynced change that removed a tuple to the faults that bring the tuple back.
-func (t *teller) undoing(tuple datalog.Fact, outage *reads) *reads {
-	if f, held := t.lastHeld(tuple); held {
-		if undone := t.loss(f); undone != nil {
+func (x *Index) undoing(tuple datalog.Fact, outage *reads) *reads {
+	if f, held := x.LastHeld(tuple); held {
+		if undone := x.loss(f); undone != nil {
 			undone.essential = true
 			outage.add(Cause{Step: undone, Absence: true})
 		}
@@ -59,20 +60,20 @@ func (t *teller) undoing(tuple datalog.Fact, outage *reads) *reads {
 }
 
 // explainDefault attributes the return of a default value to the deletion or restart before it.
-func (t *teller) explainDefault(s *Step) {
-	r := t.restart(at(s.Tuple, s.Time-1))
+func (x *Index) explainDefault(s *Step) {
+	r := x.restart(facts.At(s.Tuple, s.Time-1))
 	if r == nil && s.Old != nil {
-		if b, ok := t.unkept(at(*s.Old, s.Time)); ok {
-			s.Time = b.time
+		if b, ok := x.Unkept(facts.At(*s.Old, s.Time)); ok {
+			s.Time = b.Time
 			s.basis = func() *reads {
 				r := &reads{}
-				t.readObstacles(r, b)
+				x.readObstacles(r, b)
 				return r
 			}
 		}
 	} else if r != nil {
 		s.basis = func() *reads {
-			r.add(Cause{Step: t.erased(s.Tuple), Absence: true})
+			r.add(Cause{Step: x.erased(s.Tuple), Absence: true})
 			return r
 		}
 	}
@@ -80,243 +81,117 @@ func (t *teller) explainDefault(s *Step) {
 
 // erased returns the loss of the value that a default replaces after a restart, or nil. A write in the
 // round before the outage never holds, so only its rule shows it.
-func (t *teller) erased(fallback datalog.Fact) *Step {
-	outage, _ := t.run.Scenario.OutageAt(t.nodeOf(fallback), fallback.Time-1)
-	key := at(t.keyPattern(fallback), outage.Time)
-	for _, rule := range t.writers(key.Relation) {
-		start, unifies := t.forHead(rule, key, false)
-		if !unifies || rule.Timing != datalog.Inductive || rule.Aggregates() || t.stable[key.Relation] {
+func (x *Index) erased(fallback datalog.Fact) *Step {
+	outage, _ := x.Run.Scenario.OutageAt(x.NodeOf(fallback), fallback.Time-1)
+	key := facts.At(x.KeyPattern(fallback), outage.Time)
+	for _, rule := range x.Writers(key.Relation) {
+		start, unifies := x.ForHead(rule, key, false)
+		if !unifies || rule.Timing != datalog.Inductive || rule.Aggregates() || x.Stable[key.Relation] {
 			continue
 		}
-		for _, b := range t.attempts(start, 0) {
-			tuple, ok := t.source(b.head())
-			if ok && covers(key, tuple) && !covers(fallback, tuple) && !t.has(at(tuple, b.time)) {
-				return t.discarded(tuple, b)
+		for _, b := range x.Attempts(start, 0) {
+			tuple, ok := x.Source(b.Head())
+			if ok && facts.Covers(key, tuple) && !facts.Covers(fallback, tuple) && !x.Has(facts.At(tuple, b.Time)) {
+				return x.discarded(tuple, b)
 			}
 		}
 	}
-	for _, f := range t.find(at(key, key.Time-1)) {
-		if old := t.run.Fact(f); !covers(fallback, old) && !t.has(at(old, key.Time)) {
-			return t.loss(f)
+	for _, f := range x.Find(facts.At(key, key.Time-1)) {
+		if old := x.Run.Fact(f); !facts.Covers(fallback, old) && !x.Has(facts.At(old, key.Time)) {
+			return x.loss(f)
 		}
 	}
 	return nil
-}
-
-// revertsTo reports whether a fault of the disk brings back a tuple.
-func (t *teller) revertsTo(fact datalog.Fact) bool {
-	d := t.derive(t.find(fact)[0])
-	return d != nil && slices.ContainsFunc(d.winners[0].premises, func(p eval.FactID) bool {
-		return t.purpose(t.run.Relation(p)) == datalog.RevertedHelper
-	})
-}
-
-// writing returns the binding that writes a new fact, behind the helpers that pass it on.
-func (t *teller) writing(f eval.FactID) (binding, bool) {
-	d := t.derive(f)
-	if d == nil {
-		return binding{}, false
-	}
-	b := d.winners[0]
-	if i := t.copied(b.rule); i >= 0 && b.rule.Timing == datalog.Deductive {
-		if from := t.find(b.atom(i)); from != nil && from[0] < f {
-			return t.writing(from[0])
-		}
-	}
-	return b, true
-}
-
-// changed returns the tuples with the key of a tuple that appear and disappear at its time.
-func (t *teller) changed(tuple datalog.Fact) (added, removed []datalog.Fact) {
-	key := t.keyPattern(tuple)
-	only := func(time, other int) (list []datalog.Fact) {
-		for _, f := range t.find(at(key, time)) {
-			if _, both := t.run.Find(key.Relation, other, t.run.Args(f)); !both {
-				list = append(list, t.run.Fact(f))
-			}
-		}
-		return list
-	}
-	if tuple.Time == 1 {
-		return nil, nil
-	}
-	return only(key.Time, key.Time-1), only(key.Time-1, key.Time)
-}
-
-// replaced returns the only tuple that makes way for a new one, or nil.
-func (t *teller) replaced(tuple datalog.Fact) *datalog.Fact {
-	added, removed := t.changed(tuple)
-	if len(added) == 1 && len(removed) == 1 && t.stored[tuple.Relation] && !t.hasBystander(tuple, removed[0]) &&
-		(t.program.Relations[tuple.Relation].Key != nil || !t.independent(tuple, removed[0])) {
-		return &removed[0]
-	}
-	return nil
-}
-
-// independent reports whether a tuple has its own reason to end: a delete rule, or a premise that the
-// write of another tuple does not read.
-func (t *teller) independent(added, removed datalog.Fact) bool {
-	if _, explicit := t.deletion(removed); explicit {
-		return true
-	}
-	write, written := t.writing(t.find(added)[0])
-	keep, deleted := t.unkept(at(removed, added.Time))
-	if !written || !deleted {
-		return false
-	}
-	var obstacles []eval.FactID
-	for _, pattern := range keep.negated() {
-		obstacles = append(obstacles, t.find(pattern)...)
-	}
-	reasons := append(t.withPremises(obstacles), t.find(removed)...)
-	shared := func(f eval.FactID) bool { return slices.Contains(reasons, f) }
-	return obstacles != nil && !slices.ContainsFunc(t.withPremises(write.premises), shared)
-}
-
-// withPremises returns some facts and those that their views read, except configuration.
-func (h *history) withPremises(facts []eval.FactID) (list []eval.FactID) {
-	for work := slices.Clone(facts); len(work) > 0; work = work[1:] {
-		f := work[0]
-		if h.constant[h.run.Relation(f)] || slices.Contains(list, f) {
-			continue
-		}
-		list = append(list, f)
-		if d := h.derive(f); d != nil && d.rule.Timing == datalog.Deductive {
-			for _, b := range d.winners {
-				work = append(work, b.premises...)
-			}
-		}
-	}
-	return list
-}
-
-// hasBystander reports whether a third tuple with the same key is as similar to a new tuple as the
-// removed one is. The relation is then a set, and the new tuple replaces nothing.
-func (t *teller) hasBystander(added, removed datalog.Fact) bool {
-	shared := func(args []datalog.Value) (n int) {
-		for i, v := range args {
-			if v == added.Args[i] {
-				n++
-			}
-		}
-		return n
-	}
-	return slices.ContainsFunc(t.find(t.keyPattern(added)), func(f eval.FactID) bool {
-		n := shared(t.run.Args(f))
-		return n < len(added.Args) && n >= shared(removed.Args)
-	})
 }
 
 // restart returns the outage that begins at a tuple's node and time, with the writes of its
 // relation that it loses, or nil.
-func (t *teller) restart(tuple datalog.Fact) *reads {
-	outage, down := t.run.Scenario.OutageAt(t.nodeOf(tuple), tuple.Time)
+func (x *Index) restart(tuple datalog.Fact) *reads {
+	outage, down := x.Run.Scenario.OutageAt(x.NodeOf(tuple), tuple.Time)
 	if !down {
 		return nil
 	}
 	r := &reads{}
-	for _, f := range t.run.Scenario.Of(failure.LostWrite) {
-		if s := t.events[f]; f.Time < tuple.Time && covers(t.keyPattern(tuple), s.Tuple) {
+	for _, f := range x.Run.Scenario.Of(failure.LostWrite) {
+		if s := x.events[f]; f.Time < tuple.Time && facts.Covers(x.KeyPattern(tuple), s.Tuple) {
 			r.add(Cause{Step: s})
 		}
 	}
-	r.add(Cause{Step: t.events[outage]})
+	r.add(Cause{Step: x.events[outage]})
 	return r
 }
 
 // loss returns the step that ends a fact, which must not hold in the next round. That is a Gain if
 // another tuple replaces it. It is nil if the tuple is only hidden by a pause.
-func (t *teller) loss(f eval.FactID) *Step {
-	gone := at(t.run.Fact(f), t.run.Time(f)+1)
+func (x *Index) loss(f eval.FactID) *Step {
+	gone := facts.At(x.Run.Fact(f), x.Run.Time(f)+1)
 	resumed := gone.Time
-	for t.isPaused(t.nodeOf(gone), resumed) {
+	for x.IsPaused(x.NodeOf(gone), resumed) {
 		resumed++
 	}
-	if resumed > gone.Time && (resumed > t.run.EOT() || t.has(at(gone, resumed))) {
+	if resumed > gone.Time && (resumed > x.Run.EOT() || x.Has(facts.At(gone, resumed))) {
 		return nil
 	}
-	if added, _ := t.changed(gone); len(added) == 1 && t.replaced(added[0]) != nil {
-		return t.gain(t.find(added[0])[0])
+	if added, _ := x.Changed(gone); len(added) == 1 && x.Replaced(added[0]) != nil {
+		return x.gain(x.Find(added[0])[0])
 	}
-	s, fresh := t.step(Loss, gone)
+	s, fresh := x.step(Loss, gone)
 	if !fresh {
 		return s
 	}
 	// An outage erases a stable tuple only if it also loses the write.
-	if outage := t.restart(gone); outage != nil && (!t.stable[gone.Relation] || len(outage.causes) > 1) {
+	if outage := x.restart(gone); outage != nil && (!x.Stable[gone.Relation] || len(outage.causes) > 1) {
 		s.basis = func() *reads { return outage }
 		return s
 	}
-	b, kept := t.unkept(gone)
+	b, kept := x.Unkept(gone)
 	if kept {
-		s.Time = b.time
-		if failing := slices.IndexFunc(b.failed, func(i int) bool { return t.guard(b, i) != nil }); failing >= 0 {
-			s.Guard = t.guard(b, b.failed[failing])
+		s.Time = b.Time
+		if failing := slices.IndexFunc(b.Failed, func(i int) bool { return x.Guard(b, i) != nil }); failing >= 0 {
+			s.Guard = x.Guard(b, b.Failed[failing])
 		}
-	} else if d := t.derive(f); d != nil && d.rule.Timing == datalog.Inductive {
+	} else if d := x.Derive(f); d != nil && d.Rule.Timing == datalog.Inductive {
 		s.Time--
 	}
 	s.basis = func() *reads {
 		r := &reads{}
-		if d := t.derive(f); !kept && d != nil && d.rule.Timing != datalog.Asynchronous {
-			b = d.winners[0]
-			b.time++
+		if d := x.Derive(f); !kept && d != nil && d.Rule.Timing != datalog.Asynchronous {
+			b = d.Winners[0]
+			b.Time++
 		}
-		if b.rule != nil {
-			t.readObstacles(r, b)
+		if b.Rule != nil {
+			x.readObstacles(r, b)
 		}
 		return r
 	}
 	return s
 }
 
-// unkept returns the attempt that fails to carry a tuple into its round.
-func (t *teller) unkept(gone datalog.Fact) (binding, bool) {
-	keeping := slices.DeleteFunc(slices.Clone(t.rules[gone.Relation]), func(r *datalog.Rule) bool {
-		return t.copied(r) < 0 || !r.Pos.IsValid()
-	})
-	if slices.ContainsFunc(keeping, (*datalog.Rule).Generated) { // other rules only restate what a declaration keeps
-		keeping = slices.DeleteFunc(keeping, func(r *datalog.Rule) bool { return !r.Generated() })
-	}
-	attempts := t.failedAttempts(keeping, gone)
-	for _, b := range attempts {
-		if !slices.Contains(b.failed, t.copied(b.rule)) {
-			return b, true
-		}
-	}
-	for _, b := range attempts {
-		if from := b.atom(t.copied(b.rule)); t.purpose(from.Relation) == datalog.StoredHelper && from.Relation != gone.Relation {
-			return t.unkept(from)
-		}
-	}
-	return binding{}, false
-}
-
 // readObstacles adds the steps that make the atoms of a binding fail.
-func (t *teller) readObstacles(r *reads, b binding) {
-	for i, l := range b.rule.Body {
+func (x *Index) readObstacles(r *reads, b facts.Binding) {
+	for i, l := range b.Rule.Body {
 		if l.Kind == datalog.Comparison || l.Atom.At > 0 {
 			continue
 		}
-		pattern := b.atom(i)
-		found := t.find(pattern)
+		pattern := b.Atom(i)
+		found := x.Find(pattern)
 		if l.Kind == datalog.Negative && found != nil {
-			r.merge(t.read(found[0]), Cause{})
+			r.merge(x.read(found[0]), Cause{})
 		}
-		before := t.find(at(pattern, b.time-1))
+		before := x.Find(facts.At(pattern, b.Time-1))
 		if l.Kind != datalog.Positive || found != nil || before == nil {
 			continue
 		}
-		if t.stored[pattern.Relation] {
-			r.add(Cause{Step: t.loss(before[0])})
-		} else if d := t.derive(before[0]); d != nil && d.rule.Timing == datalog.Deductive && t.ctx.Err() == nil {
-			for _, earlier := range d.winners {
-				earlier.time++
-				t.readObstacles(r, earlier)
+		if x.Stored[pattern.Relation] {
+			r.add(Cause{Step: x.loss(before[0])})
+		} else if d := x.Derive(before[0]); d != nil && d.Rule.Timing == datalog.Deductive && x.ctx.Err() == nil {
+			for _, earlier := range d.Winners {
+				earlier.Time++
+				x.readObstacles(r, earlier)
 			}
-			if d.rule.Aggregates() { // the group now has another value
-				for _, other := range t.find(at(d.winners[0].group(), b.time)) {
-					r.merge(t.read(other), Cause{})
+			if d.Rule.Aggregates() { // the group now has another value
+				for _, other := range x.Find(facts.At(d.Winners[0].Group(), b.Time)) {
+					r.merge(x.read(other), Cause{})
 				}
 			}
 		}
@@ -324,50 +199,50 @@ func (t *teller) readObstacles(r *reads, b binding) {
 }
 
 // changesOf returns the steps that change a source relation at its nodes, up to a time.
-func (t *teller) changesOf(relation datalog.RelID, last int) []*Step {
-	return slices.DeleteFunc(t.changesUntil(relation, last+1), func(s *Step) bool {
-		return s.Node == "" || s.Time > last || t.crashedBefore(s.Node, s.Time)
+func (x *Index) changesOf(relation datalog.RelID, last int) []*Step {
+	return slices.DeleteFunc(x.changesUntil(relation, last+1), func(s *Step) bool {
+		return s.Node == "" || s.Time > last || x.CrashedBefore(s.Node, s.Time)
 	})
 }
 
 // changesUntil returns the changes of a source relation that take effect by some time.
-func (t *teller) changesUntil(relation datalog.RelID, last int) (list []*Step) {
+func (x *Index) changesUntil(relation datalog.RelID, last int) (list []*Step) {
 	seen := map[*Step]bool{nil: true}
 	add := func(s *Step) {
 		if !seen[s] {
 			list, seen[s] = append(list, s), true
 		}
 	}
-	for time := 1; time <= min(last, t.run.EOT()); time++ {
-		added, removed := t.run.Changes(relation, time)
+	for time := 1; time <= min(last, x.Run.EOT()); time++ {
+		added, removed := x.Run.Changes(relation, time)
 		for _, args := range added {
-			f, _ := t.run.Find(relation, time, args)
-			add(t.gain(f))
+			f, _ := x.Run.Find(relation, time, args)
+			add(x.gain(f))
 		}
 		for _, args := range removed {
-			f, _ := t.run.Find(relation, time-1, args)
-			add(t.loss(f))
+			f, _ := x.Run.Find(relation, time-1, args)
+			add(x.loss(f))
 		}
 	}
 	return list
 }
 
 // discardedBy returns the writes and the waiting messages that an outage drops before they take effect.
-func (t *teller) discardedBy(outage failure.Fault) (list []*Step) {
-	for id, served := range t.served {
-		backlog := t.purpose(datalog.RelID(id)) == datalog.BacklogHelper
-		if served == datalog.NoRelation || !backlog && (!t.stored[served] || t.stable[served]) {
+func (x *Index) discardedBy(outage failure.Fault) (list []*Step) {
+	for id, served := range x.Served {
+		backlog := x.Purpose(datalog.RelID(id)) == datalog.BacklogHelper
+		if served == datalog.NoRelation || !backlog && (!x.Stored[served] || x.Stable[served]) {
 			continue
 		}
-		for _, rule := range t.rules[id] {
+		for _, rule := range x.Rules[id] {
 			if rule.Timing != datalog.Inductive || rule.Aggregates() ||
-				!backlog && (t.copied(rule) >= 0 || !slices.Contains(t.writers(served), rule)) {
+				!backlog && (x.Copied(rule) >= 0 || !slices.Contains(x.Writers(served), rule)) {
 				continue
 			}
-			for _, b := range t.attempts(newBinding(rule, outage.Time-1), 0) {
-				tuple, _ := t.source(b.head())
-				if t.nodeOf(tuple) == outage.Node && !t.has(tuple) && !t.has(at(tuple, b.time)) {
-					list = append(list, t.discarded(tuple, b))
+			for _, b := range x.Attempts(facts.NewBinding(rule, outage.Time-1), 0) {
+				tuple, _ := x.Source(b.Head())
+				if x.NodeOf(tuple) == outage.Node && !x.Has(tuple) && !x.Has(facts.At(tuple, b.Time)) {
+					list = append(list, x.discarded(tuple, b))
 				}
 			}
 		}
@@ -376,10 +251,10 @@ func (t *teller) discardedBy(outage failure.Fault) (list []*Step) {
 }
 
 // allChanges returns the changes of the nodes' stored state.
-func (t *teller) allChanges() (list []*Step) {
-	for r, stored := range t.stored {
-		if stored && !t.constant[r] && !t.program.Relations[r].Ghost {
-			list = append(list, t.changesOf(datalog.RelID(r), t.run.EOT())...)
+func (x *Index) allChanges() (list []*Step) {
+	for r, stored := range x.Stored {
+		if stored && !x.Constant[r] && !x.Program.Relations[r].Ghost {
+			list = append(list, x.changesOf(datalog.RelID(r), x.Run.EOT())...)
 		}
 	}
 	return list
@@ -387,36 +262,36 @@ func (t *teller) allChanges() (list []*Step) {
 
 // isTick reports whether a change only advances a counter or a timer: it follows from the previous
 // value of its relation and from the passing of time, not from another step.
-func (t *teller) isTick(s *Step) bool {
-	tick, known := t.ticks[s]
+func (x *Index) isTick(s *Step) bool {
+	tick, known := x.ticks[s]
 	if known || s.Kind != Gain || s.Tuple.Time == 1 {
 		return tick
 	}
-	t.ticks[s] = false
+	x.ticks[s] = false
 	own, driven := false, false
-	for _, c := range t.readsOf(s).causes {
+	for _, c := range x.readsOf(s).causes {
 		same := c.IsChange() && c.Tuple.Relation == s.Tuple.Relation
 		own = own || same
 		if max(c.Time, c.Tuple.Time) < s.Time {
 			continue
 		}
-		if !same && !t.isTick(c.Step) && (c.Kind != Gain || c.Tuple.Time > 1) {
+		if !same && !x.isTick(c.Step) && (c.Kind != Gain || c.Tuple.Time > 1) {
 			return false
 		}
 		driven = true
 	}
-	t.ticks[s] = own && driven
+	x.ticks[s] = own && driven
 	return own && driven
 }
 
 // discarded returns the step for a write that an outage in the next round undoes.
-func (t *teller) discarded(fact datalog.Fact, write binding) *Step {
-	s, _ := t.step(Loss, fact)
+func (x *Index) discarded(fact datalog.Fact, write facts.Binding) *Step {
+	s, _ := x.step(Loss, fact)
 	s.Discarded = true
 	s.basis = func() *reads {
-		r := t.restart(fact)
-		t.readBinding(r, write)
-		t.noteFiring(r, write.head(), []binding{write})
+		r := x.restart(fact)
+		x.readBinding(r, write)
+		x.noteFiring(r, write.Head(), []facts.Binding{write})
 		return r
 	}
 	return s

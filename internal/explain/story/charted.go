@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/failure"
+	"molly/internal/explain/facts"
 )
 
 // Charted lists the steps of the run that a chart draws, without the changes of some relations. A step
@@ -16,23 +16,23 @@ func (s *Story) Charted(omitted []string) []*Step {
 	t := s.teller
 	return slices.DeleteFunc(s.All(), func(step *Step) bool {
 		switch {
-		case step.Node == "", step.isStart() && !step.Marked && !step.Conflict:
+		case step.Node == "", step.isStart() && !s.look(step).Marked && !step.Conflict:
 			return true
-		case step.kept:
+		case s.look(step).kept:
 			return false
-		case !step.inRun, step.Into != nil, s.hides(step), t.isRoutine(step):
+		case !step.inRun, s.look(step).Into != nil, s.hides(step), t.isRoutine(step):
 			return true
 		case step.Kind == Refusal && !step.Ignored, step.Kind == Still && !step.Overrides:
 			return !step.selected // a chart has no room for every rule that changes nothing
-		case !step.IsChange() || step.Discarded && !t.stored[step.Tuple.Relation]:
+		case !step.IsChange() || step.Discarded && !t.Stored[step.Tuple.Relation]:
 			return false
 		case s.edit.State != nil:
 			return !slices.Contains(s.edit.State, step.Tuple.Relation)
 		case step.Conflict:
 			return false
 		}
-		relation := t.program.Relations[step.Tuple.Relation]
-		drawnAlready := step.Old == nil && (step.received || t.storesInput(step))
+		relation := t.Program.Relations[step.Tuple.Relation]
+		drawnAlready := step.Old == nil && (step.OnArrival || t.storesInput(step))
 		return drawnAlready || slices.Contains(omitted, relation.Name)
 	})
 }
@@ -41,7 +41,7 @@ func (s *Story) Charted(omitted []string) []*Step {
 func (s *Story) Omissible() []string {
 	changes := map[string]int{}
 	for _, step := range s.Charted(nil) {
-		if step.IsChange() && !step.Conflict && !step.kept && s.IsStored(step.Tuple.Relation) {
+		if step.IsChange() && !step.Conflict && !s.look(step).kept && s.IsStored(step.Tuple.Relation) {
 			changes[s.Run.Program().SourceName(step.Tuple.Relation)]++
 		}
 	}
@@ -53,20 +53,20 @@ func (s *Story) Omissible() []string {
 	})
 }
 
-// initially returns the first state of a node, in the relations that change or are in the conflict.
-func (s *Story) initially(node string, omitted []string) (list []datalog.Fact) {
+// FirstState returns the first state of a node, in the relations that change or are in the conflict.
+func (s *Story) FirstState(node string, omitted []string) (list []datalog.Fact) {
 	t := s.teller
-	for r := range datalog.RelID(len(t.stored)) {
-		relation := t.program.Relations[r]
+	for r := range datalog.RelID(len(t.Stored)) {
+		relation := t.Program.Relations[r]
 		inConflict := s.edit.State == nil && slices.ContainsFunc(s.Conflict, func(c Claim) bool { return c.Relation == r })
-		if !t.stored[r] || relation.Ghost || slices.Contains(omitted, relation.Name) ||
+		if !t.Stored[r] || relation.Ghost || slices.Contains(omitted, relation.Name) ||
 			!slices.Contains(s.State, r) && !inConflict && !s.Requested(r) {
 			continue
 		}
 		for _, tuple := range s.Holding(r, node, 1) {
-			step := t.gain(t.find(tuple)[0])
+			step := t.gain(t.Find(tuple)[0])
 			later := func(c Cause) bool { return c.Kind != Gain || len(t.readsOf(c.Step).causes) > 0 }
-			if !slices.ContainsFunc(t.readsOf(step).causes, later) && (step.kept || !s.hides(step)) {
+			if !slices.ContainsFunc(t.readsOf(step).causes, later) && (s.look(step).kept || !s.hides(step)) {
 				list = append(list, tuple)
 			}
 		}
@@ -79,19 +79,10 @@ func (s *Story) initially(node string, omitted []string) (list []datalog.Fact) {
 func (s *Story) Broadcast(message *Step) string {
 	key := ""
 	for _, event := range s.teller.readsOf(message).eventsAt(message.Time) {
-		key += fmt.Sprintln(event.Node, keyOf(event.Tuple))
+		key += fmt.Sprintln(event.Node, facts.KeyOf(event.Tuple))
 	}
 	if own, _ := s.Firings(message); own.Rule != nil {
 		key += own.Rule.Pos.String()
 	}
 	return key
-}
-
-// AllFaults returns the faults of a step and of those for which it stands.
-func (s *Step) AllFaults() []failure.Fault {
-	faults := slices.Clone(s.Faults)
-	for _, later := range s.Again {
-		faults = append(faults, later.Faults...)
-	}
-	return faults
 }

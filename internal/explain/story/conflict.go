@@ -6,23 +6,24 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/facts"
 )
 
 // findConflict finds the tuples of the protocol, present or absent, that violate the invariant.
 func (t *teller) findConflict() {
 	violated := t.story.Violated
 	seen := map[eval.FactID]bool{}
-	switch declared := t.program.TransientNamed(t.program.Relations[violated.Relation].Name); {
+	switch declared := t.Program.TransientNamed(t.Program.Relations[violated.Relation].Name); {
 	case declared != nil && violated.Holds:
 		t.story.Transient = declared
-		t.unfoldWait(t.find(violated.Fact)[0], seen)
-	case violated.Holds && t.program.LinearizableOf(violated.Fact) != nil:
-		t.findOrderConflict(t.program.LinearizableOf(violated.Fact))
-	case violated.Relation == t.program.Never:
-		for _, f := range t.find(violated.Fact) {
+		t.unfoldWait(t.Find(violated.Fact)[0], seen)
+	case violated.Holds && t.Program.LinearizableOf(violated.Fact) != nil:
+		t.findOrderConflict(t.Program.LinearizableOf(violated.Fact))
+	case violated.Relation == t.Program.Never:
+		for _, f := range t.Find(violated.Fact) {
 			t.unfold(f, seen)
 		}
-	case violated.Relation == t.program.Post && !violated.Holds:
+	case violated.Relation == t.Program.Post && !violated.Holds:
 		t.unfoldPost(violated.Fact, seen)
 	}
 	if t.story.Conflict == nil && t.story.Shortfall == nil {
@@ -32,7 +33,7 @@ func (t *teller) findConflict() {
 
 func (t *teller) claim(f datalog.Fact, holds bool) {
 	known := slices.ContainsFunc(t.story.Conflict, func(c Claim) bool { return c.Equal(f) })
-	if !known && t.isSource(f.Relation) {
+	if !known && t.IsSource(f.Relation) {
 		t.story.Conflict = append(t.story.Conflict, Claim{Fact: f, Holds: holds})
 	}
 }
@@ -43,25 +44,25 @@ func (t *teller) progress() bool { return !t.story.Violated.Holds || t.story.Tra
 // unfoldWait adds a tuple that holds for too long to the conflict. If rules derive it in every round,
 // it adds their premises too, present or absent.
 func (t *teller) unfoldWait(f eval.FactID, seen map[eval.FactID]bool) {
-	fact := t.run.Fact(f)
-	if fact.Relation == t.program.Crash {
+	fact := t.Run.Fact(f)
+	if fact.Relation == t.Program.Crash {
 		t.unfold(f, seen)
 	}
-	if seen[f] || t.constant[fact.Relation] && fact.Relation != t.story.Violated.Relation || t.program.BuiltIn(fact.Relation) {
+	if seen[f] || t.Constant[fact.Relation] && fact.Relation != t.story.Violated.Relation || t.Program.BuiltIn(fact.Relation) {
 		return
 	}
 	seen[f] = true
-	d := t.derive(f)
+	d := t.Derive(f)
 	t.claim(fact, true)
-	if d == nil || d.rule.Timing != datalog.Deductive || t.stored[fact.Relation] {
+	if d == nil || d.Rule.Timing != datalog.Deductive || t.Stored[fact.Relation] {
 		return
 	}
-	for _, b := range d.winners {
-		for _, p := range b.premises {
+	for _, b := range d.Winners {
+		for _, p := range b.Premises {
 			t.unfoldWait(p, seen)
 		}
-		for _, pattern := range b.negated() {
-			if !t.constant[pattern.Relation] && !t.program.BuiltIn(pattern.Relation) {
+		for _, pattern := range b.Negated() {
+			if !t.Constant[pattern.Relation] && !t.Program.BuiltIn(pattern.Relation) {
 				t.claim(pattern, false)
 			}
 		}
@@ -70,43 +71,43 @@ func (t *teller) unfoldWait(f eval.FactID, seen map[eval.FactID]bool) {
 
 // unfoldPost explains a missing tuple of post by its closest attempt.
 func (t *teller) unfoldPost(post datalog.Fact, seen map[eval.FactID]bool) {
-	attempts := t.failedAttempts(t.rules[post.Relation], post)
+	attempts := t.FailedAttempts(t.Rules[post.Relation], post)
 	// A rule with a variable in place of a name also matches the tuples of other invariants.
-	slices.SortStableFunc(attempts, func(a, b binding) int { return constants(b.rule) - constants(a.rule) })
-	if attempts == nil || t.stored[post.Relation] {
+	slices.SortStableFunc(attempts, func(a, b facts.Binding) int { return constants(b.Rule) - constants(a.Rule) })
+	if attempts == nil || t.Stored[post.Relation] {
 		t.unfoldPre(post, seen)
 		t.claim(post, false)
 		return
 	}
 	best := attempts[0]
-	for _, pattern := range best.negated() {
-		if found := t.find(pattern); found != nil && t.ofInvariant(found[0]) {
+	for _, pattern := range best.Negated() {
+		if found := t.Find(pattern); found != nil && t.ofInvariant(found[0]) {
 			t.unfold(found[0], seen) // such as "two nodes disagree", which needs no precondition
 			return
 		}
 	}
 	t.unfoldPre(post, seen)
-	for _, p := range best.premises {
+	for _, p := range best.Premises {
 		t.unfold(p, seen)
 	}
-	t.story.Invariant = best.rule
-	for _, i := range best.failed {
-		switch guard := t.guard(best, i); {
+	t.story.Invariant = best.Rule
+	for _, i := range best.Failed {
+		switch guard := t.Guard(best, i); {
 		case guard != nil && guard.Counted != datalog.NoRelation:
 			t.story.Shortfall = guard
 			for _, c := range t.guardReads(guard).causes {
 				t.link(&t.story.Violated.Causes, c)
 			}
-		case best.rule.Body[i].Kind == datalog.Positive:
-			t.claim(best.atom(i), false)
-		case best.rule.Body[i].Kind == datalog.Negative:
-			t.unfold(t.find(best.atom(i))[0], seen)
+		case best.Rule.Body[i].Kind == datalog.Positive:
+			t.claim(best.Atom(i), false)
+		case best.Rule.Body[i].Kind == datalog.Negative:
+			t.unfold(t.Find(best.Atom(i))[0], seen)
 		}
 	}
 }
 
 func (t *teller) unfoldPre(post datalog.Fact, seen map[eval.FactID]bool) {
-	for _, f := range t.find(datalog.Fact{Relation: t.program.Pre, Args: post.Args, Time: post.Time}) {
+	for _, f := range t.Find(datalog.Fact{Relation: t.Program.Pre, Args: post.Args, Time: post.Time}) {
 		t.unfold(f, seen)
 	}
 }
@@ -122,26 +123,18 @@ func constants(r *datalog.Rule) (n int) {
 
 // ofInvariant reports whether a fact is part of the invariant's own computation, not of a node.
 func (t *teller) ofInvariant(f eval.FactID) bool {
-	fact, d := t.run.Fact(f), t.derive(f)
+	fact, d := t.Run.Fact(f), t.Derive(f)
 	switch {
-	case d == nil || d.rule.Timing != datalog.Deductive || t.stored[fact.Relation]:
+	case d == nil || d.Rule.Timing != datalog.Deductive || t.Stored[fact.Relation]:
 		return false
-	case !t.isSource(fact.Relation), fact.Relation == t.program.Never, fact.Relation == t.program.Pre:
+	case !t.IsSource(fact.Relation), fact.Relation == t.Program.Never, fact.Relation == t.Program.Pre:
 		return true
-	case t.story.Outcome != nil && (fact.Relation == t.program.Post || fact.Relation == t.program.Sometimes()):
+	case t.story.Outcome != nil && (fact.Relation == t.Program.Post || fact.Relation == t.Program.Sometimes()):
 		return true
-	case !t.observer[fact.Relation] || t.constant[fact.Relation]:
+	case !t.Observer[fact.Relation] || t.Constant[fact.Relation]:
 		return false
 	}
-	return t.nodeOf(fact) == "" || t.readsRemote(d.rule)
-}
-
-// readsRemote reports whether a rule reads the state of another node than that of its head.
-func (s *schema) readsRemote(r *datalog.Rule) bool {
-	here := r.Head.Args[0].Term.Format(r.Vars)
-	return slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
-		return l.Kind != datalog.Comparison && !s.constant[l.Atom.Relation] && l.Atom.Args[0].Format(r.Vars) != here
-	})
+	return t.NodeOf(fact) == "" || t.ReadsRemote(d.Rule)
 }
 
 // unfold adds a fact to the conflict or, if it is part of the invariant, its premises.
@@ -151,23 +144,23 @@ func (t *teller) unfold(f eval.FactID, seen map[eval.FactID]bool) {
 	}
 	seen[f] = true
 	if !t.ofInvariant(f) {
-		if fact := t.run.Fact(f); fact.Relation == t.program.Crash {
+		if fact := t.Run.Fact(f); fact.Relation == t.Program.Crash {
 			t.link(&t.story.Violated.Causes, Cause{Step: t.observedFailure(fact)})
 			t.story.Crashes = append(t.story.Crashes, fact)
-		} else if !t.constant[fact.Relation] && fact.Relation != t.program.Now {
+		} else if !t.Constant[fact.Relation] && fact.Relation != t.Program.Now {
 			t.claim(fact, true)
 		}
 		return
 	}
-	if rule := t.derive(f).rule; t.isSource(rule.Head.Relation) {
+	if rule := t.Derive(f).Rule; t.IsSource(rule.Head.Relation) {
 		t.story.Invariant = rule
 	}
-	for _, b := range t.derive(f).winners {
-		for _, p := range b.premises {
+	for _, b := range t.Derive(f).Winners {
+		for _, p := range b.Premises {
 			t.unfold(p, seen)
 		}
-		for _, pattern := range b.negated() {
-			if _, held := t.lastHeld(pattern); held || !t.constant[pattern.Relation] {
+		for _, pattern := range b.Negated() {
+			if _, held := t.LastHeld(pattern); held || !t.Constant[pattern.Relation] {
 				t.claim(pattern, false)
 			}
 		}
@@ -192,12 +185,12 @@ func (t *teller) explainConflict() {
 // explainAbsence adds the step that removed a missing tuple, and the one that stored the tuple in its place.
 func (t *teller) explainAbsence(c *Claim) {
 	var steps []*Step
-	if f, held := t.lastHeld(c.Fact); held && (t.stored[c.Relation] || t.isView(c.Relation)) {
-		if s := t.loss(f); s != nil && (t.stored[c.Relation] || len(t.readsOf(s).causes) > 0) {
+	if f, held := t.LastHeld(c.Fact); held && (t.Stored[c.Relation] || t.IsView(c.Relation)) {
+		if s := t.loss(f); s != nil && (t.Stored[c.Relation] || len(t.readsOf(s).causes) > 0) {
 			s.Conflict, steps = true, append(steps, s)
 		}
 	}
-	if other, ok := t.instead(c.Fact); ok && t.stored[c.Relation] && !t.constant[c.Relation] {
+	if other, ok := t.Instead(c.Fact); ok && t.Stored[c.Relation] && !t.Constant[c.Relation] {
 		steps = append(steps, t.gain(other))
 	}
 	for _, s := range steps {
@@ -217,10 +210,10 @@ func (t *teller) linkRemarks() {
 	}
 	for _, m := range t.story.Moments {
 		for _, s := range m.Steps {
-			if s.Kind != Still || s.Into != nil {
+			if s.Kind != Still || t.story.look(s).Into != nil {
 				continue
 			}
-			if kept := t.gain(t.find(s.Tuple)[0]); kept.Conflict || kept.Chain && s.Overrides || s.Rival != nil && s.Rival.Chain {
+			if kept := t.gain(t.Find(s.Tuple)[0]); kept.Conflict || kept.Chain && s.Overrides || s.Rival != nil && s.Rival.Chain {
 				s.essential = true
 				t.link(&t.story.Violated.Causes, Cause{Step: s})
 			}
@@ -230,19 +223,19 @@ func (t *teller) linkRemarks() {
 
 // linkRefusals adds to a list the last refusal at each guard that keeps a pattern from changing.
 func (t *teller) linkRefusals(pattern datalog.Fact, causes *[]Cause) {
-	holds := t.has(at(pattern, t.story.Violated.Time))
-	if t.program.Relations[pattern.Relation].Key != nil {
-		pattern = t.keyPattern(pattern)
+	holds := t.Has(facts.At(pattern, t.story.Violated.Time))
+	if t.Program.Relations[pattern.Relation].Key != nil {
+		pattern = t.KeyPattern(pattern)
 	}
-	seen := map[guardKey]bool{}
+	seen := map[facts.GuardKey]bool{}
 	for _, m := range slices.Backward(t.story.Moments) {
 		for _, s := range m.Steps {
-			if s.Guard == nil || s.Kind != Refusal || s.Into != nil || seen[s.Guard.key()] ||
-				s.Tuple.Relation != pattern.Relation || !agree(s.Tuple.Args, pattern.Args) {
+			if s.Guard == nil || s.Kind != Refusal || t.story.look(s).Into != nil || seen[s.Guard.Key()] ||
+				s.Tuple.Relation != pattern.Relation || !facts.Agree(s.Tuple.Args, pattern.Args) {
 				continue
 			}
-			if s.Guard.Keeps == holds || t.program.Relations[pattern.Relation].Key != nil {
-				seen[s.Guard.key()], s.essential = true, true
+			if s.Guard.Keeps == holds || t.Program.Relations[pattern.Relation].Key != nil {
+				seen[s.Guard.Key()], s.essential = true, true
 				t.link(causes, Cause{Step: s, Absence: true})
 			}
 		}
@@ -250,15 +243,15 @@ func (t *teller) linkRefusals(pattern datalog.Fact, causes *[]Cause) {
 }
 
 func (t *teller) explainPresence(c *Claim) {
-	f := t.find(c.Fact)[0]
+	f := t.Find(c.Fact)[0]
 	// A message that waits, or follows an equal one, is no change of its relation.
-	message := t.sent[c.Relation] && !t.stored[c.Relation] && t.triggerOf(f) != nil &&
-		(t.program.QueueOf(c.Relation) != nil || t.has(at(c.Fact, c.Time-1)))
+	message := t.Sent[c.Relation] && !t.Stored[c.Relation] && t.triggerOf(f) != nil &&
+		(t.Program.QueueOf(c.Relation) != nil || t.Has(facts.At(c.Fact, c.Time-1)))
 	if message {
 		t.link(&c.Causes, Cause{Step: t.receipt(f)})
 		return
 	}
-	if t.input[c.Relation] || t.program.BuiltIn(c.Relation) {
+	if t.Input[c.Relation] || t.Program.BuiltIn(c.Relation) {
 		for _, cause := range t.read(f).causes {
 			t.link(&c.Causes, cause)
 		}
@@ -268,26 +261,26 @@ func (t *teller) explainPresence(c *Claim) {
 	t.link(&c.Causes, Cause{Step: s})
 	s.Conflict, s.essential = true, true
 	counts := slices.DeleteFunc(slices.Clone(t.readsOf(s).counts), s.Tuple.Equal)
-	if slices.ContainsFunc(counts, func(count datalog.Fact) bool { return !t.constant[count.Relation] }) {
+	if slices.ContainsFunc(counts, func(count datalog.Fact) bool { return !t.Constant[count.Relation] }) {
 		s.Counts = counts
 	}
 	t.locate(s)
 	if s.Old != nil {
-		t.link(&s.Causes, Cause{Step: t.gain(t.find(*s.Old)[0]), weak: true})
+		t.link(&s.Causes, Cause{Step: t.gain(t.Find(*s.Old)[0]), weak: true})
 	}
 }
 
 // locate moves the change of a ghost, or of a tuple of no node, to the step that it records.
-func (t *teller) locate(s *Step) {
+func (x *Index) locate(s *Step) {
 	recorded := slices.IndexFunc(s.Causes, func(c Cause) bool { return c.Tuple.Time >= s.Time && c.Node != "" })
-	if recorded >= 0 && (s.Node == "" || t.program.Relations[s.Tuple.Relation].Ghost) {
+	if recorded >= 0 && (s.Node == "" || x.Program.Relations[s.Tuple.Relation].Ghost) {
 		s.Node = cmp.Or(s.Causes[recorded].To, s.Causes[recorded].Node)
 	}
 }
 
 // linkGain selects the step that stored the tuple which another step loses.
 func (t *teller) linkGain(loss *Step) {
-	if held := t.find(at(loss.Tuple, loss.Tuple.Time-1)); held != nil && t.stored[loss.Tuple.Relation] {
+	if held := t.Find(facts.At(loss.Tuple, loss.Tuple.Time-1)); held != nil && t.Stored[loss.Tuple.Relation] {
 		t.link(&loss.Causes, Cause{Step: t.gain(held[0]), weak: true})
 	}
 }

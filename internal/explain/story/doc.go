@@ -1,9 +1,10 @@
-// Package story presents a run in the terms of its source program, for the cause text and the figures:
-// [Prose] in sentences, and [Wording] in labels.
+// Package story finds the steps that explain a run, for the cause text and the figures. It builds on
+// package facts, and package wording writes its steps.
 //
 // A [Step] is a message, a change of stored state, an input, a fault, or a remark about a step that did
 // not happen. Views and helper relations are looked through (reads.go). Changes come from comparing
-// consecutive rounds (changes.go).
+// consecutive rounds (changes.go). An [Index] creates the steps, and a [Look] says how a figure
+// presents each.
 //
 // # The run
 //
@@ -33,6 +34,4 @@
 //   - The moments have every message, change, offered input and fault up to the violation.
 //   - The content of a moment depends only on its own step.
 //   - Each message and change has one Step, so pointers identify them.
-//   - A limit, such as maxDepth, may leave out a guard, but must not make a statement false.
-//   - Facts and bindings are sorted before one is picked, so the result is deterministic.
 package story

@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/lazy"
+	"molly/internal/explain/facts"
 )
 
 // Selector names steps by their relation, and optionally by node and rounds: had, had@10,
@@ -65,8 +66,8 @@ func (s *Story) Apply(e Edit) {
 	if e.State != nil {
 		s.State = e.State
 		for _, step := range s.Steps {
-			step.Hidden = step.Hidden || step.IsChange()
-			step.kept = step.kept && !step.IsChange()
+			s.look(step).Hidden = s.look(step).Hidden || step.IsChange()
+			s.look(step).kept = s.look(step).kept && !step.IsChange()
 		}
 		for _, r := range e.State {
 			for _, step := range t.changesOf(r, last) {
@@ -76,14 +77,14 @@ func (s *Story) Apply(e Edit) {
 			}
 		}
 	}
-	for _, m := range t.messages {
+	for _, m := range t.Messages {
 		if e.AllMessages && m.Time < last {
 			t.add(m)
 		}
 	}
 	for _, step := range s.Steps {
-		step.Hidden = step.Hidden || s.hides(step)
-		step.kept = step.kept && !s.hides(step)
+		s.look(step).Hidden = s.look(step).Hidden || s.hides(step)
+		s.look(step).kept = s.look(step).kept && !s.hides(step)
 	}
 	s.State = slices.DeleteFunc(slices.Clone(s.State), func(r datalog.RelID) bool {
 		whole := func(sel Selector) bool {
@@ -94,8 +95,8 @@ func (s *Story) Apply(e Edit) {
 	for i, sel := range slices.Concat(e.Keep, e.Mark) {
 		marks := i >= len(e.Keep)
 		steps := slices.DeleteFunc(s.All(), func(step *Step) bool {
-			return !sel.Matches(p, step) || step.Node == "" || step.Into != nil && sel.First == 0 ||
-				step.received && !step.Conflict || step.Kind == Input && step.Hidden && e.Hide == nil
+			return !sel.Matches(p, step) || step.Node == "" || s.look(step).Into != nil && sel.First == 0 ||
+				step.OnArrival && !step.Conflict || step.Kind == Input && s.look(step).Hidden && e.Hide == nil
 		})
 		if !marks || len(steps) == 0 { // a mark prefers the steps that the story has
 			steps = append(steps, s.Named(sel)...)
@@ -106,7 +107,7 @@ func (s *Story) Apply(e Edit) {
 				continue // the replacement shows the initial value
 			}
 			t.add(step)
-			step.Marked = step.Marked || marks
+			s.look(step).Marked = s.look(step).Marked || marks
 		}
 	}
 	t.findEndings()
@@ -121,13 +122,13 @@ func (s *Story) Named(sel Selector) (list []*Step) {
 	if sel.First > 0 {
 		last = sel.Last
 	}
-	steps := slices.Clone(t.messages)
-	if r, ok := p.Lookup(sel.Relation); ok && t.isSource(r) && (t.stored[r] || !t.sent[r]) {
+	steps := slices.Clone(t.Messages)
+	if r, ok := p.Lookup(sel.Relation); ok && t.IsSource(r) && (t.Stored[r] || !t.Sent[r]) {
 		steps = append(steps, t.changesOf(r, last)...)
 	}
 	for _, step := range steps {
-		transient := step.Kind == Loss && !t.stored[step.Tuple.Relation] && !t.has(at(step.Tuple, step.Tuple.Time-2))
-		if sel.Matches(p, step) && step.Time <= last && !step.received && !transient {
+		transient := step.Kind == Loss && !t.Stored[step.Tuple.Relation] && !t.Has(facts.At(step.Tuple, step.Tuple.Time-2))
+		if sel.Matches(p, step) && step.Time <= last && !step.OnArrival && !transient {
 			list = append(list, step)
 		}
 	}
@@ -139,26 +140,13 @@ func (t *teller) add(s *Step) {
 	known := len(t.story.Steps)
 	t.include(s)
 	for _, cause := range t.story.Steps[known:] {
-		cause.Hidden = true
+		t.story.look(cause).Hidden = true
 	}
-	s.Level, s.Hidden, s.Aside, s.kept = Essential, false, false, true
-	s.unfold()
-}
-
-// Omitted counts the messages between nodes, up to the violation, that some steps do not stand for.
-func (w Wording) Omitted(shown []*Step) int {
-	drawn := map[*Step]bool{}
-	for _, step := range shown {
-		drawn[step] = true
-	}
-	n := 0
-	for _, m := range w.teller.messages {
-		counted := (w.Charted || m.Lost()) && drawn[m.first()]
-		if m.Node != m.To && m.Time < w.Violated.Time && !drawn[m] && !counted {
-			n++
-		}
-	}
-	return n
+	s.Level = Essential
+	look := t.story.look(s)
+	look.Hidden, look.Aside = false, false
+	look.kept = true
+	t.story.separate(s)
 }
 
 // Holding returns the tuples of a relation at a node and a time, sorted.
@@ -166,14 +154,14 @@ func (s *Story) Holding(relation datalog.RelID, node string, time int) (list []d
 	pattern := datalog.Fact{Relation: relation, Time: time}
 	pattern.Args = make([]datalog.Value, s.Run.Program().Relations[relation].Arity())
 	pattern.Args[0] = datalog.String(node)
-	for _, f := range s.teller.find(pattern) {
+	for _, f := range s.teller.Find(pattern) {
 		list = append(list, s.Run.Fact(f))
 	}
 	return list
 }
 
 // IsStored reports whether nodes keep the tuples of a relation from round to round.
-func (s *Story) IsStored(relation datalog.RelID) bool { return s.teller.stored[relation] }
+func (s *Story) IsStored(relation datalog.RelID) bool { return s.teller.Stored[relation] }
 
 // Links returns the nearest shown steps on which some causes depend. Indirect is set for those that
 // are behind a message that is not shown.
@@ -217,7 +205,7 @@ func (s *Story) Requested(r datalog.RelID) bool {
 // AuthorMarks reports whether the author emphasizes any step.
 func (s *Story) AuthorMarks() bool {
 	return slices.ContainsFunc(s.Steps, func(step *Step) bool {
-		return step.Marked && slices.ContainsFunc(s.edit.Mark, func(sel Selector) bool {
+		return s.look(step).Marked && slices.ContainsFunc(s.edit.Mark, func(sel Selector) bool {
 			return sel.Matches(s.Run.Program(), step)
 		})
 	})

@@ -1,6 +1,11 @@
 package story
 
-import "slices"
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/explain/facts"
+)
 
 // findEndings records each change that replaces or deletes a shown tuple, if a figure has the step of
 // the node that makes the change. Otherwise the tuple would seem to outlast that step. The changes are
@@ -8,9 +13,9 @@ import "slices"
 func (t *teller) findEndings() {
 	t.story.endings = map[*Step]int{}
 	for _, s := range t.story.Steps {
-		if t.story.startsWith(s) {
+		if t.story.StartsWith(s) {
 			t.followTuple(s, OnChain)
-		} else if !s.Hidden {
+		} else if !t.story.look(s).Hidden {
 			t.followTuple(s, max(s.Level, OnChain))
 		}
 	}
@@ -20,7 +25,7 @@ func (t *teller) findEndings() {
 func (t *teller) followTuple(s *Step, level int) {
 	for s.Kind == Gain {
 		s = t.ending(s)
-		if s == nil || s.Hidden || t.story.hides(s) || t.implied(s) || t.crashedBefore(s.Node, s.Time) {
+		if s == nil || t.story.look(s).Hidden || t.story.hides(s) || t.implied(s) || t.CrashedBefore(s.Node, s.Time) {
 			return
 		}
 		level = max(level, t.levelOfOccasion(s))
@@ -29,7 +34,7 @@ func (t *teller) followTuple(s *Step, level int) {
 		}
 		t.story.endings[s] = level
 		if !s.selected {
-			s.Aside, s.Level = true, level
+			t.story.look(s).Aside, s.Level = true, level
 		}
 	}
 }
@@ -39,7 +44,7 @@ func (t *teller) followTuple(s *Step, level int) {
 func (s *Story) Drawn(level int) []*Step {
 	shown := s.Shown(level)
 	list := slices.DeleteFunc(slices.Clone(shown), func(step *Step) bool {
-		return step.Lost() && slices.Contains(shown, step.Into)
+		return step.Lost() && slices.Contains(shown, s.look(step).Into)
 	})
 	for step, from := range s.endings {
 		if from <= level && !slices.Contains(list, step) {
@@ -55,14 +60,14 @@ func (s *Story) EndsTuple(step *Step) bool { return s.endings[step] > 0 }
 
 // ending returns the step that removes the stored tuple of a Gain before the violation, or nil.
 func (t *teller) ending(gain *Step) *Step {
-	held := t.find(gain.Tuple)
-	if held == nil || !t.stored[gain.Tuple.Relation] {
+	held := t.Find(gain.Tuple)
+	if held == nil || !t.Stored[gain.Tuple.Relation] {
 		return nil
 	}
 	for time := gain.Tuple.Time + 1; time <= t.story.Violated.Time; time++ {
-		if next := t.find(at(gain.Tuple, time)); next != nil {
+		if next := t.Find(facts.At(gain.Tuple, time)); next != nil {
 			held = next
-		} else if !t.isPaused(gain.Node, time) {
+		} else if !t.IsPaused(gain.Node, time) {
 			return t.loss(held[0])
 		}
 	}
@@ -74,12 +79,12 @@ func (t *teller) ending(gain *Step) *Step {
 func (t *teller) levelOfOccasion(change *Step) int {
 	level := unreached
 	for _, s := range t.story.Steps {
-		if !s.Hidden && s.Node == change.Node && s.Time == change.Time {
+		if !t.story.look(s).Hidden && s.Node == change.Node && s.Time == change.Time {
 			level = min(level, s.Level)
 		}
 	}
 	for _, c := range t.readsOf(change).causes {
-		if c.Kind == Message && c.selected && !c.Hidden && c.Arrives == change.Time {
+		if c.Kind == Message && c.selected && !t.story.look(c.Step).Hidden && c.Arrives == change.Time {
 			level = min(level, c.Level)
 		}
 	}
@@ -89,4 +94,13 @@ func (t *teller) levelOfOccasion(change *Step) int {
 // replacesAtOnce reports whether a step replaces the tuple of a Gain of the same round.
 func (s *Step) replacesAtOnce(gain *Step) bool {
 	return gain.Kind == Gain && s.Time == gain.Time && s.Old != nil && gain.Tuple.Equal(*s.Old)
+}
+
+// StartsWith reports whether a lineage lists the tuple of a step as initial state.
+func (s *Story) StartsWith(step *Step) bool {
+	r := step.Tuple.Relation
+	informative := func(v datalog.Value) bool { return v != datalog.Int(0) }
+	return step.Initial() && step.Tuple.Time == 1 && s.look(step).Hidden && step.Node != "" &&
+		slices.ContainsFunc(step.Tuple.Args[min(1, len(step.Tuple.Args)):], informative) &&
+		slices.Contains(s.State, r) && !s.hides(step) && !s.Run.Program().Relations[r].Ghost
 }

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/facts"
 )
 
 // maxComparisons limits the runs with which a story compares its own.
@@ -15,8 +15,8 @@ const maxComparisons = 60
 // A goal gets only the inputs that it needs.
 func (t *teller) connectFaults() {
 	var scenario failure.Scenario
-	for _, f := range t.run.Scenario {
-		if t.isUnoffered(f) {
+	for _, f := range t.Run.Scenario {
+		if t.IsUnoffered(f) {
 			t.story.Redundant = append(t.story.Redundant, f)
 		} else {
 			scenario = append(scenario, f)
@@ -51,11 +51,11 @@ func (t *teller) connectFaults() {
 // traceFault finds the effects of a fault by a run without it, and connects the fault unless a
 // derivation reads it. It reports false if that run has the violation too.
 func (t *teller) traceFault(f failure.Fault, without failure.Scenario, read bool) bool {
-	other, err := t.run.Evaluator.Run(t.ctx, t.run.Spec, without)
+	other, err := t.Run.Evaluator.Run(t.ctx, t.Run.Spec, without)
 	if err != nil { // a scenario that is not admissible, or exceeds a limit, leaves the effect unknown
 		return true
 	}
-	c := compare(t.history, newHistory(t.ctx, other, t.schema))
+	c := compare(t.History, facts.NewHistory(t.ctx, other, t.Schema))
 	start := c.ofViolation(t.story.Violated)
 	if start == nil {
 		return false
@@ -84,44 +84,22 @@ func (t *teller) stepFor(f failure.Fault) *Step {
 	return nil
 }
 
-// isUnoffered reports whether the scenario names an option of a may, fault or choose rule, or of a queue,
-// that its node does not have in that round. Such an entry is not a step of the run.
-func (t *teller) isUnoffered(f failure.Fault) bool {
-	in, ok := t.program.InputOf(f)
-	if !ok || f.Kind != failure.Input && f.Kind != failure.Declared || t.program.Relations[in.Relation].Choice == nil {
-		return false
-	}
-	choice := t.program.Relations[in.Relation].Choice
-	find := func(name string) []eval.FactID {
-		r, _ := t.program.Lookup(name)
-		return t.find(datalog.Fact{Relation: r, Args: in.Args, Time: f.Time})
-	}
-	if !choice.Optional {
-		return find(choice.Options) == nil || choice.Taken != "" && find(choice.Taken) == nil
-	}
-	// The options of a may rule do not tell: a pause keeps the rule from firing, and a search omits them.
-	supplied := find(t.program.Relations[in.Relation].Name)
-	return supplied == nil || !slices.ContainsFunc(t.readers(t.readersOf[in.Relation], supplied[0], 0), func(b binding) bool {
-		return slices.Contains(b.premises, supplied[0])
-	})
-}
-
 // defaultStep returns a step for a fault: its own, or the first message that it affects.
-func (t *teller) defaultStep(f failure.Fault) *Step {
-	if s := t.events[f]; s != nil {
+func (x *Index) defaultStep(f failure.Fault) *Step {
+	if s := x.events[f]; s != nil {
 		return s
 	}
-	for _, m := range t.messages {
+	for _, m := range x.Messages {
 		if slices.Contains(m.Faults, f) {
 			return m
 		}
 	}
 	s := &Step{Kind: Fault, Node: f.Location(), Time: f.Time, Faults: []failure.Fault{f}}
 	s.Tuple.Relation = datalog.NoRelation
-	if t.nodes[s.Node] == 0 {
+	if x.Nodes[s.Node] == 0 {
 		s.Node = ""
 	}
-	t.events[f] = s
+	x.events[f] = s
 	return s
 }
 
@@ -131,7 +109,7 @@ func (t *teller) connectOld(c *comparison, f failure.Fault) {
 		if s.Kind != Still || len(s.Causes) > 1 {
 			continue
 		}
-		if start := c.trace(0, t.find(s.Tuple)[0]); start != nil {
+		if start := c.Trace(0, t.Find(s.Tuple)[0]); start != nil {
 			t.connect(c, start, f, s)
 		}
 	}
@@ -147,25 +125,25 @@ type connection struct {
 }
 
 // connect selects the steps of the run on a trail to a fault, from a step or from the violation.
-func (t *teller) connect(c *comparison, start *trail, f failure.Fault, from *Step) {
+func (t *teller) connect(c *comparison, start *facts.Trail, f failure.Fault, from *Step) {
 	k := &connection{teller: t, comparison: c, affected: from, causes: &t.story.Violated.Causes}
 	if from != nil {
 		k.causes = &from.Causes
 	}
-	for link := start; link != nil; link = link.next {
-		fact := c.sides[link.side].run.Fact(link.fact)
+	for link := start; link != nil; link = link.Next {
+		fact := c.Sides[link.Side].Run.Fact(link.Fact)
 		for i, claim := range t.story.Conflict {
-			if k.affected == nil && claim.Time == fact.Time && covers(claim.Fact, fact) {
+			if k.affected == nil && claim.Time == fact.Time && facts.Covers(claim.Fact, fact) {
 				k.causes = &t.story.Conflict[i].Causes
 			}
 		}
-		if link.side == 0 {
+		if link.Side == 0 {
 			k.passOwn(link, fact)
 		} else {
 			k.passOther(link, fact)
 		}
 	}
-	k.finish(start.end(), f)
+	k.finish(start.End(), f)
 }
 
 // reach makes a step the next cause, unless that would link forward in time or close a cycle.
@@ -178,44 +156,44 @@ func (k *connection) reach(s *Step) {
 }
 
 // passOwn reaches the steps for a fact that only the violating run has.
-func (k *connection) passOwn(link *trail, fact datalog.Fact) {
-	if k.teller.stored[fact.Relation] || k.teller.steps[stepKey{Gain, keyOf(fact)}] != nil {
-		s := k.teller.gain(link.fact)
-		if found, _ := k.across(0, s.Tuple); found == nil {
+func (k *connection) passOwn(link *facts.Trail, fact datalog.Fact) {
+	if k.teller.Stored[fact.Relation] || k.teller.steps[stepKey{Gain, facts.KeyOf(fact)}] != nil {
+		s := k.teller.gain(link.Fact)
+		if found, _ := k.Across(0, s.Tuple); found == nil {
 			k.reach(s)
 		} else if k.affected != nil && fact.Time == k.affected.Time { // the other run has replaced it by now
 			k.reach(k.teller.still(s, k.affected))
 		}
 	}
-	if link.binding.rule != nil && link.binding.rule.Timing == datalog.Asynchronous {
-		k.reach(k.teller.delivery(link.binding, fact.Time))
+	if link.Binding.Rule != nil && link.Binding.Rule.Timing == datalog.Asynchronous {
+		k.reach(k.teller.delivery(link.Binding, fact.Time))
 	}
 }
 
 // passOther reaches the step that removes a stored fact which the other run keeps, or that the
 // violating run takes instead of storing it.
-func (k *connection) passOther(link *trail, fact datalog.Fact) {
+func (k *connection) passOther(link *facts.Trail, fact datalog.Fact) {
 	if k.affected != nil && !k.absence && !k.teller.isTick(k.affected) {
 		k.affected.essential = true
 	}
 	k.absence = true
-	waits := k.teller.purpose(fact.Relation) == datalog.BacklogHelper
-	tuple, _ := k.teller.source(fact)
-	if waits && k.teller.restart(tuple) != nil && !k.teller.has(at(tuple, tuple.Time-1)) {
-		if waiting, ok := k.ownBinding(link.end()); ok && waiting.time == fact.Time-1 {
+	waits := k.teller.Purpose(fact.Relation) == datalog.BacklogHelper
+	tuple, _ := k.teller.Source(fact)
+	if waits && k.teller.restart(tuple) != nil && !k.teller.Has(facts.At(tuple, tuple.Time-1)) {
+		if waiting, ok := k.ownBinding(link.End()); ok && waiting.Time == fact.Time-1 {
 			k.reach(k.teller.discarded(tuple, waiting))
 		}
 	}
-	if !k.teller.stored[fact.Relation] || k.teller.crashedBefore(k.teller.nodeOf(fact), fact.Time) {
+	if !k.teller.Stored[fact.Relation] || k.teller.CrashedBefore(k.teller.NodeOf(fact), fact.Time) {
 		return
 	}
 	var s *Step
-	if before := k.teller.find(at(fact, fact.Time-1)); before != nil {
+	if before := k.teller.Find(facts.At(fact, fact.Time-1)); before != nil {
 		s = k.teller.loss(before[0])
-	} else if write, ok := k.ownBinding(link.end()); ok && k.teller.restart(fact) != nil && write.time == fact.Time-1 {
+	} else if write, ok := k.ownBinding(link.End()); ok && k.teller.restart(fact) != nil && write.Time == fact.Time-1 {
 		s = k.teller.discarded(fact, write)
-	} else if _, removed := k.teller.changed(fact); removed != nil && !k.sides[1].has(at(fact, fact.Time-1)) {
-		s = k.teller.loss(k.teller.find(removed[0])[0])
+	} else if _, removed := k.teller.Changed(fact); removed != nil && !k.Sides[1].Has(facts.At(fact, fact.Time-1)) {
+		s = k.teller.loss(k.teller.Find(removed[0])[0])
 	}
 	if s != nil && (s.Discarded || !k.teller.isTick(s)) {
 		k.reach(s)
@@ -225,27 +203,27 @@ func (k *connection) passOther(link *trail, fact datalog.Fact) {
 
 // ownBinding translates the binding at the end of a trail into the violating run, which has all its
 // premises.
-func (k *connection) ownBinding(end *trail) (binding, bool) {
-	b := end.binding
-	b.premises = nil
-	for _, p := range end.binding.premises {
-		found := k.teller.find(k.sides[end.side].run.Fact(p))
+func (k *connection) ownBinding(end *facts.Trail) (facts.Binding, bool) {
+	b := end.Binding
+	b.Premises = nil
+	for _, p := range end.Binding.Premises {
+		found := k.teller.Find(k.Sides[end.Side].Run.Fact(p))
 		if found == nil {
 			return b, false
 		}
-		b.premises = append(b.premises, found[0])
+		b.Premises = append(b.Premises, found[0])
 	}
-	return b, b.rule != nil
+	return b, b.Rule != nil
 }
 
 // finish reaches the step of the fault. If a crash keeps a node from answering, it also selects the
 // request.
-func (k *connection) finish(end *trail, f failure.Fault) {
-	if b := end.binding; b.rule != nil && b.rule.Timing == datalog.Asynchronous {
-		tuple, _ := k.teller.source(at(b.head(), b.time))
-		if m := k.teller.sentAt(k.teller.location(b), tuple); m != nil && slices.Contains(m.Faults, f) {
+func (k *connection) finish(end *facts.Trail, f failure.Fault) {
+	if b := end.Binding; b.Rule != nil && b.Rule.Timing == datalog.Asynchronous {
+		tuple, _ := k.teller.Source(facts.At(b.Head(), b.Time))
+		if m := k.teller.sentAt(k.teller.Location(b), tuple); m != nil && slices.Contains(m.Faults, f) {
 			k.reach(m)
-		} else if m == nil && end.side == 1 {
+		} else if m == nil && end.Side == 1 {
 			k.addRequests(b)
 		}
 	}
@@ -259,12 +237,12 @@ func (k *connection) finish(end *trail, f failure.Fault) {
 	}
 }
 
-func (k *connection) addRequests(answer binding) {
-	for _, p := range answer.premises {
-		found, _ := k.across(1, k.sides[1].run.Fact(p))
+func (k *connection) addRequests(answer facts.Binding) {
+	for _, p := range answer.Premises {
+		found, _ := k.Across(1, k.Sides[1].Run.Fact(p))
 		for _, f := range found {
 			for _, c := range k.teller.read(f).causes {
-				if c.Kind == Message && c.Arrives == answer.time && (k.affected == nil || c.Time <= k.affected.Time) {
+				if c.Kind == Message && c.Arrives == answer.Time && (k.affected == nil || c.Time <= k.affected.Time) {
 					k.teller.link(k.causes, Cause{Step: c.Step, Absence: true})
 					c.essential = true
 				}
@@ -289,13 +267,13 @@ func dependsOn(s, cause *Step) bool {
 
 // still returns the remark that a step uses an old tuple, or nil if the tuple is new or a counter.
 func (t *teller) still(stored, user *Step) *Step {
-	tuple := at(stored.Tuple, user.Time)
-	if user.Kind == Still || stored.Node != user.Node || tuple.Time <= stored.Tuple.Time || !t.has(tuple) ||
-		stored.received || t.isTick(stored) {
+	tuple := facts.At(stored.Tuple, user.Time)
+	if user.Kind == Still || stored.Node != user.Node || tuple.Time <= stored.Tuple.Time || !t.Has(tuple) ||
+		stored.OnArrival || t.isTick(stored) {
 		return nil
 	}
 	for _, known := range t.story.Steps { // one remark per tuple
-		if known.Kind == Still && covers(known.Tuple, tuple) && known.Time <= user.Time {
+		if known.Kind == Still && facts.Covers(known.Tuple, tuple) && known.Time <= user.Time {
 			return known
 		}
 	}

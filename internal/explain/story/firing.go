@@ -4,14 +4,14 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/eval"
+	"molly/internal/explain/facts"
 )
 
 // firing is a rule of the source program with the bindings by which it derives a tuple. Only an
 // aggregate has several.
 type firing struct {
 	tuple    datalog.Fact
-	bindings []binding
+	bindings []facts.Binding
 	causes   []Cause
 }
 
@@ -26,33 +26,29 @@ type Firing struct {
 }
 
 // noteFiring records the rule that derives a fact, after the rules that it reads through.
-func (t *teller) noteFiring(r *reads, fact datalog.Fact, bindings []binding) {
-	rule := bindings[0].rule
-	tuple, ok := t.source(fact)
-	i := t.copied(rule)
-	forwards := i >= 0 && rule.Timing == datalog.Asynchronous && t.isSource(rule.Body[i].Atom.Relation)
-	passesOn := i >= 0 && !forwards && !t.deletes(rule)
+func (x *Index) noteFiring(r *reads, fact datalog.Fact, bindings []facts.Binding) {
+	rule := bindings[0].Rule
+	tuple, ok := x.Source(fact)
+	i := x.Copied(rule)
+	forwards := i >= 0 && rule.Timing == datalog.Asynchronous && x.IsSource(rule.Body[i].Atom.Relation)
+	passesOn := i >= 0 && !forwards && !x.Deletes(rule)
 	if ok && !passesOn && rule.Pos.IsValid() && !rule.Generated() {
 		r.firings = append(r.firings, firing{tuple, bindings, slices.Clone(r.causes)})
 	}
 }
 
-func (s *schema) deletes(r *datalog.Rule) bool {
-	return s.purpose(r.Head.Relation) == datalog.DeleteHelper
-}
-
-// deletedOn reports whether a delete rule causes a Loss, and returns its first other premise, if any.
-func (t *teller) deletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
+// DeletedOn reports whether a delete rule causes a Loss, and returns its first other premise, if any.
+func (x *Index) DeletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
 	if loss.Kind != Loss {
 		return premise, false
 	}
-	for _, f := range t.readsOf(loss).firings {
-		if !t.deletes(f.bindings[0].rule) || !covers(loss.Tuple, f.tuple) {
+	for _, f := range x.readsOf(loss).firings {
+		if !x.Deletes(f.bindings[0].Rule) || !facts.Covers(loss.Tuple, f.tuple) {
 			continue
 		}
 		deleted = true
-		for _, p := range f.bindings[0].premises {
-			if other := t.run.Fact(p); t.isSource(other.Relation) && !covers(loss.Tuple, other) {
+		for _, p := range f.bindings[0].Premises {
+			if other := x.Run.Fact(p); x.IsSource(other.Relation) && !facts.Covers(loss.Tuple, other) {
 				return other, true
 			}
 		}
@@ -65,107 +61,47 @@ func (t *teller) deletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
 func (s *Story) Firings(step *Step) (own Firing, views []Firing) {
 	t := s.teller
 	for _, f := range t.readsOf(step).firings {
-		described := Firing{Rule: f.bindings[0].rule, Node: t.nodeOf(f.tuple), Tuple: f.tuple, Causes: f.causes}
+		described := Firing{Rule: f.bindings[0].Rule, Node: t.NodeOf(f.tuple), Tuple: f.tuple, Causes: f.causes}
 		for _, b := range f.bindings {
-			described.Premises = t.addPremises(described.Premises, b)
+			described.Premises = t.AddPremises(described.Premises, b)
 		}
-		if covers(step.Tuple, f.tuple) && step.Kind != Refusal &&
-			(step.Kind == Loss && !step.Discarded) == t.deletes(described.Rule) {
+		if facts.Covers(step.Tuple, f.tuple) && step.Kind != Refusal &&
+			(step.Kind == Loss && !step.Discarded) == t.Deletes(described.Rule) {
 			own = described
-		} else if t.isView(f.tuple.Relation) && t.has(f.tuple) {
+		} else if t.IsView(f.tuple.Relation) && t.Has(f.tuple) {
 			views = append(views, described)
 		}
 	}
 	if g := step.Guard; g != nil {
-		own = Firing{Rule: g.attempt.rule, Premises: []string{t.premise(g.attempt, g.literal)}}
+		own = Firing{Rule: g.Attempt.Rule, Premises: []string{t.Premise(g.Attempt, g.Literal)}}
 	}
 	return own, views
-}
-
-// addPremises adds the premises of a binding that the author wrote, except trivial comparisons.
-func (t *teller) addPremises(list []string, b binding) []string {
-	for _, p := range b.premises {
-		if t.purpose(t.run.Relation(p)) == datalog.BranchHelper {
-			list = t.addPremises(list, t.derive(p).winners[0])
-		}
-	}
-	for i, l := range b.rule.Body {
-		if l.Kind == datalog.Comparison && t.isTrivial(b, i) ||
-			l.Kind != datalog.Comparison && (t.purpose(l.Atom.Relation) != "" || l.Atom.Relation == t.paused) {
-			continue
-		}
-		if text := t.premise(b, i); !slices.Contains(list, text) {
-			list = append(list, text)
-		}
-	}
-	return list
-}
-
-// premise writes a literal with values for its variables.
-func (t *teller) premise(b binding, literal int) string {
-	l := b.rule.Body[literal]
-	switch {
-	case l.Kind == datalog.Comparison:
-		p := t.predicateOf(b.rule, l)
-		values := eval.ShownVars(p.rule, p.vars(b))
-		return formatSide(p.left, values) + " " + p.op.String() + " " + formatSide(p.right, values)
-	case l.Atom.At > 0:
-		return t.program.FormatLiteral(eval.Shown(b.rule, b.vars), l)
-	}
-	tuple := b.atom(literal)
-	for _, p := range b.premises {
-		if fact := t.run.Fact(p); l.Kind == datalog.Positive && covers(tuple, fact) {
-			tuple = fact // it has the values of the wildcards
-			break
-		}
-	}
-	text := datalog.FormatTuple(t.program.SourceName(tuple.Relation), tuple.Args)
-	if l.Kind == datalog.Negative {
-		return "notin " + text
-	}
-	return text
-}
-
-// isTrivial reports whether a comparison that holds only binds a variable, distinguishes two values
-// or tests a sign. A threshold or a tie is never trivial, because it may be the bug.
-func (t *teller) isTrivial(b binding, literal int) bool {
-	l := b.rule.Body[literal]
-	g := t.guard(b, literal)
-	switch {
-	case g == nil:
-		return true
-	case g.Counted != datalog.NoRelation, len(g.Values[0]) > 1:
-		return false
-	}
-	return l.Op == datalog.Equal || l.Op == datalog.NotEqual ||
-		l.Op == datalog.Less && l.Left.Value == datalog.Int(0) ||
-		l.Op == datalog.Greater && l.Right.Value == datalog.Int(0)
 }
 
 // KeptBy returns the rule or declaration that carries the tuple of a Gain into a later
 // round, or nil.
 func (s *Story) KeptBy(step *Step) *datalog.Rule {
 	t := s.teller
-	for time := step.Tuple.Time + 1; t.has(at(step.Tuple, time)); time++ {
-		b, ok := t.writing(t.find(at(step.Tuple, time))[0])
-		if ok && b.rule.Timing == datalog.Inductive && t.copied(b.rule) >= 0 && b.rule.Pos.IsValid() {
-			return b.rule
+	for time := step.Tuple.Time + 1; t.Has(facts.At(step.Tuple, time)); time++ {
+		b, ok := t.Writing(t.Find(facts.At(step.Tuple, time))[0])
+		if ok && b.Rule.Timing == datalog.Inductive && t.Copied(b.Rule) >= 0 && b.Rule.Pos.IsValid() {
+			return b.Rule
 		}
 	}
 	return nil
 }
 
 // IsDetail reports whether a step only stores a message of the same relation.
-func (s *Step) IsDetail() bool { return s.received && !s.Conflict && s.Old == nil }
+func (s *Step) IsDetail() bool { return s.OnArrival && !s.Conflict && s.Old == nil }
 
 // Votes returns the messages that a step counts. A nil step has none.
 func (s *Story) Votes(step *Step) (list []*Step) {
 	if step == nil || step.reads == nil || len(step.reads.counts) == 0 {
 		return nil
 	}
-	for _, l := range Links(step.Causes, func(c *Step) bool { return !c.received && !c.ballot }) {
+	for _, l := range Links(step.Causes, func(c *Step) bool { return !c.OnArrival && !c.ballot }) {
 		direct := slices.ContainsFunc(step.Causes, func(c Cause) bool { return c.Step == l.Step })
-		counted := s.teller.isCounted(l.Tuple.Relation) || !direct
+		counted := s.teller.IsCounted(l.Tuple.Relation) || !direct
 		if l.Kind == Message && l.To == step.Node && !l.Absence && counted {
 			list = append(list, l.Step)
 		}
@@ -176,6 +112,26 @@ func (s *Story) Votes(step *Step) (list []*Step) {
 // Blocks reports whether the guard of a Refusal keeps its tuple from being derived.
 func (s *Story) Blocks(step *Step) bool {
 	g := step.Guard
-	return step.Kind == Refusal && g != nil && !g.Keeps && !s.teller.deletes(g.attempt.rule) &&
+	return step.Kind == Refusal && g != nil && !g.Keeps && !s.teller.Deletes(g.Attempt.Rule) &&
 		!s.teller.inVain(g, step.Tuple)
+}
+
+// Tests returns the comparisons that let a node take a step of the conflict, or prepare a message.
+func (x *Index) Tests(s *Step) (list []*facts.Guard) {
+	if !(s.Conflict && s.Kind == Gain) && s.Kind != Prepare {
+		return nil
+	}
+	for _, f := range x.readsOf(s).firings {
+		b := f.bindings[0]
+		for i, l := range b.Rule.Body {
+			if l.Kind != datalog.Comparison || x.IsTrivial(b, i) {
+				continue
+			}
+			g := x.Guard(b, i)
+			if !slices.ContainsFunc(list, func(known *facts.Guard) bool { return known.Source() == g.Source() }) {
+				list = append(list, g)
+			}
+		}
+	}
+	return list
 }

@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/facts"
 )
 
 // cell is one column of a fact.
@@ -101,11 +102,11 @@ func (s *Step) readable() int { return max(s.Tuple.Time, s.Arrives) }
 func (t *teller) followStep(s *Step) {
 	switch {
 	case s.Kind == Refusal && s.Guard != nil && s.Guard.Kind == datalog.Comparison:
-		b := s.Guard.attempt
-		l := b.rule.Body[s.Guard.literal]
+		b := s.Guard.Attempt
+		l := b.Rule.Body[s.Guard.Literal]
 		t.followTerms(b, s, l.Left, l.Right)
 	case s.Kind == Gain, s.Kind == Handle, s.Kind == Message:
-		for _, f := range t.find(s.Tuple) {
+		for _, f := range t.Find(s.Tuple) {
 			for column := 1; column < len(s.Tuple.Args); column++ {
 				t.follow(cell{f, column}, s)
 			}
@@ -115,38 +116,38 @@ func (t *teller) followStep(s *Step) {
 
 // follow marks the steps through which a value reaches the step that uses it.
 func (t *teller) follow(c cell, user *Step) {
-	relation := t.run.Relation(c.fact)
-	if t.constant[relation] || t.ctx.Err() != nil {
+	relation := t.Run.Relation(c.fact)
+	if t.Constant[relation] || t.ctx.Err() != nil {
 		return
 	}
-	if t.stored[relation] {
+	if t.Stored[relation] {
 		stored := t.gain(c.fact)
 		if !stored.selected {
 			return
 		}
 		t.supply(stored, c.column, user)
-		c.fact, user = t.find(stored.Tuple)[0], stored
+		c.fact, user = t.Find(stored.Tuple)[0], stored
 	}
-	d := t.derive(c.fact)
+	d := t.Derive(c.fact)
 	if t.followed[c] || d == nil {
 		return
 	}
 	t.followed[c] = true
-	if d.rule.Head.Args[c.column].Aggregate != datalog.NoAggregate && d.rule.Timing == datalog.Deductive {
-		if loss := t.withdrawn(c, d.rule, d.winners[0].group()); loss != nil {
+	if d.Rule.Head.Args[c.column].Aggregate != datalog.NoAggregate && d.Rule.Timing == datalog.Deductive {
+		if loss := t.withdrawn(c, d.Rule, d.Winners[0].Group()); loss != nil {
 			t.link(&user.Causes, Cause{Step: loss, Absence: true})
 			loss.Chain = true
 		}
 	}
-	for _, b := range d.winners {
+	for _, b := range d.Winners {
 		next := user
-		if b.rule.Timing == datalog.Asynchronous {
-			if next = t.delivery(b, t.run.Time(c.fact)); next == nil || !next.selected {
+		if b.Rule.Timing == datalog.Asynchronous {
+			if next = t.delivery(b, t.Run.Time(c.fact)); next == nil || !next.selected {
 				continue
 			}
 			next.Chain = true
 		}
-		t.followTerms(b, next, b.rule.Head.Args[c.column].Term)
+		t.followTerms(b, next, b.Rule.Head.Args[c.column].Term)
 	}
 }
 
@@ -165,11 +166,11 @@ func (t *teller) supply(stored *Step, column int, user *Step) {
 }
 
 // followTerms follows the variables of some terms to the premises that bind them.
-func (t *teller) followTerms(b binding, user *Step, terms ...datalog.Term) {
+func (t *teller) followTerms(b facts.Binding, user *Step, terms ...datalog.Term) {
 	seen := map[datalog.VarID]bool{}
 	var visit func(datalog.VarID)
 	visit = func(v datalog.VarID) {
-		if seen[v] || b.rule.Location != nil && isVar(*b.rule.Location, v) {
+		if seen[v] || b.Rule.Location != nil && facts.IsVar(*b.Rule.Location, v) {
 			return
 		}
 		seen[v] = true
@@ -177,8 +178,8 @@ func (t *teller) followTerms(b binding, user *Step, terms ...datalog.Term) {
 			t.follow(source, user)
 			return
 		}
-		for _, l := range b.rule.Body {
-			if l.Kind == datalog.Comparison && l.Op == datalog.Equal && (isVar(l.Left, v) || isVar(l.Right, v)) {
+		for _, l := range b.Rule.Body {
+			if l.Kind == datalog.Comparison && l.Op == datalog.Equal && (facts.IsVar(l.Left, v) || facts.IsVar(l.Right, v)) {
 				l.Left.Variables(visit)
 				l.Right.Variables(visit)
 			}
@@ -191,15 +192,15 @@ func (t *teller) followTerms(b binding, user *Step, terms ...datalog.Term) {
 
 // binder returns the premise that gives a variable its value. In a join, that is the newest one,
 // because the older premises only accept the value that it brings.
-func (t *teller) binder(b binding, v datalog.VarID) (source cell, found bool) {
+func (t *teller) binder(b facts.Binding, v datalog.VarID) (source cell, found bool) {
 	newest := 0
-	for i, l := range b.rule.Body {
-		column := slices.IndexFunc(l.Atom.Args, func(term datalog.Term) bool { return isVar(term, v) })
-		if l.Kind != datalog.Positive || column < 0 || t.onlySelects(l.Atom.Relation) {
+	for i, l := range b.Rule.Body {
+		column := slices.IndexFunc(l.Atom.Args, func(term datalog.Term) bool { return facts.IsVar(term, v) })
+		if l.Kind != datalog.Positive || column < 0 || t.OnlySelects(l.Atom.Relation) {
 			continue
 		}
-		for _, p := range b.premises {
-			if since := t.since(p); covers(b.atom(i), t.run.Fact(p)) && (!found || since > newest) {
+		for _, p := range b.Premises {
+			if since := t.since(p); facts.Covers(b.Atom(i), t.Run.Fact(p)) && (!found || since > newest) {
 				source, found, newest = cell{p, column}, true, since
 			}
 		}
@@ -207,15 +208,9 @@ func (t *teller) binder(b binding, v datalog.VarID) (source cell, found bool) {
 	return source, found
 }
 
-// onlySelects reports whether a helper picks among values that other premises supply.
-func (s *schema) onlySelects(r datalog.RelID) bool {
-	p := s.purpose(r)
-	return p == datalog.OccursHelper || p == datalog.ChoiceHelper || p == datalog.GroupHelper || p == datalog.TimeoutHelper
-}
-
 // since returns the time of the last step that a fact needs, or 0.
-func (t *teller) since(f eval.FactID) (time int) {
-	for _, c := range t.read(f).causes {
+func (x *Index) since(f eval.FactID) (time int) {
+	for _, c := range x.read(f).causes {
 		if !c.weak && !c.Absence {
 			time = max(time, c.readable())
 		}
@@ -226,17 +221,17 @@ func (t *teller) since(f eval.FactID) (time int) {
 // withdrawn returns the last removal of a tuple that would give an aggregate another value, or nil. The
 // rule is that of the aggregate or of one of its branches, which have the same variables.
 func (t *teller) withdrawn(result cell, rule *datalog.Rule, group datalog.Fact) (last *Step) {
-	b, unifies := t.forHead(rule, group, false)
+	b, unifies := t.ForHead(rule, group, false)
 	for i, l := range rule.Body {
 		if !unifies || l.Kind != datalog.Positive {
 			continue
 		}
-		if t.purpose(l.Atom.Relation) == datalog.BranchHelper {
-			for _, branch := range t.rules[l.Atom.Relation] {
-				last = cmp.Or(t.withdrawn(result, branch, b.atom(i)), last)
+		if t.Purpose(l.Atom.Relation) == datalog.BranchHelper {
+			for _, branch := range t.Rules[l.Atom.Relation] {
+				last = cmp.Or(t.withdrawn(result, branch, b.Atom(i)), last)
 			}
 		}
-		for _, loss := range t.removals(b.atom(i)) {
+		for _, loss := range t.removals(b.Atom(i)) {
 			for column, term := range l.Atom.Args {
 				if t.alters(result, term.Format(rule.Vars), loss.Tuple.Args[column]) {
 					last = loss
@@ -249,12 +244,12 @@ func (t *teller) withdrawn(result cell, rule *datalog.Rule, group datalog.Fact) 
 
 // alters reports whether one more value of a variable would change an aggregate.
 func (t *teller) alters(result cell, variable string, v datalog.Value) bool {
-	rule := t.derive(result.fact).rule
+	rule := t.Derive(result.fact).Rule
 	column := rule.Head.Args[result.column]
 	if column.Term.Format(rule.Vars) != variable {
 		return false
 	}
-	switch value := t.run.Args(result.fact)[result.column]; column.Aggregate {
+	switch value := t.Run.Args(result.fact)[result.column]; column.Aggregate {
 	case datalog.Max:
 		return v.Compare(value) > 0
 	case datalog.Min:
@@ -265,13 +260,13 @@ func (t *teller) alters(result cell, variable string, v datalog.Value) bool {
 }
 
 // removals returns the steps that have removed stored tuples of a pattern by its time.
-func (t *teller) removals(pattern datalog.Fact) (list []*Step) {
-	if !t.stored[pattern.Relation] {
+func (x *Index) removals(pattern datalog.Fact) (list []*Step) {
+	if !x.Stored[pattern.Relation] {
 		return nil
 	}
-	for _, s := range t.changesOf(pattern.Relation, pattern.Time) {
-		gone := s.Kind == Loss && s.Tuple.Time <= pattern.Time && !t.has(at(s.Tuple, pattern.Time))
-		if gone && covers(pattern, s.Tuple) {
+	for _, s := range x.changesOf(pattern.Relation, pattern.Time) {
+		gone := s.Kind == Loss && s.Tuple.Time <= pattern.Time && !x.Has(facts.At(s.Tuple, pattern.Time))
+		if gone && facts.Covers(pattern, s.Tuple) {
 			list = append(list, s)
 		}
 	}
@@ -287,7 +282,7 @@ func (t *teller) noteAge(stored, user *Step) {
 		return s.Kind == Gain && s.Tuple.Relation == stored.Tuple.Relation && s.Node != stored.Node &&
 			stored.Time < s.Time && s.Time < user.Time && !slices.Equal(s.Tuple.Args[1:], stored.Tuple.Args[1:])
 	})
-	if newer && len(t.find(t.keyPattern(at(stored.Tuple, user.Time)))) == 1 {
+	if newer && len(t.Find(t.KeyPattern(facts.At(stored.Tuple, user.Time)))) == 1 {
 		t.link(&user.Causes, Cause{Step: t.still(stored, user)})
 	}
 }

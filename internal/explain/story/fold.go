@@ -2,12 +2,10 @@ package story
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strconv"
 
 	"molly/datalog"
-	"molly/internal/base/lazy"
+	"molly/internal/explain/facts"
 )
 
 // Loop is the end of a run, in which the moments of Period rounds repeat from Start on.
@@ -28,18 +26,10 @@ type Line struct {
 // minSeries is the fewest moments that show a counter to change by a constant.
 const minSeries = 3
 
-// pattern is the text of a moment, with its numbers taken out.
-type pattern struct {
-	shape   string
-	numbers []int
-	faulty  bool
-}
-
-var numberOrString = lazy.Regexp(`"(?:[^"\\]|\\.)*"|-?\b\d+\b`)
-
 // folder finds the repetition in a run.
 type folder struct {
 	teller       *teller
+	story        *Story
 	patterns     map[*Moment]pattern
 	byPlace      map[place]*Moment
 	folded       map[*Moment]bool
@@ -49,7 +39,8 @@ type folder struct {
 // fold makes the lines of the run. Repetition is all that they leave out.
 func (t *teller) fold() {
 	f := &folder{
-		teller: t, patterns: map[*Moment]pattern{}, byPlace: map[place]*Moment{}, folded: map[*Moment]bool{},
+		teller: t, story: t.story,
+		patterns: map[*Moment]pattern{}, byPlace: map[place]*Moment{}, folded: map[*Moment]bool{},
 		again: map[*Moment][]*Moment{}, turns: map[*Moment][]*Moment{},
 	}
 	for _, m := range t.story.Moments {
@@ -157,25 +148,7 @@ func (f *folder) addLines(m *Moment, handlers []*Moment) {
 		}
 	}
 	slices.SortStableFunc(lines, func(a, b *Line) int { return len(a.Again) - len(b.Again) })
-	f.teller.story.Lines = append(f.teller.story.Lines, lines...)
-}
-
-func (t *teller) patternOf(m *Moment) (p pattern) {
-	for _, s := range slices.Concat(m.Received, m.Steps) { // the name of a node may be a number
-		p.shape += fmt.Sprintln(s.Kind, s.Node, s.To, s.Tuple.Relation)
-	}
-	p.faulty = slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.Faults != nil })
-	for _, phrase := range (&narrator{prose: Prose{Story: t.story}, bare: true}).narrate(m) {
-		p.shape += numberOrString().ReplaceAllStringFunc(phrase.Text, func(token string) string {
-			n, err := strconv.Atoi(token)
-			if err != nil {
-				return token
-			}
-			p.numbers = append(p.numbers, n)
-			return "#"
-		}) + "\n"
-	}
-	return p
+	f.story.Lines = append(f.story.Lines, lines...)
 }
 
 // regular reports whether some moments have the same shape, and each number changes by a constant from
@@ -204,7 +177,7 @@ func (m *Moment) inConflict() bool {
 // turnsOf returns the moments of a node at intervals of a period, from a moment up to the last round,
 // which is incomplete. It returns nil unless they repeat without faults.
 func (f *folder) turnsOf(first *Moment, period int) (turns []*Moment, varies bool) {
-	for time := first.Time; time < f.teller.story.Violated.Time; time += period {
+	for time := first.Time; time < f.story.Violated.Time; time += period {
 		m := f.byPlace[place{first.Node, time}]
 		if m == nil || f.patterns[m].faulty {
 			return nil, false
@@ -238,8 +211,8 @@ func (f *folder) covered(loop *Loop, moments []*Moment) (folded int) {
 
 // foldLoop finds the loop that folds the most moments.
 func (f *folder) foldLoop() {
-	last, most := f.teller.story.Violated.Time, 0
-	moments := slices.DeleteFunc(slices.Clone(f.teller.story.Moments), func(m *Moment) bool { return m.Time >= last })
+	last, most := f.story.Violated.Time, 0
+	moments := slices.DeleteFunc(slices.Clone(f.story.Moments), func(m *Moment) bool { return m.Time >= last })
 	for i, m := range moments {
 		if i > 0 && moments[i-1].Time == m.Time {
 			continue
@@ -247,11 +220,11 @@ func (f *folder) foldLoop() {
 		for period := 1; m.Time+period < last && len(moments)-i > most && f.teller.ctx.Err() == nil; period++ {
 			loop := &Loop{Start: m.Time, Period: period}
 			if n := f.covered(loop, moments[i:]); n > most {
-				f.teller.story.Loop, most = loop, n
+				f.story.Loop, most = loop, n
 			}
 		}
 	}
-	loop := f.teller.story.Loop
+	loop := f.story.Loop
 	for _, m := range moments {
 		if loop == nil || m.Time < loop.Start || m.Time >= loop.Start+loop.Period {
 			continue
@@ -269,11 +242,11 @@ func (f *folder) foldLoop() {
 
 // begins reports whether the incomplete moment of the last round has only steps of an earlier one.
 func (m *Moment) begins(earlier *Moment, varies bool) bool {
-	return !slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.counterpart(earlier, varies) == nil })
+	return !slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.Counterpart(earlier, varies) == nil })
 }
 
-// counterpart returns the step of another moment that a step repeats, or nil.
-func (s *Step) counterpart(m *Moment, varies bool) *Step {
+// Counterpart returns the step of another moment that a step repeats, or nil.
+func (s *Step) Counterpart(m *Moment, varies bool) *Step {
 	var similar *Step
 	for _, other := range m.Steps {
 		if other.Kind != s.Kind || other.To != s.To || other.Tuple.Relation != s.Tuple.Relation ||
@@ -346,7 +319,7 @@ func (f *folder) continues(series []*Moment, m *Moment) bool {
 	if len(series) == 1 {
 		return true
 	}
-	previous := tail(series, 2)
+	previous := series[len(series)-2:]
 	regular, _ := f.regular(previous[0], previous[1], m)
 	return regular && m.Time-previous[1].Time == previous[1].Time-previous[0].Time
 }
@@ -354,26 +327,26 @@ func (f *folder) continues(series []*Moment, m *Moment) bool {
 // foldSteps folds the steps of the folded moments, for the figures. A message stays if a moment that is
 // not folded acts on it.
 func (f *folder) foldSteps() {
-	for _, m := range f.teller.story.Moments {
+	for _, m := range f.story.Moments {
 		for _, later := range f.turns[m] {
 			for _, s := range m.Steps {
-				s.Period = f.teller.story.Loop.Period
+				f.story.look(s).Period = f.story.Loop.Period
 			}
-			foldInto(m, later, f.teller.story.Loop.Varies)
+			f.foldInto(m, later, f.story.Loop.Varies)
 		}
 	}
-	for _, l := range f.teller.story.Lines {
+	for _, l := range f.story.Lines {
 		for _, later := range l.Again {
-			for _, s := range foldInto(l.Moment, later, l.Varies) {
-				s.Into.Again = append(s.Into.Again, s)
+			for _, s := range f.foldInto(l.Moment, later, l.Varies) {
+				f.story.look(f.story.look(s).Into).Again = append(f.story.look(f.story.look(s).Into).Again, s)
 			}
 		}
 	}
-	for _, m := range f.teller.story.Moments {
+	for _, m := range f.story.Moments {
 		for _, s := range m.Steps {
 			for _, c := range s.Causes {
-				if s.Into == nil && c.Kind == Message && (c.Arrives == m.Time || s.Kind == Handle) && !f.teller.isRoutine(s) {
-					c.unfold()
+				if f.story.look(s).Into == nil && c.Kind == Message && (c.Arrives == m.Time || s.Kind == Handle) && !f.teller.isRoutine(s) {
+					f.story.separate(c.Step)
 				}
 			}
 		}
@@ -389,53 +362,52 @@ func (f *folder) unfoldInterleaved() {
 		relation datalog.RelID
 	}
 	single := map[state]int{} // the time of the latest such change
-	for _, m := range f.teller.story.Moments {
+	for _, m := range f.story.Moments {
 		for _, s := range m.Steps {
 			switch key := (state{s.Node, s.Tuple.Relation}); {
-			case !s.IsChange() || f.teller.program.Relations[key.relation].Key == nil:
-			case s.Into == nil && len(s.Again) == 0 && s.Period == 0:
+			case !s.IsChange() || f.teller.Program.Relations[key.relation].Key == nil:
+			case f.story.look(s).Into == nil && len(f.story.look(s).Again) == 0 && f.story.look(s).Period == 0:
 				single[key] = s.Time
-			case s.Into != nil && single[key] > s.Into.Time:
-				s.unfold()
+			case f.story.look(s).Into != nil && single[key] > f.story.look(s).Into.Time:
+				f.story.separate(s)
 			}
 		}
 	}
 }
 
 // isRoutine reports whether a step only states that a message has no effect, after an equal one has arrived.
-func (t *teller) isRoutine(s *Step) bool {
+func (x *Index) isRoutine(s *Step) bool {
 	if !s.Ignored || s.Guard != nil {
 		return false
 	}
 	m := cmp.Or(s.Trigger.Trigger, s.Trigger)
-	return slices.ContainsFunc(t.messages, func(earlier *Step) bool {
-		return earlier.Node == m.Node && !earlier.Lost() && earlier.Arrives < m.Arrives && covers(earlier.Tuple, m.Tuple)
+	return slices.ContainsFunc(x.Messages, func(earlier *Step) bool {
+		return earlier.Node == m.Node && !earlier.Lost() && earlier.Arrives < m.Arrives && facts.Covers(earlier.Tuple, m.Tuple)
 	})
 }
 
 // foldInto lets the steps of a moment stand for those of a later one, and returns the latter.
-func foldInto(m, later *Moment, varies bool) (folded []*Step) {
+func (f *folder) foldInto(m, later *Moment, varies bool) (folded []*Step) {
 	for _, s := range later.Steps {
-		if first := s.counterpart(m, varies); first != nil && !s.Conflict {
-			s.Into, first.Varies = first, first.Varies || !slices.Equal(first.Tuple.Args, s.Tuple.Args)
+		if first := s.Counterpart(m, varies); first != nil && !s.Conflict {
+			f.story.look(s).Into = first
+			if !slices.Equal(first.Tuple.Args, s.Tuple.Args) {
+				f.story.look(first).Varies = true
+			}
 			folded = append(folded, s)
 		}
 	}
 	return folded
 }
 
-// first returns the step that stands for a step in a chart.
-func (s *Step) first() *Step {
-	for s.Into != nil {
-		s = s.Into
+// Repeats returns the later rounds in which a step recurs with the same tuple.
+func (s *Story) Repeats(step *Step) (times []int) {
+	for _, m := range s.Moments {
+		for _, later := range m.Steps {
+			if s.look(later).Into == step && slices.Equal(later.Tuple.Args, step.Tuple.Args) {
+				times = append(times, later.Time)
+			}
+		}
 	}
-	return s
-}
-
-// unfold lets a step stand for itself again.
-func (s *Step) unfold() {
-	if first := s.Into; first != nil {
-		first.Again = slices.DeleteFunc(first.Again, func(later *Step) bool { return later == s })
-		s.Into = nil
-	}
+	return times
 }

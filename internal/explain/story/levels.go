@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/explain/facts"
 )
 
 const (
@@ -22,27 +23,27 @@ func (s *Story) Roots() []Cause {
 }
 
 // implied reports whether a change tells the reader of a derivation nothing new.
-func (t *teller) implied(s *Step) bool {
-	return s.received || t.isTick(s) && !s.essential && !s.passedOn ||
-		t.program.Relations[s.Tuple.Relation].Ghost || t.isBallot(s) || t.storesInput(s)
+func (x *Index) implied(s *Step) bool {
+	return s.OnArrival || x.isTick(s) && !s.essential && !s.passedOn ||
+		x.Program.Relations[s.Tuple.Relation].Ghost || x.isBallot(s) || x.storesInput(s)
 }
 
 // storesInput reports whether a change only stores an input of the same relation.
-func (t *teller) storesInput(s *Step) bool {
-	return slices.ContainsFunc(t.readsOf(s).causes, func(c Cause) bool {
-		return s.Kind == Gain && c.Kind == Input && c.Time == s.Time && covers(c.Tuple, s.Tuple)
+func (x *Index) storesInput(s *Step) bool {
+	return slices.ContainsFunc(x.readsOf(s).causes, func(c Cause) bool {
+		return s.Kind == Gain && c.Kind == Input && c.Time == s.Time && facts.Covers(c.Tuple, s.Tuple)
 	})
 }
 
 // isBallot reports whether a change only records a message, with its sender, for a count.
-func (t *teller) isBallot(s *Step) bool {
-	causes := t.readsOf(s).causes
+func (x *Index) isBallot(s *Step) bool {
+	causes := x.readsOf(s).causes
 	if s.Kind != Gain || len(causes) != 1 || causes[0].Kind != Message {
 		return false
 	}
 	m := causes[0]
 	foreign := func(v datalog.Value) bool { return !slices.Contains(m.Tuple.Args, v) }
-	return !slices.ContainsFunc(s.Tuple.Args, foreign) && t.isCounted(s.Tuple.Relation)
+	return !slices.ContainsFunc(s.Tuple.Args, foreign) && x.IsCounted(s.Tuple.Relation)
 }
 
 // hideDetails hides the steps of the derivation that only connect others.
@@ -51,14 +52,14 @@ func (t *teller) hideDetails() {
 		if s.IsChange() {
 			s.ballot = t.isBallot(s)
 			shown := !s.Initial() && !t.implied(s)
-			s.Hidden = !shown && !s.Conflict && !s.followsTimeout() || t.crashedBefore(s.Node, s.Time) && !s.Conflict
+			t.story.look(s).Hidden = !shown && !s.Conflict && !s.followsTimeout() || t.CrashedBefore(s.Node, s.Time) && !s.Conflict
 		}
 		overtaken := func(m *Step) bool {
 			return m.Kind == Message && m != s.Trigger && m.To == s.Node && s.Trigger.Arrives <= m.Arrives && m.Arrives < s.Time
 		}
-		s.Hidden = s.Hidden || s.Node == "" ||
+		t.story.look(s).Hidden = t.story.look(s).Hidden || s.Node == "" ||
 			s.Kind == Handle && s.Faults == nil && !s.Conflict && !s.overtakes && !slices.ContainsFunc(t.story.Steps, overtaken)
-		if s.IsChange() && !s.Hidden && !slices.Contains(t.story.State, s.Tuple.Relation) {
+		if s.IsChange() && !t.story.look(s).Hidden && !slices.Contains(t.story.State, s.Tuple.Relation) {
 			t.story.State = append(t.story.State, s.Tuple.Relation)
 		}
 	}
@@ -92,7 +93,7 @@ func (t *teller) assignLevels() {
 			level := max(s.Level, OnChain)
 			held := c.Late() && c.Arrives == s.Time // otherwise the step would seem to have no trigger
 			held = held || c.Kind == Timeout && c.Time == s.Time
-			if !s.Hidden && s.Kind != Handle && (!s.Conflict || c.weak) && !t.sameQuorum(c.Step, s) && !held {
+			if !t.story.look(s).Hidden && s.Kind != Handle && (!s.Conflict || c.weak) && !t.sameQuorum(c.Step, s) && !held {
 				level++
 			}
 			if level < c.Level {
@@ -132,9 +133,9 @@ func (t *teller) demoteLoops() {
 }
 
 // sameQuorum reports whether a cause of a step is like its cause on the chain, from another node.
-func (t *teller) sameQuorum(cause, effect *Step) bool {
+func (x *Index) sameQuorum(cause, effect *Step) bool {
 	return slices.ContainsFunc(effect.Causes, func(c Cause) bool {
 		return c.Chain && c.Kind == cause.Kind && c.Tuple.Relation == cause.Tuple.Relation &&
-			(c.Kind == Message || c.received)
+			(c.Kind == Message || c.OnArrival)
 	})
 }

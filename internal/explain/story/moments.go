@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/facts"
 )
 
 // Moment is what one node does in one round. Its content depends only on that step of the node.
@@ -33,11 +34,11 @@ type place struct {
 // listRun lists everything that takes effect by the time of the violation, and every fault and input.
 func (t *teller) listRun() {
 	l := &listing{teller: t, last: t.story.Violated.Time, moments: map[place]*Moment{}}
-	for _, m := range t.messages {
+	for _, m := range t.Messages {
 		// A crashed node computes on, which matters only if the invariant reads the result.
-		if m.Time < l.last && (m.selected || !l.teller.crashedBefore(m.Node, m.Time)) {
+		if m.Time < l.last && (m.selected || !l.teller.CrashedBefore(m.Node, m.Time)) {
 			l.add(m)
-		} else if t.paused != datalog.NoRelation { // it may have been prepared in time
+		} else if t.Paused != datalog.NoRelation { // it may have been prepared in time
 			for _, c := range t.readsOf(m).causes {
 				if c.Kind == Prepare && c.Time < l.last {
 					l.add(c.Step)
@@ -72,7 +73,7 @@ func (l *listing) moment(node string, time int) *Moment {
 	key := place{node, time}
 	if l.moments[key] == nil {
 		l.moments[key] = &Moment{Node: node, Time: time}
-		l.moments[key].Restarts = slices.ContainsFunc(l.teller.run.Scenario, func(f failure.Fault) bool {
+		l.moments[key].Restarts = slices.ContainsFunc(l.teller.Run.Scenario, func(f failure.Fault) bool {
 			return f.Kind == failure.Outage && f.Node == node && f.Until == time
 		})
 	}
@@ -80,9 +81,9 @@ func (l *listing) moment(node string, time int) *Moment {
 }
 
 // resolve sets the causes of a step that is not in the derivation.
-func (t *teller) resolve(s *Step) {
+func (x *Index) resolve(s *Step) {
 	if s.Causes == nil && !s.selected {
-		s.Causes = slices.DeleteFunc(slices.Clone(t.readsOf(s).causes), func(c Cause) bool { return c.Step == s })
+		s.Causes = slices.DeleteFunc(slices.Clone(x.readsOf(s).causes), func(c Cause) bool { return c.Step == s })
 	}
 }
 
@@ -105,15 +106,15 @@ func (l *listing) add(s *Step) {
 // addChanges lists the changes of stored state, and the writes and deletions that come to nothing.
 func (l *listing) addChanges() {
 	var changes []*Step
-	for r := range datalog.RelID(len(l.teller.stored)) {
-		if l.teller.stored[r] {
+	for r := range datalog.RelID(len(l.teller.Stored)) {
+		if l.teller.Stored[r] {
 			changes = append(changes, l.teller.changesUntil(r, l.last)...)
 		}
 	}
 	for _, s := range changes {
 		changes = append(changes, l.teller.rewrites(s)...)
 	}
-	for _, f := range l.teller.run.Scenario.Of(failure.Outage) {
+	for _, f := range l.teller.Run.Scenario.Of(failure.Outage) {
 		if f.Time <= l.last {
 			changes = append(changes, l.teller.discardedBy(f)...)
 		}
@@ -130,12 +131,12 @@ func (l *listing) addChanges() {
 		}
 		r := s.Tuple.Relation
 		// A crashed node computes on, and can still write the ghost of another.
-		owner := cmp.Or(l.teller.nodeOf(s.Tuple), s.Node)
-		if s.isStart() || l.teller.crashedBefore(s.Node, s.Time) && l.teller.crashedBefore(owner, s.Time) {
+		owner := cmp.Or(l.teller.NodeOf(s.Tuple), s.Node)
+		if s.isStart() || l.teller.CrashedBefore(s.Node, s.Time) && l.teller.CrashedBefore(owner, s.Time) {
 			continue
 		}
 		l.add(s)
-		if l.teller.stored[r] && s.Node != "" && !slices.Contains(l.teller.story.State, r) {
+		if l.teller.Stored[r] && s.Node != "" && !slices.Contains(l.teller.story.State, r) {
 			l.teller.story.State = append(l.teller.story.State, r)
 		}
 	}
@@ -146,12 +147,12 @@ func (s *Step) isStart() bool { return s.Initial() && s.Tuple.Time == 1 }
 
 // addScenario lists each fault and input, even after the violation, which may observe a later crash.
 func (l *listing) addScenario() {
-	for _, f := range l.teller.run.Scenario {
-		if l.teller.isUnoffered(f) {
+	for _, f := range l.teller.Run.Scenario {
+		if l.teller.IsUnoffered(f) {
 			continue
 		}
 		hits := func(m *Step) bool { return m.inRun && slices.Contains(m.Faults, f) }
-		if l.teller.events[f] != nil || !slices.ContainsFunc(l.teller.messages, hits) {
+		if l.teller.events[f] != nil || !slices.ContainsFunc(l.teller.Messages, hits) {
 			l.add(l.teller.defaultStep(f))
 		}
 	}
@@ -166,27 +167,27 @@ type event struct {
 
 // listEvents lists the events up to the violation. A message in a queue counts when its node handles it.
 func (l *listing) listEvents() (list []event) {
-	for _, m := range l.teller.messages {
-		if m.Lost() || m.Arrives > l.last || l.teller.program.QueueOf(m.Tuple.Relation) != nil {
+	for _, m := range l.teller.Messages {
+		if m.Lost() || m.Arrives > l.last || l.teller.Program.QueueOf(m.Tuple.Relation) != nil {
 			continue
 		}
 		e := event{place: place{m.To, m.Arrives}, step: m}
-		if tuple := at(m.Tuple, m.Arrives); !l.teller.stored[tuple.Relation] || !l.teller.has(at(tuple, m.Arrives-1)) {
-			e.facts = l.teller.find(tuple)
+		if tuple := facts.At(m.Tuple, m.Arrives); !l.teller.Stored[tuple.Relation] || !l.teller.Has(facts.At(tuple, m.Arrives-1)) {
+			e.facts = l.teller.Find(tuple)
 		}
 		list = append(list, e)
 	}
-	for r := range datalog.RelID(len(l.teller.stored)) {
-		queued := l.teller.sent[r] && l.teller.program.QueueOf(r) != nil
-		timer := l.teller.purpose(r) == datalog.TimeoutHelper && !l.teller.program.Relations[r].Ghost
-		for time := 1; time <= l.last && (queued || l.teller.input[r] || timer || r == l.teller.program.Boot); time++ {
-			for _, f := range l.teller.tuplesAt(r, time) {
-				fact := l.teller.run.Fact(f)
-				e := event{place: place{l.teller.nodeOf(fact), time}, facts: []eval.FactID{f}}
+	for r := range datalog.RelID(len(l.teller.Stored)) {
+		queued := l.teller.Sent[r] && l.teller.Program.QueueOf(r) != nil
+		timer := l.teller.Purpose(r) == datalog.TimeoutHelper && !l.teller.Program.Relations[r].Ghost
+		for time := 1; time <= l.last && (queued || l.teller.Input[r] || timer || r == l.teller.Program.Boot); time++ {
+			for _, f := range l.teller.TuplesAt(r, time) {
+				fact := l.teller.Run.Fact(f)
+				e := event{place: place{l.teller.NodeOf(fact), time}, facts: []eval.FactID{f}}
 				occurs := time > 1 // a boot
 				if timer {
-					e.step, occurs = l.teller.timeoutOf(f), !l.teller.has(at(fact, time-1))
-				} else if r != l.teller.program.Boot {
+					e.step, occurs = l.teller.timeoutOf(f), !l.teller.Has(facts.At(fact, time-1))
+				} else if r != l.teller.Program.Boot {
 					e.step = l.teller.triggerOf(f)
 					occurs = e.step != nil && (queued || e.step.Kind == Input)
 				}
@@ -196,12 +197,12 @@ func (l *listing) listEvents() (list []event) {
 			}
 		}
 	}
-	return slices.DeleteFunc(list, func(e event) bool { return l.teller.crashedBefore(e.node, e.time) })
+	return slices.DeleteFunc(list, func(e event) bool { return l.teller.CrashedBefore(e.node, e.time) })
 }
 
 // timeoutOf returns the step of an expired timer, or nil.
-func (t *teller) timeoutOf(f eval.FactID) *Step {
-	for _, c := range t.read(f).causes {
+func (x *Index) timeoutOf(f eval.FactID) *Step {
+	for _, c := range x.read(f).causes {
 		return c.Step
 	}
 	return nil
@@ -226,78 +227,4 @@ func (l *listing) addEvent(e event) {
 			}
 		}
 	}
-}
-
-// Reads returns the stored tuples that the rules of some steps of a moment read, present or absent.
-// Views and aggregates are looked through. Configuration counts only if a guard compares it, or
-// if it keeps a tuple.
-func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
-	t := s.teller
-	note := func(f datalog.Fact, holds bool) {
-		f, r := at(f, m.Time), f.Relation
-		state := t.isSource(r) && (t.stored[r] || t.constant[r]) && !t.program.BuiltIn(r) && !t.program.Relations[r].Ghost
-		known := slices.ContainsFunc(list, func(c Claim) bool { return c.Holds == holds && covers(c.Fact, f) })
-		if state && !known && t.nodeOf(f) == m.Node && t.has(f) == holds {
-			list = append(list, Claim{Fact: f, Holds: holds})
-		}
-	}
-	noteAll := func(r *reads) {
-		for _, c := range r.causes {
-			if c.Kind == Gain && !c.weak {
-				note(c.Tuple, true)
-			}
-		}
-	}
-	noteGuard := func(g *Guard) {
-		noteAll(t.guardReads(g))
-		for _, f := range g.operands {
-			note(t.run.Fact(f), true)
-		}
-	}
-	for _, step := range steps {
-		noteAll(t.readsOf(step))
-		for _, g := range slices.Concat(step.guards(), t.tests(step)) {
-			noteGuard(g)
-		}
-		if step.Lasting { // no other step of this moment shows how far the node has come
-			for _, f := range step.Guard.attempt.premises {
-				if t.stored[t.run.Relation(f)] && !t.constant[t.run.Relation(f)] {
-					note(t.run.Fact(f), true)
-				}
-			}
-		}
-		for _, f := range t.readsOf(step).firings {
-			for _, premise := range f.bindings[0].premises {
-				if step.Kind == Still {
-					note(t.run.Fact(premise), true)
-				}
-			}
-			for _, pattern := range f.bindings[0].negated() {
-				if pattern.Time != m.Time || !t.isSource(pattern.Relation) || t.constant[pattern.Relation] {
-					continue
-				}
-				if g := t.whyNot(pattern); g != nil {
-					noteGuard(g)
-					pattern = g.Tuple
-					if g.Kind != datalog.Positive || t.constant[pattern.Relation] {
-						continue
-					}
-				}
-				note(pattern, false)
-			}
-		}
-	}
-	slices.SortFunc(list, func(a, b Claim) int { return a.Fact.Compare(b.Fact) })
-	return list
-}
-
-// whyNot returns the guard of the closest attempt to derive a missing view, or nil.
-func (t *teller) whyNot(view datalog.Fact) *Guard {
-	if !t.isView(view.Relation) {
-		return nil
-	}
-	for _, b := range t.failedAttempts(t.rules[view.Relation], view) {
-		return t.rootGuard(b, b.failed[0], 0)
-	}
-	return nil
 }

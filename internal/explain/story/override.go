@@ -4,20 +4,20 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/eval"
+	"molly/internal/explain/facts"
 )
 
 // overrides returns the deletions of a round that a new insertion overrides. Such a round changes
 // nothing, so no other step shows it.
-func (t *teller) overrides(time int) (list []*Step) {
-	for id, r := range t.program.Relations {
+func (x *Index) overrides(time int) (list []*Step) {
+	for id, r := range x.Program.Relations {
 		if r.Purpose != datalog.DeleteHelper {
 			continue
 		}
-		for _, f := range t.tuplesAt(datalog.RelID(id), time) {
-			tuple, ok := t.source(t.run.Fact(f))
-			if held := t.find(tuple); ok && held != nil && t.nodeOf(tuple) != "" {
-				if s := t.override(t.gain(held[0]), time); s != nil {
+		for _, f := range x.TuplesAt(datalog.RelID(id), time) {
+			tuple, ok := x.Source(x.Run.Fact(f))
+			if held := x.Find(tuple); ok && held != nil && x.NodeOf(tuple) != "" {
+				if s := x.override(x.gain(held[0]), time); s != nil {
 					list = append(list, s)
 				}
 			}
@@ -28,26 +28,26 @@ func (t *teller) overrides(time int) (list []*Step) {
 
 // override returns the remark that a tuple outlasts its deletion in a round, or nil. A step that both
 // deletes and inserts only replaces a value by the same one, and gets no remark.
-func (t *teller) override(stored *Step, time int) *Step {
-	deletion, deleted := t.deletion(at(stored.Tuple, time))
-	next := t.find(at(stored.Tuple, time+1))
-	if !deleted || next == nil || t.crashedBefore(t.nodeOf(stored.Tuple), time+1) {
+func (x *Index) override(stored *Step, time int) *Step {
+	deletion, deleted := x.Deletion(facts.At(stored.Tuple, time))
+	next := x.Find(facts.At(stored.Tuple, time+1))
+	if !deleted || next == nil || x.CrashedBefore(x.NodeOf(stored.Tuple), time+1) {
 		return nil
 	}
-	write, written := t.writing(next[0])
-	if !written || t.copied(write.rule) >= 0 || t.program.IsDefault(write.rule) || write.rule.Generated() {
+	write, written := x.Writing(next[0])
+	if !written || x.Copied(write.Rule) >= 0 || x.Program.IsDefault(write.Rule) || write.Rule.Generated() {
 		return nil
 	}
 	round := time + 1
-	if write.rule.Timing == datalog.Inductive {
+	if write.Rule.Timing == datalog.Inductive {
 		round = time
 	}
-	inserting, deleting := t.expand(next[0]), t.read(deletion)
+	inserting, deleting := x.expand(next[0]), x.read(deletion)
 	inserts, deletes := inserting.eventsAt(round), deleting.eventsAt(time)
 	if slices.Equal(inserts, deletes) || slices.ContainsFunc(inserts, func(s *Step) bool { return slices.Contains(deletes, s) }) {
 		return nil
 	}
-	s, _ := t.step(Still, at(stored.Tuple, round))
+	s, _ := x.step(Still, facts.At(stored.Tuple, round))
 	s.Overrides = true
 	if inserts != nil {
 		s.Trigger = inserts[0]
@@ -64,22 +64,22 @@ func (t *teller) override(stored *Step, time int) *Step {
 
 // rewrites returns the remarks that a node writes old values of a key again, in the round in which it
 // writes a new one. They change nothing, but are the reason why the new value does not replace them.
-func (t *teller) rewrites(rival *Step) (list []*Step) {
-	if rival.Kind != Gain || t.program.Relations[rival.Tuple.Relation].Key == nil {
+func (x *Index) rewrites(rival *Step) (list []*Step) {
+	if rival.Kind != Gain || x.Program.Relations[rival.Tuple.Relation].Key == nil {
 		return nil
 	}
-	for _, f := range t.find(t.keyPattern(rival.Tuple)) {
-		tuple := t.run.Fact(f)
-		write, written := t.writing(f)
-		if !written || t.gain(f).Tuple.Time == tuple.Time {
+	for _, f := range x.Find(x.KeyPattern(rival.Tuple)) {
+		tuple := x.Run.Fact(f)
+		write, written := x.Writing(f)
+		if !written || x.gain(f).Tuple.Time == tuple.Time {
 			continue
 		}
-		if write.rule.Timing == datalog.Inductive {
+		if write.Rule.Timing == datalog.Inductive {
 			tuple.Time--
 		}
-		s, _ := t.step(Still, tuple)
+		s, _ := x.step(Still, tuple)
 		s.Overrides, s.Rival = true, rival
-		s.basis = func() *reads { return t.expand(f) }
+		s.basis = func() *reads { return x.expand(f) }
 		list = append(list, s)
 	}
 	return list
@@ -93,18 +93,6 @@ func (s *Story) overrideAt(node string, time int) *Step {
 		}
 	}
 	return nil
-}
-
-// deletion returns the fact by which a delete rule fires for a tuple at the tuple's time.
-func (t *teller) deletion(tuple datalog.Fact) (eval.FactID, bool) {
-	for _, rule := range t.deleters(tuple.Relation) {
-		for _, f := range t.run.At(rule.Head.Relation, tuple.Time) {
-			if deleted, ok := t.source(t.run.Fact(f)); ok && t.deletes(rule) && covers(tuple, deleted) {
-				return f, true
-			}
-		}
-	}
-	return 0, false
 }
 
 // eventsAt returns the messages, inputs and timeouts of one round among the causes.

@@ -5,6 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/facts"
 )
 
 // reads is what a derivation depends on, with its views and helpers looked through.
@@ -46,7 +47,7 @@ func (r *reads) merge(other *reads, as Cause) {
 	}
 }
 
-func (t *teller) readsOf(s *Step) *reads {
+func (x *Index) readsOf(s *Step) *reads {
 	if s.reads == nil {
 		s.reads = &reads{} // ends the recursion if the basis reaches this step again
 		if s.basis != nil {
@@ -57,129 +58,129 @@ func (t *teller) readsOf(s *Step) *reads {
 }
 
 // read returns the steps by which a fact holds.
-func (t *teller) read(f eval.FactID) *reads {
-	if r := t.collected[f]; r != nil {
+func (x *Index) read(f eval.FactID) *reads {
+	if r := x.collected[f]; r != nil {
 		return r
 	}
 	r := &reads{}
-	t.collected[f] = r // ends a cycle through negations
-	switch relation := t.run.Relation(f); {
-	case relation == t.program.Crash || relation == t.program.Outage || relation == t.program.Boot:
-		r.add(Cause{Step: t.observedFailure(t.run.Fact(f))})
-	case t.ctx.Err() != nil:
-	case t.purpose(relation) == datalog.TimeoutHelper:
-		*r = *t.timeout(f)
-	case t.stored[relation] && !t.constant[relation], t.repeatsConflict(f):
-		r.add(Cause{Step: t.gain(f)})
+	x.collected[f] = r // ends a cycle through negations
+	switch relation := x.Run.Relation(f); {
+	case relation == x.Program.Crash || relation == x.Program.Outage || relation == x.Program.Boot:
+		r.add(Cause{Step: x.observedFailure(x.Run.Fact(f))})
+	case x.ctx.Err() != nil:
+	case x.Purpose(relation) == datalog.TimeoutHelper:
+		*r = *x.timeout(f)
+	case x.Stored[relation] && !x.Constant[relation], x.repeatsConflict(f):
+		r.add(Cause{Step: x.gain(f)})
 	default:
-		*r = *t.expand(f)
+		*r = *x.expand(f)
 	}
 	return r
 }
 
 // repeatsConflict reports whether a fact is an earlier occurrence of a view that the conflict has.
-func (t *teller) repeatsConflict(f eval.FactID) bool {
-	fact := t.run.Fact(f)
-	return t.isView(fact.Relation) && slices.ContainsFunc(t.story.Conflict, func(c Claim) bool {
-		return c.Holds && covers(c.Fact, fact) && fact.Time < c.Time && !t.has(at(fact, fact.Time+1))
+func (x *Index) repeatsConflict(f eval.FactID) bool {
+	fact := x.Run.Fact(f)
+	return x.IsView(fact.Relation) && slices.ContainsFunc(*x.conflict, func(c Claim) bool {
+		return c.Holds && facts.Covers(c.Fact, fact) && fact.Time < c.Time && !x.Has(facts.At(fact, fact.Time+1))
 	})
 }
 
 // expand returns what the derivation of a fact reads.
-func (t *teller) expand(f eval.FactID) *reads {
-	r, fact, d := &reads{}, t.run.Fact(f), t.derive(f)
-	if d == nil || d.rule.Everywhere {
-		r.add(Cause{Step: t.given(fact)})
+func (x *Index) expand(f eval.FactID) *reads {
+	r, fact, d := &reads{}, x.Run.Fact(f), x.Derive(f)
+	if d == nil || d.Rule.Everywhere {
+		r.add(Cause{Step: x.given(fact)})
 		return r
 	}
-	for i, b := range slices.Concat(d.winners, d.losers) {
+	for i, b := range slices.Concat(d.Winners, d.Losers) {
 		one := &reads{}
-		if d.rule.Timing == datalog.Asynchronous {
-			one.add(Cause{Step: t.delivery(b, fact.Time)})
+		if d.Rule.Timing == datalog.Asynchronous {
+			one.add(Cause{Step: x.delivery(b, fact.Time)})
 		} else {
-			t.readBinding(one, b)
+			x.readBinding(one, b)
 		}
-		if i >= len(d.winners) { // name only the messages that lost; old values of a maximum are no news
-			one.causes = slices.DeleteFunc(one.causes, func(c Cause) bool { return c.Kind != Message && !c.received })
+		if i >= len(d.Winners) { // name only the messages that lost; old values of a maximum are no news
+			one.causes = slices.DeleteFunc(one.causes, func(c Cause) bool { return c.Kind != Message && !c.OnArrival })
 		}
-		r.merge(one, Cause{weak: i >= len(d.winners)})
+		r.merge(one, Cause{weak: i >= len(d.Winners)})
 	}
-	if d.rule.Timing != datalog.Asynchronous {
-		t.noteFiring(r, fact, d.winners)
+	if d.Rule.Timing != datalog.Asynchronous {
+		x.noteFiring(r, fact, d.Winners)
 	}
-	if t.purpose(fact.Relation) == datalog.OutboxHelper && d.rule.Timing == datalog.Inductive && t.copied(d.rule) < 0 {
-		return t.preparing(fact, d.winners[0], r)
+	if x.Purpose(fact.Relation) == datalog.OutboxHelper && d.Rule.Timing == datalog.Inductive && x.Copied(d.Rule) < 0 {
+		return x.preparing(fact, d.Winners[0], r)
 	}
-	if !t.isSource(fact.Relation) {
+	if !x.IsSource(fact.Relation) {
 		return r
 	}
-	if t.program.Dequeues(d.rule) {
-		return t.handling(fact, r)
+	if x.Program.Dequeues(d.Rule) {
+		return x.handling(fact, r)
 	}
-	if t.counted(fact.Relation, len(fact.Args)-1) != datalog.NoRelation {
+	if x.Counted(fact.Relation, len(fact.Args)-1) != datalog.NoRelation {
 		r.counts = []datalog.Fact{fact}
 	}
 	return r
 }
 
 // readBinding adds what the literals of a binding read, except those that fail.
-func (t *teller) readBinding(r *reads, b binding) {
-	for _, p := range b.premises {
-		r.merge(t.read(p), Cause{})
+func (x *Index) readBinding(r *reads, b facts.Binding) {
+	for _, p := range b.Premises {
+		r.merge(x.read(p), Cause{})
 	}
-	for _, pattern := range b.negated() {
-		if t.purpose(pattern.Relation) == datalog.RejectedHelper {
-			r.add(Cause{Step: t.choice(pattern)})
-		} else if t.isSource(pattern.Relation) && !t.has(pattern) {
-			r.merge(t.lapsed(pattern), Cause{Absence: true})
+	for _, pattern := range b.Negated() {
+		if x.Purpose(pattern.Relation) == datalog.RejectedHelper {
+			r.add(Cause{Step: x.choice(pattern)})
+		} else if x.IsSource(pattern.Relation) && !x.Has(pattern) {
+			r.merge(x.lapsed(pattern), Cause{Absence: true})
 		}
 	}
 }
 
 // choice returns the input that prefers an option, or nil.
-func (t *teller) choice(option datalog.Fact) *Step {
-	tuple, _ := t.source(option)
-	if s := t.steps[stepKey{Input, keyOf(tuple)}]; s != nil && !s.Hidden {
+func (x *Index) choice(option datalog.Fact) *Step {
+	tuple, _ := x.Source(option)
+	if s := x.steps[stepKey{Input, facts.KeyOf(tuple)}]; s != nil && !s.absorbed {
 		return s
 	}
 	return nil
 }
 
 // given returns the step that supplies a base fact, or nil for configuration and clocks.
-func (t *teller) given(fact datalog.Fact) *Step {
-	if s := t.inputs[keyOf(fact)]; s != nil {
-		if s.Hidden {
+func (x *Index) given(fact datalog.Fact) *Step {
+	if s := x.inputs[facts.KeyOf(fact)]; s != nil {
+		if s.absorbed {
 			return nil
 		}
 		return s
 	}
-	tuple, ok := t.source(fact)
-	if !ok || !t.input[tuple.Relation] || t.nodeOf(tuple) == "" {
+	tuple, ok := x.Source(fact)
+	if !ok || !x.Input[tuple.Relation] || x.NodeOf(tuple) == "" {
 		return nil
 	}
-	for t.has(at(fact, tuple.Time-1)) { // a fact for a range of times
+	for x.Has(facts.At(fact, tuple.Time-1)) { // a fact for a range of times
 		tuple.Time--
 	}
-	for t.isPaused(t.nodeOf(tuple), tuple.Time) { // the fact waits for its node
+	for x.IsPaused(x.NodeOf(tuple), tuple.Time) { // the fact waits for its node
 		tuple.Time++
 	}
-	if !t.has(tuple) {
+	if !x.Has(tuple) {
 		return nil
 	}
-	s, _ := t.step(Input, tuple)
+	s, _ := x.step(Input, tuple)
 	return s
 }
 
 // observedFailure returns the fault behind a tuple of crash, outage or boot, or nil.
-func (t *teller) observedFailure(f datalog.Fact) *Step {
+func (x *Index) observedFailure(f datalog.Fact) *Step {
 	node, time := f.Args[0].Text(), f.Time-1
-	if f.Relation != t.program.Boot {
+	if f.Relation != x.Program.Boot {
 		node, time = f.Args[1].Text(), int(f.Args[2].Number())
 	}
-	for _, fault := range t.run.Scenario {
-		begins := f.Relation != t.program.Boot && fault.Time == time
-		if fault.Kind.OfNode() && fault.Node == node && (begins || f.Relation == t.program.Boot && fault.Until == f.Time) {
-			return t.events[fault]
+	for _, fault := range x.Run.Scenario {
+		begins := f.Relation != x.Program.Boot && fault.Time == time
+		if fault.Kind.OfNode() && fault.Node == node && (begins || f.Relation == x.Program.Boot && fault.Until == f.Time) {
+			return x.events[fault]
 		}
 	}
 	return nil
@@ -187,28 +188,63 @@ func (t *teller) observedFailure(f datalog.Fact) *Step {
 
 // lapsed returns the steps without which a negated pattern would hold: the removal of a stored
 // tuple, or the tuples that a view negates in turn, as in "no vote is missing".
-func (t *teller) lapsed(pattern datalog.Fact) *reads {
+func (x *Index) lapsed(pattern datalog.Fact) *reads {
 	r := &reads{}
-	if t.stored[pattern.Relation] {
-		if f, held := t.lastHeld(pattern); held {
-			r.add(Cause{Step: t.loss(f)})
+	if x.Stored[pattern.Relation] {
+		if f, held := x.LastHeld(pattern); held {
+			r.add(Cause{Step: x.loss(f)})
 		}
 		return r
 	}
-	if !t.isView(pattern.Relation) {
+	if !x.IsView(pattern.Relation) {
 		return r
 	}
-	for _, b := range t.failedAttempts(t.rules[pattern.Relation], pattern) {
-		if len(b.failed) > 1 {
+	for _, b := range x.FailedAttempts(x.Rules[pattern.Relation], pattern) {
+		if len(b.Failed) > 1 {
 			break
 		}
-		failing := b.atom(b.failed[0])
-		switch kind := b.rule.Body[b.failed[0]].Kind; {
-		case kind == datalog.Comparison || !t.isSource(failing.Relation):
+		failing := b.Atom(b.Failed[0])
+		switch kind := b.Rule.Body[b.Failed[0]].Kind; {
+		case kind == datalog.Comparison || !x.IsSource(failing.Relation):
 		case kind == datalog.Negative:
-			r.merge(t.read(t.find(failing)[0]), Cause{})
-		case t.stored[failing.Relation]:
-			r.merge(t.lapsed(failing), Cause{weak: true})
+			r.merge(x.read(x.Find(failing)[0]), Cause{})
+		case x.Stored[failing.Relation]:
+			r.merge(x.lapsed(failing), Cause{weak: true})
+		}
+	}
+	return r
+}
+
+// guardReads returns the steps by which a guard fails.
+func (x *Index) guardReads(g *facts.Guard) *reads {
+	r := &reads{}
+	if g.Option != nil {
+		x.readBinding(r, g.Attempt)
+		return r
+	}
+	switch g.Kind {
+	case datalog.Negative:
+		r.merge(x.read(x.Find(g.Tuple)[0]), Cause{})
+	case datalog.Positive:
+		r.merge(x.lapsed(g.Tuple), Cause{Absence: true})
+		r.merge(x.ended(g.Tuple), Cause{Absence: true})
+		if other, ok := x.Instead(g.Tuple); ok {
+			r.merge(x.read(other), Cause{})
+		}
+	case datalog.Comparison:
+		for _, p := range g.Operands {
+			r.merge(x.read(p), Cause{})
+		}
+	}
+	return r
+}
+
+// ended returns the changes of state since which a missing view no longer holds.
+func (x *Index) ended(view datalog.Fact) *reads {
+	r := &reads{}
+	if f, held := x.LastHeld(view); held && x.IsView(view.Relation) && !x.IsMomentary(view.Relation) {
+		if loss := x.loss(f); loss != nil {
+			r.merge(x.readsOf(loss), Cause{})
 		}
 	}
 	return r

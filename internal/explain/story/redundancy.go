@@ -1,13 +1,12 @@
 package story
 
 import (
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/facts"
 )
 
 const (
@@ -76,15 +75,15 @@ func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
 }
 
 // groupsOf returns the equal replies of a message's round, and its broadcast.
-func (t *teller) groupsOf(m *Step) (replies, broadcast []*Step) {
-	for _, other := range t.messages {
+func (x *Index) groupsOf(m *Step) (replies, broadcast []*Step) {
+	for _, other := range x.Messages {
 		if other.Time != m.Time || other.Lost() || other.Node == other.To || other.original != nil {
 			continue
 		}
-		if other.To == m.To && covers(anonymous(m), anonymous(other)) {
+		if other.To == m.To && facts.Covers(Anonymous(m), Anonymous(other)) {
 			replies = append(replies, other)
 		}
-		if other.Node == m.Node && t.samePayload(m, other) {
+		if other.Node == m.Node && x.SamePayload(m, other) {
 			broadcast = append(broadcast, other)
 		}
 	}
@@ -157,10 +156,10 @@ func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
 }
 
 // isCopy reports whether a message has the sender and tuple of one of some steps.
-func (s *schema) isCopy(m eval.Message, steps ...*Step) bool {
-	tuple, ok := s.source(datalog.Fact{Relation: m.Relation, Args: m.Args})
+func (x *Index) isCopy(m eval.Message, steps ...*Step) bool {
+	tuple, ok := x.Source(datalog.Fact{Relation: m.Relation, Args: m.Args})
 	return ok && slices.ContainsFunc(steps, func(step *Step) bool {
-		return step.Node == m.From.Text() && covers(step.Tuple, tuple)
+		return step.Node == m.From.Text() && facts.Covers(step.Tuple, tuple)
 	})
 }
 
@@ -171,33 +170,7 @@ func (x *trials) survives(loses func(eval.Message) bool) bool {
 		x.failed = true
 		return false
 	}
-	run, err := x.teller.run.Restricted(x.teller.ctx, func(m eval.Message) bool { return !loses(m) })
+	run, err := x.teller.Run.Restricted(x.teller.ctx, func(m eval.Message) bool { return !loses(m) })
 	x.failed = err != nil
 	return err == nil && x.teller.story.Outcome.Goal.Holds(run)
-}
-
-// Redundancy writes how many messages like a step the goal needs, or returns "".
-func (w Wording) Redundancy(s *Step) string {
-	r := s.Redundancy
-	if r == nil {
-		return ""
-	}
-	var parts []string
-	switch n := len(r.Group); {
-	case r.Needed == 0:
-		return w.Word("redundant", fmt.Sprint("0/", n))
-	case n == 1:
-	case w.Neutral:
-		parts = append(parts, fmt.Sprintf("%d/%d", r.Needed, n))
-	case r.Needed < n:
-		parts = append(parts, fmt.Sprintf("any %d of %d", r.Needed, n))
-	case n == 2:
-		parts = append(parts, "both")
-	default:
-		parts = append(parts, fmt.Sprint("all ", n))
-	}
-	if r.Attempts > 1 {
-		parts = append(parts, fmt.Sprintf(w.Word("any of %d attempts in time", "1/%d×"), r.Attempts))
-	}
-	return strings.Join(parts, ", ")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/explain/facts"
 )
 
 // wait is a question about the lasting state of a stuck run: why a stored tuple keeps holding, or why
@@ -20,8 +21,8 @@ type wait struct {
 
 // block is an attempt to end a wait, with the guard at which it fails and the questions that this raises.
 type block struct {
-	attempt binding
-	guard   *Guard
+	attempt facts.Binding
+	guard   *facts.Guard
 	known   *Step // the refusal in the loop that has the guard, or nil
 	next    []*wait
 	// remote is set if the block is only worth a line as a part of an open chain.
@@ -46,12 +47,12 @@ func (t *teller) findWaits() {
 	}
 	q := &inquiry{teller: t}
 	for _, c := range t.story.Conflict {
-		if !c.Holds || t.story.Transient != nil && t.stored[c.Relation] {
+		if !c.Holds || t.story.Transient != nil && t.Stored[c.Relation] {
 			q.ask(c.Fact, c.Holds, false)
 		}
 	}
 	if g := t.story.Shortfall; g != nil {
-		q.ask(g.counted, false, false)
+		q.ask(g.CountedTuples, false, false)
 	}
 	roots := slices.Clone(q.waits)
 	q.answer()
@@ -74,7 +75,7 @@ func (t *teller) findWaits() {
 // relation and node ends the search, even if a rule counts down.
 func asked(waits []*wait, f datalog.Fact, holds bool) *wait {
 	for _, w := range waits {
-		if w.holds == holds && w.Relation == f.Relation && agree(w.Args[:1], f.Args[:1]) {
+		if w.holds == holds && w.Relation == f.Relation && facts.Agree(w.Args[:1], f.Args[:1]) {
 			return w
 		}
 	}
@@ -84,7 +85,7 @@ func asked(waits []*wait, f datalog.Fact, holds bool) *wait {
 // ask returns the wait for a tuple, which it adds if necessary. There is none for configuration.
 func (q *inquiry) ask(f datalog.Fact, holds, remote bool) []*wait {
 	t := q.teller
-	if t.constant[f.Relation] || t.program.BuiltIn(f.Relation) || !t.isSource(f.Relation) {
+	if t.Constant[f.Relation] || t.Program.BuiltIn(f.Relation) || !t.IsSource(f.Relation) {
 		return nil
 	}
 	w := asked(q.waits, f, holds)
@@ -106,18 +107,18 @@ func (q *inquiry) answer() {
 		}
 		closest, remote := t.closestAttempts(w)
 		for k, attempt := range slices.Concat(closest, remote) {
-			if w.underway != nil && w.underway.Node == t.location(attempt) { // this node has done its part
+			if w.underway != nil && w.underway.Node == t.Location(attempt) { // this node has done its part
 				continue
 			}
 			g := t.lastingGuard(attempt)
-			if g == nil || g.isMissing() && asked(q.waits[:i], g.Tuple, false) != nil { // a circle explains nothing
+			if g == nil || g.IsMissing() && asked(q.waits[:i], g.Tuple, false) != nil { // a circle explains nothing
 				continue
 			}
-			g.Keeps = t.deletes(attempt.rule)
-			b := &block{attempt: attempt, guard: g, known: t.refusalInLoop(t.location(attempt), g)}
+			g.Keeps = t.Deletes(attempt.Rule)
+			b := &block{attempt: attempt, guard: g, known: t.refusalInLoop(t.Location(attempt), g)}
 			b.remote = w.remote || k >= len(closest)
 			w.blocks = append(w.blocks, b)
-			if b.known == nil && g.isMissing() && !b.remote {
+			if b.known == nil && g.IsMissing() && !b.remote {
 				b.next = q.ask(g.Tuple, false, false)
 			} else if b.known == nil {
 				postponed = append(postponed, b)
@@ -132,22 +133,22 @@ func (q *inquiry) answer() {
 // askRemote raises the remote questions of a block: why its tuple is missing, or why the state does not
 // change by which its comparison or negated premise fails.
 func (q *inquiry) askRemote(b *block) {
-	t, g, facts := q.teller, b.guard, b.guard.operands
+	t, g, facts := q.teller, b.guard, b.guard.Operands
 	switch {
-	case g.isMissing():
+	case g.IsMissing():
 		b.next = q.ask(g.Tuple, false, true)
 		return
 	case g.Counted != datalog.NoRelation:
-		if g.needsMore(t.program.SourceName(g.Counted)) {
-			b.next = q.ask(g.counted, false, true)
+		if g.NeedsMore(t.Program.SourceName(g.Counted)) {
+			b.next = q.ask(g.CountedTuples, false, true)
 		}
 		return
 	case g.Kind == datalog.Negative:
-		facts = t.find(g.Tuple)
+		facts = t.Find(g.Tuple)
 	}
-	for _, f := range t.withPremises(facts) {
-		if t.stored[t.run.Relation(f)] {
-			b.next = append(b.next, q.ask(t.run.Fact(f), true, true)...)
+	for _, f := range t.WithPremises(facts) {
+		if t.Stored[t.Run.Relation(f)] {
+			b.next = append(b.next, q.ask(t.Run.Fact(f), true, true)...)
 		}
 	}
 }
@@ -176,7 +177,7 @@ func (w *wait) hasAny(blocks map[*block]bool) bool {
 // underway returns a message that would get a block past its guard, or nil.
 func (b *block) underway() *Step {
 	for _, w := range b.next {
-		if m := w.underway; m != nil && (covers(b.guard.Tuple, m.Tuple) || covers(b.guard.counted, m.Tuple)) {
+		if m := w.underway; m != nil && (facts.Covers(b.guard.Tuple, m.Tuple) || facts.Covers(b.guard.CountedTuples, m.Tuple)) {
 			return m
 		}
 	}
@@ -187,21 +188,21 @@ func (b *block) underway() *Step {
 // tuple that was lost or has expired.
 func (t *teller) isReason(b *block) bool {
 	g := b.guard
-	return b.known != nil || !g.isMissing() || t.isFleeting(g.Tuple) || t.isReplaced(g) ||
-		slices.ContainsFunc(t.messages, func(m *Step) bool { return m.Delivery.Lost && covers(g.Tuple, m.Tuple) })
+	return b.known != nil || !g.IsMissing() || t.IsFleeting(g.Tuple) || t.IsReplaced(g) ||
+		slices.ContainsFunc(t.Messages, func(m *Step) bool { return m.Delivery.Lost && facts.Covers(g.Tuple, m.Tuple) })
 }
 
 // lastingGuard returns the guard of an attempt to end a wait. Unlike that of a refusal, it can be a message
 // that a view lacks.
-func (t *teller) lastingGuard(b binding) *Guard {
-	if g := t.passedOver(b, 0); g != nil {
+func (t *teller) lastingGuard(b facts.Binding) *facts.Guard {
+	if g := t.PassedOver(b, 0); g != nil {
 		return g
 	}
-	return t.deepGuard(b, b.failed[0], 0, func(g *Guard) bool { return !t.awaitsEvent(g) || t.sent[g.Tuple.Relation] })
+	return t.DeepGuard(b, b.Failed[0], 0, func(g *facts.Guard) bool { return !t.AwaitsEvent(g) || t.Sent[g.Tuple.Relation] })
 }
 
 // refusalInLoop returns the step of the loop in which a node fails at a guard, or nil.
-func (t *teller) refusalInLoop(node string, g *Guard) *Step {
+func (t *teller) refusalInLoop(node string, g *facts.Guard) *Step {
 	for _, m := range t.story.Lines {
 		if loop := t.story.Loop; loop != nil && m.Time >= loop.Start {
 			if s := refusalAt(m.Steps, node, g); s != nil {
@@ -212,9 +213,9 @@ func (t *teller) refusalInLoop(node string, g *Guard) *Step {
 	return nil
 }
 
-func refusalAt(steps []*Step, node string, g *Guard) *Step {
+func refusalAt(steps []*Step, node string, g *facts.Guard) *Step {
 	for _, s := range steps {
-		if s.Kind == Refusal && s.Node == node && s.Guard.key() == g.key() {
+		if s.Kind == Refusal && s.Node == node && s.Guard.Key() == g.Key() {
 			return s
 		}
 	}
@@ -223,9 +224,9 @@ func refusalAt(steps []*Step, node string, g *Guard) *Step {
 
 // addWait records the guard of a block, unless the loop or an earlier wait has it.
 func (t *teller) addWait(b *block) {
-	head, ok := t.source(b.attempt.group())
-	node := t.location(b.attempt)
-	if !ok || node == "" || !t.isHandler(b.attempt.rule) || t.inVain(b.guard, head) {
+	head, ok := t.Source(b.attempt.Group())
+	node := t.Location(b.attempt)
+	if !ok || node == "" || !t.IsHandler(b.attempt.Rule) || t.inVain(b.guard, head) {
 		return
 	}
 	s := cmp.Or(b.known, refusalAt(t.story.Waits, node, b.guard))

@@ -56,10 +56,10 @@ func checkAligned(t *testing.T, name string, panels [2]panel) {
 	for side, p := range panels {
 		other := panels[1-side]
 		whole := must(story.Whole(t.Context(), other.Run))
-		folded := slices.DeleteFunc(other.All(), func(s *story.Step) bool { return s.Into == nil })
+		folded := slices.DeleteFunc(other.All(), func(s *story.Step) bool { return other.Look(s).Into == nil })
 		happen, drawn := events(whole, whole.All()), events(other.Story, slices.Concat(other.drawn, folded))
 		early := slices.DeleteFunc(slices.Clone(p.drawn), func(s *story.Step) bool {
-			return s.Time >= other.Violated.Time || s.Conflict || s.Marked
+			return s.Time >= other.Violated.Time || s.Conflict || p.IsMarked(s)
 		})
 		for _, event := range events(p.Story, early) {
 			if slices.Contains(happen, event) && !slices.Contains(drawn, event) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/viz/internal/chart"
 )
 
@@ -12,7 +13,7 @@ import (
 type canvas struct {
 	*chart.Canvas
 	Options
-	words    story.Wording
+	words    wording.Labeler
 	cells    bool                       // it is a state table
 	labelled map[*story.Redundancy]bool // the groups that have their label in a lineage
 }
@@ -21,7 +22,7 @@ func newCanvas(s *story.Story, o Options) *canvas {
 	base := o.base()
 	base.Marks = s.AuthorMarks()
 	base.Goal = s.Outcome != nil
-	words := story.Wording{Story: s, Labels: o.Labels, Templates: o.Templates, Neutral: o.Neutral, AllColumns: o.AllColumns}
+	words := wording.Labeler{Story: s, Labels: o.Labels, Templates: o.Templates, Neutral: o.Neutral, AllColumns: o.AllColumns}
 	return &canvas{Canvas: chart.NewCanvas(base), Options: o, words: words, labelled: map[*story.Redundancy]bool{}}
 }
 

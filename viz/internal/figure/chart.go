@@ -125,7 +125,7 @@ func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
 		}
 		out.Omits = "Changes of " + numeral.And(names) + " not shown"
 	}
-	if c.words.Decision != nil && slices.ContainsFunc(steps, func(s *story.Step) bool { return s.Marked }) {
+	if c.words.Decision != nil && slices.ContainsFunc(steps, c.words.IsMarked) {
 		out.MarkKey = "deciding step"
 	}
 }
@@ -201,9 +201,9 @@ func outdates(changes []*story.Step, m *story.Step) bool {
 func (c *canvas) messageOf(s *story.Step) *chart.Message {
 	m := &chart.Message{
 		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: s.Arrives,
-		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(s.AllFaults()),
+		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(c.words.AllFaults(s)),
 		Lost: s.Delivery.Lost, Bends: s.Late() || s.Delivery.AfterEnd, Faulty: true, Duplicate: s.Delivery.Copy,
-		Resent: s.Delivery.Lost && len(s.Again) > 0, Marked: s.Marked, Broadcast: c.words.Broadcast(s),
+		Resent: s.Delivery.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s), Broadcast: c.words.Broadcast(s),
 	}
 	m.Tuple = c.words.Run.Program().SourceName(s.Tuple.Relation)
 	if len(s.Tuple.Args) > 1 {
@@ -222,7 +222,7 @@ func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 	s := group[0]
 	first := chart.Chip{
 		Nodes: []string{c.words.Name(s.Node)}, Time: s.Time, Text: c.words.Line(group),
-		Class: classOf(s), Marked: s.Marked, Faults: failure.Names(s.AllFaults()),
+		Class: classOf(s), Marked: c.words.IsMarked(s), Faults: failure.Names(c.words.AllFaults(s)),
 		Framed: s.Kind == story.Input && c.words.Charted,
 	}
 	first.Removes = slices.ContainsFunc(group, func(s *story.Step) bool { return s.Kind == story.Loss })
@@ -247,7 +247,7 @@ func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 
 // needsSender reports whether a node takes a message from its queue that looks like one from another sender.
 func (c *canvas) needsSender(s *story.Step, steps []*story.Step) bool {
-	return s.Kind == story.Handle && s.Trigger != nil && len(s.Again) == 0 && slices.ContainsFunc(steps, func(m *story.Step) bool {
+	return s.Kind == story.Handle && s.Trigger != nil && len(c.words.Look(s).Again) == 0 && slices.ContainsFunc(steps, func(m *story.Step) bool {
 		return m.Kind == story.Message && m.To == s.Node && m.Node != s.Trigger.Node && m.Time < s.Time &&
 			c.words.Payload(m.Tuple) == c.words.Payload(s.Tuple)
 	})

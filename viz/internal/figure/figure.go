@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/viz/internal/chart"
 	"molly/viz/scene"
 )
@@ -19,7 +20,7 @@ type Options struct {
 	Height     float64
 	Title      string
 	Labels     map[string]string
-	Templates  map[string]story.Template
+	Templates  map[string]wording.Template
 	Lines      map[string]string // replaces the lines below the figure, by name
 	Order      []string          // the leftmost nodes
 	Notes      []Note
@@ -105,7 +106,7 @@ func mostDetailed(s *story.Story, o Options, tallest float64, draw func([]*story
 // BesideFix draws the violating run and the fixed run of a story that has a deciding step, after
 // [story.Story.Align]. A title of the form "LEFT|RIGHT" names them.
 func BesideFix(s *story.Story, o Options, draw func(*story.Story, Options) Figure) *scene.Scene {
-	words := story.Wording{Neutral: o.Neutral}
+	words := wording.Labeler{Neutral: o.Neutral}
 	titles := [2]string{words.Word("(a) With the bug", "(a)"), words.Word("(b) With the fix", "(b)")}
 	if o.Title != "" {
 		titles[0], titles[1], _ = strings.Cut(o.Title, "|")

@@ -8,6 +8,7 @@ import (
 
 	"molly"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )
@@ -15,7 +16,7 @@ import (
 // listing writes one line for each step, as in "b@3 vote(1) → a".
 func listing(s *story.Story, steps []*story.Step) (lines []string) {
 	for _, step := range steps {
-		lines = append(lines, fmt.Sprintf("%s@%d %s", step.Node, step.Time, story.Wording{Story: s, Charted: true}.Line([]*story.Step{step})))
+		lines = append(lines, fmt.Sprintf("%s@%d %s", step.Node, step.Time, wording.Labeler{Story: s, Charted: true}.Line([]*story.Step{step})))
 	}
 	return lines
 }
@@ -67,7 +68,7 @@ func TestDecidingSteps(t *testing.T) {
 			t.Fatalf("%s has no deciding step", name)
 		}
 		d := s.Decision
-		got := fmt.Sprintf("%s@%d %v %v", d.Node, d.Time, story.Wording{Story: s}.Lines(d.Bug), story.Wording{Story: d.Fixed}.Lines(d.Fix))
+		got := fmt.Sprintf("%s@%d %v %v", d.Node, d.Time, wording.Labeler{Story: s}.Lines(d.Bug), wording.Labeler{Story: d.Fixed}.Lines(d.Fix))
 		if got != want {
 			t.Errorf("%s: %s, want %s", name, got, want)
 		}
@@ -83,7 +84,7 @@ func TestGuardOfFix(t *testing.T) {
 		_, fixed := bugNamed(name).replay(t, "fixed")
 		s := tell(t, x)
 		s.Against(t.Context(), fixed.Run)
-		if got := (story.Wording{Story: s}).Instead(); !strings.HasPrefix(got, want) {
+		if got := (wording.Labeler{Story: s}).Instead(); !strings.HasPrefix(got, want) {
 			t.Errorf("%s: %s, want %s", name, got, want)
 		}
 	}
@@ -131,7 +132,7 @@ func TestSmallCases(t *testing.T) {
 		q := must(must(molly.Load(t.Context(), "testdata/small/"+name+".ded")).Question(molly.Options{}))
 		verdict := must(q.Verify(t.Context(), molly.Search{}))
 		s := tell(t, must(q.Run(t.Context(), verdict.Findings[0].Scenario)))
-		lines := append(listing(s, figure.Chart(s, column).Steps), story.Wording{Story: s}.Violation())
+		lines := append(listing(s, figure.Chart(s, column).Steps), wording.Labeler{Story: s}.Violation())
 		if got := strings.ReplaceAll(strings.Join(lines, "; "), "\u00a0", " "); !strings.Contains(got, want) {
 			t.Errorf("%s:\n got %s\nwant %s", name, got, want)
 		}

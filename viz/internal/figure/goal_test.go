@@ -8,6 +8,7 @@ import (
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
 )
 
@@ -64,7 +65,7 @@ func TestCutNamesItsDeadline(t *testing.T) {
 		`got("b")@4`:     "in round 4|loss a→b @1, loss a→b @2",
 		`sometimes(_)@3`: "by round 4|loss a→b @1, loss a→b @2",
 	} {
-		words := story.Wording{Story: must(causes.Reach(t.Context(), run, must(q.Goal(goal)).Matches(run)[0])).Story}
+		words := wording.Labeler{Story: must(causes.Reach(t.Context(), run, must(q.Goal(goal)).Matches(run)[0])).Story}
 		round, cut, _ := strings.Cut(want, "|")
 		want = round + "\nSmallest cut (goal " + round + "): " + cut
 		if got := strings.ReplaceAll(words.Violation()+"\n"+words.Cut(), "\u00a0", " "); !strings.HasSuffix(got, want) {

@@ -66,7 +66,7 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	for _, s := range steps {
 		boxOf[s] = boxAt(s.Node, s.Time)
 		boxOf[s].steps = append(boxOf[s].steps, s)
-		for _, later := range s.Again {
+		for _, later := range c.words.Look(s).Again {
 			if later.Lost() {
 				boxOf[later] = boxOf[s]
 			}
@@ -112,7 +112,7 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 
 // needed reports whether a step has a fault or input without which the violation would end.
 func (c *canvas) needed(s *story.Step) bool {
-	for _, f := range s.AllFaults() {
+	for _, f := range c.words.AllFaults(s) {
 		if !slices.Contains(c.words.Redundant, f) {
 			return true
 		}
@@ -174,7 +174,7 @@ func (c *canvas) mergeEqual(boxes []*vertex) (merged []*vertex) {
 			if other.nodes != nil && other.time == v.time && v.notes == nil && other.notes == nil &&
 				slices.Equal(c.words.Lines(other.steps), c.words.Lines(v.steps)) &&
 				slices.EqualFunc(other.steps, v.steps, func(a, b *story.Step) bool { return c.words.Redundancy(a) == c.words.Redundancy(b) }) &&
-				!slices.ContainsFunc(slices.Concat(v.steps, other.steps), func(s *story.Step) bool { return s.Marked }) &&
+				!slices.ContainsFunc(slices.Concat(v.steps, other.steps), c.words.IsMarked) &&
 				!v.hasEdgeInRound(boxes) && !other.hasEdgeInRound(boxes) {
 				other.nodes, into[v] = append(other.nodes, v.nodes...), other
 				other.equal = append(other.equal, v.steps...)

@@ -45,9 +45,9 @@ func Lineage(s *story.Story, o Options) Figure {
 func withoutAsides(told *story.Story, steps []*story.Step) []*story.Step {
 	return slices.DeleteFunc(slices.Clone(steps), func(s *story.Step) bool {
 		sharesBox := func(other *story.Step) bool {
-			return !other.Aside && other.Node == s.Node && other.Time == s.Time
+			return !told.Look(other).Aside && other.Node == s.Node && other.Time == s.Time
 		}
-		return s.Aside && !(told.EndsTuple(s) && slices.ContainsFunc(steps, sharesBox))
+		return told.Look(s).Aside && !(told.EndsTuple(s) && slices.ContainsFunc(steps, sharesBox))
 	})
 }
 
@@ -165,14 +165,14 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 	case s.IsRemark():
 		fill = c.Remark
 	}
-	if s.Marked {
+	if c.words.IsMarked(s) {
 		fill = c.Mark
 	}
 	text := c.words.Line(group)
 	if s.Kind == story.Fault && absenceOf(s.Faults[0]) >= chart.Down && !c.Neutral {
 		text += fmt.Sprint(" until @", s.Faults[0].Until)
 	}
-	return row{Block: c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(s.Marked)), fill: fill}
+	return row{Block: c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(c.words.IsMarked(s))), fill: fill}
 }
 
 // annotate adds the redundancy of a message to its row or, if it does not fit, below it.
@@ -321,7 +321,7 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 	class, fill, frame := "step", scene.White, c.Pen(c.Rule, 0.5)
 	var faults []failure.Fault
 	for _, s := range slices.Concat(k.steps, k.equal) {
-		faults = append(faults, s.AllFaults()...)
+		faults = append(faults, c.words.AllFaults(s)...)
 		if s.IsChange() && fill == scene.White {
 			fill = c.State
 		}

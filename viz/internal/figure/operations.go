@@ -24,7 +24,7 @@ func (c *canvas) operations(nodes []string, steps []*story.Step) (chips []chart.
 			others = slices.DeleteFunc(others, func(s *story.Step) bool {
 				same := (s.Kind == story.Gain || s.Kind == story.Input) && s.Tuple.Equal(event)
 				if same {
-					chip.Marked, chip.Faults = chip.Marked || s.Marked, chip.Faults+failure.Names(s.Faults)
+					chip.Marked, chip.Faults = chip.Marked || c.words.IsMarked(s), chip.Faults+failure.Names(s.Faults)
 				}
 				return same
 			})

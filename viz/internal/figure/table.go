@@ -94,7 +94,7 @@ func (t *table) chooseRounds(changes []*story.Step) []int {
 	changes = slices.Clone(changes)
 	slices.Reverse(changes)
 	level := func(s *story.Step) int {
-		if !s.InDerivation() || s.Hidden {
+		if !s.InDerivation() || t.words.Look(s).Hidden {
 			return math.MaxInt32
 		}
 		return s.Level
@@ -297,7 +297,7 @@ func (t *table) paintCell(r tableRow, rounds []int, area scene.Box) (items []sce
 
 func (t *table) isMarked(tuple datalog.Fact) bool {
 	return slices.ContainsFunc(t.words.Steps, func(s *story.Step) bool {
-		return s.Marked && s.Kind == story.Gain && s.Tuple.Relation == tuple.Relation &&
+		return t.words.IsMarked(s) && s.Kind == story.Gain && s.Tuple.Relation == tuple.Relation &&
 			s.Tuple.Time <= tuple.Time && slices.Equal(s.Tuple.Args, tuple.Args)
 	})
 }

@@ -1,4 +1,4 @@
-package story
+package wording
 
 import (
 	"cmp"
@@ -11,25 +11,27 @@ import (
 	"molly/failure"
 	"molly/internal/base/lazy"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/story"
 )
 
-// Wording writes the short labels of figures.
-type Wording struct {
-	*Story
+// Labeler writes the short labels of figures.
+type Labeler struct {
+	*story.Story
 	Labels     map[string]string   // replaces names of nodes, relations and values
 	Templates  map[string]Template // replaces the tuples of relations
 	Neutral    bool                // use symbols instead of English words
 	AllColumns bool                // include the sender among the arguments of a message
-	// Charted is set for a figure of [Story.Charted]. It has the earlier values of the state, frames its
+	// Charted is set for a figure of [story.Story.Charted]. It has the earlier values of the state, frames its
 	// inputs and marks its loop, and each step stands for its repetitions.
 	Charted bool
 }
 
 // Name returns the label of a node, relation or value.
-func (w Wording) Name(name string) string { return cmp.Or(w.Labels[name], name) }
+func (w Labeler) Name(name string) string { return cmp.Or(w.Labels[name], name) }
 
 // Word returns an English phrase or its neutral form.
-func (w Wording) Word(english, neutral string) string {
+func (w Labeler) Word(english, neutral string) string {
 	if w.Neutral {
 		return neutral
 	}
@@ -38,7 +40,7 @@ func (w Wording) Word(english, neutral string) string {
 
 var plainWord = lazy.Regexp(`^\pL[\pL\d_-]*$`)
 
-func (w Wording) value(v datalog.Value) string {
+func (w Labeler) value(v datalog.Value) string {
 	if v.Type() == datalog.Text && (w.Labels[v.Text()] != "" || plainWord().MatchString(v.Text())) {
 		return w.Name(v.Text())
 	}
@@ -49,7 +51,7 @@ func (w Wording) value(v datalog.Value) string {
 }
 
 // Values joins arguments.
-func (w Wording) Values(args []datalog.Value) string {
+func (w Labeler) Values(args []datalog.Value) string {
 	var list []string
 	for _, v := range args {
 		list = append(list, w.value(v))
@@ -58,58 +60,43 @@ func (w Wording) Values(args []datalog.Value) string {
 }
 
 // Relation returns the label of a relation.
-func (w Wording) Relation(r datalog.RelID) string { return w.Name(w.Run.Program().SourceName(r)) }
+func (w Labeler) Relation(r datalog.RelID) string { return w.Name(w.Run.Program().SourceName(r)) }
 
 // Tuple writes a tuple as seen from a node, without the column that names that node.
-func (w Wording) Tuple(f datalog.Fact, node string) string {
-	if isAny(f.Args[0]) || f.Args[0] == datalog.String(node) {
+func (w Labeler) Tuple(f datalog.Fact, node string) string {
+	if facts.IsAny(f.Args[0]) || f.Args[0] == datalog.String(node) {
 		return w.call(f, w.columnsFrom(f.Relation, 1))
 	}
 	return w.call(f, w.columnsFrom(f.Relation, 0))
 }
 
 // Payload writes a message without its receiver and sender.
-func (w Wording) Payload(f datalog.Fact) string {
+func (w Labeler) Payload(f datalog.Fact) string {
 	return w.call(f, w.payloadColumns(f.Relation))
 }
 
-func (w Wording) payloadColumns(r datalog.RelID) (columns []int) {
+func (w Labeler) payloadColumns(r datalog.RelID) (columns []int) {
 	for column := 1; column < w.Run.Program().Relations[r].Arity(); column++ {
-		if w.AllColumns || !w.teller.namesSender(r, column) {
+		if w.AllColumns || !w.Index.NamesSender(r, column) {
 			columns = append(columns, column)
 		}
 	}
 	return columns
 }
 
-// namesSender reports whether every rule that sends a relation puts the sender in a column.
-func (s *schema) namesSender(relation datalog.RelID, column int) bool {
-	arity, sends := s.program.Relations[relation].Arity(), false
-	for _, r := range s.writers(relation) {
-		if r.Timing == datalog.Asynchronous {
-			term := s.headColumns(r, arity)[column].Term
-			sends = true
-			if term.Format(r.Vars) != r.Location.Format(r.Vars) {
-				return false
-			}
-		}
-	}
-	return sends
-}
-
 // Label writes a step without its node, its time and, for a message, its receiver and fate.
-func (w Wording) Label(s *Step) string {
+func (w Labeler) Label(s *story.Step) string {
 	switch s.Kind {
-	case Message:
-		if s.isChosen() {
+	case story.Message:
+		if s.IsChosen() {
 			return "» " + w.Payload(s.Tuple)
 		}
 		return w.Payload(s.Tuple) + w.repetition(s)
-	case Gain, Loss:
-		return w.Changes([]*Step{s})
-	case Prepare:
+	case story.Gain, story.Loss:
+		return w.Changes([]*story.Step{s})
+	case story.Prepare:
 		return w.Word("prepares ", "… ") + w.Payload(s.Tuple)
-	case Still:
+	case story.Still:
 		if s.Rival != nil {
 			return w.Word("also ", "+") + w.Stored(s.Tuple, s.Node)
 		}
@@ -120,13 +107,13 @@ func (w Wording) Label(s *Step) string {
 			return w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
 		}
 		return w.Word("still ", "") + w.Tuple(s.Tuple, s.Node)
-	case Timeout:
+	case story.Timeout:
 		return w.timeout(s)
-	case Handle:
+	case story.Handle:
 		return w.Word("handles ", "» ") + w.Payload(s.Tuple)
-	case Input:
-		if s.Faults != nil && w.Run.Program().QueueOf(s.Tuple.Relation) != nil && w.teller.sent[s.Tuple.Relation] {
-			return w.Word(s.InputVerb()+" ", "» ") + w.Payload(s.Tuple)
+	case story.Input:
+		if s.Faults != nil && w.Run.Program().QueueOf(s.Tuple.Relation) != nil && w.Index.Sent[s.Tuple.Relation] {
+			return w.Word(InputVerb(s)+" ", "» ") + w.Payload(s.Tuple)
 		}
 		if s.Faults != nil && s.Faults[0].IsChoice() {
 			return w.Word(s.Faults[0].ChoiceVerb()+" ", "» ") + w.Tuple(s.Tuple, s.Node)
@@ -135,19 +122,19 @@ func (w Wording) Label(s *Step) string {
 		if w.Charted {
 			mark = ""
 		}
-		if s.deletes() {
+		if s.Deletes() {
 			mark += "delete "
 		}
 		return mark + w.Tuple(s.Tuple, s.Node)
-	case Refusal:
-		return w.refusal([]*Step{s})
+	case story.Refusal:
+		return w.refusal([]*story.Step{s})
 	default:
 		return w.fault(s)
 	}
 }
 
 // refusal writes a refusal, or several messages that a node ignores for the same reason.
-func (w Wording) refusal(group []*Step) string {
+func (w Labeler) refusal(group []*story.Step) string {
 	s := group[0]
 	var messages []string
 	for _, other := range group {
@@ -165,7 +152,7 @@ func (w Wording) refusal(group []*Step) string {
 		text = w.Word("ignores ", "") + text + w.Word("", " → ø")
 	case s.Guard.Keeps:
 		text = w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
-	case w.teller.sent[s.Tuple.Relation] && !w.teller.stored[s.Tuple.Relation]:
+	case w.Index.Sent[s.Tuple.Relation] && !w.Index.Stored[s.Tuple.Relation]:
 		text = w.Word("no ", "¬") + w.Payload(s.Tuple)
 	default:
 		text = w.Word("no ", "¬") + w.Tuple(s.Tuple, s.Node)
@@ -174,7 +161,7 @@ func (w Wording) refusal(group []*Step) string {
 }
 
 // reason writes the guard of a refusal after a colon, or returns "".
-func (w Wording) reason(s *Step) string {
+func (w Labeler) reason(s *story.Step) string {
 	if s.Guard == nil {
 		return ""
 	}
@@ -184,7 +171,7 @@ func (w Wording) reason(s *Step) string {
 var operators = [...]string{"=", "≠", "<", "≤", ">", "≥"}
 
 // Guard writes why a premise fails.
-func (w Wording) Guard(g *Guard, node string) string {
+func (w Labeler) Guard(g *facts.Guard, node string) string {
 	switch g.Kind {
 	case datalog.Positive:
 		if g.Option != nil {
@@ -193,14 +180,14 @@ func (w Wording) Guard(g *Guard, node string) string {
 		return w.Word("needs ", "¬") + w.Tuple(g.Tuple, node)
 	case datalog.Negative:
 		text := w.Word("has ", "") + w.Tuple(g.Tuple, node)
-		for _, test := range w.teller.behind(g) {
+		for _, test := range w.Index.Behind(g) {
 			needed, found := w.comparison(test)
 			text += w.Word(" with ", " ← ") + needed + " (" + found + ")"
 		}
 		return text
 	default:
 		needed, found := w.comparison(g)
-		if g.isThreshold() && !w.Neutral {
+		if g.IsThreshold() && !w.Neutral {
 			return "needs " + needed + ", has " + w.side(g.Values[0])
 		}
 		return w.Word("needs "+needed+", but "+found, "¬("+needed+"), "+found)
@@ -208,7 +195,7 @@ func (w Wording) Guard(g *Guard, node string) string {
 }
 
 // comparison writes a comparison as in the rule, and the values of its sides.
-func (w Wording) comparison(g *Guard) (needed, found string) {
+func (w Labeler) comparison(g *facts.Guard) (needed, found string) {
 	tight := strings.NewReplacer(" * ", "·", " + ", "+", " - ", "−", ", ", ",").Replace
 	needed = tight(g.Left) + " " + operators[g.Op] + " " + tight(g.Right)
 	left, right := w.side(g.Values[0]), w.side(g.Values[1])
@@ -225,14 +212,14 @@ func (w Wording) comparison(g *Guard) (needed, found string) {
 	return needed, found
 }
 
-func (w Wording) side(values []datalog.Value) string {
+func (w Labeler) side(values []datalog.Value) string {
 	if len(values) == 1 {
 		return w.value(values[0])
 	}
 	return "(" + w.Values(values) + ")"
 }
 
-func (w Wording) fault(s *Step) string {
+func (w Labeler) fault(s *story.Step) string {
 	f := s.Faults[0]
 	if w.Neutral && !f.Kind.OfTuple() {
 		return f.Rename(w.Name).String()
@@ -264,7 +251,7 @@ func (w Wording) fault(s *Step) string {
 }
 
 // Violation writes the name of the invariant and the conflict, or returns "" if there is none.
-func (w Wording) Violation() string {
+func (w Labeler) Violation() string {
 	if w.Violated.Relation == datalog.NoRelation {
 		return ""
 	}
@@ -294,11 +281,11 @@ func (w Wording) Violation() string {
 }
 
 // claims writes some claims, each once with all its nodes.
-func (w Wording) claims(list []Claim) []string {
+func (w Labeler) claims(list []story.Claim) []string {
 	var claims []string
 	for i, c := range list {
 		text, nodes := w.claim(c)
-		if slices.ContainsFunc(list[:i], func(d Claim) bool { other, _ := w.claim(d); return other == text }) {
+		if slices.ContainsFunc(list[:i], func(d story.Claim) bool { other, _ := w.claim(d); return other == text }) {
 			continue
 		}
 		for _, d := range list[i+1:] {
@@ -317,10 +304,10 @@ func (w Wording) claims(list []Claim) []string {
 	return claims
 }
 
-func (w Wording) claim(c Claim) (text string, nodes []string) {
-	node := w.teller.nodeOf(c.Fact)
+func (w Labeler) claim(c story.Claim) (text string, nodes []string) {
+	node := w.Index.NodeOf(c.Fact)
 	for _, cause := range c.Causes {
-		if cause.Conflict && covers(c.Fact, cause.Tuple) && cause.Node != node {
+		if cause.Conflict && facts.Covers(c.Fact, cause.Tuple) && cause.Node != node {
 			node = "" // a ghost that another node's step records
 		}
 	}
@@ -334,7 +321,7 @@ func (w Wording) claim(c Claim) (text string, nodes []string) {
 }
 
 // invariant returns the quoted name of the violated invariant, or "".
-func (w Wording) invariant() string {
+func (w Labeler) invariant() string {
 	if t := w.Transient; t != nil {
 		return w.Word(" of", "") + " “" + w.Run.Program().FormatTransient(t) + "”"
 	}
@@ -350,7 +337,7 @@ func (w Wording) invariant() string {
 }
 
 // Instead writes what the fixed program does in the deciding step.
-func (w Wording) Instead() string {
+func (w Labeler) Instead() string {
 	d, fixed := w.Decision, w
 	fixed.Story = d.Fixed
 	if len(d.Instead()) == 0 {
@@ -361,7 +348,7 @@ func (w Wording) Instead() string {
 
 // Lines writes the steps of a node in one round, with one line for each broadcast and for the
 // changes of each relation.
-func (w Wording) Lines(steps []*Step) (lines []string) {
+func (w Labeler) Lines(steps []*story.Step) (lines []string) {
 	for _, group := range w.Groups(steps) {
 		lines = append(lines, w.Line(group))
 	}
@@ -369,27 +356,27 @@ func (w Wording) Lines(steps []*Step) (lines []string) {
 }
 
 // Groups splits the steps of a node in one round into those that share a line.
-func (w Wording) Groups(steps []*Step) (groups [][]*Step) {
+func (w Labeler) Groups(steps []*story.Step) (groups [][]*story.Step) {
 	for _, s := range steps {
-		i := slices.IndexFunc(groups, func(g []*Step) bool {
+		i := slices.IndexFunc(groups, func(g []*story.Step) bool {
 			first := g[0]
-			if first.Marked != s.Marked || first.Conflict != s.Conflict || w.repetition(first) != w.repetition(s) {
+			if w.IsMarked(first) != w.IsMarked(s) || first.Conflict != s.Conflict || w.repetition(first) != w.repetition(s) {
 				return false
 			}
-			if s.Kind == Message {
-				return first.Kind == Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s) &&
+			if s.Kind == story.Message {
+				return first.Kind == story.Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s) &&
 					first.Redundancy == s.Redundancy
 			}
 			if s.Ignored && first.Ignored {
 				return w.reason(first) == w.reason(s)
 			}
-			if s.Old != nil && slices.ContainsFunc(g, func(old *Step) bool { return old.Tuple.Equal(*s.Old) }) {
+			if s.Old != nil && slices.ContainsFunc(g, func(old *story.Step) bool { return old.Tuple.Equal(*s.Old) }) {
 				return false // one line would suggest that both values hold
 			}
 			return s.IsChange() && first.IsChange() && first.Tuple.Relation == s.Tuple.Relation && s.Counts == nil
 		})
 		if i < 0 {
-			groups = append(groups, []*Step{s})
+			groups = append(groups, []*story.Step{s})
 		} else {
 			groups[i] = append(groups[i], s)
 		}
@@ -397,16 +384,16 @@ func (w Wording) Groups(steps []*Step) (groups [][]*Step) {
 	return groups
 }
 
-// Line writes one of the [Wording.Groups].
-func (w Wording) Line(group []*Step) string {
+// Line writes one of the [Labeler.Groups].
+func (w Labeler) Line(group []*story.Step) string {
 	s := group[0]
 	if s.IsChange() {
 		return w.Changes(group) + w.repetition(s)
 	}
-	if s.Kind == Refusal {
+	if s.Kind == story.Refusal {
 		return w.refusal(group)
 	}
-	if s.Kind != Message {
+	if s.Kind != story.Message {
 		return w.Label(s) + w.repetition(s)
 	}
 	var receivers []string
@@ -417,10 +404,10 @@ func (w Wording) Line(group []*Step) string {
 }
 
 // Fate writes what happens to a message, or returns "" if it arrives on time.
-func (w Wording) Fate(s *Step) string {
+func (w Labeler) Fate(s *story.Step) string {
 	switch d := s.Delivery; {
-	case d.Lost && len(s.Again) > 0:
-		return fmt.Sprintf("%s×%d", w.Word("lost ", "× "), len(s.Again)+1)
+	case d.Lost && len(w.Look(s).Again) > 0:
+		return fmt.Sprintf("%s×%d", w.Word("lost ", "× "), len(w.Look(s).Again)+1)
 	case d.Lost:
 		return w.Word("lost", "×")
 	case d.AfterEnd || s.Arrives > w.Run.EOT():
@@ -435,23 +422,43 @@ func (w Wording) Fate(s *Step) string {
 
 // repetition returns the mark of a step that recurs, with a leading space, or "". A lost message has it
 // in its fate.
-func (w Wording) repetition(s *Step) string {
+func (w Labeler) repetition(s *story.Step) string {
 	switch {
-	case !w.Charted && s.Period > 0 && !s.Varies:
-		return w.Word(" (loop: "+Every(s.Period)+")", fmt.Sprintf(" (@%d, %d, …)", s.Time, s.Time+s.Period))
-	case !w.Charted || len(s.Again) == 0 || s.Delivery.Lost:
+	case !w.Charted && w.Look(s).Period > 0 && !w.Look(s).Varies:
+		return w.Word(" (loop: "+Every(w.Look(s).Period)+")", fmt.Sprintf(" (@%d, %d, …)", s.Time, s.Time+w.Look(s).Period))
+	case !w.Charted || len(w.Look(s).Again) == 0 || s.Delivery.Lost:
 		return ""
-	case s.Varies:
-		return fmt.Sprintf(" …\u00a0×%d", len(s.Again)+1)
+	case w.Look(s).Varies:
+		return fmt.Sprintf(" …\u00a0×%d", len(w.Look(s).Again)+1)
 	}
-	return fmt.Sprintf(" ×%d", len(s.Again)+1)
+	return fmt.Sprintf(" ×%d", len(w.Look(s).Again)+1)
 }
 
 // Looping writes the label of the loop that ends a run.
-func (w Wording) Looping() string {
+func (w Labeler) Looping() string {
 	text := fmt.Sprintf("loop: %s until round %d", Every(w.Loop.Period), w.Violated.Time)
 	if w.Loop.Varies {
 		text += ", as numbers change"
 	}
 	return w.Word(text, fmt.Sprintf("@%d, %d, …", w.Loop.Start, w.Loop.Start+w.Loop.Period))
+}
+
+// Omitted counts the messages between nodes, up to the violation, that some steps do not stand for.
+func (w Labeler) Omitted(shown []*story.Step) int {
+	drawn := map[*story.Step]bool{}
+	for _, step := range shown {
+		drawn[step] = true
+	}
+	n := 0
+	for _, m := range w.Index.Messages {
+		counted := (w.Charted || m.Lost()) && drawn[w.Representative(m)]
+		if m.Node != m.To && m.Time < w.Violated.Time && !drawn[m] && !counted {
+			n++
+		}
+	}
+	return n
+}
+
+func (w Labeler) timeout(s *story.Step) string {
+	return w.Word("timeout", fmt.Sprint("Δt = ", s.Waited))
 }

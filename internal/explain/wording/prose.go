@@ -1,4 +1,4 @@
-package story
+package wording
 
 import (
 	"fmt"
@@ -8,11 +8,13 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/story"
 )
 
-// Prose describes steps in sentences, for the cause text. [Wording] is its counterpart for figures.
+// Prose describes steps in sentences, for the cause text. [Labeler] is its counterpart for figures.
 type Prose struct {
-	*Story
+	*story.Story
 	// Format, if not nil, writes a tuple in the text about a node. The default is Dedalus syntax.
 	Format func(f datalog.Fact, node string) string
 	// Consequences adds to each fault the tuple that a node lacks because of it.
@@ -29,18 +31,18 @@ func (p Prose) tuple(f datalog.Fact, node string) string {
 func (p Prose) name(r datalog.RelID) string { return p.Run.Program().SourceName(r) }
 
 // Events describes messages and inputs as their receiver sees them.
-func (p Prose) Events(steps []*Step) (list []string) {
+func (p Prose) Events(steps []*story.Step) (list []string) {
 	for _, s := range steps {
 		list = append(list, p.event(s))
 	}
 	return list
 }
 
-func (p Prose) event(s *Step) string {
-	if s.Kind == Handle {
+func (p Prose) event(s *story.Step) string {
+	if s.Kind == story.Handle {
 		s = s.Trigger
 	}
-	if s.Kind == Message {
+	if s.Kind == story.Message {
 		return p.tuple(s.Tuple, s.To) + " from " + s.Node
 	}
 	return p.tuple(s.Tuple, s.Node)
@@ -48,7 +50,7 @@ func (p Prose) event(s *Step) string {
 
 // Actions describes the messages and changes of a node in one round, with one verb phrase for each
 // broadcast or change.
-func (p Prose) Actions(steps []*Step) (list []string) {
+func (p Prose) Actions(steps []*story.Step) (list []string) {
 	for _, group := range p.broadcasts(steps) {
 		list = append(list, p.action(group))
 	}
@@ -56,13 +58,13 @@ func (p Prose) Actions(steps []*Step) (list []string) {
 }
 
 // broadcasts groups the messages that differ only in their receivers. Any other step is alone.
-func (p Prose) broadcasts(steps []*Step) (groups [][]*Step) {
+func (p Prose) broadcasts(steps []*story.Step) (groups [][]*story.Step) {
 	for _, s := range steps {
-		i := slices.IndexFunc(groups, func(g []*Step) bool {
-			return s.Kind == Message && g[0].Kind == Message && p.teller.samePayload(g[0], s)
+		i := slices.IndexFunc(groups, func(g []*story.Step) bool {
+			return s.Kind == story.Message && g[0].Kind == story.Message && p.Index.SamePayload(g[0], s)
 		})
 		if i < 0 {
-			groups = append(groups, []*Step{s})
+			groups = append(groups, []*story.Step{s})
 		} else {
 			groups[i] = append(groups[i], s)
 		}
@@ -70,7 +72,7 @@ func (p Prose) broadcasts(steps []*Step) (groups [][]*Step) {
 	return groups
 }
 
-func receivers(messages []*Step) (nodes []string) {
+func receivers(messages []*story.Step) (nodes []string) {
 	for _, m := range messages {
 		if !slices.Contains(nodes, m.To) {
 			nodes = append(nodes, m.To)
@@ -80,18 +82,18 @@ func receivers(messages []*Step) (nodes []string) {
 }
 
 // action describes one of the [Prose.broadcasts].
-func (p Prose) action(group []*Step) string {
+func (p Prose) action(group []*story.Step) string {
 	s := group[0]
 	switch s.Kind {
-	case Fault:
+	case story.Fault:
 		return p.fault(s)
-	case Input:
-		return s.InputVerb() + " " + p.tuple(s.Tuple, "")
-	case Timeout:
-		return s.TimesOut()
-	case Handle:
+	case story.Input:
+		return InputVerb(s) + " " + p.tuple(s.Tuple, "")
+	case story.Timeout:
+		return TimesOut(s)
+	case story.Handle:
 		return "handles " + p.event(s) + p.Overtaken(s)
-	case Still:
+	case story.Still:
 		if s.Rival != nil {
 			return "stores " + p.tuple(s.Tuple, s.Node) + " again, so its key has several values"
 		}
@@ -102,17 +104,17 @@ func (p Prose) action(group []*Step) string {
 			return "keeps " + p.tuple(s.Tuple, s.Node)
 		}
 		return "still has " + p.tuple(s.Tuple, s.Node)
-	case Prepare:
+	case story.Prepare:
 		return "prepares " + p.tuple(s.Tuple, s.To) + " to " + s.To
-	case Refusal:
+	case story.Refusal:
 		return p.refusal(s)
-	case Message:
+	case story.Message:
 		tuple, to := s.Tuple, receivers(group)
 		if len(to) > 1 {
 			tuple.Args = append([]datalog.Value{{}}, tuple.Args[1:]...)
 		}
 		verb := "sends "
-		if !slices.ContainsFunc(group, func(m *Step) bool { return !m.isChosen() }) {
+		if !slices.ContainsFunc(group, func(m *story.Step) bool { return !m.IsChosen() }) {
 			verb = "chooses to send "
 		}
 		return verb + p.tuple(tuple, s.To) + " to " + numeral.And(to)
@@ -121,34 +123,21 @@ func (p Prose) action(group []*Step) string {
 	}
 }
 
-// isChosen reports whether a message stands for the input that makes its sender send it.
-func (s *Step) isChosen() bool {
-	return slices.ContainsFunc(s.Faults, func(f failure.Fault) bool { return f.Kind == failure.Input })
-}
-
-// deletes reports whether an Input is that of a `may delete` rule.
-func (s *Step) deletes() bool {
-	return s.Faults != nil && strings.HasPrefix(s.Faults[0].Node, "delete ")
-}
-
 // InputVerb returns the word that introduces an Input.
-func (s *Step) InputVerb() string {
+func InputVerb(s *story.Step) string {
 	switch {
 	case s.Faults == nil:
 		return "is given"
 	case s.Faults[0].IsChoice():
 		return s.Faults[0].ChoiceVerb()
-	case s.deletes():
+	case s.Deletes():
 		return "input delete"
 	}
 	return "input"
 }
 
-// maxOvertaken limits the waiting messages that a step names.
-const maxOvertaken = 2
-
 // Overtaken names the messages that keep waiting during a Handle, as in " before try(1)".
-func (p Prose) Overtaken(s *Step) string {
+func (p Prose) Overtaken(s *story.Step) string {
 	if len(s.Before) == 0 {
 		return ""
 	}
@@ -158,11 +147,11 @@ func (p Prose) Overtaken(s *Step) string {
 // waiting names some messages that stay in a queue while their node handles another.
 func (p Prose) waiting(messages []datalog.Fact, handled datalog.Fact) string {
 	var names []string
-	for _, f := range messages[:min(len(messages), maxOvertaken)] {
-		if covers(f, handled) {
+	for _, f := range messages[:min(len(messages), story.NamedWaiting)] {
+		if facts.Covers(f, handled) {
 			names = append(names, "an equal message")
 		} else {
-			names = append(names, p.tuple(f, p.teller.nodeOf(f)))
+			names = append(names, p.tuple(f, p.Index.NodeOf(f)))
 		}
 	}
 	if more := len(messages) - len(names); more > 0 {
@@ -171,45 +160,35 @@ func (p Prose) waiting(messages []datalog.Fact, handled datalog.Fact) string {
 	return numeral.And(names)
 }
 
-// ErasedBy returns the outage that causes a Loss, or nil.
-func (s *Step) ErasedBy() *Step {
-	for _, c := range s.Causes {
-		if s.Kind == Loss && c.Kind == Fault && c.Faults[0].Kind == failure.Outage && c.Node == s.Node && c.Time == s.Time {
-			return c.Step
-		}
-	}
-	return nil
-}
-
-func (p Prose) change(s *Step) string {
+func (p Prose) change(s *story.Step) string {
 	text, relation := p.tuple(s.Tuple, s.Node), s.Tuple.Relation
-	premise, deleted := p.teller.deletedOn(s)
+	premise, deleted := p.Index.DeletedOn(s)
 	switch {
 	case deleted && premise.Args == nil:
 		return "deletes " + text
 	case deleted:
 		return "deletes " + text + " because " + p.tuple(premise, s.Node) + " holds"
-	case s.Discarded && !p.teller.stored[relation]:
+	case s.Discarded && !p.Index.Stored[relation]:
 		return "loses the waiting " + text
-	case s.restored && s.Old != nil:
+	case s.Restored && s.Old != nil:
 		return "reverts to " + text + ", losing " + p.tuple(*s.Old, s.Node)
-	case s.restored:
+	case s.Restored:
 		return "reverts to " + text
-	case s.defaulted && s.Old != nil:
+	case s.Defaulted && s.Old != nil:
 		return "has the default " + text + " after deleting " + p.tuple(*s.Old, s.Node)
-	case s.defaulted:
+	case s.Defaulted:
 		return "has the default " + text
 	case s.Discarded:
 		return fmt.Sprintf("loses its write of %s from time %d", text, s.Time-1)
-	case s.Kind == Loss && s.Guard != nil:
+	case s.Kind == story.Loss && s.Guard != nil:
 		return "loses " + text + " because " + p.guard(s.Guard, s.Node)
-	case s.Kind == Loss:
+	case s.Kind == story.Loss:
 		return "loses " + text
-	case s.received && s.Old == nil, s.Initial() && s.Tuple.Time == 1 && p.teller.stored[relation]:
+	case s.OnArrival && s.Old == nil, s.Initial() && s.Tuple.Time == 1 && p.Index.Stored[relation]:
 		return "has " + text
 	case p.Run.Program().Relations[relation].Ghost:
 		return "records " + text
-	case !p.teller.stored[relation]:
+	case !p.Index.Stored[relation]:
 		return "derives " + text
 	case s.Old != nil:
 		return "stores " + text + ", replacing " + p.tuple(*s.Old, s.Node)
@@ -217,7 +196,7 @@ func (p Prose) change(s *Step) string {
 	return "stores " + text
 }
 
-func (p Prose) fault(s *Step) string {
+func (p Prose) fault(s *story.Step) string {
 	switch f := s.Faults[0]; {
 	case f.Kind == failure.Crash:
 		return "crashes"
@@ -233,13 +212,13 @@ func (p Prose) fault(s *Step) string {
 }
 
 // fate describes what a fault does to a message, or returns "".
-func (p Prose) fate(m *Step) string {
+func (p Prose) fate(m *story.Step) string {
 	switch d := m.Delivery; {
 	case d.Lost:
-		return "lost" + m.LossDetail()
+		return "lost" + LossDetail(m)
 	case d.Copy:
 		return fmt.Sprintf("delivered twice, again at time %d", m.Arrives)
-	case p.teller.ahead(m) != nil:
+	case p.Index.Ahead(m) != nil:
 		return fmt.Sprintf("delayed until time %d, behind the message of time %d", m.Arrives, d.By.Time)
 	case d.Time > m.Time+1:
 		return fmt.Sprintf("delayed until time %d", m.Arrives)
@@ -250,7 +229,7 @@ func (p Prose) fate(m *Step) string {
 }
 
 // LossDetail returns the circumstances of a lost message, with a leading space, or "".
-func (s *Step) LossDetail() string {
+func LossDetail(s *story.Step) string {
 	switch f := s.Delivery.Taken; {
 	case f.Kind == failure.Crash:
 		return " in the crash"
@@ -260,10 +239,10 @@ func (s *Step) LossDetail() string {
 	return ""
 }
 
-func (p Prose) refusal(s *Step) string {
+func (p Prose) refusal(s *story.Step) string {
 	var text string
 	switch {
-	case s.Guard == nil && s.Trigger.isNotable():
+	case s.Guard == nil && s.Trigger.IsNotable():
 		text = p.tuple(s.Trigger.Tuple, s.Node) + " has no effect"
 	case s.Guard == nil:
 		text = "receives " + p.event(s.Trigger) + ", which has no effect"
@@ -271,16 +250,16 @@ func (p Prose) refusal(s *Step) string {
 		text = "ignores " + p.event(s.Trigger) + " because " + p.obstacle(s.Guard, s.Node)
 	default:
 		text = "cannot " + p.verb(s) + " " + p.tuple(s.Tuple, s.Node)
-		if m := p.teller.lastDelivered(s); m != nil { // the wait is not for the first such message
+		if m := p.LastDelivered(s); m != nil { // the wait is not for the first such message
 			text += fmt.Sprintf(", last sent at time %d,", m.Time)
 		}
-		if o := s.Guard.Option; o != nil && covers(s.Tuple, o.Fact) {
+		if o := s.Guard.Option; o != nil && facts.Covers(s.Tuple, o.Fact) {
 			text += " because " + p.untaken(o, "this option")
 		} else {
 			text += " because " + p.obstacle(s.Guard, s.Node)
 		}
 	}
-	if s.Lasting && s.Guard.isMissing() && p.teller.isFleeting(s.Guard.Tuple) {
+	if s.Lasting && s.Guard.IsMissing() && p.Index.IsFleeting(s.Guard.Tuple) {
 		text += ", and no rule persists it"
 	}
 	for _, other := range s.Others {
@@ -290,37 +269,37 @@ func (p Prose) refusal(s *Step) string {
 }
 
 // underway describes a message for which a node still waits at the end of the run.
-func (p Prose) underway(m *Step) string {
+func (p Prose) underway(m *story.Step) string {
 	if !m.Delivery.AfterEnd && m.Arrives <= p.Violated.Time {
 		return p.event(m) + " waits in the queue"
 	}
 	return fmt.Sprintf("%s, sent at time %d, is in transit", p.event(m), m.Time)
 }
 
-func (p Prose) verb(refusal *Step) string {
-	switch rule := refusal.Guard.attempt.rule; {
-	case p.teller.deletes(rule), refusal.Guard.Keeps:
+func (p Prose) verb(refusal *story.Step) string {
+	switch rule := refusal.Guard.Attempt.Rule; {
+	case p.Index.Deletes(rule), refusal.Guard.Keeps:
 		return "delete"
-	case rule.Timing == datalog.Asynchronous, p.teller.sent[refusal.Tuple.Relation] &&
-		!p.teller.stored[refusal.Tuple.Relation]:
+	case rule.Timing == datalog.Asynchronous, p.Index.Sent[refusal.Tuple.Relation] &&
+		!p.Index.Stored[refusal.Tuple.Relation]:
 		return "send"
-	case p.teller.stored[refusal.Tuple.Relation]:
+	case p.Index.Stored[refusal.Tuple.Relation]:
 		return "store"
 	}
 	return "derive"
 }
 
 // obstacle describes the guard of a refusal, with the comparisons behind it.
-func (p Prose) obstacle(g *Guard, node string) string {
+func (p Prose) obstacle(g *facts.Guard, node string) string {
 	text := p.guard(g, node)
-	for i, test := range p.teller.behind(g) {
-		text += [...]string{" with ", " and "}[min(i, 1)] + test.source() + test.values()
+	for i, test := range p.Index.Behind(g) {
+		text += [...]string{" with ", " and "}[min(i, 1)] + test.Source() + assignment(test)
 	}
 	return text
 }
 
 // guard describes a premise that fails.
-func (p Prose) guard(g *Guard, node string) string {
+func (p Prose) guard(g *facts.Guard, node string) string {
 	switch {
 	case g.Option != nil:
 		return p.untaken(g.Option, p.tuple(g.Tuple, node))
@@ -328,34 +307,40 @@ func (p Prose) guard(g *Guard, node string) string {
 		return p.tuple(g.Tuple, node) + " is missing"
 	case g.Kind == datalog.Negative:
 		return p.tuple(g.Tuple, node) + " holds"
-	case g.isThreshold() && g.Left == "#"+p.name(g.Counted):
+	case g.IsThreshold() && g.Left == "#"+p.name(g.Counted):
 		needed := [...]string{"exactly", "other than", "fewer than", "at most", "more than", "at least"}[g.Op]
 		return fmt.Sprintf("the count of %s is %v and must be %s %s", g.Left[1:], g.Values[0][0], needed, g.Right)
 	}
-	return g.source() + " is false" + g.values()
+	return g.Source() + " is false" + assignment(g)
 }
 
 // untaken describes an option under a name.
-func (p Prose) untaken(o *Option, name string) string {
+func (p Prose) untaken(o *facts.Option, name string) string {
 	if o.First < o.Last && o.Last == p.Violated.Time {
 		return fmt.Sprintf("%s stays enabled from time %d on, but is never taken", name, o.First)
 	}
 	return fmt.Sprintf("%s is enabled at time %d, but is not taken", name, o.Last)
 }
 
-func (g *Guard) source() string { return g.Left + " " + g.Op.String() + " " + g.Right }
-
-func (g *Guard) values() string {
-	if g.variables == nil {
-		return ""
-	}
-	return " (" + strings.Join(g.variables, ", ") + ")"
-}
-
-// Shortage describes [Story.Shortfall], or returns "".
+// Shortage describes [story.Story.Shortfall], or returns "".
 func (p Prose) Shortage() string {
 	if p.Shortfall == nil {
 		return ""
 	}
 	return p.guard(p.Shortfall, "")
+}
+
+// TimesOut describes a Timeout.
+func TimesOut(s *story.Step) string { return "times out after " + numeral.Count(s.Waited, "round") }
+
+// assignment writes the values of a comparison's variables, with a leading space, or returns "".
+func assignment(g *facts.Guard) string {
+	var texts []string
+	for _, v := range g.Variables {
+		texts = append(texts, v.Name+" = "+v.Value.String())
+	}
+	if texts == nil {
+		return ""
+	}
+	return " (" + strings.Join(texts, ", ") + ")"
 }

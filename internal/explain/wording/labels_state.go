@@ -1,17 +1,19 @@
-package story
+package wording
 
 import (
 	"slices"
 	"strings"
 
 	"molly/datalog"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/story"
 )
 
 // longestReplacement is the most characters for which an ordinary change shows the old values.
 const longestReplacement = 28
 
 // replacement writes a tuple with the old and the new value of each column that changes.
-func (w Wording) replacement(old, now datalog.Fact) string {
+func (w Labeler) replacement(old, now datalog.Fact) string {
 	if t, ok := w.template(now.Relation); ok {
 		return t.Fill(func(column int) string {
 			if old.Args[column] == now.Args[column] {
@@ -48,18 +50,18 @@ func (w Wording) replacement(old, now datalog.Fact) string {
 }
 
 // Changes writes the changes of one relation in one step of a node.
-func (w Wording) Changes(steps []*Step) string {
+func (w Labeler) Changes(steps []*story.Step) string {
 	var parts []string
 	removes := false
 	for _, s := range steps {
 		text := w.Stored(s.Tuple, s.Node)
-		if s.Discarded && !w.teller.stored[s.Tuple.Relation] {
+		if s.Discarded && !w.Index.Stored[s.Tuple.Relation] {
 			text = w.Word("loses the waiting ", "−") + w.Payload(s.Tuple)
 		} else if s.Discarded {
 			text = w.Word("loses the write of ", "−") + text
-		} else if s.Kind == Loss {
+		} else if s.Kind == story.Loss {
 			text = "−" + w.Tuple(s.Tuple, s.Node)
-			if slices.ContainsFunc(steps, func(g *Step) bool { return g.Kind == Gain && covers(g.Tuple, s.Tuple) }) {
+			if slices.ContainsFunc(steps, func(g *story.Step) bool { return g.Kind == story.Gain && facts.Covers(g.Tuple, s.Tuple) }) {
 				text = w.Word("then ", "") + text
 			}
 		} else if w.needsOld(s) {
@@ -67,7 +69,7 @@ func (w Wording) Changes(steps []*Step) string {
 		} else if removes && !strings.Contains(text, ": ") { // otherwise the minus would seem to cover it
 			text = "+" + text
 		}
-		removes = removes || s.Kind == Loss
+		removes = removes || s.Kind == story.Loss
 		for i, count := range s.Counts {
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
 		}
@@ -86,18 +88,18 @@ func JoinLabels(labels []string) string {
 
 // needsOld reports whether the label of a change has the old values. Without them, both tuples of a
 // relation without a key would seem to hold. A lineage, which lacks the earlier state, has them if they fit.
-func (w Wording) needsOld(s *Step) bool {
+func (w Labeler) needsOld(s *story.Step) bool {
 	if s.Old == nil || s.Tuple.Args[0] != datalog.String(s.Node) {
 		return false
 	}
 	if _, values := w.keyed(s.Tuple); values == nil {
 		return true
 	}
-	return !w.Charted && (s.Marked || s.Conflict || len([]rune(w.replacement(*s.Old, s.Tuple))) <= longestReplacement)
+	return !w.Charted && (w.IsMarked(s) || s.Conflict || len([]rune(w.replacement(*s.Old, s.Tuple))) <= longestReplacement)
 }
 
 // Stored writes a stored tuple of a node. That of a keyed relation reads "name(key): values".
-func (w Wording) Stored(f datalog.Fact, node string) string {
+func (w Labeler) Stored(f datalog.Fact, node string) string {
 	key, values := w.keyed(f)
 	if _, ok := w.template(f.Relation); ok || values == nil || f.Args[0] != datalog.String(node) {
 		return w.Tuple(f, node)
@@ -106,7 +108,7 @@ func (w Wording) Stored(f datalog.Fact, node string) string {
 }
 
 // keyed writes the name and key of a tuple, and lists its other columns. It has none if the relation has no key.
-func (w Wording) keyed(f datalog.Fact) (key string, values []int) {
+func (w Labeler) keyed(f datalog.Fact) (key string, values []int) {
 	declared := w.Run.Program().Relations[f.Relation].Key
 	var columns []datalog.Value
 	for _, column := range w.columnsFrom(f.Relation, 1) {
@@ -123,7 +125,7 @@ func (w Wording) keyed(f datalog.Fact) (key string, values []int) {
 }
 
 // columnValues joins the values of some columns, with their declared names if there are several that fit.
-func (w Wording) columnValues(r datalog.RelID, columns []int, value func(column int) string) string {
+func (w Labeler) columnValues(r datalog.RelID, columns []int, value func(column int) string) string {
 	var list []string
 	for _, column := range columns {
 		text := value(column)
@@ -136,17 +138,17 @@ func (w Wording) columnValues(r datalog.RelID, columns []int, value func(column 
 }
 
 // Start writes the initial state of the shown relations at some nodes, or returns "".
-func (w Wording) Start(nodes []string) string {
+func (w Labeler) Start(nodes []string) string {
 	var tuples []string
 	for _, s := range w.Steps {
-		if !w.startsWith(s) || !slices.Contains(nodes, s.Node) {
+		if !w.StartsWith(s) || !slices.Contains(nodes, s.Node) {
 			continue
 		}
 		var holders []string
 		for _, node := range w.Run.Nodes() {
-			same := unlocated(s.Tuple)
+			same := facts.Unlocated(s.Tuple)
 			same.Args[0] = datalog.String(node)
-			if slices.Contains(nodes, node) && w.teller.has(same) {
+			if slices.Contains(nodes, node) && w.Index.Has(same) {
 				holders = append(holders, w.Name(node))
 			}
 		}
@@ -164,18 +166,9 @@ func (w Wording) Start(nodes []string) string {
 	return w.Word("Initially ", "1: ") + strings.Join(tuples, "; ")
 }
 
-// startsWith reports whether [Wording.Start] lists the tuple of a step.
-func (s *Story) startsWith(step *Step) bool {
-	r := step.Tuple.Relation
-	informative := func(v datalog.Value) bool { return v != datalog.Int(0) }
-	return step.Initial() && step.Tuple.Time == 1 && step.Hidden && step.Node != "" &&
-		slices.ContainsFunc(step.Tuple.Args[min(1, len(step.Tuple.Args)):], informative) &&
-		slices.Contains(s.State, r) && !s.hides(step) && !s.Run.Program().Relations[r].Ghost
-}
-
 // Initially writes the first state of a node, with one text for each relation that is not omitted.
-func (w Wording) Initially(node string, omitted []string) (texts []string) {
-	tuples := w.initially(node, omitted)
+func (w Labeler) Initially(node string, omitted []string) (texts []string) {
+	tuples := w.FirstState(node, omitted)
 	for i, f := range tuples {
 		text := w.Stored(f, node)
 		if last := len(texts) - 1; i > 0 && tuples[i-1].Relation == f.Relation {

@@ -1,25 +1,26 @@
-package story
+package wording
 
 import (
 	"slices"
 
-	"molly/datalog"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/story"
 )
 
 // receipts describes the messages that a node reads, with one phrase for equal replies. A refusal names
 // an ignored message itself.
 func (n *narrator) receipts() {
-	var groups [][]*Step
+	var groups [][]*story.Step
 	for _, m := range n.moment.Received {
-		if slices.ContainsFunc(n.moment.Steps, func(s *Step) bool { return s.Ignored && s.Trigger == m }) {
+		if slices.ContainsFunc(n.moment.Steps, func(s *story.Step) bool { return s.Ignored && s.Trigger == m }) {
 			continue
 		}
-		i := slices.IndexFunc(groups, func(g []*Step) bool {
-			return covers(anonymous(g[0]), anonymous(m)) && lateness(g[0]) == lateness(m)
+		i := slices.IndexFunc(groups, func(g []*story.Step) bool {
+			return facts.Covers(story.Anonymous(g[0]), story.Anonymous(m)) && lateness(g[0]) == lateness(m)
 		})
 		if i < 0 {
-			groups = append(groups, []*Step{m})
+			groups = append(groups, []*story.Step{m})
 		} else {
 			groups[i] = append(groups[i], m)
 		}
@@ -31,8 +32,8 @@ func (n *narrator) receipts() {
 			senders = append(senders, m.Node)
 		}
 		tuple := m.Tuple
-		if slices.ContainsFunc(group, func(other *Step) bool { return !covers(m.Tuple, other.Tuple) }) {
-			tuple = anonymous(m)
+		if slices.ContainsFunc(group, func(other *story.Step) bool { return !facts.Covers(m.Tuple, other.Tuple) }) {
+			tuple = story.Anonymous(m)
 		}
 		from := numeral.And(slices.Compact(slices.Sorted(slices.Values(senders))))
 		p := Phrase{Step: m, Received: group, object: lateness(m) + n.prose.tuple(tuple, m.To)}
@@ -44,8 +45,8 @@ func (n *narrator) receipts() {
 // backlog names the messages that stay in a queue while the node receives another. A Handle names them itself.
 func (n *narrator) backlog() {
 	for _, m := range n.moment.Received {
-		tuple := at(m.Tuple, n.moment.Time)
-		if waiting := n.prose.teller.deferred(tuple); waiting != nil {
+		tuple := facts.At(m.Tuple, n.moment.Time)
+		if waiting := n.prose.Index.Deferred(tuple); waiting != nil {
 			n.add(Phrase{Text: "leaves " + n.prose.waiting(waiting, tuple) + " in its queue"})
 			return
 		}
@@ -53,7 +54,7 @@ func (n *narrator) backlog() {
 }
 
 // lateness returns the words before a message that does not arrive on time, or "".
-func lateness(m *Step) string {
+func lateness(m *story.Step) string {
 	switch {
 	case m.Delivery.Copy:
 		return "the duplicate "
@@ -61,14 +62,4 @@ func lateness(m *Step) string {
 		return "the delayed "
 	}
 	return ""
-}
-
-// anonymous returns the tuple of a message without its sender.
-func anonymous(m *Step) datalog.Fact {
-	tuple := m.Tuple
-	tuple.Args = slices.Clone(tuple.Args)
-	if i := slices.Index(tuple.Args[1:], datalog.String(m.Node)); i >= 0 {
-		tuple.Args[1+i] = datalog.Value{}
-	}
-	return tuple
 }

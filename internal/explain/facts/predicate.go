@@ -1,4 +1,4 @@
-package story
+package facts
 
 import (
 	"slices"
@@ -18,9 +18,9 @@ type predicate struct {
 
 // predicateOf returns the comparison that a literal is, or is a column of. Desugaring gives a rule
 // with a tuple comparison one case per column, and only the last case has all columns.
-func (s *schema) predicateOf(rule *datalog.Rule, l datalog.Literal) predicate {
+func (s *Schema) predicateOf(rule *datalog.Rule, l datalog.Literal) predicate {
 	single := predicate{l.Op, []datalog.Term{l.Left}, []datalog.Term{l.Right}, rule}
-	cases := slices.DeleteFunc(slices.Clone(s.rules[rule.Head.Relation]), func(r *datalog.Rule) bool {
+	cases := slices.DeleteFunc(slices.Clone(s.Rules[rule.Head.Relation]), func(r *datalog.Rule) bool {
 		return r.Pos != rule.Pos || r.Timing != rule.Timing || r.Source != rule.Source || r.Source == ""
 	})
 	if len(cases) < 2 {
@@ -31,7 +31,7 @@ func (s *schema) predicateOf(rule *datalog.Rule, l datalog.Literal) predicate {
 	for _, column := range last.Body {
 		same := func(other datalog.Literal) bool {
 			return other.Kind == datalog.Comparison &&
-				s.program.FormatLiteral(first, other) == s.program.FormatLiteral(last, column)
+				s.Program.FormatLiteral(first, other) == s.Program.FormatLiteral(last, column)
 		}
 		if column.Kind != datalog.Comparison || slices.ContainsFunc(first.Body, same) {
 			continue
@@ -50,21 +50,21 @@ func (s *schema) predicateOf(rule *datalog.Rule, l datalog.Literal) predicate {
 }
 
 // vars translates a binding of any case of the source rule.
-func (p predicate) vars(b binding) []datalog.Value {
-	if b.rule == p.rule {
-		return b.vars
+func (p predicate) vars(b Binding) []datalog.Value {
+	if b.Rule == p.rule {
+		return b.Vars
 	}
 	own := make([]datalog.Value, len(p.rule.Vars))
 	for v, name := range p.rule.Vars {
-		if i := slices.Index(b.rule.Vars, name); i >= 0 {
-			own[v] = b.vars[i]
+		if i := slices.Index(b.Rule.Vars, name); i >= 0 {
+			own[v] = b.Vars[i]
 		}
 	}
 	return own
 }
 
 // sides computes the operands. It reports false if a variable is unbound.
-func (p predicate) sides(b binding) (values [2][]datalog.Value, ok bool) {
+func (p predicate) sides(b Binding) (values [2][]datalog.Value, ok bool) {
 	vars := p.vars(b)
 	for side, terms := range [2][]datalog.Term{p.left, p.right} {
 		for _, t := range terms {
@@ -108,8 +108,8 @@ func parenthesized(items []string, separator string) string {
 
 // wrongCase reports whether an attempt fails at a column of a tuple comparison that holds as a
 // whole, so that another case of the rule applies.
-func (s *schema) wrongCase(b binding, literal int) bool {
-	p := s.predicateOf(b.rule, b.rule.Body[literal])
+func (s *Schema) wrongCase(b Binding, literal int) bool {
+	p := s.predicateOf(b.Rule, b.Rule.Body[literal])
 	values, known := p.sides(b)
 	return known && p.op.Holds(datalog.CompareTuples(values[0], values[1]))
 }

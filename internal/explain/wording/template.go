@@ -1,4 +1,4 @@
-package story
+package wording
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
+	"molly/internal/explain/facts"
 )
 
 // Template is a label for the tuples of a relation: texts, with the value of a column between each two.
@@ -30,7 +31,7 @@ func ParseTemplate(p *datalog.Program, relation datalog.RelID, label string) (*T
 	if err != nil || !slices.ContainsFunc(parts, func(x latex.Part) bool { return !x.Math && strings.Contains(x.Text, "{") }) {
 		return nil, err
 	}
-	names := newSchema(p).columnNames(relation)
+	names := facts.NewSchema(p).ColumnNames(relation)
 	t := &Template{Texts: []string{""}}
 	write := func(text string) { t.Texts[len(t.Columns)] += text }
 	for _, part := range parts {
@@ -87,7 +88,7 @@ func (t Template) Fill(value func(column int) string) string {
 	return text
 }
 
-func (w Wording) template(r datalog.RelID) (Template, bool) {
+func (w Labeler) template(r datalog.RelID) (Template, bool) {
 	t, ok := w.Templates[w.Run.Program().SourceName(r)]
 	return t, ok
 }
@@ -96,7 +97,7 @@ func (w Wording) template(r datalog.RelID) (Template, bool) {
 const longestNamed = 32
 
 // call writes some columns of a tuple, or fills the template of its relation.
-func (w Wording) call(f datalog.Fact, columns []int) string {
+func (w Labeler) call(f datalog.Fact, columns []int) string {
 	if t, ok := w.template(f.Relation); ok {
 		return t.Fill(func(column int) string { return w.value(f.Args[column]) })
 	}
@@ -104,11 +105,11 @@ func (w Wording) call(f datalog.Fact, columns []int) string {
 	var named []string
 	for _, column := range columns {
 		args = append(args, f.Args[column])
-		if !isAny(f.Args[column]) && w.namesColumns(f.Relation, columns) {
+		if !facts.IsAny(f.Args[column]) && w.namesColumns(f.Relation, columns) {
 			named = append(named, w.Run.Program().Relations[f.Relation].Columns[column]+"\u00a0"+w.value(f.Args[column]))
 		}
 	}
-	if !slices.ContainsFunc(args, func(v datalog.Value) bool { return !isAny(v) }) {
+	if !slices.ContainsFunc(args, func(v datalog.Value) bool { return !facts.IsAny(v) }) {
 		return w.Relation(f.Relation)
 	}
 	return w.Relation(f.Relation) + "(" + cmp.Or(strings.Join(named, ", "), w.Values(args)) + ")"
@@ -116,7 +117,7 @@ func (w Wording) call(f datalog.Fact, columns []int) string {
 
 // namesColumns reports whether the declared names of some columns fit into a label. It assumes short
 // values, so that all tuples of a relation look the same.
-func (w Wording) namesColumns(r datalog.RelID, columns []int) bool {
+func (w Labeler) namesColumns(r datalog.RelID, columns []int) bool {
 	declared := w.Run.Program().Relations[r].Columns
 	if declared == nil {
 		return false
@@ -129,7 +130,7 @@ func (w Wording) namesColumns(r datalog.RelID, columns []int) bool {
 }
 
 // columnsFrom lists the columns of a relation from one on.
-func (w Wording) columnsFrom(r datalog.RelID, first int) (list []int) {
+func (w Labeler) columnsFrom(r datalog.RelID, first int) (list []int) {
 	for column := first; column < w.Run.Program().Relations[r].Arity(); column++ {
 		list = append(list, column)
 	}
@@ -137,7 +138,7 @@ func (w Wording) columnsFrom(r datalog.RelID, first int) (list []int) {
 }
 
 // Cell writes a tuple for the row of its node and relation. A tuple without values is a dot.
-func (w Wording) Cell(f datalog.Fact) string {
+func (w Labeler) Cell(f datalog.Fact) string {
 	if _, ok := w.template(f.Relation); ok {
 		return w.call(f, nil)
 	}

@@ -1,4 +1,4 @@
-package story
+package wording
 
 import (
 	"fmt"
@@ -6,10 +6,12 @@ import (
 	"strconv"
 
 	"molly/internal/base/numeral"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/story"
 )
 
 // Repetition describes the later moments for which a line stands, or returns "".
-func (p Prose) Repetition(l *Line) string {
+func (p Prose) Repetition(l *story.Line) string {
 	var times []int
 	for _, later := range l.Again {
 		times = append(times, later.Time)
@@ -29,16 +31,16 @@ func (p Prose) Repetition(l *Line) string {
 }
 
 // ending names the new tuples of the last moment of a series whose numbers change.
-func (p Prose) ending(first, last *Moment) string {
+func (p Prose) ending(first, last *story.Moment) string {
 	var texts []string
 	for _, group := range p.broadcasts(last.Steps) {
 		s := group[0]
-		if s.Kind != Gain && s.Kind != Message || s.counterpart(first, false) != nil || s.counterpart(first, true) == nil {
+		if s.Kind != story.Gain && s.Kind != story.Message || s.Counterpart(first, false) != nil || s.Counterpart(first, true) == nil {
 			continue
 		}
 		tuple := s.Tuple
 		if len(receivers(group)) > 1 {
-			tuple = unlocated(tuple)
+			tuple = facts.Unlocated(tuple)
 		}
 		texts = append(texts, p.tuple(tuple, s.Tuple.Args[0].Text()))
 	}
@@ -71,16 +73,4 @@ func Every(period int) string {
 		return "every round"
 	}
 	return fmt.Sprintf("every %d rounds", period)
-}
-
-// Repeats returns the later rounds in which a step recurs with the same tuple.
-func (s *Story) Repeats(step *Step) (times []int) {
-	for _, m := range s.Moments {
-		for _, later := range m.Steps {
-			if later.Into == step && slices.Equal(later.Tuple.Args, step.Tuple.Args) {
-				times = append(times, later.Time)
-			}
-		}
-	}
-	return times
 }

@@ -1,0 +1,146 @@
+package facts
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// RevertsTo reports whether a fault of the disk brings back a tuple.
+func (h *History) RevertsTo(fact datalog.Fact) bool {
+	d := h.Derive(h.Find(fact)[0])
+	return d != nil && slices.ContainsFunc(d.Winners[0].Premises, func(p eval.FactID) bool {
+		return h.Purpose(h.Run.Relation(p)) == datalog.RevertedHelper
+	})
+}
+
+// Writing returns the binding that writes a new fact, behind the helpers that pass it on.
+func (h *History) Writing(f eval.FactID) (Binding, bool) {
+	d := h.Derive(f)
+	if d == nil {
+		return Binding{}, false
+	}
+	b := d.Winners[0]
+	if i := h.Copied(b.Rule); i >= 0 && b.Rule.Timing == datalog.Deductive {
+		if from := h.Find(b.Atom(i)); from != nil && from[0] < f {
+			return h.Writing(from[0])
+		}
+	}
+	return b, true
+}
+
+// Changed returns the tuples with the key of a tuple that appear and disappear at its time.
+func (h *History) Changed(tuple datalog.Fact) (added, removed []datalog.Fact) {
+	key := h.KeyPattern(tuple)
+	only := func(time, other int) (list []datalog.Fact) {
+		for _, f := range h.Find(At(key, time)) {
+			if _, both := h.Run.Find(key.Relation, other, h.Run.Args(f)); !both {
+				list = append(list, h.Run.Fact(f))
+			}
+		}
+		return list
+	}
+	if tuple.Time == 1 {
+		return nil, nil
+	}
+	return only(key.Time, key.Time-1), only(key.Time-1, key.Time)
+}
+
+// Replaced returns the only tuple that makes way for a new one, or nil.
+func (h *History) Replaced(tuple datalog.Fact) *datalog.Fact {
+	added, removed := h.Changed(tuple)
+	if len(added) == 1 && len(removed) == 1 && h.Stored[tuple.Relation] && !h.hasBystander(tuple, removed[0]) &&
+		(h.Program.Relations[tuple.Relation].Key != nil || !h.independent(tuple, removed[0])) {
+		return &removed[0]
+	}
+	return nil
+}
+
+// independent reports whether a tuple has its own reason to end: a delete rule, or a premise that the
+// write of another tuple does not read.
+func (h *History) independent(added, removed datalog.Fact) bool {
+	if _, explicit := h.Deletion(removed); explicit {
+		return true
+	}
+	write, written := h.Writing(h.Find(added)[0])
+	keep, deleted := h.Unkept(At(removed, added.Time))
+	if !written || !deleted {
+		return false
+	}
+	var obstacles []eval.FactID
+	for _, pattern := range keep.Negated() {
+		obstacles = append(obstacles, h.Find(pattern)...)
+	}
+	reasons := append(h.WithPremises(obstacles), h.Find(removed)...)
+	shared := func(f eval.FactID) bool { return slices.Contains(reasons, f) }
+	return obstacles != nil && !slices.ContainsFunc(h.WithPremises(write.Premises), shared)
+}
+
+// WithPremises returns some facts and those that their views read, except configuration.
+func (h *History) WithPremises(facts []eval.FactID) (list []eval.FactID) {
+	for work := slices.Clone(facts); len(work) > 0; work = work[1:] {
+		f := work[0]
+		if h.Constant[h.Run.Relation(f)] || slices.Contains(list, f) {
+			continue
+		}
+		list = append(list, f)
+		if d := h.Derive(f); d != nil && d.Rule.Timing == datalog.Deductive {
+			for _, b := range d.Winners {
+				work = append(work, b.Premises...)
+			}
+		}
+	}
+	return list
+}
+
+// hasBystander reports whether a third tuple with the same key is as similar to a new tuple as the
+// removed one is. The relation is then a set, and the new tuple replaces nothing.
+func (h *History) hasBystander(added, removed datalog.Fact) bool {
+	shared := func(args []datalog.Value) (n int) {
+		for i, v := range args {
+			if v == added.Args[i] {
+				n++
+			}
+		}
+		return n
+	}
+	return slices.ContainsFunc(h.Find(h.KeyPattern(added)), func(f eval.FactID) bool {
+		n := shared(h.Run.Args(f))
+		return n < len(added.Args) && n >= shared(removed.Args)
+	})
+}
+
+// Unkept returns the attempt that fails to carry a tuple into its round.
+func (h *History) Unkept(gone datalog.Fact) (Binding, bool) {
+	keeping := slices.DeleteFunc(slices.Clone(h.Rules[gone.Relation]), func(r *datalog.Rule) bool {
+		return h.Copied(r) < 0 || !r.Pos.IsValid()
+	})
+	if slices.ContainsFunc(keeping, (*datalog.Rule).Generated) { // other rules only restate what a declaration keeps
+		keeping = slices.DeleteFunc(keeping, func(r *datalog.Rule) bool { return !r.Generated() })
+	}
+	attempts := h.FailedAttempts(keeping, gone)
+	for _, b := range attempts {
+		if !slices.Contains(b.Failed, h.Copied(b.Rule)) {
+			return b, true
+		}
+	}
+	for _, b := range attempts {
+		if from := b.Atom(h.Copied(b.Rule)); h.Purpose(from.Relation) == datalog.StoredHelper && from.Relation != gone.Relation {
+			return h.Unkept(from)
+		}
+	}
+	return Binding{}, false
+}
+
+// Deletion returns the fact by which a delete rule fires for a tuple at the tuple's time.
+func (h *History) Deletion(tuple datalog.Fact) (eval.FactID, bool) {
+	for _, rule := range h.Deleters(tuple.Relation) {
+		for _, f := range h.Run.At(rule.Head.Relation, tuple.Time) {
+			if deleted, ok := h.Source(h.Run.Fact(f)); ok && h.Deletes(rule) && Covers(tuple, deleted) {
+				return f, true
+			}
+		}
+	}
+	return 0, false
+}

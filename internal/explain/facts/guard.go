@@ -1,0 +1,277 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/eval"
+)
+
+// Guard is a premise that fails.
+type Guard struct {
+	Kind datalog.LiteralKind
+	// Tuple is the pattern that a Positive premise lacks, or the tuple that a Negative one finds.
+	Tuple datalog.Fact
+
+	// Of a Comparison: its sides as written and as computed. Only tuples have several values.
+	Op          datalog.CompareOp
+	Left, Right string
+	Values      [2][]datalog.Value
+	// Counted is the source relation whose number of tuples the comparison tests, or NoRelation.
+	Counted datalog.RelID
+
+	// Keeps is set if the guard prevents the deletion of a tuple, not its derivation.
+	Keeps bool
+	// Option is set for a Positive guard of a wait if the node only has to take Tuple.
+	Option *Option
+
+	Attempt       Binding
+	Literal       int
+	CountedTuples datalog.Fact  // the pattern of the counted tuples
+	Variables     []Variable    // of a Comparison
+	Operands      []eval.FactID // the premises that supply the variables
+}
+
+// Variable is a variable of a comparison. That of a count is named "#" and the counted relation.
+type Variable struct {
+	Name  string
+	Value datalog.Value
+}
+
+// Guard describes a literal that fails. It returns nil if the compiler generated the literal.
+func (h *History) Guard(b Binding, literal int) *Guard {
+	l := &b.Rule.Body[literal]
+	g := &Guard{Kind: l.Kind, Counted: datalog.NoRelation, Attempt: b, Literal: literal}
+	if l.Kind == datalog.Comparison {
+		return h.comparison(g, l)
+	}
+	g.Tuple = b.Atom(literal)
+	if h.Purpose(l.Atom.Relation) == datalog.CountHelper || h.Purpose(l.Atom.Relation) == datalog.NonzeroHelper {
+		return h.otherCount(b, literal)
+	}
+	if !h.IsSource(l.Atom.Relation) || l.Atom.At > b.Time || h.Has(g.Tuple) != (l.Kind == datalog.Negative) {
+		return nil
+	}
+	if l.Kind == datalog.Negative {
+		g.Tuple = h.Run.Fact(h.Find(g.Tuple)[0])
+	}
+	return g
+}
+
+// otherCount describes the comparison that fails if a count in a premise has no tuple with the
+// required result.
+func (h *History) otherCount(b Binding, literal int) *Guard {
+	atom := b.Rule.Body[literal].Atom
+	result := atom.Args[len(atom.Args)-1]
+	if result.Kind != datalog.Variable {
+		return nil
+	}
+	b.Vars = slices.Clone(b.Vars)
+	b.Vars[result.Var] = datalog.Value{}
+	found := h.Find(b.Atom(literal))
+	b.Vars[result.Var] = datalog.Int(0)
+	if found != nil {
+		b.Vars[result.Var] = h.Run.Args(found[0])[len(atom.Args)-1]
+		b.Premises = append(slices.Clip(b.Premises), found[0])
+	}
+	for i, l := range b.Rule.Body {
+		if holds, decided := h.test(b, i); l.Kind == datalog.Comparison && decided && !holds {
+			return h.Guard(b, i)
+		}
+	}
+	return nil
+}
+
+func (h *History) comparison(g *Guard, l *datalog.Literal) *Guard {
+	b, p := g.Attempt, h.predicateOf(g.Attempt.Rule, *l)
+	values, known := p.sides(b)
+	if !known || !b.Rule.Pos.IsValid() || b.Rule.Generated() {
+		return nil
+	}
+	names, own := slices.Clone(p.rule.Vars), Binding{Rule: p.rule, Time: b.Time, Vars: p.vars(b)}
+	for _, v := range p.variables() {
+		if counted, ok := h.countedBy(own, v); ok {
+			names[v] = "#" + h.Program.SourceName(counted.Relation)
+			if g.Counted == datalog.NoRelation && !h.Constant[counted.Relation] {
+				g.Counted, g.CountedTuples = counted.Relation, counted
+			}
+		}
+		g.Variables = append(g.Variables, Variable{Name: names[v], Value: own.Vars[v]})
+		g.Operands = append(g.Operands, h.operands(b, p.rule.Vars[v])...)
+	}
+	g.Op, g.Values = p.op, values
+	g.Left, g.Right = formatSide(p.left, names), formatSide(p.right, names)
+	return g
+}
+
+// operands returns the premises of a binding that have a variable as an argument.
+func (h *History) operands(b Binding, name string) (list []eval.FactID) {
+	v := datalog.VarID(slices.Index(b.Rule.Vars, name))
+	for i, l := range b.Rule.Body {
+		if l.Kind != datalog.Positive || !slices.ContainsFunc(l.Atom.Args, func(t datalog.Term) bool { return IsVar(t, v) }) {
+			continue
+		}
+		for _, p := range b.Premises {
+			if Covers(b.Atom(i), h.Run.Fact(p)) {
+				list = append(list, p)
+			}
+		}
+	}
+	return list
+}
+
+// IsMissing reports whether a guard lacks a tuple that other rules would have to derive.
+func (g *Guard) IsMissing() bool { return g.Kind == datalog.Positive && g.Option == nil }
+
+// Order compares the sides of a comparison, and returns -1, 0 or 1.
+func (g *Guard) Order() int { return cmp.Compare(datalog.CompareTuples(g.Values[0], g.Values[1]), 0) }
+
+// IsThreshold reports whether a guard compares a count with a constant.
+func (g *Guard) IsThreshold() bool {
+	return g.Counted != datalog.NoRelation && g.Right == g.Values[1][0].String()
+}
+
+// NeedsMore reports whether the count of a failed comparison is too small.
+func (g *Guard) NeedsMore(counted string) bool {
+	order, strict := g.Order(), datalog.Greater
+	if !strings.Contains(g.Left, "#"+counted) {
+		order, strict = -order, datalog.Less
+	}
+	return order < 0 || order == 0 && g.Op == strict
+}
+
+// countedBy returns the pattern of the tuples whose number a variable holds.
+func (h *History) countedBy(b Binding, v datalog.VarID) (datalog.Fact, bool) {
+	for i, l := range b.Rule.Body {
+		column := slices.IndexFunc(l.Atom.Args, func(t datalog.Term) bool { return IsVar(t, v) })
+		if l.Kind != datalog.Positive || column < 0 {
+			continue
+		}
+		relation := h.Counted(l.Atom.Relation, column)
+		if relation == datalog.NoRelation {
+			continue
+		}
+		pattern := datalog.Fact{Relation: relation, Time: b.Time}
+		pattern.Args = make([]datalog.Value, h.Program.Relations[relation].Arity())
+		for _, rule := range h.Rules[l.Atom.Relation] {
+			start, ok := h.ForHead(rule, b.Atom(i), false)
+			at := slices.IndexFunc(rule.Body, func(l datalog.Literal) bool {
+				return l.Kind == datalog.Positive && l.Atom.Relation == relation
+			})
+			if ok && at >= 0 {
+				pattern = start.Atom(at)
+			}
+		}
+		return pattern, true
+	}
+	return datalog.Fact{}, false
+}
+
+// RootGuard is like Guard, but looks into a missing view if a single premise keeps it from holding. An
+// input of the scenario that its may rule does not offer is such a view.
+func (h *History) RootGuard(b Binding, literal, depth int) *Guard {
+	return h.DeepGuard(b, literal, depth, func(g *Guard) bool { return !h.AwaitsEvent(g) })
+}
+
+// DeepGuard is RootGuard with a test for the guards inside views. Of several rules for a view, it prefers
+// one that a compared program lacks.
+func (h *History) DeepGuard(b Binding, literal, depth int, wanted func(*Guard) bool) *Guard {
+	l := &b.Rule.Body[literal]
+	derived := l.Kind == datalog.Positive && (h.IsView(l.Atom.Relation) || h.isMay(l.Atom.Relation))
+	if !derived || l.Atom.At > 0 || depth >= maxDepth { // a guard belongs to the round of its step
+		return h.Guard(b, literal)
+	}
+	var first *Guard
+	for _, inner := range h.FailedAttempts(h.Rules[l.Atom.Relation], b.Atom(literal)) {
+		if len(inner.Failed) > 1 {
+			break
+		}
+		g := h.DeepGuard(inner, inner.Failed[0], depth+1, wanted)
+		if g == nil || !wanted(g) {
+			continue
+		}
+		if h.Edited == nil || h.Edited(inner.Rule) || h.Edited(g.Attempt.Rule) {
+			return g
+		}
+		first = cmp.Or(first, g)
+	}
+	return cmp.Or(first, h.Guard(b, literal))
+}
+
+// AwaitsEvent reports whether a guard only fails because no message or input arrives.
+func (h *History) AwaitsEvent(g *Guard) bool {
+	r := g.Tuple.Relation
+	return g.Kind == datalog.Positive && (h.isEvent(r) && !h.Stored[r] || h.Program.BuiltIn(r))
+}
+
+// Behind returns the comparisons by which the view of a Negative guard holds. They are those of the
+// nearest rule that has any, because the name of a view hides the test that may be the bug.
+func (h *History) Behind(g *Guard) (list []*Guard) {
+	if g.Kind != datalog.Negative || !h.IsView(g.Tuple.Relation) {
+		return nil
+	}
+	for _, f := range h.WithPremises(h.Find(g.Tuple)) {
+		d := h.Derive(f)
+		if d == nil || list != nil || !h.IsView(h.Run.Relation(f)) {
+			continue
+		}
+		for i, l := range d.Rule.Body {
+			if l.Kind != datalog.Comparison || h.IsTrivial(d.Winners[0], i) {
+				continue
+			}
+			test := h.Guard(d.Winners[0], i) // the columns of a tuple comparison give the same one
+			if !slices.ContainsFunc(list, func(known *Guard) bool { return known.Source() == test.Source() }) {
+				list = append(list, test)
+			}
+		}
+	}
+	return list
+}
+
+// Instead returns the tuple that holds in place of a missing one: the only one with its key.
+func (h *History) Instead(pattern datalog.Fact) (eval.FactID, bool) {
+	if !h.IsSource(pattern.Relation) || h.isEvent(pattern.Relation) {
+		return 0, false
+	}
+	found := h.Find(h.KeyPattern(pattern))
+	if len(found) != 1 || IsAny(pattern.Args[0]) && len(h.Program.Relations[pattern.Relation].Key) < 2 {
+		return 0, false
+	}
+	return found[0], true
+}
+
+// GuardKey identifies a premise of the source program. The heads of one rule share it.
+type GuardKey struct {
+	pos           datalog.Position
+	rule, literal int // of a generated premise
+}
+
+// Key identifies the premise of a guard, which may be nil.
+func (g *Guard) Key() GuardKey {
+	if g == nil {
+		return GuardKey{literal: -1}
+	}
+	if pos := g.Attempt.Rule.Body[g.Literal].Pos; pos.IsValid() {
+		return GuardKey{pos: pos}
+	}
+	return GuardKey{rule: g.Attempt.Rule.ID, literal: g.Literal}
+}
+
+// maxDepth limits how many missing views in a row a guard looks into.
+const maxDepth = 4
+
+// WhyNot returns the guard of the closest attempt to derive a missing view, or nil.
+func (h *History) WhyNot(view datalog.Fact) *Guard {
+	if !h.IsView(view.Relation) {
+		return nil
+	}
+	for _, b := range h.FailedAttempts(h.Rules[view.Relation], view) {
+		return h.RootGuard(b, b.Failed[0], 0)
+	}
+	return nil
+}
+
+// Source writes a comparison as in its rule.
+func (g *Guard) Source() string { return g.Left + " " + g.Op.String() + " " + g.Right }

@@ -1,0 +1,118 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/explain/facts"
+)
+
+// pattern is what a cause states about a moment, with its numbers taken out. Moments with equal
+// patterns read the same.
+type pattern struct {
+	shape   string
+	numbers []int
+	faulty  bool
+}
+
+// patternWriter collects a pattern.
+type patternWriter struct {
+	index   *Index
+	shape   strings.Builder
+	numbers []int
+}
+
+func (t *teller) patternOf(m *Moment) pattern {
+	w := &patternWriter{index: t.Index}
+	w.words(m.Restarts)
+	for _, message := range m.Received {
+		w.words("from", message.Node, message.Delivery.Copy, message.Late())
+		w.tuples(message.Tuple)
+		w.waiting(t.Deferred(facts.At(message.Tuple, m.Time)))
+	}
+	for _, s := range m.Steps {
+		w.step(s)
+	}
+	for _, read := range t.story.Background(m) {
+		w.words("reads", read.Holds)
+		w.tuples(read.Fact)
+	}
+	faulty := slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.Faults != nil })
+	return pattern{shape: w.shape.String(), numbers: w.numbers, faulty: faulty}
+}
+
+func (w *patternWriter) words(list ...any) { fmt.Fprintln(&w.shape, list...) }
+
+func (w *patternWriter) values(list ...datalog.Value) {
+	for _, v := range list {
+		if v.Type() == datalog.Integer {
+			w.numbers = append(w.numbers, int(v.Number()))
+			w.shape.WriteByte('#')
+		} else {
+			w.shape.WriteString(v.String())
+		}
+	}
+}
+
+func (w *patternWriter) tuples(list ...datalog.Fact) {
+	for _, f := range list {
+		w.words(f.Relation)
+		w.values(f.Args...)
+	}
+}
+
+// NamedWaiting is the most messages of a queue that a step names. It counts the others.
+const NamedWaiting = 2
+
+func (w *patternWriter) waiting(messages []datalog.Fact) {
+	w.tuples(messages[:min(len(messages), NamedWaiting)]...)
+	w.values(datalog.Int(int64(len(messages))))
+}
+
+func (w *patternWriter) step(s *Step) {
+	w.words(s.Kind, s.Node, s.To, s.Ignored, s.Overrides, s.Rival != nil, s.Defaulted, s.Restored, s.IsChosen())
+	w.tuples(s.Tuple)
+	w.waiting(s.Before)
+	w.values(datalog.Int(int64(s.Waited)))
+	if s.Old != nil {
+		w.tuples(*s.Old)
+	}
+	if premise, deleted := w.index.DeletedOn(s); deleted {
+		w.tuples(premise)
+	}
+	for _, g := range s.guards() {
+		w.guard(g)
+	}
+	switch {
+	case s.Kind == Fault:
+		w.words(s.Faults[0].Kind, s.Faults[0].Until, s.Faults[0].Step, s.Faults[0].Node)
+	case s.Kind == Input:
+		w.words(s.Deletes())
+	case s.Kind == Handle, s.Ignored:
+		w.words(cmp.Or(s.Trigger.Trigger, s.Trigger).Node)
+		w.tuples(s.Trigger.Tuple)
+	case s.Delivery.Lost:
+		w.words("lost", s.Delivery.Taken.Kind == failure.Crash, s.Delivery.Taken.Kind == failure.Outage)
+	case s.Late(), s.Delivery.Copy:
+		w.words("late", s.Delivery.Copy, s.Delivery.Time > s.Time+1, w.index.Ahead(s) != nil)
+		w.values(datalog.Int(int64(s.Arrives)))
+	case s.Discarded:
+		w.words("discarded", s.Time)
+	}
+}
+
+func (w *patternWriter) guard(g *facts.Guard) {
+	w.words(g.Kind, g.Keeps, g.Source())
+	w.tuples(g.Tuple)
+	w.values(slices.Concat(g.Values[:]...)...)
+	for _, v := range g.Variables {
+		w.values(v.Value)
+	}
+	for _, test := range w.index.Behind(g) {
+		w.guard(test)
+	}
+}

@@ -1,0 +1,65 @@
+package story_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly/eval"
+	"molly/internal/dev/runs"
+	"molly/internal/explain/story"
+)
+
+// tell explains a tuple, as runs.Pattern reads it, at the end of a run.
+func tell(t testing.TB, run *eval.Run, violated string) *story.Story {
+	t.Helper()
+	s, err := story.Tell(t.Context(), run, runs.Pattern(t, run, violated, run.EOT()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// checkSteps compares steps with a list such as "a:ping@1 b:seen@2".
+func checkSteps(t *testing.T, s *story.Story, steps []*story.Step, want string) {
+	t.Helper()
+	var names []string
+	for _, step := range steps {
+		relation := s.Run.Program().SourceName(step.Tuple.Relation)
+		names = append(names, fmt.Sprintf("%s:%s@%d", step.Node, relation, step.Time))
+	}
+	if got := strings.Join(names, " "); got != want {
+		t.Errorf("got steps %s, want %s", got, want)
+	}
+}
+
+const pings = `
+persistent seen, logged;
+ping("b")@async :- member("a", "a");
+seen(N)@next :- ping(N);
+logged(N)@next :- ping(N);
+never("seen") :- seen(_);`
+
+func TestDerivationHasOnlyCauses(t *testing.T) {
+	s := tell(t, runs.Of(t, pings, "a,b", 3), "never seen")
+	checkSteps(t, s, s.Steps, "a:ping@1 b:seen@2")
+	checkSteps(t, s, s.All(), "a:ping@1 b:logged@2 b:seen@2 a:ping@2")
+}
+
+func TestRepeatedStepsFold(t *testing.T) {
+	s := tell(t, runs.Of(t, pings, "a,b", 5), "never seen")
+	checkSteps(t, s, s.Look(s.Steps[0]).Again, "a:ping@2 a:ping@3 a:ping@4")
+}
+
+func TestEditsSelectSteps(t *testing.T) {
+	s := tell(t, runs.Of(t, pings, "a,b", 5), "never seen")
+	s.Apply(story.Edit{
+		Hide: []story.Selector{{Relation: "logged"}},
+		Mark: []story.Selector{{Node: "a", Relation: "ping", First: 3, Last: 3}},
+	})
+	checkSteps(t, s, s.Charted(nil), "a:ping@1 b:seen@2 a:ping@3")
+	if i := slices.IndexFunc(s.Charted(nil), s.IsMarked); i != 2 {
+		t.Errorf("step %d is marked, want 2", i)
+	}
+}
