@@ -73,8 +73,8 @@ func (t *trial) checkGivenRun(s *subject, edit func([]failure.Fault) []failure.F
 	}
 }
 
-func (t *trial) checkRandomRun(s *subject, random random.Run) {
-	sc, unlisted := s.translate(random.Faults)
+func (t *trial) checkRandomRun(s *subject, sampled random.Run) {
+	sc, unlisted := s.translate(sampled.Faults)
 	if i := slices.IndexFunc(unlisted, func(f failure.Fault) bool { return !f.IsChoice() }); i >= 0 { // except defaults
 		t.fail("inadmissible random run", "%v", unlisted[i])
 		return
@@ -87,18 +87,18 @@ func (t *trial) checkRandomRun(s *subject, random random.Run) {
 		t.checked("random " + f.Kind.Flag())
 	}
 	listed := s.run(sc)
-	if len(listed.Overflows) > 0 || len(random.Overflows()) > 0 {
+	if len(listed.Overflows) > 0 || len(sampled.Overflows()) > 0 {
 		return
 	}
-	if d := listed.differenceFrom(random.Lineage, random.Last); d != "" {
+	if d := listed.differenceFrom(sampled.Lineage, sampled.Last); d != "" {
 		t.fail("random run differs", "%v: %s", sc, d)
 	}
-	if violations := listed.violations(); random.Fails != (violations != nil) {
+	if violations := listed.violations(); sampled.Fails != (violations != nil) {
 		t.fail("random run is misjudged", "%v has the violations %v", sc, violations)
-	} else if random.Fails {
+	} else if sampled.Fails {
 		t.checked("random failure")
 		o := verify.Options{Spec: s.Spec, Nodes: s.Nodes}
-		small := must(random.Shrink(t.ctx, s.Source().Datalog(), o, random.Faults, random.Fit{}))
+		small := must(random.Shrink(t.ctx, s.Source().Datalog(), o, sampled.Faults, random.Fit{}))
 		t.checkShrunk(s, small.Scenario)
 	}
 }
