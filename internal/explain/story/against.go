@@ -264,7 +264,7 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	for _, step := range d.Instead() {
 		step = d.Fixed.listed(step)
 		d.Fixed.teller.add(step)
-		s.look(step).Marked = true
+		d.Fixed.look(step).Marked = true
 	}
 	return true
 }
