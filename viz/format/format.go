@@ -11,6 +11,7 @@ import (
 	"unicode"
 
 	"molly/viz/dot"
+	"molly/viz/internal/glyph"
 	"molly/viz/pdf"
 	"molly/viz/png"
 	"molly/viz/scene"
@@ -112,7 +113,7 @@ func (f Format) Lacks(s *scene.Scene, outlines bool) string {
 		for _, shape := range it.Shapes {
 			text, _ := shape.(scene.Text)
 			for _, r := range text.String {
-				drawn := r == '∧' || r == '∨' // as paths
+				drawn := glyph.Strokes(r) != nil
 				if r > unicode.MaxASCII && !drawn && !s.Face.Has(r, text.Bold) && !slices.Contains(missing, r) {
 					missing = append(missing, r)
 				}

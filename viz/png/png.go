@@ -3,18 +3,15 @@ package png
 
 import (
 	"bytes"
-	"encoding/binary"
 	"fmt"
-	"hash/crc32"
 	"math"
-	"slices"
 
 	"git.sr.ht/~sbinet/gg"
 
 	"molly/viz/scene"
 )
 
-// Resolution is the pixels per inch, unless the picture is too large.
+// Resolution is the default pixels per inch, unless the picture is too large.
 const Resolution = 192
 
 // The resolution is lowered to stay within these pixel counts, per side and in total.
@@ -25,16 +22,24 @@ const (
 
 // Scale returns the pixels per point.
 func Scale(s *scene.Scene) float64 {
-	return min(Resolution/72.0, maxSide/max(s.W, s.H), math.Sqrt(maxPixels/(s.W*s.H)))
+	resolution := s.Resolution
+	if resolution <= 0 {
+		resolution = Resolution
+	}
+	return min(resolution/72, maxSide/max(s.W, s.H), math.Sqrt(maxPixels/(s.W*s.H)))
 }
 
-// Write returns the scene as a PNG file.
+// Write returns the scene as a PNG file that records its resolution.
 func Write(s *scene.Scene) ([]byte, error) {
 	scale := Scale(s)
 	if scale < 0.25 {
 		return nil, fmt.Errorf("a figure of %.0f by %.0f points is too large for PNG", s.W, s.H)
 	}
-	c := gg.NewContext(int(math.Ceil(s.W*scale)), int(math.Ceil(s.H*scale)))
+	width := math.Ceil(s.W * scale)
+	if s.Resolution > 0 { // in print, a partial pixel would overflow the column
+		width = max(math.Floor(s.W*scale+1e-6), 1)
+	}
+	c := gg.NewContext(int(width), int(math.Ceil(s.H*scale)))
 	c.SetRGB(1, 1, 1)
 	c.Clear()
 	c.Scale(scale, scale)
@@ -49,15 +54,7 @@ func Write(s *scene.Scene) ([]byte, error) {
 	if err := c.EncodePNG(&out); err != nil {
 		return nil, err
 	}
-	return signed(out.Bytes()), nil
-}
-
-// signed adds a text chunk that names Molly as the software, after the header chunk.
-func signed(file []byte) []byte {
-	const headerEnd, kind, text = 33, "tEXt", "Software\x00molly"
-	chunk := append(binary.BigEndian.AppendUint32(nil, uint32(len(text))), kind+text...)
-	chunk = binary.BigEndian.AppendUint32(chunk, crc32.ChecksumIEEE([]byte(kind+text)))
-	return slices.Insert(file, headerEnd, chunk...)
+	return withMetadata(out.Bytes(), scale), nil
 }
 
 type writer struct {

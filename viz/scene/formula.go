@@ -1,5 +1,7 @@
 package scene
 
+import "molly/viz/internal/glyph"
+
 // While a diagram is laid out, a LaTeX formula is plain text between two marks without width:
 // FirstFormula plus the formula's number, and EndFormula. Both are private-use characters.
 const (
@@ -7,14 +9,14 @@ const (
 	FirstFormula      = EndFormula + 1
 )
 
-// connective draws the logical operators that the fonts lack, in a box of one em.
-func connective(t Text, r Run) (shape Shape, ok bool) {
-	ends, tip := 0.62, 0.02
-	if r.Text == "∧" {
-		ends, tip = tip, ends
-	} else if r.Text != "∨" {
-		return nil, false
+// symbol draws a logical symbol that the fonts lack. It returns nil for any other character.
+func symbol(t Text, r Run) (shapes []Shape) {
+	for _, stroke := range glyph.Strokes([]rune(r.Text)[0]) {
+		var points []Point
+		for _, p := range stroke {
+			points = append(points, Point{r.X + p.X*t.Size, t.At.Y - p.Y*t.Size})
+		}
+		shapes = append(shapes, Polyline(points...).Drawn(Pen{t.Colour, 0.07 * t.Size, nil}))
 	}
-	at := func(x, y float64) Point { return Point{r.X + x*t.Size, t.At.Y - y*t.Size} }
-	return Polyline(at(0.24, ends), at(0.5, tip), at(0.76, ends)).Drawn(Pen{t.Colour, 0.07 * t.Size, nil}), true
+	return shapes
 }

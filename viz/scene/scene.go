@@ -8,6 +8,8 @@ type Scene struct {
 	W, H  float64
 	Face  *Typeface
 	Items []Item // in the order of drawing
+	// Resolution is the pixels per inch of a raster image; 0 selects the format's default.
+	Resolution float64
 }
 
 // Item is a meaningful part of a diagram, such as a message or a tuple.

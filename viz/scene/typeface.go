@@ -128,8 +128,8 @@ func (f *Typeface) Runs(t Text) []Run {
 
 // Box returns the replacement for a character that the font lacks: a box with its code point.
 func (f *Typeface) Box(t Text, r Run) []Shape {
-	if shape, ok := connective(t, r); ok {
-		return []Shape{shape}
+	if shapes := symbol(t, r); shapes != nil {
+		return shapes
 	}
 	b := Box{r.X + 0.06*t.Size, t.At.Y - 0.76*t.Size, r.X + 0.94*t.Size, t.At.Y + 0.12*t.Size}
 	shapes := []Shape{Rectangle(b, 0).Drawn(Pen{t.Colour, 0.04 * t.Size, nil})}

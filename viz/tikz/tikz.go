@@ -9,12 +9,17 @@ import (
 	"fmt"
 	"strings"
 
+	"molly/internal/base/latex"
 	"molly/viz/internal/decimal"
 	"molly/viz/scene"
 )
 
 // Largest is the maximum side in points: the PDF page limit, which is below TeX's 16,322.
 const Largest = 14_400
+
+// symbolMacro sets a character in the document's Unicode font if that has it, and otherwise as math.
+const symbolMacro = "\\providecommand\\mollysymbol[2]{" +
+	"\\mollychar{\\iffontchar\\font`#1 #1\\else$#2$\\fi}{$#2$}}%\n"
 
 // Write returns the scene as a TikZ file, scaled down to Largest if necessary.
 func Write(s *scene.Scene) []byte {
@@ -35,9 +40,12 @@ func Write(s *scene.Scene) []byte {
 		}
 	}
 	var out bytes.Buffer
-	out.WriteString("% Needs \\usepackage{tikz}; characters beyond Latin letters need LuaLaTeX or XeLaTeX.\n")
+	out.WriteString("% Needs \\usepackage{tikz}; characters beyond Latin, Greek and math need LuaLaTeX or XeLaTeX.\n")
 	out.WriteString("\\providecommand\\mollychar[2]{\\ifdefined\\Umathcode #1\\else #2\\fi}%\n")
 	out.WriteString("\\providecommand\\mollytext[2]{\\setbox0\\hbox{#2}\\ifdim\\wd0>#1\\relax\\pgfmathparse{#1/\\the\\wd0}\\scalebox{\\pgfmathresult}[1]{\\box0}\\else\\box0\\fi}%\n")
+	if bytes.Contains(body.Bytes(), []byte(`\mollysymbol`)) {
+		out.WriteString(symbolMacro)
+	}
 	out.WriteString("\\begin{tikzpicture}[x=1bp, y=-1bp, inner sep=0pt, outer sep=0pt]\n")
 	for i, c := range w.colours {
 		r, g, b := c.Parts()
@@ -155,6 +163,8 @@ func escape(text string) string {
 			fmt.Fprintf(&b, "U+%04X", r)
 		case r < 0x7f || 0xc0 <= r && r <= 0x17f:
 			b.WriteRune(r)
+		case latex.Source(r) != "":
+			fmt.Fprintf(&b, `\mollysymbol{%c}{%s}`, r, latex.Source(r))
 		default:
 			fmt.Fprintf(&b, `\mollychar{%c}{U+%04X}`, r, r)
 		}

@@ -59,10 +59,19 @@ func TestLargest(t *testing.T) {
 func TestEscape(t *testing.T) {
 	for text, want := range map[string]string{
 		`a_b`: `a\_b`, `50%`: `50\%`, `\x`: `\textbackslash{}x`, `{a}`: `\{a\}`, `--`: `{-}{-}`, "é": "é", "日": `\mollychar{日}{U+65E5}`, "\x00": "U+0000", "a b": `a\ b`,
+		"⊥": `\mollysymbol{⊥}{\bot}`, "ε": `\mollysymbol{ε}{\varepsilon}`,
 	} {
 		if got := escape(text); got != want {
 			t.Errorf("%q is written as %s, want %s", text, got, want)
 		}
+	}
+}
+
+const symbols = "αβγδεζηθικλμνξοπρςστυφχψω ΑΒΓΔΕΖΗΘΙΚΛΜΝΞΟΠΡΣΤΥΦΧΨΩ ⊥⊤∅∈∉∪∩⊂⊆∀∃⟨⟩₁₂"
+
+func TestSymbolsAreTypeset(t *testing.T) {
+	if got := escape(symbols); strings.Contains(got, "U+") {
+		t.Errorf("pdfLaTeX would print a character code: %s", got)
 	}
 }
 
@@ -76,7 +85,7 @@ func TestCompiles(t *testing.T) {
 	folder := t.TempDir()
 	body := Write(picture(
 		`"`, `'quoted' "twice"`, "<b>&amp;</b>", `back\slash \n`, "", " ", "日本", "naïve", "😀", "a\nb", "\x1b", "%d $x$ {y} ~^_#&|", "[a], (b); c",
-		strings.Repeat("x", 500), "]]>", "--", "→≤†…×–¬", "ff fi ?`", "čžšł",
+		strings.Repeat("x", 500), "]]>", "--", "→≤†…×–¬", "ff fi ?`", "čžšł", symbols,
 	))
 	if err := os.WriteFile(filepath.Join(folder, "picture.tikz"), body, 0o666); err != nil {
 		t.Fatal(err)

@@ -11,7 +11,7 @@ const symbols = `alpha α beta β gamma γ delta δ epsilon ε varepsilon ε zet
 	Gamma Γ Delta Δ Theta Θ Lambda Λ Xi Ξ Pi Π Sigma Σ Phi Φ Psi Ψ Omega Ω ell ℓ infty ∞ prime ′
 	le ≤ leq ≤ ge ≥ geq ≥ ne ≠ neq ≠ approx ≈ equiv ≡ sim ~ neg ¬ lnot ¬ lor ∨ vee ∨ land ∧ wedge ∧
 	times × cdot · div ÷ pm ± ast * cap ∩ sum ∑ prod ∏ partial ∂ dagger † bullet • mid | setminus \
-	to → rightarrow → gets ← leftarrow ← leftrightarrow ↔ uparrow ↑ downarrow ↓
+	to → rightarrow → gets ← leftarrow ← leftrightarrow ↔ uparrow ↑ downarrow ↓ bot ⊥ perp ⊥ top ⊤
 	dots … ldots … cdots … langle ‹ rangle › { { } } _ _ % % # # & & $ $`
 
 // The other commands, by their effect on plain text.
@@ -24,7 +24,7 @@ const (
 	// These have no plain form.
 	typesetOnly = `hat bar tilde vec dot ddot check overline underline widehat widetilde binom mathfrak
 		not in notin ni subset subseteq supset supseteq cup bigcup bigcap emptyset varnothing forall exists
-		bot top perp parallel | vdash dashv models prec preceq succ succeq ll gg simeq cong propto
+		parallel | vdash dashv models prec preceq succ succeq ll gg simeq cong propto
 		sqsubseteq sqcup sqcap oplus otimes circ star diamond Box Diamond square checkmark nabla int
 		lfloor rfloor lceil rceil bmod pmod mapsto leadsto implies iff Rightarrow Leftarrow Leftrightarrow
 		longrightarrow hookrightarrow rightsquigarrow xrightarrow stackrel overset vartheta varrho`

@@ -14,6 +14,7 @@ func TestLabels(t *testing.T) {
 		`$x^{12}_{i+1}+y^k$`:     `x¹²_(i+1)+y^k`,
 		`$\sqrt{n-1}\le\beta'$`:  `√(n-1)≤β′`,
 		`$\{\mathit{ok}\}$`:      `{ok}`,
+		`$v\ne\bot$`:             `v≠⊥`,
 		`$\hat{x}$`:              `$\hat{x}$!\hat`,
 		`$\sqrt[3]{x}$ $\frac1$`: `$\sqrt[3]{x}$!\sqrt $\frac1$!\frac`,
 	} {

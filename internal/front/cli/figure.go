@@ -82,6 +82,9 @@ func (f *FigureFlags) Targets() ([]format.Target, error) {
 	return list, nil
 }
 
+// printResolution is the pixels per inch of a figure with --width.
+const printResolution = 300
+
 // WriteFigure writes a diagram to all its targets. If it is too large for --width or for a format,
 // the message includes smaller, an optional hint on how to shrink it.
 func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Target, smaller string) error {
@@ -94,6 +97,9 @@ func (t *Tool) WriteFigure(s *scene.Scene, f *FigureFlags, targets []format.Targ
 			ways += "; " + smaller
 		}
 		return Usagef("--width %s: at font size %.3g the figure needs %.0fmm: %s", f.width.String(), text, math.Ceil(s.W*25.4/72), ways)
+	}
+	if f.width.Points > 0 {
+		s.Resolution = printResolution
 	}
 	written := s
 	if f.letters {
