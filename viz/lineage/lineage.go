@@ -104,7 +104,7 @@ func (d *diagram) set(s setting) {
 		if d.isFaults(i) { // list all faults
 			maxLines = 1000
 		}
-		d.lines[i] = d.face.Wrap(d.labelOf(i), size, width, maxLines)
+		d.lines[i] = d.face.WrapWords(d.labelOf(i), size, width, maxLines)
 		w := d.face.WidthOf(d.lines[i], size, n.Frontier || slices.Contains(d.Roots, i))
 		h := size * (scene.Leading*float64(len(d.lines[i])-1) + 1)
 		switch n.Kind {

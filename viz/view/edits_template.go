@@ -33,7 +33,8 @@ func (e *editor) takeTemplates(labels map[string]string) {
 
 var (
 	argumentList = lazy.Regexp(`^\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)`)
-	oneArgument  = lazy.Regexp(`"(?:[^"\\]|\\.)*"|[^\s,()]+`)
+	// An argument is a set of nodes, a string or a word.
+	oneArgument = lazy.Regexp(`\{[^{}]*\}|"(?:[^"\\]|\\.)*"|[^\s,()]+`)
 )
 
 // fill applies the template of a relation to the arguments with which a text begins, for the diagrams

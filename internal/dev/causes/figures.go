@@ -8,14 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"molly"
 	"molly/datalog"
 	"molly/internal/dev/scenes"
 	"molly/internal/explain/story"
-	"molly/provenance"
-	"molly/viz/lineage"
 	"molly/viz/scene"
-	"molly/viz/view"
 )
 
 func attribute(it scene.Item, name string) string {
@@ -133,13 +129,4 @@ func (c *checker) placement() {
 			c.report("false arrow", "%s", key)
 		}
 	}
-}
-
-// DrawsSupport reports whether the LDFI style highlights an edge for the first support of a goal.
-func DrawsSupport(ctx context.Context, run *molly.Execution, goal datalog.Fact) (bool, error) {
-	subject := view.Subject{Run: run, Space: view.NoSpace, LDFI: &view.LDFIStyle{Support: 1}}
-	figure, err := subject.Lineage(ctx, []provenance.Goal{{Fact: goal}}, lineage.Options{Fold: lineage.Readable})
-	return err == nil && slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
-		return it.Edge != nil && strings.Contains(it.Class, "support")
-	}), err
 }

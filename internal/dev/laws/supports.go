@@ -48,10 +48,8 @@ func supported(edit func(*causes.Outcome)) Law {
 			if o.Losses != nil {
 				t.checked("loss of a single message")
 			}
-			if len(o.Supports[0]) > 0 && !must(causes.DrawsSupport(t.ctx, judged, goal)) {
-				t.fail("undrawn support", "%s under %v", run.Program().FormatFact(goal), sc)
-			}
-			for _, p := range o.Check(t.ctx, faults) {
+			drawn := must(causes.CheckLDFI(t.ctx, judged, goal, o.Supports[0]))
+			for _, p := range append(o.Check(t.ctx, faults), drawn...) {
 				t.fail(p.Kind, "%s\nfor %s under %v", p.Detail, run.Program().FormatFact(goal), sc)
 			}
 		}

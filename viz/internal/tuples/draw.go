@@ -23,23 +23,6 @@ type diagram struct {
 	items        []scene.Item
 }
 
-// Draw returns the diagram. If it cannot fit the style's width, it is as narrow as possible.
-func Draw(g Graph, style scene.Style) *scene.Scene {
-	layers, times := g.layers()
-	// Recursion within a round can leave an edge inside a layer.
-	g.Edges = slices.DeleteFunc(slices.Clone(g.Edges), func(e Edge) bool { return layers[e.From] == layers[e.To] })
-	d := &diagram{Graph: g, Style: style, face: scene.NewTypeface(style.Family), palette: style.Palette(), times: times}
-	for _, ems := range []float64{22, 11, 7, 4.5} {
-		for _, d.Size = range style.Sizes() {
-			d.arrange(layers, ems*d.Size)
-			if style.Width <= 0 || d.layout.W+d.margins() <= style.Width+0.01 {
-				return d.paint()
-			}
-		}
-	}
-	return d.paint()
-}
-
 // The margins, in font sizes. The left one holds the time axis.
 const leftMargin, rightMargin = 2.6, 0.6
 
@@ -57,10 +40,10 @@ func (d *diagram) arrange(layers []int, labelWidth float64) {
 	var nodes []layered.Node
 	var edges []layered.Edge
 	for i, n := range d.Nodes {
-		d.lines[i] = d.face.Wrap(n.label(), d.Size, labelWidth, 6)
+		d.lines[i] = d.face.WrapWords(n.label(), d.Size, labelWidth, math.MaxInt)
 		cell := layered.Node{H: d.height(d.lines[i]) + arrowhead*d.Size, Layer: layers[i], Lane: max(slices.Index(d.Lanes, n.Place), 0)}
 		if n.Note != "" {
-			d.notes[i] = d.face.Wrap(n.Note, d.Size, min(labelWidth, 12*d.Size), math.MaxInt)
+			d.notes[i] = d.face.WrapWords(n.Note, d.Size, min(labelWidth, 12*d.Size), math.MaxInt)
 			cell.H += d.height(d.notes[i])
 		}
 		cell.W = max(d.face.WidthOf(d.lines[i], d.Size, n.Root), d.face.WidthOf(d.notes[i], d.Size, false)) + d.Size

@@ -18,11 +18,20 @@ type Graph struct {
 	Remark             string
 }
 
-// Node is a tuple that holds from Time to Until.
+// Node is a tuple that holds from Time to Until, or the corresponding tuples of several replicas.
 type Node struct {
 	Tuple, Place, Note string
+	// Relation and Args are the parts of Tuple, before the author's edits.
+	Relation           string
+	Args               []Arg
 	Time, Until        int
 	Root, Strong, Lost bool
+}
+
+// Arg is an argument of a tuple.
+type Arg struct {
+	Text   string
+	IsNode bool
 }
 
 func (n Node) label() string {
@@ -52,80 +61,42 @@ func (g *Graph) Connect(e Edge) {
 	}
 }
 
-// MergeRounds joins each tuple with its previous round if it persists, or is derived again from the
-// same tuples, unless the graph is small enough to show every round.
-func (g *Graph) MergeRounds() {
+// Small reports whether a graph is readable with a box for every tuple and round.
+func (g *Graph) Small() bool {
 	const smallLayers, smallNodes = 8, 16
-	if layers, _ := g.layers(); len(g.Nodes) <= smallNodes && slices.Max(layers) < smallLayers {
-		return
-	}
-	first := g.firstRounds()
-	old, number := *g, map[int]int{}
+	layers, _ := g.layers()
+	return len(g.Nodes) <= smallNodes && slices.Max(layers) < smallLayers
+}
+
+// contract replaces each node with its representative, which must represent itself.
+func (g *Graph) contract(representative []int) {
 	var nodes []Node
-	for i, n := range old.Nodes {
-		if first[i] == i {
-			number[i], nodes = len(nodes), append(nodes, n)
+	number := map[int]int{}
+	for i, n := range g.Nodes {
+		if representative[i] == i {
+			number[i] = len(nodes)
+			nodes = append(nodes, n)
 		}
 	}
-	for i, n := range old.Nodes {
-		number[i] = number[first[i]]
-		merged := &nodes[number[i]]
-		merged.Until, merged.Strong = max(merged.Until, n.Until), merged.Strong || n.Strong
+	edges := g.Edges
+	for i := range edges {
+		e := &edges[i]
+		e.From, e.To = number[representative[e.From]], number[representative[e.To]]
 	}
-	for i := range old.Edges {
-		e := &old.Edges[i]
-		e.From, e.To = number[e.From], number[e.To]
-	}
-	slices.SortStableFunc(old.Edges, func(a, b Edge) int { return a.From - b.From }) // for Connect
+	slices.SortStableFunc(edges, func(a, b Edge) int { return a.From - b.From }) // for Connect
 	g.Nodes, g.Edges = nodes, nil
-	for _, e := range old.Edges {
+	for _, e := range edges {
 		g.Connect(e)
 	}
 }
 
-// firstRounds returns, for each node, the first one of the rounds that merge with it.
-func (g *Graph) firstRounds() []int {
-	type tupleAt struct {
-		tuple string
-		time  int
-	}
-	premises, index := make([][]Edge, len(g.Nodes)), map[tupleAt]int{}
+// premises returns the edges that start at each node.
+func (g *Graph) premises() [][]Edge {
+	premises := make([][]Edge, len(g.Nodes))
 	for _, e := range g.Edges {
 		premises[e.From] = append(premises[e.From], e)
 	}
-	for i, n := range g.Nodes {
-		index[tupleAt{n.Tuple, n.Time}] = i
-	}
-	first := slices.Repeat([]int{-1}, len(g.Nodes))
-	var find func(i int) int
-	find = func(i int) int {
-		if first[i] >= 0 {
-			return first[i]
-		}
-		first[i] = i // ends a cycle
-		n := g.Nodes[i]
-		previous, found := index[tupleAt{n.Tuple, n.Time - 1}]
-		if k := slices.IndexFunc(premises[i], func(e Edge) bool {
-			return g.Nodes[e.To].Tuple == n.Tuple && g.Nodes[e.To].Time < n.Time
-		}); k >= 0 {
-			previous, found = premises[i][k].To, true
-		}
-		if !found || n.Root || n.Lost != g.Nodes[previous].Lost || len(premises[i]) == 0 {
-			return i
-		}
-		isNew := func(e Edge) bool {
-			same := func(old Edge) bool { return !old.Message && find(old.To) == find(e.To) }
-			return e.Message || e.To != previous && !slices.ContainsFunc(premises[previous], same)
-		}
-		if !slices.ContainsFunc(premises[i], isNew) {
-			first[i] = find(previous)
-		}
-		return first[i]
-	}
-	for i := range first {
-		find(i)
-	}
-	return first
+	return premises
 }
 
 // layers puts later tuples above earlier ones, and a tuple above its premises of the same round.
