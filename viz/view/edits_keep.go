@@ -62,7 +62,7 @@ func (e *editor) withKept(t viz.Trace) viz.Trace {
 
 var (
 	quotedString = lazy.Regexp(`"(?:[^"\\]|\\.)*"`)
-	plainWord    = lazy.Regexp(`^\pL[\pL\d_]*$`)
+	plainWord    = lazy.Regexp(`^(\pL[\pL\d_]*|[⊥⊤])$`)
 )
 
 // terse drops empty parentheses and the quotes around plain words.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"molly/internal/base/within"
+	"molly/internal/explain/facts"
 	"molly/internal/explain/support"
 	"molly/provenance"
 	"molly/viz/internal/tuples"
@@ -40,18 +41,18 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	if s.Free != nil && (s.Difference || slices.ContainsFunc(goals, absent)) {
 		run, b.faulty = s.Free.Run, s.Run.Run
 	}
-	var facts []provenance.Goal
+	var roots []provenance.Goal
 	var goal support.Goal
 	for _, g := range goals {
 		for _, f := range g.Matches(run) {
-			facts = append(facts, provenance.Goal{Fact: f})
+			roots = append(roots, provenance.Goal{Fact: f})
 			goal = append(goal, f)
 		}
 	}
-	if facts == nil {
+	if roots == nil {
 		return nil, StyleError("the tuple has no derivation, with or without the faults; the default style shows why")
 	}
-	graph, err := provenance.Explain(ctx, run, nil, facts...)
+	graph, err := provenance.Explain(ctx, run, nil, roots...)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +64,7 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	if n < 0 || n > len(supports) {
 		return nil, StyleError(fmt.Sprintf("there is no support %d: choose from 1 to %d", n, len(supports)))
 	}
-	b.graph, b.run, b.events = graph, run, eventRelations(run.Program())
+	b.graph, b.run, b.events = graph, run, facts.NewSchema(run.Program()).Input
 	b.affected = affectedRelations(run, b.events)
 	caption := tuples.Graph{Title: e.heading(s.Title)}
 	if derived := b.highlight(supports, n); !derived {
@@ -71,7 +72,7 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		if err != nil {
 			return nil, err
 		}
-		if b.graph, err = provenance.Explain(ctx, alone, nil, facts...); err != nil {
+		if b.graph, err = provenance.Explain(ctx, alone, nil, roots...); err != nil {
 			return nil, err
 		}
 		b.highlight(supports[n-1:n], 1)
@@ -145,7 +146,7 @@ func (b *tupleBuilder) fit(ctx context.Context, caption tuples.Graph, o lineage.
 		} else if err != nil {
 			return nil, err
 		}
-		picture, readable, err := drawTuples(ctx, g, o)
+		picture, readable, err := b.draw(ctx, g, o)
 		if err != nil || readable {
 			return picture, err
 		}
@@ -158,8 +159,8 @@ func (b *tupleBuilder) fit(ctx context.Context, caption tuples.Graph, o lineage.
 	}
 }
 
-// drawTuples draws a graph, with smaller text if it is too tall, and reports whether it suits the column.
-func drawTuples(ctx context.Context, g tuples.Graph, o lineage.Options) (*scene.Scene, bool, error) {
+// draw draws a graph, with smaller text if it is too tall, and reports whether it suits the column.
+func (b *tupleBuilder) draw(ctx context.Context, g tuples.Graph, o lineage.Options) (*scene.Scene, bool, error) {
 	height, crossings := cmp.Or(o.Height, tallestLDFI), 0
 	picture, err := within.Context(ctx, func() (picture *scene.Scene) {
 		picture, crossings = tuples.Draw(g, o.Style)
@@ -170,9 +171,9 @@ func drawTuples(ctx context.Context, g tuples.Graph, o lineage.Options) (*scene.
 	}
 	if picture.H > height && o.Size == 0 {
 		o.Size = scene.Legible
-		return drawTuples(ctx, g, o)
+		return b.draw(ctx, g, o)
 	}
-	compact := picture.H <= height && crossings <= maxLDFICrossings
+	compact := picture.H <= height && (b.small || crossings <= maxLDFICrossings)
 	wantsDetail := o.Fold > lineage.Readable
 	return picture, picture.W <= o.Width+0.01 && (compact || wantsDetail), nil
 }

@@ -9,30 +9,11 @@ import (
 	"molly/provenance"
 )
 
-// eventRelations returns the names of the relations that have inputs or facts for single rounds, and
-// that no rule stores.
-func eventRelations(p *datalog.Program) map[string]bool {
-	events := map[string]bool{}
-	for _, f := range p.Facts {
-		events[p.SourceName(f.Relation)] = true
-	}
-	for _, in := range p.Inputs {
-		events[p.SourceName(in.Relation)] = true
-	}
-	for _, r := range p.Rules {
-		waits := p.Delivered(r.Head.Relation) != r.Head.Relation
-		if r.Timing == datalog.Inductive && !waits {
-			delete(events, p.SourceName(r.Head.Relation))
-		}
-	}
-	return events
-}
-
 // affectedRelations marks the relations that depend on an event, a message or a crash, or, if nodes
 // can restart, on state that a restart erases.
-func affectedRelations(run *eval.Run, events map[string]bool) []bool {
+func affectedRelations(run *eval.Run, events []bool) []bool {
 	p := run.Program()
-	affected := make([]bool, len(p.Relations))
+	affected := slices.Clone(events)
 	for _, r := range []datalog.RelID{p.Crash, p.Outage} {
 		if r != datalog.NoRelation {
 			affected[r] = true
@@ -42,7 +23,7 @@ func affectedRelations(run *eval.Run, events map[string]bool) []bool {
 		affected[in.Relation] = true
 	}
 	for _, f := range slices.Concat(p.Facts, p.Lasting) {
-		if f.Time > 1 || events[p.SourceName(f.Relation)] {
+		if f.Time > 1 {
 			affected[f.Relation] = true
 		}
 	}

@@ -15,13 +15,14 @@ type tupleBuilder struct {
 	*editor
 	graph       *provenance.Graph
 	run, faulty *eval.Run // faulty is nil unless run is the failure-free run that it is compared with
-	events      map[string]bool
+	events      []bool    // by relation: it has inputs or timed facts
 	affected    []bool
 	support     map[provenance.NodeID]bool
 	supporting  map[provenance.NodeID]bool // the nodes of any support
 	detail
 
 	out    tuples.Graph
+	small  bool // out has every tuple and round
 	number map[provenance.NodeID]int
 	source []provenance.NodeID
 }
@@ -40,7 +41,8 @@ func (b *tupleBuilder) build(caption tuples.Graph, fold bool) (tuples.Graph, err
 	}
 	leastReplicas := 3 // a small graph has room for two branches
 	abridged := b.onlyMessages || b.onlySupport
-	if fold && (abridged || !b.out.Small()) {
+	b.small = !abridged && b.out.Small()
+	if fold && !b.small {
 		b.out.MergeRounds()
 		leastReplicas = 2
 	}
@@ -93,7 +95,7 @@ func (b *tupleBuilder) visible(n *provenance.Node) bool {
 	sent := slices.ContainsFunc(b.graph.Program.Rules, func(rule datalog.Rule) bool {
 		return rule.Timing == datalog.Asynchronous && b.graph.Program.SourceName(rule.Head.Relation) == r.Name
 	})
-	inDetail := sent || b.events[r.Name] || !b.onlyMessages
+	inDetail := sent || b.events[n.Relation] || !b.onlyMessages
 	return b.kept(r.Name) || b.affected[n.Relation] && r.For == "" && !b.hidden(r.Name) && inDetail
 }
 

@@ -39,8 +39,18 @@ func (d *diagram) arrange(layers []int, labelWidth float64) {
 	d.lines, d.notes = make([][]string, len(d.Nodes)), make([][]string, len(d.Nodes))
 	var nodes []layered.Node
 	var edges []layered.Edge
+	inLayer := map[int]int{}
+	for _, layer := range layers {
+		inLayer[layer]++
+	}
 	for i, n := range d.Nodes {
-		d.lines[i] = d.face.WrapWords(n.label(), d.Size, labelWidth, math.MaxInt)
+		room := labelWidth
+		if inLayer[layers[i]] == 1 && d.Lanes == nil {
+			room = max(room, d.Width/2)
+		}
+		for _, term := range strings.SplitAfter(n.label(), termSeparator) {
+			d.lines[i] = append(d.lines[i], d.face.WrapWords(strings.TrimSpace(term), d.Size, room, math.MaxInt)...)
+		}
 		cell := layered.Node{H: d.height(d.lines[i]) + arrowhead*d.Size, Layer: layers[i], Lane: max(slices.Index(d.Lanes, n.Place), 0)}
 		if n.Note != "" {
 			d.notes[i] = d.face.WrapWords(n.Note, d.Size, min(labelWidth, 12*d.Size), math.MaxInt)

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// termSeparator joins the tuples of a box that no single term describes.
+const termSeparator = "; "
+
 // Format writes a tuple. An argument may be a set of nodes, such as {a,b}.
 type Format func(relation string, args []string) string
 
@@ -33,7 +36,7 @@ func (g *Graph) MergeReplicas(least int, format Format) {
 		for _, args := range products(rows) {
 			terms = append(terms, format(g.Nodes[i].Relation, args))
 		}
-		g.Nodes[i].Tuple = strings.Join(terms, "; ")
+		g.Nodes[i].Tuple = strings.Join(terms, termSeparator)
 	}
 	g.contract(representative)
 }
