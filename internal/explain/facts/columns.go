@@ -55,18 +55,3 @@ func (s *Schema) ColumnNames(relation datalog.RelID) []string {
 }
 
 var generatedName = lazy.Regexp(`^([XY]\d+|Other\d*|Any\d*)$`)
-
-// NamesSender reports whether every rule that sends a relation puts the sender in a column.
-func (s *Schema) NamesSender(relation datalog.RelID, column int) bool {
-	arity, sends := s.Program.Relations[relation].Arity(), false
-	for _, r := range s.Writers(relation) {
-		if r.Timing == datalog.Asynchronous {
-			term := s.headColumns(r, arity)[column].Term
-			sends = true
-			if term.Format(r.Vars) != r.Location.Format(r.Vars) {
-				return false
-			}
-		}
-	}
-	return sends
-}

@@ -16,6 +16,8 @@ type History struct {
 	Run     *eval.Run
 	Nodes   map[string]int // the position of each node, from 1
 	derived map[eval.FactID]*derivation
+	// identities caches [History.repeatsLocation].
+	identities map[columnOf]bool
 	// Reconfigured, if not nil, reports whether a compared program has other configuration for a pattern.
 	Reconfigured func(datalog.Fact) bool
 	// Edited, if not nil, reports whether a compared program lacks a rule.
@@ -26,6 +28,7 @@ type History struct {
 func NewHistory(ctx context.Context, run *eval.Run, s *Schema) *History {
 	h := &History{Schema: s, ctx: ctx, Run: run, Nodes: map[string]int{}}
 	h.derived = map[eval.FactID]*derivation{}
+	h.identities = map[columnOf]bool{}
 	for i, n := range run.Nodes() {
 		h.Nodes[n] = i + 1
 	}

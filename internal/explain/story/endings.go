@@ -28,6 +28,9 @@ func (t *teller) followTuple(s *Step, level int) {
 		if s == nil || t.story.look(s).Hidden || t.story.hides(s) || t.implied(s) || t.CrashedBefore(s.Node, s.Time) {
 			return
 		}
+		if t.story.Outcome != nil && t.isUnreadExpiry(s) {
+			return
+		}
 		level = max(level, t.levelOfOccasion(s))
 		if known, ok := t.story.endings[s]; level == unreached || ok && known <= level {
 			return
@@ -37,6 +40,13 @@ func (t *teller) followTuple(s *Step, level int) {
 			t.story.look(s).Aside, s.Level = true, level
 		}
 	}
+}
+
+// isUnreadExpiry reports whether a tuple ends only because no rule keeps it, and the derivation does not
+// read its absence.
+func (t *teller) isUnreadExpiry(s *Step) bool {
+	_, deleted := t.Deletion(facts.At(s.Tuple, s.Tuple.Time-1))
+	return s.Kind == Loss && !s.selected && !deleted
 }
 
 // Drawn is [Story.Shown] with the changes by which those steps remove shown tuples. A lost message stands

@@ -38,7 +38,7 @@ func (w Labeler) Word(english, neutral string) string {
 	return english
 }
 
-var plainWord = lazy.Regexp(`^\pL[\pL\d_-]*$`)
+var plainWord = lazy.Regexp(`^(\pL[\pL\d_-]*|[⊥⊤])$`)
 
 func (w Labeler) value(v datalog.Value) string {
 	if v.Type() == datalog.Text && (w.Labels[v.Text()] != "" || plainWord().MatchString(v.Text())) {

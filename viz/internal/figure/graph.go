@@ -13,8 +13,10 @@ type vertex struct {
 	time  int
 	steps []*story.Step
 	equal []*story.Step // the steps of the other nodes
-	notes []string
-	edges []edge // to the boxes on which it depends
+	// exchange, if not empty, is the row for a message that the nodes send to each other.
+	exchange string
+	notes    []string
+	edges    []edge // to the boxes on which it depends
 }
 
 type edge struct {
@@ -167,15 +169,15 @@ func (v *vertex) dropImplied() {
 
 // mergeEqual joins the boxes of a round that have the same text, such as the votes of a quorum.
 func (c *canvas) mergeEqual(boxes []*vertex) (merged []*vertex) {
+	if c.Goal {
+		c.markExchanges(boxes)
+	}
 	into := map[*vertex]*vertex{}
 	for _, v := range boxes {
 		into[v] = v
 		for _, other := range merged {
-			if other.nodes != nil && other.time == v.time && v.notes == nil && other.notes == nil &&
-				slices.Equal(c.words.Lines(other.steps), c.words.Lines(v.steps)) &&
-				slices.EqualFunc(other.steps, v.steps, func(a, b *story.Step) bool { return c.words.Redundancy(a) == c.words.Redundancy(b) }) &&
-				!slices.ContainsFunc(slices.Concat(v.steps, other.steps), c.words.IsMarked) &&
-				!v.hasEdgeInRound(boxes) && !other.hasEdgeInRound(boxes) {
+			equal := other.time == v.time && other.exchange == v.exchange && c.sameRows(other.steps, v.steps)
+			if equal && c.canMerge(v, boxes) && c.canMerge(other, boxes) {
 				other.nodes, into[v] = append(other.nodes, v.nodes...), other
 				other.equal = append(other.equal, v.steps...)
 				break
@@ -196,6 +198,18 @@ func (c *canvas) mergeEqual(boxes []*vertex) (merged []*vertex) {
 		}
 	}
 	return merged
+}
+
+// sameRows reports whether the steps of two nodes have the same text.
+func (c *canvas) sameRows(a, b []*story.Step) bool {
+	sameRedundancy := func(x, y *story.Step) bool { return c.words.Redundancy(x) == c.words.Redundancy(y) }
+	return slices.Equal(c.words.Lines(a), c.words.Lines(b)) && slices.EqualFunc(a, b, sameRedundancy)
+}
+
+// canMerge reports whether nothing singles out the node of a box.
+func (c *canvas) canMerge(v *vertex, boxes []*vertex) bool {
+	emphasized := v.notes != nil || slices.ContainsFunc(v.steps, c.words.IsMarked)
+	return v.nodes != nil && !emphasized && !v.hasEdgeInRound(boxes)
 }
 
 // hasEdgeInRound reports whether an edge joins a box to one that is not earlier, so that merging it

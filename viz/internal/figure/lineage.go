@@ -135,6 +135,9 @@ func (c *canvas) card(v *vertex, width float64) card {
 		}
 		k.rows = append(k.rows, c.annotate(c.row(group, room), label, room)...)
 	}
+	if v.exchange != "" {
+		k.rows = append(k.rows, row{Block: c.Wrap(v.exchange, false, c.Chain, room, c.NextNumber(false))})
+	}
 	for _, note := range v.notes {
 		k.rows = append(k.rows, row{Block: c.Wrap(note, false, c.Ink, room, ""), fill: caption.NoteColour(c.Style)})
 	}
@@ -308,7 +311,7 @@ func (c *canvas) goalOf(v *vertex) string {
 		return p.FormatFact(c.words.Violated.Fact)
 	}
 	for _, kind := range []story.Kind{story.Gain, story.Loss, story.Message} {
-		for _, s := range slices.Backward(v.steps) {
+		for _, s := range slices.Backward(slices.Concat(v.equal, v.steps)) {
 			if s.Kind == kind && s.Tuple.Time <= c.words.Run.EOT() {
 				return p.FormatFact(s.Tuple)
 			}
