@@ -1,9 +1,9 @@
 package prove
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"iter"
 	"math"
 
 	"molly/datalog"
@@ -12,14 +12,13 @@ import (
 	"molly/verify"
 )
 
-// turns lets the search of interleaved steps run whenever the searches of the circuit charge work, so
-// the winner is the same in every run.
+// turns divides the work between the search of interleaved steps and the searches of the circuit.
 type turns struct {
 	interleaving *interleaving
-	resume       func() (struct{}, bool)
 
 	stepping meter.Work // spent on steps
 	circuit  meter.Work // spent on the other searches
+	last     meter.Work // the limit of stepping once those have given up, or 0
 
 	ended  bool
 	result *Result // once the search has ended, unless it has given up
@@ -34,7 +33,10 @@ type pace struct {
 	limit  float64
 }
 
-const leastShare = 0.15
+const (
+	leastShare = 0.15
+	turn       = meter.Second / 1000
+)
 
 // The pace is fast as long as the search is [turns.promising].
 var (
@@ -56,19 +58,13 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 	} else if err != nil {
 		return r.searchCircuit(ctx, p)
 	}
-	t, stop := x.takeTurns(ctx)
-	defer stop()
-	if x.engines == onlyInterleaving {
-		t.runUntil(math.MaxInt64)
-		err = unsupported("%v", t.err)
-	} else {
-		err = t.runWith(ctx, r, p)
-	}
-	if u, is := errors.AsType[*UnsupportedError](err); is && u.Growing != nil {
-		t.runUntil(t.stepping + grace)
-	} else if is || errors.As(err, new(*eval.LimitError)) {
-		t.runUntil(math.MaxInt64)
-	}
+	t := &turns{interleaving: x}
+	err = t.run(ctx, func(ctx context.Context) error {
+		if x.engines == onlyInterleaving {
+			return unsupported("the search of interleaved steps has given up")
+		}
+		return r.searchCircuit(ctx, p)
+	})
 	switch {
 	case t.decided():
 		*r = *t.result
@@ -79,32 +75,54 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 	return err
 }
 
-// takeTurns prepares the search as a coroutine, which is suspended whenever it charges work.
-func (x *interleaving) takeTurns(parent context.Context) (_ *turns, stop func()) {
-	t := &turns{interleaving: x}
-	t.resume, stop = iter.Pull(func(yield func(struct{}) bool) {
-		ctx, cancel := meter.WithLimit(meter.With(parent, nil), math.MaxInt64) // all work must be on this goroutine
-		defer cancel()
-		favored := meter.Favored(parent)
-		t.result, t.err = x.run(meter.With(ctx, func(work meter.Work) {
-			if t.promising() {
-				meter.Charge(favored, work)
-			} else {
-				meter.Charge(parent, work)
-			}
-			t.count(work)
-			if !yield(struct{}{}) {
-				cancel()
-			}
+// run interleaves the searches, and returns the error of searchCircuit.
+func (t *turns) run(parent context.Context, searchCircuit func(context.Context) error) (err error) {
+	steps := func(ctx context.Context) (decisive bool) {
+		result, err := t.interleaving.run(meter.With(ctx, func(work meter.Work) {
+			t.chargeSteps(parent, work)
+			meter.Charge(ctx, work)
 		}))
-		t.ended, x.search = true, nil // its tables can be large
-	})
-	return t, stop
+		if overtaken := ctx.Err() != nil && parent.Err() == nil; !overtaken {
+			t.result, t.err = result, err
+		}
+		t.ended = true
+		t.interleaving.search = nil // its tables can be large
+		return t.decided()
+	}
+	begun := false
+	circuit := func(ctx context.Context) (decisive bool) {
+		begun = true
+		err = searchCircuit(meter.With(ctx, func(work meter.Work) {
+			t.circuit += work
+			meter.Charge(parent, work)
+			meter.Charge(ctx, work)
+		}))
+		if u, is := errors.AsType[*UnsupportedError](err); is && u.Growing != nil {
+			t.last = t.stepping + grace
+		} else if is || errors.As(err, new(*eval.LimitError)) {
+			t.last = math.MaxInt64
+		}
+		return t.last == 0
+	}
+	// The tasks charge parent themselves. The limit keeps their results independent of the clock.
+	ctx, cancel := meter.WithLimit(meter.With(parent, nil), math.MaxInt64)
+	defer cancel()
+	meter.Interleave(ctx,
+		meter.Task{Run: steps, Share: t.stepsTurn},
+		meter.Task{Run: circuit, Share: func() meter.Work { return turn - t.stepsTurn() }})
+	if !begun {
+		return context.Cause(parent)
+	}
+	return err
 }
 
-// count adds work of the search of steps, and reports its progress from time to time.
-func (t *turns) count(work meter.Work) {
+// chargeSteps charges work of the search of steps, and reports its progress from time to time.
+func (t *turns) chargeSteps(ctx context.Context, work meter.Work) {
 	const interval = meter.Second / 20
+	if t.promising() {
+		ctx = meter.Favored(ctx)
+	}
+	meter.Charge(ctx, work)
 	if (t.stepping+work)/interval > t.stepping/interval {
 		states, _ := t.interleaving.search.States()
 		t.interleaving.report(Progress{Phase: "searching interleaved steps", States: states})
@@ -123,13 +141,6 @@ func (t *turns) promising() bool {
 	return t.stepping < slowPace.first || 5*expanded >= 2*found
 }
 
-// runUntil continues the search of steps until it has spent some work in all.
-func (t *turns) runUntil(work meter.Work) {
-	for !t.ended && t.stepping < work {
-		t.resume()
-	}
-}
-
 // decided reports whether the search of steps has answered the whole problem.
 func (t *turns) decided() bool {
 	if t.result == nil {
@@ -140,36 +151,19 @@ func (t *turns) decided() bool {
 	return wrong || proved || t.result.Verdict == Counterexample
 }
 
-// allowance returns the work that the search of steps may have spent by now.
-func (t *turns) allowance() meter.Work {
-	if t.interleaving.PreferClauses && t.circuit < readableHeadStart {
-		return 0
-	}
+// stepsTurn is 0 if the search of steps has had its share of the work so far.
+func (t *turns) stepsTurn() meter.Work {
 	p := slowPace
 	if t.promising() {
 		p = fastPace
 	}
 	share := min(p.limit, leastShare+float64(t.circuit)/float64(p.growth))
-	return p.first + meter.Work(share*float64(t.circuit))
-}
-
-// runWith runs the searches of the circuit, and interrupts them if the search of steps wins.
-func (t *turns) runWith(ctx context.Context, r *Result, p *datalog.Program) error {
-	ctx, interrupt := meter.WithLimit(ctx, math.MaxInt64)
-	defer interrupt()
-	count := func(work meter.Work) {
-		meter.Charge(ctx, work)
-		t.circuit += work
-		for !t.ended && t.stepping < t.allowance() {
-			t.resume()
-		}
-		if t.decided() {
-			interrupt()
-		}
+	allowance := p.first + meter.Work(share*float64(t.circuit))
+	if t.interleaving.PreferClauses && t.circuit < readableHeadStart {
+		allowance = 0
 	}
-	count(0)
-	if t.decided() {
-		return nil
+	if t.ended || t.stepping >= cmp.Or(t.last, allowance) {
+		return 0
 	}
-	return r.searchCircuit(meter.With(ctx, count), p)
+	return turn
 }
