@@ -25,27 +25,31 @@ func (s *search) startClaims() {
 		return
 	}
 	if meter.Limited(s.ctx) {
-		return // a limit cannot count work in the background
+		return // the limit would not stop work that is never awaited
 	}
-	ctx, cancel := context.WithCancel(meter.With(s.ctx, nil)) // a meter has one goroutine
+	ctx, cancel := context.WithCancel(s.ctx)
 	c := &s.claims
 	c.witnesses, c.cancel = map[string]func() witness{}, cancel
 	space := s.space.Fresh() // the proof adds nodes to the original
 	n := s.checker.antecedents(&space.Lineage, space.Circuit, true)
-	var queries []func() witness
+	var queries []*meter.Job
 	for _, q := range claims {
 		l := space.Circuit.Or(n.byTime(q.Relation, q.Has)...)
-		c.witnesses[q.Name] = sync.OnceValue(func() witness {
-			return options.witness(ctx, space.Circuit, l, true)
+		var found witness
+		query := meter.NewJob(ctx, meter.AnyLead, func(ctx context.Context) {
+			found = options.witness(ctx, space.Circuit, l, true)
 		})
-		queries = append(queries, c.witnesses[q.Name])
+		c.witnesses[q.Name] = sync.OnceValue(func() witness {
+			_ = query.Wait(ctx) // found has the error, unless it was complete by then
+			return found
+		})
+		queries = append(queries, query)
 	}
 	c.worker.Go(func() {
-		defer func() { _ = recover() }() // result repeats the panic
 		// Go backward, because the main goroutine will start with the first claim.
 		for _, query := range slices.Backward(queries) {
 			if ctx.Err() == nil {
-				query()
+				query.Run()
 			}
 		}
 	})

@@ -1,20 +1,23 @@
 package verify
 
 import (
-	"errors"
-	"fmt"
+	"context"
+	"iter"
 	"runtime"
-	"runtime/debug"
 	"slices"
-	"sync"
 
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 )
 
-// chunkSize is the number of consecutive scenarios that a worker runs as one job. Their runs have the
-// same first rounds, which the worker reuses.
-const chunkSize = 256
+const (
+	// batchSize is the number of consecutive scenarios that run as one job. Their runs have the same
+	// first rounds, which the job reuses.
+	batchSize = 256
+	// maxListed ends a batch early if symmetry skips most scenarios, so that listing is charged regularly.
+	maxListed = 32 * batchSize
+)
 
 // exhaustive runs every admissible scenario or, for Classes, one of each symmetry class. It uses no
 // circuits.
@@ -65,15 +68,12 @@ type enumeration struct {
 	misdirected []eval.Misdirected
 }
 
-// job is a chunk of scenarios, numbered in dispatch order.
-type job struct {
-	number    int
-	scenarios []failure.Scenario
-}
-
-// batch is a worker's result for a job.
+// batch is a list of consecutive scenarios, with the results of their runs.
 type batch struct {
-	number      int
+	scenarios []failure.Scenario
+	listed    meter.Work // their number, including those that symmetry skips
+	job       *meter.Job // sets the following fields
+
 	executed    int
 	bad         []Judged
 	overflow    *reachedOverflow
@@ -81,63 +81,48 @@ type batch struct {
 	silent      silence
 	misdirected []eval.Misdirected
 	err         error
-	panicked    any // the worker's panic value
 }
 
-// all runs every scenario except the failure-free one on all cores. It merges the results in
-// dispatch order, up to the first error, so the outcome does not depend on scheduling.
+// all runs every scenario except the failure-free one on all cores. It merges and charges the batches
+// in order, up to the first error, so the outcome does not depend on scheduling.
 func (e *enumeration) all() error {
-	work := make(chan job)
-	results := make(chan batch)
-	stop := make(chan struct{})
-	var workers sync.WaitGroup
-	cores := runtime.GOMAXPROCS(0)
-	if e.search.options.rival {
-		cores = max(1, cores-1)
-	}
-	for range cores {
-		workers.Go(func() {
-			w := worker{search: e.search}
-			for j := range work {
-				results <- w.runRecovering(j)
-			}
-		})
-	}
-	bounded := false
-	go func() {
-		bounded = e.dispatch(work, stop)
-		close(work)
-		workers.Wait()
-		close(results)
+	ctx, cancel := context.WithCancel(e.search.ctx)
+	var running []*batch
+	defer func() {
+		cancel()
+		for _, b := range running {
+			b.job.Run() // waits for its end
+		}
 	}()
-	early := map[int]batch{} // by number: batches that arrived out of order
-	next := 0
-	var err error
-	var panicked any
-	stopped := false
-	for b := range results {
-		if b.err != nil && !stopped {
-			stopped = true
-			close(stop) // all earlier jobs have been dispatched
+	mergeUntil := func(left int) (err error) {
+		for err == nil && len(running) > left {
+			err = e.await(ctx, running[0])
+			running = running[1:]
 		}
-		early[b.number] = b
-		for b, ready := early[next]; ready && err == nil; b, ready = early[next] {
-			delete(early, next)
-			next++
-			e.merge(b)
-			err, panicked = b.err, b.panicked
+		return err
+	}
+	for b := range e.search.batches() {
+		b.job = meter.NewJob(ctx, meter.AnyLead, func(ctx context.Context) { b.run(ctx, e.search) })
+		go b.job.Run()
+		running = append(running, b)
+		if err := mergeUntil(runtime.GOMAXPROCS(0)); err != nil {
+			return err
 		}
 	}
-	if panicked != nil {
-		panic(panicked)
-	}
-	if err == nil && bounded {
-		err = errExecutionLimit
-	}
-	return err
+	return mergeUntil(0)
 }
 
-func (e *enumeration) merge(b batch) {
+// await charges a batch and merges its results.
+func (e *enumeration) await(ctx context.Context, b *batch) error {
+	meter.Charge(ctx, b.listed*listingWork)
+	if err := b.job.Wait(ctx); err != nil && meter.Limited(ctx) {
+		return err // the number of its runs depends on timing
+	}
+	e.merge(b)
+	return b.err
+}
+
+func (e *enumeration) merge(b *batch) {
 	e.search.verdict.Executions += b.executed
 	e.silent.intersect(b.silent)
 	e.misdirected = union(e.misdirected, b.misdirected)
@@ -160,96 +145,69 @@ func union(list, more []eval.Misdirected) []eval.Misdirected {
 	return slices.Compact(list)
 }
 
-// errPanicked stops the other workers when one panics.
-var errPanicked = errors.New("a worker panicked")
-
-// runRecovering runs a job and captures any panic, so that the caller's goroutine can re-raise it.
-func (w *worker) runRecovering(j job) (b batch) {
-	defer func() {
-		if p := recover(); p != nil {
-			b = batch{err: errPanicked, panicked: fmt.Sprintf("%v\n%s", p, debug.Stack())}
+// batches lists the selected scenarios. The last batch has an error if they exceed MaxExecutions.
+func (s *search) batches() iter.Seq[*batch] {
+	return func(yield func(*batch) bool) {
+		b := &batch{}
+		executions := 1 // the failure-free run
+		for sc := range s.options.Spec.Each(s.options.Nodes) {
+			b.listed++
+			if len(sc) > 0 && s.selects(sc) {
+				if executions == s.options.MaxExecutions {
+					b.err = errExecutionLimit
+					break
+				}
+				executions++
+				b.scenarios = append(b.scenarios, sc)
+			}
+			if len(b.scenarios) == batchSize || b.listed == maxListed {
+				if !yield(b) {
+					return
+				}
+				b = &batch{}
+			}
 		}
-		b.number = j.number
-	}()
-	return w.run(j.scenarios)
-}
-
-// dispatch sends the scenarios to the workers in chunks. It reports whether it hit MaxExecutions.
-func (e *enumeration) dispatch(work chan<- job, stop <-chan struct{}) (bounded bool) {
-	var j job
-	send := func() bool {
-		select {
-		case work <- j:
-			j = job{number: j.number + 1}
-			return true
-		case <-stop:
-			return false
-		}
-	}
-	dispatched := 0
-	for sc := range e.search.options.Spec.Each(e.search.options.Nodes) {
-		if !e.search.selects(sc) {
-			continue
-		}
-		dispatched++
-		if dispatched == 1 {
-			continue // the failure-free run has been executed
-		}
-		if limit := e.search.options.MaxExecutions; limit > 0 && dispatched > limit {
-			bounded = true
-			break
-		}
-		j.scenarios = append(j.scenarios, sc)
-		if len(j.scenarios) == chunkSize && !send() {
-			return false
+		if len(b.scenarios) > 0 || b.err != nil {
+			yield(b)
 		}
 	}
-	if len(j.scenarios) > 0 {
-		send()
-	}
-	return bounded
 }
 
-// worker runs scenarios in sequence, resuming each from the first round that differs from the last.
-type worker struct {
-	search *search
-	last   *eval.Run
-}
-
-func (w *worker) run(list []failure.Scenario) batch {
-	b := batch{silent: slices.Clone(w.search.options.Nodes)}
-	for _, sc := range list {
+// run runs the scenarios in sequence, resuming each from the first round that differs from the last.
+func (b *batch) run(ctx context.Context, s *search) {
+	b.silent = slices.Clone(s.options.Nodes)
+	var last *eval.Run
+	for _, sc := range b.scenarios {
 		var err error
-		if w.last == nil {
-			w.last, err = w.search.eval.Run(w.search.ctx, w.search.options.Spec, sc)
+		if last == nil {
+			last, err = s.eval.Run(ctx, s.options.Spec, sc)
 		} else {
-			w.last, err = w.search.eval.Resume(w.search.ctx, w.last, sc)
+			last, err = s.eval.Resume(ctx, last, sc)
 		}
 		if err != nil {
-			b.err, w.last = err, nil
-			return b
+			b.err = err
+			return
 		}
 		b.executed++
-		if (b.nonVacuous == nil || sc.Compare(b.nonVacuous) < 0) && w.search.checker.nonVacuous(w.last) {
+		if (b.nonVacuous == nil || sc.Compare(b.nonVacuous) < 0) && s.checker.nonVacuous(last) {
 			b.nonVacuous = sc
 		}
-		if o := w.last.Overflows(); len(o) > 0 && (b.overflow == nil || sc.Compare(b.overflow.scenario) < 0) {
+		if o := last.Overflows(); len(o) > 0 && (b.overflow == nil || sc.Compare(b.overflow.scenario) < 0) {
 			b.overflow = &reachedOverflow{sc, o[0]}
 		}
 		if len(b.silent) > 0 {
-			b.silent.intersect(w.last.Silent())
+			b.silent.intersect(last.Silent())
 		}
-		b.misdirected = union(b.misdirected, w.last.Misdirected())
-		violated := w.search.checker.violated(w.last)
-		if w.search.withdraws(Judged{Run: w.last, Violated: violated}) {
+		b.misdirected = union(b.misdirected, last.Misdirected())
+		violated := s.checker.violated(last)
+		if s.withdraws(Judged{Run: last, Violated: violated}) {
 			b.err = errWithdrawn
-			return b
+			return
 		}
 		if len(violated) > 0 {
-			b.bad = append(b.bad, Judged{Scenario: sc, Violated: violated, Vacuous: !w.search.checker.nonVacuous(w.last)})
+			b.bad = append(b.bad, Judged{Scenario: sc, Violated: violated, Vacuous: !s.checker.nonVacuous(last)})
 		}
 	}
-	return b
 }
 
 // record keeps a violating run if it is the first by failure.Scenario.Compare or Options.All is set.

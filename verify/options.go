@@ -113,7 +113,7 @@ type Options struct {
 	raceAlways     bool // for tests: start the rivals at once
 	satSweepAlways bool // for tests: apply SAT sweeping and the symmetry of queues even to small problems
 
-	// Progress, if set, receives progress events, all from one goroutine.
+	// Progress, if set, receives progress events, one at a time.
 	Progress func(Event)
 }
 

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"runtime"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"molly/datalog"
@@ -309,21 +309,46 @@ func TestRaceReportsPanics(t *testing.T) {
 	_, _ = verify.Verify(t.Context(), p.Datalog(), verify.RacingAtOnce(o))
 }
 
-// A proof reserves work only while it is prepared. That must not count toward limits such as --effort.
-func TestProofReservesWork(t *testing.T) {
-	_, o := problem(t, "// molly: eot=12 eff=10 crashes=0 nodes=a,b,c"+broadcast)
-	var plain, charged, most, last meter.Work
-	var reserved atomic.Int64
-	if _, err := o.Prover(meter.Counting(t.Context(), &plain)); err != nil {
-		t.Fatal(err)
-	}
-	proof, err := o.Prover(meter.With(meter.WithReservations(t.Context(), &reserved), func(work meter.Work) {
-		charged += work
-		last = reserved.Load()
-		most = max(most, last)
-	}))
-	if err != nil || !proof.Holds || charged != plain || most == 0 || last != 0 {
-		t.Errorf("%+v, %v: charged %d, want %d; reserved %d, finally %d", proof, err, charged, plain, most, last)
+// The winner and every charge are the same on any number of cores, also if a limit ends the race.
+func TestRaceIsDeterministic(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
+	const history = `
+		bits(N, 0) :- boot(N);
+		beat(M, N)@async :- member(N, M);
+		bits(N, 4 * B + K)@next :- bits(N, B), K == count<M : beat(N, M)>;
+		never("negative") :- bits(_, B), B < 0;`
+	const phases = `
+		phase(N, 0) :- boot(N);
+		beat(M, N)@async :- member(N, M);
+		phase(N, (P + K) % 5)@next :- phase(N, P), K == count<M : beat(N, M)>;
+		never("out of range") :- phase(_, P), P > 4;`
+	for winner, source := range map[verify.Strategy]string{
+		verify.Symbolic: "// molly: eot=12 eff=12 crashes=0 nodes=a,b,c" + broadcast,
+		verify.IC3:      "// molly: eot=300 eff=299 crashes=0 nodes=a,b" + phases,
+		verify.Classes:  "// molly: eot=20 eff=0 crashes=2 nodes=a,b,c" + history,
+	} {
+		p, o := problem(t, source)
+		run := func(cores int, limit meter.Work) (v *verify.Verdict, text string, total meter.Work) {
+			runtime.GOMAXPROCS(cores)
+			var charges []meter.Work
+			ctx, cancel := meter.WithLimit(meter.With(t.Context(), func(work meter.Work) {
+				charges = append(charges, work)
+				total += work
+			}), limit)
+			defer cancel()
+			v, err := verify.Verify(ctx, p.Datalog(), verify.RacingAtOnce(o))
+			return v, fmt.Sprint(v.Strategy, v.Executions, result(v, err), charges), total
+		}
+		v, _, total := run(2, 10*meter.Second)
+		if v.Strategy != winner || !v.Complete {
+			t.Errorf("%s by %v, want a win of %v", v.Kind, v.Strategy, winner)
+		}
+		for _, limit := range []meter.Work{total / 2, total} {
+			_, want, _ := run(1, limit)
+			if _, got, _ := run(4, limit); got != want {
+				t.Errorf("%v within %d:\none core: %s\nfour cores: %s", winner, limit, want, got)
+			}
+		}
 	}
 }
 

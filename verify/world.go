@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/hazard/solver"
 )
 
 // A World is a caching evaluator for a program under a failure model, shared by searches and
@@ -63,9 +64,13 @@ func newWorld(p *datalog.Program, o Options, evalOptions eval.Options) (*World, 
 	return worldOf(p, o, evalOptions)
 }
 
-// sibling returns a World for another goroutine. It shares only the failure-free run with w.
+// sibling returns a World for a rival search. It shares only the failure-free run with w.
 func (w *World) sibling() *World {
-	other, err := worldOf(w.program, w.options, w.evalOptions)
+	o := w.options
+	if o.Solver == solver.Gophersat { // it solves one query at a time, and that of w may be suspended
+		o.Solver = solver.CDCL
+	}
+	other, err := worldOf(w.program, o, w.evalOptions)
 	if err != nil {
 		panic(err) // it has succeeded for w
 	}

@@ -15,6 +15,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"molly/internal/base/meter"
 )
 
 // firstExternal is the number of the first backend that [External] returns.
@@ -84,7 +86,9 @@ func (c command) run(
 	}
 	cmd := exec.CommandContext(ctx, c[0], args...)
 	cmd.WaitDelay = 100 * time.Millisecond // a wrapper script's child may keep the pipes open
-	out, failure := cmd.Output()
+	var out []byte
+	var failure error
+	meter.Await(ctx, func() { out, failure = cmd.Output() })
 	if ctx.Err() != nil {
 		return nil, "", context.Cause(ctx)
 	}

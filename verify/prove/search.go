@@ -31,14 +31,29 @@ type search struct {
 // and the circuit cannot grow once the prover exists.
 const window = 4
 
-// proofPerPreparation is the typical ratio of a large proof's work to that of building, simulating and
-// seeding its system. In a race, it holds back a proof that would exceed its allowance anyway.
-const proofPerPreparation = 5
+// A large proof takes about proofPerPreparation times the work of building, simulating and seeding
+// its system.
+const (
+	proofPerPreparation = 5
+	longPreparation     = meter.Second
+)
+
+// preparing returns the context for that preparation. If the proof competes with a bounded search,
+// work beyond longPreparation counts several times, which holds back a proof that will hardly win.
+func (h *search) preparing(ctx context.Context) context.Context {
+	var total meter.Work
+	return meter.With(ctx, func(work meter.Work) {
+		total += work
+		if h.available != nil && total > longPreparation {
+			work *= proofPerPreparation
+		}
+		meter.Charge(ctx, work)
+	})
+}
 
 func (h *search) run(ctx context.Context) error {
 	var escaping ic3.Trace
-	preparing, prepared := meter.Reserving(ctx, proofPerPreparation)
-	defer prepared()
+	preparing := h.preparing(ctx)
 	for {
 		s, err := h.model.build(preparing)
 		if err != nil {
@@ -50,7 +65,7 @@ func (h *search) run(ctx context.Context) error {
 			if err = h.review(ctx, s, v); err == nil && !h.decided() {
 				var prover *race
 				prover, err = s.prepare(preparing, h.result.Recovery)
-				prepared()
+				preparing = h.preparing(ctx)
 				if err == nil {
 					v.escape, v.escapes, err = h.decide(ctx, s, prover)
 				}

@@ -52,7 +52,7 @@ func Interleave(parent context.Context, tasks ...Task) {
 // coroutine is the state of a Task.
 type coroutine struct {
 	share  func() Work
-	left   Work // of the current turn; negative while the task is suspended
+	left   Work // of the current turn; not positive while the task is suspended
 	resume func() (struct{}, bool)
 	stop   func()
 	ended  bool
@@ -60,15 +60,30 @@ type coroutine struct {
 
 func newCoroutine(ctx context.Context, endAll func(), task Task) *coroutine {
 	c := &coroutine{share: task.Share}
-	c.resume, c.stop = iter.Pull(func(yield func(struct{}) bool) {
-		count := func(work Work) {
-			Charge(ctx, work)
-			c.left -= work
-			if c.left < 0 && ctx.Err() == nil && !yield(struct{}{}) {
+	c.resume, c.stop = iter.Pull(func(suspend func(struct{}) bool) {
+		defer func() {
+			if p := recover(); p != nil {
+				panic(withStack(p))
+			}
+		}()
+		endTurn := func() {
+			if ctx.Err() == nil && !suspend(struct{}{}) {
 				endAll() // another task has panicked
 			}
 		}
-		if ctx.Err() == nil && task.Run(With(ctx, count)) {
+		count := func(work Work) {
+			Charge(ctx, work)
+			c.left -= work
+			if c.left < 0 {
+				endTurn()
+			}
+		}
+		idle := func() {
+			yield(ctx)
+			c.left = 0
+			endTurn()
+		}
+		if ctx.Err() == nil && task.Run(withYield(With(ctx, count), idle)) {
 			endAll()
 		}
 	})

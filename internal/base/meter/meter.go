@@ -2,10 +2,7 @@
 // is the same in every run, so decisions that depend on it are reproducible.
 package meter
 
-import (
-	"context"
-	"sync/atomic"
-)
+import "context"
 
 // Work is an amount of computation. The unit is one step of the SAT solver.
 type Work = int64
@@ -27,28 +24,6 @@ func Counting(ctx context.Context, total *Work) context.Context {
 		*total += work
 		Charge(ctx, work)
 	})
-}
-
-type reservationKey struct{}
-
-// WithReservations returns a context in which [Reserving] keeps total up to date.
-func WithReservations(ctx context.Context, total *atomic.Int64) context.Context {
-	return context.WithValue(ctx, reservationKey{}, total)
-}
-
-// Reserving returns a context for the first part of a task that takes factor times as much work in
-// all. Until release is called, it reserves the rest, so that a meter can hold back a task that
-// could not finish. A reservation is not charged.
-func Reserving(ctx context.Context, factor Work) (_ context.Context, release func()) {
-	total, wanted := ctx.Value(reservationKey{}).(*atomic.Int64)
-	if !wanted {
-		return ctx, func() {}
-	}
-	count := func(work Work) {
-		total.Add((factor - 1) * work)
-		Charge(ctx, work)
-	}
-	return With(ctx, count), func() { total.Store(0) }
 }
 
 type favoredKey struct{}

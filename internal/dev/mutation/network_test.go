@@ -33,12 +33,12 @@ var network = []mutant{
 var race = []mutant{
 	{
 		name: "an explanation depends on the winner of a race with the enumeration", file: "verify/race.go",
-		old: "if w.contested || r.proving &&", new: "if r.proving &&",
+		old: "if w.contested || provable", new: "if provable",
 		packages: "./verify",
 	},
 	{
 		name: "an explanation depends on the winner of a race with IC3", file: "verify/race.go",
-		old: "if w.contested || r.proving &&", new: "if w.contested || false &&",
+		old: "if w.contested || provable", new: "if w.contested || false && provable",
 		packages: "./verify",
 	},
 	{
