@@ -24,6 +24,9 @@ func (ds Diagnostics) Doubt() string {
 		"racing-updates", "key-conflict",
 	}
 	for _, d := range ds {
+		if d.Hint == report.NamedLocationHint {
+			continue
+		}
 		if slices.Contains(doubtful, d.Code) || d.Hint == report.UnusedInvariantHint {
 			if !d.Pos.IsValid() {
 				return d.Message

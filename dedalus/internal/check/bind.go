@@ -9,6 +9,7 @@ import (
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/form/count"
 	"molly/dedalus/internal/form/disjunction"
+	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
 )
 
@@ -64,6 +65,8 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 				hint := hint
 				if e == v && instead != "" && hasString(u, v.Name) {
 					hint += fmt.Sprintf(", or `%q` to match that string", v.Name)
+				} else if onlyNamesLocation(c, v) {
+					hint = report.NamedLocationHint
 				}
 				u.Warn(v.Span, "single-use", fmt.Sprintf("the variable %s is used only once", v.Name), hint)
 				if e == v {
@@ -82,6 +85,26 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 			once(a, "use `_` to match any value", "_")
 		}
 	}
+}
+
+// onlyNamesLocation reports whether a single-use variable is the location of a rule, and no other atom
+// binds a further variable. It could be a misspelling of such a variable, which would remove a join.
+func onlyNamesLocation(c *ast.Clause, v *ast.Expr) bool {
+	if c.Location() != v {
+		return false
+	}
+	isFurther := func(a *ast.Expr) bool {
+		inHome := slices.ContainsFunc(c.Home().Args, func(b *ast.Expr) bool { return ast.SameTerm(a, b) })
+		return a.Kind == datalog.Variable && !inHome
+	}
+	for _, variant := range c.Combinations() {
+		for _, l := range variant.Body {
+			if l.Kind == datalog.Positive && slices.ContainsFunc(l.Atom.Args, isFurther) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // hasString reports whether a fact or a head has a string. Other languages write such values without quotes.
