@@ -75,7 +75,9 @@ func (p *Program) listInputs(ctx context.Context, nodes []string, spec failure.S
 	}
 	refinable := !p.coarse && spec.EOT > 0
 	if refinable && p.Queues == nil {
-		if list, err := attempt(newDomains(ctx, p, nodes, spec, fewInputs), fewInputs); err == nil || ctx.Err() != nil {
+		columns := newDomains(ctx, p, nodes, spec, fewInputs)
+		columns.brief = true
+		if list, err := attempt(columns, fewInputs); err == nil || ctx.Err() != nil {
 			return list, err
 		}
 	}

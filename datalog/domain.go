@@ -10,6 +10,10 @@ import (
 // maxDomainWork bounds the number of values that the analysis of one program visits.
 const maxDomainWork = 100_000_000
 
+// briefPasses bounds the passes over the rules in one round of a brief analysis. A longer recursion
+// usually counts up to maxDomain, because its end depends on negation or on whole tuples.
+const briefPasses = 32
+
 // domains over-approximates, round by round, the tuples that the options of choose and may rules
 // depend on. It ignores negation and the correlation between columns other than the location.
 type domains struct {
@@ -22,6 +26,7 @@ type domains struct {
 	tables   map[[2]int]table  // by relation and round
 	counts   map[[2]int]domain // by rule and column: the values counted so far
 	messages *messages         // nil unless the network is asynchronous
+	brief    bool              // another analysis follows if this one fails
 }
 
 func newDomains(ctx context.Context, p *Program, nodes []string, spec failure.Spec, messageFaults int) *domains {
@@ -119,7 +124,11 @@ func (d *domains) settle(now int) {
 	fired := make([]int, len(p.Rules))     // by rule: the step at which it last fired
 	grown := make([]int, len(p.Relations)) // by relation: the step at which it last grew
 	step := 0
-	for grew := true; grew && !d.exhausted(); {
+	for pass, grew := 0, true; grew && !d.exhausted(); pass++ {
+		if d.brief && pass == briefPasses {
+			d.giveUp(maxDomainWork)
+			return
+		}
 		grew = false
 		for i := range p.Rules {
 			r := &p.Rules[i]

@@ -33,6 +33,12 @@ func (e *effort) exceeds(limit int) bool {
 	return e.ended || e.work > limit
 }
 
+// giveUp makes the analysis exceed its limit, without charging for that.
+func (e *effort) giveUp(limit int) {
+	e.work += limit + 1
+	e.charged += limit + 1
+}
+
 func (e *effort) spend(steps int) (ended bool) {
 	e.other += steps
 	return e.exceeds(math.MaxInt)

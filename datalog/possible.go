@@ -69,8 +69,7 @@ func newPossibilities(ctx context.Context, p *Program, nodes []string, spec fail
 	x.needed = p.Cone(roots, nil)
 	var cycles []*CycleError
 	if x.strata, cycles = Stratify(len(p.Relations), append(p.Dependencies(), extra...)); cycles != nil {
-		x.work = maxPossibleWork + 1 // options that depend on the absence of their own inputs
-		x.charged = x.work
+		x.giveUp(maxPossibleWork) // options that depend on the absence of their own inputs
 	}
 	x.plans = make([][]*plan, len(p.Relations))
 	guards := newGuards(p)

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/failure"
+	"molly/internal/base/meter"
 )
 
 // The inputs follow the tuples that can occur, not the product of their columns.
@@ -27,6 +29,8 @@ func TestInputsFollowPossibleTuples(t *testing.T) {
 		"more receivers than a column has values": {`// molly: eot=3 eff=2 async=yes
 			role server = "s"; role client = "c1..c600";
 			go(server)@1; m(C)@async :- go(_S), client(C);`, 600},
+		"a message after a long recursion": {`// molly: eot=3 eff=2 nodes=a,b async=yes
+			n("a", 0)@1; n(N, K + 1) :- n(N, K), K < 100; m("b", K)@async :- n("a", K), K > 98;`, 2},
 		"a sum": {`// molly: eot=1 eff=0 nodes=a
 			w("a", 1)@1; may w("a", 2)@1; total(N, sum<K>) :- w(N, K); pick(N, choose<K>) :- total(N, K);`, 2},
 		"a guard in another rule": {`// molly: eot=10 eff=0 nodes=a,b
@@ -53,5 +57,35 @@ func TestInputsFollowPossibleTuples(t *testing.T) {
 				t.Errorf("%d tuples and times, want %d", got, c.want)
 			}
 		})
+	}
+}
+
+// The analysis of columns sees no end of most of these recursions, and must not follow them for long.
+func TestRecursionIsListedCheaply(t *testing.T) {
+	for _, rule := range []string{
+		`prefix(R, S) :- prefix(R, S - 1), log(R, S);`,
+		`prefix(R, S + 1) :- prefix(R, S), log(R, S + 1);`,
+		`prefix(R, S + 1) :- prefix(R, S), log(R, T), T - S == 1;`,
+		`prefix(R, S + 1) :- prefix(R, S), 2 * S < 4;`,
+		`prefix(R, S + 1) :- prefix(R, S), notin last(R, S);`,
+	} {
+		for reader, want := range map[string]int{
+			`may ack(R, S) :- prefix(R, S);`: 3,
+			`may ack(R) :- prefix(R, 2);`:    1,
+		} {
+			const facts = `log("a", 1)@1..; log("a", 2)@1..; last("a", 2)@1..; prefix("a", 0)@1..;`
+			p, found := dedalus.ParseString("prefix.ded", facts+rule+reader)
+			if p == nil {
+				t.Fatal(found.Errors())
+			}
+			ctx, cancel := meter.WithLimit(t.Context(), meter.Second/200)
+			listed, err := p.Datalog().WithChoicesContext(ctx, []string{"a"}, failure.Spec{EOT: 10})
+			cancel()
+			if err != nil {
+				t.Errorf("%s %s: %v", rule, reader, err)
+			} else if got := len(listed.Choices().List()); got != want {
+				t.Errorf("%s %s: %d inputs, want %d", rule, reader, got, want)
+			}
+		}
 	}
 }
