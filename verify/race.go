@@ -18,6 +18,7 @@ const (
 	proofAllowance = 5 * meter.Second
 	proofShare     = 8
 	proofOverhead  = 2 // IC3 spends half of its time outside the solver
+	provedTurns    = 4 // with a proof, IC3 rarely loses
 	// proofLead is how far the proof, which has the second core, may be ahead of its turns.
 	proofLead = meter.Second / 4
 	// The symbolic search waits for IC3 for one part in yieldShare of the work that it still needs.
@@ -38,6 +39,7 @@ type race struct {
 	world   *World
 	options Options
 	turn    meter.Work
+	even    bool     // equal turns from the start, because the search for a warning has little work
 	winner  *Verdict // of a rival
 
 	// The symbolic search.
@@ -47,6 +49,7 @@ type race struct {
 	ahead      meter.Work // the work of the remaining rounds, if each costs as much as that one
 	expected   meter.Work // the largest sum of work and ahead so far
 	waited     meter.Work // the work of IC3 for which it has waited
+	patience   meter.Work // the limit of waited
 	grounded   bool       // its evaluation is complete
 	witnessing bool       // it has only witnesses left to find
 	confirmed  bool       // it has a counterexample
@@ -79,7 +82,7 @@ func (w *World) race(ctx context.Context, o Options) (v *Verdict, err error) {
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	r := &race{world: w, options: o, turn: meter.Quantum}
+	r := &race{world: w, options: o, turn: meter.Quantum, even: o.verdictOnly}
 	if o.raceAlways {
 		_, _ = w.Free(ctx) // decide reports the error
 		r.turn = 100
@@ -124,7 +127,10 @@ func (r *race) observe(e Event) {
 	case Grounded:
 		r.grounded = true
 	case Grounding:
-		r.ahead = (r.work - r.rounds) * meter.Work(e.Growth.EOT-e.Growth.Time)
+		left := meter.Work(e.Growth.EOT - e.Growth.Time)
+		r.ahead = (r.work - r.rounds) * left
+		average := r.work / meter.Work(e.Growth.Time) // a small round may charge nothing
+		r.patience = max(r.ahead, average*left) / yieldShare
 		r.rounds = r.work
 	}
 	r.safeUntil = max(r.safeUntil, e.SafeUntil)
@@ -142,8 +148,7 @@ func (r *race) advance(ctx context.Context, work meter.Work) {
 	if r.grounded || sweeping {
 		r.solving += work
 	}
-	// The search for a warning can have less work than the head start.
-	if r.work >= headStart || r.ahead >= longSearch || r.options.verdictOnly {
+	if r.work >= headStart || r.ahead >= longSearch || r.even {
 		r.admitRivals(ctx, r.work)
 	}
 	meter.Charge(ctx, work)
@@ -167,8 +172,8 @@ func (r *race) admitRivals(ctx context.Context, work meter.Work) {
 func (r *race) symbolicTurn() meter.Work {
 	proofTurn := r.proofTurn()
 	forEnumeration := r.enumeration == searching && r.ahead > r.cost.work
-	forProof := proofTurn > 0 && (r.proof == hasWholeModel || r.waited < r.ahead/yieldShare)
-	r.waiting = forEnumeration || forProof
+	forProof := proofTurn > 0 && (r.proof == hasWholeModel || r.waited < r.patience)
+	r.waiting = (forEnumeration || forProof) && !r.even
 	if !r.waiting {
 		return r.turn
 	}
@@ -195,10 +200,12 @@ func (r *race) proofTurn() meter.Work {
 	switch {
 	case r.enumeration == searching:
 		return 0
+	case r.proof == searching && r.even:
+		return r.turn
 	case r.proof == searching && r.proofWork <= allowance:
 		return r.turn / proofOverhead
 	case r.proof == proved, r.proof == hasWholeModel:
-		return r.turn
+		return provedTurns * r.turn
 	}
 	return 0
 }

@@ -24,7 +24,7 @@ func TestWitnessesGoToIC3(t *testing.T) {
 
 // If the symbolic search gets there first, IC3 waits until that search ends.
 func TestWitnessesGoToSymbolicSearch(t *testing.T) {
-	r := &race{turn: meter.Quantum, proof: proved, witnessing: true, ahead: meter.Second}
+	r := &race{turn: meter.Quantum, proof: proved, witnessing: true, patience: meter.Second}
 	r.claimWitnesses()
 	if r.proofTurn() > 0 {
 		t.Fatal("IC3 repeats the queries of the symbolic search")
