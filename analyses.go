@@ -41,40 +41,39 @@ func (q *Question) Verify(ctx context.Context, o Search) (*Verdict, error) {
 	return v, err
 }
 
-func (q *Question) verdict(ctx context.Context, o Search) (v *Verdict, err error) {
+func (q *Question) verdict(ctx context.Context, o Search) (*Verdict, error) {
 	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
 		return q.chosenVerdict(), nil
 	}
 	if q.stopped != nil {
-		return new(*q.stopped.verdict), q.stopped.err
+		return new(*q.stopped.Verdict), q.stopped.Limit
 	}
+	v, err := q.decide(ctx, o)
+	lost := (v != nil && v.Kind == verify.Unknown) || (v == nil && (ctx.Err() != nil || decide.TooLarge(err)))
+	if q.Choice != nil && err != nil && lost { // a limit has ended the search for all counterexamples before the first
+		v = q.chosenVerdict()
+		v.Complete, v.Salvaged = false, true
+		v.Reason = decide.DescribeLimit(err)
+	}
+	return v, err
+}
+
+// decide searches under the bounds of q, and keeps the evaluation for explanations.
+func (q *Question) decide(ctx context.Context, o Search) (*Verdict, error) {
 	w, err := q.searchAll(ctx)
 	if err != nil {
 		return nil, err
 	}
 	o.Properties, o.Prover = true, q.prover()
-	if o.Strategy != verify.Auto || o.All || o.MaxExecutions > 0 {
-		return w.Verify(ctx, o)
+	model := q.options()
+	model.Strategy, model.MaxExecutions = o.Strategy, o.MaxExecutions
+	exact := func(ctx context.Context) (*Verdict, error) { return w.Verify(ctx, o) }
+	// With the program of w, the finding of a random run has the numbers of its inputs.
+	answer, err := decide.Decide(ctx, decide.Given(w.Program(), model, exact), decide.Options{})
+	if err != nil {
+		return nil, err
 	}
-	problem := q.problem()
-	problem.Program = w.Program() // so that a finding has the numbers of its inputs
-	answer, failed := decide.Fallback(ctx, problem, func() error {
-		v, err = w.Verify(ctx, o)
-		if v != nil && len(v.Findings) > 0 {
-			return nil
-		}
-		return err
-	})
-	switch {
-	case failed != nil:
-		return nil, failed
-	case answer == nil || v == nil:
-	case answer.Verdict.Kind == verify.Counterexample:
-		answer.Verdict.Spec, v = v.Spec, answer.Verdict
-	default:
-		v.Simulated = answer.Verdict.Simulated
-	}
-	return v, err
+	return answer.Verdict, answer.Limit
 }
 
 // prover returns the prover for the strategies IC3 and Auto.

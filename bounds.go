@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/decide"
+	"molly/internal/spec/admissible"
 	"molly/verify"
 )
 
@@ -29,12 +31,22 @@ type (
 //
 // It fails like Program.Question, or with a *BoundsError.
 func (p *Program) Choose(ctx context.Context, o Options, how ChooseOptions) (*Question, error) {
+	start := time.Now()
+	q, err := p.choose(ctx, o, how)
+	if err != nil {
+		return nil, err
+	}
+	q.Elapsed = time.Since(start)
+	return q, nil
+}
+
+func (p *Program) choose(ctx context.Context, o Options, how ChooseOptions) (*Question, error) {
 	problem, err := p.openProblem(o)
 	if err != nil {
 		return nil, err
 	}
 	if problem == nil {
-		return p.underGivenBounds(ctx, o, how)
+		return p.underGivenBounds(ctx, o)
 	}
 	choice, err := decide.Decide(ctx, *problem, how)
 	if err != nil {
@@ -99,9 +111,8 @@ func (p *Program) chosen(ctx context.Context, o Options, spec Spec, list lister)
 // excludedFaults returns the warnings about kinds of faults that are enabled, but that no choice of the
 // open bounds admits, such as restarts under eff=0.
 func (p *Program) excludedFaults(ctx context.Context, o Options, eot int) dedalus.Diagnostics {
-	const leastEFF = 4 // it admits the shortest fault of every kind
 	own := p.Settings()
-	o.EOT = cmp.Or(o.EOT, own.EOT, new(max(eot, leastEFF)))
+	o.EOT = cmp.Or(o.EOT, own.EOT, new(max(eot, admissible.LeastEFF)))
 	o.EFF = cmp.Or(o.EFF, own.EFF, o.EOT)
 	widest, err := p.question(o, func(p *datalog.Program, s dedalus.Setting) (*datalog.Program, error) {
 		if slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool { return r.Choice != nil && r.Choice.Fault.IsDeclared() }) {
@@ -117,31 +128,25 @@ func (p *Program) excludedFaults(ctx context.Context, o Options, eot int) dedalu
 
 func isInadmissible(d dedalus.Diagnostic) bool { return d.Code == "inadmissible" }
 
-// stoppedListing is the result of a search that could not begin.
-type stoppedListing struct {
-	verdict *Verdict
-	err     error
-}
-
 // underGivenBounds is Program.Question for a search. If the inputs are too many to list, random runs
 // replace that search, and the Question holds their result.
-func (p *Program) underGivenBounds(ctx context.Context, o Options, how ChooseOptions) (q *Question, err error) {
+func (p *Program) underGivenBounds(ctx context.Context, o Options) (q *Question, err error) {
 	unbound, err := p.unboundQuestion(o)
-	if err != nil || how.Modest {
-		return p.keepingCounterexamples(ctx, o)
+	if err != nil {
+		return nil, err
 	}
-	answer, failed := decide.Fallback(ctx, unbound.problem(), func() error {
+	model := unbound.options()
+	model.Strategy = verify.Auto
+	list := func(ctx context.Context) (_ *Verdict, err error) {
 		q, err = p.keepingCounterexamples(ctx, o)
-		return err
-	})
-	if failed != nil {
-		return nil, failed
-	} else if answer == nil {
+		return nil, err
+	}
+	answer, err := decide.Decide(ctx, decide.Given(p.Datalog(), model, list), decide.Options{})
+	if err != nil || q != nil {
 		return q, err
 	}
-	stopped := &stoppedListing{answer.Verdict, answer.Limit}
 	if q, err = p.question(o, known(answer.Bound)); err == nil {
-		q.stopped, answer.Verdict.Spec = stopped, q.Spec
+		q.stopped, answer.Verdict.Spec = answer, q.Spec
 	}
 	return q, err
 }
@@ -175,9 +180,6 @@ func (q *Question) chosenVerdict() *Verdict {
 	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(w verify.Warning) bool {
 		return w.Code == "silent-node" && !q.boundsMatter()
 	})
-	if v.Kind == verify.Certified && q.Choice.Proof == nil && len(q.Program.Inadmissible(q.Setting)) > len(q.excluded) {
-		v.Insufficient = cmp.Or(v.Insufficient, "the largest bounds that were checked are too small for some kind of fault")
-	}
 	return &v
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"molly/datalog"
 	"molly/dedalus"
@@ -14,6 +15,7 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/base/nearest"
 	"molly/internal/base/setting"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
@@ -81,11 +83,13 @@ type Question struct {
 	// Chosen means that Molly has chosen EOT or EFF. If [Program.Choose] did, Choice has its result.
 	Chosen bool
 	Choice *Choice
+	// Elapsed is the wall-clock time of [Program.Choose], which under given bounds lists the inputs.
+	Elapsed time.Duration
 
 	source   *Program            // Program without the faults and inputs of the failure model
 	excluded dedalus.Diagnostics // see excludedFaults
 	complete *Question           // see listed
-	stopped  *stoppedListing     // set if Choose could not list the inputs under given bounds
+	stopped  *decide.Answer      // set if Choose could not list the inputs under given bounds
 	choseEOT bool                // Chosen applies to EOT, not only to EFF
 	effOfRun bool                // EFF was chosen only to admit the faults of one run
 
@@ -170,6 +174,9 @@ func (q *Question) under(s Spec, list lister) (*Question, error) {
 func (q *Question) listed(ctx context.Context) (_ *Question, err error) {
 	if !q.Datalog().Unlisted() {
 		return q, nil
+	}
+	if q.stopped != nil {
+		return nil, q.stopped.Limit
 	}
 	if q.complete == nil {
 		q.complete, err = q.under(q.Spec, allInputs(ctx))

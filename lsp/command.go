@@ -13,6 +13,7 @@ import (
 
 	"molly"
 	"molly/export/text"
+	"molly/hazard/solver"
 	"molly/internal/base/memlimit"
 	"molly/internal/front/verification"
 )
@@ -106,6 +107,7 @@ func (q *request) question(uri string) (*molly.Question, *document, error) {
 }
 
 func (q *request) choose(p *molly.Program, o molly.Options, how molly.ChooseOptions) (*molly.Question, error) {
+	o.Solver = solver.CDCL // as on the command line
 	ask, err := p.Choose(q.ctx, o, how)
 	if err != nil {
 		return nil, cmp.Or(context.Cause(q.ctx), errors.New(text.SettingError(err)))
@@ -149,7 +151,7 @@ func (q *request) verify(t target) (string, error) {
 
 // verdict verifies q and formats the verdict.
 func verdict(ctx context.Context, q *molly.Question) (string, error) {
-	r := verification.Run(ctx, q, verification.Warnings(q), molly.Search{Earliest: true})
+	r := verification.Run(ctx, q, verification.Warnings(q), verification.Default())
 	if ended := context.Cause(ctx); ended != nil {
 		return "", ended
 	}

@@ -11,8 +11,10 @@ import (
 	"time"
 
 	"molly"
+	"molly/hazard/solver"
 	"molly/internal/base/memlimit"
 	"molly/internal/base/numeral"
+	"molly/internal/front/verification"
 	"molly/verify"
 	"molly/verify/expect"
 )
@@ -217,12 +219,12 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	text := p.canonical() + p.loaded.Unchecked() // a lint:ignore comment can change the verdict
 	if at := p.loaded.Settings().Pos; at.IsValid() {
 		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
-			q, err := p.loaded.Choose(ctx, molly.Options{}, molly.ChooseOptions{})
+			q, err := p.loaded.Choose(ctx, molly.Options{Solver: solver.CDCL}, molly.ChooseOptions{})
 			if err != nil {
 				return "", err
 			}
-			v, err := q.Verify(ctx, molly.Search{Earliest: true})
-			if err != nil {
+			v, err := q.Verify(ctx, verification.Default())
+			if refuted := v != nil && len(v.Findings) > 0; err != nil && !refuted {
 				return "", err
 			}
 			if q.Choice != nil && q.Choice.Proof != nil && v.Grade() == verify.GradePass {

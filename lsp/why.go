@@ -71,11 +71,11 @@ func (q *request) explain(t target, holds bool) (string, error) {
 			break
 		}
 		if t.Faults == nil && i == 0 {
-			v, err := ask.Verify(q.ctx, molly.Search{Earliest: true})
+			v, _ := ask.Verify(q.ctx, verification.Default()) // an error leaves the failure-free run
 			if ended := context.Cause(q.ctx); ended != nil {
 				return "", ended
 			}
-			if err == nil && v.Kind == verify.Counterexample {
+			if v != nil && v.Kind == verify.Counterexample {
 				scenarios = append(scenarios, v.Findings[0].Scenario)
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"molly"
 	"molly/dedalus"
+	"molly/hazard/solver"
 	"molly/internal/base/setting"
 	"molly/internal/front/verification"
 )
@@ -111,6 +112,7 @@ func (a commonInput) resolve(
 	if err != nil {
 		return nil, nil, err
 	}
+	o.Solver = solver.CDCL // as on the command line
 	q, err := choose(p, o)
 	if err != nil {
 		return nil, nil, err

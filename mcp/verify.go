@@ -9,7 +9,6 @@ import (
 	"molly/export/wire"
 	"molly/internal/front/process"
 	"molly/internal/front/verification"
-	"molly/verify"
 )
 
 type verifyInput struct {
@@ -39,7 +38,10 @@ func verifyTool(ctx context.Context, tell progress, in verifyInput) (answer, err
 	if err != nil {
 		return answer{}, err
 	}
-	r := verification.Run(ctx, q, warnings, molly.Search{Strategy: verify.Auto, All: in.All, Earliest: true, Progress: tell(ctx)})
+	search := verification.Default()
+	search.All = in.All
+	search.Progress = tell(ctx)
+	r := verification.Run(ctx, q, warnings, search)
 	if r.Verdict == nil {
 		return answer{}, withDiagnostics(q, warnings, r.Err)
 	}

@@ -24,7 +24,8 @@ type Cell struct {
 	// certified and the failure-free run is vacuous. It is set only in directly verified cells.
 	OnlyUnder failure.Scenario
 	// Scenario is, in a directly verified cell, the first counterexample (by
-	// failure.Scenario.Compare) or a scenario with an overflow.
+	// failure.Scenario.Compare) or a scenario with an overflow. Past a size limit, it can be the
+	// counterexample of a random run, which need not be minimal.
 	Scenario failure.Scenario
 	// From is the cell that implies this one because it has a superset or subset of its scenarios.
 	// It is nil if the cell was verified directly.

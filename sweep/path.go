@@ -100,7 +100,7 @@ func (w *walk) look(eot, eff, crashes int) (Cell, error) {
 	if c.Answer != Breaks {
 		return c, nil
 	}
-	never, err := w.sweep.horizons.ViolatesNever(w.ctx, c.Spec, c.Scenario)
+	never, err := w.sweep.violatesNever(w.ctx, c)
 	if never {
 		w.path.Minimal, err = &c, errNever
 	}

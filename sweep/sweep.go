@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
-	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
@@ -33,7 +33,7 @@ type Options struct {
 type Sweep struct {
 	program  *datalog.Program
 	options  Options
-	horizons *verify.Horizons
+	horizons *verify.Horizons // nil if the largest cell has too many inputs to list
 	traits   implies.Program
 	known    map[failure.Spec]Cell // by canonical failure model; see normal
 	asked    int
@@ -45,19 +45,16 @@ func New(p *datalog.Program, o Options) (*Sweep, error) {
 		return nil, fmt.Errorf("crashes from %d to %d: the first must not be larger", o.MinCrashes, o.MaxCrashes)
 	}
 	o.Verify.Spec.EOT, o.Verify.Spec.EFF, o.Verify.Spec.Crashes = o.MaxEOT, o.MaxEOT, o.MaxCrashes
-	p, err := p.WithChoices(o.Verify.Nodes, o.Verify.Spec)
-	if err != nil {
+	s := &Sweep{program: p, traits: implies.For(p, o.Verify.Nodes), known: map[failure.Spec]Cell{}}
+	listed, err := p.WithChoices(o.Verify.Nodes, o.Verify.Spec)
+	if err == nil {
+		s.program, o.Verify.Spec.Inputs = listed, listed.Choices()
+		s.horizons, err = verify.NewHorizons(listed, o.Verify)
+	}
+	if err != nil && !decide.TooLarge(err) {
 		return nil, err
 	}
-	o.Verify.Spec.Inputs = p.Choices()
-	h, err := verify.NewHorizons(p, o.Verify)
-	if err != nil {
-		return nil, err
-	}
-	s := &Sweep{
-		program: p, options: o, horizons: h,
-		traits: implies.For(p, o.Verify.Nodes), known: map[failure.Spec]Cell{},
-	}
+	s.options = o
 	for _, c := range o.Known {
 		c.Spec.Inputs = o.Verify.Spec.Inputs // journals do not store the inputs
 		s.known[normal(c.Spec)] = c
@@ -86,7 +83,7 @@ func (s *Sweep) decide(ctx context.Context, spec failure.Spec) (Cell, error) {
 	if c, ok := s.known[spec]; ok {
 		return c, nil
 	}
-	v, err := s.horizons.Verify(ctx, spec)
+	v, err := s.verify(ctx, spec)
 	c := Cell{Spec: spec}
 	var program *verify.ProgramError
 	switch {
@@ -107,6 +104,27 @@ func (s *Sweep) decide(ctx context.Context, spec failure.Spec) (Cell, error) {
 	return c, nil
 }
 
+// verify uses the shared evaluation or, at a size limit, every search of molly verify.
+func (s *Sweep) verify(ctx context.Context, spec failure.Spec) (*verify.Verdict, error) {
+	if s.horizons != nil {
+		if v, err := s.horizons.Verify(ctx, spec); !decide.TooLarge(err) {
+			return v, err
+		}
+	}
+	o := s.options.Verify
+	o.Spec, o.All = spec, false
+	return decide.Verify(ctx, decide.Given(s.program, o, nil))
+}
+
+// violatesNever reports whether no larger EOT can clear the counterexample of a cell.
+func (s *Sweep) violatesNever(ctx context.Context, c Cell) (bool, error) {
+	o := s.options.Verify
+	o.Spec = c.Spec
+	run, err := decide.Replay(ctx, s.program, o, c.Scenario)
+	final := func(v verify.Violation) bool { return v.Final(run.Run.Program()) }
+	return err == nil && slices.ContainsFunc(run.Violated, final), err
+}
+
 // recoversLater reports whether the faults of a cell are certified at some EOT beyond the largest. Its
 // work is limited, so false can also mean that this is unknown.
 func (s *Sweep) recoversLater(ctx context.Context, spec failure.Spec) bool {
@@ -121,6 +139,5 @@ func (s *Sweep) recoversLater(ctx context.Context, spec failure.Spec) bool {
 // IsBound reports whether an error is a cancellation, a time limit or a limit on the program's
 // size.
 func IsBound(err error) bool {
-	var limit *eval.LimitError
-	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) || errors.As(err, &limit)
+	return errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) || decide.TooLarge(err)
 }

@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/internal/front/verification"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/lamport"
@@ -220,12 +221,9 @@ func (f *drawFlags) check(c *cobra.Command) error {
 	return f.lineage.check(c)
 }
 
-// asVerify has the default options of molly verify, so that draw shows the same run.
-var asVerify = verify.Options{Strategy: verify.Auto, Earliest: true}
-
 // findCounterexample searches for the scenario to draw.
 func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) {
-	v, err := e.search(c.Context(), asVerify)
+	v, err := e.search(c.Context(), verification.Default())
 	switch {
 	case v == nil:
 		return nil, e.failed(err)

@@ -15,6 +15,7 @@ import (
 	"molly/failure"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
+	"molly/internal/front/verification"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/lineage"
@@ -129,7 +130,7 @@ func (e *session) findWitness(ctx context.Context) (failure.Scenario, error) {
 	if n := len(e.Datalog().Claims()); n > 1 {
 		return nil, usageError("--invariant selects %d claims, but a figure shows the witness of one", n)
 	}
-	v, err := e.search(ctx, asVerify)
+	v, err := e.search(ctx, verification.Default())
 	if v == nil {
 		return nil, e.failed(err)
 	}

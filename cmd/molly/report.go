@@ -13,6 +13,7 @@ import (
 	"molly/export/text"
 	"molly/internal/base/atomicfile"
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
@@ -70,7 +71,12 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	}
 	f.warnUnused(c, e)
 	log := &sample.Log{Strategy: f.options.Strategy, Limit: f.limit}
-	v, searchErr := log.Search(ctx, f.options, e.search)
+	v, searchErr := log.Search(ctx, f.options, func(ctx context.Context, o verify.Options) (*verify.Verdict, error) {
+		// A solver that could not minimize one counterexample would not list them all.
+		o.All = e.Choice == nil || e.Choice.Verdict.Complete
+		f.options.All = o.All
+		return e.search(ctx, o)
+	})
 	if v == nil {
 		return e.failed(searchErr)
 	}
@@ -88,7 +94,7 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		return err
 	}
 	e.Show(e.warnings)
-	written := text.Written{Folder: f.dir, File: "index.html", Result: page.written}
+	written := text.Written{Folder: f.dir, File: "index.html", Result: page.written, Choice: e.Choice}
 	if f.prototype {
 		written.File = "runs.json"
 	}
@@ -101,7 +107,8 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	if err := text.Report(&e.Out, e.Program.Name(), v, written); err != nil {
 		return err
 	}
-	if searchErr != nil || page.written.Cut != nil || v.Inconclusive() != "" {
+	refutedPastLimit := len(v.Findings) > 0 && decide.TooLarge(searchErr)
+	if (searchErr != nil && !refutedPastLimit) || page.written.Cut != nil || v.Inconclusive() != "" {
 		return ended(exitInconclusive)
 	}
 	return nil

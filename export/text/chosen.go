@@ -10,7 +10,6 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
@@ -65,9 +64,9 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 			p.printf("The new node has only the facts that are stated for its role or for *.\n")
 		}
 	case f.Proof != nil && f.Proof.Grounds().Vacuous:
-		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", quiet+afterRecovery(f.Answer))
+		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", quiet+decide.AfterRecovery(f.Answer))
 	case f.Proof != nil:
-		p.printf("the spec holds for all bounds%s.\n", quiet+afterRecovery(f.Answer))
+		p.printf("the spec holds for all bounds%s.\n", quiet+decide.AfterRecovery(f.Answer))
 	default:
 		p.printf("a short search could not tell whether the spec holds beyond these bounds. " +
 			"Without eot and eff, verify searches longer.\n")
@@ -75,25 +74,10 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	return p.err
 }
 
-// afterRecovery states the recovery time of a proof, as the end of a sentence.
-func afterRecovery(a *decide.Answer) string {
-	faults := "message faults"
-	if a.Settled || a.Proof.Options.Spec.Crashes == 0 {
-		faults = "faults"
-	}
-	switch {
-	case a.Proof.Recovery > 0:
-		return fmt.Sprintf(", from %s after %s stop", numeral.Count(a.Proof.Recovery, "round"), faults)
-	case a.Settled:
-		return ", once faults stop"
-	}
-	return ""
-}
-
 // holdsAlways prints a proof that verify has found.
 func (p *printer) holdsAlways(s Subject, r Search) {
 	proof := Proof{Result: r.Choice.Proof, Doubt: r.Doubt, NoPass: r.Inconclusive()}
-	p.proofHeadline(s, proof, s.Name()+" holds for all bounds"+afterRecovery(r.Choice))
+	p.proofHeadline(s, proof, s.Name()+" holds for all bounds"+decide.AfterRecovery(r.Choice))
 	if len(proof.Properties) > 1 || proof.Grounds().Vacuous || r.OnlyClaims {
 		p.provedProperties(s, proof)
 	}

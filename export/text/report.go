@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/verify"
 	"molly/viz/sample"
 )
@@ -13,14 +14,15 @@ import (
 type Written struct {
 	Folder, File string // File is the page to open
 	sample.Result
-	Cut   string // why the report is incomplete, or ""
-	Early string // why the search ended early, or ""
+	Cut    string         // why the report is incomplete, or ""
+	Early  string         // why the search ended early, or ""
+	Choice *decide.Answer // nil unless Molly chose the bounds
 }
 
 // Report prints a summary of a report.
 func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
 	p := &printer{w: w}
-	p.printf("%s\n%s: %s\n", v.Describe(program), filepath.Join(r.Folder, r.File), numeral.Count(r.Shown, "execution"))
+	p.printf("%s\n%s: %s\n", decide.Describe(r.Choice, v, program), filepath.Join(r.Folder, r.File), numeral.Count(r.Shown, "execution"))
 	for _, sentence := range r.Without {
 		p.printf("  %s\n", sentence)
 	}

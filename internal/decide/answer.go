@@ -1,8 +1,10 @@
-// Package decide verifies a program whose EOT or EFF is not given.
+// Package decide answers a verification problem, with given or open bounds. Every command and front end
+// gets its verdict from [Decide].
 //
-// A proof for all bounds (proof.go) takes turns with searches under growing bounds (ladder.go) and with
-// random runs (simulation.go). A violation counts only if it outlasts a much longer run (violation.go),
-// and long runs audit a pass (audit.go). All limits are counted in work, so the answer is the same on every machine.
+// The searches of one table take turns (engines.go), and record their evidence. One function grades
+// that (grade.go), and the verdict presents it (verdict.go). Without bounds, a violation counts only if it
+// outlasts a much longer run (violation.go), and long runs audit a pass (audit.go). All limits are counted
+// in work, so the answer is the same on every machine.
 package decide
 
 import (
@@ -13,8 +15,8 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/eval"
 	"molly/failure"
-	"molly/internal/base/meter"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -29,9 +31,11 @@ const (
 type Problem struct {
 	Program *datalog.Program // before datalog.Program.WithChoices
 	// Options has Spec, Nodes, Outcomes, MaxFacts, and Progress for each bounded search. An open
-	// bound of Spec is ignored.
+	// bound of Spec is ignored. The other options apply only if both bounds are given.
 	verify.Options
 	OpenEOT, OpenEFF bool
+
+	exact Exact // see [Given]
 }
 
 func (p Problem) open() bool { return p.OpenEOT || p.OpenEFF }
@@ -50,7 +54,8 @@ func Open(p *dedalus.Program, given dedalus.Settings) (*Problem, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Problem{p.Datalog(), verify.Options{Spec: s.Spec, Nodes: s.Nodes}, eot == nil, eff == nil}, nil
+	o := verify.Options{Spec: s.Spec, Nodes: s.Nodes}
+	return &Problem{Program: p.Datalog(), Options: o, OpenEOT: eot == nil, OpenEFF: eff == nil}, nil
 }
 
 // Options configure [Decide].
@@ -72,7 +77,7 @@ type Options struct {
 	Progress func(string)
 }
 
-// Answer is the result for a problem with open bounds.
+// Answer is the result for a problem.
 type Answer struct {
 	// Verdict has the chosen bounds. If it comes from Proof, its properties are those for all bounds.
 	Verdict *verify.Verdict
@@ -109,6 +114,8 @@ type Answer struct {
 	// Effort and Elapsed are the allowed effort and the wall-clock time.
 	Effort  int
 	Elapsed time.Duration
+
+	graded evidence
 }
 
 // NoBounds returns an error if the bounds of the verdict are arbitrary, so that a search under them could
@@ -134,15 +141,9 @@ func fatal(err error) bool {
 	return errors.As(err, new(*verify.ProgramError)) || errors.As(err, new(*verify.InternalError))
 }
 
-// DescribeLimit phrases an error that ended a search.
-func DescribeLimit(err error) string {
-	switch {
-	case errors.Is(err, meter.ErrExhausted):
-		return "the effort was used up"
-	case errors.Is(err, context.DeadlineExceeded):
-		return "timed out"
-	case errors.Is(err, context.Canceled):
-		return "interrupted"
-	}
-	return err.Error()
+// TooLarge reports whether a size limit has ended the listing or the evaluation of all runs.
+func TooLarge(err error) bool {
+	listing, failed := errors.AsType[*datalog.ListingError](err)
+	stopped := failed && (errors.Is(listing, context.Canceled) || errors.Is(listing, context.DeadlineExceeded))
+	return failed && !stopped || errors.As(err, new(*eval.LimitError))
 }

@@ -13,14 +13,14 @@ import (
 // audit checks a pass against long runs, which do not depend on the bounds that the search chose. A run that
 // contradicts the ladder becomes the counterexample. One that contradicts the proof is an error in Molly.
 func (s *search) audit(ctx context.Context) {
-	if !s.OpenEOT || s.found != nil || s.simulated != nil || s.err != nil || s.Proof == nil && !s.passes() {
+	if !s.OpenEOT || s.found != nil || s.simulated != nil || s.err != nil || s.proof == nil && !s.passes() {
 		return
 	}
 	ctx, cancel := meter.WithLimit(ctx, random.AuditWork(s.exactWork))
 	defer cancel()
 	slack := s.slack
-	if s.Proof != nil {
-		slack = s.Proof.Recovery
+	if s.proof != nil {
+		slack = s.proof.Recovery
 	}
 	// The first runs have early faults, and the others also have faults after the timers have expired.
 	horizons := []int{max(s.named, s.first.EFF) + reactionRounds}
@@ -29,7 +29,7 @@ func (s *search) audit(ctx context.Context) {
 	}
 	for _, horizon := range horizons {
 		spec := s.rungAt(horizon, slack)
-		if s.exempts && s.Proof == nil {
+		if s.exempts && s.proof == nil {
 			s.auditTransients(ctx, spec, horizon)
 		}
 		for suspect := range random.Audit(ctx, s.Program, s.options(spec), horizon) {
@@ -50,7 +50,7 @@ func (s *search) auditTransients(ctx context.Context, spec failure.Spec, horizon
 
 // confirm reports whether a run overturns the pass, and records that.
 func (s *search) confirm(ctx context.Context, suspect random.Suspect) bool {
-	if s.Proof != nil {
+	if s.proof != nil {
 		text := fmt.Sprintf("the run of %v under %v contradicts the proof", failure.Names(suspect.Faults), suspect.Spec)
 		s.err = &verify.InternalError{Text: text}
 		return true

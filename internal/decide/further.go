@@ -8,9 +8,6 @@ import (
 	"molly/verify"
 )
 
-// furtherShare favors the ladder, because a counterexample is the note that matters most.
-const furtherShare = 4
-
 // Further looks beyond the bounds of a certified problem, with about a second of work or the given work
 // if that is more. The verdict is an unminimized counterexample, the largest certified rung, or nil.
 func Further(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
@@ -33,21 +30,23 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
 	s := newSearch(p)
 	s.verdictOnly, s.progress = true, progress
-	return s.probeBriefly(ctx, work*simulationPart/(simulationPart+1))
+	return s.probeBriefly(ctx, work*extraPart/(extraPart+1))
 }
 
 func (s *search) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
-	s.race(ctx, work, furtherShare, work/simulationPart)
-	s.resolve(ctx, work)
-	s.Verdict = s.found
-	if s.found == nil && s.simulated != nil && s.Proof == nil && s.err == nil {
-		limited, cancel := meter.WithLimit(ctx, work/simulationPart)
+	s.race(ctx, work)
+	s.resolve(ctx)
+	switch b, _ := grade(s.Asked, s.evidence, false); {
+	case b == byExact:
+		s.Verdict = s.found
+	case b == byRandom && s.err == nil:
+		limited, cancel := meter.WithLimit(ctx, work/extraPart)
 		defer cancel()
 		s.Verdict, s.err = s.simulatedVerdict(limited)
-	} else if s.found == nil && s.violations == nil && s.passes() {
+	case b == byBounds:
 		s.Verdict = s.largest()
 	}
-	return &s.Answer, s.err
+	return s.answer(), s.err
 }
 
 // Longer describes the runs with the faults of a failure model, but more rounds.

@@ -28,10 +28,6 @@ const (
 	safetyOnly            // invariants that need time to recover are left out
 )
 
-// Postponed is one of the reasons for an unknown or insufficient verdict.
-const Postponed = "late inputs or choices can always postpone recovery until the run ends; " +
-	"give may clauses a last time, or declare the waiting relation transient"
-
 const (
 	// maxPostponements is how often new inputs may use up the rounds that were added for recovery.
 	maxPostponements = 4
@@ -45,6 +41,14 @@ var (
 	errEndsEarly = errors.New("the run ends before the protocol recovers; raise --eot, or leave it out")
 	errPostponed = errors.New(Postponed)
 )
+
+// searchLadder certifies growing bounds.
+func (s *search) searchLadder(ctx context.Context) {
+	s.Limit = s.climb(ctx, s.witnessClaims)
+	if s.atTop && !s.witnessClaims() {
+		s.fillGaps(ctx)
+	}
+}
 
 // rung returns the bounds for the current horizon and slack.
 func (s *search) rung() failure.Spec { return s.rungAt(s.horizon, s.slack) }

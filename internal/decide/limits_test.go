@@ -74,14 +74,14 @@ func openProblem(t *testing.T, text string) decide.Problem {
 }
 
 // check decides the program under some limit, and returns the kind of the answer.
-func (a announcement) check(t *testing.T, limit string, decide func(decide.Problem) (*decide.Answer, error)) string {
+func (a announcement) check(t *testing.T, limit string, solve func(decide.Problem) (*decide.Answer, error)) string {
 	t.Helper()
 	p, seen := openProblem(t, a.text), false
 	p.Progress = func(e verify.Event) {
 		lost := func(time int) bool { return slices.Contains(e.Scenario, failure.Omit("a", "b", time)) }
 		seen = seen || (e.Violated && lost(1) && lost(2))
 	}
-	answer, err := decide(p)
+	answer, err := solve(p)
 	if err != nil {
 		t.Fatalf("%s: %v\n%s", limit, err, a.text)
 	}
@@ -117,12 +117,12 @@ func TestLawLimitsOnlyWeaken(t *testing.T) {
 			return within(t.Context(), p, ample)
 		},
 	}
-	for name, decide := range limits {
+	for name, solve := range limits {
 		counts, density := map[string]int{}, meter.Work(volume.Of(1, 8))
 		for number := range volume.Tiered(3, 9, 60) {
 			a := newAnnouncement(number)
 			for work := meter.Work(1000 + 100*number); work < ample; work += work / density {
-				limited := func(p decide.Problem) (*decide.Answer, error) { return decide(p, work) }
+				limited := func(p decide.Problem) (*decide.Answer, error) { return solve(p, work) }
 				counts[a.check(t, fmt.Sprint(name, " ", work), limited)]++
 			}
 		}

@@ -19,7 +19,8 @@ const Unminimized = "the solver did not minimize the counterexample in a short t
 
 // minimize returns the verdict under bounds whose minimal counterexample lasts, so that a search under
 // them finds it again. Failing that, it returns the counterexample that is known.
-func (s *search) minimize(whole context.Context, fix *datalog.Program, work meter.Work) *verify.Verdict {
+func (s *search) minimize(whole context.Context, fix *datalog.Program) *verify.Verdict {
+	work := s.work
 	known, reason := s.found, "a smaller scenario only ends too early"
 	if known.Strategy != verify.Symbolic {
 		// No search has succeeded under these bounds. It may take far longer than the proof did.
@@ -114,7 +115,9 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 	}
 	eot := recoveringUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
 	if fix != nil {
-		fixed := newSearch(Problem{fix, s.Options, s.OpenEOT, s.OpenEFF})
+		problem := s.Problem
+		problem.Program = fix
+		fixed := newSearch(problem)
 		eot = max(eot, recoveringUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
 		// The replay on the fix reports an error in it.
 		if failing, _ := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); failing != nil {

@@ -3,11 +3,9 @@ package decide
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"molly/datalog"
-	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/random"
 	"molly/verify"
@@ -28,11 +26,9 @@ func favoringSteps(turn, outOfTurn context.Context) context.Context {
 	})
 }
 
-// prove attempts a proof for all bounds, and reports whether that decides the problem.
-func (s *search) prove(ctx context.Context) (decisive bool) {
-	if s.unprovable {
-		return false
-	}
+// searchProof attempts a proof for all bounds.
+func (s *search) searchProof(ctx context.Context) {
+	ctx = favoringSteps(ctx, s.outOfTurn)
 	r, err := s.attempt(ctx, s.Program, s.Settled)
 	if r.Verdict == prove.Proved && s.Settled && s.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
@@ -59,7 +55,6 @@ func (s *search) prove(ctx context.Context) (decisive bool) {
 	default:
 		s.NoProof, s.Cap, s.SuggestedCap = r.Reason, r.Cap, r.SuggestedCap
 	}
-	return s.decided()
 }
 
 // witnessClaims accepts a proof once each claim has a witness within the given bound, and reports whether
@@ -80,7 +75,7 @@ func (s *search) witnessClaims() bool {
 		}
 		proof.Properties[i].Witness = candidates[fitting]
 	}
-	s.Proof = proof
+	s.proof = proof
 	return true
 }
 
@@ -177,86 +172,5 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness) {
 		s.Loops = true
 	default:
 		s.NoProof, s.refuted = Postponed, true
-	}
-}
-
-// proofVerdict presents the proof as a verdict, under bounds that admit the witnesses of its claims
-// and show the whole failure-free run.
-func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
-	s.horizon, s.slack = 2, s.Proof.Recovery
-	var witnesses []failure.Fault
-	for _, q := range s.Proof.Properties {
-		if q.Witness != nil {
-			witnesses = append(witnesses, q.Witness.Scenario...)
-			s.horizon = max(s.horizon, q.Witness.Spec.EOT)
-		}
-	}
-	if s.OpenEOT {
-		s.slack = max(s.slack, activeUntil(ctx, s.Problem, s.rung(), nil)-s.horizon)
-	} else {
-		s.horizon = s.Spec.EOT - s.slack
-		s.within = 0 // the proof of a bound covers every crash
-	}
-	listing := ctx
-	if s.Proof.Invariant.Interleaved { // listing the inputs of all runs would take longer than the proof did
-		var cancel context.CancelFunc
-		listing, cancel = meter.WithLimit(ctx, meter.Second/100)
-		defer cancel()
-	}
-	p, err := s.Program.ForRuns(listing, s.Nodes, s.rung(), witnesses)
-	if err != nil {
-		return nil, err
-	}
-	v := s.newVerdict(verify.Certified, s.rung(), p)
-	v.Complete, v.Vacuous = true, !v.OnlyClaims
-	for _, q := range s.Proof.Properties {
-		property := verify.PropertyVerdict{Property: q.Property, Status: verify.StatusHolds}
-		switch {
-		case q.Witness != nil:
-			property.Status, property.Time = verify.StatusReached, q.Witness.Spec.EOT
-			property.Scenario, _ = v.Spec.Inputs.FindAll(q.Witness.Scenario)
-		case q.Kind == datalog.SometimesProperty:
-			property.Status, property.Reason, property.ReasonPos = verify.StatusUnreached, "no execution satisfies it", q.Pos
-		case q.Trivial != nil:
-			property.Status, property.Reason, property.ReasonPos = verify.StatusVacuous, q.Trivial.Text, q.Trivial.Pos
-		case !q.Reached:
-			property.Status, property.Reason, property.ReasonPos = verify.StatusVacuous, "no execution exercises it", q.Pos
-		default:
-			v.Vacuous = false
-		}
-		if q.Pos.IsValid() { // a verdict does not list the default invariant
-			v.Properties = append(v.Properties, property)
-		}
-	}
-	s.explainVacuity(ctx, v)
-	if v.Vacuous {
-		v.Insufficient = "every invariant is vacuous under all bounds"
-	} else if len(s.Proof.Vacuous()) > 0 {
-		v.Insufficient = "an invariant is vacuous under all bounds"
-	}
-	if len(s.certified) > 0 {
-		v.Unseen, v.Warnings = s.largest().Unseen, s.largest().Warnings
-	}
-	return v, nil
-}
-
-// explainVacuity names the premise that keeps a never rule vacuous. Only a bounded search finds it.
-func (s *search) explainVacuity(ctx context.Context, v *verify.Verdict) {
-	if len(v.PropertiesWith(verify.StatusVacuous)) == 0 {
-		return
-	}
-	ctx, cancel := meter.WithLimit(ctx, meter.Second)
-	defer cancel()
-	if s.OpenEOT {
-		s.horizon = max(s.horizon, s.named+modestRounds)
-	}
-	bounded, _, err := s.probe(ctx, s.rung(), false)
-	if err != nil {
-		return
-	}
-	for _, q := range bounded.PropertiesWith(verify.StatusVacuous) {
-		if q.Kind == datalog.NeverProperty && slices.Contains(s.Proof.Vacuous(), q.Name) {
-			s.Vacuity = append(s.Vacuity, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
-		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/obligation"
+	"molly/verify"
 )
 
 // watchedRounds is how long after its last event and its timers a run is watched for something new.
@@ -53,6 +54,19 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 		spec.EFF, spec.EOT = spec.EOT, 2*spec.EOT
 	}
 	return spec, nil
+}
+
+// Replay runs the scenario of an answer, without listing the inputs of other runs.
+func Replay(ctx context.Context, source *datalog.Program, o verify.Options, sc failure.Scenario) (*verify.Judged, error) {
+	p, err := source.WithScenario(o.Nodes, o.Spec, sc)
+	if err != nil {
+		return nil, err
+	}
+	o.Spec.Inputs = p.Choices()
+	if sc, err = o.Spec.Inputs.FindAll(sc); err != nil {
+		return nil, err
+	}
+	return verify.Judge(ctx, p, o, sc)
 }
 
 // ShortHorizon returns an EFF for a quick search. It lets faults affect each step of the failure-free run

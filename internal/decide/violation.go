@@ -64,11 +64,11 @@ const resolvePart = 4
 // resolve returns to the recorded violations of a search without an answer. The end of a turn can
 // have interrupted their longer runs. Afterwards, there is a counterexample, or all that remain
 // are unresolved.
-func (s *search) resolve(ctx context.Context, work meter.Work) {
+func (s *search) resolve(ctx context.Context) {
 	if s.decided() || s.simulated != nil {
 		return
 	}
-	ctx, cancel := meter.WithLimit(ctx, work/resolvePart)
+	ctx, cancel := meter.WithLimit(ctx, s.work/resolvePart)
 	defer cancel()
 	recorded := s.violations
 	s.violations = nil

@@ -32,6 +32,14 @@ type Options struct {
 	Effort int
 	// Progress, if set, is called when a row starts or ends, by one goroutine at a time.
 	Progress func(done, total int, running []string)
+
+	known decide.Exact // see [After]
+}
+
+// After returns options for a failure model under which the whole program is known to pass.
+func After(pass verify.Verdict, o Options) Options {
+	o.known = func(context.Context) (*verify.Verdict, error) { return &pass, nil }
+	return o
 }
 
 // analysis fills the rows of a result. A row is written only by its task, and read by others only
@@ -223,12 +231,7 @@ func (a *analysis) checkEvidence(ctx context.Context) error {
 	defer cancel()
 	o := a.search
 	o.Properties, o.Earliest = true, true
-	var v *verify.Verdict
-	p, err := a.Program.WithChoicesContext(ctx, o.Nodes, o.Spec)
-	if err == nil {
-		o.Spec.Inputs = p.Choices()
-		v, err = verify.Verify(ctx, p, o)
-	}
+	v, err := decide.Verify(ctx, decide.Given(a.Program, o, a.known))
 	if err != nil {
 		a.Inconclusive = "the check for vacuity and unreachable claims ended early: " + describeError(ctx, err)
 		return fatal(err, a.Own())

@@ -95,14 +95,6 @@ func fatal(err error, row *Row) error {
 
 // replay runs the scenario of a break.
 func replay(ctx context.Context, source *datalog.Program, o verify.Options, broken *Outcome) (*verify.Judged, error) {
-	p, err := source.WithScenario(o.Nodes, broken.Spec, broken.Scenario)
-	if err != nil {
-		return nil, err
-	}
-	o.Spec, o.Spec.Inputs = broken.Spec, p.Choices()
-	sc, err := o.Spec.Inputs.FindAll(broken.Scenario)
-	if err != nil {
-		return nil, err
-	}
-	return verify.Judge(ctx, p, o, sc)
+	o.Spec = broken.Spec
+	return decide.Replay(ctx, source, o, broken.Scenario)
 }

@@ -49,7 +49,10 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	if err != nil {
 		return nil, err
 	}
-	r := verification.Run(ctx, q, verification.Warnings(q), verify.Options{All: w.All, Group: w.All, Earliest: true, Progress: progress(tell)})
+	search := verification.Default()
+	search.All, search.Group = w.All, w.All
+	search.Progress = progress(tell)
+	r := verification.Run(ctx, q, verification.Warnings(q), search)
 	if r.Verdict == nil {
 		return nil, w.inProgram(q, r.Err)
 	}

@@ -1,16 +1,13 @@
 package expect
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"sync"
 
 	"molly/datalog"
 	"molly/dedalus"
-	"molly/eval"
 	"molly/failure"
+	"molly/hazard/solver"
 	"molly/internal/decide"
 	"molly/verify"
 )
@@ -100,23 +97,12 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 			return nil, found, difference, err
 		}
 	}
-	o := verify.Options{Spec: e.Spec, Nodes: e.Nodes}
-	o.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
-	world := sync.OnceValues(func() (*verify.World, error) { // a search without bounds may have needed none
-		listed, err := p.WithChoicesContext(ctx, o.Nodes, o.Spec)
-		if err != nil {
-			return nil, cmp.Or(context.Cause(ctx), err)
-		}
-		if listed != p {
-			o.Spec.Inputs = listed.Choices()
-		}
-		return verify.NewSearchWorld(listed, o)
-	})
+	o := verify.Options{Spec: e.Spec, Nodes: e.Nodes, Solver: solver.CDCL}
 	if v == nil {
-		var w *verify.World
-		if w, err = world(); err == nil {
-			v, err = w.Verify(ctx, o)
-		}
+		problem := decide.Given(p, o, e.exact)
+		problem.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
+		problem.Earliest = len(e.Faults) == 0
+		v, err = decide.Verify(ctx, problem)
 	}
 	if err != nil {
 		difference, err = tooLarge(err)
@@ -139,14 +125,13 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	if found.Verdict != e.Verdict {
 		return v, found, fmt.Sprintf("expected %s, found %s", e.Verdict, found), nil
 	}
+	if found.Verdict == Certified {
+		return v, found, v.Insufficient, nil
+	}
 	if len(e.Faults) == 0 || found.Faults.Compare(e.Faults) == 0 {
 		return v, found, "", nil
 	}
-	w, err := world()
-	if err != nil {
-		return v, found, "", err
-	}
-	m, err := w.Minimal(ctx, o, e.Faults)
+	m, err := verify.Minimal(ctx, p, o, e.Faults)
 	switch {
 	case err != nil:
 		difference, err = tooLarge(err)
@@ -178,8 +163,7 @@ func faultSuffix(s failure.Scenario) string {
 
 // tooLarge converts a size limit error to a mismatch description.
 func tooLarge(err error) (string, error) {
-	var limit *eval.LimitError
-	if errors.As(err, &limit) {
+	if decide.TooLarge(err) {
 		return "no verdict: " + err.Error(), nil
 	}
 	return "", err

@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/decide"
 	"molly/verify/prove"
 )
 
@@ -45,6 +46,7 @@ type Expectation struct {
 
 	given            dedalus.Settings
 	openEOT, openEFF bool             // see Open
+	exact            decide.Exact     // returns the error of listing the inputs, if they are too many
 	resized          *dedalus.Program // the program with Roles, or nil if there are none
 	acceptsTrivial   bool             // under language version 1, a trivial invariant counts as certified
 }

@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"regexp"
@@ -14,6 +15,7 @@ import (
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/verify"
 )
 
 // keyword, followed by a colon, begins an expectation.
@@ -247,6 +249,10 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 			s.Spec, e.openEOT, e.openEFF = open.Spec, open.OpenEOT, open.OpenEFF
 		}
 	}
+	if limit := err; decide.TooLarge(limit) { // random runs can still find a counterexample
+		e.exact = func(context.Context) (*verify.Verdict, error) { return nil, limit }
+		err = nil
+	}
 	e.Spec, e.Nodes = s.Spec, s.Nodes
 	if err != nil && len(l.found) == 0 {
 		l.settingError(whole, err)
@@ -267,7 +273,7 @@ func (l *line) settingError(whole word, err error) {
 // faults parses the faults after the verdict.
 func (l *line) faults(e *Expectation, words []word) {
 	var faults []failure.Fault
-	bounded := !e.openEOT && !e.openEFF // otherwise the check validates the faults
+	bounded := !e.openEOT && !e.openEFF && e.exact == nil // otherwise the check validates the faults
 	for _, w := range words {
 		key, value, _ := strings.Cut(w.text, "=")
 		kind, ok := failure.KindOfFlag(key)

@@ -11,6 +11,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/viz/sample"
@@ -19,7 +20,7 @@ import (
 // head returns the parts of a report other than the executions.
 func (f *filler) head(written sample.Result) Report {
 	v, program := f.Verdict, f.Program.Datalog()
-	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: v.Describe(f.Name), Without: written.Without, Invariant: f.invariant()}
+	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: decide.Describe(f.Choice, v, f.Name), Without: written.Without, Invariant: f.invariant()}
 	if !v.Complete {
 		p.Incomplete = append(p.Incomplete, "The search is incomplete: "+v.Reason+".")
 	}

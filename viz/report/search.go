@@ -5,6 +5,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/decide"
 	"molly/verify"
 	"molly/verify/coverage"
 	"molly/viz/sample"
@@ -20,6 +21,7 @@ type Search struct {
 	Outcomes verify.Outcomes
 	Seed     uint64 // of a random search
 	Verdict  *verify.Verdict
+	Choice   *decide.Answer // nil unless Molly chose the bounds
 	Warnings dedalus.Diagnostics
 	// Coverage, if set, adds a section with the annotated rules.
 	Coverage *coverage.Result

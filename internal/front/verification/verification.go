@@ -3,7 +3,6 @@
 package verification
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math/big"
@@ -19,6 +18,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -94,6 +94,9 @@ type Result struct {
 	work meter.Work // of the search
 }
 
+// Default returns the search of molly verify without flags.
+func Default() verify.Options { return verify.Options{Strategy: verify.Auto, Earliest: true} }
+
 // Run searches for counterexamples. The warnings, from [Warnings], qualify a pass.
 func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o verify.Options) Result {
 	r, start := Result{Question: q, Warnings: warnings}, time.Now()
@@ -103,15 +106,12 @@ func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o
 		meter.Charge(ctx, more)
 	}
 	r.Verdict, r.Err = q.Verify(meter.With(ctx, count), o)
-	r.Options, r.Elapsed = o, time.Since(start)
+	r.Options, r.Elapsed = o, q.Elapsed+time.Since(start)
 	if r.Verdict != nil && r.Strategy == verify.Symbolic {
 		r.work = work.Load()
 	}
 	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
-		r.Choice, r.Elapsed = q.Choice, r.Elapsed+q.Choice.Elapsed
-	}
-	if r.Verdict != nil && r.Simulated != nil { // Choose may have run them
-		r.Elapsed = max(r.Elapsed, r.Simulated.Elapsed)
+		r.Choice = q.Choice
 	}
 	if r.Verdict != nil {
 		r.Warnings = text.Warned(warnings, q.Program.Program, q.Setting, r.Verdict.Warnings)
@@ -123,8 +123,8 @@ func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o
 // MakeStrict makes vacuity and rules without effect inconclusive. It requires a verdict.
 func (r *Result) MakeStrict() {
 	r.Strict, r.Strictness = true, verify.Strict(r.Warnings)
-	if r.Choice != nil && r.Choice.Proof == nil {
-		r.Insufficient = cmp.Or(r.Insufficient, "--strict requires a proof unless EOT and EFF are set")
+	if r.Choice != nil {
+		decide.Apply(r.Choice, r.Verdict)
 	}
 }
 

@@ -29,8 +29,8 @@ type simulation struct {
 	simulators []*random.Simulator // by horizon; nil until needed
 }
 
-// simulate tries random runs until one violates an invariant or the context ends.
-func (s *search) simulate(ctx context.Context) {
+// searchRandomly tries random runs until one violates an invariant or the context ends.
+func (s *search) searchRandomly(ctx context.Context) {
 	r := &simulation{search: s, simulators: make([]*random.Simulator, len(simulatedHorizons))}
 	if s.eventual {
 		r.slack = simulatedSlack
@@ -46,6 +46,13 @@ func (s *search) simulate(ctx context.Context) {
 		case err != nil: // the runs of this length and longer exceed a size limit
 			turns = i % turns
 		}
+	}
+	if s.simulated == nil || s.decided() {
+		return
+	}
+	s.effortLeft.Lower(s.work/gracePart - s.exactWork)
+	if s.given() && s.Limit == nil { // the exact search continues until the timeout, which leaves no time to shrink
+		s.Verdict, s.err = s.simulatedVerdict(ctx)
 	}
 }
 

@@ -1,0 +1,54 @@
+package decide
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"molly/internal/base/meter"
+	"molly/internal/base/numeral"
+	"molly/verify"
+)
+
+// Describe is [verify.Verdict.Describe] for a verdict under the bounds of an answer, which may be nil. A
+// pass states all that is known, even if [Options.Modest] has selected smaller bounds.
+func Describe(a *Answer, v *verify.Verdict, program string) string {
+	if a == nil || v.Grade() != verify.GradePass {
+		return v.Describe(program)
+	}
+	if a.Proof != nil {
+		return "proved: " + program + " holds for all bounds" + AfterRecovery(a)
+	}
+	if a.graded.passes() {
+		v = a.graded.largest()
+	}
+	return v.Describe(program)
+}
+
+// AfterRecovery states the recovery time of a proof, as the end of a sentence.
+func AfterRecovery(a *Answer) string {
+	faults := "message faults"
+	if a.Settled || a.Proof.Options.Spec.Crashes == 0 {
+		faults = "faults"
+	}
+	switch {
+	case a.Proof.Recovery > 0:
+		return fmt.Sprintf(", from %s after %s stop", numeral.Count(a.Proof.Recovery, "round"), faults)
+	case a.Settled:
+		return ", once faults stop"
+	}
+	return ""
+}
+
+// DescribeLimit phrases an error that ended a search.
+func DescribeLimit(err error) string {
+	switch {
+	case errors.Is(err, meter.ErrExhausted):
+		return "the effort was used up"
+	case errors.Is(err, context.DeadlineExceeded):
+		return "timed out"
+	case errors.Is(err, context.Canceled):
+		return "interrupted"
+	}
+	return err.Error()
+}

@@ -1,0 +1,163 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/verify"
+)
+
+// An engine is a search that records its evidence.
+type engine struct {
+	run     func(*search, context.Context)
+	applies func(*search) bool
+	share   func(*search) meter.Work // the quanta of its next turn; 0 makes it wait
+	account account
+}
+
+// account is the limit on an engine's work.
+type account int
+
+const (
+	unlimited account = iota
+	effort            // for the searches that can support a pass
+	extra             // a part of the effort again, for those that can only find a violation
+)
+
+// engines lists the searches in the order of their turns. An exact search decides most small problems in
+// its first turn, so random runs come last.
+var engines = []engine{
+	{run: (*search).searchGiven, applies: (*search).given, share: fixed(2), account: unlimited},
+	{run: (*search).searchLadder, applies: (*search).open, share: (*search).ladderShare, account: effort},
+	{run: (*search).searchProof, applies: (*search).triesProof, share: fixed(2), account: effort},
+	{run: (*search).searchRandomly, applies: (*search).drawsRuns, share: (*search).randomShare, account: extra},
+}
+
+func (s *search) given() bool      { return !s.open() }
+func (s *search) triesProof() bool { return s.open() && s.NoProof == "" }
+
+// drawsRuns reports false if the user has selected one strategy, or has limited the runs.
+func (s *search) drawsRuns() bool {
+	return s.open() || (s.Strategy == verify.Auto && s.MaxExecutions == 0)
+}
+
+func fixed(share meter.Work) func(*search) meter.Work {
+	return func(*search) meter.Work { return share }
+}
+
+func (s *search) ladderShare() meter.Work {
+	if s.verdictOnly {
+		return 8 // a counterexample is the note that matters most
+	}
+	return 2
+}
+
+func (s *search) randomShare() meter.Work {
+	// Under given bounds, the runs stand in for a search that a limit ends. They cannot wait for a timeout.
+	late := !s.halfTime.IsZero() && time.Now().After(s.halfTime)
+	switch {
+	case s.given() && s.Limit == nil && !late:
+		return 0
+	case s.hard():
+		return 4
+	}
+	return 1
+}
+
+// hard reports whether the exact searches have had a few turns.
+func (s *search) hard() bool { return s.exactWork > 20*meter.Quantum }
+
+const (
+	// extraPart divides the effort to give the account extra.
+	extraPart = 4
+	// gracePart divides the effort to give the work of the exact searches if a random run finds a
+	// counterexample. Theirs is minimal, so it is worth a short wait.
+	gracePart = 32
+)
+
+// schedule is the state of the turns.
+type schedule struct {
+	work                  meter.Work // the whole effort
+	effortLeft, extraLeft *meter.Budget
+	exactWork, extraWork  meter.Work      // spent from those budgets
+	running               int             // the engines of the account effort that have not ended
+	outOfTurn             context.Context // charges the effort, but no turn
+	start, halfTime       time.Time       // halfTime is zero without a deadline
+}
+
+// race lets the engines that apply take turns.
+func (s *search) race(ctx context.Context, work meter.Work) {
+	s.work, s.start = work, time.Now()
+	s.effortLeft, s.extraLeft = meter.NewBudget(work), meter.NewBudget(work/extraPart)
+	if deadline, set := ctx.Deadline(); set {
+		s.halfTime = s.start.Add(time.Until(deadline) / 2)
+	}
+	outOfTurn, cancel := s.charging(ctx, effort)
+	defer cancel()
+	s.outOfTurn = outOfTurn
+	var tasks []meter.Task
+	for _, e := range engines {
+		if e.applies(s) {
+			tasks = append(tasks, s.task(e))
+		}
+	}
+	// A strategy that runs alone may charge from several goroutines, and reports an ended context itself.
+	if len(tasks) == 1 || ctx.Err() != nil {
+		tasks[0].Run(ctx)
+	} else {
+		meter.Interleave(ctx, tasks...)
+	}
+	if s.proof != nil && s.simulated != nil && s.simulated.final {
+		s.err = &verify.InternalError{Text: "a random run contradicts the proof: " + failure.Names(s.simulated.faults)}
+	}
+	if s.found != nil || s.proof != nil {
+		s.Limit = nil
+	} else if s.NoProof == "" {
+		s.NoProof = DescribeLimit(cmp.Or(context.Cause(ctx), meter.ErrExhausted))
+	}
+}
+
+// charging returns a context that ends once an account is used up.
+func (s *search) charging(ctx context.Context, a account) (context.Context, context.CancelFunc) {
+	switch a {
+	case effort:
+		return s.effortLeft.Limit(meter.Counting(ctx, &s.exactWork))
+	case extra:
+		return s.extraLeft.Limit(meter.Counting(ctx, &s.extraWork))
+	}
+	return ctx, func() {}
+}
+
+func (s *search) task(e engine) meter.Task {
+	if e.account == effort {
+		s.running++
+	}
+	run := func(turn context.Context) bool {
+		ctx, cancel := s.charging(turn, e.account)
+		defer cancel()
+		e.run(s, ctx)
+		if e.account == effort {
+			s.running--
+			if s.running == 0 {
+				s.limitExtra(ctx.Err() != nil)
+			}
+		}
+		return s.decided() || (s.open() && s.running == 0 && s.simulated != nil)
+	}
+	return meter.Task{Run: run, Share: func() meter.Work { return e.share(s) * meter.Quantum }}
+}
+
+// limitExtra decides how long the other engines continue after the exact searches have ended.
+func (s *search) limitExtra(exhausted bool) {
+	switch {
+	case s.passes() && (s.atTop || exercises(s.largest())):
+		s.extraLeft.Lower(meter.Quantum - s.extraWork) // without a proof, a pass waits for their first turn
+	case TooLarge(s.Limit):
+		s.extraLeft.Take(s.effortLeft) // only they can still tell anything
+	case !exhausted:
+		s.extraLeft.Lower(s.work / gracePart)
+	}
+}

@@ -1,0 +1,146 @@
+package decide
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/spec/admissible"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// This file turns evidence into an answer. Nothing else sets [verify.Verdict.Insufficient].
+
+// evidence is what the searches have learned. Each verdict and proof in it has the status of every
+// invariant, and a witness of each claim that is reached.
+type evidence struct {
+	// Under given bounds.
+	bounded  *verify.Verdict // of the exact search, even if a limit has ended it
+	answered bool            // random runs have nothing to add to that search
+
+	// Against the spec.
+	found      *verify.Verdict // a counterexample of an exact search that no longer run clears
+	simulated  *violation      // likewise, of a random run
+	violations []*violation    // all that were seen, and that no longer run has cleared
+	refuted    bool            // the proof has a counterexample, which no bounds confirm
+
+	// For the spec.
+	proof     *prove.Result     // of every invariant, for all bounds
+	certified []*verify.Verdict // by growing horizon
+
+	// What limits the certified bounds.
+	narrowed    narrowing
+	exempts     bool  // the given EFF leaves the tuples of transient relations after time 1 unchecked
+	interrupted error // the cause with which the caller's context has ended
+}
+
+// basis is the part of the evidence on which an answer rests.
+type basis int
+
+const (
+	noBasis      basis = iota // unknown
+	byGiven                   // the verdict of the exact search under given bounds
+	byExact                   // a counterexample
+	byRandom                  // a counterexample that may not be minimal
+	byProof                   // proved
+	byUnresolved              // unknown, with a violation that a longer run might clear
+	byBounds                  // certified under the largest rung
+)
+
+// The values of [verify.Verdict.Insufficient] that callers rephrase.
+const (
+	Vacuous = "an invariant is vacuous under the largest bounds that were checked"
+	// Postponed can also be the reason for an unknown verdict.
+	Postponed = "late inputs or choices can always postpone recovery until the run ends; " +
+		"give may clauses a last time, or declare the waiting relation transient"
+)
+
+// grade returns the strongest evidence and, if that has no violation but is no pass either, the reason.
+// It is a pure function. The statuses of the properties decide the rest, in [verify.Verdict.Grade].
+func grade(p Problem, e evidence, strict bool) (b basis, insufficient string) {
+	switch {
+	case e.answered:
+		return byGiven, "" // the user has chosen the bounds, so even a vacuous pass stands
+	case e.found != nil:
+		return byExact, ""
+	case e.proof != nil: // it shows that every violation at an early EOT clears
+		return byProof, vacuityOf(p, e.proof)
+	case e.simulated != nil:
+		return byRandom, ""
+	case e.violations != nil:
+		return byUnresolved, ""
+	case !e.passes():
+		return noBasis, ""
+	}
+	insufficient = shortcoming(p, e)
+	if insufficient == "" && strict {
+		insufficient = "--strict requires a proof unless EOT and EFF are set"
+	}
+	return byBounds, insufficient
+}
+
+// vacuityOf returns why a proof is no pass, or "".
+func vacuityOf(p Problem, proof *prove.Result) string {
+	exercised := func(q prove.Property) bool {
+		return q.Kind != datalog.SometimesProperty && q.Reached && q.Trivial == nil
+	}
+	switch {
+	case p.Program.OnlyClaims():
+	case !slices.ContainsFunc(proof.Properties, exercised):
+		return "every invariant is vacuous under all bounds"
+	case len(proof.Vacuous()) > 0:
+		return "an invariant is vacuous under all bounds"
+	}
+	return ""
+}
+
+// shortcoming returns why the largest certified rung is no pass, or "".
+func shortcoming(p Problem, e evidence) string {
+	v, timers := e.largest(), p.Program.Timers()
+	slow := slices.IndexFunc(timers, func(t datalog.Timer) bool { return t.After >= v.Spec.EOT })
+	switch {
+	case e.interrupted != nil:
+		return "the search ended early: " + DescribeLimit(e.interrupted)
+	case e.refuted:
+		return Postponed
+	case e.exempts:
+		return "with this EFF, transient applies only to the tuples of time 1; leave out eff"
+	case !exercises(v) && !v.ClaimsFail():
+		return Vacuous
+	case slow >= 0 && p.OpenEOT:
+		return fmt.Sprintf("the largest bounds that were checked end before a timer can expire (%s)",
+			timers[slow].Pos.Short())
+	case p.excludesFaults(v.Spec):
+		return "the largest bounds that were checked are too small for some kind of fault"
+	}
+	return ""
+}
+
+// excludesFaults reports whether larger open bounds would admit another kind of fault.
+func (p Problem) excludesFaults(spec failure.Spec) bool {
+	widest := spec
+	if p.OpenEOT {
+		widest.EOT = max(spec.EOT, admissible.LeastEFF)
+	}
+	if p.OpenEFF {
+		widest.EFF = widest.EOT
+	}
+	return len(admissible.Excluded(spec, p.Nodes)) > len(admissible.Excluded(widest, p.Nodes))
+}
+
+// passes reports whether the ladder has certified the whole problem under some bounds.
+func (e evidence) passes() bool { return len(e.certified) > 0 && e.narrowed == everything }
+
+func (e evidence) largest() *verify.Verdict { return e.certified[len(e.certified)-1] }
+
+// exercises reports whether no invariant of a verdict is vacuous, and every claim is reached.
+func exercises(v *verify.Verdict) bool {
+	return !v.Vacuous && len(v.PropertiesWith(verify.StatusHolds, verify.StatusReached)) == len(v.Properties)
+}
+
+// Apply grades a copy of the answer's verdict. A strict check has set its Strictness.
+func Apply(a *Answer, v *verify.Verdict) {
+	_, v.Insufficient = grade(a.Asked, a.graded, v.Strictness != nil)
+}
