@@ -299,7 +299,7 @@ func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*pro
 	if how.SearchEOT == 0 {
 		how.SearchEOT, how.SearchEFF = p.Settings().Bounds()
 	}
-	return prove.Prove(ctx, p.Datalog(), how)
+	return decide.Prove(ctx, p.Datalog(), how)
 }
 
 // Coverage deletes each rule, premise and declaration of the protocol in turn and verifies the

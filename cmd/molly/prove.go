@@ -106,7 +106,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	}
 	end := f.unbounded.showProgress(t)
 	f.unbounded.PreferClauses = f.showProof
-	result, err := prove.Prove(ctx, e.Datalog(), f.unbounded.Options)
+	result, err := decide.Prove(ctx, e.Datalog(), f.unbounded.Options)
 	end()
 	if result.Witness != nil {
 		var wrong error

@@ -296,6 +296,16 @@ ping(M, 2 * K)@async, got(N)@next :- ping(N, K), member(N, M), M != N, K < 10000
 never("zero") :- ping(_, K), K < 1;
 pre(N) :- member(N, N);
 post(N) :- got(N);`,
+	"shallow.ded": `// molly: nodes=a,b
+persistent log, seq(N, K) key(N) default 0;
+seq(N, K + 1)@next :- seq(N, K);
+log("b", K * K * K)@async :- seq("a", K);
+total(N, sum<K>) :- log(N, K);
+audit("a", S)@async :- total(N, S), seq(N, 20);
+persistent audited;
+audited(N, S) :- audit(N, S);
+never("too large", N) :- total(N, S), seq(N, K), S > K * K * K * K;
+`,
 	"unresolved.ded": `// molly: nodes=a
 persistent log;
 log(N, T) :- now(N, T);
@@ -415,6 +425,7 @@ verify only-safe.ded --effort 1 --json
 prove only-safe.ded --cap ping=8 --json
 verify ballots.ded --effort 1 --json
 verify unresolved.ded --effort 1 --max-facts 5000 --json
+verify shallow.ded --effort 1 --json
 verify open.ded --json
 verify open.ded --eff 0 --json
 verify open.ded --eot 3 --json

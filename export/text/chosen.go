@@ -61,7 +61,8 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	case command != "":
 		p.printf("%s exists %s:\n  %s\n", p.Paint(Bad, "a counterexample"), beyond, command)
 		if f.Grown != nil {
-			p.printf("The new node has only the facts that are stated for its role or for *.\n")
+			p.printf("This matters only if that role can have more nodes; a single coordinator or store cannot.\n" +
+				"The new node has only the facts that are stated for its role or for *.\n")
 		}
 	case f.Proof != nil && f.Proof.Grounds().Vacuous:
 		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", quiet+decide.AfterRecovery(f.Answer))
@@ -111,18 +112,23 @@ func (p *printer) unprovedChoice(s Subject, a *decide.Answer) {
 	if !printed(a.NoProof) {
 		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
 	}
-	p.provedSafety(a.Safe, nil)
-	if a.Cap != "" && a.Safe == nil && capHelps(s.Program) {
-		p.printf("To prove safety for small values, use molly prove with --cap %s.\n", Quote(a.SuggestedCap))
-	}
 	if a.Beyond != nil {
 		p.printf("  %s\n", s.witnessCommand(a.Beyond))
 	}
-	switch {
-	case errors.Is(a.Limit, meter.ErrExhausted):
-		p.moreEffort(a)
-	case a.Limit != nil && !printed(decide.DescribeLimit(a.Limit)):
+	p.provedSafety(a.Safe, nil)
+	if a.Capped != nil {
+		p.printf("Safety is proved for small values, under a cap:\n  %s\n", s.forCap().ProveCommand(a.Capped.Options))
+	}
+	if a.Limit != nil && !errors.Is(a.Limit, meter.ErrExhausted) && !printed(decide.DescribeLimit(a.Limit)) {
 		p.printf("The search stopped here: %s.\n", decide.DescribeLimit(a.Limit))
+	}
+	p.moreEffort(a)
+}
+
+// shallow names the rules that the chosen bounds do not cover.
+func (p *printer) shallow(a *decide.Answer) {
+	if text := decide.DescribeShallow(a); text != "" {
+		p.printf("%s %s\n", p.Paint(Doubt, "Shallow:"), text)
 	}
 }
 
@@ -132,13 +138,14 @@ func (p *printer) unresolved(s Subject, a *decide.Answer) {
 	run := verify.Judged{Scenario: a.Unresolved.Scenario, Violated: a.Unresolved.Violated}
 	p.finding(s, verify.Finding{Judged: run}, Explained{}, 0)
 	p.printf("\nThe violation could be followed only until time %d: %s.\n", a.Lasts, decide.DescribeLimit(a.Limit))
-	if errors.Is(a.Limit, meter.ErrExhausted) {
-		p.moreEffort(a)
-	}
+	p.provedSafety(a.Safe, nil)
+	p.moreEffort(a)
 }
 
 func (p *printer) moreEffort(a *decide.Answer) {
-	p.printf("To search further, use --effort %d.\n", min(5*a.Effort, decide.MaxEffort))
+	if a.SuggestedEffort > a.Effort {
+		p.printf("To search further, use --effort %d.\n", a.SuggestedEffort)
+	}
 }
 
 // chosenBounds names the bounds of a counterexample that Molly has chosen.

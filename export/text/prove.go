@@ -11,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -364,11 +365,11 @@ func (p *printer) unproved(s Subject, r Proof) {
 	if len(r.Options.Caps) > 0 && r.Recovery > 0 && len(s.Program.Invariants()) > 1 {
 		p.printf("To prove only the safety invariants, select them with --invariant NAME.\n")
 	}
-	if r.Cap != "" && !capHelps(s.Program) {
+	if r.Cap != "" && !capHelps(s.Program, r.Recovery) {
 		p.printf("If the values are bounded, raise --max-values.\n")
 	} else if r.Cap != "" {
 		p.printf("If the values are bounded, raise --max-values. Otherwise, prove safety under a cap:\n  %s --cap %s\n",
-			s.ProveCommand(r.Options), Quote(r.SuggestedCap))
+			s.forCap().ProveCommand(r.Options), Quote(r.SuggestedCap))
 	} else if r.Falling {
 		p.printf("If the values are bounded, raise --max-values. Otherwise, give the rule that lowers them a lower limit, such as K > -3.\n")
 	}
@@ -395,10 +396,21 @@ func (p *printer) provedSafety(names []string, caps prove.Caps) {
 }
 
 // capHelps reports whether a program may have a safety property, the only kind that a cap can prove.
-func capHelps(p *datalog.Program) bool {
-	return p.JudgesPersistence() || slices.ContainsFunc(p.Invariants(), func(q datalog.Property) bool {
-		return implies.KindOf(q) != implies.Transient
-	})
+func capHelps(p *datalog.Program, recovery int) bool {
+	maybeSafety := func(q datalog.Property) bool { return implies.KindOf(q) != implies.Transient }
+	immediate := recovery == 0 && (p.JudgesPersistence() || slices.ContainsFunc(p.Invariants(), maybeSafety))
+	return immediate || decide.NeverNames(p) != nil
+}
+
+// forCap selects the never invariants, because a cap can leave any other property undecided.
+func (s Subject) forCap() Subject { return s.selecting(decide.NeverNames(s.Program)) }
+
+// selecting returns the subject with only some of its properties, unless those are none or all.
+func (s Subject) selecting(names []string) Subject {
+	if names != nil && len(names) < len(s.Program.Invariants())+len(s.Program.Claims()) {
+		s.Selected = names
+	}
+	return s
 }
 
 // CheckedProof writes that a certificate from prove is valid, and what it shows.

@@ -22,7 +22,9 @@ type Written struct {
 // Report prints a summary of a report.
 func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
 	p := &printer{w: w}
-	p.printf("%s\n%s: %s\n", decide.Describe(r.Choice, v, program), filepath.Join(r.Folder, r.File), numeral.Count(r.Shown, "execution"))
+	p.printf("%s\n", decide.Describe(r.Choice, v, program))
+	p.shallow(r.Choice)
+	p.printf("%s: %s\n", filepath.Join(r.Folder, r.File), numeral.Count(r.Shown, "execution"))
 	for _, sentence := range r.Without {
 		p.printf("  %s\n", sentence)
 	}

@@ -3,8 +3,12 @@ package text
 import (
 	"fmt"
 	"io"
+	"slices"
 
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
+	"molly/internal/spec/implies"
+	"molly/verify"
 )
 
 // simulated describes the random runs of a search that the size of the spec has kept from a result.
@@ -35,7 +39,20 @@ func (p *printer) shrunk(s Subject, r Search) {
 		p.printf(", because the exact search ended early.\n")
 		return
 	}
-	p.printf(". To let the solver look for a smaller one:\n  %s\n", s.Command("verify", nil))
+	p.printf(".\n")
+	p.minimizing(s, r, "To let the solver look for a smaller one")
+}
+
+// minimizing prints the command that minimizes a counterexample under the chosen bounds. It checks only
+// safety, because the smallest violation of another invariant can be a run that merely ends too early.
+func (p *printer) minimizing(s Subject, r Search, purpose string) {
+	if !slices.ContainsFunc(r.Findings[0].Violated, func(v verify.Violation) bool { return v.Final(s.Program) }) {
+		return
+	}
+	if !implies.For(s.Program, s.Nodes).LaterEOT() {
+		s = s.selecting(decide.SafetyNames(s.Program))
+	}
+	p.printf("%s:\n  %s\n", purpose, s.Command("verify", nil))
 }
 
 // LateDoubt qualifies a pass with a warning that was found after the verdict was printed.

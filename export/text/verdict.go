@@ -104,7 +104,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		p.printf("%s The search ended early: %s.\nA run confirms this counterexample, but it is not proved minimal.\n"+
 			"There may be counterexamples with fewer %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason, fewer(r.Findings[0]))
 		if r.Choice != nil && r.Reason == decide.Unminimized {
-			p.printf("To let the solver take as long as it needs:\n  %s\n", s.Command("verify", nil))
+			p.minimizing(s, r, "To let the solver take as long as it needs")
 		}
 	case len(r.Findings[0].Scenario) == 0:
 		p.printf("The program violates its invariant without faults.\n")
@@ -135,6 +135,7 @@ func (p *printer) certified(s Subject, r Search) {
 	} else {
 		p.printf("%s\n", p.headline(s, r))
 		p.bounds(r.Spec)
+		p.shallow(r.Choice)
 		p.doubt(r.Doubt)
 	}
 	if r.Choice != nil {

@@ -91,6 +91,13 @@ type Answer struct {
 	SuggestedCap string
 	// Safe names the never invariants that are proved for all bounds, if the other invariants are not.
 	Safe []string
+	// Capped is instead their proof under a cap, or nil.
+	Capped *prove.Result
+	// OutOfReach lists the rules that fire in a random run, but cannot under the largest certified bounds.
+	// They are in the order of their first firings.
+	OutOfReach []*datalog.Rule
+	// SuggestedEffort is a larger effort, or 0 if none could improve the answer.
+	SuggestedEffort int
 	// Vacuity explains the vacuous never invariants of a proof.
 	Vacuity []string
 	// Beyond is a counterexample that a given bound excludes, or nil.

@@ -8,6 +8,7 @@ import (
 	"molly/failure"
 	"molly/internal/spec/obligation"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // follow continues a run beyond its EOT. It fails like [obligation.Follow].
@@ -17,6 +18,23 @@ func (p Problem) follow(ctx context.Context, spec failure.Spec, faults []failure
 		return obligation.Future{}, err
 	}
 	return obligation.Follow(ctx, obligation.Slice(r.evaluator, spec), r.spec, r.scenario, p.Outcomes == verify.FailureFree)
+}
+
+// loopSustains reports whether one tuple is violated throughout the loop of a witness. That run is stuck
+// even if the loop needs inputs. In contrast, a loop whose inputs keep adding tuples to pre is merely late.
+func (p Problem) loopSustains(ctx context.Context, w *prove.Witness) bool {
+	if w.Loop.To == 0 {
+		return false
+	}
+	if slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Since > 0 }) {
+		return true // a transient tuple has held since EFF
+	}
+	r, err := p.prepare(w.Spec, w.Scenario)
+	if err != nil {
+		return false
+	}
+	run, err := obligation.Continue(ctx, r.evaluator, r.spec, r.scenario, p.Outcomes == verify.FailureFree, r.spec.EOT)
+	return err == nil && run.Sustains(w.Loop.From, r.spec.EOT)
 }
 
 // withoutPassing lengthens a counterexample with a final violation until its other violations have cleared,

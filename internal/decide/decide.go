@@ -3,6 +3,8 @@ package decide
 import (
 	"cmp"
 	"context"
+	"errors"
+	"slices"
 	"time"
 
 	"molly/datalog"
@@ -24,6 +26,8 @@ type search struct {
 	progress func(string)
 	// verdictOnly skips vacuity and claims.
 	verdictOnly bool
+	// terse skips the partial proofs and the notes of a pass.
+	terse bool
 
 	eventual bool // some invariant needs time to recover
 	within   int  // the largest bound of a transient relation
@@ -37,6 +41,7 @@ type search struct {
 	first          failure.Spec // the first rung
 	atTop          bool         // the last horizon is certified
 
+	firstFiring []int                                // by rule, its earliest time in a random run
 	unwitnessed *prove.Result                        // see witnessClaims
 	bound       map[*verify.Verdict]*datalog.Program // see Answer.Bound
 	err         error                                // see fatal
@@ -46,6 +51,7 @@ func newSearch(p Problem) *search {
 	traits := implies.For(p.Program, p.Nodes)
 	s := &search{Problem: p, eventual: !traits.LaterEOT(), everyEFF: !traits.LaterEFF(), progress: func(string) {}}
 	s.Asked = p
+	s.firstFiring = slices.Repeat([]int{neverFired}, len(p.Program.Rules))
 	s.named = max(lastNamed(p.Program), p.Spec.CrashUntil)
 	s.within = longestBound(p.Program)
 	s.bound = map[*verify.Verdict]*datalog.Program{}
@@ -97,6 +103,7 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 	}
 	s.top = s.lastHorizon(s.Effort)
 	if o.Least != nil {
+		s.terse = true
 		s.top = max(s.horizonOf(*o.Least), s.reach+modestRounds)
 	}
 	s.race(ctx, work)
@@ -116,10 +123,25 @@ func (s *search) decided() bool {
 	return s.answered || s.proof != nil || s.found != nil || s.err != nil
 }
 
+// starved reports whether the end of the effort has stopped a search that could give a better answer.
+func (s *search) starved() bool {
+	if s.Unresolved != nil {
+		return errors.Is(s.Limit, meter.ErrExhausted)
+	}
+	canPass := !s.refuted && !s.exempts && s.narrowed == everything
+	return s.exactWork > s.work && canPass && !s.decided() && s.simulated == nil
+}
+
 // answer publishes the evidence.
 func (s *search) answer() *Answer {
 	if s.found != nil || s.proof != nil {
-		s.NoProof = ""
+		s.NoProof, s.Capped = "", nil
+	}
+	if s.proof != nil {
+		s.Safe = nil
+	}
+	if s.starved() {
+		s.SuggestedEffort = min(5*s.Effort, MaxEffort)
 	}
 	s.Proof = s.proof
 	s.Bound = s.bound[s.Verdict]

@@ -19,10 +19,15 @@ func Describe(a *Answer, v *verify.Verdict, program string) string {
 	if a.Proof != nil {
 		return "proved: " + program + " holds for all bounds" + AfterRecovery(a)
 	}
-	if a.graded.passes() {
-		v = a.graded.largest()
+	return Largest(a).Describe(program)
+}
+
+// Largest returns the verdict under the largest certified bounds of a pass without a proof.
+func Largest(a *Answer) *verify.Verdict {
+	if !a.graded.passes() { // a caller has built the answer
+		return a.Verdict
 	}
-	return v.Describe(program)
+	return a.graded.largest()
 }
 
 // AfterRecovery states the recovery time of a proof, as the end of a sentence.

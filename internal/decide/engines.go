@@ -32,12 +32,20 @@ const (
 var engines = []engine{
 	{run: (*search).searchGiven, applies: (*search).given, share: fixed(2), account: unlimited},
 	{run: (*search).searchLadder, applies: (*search).open, share: (*search).ladderShare, account: effort},
-	{run: (*search).searchProof, applies: (*search).triesProof, share: fixed(2), account: effort},
+	{run: (*search).searchProof, applies: (*search).triesProof, share: (*search).proofShare, account: effort},
+	{run: (*search).searchSafety, applies: (*search).triesSafety, share: (*search).safetyShare, account: effort},
+	{run: (*search).searchDeep, applies: (*search).looksDeep, share: (*search).deepShare, account: extra},
 	{run: (*search).searchRandomly, applies: (*search).drawsRuns, share: (*search).randomShare, account: extra},
 }
 
 func (s *search) given() bool      { return !s.open() }
 func (s *search) triesProof() bool { return s.open() && s.NoProof == "" }
+
+func (s *search) triesSafety() bool {
+	return s.triesProof() && !s.terse && !s.verdictOnly
+}
+
+func (s *search) looksDeep() bool { return s.OpenEOT && s.OpenEFF && SafetyNames(s.Program) != nil }
 
 // drawsRuns reports false if the user has selected one strategy, or has limited the runs.
 func (s *search) drawsRuns() bool {
@@ -55,6 +63,30 @@ func (s *search) ladderShare() meter.Work {
 	return 2
 }
 
+// proofShare favors the proof once the ladder has had the time in which it finds most bugs, and has
+// exercised every property. Unless the state is finite, the proof soon ends by itself.
+func (s *search) proofShare() meter.Work {
+	if s.exactWork > s.work/5 && !s.verdictOnly && s.passes() && exercises(s.largest()) {
+		return 8
+	}
+	return 2
+}
+
+// safetyShare waits until the proof of the whole spec has failed, or is unlikely to end.
+func (s *search) safetyShare() meter.Work {
+	if s.attempted || (s.eventual && s.exactWork > s.work/2) {
+		return 2
+	}
+	return 0
+}
+
+func (s *search) deepShare() meter.Work {
+	if s.hard() || TooLarge(s.Limit) {
+		return 2
+	}
+	return 0
+}
+
 func (s *search) randomShare() meter.Work {
 	// Under given bounds, the runs stand in for a search that a limit ends. They cannot wait for a timeout.
 	late := !s.halfTime.IsZero() && time.Now().After(s.halfTime)
@@ -62,7 +94,7 @@ func (s *search) randomShare() meter.Work {
 	case s.given() && s.Limit == nil && !late:
 		return 0
 	case s.hard():
-		return 4
+		return 2
 	}
 	return 1
 }
@@ -84,6 +116,7 @@ type schedule struct {
 	effortLeft, extraLeft *meter.Budget
 	exactWork, extraWork  meter.Work      // spent from those budgets
 	running               int             // the engines of the account effort that have not ended
+	attempted             bool            // the proof of the whole spec has ended
 	outOfTurn             context.Context // charges the effort, but no turn
 	start, halfTime       time.Time       // halfTime is zero without a deadline
 }
@@ -153,10 +186,12 @@ func (s *search) task(e engine) meter.Task {
 // limitExtra decides how long the other engines continue after the exact searches have ended.
 func (s *search) limitExtra(exhausted bool) {
 	switch {
-	case s.passes() && (s.atTop || exercises(s.largest())):
+	case s.passes() && s.atTop:
 		s.extraLeft.Lower(meter.Quantum - s.extraWork) // without a proof, a pass waits for their first turn
 	case TooLarge(s.Limit):
-		s.extraLeft.Take(s.effortLeft) // only they can still tell anything
+		if !s.passes() || !exercises(s.largest()) {
+			s.extraLeft.Take(s.effortLeft) // only they can still tell anything
+		}
 	case !exhausted:
 		s.extraLeft.Lower(s.work / gracePart)
 	}

@@ -13,7 +13,6 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
-	"molly/internal/spec/implies"
 	"molly/internal/spec/obligation"
 	"molly/verify"
 )
@@ -168,24 +167,12 @@ func (s *search) next(horizon int) int {
 
 // narrow moves to the next smaller problem, and reports whether there is one.
 func (s *search) narrow() bool {
-	s.narrowed++
 	s.slack = 1
-	return s.narrowed < safetyOnly || s.narrowed == safetyOnly && s.safety() != nil
-}
-
-// safety returns the program with the invariants whose violations are final, or nil if it has none.
-func (s *search) safety() *datalog.Program {
-	var names []string
-	for _, q := range s.Program.Invariants() {
-		if implies.KindOf(q).LaterEOT {
-			names = append(names, q.Name)
-		}
+	if s.narrowed == safetyOnly || (s.narrowed == earlyInputs && s.safety() == nil) {
+		return false
 	}
-	if names == nil {
-		return nil
-	}
-	p, _ := s.Program.Select(names...) // the names are its own
-	return p
+	s.narrowed++
+	return true
 }
 
 // settle searches at the current horizon, and adds slack for as long as the counterexample only ends too

@@ -3,7 +3,6 @@ package decide
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"molly/datalog"
 	"molly/internal/base/meter"
@@ -28,19 +27,22 @@ func favoringSteps(turn, outOfTurn context.Context) context.Context {
 
 // searchProof attempts a proof for all bounds.
 func (s *search) searchProof(ctx context.Context) {
+	defer func() { s.attempted = true }()
 	ctx = favoringSteps(ctx, s.outOfTurn)
-	r, err := s.attempt(ctx, s.Program, s.Settled)
+	r, err := s.attempt(ctx, s.Program, prove.Options{Settle: s.Settled})
 	if r.Verdict == prove.Proved && s.Settled && s.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
-		if strict, failed := s.attempt(ctx, s.safety(), false); strict.Verdict != prove.Proved {
+		if strict, failed := s.attempt(ctx, s.safety(), prove.Options{}); strict.Verdict != prove.Proved {
 			r, err = strict, failed
 		}
 	}
-	s.Safe = r.ProvedInvariants()
+	if s.Safe == nil {
+		s.Safe = r.ProvedInvariants()
+	}
 	switch {
 	case s.decided(): // by another search, which has ended this one
 	case r.Verdict == prove.Counterexample:
-		s.adopt(ctx, r.Witness)
+		s.adopt(ctx, r.Witness, verify.IC3)
 	case errors.As(err, new(*verify.ProgramError)) && s.OpenEOT && s.OpenEFF:
 		s.err = s.shrunkError(ctx, r.Witness, err)
 	case ctx.Err() != nil:
@@ -57,59 +59,12 @@ func (s *search) searchProof(ctx context.Context) {
 	}
 }
 
-// witnessClaims accepts a proof once each claim has a witness within the given bound, and reports whether
-// it has. The prover knows no bounds, so the ladder may have to supply such a witness.
-func (s *search) witnessClaims() bool {
-	proof := s.unwitnessed
-	if proof == nil {
-		return false
-	}
-	for i, q := range proof.Properties {
-		if q.Witness == nil || s.verdictOnly {
-			continue
-		}
-		candidates := append([]*prove.Witness{q.Witness}, s.certifiedWitnesses(q.Name)...)
-		fitting := slices.IndexFunc(candidates, func(w *prove.Witness) bool { return s.admits(w, proof.Recovery) })
-		if fitting < 0 {
-			return false
-		}
-		proof.Properties[i].Witness = candidates[fitting]
-	}
-	s.proof = proof
-	return true
-}
-
-// certifiedWitnesses returns the runs in which the ladder has reached a claim.
-func (s *search) certifiedWitnesses(claim string) (list []*prove.Witness) {
-	for _, v := range s.certified {
-		for _, q := range v.PropertiesWith(verify.StatusReached) {
-			if q.Name == claim {
-				list = append(list, &prove.Witness{Spec: v.Spec, Scenario: q.Scenario})
-			}
-		}
-	}
-	return list
-}
-
-// admits reports whether a run is within the given bound, and leaves some time for recovery.
-func (s *search) admits(w *prove.Witness, recovery int) bool {
-	switch {
-	case !s.OpenEOT:
-		return w.Spec.EOT <= s.Spec.EOT && w.Spec.EFF <= s.Spec.EOT-recovery
-	case !s.OpenEFF:
-		spec := w.Spec
-		spec.EOT, spec.EFF = max(spec.EOT, s.Spec.EFF), s.Spec.EFF
-		return w.Scenario.Admissible(spec, s.Nodes) == nil
-	}
-	return true
-}
-
 // Refuted reports whether a proof attempt shows, within some effort, that no recovery time is enough.
 func Refuted(ctx context.Context, p Problem, effort int) bool {
 	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second)
 	defer cancel()
 	s := newSearch(p)
-	r, _ := s.attempt(ctx, s.Program, s.Settled) // an error leaves the verdict unknown
+	r, _ := s.attempt(ctx, s.Program, prove.Options{Settle: s.Settled}) // an error leaves the verdict unknown
 	return r.Verdict == prove.Counterexample
 }
 
@@ -124,20 +79,21 @@ func (s *search) shrunkError(ctx context.Context, w *prove.Witness, err error) e
 	return &Error{w.Spec, err}
 }
 
-func (s *search) attempt(ctx context.Context, p *datalog.Program, settle bool) (*prove.Result, error) {
+func (s *search) attempt(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
 	spec := s.Spec
 	if !s.OpenEFF {
 		spec = EffectiveFor(p, spec)
 	}
 	spec.EOT, spec.EFF = 1, 0
 	scaled := meter.With(ctx, func(work meter.Work) { meter.Charge(ctx, proofOverhead*work) })
-	return prove.Prove(scaled, p, prove.Options{
-		Spec: spec, Nodes: s.Nodes, Outcomes: s.Outcomes, MaxFacts: s.MaxFacts, Settle: settle, NoSearch: true,
-	})
+	o.Spec, o.Nodes = spec, s.Nodes
+	o.Outcomes, o.MaxFacts = s.Outcomes, s.MaxFacts
+	o.NoSearch = true
+	return prove.Prove(scaled, p, o)
 }
 
-// adopt takes the proof's counterexample, unless a given bound excludes it or it only ends too early.
-func (s *search) adopt(ctx context.Context, w *prove.Witness) {
+// adopt takes the counterexample of a proof or a deep rung, unless a given bound excludes it or it only ends too early.
+func (s *search) adopt(ctx context.Context, w *prove.Witness, by verify.Strategy) {
 	spec := s.Spec
 	spec.CrashUntil = w.Spec.CrashUntil
 	if s.OpenEOT {
@@ -156,14 +112,14 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness) {
 		s.Beyond, s.NoProof = w, beyond
 		return
 	}
+	v.Strategy = by
 	seen := s.violationOf(v)
 	later, err := s.pursue(ctx, seen)
-	// A transient tuple that a loop keeps is stuck, even if the loop needs inputs. In contrast, each
-	// input of such a loop can add a new tuple to pre, which is merely late.
-	stuck := w.Loop.To > 0 && slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Since > 0 })
+	lasts := err == nil && later.Clears == 0
+	stuck := !lasts && s.loopSustains(ctx, w)
 	switch {
 	case s.decided(): // by another search, during the longer run
-	case err == nil && later.Clears == 0:
+	case lasts:
 		s.accept(seen)
 	case !s.OpenEOT:
 		s.Beyond, s.NoProof = w, beyond

@@ -92,6 +92,7 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 		}
 	}
 	if !run.Fails {
+		r.search.noteFirings(run.Lineage)
 		r.search.Simulated.Runs++
 		r.search.Simulated.Rounds = max(r.search.Simulated.Rounds, spec.EOT)
 		return nil

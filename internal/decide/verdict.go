@@ -37,6 +37,7 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 			s.Verdict, err = s.simulatedVerdict(ctx)
 		}
 	case byProof:
+		s.minimizeWitnesses(ctx)
 		s.Verdict = modest
 		if modest == nil {
 			s.Verdict, err = s.proofVerdict(ctx)
@@ -45,6 +46,9 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 		s.Verdict, err = s.unresolvedVerdict(ctx)
 	case byBounds:
 		s.Verdict = cmp.Or(modest, s.largest())
+		if !s.terse {
+			s.OutOfReach = s.outOfReach(ctx)
+		}
 	case noBasis:
 		s.Verdict, err = s.unknownVerdict(ctx)
 	}

@@ -95,8 +95,8 @@ func firstNever(l *eval.Lineage, last int) int {
 	return 0
 }
 
-// needsEFF returns the least EFF that admits some faults.
-func needsEFF(faults []failure.Fault) (eff int) {
+// NeedsEFF returns the least EFF that admits some faults.
+func NeedsEFF(faults []failure.Fault) (eff int) {
 	for _, f := range faults {
 		switch {
 		case f.Kind == failure.Crash, f.Kind == failure.Input, f.Kind == failure.Offset:

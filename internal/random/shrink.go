@@ -123,7 +123,7 @@ func (s *shrinker) try(ctx context.Context, sc failure.Scenario) (fails bool, er
 // shorten fits the bounds to a final failure, so that the following runs are cheaper.
 func (s *shrinker) shorten(ctx context.Context, time int) {
 	spec := s.Spec
-	if needed := needsEFF(s.Scenario); s.fit.EFF {
+	if needed := NeedsEFF(s.Scenario); s.fit.EFF {
 		spec.EFF = max(needed, 1)
 	}
 	if s.fit.EOT {

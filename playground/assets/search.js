@@ -9,12 +9,23 @@ class Search {
     this.verified = null; // the last verdict
     this.running = false;
     byId("verify").onclick = () => this.verify();
+    this.further = null; // a larger effort, and the project that it applies to, as JSON
+    byId("further").onclick = () => this.searchFurther();
     byId("run").onclick = () => this.run();
     byId("cancel").onclick = () => this.cancel();
     byId("copy").onclick = () => navigator.clipboard.writeText(byId("verdict").textContent).then(() => say("Copied."), () => say("Copy failed: the browser denied clipboard access."));
   }
 
-  get project() { return this.program.project({ ...settings.given }); }
+  get project() {
+    const project = this.program.project({ ...settings.given });
+    return this.further?.project === JSON.stringify(project) ? { ...project, effort: this.further.effort } : project;
+  }
+
+  /** Verifies again with a larger effort, which applies until the project changes. */
+  searchFurther() {
+    this.further = { project: JSON.stringify({ ...this.project, effort: undefined }), effort: this.verified.furtherEffort };
+    return this.verify();
+  }
 
   // stale marks what is shown where the program or the setting is another one by now.
   stale() {
@@ -50,6 +61,7 @@ class Search {
 
   cancel() {
     if (this.running) this.engine.cancel();
+    if (this.further) this.further.effort = JSON.parse(this.asked || "{}").effort; // that of the verdict shown
   }
 
   // verify shows the execution with a number, or else the first counterexample or witness.
@@ -109,13 +121,16 @@ class Search {
   }
 
   // say shows the verdict.
-  say({ kind, vacuous, text, warnings }) {
+  say({ kind, vacuous, text, warnings, unproved, furtherEffort }) {
     const [headline] = text.split("\n");
-    const mark = kind === "counterexample" ? "bad" : kind === "certified" && !vacuous ? "good" : "doubt";
+    const mark = kind === "counterexample" ? "bad" : kind === "certified" && !vacuous && !unproved ? "good" : "doubt";
     byId("headline").textContent = headline;
     byId("headline").className = mark;
     byId("mark").firstElementChild.setAttribute("href", "#" + mark);
     byId("mark").setAttribute("class", "symbol " + mark);
+    byId("unproved").hidden = !unproved;
+    byId("unproved").textContent = unproved ?? "";
+    byId("further").hidden = !furtherEffort;
     showOutput(byId("verdict"), text);
     // The picture of a counterexample says most; of what is certified, the words do.
     if (kind === "counterexample") byId("shown").after(byId("words"));

@@ -42,3 +42,13 @@ func progress(tell Tell) func(verify.Event) {
 		tell(Progress{words, now.Sub(start).Seconds()})
 	}
 }
+
+// steps converts the steps of a search without bounds to progress reports.
+func steps(tell Tell) func(string) {
+	start := time.Now()
+	return func(words string) {
+		if elapsed := time.Since(start); tell != nil && elapsed >= progressInterval {
+			tell(Progress{words, elapsed.Seconds()})
+		}
+	}
+}

@@ -25,6 +25,8 @@ type Project struct {
 	Main     string            `json:"main"`
 	Files    map[string]string `json:"files,omitempty"`
 	Settings Settings          `json:"settings"`
+	// Effort limits the search if Molly chooses the bounds, like the flag --effort. The default is 5.
+	Effort int `json:"effort,omitempty"`
 }
 
 // Settings is the failure model set on the page. Unset fields come from the program's directive.
@@ -111,6 +113,11 @@ func (p Project) bundledName(program *molly.Program) (name string, known bool) {
 // ask returns the project's verification problem, reusing the previous one if the project is
 // unchanged.
 func (e *Engine) ask(ctx context.Context, p Project) (*molly.Question, error) {
+	return e.askReporting(ctx, p, nil)
+}
+
+// askReporting is ask with progress reports.
+func (e *Engine) askReporting(ctx context.Context, p Project, tell Tell) (*molly.Question, error) {
 	asked, err := json.Marshal(p)
 	if err != nil {
 		return nil, err
@@ -126,7 +133,8 @@ func (e *Engine) ask(ctx context.Context, p Project) (*molly.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	q, err := program.Choose(ctx, o, molly.ChooseOptions{Effort: effort, Modest: true})
+	how := molly.ChooseOptions{Effort: cmp.Or(max(p.Effort, 0), defaultEffort), Modest: true, Progress: steps(tell)}
+	q, err := program.Choose(ctx, o, how)
 	if err != nil {
 		return nil, err
 	}
@@ -134,8 +142,8 @@ func (e *Engine) ask(ctx context.Context, p Project) (*molly.Question, error) {
 	return q, nil
 }
 
-// effort limits the choice of bounds. WebAssembly is several times slower than the command line.
-const effort = 5
+// defaultEffort is small, because WebAssembly is several times slower than the command line.
+const defaultEffort = 5
 
 // configured returns the program with the page's roles, and the page's other settings.
 func (p Project) configured(ctx context.Context, program *molly.Program) (*molly.Program, molly.Options, error) {

@@ -11,6 +11,8 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/failure"
+	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/front/verification"
 	"molly/verify"
 	"molly/viz/view"
@@ -32,6 +34,10 @@ type Verified struct {
 	Document wire.Verify `json:"document"`           // what it prints with --json
 	// Witnesses are the runs that reach the claims of a certified spec, if they need inputs or faults.
 	Witnesses []Found `json:"witnesses,omitempty"`
+	// Unproved qualifies a pass that holds only under the bounds that Molly chose.
+	Unproved string `json:"unproved,omitempty"`
+	// FurtherEffort is a value for Project.Effort that could improve the answer, or 0.
+	FurtherEffort int `json:"furtherEffort,omitempty"`
 }
 
 // Found is a counterexample, or the witness of a claim.
@@ -45,7 +51,7 @@ type Found struct {
 
 // verify searches for counterexamples.
 func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, error) {
-	q, err := e.ask(ctx, w.Project)
+	q, err := e.askReporting(ctx, w.Project, tell)
 	if err != nil {
 		return nil, err
 	}
@@ -58,6 +64,13 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	}
 	out := &Verified{Kind: r.Kind, Found: []Found{}}
 	out.Vacuous = r.Kind == verify.Certified && r.Grade() != verify.GradePass // the page must not show a clean pass
+	if a := r.Choice; a != nil {
+		out.FurtherEffort = a.SuggestedEffort
+		if a.Proof == nil && r.Grade().Passes() {
+			out.Unproved = strings.TrimSpace(fmt.Sprintf("Not proved: the search ended at runs of %s, and a longer one may fail. %s",
+				numeral.Count(decide.Largest(a).Spec.EOT, "round"), decide.DescribeShallow(a)))
+		}
+	}
 	var scenarios []failure.Scenario
 	for _, f := range r.Findings {
 		scenarios = append(scenarios, f.Scenario)

@@ -32,6 +32,9 @@ func (f *filler) head(written sample.Result) Report {
 		p.Incomplete = append(p.Incomplete,
 			fmt.Sprintf("The report is incomplete after %s: %s.", numeral.Count(written.Shown, "execution"), reason))
 	}
+	if text := decide.DescribeShallow(f.Choice); text != "" {
+		p.Notes = append(p.Notes, "Shallow: "+text)
+	}
 	if v.Vacuous {
 		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. The invariant holds trivially.", f.Outcomes.DescribeVacuous(program)))
 	} else {

@@ -3,12 +3,10 @@
 package main
 
 import (
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 )
 
@@ -22,11 +20,8 @@ func BenchmarkChosenBounds(b *testing.B) {
 	specs, _ := filepath.Glob(filepath.Join(models, "*.ded"))
 	specs = slices.DeleteFunc(specs, func(name string) bool { return strings.HasSuffix(name, ".core.ded") })
 	verify := func(args ...string) (answer string, seconds float64, peak int64) {
-		c := exec.Command(t.molly, append([]string{"verify"}, args...)...)
-		out, _ := c.Output() // the first word is the answer
-		answer, _, _ = strings.Cut(string(out), ":")
-		used := c.ProcessState.UserTime() + c.ProcessState.SystemTime()
-		return answer, used.Seconds(), int64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)
+		got := measureAnswer(t.molly, append([]string{"verify"}, args...)...)
+		return got.answer, got.seconds, int64(got.memory)
 	}
 	var times, baselines, defaults []float64
 	var memory int64

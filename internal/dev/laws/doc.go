@@ -14,6 +14,7 @@
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [OneAnswer]: so do the cells of a sweep, the list of invariants and requests to a certificate.
+//   - [FrontEnds]: test, report, the language server, MCP, the playground and the Go API agree with verify.
 //   - [ChosenBounds]: the answer without bounds agrees with verify on a grid of bounds.
 //   - [Interleaving]: on a reliable asynchronous network, prove misses no state of a random run.
 //   - [Inputs]: each choice and each fault of a message that a run offers is an input.
@@ -25,7 +26,7 @@
 // TestLawNoRunContradictsAPass checks passes without bounds against long runs, on programs of its own.
 // TestLawLimitsOnlyWeaken, in internal/decide, ends a search at many points.
 //
-// Replay and Output run the command line in process, so their tests are in cmd/molly.
+// Replay, Output and FrontEnds run the command line in process, so their tests are in cmd/molly.
 //
 // To extend the generator, add a row to [forms], [faultKinds] or [mistakes]. Every law then covers
 // the new feature, and fails unless it occurs together with every other feature.

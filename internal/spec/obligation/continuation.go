@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/circuit"
+	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 )
@@ -14,7 +15,7 @@ type Continuation struct {
 	*eval.Run
 	Last int // the last time at which the run could end with a violated obligation
 
-	violatedAt func(time int) bool
+	violatedAt func(time int) []datalog.Fact // if the run ended then; without their times
 }
 
 // Clears returns the time from which the invariants hold, or 0. A violation can come and go, so they must
@@ -30,11 +31,23 @@ func (c Continuation) Clears() int {
 // obligation, or 0.
 func (c Continuation) FirstFrom(time int) int {
 	for ; time <= c.Last; time++ {
-		if c.violatedAt(time) {
+		if c.violatedAt(time) != nil {
 			return time
 		}
 	}
 	return 0
+}
+
+// Sustains reports whether the same obligation is violated at every time of a range.
+func (c Continuation) Sustains(first, last int) bool {
+	always := c.violatedAt(last)
+	for time := first; time < last; time++ {
+		now := c.violatedAt(time)
+		always = slices.DeleteFunc(always, func(f datalog.Fact) bool {
+			return !slices.ContainsFunc(now, func(g datalog.Fact) bool { return f.Compare(g) == 0 })
+		})
+	}
+	return len(always) > 0
 }
 
 // Continue runs a counterexample under spec up to a later time. The evaluator must derive all relations
@@ -53,13 +66,16 @@ func Continue(
 		return Continuation{}, err
 	}
 	constants := circuit.New()
-	c := Continuation{Run: run, Last: until, violatedAt: func(time int) bool {
+	c := Continuation{Run: run, Last: until, violatedAt: func(time int) (list []datalog.Fact) {
 		longer.EOT = time
-		return slices.ContainsFunc(From(free, longer, onlyExpected).Of(run.Lineage, constants), func(o Obligation) bool {
-			return o.Violated == circuit.True
-		})
+		for _, o := range From(free, longer, onlyExpected).Of(run.Lineage, constants) {
+			if o.Violated == circuit.True {
+				list = append(list, datalog.Fact{Relation: o.Relation, Args: o.Args})
+			}
+		}
+		return list
 	}}
-	for c.Last > spec.EOT && !c.violatedAt(c.Last) {
+	for c.Last > spec.EOT && c.violatedAt(c.Last) == nil {
 		c.Last--
 	}
 	return c, nil

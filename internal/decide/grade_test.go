@@ -1,0 +1,122 @@
+package decide
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/failure"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// passing has all that the grade of a rung reads: a timer, and a kind of fault that needs EFF 2.
+const passing = `// molly: nodes=a crashes=1 restarts=1
+	rings(N) :- member(N, N) after 5;
+	never("early", N) :- rings(N), now(N, 1);`
+
+func rung(eot, eff int, statuses ...verify.Status) *verify.Verdict {
+	v := &verify.Verdict{Kind: verify.Certified, Spec: failure.Spec{EOT: eot, EFF: eff, Crashes: 1, Restarts: 1}}
+	for _, status := range statuses {
+		q := verify.PropertyVerdict{Status: status}
+		if status == verify.StatusUnreached {
+			q.Kind = datalog.SometimesProperty
+		}
+		v.Properties = append(v.Properties, q)
+	}
+	return v
+}
+
+func proofOf(exercised ...bool) *prove.Result {
+	r := &prove.Result{Verdict: prove.Proved}
+	for _, reached := range exercised {
+		never := datalog.Property{Kind: datalog.NeverProperty}
+		r.Properties = append(r.Properties, prove.Property{Property: never, Reached: reached})
+	}
+	return r
+}
+
+// exitCode is that of molly verify for some evidence.
+func exitCode(p Problem, e evidence, strictness *verify.Strictness) int {
+	v := verify.Verdict{Kind: verify.Unknown}
+	switch b, _ := grade(p, e, false); b {
+	case byGiven:
+		v = *e.bounded
+	case byExact, byRandom:
+		v.Kind = verify.Counterexample
+	case byProof:
+		v.Kind = verify.Certified
+	case byBounds:
+		v = *e.largest()
+	}
+	v.Strictness = strictness
+	Apply(&Answer{Asked: p, graded: e}, &v)
+	return map[verify.Grade]int{verify.GradeViolated: 1, verify.GradeInconclusive: 3}[v.Grade()]
+}
+
+func TestGrade(t *testing.T) {
+	program, _ := dedalus.ParseString("spec.ded", passing)
+	p, err := Open(program, dedalus.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var (
+		holds     = rung(9, 9, verify.StatusHolds)
+		vacuous   = rung(9, 9, verify.StatusHolds, verify.StatusVacuous)
+		unreached = rung(9, 9, verify.StatusHolds, verify.StatusUnreached)
+		refuted   = &verify.Verdict{Kind: verify.Counterexample}
+		stopped   = &verify.Verdict{Kind: verify.Unknown}
+		run       = &violation{}
+		seen      = []*violation{run}
+	)
+	rungs := func(list ...*verify.Verdict) []*verify.Verdict { return list }
+	for _, c := range []struct {
+		name string
+		evidence
+		basis
+		code, strictCode int
+		reason           string
+	}{
+		{"given: certified", evidence{answered: true, bounded: holds}, byGiven, 0, 0, ""},
+		{"given: vacuous", evidence{answered: true, bounded: vacuous}, byGiven, 0, 3, ""},
+		{"given: unreached claim", evidence{answered: true, bounded: unreached}, byGiven, 3, 3, ""},
+		{"given: counterexample", evidence{answered: true, bounded: refuted, simulated: run}, byGiven, 1, 1, ""},
+		{"given: limit", evidence{bounded: stopped}, noBasis, 3, 3, ""},
+		{"given: limit, random run", evidence{bounded: stopped, simulated: run}, byRandom, 1, 1, ""},
+
+		{"nothing", evidence{}, noBasis, 3, 3, ""},
+		{"counterexample", evidence{found: refuted, simulated: run, certified: rungs(holds)}, byExact, 1, 1, ""},
+		{"random run", evidence{simulated: run, violations: seen, certified: rungs(holds)}, byRandom, 1, 1, ""},
+		{"unresolved", evidence{violations: seen, certified: rungs(holds)}, byUnresolved, 3, 3, ""},
+
+		{"proved", evidence{proof: proofOf(true)}, byProof, 0, 0, ""},
+		{"proved to recover", evidence{proof: proofOf(true), violations: seen}, byProof, 0, 0, ""},
+		{"proved, interrupted", evidence{proof: proofOf(true), interrupted: context.Canceled}, byProof, 0, 0, ""},
+		{"proved, vacuous", evidence{proof: proofOf(false)}, byProof, 3, 3, "every invariant"},
+		{"proved, partly vacuous", evidence{proof: proofOf(true, false)}, byProof, 3, 3, "an invariant"},
+
+		{"certified", evidence{certified: rungs(vacuous, holds)}, byBounds, 0, 3, ""},
+		{"vacuous", evidence{certified: rungs(vacuous)}, byBounds, 3, 3, Vacuous},
+		{"unreached claim", evidence{certified: rungs(unreached)}, byBounds, 3, 3, ""},
+		{"before a timer", evidence{certified: rungs(rung(5, 5))}, byBounds, 3, 3, "timer"},
+		{"before a fault", evidence{certified: rungs(rung(9, 1))}, byBounds, 3, 3, "kind of fault"},
+		{"interrupted", evidence{certified: rungs(holds), interrupted: context.Canceled}, byBounds, 3, 3, "interrupted"},
+		{"exempt tuples", evidence{certified: rungs(holds), exempts: true}, byBounds, 3, 3, "transient"},
+		{"refuted by the proof", evidence{certified: rungs(holds), refuted: true}, byBounds, 3, 3, Postponed},
+		{"narrowed", evidence{certified: rungs(holds), narrowed: earlyInputs}, noBasis, 3, 3, ""},
+	} {
+		b, reason := grade(*p, c.evidence, false)
+		if b != c.basis || !strings.Contains(reason, c.reason) || (c.reason == "" && reason != "") {
+			t.Errorf("%s: got the basis %d and %q, want %d and %q", c.name, b, reason, c.basis, c.reason)
+		}
+		code, strictCode := exitCode(*p, c.evidence, nil), exitCode(*p, c.evidence, &verify.Strictness{})
+		if code != c.code || strictCode != c.strictCode {
+			t.Errorf("%s: got the exit codes %d and %d, want %d and %d", c.name, code, strictCode, c.code, c.strictCode)
+		}
+	}
+	if g := proofOf(false).Grounds().Grade(); g != verify.GradeWeakPass {
+		t.Errorf("molly prove passes a vacuous spec, but its grade is %d", g)
+	}
+}
