@@ -16,7 +16,16 @@ func TestSearchFurther(t *testing.T) {
 	v.Wait(area + `?.getAttribute("aria-label") === "program.ded"`)
 	v.write("", string(text))
 	// The default effort would take too long.
-	v.Run(`search.further = { project: JSON.stringify(search.project), effort: 1 }`)
+	v.Run(`(post => {
+		Worker.prototype.postMessage = function (message) {
+			if (["verify", "run"].includes(message.method)) {
+				const params = { effort: 1, ...JSON.parse(message.params) };
+				window.lastEffort = params.effort;
+				message.params = JSON.stringify(params);
+			}
+			post.call(this, message);
+		};
+	})(Worker.prototype.postMessage)`)
 	v.click("#verify")
 	v.verified("certified")
 	v.Expect(`document.getElementById("headline").className`, "doubt")
@@ -24,8 +33,8 @@ func TestSearchFurther(t *testing.T) {
 	v.picture("unproved")
 
 	v.click("#further")
-	v.Expect(`search.running && search.project.effort`, "5")
+	v.Wait(`window.lastEffort === 5`)
 	v.click("#cancel")
-	v.Expect(`search.project.effort`, "1")
+	v.Wait(`document.getElementById("progress").textContent === "cancelled"`)
 	v.quiet()
 }

@@ -50,7 +50,7 @@ var verdictCommands = []struct{ command, holds, violated string }{
 	{"tolerance SPEC --require loss", "0 proved", "1 breaks"},
 	{"coverage SPEC --brief", "0 covered", "1 "},
 	{"repair SPEC --kinds once", "0 certified", "3 "},
-	{"report SPEC -o DIR/report", "0 certified", "0 counterexample"},
+	{"report SPEC -o DIR/report", "0 certified|proved", "0 counterexample"},
 	{"draw SPEC --counterexample -o DIR/run.svg", "2 no counterexample", "0 "},
 }
 

@@ -138,9 +138,12 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 // one.
 func (f *sweepFlags) reportAndDraw(ctx context.Context, e session, broken *sweep.Cell) (err error) {
 	var found *failure.Scenario
-	if broken != nil {
-		found = &broken.Scenario
-		if e.Question, err = e.Under(broken.Spec); err != nil {
+	if broken != nil && (f.page.dir != "" || f.picture.Requested()) {
+		found = new(failure.Scenario)
+		if e.Question, err = e.UnderForRun(ctx, broken.Spec, broken.Scenario...); err != nil {
+			return err
+		}
+		if *found, err = e.Spec.Inputs.FindAll(broken.Scenario); err != nil {
 			return err
 		}
 		if err := f.page.search(ctx, ctx, &e, f.options); err != nil { // the diagram reuses this search's evaluation

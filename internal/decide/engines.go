@@ -137,8 +137,7 @@ func (s *search) race(ctx context.Context, work meter.Work) {
 			tasks = append(tasks, s.task(e))
 		}
 	}
-	// A strategy that runs alone may charge from several goroutines, and reports an ended context itself.
-	if len(tasks) == 1 || ctx.Err() != nil {
+	if ctx.Err() != nil { // no task would begin, but the first one reports the limit
 		tasks[0].Run(ctx)
 	} else {
 		meter.Interleave(ctx, tasks...)

@@ -15,15 +15,12 @@ import (
 // late is a context that ends after the first look at it.
 type late struct {
 	context.Context
-	looks int
+	cancel context.CancelFunc
 }
 
 func (c *late) Err() error {
-	c.looks++
-	if c.looks > 1 {
-		return context.Canceled
-	}
-	return nil
+	defer c.cancel()
+	return c.Context.Err()
 }
 
 // What was not reached is what the context ended, before it or under way; an error of the
@@ -44,12 +41,14 @@ func TestNotReached(t *testing.T) {
 	good, wrong := read(facts+"post(N) :- p(N, _);"), read(facts+"post(N) :- p(N, _), notin big(N, 0); big(N, X * 4) :- p(N, X);")
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
+	ending, end := context.WithCancel(t.Context())
+	defer end()
 	for _, c := range []struct {
 		ctx             context.Context
 		file            *File
 		err, notReached bool
 	}{
-		{t.Context(), good, false, false}, {t.Context(), wrong, true, false}, {ended, good, true, true}, {&late{Context: context.Background()}, good, true, true},
+		{t.Context(), good, false, false}, {t.Context(), wrong, true, false}, {ended, good, true, true}, {&late{ending, end}, good, true, true},
 	} {
 		r := checkOne(c.ctx, c.file, 0)
 		if (r.Err != nil) != c.err || r.NotReached != c.notReached {

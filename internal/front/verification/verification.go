@@ -8,7 +8,6 @@ import (
 	"math/big"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"molly"
@@ -100,15 +99,11 @@ func Default() verify.Options { return verify.Options{Strategy: verify.Auto, Ear
 // Run searches for counterexamples. The warnings, from [Warnings], qualify a pass.
 func Run(ctx context.Context, q *molly.Question, warnings dedalus.Diagnostics, o verify.Options) Result {
 	r, start := Result{Question: q, Warnings: warnings}, time.Now()
-	var work atomic.Int64 // an enumeration charges from several goroutines
-	count := func(more meter.Work) {
-		work.Add(more)
-		meter.Charge(ctx, more)
-	}
-	r.Verdict, r.Err = q.Verify(meter.With(ctx, count), o)
+	var work meter.Work
+	r.Verdict, r.Err = q.Verify(meter.Counting(ctx, &work), o)
 	r.Options, r.Elapsed = o, q.Elapsed+time.Since(start)
 	if r.Verdict != nil && r.Strategy == verify.Symbolic {
-		r.work = work.Load()
+		r.work = work
 	}
 	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
 		r.Choice = q.Choice
