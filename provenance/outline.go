@@ -2,6 +2,7 @@ package provenance
 
 import (
 	"slices"
+	"unicode/utf8"
 
 	"molly/datalog"
 	"molly/failure"
@@ -259,4 +260,21 @@ func (s *Summary) folds(shown []bool, o OutlineOptions) []Fold {
 		f.Text = numeral.Count(changes, "state change")
 	}
 	return []Fold{f}
+}
+
+// wrap joins clauses into lines of about width characters, or into one line if width is 0.
+func wrap(clauses []string, width int) (lines []string) {
+	for _, c := range clauses {
+		if last := len(lines) - 1; last < 0 {
+			lines = append(lines, c)
+		} else {
+			lines[last] += ";"
+			if width > 0 && utf8.RuneCountInString(lines[last]+c) >= width {
+				lines = append(lines, c)
+			} else {
+				lines[last] += " " + c
+			}
+		}
+	}
+	return lines
 }

@@ -72,7 +72,7 @@ func (c *converter) convert(s *story.Step) {
 	}
 	step := Step{
 		Kind: kindOf(s, own.Rule, c.Program), Node: s.Node, Time: s.Time, Tuple: s.Tuple,
-		Rule: ruleID(own.Rule), KeptBy: NoRuleID, Premises: own.Premises, Replaces: s.Old,
+		Rule: ruleID(own.Rule), KeptBy: NoRuleID, Premises: c.story.Premises(own), Replaces: s.Old,
 		Conflicting: s.Conflict, Handles: s.Kind == story.Handle, Before: s.Before, told: s,
 	}
 	if s.Discarded {
@@ -116,11 +116,16 @@ func (c *converter) convert(s *story.Step) {
 func (c *converter) view(v story.Firing, level int) *listed {
 	key := c.Program.FormatFact(v.Tuple)
 	if c.views[key] == nil {
+		var through []*listed
+		for _, inner := range c.story.Below(v) {
+			through = append(through, c.view(inner, level))
+		}
 		step := Step{
 			Kind: StepDerived, Node: v.Node, Time: v.Tuple.Time, Tuple: v.Tuple,
-			Rule: v.Rule.ID, KeptBy: NoRuleID, Premises: v.Premises, View: true,
+			Rule: v.Rule.ID, KeptBy: NoRuleID, Premises: c.story.Premises(v), View: true,
 		}
 		c.views[key] = c.add(step, level, v.Causes)
+		c.views[key].through = through
 	}
 	l := c.views[key]
 	l.level = min(l.level, level)

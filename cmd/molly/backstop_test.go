@@ -92,3 +92,20 @@ func TestSettledForms(t *testing.T) {
 		}
 	}
 }
+
+// chunks records each call of Write.
+type chunks []string
+
+func (w *chunks) Write(text []byte) (int, error) {
+	*w = append(*w, string(text))
+	return len(text), nil
+}
+
+func TestVerdictPrecedesCause(t *testing.T) {
+	var out chunks
+	run([]string{"verify", "delivery/simple"}, nil, &out, io.Discard)
+	rest := strings.Join(out[1:], "")
+	if !strings.HasPrefix(out[0], "counterexample: ") || !strings.HasPrefix(rest, "\nFaults") || !strings.Contains(rest, "Cause") {
+		t.Errorf("want the verdict, and then the rest; got %q", out)
+	}
+}

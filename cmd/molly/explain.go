@@ -84,7 +84,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 		if len(goals) > 0 {
 			violated = nil
 		}
-		err = text.Explanation(&t.Out, e.Subject(), graph, violated, f.full, provenance.TextOptions{Depth: cmp.Or(f.depth, defaultDepth)})
+		err = t.style.Explanation(&t.Out, e.Subject(), graph, violated, f.full, provenance.TextOptions{Depth: cmp.Or(f.depth, defaultDepth)})
 	}
 	if err == nil {
 		err = f.path.follow(e, &scenario)

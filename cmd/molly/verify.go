@@ -236,6 +236,8 @@ type report struct {
 	list         *listing // nil without --all
 	certificate  certificate
 	against      *molly.Program // nil without --against
+
+	announced string // the beginning of the text, if it is printed already
 }
 
 // code returns the exit code.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"strings"
 
 	"molly/dedalus"
 	"molly/export/sarif"
@@ -97,13 +98,35 @@ func (r *report) text(ctx context.Context) error {
 	if err == nil && r.list != nil && len(r.verdict.Findings) > 0 {
 		err = text.ListEnd(&r.Out, r.style, found)
 	} else if err == nil {
-		var why text.Explained
-		if why, err = r.explained(ctx); err == nil {
-			err = text.Verdict(&r.Out, r.style, r.Subject(), found, why)
-		}
+		err = r.verdictText(ctx)
 	}
 	if c := r.certificate; err == nil && c.file != "" {
 		err = text.Certificate(&r.Out, r.style, r.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
+	}
+	return err
+}
+
+// verdictText prints the verdict. That of a counterexample reaches the user before its cause is computed.
+func (r *report) verdictText(ctx context.Context) error {
+	render := func(why text.Explained) string {
+		var b strings.Builder
+		_ = text.Verdict(&b, r.style, r.Subject(), r.result(), why) // a builder cannot fail
+		return b.String()
+	}
+	if !r.brief && len(r.verdict.Findings) > 0 && r.Output.Format == cli.Text {
+		headline, _, _ := strings.Cut(render(text.Explained{}), "\n\n")
+		r.announced = headline + "\n"
+		r.Out.WriteString(r.announced)
+		if err := r.Flush(); err != nil {
+			return err
+		}
+		if err := r.settle(ctx); err != nil { // the flush has discarded the settled text
+			return err
+		}
+	}
+	why, err := r.explained(ctx)
+	if err == nil {
+		r.Out.WriteString(strings.TrimPrefix(render(why), r.announced))
 	}
 	return err
 }

@@ -45,10 +45,9 @@ func ExampleVerdict() {
 	//     conflict: log("a", "hello"), but no log("b", "hello") [invariant.ded:15]
 	//
 	// Cause
-	//   time 1  a  is given bcast("a", "hello"); stores log("a", "hello"); sends log(_, "hello") to b and c;
-	//                the message to b is lost
-	//   time 2  c  receives log("c", "hello") from a
-	//   at end  a  cannot send log("b", "hello") because bcast("a", "hello") is missing, and no rule persists it
+	//   time 1  a  is given bcast(hello); stores log(hello); sends log(hello) to b (lost) and c
+	//   time 2  c  receives log(hello) from a
+	//   at end  a  cannot send log(hello) to b because bcast(hello) is missing, and no rule persists it
 	//   time 4  violation: post("b", "hello") fails: log("a", "hello"), but no log("b", "hello")
 	//
 	// Execution

@@ -4,6 +4,7 @@ import (
 	"io"
 	"strings"
 
+	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/verify"
 )
@@ -14,23 +15,28 @@ const (
 )
 
 // Explanation prints why tuples do or do not hold. It prints the whole graph if it is short or full
-// is set; otherwise it prints a summary and one reason, shortened if necessary. violated lists the
+// is set; otherwise it prints the cause and one reason, shortened if necessary. violated lists the
 // violations that the graph explains, if any.
 func Explanation(w io.Writer, s Subject, graph *provenance.Graph, violated []verify.Violation, full bool, o provenance.TextOptions) error {
-	p := &printer{w: w}
+	return Style{}.Explanation(w, s, graph, violated, full, o)
+}
+
+// Explanation is the function [Explanation] in a style.
+func (s Style) Explanation(w io.Writer, subject Subject, graph *provenance.Graph, violated []verify.Violation, full bool, o provenance.TextOptions) error {
+	p := &printer{Style: s, w: w}
 	if full {
 		p.printf("%s", graph.Text(o))
 	} else {
 		if graph.Summary != nil && len(violated) > 0 {
-			p.printf("%s\n", violations(s, violated, graph.Summary))
-			if timeline := graph.Summary.Timeline(briefLines); timeline != "" {
-				p.printf("%s\n", timeline)
+			p.printf("%s\n", violations(subject, violated, graph.Summary))
+			if story.Of(graph.Summary) != nil {
+				p.printf("%s\n%s\n", p.Paint(Title, "Cause"), indent(p.cause(graph.Summary)))
 			}
 		}
 		p.printf("%s", brief(graph, o))
 	}
 	if len(graph.Roots) == 0 {
-		p.printf("This run has no violation. To explain a tuple, name it, such as 'log(\"b\", _)@%d'.\n", s.Spec.EOT)
+		p.printf("This run has no violation. To explain a tuple, name it, such as 'log(\"b\", _)@%d'.\n", subject.Spec.EOT)
 	}
 	return p.err
 }

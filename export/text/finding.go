@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/view"
@@ -79,7 +80,10 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	if why.Summary != nil && why.Verbose {
 		section("Cause", why.Summary.Timeline(math.MaxInt))
 	} else if why.Summary != nil {
-		section("Cause", why.Summary.Cause())
+		if a := why.Against; a != nil && a.Node != "" {
+			story.Of(why.Summary).Show(a.Node, a.Time)
+		}
+		section("Cause", p.cause(why.Summary))
 	}
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())

@@ -1,8 +1,11 @@
 package text
 
 import (
+	"cmp"
+
 	"molly/failure"
 	"molly/internal/front/render/ansi"
+	"molly/provenance"
 )
 
 // Style configures the output. The zero value is plain text, for files, pipes and tests.
@@ -11,6 +14,20 @@ type Style struct {
 	Boxes  bool // draw tables with box-drawing characters instead of ASCII
 	// EachLoss lists every lost message, instead of summarizing related losses.
 	EachLoss bool
+	// Width is the number of columns to which a cause is fitted. It is at most 120, and 0 selects that.
+	Width int
+}
+
+// widest is the default and the limit of Style.Width.
+const widest = 120
+
+// cause writes the cause of a violation, and leaves room to indent it.
+func (s Style) cause(summary *provenance.Summary) string {
+	return summary.StyledCause(provenance.CauseStyle{
+		Width:    min(cmp.Or(s.Width, widest), widest) - len("  "),
+		Fault:    func(text string) string { return s.Paint(Doubt, text) },
+		Conflict: func(text string) string { return s.Paint(Bad, text) },
+	})
 }
 
 // faults describes the faults of a scenario in words.

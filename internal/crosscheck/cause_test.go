@@ -55,7 +55,11 @@ func accountOf(t *testing.T, q *molly.Question, v *molly.Verdict) *account {
 	}
 	for _, f := range scenario {
 		if f.Kind == failure.Input && !f.IsChoice() {
-			tuples = append(tuples, f.Node)
+			short, _, _ := strings.Cut(f.Node, "(")
+			if _, values, found := strings.Cut(f.Node, ", "); found { // a line omits the location and the quotes
+				short += "(" + strings.NewReplacer(`"`, "", ", ", ",").Replace(values)
+			}
+			tuples = append(tuples, short)
 		}
 	}
 	for _, tuple := range tuples {
@@ -126,47 +130,47 @@ func TestCausesShowTheBug(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	var sizes accountSizes
 	for name, patterns := range map[string][]string{
-		"flush":  {`input flush\("f"\);.* stores saved\("f"\)`, `ignores entry\("f"\) from l because saved\("f"\) holds`},
-		"remove": {`input remove\("a"\); loses has\("a"\)`, `receives gone\("b"\) from a; keeps has\("b"\)`},
+		"flush":  {`input flush;.* stores saved`, `ignores entry from l because saved holds`},
+		"remove": {`input remove; loses has`, `receives gone from a; keeps has`},
 		"redlock": {
-			`the message to x is lost`, `y  goes down .* loses its write of key\("y", "p"`,
-			`y  restarts; receives set\("y", "q"\) from q;.* sends ok\("q", "y"\) to q`,
+			`to x \(lost\)`, `y  goes down .* loses its write of key\(p`,
+			`y  restarts; receives set from q;.* sends ok to q`,
 		},
-		"zab_sync":   {`time 5 +b .*\s+sends ack\("a", "b", 1\)`, `loses its write of queue\("b"`, `restarts; input elect\("b", 2\); has disk\("b", 0\)`},
-		"stale_nack": {`stores length\("b", 1\), replacing length\("b", 2\)`},
-		"kip279":     {`cannot derive drops\("b", 1\) because I > C is false \(I = 1, C = 1\)`},
+		"zab_sync":   {`time 5 +b .*\s+sends ack\(1\) to a`, `b .*loses its write of queue`, `restarts; input elect\(2\); has disk\(0\)`},
+		"stale_nack": {`stores length\(2→1\)`},
+		"kip279":     {`cannot derive drops\(1\) because log.I 1 > cut 1 is false`},
 		"deadlock": {
-			`ignores acquire\("x", "b"\) from b because owner\("x", "a"\) holds`,
-			`ignores acquire\("y", "a"\) from a because owner\("y", "b"\) holds`,
+			`ignores acquire from b because owner\(a\) holds`,
+			`ignores acquire from a because owner\(b\) holds`,
 		},
-		"gap":                        {`the message is lost`, `Loop: .* every round until time 10`, `ignores data\("r", 2\) from s because expects\("r", 2\) is missing`},
-		"pause":                      {`a  is paused`, `time 7  a  loses checked\("a", 1\); sends write\("s", 1\) to s`},
-		"unsynced":                   {`log\("f", 1\) is not synced`},
-		"delete":                     {`deletes lock\("s", "a"\) because expire\("s"\) holds`},
-		"fault":                      {`fault corrupt\("a"\) occurs; stores value\("a", 0\)`, `receives report\("r", "a", 0\) from a.*\s+.* #report >= 1 \(#report = 1\)`},
-		"chord_join":                 {`stores knows\("b", "c"\)`, `crashes before its messages leave`, `loses knows\("b", "c"\) because waits`},
-		"deciding/tcc":               {`cannot derive settles\("stock", "cancel"\) because branch\("stock", "tried"\) is missing`},
-		"deciding/elr":               {`deletes isr\("ctl", "c"\)`, `stores lead\("ctl", "a", 2\), replacing lead\("ctl", "none", 1\)`},
-		"deciding/swim":              {`stores status\("b", "a", 0, 2\)`, `(?s)Loop: .*status\("b", "a", 0, 2\)`},
-		"deciding/zyzzyva":           {`chooses to send status\("b", "z", 0, "-", 1, "y"\)`, `(?s)receives status\("b", "z", 0, "-", 1, "y"\) from z;.*sends order\(_, 3, "y"\)`},
-		"deciding/ibft_lock":         {`stores lock\("a", "a"\)`, `because lock\("a", "a"\) holds`},
-		"deciding/orswot":            {`(?s)receives [^;]*their_vv\("b", [^;]* from a;.*keeps dot\("b", "a", 1\)`},
-		"deciding/observed_ts":       {`V <= L is false \(V = 5, L = 3\), and V <= T is false \(V = 5, T = 2\)`},
-		"deciding/apply_conf":        {`input timeout\("c"\); .*\s+.*applied\("c", 0\)`, `#votes = 2, #voter = 3`},
-		"deciding/lease_pause":       {`(?s)time 9  b  receives .*revoke\("b", 1\) from a; receives keepalive.*records promised`},
-		"deciding/survives":          {`receives del\("b"\) from a; has shortcut\("b"\); keeps item\("b"\)`},
-		"deciding/second_guard":      {`limit\("b", 3\)`, `V <= L is false .*, and V <= T is false`},
-		"deciding/ghost_node":        {`time 2  b  receives keepalive\("b", "c"\) from c; records promised`},
-		"deciding/busy_rounds":       {`every 2 rounds until time 16, ending with ping\("a", 16\)`, `likewise c and d`, `receives vote\("a", _\) from b, c and d`},
-		"deciding/tuple_order":       {`\(T, I\) >= \(U, J\) is false \(T = 2, I = 3, U = 2, J = 5\)`},
-		"deciding/heartbeat":         {`sends beat\("b"\) to b; again every round until time 7`},
+		"gap":                        {`to r \(lost\)`, `Loop: .* every round until time 10`, `ignores data\(2\) from s because expects\(2\) is missing`},
+		"pause":                      {`a  is paused`, `time 7  a  loses checked\(1\); sends write\(1\) to s`},
+		"unsynced":                   {`log\(1\) is not synced`},
+		"delete":                     {`deletes lock\(a\)`},
+		"fault":                      {`fault corrupt occurs; stores value\(7→0\)`, `receives report\(0\) from a.*\s+.* #report 1 >= 1`},
+		"chord_join":                 {`stores knows\(c\)`, `crashes before its messages leave`, `loses knows\(c\) because waits`},
+		"deciding/tcc":               {`cannot derive settles\(cancel\) because branch\(tried\) is missing`},
+		"deciding/elr":               {`deletes isr\(c\)`, `stores lead\(none→a,1→2\)`},
+		"deciding/swim":              {`b .*stores status\(a,0,1→2\)`, `(?s)Loop: .*status\(a,0,2\)`},
+		"deciding/zyzzyva":           {`chooses to send status\(0,"-",1,y\)`, `(?s)receives status\(0,"-",1,y\) from z;.*sends order\(3,y\)`},
+		"deciding/ibft_lock":         {`a  .*stores .* lock\(a\)`, `because lock\(a\) holds`},
+		"deciding/orswot":            {`(?s)receives [^;]*their_vv\([^;]* from a;.*keeps dot\(a,1\)`},
+		"deciding/observed_ts":       {`version 5 <= limit 3 is false, and version 5 <= serves.T 2 is false`},
+		"deciding/apply_conf":        {`input timeout; .*\s+.*applied\(0\)`, `#votes 2 > #voter 3`},
+		"deciding/lease_pause":       {`(?s)time 9  b  receives .*revoke\(1\) from a; receives keepalive.*records promised`},
+		"deciding/survives":          {`receives del from a; has shortcut; keeps item`},
+		"deciding/second_guard":      {`version 5 <= limit 3 is false, and version 5 <= get 2 is false`},
+		"deciding/ghost_node":        {`time 2  b  receives keepalive from c; records promised`},
+		"deciding/busy_rounds":       {`every 2 rounds until time 16, ending with ping\(16\)`, `likewise c and d`, `receives vote from b, c and d`},
+		"deciding/tuple_order":       {`\(ask.T 2, ask.I 3\) >= \(last.U 2, last.J 5\) is false`},
+		"deciding/heartbeat":         {`sends beat to b; again every round until time 7`},
 		"deciding/two_posts":         {`fails: no got\(_, "hello"\)`},
-		"deciding/second_outage":     {`time 8 +s  restarts; deletes journal\("s", "x"\) because boot\("s"\) holds`},
-		"deciding/async_delay":       {`time 1  a  is given publish\("a", 1\); sends entry.*the message is delayed until time 3`},
-		"deciding/pause_before_send": {`time 3  a +has until\("a", 3\); prepares write\("disk", "a"\) to disk because T <= U`},
+		"deciding/second_outage":     {`time 8 +s  restarts; deletes journal\(x\)`},
+		"deciding/async_delay":       {`time 1  a  is given publish\(1\); sends entry.*\(delayed until time 3`},
+		"deciding/pause_before_send": {`time 3  a +prepares write to disk because now 3 <= until 3`},
 		"deaf_candidate": {
-			`a  ignores probe\("a", "c", 2, 2\) from c because candidate\("a", 2\) holds`,
-			`cannot derive grants\("c", 1, _\) because L >= K is false`,
+			`a  ignores probe\(2,2\) from c because candidate\(2\) holds`,
+			`cannot derive grants\(\d+,_\) because ask.L 1 >= length 2 is false`,
 		},
 	} {
 		if volume.Reduced() && slices.Contains([]string{"deciding/elr", "deciding/zyzzyva"}, name) {
@@ -189,14 +193,14 @@ func TestCausesShowTheBug(t *testing.T) {
 // The message that fails to make progress is in the cause, and a failed count has both numbers.
 func TestCausesOfFailedProgress(t *testing.T) {
 	for name, want := range map[string]string{
-		"bugs/cache_bug":             `receives invalidate("cache") from redis, which has no effect`,
-		"bugs/rejoin_bug":            `ignores refused("a", "c", 2, 1) from c because Prev > M is false`,
-		"bugs/stale_nack_bug":        `replacing length("b", 2)`,
+		"bugs/cache_bug":             `receives invalidate from redis, which has no effect`,
+		"bugs/rejoin_bug":            `ignores refused(2,1) from c because refused.Prev 1 > progress.M 1 is false`,
+		"bugs/stale_nack_bug":        `length(2→1)`,
 		"small/count_cause":          `the count of pod is 1 and must be exactly 2`,
 		"small/3-wrong-lost-message": `again at times 2 and 3`,
-		"small/override":             `keeps holds("b") because a new insertion overrides its deletion`,
+		"small/override":             `keeps holds because a new insertion overrides its deletion`,
 		"small/fifo_wait":            `delayed until time 5, behind the message of time 1`,
-		"small/clock_as_state":       `is given go("a"); stores until("a", 3)`,
+		"small/clock_as_state":       `is given go; stores until(3)`,
 	} {
 		if volume.Reduced() && name == "bugs/rejoin_bug" {
 			continue // its search is slow
@@ -230,6 +234,27 @@ func TestCauseWithoutARewriteIsIncomplete(t *testing.T) {
 	}
 	if !slices.ContainsFunc(e.Check(t.Context()), func(p causes.Problem) bool { return p.Kind == "missing change" }) {
 		t.Error("a cause without the second write passes")
+	}
+}
+
+func TestChainThatEndsEarlyIsIncomplete(t *testing.T) {
+	q, v := verified(t, `// molly: nodes=a eot=3 eff=1 crashes=0
+		persistent locked, ready, done;
+		locked(N) :- boot(N);
+		ready(N)@next :- member(N, N), notin locked(N);
+		done(N)@next :- ready(N);
+		pre(N) :- member(N, N);
+		post(N) :- done(N);`, molly.Options{})
+	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if problems := e.Check(t.Context()); problems != nil {
+		t.Errorf("the whole chain has problems: %v", problems)
+	}
+	e.Story.Waits[0].Awaits = nil
+	if !slices.ContainsFunc(e.Check(t.Context()), func(p causes.Problem) bool { return p.Kind == "unfinished wait" }) {
+		t.Error("a chain without its second wait passes")
 	}
 }
 

@@ -314,7 +314,7 @@ func TestCauseShowsIgnoredRetry(t *testing.T) {
 		"post":      lock + "pre(C) :- client(C); post(C) :- holds(C);",
 	} {
 		q, v := verified(t, "// molly: eot=10 eff=3 crashes=0"+source, molly.Options{})
-		const want = `ignores acquire("s", "c") from c because owner("s", "c") holds`
+		const want = `s  ignores acquire from c because owner(c) holds`
 		if cause := accountOf(t, q, v).cause; !strings.Contains(cause, want) {
 			t.Errorf("%s:\n%s", name, cause)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/lamport"
@@ -45,6 +46,11 @@ func (s Subject) Explain(ctx context.Context, graph *provenance.Graph) (x Explan
 	summary := s.known.Summary
 	if summary.Invariant != provenance.NoRuleID {
 		x.Conflict = summary.DescribeConflict()
+	}
+	if told := story.Of(summary); s.Fixed != nil {
+		if d := told.Decide(ctx, s.Fixed.Run); d != nil {
+			told.Show(d.Node, d.Time)
+		}
 	}
 	x.Cause = summary.Cause()
 	style := scene.Style{Width: max(screenWidth, laneWidth*float64(len(judged.Run.Nodes())))}

@@ -4,6 +4,7 @@ package causes
 import (
 	"context"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 
@@ -27,6 +28,7 @@ type Explanation struct {
 	Run            *eval.Run
 	Summary        *provenance.Summary
 	Story          *story.Story
+	Sliced         *story.Story // the same story, sliced however short it is
 	Chart, Lineage *scene.Scene
 }
 
@@ -44,6 +46,10 @@ func Explain(ctx context.Context, q *molly.Question, sc molly.Scenario, height f
 	if e.Story, err = story.Tell(ctx, run.Run, run.Violated[0].Goal().Fact); err != nil {
 		return nil, err
 	}
+	if e.Sliced, err = story.Tell(ctx, run.Run, run.Violated[0].Goal().Fact); err != nil {
+		return nil, err
+	}
+	e.Sliced.SliceAbove(0)
 	subject, style := view.Subject{Run: run, Space: view.NoSpace}, scene.Style{Width: Column}
 	if e.Chart, err = subject.SpaceTime(ctx, lamport.Options{Style: style, Height: height}); err != nil {
 		return nil, err
@@ -72,10 +78,14 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 	for _, lines := range []int{1, 14} {
 		c.outline(e.Summary.Outline(provenance.OutlineOptions{Lines: lines, Tuples: 3 * lines, Width: 100}))
 	}
-	c.wording(e.Summary.Cause())
+	c.wording(e.Summary.StyledCause(provenance.CauseStyle{Width: math.MaxInt}))
 	c.steps(ctx)
+	c.waits(ctx)
 	c.figures(ctx)
-	return c.problems
+	sliced := &checker{Explanation: &Explanation{Run: e.Run, Story: e.Sliced}}
+	sliced.slice()
+	sliced.folding()
+	return append(c.problems, sliced.problems...)
 }
 
 func (c *checker) key(relation datalog.RelID, from string, args []datalog.Value, sent int) string {

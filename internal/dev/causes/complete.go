@@ -13,7 +13,8 @@ import (
 	"molly/internal/explain/wording"
 )
 
-// completeness checks that the moments of a cause are the whole run, and that its lines lose only repetition.
+// completeness checks that the moments of a cause are the whole run, that its slice is closed, and that
+// its lines lose only repetition.
 func (c *checker) completeness(ctx context.Context) {
 	var steps []*story.Step
 	for _, m := range c.Story.Moments {
@@ -28,6 +29,7 @@ func (c *checker) completeness(ctx context.Context) {
 	c.allMessages(steps)
 	c.receipts(steps)
 	c.replay(steps)
+	c.slice()
 	c.folding()
 	c.locality(ctx)
 }
@@ -209,7 +211,7 @@ func (c *checker) reads(m *story.Moment, state map[string]datalog.Fact) {
 	}
 }
 
-// folding checks that each step and receipt is in a line, or repeats one that is.
+// folding checks that each step and receipt of the slice is in a line, or repeats one that is.
 func (c *checker) folding() {
 	type item struct {
 		*story.Step
@@ -237,7 +239,7 @@ func (c *checker) folding() {
 			}
 		}
 	}
-	for _, m := range c.Story.Moments {
+	for _, m := range c.Story.Slice {
 		for _, it := range items(m) {
 			folded := c.Story.Loop != nil && m.Time >= c.Story.Loop.Start+c.Story.Loop.Period && c.repeatsTurn(m, it.Step)
 			if !printed[it] && !folded && !(it.received && m.Time == c.Story.Violated.Time) {
@@ -250,7 +252,7 @@ func (c *checker) folding() {
 // repeatsTurn reports whether the first turn of the loop has a step of a later moment.
 func (c *checker) repeatsTurn(later *story.Moment, s *story.Step) bool {
 	loop := c.Story.Loop
-	return slices.ContainsFunc(c.Story.Moments, func(m *story.Moment) bool {
+	return slices.ContainsFunc(c.Story.Slice, func(m *story.Moment) bool {
 		return m.Node == later.Node && m.Time == loop.Start+(later.Time-loop.Start)%loop.Period &&
 			slices.ContainsFunc(slices.Concat(m.Received, m.Steps), func(first *story.Step) bool { return repeats(first, s, !loop.Varies) })
 	})

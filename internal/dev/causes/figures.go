@@ -73,7 +73,7 @@ func (c *checker) state() {
 		}
 	}
 	changed := map[datalog.RelID]bool{}
-	for _, m := range c.Story.Moments {
+	for _, m := range c.Story.Slice {
 		for _, s := range m.Steps {
 			changed[s.Tuple.Relation] = changed[s.Tuple.Relation] || s.IsChange() && s.Node != ""
 		}
@@ -120,7 +120,7 @@ func (c *checker) placement() {
 		}
 		key := fmt.Sprintln(tuple, s.Node, s.To, s.Time, s.Arrives, s.Delivery.Lost)
 		selected[key] = true
-		if c.Story.Look(s).Into == nil && s.Time < c.Story.Violated.Time && !drawn[key] {
+		if look := c.Story.Look(s); look.Into == nil && !look.Omitted && s.Time < c.Story.Violated.Time && !drawn[key] {
 			c.report("dropped message", "%s", key)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 // Causes is the law that the cause and the diagrams of a violation are true and complete. Each
 // message, change and absence that they show is in the run, at that node and round and in that order.
 // Before folding, the cause has every message, change, input and fault up to the violation.
+// The slice of a long run is closed, and the waits of a stuck run form chains that lead to its faults.
 func Causes() Law { return explained(func(*causes.Explanation) {}) }
 
 // explained is [Causes] for explanations that a function has edited.
@@ -48,6 +49,12 @@ func explained(edit func(*causes.Explanation)) Law {
 					t.checked("option not taken")
 				}
 			}
+			if e.Sliced.Omitted > 0 {
+				t.checked("slice")
+			}
+			if slices.ContainsFunc(e.Story.Waits, func(s *story.Step) bool { return s.Awaits != nil }) {
+				t.checked("chain of waits")
+			}
 			if e.Story.Loop != nil {
 				t.checked("loop")
 			}
@@ -60,7 +67,7 @@ func explained(edit func(*causes.Explanation)) Law {
 		}
 	}
 	return Law{
-		check: check, preferences: preferences{violated: true}, decides: 0.5, evidence: []string{"violation", "messages"},
+		check: check, preferences: preferences{violated: true}, decides: 0.5, evidence: []string{"violation", "messages", "slice", "chain of waits"},
 		share: 1.6, // a third of the programs have no violation
 	}
 }

@@ -160,6 +160,10 @@ func TestLawsCanFail(t *testing.T) {
 		{lacking(story.Gain), "false read"},
 		{lacking(story.Fault), "missing fault"},
 		{lacking(story.Refusal), "nonlocal line"},
+		{slicing(story.Message), "sliced send"},
+		{slicing(story.Gain), "sliced change"},
+		{slicing(story.Fault), "sliced cause"},
+		{slicing(story.Message), "uncounted step"},
 		{explained(func(e *causes.Explanation) { e.Story.Lines = nil }), "dropped step"},
 		{explained(func(e *causes.Explanation) { e.Chart.Items = nil }), "dropped state"},
 		{explained(func(e *causes.Explanation) {
@@ -257,6 +261,17 @@ func lacking(kind story.Kind) Law {
 	return explained(func(e *causes.Explanation) {
 		for _, m := range e.Story.Moments {
 			m.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *story.Step) bool { return s.Kind == kind })
+		}
+	})
+}
+
+// slicing is the law of causes for slices without the steps of a kind.
+func slicing(kind story.Kind) Law {
+	return explained(func(e *causes.Explanation) {
+		for i, m := range e.Sliced.Slice {
+			part := *m
+			part.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *story.Step) bool { return s.Kind == kind })
+			e.Sliced.Slice = slices.Replace(slices.Clone(e.Sliced.Slice), i, i+1, &part)
 		}
 	})
 }

@@ -178,11 +178,12 @@ func (h *History) FailedAttempts(rules []*datalog.Rule, want datalog.Fact) (list
 			}
 		}
 	}
-	slices.SortStableFunc(list, closerFirst)
+	slices.SortStableFunc(list, CloserFirst)
 	return list
 }
 
-func closerFirst(a, b Binding) int {
+// CloserFirst orders attempts by their failed literals, and then by their premises that hold.
+func CloserFirst(a, b Binding) int {
 	if len(a.Failed) != len(b.Failed) {
 		return len(a.Failed) - len(b.Failed)
 	}
@@ -220,6 +221,6 @@ func (h *History) FailedAttemptsAt(node string, rule *datalog.Rule, want datalog
 		head, _ := h.Source(b.Group())
 		return b.Failed == nil || !Agree(head.Args, want.Args) || !h.Possible(b)
 	})
-	slices.SortStableFunc(list, closerFirst)
+	slices.SortStableFunc(list, CloserFirst)
 	return list
 }

@@ -44,7 +44,12 @@ func (h *History) Changed(tuple datalog.Fact) (added, removed []datalog.Fact) {
 	if tuple.Time == 1 {
 		return nil, nil
 	}
-	return only(key.Time, key.Time-1), only(key.Time-1, key.Time)
+	both, known := h.changed[KeyOf(key)]
+	if !known {
+		both = [2][]datalog.Fact{only(key.Time, key.Time-1), only(key.Time-1, key.Time)}
+		h.changed[KeyOf(key)] = both
+	}
+	return both[0], both[1]
 }
 
 // Replaced returns the only tuple that makes way for a new one, or nil.
@@ -136,11 +141,30 @@ func (h *History) Unkept(gone datalog.Fact) (Binding, bool) {
 // Deletion returns the fact by which a delete rule fires for a tuple at the tuple's time.
 func (h *History) Deletion(tuple datalog.Fact) (eval.FactID, bool) {
 	for _, rule := range h.Deleters(tuple.Relation) {
-		for _, f := range h.Run.At(rule.Head.Relation, tuple.Time) {
-			if deleted, ok := h.Source(h.Run.Fact(f)); ok && h.Deletes(rule) && Covers(tuple, deleted) {
-				return f, true
-			}
+		for _, f := range h.Find(datalog.Fact{Relation: rule.Head.Relation, Args: tuple.Args, Time: tuple.Time}) {
+			return f, true
 		}
 	}
 	return 0, false
+}
+
+// Outgrown returns the maximum or minimum that is already past the value of a missing tuple. No further
+// derivation of that value would make the tuple hold.
+func (h *History) Outgrown(missing datalog.Fact) (eval.FactID, bool) {
+	extreme, group := h.Program.Relations[missing.Relation].Extreme, h.KeyPattern(missing)
+	if rules := h.Rules[missing.Relation]; len(rules) == 1 && h.IsView(missing.Relation) {
+		copy(group.Args, missing.Args)
+		for i, column := range rules[0].Head.Args {
+			if column.Aggregate != datalog.NoAggregate {
+				extreme = column.Aggregate
+				group.Args[i] = datalog.Value{}
+			}
+		}
+	}
+	current := h.Find(group)
+	if len(current) != 1 || slices.ContainsFunc(missing.Args, IsAny) {
+		return 0, false
+	}
+	order := datalog.CompareTuples(h.Run.Args(current[0]), missing.Args)
+	return current[0], (extreme == datalog.Max && order > 0) || (extreme == datalog.Min && order < 0)
 }

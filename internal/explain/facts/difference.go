@@ -196,7 +196,7 @@ func (c *Comparison) failing(side int, b Binding) func() []int {
 }
 
 // traceGroup explains an aggregate that has another value because of a binding of the other run.
-func (c *Comparison) traceGroup(t *Trail, d *derivation, consider func(*Trail, Binding)) {
+func (c *Comparison) traceGroup(t *Trail, d *Derivation, consider func(*Trail, Binding)) {
 	others, _ := c.Across(t.Side, At(d.Winners[0].Group(), c.Sides[t.Side].Run.Time(t.Fact)))
 	for _, f := range others {
 		consider(c.Trace(1-t.Side, f), d.Winners[0])
@@ -264,4 +264,22 @@ func (c *Comparison) SharesOperands(g *Guard) bool {
 		found, comparable := c.Across(1, fixed.Run.Fact(f))
 		return comparable && found == nil && !fixed.Constant[fixed.Run.Relation(f)]
 	})
+}
+
+// OfGuard traces the tuple by which a guard of the first run fails. It returns nil if the second run
+// agrees on it.
+func (c *Comparison) OfGuard(g *Guard) *Trail {
+	side, differing := 0, g.Operands
+	if g.Kind == datalog.Negative {
+		differing = c.Sides[0].Find(g.Tuple)
+	} else if g.IsMissing() {
+		side = 1
+		differing, _ = c.Across(0, g.Tuple)
+	}
+	for _, f := range differing {
+		if t := c.Trace(side, f); t != nil {
+			return t
+		}
+	}
+	return nil
 }

@@ -29,11 +29,12 @@ func (h *History) readers(rules []*datalog.Rule, f eval.FactID, failures int) (l
 // changes reports whether a firing sends a message or changes what is stored.
 func (h *History) changes(b Binding) bool {
 	head, ok := h.Source(b.Group())
+	_, goesDown := h.Run.Scenario.OutageAt(h.NodeOf(head), b.Time+1)
 	switch {
 	case !ok || !h.Stored[head.Relation] || b.Rule.Timing == datalog.Asynchronous:
 		return true
-	case b.Time == h.Run.EOT() && !h.Deletes(b.Rule) && !h.Has(At(head, b.Time)):
-		return true // the write would take effect after the run
+	case (b.Time == h.Run.EOT() || goesDown) && !h.Deletes(b.Rule) && !h.Has(At(head, b.Time)):
+		return true // the write would take effect after the run, or an outage loses it
 	case h.Purpose(b.Rule.Head.Relation) == datalog.DeleteHelper:
 		return h.Has(head) && !h.Has(At(head, b.Time+1))
 	case h.Has(head) && h.wouldEnd(head):

@@ -22,7 +22,7 @@ type Guard struct {
 	// Counted is the source relation whose number of tuples the comparison tests, or NoRelation.
 	Counted datalog.RelID
 
-	// Keeps is set if the guard prevents the deletion of a tuple, not its derivation.
+	// Keeps is set if the guard prevents the deletion or replacement of a tuple, not its derivation.
 	Keeps bool
 	// Option is set for a Positive guard of a wait if the node only has to take Tuple.
 	Option *Option
@@ -32,12 +32,19 @@ type Guard struct {
 	CountedTuples datalog.Fact  // the pattern of the counted tuples
 	Variables     []Variable    // of a Comparison
 	Operands      []eval.FactID // the premises that supply the variables
+
+	predicate predicate
 }
 
 // Variable is a variable of a comparison. That of a count is named "#" and the counted relation.
 type Variable struct {
 	Name  string
 	Value datalog.Value
+	// Source is the tuple that supplies the value, or the pattern that it counts. It has no Args if the
+	// rule computes the value. Column is empty unless several columns of Source could have the value.
+	Source datalog.Fact
+	Column string
+	Counts bool
 }
 
 // Guard describes a literal that fails. It returns nil if the compiler generated the literal.
@@ -92,18 +99,58 @@ func (h *History) comparison(g *Guard, l *datalog.Literal) *Guard {
 	}
 	names, own := slices.Clone(p.rule.Vars), Binding{Rule: p.rule, Time: b.Time, Vars: p.vars(b)}
 	for _, v := range p.variables() {
+		variable := h.variable(b, names[v])
 		if counted, ok := h.countedBy(own, v); ok {
+			variable = Variable{Source: counted, Counts: true}
 			names[v] = "#" + h.Program.SourceName(counted.Relation)
 			if g.Counted == datalog.NoRelation && !h.Constant[counted.Relation] {
 				g.Counted, g.CountedTuples = counted.Relation, counted
 			}
 		}
-		g.Variables = append(g.Variables, Variable{Name: names[v], Value: own.Vars[v]})
+		variable.Name, variable.Value = names[v], own.Vars[v]
+		g.Variables = append(g.Variables, variable)
 		g.Operands = append(g.Operands, h.operands(b, p.rule.Vars[v])...)
 	}
+	g.predicate = p
 	g.Op, g.Values = p.op, values
 	g.Left, g.Right = formatSide(p.left, names), formatSide(p.right, names)
 	return g
+}
+
+// variable finds the first premise of the source program that binds a variable.
+func (h *History) variable(b Binding, name string) Variable {
+	v := datalog.VarID(slices.Index(b.Rule.Vars, name))
+	for i, l := range b.Rule.Body {
+		column := slices.IndexFunc(l.Atom.Args, func(t datalog.Term) bool { return IsVar(t, v) })
+		if l.Kind != datalog.Positive || column < 1 || slices.Contains(b.Failed, i) {
+			continue
+		}
+		r := h.Program.Relations[l.Atom.Relation]
+		if !h.IsSource(l.Atom.Relation) && r.Name != h.Program.LocalTime {
+			continue
+		}
+		found := Variable{Source: b.Atom(i)}
+		for other := 1; other < r.Arity(); other++ {
+			if other != column && r.Types[other] == r.Types[column] && !slices.Contains(r.Key, other) {
+				found.Column = name
+			}
+		}
+		if found.Column != "" && r.Columns != nil {
+			found.Column = r.Columns[column]
+		}
+		return found
+	}
+	return Variable{}
+}
+
+// Sides writes the sides of a comparison, with a text in place of each variable.
+func (g *Guard) Sides(text func(Variable) string) (left, right string) {
+	p := g.predicate
+	names := slices.Clone(p.rule.Vars)
+	for i, v := range p.variables() {
+		names[v] = text(g.Variables[i])
+	}
+	return formatSide(p.left, names), formatSide(p.right, names)
 }
 
 // operands returns the premises of a binding that have a variable as an argument.

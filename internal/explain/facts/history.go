@@ -12,10 +12,13 @@ import (
 // History looks up the facts and derivations of a run.
 type History struct {
 	*Schema
-	ctx     context.Context
-	Run     *eval.Run
-	Nodes   map[string]int // the position of each node, from 1
-	derived map[eval.FactID]*derivation
+	ctx      context.Context
+	Run      *eval.Run
+	Nodes    map[string]int // the position of each node, from 1
+	derived  map[eval.FactID]*Derivation
+	indexes  map[TupleAt]map[TupleAt][]eval.FactID // by bound columns, then by their values
+	changed  map[TupleAt][2][]datalog.Fact         // the results of Changed
+	lastHeld map[TupleAt][]eval.FactID
 	// identities caches [History.repeatsLocation].
 	identities map[columnOf]bool
 	// Reconfigured, if not nil, reports whether a compared program has other configuration for a pattern.
@@ -27,7 +30,10 @@ type History struct {
 // NewHistory indexes a run of the schema's program. Its searches stop early if the context ends.
 func NewHistory(ctx context.Context, run *eval.Run, s *Schema) *History {
 	h := &History{Schema: s, ctx: ctx, Run: run, Nodes: map[string]int{}}
-	h.derived = map[eval.FactID]*derivation{}
+	h.indexes = map[TupleAt]map[TupleAt][]eval.FactID{}
+	h.changed = map[TupleAt][2][]datalog.Fact{}
+	h.lastHeld = map[TupleAt][]eval.FactID{}
+	h.derived = map[eval.FactID]*Derivation{}
 	h.identities = map[columnOf]bool{}
 	for i, n := range run.Nodes() {
 		h.Nodes[n] = i + 1
@@ -35,7 +41,7 @@ func NewHistory(ctx context.Context, run *eval.Run, s *Schema) *History {
 	return h
 }
 
-// Find returns the facts that match a pattern, sorted.
+// Find returns the facts that match a pattern, sorted. The caller must not change the list.
 func (h *History) Find(pattern datalog.Fact) (list []eval.FactID) {
 	if pattern.Relation == h.Program.Crash || pattern.Relation == h.Program.Outage {
 		pattern.Time = 1 // their tuples have no time
@@ -49,13 +55,47 @@ func (h *History) Find(pattern datalog.Fact) (list []eval.FactID) {
 		}
 		return nil
 	}
-	for _, f := range h.Run.At(pattern.Relation, pattern.Time) {
+	all := h.Run.At(pattern.Relation, pattern.Time)
+	if len(all) > longestScan {
+		return h.lookUp(pattern, all)
+	}
+	for _, f := range all {
 		if Covers(pattern, datalog.Fact{Relation: pattern.Relation, Args: h.Run.Args(f)}) {
 			list = append(list, f)
 		}
 	}
 	slices.SortFunc(list, h.compareFacts)
 	return list
+}
+
+// longestScan is the most facts of a relation and round that Find searches without an index.
+const longestScan = 16
+
+// lookUp finds a pattern among all facts of its relation and round, which it indexes by the bound columns.
+func (h *History) lookUp(pattern datalog.Fact, all []eval.FactID) []eval.FactID {
+	project := func(args []datalog.Value) TupleAt {
+		key := pattern
+		key.Args = slices.Clone(pattern.Args)
+		for i, v := range key.Args {
+			if !IsAny(v) {
+				key.Args[i] = args[i]
+			}
+		}
+		return KeyOf(key)
+	}
+	if len(pattern.Args) != h.Program.Relations[pattern.Relation].Arity() {
+		return nil
+	}
+	columns := project(slices.Repeat([]datalog.Value{datalog.Int(0)}, len(pattern.Args)))
+	if h.indexes[columns] == nil {
+		index := map[TupleAt][]eval.FactID{}
+		for _, f := range slices.SortedFunc(slices.Values(all), h.compareFacts) {
+			key := project(h.Run.Args(f))
+			index[key] = append(index[key], f)
+		}
+		h.indexes[columns] = index
+	}
+	return slices.Clip(h.indexes[columns][KeyOf(pattern)])
 }
 
 func (h *History) compareFacts(a, b eval.FactID) int {
@@ -67,12 +107,20 @@ func (h *History) Has(pattern datalog.Fact) bool { return len(h.Find(pattern)) >
 
 // LastHeld returns a fact that matches a pattern at the latest time before the pattern's.
 func (h *History) LastHeld(pattern datalog.Fact) (eval.FactID, bool) {
-	for time := pattern.Time - 1; time >= 1; time-- {
-		if found := h.Find(At(pattern, time)); found != nil {
-			return found[0], true
+	var found []eval.FactID
+	// A rule asks again in each round, so the search stops at the previous answer.
+	for key := KeyOf(pattern); key.time > 1 && found == nil; key.time-- {
+		if known, ok := h.lastHeld[key]; ok {
+			found = known
+			break
 		}
+		found = h.Find(At(pattern, key.time-1))
 	}
-	return 0, false
+	h.lastHeld[KeyOf(pattern)] = found
+	if found == nil {
+		return 0, false
+	}
+	return found[0], true
 }
 
 // NodeOf returns the node in a tuple's first column, or "".
@@ -135,6 +183,14 @@ func (b Binding) Group() datalog.Fact {
 	return f
 }
 
+// Wanted is Group, but keeps the contribution to a minimum or maximum, which could be its value.
+func (b Binding) Wanted() datalog.Fact {
+	if IsAdditive(b.Rule) {
+		return b.Group()
+	}
+	return b.Head()
+}
+
 // Negated returns the patterns of the negated atoms that can be evaluated at the binding's time.
 func (b Binding) Negated() (list []datalog.Fact) {
 	for i, l := range b.Rule.Body {
@@ -154,8 +210,8 @@ func (h *History) Location(b Binding) string {
 	return h.NodeOf(datalog.Fact{Args: []datalog.Value{v}})
 }
 
-// derivation is one way in which a run derives a fact.
-type derivation struct {
+// Derivation is one way in which a run derives a fact.
+type Derivation struct {
 	Rule    *datalog.Rule
 	Winners []Binding // the firing, or the bindings that determine an aggregate
 	Losers  []Binding // the other bindings of a minimum or maximum
@@ -163,7 +219,7 @@ type derivation struct {
 
 // Derive returns a derivation that is not circular, or nil for a given fact. It prefers one that
 // passes a tuple on, which leads back to the tuple's first cause.
-func (h *History) Derive(f eval.FactID) *derivation {
+func (h *History) Derive(f eval.FactID) *Derivation {
 	d, known := h.derived[f]
 	if !known {
 		d = h.findDerivation(f)
@@ -172,7 +228,7 @@ func (h *History) Derive(f eval.FactID) *derivation {
 	return d
 }
 
-func (h *History) findDerivation(f eval.FactID) *derivation {
+func (h *History) findDerivation(f eval.FactID) *Derivation {
 	var firings []Binding
 	for id := range h.Run.FiringsOf(f) {
 		firing := h.Run.Firing(id)
@@ -187,7 +243,7 @@ func (h *History) findDerivation(f eval.FactID) *derivation {
 		i := max(0, slices.IndexFunc(firings, func(b Binding) bool {
 			return b.Rule.Timing == datalog.Inductive && h.Copied(b.Rule) >= 0
 		}))
-		return &derivation{Rule: firings[i].Rule, Winners: firings[i : i+1]}
+		return &Derivation{Rule: firings[i].Rule, Winners: firings[i : i+1]}
 	}
 	for row := range h.Run.RowsOf(f) {
 		return h.aggregate(row)
@@ -195,16 +251,13 @@ func (h *History) findDerivation(f eval.FactID) *derivation {
 	return nil
 }
 
-func (h *History) aggregate(row eval.Row) *derivation {
-	d := &derivation{Rule: h.Program.Rule(row.Rule)}
+func (h *History) aggregate(row eval.Row) *Derivation {
+	d := &Derivation{Rule: h.Program.Rule(row.Rule)}
 	var all []Binding
 	for _, id := range row.Bindings {
 		all = append(all, h.bindingOf(h.Run.Firing(id)))
 	}
 	slices.SortFunc(all, h.compareBindings)
-	additive := slices.ContainsFunc(d.Rule.Head.Args, func(t datalog.HeadTerm) bool {
-		return t.Aggregate == datalog.Count || t.Aggregate == datalog.Sum
-	})
 	for _, b := range all {
 		if wins := slices.Equal(b.Head().Args, h.Run.Args(row.Head)); !wins {
 			d.Losers = append(d.Losers, b)
@@ -212,7 +265,7 @@ func (h *History) aggregate(row eval.Row) *derivation {
 			d.Winners = []Binding{b}
 		}
 	}
-	if additive || d.Winners == nil {
+	if IsAdditive(d.Rule) || d.Winners == nil {
 		d.Winners, d.Losers = all, nil
 	}
 	return d

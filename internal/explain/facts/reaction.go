@@ -38,7 +38,7 @@ func (h *History) React(f eval.FactID) (r Reaction) {
 			}
 		}
 	}
-	slices.SortStableFunc(r.Failed, closerFirst)
+	slices.SortStableFunc(r.Failed, CloserFirst)
 	return r
 }
 

@@ -211,3 +211,24 @@ func (s *Schema) OnlyWrites(r *datalog.Rule, tuple datalog.Fact) bool {
 	}
 	return true
 }
+
+// IsAdditive reports whether a rule computes a count or a sum.
+func IsAdditive(r *datalog.Rule) bool {
+	return slices.ContainsFunc(r.Head.Args, func(t datalog.HeadTerm) bool {
+		return t.Aggregate == datalog.Count || t.Aggregate == datalog.Sum
+	})
+}
+
+// Deciders returns a stored relation and the views that its rules read, negated or not.
+func (s *Schema) Deciders(stored datalog.RelID) []datalog.RelID {
+	list := []datalog.RelID{stored}
+	for rules := slices.Concat(s.Rules[stored], s.Writers(stored), s.Deleters(stored)); len(rules) > 0; rules = rules[1:] {
+		for _, l := range rules[0].Body {
+			if r := l.Atom.Relation; l.Kind != datalog.Comparison && s.IsView(r) && !slices.Contains(list, r) {
+				list = append(list, r)
+				rules = append(rules, s.Rules[r]...)
+			}
+		}
+	}
+	return list
+}

@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"molly/datalog"
@@ -40,12 +41,23 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 		found, comparable := c.Across(1, f)
 		return !comparable || (found != nil) != tellers[1].Has(f)
 	}
-	start := c.ofViolation(s.Violated)
-	if start == nil {
-		return nil
+	for start := range c.differences(s) {
+		if start == nil {
+			continue
+		}
+		for _, end := range []*facts.Trail{start.End(), c.lastStep(start)} {
+			if d := s.decideAt(c, tellers, start, c.FirstInSameState(end)); d != nil {
+				return d
+			}
+		}
 	}
-	end := c.FirstInSameState(start.End())
-	if c.onlyQueued(tellers, end) && end != start {
+	return nil
+}
+
+// decideAt returns the step at the origin of a difference, or nil if that is a fact or in the invariant.
+func (s *Story) decideAt(c *comparison, tellers [2]*teller, start, end *facts.Trail) *Decision {
+	queued := c.onlyQueued(tellers, end) && end != start && end.Next == nil
+	if queued {
 		links := start.Links()
 		end = links[len(links)-2] // the receiver decides, not the sender
 	}
@@ -89,7 +101,7 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 	} else if len(d.Bug) == 0 {
 		d.BugRefusal = cmp.Or(s.overrideAt(d.Node, d.Time), c.refusal(tellers, 1, d.Fix))
 	}
-	if end.Next != nil && len(d.Fix) == 0 {
+	if queued && len(d.Fix) == 0 {
 		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.Next.Side, tellers[end.Next.Side].stepOn(end.Next)))
 	}
 	return d
@@ -255,6 +267,7 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	}
 	s.Decision = d
 	t.sort()
+	s.Show(d.Node, d.Time)
 	last := s.Violated.Time
 	if t.progress() {
 		last = fixed.EOT()
@@ -281,7 +294,9 @@ func (s *Story) listed(step *Step) *Step {
 }
 
 // Align applies the author's edit of a story with a [Decision] to the fixed run too, except the marks.
+// Both stories show their whole runs, because an omitted step would look like a difference.
 func (s *Story) Align() {
+	s.SliceAbove(math.MaxInt)
 	fixed, e := s.Decision.Fixed, s.edit
 	e.Mark = nil
 	if e.State != nil {

@@ -10,8 +10,15 @@ import (
 // Background returns the state that the actions of a moment read, unless its steps imply it.
 func (s *Story) Background(m *Moment) []Claim {
 	actions := slices.DeleteFunc(slices.Clone(m.Steps), m.IsTrigger)
+	var present, absent facts.Set
+	for _, step := range m.Steps {
+		step.addImplied(&present, &absent)
+	}
 	return slices.DeleteFunc(s.Reads(m, actions), func(read Claim) bool {
-		return slices.ContainsFunc(m.Steps, func(step *Step) bool { return step.implies(read) })
+		if read.Holds {
+			return present.Matches(read.Fact)
+		}
+		return absent.Matches(read.Fact)
 	})
 }
 
@@ -25,15 +32,24 @@ func (m *Moment) IsTrigger(s *Step) bool {
 	}
 }
 
-// implies reports whether the description of a step tells that its node has or lacks a tuple.
-func (s *Step) implies(read Claim) bool {
-	if !read.Holds && s.Kind == Gain && facts.Covers(read.Fact, s.Tuple) && s.Old == nil {
-		return true
+// addImplied adds the tuples that the description of a step shows its node to have, or to lack, before it.
+func (s *Step) addImplied(present, absent *facts.Set) {
+	keeps := s.Kind == Refusal && s.Lasting && s.Guard.Keeps
+	if s.IsChange() || s.Kind == Still || keeps {
+		present.Add(s.Tuple)
 	}
-	if read.Holds && (s.IsChange() || s.Kind == Still) {
-		return facts.Covers(read.Fact, s.Tuple) || s.Old != nil && facts.Covers(read.Fact, *s.Old)
+	if s.Old != nil {
+		present.Add(*s.Old)
+	} else if s.Kind == Gain {
+		absent.Add(s.Tuple)
 	}
-	return slices.ContainsFunc(s.Claims(), func(c Claim) bool { return c.Holds == read.Holds && c.Equal(read.Fact) })
+	for _, c := range s.Claims() {
+		if c.Holds {
+			present.Add(c.Fact)
+		} else if c.Time == s.Time {
+			absent.Add(c.Fact)
+		}
+	}
 }
 
 // Reads returns the stored tuples that the rules of some steps of a moment read, present or absent.
@@ -41,11 +57,12 @@ func (s *Step) implies(read Claim) bool {
 // if it keeps a tuple.
 func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
 	t := s.teller
+	var noted facts.Set
 	note := func(f datalog.Fact, holds bool) {
 		f, r := facts.At(f, m.Time), f.Relation
 		state := t.IsSource(r) && (t.Stored[r] || t.Constant[r]) && !t.Program.BuiltIn(r) && !t.Program.Relations[r].Ghost
-		known := slices.ContainsFunc(list, func(c Claim) bool { return c.Holds == holds && facts.Covers(c.Fact, f) })
-		if state && !known && t.NodeOf(f) == m.Node && t.Has(f) == holds {
+		if state && t.NodeOf(f) == m.Node && t.Has(f) == holds && !noted.Covers(f) {
+			noted.Add(f)
 			list = append(list, Claim{Fact: f, Holds: holds})
 		}
 	}

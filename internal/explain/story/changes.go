@@ -11,15 +11,21 @@ import (
 
 // gain returns the step since which a fact of a source relation has held.
 func (x *Index) gain(f eval.FactID) *Step {
+	if x.gains[f] == nil {
+		x.gains[f] = x.findGain(f)
+	}
+	return x.gains[f]
+}
+
+func (x *Index) findGain(f eval.FactID) *Step {
 	fact := x.Run.Fact(f)
 	for time := fact.Time - 1; time >= 1; time-- {
 		if before, held := x.Run.Find(fact.Relation, time, fact.Args); held {
-			f = before
+			return x.gain(before)
 		} else if !x.IsPaused(x.NodeOf(fact), time) { // a pause hides derived tuples, but keeps them
 			break
 		}
 	}
-	fact = x.Run.Fact(f)
 	s, fresh := x.step(Gain, fact)
 	if !fresh {
 		return s

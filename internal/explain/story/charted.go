@@ -20,9 +20,9 @@ func (s *Story) Charted(omitted []string) []*Step {
 			return true
 		case s.look(step).kept:
 			return false
-		case !step.inRun, s.look(step).Into != nil, s.hides(step), t.isRoutine(step):
+		case !step.inRun, s.look(step).Omitted, s.look(step).Into != nil, s.hides(step), t.isRoutine(step):
 			return true
-		case step.Kind == Refusal && !step.Ignored, step.Kind == Still && !step.Overrides:
+		case step.isIdle():
 			return !step.selected // a chart has no room for every rule that changes nothing
 		case !step.IsChange() || step.Discarded && !t.Stored[step.Tuple.Relation]:
 			return false
@@ -81,8 +81,18 @@ func (s *Story) Broadcast(message *Step) string {
 	for _, event := range s.teller.readsOf(message).eventsAt(message.Time) {
 		key += fmt.Sprintln(event.Node, facts.KeyOf(event.Tuple))
 	}
-	if own, _ := s.Firings(message); own.Rule != nil {
-		key += own.Rule.Pos.String()
+	if rule := s.Index.ruleOf(message); rule != nil {
+		key += rule.Pos.String()
 	}
 	return key
+}
+
+// OmittedChanges counts the changes that a chart lacks because they are outside the slice.
+func (s *Story) OmittedChanges() (n int) {
+	for step, look := range s.looks {
+		if look.Omitted && !look.kept && step.IsChange() {
+			n++
+		}
+	}
+	return n
 }

@@ -206,14 +206,20 @@ func (t *teller) explainAbsence(c *Claim) {
 func (t *teller) linkRemarks() {
 	for i := range t.story.Conflict {
 		c := &t.story.Conflict[i]
-		t.linkRefusals(c.Fact, &c.Causes)
+		for _, s := range t.refusalsOf(c.Fact) {
+			s = t.firstLike(s)
+			s.essential = true
+			t.link(&c.Causes, Cause{Step: s, Absence: true})
+		}
 	}
 	for _, m := range t.story.Moments {
 		for _, s := range m.Steps {
 			if s.Kind != Still || t.story.look(s).Into != nil {
 				continue
 			}
-			if kept := t.gain(t.Find(s.Tuple)[0]); kept.Conflict || kept.Chain && s.Overrides || s.Rival != nil && s.Rival.Chain {
+			kept := t.gain(t.Find(s.Tuple)[0])
+			overridesChain := (kept.Chain && s.Overrides) || (s.Rival != nil && s.Rival.Chain)
+			if kept.Conflict || overridesChain || t.sustainsConflict(kept) {
 				s.essential = true
 				t.link(&t.story.Violated.Causes, Cause{Step: s})
 			}
@@ -221,25 +227,29 @@ func (t *teller) linkRemarks() {
 	}
 }
 
-// linkRefusals adds to a list the last refusal at each guard that keeps a pattern from changing.
-func (t *teller) linkRefusals(pattern datalog.Fact, causes *[]Cause) {
+// sustainsConflict reports whether a view of the conflict reads nothing but a stored tuple.
+func (t *teller) sustainsConflict(stored *Step) bool {
+	return slices.ContainsFunc(t.story.Roots(), func(c Cause) bool {
+		return c.Conflict && t.IsView(c.Tuple.Relation) && len(c.Causes) == 1 && c.Causes[0].Step == stored
+	})
+}
+
+// refusalsOf returns the last refusal of each node at each guard that keeps a pattern from changing.
+func (t *teller) refusalsOf(pattern datalog.Fact) (list []*Step) {
 	holds := t.Has(facts.At(pattern, t.story.Violated.Time))
-	if t.Program.Relations[pattern.Relation].Key != nil {
+	keyed := t.Program.Relations[pattern.Relation].Key != nil
+	if keyed {
 		pattern = t.KeyPattern(pattern)
 	}
-	seen := map[facts.GuardKey]bool{}
-	for _, m := range slices.Backward(t.story.Moments) {
-		for _, s := range m.Steps {
-			if s.Guard == nil || s.Kind != Refusal || t.story.look(s).Into != nil || seen[s.Guard.Key()] ||
-				s.Tuple.Relation != pattern.Relation || !facts.Agree(s.Tuple.Args, pattern.Args) {
-				continue
-			}
-			if s.Guard.Keeps == holds || t.Program.Relations[pattern.Relation].Key != nil {
-				seen[s.Guard.Key()], s.essential = true, true
-				t.link(causes, Cause{Step: s, Absence: true})
-			}
+	for _, s := range slices.Backward(t.setbacks[pattern.Relation]) {
+		if s.Kind != Refusal || !facts.Agree(s.Tuple.Args, pattern.Args) {
+			continue
+		}
+		if (s.Guard.Keeps == holds || keyed) && refusalAt(list, s.Node, s.Guard) == nil {
+			list = append(list, s)
 		}
 	}
+	return list
 }
 
 func (t *teller) explainPresence(c *Claim) {

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"iter"
 	"slices"
 
 	"molly/internal/explain/facts"
@@ -43,4 +44,37 @@ func (c *comparison) effects(start *facts.Trail) (list []Claim) {
 		}
 	}
 	return list
+}
+
+// differences traces the violation of the first run, and then its messages and changes: those of the
+// derivation first, each from the latest on. A trail is nil if the second run agrees. The violation alone is
+// not enough, because the second run may have it too and recover later.
+func (c *comparison) differences(s *Story) iter.Seq[*facts.Trail] {
+	return func(yield func(*facts.Trail) bool) {
+		if !yield(c.ofViolation(s.Violated)) {
+			return
+		}
+		for _, step := range slices.Backward(slices.Concat(s.All(), s.Steps)) {
+			if step.Kind != Message && !step.IsChange() {
+				continue
+			}
+			r := step.Tuple.Relation
+			if s.Index.Program.Relations[r].Ghost || s.Index.IsView(r) || step.Lost() {
+				continue
+			}
+			if !yield(c.ofViolation(Claim{Fact: step.Tuple, Holds: s.Index.Has(step.Tuple)})) {
+				return
+			}
+		}
+	}
+}
+
+// lastStep returns the end of a trail or, if that is configuration, the link that reads it.
+func (c *comparison) lastStep(start *facts.Trail) *facts.Trail {
+	for _, link := range slices.Backward(start.Links()) {
+		if h := c.Sides[link.Side]; link.Binding.Rule != nil && !h.Constant[h.Run.Relation(link.Fact)] {
+			return link
+		}
+	}
+	return start.End()
 }

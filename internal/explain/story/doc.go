@@ -8,10 +8,11 @@
 //
 // # The run
 //
-// A counterexample is minimal already, so [Tell] selects nothing from it. A [Moment] has all that a node
-// does in one round (moments.go), including the guards that refuse its messages (refusal.go). A [Line] is
-// a moment without what only repeats an earlier one (fold.go). A stuck run ends with its [Loop] and with
-// what it waits for (wait*.go). The cause prints the lines, and charts draw their steps (charted.go).
+// A [Moment] has all that a node does in one round (moments.go), including the guards that refuse its
+// messages (refusal.go). [Story.Slice] lacks the remarks that explain nothing (remarks.go) and, in a long
+// run, the handlers outside a closure (slice.go). A [Line] is a moment of the slice without what only
+// repeats an earlier one (fold.go). A stuck run ends with its [Loop] and with the chain of what it waits
+// for (wait*.go). The cause prints the lines, and charts draw their steps (charted.go).
 //
 // # The derivation
 //
@@ -32,6 +33,7 @@
 // Package internal/dev/causes checks these on the run.
 //
 //   - The moments have every message, change, offered input and fault up to the violation.
+//   - The slice has every fault and input, the send of each receipt, and the history of what it reads.
 //   - The content of a moment depends only on its own step.
 //   - Each message and change has one Step, so pointers identify them.
 package story

@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 
@@ -62,6 +63,9 @@ type Edit struct {
 func (s *Story) Apply(e Edit) {
 	t, p := s.teller, s.Run.Program()
 	s.edit = e
+	if e.AllMessages {
+		s.SliceAbove(math.MaxInt)
+	}
 	last := s.Violated.Time
 	if e.State != nil {
 		s.State = e.State
@@ -95,7 +99,8 @@ func (s *Story) Apply(e Edit) {
 	for i, sel := range slices.Concat(e.Keep, e.Mark) {
 		marks := i >= len(e.Keep)
 		steps := slices.DeleteFunc(s.All(), func(step *Step) bool {
-			return !sel.Matches(p, step) || step.Node == "" || s.look(step).Into != nil && sel.First == 0 ||
+			undrawn := s.look(step).Into != nil || s.look(step).Omitted
+			return !sel.Matches(p, step) || step.Node == "" || undrawn && sel.First == 0 ||
 				step.OnArrival && !step.Conflict || step.Kind == Input && s.look(step).Hidden && e.Hide == nil
 		})
 		if !marks || len(steps) == 0 { // a mark prefers the steps that the story has

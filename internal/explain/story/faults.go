@@ -56,6 +56,7 @@ func (t *teller) traceFault(f failure.Fault, without failure.Scenario, read bool
 		return true
 	}
 	c := compare(t.History, facts.NewHistory(t.ctx, other, t.Schema))
+	t.connectWaits(c, f)
 	start := c.ofViolation(t.story.Violated)
 	if start == nil {
 		return false

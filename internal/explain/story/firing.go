@@ -13,16 +13,18 @@ type firing struct {
 	tuple    datalog.Fact
 	bindings []facts.Binding
 	causes   []Cause
+	below    []firing // of a recursive view: the firings that it reads
 }
 
 // Firing describes the rule behind a step, or behind a view that the step reads.
 type Firing struct {
-	Rule  *datalog.Rule // nil if no rule of the source program takes the step
-	Node  string
-	Tuple datalog.Fact
-	// Premises have values for their variables. If the step has a Guard, it is the only one.
-	Premises []string
-	Causes   []Cause
+	Rule   *datalog.Rule // nil if no rule of the source program takes the step
+	Node   string
+	Tuple  datalog.Fact
+	Causes []Cause
+
+	source firing
+	guard  *facts.Guard
 }
 
 // noteFiring records the rule that derives a fact, after the rules that it reads through.
@@ -32,9 +34,15 @@ func (x *Index) noteFiring(r *reads, fact datalog.Fact, bindings []facts.Binding
 	i := x.Copied(rule)
 	forwards := i >= 0 && rule.Timing == datalog.Asynchronous && x.IsSource(rule.Body[i].Atom.Relation)
 	passesOn := i >= 0 && !forwards && !x.Deletes(rule)
-	if ok && !passesOn && rule.Pos.IsValid() && !rule.Generated() {
-		r.firings = append(r.firings, firing{tuple, bindings, slices.Clone(r.causes)})
+	if !ok || passesOn || !rule.Pos.IsValid() || rule.Generated() {
+		return
 	}
+	f := firing{tuple: tuple, bindings: bindings, causes: slices.Clone(r.causes)}
+	// Otherwise each tuple of a recursion would list all earlier ones.
+	if slices.ContainsFunc(r.firings, func(inner firing) bool { return inner.bindings[0].Rule == rule }) {
+		f.below, r.firings = r.firings, nil
+	}
+	r.firings = append(r.firings, f)
 }
 
 // DeletedOn reports whether a delete rule causes a Loss, and returns its first other premise, if any.
@@ -59,23 +67,46 @@ func (x *Index) DeletedOn(loss *Step) (premise datalog.Fact, deleted bool) {
 // Firings returns the rule that takes a step or fails to, and the views that the step reads,
 // premises first.
 func (s *Story) Firings(step *Step) (own Firing, views []Firing) {
-	t := s.teller
-	for _, f := range t.readsOf(step).firings {
-		described := Firing{Rule: f.bindings[0].Rule, Node: t.NodeOf(f.tuple), Tuple: f.tuple, Causes: f.causes}
-		for _, b := range f.bindings {
-			described.Premises = t.AddPremises(described.Premises, b)
-		}
-		if facts.Covers(step.Tuple, f.tuple) && step.Kind != Refusal &&
-			(step.Kind == Loss && !step.Discarded) == t.Deletes(described.Rule) {
-			own = described
-		} else if t.IsView(f.tuple.Relation) && t.Has(f.tuple) {
-			views = append(views, described)
+	var others []firing
+	for _, f := range s.Index.readsOf(step).firings {
+		if s.Index.takes(f, step) {
+			own = s.describe(f)
+			others = append(others, f.below...)
+		} else {
+			others = append(others, f)
 		}
 	}
 	if g := step.Guard; g != nil {
-		own = Firing{Rule: g.Attempt.Rule, Premises: []string{t.Premise(g.Attempt, g.Literal)}}
+		own = Firing{Rule: g.Attempt.Rule, guard: g}
 	}
-	return own, views
+	return own, s.views(others)
+}
+
+// Below returns the views that a recursive view reads. [Story.Firings] leaves them out.
+func (s *Story) Below(view Firing) []Firing { return s.views(view.source.below) }
+
+func (s *Story) views(firings []firing) (list []Firing) {
+	for _, f := range firings {
+		if s.Index.IsView(f.tuple.Relation) && s.Index.Has(f.tuple) {
+			list = append(list, s.describe(f))
+		}
+	}
+	return list
+}
+
+func (s *Story) describe(f firing) Firing {
+	return Firing{Rule: f.bindings[0].Rule, Node: s.Index.NodeOf(f.tuple), Tuple: f.tuple, Causes: f.causes, source: f}
+}
+
+// Premises writes the premises of a firing with values for their variables, or only the one that fails.
+func (s *Story) Premises(f Firing) (list []string) {
+	if g := f.guard; g != nil {
+		return []string{s.Index.Premise(g.Attempt, g.Literal)}
+	}
+	for _, b := range f.source.bindings {
+		list = s.Index.AddPremises(list, b)
+	}
+	return list
 }
 
 // KeptBy returns the rule or declaration that carries the tuple of a Gain into a later
@@ -134,4 +165,23 @@ func (x *Index) Tests(s *Step) (list []*facts.Guard) {
 		}
 	}
 	return list
+}
+
+// takes reports whether a firing is that of a step, and not of a view that the step reads.
+func (x *Index) takes(f firing, s *Step) bool {
+	removes := s.Kind == Loss && !s.Discarded
+	return facts.Covers(s.Tuple, f.tuple) && s.Kind != Refusal && removes == x.Deletes(f.bindings[0].Rule)
+}
+
+// ruleOf returns the rule that takes a step or fails to, or nil.
+func (x *Index) ruleOf(s *Step) *datalog.Rule {
+	if s.Guard != nil {
+		return s.Guard.Attempt.Rule
+	}
+	for _, f := range slices.Backward(x.readsOf(s).firings) {
+		if x.takes(f, s) {
+			return f.bindings[0].Rule
+		}
+	}
+	return nil
 }

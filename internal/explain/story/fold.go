@@ -5,14 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/internal/explain/facts"
 )
-
-// Loop is the end of a run, in which the moments of Period rounds repeat from Start on.
-type Loop struct {
-	Start, Period int
-	Varies        bool // some numbers change by a constant in each turn
-}
 
 // Line is a part of a moment that the cause prints, with the later ones for which it stands. Most moments
 // are one line. A handler that repeats, such as that of a heartbeat, has its own.
@@ -36,14 +29,15 @@ type folder struct {
 	again, turns map[*Moment][]*Moment
 }
 
-// fold makes the lines of the run. Repetition is all that they leave out.
-func (t *teller) fold() {
+// fold makes the lines of a slice. Repetition is all that they leave out.
+func (t *teller) fold(slice []*Moment) {
+	t.story.setSlice(slice)
 	f := &folder{
 		teller: t, story: t.story,
 		patterns: map[*Moment]pattern{}, byPlace: map[place]*Moment{}, folded: map[*Moment]bool{},
 		again: map[*Moment][]*Moment{}, turns: map[*Moment][]*Moment{},
 	}
-	for _, m := range t.story.Moments {
+	for _, m := range t.story.Slice {
 		f.patterns[m], f.byPlace[place{m.Node, m.Time}] = t.patternOf(m), m
 	}
 	if t.progress() { // a run without a violation counts too
@@ -51,7 +45,7 @@ func (t *teller) fold() {
 	}
 	handlers := map[*Moment][]*Moment{}
 	series := map[place][]*Moment{} // by node, before and in the loop
-	for _, m := range t.story.Moments {
+	for _, m := range t.story.Slice {
 		key := place{node: m.Node}
 		if loop := t.story.Loop; loop != nil && m.Time >= loop.Start {
 			key.time = loop.Start
@@ -67,59 +61,10 @@ func (t *teller) fold() {
 		}
 		f.foldSeries(list)
 	}
-	for _, m := range t.story.Moments {
+	for _, m := range t.story.Slice {
 		f.addLines(m, handlers[m])
 	}
 	f.foldSteps()
-}
-
-// handlersOf splits a moment into its independent parts. An event is with all steps that read it, and a
-// step with those of the same rule or of the same fault.
-func (t *teller) handlersOf(m *Moment) []*Moment {
-	faulty := func(s *Step) bool { return s.Kind == Fault }
-	if m.Restarts || slices.ContainsFunc(m.Steps, faulty) {
-		whole := *m
-		return []*Moment{&whole}
-	}
-	var parts []*Moment
-	var links [][]any // by part: its steps, and the positions of their rules
-	join := func(part *Moment, own []any) {
-		for i := len(parts) - 1; i >= 0; i-- {
-			if slices.ContainsFunc(own, func(link any) bool { return slices.Contains(links[i], link) }) {
-				part, own = t.merged(parts[i], part), append(own, links[i]...)
-				parts, links = slices.Delete(parts, i, i+1), slices.Delete(links, i, i+1)
-			}
-		}
-		parts, links = append(parts, part), append(links, own)
-	}
-	for _, message := range m.Received {
-		join(&Moment{Node: m.Node, Time: m.Time, Received: []*Step{message}}, []any{message, message.Tuple.Relation})
-	}
-	for _, s := range m.Steps {
-		own := []any{s}
-		for _, c := range s.Causes {
-			if slices.Contains(m.Received, c.Step) || slices.Contains(m.Steps, c.Step) {
-				own = append(own, c.Step)
-			}
-		}
-		if s.IsChange() {
-			own = append(own, s.Tuple.Relation)
-		}
-		if firing, _ := t.story.Firings(s); firing.Rule != nil && s.Kind != Refusal {
-			own = append(own, firing.Rule.Pos)
-		}
-		join(&Moment{Node: m.Node, Time: m.Time, Steps: []*Step{s}}, own)
-	}
-	return parts
-}
-
-// merged returns the union of two parts of a moment.
-func (t *teller) merged(a, b *Moment) *Moment {
-	m := *a
-	m.Received, m.Steps = slices.Concat(a.Received, b.Received), slices.Concat(a.Steps, b.Steps)
-	t.sortSteps(m.Received)
-	t.sortSteps(m.Steps)
-	return &m
 }
 
 // addLines joins the handlers of a moment that repeat in the same rounds, or not at all.
@@ -170,79 +115,9 @@ func (f *folder) regular(moments ...*Moment) (regular, varies bool) {
 	return true, varies
 }
 
-func (m *Moment) inConflict() bool {
+// InConflict reports whether a moment has a step of the conflict.
+func (m *Moment) InConflict() bool {
 	return slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.Conflict })
-}
-
-// turnsOf returns the moments of a node at intervals of a period, from a moment up to the last round,
-// which is incomplete. It returns nil unless they repeat without faults.
-func (f *folder) turnsOf(first *Moment, period int) (turns []*Moment, varies bool) {
-	for time := first.Time; time < f.story.Violated.Time; time += period {
-		m := f.byPlace[place{first.Node, time}]
-		if m == nil || f.patterns[m].faulty {
-			return nil, false
-		}
-		turns = append(turns, m)
-	}
-	regular, varies := f.regular(turns...)
-	if !regular || len(turns) < 2 || varies && len(turns) < minSeries {
-		return nil, false
-	}
-	return turns, varies
-}
-
-// covered returns how many moments a loop folds, or 0 if the run does not end with it.
-func (f *folder) covered(loop *Loop, moments []*Moment) (folded int) {
-	total := 0
-	for _, m := range moments {
-		if m.Time < loop.Start+loop.Period {
-			turns, varies := f.turnsOf(m, loop.Period)
-			if turns == nil {
-				return 0
-			}
-			total, folded, loop.Varies = total+len(turns), folded+len(turns)-1, loop.Varies || varies
-		}
-	}
-	if total < len(moments) {
-		return 0
-	}
-	return folded
-}
-
-// foldLoop finds the loop that folds the most moments.
-func (f *folder) foldLoop() {
-	last, most := f.story.Violated.Time, 0
-	moments := slices.DeleteFunc(slices.Clone(f.story.Moments), func(m *Moment) bool { return m.Time >= last })
-	for i, m := range moments {
-		if i > 0 && moments[i-1].Time == m.Time {
-			continue
-		}
-		for period := 1; m.Time+period < last && len(moments)-i > most && f.teller.ctx.Err() == nil; period++ {
-			loop := &Loop{Start: m.Time, Period: period}
-			if n := f.covered(loop, moments[i:]); n > most {
-				f.story.Loop, most = loop, n
-			}
-		}
-	}
-	loop := f.story.Loop
-	for _, m := range moments {
-		if loop == nil || m.Time < loop.Start || m.Time >= loop.Start+loop.Period {
-			continue
-		}
-		turns, varies := f.turnsOf(m, loop.Period)
-		if end := f.byPlace[place{m.Node, last}]; end != nil && (last-m.Time)%loop.Period == 0 && end.begins(m, varies) {
-			turns = append(turns, end)
-		}
-		f.turns[m] = turns[1:]
-		for _, later := range turns[1:] {
-			f.folded[later] = !later.inConflict()
-		}
-	}
-}
-
-// begins reports whether the incomplete moment of the last round has only steps of an earlier one.
-func (m *Moment) begins(earlier *Moment, varies bool) bool {
-	return !slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.Counterpart(earlier, varies) == nil })
 }
 
 // Counterpart returns the step of another moment that a step repeats, or nil.
@@ -268,25 +143,23 @@ func (s *Step) Counterpart(m *Moment, varies bool) *Step {
 // at regular intervals, or a handler that recurs. A single recurrence is folded only if it comes next,
 // and a change only if it is regular, because a reader would otherwise lose track of the state.
 func (f *folder) foldSeries(handlers []*Moment) {
+	// Both maps have only the handlers after the current one.
+	byShape, byText := map[string][]*Moment{}, map[string][]*Moment{}
+	for _, h := range handlers {
+		p := f.patterns[h]
+		byShape[p.shape] = append(byShape[p.shape], h)
+		byText[p.text()] = append(byText[p.text()], h)
+	}
 	for i, first := range handlers {
+		shape, text := f.patterns[first].shape, f.patterns[first].text()
+		byShape[shape], byText[text] = byShape[shape][1:], byText[text][1:]
 		if f.folded[first] || f.teller.ctx.Err() != nil {
 			continue
 		}
-		var equal []*Moment
-		counting := []*Moment{first}
-		for _, m := range handlers[i+1:] {
-			if f.folded[m] || m.Time == first.Time || m.inConflict() {
-				continue
-			}
-			if similar, varies := f.regular(first, m); similar && !varies {
-				equal = append(equal, m)
-			} else if similar && f.continues(counting, m) {
-				counting = append(counting, m)
-			}
-		}
-		next := len(equal) == 1 && !slices.ContainsFunc(handlers, func(h *Moment) bool {
-			return first.Time < h.Time && h.Time < equal[0].Time
-		})
+		equal := slices.DeleteFunc(slices.Clone(byText[text]), func(m *Moment) bool { return !f.canFold(first, m) })
+		counting := f.counterFrom(first, byShape[shape])
+		following := slices.IndexFunc(handlers[i:], func(h *Moment) bool { return h.Time > first.Time })
+		next := len(equal) == 1 && handlers[i+following].Time == equal[0].Time
 		if slices.ContainsFunc(first.Steps, (*Step).IsChange) {
 			equal = regularPrefix(first, equal)
 		}
@@ -299,6 +172,24 @@ func (f *folder) foldSeries(handlers []*Moment) {
 			f.folded[m] = true
 		}
 	}
+}
+
+func (f *folder) canFold(first, later *Moment) bool {
+	return !f.folded[later] && later.Time > first.Time && !later.InConflict()
+}
+
+// counterFrom returns a handler, and those among some later ones of its shape that continue its counter.
+func (f *folder) counterFrom(first *Moment, similar []*Moment) []*Moment {
+	series := []*Moment{first}
+	for _, m := range similar {
+		if n := len(series); n > 1 && m.Time-series[n-1].Time > series[1].Time-first.Time {
+			break // the next step is overdue
+		}
+		if _, varies := f.regular(first, m); varies && f.canFold(first, m) && f.continues(series, m) {
+			series = append(series, m)
+		}
+	}
+	return series
 }
 
 // regularPrefix returns the moments that follow a first one at equal intervals, up to the first that does not.
@@ -327,7 +218,7 @@ func (f *folder) continues(series []*Moment, m *Moment) bool {
 // foldSteps folds the steps of the folded moments, for the figures. A message stays if a moment that is
 // not folded acts on it.
 func (f *folder) foldSteps() {
-	for _, m := range f.story.Moments {
+	for _, m := range f.story.Slice {
 		for _, later := range f.turns[m] {
 			for _, s := range m.Steps {
 				f.story.look(s).Period = f.story.Loop.Period
@@ -342,7 +233,7 @@ func (f *folder) foldSteps() {
 			}
 		}
 	}
-	for _, m := range f.story.Moments {
+	for _, m := range f.story.Slice {
 		for _, s := range m.Steps {
 			for _, c := range s.Causes {
 				if f.story.look(s).Into == nil && c.Kind == Message && (c.Arrives == m.Time || s.Kind == Handle) && !f.teller.isRoutine(s) {
@@ -357,12 +248,8 @@ func (f *folder) foldSteps() {
 // unfoldInterleaved keeps a repeated change if a chart shows single changes of that relation in between.
 // Those would otherwise seem to follow each other.
 func (f *folder) unfoldInterleaved() {
-	type state struct {
-		node     string
-		relation datalog.RelID
-	}
 	single := map[state]int{} // the time of the latest such change
-	for _, m := range f.story.Moments {
+	for _, m := range f.story.Slice {
 		for _, s := range m.Steps {
 			switch key := (state{s.Node, s.Tuple.Relation}); {
 			case !s.IsChange() || f.teller.Program.Relations[key.relation].Key == nil:
@@ -381,15 +268,13 @@ func (x *Index) isRoutine(s *Step) bool {
 		return false
 	}
 	m := cmp.Or(s.Trigger.Trigger, s.Trigger)
-	return slices.ContainsFunc(x.Messages, func(earlier *Step) bool {
-		return earlier.Node == m.Node && !earlier.Lost() && earlier.Arrives < m.Arrives && facts.Covers(earlier.Tuple, m.Tuple)
-	})
+	return x.firstArrivals[m.sentAs(0)] < m.Arrives
 }
 
 // foldInto lets the steps of a moment stand for those of a later one, and returns the latter.
 func (f *folder) foldInto(m, later *Moment, varies bool) (folded []*Step) {
 	for _, s := range later.Steps {
-		if first := s.Counterpart(m, varies); first != nil && !s.Conflict {
+		if first := s.Counterpart(m, varies); first != nil && !s.Conflict && !f.story.Look(s).kept {
 			f.story.look(s).Into = first
 			if !slices.Equal(first.Tuple.Args, s.Tuple.Args) {
 				f.story.look(first).Varies = true
@@ -400,14 +285,5 @@ func (f *folder) foldInto(m, later *Moment, varies bool) (folded []*Step) {
 	return folded
 }
 
-// Repeats returns the later rounds in which a step recurs with the same tuple.
-func (s *Story) Repeats(step *Step) (times []int) {
-	for _, m := range s.Moments {
-		for _, later := range m.Steps {
-			if s.look(later).Into == step && slices.Equal(later.Tuple.Args, step.Tuple.Args) {
-				times = append(times, later.Time)
-			}
-		}
-	}
-	return times
-}
+// Repeats returns the later rounds of the whole run in which a step recurs with the same tuple.
+func (s *Story) Repeats(step *Step) []int { return s.repeats[step] }

@@ -17,27 +17,35 @@ type Index struct {
 	*facts.History
 	Messages []*Step // every delivery between nodes
 
-	ctx       context.Context
-	conflict  *[]Claim // the views of the conflict are steps, unlike other views
-	arrivals  map[arrival][]*Step
-	events    map[failure.Fault]*Step // the faults of nodes, and the inputs
-	inputs    map[facts.TupleAt]*Step
-	steps     map[stepKey]*Step
-	collected map[eval.FactID]*reads
-	ticks     map[*Step]bool
+	ctx           context.Context
+	conflict      *[]Claim                  // the views of the conflict are steps, unlike other views
+	byRelation    map[datalog.RelID][]*Step // the messages
+	arrivals      map[arrival][]*Step
+	sends         map[arrival]*Step       // the first delivery, by the time of sending
+	firstArrivals map[arrival]int         // by tuple without its time
+	events        map[failure.Fault]*Step // the faults of nodes, and the inputs
+	inputs        map[facts.TupleAt]*Step
+	steps         map[stepKey]*Step
+	collected     map[eval.FactID]*reads
+	gains         map[eval.FactID]*Step
+	ticks         map[*Step]bool
 }
 
 func newIndex(ctx context.Context, run *eval.Run, conflict *[]Claim) *Index {
 	x := &Index{
-		History:   facts.NewHistory(ctx, run, facts.NewSchema(run.Program())),
-		ctx:       ctx,
-		conflict:  conflict,
-		arrivals:  map[arrival][]*Step{},
-		events:    map[failure.Fault]*Step{},
-		inputs:    map[facts.TupleAt]*Step{},
-		steps:     map[stepKey]*Step{},
-		collected: map[eval.FactID]*reads{},
-		ticks:     map[*Step]bool{},
+		History:       facts.NewHistory(ctx, run, facts.NewSchema(run.Program())),
+		ctx:           ctx,
+		conflict:      conflict,
+		byRelation:    map[datalog.RelID][]*Step{},
+		arrivals:      map[arrival][]*Step{},
+		events:        map[failure.Fault]*Step{},
+		inputs:        map[facts.TupleAt]*Step{},
+		steps:         map[stepKey]*Step{},
+		collected:     map[eval.FactID]*reads{},
+		gains:         map[eval.FactID]*Step{},
+		sends:         map[arrival]*Step{},
+		firstArrivals: map[arrival]int{},
+		ticks:         map[*Step]bool{},
 	}
 	x.indexScenario()
 	x.indexMessages()

@@ -16,7 +16,8 @@ type Look struct {
 	// Period, if not 0, is that of the [Loop] whose first turn has the step.
 	Period int
 
-	Marked bool // the author or [Story.Against] emphasizes it
+	Omitted bool // it is in the run, but not in [Story.Slice]
+	Marked  bool // the author or [Story.Against] emphasizes it
 	// Hidden is set for a step of the derivation that only connects others, such as a counter's step.
 	Hidden bool
 	// Aside is set for a change outside the derivation that removes one of its tuples.
@@ -43,6 +44,9 @@ func (s *Story) look(step *Step) *Look {
 
 // IsMarked reports whether the figures emphasize a step.
 func (s *Story) IsMarked(step *Step) bool { return s.Look(step).Marked }
+
+// IsKept reports whether the author or [Story.Against] asks for a step.
+func (s *Story) IsKept(step *Step) bool { return s.Look(step).kept }
 
 // AllFaults returns the faults of a step and of those for which it stands.
 func (s *Story) AllFaults(step *Step) []failure.Fault {

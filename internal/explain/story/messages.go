@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -65,6 +66,8 @@ func (x *Index) indexMessages() {
 			key := arrival{from, facts.KeyOf(s.Tuple)}
 			x.arrivals[key] = append(x.arrivals[key], s)
 			x.Messages = append(x.Messages, s)
+			x.byRelation[tuple.Relation] = append(x.byRelation[tuple.Relation], s)
+			x.indexSend(s)
 			if original == nil {
 				original = s
 			}
@@ -146,15 +149,29 @@ func (x *Index) delivery(b facts.Binding, time int) *Step {
 	return found
 }
 
+func (x *Index) indexSend(m *Step) {
+	if key := m.sentAs(m.Time); x.sends[key] == nil {
+		x.sends[key] = m
+	}
+	if key := m.sentAs(0); !m.Lost() {
+		x.firstArrivals[key] = min(m.Arrives, cmp.Or(x.firstArrivals[key], m.Arrives))
+	}
+}
+
+// sentAs identifies the sender and tuple of a message, with some time.
+func (s *Step) sentAs(time int) arrival { return arrival{s.Node, facts.KeyOf(facts.At(s.Tuple, time))} }
+
 // sentAt returns the first delivery of a tuple that a node sends at the tuple's time, or nil.
 func (x *Index) sentAt(from string, tuple datalog.Fact) *Step {
-	i := slices.IndexFunc(x.Messages, func(m *Step) bool {
-		return m.Node == from && m.Time == tuple.Time && facts.Covers(tuple, m.Tuple)
-	})
-	if i < 0 {
-		return nil
+	if !slices.ContainsFunc(tuple.Args, facts.IsAny) {
+		return x.sends[arrival{from, facts.KeyOf(tuple)}]
 	}
-	return x.Messages[i]
+	for _, m := range x.byRelation[tuple.Relation] {
+		if m.Time == tuple.Time && m.Node == from && facts.Covers(tuple, m.Tuple) {
+			return m
+		}
+	}
+	return nil
 }
 
 // handling returns what a node reads when it takes a message from a queue: the message itself, or a

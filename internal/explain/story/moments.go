@@ -36,7 +36,7 @@ func (t *teller) listRun() {
 	l := &listing{teller: t, last: t.story.Violated.Time, moments: map[place]*Moment{}}
 	for _, m := range t.Messages {
 		// A crashed node computes on, which matters only if the invariant reads the result.
-		if m.Time < l.last && (m.selected || !l.teller.CrashedBefore(m.Node, m.Time)) {
+		if m.Time < l.last && (m.selected || !t.CrashedBefore(m.Node, m.Time) || t.isObserved(m.Node)) {
 			l.add(m)
 		} else if t.Paused != datalog.NoRelation { // it may have been prepared in time
 			for _, c := range t.readsOf(m).causes {
@@ -59,6 +59,7 @@ func (t *teller) listRun() {
 	for _, m := range l.moments {
 		// The effects of a message that arrives in the last round may come after the violation.
 		if m.Steps != nil || m.Time < l.last {
+			t.sortSteps(m.Received)
 			t.sortSteps(m.Steps)
 			t.story.Moments = append(t.story.Moments, m)
 		}
@@ -66,7 +67,38 @@ func (t *teller) listRun() {
 	slices.SortFunc(t.story.Moments, func(a, b *Moment) int {
 		return cmp.Or(a.Time-b.Time, cmp.Compare(a.Node, b.Node))
 	})
-	t.fold()
+	t.fold(t.story.Moments)
+	t.indexRun()
+}
+
+// indexRun records the setbacks and the repetitions of the whole run.
+func (t *teller) indexRun() {
+	t.setbacks = map[datalog.RelID][]*Step{}
+	t.firsts = map[*Step]*Step{}
+	t.refusedIn = map[*Step][]*Step{}
+	t.story.repeats = map[*Step][]int{}
+	for _, m := range t.story.Moments {
+		for _, s := range m.Steps {
+			if (s.Kind == Refusal && s.Guard != nil) || s.ErasedBy() != nil {
+				t.setbacks[s.Tuple.Relation] = append(t.setbacks[s.Tuple.Relation], s)
+			}
+			if s.Trigger != nil && s.Guard != nil {
+				message := cmp.Or(s.Trigger.Trigger, s.Trigger)
+				t.refusedIn[message] = append(t.refusedIn[message], s)
+			}
+			t.firsts[s] = t.story.Representative(s)
+			if first := t.story.Look(s).Into; first != nil && slices.Equal(first.Tuple.Args, s.Tuple.Args) {
+				t.story.repeats[first] = append(t.story.repeats[first], s.Time)
+			}
+		}
+	}
+}
+
+// isObserved reports whether the conflict has a tuple that a node must derive again in each round.
+func (t *teller) isObserved(node string) bool {
+	return slices.ContainsFunc(t.story.Conflict, func(c Claim) bool {
+		return !t.Stored[c.Relation] && t.NodeOf(c.Fact) == node
+	})
 }
 
 func (l *listing) moment(node string, time int) *Moment {
@@ -84,6 +116,11 @@ func (l *listing) moment(node string, time int) *Moment {
 func (x *Index) resolve(s *Step) {
 	if s.Causes == nil && !s.selected {
 		s.Causes = slices.DeleteFunc(slices.Clone(x.readsOf(s).causes), func(c Cause) bool { return c.Step == s })
+		for _, c := range s.Causes {
+			if s.Time == 1 { // see [Step.Initial]
+				x.resolve(c.Step)
+			}
+		}
 	}
 }
 

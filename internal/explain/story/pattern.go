@@ -19,6 +19,8 @@ type pattern struct {
 	faulty  bool
 }
 
+func (p pattern) text() string { return fmt.Sprint(p.shape, p.numbers) }
+
 // patternWriter collects a pattern.
 type patternWriter struct {
 	index   *Index

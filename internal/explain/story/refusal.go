@@ -128,7 +128,8 @@ func (x *Index) refusal(node string, head datalog.Fact, g *facts.Guard, trigger 
 func (s *Step) failsAt(g *facts.Guard) bool {
 	return slices.ContainsFunc(s.guards(), func(known *facts.Guard) bool {
 		if g.Kind == datalog.Comparison {
-			return known.Source() == g.Source() && slices.Equal(known.Variables, g.Variables)
+			sameValue := func(a, b facts.Variable) bool { return a.Value == b.Value }
+			return known.Source() == g.Source() && slices.EqualFunc(known.Variables, g.Variables, sameValue)
 		}
 		return known.Kind == g.Kind && known.Tuple.Equal(g.Tuple)
 	})

@@ -68,6 +68,8 @@ type Step struct {
 	// is still in transit or in a queue, or nil.
 	Lasting  bool
 	Underway *Step
+	// Awaits are the next steps in the chain of a wait. Unlike Causes, they can form a cycle.
+	Awaits []*Step
 
 	// Redundancy is set by [Story.Assess] for a message that leads to a goal, if it is known.
 	Redundancy *Redundancy

@@ -40,7 +40,11 @@ type Story struct {
 	Shortfall *facts.Guard
 	// Moments are the run up to the violation, by time and node. The story of a goal has none.
 	Moments []*Moment
-	Lines   []*Line // the moments without their repetition
+	// Slice is the part of the moments that a cause and a chart show. Omitted counts the steps and
+	// receipts of the handlers that it lacks.
+	Slice   []*Moment
+	Omitted int
+	Lines   []*Line // the slice without its repetition
 	Loop    *Loop   // how the run ends, or nil
 	Waits   []*Step // the refusals that keep a stuck run from continuing
 	// Steps are the derivation of the conflict, which a lineage draws, sorted by time, kind and node.
@@ -58,7 +62,10 @@ type Story struct {
 	teller  *teller
 	looks   map[*Step]*Look
 	edit    Edit
-	endings map[*Step]int // the level from which [Story.Drawn] adds each change
+	repeats map[*Step][]int // see [Story.Repeats]
+	pinned  []place         // see [Story.Show]
+	longest int             // see [Story.SliceAbove]
+	endings map[*Step]int   // the level from which [Story.Drawn] adds each change
 }
 
 // teller builds a story from the steps of its run.
@@ -66,10 +73,14 @@ type teller struct {
 	*Index
 	story    *Story
 	followed map[cell]bool
+	// setbacks are the refusals with a guard and the erased tuples of the run, by relation and time.
+	setbacks  map[datalog.RelID][]*Step
+	firsts    map[*Step]*Step   // the representative of each step in the whole run
+	refusedIn map[*Step][]*Step // by message, the steps in which a guard refuses it
 }
 
 func newTeller(ctx context.Context, run *eval.Run) *teller {
-	s := &Story{Run: run, Effects: map[failure.Fault][]Claim{}, looks: map[*Step]*Look{}}
+	s := &Story{Run: run, Effects: map[failure.Fault][]Claim{}, looks: map[*Step]*Look{}, longest: longRun}
 	s.Index = newIndex(ctx, run, &s.Conflict)
 	s.teller = &teller{Index: s.Index, story: s, followed: map[cell]bool{}}
 	return s.teller
@@ -93,6 +104,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 	t.assignLevels()
 	t.findEndings()
 	t.sort()
+	t.reduce()
 	return s, context.Cause(ctx)
 }
 

@@ -63,3 +63,36 @@ func TestEditsSelectSteps(t *testing.T) {
 		t.Errorf("step %d is marked, want 2", i)
 	}
 }
+
+const window = `
+persistent sent(S, K) key(S), limit(S, L) key(S), noise(S, K) key(S);
+sent("s", 0)@1;
+limit("s", 1)@1;
+opens("r")@1;
+credit("s", 2)@async :- opens(_);
+limit(S, L)@next :- credit(S, L);
+sent(S, K + 1)@next :- sent(S, K), limit(S, L), K < L;
+noise("r", T * T)@next :- now("r", T);
+pre("s") :- member("s", "s");
+post(S) :- sent(S, K), K >= 2;`
+
+func TestWaitsLeadToLostMessage(t *testing.T) {
+	s := tell(t, runs.Of(t, window, "r,s", 4, "omit=r:s:1"), "post s")
+	checkSteps(t, s, s.Waits, "s:sent@4 s:limit@4 r:credit@4")
+	checkSteps(t, s, s.Waits[0].Awaits, "s:limit@4")
+	checkSteps(t, s, s.Waits[1].Awaits, "r:credit@1 r:credit@4")
+}
+
+func TestOnlyLongRunsAreSliced(t *testing.T) {
+	if s := tell(t, runs.Of(t, window, "r,s", 8, "omit=r:s:1"), "post s"); s.Omitted != 0 {
+		t.Errorf("a short run omits %d steps", s.Omitted)
+	}
+	s := tell(t, runs.Of(t, window, "r,s", 30, "omit=r:s:1"), "post s")
+	if s.Omitted != 29 {
+		t.Errorf("a long run omits %d steps, want the 29 changes of noise", s.Omitted)
+	}
+	s.Show("r", 3)
+	if s.Omitted != 26 {
+		t.Errorf("with the third change and its history, it omits %d steps, want 26", s.Omitted)
+	}
+}

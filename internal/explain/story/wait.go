@@ -3,193 +3,221 @@ package story
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/internal/explain/facts"
 )
 
 // wait is a question about the lasting state of a stuck run: why a stored tuple keeps holding, or why
-// nothing comes to match a pattern.
+// nothing comes to match a pattern. Waits and their blocks form a graph.
 type wait struct {
 	datalog.Fact
 	holds bool
 
-	blocks   []*block
+	blocks []*block // the closest first
+	// reasons are the steps that have kept the wait from ending, such as a lost message.
+	reasons  []*Step
 	underway *Step // a message that would end the wait
-	remote   bool  // only remote blocks raise the question
 }
 
-// block is an attempt to end a wait, with the guard at which it fails and the questions that this raises.
+// block is an attempt to end a wait, with the guard at which it fails.
 type block struct {
 	attempt facts.Binding
+	head    datalog.Fact // the tuple that it would derive or remove
 	guard   *facts.Guard
-	known   *Step // the refusal in the loop that has the guard, or nil
-	next    []*wait
-	// remote is set if the block is only worth a line as a part of an open chain.
-	remote bool
+	known   *Step          // the refusal in the loop that has the guard, or nil
+	refused []*Step        // the earlier attempts that have the missing message
+	final   *Step          // the one of those that any later message would meet too, or nil
+	remote  bool           // another attempt is closer, or the node has no part in the rule
+	next    func() []*wait // the questions that the guard raises
 }
 
-// inquiry collects the waits of a run.
+// topic is the relation and node of a wait.
+type topic struct {
+	relation datalog.RelID
+	node     datalog.Value
+	holds    bool
+}
+
+func (w *wait) topic() topic { return topic{w.Relation, w.Args[0], w.holds} }
+
+// inquiry builds the graph of waits on demand.
 type inquiry struct {
 	teller *teller
-	waits  []*wait
+	waits  map[topic][]*wait
 }
 
-// findWaits explains what a run without progress waits for. It follows each missing tuple to the rules
-// that come closest to deriving it, until a comparison or a tuple that holds blocks them, or the loop shows
-// how they refuse a message.
-//
-// A chain of waits is open if it ends at an option that is not taken or at a message that is underway.
-// An open chain also continues through the state behind a guard, and displaces the chains without a reason.
-func (t *teller) findWaits() {
-	if !t.progress() {
-		return
-	}
-	q := &inquiry{teller: t}
-	for _, c := range t.story.Conflict {
-		if !c.Holds || t.story.Transient != nil && t.Stored[c.Relation] {
-			q.ask(c.Fact, c.Holds, false)
-		}
-	}
-	if g := t.story.Shortfall; g != nil {
-		q.ask(g.CountedTuples, false, false)
-	}
-	roots := slices.Clone(q.waits)
-	q.answer()
-	open := q.leadingTo(func(b *block) bool { return b.guard.Option != nil || b.underway() != nil })
-	reasoned := q.leadingTo(func(b *block) bool { return !b.remote && t.isReason(b) })
-	anyOpen := slices.ContainsFunc(roots, func(w *wait) bool { return w.hasAny(open) })
-	for _, w := range q.waits {
-		if !w.remote {
-			t.linkRefusals(w.Fact, &t.story.Violated.Causes)
-		}
-		for _, b := range w.blocks {
-			if open[b] || !b.remote && (reasoned[b] || !anyOpen) {
-				t.addWait(b)
-			}
-		}
-	}
-}
+// maxQuestions limits the waits of one topic, so that the graph is finite even if a rule counts down.
+const maxQuestions = 16
 
-// asked returns the wait among some for the relation and node of a tuple, or nil. One question for each
-// relation and node ends the search, even if a rule counts down.
-func asked(waits []*wait, f datalog.Fact, holds bool) *wait {
-	for _, w := range waits {
-		if w.holds == holds && w.Relation == f.Relation && facts.Agree(w.Args[:1], f.Args[:1]) {
-			return w
-		}
-	}
-	return nil
-}
-
-// ask returns the wait for a tuple, which it adds if necessary. There is none for configuration.
-func (q *inquiry) ask(f datalog.Fact, holds, remote bool) []*wait {
+// ask returns the wait for a tuple. There is none if no rule can change it.
+func (q *inquiry) ask(f datalog.Fact, holds bool) []*wait {
 	t := q.teller
-	if t.Constant[f.Relation] || t.Program.BuiltIn(f.Relation) || !t.IsSource(f.Relation) {
+	if t.Constant[f.Relation] || t.Program.BuiltIn(f.Relation) || !t.IsSource(f.Relation) || t.ctx.Err() != nil {
 		return nil
 	}
-	w := asked(q.waits, f, holds)
-	if w == nil {
-		w = &wait{Fact: f, holds: holds, remote: remote}
-		q.waits = append(q.waits, w)
+	f.Time = t.story.Violated.Time
+	if current, outgrown := t.Outgrown(f); outgrown && t.IsView(f.Relation) {
+		return q.askToEnd([]eval.FactID{current})
+	} else if outgrown && t.Deleters(f.Relation) == nil {
+		return nil
+	}
+	w := &wait{Fact: f, holds: holds}
+	for _, known := range q.waits[w.topic()] {
+		if slices.Equal(known.Args, f.Args) {
+			return []*wait{known}
+		}
+	}
+	if len(q.waits[w.topic()]) == maxQuestions {
+		return nil
+	}
+	q.waits[w.topic()] = append(q.waits[w.topic()], w)
+	for _, s := range slices.DeleteFunc(t.refusalsOf(f), t.isOvercome) {
+		w.reasons = append(w.reasons, t.firstLike(s))
+	}
+	if !holds {
+		w.reasons = slices.Concat(w.reasons, t.undelivered(f), t.erasures(f))
+		w.underway = t.underway(f)
+	}
+	closest, remote := t.closestAttempts(w)
+	for i, attempt := range slices.Concat(closest, remote) {
+		q.addBlock(w, attempt, i >= len(closest))
 	}
 	return []*wait{w}
 }
 
-// answer finds the blocks of each wait. The remote waits come last, so that they take the place of no other.
-func (q *inquiry) answer() {
+func (q *inquiry) addBlock(w *wait, attempt facts.Binding, remote bool) {
 	t := q.teller
-	var postponed []*block
-	for i := 0; i < len(q.waits) && t.ctx.Err() == nil; i++ {
-		w := q.waits[i]
-		if !w.holds {
-			w.underway = t.underway(w.Fact)
-		}
-		closest, remote := t.closestAttempts(w)
-		for k, attempt := range slices.Concat(closest, remote) {
-			if w.underway != nil && w.underway.Node == t.Location(attempt) { // this node has done its part
-				continue
-			}
-			g := t.lastingGuard(attempt)
-			if g == nil || g.IsMissing() && asked(q.waits[:i], g.Tuple, false) != nil { // a circle explains nothing
-				continue
-			}
-			g.Keeps = t.Deletes(attempt.Rule)
-			b := &block{attempt: attempt, guard: g, known: t.refusalInLoop(t.Location(attempt), g)}
-			b.remote = w.remote || k >= len(closest)
-			w.blocks = append(w.blocks, b)
-			if b.known == nil && g.IsMissing() && !b.remote {
-				b.next = q.ask(g.Tuple, false, false)
-			} else if b.known == nil {
-				postponed = append(postponed, b)
-			}
-		}
-		for ; i == len(q.waits)-1 && len(postponed) > 0; postponed = postponed[1:] {
-			q.askRemote(postponed[0])
-		}
+	node, g := t.Location(attempt), t.lastingGuard(attempt)
+	hasSent := w.underway != nil && w.underway.Node == node
+	if g == nil || hasSent {
+		return
 	}
+	if w.holds && g.Kind == datalog.Negative && facts.Covers(w.Fact, g.Tuple) {
+		return // the rule waits for the same tuple to end
+	}
+	g.Keeps = t.Deletes(attempt.Rule)
+	head, _ := t.Source(attempt.Wanted())
+	open := slices.ContainsFunc(head.Args, facts.IsAny)
+	if w.holds && head.Relation == w.Relation && (open || facts.Covers(head, w.Fact)) {
+		head = facts.At(w.Fact, attempt.Time) // the new value is unknown, so name the old one
+		g.Keeps = true
+	}
+	if !open && t.inVain(g, head) {
+		return
+	}
+	b := &block{attempt: attempt, head: head, guard: g, known: t.refusalInLoop(node, g), remote: remote}
+	refused := t.lastRefused(g)
+	for _, s := range refused {
+		b.refused = append(b.refused, t.firstLike(s))
+	}
+	// If another message would fare no better, the guard that refused the last one is what blocks.
+	if b.known == nil && len(refused) == 1 && t.stillFails(refused[0].Guard) && t.undelivered(g.Tuple) == nil {
+		b.final = b.refused[0]
+		g = refused[0].Guard
+	}
+	if b.known != nil && b.known.Guard.Key() != b.guard.Key() { // the loop has the tuple in another rule
+		b.refused = append(b.refused, b.known)
+		b.final, b.known = b.known, nil
+	}
+	b.next = sync.OnceValue(func() []*wait { return q.askBehind(g) })
+	w.blocks = append(w.blocks, b)
 }
 
-// askRemote raises the remote questions of a block: why its tuple is missing, or why the state does not
-// change by which its comparison or negated premise fails.
-func (q *inquiry) askRemote(b *block) {
-	t, g, facts := q.teller, b.guard, b.guard.Operands
+// askBehind asks why the tuple of a guard is missing, or why the state by which it fails does not change.
+func (q *inquiry) askBehind(g *facts.Guard) []*wait {
+	t := q.teller
 	switch {
 	case g.IsMissing():
-		b.next = q.ask(g.Tuple, false, true)
-		return
-	case g.Counted != datalog.NoRelation:
-		if g.NeedsMore(t.Program.SourceName(g.Counted)) {
-			b.next = q.ask(g.CountedTuples, false, true)
-		}
-		return
+		return q.ask(g.Tuple, false)
+	case g.Counted != datalog.NoRelation && g.NeedsMore(t.Program.SourceName(g.Counted)):
+		return q.askForMore(g.CountedTuples)
 	case g.Kind == datalog.Negative:
-		facts = t.Find(g.Tuple)
+		return q.askToEnd(t.Find(g.Tuple))
 	}
-	for _, f := range t.WithPremises(facts) {
-		if t.Stored[t.Run.Relation(f)] {
-			b.next = append(b.next, q.ask(t.Run.Fact(f), true, true)...)
-		}
-	}
+	return q.askToEnd(g.Operands)
 }
 
-// leadingTo returns the blocks from which a chain of waits leads to one that passes a test.
-func (q *inquiry) leadingTo(test func(*block) bool) map[*block]bool {
-	leads := map[*block]bool{}
-	continues := func(next *wait) bool { return next.hasAny(leads) }
-	for known := -1; known < len(leads); {
-		known = len(leads)
-		for _, w := range q.waits {
-			for _, b := range w.blocks {
-				if test(b) || slices.ContainsFunc(b.next, continues) {
-					leads[b] = true
-				}
+// askToEnd asks why some tuples keep holding.
+func (q *inquiry) askToEnd(obstacles []eval.FactID) (list []*wait) {
+	t := q.teller
+	for _, f := range t.WithPremises(obstacles) {
+		fact := t.Run.Fact(f)
+		if t.Stored[fact.Relation] {
+			list = append(list, q.ask(fact, true)...)
+		} else if t.Sent[fact.Relation] {
+			list = append(list, q.askSender(f)...)
+		} else if d := t.Derive(f); d != nil && t.IsView(fact.Relation) {
+			// A view also ends if a tuple that it negates comes to hold.
+			for _, pattern := range d.Winners[0].Negated() {
+				list = append(list, q.ask(pattern, false)...)
 			}
 		}
 	}
-	return leads
+	return list
 }
 
-func (w *wait) hasAny(blocks map[*block]bool) bool {
-	return slices.ContainsFunc(w.blocks, func(b *block) bool { return blocks[b] })
+// askSender asks why the state does not change from which a refused message has its numbers.
+func (q *inquiry) askSender(message eval.FactID) (list []*wait) {
+	t := q.teller
+	m := t.triggerOf(message)
+	if m == nil {
+		return nil
+	}
+	for _, c := range t.readsOf(cmp.Or(m.Trigger, m)).causes {
+		current := facts.At(c.Tuple, t.story.Violated.Time)
+		if c.Kind == Gain && t.Program.Relations[current.Relation].Key != nil && t.Has(current) {
+			list = append(list, q.ask(current, true)...)
+		}
+	}
+	return list
+}
+
+// askForMore asks why a count does not grow. If it counts nodes, the question is about those that it lacks.
+func (q *inquiry) askForMore(counted datalog.Fact) (list []*wait) {
+	t := q.teller
+	for _, f := range t.Find(counted) {
+		for column, v := range t.Run.Args(f) {
+			if !facts.IsAny(counted.Args[column]) || v.Type() != datalog.Text || t.Nodes[v.Text()] == 0 {
+				continue
+			}
+			for _, node := range t.Run.Nodes() {
+				vote := counted
+				vote.Args = slices.Clone(counted.Args)
+				vote.Args[column] = datalog.String(node)
+				if !t.Has(vote) {
+					list = append(list, q.ask(vote, false)...)
+				}
+			}
+			return list
+		}
+	}
+	return q.ask(counted, false)
+}
+
+// askPost asks what keeps each live node from satisfying a missing tuple of post. The conflict has
+// only the closest attempt, and only its tuples.
+func (q *inquiry) askPost(post datalog.Fact) (list []*wait) {
+	t := q.teller
+	for _, b := range t.attemptsByNode(post) {
+		if g := t.Guard(b, b.Failed[0]); g != nil {
+			list = append(list, q.askBehind(g)...)
+		}
+	}
+	return list
 }
 
 // underway returns a message that would get a block past its guard, or nil.
 func (b *block) underway() *Step {
-	for _, w := range b.next {
-		if m := w.underway; m != nil && (facts.Covers(b.guard.Tuple, m.Tuple) || facts.Covers(b.guard.CountedTuples, m.Tuple)) {
+	for _, w := range b.next() {
+		m := w.underway
+		if m != nil && (facts.Covers(b.guard.Tuple, m.Tuple) || facts.Covers(b.guard.CountedTuples, m.Tuple)) {
 			return m
 		}
 	}
 	return nil
-}
-
-// isReason reports whether a block needs no further question: state refuses the attempt, or it lacks a
-// tuple that was lost or has expired.
-func (t *teller) isReason(b *block) bool {
-	g := b.guard
-	return b.known != nil || !g.IsMissing() || t.IsFleeting(g.Tuple) || t.IsReplaced(g) ||
-		slices.ContainsFunc(t.Messages, func(m *Step) bool { return m.Delivery.Lost && facts.Covers(g.Tuple, m.Tuple) })
 }
 
 // lastingGuard returns the guard of an attempt to end a wait. Unlike that of a refusal, it can be a message
@@ -215,26 +243,20 @@ func (t *teller) refusalInLoop(node string, g *facts.Guard) *Step {
 
 func refusalAt(steps []*Step, node string, g *facts.Guard) *Step {
 	for _, s := range steps {
-		if s.Kind == Refusal && s.Node == node && s.Guard.Key() == g.Key() {
+		if s.Kind != Refusal || s.Node != node {
+			continue
+		}
+		if s.Guard.Key() == g.Key() || (s.Ignored && s.failsLike(g)) {
 			return s
 		}
 	}
 	return nil
 }
 
-// addWait records the guard of a block, unless the loop or an earlier wait has it.
-func (t *teller) addWait(b *block) {
-	head, ok := t.Source(b.attempt.Group())
-	node := t.Location(b.attempt)
-	if !ok || node == "" || !t.IsHandler(b.attempt.Rule) || t.inVain(b.guard, head) {
-		return
-	}
-	s := cmp.Or(b.known, refusalAt(t.story.Waits, node, b.guard))
-	if s == nil {
-		s = t.refusal(node, head, b.guard, nil)
-		s.Lasting, s.inRun, s.Underway = true, true, b.underway()
-		t.story.Waits = append(t.story.Waits, s)
-	}
-	s.essential = true
-	t.link(&t.story.Violated.Causes, Cause{Step: s, Absence: true})
+// failsLike reports whether any guard of a step is the same premise, or tests the same tuple.
+func (s *Step) failsLike(g *facts.Guard) bool {
+	return slices.ContainsFunc(s.guards(), func(own *facts.Guard) bool {
+		sameTuple := g.Kind != datalog.Comparison && own.Kind == g.Kind && facts.Covers(own.Tuple, g.Tuple)
+		return sameTuple || own.Key() == g.Key()
+	})
 }

@@ -10,28 +10,31 @@ import (
 
 // closestAttempts returns the attempts to end a wait that fail at the fewest premises, one for each rule
 // and node. It returns none if a rule fires, as for a message that is sent but has not arrived yet. The
-// remote attempts lack only an option, or belong to a node that has state only for the view that they lack.
+// remote attempts are the other ones that fail.
 func (t *teller) closestAttempts(w *wait) (list, remote []facts.Binding) {
 	try := func(rules []*datalog.Rule, pattern datalog.Fact) {
 		for _, rule := range rules {
-			var all, involved []facts.Binding
+			var involved, idle []facts.Binding
 			for _, node := range t.Run.Nodes() {
 				b, ok := t.lastingAttempt(rule, node, pattern)
-				if ok && t.PassedOver(b, 0) != nil {
+				switch {
+				case !ok:
+				case t.PassedOver(b, 0) != nil:
 					remote = append(remote, b)
-				} else if ok && !t.isFutile(b, w) {
-					all = append(all, b)
-					if t.isInvolved(b) {
-						involved = append(involved, b)
-					} else if g := t.lastingGuard(b); g != nil && t.isInvolved(g.Attempt) {
-						remote = append(remote, b)
-					}
+				case t.isFutile(b):
+				case t.needsPredecessor(b, w):
+					remote = append(remote, b)
+				case t.isInvolved(b):
+					involved = append(involved, b)
+				default:
+					idle = append(idle, b)
 				}
 			}
-			if involved != nil || len(all) > 1 {
-				all = involved
+			if involved == nil && len(idle) == 1 { // no other node can take this step
+				involved, idle = idle, nil
 			}
-			list = append(list, all...)
+			list = append(list, involved...)
+			remote = append(remote, idle...)
 		}
 	}
 	if !w.holds {
@@ -47,14 +50,43 @@ func (t *teller) closestAttempts(w *wait) (list, remote []facts.Binding) {
 		}
 	}
 	slices.SortStableFunc(list, func(a, b facts.Binding) int { return len(a.Failed) - len(b.Failed) })
-	if len(list) == 0 {
-		return nil, remote
+	fires := func(b facts.Binding) bool { return len(b.Failed) == 0 }
+	closest := 0
+	for closest < len(list) && !fires(list[0]) && len(list[closest].Failed) == len(list[0].Failed) {
+		closest++
 	}
-	fewest := len(list[0].Failed)
-	if fewest == 0 {
-		return nil, nil
+	return list[:closest], slices.DeleteFunc(slices.Concat(list[closest:], remote), fires)
+}
+
+// attemptsByNode returns the closest attempt of each live node at a missing tuple of post.
+func (t *teller) attemptsByNode(post datalog.Fact) (list []facts.Binding) {
+	rules := t.Rules[post.Relation]
+	for _, rule := range rules {
+		start, unifies := t.ForHead(rule, post, false)
+		located := slices.IndexFunc(rule.Body, func(l datalog.Literal) bool {
+			return l.Kind != datalog.Comparison && !t.Constant[l.Atom.Relation]
+		})
+		// A rule with a variable in place of a name also matches the tuples of other invariants.
+		own := slices.Contains(rules, t.story.Invariant) && constants(rule) >= constants(t.story.Invariant)
+		if post.Relation != t.Program.Post || !unifies || !own || located < 0 {
+			continue
+		}
+		for _, node := range t.Run.Nodes() {
+			b := start
+			b.Vars = slices.Clone(start.Vars)
+			here := facts.Bind(rule.Body[located].Atom.Args[:1], []datalog.Value{datalog.String(node)}, b.Vars)
+			if !here || t.CrashedBefore(node, post.Time+1) {
+				continue
+			}
+			attempts := slices.DeleteFunc(t.Attempts(b, facts.MaxFailures), func(b facts.Binding) bool {
+				return b.Failed == nil || !t.Possible(b)
+			})
+			if len(attempts) > 0 {
+				list = append(list, slices.MinFunc(attempts, facts.CloserFirst))
+			}
+		}
 	}
-	return slices.DeleteFunc(list, func(b facts.Binding) bool { return len(b.Failed) > fewest }), remote
+	return list
 }
 
 // lastingAttempt returns the closest attempt of a live node at the end of the run: in the last turn of
@@ -64,7 +96,7 @@ func (t *teller) lastingAttempt(rule *datalog.Rule, node string, pattern datalog
 	if loop := t.story.Loop; loop != nil {
 		first -= loop.Period
 	}
-	start, unifies := t.ForHead(rule, facts.At(pattern, 2), false)
+	start, unifies := t.ForHead(rule, facts.At(pattern, 2), !facts.IsAdditive(rule))
 	if !unifies || rule.Location == nil || t.CrashedBefore(node, last+1) ||
 		!facts.Bind([]datalog.Term{*rule.Location}, []datalog.Value{datalog.String(node)}, start.Vars) {
 		return best, false
@@ -86,21 +118,41 @@ func (t *teller) lastingAttempt(rule *datalog.Rule, node string, pattern datalog
 	return best, found
 }
 
-// isFutile reports whether an attempt to end a wait needs an optional input or a restart, on which progress
-// cannot rely, a fact that its node was never given, or another tuple of the same relation first.
-func (t *teller) isFutile(b facts.Binding, w *wait) bool {
+// missing returns the tuple that a failed positive premise lacks, behind its views.
+func (t *teller) missing(b facts.Binding, literal int) (datalog.Fact, bool) {
+	if b.Rule.Body[literal].Kind != datalog.Positive {
+		return datalog.Fact{}, false
+	}
+	if g := t.RootGuard(b, literal, 0); g != nil && g.Kind == datalog.Positive {
+		return g.Tuple, true
+	}
+	return b.Atom(literal), true
+}
+
+// isFutile reports whether an attempt needs an optional input or a restart, on which progress cannot rely,
+// or a fact that its node was never given.
+func (t *teller) isFutile(b facts.Binding) bool {
 	return slices.ContainsFunc(b.Failed, func(i int) bool {
-		if b.Rule.Body[i].Kind != datalog.Positive {
+		f, lacks := t.missing(b, i)
+		if !lacks {
 			return false
 		}
-		missing := b.Atom(i)
-		if g := t.RootGuard(b, i, 0); g != nil && g.Kind == datalog.Positive {
-			missing = g.Tuple
-		}
-		r := missing.Relation
-		return t.Purpose(r) == datalog.OccursHelper || t.Optional[r] || r == t.Program.Boot ||
-			t.Input[r] && !t.Sent[r] && !t.IsFleeting(missing) || r == w.Relation && t.NodeOf(missing) == t.NodeOf(w.Fact)
+		r := f.Relation
+		neverGiven := t.Input[r] && !t.Sent[r] && !t.IsFleeting(f)
+		return t.Purpose(r) == datalog.OccursHelper || t.Optional[r] || r == t.Program.Boot || neverGiven
 	})
+}
+
+// needsPredecessor reports whether an attempt first needs another tuple of the awaited relation, such as
+// the previous entry of a log. It moves that premise to the front of the failed ones.
+func (t *teller) needsPredecessor(b facts.Binding, w *wait) bool {
+	for k, i := range b.Failed {
+		if f, lacks := t.missing(b, i); lacks && f.Relation == w.Relation && t.NodeOf(f) == t.NodeOf(w.Fact) {
+			b.Failed[0], b.Failed[k] = b.Failed[k], b.Failed[0]
+			return true
+		}
+	}
+	return false
 }
 
 // isInvolved reports whether the node of an attempt has state for it, or has ever had the relations that

@@ -12,7 +12,16 @@ import (
 // Columns names the columns of the relations in some steps and in the conflict, if they have
 // several and their labels do not name them. The cells of a table never do.
 func (w Labeler) Columns(steps []*story.Step, inCells bool) (list []string) {
+	type use struct {
+		relation datalog.RelID
+		message  bool
+	}
+	seen := map[use]bool{}
 	add := func(r datalog.RelID, message bool) {
+		if seen[use{r, message}] {
+			return
+		}
+		seen[use{r, message}] = true
 		names := w.Index.ColumnNames(r)
 		columns := w.columnsFrom(r, 1)
 		if message {

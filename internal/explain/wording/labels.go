@@ -25,6 +25,8 @@ type Labeler struct {
 	// Charted is set for a figure of [story.Story.Charted]. It has the earlier values of the state, frames its
 	// inputs and marks its loop, and each step stands for its repetitions.
 	Charted bool
+
+	batches map[*story.Step][]*story.Step // see [Labeler.Abridge]
 }
 
 // Name returns the label of a node, relation or value.
@@ -91,7 +93,7 @@ func (w Labeler) Label(s *story.Step) string {
 		if s.IsChosen() {
 			return "» " + w.Payload(s.Tuple)
 		}
-		return w.Payload(s.Tuple) + w.repetition(s)
+		return w.Payload(s.Tuple) + w.more(s) + w.repetition(s)
 	case story.Gain, story.Loss:
 		return w.Changes([]*story.Step{s})
 	case story.Prepare:
@@ -139,12 +141,12 @@ func (w Labeler) refusal(group []*story.Step) string {
 	var messages []string
 	for _, other := range group {
 		if other.Ignored && !slices.Contains(messages, w.Payload(other.Trigger.Tuple)) {
-			messages = append(messages, w.Payload(other.Trigger.Tuple))
+			messages = append(messages, w.Payload(other.Trigger.Tuple)+w.more(other))
 		}
 	}
 	text := strings.Join(messages, ", ")
 	switch {
-	case s.Ignored && s.Guard == nil && len(messages) > 1:
+	case s.Ignored && s.Guard == nil && len(messages)+len(w.Batch(s)) > 1:
 		text += w.Word(" have no effect", " → ø")
 	case s.Ignored && s.Guard == nil:
 		text += w.Word(" has no effect", " → ø")
@@ -156,6 +158,9 @@ func (w Labeler) refusal(group []*story.Step) string {
 		text = w.Word("no ", "¬") + w.Payload(s.Tuple)
 	default:
 		text = w.Word("no ", "¬") + w.Tuple(s.Tuple, s.Node)
+	}
+	if !s.Ignored {
+		text += w.more(s)
 	}
 	return text + w.repetition(s) + w.reason(s)
 }
@@ -181,42 +186,34 @@ func (w Labeler) Guard(g *facts.Guard, node string) string {
 	case datalog.Negative:
 		text := w.Word("has ", "") + w.Tuple(g.Tuple, node)
 		for _, test := range w.Index.Behind(g) {
-			needed, found := w.comparison(test)
-			text += w.Word(" with ", " ← ") + needed + " (" + found + ")"
+			text += w.Word(" with ", " ← ") + w.comparison(test)
 		}
 		return text
 	default:
-		needed, found := w.comparison(g)
-		if g.IsThreshold() && !w.Neutral {
-			return "needs " + needed + ", has " + w.side(g.Values[0])
+		if v := g.Variables; g.IsThreshold() && g.Left == v[0].Name && !w.Neutral {
+			return fmt.Sprintf("needs %s %s %s, has %v", w.operand(v[0]), operators[g.Op], g.Right, v[0].Value)
 		}
-		return w.Word("needs "+needed+", but "+found, "¬("+needed+"), "+found)
+		return w.Word("needs "+w.comparison(g), "¬("+w.comparison(g)+")")
 	}
 }
 
-// comparison writes a comparison as in the rule, and the values of its sides.
-func (w Labeler) comparison(g *facts.Guard) (needed, found string) {
-	tight := strings.NewReplacer(" * ", "·", " + ", "+", " - ", "−", ", ", ",").Replace
-	needed = tight(g.Left) + " " + operators[g.Op] + " " + tight(g.Right)
-	left, right := w.side(g.Values[0]), w.side(g.Values[1])
+// comparison writes a comparison with the state that it reads, as in "sent 2 < limit 2".
+func (w Labeler) comparison(g *facts.Guard) string {
+	left, right := g.Sides(func(v facts.Variable) string { return w.operand(v) + "\u00a0" + w.value(v.Value) })
+	return strings.NewReplacer(" * ", "·", " - ", " − ").Replace(left + " " + operators[g.Op] + " " + right)
+}
+
+// operand names a variable of a comparison after the relation that supplies it.
+func (w Labeler) operand(v facts.Variable) string {
 	switch {
-	case g.Right == g.Values[1][0].String():
-		found = tight(g.Left) + " = " + left
-	case g.Left == g.Values[0][0].String():
-		found = tight(g.Right) + " = " + right
-	case g.Order() == 0:
-		found = w.Word("both are ", tight(g.Left)+" = "+tight(g.Right)+" = ") + left
-	default:
-		found = left + [...]string{" < ", " = ", " > "}[g.Order()+1] + right
+	case v.Source.Args == nil:
+		return v.Name
+	case v.Counts:
+		return "#" + w.Relation(v.Source.Relation)
+	case v.Column != "":
+		return w.Relation(v.Source.Relation) + "." + v.Column
 	}
-	return needed, found
-}
-
-func (w Labeler) side(values []datalog.Value) string {
-	if len(values) == 1 {
-		return w.value(values[0])
-	}
-	return "(" + w.Values(values) + ")"
+	return w.Relation(v.Source.Relation)
 }
 
 func (w Labeler) fault(s *story.Step) string {
@@ -394,7 +391,7 @@ func (w Labeler) Line(group []*story.Step) string {
 		return w.refusal(group)
 	}
 	if s.Kind != story.Message {
-		return w.Label(s) + w.repetition(s)
+		return w.Label(s) + w.more(s) + w.repetition(s)
 	}
 	var receivers []string
 	for _, m := range group {

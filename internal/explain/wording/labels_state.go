@@ -73,7 +73,7 @@ func (w Labeler) Changes(steps []*story.Step) string {
 		for i, count := range s.Counts {
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
 		}
-		parts = append(parts, text)
+		parts = append(parts, text+w.more(s))
 	}
 	return JoinLabels(parts)
 }

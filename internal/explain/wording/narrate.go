@@ -1,6 +1,7 @@
 package wording
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -11,37 +12,6 @@ import (
 	"molly/internal/explain/story"
 )
 
-// Phrase is a part of the text about a [story.Moment].
-type Phrase struct {
-	Text     string
-	Step     *story.Step   // nil for the tuples that the steps read
-	Received []*story.Step // the messages whose receipt it describes
-	Faults   []failure.Fault
-	Claims   []story.Claim // the tuples that it states to be present or absent
-	Effects  []story.Claim // those that it attributes to its faults
-
-	object string // the tuple that Text is about, if other phrases can share the rest of it
-}
-
-// Join returns the texts of some phrases. Neighbors that differ only in their tuples share one.
-func Join(phrases []Phrase) (texts []string) {
-	for len(phrases) > 0 {
-		verb, rest, found := strings.Cut(phrases[0].Text, phrases[0].object)
-		objects := []string{phrases[0].object}
-		for _, p := range phrases[1:] {
-			if !found || p.object == "" || objects[0] == "" || p.Text != verb+p.object+rest || strings.HasPrefix(rest, ",") {
-				break
-			}
-			objects = append(objects, p.object)
-		}
-		if len(objects) > 1 {
-			rest = strings.Replace(rest, "which has no effect", "which have no effect", 1)
-		}
-		texts, phrases = append(texts, verb+numeral.And(objects)+rest), phrases[len(objects):]
-	}
-	return texts
-}
-
 // narrator writes the phrases of moments.
 type narrator struct {
 	prose   Prose
@@ -49,6 +19,8 @@ type narrator struct {
 	effect  story.Claim          // the last effect of a fault that the text has
 	moment  *story.Moment
 	phrases []Phrase
+	ignored map[*story.Step]bool  // the messages and Handles that the moment ignores
+	receipt map[facts.TupleAt]int // by tuple without its time, the phrase that receives it
 }
 
 // Phrases describes each of some moments.
@@ -65,17 +37,34 @@ func (p Prose) Phrases(moments []*story.Moment) (list [][]Phrase) {
 	return list
 }
 
-func (n *narrator) add(p Phrase) { n.phrases = append(n.phrases, p) }
+func (n *narrator) add(p Phrase) {
+	for _, m := range p.Received {
+		if _, known := n.receipt[timeless(m.Tuple)]; !known {
+			n.receipt[timeless(m.Tuple)] = len(n.phrases)
+		}
+	}
+	n.phrases = append(n.phrases, p)
+}
+
+func timeless(f datalog.Fact) facts.TupleAt { return facts.KeyOf(facts.At(f, 0)) }
 
 // narrate describes what triggers a node, then what it reads, then what it does. A node still acts
 // in the round of its crash, or of a pause that holds its messages.
 func (n *narrator) narrate(m *story.Moment) []Phrase {
 	n.moment, n.phrases = m, nil
+	n.ignored = map[*story.Step]bool{}
+	n.receipt = map[facts.TupleAt]int{}
+	n.prose.stated = map[facts.TupleAt]bool{}
+	for _, s := range slices.Concat(m.Received, m.Steps) {
+		n.ignored[s.Trigger] = n.ignored[s.Trigger] || s.Ignored
+		if !s.IsRemark() && s.Kind != story.Loss && max(s.Tuple.Time, s.Arrives) == m.Time {
+			n.prose.stated[timeless(s.Tuple)] = true
+		}
+	}
 	var triggers, ignored, actions, last []*story.Step
 	for _, s := range m.Steps {
-		ignores := func(other *story.Step) bool { return other.Ignored && other.Trigger == s }
 		switch {
-		case s.Kind == story.Handle && !s.IsNotable() && slices.ContainsFunc(m.Steps, ignores):
+		case s.Kind == story.Handle && !s.IsNotable() && n.ignored[s]:
 		case s.Kind == story.Handle && slices.Contains(m.Received, s.Trigger): // see mergeReceived
 			actions = append(actions, s)
 		case s.Kind == story.Fault && (s.Faults[0].Kind == failure.Crash || s.Faults[0].Unsent):
@@ -103,19 +92,27 @@ func (n *narrator) narrate(m *story.Moment) []Phrase {
 
 // reads names the state that the steps read, unless their own text implies it.
 func (n *narrator) reads() {
-	var p Phrase
-	var texts [2][]string
-	for _, c := range n.prose.Background(n.moment) {
-		p.Claims = append(p.Claims, c)
+	claims := n.prose.Background(n.moment)
+	if n.prose.Short {
+		compared := n.prose.compared(n.moment)
+		claims = slices.DeleteFunc(claims, func(c story.Claim) bool { return compared[timeless(c.Fact)] })
+	}
+	kindOf := func(c story.Claim) string { return fmt.Sprint(c.Relation, c.Holds) }
+	named, others := abridge(claims, kindOf, func(story.Claim) bool { return false })
+	var present, absent []string
+	for i, c := range named {
+		text := n.prose.tuple(c.Fact, n.moment.Node)
+		if others[i] != nil {
+			text += fmt.Sprintf(" (likewise %d more)", len(others[i]))
+		}
 		if c.Holds {
-			texts[0] = append(texts[0], n.prose.tuple(c.Fact, n.moment.Node))
+			present = append(present, text)
 		} else {
-			texts[1] = append(texts[1], "no "+n.prose.tuple(c.Fact, n.moment.Node))
+			absent = append(absent, "no "+text)
 		}
 	}
-	if p.Claims != nil {
-		p.Text = "has " + numeral.And(slices.Concat(texts[:]...))
-		n.add(p)
+	if len(claims) > 0 {
+		n.add(Phrase{Text: "has " + numeral.And(append(present, absent...)), Claims: claims})
 	}
 }
 
@@ -126,14 +123,15 @@ func (n *narrator) act(steps []*story.Step) {
 			continue
 		}
 		p := Phrase{Step: s, Claims: s.Claims()}
-		p.Text, p.object = n.describe(group)
+		n.describe(&p, group)
 		if s.Ignored && s.Trigger.Kind == story.Message {
 			p.Received = []*story.Step{s.Trigger}
+			p.sender = s.Trigger.Node
 		}
 		for i, g := range n.prose.Index.Tests(s) {
-			p.Text += [...]string{" because ", " and "}[min(i, 1)] + g.Source() + assignment(g)
+			p.Text += [...]string{" because ", " and "}[min(i, 1)] + n.prose.comparison(g, "")
 		}
-		if s.Kind == story.Message {
+		if s.Kind == story.Message && !n.prose.Short {
 			for _, m := range group {
 				if n.prose.fate(m) == "" { // the choice to send it
 					p.Faults = append(p.Faults, m.Faults...)
@@ -159,29 +157,34 @@ func (n *narrator) act(steps []*story.Step) {
 	}
 }
 
-// describe returns the text of some steps, and the tuple that it is about.
-func (n *narrator) describe(group []*story.Step) (text, object string) {
-	s, noting := group[0], n.prose
-	var tuples []string
-	noting.Format = func(f datalog.Fact, node string) string {
-		tuples = append(tuples, n.prose.tuple(f, node))
-		return tuples[len(tuples)-1]
+// describe sets the text of a phrase about some steps. Its object is the first tuple that it names.
+func (n *narrator) describe(p *Phrase, group []*story.Step) {
+	marking := n.prose
+	marking.mark = "\x00"
+	parts := strings.Split(marking.action(group), marking.mark)
+	p.Text = strings.Join(parts, "")
+	if len(parts) > 1 && group[0].Kind != story.Fault {
+		p.verb, p.object = parts[0], parts[1]
 	}
-	text = noting.action(group)
-	if len(tuples) == 1 || s.Kind == story.Refusal && len(tuples) > 0 {
-		object = tuples[0]
+	for _, s := range group {
+		if s.Conflict {
+			p.emphasis = Conflict
+		} else if s.Kind == story.Fault || len(s.Delivery.Faults()) > 0 {
+			p.emphasis = Fault
+		}
 	}
-	return text, object
 }
 
 // mergeReceived lets the receipt of a message stand for a step that only states that its node has it.
 func (n *narrator) mergeReceived(s *story.Step) bool {
-	for i, p := range n.phrases {
-		has := func(m *story.Step) bool { return facts.Covers(m.Tuple, s.Tuple) }
-		if (s.Kind == story.Gain && s.Old == nil || s.Kind == story.Handle) && slices.ContainsFunc(p.Received, has) {
-			n.phrases[i].Claims = append(p.Claims, s.Claims()...)
-			return true
-		}
+	i, received := n.receipt[timeless(s.Tuple)]
+	onlyHas := (s.Kind == story.Gain && s.Old == nil) || s.Kind == story.Handle
+	if !received || !onlyHas {
+		return false
 	}
-	return false
+	n.phrases[i].Claims = append(n.phrases[i].Claims, s.Claims()...)
+	if s.Conflict {
+		n.phrases[i].emphasis = Conflict
+	}
+	return true
 }

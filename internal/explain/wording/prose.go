@@ -19,13 +19,11 @@ type Prose struct {
 	Format func(f datalog.Fact, node string) string
 	// Consequences adds to each fault the tuple that a node lacks because of it.
 	Consequences bool
-}
+	// Short selects the notation of figures, in place of Format. It leaves out what a line implies.
+	Short bool
 
-func (p Prose) tuple(f datalog.Fact, node string) string {
-	if p.Format != nil {
-		return p.Format(f, node)
-	}
-	return datalog.FormatTuple(p.name(f.Relation), f.Args)
+	mark   string                 // written before and after each tuple
+	stated map[facts.TupleAt]bool // the tuples that the current line gives its node
 }
 
 func (p Prose) name(r datalog.RelID) string { return p.Run.Program().SourceName(r) }
@@ -43,7 +41,7 @@ func (p Prose) event(s *story.Step) string {
 		s = s.Trigger
 	}
 	if s.Kind == story.Message {
-		return p.tuple(s.Tuple, s.To) + " from " + s.Node
+		return p.payload(s.Tuple, s.To) + " from " + s.Node
 	}
 	return p.tuple(s.Tuple, s.Node)
 }
@@ -58,18 +56,13 @@ func (p Prose) Actions(steps []*story.Step) (list []string) {
 }
 
 // broadcasts groups the messages that differ only in their receivers. Any other step is alone.
-func (p Prose) broadcasts(steps []*story.Step) (groups [][]*story.Step) {
-	for _, s := range steps {
-		i := slices.IndexFunc(groups, func(g []*story.Step) bool {
-			return s.Kind == story.Message && g[0].Kind == story.Message && p.Index.SamePayload(g[0], s)
-		})
-		if i < 0 {
-			groups = append(groups, []*story.Step{s})
-		} else {
-			groups[i] = append(groups[i], s)
+func (p Prose) broadcasts(steps []*story.Step) [][]*story.Step {
+	return groupBy(steps, func(s *story.Step) any {
+		if s.Kind != story.Message {
+			return s
 		}
-	}
-	return groups
+		return timeless(facts.Unlocated(s.Tuple))
+	})
 }
 
 func receivers(messages []*story.Step) (nodes []string) {
@@ -88,7 +81,7 @@ func (p Prose) action(group []*story.Step) string {
 	case story.Fault:
 		return p.fault(s)
 	case story.Input:
-		return InputVerb(s) + " " + p.tuple(s.Tuple, "")
+		return InputVerb(s) + " " + p.input(s)
 	case story.Timeout:
 		return TimesOut(s)
 	case story.Handle:
@@ -105,7 +98,7 @@ func (p Prose) action(group []*story.Step) string {
 		}
 		return "still has " + p.tuple(s.Tuple, s.Node)
 	case story.Prepare:
-		return "prepares " + p.tuple(s.Tuple, s.To) + " to " + s.To
+		return "prepares " + p.payload(s.Tuple, s.To) + " to " + s.To
 	case story.Refusal:
 		return p.refusal(s)
 	case story.Message:
@@ -117,7 +110,7 @@ func (p Prose) action(group []*story.Step) string {
 		if !slices.ContainsFunc(group, func(m *story.Step) bool { return !m.IsChosen() }) {
 			verb = "chooses to send "
 		}
-		return verb + p.tuple(tuple, s.To) + " to " + numeral.And(to)
+		return verb + p.payload(tuple, s.To) + " to " + p.destinations(group)
 	default:
 		return p.change(s)
 	}
@@ -164,7 +157,7 @@ func (p Prose) change(s *story.Step) string {
 	text, relation := p.tuple(s.Tuple, s.Node), s.Tuple.Relation
 	premise, deleted := p.Index.DeletedOn(s)
 	switch {
-	case deleted && premise.Args == nil:
+	case deleted && (premise.Args == nil || p.isStated(premise)):
 		return "deletes " + text
 	case deleted:
 		return "deletes " + text + " because " + p.tuple(premise, s.Node) + " holds"
@@ -180,7 +173,7 @@ func (p Prose) change(s *story.Step) string {
 		return "has the default " + text
 	case s.Discarded:
 		return fmt.Sprintf("loses its write of %s from time %d", text, s.Time-1)
-	case s.Kind == story.Loss && s.Guard != nil:
+	case s.Kind == story.Loss && s.Guard != nil && !p.isStated(s.Guard.Tuple):
 		return "loses " + text + " because " + p.guard(s.Guard, s.Node)
 	case s.Kind == story.Loss:
 		return "loses " + text
@@ -190,6 +183,8 @@ func (p Prose) change(s *story.Step) string {
 		return "records " + text
 	case !p.Index.Stored[relation]:
 		return "derives " + text
+	case s.Old != nil && p.Short:
+		return "stores " + p.replacement(s)
 	case s.Old != nil:
 		return "stores " + text + ", replacing " + p.tuple(*s.Old, s.Node)
 	}
@@ -203,9 +198,10 @@ func (p Prose) fault(s *story.Step) string {
 	case f.Kind == failure.Outage:
 		return fmt.Sprintf("goes down and restarts at time %d", f.Until)
 	case f.Kind == failure.Declared:
-		return "fault " + p.tuple(s.Tuple, "") + " occurs"
+		return "fault " + p.input(s) + " occurs"
 	case f.Kind == failure.LostWrite: // its description can begin with the article a
-		return f.Describe()
+		long := datalog.FormatTuple(p.name(s.Tuple.Relation), s.Tuple.Args)
+		return strings.Replace(f.Describe(), long, p.input(s), 1)
 	default:
 		return strings.TrimPrefix(f.Describe(), s.Node+" ")
 	}
@@ -249,7 +245,7 @@ func (p Prose) refusal(s *story.Step) string {
 	case s.Ignored:
 		text = "ignores " + p.event(s.Trigger) + " because " + p.obstacle(s.Guard, s.Node)
 	default:
-		text = "cannot " + p.verb(s) + " " + p.tuple(s.Tuple, s.Node)
+		text = "cannot " + p.verb(s) + " " + p.refused(s)
 		if m := p.LastDelivered(s); m != nil { // the wait is not for the first such message
 			text += fmt.Sprintf(", last sent at time %d,", m.Time)
 		}
@@ -263,7 +259,12 @@ func (p Prose) refusal(s *story.Step) string {
 		text += ", and no rule persists it"
 	}
 	for _, other := range s.Others {
-		text += ", and " + p.guard(other, s.Node)
+		implies := func(g *facts.Guard) bool {
+			return g.IsMissing() && other.IsMissing() && facts.Covers(g.Tuple, other.Tuple) && !g.Tuple.Equal(other.Tuple)
+		}
+		if !p.Short || !slices.ContainsFunc(s.Others, implies) {
+			text += ", and " + p.guard(other, s.Node)
+		}
 	}
 	return text
 }
@@ -277,11 +278,13 @@ func (p Prose) underway(m *story.Step) string {
 }
 
 func (p Prose) verb(refusal *story.Step) string {
+	remote := p.Index.NodeOf(refusal.Tuple) != refusal.Node
 	switch rule := refusal.Guard.Attempt.Rule; {
+	case refusal.Lasting && refusal.Guard.Keeps && p.Index.Program.Relations[refusal.Tuple.Relation].Key != nil:
+		return "change"
 	case p.Index.Deletes(rule), refusal.Guard.Keeps:
 		return "delete"
-	case rule.Timing == datalog.Asynchronous, p.Index.Sent[refusal.Tuple.Relation] &&
-		!p.Index.Stored[refusal.Tuple.Relation]:
+	case rule.Timing == datalog.Asynchronous, p.Index.Sent[refusal.Tuple.Relation] && (remote || !p.IsStored(refusal.Tuple.Relation)):
 		return "send"
 	case p.Index.Stored[refusal.Tuple.Relation]:
 		return "store"
@@ -293,7 +296,7 @@ func (p Prose) verb(refusal *story.Step) string {
 func (p Prose) obstacle(g *facts.Guard, node string) string {
 	text := p.guard(g, node)
 	for i, test := range p.Index.Behind(g) {
-		text += [...]string{" with ", " and "}[min(i, 1)] + test.Source() + assignment(test)
+		text += [...]string{" with ", " and "}[min(i, 1)] + p.comparison(test, "")
 	}
 	return text
 }
@@ -311,7 +314,7 @@ func (p Prose) guard(g *facts.Guard, node string) string {
 		needed := [...]string{"exactly", "other than", "fewer than", "at most", "more than", "at least"}[g.Op]
 		return fmt.Sprintf("the count of %s is %v and must be %s %s", g.Left[1:], g.Values[0][0], needed, g.Right)
 	}
-	return g.Source() + " is false" + assignment(g)
+	return p.comparison(g, " is false")
 }
 
 // untaken describes an option under a name.
@@ -332,15 +335,3 @@ func (p Prose) Shortage() string {
 
 // TimesOut describes a Timeout.
 func TimesOut(s *story.Step) string { return "times out after " + numeral.Count(s.Waited, "round") }
-
-// assignment writes the values of a comparison's variables, with a leading space, or returns "".
-func assignment(g *facts.Guard) string {
-	var texts []string
-	for _, v := range g.Variables {
-		texts = append(texts, v.Name+" = "+v.Value.String())
-	}
-	if texts == nil {
-		return ""
-	}
-	return " (" + strings.Join(texts, ", ") + ")"
-}

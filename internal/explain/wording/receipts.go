@@ -11,20 +11,8 @@ import (
 // receipts describes the messages that a node reads, with one phrase for equal replies. A refusal names
 // an ignored message itself.
 func (n *narrator) receipts() {
-	var groups [][]*story.Step
-	for _, m := range n.moment.Received {
-		if slices.ContainsFunc(n.moment.Steps, func(s *story.Step) bool { return s.Ignored && s.Trigger == m }) {
-			continue
-		}
-		i := slices.IndexFunc(groups, func(g []*story.Step) bool {
-			return facts.Covers(story.Anonymous(g[0]), story.Anonymous(m)) && lateness(g[0]) == lateness(m)
-		})
-		if i < 0 {
-			groups = append(groups, []*story.Step{m})
-		} else {
-			groups[i] = append(groups[i], m)
-		}
-	}
+	read := slices.DeleteFunc(slices.Clone(n.moment.Received), func(m *story.Step) bool { return n.ignored[m] })
+	groups := groupBy(read, func(m *story.Step) any { return [2]any{timeless(story.Anonymous(m)), lateness(m)} })
 	for _, group := range groups {
 		m := group[0]
 		var senders []string
@@ -36,8 +24,8 @@ func (n *narrator) receipts() {
 			tuple = story.Anonymous(m)
 		}
 		from := numeral.And(slices.Compact(slices.Sorted(slices.Values(senders))))
-		p := Phrase{Step: m, Received: group, object: lateness(m) + n.prose.tuple(tuple, m.To)}
-		p.Text = "receives " + p.object + " from " + from
+		p := Phrase{Step: m, Received: group, verb: "receives " + lateness(m), object: n.prose.payload(tuple, m.To)}
+		p.Text = p.verb + p.object + " from " + from
 		n.add(p)
 	}
 }

@@ -42,9 +42,13 @@ func (p Prose) ending(first, last *story.Moment) string {
 		if len(receivers(group)) > 1 {
 			tuple = facts.Unlocated(tuple)
 		}
-		texts = append(texts, p.tuple(tuple, s.Tuple.Args[0].Text()))
+		if s.Kind == story.Message {
+			texts = append(texts, p.payload(tuple, s.To))
+		} else {
+			texts = append(texts, p.tuple(tuple, s.Node))
+		}
 	}
-	if texts == nil {
+	if texts == nil || len(texts) > largestGroup {
 		return "with other numbers"
 	}
 	return "ending with " + numeral.And(texts)

@@ -65,3 +65,41 @@ func TestLabelsUseAuthorsNames(t *testing.T) {
 		"» write(2)", "PUT(2) → store", "version: 0→2",
 		"Violation “two” in round\u00a03: version(2) at\u00a0store")
 }
+
+func TestCauseFitsAndColors(t *testing.T) {
+	s := tell(t, runs.Of(t, register, "a,b", 3, "omit=a:b:2"), "never two")
+	page := &wording.Page{Width: 64, Paint: map[wording.Emphasis]func(string) string{
+		wording.Fault:    strings.ToUpper,
+		wording.Conflict: func(text string) string { return "*" + text + "*" },
+	}}
+	wording.Cause(s, "two", page)
+	checkLines(t, strings.Split(page.String(), "\n"),
+		"time 1  a  is given write(2); sends put(2) to b",
+		"time 2  a  is given write(1); SENDS PUT(1) TO B (LOST)",
+		"time 2  b  receives put(2) from a;",
+		"             *stores version(0→2) because put 2 > version 0*",
+		"time 3  *violation: two*", "")
+}
+
+func TestLongClauseBreaksOutsideTuples(t *testing.T) {
+	page := &wording.Page{Width: 30}
+	page.Line(`conflict: it has log("a", "x) y", 1), but also no log("b", 2)`)
+	checkLines(t, strings.Split(page.String(), "\n"),
+		"conflict: it has", `  log("a", "x) y", 1), but`, `  also no log("b", 2)`, "")
+}
+
+func TestReasonIsGivenOnce(t *testing.T) {
+	s := tell(t, runs.Of(t, `persistent job, open;
+		job("a", 1)@1; job("a", 2)@1; open("a")@1;
+		ack("a")@async :- boot("b");
+		closes(N) :- ack(N);
+		delete open(N)@next :- ack(N);
+		delete job(N, J)@next :- closes(N), job(N, J);
+		never("late") :- now(_, 3);`, "a,b", 3), "never late")
+	page := &wording.Page{Width: 120}
+	wording.Cause(s, "late", page)
+	const want = "receives ack from b; deletes job(1) and job(2) because closes holds; deletes open\n"
+	if !strings.Contains(page.String(), want) {
+		t.Errorf("no line ends with %q:\n%s", want, page)
+	}
+}

@@ -23,3 +23,13 @@ func Clear(w io.Writer) {
 		_, _ = io.WriteString(w, "\x1b[H\x1b[2J") // the next write reports any error
 	}
 }
+
+// Width returns the number of columns of a terminal, or 0 for any other stream.
+func Width(w io.Writer) int {
+	if f, ok := w.(*os.File); ok {
+		if columns, _, err := term.GetSize(int(f.Fd())); err == nil {
+			return columns
+		}
+	}
+	return 0
+}

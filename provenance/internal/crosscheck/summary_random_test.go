@@ -107,7 +107,7 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 			}
 		}
 		for _, f := range run.Scenario {
-			if f.Kind == failure.Input && !strings.Contains(s.Cause(), f.Node) || f.Kind != failure.Input && !slices.Contains(told, f) {
+			if f.Kind == failure.Input && !strings.Contains(s.Cause(), shortTuple(f.Node)) || f.Kind != failure.Input && !slices.Contains(told, f) {
 				errs = append(errs, fmt.Sprintf("%v is not in the outline", f))
 			}
 		}
@@ -247,4 +247,13 @@ func expandTimes(tuple, times string) (list []string) {
 		}
 	}
 	return list
+}
+
+// shortTuple writes a tuple as a line of its node does.
+func shortTuple(tuple string) string {
+	name, _, _ := strings.Cut(tuple, "(")
+	if _, values, found := strings.Cut(tuple, ", "); found {
+		return name + "(" + strings.NewReplacer(`"`, "", ", ", ",").Replace(values)
+	}
+	return name
 }

@@ -20,6 +20,8 @@ type chart struct {
 	lane   float64
 	header float64 // the height of the column heads
 
+	chipsAt map[int][]Chip // by round, including the messages of nodes to themselves
+
 	top, bottom float64     // of the current round
 	placed      []scene.Box // in the current round
 	ground      scene.Colour
@@ -59,6 +61,10 @@ func (c *chart) draw() *scene.Scene {
 	heads := c.heads()
 	c.bottom = c.header
 	c.openEarlierBars()
+	c.chipsAt = map[int][]Chip{}
+	for _, chip := range slices.Concat(c.Chips, c.selfMessages()) {
+		c.chipsAt[chip.Time] = append(c.chipsAt[chip.Time], chip)
+	}
 	for time := 1; time <= c.Last; time++ {
 		if c.Within(time) {
 			c.round(time)

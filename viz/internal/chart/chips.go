@@ -17,9 +17,9 @@ func (c *chart) stacked(time int, last bool) []Chip {
 	var stacks [][]Chip
 	for _, node := range c.Nodes {
 		var stack []Chip
-		for _, next := range slices.Concat(c.Chips, c.selfMessages()) {
+		for _, next := range c.chipsAt[time] {
 			switch top := len(stack) - 1; {
-			case next.Nodes[0] != node || next.Time != time || next.Last != last:
+			case next.Nodes[0] != node || next.Last != last:
 			case next.Absence == Back:
 				stack = slices.Insert(stack, 0, next)
 			case top >= 0 && c.joins(stack[top], next):

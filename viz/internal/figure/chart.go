@@ -13,7 +13,7 @@ import (
 )
 
 // Chart draws a step chart: a lifeline for each node, a band for each round in which something
-// happens, horizontal arrows for messages, and boxes for the other steps. It has the whole run, or
+// happens, horizontal arrows for messages, and boxes for the other steps. It has the slice of the cause, or
 // the derivation of a goal.
 func Chart(s *story.Story, o Options) Figure {
 	if s.Outcome != nil || o.ChainsOnly && s.Violated.Relation != datalog.NoRelation {
@@ -38,9 +38,13 @@ func Chart(s *story.Story, o Options) Figure {
 	if shortest.H > o.limit(tallestRun) && o.Height <= 0 {
 		return whole // it needs more than a page anyway
 	}
-	for n := 1; n < len(omissible); n++ {
+	// Omitting more relations makes a chart shorter, so bisect. The last one that fits omits the fewest.
+	for tooFew := 0; len(shortest.omitted)-tooFew > 1; {
+		n := (tooFew + len(shortest.omitted)) / 2
 		if cut := draw(omissible[:n]); cut.H <= o.limit(tallestRun) {
-			return cut
+			shortest = cut
+		} else {
+			tooFew = n
 		}
 	}
 	return shortest
@@ -50,7 +54,7 @@ func Chart(s *story.Story, o Options) Figure {
 // at the node, because its initial value would seem to outlast them.
 func (c *canvas) heads(nodes []string, undrawn []*story.Step) map[string]chart.Head {
 	_, replaced := c.Lines["initially"]
-	heads, states := map[string]chart.Head{}, map[string]bool{}
+	heads, states := map[string]chart.Head{}, map[string]int{}
 	for _, node := range nodes {
 		var head chart.Head
 		role := c.words.Name(c.words.Run.Program().Roles[node])
@@ -67,11 +71,14 @@ func (c *canvas) heads(nodes []string, undrawn []*story.Step) map[string]chart.H
 			head.State = c.words.Initially(node, omitted)
 		}
 		heads[c.words.Name(node)] = head
-		states[strings.Join(head.State, "; ")] = true
+		if head.State != nil {
+			states[strings.Join(head.State, "; ")]++
+		}
 	}
 	for name, head := range heads {
-		if len(states) == 1 && len(nodes) > 1 && head.State != nil { // one box spans all nodes
-			heads[name] = chart.Head{Role: head.Role, State: []string{strings.Join(head.State, "; ")}}
+		state := strings.Join(head.State, "; ")
+		if len(states) == 1 && states[state] > 1 { // one box spans the nodes that have any state
+			heads[name] = chart.Head{Role: head.Role, State: []string{state}}
 		}
 	}
 	return heads
@@ -125,6 +132,14 @@ func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
 		}
 		out.Omits = "Changes of " + numeral.And(names) + " not shown"
 	}
+	if n := c.words.OmittedChanges(); n > 0 && c.words.Charted {
+		counts := numeral.Count(n, "change")
+		if out.Omitted > 0 {
+			counts = numeral.Count(out.Omitted, "message") + " and " + counts
+		}
+		out.Omitted = 0
+		out.Omits = strings.TrimPrefix(out.Omits+"; "+counts+" not shown", "; ")
+	}
 	if c.words.Decision != nil && slices.ContainsFunc(steps, c.words.IsMarked) {
 		out.MarkKey = "deciding step"
 	}
@@ -142,6 +157,7 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	c.footer(&out, steps)
 	out.Footer = append(out.Footer, c.gaps(steps, undrawn))
 	operations, steps := c.operations(nodes, steps)
+	steps = c.words.Abridge(steps)
 	for _, n := range nodes {
 		out.Nodes = append(out.Nodes, c.words.Name(n))
 	}
@@ -151,12 +167,14 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	}
 	var places []place
 	own := map[place][]*story.Step{}
+	sent := map[place][]*story.Step{}
 	for _, s := range steps {
+		at := place{s.Node, s.Time}
 		if s.Kind == story.Message {
+			sent[at] = append(sent[at], s)
 			out.Messages = append(out.Messages, c.messageOf(s))
 			continue
 		}
-		at := place{s.Node, s.Time}
 		if own[at] == nil {
 			places = append(places, at)
 		}
@@ -165,7 +183,7 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	for _, at := range places {
 		for _, group := range c.words.Groups(own[at]) {
 			chips := c.chipsOf(group, steps)
-			chips[0].Last = chips[0].Last || slices.ContainsFunc(steps, func(m *story.Step) bool { return outdates(group, m) })
+			chips[0].Last = chips[0].Last || slices.ContainsFunc(sent[at], func(m *story.Step) bool { return outdates(group, m) })
 			out.Chips = append(out.Chips, chips...)
 		}
 	}
@@ -186,7 +204,7 @@ func outdates(changes []*story.Step, m *story.Step) bool {
 		if s.Kind == story.Loss {
 			removed = &s.Tuple
 		}
-		if removed == nil || m.Kind != story.Message || m.Node != s.Node || m.Time != s.Time {
+		if removed == nil {
 			return false
 		}
 		carried := slices.ContainsFunc(removed.Args[1:], func(v datalog.Value) bool {

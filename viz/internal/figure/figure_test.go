@@ -36,7 +36,7 @@ func TestChartsExplainAbsences(t *testing.T) {
 	for name, wanted := range map[string][]string{
 		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
 		"cdc":       {"cdc@9 cursor: 1", "pg@12 ignores poll(1): needs wal(2,_)"},
-		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs Prev > M, but both are 1"},
+		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs refused.Prev\u00a01 > progress.M\u00a01"},
 		"tcc":       {"stock@8 branch: tried", "tc@16 no order(cancel): has finished(stock)"},
 		"ibft_lock": {"a@7 no decided(b): needs #commit ≥ 3, has 2"},
 		"redlock":   {"y@3 loses the write of key(p,4)"},
@@ -117,7 +117,7 @@ func TestSmallCases(t *testing.T) {
 	for name, want := range map[string]string{
 		"1-unchanged-state":    "b@3 tick; b@3 bad; Violation “old term” in round 3: bad at b",
 		"2-decisive-loss":      "a@1 put; a@1 acked; a@2 crashes; a@2 mark(2) → b lost; a@2 beat → b lost; b@5 led; b@6 cut; Violation “lost” in round 6: led at b, cut at b",
-		"3-wrong-lost-message": "a@1 append(1) → b lost ×3; a@1 append(2) → b lost ×3; a@4 append(1) → b",
+		"3-wrong-lost-message": "a@1 append(1) → b lost ×3; a@1 append(2) → b lost ×3; a@4 append(1) ×2 → b",
 		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) … ×9 → b; b@4 job: 3 … ×9; b@4 pong(3) … ×9 → c; c@21 ping(21) → b",
 		"5-delete-round":       "a@1 ask; a@1 promised: 2; a@3 wipe; a@3 promised: 0; a@5 old; a@5 takes; Violation “breaks promise” in round 5: takes at a",
 		"6-queued-message":     "a@1 go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both” in round 4: done(1) at b, done(2) at b",

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/internal/explain/story"
@@ -10,7 +11,7 @@ import (
 // The root, which is the violation, has no nodes.
 type vertex struct {
 	nodes []string
-	time  int
+	time  int // that of a wait is after the run; see timesOfWaits
 	steps []*story.Step
 	equal []*story.Step // the steps of the other nodes
 	// exchange, if not empty, is the row for a message that the nodes send to each other.
@@ -56,6 +57,8 @@ func kindOf(l story.Link) edgeKind {
 // graph returns the boxes of some steps, the root first and then the latest.
 func (c *canvas) graph(steps []*story.Step) []*vertex {
 	root := &vertex{time: c.words.Violated.Time}
+	waits := c.timesOfWaits()
+	steps = c.words.Abridge(steps)
 	var boxes []*vertex
 	boxAt := func(node string, time int) *vertex {
 		i := slices.IndexFunc(boxes, func(v *vertex) bool { return v.nodes[0] == node && v.time == time })
@@ -66,8 +69,11 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	}
 	boxOf := map[*story.Step]*vertex{}
 	for _, s := range steps {
-		boxOf[s] = boxAt(s.Node, s.Time)
+		boxOf[s] = boxAt(s.Node, cmp.Or(waits[s], s.Time))
 		boxOf[s].steps = append(boxOf[s].steps, s)
+		for _, like := range c.words.Batch(s) {
+			boxOf[like] = boxOf[s]
+		}
 		for _, later := range c.words.Look(s).Again {
 			if later.Lost() {
 				boxOf[later] = boxOf[s]
@@ -80,11 +86,11 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	}
 	connect := func(v *vertex, causes []story.Cause, chain bool) {
 		for _, l := range story.Links(causes, func(s *story.Step) bool { return boxOf[s] != nil }) {
-			if to := boxOf[l.Step]; to.time <= v.time && !to.reaches(v, nil) {
+			if to := boxOf[l.Step]; (to.time <= v.time || (l.Lasting && v == root)) && !to.reaches(v, nil) {
 				// A message that arrived earlier acts through state that is not drawn.
 				received := l.Kind == story.Message && !l.Indirect && !l.Absence && l.Arrives >= v.time
 				fixed := received || l.Kind == story.Fault || l.Lost() || l.Late()
-				onChain := chain && l.Chain && !l.Indirect && !l.Absence
+				onChain := l.Lasting || (chain && l.Chain && !l.Indirect && !l.Absence)
 				if c.Goal && l.Kind != story.Loss && l.Kind != story.Fault {
 					l.Absence = false // a tuple that ends a wait, as in "no vote is missing", supports a goal
 				}
@@ -100,6 +106,9 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	}
 	slices.SortStableFunc(boxes, func(a, b *vertex) int { return b.time - a.time })
 	for _, v := range boxes {
+		slices.SortStableFunc(v.steps, func(a, b *story.Step) int {
+			return slices.Index(c.words.Waits, a) - slices.Index(c.words.Waits, b)
+		})
 		if !root.reaches(v, nil) && slices.ContainsFunc(v.steps, c.needed) {
 			root.connect(edge{to: v, kind: absenceEdge})
 		}
@@ -110,6 +119,42 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	}
 	dropMinor(boxes)
 	return boxes
+}
+
+// timesOfWaits places the waits after the run, each later than the waits of other nodes on which it
+// depends. A chain that returns to a node thus gets a new box.
+func (c *canvas) timesOfWaits() map[*story.Step]int {
+	times := map[*story.Step]int{}
+	var timeOf func(*story.Step) int
+	timeOf = func(s *story.Step) int {
+		if times[s] > 0 {
+			return times[s]
+		}
+		times[s] = c.words.Run.EOT() + 1
+		for _, cause := range s.Causes {
+			if cause.Lasting && cause.Node == s.Node {
+				times[s] = max(times[s], timeOf(cause.Step))
+			} else if cause.Lasting {
+				times[s] = max(times[s], timeOf(cause.Step)+1)
+			}
+		}
+		return times[s]
+	}
+	for _, s := range c.words.Waits {
+		timeOf(s)
+	}
+	return times
+}
+
+// isWait reports whether a box has waits, and so no other steps.
+func (v *vertex) isWait() bool { return len(v.steps) > 0 && v.steps[0].Lasting }
+
+// round returns the round of the run in which the steps of a box happen.
+func (v *vertex) round() int {
+	if v.isWait() {
+		return v.steps[0].Time
+	}
+	return v.time
 }
 
 // needed reports whether a step has a fault or input without which the violation would end.

@@ -126,7 +126,11 @@ func (c *canvas) card(v *vertex, width float64) card {
 			names = append(names, c.words.Name(n))
 		}
 		k.name = c.Wrap(strings.Join(names, ", "), true, c.Ink, room-2*c.Em, "")
-		k.round = c.Wrap(fmt.Sprint("@", v.time), false, c.Soft, room, "")
+		when := fmt.Sprint("@", v.round())
+		if v.isWait() {
+			when = c.words.Word("at\u00a0end", when)
+		}
+		k.round = c.Wrap(when, false, c.Soft, room, "")
 	}
 	for _, group := range c.words.Groups(v.steps) {
 		label := ""
@@ -366,7 +370,7 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 		place := strings.Join(slices.Concat(k.name.Lines, k.round.Lines), " ")
 		exported = strings.Join(append(lines[len(k.name.Lines):], place), "\n")
 	}
-	data := chart.Attributes("id", strconv.Itoa(id), "label", c.goalOf(k.vertex), "time", strconv.Itoa(k.time))
+	data := chart.Attributes("id", strconv.Itoa(id), "label", c.goalOf(k.vertex), "time", strconv.Itoa(k.vertex.round()))
 	if k.nodes != nil {
 		data = append(data, chart.Attributes("node", c.words.Name(k.nodes[0]))...)
 	}

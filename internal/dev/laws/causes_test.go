@@ -1,0 +1,40 @@
+package laws
+
+import (
+	"testing"
+
+	"molly/internal/dev/causes"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
+)
+
+// Few of the general programs get stuck, but most protocols of requests can.
+func TestLawCausesForRequests(t *testing.T) {
+	tier.Slow(t, "draws each program")
+	law := Causes()
+	check := law.check
+	law.check = func(t *trial) {
+		t.checked("program") // even if it is correct
+		check(t)
+	}
+	testOnRequests(t, law, volume.Of(30, 2000), "chain of waits")
+}
+
+func TestBrokenChainsAreRejected(t *testing.T) {
+	tier.Slow(t, "draws each program")
+	unlinked := explained(func(e *causes.Explanation) {
+		for _, wait := range e.Story.Waits {
+			wait.Causes, wait.Awaits = nil, nil
+		}
+	})
+	rejectsOnRequests(t, unlinked, "unconnected wait", "wait without its fault")
+}
+
+// In 5093, the conflict has a view of round 1. In 5987, it has a message of a crashed node to itself.
+func TestCausesOfPastFailures(t *testing.T) {
+	for _, seed := range []uint64{5093, 5987, 6050} {
+		for _, v := range Causes().trySeed(t.Context(), seed).violations {
+			t.Errorf("seed %d: %s: %s", seed, v.kind, v.detail)
+		}
+	}
+}

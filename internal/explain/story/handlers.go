@@ -1,0 +1,81 @@
+package story
+
+import "slices"
+
+// handlersOf splits a moment into its independent parts. An event is with all steps that read it, and a
+// step with those of the same rule or of the same fault.
+func (t *teller) handlersOf(m *Moment) []*Moment {
+	faulty := func(s *Step) bool { return s.Kind == Fault }
+	if m.Restarts || slices.ContainsFunc(m.Steps, faulty) {
+		return []*Moment{new(*m)}
+	}
+	items := slices.Concat(m.Received, m.Steps)
+	present := map[*Step]bool{}
+	for _, s := range items {
+		present[s] = true
+	}
+	parts := partition{}
+	for _, message := range m.Received {
+		parts.join(message, message.Tuple.Relation)
+	}
+	for _, s := range m.Steps {
+		for _, c := range s.Causes {
+			if present[c.Step] {
+				parts.join(s, c.Step)
+			}
+		}
+		if s.IsChange() {
+			parts.join(s, s.Tuple.Relation)
+		}
+		if rule := t.ruleOf(s); rule != nil && s.Kind != Refusal {
+			parts.join(s, rule.Pos)
+		}
+	}
+	// The handlers are in the order of their last steps.
+	var handlers []*Moment
+	byRoot := map[any]*Moment{}
+	for _, s := range slices.Backward(items) {
+		if root := parts.root(s); byRoot[root] == nil {
+			byRoot[root] = &Moment{Node: m.Node, Time: m.Time}
+			handlers = append(handlers, byRoot[root])
+		}
+	}
+	slices.Reverse(handlers)
+	for i, s := range items {
+		if h := byRoot[parts.root(s)]; i < len(m.Received) {
+			h.Received = append(h.Received, s)
+		} else {
+			h.Steps = append(h.Steps, s)
+		}
+	}
+	return handlers
+}
+
+// partition is a union-find structure. It maps an element to its parent, and has no entry for a root.
+type partition map[any]any
+
+func (p partition) root(x any) any {
+	if p[x] == nil {
+		return x
+	}
+	p[x] = p.root(p[x])
+	return p[x]
+}
+
+func (p partition) join(a, b any) {
+	if p.root(a) != p.root(b) {
+		p[p.root(a)] = p.root(b)
+	}
+}
+
+// merged returns the union of some parts of a moment.
+func (t *teller) merged(parts ...*Moment) *Moment {
+	m := &Moment{Node: parts[0].Node, Time: parts[0].Time, Restarts: parts[0].Restarts}
+	for _, part := range parts {
+		m.Received = append(m.Received, part.Received...)
+		m.Steps = append(m.Steps, part.Steps...)
+	}
+	t.sortSteps(m.Received)
+	t.sortSteps(m.Steps)
+	return m
+}

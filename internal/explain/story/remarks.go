@@ -1,0 +1,69 @@
+package story
+
+import "slices"
+
+// withoutIdleRemarks returns the moments without the remarks on rules that change nothing, except those
+// about an ignored message and those that concern the derivation. A remark stays or goes with its repetitions,
+// so that a repeated handler still folds.
+func (t *teller) withoutIdleRemarks() (list []*Moment) {
+	needed := t.neededRemarks()
+	for _, m := range t.story.Moments {
+		part := *m
+		part.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *Step) bool {
+			return s.isIdle() && !needed[t.firsts[s]]
+		})
+		// The effects of a message that arrives in the last round come after the violation.
+		receives := len(m.Received) > 0 && m.Time < t.story.Violated.Time
+		if len(part.Steps) > 0 || receives || m.Restarts {
+			list = append(list, &part)
+		}
+	}
+	return list
+}
+
+// neededRemarks returns the representatives of the idle remarks that a cause keeps.
+func (t *teller) neededRemarks() map[*Step]bool {
+	needed := map[*Step]bool{}
+	for _, c := range t.story.Conflict {
+		for _, s := range t.lastChances(c) {
+			needed[t.firsts[s]] = true
+		}
+	}
+	for _, s := range t.story.All() {
+		if s.selected && s.Lost() { // why it is not sent again
+			for _, retry := range t.refusalsOf(s.Tuple) {
+				if retry.Node == s.Node && retry.Time > s.Time && !t.isOvercome(retry) {
+					needed[t.firsts[retry]] = true
+				}
+			}
+		}
+		if s.isIdle() && (s.selected || slices.Contains(t.story.pinned, place{s.Node, s.Time})) {
+			needed[t.firsts[s]] = true
+		}
+	}
+	return needed
+}
+
+// lastChances returns the refusals of the last round in which a step of the derivation could have changed
+// the stored relation of a claim at its node. They may be those of a view that the change needs.
+func (t *teller) lastChances(c Claim) (list []*Step) {
+	if !t.Stored[c.Relation] {
+		return nil
+	}
+	last := 0
+	for _, r := range t.Deciders(c.Relation) {
+		for _, s := range t.setbacks[r] {
+			here := s.Kind == Refusal && s.Node == t.NodeOf(c.Fact) && s.Time < t.story.Violated.Time
+			if here && s.Trigger != nil && s.Trigger.selected && !t.isOvercome(s) {
+				list = append(list, s)
+				last = max(last, s.Time)
+			}
+		}
+	}
+	return slices.DeleteFunc(list, func(s *Step) bool { return s.Time < last })
+}
+
+// isIdle reports whether a step only says that one rule changes nothing.
+func (s *Step) isIdle() bool {
+	return (s.Kind == Refusal && !s.Ignored) || (s.Kind == Still && !s.Overrides)
+}

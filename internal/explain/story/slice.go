@@ -1,0 +1,191 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/explain/facts"
+)
+
+// A run is long if its cause would take more than longRun rows of text, at about stepsPerRow steps
+// and receipts each. The estimate keeps the slice independent of the wording and of the terminal.
+const (
+	longRun     = 20
+	stepsPerRow = 4
+)
+
+// reduce chooses the slice. It drops the refusals that explain nothing and, if the run is still long, the
+// handlers outside the closure that [slicer] computes.
+func (t *teller) reduce() {
+	s := t.story
+	quiet := t.withoutIdleRemarks()
+	s.Omitted = 0
+	same := func(a, b *Moment) bool { return slices.Equal(a.Steps, b.Steps) && slices.Equal(a.Received, b.Received) }
+	if !slices.EqualFunc(quiet, s.Slice, same) {
+		t.fold(quiet)
+	}
+	rows := s.rows()
+	if rows <= s.longest {
+		return
+	}
+	slice, omitted := t.closure(quiet)
+	if omitted == 0 {
+		return
+	}
+	t.fold(slice)
+	if s.rows()+1 < rows { // the note on the omitted steps takes a row
+		s.Omitted = omitted
+	} else {
+		t.fold(quiet)
+	}
+}
+
+func (s *Story) rows() int {
+	rows := len(s.Waits)
+	for _, l := range s.Lines {
+		rows += (l.size() + stepsPerRow - 1) / stepsPerRow
+	}
+	return rows
+}
+
+func (m *Moment) size() int { return len(m.Received) + len(m.Steps) }
+
+// Show adds all that a node does in a round to the slice, with the steps on which that depends.
+func (s *Story) Show(node string, time int) {
+	if at := (place{node, time}); !slices.Contains(s.pinned, at) {
+		s.pinned = append(s.pinned, at)
+		s.teller.reduce()
+	}
+}
+
+// SliceAbove slices a counterexample only if it takes more than some rows.
+func (s *Story) SliceAbove(rows int) {
+	s.longest = rows
+	if s.Outcome == nil && s.Violated.Relation != datalog.NoRelation {
+		s.teller.reduce()
+	}
+}
+
+// setSlice replaces the slice, and discards the folds of the previous one.
+func (s *Story) setSlice(slice []*Moment) {
+	s.Slice = slice
+	s.Lines, s.Loop = nil, nil
+	for _, m := range s.Moments {
+		for _, step := range m.Steps {
+			l := s.look(step)
+			*l = Look{Omitted: true, Marked: l.Marked, Hidden: l.Hidden, Aside: l.Aside, kept: l.kept}
+		}
+	}
+	for _, m := range slice {
+		for _, step := range m.Steps {
+			s.look(step).Omitted = false
+		}
+	}
+}
+
+// state is a relation at a node.
+type state struct {
+	node     string
+	relation datalog.RelID
+}
+
+// slicer computes a closed set of handlers. With a handler, the set has those on which it depends, and
+// every earlier change of the state that it reads or writes. A reader can thus follow each value.
+type slicer struct {
+	teller *teller
+	owner  map[*Step]*Moment
+	// writers are the handlers that change some state, by time, without those that keepHistory has kept.
+	writers map[state][]*Moment
+	kept    map[*Moment]bool
+}
+
+// closure returns the closed slice of some moments, and the number of steps and receipts outside it.
+func (t *teller) closure(moments []*Moment) (slice []*Moment, omitted int) {
+	x := &slicer{teller: t, owner: map[*Step]*Moment{}, writers: map[state][]*Moment{}, kept: map[*Moment]bool{}}
+	handlers := make([][]*Moment, len(moments))
+	for i, m := range moments {
+		handlers[i] = t.handlersOf(m)
+		for _, h := range handlers[i] {
+			x.index(h)
+		}
+	}
+	for _, h := range slices.Concat(handlers...) {
+		if t.isAnchor(h) {
+			x.keep(h)
+		}
+	}
+	for _, wait := range t.story.Waits {
+		x.keep(wait.Alone())
+	}
+	for _, c := range t.story.Conflict {
+		x.keepHistory(c.Fact, t.story.Violated.Time)
+	}
+	for i, m := range moments {
+		omitted += m.size()
+		if kept := slices.DeleteFunc(handlers[i], func(h *Moment) bool { return !x.kept[h] }); len(kept) > 0 {
+			part := t.merged(kept...)
+			slice = append(slice, part)
+			omitted -= part.size()
+		}
+	}
+	return slice, omitted
+}
+
+// Alone returns a moment that has only one step.
+func (s *Step) Alone() *Moment { return &Moment{Node: s.Node, Time: s.Time, Steps: []*Step{s}} }
+
+// isAnchor reports whether every slice has a handler.
+func (t *teller) isAnchor(h *Moment) bool {
+	inLoop := t.story.Loop != nil && h.Time >= t.story.Loop.Start
+	matters := func(s *Step) bool { return s.selected || s.Faults != nil || (s.Ignored && s.Guard != nil) }
+	return h.Restarts || inLoop || slices.Contains(t.story.pinned, place{h.Node, h.Time}) ||
+		slices.ContainsFunc(h.Steps, matters) || slices.ContainsFunc(h.Received, (*Step).InDerivation)
+}
+
+func (x *slicer) index(h *Moment) {
+	for _, s := range h.Steps {
+		x.owner[s] = h
+		if s.IsChange() || s.Overrides {
+			key := state{x.teller.NodeOf(s.Tuple), s.Tuple.Relation}
+			x.writers[key] = append(x.writers[key], h)
+		}
+	}
+}
+
+func (x *slicer) keep(h *Moment) {
+	if h == nil || x.kept[h] {
+		return
+	}
+	x.kept[h] = true
+	for _, m := range h.Received {
+		x.keep(x.owner[m])
+	}
+	for _, s := range h.Steps {
+		x.keep(x.owner[s.Trigger])
+		for _, c := range s.Causes {
+			x.keep(x.owner[c.Step])
+		}
+		for _, c := range s.Claims() {
+			x.keepHistory(c.Fact, h.Time)
+		}
+	}
+	for _, c := range x.teller.story.Reads(h, h.Steps) {
+		x.keepHistory(c.Fact, h.Time)
+	}
+}
+
+// keepHistory keeps the changes of a pattern's relation at its nodes, up to a round.
+func (x *slicer) keepHistory(pattern datalog.Fact, until int) {
+	nodes := []string{x.teller.NodeOf(pattern)}
+	if facts.IsAny(pattern.Args[0]) {
+		nodes = append(nodes, x.teller.Run.Nodes()...)
+	}
+	for _, node := range nodes {
+		key := state{node, pattern.Relation}
+		for len(x.writers[key]) > 0 && x.writers[key][0].Time <= until {
+			h := x.writers[key][0]
+			x.writers[key] = x.writers[key][1:]
+			x.keep(h)
+		}
+	}
+}

@@ -1,0 +1,249 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/explain/facts"
+)
+
+// chain selects the paths through the graph of waits that a story shows. A path leads to a reason: a
+// lost message, an erased tuple, a refusal, an option that is not taken or a message that is underway.
+// From the last reason it continues until a wait recurs or no rule can end one, because that part says
+// why the run does not recover.
+type chain struct {
+	teller *teller
+	root   *[]Cause // those of the claim, or of the violation, from which the current path starts
+	shown  []*wait
+	linked map[*Step]bool
+	steps  map[*wait][]*Step // the steps that answer each shown wait
+}
+
+// findWaits explains what a run without progress waits for.
+func (t *teller) findWaits() {
+	if !t.progress() {
+		return
+	}
+	q := &inquiry{teller: t, waits: map[topic][]*wait{}}
+	c := &chain{teller: t, linked: map[*Step]bool{}, steps: map[*wait][]*Step{}}
+	var roots []*wait
+	causesOf := map[*wait]*[]Cause{}
+	for i, claim := range t.story.Conflict {
+		if !claim.Holds || (t.story.Transient != nil && t.Stored[claim.Relation]) {
+			for _, w := range q.ask(claim.Fact, claim.Holds) {
+				roots = append(roots, w)
+				causesOf[w] = &t.story.Conflict[i].Causes
+			}
+		}
+	}
+	if g := t.story.Shortfall; g != nil {
+		roots = append(roots, q.askBehind(g)...)
+	}
+	if slices.ContainsFunc(roots, c.hasReason) {
+		roots = slices.DeleteFunc(roots, func(w *wait) bool {
+			return !c.hasReason(w) && !slices.ContainsFunc(w.blocks, c.isRefused)
+		})
+	}
+	for _, w := range roots {
+		c.root = cmp.Or(causesOf[w], &t.story.Violated.Causes)
+		c.show(w, nil)
+	}
+	c.root = &t.story.Violated.Causes
+	for _, w := range q.askPost(t.story.Violated.Fact) {
+		if c.hasReason(w) || (roots == nil && t.story.Waits == nil) {
+			c.show(w, nil)
+		}
+	}
+}
+
+// isNew reports whether the chain has no wait about the same relation and node.
+func (c *chain) isNew(w *wait) bool {
+	return !slices.ContainsFunc(c.shown, func(known *wait) bool { return known.topic() == w.topic() })
+}
+
+// covering returns the wait of the chain that includes another, or nil.
+func (c *chain) covering(w *wait) *wait {
+	for _, known := range c.shown {
+		if known.holds == w.holds && facts.Covers(known.Fact, w.Fact) {
+			return known
+		}
+	}
+	return nil
+}
+
+func (c *chain) hasReason(w *wait) bool { return c.distance(w) < unreached }
+
+// distance returns the fewest blocks from any of some waits to a reason that the chain lacks.
+func (c *chain) distance(waits ...*wait) int {
+	seen := map[*wait]bool{}
+	for length := 0; len(waits) > 0; length++ {
+		var blocks []*block
+		for _, w := range waits {
+			if seen[w] || c.covering(w) != nil {
+				continue
+			}
+			if slices.ContainsFunc(w.reasons, c.lacks) || w.underway != nil || slices.ContainsFunc(w.blocks, c.isReason) {
+				return length
+			}
+			seen[w] = true
+			blocks = append(blocks, w.blocks...)
+		}
+		waits = nil
+		for _, b := range blocks {
+			waits = append(waits, b.next()...)
+		}
+	}
+	return unreached
+}
+
+func (c *chain) lacks(s *Step) bool { return s != nil && !c.linked[s] }
+
+func (c *chain) isReason(b *block) bool {
+	return c.lacks(b.known) || slices.ContainsFunc(b.refused, c.lacks) || b.guard.Option != nil
+}
+
+// isRefused reports whether state stops one of the closest attempts, and not only a tuple that has yet to come.
+func (c *chain) isRefused(b *block) bool {
+	g := b.guard
+	return !b.remote && (!g.IsMissing() || c.teller.IsFleeting(g.Tuple) || c.teller.IsReplaced(g))
+}
+
+// choose returns the blocks of a wait to show: those that are nearest to a reason, those that state
+// refuses, and those that would send a lost message again. Otherwise it returns the closest attempts,
+// unless they only restate a wait.
+func (c *chain) choose(w *wait) (list []*block) {
+	distances, least := map[*block]int{}, unreached-1
+	for _, b := range w.blocks {
+		if !c.isReason(b) && !slices.Contains(w.reasons, b.known) {
+			distances[b] = c.distance(b.next()...) + 1
+		}
+		least = min(least, distances[b])
+	}
+	var closest []*block
+	for _, b := range w.blocks {
+		wouldResend := !b.remote && slices.ContainsFunc(w.reasons, func(s *Step) bool {
+			return s.Lost() && s.Node == c.teller.Location(b.attempt)
+		})
+		if distances[b] == least || c.isRefused(b) || wouldResend {
+			list = append(list, b)
+		} else if !b.remote && slices.ContainsFunc(b.next(), c.isNew) {
+			closest = append(closest, b)
+		}
+	}
+	switch {
+	case list != nil, slices.ContainsFunc(w.reasons, (*Step).Lost):
+		return list
+	case closest == nil && len(w.reasons) == 0 && len(w.blocks) > 0 && !w.blocks[0].remote:
+		return w.blocks[:1] // it closes a cycle
+	}
+	return closest
+}
+
+// show adds the answers to a wait as causes of the step that raises it, or of the violation if that is nil.
+func (c *chain) show(w *wait, asker *Step) {
+	if known := c.covering(w); known != nil {
+		for _, s := range c.steps[known] {
+			c.link(asker, s)
+		}
+		c.linkAll(asker, w.reasons)
+		return
+	}
+	c.shown = append(c.shown, w)
+	c.linkAll(asker, w.reasons)
+	blocks := c.choose(w)
+	askers := slices.Repeat([]*Step{asker}, len(blocks))
+	for i, b := range blocks {
+		s := b.final
+		if s == nil || asker == nil { // a stuck run ends with what it waits for
+			s = c.teller.waitStep(b)
+		}
+		if s == nil { // the chain passes through the block
+			continue
+		}
+		c.link(asker, s)
+		c.steps[w] = append(c.steps[w], s)
+		if s.Lasting { // a refusal in the run is earlier than any wait, so none can be its cause
+			askers[i] = s
+		}
+	}
+	for i, b := range blocks {
+		c.linkAll(askers[i], b.refused)
+		c.continueFrom(b, askers[i])
+	}
+}
+
+// continueFrom shows the questions of a block that lead to a reason, or else the first that has an answer.
+func (c *chain) continueFrom(b *block, asker *Step) {
+	next := slices.DeleteFunc(slices.Clone(b.next()), func(w *wait) bool {
+		return !c.hasReason(w) && len(w.reasons) == 0
+	})
+	// A refusal in the run is an answer, but leaves open why a blocking tuple is never deleted.
+	refusal := cmp.Or(b.known, b.final)
+	open := refusal == nil || refusal.Guard.Kind == datalog.Negative
+	for _, w := range b.next() {
+		answered := len(w.blocks) > 0 && !w.blocks[0].remote
+		if len(next) == 0 && open && answered {
+			next = append(next, w)
+		}
+	}
+	for _, w := range next {
+		c.show(w, asker)
+	}
+}
+
+func (c *chain) linkAll(asker *Step, steps []*Step) {
+	for _, s := range steps {
+		c.link(asker, s)
+	}
+}
+
+// link records that a wait, or the violation if that is nil, waits because of a step.
+func (c *chain) link(asker, s *Step) {
+	causes := c.root
+	s.essential = true
+	c.linked[s] = true
+	if asker != nil {
+		causes = &asker.Causes
+		if !slices.Contains(asker.Awaits, s) {
+			asker.Awaits = append(asker.Awaits, s)
+		}
+		if leadsTo(s, func(cause *Step) bool { return cause == asker }) {
+			return // Causes has no cycles
+		}
+	}
+	c.teller.link(causes, Cause{Step: s, Absence: true})
+}
+
+// leadsTo reports whether a step, or one of its direct or indirect causes, passes a test.
+func leadsTo(s *Step, test func(*Step) bool) bool {
+	return Links([]Cause{{Step: s}}, test) != nil
+}
+
+// waitStep returns the step for a block, which the loop or an earlier wait may have already, or nil.
+func (t *teller) waitStep(b *block) *Step {
+	node := t.Location(b.attempt)
+	if node == "" || !t.IsHandler(b.attempt.Rule) || t.inVain(b.guard, b.head) {
+		return nil
+	}
+	if s := cmp.Or(b.known, refusalAt(t.story.Waits, node, b.guard)); s != nil {
+		return s
+	}
+	s := t.refusal(node, b.head, b.guard, nil)
+	s.Lasting, s.inRun = true, true
+	s.Underway = b.underway()
+	t.story.Waits = append(t.story.Waits, s)
+	return s
+}
+
+// connectWaits links a fault to the waits that do not lead to one yet, if the run without it has the
+// state that they lack. No rule shows such an edge, for example if the sender of a message has crashed.
+func (t *teller) connectWaits(c *comparison, f failure.Fault) {
+	isFault := func(s *Step) bool { return s.Faults != nil }
+	for _, s := range slices.Backward(t.story.Waits) {
+		if start := c.OfGuard(s.Guard); start != nil && !leadsTo(s, isFault) {
+			t.connect(c, start, f, s)
+		}
+	}
+}
