@@ -54,7 +54,9 @@ func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolera
 		o.Spec.CrashUntil = 0 // the table leaves time to react itself, and its proofs cover later crashes
 	}
 	if q.Choice != nil && q.Choice.Verdict.Grade().Passes() {
-		how = tolerance.After(*q.chosenVerdict(), how)
+		pass := *q.Choice
+		pass.Verdict = q.chosenVerdict()
+		how = tolerance.After(pass, how)
 	}
 	return tolerance.Analyze(ctx, q.Source().Program, o, how)
 }

@@ -1,7 +1,7 @@
 // Package decide answers a verification problem, with given or open bounds. Every command and front end
 // gets its verdict from [Decide].
 //
-// The searches of one table take turns (engines.go), and record their evidence. One function grades
+// The searches of one table take turns (engines.go, schedule.go), and record their evidence. One function grades
 // that (grade.go), and the verdict presents it (verdict.go). Without bounds, a violation counts only if it
 // outlasts a much longer run (violation.go), and long runs audit a pass (audit.go). All limits are counted
 // in work, so the answer is the same on every machine.

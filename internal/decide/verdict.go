@@ -21,12 +21,13 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 	ctx, cancel := meter.WithLimit(parent, s.work)
 	defer cancel()
 	var modest *verify.Verdict
-	if b, insufficient := grade(s.Asked, s.evidence, false); o.Modest && insufficient == "" && (b == byProof || b == byBounds) {
+	b, insufficient := grade(s.Asked, s.evidence, false)
+	if holds := b == byProof || b == byBounds; o.Modest && holds && insufficient == "" {
 		modest = s.modest(ctx)
 		s.resolve(parent) // its searches can see a violation too
 	}
 	s.interrupted = context.Cause(parent)
-	b, _ := grade(s.Asked, s.evidence, false)
+	b, _ = grade(s.Asked, s.evidence, false)
 	switch b {
 	case byGiven:
 		s.Verdict = s.bounded
@@ -57,6 +58,9 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 	}
 	if b == byExact || b == byRandom {
 		s.Verdict = s.withoutPassing(ctx, s.Verdict)
+	}
+	if s.bounded != nil {
+		s.Verdict.Spec = s.bounded.Spec // with the caller's list of inputs
 	}
 	if s.restsOnRandomRuns() {
 		s.Verdict.Simulated = &s.Simulated

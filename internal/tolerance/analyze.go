@@ -33,12 +33,12 @@ type Options struct {
 	// Progress, if set, is called when a row starts or ends, by one goroutine at a time.
 	Progress func(done, total int, running []string)
 
-	known decide.Exact // see [After]
+	known *decide.Answer // see [After]
 }
 
-// After returns options for a failure model under which the whole program is known to pass.
-func After(pass verify.Verdict, o Options) Options {
-	o.known = func(context.Context) (*verify.Verdict, error) { return &pass, nil }
+// After returns options that reuse the pass with which the bounds of the own model were chosen.
+func After(pass decide.Answer, o Options) Options {
+	o.known = &pass
 	return o
 }
 
@@ -231,7 +231,11 @@ func (a *analysis) checkEvidence(ctx context.Context) error {
 	defer cancel()
 	o := a.search
 	o.Properties, o.Earliest = true, true
-	v, err := decide.Verify(ctx, decide.Given(a.Program, o, a.known))
+	var exact decide.Exact
+	if a.known != nil {
+		exact = func(context.Context) (*verify.Verdict, error) { return a.known.Verdict, nil }
+	}
+	v, err := decide.Verify(ctx, decide.Given(a.Program, o, exact))
 	if err != nil {
 		a.Inconclusive = "the check for vacuity and unreachable claims ended early: " + describeError(ctx, err)
 		return fatal(err, a.Own())

@@ -11,6 +11,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/decide"
 	"molly/internal/spec/implies"
 	"molly/verify"
 )
@@ -99,6 +100,9 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 	if c.provedBy(row, class, others) {
 		return &Outcome{Verdict: Proved, Spec: row.Spec}, nil
 	}
+	if proved := a.knownProof(row, c); proved != nil {
+		return proved, nil
+	}
 	found, err := c.decide(ctx)
 	if len(found.Scenario.Crashes()) > 0 && a.onlyRestarts(row) && !c.Program.JudgesPersistence() {
 		c.Program = exemptingCrashes(c.Program)
@@ -106,6 +110,22 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 		found.IfRestarted = found.Verdict.Holds()
 	}
 	return found, fatal(err, row)
+}
+
+// knownProof returns the outcome of a check of the own row, if the choice of its bounds has proved it.
+func (a *analysis) knownProof(row *Row, c *check) *Outcome {
+	if row != a.Own() || a.known == nil || a.known.Proof == nil || a.known.Asked.OpenEFF != c.OpenEFF {
+		return nil
+	}
+	// Only the invariants other than never rules contribute to the recovery time.
+	others := func(p *datalog.Program) int { return len(p.Invariants()) - len(decide.NeverNames(p)) }
+	switch others(c.Program) {
+	case others(a.Program):
+		return &Outcome{Verdict: Proved, Spec: row.Spec, Recovery: a.known.Proof.Recovery}
+	case 0:
+		return &Outcome{Verdict: Proved, Spec: row.Spec}
+	}
+	return nil
 }
 
 // alwaysHolds reports whether o is a proof without recovery time, exemptions or vacuous invariants.
