@@ -49,7 +49,10 @@ func (q *Question) verdict(ctx context.Context, o Search) (*Verdict, error) {
 		return new(*q.stopped.Verdict), q.stopped.Limit
 	}
 	v, err := q.decide(ctx, o)
-	lost := (v != nil && v.Kind == verify.Unknown) || (v == nil && (ctx.Err() != nil || decide.TooLarge(err)))
+	lost := ctx.Err() != nil || decide.TooLarge(err)
+	if v != nil {
+		lost = v.Kind == verify.Unknown || v.Simulated != nil
+	}
 	if q.Choice != nil && err != nil && lost { // a limit has ended the search for all counterexamples before the first
 		v = q.chosenVerdict()
 		v.Complete, v.Salvaged = false, true
