@@ -64,7 +64,7 @@ func (s *search) cannotFire(ctx context.Context, v *verify.Verdict, rules []*dat
 	if space == nil {
 		return nil
 	}
-	// A clause with several heads or branches has several rules. It fires if one of them does.
+	// A clause with a disjunction has several rules. It fires if one of them does.
 	firings := map[datalog.Position][]circuit.Lit{}
 	for id := range eval.FiringID(space.Firings()) {
 		if f := space.Firing(id); f.Rule < len(s.Program.Rules) && isWritten(s.Program, &s.Program.Rules[f.Rule]) {
