@@ -260,8 +260,9 @@ func (c *checker) repeatsTurn(later *story.Moment, s *story.Step) bool {
 
 // repeats reports whether two steps are equal or, unless exact is set, differ only in numbers.
 func repeats(a, b *story.Step, exact bool) bool {
+	x, y := a.Subject(), b.Subject()
 	return a.Kind == b.Kind && a.Node == b.Node && a.To == b.To && a.Delivery.Lost == b.Delivery.Lost &&
-		a.Tuple.Relation == b.Tuple.Relation && slices.EqualFunc(a.Tuple.Args, b.Tuple.Args, func(v, w datalog.Value) bool {
+		x.Relation == y.Relation && slices.EqualFunc(x.Args, y.Args, func(v, w datalog.Value) bool {
 		return v == w || !exact && v.Type() == datalog.Integer
 	})
 }

@@ -31,6 +31,7 @@ func TestBrokenChainsAreRejected(t *testing.T) {
 }
 
 // In 5093, the conflict has a view of round 1. In 5987, it has a message of a crashed node to itself.
+// In 6050, equal ignored messages would derive different tuples.
 func TestCausesOfPastFailures(t *testing.T) {
 	for _, seed := range []uint64{5093, 5987, 6050} {
 		for _, v := range Causes().trySeed(t.Context(), seed).violations {

@@ -93,7 +93,7 @@ func (s *Schema) Copied(r *datalog.Rule) int {
 // writtenPurposes are the purposes of the relations whose rules can be writers.
 var writtenPurposes = []datalog.Purpose{
 	"", datalog.StoredHelper, datalog.OptionHelper, datalog.InboxHelper, datalog.WaitingHelper,
-	datalog.ArrivedHelper,
+	datalog.ArrivedHelper, datalog.SentHelper,
 }
 
 // Writers returns the rules that decide the tuples of a source relation, except those that only

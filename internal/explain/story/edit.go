@@ -41,10 +41,7 @@ func ParseSelector(text string) (Selector, error) {
 
 // Matches reports whether a selector names a step. The relation * matches all.
 func (s Selector) Matches(p *datalog.Program, step *Step) bool {
-	tuple := step.Tuple
-	if step.Kind == Refusal && step.Ignored {
-		tuple = step.Trigger.Tuple
-	}
+	tuple := step.Subject()
 	return tuple.Relation != datalog.NoRelation &&
 		(s.Relation == "*" || s.Relation == p.SourceName(tuple.Relation)) &&
 		(s.Node == "" || s.Node == step.Node || s.Node == step.To) &&

@@ -124,15 +124,15 @@ func (m *Moment) InConflict() bool {
 func (s *Step) Counterpart(m *Moment, varies bool) *Step {
 	var similar *Step
 	for _, other := range m.Steps {
-		if other.Kind != s.Kind || other.To != s.To || other.Tuple.Relation != s.Tuple.Relation ||
+		if other.Kind != s.Kind || other.To != s.To || other.Subject().Relation != s.Subject().Relation ||
 			other.Delivery.Copy != s.Delivery.Copy || other.Ignored && s.Ignored && other.Trigger.Node != s.Trigger.Node {
 			continue
 		}
-		if slices.Equal(other.Tuple.Args, s.Tuple.Args) {
+		if slices.Equal(other.Subject().Args, s.Subject().Args) {
 			return other
 		}
 		sameStrings := func(v, w datalog.Value) bool { return v == w || v.Type() == datalog.Integer }
-		if varies && similar == nil && slices.EqualFunc(other.Tuple.Args, s.Tuple.Args, sameStrings) {
+		if varies && similar == nil && slices.EqualFunc(other.Subject().Args, s.Subject().Args, sameStrings) {
 			similar = other
 		}
 	}
@@ -276,7 +276,7 @@ func (f *folder) foldInto(m, later *Moment, varies bool) (folded []*Step) {
 	for _, s := range later.Steps {
 		if first := s.Counterpart(m, varies); first != nil && !s.Conflict && !f.story.Look(s).kept {
 			f.story.look(s).Into = first
-			if !slices.Equal(first.Tuple.Args, s.Tuple.Args) {
+			if !slices.Equal(first.Subject().Args, s.Subject().Args) {
 				f.story.look(first).Varies = true
 			}
 			folded = append(folded, s)

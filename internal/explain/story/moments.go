@@ -82,7 +82,7 @@ func (t *teller) indexRun() {
 			if (s.Kind == Refusal && s.Guard != nil) || s.ErasedBy() != nil {
 				t.setbacks[s.Tuple.Relation] = append(t.setbacks[s.Tuple.Relation], s)
 			}
-			if s.Trigger != nil && s.Guard != nil {
+			if s.Trigger != nil && s.Kind == Refusal {
 				message := cmp.Or(s.Trigger.Trigger, s.Trigger)
 				t.refusedIn[message] = append(t.refusedIn[message], s)
 			}

@@ -77,7 +77,7 @@ func (w *patternWriter) waiting(messages []datalog.Fact) {
 
 func (w *patternWriter) step(s *Step) {
 	w.words(s.Kind, s.Node, s.To, s.Ignored, s.Overrides, s.Rival != nil, s.Defaulted, s.Restored, s.IsChosen())
-	w.tuples(s.Tuple)
+	w.tuples(s.Subject())
 	w.waiting(s.Before)
 	w.values(datalog.Int(int64(s.Waited)))
 	if s.Old != nil {
@@ -96,7 +96,6 @@ func (w *patternWriter) step(s *Step) {
 		w.words(s.Deletes())
 	case s.Kind == Handle, s.Ignored:
 		w.words(cmp.Or(s.Trigger.Trigger, s.Trigger).Node)
-		w.tuples(s.Trigger.Tuple)
 	case s.Delivery.Lost:
 		w.words("lost", s.Delivery.Taken.Kind == failure.Crash, s.Delivery.Taken.Kind == failure.Outage)
 	case s.Late(), s.Delivery.Copy:

@@ -199,3 +199,12 @@ func (s *Step) guards() []*facts.Guard {
 	}
 	return append([]*facts.Guard{s.Guard}, s.Others...)
 }
+
+// Subject returns the tuple that the text about a step names. For an ignored message, that is not the
+// tuple that it fails to derive.
+func (s *Step) Subject() datalog.Fact {
+	if s.Ignored {
+		return s.Trigger.Tuple
+	}
+	return s.Tuple
+}

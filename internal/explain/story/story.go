@@ -76,7 +76,7 @@ type teller struct {
 	// setbacks are the refusals with a guard and the erased tuples of the run, by relation and time.
 	setbacks  map[datalog.RelID][]*Step
 	firsts    map[*Step]*Step   // the representative of each step in the whole run
-	refusedIn map[*Step][]*Step // by message, the steps in which a guard refuses it
+	refusedIn map[*Step][]*Step // by message, the steps that refuse or ignore it
 }
 
 func newTeller(ctx context.Context, run *eval.Run) *teller {

@@ -96,3 +96,13 @@ func TestOnlyLongRunsAreSliced(t *testing.T) {
 		t.Errorf("with the third change and its history, it omits %d steps, want 26", s.Omitted)
 	}
 }
+
+func TestIgnoredMessagesFoldWhateverTheyWouldDerive(t *testing.T) {
+	s := tell(t, runs.Of(t, `persistent busy, lease;
+		busy("b") :- boot("b");
+		ask("b")@async :- member("a", "a");
+		lease(N, T + 5)@next :- ask(N), now(N, T), notin busy(N);`, "a,b", 8), "lease b _")
+	if s.Loop == nil || *s.Loop != (story.Loop{Start: 2, Period: 1}) {
+		t.Errorf("got the loop %+v, want one of equal rounds from round 2 on", s.Loop)
+	}
+}

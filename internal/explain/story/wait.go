@@ -75,7 +75,11 @@ func (q *inquiry) ask(f datalog.Fact, holds bool) []*wait {
 	}
 	q.waits[w.topic()] = append(q.waits[w.topic()], w)
 	for _, s := range slices.DeleteFunc(t.refusalsOf(f), t.isOvercome) {
-		w.reasons = append(w.reasons, t.firstLike(s))
+		first := t.firstLike(s)
+		if t.story.Look(first).Period == 0 { // the loop may have the same guard for another head of the rule
+			first = cmp.Or(t.refusalInLoop(s.Node, s.Guard), first)
+		}
+		w.reasons = append(w.reasons, first)
 	}
 	if !holds {
 		w.reasons = slices.Concat(w.reasons, t.undelivered(f), t.erasures(f))
@@ -114,7 +118,8 @@ func (q *inquiry) addBlock(w *wait, attempt facts.Binding, remote bool) {
 		b.refused = append(b.refused, t.firstLike(s))
 	}
 	// If another message would fare no better, the guard that refused the last one is what blocks.
-	if b.known == nil && len(refused) == 1 && t.stillFails(refused[0].Guard) && t.undelivered(g.Tuple) == nil {
+	guarded := len(refused) == 1 && refused[0].Guard != nil
+	if b.known == nil && guarded && t.stillFails(refused[0].Guard) && t.undelivered(g.Tuple) == nil {
 		b.final = b.refused[0]
 		g = refused[0].Guard
 	}

@@ -138,7 +138,10 @@ func (t *teller) isFutile(b facts.Binding) bool {
 			return false
 		}
 		r := f.Relation
-		neverGiven := t.Input[r] && !t.Sent[r] && !t.IsFleeting(f)
+		if t.Sent[r] { // an asynchronous network gives it inputs too, but its sender has the reason
+			return false
+		}
+		neverGiven := t.Input[r] && !t.IsFleeting(f)
 		return t.Purpose(r) == datalog.OccursHelper || t.Optional[r] || r == t.Program.Boot || neverGiven
 	})
 }

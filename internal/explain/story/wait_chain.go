@@ -17,6 +17,7 @@ type chain struct {
 	teller *teller
 	root   *[]Cause // those of the claim, or of the violation, from which the current path starts
 	shown  []*wait
+	faulty bool // the chain has reached a fault
 	linked map[*Step]bool
 	steps  map[*wait][]*Step // the steps that answer each shown wait
 }
@@ -41,9 +42,9 @@ func (t *teller) findWaits() {
 	if g := t.story.Shortfall; g != nil {
 		roots = append(roots, q.askBehind(g)...)
 	}
-	if slices.ContainsFunc(roots, c.hasReason) {
+	if slices.ContainsFunc(roots, c.leadsToReason) {
 		roots = slices.DeleteFunc(roots, func(w *wait) bool {
-			return !c.hasReason(w) && !slices.ContainsFunc(w.blocks, c.isRefused)
+			return !c.leadsToReason(w) && !slices.ContainsFunc(w.blocks, c.isRefused)
 		})
 	}
 	for _, w := range roots {
@@ -52,7 +53,7 @@ func (t *teller) findWaits() {
 	}
 	c.root = &t.story.Violated.Causes
 	for _, w := range q.askPost(t.story.Violated.Fact) {
-		if c.hasReason(w) || (roots == nil && t.story.Waits == nil) {
+		if c.leadsToReason(w) || (roots == nil && t.story.Waits == nil) {
 			c.show(w, nil)
 		}
 	}
@@ -73,10 +74,10 @@ func (c *chain) covering(w *wait) *wait {
 	return nil
 }
 
-func (c *chain) hasReason(w *wait) bool { return c.distance(w) < unreached }
+func (c *chain) leadsToReason(w *wait) bool { return c.distance(c.hasNewReason, w) < unreached }
 
-// distance returns the fewest blocks from any of some waits to a reason that the chain lacks.
-func (c *chain) distance(waits ...*wait) int {
+// distance returns the fewest blocks from any of some waits to a new one that passes a test.
+func (c *chain) distance(test func(*wait) bool, waits ...*wait) int {
 	seen := map[*wait]bool{}
 	for length := 0; len(waits) > 0; length++ {
 		var blocks []*block
@@ -84,7 +85,7 @@ func (c *chain) distance(waits ...*wait) int {
 			if seen[w] || c.covering(w) != nil {
 				continue
 			}
-			if slices.ContainsFunc(w.reasons, c.lacks) || w.underway != nil || slices.ContainsFunc(w.blocks, c.isReason) {
+			if test(w) {
 				return length
 			}
 			seen[w] = true
@@ -97,6 +98,15 @@ func (c *chain) distance(waits ...*wait) int {
 	}
 	return unreached
 }
+
+func (c *chain) hasNewReason(w *wait) bool {
+	return slices.ContainsFunc(w.reasons, c.lacks) || w.underway != nil || slices.ContainsFunc(w.blocks, c.isReason)
+}
+
+func hasFault(w *wait) bool { return slices.ContainsFunc(w.reasons, isFaulty) }
+
+// isFaulty reports whether a reason is a lost message or an erased tuple.
+func isFaulty(reason *Step) bool { return reason.Kind != Refusal }
 
 func (c *chain) lacks(s *Step) bool { return s != nil && !c.linked[s] }
 
@@ -117,7 +127,7 @@ func (c *chain) choose(w *wait) (list []*block) {
 	distances, least := map[*block]int{}, unreached-1
 	for _, b := range w.blocks {
 		if !c.isReason(b) && !slices.Contains(w.reasons, b.known) {
-			distances[b] = c.distance(b.next()...) + 1
+			distances[b] = c.distance(c.hasNewReason, b.next()...) + 1
 		}
 		least = min(least, distances[b])
 	}
@@ -152,7 +162,17 @@ func (c *chain) show(w *wait, asker *Step) {
 	}
 	c.shown = append(c.shown, w)
 	c.linkAll(asker, w.reasons)
-	blocks := c.choose(w)
+	chosen := c.choose(w)
+	c.showBlocks(w, chosen, asker)
+	// The nearest reason may be a refusal that is itself a symptom of a fault on another path.
+	for _, b := range w.blocks {
+		if !c.faulty && !slices.Contains(chosen, b) && c.distance(hasFault, b.next()...) < unreached {
+			c.showBlocks(w, []*block{b}, asker)
+		}
+	}
+}
+
+func (c *chain) showBlocks(w *wait, blocks []*block, asker *Step) {
 	askers := slices.Repeat([]*Step{asker}, len(blocks))
 	for i, b := range blocks {
 		s := b.final
@@ -177,7 +197,7 @@ func (c *chain) show(w *wait, asker *Step) {
 // continueFrom shows the questions of a block that lead to a reason, or else the first that has an answer.
 func (c *chain) continueFrom(b *block, asker *Step) {
 	next := slices.DeleteFunc(slices.Clone(b.next()), func(w *wait) bool {
-		return !c.hasReason(w) && len(w.reasons) == 0
+		return !c.leadsToReason(w) && len(w.reasons) == 0
 	})
 	// A refusal in the run is an answer, but leaves open why a blocking tuple is never deleted.
 	refusal := cmp.Or(b.known, b.final)
@@ -204,6 +224,7 @@ func (c *chain) link(asker, s *Step) {
 	causes := c.root
 	s.essential = true
 	c.linked[s] = true
+	c.faulty = c.faulty || isFaulty(s)
 	if asker != nil {
 		causes = &asker.Causes
 		if !slices.Contains(asker.Awaits, s) {
@@ -234,6 +255,12 @@ func (t *teller) waitStep(b *block) *Step {
 	s.Lasting, s.inRun = true, true
 	s.Underway = b.underway()
 	t.story.Waits = append(t.story.Waits, s)
+	// The rule could not fire even if it got past its guard, if the node has removed another premise.
+	for _, i := range b.attempt.Failed[1:] {
+		if l := b.attempt.Rule.Body[i]; l.Kind == datalog.Positive && t.Stored[l.Atom.Relation] {
+			t.readsOf(s).merge(t.lapsed(b.attempt.Atom(i)), Cause{Absence: true})
+		}
+	}
 	return s
 }
 

@@ -37,8 +37,8 @@ func (t *teller) erasures(pattern datalog.Fact) (list []*Step) {
 	return list
 }
 
-// lastRefused returns the steps in which the rule of a guard has the message that the guard lacks, and fails
-// at another premise. Only the last message of each sender counts.
+// lastRefused returns the steps in which the rule of a guard has the message that the guard lacks, to no
+// effect. Only the last message of each sender counts.
 func (t *teller) lastRefused(g *facts.Guard) (list []*Step) {
 	if !g.IsMissing() {
 		return nil
@@ -50,6 +50,9 @@ func (t *teller) lastRefused(g *facts.Guard) (list []*Step) {
 		}
 		seen[m.Node] = true
 		for _, s := range t.refusedIn[m] {
+			if t.isRoutine(s) {
+				continue
+			}
 			if s.Ignored || s.Tuple.Relation == t.Served[g.Attempt.Rule.Head.Relation] {
 				list = append(list, s)
 			}
@@ -62,7 +65,7 @@ func (t *teller) lastRefused(g *facts.Guard) (list []*Step) {
 // since which the node has refused.
 func (t *teller) firstLike(refusal *Step) *Step {
 	s := t.story.Representative(refusal)
-	if t.story.Look(s).Period > 0 {
+	if t.story.Look(s).Period > 0 || s.Guard == nil {
 		return s
 	}
 	for _, earlier := range t.setbacks[s.Tuple.Relation] {

@@ -181,6 +181,7 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 		own[at] = append(own[at], s)
 	}
 	for _, at := range places {
+		c.sortWaits(own[at])
 		for _, group := range c.words.Groups(own[at]) {
 			chips := c.chipsOf(group, steps)
 			chips[0].Last = chips[0].Last || slices.ContainsFunc(sent[at], func(m *story.Step) bool { return outdates(group, m) })

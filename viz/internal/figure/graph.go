@@ -106,9 +106,7 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	}
 	slices.SortStableFunc(boxes, func(a, b *vertex) int { return b.time - a.time })
 	for _, v := range boxes {
-		slices.SortStableFunc(v.steps, func(a, b *story.Step) int {
-			return slices.Index(c.words.Waits, a) - slices.Index(c.words.Waits, b)
-		})
+		c.sortWaits(v.steps)
 		if !root.reaches(v, nil) && slices.ContainsFunc(v.steps, c.needed) {
 			root.connect(edge{to: v, kind: absenceEdge})
 		}
@@ -144,6 +142,13 @@ func (c *canvas) timesOfWaits() map[*story.Step]int {
 		timeOf(s)
 	}
 	return times
+}
+
+// sortWaits moves the waits among some steps to the end, in the order of their chain.
+func (c *canvas) sortWaits(steps []*story.Step) {
+	slices.SortStableFunc(steps, func(a, b *story.Step) int {
+		return slices.Index(c.words.Waits, a) - slices.Index(c.words.Waits, b)
+	})
 }
 
 // isWait reports whether a box has waits, and so no other steps.
