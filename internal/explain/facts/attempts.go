@@ -206,7 +206,8 @@ func (h *History) Possible(b Binding) bool {
 		identity := l.Op == datalog.Equal || l.Op == datalog.NotEqual
 		constant := l.Left.Kind == datalog.Constant || l.Right.Kind == datalog.Constant
 		fixed := l.Left.Kind == datalog.Constant && l.Right.Kind == datalog.Constant
-		return !ok || fixed || h.wrongCase(b, i) || left.Type() == datalog.Text && (h.Nodes[left.Text()] > 0 || identity && constant)
+		return !ok || fixed || h.wrongCase(b, i) ||
+			left.Type() == datalog.Text && (h.Nodes[left.Text()] > 0 || identity && constant)
 	})
 }
 

@@ -131,7 +131,8 @@ func (h *History) Unkept(gone datalog.Fact) (Binding, bool) {
 		}
 	}
 	for _, b := range attempts {
-		if from := b.Atom(h.Copied(b.Rule)); h.Purpose(from.Relation) == datalog.StoredHelper && from.Relation != gone.Relation {
+		from := b.Atom(h.Copied(b.Rule))
+		if h.Purpose(from.Relation) == datalog.StoredHelper && from.Relation != gone.Relation {
 			return h.Unkept(from)
 		}
 	}

@@ -122,7 +122,8 @@ func (h *History) HasEffect(f eval.FactID, seen map[eval.FactID]bool) bool {
 			}
 			start := NewBinding(rule, h.Run.Time(f))
 			if Bind(l.Atom.Args, h.Run.Args(f), start.Vars) &&
-				slices.ContainsFunc(h.Attempts(start, 1), func(b Binding) bool { return slices.Contains(b.Failed, j) }) {
+				slices.ContainsFunc(h.Attempts(start, 1),
+					func(b Binding) bool { return slices.Contains(b.Failed, j) }) {
 				return true
 			}
 		}

@@ -157,7 +157,8 @@ func (g *Guard) Sides(text func(Variable) string) (left, right string) {
 func (h *History) operands(b Binding, name string) (list []eval.FactID) {
 	v := datalog.VarID(slices.Index(b.Rule.Vars, name))
 	for i, l := range b.Rule.Body {
-		if l.Kind != datalog.Positive || !slices.ContainsFunc(l.Atom.Args, func(t datalog.Term) bool { return IsVar(t, v) }) {
+		if l.Kind != datalog.Positive ||
+			!slices.ContainsFunc(l.Atom.Args, func(t datalog.Term) bool { return IsVar(t, v) }) {
 			continue
 		}
 		for _, p := range b.Premises {

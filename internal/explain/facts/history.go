@@ -49,7 +49,8 @@ func (h *History) Find(pattern datalog.Fact) (list []eval.FactID) {
 	if pattern.Time < 1 || pattern.Time > h.Run.EOT() {
 		return nil
 	}
-	if len(pattern.Args) == h.Program.Relations[pattern.Relation].Arity() && !slices.ContainsFunc(pattern.Args, IsAny) {
+	if len(pattern.Args) == h.Program.Relations[pattern.Relation].Arity() &&
+		!slices.ContainsFunc(pattern.Args, IsAny) {
 		if f, found := h.Run.Find(pattern.Relation, pattern.Time, pattern.Args); found {
 			return []eval.FactID{f}
 		}

@@ -12,7 +12,8 @@ import (
 // that its node does not have in that round. Such an entry is not a step of the run.
 func (h *History) IsUnoffered(f failure.Fault) bool {
 	in, ok := h.Program.InputOf(f)
-	if !ok || f.Kind != failure.Input && f.Kind != failure.Declared || h.Program.Relations[in.Relation].Choice == nil {
+	if !ok || f.Kind != failure.Input && f.Kind != failure.Declared ||
+		h.Program.Relations[in.Relation].Choice == nil {
 		return false
 	}
 	choice := h.Program.Relations[in.Relation].Choice

@@ -72,7 +72,8 @@ func (h *History) IsOtherBranch(fired, attempt Binding) bool {
 			if l.Op != failing.Op && slices.Equal(sides(fired.Rule, l), sides(attempt.Rule, failing)) {
 				return true
 			}
-		case l.Kind != datalog.Comparison && failing.Kind != datalog.Comparison && l.Atom.Relation == failing.Atom.Relation:
+		case l.Kind != datalog.Comparison && failing.Kind != datalog.Comparison &&
+			l.Atom.Relation == failing.Atom.Relation:
 			if l.Kind != failing.Kind && Agree(fired.Atom(i).Args, attempt.Atom(attempt.Failed[0]).Args) ||
 				l.Kind == datalog.Positive && failing.Kind == datalog.Positive && hasConstant(failing.Atom) &&
 					(hasConstant(l.Atom) || h.advances(fired, attempt.Atom(attempt.Failed[0]))) {
@@ -87,7 +88,8 @@ func (h *History) IsOtherBranch(fired, attempt Binding) bool {
 // line of that change has the old value already.
 func (h *History) advances(fired Binding, missing datalog.Fact) bool {
 	head, _ := h.Source(fired.Group())
-	return h.Program.Relations[missing.Relation].Key != nil && Covers(h.KeyPattern(missing), head) && h.changes(fired)
+	return h.Program.Relations[missing.Relation].Key != nil &&
+		Covers(h.KeyPattern(missing), head) && h.changes(fired)
 }
 
 func hasConstant(a datalog.Atom) bool {
@@ -98,7 +100,8 @@ func hasConstant(a datalog.Atom) bool {
 // through views.
 func (h *History) Keeps(b Binding) bool {
 	r, head := b.Rule, b.Head()
-	if r.Timing != datalog.Inductive || !h.IsSource(head.Relation) || !r.Pos.IsValid() || r.Generated() || !h.Has(head) ||
+	if r.Timing != datalog.Inductive || !h.IsSource(head.Relation) ||
+		!r.Pos.IsValid() || r.Generated() || !h.Has(head) ||
 		h.Copied(r) < 0 && h.carries(head.Relation) {
 		return false
 	}

@@ -37,7 +37,8 @@ func (s *Schema) Deletes(r *datalog.Rule) bool {
 // OnlySelects reports whether a helper picks among values that other premises supply.
 func (s *Schema) OnlySelects(r datalog.RelID) bool {
 	p := s.Purpose(r)
-	return p == datalog.OccursHelper || p == datalog.ChoiceHelper || p == datalog.GroupHelper || p == datalog.TimeoutHelper
+	return p == datalog.OccursHelper || p == datalog.ChoiceHelper ||
+		p == datalog.GroupHelper || p == datalog.TimeoutHelper
 }
 
 // IsPart reports whether the tuples of a relation travel as parts of another message.
@@ -164,7 +165,8 @@ func (s *Schema) IsMomentary(r datalog.RelID) bool {
 	if s.IsView(r) {
 		return !slices.ContainsFunc(s.Rules[r], func(rule *datalog.Rule) bool { return !s.needsEvent(rule) })
 	}
-	return s.isEvent(r) && !s.Stored[r] || r == s.Program.Boot || s.Purpose(r) == datalog.OccursHelper || s.Purpose(r).OfTimer()
+	return s.isEvent(r) && !s.Stored[r] || r == s.Program.Boot ||
+		s.Purpose(r) == datalog.OccursHelper || s.Purpose(r).OfTimer()
 }
 
 // withoutTimer drops a timer from the literals that fail, if it only fails because the others do.
@@ -222,7 +224,8 @@ func IsAdditive(r *datalog.Rule) bool {
 // Deciders returns a stored relation and the views that its rules read, negated or not.
 func (s *Schema) Deciders(stored datalog.RelID) []datalog.RelID {
 	list := []datalog.RelID{stored}
-	for rules := slices.Concat(s.Rules[stored], s.Writers(stored), s.Deleters(stored)); len(rules) > 0; rules = rules[1:] {
+	rules := slices.Concat(s.Rules[stored], s.Writers(stored), s.Deleters(stored))
+	for ; len(rules) > 0; rules = rules[1:] {
 		for _, l := range rules[0].Body {
 			if r := l.Atom.Relation; l.Kind != datalog.Comparison && s.IsView(r) && !slices.Contains(list, r) {
 				list = append(list, r)

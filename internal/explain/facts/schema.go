@@ -78,7 +78,8 @@ func NewSchema(p *datalog.Program) *Schema {
 	s.Optional = slices.Clone(s.Input)
 	s.Stable = make([]bool, n)
 	for i, r := range p.Relations {
-		if served := s.Served[i]; served != datalog.NoRelation && (r.Ghost || slices.Contains(p.Stable, datalog.RelID(i))) {
+		served := s.Served[i]
+		if served != datalog.NoRelation && (r.Ghost || slices.Contains(p.Stable, datalog.RelID(i))) {
 			s.Stable[served] = true
 		}
 	}

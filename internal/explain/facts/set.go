@@ -38,5 +38,7 @@ func (s *Set) Matches(pattern datalog.Fact) bool {
 	if !slices.ContainsFunc(pattern.Args, IsAny) {
 		return s.members[KeyOf(At(pattern, 0))]
 	}
-	return slices.ContainsFunc(s.all[pattern.Relation], func(member datalog.Fact) bool { return Covers(pattern, member) })
+	return slices.ContainsFunc(s.all[pattern.Relation], func(member datalog.Fact) bool {
+		return Covers(pattern, member)
+	})
 }

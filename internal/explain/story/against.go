@@ -66,7 +66,8 @@ func (s *Story) decideAt(c *comparison, tellers [2]*teller, start, end *facts.Tr
 		ending.ofInvariant(end.Fact) && ending.Observer[end.Binding.Rule.Head.Relation] {
 		return nil
 	}
-	d := &Decision{Node: ending.Location(end.Binding), Time: end.Binding.Time, Fixed: tellers[1].story, violating: s}
+	d := &Decision{Node: ending.Location(end.Binding), Time: end.Binding.Time,
+		Fixed: tellers[1].story, violating: s}
 	var own *Step // the last step on the trail, if it is in the deciding round
 	side := 0
 	for _, link := range append(start.Links(), end) {
@@ -102,7 +103,8 @@ func (s *Story) decideAt(c *comparison, tellers [2]*teller, start, end *facts.Tr
 		d.BugRefusal = cmp.Or(s.overrideAt(d.Node, d.Time), c.refusal(tellers, 1, d.Fix))
 	}
 	if queued && len(d.Fix) == 0 {
-		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.Next.Side, tellers[end.Next.Side].stepOn(end.Next)))
+		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.Next.Side,
+			tellers[end.Next.Side].stepOn(end.Next)))
 	}
 	return d
 }
@@ -128,7 +130,8 @@ func (t *teller) handledInstead(m *Step) *Step {
 			}
 			if s := t.triggerOf(t.Find(tuple)[0]); s != nil {
 				return &Step{
-					Kind: Handle, Node: m.To, Time: m.Arrives, Tuple: tuple, Trigger: cmp.Or(s.Trigger, s), Before: waiting,
+					Kind: Handle, Node: m.To, Time: m.Arrives, Tuple: tuple,
+					Trigger: cmp.Or(s.Trigger, s), Before: waiting,
 				}
 			}
 		}
@@ -219,7 +222,8 @@ func (c *comparison) triggers(tellers [2]*teller, d *Decision, end *facts.Trail)
 		if step.Kind == Gain && step.Time == d.Time { // a message that is stored at once
 			r.merge(tellers[end.Side].readsOf(step), cause)
 		}
-		current := step.Kind == Message && step.Arrives == d.Time || step.Time == d.Time && (step.Kind == Input || step.Kind == Handle)
+		current := step.Kind == Message && step.Arrives == d.Time ||
+			step.Time == d.Time && (step.Kind == Input || step.Kind == Handle)
 		if step.Kind == Handle {
 			step = step.Trigger
 		}

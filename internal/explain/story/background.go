@@ -60,7 +60,8 @@ func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
 	var noted facts.Set
 	note := func(f datalog.Fact, holds bool) {
 		f, r := facts.At(f, m.Time), f.Relation
-		state := t.IsSource(r) && (t.Stored[r] || t.Constant[r]) && !t.Program.BuiltIn(r) && !t.Program.Relations[r].Ghost
+		state := t.IsSource(r) && (t.Stored[r] || t.Constant[r]) &&
+			!t.Program.BuiltIn(r) && !t.Program.Relations[r].Ghost
 		if state && t.NodeOf(f) == m.Node && t.Has(f) == holds && !noted.Covers(f) {
 			noted.Add(f)
 			list = append(list, Claim{Fact: f, Holds: holds})

@@ -58,7 +58,9 @@ func (s *Story) FirstState(node string, omitted []string) (list []datalog.Fact) 
 	t := s.teller
 	for r := range datalog.RelID(len(t.Stored)) {
 		relation := t.Program.Relations[r]
-		inConflict := s.edit.State == nil && slices.ContainsFunc(s.Conflict, func(c Claim) bool { return c.Relation == r })
+		inConflict := s.edit.State == nil && slices.ContainsFunc(s.Conflict, func(c Claim) bool {
+			return c.Relation == r
+		})
 		if !t.Stored[r] || relation.Ghost || slices.Contains(omitted, relation.Name) ||
 			!slices.Contains(s.State, r) && !inConflict && !s.Requested(r) {
 			continue

@@ -48,7 +48,8 @@ func (t *teller) unfoldWait(f eval.FactID, seen map[eval.FactID]bool) {
 	if fact.Relation == t.Program.Crash {
 		t.unfold(f, seen)
 	}
-	if seen[f] || t.Constant[fact.Relation] && fact.Relation != t.story.Violated.Relation || t.Program.BuiltIn(fact.Relation) {
+	if seen[f] || t.Constant[fact.Relation] && fact.Relation != t.story.Violated.Relation ||
+		t.Program.BuiltIn(fact.Relation) {
 		return
 	}
 	seen[f] = true

@@ -25,7 +25,8 @@ var selectorSyntax = lazy.Regexp(`^(?:(.+):)?([^:@\s]+)(?:@(\d{1,9})(?:\.\.(\d{1
 func ParseSelector(text string) (Selector, error) {
 	m := selectorSyntax().FindStringSubmatch(text)
 	if m == nil {
-		return Selector{}, fmt.Errorf("%q: expected [NODE:]RELATION[@ROUND], such as vote, vote@3 or b:vote@3..5", text)
+		return Selector{},
+			fmt.Errorf("%q: expected [NODE:]RELATION[@ROUND], such as vote, vote@3 or b:vote@3..5", text)
 	}
 	s := Selector{Node: m[1], Relation: m[2]}
 	s.First, _ = strconv.Atoi(m[3]) // 0 if it is absent
@@ -129,7 +130,8 @@ func (s *Story) Named(sel Selector) (list []*Step) {
 		steps = append(steps, t.changesOf(r, last)...)
 	}
 	for _, step := range steps {
-		transient := step.Kind == Loss && !t.Stored[step.Tuple.Relation] && !t.Has(facts.At(step.Tuple, step.Tuple.Time-2))
+		transient := step.Kind == Loss && !t.Stored[step.Tuple.Relation] &&
+			!t.Has(facts.At(step.Tuple, step.Tuple.Time-2))
 		if sel.Matches(p, step) && step.Time <= last && !step.OnArrival && !transient {
 			list = append(list, step)
 		}

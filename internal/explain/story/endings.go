@@ -25,7 +25,8 @@ func (t *teller) findEndings() {
 func (t *teller) followTuple(s *Step, level int) {
 	for s.Kind == Gain {
 		s = t.ending(s)
-		if s == nil || t.story.look(s).Hidden || t.story.hides(s) || t.implied(s) || t.CrashedBefore(s.Node, s.Time) {
+		if s == nil || t.story.look(s).Hidden || t.story.hides(s) ||
+			t.implied(s) || t.CrashedBefore(s.Node, s.Time) {
 			return
 		}
 		if t.story.Outcome != nil && t.isUnreadExpiry(s) {

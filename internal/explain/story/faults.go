@@ -191,7 +191,8 @@ func (k *connection) passOther(link *facts.Trail, fact datalog.Fact) {
 	var s *Step
 	if before := k.teller.Find(facts.At(fact, fact.Time-1)); before != nil {
 		s = k.teller.loss(before[0])
-	} else if write, ok := k.ownBinding(link.End()); ok && k.teller.restart(fact) != nil && write.Time == fact.Time-1 {
+	} else if write, ok := k.ownBinding(link.End()); ok &&
+		k.teller.restart(fact) != nil && write.Time == fact.Time-1 {
 		s = k.teller.discarded(fact, write)
 	} else if _, removed := k.teller.Changed(fact); removed != nil && !k.Sides[1].Has(facts.At(fact, fact.Time-1)) {
 		s = k.teller.loss(k.teller.Find(removed[0])[0])
@@ -243,7 +244,8 @@ func (k *connection) addRequests(answer facts.Binding) {
 		found, _ := k.Across(1, k.Sides[1].Run.Fact(p))
 		for _, f := range found {
 			for _, c := range k.teller.read(f).causes {
-				if c.Kind == Message && c.Arrives == answer.Time && (k.affected == nil || c.Time <= k.affected.Time) {
+				if c.Kind == Message && c.Arrives == answer.Time &&
+					(k.affected == nil || c.Time <= k.affected.Time) {
 					k.teller.link(k.causes, Cause{Step: c.Step, Absence: true})
 					c.essential = true
 				}

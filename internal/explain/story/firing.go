@@ -95,7 +95,8 @@ func (s *Story) views(firings []firing) (list []Firing) {
 }
 
 func (s *Story) describe(f firing) Firing {
-	return Firing{Rule: f.bindings[0].Rule, Node: s.Index.NodeOf(f.tuple), Tuple: f.tuple, Causes: f.causes, source: f}
+	return Firing{Rule: f.bindings[0].Rule, Node: s.Index.NodeOf(f.tuple),
+		Tuple: f.tuple, Causes: f.causes, source: f}
 }
 
 // Premises writes the premises of a firing with values for their variables, or only the one that fails.

@@ -179,7 +179,8 @@ func (t *teller) followTerms(b facts.Binding, user *Step, terms ...datalog.Term)
 			return
 		}
 		for _, l := range b.Rule.Body {
-			if l.Kind == datalog.Comparison && l.Op == datalog.Equal && (facts.IsVar(l.Left, v) || facts.IsVar(l.Right, v)) {
+			if l.Kind == datalog.Comparison && l.Op == datalog.Equal &&
+				(facts.IsVar(l.Left, v) || facts.IsVar(l.Right, v)) {
 				l.Left.Variables(visit)
 				l.Right.Variables(visit)
 			}

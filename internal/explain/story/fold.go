@@ -125,7 +125,8 @@ func (s *Step) Counterpart(m *Moment, varies bool) *Step {
 	var similar *Step
 	for _, other := range m.Steps {
 		if other.Kind != s.Kind || other.To != s.To || other.Subject().Relation != s.Subject().Relation ||
-			other.Delivery.Copy != s.Delivery.Copy || other.Ignored && s.Ignored && other.Trigger.Node != s.Trigger.Node {
+			other.Delivery.Copy != s.Delivery.Copy ||
+			other.Ignored && s.Ignored && other.Trigger.Node != s.Trigger.Node {
 			continue
 		}
 		if slices.Equal(other.Subject().Args, s.Subject().Args) {
@@ -236,7 +237,8 @@ func (f *folder) foldSteps() {
 	for _, m := range f.story.Slice {
 		for _, s := range m.Steps {
 			for _, c := range s.Causes {
-				if f.story.look(s).Into == nil && c.Kind == Message && (c.Arrives == m.Time || s.Kind == Handle) && !f.teller.isRoutine(s) {
+				if f.story.look(s).Into == nil && c.Kind == Message &&
+					(c.Arrives == m.Time || s.Kind == Handle) && !f.teller.isRoutine(s) {
 					f.story.separate(c.Step)
 				}
 			}

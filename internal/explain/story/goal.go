@@ -26,7 +26,8 @@ func Reach(ctx context.Context, run *eval.Run, tuples []datalog.Fact) (*Story, e
 	t := newTeller(ctx, run)
 	s := t.story
 	s.Outcome = &Outcome{Tuples: tuples}
-	s.Violated = Claim{Fact: slices.MaxFunc(tuples, func(a, b datalog.Fact) int { return a.Time - b.Time }), Holds: true}
+	s.Violated = Claim{Fact: slices.MaxFunc(tuples,
+		func(a, b datalog.Fact) int { return a.Time - b.Time }), Holds: true}
 	seen := map[eval.FactID]bool{}
 	for _, tuple := range tuples {
 		t.unfold(t.Find(tuple)[0], seen)
@@ -89,7 +90,8 @@ func (t *teller) keepPhases() {
 	for _, m := range t.story.Steps {
 		like := func(s *Step) bool { return s.Kind == Message && s.Chain && s.Tuple.Relation == m.Tuple.Relation }
 		together := func(s *Step) bool { return like(s) && s.Time == m.Time }
-		if m.Kind == Message && (!slices.ContainsFunc(t.story.Steps, like) || slices.ContainsFunc(t.story.Steps, together)) {
+		if m.Kind == Message &&
+			(!slices.ContainsFunc(t.story.Steps, like) || slices.ContainsFunc(t.story.Steps, together)) {
 			m.Chain = true
 		}
 	}

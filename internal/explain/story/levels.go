@@ -52,13 +52,16 @@ func (t *teller) hideDetails() {
 		if s.IsChange() {
 			s.ballot = t.isBallot(s)
 			shown := !s.Initial() && !t.implied(s)
-			t.story.look(s).Hidden = !shown && !s.Conflict && !s.followsTimeout() || t.CrashedBefore(s.Node, s.Time) && !s.Conflict
+			t.story.look(s).Hidden = !shown && !s.Conflict && !s.followsTimeout() ||
+				t.CrashedBefore(s.Node, s.Time) && !s.Conflict
 		}
 		overtaken := func(m *Step) bool {
-			return m.Kind == Message && m != s.Trigger && m.To == s.Node && s.Trigger.Arrives <= m.Arrives && m.Arrives < s.Time
+			return m.Kind == Message && m != s.Trigger && m.To == s.Node &&
+				s.Trigger.Arrives <= m.Arrives && m.Arrives < s.Time
 		}
 		t.story.look(s).Hidden = t.story.look(s).Hidden || s.Node == "" ||
-			s.Kind == Handle && s.Faults == nil && !s.Conflict && !s.overtakes && !slices.ContainsFunc(t.story.Steps, overtaken)
+			s.Kind == Handle && s.Faults == nil && !s.Conflict && !s.overtakes &&
+				!slices.ContainsFunc(t.story.Steps, overtaken)
 		if s.IsChange() && !t.story.look(s).Hidden && !slices.Contains(t.story.State, s.Tuple.Relation) {
 			t.story.State = append(t.story.State, s.Tuple.Relation)
 		}
@@ -93,7 +96,8 @@ func (t *teller) assignLevels() {
 			level := max(s.Level, OnChain)
 			held := c.Late() && c.Arrives == s.Time // otherwise the step would seem to have no trigger
 			held = held || c.Kind == Timeout && c.Time == s.Time
-			if !t.story.look(s).Hidden && s.Kind != Handle && (!s.Conflict || c.weak) && !t.sameQuorum(c.Step, s) && !held {
+			if !t.story.look(s).Hidden && s.Kind != Handle && (!s.Conflict || c.weak) &&
+				!t.sameQuorum(c.Step, s) && !held {
 				level++
 			}
 			if level < c.Level {

@@ -31,7 +31,8 @@ func (f *folder) foldLoop() {
 			continue
 		}
 		turns, varies := f.turnsOf(m, loop.Period)
-		if end := f.byPlace[place{m.Node, last}]; end != nil && (last-m.Time)%loop.Period == 0 && end.begins(m, varies) {
+		if end := f.byPlace[place{m.Node, last}]; end != nil &&
+			(last-m.Time)%loop.Period == 0 && end.begins(m, varies) {
 			turns = append(turns, end)
 		}
 		f.turns[m] = turns[1:]

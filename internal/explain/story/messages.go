@@ -79,7 +79,8 @@ func (x *Index) indexMessages() {
 // the fault, but the scenario names only the first.
 func (x *Index) Ahead(m *Step) (first *Step) {
 	delay := m.Delivery.By
-	if delay == (failure.Fault{}) || delay.Kind != failure.Late && delay.Kind != failure.Hold || delay.Time >= m.Time {
+	if delay == (failure.Fault{}) || delay.Kind != failure.Late && delay.Kind != failure.Hold ||
+		delay.Time >= m.Time {
 		return nil
 	}
 	for _, other := range x.Messages {
@@ -95,7 +96,8 @@ func (x *Index) Ahead(m *Step) (first *Step) {
 func (x *Index) absorbChoice(m *Step) {
 	for _, f := range x.Run.Scenario {
 		in := x.events[f]
-		if in == nil || in.Kind != Input || in.Node != m.Node || in.Time != m.Time || !facts.Covers(in.Tuple, m.Tuple) {
+		if in == nil || in.Kind != Input || in.Node != m.Node || in.Time != m.Time ||
+			!facts.Covers(in.Tuple, m.Tuple) {
 			continue
 		}
 		supplied, _ := x.Program.InputOf(f)
@@ -266,7 +268,8 @@ func Anonymous(m *Step) datalog.Fact {
 func (s *Story) LastDelivered(wait *Step) *Step {
 	var last *Step
 	for _, m := range s.Index.Messages {
-		if wait.Lasting && m.Node == wait.Node && facts.Covers(wait.Tuple, m.Tuple) && (last == nil || m.Time > last.Time) {
+		if wait.Lasting && m.Node == wait.Node && facts.Covers(wait.Tuple, m.Tuple) &&
+			(last == nil || m.Time > last.Time) {
 			last = m
 		}
 	}

@@ -209,7 +209,8 @@ func (l *listing) listEvents() (list []event) {
 			continue
 		}
 		e := event{place: place{m.To, m.Arrives}, step: m}
-		if tuple := facts.At(m.Tuple, m.Arrives); !l.teller.Stored[tuple.Relation] || !l.teller.Has(facts.At(tuple, m.Arrives-1)) {
+		tuple := facts.At(m.Tuple, m.Arrives)
+		if !l.teller.Stored[tuple.Relation] || !l.teller.Has(facts.At(tuple, m.Arrives-1)) {
 			e.facts = l.teller.Find(tuple)
 		}
 		list = append(list, e)
@@ -217,7 +218,8 @@ func (l *listing) listEvents() (list []event) {
 	for r := range datalog.RelID(len(l.teller.Stored)) {
 		queued := l.teller.Sent[r] && l.teller.Program.QueueOf(r) != nil
 		timer := l.teller.Purpose(r) == datalog.TimeoutHelper && !l.teller.Program.Relations[r].Ghost
-		for time := 1; time <= l.last && (queued || l.teller.Input[r] || timer || r == l.teller.Program.Boot); time++ {
+		for time := 1; time <= l.last &&
+			(queued || l.teller.Input[r] || timer || r == l.teller.Program.Boot); time++ {
 			for _, f := range l.teller.TuplesAt(r, time) {
 				fact := l.teller.Run.Fact(f)
 				e := event{place: place{l.teller.NodeOf(fact), time}, facts: []eval.FactID{f}}

@@ -27,5 +27,7 @@ func (s *Story) Operations() (list []*linear.Operation) {
 
 // InConflict reports whether an operation is among those without a valid order.
 func (s *Story) InConflict(o *linear.Operation) bool {
-	return s.Order != nil && slices.ContainsFunc(s.Order.Operations, func(c *linear.Operation) bool { return c.Call.Equal(o.Call) })
+	return s.Order != nil && slices.ContainsFunc(s.Order.Operations, func(c *linear.Operation) bool {
+		return c.Call.Equal(o.Call)
+	})
 }

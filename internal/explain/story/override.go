@@ -44,7 +44,8 @@ func (x *Index) override(stored *Step, time int) *Step {
 	}
 	inserting, deleting := x.expand(next[0]), x.read(deletion)
 	inserts, deletes := inserting.eventsAt(round), deleting.eventsAt(time)
-	if slices.Equal(inserts, deletes) || slices.ContainsFunc(inserts, func(s *Step) bool { return slices.Contains(deletes, s) }) {
+	if slices.Equal(inserts, deletes) ||
+		slices.ContainsFunc(inserts, func(s *Step) bool { return slices.Contains(deletes, s) }) {
 		return nil
 	}
 	s, _ := x.step(Still, facts.At(stored.Tuple, round))

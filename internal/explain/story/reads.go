@@ -101,14 +101,17 @@ func (x *Index) expand(f eval.FactID) *reads {
 			x.readBinding(one, b)
 		}
 		if i >= len(d.Winners) { // name only the messages that lost; old values of a maximum are no news
-			one.causes = slices.DeleteFunc(one.causes, func(c Cause) bool { return c.Kind != Message && !c.OnArrival })
+			one.causes = slices.DeleteFunc(one.causes, func(c Cause) bool {
+				return c.Kind != Message && !c.OnArrival
+			})
 		}
 		r.merge(one, Cause{weak: i >= len(d.Winners)})
 	}
 	if d.Rule.Timing != datalog.Asynchronous {
 		x.noteFiring(r, fact, d.Winners)
 	}
-	if x.Purpose(fact.Relation) == datalog.OutboxHelper && d.Rule.Timing == datalog.Inductive && x.Copied(d.Rule) < 0 {
+	if x.Purpose(fact.Relation) == datalog.OutboxHelper &&
+		d.Rule.Timing == datalog.Inductive && x.Copied(d.Rule) < 0 {
 		return x.preparing(fact, d.Winners[0], r)
 	}
 	if !x.IsSource(fact.Relation) {
@@ -179,7 +182,8 @@ func (x *Index) observedFailure(f datalog.Fact) *Step {
 	}
 	for _, fault := range x.Run.Scenario {
 		begins := f.Relation != x.Program.Boot && fault.Time == time
-		if fault.Kind.OfNode() && fault.Node == node && (begins || f.Relation == x.Program.Boot && fault.Until == f.Time) {
+		if fault.Kind.OfNode() && fault.Node == node &&
+			(begins || f.Relation == x.Program.Boot && fault.Until == f.Time) {
 			return x.events[fault]
 		}
 	}

@@ -76,7 +76,8 @@ func (x *Index) refusalsIn(r facts.Reaction, e event) (list []*Step) {
 			continue
 		}
 		i := slices.IndexFunc(list, func(s *Step) bool {
-			return s.Tuple.Equal(head) && s.Guard.Keeps == g.Keeps && len(s.Guard.Attempt.Failed) == 1 && x.refuses(s)
+			return s.Tuple.Equal(head) && s.Guard.Keeps == g.Keeps &&
+				len(s.Guard.Attempt.Failed) == 1 && x.refuses(s)
 		})
 		if s := x.refusal(e.node, head, g, e.step); i >= 0 && len(b.Failed) == 1 && x.refuses(s) {
 			list[i].Others = append(list[i].Others, g)

@@ -20,7 +20,9 @@ func (t *teller) reduce() {
 	s := t.story
 	quiet := t.withoutIdleRemarks()
 	s.Omitted = 0
-	same := func(a, b *Moment) bool { return slices.Equal(a.Steps, b.Steps) && slices.Equal(a.Received, b.Received) }
+	same := func(a, b *Moment) bool {
+		return slices.Equal(a.Steps, b.Steps) && slices.Equal(a.Received, b.Received)
+	}
 	if !slices.EqualFunc(quiet, s.Slice, same) {
 		t.fold(quiet)
 	}

@@ -186,7 +186,8 @@ func (s *Step) Deletes() bool {
 // ErasedBy returns the outage that causes a Loss, or nil.
 func (s *Step) ErasedBy() *Step {
 	for _, c := range s.Causes {
-		if s.Kind == Loss && c.Kind == Fault && c.Faults[0].Kind == failure.Outage && c.Node == s.Node && c.Time == s.Time {
+		if s.Kind == Loss && c.Kind == Fault && c.Faults[0].Kind == failure.Outage &&
+			c.Node == s.Node && c.Time == s.Time {
 			return c.Step
 		}
 	}

@@ -231,7 +231,9 @@ func (t *teller) lastingGuard(b facts.Binding) *facts.Guard {
 	if g := t.PassedOver(b, 0); g != nil {
 		return g
 	}
-	return t.DeepGuard(b, b.Failed[0], 0, func(g *facts.Guard) bool { return !t.AwaitsEvent(g) || t.Sent[g.Tuple.Relation] })
+	return t.DeepGuard(b, b.Failed[0], 0, func(g *facts.Guard) bool {
+		return !t.AwaitsEvent(g) || t.Sent[g.Tuple.Relation]
+	})
 }
 
 // refusalInLoop returns the step of the loop in which a node fails at a guard, or nil.

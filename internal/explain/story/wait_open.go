@@ -15,13 +15,16 @@ func (t *teller) underway(pattern datalog.Fact) *Step {
 		return nil
 	}
 	for _, m := range slices.Backward(t.Messages) {
-		if m.Time > last || m.Delivery.Lost || m.Delivery.Copy || !facts.Covers(pattern, m.Tuple) || t.CrashedBefore(m.To, last+1) {
+		if m.Time > last || m.Delivery.Lost || m.Delivery.Copy ||
+			!facts.Covers(pattern, m.Tuple) || t.CrashedBefore(m.To, last+1) {
 			continue
 		}
 		if t.Has(facts.At(m.Tuple, last)) { // the receiver has an equal message
 			continue
 		}
-		queued := slices.ContainsFunc(t.Deferred(facts.At(m.Tuple, last)), func(f datalog.Fact) bool { return facts.Covers(f, m.Tuple) })
+		queued := slices.ContainsFunc(t.Deferred(facts.At(m.Tuple, last)), func(f datalog.Fact) bool {
+			return facts.Covers(f, m.Tuple)
+		})
 		if m.Delivery.AfterEnd || m.Arrives > last || queued {
 			return m
 		}
@@ -41,7 +44,8 @@ func (t *teller) sentLast(pattern datalog.Fact) *Step {
 		for _, b := range t.Attempts(start, 0) {
 			tuple, _ := t.Source(b.Group())
 			from, to := t.Location(b), t.NodeOf(tuple)
-			if facts.Covers(pattern, tuple) && !t.Has(facts.At(tuple, last)) && !t.CrashedBefore(from, last+1) && !t.CrashedBefore(to, last+1) {
+			if facts.Covers(pattern, tuple) && !t.Has(facts.At(tuple, last)) &&
+				!t.CrashedBefore(from, last+1) && !t.CrashedBefore(to, last+1) {
 				return &Step{Kind: Message, Node: from, To: to, Time: last, Tuple: tuple, Arrives: last + 1}
 			}
 		}

@@ -69,7 +69,8 @@ func (t *teller) firstLike(refusal *Step) *Step {
 		return s
 	}
 	for _, earlier := range t.setbacks[s.Tuple.Relation] {
-		equal := earlier.Node == s.Node && earlier.Guard.Key() == s.Guard.Key() && slices.Equal(earlier.Tuple.Args, s.Tuple.Args)
+		equal := earlier.Node == s.Node && earlier.Guard.Key() == s.Guard.Key() &&
+			slices.Equal(earlier.Tuple.Args, s.Tuple.Args)
 		if equal && earlier.Time < s.Time && !t.isOvercome(earlier) {
 			return t.story.Representative(earlier)
 		}

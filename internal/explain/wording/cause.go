@@ -38,7 +38,8 @@ func Cause(s *story.Story, violation string, page *Page) {
 	}
 	for i, l := range lines {
 		if i == loopAt {
-			page.Line(fmt.Sprintf("Loop: the following steps repeat %s until time %d.", Every(s.Loop.Period), s.Violated.Time))
+			page.Line(fmt.Sprintf("Loop: the following steps repeat %s until time %d.",
+				Every(s.Loop.Period), s.Violated.Time))
 		}
 		if l.likewise != nil {
 			l.clauses = append(l.clauses, Phrase{Text: "likewise " + numeral.And(l.likewise)})
@@ -52,7 +53,8 @@ func Cause(s *story.Story, violation string, page *Page) {
 	head := fmt.Sprintf("time %d  ", s.Violated.Time)
 	page.write(head, len(head)+2, Phrase{Text: "violation: " + violation, emphasis: Conflict})
 	if s.Omitted > 0 {
-		page.Line("(" + numeral.Count(s.Omitted, "other step") + " omitted; molly verify --verbose and molly run show the whole run)")
+		page.Line("(" + numeral.Count(s.Omitted, "other step") +
+			" omitted; molly verify --verbose and molly run show the whole run)")
 	}
 }
 

@@ -55,7 +55,8 @@ func (w Labeler) Columns(steps []*story.Step, inCells bool) (list []string) {
 		}
 	}
 	for _, c := range w.Conflict {
-		if !slices.ContainsFunc(c.Args[1:], facts.IsAny) && (facts.IsAny(c.Args[0]) || w.Index.NodeOf(c.Fact) != "") {
+		if !slices.ContainsFunc(c.Args[1:], facts.IsAny) &&
+			(facts.IsAny(c.Args[0]) || w.Index.NodeOf(c.Fact) != "") {
 			add(c.Relation, false)
 		}
 	}

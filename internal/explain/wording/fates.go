@@ -50,7 +50,8 @@ func (n *narrator) addEffect(p *Phrase, steps []*story.Step) {
 		if !ok {
 			continue
 		}
-		if effects != nil && (c.Time != effects[0].Time || !facts.Covers(facts.Unlocated(effects[0].Fact), c.Fact)) {
+		if effects != nil &&
+			(c.Time != effects[0].Time || !facts.Covers(facts.Unlocated(effects[0].Fact), c.Fact)) {
 			return
 		}
 		effects, nodes = append(effects, c), append(nodes, n.prose.Index.NodeOf(c.Fact))
@@ -72,7 +73,8 @@ func (n *narrator) addEffect(p *Phrase, steps []*story.Step) {
 		return
 	}
 	n.effect = story.Claim{Fact: tuple}
-	p.Text += fmt.Sprintf(", so %s %s %s at time %d", numeral.And(nodes), verb, n.prose.tuple(tuple, nodes[0]), tuple.Time)
+	p.Text += fmt.Sprintf(", so %s %s %s at time %d", numeral.And(nodes),
+		verb, n.prose.tuple(tuple, nodes[0]), tuple.Time)
 }
 
 // lacking returns the first stored tuple that is absent because of the fault of a step, unless a

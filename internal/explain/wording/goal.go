@@ -106,7 +106,8 @@ func (w Labeler) cutMessage(f failure.Fault) string {
 		if !ok || m.Sent != f.Time || deliveries == nil || !slices.Contains(deliveries[0].Faults(), f) {
 			continue
 		}
-		message := fmt.Sprintf("%s %s→%s\u00a0@%d", w.Payload(tuple), w.Name(m.From.Text()), w.Name(m.To.Text()), f.Time)
+		message := fmt.Sprintf("%s %s→%s\u00a0@%d", w.Payload(tuple),
+			w.Name(m.From.Text()), w.Name(m.To.Text()), f.Time)
 		if f.Kind == failure.Lose {
 			return "loss of " + message
 		}

@@ -268,7 +268,8 @@ func (w Labeler) Violation() string {
 		claims = append(claims, w.Guard(w.Shortfall, ""))
 	}
 	if w.Missed {
-		return fmt.Sprint(w.Word("Goal not reached in round\u00a0", "× @"), w.Violated.Time) + ": " + strings.Join(claims, ", ")
+		return fmt.Sprint(w.Word("Goal not reached in round\u00a0", "× @"), w.Violated.Time) +
+			": " + strings.Join(claims, ", ")
 	}
 	round := ""
 	if w.Violated.Holds && w.Transient == nil { // the other violations are at the end of the run
@@ -282,7 +283,8 @@ func (w Labeler) claims(list []story.Claim) []string {
 	var claims []string
 	for i, c := range list {
 		text, nodes := w.claim(c)
-		if slices.ContainsFunc(list[:i], func(d story.Claim) bool { other, _ := w.claim(d); return other == text }) {
+		if slices.ContainsFunc(list[:i],
+			func(d story.Claim) bool { other, _ := w.claim(d); return other == text }) {
 			continue
 		}
 		for _, d := range list[i+1:] {
@@ -323,7 +325,8 @@ func (w Labeler) invariant() string {
 		return w.Word(" of", "") + " “" + w.Run.Program().FormatTransient(t) + "”"
 	}
 	for _, property := range w.Run.Program().Invariants() {
-		if property.Named() && (property.Kind == datalog.NeverProperty) == w.Violated.Holds && property.Has(w.Violated.Args) {
+		if property.Named() && (property.Kind == datalog.NeverProperty) == w.Violated.Holds &&
+			property.Has(w.Violated.Args) {
 			if w.Violated.Holds {
 				return " “" + property.Name + "”"
 			}
@@ -357,7 +360,8 @@ func (w Labeler) Groups(steps []*story.Step) (groups [][]*story.Step) {
 	for _, s := range steps {
 		i := slices.IndexFunc(groups, func(g []*story.Step) bool {
 			first := g[0]
-			if w.IsMarked(first) != w.IsMarked(s) || first.Conflict != s.Conflict || w.repetition(first) != w.repetition(s) {
+			if w.IsMarked(first) != w.IsMarked(s) || first.Conflict != s.Conflict ||
+				w.repetition(first) != w.repetition(s) {
 				return false
 			}
 			if s.Kind == story.Message {
@@ -367,7 +371,8 @@ func (w Labeler) Groups(steps []*story.Step) (groups [][]*story.Step) {
 			if s.Ignored && first.Ignored {
 				return w.reason(first) == w.reason(s)
 			}
-			if s.Old != nil && slices.ContainsFunc(g, func(old *story.Step) bool { return old.Tuple.Equal(*s.Old) }) {
+			if s.Old != nil &&
+				slices.ContainsFunc(g, func(old *story.Step) bool { return old.Tuple.Equal(*s.Old) }) {
 				return false // one line would suggest that both values hold
 			}
 			return s.IsChange() && first.IsChange() && first.Tuple.Relation == s.Tuple.Relation && s.Counts == nil
@@ -422,7 +427,8 @@ func (w Labeler) Fate(s *story.Step) string {
 func (w Labeler) repetition(s *story.Step) string {
 	switch {
 	case !w.Charted && w.Look(s).Period > 0 && !w.Look(s).Varies:
-		return w.Word(" (loop: "+Every(w.Look(s).Period)+")", fmt.Sprintf(" (@%d, %d, …)", s.Time, s.Time+w.Look(s).Period))
+		return w.Word(" (loop: "+Every(w.Look(s).Period)+")",
+			fmt.Sprintf(" (@%d, %d, …)", s.Time, s.Time+w.Look(s).Period))
 	case !w.Charted || len(w.Look(s).Again) == 0 || s.Delivery.Lost:
 		return ""
 	case w.Look(s).Varies:

@@ -61,7 +61,8 @@ func (w Labeler) Changes(steps []*story.Step) string {
 			text = w.Word("loses the write of ", "−") + text
 		} else if s.Kind == story.Loss {
 			text = "−" + w.Tuple(s.Tuple, s.Node)
-			if slices.ContainsFunc(steps, func(g *story.Step) bool { return g.Kind == story.Gain && facts.Covers(g.Tuple, s.Tuple) }) {
+			if slices.ContainsFunc(steps,
+				func(g *story.Step) bool { return g.Kind == story.Gain && facts.Covers(g.Tuple, s.Tuple) }) {
 				text = w.Word("then ", "") + text
 			}
 		} else if w.needsOld(s) {
@@ -95,7 +96,8 @@ func (w Labeler) needsOld(s *story.Step) bool {
 	if _, values := w.keyed(s.Tuple); values == nil {
 		return true
 	}
-	return !w.Charted && (w.IsMarked(s) || s.Conflict || len([]rune(w.replacement(*s.Old, s.Tuple))) <= longestReplacement)
+	return !w.Charted &&
+		(w.IsMarked(s) || s.Conflict || len([]rune(w.replacement(*s.Old, s.Tuple))) <= longestReplacement)
 }
 
 // Stored writes a stored tuple of a node. That of a keyed relation reads "name(key): values".
@@ -104,7 +106,8 @@ func (w Labeler) Stored(f datalog.Fact, node string) string {
 	if _, ok := w.template(f.Relation); ok || values == nil || f.Args[0] != datalog.String(node) {
 		return w.Tuple(f, node)
 	}
-	return key + ": " + w.columnValues(f.Relation, values, func(column int) string { return w.value(f.Args[column]) })
+	return key + ": " +
+		w.columnValues(f.Relation, values, func(column int) string { return w.value(f.Args[column]) })
 }
 
 // keyed writes the name and key of a tuple, and lists its other columns. It has none if the relation has no key.

@@ -145,7 +145,8 @@ func (n *narrator) act(steps []*story.Step) {
 		}
 		if s.Kind == story.Fault {
 			p.Faults = s.Faults
-			if slices.ContainsFunc(n.moment.Steps, (*story.Step).DiesWithSender) && s.Faults[0].Kind == failure.Crash {
+			if slices.ContainsFunc(n.moment.Steps, (*story.Step).DiesWithSender) &&
+				s.Faults[0].Kind == failure.Crash {
 				p.Text += " before its messages leave"
 			}
 			n.addEffect(&p, group)

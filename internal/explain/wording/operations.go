@@ -20,7 +20,8 @@ func (p Prose) Unordered() string {
 		if o.Return != nil {
 			text += fmt.Sprint(" to ", o.Return.Time)
 		}
-		times, timeWidth, clientWidth = append(times, text), max(timeWidth, len(text)), max(clientWidth, len(o.Client))
+		times, timeWidth, clientWidth = append(times, text), max(timeWidth, len(text)),
+			max(clientWidth, len(o.Client))
 	}
 	var b strings.Builder
 	b.WriteString("These operations have no valid order:\n")

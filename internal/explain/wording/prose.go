@@ -260,7 +260,8 @@ func (p Prose) refusal(s *story.Step) string {
 	}
 	for _, other := range s.Others {
 		implies := func(g *facts.Guard) bool {
-			return g.IsMissing() && other.IsMissing() && facts.Covers(g.Tuple, other.Tuple) && !g.Tuple.Equal(other.Tuple)
+			return g.IsMissing() && other.IsMissing() && facts.Covers(g.Tuple, other.Tuple) &&
+				!g.Tuple.Equal(other.Tuple)
 		}
 		if !p.Short || !slices.ContainsFunc(s.Others, implies) {
 			text += ", and " + p.guard(other, s.Node)
@@ -284,7 +285,8 @@ func (p Prose) verb(refusal *story.Step) string {
 		return "change"
 	case p.Index.Deletes(rule), refusal.Guard.Keeps:
 		return "delete"
-	case rule.Timing == datalog.Asynchronous, p.Index.Sent[refusal.Tuple.Relation] && (remote || !p.IsStored(refusal.Tuple.Relation)):
+	case rule.Timing == datalog.Asynchronous,
+		p.Index.Sent[refusal.Tuple.Relation] && (remote || !p.IsStored(refusal.Tuple.Relation)):
 		return "send"
 	case p.Index.Stored[refusal.Tuple.Relation]:
 		return "store"

@@ -28,7 +28,8 @@ var placeholder = lazy.Regexp(`\{\{|\}\}|\{[^{}]*\}|[{}]`)
 // a label without braces, which only replaces the name.
 func ParseTemplate(p *datalog.Program, relation datalog.RelID, label string) (*Template, error) {
 	parts, err := latex.Split(label)
-	if err != nil || !slices.ContainsFunc(parts, func(x latex.Part) bool { return !x.Math && strings.Contains(x.Text, "{") }) {
+	if err != nil || !slices.ContainsFunc(parts,
+		func(x latex.Part) bool { return !x.Math && strings.Contains(x.Text, "{") }) {
 		return nil, err
 	}
 	names := facts.NewSchema(p).ColumnNames(relation)
@@ -106,7 +107,8 @@ func (w Labeler) call(f datalog.Fact, columns []int) string {
 	for _, column := range columns {
 		args = append(args, f.Args[column])
 		if !facts.IsAny(f.Args[column]) && w.namesColumns(f.Relation, columns) {
-			named = append(named, w.Run.Program().Relations[f.Relation].Columns[column]+"\u00a0"+w.value(f.Args[column]))
+			named = append(named,
+				w.Run.Program().Relations[f.Relation].Columns[column]+"\u00a0"+w.value(f.Args[column]))
 		}
 	}
 	if !slices.ContainsFunc(args, func(v datalog.Value) bool { return !facts.IsAny(v) }) {
