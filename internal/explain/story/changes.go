@@ -26,6 +26,12 @@ func (x *Index) findGain(f eval.FactID) *Step {
 			break
 		}
 	}
+	return x.gainAt(f)
+}
+
+// gainAt returns the step that derives a fact in its own round, whether or not it held before.
+func (x *Index) gainAt(f eval.FactID) *Step {
+	fact := x.Run.Fact(f)
 	s, fresh := x.step(Gain, fact)
 	if !fresh {
 		return s

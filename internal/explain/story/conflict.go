@@ -268,7 +268,11 @@ func (t *teller) explainPresence(c *Claim) {
 		}
 		return
 	}
-	s := t.gain(f)
+	gain := t.gain
+	if t.story.Violated.Relation == t.Program.Never && t.isReaction(f) {
+		gain = t.gainAt // the reaction to an earlier, equal event did no harm
+	}
+	s := gain(f)
 	t.link(&c.Causes, Cause{Step: s})
 	s.Conflict, s.essential = true, true
 	counts := slices.DeleteFunc(slices.Clone(t.readsOf(s).counts), s.Tuple.Equal)
@@ -294,4 +298,13 @@ func (t *teller) linkGain(loss *Step) {
 	if held := t.Find(facts.At(loss.Tuple, loss.Tuple.Time-1)); held != nil && t.Stored[loss.Tuple.Relation] {
 		t.link(&loss.Causes, Cause{Step: t.gain(held[0]), weak: true})
 	}
+}
+
+// isReaction reports whether a fact is a view that a message or an input of its own round derives.
+func (t *teller) isReaction(f eval.FactID) bool {
+	return t.IsView(t.Run.Relation(f)) && slices.ContainsFunc(t.expand(f).causes, func(c Cause) bool {
+		arrives := c.Kind == Message && c.Arrives == t.Run.Time(f)
+		occurs := (c.Kind == Handle || c.Kind == Input) && c.Time == t.Run.Time(f)
+		return (arrives || occurs) && !c.weak && !c.Absence
+	})
 }

@@ -47,6 +47,14 @@ func TestDerivationHasOnlyCauses(t *testing.T) {
 	checkSteps(t, s, s.All(), "a:ping@1 b:logged@2 b:seen@2 a:ping@2")
 }
 
+func TestConflictHasTheLastOfEqualReactions(t *testing.T) {
+	const spec = pings + `
+		applies(N) :- ping(N);
+		never("twice") :- applies(N), seen(N);`
+	s := tell(t, runs.Of(t, spec, "a,b", 3), "never twice")
+	checkSteps(t, s, s.Steps, "a:ping@1 b:seen@2 a:ping@2 b:applies@3")
+}
+
 func TestRepeatedStepsFold(t *testing.T) {
 	s := tell(t, runs.Of(t, pings, "a,b", 5), "never seen")
 	checkSteps(t, s, s.Look(s.Steps[0]).Again, "a:ping@2 a:ping@3 a:ping@4")
