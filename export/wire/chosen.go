@@ -20,8 +20,6 @@ type Reach struct {
 	// for a violation that is checked at EOT, a much later time at which the scenario still has one
 	Lasts   int    `json:"still_violated_at,omitempty"`
 	Command string `json:"command,omitempty"` // with --look-further, the command that shows the counterexample
-	// the positions of the rules that fire in a random run, but cannot within the certified bounds
-	OutOfReach []string `json:"out_of_reach,omitempty"`
 }
 
 // NewReach converts the result of a search without bounds, which may be nil.
@@ -34,9 +32,6 @@ func NewReach(a *decide.Answer) *Reach {
 		out.Answer, out.Recovery = string(prove.Proved), &a.Proof.Recovery
 	} else if v != nil && v.Kind != verify.Unknown {
 		out.Answer, out.Spec = string(v.Kind), new(NewSpec(v.Spec, v.Nodes))
-	}
-	for _, r := range a.OutOfReach {
-		out.OutOfReach = append(out.OutOfReach, r.Pos.Short())
 	}
 	return out
 }

@@ -131,6 +131,9 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out.Chosen = wire.NewReach(r.Choice)
 	if r.Choice != nil {
 		out.Proved = r.Choice.Safe
+		for _, rule := range r.Choice.OutOfReach {
+			out.OutOfReach = append(out.OutOfReach, rule.Pos.Short())
+		}
 	}
 	if r.Choice != nil && r.Choice.Unresolved != nil {
 		run := verify.Judged{Scenario: r.Choice.Unresolved.Scenario, Violated: r.Choice.Unresolved.Violated}
