@@ -168,7 +168,7 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	for _, l := range f.labels() {
 		t.WarnMath(l.option, l.text, targets)
 	}
-	t.WarnTall(picture, f.figure.Height, func() []cli.Remedy {
+	t.WarnTall(picture, f.figure.Style(c), f.figure.Height, func() []cli.Remedy {
 		return f.remedies(picture, how, e.Spec.EOT, func(how molly.Picture) *scene.Scene {
 			other, _ := f.picture(ctx, e.Question, scenario, how, goals) // a remedy that fails is not proposed
 			return other
@@ -325,7 +325,7 @@ func (e *session) drawAgainst(ctx context.Context, f *cli.DrawFlag, found *failu
 	if err != nil {
 		return err
 	}
-	e.WarnTall(picture, f.Height, func() []cli.Remedy {
+	e.WarnTall(picture, f.Style(), f.Height, func() []cli.Remedy {
 		return cli.WidthRemedies(f.Style(), func(style scene.Style) *scene.Scene {
 			other, _ := draw(style) // a remedy that fails is not proposed
 			return other

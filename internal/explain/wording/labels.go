@@ -140,8 +140,8 @@ func (w Labeler) refusal(group []*story.Step) string {
 	s := group[0]
 	var messages []string
 	for _, other := range group {
-		if other.Ignored && !slices.Contains(messages, w.Payload(other.Trigger.Tuple)) {
-			messages = append(messages, w.Payload(other.Trigger.Tuple)+w.more(other))
+		if other.Ignored && !slices.Contains(messages, w.ignored(other, group)) {
+			messages = append(messages, w.ignored(other, group)+w.more(other))
 		}
 	}
 	text := strings.Join(messages, ", ")
@@ -163,6 +163,21 @@ func (w Labeler) refusal(group []*story.Step) string {
 		text += w.more(s)
 	}
 	return text + w.repetition(s) + w.reason(s)
+}
+
+// ignored names the message of a refusal, with its sender if the group does not cover an equal one that
+// arrives with it.
+func (w Labeler) ignored(s *story.Step, group []*story.Step) string {
+	message, text := s.Trigger, w.Payload(s.Trigger.Tuple)
+	isTwin := func(m *story.Step) bool {
+		together := m.To == message.To && m.Arrives == message.Arrives && m.Node != message.Node && !m.Lost()
+		return together && w.Payload(m.Tuple) == text &&
+			!slices.ContainsFunc(group, func(other *story.Step) bool { return other.Trigger == m })
+	}
+	if message.Kind == story.Message && slices.ContainsFunc(w.Index.Messages, isTwin) {
+		text += w.Word(" from\u00a0", " ←\u00a0") + w.Name(message.Node)
+	}
+	return text
 }
 
 // reason writes the guard of a refusal after a colon, or returns "".

@@ -103,3 +103,15 @@ func TestReasonIsGivenOnce(t *testing.T) {
 		t.Errorf("no line ends with %q:\n%s", want, page)
 	}
 }
+
+func TestIgnoredMessageNamesItsSenderBesideAnEqualOne(t *testing.T) {
+	s := tell(t, runs.Of(t, `persistent allowed, inside;
+		allowed("c", "a")@1; wants("a")@1; wants("b")@1;
+		knock("c", N)@async :- wants(N);
+		inside(C, N)@next :- knock(C, N), allowed(C, N);
+		never("entered") :- inside(_, _);`, "a,b,c", 3), "never entered")
+	lines := strings.Join(wording.Labeler{Story: s}.Lines(s.All()), "\n")
+	if !strings.Contains(lines, "knock from\u00a0b") {
+		t.Errorf("the ignored message has no sender:\n%s", lines)
+	}
+}

@@ -15,6 +15,7 @@ const heightUsage = "fit the figure to this height if possible, such as 150mm; o
 const (
 	millimetre = 72 / 25.4
 	twoColumns = 178 * millimetre
+	pageHeight = 250 * millimetre
 )
 
 // Remedy is a flag that may make a figure lower.
@@ -49,8 +50,14 @@ func WidthRemedies(style scene.Style, draw func(scene.Style) *scene.Scene) []Rem
 }
 
 // WarnTall warns if a figure exceeds --height. It tries the remedies, and names those with which the
-// figure fits, or else the best one.
-func (t *Tool) WarnTall(figure *scene.Scene, limit flagvalue.Length, remedies func() []Remedy) {
+// figure fits, or else the best one. Without that flag, it notes a figure for print that exceeds a page.
+func (t *Tool) WarnTall(figure *scene.Scene, style scene.Style, limit flagvalue.Length, remedies func() []Remedy) {
+	if limit.Points <= 0 && style.Width > 0 && figure.H > pageHeight {
+		note := dedalus.Warned("tall-figure", "the figure is %.0fmm tall, more than a page; "+
+			"with --height, Molly tries the flags that reduce it", math.Ceil(figure.H/millimetre))
+		note.Severity = dedalus.Info // the user has set no limit, so --werror passes
+		t.Show(dedalus.Diagnostics{note})
+	}
 	fits := func(s *scene.Scene) bool { return s.H <= limit.Points+0.01 }
 	if limit.Points <= 0 || fits(figure) {
 		return

@@ -172,7 +172,7 @@ func (s *Set) drawTrace(c *cobra.Command, f *traceFlags, content func() viz.Trac
 	style := f.figure.Style(c)
 	figure := draw(style)
 	s.WarnMath("--title", f.figure.Title, files)
-	s.WarnTall(figure, f.figure.Height, func() []cli.Remedy {
+	s.WarnTall(figure, style, f.figure.Height, func() []cli.Remedy {
 		return cli.StyleRemedies(style, figure, f.figure.Height.Points, draw)
 	})
 	return s.WriteFigure(figure, &f.figure, files, "")
