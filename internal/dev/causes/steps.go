@@ -179,7 +179,18 @@ func (c *checker) change(s *story.Step) string {
 	case slices.ContainsFunc(s.Counts, func(count datalog.Fact) bool { return !c.holds(count) }):
 		return "a count is wrong"
 	}
-	return unless(now && !before, "the tuple does not appear")
+	return unless(now && (!before || c.derivedAgain(s)), "the tuple does not appear")
+}
+
+// derivedAgain reports whether a step derives a view of the conflict in the round in which never holds.
+// No rule carries a view over, so that is true even if the previous round had the tuple.
+func (c *checker) derivedAgain(s *story.Step) bool {
+	p, violated := c.Run.Program(), c.Story.Violated
+	carried := slices.ContainsFunc(p.WithoutFaults().Rules, func(r datalog.Rule) bool {
+		return p.SourceName(r.Head.Relation) == p.SourceName(s.Tuple.Relation) && r.Timing == datalog.Inductive &&
+			p.Relations[r.Head.Relation].Purpose.HasTuples()
+	})
+	return s.Conflict && !carried && violated.Relation == p.Never && s.Time == violated.Time
 }
 
 func (c *checker) refusal(ctx context.Context, s *story.Step) string {
