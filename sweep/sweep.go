@@ -104,7 +104,7 @@ func (s *Sweep) decide(ctx context.Context, spec failure.Spec) (Cell, error) {
 	return c, nil
 }
 
-// verify uses the shared evaluation or, at a size limit, every search of molly verify.
+// verify uses the shared evaluation or, at a size limit, the bounded searches and random runs of molly verify.
 func (s *Sweep) verify(ctx context.Context, spec failure.Spec) (*verify.Verdict, error) {
 	if s.horizons != nil {
 		if v, err := s.horizons.Verify(ctx, spec); !decide.TooLarge(err) {
@@ -113,11 +113,28 @@ func (s *Sweep) verify(ctx context.Context, spec failure.Spec) (*verify.Verdict,
 	}
 	o := s.options.Verify
 	o.Spec, o.All = spec, false
-	return decide.Verify(ctx, decide.Given(s.program, o, nil))
+	// A prover needs the source program, but this one is rewritten for the bounds of the largest cell.
+	o.Strategy, o.Prover = verify.Auto, nil
+	exact := func(ctx context.Context) (*verify.Verdict, error) {
+		listed, err := s.program.WithChoicesContext(ctx, o.Nodes, spec)
+		if err != nil {
+			return nil, err
+		}
+		o.Spec.Inputs = listed.Choices()
+		return verify.Verify(ctx, listed, o)
+	}
+	v, err := decide.Verify(ctx, decide.Given(s.program, o, exact))
+	if err == nil && s.horizons != nil && len(v.Findings) > 0 { // all cells share the numbers of the inputs
+		v.Findings[0].Scenario, err = spec.Inputs.FindAll(v.Findings[0].Scenario)
+	}
+	return v, err
 }
 
 // violatesNever reports whether no larger EOT can clear the counterexample of a cell.
 func (s *Sweep) violatesNever(ctx context.Context, c Cell) (bool, error) {
+	if s.horizons != nil {
+		return s.horizons.ViolatesNever(ctx, c.Spec, c.Scenario)
+	}
 	o := s.options.Verify
 	o.Spec = c.Spec
 	run, err := decide.Replay(ctx, s.program, o, c.Scenario)

@@ -25,6 +25,7 @@ type schedule struct {
 	effortLeft, extraLeft *meter.Budget
 	exactWork, extraWork  meter.Work      // spent from those budgets
 	running               int             // the engines of the account effort that have not ended
+	begun                 bool            // some engine has had a turn
 	attempted             bool            // the proof of the whole spec has ended
 	outOfTurn             context.Context // charges the effort, but no turn
 	start, halfTime       time.Time       // halfTime is zero without a deadline
@@ -46,10 +47,9 @@ func (s *search) race(ctx context.Context, work meter.Work) {
 			tasks = append(tasks, s.task(e))
 		}
 	}
-	if ctx.Err() != nil { // no task would begin, but the first one reports the limit
+	meter.Interleave(ctx, tasks...)
+	if !s.begun { // the context had ended, and the first engine reports that limit
 		tasks[0].Run(ctx)
-	} else {
-		meter.Interleave(ctx, tasks...)
 	}
 	holds := s.proof != nil || (s.bounded != nil && s.bounded.Kind == verify.Certified)
 	if i := slices.IndexFunc(s.violations, func(v *violation) bool { return v.final }); holds && i >= 0 {
@@ -78,6 +78,7 @@ func (s *search) task(e engine) meter.Task {
 		s.running++
 	}
 	run := func(turn context.Context) bool {
+		s.begun = true
 		ctx, cancel := s.charging(turn, e.account)
 		defer cancel()
 		e.run(s, ctx)

@@ -128,7 +128,9 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	if found.Verdict == Certified {
 		return v, found, v.Insufficient, nil
 	}
-	if len(e.Faults) == 0 || found.Faults.Compare(e.Faults) == 0 {
+	// Past a size limit, the counterexample of a random run is not known to be minimal.
+	unminimized := v.Simulated != nil && !e.openEOT && !e.openEFF
+	if len(e.Faults) == 0 || (!unminimized && found.Faults.Compare(e.Faults) == 0) {
 		return v, found, "", nil
 	}
 	m, err := verify.Minimal(ctx, p, o, e.Faults)
