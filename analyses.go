@@ -198,6 +198,9 @@ func (q *Question) Sweep(o sweep.Options, shifts ...sweep.Shifted) (*sweep.Sweep
 	if err != nil {
 		return nil, err
 	}
+	if o.Source, err = sweep.Variant(shifts).Shift(q.Source().Datalog()); err != nil {
+		return nil, err
+	}
 	o.MaxEOT, o.MaxCrashes, o.Verify = q.Spec.EOT, q.Spec.Crashes, q.options()
 	return sweep.New(p, o)
 }

@@ -12,6 +12,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/spec/implies"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // Options configure a sweep.
@@ -22,6 +23,9 @@ type Options struct {
 	// fault kinds of its Spec other than losses and crashes. In each cell, restarts are limited to
 	// the number of crashes.
 	Verify verify.Options
+	// Source, if set, is the program before [datalog.Program.WithChoices] rewrote it for some bounds.
+	// With it, a proof for every bound can decide a cell that exceeds a size limit.
+	Source *datalog.Program
 
 	// Known lists cells that an earlier sweep of the same program verified.
 	Known []Cell
@@ -104,7 +108,7 @@ func (s *Sweep) decide(ctx context.Context, spec failure.Spec) (Cell, error) {
 	return c, nil
 }
 
-// verify uses the shared evaluation or, at a size limit, the bounded searches and random runs of molly verify.
+// verify uses the shared evaluation or, at a size limit, the searches of molly verify.
 func (s *Sweep) verify(ctx context.Context, spec failure.Spec) (*verify.Verdict, error) {
 	if s.horizons != nil {
 		if v, err := s.horizons.Verify(ctx, spec); !decide.TooLarge(err) {
@@ -113,8 +117,10 @@ func (s *Sweep) verify(ctx context.Context, spec failure.Spec) (*verify.Verdict,
 	}
 	o := s.options.Verify
 	o.Spec, o.All = spec, false
-	// A prover needs the source program, but this one is rewritten for the bounds of the largest cell.
 	o.Strategy, o.Prover = verify.Auto, nil
+	if s.options.Source != nil {
+		o.Prover = prove.For(s.options.Source, o)
+	}
 	exact := func(ctx context.Context) (*verify.Verdict, error) {
 		listed, err := s.program.WithChoicesContext(ctx, o.Nodes, spec)
 		if err != nil {
