@@ -91,6 +91,30 @@ func TestWaitsLeadToLostMessage(t *testing.T) {
 	checkSteps(t, s, s.Waits[1].Awaits, "r:credit@1 r:credit@4")
 }
 
+func TestWaitsLookPastAViewThatMergesState(t *testing.T) {
+	s := tell(t, runs.Of(t, `persistent version(N, V) key(N), muted;
+		version("a", 0)@1;
+		muted("b")@next :- boot("b");
+		gossip("a", 1)@async :- member("b", "b"), notin muted("b");
+		known(N, V) :- version(N, V);
+		known(N, V) :- gossip(N, V);
+		stale(N, V) :- known(N, V), known(N, W), W > V;
+		version(N, V)@next :- known(N, V), notin stale(N, V);
+		pre(N) :- version(N, _);
+		post(N) :- version(N, 1);`, "a,b", 4, "omit=b:a:1"), "post a")
+	checkSteps(t, s, s.Waits, "a:version@4 b:gossip@4")
+}
+
+func TestWaitsAskWhyAStaleTupleStays(t *testing.T) {
+	s := tell(t, runs.Of(t, `persistent cached, value;
+		cached("a", 1)@1; value("b", 2)@1;
+		invalidate("a")@async :- boot("b");
+		delete cached(N, V)@next :- cached(N, V), invalidate(N);
+		pre(N) :- cached(N, _);
+		post(N) :- cached(N, V), value(_, V);`, "a,b", 4, "omit=b:a:1"), "post a")
+	checkSteps(t, s, s.Waits, "a:cached@4")
+}
+
 func TestOnlyLongRunsAreSliced(t *testing.T) {
 	if s := tell(t, runs.Of(t, window, "r,s", 8, "omit=r:s:1"), "post s"); s.Omitted != 0 {
 		t.Errorf("a short run omits %d steps", s.Omitted)

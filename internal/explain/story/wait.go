@@ -94,7 +94,7 @@ func (q *inquiry) ask(f datalog.Fact, holds bool) []*wait {
 
 func (q *inquiry) addBlock(w *wait, attempt facts.Binding, remote bool) {
 	t := q.teller
-	node, g := t.Location(attempt), t.lastingGuard(attempt)
+	node, g := t.Location(attempt), t.lastingGuard(attempt, w)
 	hasSent := w.underway != nil && w.underway.Node == node
 	if g == nil || hasSent {
 		return
@@ -226,14 +226,18 @@ func (b *block) underway() *Step {
 }
 
 // lastingGuard returns the guard of an attempt to end a wait. Unlike that of a refusal, it can be a message
-// that a view lacks.
-func (t *teller) lastingGuard(b facts.Binding) *facts.Guard {
+// that a view lacks. A rule of the view that needs the awaited tuple itself explains nothing.
+func (t *teller) lastingGuard(b facts.Binding, w *wait) *facts.Guard {
 	if g := t.PassedOver(b, 0); g != nil {
 		return g
 	}
 	return t.DeepGuard(b, b.Failed[0], 0, func(g *facts.Guard) bool {
-		return !t.AwaitsEvent(g) || t.Sent[g.Tuple.Relation]
+		return !w.isRestatedBy(g) && (!t.AwaitsEvent(g) || t.Sent[g.Tuple.Relation])
 	})
+}
+
+func (w *wait) isRestatedBy(g *facts.Guard) bool {
+	return !w.holds && g.IsMissing() && facts.Covers(w.Fact, g.Tuple)
 }
 
 // refusalInLoop returns the step of the loop in which a node fails at a guard, or nil.

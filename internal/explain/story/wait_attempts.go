@@ -150,7 +150,10 @@ func (t *teller) isFutile(b facts.Binding) bool {
 // the previous entry of a log. It moves that premise to the front of the failed ones.
 func (t *teller) needsPredecessor(b facts.Binding, w *wait) bool {
 	for k, i := range b.Failed {
-		if f, lacks := t.missing(b, i); lacks && f.Relation == w.Relation && t.NodeOf(f) == t.NodeOf(w.Fact) {
+		f, lacks := t.missing(b, i)
+		// A view that merges the stored tuple with new ones has other rules that could end the wait.
+		merges := lacks && b.Rule.Body[i].Atom.Relation != w.Relation && !w.holds && facts.Covers(w.Fact, f)
+		if lacks && !merges && f.Relation == w.Relation && t.NodeOf(f) == t.NodeOf(w.Fact) {
 			b.Failed[0], b.Failed[k] = b.Failed[k], b.Failed[0]
 			return true
 		}

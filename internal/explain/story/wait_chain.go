@@ -57,6 +57,15 @@ func (t *teller) findWaits() {
 			c.show(w, nil)
 		}
 	}
+	// If no rule can supply what the conflict lacks, it could still end by losing a tuple that it has.
+	for i, claim := range t.story.Conflict {
+		if len(c.linked) == 0 && claim.Holds && t.Stored[claim.Relation] {
+			c.root = &t.story.Conflict[i].Causes
+			for _, w := range q.ask(claim.Fact, true) {
+				c.show(w, nil)
+			}
+		}
+	}
 }
 
 // isNew reports whether the chain has no wait about the same relation and node.

@@ -114,7 +114,7 @@ func TestFiguresOfBugs(t *testing.T) {
 		}
 	}
 	t.Logf("%d of %d lineages have the deciding step", lineages, len(bugs()))
-	if want := 31; lineages < want {
+	if want := 32; lineages < want {
 		t.Errorf("only %d lineages have the deciding step, want at least %d", lineages, want)
 	}
 	if longest := slices.Max(lines); longest > 70 {
