@@ -19,7 +19,7 @@ type (
 	// prefers small bounds for a pass; Fix, a program for [Question.Against]; and Progress, a callback.
 	ChooseOptions = decide.Options
 	// Choice is the result of a search without bounds. It has the Verdict under the chosen bounds and,
-	// for a pass, a Proof for all bounds or the reason NoProof.
+	// for a pass, a Proof for all bounds or the reason NoProof. A proof without a recovery time is in Eventual.
 	Choice = decide.Answer
 	// BoundsError wraps an error, such as an overflow, with the Spec under which it occurs.
 	BoundsError = decide.Error
@@ -52,11 +52,15 @@ func (p *Program) choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 	if err != nil {
 		return nil, err
 	}
-	q, err := p.chosen(ctx, o, choice.Verdict.Spec, known(choice.Bound))
-	if err == nil {
-		q.Choice, choice.Verdict.Spec = choice, q.Spec
+	q, err := p.chosen(ctx, o, decide.RunBounds(choice), known(choice.Bound))
+	if err != nil {
+		return nil, err
 	}
-	return q, err
+	q.Choice = choice
+	if choice.Verdict.Spec.EOT > 0 {
+		choice.Verdict.Spec = q.Spec
+	}
+	return q, nil
 }
 
 // ChooseForRun is like [Program.Question], but chooses EOT and EFF for one run if they are not set. They
@@ -185,7 +189,7 @@ func (q *Question) chosenVerdict() *Verdict {
 
 // boundsMatter reports whether the user has set the bounds, or a pass depends on them.
 func (q *Question) boundsMatter() bool {
-	return !q.Chosen || q.Choice != nil && q.Choice.Proof == nil && q.Choice.Verdict.Kind == verify.Certified
+	return !q.Chosen || q.Choice != nil && decide.ProofOf(q.Choice) == nil && q.Choice.Verdict.Kind == verify.Certified
 }
 
 // Source returns the program without the rules and inputs that the failure model adds.

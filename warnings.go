@@ -30,7 +30,7 @@ func (q *Question) PassWarnings(ctx context.Context, v *Verdict, o Search) []ver
 		checks.strategy = v.Strategy
 	}
 	if q.Choice != nil {
-		checks.strategy, checks.effort, checks.proof = verify.Symbolic, q.Choice.Effort, q.Choice.Proof
+		checks.strategy, checks.effort, checks.proof = verify.Symbolic, q.Choice.Effort, decide.ProofOf(q.Choice)
 	}
 	return checks.run(ctx)
 }
@@ -116,7 +116,10 @@ func (c *passChecks) world(ctx context.Context) (*verify.World, error) {
 		spec.EOT, spec.EFF = c.question.Program.Settings().Bounds()
 		if spec.EOT == 0 {
 			spec.EFF = decide.ShortHorizon(ctx, c.question.problem())
-			spec.EOT = spec.EFF + c.proof.Recovery + 1
+			spec.EOT = 2 * spec.EFF
+			if c.proof.Recovery != prove.UnknownRecovery {
+				spec.EOT = spec.EFF + c.proof.Recovery + 1
+			}
 		}
 		bounded, err := c.question.under(spec, allInputs(ctx))
 		if err != nil {

@@ -14,6 +14,7 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/base/memlimit"
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/front/verification"
 	"molly/verify"
 	"molly/verify/expect"
@@ -227,7 +228,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 			if refuted := v != nil && len(v.Findings) > 0; err != nil && !refuted {
 				return "", err
 			}
-			if q.Choice != nil && q.Choice.Proof != nil && v.Grade() == verify.GradePass {
+			if decide.ProofOf(q.Choice) != nil && v.Grade() == verify.GradePass {
 				return "✓ proved for all bounds", nil
 			}
 			return titleOf(v), nil

@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/hazard/solver"
 	"molly/internal/base/setting"
+	"molly/internal/decide"
 	"molly/internal/front/verification"
 )
 
@@ -94,7 +95,7 @@ func (a commonInput) question(ctx context.Context, how molly.ChooseOptions) (*mo
 	return a.resolve(ctx, func(p *molly.Program, o molly.Options) (*molly.Question, error) {
 		q, err := p.Choose(ctx, o, how)
 		if err == nil && how.Modest {
-			err = q.Choice.NoBounds()
+			err = decide.Uncertified(q.Choice)
 		}
 		return q, err
 	})

@@ -78,12 +78,23 @@ func (v Violation) Final(p *datalog.Program) bool {
 	return v.Relation == p.Never || implies.KindOf(datalog.Property{Transient: p.TransientOf(v.Fact)}).LaterEOT
 }
 
+// describeEventual is Describe for a proof without a recovery time, whose verdict has no bounds.
+func (v *Verdict) describeEventual(program string) string {
+	if why := v.Inconclusive(); why != "" {
+		return fmt.Sprintf("inconclusive: no violation was found in %s, but %s", program, why)
+	}
+	return fmt.Sprintf("proved: %s eventually recovers, but the recovery time is unknown", program)
+}
+
 // Describe summarizes the verdict in one sentence.
 func (v *Verdict) Describe(program string) string {
 	switch v.Kind {
 	case Counterexample:
 		return fmt.Sprintf("counterexample: %s can violate its invariant under %v", program, v.Spec)
 	case Certified:
+		if v.Spec.EOT == 0 {
+			return v.describeEventual(program)
+		}
 		if why := v.Inconclusive(); why != "" {
 			return fmt.Sprintf("inconclusive: no violation was found in %s under %v, but %s", program, v.Spec, why)
 		}

@@ -9,6 +9,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
+	"molly/internal/decide"
 	"molly/internal/front/terminal"
 	"molly/verify"
 )
@@ -52,8 +53,8 @@ func (c *certificate) write(ctx context.Context, e *session, r text.Search) erro
 	if c.withhold(e, r.Grade() == verify.GradeInconclusive) {
 		return nil
 	}
-	if r.Choice != nil && r.Choice.Proof != nil {
-		c.save(r.Choice.Proof.Certificate(e.Source().Program).Bytes())
+	if decide.ProofOf(r.Choice) != nil {
+		c.save(decide.ProofOf(r.Choice).Certificate(e.Source().Program).Bytes())
 		return nil
 	}
 	p := terminal.NewProgress(e.Stderr, 0)

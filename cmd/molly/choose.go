@@ -39,7 +39,16 @@ func byVerifying(how molly.ChooseOptions) chooser {
 }
 
 // modestly chooses the bounds of a command that analyzes a spec further. It is the default.
-var modestly = byVerifying(molly.ChooseOptions{Modest: true})
+func modestly(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	q, err := forWitnesses(t, p, o)
+	if err == nil && decide.Uncertified(q.Choice) != nil {
+		return nil, cli.Exit(exitInconclusive, decide.Uncertified(q.Choice).Error())
+	}
+	return q, err
+}
+
+// forWitnesses chooses small bounds that admit a witness of each claim.
+var forWitnesses = byVerifying(molly.ChooseOptions{Modest: true})
 
 // loadAndVerify loads the fix, if there is one, and chooses bounds that are long enough for it too.
 func (f *againstFlag) loadAndVerify(s sources, how molly.ChooseOptions) chooser {
@@ -121,7 +130,7 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 		case f.counterexample: // exactly as verify does
 			return f.against.loadAndVerify(f.sources, molly.ChooseOptions{})(t, p, o)
 		case !f.faults.Given() && (claimed || f.lineage.goal == witness):
-			return modestly(t, p, o)
+			return forWitnesses(t, p, o)
 		case f.against.file != "":
 			return f.forBothRuns(t, p, o)
 		case !f.faults.Given() && f.lineage.isTuple():

@@ -13,6 +13,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/verification"
@@ -155,7 +156,7 @@ func (e *session) unreached(claim verify.PropertyVerdict) error {
 	switch {
 	case e.Choice == nil:
 		return usageError("%sRaise --eot and --eff, or check the claim at %s.", problem, claim.Pos.Short())
-	case e.Choice.Proof != nil:
+	case decide.ProofOf(e.Choice) != nil:
 		return usageError("no witness to draw: no execution of any length reaches %q\nCheck the claim at %s.", claim.Name, claim.Pos.Short())
 	}
 	return usageError("%sThese are the largest bounds that the search reached.\n%s", problem, searchLonger)

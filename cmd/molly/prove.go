@@ -57,7 +57,16 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 // showProgress reports progress on a terminal until the returned function is called.
 func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 	line := terminal.NewProgress(t.Stderr, 0)
+	start, noted := time.Now(), false
 	f.Progress = func(p prove.Progress) {
+		// That search may never end, so even a log must show that the answer is known.
+		if p.Proved && !noted && time.Since(start) > recoveryPatience {
+			noted = true
+			line.End()
+			fmt.Fprintln(t.Stderr, "note: the spec is proved to recover; the search for the least recovery time continues\n"+
+				"  hint: Ctrl-C or --timeout ends it, and prints the proof")
+			line = terminal.NewProgress(t.Stderr, 0)
+		}
 		line.At(0, func() string {
 			if p.States > 0 {
 				return fmt.Sprintf("%s: %s, %s", p.Phase, numeral.Count(p.Lemmas, "lemma"), numeral.Count(p.States, "state"))
@@ -68,8 +77,10 @@ func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 			return fmt.Sprintf("%s: depth %d, %s", p.Phase, p.Depth, numeral.Count(p.Lemmas, "lemma"))
 		})
 	}
-	return line.End
+	return func() { line.End() }
 }
+
+const recoveryPatience = 5 * time.Second
 
 type proveFlags struct {
 	questionFlags
@@ -106,6 +117,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	}
 	end := f.unbounded.showProgress(t)
 	f.unbounded.PreferClauses = f.showProof
+	f.unbounded.Eventually = true
 	result, err := decide.Prove(ctx, e.Datalog(), f.unbounded.Options)
 	end()
 	if result.Witness != nil {

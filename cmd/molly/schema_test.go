@@ -337,6 +337,15 @@ post(N) :- got(N);`,
 	"apart.ded": `// molly: eot=2 eff=0 nodes=a
 		may go("a")@1; persistent yes, no; yes(N) :- go(N); no(N) :- boot(N), notin go(N);
 		never("both", N) :- yes(N), no(N);`,
+	"eventual.ded": `// molly: nodes=a,b async=yes
+		queue data, ack;
+		persistent sent(N, K) key(N);
+		sent("a", 0)@1;
+		data("b", K)@async :- sent("a", K), K < 20;
+		ack("a", K + 1)@async :- data("b", K);
+		sent(N, K)@next :- ack(N, K), sent(N, K - 1);
+		waits(N) :- sent(N, K), K < 20;
+		transient waits;`,
 	"capped.ded": `// expect: cap=t=3 → proved recovery=0
 		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, Late);
 		const Late = 9;`,
@@ -435,6 +444,10 @@ tolerance open.ded --no-loss --json
 verify agreement/paxos-forgets --json
 verify fifo.ded --json
 prove asks.ded --json
+verify eventual.ded --json
+prove eventual.ded --settle --certificate eventual.cert --json
+check-certificate eventual.cert eventual.ded --json
+tolerance eventual.ded --eot 4 --eff 2 --json
 verify asks-late.ded --json
 verify starves.ded --json
 verify delivery/simple --against delivery/retry --json

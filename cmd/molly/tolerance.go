@@ -116,7 +116,7 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	if s.source, err = t.load(f.sources, []string{file}); err != nil {
 		return err
 	}
-	if s.session, err = t.newSession(s.source, options(f.spec, f.options), modestly); err != nil {
+	if s.session, err = t.newSession(s.source, options(f.spec, f.options), forWitnesses); err != nil {
 		return err
 	}
 	names := tolerance.RowNames(s.session.Spec, s.session.Nodes)

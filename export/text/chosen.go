@@ -64,9 +64,9 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 			p.printf("This matters only if that role can have more nodes; a single coordinator or store cannot.\n" +
 				"The new node has only the facts that are stated for its role or for *.\n")
 		}
-	case f.Proof != nil && f.Proof.Grounds().Vacuous:
+	case decide.ProofOf(f.Answer) != nil && decide.ProofOf(f.Answer).Grounds().Vacuous:
 		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", quiet+decide.AfterRecovery(f.Answer))
-	case f.Proof != nil:
+	case decide.ProofOf(f.Answer) != nil:
 		p.printf("the spec holds for all bounds%s.\n", quiet+decide.AfterRecovery(f.Answer))
 	default:
 		p.printf("a short search could not tell whether the spec holds beyond these bounds. " +
@@ -77,7 +77,7 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 
 // holdsAlways prints a proof that verify has found.
 func (p *printer) holdsAlways(s Subject, r Search) {
-	proof := Proof{Result: r.Choice.Proof, Doubt: r.Doubt, NoPass: r.Inconclusive()}
+	proof := Proof{Result: decide.ProofOf(r.Choice), Doubt: r.Doubt, NoPass: r.Inconclusive()}
 	p.proofHeadline(s, proof, s.Name()+" holds for all bounds"+decide.AfterRecovery(r.Choice))
 	if len(proof.Properties) > 1 || proof.Grounds().Vacuous || r.OnlyClaims {
 		p.provedProperties(s, proof)
@@ -112,6 +112,7 @@ func (p *printer) unprovedChoice(s Subject, a *decide.Answer) {
 	if !printed(a.NoProof) {
 		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
 	}
+	p.noSteps(a.NoSteps)
 	if a.Beyond != nil {
 		p.printf("  %s\n", s.witnessCommand(a.Beyond))
 	}

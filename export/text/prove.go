@@ -85,15 +85,19 @@ func (s Subject) witnessCommand(w *prove.Witness) string {
 
 // theorem states what a proof shows.
 func theorem(program string, o prove.Options, recovery int) string {
+	faults := "message faults"
+	if o.Settle {
+		faults = "all faults"
+	}
 	switch {
 	case len(o.Caps) > 0:
 		return fmt.Sprintf("the invariant of %s holds for every EOT and EFF under the cap %v (safety only)", program, o.Caps)
 	case recovery == 0:
 		return fmt.Sprintf("the invariant of %s holds for every EOT and EFF", program)
-	case o.Settle:
-		return fmt.Sprintf("the invariant of %s holds from %s after all faults stop", program, numeral.Count(recovery, "round"))
+	case recovery == prove.UnknownRecovery:
+		return fmt.Sprintf("%s eventually recovers after %s stop, but the recovery time is unknown", program, faults)
 	}
-	return fmt.Sprintf("the invariant of %s holds from %s after message faults stop", program, numeral.Count(recovery, "round"))
+	return fmt.Sprintf("the invariant of %s holds from %s after %s stop", program, numeral.Count(recovery, "round"), faults)
 }
 
 // provedFaults lists the faults that a proof covers. end names the time at which message faults stop.
@@ -141,7 +145,9 @@ func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery
 		p.printf("  never: empty at every time, for every EOT and EFF\n")
 	}
 	bounds := "for every EOT and EFF"
-	if recovery > 0 {
+	if recovery == prove.UnknownRecovery {
+		bounds = "for every EFF, if EOT is late enough; this implies no result for a given EOT"
+	} else if recovery > 0 {
 		bounds += fmt.Sprintf(" with EOT − max(EFF, 1) ≥ %d", recovery)
 	}
 	switch {
@@ -258,6 +264,8 @@ func (p *printer) provedProperties(s Subject, r Proof) {
 			p.printf("  %s: holds; %s\n", name, verify.NeverTogether)
 		case q.Trivial != nil:
 			p.printf("  %s: %s %s (%s)\n", name, p.Paint(Doubt, "VACUOUS:"), q.Trivial.Describe("it"), q.Trivial.Pos.Short())
+		case q.Reached && q.Kind == datalog.PostProperty && r.Recovery == prove.UnknownRecovery:
+			p.printf("  %s: holds eventually, non-vacuous\n", name)
 		case q.Reached && q.Transient != nil && !q.Transient.Bounded:
 			p.printf("  %s: holds within %s, the least bound\n", name, numeral.Count(q.Within, "round"))
 			if q.Slowest != nil && q.Within < r.Recovery {
@@ -351,6 +359,7 @@ func consequenceOfLoop(program *datalog.Program, r Proof) string {
 
 func (p *printer) unproved(s Subject, r Proof) {
 	p.printf("%s: no verdict on %s for every EOT and EFF: %s\n\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
+	p.noSteps(r.NoSteps)
 	p.provedSafety(r.ProvedInvariants(), r.Options.Caps)
 	if r.Recovery > 0 {
 		p.printf("The recovery time, if there is one, is at least %s.\n", numeral.Count(r.Recovery, "round"))
@@ -374,6 +383,13 @@ func (p *printer) unproved(s Subject, r Proof) {
 		p.printf("If the values are bounded, raise --max-values. Otherwise, give the rule that lowers them a lower limit, such as K > -3.\n")
 	}
 	p.printf("To check particular bounds, use molly verify or molly sweep.\n")
+}
+
+// noSteps explains why the search that suits a spec with queues has no verdict.
+func (p *printer) noSteps(reason string) {
+	if reason != "" {
+		p.printf("Interleaved steps cannot decide this spec, because %s.\n", reason)
+	}
 }
 
 // provedSafety lists the never invariants that are proved, although the progress properties are not.
@@ -428,6 +444,10 @@ func CheckedProof(w io.Writer, style Style, name string, program *datalog.Progra
 	} else {
 		p.printf("  trusted: the translation of the program to a circuit, and the SAT solver\n")
 	}
-	p.printf("  not checked: vacuity, sometimes claims, and whether a shorter recovery time suffices\n")
+	recovery := "whether a shorter recovery time suffices"
+	if c.Recovery == prove.UnknownRecovery {
+		recovery = "any particular recovery time"
+	}
+	p.printf("  not checked: vacuity, sometimes claims, and %s\n", recovery)
 	return p.err
 }

@@ -38,7 +38,7 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 	switch {
 	case len(r.Findings) > 0:
 		p.counterexample(s, r, why)
-	case r.Choice != nil && r.Choice.Proof != nil:
+	case decide.ProofOf(r.Choice) != nil:
 		p.holdsAlways(s, r)
 	case r.Kind == verify.Certified:
 		p.certified(s, r)

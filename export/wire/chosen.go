@@ -14,6 +14,8 @@ type Reach struct {
 	Spec *Spec `json:"spec,omitempty"`
 	// if proved, the number of rounds after faults stop from which the invariant holds
 	Recovery *int `json:"recovery,omitempty"`
+	// the spec is proved to recover, but the time is unknown, so recovery is absent
+	Eventually bool `json:"eventually,omitempty"`
 	// crashes were assumed to stop in time for the protocol to react
 	Settle bool   `json:"settle,omitempty"`
 	Reason string `json:"reason,omitempty"` // why there is no proof
@@ -30,6 +32,8 @@ func NewReach(a *decide.Answer) *Reach {
 	out := &Reach{Answer: string(verify.Unknown), Settle: a.Settled, Reason: a.NoProof, Lasts: a.Lasts}
 	if v := a.Verdict; a.Proof != nil {
 		out.Answer, out.Recovery = string(prove.Proved), &a.Proof.Recovery
+	} else if a.Eventual != nil {
+		out.Answer, out.Eventually = string(prove.Proved), true
 	} else if v != nil && v.Kind != verify.Unknown {
 		out.Answer, out.Spec = string(v.Kind), new(NewSpec(v.Spec, v.Nodes))
 	}

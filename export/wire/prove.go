@@ -17,9 +17,11 @@ type Prove struct {
 	Inconclusive string `json:"inconclusive,omitempty"`
 	OnlyClaims   bool   `json:"only_claims,omitempty"` // claims were checked, but no invariant
 	// if proved, the least K such that the invariant holds whenever EOT − max(EFF, 1) ≥ K
-	Recovery *int     `json:"recovery,omitempty"`
-	Reason   string   `json:"reason,omitempty"`  // why the verdict is unknown
-	Growing  []string `json:"growing,omitempty"` // relations whose values may grow without bound
+	Recovery *int `json:"recovery,omitempty"`
+	// the spec is proved to recover, but the time is unknown, so recovery is absent
+	Eventually bool     `json:"eventually,omitempty"`
+	Reason     string   `json:"reason,omitempty"`  // why the verdict is unknown
+	Growing    []string `json:"growing,omitempty"` // relations whose values may grow without bound
 	// if the verdict is unknown, the never invariants that are proved and not vacuous
 	Proved []string `json:"proved_invariants,omitempty"`
 	// if the verdict is unknown, the largest EOT for which a bounded search found no violation of
@@ -63,6 +65,11 @@ type Unbounded struct {
 	Caps     string `json:"caps,omitempty"`   // only executions within these caps are covered
 }
 
+// Eventual is the scope of a certificate which shows that a spec recovers, but not when.
+type Eventual struct {
+	Settle bool `json:"settle,omitempty"` // crashes occur only until EFF
+}
+
 func newCounterexample(p *datalog.Program, s failure.Scenario, violated []verify.Violation) *Counterexample {
 	return &Counterexample{Faults: s.Faults(), Violations: NewViolations(p, violated)}
 }
@@ -79,7 +86,7 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 	}
 	if r.Verdict == prove.Proved {
 		out.NotCovered = tolerance.NotProved(p, o.Spec, o.Nodes)
-		out.Recovery = &r.Recovery
+		out.Recovery, out.Eventually = recoveryTime(r.Recovery)
 		out.Within = leastBounds(r)
 		if showProof {
 			out.Proof = r.Invariant.Formulas()
@@ -97,10 +104,18 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 	return out
 }
 
+// recoveryTime returns the fields for the recovery time of a proof.
+func recoveryTime(rounds int) (known *int, eventually bool) {
+	if rounds == prove.UnknownRecovery {
+		return nil, true
+	}
+	return &rounds, false
+}
+
 func leastBounds(r *prove.Result) map[string]int {
 	bounds := map[string]int{}
 	for _, q := range r.Properties {
-		if q.Transient != nil && !q.Transient.Bounded {
+		if q.Transient != nil && !q.Transient.Bounded && q.Within != prove.UnknownRecovery {
 			bounds[q.Name] = q.Within
 		}
 	}
@@ -112,7 +127,11 @@ func ValidProof(p *datalog.Program, c *prove.Certificate) CheckCertificate {
 	out := CheckCertificate{
 		Schema: Schema, Valid: true, Verdict: verify.Certified, Spec: new(NewSpec(c.Spec, c.Nodes)),
 		Outcomes: certify.AllOutcomes, Invariant: certify.InvariantOf(p),
-		Unbounded: &Unbounded{c.Recovery, c.Settle, c.Caps.String()},
+	}
+	if c.Recovery == prove.UnknownRecovery {
+		out.Eventual = &Eventual{c.Settle}
+	} else {
+		out.Unbounded = &Unbounded{c.Recovery, c.Settle, c.Caps.String()}
 	}
 	if c.FailureFree {
 		out.Outcomes = certify.FailureFree

@@ -49,8 +49,10 @@ type ToleranceOutcome struct {
 	// if certified or broken, the bounds of the search or of the counterexample
 	Spec *Spec `json:"spec,omitempty"`
 	// if proved, the number of rounds after the last fault from which the invariants hold
-	Recovery *int     `json:"recovery,omitempty"`
-	Vacuous  []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
+	Recovery *int `json:"recovery,omitempty"`
+	// the spec is proved to recover, but the time is unknown, so recovery is absent
+	Eventually bool     `json:"eventually,omitempty"`
+	Vacuous    []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
 	// the verdict covers only the runs in which every crashed node restarts
 	IfRestarted bool `json:"if_restarted,omitempty"`
 	// why the outcome is undecided, or certified but not proved
@@ -100,7 +102,7 @@ func newToleranceOutcome(r *tolerance.Result, row *tolerance.Row, o *tolerance.O
 	}
 	switch o.Verdict {
 	case tolerance.Proved:
-		out.Recovery = &o.Recovery
+		out.Recovery, out.Eventually = recoveryTime(o.Recovery)
 	case tolerance.Certified:
 		out.Spec = new(NewSpec(o.Spec, row.Nodes))
 	case tolerance.Breaks:

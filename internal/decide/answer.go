@@ -86,6 +86,11 @@ type Answer struct {
 	// Proof is set if the invariant holds for all bounds. For another pass, NoProof is why it is not.
 	Proof   *prove.Result
 	NoProof string
+	// Eventual is set instead of Proof if the spec is proved to recover, but the recovery time is unknown. That
+	// implies no result for any bounds, so EOT and EFF of Verdict are 0 unless a bounded search has certified them.
+	Eventual *prove.Result
+	// NoSteps is why the search of interleaved steps has no proof; see [prove.Result].
+	NoSteps string
 	Cap     string // a relation whose growing integers prevent the proof
 	// SuggestedCap is a value for the flag --cap, if Cap is set.
 	SuggestedCap string
@@ -123,7 +128,19 @@ type Answer struct {
 	Elapsed time.Duration
 
 	graded evidence
+	runs   failure.Spec // see RunBounds
 }
+
+// ProofOf returns the proof of an answer, with or without a recovery time. Both may be nil.
+func ProofOf(a *Answer) *prove.Result {
+	if a == nil {
+		return nil
+	}
+	return cmp.Or(a.Proof, a.Eventual)
+}
+
+// RunBounds returns the bounds of the verdict or, if it has none, bounds that admit its witnesses.
+func RunBounds(a *Answer) failure.Spec { return cmp.Or(a.runs, a.Verdict.Spec) }
 
 // NoBounds returns an error if the bounds of the verdict are arbitrary, so that a search under them could
 // mislead. It returns nil for a nil Answer.
@@ -132,6 +149,15 @@ func (a *Answer) NoBounds() error {
 		return nil
 	}
 	return errors.New("no bounds could be chosen: " + a.Verdict.Reason)
+}
+
+// Uncertified is like [Answer.NoBounds], but also rejects the bounds of a proof without a recovery time,
+// unless they are certified. They suit single runs, but a search under them could end before recovery.
+func Uncertified(a *Answer) error {
+	if a != nil && a.Verdict.Spec.EOT == 0 {
+		return errors.New("no bounds could be chosen: the spec is proved, but its recovery time is unknown; set EOT and EFF")
+	}
+	return a.NoBounds()
 }
 
 // Error is an error that occurs under certain bounds, such as a *verify.ProgramError.

@@ -18,17 +18,13 @@ func (s *search) audit(ctx context.Context) {
 	}
 	ctx, cancel := meter.WithLimit(ctx, random.AuditWork(s.exactWork))
 	defer cancel()
-	slack := s.slack
-	if s.proof != nil {
-		slack = s.proof.Recovery
-	}
 	// The first runs have early faults, and the others also have faults after the timers have expired.
 	horizons := []int{max(s.named, s.first.EFF) + reactionRounds}
 	if s.reach > horizons[0] {
 		horizons = append(horizons, s.reach+reactionRounds)
 	}
 	for _, horizon := range horizons {
-		spec := s.rungAt(horizon, slack)
+		spec := s.rungAt(horizon, s.recovery())
 		if s.exempts && s.proof == nil {
 			s.auditTransients(ctx, spec, horizon)
 		}
@@ -50,7 +46,8 @@ func (s *search) auditTransients(ctx context.Context, spec failure.Spec, horizon
 
 // confirm reports whether a run overturns the pass, and records that.
 func (s *search) confirm(ctx context.Context, suspect random.Suspect) bool {
-	if s.proof != nil {
+	// No finite run contradicts an unknown recovery time, but a violation that outlasts every test is no pass.
+	if s.proof != nil && (suspect.Final || !lacksRecovery(s.proof)) {
 		text := fmt.Sprintf("the run of %v under %v contradicts the proof", failure.Names(suspect.Faults), suspect.Spec)
 		s.err = &verify.InternalError{Text: text}
 		return true
@@ -60,5 +57,6 @@ func (s *search) confirm(ctx context.Context, suspect random.Suspect) bool {
 		return false
 	}
 	s.simulated = run
+	s.proof = nil
 	return true
 }

@@ -135,7 +135,8 @@ func (s *search) starved() bool {
 // answer publishes the evidence.
 func (s *search) answer() *Answer {
 	if s.found != nil || s.proof != nil {
-		s.NoProof, s.Capped = "", nil
+		s.NoProof, s.NoSteps = "", ""
+		s.Capped = nil
 	}
 	if s.proof != nil {
 		s.Safe = nil
@@ -143,7 +144,11 @@ func (s *search) answer() *Answer {
 	if s.starved() {
 		s.SuggestedEffort = min(5*s.Effort, MaxEffort)
 	}
-	s.Proof = s.proof
+	if lacksRecovery(s.proof) {
+		s.Eventual = s.proof
+	} else {
+		s.Proof = s.proof
+	}
 	s.Bound = s.bound[s.Verdict]
 	s.Elapsed = time.Since(s.start)
 	if !s.open() {

@@ -16,7 +16,7 @@ func Describe(a *Answer, v *verify.Verdict, program string) string {
 	if a == nil || v.Grade() != verify.GradePass {
 		return v.Describe(program)
 	}
-	if a.Proof != nil {
+	if ProofOf(a) != nil {
 		return "proved: " + program + " holds for all bounds" + AfterRecovery(a)
 	}
 	return Largest(a).Describe(program)
@@ -33,10 +33,12 @@ func Largest(a *Answer) *verify.Verdict {
 // AfterRecovery states the recovery time of a proof, as the end of a sentence.
 func AfterRecovery(a *Answer) string {
 	faults := "message faults"
-	if a.Settled || a.Proof.Options.Spec.Crashes == 0 {
+	if a.Settled || ProofOf(a).Options.Spec.Crashes == 0 {
 		faults = "faults"
 	}
 	switch {
+	case a.Eventual != nil:
+		return ", eventually: it recovers after " + faults + " stop, but the recovery time is unknown"
 	case a.Proof.Recovery > 0:
 		return fmt.Sprintf(", from %s after %s stop", numeral.Count(a.Proof.Recovery, "round"), faults)
 	case a.Settled:

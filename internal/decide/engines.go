@@ -72,7 +72,8 @@ func (s *search) proofShare() meter.Work {
 
 // safetyShare waits until the proof of the whole spec has failed, or is unlikely to end.
 func (s *search) safetyShare() meter.Work {
-	if s.attempted || (s.eventual && s.exactWork > s.work/2) {
+	unlikely := s.eventual && !s.recovers && s.exactWork > s.work/2
+	if s.attempted || unlikely {
 		return 2
 	}
 	return 0

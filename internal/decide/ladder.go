@@ -247,6 +247,9 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 }
 
 func (s *search) report(spec failure.Spec) {
+	if s.recovers && !s.attempted {
+		return // SearchingRecovery stays
+	}
 	text := fmt.Sprint("searching under ", spec)
 	if s.found != nil {
 		text = fmt.Sprint("minimizing a counterexample under ", spec)

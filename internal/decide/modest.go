@@ -36,8 +36,9 @@ func (s *search) modest(ctx context.Context) *verify.Verdict {
 		}
 		return exercises(v) && v.Spec.EOT >= active && (rounds >= max(active, modestRounds) || v.Size.Firings >= modestFirings)
 	}
-	if s.proof != nil && s.proof.Grounds().Grade() == verify.GradePass {
-		s.slack, s.narrowed = max(s.slack, s.proof.Recovery), everything
+	interruptedByProof := s.proof != nil && s.exactWork <= s.work
+	if interruptedByProof && s.proof.Grounds().Grade() == verify.GradePass {
+		s.slack, s.narrowed = max(s.slack, s.recovery()), everything
 		_ = s.climb(ctx, func() bool { return slices.ContainsFunc(s.certified, suffices) }) // the proof stands
 	}
 	if !s.passes() {

@@ -29,7 +29,9 @@ func favoringSteps(turn, outOfTurn context.Context) context.Context {
 func (s *search) searchProof(ctx context.Context) {
 	defer func() { s.attempted = true }()
 	ctx = favoringSteps(ctx, s.outOfTurn)
-	r, err := s.attempt(ctx, s.Program, prove.Options{Settle: s.Settled})
+	// A proof without a recovery time says nothing about a given EOT.
+	r, err := s.attempt(ctx, s.Program, prove.Options{Settle: s.Settled, Eventually: s.OpenEOT, Progress: s.noteRecovery})
+	s.NoSteps = r.NoSteps
 	if r.Verdict == prove.Proved && s.Settled && s.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
 		if strict, failed := s.attempt(ctx, s.safety(), prove.Options{}); strict.Verdict != prove.Proved {
@@ -45,7 +47,7 @@ func (s *search) searchProof(ctx context.Context) {
 		s.adopt(ctx, r.Witness, verify.IC3)
 	case errors.As(err, new(*verify.ProgramError)) && s.OpenEOT && s.OpenEFF:
 		s.err = s.shrunkError(ctx, r.Witness, err)
-	case ctx.Err() != nil:
+	case ctx.Err() != nil && !lacksRecovery(r): // such a proof has waited for the limit
 	case errors.As(err, new(*verify.InternalError)):
 		s.err = err
 	case r.Verdict == prove.Proved && !s.OpenEOT && s.Spec.EOT-r.Recovery < max(s.first.EFF, 1):
@@ -57,6 +59,29 @@ func (s *search) searchProof(ctx context.Context) {
 	default:
 		s.NoProof, s.Cap, s.SuggestedCap = r.Reason, r.Cap, r.SuggestedCap
 	}
+}
+
+// noteRecovery ends the searches that can only find a violation, once the proof lacks only its recovery time.
+func (s *search) noteRecovery(p prove.Progress) {
+	if p.Proved && !s.recovers {
+		s.recovers = true
+		s.extraLeft.Lower(0)
+		s.progress(SearchingRecovery)
+	}
+}
+
+// SearchingRecovery describes that phase.
+const SearchingRecovery = "proved; searching for the least recovery time (Ctrl-C keeps the proof)"
+
+// lacksRecovery reports whether a result is a proof with an unknown recovery time.
+func lacksRecovery(r *prove.Result) bool { return r != nil && r.Recovery == prove.UnknownRecovery }
+
+// recovery returns the recovery time of the proof or, if that is unknown, the ladder's estimate.
+func (s *search) recovery() int {
+	if s.proof == nil || lacksRecovery(s.proof) {
+		return s.slack
+	}
+	return s.proof.Recovery
 }
 
 // Refuted reports whether a proof attempt shows, within some effort, that no recovery time is enough.

@@ -1,8 +1,10 @@
 package decide_test
 
 import (
+	"context"
 	"testing"
 
+	"molly/dedalus"
 	"molly/internal/decide"
 	"molly/verify"
 )
@@ -31,5 +33,29 @@ func TestClaimsRespectAGivenBound(t *testing.T) {
 				t.Errorf("%s: %v", bound, err)
 			}
 		}
+	}
+}
+
+func TestAProofWithoutARecoveryTimeCertifiesNoBounds(t *testing.T) {
+	source, problems := dedalus.Loader{}.Load("../dev/bench/testdata/interleaved/quorum.ded")
+	if source == nil {
+		t.Fatal(problems)
+	}
+	p, err := decide.Open(source, dedalus.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	a, err := decide.Decide(ctx, *p, decide.Options{Progress: func(phase string) {
+		if phase == decide.SearchingRecovery {
+			interrupt()
+		}
+	}})
+	if err != nil || a.Eventual == nil || a.Proof != nil || a.Verdict.Grade() != verify.GradePass {
+		t.Fatalf("got %+v, %v; want a pass with only Eventual", a, err)
+	}
+	if a.Verdict.Spec.EOT != 0 || decide.RunBounds(a).EOT == 0 || decide.Uncertified(a) == nil {
+		t.Errorf("the verdict has the bounds %v, and runs have %v", a.Verdict.Spec, decide.RunBounds(a))
 	}
 }

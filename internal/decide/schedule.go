@@ -27,6 +27,7 @@ type schedule struct {
 	running               int             // the engines of the account effort that have not ended
 	begun                 bool            // some engine has had a turn
 	attempted             bool            // the proof of the whole spec has ended
+	recovers              bool            // that proof lacks only the recovery time
 	outOfTurn             context.Context // charges the effort, but no turn
 	start, halfTime       time.Time       // halfTime is zero without a deadline
 }

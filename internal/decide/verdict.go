@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/big"
 	"slices"
 
 	"molly/datalog"
@@ -112,7 +113,10 @@ func (s *search) newVerdict(kind verify.Kind, spec failure.Spec, p *datalog.Prog
 // proofVerdict presents the proof as a verdict, under bounds that admit the witnesses of its claims
 // and show the whole failure-free run.
 func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
-	s.horizon, s.slack = 2, s.proof.Recovery
+	if lacksRecovery(s.proof) && s.passes() && exercises(s.largest()) {
+		return s.largest(), nil
+	}
+	s.horizon, s.slack = 2, s.recovery()
 	var witnesses []failure.Fault
 	for _, q := range s.proof.Properties {
 		if q.Witness != nil {
@@ -160,6 +164,11 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 	s.explainVacuity(ctx, v)
 	if len(s.certified) > 0 {
 		v.Unseen, v.Warnings = s.largest().Unseen, s.largest().Warnings
+	}
+	if lacksRecovery(s.proof) { // nothing has certified these bounds
+		s.runs = v.Spec
+		v.Spec.EOT, v.Spec.EFF, v.Spec.CrashUntil = 0, 0, s.Spec.CrashUntil
+		v.Scenarios, v.Combinations = nil, new(big.Int)
 	}
 	return v, nil
 }

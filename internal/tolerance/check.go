@@ -51,14 +51,14 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 	v := answer.Verdict
 	o := &Outcome{Spec: v.Spec, Vacuous: vacuous(v)}
 	o.Spec.Inputs = nil
-	switch {
+	switch proof := decide.ProofOf(answer); {
 	case v.Kind == verify.Counterexample:
 		found := v.Findings[0]
 		o.Verdict, o.Vacuous, o.Scenario, o.Violated, o.Minimal = Breaks, nil, found.Scenario, found.Violated, v.Complete
 		o.Lasts = answer.Lasts
 		o.Permanent = answer.Loops || o.Lasts > 0 && c.how.NoProof == "" && decide.Refuted(ctx, c.Problem, c.how.Effort/2)
-	case answer.Proof != nil:
-		o.Verdict, o.Spec, o.Recovery, o.Vacuous = Proved, c.Spec, answer.Proof.Recovery, answer.Proof.Vacuous()
+	case proof != nil:
+		o.Verdict, o.Spec, o.Recovery, o.Vacuous = Proved, c.Spec, proof.Recovery, proof.Vacuous()
 	case answer.Unresolved != nil:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):

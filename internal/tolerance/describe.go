@@ -8,6 +8,7 @@ import (
 
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/verify/prove"
 )
 
 // Introduction returns sentences that describe the own model and the classes of the invariants.
@@ -51,7 +52,9 @@ func (r *Result) Describe(row *Row) string {
 	switch row.Verdict {
 	case Proved:
 		text = "proved for all run lengths"
-		if rounds := row.recovery(); rounds > 0 {
+		if rounds := row.recovery(); rounds == prove.UnknownRecovery {
+			text += ", recovers after an unknown time"
+		} else if rounds > 0 {
 			text += ", recovers in " + numeral.Count(rounds, "round")
 		}
 	case Certified:

@@ -103,7 +103,8 @@ type Outcome struct {
 	Verdict Verdict
 	// Spec has the bounds of the search or of the scenario. They can be larger than the row's.
 	Spec failure.Spec
-	// Recovery is, if proved, the number of rounds after the last fault from which the invariants hold.
+	// Recovery is, if proved, the number of rounds after the last fault from which the invariants hold, or
+	// prove.UnknownRecovery.
 	Recovery int
 	// IfRestarted means that the invariants hold only in the runs in which every crashed node restarts.
 	IfRestarted bool

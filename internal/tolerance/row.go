@@ -114,14 +114,15 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 
 // knownProof returns the outcome of a check of the own row, if the choice of its bounds has proved it.
 func (a *analysis) knownProof(row *Row, c *check) *Outcome {
-	if row != a.Own() || a.known == nil || a.known.Proof == nil || a.known.Asked.OpenEFF != c.OpenEFF {
+	proof := decide.ProofOf(a.known)
+	if row != a.Own() || proof == nil || a.known.Asked.OpenEFF != c.OpenEFF {
 		return nil
 	}
 	// Only the invariants other than never rules contribute to the recovery time.
 	others := func(p *datalog.Program) int { return len(p.Invariants()) - len(decide.NeverNames(p)) }
 	switch others(c.Program) {
 	case others(a.Program):
-		return &Outcome{Verdict: Proved, Spec: row.Spec, Recovery: a.known.Proof.Recovery}
+		return &Outcome{Verdict: Proved, Spec: row.Spec, Recovery: proof.Recovery}
 	case 0:
 		return &Outcome{Verdict: Proved, Spec: row.Spec}
 	}

@@ -66,7 +66,7 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	out.Vacuous = r.Kind == verify.Certified && r.Grade() != verify.GradePass // the page must not show a clean pass
 	if a := r.Choice; a != nil {
 		out.FurtherEffort = a.SuggestedEffort
-		if a.Proof == nil && r.Grade().Passes() {
+		if decide.ProofOf(a) == nil && r.Grade().Passes() {
 			out.Unproved = strings.TrimSpace(fmt.Sprintf("Not proved: the search ended at runs of %s, and a longer one may fail. %s",
 				numeral.Count(decide.Largest(a).Spec.EOT, "round"), decide.DescribeShallow(a)))
 		}

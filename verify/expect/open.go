@@ -27,7 +27,7 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 	if v.Kind == verify.Unknown {
 		return nil, "no verdict: " + v.Reason, nil
 	}
-	e.Spec = v.Spec
+	e.Spec = decide.RunBounds(answer)
 	if v.Kind != verify.Counterexample || len(e.Faults) == 0 {
 		return v, "", nil
 	}

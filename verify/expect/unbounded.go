@@ -3,12 +3,15 @@ package expect
 import (
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/base/meter"
+	"molly/internal/decide"
 	"molly/verify/prove"
 )
 
@@ -75,9 +78,28 @@ func (l *line) recovery(e *Expectation, words []word) {
 	}
 }
 
+// runProof accepts a proof without a recovery time, unless one is expected. The search for that time then
+// gets the effort of molly verify.
+func (e Expectation) runProof(ctx context.Context, p *datalog.Program) (*prove.Result, error) {
+	o := e.ProveOptions()
+	if e.Recovery != nil || !o.Spec.Async {
+		return prove.Prove(ctx, p, o)
+	}
+	budget := meter.NewBudget(math.MaxInt64)
+	ctx, cancel := budget.Limit(ctx)
+	defer cancel()
+	o.Eventually = true
+	o.Progress = func(p prove.Progress) {
+		if p.Proved {
+			budget.Lower(decide.DefaultEffort * meter.Second / 2) // a proof takes about twice its work
+		}
+	}
+	return prove.Prove(ctx, p, o)
+}
+
 // prove is Check for an unbounded expectation.
 func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Result, found Outcome, difference string, err error) {
-	r, err = prove.Prove(ctx, p, e.ProveOptions())
+	r, err = e.runProof(ctx, p)
 	var detail string
 	switch {
 	case err != nil:
@@ -90,6 +112,8 @@ func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Re
 		return r, found, "unreachable sometimes claims: " + strings.Join(r.Unreachable(), ", "), nil
 	case len(r.Vacuous()) > 0:
 		found.Verdict, detail = Vacuous, "("+strings.Join(r.Vacuous(), ", ")+")"
+	case r.Recovery == prove.UnknownRecovery:
+		found.Verdict, detail = Proved, "with an unknown recovery time"
 	default:
 		found.Verdict, detail = Proved, fmt.Sprint("recovery=", r.Recovery)
 	}

@@ -30,6 +30,8 @@ const (
 	statesHeader = formatName + " 4"
 	// interleavedHeader is for certificates with the field Interleaved.
 	interleavedHeader = formatName + " 5"
+	// faultyStepsHeader is for those of them with async=yes, restarts or [UnknownRecovery].
+	faultyStepsHeader = formatName + " 6"
 )
 
 // ErrOtherFormat means that a file is not a certificate of Prove.
@@ -45,7 +47,7 @@ type Certificate struct {
 	FailureFree bool         `json:"failure_free_outcomes,omitempty"`
 	Settle      bool         `json:"settle,omitempty"`
 	Caps        Caps         `json:"caps,omitempty"`
-	Recovery    int          `json:"recovery"`
+	Recovery    int          `json:"recovery"`          // or [UnknownRecovery]
 	Inboxes     bool         `json:"inboxes,omitempty"` // as in [certify.Certificate]
 	Invariant
 }
@@ -86,18 +88,26 @@ func (c *Certificate) Options() Options {
 	return o
 }
 
+// header returns the first line of the oldest version that can express the certificate.
+func (c *Certificate) header() string {
+	switch {
+	case c.Interleaved && (!c.Spec.Reliable || c.Spec.Restarts > 0 || c.Recovery == UnknownRecovery):
+		return faultyStepsHeader
+	case c.Interleaved:
+		return interleavedHeader
+	case c.States > 0 || c.Capacity > 0:
+		return statesHeader
+	case c.Inboxes:
+		return inboxHeader
+	case c.Spec.Revised() && !c.Spec.Legacy:
+		return revisedHeader
+	}
+	return header
+}
+
 // Bytes returns the certificate's file: a header line and a JSON object.
 func (c *Certificate) Bytes() []byte {
-	file := bytes.NewBufferString(header + "\n")
-	if c.Interleaved {
-		file = bytes.NewBufferString(interleavedHeader + "\n")
-	} else if c.States > 0 || c.Capacity > 0 {
-		file = bytes.NewBufferString(statesHeader + "\n")
-	} else if c.Inboxes {
-		file = bytes.NewBufferString(inboxHeader + "\n")
-	} else if c.Spec.Revised() && !c.Spec.Legacy {
-		file = bytes.NewBufferString(revisedHeader + "\n")
-	}
+	file := bytes.NewBufferString(c.header() + "\n")
 	e := json.NewEncoder(file)
 	e.SetEscapeHTML(false)
 	if err := e.Encode(c); err != nil {
@@ -113,8 +123,9 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 		return nil, ErrOtherFormat
 	}
 	version := string(bytes.TrimSpace(first))
-	if !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader, interleavedHeader}, version) {
-		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 5: the file may come from a newer release", formatName)
+	interleaved := version == interleavedHeader || version == faultyStepsHeader
+	if !interleaved && !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader}, version) {
+		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 6: the file may come from a newer release", formatName)
 	}
 	c, d := &Certificate{}, json.NewDecoder(bytes.NewReader(body))
 	d.DisallowUnknownFields()
@@ -124,7 +135,7 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 	if len(bytes.TrimSpace(body[d.InputOffset():])) > 0 {
 		return nil, errors.New("there is text after the JSON object")
 	}
-	if c.Interleaved != (version == interleavedHeader) {
+	if c.Interleaved != interleaved {
 		return nil, errors.New("the field interleaved does not match the version in line 1")
 	}
 	c.Spec.Legacy = c.Spec.Revised() && version == header
@@ -227,22 +238,34 @@ func (c *Certificate) checkInterleaved(ctx context.Context, source *dedalus.Prog
 		return invalid("%v", err)
 	}
 	p := source.Datalog()
+	progress := c.Recovery == UnknownRecovery
 	switch {
-	case !onlySafety(p):
-		return invalid("interleaved steps prove only never invariants, not pre and post, " +
-			"transient relations or the default invariant")
-	case c.Recovery != 0 || c.Capacity != 0:
-		return invalid("interleaved steps prove only never invariants, without a recovery time or a capacity")
+	case !progress && !onlySafety(p):
+		return invalid("the certificate states a recovery time, but for given bounds interleaved steps prove only never invariants")
+	case (!progress && c.Recovery != 0) || c.Capacity != 0:
+		return invalid("interleaved steps prove neither a recovery time nor a capacity")
 	case c.Inboxes != (p.Queues != nil):
 		return invalid("the field inboxes does not match the program's queues")
 	}
-	_, system, err := reduce(p, c.Options())
+	m, err := newModel(p, c.Options())
 	if err != nil {
 		return invalid("%v", err)
 	}
+	// The system for progress assumes that no run has an error, which the one for safety shows.
+	if err := checkSteps(ctx, m, false); err != nil || !progress {
+		return err
+	}
+	return checkSteps(ctx, m, true)
+}
+
+func checkSteps(ctx context.Context, m *model, progress bool) error {
+	system, err := m.reduce(progress)
+	if err != nil {
+		return invalid("interleaved steps do not apply, because %v", err)
+	}
 	_, err = serialcheck.Check(ctx, system)
 	switch {
-	case errors.Is(err, serialcheck.ErrViolated):
+	case errors.Is(err, serialcheck.ErrViolated), errors.Is(err, serialcheck.ErrStuck):
 		return invalid("%v", err)
 	case err != nil && ctx.Err() == nil:
 		return unsupported("the certificate cannot be checked: %v", err)
@@ -278,6 +301,9 @@ func (c *Certificate) checkClaim(p *dedalus.Program) error {
 	if c.Rounds > maxRecovery {
 		return fmt.Errorf("the state counts %d rounds after EFF; the limit is %d", c.Rounds, maxRecovery)
 	}
+	if c.Interleaved && c.Recovery == UnknownRecovery {
+		return nil
+	}
 	return c.Options().checkRecovery(c.Recovery)
 }
 
@@ -288,12 +314,19 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 	if (given.EOT == nil) != (given.EFF == nil) {
 		return errors.New("this certificate is for all bounds: give both EOT and EFF, or neither")
 	}
+	recovery := c.Recovery
+	if recovery == UnknownRecovery {
+		if given.EOT != nil {
+			return invalid("the certificate has no recovery time, so it covers no particular EOT and EFF")
+		}
+		recovery = 0 // only the failure models remain to be compared
+	}
 	asked := certify.Question{Spec: c.Spec, Nodes: c.Nodes, Outcomes: certify.AllOutcomes}
 	given.Apply(&asked.Spec)
 	if given.EOT == nil {
 		// Compare the failure models at bounds under which every limit has an effect.
 		asked.Spec.EFF = max(c.Spec.CrashUntil, asked.Spec.CrashUntil) + 2
-		asked.Spec.EOT = asked.Spec.EFF + c.Recovery
+		asked.Spec.EOT = asked.Spec.EFF + recovery
 	}
 	if given.Nodes != nil {
 		asked.Nodes = given.Nodes
@@ -308,7 +341,7 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 		return invalid("the certificate covers crashes only until EFF")
 	case c.FailureFree && outcomes != verify.FailureFree:
 		return invalid("the certificate covers only the failure-free outcomes")
-	case rounds < c.Recovery:
+	case rounds < recovery:
 		return invalid("the certificate requires EOT − max(EFF, 1) ≥ %d, but it is %d", c.Recovery, rounds)
 	}
 	bounded := certify.Certificate{Verdict: certify.Certified, Question: asked, Inboxes: c.Inboxes}

@@ -19,6 +19,11 @@ type falseProperty struct {
 	onlySafety  bool
 }
 
+// outsideSteps reports whether the search of interleaved steps refuses the property.
+func (q falseProperty) outsideSteps() bool {
+	return strings.HasPrefix(q.name, "default") || strings.HasPrefix(q.name, "bounded")
+}
+
 var falseProperties = []falseProperty{
 	{"never", `never(N) :- got(N);`, true},
 	{"pre and post", `pre(N) :- got(N); post(N) :- start(N, 2);`, false},
@@ -60,7 +65,7 @@ func wantVersion(t *testing.T, file []byte, version int) {
 
 // checkClaimedProof checks a certificate that has the right state variables and no clause.
 func checkClaimedProof(t *testing.T, q falseProperty, version int, violated bool) error {
-	settings := map[int]string{2: "pauses=1", 5: "async=reliable"}
+	settings := map[int]string{2: "pauses=1", 5: "async=reliable", 6: "async=yes"}
 	p, o := q.problem(t, violated, version == 3, settings[version])
 	invariant := &Invariant{Interleaved: true}
 	if version < 5 {
@@ -73,7 +78,11 @@ func checkClaimedProof(t *testing.T, q falseProperty, version int, violated bool
 	if version >= 4 {
 		invariant.States = 1
 	}
-	file := (&Result{Verdict: Proved, Options: o, Invariant: invariant}).Certificate(p).Bytes()
+	r := &Result{Verdict: Proved, Options: o, Invariant: invariant}
+	if version == 6 && !q.onlySafety {
+		r.Recovery = UnknownRecovery
+	}
+	file := r.Certificate(p).Bytes()
 	wantVersion(t, file, version)
 	c, err := ParseCertificate(file)
 	must(t, err)
@@ -81,13 +90,17 @@ func checkClaimedProof(t *testing.T, q falseProperty, version int, violated bool
 }
 
 func TestFalseProofCertificates(t *testing.T) {
-	reasons := map[int]string{4: "state violates the property", 5: "a sequence of steps violates"}
-	for version := 1; version <= 5; version++ {
+	reasons := map[int]string{4: "state violates the property", 5: "a sequence of steps violates", 6: "of steps violates"}
+	for version := 1; version <= 6; version++ {
 		for _, q := range falseProperties {
 			t.Run(fmt.Sprint(version, " ", q.name), func(t *testing.T) {
 				err := checkClaimedProof(t, q, version, true)
 				if version == 5 && !q.onlySafety {
 					wantRejection(t, err, "interleaved steps prove only never invariants")
+					return
+				}
+				if version == 6 && q.outsideSteps() {
+					wantRejection(t, err, "interleaved steps do not apply")
 					return
 				}
 				wantRejection(t, err, cmp.Or(reasons[version], "the clauses do not imply the property"))
@@ -153,7 +166,7 @@ func TestFalsePropertiesAreNotProved(t *testing.T) {
 			o.engines = only
 			o.NoSearch = true
 			want := Counterexample
-			if only == onlyInterleaving && !q.onlySafety {
+			if only == onlyInterleaving && q.outsideSteps() {
 				want = Unknown
 			}
 			if r, err := Prove(t.Context(), p.Datalog(), o); err != nil || r.Verdict != want {

@@ -39,14 +39,13 @@ type watchedGoal struct {
 	holds func(seen interleave.Mask) bool
 }
 
-// reduce returns the serial system of a problem, and the model from which it takes the caps.
-func reduce(p *datalog.Program, o Options) (*model, *serial.System, error) {
-	if _, capped := o.Caps[InFlight]; capped {
-		return nil, nil, errors.New("interleaved steps have no cap on the messages in flight")
+// reduce returns the serial system for the safety or the progress of a problem.
+func (m *model) reduce(progress bool) (*serial.System, error) {
+	if _, capped := m.Caps[InFlight]; capped {
+		return nil, errors.New("the messages in flight have a cap")
 	}
-	m, err := newModel(p, o)
-	if err != nil {
-		return nil, nil, err
+	if progress && m.needsTwin() {
+		return nil, errTwin
 	}
 	caps := map[serial.Column]int64{}
 	for c, limit := range m.caps {
@@ -54,22 +53,32 @@ func reduce(p *datalog.Program, o Options) (*model, *serial.System, error) {
 			caps[serial.Column{Relation: c.relation, Index: c.index}] = limit
 		}
 	}
-	system, err := serial.Reduce(m.source, serial.Options{Nodes: o.Nodes, Spec: o.Spec, Caps: caps, Waived: o.waived})
-	return m, system, err
+	return serial.Reduce(m.source, serial.Options{
+		Nodes: m.Nodes, Spec: m.Spec, Caps: caps, Progress: progress, Settle: m.Settle, Waived: m.waived,
+	})
 }
 
-// onlySafety reports whether never rules and claims are all that a program states, so that interleaved steps
-// can prove it. Transient relations are part of pre and post.
+var errTwin = errors.New("the invariant refers to the failure-free run")
+
+// onlySafety reports whether never rules and claims are all that a program states. Transient relations are
+// part of pre and post.
 func onlySafety(p *datalog.Program) bool {
-	return p.Never != datalog.NoRelation && !p.HasInvariant() || p.OnlyClaims()
+	return (p.Never != datalog.NoRelation && !p.HasInvariant()) || p.OnlyClaims()
 }
 
 // newInterleaving returns an error if the search does not apply.
 func newInterleaving(p *datalog.Program, o Options) (*interleaving, error) {
-	if !serial.Supports(o.Spec) || p.Never == datalog.NoRelation && !p.OnlyClaims() {
-		return nil, errors.New("interleaved steps need a never rule or only claims, and a reliable asynchronous network")
+	if err := serial.Supports(o.Spec); err != nil {
+		return nil, err
 	}
-	m, system, err := reduce(p, o)
+	if !onlySafety(p) && !p.HasInvariant() {
+		return nil, errTwin
+	}
+	m, err := newModel(p, o)
+	if err != nil {
+		return nil, err
+	}
+	system, err := m.reduce(false)
 	if err != nil {
 		return nil, err
 	}
@@ -219,7 +228,7 @@ func (x *interleaving) reach(ctx context.Context, g watchedGoal, found *interlea
 
 // show runs the witness of a watch, and adds to x.shown if the watch holds in that run.
 func (x *interleaving) show(ctx context.Context, watch int, found *interleave.Result) error {
-	replay, err := x.replay(ctx, found.Witnesses[watch], func(run *verify.Judged) bool { return x.seenIn(run).Has(watch) })
+	replay, err := x.replay(ctx, found.Witnesses[watch], 0, func(run *verify.Judged) bool { return x.seenIn(run).Has(watch) })
 	if err == nil {
 		x.shown = append(x.shown, x.seenIn(replay.run))
 	} else if !errors.Is(err, errUnconfirmed) {

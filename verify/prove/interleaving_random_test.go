@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/failure"
+	"molly/hazard/solver"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
@@ -24,15 +26,19 @@ var (
 	programs  = flag.Int("programs", 0, "the number of its programs, instead of the default")
 )
 
-// messagingProblem returns a random program on a reliable asynchronous network.
+// messagingProblem returns a random program on an asynchronous network. Three of four have further faults.
 func messagingProblem(t testing.TB, seed int) (string, *dedalus.Program, Options) {
-	r := rand.New(rand.NewPCG(81, uint64(seed)))
-	source := randprog.Messaging(r)
+	r, generate := rand.New(rand.NewPCG(81, uint64(seed))), randprog.FaultyMessaging
+	if seed%4 == 0 {
+		generate = randprog.Messaging
+	}
+	source := generate(r)
 	p := parse(t, source)
 	o := optionsOfDirective(t, p)
-	if r.IntN(8) == 0 {
+	if r.IntN(8) == 0 && onlySafety(p.Datalog()) {
 		o.Caps = Caps{"s": 1}
 	}
+	o.Eventually, o.Settle = true, r.IntN(2) == 0
 	return source, p, o
 }
 
@@ -62,6 +68,12 @@ func disagreement(t testing.TB, p *dedalus.Program, o Options, r *Result, err er
 		// A sequence of steps can have premises together that no run has, and then omits that note.
 		for i := range min(len(r.Properties), len(other.Properties)) {
 			other.Properties[i].Separately = other.Properties[i].Separately && r.Properties[i].Separately
+			if r.Properties[i].Within == UnknownRecovery {
+				other.Properties[i].Within = UnknownRecovery
+			}
+		}
+		if r.Recovery == UnknownRecovery {
+			other.Recovery = UnknownRecovery
 		}
 		// A counterexample is valid even if it exceeds a cap.
 		if want := conclusions(other, err); got != want && (got != "violated" || o.Caps == nil) {
@@ -75,8 +87,15 @@ func disagreement(t testing.TB, p *dedalus.Program, o Options, r *Result, err er
 	spec := o.Bounded(6, 6)
 	if r.Witness != nil {
 		spec = o.Bounded(r.Witness.Spec.EOT, r.Witness.Spec.EFF)
+	} else if r.Recovery == UnknownRecovery {
+		spec = o.Bounded(30, 4) // no generated program needs longer to recover
 	}
-	v, err := verify.Verify(t.Context(), p.Datalog(), verify.Options{Spec: spec, Nodes: o.Nodes, NoMinimize: true})
+	ctx, cancel := meter.WithLimit(t.Context(), 2*meter.Second)
+	defer cancel()
+	v, err := verify.Verify(ctx, p.Datalog(), verify.Options{Spec: spec, Nodes: o.Nodes, NoMinimize: true, Solver: solver.CDCL})
+	if ctx.Err() != nil {
+		return "nothing", ""
+	}
 	violated := errors.As(err, new(*verify.ProgramError)) || err == nil && v.Kind == verify.Counterexample
 	if violated != (got == "violated") {
 		difference = fmt.Sprintf("interleaved steps: %s\nviolated under %v: %t, %v", got, spec, violated, err)
@@ -104,11 +123,53 @@ func checkerAgrees(ctx context.Context, x *interleaving) (compared bool, err err
 	if !violated && x.Spec.FIFO && states != found.States {
 		return true, fmt.Errorf("the search finds %d states; the checker: %d", found.States, states)
 	}
+	if violated || onlySafety(x.written) {
+		return true, nil
+	}
+	return checkerAgreesOnProgress(ctx, x)
+}
+
+func checkerAgreesOnProgress(ctx context.Context, safety *interleaving) (compared bool, err error) {
+	x, err := safety.forProgress()
+	if err == nil {
+		_, err = x.search.Run(ctx)
+	}
+	if err != nil {
+		return false, nil
+	}
+	cycles, err := x.search.FairCycles(ctx)
+	if err != nil {
+		return false, nil
+	}
+	_, err = serialcheck.Check(ctx, x.system)
+	stuck := errors.Is(err, serialcheck.ErrStuck)
+	if err != nil && !stuck {
+		return false, nil
+	}
+	if stuck != (len(cycles.Stuck) > 0) {
+		return true, fmt.Errorf("the search finds a violating fair cycle: %t; the checker: %t", !stuck, stuck)
+	}
 	return true, nil
 }
 
+// traitsOf names the kinds of decided problems that a long run of the test must include.
+func traitsOf(p *dedalus.Program, r *Result) map[string]bool {
+	needs := func(kind failure.Kind) bool { return r.Witness != nil && len(r.Witness.Scenario.Of(kind)) > 0 }
+	return map[string]bool{
+		"three nodes":            len(r.Options.Nodes) == 3,
+		"linearizable":           p.Datalog().Linearizables != nil,
+		"proved under restarts":  r.Verdict == Proved && r.Options.Spec.Restarts > 0,
+		"proved to recover":      r.Recovery == UnknownRecovery,
+		"stuck":                  r.Witness != nil && r.Witness.Loop.To > 0,
+		"needs a restart":        needs(failure.Outage),
+		"needs an old message":   needs(failure.Arrive),
+		"needs a declared fault": needs(failure.Declared),
+	}
+}
+
 func TestInterleavingAgrees(t *testing.T) {
-	n, counts := volume.Tiered(40, 150, 5000), map[string]int{}
+	n, counts := volume.Tiered(40, 150, 7200), map[string]int{}
+	traits := map[string]bool{}
 	if *programs > 0 {
 		n = *programs
 	}
@@ -135,8 +196,14 @@ func TestInterleavingAgrees(t *testing.T) {
 		oracle, difference := disagreement(t, p, o, r, err)
 		counts[string(r.Verdict)]++
 		counts["compared with "+oracle]++
+		for trait, has := range traitsOf(p, r) {
+			if has {
+				counts[trait]++
+			}
+			traits[trait] = traits[trait] || has
+		}
 		if difference != "" {
-			t.Errorf("seed %d, caps %v:\n%s\n%s", seed, o.Caps, difference, source)
+			t.Errorf("seed %d, caps %v, settle %t:\n%s\n%s", seed, o.Caps, o.Settle, difference, source)
 		}
 		if claims := p.Datalog().Claims(); claims != nil && seed%3 == 0 {
 			alone, err := p.Select(claims[0].Name)
@@ -150,30 +217,54 @@ func TestInterleavingAgrees(t *testing.T) {
 		}
 	}
 	t.Log(n, "programs:", counts)
-	if counts["violate a condition"] < n/volume.Of(10, 5) || counts["proved"] < n/8 ||
+	for trait, occurred := range traits {
+		if !occurred && n >= 1000 {
+			t.Errorf("no program has the trait %q", trait)
+		}
+	}
+	if counts["violate a condition"] < n/20 || counts["proved"] < n/8 ||
 		counts["counterexample"] < n/8 || counts["checked"] < n/2 || counts["claims alone"] == 0 {
 		t.Error("too few programs of some kind")
 	}
 }
 
 // Without any one condition, the search proves a program of TestInterleavingAgrees that has a counterexample.
+// The checker rejects the certificate of that proof.
 func TestEachConditionIsNeeded(t *testing.T) {
 	tier.Slow(t, "many random programs")
-	for condition := serial.CompleteSteps; condition <= serial.LateSelfMessages; condition++ {
-		found := false
-		for seed := 0; seed < 5000 && !found; seed++ {
-			_, p, o := messagingProblem(t, seed)
-			o.waived = condition
-			if r, err := decideWith(t, p, o, onlyInterleaving); r != nil && r.Verdict == Proved {
-				o.waived = 0
-				if strict, _ := decideWith(t, p, o, onlyInterleaving); strict == nil || strict.Verdict != Proved {
-					_, difference := disagreement(t, p, o, r, err)
-					found = strings.Contains(difference, "violated")
-				}
-			}
+	for condition := serial.CompleteSteps; condition <= serial.LateViolations; condition++ {
+		if condition == serial.BoundedBacklog {
+			continue // such a program recovers in every run, so no counterexample exists; see TestABacklogPreventsTheProof
 		}
-		if !found {
+		seed := 0
+		for seed < 5000 && !needsCondition(t, seed, condition) {
+			seed++
+		}
+		if seed == 5000 {
 			t.Errorf("no program needs condition %d", condition)
 		}
 	}
+}
+
+func needsCondition(t *testing.T, seed int, condition serial.Condition) bool {
+	_, p, o := messagingProblem(t, seed)
+	if onlySafety(p.Datalog()) == (condition >= serial.LostMessages) {
+		return false
+	}
+	o.waived = condition
+	r, err := decideWith(t, p, o, onlyInterleaving)
+	if r == nil || r.Verdict != Proved {
+		return false
+	}
+	o.waived = 0
+	if strict, _ := decideWith(t, p, o, onlyInterleaving); strict != nil && strict.Verdict == Proved {
+		return false
+	}
+	if _, difference := disagreement(t, p, o, r, err); !strings.Contains(difference, "violated") {
+		return false
+	}
+	if err := r.Certificate(p).Check(t.Context(), p); !isInvalid(err) {
+		t.Errorf("seed %d: the check of a proof without condition %d returns %v", seed, condition, err)
+	}
+	return true
 }

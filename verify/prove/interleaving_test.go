@@ -78,10 +78,14 @@ func TestCornerCases(t *testing.T) {
 func TestInterleavingLeavesOtherProgramsAlone(t *testing.T) {
 	const safe = `m("b")@async :- boot("a"); never("x") :- m("a"), m("b");`
 	for _, c := range []struct{ source, reason string }{
-		{"// molly: nodes=a,b async=yes\n" + safe, "reliable"},
-		{"// molly: nodes=a,b async=reliable twice=yes\n" + safe, "reliable"},
-		{"// molly: nodes=a,b async=reliable crashes=1 restarts=1\n" + safe, "reliable"},
-		{anySpeed + safe + `fault f(N) :- member(N, N); m(N)@async :- f(N);`, "declares a fault"},
+		{"// molly: nodes=a,b\n" + safe, "the network"},
+		{"// molly: nodes=a,b async=reliable twice=yes\n" + safe, "twice=yes"},
+		{"// molly: nodes=a,b async=reliable crashes=1 restarts=1 fifo=yes\n" + safe, "restarts"},
+		{restarting + safe + `stable persistent log synced by m; log(N)@next :- boot(N);`, "synced by"},
+		{restarting + `never("x") :- outage(_, "a", _, _), boot("b");`, "number of the round"},
+		{restarting + `never("x") :- crash(_, "a", 2), boot("b");`, "number of the round"},
+		{restarting + safe + `m(N)@async :- boot(N), crash(N, _, _);`, "crash"},
+		{anySpeed + safe + `transient m within 2;`, "within"},
 		{anySpeed + safe + `part e(N, _) of m(N); e("b", 1)@async :- boot("a");`, "parts"},
 		{anySpeed + safe + `n("b", count<N>)@async :- boot(N);`, "aggregates"},
 		{anySpeed + safe + `queue n; n("b", max<N, M>)@async :- member(N, M);`, "aggregates"},
@@ -92,8 +96,8 @@ func TestInterleavingLeavesOtherProgramsAlone(t *testing.T) {
 		{anySpeed + `may p(*)@1..; q(0, choose<N>) :- p(N); never("x") :- q(_, "a"), q(_, "b");`, "belongs to no node"},
 		{anySpeed + `may p(*)@1..; never("x") :- p("a"), p("b") after 2;`, "same round"},
 	} {
-		if r := interleaved(t, parse(t, c.source), nil); r.Verdict != Unknown || !strings.Contains(r.Reason, c.reason) {
-			t.Errorf("%s\n%s: %s; want %q", c.source, r.Verdict, r.Reason, c.reason)
+		if r := interleaved(t, parse(t, c.source), nil); r.Verdict != Unknown || !strings.Contains(r.NoSteps, c.reason) {
+			t.Errorf("%s\n%s: %s; want %q", c.source, r.Verdict, r.NoSteps, c.reason)
 		}
 	}
 }
@@ -252,7 +256,7 @@ func TestInterleavedCertificate(t *testing.T) {
 		loadInterleaved(t, "single.ded", map[string][]string{"server": {"s1", "s2"}}),
 		parse(t, anySpeed+`never("x") :- boot("c"); pre(N) :- member(N, N); post(N) :- boot(N);`),
 		parse(t, anySpeed+`big(N, 9223372036854775807 + K) :- boot(N), K == 1; never("x") :- boot("c");`),
-		parse(t, "// molly: nodes=a,b async=yes\n"+`never("x") :- boot("c");`),
+		parse(t, "// molly: nodes=a,b delay=1\n"+`never("x") :- boot("c");`),
 	}
 	files, _ := filepath.Glob("testdata/corner/*.ded")
 	for _, name := range files {

@@ -5,8 +5,8 @@
 // and a race of IC3 and an enumeration of the states (race.go) proves it or finds a slower execution
 // (search.go). A concrete run confirms every witness, and a new solver checks every invariant of IC3.
 //
-// On a reliable asynchronous network, a search of interleaved steps (interleaving.go) takes turns with all
-// that (turns.go). It needs no circuit, and decides only never invariants and claims.
+// On an asynchronous network, a search of interleaved steps (interleaving.go) takes turns with all that
+// (turns.go). It needs no circuit. It can also prove progress, but without a recovery time (progress.go).
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package prove
@@ -25,6 +25,10 @@ import (
 
 // DefaultMaxValues is the default of Options.MaxValues.
 const DefaultMaxValues = 16
+
+// UnknownRecovery stands for the recovery time in a proof that only shows that there is one. It exceeds
+// every EOT, because such a proof implies no result for given bounds.
+const UnknownRecovery = failure.Unlimited
 
 // Options describe the verification problem. Nodes must be set.
 type Options struct {
@@ -50,6 +54,9 @@ type Options struct {
 	NoSearch bool
 	// PreferClauses gives IC3 much longer to find an invariant before the states are enumerated.
 	PreferClauses bool
+	// Eventually accepts a proof with [UnknownRecovery]. Prove still searches for the least recovery time, and
+	// returns such a proof, without an error, only if that search gives up or the context ends.
+	Eventually bool
 
 	earliestEnd     int  // pre and post are checked only from this time on
 	withoutGoals    bool // vacuity and claims are not decided
@@ -68,6 +75,8 @@ type Progress struct {
 	Phase                  string
 	Latches, Depth, Lemmas int
 	States                 int // enumerated so far
+	// Proved means that only the recovery time is still open; see [Options.Eventually].
+	Proved bool
 }
 
 func (o *Options) report(p Progress) {
@@ -91,7 +100,8 @@ type Result struct {
 	Verdict Verdict
 	Options Options
 	// Recovery is, if proved, the least K such that verify finds no violation whenever
-	// EOT − max(EFF, 1) ≥ K. If the verdict is unknown, it is a lower bound.
+	// EOT − max(EFF, 1) ≥ K. If the verdict is unknown, it is a lower bound. It can be
+	// [UnknownRecovery] only with [Options.Eventually].
 	Recovery int
 	// Witness is the counterexample or, if proved with K > 0, a violation K−1 rounds after EFF. If
 	// the verdict is unknown, it can be a violation of pre and post under Options.SearchEOT.
@@ -115,6 +125,9 @@ type Result struct {
 	Falling bool // the values decrease, so no cap limits them
 	// SuggestedCap is a value for the flag --cap, if Cap is set. It lets the counter take a few steps.
 	SuggestedCap string
+	// NoSteps explains why the search of interleaved steps has not decided a program with queues. It is empty
+	// if that search only lacked time.
+	NoSteps string
 	// Searched is the largest EOT up to which a bounded search found no `never` violation, or 0.
 	Searched int
 
@@ -132,7 +145,8 @@ type Property struct {
 	// Separately means that the premises of a `never` rule hold only in different executions.
 	Separately bool
 	// Within is the least bound of a transient relation that is declared without one. If it is not 0,
-	// Slowest is an execution in which a tuple holds for that many rounds from EFF on.
+	// Slowest is an execution in which a tuple holds for that many rounds from EFF on. If the recovery
+	// time is unknown, Within is [UnknownRecovery] and Slowest is nil.
 	Within  int
 	Slowest *Witness
 }

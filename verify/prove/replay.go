@@ -8,6 +8,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/random"
 	"molly/verify"
 	"molly/verify/prove/internal/interleave"
 )
@@ -24,15 +25,18 @@ type replay struct {
 	run          *verify.Judged
 }
 
-// replay runs the schedule of a trace. With a *verify.ProgramError, the result has the bounds of that run.
-func (x *interleaving) replay(ctx context.Context, t *interleave.Trace, shows func(*verify.Judged) bool) (*replay, error) {
+// replay runs the schedule of a trace, and then some calm rounds. With a *verify.ProgramError, the result has
+// the bounds of that run.
+func (x *interleaving) replay(
+	ctx context.Context, t *interleave.Trace, calm int, shows func(*verify.Judged) bool,
+) (*replay, error) {
 	s := t.Schedule(x.system)
 	r := &replay{interleaving: x, shows: shows}
 	// Most nodes do nothing while they wait, so they need no pauses.
-	faults := slices.Concat(s.Delays, s.Inputs)
-	err := r.start(ctx, x.Bounded(s.Rounds+1, s.Rounds+1), faults)
+	eff := s.Rounds + 1
+	err := r.start(ctx, x.Bounded(eff+calm, eff), s.Others)
 	if errors.Is(err, errUnconfirmed) && x.Spec.Pauses > 0 {
-		err = r.start(ctx, r.spec, slices.Concat(s.Pauses, faults))
+		err = r.start(ctx, r.spec, slices.Concat(s.Pauses, s.Others))
 	}
 	return r, err
 }
@@ -82,7 +86,7 @@ func (r *replay) try(ctx context.Context, sc failure.Scenario) error {
 
 // witness returns a short run that shows the goal of a trace.
 func (x *interleaving) witness(ctx context.Context, t *interleave.Trace, shows func(*verify.Judged) bool) (*Witness, error) {
-	r, err := x.replay(context.WithoutCancel(ctx), t, shows) // a limit must not discard a violation
+	r, err := x.replay(context.WithoutCancel(ctx), t, 0, shows) // a limit must not discard a violation
 	if wrong, is := errors.AsType[*verify.ProgramError](err); is {
 		return &Witness{Spec: r.spec, Scenario: wrong.Scenario}, err
 	} else if err != nil {
@@ -93,12 +97,20 @@ func (x *interleaving) witness(ctx context.Context, t *interleave.Trace, shows f
 	return &Witness{Spec: r.spec, Scenario: r.run.Scenario, Violated: r.run.Violated}, nil
 }
 
+var dropOrder = []failure.Kind{
+	failure.Pause, failure.Hold, failure.Lose, failure.Arrive, failure.Outage, failure.Crash, failure.Declared, failure.Input,
+}
+
 // dropFaults removes faults and inputs until each one is needed, or the context ends. Faults go first, because
 // an input can make a queue keep the order for which they were added.
 func (r *replay) dropFaults(ctx context.Context) {
+	// A loss and a later arrival make up a delay, and often neither can go alone.
+	if inputs := r.run.Scenario.Of(failure.Input); len(inputs) < len(r.run.Scenario) {
+		_ = r.try(ctx, inputs) // most claims need no fault
+	}
 	for size := -1; size != len(r.run.Scenario); {
 		size = len(r.run.Scenario)
-		for _, kind := range []failure.Kind{failure.Pause, failure.Hold, failure.Input} {
+		for _, kind := range dropOrder {
 			r.drop(ctx, r.run.Scenario.Of(kind))
 		}
 	}
@@ -118,14 +130,7 @@ func (r *replay) drop(ctx context.Context, faults []failure.Fault) {
 
 // lowerBounds ends the faults, and then the run, as early as the scenario allows.
 func (r *replay) lowerBounds(ctx context.Context) {
-	eff := 1
-	for _, f := range r.run.Scenario {
-		if f.Kind == failure.Hold {
-			eff = max(eff, f.Time+1+f.D)
-		} else if f.Kind == failure.Pause {
-			eff = max(eff, f.Until)
-		}
-	}
+	eff := max(random.NeedsEFF(r.run.Scenario), 1)
 	for eot := max(r.spec.EOT-1, eff); eot >= eff; eot-- {
 		shorter := *r
 		if shorter.start(ctx, r.interleaving.Bounded(eot, eff), r.run.Scenario) != nil {

@@ -14,14 +14,15 @@ import (
 
 // turns divides the work between the search of interleaved steps and the searches of the circuit.
 type turns struct {
-	interleaving *interleaving
+	interleaving *interleaving // for safety, and then for progress
 
 	stepping meter.Work // spent on steps
 	circuit  meter.Work // spent on the other searches
 	last     meter.Work // the limit of stepping once those have given up, or 0
 
 	ended  bool
-	result *Result // once the search has ended, unless it has given up
+	safety *Result // the proof of the never invariants, once there is one
+	result *Result // for the whole problem, or nil
 	err    error
 }
 
@@ -38,10 +39,12 @@ const (
 	turn       = meter.Second / 1000
 )
 
-// The pace is fast as long as the search is [turns.promising].
+// See [turns.pace].
 var (
-	slowPace = pace{first: meter.Second / 50, growth: meter.Second, limit: 1}
-	fastPace = pace{first: meter.Second / 8, growth: meter.Second / 200, limit: 24}
+	fastPace     = pace{first: meter.Second / 8, growth: meter.Second / 200, limit: 24}
+	slowPace     = pace{first: meter.Second / 50, growth: meter.Second, limit: 1}
+	progressPace = pace{growth: meter.Second, limit: 0.4}
+	leastPace    = pace{growth: meter.Second, limit: leastShare}
 )
 
 // grace is the work that the search of steps still gets once a counter or a channel seems to grow forever.
@@ -52,38 +55,80 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 	if e := r.Options.engines; e != allEngines && e != onlyInterleaving {
 		return r.searchCircuit(ctx, p)
 	}
-	x, err := newInterleaving(p, r.Options)
-	if err != nil && r.Options.engines == onlyInterleaving {
-		return unsupported("%v", err)
-	} else if err != nil {
-		return r.searchCircuit(ctx, p)
-	}
-	t := &turns{interleaving: x}
-	err = t.run(ctx, func(ctx context.Context) error {
-		if x.engines == onlyInterleaving {
+	searchCircuit := func(ctx context.Context) error {
+		if r.Options.engines == onlyInterleaving {
 			return unsupported("the search of interleaved steps has given up")
 		}
 		return r.searchCircuit(ctx, p)
-	})
+	}
+	t := &turns{}
+	var err error
+	if t.interleaving, t.err = newInterleaving(p, r.Options); t.err != nil {
+		err = searchCircuit(ctx)
+	} else {
+		o := r.Options
+		r.Options.Progress = t.report
+		err = t.run(ctx, searchCircuit)
+		r.Options = o
+	}
+	contradicted := r.Verdict == Counterexample || errors.As(err, new(*verify.ProgramError))
 	switch {
+	case t.recovers() && contradicted:
+		r.Verdict = Unknown
+		return &verify.InternalError{Text: "a run contradicts the proof by interleaved steps: " + r.Witness.Scenario.String()}
 	case t.decided():
 		*r = *t.result
 		return t.err
-	case err != nil && t.err == nil && t.result != nil:
-		r.Safety = t.result.Properties
+	case err == nil, contradicted, errors.As(err, new(*verify.InternalError)):
+		return err
+	case t.recovers() && r.Options.Eventually:
+		*r = *t.result
+		return nil
+	}
+	if t.safety != nil {
+		r.Safety = t.safety.Properties
+	}
+	if t.err != nil && (p.Queues != nil || r.Options.engines == onlyInterleaving) {
+		r.NoSteps = t.err.Error()
 	}
 	return err
+}
+
+// searchSteps decides safety, and then progress.
+func (t *turns) searchSteps(ctx context.Context) (*Result, error) {
+	x := t.interleaving
+	r, err := x.run(ctx)
+	if err != nil || r.Verdict != Proved || onlySafety(x.written) {
+		return r, err
+	}
+	t.safety = r
+	next, err := x.forProgress()
+	if err != nil {
+		return nil, err
+	}
+	t.interleaving = next
+	return next.runProgress(ctx, r)
+}
+
+// report passes on the progress of any search.
+func (t *turns) report(p Progress) {
+	p.Proved = t.recovers() && t.interleaving.Eventually
+	t.interleaving.report(p)
 }
 
 // run interleaves the searches, and returns the error of searchCircuit.
 func (t *turns) run(parent context.Context, searchCircuit func(context.Context) error) (err error) {
 	steps := func(ctx context.Context) (decisive bool) {
-		result, err := t.interleaving.run(meter.With(ctx, func(work meter.Work) {
+		result, err := t.searchSteps(meter.With(ctx, func(work meter.Work) {
 			t.chargeSteps(parent, work)
 			meter.Charge(ctx, work)
 		}))
-		if overtaken := ctx.Err() != nil && parent.Err() == nil; !overtaken {
+		// A limit of the caller must not discard a result, but the result of the circuit replaces it.
+		if ctx.Err() == nil || (parent.Err() != nil && result != nil) {
 			t.result, t.err = result, err
+		}
+		if t.recovers() {
+			t.report(Progress{Phase: "searching for the least recovery time"})
 		}
 		t.ended = true
 		t.interleaving.search = nil // its tables can be large
@@ -124,20 +169,19 @@ func (t *turns) chargeSteps(ctx context.Context, work meter.Work) {
 	}
 	meter.Charge(ctx, work)
 	if (t.stepping+work)/interval > t.stepping/interval {
-		states, _ := t.interleaving.search.States()
-		t.interleaving.report(Progress{Phase: "searching interleaved steps", States: states})
+		t.report(Progress{Phase: "searching interleaved steps", States: t.interleaving.search.States()})
 	}
 	t.stepping += work
 }
 
-// promising reports whether the search of steps is the most likely one to decide the problem. It must be able
-// to, and nodes must have queues, whose many orders make a circuit hard. If far more states wait than have been
+// promising reports whether the search of steps is the most likely one to decide the problem. Nodes
+// must have queues, whose many orders make a circuit hard. If far more states wait than have been
 // expanded, they still multiply with each step, and the search will hardly end.
 func (t *turns) promising() bool {
-	if t.ended || t.interleaving.written.Queues == nil || !onlySafety(t.interleaving.written) {
+	if t.ended || t.interleaving.written.Queues == nil {
 		return false
 	}
-	found, expanded := t.interleaving.search.States()
+	found, expanded := t.interleaving.search.Totals()
 	return t.stepping < slowPace.first || 5*expanded >= 2*found
 }
 
@@ -147,16 +191,30 @@ func (t *turns) decided() bool {
 		return false
 	}
 	wrong := errors.As(t.err, new(*verify.ProgramError))
-	proved := t.result.Verdict == Proved && onlySafety(t.interleaving.written)
+	proved := t.result.Verdict == Proved && !t.recovers()
 	return wrong || proved || t.result.Verdict == Counterexample
+}
+
+// recovers reports whether the search of steps has proved everything except a recovery time.
+func (t *turns) recovers() bool { return t.result != nil && t.result.Recovery == UnknownRecovery }
+
+func (t *turns) pace() pace {
+	x := t.interleaving
+	provesSafety := t.safety == nil && (x.written.Never != datalog.NoRelation || onlySafety(x.written))
+	switch {
+	case t.promising() && onlySafety(x.written):
+		return fastPace
+	case provesSafety && !x.system.Pooled(), onlySafety(x.written) && x.written.Queues != nil:
+		return slowPace
+	case t.promising():
+		return progressPace // only the circuit can find the recovery time, so it keeps most of the work
+	}
+	return leastPace // a step can receive any subset of the old messages that have no queue
 }
 
 // stepsTurn is 0 if the search of steps has had its share of the work so far.
 func (t *turns) stepsTurn() meter.Work {
-	p := slowPace
-	if t.promising() {
-		p = fastPace
-	}
+	p := t.pace()
 	share := min(p.limit, leastShare+float64(t.circuit)/float64(p.growth))
 	allowance := p.first + meter.Work(share*float64(t.circuit))
 	if t.interleaving.PreferClauses && t.circuit < readableHeadStart {

@@ -57,6 +57,21 @@ func (f *filler) head(written sample.Result) Report {
 		}
 		p.Notes = append(p.Notes, text)
 	}
+	p.Facts = f.facts()
+	p.Files, p.Coverage, p.Tolerance = f.files(), f.Coverage, f.Tolerance
+	return p
+}
+
+// facts describes the search.
+func (f *filler) facts() []Fact {
+	v, program := f.Verdict, f.Program.Datalog()
+	if v.Spec.EOT == 0 { // a proof without a recovery time
+		return []Fact{
+			{Name: "failure model", Text: fmt.Sprintf("runs of any length, crashes up to %d, %s", v.Spec.Crashes, v.Spec.More())},
+			{Name: "nodes", Text: strings.Join(v.Nodes, ", ")},
+			{Name: "not covered", Text: strings.Join(append(tolerance.NotProved(program, v.Spec, v.Nodes), tolerance.OtherSizes), ", ")},
+		}
+	}
 	effort := numeral.Count(v.Executions, "execution") + ", strategy " + v.Strategy.String()
 	if v.Strategy == verify.Random {
 		effort += " with seed " + strconv.FormatUint(f.Seed, 10)
@@ -65,7 +80,7 @@ func (f *filler) head(written sample.Result) Report {
 	if !v.Spec.Classic() {
 		faults = "message faults"
 	}
-	p.Facts = []Fact{
+	facts := []Fact{
 		{Name: "failure model", Text: fmt.Sprintf("%v: runs end at time EOT = %d, %s before EFF = %d, crashes up to %d", v.Spec, v.Spec.EOT, faults, v.Spec.EFF, v.Spec.Crashes)},
 		{Name: "admissible", Text: v.Spec.DescribeOn(v.Nodes)},
 		{Name: "nodes", Text: strings.Join(v.Nodes, ", ")},
@@ -78,10 +93,9 @@ func (f *filler) head(written sample.Result) Report {
 	omitted = append(omitted, tolerance.LateTuples(program, v.Spec)...)
 	if v.Kind == verify.Certified {
 		omitted = append(omitted, tolerance.OtherSizes)
-		p.Facts = append(p.Facts, Fact{Name: "not covered", Text: strings.Join(omitted, ", ")})
+		facts = append(facts, Fact{Name: "not covered", Text: strings.Join(omitted, ", ")})
 	}
-	p.Files, p.Coverage, p.Tolerance = f.files(), f.Coverage, f.Tolerance
-	return p
+	return facts
 }
 
 // kindOf returns the badge of a verdict.
@@ -131,6 +145,9 @@ func (f *filler) invariant() []string {
 	var list []string
 	if p.StatesPrePost() {
 		text := fmt.Sprintf("every tuple that is in pre at time %d must be in post", eot)
+		if eot == 0 {
+			text = "after recovery, every tuple that is in pre must be in post"
+		}
 		if f.Outcomes == verify.FailureFree {
 			text += ", if it is in post in the failure-free run"
 		}

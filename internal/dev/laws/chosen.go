@@ -42,11 +42,11 @@ func chosenBounds(edit func(*molly.Choice)) Law {
 		case v.Kind == verify.Counterexample:
 			t.checked("counterexample")
 			g.checkCounterexample()
-		case v.Kind == verify.Certified:
+		case v.Kind == verify.Certified && v.Spec.EOT > 0: // also with a proof that has no recovery time
 			t.checked("certified")
 			g.checkCertified()
 		default:
-			t.checked("unknown") // it claims nothing
+			t.checked("unknown") // it claims nothing about any bounds
 		}
 	}
 	return Law{check: check, share: 0.5, sample: 12, decides: 0.9, evidence: []string{"proved", "counterexample"}}

@@ -13,7 +13,10 @@ import (
 
 // Interleaving is the law that prove misses no state of a run on a reliable asynchronous network, on which it
 // searches interleaved steps. The invariant forbids a part of the state of a random run.
-func Interleaving() Law { return interleaving(func(*prove.Result) {}) }
+func Interleaving() Law { return interleaving(reliability, func(*prove.Result) {}) }
+
+// LossyInterleaving is that law for async=yes.
+func LossyInterleaving() Law { return interleaving(asynchrony, func(*prove.Result) {}) }
 
 var (
 	statesProperty = regexp.MustCompile(`^(never|pre|post|sometimes|transient|linearizable)\b`)
@@ -21,15 +24,12 @@ var (
 	rangeOfTimes   = regexp.MustCompile(`@\d+\.\.\d*$`)
 )
 
-// startAtOnce moves all facts and inputs to the first round, turns declared faults into inputs, and lets nodes
-// that can pause have any speed.
+// startAtOnce moves all facts and inputs to the first round, and lets nodes that
+// can pause have any speed.
 func startAtOnce(p *program) {
 	for i := range p.clauses {
 		c := &p.clauses[i]
 		c.head = rangeOfTimes.ReplaceAllString(singleTime.ReplaceAllString(c.head, "@1"), "@1..")
-		if fault, is := strings.CutPrefix(c.head, "fault "); is {
-			c.head = "may " + fault
-		}
 	}
 	if p.spec.Pauses > 0 {
 		p.spec.Pauses = failure.Unlimited
@@ -37,7 +37,7 @@ func startAtOnce(p *program) {
 }
 
 // interleaving applies edit to each result.
-func interleaving(edit func(*prove.Result)) Law {
+func interleaving(network string, edit func(*prove.Result)) Law {
 	check := func(t *trial) {
 		bare := t.withoutClauses(func(c clause) bool { return statesProperty.MatchString(c.head) }).edited(startAtOnce)
 		s := t.load(bare)
@@ -56,6 +56,7 @@ func interleaving(edit func(*prove.Result)) Law {
 			r, _ := probed.Source().Prove(limited, molly.Options{}, prove.Options{NoSearch: true})
 			cancel()
 			edit(r)
+			checkForgedProof(t, probed.Source(), r.Options, premises)
 			switch {
 			case r.Verdict == prove.Proved:
 				t.fail("false proof", "a run has %v in one round", premises)
@@ -68,12 +69,24 @@ func interleaving(edit func(*prove.Result)) Law {
 	}
 	// The search of steps leaves these features to the circuit.
 	excluded := []string{
-		asynchrony, "duplication", "restarts", "lost writes", "skew", "parts", "@async aggregates",
+		asynchrony, reliability, "duplication", "lost writes", "skew", "parts", "@async aggregates",
 		"p@k", "now", "localtime", "deadlines", "fifo", "linearizable", transientForm, "pre and post", "sometimes", "never",
 	}
 	return Law{
-		preferences: preferences{excluded: excluded, required: []string{reliability}, favored: "pauses"},
-		check:       check, share: 0.5, sample: 12, decides: 0.5, evidence: []string{"by steps"},
+		preferences: preferences{excluded: without(excluded, []string{network}), required: []string{network}, favored: "pauses"},
+		check:       check, share: 0.5, sample: 12, decides: 0.5, evidence: []string{"by steps", "by the checker"},
+	}
+}
+
+// checkForgedProof tests the reduction to steps even if the circuit has won the race.
+func checkForgedProof(t *trial, p *molly.Program, o prove.Options, premises []string) {
+	ctx, cancel := meter.WithLimit(t.ctx, meter.Second/20)
+	defer cancel()
+	forged := prove.Result{Verdict: prove.Proved, Options: o, Invariant: &prove.Invariant{Interleaved: true}}
+	if err := forged.Certificate(p.Program).Check(ctx, p.Program); err == nil {
+		t.fail("false proof", "a run has %v in one round, but the checker finds no such steps", premises)
+	} else if strings.Contains(err.Error(), "a sequence of steps violates") {
+		t.checked("by the checker")
 	}
 }
 

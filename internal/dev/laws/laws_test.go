@@ -82,7 +82,8 @@ func TestLawTransients(t *testing.T) {
 
 func TestLawInterleaving(t *testing.T) {
 	tier.Slow(t, "many searches per program")
-	Interleaving().Test(t, *firstSeed, *programs)
+	t.Run("reliable", func(t *testing.T) { Interleaving().Test(t, *firstSeed, *programs) })
+	t.Run("lossy", func(t *testing.T) { LossyInterleaving().Test(t, *firstSeed, *programs) })
 }
 
 // Queues with parts under a fault limit are rare among the programs of the other tests.
@@ -153,7 +154,7 @@ func TestLawsCanFail(t *testing.T) {
 				}
 			}
 		}), "false step"},
-		{interleaving(func(r *prove.Result) { r.Verdict = prove.Proved }), "false proof"},
+		{interleaving(reliability, func(r *prove.Result) { r.Verdict = prove.Proved }), "false proof"},
 		{lacking(story.Message), "missing message"},
 		{lacking(story.Message), "unsent message"},
 		{lacking(story.Gain), "missing change"},

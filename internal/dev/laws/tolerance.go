@@ -161,7 +161,8 @@ func (t *trial) checkProof(p *dedalus.Program, row *molly.ToleranceRow, o *molly
 	if ctx.Err() != nil || must(proof, err).Verdict == prove.Unknown {
 		return false
 	}
-	if proof.Verdict != prove.Proved || proof.Recovery != o.Recovery || !slices.Equal(proof.Vacuous(), o.Vacuous) {
+	otherTime := proof.Recovery != o.Recovery && o.Recovery != prove.UnknownRecovery
+	if proof.Verdict != prove.Proved || otherTime || !slices.Equal(proof.Vacuous(), o.Vacuous) {
 		t.fail("prove disagrees", "the row %s is proved with recovery time %d and vacuous %q, but prove gives %s with %d and %q",
 			row.Name, o.Recovery, o.Vacuous, proof.Verdict, proof.Recovery, proof.Vacuous())
 	}

@@ -139,8 +139,11 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 		run := verify.Judged{Scenario: r.Choice.Unresolved.Scenario, Violated: r.Choice.Unresolved.Violated}
 		out.Unresolved = new(wire.NewCounterexample(r.Question.Datalog(), run))
 	}
-	if r.Choice != nil && r.Choice.Proof != nil {
-		out.Cutoffs = tolerance.Cutoffs(r.Question.Datalog(), implies.Unbounded(r.Choice.Proof.Options.Spec))
+	if decide.ProofOf(r.Choice) != nil {
+		out.Cutoffs = tolerance.Cutoffs(r.Question.Datalog(), implies.Unbounded(decide.ProofOf(r.Choice).Options.Spec))
+	}
+	if r.Choice != nil && r.Choice.Eventual != nil { // the verdict need not have bounds
+		out.NotCovered = tolerance.NotProved(r.Question.Datalog(), r.Choice.Eventual.Options.Spec, r.Nodes)
 	}
 	if l := why.Longer; l != nil && l.Lasting == nil {
 		out.Outlook.Sufficient = new(wire.NewSpec(l.Spec, r.Nodes))

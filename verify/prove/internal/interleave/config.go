@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/meter"
+	"molly/verify/prove/internal/serial"
 )
 
 // config is a local state together with an inbox.
@@ -16,15 +17,16 @@ type config struct {
 	expanded    bool
 	views       int32  // the sorted views of all moves
 	edges       []edge // the moves that change a state
-	seen        Mask   // the watches that hold in some move
-	seenInPlace Mask   // likewise for the moves without an edge
+	sends       []edge // those that [Search.saturate] makes, which edges lacks
+	allSends    int32  // an outbox with their messages
+	seenInPlace Mask   // the watches that hold in a move without an edge
 }
 
 // edge is the effect of a move on a state.
 type edge struct {
-	next           int32 // the configuration
-	record, outbox int32
-	seen           Mask
+	next                 int32 // the configuration
+	record, outbox, cost int32
+	seen                 Mask
 }
 
 func (s *Search) forgetConfigs() {
@@ -34,7 +36,8 @@ func (s *Search) forgetConfigs() {
 
 // capacity returns [Result.Capacity].
 func (s *Search) capacity() (most int) {
-	if len(s.configIDs) > len(s.configs) { // several inboxes have one configuration
+	hasDropped := len(s.configIDs) > len(s.configs) // several inboxes have one configuration
+	if hasDropped || s.Pooled() {
 		return 0
 	}
 	for _, c := range s.configs {
@@ -83,7 +86,7 @@ func (s *Search) deliver(to, batch int32) int32 {
 	return id
 }
 
-// moves yields the moves of a configuration. A pause has the input [pausing].
+// moves yields the moves of a configuration.
 func (s *Search) moves(c *config) iter.Seq2[intake, outcome] {
 	return func(yield func(intake, outcome) bool) {
 		var idle []outcome
@@ -91,7 +94,7 @@ func (s *Search) moves(c *config) iter.Seq2[intake, outcome] {
 			outcomes := s.outcomesOf(c.local, in.input)
 			for _, o := range outcomes {
 				// On an unordered network, a message without an effect may as well stay there.
-				if in.taken != 0 && slices.Contains(idle, o) {
+				if in.taken != 0 && !s.mustConsume(c, in) && slices.Contains(idle, o) {
 					continue
 				}
 				if !yield(in, o) {
@@ -105,12 +108,28 @@ func (s *Search) moves(c *config) iter.Seq2[intake, outcome] {
 	}
 }
 
-// intakesAt lists the intakes of a configuration, beginning with that of a pause.
+// mustConsume reports whether it matters that an intake removes letters, because a fair cycle has none that is due.
+func (s *Search) mustConsume(c *config, in intake) bool {
+	return s.Progress && in.rest != c.inbox && s.Waived != serial.ConsumedMessages
+}
+
+// intakesAt lists the intakes of a configuration: for a pause, for the steps, and for an outage.
 func (s *Search) intakesAt(c *config) []intake {
 	l := s.locals[c.local]
-	switch {
-	case l.sets == halted:
+	if l.sets == halted {
 		return nil
+	}
+	list := s.intakesWhileUp(c)
+	if s.CanRestart(int(l.node)) {
+		own := func(m letter) bool { return int32(m.sender) == l.node }
+		rest := slices.DeleteFunc(slices.Clone(s.inboxes.items[c.inbox]), own)
+		list = append(slices.Clip(list), intake{input: down, rest: s.inbox(rest)})
+	}
+	return list
+}
+
+func (s *Search) intakesWhileUp(c *config) []intake {
+	switch l := s.locals[c.local]; {
 	case s.Paused != datalog.NoRelation:
 		return append([]intake{{input: pausing, rest: c.inbox}}, s.intakes(c.inbox)...)
 	case s.Started != datalog.NoRelation && l.sets == 0:
@@ -121,7 +140,7 @@ func (s *Search) intakesAt(c *config) []intake {
 
 // edgeOf returns the effect of a move.
 func (s *Search) edgeOf(in intake, o outcome) edge {
-	return edge{s.config(o.next, in.rest), o.record, o.outbox, o.seen}
+	return edge{s.config(o.next, in.rest), o.record, o.outbox, o.cost, o.seen}
 }
 
 // expanded returns a configuration with its moves.
@@ -130,26 +149,33 @@ func (s *Search) expanded(id int32) *config {
 	if c.expanded {
 		return c
 	}
-	var views []int32
+	var views []view
 	for in, o := range s.moves(c) {
 		if !s.spend(listCost + meter.Work(len(c.edges)/comparisonsPerUnit)) {
 			break
 		}
-		views, c.seen = append(views, o.view), c.seen|o.seen
+		views = append(views, view{o.view, o.cost})
 		// A run ends with the round in which it exceeds a cap, but the monitor still needs all of that round.
-		if s.locals[o.next].sets == halted && o.record == 0 {
+		if s.locals[o.next].sets == halted && o.record == 0 && o.cost == 0 {
 			c.seenInPlace |= o.seen
 			continue
 		}
 		s.follows(c.local, o.next)
-		if e := s.edgeOf(in, o); e == (edge{next: id, seen: o.seen}) {
+		switch e := s.edgeOf(in, o); {
+		case s.onlySends(id, e):
 			c.seenInPlace |= o.seen
-		} else if !slices.Contains(c.edges, e) {
+			if e.outbox != 0 && !slices.Contains(c.sends, e) {
+				c.sends = append(c.sends, e)
+			}
+		case !slices.Contains(c.edges, e):
 			c.edges = append(c.edges, e)
 		}
 	}
-	slices.Sort(views)
-	c.views, c.expanded = s.viewSets.id(slices.Compact(views)), true
-	s.edgeCount += cap(c.edges)
+	if c.sends != nil {
+		c.allSends = s.unionOf(c.sends)
+	}
+	c.views = s.viewSet(views)
+	c.expanded = true
+	s.edgeCount += cap(c.edges) + cap(c.sends)
 	return c
 }

@@ -59,7 +59,7 @@ func (s *Search) mayReceive(node, queue int) {
 // drops reports whether the dead messages of a local state are dropped.
 func (s *Search) drops(local int32) bool {
 	l := s.locals[local]
-	return !s.Spec.FIFO && s.dead.queues[l.node] != several && l.sets != halted
+	return !s.Spec.FIFO && !s.CountsBacklog() && s.dead.queues[l.node] != several && l.sets != halted
 }
 
 // withoutDead returns an inbox without the messages that seem dead in a local state.

@@ -11,8 +11,8 @@ import (
 
 // evaluator runs the rules of nodes, and remembers the results.
 type evaluator struct {
-	machine                                            *machine.Machine
-	stepBlock, pauseBlock, observerBlock, monitorBlock *machine.Block
+	machine                                                       *machine.Machine
+	stepBlock, pauseBlock, downBlock, observerBlock, monitorBlock *machine.Block
 
 	facts    [][]*machine.Set // by node and relation
 	roles    []*machine.Set   // by relation
@@ -37,15 +37,20 @@ type local struct {
 // halted is the state after a move that exceeds a cap.
 const halted = -1
 
-// pausing is the input of a move in which a node is paused.
-const pausing = -1
+// The inputs of the moves in which a node takes no step.
+const (
+	pausing = -1
+	down    = -2
+)
 
 // outcome is the result of a move. Moves with equal outcomes are interchangeable.
 type outcome struct {
 	next   int32 // the local state
 	view   int32 // the sets of [serial.System.Visible]
 	record int32 // the sets of [serial.System.Recorded]
+	waits  int32 // the sets of [serial.System.Transients]
 	outbox int32
+	cost   int32
 	seen   Mask
 }
 
@@ -54,7 +59,8 @@ type delivery struct{ to, batch int32 }
 
 func newEvaluator(system *serial.System, m *machine.Machine, blocks []*machine.Block) evaluator {
 	e := evaluator{
-		machine: m, stepBlock: blocks[0], pauseBlock: blocks[1], observerBlock: blocks[2], monitorBlock: blocks[3],
+		machine: m, stepBlock: blocks[0], pauseBlock: blocks[1], downBlock: blocks[2],
+		observerBlock: blocks[3], monitorBlock: blocks[4],
 		sets: newLists[*machine.Set](), outboxes: newLists[delivery](),
 		localIDs: map[uint64]int32{}, outcomes: map[uint64][]outcome{}, watched: map[[3]int32]bool{},
 	}
@@ -133,27 +139,58 @@ func (s *Search) outcomesOf(from, input int32) []outcome {
 	return list
 }
 
-// evaluate runs the rules of a move, and yields its outcome for each combination of choices.
-func (s *Search) evaluate(from, input int32, yield func(outcome, machine.Result)) {
-	l, block := s.locals[from], s.stepBlock
-	s.db = append(s.db[:0], s.facts[l.node]...)
-	s.load(s.State, l.sets)
-	if self := s.machine.SetOf(s.names[l.node:][:1]); input == pausing {
-		block, s.db[s.Paused] = s.pauseBlock, self
-	} else if input != 0 {
-		s.db[s.Receiving] = self
-		for _, id := range s.inputs.items[input] {
-			p := &s.packets[id]
-			s.db[p.relation] = s.machine.Union(s.db[p.relation], p.tuple)
-		}
-	}
-	s.run(block, func(r machine.Result) {
+// prepare sets s.db to the database of a move, and returns its rules.
+func (s *Search) prepare(l local, input int32) *machine.Block {
+	self := s.machine.SetOf(s.names[l.node:][:1])
+	if input == down {
+		s.db = append(s.db[:0], s.roles...)
+		s.db[s.Stopped] = self
 		for i, set := range s.sets.items[l.sets] {
-			if id := s.State[i]; input == pausing && !s.Program.Relations[id].Ghost {
-				r.Next[id] = set
+			if id := s.State[i]; s.Survives(id) {
+				s.db[id] = set
 			}
 		}
-		o := outcome{view: s.store(s.Visible, r.Now), record: s.store(s.Recorded, r.Now), seen: s.see(r.Now)}
+		return s.downBlock
+	}
+	s.db = append(s.db[:0], s.facts[l.node]...)
+	s.load(s.State, l.sets)
+	if input == pausing {
+		s.db[s.Paused] = self
+		return s.pauseBlock
+	}
+	for _, id := range s.inputs.items[input] {
+		p := &s.packets[id]
+		s.db[p.relation] = s.machine.Union(s.db[p.relation], p.tuple)
+		s.db[s.Receiving] = self
+	}
+	return s.stepBlock
+}
+
+// freezes reports whether a move keeps a relation of the state as it is.
+func (s *Search) freezes(input int32, id datalog.RelID) bool {
+	if input == down {
+		return s.Stable(id)
+	}
+	return input == pausing && !s.Program.Relations[id].Ghost
+}
+
+// evaluate runs the rules of a move, and yields its outcome for each combination of choices.
+func (s *Search) evaluate(from, input int32, yield func(outcome, machine.Result)) {
+	l := s.locals[from]
+	s.run(s.prepare(l, input), func(r machine.Result) {
+		cost := s.costOf(r.Now)
+		if cost == unaffordable {
+			return
+		}
+		for i, set := range s.sets.items[l.sets] {
+			if id := s.State[i]; s.freezes(input, id) {
+				r.Next[id] = s.machine.Union(r.Next[id], set)
+			}
+		}
+		o := outcome{
+			view: s.store(s.Visible, r.Now), record: s.store(s.Recorded, r.Now), waits: s.store(s.Transients, r.Now),
+			cost: cost, seen: s.see(r.Now),
+		}
 		if s.exceedsCap(r) {
 			o.next = s.local(l.node, halted)
 		} else {
@@ -180,7 +217,8 @@ func (s *Search) see(db []*machine.Set) (seen Mask) {
 			seen |= 1 << i
 		}
 	}
-	if slices.ContainsFunc(s.Errors, func(id datalog.RelID) bool { return db[id] != nil }) {
+	nonempty := func(id datalog.RelID) bool { return db[id] != nil }
+	if slices.ContainsFunc(s.Errors, nonempty) || slices.ContainsFunc(s.Unmet, nonempty) {
 		seen |= failed
 	}
 	return seen
@@ -218,10 +256,7 @@ func (s *Search) outbox(from int32, sent []*machine.Set) int32 {
 			if to < 0 {
 				continue
 			}
-			m := letter{packet: s.packet(id, tuple)}
-			if s.Spec.FIFO {
-				m.sender = int16(from)
-			}
+			m := letter{packet: s.packet(id, tuple), sender: int16(s.Origin(int(from), to))}
 			if to == int(from) && s.Prompt(id) {
 				m.arrived = 1
 			}
@@ -229,6 +264,11 @@ func (s *Search) outbox(from int32, sent []*machine.Set) int32 {
 			s.mayReceive(to, s.Queue[id])
 		}
 	}
+	return s.outboxOf(batches)
+}
+
+// outboxOf returns the number of some letters for each node.
+func (s *Search) outboxOf(batches [][]letter) int32 {
 	var list []delivery
 	for to, batch := range batches {
 		if batch != nil {

@@ -41,11 +41,11 @@ type packet struct {
 	queue    int // 0 if it is not queued
 }
 
-// letter is a copy of a packet in the network. Without FIFO links, sender and rank are 0.
+// letter is a copy of a packet in the network. Without FIFO links, rank is 0.
 type letter struct {
 	packet int32
-	sender int16
-	rank   int8 // the number of earlier steps of the sender whose messages are still on the link
+	sender int16 // see [serial.System.Origin]
+	rank   int8  // the number of earlier steps of the sender whose messages are still on the link
 	// arrived is 1 if the letter cannot be delayed any more: its sender is its receiver, or a later
 	// letter on its link was received. The next step receives it, or another message of its queue.
 	arrived int8
@@ -68,16 +68,18 @@ func (s *Search) packet(relation datalog.RelID, tuple []datalog.Value) int32 {
 	return id
 }
 
-// inbox sorts some letters, closes the gaps in their ranks, and returns their number.
+func (s *Search) stays(m letter) bool { return s.Stays(int(m.sender)) }
+
+// inbox sorts some letters, merges copies, closes the gaps in the ranks, and returns their number.
 func (s *Search) inbox(list []letter) int32 {
-	if len(list) > maxInbox {
-		s.fail(fmt.Errorf("more than %d messages can wait for one node", maxInbox))
-		return 0
-	}
 	s.work += listCost
 	slices.SortFunc(list, func(a, b letter) int {
 		return cmp.Or(int(a.sender-b.sender), int(a.rank-b.rank), int(a.packet-b.packet), int(a.arrived-b.arrived))
 	})
+	if list = s.mergeCopies(list); len(list) > maxInbox {
+		s.fail(fmt.Errorf("more than %d messages can wait for one node", maxInbox))
+		return 0
+	}
 	var previous letter // with its old rank
 	for i, m := range list {
 		list[i].rank = 0
@@ -87,6 +89,17 @@ func (s *Search) inbox(list []letter) int32 {
 		previous = m
 	}
 	return s.inboxes.id(list)
+}
+
+// mergeCopies applies [serial.System.MaxCopies] to sorted letters, in place.
+func (s *Search) mergeCopies(list []letter) []letter {
+	kept := list[:0]
+	for _, m := range list {
+		if limit := s.MaxCopies(int(m.sender)); len(kept) < limit || kept[len(kept)-limit] != m {
+			kept = append(kept, m)
+		}
+	}
+	return kept
 }
 
 // post adds the messages of one step to an inbox.
@@ -115,12 +128,13 @@ func (s *Search) intakes(inbox int32) []intake {
 	}
 	list, sets := s.inboxes.items[inbox], []uint64{0}
 	for i, m := range list {
-		// An unordered network can keep a second copy forever, so taking it gains nothing.
-		if !s.Spec.FIFO && i > 0 && m == list[i-1] && m.arrived == 0 {
+		isCopy := !s.Spec.FIFO && i > 0 && m == list[i-1] && m.arrived == 0
+		if isCopy && !s.Merges(s.packets[m.packet].relation) {
 			continue
 		}
 		for _, taken := range sets {
-			if s.canAdd(list, taken, i) {
+			// Copies are interchangeable, so a step takes the first ones.
+			if (isCopy && taken>>(i-1)&1 == 1) || (!isCopy && s.canAdd(list, taken, i)) {
 				sets = append(sets, taken|1<<i)
 			}
 		}
@@ -169,7 +183,8 @@ func (s *Search) take(list []letter, taken uint64) (_ intake, possible bool) {
 	for i, m := range list {
 		if taken>>i&1 == 1 {
 			received, packets = append(received, m), append(packets, m.packet)
-		} else {
+		}
+		if taken>>i&1 == 0 || s.stays(m) {
 			rest = append(rest, m)
 		}
 	}

@@ -1,7 +1,9 @@
 package interleave
 
 import (
+	"cmp"
 	"iter"
+	"slices"
 
 	"molly/internal/machine"
 	"molly/verify/prove/internal/serial"
@@ -9,8 +11,9 @@ import (
 
 // observer remembers the results of the rules that read several nodes.
 type observer struct {
-	viewSets   lists[int32]
-	viewSetKey []int32 // a set of views for each node; the argument of observeAll
+	viewSets   lists[view]
+	viewSetKey []int32 // a set of views for each node, and a cost; the argument of observeAll
+	viewKey    []int32 // a view for each node, and the crashed nodes; the argument of observe
 
 	viewSetKeys, viewKeys   vectors
 	seenInSets, seenInViews []Mask // by their numbers
@@ -24,62 +27,84 @@ type monitoring struct {
 	seen Mask
 }
 
+// view is the part of a move that the observer depends on.
+type view struct{ sets, cost int32 }
+
 func newObserver(nodes int) observer {
+	width := nodes + 1
 	return observer{
-		viewSets: newLists[int32](), viewSetKey: make([]int32, nodes),
-		viewSetKeys: vectors{width: nodes}, viewKeys: vectors{width: nodes}, monitored: map[uint64]monitoring{},
+		viewSets: newLists[view](), viewSetKey: make([]int32, width), viewKey: make([]int32, width),
+		viewSetKeys: vectors{width: width}, viewKeys: vectors{width: width}, monitored: map[uint64]monitoring{},
 	}
 }
 
-// observeAll returns the watches that hold in the observer for some combination of the views in s.viewSetKey.
-func (s *Search) observeAll() (seen Mask) {
+// viewSet returns the number of a set of views.
+func (s *Search) viewSet(views []view) int32 {
+	slices.SortFunc(views, func(a, b view) int { return cmp.Compare(pair(a.cost, a.sets), pair(b.cost, b.sets)) })
+	return s.viewSets.id(slices.Compact(views))
+}
+
+// observeAll returns the watches that hold in the observer for some combination of the views in s.viewSetKey,
+// after the faults of a cost.
+func (s *Search) observeAll(spent int32) (seen Mask) {
 	if s.Observer == nil {
 		return 0
 	}
+	s.viewSetKey[len(s.Nodes)] = spent
 	id, added := s.viewSetKeys.add(s.viewSetKey)
 	if !added {
 		return s.seenInSets[id]
 	}
-	for views := range s.combinations() {
-		seen |= s.observe(views)
+	for views, cost := range s.combinations(spent) {
+		for _, crashed := range s.CrashSets(s.outages(cost)) {
+			seen |= s.observe(views, crashed)
+		}
 	}
 	s.seenInSets = append(s.seenInSets, seen)
 	return seen
 }
 
-// combinations yields each choice of one view for each node from s.viewSetKey, in a buffer that it reuses.
-func (s *Search) combinations() iter.Seq[[]int32] {
-	views := make([]int32, len(s.Nodes))
-	return func(yield func([]int32) bool) {
-		var from func(node int, varied bool) bool
-		from = func(node int, varied bool) bool {
+// combinations yields each affordable choice of one view for each node from s.viewSetKey, in a buffer that it
+// reuses, with the total cost.
+func (s *Search) combinations(spent int32) iter.Seq2[[]view, int32] {
+	views := make([]view, len(s.Nodes))
+	return func(yield func([]view, int32) bool) {
+		var from func(node int, cost int32, varied bool) bool
+		from = func(node int, cost int32, varied bool) bool {
 			if node == len(views) {
-				return s.spend(edgeCost) && yield(views)
+				return s.spend(edgeCost) && yield(views, cost)
 			}
-			for i, view := range s.viewSets.items[s.viewSetKey[node]] {
+			for i, v := range s.viewSets.items[s.viewSetKey[node]] {
 				if i > 0 && varied && s.Waived == serial.JointRounds {
 					break
 				}
-				views[node] = view
-				if !from(node+1, varied || i > 0) {
+				views[node] = v
+				if sum := s.total(cost, v.cost); sum != unaffordable && !from(node+1, sum, varied || i > 0) {
 					return false
 				}
 			}
 			return true
 		}
-		from(0, false)
+		from(0, spent, false)
 	}
 }
 
 // observe evaluates the observer's rules on a view of each node.
-func (s *Search) observe(views []int32) (seen Mask) {
-	id, added := s.viewKeys.add(views)
+func (s *Search) observe(views []view, crashed serial.NodeSet) (seen Mask) {
+	for node, v := range views {
+		s.viewKey[node] = v.sets
+	}
+	s.viewKey[len(views)] = int32(crashed)
+	id, added := s.viewKeys.add(s.viewKey)
 	if !added {
 		return s.seenInViews[id]
 	}
 	s.db = append(s.db[:0], s.roles...)
-	for _, view := range views {
-		s.load(s.Visible, view)
+	for _, v := range views {
+		s.load(s.Visible, v.sets)
+	}
+	for _, f := range s.CrashFacts(crashed) {
+		s.db[f.Relation] = s.machine.Union(s.db[f.Relation], s.machine.SetOf(f.Args))
 	}
 	s.run(s.observerBlock, func(r machine.Result) { seen = s.see(r.Now) })
 	s.seenInViews = append(s.seenInViews, seen)

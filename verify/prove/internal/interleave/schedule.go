@@ -3,7 +3,6 @@ package interleave
 import (
 	"slices"
 
-	"molly/datalog"
 	"molly/failure"
 	"molly/verify/prove/internal/serial"
 )
@@ -11,8 +10,9 @@ import (
 // Schedule has the faults and inputs with which a run follows a trace. They are not numbered, and many of
 // them are unnecessary: an input can name a default, and a delayed message could often wait at its receiver.
 type Schedule struct {
-	Rounds                 int // the goal holds in the last one, and all faults end one round later
-	Pauses, Delays, Inputs []failure.Fault
+	Rounds int // the goal holds in the last one, and all faults end one round later
+	Pauses []failure.Fault
+	Others []failure.Fault
 }
 
 // sending is a message of a trace, with indexes of moves.
@@ -28,6 +28,7 @@ type scheduler struct {
 	*serial.System
 	moves    []Move
 	sendings []sending // in the order of their moves
+	repeated []Message // those that a node may send in any round in which it waits
 	stalls   []bool    // by move: its messages do not leave
 	rounds   []int     // by move, and then the round after the last
 }
@@ -36,10 +37,32 @@ type scheduler struct {
 // steps share a round.
 func (t *Trace) Schedule(system *serial.System) Schedule {
 	s := &scheduler{System: system, moves: slices.Concat(t.Moves, t.Last)}
+	s.dropUnheard()
 	s.matchMessages()
 	s.holdOwnMessages()
-	last := s.assignRounds(len(t.Moves))
-	return Schedule{Rounds: last, Pauses: s.pauses(last), Delays: s.delays(), Inputs: s.inputs()}
+	last := s.assignRounds(len(s.moves) - len(t.Last))
+	messageFaults := s.delays
+	if s.Pooled() {
+		messageFaults = s.lossesAndArrivals
+	}
+	others := slices.Concat(messageFaults(), s.nodeFaults(t.Crashed), s.inputs())
+	return Schedule{Rounds: last, Pauses: s.pauses(last), Others: others}
+}
+
+// dropUnheard removes the moves that only send messages which no later move receives.
+func (s *scheduler) dropUnheard() {
+	var received []Message
+	isReceived := func(m Message) bool { return slices.ContainsFunc(received, m.same) }
+	for i, move := range slices.Backward(s.moves) {
+		if move.onlySends {
+			s.repeated = append(s.repeated, move.Sends...)
+		}
+		if move.onlySends && !slices.ContainsFunc(move.Sends, isReceived) {
+			s.moves = slices.Delete(s.moves, i, i+1)
+		} else {
+			received = append(received, move.Receives...)
+		}
+	}
 }
 
 // matchMessages lets each step receive the oldest copies of its messages.
@@ -48,9 +71,17 @@ func (s *scheduler) matchMessages() {
 	for i, move := range s.moves {
 		for _, m := range move.Receives {
 			k := slices.IndexFunc(s.sendings, func(c sending) bool {
-				return c.received == never && c.same(m) && (c.From == m.From || !s.Spec.FIFO)
+				return c.received == never && c.same(m) && s.Origin(c.From, c.To) == m.From
 			})
+			if s.Stays(m.From) { // a later step can receive it again
+				s.sendings = slices.Insert(s.sendings, k, s.sendings[k])
+			}
 			s.sendings[k].received = i
+		}
+		for k, c := range s.sendings {
+			if own := c.From == move.Node && c.To == move.Node; move.Down && own {
+				s.sendings[k].received = min(c.received, i) // the outage takes it
+			}
 		}
 		for _, m := range move.Sends {
 			s.sendings = append(s.sendings, sending{m, i, i, never})
@@ -117,71 +148,4 @@ func (s *scheduler) assignRounds(joint int) (last int) {
 	}
 	s.rounds[len(s.moves)] = last + 1
 	return last
-}
-
-// pauses pauses each node between its steps.
-func (s *scheduler) pauses(last int) (list []failure.Fault) {
-	for node, name := range s.Nodes {
-		previous, stalled := 0, false
-		until := func(round int) {
-			if stalled {
-				list = append(list, failure.PauseBeforeSending(name, previous, round))
-			} else if previous+1 < round {
-				list = append(list, failure.PauseOf(name, previous+1, round))
-			}
-		}
-		for i, move := range s.moves {
-			if move.Node == node && !move.Paused {
-				until(s.rounds[i])
-				previous, stalled = s.rounds[i], s.stalls[i]
-			}
-		}
-		until(last + 1)
-	}
-	return list
-}
-
-// delays holds each message until it is received, or until a later one on its FIFO link is.
-func (s *scheduler) delays() (list []failure.Fault) {
-	for _, c := range s.sendings {
-		arrives := s.rounds[c.received]
-		for _, later := range s.sendings {
-			if s.Spec.FIFO && later.From == c.From && later.To == c.To && later.sent > c.sent {
-				arrives = min(arrives, s.rounds[later.received])
-			}
-		}
-		if leaves := s.rounds[c.leaves]; c.From != c.To && arrives > leaves+1 {
-			list = append(list, failure.HoldMessage(s.name(c.Message), leaves, arrives-leaves-1))
-		}
-	}
-	return list
-}
-
-func (s *scheduler) name(m Message) string {
-	return s.Program.MessageName(m.Relation, datalog.String(s.Nodes[m.From]), m.Args)
-}
-
-// inputs names the options of each move, and the messages that it takes from queues. Those inputs keep the
-// order of a queue if a delay is dropped.
-func (s *scheduler) inputs() (list []failure.Fault) {
-	for i, move := range s.moves {
-		for _, name := range move.Inputs {
-			list = append(list, failure.Choose(name, 0, s.rounds[i]))
-		}
-	}
-	for _, c := range s.sendings {
-		if c.received == len(s.moves) || s.Queue[c.Relation] == 0 {
-			continue
-		}
-		// An input that names only the tuple stands for the first of the senders whose copies wait.
-		name := datalog.FormatTuple(s.Program.Relations[c.Relation].Name, c.Args)
-		if s.Spec.FIFO && slices.ContainsFunc(s.sendings, func(rival sending) bool {
-			waits := s.rounds[rival.leaves] < s.rounds[c.received] && rival.received > c.received
-			return waits && rival.same(c.Message) && s.Nodes[rival.From] < s.Nodes[c.From]
-		}) {
-			name = s.name(c.Message)
-		}
-		list = append(list, failure.Choose(failure.HandlingName(s.Nodes[c.To], name), 0, s.rounds[c.received]))
-	}
-	return list
 }

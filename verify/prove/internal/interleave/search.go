@@ -1,10 +1,11 @@
 // Package interleave searches the states of a [serial.System] breadth-first, one move at a time, on
 // concrete tuples.
 //
-// A state has a configuration for each node, which is its local state and its inbox, and the state of
-// the monitor. All are interned. The rules run once for each local state and input (local.go), and the
-// moves are listed once for each configuration (config.go), so most transitions only look up numbers.
-// Messages that can no longer have an effect are dropped (dead.go).
+// A state has a configuration for each node, which is its local state and its inbox, the state of the monitor,
+// and the faults so far (budget.go). All are interned. The rules run once for each local state and input
+// (local.go), and the moves are listed once for each configuration (config.go), so most transitions only look up
+// numbers. Messages that can no longer have an effect are dropped (dead.go), and retransmissions are sent at once
+// (saturate.go). Progress is decided on the complete graph of states (fair.go).
 package interleave
 
 import (
@@ -24,7 +25,7 @@ import (
 const maxBytes = 640 << 20
 
 // ErrTooLarge reports that a search has given up at one of its limits.
-var ErrTooLarge = errors.New("too many states")
+var ErrTooLarge = errors.New("there are too many states")
 
 // Watch is a condition on two relations at one node, or in the observer or the monitor. It does not hold if
 // either is empty. Most watches name the same relation twice.
@@ -36,7 +37,8 @@ type Watch struct {
 // Mask is a set of watches, by their indexes.
 type Mask uint64
 
-// MaxWatches limits the watches of a search. The remaining bit of a mask stands for an error.
+// MaxWatches limits the watches of a search. The remaining bit of a mask stands for a tuple in
+// [serial.System.Errors] or, for progress, in [serial.System.Unmet].
 const (
 	MaxWatches      = 63
 	failed     Mask = 1 << MaxWatches
@@ -71,17 +73,19 @@ type Search struct {
 	evaluator
 	network
 	observer
+	budgets
 	dead deadMessages
 
 	configs   []*config
 	configIDs map[uint64]int32 // by local state and inbox
 	delivered map[uint64]int32 // by configuration and batch
 	edgeCount int              // in configs
+	senders   []int32          // the queue of [Search.saturate]
 
-	states  vectors // a configuration for each node, the monitor's state, and any tracked watches
-	parents []int32 // by state
-	visited int32   // the number of states whose successors are known
-	tracked Mask    // the watches of which a state remembers whether they have held
+	states             vectors // a configuration for each node, the monitor's state, the cost, and any tracked watches
+	parents            []int32 // by state
+	visited, discarded int     // see Totals
+	tracked            Mask    // the watches of which a state remembers whether they have held
 }
 
 // New prepares a search. It evaluates no rule.
@@ -89,12 +93,14 @@ func New(system *serial.System, watches []Watch) (*Search, error) {
 	if len(watches) > MaxWatches {
 		return nil, fmt.Errorf("the properties have more than %d premises and claims", MaxWatches)
 	}
-	m, blocks, err := machine.CompileBlocks(system.Program, system.Step, system.Pause, system.Observer, system.Monitor)
+	m, blocks, err := machine.CompileBlocks(system.Program,
+		system.Step, system.Pause, system.Down, system.Observer, system.Monitor)
 	if err != nil {
 		return nil, err
 	}
 	s := &Search{System: system, watches: watches, network: newNetwork(), observer: newObserver(len(system.Nodes))}
 	s.evaluator = newEvaluator(system, m, blocks)
+	s.budgets = newBudgets()
 	s.dead = newDeadMessages(len(system.Nodes))
 	s.forgetConfigs()
 	return s, nil
@@ -105,6 +111,9 @@ func New(system *serial.System, watches []Watch) (*Search, error) {
 func (s *Search) Run(ctx context.Context) (*Result, error) {
 	r := &Result{Witnesses: make([]*Trace, len(s.watches))}
 	s.explore(ctx, func(state int32, seen Mask) (stop bool) {
+		if s.Progress {
+			seen &^= failed // it counts only after a fair cycle
+		}
 		if seen&failed != 0 {
 			r.Violation = s.trace(state, failed)
 			return true
@@ -120,8 +129,11 @@ func (s *Search) Run(ctx context.Context) (*Result, error) {
 	return r, s.err
 }
 
-// States returns the number of known states, and how many of them have been expanded.
-func (s *Search) States() (found, expanded int) { return s.states.count, int(s.visited) }
+// States returns the number of known states.
+func (s *Search) States() int { return s.states.count }
+
+// Totals returns the states that were found and expanded, including those before the search had to start again.
+func (s *Search) Totals() (found, expanded int) { return s.discarded + s.states.count, s.visited }
 
 // Together reports whether the watches that hold during one sequence of moves may satisfy a monotone
 // condition, which depends only on those of a mask. If it reports false, no run does.
@@ -149,7 +161,7 @@ func (s *Search) explore(ctx context.Context, visit func(state int32, seen Mask)
 		} else if i == levelEnd {
 			levelEnd = int32(s.states.count)
 		}
-		s.visited = i
+		s.visited++
 		if int(i) == s.states.count {
 			break
 		}
@@ -167,23 +179,37 @@ func (s *Search) explore(ctx context.Context, visit func(state int32, seen Mask)
 	s.charge()
 }
 
+// The parts of a state that follow the configurations, by their offsets from the number of nodes.
+const (
+	monitorSlot = iota
+	costSlot
+	historySlot // and the next, only if watches are tracked
+)
+
 // begin makes the initial state the only one.
 func (s *Search) begin() {
-	first := make([]int32, len(s.Nodes)+1, len(s.Nodes)+3)
+	first := s.unsaturatedStart()
+	s.saturate(first, nil, nil)
+	s.discarded += s.states.count
+	s.states, s.parents = vectors{width: len(first)}, []int32{0}
+	s.states.add(first)
+}
+
+func (s *Search) unsaturatedStart() []int32 {
+	first := make([]int32, len(s.Nodes)+historySlot)
 	for node := range s.Nodes {
 		first[node] = s.config(s.local(int32(node), 0), 0)
 	}
 	if s.tracked != 0 {
 		first = append(first, 0, 0)
 	}
-	s.states, s.parents = vectors{width: len(first)}, []int32{0}
-	s.states.add(first)
+	return first
 }
 
 // history returns the tracked watches that have held on the way to a state.
 func (s *Search) history(state []int32) Mask {
 	n := len(s.Nodes)
-	return Mask(pair(state[n+1], state[n+2]))
+	return Mask(pair(state[n+historySlot], state[n+historySlot+1]))
 }
 
 // successors writes each successor of a state to next, and yields the move that leads to it. It returns the
@@ -193,10 +219,11 @@ func (s *Search) successors(state, next []int32, yield func(node int, e *edge) b
 	var lasting Mask // the watches that can hold without a change of the state
 	for node, id := range state[:n] {
 		c := s.expanded(id)
-		seen, lasting, s.viewSetKey[node] = seen|c.seen, lasting|c.seenInPlace, c.views
+		lasting |= c.seenInPlace
+		s.viewSetKey[node] = c.views
 	}
-	observed := s.observeAll()
-	seen, lasting = seen|observed, lasting|observed
+	lasting |= s.observeAll(state[n+costSlot])
+	seen = lasting
 	if s.tracked != 0 && lasting&s.tracked&^s.history(state) != 0 {
 		copy(next, state)
 		s.remember(next, lasting)
@@ -211,15 +238,14 @@ func (s *Search) successors(state, next []int32, yield func(node int, e *edge) b
 		s.work += cost * meter.Work(len(edges))
 		for i := range edges {
 			e := &edges[i]
-			copy(next, state)
-			next[node] = e.next
-			for _, d := range s.outboxes.items[e.outbox] {
-				next[d.to] = s.deliver(next[d.to], d.batch)
+			shown, possible := s.apply(state, next, node, e)
+			if !possible {
+				continue
 			}
-			monitored := s.monitor(state[n], e.record)
-			next[n], seen = monitored.next, seen|monitored.seen
+			s.saturate(next, state, nil)
+			seen |= shown
 			if s.tracked != 0 {
-				s.remember(next, e.seen|monitored.seen)
+				s.remember(next, shown)
 			}
 			if !yield(node, e) {
 				return seen
@@ -229,9 +255,27 @@ func (s *Search) successors(state, next []int32, yield func(node int, e *edge) b
 	return seen
 }
 
+// apply writes the state after a move to next, and returns the watches that hold at its node and in the monitor.
+func (s *Search) apply(state, next []int32, node int, e *edge) (seen Mask, possible bool) {
+	n := len(s.Nodes)
+	cost := s.total(state[n+costSlot], e.cost)
+	if cost == unaffordable {
+		return 0, false
+	}
+	copy(next, state)
+	next[node] = e.next
+	for _, d := range s.outboxes.items[e.outbox] {
+		next[d.to] = s.deliver(next[d.to], d.batch)
+	}
+	monitored := s.monitor(state[n+monitorSlot], e.record)
+	next[n+monitorSlot] = monitored.next
+	next[n+costSlot] = cost
+	return e.seen | monitored.seen, true
+}
+
 func (s *Search) remember(state []int32, seen Mask) {
 	all := s.history(state) | seen&s.tracked
-	copy(state[len(s.Nodes)+1:], []int32{int32(all >> 32), int32(all)})
+	copy(state[len(s.Nodes)+historySlot:], []int32{int32(all >> 32), int32(all)})
 }
 
 // The work of the search's operations, in the units of package meter.
@@ -274,7 +318,7 @@ func (s *Search) fail(err error) {
 
 // size estimates the bytes in all tables.
 func (s *Search) size() int {
-	const entry, configBytes, edgeBytes = 24, 100, 24
+	const entry, configBytes, edgeBytes = 24, 128, 24
 	entries := len(s.configIDs) + len(s.delivered) + len(s.posted) + 2*len(s.monitored) + s.dead.size()
 	entries += 4 * (len(s.intakesOf) + len(s.outcomes)) // each has a slice
 	return s.states.bytes() + 4*len(s.parents) + s.viewSetKeys.bytes() + s.viewKeys.bytes() + s.machine.Size() +

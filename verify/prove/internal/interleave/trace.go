@@ -5,24 +5,28 @@ import (
 
 	"molly/datalog"
 	"molly/internal/machine"
+	"molly/verify/prove/internal/serial"
 )
 
 // Trace is a sequence of moves. The last ones share a round, in which the goal of the trace holds.
 type Trace struct {
-	Moves []Move
-	Last  []Move // by different nodes
+	Moves   []Move
+	Last    []Move // by different nodes
+	Crashed serial.NodeSet
 }
 
-// Move is a step of a node, or a round in which it is paused.
+// Move is a step of a node, or a round in which it is paused or down.
 type Move struct {
 	Node            int
-	Paused          bool
+	Paused, Down    bool
 	Receives, Sends []Message
 	Inputs          []string // the names of the options that it takes
+	Faults          []string // likewise for fault rules
 	Calls, Returns  bool     // of the operations that a monitor sees
+	onlySends       bool     // see [Search.saturate]
 }
 
-// Message is a tuple with its ends. The sender of a received message is known only on FIFO links.
+// Message is a tuple with its ends. The sender of a received message can be [serial.Anyone].
 type Message struct {
 	Relation datalog.RelID
 	Args     []datalog.Value
@@ -31,43 +35,71 @@ type Message struct {
 
 // trace returns the moves to a state, and then those of a round in which a watch holds.
 func (s *Search) trace(last int32, goal Mask) *Trace {
-	t, path, next := &Trace{}, s.path(last), make([]int32, s.states.width)
+	t := &Trace{Moves: s.movesTo(last)}
+	t.Last, t.Crashed = s.lastRound(s.states.at(last), goal)
+	return t
+}
+
+// movesTo returns the moves from the start to a state.
+func (s *Search) movesTo(last int32) (moves []Move) {
+	moveOf := func(config int32, e edge) Move {
+		move, _ := s.find(config, func(in intake, o outcome) bool { return s.edgeOf(in, o) == e })
+		return move
+	}
+	sent := map[int32]bool{} // by outbox
+	sending := func(config int32) {
+		for _, e := range s.expanded(config).sends {
+			if !sent[e.outbox] {
+				sent[e.outbox] = true
+				move := moveOf(config, e)
+				move.onlySends = true
+				moves = append(moves, move)
+			}
+		}
+	}
+	s.saturate(s.unsaturatedStart(), nil, sending)
+	path, next := s.path(last), make([]int32, s.states.width)
 	for i, id := range path[1:] {
 		from, to := s.states.at(path[i]), s.states.at(id)
 		s.successors(from, next, func(node int, e *edge) bool {
 			if !slices.Equal(next, to) {
 				return true
 			}
-			move, _ := s.find(from[node], func(in intake, o outcome) bool { return s.edgeOf(in, o) == *e })
-			t.Moves = append(t.Moves, move)
+			moves = append(moves, moveOf(from[node], *e))
+			s.apply(from, next, node, e)
+			s.saturate(next, from, sending)
 			return false
 		})
 	}
-	t.Last = s.lastRound(s.states.at(last), goal)
-	return t
+	return moves
 }
 
-// lastRound returns the moves from a state in which a watch holds.
-func (s *Search) lastRound(state []int32, goal Mask) (moves []Move) {
+// lastRound returns the moves from a state in which a watch holds, and the crashes that it needs.
+func (s *Search) lastRound(state []int32, goal Mask) (moves []Move, crashed serial.NodeSet) {
 	n := len(s.Nodes)
+	spent := state[n+costSlot]
+	reaches := func(_ intake, o outcome) bool {
+		return s.total(spent, o.cost) != unaffordable && (o.seen|s.monitor(state[n+monitorSlot], o.record).seen)&goal != 0
+	}
 	for node, id := range state[:n] {
-		reaches := func(_ intake, o outcome) bool { return (o.seen|s.monitor(state[n], o.record).seen)&goal != 0 }
 		if move, found := s.find(id, reaches); found {
-			return []Move{move}
+			return []Move{move}, 0
 		}
 		s.viewSetKey[node] = s.configs[id].views
 	}
-	for views := range s.combinations() {
-		if s.observe(views)&goal == 0 {
-			continue
+	for views, cost := range s.combinations(spent) {
+		for _, crashed := range s.CrashSets(s.outages(cost)) {
+			if s.observe(views, crashed)&goal == 0 {
+				continue
+			}
+			for node, id := range state[:n] {
+				move, _ := s.find(id, func(_ intake, o outcome) bool { return view{o.view, o.cost} == views[node] })
+				moves = append(moves, move)
+			}
+			return moves, crashed
 		}
-		for node, id := range state[:n] {
-			move, _ := s.find(id, func(_ intake, o outcome) bool { return o.view == views[node] })
-			moves = append(moves, move)
-		}
-		break
 	}
-	return moves
+	return nil, 0
 }
 
 // find describes the first move of a configuration that passes a test.
@@ -83,7 +115,7 @@ func (s *Search) find(id int32, passes func(intake, outcome) bool) (_ Move, foun
 
 func (s *Search) describe(c *config, in intake, o outcome) Move {
 	node := int(s.locals[c.local].node)
-	move := Move{Node: node, Paused: in.input == pausing}
+	move := Move{Node: node, Paused: in.input == pausing, Down: in.input == down}
 	for i, m := range s.inboxes.items[c.inbox] {
 		if in.taken>>i&1 == 1 {
 			move.Receives = append(move.Receives, s.message(m, int(m.sender), node))
@@ -101,7 +133,8 @@ func (s *Search) describe(c *config, in intake, o outcome) Move {
 	found := false
 	s.evaluate(c.local, in.input, func(other outcome, r machine.Result) {
 		if other == o && !found {
-			move.Inputs, found = s.options(r.Now), true
+			move.Inputs, move.Faults = s.options(r.Now)
+			found = true
 		}
 	})
 	return move
@@ -113,11 +146,16 @@ func (s *Search) message(m letter, from, to int) Message {
 }
 
 // options names the options that are selected in a database.
-func (s *Search) options(db []*machine.Set) (names []string) {
+func (s *Search) options(db []*machine.Set) (inputs, faults []string) {
 	for _, id := range s.Choices {
 		for _, tuple := range s.machine.Tuples(db[id]) {
-			names = append(names, s.Program.InputName(datalog.Input{Relation: id, Args: tuple}))
+			name := s.Program.InputName(datalog.Input{Relation: id, Args: tuple})
+			if s.Program.Relations[id].Choice.Fault.IsDeclared() {
+				faults = append(faults, name)
+			} else {
+				inputs = append(inputs, name)
+			}
 		}
 	}
-	return names
+	return inputs, faults
 }

@@ -15,6 +15,7 @@ import (
 // freeze a paused node are omitted.
 func (r *reducer) copyRules() error {
 	p := r.source
+	observed := p.Observed()
 	for _, rule := range p.Rules {
 		head := rule.Head.Relation
 		freezes := rule.Timing == datalog.Inductive && !p.GhostRule(&rule) && requires(&rule, r.Paused)
@@ -27,6 +28,7 @@ func (r *reducer) copyRules() error {
 			}
 		}
 		r.checkTime(&rule)
+		r.firesIfDown[&rule] = p.GhostRule(&rule) || (rule.Timing == datalog.Deductive && observed[head])
 		r.rules = append(r.rules, &rule)
 	}
 	return nil
@@ -60,7 +62,8 @@ func (r *reducer) checkTime(rule *datalog.Rule) {
 	for _, a := range atoms(rule) {
 		switch {
 		case a.At > 0,
-			a.Relation == p.Crash && r.Spec.Crashes > 0,
+			a.Relation == p.Crash && r.Spec.Crashes > 0 && a.Args[2].Kind != datalog.Wildcard,
+			a.Relation == p.Outage && r.Spec.Restarts > 0,
 			a.Relation == p.Now && a.Args[1].Kind != datalog.Wildcard && !r.isInitial(rule):
 			r.violates(rule.Head.Relation, NoGlobalTime, rule.Pos)
 		}
@@ -136,7 +139,7 @@ func (r *reducer) addInputs() error {
 		switch c, id := h.Choice, datalog.RelID(id); {
 		case c == nil:
 		case c.Fault.IsDeclared():
-			r.problems[id] = refuse(c.Pos, "declares a fault")
+			r.addDeclared(id, c)
 		case c.Optional && p.OffersOnce(id):
 			r.restrict(id, r.receivesNothing())
 		case c.Optional:
@@ -181,7 +184,7 @@ func (r *reducer) receivesNothing() datalog.Literal { return not(holds(r.Receivi
 func (r *reducer) restrict(occurs datalog.RelID, premise datalog.Literal) {
 	point, x := *r.Program.Relations[occurs].Choice, r.tuple(occurs)
 	left := r.relation(r.Program.Relations[occurs].Types...)
-	r.add(datalog.Deductive, holds(left, x...), holds(r.options(occurs), x...), premise)
+	r.addEvenIfDown(datalog.Deductive, holds(left, x...), holds(r.options(occurs), x...), premise)
 	point.Options = r.Program.Relations[left].Name
 	r.Program.Relations[occurs].Choice = &point
 }
@@ -197,12 +200,13 @@ func (r *reducer) limit(occurs datalog.RelID) {
 		return
 	}
 	counter := r.relation(append(slices.Clip(h.Types), datalog.Integer)...)
+	r.bookkeeping = append(r.bookkeeping, counter)
 	uses := func(n datalog.Term) datalog.Literal { return holds(counter, append(slices.Clip(x), n)...) }
 	k, one, taken := variable(len(x)), constant(datalog.Int(1)), holds(occurs, x...)
-	r.add(datalog.Inductive, uses(one), taken, not(uses(datalog.Term{Kind: datalog.Wildcard})))
+	r.addEvenIfDown(datalog.Inductive, uses(one), taken, not(uses(wildcard)))
 	more := datalog.Term{Kind: datalog.Expression, Op: datalog.Add, Left: &k, Right: &one}
-	r.add(datalog.Inductive, uses(more), uses(k), taken)
-	r.add(datalog.Inductive, uses(k), uses(k), not(taken))
+	r.addEvenIfDown(datalog.Inductive, uses(more), uses(k), taken)
+	r.addEvenIfDown(datalog.Inductive, uses(k), uses(k), not(taken))
 	r.restrict(occurs, not(uses(constant(datalog.Int(int64(h.Choice.Repeats+1))))))
 }
 
@@ -255,6 +259,14 @@ func (r *reducer) add(timing datalog.Timing, head datalog.Literal, body ...datal
 	rule.Vars = slices.Repeat([]string{"X"}, count)
 	r.rules = append(r.rules, rule)
 }
+
+// addEvenIfDown is add for a rule that also fires at a node that is down.
+func (r *reducer) addEvenIfDown(timing datalog.Timing, head datalog.Literal, body ...datalog.Literal) {
+	r.add(timing, head, body...)
+	r.firesIfDown[r.rules[len(r.rules)-1]] = true
+}
+
+var wildcard = datalog.Term{Kind: datalog.Wildcard}
 
 func variable(i int) datalog.Term { return datalog.Term{Kind: datalog.Variable, Var: datalog.VarID(i)} }
 

@@ -1,18 +1,11 @@
-// Package serial reduces the runs of a program on a reliable asynchronous network to sequences of moves,
-// each by one node. The search of those sequences and the check of its proofs both rest on it.
+// Package serial reduces the runs of a program on an asynchronous network to sequences of moves, each by one
+// node. The search of those sequences and the check of its proofs both rest on it.
 //
-// In a round, each node either takes a step or is paused. Its move depends only on its own state and on
+// In a round, each node takes a step, is paused or is down. Its move depends only on its own state and on
 // messages of earlier rounds, so the moves of one round can be made one after another. Every run is
-// then such a sequence if five conditions hold:
-//
-//  1. [CompleteSteps]
-//  2. [NoGlobalTime]
-//  3. [JointRounds]
-//  4. [CommutingGhosts]
-//  5. [LateSelfMessages]
-//
-// [Reduce] rejects a program that violates the second or the fourth. The others are obligations of a
-// search, which [System] describes.
+// then such a sequence if each [Condition] holds. [Reduce] rejects a program that violates [NoGlobalTime] or
+// [CommutingGhosts]. The others are obligations of a search, which [System] and its methods describe: for
+// messages (network.go), for the faults of nodes (faults.go) and for progress (progress.go).
 //
 // The converse does not hold: a sequence can delay any message, and lets any node fall behind, even if
 // the failure model does not. A violation therefore counts only if a concrete run confirms it.
@@ -44,6 +37,27 @@ const (
 	CommutingGhosts
 	// LateSelfMessages: a message from a node to itself can be late if a pause can hold it.
 	LateSelfMessages
+	// Duplicates: under async=yes, a message between two nodes can be received any number of times.
+	Duplicates
+	// Outages: a node can go down before any step, and stay down for any number of moves.
+	Outages
+	// DeclaredFaults: a move can take the options of fault rules, within their budgets.
+	DeclaredFaults
+	// Crashes: the properties are checked for each set of nodes that can crash.
+	Crashes
+
+	// The remaining conditions are for progress.
+
+	// LostMessages: a fair cycle need not receive a letter that a fault can have lost.
+	LostMessages
+	// ConsumedMessages: a step can take a letter out of the network even if it has no effect.
+	ConsumedMessages
+	// MergedCopies: a step can take equal letters together if they can merge in a run.
+	MergedCopies
+	// BoundedBacklog: on a reliable network, a state has every message that waits.
+	BoundedBacklog
+	// LateViolations: pre and post are also checked in the rounds that can follow a fair cycle.
+	LateViolations
 )
 
 // ConditionError reports that a program violates a condition.
@@ -73,18 +87,27 @@ type Options struct {
 	Caps map[Column]int64
 	// Probes are relations that the system must derive although no property depends on them.
 	Probes []datalog.RelID
+	// Progress selects pre, post and the transient relations instead of the never rules and the claims.
+	Progress bool
+	// Settle means that no node crashes after EFF.
+	Settle bool
 	// Waived is ignored by the reduction and the search, so that a test can show that it is needed.
 	Waived Condition
 }
 
-// System is a program as four sets of rules, in which a relation with a choice point holds any selection of
+// System is a program as five sets of rules, in which a relation with a choice point holds any selection of
 // its options.
 //
 // A step of a node evaluates Step on Facts, the node's State, its messages and Receiving. The @next
 // rules give its next state. A pause evaluates Pause on Facts, State and Paused. Its @next rules give the next
 // state of the ghosts, and the other relations stay as they are. A move that exceeds a cap is the node's last.
 //
-// Observer is evaluated on Roles and the union of the Visible relations in one move of each node. Monitor is
+// A node that is down evaluates Down on Roles, Stopped and the State that [System.Survives]. It keeps the results
+// of the @next rules and its [System.Stable] relations, and loses its messages to itself. No sequence and no
+// round can exceed one of Budgets.
+//
+// Observer is evaluated on Roles, the union of the Visible relations in one move of each node, and the
+// [System.CrashFacts] of each of the [System.CrashSets]. Monitor is
 // evaluated on Memory and the Recorded relations of each move that has any, and gives the next Memory. That
 // orders operations which a round leaves concurrent, and so hides no violation of linearizability.
 //
@@ -94,10 +117,12 @@ type System struct {
 	// Program has the relations of the given program under their numbers, and some more. It has no rules.
 	Program *datalog.Program
 
-	Step, Pause, Observer, Monitor   []*datalog.Rule
-	State, Visible, Recorded, Memory []datalog.RelID
-	Errors                           []datalog.RelID
-	Returns                          []datalog.RelID // those of Recorded that hold returns instead of calls
+	Step, Pause, Down, Observer, Monitor []*datalog.Rule
+	State, Visible, Recorded, Memory     []datalog.RelID
+	Errors                               []datalog.RelID
+	Returns                              []datalog.RelID // those of Recorded that hold returns instead of calls
+	Unmet, Transients                    []datalog.RelID // see progress.go
+	Budgets                              []Budget
 
 	// Choices has the relations with a choice point. No options depend on their own choice or on a later one.
 	Choices []datalog.RelID
@@ -106,6 +131,8 @@ type System struct {
 	Roles []datalog.Fact
 	// Paused is NoRelation if nodes cannot pause. A node's first step then receives nothing.
 	Paused datalog.RelID
+	// Stopped is NoRelation if nodes cannot restart.
+	Stopped datalog.RelID
 	// Started is in State, and is empty before a node's first step. It is NoRelation if that step is
 	// like any other.
 	Started datalog.RelID
@@ -113,18 +140,16 @@ type System struct {
 	Receiving datalog.RelID
 	Queue     map[datalog.RelID]int // the number of the queue of each queued relation, from 1
 
-	modeled []bool // by relation: it can have tuples, and the rules derive all of them
+	modeled     []bool // by relation: it can have tuples, and the rules derive all of them
+	stable      []datalog.RelID
+	bookkeeping []datalog.RelID // the added state that no outage erases
+	crash       datalog.RelID   // NoRelation unless it is modeled
+	crashSets   []NodeSet
 }
 
 // Models reports whether the system derives a relation. It omits those that are always empty, those on
 // which no property depends, and the helpers of queues and pauses.
 func (s *System) Models(id datalog.RelID) bool { return s.modeled[id] }
-
-// Prompt reports whether a message from a node to itself counts as arrived at its next step. Without FIFO
-// links a queued one need not, because covering more sequences then takes fewer states.
-func (s *System) Prompt(message datalog.RelID) bool {
-	return !s.Spec.PausesHoldMessages() && (s.Spec.FIFO || s.Queue[message] == 0) || s.Waived == LateSelfMessages
-}
 
 // Exceeds reports whether a tuple that is stored or sent exceeds a cap.
 func (s *System) Exceeds(id datalog.RelID, tuple []datalog.Value) bool {
@@ -136,25 +161,22 @@ func (s *System) Exceeds(id datalog.RelID, tuple []datalog.Value) bool {
 	return false
 }
 
-// Supports reports whether sequences of moves cover the faults of a failure model. A message that is lost,
-// also through a crash of its sender, is like one that is never received.
-func Supports(spec failure.Spec) bool {
-	return spec.Reliable && !spec.Twice && spec.Restarts == 0 && !spec.Legacy
-}
-
-// Reduce returns the system for the never rules and the claims of a program, which must come from
-// [datalog.Program.WithFaults] for runs of any length. An error explains why there is none.
+// Reduce returns the system of a program, which must come from [datalog.Program.WithFaults] for runs of any
+// length. An error explains why there is none.
 func Reduce(p *datalog.Program, o Options) (*System, error) {
-	switch {
-	case !Supports(o.Spec):
-		return nil, errors.New("the failure model needs async=reliable, without duplication and restarts")
-	case p.Never == datalog.NoRelation && p.Sometimes() == datalog.NoRelation:
-		return nil, errors.New("the program has no never rule or claim")
-	case p.Parts != nil:
+	if err := Supports(o.Spec); err != nil {
+		return nil, err
+	}
+	if p.Parts != nil {
 		return nil, errors.New("the program has messages with parts")
 	}
 	r := newReducer(p.WithoutTransients(), o)
-	for _, pass := range []func() error{r.copyRules, r.addFacts, r.addInputs, r.slice, r.split, r.orderChoices} {
+	r.transients = p.Transients
+	r.exemptsCrashes = o.Progress && exemptsCrashes(p)
+	for _, pass := range []func() error{
+		r.copyRules, r.addFacts, r.addOutages, r.addInputs, r.addProgress,
+		r.slice, r.split, r.orderChoices, r.listCrashSets,
+	} {
 		if err := pass(); err != nil {
 			return nil, err
 		}
@@ -171,6 +193,11 @@ type reducer struct {
 	given  []bool        // by relation: it has tuples that no rule derives
 	// problems has the reason why a relation cannot be modeled, which matters only if it is needed.
 	problems map[datalog.RelID]error
+
+	firesIfDown    map[*datalog.Rule]bool
+	transients     []datalog.Transient             // source lacks them
+	unmetOf        map[datalog.RelID]datalog.RelID // by transient relation
+	exemptsCrashes bool
 }
 
 func newReducer(p *datalog.Program, o Options) *reducer {
@@ -178,10 +205,14 @@ func newReducer(p *datalog.Program, o Options) *reducer {
 	bare.Relations = slices.Clone(p.Relations)
 	s := &System{
 		Options: o, Program: bare, Facts: make([][]datalog.Fact, len(o.Nodes)),
-		Paused: datalog.NoRelation, Queue: map[datalog.RelID]int{},
+		Paused: datalog.NoRelation, Stopped: datalog.NoRelation, crash: datalog.NoRelation,
+		Queue: map[datalog.RelID]int{},
 	}
 	s.Caps = maps.Clone(o.Caps)
-	r := &reducer{System: s, source: p, given: make([]bool, len(p.Relations)), problems: map[datalog.RelID]error{}}
+	r := &reducer{
+		System: s, source: p, given: make([]bool, len(p.Relations)), problems: map[datalog.RelID]error{},
+		firesIfDown: map[*datalog.Rule]bool{}, unmetOf: map[datalog.RelID]datalog.RelID{},
+	}
 	r.self, r.Started, r.Receiving = r.relation(datalog.Text), r.relation(datalog.Text), r.relation(datalog.Text)
 	r.given[r.Receiving] = true
 	for i, q := range p.Queues {

@@ -11,19 +11,15 @@ import (
 func (r *reducer) slice() error {
 	live := r.nonempty()
 	r.rules = slices.DeleteFunc(r.rules, func(rule *datalog.Rule) bool { return !canFire(rule, live) })
-	if r.source.Never != datalog.NoRelation {
-		r.Errors = []datalog.RelID{r.source.Never}
-	}
-	roots := append([]datalog.RelID{r.source.Never, r.source.Sometimes()}, r.Probes...)
+	roots := slices.Concat(r.Probes, r.Unmet, []datalog.RelID{r.Budgets[RestartBudget].Relation})
 	for _, rule := range r.rules {
 		dropTruePremises(rule, live)
-		head := rule.Head.Relation
-		if rule.Aborts {
-			r.Errors = append(r.Errors, head)
+		if rule.Timing == datalog.Asynchronous {
+			roots = append(roots, rule.Head.Relation)
 		}
-		if rule.Timing == datalog.Asynchronous || rule.MayOverflow() && int(head) < len(r.source.Relations) {
-			roots = append(roots, head)
-		}
+	}
+	if !r.Progress {
+		roots = append(roots, r.findErrors()...)
 	}
 	r.modeled = r.cone(roots)
 	for id, needed := range r.modeled {
@@ -36,7 +32,27 @@ func (r *reducer) slice() error {
 	if !r.modeled[r.Started] {
 		r.Started = datalog.NoRelation
 	}
+	if crash := r.source.Crash; crash != datalog.NoRelation && r.modeled[crash] {
+		r.crash = crash
+	}
 	return nil
+}
+
+// findErrors sets Errors, and returns the relations that safety depends on.
+func (r *reducer) findErrors() (roots []datalog.RelID) {
+	if r.source.Never != datalog.NoRelation {
+		r.Errors = []datalog.RelID{r.source.Never}
+	}
+	for _, rule := range r.rules {
+		head := rule.Head.Relation
+		if rule.Aborts {
+			r.Errors = append(r.Errors, head)
+		}
+		if rule.MayOverflow() && int(head) < len(r.source.Relations) {
+			roots = append(roots, head)
+		}
+	}
+	return append(roots, r.source.Never, r.source.Sometimes())
 }
 
 // options returns the options of a relation with a choice point, and otherwise NoRelation.
@@ -155,6 +171,9 @@ func isFrame(r *datalog.Rule) bool { return r.Keeps() && len(r.Body) == 1 }
 func (r *reducer) place() *placement {
 	n := len(r.Program.Relations)
 	p := &placement{r, make([]bool, n), make([]bool, n)}
+	if r.crash != datalog.NoRelation {
+		p.shared[r.crash] = true // only the observer has its tuples
+	}
 	for before := []bool(nil); !slices.Equal(before, slices.Concat(p.shared, p.observed)); {
 		before = slices.Concat(p.shared, p.observed)
 		for _, rule := range r.rules {
@@ -184,13 +203,17 @@ func (r *reducer) records(rule *datalog.Rule) bool {
 // split gives each rule to the nodes, the observer or the monitor.
 func (r *reducer) split() error {
 	p := r.place()
+	r.localizeTransients(p)
 	for _, rule := range r.rules {
 		evaluable, stays := p.atNode(rule)
 		ghost := r.Program.GhostRule(rule)
+		needsUp := r.Spec.Restarts > 0 && !r.firesIfDown[rule] // only its own node knows whether it is up
 		var err error
 		switch {
 		case rule.Aborts && rule.Timing != datalog.Deductive:
 			err = refuse(rule.Pos, "detects an error in a later round")
+		case needsUp && !(evaluable && stays):
+			err = refuse(rule.Pos, "reads crash or tuples of several nodes, and is no observer rule")
 		case r.monitors(rule):
 			r.addToMonitor(rule)
 		case evaluable && (stays || ghost || rule.Timing == datalog.Deductive), p.keepsShare(rule):
@@ -198,7 +221,7 @@ func (r *reducer) split() error {
 		case rule.Timing == datalog.Deductive && !r.records(rule):
 			err = r.addToObserver(rule)
 		case !ghost:
-			err = refuse(rule.Pos, "stores or sends tuples of several nodes")
+			err = refuse(rule.Pos, "stores or sends a tuple that depends on crash or on several nodes")
 		case r.Waived != CommutingGhosts:
 			err = &ConditionError{CommutingGhosts, rule.Pos}
 		}
@@ -225,6 +248,9 @@ func (p *placement) addToNodes(rule *datalog.Rule) error {
 		}
 	}
 	p.reducer.Step = append(p.reducer.Step, rule)
+	if p.reducer.Spec.Restarts > 0 && p.reducer.firesIfDown[rule] {
+		p.reducer.Down = append(p.reducer.Down, rule)
+	}
 	if (rule.Timing == datalog.Deductive || ghost) && !p.reducer.Program.IsMayRule(rule) {
 		p.reducer.Pause = append(p.reducer.Pause, rule)
 	}

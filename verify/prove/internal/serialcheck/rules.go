@@ -46,9 +46,13 @@ func newRules(s *serial.System, list []*datalog.Rule) *rules {
 }
 
 // round has the tuples that some rules derive.
-type round struct{ now, next, sent []datalog.Fact }
+type round struct {
+	now, next, sent []datalog.Fact
+	violates        bool // it overflows or has a tuple in Errors
+	unmet           bool // it has a tuple in Unmet
+}
 
-// run evaluates rules on some facts, and fails if the result has an error.
+// run evaluates rules on some facts.
 func (c *checker) run(r *rules, facts []datalog.Fact) (out round) {
 	const costOfRule = 10
 	if !c.spend(costOfRule * len(r.program.Rules)) {
@@ -68,9 +72,8 @@ func (c *checker) run(r *rules, facts []datalog.Fact) (out round) {
 		list := lists[t.Relation/r.relations]
 		*list = append(*list, datalog.Fact{Relation: t.Relation % r.relations, Args: t.Args})
 	}
-	if len(result.Overflows) > 0 || len(only(out.now, c.Errors...)) > 0 {
-		c.fail(ErrViolated)
-	}
+	out.violates = len(result.Overflows) > 0 || len(only(out.now, c.Errors...)) > 0
+	out.unmet = len(only(out.now, c.Unmet...)) > 0
 	return out
 }
 
@@ -137,49 +140,4 @@ func (c *checker) union(databases ...int) (facts []datalog.Fact) {
 		facts = append(facts, c.databases.items[number]...)
 	}
 	return facts
-}
-
-// outcome is the result of a move.
-type outcome struct {
-	state, view, record int
-	sends               []int // a batch for each node; nil if there are no messages
-}
-
-func (o outcome) equal(other outcome) bool {
-	return o.state == other.state && o.view == other.view && o.record == other.record && slices.Equal(o.sends, other.sends)
-}
-
-// pausing is the input of a node that is paused.
-const pausing = -1
-
-// outcomesOf returns the outcomes of a step with some input, or of a pause.
-func (c *checker) outcomesOf(n node, input int) []outcome {
-	key := [3]int{n.index, n.state, input}
-	list, known := c.outcomes[key]
-	if known {
-		return list
-	}
-	r, state := c.stepRules, c.union(n.state)
-	facts := slices.Concat(c.Facts[n.index], state)
-	var frozen []datalog.Fact
-	if self := []datalog.Value{datalog.String(c.Nodes[n.index])}; input == pausing {
-		r, facts = c.pauseRules, append(facts, datalog.Fact{Relation: c.Paused, Args: self})
-		frozen = slices.DeleteFunc(state, func(f datalog.Fact) bool { return c.Program.Relations[f.Relation].Ghost })
-	} else if input != 0 {
-		facts = slices.Concat(facts, c.union(input), []datalog.Fact{{Relation: c.Receiving, Args: self}})
-	}
-	c.eachRound(r, facts, 0, func(result round) {
-		view, record := only(result.now, c.Visible...), only(result.now, c.Recorded...)
-		o := outcome{state: halted, view: c.database(view), record: c.database(record)}
-		exceeds := func(f datalog.Fact) bool { return c.Exceeds(f.Relation, f.Args) }
-		sent := slices.DeleteFunc(result.sent, func(f datalog.Fact) bool { return c.receiver(f) < 0 })
-		if !slices.ContainsFunc(slices.Concat(result.next, sent), exceeds) {
-			o.state, o.sends = c.database(slices.Concat(frozen, result.next)), c.batchesOf(n.index, sent)
-		}
-		if !slices.ContainsFunc(list, o.equal) {
-			list = append(list, o)
-		}
-	})
-	c.outcomes[key] = list
-	return list
 }
