@@ -82,6 +82,22 @@ func TestAHeldMessageToOneselfIsASecondCopy(t *testing.T) {
 	}
 }
 
+// The step that sends m writes a value above the cap, but an outage can lose that write.
+func TestAnOutageCanKeepARunUnderItsCap(t *testing.T) {
+	p := parse(t, restarting+`persistent ticks(N, K) key(N) default 0;
+		ticks("a", K + 1)@next :- ticks("a", K), K < 5;
+		m("b")@async :- ticks("a", 1);
+		never("x") :- m(_);`)
+	o := optionsOfDirective(t, p)
+	o.Caps = Caps{"ticks": 1}
+	if r, _ := decideWith(t, p, o, onlyCircuit); r == nil || r.Verdict != Counterexample {
+		t.Fatalf("the circuit has the result %+v", r)
+	}
+	if r := interleaved(t, p, o.Caps); r.Verdict != Unknown || !strings.Contains(r.NoSteps, "ticks has a cap") {
+		t.Errorf("the verdict is %s (%s)", r.Verdict, r.NoSteps)
+	}
+}
+
 // Delayed heartbeats pile up in front of the request, so a later EFF needs a longer recovery.
 func TestABacklogPreventsTheProof(t *testing.T) {
 	p := parse(t, `// molly: crashes=0 nodes=a,b async=reliable

@@ -88,7 +88,7 @@ func disagreement(t testing.TB, p *dedalus.Program, o Options, r *Result, err er
 	if r.Witness != nil {
 		spec = o.Bounded(r.Witness.Spec.EOT, r.Witness.Spec.EFF)
 	} else if r.Recovery == UnknownRecovery {
-		spec = o.Bounded(30, 4) // no generated program needs longer to recover
+		spec = o.Bounded(64, 4) // a busy queue can take over 30 rounds to recover
 	}
 	ctx, cancel := meter.WithLimit(t.Context(), 2*meter.Second)
 	defer cancel()

@@ -129,6 +129,19 @@ func (r *reducer) addDeclared(occurs datalog.RelID, c *datalog.ChoicePoint) {
 	}
 }
 
+// checkCaps rejects a cap on state that an outage erases. A move that exceeds a cap is its node's last, but a
+// run goes on if the node goes down before that write takes effect.
+func (r *reducer) checkCaps() error {
+	for _, id := range r.State {
+		for column := range r.Program.Relations[id].Types {
+			if _, capped := r.Caps[Column{id, column}]; capped && r.Spec.Restarts > 0 && !r.Survives(id) {
+				return fmt.Errorf("%s has a cap, but is not stable", r.source.SourceName(id))
+			}
+		}
+	}
+	return nil
+}
+
 // Stable reports whether a node that is down keeps a relation of its state unchanged.
 func (s *System) Stable(id datalog.RelID) bool { return slices.Contains(s.stable, id) }
 

@@ -175,7 +175,7 @@ func Reduce(p *datalog.Program, o Options) (*System, error) {
 	r.exemptsCrashes = o.Progress && exemptsCrashes(p)
 	for _, pass := range []func() error{
 		r.copyRules, r.addFacts, r.addOutages, r.addInputs, r.addProgress,
-		r.slice, r.split, r.orderChoices, r.listCrashSets,
+		r.slice, r.split, r.orderChoices, r.listCrashSets, r.checkCaps,
 	} {
 		if err := pass(); err != nil {
 			return nil, err
