@@ -11,7 +11,7 @@ import (
 	"molly/verify/certify"
 )
 
-// A certificate comes back from its file; it answers its own question, smaller ones and no other.
+// A certificate that is read from a file covers its own problem and smaller ones, but no other.
 func TestCertificateAnswers(t *testing.T) {
 	q := ask("delivery/ack")
 	v, err := q.Verify(t.Context(), molly.Search{})

@@ -24,7 +24,7 @@ import (
 
 var ctx = context.Background()
 
-// ask loads a protocol of the library, and asks about it under the specification that it names.
+// ask returns the verification problem of a bundled protocol under its directive.
 func ask(name string) *molly.Question {
 	p, err := molly.Load(ctx, name)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// blocks are the Go code of docs/library.md, by the first line of each block, a comment with its name.
+// blocks returns the Go blocks of docs/library.md, keyed by the name in their first comment.
 func blocks(t *testing.T) map[string]string {
 	t.Helper()
 	page, err := os.ReadFile("docs/library.md")
@@ -29,8 +29,8 @@ func blocks(t *testing.T) map[string]string {
 	return list
 }
 
-// The programs of docs/library.md work outside this module: its main.go, which verifies, explains
-// and draws in at most 15 lines of its own, and its simple_test.go, a test that certifies a protocol.
+// The programs in docs/library.md work outside this module. main.go verifies, explains and draws in
+// at most 15 lines, and simple_test.go certifies a protocol.
 func TestOutside(t *testing.T) {
 	tier.Second(t, "builds a program")
 	repository, err := filepath.Abs(".")
@@ -103,7 +103,7 @@ sometimes("counts to eight") :- n(_, 8);`
 
 var update = flag.Bool("update", false, "rewrite the examples in docs/library.md")
 
-// A block of docs/library.md that begins with the name of an example is that example.
+// A block in docs/library.md that is named after an example must match that example.
 func TestLibraryPage(t *testing.T) {
 	const source, page = "example_test.go", "docs/library.md"
 	text, err := os.ReadFile(source)

@@ -9,7 +9,7 @@ import (
 	"molly/failure"
 )
 
-// A question reads what is asked of a run: its faults, clingo's answer, and what is to be seen of it.
+// A Question builds scenarios from faults and from clingo's answers, and selects views of a run.
 func TestAsked(t *testing.T) {
 	p, err := molly.Load(t.Context(), "delivery/simple")
 	if err != nil {

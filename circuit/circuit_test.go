@@ -38,7 +38,7 @@ func TestFolding(t *testing.T) {
 	}
 }
 
-// A formula as a tree, the dumb twin of a circuit.
+// formula is an unoptimized expression tree, the reference for a circuit.
 type formula func(map[failure.Fault]bool) bool
 
 func random(r *rand.Rand, c *Circuit, depth int) (Lit, formula) {
@@ -124,8 +124,8 @@ func TestFormatSharesNodes(t *testing.T) {
 	}
 }
 
-// A prefix of a circuit is what the circuit was: what is added to it gets the numbers that it got
-// then, and changes nothing of the whole.
+// A prefix equals the circuit at an earlier size. Extending it assigns the same node numbers again
+// and leaves the full circuit unchanged.
 func TestPrefix(t *testing.T) {
 	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 17))

@@ -7,8 +7,7 @@ import (
 	"molly/failure"
 )
 
-// Lanes say in each lane what a valuation says of its scenario, also of nodes that come
-// later.
+// Each lane agrees with the valuation of its scenario, including on nodes that are added later.
 func TestLanes(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for round := range 50 {

@@ -8,7 +8,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// specs are small and differ in what may go wrong.
+// specs are small failure models with different fault kinds.
 var specs = []failure.Spec{
 	{EOT: 3, EFF: 2, Crashes: 1},
 	{EOT: 2, EFF: 2},
@@ -24,8 +24,8 @@ var specs = []failure.Spec{
 	{EOT: 5, EFF: 4, Crashes: 1, Restarts: 1, Crashable: "a", Lossy: "a->b", Delay: 2, FIFO: true},
 }
 
-// The functions say of every admissible scenario what the scenario says, and they do not tell apart
-// what normal form drops: faults of what a node sends while it is down or has crashed.
+// The network's functions agree with every admissible scenario. They ignore the faults that
+// normalization drops: those of messages whose sender is down or has crashed.
 func TestNetwork(t *testing.T) {
 	nodes := []string{"a", "b", "c"}
 	for _, spec := range specs {
@@ -35,7 +35,7 @@ func TestNetwork(t *testing.T) {
 			what string
 			lit  Lit
 			says func(s failure.Scenario) bool
-			from string // the sender, and the time of sending; "" where it is about no message
+			from string // the sender, or "" if the claim is not about a message
 			sent int
 		}
 		var claims []claim
@@ -95,7 +95,7 @@ func TestNetwork(t *testing.T) {
 	}
 }
 
-// abnormal adds to a scenario all faults of some kinds that normal form drops.
+// abnormal adds to a scenario all faults of the given kinds that normalization drops.
 func abnormal(spec failure.Spec, s failure.Scenario, kinds ...failure.Kind) failure.Scenario {
 	more := slices.Clone(s)
 	for _, f := range spec.Faults([]string{"a", "b", "c"}) {

@@ -13,7 +13,7 @@ func TestCheckAcceptsTheExample(t *testing.T) {
 	}
 }
 
-// Each damage to a sound program is found, and named.
+// Check detects and describes each corruption of a valid program.
 func TestCheckFindsDamage(t *testing.T) {
 	for name, damage := range map[string]func(*datalog.Program){
 		"fact 0 holds at time 0":                      func(p *datalog.Program) { p.Facts[0].Time = 0 },

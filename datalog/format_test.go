@@ -39,7 +39,7 @@ func TestTermFormat(t *testing.T) {
 	}
 }
 
-// example is a program with one rule of each timing, written by hand.
+// example builds a program with one rule of each timing, without the parser.
 func example() *datalog.Program {
 	at := datalog.Position{File: "x.ded", Line: 7, Column: 1}
 	n := variable(0)

@@ -60,7 +60,7 @@ func TestInputsFollowPossibleTuples(t *testing.T) {
 	}
 }
 
-// The analysis of columns sees no end of most of these recursions, and must not follow them for long.
+// Column analysis cannot bound most of these recursions, so it must give up on them quickly.
 func TestRecursionIsListedCheaply(t *testing.T) {
 	for _, rule := range []string{
 		`prefix(R, S) :- prefix(R, S - 1), log(R, S);`,

@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 )
 
-// randomDependencies is a small random graph, with dependencies of the same relations.
+// randomDependencies returns a small random dependency graph, which may have parallel edges.
 func randomDependencies(r *rand.Rand) (relations int, deps []datalog.Dependency) {
 	relations = 1 + r.IntN(7)
 	for i := range r.IntN(16) {
@@ -20,7 +20,7 @@ func randomDependencies(r *rand.Rand) (relations int, deps []datalog.Dependency)
 	return relations, deps
 }
 
-// reaches reports whether a relation depends on another one, by the definition.
+// reaches reports whether one relation depends transitively on another.
 func reaches(deps []datalog.Dependency, from, to datalog.RelID) bool {
 	seen := []datalog.RelID{from}
 	for i := 0; i < len(seen); i++ {
@@ -33,8 +33,8 @@ func reaches(deps []datalog.Dependency, from, to datalog.RelID) bool {
 	return slices.Contains(seen, to)
 }
 
-// The cycles name every strict dependency that lies on a cycle and no other, none of
-// them is needless, and without what they name nothing is left to report.
+// The reported cycles name exactly the strict dependencies that lie on a cycle. No cycle is
+// redundant, and removing the named dependencies leaves no error.
 func TestCyclesNameAllThatIsToMend(t *testing.T) {
 	several := 0
 	for seed := range uint64(5000) {

@@ -12,8 +12,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// Each broken program has a golden file with all that is said about it. The
-// program's first line says why it is here.
+// Each broken program has a golden file with its diagnostics. Its first line states its purpose.
 func TestBrokenPrograms(t *testing.T) {
 	files, err := filepath.Glob("testdata/broken/*.ded")
 	if err != nil || len(files) < 35 {

@@ -13,9 +13,8 @@ import (
 
 var wanted = regexp.MustCompile(`// want (.*)`)
 
-// expect checks a program whose lines say which diagnostics are expected there:
-// "// want code, code". A missing one and one too many both fail; warnings that
-// judge the whole program are left out.
+// expect compares a program's diagnostics with its "// want code, code" comments, line by line. It
+// ignores warnings about the whole program.
 func expect(t *testing.T, src string) {
 	t.Helper()
 	want, got := map[int][]string{}, map[int][]string{}
@@ -103,7 +102,7 @@ c(Y, X) :- p(X, Y), q(Y, X);
 `)
 }
 
-// A message from a place to itself is one wherever the rule says so, and only there.
+// The warning appears exactly if the rule forces the sender to equal the receiver.
 func TestSelfSend(t *testing.T) {
 	expect(t, `
 a(X, Y)@async :- p(X, Y); // want self-send
@@ -120,7 +119,7 @@ a(X, Y)@async :- p(X, Y)@1, q(Y, X);
 `)
 }
 
-// A relation that needs itself first holds nothing; what follows from it is not named.
+// A recursive relation without a base case is reported, but its dependents are not.
 func TestNeverDefined(t *testing.T) {
 	expect(t, `
 pre(X) :- both(X), some(X), q(X);
@@ -139,7 +138,7 @@ p(X)@next :- p(X);
 `)
 }
 
-// Names that differ in case alone are two relations.
+// Names that differ only in case are different relations.
 func TestCase(t *testing.T) {
 	expect(t, `
 lock(X) :- Lock(X);
@@ -184,7 +183,7 @@ k(X, max<Y>) :- k(X, Y); // want cycle
 `)
 }
 
-// The types of a relation's columns, as the whole program tells them.
+// Column types are inferred from the whole program.
 func TestTypeInference(t *testing.T) {
 	for _, c := range []struct{ src, want string }{
 		{`p("a", 1)@1;`, `p(string, integer)`},

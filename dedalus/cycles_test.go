@@ -10,7 +10,7 @@ import (
 	"molly/dedalus"
 )
 
-// randomRules is a program of random rules, a premise a line.
+// randomRules returns a random program with one premise per line.
 func randomRules(r *rand.Rand) []string {
 	lines := []string{`g("n", 1)@1;`}
 	for range 2 + r.IntN(8) {
@@ -31,8 +31,7 @@ func randomRules(r *rand.Rand) []string {
 	return lines
 }
 
-// Removing what the errors say is negated or aggregated gets no further error
-// of this kind.
+// After the reported negations and aggregates are removed, no cycle error remains.
 func TestCyclesAreReportedAtOnce(t *testing.T) {
 	several := 0
 	for seed := range uint64(600) {

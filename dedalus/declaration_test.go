@@ -8,7 +8,6 @@ import (
 	"molly/dedalus"
 )
 
-// What declarations become.
 func TestDeclarations(t *testing.T) {
 	p := oddPrograms(t)["declarations.ded"]
 	d := p.Datalog()
@@ -43,7 +42,7 @@ func TestDeclarations(t *testing.T) {
 	}
 }
 
-// A value that is given takes the place of the program's.
+// A given value overrides the program's constant.
 func TestConstantsGiven(t *testing.T) {
 	dir := write(t, map[string]string{"a.ded": `
 const K = 3; const Leader = "a"; const Unused = 1;
@@ -81,7 +80,8 @@ p(Leader, K)@1; p(N, X)@next :- p(N, X), X < K;`})
 	}
 }
 
-// Which premises of a protocol are warned about, and what is stable for nothing.
+// Premises that read built-in relations get locality warnings, and a stable relation that no rule
+// persists is reported.
 func TestBuiltinsAreRead(t *testing.T) {
 	expect(t, `
 stable p, q; // want unkept
@@ -95,7 +95,7 @@ p(N, X)@next :- boot(N), now(M, X), N != M; // want several-places
 `)
 }
 
-// Absolute times beyond the end, and what holds for a time only.
+// A time range is reported only if it starts after EOT.
 func TestHorizonOfRanges(t *testing.T) {
 	p, ds := dedalus.ParseString("t", `
 p("a")@1..9; p("a")@8..; q("a")@2..; r("a")@2..3;

@@ -39,7 +39,7 @@ func TestDocumentationExamples(t *testing.T) {
 	}
 }
 
-// Every code of a diagnostic is in the reference.
+// Every diagnostic code is in the reference.
 func TestDocumentationHasEveryCode(t *testing.T) {
 	text, err := os.ReadFile("../docs/lint.md")
 	if err != nil {

@@ -11,8 +11,7 @@ import (
 	"molly/internal/dev/randprog"
 )
 
-// droppedAt returns what a program of a few lines loses up to a time: where it is needed,
-// and the message.
+// droppedAt returns the position and message of each "dropped" warning for the given EOT.
 func droppedAt(t *testing.T, src string, eot int) []string {
 	t.Helper()
 	p, ds := dedalus.ParseString("t.ded", src)
@@ -86,7 +85,7 @@ func TestDropped(t *testing.T) {
 	}
 }
 
-// What is said to hold no more holds in no run.
+// A tuple that is reported as dropped holds in no run.
 func TestDroppedIsTrue(t *testing.T) {
 	warned := 0
 	for seed := range uint64(400) {

@@ -8,7 +8,7 @@ import (
 	"molly/dedalus"
 )
 
-// apply changes a text as a fix says. Its edits are in order and do not overlap.
+// apply applies a fix to a text, and checks that its edits are sorted and do not overlap.
 func apply(t *testing.T, text string, f dedalus.Fix) string {
 	t.Helper()
 	lines := strings.Split(text, "\n")
@@ -29,7 +29,7 @@ func apply(t *testing.T, text string, f dedalus.Fix) string {
 	return strings.Join(lines, "\n")
 }
 
-// findings are those of a text, of its own directive too.
+// findings returns the diagnostics of a text, including those that depend on its directive.
 func findings(text string) dedalus.Diagnostics {
 	p, found := dedalus.ParseString("t", text)
 	if p != nil {
@@ -38,8 +38,8 @@ func findings(text string) dedalus.Diagnostics {
 	return found
 }
 
-// Each fix mends what it is a fix of: applied to the text, the finding is gone, and the program loads
-// where that was its only error. (What only a whole program shows, such as unread, is not looked at.)
+// Applying a fix removes its finding, and the program then loads if that was its only error.
+// Whole-program warnings such as unread are ignored.
 func TestFixesMend(t *testing.T) {
 	const rest = `; p("a", 2)@1; p("b", 2)@1; s("a")@1;`
 	for _, x := range []struct{ text, code, want string }{

@@ -7,7 +7,6 @@ import (
 	"molly/dedalus"
 )
 
-// messages joins the messages of a list.
 func messages(ds dedalus.Diagnostics) string {
 	var list []string
 	for _, d := range ds {
@@ -25,7 +24,8 @@ func mustParse(t *testing.T, src string) *dedalus.Program {
 	return p
 }
 
-// Only what comes from facts of one time and from its own persistence is forgotten.
+// A relation is reported as forgotten only if it derives solely from one-time facts and its own
+// persistence rule.
 func TestForgotten(t *testing.T) {
 	p := mustParse(t, `
 // molly: eot=4 eff=2 crashes=1 restarts=1
@@ -51,7 +51,7 @@ never(N) :- peer(N, M), disk(N, M), always(N, M), learned(N, M), once(N, M);
 	}
 }
 
-// A latch is kept for post alone.
+// A latch is a relation that persists only so that post can negate it.
 func TestLatched(t *testing.T) {
 	const begin = `w("g", "a")@3; w("g", "b")@3; pre(G) :- w(G, _)@3; `
 	const two = `two(G) :- w(G, N), w(G, M), N != M; `

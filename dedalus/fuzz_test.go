@@ -14,8 +14,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// Whatever the text: no panic, no hang, every diagnostic can be shown, and a
-// program that is accepted prints as a text that parses to the same program.
+// No input causes a panic or a hang, every diagnostic can be rendered, and an accepted program
+// survives printing and parsing.
 func FuzzParse(f *testing.F) {
 	for _, pattern := range []string{"testdata/odd/*.ded", "testdata/broken/*.ded"} {
 		files, err := filepath.Glob(pattern)
@@ -31,7 +31,7 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, src string) { holdsUp(t, src) })
 }
 
-// holdsUp checks what must be true of any text, and tells whether it is a program.
+// holdsUp checks the properties that FuzzParse lists, and reports whether the text is a valid program.
 func holdsUp(t *testing.T, src string) bool {
 	t.Helper()
 	p, ds := dedalus.ParseString("fuzz", src)
@@ -59,8 +59,7 @@ func holdsUp(t *testing.T, src string) bool {
 	return true
 }
 
-// Random clauses, nearly right: many are programs, and many are broken in one
-// place.
+// The random programs are either valid or nearly so, which exercises the checks after parsing.
 func TestRandomClauses(t *testing.T) {
 	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
@@ -79,8 +78,7 @@ func TestRandomClauses(t *testing.T) {
 	}
 }
 
-// The order of clauses decides neither whether a program is accepted nor what is
-// found in it, but for the place at which types clash.
+// Clause order affects neither acceptance nor diagnostics, except for the position of a type conflict.
 func TestOrderOfClauses(t *testing.T) {
 	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 1))
@@ -101,7 +99,7 @@ func TestOrderOfClauses(t *testing.T) {
 	}
 }
 
-// codes lists what kinds of things were found, sorted.
+// codes returns the distinct diagnostic codes, sorted.
 func codes(ds dedalus.Diagnostics) string {
 	found := map[string]bool{}
 	for _, d := range ds {

@@ -9,8 +9,8 @@ import (
 	"molly/dedalus"
 )
 
-// A comment is about the clauses on its line, or the one around it, or else those that begin on the next line with one.
-// Each line says which of its warnings are left; one that ignores nothing is a warning itself.
+// An ignore comment applies to the clauses on its line, the enclosing clause, or else the next line
+// with a clause. An unused one is itself a warning. Each line lists its remaining warnings.
 func TestIgnore(t *testing.T) {
 	for _, text := range []string{
 		"p(\"a\", 1)@1;\nq(X) :- p(X, Y); // want single-use, unread",
@@ -58,7 +58,7 @@ func TestIgnore(t *testing.T) {
 	}
 }
 
-// The codes are sorted, and each that the checks use is one of them.
+// The codes are sorted, and each has a summary and can be looked up by name.
 func TestCodes(t *testing.T) {
 	if !slices.IsSortedFunc(dedalus.Codes(), func(a, b dedalus.Code) int { return strings.Compare(a.Name, b.Name) }) {
 		t.Error("the codes are not sorted")

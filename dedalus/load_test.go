@@ -13,7 +13,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// write makes files below a new folder and returns its name.
+// write creates files in a new directory and returns its name.
 func write(t *testing.T, files map[string]string) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -29,7 +29,7 @@ func write(t *testing.T, files map[string]string) string {
 	return dir
 }
 
-// facts tells which relations a program has facts of, in order.
+// facts lists the relation of each fact, in order.
 func facts(p *dedalus.Program) string {
 	var names []string
 	for _, f := range p.Datalog().Facts {
@@ -47,8 +47,8 @@ func mustLoad(t *testing.T, l dedalus.Loader, files ...string) *dedalus.Program 
 	return p
 }
 
-// An included file is looked up beside the file that includes it, then beside the
-// files of the command line, then in the include folders.
+// An included file is looked up beside the including file, then beside the command-line files, then
+// in the include directories.
 func TestIncludeOrder(t *testing.T) {
 	dir := write(t, map[string]string{
 		"main/main.ded":   `include "sub/a.ded"; main("x")@1;`,
@@ -76,7 +76,7 @@ func TestIncludeOrder(t *testing.T) {
 	}
 }
 
-// A file is read once, whatever names lead to it.
+// A file is read once, even if several paths lead to it.
 func TestFilesAreReadOnce(t *testing.T) {
 	dir := write(t, map[string]string{
 		"a.ded":     `a("x")@1; include "sub/b.ded"; include "link.ded";`,
@@ -235,7 +235,7 @@ func BenchmarkLargeProgram(b *testing.B) {
 	}
 }
 
-// The reading of very much text ends with its context, whatever it is at: it asks often.
+// Every phase of loading checks for cancellation often.
 func TestLoadEndsWithItsContext(t *testing.T) {
 	var text strings.Builder
 	for i := range 300 {
@@ -262,7 +262,7 @@ func TestLoadEndsWithItsContext(t *testing.T) {
 	}
 }
 
-// asked is a context that ends when it has been asked so often.
+// asked is a context that ends after a given number of checks.
 type asked struct {
 	context.Context
 	left int

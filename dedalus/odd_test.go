@@ -9,7 +9,7 @@ import (
 	"molly/dedalus"
 )
 
-// oddPrograms loads the programs of testdata/odd, which are strange but right.
+// oddPrograms loads the unusual but valid programs in testdata/odd.
 func oddPrograms(t *testing.T) map[string]*dedalus.Program {
 	t.Helper()
 	files, err := filepath.Glob("testdata/odd/*.ded")
@@ -36,7 +36,7 @@ func TestOddProgramsAreSound(t *testing.T) {
 	}
 }
 
-// What is printed parses to the same program, and prints the same again.
+// A printed program parses to the same program, which prints identically.
 func TestRoundTrip(t *testing.T) {
 	for name, p := range oddPrograms(t) {
 		again := reparse(t, p)
@@ -58,7 +58,7 @@ func reparse(t *testing.T, p *dedalus.Program) *dedalus.Program {
 	return again
 }
 
-// withoutPositions returns a copy of a program in which nothing has a place.
+// withoutPositions returns a copy of a program without source positions.
 func withoutPositions(p *datalog.Program) *datalog.Program {
 	copied := *p
 	copied.Facts = append([]datalog.Fact{}, p.Facts...)
@@ -85,7 +85,7 @@ func withoutPositions(p *datalog.Program) *datalog.Program {
 	return &copied
 }
 
-// A rule is printed with as few parentheses as keep its tree.
+// A rule is printed with the fewest parentheses that preserve its syntax tree.
 func TestPrinting(t *testing.T) {
 	for _, c := range []struct{ body, want string }{
 		{`p(X,Y),((X))!=("a")`, `p(X, Y), X != "a"`},

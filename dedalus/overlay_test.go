@@ -7,8 +7,7 @@ import (
 	"molly/dedalus"
 )
 
-// A text of the overlay stands for a file that is named, for one that is included, and for one that does
-// not exist, whatever name leads to it.
+// The overlay replaces command-line files, included files and missing files, under any path.
 func TestOverlay(t *testing.T) {
 	dir := write(t, map[string]string{
 		"main.ded":     `include "sub/part.ded"; main("x")@1;`,

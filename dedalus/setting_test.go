@@ -10,7 +10,7 @@ import (
 	"molly/failure"
 )
 
-// What is given comes before the directive, and that before what the facts say.
+// Explicit settings override the directive, which overrides values inferred from the facts.
 func TestSetting(t *testing.T) {
 	const rules = "p(\"a\", \"b\")@1; p(X, Y)@next :- p(X, Y);\n"
 	for _, c := range []struct {
@@ -36,7 +36,7 @@ func TestSetting(t *testing.T) {
 	}
 }
 
-// Each error says what is wrong, and has what a user needs to mend it.
+// Each error describes the problem and has the details needed to fix it.
 func TestSettingErrors(t *testing.T) {
 	set := func(src string, given dedalus.Settings) error {
 		p, found := dedalus.ParseString("p.ded", src)

@@ -12,11 +12,11 @@ import (
 	"molly/verify/expect"
 )
 
-// What docs/cookbook.md and docs/coming-from.md show is what happens. In each section:
+// The examples in docs/cookbook.md and docs/coming-from.md behave as documented. In each section:
 //
-//   - a program that names its file has no findings, and what it expects holds;
+//   - a program that names its file has no findings, and its expectations hold;
 //   - other blocks of rules are part of the program below them;
-//   - each row of a table of changes says what is found when the program is changed so.
+//   - each row of a table of changes gives the verdict of the changed program.
 func TestPrograms(t *testing.T) {
 	for page, least := range map[string]struct{ programs, changes int }{"cookbook.md": {9, 16}, "coming-from.md": {1, 2}} {
 		t.Run(page, func(t *testing.T) {
@@ -85,10 +85,10 @@ func checkSection(t *testing.T, section string) (programs, changes int) {
 	return programs, changes
 }
 
-// plain is a text in which a space is as good as many.
+// plain collapses each run of white space to one space.
 func plain(text string) string { return strings.TrimSpace(spaces.ReplaceAllString(text, " ")) }
 
-// checkProgram checks that a program has no findings, and is as it says that it is.
+// checkProgram checks that a program has no findings and meets its expectations.
 func checkProgram(t *testing.T, name, text string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), name)
@@ -119,7 +119,8 @@ func checkProgram(t *testing.T, name, text string) {
 	}
 }
 
-// changed is a program after the changes of a row: without `a`, `a` becomes `b`, several joined by and.
+// changed applies a table row's edits to a program. An edit is "without `a`" or "`a` becomes `b`",
+// and "and" joins several.
 func changed(t *testing.T, program, changes string) string {
 	t.Helper()
 	if rest := change.ReplaceAllString(changes, ""); strings.Trim(strings.ReplaceAll(rest, " and ", ""), " ") != "" {
@@ -138,7 +139,6 @@ func changed(t *testing.T, program, changes string) string {
 
 type found struct{ kind, faults string }
 
-// verdict is what verify says of a program.
 func verdict(t *testing.T, program string) found {
 	t.Helper()
 	p, err := molly.Parse("changed.ded", program)

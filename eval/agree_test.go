@@ -29,8 +29,7 @@ var (
 	programs = flag.Int("programs", 300, "how many random programs to compare on")
 )
 
-// lines writes out what a lineage holds, as naive.Result.Keys does: facts, firings
-// and overflows whose literal holds.
+// lines formats the facts, firings and overflows whose literal holds, as naive.Result.Keys does.
 func lines(l *eval.Lineage, holds func(circuit.Lit) bool) []string {
 	p := l.Program()
 	formatted := map[eval.FactID]string{}
@@ -135,8 +134,7 @@ func naiveLines(p *datalog.Program, r *naive.Result) []string {
 	return out
 }
 
-// disagreement evaluates a program three ways under a scenario, and says where they
-// differ: the reference, a run, and the space.
+// disagreement describes how the reference evaluator, a run and the space differ under a scenario.
 func disagreement(t randprog.Task, space *eval.Space, ev *eval.Evaluator, sc failure.Scenario) string {
 	ctx := context.Background()
 	run, err := ev.Run(ctx, t.Spec, sc)
@@ -152,8 +150,8 @@ func disagreement(t randprog.Task, space *eval.Space, ev *eval.Evaluator, sc fai
 	return spaceDiffers(space, run)
 }
 
-// referenceDiffers says where the reference says something else than a run. What is too large for
-// it does not differ.
+// referenceDiffers describes how a run differs from the reference. It skips runs that are too large
+// for the reference.
 func referenceDiffers(t randprog.Task, run *eval.Run) string {
 	want, err := naive.Run(t.Program, t.Nodes, t.Spec, run.Scenario)
 	if err != nil {
@@ -165,7 +163,7 @@ func referenceDiffers(t randprog.Task, run *eval.Run) string {
 	return ""
 }
 
-// spaceDiffers says where a space says something else than the run of a scenario.
+// spaceDiffers describes how a space differs from the run of a scenario.
 func spaceDiffers(space *eval.Space, run *eval.Run) string {
 	held := func(l *eval.Lineage, holds func(circuit.Lit) bool) []string {
 		out := lines(l, holds)
@@ -179,8 +177,8 @@ func spaceDiffers(space *eval.Space, run *eval.Run) string {
 	return ""
 }
 
-// observersMatter compares a run with one that leaves observers out before EOT: what
-// holds at EOT, what must never hold, every message and every overflow must be the same.
+// observersMatter compares a run with one that skips observers before EOT. Both must have the same
+// tuples at EOT, never tuples, messages and overflows.
 func observersMatter(t randprog.Task, ev *eval.Evaluator, full *eval.Run) string {
 	skipping, err := eval.New(t.Program, t.Nodes, eval.Options{SkipObservers: true})
 	if err != nil {
@@ -280,7 +278,7 @@ func TestAgreesWithReference(t *testing.T) {
 	}
 }
 
-// A run that resumes another one is the run from the start.
+// A resumed run equals a run from the start.
 func TestResume(t *testing.T) {
 	ctx := context.Background()
 	for i := range volume.Tiered(30, 60, 300) {

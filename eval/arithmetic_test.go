@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 )
 
-// Arithmetic agrees with big integers on the edges of 64 bits.
+// Arithmetic agrees with big integers near the 64-bit limits.
 func TestArithmetic(t *testing.T) {
 	var edges []int64
 	for _, base := range []int64{0, 1 << 31, 1 << 32, 1 << 62, math.MaxInt64, math.MinInt64, math.MinInt64 / 2, 3037000499, 6074000999} {
@@ -43,7 +43,7 @@ func TestArithmetic(t *testing.T) {
 	}
 }
 
-// Undefined wins over overflow, and overflow spreads.
+// Undefined takes precedence over overflow, and overflow propagates.
 func TestOutcomesCombine(t *testing.T) {
 	for _, tt := range []struct {
 		op           datalog.Operator

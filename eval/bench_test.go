@@ -25,7 +25,7 @@ func parse(tb testing.TB, src string) *datalog.Program {
 	return p.Datalog()
 }
 
-// randomGraph states edges of a random graph, all at one place.
+// randomGraph returns the edges of a random graph as facts at one location.
 func randomGraph(vertices, edges int) string {
 	r := rand.New(rand.NewPCG(7, 7))
 	var b strings.Builder
@@ -53,7 +53,6 @@ func benchmarkRun(b *testing.B, src string) {
 	b.ReportMetric(float64(firings), "firings")
 }
 
-// Every vertex that another one reaches, on 1,000 vertices and 2,000 edges.
 func BenchmarkTransitiveClosure(b *testing.B) {
 	benchmarkRun(b, randomGraph(1000, 2000)+`
 		path(N, X, Y) :- edge(N, X, Y);
@@ -72,7 +71,7 @@ func BenchmarkSameGeneration(b *testing.B) {
 		same(N, X, Y) :- parent(N, X, P), same(N, P, Q), parent(N, Y, Q);`)
 }
 
-// clique states n places that can all reach each other, and ack-deliv over them.
+// ackClique returns the ack-deliv protocol on n fully connected nodes.
 func ackClique(n int) (src string, nodes []string) {
 	var b strings.Builder
 	for i := range n {
@@ -101,7 +100,7 @@ func ackClique(n int) (src string, nodes []string) {
 	return b.String(), nodes
 }
 
-// The space of all executions of ack with 10 nodes, and beside it one run.
+// BenchmarkAckSpace compares the space of ack on 10 nodes with a single run.
 func BenchmarkAckSpace(b *testing.B) {
 	src, nodes := ackClique(10)
 	ev, err := eval.New(parse(b, src), nodes, eval.Options{SkipObservers: true})
@@ -131,7 +130,7 @@ func BenchmarkAckSpace(b *testing.B) {
 	})
 }
 
-// What delays, second copies and restarts cost against losses and crashes alone.
+// BenchmarkAsynchrony measures the extra cost of delays, duplicates and restarts.
 func BenchmarkAsynchrony(b *testing.B) {
 	src, nodes := ackClique(10)
 	paxos := protocolTask(b, "agreement/paxos")
@@ -178,8 +177,8 @@ func BenchmarkAsynchrony(b *testing.B) {
 	}
 }
 
-// Recursion within a time over functions: which places reach which, where every link is a
-// message of its own, which may be lost.
+// BenchmarkRecursionInSpace computes reachability symbolically within one round. Each link is a
+// message that may be lost.
 func BenchmarkRecursionInSpace(b *testing.B) {
 	for _, n := range []int{8, 16, 20, 24, 32} {
 		for _, rule := range []struct{ name, text string }{
@@ -206,7 +205,7 @@ func BenchmarkRecursionInSpace(b *testing.B) {
 	}
 }
 
-// links lets n places send each other a message; whom it reaches is at one link.
+// links returns a program in which n nodes send each other a message. Each arrival is a link.
 func links(n int) (src string, nodes []string) {
 	var b strings.Builder
 	for i := range n {
@@ -221,9 +220,9 @@ func links(n int) (src string, nodes []string) {
 	return b.String(), nodes
 }
 
-// What SAT sweeping gains, and what it costs where it gains nothing: a replication whose state is
-// in integers; ack, where it does not begin; and a history that doubles at each time, where
-// it begins and all facts are possible.
+// BenchmarkSATSweep measures SAT sweeping on replication with integer state, where it helps; on
+// ack, where it never starts; and on a history that doubles each round, where it runs but prunes
+// nothing.
 func BenchmarkSATSweep(b *testing.B) {
 	ack, nodes := ackClique(10)
 	doubling := `
@@ -268,9 +267,8 @@ func BenchmarkSATSweep(b *testing.B) {
 	}
 }
 
-// Steps of single nodes on paxos, in lockstep without faults: on a program prepared once, and
-// with an evaluator made afresh for each step, as a program of the state and the inbox that
-// runs to time 2.
+// BenchmarkStep steps Paxos nodes in lockstep without faults. It compares a prepared stepper with a
+// new evaluator per step, which runs the state and inbox as a program up to time 2.
 func BenchmarkStep(b *testing.B) {
 	task := protocolTask(b, "agreement/paxos")
 	task.Spec = failure.Spec{EOT: 20}
@@ -329,7 +327,7 @@ func BenchmarkStep(b *testing.B) {
 	})
 }
 
-// lockstepBench steps all nodes in turn, each time to EOT, and reports steps a second.
+// lockstepBench steps all nodes in turn up to EOT, and reports steps per second.
 func lockstepBench(b *testing.B, task randprog.Task, step func(string, eval.State, []eval.Message) (eval.State, []eval.Message)) {
 	steps := 0
 	for b.Loop() {

@@ -11,8 +11,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// What becomes of each message is what the run says of its arrivals, and every delivery that
-// does not arrive has a reason.
+// Deliveries agree with the run's arrivals, and every failed delivery has a reason.
 func TestDeliveries(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	n := *programs

@@ -10,7 +10,7 @@ import (
 	"molly/eval"
 )
 
-// A node steps on its own, three times: the second time, two messages have come.
+// A node takes three steps and receives two messages in the second.
 func ExampleStepper_Step() {
 	parsed, diagnostics := dedalus.ParseString("count.ded", `
 		peer("a", "b")@1;  peer(N, M)@next :- peer(N, M);
@@ -53,7 +53,7 @@ func ExampleStepper_Step() {
 	// 3 facts are kept for time 4
 }
 
-// message is a message from outside.
+// message returns an external message.
 func message(relation datalog.RelID, to, text string) eval.Message {
 	return eval.Message{Relation: relation, Args: []datalog.Value{datalog.String(to), datalog.String(text)}}
 }

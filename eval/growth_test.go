@@ -11,7 +11,7 @@ import (
 	"molly/internal/base/memlimit"
 )
 
-// forecast is what Growth documents, computed from the sizes of the times so far alone.
+// forecast computes the documented forecast of Growth from the sizes so far.
 func forecast(bytes []int64, eot int) (factor, expected float64) {
 	n := len(bytes)
 	if n < 3 {
@@ -29,8 +29,7 @@ func forecast(bytes []int64, eot int) (factor, expected float64) {
 	return factor, expected
 }
 
-// The forecast at each time is the geometric series of the last two additions, or, where
-// growth falls, the last one again and again.
+// The forecast extends the last two increments geometrically, or repeats the last if growth is slowing.
 func TestForecast(t *testing.T) {
 	for name, src := range map[string]string{
 		"doubles": `send("a", "b")@1; send(N, M)@next :- send(N, M); recv("b")@1; recv(N)@next :- recv(N);
@@ -75,7 +74,6 @@ func TestForecast(t *testing.T) {
 	}
 }
 
-// What a forecast says.
 func TestGrowthText(t *testing.T) {
 	for _, c := range []struct {
 		growth eval.Growth

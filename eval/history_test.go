@@ -9,8 +9,8 @@ import (
 	"molly/failure"
 )
 
-// What a relation holds is listed by tuple, with the times asked for; its changes are what one
-// time has and the other has not.
+// A history lists each tuple with the requested times at which it holds. Changes are the
+// differences between two times.
 func TestHistory(t *testing.T) {
 	p, found := dedalus.ParseString("history.ded", `
 		p("b", 1)@1; p("a", 2)@2; p("b", 1)@3;

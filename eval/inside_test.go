@@ -23,7 +23,7 @@ func programOf(t *testing.T, src string) *datalog.Program {
 	return p.Datalog()
 }
 
-// Whatever a system is like, it is solved: by the way that fits.
+// Every system is solved, by linearization if possible and otherwise by iteration.
 func TestSolve(t *testing.T) {
 	linearized, other := 0, 0
 	for seed := range uint64(400) {
@@ -60,7 +60,7 @@ func TestSolve(t *testing.T) {
 	}
 }
 
-// What is called implied is; and a guard implies itself and what is certain.
+// implied is sound, and recognizes at least True and the guards themselves.
 func TestImplied(t *testing.T) {
 	s := newSystemTest(t, 1)
 	c := s.machine.circuit
@@ -80,8 +80,8 @@ func TestImplied(t *testing.T) {
 	}
 }
 
-// A run that goes on from another one starts where what is sent first differs, and anew where
-// the program sees that others crash.
+// A resumed run starts at the first round whose messages differ, or from the beginning if the
+// program observes the changed crashes.
 func TestFirstDifference(t *testing.T) {
 	blind := programOf(t, `p("a")@1; p("b")@1; q(M)@async :- p(N), p(M);`)
 	seeing := programOf(t, `p("a")@1; p("b")@1; q(M)@async :- p(N), p(M); r(N) :- q(N), notin crash(N, _, _);`)
@@ -113,7 +113,7 @@ func TestFirstDifference(t *testing.T) {
 	}
 }
 
-// Compute has a value exactly where the term has one.
+// Compute returns a value exactly if the term is defined.
 func TestComputeTerms(t *testing.T) {
 	num := func(n int64) datalog.Term { return datalog.Term{Kind: datalog.Constant, Value: datalog.Int(n)} }
 	text := datalog.Term{Kind: datalog.Constant, Value: datalog.String("x")}
@@ -145,7 +145,7 @@ func TestComputeTerms(t *testing.T) {
 	}
 }
 
-// A firing that no scenario has is not stored, nor is a fact.
+// Firings and facts that occur in no scenario are not stored.
 func TestNothingImpossibleIsStored(t *testing.T) {
 	for _, src := range []string{
 		`to("a", "b")@1; to(N, M)@next :- to(N, M); p("a", 1)@1; p("a", 2)@1; r("b", 1)@1; p(N, V)@next :- p(N, V); r(M, V)@async :- p(N, V), to(N, M); r(N, V)@next :- r(N, V);
@@ -173,8 +173,8 @@ func TestNothingImpossibleIsStored(t *testing.T) {
 	}
 }
 
-// An overflow is reached only where the rest of the rule holds: what is negated, with and
-// without wildcards, included.
+// An overflow counts only if the rest of the body holds, including negated premises with or without
+// wildcards.
 func TestOverflowBesideNegation(t *testing.T) {
 	const facts = `p("a", 4611686018427387904)@1; r("a", 5)@1; n("a", 7)@1; `
 	for body, reached := range map[string]bool{
@@ -190,7 +190,7 @@ func TestOverflowBesideNegation(t *testing.T) {
 		`p(N, X), n(N, Y), notin r(N, Y-2)`: false,
 		`p(N, X), n(N, Y), Y < 7`:           false,
 		`p(N, X), n(N, Y), Y <= 7`:          true,
-		`p(N, X), notin r(N, X * 4)`:        true, // what is negated overflows as well
+		`p(N, X), notin r(N, X * 4)`:        true, // the negated premise overflows too
 		`p(N, X), n(N, X / 0)`:              false,
 	} {
 		e, err := New(programOf(t, facts+`big(N, X * 4) :- `+body+`;`), []string{"a"}, Options{})
@@ -207,8 +207,8 @@ func TestOverflowBesideNegation(t *testing.T) {
 	}
 }
 
-// A rule that meets an overflow in some scenarios is evaluated again as a whole: bindings
-// whose negated premise holds stay out of it.
+// A rule that overflows in some scenarios is evaluated again, which must still exclude the bindings
+// that a negated premise blocks.
 func TestOverflowOfOtherBindings(t *testing.T) {
 	for negated, fact := range map[string]string{`r(N, _)`: `r("a", "q")`, `r(_, N)`: `r("q", "a")`, `r(N, N)`: `r("a", "a")`, `r(_, _)`: `r("q", "q")`} {
 		e, err := New(programOf(t, `to("a", "b")@1; p("a", 4611686018427387904)@1; p(N, X)@next :- p(N, X); p(M, X)@async :- p(N, X), to(N, M);
@@ -223,7 +223,7 @@ func TestOverflowOfOtherBindings(t *testing.T) {
 		delivered := space.Circuit.Var(failure.Omit("a", "b", 1)).Not()
 		want := []Overflow{{Rule: 3, Time: 2, Lit: delivered}, {Rule: 3, Time: 3, Lit: delivered}}
 		if negated == `r(_, _)` {
-			want = nil // of no binding
+			want = nil // every binding is blocked
 		}
 		if got := fmt.Sprint(space.Overflows()); got != fmt.Sprint(want) {
 			t.Errorf("notin %s: the overflows %s", negated, got)
@@ -231,7 +231,7 @@ func TestOverflowOfOtherBindings(t *testing.T) {
 	}
 }
 
-// What can never arrive is listed: by rule and places, once each; what is lost is not.
+// Undeliverable messages are listed once per rule and pair of locations. Lost messages are not listed.
 func TestMisdirected(t *testing.T) {
 	e, err := New(programOf(t, `to("a", "b")@1; to("a", "zz")@1; to("a", "yy")@1; to("zz", "a")@1; to("zz", "yy")@1;
 		to(N, M)@next :- to(N, M); got(M)@async :- to(N, M); far("yy")@async :- to(N, _);`), []string{"a", "b"}, Options{})
@@ -252,7 +252,7 @@ func TestMisdirected(t *testing.T) {
 	}
 }
 
-// Nothing is found at a time that does not exist, nor with another number of columns.
+// A lookup fails if the time is out of range or the arity is wrong.
 func TestFindNothing(t *testing.T) {
 	e, err := New(programOf(t, `p("a", 1)@1; p(N, X)@next :- p(N, X); q(N) :- p(N, _), crash(N, _, _);`), []string{"a"}, Options{})
 	if err != nil {
@@ -283,7 +283,6 @@ func TestFindNothing(t *testing.T) {
 	}
 }
 
-// What errors about size say.
 func TestTextsOfLimits(t *testing.T) {
 	large := []RelationSize{{"p", 30}, {"q", 2}}
 	pos := datalog.Position{Line: 3, Column: 1}
@@ -312,7 +311,7 @@ func TestTextsOfLimits(t *testing.T) {
 	}
 }
 
-// The size of a space counts all that it stores: each list by its length.
+// The size of a space includes the length of every list that it stores.
 func TestBytes(t *testing.T) {
 	var many strings.Builder // facts that are read by an index
 	for i := range 60 {

@@ -10,9 +10,8 @@ import (
 	"molly/failure"
 )
 
-// A naive interpreter for rewritten programs. It reads the value of package rewrite, or the
-// text that it prints: the syntax of the text and the meaning of clock are what the text's
-// header says.
+// This file is a naive interpreter for rewritten programs. It reads a rewrite.Program or its
+// printed text, whose header defines the syntax and the meaning of clock.
 
 // dlTerm is a variable, a wildcard, a constant, or an operation on two terms.
 type dlTerm struct {
@@ -38,7 +37,7 @@ type dlClause struct {
 
 func (c *dlClause) groups() bool { return strings.Join(c.aggregates, "") != "" }
 
-// clausesOf reads the value.
+// clausesOf converts a rewritten program to clauses.
 func clausesOf(plain *rewrite.Program) []dlClause {
 	p := plain.Datalog
 	var list []dlClause
@@ -85,7 +84,7 @@ func termOf(t datalog.Term, vars []string) dlTerm {
 	}
 }
 
-// dlParser reads clauses; a text that it does not understand is a panic.
+// dlParser parses clauses and panics on a syntax error.
 type dlParser struct{ tokens []string }
 
 func parseDatalog(text string) []dlClause {
@@ -243,7 +242,7 @@ type interpreter struct {
 
 type dlBinding map[string]datalog.Value
 
-// round computes the least fixpoint. It reports false where that is too large.
+// round computes the least fixpoint. It reports false if the result is too large.
 func (e *interpreter) round(clauses []dlClause) bool {
 	e.rows = 0
 	for i := range clauses {
@@ -277,7 +276,7 @@ func (e *interpreter) round(clauses []dlClause) bool {
 	return true
 }
 
-// conclude adds a row, but what is after the end of time.
+// conclude adds a row, unless it is a tuple after EOT, and reports whether the row is new.
 func (e *interpreter) conclude(name string, row []datalog.Value) bool {
 	if row[len(row)-1].Number() > int64(e.eot) && !strings.Contains(name, "_fired") || !e.now.add(name, row) {
 		return false
@@ -288,7 +287,7 @@ func (e *interpreter) conclude(name string, row []datalog.Value) bool {
 
 // group evaluates a clause that aggregates the rows of the round before.
 func (e *interpreter) group(c *dlClause) {
-	groups := map[string][][]datalog.Value{} // of the heads' columns, one for each row
+	groups := map[string][][]datalog.Value{} // the head's columns for each row
 	e.match(c.body[0], e.before[c.body[0].name], dlBinding{}, func(b dlBinding) {
 		row := make([]datalog.Value, len(c.head.args))
 		var key []datalog.Value
@@ -325,8 +324,8 @@ func (e *interpreter) group(c *dlClause) {
 	}
 }
 
-// solve finds all bindings of a body: at each step whatever can be decided, else the
-// first positive atom.
+// solve finds all bindings of a body. Each step takes a literal that is ready to evaluate, or else
+// the first positive atom.
 func (e *interpreter) solve(body []dlLiteral, b dlBinding, yield func(dlBinding)) {
 	if len(body) == 0 {
 		yield(b)
@@ -427,8 +426,8 @@ func (e *interpreter) equate(variable, value dlTerm, rest []dlLiteral, b dlBindi
 	e.solve(rest, with, yield)
 }
 
-// absent looks a negated atom up in the round before. What has no value is not there,
-// and not absent either.
+// absent looks up a negated atom in the previous round. An atom with an undefined argument is
+// neither present nor absent.
 func (e *interpreter) absent(l dlLiteral, b dlBinding) (ready, absent bool) {
 	want := make([]datalog.Value, len(l.args))
 	for i, t := range l.args {

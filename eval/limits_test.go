@@ -15,7 +15,7 @@ import (
 	"molly/internal/base/memlimit"
 )
 
-// numbers are the facts p(place, 0), …, p(place, n-1), and so on for every place.
+// numbers returns n facts of p with distinct integers for each location.
 func numbers(n int, places ...string) string {
 	var b strings.Builder
 	for _, place := range places {
@@ -26,7 +26,7 @@ func numbers(n int, places ...string) string {
 	return b.String()
 }
 
-// What grows with the pairs of facts, and is no fact, must have a bound as well.
+// The limit also applies to data other than facts that can grow quadratically.
 func TestLimits(t *testing.T) {
 	for _, c := range []struct{ name, rule, what string }{
 		{"messages to nobody", `q("nobody", X, Y)@async :- p(N, X), p(N, Y);`, "lost messages"},
@@ -63,8 +63,8 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-// Narrow integers: what is computed must fit at every step, and a sum without its
-// signs.
+// Every intermediate result must fit MaxInteger, as must the sum of the absolute values in a sum
+// aggregate.
 func TestMaxInteger(t *testing.T) {
 	const facts = `p("a", 2147483647)@1; p("a", 2)@1; p("a", -3)@1; to("a", "b")@1; `
 	for _, c := range []struct {
@@ -81,7 +81,7 @@ func TestMaxInteger(t *testing.T) {
 		{`q(N, X) :- p(N, X), p(N, -1 - X - 1);`, true},
 		{`q(N, X) :- p(N, X), X / 0 + X * 2 > 1;`, false},
 		{`q(N, sum<X>) :- p(N, X), X < 0;`, false},
-		{`q(N, sum<X>) :- p(N, X), X != 2;`, true}, // 2147483644, but not in any order
+		{`q(N, sum<X>) :- p(N, X), X != 2;`, true}, // 2147483644, but the absolute values overflow
 		{`got(M, X)@async :- p(N, X), to(N, M), X != 2; q(N, sum<X>) :- got(N, X);`, true},
 	} {
 		program, diagnostics := dedalus.ParseString("narrow.ded", facts+c.rule)
@@ -106,8 +106,8 @@ func TestMaxInteger(t *testing.T) {
 	}
 }
 
-// The rows of a group with several aggregates are the product of what each can be.
-// Beyond the limit, the rest of the product is not made.
+// A group with several aggregates has a row for each combination of their values. Evaluation stops
+// building this product at the limit.
 func TestLimitOfRows(t *testing.T) {
 	var nodes []string
 	for i := range 80 {
@@ -140,7 +140,7 @@ func TestLimitOfRows(t *testing.T) {
 	}
 }
 
-// Runs that resume one another do not heap up what only one of them met.
+// Resumed runs do not accumulate the data of earlier runs.
 func TestResumeForgets(t *testing.T) {
 	program, diagnostics := dedalus.ParseString("limits.ded", numbers(90, "a")+`
 		bit("a", 1)@1;
@@ -168,8 +168,8 @@ func TestResumeForgets(t *testing.T) {
 	}
 }
 
-// A space that would take terabytes ends when the memory is used up, and says how far it came
-// and what is large.
+// A space that would take terabytes stops at the memory limit, and reports its progress and largest
+// relations.
 func TestMemory(t *testing.T) {
 	p := parse(t, `
 		send("a", "b")@1; send(N, M)@next :- send(N, M); recv("b")@1; recv(N)@next :- recv(N);

@@ -12,8 +12,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// Small programs for what random ones reach seldom. Each is compared with the
-// reference, fact by fact, in every scenario of two nodes ⟨4,3,1⟩.
+// programs2 covers cases that random programs rarely reach. Each is compared with the reference,
+// fact by fact, on two nodes under ⟨4,3,1⟩.
 var programs2 = []struct{ name, src string }{
 	{"an absolute time at that time", `z("a", 1)@1; z(N, X)@next :- z(N, X); t(N, N, 2) :- z(N, _)@1; u(N, N) :- z(N, _)@2, notin z(N, 1)@3;`},
 	{"an absolute time is false before it comes", `
@@ -75,7 +75,7 @@ var programs2 = []struct{ name, src string }{
 	{"repeated variables", `e("a", "a", "b")@1; e("a", "b", "b")@1; e("b", "b", "b")@1; l(N, X) :- e(N, X, X); m(N) :- e(N, N, N); k(N) :- e(N, N, X), e(X, X, N);`},
 }
 
-// Small programs for what late messages, second copies, outages and inputs do to a run.
+// widePrograms covers delays, duplicates, outages and inputs.
 var widePrograms = []struct{ name, src string }{
 	{"counting what arrives at one time", `
 		p("a", 1)@1; p("a", 2)@2; p("b", 5)@1; p(N, X)@next :- p(N, X), X != 2; to("a", "b")@1; to("b", "b")@1;
@@ -114,7 +114,7 @@ var widePrograms = []struct{ name, src string }{
 		lock("a")@1; lock(M)@async :- lock(N), member(N, M), N != M; lock(N)@next :- lock(N), notin lock(N)@2; two(N, M) :- lock(N), lock(M), N < M; never(N, M) :- two(N, M);`},
 }
 
-// everyKind are specifications of two nodes with few scenarios, which together have all kinds.
+// everyKind lists small two-node failure models that together cover all fault kinds.
 var everyKind = []failure.Spec{
 	{EOT: 4, EFF: 3, Crashes: 1},
 	{EOT: 5, EFF: 4, Delay: 2, Twice: true, Lossy: "a->b"},
@@ -125,7 +125,7 @@ var everyKind = []failure.Spec{
 }
 
 func TestPrograms(t *testing.T) {
-	few := volume.Tiered(3, 5, 40) // scenarios of each specification
+	few := volume.Tiered(3, 5, 40) // scenarios per failure model
 	nodes := []string{"a", "b"}
 	for _, tt := range slices.Concat(programs2, widePrograms) {
 		t.Run(tt.name, func(t *testing.T) {
@@ -159,8 +159,7 @@ func TestPrograms(t *testing.T) {
 	}
 }
 
-// resumedDiffers says where a run that goes on from the last one says something else than the run
-// from the start.
+// resumedDiffers describes how a run that resumes the last one differs from a run from the start.
 func resumedDiffers(ev *eval.Evaluator, spec failure.Spec, last **eval.Run, sc failure.Scenario) string {
 	ctx := context.Background()
 	run, err := ev.Run(ctx, spec, sc)

@@ -18,10 +18,9 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// A rewritten program, evaluated by an interpreter without Dedalus, time or
-// strata, has the model that a run has. The value that rewrite.New returns has every tuple
-// at every time, and every firing with all that its binding decides. The text that it prints
-// has the same tuples, and as many firings of each rule at each time.
+// A plain Datalog interpreter computes the run's model from the rewritten program. The result of
+// rewrite.New must give the same tuples and firings, with their bindings. Its printed text must
+// give the same tuples, and the same number of firings per rule and time.
 func TestRewritten(t *testing.T) {
 	programs := volume.Tiered(20, 40, 150)
 	compared, rows := 0, 0
@@ -62,8 +61,7 @@ func TestRewritten(t *testing.T) {
 	}
 }
 
-// rowsOf lists what a run holds as rows of the rewritten program: its tuples with their
-// times, and its firings.
+// rowsOf lists a run's tuples and firings as rows of the rewritten program.
 func rowsOf(t *testing.T, run *eval.Run, plain *rewrite.Program) []string {
 	var list []string
 	for r, relation := range run.Program().Relations {
@@ -82,7 +80,7 @@ func rowsOf(t *testing.T, run *eval.Run, plain *rewrite.Program) []string {
 	return list
 }
 
-// firingRow is the row of a firing, from the facts that it rests on.
+// firingRow reconstructs the row of a firing from its premises.
 func firingRow(t *testing.T, run *eval.Run, w rewrite.Rule, f eval.Firing) []datalog.Value {
 	row := make([]datalog.Value, len(w.Columns))
 	vars := row[:len(w.Source.Vars)]
@@ -207,9 +205,9 @@ func (m model) lines(p *datalog.Program) []string {
 
 // interpret evaluates a rewritten program.
 //
-// What is negated or aggregated is read from the model of the round before, the first
-// of which is empty; the rest is the least fixpoint. Where no tuple depends on its own
-// absence, the rounds end, and where they end is the only such model.
+// Each round computes a least fixpoint, reading negated and aggregated atoms from the previous
+// round's model, which starts empty. If no tuple depends on its own absence, the rounds converge to
+// a unique model.
 func interpret(clauses []dlClause, eot int, nodes []string, s failure.Scenario) (model, bool) {
 	given := model{}
 	for t := 1; t <= eot; t++ {

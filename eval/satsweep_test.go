@@ -16,7 +16,7 @@ import (
 	"molly/internal/dev/randprog"
 )
 
-// Everything that a space has, with its circuits.
+// spaceText formats a whole space, including its circuit literals.
 func spaceText(s *eval.Space) []string {
 	var out []string
 	for i := range s.Firings() {
@@ -33,8 +33,8 @@ func spaceText(s *eval.Space) []string {
 	return out
 }
 
-// A program with its state in integers is swept on its own account: far fewer firings, the
-// same lineage of every admissible scenario, and the same space whichever solver is asked.
+// Sweeping starts automatically for a program with integer state. It removes most firings,
+// preserves the lineage of every admissible scenario, and gives the same space with every solver.
 func TestSATSweepBegins(t *testing.T) {
 	p := families.Replication()
 	program, err := p.Parse()
@@ -85,7 +85,7 @@ func TestSATSweepBegins(t *testing.T) {
 	}
 }
 
-// Where few scenarios are admissible, all are looked at, and no solver is asked.
+// If few scenarios are admissible, all are simulated and the solver is not called.
 func TestSATSweepOfFewScenarios(t *testing.T) {
 	p := families.Replication()
 	program, err := p.Parse()
@@ -125,7 +125,7 @@ func TestSATSweepOfFewScenarios(t *testing.T) {
 	}
 }
 
-// Where rules fire little more under faults than without, nothing is asked.
+// The solver is not called if faults add few firings.
 func TestSATSweepDoesNotBegin(t *testing.T) {
 	p := families.Delivery("ack", 6)
 	program, err := p.Parse()

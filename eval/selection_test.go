@@ -52,7 +52,7 @@ func TestWideChoiceAgreesWithReference(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for range 20 {
 		var faults []failure.Fault
-		for range random.IntN(5) { // some are no options
+		for range random.IntN(5) { // some are not valid options
 			name := fmt.Sprintf(`a chooses drawn("a", %q, %d, %d)`, "xy"[random.IntN(2):][:1], 1+random.IntN(side+1), 1+random.IntN(side))
 			faults = append(faults, failure.Choose(name, 0, 1))
 		}

@@ -8,8 +8,8 @@ import (
 	"molly/failure"
 )
 
-// What only the invariant reads is left out before EOT, where that was asked for; and a fact
-// of the program is told from what is concluded at the same time.
+// SkipObservers omits the relations that only the invariant reads before EOT. A given fact is
+// distinguished from a tuple derived in the same round.
 func TestSkipsAndGiven(t *testing.T) {
 	p := programOf(t, `p("a", 1)@1; q(N, X) :- p(N, X); p(N, X)@next :- p(N, X); seen(X) :- p(_, X); pre(X) :- seen(X); post(X) :- seen(X);`)
 	for _, skip := range []bool{false, true} {

@@ -18,9 +18,8 @@ import (
 	"molly/protocols"
 )
 
-// lockstep runs nodes step by step, all at the same time, and loses what a scenario loses. It
-// writes out what happened as runLines does. An overflow ends it, at the last time quietly:
-// a run concludes nothing for the time after it.
+// lockstep steps all nodes in rounds under a scenario's faults, and records the result as runLines
+// does. An overflow stops it, silently at EOT because a run derives nothing for later rounds.
 type lockstep struct {
 	task    randprog.Task
 	stepper *eval.Stepper
@@ -28,7 +27,7 @@ type lockstep struct {
 
 	states  map[string]eval.State
 	inboxes map[int]map[string][]eval.Message // by time and node
-	past    []datalog.Fact                    // all that held
+	past    []datalog.Fact                    // every fact so far
 	out     map[string]bool
 }
 
@@ -93,7 +92,7 @@ func (l *lockstep) arrivals(m eval.Message) []int {
 	})
 }
 
-// isDown writes down what a node that is down holds, and holds over.
+// isDown records the tuples that a node holds and carries over while it is down.
 func (l *lockstep) isDown(state eval.State, t int) {
 	p := l.task.Program
 	for _, f := range state.Facts {
@@ -110,7 +109,7 @@ func (l *lockstep) isDown(state eval.State, t int) {
 	}
 }
 
-// note writes down what a step held and fired.
+// note records the tuples and firings of a step.
 func (l *lockstep) note(step *eval.Step, t int) {
 	p := l.task.Program
 	tuple := func(f datalog.Fact) string {
@@ -146,7 +145,7 @@ func (l *lockstep) note(step *eval.Step, t int) {
 	}
 }
 
-// lockstepDiffers holds steps in lockstep against a run.
+// lockstepDiffers compares lockstep execution with a run.
 func lockstepDiffers(task randprog.Task, s *eval.Stepper, ev *eval.Evaluator, sc failure.Scenario) string {
 	run, err := ev.Run(context.Background(), task.Spec, sc)
 	if err != nil {
@@ -159,7 +158,7 @@ func lockstepDiffers(task randprog.Task, s *eval.Stepper, ev *eval.Evaluator, sc
 	case errors.As(err, &overflow):
 		rule := &task.Program.Rules[overflow.Rule]
 		if overflow.Time == task.Spec.EOT && rule.Timing != datalog.Deductive {
-			return "" // a run does not conclude anything there
+			return "" // a run derives nothing there
 		}
 		for _, o := range run.Overflows() {
 			late := rule.Timing == datalog.Asynchronous && rule.Aggregates() && o.Time == overflow.Time-1
@@ -179,7 +178,7 @@ func lockstepDiffers(task randprog.Task, s *eval.Stepper, ev *eval.Evaluator, sc
 	}
 	slices.Sort(got)
 	want := slices.DeleteFunc(slices.Compact(runLines(run)), func(line string) bool {
-		return strings.HasPrefix(line, "crash(") || strings.HasPrefix(line, "outage(") // the steps were given them
+		return strings.HasPrefix(line, "crash(") || strings.HasPrefix(line, "outage(") // these are inputs to the steps
 	})
 	if d := diffLines(want, got); d != "" {
 		return fmt.Sprintf("under %v, steps in lockstep differ from the run (-run +steps):\n%s", sc, d)
@@ -187,8 +186,8 @@ func lockstepDiffers(task randprog.Task, s *eval.Stepper, ev *eval.Evaluator, sc
 	return ""
 }
 
-// Steps of single nodes, in lockstep and with the losses of a scenario, are the run of the
-// scenario: every fact, firing and message of random programs.
+// Stepping the nodes of a random program in lockstep gives the same facts, firings and messages as
+// a run of the same scenario.
 func TestStepsAreARun(t *testing.T) {
 	n := *programs / volume.Tiered(10, 5, 1)
 	local, aggregates, absolute := 0, 0, 0
@@ -234,7 +233,7 @@ func TestStepsAreARun(t *testing.T) {
 	}
 }
 
-// The same for everything that may go wrong, with what is stable and what the programs leave open.
+// Steps agree with runs under all fault kinds, stable relations and inputs.
 func TestStepsAreAWideRun(t *testing.T) {
 	n := *programs / volume.Tiered(10, 5, 1)
 	compared := 0
@@ -271,7 +270,7 @@ func readsAbsoluteTime(p *datalog.Program) bool {
 	})
 }
 
-// The same for the protocols of the library.
+// Steps agree with runs on the bundled protocols.
 func TestStepsOfProtocols(t *testing.T) {
 	for _, p := range protocols.All() {
 		t.Run(p.Name, func(t *testing.T) {
@@ -297,7 +296,7 @@ func TestStepsOfProtocols(t *testing.T) {
 	}
 }
 
-// protocolTask is a protocol of the library with the specification that it names.
+// protocolTask returns a bundled protocol with the failure model of its directive.
 func protocolTask(tb testing.TB, name string) randprog.Task {
 	tb.Helper()
 	p, diagnostics := dedalus.Loader{Library: protocols.Library()}.LoadShipped(name + ".ded")
@@ -313,17 +312,16 @@ func protocolTask(tb testing.TB, name string) randprog.Task {
 	return randprog.Task{Program: program, Nodes: o.Nodes, Spec: spec}
 }
 
-// Small local programs for what random ones reach seldom, in every scenario of two nodes
-// ⟨4,3,1⟩.
+// These local programs cover cases that random ones rarely reach, on two nodes under ⟨4,3,1⟩.
 func TestStepsOfSmallPrograms(t *testing.T) {
 	for _, src := range []string{
-		// history: at that time, later, negated, of a rule that only then becomes true
+		// absolute times: read in that round, read later, negated, and enabling a rule
 		`z("a", 1)@1; z("b", 2)@2; z(N, X)@next :- z(N, X), X > 1; t(N, X)@next :- z(N, X)@1; u(N, X)@next :- t(N, X), notin z(N, X)@2; v(M, X)@async :- z(N, X)@2, to(N, M)@1, notin v(N, X)@3; to("a", "b")@1; to("b", "a")@1; w(N, X)@next :- v(N, X)@3, z(N, _)@2;`,
-		// a rule that has no premise says where it runs by its head
+		// a rule without positive premises takes its location from its head
 		`p("a", 1)@next :- 1 < 2, notin q("a"); q("a")@3; q("b")@1; r(M, X)@async :- p(N, X), M == "b"; s("b", 7) :- 1 < 2; s(N, X)@next :- s(N, X), r(N, 1);`,
 		// each binding of an aggregate is a message, from one sender and from several
 		`p("a", "x", 2)@1; p("a", "y", 2)@1; p("b", "x", 3)@1; in("a")@1; n(M, sum<K>, count<K>, max<X>)@async :- p(N, X, K), M == "b"; n(N, S, C, X)@next :- n(N, S, C, X); p(N, X, K)@next :- p(N, X, K);`,
-		// a message to no node, and one to oneself
+		// messages to an unknown node and to the sender itself
 		`p("a")@1; p(M)@async :- p(N), M == "zz"; p(M)@async :- p(N), M == N; p("b")@1; q(N)@next :- p(N), notin q(N);`,
 		// the protocol sees crashes, before they happen
 		`p("a")@1; p("b")@1; p(N)@next :- p(N), notin crash(N, N, 2); seen(N, C, T)@next :- p(N), crash(N, C, T)@2; pre(C) :- seen(_, C, _); post(C) :- crash(_, C, 2);`,
@@ -347,8 +345,8 @@ func TestStepsOfSmallPrograms(t *testing.T) {
 	}
 }
 
-// A step is a function: the order of the inbox and repetitions in it do not matter, the state
-// is not changed, results stay as they are, and other steps in between change nothing.
+// A step is a pure function. It ignores order and duplicates in the inbox, modifies neither the
+// state nor earlier results, and is unaffected by other steps.
 func TestStepIsAFunction(t *testing.T) {
 	ctx := context.Background()
 	task := protocolTask(t, "agreement/paxos")
@@ -403,7 +401,7 @@ func TestStepIsAFunction(t *testing.T) {
 	}
 }
 
-// What is wrong with a program or with what a step is given is an error that says so.
+// An unsupported program or invalid arguments give a descriptive error.
 func TestStepErrors(t *testing.T) {
 	ctx := context.Background()
 	for _, src := range []string{
@@ -449,7 +447,7 @@ func TestStepErrors(t *testing.T) {
 			t.Errorf("%s, %v: %v, want %q", c.node, c.state, err, c.want)
 		}
 	}
-	// After all this, steps are what they should be; what observers compute overflows there.
+	// The stepper still works after these errors. An observer overflows only in Observe.
 	state := eval.State{Time: 4, Facts: []datalog.Fact{fact("a", datalog.Int(5), 4)}}
 	step, err := s.Step(ctx, "a", state, nil, nil)
 	if err != nil || len(step.Next.Facts) != 2 {

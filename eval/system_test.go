@@ -11,7 +11,7 @@ import (
 	"molly/failure"
 )
 
-// solver under test: a system over a circuit with a few variables.
+// systemTest builds equation systems over a circuit with a few variables.
 type systemTest struct {
 	*rand.Rand
 	machine   *machine

@@ -17,7 +17,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// wide draws a specification with everything that may go wrong, and few scenarios.
+// wide returns a random failure model with few scenarios, drawing from all fault kinds.
 func wide(r *rand.Rand, p *datalog.Program, nodes []string, limit int64) failure.Spec {
 	for {
 		s := failure.Spec{EOT: 3 + r.IntN(3), Crashes: r.IntN(len(nodes) + 1)}
@@ -49,7 +49,7 @@ func wide(r *rand.Rand, p *datalog.Program, nodes []string, limit int64) failure
 	}
 }
 
-// widened makes a program stable in some relations, and some of its facts inputs or lasting.
+// widened makes some relations stable, and turns some facts into inputs or lasting facts.
 func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 	q := *p
 	q.Facts = nil
@@ -78,8 +78,8 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 	return &q
 }
 
-// A space says of every scenario of everything that may go wrong what its run says, and a run
-// that resumes another one is the run from the start.
+// Under all fault kinds, a space agrees with each scenario's run, and a resumed run equals a run
+// from the start.
 func TestWideSpace(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {
@@ -153,8 +153,7 @@ func TestWideSpace(t *testing.T) {
 	}
 }
 
-// Where nothing more can go wrong than losses and crashes, a specification that is written with
-// more words has the same facts, firings and circuits.
+// Redundant settings in a model with only losses and crashes change no fact, firing or circuit.
 func TestNoMoreThanClassic(t *testing.T) {
 	for i := range 60 {
 		r := rand.New(rand.NewPCG(*seed+uint64(i), 23))
@@ -179,7 +178,7 @@ func TestNoMoreThanClassic(t *testing.T) {
 	}
 }
 
-// What one node writes at another one that is down, or goes down, is rare in random programs.
+// Random programs rarely write to a remote node that is down or about to go down.
 func TestRemoteWrites(t *testing.T) {
 	for _, source := range []string{
 		`p("b","a")@1..; q(M,T)@next :- p(N,M), now(N,T); q(N,T)@next :- q(N,T); stable q;`,

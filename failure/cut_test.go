@@ -13,7 +13,7 @@ import (
 // minCutSize is the smallest number of losses that are reported as a cut.
 const minCutSize = 3
 
-// lost lists the omissions of what each of some nodes sends each of others at some times.
+// lost lists the omissions for all combinations of the given senders, receivers and times.
 func lost(from, to string, times ...int) (list []failure.Fault) {
 	for f := range strings.SplitSeq(from, ",") {
 		for r := range strings.SplitSeq(to, ",") {
@@ -54,15 +54,15 @@ func TestSummary(t *testing.T) {
 	}
 }
 
-// Cuts have each omission once, or leave it over, and have nothing else; what is small is left
-// over. That holds of what is too large to look at, too.
+// The cuts and the remainder partition the omissions, and small groups go to the remainder. This
+// also holds beyond the search limit.
 func TestCutsAreExact(t *testing.T) {
 	r := rand.New(rand.NewPCG(11, 4))
 	grouped := 0
 	for i := range 400 {
 		nodes, times, share := 2+r.IntN(5), 1+r.IntN(6), r.Float64()
 		if i%50 == 0 {
-			nodes, times, share = 9, 12, 0.8 // more than are looked at
+			nodes, times, share = 9, 12, 0.8 // beyond the search limit
 		}
 		var faults []failure.Fault
 		for from := range nodes {
@@ -99,8 +99,8 @@ func TestCutsAreExact(t *testing.T) {
 	}
 }
 
-// Among few nodes, and at two times, the first cut is the largest that there is: no two sets of
-// nodes lose more in one direction or in both, at one of the times or at both.
+// With four nodes and two times, the first cut is the largest over all pairs of node sets,
+// directions and times.
 func TestFirstCutIsTheLargest(t *testing.T) {
 	r := rand.New(rand.NewPCG(11, 5))
 	nodes := []string{"a", "b", "c", "d"}

@@ -7,7 +7,6 @@ import (
 	"molly/failure"
 )
 
-// What becomes of messages is said in words.
 func TestDeliveries(t *testing.T) {
 	spec := failure.Spec{EOT: 7, EFF: 6, Crashes: 2, Delay: 3, Twice: true, FIFO: true, Restarts: 1}
 	s := failure.NewScenario(failure.LateBy("a", "b", 1, 3), failure.TwiceBy("a", "b", 2, 1), failure.Omit("a", "c", 1), failure.TwiceBy("a", "c", 2, 1), failure.LateBy("a", "d", 5, 2), failure.TwiceBy("a", "d", 4, 3), failure.OutageOf("c", 3, 4), failure.CrashAt("b", 3))

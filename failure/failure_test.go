@@ -11,7 +11,7 @@ import (
 
 var abc = []string{"a", "b", "c"}
 
-// The number of scenarios is what enumeration yields, each once, normal and admissible.
+// The scenario count agrees with enumeration, which yields distinct, normalized, admissible scenarios.
 func TestScenariosAreCounted(t *testing.T) {
 	for n := 1; n <= 3; n++ {
 		for eot := 1; eot <= 4; eot++ {
@@ -48,7 +48,7 @@ func TestKnownCounts(t *testing.T) {
 		spec      failure.Spec
 		nodes     int
 		scenarios string // "" if the count is not checked
-		combos    string // with three digits where it has more than five
+		combos    string // rounded to three digits if it has more than five
 	}{
 		{failure.Spec{EOT: 4, EFF: 2, Crashes: 0}, 3, "64", "4096"},
 		{failure.Spec{EOT: 4, EFF: 2, Crashes: 1}, 3, "688", "40704"},
@@ -110,7 +110,7 @@ func TestOrder(t *testing.T) {
 	if failure.NewScenario(failure.CrashAt("c", 3)).Compare(failure.NewScenario(failure.CrashAt("a", 2))) >= 0 {
 		t.Error("the largest sum of crash times comes first")
 	}
-	// What is smaller always comes first, and Minimal keeps what nothing is below.
+	// Compare extends the partial order AtMost, and Minimal keeps its minimal elements.
 	var all []failure.Scenario
 	for s := range (failure.Spec{EOT: 3, EFF: 2, Crashes: 1}).Each(abc[:2]) {
 		all = append(all, s)
@@ -155,7 +155,7 @@ func TestRename(t *testing.T) {
 	}
 }
 
-// The numbers by faults are those of enumeration, and add up to all.
+// The counts by number of faults agree with enumeration and sum to the total.
 func TestScenariosByFaults(t *testing.T) {
 	for _, s := range []failure.Spec{{EOT: 4, EFF: 2, Crashes: 0}, {EOT: 3, EFF: 3, Crashes: 1}, {EOT: 4, EFF: 2, Crashes: 2}, {EOT: 3, EFF: 0, Crashes: 3}, {EOT: 1, EFF: 1, Crashes: 1}, {EOT: 5, EFF: 4, Crashes: 1}} {
 		for n := 1; n <= 3; n++ {
@@ -182,7 +182,7 @@ func TestScenariosByFaults(t *testing.T) {
 	}
 }
 
-// Faults are allowed where there are any.
+// A failure model allows faults exactly if at least one fault is admissible.
 func TestAllowsFaults(t *testing.T) {
 	for eot := 1; eot <= 3; eot++ {
 		for eff := 0; eff <= eot; eff++ {

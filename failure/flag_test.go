@@ -8,7 +8,7 @@ import (
 	"molly/failure"
 )
 
-// What is printed of a fault is what is read, whatever the names of its nodes.
+// A fault survives printing and parsing, with any node names.
 func TestFlags(t *testing.T) {
 	nodes := []string{"a", "a:b", "b:c", "c", "n 1", "x,y", `say "no"`, "日本", "k@3", " pad", `back\slash`, "-dash", "it's"}
 	for _, from := range nodes {

@@ -8,7 +8,7 @@ import (
 	"molly/failure"
 )
 
-// A scenario that was written to JSON is read as the same.
+// A scenario survives a JSON round trip.
 func TestFaultsInJSON(t *testing.T) {
 	for text, s := range map[string]failure.Scenario{
 		`{"omissions":[],"crashes":[]}`: nil,

@@ -6,7 +6,7 @@ import (
 	"molly/failure"
 )
 
-// An omission loses one message, a crash all that its node sends others from then on.
+// An omission drops one message. A crash drops all of the node's messages to others from then on.
 func TestLoses(t *testing.T) {
 	for _, from := range abc {
 		for _, to := range abc {
@@ -22,8 +22,8 @@ func TestLoses(t *testing.T) {
 	}
 }
 
-// A scenario loses what one of its faults loses, and names it; of two, the crash, also where
-// the scenario is not in normal form.
+// LostBy returns the fault that drops a message. It prefers a crash to an omission, even if the
+// scenario is not normalized.
 func TestLostBy(t *testing.T) {
 	for s := range (failure.Spec{EOT: 3, EFF: 3, Crashes: 1}).Each(abc[:2]) {
 		for time := 1; time <= 3; time++ {

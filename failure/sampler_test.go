@@ -8,9 +8,9 @@ import (
 	"molly/failure"
 )
 
-// distribution is what Sampler documents, as the probability of each set of faults: crashes
-// uniform in number, nodes and times; none, one or two omissions drawn with repetition;
-// the empty set is drawn again. The sets are not in normal form yet.
+// distribution returns the documented probability of each fault set before normalization. Crashes
+// are uniform in number, node and time. Up to two omissions are drawn with replacement, and an
+// empty set is redrawn.
 func distribution(spec failure.Spec, nodes []string) map[string]float64 {
 	p := map[string]float64{}
 	var omissions, crashes []failure.Fault
@@ -72,8 +72,8 @@ func distribution(spec failure.Spec, nodes []string) map[string]float64 {
 	return p
 }
 
-// What a sampler draws has the distribution that it documents: each scenario as often as it
-// should come, within five standard deviations, and no other.
+// Each scenario's frequency is within five standard deviations of the documented distribution, and
+// no other scenario is drawn.
 func TestSamplerDistribution(t *testing.T) {
 	nodes := []string{"a", "b", "c"}
 	for _, spec := range []failure.Spec{
@@ -109,7 +109,7 @@ func TestSamplerDistribution(t *testing.T) {
 		}
 		t.Logf("%v: %d scenarios", spec, len(want))
 	}
-	// A seed stands for its scenarios.
+	// The seed determines the scenarios.
 	first := func(seed uint64) string {
 		s := failure.NewSampler(failure.Spec{EOT: 4, EFF: 4, Crashes: 2}, nodes, seed)
 		text := ""

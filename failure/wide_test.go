@@ -9,7 +9,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// wide draws a specification with everything that may go wrong, and few scenarios.
+// wide returns a random failure model with few scenarios, drawing from all fault kinds.
 func wide(r *rand.Rand, nodes int, limit int64) failure.Spec {
 	for {
 		s := failure.Spec{EOT: 1 + r.IntN(4), Crashes: r.IntN(nodes + 1)}
@@ -43,8 +43,8 @@ func wide(r *rand.Rand, nodes int, limit int64) failure.Spec {
 	}
 }
 
-// The numbers are those of enumeration, by faults and in all; every scenario is admissible, in
-// normal form, and reads back from its texts.
+// The total and the counts by number of faults agree with enumeration. Every scenario is admissible
+// and normalized, and survives printing and parsing.
 func TestWideScenarios(t *testing.T) {
 	cases := volume.Of(100, 400)
 	for seed := range uint64(cases) {
@@ -103,8 +103,7 @@ func TestWideScenarios(t *testing.T) {
 	}
 }
 
-// ≤ is a partial order, Compare a total one, and what is smaller comes first. ≤ is also what the
-// variables say, but for crashes and outages.
+// AtMost is a partial order, and Compare is a total order that extends it.
 func TestWideOrder(t *testing.T) {
 	cases := volume.Of(60, 300)
 	below := 0
@@ -142,7 +141,7 @@ func TestWideOrder(t *testing.T) {
 	}
 }
 
-// Sets of links and of nodes read back, and hold what they name.
+// Link sets and node sets survive printing and parsing, and contain the listed members.
 func TestLimits(t *testing.T) {
 	for _, c := range []struct{ text, want, problem string }{
 		{"a->b", "a->b", ""},
@@ -173,8 +172,8 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-// Nothing else happens to what is lost, of several latenesses the largest counts, and nothing
-// happens to what a node would send while it is down or after it has crashed.
+// Normalization drops other faults of a lost message, all delays but the longest, and faults of
+// messages whose sender is down or has crashed.
 func TestWideNormalForm(t *testing.T) {
 	for _, c := range []struct {
 		faults []failure.Fault
@@ -193,7 +192,7 @@ func TestWideNormalForm(t *testing.T) {
 	}
 }
 
-// An input is no fault: what needs inputs alone comes before what needs a fault.
+// Inputs are not faults, so a scenario with only inputs sorts before one with a fault.
 func TestInputsComeFirst(t *testing.T) {
 	chosen := failure.NewScenario(failure.Choose(`p("a")`, 1, 1), failure.Choose(`p("b")`, 2, 3))
 	lost := failure.NewScenario(failure.Omit("a", "b", 1))

@@ -9,8 +9,8 @@ import (
 	"molly/internal/dev/randcircuit"
 )
 
-// Questions of the size of real ones: flooding again and again holds, flooding once
-// is broken by two faults or so.
+// BenchmarkBest solves queries of realistic size. Repeated flooding is correct, and a single flood
+// fails under a few faults.
 func BenchmarkBest(b *testing.B) {
 	for _, size := range []struct {
 		nodes int

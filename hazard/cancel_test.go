@@ -13,8 +13,8 @@ import (
 	"molly/internal/dev/randcircuit"
 )
 
-// pigeons is a question that takes resolution exponentially long: n+1 senders each
-// lose a message to one of n receivers, no receiver from two.
+// pigeons returns a pigeonhole query, which is exponential for resolution: each of n+1 senders
+// loses a message to one of n receivers, and no receiver loses two.
 func pigeons(n int, b solver.Backend) *Search {
 	c := circuit.New()
 	var senders, receivers []string
@@ -38,12 +38,11 @@ func pigeons(n int, b solver.Backend) *Search {
 	return s
 }
 
-// A hard question ends with its context; the search goes on afterwards, and so does
-// the next one.
+// Cancellation stops a hard query. Both this search and later ones remain usable.
 func TestContextEndsQuestions(t *testing.T) {
 	for _, b := range backends {
-		// A solver that ignores the context runs to completion and returns no error.
-		// gophersat cannot be stopped: its question must end by itself soon after.
+		// A solver that ignores the context runs to completion and returns no error. gophersat gets
+		// a smaller query, which finishes soon even without cancellation.
 		hard := pigeons(map[solver.Backend]int{solver.Gini: 14, solver.Gophersat: 7}[b], b)
 		for _, question := range []func(context.Context) (failure.Scenario, bool, error){hard.Any, hard.Best} {
 			ctx, cancel := context.WithTimeout(context.Background(), 5*time.Millisecond)
@@ -70,7 +69,7 @@ func TestContextEndsQuestions(t *testing.T) {
 	}
 }
 
-// An interrupted gini answers later questions rightly.
+// An interrupted gini answers later queries correctly.
 func TestSearchSurvivesItsContext(t *testing.T) {
 	s := pigeons(7, solver.Gini)
 	ctx, cancel := context.WithTimeout(context.Background(), 100*time.Microsecond)
@@ -83,7 +82,7 @@ func TestSearchSurvivesItsContext(t *testing.T) {
 	}
 }
 
-// A context that does not end changes nothing.
+// A deadline that is not reached affects neither answers nor statistics.
 func TestContextDoesNotChangeAnswers(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Hour)
 	defer cancel()
@@ -111,8 +110,7 @@ func TestContextDoesNotChangeAnswers(t *testing.T) {
 	}
 }
 
-// A search whose clauses are not complete, because its context ended meanwhile, has no
-// answers.
+// A search that was canceled during encoding has incomplete clauses, so it must not answer.
 func TestWithin(t *testing.T) {
 	for _, b := range backends {
 		w := randcircuit.New(10, failure.Spec{EOT: 60, EFF: 60})

@@ -13,9 +13,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// Where nodes may be exchanged, the reduced question has an answer when the whole one has,
-// one as small, and, where that is asked for, the same first one. First finds it from any
-// answer that is as small, and case by case.
+// Symmetry breaking preserves satisfiability, the minimum size and, on request, the first solution.
+// First finds that solution from any other of the same size, and by case splitting.
 func TestExchangeable(t *testing.T) {
 	t.Run("classic", func(t *testing.T) {
 		exchangeable(t, func(r *rand.Rand, n int) failure.Spec {
@@ -29,7 +28,7 @@ func TestExchangeable(t *testing.T) {
 			spec := randcircuit.RandomSpec(r, n)
 			spec.EOT = min(spec.EOT, 3)
 			spec.EFF = min(spec.EFF, spec.EOT)
-			spec.Lossy, spec.Crashable = "", "" // exchanges must map the specification to itself
+			spec.Lossy, spec.Crashable = "", "" // the failure model must be symmetric
 			return spec
 		})
 	})

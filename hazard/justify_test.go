@@ -11,8 +11,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// A justification holds where it was made, and implies the literal everywhere; it
-// grows with the width, up to the literal itself.
+// A justification holds in its own scenario and implies the literal in all. A larger width weakens
+// it, until it equals the literal.
 func TestJustifyLaws(t *testing.T) {
 	spec := failure.Spec{EOT: 3, EFF: 2, Crashes: 1}
 	narrower := 0
@@ -93,7 +93,7 @@ func TestJustifyByHand(t *testing.T) {
 	Justify(c, v, z, 0)
 }
 
-// A circuit in which the number of ways down grows exponentially is justified node by node.
+// Justification visits each node once, even if the circuit has exponentially many paths.
 func TestJustifyOnce(t *testing.T) {
 	c := circuit.New()
 	l, m := c.Var(failure.Omit("a", "b", 1)), c.Var(failure.Omit("b", "a", 1))

@@ -12,8 +12,8 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// That few nodes may crash bounds what the others can still add to a sum of crash times.
-// A solver that has to find this out by itself needs minutes here.
+// The encoding must use the crash limit to bound the sum of crash times. Otherwise the solver takes
+// minutes here.
 func TestLatestOfMany(t *testing.T) {
 	spec := failure.Spec{EOT: 200, EFF: 1, Crashes: 3}
 	c := circuit.New()
@@ -43,8 +43,7 @@ func TestLatestOfMany(t *testing.T) {
 	}
 }
 
-// Long runs make many definitions. That ends with the context, and does no harm to what
-// is asked afterwards.
+// Encoding a long run can be canceled without affecting later queries.
 func TestLatestEndsWithContext(t *testing.T) {
 	tier.Slow(t, "solves large problems")
 	spec := failure.Spec{EOT: 3000, EFF: 1, Crashes: 2}

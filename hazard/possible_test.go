@@ -11,7 +11,7 @@ import (
 	"molly/internal/dev/randcircuit"
 )
 
-// What is possible is true in some scenario, tried one by one.
+// A literal is possible exactly if enumeration finds a scenario that makes it true.
 func TestPossible(t *testing.T) {
 	never, late := 0, 0
 	for seed := range uint64(200) {

@@ -17,7 +17,7 @@ import (
 
 var backends = []solver.Backend{solver.Gini, solver.Gophersat}
 
-// twin is the dumb twin of a Search: the list of all scenarios that answer.
+// twin is the reference for a Search: an explicit list of all solutions.
 type twin struct {
 	circuit *circuit.Circuit
 	answers []failure.Scenario
@@ -55,8 +55,8 @@ func (t *twin) exclude(m failure.Scenario) {
 	t.keep(func(s failure.Scenario, _ *circuit.Valuation) bool { return !m.AtMost(s) })
 }
 
-// The specifications of the random tests. What circuits know (ground) and what is
-// admissible need not be the same.
+// setting holds the failure models of a random test. Circuits are built under ground, which can
+// differ from the admissible faults in spec.
 type setting struct {
 	nodes        int
 	ground, spec failure.Spec
@@ -77,7 +77,7 @@ func randomSetting(r *rand.Rand) setting {
 			s.ground = s.spec
 		}
 		if s.spec.Crashes > 0 && s.ground.Crashes == 0 {
-			continue // such circuits would tell omissions of crashed nodes apart
+			continue // such circuits would depend on the omissions of crashed nodes
 		}
 		size := s.spec.Scenarios(make([]string, n)).Int64()
 		if size > 700 || size < 50 && r.IntN(10) > 0 {
@@ -87,8 +87,8 @@ func randomSetting(r *rand.Rand) setting {
 	}
 }
 
-// wideSetting is randomSetting with everything that may go wrong. Circuits know all that is
-// admissible of nodes: otherwise they would tell apart what normal form drops.
+// wideSetting is randomSetting with all fault kinds. Circuits include all admissible node faults,
+// because they would otherwise depend on faults that normalization drops.
 func wideSetting(r *rand.Rand) setting {
 	for {
 		n := 2 + r.IntN(2)
@@ -109,7 +109,7 @@ func wideSetting(r *rand.Rand) setting {
 	}
 }
 
-// strictSolver refuses the clauses that gophersat breaks on.
+// strictSolver panics on clauses that gophersat cannot handle.
 type strictSolver struct{ solver.Solver }
 
 func (s strictSolver) Add(clause ...solver.Literal) {
@@ -123,7 +123,7 @@ func (s strictSolver) Add(clause ...solver.Literal) {
 	s.Solver.Add(clause...)
 }
 
-// A search and its twin get the same random demands and questions.
+// A search and its reference get the same random constraints and queries.
 func TestSearchAgreesWithEnumeration(t *testing.T) {
 	t.Run("classic", func(t *testing.T) { searchAgrees(t, randomSetting, "begins", "list") })
 	t.Run("all kinds", func(t *testing.T) {
@@ -206,7 +206,7 @@ func searchAgrees(t *testing.T, random func(*rand.Rand) setting, deciding ...str
 					}
 				}
 			}
-			// All minimal answers, one by one.
+			// Enumerate the minimal solutions.
 			want := failure.Minimal(slices.Clone(brute.answers))
 			seen.ties(want)
 			for _, m := range want {
@@ -236,11 +236,11 @@ func searchAgrees(t *testing.T, random func(*rand.Rand) setting, deciding ...str
 	}
 }
 
-// census counts what the random questions led to.
+// census counts the results of the random queries.
 type census struct {
 	found, none    int
-	crash, crashes int            // answers with a crash, with several
-	decided        map[string]int // what decided between neighbours
+	crash, crashes int            // solutions with a crash; with several
+	decided        map[string]int // the criteria that ordered adjacent solutions
 }
 
 func (c *census) add(m failure.Scenario, found bool) {
@@ -284,8 +284,8 @@ func (c *census) ties(minimal []failure.Scenario) {
 	}
 }
 
-// What has just become inadmissible is not found: EFF is the first time without
-// losses, EOT the last time of a crash, nodes crash once and no more than Crashes do.
+// Faults just outside the bounds are rejected: a loss at EFF, a crash after EOT, a second crash of
+// a node, and more than Crashes crashes.
 func TestAdmissibleAtTheEdge(t *testing.T) {
 	o := func(t int) failure.Fault { return failure.Omit("a", "b", t) }
 	for _, tt := range []struct {
@@ -314,7 +314,7 @@ func TestAdmissibleAtTheEdge(t *testing.T) {
 		{"twice, far apart", failure.Spec{EOT: 4, Crashes: 3}, []failure.Fault{failure.CrashAt("a", 4), failure.CrashAt("a", 1)}, false},
 	} {
 		for _, b := range backends {
-			// All at once, and one after the other with a question in between.
+			// Require the faults together, and then one at a time with queries in between.
 			for _, stepwise := range []bool{false, true} {
 				c := circuit.New()
 				s := NewSearch(c, tt.spec, randcircuit.Names[:3], b)
@@ -341,7 +341,7 @@ func TestAdmissibleAtTheEdge(t *testing.T) {
 	}
 }
 
-// An exclusion binds faults that the search learns of only afterwards.
+// An exclusion also applies to faults that are encoded later.
 func TestExcludeBeforeRequire(t *testing.T) {
 	for _, b := range backends {
 		c := circuit.New()
@@ -360,7 +360,7 @@ func TestExcludeBeforeRequire(t *testing.T) {
 	}
 }
 
-// Crash variables that come after the crash times were first summed up count, too.
+// The sum of crash times includes crash variables that are added after its first use.
 func TestCrashTimesOfLaterCrashes(t *testing.T) {
 	for _, b := range backends {
 		c := circuit.New()
@@ -404,7 +404,7 @@ func TestConstants(t *testing.T) {
 	}
 }
 
-// The solvers agree where enumeration is too long, and say the same again.
+// The solvers agree and are deterministic on problems that are too large to enumerate.
 func TestSolversAgree(t *testing.T) {
 	for seed := range uint64(60) {
 		var want []failure.Scenario

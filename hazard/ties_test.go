@@ -13,7 +13,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// Level by level, ties are all minimal answers, each level sorted before the next.
+// Ties yields all minimal solutions, level by level in sorted order.
 func TestTies(t *testing.T) {
 	t.Run("classic", func(t *testing.T) { ties(t, randomSetting) })
 	t.Run("all kinds", func(t *testing.T) { ties(t, wideSetting) })
@@ -66,7 +66,7 @@ func ties(t *testing.T, random func(*rand.Rand) setting) {
 	}
 }
 
-// The caller's error, and the context's, end it.
+// Ties stops on a callback error or on cancellation.
 func TestTiesEnd(t *testing.T) {
 	w := randcircuit.New(3, failure.Spec{EOT: 6, EFF: 6, Crashes: 1})
 	stop := errors.New("enough")

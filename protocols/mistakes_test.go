@@ -15,35 +15,35 @@ import (
 	"molly/verify/coverage"
 )
 
-// Mistakes that the comments of the protocols speak of: with the one text instead of
-// the other, so many faults break the protocol. So the certificates are not hollow.
+// mistakes lists the bugs that the protocols' comments warn about, with the number of faults that
+// exposes each. Catching them shows that the invariants are not trivial.
 var mistakes = []struct {
 	file        string
 	spec        failure.Spec
 	right, then string
 	faults      int
 }{
-	{"agreement/paxos", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // accepts whatever arrives
+	{"agreement/paxos", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // accepts every proposal
 		"accept(N, _, B, V), promised(N, B);", "accept(N, _, B, V);", 2},
-	{"agreement/paxos", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // decides on the value again and again
+	{"agreement/paxos", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // proposes several values in a ballot
 		"2 * C > K, notin proposal(N, B, _);", "2 * C > K;", 5},
-	{"agreement/paxos", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // the lowest report
+	{"agreement/paxos", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // adopts the lowest ballot's value
 		"reported(N, B, max<A>)", "reported(N, B, min<A>)", 6},
-	{"agreement/paxos", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // no majority
+	{"agreement/paxos", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // proposes without a majority
 		"members(N, K), 2 * C > K, notin proposal(N, B, _);", "C > 0, notin proposal(N, B, _);", 6},
 	{"agreement/raft-election", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // forgets its vote
 		"voted(N, T, C)@next :- voted(N, T, C);", "", 1},
-	{"agreement/raft-election", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // votes for others, too
+	{"agreement/raft-election", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // a candidate also votes for others
 		"voted(N, T + 1, N)@next :- term(N, T), expires(N);", "", 1},
-	{"agreement/raft-election", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // answers everybody
+	{"agreement/raft-election", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // grants every vote request
 		"term(N, T), notin voted(N, T, _);", "term(N, T);", 1},
-	{"agreement/bully", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // answers only who asks
+	{"agreement/bully", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, // answers only on request
 		"answer(N, M)@async :- up(M), lower(M, N);", "", 2},
-	{"replication/flux", failure.Spec{EOT: 14, EFF: 13, Crashes: 1}, // content with one confirmation
+	{"replication/flux", failure.Spec{EOT: 14, EFF: 13, Crashes: 1}, // waits for only one confirmation
 		"confirmations(S, K, M), members(S, M);", "confirmations(S, K, _);", 4},
-	{"replication/flux", failure.Spec{EOT: 14, EFF: 13, Crashes: 0}, // appends all that comes
+	{"replication/flux", failure.Spec{EOT: 14, EFF: 13, Crashes: 0}, // appends out of order
 		"end(D, P), K == P + 1;", "end(D, P), P < 9;", 0},
-	{"commit/2pc-ctp", failure.Spec{EOT: 12, EFF: 8, Crashes: 0}, // aborts when it is asked, though it has voted
+	{"commit/2pc-ctp", failure.Spec{EOT: 12, EFF: 8, Crashes: 0}, // aborts on request after voting
 		"will(N, _), notin voted(N), notin decided(N, _);", "will(N, _), notin decided(N, _);", 2},
 }
 
@@ -115,8 +115,7 @@ func changed(t *testing.T, protocol, file, right, then string) *dedalus.Program 
 	return p
 }
 
-// What 2pc's comment says: whatever happens, no two agents decide differently; only
-// termination breaks.
+// As the comment in 2pc claims, faults can violate termination but never agreement.
 func TestTwoPhaseCommitAgrees(t *testing.T) {
 	for _, name := range []string{"commit/2pc", "commit/2pc-timeout", "commit/2pc-ctp"} {
 		p := changed(t, name, "commit/invariant", `pre("termination", N) :- voted(N), notin excused(N);`, "")
@@ -130,12 +129,12 @@ func TestTwoPhaseCommitAgrees(t *testing.T) {
 	}
 }
 
-// What chain's comment says of durability alone, and primary-backup's.
+// This test checks the claims about durability in the comments of chain and primary-backup.
 func TestDurabilityAlone(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		spec   failure.Spec
-		faults int // 0: it is durable
+		faults int // 0 if the protocol is durable
 	}{
 		{"replication/primary-backup", failure.Spec{EOT: 10, EFF: 9, Crashes: 1}, 0},
 		{"replication/chain", failure.Spec{EOT: 9, EFF: 0, Crashes: 2}, 0},

@@ -18,7 +18,7 @@ import (
 
 var loader = dedalus.Loader{Library: protocols.Library()}
 
-// load reads a protocol with its expectations. It must not even deserve a warning.
+// load reads a protocol with its expectations, and fails the test on any warning.
 func load(t *testing.T, name string) *expect.File {
 	t.Helper()
 	p, diagnostics := loader.LoadShipped(name)
@@ -43,8 +43,7 @@ func load(t *testing.T, name string) *expect.File {
 	return f
 }
 
-// unbreakable are the protocols whose invariant no faults of the model violate, however
-// many.
+// unbreakable lists the protocols whose invariant holds under any number of the modeled faults.
 var unbreakable = []string{
 	"agreement/paxos", "agreement/paxos-stable", "agreement/raft-election", "agreement/raft-stable",
 	"agreement/multi-paxos", "agreement/multi-paxos-parts", "agreement/raft", "agreement/pbft", "replication/wal-batch",
@@ -116,8 +115,8 @@ func naivelyBroken(t *testing.T, p *datalog.Program, e expect.Expectation) bool 
 	return run.Breaks(p, free)
 }
 
-// Where the paper's combinations are below a million, all scenarios are run, too. Every
-// counterexample that is named is one when it is run, also by the reference evaluator.
+// An expectation is confirmed by enumeration if it has under a million combinations, as the LDFI
+// paper counts them. Each listed counterexample is replayed, also with the reference evaluator.
 func TestExpectationsAreConfirmed(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	million := big.NewInt(1_000_000)

@@ -10,8 +10,8 @@ import (
 	"molly/failure"
 )
 
-// What makes a violation, in words: lost messages, crashes that rules read, both for pre and for
-// post; and what an explanation of one run alone leaves open.
+// The cause of a violation names lost messages and observed crashes, for both pre and post. An
+// explanation from a single run states its limits.
 func TestBecause(t *testing.T) {
 	for _, c := range []struct {
 		name, source string

@@ -13,7 +13,7 @@ import (
 	"molly/failure"
 )
 
-// instance is a program with its nodes and a specification, small enough to know all that is true of it.
+// instance is a small program with its nodes and failure model.
 type instance struct {
 	source string
 	nodes  []string
@@ -60,8 +60,8 @@ func (i instance) why(t *testing.T, goal string, faults ...failure.Fault) *Graph
 	return g
 }
 
-// suspected is, of a tuple of the failure-free run, what the conservative formula says that may
-// take it away; it must be true wherever the tuple is absent.
+// suspected returns the faults that the conservative formula blames for removing a tuple of the
+// failure-free run. It checks that the formula is true whenever the tuple is absent.
 func (i instance) suspected(t *testing.T, goal string) string {
 	t.Helper()
 	e := i.eval(t)
@@ -114,7 +114,7 @@ func formula(c *circuit.Circuit, l circuit.Lit) string {
 	return strings.Join(names, " ")
 }
 
-// A count of a past or present time may grow by what is suspected at that time.
+// A fault that may add a tuple at an absolute time may change a count of that time, then or later.
 func TestClocksSuspectCountsOfATime(t *testing.T) {
 	i := instance{`late("a", "b")@1; p("b", 1)@1; p("b", 1)@2; q("b", 2)@2;
 stop(M)@async :- late(N, M);
@@ -127,7 +127,7 @@ many(N, count<X>) :- p(N, X)@2;`, []string{"a", "b"}, failure.Spec{EOT: 3, EFF: 
 	}
 }
 
-// Where a message that a count rests on is lost, another count appears.
+// Losing a counted message creates a tuple with a different count.
 func TestClocksSuspectOtherCounts(t *testing.T) {
 	i := instance{`to("a", "c")@1; to("b", "c")@1; ready("c")@2;
 heard(M, count<N>)@async :- to(N, M);
@@ -137,7 +137,7 @@ ok(M) :- ready(M), notin heard(M, 1);`, []string{"a", "b", "c"}, failure.Spec{EO
 	}
 }
 
-// A column that has no value, and one that has another one, are said with the value that is wanted.
+// An undefined or mismatched computed column is printed with the required value.
 func TestComputedColumns(t *testing.T) {
 	i := instance{`p("a", 0)@1; p("a", 5)@1; q("a", 3)@1; r(N) :- p(N, X), q(N, 7 / X); s(N, 7 / X) :- p(N, X);`, []string{"a"}, failure.Spec{EOT: 1}}
 	for goal, want := range map[string][]string{
@@ -153,20 +153,20 @@ func TestComputedColumns(t *testing.T) {
 	}
 }
 
-// Bindings that lack the same are each listed, for each counts.
+// Bindings that miss the same premise are listed separately, because each affects the count.
 func TestBindingsThatLackTheSame(t *testing.T) {
 	i := instance{`p("b", 1, 1)@2; p("b", 2, 2)@2; p("b", 3, 2)@2; q("b", 1)@2; say("a", "b")@1;
 q(M, 2)@async :- say(N, M);
 many(N, count<X>) :- p(N, X, Y), q(N, Y);`, []string{"a", "b"}, failure.Spec{EOT: 2, EFF: 2}}
 	text := i.why(t, `many("b", 3)`, failure.Omit("a", "b", 1)).Text(TextOptions{})
 	for _, want := range []string{`lacks N = "b", X = 2, Y = 2`, `lacks N = "b", X = 3, Y = 2`} {
-		if strings.Count(text, want) != 2 { // of the count that is wanted, and of the other one
+		if strings.Count(text, want) != 2 { // once for the required count and once for the actual count
 			t.Errorf("it does not say twice %s:\n%s", want, text)
 		}
 	}
 }
 
-// To be kept costs a reason nothing: of two ways, it has the one with fewer lines, not the shorter one.
+// A reason prefers the derivation with the fewest printed lines, so persistence steps are free.
 func TestReasonCountsLines(t *testing.T) {
 	i := instance{`p("a")@1; c("a")@9; p(N)@next :- p(N); p(N) :- b(N); b(N) :- c(N);`, []string{"a"}, failure.Spec{EOT: 9}}
 	text := i.why(t, `p("a")`).Reason().Text(TextOptions{})
@@ -175,7 +175,7 @@ func TestReasonCountsLines(t *testing.T) {
 	}
 }
 
-// A negated atom that reads a time to come blocks nothing yet.
+// A negated atom that reads a future time does not block the rule yet.
 func TestDeniedLater(t *testing.T) {
 	i := instance{`say("a", "b")@1; stop("b")@3; p(M)@async :- say(N, M); r(N) :- p(N), notin stop(N)@3;`, []string{"a", "b"}, failure.Spec{EOT: 3, EFF: 2}}
 	text := i.why(t, `r("b")@2`, failure.Omit("a", "b", 1)).Text(TextOptions{})
@@ -184,7 +184,7 @@ func TestDeniedLater(t *testing.T) {
 	}
 }
 
-// A brief reason names as many faults as there is room for, whatever each of them costs.
+// A brief reason names as many faults as fit, even if they need different numbers of lines.
 func TestBriefNamesAllThatFit(t *testing.T) {
 	src := "got(M, N)@async :- to(N, M);\n"
 	i := instance{nodes: []string{"z"}, spec: failure.Spec{EOT: 2, EFF: 2}}
@@ -194,7 +194,7 @@ func TestBriefNamesAllThatFit(t *testing.T) {
 		n := string(rune('a' + k))
 		src += fmt.Sprintf("to(%q, \"z\")@1; ", n)
 		below := fmt.Sprintf("got(N, %q)", n)
-		if k == cheap { // the last one is far down
+		if k == cheap { // the last fault is deep in the derivation
 			for d := range deep {
 				src += fmt.Sprintf("d%d(N) :- %s;\n", d, below)
 				below = fmt.Sprintf("d%d(N)", d)
@@ -238,7 +238,7 @@ func TestBriefNamesAllThatFit(t *testing.T) {
 	}
 }
 
-// A premise that may appear anew cuts nothing that rests on it: only a negated one does.
+// A tuple that a fault may add cannot invalidate a positive premise, only a negation or an aggregate.
 func TestClocksSuspectNegationOnly(t *testing.T) {
 	i := instance{`late("a", "b")@1; p("b", 1)@2; q("b", 2)@2;
 stop(M)@async :- late(N, M);
@@ -252,7 +252,7 @@ many(N, count<X>) :- p(N, X);`, []string{"a", "b"}, failure.Spec{EOT: 2, EFF: 2}
 	}
 }
 
-// In plain characters a branch differs from the last one.
+// ASCII output distinguishes the last branch from the others.
 func TestPlainBranches(t *testing.T) {
 	i := instance{`p("a")@1; q("a")@1; r(N) :- p(N), q(N);`, []string{"a"}, failure.Spec{EOT: 1}}
 	text := i.why(t, `r("a")`).Text(TextOptions{ASCII: true})

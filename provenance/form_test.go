@@ -43,7 +43,7 @@ log(M, X)@async :- log(N, X), to(N, M); cnt(N, count<X>) :- log(N, X); good(N) :
 	return g
 }
 
-// Each way in which a graph can be malformed is said.
+// Check reports each kind of malformed graph.
 func TestFormIsChecked(t *testing.T) {
 	if err := lossyGraph(t).Check(); err != nil {
 		t.Fatal(err)
@@ -86,7 +86,7 @@ func TestFormIsChecked(t *testing.T) {
 	}
 }
 
-// executed runs a program for one time on one node.
+// executed runs a program for one round on one node.
 func executed(t *testing.T, src string) (*eval.Run, *eval.Space) {
 	t.Helper()
 	p, diagnostics := dedalus.ParseString("missing.ded", src)
@@ -109,7 +109,7 @@ func executed(t *testing.T, src string) (*eval.Run, *eval.Space) {
 	return run, space
 }
 
-// explained is why a tuple is missing at the end of a run without faults.
+// explained explains why a tuple is missing at the end of a failure-free run.
 func explained(t *testing.T, src, relation string, args ...datalog.Value) *Graph {
 	t.Helper()
 	run, space := executed(t, src)
@@ -121,7 +121,7 @@ func explained(t *testing.T, src, relation string, args ...datalog.Value) *Graph
 	return g
 }
 
-// A premise whose column cannot be computed stands in the way as such.
+// A premise whose column cannot be computed is reported as undefined.
 func TestUndefinedColumns(t *testing.T) {
 	for column, want := range map[string]Kind{"7 / X": Undefined, "7 + X": False} {
 		g := explained(t, `p("a", 0)@1; q("a", 1)@1; r(N) :- p(N, X), q(N, `+column+`);`, "r", datalog.String("a"))
@@ -131,8 +131,7 @@ func TestUndefinedColumns(t *testing.T) {
 	}
 }
 
-// A premise whose column has the computed value does not stand in the way: neither where the
-// value is known first, nor where the fact is.
+// A premise whose computed column matches is not blamed, in either order of the premises.
 func TestComputedColumnsThatHold(t *testing.T) {
 	for _, src := range []string{
 		`p("a", 2)@1; q("a", 1)@1; r(N) :- p(N, X + 1), q(N, X), X > 5;`,
@@ -146,7 +145,7 @@ func TestComputedColumnsThatHold(t *testing.T) {
 	}
 }
 
-// Of more ways to fail than are shown, it says how many more there are.
+// An explanation counts the failed derivations that it omits.
 func TestMoreWays(t *testing.T) {
 	for more := range 3 {
 		src := `q("a", -1)@1;`
@@ -164,8 +163,7 @@ func TestMoreWays(t *testing.T) {
 	}
 }
 
-// When a graph has taken so many steps that no more rules are searched, it says so: a search
-// counts as one step at least.
+// A graph reports when its step limit stops the search of rules. Each search costs at least one step.
 func TestTotalSteps(t *testing.T) {
 	run, _ := executed(t, `p("a", 0)@1; r(N) :- p(N, 1); r(N) :- p(N, 2); r(N) :- p(N, 3);`)
 	r, _ := run.Program().Lookup("r")
@@ -192,8 +190,8 @@ func TestTotalSteps(t *testing.T) {
 	}
 }
 
-// Of more lost supports than are shown, those come first that name new faults, then the
-// others in order; faults that no shown one names are listed.
+// If the list of lost supports is truncated, those with new faults take priority. Faults that occur
+// only in omitted supports are listed separately.
 func TestChosenSupports(t *testing.T) {
 	o := func(n int) failure.Fault { return failure.Omit("a", "b", n) }
 	support := func(name string, faults ...failure.Fault) LostSupport {
@@ -214,7 +212,7 @@ func TestChosenSupports(t *testing.T) {
 	}
 }
 
-// Several crashes that do not happen are one, with the observer that they have in common.
+// Absent crash tuples are merged into one, which keeps the observer if they share it.
 func TestCrashesAreOne(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("crash.ded", `p("a")@1; q(N) :- p(N), crash(N, _, _);`)
 	if diagnostics.HasErrors() {

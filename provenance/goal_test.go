@@ -97,7 +97,6 @@ func FuzzParseGoal(f *testing.F) {
 	})
 }
 
-// TestRefusals pins down what Explain refuses.
 func TestRefusals(t *testing.T) {
 	p, _ := dedalus.ParseString("goal.ded", goalProgram)
 	ctx, spec := context.Background(), failure.Spec{EOT: 3}

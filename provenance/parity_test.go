@@ -11,8 +11,8 @@ import (
 	"molly/internal/dev/randprog"
 )
 
-// parities finds by brute force what reach documents: walks through the rules, as long as
-// they find something new, each edge even, odd, or both for aggregates.
+// parities is the reference for reach. It follows the rules to a fixpoint, treating each edge as
+// even, odd or, for aggregates, both.
 func parities(p *datalog.Program, start datalog.RelID) (even, odd map[datalog.RelID]bool) {
 	seen := [2]map[datalog.RelID]bool{{start: true}, {}}
 	for again := true; again; {
@@ -74,8 +74,7 @@ func TestReaches(t *testing.T) {
 	}
 }
 
-// By hand: what is negated is odd, what is negated twice even, what is counted both; time
-// and comparisons do not matter.
+// One negation is odd, two are even, and an aggregate is both. Timing and comparisons do not matter.
 func TestReachesByHand(t *testing.T) {
 	parsed, diagnostics := dedalus.ParseString("reach.ded", `
 		f("a", 1)@1;

@@ -11,7 +11,7 @@ import (
 	"molly/verify"
 )
 
-// A whole table, beside its largest cell alone, and beside all cells one by one.
+// BenchmarkGrid compares a whole table with its largest cell, and with verifying each cell separately.
 func BenchmarkGrid(b *testing.B) {
 	for _, c := range []struct {
 		name            string

@@ -10,8 +10,8 @@ import (
 	"molly/verify"
 )
 
-// A row in which small specifications are broken by a lost message, and larger ones have a
-// number that does not fit, which is an error and not a counterexample: it does not spread.
+// In this row, a lost message violates the invariant under small bounds, and larger bounds
+// overflow. An overflow is an error and must not propagate as a counterexample.
 func TestCounterexamplesBesideOverflow(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("overflow.ded", `
 		to("a", "b")@1; to("a", "b")@2; got("a")@1; got(N)@next :- got(N);
@@ -34,8 +34,8 @@ func TestCounterexamplesBesideOverflow(t *testing.T) {
 	checkOrigins(t, p.Datalog(), o)
 }
 
-// Each cell of a table was asked for, or follows from one with the same answer that was: a
-// certified one from a cell with more scenarios, a counterexample or an overflow from one
+// checkOrigins checks that each cell was verified, or inferred from a verified cell with the same
+// answer. A pass follows from a cell with more scenarios, and a counterexample or overflow from one
 // with fewer.
 func checkOrigins(t *testing.T, p *datalog.Program, o sweep.Options) {
 	t.Helper()

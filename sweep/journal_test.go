@@ -13,7 +13,7 @@ import (
 	"molly/sweep"
 )
 
-// A journal gives back what was written to it, variant by variant, but for a line that was cut off.
+// A journal returns the cells of each variant, except for a truncated line.
 func TestJournal(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "journal")
 	about := sweep.Subject{Program: "digest", Nodes: []string{"a", "b"}}
@@ -61,7 +61,7 @@ func TestJournal(t *testing.T) {
 				t.Errorf("with %d bytes cut off, %q has %+v, want %+v", cut, variant, got, want[i])
 			}
 		}
-		if cut > 0 { // what follows stands on a line of its own
+		if cut > 0 { // the next entry starts on a new line
 			if err := j.Write("p@2", cells[5]); err != nil {
 				t.Fatal(err)
 			}
@@ -73,7 +73,7 @@ func TestJournal(t *testing.T) {
 	}
 }
 
-// A journal of something else, and lines that no sweep has written, are refused; the file stays.
+// A journal with another subject or invalid lines is rejected and left unchanged.
 func TestForeignJournal(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "journal")
 	about := sweep.Subject{Program: "digest", Nodes: []string{"a", "b"}}

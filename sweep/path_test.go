@@ -16,7 +16,7 @@ import (
 	"molly/verify"
 )
 
-// paper is the way of the LDFI paper's §2.1.1, written down once more, over a whole table.
+// paper independently implements the sweep in §2.1.1 of the LDFI paper, on a complete table.
 type paper struct {
 	at                  func(eot, eff, crashes int) sweep.Cell
 	recovers            func(failure.Spec) bool // beyond the table
@@ -35,7 +35,7 @@ func (p *paper) look(eot, eff, crashes int) (c sweep.Cell, good bool) {
 	return c, c.Answer == sweep.Holds && owed
 }
 
-// grow lets EOT grow to the first good cell.
+// grow increases EOT up to the first good cell.
 func (p *paper) grow(from, eff, crashes int) (c sweep.Cell, ending sweep.Ending) {
 	for eot := from; eot <= p.maxEOT; eot++ {
 		c, good := p.look(eot, eff, crashes)
@@ -183,7 +183,7 @@ func checkPath(t *testing.T, p *datalog.Program, o sweep.Options, crashes int) s
 	return ending
 }
 
-// A path is the paper's, on protocols and on random programs.
+// Paths follow the paper's procedure, on bundled protocols and random programs.
 func TestPathsAreThePapers(t *testing.T) {
 	for _, name := range []string{"delivery/simple", "delivery/retry", "delivery/ack", "commit/2pc"} {
 		p := load(t, name)
@@ -242,7 +242,7 @@ func TestLastEFF(t *testing.T) {
 	}
 }
 
-// What ends a path before it has begun.
+// These cases end a path at its start.
 func TestEndings(t *testing.T) {
 	parse := func(src string) *datalog.Program {
 		p, diagnostics := dedalus.ParseString("test.ded", src)
@@ -285,7 +285,7 @@ func TestEndings(t *testing.T) {
 	}
 }
 
-// What is known is not asked again, whether an EFF of 0 or of 1 was meant.
+// A known cell is not verified again, whether it was recorded with an EFF of 0 or 1.
 func TestKnownCells(t *testing.T) {
 	p := load(t, "delivery/simple")
 	for eff := range 2 {

@@ -12,8 +12,8 @@ import (
 	"molly/verify"
 )
 
-// A plan decides each variant by paths or by the table, tells of what is in the result, in its order,
-// and does not ask again what its journal has.
+// A plan decides each variant by paths or as a table, reports progress in the order of the result,
+// and skips the cells in its journal.
 func TestRun(t *testing.T) {
 	t.Parallel()
 	p := load(t, "delivery/simple").Datalog()
@@ -74,7 +74,7 @@ func TestRun(t *testing.T) {
 	}
 }
 
-// A bound ends the paths, and is in the result; another error ends the sweep.
+// A resource limit stops the paths and is recorded in the result. Any other error aborts the sweep.
 func TestRunEndsEarly(t *testing.T) {
 	t.Parallel()
 	p := load(t, "delivery/simple").Datalog()

@@ -9,8 +9,7 @@ import (
 	"molly/sweep"
 )
 
-// Shifting moves the earliest fact of a relation to a time, the others along, and leaves
-// all else alone.
+// A shift moves all facts of one relation by the same offset, so that the earliest is at the given time.
 func TestShift(t *testing.T) {
 	parsed, diagnostics := dedalus.ParseString("shift.ded", `
 		bcast("a", 1)@3; bcast("b", 2)@2; bcast("c", 3)@5; bcast("a", 2)@2; other("a")@1; other("b")@4;
@@ -30,7 +29,7 @@ func TestShift(t *testing.T) {
 		}
 		return fmt.Sprint(list)
 	}
-	before := text("bcast", 2) // where it is
+	before := text("bcast", 2) // a shift by zero
 	for _, c := range []struct {
 		relation string
 		time     int

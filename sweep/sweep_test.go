@@ -34,7 +34,7 @@ func load(t *testing.T, name string) *dedalus.Program {
 	return p
 }
 
-// grid gathers a whole table as text, one line a cell.
+// grid formats a whole table with one line per cell.
 func grid(t *testing.T, p *datalog.Program, o sweep.Options) (text []string, asked int) {
 	t.Helper()
 	s, err := sweep.New(p, o)
@@ -54,7 +54,7 @@ func grid(t *testing.T, p *datalog.Program, o sweep.Options) (text []string, ask
 	return text, s.Asked()
 }
 
-// alone verifies one cell by itself, in the words of grid.
+// alone verifies a single cell and formats it as grid does.
 func alone(p *datalog.Program, o sweep.Options, spec failure.Spec) (string, error) {
 	v := o.Verify
 	v.Spec = spec
@@ -100,7 +100,7 @@ func compareGrid(t *testing.T, p *datalog.Program, o sweep.Options) (answers map
 	return answers
 }
 
-// A table is the cells run one by one.
+// A table agrees with verifying each cell separately.
 func TestGridIsItsCells(t *testing.T) {
 	for _, name := range []string{"delivery/simple", "delivery/retry", "delivery/classic", "delivery/ack"} {
 		t.Run(name, func(t *testing.T) {
@@ -124,16 +124,16 @@ func TestGridOfRandomPrograms(t *testing.T) {
 	}
 }
 
-// errEnough ends a sweep like a user who has seen enough.
+// errEnough simulates a user's interruption.
 var errEnough = errors.New("enough")
 
-// A sweep that is ended after each number of questions and goes on has the same table,
-// and asks nothing twice.
+// A sweep that is interrupted after any cell and resumed gives the same table, and verifies no cell
+// twice.
 func TestResume(t *testing.T) {
 	p := load(t, "delivery/ack")
 	o := sweep.Options{MaxEOT: volume.Of(5, 7), MaxCrashes: 1, Verify: verify.Options{Nodes: p.Settings().Nodes}}
 	resume(t, p.Datalog(), o)
-	// Payloads may be there or not, and messages are late.
+	// Repeat with optional payloads and delays.
 	open := *p.Datalog()
 	open.Facts = slices.DeleteFunc(slices.Clone(open.Facts), func(f datalog.Fact) bool {
 		bcast := open.Relations[f.Relation].Name == "bcast"
@@ -146,7 +146,7 @@ func TestResume(t *testing.T) {
 	resume(t, &open, o)
 }
 
-// resume ends a sweep after each number of questions, and continues it.
+// resume interrupts a sweep after each number of cells, and resumes it.
 func resume(t *testing.T, p *datalog.Program, o sweep.Options) {
 	t.Helper()
 	want, all := grid(t, p, o)

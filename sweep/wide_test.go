@@ -12,8 +12,8 @@ import (
 	"molly/verify"
 )
 
-// wide draws what may go wrong besides losses and crashes, and makes of a program one with stable
-// relations, inputs, lasting facts and a relation that must be empty at every time.
+// wide draws fault kinds other than losses and crashes, and adds stable relations, inputs, lasting
+// facts and a never relation to a program.
 func wide(r *rand.Rand, t randprog.Task) (*datalog.Program, failure.Spec) {
 	some := func(n int) bool { return r.IntN(n) == 0 }
 	s := failure.Spec{Delay: r.IntN(3), NoLoss: some(3), Twice: some(3), FIFO: some(3), Restarts: r.IntN(t.Spec.Crashes + 1)}
@@ -61,7 +61,7 @@ func wide(r *rand.Rand, t randprog.Task) (*datalog.Program, failure.Spec) {
 	return &q, s
 }
 
-// The cells of a table are what searches alone say, where everything may go wrong, too.
+// A table agrees with separate searches under all fault kinds.
 func TestGridOfEverything(t *testing.T) {
 	answers := map[string]int{}
 	for i := range uint64(*programs) {
@@ -82,7 +82,7 @@ func TestGridOfEverything(t *testing.T) {
 	}
 }
 
-// The cells of protocols, where messages are late, come twice, and nodes come back.
+// The tables of bundled protocols agree with separate searches under delays, duplicates and restarts.
 func TestGridOfLateProtocols(t *testing.T) {
 	for _, c := range []struct {
 		name string

@@ -37,9 +37,9 @@ func outcome(v *Verdict, err error) string {
 	return text
 }
 
-// compareStrategies runs the complete strategies on a task. It returns the judge's
-// verdict, a text when another one disagrees, and whether one gave up because all
-// executions together are too large, which is an honest "unknown".
+// compareStrategies runs the complete strategies on a task. It returns the exhaustive search's
+// verdict, any disagreement with it, and whether a strategy reached a size limit, which is not a
+// failure.
 func compareStrategies(t randprog.Task, outcomes Outcomes, width int, backend solver.Backend, swept bool) (judge *Verdict, diff string, gaveUp bool) {
 	ctx := context.Background()
 	o := Options{Spec: t.Spec, Nodes: t.Nodes, Strategy: Exhaustive, All: true, Outcomes: outcomes, MaxFacts: 300_000}
@@ -81,7 +81,7 @@ func compareStrategies(t randprog.Task, outcomes Outcomes, width int, backend so
 	return judge, diff + countDiffers(judge, tally, all, err), gaveUp
 }
 
-// countDiffers says where a count contradicts the judge's minimal counterexamples.
+// countDiffers describes how a count contradicts the exhaustive search's minimal counterexamples.
 func countDiffers(judge *Verdict, tally *Tally, all string, err error) string {
 	if judge == nil || err != nil {
 		if got := fmt.Sprintf("error: %v", err); err == nil || got != all {
@@ -108,9 +108,8 @@ func countDiffers(judge *Verdict, tally *Tally, all string, err error) string {
 	return ""
 }
 
-// Symbolic and LDFI agree with trying all scenarios: the verdict, the reported
-// counterexample, and the set of all minimal ones. So does a proof that is independent of
-// them.
+// Symbolic and LDFI agree with enumeration on the verdict, the reported counterexample and all
+// minimal ones. An independent certificate confirms the verdict.
 func TestStrategiesAgree(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {

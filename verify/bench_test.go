@@ -41,8 +41,9 @@ func BenchmarkVerify(b *testing.B) {
 	}
 }
 
-// Transitive closure inside one time over n nodes' links, each of which may be lost: what is
-// heard directly is reached (certified), and everybody reaches everybody (one crash breaks it).
+// BenchmarkVerifyClosure verifies a transitive closure over lossy links within one round. One
+// invariant holds: direct neighbors are reachable. One crash violates the other: all nodes are
+// connected.
 func BenchmarkVerifyClosure(b *testing.B) {
 	for _, rule := range []struct{ name, text string }{
 		{"linear", "reach(X, Z) :- reach(X, Y), heard(Z, Y);"},

@@ -9,8 +9,8 @@ import (
 	"molly/failure"
 )
 
-// A specification that is beyond the largest one in one number only is refused: what its space
-// says would not be all.
+// Horizons rejects a failure model that exceeds the largest one in any bound, because the shared
+// space would be incomplete.
 func TestBeyondHorizons(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("x.ded", `p("a", "b")@1; q(M)@async :- p(N, M), N != M; pre(M) :- p(_, M); post(M) :- q(M);`)
 	if diagnostics.HasErrors() {

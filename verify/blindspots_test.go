@@ -19,7 +19,7 @@ func relationNames(p *datalog.Program, list []datalog.RelID) (names []string) {
 	return names
 }
 
-// What the invariant need not see any more at EOT, rule by rule.
+// Each case lists the relations whose earlier tuples the invariant can miss at EOT.
 func TestUnseen(t *testing.T) {
 	const world = `
 e("a", "x")@1; e("a", "y")@2; one("a")@1;
@@ -60,7 +60,7 @@ dead(N) :- crash(N, N, _);
 	}
 }
 
-// Where nothing is unseen, what makes a violation stays to the end of every run.
+// Without blind spots, the evidence of a violation persists to the end of every run.
 func TestUnseenIsForgotten(t *testing.T) {
 	kept, lost := 0, 0
 	for i := range uint64(*programs) / 2 {
@@ -77,7 +77,7 @@ func TestUnseenIsForgotten(t *testing.T) {
 		nodes := p.Places()
 		spec := randprog.Spec(r, len(nodes), 700)
 		e := newBlindSpotFinder(p, failure.Spec{})
-		first := 1 // the time from which on all premises with absolute times are decided
+		first := 1 // all premises with absolute times are decided from this time on
 		for _, rule := range p.Rules {
 			for _, l := range rule.Body {
 				first = max(first, l.Atom.At)

@@ -15,9 +15,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// The judge is the same for all strategies, so comparing them does not judge it. The
-// reference evaluator does: what a run lacks is told from its tuples by the definition,
-// word by word.
+// All strategies share the invariant checker, so comparing them cannot test it. This test applies
+// the definition of a violation directly to the reference evaluator's tuples.
 func TestJudgeAgreesWithReference(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	counted := map[string]int{}

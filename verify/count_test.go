@@ -15,8 +15,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// Counts and probabilities are those of running every scenario, and nothing violates
-// where and only where the program is certified.
+// Counts and probabilities agree with enumeration, and the count is zero exactly if the program is
+// certified.
 func TestCountAgrees(t *testing.T) {
 	n := *programs / 10
 	if volume.Reduced() {
@@ -54,7 +54,7 @@ func TestCountAgrees(t *testing.T) {
 	}
 }
 
-// The same where everything may go wrong.
+// Counts agree with enumeration under all fault kinds.
 func TestCountAgreesOnAllKinds(t *testing.T) {
 	n := *programs / 5
 	if volume.Reduced() {
@@ -82,7 +82,7 @@ func TestCountAgreesOnAllKinds(t *testing.T) {
 	}
 }
 
-// countProblem holds a tally against all runs.
+// countProblem compares a tally with enumeration.
 func countProblem(task randprog.Task, o Options, tally *Tally, counted error, rates bdd.Rates) string {
 	ctx := context.Background()
 	o.Strategy, o.All = Exhaustive, true
@@ -127,7 +127,7 @@ func countProblem(task randprog.Task, o Options, tally *Tally, counted error, ra
 			return fmt.Sprintf("%v violate it by faults, want %v", tally.Violating, want)
 		}
 	}
-	if !task.Spec.Classic() { // circuit/bdd has tests of the probabilities of everything
+	if !task.Spec.Classic() { // circuit/bdd tests the probabilities of the other fault kinds
 		return ""
 	}
 	p, err := tally.Function.Probability(ctx, rates)
@@ -141,8 +141,8 @@ func countProblem(task randprog.Task, o Options, tally *Tally, counted error, ra
 	return ""
 }
 
-// likelihood is how likely a scenario in normal form is, whatever its crashed nodes lose
-// besides.
+// likelihood returns the probability of a normalized scenario, with the omissions of crashed nodes
+// unconstrained.
 func likelihood(s failure.Scenario, spec failure.Spec, nodes []string, r bdd.Rates) *big.Rat {
 	one := big.NewRat(1, 1)
 	p := big.NewRat(1, 1)
@@ -173,7 +173,7 @@ func likelihood(s failure.Scenario, spec failure.Spec, nodes []string, r bdd.Rat
 	return p
 }
 
-// A curve has the chances at its rates, and refuses what is not a rate.
+// A curve gives the probability at each rate, and rejects invalid rates.
 func TestCurve(t *testing.T) {
 	r := rand.New(rand.NewPCG(*seed, 10))
 	task := randprog.NewTask(r, randprog.Options{}, 500)

@@ -11,8 +11,8 @@ import (
 	"molly/provenance"
 )
 
-// What feeds only a rule that never fires guards nothing, though that rule concludes what
-// another one negates; what feeds one that fires only under faults does.
+// A rule that feeds only a dead rule is not a guard, even if the dead rule's head is negated
+// elsewhere. It is a guard if the rule that it feeds can fire under faults.
 func TestDeadRulesGuardNothing(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("dead.ded", `
 one("a")@1; one(N)@next :- one(N); to("a", "b")@1; to(N, M)@next :- to(N, M);
@@ -49,8 +49,7 @@ post(N) :- one(N), notin held(N);`)
 	}
 }
 
-// What pre negates guards as well as what post negates does; what an idle rule negates does
-// not.
+// A relation is a guard if pre or post negates it, but not if only an idle rule does.
 func TestGuardsOfPre(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("guards.ded", `
 one("a")@1; one(N)@next :- one(N);
@@ -91,7 +90,7 @@ idle(N) :- one(N), notin quiet("z");`)
 	}
 }
 
-// Each message that may arrive has its role: by relation, places and time.
+// Each possible message has a role, by relation, sender, receiver and time.
 func TestRolesOfMessages(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("messages.ded", `
 to("a", "b")@1; to(N, M)@next :- to(N, M); one("a")@1; one(N)@next :- one(N);

@@ -9,7 +9,7 @@ import (
 	"molly/failure"
 )
 
-// What a verdict is about, in words: with an invariant, and with persistent relations.
+// A verdict describes its property, for both explicit and default invariants.
 func TestDescribe(t *testing.T) {
 	text := func(source string) *datalog.Program {
 		p, found := dedalus.ParseString("words.ded", source)

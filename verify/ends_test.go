@@ -16,7 +16,7 @@ import (
 	"molly/provenance"
 )
 
-// countdown is a context that ends when it has been looked at so many times.
+// countdown is a context that ends after a given number of checks.
 type countdown struct {
 	context.Context
 	lock  sync.Mutex
@@ -49,7 +49,7 @@ func (c *countdown) over() bool {
 	return c.left <= 0
 }
 
-// entries are all that one can ask of the package. Each says what came out, as a text.
+// entries returns the package's entry points, each wrapped to return its result as text.
 func entries(p *datalog.Program, o Options, whole *dedalus.Program) map[string]func(context.Context) (string, error) {
 	with := func(change func(*Options)) func(context.Context) (string, error) {
 		o := o
@@ -141,9 +141,8 @@ cnt("all", count<N>) :- got(N, _);
 pre(N) :- to(_, N), got(_, _);
 post(N) :- got(N, _); post(N) :- to(_, N), cnt(_, C), C < TOO; post(N) :- to(_, N), crash(_, _, 2), notin got("c", _);`
 
-// Wherever the context ends, the context's error comes out, and no result; else the result
-// is the one of a context that does not end. Of random and exhaustive searches, what comes
-// out beside the error may say how far they came.
+// Cancellation at any point gives either the context's error or the uncanceled result. Only random
+// and exhaustive searches may return partial progress with the error.
 func TestEndsAnywhere(t *testing.T) {
 	tier.Slow(t, "solves large problems")
 	for _, few := range []string{"1", "3"} {
@@ -157,7 +156,7 @@ func TestEndsAnywhere(t *testing.T) {
 			ended := 0
 			step := 1
 			if strings.HasPrefix(name, "exhaustive") {
-				step = 41 // each of hundreds of runs looks at it
+				step = 41 // each of hundreds of runs checks the context
 			}
 			for looks := 1; looks < 100_000; looks += step {
 				ctx := newCountdown(looks)
@@ -180,7 +179,7 @@ func TestEndsAnywhere(t *testing.T) {
 	}
 }
 
-// What cannot be asked is an error, by all that one can ask.
+// Every entry point rejects invalid options.
 func TestWrongQuestions(t *testing.T) {
 	whole, diagnostics := dedalus.ParseString("lossy.ded", strings.Replace(lossy, "TOO", "1", 1))
 	if diagnostics.HasErrors() {
@@ -212,8 +211,8 @@ func TestWrongQuestions(t *testing.T) {
 	}
 }
 
-// A number that does not fit is an error of the program, by all that one can ask, with the
-// rule and the first scenario that reaches it.
+// Every entry point reports an overflow as a program error, with the rule and the first scenario
+// that causes it.
 func TestOverflowEverywhere(t *testing.T) {
 	whole, diagnostics := dedalus.ParseString("big.ded", `to("a", "b")@1; to("a", "b")@2; to("a", "c")@2; got("a")@1; got(M)@async :- to(N, M), got(N); got(N)@next :- got(N);
 big(N, X * 4611686018427387904)@next :- got(N), late(N, X), notin got("b");

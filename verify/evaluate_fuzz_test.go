@@ -17,9 +17,8 @@ import (
 	"molly/verify"
 )
 
-// Whatever program passes the checks: its evaluation, the search for a counterexample
-// and the explanation of what it finds neither panic nor hang. A program without end
-// ends with an error.
+// Evaluation, search and explanation neither panic nor hang on any valid program. A divergent
+// program gives an error.
 func FuzzEvaluate(f *testing.F) {
 	for _, root := range []string{"../dedalus/testdata", "../protocols"} {
 		err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
@@ -42,7 +41,7 @@ func FuzzEvaluate(f *testing.F) {
 	f.Fuzz(evaluate)
 }
 
-// growing are programs that grow without end, or would without a bound.
+// growing lists programs that diverge unless a limit stops them.
 var growing = []string{
 	`p("a", 1)@1; p(N, X + 1) :- p(N, X);`,
 	`p("a", 1)@1; p(N, X + 1)@next :- p(N, X); p(N, X + 2)@next :- p(N, X);`,

@@ -8,8 +8,7 @@ import (
 	"molly/failure"
 )
 
-// The events of a symbolic search mark its phases, and the verdict says how large it
-// became.
+// A symbolic search emits events for its phases, and its verdict reports its size.
 func TestPhases(t *testing.T) {
 	for _, c := range []struct {
 		eff  int

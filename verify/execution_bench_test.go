@@ -13,9 +13,8 @@ import (
 	"molly/hazard/solver"
 )
 
-// An execution of LDFI beside one that starts from nothing: the scenario run from time 1
-// on, and a new solver with all justifications so far. The grounding, which both need,
-// is not counted.
+// BenchmarkExecution compares an incremental LDFI iteration with one that reruns the scenario from
+// time 1 and loads all justifications into a new solver. Both exclude grounding.
 func BenchmarkExecution(b *testing.B) {
 	for _, bb := range []struct {
 		nodes int

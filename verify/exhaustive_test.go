@@ -11,8 +11,7 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// Where some run is too large, what the search says does not depend on the number of
-// workers, nor on which of them was the first.
+// If a run exceeds a size limit, the result depends on neither the number of workers nor their schedule.
 func TestExhaustiveLimit(t *testing.T) {
 	tier.Slow(t, "solves large problems")
 	parsed, diagnostics := dedalus.ParseString("limit.ded", `

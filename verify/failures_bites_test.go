@@ -9,8 +9,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// A page that says something else is caught: every row of every case, changed in
-// ways that make it wrong.
+// The checks of testdata/failure-cases.md detect a falsified version of every row.
 func TestFailureSheetBites(t *testing.T) {
 	changed := 0
 	for _, section := range sheetSections(t) {
@@ -38,7 +37,7 @@ func TestFailureSheetBites(t *testing.T) {
 	}
 }
 
-// falsified returns rows that say something else than row, and are wrong.
+// falsified returns incorrect variants of a row.
 func falsified(row []string) []string {
 	var list []string
 	add := func(cells ...string) { list = append(list, "| "+strings.Join(cells, " | ")+" |") }
@@ -82,7 +81,7 @@ func falsified(row []string) []string {
 	return list
 }
 
-// caught reports whether the checks mind a section.
+// caught reports whether the checks reject a section.
 func caught(body string) (bad bool) {
 	r := &recorder{}
 	defer func() {
@@ -95,7 +94,7 @@ func caught(body string) (bad bool) {
 	return
 }
 
-// recorder counts what the checks find.
+// recorder counts the reported failures.
 type recorder struct{ findings int }
 
 func (r *recorder) Helper() {}

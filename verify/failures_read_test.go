@@ -13,14 +13,14 @@ import (
 	"molly/failure"
 )
 
-// How testdata/failure-cases.md is read.
+// This file parses testdata/failure-cases.md.
 
 // sheetCase is one case of the page.
 type sheetCase struct {
 	t       reporter
 	program *datalog.Program
 	nodes   []string
-	spec    failure.Spec // the program's own
+	spec    failure.Spec // from the program's directive
 }
 
 // reporter is the part of testing.T that the checks need.
@@ -68,7 +68,7 @@ func readCase(t reporter, body string) *sheetCase {
 	return &sheetCase{t, p.Datalog(), s.Nodes, s.Spec}
 }
 
-// specification reads what failure.Spec.String writes. The inputs are those of the program.
+// specification parses the output of failure.Spec.String, and adds the program's inputs.
 func (c *sheetCase) specification(text string) failure.Spec {
 	c.t.Helper()
 	spec := failure.Spec{Inputs: c.spec.Inputs}
@@ -104,8 +104,7 @@ func (c *sheetCase) specification(text string) failure.Spec {
 	return spec
 }
 
-// tableRows returns the cells of the table with the given header. There must be one,
-// with a row at least.
+// tableRows returns the cells of the table with the given header, which must be unique and not empty.
 func tableRows(t reporter, body, header string) [][]string {
 	t.Helper()
 	_, rest, found := strings.Cut(body, header+"\n")
@@ -142,7 +141,7 @@ var (
 	quotedViolated = regexp.MustCompile("`\\(([^`]*)\\)`")
 )
 
-// scenariosIn takes the scenarios out of a cell and returns what is left.
+// scenariosIn moves a cell's scenarios to list and returns the remaining text.
 func (c *sheetCase) scenariosIn(cell string, list *[]string) string {
 	return quotedScenario.ReplaceAllStringFunc(cell, func(s string) string {
 		*list = append(*list, strings.Trim(s, "`"))
@@ -172,7 +171,7 @@ func (c *sheetCase) faults(cell string) []failure.Fault {
 	return list
 }
 
-// fault reads a fault, or an input where there is no letter.
+// fault parses a fault, or an input if letter is empty.
 func (c *sheetCase) fault(letter string, fields []string, input string) (failure.Fault, error) {
 	links := strings.Join(fields, ":")
 	switch letter {
@@ -195,7 +194,7 @@ func (c *sheetCase) fault(letter string, fields []string, input string) (failure
 	if known, err := c.spec.Inputs.Find(f); err == nil {
 		return known, nil
 	}
-	return f, nil // which is not admissible
+	return f, nil // an inadmissible fault
 }
 
 // values reads constants that are separated by commas.

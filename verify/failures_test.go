@@ -15,9 +15,9 @@ import (
 	"molly/verify"
 )
 
-// testdata/failure-cases.md pins the failure model down. Every case has a program, a table of
-// verdicts and a table of runs. failures_read_test.go reads them; this file checks every word
-// that says something.
+// testdata/failure-cases.md specifies the failure model by example. Each case has a program, a
+// table of verdicts and a table of runs. This test checks every claim in them; the parser is in
+// failure_cases_parse_test.go.
 
 func TestFailureSheet(t *testing.T) {
 	sections := sheetSections(t)
@@ -34,7 +34,7 @@ func TestFailureSheet(t *testing.T) {
 	}
 }
 
-// checkCase checks all that a section says.
+// checkCase checks both tables of a section.
 func checkCase(t reporter, body string) {
 	c := readCase(t, body)
 	for _, row := range tableRows(t, body, verdictHeader) {
@@ -45,7 +45,7 @@ func checkCase(t reporter, body string) {
 	}
 }
 
-// verdict checks a row of the first table: specification, scenarios, what verify says.
+// verdict checks a row of the first table: failure model, scenario count and verdict.
 func (c *sheetCase) verdict(row []string) {
 	c.t.Helper()
 	spec := c.specification(row[0])
@@ -61,7 +61,7 @@ func (c *sheetCase) verdict(row []string) {
 		c.t.Fatalf("%q is not a verdict", row[2])
 	}
 
-	// The judge: the reference evaluator under every scenario.
+	// Run the reference evaluator under every scenario.
 	scenarios := 0
 	var bad []failure.Scenario
 	for sc := range spec.Each(c.nodes) {
@@ -114,7 +114,7 @@ func texts(list []failure.Scenario) []string {
 	return out
 }
 
-// run checks a row of the second table: faults, what their run shows.
+// run checks a row of the second table: faults and the claims about their run.
 func (c *sheetCase) run(row []string) {
 	c.t.Helper()
 	listed := failure.Scenario(c.faults(row[0]))
@@ -148,18 +148,16 @@ func (c *sheetCase) run(row []string) {
 	c.shows(row[0], sc, says)
 }
 
-// sameRun checks that the normal form changes nothing: a run of the faults as listed
-// shows what a run of the scenario shows.
+// sameRun checks that normalizing the listed faults does not change the run.
 func (c *sheetCase) sameRun(listed, sc failure.Scenario) {
 	c.t.Helper()
-	slices.SortFunc(listed, failure.Fault.Compare) // Scenario.Has expects that
+	slices.SortFunc(listed, failure.Fault.Compare) // Scenario.Has requires sorted faults
 	if got, want := c.reference(c.spec, listed).String(), c.reference(c.spec, sc).String(); got != want {
 		c.t.Errorf("%v does not run as %v", listed, sc)
 	}
 }
 
-// shows checks what a cell says of a run: every tuple by three evaluations, and the
-// verdict on the run.
+// shows checks a cell's claims about a run: each tuple with three evaluations, and the verdict.
 func (c *sheetCase) shows(name string, sc failure.Scenario, says string) {
 	c.t.Helper()
 	single, err := verify.Judge(context.Background(), c.program, verify.Options{Spec: c.spec, Nodes: c.nodes}, sc)

@@ -11,7 +11,7 @@ import (
 	"molly/dedalus"
 )
 
-// delivery is a protocol of the library on n nodes that can all reach each other.
+// delivery returns a bundled protocol on n fully connected nodes.
 func delivery(t testing.TB, name string, n int) (*datalog.Program, []string) {
 	t.Helper()
 	var src strings.Builder

@@ -8,15 +8,14 @@ import (
 	"molly/failure"
 )
 
-// What does not fit 32 bits is refused with the rule that does it, where an admissible
-// scenario reaches it.
+// A 32-bit overflow is reported with its rule if an admissible scenario reaches it.
 func TestFit32(t *testing.T) {
 	const narrow, lossy = "narrow.ded:3:1: ", "p(M, X)@async :- p(N, X), to(N, M);"
 	for _, c := range []struct {
 		src     string
 		eff     int
 		want    string
-		program bool // not even 64 bits
+		program bool // overflows 64 bits too
 	}{
 		{"\n\nq(N, X) :- p(N, X), X < 2147483648;", 2, narrow + "the integer 2147483648 overflows 32 bits", false},
 		{"\n\nq(N, X) :- p(N, X), X > -2147483648;", 2, narrow + "the integer -2147483648 overflows 32 bits", false},

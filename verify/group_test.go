@@ -16,9 +16,8 @@ import (
 	"molly/verify/symmetry"
 )
 
-// Groups hold exactly the counterexamples that there are without them: renaming their
-// representatives gives them all, each once, and the sizes add up. Every complete strategy
-// finds the same groups.
+// Groups partition the counterexamples: renaming the representatives yields each exactly once, and
+// the sizes add up. Every complete strategy finds the same groups.
 func TestGroups(t *testing.T) {
 	n := *programs / 4
 	if volume.Reduced() {
@@ -36,7 +35,7 @@ func TestGroups(t *testing.T) {
 		p := parsed.Datalog()
 		o := Options{Nodes: p.Places(), All: true, MaxFacts: 100_000}
 		o.Spec = randprog.Spec(r, len(o.Nodes), 500)
-		if seed%2 == 1 { // everything may go wrong
+		if seed%2 == 1 { // use all fault kinds
 			p = widened(r, p, true)
 			o.Spec = wideSpec(r, p, o.Nodes, 500)
 		}
@@ -80,7 +79,7 @@ func TestGroups(t *testing.T) {
 	}
 }
 
-// groupProblem says what is wrong with the groups of a verdict.
+// groupProblem describes any error in the groups of a verdict.
 func groupProblem(single, v *Verdict, group *symmetry.Group) string {
 	missing := map[string]bool{}
 	for _, f := range single.Findings {
@@ -113,8 +112,7 @@ func groupProblem(single, v *Verdict, group *symmetry.Group) string {
 	return ""
 }
 
-// Nearly symmetric is not symmetric: one fact, one name in a rule, or one comparison of
-// names by order.
+// A single fact, node name in a rule, or order comparison of names breaks symmetry.
 func TestNearlySymmetric(t *testing.T) {
 	symmetric := `
 peer("a", "b")@1; peer("a", "c")@1;
@@ -128,7 +126,7 @@ post(M) :- log(M);
 		groups    int
 	}{
 		{"symmetric", "", 1},
-		{"another fact", `log("b")@2;`, 1}, // b cannot lose it: only c is left
+		{"another fact", `log("b")@2;`, 1}, // only c can miss the entry
 		{"a fact that changes nothing", `mark("b")@1;`, 2},
 		{"a rule with a name", `post(N) :- log(N), N == "b";`, 2},
 		{"an order of names", `post(N) :- log(N), N < "c";`, 2},
@@ -151,7 +149,7 @@ post(M) :- log(M);
 	}
 }
 
-// Groups are of all counterexamples, or an error.
+// Group without All is an error.
 func TestGroupsOfAll(t *testing.T) {
 	parsed, _ := dedalus.ParseString("a.ded", `p("a")@1; p(N)@next :- p(N);`)
 	o := Options{Spec: failure.Spec{EOT: 2}, Nodes: []string{"a"}, Group: true}

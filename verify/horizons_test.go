@@ -10,8 +10,8 @@ import (
 	"molly/internal/dev/randprog"
 )
 
-// TestHorizons holds the verdicts that share one space against those that do not, on all
-// specifications up to a random program's own.
+// Verdicts from a shared space agree with separate searches, for all bounds up to those of a random
+// program.
 func TestHorizons(t *testing.T) {
 	ctx := context.Background()
 	decided := map[Kind]int{}

@@ -87,8 +87,8 @@ formula: n14 = (¬C(a,1) ∧ ¬C(a,2))
 	}
 }
 
-// TestHypothesesLaws holds reports on random programs against enumeration: the least
-// cut of an outcome, the candidates of the exact formula, and what became of them.
+// Hazard reports on random programs agree with enumeration on each outcome's minimal cut set, and
+// on the exact formula's candidates and their results.
 func TestHypothesesLaws(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	for i := range *programs / 8 {
@@ -181,11 +181,10 @@ func reportProblem(task randprog.Task, negation provenance.Negation, report *Haz
 	return ""
 }
 
-// Least cuts that are too many to be listed are counted by a diagram, and given up where
-// that is too large.
+// If there are too many minimal cut sets to list, a decision diagram counts them.
 func TestManyCuts(t *testing.T) {
 	for _, c := range []struct {
-		links int // of each of the sources, all of which must fail to bring enough
+		links int // messages, of which more than half must arrive
 		want  string
 	}{
 		{10, "252"},    // 5 of 10

@@ -13,15 +13,15 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// negates reports whether absence matters to a program.
+// negates reports whether a program has negation or aggregates.
 func negates(p *datalog.Program) bool {
 	return slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool {
 		return r.Aggregates() || slices.ContainsFunc(r.Body, func(l datalog.Literal) bool { return l.Kind == datalog.Negative })
 	})
 }
 
-// With negation ignored, what LDFI finds is a minimal counterexample, and it never certifies.
-// Where nothing is negated, it finds the same one as with exact formulas.
+// If LDFI ignores negation, it still finds only minimal counterexamples, and never certifies. On
+// monotone programs it finds the same one as with exact formulas.
 func TestNegationIgnored(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	ctx := context.Background()

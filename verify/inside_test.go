@@ -35,7 +35,7 @@ func TestNamesOfStrategies(t *testing.T) {
 	}
 }
 
-// The events of each strategy: what is proposed is run, and the numbers count both.
+// Each proposed scenario is executed, and the verdict's counts match the events.
 func TestEventsCount(t *testing.T) {
 	p := parsed(t, strings.Replace(lossy, "TOO", "1", 1)).Datalog()
 	for _, strategy := range []Strategy{Symbolic, LDFI} {
@@ -78,8 +78,7 @@ func TestEventsCount(t *testing.T) {
 	}
 }
 
-// What is wrong without a fault is found by each strategy as one counterexample, the empty
-// one.
+// If the failure-free run violates the invariant, every strategy reports only the empty counterexample.
 func TestWrongWithoutFaults(t *testing.T) {
 	p := parsed(t, `p("a")@1; q("b")@1; pre(N) :- p(N); post(N) :- q(N);`).Datalog()
 	for _, strategy := range []Strategy{Symbolic, LDFI, Exhaustive, Random} {
@@ -90,7 +89,7 @@ func TestWrongWithoutFaults(t *testing.T) {
 	}
 }
 
-// A search that ends early says why.
+// A search that stops early reports the reason.
 func TestReasons(t *testing.T) {
 	for want, err := range map[string]error{
 		"timed out": context.DeadlineExceeded, "interrupted": context.Canceled, errExecutionLimit.Error(): errExecutionLimit,
@@ -102,7 +101,7 @@ func TestReasons(t *testing.T) {
 	}
 }
 
-// A proposal whose run violates nothing is an error of the tool, and no finding.
+// A proposed scenario whose run passes is an internal error, not a finding.
 func TestFalseProposals(t *testing.T) {
 	p := parsed(t, strings.Replace(lossy, "TOO", "3", 1)).Datalog()
 	o := Options{Spec: failure.Spec{EOT: 3, EFF: 3, Crashes: 1}, Nodes: []string{"a", "b", "c"}}
@@ -124,13 +123,13 @@ func TestFalseProposals(t *testing.T) {
 	if f, err := s.confirm(nil, free); !errors.As(err, &internal) || f.Violated != nil {
 		t.Errorf("%+v, %v", f, err)
 	}
-	// A run that lacks what the circuits do not know of is one as well.
+	// So is a violation that the circuit does not predict.
 	if err := s.crossCheck(Judged{Violated: []Violation{{}}}, s.space.Circuit.Evaluate(nil)); !errors.As(err, &internal) {
 		t.Errorf("%v", err)
 	}
 }
 
-// Who looks at some facts or firings of a space alone may stop early.
+// The iterators over a space's facts and firings can stop early.
 func TestSpacesCanBeLeft(t *testing.T) {
 	p := parsed(t, strings.Replace(lossy, "TOO", "3", 1)).Datalog()
 	ev, err := eval.New(p, []string{"a", "b", "c"}, eval.Options{})
@@ -174,8 +173,8 @@ func TestSpacesCanBeLeft(t *testing.T) {
 	}
 }
 
-// What holds in a model only because it holds itself up is found: one fact, or several;
-// what rests on a crash or a fact that is given is not.
+// Facts of a model that have only cyclic support are detected. Facts that derive from a crash or a
+// given fact are not reported.
 func TestSelfSupporting(t *testing.T) {
 	fact := func(name string, time, literal int) *certify.Fact {
 		f := &certify.Fact{Name: name, Literal: literal}
@@ -225,8 +224,8 @@ func TestSelfSupporting(t *testing.T) {
 	}
 }
 
-// A certified program whose facts hold each other up within a time has a valid certificate,
-// which says so.
+// A certified program with cyclic derivations within a round has a valid certificate that lists the
+// loops.
 func TestCertificateWithLoops(t *testing.T) {
 	p := parsed(t, `to("a", "b")@1; to("a", "b")@2; to("a", "b")@3; on("b")@1; on(N)@next :- on(N);
 g(M)@async :- to(N, M); p(N) :- g(N); p(N) :- q(N); q(N) :- p(N); p(N)@next :- p(N);
@@ -245,7 +244,7 @@ pre(N) :- on(N), notin p(N); pre("none") :- on(_); post("none") :- on(_); post(N
 	}
 }
 
-// Counting tells how large a diagram grows, now and then.
+// Counting periodically reports the size of its diagram.
 func TestCountingProgress(t *testing.T) {
 	const k = 16
 	var src strings.Builder
@@ -272,7 +271,7 @@ func TestCountingProgress(t *testing.T) {
 	}
 }
 
-// Two tuples differ in one column, or in none or several.
+// otherColumn returns the only column in which two tuples differ, or -1.
 func TestOtherColumn(t *testing.T) {
 	tuple := func(names ...string) []datalog.Value {
 		var list []datalog.Value
@@ -296,7 +295,7 @@ func TestOtherColumn(t *testing.T) {
 	}
 }
 
-// A comparison reads no relation, not even the first of the program.
+// A comparison must not be mistaken for a premise of relation 0.
 func TestUnseenOfComparisons(t *testing.T) {
 	p := parsed(t, `first("a")@1; use(N) :- first(N); kept("a", 1)@1; kept(N, X)@next :- kept(N, X);
 pre(N) :- kept(N, X), X > 0; post(N) :- kept(N, X), X != 2, X < 9;`).Datalog()
@@ -308,7 +307,7 @@ pre(N) :- kept(N, X), X > 0; post(N) :- kept(N, X), X != 2, X < 9;`).Datalog()
 	}
 }
 
-// Where negation is ignored no scenario is tried twice, and what is found stands for itself.
+// If negation is ignored, no scenario is tried twice, and each finding represents only one scenario.
 func TestNothingIsTriedTwice(t *testing.T) {
 	for _, few := range []string{"1", "3"} {
 		p := parsed(t, strings.Replace(lossy, "TOO", few, 1)).Datalog()
@@ -335,7 +334,7 @@ func TestNothingIsTriedTwice(t *testing.T) {
 	}
 }
 
-// A question that ends after the scenario has been run has no answer.
+// A minimality check that is canceled after running the scenario has no result.
 func TestMinimalEnds(t *testing.T) {
 	p := parsed(t, strings.Replace(lossy, "TOO", "1", 1)).Datalog()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -358,8 +357,7 @@ func TestMinimalEnds(t *testing.T) {
 	}
 }
 
-// A failure-free run that is too large cannot be judged by, however small the run in question
-// is. Where all of pre must be in post, no other run is needed to judge by.
+// A failure-free run that exceeds the size limit is an error only if the outcomes depend on that run.
 func TestTooLargeToJudgeBy(t *testing.T) {
 	p := parsed(t, `to("a", "b")@1; s("a", 1)@1; s("a", 2)@1; s("a", 3)@1; s("a", 4)@1; got(M, X)@async :- s(N, X), to(N, M); pair(N, X, Y) :- got(N, X), got(N, Y);
 pre(N) :- to(N, _); post(N) :- pair(N, _, _);`).Datalog()

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// Counts what arrives: a second copy counts.
+	// counting counts arrivals, including duplicates.
 	counting = `
 send("a", "b")@1;
 got(M)@async :- send(N, M);
@@ -19,7 +19,7 @@ n(M, C + 1)@next :- got(M), n(M, C);
 n(M, C)@next :- n(M, C), notin got(M);
 never(M) :- n(M, 2);
 `
-	// Keeps the last value that arrives; 2 is sent after 1.
+	// lastValue keeps the last value that arrives; 2 is sent after 1.
 	lastValue = `
 val("a", 1)@1; val("a", 2)@2; to("a", "b")@1..;
 w(M, V)@async :- val(N, V), to(N, M);
@@ -29,7 +29,7 @@ had(M, V)@next :- last(M, V);
 had(M, V)@next :- had(M, V);
 never(M) :- last(M, 1), had(M, 2);
 `
-	// What is in memory is written to disk.
+	// memory copies its volatile state to disk.
 	memory = `
 stable disk;
 mem("a", "x")@1;
@@ -40,14 +40,14 @@ pre(N, V) :- mem(N, V)@1;
 post(N, V) :- mem(N, V);
 `
 	recovery = memory + `mem(N, V) :- boot(N), disk(N, V);`
-	// Two commands in the wrong order.
+	// commands fails if two inputs occur in the wrong order.
 	commands = `
 may cmd("a", "x")@1..3;
 may cmd("a", "y")@2;
 seen(N, V)@next :- cmd(N, V);
 never(N) :- cmd(N, "x"), seen(N, "y");
 `
-	// A message is asked for once.
+	// single sends each message once.
 	single = `
 send("a", "b")@1; send("a", "c")@1;
 got(M)@async :- send(_N, M);
@@ -57,7 +57,7 @@ post(M) :- got(M);
 `
 )
 
-// What each kind of fault, limit and promise does, by hand.
+// Each fault kind, limit and kind of invariant has a small case with a known verdict.
 func TestKindsByHand(t *testing.T) {
 	for _, c := range []struct {
 		name, source string

@@ -18,9 +18,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// A law changes a program in a way that must not change what it means. It works on
-// the clauses' texts and may use the checked program that they make; it returns nil
-// where it does not apply.
+// A law is a transformation that must preserve a program's meaning. It returns the new clauses as
+// text, or nil if it does not apply.
 type law struct {
 	name  string
 	apply func(r *rand.Rand, p *datalog.Program) []string
@@ -48,18 +47,18 @@ var laws = []law{
 	}},
 	{"a clause twice", func(r *rand.Rand, p *datalog.Program) []string {
 		text := clauses(p)
-		// A rule that is there twice has its bindings twice, each in a firings relation of
-		// its own; what holds is the same, also for sum, which is per rule.
+		// A duplicated rule has its own firing relation, so the tuples do not change. That includes
+		// sums, which are computed per rule.
 		return append(text, text[r.IntN(len(text))])
 	}},
 	{"a literal twice", func(r *rand.Rand, p *datalog.Program) []string {
 		if !p.HasInvariant() {
-			return nil // a persistence rule with two premises is none
+			return nil // a rule with two premises is not a persistence rule
 		}
 		return eachRule(p, func(rule *datalog.Rule) {
 			l := rule.Body[r.IntN(len(rule.Body))]
 			if sums(rule) && l.Kind == datalog.Positive && slices.ContainsFunc(l.Atom.Args, isWildcard) {
-				return // another _ is another binding for sum
+				return // a second wildcard would add bindings to a sum
 			}
 			rule.Body = append(slices.Clone(rule.Body), l)
 		})
@@ -88,11 +87,10 @@ func eachRule(p *datalog.Program, change func(*datalog.Rule)) []string {
 	return text
 }
 
-// split lets the positive atoms of a rule conclude an auxiliary relation of all
-// variables that they bind, from which the rest of the rule goes on.
+// split moves a rule's positive atoms into an auxiliary relation over all variables that they bind.
 func split(r *rand.Rand, p *datalog.Program) []string {
 	if !p.HasInvariant() {
-		return nil // what persists by two rules is no outcome
+		return nil // a split persistence rule no longer defines an outcome
 	}
 	n := 0
 	text := eachRule(p, func(*datalog.Rule) {})
@@ -115,7 +113,7 @@ func split(r *rand.Rand, p *datalog.Program) []string {
 					bound = append(bound, a.Var)
 				}
 				if a.Kind == datalog.Expression {
-					return nil // its variables may be bound by what comes later
+					return nil // later premises may bind its variables
 				}
 			}
 		}
@@ -140,8 +138,7 @@ func split(r *rand.Rand, p *datalog.Program) []string {
 	return text
 }
 
-// meaning writes out what a program means: the facts of some runs, and its verdict
-// with all minimal counterexamples.
+// meaning formats the facts of some runs, and the verdict with all minimal counterexamples.
 func meaning(t *testing.T, p *datalog.Program, task randprog.Task, scenarios []failure.Scenario) string {
 	t.Helper()
 	ctx := context.Background()
@@ -189,7 +186,7 @@ func meaning(t *testing.T, p *datalog.Program, task randprog.Task, scenarios []f
 	return b.String()
 }
 
-// Laws of the language: what changes nothing in the meaning changes no byte of it.
+// Equivalent programs have identical runs and verdicts.
 func TestLaws(t *testing.T) {
 	n := *programs / 10
 	if volume.Reduced() {

@@ -11,8 +11,8 @@ import (
 	"molly/protocols"
 )
 
-// Every protocol of the library is counted, and nothing violates where and only where the
-// search certifies; the fewest faults are those of the counterexample.
+// For each bundled protocol, the count is zero exactly if the search certifies it, and the smallest
+// number of faults matches the counterexample.
 func TestCountLibrary(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	counted := 0

@@ -11,7 +11,6 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// Minimal says of each scenario what running them all says.
 func TestMinimalAgreesWithEnumeration(t *testing.T) {
 	ctx := context.Background()
 	asked, minimal, above := 0, 0, 0

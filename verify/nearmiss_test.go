@@ -10,7 +10,7 @@ import (
 	"molly/verify"
 )
 
-// What a run holds instead of a missing tuple: the same key, another value.
+// A violation lists the near misses of a missing tuple: those with the same key and another value.
 func TestInstead(t *testing.T) {
 	for name, c := range map[string]struct{ src, want string }{
 		"another value":                  {`pre("a", 3) :- on(_); post("a", 2) :- on(_);`, `[post("a", 3): ("a", 2)]`},
@@ -38,7 +38,7 @@ func TestInstead(t *testing.T) {
 	}
 }
 
-// Where persistent relations judge, what the failure-free run has is owed.
+// Under the default invariant, the required tuples are those of the failure-free run.
 func TestInsteadOfWhatPersists(t *testing.T) {
 	p, found := dedalus.ParseString("t.ded", `
 on("a", "b")@1;
@@ -63,7 +63,7 @@ last("b")@3;
 	}
 }
 
-// lacking writes what the first counterexample lacks, and what it has instead.
+// lacking formats the missing tuples of the first counterexample and their near misses.
 func lacking(p *dedalus.Program, v *verify.Verdict) []string {
 	var list []string
 	for _, x := range v.Findings[0].Violated {

@@ -12,8 +12,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// A case in which a false symmetry would lead to a false "certified": only the names tell
-// the receivers apart, and by order alone.
+// The receivers differ only in the order of their names. Treating them as symmetric would give a
+// false pass.
 func TestOrderCase(t *testing.T) {
 	p, diagnostics := dedalus.Loader{}.Load("../cmd/molly/testdata/cases/symmetry-order.ded")
 	if p == nil {
@@ -35,8 +35,7 @@ func TestOrderCase(t *testing.T) {
 	}
 }
 
-// Strategies agree on programs that renaming maps to themselves, though names are compared
-// by order.
+// The strategies agree on syntactically symmetric programs that compare names by order.
 func TestStrategiesAgreeOnOrder(t *testing.T) {
 	n := *programs / 8
 	if volume.Reduced() {

@@ -9,8 +9,7 @@ import (
 	"molly/failure"
 )
 
-// An overflow that a search has met is an error of the program, also where a bound ends
-// the search.
+// An overflow that a search has found is a program error, even if a limit then stops the search.
 func TestOverflowBeforeBound(t *testing.T) {
 	const without = `n("a", 1)@1; n("b", X)@async :- n("a", X); late("a")@2;
 		pre("g", 1) :- 1 == 1; post("g", 1) :- 1 == 1;

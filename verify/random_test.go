@@ -9,8 +9,7 @@ import (
 	"molly/failure"
 )
 
-// A violation that was run is reported, also when the search ends while it is made
-// minimal.
+// A violation is reported even if the search is canceled while minimizing it.
 func TestRandomKeepsWhatItFound(t *testing.T) {
 	p, diagnostics := dedalus.Loader{}.Load("../protocols/delivery/simple.ded")
 	if p == nil {

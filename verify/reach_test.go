@@ -13,8 +13,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// What the space says to be reached is what some admissible run reaches; and what is owed after a failure, and
-// what holds while others fail, is what the runs show.
+// Reachability in the space agrees with enumeration, as do non-vacuity after a node fault and the
+// tuples that hold while other nodes fail.
 func TestReachAgrees(t *testing.T) {
 	n := *programs / 16
 	if volume.Reduced() {

@@ -20,17 +20,17 @@ import (
 
 var hunt = flag.Int("hunt", 0, "how many random programs of everything to hold against the reference evaluator")
 
-// tried is what running every admissible scenario by the reference evaluator shows of a task.
+// tried is the result of running every admissible scenario with the reference evaluator.
 type tried struct {
 	overflows bool
 	violating []failure.Scenario
-	violated  map[string]string // what each of them violates
+	violated  map[string]string // the violations of each scenario
 	byFaults  map[int]int64
 	owed      Owed
-	gaveUp    bool // some search did, or a count
+	gaveUp    bool // a search or a count reached a size limit
 }
 
-// tryAll runs every scenario. It gives up where a run is too large.
+// tryAll runs every scenario. It fails if a run is too large.
 func tryAll(t randprog.Task) (*tried, error) {
 	free, err := naive.Run(t.Program, t.Nodes, t.Spec, nil)
 	if err != nil {
@@ -67,8 +67,7 @@ func tryAll(t randprog.Task) (*tried, error) {
 	return out, nil
 }
 
-// referenceViolations lists what a run violates: what is lacking at EOT, then what never has, at
-// its first times.
+// referenceViolations lists a run's missing tuples at EOT, then its never tuples with their first times.
 func referenceViolations(p *datalog.Program, r, free *naive.Result) string {
 	var lacking []string
 	fact := func(rel datalog.RelID, args []datalog.Value, time int) string {
@@ -96,8 +95,8 @@ func violationsOf(p *datalog.Program, list []Violation) string {
 	return fmt.Sprint(names)
 }
 
-// referenceOwes reports whether a run has something that it could violate: a tuple of pre, of what
-// persists in the failure-free run, or, where never is all there is, what never is about.
+// referenceOwes reports whether a run is non-vacuous. Depending on the invariant, that needs a pre
+// tuple, a persistent tuple in the failure-free run, or tuples that never reads.
 func referenceOwes(p *datalog.Program, r, free *naive.Result) bool {
 	switch {
 	case p.HasInvariant():
@@ -108,7 +107,7 @@ func referenceOwes(p *datalog.Program, r, free *naive.Result) bool {
 	return comesNear(p, []*naive.Result{r}, p.Never, nil)
 }
 
-// differsFromReference says where a strategy finds something else than running every scenario.
+// differsFromReference describes how a strategy's result differs from enumeration.
 func differsFromReference(t randprog.Task, want *tried, o Options) string {
 	ctx := context.Background()
 	o.Spec, o.Nodes, o.All = t.Spec, t.Nodes, true
@@ -158,7 +157,7 @@ func differsFromReference(t randprog.Task, want *tried, o Options) string {
 	return ""
 }
 
-// gaveUp reports whether all executions together are too large, which is an honest "unknown".
+// gaveUp reports whether the evaluation reached a size limit, which is inconclusive but not wrong.
 func gaveUp(err error) bool {
 	var limit *eval.LimitError
 	return errors.As(err, &limit)
@@ -171,7 +170,7 @@ func lineEach(list []string) (text string) {
 	return text
 }
 
-// countDiffersFromReference says where a count is another one than that of running every scenario.
+// countDiffersFromReference describes how a count differs from enumeration.
 func countDiffersFromReference(t randprog.Task, want *tried) string {
 	tally, err := Count(context.Background(), t.Program, Options{Spec: t.Spec, Nodes: t.Nodes, MaxFacts: 300_000}, 0)
 	if gaveUp(err) {
@@ -197,7 +196,7 @@ func countDiffersFromReference(t randprog.Task, want *tried) string {
 	return ""
 }
 
-// wideDiffers holds a search against the reference.
+// wideDiffers compares the strategies with the reference.
 func wideDiffers(t randprog.Task, swept bool, backend solver.Backend) (diff string, want *tried) {
 	want, err := tryAll(t)
 	if err != nil {
@@ -215,16 +214,15 @@ func wideDiffers(t randprog.Task, swept bool, backend solver.Backend) (diff stri
 	return countDiffersFromReference(t, want), want
 }
 
-// Where everything may go wrong and programs say more, every strategy finds what running all
-// scenarios by the reference evaluator does: the verdict, the reported counterexample, all minimal
-// ones and what they violate, in which scenarios something is owed, and the number of violating
-// scenarios by faults.
+// Under all fault kinds, every strategy agrees with enumeration by the reference evaluator. The
+// test compares the verdict, the reported and all minimal counterexamples, their violations,
+// vacuity, and the counts by number of faults.
 func TestEverythingAgreesWithReference(t *testing.T) {
 	n := *hunt
 	if n == 0 {
 		n = volume.Tiered(32, 60, 5**programs/2)
 	}
-	limits := append(slices.Repeat([]int64{60}, 13), 200, 600, 1500) // many scenarios take much time
+	limits := append(slices.Repeat([]int64{60}, 13), 200, 600, 1500) // mostly small, to save time
 	kinds := map[failure.Kind]int{}
 	violated, held, wrong, tooLarge, unknown := 0, 0, 0, 0, 0
 	for i := range n {

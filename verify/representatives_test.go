@@ -12,8 +12,8 @@ import (
 	"molly/internal/dev/randprog"
 )
 
-// compareWithPlain asks for the first counterexample with and without symmetry. It
-// reports whether symmetry made a difference to the question.
+// compareWithPlain finds the first counterexample with and without symmetry breaking. It reports
+// whether symmetry changed the query.
 func compareWithPlain(t *testing.T, name string, p randprog.Task, outcomes Outcomes, b solver.Backend) (reduced, found bool) {
 	t.Helper()
 	o := Options{Spec: p.Spec, Nodes: p.Nodes, Solver: b, Outcomes: outcomes, MaxFacts: 100_000}
@@ -26,7 +26,7 @@ func compareWithPlain(t *testing.T, name string, p randprog.Task, outcomes Outco
 		err = s.ground(free)
 	}
 	if err != nil {
-		return false, false // too large, or in error
+		return false, false // a size limit or a program error
 	}
 	want, found, err := s.firstOfAll()
 	if err != nil {
@@ -39,8 +39,8 @@ func compareWithPlain(t *testing.T, name string, p randprog.Task, outcomes Outco
 	return len(s.representatives().parts) > 0, found
 }
 
-// Symmetry changes nothing in the answer: on random symmetric programs, under
-// specifications that are too large to be tried out.
+// Symmetry breaking preserves the result on random symmetric programs with too many scenarios to
+// enumerate.
 func TestSymmetryChangesNothing(t *testing.T) {
 	n := *programs / 10
 	reduced, broken := 0, 0
@@ -50,7 +50,7 @@ func TestSymmetryChangesNothing(t *testing.T) {
 		if r.IntN(2) == 0 {
 			task.Spec = failure.Spec{EOT: 3 + r.IntN(3), EFF: 2 + r.IntN(2), Crashes: r.IntN(3)}
 		}
-		if seed%2 == 1 { // everything may go wrong
+		if seed%2 == 1 { // use all fault kinds
 			task.Program = widened(r, task.Program, true)
 			task.Spec = wideSpec(r, task.Program, task.Nodes, 1<<40)
 		}
@@ -75,7 +75,7 @@ func TestSymmetryChangesNothing(t *testing.T) {
 	}
 }
 
-// The same on protocols of the library with more nodes.
+// Symmetry breaking preserves the result on bundled protocols with more nodes.
 func TestSymmetryChangesNothingInFamilies(t *testing.T) {
 	for _, name := range []string{"simple", "retry", "classic", "redun", "ack"} {
 		for n := 3; n <= 6; n++ {

@@ -19,7 +19,6 @@ import (
 	"molly/provenance"
 )
 
-// The roles by hand.
 func TestRoles(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("roles.ded", `
 one("a")@1; one("b")@1; three("a")@1;
@@ -52,7 +51,7 @@ spoilt(N) :- hidden(N), three(N);
 	}
 	want := []string{
 		"supports", "supports",
-		"guards", // without it, a would have two, and an outcome
+		"guards", // without it, a's count would be two, which is an outcome
 		"never fires", "never fires",
 		"supports",
 		"obliges",
@@ -120,9 +119,8 @@ func namesOf(l *eval.Lineage, id eval.FiringID, head eval.FactID) []string {
 	return names
 }
 
-// What supports outcomes, and what is in the lineage of pre, is what the lineages of all
-// admissible runs together hold: rules, messages, and single firings. And without the rules
-// that nothing rests on, every run has the same outcomes and pre tuples.
+// The rules, messages and firings that support outcomes or pre are exactly those in the lineage of
+// some admissible run. Removing the unused rules changes no run's outcomes or pre tuples.
 func TestRolesAgree(t *testing.T) {
 	n := *programs / 16
 	if volume.Reduced() {
@@ -255,7 +253,7 @@ func roleProblem(task randprog.Task, o Options) (string, []RuleRole) {
 	return "", rules
 }
 
-// everyFiring lists what supports outcomes and what obliges, firing by firing.
+// everyFiring lists the firings in the lineage of outcomes, and those in the lineage of pre.
 func (s *search) everyFiring() (supports, obliges map[string]bool, err error) {
 	c := s.space.Circuit
 	lineage := newSupport(s.space)
@@ -303,8 +301,7 @@ func setsDiffer(got, want map[string]bool) string {
 	return ""
 }
 
-// without is the program without the rules that nothing rests on, or nil where it would
-// not be one any more.
+// without returns the program without its unused rules, or nil if the result is invalid.
 func without(task randprog.Task, rules []RuleRole) (*datalog.Program, string) {
 	var kept, dead []string
 	for _, f := range task.Program.Facts {
@@ -328,7 +325,7 @@ func without(task randprog.Task, rules []RuleRole) (*datalog.Program, string) {
 	return parsed.Datalog(), strings.Join(dead, "\n")
 }
 
-// runsDiffer compares what the invariant looks at in the runs of two programs.
+// runsDiffer compares two programs' runs on the tuples that the invariant reads.
 func runsDiffer(ctx context.Context, task randprog.Task, o Options, reduced *datalog.Program, sc failure.Scenario) string {
 	texts := make([]string, 2)
 	var original *checker
@@ -349,7 +346,7 @@ func runsDiffer(ctx context.Context, task randprog.Task, o Options, reduced *dat
 			original = newChecker(free, task.Spec, o.Outcomes)
 		}
 		var list []string
-		if !p.HasInvariant() { // what persists is what the original program keeps
+		if !p.HasInvariant() { // use the original program's persistent relations
 			for _, v := range original.expected {
 				name := task.Program.Relations[v.Relation].Name
 				for r := range p.Relations {

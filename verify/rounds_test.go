@@ -65,7 +65,7 @@ const heartbeats = `
 	got(N, K)@next :- got(N, K), notin beat(N);
 	never(N) :- got(N, 0), now(N, 5);`
 
-// An interruption after any event keeps what is known by then.
+// An interruption after any event keeps a counterexample that was already found.
 func TestInterruptionKeepsCounterexample(t *testing.T) {
 	p, _ := randprog.Parse(heartbeats)
 	for _, eager := range []bool{false, true} {

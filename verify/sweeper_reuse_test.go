@@ -12,9 +12,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// The first counterexample is the same whether or not the search that swept is asked about
-// each tuple before: on random programs with more admissible scenarios than are looked at
-// one by one.
+// Reusing the sweeper's solver to refute tuples does not change the first counterexample. The
+// programs have too many scenarios for the sweeper to simulate all.
 func TestSweptSearchRefutes(t *testing.T) {
 	n := *programs / 5
 	if volume.Reduced() {
@@ -63,7 +62,7 @@ func TestSweptSearchRefutes(t *testing.T) {
 	}
 }
 
-// groundedSearch has built the space and the question; or false if that is not possible.
+// groundedSearch returns a search with its space and query built, or false if that fails.
 func groundedSearch(t *testing.T, p randprog.Task, o Options) (*search, bool) {
 	t.Helper()
 	s, err := newSearch(context.Background(), p.Program, o, eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true})

@@ -20,7 +20,7 @@ import (
 	"molly/verify/certify"
 )
 
-// owes says what a reference run owes, word by word.
+// owes applies the definition of non-vacuity to a reference run.
 func owes(p *datalog.Program, outcomes Outcomes, free, run *naive.Result) bool {
 	switch {
 	case !p.HasInvariant() && p.Never == datalog.NoRelation:
@@ -40,8 +40,8 @@ func exercisedSeparately(p *datalog.Program, runs []*naive.Result) bool {
 	return !p.HasInvariant() && p.Never != datalog.NoRelation && comesNear(p, runs, p.Never, nil)
 }
 
-// comesNear reports whether a run has what never is about: by its definition, looking for a way
-// down from never, through rules of observers, to relations that have tuples.
+// comesNear is the reference for the non-vacuity of never. It follows observer rules from r down to
+// relations that have tuples in some run.
 func comesNear(p *datalog.Program, runs []*naive.Result, r datalog.RelID, above []datalog.RelID) bool {
 	for _, run := range runs {
 		for t := 1; t <= run.EOT; t++ {
@@ -60,8 +60,8 @@ func comesNear(p *datalog.Program, runs []*naive.Result, r datalog.RelID, above 
 	})
 }
 
-// readByState reports whether a rule that keeps or sends reads a relation, if only by what deductive
-// rules conclude from it.
+// readByState reports whether an @next or @async rule reads a relation, directly or through
+// deductive rules.
 func readByState(p *datalog.Program, r datalog.RelID, below []datalog.RelID) bool {
 	return !slices.Contains(below, r) && slices.ContainsFunc(p.Rules, func(rule datalog.Rule) bool {
 		reads := slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
@@ -72,7 +72,7 @@ func readByState(p *datalog.Program, r datalog.RelID, below []datalog.RelID) boo
 	})
 }
 
-// owedByAll runs every scenario by the reference evaluator.
+// owedByAll decides vacuity by running every scenario with the reference evaluator.
 func owedByAll(t *testing.T, task randprog.Task, outcomes Outcomes) (o Owed, overflows bool) {
 	t.Helper()
 	run := func(sc failure.Scenario) *naive.Result {
@@ -108,8 +108,7 @@ func owedByAll(t *testing.T, task randprog.Task, outcomes Outcomes) (o Owed, ove
 
 var preRule = regexp.MustCompile(`(?m)^(pre\(.*) :- (.*);`)
 
-// Two relations of observers that conclude each other, and never of both: one of them has its way
-// only through the other.
+// nearLoop has two mutually recursive observers, both read by never. Only one has a base case.
 const nearLoop = `p("a")@1; q("b")@1;
 	loop(N) :- p(N), q(N); loop(N) :- back(N); back(N) :- loop(N); never(N) :- loop(N), back(N);`
 
@@ -130,8 +129,8 @@ func TestOwedOfLoops(t *testing.T) {
 	}
 }
 
-// Both flags, and the first scenario that owes something, against trying all scenarios by the
-// reference evaluator: all strategies, the count, the hazards and the shared space.
+// Both vacuity flags and the first non-vacuous scenario agree with enumeration, for all strategies,
+// counts, hazard reports and shared spaces.
 func TestOwed(t *testing.T) {
 	ctx := context.Background()
 	kinds := map[string]int{}
@@ -140,7 +139,7 @@ func TestOwed(t *testing.T) {
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 300)
 		outcomes := Outcomes(r.IntN(4) / 3)
 		if guard := []string{"", "crash(_, _, _)", "crash(_, _, 2)"}[r.IntN(3)]; guard != "" {
-			// Owed only when something fails, or never.
+			// Make pre hold only under a fault, or not at all.
 			source := preRule.ReplaceAllString(task.Source, "$1 :- $2, "+guard+";")
 			if parsed, found := dedalus.ParseString("random.ded", source); !found.HasErrors() {
 				task.Source, task.Program = source, parsed.Datalog()

@@ -11,9 +11,8 @@ import (
 	"molly/hazard/solver"
 )
 
-// A message to or from a place that is no node is warned about once for each rule and pair
-// of places, by every strategy; a node that takes no part by those that look at all
-// executions.
+// Every strategy warns about messages to or from unknown nodes, once per rule and pair of
+// locations. Complete strategies also warn about unused nodes.
 func TestWarnings(t *testing.T) {
 	p, diagnostics := dedalus.ParseString("warn.ded", `to("a", "b")@1; to("a", "zz")@1; to("a", "yy")@1; to("c", "a")@1;
 to(N, M)@next :- to(N, M);

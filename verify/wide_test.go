@@ -15,7 +15,7 @@ import (
 	"molly/verify/symmetry"
 )
 
-// wideSpec draws a specification with everything that may go wrong, and few scenarios.
+// wideSpec returns a random failure model with few scenarios, drawing from all fault kinds.
 func wideSpec(r *rand.Rand, p *datalog.Program, nodes []string, limit int64) failure.Spec {
 	for {
 		s := failure.Spec{EOT: 3 + r.IntN(3), Crashes: r.IntN(len(nodes) + 1), Inputs: p.Choices()}
@@ -46,9 +46,8 @@ func wideSpec(r *rand.Rand, p *datalog.Program, nodes []string, limit int64) fai
 	}
 }
 
-// widened makes relations of a program stable, facts of it inputs or lasting, and a relation the
-// one that must be empty at every time, beside pre and post or alone. Where facts are kept, nodes that
-// are alike stay alike.
+// widened randomly adds stable relations, inputs, lasting facts and a never relation, which may
+// replace pre and post. With keepFacts, it preserves symmetry.
 func widened(r *rand.Rand, p *datalog.Program, keepFacts bool) *datalog.Program {
 	q := *p
 	q.Facts = nil
@@ -84,7 +83,7 @@ func widened(r *rand.Rand, p *datalog.Program, keepFacts bool) *datalog.Program 
 			q.Pre, q.Post = datalog.NoRelation, datalog.NoRelation
 		}
 	default:
-		var may []datalog.RelID // those that no fact is of, and that not every run has
+		var may []datalog.RelID // relations without facts, which may stay empty
 		for i := range q.Relations {
 			id := datalog.RelID(i)
 			ofFacts := func(f datalog.Fact) bool { return f.Relation == id }
@@ -102,7 +101,7 @@ func widened(r *rand.Rand, p *datalog.Program, keepFacts bool) *datalog.Program 
 	return &q
 }
 
-// alwaysKept adds a relation that has what is in pre and not in post, at every time.
+// alwaysKept adds a never relation with the tuples that are in pre but not in post at any time.
 func alwaysKept(p *datalog.Program) datalog.RelID {
 	never := datalog.RelID(len(p.Relations))
 	p.Relations = append(slices.Clone(p.Relations), datalog.Relation{Name: "never", Types: p.Relations[p.Pre].Types})
@@ -124,14 +123,14 @@ func alwaysKept(p *datalog.Program) datalog.RelID {
 	return never
 }
 
-// widen makes a task one in which everything may go wrong, with few scenarios.
+// widen extends a task to all fault kinds, with few scenarios.
 func widen(r *rand.Rand, t randprog.Task, limit int64) randprog.Task {
 	t.Program = widened(r, t.Program, false)
 	t.Spec = wideSpec(r, t.Program, t.Nodes, limit)
 	return t
 }
 
-// The strategies agree with trying all scenarios where everything may go wrong.
+// The strategies agree with enumeration under all fault kinds.
 func TestStrategiesAgreeOnAllKinds(t *testing.T) {
 	n := *programs / 4
 	if volume.Reduced() {

@@ -15,8 +15,7 @@ import (
 	"molly/provenance"
 )
 
-// What was evaluated is kept: the failure-free run, the last other run, the space, and of a
-// search the run that violates something.
+// A world caches the failure-free run, the last other run, the space and a search's violating run.
 func TestKept(t *testing.T) {
 	p := parsed(t, strings.Replace(lossy, "TOO", "1", 1)).Datalog()
 	o := Options{Spec: failure.Spec{EOT: 3, EFF: 3, Crashes: 1}, Nodes: []string{"a", "b", "c"}}
@@ -55,8 +54,7 @@ func TestKept(t *testing.T) {
 	}
 }
 
-// What is asked of a world has the answer that it has in a world of its own, whatever was asked
-// before.
+// A world gives the same results as a new one, regardless of earlier calls.
 func TestAnswersDoNotDependOnOthers(t *testing.T) {
 	programs := volume.Of(6, 30)
 	r := rand.New(rand.NewPCG(5, 24))
@@ -67,7 +65,7 @@ func TestAnswersDoNotDependOnOthers(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			v.Size = Size{} // what it cost is less
+			v.Size = Size{} // caching reduces the cost
 			return *v
 		}
 		ask := []func(w *World) any{
@@ -111,7 +109,7 @@ func TestAnswersDoNotDependOnOthers(t *testing.T) {
 	}
 }
 
-// A run owes something exactly where pre holds in it, whichever run it is judged by.
+// A run is non-vacuous exactly if pre holds in that run.
 func TestOwes(t *testing.T) {
 	p := parsed(t, strings.Replace(lossy, "TOO", "3", 1)).Datalog()
 	o := Options{Spec: failure.Spec{EOT: 3, EFF: 3, Crashes: 1}, Nodes: []string{"a", "b", "c"}}

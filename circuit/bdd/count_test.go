@@ -14,8 +14,8 @@ import (
 
 var names = []string{"a", "b", "c"}
 
-// random returns a random function as lineage has them: omissions occur only beside the
-// sender's crashes, so that nothing tells the omissions of a crashed node apart.
+// random returns a random function shaped like lineage: an omission occurs only together with its
+// sender's crashes, so the omissions of a crashed node have no effect.
 func random(r *rand.Rand, c *circuit.Circuit, spec failure.Spec, nodes []string, depth int) circuit.Lit {
 	if depth == 0 || r.IntN(8) == 0 {
 		from, to, t := nodes[r.IntN(len(nodes))], nodes[r.IntN(len(nodes))], 1+r.IntN(spec.EOT)
@@ -41,7 +41,7 @@ func random(r *rand.Rand, c *circuit.Circuit, spec failure.Spec, nodes []string,
 	return c.And(parts...) ^ circuit.Lit(r.IntN(2))
 }
 
-// randomSpec returns a specification of at most most choices.
+// randomSpec returns a failure model whose number of choices does not exceed most.
 func randomSpec(r *rand.Rand, most int) (failure.Spec, []string) {
 	for {
 		nodes := names[:1+r.IntN(3)]
@@ -53,7 +53,7 @@ func randomSpec(r *rand.Rand, most int) (failure.Spec, []string) {
 	}
 }
 
-// Counts and probabilities are those of trying everything.
+// Counts and probabilities agree with enumeration.
 func TestAgreesWithEnumeration(t *testing.T) {
 	ctx := context.Background()
 	cases := volume.Of(60, 600)
@@ -98,8 +98,8 @@ func TestAgreesWithEnumeration(t *testing.T) {
 	}
 }
 
-// directly adds up the probabilities of all raw choices: each loss is chosen by itself,
-// also those of crashed nodes; a node crashes at a time or never.
+// directly sums the probabilities of all raw choices. Losses are independent, even those of crashed
+// nodes, and each node crashes at most once.
 func directly(c *circuit.Circuit, l circuit.Lit, spec failure.Spec, nodes []string, r Rates) (bad, admissible *big.Rat) {
 	bad, admissible = new(big.Rat), new(big.Rat)
 	var omissions []failure.Fault
@@ -155,7 +155,7 @@ func near(t *testing.T, seed uint64, what string, got *big.Float, want *big.Rat)
 	}
 }
 
-// checkDiagram holds a diagram against its invariants.
+// checkDiagram checks the invariants of a diagram.
 func checkDiagram(t *testing.T, c *Compiled) {
 	t.Helper()
 	seen := map[node]bool{}
@@ -177,7 +177,7 @@ func checkDiagram(t *testing.T, c *Compiled) {
 	}
 }
 
-// All scenarios are those that the specification counts, also where there are too many to try.
+// The total agrees with the failure model's count, even if there are too many scenarios to enumerate.
 func TestAllScenarios(t *testing.T) {
 	ctx := context.Background()
 	for _, spec := range []failure.Spec{{EOT: 16, EFF: 15, Crashes: 1}, {EOT: 16, EFF: 15, Crashes: 3}, {EOT: 9, Crashes: 2}, {EOT: 5, EFF: 5}, {EOT: 1, EFF: 1, Crashes: 1}} {
@@ -204,12 +204,12 @@ func TestAllScenarios(t *testing.T) {
 	}
 }
 
-// What would be too large ends with numbers, and a context ends everything.
+// Exceeding the node limit reports the limit and the progress, and cancellation stops the work.
 func TestBounds(t *testing.T) {
 	spec := failure.Spec{EOT: 12, EFF: 12}
 	c := circuit.New()
 	var pairs []circuit.Lit
-	for t := 1; t <= 5; t++ { // what depends on each other lies far apart
+	for t := 1; t <= 5; t++ { // related variables are far apart in the order
 		pairs = append(pairs, c.Or(c.Var(failure.Omit("a", "b", t)), c.Var(failure.Omit("a", "b", t+5))))
 	}
 	l := c.And(pairs...)

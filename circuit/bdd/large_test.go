@@ -9,9 +9,9 @@ import (
 	"molly/failure"
 )
 
-// A function whose diagram outgrows its tables several times, with more states than are
-// looked at between two glances at the context: its counts are known. k pairs of losses, of
-// each at least one: ((1+x)² - 1)ᵏ, and all other losses are free: (1+x)ⁿ.
+// This diagram outgrows its tables several times and spans several cancellation checks. Its counts
+// are known: k pairs with at least one loss each give ((1+x)² - 1)ᵏ, and the n unconstrained losses
+// give (1+x)ⁿ.
 func TestLargeDiagram(t *testing.T) {
 	const k = 12
 	spec, nodes := failure.Spec{EOT: 2*k + 1, EFF: 2*k + 1}, []string{"a", "b"}
@@ -61,7 +61,7 @@ func TestLargeDiagram(t *testing.T) {
 	}
 }
 
-// The tables of a growing diagram grow with it, and keep what they have.
+// The tables grow with the diagram and keep their entries.
 func TestTablesGrow(t *testing.T) {
 	d := newDiagram(context.Background(), Options{MaxNodes: 1 << 20})
 	var edges []edge

@@ -13,8 +13,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// Where more may go wrong than losses and crashes, counts and probabilities are those of trying
-// everything, too.
+// Counts and probabilities agree with enumeration under all fault kinds.
 func TestAgreesWithEnumerationOfEverything(t *testing.T) {
 	ctx := context.Background()
 	cases := volume.Tiered(150, 300, 1500)
@@ -76,8 +75,8 @@ func TestAgreesWithEnumerationOfEverything(t *testing.T) {
 	}
 }
 
-// likely is how likely a scenario in normal form is, by the definition of the rates: messages that
-// a node does not send may suffer anything.
+// likely computes the probability of a normalized scenario from the definition of the rates. Faults
+// of messages that a node cannot send are unconstrained.
 func likely(s failure.Scenario, spec failure.Spec, nodes []string, r Rates) *big.Rat {
 	p := big.NewRat(1, 1)
 	not := func(p *big.Rat) *big.Rat { return new(big.Rat).Sub(big.NewRat(1, 1), p) }
@@ -138,7 +137,7 @@ func likely(s failure.Scenario, spec failure.Spec, nodes []string, r Rates) *big
 	return p
 }
 
-// All scenarios are those that the specification counts, also where there are too many to try.
+// The total agrees with the failure model's count, even if there are too many scenarios to enumerate.
 func TestAllScenariosOfEverything(t *testing.T) {
 	ctx := context.Background()
 	for seed := range uint64(100) {

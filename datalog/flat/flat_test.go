@@ -60,7 +60,7 @@ func TestNew(t *testing.T) {
 	if !slices.Equal(f.Vars[:len(r.Vars)], r.Vars) {
 		t.Errorf("%v does not begin with %v", f.Vars, r.Vars)
 	}
-	// Y is a result, and named as one: between those before and after it.
+	// If Y is passed as a result, it is numbered in order with the other results.
 	y := datalog.VarID(slices.Index(r.Vars, "Y"))
 	renamed := flat.New(p, r, y)
 	if got := []string{renamed.Vars[y], text(p, renamed)}; got[0] != "Result4" || !strings.Contains(got[1], " Result4:=X/2 Result5:=Result1%3 ") {

@@ -9,8 +9,8 @@ import (
 	"molly/failure"
 )
 
-// A program written down by hand, so that one test does not depend on the parser:
-// a sends its log to everyone, and the log persists.
+// broadcast builds this program directly, so that one test does not depend on the parser. Node a
+// sends its log to everyone, and the log persists.
 //
 //	node("a","a")@1; node("a","b")@1; log("a",7)@1;
 //	log(N,X)@next :- log(N,X);

@@ -31,7 +31,7 @@ func runProgram(t *testing.T, p *datalog.Program, eot int, faults ...failure.Fau
 	return r
 }
 
-// atEnd writes the tuples of a relation at EOT.
+// atEnd formats the tuples of a relation at EOT.
 func atEnd(t *testing.T, p *datalog.Program, r *naive.Result, relation string) string {
 	t.Helper()
 	id, ok := p.Lookup(relation)
@@ -49,7 +49,7 @@ func atEnd(t *testing.T, p *datalog.Program, r *naive.Result, relation string) s
 	return strings.Join(out, " ")
 }
 
-// Each program has a relation q, whose tuples at EOT are given.
+// Each case lists the expected tuples of q at EOT.
 func TestPrograms(t *testing.T) {
 	O, C := failure.Omit, failure.CrashAt
 	for _, c := range []struct {
@@ -125,7 +125,7 @@ func TestPrograms(t *testing.T) {
 	}
 }
 
-// Where a rule overflows and where it does not; p is {-1, 0, 2, 2^62}.
+// Each case states whether its rule overflows if p is {-1, 0, 2, 2^62}.
 func TestOverflow(t *testing.T) {
 	const facts = `p("a",-1)@1; p("a",0)@1; p("a",2)@1; p("a",4611686018427387904)@1; z("b",1)@2; `
 	for rule, want := range map[string]struct {
@@ -166,7 +166,7 @@ func TestOverflow(t *testing.T) {
 	}
 }
 
-// What the firings and messages of aggregates and lost messages are.
+// A run records the firings and messages of aggregates, including lost messages.
 func TestFirings(t *testing.T) {
 	p := compile(t, `p("a",1)@1; p("b",1)@1; p("b",2)@1;
 		cnt("c", sum<X>, count<N>)@async :- p(N,X);

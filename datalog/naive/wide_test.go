@@ -11,13 +11,12 @@ import (
 	"molly/failure"
 )
 
-// Each program has a relation q. Given are all of its tuples with their times, under faults of
-// everything that may go wrong.
+// Each case lists all tuples of q with their times. Together the cases cover all fault kinds.
 func TestWidePrograms(t *testing.T) {
 	O, C, L, T, D := failure.Omit, failure.CrashAt, failure.LateBy, failure.TwiceBy, failure.OutageOf
 	type faults = []failure.Fault
 	plain, fifo := failure.Spec{EOT: 6}, failure.Spec{EOT: 6, FIFO: true}
-	// a tells b the time, at times 1 to 4.
+	// a sends b the current time, at times 1 to 4.
 	const clock = `to("a","b")@1..; q(M,T)@async :- to(N,M), now(N,T), T < 5; `
 	const kept = `p("a",1)@1; q(N,X) :- p(N,X); q(N,X)@next :- q(N,X); `
 	for _, c := range []struct {
@@ -113,8 +112,8 @@ func TestWidePrograms(t *testing.T) {
 	}
 }
 
-// Firings and messages have their times: one firing for each arrival, one for each time that
-// something is held over.
+// A run has one firing for each arrival, and one for each round in which a stable tuple is carried
+// through an outage.
 func TestWideFirings(t *testing.T) {
 	p := compile(t, `p("a","b")@1; q(M,N)@async :- p(N,M); q(N,M)@next :- q(N,M); stable q;`)
 	r, err := naive.Run(p, []string{"a", "b"}, failure.Spec{EOT: 5}, failure.NewScenario(
@@ -136,7 +135,7 @@ message from "a" to "b" at 1: q("b", "a") arrived at [3 5]`
 	}
 }
 
-// Never is violated at any time, and its tuples are told with their first times.
+// A never tuple is a violation at any time, and is reported with the first time at which it holds.
 func TestNever(t *testing.T) {
 	p := compile(t, `never("a",2)@3; never("a",2)@4; never("b",1)@2; p("a",1)@1; p(N,X)@next :- p(N,X);`)
 	r, err := naive.Run(p, []string{"a", "b"}, failure.Spec{EOT: 5}, nil)

@@ -14,7 +14,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// Each archive has pairs of a text and what becomes of it: NAME.in and NAME.out.
+// The archive has pairs of an input and its formatted output: NAME.in and NAME.out.
 func TestLayout(t *testing.T) {
 	const file = "testdata/layout.txtar"
 	archive, err := txtar.ParseFile(file)
@@ -80,7 +80,7 @@ func TestOwnPrograms(t *testing.T) {
 	}
 }
 
-// A byte order mark and the line ends stay; what ends a line in two ways does so in one.
+// The byte order mark and line endings are preserved. Mixed line endings follow the first line.
 func TestBytesAround(t *testing.T) {
 	for _, c := range []struct{ in, want string }{
 		{"", ""},
@@ -97,7 +97,7 @@ func TestBytesAround(t *testing.T) {
 	}
 }
 
-// What is no program is refused, with all that is wrong with it, and its place.
+// Malformed input is rejected with all its errors and their positions.
 func TestMalformed(t *testing.T) {
 	_, err := Source("my.ded", "p(\"a\")@1;\nq(X) :- p(X;\nr(X) : - p(X);\n")
 	var wrong *Error
@@ -131,7 +131,7 @@ func TestMarkdown(t *testing.T) {
 	}
 }
 
-// What fits is exactly as wide as it may be.
+// A line of exactly the maximum width is not wrapped.
 func TestWidth(t *testing.T) {
 	premise := func(n int) string { return strings.Repeat("p", n-len("(X)")) + "(X)" } // n columns
 	for _, c := range []struct{ in, want string }{

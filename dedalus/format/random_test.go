@@ -36,7 +36,7 @@ func layOut(random *rand.Rand, text string) string {
 			}
 			column := utf8.RuneCountInString(b.String()[strings.LastIndexByte(b.String(), '\n')+1:])
 			fmt.Fprintf(&b, []string{"// c%d\n", "/* c%d */", "/* c%d */\n", "/* c%d \n  d */", "//c%d\t \n", "\n  // c%d\n"}[random.IntN(6)], comments)
-			if random.IntN(3) == 0 { // below it, in the same column where that is behind code
+			if random.IntN(3) == 0 { // continue the comment on an aligned line
 				fmt.Fprintf(&b, "\n%s// and %d\n", strings.Repeat(" ", column), comments)
 			}
 		}
@@ -55,14 +55,14 @@ func layOut(random *rand.Rand, text string) string {
 	return b.String()
 }
 
-// apartFrom reports whether a token that is written right behind a text stays a token.
+// apartFrom reports whether a token can directly follow a text without merging with it.
 func apartFrom(text string, t syntax.Token) bool {
 	line := text[strings.LastIndexByte(text, '\n')+1:]
 	list := syntax.Parse("x", line+t.Value).Tokens
 	return len(list) > 0 && list[len(list)-1].Value == t.Value && list[len(list)-1].Pos.Offset == len(line)
 }
 
-// tokens are the tokens of a text, and the comments, without the white space at the ends of lines.
+// tokens returns the code tokens and comments of a text, without trailing white space.
 func tokens(text string) (code, comments []string) {
 	for _, t := range syntax.Parse("x", strings.ReplaceAll(strings.TrimPrefix(text, "\uFEFF"), "\r\n", "\n")).Tokens {
 		if t.Type == syntax.Comment {
@@ -74,7 +74,7 @@ func tokens(text string) (code, comments []string) {
 	return code, comments
 }
 
-// keeps checks what must be true of any text that can be formatted.
+// keeps checks the formatter's invariants on a text, if the text can be formatted.
 func keeps(t *testing.T, text string) (formatted string, ok bool) {
 	t.Helper()
 	once, err := Source("x", text)
@@ -98,7 +98,7 @@ func keeps(t *testing.T, text string) (formatted string, ok bool) {
 	return once, true
 }
 
-// program is what a text means, without places.
+// program parses a text and returns the program and its printed form.
 func program(t *testing.T, text string) (*datalog.Program, string) {
 	t.Helper()
 	p, found := dedalus.ParseString("x", text)
@@ -108,7 +108,7 @@ func program(t *testing.T, text string) (*datalog.Program, string) {
 	return p.Datalog(), p.String()
 }
 
-// Formatting changes no program, and loses no comment: random programs in random layouts.
+// Formatting preserves the meaning and comments of random programs with random white space.
 func TestRandomPrograms(t *testing.T) {
 	seed := uint64(1)
 	if !volume.Reduced() {
@@ -164,7 +164,7 @@ func TestProtocolsInAnyLayout(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for _, text := range texts(t) {
 		if _, ok := keeps(t, text); !ok {
-			continue // a broken one
+			continue // the program is malformed
 		}
 		if _, ok := keeps(t, layOut(random, text)); !ok {
 			t.Errorf("%s", text)

@@ -14,7 +14,6 @@ import (
 	"molly/dedalus"
 )
 
-// What each token is.
 func TestSpans(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"// molly: eot=3\n//  note\n /* a\n b */ // lint:ignore code why", "setting comment comment setting"},
@@ -41,10 +40,10 @@ func TestSpans(t *testing.T) {
 
 var element = regexp.MustCompile(`</?span[^>]*>`)
 
-// plain is what HTML shows.
+// plain returns the text content of HTML.
 func plain(code string) string { return html.UnescapeString(element.ReplaceAllString(code, "")) }
 
-// HTML shows the text, cut anywhere, and what is a span is an element.
+// HTML preserves the text of any range, with one element per span.
 func TestHTML(t *testing.T) {
 	x := New("p(\"<b>&\") :- q(X); // é")
 	if got := x.HTML(2, 12); got != `<span class="code-string">&#34;&lt;b&gt;&amp;&#34;</span><span class="code-punctuation">)</span> <span class="code-operator">:-</span>` {
@@ -89,7 +88,7 @@ func FuzzHTML(f *testing.F) {
 	})
 }
 
-// The builtins are those of the language.
+// The highlighter and the language agree on the built-in relations.
 func TestBuiltins(t *testing.T) {
 	known := 0
 	for _, b := range dedalus.Builtins() {
@@ -110,7 +109,7 @@ func TestBuiltins(t *testing.T) {
 
 var colours = regexp.MustCompile(`light-dark\(#(\w{6}), #(\w{6})\)`)
 
-// Every class has a colour that can be read on light and on dark pages: a contrast of 4.5.
+// Every class has a contrast ratio of at least 4.5 on light and dark pages.
 func TestStyle(t *testing.T) {
 	for _, c := range Classes() {
 		if !regexp.MustCompile(`\.code-` + string(c) + `\b`).MatchString(Style) {
@@ -126,7 +125,7 @@ func TestStyle(t *testing.T) {
 	}
 }
 
-// contrast is that of the Web Content Accessibility Guidelines.
+// contrast returns the contrast ratio that the Web Content Accessibility Guidelines define.
 func contrast(t *testing.T, a, b string) float64 {
 	x, y := luminance(t, a), luminance(t, b)
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)

@@ -11,7 +11,7 @@ import (
 	"molly/dedalus/lint"
 )
 
-// sections are those of docs/lint.md: by code, the programs before and after its diff.
+// sections maps each code in docs/lint.md to the programs before and after its diff.
 func sections(t *testing.T) map[string][]string {
 	t.Helper()
 	page, err := os.ReadFile("../../docs/lint.md")
@@ -45,7 +45,7 @@ func without(diff string, marker byte) string {
 	return side.String()
 }
 
-// codesOf are the codes of what lint finds in a program, each once, sorted.
+// codesOf lints a program and returns its distinct codes, sorted, and its diagnostics.
 func codesOf(t *testing.T, text string) ([]string, dedalus.Diagnostics) {
 	t.Helper()
 	p, found := dedalus.ParseString("t.ded", text)
@@ -63,10 +63,10 @@ func codesOf(t *testing.T, text string) ([]string, dedalus.Diagnostics) {
 	return slices.Compact(list), found
 }
 
-// Every code has a section, and every section is about a code. Its wrong program has exactly this finding, and
-// the right one none.
+// Codes and sections correspond one to one. A section's faulty program has only that finding, and
+// its fixed program has none.
 func TestPage(t *testing.T) {
-	// What no program by itself can show.
+	// A program text alone cannot trigger these codes.
 	outside := []string{"32-bits", "encoding", "file", "given-up", "inferred-nodes", "observe", "second-opinion", "unfinished"}
 	page := sections(t)
 	for _, c := range dedalus.Codes() {

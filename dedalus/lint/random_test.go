@@ -43,14 +43,14 @@ func task(t *testing.T, r *rand.Rand) (*dedalus.Program, dedalus.Setting) {
 	return p, setting
 }
 
-// shown is what all admissible runs show, one by one.
+// shown summarizes an enumeration of all admissible runs.
 type shown struct {
-	fires []bool // by rule: its premises hold together, also when the run ends
-	early []bool // by rule: before that, if it keeps or sends something
+	fires []bool // by rule: its body holds at some time up to EOT
+	early []bool // by rule: likewise, but before EOT for @next and @async rules
 	holds []bool // by relation
 
-	owes, owesAfter bool // in some run; in one in which a node fails
-	losses          bool // some loss changes what pre or post has in the end
+	owes, owesAfter bool // non-vacuous in some run; in some run with a node fault
+	losses          bool // some loss changes pre or post at EOT
 }
 
 func enumerate(t *testing.T, p *datalog.Program, s dedalus.Setting) shown {
@@ -66,7 +66,7 @@ func enumerate(t *testing.T, p *datalog.Program, s dedalus.Setting) shown {
 		t.Fatal(err)
 	}
 	on := s.Spec
-	on.EOT++ // so that what the end cuts off is seen
+	on.EOT++ // exposes the @next and @async firings at EOT
 	var first string
 	for sc := range s.Spec.Each(s.Nodes) {
 		j, err := w.Judge(ctx, sc)
@@ -110,7 +110,7 @@ func enumerate(t *testing.T, p *datalog.Program, s dedalus.Setting) shown {
 	return e
 }
 
-// outcomesOf writes what pre and post have in the end.
+// outcomesOf formats the tuples of pre and post at EOT.
 func outcomesOf(run *eval.Run, p *datalog.Program) string {
 	var list []string
 	for _, r := range []datalog.RelID{p.Pre, p.Post} {
@@ -125,13 +125,13 @@ func outcomesOf(run *eval.Run, p *datalog.Program) string {
 	return strings.Join(list, " ")
 }
 
-// Each finding that takes an evaluation is what all runs show, one by one; and what they show is found.
+// Findings that need an evaluation agree with enumeration: none is false and none is missing.
 func TestFindingsAgree(t *testing.T) {
 	n := volume.Of(50, 100)
 	tally := map[string]int{}
 	base := volume.Seed()
 	for i := range n {
-		seed := 30 + uint64(i) // among these is something of everything
+		seed := 30 + uint64(i) // these seeds cover every code
 		if i >= n/2 {
 			seed = base + uint64(i)
 		}
@@ -196,7 +196,7 @@ func TestFindingsAgree(t *testing.T) {
 		}
 		for _, w := range wide {
 			if !strings.HasPrefix(w.Message, "this premise") && !strings.HasPrefix(w.Message, "this exemption disables") {
-				continue // what the text shows
+				continue // a static finding
 			}
 			with := enumerate(t, leaveOut(t, d, w.Pos), s)
 			switch {
@@ -219,7 +219,7 @@ func TestFindingsAgree(t *testing.T) {
 	}
 }
 
-// leaveOut is the program without the premise that begins at a place.
+// leaveOut returns the program without the negated premise at a source position.
 func leaveOut(t *testing.T, p *datalog.Program, at datalog.Position) *datalog.Program {
 	t.Helper()
 	q := *p

@@ -13,7 +13,7 @@ import (
 	"molly/internal/dev/randprog"
 )
 
-// Nothing that is written into a program makes lint panic, and each finding has a known code and a place in the text.
+// No input makes lint panic, and each finding has a known code and a valid position.
 func TestAnyText(t *testing.T) {
 	seed := rand.Uint64()
 	r := rand.New(rand.NewPCG(seed, 1))

@@ -22,7 +22,7 @@ func load(t *testing.T, src string) *datalog.Program {
 	return parsed.Datalog()
 }
 
-// A rule of each timing. The user's names are those that the rewriting would choose.
+// example has a rule of each timing, and names that collide with the generated ones.
 const example = `p("a", -1)@2; time("z")@1;
 q(N, count<Time>) :- p(N, Time), p(N, _)@2, notin p(N, _)@3;
 p(N, X / 2)@next :- p(N, X), X < 3;
@@ -82,7 +82,7 @@ func TestFlat(t *testing.T) {
 	}
 }
 
-// The way back: which relation is the firings of which rule, and what its columns are.
+// Each source rule maps to its firing relation and that relation's columns.
 func TestColumns(t *testing.T) {
 	w := rewrite.New(load(t, example))
 	binding := rewrite.Column{Kind: rewrite.Binding}
@@ -114,8 +114,8 @@ func TestColumns(t *testing.T) {
 	}
 }
 
-// What rewriting makes of random programs keeps the invariants: those of a program of plain
-// Datalog, but for strata, and those of the way back.
+// A rewritten random program is valid plain Datalog, except for stratification, and maps back to
+// its source consistently.
 func TestInvariants(t *testing.T) {
 	local := 0
 	for seed := range uint64(volume.Of(80, 200)) {

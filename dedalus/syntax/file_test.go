@@ -21,7 +21,7 @@ func values(list []Token) string {
 	return s
 }
 
-// Comments belong to the clauses that they stand by.
+// Comments attach to the adjacent clause.
 func TestComments(t *testing.T) {
 	f := Parse("x", text)
 	if len(f.Clauses) != 3 {
@@ -37,7 +37,7 @@ func TestComments(t *testing.T) {
 	}
 }
 
-// Where a cursor is: in a token, behind one, between clauses, in a clause that is being typed.
+// The cursor can be in a token, after one, between clauses or in an incomplete clause.
 func TestCursor(t *testing.T) {
 	f := Parse("x", text)
 	for _, c := range []struct {

@@ -8,8 +8,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// After any edits, one after the other, a file that was reparsed is as one that was parsed: its tokens, and of each clause
-// the tree or the problem, with their positions.
+// After any sequence of edits, Reparse and Parse give the same tokens, trees, errors and positions.
 func TestReparseIsParse(t *testing.T) {
 	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
@@ -17,7 +16,7 @@ func TestReparseIsParse(t *testing.T) {
 	for range 60 {
 		text := texts[random.IntN(len(texts))]
 		if len(text) > 3000 {
-			text = text[:3000] // maybe in the middle of something
+			text = text[:3000] // may split a token
 		}
 		f := Parse("x", text)
 		for range 15 {
@@ -47,7 +46,7 @@ func alike(t *testing.T, f, want *File) {
 	}
 }
 
-// What is taken over costs no parsing.
+// Reparse reuses the trees of unchanged clauses.
 func TestReparseTakesOver(t *testing.T) {
 	f := Parse("x", "a(1)@1;\nb(1)@1;\nc(1)@1;\n")
 	for _, c := range f.Clauses {

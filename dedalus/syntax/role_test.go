@@ -11,7 +11,7 @@ var roleNames = map[Role]string{
 	RoleTime: "time", RoleFile: "file", RoleWord: "word", RoleNodeSet: "nodes", RoleColumn: "column",
 }
 
-// What each name stands for, in clauses that are whole and in clauses that are being typed.
+// Tokens get their roles in both complete and incomplete clauses.
 func TestRoles(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{`p("a", 1)@1..3;`, `p:head "a":text 1:number 1:time 3:time`},

@@ -12,8 +12,7 @@ import (
 	"github.com/alecthomas/participle/v2/lexer"
 )
 
-// rules are the tokens as regular expressions, the first that matches counts: what the scanner
-// does by hand.
+// rules is the reference for the scanner: one regular expression per token kind. The first match wins.
 var rules = lexer.MustSimple([]lexer.SimpleRule{
 	{Name: "whitespace", Pattern: `[\t\r\n\f\v\x{85}\pZ]+`},
 	{Name: "Comment", Pattern: `//[^\n]*|/\*(?:[^*]|\*+[^*/])*\*+/`},
@@ -29,7 +28,7 @@ var rules = lexer.MustSimple([]lexer.SimpleRule{
 	{Name: "Other", Pattern: `\x00+|(?s:.)`},
 })
 
-// byRules cuts a text by the regular expressions.
+// byRules tokenizes a text with the regular expressions.
 func byRules(t *testing.T, name, text string) []Token {
 	t.Helper()
 	names := map[Kind]string{}
@@ -55,7 +54,7 @@ func byRules(t *testing.T, name, text string) []Token {
 	}
 }
 
-// scansAlike compares the scanner with the rules, but for the keywords, which are identifiers to them.
+// scansAlike compares the scanner with rules, which treats keywords as identifiers.
 func scansAlike(t *testing.T, text string) {
 	t.Helper()
 	want := byRules(t, "x", text)
@@ -76,7 +75,7 @@ func scansAlike(t *testing.T, text string) {
 	}
 }
 
-// wholeText checks that nothing of a text is lost, and that places are found again.
+// wholeText checks that the tokens and gaps reproduce the text, and that their positions are consistent.
 func wholeText(t *testing.T, text string) {
 	t.Helper()
 	f := Parse("x", text)
@@ -103,7 +102,7 @@ func wholeText(t *testing.T, text string) {
 	clausesCover(t, f)
 }
 
-// clausesCover checks that each token that is no comment is in one clause.
+// clausesCover checks that each token other than a comment belongs to exactly one clause.
 func clausesCover(t *testing.T, f *File) {
 	t.Helper()
 	last := 0
@@ -138,7 +137,7 @@ func clausesCover(t *testing.T, f *File) {
 	}
 }
 
-// pieces are what random texts are made of.
+// pieces are the fragments of random texts.
 var pieces = strings.Split(`p|q(|)|@|next|async|:-|:|-|/|//|/*|*/|*|,|;|;|notin|include|X|_|"|"a"|"\"|\|é|0|17|..|.|=|==|<|<=|!|!=|stable|const|may|count<X>|1| | |`+"\t|\n|\n|\r\n|\x00|\xff|\v|\u2028", "|")
 
 func randomText(random *rand.Rand) string {
@@ -187,7 +186,7 @@ func programs(t testing.TB) []string {
 	return list
 }
 
-// Whatever the text: nothing is lost, and the tokens are those of the rules.
+// Scanning any text is lossless and agrees with the regular expressions.
 func FuzzParse(f *testing.F) {
 	for _, text := range programs(f) {
 		if len(text) < 4000 {

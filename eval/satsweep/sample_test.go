@@ -7,8 +7,8 @@ import (
 	"molly/failure"
 )
 
-// Every scenario that a sampler draws is admissible, also those near another one; together
-// they show every fault.
+// Every sampled scenario is admissible, including the neighbors of another. Together they cover
+// every fault.
 func TestSamplerIsAdmissible(t *testing.T) {
 	nodes := []string{"a", "b", "c"}
 	inputs := failure.NewInputs([]failure.Choice{{Tuple: `p("a")`, Times: []int{1, 3, 9}}, {Tuple: `p("b")`, Times: []int{2}}})
@@ -52,7 +52,7 @@ func TestSamplerIsAdmissible(t *testing.T) {
 	}
 }
 
-// Scenarios that are drawn differ much.
+// The sampler rarely repeats a scenario.
 func TestSamplerDiffers(t *testing.T) {
 	spec := failure.Spec{EOT: 6, EFF: 6, Crashes: 1}
 	s := newSampler(spec, []string{"a", "b", "c"})

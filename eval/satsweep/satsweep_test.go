@@ -11,7 +11,7 @@ import (
 	"molly/failure"
 )
 
-// enumeration answers questions by trying all admissible scenarios, the last one first.
+// enumeration answers SAT queries by trying all admissible scenarios in reverse order.
 type enumeration struct {
 	circuit *circuit.Circuit
 	parts   []part
@@ -48,7 +48,7 @@ type part struct {
 	lanes     *circuit.Lanes
 }
 
-// lanes are up to date with the circuit.
+// lanes simulates any new circuit nodes and returns all parts.
 func (e *enumeration) lanes() []part {
 	for _, p := range e.parts {
 		e.circuit.Simulate(p.lanes)
@@ -61,9 +61,9 @@ func (e *enumeration) possible(l circuit.Lit) bool {
 	return slices.ContainsFunc(e.lanes(), func(p part) bool { return p.lanes.Holds(l) != 0 })
 }
 
-// What is not refuted is false in all admissible scenarios, and what is refuted is true in
-// some: random functions of many faults at once, many of them constant, in a circuit that
-// grows. Candidates are functions that have one value in all scenarios that were drawn.
+// A candidate is refuted exactly if some admissible scenario makes it true. Candidates are
+// functions that are constant on all samples. The test draws them from random functions of many
+// faults in a growing circuit.
 func TestConstants(t *testing.T) {
 	nodes := []string{"a", "b", "c"}
 	for seed := range uint64(4) {
@@ -127,7 +127,7 @@ func TestConstants(t *testing.T) {
 	}
 }
 
-// Where few scenarios are admissible, all are simulated, and nothing is asked.
+// If few scenarios are admissible, all are simulated and the solver is not called.
 func TestComplete(t *testing.T) {
 	nodes := []string{"a", "b"}
 	spec := failure.Spec{EOT: 4, EFF: 3, Crashes: 1}
@@ -146,7 +146,7 @@ func TestComplete(t *testing.T) {
 	}
 }
 
-// A question that ends with an error ends all.
+// An error from a query stops the sweep.
 func TestRefutedEnds(t *testing.T) {
 	nodes := []string{"a", "b", "c"}
 	spec := failure.Spec{EOT: 4, EFF: 4, Crashes: 1}
@@ -161,8 +161,7 @@ func TestRefutedEnds(t *testing.T) {
 	}
 }
 
-// What a solver gives is remembered with others like it: it refutes later candidates without
-// a question.
+// A solver model and its neighbors are kept, and refute later candidates without a query.
 func TestLearnedPatterns(t *testing.T) {
 	nodes := []string{"a", "b", "c"}
 	spec := failure.Spec{EOT: 4, EFF: 4, Crashes: 1}

@@ -27,7 +27,7 @@ var (
 	programs = flag.Int("programs", 120, "how many random programs to ask clingo about (the long hunt: 2000)")
 )
 
-// world writes the program under one scenario, with everything that holds shown.
+// scenarioText encodes the program under one scenario and shows all its tuples.
 func (q Question) scenarioText(sc failure.Scenario) string {
 	e := q.encoder()
 	e.setting()
@@ -52,7 +52,7 @@ func (q Question) scenarioText(sc failure.Scenario) string {
 	return e.text.String()
 }
 
-// compareFacts holds what clingo derives under a scenario against the reference.
+// compareFacts compares the facts that clingo derives under a scenario with the reference.
 func compareFacts(t *testing.T, q Question, sc failure.Scenario) (diff string) {
 	t.Helper()
 	run, err := naive.Run(q.Program, q.Nodes, q.Spec, sc)
@@ -93,7 +93,7 @@ func compareFacts(t *testing.T, q Question, sc failure.Scenario) (diff string) {
 	return ""
 }
 
-// breaks reports whether a run violates what is asked.
+// breaks reports whether a run violates the invariant.
 func (q Question) breaks(run, free *naive.Result) bool {
 	if !q.FailureFree || !q.Program.HasInvariant() || len(run.Never(q.Program)) > 0 {
 		return run.Breaks(q.Program, free)
@@ -103,8 +103,7 @@ func (q Question) breaks(run, free *naive.Result) bool {
 	})
 }
 
-// compareAnswers asks clingo for all models and holds them, one for one, against the
-// scenarios that violate the invariant when they are run.
+// compareAnswers checks that clingo's models are exactly the scenarios whose runs violate the invariant.
 func compareAnswers(t *testing.T, q Question) string {
 	t.Helper()
 	free, err := naive.Run(q.Program, q.Nodes, q.Spec, nil)
@@ -142,8 +141,8 @@ func compareAnswers(t *testing.T, q Question) string {
 	return ""
 }
 
-// compareVerdict asks clingo for one model and holds the answer against the search; its
-// scenario must violate the invariant when it is run.
+// compareVerdict compares clingo's verdict with the search's, and confirms its counterexample with
+// a run.
 func compareVerdict(t *testing.T, q Question) (diff string, kind verify.Kind) {
 	t.Helper()
 	ctx := context.Background()
@@ -178,8 +177,8 @@ func compareVerdict(t *testing.T, q Question) (diff string, kind verify.Kind) {
 	return "", verdict.Kind
 }
 
-// Clingo and the search agree on random programs, in the verdict, in the facts under a
-// scenario, and, where there are few, in the set of all scenarios that violate.
+// On random programs, clingo and Molly agree on the verdict, the facts under a scenario and, for
+// small failure models, the set of violating scenarios.
 func TestAgreesOnRandomPrograms(t *testing.T) {
 	counted, broken, holding, refused, all, large := 0, 0, 0, 0, 0, 0
 	n := *programs
@@ -197,7 +196,7 @@ func TestAgreesOnRandomPrograms(t *testing.T) {
 		task.Program = parse(t, task.Source)
 		q := Question{Program: task.Program, Nodes: task.Nodes, Spec: task.Spec, FailureFree: r.IntN(6) == 0}
 		if r.IntN(8) == 0 {
-			q.Nodes = q.Nodes[:max(1, len(q.Nodes)-1)] // some places are no nodes
+			q.Nodes = q.Nodes[:max(1, len(q.Nodes)-1)] // some locations are not nodes
 			q.Spec.Crashes = min(q.Spec.Crashes, len(q.Nodes))
 		}
 		diff := compareRandom(t, q, r.Uint64())
@@ -237,12 +236,12 @@ func TestAgreesOnRandomPrograms(t *testing.T) {
 	}
 }
 
-// narrow replaces numbers near the bounds of 64 bits by those near 32.
+// narrow replaces numbers near the 64-bit limits with numbers near the 32-bit limits.
 var narrow = strings.NewReplacer(
 	"4611686018427387904", "1073741824", "3074457345618258603", "715827883", "9223372036854775807", "2147483647",
 ).Replace
 
-// comparison is what came of comparing one program.
+// comparison is the result for one program.
 type comparison struct {
 	text   string
 	kind   verify.Kind

@@ -52,8 +52,7 @@ func TestReadScenario(t *testing.T) {
 	}
 }
 
-// An output that is cut anywhere is refused, unless it is only the statistics that are
-// missing.
+// Truncated output is rejected, unless only the statistics are missing.
 func TestReadCutOutput(t *testing.T) {
 	output := "clingo version 5.4.1\nReading from stdin\nSolving...\nAnswer: 1\nomit(\"a\",\"b\",1) crash(\"c\",12)\nSATISFIABLE" + finished
 	whole := strings.Index(output, "SATISFIABLE") + len("SATISFIABLE")
@@ -65,7 +64,7 @@ func TestReadCutOutput(t *testing.T) {
 	}
 }
 
-// Clingo's integers have 32 bits: another number is none of its answers.
+// Clingo's integers have 32 bits, so larger numbers are rejected.
 func TestReadIntegers(t *testing.T) {
 	for _, text := range []string{"p(2147483647)", "p(-2147483648)"} {
 		if atoms, err := parseAtoms(text); err != nil || len(atoms) != 1 || atoms[0].String() != text {
@@ -79,7 +78,7 @@ func TestReadIntegers(t *testing.T) {
 	}
 }
 
-// What is written is read back, whatever it holds.
+// Every value survives printing and parsing.
 func FuzzValues(f *testing.F) {
 	for _, s := range []string{"", "\x00\x01\x02", "\\n\n\"", "a b),(c", "日本\xff"} {
 		f.Add(s, int32(-7))

@@ -2,7 +2,7 @@ package asp
 
 import "testing"
 
-// Names that clingo can read stay as they are, and no two names become one.
+// Names that are valid in clingo are unchanged, and distinct names stay distinct.
 func TestNamesStay(t *testing.T) {
 	for _, name := range []string{"X", "Node", "X1", "Payload_2"} {
 		if got := variable(name); got != name {

@@ -46,8 +46,8 @@ func arithmetic(r *rand.Rand) string {
 	return b.String()
 }
 
-// Where no number is refused, clingo computes the same. Where one is, it often does not:
-// so the test bites.
+// Clingo agrees on every program that passes the 32-bit check. It disagrees on many rejected ones,
+// which shows that the check is needed.
 func TestNumbersNear32Bits(t *testing.T) {
 	n := volume.Of(100, 250)
 	fit, wrong := 0, 0

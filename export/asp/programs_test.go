@@ -23,8 +23,8 @@ func parse(t *testing.T, src string) *datalog.Program {
 	return parsed.Datalog()
 }
 
-// Small programs for what random ones reach seldom. In each, all facts of a few
-// scenarios of two nodes ⟨4,3,1⟩ are compared, and all scenarios that violate.
+// oddPrograms covers cases that random programs rarely reach. On two nodes under ⟨4,3,1⟩, the test
+// compares the facts of a few scenarios and the set of violating scenarios.
 var oddPrograms = []struct{ name, src string }{
 	{"names that mean something to clingo", `
 		omit("a", "b")@1; at2_p("a", 1)@1; p("a", 1)@1; free_p("a", 2)@1; r_p("a", 3)@1; fired3("b", 1)@1; delivers("a", "b")@1; crashed("a")@1;
@@ -113,7 +113,7 @@ func TestOddPrograms(t *testing.T) {
 	}
 }
 
-// The names of nodes come through.
+// Node names with special characters survive the export.
 func TestOddNodes(t *testing.T) {
 	nodes := []string{"N 1", `say "hi"`, `back\slash`, "日本", "x,y),(z"}
 	src := `to("N 1", "say \"hi\"")@1; to("N 1", "back\\slash")@1; to("日本", "x,y),(z")@1; to("N 1", "日本")@1;
@@ -129,8 +129,7 @@ func TestOddNodes(t *testing.T) {
 	}
 }
 
-// Clingo and the search agree on the library, at all specifications with a verdict that
-// the project expects.
+// Clingo and the search agree on the expectations of the bundled protocols.
 func TestAgreesOnLibrary(t *testing.T) {
 	loader := dedalus.Loader{Library: protocols.Library()}
 	for _, p := range volume.Every(2, protocols.All()) {
@@ -161,7 +160,7 @@ func TestAgreesOnLibrary(t *testing.T) {
 				if !cut && (kind == verify.Counterexample) != (e.Verdict == expect.Counterexample) {
 					t.Errorf("%v", kind)
 				}
-				q.Spec = failure.Spec{EOT: q.Spec.EOT, EFF: q.Spec.EFF, Crashes: q.Spec.Crashes} // without faults it is the same
+				q.Spec = failure.Spec{EOT: q.Spec.EOT, EFF: q.Spec.EFF, Crashes: q.Spec.Crashes} // enough for the failure-free run
 				if diff := compareFacts(t, q, nil); diff != "" {
 					t.Error(diff)
 				}

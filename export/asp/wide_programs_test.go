@@ -6,8 +6,8 @@ import (
 	"molly/failure"
 )
 
-// Small programs for what random ones reach seldom, where more may happen than losses and crashes.
-// In each, all scenarios of two nodes are compared, with all that holds in them.
+// oddWidePrograms covers rare cases of faults other than losses and crashes. The test compares all
+// facts of all scenarios on two nodes.
 var oddWidePrograms = []struct {
 	name string
 	spec failure.Spec

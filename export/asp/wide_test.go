@@ -18,7 +18,7 @@ import (
 	"molly/verify"
 )
 
-// factsOf lists what holds in a run, as atoms.
+// factsOf lists the tuples of a run as atoms.
 func factsOf(q Question, run *naive.Result) map[string]bool {
 	facts := map[string]bool{}
 	for _, tuple := range run.Tuples {
@@ -31,7 +31,7 @@ func factsOf(q Question, run *naive.Result) map[string]bool {
 	return facts
 }
 
-// everything asks for all scenarios, with all that holds in each.
+// everything returns a program whose models are all scenarios, each with its tuples.
 func (q Question) everything() string {
 	text, _, _ := strings.Cut(q.Text(), "\n% the invariant is violated\n")
 	var b strings.Builder
@@ -49,7 +49,7 @@ func (q Question) everything() string {
 	return b.String()
 }
 
-// models asks clingo for all models: for each scenario, which other atoms are shown.
+// models runs clingo and maps each model's scenario to its other atoms.
 func models(t *testing.T, program string) map[string]map[string]bool {
 	t.Helper()
 	all := map[string]map[string]bool{}
@@ -79,11 +79,10 @@ func models(t *testing.T, program string) map[string]map[string]bool {
 	return all
 }
 
-// wideTally counts what was compared.
 type wideTally struct{ scenarios, violating, minimal, broken, holding, refused int }
 
-// compare holds all scenarios, all that holds in each, and those that violate the invariant
-// against the runs of the reference evaluator.
+// compare checks clingo's scenarios, their tuples and the violating scenarios against the reference
+// evaluator.
 func (tally *wideTally) compare(t *testing.T, q Question) string {
 	t.Helper()
 	q.Spec.Inputs = q.Program.Choices()
@@ -148,8 +147,8 @@ func names(list []failure.Scenario) []string {
 	return out
 }
 
-// search holds the search against all scenarios that violate: its verdict, the
-// counterexample that it reports first, and all minimal ones.
+// search checks the search's verdict, first counterexample and minimal counterexamples against the
+// list of violating scenarios.
 func (tally *wideTally) search(t *testing.T, q Question, violating []failure.Scenario) string {
 	t.Helper()
 	o := verify.Options{Spec: q.Spec, Nodes: q.Nodes, All: true}
@@ -189,9 +188,9 @@ func (tally *wideTally) random(t *testing.T, q Question) (diff string, refused b
 	return tally.compare(t, q), false
 }
 
-// Clingo agrees with the reference evaluator and the search on all scenarios of random programs
-// under random specifications of everything that may go wrong: which there are, what holds in each,
-// which of them violate, which are minimal, and which one is reported first.
+// On random programs under all fault kinds, clingo agrees with the reference evaluator and the
+// search. The test compares the admissible scenarios, their tuples, and the violating, minimal and
+// first reported ones.
 func TestAgreesWide(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {
@@ -205,7 +204,7 @@ func TestAgreesWide(t *testing.T) {
 		task.Source = narrow(task.Source)
 		q := Question{Program: parse(t, task.Source), Nodes: task.Nodes, Spec: task.Spec, FailureFree: r.IntN(6) == 0}
 		if r.IntN(8) == 0 && len(q.Nodes) > 1 && q.Spec.CheckNames(q.Nodes[1:]) == nil {
-			q.Nodes = q.Nodes[1:] // some places are no nodes
+			q.Nodes = q.Nodes[1:] // some locations are not nodes
 			q.Spec.Crashes = min(q.Spec.Crashes, len(q.Nodes))
 			q.Spec.Restarts = min(q.Spec.Restarts, q.Spec.Crashes)
 		}

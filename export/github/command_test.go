@@ -9,7 +9,7 @@ import (
 	"molly/export/github"
 )
 
-// A finding is one line, whatever it says, and can be read back as GitHub reads it.
+// Each finding is a single line, escaped as GitHub requires.
 func TestCommands(t *testing.T) {
 	at := datalog.Position{File: "a,b:c.ded", Line: 3, Column: 7}
 	for _, c := range []struct {

@@ -15,7 +15,7 @@ import (
 	"molly/failure"
 )
 
-// keywords are those of each language, by its reference.
+// keywords lists the keywords in each language's reference.
 var keywords = map[string]string{
 	"Python 3.14": `False None True and as assert async await break class continue def del elif else except finally for from
 		global if import in is lambda nonlocal not or pass raise return try while with yield`,
@@ -27,10 +27,10 @@ var keywords = map[string]string{
 		with yield let static implements interface package private protected public async of get set`,
 }
 
-// No name of a trace in ITF is a keyword of a language whose libraries make fields of names,
-// whatever the relations are called; and no two are the same.
+// ITF libraries turn names into fields, so a trace's names must be distinct and must not be
+// keywords of those languages.
 func TestITFNames(t *testing.T) {
-	contextual := []string{"of", "get", "set"} // which may be names everywhere
+	contextual := []string{"of", "get", "set"} // valid as names everywhere
 	var all []string
 	for _, words := range keywords {
 		for _, w := range strings.Fields(words) {
@@ -114,7 +114,7 @@ func TestITFNames(t *testing.T) {
 	}
 }
 
-// A message has the times at which it arrives, and a node that is down is so, where that may be.
+// A trace includes arrival times and down nodes if the failure model makes them relevant.
 func TestITFOfAsynchrony(t *testing.T) {
 	p, found := dedalus.ParseString("late.ded", `down("a", "b")@1; got(M)@async :- down(N, M);`)
 	if found.HasErrors() {

@@ -27,8 +27,8 @@ import (
 // odd has names that JSON and DOT have to quote.
 const odd = "// molly: eot=3 eff=2\np(\"a\\\"<&\\\\\", \"\")@1; p(\"é→\", \"a\\\"<&\\\\\")@1;\ngot(M, X)@async :- p(X, M), M != \"\";\npre(X, Y) :- p(X, Y);\npost(X, Y) :- got(Y, X);\n"
 
-// The folder has the runs, and lineages in which every goal follows from facts: on the library, on
-// random programs, whose tuples hold each other up, too.
+// The directory has the runs, and lineage graphs that derive every goal from facts. The test uses
+// bundled protocols and random programs, including ones with cyclic derivations.
 func TestFill(t *testing.T) {
 	seen, goals := 0, 0
 	check := func(i int, name string, p *datalog.Program, o verify.Options) {
@@ -86,7 +86,7 @@ func TestFill(t *testing.T) {
 	}
 }
 
-// load reads a program that has its specification in a directive.
+// load reads a program and the failure model of its directive.
 func load(t *testing.T, from dedalus.Loader, file string) (*datalog.Program, verify.Options) {
 	t.Helper()
 	p, found := from.Load(file)
@@ -100,7 +100,7 @@ func load(t *testing.T, from dedalus.Loader, file string) (*datalog.Program, ver
 	return p.Datalog(), verify.Options{Spec: s.Spec, Nodes: s.Nodes}
 }
 
-// fill searches, and writes the folder. It reports false where the program overflows.
+// fill runs a search and writes the directory. It reports false if the program overflows.
 func fill(t *testing.T, folder string, p *datalog.Program, o verify.Options) bool {
 	t.Helper()
 	log := &sample.Log{Strategy: o.Strategy, Limit: 3}
@@ -148,8 +148,8 @@ func decode(t *testing.T, file string, to any) {
 	}
 }
 
-// checkDerivation checks that edges go between goals and rules, never in a circle, that each
-// goal is a tuple of the run, and that the last tuples of the relation are all there.
+// checkDerivation checks that the graph is acyclic and alternates between goals and rules, that
+// each goal is a tuple of the run, and that it has all final tuples of the relation.
 func checkDerivation(t *testing.T, what string, p Provenance, x Run, relation string) {
 	t.Helper()
 	number := map[string]int{}
@@ -194,10 +194,10 @@ func checkDerivation(t *testing.T, what string, p Provenance, x Run, relation st
 	}
 }
 
-// graphviz asks Graphviz, where it is installed, whether it can read a file.
+// graphviz checks that Graphviz, if installed, can read a file.
 func graphviz(t *testing.T, file string, i int) {
 	if i%8 != 0 {
-		return // it takes its time
+		return // Graphviz is slow, so check only a sample
 	}
 	if _, err := exec.LookPath("dot"); err != nil {
 		return

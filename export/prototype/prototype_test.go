@@ -10,7 +10,7 @@ import (
 	"molly/viz/scene"
 )
 
-// The folder is known by its files: runs.json, and nothing that is not of it.
+// An output directory is recognized by having runs.json and no unrelated files.
 func TestIsFolder(t *testing.T) {
 	for _, c := range []struct {
 		names []string
@@ -25,8 +25,6 @@ func TestIsFolder(t *testing.T) {
 	}
 }
 
-// A run as a graph: nodes at times, dashed from a crash on, and messages, those that are lost
-// to places of their own.
 func TestProcessIDsDoNotEndInATime(t *testing.T) {
 	for name, want := range map[string]string{"n1": "proc_n1", "1": "proc__x31", "n_1": "proc_n_x5f1"} {
 		if got := process(name); got != want {
@@ -35,6 +33,8 @@ func TestProcessIDsDoNotEndInATime(t *testing.T) {
 	}
 }
 
+// The diagram has a vertex per node and time, dashed after a crash. A lost message ends at a
+// separate vertex.
 func TestSpaceTime(t *testing.T) {
 	r := Run{
 		FailureSpec: FailureSpec{EOT: 3, Nodes: []string{"a", `b"`}, Crashes: []Crash{{Node: "a", Time: 2}}},
@@ -74,7 +74,7 @@ func TestSpaceTime(t *testing.T) {
 	}
 }
 
-// A folder has the files of each run, runs.json with their numbers, and is known again.
+// The writer creates each run's files and runs.json, and recognizes the directory later.
 func TestWriter(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "out")
 	for range 2 { // the second replaces the first

@@ -20,7 +20,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the expected output in testdata")
 
-// written is a log as a text, which is one of SARIF 2.1.0.
+// written serializes a log and validates it against the SARIF 2.1.0 schema.
 func written(t *testing.T, s *sarifschema.Schema, l sarif.Log) string {
 	t.Helper()
 	var text bytes.Buffer
@@ -42,8 +42,7 @@ func schema(t *testing.T) *sarifschema.Schema {
 	return s
 }
 
-// A log has everything that a finding says: its place, further places, edits, and the steps of a
-// counterexample.
+// A log includes each finding's position, related positions, edits and counterexample steps.
 func TestLog(t *testing.T) {
 	const text = `// molly: eot=4 eff=2 crashes=1 nodes=a,b
 ask("a", "b")@1;
@@ -100,7 +99,7 @@ post(M, N) :- got(M, N);
 	}
 }
 
-// What the tool says of its end is in the log, without any result, too.
+// A log records how the tool exited, even if it has no results.
 func TestEnding(t *testing.T) {
 	s := schema(t)
 	for _, c := range []struct {
@@ -117,7 +116,7 @@ func TestEnding(t *testing.T) {
 	}
 }
 
-// A name of a file is an address, whatever is in it.
+// Every file name becomes a valid URI.
 func TestAddresses(t *testing.T) {
 	s := schema(t)
 	for name, want := range map[string]string{
@@ -133,8 +132,7 @@ func TestAddresses(t *testing.T) {
 	}
 }
 
-// Whatever is found, the log is valid, and each result has a fingerprint of its own, which is the
-// same when all lines have moved.
+// Random findings give a valid log with unique fingerprints, which do not change if all lines shift.
 func TestFingerprints(t *testing.T) {
 	s := schema(t)
 	for seed := range uint64(40) {

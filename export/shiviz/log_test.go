@@ -18,8 +18,7 @@ import (
 	"molly/internal/dev/randprog"
 )
 
-// In a log for ShiViz, one event comes before another by the vector clocks exactly if there
-// is a way of messages and local steps from it to the other.
+// The vector clocks order two events exactly if a path of messages and local steps connects them.
 func TestShiVizClocks(t *testing.T) {
 	parser := regexp.MustCompile(strings.ReplaceAll(shiviz.Parser, "(?<", "(?P<"))
 	r := rand.New(rand.NewPCG(8, 8))
@@ -31,7 +30,7 @@ func TestShiVizClocks(t *testing.T) {
 			t.Fatal(err)
 		}
 		scenario := randprog.Scenario(r, task.Spec, task.Nodes)
-		if i%2 == 1 { // some of what is late, comes twice, or meets a node that is down
+		if i%2 == 1 { // add delays, duplicates and outages
 			task.Spec = failure.Spec{EOT: task.Spec.EOT, EFF: min(3, task.Spec.EOT), Delay: 2, Twice: true, Crashes: 1, Restarts: 1}
 			scenario = failure.NewSampler(task.Spec, task.Nodes, uint64(i)).Draw()
 		}
@@ -73,7 +72,7 @@ func TestShiVizClocks(t *testing.T) {
 			clocks[event{host, time}] = clock
 		}
 		messages := run.Messages()
-		// What is known about others, by following the messages.
+		// Compute the expected clocks by following the messages.
 		known := map[event]map[string]int{}
 		for time := 0; time <= task.Spec.EOT; time++ {
 			for _, n := range task.Nodes {

@@ -26,8 +26,7 @@ import (
 
 var programs = flag.Int("programs", volume.Of(30, 120), "how many random programs of each kind to compare")
 
-// The text is Soufflé's. Where Soufflé is not installed, clingo reads it in translation,
-// so that what the rules mean is tested all the same.
+// If Soufflé is not installed, these tests translate the exported program and run it with clingo.
 
 func parse(t *testing.T, src string) *datalog.Program {
 	t.Helper()
@@ -50,7 +49,7 @@ var (
 	output   = regexp.MustCompile(`^\.output (\w+)$`)
 )
 
-// translated writes a program for Soufflé as one for clingo.
+// translated converts a Soufflé program to clingo's syntax.
 func translated(text string, shown map[string]int) string {
 	var b strings.Builder
 	for line := range strings.Lines(text) {
@@ -77,7 +76,7 @@ func translated(text string, shown map[string]int) string {
 	return b.String()
 }
 
-// wanted lists what the reference derives, as atoms.
+// wanted lists the reference evaluator's tuples as atoms.
 func wanted(x Execution, run *naive.Result) []string {
 	var list []string
 	for _, tuple := range run.Tuples {
@@ -94,7 +93,7 @@ func wanted(x Execution, run *naive.Result) []string {
 	return list
 }
 
-// compare holds what an engine derives from the text against the reference.
+// compare checks the tuples of the exported program against the reference.
 func compare(t *testing.T, x Execution) string {
 	t.Helper()
 	run, err := naive.Run(x.Program, x.Nodes, x.Spec, x.Scenario)
@@ -122,7 +121,7 @@ func compare(t *testing.T, x Execution) string {
 	return ""
 }
 
-// derived asks Soufflé, or else clingo.
+// derived runs Soufflé, or clingo if Soufflé is missing.
 func derived(t *testing.T, x Execution, text string) []string {
 	tier.Slow(t, "runs Soufflé or clingo")
 	if path, err := exec.LookPath("souffle"); err == nil {
@@ -178,10 +177,10 @@ func bySouffle(t *testing.T, path string, x Execution, text string) []string {
 	return list
 }
 
-// What the text derives is what the reference derives, on random programs.
+// Exported random programs derive the same tuples as the reference.
 func TestAgreesOnRandomPrograms(t *testing.T) { agrees(t, randprog.Options{NoOverflow: true}, 700) }
 
-// The same where messages may be late or come twice, nodes are down, and inputs are open.
+// The export also agrees under delays, duplicates, outages and inputs.
 func TestAgreesWide(t *testing.T) {
 	agrees(t, randprog.Options{NoOverflow: true, Wide: true}, 1_000_000)
 }
@@ -211,7 +210,7 @@ func agrees(t *testing.T, o randprog.Options, limit int64) {
 	}
 }
 
-// Small programs for what random ones reach seldom.
+// These programs cover cases that random ones rarely reach.
 func TestOddPrograms(t *testing.T) {
 	for _, c := range []struct{ name, src string }{
 		{"names", `
@@ -246,7 +245,7 @@ func TestOddPrograms(t *testing.T) {
 	}
 }
 
-// The same where messages are late or come twice and nodes are down.
+// These programs cover rare cases of delays, duplicates and outages.
 func TestOddWidePrograms(t *testing.T) {
 	for _, c := range []struct{ name, src string }{
 		{"what is kept, and where rules run", `

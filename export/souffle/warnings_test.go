@@ -19,8 +19,8 @@ var (
 	name      = regexp.MustCompile(`\w+`)
 )
 
-// warnings is what Soufflé 2 would warn of: relations without rules and facts, variables that
-// a clause has once, and variables with an underscore that it has more than once.
+// warnings predicts the warnings of Soufflé 2: relations without rules or facts, variables that
+// occur once in a clause, and underscore variables that occur more than once.
 func warnings(text string) (list []string) {
 	concluded := map[string]bool{}
 	for line := range strings.Lines(text) {
@@ -63,7 +63,7 @@ func TestWarnings(t *testing.T) {
 	}
 }
 
-// Soufflé has nothing to warn of, with faults and without.
+// The export causes no Soufflé warnings, with or without faults.
 func TestNoWarnings(t *testing.T) {
 	clauses, hidden := 0, 0
 	check := func(x Execution) {

@@ -10,8 +10,7 @@ import (
 	"molly/verify"
 )
 
-// What executions show is rendered as the checks render theirs, with hints about the nodes where
-// nothing names them.
+// Run-time diagnostics are rendered like static ones, with a hint if the nodes were inferred.
 func TestDiagnostics(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}

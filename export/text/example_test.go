@@ -9,7 +9,7 @@ import (
 	"molly/export/text"
 )
 
-// A test that finds a counterexample can show it in words, with the command line that runs it.
+// A test can print a counterexample together with the command that reproduces it.
 func ExampleVerdict() {
 	ctx := context.Background()
 	p, err := molly.Load(ctx, "delivery/simple")

@@ -8,7 +8,7 @@ import (
 	"molly/export/text"
 )
 
-// What is wrong with a setting is said with what to write instead.
+// A setting error suggests a fix.
 func TestSettingError(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {

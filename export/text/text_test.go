@@ -29,13 +29,13 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// golden gathers texts, and holds them against a file of testdata.
+// golden collects output and compares it with a file in testdata.
 type golden struct {
 	*testing.T
 	bytes.Buffer
 }
 
-// title begins a text.
+// title starts a section of the output.
 func (g *golden) title(format string, args ...any) {
 	if g.Len() > 0 {
 		g.WriteByte('\n')
@@ -43,7 +43,7 @@ func (g *golden) title(format string, args ...any) {
 	fmt.Fprintf(g, "$ "+format+"\n----\n", args...)
 }
 
-// do fails where there is an error.
+// do fails the test on an error.
 func (g *golden) do(err error) {
 	g.Helper()
 	if err != nil {
@@ -51,7 +51,7 @@ func (g *golden) do(err error) {
 	}
 }
 
-// compare ends the test. The file begins with why it exists.
+// compare checks the output against the golden file, whose first line states its purpose.
 func (g *golden) compare(name, why string) {
 	g.Helper()
 	file := filepath.Join("testdata", name+".golden")
@@ -66,7 +66,7 @@ func (g *golden) compare(name, why string) {
 	}
 }
 
-// shipped is a protocol of the library under a specification.
+// shipped returns a bundled protocol under a failure model.
 func (g *golden) shipped(name string, spec failure.Spec, nodes ...string) text.Subject {
 	g.Helper()
 	p, found := dedalus.Loader{Library: protocols.Library()}.Load(name)
@@ -79,7 +79,7 @@ func (g *golden) shipped(name string, spec failure.Spec, nodes ...string) text.S
 	return text.Subject{Files: []string{name}, Program: p.Datalog(), Spec: spec, Nodes: nodes}
 }
 
-// written is a program of the test under a specification.
+// written returns an inline program under a failure model.
 func (g *golden) written(source string, spec failure.Spec, nodes ...string) text.Subject {
 	g.Helper()
 	p, found := dedalus.ParseString("test.ded", source)
@@ -89,7 +89,7 @@ func (g *golden) written(source string, spec failure.Spec, nodes ...string) text
 	return text.Subject{Files: []string{"test.ded"}, Program: p.Datalog(), Spec: spec, Nodes: nodes}
 }
 
-// verdict searches, and writes what was found; what a run explains only where it is asked for.
+// verdict runs a search and prints its verdict, with an explanation if explain is set.
 func (g *golden) verdict(s text.Subject, o verify.Options, explain, strict bool) {
 	g.Helper()
 	o.Spec, o.Nodes, o.Outcomes = s.Spec, s.Nodes, s.Outcomes
@@ -115,7 +115,7 @@ func (g *golden) verdict(s text.Subject, o verify.Options, explain, strict bool)
 	g.do(text.Verdict(g, text.Style{}, s, found, why))
 }
 
-// reason runs a scenario, and finds one reason for what it violates.
+// reason runs a scenario and finds one reason for its violation.
 func (g *golden) reason(s text.Subject, faults failure.Scenario) (*eval.Run, *provenance.Graph) {
 	g.Helper()
 	w, x := g.execute(s, faults)
@@ -136,7 +136,7 @@ func (g *golden) execute(s text.Subject, faults failure.Scenario) (*verify.World
 	return w, x
 }
 
-// onlyCrashes owes an alarm for each crash, and nothing else.
+// onlyCrashes has a precondition that holds only if a node crashes.
 const onlyCrashes = `watch("a", "b")@1;
 watch(N, M)@next :- watch(N, M);
 alarm(N, M) :- watch(N, M), crash(N, M, _);
@@ -144,7 +144,7 @@ pre(M) :- alarm(_, M);
 post(M) :- alarm("a", M);
 `
 
-// alone violates its invariant without faults: it gets another number than it owes.
+// alone violates its invariant without faults, because post has a different number than pre.
 const alone = `n("a", 1)@1;
 n(N, X + 1)@next :- n(N, X), X < 3;
 n(N, X)@next :- n(N, X), X == 3;
@@ -152,7 +152,6 @@ pre("a", 2) :- n("a", _);
 post(N, X) :- n(N, X);
 `
 
-// Each kind of verdict has its text.
 func TestVerdicts(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}
@@ -184,7 +183,7 @@ func TestVerdicts(t *testing.T) {
 	g.compare("verdict", "The text of each kind of verdict: text.Verdict.")
 }
 
-// All counterexamples are listed, one by one, with what the list is worth.
+// Each counterexample is listed, along with whether the list is complete.
 func TestLists(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}
@@ -205,7 +204,7 @@ func TestLists(t *testing.T) {
 	g.compare("list", "Lists of counterexamples: text.Listed and text.ListEnd.")
 }
 
-// A run is shown by tables, or by what changes; with all relations and times, or some.
+// A run is printed as tables or as changes, optionally filtered by relation and time.
 func TestRuns(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}
@@ -258,7 +257,7 @@ func TestRuns(t *testing.T) {
 	g.compare("run", "Runs for people: text.Run.")
 }
 
-// relays sends what it knows at each time.
+// relays sends its log in every round.
 const relays = `peer("a", "b")@1;
 peer(N, M)@next :- peer(N, M);
 bcast("a", "x")@1;
@@ -271,7 +270,7 @@ pre(P) :- log("a", P);
 post(P) :- log("b", P), seen("b", P);
 `
 
-// recovering makes the log of a program stable, and leaves a second payload open.
+// recovering makes a program's log stable and adds a second payload as an input.
 func recovering(p *datalog.Program) *datalog.Program {
 	q := *p
 	for i, r := range q.Relations {
@@ -285,7 +284,7 @@ func recovering(p *datalog.Program) *datalog.Program {
 	return &q
 }
 
-// An explanation is all, or in short with a summary.
+// An explanation is printed in full, or briefly with a summary.
 func TestExplanations(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}
@@ -311,7 +310,7 @@ func TestExplanations(t *testing.T) {
 	g.compare("explain", "Explanations of violations in about 40 lines: text.Explanation.")
 }
 
-// Candidates, roles, and how many scenarios violate the invariant.
+// This test covers the output of candidates, roles and counts of violating scenarios.
 func TestHazardAndCount(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}
@@ -336,7 +335,7 @@ func TestHazardAndCount(t *testing.T) {
 	g.compare("hazard", "What the failure-free run suggests, and how many scenarios violate the invariant: text.Hazard, text.Count, text.Curve.")
 }
 
-// A sweep is written part by part.
+// A sweep is printed incrementally.
 func TestSweeps(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}
@@ -359,7 +358,7 @@ func TestSweeps(t *testing.T) {
 	g.compare("sweep", "Sweeps: text.SweepTitle to text.SweepEnd.")
 }
 
-// What came of expectations is said file by file, then in all.
+// Test results are printed per file, followed by the totals.
 func TestTests(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}
@@ -389,7 +388,7 @@ func TestTests(t *testing.T) {
 	g.compare("test", "What came of expectations: text.Tested and text.Tests.")
 }
 
-// Certificates, checks and lists of protocols.
+// This test covers the output of certificates, checks and protocol lists.
 func TestOthers(t *testing.T) {
 	t.Parallel()
 	g := &golden{T: t}
@@ -433,7 +432,7 @@ func (f *full) Write([]byte) (int, error) {
 	return 0, io.ErrShortWrite
 }
 
-// Words of a command line are quoted where a shell would read them otherwise.
+// Command-line arguments are quoted if the shell requires it.
 func TestCommands(t *testing.T) {
 	s := text.Subject{Files: []string{"-x.ded", "it's.ded", "-"}, Include: []string{"a b"}, Spec: failure.Spec{EOT: 4, EFF: 2, Crashes: 1}, Nodes: []string{"a", "b:c"}, Outcomes: verify.FailureFree}
 	faults := failure.NewScenario(failure.Omit("a", "b:c", 1), failure.CrashAt("a", 2))

@@ -10,7 +10,7 @@ import (
 	"molly/export/wire"
 )
 
-// What version prints, by what the go command has written into the program.
+// The version text is derived from the binary's build information.
 func TestVersion(t *testing.T) {
 	commit := []debug.BuildSetting{
 		{Key: "-buildmode", Value: "exe"}, {Key: "vcs", Value: "git"}, {Key: "vcs.revision", Value: "c0398631"},

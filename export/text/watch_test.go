@@ -9,7 +9,7 @@ import (
 	"molly/verify"
 )
 
-// What has changed between two saves is said in a few lines.
+// Watch mode summarizes the changes between two saves.
 func TestSince(t *testing.T) {
 	spec := failure.Spec{EOT: 6, EFF: 4}
 	certified := &verify.Verdict{Kind: verify.Certified, Spec: spec}

@@ -10,7 +10,7 @@ import (
 	"molly/verify/expect"
 )
 
-// A baseline is read as it was written; what is none says so.
+// A baseline survives writing and reading, and invalid input is rejected.
 func TestBaseline(t *testing.T) {
 	b := expect.Baseline{
 		{File: "a.ded", Name: "⟨4,2,0⟩", Program: "sha256:00", Verdict: expect.Certified, Certificate: "sha256:c0ffee"},

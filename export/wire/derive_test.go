@@ -22,11 +22,11 @@ import (
 
 var update = flag.Bool("update", false, "rewrite schema.json, and the tables in docs/json.md")
 
-// schema is a JSON Schema, as far as the types need it.
+// schema is the subset of JSON Schema that the types need.
 type schema struct {
 	Description string      `json:"description,omitempty"`
 	Ref         string      `json:"$ref,omitempty"`
-	Type        any         `json:"type,omitempty"` // a word, or several
+	Type        any         `json:"type,omitempty"` // a string or a list of strings
 	Const       any         `json:"const,omitempty"`
 	Enum        []string    `json:"enum,omitempty"`
 	Minimum     *int        `json:"minimum,omitempty"`
@@ -66,7 +66,7 @@ type derivation struct {
 	sources map[string]*source      // by package path
 }
 
-// source is what the files of a package say.
+// source holds the comments and constants of a package.
 type source struct {
 	types     map[string]string   // the comment of each type
 	fields    map[string]string   // the comment of each Type.Field
@@ -120,7 +120,7 @@ func (d *derivation) of(t reflect.Type) *schema {
 	return nil
 }
 
-// define makes a definition for a type with a name, once, and refers to it.
+// define adds the definition of a named type if it is new, and returns a reference to it.
 func (d *derivation) define(t reflect.Type, make func() *schema) *schema {
 	name := t.Name()
 	if known, there := d.types[name]; there && known != t {
@@ -177,7 +177,7 @@ func (d *derivation) fields(t reflect.Type, s *schema) {
 	}
 }
 
-// words are all that a type can say: the names of its values, or its constants.
+// words lists the JSON strings of an enumeration: the names of its values, or its constants.
 func (d *derivation) words(t reflect.Type) (list []string) {
 	say := func(v reflect.Value) string {
 		text, err := json.Marshal(v.Interface())
@@ -295,7 +295,7 @@ func derive(t *testing.T) *derivation {
 	return d
 }
 
-// The embedded schema is the one of the types.
+// The embedded schema matches the Go types.
 func TestSchema(t *testing.T) {
 	d := derive(t)
 	text, err := json.MarshalIndent(d.defs, "", "  ")

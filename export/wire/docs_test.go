@@ -10,14 +10,14 @@ import (
 	"testing"
 )
 
-// tables are the places of docs/json.md that the schema fills: those of a command, or of what
-// several commands have in common.
+// tables matches the generated sections of docs/json.md, which describe one command or the shared
+// definitions.
 var tables = regexp.MustCompile(`(?s)<!-- keys: (\S+) -->\n.*?<!-- end -->`)
 
 // docsPage is the page that describes the documents.
 const docsPage = "../../docs/json.md"
 
-// The tables in docs/json.md are those of the types.
+// The tables in docs/json.md match the Go types.
 func TestDocs(t *testing.T) {
 	page, err := os.ReadFile(docsPage)
 	if err != nil {
@@ -45,10 +45,10 @@ func TestDocs(t *testing.T) {
 	}
 }
 
-// sections are the tables of each command, and of what several have in common.
+// sections returns the tables of each command and of the shared definitions.
 func (d *derivation) sections() map[string]string {
-	users := map[string][]string{} // of each definition: the commands
-	order := map[string][]string{} // of each command: the definitions
+	users := map[string][]string{} // the commands that use each definition
+	order := map[string][]string{} // the definitions of each command
 	for _, doc := range documents {
 		if doc.command == "merge" {
 			continue // it prints the documents of other commands
@@ -84,7 +84,7 @@ func (d *derivation) sections() map[string]string {
 	return text
 }
 
-// embedded lists the definitions that a definition has the keys of.
+// embedded lists the definitions that a definition embeds.
 func (d *derivation) embedded(name string) (list []string) {
 	t := d.types[name]
 	if t.Kind() != reflect.Struct || d.defs[name].Properties == nil {
@@ -130,7 +130,7 @@ func (d *derivation) table(name string) string {
 		return text
 	}
 	text += "| key | value | |\n|---|---|---|\n"
-	shown := map[string]bool{} // with another definition
+	shown := map[string]bool{} // keys that another definition documents
 	for _, inner := range d.embedded(name) {
 		text += fmt.Sprintf("| … | | the keys of %s |\n", inner)
 		for _, key := range d.defs[inner].Properties.names {
@@ -151,7 +151,7 @@ func (d *derivation) table(name string) string {
 	return text + "\n"
 }
 
-// words says what a value is.
+// words describes the type of a value.
 func (s *schema) words() string {
 	name, isRef := strings.CutPrefix(s.Ref, prefix)
 	switch {

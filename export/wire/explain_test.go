@@ -37,7 +37,7 @@ func graph(t *testing.T, source, goal string, spec failure.Spec, s failure.Scena
 	return wire.NewGraph(why)
 }
 
-// A message that was lost says who sent it to whom, and which fault took it.
+// A lost message records its sender, its receiver and the fault that dropped it.
 func TestLost(t *testing.T) {
 	g := graph(t, `to("a", "b")@1; got(M)@async :- to(N, M);`, `got("b")`, failure.Spec{EOT: 2, EFF: 2},
 		failure.NewScenario(failure.Omit("a", "b", 1)), "a", "b")
@@ -55,7 +55,7 @@ func TestLost(t *testing.T) {
 	}
 }
 
-// Steps have their rule with the values of its variables, and facts, but nothing else, a place.
+// A step has its rule and variable bindings. Only given facts have a source position.
 func TestSteps(t *testing.T) {
 	g := graph(t, "p(\"a\", 7)@1;\nr(N) :- p(N, X);", `r("a")`, failure.Spec{EOT: 1}, nil, "a")
 	kinds := map[provenance.Kind]int{}

@@ -9,7 +9,7 @@ import (
 	"molly/export/wire"
 )
 
-// endless is a document that is never written.
+// endless is a document whose encoding blocks.
 type endless struct{ never chan struct{} }
 
 func (e endless) MarshalJSON() ([]byte, error) {
@@ -17,7 +17,7 @@ func (e endless) MarshalJSON() ([]byte, error) {
 	return nil, errors.New("never")
 }
 
-// A document that takes too long ends with the context, and nothing of it is written.
+// Cancellation stops a slow encoding without writing partial output.
 func TestEncodeUntil(t *testing.T) {
 	var out strings.Builder
 	if err := wire.EncodeUntil(t.Context(), &out, []int{1}); err != nil || out.String() != "[1]\n" {

@@ -10,8 +10,7 @@ import (
 
 type bareSolver struct{ solver.Solver }
 
-// A counter's outputs agree with counting, whatever the order in which inputs come
-// and outputs are asked for.
+// A counter is correct for any order of adding inputs and requesting outputs.
 func TestCounterCounts(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	for _, b := range []solver.Backend{solver.Gini, solver.Gophersat} {

@@ -11,9 +11,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// What is folded has the same value in every admissible scenario, and keeps the invariants
-// of fold: what folds to itself with other children has at least two, sorted, distinct, and
-// not complementary.
+// Folding preserves the value in every admissible scenario. A node that folds to itself with new
+// children has at least two, and they are sorted, distinct and not complementary.
 func TestFoldInvariants(t *testing.T) {
 	folded := 0
 	for seed := range uint64(volume.Of(80, 300)) {

@@ -14,8 +14,8 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// inExchangeOrder says how a scenario contradicts the documented order of two neighbours of
-// an exchangeable set, or nothing.
+// inExchangeOrder describes how a scenario violates the documented order of two adjacent symmetric
+// nodes, or returns "".
 func inExchangeOrder(sc failure.Scenario, spec failure.Spec, nodes []string, x, y string, first bool) string {
 	exchange := func(n string) string {
 		switch n {
@@ -60,9 +60,8 @@ func inExchangeOrder(sc failure.Scenario, spec failure.Spec, nodes []string, x, 
 	return ""
 }
 
-// Every answer to a question with exchangeable nodes keeps to the order that they have, and
-// each answer to the whole question has an image that does and is an answer, too. Here the
-// question knows all faults.
+// With symmetry breaking, every solution respects the node order, and every solution of the full
+// query has a symmetric image that is still a solution. The query encodes all faults.
 func TestExchangeOrder(t *testing.T) {
 	answers := 0
 	for seed := range uint64(volume.Tiered(30, 60, 160)) {
@@ -92,7 +91,7 @@ func TestExchangeOrder(t *testing.T) {
 		}
 		found := map[string]bool{}
 		for len(found) < 400 {
-			var literals []solver.Literal // of the model that the solver found, whatever its normal form
+			var literals []solver.Literal // the solver's model before normalization
 			if ok, err := q.Solve(context.Background()); err != nil {
 				t.Fatal(err)
 			} else if !ok {

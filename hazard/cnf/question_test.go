@@ -14,7 +14,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// strictSolver refuses the clauses that a Solver may break on.
+// strictSolver panics on clauses that a Solver need not support.
 type strictSolver struct{ solver.Solver }
 
 func (s strictSolver) Add(clause ...solver.Literal) {
@@ -28,8 +28,8 @@ func (s strictSolver) Add(clause ...solver.Literal) {
 	s.Solver.Add(clause...)
 }
 
-// A growing question has an answer, under each kind of assumption, exactly where one of all
-// admissible scenarios is one; and what it answers with is one of them.
+// Under each kind of assumption, an incremental query is satisfiable exactly if an admissible
+// scenario satisfies it, and it returns such a scenario.
 func TestQuestionAgreesWithEnumeration(t *testing.T) {
 	t.Run("classic", func(t *testing.T) {
 		questionAgrees(t, func(r *rand.Rand) (ground, spec failure.Spec) {
@@ -52,7 +52,7 @@ func TestQuestionAgreesWithEnumeration(t *testing.T) {
 
 func questionAgrees(t *testing.T, random func(*rand.Rand) (ground, spec failure.Spec)) {
 	ctx := context.Background()
-	kinds := map[string][2]int{} // how often there was none, and one
+	kinds := map[string][2]int{} // counts of unsatisfiable and satisfiable queries
 	for seed := range uint64(volume.Tiered(250, 500, 800)) {
 		r := rand.New(rand.NewPCG(seed, 71))
 		ground, spec := random(r)
@@ -118,7 +118,7 @@ func questionAgrees(t *testing.T, random func(*rand.Rand) (ground, spec failure.
 				if ok {
 					kind, assume = fmt.Sprintf("crash times of %d", most), []solver.Literal{reached}
 				}
-				if ok { // the circuits need not know all crashes that are admissible
+				if ok { // the circuit may omit some admissible crashes
 					if found, _ := q.Solve(ctx, assume...); found && q.Scenario().CrashTimes() < sum {
 						t.Fatalf("seed %d: the crash times of %v do not reach %d", seed, q.Scenario(), sum)
 					}
@@ -150,7 +150,7 @@ func questionAgrees(t *testing.T, random func(*rand.Rand) (ground, spec failure.
 	}
 }
 
-// All crashes are known to the circuit: then the largest sum of crash times is found exactly.
+// If the circuit has all crashes, the maximum sum of crash times is exact.
 func TestCrashTimes(t *testing.T) {
 	ctx := context.Background()
 	for seed := range uint64(60) {
@@ -187,7 +187,7 @@ func TestCrashTimes(t *testing.T) {
 	}
 }
 
-// What fails at no time, or at no node, of the run does not happen.
+// A fault with an unknown node or a time outside the run never occurs.
 func TestForeignFaults(t *testing.T) {
 	for _, f := range []failure.Fault{failure.Omit("z", "a", 1), failure.Omit("a", "z", 1), failure.Omit("a", "b", 0), failure.CrashAt("z", 1), failure.CrashAt("a", 0), failure.CrashAt("a", 4)} {
 		c := circuit.New()

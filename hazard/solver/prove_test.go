@@ -12,7 +12,7 @@ import (
 	"molly/verify/certify"
 )
 
-// A model satisfies the clauses; a proof is one, and nothing satisfies the clauses.
+// Each model satisfies the clauses. Each proof is valid, and its clauses are unsatisfiable.
 func TestProve(t *testing.T) {
 	models, proofs, long := 0, 0, 0
 	for seed := range uint64(3000) {
@@ -75,9 +75,9 @@ func TestProve(t *testing.T) {
 	}
 }
 
-// A context ends a question that takes long, and the next one is answered.
+// Cancellation stops a hard query, and the next query is still answered.
 func TestProveEnds(t *testing.T) {
-	const holes = 9 // pigeons are one more
+	const holes = 9 // with one more pigeon than holes
 	var clauses [][]int
 	in := func(pigeon, hole int) int { return pigeon*holes + hole + 1 }
 	for p := range holes + 1 {

@@ -9,9 +9,9 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// A solver is right for any sequence of clauses and questions, also when what it knows
-// has turned out unsatisfiable under assumptions. gini forgets such a conflict: with
-// clauses added after it, it would end the process on a model that is none.
+// Each solver is correct for any sequence of clauses and queries, even if a query with assumptions
+// finds the clauses unsatisfiable. gini forgets such a conflict, and after more clauses would exit
+// the process on an invalid model.
 func TestSolversAgainstBruteForce(t *testing.T) {
 	sequences := volume.Of(500, 1500)
 	beyond := 0
@@ -118,7 +118,7 @@ func TestBackendNames(t *testing.T) {
 	}
 }
 
-// Under a context that has ended nothing is found, and the next question is answered.
+// A canceled query finds nothing, and the next query is still answered.
 func TestEndedContext(t *testing.T) {
 	for _, b := range []Backend{Gini, Gophersat, CDCL} {
 		s := New(b)
@@ -134,9 +134,9 @@ func TestEndedContext(t *testing.T) {
 	}
 }
 
-// A context that ends while gini works on a hard question ends it.
+// Cancellation interrupts gini during a hard query.
 func TestContextEndsGini(t *testing.T) {
-	const holes = 9 // pigeons are one more
+	const holes = 9 // with one more pigeon than holes
 	s := New(Gini)
 	var in [holes + 1][holes]Literal
 	for p := range in {

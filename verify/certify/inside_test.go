@@ -21,7 +21,7 @@ func parsed(t *testing.T, src string) *dedalus.Program {
 	return p
 }
 
-// Names stand in a certificate as they are.
+// A certificate does not HTML-escape names.
 func TestNamesStandAsTheyAre(t *testing.T) {
 	c := &Certificate{
 		Question:  Question{Nodes: []string{"<a>", "b&c"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes},
@@ -48,8 +48,7 @@ func TestDiffer(t *testing.T) {
 	}
 }
 
-// A question with more faults than can be listed is too large before anything runs: losses
-// and crashes count.
+// A problem with too many possible losses and crashes is rejected before evaluation.
 func TestFaultsTooMany(t *testing.T) {
 	nodes := make([]string, 100)
 	for i := range nodes {
@@ -74,7 +73,7 @@ func TestFaultsTooMany(t *testing.T) {
 	}
 }
 
-// A loop of facts that are none is named by its number.
+// The error for a loop of unknown facts includes the loop's number.
 func TestLoopsAreNumbered(t *testing.T) {
 	p := parsed(t, `p("a")@1; pre(N) :- p(N); post(N) :- p(N);`)
 	q := Question{Program: Digest(p), Nodes: []string{"a"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes}
@@ -90,7 +89,7 @@ func TestLoopsAreNumbered(t *testing.T) {
 	}
 }
 
-// A sum that does not fit has no row.
+// A sum that overflows has no row.
 func TestNoRowOfOverflow(t *testing.T) {
 	p := parsed(t, `to("a", "b")@1; w("a", 4611686018427387904)@1; w("b", 4611686018427387905)@1; got(M, X)@async :- w(N, X), to(N, M); got(N, X) :- w(N, X);
 got(N, X)@next :- got(N, X);
@@ -117,8 +116,7 @@ pre(N) :- w(N, _); post(N) :- tot(N, _); post(N) :- w(N, _);`)
 	}
 }
 
-// A line of a proof has its literals as numbers, a space after each, no variable twice, and
-// a 0 at its end.
+// A proof line lists literals of distinct variables, each followed by a space, and ends in 0.
 func TestSteps(t *testing.T) {
 	for line, want := range map[string]string{
 		"0\n": "[]", "1 0\n": "[1]", "1 -2 3 0\n": "[1 -2 3]", "d 3 -1 0\n": "deletes [3 -1]", "-2147483647 0\n": "[-2147483647]",
@@ -139,7 +137,7 @@ func TestSteps(t *testing.T) {
 	}
 }
 
-// A line of a proof that is not written as one is named by its number.
+// The error for a malformed proof line includes its line number.
 func TestLinesOfProofs(t *testing.T) {
 	c := &Certificate{
 		Question:  Question{Nodes: []string{"a"}, Spec: failure.Spec{EOT: 1}, Outcomes: AllOutcomes},

@@ -11,7 +11,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// given is what the clauses say of some faults, each of which is there or not.
+// given loads the clauses with each fault variable fixed to its value in a scenario.
 func given(e *Plain, s failure.Scenario) *refutation {
 	x := newRefutation(context.Background(), e.Variables)
 	for i, f := range e.Faults {
@@ -29,9 +29,8 @@ func given(e *Plain, s failure.Scenario) *refutation {
 	return x
 }
 
-// The clauses allow every admissible scenario, and, of other sets of faults, those whose normal form is
-// admissible; and they say when messages arrive, when nodes are down and when they start, as
-// package failure does.
+// The clauses allow exactly the fault sets whose normal form is admissible. They agree with package
+// failure on arrivals, outages and restarts.
 func TestNetwork(t *testing.T) {
 	inputs := failure.NewInputs([]failure.Choice{{Tuple: `p("a")`, Times: []int{1, 2, 4}}, {Tuple: `p("b")`, Times: []int{3}}})
 	cases := volume.Of(60, 300)
@@ -52,7 +51,7 @@ func TestNetwork(t *testing.T) {
 			}
 			is := func(of need) bool {
 				all := true
-				for _, l := range e.literals(of) { // each has its clauses already, but written
+				for _, l := range e.literals(of) { // their clauses already exist
 					if !x.isTrue(l) && !x.isFalse(l) {
 						t.Fatalf("seed %d, %v, %v: %v is open", seed, q.Spec, s, of)
 					}

@@ -19,9 +19,8 @@ var (
 	programs = flag.Int("programs", volume.Tiered(25, 50, 100), "how many random programs to compare (the long hunt: 20000)")
 )
 
-// Under a scenario, unit propagation alone computes the run from the clauses: every fact,
-// what violates the invariant, and overflow, as the reference evaluator has them. Where facts
-// could hold each other up, the loops that say that they do not are added.
+// Given a scenario, unit propagation alone computes the reference evaluator's facts, violations and
+// overflows. Loop formulas are added as needed to exclude cyclic derivations.
 func TestClausesAreRuns(t *testing.T) {
 	var n truth
 	for i := range *programs {
@@ -44,7 +43,7 @@ func TestClausesAreRuns(t *testing.T) {
 	}
 }
 
-// The same, for everything else that may go wrong, and for what programs may say of it.
+// The clauses also agree with runs under all fault kinds and the related language features.
 func TestClausesAreRunsOfAllKinds(t *testing.T) {
 	var n truth
 	for i := range *programs {
@@ -67,7 +66,7 @@ func TestClausesAreRunsOfAllKinds(t *testing.T) {
 	}
 }
 
-// truth counts what was compared.
+// truth counts the comparisons.
 type truth struct {
 	facts, loops, runs, violated, tooLarge int
 }

@@ -7,8 +7,7 @@ import (
 	"molly/datalog"
 )
 
-// widen makes a program of a random one that has some of: stable relations, facts that last, inputs,
-// never, and rules that read the built-in relations.
+// widen randomly adds stable relations, lasting facts, inputs, never and built-in premises to a program.
 func widen(r *rand.Rand, of *datalog.Program) *datalog.Program {
 	p := *of
 	p.Relations, p.Rules = slices.Clone(of.Relations), slices.Clone(of.Rules)
@@ -61,7 +60,7 @@ func (w *widening) relation(name string, types ...datalog.Type) datalog.RelID {
 	return id
 }
 
-// read lets a rule read a built-in relation at its place, positively or not.
+// read adds a positive or negated built-in premise at the rule's location.
 func (w *widening) read(rule *datalog.Rule) {
 	if rule.Location == nil || rule.Location.Kind != datalog.Variable {
 		return
@@ -81,7 +80,7 @@ func (w *widening) read(rule *datalog.Rule) {
 	if which != 1 && w.r.IntN(3) > 0 {
 		kind = datalog.Positive
 	}
-	if which == 3 { // now is at some times only
+	if which == 3 { // disable the rule in one round
 		args[1] = datalog.Term{Kind: datalog.Constant, Value: datalog.Int(int64(1 + w.r.IntN(4)))}
 		kind = datalog.Negative
 	}
@@ -89,8 +88,7 @@ func (w *widening) read(rule *datalog.Rule) {
 	rule.Body = append(slices.Clip(rule.Body), literal)
 }
 
-// never says that what a deductive rule concludes must never be, beside pre and post or instead of
-// them.
+// never forbids the head of a random deductive rule, in addition to pre and post or instead of them.
 func (w *widening) never() {
 	var deductive []datalog.Rule
 	for _, r := range w.p.Rules {

@@ -13,7 +13,7 @@ import (
 	"molly/verify/expect"
 )
 
-// An expectation that takes too long is given up, and the others are not.
+// The time limit applies to each expectation separately.
 func TestLimit(t *testing.T) {
 	list, _ := parse(t, "// expect: eot=4 eff=2 → certified\n// expect: eot=4 eff=2 → counterexample\n")
 	p, _ := dedalus.ParseString("t.ded", program)
@@ -56,7 +56,7 @@ func TestNames(t *testing.T) {
 	}
 }
 
-// outcomes are a file with what was found.
+// outcomes returns a tested file with the given results.
 func outcomes(t *testing.T, name, text string, found ...expect.Outcome) expect.Tested {
 	t.Helper()
 	p, problems := dedalus.ParseString(name, text)
@@ -114,8 +114,8 @@ new.ded 0: new false <nil> counterexample omit=a:b:1
 	}
 }
 
-// Nothing differs from itself; what differs one way differs the other way; and a file with which something
-// is wrong differs in nothing.
+// A baseline equals itself, swapping two baselines mirrors their differences, and a file with
+// errors has no differences.
 func TestCompareLaws(t *testing.T) {
 	gone := func(expect.Known) bool { return true }
 	verdicts := []expect.Outcome{{}, {Verdict: expect.Certified}, {Verdict: expect.Vacuous}, {Verdict: expect.Counterexample}, {Verdict: expect.Counterexample, Faults: failure.NewScenario(failure.CrashAt("a", 1))}}

@@ -38,7 +38,7 @@ func parse(t *testing.T, lines string) ([]expect.Expectation, dedalus.Diagnostic
 	return expect.Parse(dedalus.Comments(context.Background(), "t.ded", text), p)
 }
 
-// An expectation says the same in every spelling, and takes the rest from the directive.
+// All spellings of an expectation are equivalent, and omitted settings come from the directive.
 func TestSpellings(t *testing.T) {
 	want := "⟨4,2,1⟩ → counterexample omit=a:b:1"
 	for _, line := range []string{
@@ -67,7 +67,7 @@ func TestSpellings(t *testing.T) {
 	}
 }
 
-// A caret stands below what is wrong, counted in characters.
+// The caret marks the error, with columns counted in characters.
 func TestMalformed(t *testing.T) {
 	for _, c := range []struct {
 		line, marked, message string
@@ -151,7 +151,7 @@ func TestFind(t *testing.T) {
 	}
 }
 
-// What is told, and in which order, does not depend on how many are checked at a time.
+// The results and their order do not depend on the number of workers.
 func TestRunKeepsTheOrder(t *testing.T) {
 	var lines string
 	for eot := 9; eot > 0; eot-- {
@@ -214,8 +214,7 @@ func TestRunEndsWithItsContext(t *testing.T) {
 	}
 }
 
-// Any minimal counterexample is one, not only the first; what is more or no violation is
-// none.
+// Any minimal counterexample is accepted. A superset of one, or a passing scenario, is rejected.
 func TestCheckFaults(t *testing.T) {
 	p, _ := dedalus.ParseString("t.ded", program)
 	e := expect.Expectation{Spec: failure.Spec{EOT: 4, EFF: 3, Crashes: 1}, Nodes: []string{"a", "b"}, Verdict: expect.Counterexample}
@@ -242,7 +241,7 @@ func TestCheckFaults(t *testing.T) {
 	}
 }
 
-// No text makes Parse panic, and what it takes says the same when it is written out.
+// No input makes Parse panic, and an accepted expectation survives printing and parsing.
 func FuzzParse(f *testing.F) {
 	for _, seed := range []string{
 		"expect: eot=4 eff=2 → counterexample omit=a:b:1 crash=b@2", "expect:->→->", "expect: eot=4 eff=3 delay=2 loss=no twice=yes fifo=yes crashes=1 restarts=1 faults=3 lossy=a->b crashable=b crash-until=2 -> counterexample late=a:b:1:2 twice=a:b:1:1 outage=b@2..3",

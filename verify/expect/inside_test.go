@@ -12,7 +12,7 @@ import (
 	"molly/dedalus"
 )
 
-// late is a context that ends after the first look at it.
+// late is a context that ends after its first check.
 type late struct {
 	context.Context
 	cancel context.CancelFunc
@@ -23,8 +23,8 @@ func (c *late) Err() error {
 	return c.Context.Err()
 }
 
-// What was not reached is what the context ended, before it or under way; an error of the
-// program is a result.
+// An expectation is not reached if it is canceled before or during its check. A program error
+// counts as a result.
 func TestNotReached(t *testing.T) {
 	read := func(text string) *File {
 		path := filepath.Join(t.TempDir(), "x.ded")
@@ -57,8 +57,8 @@ func TestNotReached(t *testing.T) {
 	}
 }
 
-// What is nowhere is an error, with a library or without; so is what cannot be looked at,
-// whatever the library has.
+// A missing path is an error, with or without a library. So is an inaccessible path, even if the
+// library has it.
 func TestFindNothing(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
@@ -78,7 +78,7 @@ func TestFindNothing(t *testing.T) {
 	}
 }
 
-// No two expectations have the same certificate, and those of the usual ones have short names.
+// Certificate names are unique, and short in the common cases.
 func TestCertificateNames(t *testing.T) {
 	for _, c := range [][3]string{
 		{"specs/ping.ded", "⟨4,2,0⟩", "specs/ping/4-2-0.cert"}, {"../a.ded", "⟨4,2,0⟩", "_up/a/4-2-0.cert"}, {"/tmp/a.ded", "⟨14,12,10⟩", "_root/tmp/a/14-12-10.cert"},

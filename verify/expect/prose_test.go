@@ -12,9 +12,8 @@ import (
 	"molly/verify/expect"
 )
 
-// Ordinary comments are never taken for expectations or directives that are not well written: neither
-// those of the library and of the programs in the documentation, nor the sentences of other
-// comments.
+// No ordinary comment in the specs, docs or Go sources is mistaken for a misspelled expectation or
+// directive.
 func TestProse(t *testing.T) {
 	comments, expectations := 0, 0
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
@@ -50,7 +49,6 @@ func TestProse(t *testing.T) {
 				expectations++
 				continue
 			}
-			// As far as it goes: what is one, in any spelling, is not to be passed over.
 			if list[0].Misspelled() || expect.Has(list) {
 				t.Errorf("%s: this is taken for an expectation or a directive: %s", path, comment)
 			}
@@ -66,7 +64,7 @@ func TestProse(t *testing.T) {
 	t.Logf("%d comments", comments)
 }
 
-// A keyword with one edit is an error with the keyword, whatever the edit; without its colon, too.
+// A keyword with any single typo, with or without its colon, gives an error that suggests the keyword.
 func TestTypos(t *testing.T) {
 	for keyword, rest := range map[string]string{"expect": " eot=4 eff=2 → certified", "molly": " eot=4 eff=2"} {
 		typos := map[string]bool{strings.ToUpper(keyword): true, keyword + "s": true}
@@ -89,7 +87,7 @@ func TestTypos(t *testing.T) {
 					t.Errorf("%s: %v", line, found)
 					continue
 				}
-				e := found[0].Fixes[0].Edits[0] // all of these are of one byte each
+				e := found[0].Fixes[0].Edits[0] // the text is ASCII, so columns are bytes
 				mended := line[:e.Pos.Column-1] + e.Text + line[e.Pos.Column-1+e.Width:]
 				if _, runs, found := parseProgram("// molly: eot=4 eff=2\n" + mended); !runs {
 					t.Errorf("%s is mended to %s: %v", line, mended, found)
@@ -99,8 +97,7 @@ func TestTypos(t *testing.T) {
 	}
 }
 
-// parseProgram reads a text before a program, and reports whether that can be run with what it
-// expects.
+// parseProgram prepends lines to the test program, and reports whether its expectations can be run.
 func parseProgram(lines string) (list []expect.Expectation, runs bool, found dedalus.Diagnostics) {
 	text := lines + program
 	p, found := dedalus.ParseString("t.ded", text)

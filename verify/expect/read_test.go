@@ -13,8 +13,8 @@ import (
 	"molly/verify/expect"
 )
 
-// A file is read from the disk, else from the library; one that expects nothing is none;
-// one that cannot be a program has errors.
+// Read tries the disk and then the library. It skips a file without expectations, and reports the
+// errors of an invalid program.
 func TestRead(t *testing.T) {
 	const line = "// molly: eot=4 eff=2 nodes=a,b\n// expect: → certified\n"
 	library := fstest.MapFS{
@@ -71,7 +71,7 @@ func TestRead(t *testing.T) {
 	}
 }
 
-// A result holds where nothing differs and nothing went wrong.
+// A result holds if it has neither a difference nor an error.
 func TestHolds(t *testing.T) {
 	for _, c := range []struct {
 		result expect.Result
@@ -86,7 +86,7 @@ func TestHolds(t *testing.T) {
 	}
 }
 
-// What stands after a verdict must be a fault.
+// Only faults may follow a verdict.
 func TestNoFaults(t *testing.T) {
 	for line, want := range map[string]string{
 		"// expect: eot=4 eff=2 → counterexample drop=a:b:1": "drop=a:b:1 is not a fault",

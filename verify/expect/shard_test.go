@@ -30,7 +30,7 @@ func randomFiles(r *rand.Rand) (files []*expect.File, all []string) {
 	return files, all
 }
 
-// units are what a file has for shards: its expectations, and that something is wrong with it.
+// units lists the items of a file that are sharded: each expectation, and its errors as one item.
 func units(f *expect.File) (list []string) {
 	if len(f.Errors) > 0 {
 		list = append(list, f.Name+" errors")
@@ -41,7 +41,7 @@ func units(f *expect.File) (list []string) {
 	return list
 }
 
-// Shards are a partition, and about equal.
+// Shards partition the work into nearly equal parts.
 func TestShards(t *testing.T) {
 	for seed := range uint64(300) {
 		r := rand.New(rand.NewPCG(seed, 4))

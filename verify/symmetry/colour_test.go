@@ -25,12 +25,12 @@ func coloursOf(t *testing.T, src, nodes string) string {
 	return strings.Join(list, " ")
 }
 
-// Colours tell nodes apart by all that a clause says of them, and by nothing else.
+// Colours distinguish nodes exactly by how the clauses use them.
 func TestColours(t *testing.T) {
 	for _, c := range []struct{ name, src, want string }{
 		{"a path, from its ends", `to("a","b")@1; to("b","a")@1; to("b","c")@1; to("c","b")@1; to("c","d")@1; to("d","c")@1; to("d","e")@1; to("e","d")@1;`, "ae bd c"},
 		{"a path with a direction", `to("a","b")@1; to("b","c")@1; to("c","d")@1; to("d","e")@1;`, "a b c d e"},
-		{"two cycles", `to("a","b")@1; to("b","a")@1; to("c","d")@1; to("d","e")@1; to("e","c")@1;`, "abcde"}, // refinement cannot
+		{"two cycles", `to("a","b")@1; to("b","a")@1; to("c","d")@1; to("d","e")@1; to("e","c")@1;`, "abcde"}, // refinement cannot separate these
 		{"the relation", `p("a")@1; p("b")@1; q("c")@1; q("d")@1; q("e")@1;`, "ab cde"},
 		{"the time", `p("a")@1; p("b")@2; p("c")@1; p("d")@2; p("e")@3;`, "ac bd e"},
 		{"a number", `p("a",1)@1; p("b",2)@1; p("c",1)@1; p("d",2)@1; p("e",-1)@1;`, "ac bd e"},
@@ -59,18 +59,18 @@ func TestColours(t *testing.T) {
 	}
 }
 
-// A rule with premises in another order and other names of variables is the same text, and
-// no other rule is, also where there are more ways to name the variables than are tried.
+// Two rules have the same canonical text exactly if they differ only in premise order and variable
+// names, even if there are too many renamings to try.
 func TestCanonicalRules(t *testing.T) {
 	texts := map[string]string{}
 	text := func(src string) string { return canonical(&parse(t, `e("a","b")@1; n("a",1)@1; `+src).Rules[0], stays) }
 	for _, same := range [][]string{
-		{ // a path: only refinement tells its variables apart in time
+		{ // a path: only refinement distinguishes its variables within the limit
 			`p(A) :- e(A,B), e(B,C), e(C,D), e(D,E), e(E,F), e(F,G), e(G,H);`,
 			`p(H) :- e(G,F), e(H,G), e(E,D), e(F,E), e(C,B), e(D,C), e(B,A);`,
 			`p(X) :- e(E,F), e(D,E), e(A,B), e(B,C), e(X,A), e(C,D), e(F,G);`,
 		},
-		{ // a star: nothing tells the rays apart
+		{ // a star: its rays are indistinguishable
 			`p(A) :- e(A,B), e(A,C), e(B,C), e(C,B);`,
 			`p(X) :- e(Z,Y), e(X,Z), e(X,Y), e(Y,Z);`,
 		},
@@ -104,9 +104,8 @@ func TestCanonicalRules(t *testing.T) {
 	}
 }
 
-// However much work is allowed: what is called complete is the whole group, and what is
-// not is the group of the exchanges alone. Some bound is too small for each program that
-// needs a search, and none for one that does not.
+// Under any work limit, a complete result is the whole group, and an incomplete one is the group
+// that transpositions generate. A limit can be too small only if the program needs a search.
 func TestEveryBoundOnWork(t *testing.T) {
 	ring := func(n int) string {
 		text := ""
@@ -164,7 +163,7 @@ func TestEveryBoundOnWork(t *testing.T) {
 	}
 }
 
-// No value's text begins another one's.
+// The encoding of values is prefix-free.
 func TestValuesAreToldApart(t *testing.T) {
 	p := parse(t, `v("",0)@1; v("a",1)@1; v("b",-1)@1; v("ab",64)@1; v("aa",128)@1; v("ba",-64)@1; v("0",300)@1; v("a ",97)@1;`)
 	var texts []string
@@ -198,7 +197,7 @@ func TestPermutationText(t *testing.T) {
 	}
 }
 
-// Numbers are no names, not even of a node without a name.
+// An integer is never mistaken for a node name, even the empty name.
 func TestNumbersAreNoNames(t *testing.T) {
 	p := parse(t, `id("a",1)@1; p(N) :- id(N,K), K < 7;`)
 	for i, pinned := range ordered(p, map[string]int32{"": 0, "a": 1}) {

@@ -31,8 +31,7 @@ func pinnedIn(t *testing.T, src string, nodes ...string) string {
 	return strings.Join(list, "")
 }
 
-// Each comparison by order pins the names that may stand on either side, and nothing else
-// does; so do min and max, each alone.
+// An order comparison pins exactly the names that can occur on either side. So do min and max.
 func TestEveryOrderPins(t *testing.T) {
 	facts := `at("a","b")@1; at("a","c")@1; id("a",1)@1; id("d",2)@1; other("d","b")@1;`
 	for _, c := range []struct{ rule, want string }{
@@ -42,7 +41,7 @@ func TestEveryOrderPins(t *testing.T) {
 		{`p(N) :- at(N,M), "d" %s M;`, "bcd"},
 		{`p(N) :- at(N,M), N %s M;`, "abc"},
 		{`p(N) :- at(N,M), M %s N;`, "abc"},
-		{`p(N) :- at(N,M), other(_,M), M %s "z";`, "b"}, // what both columns have
+		{`p(N) :- at(N,M), other(_,M), M %s "z";`, "b"}, // the intersection of both columns
 		{`p(N) :- at(N,_), id(N,K), K %s 7;`, ""},
 		{`p(N) :- at(N,_), id(N,K), K + 1 %s 7;`, ""},
 		{`p(N) :- at(N,M), X == M, X %s "z";`, "bc"},
@@ -66,7 +65,7 @@ func TestEveryOrderPins(t *testing.T) {
 		for _, op := range []string{"==", "!="} {
 			src := facts + fmt.Sprintf(c.rule, op)
 			if strings.Contains(c.rule, "min<") {
-				continue // it compares, only numbers
+				continue // it compares only numbers
 			}
 			if got := pinnedIn(t, src, "a", "b", "c", "d"); got != "" {
 				t.Errorf("%s pins %q", src, got)
@@ -80,7 +79,7 @@ func TestEveryOrderPins(t *testing.T) {
 		if got := pinnedIn(t, facts+fmt.Sprintf(`p(N,count<K>,%s<M>) :- at(N,M), id(N,K);`, f), "a", "b", "c", "d"); got != "bc" {
 			t.Errorf("%s beside count pins %q", f, got)
 		}
-		// Its conclusion is a name, which is compared further on.
+		// The aggregate yields a name, which another rule compares.
 		if got := pinnedIn(t, facts+fmt.Sprintf(`p(N,%s<M>) :- other(N,M); q(N) :- p(N,M), M < "z";`, f), "a", "b", "c", "d"); got != "b" {
 			t.Errorf("what %s concludes pins %q", f, got)
 		}
@@ -97,15 +96,15 @@ func TestOrderCase(t *testing.T) {
 	if g := Find(parse(t, string(src)), nodes, failure.Spec{}); !g.Trivial() {
 		t.Errorf("found %v", g.Generators())
 	}
-	// Without the comparison, all receivers are equal.
+	// Without the comparison, all receivers are symmetric.
 	unordered := strings.Replace(string(src), `M >= "bb"`, `M != "bb"`, 1)
 	if g := Find(parse(t, unordered), nodes, failure.Spec{}); g.Order().Int64() != 6 {
 		t.Errorf("without the comparison: %v", g.Generators())
 	}
 }
 
-// Symmetries map runs to runs also where names are compared by order. Renaming often
-// maps the clauses of these programs to each other where it does not map their runs.
+// Symmetries map runs to runs even if names are compared by order. In these programs, a renaming
+// often preserves the clauses but not the runs.
 func TestSymmetriesOfOrderedPrograms(t *testing.T) {
 	programs := volume.Tiered(100, 300, 500)
 	symmetric, broken := 0, 0

@@ -24,7 +24,7 @@ func parse(t *testing.T, src string) *datalog.Program {
 	return p.Datalog()
 }
 
-// The groups of small programs, by generators, classes and order.
+// Each case gives the generators, classes and order of a small program's group.
 func TestGroups(t *testing.T) {
 	ring := `to("a","b")@1; to("b","c")@1; to("c","d")@1; to("d","a")@1; to(N,M)@next :- to(N,M); in(M,N)@async :- to(N,M);`
 	star := `to("a","b")@1; to("a","c")@1; to("a","d")@1; in(M,N)@async :- to(N,M); in(N,M)@next :- in(N,M);`
@@ -131,7 +131,7 @@ func renameValues(args []datalog.Value, p Permutation) []datalog.Value {
 	return out
 }
 
-// tuples writes all that a run holds, renamed, in order.
+// tuples returns the renamed tuples of a run, sorted.
 func tuples(r *naive.Result, p Permutation) []string {
 	var list []string
 	for _, t := range r.Tuples {
@@ -141,9 +141,8 @@ func tuples(r *naive.Result, p Permutation) []string {
 	return list
 }
 
-// Every symmetry that is found maps runs to runs: the run under the renamed scenario is
-// the renamed run. And where a permutation maps the texts of the clauses to each other,
-// it is found, unless it moves names that are compared by order.
+// For every symmetry found, the run of a renamed scenario is the renamed run. Every permutation
+// that preserves the clauses is found, unless it moves names that are compared by order.
 func TestSymmetriesMapRuns(t *testing.T) {
 	programs := volume.Tiered(75, 150, 200)
 	symmetric, large, texts := 0, 0, 0
@@ -166,8 +165,7 @@ func TestSymmetriesMapRuns(t *testing.T) {
 		if len(found) > 2 {
 			large++
 		}
-		// Not a single one is missed: permutations of the text that give the same text, and
-		// move no name that is compared.
+		// The group has every permutation that preserves the text and moves no compared name.
 		number := map[string]int32{}
 		for i, n := range g.nodes {
 			number[n] = int32(i)
@@ -220,8 +218,7 @@ func sameText(src string, p Permutation) bool {
 	return slices.Equal(lines(src), lines(strings.NewReplacer(pairs...).Replace(src)))
 }
 
-// Names that are compared by order break a symmetry in the runs, not only in theory:
-// exchanging b and c leaves this program as it is, and not what it holds.
+// Order comparisons do break symmetry: swapping b and c preserves this program's text, but not its run.
 func TestOrderMatters(t *testing.T) {
 	src := `in("b",1)@1; in("c",1)@1; first("all", min<N>) :- in(N,_);`
 	p := parse(t, src)
@@ -242,7 +239,7 @@ func TestOrderMatters(t *testing.T) {
 	}
 }
 
-// Thirty equal nodes are quick, a ring of fifty as well.
+// The search is fast on thirty symmetric nodes and on a ring of fifty.
 func TestManyNodes(t *testing.T) {
 	var src strings.Builder
 	var nodes []string

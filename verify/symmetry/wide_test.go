@@ -12,7 +12,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// wide draws everything that may go wrong, with limits that may tell nodes apart.
+// wide returns a random failure model with all fault kinds, and limits that may break symmetry.
 func wide(r *rand.Rand) failure.Spec {
 	s := failure.Spec{EOT: 5, EFF: 4, Crashes: 2, Delay: r.IntN(3), Twice: r.IntN(2) == 0, FIFO: r.IntN(2) == 0, Restarts: r.IntN(3)}
 	s.Lossy = []failure.Links{"", "", "a->b,b->a", "*->a", "a->*,b->*"}[r.IntN(5)]
@@ -20,8 +20,8 @@ func wide(r *rand.Rand) failure.Spec {
 	return s
 }
 
-// widened makes facts of some relations and times lasting, or inputs, and relations stable: nodes that
-// are alike stay alike, but for those that inputs name.
+// widened turns some facts into lasting facts or inputs, and makes some relations stable. It
+// preserves symmetry, except for nodes that inputs name.
 func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 	q := *p
 	q.Facts = nil
@@ -52,8 +52,8 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 	return &q
 }
 
-// Where everything may go wrong, symmetries map admissible scenarios to admissible ones, and runs to
-// runs, and none is missed that maps the texts of the clauses and the limits to themselves.
+// Under all fault kinds, symmetries preserve admissibility and map runs to runs. Every permutation
+// that preserves the clauses and the limits is found.
 func TestSymmetriesOfEverything(t *testing.T) {
 	programs := volume.Tiered(100, 200, 600)
 	symmetric, limited, open, late := 0, 0, 0, 0

@@ -42,8 +42,7 @@ func randomTimes(r *rand.Rand) string {
 	return b.String()
 }
 
-// everPresent is the definition of presence, without any thought of speed: what can hold
-// at a time, by relation and time.
+// everPresent is the reference for presence: it computes whether each relation can hold at each time.
 func everPresent(p *datalog.Program, end int) map[[2]int]bool {
 	can := map[[2]int]bool{}
 	defined := map[datalog.RelID]bool{}

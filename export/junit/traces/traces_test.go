@@ -10,7 +10,7 @@ import (
 	"molly/node/trace"
 )
 
-// A suite for each folder, a case for each trace.
+// Each directory becomes a suite, and each trace a test case.
 func TestSuites(t *testing.T) {
 	two := &node.Violation{Fingerprint: "two hold the lock", Text: "c1 and c2 hold the lock"}
 	saved := &trace.Trace{Records: []trace.Record{{N: 0}, {N: 1, Violation: two}}}
@@ -29,7 +29,7 @@ func TestSuites(t *testing.T) {
 	}
 }
 
-// A search that finds nothing has a case, which is well.
+// A search without violations becomes one passing test case.
 func TestFound(t *testing.T) {
 	none := traces.Found("lock", nil)
 	some := traces.Found("lock", []traces.Violation{{"two hold the lock", "c1 and c2 hold the lock", "corpus/1.trace", 3}})

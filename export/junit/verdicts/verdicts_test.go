@@ -14,8 +14,8 @@ import (
 	"molly/verify/expect"
 )
 
-// A suite counts its cases by what came of them: one holds, one does not, one has an error,
-// one was not reached, one was given up; and an error in the file is a case, too.
+// A suite counts its cases by result: passed, failed, error, not reached and given up. An error in
+// the file is also a case.
 func TestReport(t *testing.T) {
 	one := func(line int) expect.Expectation {
 		return expect.Expectation{Name: []string{"⟨2,1,0⟩", "⟨2,1,0⟩ #2", "⟨2,1,0⟩ #3", "⟨2,1,0⟩ #4", "⟨2,1,0⟩ #5"}[line-1], Pos: datalog.Position{File: "a.ded", Line: line, Column: 1}, Spec: failure.Spec{EOT: 2, EFF: 1}, Verdict: expect.Certified}

@@ -15,8 +15,7 @@ import (
 	"molly/provenance"
 )
 
-// monotone returns the program without what it negates, and without rules that rest
-// on nothing else.
+// monotone removes all negated premises, and the rules that have no others.
 func monotone(p *datalog.Program) *datalog.Program {
 	m := *p
 	m.Rules = nil
@@ -31,14 +30,13 @@ func monotone(p *datalog.Program) *datalog.Program {
 	return &m
 }
 
-// formulas are what a test compares: of a fact of the failure-free run, in which
-// scenarios it holds, and the two formulas for the faults that may cut it.
+// formulas holds the exact condition of a fact of the failure-free run, and the two formulas for
+// the faults that may remove it.
 type formulas struct {
 	holds                circuit.Lit
 	ignore, conservative circuit.Lit
 }
 
-// formulasOf makes them for the facts of a run.
 func formulasOf(w *world, free *eval.Run, facts []eval.FactID) []formulas {
 	c := w.space.Circuit
 	ignore := provenance.Clocks(free, facts, w.spec, provenance.Ignore, c)
@@ -65,10 +63,8 @@ func someFacts(r *rand.Rand, w *world, run *eval.Run, most int) []eval.FactID {
 	return facts[:min(most, len(facts))]
 }
 
-// TestClocksOfMonotonePrograms pins down what the LDFI paper's formula says where
-// there is neither negation nor an aggregate: no fault makes a tuple appear, so the
-// failure-free run shows every support, and its formula is exact. So is the
-// justification of a tuple there.
+// Without negation or aggregates, no fault adds a tuple. The failure-free run then has every
+// support, so both the LDFI paper's formula and a tuple's justification are exact.
 func TestClocksOfMonotonePrograms(t *testing.T) {
 	cuttable := 0
 	for i := range *programs {
@@ -117,9 +113,8 @@ func TestClocksOfMonotonePrograms(t *testing.T) {
 	}
 }
 
-// TestConservativeClocks checks the law of the conservative treatment, for programs
-// that do not see crashes: faults that take a tuple away make its formula true. So
-// does ignoring negation, where it finds something.
+// If a program does not observe crashes, the conservative formula is true for all faults that
+// remove the tuple. It is also true whenever the formula that ignores negation is.
 func TestConservativeClocks(t *testing.T) {
 	appeared := 0
 	for i := range *programs {
@@ -151,8 +146,7 @@ func TestConservativeClocks(t *testing.T) {
 	}
 }
 
-// TestClocksKeepToTheSpecification checks that the formula of a run under faults holds no
-// fault that a specification does not allow.
+// The formula of a faulty run has only faults that the failure model allows.
 func TestClocksKeepToTheSpecification(t *testing.T) {
 	for i := range *programs / 3 {
 		r := rand.New(rand.NewPCG(*seed+uint64(i), 5))

@@ -20,7 +20,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// TestGolden answers the questions that stand in the comments of testdata/*.ded.
+// TestGolden runs the queries in the comments of testdata/*.ded.
 //
 //	// explain: eot=3 eff=2 crashes=1 omit=a:b:1 crash=a@2 nospace depth=1 goal
 //	// reason: lines=10 …
@@ -63,7 +63,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// question is a goal to explain, and in which run.
+// question is a goal and the run in which to explain it.
 type question struct {
 	command string // explain, reason or lost
 	text    string

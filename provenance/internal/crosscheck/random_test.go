@@ -34,7 +34,7 @@ type world struct {
 	space   *eval.Space
 }
 
-// newWorld makes a world, or returns nil where the program is too large.
+// newWorld returns a random world, or nil if the program is too large.
 func newWorld(t *testing.T, r *rand.Rand, o randprog.Options) *world {
 	t.Helper()
 	src := randprog.Program(r, o)
@@ -67,8 +67,7 @@ func (w *world) run(t *testing.T, s failure.Scenario) *eval.Run {
 	return run
 }
 
-// goals picks goals: tuples of the space, and the same with another column or with
-// any value in it.
+// goals picks tuples of the space, and variants with a different value or a wildcard in a column.
 func (w *world) goals(r *rand.Rand, most int) []provenance.Goal {
 	var all []provenance.Goal
 	for rel := range w.program.Relations {
@@ -95,8 +94,7 @@ func (w *world) goals(r *rand.Rand, most int) []provenance.Goal {
 	return all
 }
 
-// TestTruth holds everything that explanations of random programs claim against the
-// run.
+// Every claim in the explanations of random programs is true of the run.
 func TestTruth(t *testing.T) {
 	goals, lost := 0, 0
 	for i := range *programs {
@@ -137,8 +135,7 @@ func TestTruth(t *testing.T) {
 	}
 }
 
-// dangling lists numbers that a text refers to and does not give once, or gives and does
-// not refer to.
+// dangling lists the labels in a text that are undefined, defined twice or unused.
 func dangling(text string) (list []string) {
 	given := map[string]int{}
 	for _, m := range regexp.MustCompile(`(?m)  (#\d+)$`).FindAllStringSubmatch(text, -1) {
@@ -161,8 +158,8 @@ func dangling(text string) (list []string) {
 	return list
 }
 
-// TestBlame checks that a tuple that only faults keep away has its lost messages named,
-// where the program does not see crashes.
+// If faults remove a tuple and the program does not observe crashes, the explanation names lost
+// messages.
 func TestBlame(t *testing.T) {
 	blamed := 0
 	for i := range *programs {

@@ -23,9 +23,9 @@ import (
 
 var tasks = flag.Int("tasks", volume.Tiered(40, 80, 300), "how many random programs to search for counterexamples to explain")
 
-// TestReasonNamesEveryFault holds the law of explanations: that of a minimal counterexample names
-// every fault of it, for each tuple that is violated; in the graph and its JSON, in the text, whole
-// or brief, and in the list of lost messages; with a space that is swept and one that is not.
+// The explanation of each violated tuple names every fault of a minimal counterexample. The test
+// covers the graph, its JSON, the full and brief texts and the lost messages, with and without SAT
+// sweeping.
 //
 //	go test ./provenance/internal/crosscheck -run NamesEveryFault -tasks 10000 -seed 1000
 func TestReasonNamesEveryFault(t *testing.T) {
@@ -84,7 +84,7 @@ func TestReasonNamesEveryFault(t *testing.T) {
 	}
 }
 
-// namesAll says where a fault of a minimal counterexample is not named, or another one is.
+// namesAll describes any output that omits a fault of a minimal counterexample or names an extra fault.
 func namesAll(g *provenance.Graph, s failure.Scenario) string {
 	reason := g.Reason()
 	if err := reason.Check(); err != nil {
@@ -119,7 +119,7 @@ func namesAll(g *provenance.Graph, s failure.Scenario) string {
 	return ""
 }
 
-// supportFaults are those that the lost messages name, and the crashes that rules read.
+// supportFaults returns the faults of the lost messages, and the crashes that rules read.
 func supportFaults(g *provenance.Graph, limit int) (list []failure.Fault) {
 	for _, root := range g.Roots {
 		lost, _, others := g.LostSupports(root, limit)
@@ -175,8 +175,8 @@ func textFaults(text string) (list []failure.Fault) {
 	return list
 }
 
-// TestReasonSuffices checks that a reason is one: wherever the faults that it names happen, and those
-// that it says do not happen do not, its roots are as they are.
+// A reason is sufficient: its roots keep their values in every scenario that has the faults it
+// names and lacks those it excludes.
 func TestReasonSuffices(t *testing.T) {
 	checked, changed := 0, 0
 	for i := range *programs {
@@ -226,7 +226,7 @@ func TestReasonSuffices(t *testing.T) {
 	}
 }
 
-// vary draws a scenario in which what a reason names is as in s.
+// vary draws a scenario that agrees with s on the faults that a reason mentions.
 func vary(r *rand.Rand, w *world, reason *provenance.Graph, s failure.Scenario) failure.Scenario {
 	must := reason.Named()
 	arrives := func(from, to string, time int) bool {
@@ -240,7 +240,7 @@ func vary(r *rand.Rand, w *world, reason *provenance.Graph, s failure.Scenario) 
 		}
 		return false
 	}
-	unseen := func(f failure.Fault) bool { // no rule needs that there is no such crash
+	unseen := func(f failure.Fault) bool { // no rule depends on the absence of this crash
 		for i := range reason.Nodes {
 			n := reason.Node(provenance.NodeID(i))
 			if n.Kind == provenance.Missing && n.Relation == w.program.Crash {

@@ -16,8 +16,7 @@ import (
 	"molly/provenance"
 )
 
-// sweptSpace is the space of a world without what no admissible scenario has, wherever that
-// can be asked. It is nil where the program is too large.
+// sweptSpace returns the world's space with SAT sweeping forced on, or nil if the program is too large.
 func (w *world) sweptSpace(t *testing.T) *eval.Space {
 	t.Helper()
 	ask := func(c *circuit.Circuit, spec failure.Spec, nodes []string) satsweep.Question {
@@ -36,9 +35,8 @@ func (w *world) sweptSpace(t *testing.T) *eval.Space {
 	return space
 }
 
-// TestTruthSwept holds what explanations by a swept space claim against the run. What only
-// faults keep away has its lost messages named there, too, and what is called possible is
-// what some admissible scenario has.
+// Explanations from a swept space are true of the run. They name the lost messages behind each
+// tuple that faults remove, and call a tuple possible only if an admissible scenario has it.
 func TestTruthSwept(t *testing.T) {
 	goals, blamed, smaller := 0, 0, 0
 	for i := range *programs {
@@ -52,7 +50,7 @@ func TestTruthSwept(t *testing.T) {
 		if swept == nil {
 			continue
 		}
-		goal := w.goals(r, 15) // of the space that is not swept: more than can be
+		goal := w.goals(r, 15) // from the unswept space, so some are impossible
 		if swept.Firings() < w.space.Firings() {
 			smaller++
 		}
@@ -90,8 +88,8 @@ func TestTruthSwept(t *testing.T) {
 	}
 }
 
-// TestNeverPossible: what a swept space calls possible holds in some admissible scenario,
-// where all of them can be run.
+// Enumeration confirms that each tuple that a swept space calls possible holds in some admissible
+// scenario.
 func TestNeverPossible(t *testing.T) {
 	impossible := 0
 	for i := range *programs {

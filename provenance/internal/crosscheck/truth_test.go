@@ -12,7 +12,7 @@ import (
 	"molly/provenance"
 )
 
-// truth judges what a graph claims by looking at the run and the space alone.
+// truth checks a graph's claims using only the run and the space.
 type truth struct {
 	graph *provenance.Graph
 	run   *eval.Run
@@ -97,7 +97,7 @@ func (c *truth) node(id provenance.NodeID) string {
 	return ""
 }
 
-// ways compares the ways of a goal with the lineage.
+// ways compares the derivations of a goal with the lineage.
 func (c *truth) ways(n *provenance.Node, f eval.FactID) string {
 	fired, grouped := 0, 0
 	for range c.run.FiringsOf(f) {
@@ -126,7 +126,7 @@ func (c *truth) ways(n *provenance.Node, f eval.FactID) string {
 	return ""
 }
 
-// states reports whether the program states the fact of a Given or Stated, at its place.
+// states reports whether the program has the fact of a Given or Stated node at that source position.
 func (c *truth) states(n *provenance.Node) bool {
 	return slices.ContainsFunc(c.run.Program().Facts, func(f datalog.Fact) bool { return f.Equal(n.Fact) && f.Pos == n.Pos }) ||
 		slices.ContainsFunc(c.run.Program().Lasting, func(f datalog.Fact) bool {
@@ -139,7 +139,7 @@ func (c *truth) chosen(n *provenance.Node) bool {
 	return n.Fault.Kind == failure.Input && c.run.Scenario.Has(n.Fault)
 }
 
-// builtin reports whether a Given is what a builtin relation has.
+// builtin reports whether a Given node is a tuple of a built-in relation.
 func (c *truth) builtin(n *provenance.Node) bool {
 	p := c.run.Program()
 	switch n.Relation {
@@ -216,8 +216,8 @@ func agrees(n *provenance.Node, a datalog.Atom, time int, vars []datalog.Value, 
 	return true
 }
 
-// blocked checks that what fails is of the rule's body. That it fails is what the
-// children say themselves.
+// blocked checks that each failing child is a premise of the rule. The children's own checks
+// confirm that they fail.
 func (c *truth) blocked(n *provenance.Node) string {
 	rule := c.run.Program().Rule(n.Rule)
 	for _, id := range n.Children {
@@ -241,7 +241,7 @@ func (c *truth) blocked(n *provenance.Node) string {
 	return ""
 }
 
-// sent reports whether the run has such a message, which arrives when the node says.
+// sent reports whether the run has the message of a graph node, with the same arrival time.
 func (c *truth) sent(n *provenance.Node) bool {
 	for _, m := range c.run.Messages() {
 		if m.Relation == n.Relation && m.From == n.From && m.To == n.To && m.Sent == n.Time && slices.Contains(m.Arrivals, n.At) {
@@ -266,7 +266,7 @@ func count(l *eval.Lineage, n *provenance.Node) int {
 	return count
 }
 
-// lostLies lists lost supports that are no lost messages of the run.
+// lostLies lists the lost supports that match no lost message of the run.
 func (c *truth) lostLies(list []provenance.LostSupport) []string {
 	var lies []string
 	for _, l := range list {
@@ -292,8 +292,8 @@ func (c *truth) lostLies(list []provenance.LostSupport) []string {
 	return lies
 }
 
-// brings reports whether a node sent at a time what would have brought one of the tuples. What a rule
-// that aggregates would have made of it is another question.
+// brings reports whether a message sent at the given time matches one of a lost support's tuples.
+// It accepts any aggregated relation, whose messages differ from its tuples.
 func (c *truth) brings(l provenance.LostSupport, sent int) bool {
 	p := c.run.Program()
 	for _, rule := range p.Rules {

@@ -15,7 +15,7 @@ import (
 	"molly/provenance"
 )
 
-// widened makes a program stable in some relations, and some of its facts inputs or lasting.
+// widened makes some relations stable, and turns some facts into inputs or lasting facts.
 func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 	q := *p
 	q.Facts = nil
@@ -41,7 +41,7 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 	return &q
 }
 
-// newWideWorld makes a world in which everything may go wrong.
+// newWideWorld returns a random world whose failure model draws from all fault kinds.
 func newWideWorld(t *testing.T, seed uint64, o randprog.Options) (*world, []failure.Scenario) {
 	t.Helper()
 	r := rand.New(rand.NewPCG(seed, 31))
@@ -63,8 +63,7 @@ func newWideWorld(t *testing.T, seed uint64, o randprog.Options) (*world, []fail
 	return w, all
 }
 
-// Everything that explanations claim is true, and a reason is one, where messages are late or come
-// twice, nodes come back, and inputs are open.
+// Explanations and reasons are true under delays, duplicates, restarts and inputs.
 func TestWideTruth(t *testing.T) {
 	goals, kinds := 0, map[provenance.Kind]int{}
 	for i := range *programs {
@@ -108,7 +107,7 @@ func TestWideTruth(t *testing.T) {
 	}
 }
 
-// A reason is one: in every scenario that does what its leaves say, its roots are as they are.
+// A reason is sufficient: its roots keep their values in every scenario that satisfies its leaves.
 func TestWideReasonSuffices(t *testing.T) {
 	checked, changed := 0, 0
 	for i := range *programs {
@@ -156,14 +155,14 @@ func TestWideReasonSuffices(t *testing.T) {
 	}
 }
 
-// claims are what the leaves of a reason say of faults.
+// claims holds the conditions that a reason's leaves place on faults.
 type claims struct {
 	reason  *provenance.Graph
 	run     *eval.Run
 	watched []bool
 }
 
-// trueIn reports whether a scenario does what they say.
+// trueIn reports whether a scenario satisfies the claims.
 func (c *claims) trueIn(s failure.Scenario) bool {
 	up := func(place datalog.Value, time int) bool {
 		_, down := s.OutageAt(place.Text(), time)
@@ -217,7 +216,7 @@ func (c *claims) trueIn(s failure.Scenario) bool {
 	return true
 }
 
-// fires reports whether the nodes are up that a way of a goal needs.
+// fires reports whether all nodes that a derivation needs are up.
 func (c *claims) fires(way, goal *provenance.Node, up func(datalog.Value, int) bool) bool {
 	p := c.run.Program()
 	if way.Rule == provenance.NoRuleID || way.Rule >= len(p.Rules) {

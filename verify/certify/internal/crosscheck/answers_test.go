@@ -13,8 +13,7 @@ import (
 	"molly/verify/certify"
 )
 
-// A certificate answers the question that it is about, and others exactly where they ask for
-// less.
+// A certificate covers exactly its own problem and weaker ones.
 func TestAnswers(t *testing.T) {
 	abc := []string{"a", "b", "c"}
 	certified := newSample(t, "delivery/ack", load(t, "delivery/ack"), verify.Options{Spec: failure.Spec{EOT: 5, EFF: 3, Crashes: 1}, Nodes: abc}).certificate
@@ -72,7 +71,7 @@ func TestAnswers(t *testing.T) {
 	}
 }
 
-// Where a certificate answers another question, a search of that one has the same verdict.
+// If a certificate covers another problem, a search of that problem gives the same verdict.
 func TestAnswersAreVerdicts(t *testing.T) {
 	answers := map[string]int{}
 	for seed := range uint64(volume.Of(60, 150)) {
@@ -100,7 +99,7 @@ func TestAnswersAreVerdicts(t *testing.T) {
 			}
 			v, err := verify.Verify(context.Background(), p.Datalog(), o)
 			if err != nil {
-				// More faults may reach a number that does not fit, of which the counterexample knows nothing.
+				// More faults may cause an overflow, which a counterexample does not rule out.
 				if s.certificate.Verdict == certify.Certified {
 					t.Errorf("seed %d: %v", seed, err)
 				}

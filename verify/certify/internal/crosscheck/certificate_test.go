@@ -32,7 +32,7 @@ type sample struct {
 	certificate *certify.Certificate
 }
 
-// newSample searches and makes the certificate. It is nil where the search has no verdict.
+// newSample runs a search and creates its certificate. It returns nil if the search has no verdict.
 func newSample(t *testing.T, name string, p *dedalus.Program, o verify.Options) *sample {
 	t.Helper()
 	v, err := verify.Verify(context.Background(), p.Datalog(), o)
@@ -50,7 +50,7 @@ func newSample(t *testing.T, name string, p *dedalus.Program, o verify.Options) 
 	return s
 }
 
-// check says why a certificate's file is not valid for the sample's program, or nothing.
+// check returns the reason why a certificate file is invalid for the sample's program, or "".
 func (s *sample) check(file []byte) string {
 	c, err := certify.Parse(file)
 	if err == nil {
@@ -121,8 +121,7 @@ func TestLibrary(t *testing.T) {
 	}
 }
 
-// loopy has facts that could hold each other up, were it not for its certificate's
-// loops.
+// loopy has cyclic derivations, which its certificate must exclude with loop formulas.
 const loopy = `
 link("a", "b")@1; link("b", "a")@1; link("b", "c")@1; link("c", "b")@1;
 link(N, M)@next :- link(N, M);
@@ -191,13 +190,13 @@ func TestLoopsAreNeeded(t *testing.T) {
 	}
 }
 
-// without returns the lines of a text without line i, or with another in its place.
+// without joins the lines after removing or replacing line i.
 func without(lines []string, i int, instead ...string) string {
 	return strings.Join(slices.Replace(slices.Clone(lines), i, i+1, instead...), "")
 }
 
-// A proof that is changed in one line is refused, or it is a proof nevertheless, which
-// another check must say.
+// A proof with one changed line is rejected, unless an independent checker confirms that it is
+// still valid.
 func TestProofMutations(t *testing.T) {
 	tier.Slow(t, "checks many certificates")
 	r := rand.New(rand.NewPCG(1, 14))
@@ -254,8 +253,8 @@ func negated(literal string) string {
 	return "-" + literal
 }
 
-// plainlyRefutes is the second, dumber check of a proof: no watched literals, no state;
-// every clause is looked at until nothing new follows.
+// plainlyRefutes is the reference proof checker. Instead of watching literals, it scans all clauses
+// up to a fixpoint.
 func plainlyRefutes(cnf, proof string) bool {
 	var clauses [][]int
 	read := func(text string) (list [][]int) {
@@ -319,7 +318,7 @@ func plainlyRefutes(cnf, proof string) bool {
 	return conflict(nil)
 }
 
-// Clauses that are not those of the question are refused, however small the difference.
+// Any change to the clauses is rejected.
 func TestClauseMutations(t *testing.T) {
 	r := rand.New(rand.NewPCG(2, 14))
 	tried := 0
@@ -350,7 +349,7 @@ func TestClauseMutations(t *testing.T) {
 	t.Logf("%d mutants", tried)
 }
 
-// A certificate is about one program, token by token.
+// Changing any token of the program invalidates its certificate.
 func TestProgramMutations(t *testing.T) {
 	r := rand.New(rand.NewPCG(4, 14))
 	tried, parsed := 0, 0
@@ -379,7 +378,7 @@ func TestProgramMutations(t *testing.T) {
 	t.Logf("%d edits, %d of them programs", tried, parsed)
 }
 
-// The exact bytes count, those that mean nothing, too.
+// The digest covers every byte, including white space and comments.
 func TestDigest(t *testing.T) {
 	const src = "bcast(\"a\", \"x\")@1;\npre(X) :- bcast(X, _);\npost(X) :- bcast(X, _);\n"
 	seen := map[string]string{}
@@ -392,8 +391,8 @@ func TestDigest(t *testing.T) {
 	}
 }
 
-// A header that says something else is refused by its seal; under a new seal it is refused
-// again, or what it says is true, which a run of the engine must show.
+// The seal detects any edit of the header. A resealed edit is also rejected, unless the engine
+// confirms the new claim.
 func TestHeaderMutations(t *testing.T) {
 	tried, still := 0, 0
 	for _, s := range samples(t) {
@@ -455,7 +454,7 @@ func TestHeaderMutations(t *testing.T) {
 	t.Logf("%d headers, %d are as true as before", tried, still)
 }
 
-// true runs the engine to see whether what a certificate says is so.
+// true reports whether the engine confirms a certificate's claim.
 func (s *sample) true(c *certify.Certificate) bool {
 	o := verify.Options{Spec: c.Spec, Nodes: c.Nodes, Outcomes: verify.AllRuns}
 	if c.Outcomes == certify.FailureFree {
@@ -473,7 +472,7 @@ func (s *sample) true(c *certify.Certificate) bool {
 	return err == nil && len(sc) == len(c.Faults)+len(c.Inputs) && len(single.Violated) == len(c.Violated) && len(c.Violated) > 0
 }
 
-// Parts of one certificate do not fit into another.
+// Parts of one certificate are invalid in another.
 func TestSwapped(t *testing.T) {
 	list := samples(t)
 	for _, x := range list {
@@ -503,7 +502,7 @@ func TestSwapped(t *testing.T) {
 	}
 }
 
-// A file that is cut anywhere, or damaged anywhere, is refused, and nothing worse.
+// A truncated or corrupted file is rejected without a panic or a hang.
 func TestDamage(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 14))
 	start := time.Now()

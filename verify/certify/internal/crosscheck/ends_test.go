@@ -11,7 +11,7 @@ import (
 	"molly/verify/certify"
 )
 
-// counted is a context that ends when it has been asked so many times.
+// counted is a context that ends after a given number of checks.
 type counted struct {
 	context.Context
 	left int
@@ -25,8 +25,7 @@ func (c *counted) Err() error {
 	return nil
 }
 
-// Wherever a check is when its context ends, it says so, and nothing else: neither that the
-// certificate is valid, nor that it is not.
+// A check that is canceled at any point reports the cancellation, never a valid or invalid certificate.
 func TestChecksEnd(t *testing.T) {
 	tier.Slow(t, "solves large problems")
 	const never = 1 << 40

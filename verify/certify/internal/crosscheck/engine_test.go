@@ -17,10 +17,9 @@ import (
 	"molly/verify/certify"
 )
 
-// An engine that loses one rule firing, any one, may take a violated program for a
-// certified one. Then it can make no certificate: neither does the direct encoding of the
-// true program have a refutation, nor do the clauses of what the engine saw pass for those of the
-// true program.
+// An engine that misses one rule firing may wrongly pass a program, but cannot produce a
+// certificate. The correct encoding has no refutation, and the checker rejects the faulty engine's
+// clauses.
 func TestLostFirings(t *testing.T) {
 	var list []*sample
 	for _, x := range []struct {
@@ -83,8 +82,7 @@ func (s *sample) firings(t *testing.T) []naive.Firing {
 	return slices.CompactFunc(list, func(x, y naive.Firing) bool { return x.Compare(y) == 0 })
 }
 
-// without1 is the program as an engine sees it that loses a firing: the rule does not
-// fire where its variables have these values at this time.
+// without1 returns a program that lacks one firing: the rule is disabled for that binding and time.
 func without1(p *datalog.Program, f naive.Firing) *datalog.Program {
 	mutant := *p
 	lost := datalog.RelID(len(p.Relations))
@@ -135,7 +133,7 @@ func (s *sample) refuses(t *testing.T, mutant *datalog.Program, wrong *verify.Ve
 	}
 	model, proof, err := solver.Prove(ctx, seen.Variables, seen.Clauses)
 	if err != nil || model != nil {
-		return // it takes loops
+		return // a refutation would need loop formulas
 	}
 	forged.CNF, forged.Proof = seen.DIMACS(), proof
 	if s.check(forged.Bytes()) == "" {

@@ -20,13 +20,12 @@ import (
 	"molly/verify/certify"
 )
 
-// foreignTools are checkers and solvers that others wrote, with what they print when they
-// agree.
+// foreignTools lists third-party checkers and solvers, with their output on success.
 var foreignTools = []struct {
 	name  string
 	args  []string // %C, %P and %L stand for the files of the clauses, the proof, and the proof in LRAT
 	says  string
-	input string // a file in testdata with what it reads, with the same names
+	input string // an input file in testdata, with the same placeholders
 }{
 	{"drat-trim", []string{"%C", "%P"}, "s VERIFIED", ""},
 	{"lrat-check", []string{"%C", "%L"}, "VERIFIED", ""},
@@ -40,8 +39,8 @@ var foreignTools = []struct {
 
 var comments = regexp.MustCompile(`(?m)^c .*\n`)
 
-// Checkers of others accept the proofs, and solvers of others find no model of the
-// clauses, where they are installed.
+// Each installed third-party checker accepts the proofs, and each solver finds the clauses
+// unsatisfiable.
 func TestForeignTools(t *testing.T) {
 	for _, tool := range foreignTools {
 		t.Run(tool.name, func(t *testing.T) {
@@ -60,7 +59,7 @@ func TestForeignTools(t *testing.T) {
 				if err := certify.Check(t.Context(), s.program, s.certificate, &hinted); err != nil {
 					t.Fatal(err)
 				}
-				clauses := comments.ReplaceAllString(s.certificate.CNF, "") // not every tool reads them
+				clauses := comments.ReplaceAllString(s.certificate.CNF, "") // not every tool accepts comments
 				if err := errors.Join(os.WriteFile(cnf, []byte(clauses), 0o666), os.WriteFile(proof, []byte(s.certificate.Proof), 0o666),
 					os.WriteFile(lrat, hinted.Bytes(), 0o666)); err != nil {
 					t.Fatal(err)
@@ -95,8 +94,7 @@ func TestForeignTools(t *testing.T) {
 	}
 }
 
-// votes has recursion inside a time, all aggregates, messages that are counted, crashes and
-// an absolute time.
+// votes has recursion within a round, all aggregates, counted messages, crashes and an absolute time.
 const votes = `
 node("a","a")@1; node("a","b")@1; node("a","c")@1; node("b","a")@1;
 node("b","b")@1; node("b","c")@1; node("c","a")@1; node("c","c")@1;
@@ -112,7 +110,7 @@ pre(N, C) :- votes(N, C), notin crash(N, N, _);
 post(N, C) :- votes(N, C), most(N, _, _, _), tot(N, _), reach(N, _);
 `
 
-// stored has what the language says of stable storage, inputs, times and members.
+// stored uses stable storage, inputs, time ranges and member.
 const stored = `
 stable voted; stable told;
 may ask("a", "x")@1..2;
@@ -131,7 +129,7 @@ pre(N, P) :- told(N, P), now(N, _);
 post(N, P) :- voted(N, P);
 `
 
-// An encoder in another language, written from the page alone, derives the same bytes.
+// A Python encoder that follows only the format's documentation produces the same bytes.
 func TestSecondEncoder(t *testing.T) {
 	tier.Slow(t, "checks many certificates")
 	python, err := exec.LookPath("python3")

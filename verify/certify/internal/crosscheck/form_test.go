@@ -12,8 +12,7 @@ import (
 	"molly/verify/certify"
 )
 
-// There is one way to write a certificate. Whatever else the bytes say is refused before
-// anything is checked.
+// A certificate has one canonical encoding. The parser rejects all others.
 func TestForm(t *testing.T) {
 	s := newSample(t, "loopy", parse(t, loopy), verify.Options{Spec: failure.Spec{EOT: 3, EFF: 3}, Nodes: []string{"a", "b", "c"}})
 	const first, literal = "12 -7 0", "12"
@@ -24,7 +23,7 @@ func TestForm(t *testing.T) {
 	proof := func(line string) string { return head + line + "\n" + rest }
 	for name, c := range map[string]struct {
 		file  string
-		valid bool // it can be read
+		valid bool // the file parses
 	}{
 		"as it is":                     {file, true},
 		"a deletion":                   {proof(first + "\nd " + first), true},
@@ -83,7 +82,7 @@ func TestForm(t *testing.T) {
 	}
 }
 
-// A key that nobody knows is named.
+// The error for an unknown key names the key.
 func TestUnknownKey(t *testing.T) {
 	s := samples(t)[0]
 	file := strings.Replace(string(s.certificate.Bytes()), `  "nodes"`, `  "note": "hello",`+"\n"+`  "nodes"`, 1)
@@ -92,8 +91,7 @@ func TestUnknownKey(t *testing.T) {
 	}
 }
 
-// No clause has a variable twice: a literal counts once, and with its negation the clause says
-// nothing and is left out.
+// No clause repeats a variable: duplicate literals are merged, and tautologies are omitted.
 func TestClausesAreSets(t *testing.T) {
 	const clash = `
 		q("a")@1; q("b")@1; q(M)@async :- q(N), to(N, M); to("a", "b")@1; to("b", "a")@1;
@@ -116,8 +114,7 @@ func TestClausesAreSets(t *testing.T) {
 	}
 }
 
-// Fields that contradict each other, or that no run can have, are refused, whatever the seal
-// says: when the file is read, and when it is checked.
+// Both Parse and Check reject inconsistent or impossible fields, even under a valid seal.
 func TestContradictions(t *testing.T) {
 	abc := []string{"a", "b", "c"}
 	certified := newSample(t, "loopy", parse(t, loopy), verify.Options{Spec: failure.Spec{EOT: 3, EFF: 3}, Nodes: abc})
@@ -174,7 +171,7 @@ func TestContradictions(t *testing.T) {
 	}
 }
 
-// What depends on the program is found when the certificate is held against it.
+// Check rejects fields that contradict the program.
 func TestFieldsOfTheProgram(t *testing.T) {
 	abc := []string{"a", "b", "c"}
 	certified := newSample(t, "loopy", parse(t, loopy), verify.Options{Spec: failure.Spec{EOT: 3, EFF: 3}, Nodes: abc})

@@ -19,8 +19,8 @@ import (
 	"molly/verify/expect"
 )
 
-// fuzzSamples are the certificates that fuzzing begins with: of each protocol of the library,
-// and of each verdict that is expected of it, the smallest one; and of the program with loops.
+// fuzzSamples is the seed corpus: the smallest certificate for each bundled protocol and expected
+// verdict, and one with loops.
 var fuzzSamples = sync.OnceValue(func() (list []*sample) {
 	loader := dedalus.Loader{Library: protocols.Library()}
 	add := func(name string, p *dedalus.Program, o verify.Options) {
@@ -55,20 +55,20 @@ var fuzzSamples = sync.OnceValue(func() (list []*sample) {
 	return list
 })
 
-// within runs a check that must heed its context.
+// within runs a check and fails the test if the check ignores its timeout.
 func within(t *testing.T, work func(ctx context.Context) error) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()
 	start := time.Now()
 	err := work(ctx)
-	if took := time.Since(start); took > 10*time.Second { // on a busy machine, too
+	if took := time.Since(start); took > 10*time.Second { // allows for a busy machine
 		t.Errorf("a check that was to end after 2 s took %v", took)
 	}
 	return err
 }
 
-// A file of any bytes is read and checked without a panic; what is read is printed as the same
-// bytes; and what is valid is true.
+// No file causes a panic. A parsed file prints as the same bytes, and a valid certificate's claim
+// is true.
 func FuzzFile(f *testing.F) {
 	for _, s := range fuzzSamples() {
 		f.Add(s.certificate.Bytes())
@@ -93,8 +93,8 @@ func FuzzFile(f *testing.F) {
 	})
 }
 
-// The fields of a certificate, one by one, under a seal that is right: what is valid can be
-// read, is true, has a proof by a dumber check, and one in LRAT.
+// FuzzFields mutates fields under a valid seal. An accepted certificate must parse, be true, and
+// pass the reference and LRAT checkers.
 func FuzzFields(f *testing.F) {
 	const asIs, derived = false, true
 	join := func(l []string) string { return strings.Join(l, "\n") }
@@ -176,8 +176,8 @@ func FuzzFields(f *testing.F) {
 	})
 }
 
-// Clauses of a byte a literal, and a proof of any text: what is accepted is a proof by a dumber
-// check, and one in LRAT.
+// FuzzProof encodes each literal as one byte. An accepted proof must pass the reference and LRAT
+// checkers.
 func FuzzProof(f *testing.F) {
 	f.Add([]byte{1, 2, 0, 1, 0xfe, 0, 0xff, 2, 0, 0xff, 0xfe, 0}, "1 0\n0\n")
 	f.Add([]byte{1, 2, 3, 0, 1, 2, 0xfd, 0, 1, 0xfe, 0, 0xff, 4, 0, 0xff, 0xfc, 0}, "d 1 2 0\n1 2 0\n1 0\n0\n")
@@ -219,7 +219,7 @@ func FuzzProof(f *testing.F) {
 	})
 }
 
-// A question about a program of any text is made plain without a panic, or refused in time.
+// Any program is encoded or rejected, without a panic or a hang.
 func FuzzQuestion(f *testing.F) {
 	for _, p := range protocols.All() {
 		var text strings.Builder

@@ -12,8 +12,7 @@ import (
 	"molly/verify/certify"
 )
 
-// durable votes once, and remembers it on stable storage; the vote is asked for by whoever acts,
-// at any of some times.
+// durable votes once and keeps its vote in stable storage. Vote requests are inputs.
 const durable = `
 stable voted;
 may ask("a", "x")@1..2;
@@ -31,7 +30,6 @@ never(N, P) :- voted(N, P), voted(N, Q), P != Q;
 never(N, P) :- changed(N, P, _);
 `
 
-// quorum has a constant.
 const quorum = `
 const K = 2;
 vote("a", "c")@1; vote("b", "c")@1;
@@ -46,7 +44,7 @@ post(M) :- many(M, C), C >= K;
 
 var nodesAB = []string{"a", "b"}
 
-// Where inputs are chosen, the certificate names them; where never holds something, with its time.
+// A certificate lists the chosen inputs, and each never tuple with its time.
 func TestNeverAndInputs(t *testing.T) {
 	spec := failure.Spec{EOT: 6, EFF: 5, Crashes: 1, Delay: 2, Restarts: 1, MaxFaults: 2}
 	p := parse(t, durable)
@@ -86,7 +84,7 @@ func TestNeverAndInputs(t *testing.T) {
 	}
 }
 
-// A certificate is about the values of constants that its program had.
+// A certificate is valid only for the constant values that it was created with.
 func TestConstants(t *testing.T) {
 	load := func(k string) *dedalus.Program {
 		l := dedalus.Loader{Stdin: strings.NewReader(quorum)}

@@ -12,8 +12,7 @@ import (
 	"molly/verify/certify"
 )
 
-// A sum that may have 2^24 values, and two that may have 2^12 each in one row, are too
-// much, and that is said at once.
+// The size limit promptly rejects a sum with 2^24 possible values, and a row of two sums with 2^12 each.
 func TestTooLarge(t *testing.T) {
 	tier.Slow(t, "solves large problems")
 	for name, head := range map[string]string{"sum": "t(N, sum<K>)", "rows": "t(N, sum<K>, sum<L>)"} {
@@ -22,7 +21,7 @@ func TestTooLarge(t *testing.T) {
 		for i := range bits {
 			fmt.Fprintf(&src, "w(\"a\", \"b\", %d, %d)@1;\n", 1<<i, 3<<i)
 		}
-		for i := range bits { // each value by a message of its own
+		for i := range bits { // one message per value
 			fmt.Fprintf(&src, "g%d(M, K, L)@async :- w(N, M, K, L), K == %d;\ng(N, K, L) :- g%d(N, K, L), notin off(N, K);\n", i, 1<<i, i)
 			fmt.Fprintf(&src, "off(M, %d)@async :- w(N, M, _, _), x(M, %d)@1;\nx(\"b\", %d)@1;\n", 1<<i, 1<<i, 1<<i)
 		}

@@ -15,9 +15,9 @@ import (
 	"molly/verify/certify"
 )
 
-// checkLRAT is a strict checker of LRAT, and knows nothing else: numbers grow, every hint is
-// there, and is a clause with one literal left, the last one with none; no literal stands twice
-// in a clause. It returns how many steps there are up to the empty clause.
+// checkLRAT is a strict, independent LRAT checker. Clause IDs must increase, and no clause may
+// repeat a literal. Each hint must exist and be unit, except the last, which must conflict. It
+// returns the number of steps up to the empty clause.
 func checkLRAT(cnf, proof string) (steps int, err error) {
 	clauses := map[int][]int{}
 	last := 0
@@ -96,8 +96,7 @@ func untilZero(words []string) (list []int, rest []string, err error) {
 	return nil, nil, errors.New("there is no 0")
 }
 
-// What the checker writes in LRAT passes for a proof of the clauses, and not without one of its
-// steps or hints.
+// The checker's LRAT output is a valid proof. Removing a step or a number usually invalidates it.
 func TestLRAT(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 14))
 	proofs, steps, mutants, valid := 0, 0, 0, 0
@@ -133,7 +132,7 @@ func TestLRAT(t *testing.T) {
 	}
 }
 
-// So it does for random clauses, which need more of the rules.
+// The LRAT output is also valid for random clauses, which exercise more cases.
 func TestLRATRandom(t *testing.T) {
 	proofs, long := 0, 0
 	for seed := range uint64(2000) {
@@ -174,7 +173,7 @@ func TestLRATRandom(t *testing.T) {
 	}
 }
 
-// A proof that cannot be written is no success.
+// A failure to write the LRAT proof is an error.
 func TestLRATFull(t *testing.T) {
 	for _, s := range samples(t) {
 		if s.certificate.Verdict == certify.Certified && certify.Check(context.Background(), s.program, s.certificate, full{}) == nil {

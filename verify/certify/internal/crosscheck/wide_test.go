@@ -38,9 +38,8 @@ func violates(t *testing.T, s *sample, q *certify.Question) bool {
 	return false
 }
 
-// Under random specifications of everything that may go wrong, every verdict has a certificate, and it
-// is that of running all scenarios. A certificate whose specification is changed is
-// refused, or what it says then is true.
+// Under all fault kinds, every verdict has a certificate and agrees with enumeration. A certificate
+// with an edited failure model is rejected unless its claim is still true.
 func TestWideVerdicts(t *testing.T) {
 	n := volume.Tiered(20, 40, 150)
 	verdicts := map[string]int{}
@@ -85,7 +84,7 @@ func TestWideVerdicts(t *testing.T) {
 	}
 }
 
-// changes are what may be changed in a specification, so that it allows more, or something else.
+// changes lists edits that make a failure model allow more or different faults.
 var changes = map[string]func(s *failure.Spec){
 	"EFF":         func(s *failure.Spec) { s.EFF = min(s.EFF+1, s.EOT) },
 	"crashes":     func(s *failure.Spec) { s.Crashes++ },
@@ -102,7 +101,7 @@ var changes = map[string]func(s *failure.Spec){
 	"crash until": func(s *failure.Spec) { s.CrashUntil++ },
 }
 
-// What a certificate says of links and nodes is written in one way, and names nodes.
+// A certificate's link sets and node sets must be in canonical form and name known nodes.
 func TestLimitsAreWrittenInOneWay(t *testing.T) {
 	s := newSample(t, "delivery/ack", load(t, "delivery/ack"), verify.Options{
 		Spec: failure.Spec{EOT: 5, EFF: 3, Crashes: 1, Delay: 1, Lossy: "a->b,b->*", Crashable: "a,b"}, Nodes: []string{"a", "b", "c"},
@@ -129,7 +128,7 @@ func TestLimitsAreWrittenInOneWay(t *testing.T) {
 	}
 }
 
-// The version is the first one that can say what the certificate says: there is one way to write it.
+// A certificate must use the oldest format version that can express it.
 func TestVersions(t *testing.T) {
 	p := load(t, "delivery/ack")
 	for version, spec := range map[string]failure.Spec{
@@ -149,7 +148,8 @@ func TestVersions(t *testing.T) {
 	}
 }
 
-// A certificate under a wide specification answers what it covers: then a search has the same verdict.
+// Under all fault kinds, a search gives the certificate's verdict for each problem that the
+// certificate covers.
 func TestWideAnswers(t *testing.T) {
 	n := volume.Of(20, 60)
 	answers := map[string]int{}
