@@ -35,7 +35,7 @@ func reaches(deps []datalog.Dependency, from, to datalog.RelID) bool {
 
 // The reported cycles name exactly the strict dependencies that lie on a cycle. No cycle is
 // redundant, and removing the named dependencies leaves no error.
-func TestCyclesNameAllThatIsToMend(t *testing.T) {
+func TestCyclesCoverStrictDependencies(t *testing.T) {
 	several := 0
 	for seed := range uint64(5000) {
 		relations, deps := randomDependencies(rand.New(rand.NewPCG(seed, 0)))

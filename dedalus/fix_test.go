@@ -40,7 +40,7 @@ func findings(text string) dedalus.Diagnostics {
 
 // Applying a fix removes its finding, and the program then loads if that was its only error.
 // Whole-program warnings such as unread are ignored.
-func TestFixesMend(t *testing.T) {
+func TestFixesRemoveFindings(t *testing.T) {
 	const rest = `; p("a", 2)@1; p("b", 2)@1; s("a")@1;`
 	for _, x := range []struct{ text, code, want string }{
 		{`q(N) :- p(N, X), X = 2` + rest, "syntax", `q(N) :- p(N, X), X == 2`},

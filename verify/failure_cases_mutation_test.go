@@ -10,7 +10,7 @@ import (
 )
 
 // The checks of testdata/failure-cases.md detect a falsified version of every row.
-func TestFailureSheetBites(t *testing.T) {
+func TestFailureSheetRejectsFalseRows(t *testing.T) {
 	changed := 0
 	for _, section := range sheetSections(t) {
 		_, body, _ := strings.Cut(section, "\n")

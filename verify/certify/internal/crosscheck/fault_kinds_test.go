@@ -102,7 +102,7 @@ var changes = map[string]func(s *failure.Spec){
 }
 
 // A certificate's link sets and node sets must be in canonical form and name known nodes.
-func TestLimitsAreWrittenInOneWay(t *testing.T) {
+func TestLinkAndNodeSetsAreCanonical(t *testing.T) {
 	s := newSample(t, "delivery/ack", load(t, "delivery/ack"), verify.Options{
 		Spec: failure.Spec{EOT: 5, EFF: 3, Crashes: 1, Delay: 1, Lossy: "a->b,b->*", Crashable: "a,b"}, Nodes: []string{"a", "b", "c"},
 	})
