@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// docs/internals/formats.md lists the keys as the page does.
+// docs/internals/formats.md lists the same keyboard shortcuts as the page.
 func TestKeysOfDocs(t *testing.T) {
 	index, err := page.ReadFile("page/index.html")
 	if err != nil {

@@ -107,7 +107,7 @@ func TestStepSummaries(t *testing.T) {
 	}
 }
 
-// On a phone every part of the page has the whole width, and the inspector covers no control for good.
+// On a phone, every panel has the full width, and the inspector does not permanently cover a control.
 func TestPhoneLayout(t *testing.T) {
 	p := visit(t, browser(t), page5(t, raft.Options{Nodes: 3}))
 	p.Do(chromedp.EmulateViewport(390, 844))

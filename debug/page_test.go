@@ -31,7 +31,7 @@ func browser(t *testing.T) context.Context {
 	return chromium.Shared(t, "the page of molly debug", 3*time.Minute)
 }
 
-// tab is a page that is open.
+// tab is an open debugger page.
 type tab struct{ *chromium.Page }
 
 func visit(t *testing.T, ctx context.Context, url string) *tab {
@@ -42,8 +42,8 @@ func visit(t *testing.T, ctx context.Context, url string) *tab {
 	return p
 }
 
-// keys types keys, one by one, as a keyboard does: a key that the page takes writes nothing. (chromedp.KeyEvent tells the browser
-// of the character by itself.)
+// keys types like a real keyboard: a key that the page handles inserts no text. chromedp.KeyEvent
+// would send the character as a separate event.
 func (p *tab) keys(text string) {
 	p.Helper()
 	for _, r := range text {
@@ -69,7 +69,7 @@ func (p *tab) dialog(key string) {
 	p.Wait(`document.getElementById("ask").open`)
 }
 
-// ask types a key that opens a dialog, and answers.
+// ask opens a dialog with a key and submits a value.
 func (p *tab) ask(key, writeJSON string) {
 	p.Helper()
 	p.dialog(key)
@@ -108,13 +108,12 @@ func TestOpenedTraceIsOnePath(t *testing.T) {
 	p.Wait(`view.path.length === 4`)
 }
 
-// In the browser, steps are taken, branches made and travelled to, a message is changed, and a page that is loaded
-// again shows what it showed.
+// The page can step, branch, switch branches and edit a message, and a reload keeps the view.
 func TestPage(t *testing.T) {
 	ctx := browser(t)
 	p := visit(t, ctx, page5(t, raft.Options{Nodes: 3}))
 	p.Wait(`view.nodes.length === 3`)
-	// Keys alone: S1 stands for election.
+	// Start an election at S1 with the keyboard.
 	p.keys(kb.Enter)
 	p.Wait(`view.nodes[1].items.some(i => i.type === "RequestVote")`)
 	p.keys(kb.ArrowRight + kb.ArrowDown + kb.Enter)
@@ -123,19 +122,19 @@ func TestPage(t *testing.T) {
 	// A click delivers the vote: S1 leads.
 	p.Do(chromedp.Click(`[data-node="0"][data-type="Vote"]`))
 	p.Wait(`view.nodes[0].state.role === "leader"`)
-	p.Wait(`document.querySelector("#node-0 .new")`) // what is new is marked
+	p.Wait(`document.querySelector("#node-0 .new")`) // changes are highlighted
 	p.Picture("leader")
-	// Back by a click in the history; another message makes a branch.
+	// Go back in the history, and deliver another message to create a branch.
 	p.Do(chromedp.Click(`[data-state="` + fork + `"]`))
 	p.Wait(`view.current === ` + fork + ` && view.nodes[0].state.role === "candidate"`)
 	p.Do(chromedp.Click(`[data-node="2"][data-type="RequestVote"]`))
 	p.Wait(`view.states.filter(s => s.parent === ` + fork + `).length === 2`)
-	// Run until a state, with progress and an end.
+	// Run until a condition holds.
 	p.keys("u")
 	p.Wait(`document.activeElement.id === "condition"`)
 	p.Do(chromedp.SetValue("#condition", `S2.role == "leader"`), chromedp.SendKeys("#condition", kb.Enter))
 	p.Wait(`!view.search && view.nodes[1].state.role === "leader"`)
-	// A message is changed by hand; what is no JSON is told.
+	// Edit a message. Invalid JSON is reported.
 	p.Wait(`view.nodes.some(n => n.items.some(i => i.type === "Append"))`)
 	p.Text(`(() => { const n = view.nodes.findIndex(n => n.items.some(i => i.type === "Append")); document.querySelector('[data-node="' + n + '"][data-type="Append"]').focus(); return n; })()`)
 	p.dialog("e")
@@ -145,7 +144,7 @@ func TestPage(t *testing.T) {
 	p.Wait(`document.getElementById("ask-error").textContent.includes("change Append")`)
 	p.Do(chromedp.SetValue("#ask-text", `{"Term": 40, "PrevIndex": 0}`), chromedp.Click("#ask-ok"))
 	p.Wait(`view.path.at(-1).kind === "change" && view.nodes.some(n => n.items.some(i => i.body && i.body.Term === 40))`)
-	// Settle, crash, a name; then the page is loaded again.
+	// Settle the network and crash a node, then check that a reload keeps the view.
 	p.keys("s")
 	p.Wait(`/messages delivered/.test(view.message)`)
 	p.keys("c")
@@ -250,7 +249,8 @@ func TestReconfigurationInTheBrowser(t *testing.T) {
 	p.Picture("kept")
 }
 
-// A process that answers badly is told of in the page, and the session goes on; what it says is text.
+// The page reports a process's invalid reply, and the session continues. Process output is shown as
+// text, not as HTML.
 func TestBadProcess(t *testing.T) {
 	ctx := browser(t)
 	script := filepath.Join(t.TempDir(), "node.sh")
@@ -282,8 +282,8 @@ func TestBadProcess(t *testing.T) {
 
 func quoted(names []string) string { return `["` + strings.Join(names, `","`) + `"]` }
 
-// Of a program, a click on a tuple says why it holds, and the rules of a step are listed; a typed tuple that does not
-// hold is explained, too.
+// For a Dedalus program, the page explains a clicked tuple, lists the rules of a step, and explains
+// why a typed tuple does not hold.
 func TestLineageInThePage(t *testing.T) {
 	ctx := browser(t)
 	program, err := molly.Load(t.Context(), "delivery/simple")
@@ -322,7 +322,7 @@ func TestLineageInThePage(t *testing.T) {
 	p.Wait(`document.getElementById("detail-body").textContent.includes("took no step")`)
 }
 
-// A long history is drawn as far as it is to be seen, and going to another branch is quick.
+// Only the visible part of a long history is drawn, and switching branches is fast.
 func TestLongHistory(t *testing.T) {
 	ctx := browser(t)
 	x, err := session.New(raft.System(raft.Options{Nodes: 3}))
@@ -347,8 +347,8 @@ func TestLongHistory(t *testing.T) {
 	p.Picture("long")
 }
 
-// All is done by keys: groups are parted, links listed and healed, a state named and gone to, a breakpoint set, random steps made,
-// and what goes wrong stays to be read.
+// The keyboard is enough to partition nodes, list and heal links, name and select a state, set a
+// breakpoint and take random steps.
 func TestKeysAlone(t *testing.T) {
 	ctx := browser(t)
 	p := visit(t, ctx, page5(t, raft.Options{Nodes: 5}))
@@ -381,7 +381,7 @@ func TestKeysAlone(t *testing.T) {
 	p.Wait(`view.path.at(-1).kind === "heal"`)
 	p.keys("]")
 	p.Wait(`view.path.at(-1).kind === "fire"`)
-	// What is wrong stays, until something else is done.
+	// An error stays visible until the next action.
 	p.Text(`post("do", { kind: "deliver", item: "0000000000000001" })`)
 	p.Wait(`document.getElementById("message").textContent.includes("no message or timer")`)
 	p.Text(`refresh()`)
@@ -390,7 +390,7 @@ func TestKeysAlone(t *testing.T) {
 	p.Wait(`view.path.at(-1).kind === "crash" && document.getElementById("message").className === ""`)
 }
 
-// Keys that are typed while the server is at work are not lost: each acts on what the one before has done, also in the dialogs that they open.
+// Keys typed during a request are queued and applied in order, including in dialogs that they open.
 func TestTypeAhead(t *testing.T) {
 	ctx := browser(t)
 	p := visit(t, ctx, page5(t, raft.Options{Nodes: 3}))
@@ -401,7 +401,7 @@ func TestTypeAhead(t *testing.T) {
 	p.keys("]n" + "x y" + kb.Enter + "z" + "7" + kb.Backspace + "3" + kb.Enter + "n" + "end" + kb.Enter + "b")
 	p.Wait(`Object.values(view.names).includes("end") && view.path.length === 6 && working === 0`)
 	p.Expect(`[view.states[view.path[3].n].kind, view.names[view.path[3].n], view.states.length, view.names[8], document.getElementById("ask").open, waiting.length].join()`, "fire,x y,9,end,false,0")
-	// What cannot be sent stays to be mended, and the keys that were typed after it are in the text.
+	// A dialog stays open after rejected input, so that it can be corrected.
 	p.keys("g" + "nowhere" + kb.Enter)
 	p.Wait(`document.getElementById("ask-error").textContent.includes("no state is named nowhere")`)
 	p.keys(kb.Escape)

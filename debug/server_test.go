@@ -19,7 +19,7 @@ import (
 	"molly/node/trace"
 )
 
-// serve starts a server of a system, and returns its address.
+// serve starts a debugger server and returns its address.
 func serve(t *testing.T, x *session.Session, o Options) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -72,7 +72,7 @@ func ask(t *testing.T, method, url, body string, change func(*http.Request)) (in
 	return writeJSON.StatusCode, string(text)
 }
 
-// Who does not know the token, comes under another name or from another page, or sends too much, is refused.
+// The server rejects a wrong token, host or origin, and an oversized request.
 func TestOnlyItsOwnPage(t *testing.T) {
 	url := serve(t, begin(t), Options{Title: "t"})
 	host := strings.Split(url, "/")[2]
@@ -112,7 +112,7 @@ func TestOnlyItsOwnPage(t *testing.T) {
 	}
 }
 
-// A search goes on in the background, can be cancelled, and nothing else changes the session meanwhile.
+// A search runs in the background and can be cancelled. Meanwhile, the session rejects other changes.
 func TestSearch(t *testing.T) {
 	url := serve(t, begin(t), Options{})
 	if _, text := ask(t, "POST", url+"until", `{"condition":"a.Sent == 100000","steps":60}`, nil); strings.Contains(text, "error") {
@@ -139,7 +139,8 @@ func TestSearch(t *testing.T) {
 	t.Error("the search does not end")
 }
 
-// A trace that is opened has what each node showed on its way; one that the system does not follow is opened up to there.
+// An opened trace has the node states of each step. If the system diverges from the trace, it is
+// opened up to that point.
 func TestOpen(t *testing.T) {
 	x := begin(t)
 	defer x.Close()
@@ -177,7 +178,7 @@ func TestOpen(t *testing.T) {
 	}
 }
 
-// A search from the command line is under way when the page comes, and ends with the server.
+// A search started from the command line is running when the page loads, and stops with the server.
 func TestUntil(t *testing.T) {
 	x := begin(t)
 	defer x.Close()
@@ -201,7 +202,7 @@ func TestUntil(t *testing.T) {
 	}
 }
 
-// Groups are parted from each other, and one group from all others.
+// A partition separates several groups from each other, or one group from all other nodes.
 func TestPartition(t *testing.T) {
 	x, err := session.New(raft.System(raft.Options{Nodes: 5}))
 	if err != nil {

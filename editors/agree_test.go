@@ -15,11 +15,10 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// program is a text that editors have to colour.
+// program is a source text to highlight.
 type program struct{ name, text string }
 
-// programs are all .ded files of the project, also those with errors, and all programs in its
-// documents.
+// programs returns the project's .ded files, including invalid ones, and the programs in its docs.
 func programs(t *testing.T) []program {
 	t.Helper()
 	// The manifest directories hold copies of programs, some in encodings that editors convert.
@@ -42,7 +41,7 @@ func programs(t *testing.T) []program {
 		if err != nil {
 			return err
 		}
-		text := strings.TrimPrefix(string(data), "\ufeff") // no editor shows it
+		text := strings.TrimPrefix(string(data), "\ufeff") // editors hide the byte order mark
 		text = strings.ToValidUTF8(text, "\ufffd")
 		if ext == ".ded" {
 			list = append(list, program{path, text})
@@ -74,8 +73,8 @@ func sample(list []program) (some []program) {
 	return some
 }
 
-// flattened are the programs in the layout of molly fmt that have lines which go on with a clause, without the
-// indentation of these lines; and what they are with it.
+// flattened returns the formatted programs that have continuation lines, without and with the
+// indentation of those lines.
 func flattened(t *testing.T) (flat []program, want []string) {
 	t.Helper()
 	for _, p := range programs(t) {
@@ -100,7 +99,7 @@ func flattened(t *testing.T) (flat []program, want []string) {
 	return flat, want
 }
 
-// compare reports tokens that have another class than the tool's, or more than one.
+// compare reports tokens whose class differs from Molly's, or that have several classes.
 func compare(t *testing.T, p program, got []highlight.Class) {
 	t.Helper()
 	f := syntax.Parse(p.name, p.text)
@@ -123,8 +122,8 @@ func compare(t *testing.T, p program, got []highlight.Class) {
 	}
 }
 
-// apart reports whether what tells a name's class stands on another line, or behind a comment: a
-// grammar reads line by line.
+// apart reports whether the token that determines a name's class is on another line or after a
+// comment. A grammar reads one line at a time.
 func apart(text string, spans []highlight.Span, i int) bool {
 	token := func(i int) string {
 		if i < 0 || i >= len(spans) {
@@ -152,17 +151,16 @@ func apart(text string, spans []highlight.Span, i int) bool {
 	return false
 }
 
-// same reports whether a class is what the tool has, or what a grammar can know of it. A grammar sees
-// that a name is a constant's only where it is declared, and not that a program has a relation of its
-// own in the place of a builtin.
+// same reports whether a class matches Molly's as far as a grammar can determine it. A grammar
+// recognizes a constant only in its declaration, and cannot see that a relation shadows a builtin.
 func same(want, got highlight.Class) bool {
 	return want == got ||
 		want == highlight.Constant && got == highlight.Variable ||
 		want == highlight.Relation && got == highlight.Builtin
 }
 
-// name reports whether a token of the class may be a name. What a name stands for in a clause that cannot
-// be parsed is a guess, and a grammar may make another one.
+// name reports whether a token of the class may be a name. In an invalid clause, a name's class is a
+// guess, and a grammar may guess differently.
 func name(c highlight.Class) bool {
 	switch c {
 	case highlight.Relation, highlight.Builtin, highlight.Invariant, highlight.Variable, highlight.Wildcard,

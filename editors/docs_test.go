@@ -9,7 +9,7 @@ import (
 	"molly/dedalus/syntax"
 )
 
-// Every program in the documents is in a fence that says so, which is how editors come to colour it.
+// Every program in the docs is fenced as dedalus, so that editors highlight it.
 func TestProgramsInDocumentsAreFenced(t *testing.T) {
 	files, err := filepath.Glob("../docs/*.md")
 	if err != nil || len(files) < 10 {
@@ -34,14 +34,14 @@ func TestProgramsInDocumentsAreFenced(t *testing.T) {
 	}
 }
 
-// block is a stretch of code in a document, between fences or indented by four spaces.
+// block is a fenced or indented code block.
 type block struct {
 	line           int
 	language, text string
 }
 
-// dedalus reports whether an editor takes the block for a program. A fence of "dedalus wrong" says that the program is
-// one that shows what is wrong.
+// dedalus reports whether an editor treats the block as a program. The fence "dedalus wrong" marks a
+// deliberately wrong one.
 func (b block) dedalus() bool {
 	language, _, _ := strings.Cut(b.language, " ")
 	return language == "dedalus"

@@ -29,7 +29,8 @@ var faces = map[string]highlight.Class{
 	"molly-operator-face":              highlight.Operator,
 }
 
-// emacs starts Emacs without a window to answer by a function of testdata/ask.el, or skips the test where there is none.
+// emacs returns a batch Emacs command that runs a function of testdata/ask.el. It skips the test if
+// Emacs is not installed.
 func emacs(t *testing.T, function string) *exec.Cmd {
 	t.Helper()
 	path, err := exec.LookPath("emacs")
@@ -39,7 +40,7 @@ func emacs(t *testing.T, function string) *exec.Cmd {
 	return exec.CommandContext(t.Context(), path, "-Q", "--batch", "-L", "emacs", "-l", "testdata/ask.el", "-f", "ask-"+function)
 }
 
-// The faces of Emacs agree with the tool's own tokens.
+// The Emacs faces agree with Molly's token classes.
 func TestEmacs(t *testing.T) {
 	tier.Slow(t, "starts an editor")
 	list := sample(programs(t))

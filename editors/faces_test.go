@@ -10,7 +10,7 @@ import (
 	"molly/dedalus/highlight"
 )
 
-// run is a stretch of characters with a name for how it is shown.
+// run is a range of characters with the name of its face or syntax group.
 type run struct {
 	start, end int
 	name       string
@@ -20,7 +20,7 @@ func (r *run) UnmarshalJSON(data []byte) error {
 	return json.Unmarshal(data, &[]any{&r.start, &r.end, &r.name})
 }
 
-// asked asks a program about all texts at once: it reads a text a line, as JSON, and answers a line each, as JSON.
+// asked sends all texts to one process. Requests and replies are JSON, one per line.
 func asked[T any](t *testing.T, c *exec.Cmd, list []program) []T {
 	t.Helper()
 	var complaint bytes.Buffer
@@ -32,7 +32,7 @@ func asked[T any](t *testing.T, c *exec.Cmd, list []program) []T {
 	return answers[T](t, out, list)
 }
 
-// lines are texts, one a line, as JSON.
+// lines encodes the texts as JSON, one per line.
 func lines(t *testing.T, list []program) []byte {
 	t.Helper()
 	var b bytes.Buffer
@@ -58,8 +58,8 @@ func answers[T any](t *testing.T, out []byte, list []program) []T {
 	return read
 }
 
-// classes are the classes of the bytes of a text by what names stand for; what is in no run is
-// punctuation, or has no class.
+// classes returns the class of each byte of a text. A byte outside all runs is punctuation or has no
+// class.
 func classes(t *testing.T, text string, runs []run, names map[string]highlight.Class) []highlight.Class {
 	t.Helper()
 	var starts []int

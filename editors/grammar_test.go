@@ -1,4 +1,4 @@
-// Package editors holds the tests of what the folders here tell editors about Dedalus.
+// Package editors tests the editor integrations in its subdirectories.
 package editors
 
 import (
@@ -11,7 +11,7 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// scopeClass is what the last scope of a byte that is in the list says about its class.
+// scopeClass maps TextMate scopes to token classes.
 var scopeClass = []struct {
 	scope string
 	class highlight.Class
@@ -37,8 +37,8 @@ var scopeClass = []struct {
 	{"punctuation", highlight.Punctuation},
 }
 
-// classOf is the class that scopes stand for: of the first one that has a class, since what is
-// inside a comment or a string is part of it; empty where none has.
+// classOf returns the class of the outermost scope that has one, or "". Anything inside a comment or
+// a string thus belongs to it.
 func classOf(scopes []string) highlight.Class {
 	for _, s := range scopes {
 		for _, c := range scopeClass {
@@ -50,7 +50,7 @@ func classOf(scopes []string) highlight.Class {
 	return ""
 }
 
-// textmate is what the grammar says, by an interpreter of its own.
+// textmate returns a classifier that runs the grammar in this package's interpreter.
 func textmate(t *testing.T) func(text string) []highlight.Class {
 	g, err := readGrammar("vscode/syntaxes/dedalus.tmLanguage.json")
 	if err != nil {
@@ -65,7 +65,7 @@ func textmate(t *testing.T) func(text string) []highlight.Class {
 	}
 }
 
-// Every token of every program has the scope that the tool's own tokens and roles call for.
+// The grammar's scopes agree with Molly's token classes on every program.
 func TestGrammar(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	classify := textmate(t)
@@ -74,13 +74,14 @@ func TestGrammar(t *testing.T) {
 	}
 }
 
-// columnsBelow finds a relation whose columns begin on another line: a grammar does not see that it is one.
+// columnsBelow matches a relation whose arguments start on another line, which a grammar cannot
+// recognize.
 var columnsBelow = regexp.MustCompile(`[\w.?]\s*\n\s*\(`)
 
-// headBelow finds a modifier whose head is on another line, which a grammar does not see either.
+// headBelow matches a modifier whose head is on another line, which a grammar cannot recognize.
 var headBelow = regexp.MustCompile(`(?m)^(may|fault|delete|observe)[ \t]*$`)
 
-// What is being typed is coloured, too: programs with a piece left out, twice, or from elsewhere.
+// Half-edited programs are highlighted too. The test deletes, duplicates or inserts a fragment.
 func TestGrammarOnBrokenPrograms(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	classify := textmate(t)

@@ -15,7 +15,7 @@ import (
 
 var neovim = flag.String("nvim", "nvim", "which Neovim is tested")
 
-// Neovim starts the language server, shows verdicts and errors, and answers.
+// Neovim starts the language server, shows verdicts and errors, and gets replies to requests.
 func TestNeovimServer(t *testing.T) {
 	said, err := exec.Command(*neovim, "--version").Output()
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 
 var placeholder = regexp.MustCompile(`\$\{\d+(?::([^}]*)|\|([^,|]*)[^}]*\|)\}|\$\d`)
 
-// What a snippet inserts is a program, or a comment that the tool reads.
+// Each snippet inserts a valid program or directive comment.
 func TestSnippets(t *testing.T) {
 	data, err := os.ReadFile("vscode/snippets/dedalus.json")
 	if err != nil {

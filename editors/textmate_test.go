@@ -12,9 +12,9 @@ import (
 	"strings"
 )
 
-// A grammar is a TextMate grammar. The interpreter here knows the part of the format that
-// dedalus.tmLanguage.json uses, and refuses other keys: regular expressions that Go has, and
-// lookahead where an alternative ends.
+// A grammar is a TextMate grammar. This interpreter supports only the features that
+// dedalus.tmLanguage.json uses: Go regular expressions, and lookahead at the end of an alternative.
+// It rejects unknown keys.
 type grammar struct {
 	Name       string           `json:"name"`
 	ScopeName  string           `json:"scopeName"`
@@ -39,8 +39,8 @@ type captures map[string]struct {
 	Name string `json:"name"`
 }
 
-// pattern is a regular expression in which a lookahead is a group: where that takes part in a
-// match, the match ends before it.
+// pattern is a regular expression that emulates lookahead with a group. If the group matches, the
+// match ends before it.
 type pattern struct {
 	*regexp.Regexp
 	ahead map[int]bool
@@ -66,8 +66,8 @@ func (p *pattern) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// known refuses what the interpreter would get wrong: lookahead that is not last, and what
-// looks back, since a search begins where the last one ended.
+// known rejects unsupported patterns: lookahead that is not last, and assertions about preceding
+// text, because each search starts at the end of the previous match.
 func known(re *syntax.Regexp, last bool) error {
 	switch re.Op {
 	case syntax.OpBeginLine, syntax.OpBeginText, syntax.OpWordBoundary, syntax.OpNoWordBoundary:
@@ -87,8 +87,8 @@ func known(re *syntax.Regexp, last bool) error {
 	return nil
 }
 
-// find returns the first match from a place on: the places of its groups as regexp has them,
-// without those of lookaheads.
+// find returns the submatch indexes of the first match at or after from, without the lookahead
+// groups.
 func (p *pattern) find(line string, from int) []int {
 	m := p.FindStringSubmatchIndex(line[from:])
 	if m == nil {
@@ -121,7 +121,7 @@ func readGrammar(path string) (*grammar, error) {
 	return g, d.Decode(g)
 }
 
-// candidates are the rules that a list of patterns stands for, in order.
+// candidates expands a list of patterns to its rules, in order.
 func (g *grammar) candidates(patterns []*rule) []*rule {
 	var list []*rule
 	for _, r := range patterns {
@@ -147,10 +147,10 @@ func (g *grammar) scopes(text string) [][]string {
 	return state.scopes
 }
 
-// painter goes over the lines of a text.
+// painter assigns scopes line by line.
 type painter struct {
 	g        *grammar
-	stack    []*rule // the regions that a place is in, the first one the whole text
+	stack    []*rule // open regions, starting with the whole text
 	expanded map[*rule][]*rule
 	scopes   [][]string
 }
@@ -178,8 +178,8 @@ func (s *painter) line(line string) {
 	}
 }
 
-// next finds the rule that matches first; at the same place the end of the region comes before
-// all rules. No rule and no match: nothing matches.
+// next finds the earliest match. The end of the region wins a tie with a rule. Both results are nil
+// if nothing matches.
 func (s *painter) next(top *rule, line string, at int) (found *rule, m []int) {
 	if top.End != nil {
 		m = top.End.find(line, at)
@@ -202,7 +202,7 @@ func (s *painter) next(top *rule, line string, at int) (found *rule, m []int) {
 	return found, m
 }
 
-// paint gives a stretch of the line the scopes of the regions, and more.
+// paint assigns the scopes of the open regions, and any extra ones, to a range of the line.
 func (s *painter) paint(from, to int, more ...string) {
 	var list []string
 	for _, r := range s.stack {
@@ -214,7 +214,7 @@ func (s *painter) paint(from, to int, more ...string) {
 	}
 }
 
-// match paints what a pattern has matched, and its groups, which do not overlap.
+// match paints a match and its groups, which must not overlap.
 func (s *painter) match(m []int, c captures, more ...string) {
 	at := m[0]
 	more = append(more, c["0"].Name)

@@ -58,7 +58,7 @@ var groups = map[string]highlight.Class{
 	"dedalusEnd":           highlight.Punctuation,
 	"dedalusParen":         highlight.Punctuation,
 	"dedalusParenAlone":    highlight.Punctuation,
-	"dedalusArguments":     "", // what is in a region and has no group of its own
+	"dedalusArguments":     "", // text in a region without a group of its own
 	"dedalusColumns":       "",
 	"dedalusCount":         highlight.Aggregate,
 	"dedalusDefault":       highlight.Keyword,
@@ -71,7 +71,7 @@ var groups = map[string]highlight.Class{
 	"dedalusOtherTime":     "",
 }
 
-// The syntax groups of Vim and Neovim agree with the tool's own tokens.
+// The syntax groups of Vim and Neovim agree with Molly's token classes.
 func TestVim(t *testing.T) {
 	tier.Slow(t, "starts an editor")
 	vims(t, func(t *testing.T, start []string) {
@@ -95,7 +95,7 @@ func TestVimIndents(t *testing.T) {
 	})
 }
 
-// vims runs a test in each of the two that is installed.
+// vims runs a test in Vim and in Neovim, if they are installed.
 func vims(t *testing.T, test func(t *testing.T, start []string)) {
 	for _, start := range [][]string{{"nvim", "--headless", "-u", "NONE", "-i", "NONE"}, {"vim", "-es", "-u", "NONE", "-i", "NONE", "-N"}} {
 		t.Run(start[0], func(t *testing.T) {
@@ -107,7 +107,7 @@ func vims(t *testing.T, test func(t *testing.T, start []string)) {
 	}
 }
 
-// vim asks an editor about texts: a function of testdata/ask.vim.
+// vim applies a function of testdata/ask.vim to each text.
 func vim[T any](t *testing.T, start []string, function string, list []program) []T {
 	t.Helper()
 	in, out := filepath.Join(t.TempDir(), "texts"), filepath.Join(t.TempDir(), "answers")

@@ -25,8 +25,8 @@ var codeServer = flag.String("code-server", "", "test the extension in VS Code i
 
 const extension = "vscode/molly-dedalus.vsix"
 
-// The extension in VS Code itself, served to a browser: it starts the language server, shows verdicts and
-// errors, and answers.
+// In VS Code served to a browser, the extension starts the language server, shows verdicts and
+// errors, and handles requests.
 func TestVSCode(t *testing.T) {
 	if *codeServer == "" {
 		t.Skip("NO VS CODE: -code-server says where code-server is (npm install code-server)")
@@ -167,12 +167,13 @@ func (w window) wait(expression string) {
 	w.Fatalf("it never happens: %s", expression)
 }
 
-// shows is whether a text is on the screen, in which VS Code writes spaces as no-break spaces.
+// shows returns an expression that tests whether a text is on screen. VS Code renders spaces as
+// no-break spaces.
 func shows(text string) string {
 	return fmt.Sprintf(`document.body.innerText.replaceAll("\u00a0", " ").includes(%q)`, text)
 }
 
-// lens is whether a line above a line of the program has a text.
+// lens returns an expression that tests whether a code lens contains a text.
 func lens(text string) string {
 	return fmt.Sprintf(`[...document.querySelectorAll(".codelens-decoration")].some(e => e.textContent.includes(%q))`, text)
 }
@@ -183,7 +184,7 @@ func (w window) command(name string) {
 	w.choose(kb.F1, ">", name)
 }
 
-// choose presses keys that open a list, and chooses what has a name.
+// choose presses keys that open a list, and selects the named entry.
 func (w window) choose(keys, prompt, name string) {
 	w.Helper()
 	w.do(chromedp.KeyEvent(keys))
@@ -191,7 +192,7 @@ func (w window) choose(keys, prompt, name string) {
 	w.do(chromedp.KeyEvent(name))
 	const first = `document.querySelector(".quick-input-list .monaco-list-row.focused")`
 	w.wait(fmt.Sprintf(`%s?.textContent.includes(%q)`, first, name))
-	// Enter would go on to the editor.
+	// Click, because Enter would also reach the editor.
 	var x, y float64
 	place, err := chromedp.Run(w.ctx, chromedp.Evaluate[string](`(r => (r.left + 40) + " " + (r.top + r.height / 2))(`+first+`.getBoundingClientRect())`))
 	if err != nil {

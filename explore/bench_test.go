@@ -7,7 +7,7 @@ import (
 	"molly/node/sample/raft"
 )
 
-// BenchmarkClasses explores by classes, and says how many events a second that is.
+// BenchmarkClasses reports the events per second of Classes.
 func BenchmarkClasses(b *testing.B) {
 	for _, c := range []struct {
 		name  string

@@ -16,7 +16,7 @@ import (
 	"molly/protocols"
 )
 
-// program is a program of the library with so many ticks a node.
+// program loads a bundled program with the given number of ticks per node.
 func program(t testing.TB, name string, ticks int, nodes ...string) *node.System {
 	t.Helper()
 	p, diagnostics := dedalus.Loader{Library: protocols.Library()}.LoadShipped(name)
@@ -34,13 +34,13 @@ func program(t testing.TB, name string, ticks int, nodes ...string) *node.System
 	return s
 }
 
-// fifo is a system whose links keep order.
+// fifo makes the links of a system deliver in FIFO order.
 func fifo(s *node.System) *node.System {
 	s.Order = node.FIFO
 	return s
 }
 
-// timers bounds how often timers fire, each by its node and type.
+// timers limits timer firings by node and type.
 func timers(list ...explore.Fires) []explore.Fires {
 	return append([]explore.Fires{{Node: -1}}, list...)
 }
@@ -50,8 +50,8 @@ func election(s *node.System) *explore.Space {
 	return &explore.Space{System: s, Fires: timers(explore.Fires{Node: 0, Type: "election", Most: 1})}
 }
 
-// Classes and States end as many executions as there are classes, on protocols that are small enough to be executed in all orders;
-// they find what is violated.
+// Classes and States complete one execution per equivalence class, and find the violations. The
+// protocols are small enough to enumerate all interleavings.
 func TestCases(t *testing.T) {
 	tier.Slow(t, "solves large problems")
 	once := []explore.Fires{{Node: -1, Most: 1}}
@@ -92,7 +92,7 @@ func TestCases(t *testing.T) {
 	}
 }
 
-// Executions that do not end by themselves are done up to so many events.
+// Nonterminating executions are explored up to an event limit.
 func TestBounded(t *testing.T) {
 	space := &explore.Space{System: primarybackup.System(primarybackup.Bugs{}), Fires: timers(explore.Fires{Node: 1, Type: "ping", Most: 1})}
 	const events = 5
@@ -107,7 +107,7 @@ func TestBounded(t *testing.T) {
 	t.Logf("%+v, %d in all orders", r.Count, n.Orders)
 }
 
-// crashing is a space in which a node may crash.
+// crashing lets node n crash.
 func crashing(s *explore.Space, n int) *explore.Space {
 	s.Externals = append(s.Externals, node.Action{Kind: node.Crash, Node: n})
 	return s

@@ -17,7 +17,8 @@ var (
 	orders = flag.Int("orders", volume.Of(200, 400), "how many executions in all orders such a system may have")
 )
 
-// loose draws what may happen to a toy: everything, of what the network does to messages only with network.
+// loose returns a generator of random spaces for a toy. They have message faults only if network is
+// set.
 func loose(network bool) func(r *rand.Rand, y *toy) *Space {
 	return func(r *rand.Rand, y *toy) *Space {
 		s := &Space{System: y.system(node.Order(r.IntN(2))), Externals: y.outside(r), Ordered: r.IntN(2) == 0, Fires: []Fires{{Node: -1, Most: 1}}}
@@ -28,7 +29,8 @@ func loose(network bool) func(r *rand.Rand, y *toy) *Space {
 	}
 }
 
-// lockstep draws a toy in lockstep. Its nodes have inboxes, and most send a node two messages in one step.
+// lockstep generates a space in which a toy runs in lockstep. The nodes have inboxes, and most send
+// two messages to one node in a step.
 func lockstep(r *rand.Rand, y *toy) *Space {
 	y.double(r)
 	s := &Space{System: y.system(node.Order(r.IntN(2))), Ordered: r.IntN(2) == 0, Fires: []Fires{{Node: -1, Most: 1 + r.IntN(2)}}, Lockstep: true}
@@ -38,7 +40,7 @@ func lockstep(r *rand.Rand, y *toy) *Space {
 	return s
 }
 
-// spaces calls a test for random spaces that are small enough to be explored in all orders.
+// spaces runs a test on random spaces that are small enough to enumerate all interleavings.
 func spaces(t *testing.T, joint bool, draw func(*rand.Rand, *toy) *Space, use func(t *testing.T, s *Space, n *naive)) {
 	t.Helper()
 	done, large, limit := 0, 0, *toys
@@ -65,8 +67,8 @@ func spaces(t *testing.T, joint bool, draw func(*rand.Rand, *toy) *Space, use fu
 	t.Logf("%d spaces, and %d that were too large", done, large)
 }
 
-// A search by states does each class once, and sees each state and all that is violated; and Fewest finds
-// as few events as all orders have.
+// States explores each equivalence class once and reaches every state and violation. Fewest finds
+// violations as short as enumeration does.
 func TestStates(t *testing.T) {
 	for name, draw := range map[string]func(*rand.Rand, *toy) *Space{"loose": loose(true), "lockstep": lockstep} {
 		t.Run(name, func(t *testing.T) {
@@ -112,7 +114,7 @@ func holdStates(t *testing.T, s *Space, n *naive) {
 	}
 }
 
-// holdFewest asks for as few events as all orders have, for each fingerprint.
+// holdFewest checks that Fewest matches the shortest enumerated violation of each fingerprint.
 func holdFewest(t *testing.T, s *Space, n *naive) {
 	for fingerprint, events := range n.found {
 		a, err := Fewest(t.Context(), s, Goal{Fingerprint: fingerprint, Events: 100})
@@ -136,7 +138,7 @@ func holdFewest(t *testing.T, s *Space, n *naive) {
 	}
 }
 
-// Classes does each class of executions that are at their end once, and finds what is violated.
+// Classes explores each equivalence class of complete executions once, and finds the violations.
 func TestClasses(t *testing.T) {
 	for name, draw := range map[string]func(*rand.Rand, *toy) *Space{"loose": loose(false), "lockstep": lockstep} {
 		t.Run(name, func(t *testing.T) {

@@ -29,7 +29,7 @@ type (
 	}
 )
 
-// slip is an actor whose timer at node a runs one mistake.
+// slip is an actor that makes a given mistake when the timer of node a fires.
 type slip struct {
 	Got    uint64
 	F      float64

@@ -12,8 +12,8 @@ import (
 
 var errRead, errWrite = errors.New("timeout"), errors.New("timeout")
 
-// A keeper hears from nodes 1 and 2, and then fires a timer. It is bad if node 2 was first, which it
-// knows only from the identity of the value that it has kept.
+// A keeper receives messages from nodes 1 and 2, and then fires a timer. It is bad if node 2 was
+// first, which only the identity of its stored value reveals.
 type keeper struct {
 	node.Node
 	id, heard int

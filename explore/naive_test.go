@@ -10,15 +10,15 @@ import (
 	"molly/node"
 )
 
-// naive does all orders of all steps, without any reduction: the judge of the others.
+// naive enumerates all interleavings without reduction. It is the reference for the other searches.
 type naive struct {
 	*walk
-	limit   int             // executions; then it gives up
+	limit   int             // maximum number of executions
 	events  int             // bound on the length, or 0
-	all     int             // executions that ended
-	classes map[string]bool // of executions that ended
+	all     int             // complete executions
+	classes map[string]bool // classes of complete executions
 	states  map[string]bool
-	found   map[string]int // by fingerprint: the fewest events
+	found   map[string]int // shortest violation length, by fingerprint
 }
 
 func newNaive(t *testing.T, s *Space, limit, events int) *naive {
@@ -30,7 +30,7 @@ func newNaive(t *testing.T, s *Space, limit, events int) *naive {
 	return &naive{walk: w, limit: limit, events: events, classes: map[string]bool{}, states: map[string]bool{}, found: map[string]int{}}
 }
 
-// run reports whether all was done.
+// run reports whether the enumeration completed.
 func (n *naive) run(t *testing.T) bool {
 	t.Helper()
 	defer n.world.Close()
@@ -73,8 +73,9 @@ func (n *naive) visit(t *testing.T) bool {
 	return true
 }
 
-// canonical is a text that two executions share if, and only if, they differ in the order of independent steps only:
-// the normal form of Foata, each step as early as what it depends on allows.
+// canonical returns the Foata normal form of an execution, which puts each step as early as its
+// dependencies allow. Two executions have the same form exactly if they differ only in the order of
+// independent steps.
 func canonical(x *walk) string {
 	layer := make([]int, len(x.path))
 	var lines []string
@@ -92,7 +93,7 @@ func canonical(x *walk) string {
 
 func causes(x *walk, j, i int) bool { return x.stepIndex(x.events[i].Cause) == j }
 
-// looks is what there is to see of a world.
+// looks returns the observable state of a world.
 func looks(x *walk) string {
 	var text strings.Builder
 	w := x.world
@@ -121,16 +122,16 @@ func fingerprints(r *Result) []string {
 
 func (n *naive) fingerprints() []string { return slices.Sorted(maps.Keys(n.found)) }
 
-// Enumerated is what all orders are.
+// Enumerated summarizes an enumeration of interleavings.
 type Enumerated struct {
 	Orders   int // executions
 	Classes  int
-	Found    int  // different violations
-	Complete bool // there are no more orders
+	Found    int  // distinct violations
+	Complete bool // all interleavings were enumerated
 }
 
-// Enumerate does all orders of a space, or as many executions, for tests outside of the package. With events, executions have at most so
-// many beyond the prefix.
+// Enumerate runs up to limit interleavings of a space, for tests outside the package. If events is
+// nonzero, it limits the events after the prefix.
 func Enumerate(t *testing.T, s *Space, limit, events int) Enumerated {
 	t.Helper()
 	n := newNaive(t, s, limit, events)

@@ -11,14 +11,14 @@ import (
 	"molly/node/process"
 )
 
-// toy is a random system: each node is a table that says for each state and input what it does.
+// toy is a random system in which each node is a transition table.
 type toy struct {
 	nodes  int
 	joint  bool
 	tables []map[string]reaction // by node: "state input"
 }
 
-// reaction is what a node does.
+// reaction is an entry of a transition table.
 type reaction struct {
 	next  int
 	send  []node.Message
@@ -27,7 +27,6 @@ type reaction struct {
 	panic bool
 }
 
-// toyNode is a node of a toy.
 type toyNode struct {
 	table map[string]reaction
 	S     int
@@ -55,7 +54,7 @@ func (n *toyNode) Command(kind string, _ json.RawMessage) node.Effect { return n
 func (n *toyNode) Restart(bool) node.Effect                           { n.S = 0; return n.on("restart") }
 func (n *toyNode) State() any                                         { return n.S }
 
-// inbox is a toy that takes its messages when a timer fires, in the order of their types.
+// inbox is a toy node that handles its messages when a timer fires, sorted by type.
 type inbox struct {
 	toyNode
 	Inbox []string
@@ -67,7 +66,8 @@ func (n *inbox) Deliver(_ int, m node.Message) node.Effect {
 	return node.Effect{}
 }
 
-// Fire takes what there is, and then the timer. It sends what all of them send, and sets what the timer sets.
+// Fire handles the queued messages and then the timer. It keeps all their sends, but only the timer's
+// changes to timers.
 func (n *inbox) Fire(t node.Timer) node.Effect {
 	var send []node.Message
 	for _, m := range n.Inbox {
@@ -83,8 +83,8 @@ func (n *inbox) State() any { return n }
 
 const toyStates = 3
 
-// newToy draws a toy. Messages have ranks, and what a message of a rank causes has a lower one: so executions end. A joint
-// one does not panic, for the oracle is not asked after a panic.
+// newToy generates a toy. A message causes only messages of lower rank, so executions terminate. A
+// joint toy never panics, because the invariant checker does not run after a panic.
 func newToy(r *rand.Rand, joint bool) *toy {
 	t := &toy{nodes: 2 + r.IntN(2), joint: joint}
 	for range t.nodes {
@@ -126,7 +126,7 @@ func (t *toy) reaction(r *rand.Rand, input string) reaction {
 	return x
 }
 
-// double lets some steps that send something send it twice.
+// double makes some transitions send their messages twice.
 func (t *toy) double(r *rand.Rand) {
 	for _, table := range t.tables {
 		for _, key := range slices.Sorted(maps.Keys(table)) {
@@ -138,7 +138,7 @@ func (t *toy) double(r *rand.Rand) {
 	}
 }
 
-// system is the toy as a system. Its oracle is local where it is not joint: a node in state 2 after so many steps.
+// system builds the toy's system. Unless the toy is joint, its invariant is local to each node.
 func (t *toy) system(order node.Order) *node.System {
 	s := &node.System{Name: "toy", Order: order, New: func(i int) node.Node { return &toyNode{table: t.tables[i]} }}
 	for i := range t.nodes {
@@ -149,7 +149,8 @@ func (t *toy) system(order node.Order) *node.System {
 	return s
 }
 
-// toyOracle finds a node in state 2 after three steps, or with joint some nodes in state 1 together.
+// toyOracle rejects a node in state 2 after three steps or, if joint, several nodes in state 1 at
+// once.
 type toyOracle struct{ joint bool }
 
 func (o toyOracle) Causal([]node.Action) bool { return !o.joint }
@@ -197,7 +198,7 @@ func toyOf(w *node.World, i int) *toyNode {
 	return w.Node(i).(*toyNode)
 }
 
-// outside draws what comes from outside.
+// outside generates random external events.
 func (t *toy) outside(r *rand.Rand) []node.Action {
 	var list []node.Action
 	if r.IntN(3) == 0 {

@@ -10,7 +10,7 @@ import (
 	"molly"
 )
 
-// large is a program of about so many lines.
+// large returns a program of about the given number of lines.
 func large(lines int) string {
 	var b strings.Builder
 	b.WriteString("// molly: eot=6 eff=3 crashes=1 nodes=a,b\n")
@@ -29,8 +29,9 @@ best%[1]d(N, max<X>) :- done%[1]d(N, X);
 	return b.String()
 }
 
-// BenchmarkChange measures from a change of a file of 2,000 lines to its diagnostics: of one character within
-// a line in its middle, and of a new line near its beginning; and beside them, loading the same text from nothing.
+// BenchmarkChange measures the time from an edit of a 2,000-line file to its diagnostics. The edits
+// change one character in the middle, or insert a line near the start. The baseline loads the text
+// from scratch.
 //
 //	go test ./lsp -run '^$' -bench Change
 func BenchmarkChange(b *testing.B) {
@@ -76,7 +77,8 @@ func BenchmarkChange(b *testing.B) {
 	})
 }
 
-// BenchmarkRequests measures what an editor asks about a file of 2,000 lines, after each change anew.
+// BenchmarkRequests measures the requests that an editor repeats after each edit, on a 2,000-line
+// file.
 func BenchmarkRequests(b *testing.B) {
 	text := large(2000)
 	dir := b.TempDir()

@@ -15,7 +15,8 @@ import (
 	"github.com/sourcegraph/jsonrpc2"
 )
 
-// client is an editor of a test: it talks to a server over pipes, and remembers what the server says.
+// client stands in for an editor. It connects to a server over pipes and records the server's
+// messages.
 type client struct {
 	t      testing.TB
 	dir    string
@@ -25,10 +26,10 @@ type client struct {
 
 	mu        sync.Mutex
 	changed   *sync.Cond
-	texts     map[string]string // of the open documents, by URI
+	texts     map[string]string // open documents, by URI
 	versions  map[string]int
 	published map[string]publishDiagnosticsParams
-	later     map[string]publishDiagnosticsParams // with what evaluation found
+	later     map[string]publishDiagnosticsParams // including evaluation results
 	refreshed int
 	applied   string // the parameters of the last workspace/applyEdit
 	messages  []string
@@ -37,12 +38,12 @@ type client struct {
 	encoding  Encoding
 }
 
-// offered is what a client says it can do.
+// offered holds the client's capabilities.
 const offered = `{"textDocument": {"publishDiagnostics": {"relatedInformation": true},
 	"completion": {"completionItem": {"snippetSupport": true}}},
 	"workspace": {"codeLens": {"refreshSupport": true}, "didChangeWatchedFiles": {"dynamicRegistration": true}}`
 
-// connect starts a server and a client of it, in a folder.
+// connect starts a server and an initialized client in a directory.
 func connect(t testing.TB, dir, general string) *client {
 	t.Helper()
 	c := begin(t, dir)
@@ -50,7 +51,7 @@ func connect(t testing.TB, dir, general string) *client {
 	return c
 }
 
-// begin starts a server and a client that has said nothing yet.
+// begin starts a server and a client, without the handshake.
 func begin(t testing.TB, dir string) *client {
 	t.Helper()
 	dir, err := filepath.EvalSymlinks(dir)
@@ -75,7 +76,7 @@ func begin(t testing.TB, dir string) *client {
 	return c
 }
 
-// initialize does the handshake. general are more capabilities.
+// initialize performs the handshake, with optional general capabilities.
 func (c *client) initialize(pid int, general string) {
 	c.t.Helper()
 	capabilities := offered
@@ -116,7 +117,7 @@ func (c *client) Handle(ctx context.Context, conn *jsonrpc2.Conn, r *jsonrpc2.Re
 		if err := json.Unmarshal(*r.Params, &p); err != nil {
 			c.t.Error(err)
 		}
-		// What evaluation finds comes later: a test that does not wait for it does not see it.
+		// Evaluation results arrive later, so hide them from tests that do not wait for them.
 		if old, ok := c.published[p.URI]; !ok || p.Version == nil || old.Version == nil || *old.Version != *p.Version {
 			c.published[p.URI] = p
 		}
@@ -149,7 +150,7 @@ func (c *client) Handle(ctx context.Context, conn *jsonrpc2.Conn, r *jsonrpc2.Re
 	}
 }
 
-// until waits until a condition holds of what the server said.
+// until waits for a condition on the recorded messages.
 func (c *client) until(what string, holds func() bool) {
 	c.t.Helper()
 	late := time.AfterFunc(20*time.Second, func() {
@@ -189,16 +190,16 @@ func (c *client) notify(method string, params any) {
 	}
 }
 
-// uri is the URI of a file of the client's folder.
+// uri returns the URI of a file in the client's directory.
 func (c *client) uri(file string) string { return uriOf(filepath.Join(c.dir, file)) }
 
-// open opens a document, and waits until its diagnostics are there.
+// open opens a document and waits for its diagnostics.
 func (c *client) open(file, text string) {
 	c.t.Helper()
 	uri := c.uri(file)
 	c.texts[uri], c.versions[uri] = text, 1
 	c.mu.Lock()
-	delete(c.published, uri) // of an earlier opening
+	delete(c.published, uri) // in case the file was open before
 	c.mu.Unlock()
 	c.notify("textDocument/didOpen", map[string]any{"textDocument": map[string]any{
 		"uri": uri, "languageId": "dedalus", "version": 1, "text": text,
@@ -206,7 +207,7 @@ func (c *client) open(file, text string) {
 	c.diagnosed(uri)
 }
 
-// change replaces ranges of a document, and waits until its diagnostics are there.
+// change replaces ranges of a document and waits for its diagnostics.
 func (c *client) change(file string, changes ...contentChange) {
 	c.t.Helper()
 	uri := c.uri(file)
@@ -214,7 +215,7 @@ func (c *client) change(file string, changes ...contentChange) {
 	c.diagnosed(uri)
 }
 
-// edit replaces ranges of a document. What it is then is found out in another way than the server's.
+// edit replaces ranges of a document. The client computes the new text independently of the server.
 func (c *client) edit(uri string, changes ...contentChange) {
 	c.versions[uri]++
 	version := c.versions[uri]
@@ -224,7 +225,7 @@ func (c *client) edit(uri string, changes ...contentChange) {
 	c.notify("textDocument/didChange", didChangeParams{versionedTextDocumentIdentifier{uri, &version}, changes})
 }
 
-// diagnosed waits until the diagnostics of a document's version are there.
+// diagnosed waits for the diagnostics of a document's current version.
 func (c *client) diagnosed(uri string) {
 	c.t.Helper()
 	c.until(fmt.Sprintf("diagnostics of %s, version %d", uri, c.versions[uri]), func() bool {
@@ -233,14 +234,14 @@ func (c *client) diagnosed(uri string) {
 	})
 }
 
-// diagnostics are those of a file, as the client shows them.
+// diagnostics returns the published diagnostics of a file.
 func (c *client) diagnostics(file string) []Diagnostic {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.published[c.uri(file)].Diagnostics
 }
 
-// bye ends the session as the protocol wants it, and waits for the server.
+// bye sends shutdown and exit, and waits for the server.
 func (c *client) bye() {
 	c.t.Helper()
 	c.call("shutdown", nil, nil)
@@ -255,7 +256,8 @@ func (c *client) bye() {
 	}
 }
 
-// spliced is a text with a change: a dumb twin of the server's, which counts units one by one.
+// spliced applies a change by counting code units one at a time. It is the reference for the server's
+// implementation.
 func spliced(text string, x contentChange, e Encoding) string {
 	if x.Range == nil {
 		return x.Text

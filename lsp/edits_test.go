@@ -15,7 +15,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// pieces are what random edits put in.
+// pieces are the fragments that random edits insert.
 var pieces = strings.Split(`p|q(|)|@1|@next|@async| :- |;|;`+"\n|\n|\r\n|\r|"+`// molly: eot=4|include "part.ded";|X|_|"a"|😀|é|//|/*|*/|=|notin |`+"\x00|\ufeff|\u2028", "|")
 
 func randomPiece(random *rand.Rand) string {
@@ -26,7 +26,7 @@ func randomPiece(random *rand.Rand) string {
 	return b.String()
 }
 
-// randomPosition is a place of a text, or a bit beside it.
+// randomPosition returns a position in a text or slightly outside it.
 func randomPosition(random *rand.Rand, text string) Position {
 	lines := strings.Split(text, "\n")
 	line := random.IntN(len(lines) + 1)
@@ -37,8 +37,8 @@ func randomPosition(random *rand.Rand, text string) Position {
 	return Position{line, random.IntN(length)}
 }
 
-// After any edits, the server has the text that an editor has, in every encoding, and says of it what it says of a text
-// that it was given at once.
+// After random edits in any encoding, the server has the editor's text and reports the same as after
+// a fresh load.
 func TestEditsAreAFreshLoad(t *testing.T) {
 	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
@@ -96,14 +96,14 @@ func TestEditsAreAFreshLoad(t *testing.T) {
 	}
 }
 
-// held is what the server holds of a document.
+// held returns the server's copy of a document.
 func (c *client) held(file string) string {
 	c.server.mu.Lock()
 	defer c.server.mu.Unlock()
 	return c.server.current.docs[pathOf(c.uri(file))].text.content
 }
 
-// A change makes the text that its twin makes, wherever it is.
+// A change at any position gives the same text as spliced.
 func FuzzChange(f *testing.F) {
 	f.Add("a😀b\r\nc\rd\n", 0, 1, 2, 0, "é")
 	f.Add("", 0, 0, 0, 0, "x")
@@ -132,7 +132,7 @@ func FuzzChange(f *testing.F) {
 	})
 }
 
-// Whatever comes in, a session ends without a panic.
+// No input makes the server panic.
 func FuzzServe(f *testing.F) {
 	message := func(body string) string { return fmt.Sprintf("Content-Length: %d\r\n\r\n%s", len(body), body) }
 	begin := message(`{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"capabilities":{}}}`)

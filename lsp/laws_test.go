@@ -18,7 +18,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// identifiers are names in a text, keywords too.
+// identifiers matches names and keywords.
 var identifiers = regexp.MustCompile(`[A-Za-z_][A-Za-z0-9_.?]*`)
 
 // apply applies the edits of a document, which do not overlap.
@@ -31,8 +31,8 @@ func apply(text string, edits []TextEdit) string {
 	return text
 }
 
-// Another name changes nothing else: renamed back in its text, the program is what it was. And a name that means
-// something already is refused, or means it in another place: no two relations become one, and no two variables.
+// A rename changes only the name: substituting the old name restores the program. A name that is in
+// use in the same scope is rejected, so relations and variables never merge.
 func TestRenameIsRenaming(t *testing.T) {
 	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
@@ -92,8 +92,8 @@ func TestRenameIsRenaming(t *testing.T) {
 	c.bye()
 }
 
-// Of the programs of the library and of damaged ones: semantic tokens are in order and apart; the formatter's edit
-// makes what molly fmt makes; and every request is answered at every place, with a result or a reason.
+// On bundled and corrupted programs, semantic tokens are sorted and disjoint, formatting matches
+// molly fmt, and every request at any position gets a result or an error.
 func TestRequestsOfAnyText(t *testing.T) {
 	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
@@ -159,7 +159,7 @@ func TestRequestsOfAnyText(t *testing.T) {
 	c.bye()
 }
 
-// docs/internals/language-server.md names every method that is answered, and every command, and no other.
+// docs/internals/language-server.md lists exactly the supported methods and commands.
 func TestDocs(t *testing.T) {
 	page, err := os.ReadFile("../docs/internals/language-server.md")
 	if err != nil {

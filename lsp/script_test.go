@@ -19,18 +19,18 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the answers in testdata")
 
-// Each archive in testdata has files, and a script of what an editor does with them. A line that begins with > is
-// done, and what follows is what the server answers:
+// Each archive in testdata has files and a script of editor actions. A line that begins with > is a
+// command, and the lines after it are the expected response:
 //
 //	> open FILE                       opens it, and shows the diagnostics of all files
 //	> new FILE "TEXT"                 opens a document that is not on disk
 //	> edit FILE L:C L:C "TEXT"        replaces a range (from 1, in UTF-16)
 //	> close FILE
-//	> write FILE "TEXT"               changes a file on disk, and tells the server
-//	> METHOD FILE [L:C [L:C]] [JSON]  asks, with more parameters
+//	> write FILE "TEXT"               changes a file on disk, and notifies the server
+//	> METHOD FILE [L:C [L:C]] [JSON]  sends a request, with optional parameters
 //	> labels FILE L:C                 shows only the labels of the completions
 //	> lenses FILE                     waits for all verdicts, and shows them
-//	> settle                          waits for what takes an evaluation, and shows the diagnostics of all files
+//	> settle                          waits for evaluation, and shows the diagnostics of all files
 func TestScripts(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.txtar")
 	if err != nil || len(files) == 0 {
@@ -91,7 +91,7 @@ type scripted struct {
 
 var place = regexp.MustCompile(`^(\d+):(\d+)$`)
 
-// do does a line of a script and writes what the server says.
+// do runs a script command and prints the response.
 func (s *scripted) do(out *bytes.Buffer, command string) {
 	s.t.Helper()
 	words := strings.SplitN(command, " ", 3)
@@ -159,7 +159,7 @@ func (s *scripted) do(out *bytes.Buffer, command string) {
 	}
 }
 
-// show writes all diagnostics, those of files without any in one word.
+// show prints the diagnostics of each file.
 func (s *scripted) show(out *bytes.Buffer) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -188,7 +188,7 @@ func (s *scripted) span(r Range) string {
 
 var seconds = regexp.MustCompile(`\d+\.\d{3} s`)
 
-// short leaves out of a text what is not the same in each run: the folder, and times.
+// short masks the temporary directory and elapsed times.
 func (s *scripted) short(text string) string {
 	text = strings.ReplaceAll(text, uriOf(s.dir)+"/", "")
 	return seconds.ReplaceAllString(strings.ReplaceAll(text, s.dir+string(filepath.Separator), ""), "0.000 s")
@@ -206,7 +206,7 @@ func (s *scripted) settle() {
 	maps.Copy(s.published, s.later)
 }
 
-// settled reports whether the client has all that evaluation finds in what is open.
+// settled reports whether the client has the evaluation results of all open documents.
 func (s *scripted) settled() bool {
 	s.server.mu.Lock()
 	n := s.server.current
@@ -227,7 +227,7 @@ func (s *scripted) settled() bool {
 	return true
 }
 
-// lenses waits until no lens is in the making.
+// lenses prints the code lenses once none is pending.
 func (s *scripted) lenses(out *bytes.Buffer, file string) {
 	for {
 		s.mu.Lock()
@@ -247,7 +247,7 @@ func (s *scripted) lenses(out *bytes.Buffer, file string) {
 	}
 }
 
-// ask asks and writes the answer: a text as it is, else JSON.
+// ask sends a request and prints the response.
 func (s *scripted) ask(out *bytes.Buffer, method, file string, at []Position, more string) {
 	if !strings.HasPrefix(method, "workspace/") {
 		method = "textDocument/" + method
@@ -272,7 +272,7 @@ func (s *scripted) ask(out *bytes.Buffer, method, file string, at []Position, mo
 	s.write(out, "", answer)
 }
 
-// write writes an answer for people: what an object has in its order, a range in short.
+// write prints a response in human-readable form, with ranges abbreviated.
 func (s *scripted) write(out *bytes.Buffer, indent string, v any) {
 	switch v := v.(type) {
 	case []any:
@@ -310,7 +310,7 @@ func (s *scripted) write(out *bytes.Buffer, indent string, v any) {
 	}
 }
 
-// numbers writes a list of numbers, in groups of five as semantic tokens are.
+// numbers formats a list in groups of five, one per semantic token.
 func numbers(list []any) string {
 	var b strings.Builder
 	for i, x := range list {
@@ -326,7 +326,7 @@ func numbers(list []any) string {
 	return strings.TrimSpace(b.String())
 }
 
-// inline writes what fits into a line: ranges, positions, numbers, short texts.
+// inline formats a value that fits on a line: a range, position, number or short string.
 func (s *scripted) inline(v any) (string, bool) {
 	raw, err := json.Marshal(v)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/sourcegraph/jsonrpc2"
 )
 
-// code is the code of an error that a server answered.
+// code returns the JSON-RPC code of an error.
 func code(err error) int64 {
 	var e *jsonrpc2.Error
 	if errors.As(err, &e) {
@@ -24,8 +24,8 @@ func code(err error) int64 {
 	return 0
 }
 
-// The handshake is as the protocol has it: what comes before it, twice or after it is refused, and what the server does
-// not know is no method.
+// The server follows the LSP lifecycle. It rejects requests out of sequence, a second initialize and
+// unknown methods.
 func TestHandshake(t *testing.T) {
 	c := connect(t, t.TempDir(), "")
 	c.until("what it watches", func() bool { return len(c.registers) > 0 })
@@ -58,7 +58,7 @@ func TestHandshake(t *testing.T) {
 	}
 }
 
-// Raw messages: a session that was not begun answers nothing but that, and what is no JSON does not end it.
+// A request before initialize gets an error, and invalid JSON does not end the session.
 func TestRawMessages(t *testing.T) {
 	in := framed(`{"jsonrpc":"2.0","id":1,"method":"textDocument/hover","params":{}}`) + framed(`{`) + framed(`{"jsonrpc":"2.0"}`) +
 		strings.Replace(framed(`{"jsonrpc":"2.0","id":2,"method":"initialize","params":{"capabilities":{}}}`), "Content-Length", "content-type: x\r\ncontent-length", 1) +
@@ -112,7 +112,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// A session ends with its input, with its output, with its context, and with the process of its client.
+// A session ends when its input, output, context or client process does.
 func TestEndings(t *testing.T) {
 	t.Run("input", func(t *testing.T) {
 		c := connect(t, t.TempDir(), "")
@@ -160,7 +160,7 @@ func TestEndings(t *testing.T) {
 	})
 }
 
-// ends waits for the end of the server.
+// ends waits for the server to exit.
 func (c *client) ends() error {
 	c.t.Helper()
 	select {
@@ -172,7 +172,7 @@ func (c *client) ends() error {
 	return nil
 }
 
-// slow is a program of the library under a specification that takes longer to verify than the tests.
+// slow returns a bundled program with bounds that are too large to verify during a test.
 func slow(t *testing.T, dir string) string {
 	t.Helper()
 	if err := os.CopyFS(dir, os.DirFS("../protocols/agreement")); err != nil {
@@ -191,12 +191,13 @@ func slow(t *testing.T, dir string) string {
 	return strings.Join(lines, "\n")
 }
 
-// A request that is cancelled ends, and says so; what runs in the background ends when nobody asks it any more.
+// A cancelled request returns an error, and background work stops when its result is no longer
+// needed.
 func TestCancelling(t *testing.T) {
 	dir := t.TempDir()
 	c := connect(t, dir, "")
 	c.open("slow.ded", slow(t, dir))
-	// The lens is not known, and the session answers while it is being verified.
+	// The server responds while the lens is still being verified.
 	time.Sleep(debounce + 100*time.Millisecond)
 	var lenses []codeLens
 	c.call("textDocument/codeLens", documentParams{textDocumentIdentifier{c.uri("slow.ded")}}, &lenses)
@@ -217,7 +218,7 @@ func TestCancelling(t *testing.T) {
 		t.Error("the answer to a cancelled request has the code", got)
 	}
 	c.until("progress", func() bool { return len(c.progress) == 2 && strings.Contains(c.progress[1], `"end"`) })
-	// The question is another one: its verdict comes, which it could not if the first one were still verified.
+	// After an edit, the new verdict can arrive only if the old verification has stopped.
 	line := Range{Position{0, 0}, Position{1, 0}}
 	c.change("slow.ded", contentChange{&line, "// molly: eot=2 eff=0 crashes=0 nodes=a,b,c\n"})
 	for !strings.Contains(lenses[0].Command.Title, "under ⟨2,0,0⟩") {
@@ -234,7 +235,7 @@ func TestCancelling(t *testing.T) {
 	c.bye()
 }
 
-// A document that is no file is checked, too; a file whose name has a space or a letter with an accent is one.
+// Documents without a file are checked too, and file URIs can contain spaces and accents.
 func TestNamesOfDocuments(t *testing.T) {
 	c := connect(t, t.TempDir(), "")
 	for _, uri := range []string{"untitled:Untitled-1", "vscode-notebook-cell:/a/b.ipynb#c1", strings.Replace(c.uri("a b é.ded"), "%C3%A9", "é", 1)} {

@@ -45,7 +45,7 @@ post(N) :- got(N);`
 	}
 }
 
-// An assistant writes a program, mends it, and verifies, runs and explains it.
+// A client writes a program, fixes it, and verifies, runs and explains it.
 func TestSession(t *testing.T) {
 	s := session(t, bounded, nil)
 	tools, err := s.ListTools(t.Context(), nil)
@@ -155,7 +155,7 @@ func TestFiles(t *testing.T) {
 	}
 }
 
-// What is wrong is the result of a tool, in words that say what to do.
+// Invalid input gives a tool error that describes the fix.
 func TestMistakes(t *testing.T) {
 	s := session(t, bounded, nil)
 	type m = map[string]any
@@ -198,7 +198,7 @@ p("a", 9223372036854775807)@1; q(N, X + 1) :- p(N, X); pre(X) :- q(_, X); post(X
 	}
 }
 
-// The library and the pages are there as tools and as resources.
+// The bundled protocols and the manual are available as tools and as resources.
 func TestLibrary(t *testing.T) {
 	s := session(t, bounded, nil)
 	text, document, _ := call(t, s, "protocols", map[string]any{})
@@ -248,7 +248,7 @@ pre(X) :- hit("a", X);
 post(X) :- hit("b", X);
 `
 
-// The time of a call ends it, with what is known by then.
+// A call that times out returns its partial result.
 func TestTime(t *testing.T) {
 	s := session(t, bounded, nil)
 	begin := time.Now()
@@ -317,7 +317,7 @@ func TestCancel(t *testing.T) {
 	}
 }
 
-// The page about the server has its tools.
+// The manual lists every tool.
 func TestPage(t *testing.T) {
 	section, _ := docs.Find("integrations#mcp-server")
 	page := section.Text

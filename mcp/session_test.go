@@ -32,7 +32,7 @@ func session(t *testing.T, o Options, c *mcp.ClientOptions, taps ...io.Writer) *
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
-		_ = s.Close() // Serve says whether all went well
+		_ = s.Close() // the result of Serve is checked instead
 		select {
 		case err := <-served:
 			if err != nil {
@@ -60,7 +60,7 @@ func (d detector) Write(p []byte) (int, error) {
 
 var bounded = Options{Version: "test", Time: time.Minute}
 
-// call calls a tool. The result is its text, and its JSON, or that it is an error.
+// call returns a tool's text, its JSON, and whether the result is an error.
 func call(t *testing.T, s *mcp.ClientSession, tool string, arguments map[string]any) (text string, document json.RawMessage, wrong bool) {
 	t.Helper()
 	r, err := s.CallTool(t.Context(), &mcp.CallToolParams{Name: tool, Arguments: arguments})
@@ -78,7 +78,7 @@ func call(t *testing.T, s *mcp.ClientSession, tool string, arguments map[string]
 	return r.Content[0].(*mcp.TextContent).Text, document, r.IsError
 }
 
-// valid holds a document against the schema of a command.
+// valid validates a document against a command's schema.
 func valid(t *testing.T, command string, document json.RawMessage) {
 	t.Helper()
 	schema, err := wire.JSONSchema(command)

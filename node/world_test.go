@@ -9,7 +9,7 @@ import (
 	"molly/node"
 )
 
-// echo answers each message "x" with "y", and does what commands say.
+// echo answers each message "x" with "y", and executes commands.
 type echo struct{ Steps int }
 
 func (n *echo) Start(json.RawMessage) node.Effect {
@@ -73,7 +73,7 @@ func do(t *testing.T, w *node.World, a node.Action) *node.Event {
 
 func command(kind string) node.Action { return node.Action{Kind: node.Command, Node: 0, Type: kind} }
 
-// What cannot be done is refused, and changes nothing.
+// An invalid action is rejected and changes nothing.
 func TestRefused(t *testing.T) {
 	w := begin(t, node.FIFO)
 	sent := do(t, w, command("send")).Sent
@@ -115,7 +115,7 @@ func TestRefused(t *testing.T) {
 	}
 }
 
-// Equal messages of one event have names of their own; the order of delivery does not change names.
+// Equal messages of one event have distinct IDs, which do not depend on the delivery order.
 func TestNames(t *testing.T) {
 	names := func(first int) (ids [2]node.ID) {
 		w := begin(t, node.Any)
@@ -138,7 +138,7 @@ func TestNames(t *testing.T) {
 	}
 }
 
-// A timer that is set again goes on; one with another body takes its place; a crash loses it.
+// Setting a timer again renews it, or replaces it if the body differs. A crash clears it.
 func TestTimers(t *testing.T) {
 	w := begin(t, node.Any)
 	old := w.Pending()[0]
@@ -160,7 +160,7 @@ func TestTimers(t *testing.T) {
 	}
 }
 
-// What a node does wrong is told, and the world goes on.
+// A misbehaving node is reported, and the execution continues.
 func TestBadNodes(t *testing.T) {
 	w := begin(t, node.Any)
 	e := do(t, w, command("panic"))

@@ -17,15 +17,15 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// browser starts a headless Chromium, or skips the test where there is none.
+// browser starts a headless Chromium, or skips the test if it is not installed.
 func browser(t *testing.T) context.Context {
 	return chromium.Shared(t, "the playground", 10*time.Minute)
 }
 
-// visit is a page that is open.
+// visit is an open playground page.
 type visit struct{ *chromium.Page }
 
-// open opens an address in a tab of its own, and waits until the page is ready.
+// open opens a URL in a new tab and waits until the page is ready.
 func open(t *testing.T, ctx context.Context, address string) *visit {
 	t.Helper()
 	v := &visit{chromium.Open(t, ctx, address, 1280, 1000)}
@@ -34,7 +34,7 @@ func open(t *testing.T, ctx context.Context, address string) *visit {
 	return v
 }
 
-// quiet reports what the page complained of, and what it asked for outside of itself.
+// quiet fails on console messages and on requests for external resources.
 func (v *visit) quiet() {
 	v.Helper()
 	for _, m := range v.Messages() {
@@ -50,7 +50,7 @@ func (v *visit) quiet() {
 	}
 }
 
-// picture takes a picture of what is visible, and fails if there is little in it.
+// picture takes a screenshot and fails if it is nearly blank.
 func (v *visit) picture(name string) {
 	v.Helper()
 	shot, err := png.Decode(bytes.NewReader(v.Picture(name)))
@@ -69,13 +69,13 @@ func (v *visit) picture(name string) {
 	}
 }
 
-// narrow fails if something lies beside the window.
+// narrow fails if the page overflows the window horizontally.
 func (v *visit) narrow() {
 	v.Helper()
 	v.Expect(`document.documentElement.scrollWidth <= window.innerWidth`, "true")
 }
 
-// quoted is a text as a script has it.
+// quoted returns a JavaScript string literal.
 func quoted(text string) string {
 	b, err := json.Marshal(text)
 	if err != nil {
@@ -89,7 +89,7 @@ var compiled = sync.OnceValues(func() (Module, error) {
 	return compileEmbedded(context.Background(), "", func() {})
 })
 
-// module is the engine. It takes a while to compile.
+// module returns the engine, which is slow to compile.
 func module(t *testing.T) Module {
 	t.Helper()
 	tier.Second(t, "builds a WebAssembly module")
@@ -100,7 +100,7 @@ func module(t *testing.T) Module {
 	return m
 }
 
-// site writes the page to a folder, and returns its address.
+// site writes the playground to a directory and returns its URL.
 func site(t *testing.T, opens *Program) string {
 	t.Helper()
 	page := Page(module(t))

@@ -60,7 +60,8 @@ func TestDraftsAreNeverLost(t *testing.T) {
 	v.Wait(area + `?.value === "// here\n"`)
 	v.hasDrafts("here,second,there")
 
-	// An earlier release kept one program, here for a page that was built for another.
+	// An earlier release stored a single program. This one comes from a page with a different initial
+	// program.
 	v.Run(`addEventListener("pagehide", () => // after the page's own save
 		localStorage.setItem("molly playground", JSON.stringify({main: "old.ded", files: {"old.ded": "// old"}, first: "x"})))`)
 	v.reload()

@@ -14,8 +14,7 @@ import (
 
 var measured = flag.Int("measure", 0, "measure the page so many times, and print tables")
 
-// Each figure is the shortest of some times, for a busy machine only ever adds
-// to them.
+// Each figure is the minimum of several runs, because load on the machine only adds time.
 func TestMeasure(t *testing.T) {
 	if *measured == 0 {
 		t.Skip("-measure 5 measures")

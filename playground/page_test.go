@@ -47,7 +47,7 @@ func (v *visit) verified(headline string) {
 	v.Wait(`!document.body.classList.contains("running") && document.getElementById("headline").textContent.includes(` + quoted(headline) + `)`)
 }
 
-// What is wrong with a program is shown as it is typed; quick fixes mend it, and can be undone.
+// Diagnostics appear while typing. Quick fixes resolve them and can be undone.
 func TestEditor(t *testing.T) {
 	v := open(t, browser(t), site(t, nil))
 	v.Wait(`document.querySelectorAll(".code .code-relation").length > 3`)
@@ -75,7 +75,7 @@ func TestEditor(t *testing.T) {
 	v.Run(`document.execCommand("undo"); document.execCommand("undo")`)
 	v.Wait(`document.getElementById("counted").textContent === "no errors, no warnings"`)
 
-	// The tab key indents, and after Esc leaves.
+	// Tab indents, but after Esc it moves the focus.
 	v.Run(area + `.focus(); ` + area + `.setSelectionRange(0, 0)`)
 	v.Do(chromedp.KeyEvent(kb.Tab))
 	v.Expect(area+`.value.startsWith("  // Best")`, "true")
@@ -96,24 +96,24 @@ func TestEditor(t *testing.T) {
 	v.Run(`document.execCommand("undo")`)
 	v.Wait(`document.getElementById("counted").textContent === "no errors, no warnings"`)
 
-	// Characters of more than one unit do not shift what is marked.
+	// Surrogate pairs do not shift the marks.
 	v.click("#new")
 	v.Wait(area + `?.getAttribute("aria-label") === "program.ded"`)
 	v.write("", "p(\"🙂\", \"é日本\")@1; q(X) :- p(\"🙂\", Y);\n")
 	v.Wait(`document.querySelectorAll(".mark.error").length > 0`)
 	v.Expect(`document.querySelector(".mark.error").textContent`, "X")
 
-	// What the executions show comes a moment later.
+	// Findings that need evaluation appear later.
 	v.write("", "// molly: eot=4 eff=0 crashes=0 nodes=a\np(\"a\")@1; q(X) :- p(X), notin p(X); pre(X) :- q(X); post(X) :- p(X);")
 	v.Wait(`[...document.querySelectorAll("#findings code")].some(c => c.textContent.trim() === "no-effect")`)
 	v.quiet()
 }
 
-// seconds is the time that a verdict tells.
+// seconds matches the elapsed time in a verdict.
 var seconds = regexp.MustCompile(`\d+\.\d\d\d s`)
 
-// A search, its counterexample, why and why not by pointer and key, the run without faults, other
-// settings, another example.
+// The test verifies a program, explores its counterexample with mouse and keyboard, and then changes
+// the run, the settings and the example.
 func TestVerify(t *testing.T) {
 	v := open(t, browser(t), site(t, nil))
 	v.Run(area + `.focus()`)
@@ -136,7 +136,7 @@ func TestVerify(t *testing.T) {
 	v.picture("counterexample")
 	v.narrow()
 
-	// A message of the diagram, by pointer.
+	// Click a message in the diagram.
 	v.click("#view-diagram .message.lost .wide")
 	v.Wait(`document.getElementById("why-title").textContent === 'Why not log("b", "hello")@2'`)
 	v.Expect(`document.getElementById("why-text").textContent.includes("✗ the message from a to b, sent at 1, is lost to the omission O(a,b,1)")`, "true")
@@ -144,7 +144,7 @@ func TestVerify(t *testing.T) {
 	v.picture("why not")
 	v.narrow()
 
-	// A tuple of a table, at a time; a box of its lineage, by key; one that is typed; one that is none.
+	// Explain a tuple from a table, a lineage box selected by key, a typed tuple and an invalid one.
 	v.slide("time", "2")
 	v.Expect(`[...document.querySelectorAll("#tables tr.new")].map(r => r.textContent).join()`, `+"c", "hello",+"c", "hello"`) // of log, and of post
 	v.Expect(`[...document.querySelectorAll("#tables tr.gone")].map(r => r.textContent).join()`, `−"a", "hello"`)
@@ -166,7 +166,7 @@ func TestVerify(t *testing.T) {
 	v.Wait(`document.querySelectorAll("#view-lineage svg .ask").length > 0 && document.querySelector("#view-lineage .step")`)
 	v.picture("lineage")
 
-	// Another execution, and another setting: what is shown is then old.
+	// Select another execution. Changing a setting then marks the results as stale.
 	v.Run(`(e => { e.value = 0; e.dispatchEvent(new Event("change")); })(document.getElementById("execution"))`)
 	v.Wait(`document.getElementById("kept").textContent === "The invariant holds." && document.querySelectorAll("#view-diagram .message.lost").length === 0`)
 	v.Expect(`document.getElementById("stale").hidden`, "true")
@@ -205,7 +205,7 @@ func TestVerify(t *testing.T) {
 	v.quiet()
 }
 
-// A search runs beside the page, and can be cancelled.
+// A search runs in the background and can be cancelled.
 func TestCancel(t *testing.T) {
 	v := open(t, browser(t), site(t, &Program{Main: "agreement/bully.ded"}))
 	v.Wait(`document.getElementById("eot-value").textContent === "10"`)
@@ -219,7 +219,7 @@ func TestCancel(t *testing.T) {
 	v.click("#verify")
 	v.Wait(`document.getElementById("progress").textContent.includes(" s")`)
 	v.picture("searching")
-	v.write("", "// nothing\np(X) :- q(Y);\n") // the page answers meanwhile
+	v.write("", "// nothing\np(X) :- q(Y);\n") // the page stays responsive
 	v.Wait(`document.querySelectorAll("#findings .error").length > 0`)
 	v.Expect(`document.body.classList.contains("running")`, "true")
 	v.click("#cancel")
@@ -236,8 +236,8 @@ func TestCancel(t *testing.T) {
 	v.quiet()
 }
 
-// What an address shares is the same in another tab; what was written is there again after a
-// reload; a window may be dark, or as narrow as a phone.
+// A shared URL opens the same program in another tab, and edits survive a reload. The page also works
+// in dark mode and at phone width.
 func TestShare(t *testing.T) {
 	ctx := browser(t)
 	text := "// molly: eot=4 eff=2 crashes=1 nodes=a,b\np(\"a\", \"é🙂\")@1;\nq(\"b\", X)@async :- p(\"a\", X);\nq(N, X)@next :- q(N, X);\npre(X) :- p(_, X)@1;\npost(X) :- q(_, X);\n"
@@ -266,7 +266,7 @@ func TestShare(t *testing.T) {
 	other.Wait(`document.body.dataset.ready === "yes" && ` + area + `.value.includes("// changed")`)
 	other.Expect(`document.getElementById("eot").value`, "6")
 
-	// Who opens what others share does not lose what is his own.
+	// Opening a shared link keeps the user's own program.
 	for _, way := range []chromedp.Action[chromedp.Void]{
 		chromedp.Evaluate[chromedp.Void](`location.href = ` + quoted(shared)),
 		chromedp.Navigate("about:blank"),

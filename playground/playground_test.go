@@ -16,10 +16,10 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// nothing is a module that nothing can run.
+// nothing is a placeholder module that cannot run.
 var nothing = Module{Packed: []byte("packed"), Glue: "// glue", Version: "go1.2.3", Size: 10}
 
-// A page has all of its parts, asks for nothing, and no part of it ends it.
+// A page is complete and self-contained, and embedded text cannot close its script element.
 func TestPageParts(t *testing.T) {
 	page := string(With(Page(nothing), Program{Main: "</script>.ded", Files: map[string]string{"</script>.ded": "<!-- \"{{go}}\" \u2028"}}))
 	for _, want := range []string{"<!-- molly playground -->", "// glue", "cGFja2Vk", "class Engine", "self.onmessage", ".code-comment", `{"main":"\u003c/script\u003e.ded"`, "go1.2.3"} {
@@ -51,7 +51,7 @@ func TestPageParts(t *testing.T) {
 	}
 }
 
-// A page is there whole, replaces an earlier one, and nothing else.
+// Write replaces an earlier page atomically, but does not overwrite other files.
 func TestWrite(t *testing.T) {
 	top := t.TempDir()
 	folder := filepath.Join(top, "site")
@@ -75,7 +75,7 @@ func TestWrite(t *testing.T) {
 	}
 }
 
-// The sources are where somebody says, where this is called, or where this was compiled.
+// Sources are found at the given path, from the working directory, or at the build location.
 func TestFindSources(t *testing.T) {
 	here, err := filepath.Abs("..")
 	if err != nil {
@@ -97,7 +97,7 @@ func TestFindSources(t *testing.T) {
 	}
 }
 
-// A program that a page opens with keeps the folders of its files.
+// The initial program keeps the directory structure of its files.
 func TestOpens(t *testing.T) {
 	root := string(filepath.Separator)
 	disk := func(name string, path ...string) dedalus.Source {
@@ -126,7 +126,7 @@ func TestOpens(t *testing.T) {
 	}
 }
 
-// small are sources whose engine does nothing.
+// small returns a source tree with the given program as its engine.
 func small(t *testing.T, program string) Sources {
 	t.Helper()
 	folder := t.TempDir()
@@ -146,7 +146,7 @@ func small(t *testing.T, program string) Sources {
 	return s
 }
 
-// An engine is compiled once for the same sources, also where what was kept is broken.
+// The engine is cached by its sources, and a corrupt cache entry is rebuilt.
 func TestCompile(t *testing.T) {
 	tier.Second(t, "builds a WebAssembly module")
 	s, cache := small(t, "package main\n\nfunc main() {}\n"), filepath.Join(t.TempDir(), "kept")
@@ -185,7 +185,7 @@ func TestCompile(t *testing.T) {
 	}
 }
 
-// What keeps the engine from being compiled is told apart.
+// Each cause of a failed build has a distinct error.
 func TestNotCompiled(t *testing.T) {
 	tier.Second(t, "builds a WebAssembly module")
 	s := small(t, "package main\n\nfunc main() { nothing() }\n")
@@ -205,7 +205,7 @@ func TestNotCompiled(t *testing.T) {
 	}
 }
 
-// A page beside the program is taken, where no sources are named.
+// If no sources are given, Make uses a prebuilt page next to the executable.
 func TestMake(t *testing.T) {
 	program, err := os.Executable()
 	if err != nil {
@@ -238,7 +238,7 @@ func TestMake(t *testing.T) {
 	}
 }
 
-// The system's way to open a file is asked, and its failure told.
+// Open runs the system's file opener and reports its failure.
 func TestOpen(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("another system opens files in another way")

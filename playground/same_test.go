@@ -20,7 +20,7 @@ import (
 	"molly/verify/expect"
 )
 
-// asked is a request with its name.
+// asked is a request to the engine.
 type asked struct {
 	method string
 	params any
@@ -28,8 +28,8 @@ type asked struct {
 
 func (a asked) MarshalJSON() ([]byte, error) { return json.Marshal([]any{a.method, a.params}) }
 
-// expected are the searches of what the library's protocols expect, and a run of each
-// counterexample. The longest runs are left out: they take most of the time, and do nothing else.
+// expected returns a search for each expectation of the bundled protocols, and a run of each
+// counterexample. It skips the longest runs, which add time but no coverage.
 func expected(t *testing.T) []asked {
 	t.Helper()
 	var list []asked
@@ -63,7 +63,7 @@ func expected(t *testing.T) []asked {
 	)
 }
 
-// settings says all of the setting of an expectation.
+// settings converts an expectation to explicit engine settings.
 func settings(e expect.Expectation) engine.Settings {
 	b := e.Spec.Bounds()
 	nodes := failure.QuoteNodes(e.Nodes)
@@ -80,11 +80,10 @@ func settings(e expect.Expectation) engine.Settings {
 	return s
 }
 
-// timed is what differs from one time to the next.
+// timed matches elapsed times.
 var timed = regexp.MustCompile(`"elapsed_s":[-+.e0-9]+|\d+\.\d\d\d s\\n`)
 
-// The engine answers the same in WebAssembly as it does natively: the verdicts that the library
-// expects, the runs of their counterexamples, pictures, explanations, errors.
+// The WebAssembly and native engines give the same verdicts, runs, diagrams, explanations and errors.
 func TestSameInWebAssembly(t *testing.T) {
 	node, err := exec.LookPath("node")
 	if err != nil {
@@ -137,7 +136,7 @@ func TestSameInWebAssembly(t *testing.T) {
 		len(list), there.Seconds(), (c.ProcessState.UserTime() + c.ProcessState.SystemTime()).Seconds(), time.Since(start).Seconds())
 }
 
-// unpacked is a module as it was compiled.
+// unpacked decompresses a module.
 func unpacked(t *testing.T, m Module) []byte {
 	t.Helper()
 	r, err := gzip.NewReader(bytes.NewReader(m.Packed))

@@ -7,7 +7,7 @@ import (
 	"molly/viz"
 )
 
-// What is late, comes twice or after the end, outages and inputs are to be seen, and are explained.
+// The diagram shows and explains delays, duplicates, arrivals after EOT, outages and inputs.
 func TestSpaceTimeOfAsynchrony(t *testing.T) {
 	for _, c := range []struct {
 		name  string

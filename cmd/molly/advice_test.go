@@ -61,7 +61,7 @@ var printedBy = map[string]string{
 	"internal/live/livecmd/traces.go":            "replay, minimize",
 }
 
-// foreignFlags are those of other programs, by the file that mentions them.
+// foreignFlags lists the flags of other programs, by the file that mentions them.
 var foreignFlags = map[string]string{"export/asp/answer.go": "--quiet"}
 
 // adviceChecker finds the flags in a message that the commands which print it lack.

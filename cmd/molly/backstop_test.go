@@ -19,8 +19,7 @@ import (
 	pages "molly/viz/report"
 )
 
-// A command that is ended while it runs leaves no folder that it has begun, and prints the result
-// that no bound takes away.
+// An abandoned command removes its unfinished directory and still prints its settled result.
 func TestAbandonedFolder(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	dir := t.TempDir()
@@ -51,7 +50,7 @@ func TestAbandonedFolder(t *testing.T) {
 	}
 }
 
-// A verdict that is settled is complete in every form, and with the code that warnings give it.
+// A settled verdict is complete in every format, and its exit code accounts for warnings.
 func TestSettledForms(t *testing.T) {
 	schema, err := sarifschema.Load()
 	if err != nil {

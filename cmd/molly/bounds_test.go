@@ -23,17 +23,15 @@ var (
 	onlyBound  = flag.String("bound", "", "TestBounds: only commands that have this text in them, or in the name of their input")
 )
 
-// allowed is how much computing time a command may use after its bound: less than a second's,
-// and what the machine's other work makes of it.
+// allowed is the CPU time that a command may use after its deadline.
 const allowed = time.Second
 
-// starved is so little processor time that the machine must have been busy with other things.
+// starved is the CPU time below which the machine must have been busy with other work.
 const starved = 200 * time.Millisecond
 
-// TestBounds holds the promise of the bounds: each command ends within a second of its
-// --timeout, and of an interrupt, on inputs each of which is very hard in one phase. It does
-// so by itself, not by the backstop. What is measured is the processor time after the
-// end of the time, for the machine may be busy.
+// Each command stops within a second of its --timeout or an interrupt, without the backstop. Each
+// input is very hard in one phase. The test measures CPU time after the deadline, because the machine
+// may be busy.
 func TestBounds(t *testing.T) {
 	tier.Second(t, "solves large problems")
 	if runtime.GOOS != "linux" {
@@ -65,7 +63,7 @@ func TestBounds(t *testing.T) {
 			}
 			for _, signal := range []bool{false, true} {
 				if !*everyBound && *onlyBound == "" && signal != (i > 0) {
-					continue // both end the same context: one command has a time, the next an interrupt
+					continue // both cancel the same context, so commands alternate between them
 				}
 				e := boundedEnd(t, program, command, limit, signal)
 				how := "--timeout"
@@ -83,13 +81,13 @@ func TestBounds(t *testing.T) {
 	}
 }
 
-// end is how a command ended.
+// end describes how a command exited.
 type end struct {
-	early  bool // it ended before its time
+	early  bool // it exited before the deadline
 	code   int
-	used   time.Duration // processor time before the end of the time
-	after  time.Duration // processor time after the end of the time
-	wall   time.Duration // the same by the clock
+	used   time.Duration // CPU time before the deadline
+	after  time.Duration // CPU time after the deadline
+	wall   time.Duration // wall-clock time after the deadline
 	stderr string
 }
 
@@ -100,21 +98,21 @@ func (e end) String() string {
 	return fmt.Sprintf("%.2f s, %.2f s by the clock | code %d", e.after.Seconds(), e.wall.Seconds(), e.code)
 }
 
-// problem says what is wrong with it.
+// problem describes an unacceptable exit, or returns "".
 func (e end) problem(signal, ends bool) string {
 	want := []int{exitInconclusive, exitCounterexample, exitOK}
 	if signal {
 		want = []int{exitInterrupted}
 	}
 	switch {
-	case e.early && *everyBound && !ends && e.code != exitInconclusive: // a report ends its search before
+	case e.early && *everyBound && !ends && e.code != exitInconclusive: // report ends its search early
 		return "it is not hard"
 	case e.early:
 		return "" // a fast machine
 	case strings.Contains(e.stderr, "did not stop") && e.after > starved:
 		return "the backstop ended it"
 	case e.code < 0 && e.used < starved:
-		return "" // it had not begun to listen
+		return "" // the signal handler was not installed yet
 	case min(e.after, e.wall) > allowed: // several cores, or a busy machine
 		return "time limit exceeded"
 	case !slices.Contains(want, e.code):
@@ -123,7 +121,7 @@ func (e end) problem(signal, ends bool) string {
 	return ""
 }
 
-// boundedEnd runs a command with a bound, or interrupts it after as long.
+// boundedEnd runs a command with a timeout, or interrupts it after that time.
 func boundedEnd(t *testing.T, program, command string, limit time.Duration, signal bool) end {
 	t.Helper()
 	dir := t.TempDir()
@@ -146,7 +144,7 @@ func boundedEnd(t *testing.T, program, command string, limit time.Duration, sign
 	args = append(args, "--max-memory", "3GB")
 	cmd := exec.Command("molly", args...)
 	if !*everyBound {
-		cmd.Env = append(os.Environ(), "GOMAXPROCS=1") // until its end it uses what it gets
+		cmd.Env = append(os.Environ(), "GOMAXPROCS=1") // it would otherwise use every core
 	}
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
@@ -156,7 +154,7 @@ func boundedEnd(t *testing.T, program, command string, limit time.Duration, sign
 	}
 	ended := make(chan time.Time, 1)
 	go func() {
-		_ = cmd.Wait() // the code is asked for below
+		_ = cmd.Wait() // the exit status is checked below
 		ended <- time.Now()
 	}()
 	var e end
@@ -167,12 +165,12 @@ func boundedEnd(t *testing.T, program, command string, limit time.Duration, sign
 	case <-time.After(time.Until(start.Add(limit))):
 		e.used = processorTime(cmd.Process.Pid)
 		if signal {
-			_ = cmd.Process.Signal(syscall.SIGINT) // it may have ended right now
+			_ = cmd.Process.Signal(syscall.SIGINT) // it may have just exited
 		}
 		select {
 		case over = <-ended:
 		case <-time.After(time.Minute):
-			_ = cmd.Process.Kill() // how it ends is not in question any more
+			_ = cmd.Process.Kill() // the exit status no longer matters
 			over = <-ended
 		}
 	}
@@ -182,7 +180,7 @@ func boundedEnd(t *testing.T, program, command string, limit time.Duration, sign
 	return e
 }
 
-// splitCommand splits a command at spaces, but for those in quotes.
+// splitCommand splits a command at spaces outside single quotes.
 func splitCommand(text string) (list []string) {
 	for i, part := range strings.Split(text, "'") {
 		if i%2 == 1 {
@@ -194,7 +192,7 @@ func splitCommand(text string) (list []string) {
 	return list
 }
 
-// processorTime is what a process has used.
+// processorTime returns the CPU time that a process has used.
 func processorTime(pid int) time.Duration {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {

@@ -18,8 +18,8 @@ import (
 	"molly/verify/certify"
 )
 
-// unending are questions that take long to be made plain, one for each phase of a check. The
-// certificates are none, but that is seen only at the end.
+// unending returns the arguments of a slow certificate check for each phase of the checker. The
+// certificates are invalid, but the checker finds that out only at the end.
 func unending(t *testing.T) map[string][]string {
 	t.Helper()
 	folder := t.TempDir()
@@ -60,15 +60,15 @@ func unending(t *testing.T) map[string][]string {
 	}
 }
 
-// A check of a hard certificate heeds its bounds: it ends within a second of its time, of the
-// first interrupt, and when the memory is used up.
+// A slow certificate check stops within a second of its timeout or the first interrupt, and at its
+// memory limit.
 func TestCheckCertificateEnds(t *testing.T) {
 	tier.Second(t, "solves large problems")
 	for name, args := range unending(t) {
 		for _, c := range []struct {
 			name   string
 			flags  []string
-			signal time.Duration // when it is interrupted; 0 where it is not
+			signal time.Duration // delay before the interrupt, or 0 for none
 			within time.Duration
 			code   int
 			says   string
@@ -94,11 +94,11 @@ func TestCheckCertificateEnds(t *testing.T) {
 	}
 }
 
-// ends runs a command and says what is wrong with how it ends.
+// ends runs a command and describes an unacceptable exit, or returns "".
 func ends(t *testing.T, args []string, signal, within time.Duration, code int, says string) string {
 	t.Helper()
 	cmd := exec.Command("molly", args...)
-	cmd.Env = append(os.Environ(), "GOMAXPROCS=1") // until its end it uses what it gets
+	cmd.Env = append(os.Environ(), "GOMAXPROCS=1") // it would otherwise use every core
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	start := time.Now()
@@ -111,7 +111,7 @@ func ends(t *testing.T, args []string, signal, within time.Duration, code int, s
 			return fmt.Sprintf("it ended before: %v\n%s%s", err, stdout.String(), stderr.String())
 		}
 	}
-	_ = cmd.Wait()                                                                            // the code is asked for below
+	_ = cmd.Wait()                                                                            // the exit status is checked below
 	took := min(time.Since(start), cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime()) // the machine may be busy
 	got := cmd.ProcessState.ExitCode()
 	if got != code || !strings.Contains(stderr.String(), says) || stdout.Len() > 0 || took > within {

@@ -19,7 +19,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// workflow is a workflow of GitHub.
+// workflow is a GitHub Actions workflow.
 type workflow struct {
 	On          map[string]any
 	Permissions map[string]string
@@ -38,12 +38,11 @@ func ciPage(t *testing.T) (github, gitlab, nightly, scheduled string) {
 	return read("protocols"), read("gitlab"), read("nightly"), read("gitlab-nightly")
 }
 
-// ciShell runs the commands of CI jobs in a folder with a repository of protocols, and molly's source in
-// .molly.
+// ciShell runs the commands of CI jobs in a repository of protocols, with Molly's source in .molly.
 type ciShell struct {
 	folder, path string
 	env          []string
-	builds       bool // molly, by the job's own commands
+	builds       bool // the job's own commands build molly
 }
 
 func newShell(t *testing.T, builds bool) *ciShell {
@@ -62,7 +61,7 @@ func newShell(t *testing.T, builds bool) *ciShell {
 	if err := os.Symlink(source, filepath.Join(s.folder, ".molly")); err != nil {
 		t.Skip("no links here: ", err)
 	}
-	if !builds { // this program is molly, where it is called so
+	if !builds { // the test binary acts as molly when run under that name
 		self, err := os.Executable()
 		if err != nil {
 			t.Fatal(err)
@@ -94,8 +93,8 @@ func (s *ciShell) run(t *testing.T, script string) (code int, output string) {
 	return c.ProcessState.ExitCode(), string(out)
 }
 
-// The workflow of docs/ci.md is one, and its commands do what the page says: they pass on protocols that are
-// as they should be, and fail on others.
+// The GitHub workflow of docs/ci.md is valid. It passes on protocols that meet their expectations,
+// and fails on others.
 func TestGitHubWorkflow(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	page, _, _, _ := ciPage(t)
@@ -184,7 +183,7 @@ func (s *ciShell) withCorpus(t *testing.T) {
 	}
 }
 
-// shortened are the commands of a job for the night, for a test.
+// shortened reduces the work of a nightly job's script to suit a test.
 func shortened(script string) string {
 	if volume.Reduced() {
 		script = strings.ReplaceAll(script, "molly minimize ", "molly minimize --runs 200 --exhaust 2000 ")
@@ -192,7 +191,7 @@ func shortened(script string) string {
 	return strings.ReplaceAll(script, "--time 20m", fmt.Sprint("--runs ", volume.Of(20, 200)))
 }
 
-// The workflow for the night does the saved traces again, searches, and reduces what it finds.
+// The nightly workflow replays the saved traces, searches, and minimizes its failures.
 func TestNightlyWorkflow(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	_, _, page, _ := ciPage(t)
@@ -212,7 +211,7 @@ func TestNightlyWorkflow(t *testing.T) {
 			t.Errorf("%s ends with %d:\n%s", name, code, output)
 		}
 	}
-	// With a bug, the night is red, and what is found is short.
+	// With a bug, the job fails and its trace is minimized.
 	search := strings.ReplaceAll(scripts["Search"], "specs/ack.ded", "lock --bug any-unlock")
 	search = regexp.MustCompile(`--runs \d+`).ReplaceAllString(search, "--runs 200")
 	if code, output := s.run(t, search); code != exitCounterexample {
@@ -237,14 +236,13 @@ func TestNightlyWorkflow(t *testing.T) {
 	}
 }
 
-// The jobs of GitLab run.
 func TestGitLabJobs(t *testing.T) {
 	_, page, _, scheduled := ciPage(t)
 	gitLab(t, page, "lint", "test")
 	gitLab(t, page+scheduled, "replay", "search")
 }
 
-// gitLab runs jobs of a page, with the commands that all begin with.
+// gitLab runs the named jobs, each after its before_script.
 func gitLab(t *testing.T, page string, names ...string) {
 	t.Helper()
 	var jobs map[string]any
@@ -288,8 +286,7 @@ func gitLab(t *testing.T, page string, names ...string) {
 	}
 }
 
-// Every code of a verdict has a section that readers of SARIF can go to. Those of findings about a text have
-// theirs in docs/lint.md.
+// Every verdict code has a section for SARIF output to link to. Lint codes are in docs/lint.md.
 func TestCodesHaveSections(t *testing.T) {
 	page := readPage(t, "docs/ci.md")
 	for _, code := range []string{text.CodeCounterexample, text.CodeExpectation, text.CodeUndecided, text.CodeChanged, text.CodeViolated, string(replay.Gone), string(replay.Differs), string(replay.Unreadable), "other"} {

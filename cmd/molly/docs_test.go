@@ -27,7 +27,7 @@ func TestJSONExamples(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	folder := t.TempDir() // the examples name files from the top, and write some
+	folder := t.TempDir() // the examples use paths from the repository root, and write files
 	if err := os.CopyFS(filepath.Join(folder, "docs"), os.DirFS("../../docs")); err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +58,7 @@ func TestJSONExamples(t *testing.T) {
 	})
 	for _, c := range wire.Commands() {
 		if c == "version" || c == "live" {
-			continue // it hangs on the machine
+			continue // the output depends on the machine
 		}
 		if !commands[c] && c != "merge" { // merge prints the documents of other commands
 			t.Errorf("%s has no example of %s", file, c)
@@ -88,7 +88,7 @@ func words(line string) []string {
 	return list
 }
 
-// innermost is a list or object without others in it.
+// innermost matches a list or object that contains no other.
 var innermost = regexp.MustCompile(`[\[{][^\[\]{}]*[\]}]`)
 
 // fold puts short lists and objects back on one line.
@@ -103,7 +103,7 @@ func fold(indented string) string {
 	})
 }
 
-// The certificate in docs/internals/certificate-format.md is the one of the program beside it.
+// The certificate in docs/internals/certificate-format.md matches the program on that page.
 func TestCertificatePage(t *testing.T) {
 	const file = "docs/internals/certificate-format.md"
 	page := readPage(t, file)

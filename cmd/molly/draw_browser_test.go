@@ -10,14 +10,13 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// The text of a picture stays where it was planned, whatever fonts a viewer has: no text leaves the picture
-// or meets another one from its sides, and what is in a box stays in it.
+// In any font, text stays inside the diagram and inside its box, and does not overlap adjacent text.
 func TestPicturesInOtherFonts(t *testing.T) {
 	ctx := browser(t)
 	folder := t.TempDir()
 	var page bytes.Buffer
 	page.WriteString(`<!DOCTYPE html><meta charset="utf-8"><p id="name">pictures</p>`)
-	page.WriteString(`<style>svg { width: 1200px; height: auto }</style>`) // or the boxes of texts are rounded to pixels
+	page.WriteString(`<style>svg { width: 1200px; height: auto }</style>`) // avoids rounding text boxes to pixels
 	for _, args := range [][]string{
 		{"draw", "replication/kafka-0.8", "--counterexample", "--width", "84mm"},
 		{"draw", "replication/kafka-0.8", "--counterexample", "--lineage", "violation", "--width", "84mm"},
@@ -39,7 +38,7 @@ func TestPicturesInOtherFonts(t *testing.T) {
 		v.Do(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`
 			document.getElementById("style")?.remove();
 			document.head.insertAdjacentHTML("beforeend", '<style id="style">svg, svg text { font-family: %s !important }</style>')`, font)))
-		// How wide it would be shows that it is another font.
+		// The natural width shows that the font really changed.
 		natural[v.Text(`(t => { const was = t.getAttribute("textLength"); t.removeAttribute("textLength"); const w = t.getComputedTextLength().toFixed(1); t.setAttribute("textLength", was); return w; })(document.querySelector("svg text"))`)] = true
 		v.Expect(`(() => {
 			const wrong = [];

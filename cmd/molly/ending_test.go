@@ -61,7 +61,8 @@ say("a", "b")@10; got(M)@async :- say(N, M), N != ""; pre(M) :- say(_, M)@10; po
 	}
 }
 
-// patiently tries again what has a problem: a slow machine may need longer until there is something to interrupt.
+// patiently retries with longer delays, because a slow machine may take longer to start the work that
+// is to be interrupted.
 func patiently(try func(patience time.Duration) (problem string)) (problem string) {
 	for _, patience := range []time.Duration{150 * time.Millisecond, time.Second, 5 * time.Second} {
 		if problem = try(patience); problem == "" {
@@ -71,8 +72,8 @@ func patiently(try func(patience time.Duration) (problem string)) (problem strin
 	return problem
 }
 
-// interrupted sends a call two signals, as come from a shell and from a wrapper, and
-// says what is wrong with how it ends.
+// interrupted signals a command twice, as a shell and a wrapper would. It describes an unacceptable
+// exit, or returns "".
 func interrupted(t *testing.T, patience time.Duration, signal os.Signal, want string, args []string) string {
 	t.Helper()
 	cmd := exec.Command("molly", args...)
@@ -87,7 +88,7 @@ func interrupted(t *testing.T, patience time.Duration, signal os.Signal, want st
 			t.Fatal(err)
 		}
 	}
-	_ = cmd.Wait() // the code is asked for below
+	_ = cmd.Wait() // the exit status is checked below
 	if code := cmd.ProcessState.ExitCode(); code != exitInterrupted {
 		return fmt.Sprintf("ends with %d, want %d\n%s", code, exitInterrupted, stderr.String())
 	}
@@ -106,7 +107,7 @@ func TestInterruptedInput(t *testing.T) {
 	waiting(t, "check", "-")
 }
 
-// waiting interrupts a call that waits for its standard input.
+// waiting interrupts a command that is blocked on standard input.
 func waiting(t *testing.T, args ...string) {
 	t.Helper()
 	problem := patiently(func(patience time.Duration) string {
@@ -121,7 +122,7 @@ func waiting(t *testing.T, args ...string) {
 		if err := cmd.Process.Signal(os.Interrupt); err != nil {
 			t.Fatal(err)
 		}
-		_ = cmd.Wait() // the code is asked for below
+		_ = cmd.Wait() // the exit status is checked below
 		if code := cmd.ProcessState.ExitCode(); code != exitInterrupted {
 			return fmt.Sprintf("the code is %d, want %d", code, exitInterrupted)
 		}
@@ -132,7 +133,7 @@ func waiting(t *testing.T, args ...string) {
 	}
 }
 
-// One interrupt ends what cannot listen to it, too, such as a write that nobody reads.
+// One interrupt also stops a command that cannot observe it, such as one blocked on a write.
 func TestInterruptedWrite(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	if testing.Short() {
@@ -145,7 +146,7 @@ p("a", "b")@1; p(N, X)@next :- p(N, X);`
 		t.Fatal(err)
 	}
 	cmd := exec.Command("molly", "run", long, "--json")
-	stdout, err := cmd.StdoutPipe() // of 64 kB
+	stdout, err := cmd.StdoutPipe() // buffers 64 kB
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -159,7 +160,7 @@ p("a", "b")@1; p(N, X)@next :- p(N, X);`
 	signals := 0
 	ended := make(chan struct{})
 	go func() {
-		_, _ = cmd.Process.Wait() // how it ended is asked for below
+		_, _ = cmd.Process.Wait() // the exit status is checked below
 		close(ended)
 	}()
 	for running := true; running && signals < 5; {
@@ -170,7 +171,7 @@ p("a", "b")@1; p(N, X)@next :- p(N, X);`
 		select {
 		case <-ended:
 			running = false
-		case <-time.After(30 * time.Second): // a busy machine takes its time
+		case <-time.After(30 * time.Second): // allow for a busy machine
 		}
 	}
 	if signals != 1 {
@@ -178,7 +179,7 @@ p("a", "b")@1; p(N, X)@next :- p(N, X);`
 	}
 }
 
-// On a terminal there is colour, and a bar that goes away; NO_COLOR takes the colour.
+// A terminal gets colour and a progress bar that is erased afterwards. NO_COLOR disables colour.
 func TestTerminal(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	if testing.Short() {
@@ -190,7 +191,7 @@ func TestTerminal(t *testing.T) {
 	terminal := func(command string, env ...string) string {
 		cmd := exec.Command("script", "-qec", "stty cols 100 rows 30; "+command, "/dev/null")
 		cmd.Env = append(append(os.Environ(), "TERM=xterm", "NO_COLOR=", "GOMAXPROCS=1"), env...)
-		out, _ := cmd.CombinedOutput() // the code is that of the command
+		out, _ := cmd.CombinedOutput() // script passes on the command's exit code
 		return string(out)
 	}
 	out := terminal("molly verify delivery/ack --eot 8 --eff 7 --strategy exhaustive --timeout 1200ms")
@@ -207,7 +208,7 @@ func TestTerminal(t *testing.T) {
 	}
 }
 
-// A panic is an error of the tool, which says so.
+// A panic is reported as an internal error.
 func TestPanic(t *testing.T) {
 	var stdout, stderr bytes.Buffer
 	code := run([]string{"verify", "-", "--eot", "1", "--eff", "0"}, panicking{}, &stdout, &stderr)
@@ -220,7 +221,7 @@ type panicking struct{}
 
 func (panicking) Read([]byte) (int, error) { panic("a planted bug") }
 
-// A list is written as it grows: the first counterexample before the last is known.
+// Counterexamples are printed as they are found.
 func TestListStreams(t *testing.T) {
 	for _, more := range []string{"--group", "--json", "--strategy=ldfi"} {
 		var w writes
@@ -236,7 +237,7 @@ func TestListStreams(t *testing.T) {
 	}
 }
 
-// writes counts the writes of something.
+// writes counts the calls of Write.
 type writes struct{ n int }
 
 func (w *writes) Write(p []byte) (int, error) {
@@ -246,7 +247,7 @@ func (w *writes) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// A result that cannot write the result is no success.
+// A command fails if it cannot write its result.
 func TestFullDisk(t *testing.T) {
 	var stderr bytes.Buffer
 	code := run([]string{"verify", "delivery/ack"}, nil, full{}, &stderr)
@@ -259,7 +260,7 @@ type full struct{}
 
 func (full) Write([]byte) (int, error) { return 0, errors.New("no space") }
 
-// The table of exit codes, error by error.
+// Each kind of error maps to its exit code.
 func TestClassify(t *testing.T) {
 	for _, c := range []struct {
 		err  error
@@ -280,7 +281,8 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-// The debugger ends with an interrupt, well, and with its terminal; so do the processes that it has started.
+// The debugger exits cleanly on an interrupt, and also exits when its terminal closes. Its child
+// processes exit with it.
 func TestDebuggerEnds(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	python, err := exec.LookPath("python3")

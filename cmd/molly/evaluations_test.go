@@ -13,10 +13,10 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// A command evaluates a program once: so many evaluators are made, spaces built, and executions run.
-// Two evaluators are needed where something is shown at every time, since that of a search leaves
-// out what the invariant alone reads before EOT. A binary that counts its statements tells.
-// Each summary adds a run without the fault, and an evaluator and a run in which bcast lasts.
+// A command does not repeat an evaluation. An instrumented binary counts the evaluators, spaces and
+// runs. Showing every round takes a second evaluator, because the search's evaluator skips, before
+// EOT, the relations that only the invariant reads. Each summary adds a run without the fault, and an
+// evaluator and a run in which bcast persists.
 func TestEvaluations(t *testing.T) {
 	tier.Second(t, "builds an instrumented binary")
 	folder := t.TempDir()

@@ -140,7 +140,8 @@ func timeOutAfterWork(t *testing.T, ctx context.Context, limit meter.Work) conte
 	})
 }
 
-// runToEnd is run under a context. It never abandons the command, which could hide a late panic.
+// runToEnd is like run, with a context. It never abandons the command, because that could hide a late
+// panic.
 func runToEnd(ctx context.Context, args []string) (code int, output string) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

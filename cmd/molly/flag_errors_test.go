@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// No flag of any command reports a bad value in the words of Go's parsers.
+// No flag reports an invalid value with a raw error from Go's parsers.
 func TestFlagErrors(t *testing.T) {
 	goText := regexp.MustCompile(`strconv|invalid syntax|value out of range|: time: |parse error|EOF|regexp:|json:`)
 	rejected := 0

@@ -13,7 +13,7 @@ import (
 
 const fuzzTable = "| Target | Run | Events | External events |"
 
-// The runs in docs/measurements.md are those that find the bugs, with the plans that the samples have.
+// The run counts in docs/measurements.md match campaigns with each sample's own plan.
 func TestFuzzTable(t *testing.T) {
 	const file = "../../docs/measurements.md"
 	page := readPage(t, "docs/measurements.md")

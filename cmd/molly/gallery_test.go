@@ -16,7 +16,7 @@ var (
 	image       = regexp.MustCompile(`!\[[^\]]+\]\((?:docs/|\.\./)?(gallery/[^)]+)\)`)
 )
 
-// The pictures in docs/gallery are what the commands in docs/figures.md and the gallery draw.
+// The diagrams in docs/gallery match the output of the documented commands.
 func TestGallery(t *testing.T) {
 	page := readPage(t, "docs/figures.md") + readPage(t, "docs/internals/gallery.md") + readPage(t, "docs/bugs.md")
 	// The worked design draws its own programs.
@@ -38,7 +38,7 @@ func TestGallery(t *testing.T) {
 	} else {
 		t.Chdir(top)
 	}
-	for _, m := range stepCommand.FindAllStringSubmatch(page, -1) { // executions that are drawn
+	for _, m := range stepCommand.FindAllStringSubmatch(page, -1) { // record the traces to draw
 		folder := filepath.Dir(m[2])
 		if err := os.CopyFS(folder, os.DirFS(filepath.Join(top, folder))); err != nil && !*update {
 			t.Fatal(err)

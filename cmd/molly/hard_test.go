@@ -7,16 +7,16 @@ import (
 
 // A hard input is a program that takes very long in one phase of some commands.
 type hard struct {
-	name    string // of the phase
-	source  string // of the program, or "" where the commands name their own
-	flags   string // that all commands get
-	ends    bool   // it was hard, and is not any more: it may end by itself
-	quick   bool   // it is in the suite, not just behind -bounds
+	name    string // the slow phase
+	source  string // the program, or "" if the commands name their own
+	flags   string // passed to every command
+	ends    bool   // no longer hard, so it may finish early
+	quick   bool   // runs even without -bounds
 	command []string
 }
 
-// hardInputs are programs each of which is hard in one phase. A command is written with FILE for
-// the program and DIR for a folder that is its own.
+// hardInputs returns programs that are each hard in one phase. In a command, FILE stands for the
+// program and DIR for a temporary directory.
 func hardInputs() []hard {
 	const searches = "verify FILE|verify FILE --json|hazard FILE|count FILE|report FILE -o DIR/r|draw FILE --counterexample -o DIR/d.svg"
 	list := []hard{
@@ -51,7 +51,6 @@ func hardInputs() []hard {
 	return list
 }
 
-// all splits commands.
 func all(commands string) []string { return strings.Split(commands, "|") }
 
 const joins = `// molly: eot=6 eff=3 crashes=1 nodes=a,b
@@ -88,7 +87,7 @@ var sums = func() string {
 	return b.String()
 }()
 
-// nodeNames are n0 … n(k-1).
+// nodeNames returns n names: n0, n1 and so on.
 func nodeNames(n int) (list []string) {
 	for i := range n {
 		list = append(list, fmt.Sprintf("n%d", i))
@@ -96,7 +95,7 @@ func nodeNames(n int) (list []string) {
 	return list
 }
 
-// mesh is who knows whom.
+// mesh returns the peer facts of a fully connected network.
 func mesh(n int) string {
 	var b strings.Builder
 	for _, x := range nodeNames(n) {
@@ -181,8 +180,8 @@ pre(X) :- h(_, X), X > 1000;
 post(X) :- h("b", X), X < 2000;
 `
 
-// pigeons: a message that arrives puts a pigeon into a hole. What breaks the promise is a
-// place for each of n+1 pigeons in n holes.
+// pigeons encodes the pigeonhole problem. Each delivered message puts a pigeon into a hole, and a
+// violation must fit n+1 pigeons into n holes.
 func pigeons(n int) string {
 	var b strings.Builder
 	var nodes []string
@@ -225,7 +224,7 @@ pre(N) :- say(_, N)@1, notin crash(_, "a", _);
 post(N) :- got(N);
 `
 
-// broadcast is a broadcast without an answer: each node can be cut off in very many ways.
+// broadcast has no acknowledgements, so each node can be cut off in very many ways.
 func broadcast(n int) string {
 	return directive(6, 6, 1, n) + mesh(n) + `
 log("n0", "x")@1; log(N, X)@next :- log(N, X);
@@ -235,7 +234,7 @@ post(N, X) :- log(N, X);
 `
 }
 
-// tangled is true where a number of losses that depends on other losses is even.
+// tangled tests the parity of a loss count that depends on other losses.
 func tangled(n, eot int) string {
 	return directive(eot, eot-1, 1, n) + mesh(n) + `
 tick(M, N)@async :- peer(N, M);

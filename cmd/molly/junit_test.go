@@ -15,8 +15,7 @@ import (
 	"molly/internal/front/process"
 )
 
-// What molly writes for CI systems is XML that says how many cases there are, whatever the
-// names of files hold.
+// The JUnit report is valid XML with correct case counts, even with special characters in file names.
 func TestJUnit(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
@@ -59,7 +58,7 @@ func TestJUnit(t *testing.T) {
 	}
 }
 
-// An interrupt ends molly test with what is known, and leaves no report behind.
+// An interrupted molly test prints partial results and writes no report.
 func TestTestIsInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

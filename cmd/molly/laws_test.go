@@ -24,9 +24,9 @@ func TestLawOutput(t *testing.T) {
 	laws.Output(run, t.TempDir()).Test(t, *firstSeed, *programCount)
 }
 
-// Each law must notice a bug that is planted in the command line.
+// Each law must detect a mutant of the command line.
 func TestLawsCanFail(t *testing.T) {
-	// replacing returns a command line that runs other arguments instead of those of a command.
+	// replacing returns a Main that edits the arguments of one command.
 	replacing := func(command string, edit func(args []string) []string) laws.Main {
 		return func(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 			if args[0] == command {

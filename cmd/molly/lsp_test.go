@@ -7,7 +7,8 @@ import (
 	"testing"
 )
 
-// Standard output is messages of the protocol, and nothing else; the exit code says how the editor went.
+// Standard output contains only protocol messages, and the exit code reflects how the client
+// disconnected.
 func TestLSP(t *testing.T) {
 	message := func(body string) string { return fmt.Sprintf("Content-Length: %d\r\n\r\n%s", len(body), body) }
 	begin := message(`{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"processId":null,"capabilities":{}}}`)

@@ -38,8 +38,7 @@ func (s suite) Run() int {
 	return s.M.Run()
 }
 
-// recorded is main, but the JSON that it prints is also written to the folder that
-// MOLLY_RECORD names.
+// recorded is like main, but also saves JSON output in the directory that MOLLY_RECORD names.
 func recorded() {
 	folder, args := os.Getenv("MOLLY_RECORD"), os.Args[1:]
 	if folder == "" || !slices.Contains(args, "--json") {
@@ -53,9 +52,8 @@ func recorded() {
 	os.Exit(run(args, os.Stdin, io.MultiWriter(os.Stdout, file), os.Stderr))
 }
 
-// TestScripts runs the command line. A script says in its first line why it exists. The inputs
-// that a trial found stand in its folder cases.
-// What the scripts make it print as JSON is as the schema says.
+// TestScripts runs the command-line scripts and validates their JSON output against the schema. Each
+// script states its purpose in its first line, and finds regression inputs in the directory cases.
 func TestScripts(t *testing.T) {
 	record := t.TempDir()
 	t.Cleanup(func() { judgeRecord(t, record) }) // the scripts run in parallel, and end after this function
@@ -106,7 +104,7 @@ func scripts(t *testing.T) []string {
 	})
 }
 
-// judgeRecord holds what was recorded against the schema.
+// judgeRecord validates the recorded output against the schema.
 func judgeRecord(t *testing.T, folder string) {
 	j := newJudge(t)
 	files, err := os.ReadDir(folder)
@@ -125,7 +123,7 @@ func judgeRecord(t *testing.T, folder string) {
 	}
 }
 
-// exits runs a command and holds its exit code against the first argument:
+// exits runs a command and compares its exit code with the first argument:
 //
 //	exits 2 molly verify nothing.ded
 func exits(ts *testscript.TestScript, neg bool, args []string) {
@@ -147,7 +145,7 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 }
 
-// settled writes a stream to a file, without what differs from run to run:
+// settled writes a stream to a file, with elapsed times masked:
 //
 //	settled stdout got
 func settled(ts *testscript.TestScript, neg bool, args []string) {
@@ -159,7 +157,7 @@ func settled(ts *testscript.TestScript, neg bool, args []string) {
 
 var elapsed = regexp.MustCompile(`("elapsed_s":) *[0-9.e-]+|[0-9]+\.[0-9]{3} s\b`)
 
-// settle takes the time that a search took out of a text.
+// settle masks the elapsed times in a text.
 func settle(text string) string {
 	return elapsed.ReplaceAllStringFunc(text, func(s string) string {
 		if s[0] == '"' {
@@ -169,7 +167,7 @@ func settle(text string) string {
 	})
 }
 
-// cut takes the last 100 bytes of a file away.
+// cut removes the last 100 bytes of a file.
 func cut(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 1 {
 		ts.Fatalf("usage: cut FILE")

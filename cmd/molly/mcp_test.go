@@ -13,7 +13,7 @@ import (
 	"molly/internal/front/skeleton"
 )
 
-// An official client starts molly mcp, asks it about a file, and ends it.
+// The official MCP client can start the server, query a file and disconnect.
 func TestMCP(t *testing.T) {
 	folder := t.TempDir()
 	put(t, filepath.Join(folder, "lock.ded"), skeleton.Text("lock"))
@@ -35,7 +35,7 @@ func TestMCP(t *testing.T) {
 	}
 }
 
-// All that was asked is answered, although the client has closed its stream at once.
+// The server answers every request, even if the client closes its stream at once.
 func TestMCPPiped(t *testing.T) {
 	requests := `{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"2025-06-18","capabilities":{},"clientInfo":{"name":"test","version":"1"}}}
 {"jsonrpc":"2.0","method":"notifications/initialized"}
@@ -62,7 +62,7 @@ func TestMCPPiped(t *testing.T) {
 	}
 }
 
-// An interrupt ends it, although its input goes on.
+// An interrupt stops the server while its input is still open.
 func TestMCPInterrupt(t *testing.T) {
 	waiting(t, "mcp")
 }

@@ -94,7 +94,7 @@ func TestMentionedCommands(t *testing.T) {
 			args := strings.Fields(line)
 			c, _, _ := root.Find(args)
 			checked++
-			if c == root && args[0] != "inductive" && args[0] != "certificate" { // these start files
+			if c == root && args[0] != "inductive" && args[0] != "certificate" { // these are file headers
 				t.Errorf("%s: %s is not a command", name, m[0])
 			}
 			for _, arg := range args {

@@ -14,8 +14,8 @@ import (
 	"molly/verify/expect"
 )
 
-// The tables of docs/protocols.md say what the protocols' comments say, which the library's
-// own tests check; and no protocol is left out.
+// The tables of docs/protocols.md list every protocol and match its expect comments, which the
+// library's own tests check.
 func TestProtocolsPage(t *testing.T) {
 	expected := map[string][]expect.Expectation{}
 	for _, p := range protocols.All() {
@@ -52,7 +52,7 @@ func TestProtocolsPage(t *testing.T) {
 	}
 }
 
-// Every counterexample that a comment names is one for molly run, too.
+// molly run reproduces every counterexample that an expect comment names.
 func TestExpectedFaultsReplay(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	replayed := 0
@@ -79,8 +79,8 @@ func TestExpectedFaultsReplay(t *testing.T) {
 	}
 }
 
-// What the comments expect to be certified has a certificate on the command line, too. The long
-// runs are left out: TestLibrary of verify/certify checks the others.
+// The command line produces a valid certificate for each certified expectation. Long runs and
+// programs with choices are skipped; see also TestLibrary in verify/certify.
 func TestExpectedCertificates(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	if testing.Short() {

@@ -49,8 +49,8 @@ var (
 	namedBlock = regexp.MustCompile("(?s)```(?:dedalus\n//|(?:step|python)\n#) (\\S+\\.(?:ded|step|py))\n.*?```")
 )
 
-// A block of a page is the text between its fences; a block of a program or a script whose
-// first line names a file is that file.
+// Each console block matches the real output. A program or script block whose first line names a file
+// is first written to that file.
 func TestSessions(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	for _, name := range docPages(t) {
@@ -77,7 +77,7 @@ func TestSessions(t *testing.T) {
 				shown := console.FindStringSubmatch(block)[1]
 				printed := screened(t, shown)
 				if showsOutput(shown, printed) {
-					return block // with the times that it shows
+					return block // keep the documented timings
 				}
 				t.Logf("shown:\n%s\nprinted:\n%s", shown, printed)
 				return "```console\n" + printed + "```"
@@ -141,7 +141,7 @@ func expandTraces(args []string) (expanded []string) {
 	return expanded
 }
 
-// writePrograms writes the files that a page shows into a folder.
+// writePrograms writes the files that a page shows into a directory.
 func writePrograms(t *testing.T, page, folder string) {
 	t.Helper()
 	for _, m := range namedBlock.FindAllStringSubmatch(page, -1) {
@@ -171,9 +171,8 @@ func screened(t *testing.T, session string) string {
 	return screen.String()
 }
 
-// pipeline runs a command, or several with pipes between them, and returns the exit code
-// of the last. In the place of clingo, which need not be installed, stands what it printed
-// once (testdata/clingo; package asp asks the real one).
+// pipeline runs a shell pipeline and returns the exit code of its last command. Recorded output in
+// testdata/clingo replaces clingo, which may not be installed; package asp tests the real solver.
 func pipeline(t *testing.T, command string, last int, screen *bytes.Buffer) int {
 	t.Helper()
 	if command == "echo $?" {
@@ -194,15 +193,15 @@ func pipeline(t *testing.T, command string, last int, screen *bytes.Buffer) int 
 		case stage == "clingo":
 			stdout.WriteString(recordedClingo)
 		case strings.HasPrefix(stage, "go run ./cmd/molly "):
-			// go run says so when a program fails, and fails with 1 itself.
+			// go run prints a failed program's exit status, and exits with 1 itself.
 			if last = run(args[3:], stdin, stdout, screen); last != 0 {
 				fmt.Fprintf(screen, "exit status %d\n", last)
 				last = 1
 			}
-		case strings.HasPrefix(stage, "go run . "): // a program in this folder
+		case strings.HasPrefix(stage, "go run . "): // a program in this directory
 			cmd := exec.Command("go", args[1:]...)
 			cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, stdout, screen
-			_ = cmd.Run() // its output and its code say how it ended
+			_ = cmd.Run() // a failure shows in the output and exit code
 			last = cmd.ProcessState.ExitCode()
 		default:
 			t.Fatalf("a session has the command %q", stage)
@@ -212,7 +211,7 @@ func pipeline(t *testing.T, command string, last int, screen *bytes.Buffer) int 
 	return last
 }
 
-// recordedClingo is what clingo answers to molly compile --to asp delivery/simple.
+// recordedClingo is clingo's output for molly compile --to asp delivery/simple.
 //
 //go:embed testdata/clingo/simple.out
 var recordedClingo string
@@ -369,7 +368,7 @@ func TestNightlyCommands(t *testing.T) {
 	}
 }
 
-// testCommand holds a go test against the packages, tests and flags that there are.
+// testCommand checks that a go test command names existing packages, tests and flags.
 func testCommand(t *testing.T, command string) {
 	t.Helper()
 	pattern := regexp.MustCompile(`^-(run|fuzz)$`)
@@ -402,7 +401,7 @@ func testCommand(t *testing.T, command string) {
 	}
 }
 
-// The tests that docs/internals/architecture.md names are there.
+// The tests that docs/internals/architecture.md names exist.
 func TestNamedTests(t *testing.T) {
 	for _, row := range rows(t, readPage(t, "docs/internals/architecture.md"), "| Component | Compared with | Tests |") {
 		for _, name := range regexp.MustCompile(`\bTest\w+`).FindAllString(row[2], -1) {

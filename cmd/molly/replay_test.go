@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// The command lines that a report prints do what they say, whatever the names.
+// The commands that a report prints work, even with special characters in node names.
 func TestReplay(t *testing.T) {
 	program := `// molly: eot=4 eff=2
 link("n 1", "b:c@2")@1; link("n 1", "日本'$x\"")@1; link("n 1", "a,b")@1; link("n 1", "b")@1; link("n 1", "n 1:b")@1;

@@ -21,15 +21,14 @@ import (
 	"molly/internal/dev/chromium"
 )
 
-// browser starts a headless Chromium, or skips the test where there is none.
+// browser starts a headless Chromium, or skips the test if it is not installed.
 func browser(t *testing.T) context.Context {
 	return chromium.Shared(t, "the page of molly report", 2*time.Minute)
 }
 
-// visit is a page that is open.
+// visit is an open report page.
 type visit struct{ *chromium.Page }
 
-// open opens a page.
 func open(t *testing.T, ctx context.Context, file string) *visit {
 	t.Helper()
 	v := &visit{chromium.Open(t, ctx, (&url.URL{Scheme: "file", Path: file}).String(), 1280, 1000)}
@@ -37,7 +36,7 @@ func open(t *testing.T, ctx context.Context, file string) *visit {
 	return v
 }
 
-// quiet reports what the page complained of, and what it asked for outside of its folder.
+// quiet fails on console messages and on requests outside the report's directory.
 func (v *visit) quiet(folder string) {
 	v.Helper()
 	for _, m := range v.Messages() {
@@ -54,7 +53,7 @@ func (v *visit) quiet(folder string) {
 	}
 }
 
-// picture takes a picture of what is visible, and fails if there is little in it.
+// picture takes a screenshot and fails if it is nearly blank.
 func (v *visit) picture(name string) {
 	v.Helper()
 	shot, err := png.Decode(bytes.NewReader(v.Picture(name)))
@@ -77,15 +76,14 @@ func (v *visit) picture(name string) {
 	}
 }
 
-// narrow fails if something lies beside the window.
+// narrow fails if an element overflows the window horizontally.
 func (v *visit) narrow() {
 	v.Helper()
 	v.Expect(`document.documentElement.scrollWidth <= window.innerWidth`, "true")
 	v.Expect(`[...document.querySelectorAll("button, h1, h2, pre, table, #frame, #firings")].filter(e => e.offsetWidth > 0 && e.getBoundingClientRect().right > window.innerWidth + 1).length`, "0")
 }
 
-// drawn waits until the page has drawn the picture of a tab, and fails if it does not open on
-// what it is about.
+// drawn waits for a tab's diagram, and fails if its subject is not in view.
 func (v *visit) drawn(tab string) {
 	v.Helper()
 	written, err := json.Marshal(tab + " of ")
@@ -101,14 +99,14 @@ func (v *visit) drawn(tab string) {
 	}
 }
 
-// first goes to the first execution.
+// first selects the first execution.
 func (v *visit) first() {
 	v.Helper()
 	v.Do(chromedp.Evaluate[chromedp.Void](`document.querySelector("#executions button").click()`))
 	v.Wait(`document.getElementById("name").textContent === document.querySelector("#executions button").textContent.trim()`)
 }
 
-// seen fails unless parts of the page are in the window, at least in part.
+// seen fails unless each selected element is at least partly in the window.
 func (v *visit) seen(selectors ...string) {
 	v.Helper()
 	for _, s := range selectors {
@@ -126,14 +124,14 @@ func writeReport(t *testing.T, args ...string) (folder string) {
 	return folder
 }
 
-// The page of a report works in a browser, from disk: the keys walk through times and
-// executions, pictures are there, pointing at a rule shows its firings.
+// A report works when opened from disk: keys step through rounds and executions, diagrams are drawn,
+// and hovering over a rule shows its firings.
 func TestReportInBrowser(t *testing.T) {
 	ctx := browser(t)
 	folder := writeReport(t, "delivery/retry", "--strategy", "ldfi")
 	v := open(t, ctx, filepath.Join(folder, "index.html"))
 	v.drawn("diagram")
-	v.Expect(`document.querySelector("#executions [aria-current]").className`, "bad") // it opens on what it is about
+	v.Expect(`document.querySelector("#executions [aria-current]").className`, "bad") // opens on a counterexample
 	v.seen("#image", ".verdict")
 	v.picture("opened")
 	v.first()
@@ -171,7 +169,7 @@ func TestReportInBrowser(t *testing.T) {
 		v.Expect(`document.getElementById("taught").textContent.includes("must satisfy")`, "true")
 	}
 	v.Expect(`document.getElementById("taught").textContent.includes("post(\"b\", \"hello\") does not")`, "true")
-	v.Expect(`document.getElementById("now").textContent`, "4") // the time stays
+	v.Expect(`document.getElementById("now").textContent`, "4") // same round
 	v.picture("counterexample")
 	var tabs = strings.Split(v.Text(`[...document.querySelectorAll("#tabs button")].map(b => b.textContent).join(",")`), ",")
 	if got := strings.Join(tabs, ","); got != "diagram,lineage,difference,lost lineage" {
@@ -207,13 +205,13 @@ func TestReportInBrowser(t *testing.T) {
 	v.Wait(`document.querySelector("#executions [aria-current]").className === "bad"`)
 	v.narrow()
 
-	// What colours say, shapes say, too.
+	// Each status has its own shape as well as its own colour.
 	v.Expect(`new Set(["good", "bad", "doubt"].map(id => document.querySelector("#" + id + " path").getAttribute("d"))).size`, "3")
 	v.Expect(`[...document.querySelectorAll("#executions button")].every(b => b.querySelector("use").getAttribute("href") === "#" + b.className)`, "true")
 	v.quiet(folder)
 }
 
-// Of a larger program, a lineage is folded; a button shows all of it. A picture can be saved.
+// A large lineage is folded, and a button unfolds it. A diagram can be saved.
 func TestReportFolds(t *testing.T) {
 	ctx := browser(t)
 	folder := writeReport(t, filepath.Join("testdata", "cases", "abd-regular.ded"), "--limit", "3")

@@ -16,7 +16,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// prefer lets the system prefer a colour scheme.
+// prefer emulates the system's preferred colour scheme.
 func (v *visit) prefer(scheme string) {
 	v.Helper()
 	v.Do(chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
@@ -27,8 +27,7 @@ func (v *visit) prefer(scheme string) {
 	}))
 }
 
-// brightness is that of a part of the page: from black, 0, to white, 255; and that of its darkest and its
-// brightest points.
+// brightness returns an element's mean, lowest and highest brightness, from 0 (black) to 255 (white).
 func (v *visit) brightness(selector, name string) (mean, low, high float64) {
 	v.Helper()
 	shot, err := png.Decode(bytes.NewReader(v.Picture(name)))
@@ -51,8 +50,8 @@ func (v *visit) brightness(selector, name string) (mean, low, high float64) {
 	return mean / n, low, high
 }
 
-// The page is light or dark, as the system is or as its button says, with its pictures, which can be read in
-// both; a picture grows and shrinks, and fits into its frame; commands, programs and tuples are copied.
+// The theme follows the system or the theme button, and diagrams are readable in both themes. A
+// diagram can be zoomed and fitted to its frame. Commands, programs and tuples can be copied.
 func TestReportComfort(t *testing.T) {
 	ctx := browser(t)
 	folder := writeReport(t, "delivery/retry")
@@ -83,7 +82,7 @@ func TestReportComfort(t *testing.T) {
 	v.Do(chromedp.Evaluate[chromedp.Void](`window.scrollTo(0, 0)`))
 	v.prefer("light")
 
-	// The size of the picture.
+	// Zooming.
 	const width = `document.getElementById("picture").clientWidth`
 	before := v.Text(width)
 	v.Do(chromedp.Evaluate[chromedp.Void](`document.getElementById("larger").click()`))
@@ -105,7 +104,7 @@ func TestReportComfort(t *testing.T) {
 	v.Expect(`document.getElementById("picture").clientWidth > 2 * document.getElementById("frame").clientWidth`, "true")
 	v.brightness("#frame", "zoomed")
 
-	// What is copied, on the clipboard or, where a browser has none for such a page, by hand.
+	// Copying uses the clipboard API, or a fallback if the page has no access to it.
 	v.Do(chromedp.KeyEvent("0"), chromedp.KeyEvent(kb.ArrowRight), chromedp.Evaluate[chromedp.Void](`
 		window.taken = [];
 		Object.defineProperty(navigator, "clipboard", { value: { writeText: async (t) => { taken.push(t); } }, configurable: true });`))

@@ -8,10 +8,9 @@ import (
 	"molly/internal/dev/sarifschema"
 )
 
-// What commands print with --format sarif is SARIF 2.1.0 by the official schema, and the same each
-// time.
+// The output of --format sarif is deterministic and matches the official SARIF 2.1.0 schema.
 func TestSARIF(t *testing.T) {
-	schema, err := sarifschema.Load() // it asks go, which must be in the module
+	schema, err := sarifschema.Load() // runs go, so it must precede Chdir
 	if err != nil {
 		t.Fatal(err)
 	}

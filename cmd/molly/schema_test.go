@@ -30,10 +30,10 @@ import (
 	"molly/verify/expect"
 )
 
-// judge holds what commands print against the schema, and remembers which keys there were.
+// judge validates command output against the schema, and records the keys that occur.
 type judge struct {
 	schemas map[string]*jsonschema.Schema // by command
-	defs    map[string]map[string]any     // of the schema of all commands
+	defs    map[string]map[string]any     // from the combined schema
 	seen    map[string]bool               // Type.key
 	printed int                           // documents
 }
@@ -66,7 +66,7 @@ func newJudge(t *testing.T) *judge {
 	return j
 }
 
-// judge holds each line of a command's output against its schema, and that of all commands.
+// judge validates each line of output against the command's schema and the combined schema.
 func (j *judge) judge(t *testing.T, command, output string) {
 	t.Helper()
 	for line := range strings.Lines(output) {
@@ -124,7 +124,7 @@ func (j *judge) note(schema map[string]any, document any) {
 	}
 }
 
-// run runs a command and judges what it prints.
+// run runs a command and validates its output.
 func (j *judge) run(t *testing.T, command string) {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
@@ -134,7 +134,7 @@ func (j *judge) run(t *testing.T, command string) {
 	j.judge(t, command, stdout.String())
 }
 
-// encode judges a document that a command could print.
+// encode validates a document that a command could print.
 func (j *judge) encode(t *testing.T, command string, document any) {
 	t.Helper()
 	var text bytes.Buffer
@@ -144,12 +144,11 @@ func (j *judge) encode(t *testing.T, command string, document any) {
 	j.judge(t, command, text.String())
 }
 
-// shared are keys of specifications and scenarios, which many types have. It is enough that one
-// prints each.
+// shared lists the spec and scenario keys that many types have. Each needs to occur in only one type.
 var shared = strings.Fields("async reliable heldMessages lostMessages arrivals clockOffsets pauses pausable skew clocks declared lostWrites late twice outages inputs violated_times crashUntil crashable delay faults fifo lossy noLoss restarts")
 
-// Everything that commands print with --json is as molly schema says, for all protocols that
-// ship with molly; and there is nothing in the schema that no command prints.
+// The --json output for every bundled protocol matches molly schema, and some command prints each key
+// of the schema.
 func TestOutputFitsSchema(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	j := newJudge(t)
@@ -185,7 +184,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	for _, command := range strings.Split(strings.TrimSpace(unusual), "\n") {
 		j.run(t, command)
 	}
-	// What hangs on how molly was built, and on the time that is left.
+	// These keys depend on the build or on timing.
 	j.encode(t, "version", wire.NewVersion(&debug.BuildInfo{Settings: []debug.BuildSetting{
 		{Key: "vcs.revision", Value: "c0ffee"}, {Key: "vcs.time", Value: "2026-01-01T00:00:00Z"}, {Key: "vcs.modified", Value: "true"},
 	}}, ""))
@@ -253,7 +252,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	}
 }
 
-// What is not described does not fit.
+// The schema rejects documents that it does not describe.
 func TestSchemaIsStrict(t *testing.T) {
 	j := newJudge(t)
 	for _, text := range []string{
@@ -273,7 +272,7 @@ func TestSchemaIsStrict(t *testing.T) {
 	}
 }
 
-// rare are programs that make commands print what the protocols do not.
+// rare holds programs that produce keys that the bundled protocols do not.
 var rare = map[string]string{
 	"ballots.ded": `// molly: async=reliable
 role proposer = "p1", "p2", "p3";
@@ -349,9 +348,9 @@ post(N) :- got(N);`,
 	"capped.ded": `// expect: cap=t=3 → proved recovery=0
 		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, Late);
 		const Late = 9;`,
-	// A finding that the tool can mend.
+	// A diagnostic with an automatic fix.
 	"mend.ded": `p(X) :- q(X), X = 1;`,
-	// What must never hold, an input that may be there, and a node that may come back.
+	// A never rule, an optional input and a restart.
 	"wide.ded": `// molly: eot=7 eff=5 crashes=1 nodes=a,b delay=3 twice=yes restarts=1
 		stable log;
 		peer("a", "b")@1..; bcast("a", "x")@1; may bcast("a", "y")@2..3; closed("b")@5..;
@@ -368,7 +367,7 @@ post(N) :- got(N);`,
 		post("delivery", M) :- got(M);
 		post("return", M) :- got(M), now(M, 1);
 		sometimes("a gets it") :- got("a");`,
-	// One node takes over from a silent one: something is owed only under faults.
+	// One node takes over from a silent one, so the precondition holds only under faults.
 	"takeover.ded": `
 		say("a", "b")@1;
 		tick("b")@3;
@@ -391,14 +390,14 @@ post(N) :- got(N);`,
 		p("a", 1)@1;
 		p(N, X + 1) :- p(N, X), X < 20;
 		r(N) :- p(N, X), X > 20;`,
-	// The sum is another one when a message is lost.
+	// A lost message changes the sum.
 	"sum.ded": `
 		vote("a", "c", 1)@1; vote("b", "c", 2)@1;
 		got(M, X)@async :- vote(N, M, X);
 		got(N, X)@next :- got(N, X);
 		pre("total", 3) :- vote(_, _, _)@1;
 		post("total", sum<X>) :- got(_, X);`,
-	// A message is sent at 1 and at 3: the loss of the first is cured.
+	// A message is sent at 1 and at 3, so the retry makes up for the loss of the first.
 	"late.ded": `
 		send("a", "b")@1; send("a", "b")@3;
 		got(M)@async :- send(_N, M);
@@ -428,7 +427,7 @@ post(N) :- got(N);`,
 	"expects.ded":  "// expect: eot=2 eff=1 → counterexample\n// expect: eot=x\np(\"a\")@1; p(N)@next :- p(N); q(N) :- p(N); pre(N) :- p(N); post(N) :- p(N);",
 }
 
-// unusual are commands that print what is there in some cases only.
+// unusual lists commands that print optional keys.
 const unusual = `
 verify only-safe.ded --effort 1 --json
 prove only-safe.ded --cap ping=8 --json

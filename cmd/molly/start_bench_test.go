@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// How long whole processes take: the tool, and beside it a program that does nothing. The
-// shortest of all runs counts, for a busy machine only ever adds to it.
+// BenchmarkProcess times whole processes, with an empty program as the baseline. It reports the
+// shortest run, because load on the machine only adds time.
 func BenchmarkProcess(b *testing.B) {
 	folder := b.TempDir()
 	nothing := filepath.Join(folder, "nothing.go")

@@ -24,8 +24,8 @@ var (
 	released = regexp.MustCompile(`(?m)^(module|ignore) .*$`)
 )
 
-// What docs/tutorial-fuzz.md shows is what happens, from the top to the end: its Go code is a program in a module of its own, its
-// changes are made in it, and its commands are run by the Go that runs the tests.
+// The test follows docs/tutorial-fuzz.md from start to end: it writes the Go code to a new module,
+// applies the diffs, runs the commands and compares their output.
 func TestTutorialFuzz(t *testing.T) {
 	tier.Second(t, "builds programs")
 	const name = "docs/tutorial-fuzz.md"
@@ -58,7 +58,7 @@ func TestTutorialFuzz(t *testing.T) {
 				return "```console\n" + printed + "```"
 			}
 		}
-		return block // with the times that it shows
+		return block // keep the documented timings
 	})
 	if sessions < 7 || changes < 5 || debugged != 1 {
 		t.Errorf("%d sessions, %d changes, and %d in the debugger", sessions, changes, debugged)
@@ -84,7 +84,8 @@ func TestTutorialFuzz(t *testing.T) {
 	}
 }
 
-// module makes the module of the page in this folder, with the libraries that Molly's has: it asks for nothing from outside.
+// module creates the tutorial's module in the current directory. It reuses Molly's dependencies, so
+// it needs no download.
 func module(t *testing.T, page, top string) {
 	t.Helper()
 	if !atOnce.MatchString(page) {
@@ -121,7 +122,7 @@ func write(t *testing.T, program string) {
 	}
 }
 
-// patched is a program with the changes of a block: lines that go, each time followed by those that come.
+// patched applies a diff block, in which each hunk has removed lines followed by added lines.
 func patched(t *testing.T, program, diff string) string {
 	t.Helper()
 	if rest := hunk.ReplaceAllString(diff, ""); rest != "" {
@@ -138,7 +139,7 @@ func patched(t *testing.T, program, diff string) string {
 	return program
 }
 
-// opens opens the short execution in the debugger.
+// opens checks that the debugger opens the minimized trace.
 func opens(t *testing.T, flags string) {
 	t.Helper()
 	if out, err := exec.Command("go", "build", "-ldflags=-s", "-o", "program", ".").CombinedOutput(); err != nil {

@@ -13,7 +13,7 @@ import (
 	"molly/internal/front/skeleton"
 )
 
-// A session with molly watch: saves of all kinds, and what it says of them.
+// molly watch reports each kind of file change.
 func TestWatch(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	if testing.Short() {
@@ -41,14 +41,14 @@ func TestWatch(t *testing.T) {
 		}
 	}
 
-	// An included file, saved as editors do: a new one takes its name.
+	// Save an included file by renaming a new one over it, as editors do.
 	put(t, part+".new", "never(C, C, X) :- has(C, X);\n")
 	if err := os.Rename(part+".new", part); err != nil {
 		t.Fatal(err)
 	}
 	w.sees(t, "--- changed: part.ded", "  before  counterexample {C(server,2)} under ⟨6,4,1⟩\n  now     counterexample {} under ⟨6,4,1⟩\n")
 
-	// What is wrong is told, and the next save is waited for.
+	// An error is reported, and the watch continues.
 	put(t, part, "never(C, C :- has(C, _);\n")
 	w.sees(t, "part.ded:1:12: error: ", "no verdict: 1 error\n  previous verdict: counterexample {} under ⟨6,4,1⟩\n")
 	if err := os.Remove(part); err != nil {
@@ -58,7 +58,7 @@ func TestWatch(t *testing.T) {
 	put(t, part, "")
 	w.sees(t, "  now     counterexample {C(server,2)} under ⟨6,4,1⟩\n")
 
-	// A search that is still at work is ended by a save, and says nothing.
+	// A save silently cancels a running search.
 	put(t, file, joins)
 	w.sees(t, "--- changed: lock.ded")
 	time.Sleep(200 * time.Millisecond)
@@ -70,7 +70,7 @@ func TestWatch(t *testing.T) {
 	w.interrupt(t)
 }
 
-// A bound ends a search, not the watch; the flags are those of verify.
+// watch takes the flags of verify. A timeout ends the search, but not the watch.
 func TestWatchBound(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes a second")
@@ -91,12 +91,12 @@ func put(t *testing.T, file, text string) {
 	}
 }
 
-// watched is a molly watch that is at work.
+// watched is a running molly watch.
 type watched struct {
 	*exec.Cmd
 	lock sync.Mutex
-	out  strings.Builder // both streams
-	seen int             // of out
+	out  strings.Builder // stdout and stderr
+	seen int             // offset in out
 }
 
 func (w *watched) Write(p []byte) (int, error) {
@@ -118,11 +118,11 @@ func startWatch(t *testing.T, folder string, args ...string) *watched {
 	if err := w.Start(); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = w.Process.Kill() }) // where it has not ended before
+	t.Cleanup(func() { _ = w.Process.Kill() }) // in case it is still running
 	return w
 }
 
-// sees waits until it has said something more, in this order.
+// sees waits for the texts to appear, in order, in new output.
 func (w *watched) sees(t *testing.T, list ...string) {
 	t.Helper()
 	for _, text := range list {
@@ -139,13 +139,13 @@ func (w *watched) sees(t *testing.T, list ...string) {
 	}
 }
 
-// interrupt ends it.
+// interrupt stops the process and checks its exit code.
 func (w *watched) interrupt(t *testing.T) {
 	t.Helper()
 	if err := w.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
-	_ = w.Wait() // the code is asked for below
+	_ = w.Wait() // the exit status is checked below
 	if code := w.ProcessState.ExitCode(); code != exitInterrupted {
 		t.Errorf("the exit code is %d, want %d", code, exitInterrupted)
 	}

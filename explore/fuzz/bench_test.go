@@ -9,8 +9,8 @@ import (
 	"molly/node/sample/raft"
 )
 
-// BenchmarkCampaign compares what a campaign makes of a correct cluster with the same executions without it: without shapes,
-// counts and cores. GOMAXPROCS=1 makes them comparable.
+// BenchmarkCampaign measures a campaign's overhead on a correct cluster. The baseline runs the same
+// executions without abstract states, counts or workers. Compare them with GOMAXPROCS=1.
 func BenchmarkCampaign(b *testing.B) {
 	s, p := raft.System(raft.Options{Nodes: 5}), raft.Plan()
 	b.Run("campaign", func(b *testing.B) {

@@ -15,7 +15,7 @@ import (
 	"molly/node/trace"
 )
 
-// locks is a campaign that finds something.
+// locks returns a campaign that finds a violation.
 func locks() Campaign {
 	return Campaign{
 		System: lock.System(lock.Options{AnyUnlock: true}), Seed: 1, Runs: 60,
@@ -23,7 +23,7 @@ func locks() Campaign {
 	}
 }
 
-// said is all of a result, its traces too.
+// said formats a whole result, including its traces.
 func said(t *testing.T, r *Result) string {
 	t.Helper()
 	text := fmt.Sprintf("%d %d %v %d %d %d\n", r.Runs, r.Events, r.Did, r.Shapes, r.LastShape, r.Broken)
@@ -37,7 +37,7 @@ func said(t *testing.T, r *Result) string {
 	return text
 }
 
-// A result does not depend on how many executions there are at once, nor on who watches.
+// A result depends neither on parallelism nor on progress reporting.
 func TestDeterministic(t *testing.T) {
 	for _, until := range []int{0, 1} {
 		want := ""
@@ -64,7 +64,7 @@ func TestDeterministic(t *testing.T) {
 	}
 }
 
-// The kept violation is the shortest, and its run is made again by its number.
+// The shortest violation is kept, and its run number reproduces it.
 func TestKept(t *testing.T) {
 	c := locks()
 	c.All = true
@@ -98,7 +98,7 @@ func TestKept(t *testing.T) {
 	}
 }
 
-// A campaign that is stopped or interrupted tells of the runs before some run, which are the same as ever.
+// A stopped or interrupted campaign reports a prefix of the runs of a full campaign.
 func TestStopped(t *testing.T) {
 	for _, interrupted := range []bool{false, true} {
 		ctx, cancel := context.WithCancel(t.Context())
@@ -128,7 +128,7 @@ func TestStopped(t *testing.T) {
 	}
 }
 
-// What cannot be done is said before it is tried.
+// An invalid campaign is rejected before it runs.
 func TestCampaignErrors(t *testing.T) {
 	var field *FieldError
 	if _, err := (&Campaign{System: pingpong.System()}).Run(t.Context()); !errors.As(err, &field) || field.Field != "events" {
@@ -144,7 +144,7 @@ func TestCampaignErrors(t *testing.T) {
 	}
 }
 
-// whim is a node that answers as chance will have it.
+// whim is a nondeterministic node.
 type whim struct{ node.Node }
 
 var whims int
@@ -163,7 +163,7 @@ func (w *whim) Fire(node.Timer) node.Effect {
 
 func (w *whim) State() any { return nil }
 
-// A violation that its trace does not show again is reported as such.
+// A violation that does not replay is reported as nondeterministic.
 func TestNotDeterministic(t *testing.T) {
 	s := &node.System{
 		Name: "whim", Nodes: []string{"a"}, New: func(int) node.Node { return &whim{} }, Worlds: 1,
@@ -179,7 +179,7 @@ func TestNotDeterministic(t *testing.T) {
 	}
 }
 
-// Waits hold back what comes from outside; the fair part has none, and loses nothing.
+// Waits hold back external events. The fair suffix has no external events and no losses.
 func TestParts(t *testing.T) {
 	s := pingpong.System()
 	for seed := range 30 {
@@ -216,7 +216,7 @@ func TestParts(t *testing.T) {
 	}
 }
 
-// answered reports whether a has so many answers after some events.
+// answered reports whether node a has n answers after the events.
 func answered(t *testing.T, s *node.System, events []*node.Event, n int) bool {
 	t.Helper()
 	w := node.NewWorld(s)
@@ -234,7 +234,7 @@ func answered(t *testing.T, s *node.System, events []*node.Event, n int) bool {
 	return state.Answered >= n
 }
 
-// The weights are what they say: of many choices, each has its share.
+// Over many choices, each action occurs in proportion to its weight.
 func TestWeights(t *testing.T) {
 	s := pingpong.System()
 	p := Plan{Events: 50_000, Timer: 0.5, Duplicate: 0.25, Drop: 0.25, Partition: 0.1, Reunite: 0.1}
@@ -281,7 +281,7 @@ func TestShapes(t *testing.T) {
 	}
 }
 
-// Reading a shape ends, whatever the text is.
+// shapeOf terminates on any input.
 func FuzzShape(f *testing.F) {
 	f.Add(`{"a":[1,"x\"y",null]}`)
 	f.Add(`{"a`)

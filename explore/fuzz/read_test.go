@@ -68,7 +68,7 @@ func TestReadErrors(t *testing.T) {
 	}
 }
 
-// What a plan says of nodes and states is checked against its system.
+// The nodes and state conditions in a plan are checked against the system.
 func TestCheck(t *testing.T) {
 	for _, c := range []struct {
 		plan Plan
@@ -93,7 +93,7 @@ func errText(err error) string {
 	return err.Error()
 }
 
-// Whatever a file says, reading it ends with a plan or with an error that names a place in it.
+// Any input gives either a plan or an error with a source position.
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(`{"events": 5, "timers": {"a": 0.5}, "commands": [{"type": "x", "body": {"a": [1]}, "nodes": ["a"]}], "waits": [{"for": "quiescence"}]}`))
 	f.Add([]byte("{\n\t\"lose\": 2}"))

@@ -9,7 +9,7 @@ import (
 	"molly/node/trace"
 )
 
-// odd finds an odd number of members, and more than two, that are all up.
+// odd reports a violation if there is an odd number of members, at least three, and all are up.
 type odd struct{}
 
 func (odd) Check(w *node.World, e *node.Event) *node.Violation {
@@ -28,7 +28,7 @@ func (odd) Check(w *node.World, e *node.Event) *node.Violation {
 	return &node.Violation{Fingerprint: "odd", Text: "the number of members is odd"}
 }
 
-// Where the number of members must be odd, they are left out in pairs.
+// If the number of members must be odd, they are removed in pairs.
 func TestPairs(t *testing.T) {
 	s := &node.System{Name: "odd", Oracle: func() node.Oracle { return odd{} }, Nodes: []string{"a", "b", "c", "d", "e", "f", "g"}}
 	s.New = func(i int) node.Node { return &toy{me: i, of: len(s.Nodes)} }

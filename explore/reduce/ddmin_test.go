@@ -24,8 +24,8 @@ func TestTable5(t *testing.T) {
 	}
 }
 
-// Where failing is monotone Narrow finds a minimal set, and never tests what is no part of the last set that failed; DDMin finds
-// the cause where there is one.
+// If failure is monotone, Narrow finds a minimal set and tests only subsets of the last failing set.
+// DDMin finds the cause if it is unique.
 func TestMinimal(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 1))
 	for range 2000 {

@@ -11,8 +11,8 @@ import (
 	"molly/node/sample/raft"
 )
 
-// clusters are clusters of raft with a bug, as DEMi evaluated them, and the seed from which on a long random execution that
-// violates something is looked for.
+// clusters lists the faulty Raft clusters of the DEMi evaluation, each with the first seed to try for
+// a long failing execution.
 var clusters = []struct {
 	bug   string
 	nodes int
@@ -28,7 +28,7 @@ var clusters = []struct {
 	{"66", 4, node.Any, 13},
 }
 
-// cluster is a cluster of raft with a bug.
+// cluster returns a Raft cluster with the named bug.
 func cluster(bug string, nodes int, order node.Order) *node.System {
 	o := raft.Options{Nodes: nodes, Order: order}
 	for _, b := range raft.Names {
@@ -37,14 +37,14 @@ func cluster(bug string, nodes int, order node.Order) *node.System {
 	return raft.System(o)
 }
 
-// requests is a plan without changes of the members.
+// requests returns a plan without membership changes.
 func requests() fuzz.Plan {
 	p := raft.Plan()
 	p.Commands = p.Commands[:1]
 	return p
 }
 
-// Each bug is reduced to few events, by few executions beside those of the search near the minimum.
+// Each bug is minimized to few events in few executions, not counting the search near the minimum.
 func TestRaft(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
 	few, clusters := 0, clusters[:volume.Of(2, len(clusters))]

@@ -23,10 +23,10 @@ type subject struct {
 	bug    string
 	system *node.System
 	plan   fuzz.Plan
-	seed   uint64 // from which on long executions that violate something are looked for
+	seed   uint64 // the first seed to try for a long failing execution
 }
 
-// subjects are all systems with a bug that are reduced here.
+// subjects returns the faulty systems whose failures are minimized.
 func subjects() (list []subject) {
 	for _, c := range clusters {
 		list = append(list, subject{"raft " + c.bug, cluster(c.bug, c.nodes, c.order), requests(), c.seed})
@@ -41,7 +41,7 @@ func subjects() (list []subject) {
 	return list
 }
 
-// next is the first long random execution that violates something, from a seed on, and its seed.
+// next returns the first long failing execution at or after a seed, and its seed.
 func (s *subject) next(t testing.TB, seed uint64) (*trace.Trace, uint64) {
 	t.Helper()
 	for range 3000 {
@@ -59,17 +59,18 @@ func (s *subject) next(t testing.TB, seed uint64) (*trace.Trace, uint64) {
 	return nil, 0
 }
 
-// row is what became of an execution.
+// row holds the results of one minimization.
 type row struct {
 	bug, violated        string
 	seed                 uint64
-	long, reduced, small Stage // as it was recorded, where no event alone can be left out, and at the end
+	long, reduced, small Stage // recorded, 1-minimal and final
 	beside, executions   int
 	elapsed              time.Duration
 	lower                Lower
 }
 
-// Executions of each bug are reduced, each to little, and none to twice as much as another one with the same violation.
+// Every failure minimizes to a short trace, within a factor of two of the shortest one with the same
+// violation.
 func TestSeeds(t *testing.T) {
 	if *seeds == 0 {
 		t.Skip("it takes minutes: with -seeds")
@@ -93,7 +94,6 @@ func TestSeeds(t *testing.T) {
 	judge(t, rows)
 }
 
-// rowOf is the row of a reduction.
 func rowOf(bug string, seed uint64, r *Result, elapsed time.Duration) row {
 	first := slices.IndexFunc(r.Stages, func(s Stage) bool { return s.Name == "check" })
 	return row{
@@ -102,7 +102,7 @@ func rowOf(bug string, seed uint64, r *Result, elapsed time.Duration) row {
 	}
 }
 
-// beside is how many executions there were beside those of the search near the minimum, and of all that are shorter.
+// beside counts the executions outside the search near the minimum and the exhaustive search.
 func beside(r *Result) (n int) {
 	for _, s := range r.Stages {
 		if s.Name != "again" && s.Name != "smallest" {
@@ -112,7 +112,7 @@ func beside(r *Result) (n int) {
 	return n
 }
 
-// judge prints a table, and says what is too large.
+// judge prints a table and fails on traces that are too long.
 func judge(t *testing.T, rows []row) {
 	smallest := map[string]int{}
 	for _, r := range rows {
@@ -141,7 +141,7 @@ func judge(t *testing.T, rows []row) {
 			few++
 		}
 	}
-	_ = table.Flush() // a builder takes everything
+	_ = table.Flush() // writing to a Builder cannot fail
 	t.Logf("\n%s\n%d of %d took 1,000 executions at most", &b, few, len(rows))
 	if 4*few < 3*len(rows) {
 		t.Errorf("only %d of %d took 1,000 executions at most", few, len(rows))

@@ -18,7 +18,7 @@ import (
 	"molly/node/trace"
 )
 
-// toy is a node whose steps are drawn by a hash of its state and what it takes.
+// toy is a node whose steps are determined by a hash of its state and input.
 type toy struct {
 	seed     uint64
 	me, of   int
@@ -42,7 +42,7 @@ func (n *toy) step(input string) node.Effect {
 }
 
 func (n *toy) Start(content json.RawMessage) node.Effect {
-	_ = json.Unmarshal(content, &n.peers) // a toy that is told nothing has no peers
+	_ = json.Unmarshal(content, &n.peers) // without content, a toy has no peers
 	return n.step(fmt.Sprint("start", len(n.peers)))
 }
 func (n *toy) Deliver(from int, m node.Message) node.Effect {
@@ -55,7 +55,7 @@ func (n *toy) Command(kind string, body json.RawMessage) node.Effect {
 func (n *toy) Restart(bool) node.Effect { n.restarts++; return n.step("restart") }
 func (n *toy) State() any               { return n.state }
 
-// apart finds all nodes in certain states at once.
+// apart rejects certain combinations of node states.
 type apart struct{ seed uint64 }
 
 func (o apart) Check(w *node.World, _ *node.Event) *node.Violation {
@@ -82,7 +82,7 @@ func toys(seed uint64, order node.Order) *node.System {
 	return s
 }
 
-// failing is a random execution of toys that violates something, or nil.
+// failing returns a random execution if it has a violation, and otherwise nil.
 func failing(t *testing.T, s *node.System, seed uint64) *trace.Trace {
 	w, err := node.Begin(s)
 	if err != nil {
@@ -98,7 +98,7 @@ func failing(t *testing.T, s *node.System, seed uint64) *trace.Trace {
 	return trace.Of(w, trace.Header{Options: []string{"toy"}})
 }
 
-// What is left is an execution, violates the same, and needs each of its events.
+// The result is a valid, 1-minimal execution with the same violation.
 func TestToys(t *testing.T) {
 	reduced := 0
 	for seed := range uint64(volume.Tiered(40, 70, 200)) {
@@ -131,7 +131,7 @@ func TestToys(t *testing.T) {
 	}
 }
 
-// needsAll replays the result, and leaves out each of its events.
+// needsAll replays the result and checks that it is 1-minimal.
 func needsAll(t *testing.T, s *node.System, r *Result, o Options) {
 	t.Helper()
 	w, err := trace.Replay(s, r.Trace)
@@ -144,7 +144,7 @@ func needsAll(t *testing.T, s *node.System, r *Result, o Options) {
 		t.Fatalf("the result ends without the violation")
 	}
 	if o.NoDiverge {
-		return // leaving one out is judged by the states of the recorded execution, too
+		return // removing an event also depends on the recorded states
 	}
 	m := schedule.Matcher{Levels: o.withDefaults(false, 0).Levels}
 	steps := schedule.Of(events)
@@ -158,7 +158,7 @@ func needsAll(t *testing.T, s *node.System, r *Result, o Options) {
 	}
 }
 
-// The result is the same bytes, however many cores there are.
+// The result does not depend on the number of cores.
 func TestCores(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	compared := 0
@@ -187,7 +187,7 @@ func TestCores(t *testing.T) {
 	}
 }
 
-// Whatever ends a reduction, its result is an execution that violates the same.
+// A minimization that stops early still returns an execution with the same violation.
 func TestEndedEarly(t *testing.T) {
 	s := toys(3, node.Any)
 	var tr *trace.Trace
@@ -258,7 +258,7 @@ func replays(t *testing.T, s *node.System, r *Result) {
 	}
 }
 
-// What is no execution of the system, and what violates nothing, is refused.
+// Reduce rejects a trace that does not replay or has no violation.
 func TestRefused(t *testing.T) {
 	s := toys(3, node.Any)
 	w, err := node.Begin(s)

@@ -20,7 +20,7 @@ import (
 	"molly/node/trace"
 )
 
-// open makes the lock, with its bug where the options say so.
+// open creates the lock system, with its bug if the options include "bug".
 func open(options []string) (*node.System, func(), error) {
 	if slices.Contains(options, "nonsense") {
 		return nil, nil, errors.New("there is no such thing")
@@ -28,7 +28,7 @@ func open(options []string) (*node.System, func(), error) {
 	return lock.System(lock.Options{AnyUnlock: slices.Contains(options, "bug")}), func() {}, nil
 }
 
-// recorded is an execution of the lock, with the bug, that is violated or not, and that differs without the bug.
+// recorded returns a failing or passing trace of the faulty lock, from which the fixed lock diverges.
 func recorded(t *testing.T, violated bool, options ...string) *trace.Trace {
 	t.Helper()
 	s, _, _ := open([]string{"bug"})
@@ -60,14 +60,14 @@ func run(t *testing.T, files []replay.File, jobs int) ([]*replay.Result, string)
 	return list, out.String()
 }
 
-// with is a trace with another header.
+// with copies a trace and changes its header.
 func with(t *trace.Trace, expect trace.Expectation, options ...string) *trace.Trace {
 	x := *t
 	x.Expect, x.Options = expect, options
 	return &x
 }
 
-// What a trace is to be, and what it is, by what its header says and whether the bug is there.
+// A trace's status depends on the expectation in its header and on whether the bug is present.
 func TestStatus(t *testing.T) {
 	bad, good := recorded(t, true), recorded(t, false)
 	none, violation := trace.ExpectNone, trace.ExpectViolation
@@ -128,7 +128,7 @@ func TestTooLittle(t *testing.T) {
 	}
 }
 
-// What is said, and in which order, does not depend on how many are done at a time; targets are made once and closed.
+// The results and their order do not depend on Jobs. Each target is created once and closed.
 func TestJobs(t *testing.T) {
 	var files []replay.File
 	bad, good := recorded(t, true), recorded(t, false)
@@ -153,7 +153,7 @@ func TestJobs(t *testing.T) {
 	}
 }
 
-// A bound for each, and one for all.
+// There is a time limit for each trace, and one for the whole replay.
 func TestBounds(t *testing.T) {
 	files := []replay.File{{Name: "a.trace", Trace: with(recorded(t, false), "", "bug")}}
 	list, err := replay.Run(t.Context(), files, open, replay.Options{Jobs: 1, Limit: time.Nanosecond}, func(*replay.Result) {})
@@ -167,13 +167,13 @@ func TestBounds(t *testing.T) {
 	}
 }
 
-// What was accepted is well from then on, and stays as it was otherwise.
+// An accepted trace passes from then on. Accepting a new expectation keeps the execution.
 func TestAccept(t *testing.T) {
 	bad, good := recorded(t, true), recorded(t, false)
 	for _, c := range []struct {
 		trace  *trace.Trace
 		expect trace.Expectation
-		kept   bool // the execution
+		kept   bool // the execution is unchanged
 	}{
 		{with(bad, "", "bug"), trace.ExpectViolation, true},
 		{with(bad, trace.ExpectViolation), "", true},
@@ -197,7 +197,7 @@ func TestAccept(t *testing.T) {
 	}
 }
 
-// Files that are no traces are in the results, with the reason; others are found below folders.
+// Directories are searched recursively. An invalid file appears in the results with the reason.
 func TestFiles(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for name, text := range map[string]string{
@@ -231,7 +231,7 @@ nowhere.trace  unreadable  no such file or directory
 	}
 }
 
-// The steps that are counted are all steps, up to the violation.
+// The counts cover every step up to the violation.
 func TestCounts(t *testing.T) {
 	plan := fuzz.Faults(120)
 	s, _, _ := open([]string{"bug"})

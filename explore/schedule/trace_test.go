@@ -12,8 +12,8 @@ import (
 	"molly/node/trace"
 )
 
-// The steps of a trace that was written and read are those of its execution, but for the keys that the nodes make; and what
-// they find is in identity.
+// A saved and reloaded trace has the steps of its execution, except for the keys that nodes compute,
+// and they match by identity.
 func TestOfTrace(t *testing.T) {
 	s := raft.System(raft.Options{Nodes: 3})
 	for seed := range uint64(20) {

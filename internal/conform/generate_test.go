@@ -16,7 +16,7 @@ type randomSpec struct {
 	observed     []string // state relations
 	parts        bool
 	seen         bool // x is the largest value of seen
-	clock        bool // the mapping observes now
+	clock        bool // the mapping observes the relation now
 }
 
 func pick[T any](r *rand.Rand, list ...T) T { return list[r.IntN(len(list))] }

@@ -196,7 +196,7 @@ type specNode struct {
 	*reference
 	state  *referenceState
 	heard  []letter
-	own    []letter // to itself, which it handles without the network
+	own    []letter // messages to itself, which bypass the network
 	random *rand.Rand
 	now    time.Duration
 }
@@ -261,7 +261,7 @@ func (n *specNode) handle(in letter) node.Effect {
 type enumeration struct {
 	*reference
 	heard    map[string]letter
-	numbers  map[string]int    // of the messages
+	numbers  map[string]int    // message numbers
 	own      map[string]letter // the messages to itself in any explanation
 	frontier map[configuration]bool
 }

@@ -10,7 +10,8 @@ import (
 	"molly/protocols"
 )
 
-// The counterexample of every protocol opens as steps of nodes, and violates the invariant there, too.
+// Each protocol's counterexample converts to a trace of asynchronous nodes that also violates the
+// invariant.
 func TestCounterexamplesAsTraces(t *testing.T) {
 	opened := 0
 	for _, p := range volume.Every(3, protocols.All()) {

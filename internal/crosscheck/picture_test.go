@@ -18,9 +18,9 @@ import (
 	"molly/viz/scene"
 )
 
-// Pictures of the whole library, without faults and of the counterexamples that its texts name, can be read:
-// as wide as they have to be, and laid out for a column and for a page of print. No text leaves the paper,
-// covers other text or is smaller than 7 points; no boxes meet; every fault has a mark that is not faint.
+// The diagrams of the bundled protocols are readable, without faults and for the expected
+// counterexamples, at natural, column and page width. No text is off the page, overlapping or below 7
+// points, no boxes overlap, and every fault is clearly marked.
 func TestPicturesOfTheLibrary(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	list, err := molly.Protocols()
@@ -100,7 +100,7 @@ func options(e expect.Expectation) molly.Options {
 	}
 }
 
-// readable fails where a picture cannot be read, or has another width than it should.
+// readable fails if a diagram is unreadable or has the wrong width.
 func readable(t *testing.T, name string, s *scene.Scene, width float64) {
 	t.Helper()
 	if width > 0 && (s.W < width-0.01 || s.W > width+0.01) {
@@ -111,7 +111,7 @@ func readable(t *testing.T, name string, s *scene.Scene, width float64) {
 	}
 }
 
-// faultsShown fails where a fault of a run has no mark in its diagram, or a faint one.
+// faultsShown fails if a fault has no mark in the diagram, or only a faint one.
 func faultsShown(t *testing.T, name string, s *scene.Scene, faults failure.Scenario) {
 	t.Helper()
 	for _, f := range faults {
@@ -136,7 +136,7 @@ func faultsShown(t *testing.T, name string, s *scene.Scene, faults failure.Scena
 	}
 }
 
-// faultsNamed fails where no box of a lineage names a fault of the run.
+// faultsNamed fails if a fault of the run appears in no box of the lineage.
 func faultsNamed(t *testing.T, name string, s *scene.Scene, faults failure.Scenario) {
 	t.Helper()
 	named := ""

@@ -12,7 +12,8 @@ import (
 	"molly/verify/prove"
 )
 
-// passing has all that the grade of a rung reads: a timer, and a kind of fault that needs EFF 2.
+// passing has the features that affect the grade of a rung: a timer, and a fault kind that needs EFF
+// 2.
 const passing = `// molly: nodes=a crashes=1 restarts=1
 	rings(N) :- member(N, N) after 5;
 	never("early", N) :- rings(N), now(N, 1);`
@@ -38,7 +39,7 @@ func proofOf(exercised ...bool) *prove.Result {
 	return r
 }
 
-// exitCode is that of molly verify for some evidence.
+// exitCode returns the exit code of molly verify for the evidence.
 func exitCode(p Problem, e evidence, strictness *verify.Strictness) int {
 	v := verify.Verdict{Kind: verify.Unknown}
 	switch b, _ := grade(p, e, false); b {

@@ -15,7 +15,8 @@ import (
 	"molly/internal/dev/tier"
 )
 
-// longestStretch is several times the longest that the specs below have, so that a busy machine passes.
+// longestStretch limits the CPU time between two charges. It is several times what the specs below
+// need, so that a busy machine passes.
 const longestStretch = 750 * time.Millisecond
 
 // slowestSecond is likewise several times the CPU time of one unit of effort.
@@ -23,11 +24,11 @@ const slowestSecond = 5 * time.Second
 
 func cpuTime() time.Duration {
 	var usage syscall.Rusage
-	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // it cannot fail for the own process
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage) // cannot fail for the calling process
 	return time.Duration(usage.Utime.Nano())
 }
 
-// unmetered returns the longest stretch of CPU time between two charges, and the work in all.
+// unmetered returns the longest CPU time between two charges, and the total work.
 func unmetered(ctx context.Context, compute func(context.Context)) (longest time.Duration, total meter.Work) {
 	last := cpuTime()
 	observe := func(work meter.Work) {

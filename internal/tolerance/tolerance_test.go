@@ -52,7 +52,7 @@ func analyze(t testing.TB, spec string) *Result {
 	return r
 }
 
-// retry delivers a message in the end, unless its sender crashes or a node restarts.
+// retry eventually delivers a message, unless its sender crashes or a node restarts.
 const retry = `
 persistent value, got;
 value("a", "b")@1;

@@ -9,7 +9,7 @@ import (
 	"molly/node/actor"
 )
 
-// counter counts what it is told.
+// counter is an actor with stable and volatile state.
 type counter struct {
 	Kept    int `molly:"stable"`
 	Memory  int
@@ -31,7 +31,7 @@ func (x *counter) Start(c *actor.Context) {
 func (x *counter) Message(c *actor.Context, from string, message any) {
 	if m, ok := message.(add); ok {
 		x.List = m.N
-		m.N[0]++ // of the own copy
+		m.N[0]++ // changes only the receiver's copy
 		x.Kept += len(m.N)
 		x.Memory += len(m.N)
 	}
@@ -81,7 +81,7 @@ func state(t *testing.T, w *node.World, i int) string {
 	return string(text)
 }
 
-// Nodes share no memory; stable fields survive a crash, others do not; a state can be set by hand.
+// Nodes share no memory, only stable fields survive a crash, and node state can be set directly.
 func TestActors(t *testing.T) {
 	s := counters()
 	w, err := node.Begin(s)
@@ -120,7 +120,7 @@ func TestActors(t *testing.T) {
 	}
 }
 
-// A command that nobody knows is answered with what there is.
+// An unknown command gets a note that lists the known ones.
 func TestUnknownCommand(t *testing.T) {
 	w, err := node.Begin(counters())
 	if err != nil {
@@ -132,7 +132,7 @@ func TestUnknownCommand(t *testing.T) {
 	}
 }
 
-// What an actor does wrong is a violation.
+// Misuse of the actor API is reported as a violation.
 func TestMistakes(t *testing.T) {
 	for _, c := range []struct {
 		command, want string

@@ -27,7 +27,7 @@ type outer struct {
 
 type flat struct{ A, B int }
 
-// A copy of a plain value is what is read when it is written as JSON, and shares nothing with it.
+// A copy of a plain value equals its JSON round trip, and shares no memory with the original.
 func TestCopy(t *testing.T) {
 	for _, value := range []any{
 		flat{1, 2},
@@ -62,7 +62,7 @@ func TestCopy(t *testing.T) {
 	}
 }
 
-// destroy changes all that a value refers to.
+// destroy overwrites all memory reachable from a value.
 func destroy(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -98,7 +98,7 @@ type twins struct {
 	AB int
 }
 
-// Types that JSON does not write as they are go the long way.
+// Types that a JSON round trip can change do not take the fast path.
 func TestNotPlain(t *testing.T) {
 	//lint:ignore U1000 that it has a field nobody sees is the case
 	type unexported struct{ a int }

@@ -31,14 +31,14 @@ var (
 	seed       = flag.Uint64("seed", 1, "the first seed of the random programs")
 )
 
-// asynchrony is the question of the exact engine that is explored in lockstep: each message arrives at some later time, or after the
-// end; and some nodes may crash.
+// asynchrony is a verification problem to explore in lockstep. Each message arrives at some later
+// time or after EOT, and some nodes may crash.
 type asynchrony struct {
 	program *datalog.Program
 	nodes   []string
 	eot     int
 	fifo    bool
-	crashes []string // of these nodes
+	crashes []string // the nodes that may crash
 }
 
 func (a asynchrony) spec() failure.Spec {
@@ -65,13 +65,13 @@ func (a asynchrony) space() (*explore.Space, error) {
 	return space, nil
 }
 
-// explored is what an exploration finds.
+// explored is the result of an exploration.
 type explored struct {
 	*explore.Result
-	ends map[string]bool // what the nodes hold at the end, in some execution
+	ends map[string]bool // the reachable final states
 }
 
-// explore goes on after a violation, up to so many executions.
+// explore runs a limited number of executions, and continues after a violation.
 func (a asynchrony) explore(ctx context.Context, most int) (*explored, error) {
 	space, err := a.space()
 	if err != nil {
@@ -86,7 +86,7 @@ func (a asynchrony) explore(ctx context.Context, most int) (*explored, error) {
 	return x, err
 }
 
-// ending is an oracle that tells what nodes held at their last steps.
+// ending is an invariant checker that reports the nodes' final facts.
 type ending struct {
 	node.Causal
 	until int
@@ -105,7 +105,7 @@ func (o ending) Check(w *node.World, e *node.Event) *node.Violation {
 	return o.Causal.Check(w, e)
 }
 
-// end writes what nodes hold, without what only observers see.
+// end formats a final state, without the observer relations.
 func (a asynchrony) end(held []datalog.Fact) string {
 	observed := eval.Observed(a.program)
 	var lines []string
@@ -118,10 +118,10 @@ func (a asynchrony) end(held []datalog.Fact) string {
 	return strings.Join(slices.Compact(lines), "\n")
 }
 
-// enumerated is what all scenarios are, one by one.
+// enumerated is the result of running every scenario.
 type enumerated struct {
 	ends     map[string]bool
-	arrivals map[string]bool // when the messages arrive that there are
+	arrivals map[string]bool // the distinct message arrival schedules
 }
 
 func (a asynchrony) enumerate(ctx context.Context) (*enumerated, error) {
@@ -156,8 +156,8 @@ func (a asynchrony) enumerate(ctx context.Context) (*enumerated, error) {
 	return x, nil
 }
 
-// What executions in lockstep violate is what the exact engine says, and they end as its runs do; each is done once. It returns what is
-// wrong, and whether something is violated.
+// disagreement describes how lockstep exploration differs from the exact engine, or returns "".
+// Verdicts and final states must match, and each execution must be explored once.
 func (a asynchrony) disagreement(ctx context.Context, most int) (wrong string, violated bool, err error) {
 	x, err := a.explore(ctx, most)
 	if err != nil {
@@ -171,7 +171,7 @@ func (a asynchrony) disagreement(ctx context.Context, most int) (wrong string, v
 		return "", violated, err
 	}
 	if !a.fifo && len(a.crashes) == 0 {
-		// What may be late by EOT − 2 rounds or lost arrives at any time up to EOT, or does not.
+		// With loss and a delay of EOT − 2, a message arrives at any time up to EOT, or never.
 		lossy := failure.Spec{EOT: a.eot, EFF: a.eot, Delay: a.eot - 2}
 		w, err := verify.Verify(ctx, a.program, verify.Options{Spec: lossy, Nodes: a.nodes})
 		if err != nil || w.Kind != v.Kind {
@@ -198,7 +198,7 @@ func (a asynchrony) disagreement(ctx context.Context, most int) (wrong string, v
 
 var errTooLarge = errors.New("there are more executions")
 
-// agreeable reports whether what is explored and what the exact engine says are the same question.
+// agreeable reports whether exploration and the exact engine solve the same problem for a program.
 func agreeable(p *datalog.Program) bool {
 	if p.Pre == datalog.NoRelation || p.Never != datalog.NoRelation || len(p.Inputs) > 0 {
 		return false
@@ -215,7 +215,7 @@ func agreeable(p *datalog.Program) bool {
 	return true
 }
 
-// Random programs, in lockstep, violate what they violate in the exact engine.
+// Lockstep exploration agrees with the exact engine on random programs.
 func TestAgrees(t *testing.T) {
 	most := *programs
 	if testing.Short() {
@@ -266,7 +266,7 @@ func TestAgrees(t *testing.T) {
 	}
 }
 
-// Protocols of the library likewise: what is certified, and what is violated.
+// Lockstep exploration agrees with the exact engine on bundled protocols.
 func TestLibraryAgrees(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	for _, c := range []struct {

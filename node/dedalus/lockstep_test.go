@@ -24,8 +24,8 @@ import (
 
 var scenarios = flag.Int("scenarios", volume.Of(5, 20), "how many scenarios of each protocol to hold against runs in lockstep")
 
-// A program whose nodes are stepped in lockstep does what its run does: every protocol of the library under
-// random scenarios of all kinds of faults, fact by fact, and with the same judgement.
+// Stepping the nodes in lockstep gives the same facts and verdict as a run, for every bundled
+// protocol under random faults of all kinds.
 func TestLockstep(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
 	violated := 0
@@ -112,7 +112,7 @@ func differs(t *testing.T, s *node.System, q *molly.Question, sc failure.Scenari
 			continue
 		}
 		if !slices.Contains(s.Nodes, f.Args[0].Text()) {
-			continue // at a place that is no node
+			continue // its location is not a node
 		}
 		if _, down := sc.OutageAt(f.Args[0].Text(), f.Time); !down {
 			want = append(want, line(p, f))

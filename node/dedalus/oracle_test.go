@@ -8,7 +8,7 @@ import (
 	"molly/node/dedalus"
 )
 
-// parsed is a program that passes the checks.
+// parsed parses a program, which must be valid.
 func parsed(t *testing.T, src string) asynchrony {
 	t.Helper()
 	p, ok := randprog.Parse(src)
@@ -18,7 +18,7 @@ func parsed(t *testing.T, src string) asynchrony {
 	return asynchrony{program: p, nodes: p.Places()}
 }
 
-// An observer reads at an earlier time what observers concluded then.
+// An observer rule can read the tuples that observers derived at an earlier time.
 func TestObserversOfEarlierTimes(t *testing.T) {
 	a := parsed(t, `
 		log("a", 1)@1;
@@ -36,7 +36,8 @@ func TestObserversOfEarlierTimes(t *testing.T) {
 	}
 }
 
-// The clock of a node is ahead of an absolute time; that of the one that is judged is behind it.
+// One node's clock is past an absolute time in a never rule, while the checked node's clock is before
+// it.
 func TestNeverBehindAbsoluteTime(t *testing.T) {
 	a := parsed(t, `
 		start("b")@1;

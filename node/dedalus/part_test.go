@@ -10,7 +10,7 @@ import (
 	"molly/node/dedalus"
 )
 
-// A part is no message of its own, but explanations find it inside its header.
+// A part is not a separate message, but explanations find it inside its header.
 func TestExplainParts(t *testing.T) {
 	p, found := source.ParseString("parts.ded", `part entry(M, _) of batch(M);
 		log("a", 1)@1;

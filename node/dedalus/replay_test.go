@@ -10,7 +10,7 @@ import (
 	"molly/node/nodetest"
 )
 
-// Random executions, with everything that can happen to a world, are replayed exactly.
+// Random executions with every kind of fault replay exactly.
 func TestReplays(t *testing.T) {
 	for _, name := range []string{"delivery/ack", "commit/3pc", "agreement/paxos", "delivery/counter"} {
 		s := system(t, name, node.Any)
@@ -36,7 +36,7 @@ func system(t testing.TB, name string, order node.Order) *node.System {
 	return s
 }
 
-// BenchmarkEvents is deliveries and ticks of a protocol, in turn, with its judge.
+// BenchmarkEvents measures alternating deliveries and ticks, including invariant checks.
 func BenchmarkEvents(b *testing.B) {
 	for _, name := range []string{"delivery/ack", "agreement/paxos"} {
 		b.Run(name, func(b *testing.B) {

@@ -16,7 +16,7 @@ import (
 	"molly/protocols"
 )
 
-// In a small execution the explanations are those that a person would give.
+// A small execution has the expected explanations.
 func TestAsk(t *testing.T) {
 	s := system(t, "delivery/simple", node.Any)
 	w, err := node.Begin(s)
@@ -86,8 +86,8 @@ func TestAsk(t *testing.T) {
 	}
 }
 
-// Every tuple of a random execution is explained down to leaves that are so; every tuple that is not there has
-// an explanation that names only messages that were not taken in at that step.
+// Every tuple of a random execution is explained down to true leaves. The explanation of an absent
+// tuple names only messages that were not received in that step.
 func TestExplanationsAreComplete(t *testing.T) {
 	explained, missed := 0, 0
 	for i, proto := range protocols.All() {
@@ -169,8 +169,8 @@ func TestExplanationsAreComplete(t *testing.T) {
 	t.Logf("%d tuples explained, %d missing ones", explained, missed)
 }
 
-// grounded checks that every tuple of an explanation has a way in which it comes about that leads to leaves, and that
-// its messages were delivered.
+// grounded checks that every tuple of an explanation has a derivation from leaves, and that its
+// messages were delivered.
 func grounded(t *testing.T, name string, w *node.World, x *dedalus.Explanation) {
 	t.Helper()
 	solid := make([]bool, len(x.Reasons))
@@ -179,7 +179,7 @@ func grounded(t *testing.T, name string, w *node.World, x *dedalus.Explanation) 
 		for i, r := range x.Reasons {
 			ok := false
 			switch r.Kind {
-			case dedalus.Holds: // any way
+			case dedalus.Holds: // any derivation
 				for _, c := range r.Children {
 					ok = ok || solid[c]
 				}

@@ -9,10 +9,10 @@ import (
 	"molly/node/session"
 )
 
-// What a node finds when it starts again depends on its disk.
+// A node's state after a restart depends on its disk model.
 func TestDisks(t *testing.T) {
 	const votes = "fire S1 elect\ndeliver S1 S2\n"
-	const appends = votes + "deliver S2 S1\ndeliver S1 S2\n" // the entry with which a leader begins
+	const appends = votes + "deliver S2 S1\ndeliver S1 S2\n" // the leader's first entry
 	for _, c := range []struct {
 		disk   Disk
 		before string
@@ -26,7 +26,7 @@ func TestDisks(t *testing.T) {
 		{Sound, appends, 2, "S1", []uint64{2}},
 		{NoVote, appends, 2, "", []uint64{2}},
 		{Lazy, appends, 2, "S1", nil},
-		{Lazy, appends + "crash S2\nrestart S2\n", 2, "S1", nil}, // there is one last write
+		{Lazy, appends + "crash S2\nrestart S2\n", 2, "S1", nil}, // only the last write is lost
 		{Lazy, "", 1, "", nil},
 	} {
 		x, err := session.New(cluster(t, Options{Nodes: 3, Disk: c.disk}))

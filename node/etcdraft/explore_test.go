@@ -7,7 +7,7 @@ import (
 	"molly/node"
 )
 
-// One election among three nodes has as many executions as it has classes.
+// An election among three nodes takes one execution per equivalence class.
 func TestExplore(t *testing.T) {
 	for _, c := range []struct {
 		nodes int

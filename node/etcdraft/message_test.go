@@ -19,13 +19,14 @@ func message(kind pb.MessageType, change func(*pb.Message)) *pb.Message {
 	return m
 }
 
-// A masked key tells types, refusals and what entries say; terms and indexes differ in all bytes only.
+// A masked key distinguishes types, rejections and entry contents. Only the full key distinguishes
+// terms and indexes.
 func TestKeys(t *testing.T) {
 	plain := key(message(pb.MsgApp, func(*pb.Message) {}))
 	for _, c := range []struct {
 		name          string
 		change        func(*pb.Message)
-		bytes, masked bool // differ
+		bytes, masked bool // whether each key differs
 	}{
 		{"nothing", func(*pb.Message) {}, false, false},
 		{"term", func(m *pb.Message) { m.Term = new(uint64(9)) }, true, false},
@@ -50,7 +51,7 @@ func TestKeys(t *testing.T) {
 	}
 }
 
-// A node gets all of a message, and what it changes is its own.
+// A node receives a complete copy of a message, which it can change safely.
 func TestReceived(t *testing.T) {
 	m := message(pb.MsgApp, func(*pb.Message) {})
 	r := m.ProtoReflect()

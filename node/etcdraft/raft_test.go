@@ -27,7 +27,7 @@ func cluster(t testing.TB, o Options) *node.System {
 	return s
 }
 
-// plan is the one of the package, with so many events.
+// plan returns the package's plan with the given number of events.
 func plan(events int) fuzz.Plan {
 	p := Plan()
 	p.Events = events
@@ -92,7 +92,7 @@ func TestControl(t *testing.T) {
 	}
 }
 
-// restarts counts what nodes find on their disks when they start again.
+// restarts counts the kinds of disk state that nodes restart from.
 func restarts(judge func() node.Oracle, did map[string]int) func() node.Oracle {
 	return func() node.Oracle { return counting{judge(), did} }
 }
@@ -115,7 +115,7 @@ func (c counting) Check(w *node.World, e *node.Event) *node.Violation {
 	return c.Oracle.Check(w, e)
 }
 
-// A cluster whose disks lose what they have violates what raft promises, and the judge sees it.
+// The invariant checker detects the safety violations that follow from lost disks.
 func TestLostDisks(t *testing.T) {
 	found := map[string]bool{}
 	for seed := range uint64(150) {
@@ -146,7 +146,7 @@ func TestLostDisks(t *testing.T) {
 	}
 }
 
-// BenchmarkEvents is events of a cluster of three that works, its invariants checked after each.
+// BenchmarkEvents measures the events of a healthy three-node cluster, including invariant checks.
 func BenchmarkEvents(b *testing.B) {
 	s := cluster(b, Options{Nodes: 3})
 	k := fuzz.Plan{Timer: 0.03, Command: 0.05}
@@ -166,7 +166,7 @@ func BenchmarkEvents(b *testing.B) {
 	}
 }
 
-// TestMemory says how much 100,000 events of a world need, in one execution, with what was said of each.
+// TestMemory reports the memory use of one execution of 100,000 events, including their records.
 func TestMemory(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it measures")
@@ -194,7 +194,7 @@ func TestMemory(t *testing.T) {
 	runtime.KeepAlive(w)
 }
 
-// A start that tells of other members changes the node alone.
+// A member list in a start event affects only that node.
 func TestMembers(t *testing.T) {
 	s := cluster(t, Options{Nodes: 4})
 	w := node.NewWorld(s)

@@ -12,7 +12,7 @@ import (
 	"molly/node/host"
 )
 
-// A program of one's own makes random executions, saves what they violate, and replays that.
+// A custom host program can fuzz, save its failures and replay them.
 func TestFuzz(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "traces")
 	code, out, wrong := run(t, "", "fuzz", "--any-unlock", "--save", folder, "--runs", "100")
@@ -38,7 +38,7 @@ func TestFuzz(t *testing.T) {
 	}
 }
 
-// An interrupt shows what there is by then, and has its own code.
+// An interrupt prints partial results and has its own exit code.
 func TestFuzzInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

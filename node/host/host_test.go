@@ -50,7 +50,7 @@ deliver c1 server Unlock
 expect server.Holder == "c2"
 `
 
-// A script runs with the flags of the target; its trace knows them.
+// A script runs with the target's flags, and its trace records them.
 func TestCommands(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "twice.trace")
 	if code, _, wrong := run(t, twice, "step", "--any-unlock", "--fifo=false", "--save", file); code != cli.OK {

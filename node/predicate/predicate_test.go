@@ -97,7 +97,7 @@ func FuzzParse(f *testing.F) {
 	})
 }
 
-// What must never hold is a violation when it does, beside what the system's own judge finds.
+// A never condition adds its violations to those of the system's own invariant checker.
 func TestNever(t *testing.T) {
 	s := &node.System{Nodes: []string{"S1", "b-2", "c"}, New: func(int) node.Node { return fixed{} }}
 	p, err := predicate.Parse(`S1.term == 3 and "b-2".status == "up"`, s.Nodes)

@@ -22,7 +22,7 @@ import (
 	"molly/node/nodetest"
 )
 
-// The tests' own binary is a process that behaves badly.
+// The test binary also serves as a misbehaving process.
 func TestMain(m *testing.M) {
 	if exitErr := os.Getenv("MOLLY_TEST_PROCESS"); exitErr != "" {
 		behave(exitErr)
@@ -86,7 +86,7 @@ func behave(exitErr string) {
 	}
 }
 
-// badProcesses are processes that behave badly, with what is said of them.
+// badProcesses maps each misbehavior to its expected error.
 var badProcesses = map[string]string{
 	"garbage":   `process a: invalid response "hello, world"`,
 	"other":     `lacks "msgtype":"response"`,
@@ -104,10 +104,10 @@ var badProcesses = map[string]string{
 	"twice":     "extra output",
 }
 
-// patient is for processes that do answer: a busy machine takes its time.
+// patient gives responsive processes enough time on a busy machine.
 var patient = Limits{Answer: time.Minute}
 
-// What a process does wrong is said; the others go on, and a restart starts it anew.
+// A misbehaving process is reported. The others continue, and a restart replaces it.
 func TestBadProcesses(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	for exitErr, want := range badProcesses {
@@ -126,7 +126,7 @@ func TestBadProcesses(t *testing.T) {
 			defer w.Close()
 			c := w.Node(0).(*Node).c
 			if exitErr == "silent" || exitErr == "child" || exitErr == "deaf" {
-				c.limit.Answer = 300 * time.Millisecond // of this process: the next one has as long as all
+				c.limit.Answer = 300 * time.Millisecond // only for this process, not its replacement
 			}
 			for exitErr == "twice" && len(c.lines) == 0 {
 				time.Sleep(time.Millisecond) // its second line is on its way
@@ -151,7 +151,7 @@ func TestBadProcesses(t *testing.T) {
 	}
 }
 
-// When all is closed no process is left, not even a dead one, also where one does not answer.
+// Closing the system leaves no process or zombie, even if one is unresponsive.
 func TestEnds(t *testing.T) {
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("python3 is not installed: it would be the process that is ended")
@@ -196,7 +196,7 @@ for line in sys.stdin:
 	if e := <-asked; e == nil || e.Broken == nil {
 		t.Error("it has answered")
 	}
-	if took := time.Since(begin); took > 30*time.Second { // it would answer after twice as long
+	if took := time.Since(begin); took > 30*time.Second { // half the time until it would answer
 		t.Errorf("it took %v", took)
 	}
 	for _, pid := range pids {

@@ -25,7 +25,6 @@ func run(t *testing.T, text string) (string, error) {
 	return out.String(), err
 }
 
-// Every statement does what it says.
 func TestStatements(t *testing.T) {
 	out, err := run(t, `
 # a sends a ping when it starts

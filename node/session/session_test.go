@@ -44,7 +44,7 @@ func program(t testing.TB, name string, eot int) *node.System {
 	return s
 }
 
-// digest is all that can be seen of a world.
+// digest returns the observable state of a world.
 func digest(w *node.World) string {
 	text := ""
 	for i := range w.System.Nodes {
@@ -56,7 +56,7 @@ func digest(w *node.World) string {
 	return text
 }
 
-// random does a random step.
+// random takes a random step.
 func random(t *testing.T, x *session.Session, r *rand.Rand) bool {
 	t.Helper()
 	enabled := x.World.Enabled(nil)
@@ -79,7 +79,8 @@ func random(t *testing.T, x *session.Session, r *rand.Rand) bool {
 	return true
 }
 
-// Travelling to any state seen before shows it as it was; doing what was done before goes where it went.
+// Returning to an earlier state restores it exactly, and repeating a step leads to the same state as
+// before.
 func TestTravel(t *testing.T) {
 	for name, s := range map[string]*node.System{"pingpong": pingpong.System(), "2pc": program(t, "commit/2pc", 8)} {
 		x := begin(t, s)
@@ -119,7 +120,7 @@ func TestTravel(t *testing.T) {
 	}
 }
 
-// A path that was saved and opened again is a path to the same state.
+// A saved and reopened path leads to the same state.
 func TestSaveAndOpen(t *testing.T) {
 	x := begin(t, pingpong.System())
 	r := rand.New(rand.NewPCG(3, 4))
@@ -152,7 +153,7 @@ func TestSaveAndOpen(t *testing.T) {
 	}
 }
 
-// reachable are what can be seen in all states within so many steps, found without leaving anything out.
+// reachable visits every state within the given number of steps, without reduction.
 func reachable(t *testing.T, x *session.Session, steps int, see func(digest string)) {
 	t.Helper()
 	see(digest(x.World))
@@ -178,7 +179,8 @@ func reachable(t *testing.T, x *session.Session, steps int, see func(digest stri
 	}
 }
 
-// A search finds what can be reached within its depth and nothing else, in fewer executions than trying all.
+// A search finds exactly the states that are reachable within its depth, in fewer executions than
+// enumeration.
 func TestUntilIsComplete(t *testing.T) {
 	for _, c := range []struct {
 		system *node.System
@@ -225,7 +227,7 @@ func TestUntilIsComplete(t *testing.T) {
 	}
 }
 
-// A search that is ended leaves the session where it was.
+// A cancelled search leaves the session unchanged.
 func TestUntilEnds(t *testing.T) {
 	x := begin(t, pingpong.System())
 	p, err := predicate.Parse(`a.Sent == 1000`, x.System.Nodes)

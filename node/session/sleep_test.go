@@ -12,7 +12,7 @@ import (
 	"molly/node/sample/pingpong"
 )
 
-// What a search that leaves out equivalent executions sees is every state that can be reached.
+// Pruning equivalent executions loses no reachable state.
 func TestSleepSetsSeeEveryState(t *testing.T) {
 	p, err := molly.Load(t.Context(), "delivery/retry")
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 
 const header = `{"format":"molly-trace","version":1,"system":"s","nodes":["a","b"],"order":"any"}` + "\n"
 
-// What is wrong with a file is said with its line.
+// The error for an invalid file includes the line number.
 func TestReadRefuses(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"", "line 1: the file is empty"},
@@ -69,7 +69,7 @@ func recorded(t *testing.T) (*node.System, *trace.Trace) {
 	return s, trace.Of(w, trace.Header{Seed: "7"})
 }
 
-// A replay that differs says at which event, and how.
+// A diverging replay reports the event and the difference.
 func TestReplayDiffers(t *testing.T) {
 	s, good := recorded(t)
 	if w, err := trace.Replay(s, good); err != nil || len(w.Events()) != 4 {
@@ -97,8 +97,7 @@ func TestReplayDiffers(t *testing.T) {
 	}
 }
 
-// Whatever the bytes are, reading ends with a trace or an error; a trace that was read is written and read
-// as the same.
+// Any input gives a trace or an error, and an accepted trace survives a round trip.
 func FuzzRead(f *testing.F) {
 	f.Add([]byte(header))
 	f.Add([]byte(header + `{"n":0,"do":"start","id":"0000000000000001","node":"a"}`))

@@ -12,7 +12,8 @@ import (
 	"molly/node/trace"
 )
 
-// The example of docs/internals/formats.md is read, replayed, and written as it is there; and each field of a file has its line.
+// The example in docs/internals/formats.md replays and survives a round trip, and the page documents
+// every field.
 func TestPage(t *testing.T) {
 	page, err := os.ReadFile("../../docs/internals/formats.md")
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"molly/failure"
 )
 
-// call asks an engine, and reads the result.
+// call sends a request that must succeed, and decodes the result.
 func call[R any](t *testing.T, e *Engine, method string, params any) R {
 	t.Helper()
 	r, failed := try[R](t, e, method, params)
@@ -21,13 +21,13 @@ func call[R any](t *testing.T, e *Engine, method string, params any) R {
 	return r
 }
 
-// noResult is what a page reads of a Failure.
+// noResult has the fields of a Failure that the page uses.
 type noResult struct {
 	Message  string
 	Findings []struct{ Place *Place }
 }
 
-// try asks an engine for a result, or the reason that there is none.
+// try sends a request and returns its result or failure.
 func try[R any](t *testing.T, e *Engine, method string, params any) (R, *noResult) {
 	t.Helper()
 	asked, err := json.Marshal(params)
@@ -44,7 +44,7 @@ func try[R any](t *testing.T, e *Engine, method string, params any) (R, *noResul
 	return r.Result, r.Failed
 }
 
-// checked is what a page reads of an answer to check.
+// checked has the fields of a check response that the page uses.
 type checked struct {
 	Sound    bool
 	Findings []struct {
@@ -59,7 +59,7 @@ type checked struct {
 	Problem string
 }
 
-// verified is what a page reads of an answer to verify.
+// verified has the fields of a verify response that the page uses.
 type verified struct {
 	Kind, Text, Warnings string
 	Vacuous              bool
@@ -69,12 +69,13 @@ type verified struct {
 
 var simple = Project{Main: "delivery/simple.ded"}
 
-// with is a project of one file.
+// project returns a project with one file.
 func project(text string) Project {
 	return Project{Main: "my.ded", Files: map[string]string{"my.ded": text}}
 }
 
-// Places count as JavaScript does, and so do the stretches that are coloured; edits mend the text.
+// Source positions and highlighted spans count UTF-16 units, as JavaScript does. The edits fix the
+// text.
 func TestCheckPlaces(t *testing.T) {
 	var e Engine
 	const text = "// 🙂 é\np(\"🙂\", X) :- q(X), X = \"🙂\"; r(Y) :- q(_);\nq(\"a\")@1;\n"
@@ -107,7 +108,7 @@ func TestCheckPlaces(t *testing.T) {
 	}
 }
 
-// toUTF16 returns what cuts a text by units of UTF-16; -1 is its end.
+// toUTF16 returns a function that slices a text by UTF-16 offsets. The offset -1 is the end.
 func toUTF16(text string) func(from, to int) string {
 	var characters []string // by unit; the second half of a pair is empty
 	for _, c := range text {
@@ -124,7 +125,7 @@ func toUTF16(text string) func(from, to int) string {
 	}
 }
 
-// The setting is that of the page, of the directive, and by default that of the failure-free run.
+// Settings come from the page, then from the directive, and default to the failure-free run.
 func TestCheckSetting(t *testing.T) {
 	var e Engine
 	eot, nodes, bad := 9, "a,b", "a,,b"
@@ -153,7 +154,7 @@ func TestCheckSetting(t *testing.T) {
 	}
 }
 
-// Included files are those of the project, or else of the library.
+// An include is resolved in the project first, and then in the library.
 func TestFiles(t *testing.T) {
 	var e Engine
 	text := call[Text](t, &e, "open", Name{"delivery/network"})
@@ -173,7 +174,7 @@ func TestFiles(t *testing.T) {
 	if got := rows(x, "peer"); strings.Contains(got, `"b"`) || !strings.Contains(got, `"x", "a"`) {
 		t.Errorf("peer has %s", got)
 	}
-	if !strings.HasPrefix(x.Command, "molly run simple.ded ") { // which is not that of the library
+	if !strings.HasPrefix(x.Command, "molly run simple.ded ") { // the edited file, not the bundled one
 		t.Error(x.Command)
 	}
 	if _, failed := try[Text](t, &e, "open", Name{"delivery/netwrk"}); failed == nil || !strings.HasSuffix(failed.Message, "netwrk: did you mean delivery/network?") && !strings.Contains(failed.Message, "delivery/netwrk") {
@@ -196,7 +197,7 @@ func rows(x Executed, relation string) string {
 	return strings.Join(list, "; ")
 }
 
-// A verdict has its words, its counterexamples, and the JSON of the command line.
+// A verdict includes its text, its counterexamples and the command line's JSON.
 func TestVerify(t *testing.T) {
 	var e Engine
 	v := call[verified](t, &e, "verify", Wanted{simple, false})
@@ -218,7 +219,7 @@ func TestVerify(t *testing.T) {
 	}
 }
 
-// What is wrong is said, with its place where an execution finds it.
+// Errors are reported, and a run-time error has a source position.
 func TestFailures(t *testing.T) {
 	var e Engine
 	overflow := project("// molly: eot=70 eff=0 nodes=a\np(\"a\", 1)@1; p(N, X*9)@next :- p(N, X); pre(X) :- p(X, _); post(X) :- p(X, _);")
@@ -244,7 +245,7 @@ func TestFailures(t *testing.T) {
 	}
 }
 
-// A run has its tuples with their times, what it violates, and pictures.
+// A run includes its tuples with their times, its violations and its diagrams.
 func TestRun(t *testing.T) {
 	var e Engine
 	x := call[Executed](t, &e, "run", Execution{simple, failure.NewScenario(failure.Omit("a", "b", 1)).Faults()})
@@ -270,7 +271,7 @@ func TestRun(t *testing.T) {
 	}
 }
 
-// A tuple is explained whether it holds or not, also a pattern.
+// A tuple or pattern is explained whether or not it holds.
 func TestWhy(t *testing.T) {
 	var e Engine
 	lost := Execution{simple, failure.NewScenario(failure.Omit("a", "b", 1)).Faults()}
@@ -294,7 +295,7 @@ func TestWhy(t *testing.T) {
 	}
 }
 
-// What executions show is found, and the search for it ends in time.
+// Lint reports the findings that need evaluation, and observes its time limit.
 func TestLint(t *testing.T) {
 	var e Engine
 	type linted struct {

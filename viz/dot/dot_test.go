@@ -23,8 +23,7 @@ func graph(names ...string) *scene.Scene {
 	return s
 }
 
-// Places are those of the scene, with y upwards; an edge with an arrow ends where its head
-// begins.
+// Positions are the scene's, with y pointing up. An edge ends at the base of its arrowhead.
 func TestPlaces(t *testing.T) {
 	got := string(Write(graph("a", "b")))
 	for _, want := range []string{
@@ -37,7 +36,7 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// Graphviz reads what is written, whatever the names are, and keeps the places.
+// Graphviz parses the output, even with special characters in names, and keeps the positions.
 func TestGraphvizReads(t *testing.T) {
 	if _, err := exec.LookPath("neato"); err != nil {
 		t.Skip("no Graphviz here: that it reads the graphs is not tested")

@@ -13,7 +13,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// Every shape is written as it always was, in each typeface.
+// Every shape matches the golden file, in each typeface.
 func TestGolden(t *testing.T) {
 	for name, family := range map[string]scene.Family{"sans": scene.Sans, "serif": scene.Serif, "mono": scene.Mono} {
 		got := dot.Write(scenes.All(family))

@@ -12,7 +12,7 @@ import (
 	"molly/viz/scene"
 )
 
-// Each format is found by its name and by each ending, and writes what files of it begin with.
+// Each format is found by its name and its extensions, and writes the right file signature.
 func TestFormats(t *testing.T) {
 	face := scene.NewTypeface(scene.Sans)
 	picture := &scene.Scene{W: 40, H: 20, Face: face, Items: []scene.Item{{Shapes: []scene.Shape{
@@ -53,7 +53,7 @@ func TestFormats(t *testing.T) {
 	}
 }
 
-// A picture that is too large is drawn smaller, in PDF and TikZ, or with few pixels.
+// An oversized diagram is scaled down in PDF and TikZ, and gets a lower resolution as a bitmap.
 func TestTooLarge(t *testing.T) {
 	face := scene.NewTypeface(scene.Sans)
 	large := &scene.Scene{W: 40_000, H: 40_000, Face: face, Items: []scene.Item{{Shapes: []scene.Shape{
@@ -67,7 +67,7 @@ func TestTooLarge(t *testing.T) {
 	}
 }
 
-// A picture goes to all targets, or to none where a format does not take it.
+// A diagram is written to all targets, or to none if one format rejects it.
 func TestWrite(t *testing.T) {
 	picture := &scene.Scene{W: 40, H: 20, Face: scene.NewTypeface(scene.Sans)}
 	path := filepath.Join(t.TempDir(), "picture.svg")

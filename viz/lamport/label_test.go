@@ -9,7 +9,7 @@ import (
 	"molly/viz/scene"
 )
 
-// calls are so many messages that are called differently, so long that no two stand in one line.
+// calls returns n messages with distinct names, each long enough to need its own line.
 func calls(n int) (list []viz.Message) {
 	for i := range n {
 		list = append(list, sent(fmt.Sprintf("accepted_%c", 'a'+i), "a", "b", 1))

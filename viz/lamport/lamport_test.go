@@ -36,7 +36,7 @@ func lost(label, from, to string, time int, cause string) viz.Message {
 	return m
 }
 
-// cases are the traces of the golden pictures.
+// cases returns the traces of the golden diagrams.
 func cases() map[string]viz.Trace {
 	three := []string{"a", "b", "c"}
 	outcome := func(missing string) []viz.Outcome {
@@ -107,7 +107,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// written is a message as an SVG has it.
+// written is a message as recorded in an SVG.
 type written struct {
 	from, to, sent, arrives, text string
 }
@@ -119,7 +119,7 @@ func read(t *testing.T, picture []byte) []written {
 	var list []written
 	var title string
 	inTitle := false
-	var open []written // of the group that is open
+	var open []written // messages of the current group
 	decoder := xml.NewDecoder(bytes.NewReader(picture))
 	for {
 		token, err := decoder.Token()
@@ -174,7 +174,7 @@ func read(t *testing.T, picture []byte) []written {
 	}
 }
 
-// unwritable reports whether a text has what XML cannot hold.
+// unwritable reports whether a text has characters that XML cannot represent.
 func unwritable(text string) bool {
 	return strings.ContainsFunc(text, func(r rune) bool { return r < ' ' && r != '\n' || r == '\ufffd' })
 }
@@ -202,13 +202,13 @@ func TestReadBack(t *testing.T) {
 	}
 }
 
-// Strange are names that a format could trip over.
+// strange lists names that an output format could mishandle.
 var strange = []string{
 	`"`, `'quoted' "twice"`, "<b>&amp;</b>", `back\slash \n`, "", " ", "日本", "naïve", "😀", "a\nb", "\x00\x1b", "\xff", "%d $x$ {y} ~^_#&",
 	strings.Repeat("x", 500), strings.Repeat("long words ", 46), "]]>", "--", "→≤†", "\u202eabc",
 }
 
-// crowd is a trace in which every node sends every other one something at all times.
+// crowd returns a trace in which every node sends to every other in each round.
 func crowd(nodes []string, last int) viz.Trace {
 	trace := viz.Trace{Nodes: nodes, First: 1, Last: last}
 	for time := 1; time < last; time++ {
@@ -253,8 +253,7 @@ func TestStrangeNames(t *testing.T) {
 	}
 }
 
-// Labels cover neither each other nor what stands at the ends of arrows, however many there
-// are.
+// Even in a crowded diagram, labels overlap neither each other nor the marks at the ends of arrows.
 func TestLabelsKeepApart(t *testing.T) {
 	traces := cases()
 	maps.Copy(traces, asynchrony())
@@ -315,7 +314,7 @@ func TestCompare(t *testing.T) {
 	if got := len(read(t, svg.Write(s))); got != 4 {
 		t.Errorf("%d messages", got)
 	}
-	// A message of one of them may arrive after the last time of both.
+	// A message may arrive after both traces have ended.
 	late := cases()["lost"]
 	late.Messages = append(late.Messages, viz.Message{Label: "late", From: "b", To: "c", Sent: 2, Arrives: 30})
 	if got := len(read(t, svg.Write(Compare(late, cases()["lost"], Options{})))); got != 5 {
@@ -323,7 +322,7 @@ func TestCompare(t *testing.T) {
 	}
 }
 
-// Long stretches without anything to show are left out, in both of two traces.
+// Long idle periods are omitted, also from both sides of a comparison.
 func TestCalm(t *testing.T) {
 	a := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 50_000, Quiet: 4, Messages: []viz.Message{sent("log", "a", "b", 100)}}
 	b := a
@@ -335,7 +334,7 @@ func TestCalm(t *testing.T) {
 	}
 }
 
-// Nodes and edges of a DOT file have the places of the picture.
+// The nodes and edges of a DOT file keep their positions in the diagram.
 func TestDotPlaces(t *testing.T) {
 	s := Draw(cases()["lost"], Options{})
 	got := string(dot.Write(s))
@@ -352,7 +351,7 @@ func TestDotPlaces(t *testing.T) {
 	}
 }
 
-// A diagram of 10 nodes and 30 times takes less than 0.2 s.
+// A diagram of 10 nodes and 30 rounds should take less than 0.2 s.
 func BenchmarkDraw(b *testing.B) {
 	nodes := strings.Split("abcdefghij", "")
 	trace := crowd(nodes, 30)

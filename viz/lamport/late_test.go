@@ -20,20 +20,20 @@ func late(m viz.Message, rounds int) viz.Message {
 	return m
 }
 
-// again is the second copy of a message.
+// again returns a duplicate of a message.
 func again(m viz.Message, rounds int) viz.Message {
 	m.Arrives += rounds
 	m.Copy, m.Late = true, 0
 	return m
 }
 
-// ended is a message whose way ends elsewhere.
+// ended marks a message as undelivered, with the given ending and cause.
 func ended(m viz.Message, e viz.Ending, cause string) viz.Message {
 	m.Lost, m.Ending, m.Cause = true, e, cause
 	return m
 }
 
-// asynchrony are traces with what faults do besides losses and crashes.
+// asynchrony returns traces with faults other than losses and crashes.
 func asynchrony() map[string]viz.Trace {
 	three := []string{"a", "b", "c"}
 	return map[string]viz.Trace{
@@ -80,7 +80,7 @@ func asynchrony() map[string]viz.Trace {
 	}
 }
 
-// A message that would arrive long after the end takes no longer than another.
+// Drawing time does not depend on how long after EOT a message would arrive.
 func TestLongAfterTheEnd(t *testing.T) {
 	m := ended(sent("log", "a", "b", 2), viz.AfterEnd, "L(a,b,2,4000000000000)")
 	m.Late, m.Arrives = 4e12, 4e12+3
@@ -96,7 +96,7 @@ func TestLongAfterTheEnd(t *testing.T) {
 	}
 }
 
-// What is late, comes twice, meets a node that is down, and what is chosen, looks as it always did.
+// Diagrams of delays, duplicates, messages to down nodes and inputs match the golden files.
 func TestAsynchrony(t *testing.T) {
 	mono := scene.Style{Mono: true, Neutral: true}
 	for name, trace := range asynchrony() {

@@ -13,8 +13,8 @@ import (
 	"molly/viz/svg"
 )
 
-// rich is a trace with something of everything: several messages of a pair at a time, with
-// details, late, lost, faint, from and to names that are no nodes; crashes, marks, outcomes.
+// rich returns a random trace with every feature: parallel, detailed, delayed, lost and faint
+// messages, locations that are not nodes, crashes, marks and outcomes.
 func rich(seed uint64) viz.Trace {
 	r := rand.New(rand.NewPCG(seed, 7))
 	t := viz.Trace{
@@ -46,7 +46,7 @@ func rich(seed uint64) viz.Trace {
 	return t
 }
 
-// Rich diagrams are what they always were, in each style, alone and beside another one.
+// Random diagrams match the golden files in each style, alone and in a comparison.
 func TestRich(t *testing.T) {
 	style := scene.Style{Mono: true, Neutral: true, Size: 12, Family: scene.Serif}
 	for name, s := range map[string]*scene.Scene{
@@ -72,14 +72,14 @@ func TestRich(t *testing.T) {
 	}
 }
 
-// later is a trace that begins later and goes on longer.
+// later makes a trace start and end later.
 func later(t viz.Trace) viz.Trace {
 	t.First, t.Last = 2, 12
 	return t
 }
 
-// Two traces differ first at the earliest time at which one has a message or a crash that the
-// other has not; who is faint, and why something is lost, does not count.
+// Two traces first differ when one has a message or crash that the other lacks. Faintness and the
+// cause of a loss are ignored.
 func TestDifference(t *testing.T) {
 	base := viz.Trace{Nodes: []string{"a", "b"}, Messages: []viz.Message{sent("log", "a", "b", 1), sent("log", "a", "b", 3), sent("ack", "b", "a", 5)}, Crashes: []viz.Crash{{Node: "a", Time: 6}}}
 	with := func(change func(*viz.Trace)) viz.Trace {
@@ -110,7 +110,7 @@ func TestDifference(t *testing.T) {
 	}
 }
 
-// What is busy: the times at which messages are under way, those of crashes and of marks.
+// A round is busy if it has a message in flight, a crash or a mark.
 func TestBusy(t *testing.T) {
 	got := busy(viz.Trace{
 		Messages: []viz.Message{{Sent: 1, Arrives: 3}, {Sent: 6, Arrives: 7}}, Crashes: []viz.Crash{{Node: "a", Time: 10}}, Marks: []viz.Mark{{Time: 12}},

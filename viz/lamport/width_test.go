@@ -14,7 +14,7 @@ import (
 	"molly/viz/scene"
 )
 
-// traces are those of the other tests, and some with very much in them.
+// traces returns the traces of the other tests and some crowded ones.
 func traces() map[string]viz.Trace {
 	all := cases()
 	maps.Copy(all, asynchrony())
@@ -26,8 +26,7 @@ func traces() map[string]viz.Trace {
 	return all
 }
 
-// However narrow a diagram has to be, it can be read; and it has its width, or as little more as it
-// can have.
+// A diagram is readable at any requested width, and exceeds that width only as much as necessary.
 func TestWidths(t *testing.T) {
 	tier.Slow(t, "draws many diagrams")
 	for name, trace := range traces() {
@@ -152,8 +151,8 @@ func TestStops(t *testing.T) {
 	}
 }
 
-// A part of a trace has what is sent, and what happens, in its times; what goes on after them leaves the
-// picture, and faults at other times are named.
+// A time window shows the sends and events within it. Later arrivals leave the diagram, and faults
+// outside the window are listed.
 func TestTimes(t *testing.T) {
 	trace := viz.Trace{
 		Nodes: []string{"a", "b"}, First: 1, Last: 9, Quiet: 1, Crashes: []viz.Crash{{Node: "b", Time: 8}}, Outages: []viz.Outage{{Node: "a", From: 2, Until: 5}},

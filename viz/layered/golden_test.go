@@ -12,7 +12,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// Layouts are what they always were: each node's box, each edge's way.
+// Node boxes and edge routes match the golden layouts.
 func TestGolden(t *testing.T) {
 	for _, c := range []struct {
 		seed     uint64

@@ -12,8 +12,8 @@ import (
 	"molly/viz/scene"
 )
 
-// random makes a graph like a lineage: each node but the first rests below one that is
-// already there, some below several, a few far below.
+// random returns a graph that resembles a lineage. Each node but the first is below an earlier one;
+// some have several parents, and a few have long edges.
 func random(seed uint64, n, lanes int) ([]Node, []Edge) {
 	r := rand.New(rand.NewPCG(seed, 1))
 	nodes := []Node{{W: 60, H: 18}}
@@ -40,8 +40,7 @@ func random(seed uint64, n, lanes int) ([]Node, []Edge) {
 
 var gaps = Gaps{Nodes: 10, Edges: 7, Layers: 16, Lanes: 20}
 
-// No edge touches a node that it does not end at; nodes keep their distances, and stay in
-// their layers and lanes.
+// An edge touches only its own end nodes. Nodes keep their spacing, layers and lanes.
 func TestNothingTouches(t *testing.T) {
 	for seed := range uint64(60) {
 		lanes := 1 + int(seed%4)
@@ -101,8 +100,7 @@ func TestNothingTouches(t *testing.T) {
 	}
 }
 
-// The number of crossings is that of the pairs of edges between two layers whose ends are in
-// different orders.
+// The crossing count equals the number of inverted edge pairs between adjacent layers.
 func TestCrossings(t *testing.T) {
 	for seed := range uint64(40) {
 		nodes, edges := random(seed, 30, 1)
@@ -177,8 +175,8 @@ func TestDeterministic(t *testing.T) {
 	}
 }
 
-// Edges cross in no more places than in Graphviz's layout of the same layers, where there is
-// one to compare with. Edges that run together cross another one once.
+// The layout has no more crossings than Graphviz's for the same layers. A bundle of edges counts as
+// one.
 func TestAgainstGraphviz(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
@@ -207,7 +205,7 @@ func TestAgainstGraphviz(t *testing.T) {
 	}
 }
 
-// meetings counts the pairs of edges without a common end that cross.
+// meetings counts the crossings of edges that share no end node.
 func meetings(lines [][]scene.Point, edges []Edge) int {
 	n := 0
 	for i := range lines {

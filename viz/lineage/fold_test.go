@@ -11,8 +11,8 @@ import (
 	"molly/viz/svg"
 )
 
-// retry is why a message that was sent at n times is missing: at each of them it was lost, at
-// the last one by a fault of its own; at some times there was a count of what else there was.
+// retry returns the lineage of a message that was lost in each of n rounds: first to an omission, and
+// then to a crash.
 func retry(n int) viz.Graph {
 	g := viz.Graph{Roots: []int{0}}
 	add := func(node viz.GraphNode, above int) int {
@@ -44,7 +44,7 @@ func labelsOf(t *testing.T, g viz.Graph, limit int) string {
 	return strings.Join(labels, ", ")
 }
 
-// labelled are the labels of a graph that is folded.
+// labelled folds a graph and returns its labels.
 func labelled(g viz.Graph, limit int) []string {
 	d := &diagram{}
 	d.Graph, d.folded = fold(g, limit)
@@ -55,7 +55,7 @@ func labelled(g viz.Graph, limit int) []string {
 	return labels
 }
 
-// What repeats is one box, with its times; steps that keep it are gone.
+// Repeated nodes fold into one box with a time range, and persistence steps are removed.
 func TestRounds(t *testing.T) {
 	g := retry(5)
 	if got, want := labelsOf(t, g, 10), "a → b  1…5  C(a,1) O(a,b,1), log@1…6, say@1…5"; got != want {
@@ -79,8 +79,8 @@ func TestRounds(t *testing.T) {
 	}
 }
 
-// A goal that is kept is one box with all of its times, also those at which only a step keeps it; a
-// fault by which a step keeps it on stable storage stays.
+// A persistent goal folds into one box with all its times, including those with only a persistence
+// step. A fault that it survives on stable storage is still shown.
 func TestHeldInRounds(t *testing.T) {
 	g := chain(4) // from 1 to 5
 	for i := range g.Nodes {
@@ -120,7 +120,7 @@ func TestFaultsAlone(t *testing.T) {
 	}
 }
 
-// A binding of an aggregate is no box of its own where there are too many.
+// In an oversized graph, the bindings of an aggregate get no separate boxes.
 func TestBindings(t *testing.T) {
 	g := viz.Graph{Roots: []int{0}, Nodes: []viz.GraphNode{
 		{Kind: viz.Goal, Label: "acks@1", Time: 1, Children: []int{1}},
@@ -140,11 +140,11 @@ func TestBindings(t *testing.T) {
 	}
 }
 
-// However little room there is, there is a way from the goal to each fault; rules on it go first.
+// At any size limit, a path from the goal to each fault remains. Its rule boxes are removed first.
 func TestWaysToFaults(t *testing.T) {
 	g := wide(2000)
 	const depth = 12
-	i := 0 // down to a message that is lost, beside all the others
+	i := 0 // add a long path to a lost message
 	for k := range depth {
 		g.Nodes = append(g.Nodes,
 			viz.GraphNode{Kind: viz.Rule, Label: "rule", Time: 1, Children: []int{len(g.Nodes) + 1}},
@@ -166,14 +166,14 @@ func TestWaysToFaults(t *testing.T) {
 		if seen["O(a,b,1)"] != 1 || seen["O(a,c,1)"] != 1 || seen["way(11)@1"] != 1 {
 			t.Errorf("in %d boxes the faults are not there: %v", limit, seen)
 		}
-		// The way has 2·12 boxes beside the root and the faults, and half of that without rules.
+		// The path has 2·12 boxes apart from the root and the faults, or half as many without rules.
 		if most := max(limit+1, 3+depth+1); len(folded.Nodes) > most && limit != 20 || len(folded.Nodes) > limit+8 && limit == 20 {
 			t.Errorf("in %d boxes there are %d", limit, len(folded.Nodes))
 		}
 		if limit == 5 && seen["rule"] > 1 {
 			t.Errorf("in %d boxes there are %d rules", limit, seen["rule"])
 		}
-		for i := range folded.Nodes { // what is left is reachable
+		for i := range folded.Nodes { // every remaining node is reachable
 			for _, c := range folded.Nodes[i].Children {
 				if c < 0 || c >= len(folded.Nodes) {
 					t.Fatalf("%d rests on %d", i, c)
@@ -183,7 +183,7 @@ func TestWaysToFaults(t *testing.T) {
 	}
 }
 
-// A circle that goes through other times ends in a reference to its start.
+// A cycle across rounds ends in a reference to its start.
 func TestCircleThroughTimes(t *testing.T) {
 	g := viz.Graph{Roots: []int{0}, Nodes: []viz.GraphNode{
 		{Kind: viz.Goal, Label: "a", Time: 5, Children: []int{1}},

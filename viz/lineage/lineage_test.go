@@ -24,8 +24,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the expected pictures in testdata")
 
-// broadcast is a lineage with all that there is: log at b rests on a message from a, which
-// rests on a fact, and on b's absence from what is negated; another message was lost.
+// broadcast returns a lineage with every kind of node. The log at b depends on a message from a,
+// which depends on a fact and a negated premise. Another message was lost.
 func broadcast() viz.Graph {
 	return viz.Graph{
 		Title: "broadcast", Roots: []int{0, 9}, Places: []string{"a", "b"},
@@ -96,7 +96,7 @@ func drawn(t *testing.T, picture []byte) (labels []string, edges int) {
 	}
 }
 
-// Every node is drawn once, and every way to rest on one.
+// Every node and edge is drawn exactly once.
 func TestReadBack(t *testing.T) {
 	g := broadcast()
 	labels, edges := drawn(t, svg.Write(Draw(g, Options{})))
@@ -112,7 +112,7 @@ func TestReadBack(t *testing.T) {
 	}
 }
 
-// chain is a goal that is kept for n times, from a message.
+// chain returns the lineage of a goal that persists for n rounds.
 func chain(n int) viz.Graph {
 	g := viz.Graph{Roots: []int{0}}
 	for i := range n {
@@ -127,7 +127,7 @@ func chain(n int) viz.Graph {
 
 func TestFolding(t *testing.T) {
 	g := chain(100)
-	// Below the end of the chain, a message, and something that rests on none.
+	// Below the chain, add a message and a subtree without messages.
 	last := len(g.Nodes) - 1
 	g.Nodes[last].Children = []int{last + 1, last + 2}
 	g.Nodes = append(g.Nodes,
@@ -167,7 +167,7 @@ func TestFolding(t *testing.T) {
 	}
 }
 
-// What neither repeats nor is quiet is cut off far from the roots.
+// If folding is not enough, the nodes farthest from the roots are cut off.
 func TestCutOff(t *testing.T) {
 	g := wide(2000)
 	labels, _ := drawn(t, svg.Write(Draw(g, Options{Fold: 20})))
@@ -241,7 +241,7 @@ func TestStrangeNames(t *testing.T) {
 	}
 }
 
-// Goals of one time may rest on each other.
+// Goals in one round may depend on each other.
 func TestCircle(t *testing.T) {
 	g := viz.Graph{Roots: []int{0}, Nodes: []viz.GraphNode{
 		{Kind: viz.Goal, Label: "a", Time: 1, Children: []int{1}},
@@ -255,7 +255,7 @@ func TestCircle(t *testing.T) {
 	}
 }
 
-// A lineage of 1,000 nodes takes less than 2 s.
+// A lineage of 1,000 nodes should take less than 2 s.
 func BenchmarkDraw(b *testing.B) {
 	for _, n := range []int{300, 1000, 3000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {

@@ -13,8 +13,8 @@ import (
 	"molly/viz/svg"
 )
 
-// rich is a lineage of goals over rules, messages and leaves, that goes down in time: with
-// what is kept, what is repeated, what faults took and what does not hold.
+// rich returns a random lineage of goals, rules, messages and leaves. It includes persistence,
+// repetition, tuples removed by faults, and absent tuples.
 func rich(seed uint64, n int) viz.Graph {
 	r := rand.New(rand.NewPCG(seed, 9))
 	g := viz.Graph{Title: fmt.Sprintf("rich %d", seed), Roots: []int{0}, Places: []string{"a", "b", "c"}}
@@ -76,7 +76,7 @@ func rich(seed uint64, n int) viz.Graph {
 	return g
 }
 
-// Rich lineages are what they always were: whole, folded, in lanes, in each style.
+// Random lineages match the golden files: whole, folded, in lanes and in each style.
 func TestRich(t *testing.T) {
 	style := scene.Style{Mono: true, Neutral: true, Size: 11, Family: scene.Mono}
 	for name, s := range map[string]*scene.Scene{

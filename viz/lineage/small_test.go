@@ -9,7 +9,7 @@ import (
 	"molly/viz/scene"
 )
 
-// The way to a fault is a shortest one, and it begins at a root, which may itself be what a fault took.
+// The path to a fault is a shortest one from a root. The fault may affect the root itself.
 func TestShortestWays(t *testing.T) {
 	goal := func(faults []string, children ...int) viz.GraphNode {
 		return viz.GraphNode{Kind: viz.Goal, Cut: faults != nil, Faults: faults, Children: children}
@@ -33,7 +33,7 @@ func TestShortestWays(t *testing.T) {
 	}
 }
 
-// A rule is left out where it is the only one of a goal, and no fault took it.
+// A rule is omitted if it is the goal's only rule and no fault affects it.
 func TestRulesLeftOut(t *testing.T) {
 	for name, c := range map[string]struct {
 		step viz.GraphNode
@@ -57,7 +57,7 @@ func TestRulesLeftOut(t *testing.T) {
 	}
 }
 
-// A lane is as wide as its name, with room beside it; what has no place has one lane, the last one.
+// A lane fits its name, with padding. Nodes without a location share the last lane.
 func TestLanes(t *testing.T) {
 	g := viz.Graph{
 		Roots: []int{0, 1, 2}, Places: []string{"the_name_of_a_very_important_node", "b"},

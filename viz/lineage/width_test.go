@@ -12,8 +12,8 @@ import (
 	"molly/viz/scene"
 )
 
-// However narrow a diagram has to be, it has the nodes and edges that a wide one has, can be read, and has
-// its width, or as little more as it can have.
+// At any requested width, a diagram is readable, keeps all nodes and edges, and exceeds that width
+// only as much as necessary.
 func TestWidths(t *testing.T) {
 	graphs := map[string]viz.Graph{"broadcast": broadcast(), "chain": chain(9), "retry": retry(8), "wide": wide(30)}
 	for seed := range uint64(6) {
@@ -56,7 +56,7 @@ func TestWidths(t *testing.T) {
 	}
 }
 
-// Columns of places are not given up to be narrow.
+// A narrow diagram keeps its lanes.
 func TestWidthWithLanes(t *testing.T) {
 	s := Draw(broadcast(), Options{Lanes: true, Style: scene.Style{Width: 100}})
 	lanes := 0

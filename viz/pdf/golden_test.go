@@ -16,7 +16,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// Every shape is written as it always was: the page's drawing, with its size.
+// The page's size and drawing commands match the golden file for every shape.
 func TestGolden(t *testing.T) {
 	file, err := pdf.Write(scenes.All(scene.Sans))
 	if err != nil {
@@ -37,7 +37,7 @@ func TestGolden(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if bytes.Contains(text, []byte(" l\n")) || bytes.Contains(text, []byte(" l ")) { // what draws lines
+		if bytes.Contains(text, []byte(" l\n")) || bytes.Contains(text, []byte(" l ")) { // the stream with line operators
 			got = append(got, text...)
 		}
 	}

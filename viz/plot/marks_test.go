@@ -11,8 +11,8 @@ import (
 	"molly/viz/svg"
 )
 
-// Seven series have all marks and lines, with colours and without; names that end at the
-// same height keep apart.
+// Seven series use every marker and line style, in colour and monochrome. The labels of series that
+// end at the same height do not overlap.
 func TestMarks(t *testing.T) {
 	for name, style := range map[string]scene.Style{"marks": {}, "marks-mono": {Mono: true, Size: 11, Family: scene.Serif}} {
 		l := plot.Lines{Title: "Marks", X: plot.Axis{Label: "x"}, Y: plot.Axis{Label: "y"}}

@@ -65,7 +65,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// A plot has the width that it is given, or, where that is too small for its names, one that is not.
+// A plot has the requested width, unless its labels need more.
 func TestWidth(t *testing.T) {
 	lines := plot.Lines{X: plot.Axis{Label: "x"}, Series: []plot.Series{{Name: "a name", Points: points(3, math.Sqrt)}}}
 	rows := plot.Rows{X: plot.Axis{Label: "x"}, Marks: []string{"m"}, Rows: []plot.RowOf{{"a name", []float64{3}}}}
@@ -82,7 +82,7 @@ func TestWidth(t *testing.T) {
 	}
 }
 
-// No text of a plot leaves the paper or covers other text.
+// No text of a plot is off the page or overlaps other text.
 func TestTextKeepsApart(t *testing.T) {
 	for name, s := range pictures() {
 		var boxes []scene.Box
@@ -98,7 +98,7 @@ func TestTextKeepsApart(t *testing.T) {
 					t.Errorf("%s: %q leaves the paper", name, text.String)
 				}
 				for i, other := range boxes {
-					// A power stands close to its 10, on purpose.
+					// An exponent is deliberately close to its base.
 					if b.Grown(-0.5).Overlaps(other.Grown(-0.5)) && !strings.HasPrefix(texts[i], "10") {
 						t.Errorf("%s: %q covers %q", name, text.String, texts[i])
 					}

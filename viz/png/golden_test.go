@@ -15,7 +15,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// Every shape is painted as it always was: pixel by pixel, but for a rounding.
+// Every shape matches the golden image pixel by pixel, except for rounding.
 func TestGolden(t *testing.T) {
 	written, err := png.Write(scenes.All(scene.Sans))
 	if err != nil {

@@ -22,7 +22,7 @@ pre(N, M) :- bcast(A, M)@1, node(A, N)@1;
 post(N, M) :- log(N, M);
 `
 
-// searched is a search of logs, with what a page needs.
+// searched verifies the program logs and returns the inputs of a report.
 func searched(t *testing.T, strategy verify.Strategy, limit int) (Search, []sample.Run) {
 	t.Helper()
 	p, found := dedalus.ParseString("logs.ded", logs)
@@ -48,8 +48,8 @@ func searched(t *testing.T, strategy verify.Strategy, limit int) (Search, []samp
 	}, log.Runs(v)
 }
 
-// A page of a search has the failure-free run, the counterexamples with their reasons and with
-// what was lost, and says in its head what it is about and what it leaves out.
+// A report has the failure-free run and the counterexamples, with their causes and lost messages. Its
+// header states the subject and the omissions.
 func TestFill(t *testing.T) {
 	s, runs := searched(t, verify.Symbolic, 2)
 	if len(runs) != 3 {
@@ -102,8 +102,8 @@ func TestFill(t *testing.T) {
 	}
 }
 
-// A page of what must never hold, under late messages and with inputs, shows the first time, the
-// failure-free run beside it, and says what is not there in the way that texts do.
+// The report of a never rule under delays and inputs shows the first violation beside the
+// failure-free run. It words absences as the text output does.
 func TestFillNever(t *testing.T) {
 	p, found := dedalus.ParseString("late.ded", `
 order("a", "b")@1; closed("b")@3..; may hurry("a")@2; again(N, M)@next :- order(N, M);
@@ -145,7 +145,7 @@ never(N) :- got(N), closed(N);
 	}
 }
 
-// What ldfi learned of an execution is on the page.
+// The report shows what ldfi learned from each execution.
 func TestFillLessons(t *testing.T) {
 	s, runs := searched(t, verify.LDFI, 20)
 	f := &filler{Search: s, ctx: t.Context()}
@@ -155,7 +155,7 @@ func TestFillLessons(t *testing.T) {
 	}
 }
 
-// A page that cannot be filled leaves nothing behind.
+// A failed report leaves no files behind.
 func TestFillFails(t *testing.T) {
 	s, runs := searched(t, verify.Symbolic, 2)
 	top := t.TempDir()
@@ -172,7 +172,7 @@ func TestFillFails(t *testing.T) {
 	}
 }
 
-// Of a program without pre and post, the head says which relations must keep their tuples.
+// For a program without pre and post, the header lists the relations that must keep their tuples.
 func TestPersistentInvariant(t *testing.T) {
 	p, found := dedalus.ParseString("kept.ded", `q("a")@1; q(X)@next :- q(X); p("a")@1; p(X)@next :- p(X);`)
 	if p == nil {

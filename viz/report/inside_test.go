@@ -12,7 +12,7 @@ import (
 	"molly/viz"
 )
 
-// lineageOf is a lineage of a chain of so many boxes, of which three are shown first.
+// lineageOf returns a chain of n boxes, three of which are shown initially.
 func lineageOf(n int) Lineage {
 	var l Lineage
 	for i := range n {
@@ -31,7 +31,7 @@ func lineageOf(n int) Lineage {
 	return l
 }
 
-// scriptData takes the data out of a script's call.
+// scriptData decodes the arguments of the call in a data script.
 func scriptData(t *testing.T, path string, name, data any) {
 	t.Helper()
 	text, err := os.ReadFile(path)
@@ -49,8 +49,8 @@ func scriptData(t *testing.T, path string, name, data any) {
 	}
 }
 
-// Each execution has the pictures that it should have, in order, each in its file: a lineage
-// that leaves something out has a second one, and all but the first execution a difference.
+// Each execution has its diagrams in order, one per file. A folded lineage also has a full version,
+// and each execution after the first has a comparison.
 func TestPicturesOfExecutions(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "page")
 	w, err := NewWriter(path)
@@ -102,7 +102,7 @@ func TestPicturesOfExecutions(t *testing.T) {
 	}
 }
 
-// What cannot be written as JSON is an error.
+// A value that cannot be encoded as JSON is an error.
 func TestNoData(t *testing.T) {
 	w, err := NewWriter(filepath.Join(t.TempDir(), "page"))
 	if err != nil {
@@ -116,7 +116,7 @@ func TestNoData(t *testing.T) {
 	}
 }
 
-// Firings that are the same are one, and whether the message was lost is part of it.
+// Equal firings are stored once. A lost message makes a firing distinct.
 func TestFirings(t *testing.T) {
 	var s shared
 	one := Firing{Rule: 1, Time: 2, Head: "p", Premises: []string{"q", "r"}}
@@ -138,7 +138,7 @@ func TestFirings(t *testing.T) {
 	}
 }
 
-// A diagram beside a crowded one loses what does not matter, too.
+// A diagram that is compared with a crowded one also drops its irrelevant messages.
 func TestThinnedBesideCrowd(t *testing.T) {
 	message := func(i int) viz.Message {
 		return viz.Message{Label: "m", From: "a", To: "b", Sent: i, Arrives: i + 1, Faint: i != 2}

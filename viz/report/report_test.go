@@ -34,7 +34,7 @@ func oddExecution() Execution {
 	return e
 }
 
-// Whatever a name is, the data of an execution has it, and nothing of it ends a script.
+// Special characters in names survive in an execution's data, and cannot close a script element.
 func TestOddNames(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "page")
 	w, err := NewWriter(folder)
@@ -103,7 +103,7 @@ func decode(t *testing.T, script, call string, into any) {
 	}
 }
 
-// each lists what is in stretches of numbers, as the script does.
+// each expands pairs of start index and length, as the page's script does.
 func each(stretches []int, list [][]int) (all [][]int) {
 	for i := 0; i < len(stretches); i += 2 {
 		all = append(all, list[stretches[i]:stretches[i]+stretches[i+1]]...)
@@ -121,7 +121,7 @@ func TestRanges(t *testing.T) {
 	}
 }
 
-// A path that is written as a course is the same path.
+// The course encoding preserves a path.
 func TestCourse(t *testing.T) {
 	p := scene.Joined(scene.Cross(scene.Point{X: 100, Y: 50}, 7), scene.Rectangle(scene.Box{X0: 10, Y0: 20, X1: 60, Y1: 50}, 5), scene.Polyline(scene.Point{X: 3, Y: 4}, scene.Point{X: -3, Y: 4}))
 	want := "l14 14m-14 0l14 -14" + // the cross
@@ -141,7 +141,7 @@ func read(t *testing.T, folder, name string) string {
 	return string(content)
 }
 
-// A text is cut where rules begin and end, and stays whole.
+// Splitting source at rule boundaries loses no text.
 func TestPieces(t *testing.T) {
 	element := regexp.MustCompile(`<[^>]*>`)
 	text := "// a; comment\né(\"x;\\\"y\") :- q(X) /* ; */, // ;\n  r(X); s(1)@1;\nt(X) :- u(X)"
@@ -164,7 +164,7 @@ func TestPieces(t *testing.T) {
 	}
 }
 
-// A crowded diagram keeps what matters, and beside another one what is different.
+// A crowded diagram keeps the relevant messages and, in a comparison, those that differ.
 func TestThinned(t *testing.T) {
 	message := func(sent int, faint, lost bool) viz.Message {
 		return viz.Message{Label: "m", From: "a", To: "b", Sent: sent, Arrives: sent + 1, Faint: faint, Lost: lost}
@@ -203,7 +203,7 @@ func TestThinned(t *testing.T) {
 	}
 }
 
-// A folder is whole or not there, and replaces only an earlier report.
+// A report directory is written atomically, and replaces only an earlier report.
 func TestFolder(t *testing.T) {
 	top := t.TempDir()
 	path := filepath.Join(top, "page")

@@ -21,7 +21,7 @@ func scenariosOf(runs []Run) string {
 	return strings.Join(list, " ")
 }
 
-// A report keeps counterexamples before others, and of either those that differ most.
+// A report prefers counterexamples to other runs, and then the runs that differ most.
 func TestChoose(t *testing.T) {
 	finding := func(tuple string, faults ...failure.Fault) Run {
 		return Run{Scenario: faults, Finding: &verify.Finding{Judged: verify.Judged{Violated: []verify.Violation{{Fact: datalog.Fact{Args: []datalog.Value{datalog.String(tuple)}}}}}}}
@@ -57,7 +57,7 @@ func TestChoose(t *testing.T) {
 	}
 }
 
-// How large a report will be is said before it is; beyond a bound it has fewer executions.
+// A large report warns of its estimated size, and drops executions above a limit.
 func TestLarge(t *testing.T) {
 	for _, c := range []struct {
 		each, kept int
@@ -74,7 +74,7 @@ func TestLarge(t *testing.T) {
 		bytes := 0
 		got, err := Write(t.Context(), make([]Run, 50), o, func() int { return bytes }, func(Run) error {
 			if bytes == 0 {
-				bytes = 2_000_000 // what all have in common
+				bytes = 2_000_000 // shared by all executions
 				return nil
 			}
 			bytes += c.each
@@ -92,7 +92,7 @@ func TestLarge(t *testing.T) {
 	}
 }
 
-// After a timeout, what has been written is kept; after an interrupt nothing is.
+// A timeout keeps the executions written so far, but an interrupt keeps none.
 func TestCut(t *testing.T) {
 	for _, c := range []struct {
 		cause error
@@ -124,8 +124,8 @@ func TestCut(t *testing.T) {
 	}
 }
 
-// A log has the runs of ldfi in order, or else the counterexamples of the verdict, and says when there
-// are enough.
+// A log holds ldfi's runs in order, or else the verdict's counterexamples, and reports when it has
+// enough.
 func TestLog(t *testing.T) {
 	one, two := failure.Scenario{failure.CrashAt("a", 1)}, failure.Scenario{failure.CrashAt("b", 2)}
 	events := []verify.Event{
@@ -156,8 +156,8 @@ func TestLog(t *testing.T) {
 	}
 }
 
-// A search ends when there are enough counterexamples, which is no error, and tells others what it
-// does, too.
+// A search stops without an error once it has enough counterexamples, and forwards its progress
+// events.
 func TestSearch(t *testing.T) {
 	told := 0
 	o := verify.Options{Progress: func(verify.Event) { told++ }}

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/image/math/fixed"
 )
 
-// A box meets a line exactly if some place on the line lies in it.
+// A box meets a line exactly if it contains a point of the line.
 func TestMeets(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 1))
 	met := 0
@@ -37,7 +37,7 @@ func TestMeets(t *testing.T) {
 	}
 }
 
-// Text is as wide as the font says.
+// Text widths match the font metrics.
 func TestWidth(t *testing.T) {
 	for _, family := range []Family{Sans, Serif, Mono} {
 		f := NewTypeface(family)
@@ -64,7 +64,7 @@ func TestWidth(t *testing.T) {
 	}
 }
 
-// What the font lacks is as wide as it is high, and stands alone.
+// A missing glyph is square and forms its own run.
 func TestRuns(t *testing.T) {
 	f := NewTypeface(Sans)
 	runs := f.Runs(Text{String: "a日本b😀", Size: 10})
@@ -111,7 +111,7 @@ func TestWrap(t *testing.T) {
 	}
 }
 
-// A scene that is scaled has all in another size.
+// Scaling a scene scales all its contents.
 func TestScaled(t *testing.T) {
 	s := &Scene{W: 100, H: 50, Items: []Item{{
 		Shapes: []Shape{Polyline(Point{1, 2}, Point{3, 4}).Drawn(Pen{RGB(0), 2, []float64{1, 3}}), Text{String: "x", At: Point{5, 6}, Size: 9}},
@@ -127,7 +127,7 @@ func TestScaled(t *testing.T) {
 	}
 }
 
-// An outlined scene has no text, and the letters cover what the text did.
+// Outlining replaces text with paths in the same area.
 func TestOutlined(t *testing.T) {
 	text := Text{String: "aé日", At: Point{10, 20}, Size: 10, Colour: RGB(1)}
 	s := &Scene{W: 50, H: 30, Face: NewTypeface(Sans), Items: []Item{{Title: "it", Shapes: []Shape{text, Circle(Point{5, 5}, 2)}}}}

@@ -15,8 +15,8 @@ func bounds(p Path) Box {
 	return b
 }
 
-// A circle is one, to a thousandth of its radius, and stays in its box; so do the corners of
-// a rectangle.
+// A circle is accurate to a thousandth of its radius and stays in its bounding box. The same holds
+// for rounded corners.
 func TestRound(t *testing.T) {
 	c := Circle(Point{3, -2}, 10)
 	for _, q := range c.Flat() {
@@ -48,7 +48,7 @@ func TestRound(t *testing.T) {
 	}
 }
 
-// A curve begins and ends where it should, and goes as Bézier says.
+// A flattened Bézier curve has the right endpoints and midpoint.
 func TestBezier(t *testing.T) {
 	p := Bezier(Point{0, 0}, Point{0, 8}, Point{16, 8}, Point{16, 0})
 	flat := p.Flat()
@@ -60,8 +60,8 @@ func TestBezier(t *testing.T) {
 	}
 }
 
-// An arrowhead has its tip where it points, is as long as it should be, and lies behind; one
-// that comes from nowhere is a point without a number that is none.
+// An arrowhead has the given tip and length, and lies behind the tip. Without a direction, it
+// collapses to a point and has no NaN coordinates.
 func TestArrowheads(t *testing.T) {
 	for _, from := range []Point{{0, 0}, {10, 0}, {20, 20}, {10, 20}} {
 		tip := Point{10, 10}
@@ -81,7 +81,7 @@ func TestArrowheads(t *testing.T) {
 	}
 }
 
-// A line meets a box where it has an inner point of it.
+// A line meets a box if it passes through the interior.
 func TestLinesMeetBoxes(t *testing.T) {
 	b := Box{0, 0, 10, 10}
 	for _, c := range []struct {
@@ -100,7 +100,7 @@ func TestLinesMeetBoxes(t *testing.T) {
 	}
 }
 
-// A scene is made smaller where it is too large, and else stays; its smallest text is known.
+// Only an oversized scene is scaled down. A scene reports its smallest font size.
 func TestWithin(t *testing.T) {
 	s := &Scene{W: 200, H: 100, Items: []Item{{Shapes: []Shape{Text{String: "a", Size: 9}, Text{Size: 1}, Text{String: "b", Size: 7}, Text{String: "c", Size: 8}, Circle(Point{}, 3)}}}}
 	if s.Within(200) != s || s.Within(201) != s {
@@ -118,7 +118,7 @@ func TestWithin(t *testing.T) {
 	}
 }
 
-// Styles: any size that is one counts; without colours there are only shades of grey.
+// Any positive font size is accepted, and a monochrome style uses only greys.
 func TestStyles(t *testing.T) {
 	for size, want := range map[float64]float64{0: DefaultSize, -1: DefaultSize, 0.5: 0.5, 1: 1, 12: 12} {
 		if got := (Style{Size: size}).Points(); got != want {
@@ -144,7 +144,7 @@ func TestStyles(t *testing.T) {
 	}
 }
 
-// A line takes what fits, and one character at least.
+// A line holds as many characters as fit, and at least one.
 func TestFitting(t *testing.T) {
 	f := NewTypeface(Mono)
 	w := f.Width("x", 10, false)
@@ -161,7 +161,7 @@ func TestFitting(t *testing.T) {
 	}
 }
 
-// A character that the font lacks is a box with sharp corners and its number in two lines.
+// A missing glyph is drawn as a box with sharp corners and its code point in two lines.
 func TestMissing(t *testing.T) {
 	f := NewTypeface(Sans)
 	for r, want := range map[string][2]string{"日": {"65", "E5"}, "😀": {"01F", "600"}} {
@@ -177,7 +177,7 @@ func TestMissing(t *testing.T) {
 	}
 }
 
-// Outlines have curves, are closed, and lie where the text does.
+// Glyph outlines are closed, contain curves and lie at the text's position.
 func TestOutlines(t *testing.T) {
 	for _, family := range []Family{Sans, Serif, Mono} {
 		f := NewTypeface(family)

@@ -12,8 +12,8 @@ import (
 	"molly/viz/scene"
 )
 
-// Every message of a random execution is drawn once, downwards; what was dropped is lost, what is pending leaves the
-// picture; what happened before is above.
+// Every message of a random execution is drawn once, pointing down. Dropped messages are marked as
+// lost, pending ones leave the diagram, and causes are above their effects.
 func TestTrace(t *testing.T) {
 	for seed := range uint64(30) {
 		s := raft.System(raft.Options{Nodes: 4})

@@ -29,7 +29,7 @@ func picture(texts ...string) *scene.Scene {
 	return s
 }
 
-// However large a picture is, TeX has lengths for all of its places.
+// The coordinates of any diagram stay within TeX's maximum length.
 func TestLargest(t *testing.T) {
 	const tex = 16_383 // points of 1/72.27 inch
 	place := regexp.MustCompile(`\((-?[\d.]+),(-?[\d.]+)\)`)
@@ -75,7 +75,7 @@ func TestSymbolsAreTypeset(t *testing.T) {
 	}
 }
 
-// What is written is read by LaTeX, whatever the texts are.
+// The output compiles with LaTeX, even with special characters in texts.
 func TestCompiles(t *testing.T) {
 	tier.Slow(t, "runs LaTeX")
 	latex, err := exec.LookPath("pdflatex")
@@ -101,8 +101,7 @@ func TestCompiles(t *testing.T) {
 	}
 }
 
-// A text is never wider than it was planned, whatever the fonts of the document are; one that is
-// narrower is left alone.
+// In any document font, a text is at most as wide as planned. A narrower text is not stretched.
 func TestTextFits(t *testing.T) {
 	latex, err := exec.LookPath("pdflatex")
 	if err != nil {

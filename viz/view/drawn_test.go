@@ -28,16 +28,15 @@ import (
 	"molly/viz/svg"
 )
 
-// stray sends messages from and to places that are no nodes, and from a node to itself.
+// stray sends messages from and to locations that are not nodes, and from a node to itself.
 const stray = `// molly: eot=4 eff=2 crashes=1 nodes=a,b
 p("a", 5, "z")@1; p("a", 5, "b")@2; p("b", 7, "a\\\"<&")@2;
 got(M, X)@async :- p(N, X, M), N != ""; number(K, "x")@async :- p(N, K, _), N != ""; bare(M)@async :- p(N, _, M), N != "";
 back("a")@async :- got(M, _), M != "";
 `
 
-// A picture has exactly the messages of the run, from where and to where they go: on the
-// protocols of the library and on random programs, whose messages also go to themselves and to
-// places that are no nodes.
+// A diagram has exactly the run's messages, with their senders and receivers. The test uses bundled
+// protocols, and random programs that also send to the same node and to locations that are not nodes.
 func TestPictureHasTheMessages(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	drawn, lost, outside := 0, 0, 0
@@ -156,7 +155,7 @@ func messagesIn(t *testing.T, picture []byte) []string {
 	}
 }
 
-// Lineages of all that random programs hold and lack can be drawn, in all ways.
+// The lineages of present and absent tuples of random programs can be drawn in every mode.
 func TestLineagesOfRandomPrograms(t *testing.T) {
 	r := rand.New(rand.NewPCG(6, 6))
 	drawn := 0

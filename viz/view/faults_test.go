@@ -29,9 +29,9 @@ import (
 
 var drawnPrograms = flag.Int("programs", 250, "TestFaultsAreDrawn: how many random programs to try")
 
-// Every fault of a minimal counterexample is to be seen, in the reasons that verify prints, in the terminal's diagram, in the
-// space-time diagram and in the lineage, also where there is little room: on random programs
-// with negation and aggregates.
+// Every fault of a minimal counterexample appears in verify's explanation, the terminal diagram, the
+// space-time diagram and the lineage, even under tight size limits. The random programs have negation
+// and aggregates.
 //
 //	go test ./viz/view -run FaultsAreDrawn -programs 10000
 func TestFaultsAreDrawn(t *testing.T) {
@@ -54,7 +54,7 @@ func TestFaultsAreDrawn(t *testing.T) {
 	t.Logf("%d faults were looked for", drawn)
 }
 
-// The same of the cases that trials found.
+// These are the regression cases of TestFaultsAreDrawn.
 func TestFaultsOfCasesAreDrawn(t *testing.T) {
 	for name, faults := range map[string]int{"abd-regular": 4, "explain_max_hides_fault": 1, "saga": 1, "seen-crash": 1} {
 		text, err := os.ReadFile(filepath.Join("..", "..", "cmd", "molly", "testdata", "cases", name+".ded"))
@@ -71,8 +71,8 @@ func TestFaultsOfCasesAreDrawn(t *testing.T) {
 	}
 }
 
-// faultsAreDrawn looks for the faults of the first counterexample of a program, and returns how
-// many there are.
+// faultsAreDrawn checks that the faults of a program's first counterexample are drawn, and counts
+// them.
 func faultsAreDrawn(t *testing.T, name string, p *datalog.Program, o verify.Options) int {
 	t.Helper()
 	w, err := verify.NewSearchWorld(p, o)
@@ -164,8 +164,8 @@ func hasFault(text string, f failure.Fault) bool {
 	return false
 }
 
-// inDiagram reports whether a space-time diagram shows a fault: a message that an omission lost, or
-// that is late or a second copy, not faint, the dagger of a crash, or the gap of an outage.
+// inDiagram reports whether a space-time diagram shows a fault: as a lost, delayed or duplicated
+// message that is not faint, as the dagger of a crash, or as the gap of an outage.
 func inDiagram(s *scene.Scene, f failure.Fault) bool {
 	return slices.ContainsFunc(s.Items, func(it scene.Item) bool {
 		if f.Kind == failure.Crash {
@@ -183,13 +183,13 @@ func inDiagram(s *scene.Scene, f failure.Fault) bool {
 			return false
 		}
 		if f.Kind == failure.Late && strings.Contains(it.Title, f.String()) {
-			return true // it may hold up what is sent later
+			return true // it may delay later messages
 		}
 		return attribute(it, "from") == f.Node && attribute(it, "to") == f.To && attribute(it, "sent") == strconv.Itoa(f.Time)
 	})
 }
 
-// inLineage reports whether a lineage has a box that a fault took, or that is a crash.
+// inLineage reports whether a box of a lineage shows the fault.
 func inLineage(s *scene.Scene, f failure.Fault) bool {
 	return slices.ContainsFunc(s.Items, func(it scene.Item) bool {
 		return strings.Contains(" "+attribute(it, "faults")+" ", " "+f.String()+" ")
@@ -205,7 +205,7 @@ func attribute(it scene.Item, name string) string {
 	return ""
 }
 
-// seenInTerminal looks for faults in the diagram of a terminal, with room and without.
+// seenInTerminal checks that the terminal diagram shows the faults at several size limits.
 func seenInTerminal(t *testing.T, run *eval.Run, reason *provenance.Graph) {
 	t.Helper()
 	for _, most := range []size{{24, 10}, {3, 10}, {3, 1}} {
@@ -260,8 +260,8 @@ func seenInTerminal(t *testing.T, run *eval.Run, reason *provenance.Graph) {
 	}
 }
 
-// What an omission took, or is late, is never faint, whether it matters or not; of what a crash
-// took, the first is not where none of it matters.
+// An omitted or delayed message is never faint. If no message lost to a crash is relevant, the first
+// is still drawn in full.
 func TestShowFaults(t *testing.T) {
 	var faults [][]failure.Fault
 	messages := func() (list []viz.Message) {

@@ -21,7 +21,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files")
 
-// load reads a program that has its specification in a directive.
+// load parses a program and the failure model in its directive.
 func load(t *testing.T, name, text string) (*datalog.Program, verify.Options) {
 	t.Helper()
 	p, found := dedalus.ParseString(name, text)
@@ -40,8 +40,8 @@ func options(t *testing.T, p *dedalus.Program) verify.Options {
 	return verify.Options{Spec: s.Spec, Nodes: s.Nodes}
 }
 
-// The traces and graphs of counterexamples, of the failure-free run and of the difference, as
-// lists of all that a picture of them shows.
+// The test compares text listings of the traces and graphs of counterexamples, the failure-free run
+// and their difference.
 func TestViews(t *testing.T) {
 	for _, c := range []struct {
 		protocol string
@@ -181,7 +181,7 @@ func printGraph(b *bytes.Buffer, g viz.Graph) {
 	b.WriteByte('\n')
 }
 
-// A picture has the heading that it is given. Without a violation there is none of its lineage.
+// A diagram has the given heading. A run without a violation has no lineage diagram.
 func TestSubject(t *testing.T) {
 	p, o := load(t, "log.ded", `// molly: eot=3 eff=2 nodes=a,b
 start("a", "b")@1; log(N, M)@async :- start(M, N); log(N, M)@next :- log(N, M);

@@ -23,8 +23,7 @@ import (
 	"molly/viz/svg"
 )
 
-// relays keeps a log, and sends it at each time; a takes a message for old that comes after the
-// log was closed.
+// relays keeps a log and sends it in every round.
 const relays = `// molly: eot=7 eff=5 crashes=1 nodes=a,b delay=3 twice=yes restarts=1
 peer("a", "b")@1; peer(N, M)@next :- peer(N, M);
 bcast("a", "x")@1;
@@ -33,7 +32,7 @@ seen(N, P)@next :- log(N, P); seen(N, P)@next :- seen(N, P);
 pre(P) :- log("a", P), log("b", P); post(P) :- seen("b", P)@4, log("b", P);
 `
 
-// recovering makes the log of a program stable, and leaves a second payload open.
+// recovering makes a program's log stable, and adds a second payload as an optional input.
 func recovering(p *datalog.Program) *datalog.Program {
 	q := *p
 	for i, r := range q.Relations {
@@ -58,8 +57,8 @@ func spaceOf(p *datalog.Program, o verify.Options) Space {
 	}
 }
 
-// What is late, comes twice, meets a node that is down or comes after the end, outages, what is
-// held over on stable storage, and inputs, in all views of a run.
+// Every view shows delays, duplicates, messages to down nodes, arrivals after EOT, outages, stable
+// storage and inputs.
 func TestViewsOfAsynchrony(t *testing.T) {
 	p, o := load(t, "relays.ded", relays)
 	p = recovering(p)
@@ -100,7 +99,7 @@ func TestViewsOfAsynchrony(t *testing.T) {
 	}
 }
 
-// What must never hold is marked when it first does, below the diagram as well.
+// The first violation of a never rule is marked both in and below the diagram.
 func TestViewOfNever(t *testing.T) {
 	p, o := load(t, "closed.ded", `// molly: eot=6 eff=3 nodes=a,b delay=2
 order("a", "b")@1; closed("b")@3; closed(N)@next :- closed(N);
@@ -128,7 +127,7 @@ never(N, "too late") :- got(N), closed(N);
 	golden(t, filepath.Join("testdata", "never.golden"), b.Bytes())
 }
 
-// widened makes a program stable in some relations, and some of its facts inputs.
+// widened makes some relations stable, and turns some facts into inputs.
 func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 	q := *p
 	q.Facts = nil
@@ -150,8 +149,7 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 	return &q
 }
 
-// wideOptions draws a specification with late messages, second copies and nodes that come back, and
-// not too many scenarios.
+// wideOptions generates a small failure model with delay, duplication and restarts.
 func wideOptions(r *rand.Rand, p *datalog.Program, nodes []string) verify.Options {
 	for {
 		s := failure.Spec{EOT: 3 + r.IntN(4), Delay: r.IntN(4), Twice: r.IntN(2) == 0, FIFO: r.IntN(3) == 0, NoLoss: r.IntN(2) == 0, Crashes: r.IntN(2), Inputs: p.Choices()}
@@ -162,8 +160,8 @@ func wideOptions(r *rand.Rand, p *datalog.Program, nodes []string) verify.Option
 	}
 }
 
-// Every fault of a minimal counterexample is to be seen, of whatever kind it is, and every input:
-// in the terminal's diagram, in the space-time diagram and in the lineage.
+// Every input and every kind of fault in a minimal counterexample appears in the terminal diagram,
+// the space-time diagram and the lineage.
 func TestWideFaultsAreDrawn(t *testing.T) {
 	programs := *drawnPrograms
 	if volume.Reduced() {
@@ -185,9 +183,8 @@ func TestWideFaultsAreDrawn(t *testing.T) {
 	t.Logf("%d faults were looked for", drawn)
 }
 
-// A picture has each arrival of each message where the run has it, each outage and each input; and
-// the lineage of what the run violates or achieves can be drawn: of random programs, where messages
-// are late or come twice, and nodes come back.
+// For random programs with delay, duplication and restarts, the diagram has every arrival, outage and
+// input of the run, and the lineage of its outcome can be drawn.
 func TestWidePictures(t *testing.T) {
 	programs := volume.Of(30, 150)
 	drawn, changed := 0, 0

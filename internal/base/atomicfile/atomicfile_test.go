@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// A folder cannot be where there is no folder to hold it.
+// Creating a directory fails if its parent is missing or is a file.
 func TestNoParent(t *testing.T) {
 	top := t.TempDir()
 	file := filepath.Join(top, "file")
@@ -28,7 +28,7 @@ func TestNoParent(t *testing.T) {
 
 func never(string, []string) bool { return false }
 
-// A folder is there when it is finished, replaces one that is known, and leaves nothing behind.
+// A directory appears only when finished, replaces a recognized one, and leaves no temporary files.
 func TestFolder(t *testing.T) {
 	top := t.TempDir()
 	path := filepath.Join(top, "out")
@@ -70,7 +70,7 @@ func TestFolder(t *testing.T) {
 	}
 }
 
-// A file is replaced as a whole. Where it cannot be, the old one is left, and nothing else.
+// A file is replaced atomically. A failure leaves the old file and no temporary files.
 func TestWrite(t *testing.T) {
 	top := t.TempDir()
 	path := filepath.Join(top, "file")
@@ -99,8 +99,8 @@ func TestWrite(t *testing.T) {
 	}
 }
 
-// A file can be written that is there, or whose folder is; no device, no folder, nothing in a folder
-// that is not there.
+// A regular file, or a new one in an existing directory, is writable. Devices and directories are
+// not.
 func TestWritable(t *testing.T) {
 	dir := t.TempDir()
 	for path, want := range map[string]string{
@@ -118,7 +118,7 @@ func TestWritable(t *testing.T) {
 	}
 }
 
-// What is replaced keeps its permissions, and a link stays one.
+// Replacing a file preserves its permissions and symbolic links to it.
 func TestReplace(t *testing.T) {
 	top := t.TempDir()
 	path, link := filepath.Join(top, "file"), filepath.Join(top, "link")

@@ -7,7 +7,7 @@ import (
 	"molly/internal/base/meter"
 )
 
-// worker returns a task that is decisive after some steps, and counts those that it takes.
+// worker returns a task that reaches a decision after the given steps, and counts them in taken.
 func worker(share meter.Work, steps int, taken *int) meter.Task {
 	return meter.Task{Share: meter.Quanta(share), Run: func(ctx context.Context) bool {
 		for ; *taken < steps && ctx.Err() == nil; *taken++ {

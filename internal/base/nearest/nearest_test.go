@@ -16,7 +16,7 @@ func TestWord(t *testing.T) {
 	}
 }
 
-// slow is the distance by its definition.
+// slow computes the edit distance from its recursive definition.
 func slow(a, b string) int {
 	switch {
 	case a == "" || b == "":

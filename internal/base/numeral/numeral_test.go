@@ -38,7 +38,7 @@ func TestGrouped(t *testing.T) {
 	}
 }
 
-// The approximation by the logarithm is the one by the digits.
+// The approximation from the logarithm equals that from the digits.
 func TestByLogarithm(t *testing.T) {
 	for _, n := range []*big.Int{
 		power(3, 90_000),
@@ -68,7 +68,7 @@ func power(base, exponent int64) *big.Int {
 	return new(big.Int).Exp(big.NewInt(base), big.NewInt(exponent), nil)
 }
 
-// All digits of an integer are written, but where they take longer than there is time.
+// Exactly prints all digits, unless the integer is huge and the context ends first.
 func TestExactly(t *testing.T) {
 	long := new(big.Int).Lsh(big.NewInt(1), 2*slowBits)
 	ended, end := context.WithCancel(t.Context())

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// What is computed within a context is returned, or why it ended; a panic is that of the caller.
+// Context returns the result or the cause of cancellation, and propagates a panic to the caller.
 func TestContext(t *testing.T) {
 	if n, err := Context(t.Context(), func() int { return 7 }); n != 7 || err != nil {
 		t.Errorf("%d, %v", n, err)

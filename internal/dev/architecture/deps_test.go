@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// What molly links has a permissive licence, needs no Graphviz, and costs no start-up time:
-// svgo has another licence, go-graphviz does much before main begins, and gonum is slow to compile.
+// Dependencies must have a permissive licence, need no Graphviz and add no start-up time. svgo has
+// another licence, go-graphviz is slow to initialize, and gonum is slow to compile.
 func TestLinked(t *testing.T) {
 	out, err := exec.Command("go", "list", "-deps", "molly/cmd/molly").Output()
 	if err != nil {

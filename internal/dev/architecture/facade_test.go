@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// asks are the functions and types, by package, that load a program, search, run or explain. The
-// command line has the façade for that.
+// asks lists, by package, the functions and types that load, search, run or explain a program. The
+// command line must use the façade instead.
 var asks = map[string]string{
 	"dedalus":    "Loader ParseString",
 	"eval":       "New",
@@ -27,7 +27,7 @@ var asks = map[string]string{
 	"prototype":  "NewWriter",
 }
 
-// The façade is the only way in for the command line.
+// The command line reaches the engine only through the façade.
 func TestOneWayIn(t *testing.T) {
 	files, err := filepath.Glob("../../../cmd/molly/*.go")
 	if err != nil {

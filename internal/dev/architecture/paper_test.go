@@ -14,11 +14,11 @@ import (
 	"testing"
 )
 
-// declared finds what Go files declare, folder by folder: types, functions, variables and
-// constants by name, methods as Type.Method. Tests count.
+// declared caches the top-level Go declarations of each directory, including those of tests. Methods
+// are named Type.Method.
 type declared map[string]map[string]bool
 
-// in returns what a folder of the project declares.
+// in returns the names declared in a directory.
 func (d declared) in(folder string) (map[string]bool, error) {
 	if names, known := d[folder]; known {
 		return names, nil
@@ -79,8 +79,8 @@ func declare(names map[string]bool, decl ast.Decl) {
 	}
 }
 
-// find reports whether a name of the table is there: a file, such as protocols/delivery/ack.ded; a
-// package, such as dedalus/rewrite; what a package declares, such as eval.Run.Messages.
+// find returns an error unless the name is an existing file (protocols/delivery/ack.ded), package
+// (dedalus/rewrite) or declaration (eval.Run.Messages).
 func (d declared) find(name string) error {
 	if path.Ext(name) == ".ded" {
 		_, err := os.Stat(filepath.Join("../../..", name))
@@ -99,7 +99,7 @@ func (d declared) find(name string) error {
 	return nil
 }
 
-// Whatever docs/internals/ldfi.md names beside a part of the paper is there.
+// All code that the table in docs/internals/ldfi.md names exists.
 func TestPaperTable(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/internals/ldfi.md")
 	if err != nil {
@@ -141,7 +141,7 @@ func TestPaperTable(t *testing.T) {
 	}
 }
 
-// A wrong name is not found.
+// find accepts existing names and rejects others.
 func TestFind(t *testing.T) {
 	d := declared{}
 	for _, name := range []string{"eval", "eval.Run", "eval.Run.Messages", "dedalus/rewrite.New", "eval.TestRewritten", "protocols/delivery/ack.ded"} {

@@ -63,7 +63,7 @@ func TestMeasure(t *testing.T) {
 	}
 }
 
-// A question that takes too long says so, and in which phase it was.
+// A measurement that times out reports the phase that it was in.
 func TestMeasureTimeout(t *testing.T) {
 	m, err := measure(t.Context(), task{program: programs.Delivery("ack", 20), spec: failure.Spec{EOT: 40, EFF: 40, Crashes: 3}}, 3, 50*time.Millisecond)
 	if err != nil {
@@ -112,7 +112,7 @@ func TestFlags(t *testing.T) {
 	}
 }
 
-// BenchmarkQuestion has the rows of the tables, but those that take long.
+// BenchmarkQuestion runs the rows of the tables, except the slow ones.
 func BenchmarkQuestion(b *testing.B) {
 	all, err := allTasks()
 	if err != nil {

@@ -101,7 +101,7 @@ func TestLawsOfQueuedParts(t *testing.T) {
 	}
 }
 
-// Each law must notice a planted bug or a false statement.
+// Each law must detect a mutant or a false statement.
 func TestLawsCanFail(t *testing.T) {
 	narrowing := []faultKind{{name: "no faults", widen: func(s *failure.Spec) { s.EFF, s.Crashes, s.Restarts = 0, 0, 0 }}}
 	replacing := []faultKind{{name: "async", widen: func(s *failure.Spec) { *s = s.WithAsync() }}}
@@ -237,7 +237,7 @@ func TestGapsAreReported(t *testing.T) {
 	}
 }
 
-// A range fact that ended during a pause took the persistent tuples that were derived from it along.
+// A range fact that ends during a pause must not remove the persistent tuples derived from it.
 func TestRangeFactEndsInPause(t *testing.T) {
 	program, found := dedalus.ParseString("range.ded", `// molly: nodes=a eot=6 eff=6 pauses=1
 		persistent log;

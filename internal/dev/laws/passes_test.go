@@ -17,8 +17,9 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// This file tests the law that no run contradicts a pass without bounds. Its programs have what makes bounds hard
-// to choose: long timers, periods, counters under a timer, open may ranges, eff=0, and only one bound.
+// This file tests the law that no run contradicts a pass without bounds. Its programs have the
+// features that make bounds hard to choose: long timers, periods, counters under a timer, open may
+// ranges, eff=0, and only one bound.
 
 // timedProgram is a client that pings a server.
 type timedProgram struct {
@@ -62,7 +63,7 @@ func newTimedProgram(r *rand.Rand) timedProgram {
 	return p
 }
 
-// passClaim is what a pass says.
+// passClaim is the scope of a pass.
 type passClaim struct {
 	eot, eff int
 	recovery *int // nil without a proof

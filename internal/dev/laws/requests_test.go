@@ -56,7 +56,7 @@ func testOnRequests(t *testing.T, law Law, count int, evidence ...string) {
 	}
 }
 
-// rejectsOnRequests checks that a law with a planted bug has each kind of violation.
+// rejectsOnRequests checks that a mutated law reports each kind of violation.
 func rejectsOnRequests(t *testing.T, law Law, kinds ...string) {
 	for seed := uint64(0); seed < 200 && len(kinds) > 0; seed++ {
 		for _, v := range law.try(newLoader(t.Context()), requestProtocol(seed), seed).violations {

@@ -1,6 +1,6 @@
 package mutation
 
-// asynchrony are bugs in what is late, comes twice, is down, comes back or is left open.
+// asynchrony lists bugs in delay, duplication, outages, restarts and optional inputs.
 var asynchrony = []mutant{
 	{
 		name: "what is late by d rounds is late by d−1", file: "circuit/network.go",

@@ -1,6 +1,6 @@
 package mutation
 
-// orderOperators are bugs in what symmetry counts as a comparison by order.
+// orderOperators returns bugs in how symmetry detection recognizes order comparisons.
 func orderOperators() []mutant {
 	var list []mutant
 	for _, op := range []string{"Less", "LessEqual", "Greater", "GreaterEqual"} {
@@ -13,7 +13,7 @@ func orderOperators() []mutant {
 	return list
 }
 
-// byHand are bugs that were planted by hand when no test noticed them, and some like them.
+// byHand lists mutants that once survived the tests, and similar ones.
 var byHand = []mutant{
 	{
 		name: "symmetry does not count max as an order comparison", file: "verify/symmetry/ordered.go",

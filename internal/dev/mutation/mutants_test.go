@@ -116,7 +116,7 @@ var mutants = []mutant{
 	{
 		name: "a crash spares its own time, in all runs at once", file: "circuit/network.go",
 		old: "n.circuit.Or(n.omitted(from, to, time), by[time])", new: "n.circuit.Or(n.omitted(from, to, time), by[time-1])",
-		packages: "./circuit ./eval", // in verify, the solver would go on forever with such a circuit
+		packages: "./circuit ./eval", // in verify, the solver would not terminate on this circuit
 	},
 	{
 		name: "a crash spares its own time, in a run", file: "failure/loss.go",

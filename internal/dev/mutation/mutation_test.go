@@ -1,6 +1,5 @@
-// Package mutation plants bugs to see that the tests bite. Each mutant replaces a piece
-// of the source, by an overlay that leaves the files alone, and runs the quick tests of
-// some packages: they must fail.
+// Package mutation checks that the tests detect bugs. Each mutant replaces a piece of source through
+// a build overlay, and the quick tests of the listed packages must then fail.
 //
 //	go test ./internal/dev/mutation -plant -v -timeout 60m
 package mutation
@@ -19,12 +18,12 @@ import (
 
 var plant = flag.Bool("plant", false, "plant the bugs: takes many minutes")
 
-// mutant is a planted bug.
+// mutant is a source edit that introduces a bug.
 type mutant struct {
 	name     string
 	file     string
 	old, new string
-	packages string // whose tests run
+	packages string // the packages to test
 }
 
 // caught runs the tests with the bug in place. It returns the tests that failed.
@@ -79,7 +78,7 @@ func (m mutant) source(t *testing.T, path string) string {
 	return strings.Replace(string(text), m.old, m.new, 1)
 }
 
-// Every mutant names a place that exists; with -plant, every one is caught.
+// Every mutant matches the current source. With -plant, the tests must also kill it.
 func TestMutants(t *testing.T) {
 	for _, m := range slices.Concat(mutants, orderOperators(), byHand, wide, asynchrony, tolerance, network, race) {
 		t.Run(m.name, func(t *testing.T) {

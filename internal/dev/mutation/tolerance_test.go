@@ -1,6 +1,6 @@
 package mutation
 
-// tolerance are bugs in the failure models of a tolerance table, and in the roles that they name.
+// tolerance lists bugs in the failure models of a tolerance table, and in the roles that they name.
 var tolerance = []mutant{
 	{
 		name: "a row inherits the proof of one that does not include it", file: "internal/tolerance/row.go",

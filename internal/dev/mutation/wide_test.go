@@ -1,7 +1,7 @@
 package mutation
 
-// wide are further bugs in what may go wrong beside losses and crashes: in which scenarios there are,
-// in counting them, in the search, and in what never says.
+// wide lists more bugs for faults other than losses and crashes: in enumerating and counting
+// scenarios, in the search, and in never rules.
 var wide = []mutant{
 	{
 		name: "what is late by d rounds comes by d-1, in a run", file: "failure/loss.go",

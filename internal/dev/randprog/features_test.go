@@ -6,7 +6,7 @@ import (
 	"molly/datalog"
 )
 
-// features names what a program has of the language.
+// features returns the language features that a program uses.
 func features(p *datalog.Program) map[string]bool {
 	f := map[string]bool{}
 	f["persistent rule"] = !p.HasInvariant()

@@ -15,7 +15,7 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// The shares of verdicts are measured on few small tasks, unless asked otherwise.
+// By default, the distribution of verdicts is measured on a few small tasks.
 var (
 	tasks = flag.Int("tasks", volume.Of(50, 150), "how many tasks to search exhaustively for the shares of verdicts")
 	limit = flag.Int64("limit", 120, "how many scenarios they have at most")
@@ -23,7 +23,7 @@ var (
 
 func seeded(n uint64) *rand.Rand { return rand.New(rand.NewPCG(n, 0)) }
 
-// Every program passes the checks, with any options, and has what the options allow.
+// With any options, every program is valid and uses only the allowed features.
 func TestProgramsPassTheChecks(t *testing.T) {
 	without := map[string]Options{
 		"":                  {},
@@ -55,8 +55,8 @@ func TestProgramsPassTheChecks(t *testing.T) {
 	}
 }
 
-// The least shares, in percent, of programs that have a feature. What is rarer than
-// these does not test anything.
+// leastShares is the minimum percentage of programs with each feature. A rarer feature would hardly
+// be tested.
 var leastShares = map[string]float64{
 	"deductive": 90, "next": 90, "async": 90, "atom": 95,
 	"recursion": 10, "double recursion": 3, "mutual recursion": 5, "recursion fed by messages": 6,
@@ -93,10 +93,10 @@ func TestFeatures(t *testing.T) {
 	}
 }
 
-// verdict is what exhaustive search says of a task.
+// verdict is the result of searching a task exhaustively.
 type verdict struct {
 	overflows, violated, vacuous bool
-	faults                       int // of a violating scenario: 0 or 1 where so few are enough
+	faults                       int // in a violating scenario: 0 or 1 if that many suffice
 }
 
 func search(t *testing.T, task Task) verdict {
@@ -129,8 +129,7 @@ func run(t *testing.T, task Task, s failure.Scenario) *naive.Result {
 	return r
 }
 
-// Enough tasks have a violation, enough hold and say something, and few are wrong
-// without any fault.
+// Enough tasks have a violation, enough pass non-vacuously, and few fail without a fault.
 func TestShares(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	var violated, held, vacuous, overflows int

@@ -11,9 +11,9 @@ import (
 	"molly/internal/dev/volume"
 )
 
-// Each kind of fault is in a minimal counterexample of one task in a hundred or more, and each thing
-// that wide tasks have decides something: without it the verdict is another one, or other scenarios
-// of what is left violate.
+// Each fault kind occurs in a minimal counterexample of at least 1% of the tasks. Each feature of
+// wide tasks matters: removing it changes the verdict, or which of the remaining scenarios are
+// violations.
 func TestWideKindsMatter(t *testing.T) {
 	n := *tasks
 	if volume.Reduced() {
@@ -78,7 +78,7 @@ func violations(t *testing.T, task Task) map[string]bool {
 	return list
 }
 
-// minimal returns the minimal ones of what violates.
+// minimal returns the minimal violating scenarios.
 func minimal(task Task, violating map[string]bool) []failure.Scenario {
 	var list []failure.Scenario
 	for s := range task.Spec.Each(task.Nodes) {
@@ -89,7 +89,7 @@ func minimal(task Task, violating map[string]bool) []failure.Scenario {
 	return failure.Minimal(list)
 }
 
-// withoutEach takes each thing from a task that it has.
+// withoutEach returns, for each feature of a task, a copy without that feature.
 func withoutEach(task Task) map[string]Task {
 	list := map[string]Task{}
 	program := func(name string, has bool, change func(*datalog.Program)) {

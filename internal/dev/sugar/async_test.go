@@ -29,7 +29,7 @@ func (m message) name() string {
 	return datalog.FormatTuple(m.relation, m.tuple) + " from " + m.from
 }
 
-// strikes reports whether a fault of a message occurs.
+// strikes reports whether a message fault occurs.
 func (in *interpreter) strikes(f failure.Fault) bool {
 	if in.adversary != nil && in.adversary.IntN(3) == 0 {
 		in.faults = failure.NewScenario(append(in.faults, f)...)
@@ -99,7 +99,7 @@ func (in *interpreter) fromPool(relation string) (tuples table) {
 	return tuples
 }
 
-// sendsMessages reports whether a task has faults of messages.
+// sendsMessages reports whether a task has message faults.
 func (k *task) sendsMessages() bool {
 	return slices.ContainsFunc(k.options.Spec.Inputs.List(), func(c failure.Choice) bool {
 		return c.Fault.Kind == failure.Arrive || c.Fault.Kind == failure.Hold

@@ -79,7 +79,7 @@ type interpreter struct {
 	*program
 	spec      failure.Spec
 	faults    failure.Scenario
-	adversary *rand.Rand // if set, adds faults of messages to faults, and takes the decisions
+	adversary *rand.Rand // if set, adds random message faults and makes the decisions
 	decisions []decision
 	next      int // the index of the next decision
 
@@ -98,7 +98,7 @@ type interpreter struct {
 
 type decision struct{ taken, options int }
 
-// occurrence is what the limit of a may clause counts.
+// occurrence is the unit that the limit of a may clause counts.
 type occurrence struct {
 	clause        *syntax.Tree
 	sender, tuple string
@@ -313,7 +313,7 @@ func (r *relation) write(old, written table) table {
 	})
 }
 
-// store computes what the next round inherits of a relation.
+// store computes the tuples of a relation that carry over to the next round.
 func (in *interpreter) store(r *relation) {
 	var written, deleted table
 	for _, rule := range r.rules {

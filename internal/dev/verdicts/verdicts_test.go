@@ -25,7 +25,7 @@ var update = flag.Bool("update", false, "verify the slow specs too, and rewrite 
 
 const (
 	recordFile = "testdata/verdicts.tsv"
-	quickWork  = meter.Second // the most that a quick spec takes
+	quickWork  = meter.Second // the work limit of a quick spec
 )
 
 // record is the answer of verify at the default effort.
@@ -57,7 +57,7 @@ func openSpecs(t *testing.T) (files fstest.MapFS, specs []string) {
 			return err
 		}
 		text, err := fs.ReadFile(project, name)
-		name = strings.TrimPrefix(name, "protocols/") // as an include names a bundled spec
+		name = strings.TrimPrefix(name, "protocols/") // the name under which a bundled spec is included
 		files[name] = &fstest.MapFile{Data: directive.ReplaceAllFunc(text, withoutBounds)}
 		if directive.Match(text) {
 			specs = append(specs, name)

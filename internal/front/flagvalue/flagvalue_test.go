@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// What each value takes, how it writes it, and what it refuses.
+// Each flag type parses and prints valid values, and rejects invalid ones.
 func TestSet(t *testing.T) {
 	for _, c := range []struct {
 		value       pflag.Value
@@ -56,7 +56,7 @@ func TestSet(t *testing.T) {
 	}
 }
 
-// Each of a few words stands for a value, and the first one is the default.
+// Among maps words to values, with the first as the default.
 func TestAmong(t *testing.T) {
 	c, value := &cobra.Command{}, 0
 	Among(c, &value, "size", "how large", []string{"small", "medium", "large"}, 1, 2, 3)

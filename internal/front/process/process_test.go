@@ -26,7 +26,7 @@ func command(t *testing.T, args ...string) *cobra.Command {
 	return c
 }
 
-// A command's context ends at its time; wrong bounds are errors that name the flag.
+// A command's context ends at its timeout. The error for an invalid limit names the flag.
 func TestBound(t *testing.T) {
 	c := command(t, "--timeout", "1ns")
 	stop, err := Bound(c)
@@ -50,7 +50,7 @@ func TestBound(t *testing.T) {
 	}
 }
 
-// What is shown late has its time, and ends for the reason of the bound.
+// Late grants extra time to print results, and then ends with the original cause.
 func TestLate(t *testing.T) {
 	live, cancel := Late(context.Background())
 	defer cancel()
@@ -78,8 +78,8 @@ type stuck struct{}
 
 func (stuck) Write([]byte) (int, error) { select {} }
 
-// What is settled is written when the command does not end, unless it was interrupted or is being
-// written.
+// The backstop prints an overdue command's settled result, unless the command was interrupted or is
+// already printing it.
 func TestAbandon(t *testing.T) {
 	abandoned := func(ctx context.Context, out io.Writer, begin func(*Backstop)) (int, bool) {
 		b := NewBackstop()
@@ -121,7 +121,7 @@ func TestAbandon(t *testing.T) {
 	}
 }
 
-// A reader that is patient gives what there is, or ends with its context.
+// A PatientReader passes on its input, and stops when its context ends.
 func TestPatientReader(t *testing.T) {
 	text, err := io.ReadAll(PatientReader{context.Background(), strings.NewReader("abc")})
 	if err != nil || string(text) != "abc" {

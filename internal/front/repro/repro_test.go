@@ -69,7 +69,8 @@ func TestRowOfFigure12(t *testing.T) {
 	}
 }
 
-// With negation ignored, ldfi ends without a certificate, and misses what only absence breaks.
+// With negation ignored, ldfi certifies nothing, and misses violations that are caused only by
+// absence.
 func TestNegationIgnored(t *testing.T) {
 	for _, c := range []struct {
 		name, spec, want string
@@ -95,7 +96,7 @@ func TestNegationIgnored(t *testing.T) {
 	}
 }
 
-// A measurement that is interrupted has what was measured before.
+// An interrupted measurement keeps its partial results.
 func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	o := options()
@@ -151,7 +152,7 @@ func TestTable(t *testing.T) {
 	}
 }
 
-// A folder has the page, and beside it the tables and plots that the page shows.
+// The output directory contains the page with its tables and plots.
 func TestWrite(t *testing.T) {
 	figure := &Figure{Name: "figure12", Title: "Figure 12", Table: Table{Head: []string{"a"}, Rows: [][]string{{"1"}}}, Notes: []string{"a note"}}
 	dir := filepath.Join(t.TempDir(), "new")

@@ -51,7 +51,7 @@ func checkWritten(t *testing.T, template string) {
 	}
 }
 
-// With and without the ending it is the same name; nothing is overwritten.
+// The .ded extension is optional, and an existing file is never overwritten.
 func TestNames(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for name, want := range map[string]string{"lock": "lock.ded", "two.ded": "two.ded", "./a.b": "a.b.ded"} {

@@ -17,7 +17,7 @@ var (
 	seed    = flag.Uint64("seed", 1, "the seed of these executions")
 )
 
-// Without a bug no sample violates anything under the plan that it has, whether links keep their order or not.
+// Without its bugs, each sample passes under its own plan, with and without FIFO links.
 func TestControl(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
 	for _, s := range target.Samples() {

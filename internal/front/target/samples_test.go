@@ -13,7 +13,7 @@ import (
 	"molly/node"
 )
 
-// Every sample opens, with and without each of its bugs, and refuses others.
+// Every sample opens with and without each of its bugs, and rejects unknown bugs.
 func TestSamples(t *testing.T) {
 	for _, s := range target.Samples() {
 		for _, bugs := range append([]target.Bug{{}}, s.Bugs...) {

@@ -10,7 +10,7 @@ import (
 	"unsafe"
 )
 
-// terminals opens a pseudo terminal of 80 columns: what is written to the one can be read from the other.
+// terminals opens both ends of an 80-column pseudo-terminal.
 func terminals(t *testing.T) (writes, reads *os.File) {
 	t.Helper()
 	reads, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
@@ -35,7 +35,8 @@ func terminals(t *testing.T) (writes, reads *os.File) {
 	return writes, reads
 }
 
-// On a terminal there is what was said last, with a bar where there is a total, and nothing is left of it in the end.
+// A terminal shows the latest progress message, with a bar if there is a total. The line is erased at
+// the end.
 func TestTerminal(t *testing.T) {
 	t.Setenv("TERM", "xterm")
 	for _, total := range []int64{0, 10} {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// What is no terminal has no progress, whose methods are there all the same.
+// Without a terminal there is no progress display, but its methods are safe to call.
 func TestNoTerminal(t *testing.T) {
 	f, err := os.Create(filepath.Join(t.TempDir(), "out"))
 	if err != nil {

@@ -33,7 +33,7 @@ func tree() *cobra.Command {
 	return root
 }
 
-// A page has what --help has, and nothing that roff takes for a request or an escape.
+// A man page has the content of --help, with roff requests and escapes quoted.
 func TestManPage(t *testing.T) {
 	const want = `.TH TOOL\-RUN\-IT 1 "" "tool 1.2.0" ""
 .SH NAME

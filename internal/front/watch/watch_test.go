@@ -18,7 +18,8 @@ func write(t *testing.T, name, text string) {
 	}
 }
 
-// expect waits for a change that something makes. On a busy machine it may come in parts.
+// expect makes a change and waits for the watcher to report it. On a busy machine, that can take
+// several notifications.
 func expect(t *testing.T, w *Watcher, want []string, change func()) {
 	t.Helper()
 	change()
@@ -39,7 +40,7 @@ func expect(t *testing.T, w *Watcher, want []string, change func()) {
 	}
 }
 
-// nothing waits for a change that must not be seen.
+// nothing makes a change that the watcher must ignore.
 func nothing(t *testing.T, w *Watcher, change func()) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*quietPeriod+pollInterval)
@@ -50,7 +51,7 @@ func nothing(t *testing.T, w *Watcher, change func()) {
 	}
 }
 
-// Changes are seen however an editor makes them, with what the system tells and without it.
+// Every way of saving a file is detected, both by notifications and by polling.
 func TestChanges(t *testing.T) {
 	t.Parallel()
 	for name, make := range map[string]func() *Watcher{"told": New, "looked": func() *Watcher { return &Watcher{} }} {
@@ -66,13 +67,13 @@ func TestChanges(t *testing.T) {
 				t.Errorf("watched: %q", got)
 			}
 			expect(t, w, []string{file}, func() { write(t, file, "22") })
-			expect(t, w, []string{file}, func() { // a new file takes the name
+			expect(t, w, []string{file}, func() { // rename a new file over it
 				write(t, filepath.Join(folder, "new"), "333")
 				if err := os.Rename(filepath.Join(folder, "new"), file); err != nil {
 					t.Fatal(err)
 				}
 			})
-			expect(t, w, []string{file}, func() { // the old one is kept under another name
+			expect(t, w, []string{file}, func() { // move the old file to a backup
 				if err := os.Rename(file, file+"~"); err != nil {
 					t.Fatal(err)
 				}
@@ -94,7 +95,7 @@ func TestChanges(t *testing.T) {
 	}
 }
 
-// Of a folder each .ded file counts.
+// Watching a directory covers all its .ded files.
 func TestFolders(t *testing.T) {
 	t.Parallel()
 	folder := t.TempDir()
@@ -108,7 +109,7 @@ func TestFolders(t *testing.T) {
 	expect(t, w, []string{filepath.Join(folder, "new.ded")}, func() { write(t, filepath.Join(folder, "new.ded"), "1") })
 }
 
-// A folder may come later, go, and come back.
+// A watched directory can be created late, removed and recreated.
 func TestFolderThatGoes(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "specs")
@@ -133,7 +134,7 @@ func TestFolderThatGoes(t *testing.T) {
 	expect(t, w, []string{file}, create)
 }
 
-// The file that a link leads to is watched, and the link.
+// Both a symbolic link and its target are watched.
 func TestLinks(t *testing.T) {
 	t.Parallel()
 	if runtime.GOOS == "windows" {
@@ -156,7 +157,7 @@ func TestLinks(t *testing.T) {
 	})
 }
 
-// A change ends a round that is still at work, and begins the next one.
+// A change cancels the running round and starts the next.
 func TestRounds(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "a.ded")
@@ -189,7 +190,7 @@ func TestRounds(t *testing.T) {
 	}
 }
 
-// The end of the context ends the wait, and a round.
+// Cancelling the context stops both a wait and a running round.
 func TestEnd(t *testing.T) {
 	t.Parallel()
 	for _, waits := range []bool{true, false} {

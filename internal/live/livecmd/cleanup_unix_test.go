@@ -33,7 +33,7 @@ func TestPauseAndKill(t *testing.T) {
 	}
 }
 
-// The node and its child hold a FIFO open, so its end shows that both are dead.
+// The node and its child hold a FIFO open, so EOF shows that both have exited.
 func TestNothingOutlivesMolly(t *testing.T) {
 	for _, signal := range []os.Signal{syscall.SIGINT, syscall.SIGKILL} {
 		fifo, tmp := filepath.Join(t.TempDir(), "fifo"), t.TempDir()

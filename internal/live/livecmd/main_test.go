@@ -72,7 +72,8 @@ func sequentialRace() {
 	}
 }
 
-// registers is a store without cas. It answers cas with an error code, or exits if that is no number.
+// registers is a store without cas. It answers cas with the given error code, or exits if the code is
+// not a number.
 func registers(code string) {
 	values := map[int]any{}
 	for in := json.NewDecoder(os.Stdin); ; {

@@ -8,7 +8,8 @@ import (
 
 var allReleases = flag.Bool("all-releases", false, "test every release of the Antithesis SDK")
 
-// By default, it tests the oldest release, which needs cgo, and disabled ones with each kind of output.
+// By default, the test uses the oldest release, which needs cgo, and disabled releases with each kind
+// of output.
 func TestAntithesisReleases(t *testing.T) {
 	const sdk = "github.com/antithesishq/antithesis-sdk-go"
 	w := newWorkspace(t, "testdata/antithesis")

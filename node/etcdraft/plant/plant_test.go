@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// source is where the module raft is.
+// source returns the directory of the raft module.
 func source(t *testing.T) string {
 	t.Helper()
 	dir, err := golang{t.Context(), "."}.run("list", "-m", "-f", "{{.Dir}}", raft)
@@ -63,7 +63,7 @@ deliver S2 S3
 deliver S2 S3
 `
 
-// alone reports whether a leader of a program lacks what S3 has committed by itself, since it was the only member once.
+// alone reports whether a leader lacks an entry that S3 committed while it was the only member.
 func alone(t *testing.T, program string) bool {
 	t.Helper()
 	out, err := exec.CommandContext(t.Context(), program, "step", "--nodes=3", "-v", "--script=testdata/alone.step").CombinedOutput()
@@ -73,7 +73,7 @@ func alone(t *testing.T, program string) bool {
 	return strings.Contains(string(out), "violation: S1 leads term 3 without the entry of index 7, which S3 has committed")
 }
 
-// A program that was built with a bug has it, and the one without does not.
+// A build with the bug has the violation, and a build without it does not.
 func TestBuild(t *testing.T) {
 	for name, violated := range map[string]bool{"42": true, "": false} {
 		b := Bug{Name: name}
@@ -106,7 +106,7 @@ func TestBuild(t *testing.T) {
 	}
 }
 
-// What the go command says about a bug that cannot be compiled is part of the error, and no file is made.
+// If a mutant does not compile, the error includes the compiler output, and no file is written.
 func TestBuildFails(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "program")
 	b := Bug{Name: "nonsense", Edits: []Edit{{"log.go", "case ci == 0:", "case cj == 0:"}}}

@@ -17,7 +17,7 @@ import (
 
 var plants = flag.Int("plants", 0, "find and reduce each bug from so many seeds, for the table of the README (minutes)")
 
-// built is a program that was built, with flags that it always has.
+// built is a binary with the flags for all its commands.
 type built struct {
 	file  string
 	flags []string
@@ -37,7 +37,7 @@ func (p built) run(t *testing.T, args ...string) (out string, code int) {
 	return string(text), c.ProcessState.ExitCode()
 }
 
-// fuzz makes random executions until one violates something, and returns its trace; "" where none does.
+// fuzz returns the trace file of the first failing run, or "", and the output.
 func (p built) fuzz(t *testing.T, b Bug, seed, runs int) (file, said string) {
 	t.Helper()
 	dir := t.TempDir()
@@ -60,7 +60,7 @@ func (p built) fuzz(t *testing.T, b Bug, seed, runs int) (file, said string) {
 	return list[0], said
 }
 
-// size is how many events a trace has, and how many of them come from outside.
+// size counts a trace's events and external events.
 func size(t *testing.T, file string) (events, externals int) {
 	t.Helper()
 	r, err := trace.ReadFile(file)
@@ -75,10 +75,10 @@ func size(t *testing.T, file string) (events, externals int) {
 	return len(r.Records), externals
 }
 
-// little is a short search for something smaller.
+// little holds the flags of a brief minimization.
 var little = []string{"--runs=300", "--exhaust=10000"}
 
-// row finds a bug and reduces what was found, checks the result, and returns a row of the table and what was said.
+// row finds a bug, minimizes the trace and checks the result. It returns a table row and the output.
 func (p built) row(t *testing.T, b Bug, seed int, search ...string) (row, text string) {
 	t.Helper()
 	found, said := p.fuzz(t, b, seed, 20_000)
@@ -101,7 +101,8 @@ func (p built) row(t *testing.T, b Bug, seed int, search ...string) (row, text s
 	return row, text
 }
 
-// stages are the events of a report up to where no event alone could be left out, the executions beside those of searches, and all.
+// stages extracts three columns from a minimization report: the events of the 1-minimal trace, the
+// executions outside searches, and all executions.
 func stages(text string) string {
 	events, beside, all := "", 0, 0
 	for _, m := range regexp.MustCompile(`(?m)^ *(\d+) +\d+ +(\d+) +(\d+) +(.*)$`).FindAllStringSubmatch(text, -1) {
@@ -122,7 +123,8 @@ func stages(text string) string {
 	return fmt.Sprintf("%s | %d | %d | %s", events, beside, all, proved)
 }
 
-// Each bug is found by its plan, and what was found becomes short enough to be understood. Without -plants it is two bugs, from one seed.
+// Each bug is found by its plan and minimized to a short trace. Without -plants, the test uses two
+// bugs and one seed.
 func TestPlants(t *testing.T) {
 	seeds, search := *plants, []string(nil)
 	if seeds == 0 {
@@ -147,7 +149,7 @@ func TestPlants(t *testing.T) {
 	t.Logf("\n%s", strings.Join(table, "\n"))
 }
 
-// The raft of go.mod violates nothing under the plans of the bugs that are in raft.
+// Unmodified raft passes under the plans that find its mutants.
 func TestNoPlant(t *testing.T) {
 	p := built{file: filepath.Join(t.TempDir(), "program")}
 	if err := Build(t.Context(), ".", Bug{Name: "none"}, p.file); err != nil {
@@ -164,8 +166,9 @@ func TestNoPlant(t *testing.T) {
 	}
 }
 
-// Without changes of the members, the raft of an older etcd violates nothing as long as disks keep what they have confirmed. If one does not, it panics with the words of
-// the issues 10166 (etcd 3.3), 13509 and 16220 (etcd 3.5) of etcd.
+// Without membership changes, the raft of older etcd releases passes if disks keep acknowledged
+// writes. Otherwise it panics with the messages of etcd issues 10166 (etcd 3.3), 13509 and 16220
+// (etcd 3.5).
 func TestOld(t *testing.T) {
 	if *plants == 0 {
 		t.Skip("it fetches modules: with -plants")
@@ -194,7 +197,7 @@ func TestOld(t *testing.T) {
 				t.Errorf("a follower that was alone commits: %v", got)
 			}
 			if old {
-				return // the plan of the program finds that, too
+				return // the program's own plan finds it too
 			}
 			if out, code := p.run(t, "fuzz", "--runs=400"); code != 0 {
 				t.Error(out)
@@ -203,7 +206,7 @@ func TestOld(t *testing.T) {
 	}
 }
 
-// Which versions can be wrapped.
+// BuildOld rejects unsupported versions.
 func TestOldVersions(t *testing.T) {
 	for _, version := range []string{"v3.4.0", "v3.30.1", "", "3.5.0"} {
 		if err := BuildOld(t.Context(), ".", version, filepath.Join(t.TempDir(), "x")); err == nil || !strings.Contains(err.Error(), "unsupported version: expected etcd 3.3 or 3.5") {

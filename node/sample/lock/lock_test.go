@@ -8,7 +8,7 @@ import (
 	"molly/node"
 )
 
-// violated is the first violation in so many random executions, or nil.
+// violated returns the first violation in the given number of random executions, or nil.
 func violated(t *testing.T, s *node.System, executions int) *node.Violation {
 	t.Helper()
 	walk := fuzz.Plan{Events: 300, Timer: 0.3, Drop: 0.05, Duplicate: 0.1, Crash: 0.01, Restart: 0.2}

@@ -15,7 +15,7 @@ import (
 
 var control = flag.Int("control", 20_000, "how many events without a bug to check (the long run: 1000000)")
 
-// walk is what can happen. Data that both servers lose are lost, so crashes are rare.
+// walk makes crashes rare, because data cannot survive the loss of both servers.
 var walk = fuzz.Plan{Events: 3000, Timer: 0.1, Drop: 0.02, Duplicate: 0.03, Crash: 0.0005, Restart: 0.1, Cut: 0.002, Heal: 0.1}
 
 func run(t *testing.T, bugs primarybackup.Bugs, walk fuzz.Plan, seed uint64) *node.World {
@@ -28,7 +28,7 @@ func run(t *testing.T, bugs primarybackup.Bugs, walk fuzz.Plan, seed uint64) *no
 	return w
 }
 
-// Without a bug everything is linearizable, and there is much of it.
+// Without a bug, every history is linearizable and many operations complete.
 func TestControl(t *testing.T) {
 	views, answers, events := 0, 0, 0
 	for seed := uint64(0); events < *control; seed++ {

@@ -18,7 +18,7 @@ var (
 	hunt    = flag.Int("hunt", 0, "count in so many executions of each bug how many violate something")
 )
 
-// harsh is a plan of so many events in which servers crash and the network makes copies.
+// harsh returns a plan with crashes and message duplication.
 func harsh(events int) fuzz.Plan {
 	p := raft.Plan()
 	p.Events, p.Externals, p.Timer, p.Crash, p.Restart, p.Duplicate = events, 0, 0.05, 0.004, 0.05, 0.02
@@ -69,7 +69,7 @@ func TestControl(t *testing.T) {
 	}
 }
 
-// changes is a plan with more changes of the members than requests.
+// changes returns a plan with more membership changes than requests.
 func changes() fuzz.Plan {
 	p := raft.Plan()
 	p.Externals, p.Command = 0, 0.3
@@ -79,8 +79,8 @@ func changes() fuzz.Plan {
 	return p
 }
 
-// bugs are the switches with a cluster that shows them. As in DEMi's evaluation the network keeps order, except for 66; the
-// commands are requests, except for the bug that is about changes of the members.
+// bugs lists each bug with a cluster that exposes it. As in DEMi's evaluation, links are FIFO except
+// for 66. The only commands are requests, except for the membership bug.
 var bugs = []struct {
 	name           string
 	nodes, members int
@@ -96,7 +96,8 @@ var bugs = []struct {
 	{"66", 4, 4, node.Any},
 }
 
-// Each bug is found by random executions, also by one with 300 deliveries and more, as the first in DEMi's evaluation.
+// Random executions find each bug, including one with at least 300 deliveries, like the initial
+// traces of DEMi's evaluation.
 func TestBugs(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
 	if len(bugs) != len(raft.Names) {
@@ -137,7 +138,7 @@ func TestBugs(t *testing.T) {
 	}
 }
 
-// deliveries counts them, and the events from outside.
+// deliveries counts the deliveries and the external events.
 func deliveries(w *node.World) (n, outside int) {
 	for _, e := range w.Events() {
 		switch {

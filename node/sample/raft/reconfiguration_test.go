@@ -10,8 +10,8 @@ import (
 	"molly/node/session"
 )
 
-// The session of section 2 of the Oddity dissertation: a change of the members loses a committed entry, unless a
-// no-op is committed first.
+// The session of section 2 of the Oddity dissertation: a membership change loses a committed entry,
+// unless a no-op is committed first.
 func TestReconfiguration(t *testing.T) {
 	file, err := os.ReadFile("testdata/reconfiguration.step")
 	if err != nil {

@@ -14,7 +14,8 @@ import (
 	"molly/node/session"
 )
 
-// walk has no crashes: a peer that comes back would have to leave the tree first, and the protocol has no such part.
+// walk has no crashes: a restarted peer would have to leave the tree first, which the protocol does
+// not support.
 var walk = fuzz.Plan{Events: 400, Timer: 0.05, Drop: 0.05, Duplicate: 0.05, Cut: 0.02, Heal: 0.1}
 
 func run(t *testing.T, o randtree.Options, seed uint64) *node.World {
@@ -27,7 +28,7 @@ func run(t *testing.T, o randtree.Options, seed uint64) *node.World {
 	return w
 }
 
-// Without the race there is never more than one tree, and mostly all get into it.
+// Without the race there is at most one tree, and in most runs all peers join it.
 func TestControl(t *testing.T) {
 	all := 0
 	for seed := range uint64(300) {

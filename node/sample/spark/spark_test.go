@@ -28,7 +28,7 @@ func run(t *testing.T, bugs spark.Bugs, order node.Order, plan fuzz.Plan, seed u
 	return w
 }
 
-// Without a bug nothing is violated, whatever the network does, and tasks are done.
+// Without a bug, tasks complete and no network fault causes a violation.
 func TestControl(t *testing.T) {
 	harsh := spark.Plan()
 	harsh.Duplicate, harsh.Drop, harsh.Cut, harsh.Heal, harsh.Externals = 0.03, 0.02, 0.003, 0.1, 0
@@ -59,7 +59,7 @@ func TestControl(t *testing.T) {
 	}
 }
 
-// Each bug is found by random executions, also by long ones, which are worth being minimized.
+// Random executions find each bug, including executions long enough to be worth minimizing.
 func TestBugs(t *testing.T) {
 	for _, bug := range spark.Names {
 		t.Run(bug.Name, func(t *testing.T) {

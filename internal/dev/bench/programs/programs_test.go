@@ -8,8 +8,7 @@ import (
 	"molly/verify"
 )
 
-// Every family has programs that parse, and what they are asked is not empty. The
-// bounds are small: the benchmark has the large ones.
+// The programs of every family parse and are non-vacuous. Only the benchmark uses large bounds.
 func TestFamilies(t *testing.T) {
 	for _, c := range []struct {
 		program Program
@@ -44,7 +43,7 @@ func TestFamilies(t *testing.T) {
 	}
 }
 
-// The promise of the replication holds for a reason: with views of one member it breaks.
+// The replication invariant can fail: views of one member violate it.
 func TestReplicationBites(t *testing.T) {
 	p := Replication()
 	text := strings.Replace(p.Text, "wanted(M, K, C), C >= 2,", "wanted(M, K, _),", 1)

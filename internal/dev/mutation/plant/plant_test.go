@@ -47,7 +47,7 @@ func sample(t *testing.T) []*mutant {
 	return choose(mutants(f, info, pkg), options{perFile: 1000, seed: 1})
 }
 
-// changes lists what becomes of a line.
+// changes lists the mutations of a line.
 func changes(list []*mutant, line string) []string {
 	var out []string
 	for _, m := range list {
@@ -59,7 +59,7 @@ func changes(list []*mutant, line string) []string {
 	return out
 }
 
-// Each kind of line has the mutants that it should have.
+// Each kind of line has the expected mutants.
 func TestOperators(t *testing.T) {
 	list := sample(t)
 	for line, want := range map[string][]string{
@@ -82,7 +82,7 @@ func TestOperators(t *testing.T) {
 	} {
 		got := changes(list, line)
 		slices.Sort(want)
-		if slices.Contains(got, "return x") { // x && (…): the same text by two ways
+		if slices.Contains(got, "return x") { // x && (…): two mutations give the same text
 			got = slices.DeleteFunc(got, func(s string) bool { return s == "return x" })
 		}
 		if !slices.Equal(got, want) {
@@ -91,8 +91,8 @@ func TestOperators(t *testing.T) {
 	}
 }
 
-// A mutant that is selected in the program that has all of them does what its text does,
-// and none does what the sample does.
+// A mutant that is selected at run time behaves like its source edit. With no mutant selected, the
+// program behaves like the original.
 func TestSelectedIsWritten(t *testing.T) {
 	tier.Second(t, "builds programs")
 	list := sample(t)
@@ -138,7 +138,7 @@ func TestSelectedIsWritten(t *testing.T) {
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute) // none of them goes on forever
+	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute) // all of these mutants terminate
 	defer cancel()
 	run := func(which string, id int) string {
 		write("selection", strconv.Itoa(id))
@@ -197,7 +197,7 @@ func compiles(text string) bool {
 
 var sharedImporter = importer.ForCompiler(token.NewFileSet(), "source", nil)
 
-// The choice of mutants does not depend on where they stand, and keys are their own.
+// Mutant keys are unique, and sampling does not depend on line numbers.
 func TestChoice(t *testing.T) {
 	all := sample(t)
 	keys := map[string]bool{}
@@ -267,7 +267,7 @@ func TestTable(t *testing.T) {
 	}
 }
 
-// A journal is read as it was written: the last entry of a key counts.
+// A journal can be read back, and the last entry of a key wins.
 func TestJournal(t *testing.T) {
 	path, m := filepath.Join(t.TempDir(), "journal"), sample(t)[0]
 	for i, want := range []string{survived, killed} {

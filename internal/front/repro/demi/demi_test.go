@@ -12,7 +12,7 @@ import (
 	"molly/internal/front/repro"
 )
 
-// Delta debugging makes the tests that the paper lists, and no others before them.
+// Delta debugging starts with exactly the tests that the paper lists.
 func TestTable5(t *testing.T) {
 	f := ddmin()
 	if len(f.Table.Rows) != len(table5)+1 {
@@ -25,7 +25,8 @@ func TestTable5(t *testing.T) {
 	}
 }
 
-// One bug of each sample, measured for two seeds: a row for what is here, its spread, and the paper.
+// For one bug per sample and two seeds, the tables show the measurement, its spread and the paper's
+// result.
 func TestFigures(t *testing.T) {
 	o := Options{Seeds: 2, Executions: volume.Tiered(10, 30, 100)}
 	var all []*measured
@@ -74,7 +75,7 @@ func TestFigures(t *testing.T) {
 	}
 }
 
-// A measurement that is interrupted has told what was measured before.
+// An interrupted measurement reports the figures completed so far.
 func TestInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var told []string

@@ -13,7 +13,7 @@ import (
 	"molly/internal/live/wasm"
 )
 
-// The numbers of the calls that the tests make.
+// The system call numbers that the tests use.
 const (
 	sysRead, sysWrite, sysOpen, sysClose, sysMmap, sysMunmap = 0, 1, 2, 3, 9, 11
 	sysPwrite, sysPipe, sysMremap, sysMsync, sysFlock        = 18, 22, 25, 26, 73
@@ -175,7 +175,7 @@ func TestPipeBlocksUntilItHasData(t *testing.T) {
 	p.expectError(errno.EPIPE, sysWrite, writer, "x", 1)
 }
 
-// As on Linux, so two readers that both upgrade do not deadlock.
+// As on Linux, a failed upgrade releases the lock, so two upgrading readers do not deadlock.
 func TestFailedUpgradeReleasesTheLock(t *testing.T) {
 	const sharedNow, exclusiveNow = 1 | 4, 2 | 4
 	p := start(t, newHost())
