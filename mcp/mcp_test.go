@@ -156,7 +156,7 @@ func TestFiles(t *testing.T) {
 }
 
 // Invalid input gives a tool error that describes the fix.
-func TestMistakes(t *testing.T) {
+func TestToolErrors(t *testing.T) {
 	s := session(t, bounded, nil)
 	type m = map[string]any
 	overflow := `// molly: eot=3 eff=0 nodes=a
@@ -249,7 +249,7 @@ post(X) :- hit("b", X);
 `
 
 // A call that times out returns its partial result.
-func TestTime(t *testing.T) {
+func TestTimeoutReturnsPartialResult(t *testing.T) {
 	s := session(t, bounded, nil)
 	begin := time.Now()
 	text, document, wrong := call(t, s, "verify", map[string]any{"program": hard, "timeout": 0.2})

@@ -133,7 +133,7 @@ func TestUnknownCommand(t *testing.T) {
 }
 
 // Misuse of the actor API is reported as a violation.
-func TestMistakes(t *testing.T) {
+func TestAPIMisuseIsAViolation(t *testing.T) {
 	for _, c := range []struct {
 		command, want string
 	}{

@@ -178,7 +178,7 @@ func TestActorMistakes(t *testing.T) {
 	}
 }
 
-func TestTime(t *testing.T) {
+func TestClocksAndSkew(t *testing.T) {
 	tier.Slow(t, "runs many campaigns")
 	const both = "--never=a.Holds and b.Holds"
 	expectRun(t, "lease", 3, "the nodes read the clock", "explore", both, "--fires=2")

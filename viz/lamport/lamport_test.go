@@ -184,7 +184,7 @@ func sorted(list []written) []written {
 	return list
 }
 
-func TestReadBack(t *testing.T) {
+func TestSVGHasEveryMessage(t *testing.T) {
 	traces := cases()
 	maps.Copy(traces, asynchrony())
 	for name, trace := range traces {
@@ -323,7 +323,7 @@ func TestCompare(t *testing.T) {
 }
 
 // Long idle periods are omitted, also from both sides of a comparison.
-func TestCalm(t *testing.T) {
+func TestIdleRoundsAreOmitted(t *testing.T) {
 	a := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 50_000, Quiet: 4, Messages: []viz.Message{sent("log", "a", "b", 100)}}
 	b := a
 	b.Messages = []viz.Message{sent("log", "a", "b", 40_000)}

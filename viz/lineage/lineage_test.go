@@ -97,7 +97,7 @@ func drawn(t *testing.T, picture []byte) (labels []string, edges int) {
 }
 
 // Every node and edge is drawn exactly once.
-func TestReadBack(t *testing.T) {
+func TestSVGHasEveryNodeAndEdge(t *testing.T) {
 	g := broadcast()
 	labels, edges := drawn(t, svg.Write(Draw(g, Options{})))
 	var want []string

@@ -44,7 +44,7 @@ func TestFamilies(t *testing.T) {
 }
 
 // The replication invariant can fail: views of one member violate it.
-func TestReplicationBites(t *testing.T) {
+func TestReplicationInvariantCanFail(t *testing.T) {
 	p := Replication()
 	text := strings.Replace(p.Text, "wanted(M, K, C), C >= 2,", "wanted(M, K, _),", 1)
 	if text == p.Text {

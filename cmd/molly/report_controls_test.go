@@ -52,7 +52,7 @@ func (v *visit) brightness(selector, name string) (mean, low, high float64) {
 
 // The theme follows the system or the theme button, and diagrams are readable in both themes. A
 // diagram can be zoomed and fitted to its frame. Commands, programs and tuples can be copied.
-func TestReportComfort(t *testing.T) {
+func TestReportControls(t *testing.T) {
 	ctx := browser(t)
 	folder := writeReport(t, "delivery/retry")
 	v := open(t, ctx, filepath.Join(folder, "index.html"))
