@@ -78,7 +78,7 @@ time  coordinator-1       b
 	}
 }
 
-// A very long trace is drawn quickly.
+// A very long trace is drawn without its idle rounds.
 func TestLongTrace(t *testing.T) {
 	trace := viz.Trace{Nodes: []string{"a", "b"}, First: 1, Last: 100_000, Quiet: 2}
 	for time := 1; time <= 50_000; time++ {
