@@ -16,7 +16,8 @@ const defaultMemory = "80%"
 
 // MemoryFlag adds --max-memory, which Bound reads.
 func MemoryFlag(c *cobra.Command) {
-	c.Flags().String("max-memory", defaultMemory, "`memory` limit: 500MB, 2GB, or a percentage of the machine's memory")
+	c.Flags().String("max-memory", defaultMemory,
+		"`memory` limit such as 500MB or 2GB; percentages, including the default, apply only on Linux")
 }
 
 // TimeFlag adds --timeout, which Bound reads.
