@@ -178,5 +178,6 @@ func fatal(err error) bool {
 func TooLarge(err error) bool {
 	listing, failed := errors.AsType[*datalog.ListingError](err)
 	stopped := failed && (errors.Is(listing, context.Canceled) || errors.Is(listing, context.DeadlineExceeded))
-	return failed && !stopped || errors.As(err, new(*eval.LimitError))
+	tooManyInputs := failed && !stopped
+	return tooManyInputs || errors.As(err, new(*eval.LimitError))
 }

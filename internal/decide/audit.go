@@ -13,7 +13,9 @@ import (
 // audit checks a pass against long runs, which do not depend on the bounds that the search chose. A run that
 // contradicts the ladder becomes the counterexample. One that contradicts the proof is an error in Molly.
 func (s *search) audit(ctx context.Context) {
-	if !s.OpenEOT || s.found != nil || s.simulated != nil || s.err != nil || s.proof == nil && !s.passes() {
+	refuted := s.found != nil || s.simulated != nil || s.err != nil
+	holds := s.proof != nil || s.passes()
+	if !s.OpenEOT || refuted || !holds {
 		return
 	}
 	ctx, cancel := meter.WithLimit(ctx, random.AuditWork(s.exactWork))

@@ -50,7 +50,8 @@ func (s *search) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.
 		return v
 	}
 	spec := v.Spec
-	spec.EOT, spec.Inputs = later.Clears, nil
+	spec.EOT = later.Clears
+	spec.Inputs = nil
 	if v.Complete && len(found.Scenario) > 0 { // only the solver can tell whether it is still minimal
 		s.horizon, s.slack = s.position(spec)
 		if longer, err := s.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
@@ -61,7 +62,9 @@ func (s *search) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.
 	if longer == nil || err != nil {
 		return v
 	}
-	longer.Strategy, longer.Executions, longer.MinimizationExecutions = v.Strategy, v.Executions, v.MinimizationExecutions
+	longer.Strategy = v.Strategy
+	longer.Executions = v.Executions
+	longer.MinimizationExecutions = v.MinimizationExecutions
 	longer.Complete = len(found.Scenario) == 0
 	if !longer.Complete {
 		longer.Reason = cmp.Or(v.Reason, Unminimized)

@@ -65,9 +65,11 @@ func newSearch(p Problem) *search {
 	if p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil {
 		s.exempts = NeedsEFF(p.Program, p.Spec)
 		if !s.exempts {
-			s.Spec, s.OpenEFF = Effective(s.Spec), true
+			s.Spec = Effective(s.Spec)
+			s.OpenEFF = true
 		}
 	}
+	// No protocol can react to a crash at EOT, so crashes must end with the other faults.
 	s.Settled = s.eventual && s.Spec.Crashes > 0 && s.Spec.CrashUntil == 0
 	switch {
 	case !s.OpenEFF:
@@ -80,7 +82,8 @@ func newSearch(p Problem) *search {
 	if s.eventual {
 		s.slack = 1
 	}
-	s.first, s.reach = s.rung(), min(clock.Reach(p.Program), dedalus.LargestEOT/8)
+	s.first = s.rung()
+	s.reach = min(clock.Reach(p.Program), dedalus.LargestEOT/8)
 	s.top = s.lastHorizon(DefaultEffort)
 	return s
 }
@@ -97,7 +100,8 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 		return nil, err
 	}
 	s := newSearch(p)
-	s.Effort, s.NoProof = o.Effort, o.NoProof
+	s.Effort = o.Effort
+	s.NoProof = o.NoProof
 	if o.Progress != nil {
 		s.progress = o.Progress
 	}
@@ -110,6 +114,8 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 	if o.Least != nil && !s.decided() && s.simulated == nil {
 		s.Limit = s.cover(ctx, *o.Least)
 	}
+	// The audit can add violations, so it comes first. After resolve, each is a counterexample, has cleared, or
+	// keeps certified bounds from being a pass.
 	s.audit(ctx)
 	s.resolve(ctx)
 	if err := s.conclude(ctx, o); err != nil {

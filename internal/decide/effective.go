@@ -27,8 +27,13 @@ func EffectiveFor(p *datalog.Program, spec failure.Spec) failure.Spec {
 // WithoutFiniteFaults disables the kinds of faults that occur only before EFF. It keeps FIFO, which
 // also orders the messages in a queue.
 func WithoutFiniteFaults(spec failure.Spec) failure.Spec {
-	spec.NoLoss, spec.Delay, spec.Twice = true, 0, false
-	spec.Async, spec.Reliable, spec.Restarts, spec.Pauses = false, false, 0, 0
+	spec.NoLoss = true
+	spec.Delay = 0
+	spec.Twice = false
+	spec.Async = false
+	spec.Reliable = false
+	spec.Restarts = 0
+	spec.Pauses = 0
 	return spec
 }
 

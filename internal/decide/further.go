@@ -14,7 +14,8 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 	given := p.Spec
 	p.OpenEOT, p.OpenEFF = true, given.EFF > 1
 	s := newSearch(p)
-	s.verdictOnly, s.progress = true, progress
+	s.verdictOnly = true
+	s.progress = progress
 	switch {
 	case s.everyEFF:
 	case s.eventual:
@@ -29,7 +30,8 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 // Briefly is like [Further] for a problem with open bounds. It takes about the given work in all.
 func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
 	s := newSearch(p)
-	s.verdictOnly, s.progress = true, progress
+	s.verdictOnly = true
+	s.progress = progress
 	return s.probeBriefly(ctx, work*extraPart/(extraPart+1))
 }
 

@@ -78,7 +78,10 @@ func (s *search) lastHorizon(effort int) int {
 
 // horizonOf returns the least horizon that has the faults of some bounds.
 func (s *search) horizonOf(spec failure.Spec) int {
-	if s.OpenEFF && s.eventual && spec.EFF > 1 || s.OpenEFF && !s.eventual && !s.everyEFF && s.Spec.Crashes == 0 {
+	// The horizon need not reach EOT if the rounds after EFF are for recovery, or cannot have a crash.
+	recoversAfterEFF := s.eventual && spec.EFF > 1
+	calmAfterEFF := !s.eventual && !s.everyEFF && s.Spec.Crashes == 0
+	if s.OpenEFF && (recoversAfterEFF || calmAfterEFF) {
 		return max(spec.EFF, 1)
 	}
 	return max(spec.EOT-s.within-s.slack, 1)
@@ -87,9 +90,13 @@ func (s *search) horizonOf(spec failure.Spec) int {
 // cover climbs until a rung includes some bounds, and returns the limit that stopped it, if any.
 func (s *search) cover(ctx context.Context, least failure.Spec) error {
 	horizon := s.horizonOf(least)
-	if s.passes() && s.largest().Spec.EOT >= least.EOT && (s.atTop || s.horizon > horizon && s.largest().Spec.EFF >= least.EFF) {
+	hasRounds := s.passes() && s.largest().Spec.EOT >= least.EOT
+	hasFaults := s.passes() && s.horizon > horizon && s.largest().Spec.EFF >= least.EFF
+	if hasRounds && (s.atTop || hasFaults) {
 		return s.Limit
-	} else if s.narrowed != everything || TooLarge(s.Limit) {
+	}
+	// Smaller rungs must not count as a pass for the caller's bounds.
+	if s.narrowed != everything || TooLarge(s.Limit) {
 		s.certified = nil
 		return s.Limit
 	}
@@ -97,7 +104,8 @@ func (s *search) cover(ctx context.Context, least failure.Spec) error {
 		s.horizon = max(horizon, s.horizon)
 	}
 	s.top = max(horizon, s.horizon)
-	s.slack, s.atTop = max(s.slack, least.EOT-s.top-s.within), false
+	s.slack = max(s.slack, least.EOT-s.top-s.within)
+	s.atTop = false
 	err := s.climb(ctx, func() bool { return false })
 	if !s.atTop {
 		s.certified = nil
@@ -108,7 +116,8 @@ func (s *search) cover(ctx context.Context, least failure.Spec) error {
 // fillGaps searches at the horizons that the ladder has skipped, with as much work again. A violation that
 // comes and goes, such as one of a periodic protocol, can be absent at every rung.
 func (s *search) fillGaps(ctx context.Context) {
-	if !s.eventual || !s.passes() || s.everyEFF && s.OpenEFF {
+	skippedNone := s.everyEFF && s.OpenEFF
+	if !s.eventual || !s.passes() || skippedNone {
 		return
 	}
 	ctx, cancel := meter.WithLimit(ctx, s.exactWork)
@@ -142,7 +151,8 @@ func (s *search) climb(ctx context.Context, enough func() bool) error {
 			s.found = v
 			return nil
 		case s.narrowed == everything:
-			passed, s.certified = s.horizon, append(s.certified, v)
+			passed = s.horizon
+			s.certified = append(s.certified, v)
 		default:
 			passed = s.horizon
 		}
@@ -220,7 +230,9 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 			s.grows(g.Largest, datalog.Position{})
 		}
 	}
-	o.NoMinimize, o.Earliest, o.Properties = !minimal, true, !s.verdictOnly
+	o.NoMinimize = !minimal
+	o.Earliest = true
+	o.Properties = !s.verdictOnly
 	if s.narrowed == earlyInputs {
 		o.Spec.Inputs = inputsUntil(p, max(s.horizon, s.named))
 	}

@@ -34,12 +34,14 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program) *verify.V
 		v, err = s.settle(ctx, true)
 	}
 	if err == nil && v.Kind == verify.Counterexample {
-		known, s.Loops = s.unfold(ctx, v, fix), false
+		known = s.unfold(ctx, v, fix)
+		s.Loops = false
 		if s.narrowed == everything {
 			return withoutGuesses(known)
 		}
 	} else if err != nil && !errors.Is(err, errPostponed) && !errors.Is(err, errEndsEarly) {
-		reason, s.Limit = DescribeLimit(err), err
+		reason = DescribeLimit(err)
+		s.Limit = err
 		if whole.Err() == nil && errors.Is(err, meter.ErrExhausted) {
 			reason = Unminimized
 		}
@@ -54,7 +56,8 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program) *verify.V
 		s.err = cmp.Or(s.err, err, error(&verify.InternalError{Text: "a counterexample does not replay"}))
 		return nil
 	}
-	v.Strategy, v.Complete = known.Strategy, len(v.Findings[0].Scenario) == 0
+	v.Strategy = known.Strategy
+	v.Complete = len(v.Findings[0].Scenario) == 0
 	if !v.Complete {
 		v.Reason = reason
 	}
@@ -81,7 +84,8 @@ func (s *search) shrunk(ctx context.Context, known *verify.Verdict) *verify.Verd
 	if v == nil || !s.lasts(ctx, v) {
 		return known
 	}
-	v.Strategy, s.Loops = known.Strategy, false
+	v.Strategy = known.Strategy
+	s.Loops = false
 	return v
 }
 
@@ -169,6 +173,7 @@ func (s *search) replayOn(
 	}
 	run.Run = nil
 	v = s.newVerdict(verify.Counterexample, spec, p)
-	v.Findings, v.Executions = []verify.Finding{{Judged: *run, Alike: 1}}, 1
+	v.Findings = []verify.Finding{{Judged: *run, Alike: 1}}
+	v.Executions = 1
 	return v, nil
 }

@@ -38,7 +38,8 @@ func (s *search) modest(ctx context.Context) *verify.Verdict {
 	}
 	interruptedByProof := s.proof != nil && s.exactWork <= s.work
 	if interruptedByProof && s.proof.Grounds().Grade() == verify.GradePass {
-		s.slack, s.narrowed = max(s.slack, s.recovery()), everything
+		s.slack = max(s.slack, s.recovery())
+		s.narrowed = everything
 		_ = s.climb(ctx, func() bool { return slices.ContainsFunc(s.certified, suffices) }) // the proof stands
 	}
 	if !s.passes() {
@@ -53,7 +54,8 @@ func (s *search) modest(ctx context.Context) *verify.Verdict {
 	}
 	if s.eventual && s.OpenEOT {
 		spec := v.Spec
-		spec.EOT, spec.Inputs = spec.EOT+s.slack+2, nil
+		spec.EOT = spec.EOT + s.slack + 2
+		spec.Inputs = nil
 		if longer, _, err := s.probe(ctx, spec, false); err == nil && longer.Kind == verify.Certified && exercises(longer) {
 			return longer
 		}

@@ -13,7 +13,11 @@ import (
 // The options supply Outcomes, Solver and MaxFacts.
 func KeepsReliable(ctx context.Context, p *dedalus.Program, given dedalus.Settings, o verify.Options) bool {
 	wide, err := p.UnlistedSetting(given)
-	if err != nil || given.EFF != nil || p.Settings().EFF == nil || wide.Spec.EFF <= *p.Settings().EFF || implies.For(p.Datalog(), wide.Nodes).LaterEFF() {
+	if err != nil || given.EFF != nil || p.Settings().EFF == nil {
+		return false
+	}
+	raised := wide.Spec.EFF > *p.Settings().EFF
+	if !raised || implies.For(p.Datalog(), wide.Nodes).LaterEFF() {
 		return false
 	}
 	violated := func(s dedalus.Setting) bool {
@@ -21,7 +25,9 @@ func KeepsReliable(ctx context.Context, p *dedalus.Program, given dedalus.Settin
 		if err != nil {
 			return false
 		}
-		o.Spec, o.Spec.Inputs, o.Nodes = s.Spec, listed.Choices(), s.Nodes
+		o.Spec = s.Spec
+		o.Spec.Inputs = listed.Choices()
+		o.Nodes = s.Nodes
 		v, _ := verify.Verify(ctx, listed, o) // the caller's search reports an error
 		return v != nil && v.Kind == verify.Counterexample
 	}

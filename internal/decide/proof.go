@@ -47,6 +47,7 @@ func (s *search) searchProof(ctx context.Context) {
 		s.adopt(ctx, r.Witness, verify.IC3)
 	case errors.As(err, new(*verify.ProgramError)) && s.OpenEOT && s.OpenEFF:
 		s.err = s.shrunkError(ctx, r.Witness, err)
+	case lacksRecovery(r) && s.simulated != nil: // see [search.confirm]
 	case ctx.Err() != nil && !lacksRecovery(r): // such a proof has waited for the limit
 	case errors.As(err, new(*verify.InternalError)):
 		s.err = err
@@ -57,7 +58,9 @@ func (s *search) searchProof(ctx context.Context) {
 		s.NoProof = "the invariants hold, but a claim was reached only beyond the given bound"
 		s.witnessClaims()
 	default:
-		s.NoProof, s.Cap, s.SuggestedCap = r.Reason, r.Cap, r.SuggestedCap
+		s.NoProof = r.Reason
+		s.Cap = r.Cap
+		s.SuggestedCap = r.SuggestedCap
 	}
 }
 
@@ -134,7 +137,8 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness, by verify.Strategy
 		s.violations = append(s.violations, &violation{spec: spec, faults: w.Scenario, limit: err})
 		return
 	} else if v == nil {
-		s.Beyond, s.NoProof = w, beyond
+		s.Beyond = w
+		s.NoProof = beyond
 		return
 	}
 	v.Strategy = by
@@ -147,11 +151,13 @@ func (s *search) adopt(ctx context.Context, w *prove.Witness, by verify.Strategy
 	case lasts:
 		s.accept(seen)
 	case !s.OpenEOT:
-		s.Beyond, s.NoProof = w, beyond
+		s.Beyond = w
+		s.NoProof = beyond
 	case stuck:
 		s.accept(seen)
 		s.Loops = true
 	default:
-		s.NoProof, s.refuted = Postponed, true
+		s.NoProof = Postponed
+		s.refuted = true
 	}
 }

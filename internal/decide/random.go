@@ -139,7 +139,9 @@ func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) 
 	if v == nil || err != nil {
 		return nil, cmp.Or(err, error(&verify.InternalError{Text: "the counterexample of a random run does not replay"}))
 	}
-	v.Strategy, v.Executions, v.MinimizationExecutions = verify.Random, s.Simulated.Runs+1, small.Runs
+	v.Strategy = verify.Random
+	v.Executions = s.Simulated.Runs + 1
+	v.MinimizationExecutions = small.Runs
 	v.Complete = len(v.Findings[0].Scenario) == 0
 	if !v.Complete {
 		v.Reason = "the solver did not minimize the counterexample of a random run"

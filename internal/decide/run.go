@@ -196,7 +196,8 @@ func lastNovelty(run *eval.Run, id datalog.RelID, exact bool) (last int) {
 		slices.Sort(tuples)
 		now := strings.Join(slices.Compact(tuples), ";")
 		if change := [2]string{before, now}; now != before && !seen[change] {
-			seen[change], last = true, time
+			seen[change] = true
+			last = time
 		}
 		before = now
 	}

@@ -51,7 +51,8 @@ func (s *search) searchSafety(ctx context.Context) {
 	names := NeverNames(s.Program)
 	p, o := s.selecting(names), prove.Options{}
 	if p == nil { // pre and post can state safety too
-		p, o.Settle = s.Program, s.Settled
+		p = s.Program
+		o.Settle = s.Settled
 	}
 	r := &prove.Result{SuggestedCap: s.SuggestedCap}
 	mixed := names != nil && len(names) < len(s.Program.Invariants())

@@ -34,8 +34,10 @@ type schedule struct {
 
 // race lets the engines that apply take turns.
 func (s *search) race(ctx context.Context, work meter.Work) {
-	s.work, s.start = work, time.Now()
-	s.effortLeft, s.extraLeft = meter.NewBudget(work), meter.NewBudget(work/extraPart)
+	s.work = work
+	s.start = time.Now()
+	s.effortLeft = meter.NewBudget(work)
+	s.extraLeft = meter.NewBudget(work / extraPart)
 	if deadline, set := ctx.Deadline(); set {
 		s.halfTime = s.start.Add(time.Until(deadline) / 2)
 	}
@@ -52,6 +54,7 @@ func (s *search) race(ctx context.Context, work meter.Work) {
 	if !s.begun { // the context had ended, and the first engine reports that limit
 		tasks[0].Run(ctx)
 	}
+	// The searches check each other: no pass can stand beside a violation that no longer run clears.
 	holds := s.proof != nil || (s.bounded != nil && s.bounded.Kind == verify.Certified)
 	if i := slices.IndexFunc(s.violations, func(v *violation) bool { return v.final }); holds && i >= 0 {
 		s.err = &verify.InternalError{Text: "a run contradicts the pass: " + failure.Names(s.violations[i].faults)}
@@ -89,7 +92,9 @@ func (s *search) task(e engine) meter.Task {
 				s.limitExtra(ctx.Err() != nil)
 			}
 		}
-		return s.decided() || (s.open() && s.running == 0 && s.simulated != nil)
+		// The counterexample of a random run stands once no exact search can offer a minimal one.
+		unrivaled := s.open() && s.running == 0 && s.simulated != nil
+		return s.decided() || unrivaled
 	}
 	return meter.Task{Run: run, Share: func() meter.Work { return e.share(s) * meter.Quantum }}
 }

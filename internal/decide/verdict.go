@@ -23,7 +23,8 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 	defer cancel()
 	var modest *verify.Verdict
 	b, insufficient := grade(s.Asked, s.evidence, false)
-	if holds := b == byProof || b == byBounds; o.Modest && holds && insufficient == "" {
+	holds := b == byProof || b == byBounds
+	if o.Modest && holds && insufficient == "" {
 		modest = s.modest(ctx)
 		s.resolve(parent) // its searches can see a violation too
 	}
@@ -93,7 +94,8 @@ func (s *search) unknownVerdict(ctx context.Context) (*verify.Verdict, error) {
 		v.Reason = DescribeLimit(s.Limit)
 	}
 	if !s.open() {
-		v.Strategy, v.Executions = verify.Random, s.Simulated.Runs
+		v.Strategy = verify.Random
+		v.Executions = s.Simulated.Runs
 	}
 	return v, nil
 }
@@ -141,19 +143,27 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 		return nil, err
 	}
 	v := s.newVerdict(verify.Certified, s.rung(), p)
-	v.Complete, v.Vacuous = true, !v.OnlyClaims
+	v.Complete = true
+	v.Vacuous = !v.OnlyClaims
 	for _, q := range s.proof.Properties {
 		property := verify.PropertyVerdict{Property: q.Property, Status: verify.StatusHolds}
 		switch {
 		case q.Witness != nil:
-			property.Status, property.Time = verify.StatusReached, q.Witness.Spec.EOT
+			property.Status = verify.StatusReached
+			property.Time = q.Witness.Spec.EOT
 			property.Scenario, _ = v.Spec.Inputs.FindAll(q.Witness.Scenario)
 		case q.Kind == datalog.SometimesProperty:
-			property.Status, property.Reason, property.ReasonPos = verify.StatusUnreached, "no execution satisfies it", q.Pos
+			property.Status = verify.StatusUnreached
+			property.Reason = "no execution satisfies it"
+			property.ReasonPos = q.Pos
 		case q.Trivial != nil:
-			property.Status, property.Reason, property.ReasonPos = verify.StatusVacuous, q.Trivial.Text, q.Trivial.Pos
+			property.Status = verify.StatusVacuous
+			property.Reason = q.Trivial.Text
+			property.ReasonPos = q.Trivial.Pos
 		case !q.Reached:
-			property.Status, property.Reason, property.ReasonPos = verify.StatusVacuous, "no execution exercises it", q.Pos
+			property.Status = verify.StatusVacuous
+			property.Reason = "no execution exercises it"
+			property.ReasonPos = q.Pos
 		default:
 			v.Vacuous = false
 		}

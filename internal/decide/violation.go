@@ -55,7 +55,8 @@ func (s *search) accept(v *violation) {
 	}
 	s.found = v.verdict
 	s.Lasts = v.lasts
-	s.Limit, s.NoProof = nil, ""
+	s.Limit = nil
+	s.NoProof = ""
 }
 
 // resolvePart divides the effort to give the work of resolve, which is in addition to it.

@@ -60,11 +60,11 @@ func (r *reducer) deliverDirectly(rule *datalog.Rule) error {
 func (r *reducer) checkTime(rule *datalog.Rule) {
 	p := r.source
 	for _, a := range atoms(rule) {
-		switch {
-		case a.At > 0,
-			a.Relation == p.Crash && r.Spec.Crashes > 0 && a.Args[2].Kind != datalog.Wildcard,
-			a.Relation == p.Outage && r.Spec.Restarts > 0,
-			a.Relation == p.Now && a.Args[1].Kind != datalog.Wildcard && !r.isInitial(rule):
+		// A sequence has no rounds, so it cannot supply a time. Without such faults, crash and outage are empty.
+		timesCrash := a.Relation == p.Crash && r.Spec.Crashes > 0 && a.Args[2].Kind != datalog.Wildcard
+		readsOutage := a.Relation == p.Outage && r.Spec.Restarts > 0
+		readsClock := a.Relation == p.Now && a.Args[1].Kind != datalog.Wildcard && !r.isInitial(rule)
+		if a.At > 0 || timesCrash || readsOutage || readsClock {
 			r.violates(rule.Head.Relation, NoGlobalTime, rule.Pos)
 		}
 	}
@@ -75,7 +75,8 @@ func (r *reducer) checkTime(rule *datalog.Rule) {
 func (r *reducer) isInitial(rule *datalog.Rule) bool {
 	p := r.source
 	optional := p.IsMayRule(rule) || p.Relations[rule.Head.Relation].Purpose == datalog.PossibleHelper
-	if !rule.Generated() || !rule.Everywhere && !optional || p.GhostRule(rule) {
+	standsForFact := rule.Generated() && (rule.Everywhere || optional)
+	if !standsForFact || p.GhostRule(rule) {
 		return false
 	}
 	isAtom := func(l datalog.Literal) bool { return l.Kind != datalog.Comparison }

@@ -213,7 +213,9 @@ func newReducer(p *datalog.Program, o Options) *reducer {
 		System: s, source: p, given: make([]bool, len(p.Relations)), problems: map[datalog.RelID]error{},
 		firesIfDown: map[*datalog.Rule]bool{}, unmetOf: map[datalog.RelID]datalog.RelID{},
 	}
-	r.self, r.Started, r.Receiving = r.relation(datalog.Text), r.relation(datalog.Text), r.relation(datalog.Text)
+	r.self = r.relation(datalog.Text)
+	r.Started = r.relation(datalog.Text)
+	r.Receiving = r.relation(datalog.Text)
 	r.given[r.Receiving] = true
 	for i, q := range p.Queues {
 		for _, id := range q.Relations {

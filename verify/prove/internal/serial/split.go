@@ -208,6 +208,8 @@ func (r *reducer) split() error {
 		evaluable, stays := p.atNode(rule)
 		ghost := r.Program.GhostRule(rule)
 		needsUp := r.Spec.Restarts > 0 && !r.firesIfDown[rule] // only its own node knows whether it is up
+		// If such a rule derives a tuple for another node, its relation is shared, so only the observer reads it.
+		onlyObserved := ghost || rule.Timing == datalog.Deductive
 		var err error
 		switch {
 		case rule.Aborts && rule.Timing != datalog.Deductive:
@@ -216,10 +218,10 @@ func (r *reducer) split() error {
 			err = refuse(rule.Pos, "reads crash or tuples of several nodes, and is no observer rule")
 		case r.monitors(rule):
 			r.addToMonitor(rule)
-		case evaluable && (stays || ghost || rule.Timing == datalog.Deductive), p.keepsShare(rule):
+		case evaluable && (stays || onlyObserved), p.keepsShare(rule):
 			err = p.addToNodes(rule)
 		case rule.Timing == datalog.Deductive && !r.records(rule):
-			err = r.addToObserver(rule)
+			err = r.addToObserver(rule) // it keeps no state, so the order of moves cannot matter
 		case !ghost:
 			err = refuse(rule.Pos, "stores or sends a tuple that depends on crash or on several nodes")
 		case r.Waived != CommutingGhosts:
@@ -243,7 +245,8 @@ func (p *placement) addToNodes(rule *datalog.Rule) error {
 			continue
 		}
 		// A pause does not always stop a ghost rule, but it has no inputs.
-		if p.shared[options] || ghost && p.reducer.Program.Relations[a.Relation].Choice.Optional {
+		optionalGhost := ghost && p.reducer.Program.Relations[a.Relation].Choice.Optional
+		if p.shared[options] || optionalGhost {
 			return refuse(rule.Pos, "makes a choice that belongs to no node")
 		}
 	}

@@ -81,7 +81,8 @@ func (n *numbered[T]) number(key string, item T) int {
 		n.numbers = map[string]int{}
 	}
 	if _, known := n.numbers[key]; !known {
-		n.numbers[key], n.items = len(n.items), append(n.items, item)
+		n.numbers[key] = len(n.items)
+		n.items = append(n.items, item)
 	}
 	return n.numbers[key]
 }
@@ -139,7 +140,8 @@ func encode(numbers []int) string {
 func decode(key string) (numbers []int) {
 	for rest := []byte(key); len(rest) > 0; {
 		n, size := binary.Varint(rest)
-		numbers, rest = append(numbers, int(n)), rest[size:]
+		numbers = append(numbers, int(n))
+		rest = rest[size:]
 	}
 	return numbers
 }

@@ -155,12 +155,13 @@ func (c *checker) receive(inbox []letter, taken []int) (rest []letter, possible 
 		for _, k := range taken {
 			sameQueue := c.queueOf(m) != 0 && c.queueOf(m) == c.queueOf(inbox[k])
 			if sameQueue && m.precedes(inbox[k]) {
-				return nil, false
+				return nil, false // a queue keeps the order of a FIFO link
 			}
-			busy, m.arrived = busy || sameQueue, m.arrived || m.precedes(inbox[k])
+			busy = busy || sameQueue
+			m.arrived = m.arrived || m.precedes(inbox[k])
 		}
 		if m.arrived && !busy {
-			return nil, false
+			return nil, false // only another message of its queue can make an arrived one wait
 		}
 		rest = append(rest, m)
 	}

@@ -31,8 +31,10 @@ func newRules(s *serial.System, list []*datalog.Rule) *rules {
 		case datalog.Asynchronous:
 			rule.Head.Relation += 2 * r.relations
 		}
-		rule.ID, rule.Timing = i, datalog.Deductive
-		p.Rules, used[rule.Head.Relation] = append(p.Rules, rule), true
+		rule.ID = i
+		rule.Timing = datalog.Deductive
+		p.Rules = append(p.Rules, rule)
+		used[rule.Head.Relation] = true
 		for _, l := range rule.Body {
 			if l.Kind != datalog.Comparison {
 				used[l.Atom.Relation] = true
