@@ -126,6 +126,8 @@ func mixedQuotes(list []Token) *Problem {
 	return nil
 }
 
+const commentHint = "a comment begins with `//`"
+
 const straightQuotes = "enclose strings in straight double quotes (\")"
 
 // tooDeep rejects parentheses nested deeply enough to endanger the parser's stack.
@@ -162,6 +164,10 @@ func (c *Clause) stopped(err error) *Problem {
 	p := s.locate()
 	expected, hint := s.sugar()
 	p.Message = fmt.Sprintf("expected %s, found %s", cmp.Or(expected, s.expected()), s.found())
+	p.Hint, p.Fixes = s.dedalusDialect()
+	if p.Hint != "" {
+		return p
+	}
 	p.Hint = hint
 	if hint == "" {
 		p.Hint, p.Fixes = s.hint(), s.fixes()
@@ -259,7 +265,7 @@ func (s stuck) hint() string {
 	case t.Value == "|":
 		return disjunctionHint
 	case t.Value == "#":
-		return "a comment begins with `//`"
+		return commentHint
 	case t.Value == "@" && s.opener() >= 0:
 		return "the time comes after the closing `)`"
 	case t.Type == Keyword:

@@ -20,7 +20,9 @@ func SettingError(err error) string {
 		return missingSetting(missing)
 	case errors.As(err, &none):
 		return "no nodes: none can be inferred from the facts; " +
-			"list them with --nodes a,b,c or in a directive"
+			"list them with --nodes a,b,c or in a directive\n" +
+			"The first column of every relation is its location, the node that holds the tuple: " +
+			`p("a", 1)@1 is a fact at node a`
 	case errors.As(err, &name):
 		return err.Error() + "\nList the nodes with --nodes or in the directive"
 	case errors.As(err, &spec) && len(spec.Directed) > 0:

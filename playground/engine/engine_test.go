@@ -140,7 +140,8 @@ func TestCheckSetting(t *testing.T) {
 		{p, Settings{Nodes: &bad}, "nodes: empty node name"},
 		{p, Settings{EFF: &eot, Crashes: &eot}, "EFF is 9, after the end of the run: EOT is 4\n(EOT: from the directive at delivery/simple.ded:3)"},
 		{project(`p("a", "b")@1;`), Settings{}, "⟨2,1,0⟩ a "},
-		{project(`p(1)@1;`), Settings{}, "no nodes: none can be inferred from the facts; list them in the settings or in a directive"},
+		{project(`p(1)@1;`), Settings{}, "no nodes: none can be inferred from the facts; list them in the settings or in a directive. " +
+			"The first column of every relation is its location, the node that holds the tuple"},
 	} {
 		c.project.Settings = c.settings
 		r := call[checked](t, &e, "check", Asked{c.project, c.project.Main})

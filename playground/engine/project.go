@@ -165,7 +165,8 @@ func failed(err error) *Failure {
 	case errors.As(err, &load):
 		return &Failure{Message: numeral.Count(len(load.Diagnostics.Errors()), "error") + " in the program"}
 	case errors.As(err, &noNodes):
-		return &Failure{Message: "no nodes: none can be inferred from the facts; list them in the settings or in a directive"}
+		return &Failure{Message: "no nodes: none can be inferred from the facts; list them in the settings or in a directive. " +
+			"The first column of every relation is its location, the node that holds the tuple"}
 	}
 	return &Failure{Message: text.SettingError(err)}
 }

@@ -264,7 +264,8 @@ func (l *line) settingError(whole word, err error) {
 	var none *dedalus.NoNodesError
 	switch {
 	case errors.As(err, &none):
-		l.fail(whole, "no nodes: none are listed, and none can be inferred from the facts", "write `nodes=a,b,c`")
+		l.fail(whole, "no nodes: none are listed, and none can be inferred from the facts",
+			"write `nodes=a,b,c`; the first column of a fact is its node, as in `p(\"a\", 1)@1;`")
 	default:
 		l.fail(whole, err.Error(), "")
 	}
