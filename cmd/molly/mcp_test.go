@@ -24,7 +24,7 @@ func TestMCP(t *testing.T) {
 		t.Fatal(err)
 	}
 	r, err := s.CallTool(t.Context(), &mcp.CallToolParams{Name: "verify", Arguments: map[string]any{"files": []string{"lock.ded"}}})
-	if err != nil || r.IsError || !strings.HasPrefix(r.Content[0].(*mcp.TextContent).Text, "certified: ") {
+	if err != nil || r.IsError || !strings.HasPrefix(r.Content[0].(*mcp.TextContent).Text, "proved: ") {
 		t.Errorf("verify: %+v, %v", r, err)
 	}
 	if err := s.Close(); err != nil {

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"molly/internal/dev/tier"
-	"molly/internal/front/skeleton"
 )
 
 // molly watch reports each kind of file change.
@@ -21,7 +20,7 @@ func TestWatch(t *testing.T) {
 	}
 	folder := t.TempDir()
 	file, part := filepath.Join(folder, "lock.ded"), filepath.Join(folder, "part.ded")
-	working := skeleton.Text("lock") + "include \"part.ded\";\n"
+	working := boundedTemplate("lock") + "include \"part.ded\";\n"
 	failing := strings.Replace(working, "eff=4 crashes=0", "eff=4 crashes=1", 1)
 	put(t, part, "// nothing yet\n")
 	put(t, file, working)
@@ -79,7 +78,7 @@ func TestWatchBound(t *testing.T) {
 	put(t, filepath.Join(folder, "a.ded"), joins)
 	w := startWatch(t, folder, "a.ded", "--timeout", "200ms", "--crashes", "0")
 	w.sees(t, "unknown: ", "Watching a.ded.")
-	put(t, filepath.Join(folder, "a.ded"), skeleton.Text("a"))
+	put(t, filepath.Join(folder, "a.ded"), boundedTemplate("a"))
 	w.sees(t, "--- changed: a.ded", "changed\n  before  unknown under ⟨6,3,0⟩: timed out\n  now     certified under ⟨6,4,0⟩\n")
 	w.interrupt(t)
 }

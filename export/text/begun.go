@@ -11,7 +11,7 @@ func Begun(w io.Writer, file string) error {
 	_, err := fmt.Fprintf(w, `Created %[1]s: a client retries a request until the server answers.
 
 Next
-  molly verify %[2]s               certify that it tolerates message loss
+  molly verify %[2]s               prove that it tolerates message loss
   molly verify %[2]s --crashes 1   find a crash that breaks it
   molly test %[2]s                 check both expected verdicts
   molly watch %[2]s                verify on every save
