@@ -18,14 +18,14 @@ import (
 //   - other blocks of rules are part of the program below them;
 //   - each row of a table of changes gives the verdict of the changed program.
 func TestPrograms(t *testing.T) {
-	for page, least := range map[string]struct{ programs, changes int }{"cookbook.md": {9, 16}, "coming-from.md": {1, 2}} {
+	for page, least := range map[string]struct{ programs, changes int }{"cookbook.md": {31, 39}, "coming-from.md": {2, 3}} {
 		t.Run(page, func(t *testing.T) {
 			text, err := os.ReadFile(page)
 			if err != nil {
 				t.Fatal(err)
 			}
 			programs, changes := 0, 0
-			for _, section := range strings.Split(string(text), "\n## ")[1:] {
+			for _, section := range divider.Split(string(text), -1)[1:] {
 				title, _, _ := strings.Cut(section, "\n")
 				t.Run(title, func(t *testing.T) {
 					p, c := checkSection(t, section)
@@ -40,6 +40,7 @@ func TestPrograms(t *testing.T) {
 }
 
 var (
+	divider = regexp.MustCompile(`\n###? `)
 	block   = regexp.MustCompile("(?s)```dedalus\n(.*?)```")
 	named   = regexp.MustCompile(`^// (\S+\.ded)\n`)
 	row     = regexp.MustCompile("(?m)^\\| ((?:without )?`.*?) \\| (certified|counterexample(?: `([^`]*)`)?) \\| .* \\|$")
@@ -60,7 +61,7 @@ func checkSection(t *testing.T, section string) (programs, changes int) {
 		}
 		programs++
 		program = b[1]
-		checkProgram(t, name[1], program)
+		checkProgram(t, name[1], program+"// expect: → certified\n")
 		for _, f := range fragments {
 			for line := range strings.Lines(f) {
 				if !strings.Contains(plain(program), plain(line)) {
@@ -145,7 +146,7 @@ func verdict(t *testing.T, program string) found {
 	if err != nil {
 		t.Fatal(err)
 	}
-	q, err := p.Question(molly.Options{})
+	q, err := p.Choose(t.Context(), molly.Options{}, molly.ChooseOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
