@@ -62,6 +62,7 @@ func checkSection(t *testing.T, section string) (programs, changes int) {
 		programs++
 		program = b[1]
 		checkProgram(t, name[1], program+"// expect: → certified\n")
+		lintWithBounds(t, program)
 		for _, f := range fragments {
 			for line := range strings.Lines(f) {
 				if !strings.Contains(plain(program), plain(line)) {
