@@ -63,6 +63,7 @@ next:
 // aggregate computes one column of a group's row.
 func (g *group) aggregate(a datalog.Aggregate, column int) (datalog.Value, status) {
 	least, most := g.members[0][column], g.members[0][column]
+	// Only the total must fit into 64 bits, so the order of the members does not matter.
 	sum := new(big.Int)
 	distinct := map[datalog.Value]bool{}
 	for _, m := range g.members {

@@ -10,18 +10,20 @@ import (
 // Outages, message delivery and base facts.
 
 // feeds marks the relations that inductive and asynchronous rules depend on, directly or through
-// deductive rules. The others are observer relations.
+// deductive rules. Ghost rules do not count. The others are observer relations.
 func feeds(p *datalog.Program) []bool {
 	feeds := make([]bool, len(p.Relations))
 	for changed := true; changed; {
 		changed = false
 		for _, rule := range p.Rules {
-			if rule.Timing == datalog.Deductive && !feeds[rule.Head.Relation] || p.GhostRule(&rule) {
+			unread := rule.Timing == datalog.Deductive && !feeds[rule.Head.Relation]
+			if unread || p.GhostRule(&rule) {
 				continue
 			}
 			for _, l := range rule.Body {
 				if l.Kind != datalog.Comparison && !feeds[l.Atom.Relation] {
-					feeds[l.Atom.Relation], changed = true, true
+					feeds[l.Atom.Relation] = true
+					changed = true
 				}
 			}
 		}
@@ -29,9 +31,10 @@ func feeds(p *datalog.Program) []bool {
 	return feeds
 }
 
-// observes reports whether a rule is an observer rule.
+// observes reports whether a rule is an observer rule, which outages do not affect.
 func (r *run) observes(rule *datalog.Rule) bool {
-	return rule.Timing == datalog.Deductive && !r.feeds[rule.Head.Relation] || r.program.GhostRule(rule)
+	unread := rule.Timing == datalog.Deductive && !r.feeds[rule.Head.Relation]
+	return unread || r.program.GhostRule(rule)
 }
 
 // fires reports whether an instance may fire: its node is not down, or it is an observer rule.
@@ -66,13 +69,15 @@ func (i Instance) location() (at datalog.Value, present bool) {
 // concludesAt returns the times at which an instance's head, args, holds: one time for a deductive
 // or inductive rule, or each arrival of a message. There are none if the head's location is down.
 func (r *run) concludesAt(i Instance, args []datalog.Value, now int) []int {
-	rule, at := i.Rule, args[0]
+	rule := i.Rule
+	at := args[0]
 	switch rule.Timing {
 	case datalog.Asynchronous:
 		return r.send(i, args, now)
 	case datalog.Inductive:
-		stable := slices.Contains(r.program.Stable, rule.Head.Relation)
-		if r.network.down(at, now+1) && !(stable && !r.network.down(at, now)) && !r.observes(rule) {
+		// A write to stable storage in the last round before an outage still takes effect.
+		stored := slices.Contains(r.program.Stable, rule.Head.Relation) && !r.network.down(at, now)
+		if r.network.down(at, now+1) && !stored && !r.observes(rule) {
 			return nil
 		}
 		return []int{now + 1}
@@ -112,9 +117,10 @@ func (r *run) holdOver(now int) {
 				continue
 			}
 			later := Tuple{rel, now + 1, t.Args}
+			// The implicit rule of each stable relation is numbered after the program's rules.
 			f := Firing{Rule: len(r.program.Rules) + number, Time: now, Then: now + 1, Premises: []Tuple{t}, Head: &later}
 			r.firings[f.Key()] = f
-			r.pending[now+1] = append(r.pending[now+1], conclusion{later, true})
+			r.pending[now+1] = append(r.pending[now+1], conclusion{Tuple: later, kept: true})
 		}
 	}
 }
@@ -136,7 +142,10 @@ func (r *run) addTimeless() {
 // addBaseFacts adds the base facts of a time: program facts, inputs that occur, and boot, member and now.
 func (r *run) addBaseFacts(now int) {
 	stated := func(f datalog.Fact, present bool) {
-		if present && (!r.network.down(f.Args[0], now) || r.program.HoldsWhileDown(f.Relation)) {
+		if !present {
+			return
+		}
+		if !r.network.down(f.Args[0], now) || r.program.HoldsWhileDown(f.Relation) {
 			r.add(Tuple{f.Relation, now, f.Args})
 		}
 	}

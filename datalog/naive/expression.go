@@ -38,10 +38,11 @@ func (b binding) eval(t datalog.Term) (datalog.Value, status) {
 	}
 	left, ls := b.eval(*t.Left)
 	right, rs := b.eval(*t.Right)
+	divides := t.Op == datalog.Div || t.Op == datalog.Rem
 	switch {
 	case ls == undefined || rs == undefined:
 		return datalog.Value{}, undefined
-	case rs == known && right.Number() == 0 && (t.Op == datalog.Div || t.Op == datalog.Rem):
+	case divides && rs == known && right.Number() == 0:
 		return datalog.Value{}, undefined
 	case ls == unbound || rs == unbound:
 		return datalog.Value{}, unbound

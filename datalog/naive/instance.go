@@ -33,18 +33,23 @@ type Work struct {
 // TooLarge reports whether a limit was exceeded or the context has ended, leaving results
 // incomplete.
 func (w *Work) TooLarge() bool {
-	return w.Looked > w.MaxLooked || w.Held > w.MaxHolding || w.Context != nil && w.Context.Err() != nil
+	if w.Looked > w.MaxLooked || w.Held > w.MaxHolding {
+		return true
+	}
+	return w.Context != nil && w.Context.Err() != nil
 }
 
 // Instances returns the instances of a rule by steps 1 and 2: every choice of tuples
-// for its positive atoms, where read gives the tuples that an atom sees.
+// for its positive atoms, where read gives the tuples that an atom sees. It returns nil at a
+// limit, so the caller must check [Work.TooLarge].
 func Instances(rule *datalog.Rule, read func(datalog.Atom) []Tuple, w *Work) []Instance {
 	for i := range rule.Body {
 		if l := &rule.Body[i]; l.Kind == datalog.Positive && len(read(l.Atom)) == 0 {
 			return nil
 		}
 	}
-	choices := []Instance{{rule, nil, make(binding, len(rule.Vars))}}
+	// choices holds every consistent choice of tuples for the positive atoms so far.
+	choices := []Instance{{Rule: rule, binding: make(binding, len(rule.Vars))}}
 	for _, l := range rule.Body {
 		if l.Kind != datalog.Positive {
 			continue
@@ -55,7 +60,7 @@ func Instances(rule *datalog.Rule, read func(datalog.Atom) []Tuple, w *Work) []I
 			for _, t := range tuples {
 				w.Looked++
 				if b, ok := match(l.Atom, t, c.binding); ok {
-					premises := append(c.Premises[:len(c.Premises):len(c.Premises)], t)
+					premises := append(slices.Clip(c.Premises), t)
 					longer = append(longer, Instance{rule, premises, b})
 				}
 			}
@@ -92,8 +97,11 @@ func (i Instance) Place() datalog.Value {
 // agree with a tuple. Expressions come later.
 func match(a datalog.Atom, t Tuple, b binding) (binding, bool) {
 	for i, arg := range a.Args { // reject most tuples before copying the binding
+		if arg.Kind == datalog.Constant && arg.Value != t.Args[i] {
+			return nil, false
+		}
 		bound := arg.Kind == datalog.Variable && b[arg.Var].status != unbound
-		if arg.Kind == datalog.Constant && arg.Value != t.Args[i] || bound && b[arg.Var].value != t.Args[i] {
+		if bound && b[arg.Var].value != t.Args[i] {
 			return nil, false
 		}
 	}
@@ -104,7 +112,7 @@ func match(a datalog.Atom, t Tuple, b binding) (binding, bool) {
 		}
 		if b[arg.Var].status == unbound {
 			b[arg.Var] = assigned{t.Args[i], known}
-		} else if b[arg.Var].value != t.Args[i] {
+		} else if b[arg.Var].value != t.Args[i] { // the atom repeats the variable
 			return nil, false
 		}
 	}
@@ -176,7 +184,7 @@ func (i Instance) Judge(present func(datalog.Atom, Pattern) bool) Judgement {
 		return Fails
 	}
 	for _, a := range i.Rule.Head.Args {
-		value(a.Term)
+		value(a.Term) // only to detect an overflow
 	}
 	positive := 0
 	for _, l := range i.Rule.Body {
@@ -204,6 +212,7 @@ func (i Instance) Judge(present func(datalog.Atom, Pattern) bool) Judgement {
 			}
 		}
 	}
+	// An overflow counts only if no literal is false, so a guard works anywhere in the body.
 	if poisoned || i.Rule.Aborts {
 		return Overflowed
 	}

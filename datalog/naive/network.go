@@ -59,10 +59,13 @@ func (n *network) arrivals(from, to datalog.Value, sent int) (times []int) {
 		return nil
 	}
 	x, y := from.Text(), to.Text()
+	// A message to the sender itself is never lost in transit, even after a crash.
 	if x != y && n.lost(x, y, sent) {
 		return nil
 	}
 	first := n.unorderedArrival(x, y, sent)
+	// On a FIFO link, a message waits for every earlier round that is not lost. Faults belong to
+	// the link, so this holds even if that round had no message.
 	if n.fifo && x != y {
 		for before := 1; before < sent; before++ {
 			if !n.lost(x, y, before) {
@@ -70,6 +73,7 @@ func (n *network) arrivals(from, to datalog.Value, sent int) (times []int) {
 			}
 		}
 	}
+	// The gap before a duplicate counts from the actual arrival of the original.
 	times = []int{first}
 	for _, f := range n.scenario {
 		if f.Kind == failure.Twice && f.Node == x && f.To == y && f.Time == sent {

@@ -76,7 +76,7 @@ func ByPersistence(p *datalog.Program) bool {
 func (r *Result) Outcomes(p *datalog.Program) []Tuple {
 	var relations []datalog.RelID
 	switch {
-	case r.unfair:
+	case r.unfair: // an unfair run requires no tuple
 	case p.HasInvariant():
 		relations = []datalog.RelID{p.Pre}
 	case ByPersistence(p):

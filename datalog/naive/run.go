@@ -29,11 +29,19 @@ func RunWithin(w Work, p *datalog.Program, nodes []string, spec failure.Spec, s 
 		return nil, errors.New("the network is asynchronous: call datalog.Program.WithPool first")
 	}
 	r := &run{
-		program: p, network: &network{nodes, spec.FIFO, s}, eot: spec.EOT, feeds: feeds(p),
-		tuples: map[Where][]Tuple{}, holds: map[string]bool{}, written: map[string]bool{},
-		pending: map[int][]conclusion{}, received: map[int]map[int]*groups{},
-		firings: map[string]Firing{}, messages: map[string]Message{}, overflows: map[Overflow]bool{},
-		work: w,
+		program:   p,
+		network:   &network{nodes: nodes, fifo: spec.FIFO, scenario: s},
+		eot:       spec.EOT,
+		feeds:     feeds(p),
+		tuples:    map[Where][]Tuple{},
+		holds:     map[string]bool{},
+		written:   map[string]bool{},
+		pending:   map[int][]conclusion{},
+		received:  map[int]map[int]*groups{},
+		firings:   map[string]Firing{},
+		messages:  map[string]Message{},
+		overflows: map[Overflow]bool{},
+		work:      w,
 	}
 	r.addTimeless()
 	strata := deductiveRules(p)
@@ -41,11 +49,13 @@ func RunWithin(w Work, p *datalog.Program, nodes []string, spec failure.Spec, s 
 		r.addBaseFacts(now)
 		r.addPending(now)
 		r.holdOver(now)
+		// In stratum order, a relation is complete before a rule negates or aggregates it.
 		for _, rules := range strata {
 			if err := r.settle(rules, now); err != nil {
 				return nil, err
 			}
 		}
+		// These rules derive tuples only for later rounds, so one pass in any order suffices.
 		if now < r.eot {
 			for i := range p.Rules {
 				if p.Rules[i].Timing != datalog.Deductive {
@@ -53,11 +63,13 @@ func RunWithin(w Work, p *datalog.Program, nodes []string, spec failure.Spec, s 
 				}
 			}
 		}
+		// A rule that reached a limit has skipped instances, so the run must not be returned.
 		if r.tooLarge() {
 			return nil, r.errTooLarge(now)
 		}
 	}
-	result, starving := r.result(), p.Starving()
+	result := r.result()
+	starving := p.Starving()
 	result.unfair = slices.ContainsFunc(result.Tuples, func(t Tuple) bool { return t.Relation == starving && t.Time >= spec.EFF })
 	return result, nil
 }
@@ -233,6 +245,7 @@ func (r *run) fire(rule *datalog.Rule, now int) (changed bool) {
 				f.Head = &head
 				changed = r.conclude(rule, head, now) || changed
 			case rule.Timing == datalog.Asynchronous:
+				// The receiver aggregates the messages that arrive together; see addPending.
 				r.groups(then, rule).add(rule, key, args)
 			default:
 				groups.add(rule, key, args)

@@ -17,14 +17,20 @@ func (e *Plain) admissible() {
 	if n.spec.Crashes > 0 {
 		var ever, restarts []int
 		for _, node := range n.nodes {
-			if n.crashable[node] && n.spec.RepeatsFailures() {
+			if !n.crashable[node] {
+				continue
+			}
+			if n.spec.RepeatsFailures() {
 				fails, restarted := e.repeatedFailures(node)
-				ever, restarts = append(ever, fails...), append(restarts, restarted...)
-			} else if n.crashable[node] {
+				ever = append(ever, fails...)
+				restarts = append(restarts, restarted...)
+			} else {
 				fails, restarted := e.nodeFailure(node)
-				ever, restarts = append(ever, fails), append(restarts, restarted)
+				ever = append(ever, fails)
+				restarts = append(restarts, restarted)
 			}
 		}
+		// An outage counts as a crash, and also as a restart.
 		e.atMost(n.spec.Crashes, ever)
 		if n.spec.Restarts > 0 {
 			e.atMost(n.spec.Restarts, restarts)
@@ -41,6 +47,8 @@ func (e *Plain) admissible() {
 func (e *Plain) message(l link, sent int) (faults []int) {
 	n := e.network
 	lost := n.fault[failure.Omit(l.from, l.to, sent)]
+	// The chain starts at the loss and goes from the longest delay down, so each partial OR means
+	// "lost, or delayed by at least d rounds".
 	late := lost
 	for d := n.spec.Delay; d > 0; d-- {
 		late = e.chain(late, n.fault[failure.LateBy(l.from, l.to, sent, d)])
@@ -75,7 +83,9 @@ func (e *Plain) chain(before, literal int) int {
 // inputs limits the occurrences of each input.
 func (e *Plain) inputs() {
 	for _, group := range e.network.spec.Inputs.Until(e.network.spec.EOT) {
-		occurred, occurs, limit := 0, []int{}, e.network.spec.Inputs.Most(group[0])
+		limit := e.network.spec.Inputs.Most(group[0])
+		var occurs []int
+		occurred := 0 // the OR of occurs, if the limit is 1
 		for _, f := range group {
 			occurs = append(occurs, e.network.fault[f])
 			if limit == 1 {
@@ -90,18 +100,20 @@ func (e *Plain) inputs() {
 
 // declared limits the declared faults that share a budget, and returns all their variables.
 func (e *Plain) declared() (faults []int) {
-	inputs, budgets := e.network.spec.Inputs, map[string][]int{}
+	inputs := e.network.spec.Inputs
+	budgets := map[string][]int{}
 	for _, f := range e.Faults {
 		if f.Kind.IsDeclared() {
 			budget := inputs.List()[inputs.Index(f)].Budget
-			budgets[budget], faults = append(budgets[budget], e.network.fault[f]), append(faults, e.network.fault[f])
+			budgets[budget] = append(budgets[budget], e.network.fault[f])
+			faults = append(faults, e.network.fault[f])
 		}
 	}
 	for _, c := range inputs.List() {
 		if occurs := budgets[c.Budget]; c.Repeats+1 < len(occurs) {
 			e.atMost(c.Repeats+1, occurs)
 		}
-		delete(budgets, c.Budget)
+		delete(budgets, c.Budget) // encode a shared budget only once
 	}
 	return faults
 }
@@ -133,7 +145,7 @@ func (e *Plain) nodeFailure(node string) (ever, restarted int) {
 // round. It returns, for each round, the literals for "a failure begins" and "an outage begins".
 func (e *Plain) repeatedFailures(node string) (fails, restarted []int) {
 	n := e.network
-	crashed := e.some()
+	crashed := e.some() // false: no crash precedes round 1
 	for t := 1; t <= n.spec.LastCrash(); t++ {
 		crash := n.fault[failure.CrashAt(node, t)]
 		outages := n.outages(node, func(from, _ int) bool { return from == t })
@@ -145,12 +157,14 @@ func (e *Plain) repeatedFailures(node string) (fails, restarted []int) {
 		e.clause(-begins, -e.some(append(unfinished, crashed)...))
 		crashed = e.some(crashed, crash)
 		n.crashed[at{node, t}] = crashed
-		fails, restarted = append(fails, begins), append(restarted, e.some(outages...))
+		fails = append(fails, begins)
+		restarted = append(restarted, e.some(outages...))
 	}
 	return fails, restarted
 }
 
-// atMost requires that at most the given number of literals hold.
+// atMost requires that at most the given number of literals hold. It is a sequential counter: only
+// the last clause is a constraint, and the others define new variables.
 func (e *Plain) atMost(limit int, literals []int) {
 	count := []int{e.both()} // count[k]: k or more of those so far hold
 	for range limit + 1 {

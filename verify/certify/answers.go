@@ -25,7 +25,13 @@ func (c *Certificate) AnswersFor(p *datalog.Program, q *Question) error {
 	same := func(x, y []string) bool {
 		return slices.Equal(slices.Sorted(slices.Values(x)), slices.Sorted(slices.Values(y)))
 	}
-	switch strong := map[bool]string{true: AllOutcomes, false: FailureFree}[certified]; {
+	// AllOutcomes requires every tuple that FailureFree does. A proof for the former therefore holds
+	// for both, and so does a counterexample for the latter.
+	strong := FailureFree
+	if certified {
+		strong = AllOutcomes
+	}
+	switch {
 	case c.Spec.EOT != q.Spec.EOT:
 		return invalid("the certificate covers %v: EOT is %d, but %d was requested", c.Spec, c.Spec.EOT, q.Spec.EOT)
 	case !same(c.Nodes, q.Nodes):
@@ -58,10 +64,12 @@ func (c *Certificate) admittedBy(q *Question) error {
 	if err != nil {
 		return invalid("the certificate covers %v, and under %v %v", c.Spec, q.Spec, err)
 	}
+	// The faults are admissible under q, but they must also produce the same run.
 	if c.Spec.Reliable != q.Spec.Reliable && c.Inboxes {
 		return invalid("the certificate covers %v, but %v was requested: only one has queues that keep each copy", c.Spec, q.Spec)
 	}
-	if c.Spec.FIFO != q.Spec.FIFO && (c.Inboxes || len(s.Of(failure.Late, failure.Hold)) > 0) {
+	orderMatters := c.Inboxes || len(s.Of(failure.Late, failure.Hold)) > 0
+	if c.Spec.FIFO != q.Spec.FIFO && orderMatters {
 		return invalid("the certificate covers %v, but %v was requested: only one has FIFO links", c.Spec, q.Spec)
 	}
 	return nil
@@ -75,8 +83,10 @@ func (c *Certificate) violatesUnder(p *datalog.Program, q *Question) error {
 			return kindOfMissing(p, tuple).Survives(c.Spec.EFF, q.Spec.EFF, overtakes)
 		})
 	}
+	// Only an input makes a queue deviate from its default order.
+	mayOvertake := c.Inboxes && len(c.Inputs) > 0
 	switch {
-	case len(never) > 0, survives(c.Inboxes && len(c.Inputs) > 0):
+	case len(never) > 0, survives(mayOvertake): // one remaining violation suffices
 		return nil
 	case survives(false):
 		return invalid("the certificate covers %v, and its order of a queue may be unfair under %v", c.Spec, q.Spec)
@@ -108,6 +118,7 @@ func (q *Question) scenario(faults, inputs []string) (failure.Scenario, error) {
 	if !ok || failure.Scenario(chosen).Size() > 0 || !slices.Equal(failure.NewScenario(chosen...), chosen) {
 		return nil, invalid("its inputs are not all those of the program, in order")
 	}
+	// find has checked each fault alone. Admissible checks their combination.
 	s := failure.NewScenario(slices.Concat(given, chosen)...)
 	if err := s.Admissible(q.Spec, q.Nodes); err != nil {
 		return nil, invalid("its faults are not admissible: %v", err)

@@ -45,8 +45,10 @@ func (e *Plain) backlog(l link) map[delay]int {
 	n := e.network
 	backlog := map[delay]int{}
 	for sent := 1; sent < n.spec.EFF && n.spec.FIFO; sent++ {
+		// A delay of one round holds up nothing, because the next message is not due earlier.
 		for d := 2; d <= n.spec.Delay; d++ {
 			disjuncts := []int{e.both(append([]int{n.late[delay{l, sent, d}]}, n.sends(l, sent)...)...)}
+			// The same arrival time is one more round of delay for the previous round's message.
 			if before := backlog[delay{l, sent - 1, d + 1}]; before != 0 {
 				disjuncts = append(disjuncts, before)
 			}
@@ -84,6 +86,8 @@ func (e *Plain) arrivalsOf(l link, sent int, backlog map[delay]int) {
 	for d := 1; d <= maxDelay; d++ {
 		late[d] = n.late[delay{l, sent, d}]
 		if n.spec.FIFO {
+			// before is the last earlier round whose message can have a delay fault. This message
+			// arrives no sooner than any that was sent by then.
 			before := min(sent, n.spec.EFF) - 1
 			if h := backlog[delay{l, before, d + sent - before}]; late[d] == 0 {
 				late[d] = h
@@ -92,6 +96,8 @@ func (e *Plain) arrivalsOf(l link, sent int, backlog map[delay]int) {
 			}
 		}
 	}
+	// The delay is exactly d if it is at least d and not at least d+1. late also holds for a lost
+	// message, which delivers excludes.
 	var first []int // by delay: the original arrives then
 	for d := 0; d <= maxDelay; d++ {
 		needs := n.delivers(l, sent)
@@ -103,6 +109,7 @@ func (e *Plain) arrivalsOf(l link, sent int, backlog map[delay]int) {
 		}
 		first = append(first, e.both(needs...))
 	}
+	// An arrival is the original, or a duplicate that follows it by c rounds.
 	for _, t := range n.arrivals(l, sent) {
 		rounds := t - sent - 1
 		var disjuncts []int
@@ -127,7 +134,7 @@ func (e *Plain) literals(of need) []int {
 		if arrived := n.arrived[arrival{l, of.time, of.at}]; arrived != 0 {
 			return []int{arrived}
 		}
-		return n.delivers(l, of.time)
+		return n.delivers(l, of.time) // it has only one arrival time
 	case up:
 		return []int{-n.down[at{of.node, of.time}]}
 	case written:
@@ -137,5 +144,5 @@ func (e *Plain) literals(of need) []int {
 	case isDown:
 		return []int{n.down[at{of.node, of.time}]}
 	}
-	return []int{n.fault[of.fact]}
+	return []int{n.fault[of.fact]} // chosen
 }

@@ -103,13 +103,16 @@ func (g *grounder) carryStable(now int) {
 	for _, relation := range g.program.Stable {
 		for _, t := range g.tuples[naive.Where{Relation: relation, Time: now - 1}] {
 			before := g.facts[t.Key()]
+			// Only a tuple that was written survives. [Plain.stated] requires one of these supports
+			// to hold, not merely the fact.
 			kept := slices.ContainsFunc(before.Supports, func(s *Support) bool { return s.keeps })
 			if !kept || !g.network.mayBeDown(locationOf(t.Args), now-1) {
 				continue
 			}
 			t.Time = now
 			f, s := g.support(t)
-			s.Premises, s.keeps = []*Fact{before}, true
+			s.Premises = []*Fact{before}
+			s.keeps = true
 			s.needs = []need{{kind: isDown, node: locationOf(t.Args), time: now - 1}}
 			f.kept = s
 		}

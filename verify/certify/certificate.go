@@ -160,7 +160,8 @@ func (c *Certificate) begin() string {
 	}
 	spec := c.Spec
 	spec.Inputs = nil
-	if spec.Classic() && (c.Invariant == PrePost || c.Invariant == Persistent) && len(c.Inputs)+len(c.Constants) == 0 {
+	classicInvariant := c.Invariant == PrePost || c.Invariant == Persistent
+	if spec.Classic() && classicInvariant && len(c.Inputs)+len(c.Constants) == 0 {
 		return begin
 	}
 	return beginWide
@@ -224,10 +225,13 @@ func Parse(file []byte) (*Certificate, error) {
 	if err := fields.Decode(c); err != nil {
 		return nil, fmt.Errorf("invalid header: %w", err)
 	}
+	// Legacy is not stored: the version implies it.
 	c.Spec.Legacy = c.Spec.Revised() && string(first) != beginRevised && string(first) != beginInboxes
 	if err := c.checkFields(); err != nil {
 		return nil, err
 	}
+	// Printing again checks the seal and the version. It also rejects JSON that another reader
+	// could interpret differently, such as a repeated key.
 	if printed := c.Bytes(); !bytes.Equal(printed, file) {
 		return nil, fmt.Errorf("line %d is not in canonical form or was edited", firstDifference(string(printed), string(file)))
 	}
@@ -283,6 +287,7 @@ func (q *Question) checkFields() error {
 	if len(q.Nodes) == 0 || hasDuplicates(q.Nodes) {
 		return invalid("the node list is empty or has duplicates")
 	}
+	// JSON decoding accepts any string as a set, so require the form that its parser returns.
 	if l, err := failure.ParseLinks(string(q.Spec.Lossy)); q.Spec.Lossy != "" && (err != nil || l != q.Spec.Lossy) {
 		return invalid("invalid link list %.40q", q.Spec.Lossy)
 	}
@@ -299,7 +304,10 @@ func (q *Question) checkFields() error {
 
 // tooLarge returns a *SizeError if even the list of faults would be too large.
 func (q *Question) tooLarge() error {
-	n, eff, delay := float64(len(q.Nodes)), float64(q.Spec.EFF), float64(q.Spec.Delay)
+	// The estimate uses floating point because untrusted bounds could overflow an integer.
+	n := float64(len(q.Nodes))
+	eff := float64(q.Spec.EFF)
+	delay := float64(q.Spec.Delay)
 	size := (eff + float64(q.Spec.EOT)) * n * n
 	variants := 1 + delay
 	if q.Spec.Twice {

@@ -55,6 +55,7 @@ type Scope struct {
 // CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
 // the meaning of the language that they were written for, so the current one is tried first.
 func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (scope Scope, err error) {
+	// The evidence applies only to the source and constants that it was issued for.
 	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program)); err != nil {
 		return scope, err
 	}
@@ -63,34 +64,48 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 	}
 	scope.LegacyFaults = program.Datalog().Weakened(c.Spec)
 	err = c.checkVerdict(ctx, program.Datalog(), lrat)
-	if old := program.Datalog().AsRelease7(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
+	if !isInvalid(err) {
+		return scope, err // valid or inconclusive
+	}
+
+	// Each earlier meaning gets the full check. Success proves nothing about the current meaning, so
+	// the scope must record it. A nil program means that the earlier meaning does not apply.
+	validFor := func(old *datalog.Program) bool {
+		return old != nil && c.checkVerdict(ctx, old, lrat) == nil
+	}
+	current := program.Datalog()
+	if validFor(current.AsRelease7(c.Spec)) {
 		scope.Release7 = true
 		return scope, nil
 	}
-	if old := program.Datalog().WithDueTimes(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
+	if validFor(current.WithDueTimes(c.Spec)) {
 		scope.DueTimes = true
 		return scope, nil
 	}
-	if old := program.Datalog().WithUnguardedBranches(c.Spec); old != nil && isInvalid(err) && c.checkVerdict(ctx, old, lrat) == nil {
+	if validFor(current.WithUnguardedBranches(c.Spec)) {
 		scope.LegacyBranches = true
 		return scope, nil
 	}
-	if old := program.Datalog().WithMergedCopies(c.Spec); old != nil && isInvalid(err) {
-		for _, p := range []*datalog.Program{old, old.WithUnguardedBranches(c.Spec)} {
-			if p != nil && c.checkVerdict(ctx, p, lrat) == nil {
-				scope.MergedCopies, scope.LegacyBranches = true, p != old
+	if merged := current.WithMergedCopies(c.Spec); merged != nil {
+		for _, old := range []*datalog.Program{merged, merged.WithUnguardedBranches(c.Spec)} {
+			if validFor(old) {
+				scope.MergedCopies = true
+				scope.LegacyBranches = old != merged
 				return scope, nil
 			}
 		}
 	}
-	if _, wrong := err.(*InvalidError); !wrong || c.begin() == beginRevised || c.begin() == beginInboxes {
+
+	// The remaining meanings predate format versions 5 and 6.
+	version := c.begin()
+	if version == beginRevised || version == beginInboxes {
 		return scope, err
 	}
-	if old := program.Version1(); old != nil && c.begin() == begin {
+	if old := program.Version1(); old != nil && version == begin {
 		scope.Version1 = true
 		return scope, c.checkVerdict(ctx, old.Datalog(), lrat)
 	}
-	if old := program.LegacyDefaults(ctx); old != nil && c.checkVerdict(ctx, old.Datalog(), lrat) == nil {
+	if old := program.LegacyDefaults(ctx); old != nil && validFor(old.Datalog()) {
 		scope.LegacyDefaults = true
 		return scope, nil
 	}
@@ -122,6 +137,7 @@ func (c *Certificate) WithChoices(p *datalog.Program) (*datalog.Program, error) 
 	return c.listing(p).WithChoices(c.Nodes, c.Spec)
 }
 
+// listing returns p, set to list its inputs as it did when the certificate was issued.
 func (c *Certificate) listing(p *datalog.Program) *datalog.Program {
 	if c.Refined || c.Inboxes {
 		return p
@@ -129,6 +145,7 @@ func (c *Certificate) listing(p *datalog.Program) *datalog.Program {
 	return p.WithCoarseChoices()
 }
 
+// checkVerdict checks the verdict and its evidence under one meaning of the program.
 func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat io.Writer) error {
 	if c.Invariant != InvariantOf(p) {
 		return invalid("its invariant does not match the program")
@@ -154,8 +171,9 @@ func (c *Certificate) constants(program *dedalus.Program) error {
 			flag, value := dedalus.DefinitionFlag(k)
 			return invalid("the certificate was issued with %s %s", flag, value)
 		}
-		all = all[i+1:]
+		all = all[i+1:] // the certificate must list them in the same order
 	}
+	// The identity covers only default values, so the certificate must list every override.
 	for _, k := range replaced {
 		if !slices.Contains(c.Constants, k) {
 			flag, value := dedalus.DefinitionFlag(k)
@@ -196,7 +214,7 @@ func (q *Question) checkWith(ctx context.Context, list func() (*datalog.Program,
 		return nil, cmp.Or(context.Cause(ctx), error(&SizeError{err.Error()}))
 	}
 	p = p.WithPool(q.Spec)
-	k := &check{q.of(p), p, InvariantOf(p), nil, nil}
+	k := &check{Question: q.of(p), program: p, invariant: InvariantOf(p)}
 	k.free, err = k.run(ctx, nil)
 	return k, err
 }
@@ -213,9 +231,11 @@ func (k *check) run(ctx context.Context, s failure.Scenario) (*naive.Result, err
 // vacuous reports whether the invariant is vacuous in the failure-free run. It returns false for
 // every program with `never` rules.
 func (k *check) vacuous() bool {
-	return k.program.Never == datalog.NoRelation && !slices.ContainsFunc(k.free.Outcomes(k.program), func(t naive.Tuple) bool {
-		return !k.program.HasInvariant() || k.required(t.Args)
-	})
+	if k.program.Never != datalog.NoRelation {
+		return false
+	}
+	isRequired := func(t naive.Tuple) bool { return !k.program.HasInvariant() || k.required(t.Args) }
+	return !slices.ContainsFunc(k.free.Outcomes(k.program), isRequired)
 }
 
 // required reports whether a pre tuple must be in post.
@@ -233,9 +253,11 @@ func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 	if err != nil {
 		return err
 	}
-	if len(r.Overflows) > 0 && k.program.Rules[r.Overflows[0].Rule].Aborts {
-		return invalid("the run of %v has an error at %s: the program has no result", s, k.program.Rules[r.Overflows[0].Rule].Pos.Short())
-	} else if len(r.Overflows) > 0 {
+	// The evaluator omits a head that overflows, which could itself cause the violation.
+	if len(r.Overflows) > 0 {
+		if rule := &k.program.Rules[r.Overflows[0].Rule]; rule.Aborts {
+			return invalid("the run of %v has an error at %s: the program has no result", s, rule.Pos.Short())
+		}
 		return invalid("64-bit integer overflow in the run of %v: the program has no result", s)
 	}
 	var violated []string
@@ -246,6 +268,7 @@ func (k *check) counterexample(ctx context.Context, c *Certificate) error {
 	if len(violated) == 0 {
 		return invalid("the run of %v violates nothing", s)
 	}
+	// The list must be exact, because [Certificate.AnswersFor] relies on it without a run.
 	if !slices.Equal(violated, c.Violated) {
 		return invalid("the run of %v lacks %s", s, strings.Join(violated, ", "))
 	}
@@ -269,6 +292,8 @@ func (k *check) violations(r *naive.Result) (list []naive.Tuple) {
 
 // certified derives the CNF again and checks its refutation.
 func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) error {
+	// The impossible facts need no trust. If a run derives some, the first of them depends on no
+	// other, so the pruned encoding derives it too, and counts it as a violation.
 	listed := map[string]bool{}
 	for _, name := range c.Impossible {
 		listed[name] = true
@@ -286,6 +311,8 @@ func (k *check) certified(ctx context.Context, c *Certificate, lrat io.Writer) e
 			return invalid("loop %d: %v", i+1, err)
 		}
 	}
+	// The proof is checked against the derived clauses. The stored ones must equal them, so that an
+	// external proof checker reads the same formula.
 	if cnf := e.DIMACS(); cnf != c.CNF {
 		return invalid("its clauses do not match this program and failure model: they differ in line %d", firstDifference(cnf, c.CNF))
 	}

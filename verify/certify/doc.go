@@ -10,6 +10,10 @@
 //     simplification. The clauses must equal the certificate's byte for byte, and the refutation is
 //     checked line by line by unit propagation (rup.go).
 //
+// The encoding is sound if every admissible run that violates the invariant gives a model of the
+// clauses. An extra model can only prevent a refutation, but a missing one could certify a faulty
+// program. Each clause must therefore hold in every such run.
+//
 // These clauses alone would allow unfounded loops, as in a :- b; b :- a. If that matters, the
 // certificate lists sets of facts, and the encoder adds a loop formula for each. A loop formula is
 // valid for any set, so the sets need not be trusted either.

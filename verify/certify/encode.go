@@ -45,6 +45,8 @@ func (k *check) plain(ctx context.Context) (*Plain, error) {
 	e.admissible()
 	e.outages()
 	e.arrivals()
+	// Define the supports of each round, then its facts. A run satisfies these clauses, because a
+	// fact holds in it exactly if it is given or one of its supports holds.
 	rest := e.Facts
 	for t := 1; t <= k.Spec.EOT; t++ {
 		var now []*Fact
@@ -73,6 +75,7 @@ func (k *check) plain(ctx context.Context) (*Plain, error) {
 			e.fact(f)
 		}
 	}
+	// Require a violation. If none is possible, this is the empty clause.
 	e.clause(append(e.violations(g), e.overflows...)...)
 	if e.ended() {
 		return nil, e.err
@@ -143,6 +146,7 @@ func (e *Plain) stated(f *Fact) {
 		}
 		var needs []int
 		if s == f.kept {
+			// The tuple must have been on stable storage in the previous round.
 			var written []int
 			for _, w := range s.Premises[0].Supports {
 				if w.keeps {
@@ -196,6 +200,8 @@ func (e *Plain) group(of *group) {
 
 // column encodes one aggregate and returns the literal of each result, by state.
 func (e *Plain) column(c *column) map[string]int {
+	// reached has, for each partial result, the literal "the items so far give this result". In a
+	// run, exactly one of them holds. The initial result is nil: no item has occurred.
 	reached := map[string]int{(*big.Int)(nil).String(): e.both()}
 	for i, t := range c.items {
 		if e.ended() {
@@ -225,6 +231,8 @@ func (e *Plain) column(c *column) map[string]int {
 // violations lists the literal of each possible violation.
 func (e *Plain) violations(g *grounder) (list []int) {
 	p := g.program
+	// A missing tuple counts only in a fair run, in which no queue starves a message from EFF on.
+	// Impossible facts and `never` tuples count in every run.
 	var fair []int
 	starving := p.Starving()
 	for _, f := range e.Facts {
@@ -235,14 +243,16 @@ func (e *Plain) violations(g *grounder) (list []int) {
 	for _, f := range e.Facts {
 		switch {
 		case f.pruned:
-			list, e.Impossible = append(list, f.Literal), append(e.Impossible, f.Name)
+			list = append(list, f.Literal)
+			e.Impossible = append(e.Impossible, f.Name)
 		case f.Relation == p.Never:
 			list = append(list, e.both(f.Literal))
-		case f.Time != g.Spec.EOT:
+		case f.Time != g.Spec.EOT: // the other invariants apply only at EOT
 		case g.invariant == Persistent && slices.Contains(p.Persistent, f.Relation) && g.free.Holds(f.Relation, f.Time, f.Args):
 			list = append(list, e.both(append([]int{-f.Literal}, fair...)...))
 		case f.Relation == p.Pre && g.required(f.Args):
 			needs := []int{f.Literal}
+			// If grounding did not find the post tuple, pre alone is a violation.
 			if post := g.facts[naive.Tuple{Relation: p.Post, Time: f.Time, Args: f.Args}.Key()]; post != nil {
 				needs = append(needs, -post.Literal)
 			}
@@ -254,6 +264,9 @@ func (e *Plain) violations(g *grounder) (list []int) {
 
 // AddLoop adds the loop formula for a set of facts, given by Fact.Name: none holds unless one has a
 // support with no premise in the set.
+//
+// The formula holds in every run, for any set: the first of its facts to be derived has such a
+// support. A given fact needs no support, so the set must not contain one.
 func (e *Plain) AddLoop(names []string) error {
 	var loop []*Fact
 	in := map[*Fact]bool{}
@@ -262,7 +275,8 @@ func (e *Plain) AddLoop(names []string) error {
 		if f == nil || f.Given {
 			return fmt.Errorf("%s is a fact of the program, or of no admissible run", name)
 		}
-		loop, in[f] = append(loop, f), true
+		loop = append(loop, f)
+		in[f] = true
 	}
 	var outside []int
 	for _, f := range loop {
@@ -307,21 +321,21 @@ func (e *Plain) variable() int {
 	return e.Variables
 }
 
-// some returns a new variable that is the OR of the literals.
+// some returns a new variable that is the OR of the literals, or false if there are none.
 func (e *Plain) some(literals ...int) int {
 	v := e.variable()
 	e.define(v, literals)
 	return v
 }
 
-// both returns a new variable that is the AND of the literals.
+// both returns a new variable that is the AND of the literals, or true if there are none.
 func (e *Plain) both(literals ...int) int {
 	v := e.variable()
 	negated := make([]int, len(literals))
 	for i, l := range literals {
 		negated[i] = -l
 	}
-	e.define(-v, negated)
+	e.define(-v, negated) // De Morgan's law
 	return v
 }
 

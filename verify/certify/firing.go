@@ -20,6 +20,7 @@ func (g *grounder) firing(i naive.Instance, now int, read func(datalog.Atom) []n
 		}
 		matched := f.absent[first:]
 		slices.SortFunc(matched, func(x, y *Fact) int { return datalog.CompareTuples(x.Args, y.Args) })
+		// Only a fact of every run rules the instance out. Other matches become conditions.
 		return slices.ContainsFunc(matched, func(x *Fact) bool { return x.certain })
 	})
 	if judgement == naive.Fails {
@@ -38,7 +39,8 @@ func (g *grounder) firing(i naive.Instance, now int, read func(datalog.Atom) []n
 func (g *grounder) deriveHead(i naive.Instance, f *firing) (changed bool) {
 	r, now := i.Rule, f.instance.Time
 	// An outage affects no ghost, even if generated protocol rules read it, as they read a pool.
-	protocol := !g.program.GhostRule(r) && (r.Timing != datalog.Deductive || g.protocol[r.Head.Relation])
+	observer := r.Timing == datalog.Deductive && !g.protocol[r.Head.Relation]
+	protocol := !g.program.GhostRule(r) && !observer
 	home := instanceLocation(i)
 	if protocol {
 		f.needs = g.network.ifUp(home, now)
@@ -47,6 +49,7 @@ func (g *grounder) deriveHead(i naive.Instance, f *firing) (changed bool) {
 	if r.Timing != datalog.Deductive {
 		headTime++
 	}
+	// An overflow counts once the rule runs, even if its head would be lost.
 	if f.overflow {
 		g.addFiring(r, f, headTime, nil)
 		return false
@@ -108,6 +111,7 @@ func (g *grounder) addFiring(r *datalog.Rule, f *firing, headTime int, args []da
 	case f.overflow:
 		return false
 	case r.Aggregates():
+		// addRows derives the heads when the group is complete.
 		b.collect(r, f, args)
 		return false
 	}

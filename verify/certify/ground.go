@@ -49,6 +49,8 @@ type Support struct {
 	keeps       bool   // it writes to stable storage
 }
 
+// certain reports whether the support is known to hold in every admissible run. A false negative is
+// safe, because it only keeps more firings and aggregate results.
 func (s *Support) certain() bool {
 	return !s.conditional && len(s.needs) == 0 && !slices.ContainsFunc(s.Premises, func(f *Fact) bool { return !f.certain })
 }
@@ -87,15 +89,23 @@ type grounder struct {
 func (k *check) ground(ctx context.Context) (*grounder, error) {
 	p := k.program
 	g := &grounder{
-		check: k, network: newNetwork(k.Question), work: naive.Work{MaxLooked: maxLooked, MaxHolding: maxHeld, Context: ctx},
-		facts: map[string]*Fact{}, tuples: map[naive.Where][]naive.Tuple{}, batches: map[[2]int]*batch{},
-		early: earlyRelations(p), protocol: protocolRelations(p), known: map[string]bool{},
+		check:    k,
+		network:  newNetwork(k.Question),
+		work:     naive.Work{MaxLooked: maxLooked, MaxHolding: maxHeld, Context: ctx},
+		facts:    map[string]*Fact{},
+		tuples:   map[naive.Where][]naive.Tuple{},
+		batches:  map[[2]int]*batch{},
+		early:    earlyRelations(p),
+		protocol: protocolRelations(p),
+		known:    map[string]bool{},
 	}
 	g.timeless()
 	for now := 1; now <= k.Spec.EOT && g.err == nil; now++ {
 		g.addBaseFacts(now)
 		g.carryStable(now)
 		g.receive(now)
+		// In stratum order, all possible tuples of a relation are known before a rule negates or
+		// aggregates it.
 		for _, s := range p.Strata {
 			g.saturate(s, now)
 		}
@@ -105,6 +115,7 @@ func (k *check) ground(ctx context.Context) (*grounder, error) {
 			}
 		}
 	}
+	// The numbers of the variables must not depend on the order in which firings were found.
 	for _, b := range g.batches {
 		slices.SortFunc(b.firings, func(x, y *firing) int { return x.instance.Compare(y.instance) })
 	}
@@ -170,16 +181,20 @@ func protocolRelations(p *datalog.Program) []bool {
 	return protocol
 }
 
-// addDependencies extends a set with the relations that inductive and asynchronous rules read, and closes
-// it under the premises of deductive rules.
+// addDependencies extends a set with the relations that inductive and asynchronous rules read,
+// except ghost rules. It closes the set under the premises of all rules that derive its members.
 func addDependencies(p *datalog.Program, set []bool) {
 	for changed := true; changed; {
 		changed = false
 		for _, r := range p.Rules {
-			all := r.Timing != datalog.Deductive && !p.GhostRule(&r) || set[r.Head.Relation]
+			drivesProtocol := r.Timing != datalog.Deductive && !p.GhostRule(&r)
+			if !drivesProtocol && !set[r.Head.Relation] {
+				continue
+			}
 			for _, l := range r.Body {
-				if l.Kind != datalog.Comparison && all && !set[l.Atom.Relation] {
-					set[l.Atom.Relation], changed = true, true
+				if l.Kind != datalog.Comparison && !set[l.Atom.Relation] {
+					set[l.Atom.Relation] = true
+					changed = true
 				}
 			}
 		}
@@ -193,20 +208,28 @@ func (g *grounder) saturate(s datalog.Stratum, now int) {
 		changed = false
 		for i := range g.program.Rules {
 			r := &g.program.Rules[i]
-			if r.Timing != datalog.Deductive || !slices.Contains(s.Relations, r.Head.Relation) ||
-				!first && r.Aggregates() || now < g.Spec.EOT && !g.early[r.Head.Relation] {
+			if r.Timing != datalog.Deductive || !slices.Contains(s.Relations, r.Head.Relation) {
 				continue
 			}
-			changed = g.fire(r, now) && s.Recursive || changed
+			complete := !first && r.Aggregates() // an aggregate reads only lower strata
+			unneeded := now < g.Spec.EOT && !g.early[r.Head.Relation]
+			if complete || unneeded {
+				continue
+			}
+			if g.fire(r, now) && s.Recursive {
+				changed = true
+			}
 		}
 	}
+	// This is a least fixpoint, so facts that only support each other do not become certain.
 	for changed := true; changed; {
 		changed = false
 		for _, relation := range s.Relations {
 			for _, t := range g.tuples[naive.Where{Relation: relation, Time: now}] {
 				f := g.facts[t.Key()]
 				if !f.certain && (f.Given || slices.ContainsFunc(f.Supports, (*Support).certain)) {
-					f.certain, changed = true, true
+					f.certain = true
+					changed = true
 				}
 			}
 		}
@@ -249,6 +272,7 @@ func (g *grounder) fire(r *datalog.Rule, now int) (changed bool) {
 	if r.Timing == datalog.Deductive {
 		g.addRows(r, now)
 	}
+	// Instances returns nothing at a work limit. That must become an error, not a smaller formula.
 	g.limit(g.firings, maxHeld, "instances of rules")
 	return changed
 }

@@ -68,6 +68,8 @@ func (b *batch) collect(r *datalog.Rule, f *firing, args []datalog.Value) {
 func (g *grounder) rows(r *datalog.Rule, of *group) []*row {
 	slices.SortFunc(of.members, func(x, y member) int { return x.instance.Compare(y.instance) })
 	overflows := false
+	// The rows are the product of the columns' results. A combination that no run has is harmless,
+	// because its literal is false in every run.
 	of.rows = []*row{{args: of.members[0].args}}
 	for i, a := range r.Head.Args {
 		if a.Aggregate == datalog.NoAggregate {
@@ -94,6 +96,7 @@ func (g *grounder) rows(r *datalog.Rule, of *group) []*row {
 		}
 		of.rows = longer
 	}
+	// A row holds in every run if the group is never empty and has no other outcome.
 	certain := slices.ContainsFunc(of.members, func(m member) bool { return m.certain() })
 	for _, row := range of.rows {
 		row.conditional = !certain || overflows || len(of.rows) > 1
@@ -149,6 +152,8 @@ func (c *column) step(i int, visit func(from, to *big.Int, occurs bool)) {
 		if !c.items[i].certain {
 			visit(s, s, false)
 		}
+		// For min and max the items are sorted, so the first that occurs is the minimum and the last
+		// is the maximum.
 		switch {
 		case c.aggregate == datalog.Max, c.aggregate == datalog.Min && s == nil:
 			visit(s, big.NewInt(int64(i)), true)
@@ -179,7 +184,7 @@ func (c *column) value(s *big.Int) (datalog.Value, bool) {
 	return datalog.Int(s.Int64()), s.IsInt64()
 }
 
-// limit aborts grounding if n exceeds its limit or the context has ended.
+// limit aborts grounding if n or the work exceeds its limit, or the context has ended.
 func (g *grounder) limit(n, limit int, what string) {
 	if g.err == nil && (n > limit || g.work.TooLarge()) {
 		g.err = context.Cause(g.work.Context)

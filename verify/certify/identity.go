@@ -80,7 +80,9 @@ func hasLoneCR(s dedalus.Source) bool {
 func releasedHash(release string, s dedalus.Source) string {
 	identity := sourceIdentity(s)
 	for line := range strings.Lines(released) {
-		if f := strings.Fields(line); f[0] == release && f[3] == identity && (!s.Library || f[1] == s.Name) {
+		f := strings.Fields(line) // release, path, hash, identity
+		pathMatches := !s.Library || f[1] == s.Name
+		if f[0] == release && f[3] == identity && pathMatches {
 			return f[2]
 		}
 	}
@@ -90,7 +92,10 @@ func releasedHash(release string, s dedalus.Source) string {
 // checkProgram returns an error unless the certificate was issued for p.
 func (c *Certificate) checkProgram(p *dedalus.Program) error {
 	legacy := !strings.HasPrefix(c.Program, identityPrefix)
-	if c.Program == Identity(p) || legacy && slices.Contains(LegacyDigests(p), c.Program) {
+	if c.Program == Identity(p) {
+		return nil
+	}
+	if legacy && slices.Contains(LegacyDigests(p), c.Program) {
 		return nil
 	}
 	cause := "the clauses or directives have changed"

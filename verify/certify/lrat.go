@@ -75,6 +75,7 @@ func (t *tracer) step(r *refutation, clause []int, from int) {
 		t.hints = append(t.hints, t.unit[max(clause[i], -clause[i])])
 	} else {
 		t.need(r.clauses[r.broken])
+		// Walk back from the conflict, and keep only the reasons that it depends on.
 		chain := []int{t.number(r.broken)}
 		for _, literal := range slices.Backward(r.trail[from:]) {
 			v := max(literal, -literal)

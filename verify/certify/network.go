@@ -80,6 +80,7 @@ func (n *network) maxDelay(l link, sent int) int {
 	case sent <= last:
 		return n.spec.Delay
 	case n.spec.FIFO:
+		// It can wait behind a message that was sent at last and has the longest delay.
 		return max(0, last+n.spec.Delay-sent)
 	}
 	return 0
@@ -147,8 +148,10 @@ func (n *network) ifUp(node string, time int) []need {
 
 // ifArrives returns the conditions for a message to arrive at a time, or nil if it always does.
 func (n *network) ifArrives(l link, sent, time int) (needs []need) {
-	lost := n.lossy[l] && sent < n.spec.EFF && !n.spec.NoLoss || n.crashable[l.from]
-	if l.from != l.to && (lost || n.arrivalVaries(l, sent)) {
+	mayBeOmitted := n.lossy[l] && sent < n.spec.EFF && !n.spec.NoLoss
+	uncertain := mayBeOmitted || n.crashable[l.from] || n.arrivalVaries(l, sent)
+	// A message to the sender itself is never lost in transit, even after a crash.
+	if l.from != l.to && uncertain {
 		needs = append(needs, need{kind: arriving, node: l.from, to: l.to, time: sent, at: time})
 	}
 	return append(needs, n.ifUp(l.to, time)...)

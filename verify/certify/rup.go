@@ -56,6 +56,7 @@ func (r *refutation) set(literal, clause int) bool {
 		r.broken = clause
 		return false
 	}
+	// A variable outside the current hint stays unassigned. Without a hint, scope is 0.
 	if v := max(literal, -literal); !r.isTrue(literal) && r.hinted[v] >= r.scope {
 		r.holds[r.zero+literal] = true
 		r.why[v] = clause
@@ -78,11 +79,13 @@ func (r *refutation) add(clause []int) {
 		at := r.zero + c[i]
 		r.watches[at] = append(r.watches[at], watch{int32(len(r.clauses)), int32(c[1-i]), len(c) == 2})
 	}
-	id, from := len(r.clauses), len(r.trail)
+	id := len(r.clauses)
+	from := len(r.trail)
 	r.clauses = append(r.clauses, c)
 	switch {
 	case free == 0:
-		r.closed, r.broken = true, id
+		r.closed = true
+		r.broken = id
 	case free == 1:
 		r.closed = !(r.set(c[0], id) && r.propagate(from))
 	}
@@ -99,12 +102,13 @@ func (r *refutation) propagate(from int) bool {
 			r.looked = 0
 			r.err = context.Cause(r.ctx)
 			if r.err != nil {
-				return true
+				return true // no conflict, so an interrupted step proves nothing
 			}
 		}
 		for n, w := range list {
 			if !w.binary && !r.isTrue(int(w.other)) {
 				c := r.clauses[w.clause]
+				// Put the false watch at c[1], and look for a replacement that is not false.
 				if c[0] == falsified {
 					c[0], c[1] = c[1], c[0]
 				}
@@ -119,6 +123,7 @@ func (r *refutation) propagate(from int) bool {
 					continue
 				}
 			}
+			// Either w.other is true, or all other literals are false and the clause implies it.
 			kept = append(kept, w)
 			if !r.isTrue(int(w.other)) && !r.set(int(w.other), int(w.clause)) {
 				r.watches[r.zero+falsified] = append(kept, list[n+1:]...)
@@ -142,6 +147,7 @@ func (r *refutation) implies(clause []int, t *tracer) bool {
 	if conflict && t != nil {
 		t.step(r, clause, from)
 	}
+	// Undo the assumptions. The watches stay valid, because no literal becomes false.
 	for _, l := range r.trail[from:] {
 		r.holds[r.zero+l] = false
 	}
@@ -168,6 +174,8 @@ func (e *Plain) CheckHintedProof(ctx context.Context, proof, hints string, lrat 
 		r.add(c)
 		t.drawn(r)
 	}
+	// Each added clause follows from the earlier ones, so a top-level conflict refutes the formula.
+	// Lines after that conflict need only be well formed.
 	n := 0
 	for line := range strings.Lines(proof) {
 		n++
@@ -190,7 +198,7 @@ func (e *Plain) CheckHintedProof(ctx context.Context, proof, hints string, lrat 
 			return invalid("line %d of the hints is not a list of the formula's variables: %.60q", n, hint)
 		}
 		follows := r.implies(clause, t)
-		r.scope = 0
+		r.scope = 0 // top-level propagation ignores hints
 		if r.err != nil {
 			return r.err
 		}
@@ -209,7 +217,8 @@ func (e *Plain) CheckHintedProof(ctx context.Context, proof, hints string, lrat 
 	return t.end()
 }
 
-// limit confines a step to the variables of its hint, if it names any.
+// limit confines a step to the variables of its hint, if it names any. A hint lists them in
+// increasing order, each as the difference from the previous one.
 func (r *refutation) limit(step int, hint string) (ok bool) {
 	v := 0
 	for word := range strings.FieldsSeq(hint) {
@@ -218,7 +227,8 @@ func (r *refutation) limit(step int, hint string) (ok bool) {
 			return false
 		}
 		v += gap
-		r.hinted[v], r.scope = step, step
+		r.hinted[v] = step
+		r.scope = step
 	}
 	return true
 }
@@ -231,8 +241,11 @@ func step(line string) (clause []int, deletes, ok bool) {
 	for ok && rest != "" {
 		word, after, spaced := strings.Cut(rest, " ")
 		l, err := strconv.Atoi(word)
-		ok = spaced && err == nil && l != 0 && -math.MaxInt32 <= l && l <= math.MaxInt32 && strconv.Itoa(l) == word
-		clause, rest = append(clause, l), after
+		isLiteral := err == nil && l != 0 && -math.MaxInt32 <= l && l <= math.MaxInt32
+		canonical := spaced && strconv.Itoa(l) == word
+		ok = isLiteral && canonical
+		clause = append(clause, l)
+		rest = after
 	}
 	variables := make([]int, len(clause))
 	for i, l := range clause {

@@ -67,7 +67,8 @@ func (r *Result) Certificate(p *dedalus.Program) *Certificate {
 		c.Capacity = 0 // the check does not confirm it
 	}
 	c.Constants, _ = certify.Constants(p)
-	c.Spec.EOT, c.Spec.EFF, c.Spec.Inputs = 0, 0, nil
+	c.Spec.EOT, c.Spec.EFF = 0, 0
+	c.Spec.Inputs = nil
 	return c
 }
 
@@ -90,8 +91,9 @@ func (c *Certificate) Options() Options {
 
 // header returns the first line of the oldest version that can express the certificate.
 func (c *Certificate) header() string {
+	faultsOrProgress := !c.Spec.Reliable || c.Spec.Restarts > 0 || c.Recovery == UnknownRecovery
 	switch {
-	case c.Interleaved && (!c.Spec.Reliable || c.Spec.Restarts > 0 || c.Recovery == UnknownRecovery):
+	case c.Interleaved && faultsOrProgress:
 		return faultyStepsHeader
 	case c.Interleaved:
 		return interleavedHeader
@@ -127,7 +129,8 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 	if !interleaved && !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader}, version) {
 		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 6: the file may come from a newer release", formatName)
 	}
-	c, d := &Certificate{}, json.NewDecoder(bytes.NewReader(body))
+	c := &Certificate{}
+	d := json.NewDecoder(bytes.NewReader(body))
 	d.DisallowUnknownFields()
 	if err := d.Decode(c); err != nil {
 		return nil, fmt.Errorf("the JSON after line 1 is malformed or truncated: %w", err)
@@ -138,6 +141,7 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 	if c.Interleaved != interleaved {
 		return nil, errors.New("the field interleaved does not match the version in line 1")
 	}
+	// Legacy is not stored: the version implies it.
 	c.Spec.Legacy = c.Spec.Revised() && version == header
 	return c, nil
 }
@@ -167,6 +171,8 @@ func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certi
 		return certify.Scope{}, err
 	}
 	scope := certify.Scope{LegacyFaults: p.Datalog().Weakened(c.Spec), LegacyQueues: legacyQueues}
+	// A proof for queues that keep each copy states a capacity. Without one, the certificate can
+	// only be for the queues that merged copies.
 	if old := p.Datalog().WithMergedCopies(c.Spec); old != nil && c.Capacity == 0 && c.checkClaim(p) == nil {
 		scope.MergedCopies = true
 		err = c.checkInvariant(ctx, old)
@@ -177,27 +183,37 @@ func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certi
 		return scope, err
 	}
 	err = c.check(ctx, p)
-	if _, wrong := err.(*certify.InvalidError); wrong && !c.Inboxes && (c.Spec.Legacy || !c.Spec.Revised()) {
+	if _, wrong := err.(*certify.InvalidError); !wrong {
+		return scope, err // valid or inconclusive
+	}
+
+	// Each earlier meaning gets the full check. Success proves nothing about the current meaning, so
+	// the scope must record it. A nil program means that the earlier meaning does not apply.
+	revisedFaults := c.Spec.Revised() && !c.Spec.Legacy
+	if !c.Inboxes && !revisedFaults { // the legacy defaults predate both
 		if old := p.LegacyDefaults(ctx); old != nil && c.check(ctx, old) == nil {
 			scope.LegacyDefaults = true
 			return scope, nil
 		}
 	}
-	if _, wrong := err.(*certify.InvalidError); wrong && c.checkClaim(p) == nil {
-		if old := p.Datalog().WithUnguardedBranches(c.Spec); old != nil && c.checkInvariant(ctx, old) == nil {
-			scope.LegacyBranches = true
-			return scope, nil
-		}
-		if old := p.Datalog().AsRelease7(c.Spec); old != nil && c.checkInvariant(ctx, old) == nil {
-			scope.Release7 = true
-			return scope, nil
-		}
-		if old := p.Datalog().WithDueTimes(c.Spec); old != nil && c.checkInvariant(ctx, old) == nil {
-			scope.DueTimes = true
-			return scope, nil
-		}
+	// The remaining attempts check only the invariant, so the claim must match the source.
+	if c.checkClaim(p) != nil {
+		return scope, err
 	}
-	return scope, err
+	validFor := func(old *datalog.Program) bool {
+		return old != nil && c.checkInvariant(ctx, old) == nil
+	}
+	switch current := p.Datalog(); {
+	case validFor(current.WithUnguardedBranches(c.Spec)):
+		scope.LegacyBranches = true
+	case validFor(current.AsRelease7(c.Spec)):
+		scope.Release7 = true
+	case validFor(current.WithDueTimes(c.Spec)):
+		scope.DueTimes = true
+	default:
+		return scope, err
+	}
+	return scope, nil
 }
 
 func (c *Certificate) check(ctx context.Context, p *dedalus.Program) error {
@@ -207,11 +223,14 @@ func (c *Certificate) check(ctx context.Context, p *dedalus.Program) error {
 	return c.checkInvariant(ctx, p.Datalog())
 }
 
+// checkInvariant builds the transition system of p, and checks that it reaches no bad state.
 func (c *Certificate) checkInvariant(ctx context.Context, p *datalog.Program) error {
 	m, err := newModel(p, c.Options())
 	if err != nil {
 		return invalid("%v", err)
 	}
+	// The certificate chooses the values that the system represents. Too few cannot hide a run,
+	// because leaving them is bad too.
 	if err := m.adopt(&c.Invariant); err != nil {
 		return err
 	}
@@ -219,9 +238,11 @@ func (c *Certificate) checkInvariant(ctx context.Context, p *datalog.Program) er
 	if err != nil {
 		return err
 	}
+	// The state must count enough rounds after EFF for both the clauses and the property.
 	s.extend(max(c.Rounds, c.Recovery))
 	var cubes []ic3.Cube
 	if c.States > 0 {
+		// The certificate stores only the number of states, so they are enumerated again.
 		err = s.checkStates(ctx, s.bad(c.Recovery))
 	} else if cubes, err = s.cubes(&c.Invariant); err == nil {
 		err = s.Check(ctx, cubes, s.bad(c.Recovery))
@@ -238,11 +259,13 @@ func (c *Certificate) checkInterleaved(ctx context.Context, source *dedalus.Prog
 		return invalid("%v", err)
 	}
 	p := source.Datalog()
+	// Steps do not count rounds, so reject each claim that the search below would not confirm.
 	progress := c.Recovery == UnknownRecovery
+	claimsRecovery := !progress && c.Recovery != 0
 	switch {
 	case !progress && !onlySafety(p):
 		return invalid("the certificate states a recovery time, but for given bounds interleaved steps prove only never invariants")
-	case (!progress && c.Recovery != 0) || c.Capacity != 0:
+	case claimsRecovery || c.Capacity != 0:
 		return invalid("interleaved steps prove neither a recovery time nor a capacity")
 	case c.Inboxes != (p.Queues != nil):
 		return invalid("the field inboxes does not match the program's queues")
@@ -258,6 +281,8 @@ func (c *Certificate) checkInterleaved(ctx context.Context, source *dedalus.Prog
 	return checkSteps(ctx, m, true)
 }
 
+// checkSteps checks safety or progress. It first checks the conditions of the reduction to steps,
+// because the certificate is no evidence that they hold.
 func checkSteps(ctx context.Context, m *model, progress bool) error {
 	system, err := m.reduce(progress)
 	if err != nil {
@@ -268,15 +293,18 @@ func checkSteps(ctx context.Context, m *model, progress bool) error {
 	case errors.Is(err, serialcheck.ErrViolated), errors.Is(err, serialcheck.ErrStuck):
 		return invalid("%v", err)
 	case err != nil && ctx.Err() == nil:
+		// A limit of the checker does not make the certificate invalid.
 		return unsupported("the certificate cannot be checked: %v", err)
 	}
 	return err
 }
 
+// checkClaim checks that the claim is well formed and is about p, but not that it is true.
 func (c *Certificate) checkClaim(p *dedalus.Program) error {
 	if c.Program != certify.Identity(p) {
 		return errors.New("the certificate is for another program, or the program has changed; reissue it with prove --certificate")
 	}
+	// The identity covers the source, but neither overridden constants nor selected invariants.
 	if constants, _ := certify.Constants(p); !slices.Equal(constants, c.Constants) {
 		flags := "-D"
 		if slices.ContainsFunc(c.Constants, func(text string) bool { return strings.HasPrefix(text, "role ") }) {
@@ -287,6 +315,7 @@ func (c *Certificate) checkClaim(p *dedalus.Program) error {
 	if !slices.Equal(invariantNames(p), c.Properties) {
 		return fmt.Errorf("the certificate covers the invariants %q, not %q", c.Properties, invariantNames(p))
 	}
+	// JSON decoding accepts any string as a set, so require the form that its parser returns.
 	if links, err := failure.ParseLinks(string(c.Spec.Lossy)); c.Spec.Lossy != "" && (err != nil || links != c.Spec.Lossy) {
 		return fmt.Errorf("the list of lossy links %q is malformed", c.Spec.Lossy)
 	}
@@ -344,8 +373,11 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 	case rounds < recovery:
 		return invalid("the certificate requires EOT − max(EFF, 1) ≥ %d, but it is %d", c.Recovery, rounds)
 	}
+	// The proof implies a bounded certificate at the requested EOT and EFF. Both sides then have
+	// the same EFF, so Answers does not need the program.
 	bounded := certify.Certificate{Verdict: certify.Certified, Question: asked, Inboxes: c.Inboxes}
-	bounded.Spec, bounded.Nodes = c.Options().Bounded(asked.Spec.EOT, asked.Spec.EFF), c.Nodes
+	bounded.Spec = c.Options().Bounded(asked.Spec.EOT, asked.Spec.EFF)
+	bounded.Nodes = c.Nodes
 	err := bounded.Answers(&asked)
 	var mismatch *certify.InvalidError
 	if errors.As(err, &mismatch) { // omit the bounds, which only served the comparison

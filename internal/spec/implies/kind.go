@@ -47,12 +47,13 @@ func KindOf(q datalog.Property) Kind {
 // overtakes means that a queue may handle messages out of their default order. Such an order can be
 // unfair if fairness begins earlier, and only never applies to unfair runs.
 func (k Kind) Survives(from, to int, overtakes bool) bool {
-	from, to = max(from, 1), max(to, 1)
+	from, to = max(from, 1), max(to, 1) // rounds start at 1, so EFF 0 is the same as 1
 	switch {
 	case to > from:
 		return k.LaterEFF
 	case to < from:
-		return k.EarlierEFF && (!overtakes || k == Never)
+		mayBeExempt := overtakes && k != Never
+		return k.EarlierEFF && !mayBeExempt
 	}
 	return true
 }

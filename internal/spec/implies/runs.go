@@ -26,13 +26,16 @@ func (p Program) Covers(wide, narrow failure.Spec) error {
 	case wide.EOT != narrow.EOT:
 		return differs("EOT", wide.EOT, narrow.EOT)
 	case max(wide.EFF, 1) < narrow.EFF:
+		// narrow allows faults in rounds in which wide does not.
 		return differs("EFF", wide.EFF, narrow.EFF)
 	case max(narrow.EFF, 1) < wide.EFF && !p.LaterEFF():
+		// Even if wide has the run, it may not count it as a violation.
 		return fmt.Errorf("%w, and the bound of a transient relation counts from EFF", differs("EFF", wide.EFF, narrow.EFF))
 	case p.Queues && wide.FIFO != narrow.FIFO:
 		// Without an order of links, a queue merges some messages that it would otherwise handle twice.
 		return errFIFO
 	}
+	// Emulation may need a later EFF or EOT, so it applies only without bounds.
 	if wide.EOT == 0 {
 		narrow = p.emulated(wide, narrow)
 	}
@@ -58,20 +61,23 @@ func (p Program) emulated(wide, narrow failure.Spec) failure.Spec {
 	if !wide.FIFO && wide.MaxFaults == 0 && p.LaterEFF() {
 		narrow.FIFO = false
 	}
+	// A synchronous run is an asynchronous run without faults of single messages.
 	if wide.Async && !wide.Reliable {
 		narrow.Async = true
 	}
 	if !EmulatesLinks(wide) {
 		return narrow
 	}
-	narrow.NoLoss = true
+	narrow.NoLoss = true // wide can lose each message of the link instead
 	// An asynchronous network delivers no old message from EFF on, so the run must also be longer.
 	if p.LaterEFF() && p.LaterEOT() {
-		narrow.Delay, narrow.Twice = 0, false
+		narrow.Delay = 0
+		narrow.Twice = false
 	}
 	return narrow
 }
 
+// coversCounts compares the numeric limits. Each is an upper bound, so raising it removes no run.
 func coversCounts(wide, narrow failure.Spec) error {
 	lastCrash := func(s failure.Spec) int {
 		s.EOT = cmp.Or(s.EOT, math.MaxInt)
@@ -95,13 +101,17 @@ func coversCounts(wide, narrow failure.Spec) error {
 			return differs(bound.name, bound.wide, bound.narrow)
 		}
 	}
-	if wide.MaxFaults > 0 && (narrow.MaxFaults == 0 || wide.MaxFaults < narrow.MaxFaults) {
+	moreFaults := narrow.MaxFaults == 0 || wide.MaxFaults < narrow.MaxFaults // 0 means no limit
+	if wide.MaxFaults > 0 && moreFaults {
 		return fmt.Errorf("at most %d faults, but more were requested", wide.MaxFaults)
 	}
 	return nil
 }
 
+// coversNetwork checks that wide has each kind of message fault in narrow, with the same effect.
 func coversNetwork(wide, narrow failure.Spec) error {
+	// FIFO order changes a run only if a delayed message can hold up later ones.
+	orderMatters := narrow.Delay > 0 || narrow.Reliable
 	switch {
 	case wide.Async != narrow.Async:
 		return errors.New("of that model and the requested one, only one has an asynchronous network")
@@ -111,14 +121,15 @@ func coversNetwork(wide, narrow failure.Spec) error {
 		return errors.New("message loss was requested")
 	case !wide.Twice && narrow.Twice:
 		return errors.New("duplication was requested")
-	case wide.FIFO != narrow.FIFO && (narrow.Delay > 0 || narrow.Reliable):
+	case wide.FIFO != narrow.FIFO && orderMatters:
 		return errFIFO
 	}
 	return nil
 }
 
+// coversLocations checks that each node and link that can fail under narrow can fail under wide.
 func (p Program) coversLocations(wide, narrow failure.Spec) error {
-	linksFail := narrow.EOT == 0 || narrow.EFF > 1
+	linksFail := narrow.EOT == 0 || narrow.EFF > 1 // a link fault needs a round before EFF
 	for _, from := range p.Nodes {
 		if narrow.Crashes > 0 && narrow.Crashable.Has(from) && !wide.Crashable.Has(from) {
 			return fmt.Errorf("crashes of %s were requested", failure.QuoteNode(from))

@@ -16,6 +16,8 @@ type States struct {
 }
 
 // CheckStates is [System.Check] for a union of cubes.
+//
+// If the union has the initial state and no step leaves it, it has every reachable state.
 func (s *System) CheckStates(ctx context.Context, states States, bad circuit.Lit) error {
 	// The cubes of one SAT query share the inputs, so each decision propagates through all their gates.
 	const maxCubes, maxGates = 64, 500
@@ -28,6 +30,8 @@ func (s *System) CheckStates(ctx context.Context, states States, bad circuit.Lit
 		var failures []circuit.Lit
 		for end := min(i+maxCubes, states.Count); i < end && c.Len() < maxGates; i++ {
 			r.assume(states.Cube(i), c)
+			// A step counts as leaving if it is enabled and enters none of the hinted cubes. A
+			// wrong hint can therefore reject a valid invariant, but not accept an invalid one.
 			leaves := []circuit.Lit{r.image(s.Enabled)}
 			for _, next := range states.Successors(i) {
 				if next >= 0 && next < states.Count {
@@ -36,6 +40,8 @@ func (s *System) CheckStates(ctx context.Context, states States, bad circuit.Lit
 			}
 			failures = append(failures, r.image(bad), c.And(leaves...))
 		}
+		// With an empty invariant, Check tests that no failure is satisfiable. The cubes may share
+		// variables, because a disjunction is satisfiable exactly if one of its terms is.
 		err := (&System{Circuit: c}).Check(ctx, nil, c.Or(failures...))
 		if _, invalid := err.(*InvalidError); invalid {
 			return &InvalidError{"a state violates the property, or has a successor that is not among the states"}
@@ -56,9 +62,10 @@ type restriction struct {
 
 const notCopied = ^circuit.Lit(0)
 
+// assume starts a new copy. Latches that the cube omits stay free, like the inputs.
 func (r *restriction) assume(cube Cube, to *circuit.Circuit) {
 	r.to = to
-	for node := 1; node < len(r.images); node++ {
+	for node := 1; node < len(r.images); node++ { // node 0 is true in every circuit
 		r.images[node] = notCopied
 	}
 	for _, l := range cube {
@@ -66,6 +73,7 @@ func (r *restriction) assume(cube Cube, to *circuit.Circuit) {
 	}
 }
 
+// image returns the copy of a literal.
 func (r *restriction) image(l circuit.Lit) circuit.Lit {
 	image := &r.images[l.Node()]
 	if *image == notCopied {
@@ -76,16 +84,18 @@ func (r *restriction) image(l circuit.Lit) circuit.Lit {
 			*image = r.to.Var(name)
 		}
 	}
-	return *image ^ l&1
+	return *image ^ (l & 1)
 }
 
+// all returns the copy of a conjunction.
 func (r *restriction) all(lits []circuit.Lit) circuit.Lit {
 	if slices.ContainsFunc(lits, func(l circuit.Lit) bool { return r.image(l) == circuit.False }) {
 		return circuit.False
 	}
+	// Every literal has been copied by now, so no recursive call can overwrite the stack.
 	r.stack = r.stack[:0]
 	for _, l := range lits {
-		r.stack = append(r.stack, r.images[l.Node()]^l&1)
+		r.stack = append(r.stack, r.images[l.Node()]^(l&1))
 	}
 	return r.to.And(r.stack...)
 }
