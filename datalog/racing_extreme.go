@@ -19,31 +19,39 @@ func (x *racing) commutes(u unfolding, read int) bool {
 
 // onlyImproves checks one column for [racing.commutes].
 func (u unfolding) onlyImproves(read, column int, extreme Aggregate) bool {
-	old, written := u.equalTerms(u.Body[read].Atom.Args[column]), u.equalTerms(u.Head.Args[column].Term)
+	old := u.equalTerms(u.Body[read].Atom.Args[column])
+	written := u.equalTerms(u.Head.Args[column].Term)
 	if old[u.Head.Args[column].Term.Format(u.Vars)] {
+		// The rule writes the value that it read. That is only a test if another premise supplies
+		// the value.
 		return u.boundElsewhere(old, read)
 	}
 	usesOld := func(t Term) (uses bool) {
 		t.Variables(func(v VarID) { uses = uses || old[u.Vars[v]] })
 		return uses
 	}
+	// The update must neither require a particular old value nor compute its head from it.
 	if u.Body[read].Atom.Args[column].Kind != Variable || slices.ContainsFunc(u.Head.terms(), usesOld) {
 		return false
 	}
 	for i, l := range u.Body {
 		if l.Kind != Comparison {
+			// Nor may it join on the old value. An unfolded view is checked through its premises.
 			if i != read && !slices.Contains(u.opened, i) && slices.ContainsFunc(l.Atom.Args, usesOld) {
 				return false
 			}
 			continue
 		}
+		// Orient the comparison so that larger is the better value, also for a min column.
 		smaller, larger := l.Left.Format(u.Vars), l.Right.Format(u.Vars)
 		if (l.Op == Greater || l.Op == GreaterEqual) == (extreme == Max) {
 			smaller, larger = larger, smaller
 		}
 		renames := l.Op == Equal && l.Left.Kind == Variable && l.Right.Kind == Variable
-		improves := old[smaller] && written[larger] || l.Op == NotEqual && old[larger] && written[smaller]
-		if (usesOld(l.Left) || usesOld(l.Right)) && !renames && !improves {
+		reversed := l.Op == NotEqual && old[larger] && written[smaller] // != has no direction
+		improves := (old[smaller] && written[larger]) || reversed
+		testsOld := usesOld(l.Left) || usesOld(l.Right)
+		if testsOld && !renames && !improves {
 			return false
 		}
 	}

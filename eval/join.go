@@ -91,6 +91,8 @@ func (m *machine) match(p *plan, i int) {
 	if !ok {
 		return
 	}
+	// Semi-naive evaluation restricts the atom to a range of rows, so that each firing is found
+	// once. An earlier round's table is complete, and is read in full.
 	low, high := 0, t.n
 	if s.at == 0 || s.at == m.now {
 		switch w := m.windows[s.relation]; s.window {
@@ -103,7 +105,7 @@ func (m *machine) match(p *plan, i int) {
 		}
 	}
 	switch {
-	case s.full(t.arity):
+	case s.full(t.arity): // the key is the whole tuple
 		if local := t.find(key); local >= low && local < high {
 			m.extend(p, i, t, local)
 		}
@@ -114,6 +116,7 @@ func (m *machine) match(p *plan, i int) {
 			}
 		}
 	default:
+		// An index chains its rows in increasing order, so the search can stop at high.
 		x := t.index(s.index, m.indexes[s.relation][s.index])
 		for local := x.lookup(&t.tupleSet, key); local >= 0 && local < high && m.err == nil; local = int(x.next[local]) {
 			if local >= low {

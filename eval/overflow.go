@@ -145,6 +145,8 @@ func (b *binding) variable(v datalog.VarID) (int64, outcome) {
 func (b *binding) evaluate() (holds, overflowed bool) {
 	m := b.m
 	holds = true
+	// note records the outcome of a term, and reports whether it has a value. An undefined or
+	// unassigned term rules out the instance. An overflow only leaves its literal undecided.
 	note := func(o outcome) bool {
 		overflowed = overflowed || o == overflow
 		if o == undefined || o == unassigned {
@@ -164,13 +166,14 @@ func (b *binding) evaluate() (holds, overflowed bool) {
 			x, ox := b.term(&l.Left)
 			y, oy := b.term(&l.Right)
 			decided := note(ox)
-			decided = note(oy) && decided
+			decided = note(oy) && decided // note must see both sides
 			if decided && !l.Op.Holds(m.values.list[x].Compare(m.values.list[y])) {
 				holds = false
 			}
 		case datalog.Positive:
 			row := m.row(m.matched[premise])
 			premise++
+			// The row already matches the atom, except for its computed columns.
 			for c := range l.Atom.Args {
 				if a := &l.Atom.Args[c]; a.Kind == datalog.Expression {
 					if v, o := b.term(a); note(o) && v != row[c] {
@@ -189,8 +192,10 @@ func (b *binding) evaluate() (holds, overflowed bool) {
 				}
 				v, o := b.term(a)
 				decided = note(o) && decided
-				parts, key = append(parts, keyPart{column: c}), append(key, v)
+				parts = append(parts, keyPart{column: c})
+				key = append(key, v)
 			}
+			// An undecided atom adds no condition, so it cannot hide the overflow.
 			if decided && holds && !m.refute(int(l.Atom.Relation), l.Atom.At, -1, parts, key) {
 				holds = false
 			}

@@ -74,21 +74,27 @@ func (s *Spec) onlyCarried(id datalog.RelID) bool {
 }
 
 // atLeast reports whether a column of a rule's head is at least that of some current tuple of id.
+// It is conservative: false means only that no proof was found.
 func (s *Spec) atLeast(r *rule, head datalog.HeadTerm, id datalog.RelID, column, depth int) bool {
-	const maxDepth = 6
+	const maxDepth = 6 // ends cycles of comparisons and recursive rules
 	t := head.Term
 	within := func(t datalog.Term) bool { return s.atLeast(r, datalog.HeadTerm{Term: t}, id, column, depth+1) }
 	switch {
 	case depth > maxDepth || head.Aggregate == datalog.Count || head.Aggregate == datalog.Sum:
+		// Unlike min and max, a count or sum can be less than each of its values.
 		return false
 	case t.Kind == datalog.Expression:
-		return t.Op == datalog.Add && t.Right.Kind == datalog.Constant && t.Right.Value.Number() >= 0 && within(*t.Left)
+		addsConstant := t.Op == datalog.Add && t.Right.Kind == datalog.Constant
+		return addsConstant && t.Right.Value.Number() >= 0 && within(*t.Left)
 	case t.Kind != datalog.Variable:
 		return false
 	}
+	// All premises hold when the rule fires, so one that bounds the variable suffices.
 	return slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
 		if l.Kind == datalog.Comparison {
-			return l.Left == t && !l.Op.Holds(-1) && within(l.Right) || l.Right == t && !l.Op.Holds(1) && within(l.Left)
+			atLeastRight := l.Left == t && !l.Op.Holds(-1)
+			atLeastLeft := l.Right == t && !l.Op.Holds(1)
+			return (atLeastRight && within(l.Right)) || (atLeastLeft && within(l.Left))
 		}
 		i := slices.Index(l.Atom.Args, t)
 		if l.Kind != datalog.Positive || i < 0 {
@@ -96,8 +102,11 @@ func (s *Spec) atLeast(r *rule, head datalog.HeadTerm, id datalog.RelID, column,
 		}
 		lowers := func(q *rule) bool { return !s.atLeast(q, q.Head.Args[i], id, column, depth+1) }
 		read := l.Atom.Relation
-		return read == id && i == column ||
-			s.derivedOnly(read) && !slices.ContainsFunc(s.rulesOf(read, datalog.Deductive), lowers)
+		if read == id && i == column {
+			return true
+		}
+		// A view preserves the bound if all its rules do, and it has no other source of tuples.
+		return s.derivedOnly(read) && !slices.ContainsFunc(s.rulesOf(read, datalog.Deductive), lowers)
 	})
 }
 

@@ -115,11 +115,15 @@ func (s *Spec) compile(source *datalog.Rule) *rule {
 	for _, p := range atoms {
 		tests = r.addReady(tests, bound)
 		for i, t := range p.args {
-			if t.kind == datalog.Expression && !t.known(bound) || t.kind == datalog.Wildcard && sums {
+			// An expression with unbound variables gets a new variable, and a later equality test.
+			// In a sum, a wildcard gets a variable too, because each of its values adds a term.
+			deferred := t.kind == datalog.Expression && !t.known(bound)
+			summed := t.kind == datalog.Wildcard && sums
+			if deferred || summed {
 				p.args[i] = term{kind: datalog.Variable, slot: len(bound)}
 				bound = append(bound, false)
 			}
-			if t.kind == datalog.Expression && p.args[i].kind == datalog.Variable {
+			if deferred {
 				tests = append(tests, premise{kind: datalog.Comparison, args: []term{p.args[i], t}})
 			}
 		}
@@ -140,9 +144,12 @@ func (s *Spec) compile(source *datalog.Rule) *rule {
 	for _, a := range source.Head.Args {
 		r.result = append(r.result, s.term(a.Term))
 	}
-	r.copies = len(r.body) == 1 && r.body[0].kind == datalog.Positive && len(r.result) == r.slots &&
-		slices.Equal(r.result, r.body[0].args) && !sums &&
-		!slices.ContainsFunc(r.result, func(t term) bool { return t.kind != datalog.Variable })
+	// A repeated variable would filter the tuples. With one slot per column, none is repeated.
+	oneAtom := len(r.body) == 1 && r.body[0].kind == datalog.Positive
+	onlyVariables := !slices.ContainsFunc(r.result, func(t term) bool { return t.kind != datalog.Variable })
+	distinctVariables := onlyVariables && len(r.result) == r.slots
+	r.copies = oneAtom && distinctVariables && !sums && slices.Equal(r.result, r.body[0].args)
+	// The variables keep equal addends of a sum distinct.
 	for slot, is := range bound {
 		if is && sums {
 			r.result = append(r.result, term{kind: datalog.Variable, slot: slot})
