@@ -36,12 +36,24 @@ type rewritten struct {
 // FaultsMissing reports whether the program needs [Program.WithFaults] for a failure model.
 func (p *Program) FaultsMissing(spec failure.Spec) bool {
 	done := &p.rewritten
-	return spec.Pauses > 0 && !done.pauses || done.otherModel(spec) || spec.Async && !done.messages ||
-		spec.Reliable && !done.holds ||
-		done.parts != (spec.Async && p.Parts != nil) || p.queuesMissing(spec) ||
-		p.effMissing(spec) && spec.EFF > done.eff || // an earlier EFF selects some of the runs
-		p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew) ||
-		spec.Restarts > 0 && !done.storage && p.HasUnsynced()
+	messages := spec.Async && !done.messages
+	holds := spec.Reliable && !done.holds
+	parts := done.parts != (spec.Async && p.Parts != nil)
+	network := messages || holds || parts || p.queuesMissing(spec)
+
+	clocks := p.LocalTime != "" && (!done.clocks || done.skew != spec.Skew)
+	nodes := clocks || p.pausesMissing(spec) || p.storageMissing(spec)
+
+	laterEFF := p.effMissing(spec) && spec.EFF > done.eff // an earlier EFF selects some of the runs
+	return network || nodes || laterEFF || done.otherModel(spec)
+}
+
+func (p *Program) pausesMissing(spec failure.Spec) bool {
+	return spec.Pauses > 0 && !p.rewritten.pauses
+}
+
+func (p *Program) storageMissing(spec failure.Spec) bool {
+	return spec.Restarts > 0 && !p.rewritten.storage && p.HasUnsynced()
 }
 
 // otherModel reports whether faults were rewritten with a meaning other than the one in spec.
@@ -53,8 +65,9 @@ func (done *rewritten) otherModel(spec failure.Spec) bool {
 // [failure.Spec.Legacy] set.
 func (p *Program) Weakened(spec failure.Spec) bool {
 	keyed := slices.ContainsFunc(p.Relations, func(r Relation) bool { return r.SyncedBy != "" && r.Key != nil })
-	return spec.Legacy && (spec.Pauses > 0 || spec.Skew > 0 && p.LocalTime != "" ||
-		spec.Restarts > 0 && (spec.Crashes > 1 || keyed))
+	skew := spec.Skew > 0 && p.LocalTime != ""
+	restarts := spec.Restarts > 0 && (spec.Crashes > 1 || keyed)
+	return spec.Legacy && (spec.Pauses > 0 || skew || restarts)
 }
 
 // HasUnsynced reports whether a restart can undo writes to a stable relation.
@@ -83,21 +96,54 @@ func (p *Program) WithFaults(nodes []string, spec failure.Spec) (*Program, error
 // withFaults lists only the pauses, given at time 0, that are wanted.
 func (p *Program) withFaults(nodes []string, spec failure.Spec, wanted func(pause failure.Fault) bool) (*Program, error) {
 	done := p.rewritten
-	if !p.FaultsMissing(spec) && !done.pauses && !done.storage && !done.clocks && !p.effMissing(spec) {
+	upToDate := !p.FaultsMissing(spec) && !p.effMissing(spec)
+	dependsOnBounds := done.pauses || done.storage || done.clocks
+	if upToDate && !dependsOnBounds {
 		return p, nil
 	}
 	if err := (failure.Spec{EOT: 1, Pauses: spec.Pauses, Skew: spec.Skew}).Validate(0); err != nil {
 		return nil, err
 	}
-	// Queues must be rewritten before pauses, and pauses before storage.
-	requeue := p.queuesMissing(spec) && (done.pauses || done.queues.stamped)
-	if spec.Pauses > 0 && !done.pauses && done.storage || done.otherModel(spec) || requeue {
+	if p.needsSource(spec) {
 		if done.result != p {
 			return nil, errors.New("the program was prepared for another failure model and then modified")
 		}
 		return done.source.withFaults(nodes, spec, wanted)
 	}
 	w := newRewriter(p)
+	if err := w.addFaultRules(p, spec); err != nil {
+		return nil, err
+	}
+	inputs, err := w.faultInputs(nodes, spec, wanted)
+	if err != nil {
+		return nil, err
+	}
+	same := func(a, b Input) bool {
+		return a.Fault == b.Fault && a.Repeats == b.Repeats && len(a.Times) == len(b.Times)
+	}
+	if upToDate && done.unbounded == w.rewritten.unbounded && slices.EqualFunc(inputs, done.inputs, same) {
+		return p, nil
+	}
+	q := w.Program
+	q.Inputs = append(q.Inputs, inputs...)
+	q.rewritten.inputs = inputs
+	q.rewritten.source = p
+	q.rewritten.result = q
+	q.choicesAdded = false
+	return w.finish(), nil
+}
+
+// needsSource reports whether the rewriting for spec must start again from the program's source.
+func (p *Program) needsSource(spec failure.Spec) bool {
+	done := &p.rewritten
+	// Queues must be rewritten before pauses, and pauses before storage.
+	queuesTooLate := p.queuesMissing(spec) && (done.pauses || done.queues.stamped)
+	pausesTooLate := p.pausesMissing(spec) && done.storage
+	return queuesTooLate || pausesTooLate || done.otherModel(spec)
+}
+
+// addFaultRules applies the rewritings that spec requires to w, which is a copy of p.
+func (w *rewriter) addFaultRules(p *Program, spec failure.Spec) error {
 	if spec.Revised() {
 		w.rewritten.legacy = spec.Legacy
 	}
@@ -107,19 +153,19 @@ func (p *Program) withFaults(nodes []string, spec failure.Spec, wanted func(paus
 	if p.effMissing(spec) {
 		w.setEFF(max(spec.EFF, 1))
 	}
-	if spec.Pauses > 0 && !done.pauses {
+	if p.pausesMissing(spec) {
 		w.pauses()
 	}
-	if spec.Restarts > 0 && !done.storage && p.HasUnsynced() {
+	if p.storageMissing(spec) {
 		w.storage()
 	}
 	w.storeTimed()
-	if spec.Async && !done.messages {
+	if spec.Async && !p.rewritten.messages {
 		if err := w.messageFaults(); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	if spec.Reliable && !done.holds {
+	if spec.Reliable && !p.rewritten.holds {
 		w.holdFaults()
 	}
 	w.rewritten.parts = spec.Async && p.Parts != nil
@@ -132,20 +178,7 @@ func (p *Program) withFaults(nodes []string, spec failure.Spec, wanted func(paus
 	if w.rewritten.storage {
 		w.defineFailing(spec.EOT == 0)
 	}
-	inputs, err := w.faultInputs(nodes, spec, wanted)
-	if err != nil {
-		return nil, err
-	}
-	same := func(a, b Input) bool {
-		return a.Fault == b.Fault && a.Repeats == b.Repeats && len(a.Times) == len(b.Times)
-	}
-	if !p.FaultsMissing(spec) && !p.effMissing(spec) && done.unbounded == w.rewritten.unbounded && slices.EqualFunc(inputs, done.inputs, same) {
-		return p, nil
-	}
-	q := w.Program
-	q.Inputs, q.rewritten.inputs = append(q.Inputs, inputs...), inputs
-	q.rewritten.source, q.rewritten.result, q.choicesAdded = p, q, false
-	return w.finish(), nil
+	return nil
 }
 
 // WithoutFaults returns the program that [Program.WithFaults] rewrote, or p if there is none.

@@ -13,6 +13,7 @@ import (
 	"molly/internal/front/verification"
 	"molly/provenance"
 	"molly/verify"
+	"molly/viz/format"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
 	"molly/viz/scene"
@@ -99,16 +100,8 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	if err := f.show.resolve(e.Datalog()); err != nil {
+	if err := f.resolve(e); err != nil {
 		return err
-	}
-	if err := f.edits.resolve(e); err != nil {
-		return err
-	}
-	for _, round := range f.edits.Rounds {
-		if round < 1 || round > e.Spec.EOT {
-			return usageError("--rounds: time %d is outside the run, which lasts from 1 to %d", round, e.Spec.EOT)
-		}
 	}
 	if err := f.against.load(t, f.sources); err != nil {
 		return err
@@ -127,30 +120,67 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 			return err
 		}
 	}
+	if goals, err = f.checkRun(ctx, e, scenario, goals, claimed); err != nil {
+		return err
+	}
+	return t.drawRun(c, f, e, scenario, goals, targets)
+}
+
+// resolve checks the flags that refer to the program or its bounds.
+func (f *drawFlags) resolve(e *session) error {
+	if err := f.show.resolve(e.Datalog()); err != nil {
+		return err
+	}
+	if err := f.edits.resolve(e); err != nil {
+		return err
+	}
+	for _, round := range f.edits.Rounds {
+		if round < 1 || round > e.Spec.EOT {
+			return usageError("--rounds: time %d is outside the run, which lasts from 1 to %d", round, e.Spec.EOT)
+		}
+	}
+	return nil
+}
+
+// checkRun runs the scenario, checks that the flags apply to it, and returns the goals to draw.
+// claimed means that only sometimes claims are selected.
+func (f *drawFlags) checkRun(
+	ctx context.Context, e *session, scenario failure.Scenario, goals []provenance.Goal, claimed bool,
+) ([]provenance.Goal, error) {
 	e.single = true
 	if _, err := e.execute(ctx, scenario); err != nil {
-		return err
+		return nil, err
 	}
 	x, err := e.Run(ctx, scenario)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	f.lineage.noteEarlier(e, x, goals)
-	if f.lineage.goal == witness || claimed && f.lineage.goal == "" && f.style != "lamport" && !f.difference {
+	witnessByDefault := claimed && f.lineage.goal == "" && f.style != "lamport" && !f.difference
+	if f.lineage.goal == witness || witnessByDefault {
 		if goals = view.Claims(x.Run); goals == nil && f.lineage.goal == witness {
-			return usageError("--lineage witness: this run reaches no sometimes claim; --invariant CLAIM finds one that does")
+			return nil, usageError("--lineage witness: this run reaches no sometimes claim; --invariant CLAIM finds one that does")
 		}
 	}
 	if f.difference {
 		if _, err := e.execute(ctx, nil); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	if err := f.against.noteProblem(ctx, e, scenario); errors.Is(err, view.ErrNothingViolated) {
-		return usageError("--against: this run has no violation; add --counterexample")
+		return nil, usageError("--against: this run has no violation; add --counterexample")
 	} else if err != nil {
-		return err
+		return nil, err
 	}
+	return goals, nil
+}
+
+// drawRun writes the figure of a scenario to the targets, and prints its warnings.
+func (t *tool) drawRun(
+	c *cobra.Command, f *drawFlags, e *session,
+	scenario failure.Scenario, goals []provenance.Goal, targets []format.Target,
+) error {
+	ctx := c.Context()
 	how := f.options(c)
 	picture, err := f.picture(ctx, e.Question, scenario, how, goals)
 	if err != nil {

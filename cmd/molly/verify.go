@@ -16,6 +16,7 @@ import (
 	"molly/internal/front/verification"
 	"molly/internal/front/watch"
 	"molly/verify"
+	"molly/viz/sample"
 )
 
 const strictUsage = "treat a vacuous invariant or a rule without effect as inconclusive (exit code 3)"
@@ -70,48 +71,18 @@ func (t *tool) verifyCommand() *cobra.Command {
 func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	defer relaxCollector()()
 	ctx := c.Context()
-	if err := f.checkListing(); err != nil {
-		return usageError("%v", err)
-	}
-	if err := f.certificate.checkInvariants(f.sources); err != nil {
+	if err := f.checkCombinations(); err != nil {
 		return err
-	}
-	if f.options.NoMinimize && (f.options.All || f.allRounds) {
-		return usageError("--no-minimize cannot be combined with --all or --all-rounds")
-	}
-	if err := cmp.Or(f.certificate.validate(), f.picture.Validate(), f.page.validate()); err != nil {
-		return err
-	}
-	if f.against.file != "" && f.options.All {
-		return usageError("--against cannot be combined with --all; molly report --against compares several counterexamples")
 	}
 	f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Effort: f.effort})
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err
 	}
-	f.page.against = f.against.program
-	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
-	f.options.Earliest = !f.allRounds
-	if f.picture.Style().Width > 0 && !f.picture.Requested() {
-		return usageError("--width with a unit requires --draw")
-	} else if f.picture.Style().Width > 0 && f.options.Width == 0 {
-		c.Flags().Lookup("width").Changed = false // it is not the option of --strategy ldfi
+	if err := f.resolve(c, e); err != nil {
+		return err
 	}
-	f.warnUnused(c, e)
-	if e.Choice != nil && !f.options.All {
-		e.warnings = append(e.warnings, unusedFlags(c, "searches with EOT and EFF",
-			"strategy", "solver", "max-executions", "no-minimize", "all-rounds")...)
-	}
-	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
-	r.verbose, r.against = f.verbose, f.against.program
-	r.looksFurther = f.further.Value || !f.further.Given && t.Output.Format == cli.Text
-	if f.options.All && t.Output.Format != cli.SARIF {
-		r.list = &listing{report: r, json: f.sources.json}
-		r.options.Progress = r.list.onEvent
-	}
-	// A page and a JSON document include the warnings, so only text can precede them.
-	r.options.Effort, r.options.DeferWarnings = f.effort, t.Output.Format == cli.Text && f.page.dir == ""
+	r := f.newReport(e, t.Output.Format)
 	log := f.page.watch(&r.options)
 	r.outcome = e.verify(ctx, r.options)
 	r.verdict = r.outcome.Verdict
@@ -121,7 +92,8 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if f.strict {
 		r.outcome.MakeStrict()
 	}
-	f.found, e.warnings = r, r.outcome.Warnings
+	f.found = r
+	e.warnings = r.outcome.Warnings
 	if errors.Is(context.Cause(ctx), watch.ErrChanged) {
 		return watch.ErrChanged
 	}
@@ -131,22 +103,8 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	f.page.cachedOnly = process.IsBound(r.outcome.Err)
 	shown, cancel := process.Late(ctx)
 	defer cancel()
-	if err := r.certificate.write(shown, e, r.result()); err != nil {
+	if err := f.writeFiles(shown, r, log); err != nil {
 		return err
-	}
-	if err := e.drawAgainst(shown, &f.picture, firstFound(r.verdict), r.against); err != nil {
-		if shown.Err() == nil {
-			return err
-		}
-		e.warnNotWritten("nothing-drawn", "--draw", context.Cause(shown)) // the verdict is still printed
-	}
-	if err := f.page.write(shown, e, r.options, r.verdict, log); err != nil {
-		if shown.Err() == nil {
-			return err
-		}
-		e.warnNotWritten("nothing-reported", f.page.name, context.Cause(shown))
-	} else if f.page.written.Cut != nil {
-		e.note("cut-report", "--report: only %s written: %s", numeral.Count(f.page.written.Shown, "execution"), classify(f.page.written.Cut).Text)
 	}
 	if t.Output.Format != cli.JSON {
 		r.Show(r.warnings)
@@ -165,6 +123,83 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		err = r.lookFurther(ctx, code)
 	}
 	return cmp.Or(err, ended(code))
+}
+
+// checkCombinations rejects invalid and conflicting flags before the program is loaded.
+func (f *verifyFlags) checkCombinations() error {
+	if err := f.checkListing(); err != nil {
+		return usageError("%v", err)
+	}
+	if err := f.certificate.checkInvariants(f.sources); err != nil {
+		return err
+	}
+	if f.options.NoMinimize && (f.options.All || f.allRounds) {
+		return usageError("--no-minimize cannot be combined with --all or --all-rounds")
+	}
+	if err := cmp.Or(f.certificate.validate(), f.picture.Validate(), f.page.validate()); err != nil {
+		return err
+	}
+	if f.against.file != "" && f.options.All {
+		return usageError("--against cannot be combined with --all; molly report --against compares several counterexamples")
+	}
+	return nil
+}
+
+// resolve completes the options once the program is loaded, and warns about flags without effect.
+func (f *verifyFlags) resolve(c *cobra.Command, e *session) error {
+	f.page.against = f.against.program
+	f.options.IgnoreNegation = f.options.IgnoreNegation && f.options.Strategy == verify.LDFI
+	f.options.Earliest = !f.allRounds
+	if f.picture.Style().Width > 0 && !f.picture.Requested() {
+		return usageError("--width with a unit requires --draw")
+	} else if f.picture.Style().Width > 0 && f.options.Width == 0 {
+		c.Flags().Lookup("width").Changed = false // it is not the option of --strategy ldfi
+	}
+	f.warnUnused(c, e)
+	if e.Choice != nil && !f.options.All {
+		e.warnings = append(e.warnings, unusedFlags(c, "searches with EOT and EFF",
+			"strategy", "solver", "max-executions", "no-minimize", "all-rounds")...)
+	}
+	return nil
+}
+
+// newReport returns a report that has the options of the search, but no verdict yet.
+func (f *verifyFlags) newReport(e *session, format cli.Format) *report {
+	r := &report{session: e, options: f.options, strict: f.strict, diagram: f.diagram, certificate: f.certificate}
+	r.verbose = f.verbose
+	r.against = f.against.program
+	r.looksFurther = f.further.Value || (!f.further.Given && format == cli.Text)
+	if f.options.All && format != cli.SARIF {
+		r.list = &listing{report: r, json: f.sources.json}
+		r.options.Progress = r.list.onEvent
+	}
+	r.options.Effort = f.effort
+	// A page and a JSON document include the warnings, so only text can precede them.
+	r.options.DeferWarnings = format == cli.Text && f.page.dir == ""
+	return r
+}
+
+// writeFiles writes the certificate, the figure and the page, if they were requested.
+func (f *verifyFlags) writeFiles(ctx context.Context, r *report, log *sample.Log) error {
+	e := r.session
+	if err := r.certificate.write(ctx, e, r.result()); err != nil {
+		return err
+	}
+	if err := e.drawAgainst(ctx, &f.picture, firstFound(r.verdict), r.against); err != nil {
+		if ctx.Err() == nil {
+			return err
+		}
+		e.warnNotWritten("nothing-drawn", "--draw", context.Cause(ctx)) // the verdict is still printed
+	}
+	if err := f.page.write(ctx, e, r.options, r.verdict, log); err != nil {
+		if ctx.Err() == nil {
+			return err
+		}
+		e.warnNotWritten("nothing-reported", f.page.name, context.Cause(ctx))
+	} else if f.page.written.Cut != nil {
+		e.note("cut-report", "--report: only %s written: %s", numeral.Count(f.page.written.Shown, "execution"), classify(f.page.written.Cut).Text)
+	}
+	return nil
 }
 
 // settle saves a brief version of the verdict, to be printed if the time limit expires while it is

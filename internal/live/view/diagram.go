@@ -22,107 +22,178 @@ const (
 // Diagram returns the space-time diagram of a trace. Rows are logical times that respect
 // happens-before, the real-time order of operations, and the start and end of each fault.
 func Diagram(t *live.Trace, bodies bool) viz.Trace {
-	d := viz.Trace{Title: t.Config.Workload, Nodes: places(t), First: 1}
+	d := &diagramBuilder{
+		Trace:     viz.Trace{Title: t.Config.Workload, Nodes: places(t), First: 1},
+		source:    t,
+		converges: workload.Find(t.Config.Workload).Converges,
+		clock:     map[string]int{},
+		sent:      map[int]int{},
+		began:     map[int]int{},
+	}
 	shown, total := shownMessages(t)
 	if len(shown) < total {
 		d.Title += fmt.Sprintf(" (%d of %d messages)", len(shown), total)
 	}
-	inputs := live.ByID(t.Inputs)
-	clock, sent, began := map[string]int{}, map[int]int{}, map[int]int{}
-	fault, completed := 0, 0 // the latest rows of these kinds
-	advance := func(node string, row int) int {
-		clock[node] = max(clock[node], row, fault+1)
-		d.Last = max(d.Last, clock[node])
-		return clock[node]
-	}
-	mark := func(node string, after int, text string) int {
-		row := advance(node, max(clock[node], after)+1)
-		d.Inputs = append(d.Inputs, viz.Input{Node: node, Time: row, Text: shorten(text, 60)})
-		return row
-	}
-	label := func(in *live.Input, text string) {
-		d.Inputs = append(d.Inputs, viz.Input{Node: t.Config.Name(anchor(in)), Time: fault, Text: text})
-	}
-	var final []viz.Cell
 	states := 0
 	for _, e := range t.Events {
 		if e.Kind == live.State {
 			states++
 		}
 	}
-	converges := workload.Find(t.Config.Workload).Converges
+	inputs := live.ByID(t.Inputs)
 	for i, e := range t.Events {
-		ref, in := t.Events[e.Ref], inputs[e.Input]
-		switch {
-		case e.Kind == live.Final && converges:
-			final = nil
-		case e.Kind == live.Complete && in == nil:
-			v := cmp.Or(t.Violation, &live.Violation{})
-			wrong := slices.Contains(v.Nodes, e.Node) || !converges && v.Nodes == nil
-			if converges || slices.Contains(v.Witnesses, e.Ref) {
-				final = append(final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
+		in := inputs[e.Input]
+		switch e.Kind {
+		case live.Final, live.Invoke, live.Complete:
+			d.addOperation(e, in)
+		case live.Log:
+			d.mark(e.Node, 0, e.Text)
+		case live.State:
+			if states <= maxStates {
+				d.addState(e)
 			}
-		case e.Kind == live.Complete:
-			completed = max(completed, mark(e.Node, 0, "returns "+result(e)))
-		case e.Kind == live.Invoke && in != nil && t.Config.OpenFlow():
-			fault = mark(e.Node, d.Last, e.Text) - 1 // like a fault, it can affect any switch
-		case e.Kind == live.Invoke && in != nil:
-			mark(e.Node, completed, e.Text)
-		case e.Kind == live.Log:
-			mark(e.Node, 0, e.Text)
-		case e.Kind == live.State && states <= maxStates:
-			row := advance(e.Node, clock[e.Node]+1)
-			text := shorten(strings.Trim(string(e.Body), "{}"), 60)
-			d.Changes = append(d.Changes, viz.Change{Node: e.Node, Time: row, Kind: viz.Note, Text: text})
-		case e.Kind == live.Note:
-			note, _, _ := strings.Cut(e.Text, " (")
-			d.Changes = append(d.Changes, viz.Change{Node: e.Node, Time: max(fault, clock[e.Node]), Kind: viz.Removed, Text: note})
-		case e.Kind == live.Begin:
-			d.Last++
-			fault, began[in.ID] = d.Last, d.Last
-			label(in, in.Describe(t.Config))
-			if in.Fault == live.Crash {
-				d.Crashes = append(d.Crashes, viz.Crash{Node: t.Config.Name(in.Node), Time: fault})
+		case live.Note:
+			d.addNote(e)
+		case live.Begin:
+			d.beginFault(in)
+		case live.End:
+			d.endFault(in)
+		case live.Send:
+			if shown[i] {
+				d.sent[i] = d.advance(e.Node, 0)
 			}
-		case e.Kind == live.End:
-			d.Last++
-			fault = d.Last
-			label(in, recovery(in, t.Config))
-			if in.Restarts() {
-				for _, n := range in.Targets(t.Config) {
-					d.Outages = append(d.Outages, viz.Outage{Node: t.Config.Name(n), From: began[in.ID], Until: fault})
-				}
-			} else {
-				d.Bands = append(d.Bands, viz.Band{Nodes: t.Config.Names(), First: began[in.ID], Last: fault - 1})
+		case live.Deliver, live.Drop:
+			if shown[e.Ref] {
+				d.addMessage(e, bodies)
 			}
-		case e.Kind == live.Send && shown[i]:
-			sent[i] = advance(e.Node, 0)
-		case (e.Kind == live.Deliver || e.Kind == live.Drop) && shown[e.Ref]:
-			m := viz.Message{
-				Label: cmp.Or(ref.Text, "message"), From: ref.Node, To: ref.To,
-				Sent: sent[e.Ref], Copy: ref.Input != 0, Lost: e.Kind == live.Drop,
-			}
-			if m.Lost {
-				m.Arrives = max(m.Sent, fault) + 1
-				d.Last = max(d.Last, m.Arrives)
-			} else {
-				m.Arrives = advance(e.Node, max(m.Sent, clock[e.Node])+1)
-			}
-			if bodies {
-				m.Detail = shorten(string(ref.Body), 60)
-			}
-			d.Messages = append(d.Messages, m)
 		}
 	}
 	d.Last = max(d.Last, 1)
-	if v := t.Violation; v != nil {
-		if len(final) > 0 && (v.Transient || !converges) && !t.Config.OpenFlow() {
-			d.Outcomes = append(d.Outcomes, viz.Outcome{Name: "final read", Cells: final})
+	d.addOutcomes()
+	return d.Trace
+}
+
+// diagramBuilder assigns rows to the events of a trace, in order.
+type diagramBuilder struct {
+	viz.Trace
+	source    *live.Trace
+	converges bool // as in the workload
+
+	clock     map[string]int // by node: its latest row
+	sent      map[int]int    // by event index: the row of a send
+	began     map[int]int    // by input ID: the first row of a fault
+	fault     int            // the latest row in which a fault began or ended
+	completed int            // the latest row in which an operation returned
+	final     []viz.Cell     // the final reads to show
+}
+
+// advance moves a node to at least the given row and past the latest fault, and returns its row.
+func (d *diagramBuilder) advance(node string, row int) int {
+	d.clock[node] = max(d.clock[node], row, d.fault+1)
+	d.Last = max(d.Last, d.clock[node])
+	return d.clock[node]
+}
+
+// mark labels a new row of a node, later than after, and returns it.
+func (d *diagramBuilder) mark(node string, after int, text string) int {
+	row := d.advance(node, max(d.clock[node], after)+1)
+	d.Inputs = append(d.Inputs, viz.Input{Node: node, Time: row, Text: shorten(text, 60)})
+	return row
+}
+
+// addOperation adds a client's event. in is nil for the operations of the final audit.
+func (d *diagramBuilder) addOperation(e live.Event, in *live.Input) {
+	switch {
+	case e.Kind == live.Final && d.converges:
+		d.final = nil
+	case e.Kind == live.Complete && in == nil:
+		v := cmp.Or(d.source.Violation, &live.Violation{})
+		wrong := slices.Contains(v.Nodes, e.Node) || (!d.converges && v.Nodes == nil)
+		if d.converges || slices.Contains(v.Witnesses, e.Ref) {
+			d.final = append(d.final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
 		}
-		verdict := []viz.Cell{{Text: v.Summary(), Missing: true}}
-		d.Outcomes = append(d.Outcomes, viz.Outcome{Name: v.Kind, Cells: verdict})
+	case e.Kind == live.Complete:
+		row := d.mark(e.Node, 0, "returns "+result(e))
+		d.completed = max(d.completed, row)
+	case e.Kind == live.Invoke && in != nil && d.source.Config.OpenFlow():
+		d.fault = d.mark(e.Node, d.Last, e.Text) - 1 // like a fault, it can affect any switch
+	case e.Kind == live.Invoke && in != nil:
+		d.mark(e.Node, d.completed, e.Text)
 	}
-	return d
+}
+
+func (d *diagramBuilder) addState(e live.Event) {
+	row := d.advance(e.Node, d.clock[e.Node]+1)
+	text := shorten(strings.Trim(string(e.Body), "{}"), 60)
+	d.Changes = append(d.Changes, viz.Change{Node: e.Node, Time: row, Kind: viz.Note, Text: text})
+}
+
+func (d *diagramBuilder) addNote(e live.Event) {
+	row := max(d.fault, d.clock[e.Node])
+	text, _, _ := strings.Cut(e.Text, " (")
+	d.Changes = append(d.Changes, viz.Change{Node: e.Node, Time: row, Kind: viz.Removed, Text: text})
+}
+
+// addFaultRow labels a new row after all others.
+func (d *diagramBuilder) addFaultRow(in *live.Input, text string) {
+	d.Last++
+	d.fault = d.Last
+	d.Inputs = append(d.Inputs, viz.Input{Node: d.source.Config.Name(anchor(in)), Time: d.fault, Text: text})
+}
+
+func (d *diagramBuilder) beginFault(in *live.Input) {
+	config := d.source.Config
+	d.addFaultRow(in, in.Describe(config))
+	d.began[in.ID] = d.fault
+	if in.Fault == live.Crash {
+		d.Crashes = append(d.Crashes, viz.Crash{Node: config.Name(in.Node), Time: d.fault})
+	}
+}
+
+func (d *diagramBuilder) endFault(in *live.Input) {
+	config := d.source.Config
+	d.addFaultRow(in, recovery(in, config))
+	began := d.began[in.ID]
+	if !in.Restarts() {
+		d.Bands = append(d.Bands, viz.Band{Nodes: config.Names(), First: began, Last: d.fault - 1})
+		return
+	}
+	for _, n := range in.Targets(config) {
+		d.Outages = append(d.Outages, viz.Outage{Node: config.Name(n), From: began, Until: d.fault})
+	}
+}
+
+// addMessage adds the message that e delivers or drops.
+func (d *diagramBuilder) addMessage(e live.Event, withBody bool) {
+	send := d.source.Events[e.Ref]
+	m := viz.Message{
+		Label: cmp.Or(send.Text, "message"), From: send.Node, To: send.To,
+		Sent: d.sent[e.Ref], Copy: send.Input != 0, Lost: e.Kind == live.Drop,
+	}
+	if m.Lost {
+		m.Arrives = max(m.Sent, d.fault) + 1
+		d.Last = max(d.Last, m.Arrives)
+	} else {
+		m.Arrives = d.advance(e.Node, max(m.Sent, d.clock[e.Node])+1)
+	}
+	if withBody {
+		m.Detail = shorten(string(send.Body), 60)
+	}
+	d.Messages = append(d.Messages, m)
+}
+
+// addOutcomes adds the violation, if any, and the final reads that show it.
+func (d *diagramBuilder) addOutcomes() {
+	v := d.source.Violation
+	if v == nil {
+		return
+	}
+	readsMatter := v.Transient || !d.converges
+	if len(d.final) > 0 && readsMatter && !d.source.Config.OpenFlow() {
+		d.Outcomes = append(d.Outcomes, viz.Outcome{Name: "final read", Cells: d.final})
+	}
+	verdict := []viz.Cell{{Text: v.Summary(), Missing: true}}
+	d.Outcomes = append(d.Outcomes, viz.Outcome{Name: v.Kind, Cells: verdict})
 }
 
 // anchor returns the node at which a fault is labelled.

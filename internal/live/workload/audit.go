@@ -157,16 +157,20 @@ func (a Audit) retry(deadline time.Duration, attempt func() bool) {
 // converged on, once two rounds agree on it. Missing results count from the time deadline on, which
 // each new result postpones, because reading many keys takes time.
 func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Verdict) {
-	nodes, previous, largest, mostDone := a.Running(), "", 0, 0
+	nodes := a.Running()
 	if len(nodes) == 0 {
 		return Verdict{Stalled: reads[0].op.F}
 	}
-	readings, answered := make([][]reading, len(nodes)), map[string]bool{}
+	readings := make([][]reading, len(nodes))
+	answered := map[string]bool{}
 	for n := range nodes {
 		for _, r := range reads {
 			readings[n] = append(readings[n], reading{finalRead: r})
 		}
 	}
+	previous := "" // the transient anomaly of the previous round
+	largest := 0   // the largest output of a round with such an anomaly
+	mostDone := 0
 	a.retry(deadline, func() bool {
 		began := a.Now()
 		silent := a.round(nodes, readings, answered)
@@ -174,38 +178,20 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 			return true
 		}
 		if done := countDone(readings); done > mostDone && !a.Workload.Converges {
-			mostDone, deadline = done, max(deadline, a.giveUp())
+			mostDone = done
+			deadline = max(deadline, a.giveUp())
 		}
 		v = Verdict{}
-		settled, last := began >= converged, began >= deadline
-		h := History{Ops: a.Operations(), Final: v.collect(nodes, readings), Nodes: len(nodes), Models: a.Models}
-		for _, node := range v.NotServing {
-			if !slices.Contains(silent, node) {
-				h.Refusing++
-			}
-		}
-		if v.passed() && v.Serving < a.Serving {
-			v.Silent = v.Refusing
-		}
+		settled := began >= converged
+		last := began >= deadline
+		h := a.finalHistory(&v, nodes, readings, silent)
 		for _, node := range slices.Backward(silent) {
 			// In the end, other nodes may stand in for one that is slow but not stuck.
 			if !last || a.Workload.Converges || !answered[node] {
 				v.Silent, v.Stalled = node, ""
 			}
 		}
-		var anomaly *check.Anomaly
-		var undecided error
-		a.Compute(func() { anomaly, undecided = a.Workload.Check(h) })
-		if anomaly != nil && anomaly.Kind == check.LostCommit && a.Maelstrom {
-			anomaly.Legal = true
-			anomaly.Text += "; Maelstrom accepts this, but molly live does not"
-		}
-		if anomaly != nil && anomaly.Legal {
-			if settled {
-				v.Warning, v.Refusing = anomaly.Text, ""
-			}
-			anomaly = nil
-		}
+		anomaly, undecided := a.checkHistory(&v, h, settled)
 		if a.Workload.Converges || anomaly != nil {
 			restart(readings)
 		}
@@ -217,25 +203,63 @@ func (a Audit) read(reads []finalRead, converged, deadline time.Duration) (v Ver
 			return undecided != nil || v.passed() || last
 		}
 		// On an overloaded machine, the nodes may still be working through a backlog.
-		size := 0
-		for _, read := range h.Final {
-			size += len(read.Output)
-		}
-		growing := previous != "" && a.Workload.Set && size > largest
-		changing := growing || previous != "" && anomaly.Text != previous
+		size := outputSize(h.Final)
+		repeated := previous != ""
+		growing := repeated && a.Workload.Set && size > largest
+		changing := growing || (repeated && anomaly.Text != previous)
+		catchingUp := changing && began < converged+2*a.Settle
 		switch {
-		case anomaly.Transient && (!settled || changing && began < converged+2*a.Settle):
-			previous, largest = anomaly.Text, max(largest, size)
+		case anomaly.Transient && (!settled || catchingUp):
+			previous = anomaly.Text
+			largest = max(largest, size)
 			return last && !settled
 		case anomaly.Transient && growing:
 			v = Verdict{Undecided: fmt.Errorf("the nodes are still converging after %v: raise --settle, "+
 				"or use a less loaded machine\n%s", 3*a.Settle, anomaly.Text)}
 		default:
-			v = Verdict{Anomaly: anomaly, Late: !anomaly.Transient && previous != ""}
+			v = Verdict{Anomaly: anomaly, Late: !anomaly.Transient && repeated}
 		}
 		return true
 	})
 	return v
+}
+
+// finalHistory returns the history with a round's final reads, and notes the missing ones in v.
+func (a Audit) finalHistory(v *Verdict, nodes []string, readings [][]reading, silent []string) History {
+	h := History{Ops: a.Operations(), Final: v.collect(nodes, readings), Nodes: len(nodes), Models: a.Models}
+	for _, node := range v.NotServing {
+		if !slices.Contains(silent, node) {
+			h.Refusing++
+		}
+	}
+	if v.passed() && v.Serving < a.Serving {
+		v.Silent = v.Refusing
+	}
+	return h
+}
+
+// checkHistory runs the workload's checker. A legal anomaly is not returned: it becomes a warning in
+// v once the nodes have had time to settle.
+func (a Audit) checkHistory(v *Verdict, h History, settled bool) (anomaly *check.Anomaly, undecided error) {
+	a.Compute(func() { anomaly, undecided = a.Workload.Check(h) })
+	if anomaly != nil && anomaly.Kind == check.LostCommit && a.Maelstrom {
+		anomaly.Legal = true
+		anomaly.Text += "; Maelstrom accepts this, but molly live does not"
+	}
+	if anomaly != nil && anomaly.Legal {
+		if settled {
+			v.Warning, v.Refusing = anomaly.Text, ""
+		}
+		anomaly = nil
+	}
+	return anomaly, undecided
+}
+
+func outputSize(reads []history.Operation) (size int) {
+	for _, read := range reads {
+		size += len(read.Output)
+	}
+	return size
 }
 
 // restart discards the results of the readings, except of those that resume after a partial result.
