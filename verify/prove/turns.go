@@ -63,7 +63,8 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 	}
 	t := &turns{}
 	var err error
-	if t.interleaving, t.err = newInterleaving(p, r.Options); t.err != nil {
+	t.interleaving, t.err = newInterleaving(p, r.Options)
+	if t.err != nil {
 		err = searchCircuit(ctx)
 	} else {
 		o := r.Options

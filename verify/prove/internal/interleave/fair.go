@@ -84,7 +84,8 @@ func (s *Search) FairCycles(ctx context.Context) (*Cycles, error) {
 			}
 		}
 	})
-	if s.charge(); s.err != nil {
+	s.charge()
+	if s.err != nil {
 		return nil, s.err
 	}
 	// States are numbered breadth-first, so the first ones have the shortest traces.
@@ -120,7 +121,8 @@ func (f *fairness) eachFairPart(yield func([]arc)) {
 		}
 		arcs = arcs[:0]
 		for _, state := range states {
-			if arcs = f.appendArcs(arcs, int32(state), mayReturn); len(arcs) > maxArcs {
+			arcs = f.appendArcs(arcs, int32(state), mayReturn)
+			if len(arcs) > maxArcs {
 				f.fail(ErrTooLarge)
 			}
 		}

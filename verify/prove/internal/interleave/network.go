@@ -76,7 +76,8 @@ func (s *Search) inbox(list []letter) int32 {
 	slices.SortFunc(list, func(a, b letter) int {
 		return cmp.Or(int(a.sender-b.sender), int(a.rank-b.rank), int(a.packet-b.packet), int(a.arrived-b.arrived))
 	})
-	if list = s.mergeCopies(list); len(list) > maxInbox {
+	list = s.mergeCopies(list)
+	if len(list) > maxInbox {
 		s.fail(fmt.Errorf("more than %d messages can wait for one node", maxInbox))
 		return 0
 	}

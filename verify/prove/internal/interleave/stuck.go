@@ -86,7 +86,8 @@ func (f *fairness) seenInRound(state int32, arcs []arc) (seen Mask) {
 		seen |= a.seen
 		views[a.node] = append(views[a.node], view{sets: a.view})
 	}
-	if f.work += listCost; f.Observer == nil {
+	f.work += listCost
+	if f.Observer == nil {
 		return seen
 	}
 	for node, list := range views {

@@ -25,7 +25,8 @@ func (m letter) precedes(other letter) bool { return m.sender == other.sender &&
 func (c *checker) normalized(inbox []letter) (list []letter) {
 	copies := map[letter]int{}
 	for _, m := range inbox {
-		if copies[m]++; copies[m] > c.MaxCopies(m.sender) {
+		copies[m]++
+		if copies[m] > c.MaxCopies(m.sender) {
 			continue
 		}
 		earlier := map[int]bool{}

@@ -53,7 +53,8 @@ func eachComponent(states []int, stepsFrom func(state int) []step, yield func([]
 			members[states[i]] = true
 			steps = append(steps, stepsFrom(states[i])...)
 		}
-		if steps = slices.DeleteFunc(steps, func(s step) bool { return !members[s.to] }); len(steps) > 0 {
+		steps = slices.DeleteFunc(steps, func(s step) bool { return !members[s.to] })
+		if len(steps) > 0 {
 			yield(steps)
 		}
 	})
