@@ -3,6 +3,7 @@ package certify
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -71,7 +72,14 @@ func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, l
 	// Each earlier meaning gets the full check. Success proves nothing about the current meaning, so
 	// the scope must record it. A nil program means that the earlier meaning does not apply.
 	validFor := func(old *datalog.Program) bool {
-		return old != nil && c.checkVerdict(ctx, old, lrat) == nil
+		if old == nil {
+			return false
+		}
+		failed := c.checkVerdict(ctx, old, lrat)
+		if failed != nil && (ctx.Err() != nil || errors.As(failed, new(*SizeError))) {
+			err = failed // the certificate may be valid for this meaning
+		}
+		return failed == nil
 	}
 	current := program.Datalog()
 	if validFor(current.AsRelease7(c.Spec)) {
@@ -149,6 +157,10 @@ func (c *Certificate) listing(p *datalog.Program) *datalog.Program {
 func (c *Certificate) checkVerdict(ctx context.Context, p *datalog.Program, lrat io.Writer) error {
 	if c.Invariant != InvariantOf(p) {
 		return invalid("its invariant does not match the program")
+	}
+	// A transient relation is checked as a tuple of post, so it is exempt if the failure-free run violates it.
+	if c.Verdict == Certified && c.Outcomes == FailureFree && p.Transients != nil {
+		return invalid("a pass for the failure-free outcomes does not cover transient relations; verify the spec again")
 	}
 	k, err := c.newCheck(ctx, p)
 	switch {

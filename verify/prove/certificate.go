@@ -2,6 +2,7 @@ package prove
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -211,7 +212,7 @@ func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certi
 	case validFor(current.WithDueTimes(c.Spec)):
 		scope.DueTimes = true
 	default:
-		return scope, err
+		return scope, cmp.Or(context.Cause(ctx), err) // an unfinished attempt might have succeeded
 	}
 	return scope, nil
 }

@@ -159,6 +159,18 @@ func TestFalseBoundedCertificates(t *testing.T) {
 	}
 }
 
+func TestFailureFreeOutcomesCannotCertifyATransientRelation(t *testing.T) {
+	p, o := falseProperty{rules: "transient got;"}.problem(t, true, false, "")
+	c := &certify.Certificate{Verdict: certify.Certified, Invariant: certify.InvariantOf(p.Datalog()), Vacuous: true}
+	c.Question = certify.Question{
+		Program: certify.Identity(p), Nodes: o.Nodes, Spec: o.Bounded(5, 2), Outcomes: certify.FailureFree,
+	}
+	plain, err := certify.Ask(t.Context(), p.Datalog(), &c.Question)
+	must(t, err)
+	c.CNF, c.Proof = plain.DIMACS(), "0\n"
+	wantRejection(t, certify.Check(t.Context(), p, c, nil), "does not cover transient relations")
+}
+
 func TestFalsePropertiesAreNotProved(t *testing.T) {
 	for _, q := range falseProperties {
 		for _, only := range []engines{allEngines, onlyInterleaving} {
