@@ -12,7 +12,7 @@ import (
 
 // Plan configures random executions of a system. Weights are relative to 1 for delivering an
 // enabled message, and weight 0 disables an event. The zero Plan only delivers messages.
-// docs/searching.md describes the file format.
+// docs/internals/formats.md describes the file format.
 type Plan struct {
 	// Events bounds the events of an execution, including its setup; 0 means no bound.
 	Events int `json:"events,omitempty"`

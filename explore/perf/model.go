@@ -12,7 +12,7 @@ import (
 	"molly/node"
 )
 
-// Model describes the environment of a simulation. The zero value has the defaults of docs/searching.md.
+// Model describes the environment of a simulation. The zero value has the defaults of docs/internals/formats.md.
 type Model struct {
 	// Handlers are handler durations by event type: "start", "restart", "message T", "timer T" or
 	// "command T". Timers override timer durations, by timer type. In both, a key may have the
