@@ -152,6 +152,13 @@ func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
 			return 0
 		}
 	}
+	// A later attempt can suffice alone, but not behind the earlier ones in a queue.
+	withoutMessage := func(m eval.Message) bool {
+		return (x.teller.isCopy(m, message) && m.Sent == message.Time) || x.teller.isCopy(m, lost...)
+	}
+	if n > 1 && !x.survives(withoutMessage) {
+		return 1
+	}
 	return n
 }
 

@@ -260,6 +260,12 @@ func (t *teller) waitStep(b *block) *Step {
 	if s := cmp.Or(b.known, refusalAt(t.story.Waits, node, b.guard)); s != nil {
 		return s
 	}
+	for _, s := range t.story.Waits { // two rules for one head can lack the same tuple
+		sameLack := s.Guard.IsMissing() && b.guard.IsMissing() && s.Guard.Tuple.Equal(b.guard.Tuple)
+		if s.Node == node && sameLack && s.Guard.Keeps == b.guard.Keeps && facts.KeyOf(s.Tuple) == facts.KeyOf(b.head) {
+			return s
+		}
+	}
 	s := t.refusal(node, b.head, b.guard, nil)
 	s.Lasting, s.inRun = true, true
 	s.Underway = b.underway()
