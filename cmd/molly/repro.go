@@ -142,11 +142,10 @@ func (t *tool) reproSTS(c *cobra.Command) error {
 	if name := firstSet(c, "for", "draw", "report", "output", "seeds", "executions"); name != "" {
 		return usageError("--%s does not apply to sts", name)
 	}
-	p := terminal.NewProgress(t.Stderr, 0)
-	p.Say("running the experiments; this takes several minutes")
-	figure, err := sts.Measure(c.Context())
-	p.End()
-	if err == nil {
+	progress, end := terminal.NewLog(t.Stderr)
+	figure, err := sts.Measure(c.Context(), progress)
+	end()
+	if len(figure.Table.Rows) > 0 {
 		t.printFigure(figure)
 	}
 	return err

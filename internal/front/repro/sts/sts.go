@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -40,11 +41,11 @@ var experiments = []experiment{
 	{"Memory corruption", corruption, 4, allFaults, [3]string{"341", "2", "2"}},
 }
 
-func (x experiment) engine() *search.Engine {
-	return &search.Engine{Open: x.bug.launcher().Open, Replays: 3, Jobs: 3}
+func (x experiment) engine(progress func(string)) *search.Engine {
+	return &search.Engine{Open: x.bug.launcher().Open, Replays: 3, Jobs: 3, Progress: progress}
 }
 
-func (x experiment) fuzz(ctx context.Context, runs int) (*search.Result, error) {
+func (x experiment) fuzz(ctx context.Context, runs int, progress func(string)) (*search.Result, error) {
 	c := live.Defaults()
 	c.Workload, c.Topology, c.Nodes = workload.OpenFlow, "total", x.switches+1
 	c.Latency, c.LatencyDist, c.Settle = 15*time.Millisecond, "uniform", 600*time.Millisecond
@@ -53,12 +54,12 @@ func (x experiment) fuzz(ctx context.Context, runs int) (*search.Result, error) 
 		c.Isolate = []int{1, 2}
 	}
 	plan := live.Plan{TimeLimit: time.Second, Rate: 30, Faults: x.faults, Interval: 200 * time.Millisecond}
-	return x.engine().Random(ctx, c, search.Options{Plan: plan, Runs: runs})
+	return x.engine(progress).Random(ctx, c, search.Options{Plan: plan, Runs: runs})
 }
 
 // row finds one failure and minimizes it with PEEK, without PEEK and without interposition.
-func (x experiment) row(ctx context.Context) ([]string, error) {
-	r, err := x.fuzz(ctx, 200)
+func (x experiment) row(ctx context.Context, progress func(string)) ([]string, error) {
+	r, err := x.fuzz(ctx, 200, progress)
 	row := []string{x.name + " (analogue)", "not found", "–", "–", "–", "–"}
 	if err != nil || len(r.Failures) == 0 {
 		return row, err
@@ -67,7 +68,7 @@ func (x experiment) row(ctx context.Context) ([]string, error) {
 	row[1], row[2] = t.Violation.Kind, fmt.Sprint(len(t.Inputs))
 	modes := []live.Mode{live.Ordered, live.Ordered, live.WallClock}
 	err = parallel(len(modes), func(i int) error {
-		e := x.engine()
+		e := x.engine(progress)
 		e.Modes, e.Peek = modes[i:i+1], i == 0
 		f, err := e.Minimize(ctx, t)
 		row[3+i] = "NR"
@@ -92,8 +93,13 @@ func parallel(n int, f func(int) error) error {
 	return cmp.Or(errs...)
 }
 
-// Measure runs all experiments concurrently, because they mostly wait.
-func Measure(ctx context.Context) (*repro.Figure, error) {
+// Measure runs all experiments concurrently, because they mostly wait. After an error, the figure
+// has the finished rows. Calls of progress do not overlap.
+func Measure(ctx context.Context, progress func(string)) (*repro.Figure, error) {
+	return measure(ctx, experiments, progress)
+}
+
+func measure(ctx context.Context, experiments []experiment, progress func(string)) (*repro.Figure, error) {
 	g := &repro.Figure{Title: "STS, Table 3: minimal causal sequences", Notes: []string{
 		"A result has the inputs left, the replays that reproduce it, and the runs spent. " +
 			"Published sizes are in parentheses. NR: not replayable.",
@@ -102,9 +108,27 @@ func Measure(ctx context.Context) (*repro.Figure, error) {
 		"The paper's memory leak has no analogue, because the controller has no heap of its own.",
 	}}
 	g.Table.Head = []string{"bug", "violation", "inputs", "with PEEK", "without PEEK", "without interposition"}
-	g.Table.Rows = make([][]string, len(experiments))
-	return g, parallel(len(experiments), func(i int) (err error) {
-		g.Table.Rows[i], err = experiments[i].row(ctx)
-		return err
+	var mu sync.Mutex
+	rows, finished := make([][]string, len(experiments)), 0
+	err := parallel(len(experiments), func(i int) error {
+		x := experiments[i]
+		row, err := x.row(ctx, func(status string) {
+			mu.Lock()
+			defer mu.Unlock()
+			progress(fmt.Sprintf("%d of %d rows finished; %s: %s", finished, len(rows), x.name, status))
+		})
+		if err != nil {
+			return err
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		rows[i] = row
+		finished++
+		return nil
 	})
+	if err != nil {
+		g.Notes = append(g.Notes, fmt.Sprintf("Only %d of %d rows were finished.", finished, len(rows)))
+	}
+	g.Table.Rows = slices.DeleteFunc(rows, func(row []string) bool { return row == nil })
+	return g, err
 }

@@ -1,6 +1,7 @@
 package sts
 
 import (
+	"context"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -12,7 +13,7 @@ import (
 
 func TestCorrectControllerPasses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, err := experiment{switches: 4, faults: allFaults}.fuzz(t.Context(), volume.Of(10, 300))
+		r, err := experiment{switches: 4, faults: allFaults}.fuzz(t.Context(), volume.Of(10, 300), nil)
 		if err != nil || r.Gap != "" || r.Stats.Messages < 100*r.Runs {
 			t.Fatal(err, r.Gap, r.Stats.Messages)
 		}
@@ -36,7 +37,7 @@ func TestBugsAreFound(t *testing.T) {
 				tier.Slow(t, "needs many runs, or minimizes the failure")
 			}
 			synctest.Test(t, func(t *testing.T) {
-				r, err := x.fuzz(t.Context(), volume.Tiered(300, 2000, 2000))
+				r, err := x.fuzz(t.Context(), volume.Tiered(300, 2000, 2000), nil)
 				if err != nil || len(r.Failures) == 0 {
 					t.Fatal("not found: ", err, r.Gap)
 				}
@@ -47,7 +48,7 @@ func TestBugsAreFound(t *testing.T) {
 					t.Errorf("got %q, want %q", got, want)
 				}
 				if x.bug == floodLoop || x.bug == corruption {
-					if f, err := x.engine().Minimize(t.Context(), tr); err != nil || len(f.Inputs) > 4 {
+					if f, err := x.engine(nil).Minimize(t.Context(), tr); err != nil || len(f.Inputs) > 4 {
 						t.Error(view.Inputs(f.Trace), err)
 					}
 				}
@@ -59,7 +60,7 @@ func TestBugsAreFound(t *testing.T) {
 func TestRowPairsResultsWithPublishedSizes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		x := experiment{"", migration, 2, nil, [3]string{"inputs", "peek", "plain"}}
-		row, err := x.row(t.Context())
+		row, err := x.row(t.Context(), nil)
 		if err != nil || row[1] != "blackhole" {
 			t.Fatal(row, err)
 		}
@@ -67,6 +68,25 @@ func TestRowPairsResultsWithPublishedSizes(t *testing.T) {
 			if !strings.HasSuffix(row[2+i], suffix) {
 				t.Errorf("column %d of %q does not end with %q", 2+i, row, suffix)
 			}
+		}
+	})
+}
+
+func TestInterruptKeepsFinishedRows(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		list := []experiment{
+			{name: "correct", switches: 2},
+			{name: "quick", bug: nullPointer, switches: 4, faults: allFaults},
+		}
+		g, err := measure(ctx, list, func(status string) {
+			if strings.HasPrefix(status, "1 of 2 rows finished; correct: run") {
+				cancel()
+			}
+		})
+		if rows := g.Table.Rows; err == nil || len(rows) != 1 || rows[0][0] != "quick (analogue)" {
+			t.Errorf("got %q, %v", rows, err)
 		}
 	})
 }
