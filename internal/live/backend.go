@@ -46,6 +46,12 @@ type Serializer interface {
 	Serialize(patience time.Duration)
 }
 
+// InputMeter is a Backend that can observe whether its nodes read their input.
+type InputMeter interface {
+	// Consumed returns the bytes that a node has read since its start, or 0 if that is unknown.
+	Consumed(node int) int64
+}
+
 // Customizer is a Backend that adds its own operations or checker to the workload.
 type Customizer interface {
 	Customize(*workload.Workload) (*workload.Workload, error)

@@ -56,7 +56,7 @@ func (r *run) judge() {
 	case v.Undecided != nil:
 		r.trace.Gap = v.Undecided.Error()
 	case v.Silent != "":
-		problem := cmp.Or(r.finalErrors[v.Silent], "is stuck or has stopped reading its input")
+		problem := cmp.Or(r.finalErrors[v.Silent], r.explainSilence(r.index[v.Silent]))
 		if v.Serving < r.Serving {
 			problem += r.describeOutage(v)
 		}
@@ -204,6 +204,7 @@ func (s subject) Running() (names []string) {
 
 func (s subject) BeginRound() {
 	s.run.record(Event{Kind: Final})
+	s.run.resetIntake()
 	s.run.stores.BeStale(s.run.workload.Converges)
 }
 

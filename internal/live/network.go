@@ -28,6 +28,10 @@ type message struct {
 	event    int
 	copiedBy int // a Duplicate fault
 	random   *rand.Rand
+	recorded int // the Ref of the step that holds the message, or 0
+
+	request *message // of a service's answer
+	stale   bool     // see Event.Stale
 }
 
 // faultable reports whether network faults apply. As in Maelstrom, services are always reachable.
@@ -51,6 +55,9 @@ func (r *run) receive(node int, line []byte) {
 	}
 	tap(r.Tap.Sent, line)
 	m.Head, m.Src = ParseHead(m.Body), r.names[node]
+	if m.InReplyTo != nil {
+		r.intake[node].replied = true
+	}
 	if to, ok := r.index[m.Dest]; ok {
 		m.to, m.Dest = to, r.names[to]
 		r.send(m)
@@ -70,6 +77,7 @@ func (r *run) receive(node int, line []byte) {
 func (r *run) send(m *message) {
 	r.trace.Stats.Messages++
 	e := Event{Kind: Send, Node: m.Src, To: m.Dest, Input: m.copiedBy, Text: m.Type, Body: m.Body}
+	e.Stale = m.stale
 	m.event = r.record(e)
 	r.inFlight += len(m.line)
 	if r.inFlight > maxInFlight && m.from >= 0 {
@@ -159,8 +167,10 @@ func (r *run) accepts(m *message) bool {
 
 func (r *run) serve(m *message) {
 	tap(r.Tap.Received, m.line)
-	e := r.stores.Serve(m.Envelope)
+	e, stale := r.stores.Serve(m.Envelope)
 	line := e.Line()
 	tap(r.Tap.Sent, line)
-	r.send(&message{Envelope: e, Head: ParseHead(e.Body), line: line, from: -1, to: m.from})
+	r.send(&message{
+		Envelope: e, Head: ParseHead(e.Body), line: line, from: -1, to: m.from, request: m, stale: stale,
+	})
 }

@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"math"
 	"slices"
 	"time"
 )
@@ -15,7 +16,18 @@ type replayer struct {
 	expected map[string][]int // by key: the unmatched message steps, in send order
 	held     map[int]*message // by step
 	observed map[string]int   // by key: other internal events that no step has consumed
+	answers  map[int]int      // by Ref of a request to a service: the step of the answer
+	stored   map[string]bool  // the store keys of the steps
+	wasted   time.Duration    // waiting for absent events after they were due
 }
+
+// A schedule maps the clock of an ordered replay back to that of its script.
+type schedule struct {
+	lag  time.Duration // behind the script, at the latest step that has occurred
+	next time.Duration // the time of the current step
+}
+
+func (s schedule) at(now time.Duration) time.Duration { return min(now-s.lag, s.next) }
 
 // pacing has the times of the latest step at a node.
 type pacing struct{ recorded, actual time.Duration }
@@ -23,32 +35,44 @@ type pacing struct{ recorded, actual time.Duration }
 // A replay keeps the gaps between these bounds. Sleeping would stretch shorter ones.
 const minGap, maxGap = 100 * time.Microsecond, 20 * time.Millisecond
 
-// follow executes the first n steps of a script and returns those that occurred.
-func (r *run) follow(script Script, n int) Script {
+func newReplayer(c Config, inputs []Input, script Script) *replayer {
 	p := &replayer{
-		mask: newMask(r.Config, r.trace.Inputs), script: script, patience: 5 * r.Epsilon,
+		mask: newMask(c, inputs), script: script, patience: 5 * c.Epsilon,
 		expected: map[string][]int{}, held: map[int]*message{}, observed: map[string]int{},
+		answers: map[int]int{}, stored: map[string]bool{},
 	}
 	for i, s := range script {
-		if s.isMessage() {
+		switch {
+		case s.isAnswer():
+			p.answers[s.request] = i
+		case s.isMessage():
 			p.expected[s.key] = append(p.expected[s.key], i)
+			p.stored[s.storeKey] = true
 		}
 	}
 	for _, steps := range p.expected {
 		slices.SortFunc(steps, func(a, b int) int { return script[a].Ref - script[b].Ref })
 	}
+	return p
+}
+
+// follow executes the first n steps of a script and returns those that occurred.
+func (r *run) follow(script Script, n int) Script {
+	p := newReplayer(r.Config, r.trace.Inputs, script)
 	if s, ok := r.backend.(Serializer); ok && r.Processes() {
 		s.Serialize(r.Epsilon / 2)
 	}
-	r.replay = p
-	defer func() { r.replay = nil }()
+	r.replay, r.schedule = p, &schedule{}
+	r.trace.scheduled = make([]time.Duration, len(r.trace.Events))
+	defer func() { r.replay, r.schedule.next = nil, math.MaxInt64 }()
 
 	occurred := Script{}
-	var lag time.Duration           // behind the recording
 	previous := map[string]pacing{} // by node
 	for i, s := range script[:n] {
-		p.position = i
-		if !r.awaitStep(s, s.At+lag) {
+		p.position, r.schedule.next = i, s.At
+		began, due := r.now(), s.At+r.schedule.lag
+		if !r.awaitStep(s, due) {
+			p.wasted += max(0, r.now()-max(began, due))
 			r.trace.Stats.Absent++
 			continue
 		}
@@ -61,7 +85,8 @@ func (r *run) follow(script Script, n int) Script {
 			}
 			previous[s.Node] = pacing{s.At, r.now()}
 		}
-		occurred, lag = append(occurred, s), max(0, r.now()-s.At)
+		occurred = append(occurred, s)
+		r.schedule.lag = max(0, r.now()-s.At)
 		p.position++
 		switch {
 		case r.stopped():
@@ -85,24 +110,28 @@ func (r *run) awaitStep(s step, due time.Duration) bool {
 	switch {
 	case s.isInput():
 		return true
+	case s.isAnswer(): // a service answers at once
+		return p.held[p.position] != nil
 	case s.isMessage():
-		return r.await(due+r.tolerance(), func() bool { return p.held[p.position] != nil })
-	case s.Kind == Log || s.Kind == Send:
-		due += r.tolerance()
-	default: // replies and restarts are rarely absent, so waiting longer is cheap
-		due += p.patience
+		return r.await(due+r.tolerance(s), func() bool { return p.held[p.position] != nil })
 	}
-	return r.await(due, func() bool { return p.observed[s.key] > 0 })
+	return r.await(due+r.tolerance(s), func() bool { return p.observed[s.key] > 0 })
 }
 
-// tolerance returns how long to wait for a late message. It shrinks once many events were absent,
-// because a candidate with half of the inputs may lack hundreds, and each wait delays the replay.
-func (r *run) tolerance() time.Duration {
-	const fullWaits = 10
-	if absent := r.trace.Stats.Absent; absent > fullWaits && !r.Exact() {
-		return r.Epsilon * fullWaits / time.Duration(absent)
+// tolerance returns how long to wait for a late event. A replay that has diverged may lack hundreds,
+// so the waits share a budget, which grows with the length of the script.
+func (r *run) tolerance(s step) time.Duration {
+	const shares = 10
+	p := r.replay
+	diverged := r.trace.Stats.Absent > 0 && !r.Exact() // virtual time costs nothing
+	switch {
+	case s.Kind == Ready, s.Kind == Complete && !diverged: // slow, but rarely absent
+		return p.patience
+	case !diverged:
+		return r.Epsilon
 	}
-	return r.Epsilon
+	budget := shares*r.Epsilon + s.At - p.wasted
+	return min(r.Epsilon, max(0, budget/shares))
 }
 
 // hold reports whether a message matches a future step, which then routes it.
@@ -110,20 +139,42 @@ func (p *replayer) hold(m *message, send Event, now time.Duration) bool {
 	if p == nil {
 		return false
 	}
-	key := p.key(send)
+	var i int
+	var matched bool
+	if m.request != nil {
+		i, matched = p.answers[m.request.recorded]
+	} else {
+		i, matched = p.match(send, now)
+	}
+	if !matched || i < p.position {
+		return false
+	}
+	p.held[i], m.recorded = m, p.script[i].Ref
+	return true
+}
+
+// match consumes the first future step that a node's message is equivalent to.
+func (p *replayer) match(send Event, now time.Duration) (index int, ok bool) {
+	key, storeKey := p.key(send), send.StoreKey()
 	p.observed[key]++
-	for len(p.expected[key]) > 0 {
-		i := p.expected[key][0]
-		if s := p.script[i]; !s.tainted && s.sent > now+p.patience {
+	for len(p.expected[key]) > 0 && p.expected[key][0] < p.position {
+		p.expected[key] = p.expected[key][1:]
+	}
+	// A program may generate store keys, which then differ between runs.
+	generated := !p.stored[storeKey]
+	steps := p.expected[key]
+	for n, i := range steps {
+		s := p.script[i]
+		if !s.tainted && s.sent > now+p.patience {
 			break // one heartbeat resembles another: this step is for a later one
 		}
-		p.expected[key] = p.expected[key][1:]
-		if i >= p.position {
-			p.held[i] = m
-			return true
+		if i >= p.position && (generated || s.storeKey == storeKey) {
+			copy(steps[1:], steps[:n]) // the front is short
+			p.expected[key] = steps[1:]
+			return i, true
 		}
 	}
-	return false
+	return 0, false
 }
 
 func (p *replayer) observe(e Event) {

@@ -40,6 +40,8 @@ type run struct {
 	lines     int            // read from standard output
 	patterns  []*regexp.Regexp
 	replay    *replayer // nil in a wall-clock run
+	schedule  *schedule // nil in a wall-clock run
+	intake    []intake  // by node
 
 	clients     []*client // the workload's clients, then one for each node
 	clientNamed map[string]*client
@@ -131,6 +133,7 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		names: c.Names(), index: map[string]int{}, status: make([]status, c.Nodes),
 		stores: NewStores(c.Seed), clientNamed: map[string]*client{}, invocations: map[int]int{},
 		failures: make([]failureCount, c.Nodes), finalErrors: map[string]string{},
+		intake: make([]intake, c.Nodes),
 	}
 	r.trace.Config.Tap = Tap{}
 	if customizer, ok := backend.(Customizer); ok {
@@ -331,6 +334,9 @@ func (r *run) record(e Event) int {
 		return -1
 	}
 	e.At = r.now()
+	if r.schedule != nil {
+		r.trace.scheduled = append(r.trace.scheduled, r.schedule.at(e.At))
+	}
 	r.trace.Events = append(r.trace.Events, e)
 	return len(r.trace.Events) - 1
 }

@@ -21,10 +21,14 @@ type step struct {
 	key     string        // of an internal event: equal for functionally equivalent events
 	sent    time.Duration // of a message
 	tainted bool          // the key identifies operations
+
+	storeKey string // of a request to a service
+	request  int    // of a service's answer: the Ref of the request, which identifies the answer
 }
 
 func (s step) isInput() bool   { return s.Kind == Invoke || s.Kind == Begin || s.Kind == End }
 func (s step) isMessage() bool { return s.Kind == Deliver || s.Kind == Drop }
+func (s step) isAnswer() bool  { return s.request != 0 }
 
 // A mask reduces events to the parts that are stable across runs.
 type mask struct {
@@ -70,6 +74,7 @@ func (t *Trace) Script(inputs []Input) Script {
 	removed := func(id int) bool { return id != 0 && kept.inputs[id] == nil }
 	causes := t.causes()
 	script := Script{}
+	scripted := map[int]bool{} // the messages of the script, by Ref
 	first := slices.IndexFunc(t.Events, func(e Event) bool { return e.Kind == Ready })
 	for i := first + 1; i < len(t.Events) && t.Events[i].Kind != Final; i++ {
 		s := step{Event: t.Events[i]}
@@ -91,12 +96,36 @@ func (t *Trace) Script(inputs []Input) Script {
 			s.key, s.sent, s.tainted = kept.key(send), send.At, len(kept.taints(send)) > 0
 			keep = s.Ref > first && !removed(send.Input) &&
 				(s.tainted || keep && (causes[i] != 0 || len(all.taints(send)) == 0))
+			s.storeKey = send.StoreKey()
+			if request, ok := t.Request(s.Ref); ok {
+				s.request, keep = request, s.isMessage() && scripted[request]
+			}
+			scripted[s.Ref] = keep
 		}
 		if keep {
 			script = append(script, s)
 		}
 	}
 	return endActiveFaults(script, inputs)
+}
+
+// UnstretchedScript is Script without the delays that an ordered replay has added to its own script.
+// They would otherwise add up over replays of replays.
+func (t *Trace) UnstretchedScript(inputs []Input) Script {
+	unstretched := *t
+	unstretched.Events = slices.Clone(t.Events)
+	for i, at := range t.scheduled {
+		unstretched.Events[i].At = at
+	}
+	return unstretched.Script(inputs)
+}
+
+// Stretch returns how far an ordered replay has fallen behind its script, at most.
+func (t *Trace) Stretch() (longest time.Duration) {
+	for i, at := range t.scheduled {
+		longest = max(longest, t.Events[i].At-at)
+	}
+	return longest
 }
 
 // endActiveFaults ends the faults that were still active when the recorded run stopped early.

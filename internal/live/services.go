@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 
 	"molly/history"
 	"molly/internal/live/workload"
@@ -11,6 +12,24 @@ import (
 
 // Services lists the built-in services that nodes can address.
 var Services = []string{"lin-kv", "seq-kv", "lww-kv", "lin-tso"}
+
+// StoreKey returns the key that a request to a service names, or "" for another event.
+func (e Event) StoreKey() string {
+	var request struct{ Key json.RawMessage }
+	if !slices.Contains(Services, e.To) || json.Unmarshal(e.Body, &request) != nil {
+		return ""
+	}
+	return string(canonical(request.Key))
+}
+
+// Request maps the Send event of a service's answer to that of the request.
+func (t *Trace) Request(answer int) (request int, ok bool) {
+	if answer == 0 || !slices.Contains(Services, t.Events[answer].Node) {
+		return 0, false
+	}
+	delivery := t.Events[answer-1] // a service answers at once
+	return delivery.Ref, delivery.Kind == Deliver
+}
 
 // staleVersions is how many versions of its store seq-kv keeps.
 const staleVersions = 32
@@ -55,13 +74,14 @@ func (s *Stores) BeStale(stale bool) {
 	}
 }
 
-// Serve answers a request to one of the Services.
-func (s *Stores) Serve(request Envelope) Envelope {
-	body := s.handle(request.Dest, request.Src, request.Body)
+// Serve answers a request to one of the Services, and reports whether it has used an old version of
+// the key.
+func (s *Stores) Serve(request Envelope) (answer Envelope, stale bool) {
+	body, stale := s.handle(request.Dest, request.Src, request.Body)
 	if id := ParseHead(request.Body).ID; id != nil {
 		body["in_reply_to"] = id
 	}
-	return Envelope{request.Dest, request.Src, encode(body)}
+	return Envelope{request.Dest, request.Src, encode(body)}, stale
 }
 
 type reply = map[string]any
@@ -98,32 +118,32 @@ func (q kvRequest) apply(current history.Value) (reply, history.Value) {
 	return ok, current
 }
 
-func (s *Stores) handle(service, caller string, body json.RawMessage) (out reply) {
+func (s *Stores) handle(service, caller string, body json.RawMessage) (out reply, stale bool) {
 	var q kvRequest
 	if err := json.Unmarshal(body, &q); err != nil {
-		return errorReply(workload.MalformedRequest, "%v", err)
+		return errorReply(workload.MalformedRequest, "%v", err), false
 	}
 	key := canonical(q.Key)
 	switch {
 	case service == "lin-tso" && q.Type == "ts":
 		s.timestamp++
-		return reply{"type": "ts_ok", "ts": s.timestamp - 1}
+		return reply{"type": "ts_ok", "ts": s.timestamp - 1}, false
 	case service == "lin-tso" || q.Type != history.Read && q.Type != history.Write && q.Type != history.CAS:
-		return errorReply(workload.NotSupported, "%s does not support %q", service, q.Type)
+		return errorReply(workload.NotSupported, "%s does not support %q", service, q.Type), false
 	case q.Key == nil:
-		return errorReply(workload.MalformedRequest, "the request has no key")
+		return errorReply(workload.MalformedRequest, "the request has no key"), false
 	case service == "seq-kv":
 		return s.sequential(caller, key, q)
 	case service == "lww-kv":
 		return s.lastWriteWins(key, q)
 	}
 	out, s.linear[key] = q.apply(s.linear[key])
-	return out
+	return out, false
 }
 
 // sequential answers from a random version that the caller has not passed, unless the request
 // would change that version.
-func (s *Stores) sequential(caller string, key history.Value, q kvRequest) reply {
+func (s *Stores) sequential(caller string, key history.Value, q kvRequest) (out reply, stale bool) {
 	cells := s.versions[key]
 	at := func(version int) (v history.Value) {
 		for _, c := range cells {
@@ -148,11 +168,11 @@ func (s *Stores) sequential(caller string, key history.Value, q kvRequest) reply
 		s.versions[key] = append(cells[max(0, len(cells)-staleVersions):], cell{next, version})
 	}
 	s.observed[caller] = version
-	return out
+	return out, at(version) != at(s.newest)
 }
 
 // lastWriteWins lets a random replica answer, after one random exchange of the key.
-func (s *Stores) lastWriteWins(key history.Value, q kvRequest) reply {
+func (s *Stores) lastWriteWins(key history.Value, q kvRequest) (out reply, stale bool) {
 	pick := func() map[history.Value]cell { return s.replicas[s.random.IntN(len(s.replicas))] }
 	if from, to := pick(), pick(); from[key].time > to[key].time {
 		to[key] = from[key]
@@ -164,5 +184,8 @@ func (s *Stores) lastWriteWins(key history.Value, q kvRequest) reply {
 		s.clock++
 		replica[key] = cell{next, s.clock}
 	}
-	return out
+	for _, other := range s.replicas {
+		stale = stale || other[key].time > replica[key].time && other[key].value != next
+	}
+	return out, stale
 }

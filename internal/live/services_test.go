@@ -21,7 +21,8 @@ func TestLinearServices(t *testing.T) {
 		{"lin-tso", `{"type":"ts"}`, `"ts":0`},
 		{"lin-tso", `{"type":"ts"}`, `"ts":1`},
 	} {
-		if got := encode(s.handle(c[0], "n0", []byte(c[1]))); !strings.Contains(string(got), c[2]) {
+		answer, stale := s.handle(c[0], "n0", []byte(c[1]))
+		if got := encode(answer); stale || !strings.Contains(string(got), c[2]) {
 			t.Errorf("%s: got %s, want %s", c[1], got, c[2])
 		}
 	}
@@ -30,13 +31,19 @@ func TestLinearServices(t *testing.T) {
 func TestWeakServices(t *testing.T) {
 	for _, service := range []string{"seq-kv", "lww-kv"} {
 		s := NewStores(1)
+		newest := 0
 		read := func(caller string) (v int) {
-			fmt.Sscan(string(encode(s.handle(service, caller, []byte(`{"type":"read","key":1}`))["value"])), &v)
+			answer, stale := s.handle(service, caller, []byte(`{"type":"read","key":1}`))
+			fmt.Sscan(string(encode(answer["value"])), &v)
+			if stale != (v < newest) {
+				t.Errorf("%s: version %d of %d has the label %v", service, v, newest, stale)
+			}
 			return v
 		}
 		stale, sequential, last := false, true, 0
 		for i := 1; i <= 100; i++ {
 			s.handle(service, "n0", fmt.Appendf(nil, `{"type":"write","key":1,"value":%d}`, i))
+			newest = i
 			v := read("n1")
 			stale, sequential, last = stale || v < i, sequential && v >= last && read("n0") == i, v
 		}

@@ -3,6 +3,7 @@ package live
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,8 +25,8 @@ type Trace struct {
 	Inputs []Input `json:"-"`
 	Events []Event `json:"-"`
 	Stats  Stats   `json:"-"`
-	// Repeatable reports that an ordered replay repeated every message and reply, and the violation.
-	Repeatable bool `json:"-"`
+	// scheduled has, for each event of an ordered replay, its time on the clock of the script.
+	scheduled []time.Duration
 }
 
 // Occurred returns the IDs of the inputs that began before the run ended.
@@ -39,6 +40,24 @@ func occurred(events []Event) map[int]bool {
 		}
 	}
 	return ids
+}
+
+// ActualInputs returns the inputs with the times at which they occurred, in that order. An operation
+// is later than planned if its client was busy.
+func (t *Trace) ActualInputs() []Input {
+	inputs := slices.Clone(t.Inputs)
+	byID := ByID(inputs)
+	for _, e := range t.Events {
+		switch in := byID[e.Input]; {
+		case in == nil:
+		case e.Kind == Invoke || e.Kind == Begin:
+			in.At = e.At
+		case e.Kind == End:
+			in.Until = e.At
+		}
+	}
+	SortInputs(inputs)
+	return inputs
 }
 
 // Violation is a failure of the system under test.
@@ -110,6 +129,8 @@ type Event struct {
 	Text  string          `json:"text,omitempty"`
 	Body  json.RawMessage `json:"body,omitempty"`
 	Error string          `json:"error,omitempty"` // the text of an error reply, in a Complete event
+	// Stale marks the Send of an answer that a service has taken from an old version of the key.
+	Stale bool `json:"stale,omitempty"`
 }
 
 // Stats summarizes runs. Final reads do not count as operations.

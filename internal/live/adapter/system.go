@@ -116,7 +116,8 @@ func (s *serviceNode) Seed(seed uint64) {
 func (s *serviceNode) Deliver(from int, m node.Message) node.Effect {
 	request := m.Body.(live.Envelope)
 	s.digest = node.Combine(s.digest, node.Hash(request.Line()))
-	return node.Effect{Send: []node.Message{wrap(from, s.stores.Serve(request))}}
+	answer, _ := s.stores.Serve(request)
+	return node.Effect{Send: []node.Message{wrap(from, answer)}}
 }
 
 func (*serviceNode) Command(string, json.RawMessage) node.Effect {

@@ -12,18 +12,23 @@ import (
 
 // Busy reports whether the process has unread data in its input pipe, or it or a descendant has a
 // runnable thread. The threads are not sampled atomically, so a single false can be wrong.
-func (p *Process) Busy(input io.Writer) bool { return unread(input) || runnable(strconv.Itoa(p.ID())) }
+func (p *Process) Busy(input io.Writer) bool {
+	unread, _ := Unread(input)
+	return unread > 0 || runnable(strconv.Itoa(p.ID()))
+}
 
-func unread(pipe io.Writer) bool {
-	var n int32 // stays 0 after an error, such as a closed pipe
+// Unread returns the number of bytes in a pipe. It is unknown if the pipe is closed.
+func Unread(pipe io.Writer) (size int, known bool) {
+	var n int32
 	if file, ok := pipe.(syscall.Conn); ok {
 		if raw, err := file.SyscallConn(); err == nil {
 			_ = raw.Control(func(fd uintptr) {
-				_, _, _ = syscall.Syscall(syscall.SYS_IOCTL, fd, syscall.TIOCINQ, uintptr(unsafe.Pointer(&n)))
+				_, _, errno := syscall.Syscall(syscall.SYS_IOCTL, fd, syscall.TIOCINQ, uintptr(unsafe.Pointer(&n)))
+				known = errno == 0
 			})
 		}
 	}
-	return n > 0
+	return int(n), known
 }
 
 // runnable ignores read errors, because threads may exit at any time.

@@ -169,16 +169,18 @@ func run(t *cli.Tool, f *flags) error {
 	if s := r.search; len(s.Failures) == 0 {
 		s.Gap, s.RunGap = cmp.Or(s.Gap, e.Stale), cmp.Or(s.RunGap, e.Stale)
 	}
+	examine := e.Minimize
+	if f.noMinimize {
+		examine = e.Assess
+	}
 	for i, trace := range r.search.Failures {
 		if err := context.Cause(ctx); err != nil {
 			r.err = cmp.Or(r.err, err)
 		} else if f.replays > 0 {
-			if !f.noMinimize {
-				out.beginMinimizing()
-			}
+			out.beginMinimizing()
 			update := o.updater(i)
 			e.Reduced = update
-			failure, err := examine(ctx, e, trace, !f.noMinimize)
+			failure, err := examine(ctx, trace)
 			r.err = cmp.Or(r.err, err)
 			update(failure)
 		}
@@ -201,22 +203,6 @@ func (r *report) add(failure *search.Failure, seeds ...string) *group {
 	}
 	r.groups[i].seeds = append(r.groups[i].seeds, seeds...)
 	return r.groups[i]
-}
-
-// examine measures the reproduction rate of a failing trace, and optionally minimizes it.
-func examine(ctx context.Context, e *search.Engine, t *live.Trace, minimize bool) (*search.Failure, error) {
-	if minimize {
-		return e.Minimize(ctx, t)
-	}
-	f := search.Unminimized(t)
-	m, err := e.Measure(ctx, t)
-	if err == nil {
-		t.Rates = m.Rates
-		if m.Same == nil {
-			f.Minimality = search.NotReplayable
-		}
-	}
-	return f, err
 }
 
 func unusedName(dir, kind string) string {

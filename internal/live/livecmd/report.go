@@ -54,7 +54,8 @@ func (g *group) save(file string) error {
 
 // messages describes the messages of a reduced failure. Those of a whole run are too many to help.
 func (g *group) messages() []string {
-	if g.Minimality != search.Minimal && g.Minimality != search.OneMinimal {
+	minimal := g.Minimality == search.Minimal || g.Minimality == search.OneMinimal
+	if reduced := len(g.Inputs) < g.Original && g.Rates != nil; !minimal && !reduced {
 		return nil
 	}
 	return view.Messages(g.Trace)

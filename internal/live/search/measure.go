@@ -5,15 +5,17 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	"molly/internal/live"
 )
 
 // Measurement is the outcome of repeated replays.
 type Measurement struct {
-	passing live.Stats                // of the replays without a violation
-	exit    *live.Exit                // the parts of the crash that all failing replays share
-	failing map[live.Mode]*live.Trace // a replay with the recorded violation, by mode
+	passing live.Stats                  // of the replays without a violation
+	exit    *live.Exit                  // the parts of the crash that all failing replays share
+	failing map[live.Mode]*live.Trace   // the least stretched replay with the violation
+	spent   map[live.Mode]time.Duration // by all replays
 
 	Rates []live.Rate // best first
 	Same  *live.Trace // a replay with the recorded kind of violation
@@ -25,6 +27,24 @@ type Measurement struct {
 	Diverged bool
 	// Seeds counts the other seeds that Retest tried. If Same is set, the last one found it.
 	Seeds int
+}
+
+// reliable reports whether every replay in some mode has failed.
+func (m *Measurement) reliable() bool { return m.Rates[0].Reproduced == m.Rates[0].Replays }
+
+// cheapestFirst returns the rates of the modes that have reproduced the violation, ordered by the
+// time that they need to reject a candidate.
+func (m *Measurement) cheapestFirst() []live.Rate {
+	cost := func(rate live.Rate) time.Duration {
+		spent := m.spent[rate.Mode]
+		if rate.Mode == live.Ordered {
+			spent *= 2 // unlike the whole trace, a candidate waits for absent events
+		}
+		return spent * time.Duration(repeats(rate))
+	}
+	rates := slices.DeleteFunc(slices.Clone(m.Rates), func(r live.Rate) bool { return r.Reproduced == 0 })
+	slices.SortStableFunc(rates, func(a, b live.Rate) int { return cmp.Compare(cost(a), cost(b)) })
+	return rates
 }
 
 func (e *Engine) modes(c live.Config) []live.Mode {
@@ -142,6 +162,7 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 	defer cancel()
 	modes, slots := e.modes(t.Config), make(chan struct{}, max(1, e.Jobs))
 	m.failing = map[live.Mode]*live.Trace{}
+	m.spent = map[live.Mode]time.Duration{}
 	m.Rates = make([]live.Rate, len(modes))
 	for i, mode := range modes {
 		var script live.Script
@@ -171,9 +192,12 @@ func (e *Engine) measure(ctx context.Context, t *live.Trace, replays int) (Measu
 					return
 				}
 				m.add(t, replay)
+				m.spent[mode] += replay.Stats.Duration
 				if reproduces(t, replay) {
 					m.Rates[i].Reproduced++
-					m.failing[mode] = replay
+					if other := m.failing[mode]; other == nil || replay.Stretch() < other.Stretch() {
+						m.failing[mode] = replay
+					}
 				} else if mode != live.WallClock && t.Follows(replay) {
 					followed = true
 				}

@@ -1,16 +1,9 @@
 package search
 
 import (
-	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"math"
-	"math/bits"
-	"slices"
 	"time"
 
-	"molly/explore/reduce"
 	"molly/internal/live"
 )
 
@@ -21,7 +14,7 @@ type Minimality string
 const (
 	NotMinimized  Minimality = "not-minimized"  // skipped, interrupted or not confirmed
 	NotReplayable Minimality = "not-replayable" // no replay of the original trace failed
-	OneMinimal    Minimality = "1-minimal"      // no run without one of the inputs failed
+	OneMinimal    Minimality = "1-minimal"      // no run without one of the inputs failed repeatably
 	Minimal       Minimality = "minimal"        // no proper subsequence fails in an exact replay
 )
 
@@ -44,7 +37,6 @@ func Unminimized(t *live.Trace) *Failure {
 const (
 	// quickSettle replaces Config.Settle for candidates, each of which would wait for all of it.
 	quickSettle = time.Second
-	maxRepeats  = 8
 	// maxExhaustive is the longest sequence all of whose subsequences are tried.
 	maxExhaustive = 6
 )
@@ -53,11 +45,6 @@ const (
 // smallest trace that has failed.
 func (e *Engine) Minimize(ctx context.Context, t *live.Trace) (*Failure, error) {
 	f := Unminimized(t)
-	if t.Repeatable && e.Modes == nil {
-		if err := e.minimizeRepeatable(ctx, f); err != nil || f.Minimality != NotMinimized {
-			return f, err
-		}
-	}
 	if candidateSettle(t) != t.Config.Settle {
 		// A slow retry looks like a loss within quickSettle. If the result then does not hold up,
 		// start again with the full time.
@@ -75,28 +62,20 @@ func candidateSettle(t *live.Trace) time.Duration {
 	return t.Config.Settle
 }
 
-// minimizeRepeatable runs each candidate once, without measuring flakiness first. It keeps the
-// result only if every replay of it in one mode fails.
-func (e *Engine) minimizeRepeatable(ctx context.Context, f *Failure) error {
-	r := &reducer{Engine: e, ctx: ctx, failure: f, exit: f.Violation.Exit}
-	r.best = withSettle(f.Trace, candidateSettle(f.Trace))
-	r.reduce(live.Rate{Mode: live.Ordered, Reproduced: 1, Replays: 1})
-	if len(r.best.Inputs) > 2 { // the modes hardly differ for the single inputs of a pair
-		r.reduce(live.Rate{Mode: live.WallClock, Reproduced: 1, Replays: 1})
+// Assess measures the reproduction rates of a failing trace, and keeps all of its inputs.
+func (e *Engine) Assess(ctx context.Context, t *live.Trace) (*Failure, error) {
+	f := Unminimized(t)
+	r := e.newReducer(ctx, f, t)
+	r.exit = nil
+	m := r.assess(t.Config.Settle)
+	if r.err != nil {
+		return f, r.err
 	}
-	result := withSettle(r.best, f.Config.Settle)
-	m, err := e.Measure(ctx, result)
-	f.Runs += r.runs
-	if err := cmp.Or(r.err, err); err != nil {
-		f.salvage(r.best)
-		return err
+	f.Trace = m.witness(r.best, t.Config.Settle)
+	if m.Same == nil {
+		f.Minimality = NotReplayable
 	}
-	f.Runs += len(m.Rates) * e.Replays
-	if m.Rates[0].Reproduced == e.Replays {
-		result.Rates = m.Rates
-		f.Trace, f.Minimality = m.witness(result, r.best.Config.Settle), OneMinimal
-	}
-	return nil
+	return f, nil
 }
 
 // salvage keeps the best candidate of a minimization that ends early.
@@ -107,15 +86,16 @@ func (f *Failure) salvage(best *live.Trace) {
 	}
 }
 
-// witness returns the trace to report for a confirmed candidate. If the candidate was recorded with
-// a shorter settle time than its configuration has, that is a failing replay in the best mode.
-func (m *Measurement) witness(candidate *live.Trace, recordedSettle time.Duration) *live.Trace {
-	replay := m.failing[m.Rates[0].Mode]
-	if replay == nil || recordedSettle == candidate.Config.Settle {
-		return candidate
+// witness returns the trace to report for a candidate that was measured with a settle time. If the
+// candidate was recorded with a shorter time, that is a failing replay in the best mode.
+func (m *Measurement) witness(candidate *live.Trace, settle time.Duration) *live.Trace {
+	t := withSettle(candidate, settle)
+	if replay := m.failing[m.Rates[0].Mode]; replay != nil && settle != candidate.Config.Settle {
+		replay.Config, replay.Expected = t.Config, t.Expected
+		t = replay
 	}
-	replay.Config, replay.Rates, replay.Expected = candidate.Config, candidate.Rates, candidate.Expected
-	return replay
+	t.Rates = m.Rates
+	return t
 }
 
 func withSettle(t *live.Trace, settle time.Duration) *live.Trace {
@@ -124,213 +104,108 @@ func withSettle(t *live.Trace, settle time.Duration) *live.Trace {
 	return &changed
 }
 
+// minimize reduces a failure with candidates that have a settle time, cheapest reductions first.
 func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration) error {
-	var latest Measurement
-	measure := func(t *live.Trace, replays int) error {
-		m, err := e.measure(ctx, t, replays)
-		if err == nil {
-			t.Rates, latest = m.Rates, m
-			f.Runs += len(m.Rates) * m.Rates[0].Replays
+	r := e.newReducer(ctx, f, withSettle(f.Trace, settle))
+	r.tryExcerpts()
+	m := r.sample()
+	for r.err == nil && m.Same == nil && r.goBack() {
+		m = r.sample()
+	}
+	switch {
+	case r.err != nil:
+	case m.Same == nil:
+		f.Trace, f.Minimality = m.witness(r.best, f.Config.Settle), NotReplayable
+	default:
+		if len(r.earlier) == 0 && settle == f.Config.Settle {
+			f.Trace = m.witness(r.best, settle)
 		}
-		return err
+		r.conclude(r.shrink(m))
 	}
-	full, original := f.Config.Settle, withSettle(f.Trace, settle)
-	// A small sample suffices unless it shows flakiness.
-	err := measure(original, (e.Replays+1)/2)
-	if err == nil && original.Rates[0].Reproduced < original.Rates[0].Replays {
-		err = measure(original, e.Replays)
-	}
-	if err != nil {
-		return err
-	}
-	if original.Rates[0].Reproduced == 0 {
-		f.Trace, f.Minimality = withSettle(original, full), NotReplayable
-		return nil
-	}
-	if settle == full {
-		f.Trace = original
-	}
-	r := &reducer{Engine: e, ctx: ctx, failure: f, best: original, exit: latest.exit}
-	for _, rate := range original.Rates {
-		if rate.Reproduced > 0 {
-			r.reduce(rate)
-		}
-	}
-	minimality := OneMinimal
-	if f.Config.Exact() && len(r.best.Inputs) <= maxExhaustive {
-		r.exhaust()
-		minimality = Minimal
-	}
-	f.Runs += r.runs
 	if r.err != nil {
 		f.salvage(r.best)
-		return r.err
 	}
-	// A candidate may have failed by luck. Fall back to earlier ones until one reproduces.
-	for _, best := range slices.Backward(append(r.earlier, r.best)) {
-		candidate := withSettle(best, full)
-		if err := measure(candidate, e.Replays); err != nil {
-			f.salvage(best)
-			return err
+	return r.err
+}
+
+// shrink removes inputs in each mode that has reproduced the failure.
+func (r *reducer) shrink(m Measurement) Minimality {
+	r.exit = m.exit
+	for _, rate := range m.cheapestFirst() {
+		for size := -1; size != len(r.best.Inputs); {
+			r.reduce(rate)
+			size = len(r.best.Inputs)
+			r.tryExcerpts()
 		}
-		if candidate.Rates[0].Reproduced > 0 {
-			f.Trace, f.Minimality = latest.witness(candidate, settle), minimality
-			break
+	}
+	if r.best.Config.Exact() && len(r.best.Inputs) <= maxExhaustive {
+		r.exhaust()
+		return Minimal
+	}
+	return OneMinimal
+}
+
+// conclude measures the result with the full settle time. Even a confirmed candidate may have failed
+// by luck, so it goes back until one reproduces.
+func (r *reducer) conclude(minimality Minimality) {
+	f := r.failure
+	for {
+		m := r.assess(f.Config.Settle)
+		if r.err != nil {
+			return
+		}
+		if m.Same != nil {
+			f.Trace, f.Minimality = m.witness(r.best, f.Config.Settle), minimality
+			return
+		}
+		onlySlow := r.best.Config.Settle != f.Config.Settle && !r.flaky
+		if onlySlow {
+			return
+		}
+		if !r.goBack() {
+			if f.Rates == nil {
+				f.Trace, f.Minimality = m.witness(r.best, f.Config.Settle), NotReplayable
+			}
+			return
 		}
 		minimality = NotMinimized
-		if settle != full {
-			break
-		}
-	}
-	return nil
-}
-
-// repeats returns how many runs miss a failure with a probability of at most 5%.
-func repeats(rate live.Rate) int {
-	miss := 1 - float64(rate.Reproduced)/float64(rate.Replays)
-	return min(max(1, int(math.Ceil(math.Log(0.05)/math.Log(miss)))), maxRepeats)
-}
-
-type reducer struct {
-	*Engine
-	ctx     context.Context
-	failure *Failure // as it was before this reduction
-	best    *live.Trace
-	exit    *live.Exit // the crash that a candidate must have, or nil
-	earlier []*live.Trace
-	rate    live.Rate
-	passed  map[string]bool // candidates, in the current mode
-	runs    int
-	err     error
-}
-
-// reduce removes faults before operations. They are fewer and explain more, so an interrupted
-// reduction is already useful.
-func (r *reducer) reduce(rate live.Rate) {
-	r.rate, r.passed = rate, map[string]bool{}
-	// Later inputs cannot have caused the violation. Removing them leaves the schedule before it
-	// alone, whereas removing an earlier input often changes the schedule and hides the violation.
-	r.fails(r.best.Leading())
-	// The checker's witnesses are often all the operations that matter.
-	witnesses := func(_ int, in live.Input) bool {
-		return isFault(in) || slices.Contains(r.best.Violation.Inputs, in.ID)
-	}
-	r.fails(r.keep(witnesses))
-	r.narrow(isFault)
-	r.removeSingly(isFault)
-	r.fails(r.best.Leading()) // the violation may have moved
-	r.fails(r.keep(witnesses))
-	r.narrow(isOperation)
-	for size := 0; size != len(r.best.Inputs); {
-		size = len(r.best.Inputs)
-		r.removeSingly(isFault)
-		r.removeSingly(isOperation)
 	}
 }
 
-func isFault(in live.Input) bool     { return in.Op == nil }
-func isOperation(in live.Input) bool { return in.Op != nil }
-
-// narrow applies delta debugging to one class of inputs, and keeps the others.
-func (r *reducer) narrow(class func(live.Input) bool) {
-	members := r.keep(func(_ int, in live.Input) bool { return class(in) })
-	reduce.Narrow(len(members), func(indices []int) bool {
-		if r.err != nil {
-			return false
-		}
-		kept := map[int]bool{}
-		for _, i := range indices {
-			kept[members[i].ID] = true
-		}
-		return r.fails(r.keep(func(_ int, in live.Input) bool { return kept[in.ID] || !class(in) }))
-	})
+// sample measures the best trace. A small sample suffices unless it shows flakiness.
+func (r *reducer) sample() Measurement {
+	if m := r.measureTrace(r.best, (r.Replays+1)/2); r.err != nil || m.reliable() {
+		return m
+	}
+	return r.assess(r.best.Config.Settle)
 }
 
-// removeSingly tries the best trace without each input of a class.
-func (r *reducer) removeSingly(class func(live.Input) bool) {
-	for _, removed := range r.best.Inputs {
-		if class(removed) && r.err == nil {
-			r.fails(r.keep(func(_ int, in live.Input) bool { return in.ID != removed.ID }))
-		}
+// assess measures the best trace with a settle time. If no mode is reliable, it looks for an order
+// of handlers that reproduces the failure more often.
+func (r *reducer) assess(settle time.Duration) Measurement {
+	m := r.measureTrace(withSettle(r.best, settle), r.Replays)
+	if r.err != nil || m.reliable() {
+		return m
 	}
+	ordered := r.learnOrder()
+	if ordered == nil {
+		return m
+	}
+	learned := r.measureTrace(withSettle(ordered, settle), r.Replays)
+	if r.err != nil || learned.Rates[0].Reproduced <= m.Rates[0].Reproduced {
+		return m
+	}
+	r.best = ordered
+	return learned
 }
 
-// exhaust tries all proper subsequences, shortest first.
-func (r *reducer) exhaust() {
-	n := len(r.best.Inputs)
-	for size := range n {
-		for set := range uint(1) << n {
-			member := func(i int, _ live.Input) bool { return set>>i&1 == 1 }
-			if bits.OnesCount(set) == size && r.fails(r.keep(member)) {
-				return
-			}
-		}
+// measureTrace counts the runs of a measurement. The result is only valid if r.err is nil.
+func (r *reducer) measureTrace(t *live.Trace, replays int) (m Measurement) {
+	if r.err != nil {
+		return m
 	}
-}
-
-func (r *reducer) keep(wanted func(int, live.Input) bool) (inputs []live.Input) {
-	for i, in := range r.best.Inputs {
-		if wanted(i, in) {
-			inputs = append(inputs, in)
-		}
+	if m, r.err = r.measure(r.ctx, t, replays); r.err == nil {
+		r.failure.Runs += len(m.Rates) * m.Rates[0].Replays
 	}
-	return inputs
-}
-
-// fails tests a subsequence of the best trace. If it fails, its run becomes the best trace.
-func (r *reducer) fails(inputs []live.Input) bool {
-	if len(inputs) == len(r.best.Inputs) {
-		return true
-	}
-	var key []byte
-	for _, in := range inputs {
-		key = fmt.Append(key, in.ID, " ")
-	}
-	if r.err != nil || r.passed[string(key)] {
-		return false
-	}
-	for range repeats(r.rate) {
-		r.say("minimizing (%s): %d inputs left after %d runs", r.rate.Mode, len(r.best.Inputs), r.runs)
-		t, err := r.run(inputs)
-		if errors.As(err, new(*live.NodeError)) {
-			continue // a different problem
-		}
-		r.err = err
-		if err != nil {
-			return false
-		}
-		if reproduces(r.best, t) && (r.exit == nil || r.exit.Matches(t.Violation.Exit)) {
-			r.best, r.earlier = t, append(r.earlier, r.best)
-			r.announce()
-			return true
-		}
-	}
-	r.passed[string(key)] = true
-	return false
-}
-
-func (r *reducer) announce() {
-	if r.Reduced != nil {
-		f := *r.failure
-		f.Runs += r.runs
-		f.salvage(r.best)
-		r.Reduced(&f)
-	}
-}
-
-func (r *reducer) run(inputs []live.Input) (*live.Trace, error) {
-	var script live.Script
-	if r.rate.Mode == live.Ordered {
-		script = r.best.Script(inputs)
-		if r.Peek {
-			peeked, runs, err := live.Peek(r.ctx, r.Open, r.best.Config, inputs, script)
-			script = peeked
-			r.runs = r.runs + runs
-			if err != nil {
-				return nil, err
-			}
-		}
-	}
-	r.runs++
-	return r.replay(r.ctx, r.best.Config, inputs, script)
+	return m
 }

@@ -26,6 +26,7 @@ func earlyViolation(t *testing.T) (*Engine, *live.Trace) {
 func TestMinimizationFirstCutsAfterTheLastWitness(t *testing.T) {
 	bubble(t, "lin-kv", func(t *testing.T) {
 		e, tr := earlyViolation(t)
+		e.Modes = []live.Mode{live.Ordered} // without excerpts
 		var sizes []int
 		e.Reduced = func(f *Failure) { sizes = append(sizes, len(f.Inputs)) }
 		f := must(e.Minimize(t.Context(), tr))
@@ -56,7 +57,6 @@ func TestSlowStartsAreRetried(t *testing.T) {
 		bubble(t, name, func(t *testing.T) {
 			e, c, o := setup("echo", "wrong")
 			tr, starts := firstFailure(t, e, c, o), 0
-			tr.Repeatable = false
 			e.Open = func(ctx context.Context, c live.Config) (live.Backend, error) {
 				starts++
 				if starts%period == 0 {

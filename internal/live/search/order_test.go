@@ -60,7 +60,8 @@ func TestHandlerOrderIsLearned(t *testing.T) {
 				continue
 			}
 			learned++
-			if !repeats(e.learnOrder(t.Context(), found)) {
+			ordered := e.newReducer(t.Context(), Unminimized(found), found).learnOrder()
+			if ordered == nil || !repeats(ordered) {
 				t.Errorf("seed %d: no order reproduces %q", c.Seed, found.Violation.Text)
 			}
 		}

@@ -159,18 +159,15 @@ func TestLongFailure(t *testing.T) {
 
 // Candidates settle for a shorter time, which must not show in the result.
 func TestMinimizedTraceSettlesFully(t *testing.T) {
-	for _, repeatable := range []bool{false, true} {
-		bubble(t, fmt.Sprint("repeatable ", repeatable), func(t *testing.T) {
-			e, c, o := setup("broadcast", "wrong", live.Partition)
-			found := firstFailure(t, e, c, o)
-			found.Repeatable = repeatable
-			f := must(e.Minimize(t.Context(), found))
-			if f.Minimality != OneMinimal || f.Config.Settle != c.Settle || f.Rates == nil {
-				t.Fatalf("%s, settle %v, rates %v", f.Minimality, f.Config.Settle, f.Rates)
-			}
-			if end := f.Events[len(f.Events)-1].At; end < c.Settle {
-				t.Errorf("the trace ends at %v, but should settle for %v", end, c.Settle)
-			}
-		})
-	}
+	bubble(t, "broadcast", func(t *testing.T) {
+		e, c, o := setup("broadcast", "wrong", live.Partition)
+		found := firstFailure(t, e, c, o)
+		f := must(e.Minimize(t.Context(), found))
+		if f.Minimality != OneMinimal || f.Config.Settle != c.Settle || f.Rates == nil {
+			t.Fatalf("%s, settle %v, rates %v", f.Minimality, f.Config.Settle, f.Rates)
+		}
+		if end := f.Events[len(f.Events)-1].At; end < c.Settle {
+			t.Errorf("the trace ends at %v, but should settle for %v", end, c.Settle)
+		}
+	})
 }

@@ -23,7 +23,7 @@ type Engine struct {
 	// Parallel is the number of concurrent runs of Random, which needs a deterministic backend and
 	// an Observe without taps. It does not change the result.
 	Parallel int
-	Replays  int  // for each mode, to measure a reproduction rate; a search with 0 replays nothing
+	Replays  int  // for each mode, to measure a reproduction rate
 	Peek     bool // run PEEK before each ordered candidate
 	// Modes restricts the replay modes. By default all that apply are tried.
 	Modes    []live.Mode
@@ -186,7 +186,7 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner,
 	r.Runs++
 	r.Stats.Add(t.Stats)
 	if t.Violation != nil {
-		r.Failures = append(r.Failures, e.learnOrder(ctx, t))
+		r.Failures = append(r.Failures, t)
 	} else if t.Gap != "" && c.Simulate {
 		r.Gap = fmt.Sprintf("%s\nFound with seed %d.", t.Gap, c.Seed)
 	} else {

@@ -132,7 +132,8 @@ func TestOrderedReplay(t *testing.T) {
 			if m := must(e.Measure(t.Context(), tr)); !slices.Equal(m.Rates, want) || m.Same.Stats.Absent > 0 {
 				t.Fatalf("got %v", m.Rates)
 			}
-			if f := must(e.Minimize(t.Context(), tr)); len(f.Inputs) > 4 || !slices.Equal(f.Rates, want) {
+			e.Modes = []live.Mode{live.Ordered} // an excerpt would race without any order
+			if f := must(e.Minimize(t.Context(), tr)); len(f.Inputs) > 4 || !slices.Equal(f.Rates, want[:1]) {
 				t.Errorf("got %q, %v", view.Inputs(f.Trace), f.Rates)
 			}
 		})

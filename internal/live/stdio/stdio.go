@@ -39,6 +39,7 @@ type node struct {
 	process *child.Process
 	input   *live.Queue
 	gate    *gate
+	meter   *meter
 }
 
 type output struct {
@@ -87,7 +88,8 @@ func (b *Backend) Start(i int) error {
 	}
 	process := n.process
 	busy := func() bool { return process.Busy(stdin) }
-	n.gate = &gate{life: n.life, pipe: stdin, busy: busy, patience: &b.patience}
+	n.meter = &meter{pipe: stdin}
+	n.gate = &gate{life: n.life, pipe: n.meter, busy: busy, patience: &b.patience}
 	n.input = live.NewQueue(n.life, n.gate)
 	b.ReportExit(i, n.process, "")
 	return nil

@@ -2,13 +2,10 @@ package view
 
 import (
 	"encoding/json"
-	"fmt"
 	"slices"
-	"strings"
 
 	"molly/internal/base/numeral"
 	"molly/internal/live"
-	"molly/internal/live/workload"
 )
 
 // Excerpt is Inputs for a report. Of a long run, it has the faults before the violation and the
@@ -91,38 +88,4 @@ func leadingOperations(t *live.Trace, ops []live.Input) map[int]bool {
 		}
 	}
 	return ids
-}
-
-// Messages describes the deliveries and drops before the last witness, with their bodies. If there
-// are many, it selects the first of those that carry the values of operations.
-func Messages(t *live.Trace) (lines []string) {
-	const limit = 12
-	if t.Config.Cluster != "" { // packets have no readable bodies
-		return nil
-	}
-	events := slices.DeleteFunc(slices.Clone(t.Events[:t.LastWitness()+1]), func(e live.Event) bool {
-		return e.Kind != live.Deliver && e.Kind != live.Drop
-	})
-	total := len(events)
-	carriers := slices.DeleteFunc(slices.Clone(events), func(e live.Event) bool {
-		return len(workload.Taints(t.Events[e.Ref].Body)) == 0
-	})
-	if total > limit && len(carriers) > 0 {
-		events = carriers
-	}
-	// The first message of each type and fate on each link shows more than repetitions of one do.
-	type class struct{ kind, from, to, messageType string }
-	seen := map[class]bool{}
-	for _, e := range events {
-		send := t.Events[e.Ref]
-		c := class{e.Kind, send.Node, send.To, send.Text}
-		if len(lines) < limit && (len(events) <= limit || !seen[c]) {
-			lines = append(lines, seconds(e.At)+"  "+strings.Map(printable, describe(e, send, nil, t.Config)))
-		}
-		seen[c] = true
-	}
-	if len(lines) < total {
-		lines = append(lines, fmt.Sprintf("… and %d more, which molly trace lists", total-len(lines)))
-	}
-	return lines
 }

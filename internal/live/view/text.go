@@ -53,20 +53,12 @@ func Inputs(t *live.Trace) []string {
 
 // timeline returns the inputs in the order of their actual times, and their descriptions.
 func timeline(t *live.Trace) ([]live.Input, []string) {
-	inputs := slices.Clone(t.Inputs)
-	byID, results := live.ByID(inputs), map[int]string{}
+	inputs, results := t.ActualInputs(), map[int]string{}
 	for _, e := range t.Events {
-		switch in := byID[e.Input]; {
-		case in == nil:
-		case e.Kind == live.Invoke || e.Kind == live.Begin:
-			in.At = e.At
-		case e.Kind == live.End:
-			in.Until = e.At
-		case e.Kind == live.Complete:
+		if e.Kind == live.Complete {
 			results[e.Input] = e.Node + ": " + t.Events[e.Ref].Text + " → " + result(e)
 		}
 	}
-	live.SortInputs(inputs)
 	lines := make([]string, len(t.Inputs))
 	for i, in := range inputs {
 		text, ok := results[in.ID]
@@ -170,7 +162,11 @@ func describe(e, ref live.Event, in *live.Input, c live.Config) string {
 			text := fmt.Sprintf("%s %s → %s %s %s", e.Kind, ref.Node, ref.To, ref.Text, ref.Body)
 			return strings.TrimSuffix(text, " {}")
 		}
-		return fmt.Sprintf("%s %s → %s %s", e.Kind, ref.Node, ref.To, shorten(string(ref.Body), 200))
+		text := fmt.Sprintf("%s %s → %s %s", e.Kind, ref.Node, ref.To, shorten(string(ref.Body), 200))
+		if ref.Stale {
+			text += " (stale on purpose: " + ref.Node + " may answer from an old version)"
+		}
+		return text
 	case live.Log:
 		return fmt.Sprintf("%s logs %q", e.Node, e.Text)
 	case live.Begin:

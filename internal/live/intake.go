@@ -1,0 +1,30 @@
+package live
+
+// intake is the evidence that a node has handled input in the current round of final reads.
+type intake struct {
+	consumed int64 // bytes, when the round began
+	replied  bool  // to any request, which shows progress even if the node buffers its input
+}
+
+func (r *run) resetIntake() {
+	for node := range r.intake {
+		r.intake[node] = intake{consumed: r.consumed(node)}
+	}
+}
+
+func (r *run) consumed(node int) int64 {
+	if meter, ok := r.backend.(InputMeter); ok {
+		return meter.Consumed(node)
+	}
+	return 0
+}
+
+// explainSilence describes a node that has not answered its final read, as a predicate.
+func (r *run) explainSilence(node int) string {
+	reading := r.intake[node].replied || r.consumed(node) > r.intake[node].consumed
+	if reading && r.Processes() { // in a cluster, the reader is only the client
+		return "is still reading its input, so it is overloaded or its handler does not reply\n" +
+			"hint: if it is overloaded, lower --rate or raise --settle"
+	}
+	return "is stuck or has stopped reading its input"
+}

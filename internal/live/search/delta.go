@@ -1,0 +1,87 @@
+package search
+
+import (
+	"math/bits"
+	"slices"
+
+	"molly/explore/reduce"
+	"molly/internal/live"
+)
+
+// reduce removes faults before operations. They are fewer and explain more, so an interrupted
+// reduction is already useful.
+func (r *reducer) reduce(rate live.Rate) {
+	r.rate = rate
+	// Later inputs cannot have caused the violation. Removing them leaves the schedule before it
+	// alone, whereas removing an earlier input often changes the schedule and hides the violation.
+	r.fails(r.best.Leading())
+	// The checker's witnesses are often all the operations that matter.
+	witnesses := func(_ int, in live.Input) bool {
+		return isFault(in) || slices.Contains(r.best.Violation.Inputs, in.ID)
+	}
+	r.fails(r.keep(witnesses))
+	r.narrow(isFault)
+	r.removeSingly(isFault)
+	r.fails(r.best.Leading()) // the violation may have moved
+	r.fails(r.keep(witnesses))
+	r.narrow(isOperation)
+	for size := 0; size != len(r.best.Inputs); {
+		size = len(r.best.Inputs)
+		r.removeSingly(isFault)
+		r.removeSingly(isOperation)
+	}
+}
+
+func isFault(in live.Input) bool     { return in.Op == nil }
+func isOperation(in live.Input) bool { return in.Op != nil }
+
+// narrow applies delta debugging to one class of inputs, and keeps the others.
+func (r *reducer) narrow(class func(live.Input) bool) {
+	members := r.keep(func(_ int, in live.Input) bool { return class(in) })
+	reduce.Narrow(len(members), func(indices []int) bool {
+		if r.err != nil {
+			return false
+		}
+		kept := map[int]bool{}
+		for _, i := range indices {
+			kept[members[i].ID] = true
+		}
+		return r.fails(r.keep(func(_ int, in live.Input) bool { return kept[in.ID] || !class(in) }))
+	})
+}
+
+// removeSingly tries the best trace without each input of a class.
+func (r *reducer) removeSingly(class func(live.Input) bool) {
+	for _, removed := range r.best.Inputs {
+		if class(removed) && r.err == nil {
+			r.fails(r.keep(func(_ int, in live.Input) bool { return in.ID != removed.ID }))
+		}
+	}
+}
+
+// exhaust tries all proper subsequences, shortest first.
+func (r *reducer) exhaust() {
+	n := len(r.best.Inputs)
+	for size := range n {
+		for set := range uint(1) << n {
+			member := func(i int, _ live.Input) bool { return set>>i&1 == 1 }
+			if bits.OnesCount(set) == size && r.fails(r.keep(member)) {
+				return
+			}
+		}
+	}
+}
+
+func (r *reducer) keep(wanted func(int, live.Input) bool) (inputs []live.Input) {
+	for i, in := range r.best.Inputs {
+		if wanted(i, in) {
+			inputs = append(inputs, in)
+		}
+	}
+	return inputs
+}
+
+// fails tests a subsequence of the best trace in the current mode, and adopts it if it fails.
+func (r *reducer) fails(inputs []live.Input) bool {
+	return len(inputs) == len(r.best.Inputs) || r.attempt(inputs, r.rate.Mode, repeats(r.rate))
+}
