@@ -42,7 +42,7 @@ type Network interface {
 
 // Serializer is a Backend that can keep the message handlers of a node from racing.
 type Serializer interface {
-	// Serialize makes each later line wait until its node is idle, for a limited time.
+	// Serialize makes each later line wait until its node is idle, for a limited time. 0 ends that.
 	Serialize(patience time.Duration)
 }
 

@@ -19,6 +19,8 @@ type replayer struct {
 	answers  map[int]int      // by Ref of a request to a service: the step of the answer
 	stored   map[string]bool  // the store keys of the steps
 	wasted   time.Duration    // waiting for absent events after they were due
+	// abandoned marks a replay that no longer holds or awaits messages. It only injects the inputs.
+	abandoned bool
 }
 
 // A schedule maps the clock of an ordered replay back to that of its script.
@@ -59,9 +61,7 @@ func newReplayer(c Config, inputs []Input, script Script) *replayer {
 // follow executes the first n steps of a script and returns those that occurred.
 func (r *run) follow(script Script, n int) Script {
 	p := newReplayer(r.Config, r.trace.Inputs, script)
-	if s, ok := r.backend.(Serializer); ok && r.Processes() {
-		s.Serialize(r.Epsilon / 2)
-	}
+	r.serialize(r.Epsilon / 2)
 	r.replay, r.schedule = p, &schedule{}
 	r.trace.scheduled = make([]time.Duration, len(r.trace.Events))
 	defer func() { r.replay, r.schedule.next = nil, math.MaxInt64 }()
@@ -72,8 +72,7 @@ func (r *run) follow(script Script, n int) Script {
 		p.position, r.schedule.next = i, s.At
 		began, due := r.now(), s.At+r.schedule.lag
 		if !r.awaitStep(s, due) {
-			p.wasted += max(0, r.now()-max(began, due))
-			r.trace.Stats.Absent++
+			r.skipStep(max(0, r.now()-max(began, due)))
 			continue
 		}
 		if s.isInput() || s.isMessage() {
@@ -104,6 +103,28 @@ func (r *run) follow(script Script, n int) Script {
 	return occurred
 }
 
+func (r *run) serialize(patience time.Duration) {
+	if s, ok := r.backend.(Serializer); ok && r.Processes() {
+		s.Serialize(patience)
+	}
+}
+
+// fullWaits is the initial budget for absent events, in units of Config.Epsilon.
+const fullWaits = 10
+
+// skipStep accounts for an absent event. If the script no longer describes the run, holding messages
+// would only starve the clients, so the replay abandons the order.
+func (r *run) skipStep(waited time.Duration) {
+	p := r.replay
+	p.wasted += waited
+	r.trace.Stats.Absent++
+	mostlyAbsent := r.trace.Stats.Absent > p.position/2
+	if mostlyAbsent && p.wasted > fullWaits*r.Epsilon && !r.Exact() {
+		p.abandoned = true
+		r.serialize(0)
+	}
+}
+
 // awaitStep waits for the current step's event, which is due at a time.
 func (r *run) awaitStep(s step, due time.Duration) bool {
 	p := r.replay
@@ -121,7 +142,6 @@ func (r *run) awaitStep(s step, due time.Duration) bool {
 // tolerance returns how long to wait for a late event. A replay that has diverged may lack hundreds,
 // so the waits share a budget, which grows with the length of the script.
 func (r *run) tolerance(s step) time.Duration {
-	const shares = 10
 	p := r.replay
 	diverged := r.trace.Stats.Absent > 0 && !r.Exact() // virtual time costs nothing
 	switch {
@@ -129,14 +149,16 @@ func (r *run) tolerance(s step) time.Duration {
 		return p.patience
 	case !diverged:
 		return r.Epsilon
+	case p.abandoned:
+		return 0
 	}
-	budget := shares*r.Epsilon + s.At - p.wasted
-	return min(r.Epsilon, max(0, budget/shares))
+	budget := fullWaits*r.Epsilon + s.At - p.wasted
+	return min(r.Epsilon, max(0, budget/fullWaits))
 }
 
 // hold reports whether a message matches a future step, which then routes it.
 func (p *replayer) hold(m *message, send Event, now time.Duration) bool {
-	if p == nil {
+	if p == nil || p.abandoned {
 		return false
 	}
 	var i int

@@ -29,7 +29,7 @@ func minimizeRaces(b *testing.B, workload, program string) {
 		seed := 3 * (i + 1) // these seeds have the heaviest load
 		began := time.Now()
 		output := expect(b, fmt.Sprintf("live -w %s --bin 'node testdata/races/%s' --nodes 2 --seed %d "+
-			"--timeout 60s --json --save '%s'", workload, program, seed, b.TempDir()), 1)
+			"--json --save '%s'", workload, program, seed, b.TempDir()), 1)
 		seconds = append(seconds, time.Since(began).Seconds())
 		var report nodejson.Live
 		if err := json.NewDecoder(strings.NewReader(output)).Decode(&report); err != nil {
@@ -37,7 +37,8 @@ func minimizeRaces(b *testing.B, workload, program string) {
 		}
 		f := report.Failures[0]
 		code, _ := execute([]string{"replay", f.File, "--exec", "--replays", "1"})
-		if f.Minimality == "1-minimal" && len(f.Inputs) <= 4 && code == 1 {
+		small := f.Minimality == "1-minimal" && len(f.Inputs) <= 4
+		if small && seconds[i] <= 60 && code == 1 {
 			reduced++
 		}
 		b.Logf("seed %d: %s, %d inputs to %d in %.0f s, %v",

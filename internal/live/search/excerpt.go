@@ -36,7 +36,10 @@ func excerpts(t *live.Trace) (candidates [][]live.Input) {
 	for size := 1; size < 2*len(ops); size *= 2 {
 		excerpt := focus(ops, t.Violation.Inputs, min(size, len(ops)))
 		faults := slices.DeleteFunc(slices.Clone(inputs), func(in live.Input) bool {
-			return isOperation(in) || ends(in) && in.Until < excerpt[0].At
+			before := ends(in) && in.Until < excerpt[0].At
+			after := in.At > excerpt[len(excerpt)-1].At+maxIdle
+			losesState := in.Restarts() || in.Fault == live.Crash
+			return isOperation(in) || before || after && !losesState
 		})
 		candidates = append(candidates,
 			compact(excerpt, maxIdle),

@@ -62,6 +62,23 @@ func TestDivergedReplay(t *testing.T) {
 	})
 }
 
+func TestUnrelatedScriptIsAbandoned(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, c, o := setup("pn-counter", "log:")
+		o.Plan.TimeLimit, o.Plan.Rate = time.Minute, 1
+		inputs := o.Plan.Inputs(c)
+		script := must(live.Run(t.Context(), e.Open, c, inputs, nil)).Script(inputs)
+		c.Command = []string{"correct"} // calls no service
+		replay := must(live.Run(t.Context(), e.Open, c, inputs, script))
+		last := len(inputs) - 1
+		for i, in := range replay.ActualInputs()[last/2:] {
+			if delay := in.At - inputs[last/2+i].At; delay > c.Epsilon/4 {
+				t.Errorf("input %d is late by %v", in.ID, delay)
+			}
+		}
+	})
+}
+
 // luckyRuns makes the program of an echo failure correct, except in the runs that fails selects.
 func luckyRuns(e *Engine, fails func(run int) bool) {
 	runs := 0
