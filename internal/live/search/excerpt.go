@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"molly/history"
 	"molly/internal/live"
 )
 
@@ -32,6 +33,9 @@ func excerpts(t *live.Trace) (candidates [][]live.Input) {
 	leading := live.ByID(t.Leading())
 	inputs := slices.DeleteFunc(t.ActualInputs(), func(in live.Input) bool { return leading[in.ID] == nil })
 	ops := slices.DeleteFunc(slices.Clone(inputs), isFault)
+	if t.Violation.Transient { // the final reads show it, so earlier reads would only fill the window
+		ops = slices.DeleteFunc(ops, func(in live.Input) bool { return in.Op.F == history.Read })
+	}
 	maxIdle := 100*time.Millisecond + 4*t.Config.Latency // lets the effects of an input spread
 	for size := 1; size < 2*len(ops); size *= 2 {
 		excerpt := focus(ops, t.Violation.Inputs, min(size, len(ops)))
