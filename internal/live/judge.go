@@ -175,6 +175,11 @@ func (r *run) awaitReaction() {
 }
 
 func (r *run) report(a *check.Anomaly, late bool) {
+	if a.Cause != nil { // it needs fewer operations, and is easier to reproduce
+		r.report(a.Cause, late)
+		r.trace.Violation.Symptom = a.Kind
+		return
+	}
 	v := &Violation{Kind: a.Kind, Text: a.Text, Nodes: a.Nodes, Transient: a.Transient, Late: late}
 	for _, op := range a.Ops {
 		event := r.invocations[op.Call]

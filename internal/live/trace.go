@@ -75,6 +75,8 @@ type Violation struct {
 	Transient bool `json:"transient,omitempty"`
 	// Late marks a violation that arose while Molly waited for Config.Settle.
 	Late bool `json:"late,omitempty"`
+	// Symptom is the kind of another anomaly of the run, which a stored trace may have as its Kind.
+	Symptom string `json:"-"`
 }
 
 // Summary returns the first line of the text.

@@ -23,6 +23,8 @@ type Anomaly struct {
 	Transient bool
 	// Legal marks behavior that the specification allows, and that only deserves a warning.
 	Legal bool
+	// Cause, if set, is a simpler anomaly of the same history that probably explains this one.
+	Cause *Anomaly
 }
 
 func anomaly(kind, text string, ops ...history.Operation) *Anomaly {

@@ -91,8 +91,10 @@ func Logs(ops []history.Operation) *Anomaly {
 		case op.F == "send":
 			offset, producer := Decode[int](op.Output), [2]string{op.Client, op.Key}
 			if p, ok := previous[producer]; ok && Decode[int](p.Output) > offset {
-				return anomaly("nonmonotonic-send", fmt.Sprintf("%s got offset %d of %s after offset %s",
+				a := anomaly("nonmonotonic-send", fmt.Sprintf("%s got offset %d of %s after offset %s",
 					op.Client, offset, op.Key, p.Output), p, op)
+				a.Cause = reusedOffset(op.Key, ops)
+				return a
 			}
 			previous[producer] = op
 			entries[op.Key] = append(entries[op.Key], logEntry{offset, Decode[int](op.Input), op})
@@ -121,6 +123,27 @@ func Logs(ops []history.Operation) *Anomaly {
 	return nil
 }
 
+// reusedOffset finds two sends to a key that got the same offset.
+func reusedOffset(key string, ops []history.Operation) *Anomaly {
+	entries := map[int]logEntry{} // by offset
+	for _, op := range ops {
+		if op.F != "send" || op.Key != key || op.Outcome != history.OK {
+			continue
+		}
+		e := logEntry{Decode[int](op.Output), Decode[int](op.Input), op}
+		if first, ok := entries[e.offset]; ok && first.message != e.message {
+			return inconsistentOffset(key, first, e)
+		}
+		entries[e.offset] = e
+	}
+	return nil
+}
+
+func inconsistentOffset(key string, a, b logEntry) *Anomaly {
+	return anomaly("inconsistent-offset", fmt.Sprintf("offset %d of %s holds both %d and %d",
+		a.offset, key, a.message, b.message), a.witness, b.witness)
+}
+
 func checkEntries(key string, log []logEntry, sends map[int]history.Operation) *Anomaly {
 	seen := map[int]logEntry{}
 	for i, e := range log {
@@ -129,8 +152,7 @@ func checkEntries(key string, log []logEntry, sends map[int]history.Operation) *
 			return anomaly("unexpected-value", text, e.witness)
 		}
 		if i > 0 && log[i-1].offset == e.offset {
-			return anomaly("inconsistent-offset", fmt.Sprintf("offset %d of %s holds both %d and %d",
-				e.offset, key, log[i-1].message, e.message), log[i-1].witness, e.witness)
+			return inconsistentOffset(key, log[i-1], e)
 		}
 		if first, ok := seen[e.message]; ok {
 			return anomaly("duplicate-value", fmt.Sprintf("%s contains %d at offsets %d and %d",

@@ -183,7 +183,11 @@ func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept b
 			}
 			r.Summary += fmt.Sprintf(", but its inputs fail with seed %d", now.Config.Seed)
 		}
-		r.Summary = now.Violation.Kind + ", " + r.Summary
+		kind := now.Violation.Kind
+		if m.Same != nil {
+			kind = t.Violation.Kind // the replay may have it as its Symptom
+		}
+		r.Summary = kind + ", " + r.Summary
 		if m.Same != nil && t.Expected {
 			r.Summary = "expected: " + r.Summary
 		} else {

@@ -61,8 +61,11 @@ func (e *Engine) modes(c live.Config) []live.Mode {
 // edited in between, so the source position of a crash may differ.
 func reproduces(original, replay *live.Trace) bool {
 	want, got := original.Violation, replay.Violation
-	if want == nil || got == nil || want.Kind != got.Kind || want.Property != got.Property {
+	if want == nil || got == nil || want.Property != got.Property {
 		return false
+	}
+	if want.Kind != got.Kind {
+		return want.Kind == got.Symptom
 	}
 	if want.Exit == nil {
 		return true

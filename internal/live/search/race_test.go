@@ -38,6 +38,24 @@ func TestRaceIsReducedInLessTimeThanOneReplay(t *testing.T) {
 	})
 }
 
+func TestReusedOffsetExplainsNonmonotonicSend(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e, c, _ := setup("kafka", "wrong")
+		// n1 reads the empty log, and overwrites it after three sends at n0.
+		inputs := []live.Input{{ID: 9, At: time.Millisecond, Fault: live.Pause, Node: 1, Until: 4 * time.Second}}
+		for i, at := range []time.Duration{0, 1, 2, 3, 5} {
+			send := &workload.Op{F: "send", Key: []byte(`"1"`), Value: fmt.Append(nil, workload.Value(i+1))}
+			inputs = append(inputs, live.Input{ID: i + 1, At: at * time.Second, Op: send})
+		}
+		inputs[1].Node, inputs[1].Client = 1, 1
+		tr := must(live.Run(t.Context(), e.Open, c, inputs, nil))
+		stored := &live.Trace{Violation: &live.Violation{Kind: "nonmonotonic-send"}}
+		if !reproduces(stored, tr) || tr.Violation.Kind != "inconsistent-offset" {
+			t.Errorf("got %+v", tr.Violation)
+		}
+	})
+}
+
 func TestDivergedReplay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e, c, o := setup("echo", "correct")
