@@ -293,7 +293,7 @@ persistent got;
 ping("b", 1)@async :- boot("a");
 ping(M, 2 * K)@async, got(N)@next :- ping(N, K), member(N, M), M != N, K < 1000000;
 never("zero") :- ping(_, K), K < 1;
-pre(N) :- member(N, N);
+pre(N) :- now(N, T), T > 1; // the clock keeps interleaved steps from proving progress
 post(N) :- got(N);`,
 	"shallow.ded": `// molly: nodes=a,b
 persistent log, seq(N, K) key(N) default 0;
