@@ -88,7 +88,7 @@ func verdictOf(ctx context.Context, files fs.FS, name string) (string, error) {
 		return "", err
 	case v.Kind == verify.Certified && !v.Grade().Passes():
 		return "inconclusive", nil
-	case q.Choice.Proof != nil:
+	case q.Choice.Proof != nil, q.Choice.Eventual != nil:
 		return "proved", nil
 	}
 	return string(v.Kind), nil

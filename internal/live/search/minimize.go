@@ -204,7 +204,8 @@ func (r *reducer) measureTrace(t *live.Trace, replays int) (m Measurement) {
 	if r.err != nil {
 		return m
 	}
-	if m, r.err = r.measure(r.ctx, t, replays); r.err == nil {
+	m, r.err = r.measure(r.ctx, t, replays)
+	if r.err == nil {
 		r.failure.Runs += len(m.Rates) * m.Rates[0].Replays
 	}
 	return m
