@@ -133,7 +133,6 @@ func (b *backend) Inject(f *live.Input, begins bool, active []*live.Input) {
 			b.net.SetPower(h.index, !off)
 			if begins {
 				b.Kill(h.index)
-				h.disk.Values = live.Values(b.trace.Inputs)
 				for _, loss := range h.disk.PowerFail(b.config.Seed ^ uint64(f.ID)<<32 ^ uint64(h.index)<<56) {
 					b.note(h, loss)
 				}

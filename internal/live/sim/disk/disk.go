@@ -39,8 +39,6 @@ type Disk struct {
 	OnFull func()
 	// OnShortWrite, if set, receives the description of each short write to a named file.
 	OnShortWrite func(text string)
-	// Values has the values of the workload, which the description of lost data names.
-	Values map[int]bool
 
 	now       func() time.Time
 	root      *Inode

@@ -6,13 +6,8 @@ func TestDescribeLoss(t *testing.T) {
 	for want, lost := range map[string][]change{
 		"lost 1 unsynced write to /f (2 bytes from offset 7)":     {storeAt(7, []byte("ab"))},
 		"lost 2 unsynced changes to the size or allocation of /f": {{kind: reserve, length: 9}, {kind: truncate}},
-
-		"lost 1 unsynced write to /f (17 bytes from offset 0, with 7000011)": {
-			storeAt(0, []byte("fa9291559 7000011")),
-		},
 	} {
-		d := Disk{Values: map[int]bool{7000011: true}}
-		got := d.describeLoss("/f", lost, 0)
+		got := describeLoss("/f", lost, 0)
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
