@@ -71,8 +71,9 @@ type Config struct {
 }
 
 // Revision is the latest Config.Revision. Revision 1 has ext4's journal and short writes, reads
-// a key again after an anomaly, and limits busy loops that poll the clock.
-const Revision = 1
+// a key again after an anomaly, and limits busy loops that poll the clock. In revision 2, the
+// description of a lost write names only values of the workload.
+const Revision = 2
 
 // Tap receives the logs and messages of a run. Each field may be nil.
 type Tap struct {

@@ -166,6 +166,17 @@ func SortInputs(inputs []Input) {
 	slices.SortStableFunc(inputs, func(a, b Input) int { return cmp.Compare(a.At, b.At) })
 }
 
+// Values returns the workload values in the operations.
+func Values(inputs []Input) map[int]bool {
+	values := map[int]bool{}
+	for _, in := range inputs {
+		for _, value := range workload.Values(encode(in.Op)) {
+			values[value] = true
+		}
+	}
+	return values
+}
+
 // ByID indexes inputs.
 func ByID(inputs []Input) map[int]*Input {
 	index := make(map[int]*Input, len(inputs))

@@ -90,6 +90,22 @@ func (b *backend) Boot(t *live.Trace, record func(live.Event) int) (err error) {
 	return nil
 }
 
+// valueFinder returns a function that lists the workload's values in some data.
+func (b *backend) valueFinder() func(data []byte) []int {
+	if b.config.Revision < 2 { // a replay compares the text of each event
+		return func(data []byte) (values []int) {
+			for _, id := range workload.Taints(data) {
+				values = append(values, workload.Value(id))
+			}
+			return values
+		}
+	}
+	written := live.Values(b.trace.Inputs)
+	return func(data []byte) []int {
+		return slices.DeleteFunc(workload.Values(data), func(value int) bool { return !written[value] })
+	}
+}
+
 func (b *backend) random(node int) *rand.Rand {
 	return rand.New(rand.NewPCG(b.config.Seed^uint64(node+1)<<40, uint64(b.Now())))
 }
@@ -133,6 +149,7 @@ func (b *backend) Inject(f *live.Input, begins bool, active []*live.Input) {
 			b.net.SetPower(h.index, !off)
 			if begins {
 				b.Kill(h.index)
+				h.disk.ValuesIn = b.valueFinder()
 				for _, loss := range h.disk.PowerFail(b.config.Seed ^ uint64(f.ID)<<32 ^ uint64(h.index)<<56) {
 					b.note(h, loss)
 				}

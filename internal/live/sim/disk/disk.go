@@ -39,6 +39,8 @@ type Disk struct {
 	OnFull func()
 	// OnShortWrite, if set, receives the description of each short write to a named file.
 	OnShortWrite func(text string)
+	// ValuesIn, if set, returns the values that the description of lost data names.
+	ValuesIn func(data []byte) []int
 
 	now       func() time.Time
 	root      *Inode

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"molly/internal/base/numeral"
-	"molly/internal/live/workload"
 )
 
 // PowerFail discards a random part of the changes that are not durable, and describes the losses.
@@ -26,7 +25,7 @@ func (d *Disk) PowerFail(seed uint64) (losses []string) {
 	}
 	d.walk(d.root, "/", map[*Inode]bool{}, func(name string, n *Inode) {
 		if lost, torn := d.tear(n, random(name)); len(lost) > 0 {
-			losses = append(losses, describeLoss(name, lost, torn))
+			losses = append(losses, d.describeLoss(name, lost, torn))
 		}
 		n.entries, n.data, n.links = maps.Clone(n.durableEntries), n.durableData.clone(), 0
 		after[name] = n
@@ -38,7 +37,7 @@ func (d *Disk) PowerFail(seed uint64) (losses []string) {
 			d.used += inodeSize + d.usage(n)
 		}
 	}
-	return append(losses, describeEntries(before, after)...)
+	return append(losses, d.describeEntries(before, after)...)
 }
 
 // surviving returns how many of n ordered changes reach the disk. Half of the time, none do.
@@ -65,22 +64,26 @@ func (d *Disk) tear(n *Inode, random *rand.Rand) (lost []change, torn int) {
 }
 
 // describeData gives the size of some data, and the last values of the workload in it.
-func describeData(size int, data []byte, position string) string {
+func (d *Disk) describeData(size int, data []byte, position string) string {
 	const maxValues = 5
-	text, ids := numeral.Count(size, "byte")+position, workload.Taints(data)
-	if len(ids) > 0 {
+	text := numeral.Count(size, "byte") + position
+	if d.ValuesIn == nil {
+		return text
+	}
+	values := d.ValuesIn(data)
+	if len(values) > 0 {
 		text += ", with"
 	}
-	if len(ids) > maxValues {
-		text, ids = text+" …", ids[len(ids)-maxValues:]
+	if len(values) > maxValues {
+		text, values = text+" …", values[len(values)-maxValues:]
 	}
-	for _, id := range ids {
-		text += fmt.Sprint(" ", workload.Value(id))
+	for _, value := range values {
+		text += fmt.Sprint(" ", value)
 	}
 	return text
 }
 
-func describeLoss(name string, lost []change, torn int) string {
+func (d *Disk) describeLoss(name string, lost []change, torn int) string {
 	var data []byte
 	for _, w := range lost {
 		data = append(data, w.data...)
@@ -89,7 +92,7 @@ func describeLoss(name string, lost []change, torn int) string {
 		return fmt.Sprintf("lost %s to the size or allocation of %s", numeral.Count(len(lost), "unsynced change"), name)
 	}
 	first := lost[slices.IndexFunc(lost, func(w change) bool { return w.kind == store })]
-	details := describeData(len(data), data, fmt.Sprint(" from offset ", first.offset))
+	details := d.describeData(len(data), data, fmt.Sprint(" from offset ", first.offset))
 	if torn > 0 {
 		details += fmt.Sprintf("; the first is torn after %d of %d bytes", torn, len(lost[0].data))
 	}
@@ -97,7 +100,7 @@ func describeLoss(name string, lost []change, torn int) string {
 }
 
 // describeEntries lists the outermost paths that name another file than before.
-func describeEntries(before, after map[string]*Inode) (losses []string) {
+func (d *Disk) describeEntries(before, after map[string]*Inode) (losses []string) {
 	all := maps.Clone(before)
 	maps.Copy(all, after)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
@@ -110,7 +113,7 @@ func describeEntries(before, after map[string]*Inode) (losses []string) {
 		if parent := path.Dir(name); before[name] != after[name] && before[parent] == after[parent] {
 			text := "lost the unsynced " + change + " of " + name
 			if n := before[name]; n != nil && n.Size() > 0 {
-				text += " (" + describeData(int(n.Size()), n.data.prefix(Capacity), "") + ")"
+				text += " (" + d.describeData(int(n.Size()), n.data.prefix(Capacity), "") + ")"
 			}
 			losses = append(losses, text)
 		}

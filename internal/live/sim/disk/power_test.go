@@ -7,7 +7,7 @@ func TestDescribeLoss(t *testing.T) {
 		"lost 1 unsynced write to /f (2 bytes from offset 7)":     {storeAt(7, []byte("ab"))},
 		"lost 2 unsynced changes to the size or allocation of /f": {{kind: reserve, length: 9}, {kind: truncate}},
 	} {
-		got := describeLoss("/f", lost, 0)
+		got := new(Disk).describeLoss("/f", lost, 0)
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
