@@ -52,7 +52,7 @@ func (s Sources) Lint(ctx context.Context, names ...string) (dedalus.Diagnostics
 	if len(files) > 0 {
 		p, more, err := s.load(ctx, files)
 		if p != nil {
-			more, err = p.Lint(ctx)
+			more, err = s.lintProgram(ctx, p)
 			if s.Suggest != nil {
 				s.Suggest(p.Suggestions())
 			}
@@ -69,7 +69,7 @@ func (s Sources) Lint(ctx context.Context, names ...string) (dedalus.Diagnostics
 	for _, name := range s.programs(ctx, below) {
 		p, more, err := s.load(ctx, []string{name})
 		if p != nil {
-			more, err = p.Lint(ctx)
+			more, err = s.lintProgram(ctx, p)
 			for i := range more {
 				// Among several programs, a warning about a whole program must name its file.
 				if d := &more[i]; !d.Pos.IsValid() {
@@ -84,6 +84,13 @@ func (s Sources) Lint(ctx context.Context, names ...string) (dedalus.Diagnostics
 		}
 	}
 	return found, nil
+}
+
+func (s Sources) lintProgram(ctx context.Context, p *Program) (dedalus.Diagnostics, error) {
+	if own := p.Settings(); s.Unevaluated != nil && (own.EOT == nil || own.EFF == nil) {
+		s.Unevaluated(p)
+	}
+	return p.Lint(ctx)
 }
 
 // programs leaves out the files that have no directive and that another file includes. They may be

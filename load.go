@@ -45,6 +45,9 @@ type Sources struct {
 	// Suggest, if set, receives suggested simplifications from [Sources.Lint]. They cover only the
 	// program formed by the named files, not the programs in directories.
 	Suggest func(dedalus.Diagnostics)
+	// Unevaluated, if set, receives each program that gets only the static checks of [Sources.Lint],
+	// because its directive lacks EOT or EFF.
+	Unevaluated func(*Program)
 }
 
 // Load reads and checks a program from files or bundled protocols. It fails with a *LoadError or

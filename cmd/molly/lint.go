@@ -31,8 +31,12 @@ func (t *tool) lintCommand() *cobra.Command {
 // lint prints the diagnostics, even if a resource limit stopped it early.
 func (t *tool) lint(s sources, names []string) error {
 	var suggestions dedalus.Diagnostics
-	suggest := func(list dedalus.Diagnostics) { suggestions = list }
-	found, err := molly.Sources{Include: s.include, Define: s.define, Stdin: t.Stdin, Suggest: suggest}.Lint(t.Context(), names...)
+	var unevaluated []string
+	found, err := molly.Sources{
+		Include: s.include, Define: s.define, Stdin: t.Stdin,
+		Suggest:     func(list dedalus.Diagnostics) { suggestions = list },
+		Unevaluated: func(p *molly.Program) { unevaluated = append(unevaluated, p.Name()) },
+	}.Lint(t.Context(), names...)
 	found = t.Raise(found)
 	code := exitOK
 	if found.HasErrors() {
@@ -47,6 +51,10 @@ func (t *tool) lint(s sources, names []string) error {
 		if err == nil && t.Output.Format != cli.SARIF {
 			for _, d := range suggestions {
 				fmt.Fprintf(&t.Out, "%v: %v: %s\n", d.Pos, d.Severity, d.Message)
+			}
+			for _, name := range unevaluated {
+				fmt.Fprintf(&t.Out, "%s: note: only the static checks ran, because eot or eff is not set; "+
+					"molly verify and molly coverage check its runs\n", name)
 			}
 			err = text.Linted(&t.Out, found)
 		}
