@@ -2,6 +2,7 @@ package decide_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -150,5 +151,32 @@ func TestConcreteRunsKeepTheirViolation(t *testing.T) {
 		if err != nil || answer.Unresolved == nil || answer.Verdict.Kind != verify.Unknown || answer.Lasts <= expiry {
 			t.Errorf("the violation of %s is lost: %+v, %v", finder, answer, err)
 		}
+	}
+}
+
+// A limit can end the list of all counterexamples early, but must not discard it or call it complete.
+func TestALimitKeepsAPartialList(t *testing.T) {
+	const all = 8 // one for each message
+	p := openProblem(t, `// molly: nodes=a,b
+		beat("b")@async :- member("a", "a");
+		never("silent", T) :- now("b", T), T > 1, notin beat("b");`)
+	o := verify.Options{Spec: failure.Spec{EOT: all + 1, EFF: all + 1}, Nodes: p.Nodes, All: true}
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	seen := 0
+	o.Progress = func(e verify.Event) {
+		if e.Violated {
+			seen++
+		}
+		if seen == all/2 {
+			interrupt()
+		}
+	}
+	v, err := decide.Verify(ctx, decide.Given(p.Program, o, nil))
+	if !errors.Is(err, context.Canceled) || v == nil || v.Kind != verify.Counterexample {
+		t.Fatalf("got %+v, %v; want a counterexample and the limit", v, err)
+	}
+	if v.Complete || len(v.Findings) >= all {
+		t.Errorf("got %d findings, and Complete is %t", len(v.Findings), v.Complete)
 	}
 }
