@@ -57,7 +57,7 @@ func (p *Program) choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 		return nil, err
 	}
 	q.Choice = choice
-	if choice.Verdict.Spec.EOT > 0 {
+	if choice.Verdict.HasBounds() {
 		choice.Verdict.Spec = q.Spec
 	}
 	return q, nil

@@ -21,7 +21,7 @@ import (
 // It fails with a *certify.SizeError if the direct encoding is too large, a *verify.InternalError
 // if that encoding disagrees with the search, or the context's error.
 func (q *Question) Certify(ctx context.Context, v *Verdict) (*certify.Certificate, error) {
-	if v.Kind == verify.Certified && v.Spec.EOT == 0 && q.Choice != nil {
+	if v.Kind == verify.Certified && !v.HasBounds() && q.Choice != nil {
 		return nil, errors.New("the verdict has no bounds: use the certificate of Choice.Eventual")
 	}
 	w, err := q.search()

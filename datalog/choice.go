@@ -35,6 +35,7 @@ type ChoicePoint struct {
 }
 
 // HoldsWhileDown reports whether the inputs of a relation hold even at a node that is down.
+// All such relations are generated, so they have no facts.
 func (p *Program) HoldsWhileDown(r RelID) bool {
 	c := p.Relations[r].Choice
 	return c != nil && c.WhileDown || p.Relations[r].Purpose == StartHelper || p.Relations[r].Purpose == FlushHelper ||

@@ -92,7 +92,7 @@ func (v *Verdict) Describe(program string) string {
 	case Counterexample:
 		return fmt.Sprintf("counterexample: %s can violate its invariant under %v", program, v.Spec)
 	case Certified:
-		if v.Spec.EOT == 0 {
+		if !v.HasBounds() {
 			return v.describeEventual(program)
 		}
 		if why := v.Inconclusive(); why != "" {

@@ -96,6 +96,10 @@ func (v *Verdict) CheckSource(p *dedalus.Program) {
 	v.Unchecked = Unchecked(p, v.Nodes, v.Vacuous || len(v.PropertiesWith(StatusVacuous)) > 0)
 }
 
+// HasBounds reports whether Spec has an EOT. It has none if the verdict comes from a proof with an
+// unknown recovery time, and no bounds were certified.
+func (v *Verdict) HasBounds() bool { return v.Spec.EOT > 0 }
+
 func (v *Verdict) grounds() Grounds {
 	g := Grounds{Unchecked: cmp.Or(v.Unchecked, v.Insufficient), OnlyClaims: v.OnlyClaims, Strictness: v.Strictness}
 	g.Vacuous = v.Vacuous || len(v.PropertiesWith(StatusVacuous, StatusUndecided)) > 0

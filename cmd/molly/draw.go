@@ -259,7 +259,7 @@ func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) 
 		return nil, e.failed(err)
 	case len(v.Findings) > 0:
 		return v, nil
-	case v.Inconclusive() != "", v.OnlyClaims, v.Spec.EOT == 0:
+	case v.Inconclusive() != "", v.OnlyClaims, !v.HasBounds():
 		return nil, usageError("no counterexample to draw\n%s", v.Describe(e.Program.Name()))
 	case v.Kind == verify.Certified:
 		return nil, usageError("no counterexample to draw: %s is certified under %v", e.Program.Name(), e.Spec)

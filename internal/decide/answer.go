@@ -154,7 +154,7 @@ func (a *Answer) NoBounds() error {
 // Uncertified is like [Answer.NoBounds], but also rejects the bounds of a proof without a recovery time,
 // unless they are certified. They suit single runs, but a search under them could end before recovery.
 func Uncertified(a *Answer) error {
-	if a != nil && a.Verdict.Spec.EOT == 0 {
+	if a != nil && !a.Verdict.HasBounds() {
 		return errors.New("no bounds could be chosen: the spec is proved, but its recovery time is unknown; set EOT and EFF")
 	}
 	return a.NoBounds()

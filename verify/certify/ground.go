@@ -175,6 +175,10 @@ func earlyRelations(p *datalog.Program) []bool {
 
 // protocolRelations marks the relations that an inductive or asynchronous rule depends on. The
 // others only observe the protocol.
+//
+// Unlike the reference evaluator, it follows the ghost rules of a pool, and so marks their helpers
+// crashed and outlasted. That changes no run: they are read only beside a message that their node
+// sends, so that node is up. Stored certificates depend on the resulting clauses.
 func protocolRelations(p *datalog.Program) []bool {
 	protocol := make([]bool, len(p.Relations))
 	addDependencies(p, protocol)

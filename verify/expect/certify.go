@@ -28,7 +28,7 @@ func (f *File) certify(ctx context.Context, e Expectation, v *verify.Verdict) (c
 	if f.Certificates == "" || v == nil {
 		return c, nil
 	}
-	if v.Inconclusive() != "" || v.OnlyClaims || v.Spec.EOT == 0 { // the last has no bounds to certify
+	if v.Inconclusive() != "" || v.OnlyClaims || !v.HasBounds() {
 		return c, nil
 	}
 	made, err := verify.Certificate(ctx, e.program(f.Program), verify.Options{Spec: v.Spec, Nodes: e.Nodes}, v)

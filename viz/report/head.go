@@ -65,7 +65,7 @@ func (f *filler) head(written sample.Result) Report {
 // facts describes the search.
 func (f *filler) facts() []Fact {
 	v, program := f.Verdict, f.Program.Datalog()
-	if v.Spec.EOT == 0 { // a proof without a recovery time
+	if !v.HasBounds() { // a proof without a recovery time
 		return []Fact{
 			{Name: "failure model", Text: fmt.Sprintf("runs of any length, crashes up to %d, %s", v.Spec.Crashes, v.Spec.More())},
 			{Name: "nodes", Text: strings.Join(v.Nodes, ", ")},

@@ -42,7 +42,7 @@ func chosenBounds(edit func(*molly.Choice)) Law {
 		case v.Kind == verify.Counterexample:
 			t.checked("counterexample")
 			g.checkCounterexample()
-		case v.Kind == verify.Certified && v.Spec.EOT > 0: // also with a proof that has no recovery time
+		case v.Kind == verify.Certified && v.HasBounds(): // also with a proof that has no recovery time
 			t.checked("certified")
 			g.checkCertified()
 		default:
