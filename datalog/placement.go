@@ -65,6 +65,9 @@ func (p *Program) Placement(nodes []string) *Placement {
 // Nodes returns a superset of the nodes that a term of a rule can stand for when the rule fires.
 func (x *Placement) Nodes(r *Rule, t Term) []string { return x.names(x.values(r, t)) }
 
+// Locations returns a superset of the nodes at which a relation can have tuples.
+func (x *Placement) Locations(id RelID) []string { return x.names(x.columns[id][0]) }
+
 // Apart reports whether two premises have the same variable as their location, but never the same
 // location. It also returns a superset of the nodes of each.
 func (x *Placement) Apart(a, b Atom) (nodesA, nodesB []string, apart bool) {

@@ -2,7 +2,6 @@ package dedalus
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"molly/datalog"
@@ -26,9 +25,10 @@ func (p *Program) forgotten(s Setting) Diagnostics {
 		return nil
 	}
 	d := p.loaded
-	erasable := func(r datalog.RelID) bool {
-		locations := d.Strings(r, 0, s.Nodes)
-		return len(locations) == 0 || slices.ContainsFunc(slices.Collect(maps.Keys(locations)), s.Spec.Crashable.Has)
+	erasable := func(datalog.RelID) bool { return true }
+	if s.Spec.Crashable != "" {
+		placement := d.Placement(s.Spec.Crashable.Names())
+		erasable = func(r datalog.RelID) bool { return placement.Locations(r) != nil }
 	}
 	var list Diagnostics
 	for _, r := range d.Persistent {
