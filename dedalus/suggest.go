@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,7 +37,7 @@ func (p *Program) Suggestions() (list Diagnostics) {
 			suggest(r.Pos, id, "to give every node an initial value, add `default %s` to the declaration of %s", constantColumns(r), name)
 		case key == nil && keepsUnless(d, r):
 			suggest(r.Pos, id, "to keep tuples until something removes them, declare `persistent %s;` and write `delete %[1]s(…)@next :- …;`", name)
-		case key != nil && improves(r, id, key) != "" && !keepsBest(d, name):
+		case key != nil && improves(r, id, key) != "" && !keepsBest(d, name) && movesOneWay(d, id):
 			suggest(r.Pos, id, "to keep only the best value, declare `persistent %s(…, %s<V>);` and remove the comparison", name, improves(r, id, key))
 		case onlyCompared(d, r):
 			suggest(r.Pos, id, "%s is only compared; a premise such as `count<M : vote(N, M)> >= 2` needs no relation, and can be 0", name)
@@ -95,7 +96,7 @@ func keepsBest(d *datalog.Program, name string) bool {
 func improves(r *datalog.Rule, id datalog.RelID, key []int) string {
 	last := len(r.Head.Args) - 1
 	for _, old := range r.Body {
-		if old.Kind != datalog.Positive || old.Atom.Relation != id || len(key) != last || slices.Contains(key, last) {
+		if !readsOldValue(r, old, id, key) {
 			continue
 		}
 		for _, l := range r.Body {
@@ -110,6 +111,60 @@ func improves(r *datalog.Rule, id datalog.RelID, key []int) string {
 		}
 	}
 	return ""
+}
+
+// readsOldValue reports whether a premise reads the last column of the tuple that its rule replaces.
+func readsOldValue(r *datalog.Rule, l datalog.Literal, id datalog.RelID, key []int) bool {
+	last := len(r.Head.Args) - 1
+	if l.Kind != datalog.Positive || l.Atom.Relation != id || l.Atom.At != 0 {
+		return false
+	}
+	differs := func(column int) bool { return column == last || l.Atom.Args[column] != r.Head.Args[column].Term }
+	return r.Timing == datalog.Inductive && len(key) == last && !slices.ContainsFunc(key, differs)
+}
+
+// steps recognizes p(K, Old + 1)@next :- …, p(K, Old), and returns "max", or "min" for a decrement.
+func steps(r *datalog.Rule, id datalog.RelID, key []int) string {
+	last := len(r.Head.Args) - 1
+	value := r.Head.Args[last].Term
+	if value.Kind != datalog.Expression || value.Right.Kind != datalog.Constant || value.Right.Value.Number() < 0 {
+		return ""
+	}
+	for _, old := range r.Body {
+		if readsOldValue(r, old, id, key) && old.Atom.Args[last] == *value.Left {
+			return map[datalog.Operator]string{datalog.Add: "max", datalog.Sub: "min"}[value.Op]
+		}
+	}
+	return ""
+}
+
+// movesOneWay reports whether all updates of a keyed relation raise its value, or all lower it. A max or
+// min column would ignore any other update.
+func movesOneWay(d *datalog.Program, id datalog.RelID) bool {
+	name, key := d.Relations[id].Name, d.Relations[id].Key
+	overwrites := func(f datalog.Fact) bool { return d.SourceName(f.Relation) == name && f.Time > 1 }
+	lasts := func(f datalog.Fact) bool { return d.SourceName(f.Relation) == name }
+	if slices.ContainsFunc(d.Facts, overwrites) || slices.ContainsFunc(d.Lasting, lasts) {
+		return false
+	}
+	directions := map[string]bool{}
+	for i := range d.Rules {
+		r := &d.Rules[i]
+		head := d.Relations[r.Head.Relation]
+		switch {
+		case d.SourceName(r.Head.Relation) != name, r.Generated():
+		case head.Purpose == datalog.DeleteHelper:
+			return false
+		case head.For != "" && head.Purpose != datalog.StoredHelper:
+		case initializes(d, r, id) && !slices.Contains(d.Stable, id):
+		default:
+			directions[cmp.Or(improves(r, id, key), steps(r, id, key))] = true
+			if aggregate := r.Head.Args[len(r.Head.Args)-1].Aggregate; aggregate != datalog.NoAggregate {
+				directions[aggregate.String()] = true
+			}
+		}
+	}
+	return len(directions) == 1
 }
 
 // onlyCompared recognizes a relation whose last column is a count that one rule reads, only to

@@ -1,6 +1,7 @@
 package dedalus_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -43,6 +44,30 @@ func TestSuggestions(t *testing.T) {
 		got := p.Suggestions()
 		if want == "" && len(got) > 0 || want != "" && (len(got) != 1 || !strings.Contains(got[0].Message, want)) {
 			t.Errorf("%s: got %v, want %q", clauses, got, want)
+		}
+	}
+}
+
+func TestMaxIsSuggestedOnlyIfNothingLowersTheValue(t *testing.T) {
+	const rises = `persistent mark(N, I) key(N); mark("a", 0)@1; put("a", 1)@1; never(N) :- mark(N, 5);
+		mark(N, I)@next :- put(N, I), mark(N, J), I > J;`
+	for clause, want := range map[string]bool{
+		``: true,
+		`mark(N, J + 1)@next :- put(N, 2), mark(N, J);`:      true,
+		`mark(N, J - 1)@next :- put(N, 2), mark(N, J);`:      false,
+		`mark(N, I)@next :- put(N, I), mark(N, J), I < J;`:   false,
+		`mark(N, I)@next :- put(N, I), mark("b", J), I > J;`: false,
+		`mark(N, 0)@next, reset(N) :- put(N, 2);`:            false,
+		`mark(N, I) :- put(N, I);`:                           false,
+		`delete mark(N, _)@next :- put(N, 2);`:               false,
+		`mark("a", 0)@4;`:                                    false,
+	} {
+		p, found := dedalus.ParseString("a.ded", rises+clause)
+		if p == nil {
+			t.Fatal(clause, found)
+		}
+		if got := fmt.Sprint(p.Suggestions()); strings.Contains(got, "best value") != want {
+			t.Errorf("%s: got %s, want a suggestion: %t", clause, got, want)
 		}
 	}
 }

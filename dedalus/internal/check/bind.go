@@ -65,10 +65,10 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 				hint := hint
 				if e == v && instead != "" && hasString(u, v.Name) {
 					hint += fmt.Sprintf(", or `%q` to match that string", v.Name)
-				} else if onlyNamesLocation(c, v) {
+				} else if instead != "" && onlyNamesLocation(c, v) {
 					hint = report.NamedLocationHint
 				}
-				u.Warn(v.Span, "single-use", fmt.Sprintf("the variable %s is used only once", v.Name), hint)
+				u.Warn(v.Span, "single-use", fmt.Sprintf("the variable %s is used only once", writtenName(c, v)), hint)
 				if e == v {
 					u.FixWith(instead, v.Span.Replace(instead))
 				}
@@ -82,9 +82,46 @@ func singletons(u *unit.Unit, c *ast.Clause) {
 			continue
 		}
 		for _, a := range l.Atom.Args {
-			once(a, "use `_` to match any value", "_")
+			if hint := groupingHint(c, l, a); hint != "" {
+				once(a, hint, "") // an automatic `_` would keep a missing group, and hide the warning
+			} else {
+				once(a, "use `_` to match any value", "_")
+			}
 		}
 	}
+}
+
+// groupingHint returns the hint for a single-use argument whose values an aggregate merges, or "".
+func groupingHint(c *ast.Clause, l *ast.Literal, arg *ast.Expr) string {
+	const hint = "the %s is not grouped by %s; to group it, use %[2]s %s too, " +
+		"or write `_` to combine all values of %[2]s"
+	if l.Kind != datalog.Positive || arg.Kind != datalog.Variable {
+		return ""
+	}
+	if l.Count != nil {
+		return fmt.Sprintf(hint, "count", writtenName(c, arg), "outside the count")
+	}
+	if c.Timing == datalog.Asynchronous && onlyNamesLocation(c, arg) {
+		return "" // combining the senders is the purpose of such a rule
+	}
+	for _, head := range append(c.OtherHeads(), c) {
+		for _, col := range head.Cols {
+			if col.Aggregate != datalog.NoAggregate && !col.Choose {
+				return fmt.Sprintf(hint, col.Aggregate, arg.Name, "in the head")
+			}
+		}
+	}
+	return ""
+}
+
+// writtenName undoes the renaming of a variable that is local to several counts.
+func writtenName(c *ast.Clause, v *ast.Expr) string {
+	for _, k := range c.Counts {
+		if name, renamed := k.Written[v.Name]; renamed {
+			return name
+		}
+	}
+	return v.Name
 }
 
 // onlyNamesLocation reports whether a single-use variable is the location of a rule, and no other atom
