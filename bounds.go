@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/internal/decide"
 	"molly/internal/spec/admissible"
+	"molly/internal/spec/offered"
 	"molly/verify"
 )
 
@@ -74,6 +75,10 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 		return p.question(o, inputsForRuns(ctx, faults))
 	}
 	spec, _ := decide.ForRun(ctx, *problem, faults, rounds) // the run itself reports invalid faults and limits
+	numbered := offered.Number(ctx, problem.Program, problem.Nodes, spec, faults)
+	if !slices.Equal(numbered, faults) {
+		return p.ChooseForRun(ctx, o, rounds, numbered...)
+	}
 	q, err := p.chosen(ctx, o, spec, inputsForRuns(ctx, faults))
 	if err == nil {
 		q.effOfRun = problem.OpenEFF

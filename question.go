@@ -16,6 +16,7 @@ import (
 	"molly/internal/base/nearest"
 	"molly/internal/base/setting"
 	"molly/internal/decide"
+	"molly/internal/spec/offered"
 	"molly/verify"
 )
 
@@ -198,10 +199,12 @@ func (q *Question) admitting(sc Scenario) (*Question, Scenario, error) {
 
 // Allowing prepares the replay of parsed faults. It returns q with its failure model widened to
 // allow their kinds, and the faults matched to the program's inputs by [failure.Inputs.Find].
+// An input needs the number of its rule only if an earlier rule offers it too.
 func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err error) {
 	if len(faults) == 0 { // another Question would lack the result of [Program.Choose]
 		return q, nil, nil
 	}
+	faults = offered.Number(context.Background(), q.Source().Datalog(), q.Nodes, q.Spec, faults)
 	if wider := q.Spec.Allowing(faults); wider != q.Spec || q.Datalog().Unlisted() {
 		if q, err = q.UnderForRun(context.Background(), wider, faults...); err != nil {
 			return nil, nil, err

@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/decide"
+	"molly/internal/spec/offered"
 	"molly/verify"
 )
 
@@ -31,6 +32,8 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 	if v.Kind != verify.Counterexample || len(e.Faults) == 0 {
 		return v, "", nil
 	}
+	admitting, _ := decide.ForRun(ctx, problem, e.Faults, 0)
+	e.Faults = offered.Number(ctx, p, e.Nodes, admitting, e.Faults)
 	// The expected faults can be later than those of the first counterexample.
 	if e.openEOT {
 		own, _ := decide.ForRun(ctx, problem, e.Faults, 0) // an invalid fault is reported below

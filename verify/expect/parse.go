@@ -15,6 +15,7 @@ import (
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/spec/offered"
 	"molly/verify"
 )
 
@@ -203,7 +204,7 @@ func (l *line) read(p *dedalus.Program) Expectation {
 		l.fail(verdict, fmt.Sprintf("unknown verdict %s", verdict.text), hint)
 		return e
 	}
-	l.faults(&e, words[arrow+2:])
+	l.faults(&e, p, words[arrow+2:])
 	return e
 }
 
@@ -271,11 +272,28 @@ func (l *line) settingError(whole word, err error) {
 	}
 }
 
+// numberedFaults parses the faults together, because the rule that offers an input depends on the whole
+// run. It returns nil if a word is invalid or the bounds are open.
+func numberedFaults(e *Expectation, p *dedalus.Program, words []word) (faults []failure.Fault) {
+	if e.openEOT || e.openEFF {
+		return nil
+	}
+	for _, w := range words {
+		f, err := failure.ParseFault(w.text, e.Nodes)
+		if err != nil {
+			return nil
+		}
+		faults = append(faults, f)
+	}
+	return offered.Number(context.Background(), e.program(p).Datalog(), e.Nodes, e.Spec, faults)
+}
+
 // faults parses the faults after the verdict.
-func (l *line) faults(e *Expectation, words []word) {
+func (l *line) faults(e *Expectation, p *dedalus.Program, words []word) {
 	var faults []failure.Fault
 	bounded := !e.openEOT && !e.openEFF && e.exact == nil // otherwise the check validates the faults
-	for _, w := range words {
+	numbered := numberedFaults(e, p, words)
+	for i, w := range words {
 		key, value, _ := strings.Cut(w.text, "=")
 		kind, ok := failure.KindOfFlag(key)
 		if !ok {
@@ -283,6 +301,9 @@ func (l *line) faults(e *Expectation, words []word) {
 			continue
 		}
 		f, err := kind.Parse(value, e.Nodes)
+		if numbered != nil {
+			f = numbered[i]
+		}
 		if err == nil && bounded {
 			f, err = e.Spec.Inputs.Find(f)
 		}
