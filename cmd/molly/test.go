@@ -132,6 +132,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	}
 	end := f.end(found, why)
 	if f.baseline.changed != nil {
+		known = known.Upgrade(ctx, found.tested)
 		found.changes = known.Compare(found.judged(), func(k expect.Known) bool { return f.shard.First() && w.missing(k, dirs) })
 		if end.Code == exitOK && slices.ContainsFunc(found.changes, expect.Change.Matters) {
 			end.Code = exitCounterexample

@@ -15,10 +15,14 @@ import (
 // baselineVersion is the version of the files that WriteBaseline writes.
 const baselineVersion = 1
 
+// baselineRevision increases when test can report another counterexample of the same program.
+const baselineRevision = 1
+
 // Baseline is the file that molly test --save-baseline writes.
 type Baseline struct {
-	Version  int            `json:"baseline"` // format version
-	Verdicts []SavedVerdict `json:"verdicts"` // verdicts by file, in source order
+	Version  int            `json:"baseline"`           // format version
+	Revision int            `json:"revision,omitempty"` // revision of the search
+	Verdicts []SavedVerdict `json:"verdicts"`           // verdicts by file, in source order
 }
 
 // SavedVerdict is a verdict of a baseline.
@@ -66,8 +70,11 @@ func knownVerdict(k *expect.Known) *KnownVerdict {
 
 // WriteBaseline writes a baseline as indented JSON, so that its diffs are readable.
 func WriteBaseline(w io.Writer, b expect.Baseline) error {
-	file := Baseline{baselineVersion, []SavedVerdict{}}
+	file := Baseline{baselineVersion, baselineRevision, []SavedVerdict{}}
 	for _, k := range b {
+		if k.Legacy {
+			file.Revision = 0
+		}
 		file.Verdicts = append(file.Verdicts, SavedVerdict{k.File, k.Name, *knownVerdict(&k)})
 	}
 	e := json.NewEncoder(w)
@@ -97,7 +104,10 @@ func ReadBaseline(text []byte) (expect.Baseline, error) {
 		if v.File == "" || v.Name == "" || v.Verdict == "" {
 			return nil, fmt.Errorf("entry %d needs a file, a name and a verdict", i+1)
 		}
-		b = append(b, expect.Known{File: v.File, Name: v.Name, Program: v.Program, Verdict: expect.Verdict(v.Verdict), Faults: v.Faults, Certificate: v.Certificate})
+		b = append(b, expect.Known{
+			File: v.File, Name: v.Name, Program: v.Program, Verdict: expect.Verdict(v.Verdict),
+			Faults: v.Faults, Certificate: v.Certificate, Legacy: file.Revision < baselineRevision,
+		})
 	}
 	return b, nil
 }

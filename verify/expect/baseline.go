@@ -25,6 +25,8 @@ type Known struct {
 	Faults  []string
 	// Certificate is the hash of the verdict's certificate, or "". Comparisons ignore it.
 	Certificate string
+	// Legacy means that a release with another search saved the result; see [Baseline.Upgrade].
+	Legacy bool
 }
 
 // NoVerdict is the verdict of a search that did not finish.
@@ -49,9 +51,7 @@ func Judge(list []Tested) (all []Judged) {
 			if k.Verdict == "" {
 				k.Verdict = NoVerdict
 			}
-			for _, f := range r.Found.Faults {
-				k.Faults = append(k.Faults, f.Kind.Flag()+"="+f.Flag())
-			}
+			k.Faults = faultWords(r.Found.Faults)
 			all = append(all, Judged{k, r.Pos, t.Bad() || r.NotReached})
 		}
 	}

@@ -101,7 +101,7 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	if v == nil {
 		problem := decide.Given(p, o, e.exact)
 		problem.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
-		problem.Earliest = len(e.Faults) == 0
+		problem.Earliest = e.earliest
 		v, err = decide.Verify(ctx, problem)
 	}
 	if err != nil {

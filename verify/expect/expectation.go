@@ -48,6 +48,7 @@ type Expectation struct {
 	openEOT, openEFF bool             // see Open
 	exact            decide.Exact     // returns the error of listing the inputs, if they are too many
 	resized          *dedalus.Program // the program with Roles, or nil if there are none
+	earliest         bool             // stop at an early violation, as release 0.9.0 did
 	acceptsTrivial   bool             // under language version 1, a trivial invariant counts as certified
 }
 
@@ -92,10 +93,11 @@ func (e Expectation) String() string {
 func (e Expectation) Place() string { return fmt.Sprintf("%s:%d", e.Pos.File, e.Pos.Line) }
 
 // Written formats faults in the syntax of expectations.
-func Written(s failure.Scenario) string {
-	words := make([]string, len(s))
-	for i, f := range s {
-		words[i] = f.Kind.Flag() + "=" + f.Flag()
+func Written(s failure.Scenario) string { return strings.Join(faultWords(s), " ") }
+
+func faultWords(s failure.Scenario) (words []string) {
+	for _, f := range s {
+		words = append(words, f.Kind.Flag()+"="+f.Flag())
 	}
-	return strings.Join(words, " ")
+	return words
 }
