@@ -63,7 +63,7 @@ func (f *againstFlag) loadAndVerify(s sources, how molly.ChooseOptions) chooser 
 	}
 }
 
-// bySuggesting serves the commands whose result means nothing unless the user knows the bounds.
+// bySuggesting serves the commands that must use the same bounds as an external solver.
 func bySuggesting(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 	q, err := p.Question(o)
 	missing, open := errors.AsType[*dedalus.MissingError](err)
@@ -73,12 +73,17 @@ func bySuggesting(t *tool, p *molly.Program, o molly.Options) (*molly.Question, 
 	if q, err = modestly(t, p, o); err != nil {
 		return nil, err
 	}
+	return nil, usageError("this command needs %s\nTo use the bounds that molly verify chooses, add %s",
+		strings.Join(missing.Missing, " and "), boundFlags(q))
+}
+
+// boundFlags returns the flags that set the bounds which a search has chosen.
+func boundFlags(q *molly.Question) string {
 	flags := fmt.Sprintf("--eot %d --eff %d", q.Spec.EOT, q.Spec.EFF)
 	if q.Choice.Settled {
 		flags += fmt.Sprint(" --crash-until ", q.Spec.CrashUntil)
 	}
-	return nil, usageError("this command needs %s\nTo use the bounds that molly verify chooses, add %s",
-		strings.Join(missing.Missing, " and "), flags)
+	return flags
 }
 
 // withoutSearch prepares the failure-free run.

@@ -69,10 +69,12 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 	if err := f.check(c); err != nil {
 		return err
 	}
-	f.choose = bySuggesting
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err
+	}
+	if e.Chosen {
+		t.Complain("chose " + boundFlags(e.Question) + "; the counts depend on these bounds")
 	}
 	start := time.Now()
 	tally, chances, err := e.count(f)

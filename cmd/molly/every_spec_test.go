@@ -72,7 +72,7 @@ func TestSpecRunsAreComplete(t *testing.T) {
 var crashPattern = regexp.MustCompile(`internal error|bug in molly|panic:|%!\w\(`)
 
 // expectedRefusal matches the usage errors of a valid command line. Any other one tests nothing.
-var expectedRefusal = regexp.MustCompile(`this command needs EOT|open .*cert: |not supported: use`)
+var expectedRefusal = regexp.MustCompile(`open .*cert: |not supported: use`)
 
 // A limit can hide a crash in the output of a result, so MOLLY_LONG uses the default effort.
 func TestEveryCommandOnEverySpec(t *testing.T) {

@@ -39,6 +39,8 @@ type Set struct {
 	// common has only those common flags.
 	common *pflag.FlagSet
 	jobs   uint // 0: the default of the target
+
+	exhaustive bool // see [Common]
 }
 
 // New returns the commands for the targets of a resolver.

@@ -27,6 +27,8 @@ type Common struct {
 	Answer                       time.Duration
 	Spec, SpecInvariants         string // mappings
 	SpecDefine, Waive            []string
+	// Exhaustive is not a flag. The command visits every execution, so chosen bounds must be small.
+	Exhaustive bool
 }
 
 var propertyFlags = []string{

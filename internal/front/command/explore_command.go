@@ -28,6 +28,7 @@ func (s *Set) exploreCommand() *cobra.Command {
 }
 
 func (s *Set) explore(x *Explore, args []string) error {
+	s.exhaustive = true
 	t, err := s.open(s.given(args))
 	if err != nil {
 		return err

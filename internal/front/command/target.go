@@ -66,7 +66,7 @@ func (s *Set) merge(header []string, given Settings) (Settings, error) {
 const maxJobs = 1024
 
 func (s *Set) resolve(all Settings) (*Target, error) {
-	var common Common
+	common := Common{Exhaustive: s.exhaustive}
 	if _, err := all.Filter(s.isCommon).Assign(common.flags()); err != nil {
 		return nil, err
 	}

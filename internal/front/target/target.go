@@ -15,7 +15,6 @@ import (
 
 	"molly"
 	"molly/datalog"
-	source "molly/dedalus"
 	"molly/explore/fuzz"
 	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
@@ -29,7 +28,7 @@ import (
 type Options struct {
 	command.Common
 	Include, Define []string // of a Dedalus program
-	EOT             *int     // Dedalus: each node's last step; nil uses the directive, and 0 means no limit
+	EOT             *int     // Dedalus: each node's last step; nil uses the directive or chooses one, and 0 means no limit
 	Nodes           []string // names, or for raft and the overlays a count, such as 5
 	Members         int      // raft: the size of the initial configuration; 0 means all
 	Bugs            []string // of a sample
@@ -37,12 +36,12 @@ type Options struct {
 	Listen          string   // an address at which processes register
 	AllowExit       bool
 	Stdin           io.Reader
-	Tell            func(string) // receives messages while waiting for processes to register
+	Tell            func(string) // receives notes, such as a chosen EOT or a wait for processes
 }
 
 // Open opens a target. If a Dedalus program is invalid, the error is a *molly.LoadError.
 func Open(ctx context.Context, args []string, o Options) (*command.Target, error) {
-	t, err := open(ctx, args, o)
+	t, err := open(ctx, args, &o)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +57,8 @@ func Open(ctx context.Context, args []string, o Options) (*command.Target, error
 	return t, nil
 }
 
-func open(ctx context.Context, args []string, o Options) (*command.Target, error) {
+// open sets o.EOT if it chooses one, so that a saved trace replays with the same one.
+func open(ctx context.Context, args []string, o *Options) (*command.Target, error) {
 	limits := process.Limits{Answer: o.Answer, AllowExit: o.AllowExit}
 	switch {
 	case len(o.Processes) > 0 || o.Listen != "":
@@ -66,15 +66,15 @@ func open(ctx context.Context, args []string, o Options) (*command.Target, error
 			return nil, errors.New("name one target: a program, a sample, --process or --listen")
 		}
 		if o.Listen != "" {
-			return listen(ctx, o, limits)
+			return listen(ctx, *o, limits)
 		}
-		return processes(ctx, o, limits)
+		return processes(ctx, *o, limits)
 	case len(args) == 0:
 		return nil, fmt.Errorf("name a target: a Dedalus file or protocol, one of %s, --process NAME=COMMAND or --listen ADDRESS", strings.Join(sampleNames(), ", "))
 	}
 	if len(args) == 1 {
 		if s, ok := sample(args[0]); ok {
-			return s.open(o)
+			return s.open(*o)
 		}
 	}
 	if len(o.Bugs) > 0 || o.Members > 0 {
@@ -83,11 +83,22 @@ func open(ctx context.Context, args []string, o Options) (*command.Target, error
 	return program(ctx, args, o)
 }
 
-func program(ctx context.Context, files []string, o Options) (*command.Target, error) {
+func program(ctx context.Context, files []string, o *Options) (*command.Target, error) {
 	p, err := molly.Sources{Include: o.Include, Define: o.Define, Stdin: o.Stdin}.Load(ctx, files...)
 	if err != nil {
 		suggestSample(err, files[0])
 		return nil, err
+	}
+	chosen := cmp.Or(o.EOT, p.Settings().EOT) == nil
+	if chosen {
+		steps, err := chooseSteps(ctx, p, o)
+		if err != nil {
+			return nil, err
+		}
+		o.EOT = &steps
+		if o.Tell != nil {
+			o.Tell(fmt.Sprintf("chose --eot %d, the number of steps that each node takes", steps))
+		}
 	}
 	options := molly.Options{EOT: o.EOT, EFF: new(int), Nodes: o.Nodes} // the scheduler, not the failure model, decides what is lost
 	unbounded := o.EOT != nil && *o.EOT == 0
@@ -95,9 +106,7 @@ func program(ctx context.Context, files []string, o Options) (*command.Target, e
 		options.EOT = new(1)
 	}
 	q, err := p.Question(options)
-	if _, open := errors.AsType[*source.MissingError](err); open {
-		return nil, missingEOT(ctx, p, options)
-	} else if err != nil {
+	if err != nil {
 		return nil, err
 	}
 	until := q.Spec.EOT
@@ -110,19 +119,8 @@ func program(ctx context.Context, files []string, o Options) (*command.Target, e
 	}
 	t := Program(s, p)
 	t.Ends = !unbounded
-	t.Plan = programPlan(p, until)
+	t.Plan = programPlan(p, until, chosen)
 	return &command.Target{Subject: t, Close: func() {}, Program: p.Program}, nil
-}
-
-// missingEOT suggests a number of steps. It does not choose one, because the cost of a search grows
-// quickly with that number, and a saved trace must replay with the same one.
-func missingEOT(ctx context.Context, p *molly.Program, o molly.Options) error {
-	q, err := p.ChooseForRun(ctx, o, 0)
-	if err != nil {
-		return err
-	}
-	return fmt.Errorf("this command needs EOT, the number of steps that each node takes\n"+
-		"The failure-free run needs --eot %d; add steps to recover from delays and faults", q.Spec.EOT)
 }
 
 // suggestSample adds the samples as a hint to a missing-file error, if the name has no directory
@@ -142,7 +140,8 @@ func suggestSample(err error, name string) {
 
 // programPlan returns the plan of a program whose last step is until, or 0 for none. Delays, clock
 // skew, and the losses and crashes that its directive allows last until its EFF, or half of the steps.
-func programPlan(p *molly.Program, until int) fuzz.Plan {
+// Without EFF, messages are lost only if until is chosen, because that leaves time to recover.
+func programPlan(p *molly.Program, until int, chosen bool) fuzz.Plan {
 	plan := fuzz.Plan{Events: 1000, Timer: 0.2, Skew: 2}
 	if until == 0 {
 		return plan
@@ -153,7 +152,8 @@ func programPlan(p *molly.Program, until int) fuzz.Plan {
 	}
 	// A plan cannot restrict faults to some links, nodes or times, so such faults stay off.
 	s := p.Settings()
-	lossy := s.EFF != nil && *s.EFF > 1 && !*cmp.Or(s.NoLoss, s.Reliable, new(false))
+	hasFaultyRounds := (s.EFF == nil && chosen) || (s.EFF != nil && *s.EFF > 1)
+	lossy := hasFaultyRounds && !*cmp.Or(s.NoLoss, s.Reliable, new(false))
 	if lossy && s.Lossy == nil && s.MaxFaults == nil {
 		plan.Drop, plan.Lossy, plan.ReliableSelf = 0.1, true, true
 	}
