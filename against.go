@@ -1,15 +1,15 @@
 package molly
 
 import (
-	"cmp"
 	"context"
+	"errors"
 	"slices"
 
-	"molly/eval"
 	"molly/export/text"
+	"molly/internal/decide"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
-	"molly/internal/spec/obligation"
+	"molly/internal/spec/clock"
 	"molly/verify"
 	"molly/viz/view"
 )
@@ -35,12 +35,15 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 		return nil, nil, view.ErrNothingViolated
 	}
 	result := &Against{Spec: fix.Name()}
-	fixed, err := q.replayOn(ctx, sc, fix, q.Spec.EOT)
+	fixed, err := q.replayOn(ctx, sc, fix, q.Spec)
 	if err == nil && q.choseEOT {
 		fixed, err = q.followOn(ctx, sc, fix, fixed)
 	}
 	if cause := context.Cause(ctx); cause != nil {
 		return nil, nil, cause
+	} else if errors.As(err, new(*decide.UndecidedError)) {
+		result.Undecided = err.Error()
+		return result, nil, nil
 	} else if err != nil {
 		result.Inapplicable = err.Error()
 		return result, nil, nil
@@ -63,52 +66,32 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 	return result, fixed, context.Cause(ctx)
 }
 
-// followOn returns a run of another program that is long enough to judge it. An EOT that suits the
-// counterexample may come before that program recovers, or before it fails too.
+// followOn returns a run of another program that is long enough to judge it. Bounds that suit the
+// counterexample may end before that program recovers, or before it fails too.
 func (q *Question) followOn(ctx context.Context, sc Scenario, p *Program, short *Execution) (*Execution, error) {
-	if len(short.Violated) > 0 && short.Violated[0].Final(short.Run.Program()) {
-		return short, nil
+	problem := decide.Problem{Program: p.Datalog(), Options: q.options(), OpenEOT: true, OpenEFF: q.choseEFF}
+	spec, err := decide.Decisive(ctx, problem, q.Spec, short.Scenario)
+	if err == nil && spec != q.Spec {
+		short, err = q.replayOn(ctx, sc, p, spec)
 	}
-	long, clears, err := q.continueOn(ctx, sc, p, short.Run)
-	switch {
-	case len(short.Violated) == 0 && (err != nil || len(long.Violated) == 0):
-		return short, nil // a limit that only the longer run exceeds is no violation
-	case err != nil:
-		return nil, err
-	case len(long.Violated) == 0:
-		return q.replayOn(ctx, sc, p, max(clears, q.Spec.EOT))
+	if err != nil || len(short.Violated) > 0 {
+		return short, err
 	}
-	for _, v := range long.Violated {
-		if len(short.Violated) > 0 && v.Relation == short.Violated[0].Relation && slices.Equal(v.Args, short.Violated[0].Args) {
-			return short, nil // it has the same violation, at a time that the user has seen
-		}
-	}
-	return long, nil
-}
-
-// continueOn returns a much longer run of another program, and the time from which the invariants that
-// are checked at EOT hold in it, or 0.
-func (q *Question) continueOn(ctx context.Context, sc Scenario, p *Program, short *eval.Run) (*Execution, int, error) {
-	ev, err := eval.New(short.Program(), q.Nodes, eval.Options{MaxFacts: q.MaxFacts})
-	if err != nil {
-		return nil, 0, err
-	}
-	later, err := obligation.Follow(ctx, ev, short.Spec, short.Scenario, q.Outcomes == verify.FailureFree)
-	if err != nil {
-		return nil, 0, err
-	}
-	// Follow does not check never, so a run that recovers is repeated well beyond that time.
+	// The program can violate safety after it has recovered. A limit of that run is no violation.
 	const extraRounds = 32
-	long, err := q.replayOn(ctx, sc, p, cmp.Or(later.Lasts, 2*later.Clears+extraRounds))
-	return long, later.Clears, err
+	spec.EOT = 2*max(spec.EOT, clock.TimersEnd(p.Datalog())) + extraRounds
+	long, err := q.replayOn(ctx, sc, p, spec)
+	final := func(v verify.Violation) bool { return v.Final(long.Run.Program()) }
+	if err == nil && slices.ContainsFunc(long.Violated, final) {
+		return long, nil
+	}
+	return short, nil
 }
 
-// replayOn runs a scenario of q on another program, up to a time.
-func (q *Question) replayOn(ctx context.Context, sc Scenario, p *Program, eot int) (*Execution, error) {
-	spec := q.Spec
-	spec.EOT = eot
+// replayOn runs a scenario of q on another program, under other bounds.
+func (q *Question) replayOn(ctx context.Context, sc Scenario, p *Program, spec Spec) (*Execution, error) {
 	other, err := p.unboundQuestion(Options{
-		EOT: &eot, EFF: &q.Spec.EFF, Crashes: &q.Spec.Crashes, Nodes: q.Nodes,
+		EOT: &spec.EOT, EFF: &spec.EFF, Crashes: &q.Spec.Crashes, Nodes: q.Nodes,
 		Outcomes: q.Outcomes, MaxFacts: q.MaxFacts,
 	})
 	if err != nil {

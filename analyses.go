@@ -318,5 +318,7 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 // Repair searches for small edits of the protocol after which it is certified. It changes no file.
 // The errors are those of [Question.Verify]. If a limit ends the search, the result is partial.
 func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result, error) {
+	o.OpenEOT = o.OpenEOT || q.choseEOT
+	o.OpenEFF = o.OpenEFF || q.choseEFF
 	return repair.Search(ctx, q.Program.Program, q.options(), o)
 }

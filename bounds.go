@@ -3,6 +3,8 @@ package molly
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -74,16 +76,21 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 	if problem == nil {
 		return p.question(o, inputsForRuns(ctx, faults))
 	}
-	spec, _ := decide.ForRun(ctx, *problem, faults, rounds) // the run itself reports invalid faults and limits
+	spec, err := decide.ForRun(ctx, *problem, faults, rounds)
 	numbered := offered.Number(ctx, problem.Program, problem.Nodes, spec, faults)
 	if !slices.Equal(numbered, faults) {
 		return p.ChooseForRun(ctx, o, rounds, numbered...)
 	}
+	undecided, slow := errors.AsType[*decide.UndecidedError](err) // the run itself reports other errors
 	q, err := p.chosen(ctx, o, spec, inputsForRuns(ctx, faults))
-	if err == nil {
-		q.effOfRun = problem.OpenEFF
+	if err != nil {
+		return nil, err
 	}
-	return q, err
+	q.effOfRun = problem.OpenEFF
+	if slow {
+		q.Undecided = fmt.Errorf("unknown: the run may be slow rather than stuck; set EOT to see its first rounds\n%w", undecided)
+	}
+	return q, nil
 }
 
 // openProblem returns nil if the options and the directive set both bounds.
@@ -104,6 +111,7 @@ func known(bound *datalog.Program) lister {
 func (p *Program) chosen(ctx context.Context, o Options, spec Spec, list lister) (*Question, error) {
 	excluded := p.excludedFaults(ctx, o, spec.EOT)
 	choseEOT := cmp.Or(o.EOT, p.Settings().EOT) == nil
+	choseEFF := cmp.Or(o.EFF, p.Settings().EFF) == nil
 	o.EOT, o.EFF, o.CrashUntil = &spec.EOT, &spec.EFF, &spec.CrashUntil
 	q, err := p.unboundQuestion(o)
 	if err != nil {
@@ -113,7 +121,9 @@ func (p *Program) chosen(ctx context.Context, o Options, spec Spec, list lister)
 	if q, err = q.under(spec, list); err != nil {
 		return nil, &dedalus.SpecError{Problem: err}
 	}
-	q.Chosen, q.choseEOT, q.excluded = true, choseEOT, excluded
+	q.Chosen = true
+	q.choseEOT, q.choseEFF = choseEOT, choseEFF
+	q.excluded = excluded
 	return q, nil
 }
 

@@ -83,7 +83,10 @@ type Question struct {
 	Overridden dedalus.Diagnostics
 	// Chosen means that Molly has chosen EOT or EFF. If [Program.Choose] did, Choice has its result.
 	Chosen bool
-	Choice *Choice
+	// Undecided is set if [Program.ChooseForRun] could not tell whether the run is stuck or only slow. Its
+	// violation at EOT is then no counterexample.
+	Undecided error
+	Choice    *Choice
 	// Elapsed is the wall-clock time of [Program.Choose], which under given bounds lists the inputs.
 	Elapsed time.Duration
 
@@ -92,6 +95,7 @@ type Question struct {
 	complete *Question           // see listed
 	stopped  *decide.Answer      // set if Choose could not list the inputs under given bounds
 	choseEOT bool                // Chosen applies to EOT, not only to EFF
+	choseEFF bool                // and likewise to EFF
 	effOfRun bool                // EFF was chosen only to admit the faults of one run
 
 	// Lazily created evaluators. shown computes all relations at every time; searched computes
@@ -166,6 +170,7 @@ func (q *Question) under(s Spec, list lister) (*Question, error) {
 	other := *q
 	other.Program, _ = q.Program.with(bound, nil)
 	other.Spec, other.Spec.Inputs = s, inputs
+	other.Undecided = nil
 	other.effOfRun = q.effOfRun && s.EFF == q.Spec.EFF
 	other.Choice, other.stopped, other.complete, other.searched, other.shown = nil, nil, nil, nil, nil
 	return &other, nil

@@ -95,7 +95,11 @@ func withoutSearch(t *tool, p *molly.Program, o molly.Options) (*molly.Question,
 func (f *scenarioFlags) forRun(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 	partial, _ := p.UnlistedSetting(o.Settings())
 	faults, _ := f.faults.Parse(partial.Nodes) // both errors recur later
-	return p.ChooseForRun(t.Context(), o, f.rounds, faults...)
+	q, err := p.ChooseForRun(t.Context(), o, f.rounds, faults...)
+	if err == nil && q.Undecided != nil && !f.ofTuple {
+		return nil, cmp.Or[error](context.Cause(t.Context()), cli.Exit(exitInconclusive, q.Undecided.Error()))
+	}
+	return q, err
 }
 
 // lookFurther prints the result so far, and then a note on other bounds. The exit code is final.
@@ -129,6 +133,7 @@ func (f *verifyFlags) registerReach(c *cobra.Command) {
 // begin chooses missing bounds by a search only if the figure needs the result of one.
 func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, error) {
 	f.rounds = slices.Max(append([]int{f.times.Last, verification.LastTime(f.lineage.goal)}, f.edits.Rounds...))
+	f.ofTuple = f.lineage.isTuple()
 	f.choose = func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 		claimed := len(p.Selected()) > 0 && p.Datalog().OnlyClaims()
 		switch {

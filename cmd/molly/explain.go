@@ -44,6 +44,7 @@ func (t *tool) explain(c *cobra.Command, f *explainFlags, args []string) error {
 		return c.Args(c, nil) // reports the missing file
 	}
 	f.rounds = verification.LastTime(asked...)
+	f.ofTuple = len(asked) > 0
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err

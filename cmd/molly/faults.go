@@ -14,8 +14,9 @@ import (
 // scenarioFlags are the flags of commands that run a program under one scenario.
 type scenarioFlags struct {
 	questionFlags
-	faults flagvalue.Faults
-	rounds int // the latest time that another argument names
+	faults  flagvalue.Faults
+	rounds  int  // the latest time that another argument names
+	ofTuple bool // the command explains a tuple, and does not judge the run
 }
 
 func (f *scenarioFlags) register(c *cobra.Command) {

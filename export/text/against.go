@@ -8,7 +8,7 @@ import (
 )
 
 // Against is the result of replaying a counterexample on a fixed spec. At most one of Inapplicable,
-// Violated and Node is set. If none is, the fixed spec passes, but takes every step of the cause too.
+// Undecided, Violated and Node is set. If none is, the fixed spec passes, but takes every step of the cause too.
 type Against wire.Against
 
 // Problem returns why there is no deciding step, or "".
@@ -16,6 +16,8 @@ func (a *Against) Problem() string {
 	switch {
 	case a.Inapplicable != "":
 		return fmt.Sprintf("the scenario does not apply to %s: %s", a.Spec, a.Inapplicable)
+	case a.Undecided != "":
+		return fmt.Sprintf("%s may fail in this scenario too: %s", a.Spec, a.Undecided)
 	case a.Violated != "":
 		return fmt.Sprintf("%s fails in this scenario too: %s", a.Spec, a.Violated)
 	case a.Node == "":

@@ -152,8 +152,10 @@ func (p *printer) moreEffort(a *decide.Answer) {
 // chosenBounds names the bounds of a counterexample that Molly has chosen.
 func (p *printer) chosenBounds(r Search) {
 	p.printf("Molly chose the bounds %v", r.Spec)
-	if r.Choice.Lasts > 0 {
-		p.printf("; the violation is still there at time %d", r.Choice.Lasts)
+	if r.Choice.Repeats {
+		p.printf("; a longer run repeats its state, so it never recovers")
+	} else if r.Choice.Lasts > 0 {
+		p.printf("; the state keeps growing, and the violation is still there at time %d", r.Choice.Lasts)
 	}
 	p.printf(".\n")
 }

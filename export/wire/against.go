@@ -6,6 +6,8 @@ type Against struct {
 	Spec string `json:"spec"`
 	// the reason why the fixed spec cannot run the scenario
 	Inapplicable string `json:"inapplicable,omitempty"`
+	// why it is unknown whether the fixed spec recovers
+	Undecided string `json:"undecided,omitempty"`
 	// the first violation of the fixed spec, if it fails in the scenario too
 	Violated string `json:"violated,omitempty"`
 	// the node that takes the deciding step; absent if there is no such step

@@ -19,8 +19,10 @@ type Reach struct {
 	// crashes were assumed to stop in time for the protocol to react
 	Settle bool   `json:"settle,omitempty"`
 	Reason string `json:"reason,omitempty"` // why there is no proof
-	// for a violation that is checked at EOT, a much later time at which the scenario still has one
-	Lasts   int    `json:"still_violated_at,omitempty"`
+	// for a violation that is checked at EOT, a later time at which the scenario still has one
+	Lasts int `json:"still_violated_at,omitempty"`
+	// the run has repeated a state by then, so the violation is permanent
+	Repeats bool   `json:"repeats,omitempty"`
 	Command string `json:"command,omitempty"` // with --look-further, the command that shows the counterexample
 }
 
@@ -29,7 +31,7 @@ func NewReach(a *decide.Answer) *Reach {
 	if a == nil {
 		return nil
 	}
-	out := &Reach{Answer: string(verify.Unknown), Settle: a.Settled, Reason: a.NoProof, Lasts: a.Lasts}
+	out := &Reach{Answer: string(verify.Unknown), Settle: a.Settled, Reason: a.NoProof, Lasts: a.Lasts, Repeats: a.Repeats}
 	if v := a.Verdict; a.Proof != nil {
 		out.Answer, out.Recovery = string(prove.Proved), &a.Proof.Recovery
 	} else if a.Eventual != nil {

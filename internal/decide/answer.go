@@ -17,6 +17,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/spec/obligation"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -116,6 +117,8 @@ type Answer struct {
 	// has one. Loops means instead that inputs or choices can prolong the violation forever.
 	Lasts int
 	Loops bool
+	// Repeats means that the run has repeated a state by the time Lasts, so its violation is permanent.
+	Repeats bool
 	// Limit is what kept the search from going further, or nil: [meter.ErrExhausted], a size limit or
 	// the context's error.
 	Limit error
@@ -174,10 +177,10 @@ func fatal(err error) bool {
 	return errors.As(err, new(*verify.ProgramError)) || errors.As(err, new(*verify.InternalError))
 }
 
-// TooLarge reports whether a size limit has ended the listing or the evaluation of all runs.
+// TooLarge reports whether a size limit has ended the listing, an evaluation, or the longer run of a violation.
 func TooLarge(err error) bool {
 	listing, failed := errors.AsType[*datalog.ListingError](err)
 	stopped := failed && (errors.Is(listing, context.Canceled) || errors.Is(listing, context.DeadlineExceeded))
 	tooManyInputs := failed && !stopped
-	return tooManyInputs || errors.As(err, new(*eval.LimitError))
+	return tooManyInputs || errors.As(err, new(*eval.LimitError)) || errors.As(err, new(*obligation.SlowError))
 }

@@ -48,14 +48,15 @@ func (s *search) auditTransients(ctx context.Context, spec failure.Spec, horizon
 
 // confirm reports whether a run overturns the pass, and records that.
 func (s *search) confirm(ctx context.Context, suspect random.Suspect) bool {
-	// No finite run contradicts an unknown recovery time, but a violation that outlasts every test is no pass.
+	// A late violation alone does not contradict an unknown recovery time.
 	if s.proof != nil && (suspect.Final || !lacksRecovery(s.proof)) {
 		text := fmt.Sprintf("the run of %v under %v contradicts the proof", failure.Names(suspect.Faults), suspect.Spec)
 		s.err = &verify.InternalError{Text: text}
 		return true
 	}
 	run := &violation{spec: suspect.Spec, faults: suspect.Faults, final: suspect.Final}
-	if later, err := s.pursue(ctx, run); err != nil || later.Clears > 0 {
+	later, err := s.pursue(ctx, run)
+	if err != nil || later.Clears > 0 || (s.proof != nil && !run.certain()) {
 		return false
 	}
 	s.simulated = run

@@ -17,7 +17,7 @@ func (p Problem) follow(ctx context.Context, spec failure.Spec, faults []failure
 	if err != nil {
 		return obligation.Future{}, err
 	}
-	return obligation.Follow(ctx, obligation.Slice(r.evaluator, spec), r.spec, r.scenario, p.Outcomes == verify.FailureFree)
+	return obligation.Follow(ctx, r.evaluator, r.spec, r.scenario, p.Outcomes == verify.FailureFree)
 }
 
 // loopSustains reports whether one tuple is violated throughout the loop of a witness. That run is stuck

@@ -146,6 +146,7 @@ func (s *search) answer() *Answer {
 	}
 	if s.proof != nil {
 		s.Safe = nil
+		s.Lasts = 0
 	}
 	if s.starved() {
 		s.SuggestedEffort = min(5*s.Effort, MaxEffort)

@@ -126,7 +126,7 @@ func (s *search) fillGaps(ctx context.Context) {
 	for s.horizon = max(s.first.EFF, 1); s.horizon < reached; s.horizon++ {
 		if v, err := s.settle(ctx, false); err != nil {
 			break
-		} else if v.Kind == verify.Counterexample {
+		} else if v.Kind == verify.Counterexample && !s.outlasted() {
 			s.found = v
 			return
 		}
@@ -147,6 +147,8 @@ func (s *search) climb(ctx context.Context, enough func() bool) error {
 			top = s.horizon - 1
 		case err != nil:
 			return err
+		case v.Kind == verify.Counterexample && s.outlasted():
+			return &obligation.SlowError{}
 		case v.Kind == verify.Counterexample:
 			s.found = v
 			return nil
@@ -196,7 +198,7 @@ func (s *search) settle(ctx context.Context, minimal bool) (*verify.Verdict, err
 		}
 		if later.Clears == 0 {
 			if v.Kind == verify.Counterexample {
-				s.Lasts = later.Lasts
+				s.noteFuture(later)
 			}
 			return v, nil
 		}

@@ -95,7 +95,7 @@ func (s *search) lasts(ctx context.Context, v *verify.Verdict) bool {
 	if err != nil || later.Clears > 0 {
 		return false
 	}
-	s.Lasts = later.Lasts
+	s.noteFuture(later)
 	return true
 }
 

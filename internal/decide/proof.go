@@ -47,7 +47,7 @@ func (s *search) searchProof(ctx context.Context) {
 		s.adopt(ctx, r.Witness, verify.IC3)
 	case errors.As(err, new(*verify.ProgramError)) && s.OpenEOT && s.OpenEFF:
 		s.err = s.shrunkError(ctx, r.Witness, err)
-	case lacksRecovery(r) && s.simulated != nil: // see [search.confirm]
+	case lacksRecovery(r) && s.simulated != nil && s.simulated.certain(): // see [search.confirm]
 	case ctx.Err() != nil && !lacksRecovery(r): // such a proof has waited for the limit
 	case errors.As(err, new(*verify.InternalError)):
 		s.err = err
@@ -75,6 +75,12 @@ func (s *search) noteRecovery(p prove.Progress) {
 
 // SearchingRecovery describes that phase.
 const SearchingRecovery = "proved; searching for the least recovery time (Ctrl-C keeps the proof)"
+
+// outlasted reports whether a proof shows that the ladder's latest violation clears, later than it was followed.
+func (s *search) outlasted() bool {
+	proved := s.recovers || s.proof != nil
+	return proved && s.Lasts > 0 && !s.Repeats
+}
 
 // lacksRecovery reports whether a result is a proof with an unknown recovery time.
 func lacksRecovery(r *prove.Result) bool { return r != nil && r.Recovery == prove.UnknownRecovery }

@@ -12,6 +12,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/random"
+	"molly/internal/spec/obligation"
 	"molly/verify"
 )
 
@@ -128,10 +129,10 @@ func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) 
 		return nil, err
 	}
 	v, err := s.replay(listing, small.Spec, small.Scenario)
-	s.Lasts = 0
+	s.noteFuture(obligation.Future{})
 	if v != nil && !run.final && !s.lasts(ctx, v) {
 		v, err = s.replay(listing, run.spec, run.faults)
-		s.Lasts = run.lasts
+		s.noteFuture(run.later)
 	}
 	if fatal(err) {
 		err = &Error{small.Spec, err}

@@ -21,7 +21,7 @@ const watchedRounds = 128
 // ForRun chooses the open bounds for one scenario, whose tuples need not be resolved. EFF follows the
 // last fault. The run lasts at least the given rounds, and ends once it only repeats itself.
 //
-// With an error, the bounds only admit the faults, if any bounds do.
+// It fails like [Decisive]. With another error, the bounds only admit the faults, if any bounds do.
 func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) (failure.Spec, error) {
 	spec, events := p.Spec, lastEvent(faults)
 	if p.OpenEFF {
@@ -53,7 +53,7 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 		// A transient tuple counts only if it holds at EFF. One that lasts as long again is stuck.
 		spec.EFF, spec.EOT = spec.EOT, 2*spec.EOT
 	}
-	return spec, nil
+	return Decisive(ctx, p, spec, faults)
 }
 
 // Replay runs the scenario of an answer, without listing the inputs of other runs.

@@ -2,7 +2,6 @@ package decide
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"molly/failure"
@@ -22,9 +21,12 @@ type violation struct {
 	final   bool            // no longer run can clear it
 	verdict *verify.Verdict // nil if it comes from a random run
 
-	lasts int   // the latest time at which a longer run was seen to have it
-	limit error // ended the longer run before it could tell; nil if the violation is a counterexample
+	later obligation.Future // of the longest run that has it
+	limit error             // ended the longer run before it could tell; nil if the violation is a counterexample
 }
+
+// certain reports whether the violation is known to be permanent. No other can contradict a proof.
+func (v *violation) certain() bool { return v.final || v.later.Repeats }
 
 // violationOf returns the first finding of a verdict.
 func (s *search) violationOf(v *verify.Verdict) *violation {
@@ -40,7 +42,9 @@ func (s *search) pursue(ctx context.Context, v *violation) (later obligation.Fut
 		later, err = s.follow(ctx, v.spec, v.faults)
 	}
 	if later.Clears == 0 {
-		v.lasts = max(v.lasts, later.Lasts)
+		if later.Lasts >= v.later.Lasts {
+			v.later = later
+		}
 		v.limit = err
 		s.violations = append(s.violations, v)
 	}
@@ -54,9 +58,15 @@ func (s *search) accept(v *violation) {
 		return
 	}
 	s.found = v.verdict
-	s.Lasts = v.lasts
+	s.noteFuture(v.later)
 	s.Limit = nil
 	s.NoProof = ""
+}
+
+// noteFuture records how long the violation of the counterexample lasts.
+func (s *search) noteFuture(later obligation.Future) {
+	s.Lasts = later.Lasts
+	s.Repeats = later.Repeats
 }
 
 // resolvePart divides the effort to give the work of resolve, which is in addition to it.
@@ -103,8 +113,8 @@ func (s *search) unresolvedVerdict(ctx context.Context) (*verify.Verdict, error)
 		s.Unresolved.Scenario = run.Findings[0].Scenario
 		s.Unresolved.Violated = run.Findings[0].Violated
 	}
-	s.Lasts = max(open.lasts, open.spec.EOT)
+	s.Lasts = max(open.later.Lasts, open.spec.EOT)
 	s.Limit = open.limit
-	v.Reason = fmt.Sprintf("a violation could be followed only until time %d: %s", s.Lasts, DescribeLimit(open.limit))
+	v.Reason = (&UndecidedError{Time: s.Lasts, Limit: open.limit}).Error()
 	return v, nil
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	clocks "molly/internal/spec/clock"
 )
 
 // Kind is the meaning of observing a relation.
@@ -396,7 +397,7 @@ func (s *Spec) findHorizon() {
 				continue
 			}
 			if l.Atom.Relation == p.Now {
-				s.horizon = max(s.horizon, lastRound(r.Rule, l.Atom.Args[1])+1)
+				s.horizon = max(s.horizon, clocks.Horizon(p, r.Rule))
 			} else if !hasClock || l.Atom.Relation != clock || s.isClock(clock) {
 				continue
 			}
@@ -405,31 +406,4 @@ func (s *Spec) findHorizon() {
 			}
 		}
 	}
-}
-
-// lastRound returns the largest constant with which a rule compares the time t. If it uses t in
-// another way, every round is different.
-func lastRound(r *datalog.Rule, t datalog.Term) int {
-	const forever = 1 << 30
-	if t.Kind == datalog.Expression {
-		return forever
-	} else if t.Kind != datalog.Variable {
-		return int(min(t.Value.Number(), forever))
-	}
-	uses, last := 0, int64(0)
-	r.EachVariable(func(v datalog.VarID) {
-		if v == t.Var {
-			uses++
-		}
-	})
-	for _, l := range r.Body {
-		constant := l.Left == t && l.Right.Kind == datalog.Constant || l.Right == t && l.Left.Kind == datalog.Constant
-		if l.Kind == datalog.Comparison && constant {
-			uses, last = uses-1, max(last, l.Left.Value.Number(), l.Right.Value.Number())
-		}
-	}
-	if uses > 1 {
-		return forever
-	}
-	return int(min(last, forever))
 }

@@ -56,7 +56,8 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 		found := v.Findings[0]
 		o.Verdict, o.Vacuous, o.Scenario, o.Violated, o.Minimal = Breaks, nil, found.Scenario, found.Violated, v.Complete
 		o.Lasts = answer.Lasts
-		o.Permanent = answer.Loops || o.Lasts > 0 && c.how.NoProof == "" && decide.Refuted(ctx, c.Problem, c.how.Effort/2)
+		o.Permanent = answer.Loops || answer.Repeats ||
+			(o.Lasts > 0 && c.how.NoProof == "" && decide.Refuted(ctx, c.Problem, c.how.Effort/2))
 	case proof != nil:
 		o.Verdict, o.Spec, o.Recovery, o.Vacuous = Proved, c.Spec, proof.Recovery, proof.Vacuous()
 	case answer.Unresolved != nil:

@@ -36,11 +36,11 @@ func (s *search) chooseWorkloads() error {
 // inputMessages returns the total number of messages in the runs of the workloads.
 func (s *search) inputMessages(m *mutate.Model) (n int, err error) {
 	for _, sc := range s.workloads {
-		run, _, err := s.replay(m, sc)
+		run, err := s.judge(m, sc)
 		if err != nil {
 			return 0, err
 		}
-		n += len(run.Messages())
+		n += len(run.Run.Messages())
 	}
 	return n, nil
 }

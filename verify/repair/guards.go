@@ -168,21 +168,6 @@ func fires(runs []behavior, rule datalog.Position) bool {
 	return slices.ContainsFunc(runs, func(b behavior) bool { return b.fired[rule] })
 }
 
-// replay runs a scenario of another version of the program. It reports false for a violation.
-func (s *search) replay(m *mutate.Model, sc failure.Scenario) (*eval.Run, bool, error) {
-	var own []failure.Fault
-	for _, f := range sc {
-		if f, ok := m.Translate(f); ok {
-			own = append(own, f)
-		}
-	}
-	run, err := m.Judge(s.ctx, failure.NewScenario(own...))
-	if err != nil {
-		return nil, false, err
-	}
-	return run.Run, len(run.Violated) == 0, nil
-}
-
 // screen runs an edited program on the known counterexamples and the reference runs. If it passes
 // them, screen scores it and applies the rejection tests that need no solver.
 func (s *search) screen(c *candidate) error {
@@ -196,7 +181,7 @@ func (s *search) screen(c *candidate) error {
 		scenarios = append(scenarios, b.run.Scenario)
 	}
 	for _, sc := range scenarios {
-		run, ok, err := s.replay(m, sc)
+		run, ok, err := s.replay(c, m, sc)
 		if !ok {
 			return err
 		}

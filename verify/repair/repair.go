@@ -35,6 +35,9 @@ type Options struct {
 	Kinds []Kind
 	// Unguarded also suggests edits that a [Guard] rejects, after the others.
 	Unguarded bool
+	// OpenEOT and OpenEFF mean that a bound was chosen for the original's counterexample. Each edit
+	// is then judged under bounds of its own.
+	OpenEOT, OpenEFF bool
 	// Progress, if set, is called from one goroutine at a time.
 	Progress func(phase string, done, total int)
 }
@@ -316,16 +319,12 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 		return nil, err
 	}
 	for _, sc := range s.counterexamples {
-		if _, ok, err := s.replay(m, sc); !ok {
+		if _, ok, err := s.replay(c, m, sc); !ok {
 			return nil, err
 		}
 	}
-	v, err := m.Verify(s.ctx, verify.Options{Properties: true, Earliest: true, NoMinimize: true})
-	if v != nil && v.Kind == verify.Counterexample {
-		s.counterexamples = append(s.counterexamples, v.Findings[0].Scenario)
-		return nil, nil
-	}
-	if err != nil || c.program.Unchecked() != "" {
+	v, err := s.certify(c, m)
+	if v == nil || err != nil || c.program.Unchecked() != "" {
 		return nil, err
 	}
 	free, err := m.Free(s.ctx)
@@ -356,6 +355,7 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 func (s *search) verifyLonger(c *candidate, suggestion *Suggestion) (*Objection, error) {
 	o := s.limited
 	o.MaxFacts *= 2
+	o.Spec = suggestion.Certified[0]
 	quiet := o.Spec
 	quiet.EOT += extraRounds
 	for _, o.Spec = range slices.Compact([]failure.Spec{mutate.Longer(o.Spec, extraRounds), quiet}) {

@@ -25,6 +25,7 @@
 //   - [Output]: no internal name or error reaches the output of a command.
 //
 // TestLawNoRunContradictsAPass checks passes without bounds against long runs, on programs of its own.
+// TestLawSlowIsNotStuck checks programs that finish after up to 100,000 rounds, and their stuck twins.
 // TestLawLimitsOnlyWeaken, in internal/decide, ends a search at many points.
 //
 // Replay, Output and FrontEnds run the command line in process, so their tests are in cmd/molly.

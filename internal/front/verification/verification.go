@@ -72,7 +72,11 @@ func ForRun(ctx context.Context, p *molly.Program, o molly.Options, words []stri
 			faults = append(faults, f)
 		}
 	}
-	return p.ChooseForRun(ctx, o, LastTime(tuples...), faults...)
+	q, err := p.ChooseForRun(ctx, o, LastTime(tuples...), faults...)
+	if err == nil && q.Undecided != nil && len(tuples) == 0 {
+		return nil, q.Undecided
+	}
+	return q, err
 }
 
 // LastTime returns the latest time that tuples such as log("b", _)@9 name, or 0.

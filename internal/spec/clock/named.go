@@ -7,15 +7,23 @@ import (
 )
 
 // LastNamed returns the latest constant time in a program.
-func LastNamed(p *datalog.Program) (last int) {
-	for _, f := range slices.Concat(p.Facts, p.Lasting) {
-		last = max(last, f.Time)
-	}
+func LastNamed(p *datalog.Program) int {
+	last := LastFact(p)
 	for _, in := range p.Inputs {
 		last = max(last, in.Times[len(in.Times)-1])
 	}
 	for _, r := range p.Rules {
 		last = max(last, LastRound(p, &r))
+	}
+	return last
+}
+
+// LastFact returns the latest time at which a fact begins to hold, or that a premise p(…)@k reads.
+func LastFact(p *datalog.Program) (last int) {
+	for _, f := range slices.Concat(p.Facts, p.Lasting) {
+		last = max(last, f.Time)
+	}
+	for _, r := range p.Rules {
 		for _, l := range r.Body {
 			last = max(last, l.Atom.At)
 		}

@@ -15,6 +15,7 @@ type Continuation struct {
 	*eval.Run
 	Last int // the last time at which the run could end with a violated obligation
 
+	runs       []*eval.Run                   // Run, and the failure-free run if the obligations refer to it
 	violatedAt func(time int) []datalog.Fact // if the run ended then; without their times
 }
 
@@ -75,6 +76,7 @@ func Continue(
 		}
 		return list
 	}}
+	c.runs = slices.Compact([]*eval.Run{run, free})
 	for c.Last > spec.EOT && c.violatedAt(c.Last) == nil {
 		c.Last--
 	}

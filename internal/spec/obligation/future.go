@@ -3,99 +3,137 @@ package obligation
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/spec/clock"
+	"molly/internal/spec/steady"
 )
 
-// Future describes a counterexample in a much longer run without further faults or inputs.
+// Future describes a run that continues without further faults or inputs.
 type Future struct {
 	Clears int // the time from which the invariants hold, or 0
 	Lasts  int // otherwise, the latest time at which one was seen to be violated
+	// Repeats means that the run has repeated a state, so that a longer one shows nothing new.
+	Repeats bool
+	// Steady is a time from which the run does nothing new, or 0 if it was not followed that far.
+	Steady int
 }
 
-// A violation lasts if it is still there after this many rounds or rule firings, after [TimerSpan],
-// and after [clock.Reach].
 const (
+	// spareRounds lengthens the shortest runs.
+	spareRounds = 32
+	// A run that repeats no state is not called steady before this many rounds or rule firings.
 	longRounds  = 1000
 	longFirings = 200_000
+	// No run is followed beyond this many rounds, or rounds times relations, which take memory.
+	maxRounds = 100_000
+	maxTables = 1 << 20
 )
 
-// A run in which a slow timer still produces new tuples gets this many timeouts or rule firings.
-const (
-	slowTimeouts = 128
-	slowFirings  = 5 * longFirings
-)
+// SlowError reports a run that is still making progress when it has become too long to follow.
+type SlowError struct {
+	Rule datalog.Position // compares a value with a bound that it approaches, if it is valid
+}
 
-// Follow decides whether a counterexample only ends too early. It doubles the length of the run until its
-// second half is free of violations, or it is very long. Its arguments are those of [Continue].
+func (e *SlowError) Error() string {
+	if e.Rule.IsValid() {
+		return fmt.Sprintf("a timer or value still approaches its bound (%s)", e.Rule.Short())
+	}
+	return "the run has not begun to repeat itself"
+}
+
+// Follow decides whether a violation lasts, for every command. It doubles the length of the run until its
+// second half is free of violations, or it is steady. Its arguments are those of [Continue].
 //
 // If a limit ends the runs before they can tell, that is the error, and Lasts is how far they got.
 func Follow(
 	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool,
-) (later Future, err error) {
-	// Until expired, a timer can bring a cleared violation back. Until due, a retry can still clear it.
+) (Future, error) {
+	// Until then, a timer can bring a cleared violation back.
 	expired := 2*max(spec.EOT, clock.TimersEnd(ev.Program())) + spareRounds
-	due := max(expired, spec.EOT+clock.Reach(ev.Program()))
-	overdue, wasLong := false, false
-	for until := 2*spec.EOT + spareRounds; ; until *= 2 {
-		if until < expired && expired < 2*until { // a slightly shorter run would only double the cost
-			until = expired
-		}
+	return follow(ctx, ev, spec, sc, onlyExpected, expired)
+}
+
+// FollowUntilSteady is like [Follow], but also continues a run that has cleared, to find Steady.
+func FollowUntilSteady(
+	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool,
+) (Future, error) {
+	return follow(ctx, ev, spec, sc, onlyExpected, maxRounds)
+}
+
+// follow ends a run that has cleared at the time enough.
+func follow(
+	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool, enough int,
+) (later Future, err error) {
+	p, ev := ev.Program(), Slice(ev, spec)
+	runs := stateOf(p, spec)
+	longest := min(maxRounds, maxTables/len(p.Relations))
+	for until := 2*spec.EOT + spareRounds; ; until = min(2*until, longest) {
 		run, err := Continue(ctx, ev, spec, sc, onlyExpected, until)
-		if err != nil {
-			longestThatFits := overdue && ctx.Err() == nil
-			if later.Clears > 0 || longestThatFits {
-				return later, nil
-			}
+		if err != nil && later.Clears > 0 {
+			return later, nil
+		} else if err != nil {
 			return later, cmp.Or(context.Cause(ctx), err)
 		}
-		if run.Clears() > 0 {
-			later = Future{Clears: run.Clears()}
-			if until >= expired {
-				return later, nil
+		runs.List = run.runs
+		if cycle := runs.Cycle(ctx); cycle.Period > 0 {
+			if run.Last < cycle.From {
+				return Future{Clears: run.Last + 1, Repeats: true, Steady: cycle.From}, nil
 			}
-			continue
+			return Future{Lasts: run.Last, Repeats: true, Steady: cycle.From}, nil
 		}
-		later = Future{Lasts: run.Last}
-		overdue = until >= due && (until >= longRounds || run.Firings() >= longFirings)
-		long := overdue && until >= TimerSpan(run.Run) && !progresses(run.Run)
-		// A violation that has just ended gets one more doubling to come back.
-		if wasLong || (long && run.Last == until) {
+		if later = (Future{Clears: run.Clears()}); later.Clears == 0 {
+			later.Lasts = run.Last
+		} else if until >= min(enough, longest) {
 			return later, nil
 		}
-		wasLong = long
+		if until < min(longRounds, longest) && run.Firings() < longFirings {
+			continue
+		}
+		slow := stillProgresses(ctx, runs)
+		switch {
+		case ctx.Err() != nil: // the next run reports it
+		case slow == nil:
+			later.Steady = until / 2
+			return later, nil
+		case until >= longest:
+			return later, slow
+		}
 	}
 }
 
-// spareRounds lengthens the shortest runs.
-const spareRounds = 32
+// stateOf selects the relations and rounds that decide the future of a run.
+func stateOf(p *datalog.Program, spec failure.Spec) steady.Runs {
+	runs := steady.Runs{
+		Relevant: p.Cone(roots(p), nil),
+		Calm:     max(spec.EOT, clock.LastFact(p)) + spec.Delay + spec.CopyDelay() + 1,
+	}
+	horizon := 0
+	for i, r := range p.Rules {
+		if runs.Relevant[r.Head.Relation] {
+			horizon = max(horizon, clock.Horizon(p, &p.Rules[i]))
+		}
+	}
+	// The time is no part of the state once it has passed every constant that it is compared with.
+	if horizon > 0 && horizon < clock.Forever {
+		runs.Relevant[p.Now] = false
+		runs.Calm = max(runs.Calm, horizon)
+	}
+	return runs
+}
 
-// progresses reports whether a run may be on its way to recovery, like a transfer whose chunks still arrive:
-// a relation on which the invariants depend gains a new tuple in the second half of the run.
-func progresses(run *eval.Run) bool {
-	if run.EOT() >= slowTimeouts*LongestWait(run) || run.Firings() >= slowFirings {
-		return false
+// stillProgresses returns nil if runs that repeat no state are steady.
+func stillProgresses(ctx context.Context, runs steady.Runs) *SlowError {
+	if rule := runs.Approaching(ctx); rule != nil {
+		return &SlowError{Rule: rule.Pos}
 	}
-	p := run.Program()
-	for id, matters := range p.Cone(judged(p), nil) {
-		if r := p.Relations[id]; !matters || r.For != "" || p.BuiltIn(datalog.RelID(id)) || r.Name == p.LocalTime {
-			continue
-		}
-		seen := map[string]bool{}
-		for time := 1; time <= run.EOT(); time++ {
-			for _, f := range run.At(datalog.RelID(id), time) {
-				tuple := datalog.FormatArgs(run.Args(f))
-				if !seen[tuple] && time > run.EOT()/2 {
-					return true
-				}
-				seen[tuple] = true
-			}
-		}
+	if 2*runs.Calm > runs.List[0].EOT() || !runs.OnlyGrows(ctx) {
+		return &SlowError{}
 	}
-	return false
+	return nil
 }
 
 // TimerSpan returns the number of rounds for which the timers of a run may still have something new to do.

@@ -97,17 +97,16 @@ func preconditions(l *eval.Lineage, time int) (list []eval.Conditional) {
 	return list
 }
 
-// judged returns the relations that have the tuples of the obligations.
-func judged(p *datalog.Program) []datalog.RelID {
+// roots returns the relations that decide the obligations.
+func roots(p *datalog.Program) []datalog.RelID {
 	if p.JudgesPersistence() {
-		return p.Persistent
+		return append([]datalog.RelID{p.Starving()}, p.Persistent...)
 	}
-	return []datalog.RelID{p.Pre, p.Post}
+	return []datalog.RelID{p.Starving(), p.Pre, p.Post}
 }
 
 // Slice returns an evaluator whose runs have the same obligations, but omit the state that cannot
 // affect them, such as a growing log.
 func Slice(ev *eval.Evaluator, spec failure.Spec) *eval.Evaluator {
-	p := ev.Program()
-	return ev.Slice(spec, append([]datalog.RelID{p.Starving()}, judged(p)...)...)
+	return ev.Slice(spec, roots(ev.Program())...)
 }

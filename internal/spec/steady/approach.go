@@ -1,0 +1,187 @@
+package steady
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/base/meter"
+)
+
+// Approaching returns a rule that compares two values which are still getting closer, or nil. That
+// includes a pending timer, whose age approaches its duration.
+func (r Runs) Approaching(ctx context.Context) *datalog.Rule {
+	for _, run := range r.List {
+		p := run.Program()
+		h := &history{run: run, rounds: map[datalog.RelID][]round{}}
+		for i := range p.Rules {
+			approaches := func(c comparison) bool { return h.approaches(ctx, c) }
+			rule := &p.Rules[i]
+			if r.Relevant[rule.Head.Relation] && slices.ContainsFunc(comparisonsOf(p, rule), approaches) {
+				return rule
+			}
+		}
+	}
+	return nil
+}
+
+// history has the decoded tuples of a run.
+type history struct {
+	run    *eval.Run
+	rounds map[datalog.RelID][]round // by time
+}
+
+// round has the tuples of a relation at one time, and those of them that the previous round lacks.
+type round struct{ all, fresh [][]datalog.Value }
+
+func (h *history) of(ctx context.Context, id datalog.RelID) []round {
+	if h.rounds[id] != nil {
+		return h.rounds[id]
+	}
+	rounds := make([]round, h.run.EOT()+1)
+	for time := 1; time < len(rounds) && ctx.Err() == nil; time++ {
+		now := &rounds[time]
+		for _, f := range h.run.At(id, time) {
+			tuple := h.run.Args(f)
+			now.all = append(now.all, tuple)
+			if _, old := h.run.Find(id, time-1, tuple); !old {
+				now.fresh = append(now.fresh, tuple)
+			}
+		}
+		meter.Charge(ctx, 2*tupleWork*meter.Work(len(now.all)))
+	}
+	h.rounds[id] = rounds
+	return rounds
+}
+
+// approaches measures the distances between the sides of a comparison in each round. Only bindings
+// with a fresh tuple can have a new distance, so the work is about linear in the size of the run.
+func (h *history) approaches(ctx context.Context, c comparison) bool {
+	m := &measurement{
+		comparison: c, ctx: ctx, values: make([]datalog.Value, c.variables),
+		candidates: make([][][]datalog.Value, len(c.atoms)), gaps: map[instance]gap{},
+	}
+	last := h.run.EOT()
+	for m.time = last/4 + 1; m.time <= last && ctx.Err() == nil; m.time++ {
+		for changed, a := range c.atoms {
+			fresh := h.of(ctx, a.Relation)[m.time].fresh
+			if fresh == nil || a.At > 0 {
+				continue
+			}
+			for i, other := range c.atoms {
+				m.candidates[i] = h.of(ctx, other.Relation)[min(cmp.Or(other.At, m.time), last)].all
+			}
+			m.candidates[changed] = fresh
+			m.join(0, 0)
+		}
+	}
+	for _, g := range m.gaps {
+		if g.closes(last) {
+			return true
+		}
+	}
+	return false
+}
+
+// measurement is the state of one call of approaches.
+type measurement struct {
+	comparison
+	ctx        context.Context
+	time       int
+	candidates [][][]datalog.Value // by atom
+	values     []datalog.Value     // by variable; a string variable is zero while it is unbound
+	gaps       map[instance]gap
+}
+
+// instance separates the bindings of a comparison, so that one node's values do not hide another's.
+type instance struct {
+	strings uint64 // a hash of those in the tuples
+	sign    int    // of left - right
+}
+
+// join binds the atoms from the given one on, and records the distance for each binding.
+func (m *measurement) join(atom int, strings uint64) {
+	if atom == len(m.atoms) {
+		m.record(strings)
+		return
+	}
+	meter.Charge(m.ctx, tupleWork*meter.Work(len(m.candidates[atom])))
+	if m.ctx.Err() != nil {
+		return
+	}
+	before := slices.Clone(m.values)
+	for _, tuple := range m.candidates[atom] {
+		if strings, matches := m.bind(m.atoms[atom], tuple, strings); matches {
+			m.join(atom+1, strings)
+		}
+		copy(m.values, before)
+	}
+}
+
+func (m *measurement) bind(a datalog.Atom, tuple []datalog.Value, strings uint64) (_ uint64, matches bool) {
+	for i, t := range a.Args {
+		want := t.Value
+		if t.Kind == datalog.Variable {
+			want = m.values[t.Var]
+			m.values[t.Var] = tuple[i]
+		}
+		if want.Type() != datalog.Unknown && want != tuple[i] {
+			return 0, false
+		}
+		if tuple[i].Type() == datalog.Text {
+			strings = mix(strings, tuple[i])
+		}
+	}
+	return strings, true
+}
+
+func (m *measurement) record(strings uint64) {
+	left, right := m.evaluate(m.left), m.evaluate(m.right)
+	key := instance{strings, cmp.Compare(left, right)}
+	if m.gaps[key] == nil {
+		m.gaps[key] = gap{}
+	}
+	g, distance := m.gaps[key], magnitude(left-right)
+	g[distance] = span{first: cmp.Or(g[distance].first, m.time), last: m.time}
+}
+
+func (m *measurement) evaluate(t datalog.Term) int64 {
+	switch t.Kind {
+	case datalog.Variable:
+		return m.values[t.Var].Number()
+	case datalog.Expression:
+		n, _ := t.Op.Apply(m.evaluate(*t.Left), m.evaluate(*t.Right)) // any constant serves for x/0
+		return n
+	}
+	return t.Value.Number()
+}
+
+// gap has the times at which each distance occurred, after the first quarter of a run.
+type gap map[int64]span
+
+type span struct{ first, last int }
+
+// closes compares the second quarter of a run with its second half. The distances of a periodic
+// protocol occur in both, and those of a receding value or a growing backoff are larger in the latter.
+func (g gap) closes(rounds int) bool {
+	half, newest := rounds/2, 0
+	least, peak := int64(math.MaxInt64), int64(-1) // peak is the largest that is not in both
+	for distance, times := range g {
+		least = min(least, distance)
+		newest = max(newest, times.first)
+		if times.last <= half || times.first > half {
+			peak = max(peak, distance)
+		}
+	}
+	if peak < 0 {
+		return false
+	}
+	closerThanBefore := g[least].first > half
+	lessFarThanBefore := g[peak].last <= half
+	// A backoff that doubles is never much longer than the run so far.
+	beganLongApproach := peak > 2*int64(rounds) && g[peak].last < newest
+	return closerThanBefore || lessFarThanBefore || beganLongApproach
+}

@@ -1,0 +1,64 @@
+package repair
+
+import (
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/decide"
+	"molly/verify"
+	"molly/verify/internal/mutate"
+)
+
+// editEffort is the effort for verifying one edit without bounds.
+const editEffort = 2
+
+// problem returns the verification problem of an edited program, with the bounds that the user left open.
+func (s *search) problem(c *candidate) decide.Problem {
+	p := decide.Problem{Program: c.program.Datalog(), Options: s.original.Options, OpenEOT: s.OpenEOT, OpenEFF: s.OpenEFF}
+	p.Spec.Inputs = nil
+	return p
+}
+
+// judge runs a scenario of another version of the program.
+func (s *search) judge(m *mutate.Model, sc failure.Scenario) (*verify.Judged, error) {
+	var own []failure.Fault
+	for _, f := range sc {
+		if f, ok := m.Translate(f); ok {
+			own = append(own, f)
+		}
+	}
+	return m.Judge(s.ctx, failure.NewScenario(own...))
+}
+
+// replay is like judge. It reports false for a violation, unless that is only due to a chosen EOT.
+func (s *search) replay(c *candidate, m *mutate.Model, sc failure.Scenario) (*eval.Run, bool, error) {
+	run, err := s.judge(m, sc)
+	if err != nil {
+		return nil, false, err
+	}
+	return run.Run, len(run.Violated) == 0 || decide.Recovers(s.ctx, s.problem(c), run), nil
+}
+
+// certify returns the verdict of an edited program if it is certified, and otherwise nil.
+func (s *search) certify(c *candidate, m *mutate.Model) (*verify.Verdict, error) {
+	v, err := m.Verify(s.ctx, verify.Options{Properties: true, Earliest: true, NoMinimize: true})
+	if v != nil && v.Kind == verify.Counterexample {
+		if _, recovers, _ := s.replay(c, m, v.Findings[0].Scenario); !recovers {
+			s.counterexamples = append(s.counterexamples, v.Findings[0].Scenario)
+			return nil, nil
+		}
+	}
+	if err != nil || (!s.OpenEOT && !s.OpenEFF) {
+		return v, err
+	}
+	// The original's bounds can end before this program fails, or before it recovers.
+	answer, err := decide.Decide(s.ctx, s.problem(c), decide.Options{Effort: editEffort})
+	switch {
+	case err != nil || answer.Verdict.Kind == verify.Counterexample || answer.Unresolved != nil:
+		return nil, err
+	case v.Kind == verify.Certified:
+		return v, nil
+	case decide.Uncertified(answer) != nil:
+		return nil, nil
+	}
+	return answer.Verdict, nil
+}
