@@ -134,7 +134,7 @@ func (s Scenario) Summary() []string {
 		if arrives, late := delays[f]; late {
 			lines = append(lines, line{f, describeHeldUp(f, arrives)})
 		} else if (f.Kind != Omission || slices.Contains(rest, f)) && !slices.Contains(delayed, f) {
-			lines = append(lines, line{f, f.Describe()})
+			lines = append(lines, line{f, s.DescribeFault(f)})
 		}
 	}
 	slices.SortStableFunc(lines, func(a, b line) int { return a.first.Compare(b.first) })

@@ -10,7 +10,7 @@ import (
 	"molly/internal/base/numeral"
 )
 
-// Describe returns a sentence that states the effect of the fault.
+// Describe returns a sentence that states the effect of the fault on its own.
 func (f Fault) Describe() string { return descriptions[f.Kind].describe(f) }
 
 func describeOmission(f Fault) string {
@@ -85,11 +85,11 @@ func describeLostWrite(f Fault) string {
 	return fmt.Sprintf("%s is not synced at time %d, and the outage loses it", f.Node, f.Time)
 }
 
-// Describe returns [Fault.Describe] for each fault.
+// Describe returns [Scenario.DescribeFault] for each fault.
 func (s Scenario) Describe() []string {
 	list := make([]string, len(s))
 	for i, f := range s {
-		list[i] = f.Describe()
+		list[i] = s.DescribeFault(f)
 	}
 	return list
 }

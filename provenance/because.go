@@ -91,7 +91,7 @@ func (s *becauseWriter) unexplained() {
 	var others []string
 	for _, f := range s.reason.Scenario {
 		if !slices.Contains(s.named, f) {
-			others = append(others, f.Describe())
+			others = append(others, s.reason.Scenario.DescribeFault(f))
 		}
 	}
 	if len(others) > 0 {
@@ -130,7 +130,7 @@ func (s *becauseWriter) others(goals []NodeID) {
 			list = append(list, entry{fresh[0], fmt.Sprintf("the message %s from %s to %s, sent at %d, %s",
 				s.reason.Program.SourceName(n.Relation), show(n.From), show(n.To), n.Time, one)})
 		default:
-			list = append(list, entry{fresh[0], fresh[0].Describe()})
+			list = append(list, entry{fresh[0], s.reason.Scenario.DescribeFault(fresh[0])})
 		}
 	}
 	slices.SortStableFunc(list, func(a, b entry) int { return a.fault.Compare(b.fault) })

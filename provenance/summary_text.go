@@ -84,11 +84,15 @@ func (s *Summary) Timeline(lines int) string {
 
 type timeline struct {
 	*Summary
-	paths map[string]string // the full path for each base name; empty if the name is ambiguous
+	scenario failure.Scenario  // the faults of the steps
+	paths    map[string]string // the full path for each base name; empty if the name is ambiguous
 }
 
 func newTimeline(s *Summary) *timeline {
 	t := &timeline{Summary: s, paths: map[string]string{}}
+	for _, step := range s.Steps {
+		t.scenario = append(t.scenario, step.Faults...)
+	}
 	for _, r := range s.Program.Rules {
 		base := filepath.Base(r.Pos.File)
 		if path, known := t.paths[base]; !known {
@@ -277,7 +281,7 @@ func (t *timeline) describeFault(step Step) string {
 		return "crashes"
 	}
 	if f.Kind != failure.Outage {
-		return f.Describe()
+		return t.scenario.DescribeFault(f)
 	}
 	text := fmt.Sprintf("goes down, restarts at %d", f.Until)
 	var erased []string

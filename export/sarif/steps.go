@@ -18,7 +18,7 @@ import (
 func Steps(p *dedalus.Program, x *verify.Judged) []Step {
 	var list []Step
 	for _, f := range x.Run.Scenario {
-		list = append(list, Step{Kind: FaultStep, Time: f.Time, Text: f.Describe(), Decides: true})
+		list = append(list, Step{Kind: FaultStep, Time: f.Time, Text: x.Run.Scenario.DescribeFault(f), Decides: true})
 	}
 	d := p.Datalog()
 	for _, m := range x.Run.Messages() {

@@ -156,7 +156,7 @@ func TestCausesShowTheBug(t *testing.T) {
 		"deciding/ibft_lock":         {`a  .*stores .* lock\(a\)`, `because lock\(a\) holds`},
 		"deciding/orswot":            {`(?s)receives [^;]*their_vv\([^;]* from a;.*keeps dot\(a,1\)`},
 		"deciding/observed_ts":       {`version 5 <= limit 3 is false, and version 5 <= serves.T 2 is false`},
-		"deciding/apply_conf":        {`input timeout; .*\s+.*applied\(0\)`, `#votes 2 > #voter 3`},
+		"deciding/apply_conf":        {`input timeout; .*\s+.*applied\(0\)`, `#\(votes with voter\) 2 > #voter 3`},
 		"deciding/lease_pause":       {`(?s)time 9  b  receives .*revoke\(1\) from a; receives keepalive.*records promised`},
 		"deciding/survives":          {`receives del from a; has shortcut; keeps item`},
 		"deciding/second_guard":      {`version 5 <= limit 3 is false, and version 5 <= get 2 is false`},

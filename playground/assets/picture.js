@@ -41,9 +41,9 @@ const centre = (place) => {
 };
 
 // Of a space-time diagram, messages are tuples at their receivers, when they arrive or should.
-const ofDiagram = (nodes) => ({ from, to, sent, arrives, messages }) => {
+const ofDiagram = (nodes) => ({ from, to, sent, arrives, read = arrives, messages }) => {
   if (!messages || !(to in nodes) || !(from in nodes)) return null;
-  const time = /^\d+$/.test(arrives) ? Number(arrives) : Number(sent) + 1;
+  const time = /^\d+$/.test(read) ? Number(read) : Number(sent) + 1;
   return JSON.parse(messages).map((m) => {
     const open = m.indexOf("(");
     const [name, rest] = open < 0 ? [m, ")"] : [m.slice(0, open), m.slice(open + 1)];

@@ -80,6 +80,8 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 	}
 	c.wording(e.Summary.StyledCause(provenance.CauseStyle{Width: math.MaxInt}))
 	c.steps(ctx)
+	c.reasons()
+	c.descriptions()
 	c.waits(ctx)
 	c.figures(ctx)
 	sliced := &checker{Explanation: &Explanation{Run: e.Run, Story: e.Sliced}}

@@ -201,14 +201,8 @@ func (c *checker) refusal(ctx context.Context, s *story.Step) string {
 		if problem := c.option(g.Option); problem != "" {
 			return problem
 		}
-	} else if g != nil {
-		fails := !g.Op.Holds(datalog.CompareTuples(g.Values[0], g.Values[1]))
-		if g.Kind != datalog.Comparison {
-			fails = c.holds(g.Tuple) == (g.Kind == datalog.Negative) && g.Tuple.Time <= s.Time
-		}
-		if !fails {
-			return "the guard does not fail"
-		}
+	} else if g != nil && (!c.fails(g) || g.Tuple.Time > s.Time) {
+		return "the guard does not fail"
 	}
 	if s.Trigger != nil && (!c.holds(at(s.Trigger.Tuple, s.Time)) || s.Trigger.Tuple.Args[0].Text() != s.Node) {
 		return "the node does not get the message"

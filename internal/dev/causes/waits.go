@@ -68,6 +68,9 @@ func (c *checker) blockedWriter(g *facts.Guard) *datalog.Rule {
 		return nil
 	}
 	h, last := c.Story.Index.History, c.Story.Violated.Time
+	if _, outgrown := h.Outgrown(g.Tuple); outgrown && h.IsView(g.Tuple.Relation) {
+		return nil // another binding would still win the minimum or maximum
+	}
 	rules := h.Derivers(g.Tuple.Relation)
 	if g.Kind == datalog.Negative {
 		rules = h.Deleters(g.Tuple.Relation)

@@ -11,6 +11,7 @@ import (
 
 // Causes is the law that the cause and the diagrams of a violation are true and complete. Each
 // message, change and absence that they show is in the run, at that node and round and in that order.
+// Each stated reason is one for which the rule fails, and each fault has the stated effect.
 // Before folding, the cause has every message, change, input and fault up to the violation.
 // The slice of a long run is closed, and the waits of a stuck run form chains that lead to its faults.
 func Causes() Law { return explained(func(*causes.Explanation) {}) }
@@ -43,6 +44,10 @@ func explained(edit func(*causes.Explanation)) Law {
 				switch {
 				case s.Rival != nil:
 					t.checked("rewritten key")
+				case s.Kind == story.Prepare:
+					t.checked("held message")
+				case s.Arrives > s.Delivery.Time:
+					t.checked("buffered message")
 				case s.Underway != nil:
 					t.checked("message underway")
 				case s.Guard != nil && s.Guard.Option != nil:

@@ -27,11 +27,11 @@ type Guard struct {
 	// Option is set for a Positive guard of a wait if the node only has to take Tuple.
 	Option *Option
 
-	Attempt       Binding
-	Literal       int
-	CountedTuples datalog.Fact  // the pattern of the counted tuples
-	Variables     []Variable    // of a Comparison
-	Operands      []eval.FactID // the premises that supply the variables
+	Attempt   Binding
+	Literal   int
+	Count     Variable      // the one of Variables that counts Counted
+	Variables []Variable    // of a Comparison
+	Operands  []eval.FactID // the premises that supply the variables
 
 	predicate predicate
 }
@@ -42,9 +42,12 @@ type Variable struct {
 	Value datalog.Value
 	// Source is the tuple that supplies the value, or the pattern that it counts. It has no Args if the
 	// rule computes the value. Column is empty unless several columns of Source could have the value.
-	Source datalog.Fact
-	Column string
-	Counts bool
+	Source  datalog.Fact
+	Column  string
+	Counts  bool
+	Filters []Filter // of a count
+
+	start Binding // of the rule that counts
 }
 
 // Guard describes a literal that fails. It returns nil if the compiler generated the literal.
@@ -100,14 +103,15 @@ func (h *History) comparison(g *Guard, l *datalog.Literal) *Guard {
 	names, own := slices.Clone(p.rule.Vars), Binding{Rule: p.rule, Time: b.Time, Vars: p.vars(b)}
 	for _, v := range p.variables() {
 		variable := h.variable(b, names[v])
-		if counted, ok := h.countedBy(own, v); ok {
-			variable = Variable{Source: counted, Counts: true}
-			names[v] = "#" + h.Program.SourceName(counted.Relation)
-			if g.Counted == datalog.NoRelation && !h.Constant[counted.Relation] {
-				g.Counted, g.CountedTuples = counted.Relation, counted
-			}
+		if count, ok := h.countedBy(own, v); ok {
+			variable = count
+			names[v] = count.CountName(h.Program.SourceName, " with ", " without ")
 		}
 		variable.Name, variable.Value = names[v], own.Vars[v]
+		varies := variable.Counts && (variable.Filters != nil || !h.Constant[variable.Source.Relation])
+		if varies && g.Counted == datalog.NoRelation {
+			g.Counted, g.Count = variable.Source.Relation, variable
+		}
 		g.Variables = append(g.Variables, variable)
 		g.Operands = append(g.Operands, h.operands(b, p.rule.Vars[v])...)
 	}
@@ -182,16 +186,16 @@ func (g *Guard) IsThreshold() bool {
 }
 
 // NeedsMore reports whether the count of a failed comparison is too small.
-func (g *Guard) NeedsMore(counted string) bool {
+func (g *Guard) NeedsMore() bool {
 	order, strict := g.Order(), datalog.Greater
-	if !strings.Contains(g.Left, "#"+counted) {
+	if !strings.Contains(g.Left, g.Count.Name) {
 		order, strict = -order, datalog.Less
 	}
 	return order < 0 || order == 0 && g.Op == strict
 }
 
-// countedBy returns the pattern of the tuples whose number a variable holds.
-func (h *History) countedBy(b Binding, v datalog.VarID) (datalog.Fact, bool) {
+// countedBy describes a variable that holds a count.
+func (h *History) countedBy(b Binding, v datalog.VarID) (Variable, bool) {
 	for i, l := range b.Rule.Body {
 		column := slices.IndexFunc(l.Atom.Args, func(t datalog.Term) bool { return IsVar(t, v) })
 		if l.Kind != datalog.Positive || column < 0 {
@@ -212,9 +216,10 @@ func (h *History) countedBy(b Binding, v datalog.VarID) (datalog.Fact, bool) {
 				pattern = start.Atom(at)
 			}
 		}
-		return pattern, true
+		start := h.countingRule(b.Atom(i))
+		return Variable{Source: pattern, Counts: true, Filters: h.filters(start.Rule, relation), start: start}, true
 	}
-	return datalog.Fact{}, false
+	return Variable{}, false
 }
 
 // RootGuard is like Guard, but looks into a missing view if a single premise keeps it from holding. An
@@ -235,6 +240,9 @@ func (h *History) DeepGuard(b Binding, literal, depth int, wanted func(*Guard) b
 	for _, inner := range h.FailedAttempts(h.Rules[l.Atom.Relation], b.Atom(literal)) {
 		if len(inner.Failed) > 1 {
 			break
+		}
+		if h.onlyExcludes(inner) {
+			continue
 		}
 		g := h.DeepGuard(inner, inner.Failed[0], depth+1, wanted)
 		if g == nil || !wanted(g) {
@@ -316,7 +324,9 @@ func (h *History) WhyNot(view datalog.Fact) *Guard {
 		return nil
 	}
 	for _, b := range h.FailedAttempts(h.Rules[view.Relation], view) {
-		return h.RootGuard(b, b.Failed[0], 0)
+		if !h.onlyExcludes(b) {
+			return h.RootGuard(b, b.Failed[0], 0)
+		}
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
 )
 
 // History looks up the facts and derivations of a run.
@@ -136,6 +137,17 @@ func (h *History) NodeOf(f datalog.Fact) string {
 func (h *History) IsPaused(node string, time int) bool {
 	return h.Paused != datalog.NoRelation &&
 		h.Has(datalog.Fact{Relation: h.Paused, Args: []datalog.Value{datalog.String(node)}, Time: time})
+}
+
+// Resumes reports whether a node takes a step when its pause ends. Another pause may last longer, and
+// an outage or a crash may come first.
+func (h *History) Resumes(pause failure.Fault) bool {
+	for time := pause.Time; time <= pause.Until; time++ {
+		if _, down := h.Run.Scenario.OutageAt(pause.Node, time); down {
+			return false
+		}
+	}
+	return !h.IsPaused(pause.Node, pause.Until) && !h.CrashedBefore(pause.Node, pause.Until)
 }
 
 // CrashedBefore reports whether a node crashed in an earlier round. The semantics lets it compute

@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/datalog"
@@ -36,6 +37,9 @@ func (h *History) IsUnoffered(f failure.Fault) bool {
 type Option struct {
 	datalog.Fact
 	First, Last int
+	// Spent is the limit of the may rule if the run reaches it before Last, and otherwise 0. A spent
+	// option is not enabled, although the premises of its rule hold.
+	Spent int
 }
 
 // PassedOver returns the guard of an attempt that fails only because the run does not take some options,
@@ -75,12 +79,15 @@ func (h *History) passedOverIn(missing datalog.Fact, depth int) *Guard {
 	if depth > maxDepth || !h.IsView(missing.Relation) && !h.isMay(missing.Relation) {
 		return nil
 	}
+	var spent *Guard // another rule may still offer the tuple
 	for _, b := range h.FailedAttempts(h.Rules[missing.Relation], missing) {
-		if g := h.PassedOver(b, depth); g != nil {
+		g := h.PassedOver(b, depth)
+		if g != nil && g.Option.Spent == 0 {
 			return g
 		}
+		spent = cmp.Or(spent, g)
 	}
-	return nil
+	return spent
 }
 
 // decides reports whether a helper says which options a may or choose rule takes. A fault is no option.
@@ -88,6 +95,22 @@ func (s *Schema) decides(r datalog.RelID) bool {
 	relation := s.Program.Relations[r]
 	return relation.Purpose == datalog.OccursHelper && !relation.Choice.Fault.IsDeclared() ||
 		relation.Purpose == datalog.RejectedHelper
+}
+
+// spent returns the limit of an input if the scenario reaches it before the input's time, or else 0.
+func (h *History) spent(input datalog.Fact) int {
+	used := 0
+	for _, f := range h.Run.Scenario.Of(failure.Input) {
+		in, ok := h.Program.InputOf(f)
+		if !ok || f.Time >= input.Time || in.Relation != input.Relation || !slices.Equal(in.Args, input.Args) {
+			continue
+		}
+		used++
+		if used > in.Repeats {
+			return used
+		}
+	}
+	return 0
 }
 
 // option describes the tuple that the deciding premise of an attempt leaves out, or returns nil.
@@ -111,7 +134,7 @@ func (h *History) option(b Binding, literal int) *Option {
 	if !untaken(b.Time) {
 		return nil
 	}
-	o := &Option{Fact: tuple, First: b.Time, Last: b.Time}
+	o := &Option{Fact: tuple, First: b.Time, Last: b.Time, Spent: h.spent(b.Atom(literal))}
 	for o.First > 1 && untaken(o.First-1) {
 		o.First--
 	}

@@ -86,6 +86,9 @@ func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
 			noteGuard(g)
 		}
 		if step.Lasting { // no other step of this moment shows how far the node has come
+			for _, f := range t.Outstanding(step.Guard) {
+				note(f, false)
+			}
 			for _, f := range step.Guard.Attempt.Premises {
 				if t.Stored[t.Run.Relation(f)] && !t.Constant[t.Run.Relation(f)] {
 					note(t.Run.Fact(f), true)

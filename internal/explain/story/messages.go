@@ -61,6 +61,9 @@ func (x *Index) indexMessages() {
 			for d.Arrived() && x.IsPaused(to, s.Arrives) {
 				s.Arrives++
 			}
+			if s.Buffered() {
+				_, s.Unread = x.Run.Scenario.OutageAt(to, s.Arrives)
+			}
 			s.basis = func() *reads { return x.sending(s, m) }
 			x.absorbChoice(s)
 			key := arrival{from, facts.KeyOf(s.Tuple)}
@@ -121,6 +124,9 @@ func (x *Index) sending(s *Step, m eval.Message) *reads {
 			x.noteFiring(r, b.Head(), []facts.Binding{b})
 			break
 		}
+	}
+	if outage, _ := x.Run.Scenario.OutageAt(s.To, s.Arrives); s.Unread {
+		r.add(Cause{Step: x.events[outage]})
 	}
 	for _, f := range s.Delivery.Faults() {
 		if f.Kind.OfNode() {

@@ -32,7 +32,7 @@ func (t *teller) patternOf(m *Moment) pattern {
 	w := &patternWriter{index: t.Index}
 	w.words(m.Restarts)
 	for _, message := range m.Received {
-		w.words("from", message.Node, message.Delivery.Copy, message.Late())
+		w.words("from", message.Node, message.Delivery.Copy, message.Delayed(), message.Buffered())
 		w.tuples(message.Tuple)
 		w.waiting(t.Deferred(facts.At(message.Tuple, m.Time)))
 	}
@@ -99,8 +99,11 @@ func (w *patternWriter) step(s *Step) {
 	case s.Delivery.Lost:
 		w.words("lost", s.Delivery.Taken.Kind == failure.Crash, s.Delivery.Taken.Kind == failure.Outage)
 	case s.Late(), s.Delivery.Copy:
-		w.words("late", s.Delivery.Copy, s.Delivery.Time > s.Time+1, w.index.Ahead(s) != nil)
+		w.words("late", s.Delivery.Copy, s.Delayed(), s.Buffered(), s.Unread, w.index.Ahead(s) != nil)
 		w.values(datalog.Int(int64(s.Arrives)))
+		if s.Delayed() && s.Buffered() {
+			w.values(datalog.Int(int64(s.Delivery.Time)))
+		}
 	case s.Discarded:
 		w.words("discarded", s.Time)
 	}

@@ -55,6 +55,7 @@ type Step struct {
 	To       string
 	Delivery failure.Delivery
 	Arrives  int
+	Unread   bool // the receiver is paused, and goes down at Arrives instead of resuming
 
 	// Of a Refusal. Trigger is the message that is refused, if any. Ignored is set if it has no
 	// effect at all. Guard is nil if its rules fire but change nothing. Others are the comparisons
@@ -125,11 +126,17 @@ func (s *Step) phase() int {
 	return phase
 }
 
-// Lost reports whether the step is a message that does not arrive during the run.
-func (s *Step) Lost() bool { return s.Kind == Message && !s.Delivery.Arrived() }
+// Lost reports whether the step is a message that its receiver cannot read during the run.
+func (s *Step) Lost() bool { return s.Kind == Message && (!s.Delivery.Arrived() || s.Unread) }
 
-// Late reports whether the step is a message that is not due in the next round.
+// Late reports whether the step is a message that is delayed or buffered.
 func (s *Step) Late() bool { return s.Kind == Message && s.Arrives > s.Time+1 }
+
+// Delayed reports whether the step is a message that the network does not deliver in the next round.
+func (s *Step) Delayed() bool { return s.Kind == Message && s.Delivery.Time > s.Time+1 }
+
+// Buffered reports whether the step is a message that arrives at a paused node, and waits there.
+func (s *Step) Buffered() bool { return s.Kind == Message && s.Arrives > s.Delivery.Time }
 
 // IsChange reports whether the step changes stored state or a conflicting tuple.
 func (s *Step) IsChange() bool { return s.Kind == Gain || s.Kind == Loss }

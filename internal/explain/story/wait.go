@@ -64,6 +64,9 @@ func (q *inquiry) ask(f datalog.Fact, holds bool) []*wait {
 	} else if outgrown && t.Deleters(f.Relation) == nil {
 		return nil
 	}
+	if current, over := t.Overcounted(f); over {
+		return q.askToEnd([]eval.FactID{current})
+	}
 	w := &wait{Fact: f, holds: holds}
 	for _, known := range q.waits[w.topic()] {
 		if slices.Equal(known.Args, f.Args) {
@@ -137,8 +140,12 @@ func (q *inquiry) askBehind(g *facts.Guard) []*wait {
 	switch {
 	case g.IsMissing():
 		return q.ask(g.Tuple, false)
-	case g.Counted != datalog.NoRelation && g.NeedsMore(t.Program.SourceName(g.Counted)):
-		return q.askForMore(g.CountedTuples)
+	case g.Counted != datalog.NoRelation && g.NeedsMore():
+		list := q.askForMore(g.Count.Source)
+		for _, exclusion := range t.Exclusions(g.Count) {
+			list = append(list, q.askBehind(exclusion)...)
+		}
+		return list
 	case g.Kind == datalog.Negative:
 		return q.askToEnd(t.Find(g.Tuple))
 	}
@@ -156,8 +163,10 @@ func (q *inquiry) askToEnd(obstacles []eval.FactID) (list []*wait) {
 			list = append(list, q.askSender(f)...)
 		} else if d := t.Derive(f); d != nil && t.IsView(fact.Relation) {
 			// A view also ends if a tuple that it negates comes to hold.
-			for _, pattern := range d.Winners[0].Negated() {
-				list = append(list, q.ask(pattern, false)...)
+			for _, b := range d.Winners {
+				for _, pattern := range b.Negated() {
+					list = append(list, q.ask(pattern, false)...)
+				}
 			}
 		}
 	}
@@ -218,7 +227,7 @@ func (q *inquiry) askPost(post datalog.Fact) (list []*wait) {
 func (b *block) underway() *Step {
 	for _, w := range b.next() {
 		m := w.underway
-		if m != nil && (facts.Covers(b.guard.Tuple, m.Tuple) || facts.Covers(b.guard.CountedTuples, m.Tuple)) {
+		if m != nil && (facts.Covers(b.guard.Tuple, m.Tuple) || facts.Covers(b.guard.Count.Source, m.Tuple)) {
 			return m
 		}
 	}

@@ -18,7 +18,7 @@ func (t *teller) undelivered(pattern datalog.Fact) (lost []*Step) {
 		key := m.sentAs(0)
 		if !m.Lost() {
 			delivered[key] = true
-		} else if m.Delivery.Lost && !delivered[key] {
+		} else if (m.Delivery.Lost || m.Unread) && !delivered[key] {
 			lost = append(lost, m)
 		}
 	}

@@ -194,6 +194,9 @@ var operators = [...]string{"=", "≠", "<", "≤", ">", "≥"}
 func (w Labeler) Guard(g *facts.Guard, node string) string {
 	switch g.Kind {
 	case datalog.Positive:
+		if g.Option != nil && g.Option.Spent > 0 {
+			return w.Word("has used up ", "¬» ") + w.Tuple(g.Tuple, node)
+		}
 		if g.Option != nil {
 			return w.Word("does not take ", "¬» ") + w.Tuple(g.Tuple, node)
 		}
@@ -224,7 +227,7 @@ func (w Labeler) operand(v facts.Variable) string {
 	case v.Source.Args == nil:
 		return v.Name
 	case v.Counts:
-		return "#" + w.Relation(v.Source.Relation)
+		return v.CountName(w.Relation, w.Word(" with ", ", "), w.Word(" without ", ", ¬"))
 	case v.Column != "":
 		return w.Relation(v.Source.Relation) + "." + v.Column
 	}
@@ -420,19 +423,35 @@ func (w Labeler) Line(group []*story.Step) string {
 	return strings.TrimSpace(w.Label(s) + " → " + strings.Join(slices.Compact(receivers), ", ") + " " + w.Fate(s))
 }
 
-// Fate writes what happens to a message, or returns "" if it arrives on time.
+// Fate writes what happens to a message, or returns "" if it is read on time.
 func (w Labeler) Fate(s *story.Step) string {
+	return strings.Trim(w.delivery(s)+", "+w.Buffering(s), ", ")
+}
+
+// Buffering writes what happens to a message at a paused receiver, or returns "".
+func (w Labeler) Buffering(s *story.Step) string {
+	switch {
+	case s.Unread:
+		return w.Word("buffered, then lost", "|| ×")
+	case s.Buffered():
+		return w.Word("buffered", "||")
+	}
+	return ""
+}
+
+// delivery writes what the network does to a message, or returns "".
+func (w Labeler) delivery(s *story.Step) string {
 	switch d := s.Delivery; {
 	case d.Lost && len(w.Look(s).Again) > 0:
 		return fmt.Sprintf("%s×%d", w.Word("lost ", "× "), len(w.Look(s).Again)+1)
 	case d.Lost:
 		return w.Word("lost", "×")
-	case d.AfterEnd || s.Arrives > w.Run.EOT():
+	case d.AfterEnd || d.Time > w.Run.EOT():
 		return w.Word("after the end", "@∞")
 	case d.Copy:
-		return fmt.Sprintf("%s@%d", w.Word("again ", "+"), s.Arrives)
-	case s.Late():
-		return fmt.Sprintf("%s@%d", w.Word("late ", ""), s.Arrives)
+		return fmt.Sprintf("%s@%d", w.Word("again ", "+"), d.Time)
+	case s.Delayed():
+		return fmt.Sprintf("%s@%d", w.Word("late ", ""), d.Time)
 	}
 	return ""
 }

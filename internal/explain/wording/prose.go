@@ -203,23 +203,35 @@ func (p Prose) fault(s *story.Step) string {
 		long := datalog.FormatTuple(p.name(s.Tuple.Relation), s.Tuple.Args)
 		return strings.Replace(f.Describe(), long, p.input(s), 1)
 	default:
-		return strings.TrimPrefix(f.Describe(), s.Node+" ")
+		return strings.TrimPrefix(p.Run.Scenario.DescribeFault(f), s.Node+" ")
 	}
 }
 
 // fate describes what a fault does to a message, or returns "".
 func (p Prose) fate(m *story.Step) string {
+	var parts []string
+	if text := p.delivery(m); text != "" {
+		parts = append(parts, text)
+	}
+	if m.Unread {
+		parts = append(parts, fmt.Sprintf("lost unread when %s goes down at time %d", m.To, m.Arrives))
+	} else if m.Buffered() {
+		parts = append(parts, fmt.Sprintf("not read before time %d", m.Arrives))
+	}
+	return strings.Join(parts, " and ")
+}
+
+// delivery describes what the network does to a message, or returns "".
+func (p Prose) delivery(m *story.Step) string {
 	switch d := m.Delivery; {
 	case d.Lost:
 		return "lost" + LossDetail(m)
 	case d.Copy:
-		return fmt.Sprintf("delivered twice, again at time %d", m.Arrives)
+		return fmt.Sprintf("delivered twice, again at time %d", d.Time)
 	case p.Index.Ahead(m) != nil:
-		return fmt.Sprintf("delayed until time %d, behind the message of time %d", m.Arrives, d.By.Time)
-	case d.Time > m.Time+1:
-		return fmt.Sprintf("delayed until time %d", m.Arrives)
-	case m.Late():
-		return fmt.Sprintf("not read before time %d", m.Arrives)
+		return fmt.Sprintf("delayed until time %d, behind the message of time %d", d.Time, d.By.Time)
+	case m.Delayed():
+		return fmt.Sprintf("delayed until time %d", d.Time)
 	}
 	return ""
 }
@@ -275,6 +287,9 @@ func (p Prose) underway(m *story.Step) string {
 	if !m.Delivery.AfterEnd && m.Arrives <= p.Violated.Time {
 		return p.event(m) + " waits in the queue"
 	}
+	if m.Delivery.Time > 0 && m.Delivery.Time <= p.Violated.Time {
+		return p.event(m) + " is buffered until the pause ends"
+	}
 	return fmt.Sprintf("%s, sent at time %d, is in transit", p.event(m), m.Time)
 }
 
@@ -312,15 +327,19 @@ func (p Prose) guard(g *facts.Guard, node string) string {
 		return p.tuple(g.Tuple, node) + " is missing"
 	case g.Kind == datalog.Negative:
 		return p.tuple(g.Tuple, node) + " holds"
-	case g.IsThreshold() && g.Left == "#"+p.name(g.Counted):
+	case g.IsThreshold() && g.Left == g.Count.Name:
 		needed := [...]string{"exactly", "other than", "fewer than", "at most", "more than", "at least"}[g.Op]
-		return fmt.Sprintf("the count of %s is %v and must be %s %s", g.Left[1:], g.Values[0][0], needed, g.Right)
+		counted := g.Count.Counting(p.name, " with ", " without ")
+		return fmt.Sprintf("the count of %s is %v and must be %s %s", counted, g.Values[0][0], needed, g.Right)
 	}
 	return p.comparison(g, " is false")
 }
 
 // untaken describes an option under a name.
 func (p Prose) untaken(o *facts.Option, name string) string {
+	if o.Spent > 0 {
+		return fmt.Sprintf("%s has reached its limit of %s", name, numeral.Count(o.Spent, "occurrence"))
+	}
 	if o.First < o.Last && o.Last == p.Violated.Time {
 		return fmt.Sprintf("%s stays enabled from time %d on, but is never taken", name, o.First)
 	}

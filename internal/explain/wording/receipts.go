@@ -41,13 +41,15 @@ func (n *narrator) backlog() {
 	}
 }
 
-// lateness returns the words before a message that does not arrive on time, or "".
+// lateness returns the words before a message that is not read on time, or "".
 func lateness(m *story.Step) string {
 	switch {
 	case m.Delivery.Copy:
 		return "the duplicate "
-	case m.Late():
+	case m.Delayed():
 		return "the delayed "
+	case m.Buffered():
+		return "the buffered "
 	}
 	return ""
 }

@@ -199,16 +199,17 @@ func (c *chart) chipLeft(first, last, w float64) float64 {
 	return best
 }
 
+// noteAbsence begins or ends an absence at a box. An outage or a crash ends a pause.
 func (c *chart) noteAbsence(ch Chip, y float64) {
-	if ch.Absence != Back {
-		if ch.Absence != Present {
-			c.absences = append(c.absences, absence{node: ch.Nodes[0], from: y, kind: ch.Absence})
-		}
+	if ch.Absence == Present {
 		return
 	}
 	for i := range c.absences {
 		if a := &c.absences[i]; a.node == ch.Nodes[0] && a.to == 0 && a.kind != Crashed {
 			a.to = y
 		}
+	}
+	if ch.Absence != Back {
+		c.absences = append(c.absences, absence{node: ch.Nodes[0], from: y, kind: ch.Absence})
 	}
 }

@@ -68,6 +68,9 @@ type Message struct {
 	Faults string
 	// Landing is written before the label where the message arrives, if it bends, and Delay after it.
 	Landing, Delay string
+	// Buffering follows the label of a message that waits at a paused receiver until the round Read.
+	Buffering string
+	Read      int
 	// Broadcast distinguishes the equal messages of a sender that have different reasons.
 	Broadcast string
 	// Bends is set if the message leaves its round, and Faulty if a fault is the reason.

@@ -96,6 +96,21 @@ func (w wave) reaches(other wave) bool {
 	})
 }
 
+// buffering returns the remarks on the messages that wait at a paused receiver, with a leading space.
+func (w wave) buffering() (text string) {
+	differs := func(a *arrow) bool { return a.Buffering != w[0].Buffering }
+	if w[0].Buffering != "" && !slices.ContainsFunc(w, differs) {
+		return " (" + w[0].Buffering + ")"
+	}
+	for _, a := range w {
+		remark := " (" + a.To + ": " + a.Buffering + ")"
+		if a.Buffering != "" && !strings.Contains(text, remark) {
+			text += remark
+		}
+	}
+	return text
+}
+
 // flight is a late or crossing message on its way down a channel between two lifelines.
 type flight struct {
 	*arrow
@@ -150,6 +165,7 @@ func (c *chart) wave(w wave) {
 			label += " (" + a.To + ": " + a.Fate + ")"
 		}
 	}
+	label += w.buffering()
 	ink := colour
 	if w[0].Marked {
 		ink = c.Ink
@@ -390,6 +406,9 @@ func (c *chart) message(a *arrow, route []scene.Point, pen scene.Pen, late bool)
 		Shapes: []scene.Shape{path, end, scene.Circle(from, 0.2*c.Em).Filled(pen.Colour)},
 		Edge:   &scene.Edge{From: ends[0], To: ends[1], Label: a.text, Route: path, Style: pen, Arrow: !a.Lost},
 	}}
+	if a.Buffering != "" { // the playground explains the tuple in the round in which it holds
+		items[0].Data = append(items[0].Data, Attributes("read", strconv.Itoa(a.Read))...)
+	}
 	for i, p := range []scene.Point{from, tip} {
 		items = append(items, scene.Item{Class: "event", Node: &scene.Node{ID: ends[i], Box: scene.Around(p, 1, 1), Form: "point"}})
 	}

@@ -219,10 +219,11 @@ func outdates(changes []*story.Step, m *story.Step) bool {
 
 func (c *canvas) messageOf(s *story.Step) *chart.Message {
 	m := &chart.Message{
-		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: s.Arrives,
+		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: s.Delivery.Time,
 		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(c.words.AllFaults(s)),
-		Lost: s.Delivery.Lost, Bends: s.Late() || s.Delivery.AfterEnd, Faulty: true, Duplicate: s.Delivery.Copy,
+		Lost: s.Delivery.Lost, Bends: s.Delayed() || s.Delivery.AfterEnd, Faulty: true, Duplicate: s.Delivery.Copy,
 		Resent: s.Delivery.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s), Broadcast: c.words.Broadcast(s),
+		Buffering: c.words.Buffering(s), Read: s.Arrives,
 	}
 	m.Tuple = c.words.Run.Program().SourceName(s.Tuple.Relation)
 	if len(s.Tuple.Args) > 1 {
@@ -231,7 +232,7 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 	if m.Duplicate {
 		m.Landing = c.words.Word("duplicate ", "+")
 	} else {
-		m.Delay = c.words.Word(numeral.Count(s.Arrives-s.Time-1, "round")+" late", "")
+		m.Delay = c.words.Word(numeral.Count(s.Delivery.Time-s.Time-1, "round")+" late", "")
 	}
 	return m
 }
@@ -256,6 +257,13 @@ func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 	f := s.Faults[0]
 	first.Absence = absenceOf(f)
 	first.Last = f.Kind == failure.Crash || f.Kind == failure.LostWrite
+	if f.Kind == failure.Pause && !c.words.Index.Resumes(f) {
+		_, down := c.words.Run.Scenario.OutageAt(f.Node, f.Time)
+		if down || c.words.Index.CrashedBefore(f.Node, f.Time) {
+			first.Absence = chart.Present // the pause does not change the lifeline
+		}
+		return []chart.Chip{first}
+	}
 	if text := map[chart.AbsenceKind]string{chart.Down: "restarts", chart.Paused: "resumes"}[first.Absence]; text != "" {
 		return []chart.Chip{first, {
 			Nodes: first.Nodes, Time: f.Until, Text: c.words.Word(text, "↑"), Class: "fault", Absence: chart.Back,

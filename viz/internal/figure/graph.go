@@ -48,7 +48,7 @@ func kindOf(l story.Link) edgeKind {
 		return indirectEdge
 	case l.Kind != story.Message:
 		return stateEdge
-	case l.Late():
+	case l.Delayed():
 		return lateEdge
 	}
 	return messageEdge

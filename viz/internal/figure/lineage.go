@@ -177,7 +177,9 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 	}
 	text := c.words.Line(group)
 	if s.Kind == story.Fault && absenceOf(s.Faults[0]) >= chart.Down && !c.Neutral {
-		text += fmt.Sprint(" until @", s.Faults[0].Until)
+		if f := s.Faults[0]; absenceOf(f) == chart.Down || c.words.Index.Resumes(f) {
+			text += fmt.Sprint(" until @", f.Until)
+		}
 	}
 	return row{Block: c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(c.words.IsMarked(s))), fill: fill}
 }
