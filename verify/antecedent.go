@@ -40,6 +40,7 @@ type antecedents struct {
 	ever    func(datalog.RelID, Pattern) circuit.Lit // a matching tuple holds at some time
 	precise bool                                     // use the stricter check described at premise
 	state   []bool                                   // by relation: it is part of the protocol's state
+	banned  []bool                                   // by relation: a tuple alone can derive `never`
 	rules   [][]*datalog.Rule                        // by head
 	order   []datalog.RelID                          // the relations with an equation, premises first
 
@@ -67,6 +68,8 @@ func (n *antecedents) solve() *antecedents {
 	}
 	n.nonempty, n.matched = map[datalog.RelID]circuit.Lit{}, map[datalog.RelID]circuit.Lit{}
 	if n.program.Never != datalog.NoRelation {
+		alone := func(r *datalog.Rule, _ *datalog.Literal) bool { return len(r.Body) == 1 }
+		n.banned = n.program.Cone([]datalog.RelID{n.program.Never}, alone)
 		n.visit(n.program.Never)
 	}
 	// Iterate to the fixpoint. Without recursion, the first pass reaches it.
@@ -113,13 +116,27 @@ func (n *antecedents) equation(r datalog.RelID) circuit.Lit {
 	for _, rule := range n.rules[r] {
 		var premises []circuit.Lit
 		for _, l := range rule.Body {
-			if l.Kind == datalog.Positive {
-				premises = append(premises, n.premise(rule, l.Atom))
+			if l.Kind != datalog.Positive {
+				continue
 			}
+			matches := n.premise(rule, l.Atom) // stored certificates have a latch for every premise
+			if n.program.Relations[l.Atom.Relation].Purpose == datalog.OccursHelper {
+				matches = n.mayBeAbsent(r)
+			}
+			premises = append(premises, matches)
 		}
 		disjuncts = append(disjuncts, n.circuit.And(premises...))
 	}
 	return n.circuit.Or(disjuncts...)
+}
+
+// mayBeAbsent stands for the input of a may rule for r. The input itself is no evidence, because
+// each search offers different inputs without effect. The event must occur, unless it is forbidden.
+func (n *antecedents) mayBeAbsent(r datalog.RelID) circuit.Lit {
+	if n.banned[r] {
+		return circuit.True
+	}
+	return circuit.False
 }
 
 // exercised returns the condition that each positive premise of r matches a tuple. It ignores

@@ -114,12 +114,14 @@ func (s *system) exercised(run *eval.Round, q datalog.Property, r *datalog.Rule)
 		return goal{Property: q, lit: circuit.False}
 	}
 	g := goal{Property: q, rule: r, atoms: map[string]circuit.Lit{}}
-	g.lit = verify.Exercised(s.program, r, s.Circuit, func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
+	seen := func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
 		atom := datalog.FormatTuple(s.program.Relations[relation].Name, pattern)
 		s.labelSeen("[seen "+atom+"]", relation, pattern)
 		g.atoms[atom] = s.ever("[seen "+atom+"]", s.some(run.Tuples(relation), pattern.Matches))
 		return g.atoms[atom]
-	})
+	}
+	verify.Exercised(s.program, r, s.Circuit, seen) // stored certificates have these latches
+	g.lit = s.exercisedWhen(r, s.Circuit, seen)
 	if _, dead := s.program.CannotFire(r, s.Nodes, s.Spec); dead { // stored certificates have the latches above
 		return goal{Property: q, lit: circuit.False}
 	}
@@ -127,9 +129,21 @@ func (s *system) exercised(run *eval.Round, q datalog.Property, r *datalog.Rule)
 	return g
 }
 
+// exercisedWhen is [verify.Exercised] for the rules that a bounded search sees. Those of the network
+// would turn every message into protocol state.
+func (m *model) exercisedWhen(
+	r *datalog.Rule, c *circuit.Circuit, ever func(datalog.RelID, verify.Pattern) circuit.Lit,
+) circuit.Lit {
+	added := func(l datalog.Literal) bool { return int(l.Atom.Relation) >= len(m.source.Relations) }
+	if !m.Spec.Async || slices.ContainsFunc(r.Body, added) {
+		return verify.Exercised(m.program, r, c, ever)
+	}
+	return verify.Exercised(m.source, r, c, ever)
+}
+
 // exercisedSeparately reports whether each premise of a `never` rule matches in some execution.
 func (s *system) exercisedSeparately(g goal, reachable func(circuit.Lit) bool) bool {
-	return circuit.True == verify.Exercised(s.program, g.rule, circuit.New(), func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
+	return circuit.True == s.exercisedWhen(g.rule, circuit.New(), func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
 		if reachable(g.atoms[datalog.FormatTuple(s.program.Relations[relation].Name, pattern)]) {
 			return circuit.True
 		}

@@ -126,7 +126,7 @@ func (x *interleaving) watchGoals() {
 func (x *interleaving) exercises(q datalog.Property, r *datalog.Rule) watchedGoal {
 	c, lit, atoms := circuit.New(), circuit.False, map[string]interleave.Watch{}
 	if _, found := x.program.CannotFire(r, x.Nodes, x.Spec); !found {
-		lit = verify.Exercised(x.program, r, c, func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
+		lit = x.exercisedWhen(r, c, func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
 			// Helpers of the network are not modeled, but their messages can all be received.
 			if !x.models(id) || id == x.program.Never {
 				return circuit.False

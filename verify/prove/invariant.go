@@ -161,6 +161,8 @@ func (s *system) cubes(inv *Invariant) ([]ic3.Cube, error) {
 			}
 		}
 	}
+	// Earlier releases had fewer latches for vacuity. No other state reads them, so they can stay free.
+	maps.DeleteFunc(unlisted, func(name string, _ ic3.Literal) bool { return strings.HasPrefix(name, "[seen ") })
 	for _, l := range slices.Sorted(maps.Values(unlisted)) {
 		implied = append(implied, ic3.Cube{l})
 	}
