@@ -29,6 +29,7 @@ type certificateCheck struct {
 	sources   sources
 	spec      flagvalue.Setting // the failure model that the certificate must cover, if given
 	outcomes  verify.Outcomes
+	settle    bool // crashes need to be covered only until EFF
 	asked     bool // spec or outcomes was set on the command line
 	scope     certify.Scope
 	cnf, lrat string // output files, or ""
@@ -61,6 +62,7 @@ func (t *tool) checkCertificateCommand() *cobra.Command {
 	k.sources.registerJSON(c)
 	k.spec.Register(c)
 	chooseOutcomes(c, &k.outcomes)
+	c.Flags().BoolVar(&k.settle, "settle", false, "accept a proof for all bounds that allows crashes only until EFF")
 	process.TimeFlag(c)
 	process.MemoryFlag(c)
 	c.Flags().StringVar(&k.cnf, "cnf", "", "write the clauses of a certified program to `FILE`, in DIMACS")
@@ -165,7 +167,11 @@ func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Pr
 		return nil, usageError("--cnf and --lrat require a certificate from verify; to cross-check prove, use compile --to aiger")
 	}
 	k.scope, err = c.CheckScope(ctx, program.Program)
-	if err == nil && k.asked {
+	switch {
+	case err != nil:
+	case k.settle:
+		err = c.CoversSettled(k.spec.Settings(), k.outcomes)
+	case k.asked:
 		err = c.Covers(k.spec.Settings(), k.outcomes)
 	}
 	return c, err
@@ -176,6 +182,10 @@ func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Pr
 func (k *certificateCheck) check(ctx context.Context, program *molly.Program, c *certify.Certificate, proof *bytes.Buffer) error {
 	if c.Verdict != certify.Certified && (k.cnf != "" || k.lrat != "") {
 		return usageError("--cnf and --lrat require a proof, but this certificate contains a counterexample; replay it with molly run")
+	}
+	if k.settle {
+		return &certify.InvalidError{Text: fmt.Sprintf(
+			"--settle requires a proof for all bounds, but the certificate is for %v", c.Spec)}
 	}
 	if k.asked {
 		if err := program.CertificateAnswers(c, options(k.spec, verify.Options{Outcomes: k.outcomes})); err != nil {

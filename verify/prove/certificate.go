@@ -341,6 +341,15 @@ func (c *Certificate) checkClaim(p *dedalus.Program) error {
 // problem. Settings that are not given are the certificate's. EOT and EFF must be given together
 // or not at all.
 func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) error {
+	return c.covers(given, outcomes, false)
+}
+
+// CoversSettled is [Certificate.Covers] for a problem with crashes only until EFF; see [Options.Settle].
+func (c *Certificate) CoversSettled(given dedalus.Settings, outcomes verify.Outcomes) error {
+	return c.covers(given, outcomes, true)
+}
+
+func (c *Certificate) covers(given dedalus.Settings, outcomes verify.Outcomes, settle bool) error {
 	if (given.EOT == nil) != (given.EFF == nil) {
 		return errors.New("this certificate is for all bounds: give both EOT and EFF, or neither")
 	}
@@ -364,11 +373,14 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 	if err := asked.Spec.Validate(len(asked.Nodes)); err != nil {
 		return err
 	}
+	requested := withoutBounds(asked.Spec)
+	asked.Spec = Options{Spec: asked.Spec, Settle: settle}.Bounded(asked.Spec.EOT, asked.Spec.EFF)
+	lateCrashes := given.EOT == nil && !settle && asked.Spec.Crashes > 0
 	switch rounds := asked.Spec.EOT - max(asked.Spec.EFF, 1); {
 	case len(c.Caps) > 0:
 		return invalid("the certificate covers only the executions under its cap")
-	case c.Settle && given.EOT == nil:
-		return invalid("the certificate covers crashes only until EFF")
+	case c.Settle && lateCrashes:
+		return invalid("the certificate covers crashes only until EFF; to accept that, add --settle")
 	case c.FailureFree && outcomes != verify.FailureFree:
 		return invalid("the certificate covers only the failure-free outcomes")
 	case rounds < recovery:
@@ -383,7 +395,7 @@ func (c *Certificate) Covers(given dedalus.Settings, outcomes verify.Outcomes) e
 	var mismatch *certify.InvalidError
 	if errors.As(err, &mismatch) { // omit the bounds, which only served the comparison
 		mismatch.Text = strings.NewReplacer(
-			bounded.Spec.String(), withoutBounds(c.Spec), asked.Spec.String(), withoutBounds(asked.Spec),
+			bounded.Spec.String(), withoutBounds(c.Spec), asked.Spec.String(), requested,
 		).Replace(mismatch.Text)
 	}
 	return err
