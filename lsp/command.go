@@ -129,8 +129,8 @@ func (q *request) rootProgram(uri string) (*molly.Program, *document, error) {
 	return p.loaded, d, nil
 }
 
-// verify returns the output of "molly verify" for the expectation on the target line, or else for
-// the directive.
+// verify returns the output of "molly verify" or "molly prove" for the expectation on the target
+// line, or else for the directive.
 func (q *request) verify(t target) (string, error) {
 	p, d, err := q.rootProgram(t.URI)
 	if err != nil {
@@ -138,9 +138,16 @@ func (q *request) verify(t target) (string, error) {
 	}
 	var o molly.Options
 	for _, e := range q.program(q.Server.ctx, d.path).expected {
-		if t.Line != nil && e.Pos.Line == d.text.row(*t.Line) {
-			o = o.With(e.Settings())
+		if t.Line == nil || e.Pos.Line != d.text.row(*t.Line) {
+			continue
 		}
+		if p, err = resized(q.ctx, p, e); err != nil {
+			return "", err
+		}
+		if e.Unbounded() {
+			return proofReport(q.ctx, p, e)
+		}
+		o = o.With(e.Settings())
 	}
 	ask, err := q.choose(p, o, molly.ChooseOptions{})
 	if err != nil {

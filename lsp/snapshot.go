@@ -249,7 +249,8 @@ func (p *program) load(ctx context.Context, n *snapshot) {
 	for _, s := range loaded.Sources() {
 		if s.Named {
 			list, wrong := expect.Parse(dedalus.CommentsOf(n.work.parse(s.Name, s.Text)), loaded.Program)
-			p.expected, p.found = slices.DeleteFunc(list, expect.Expectation.Unbounded), append(p.found, wrong...)
+			p.expected = list
+			p.found = append(p.found, wrong...)
 		}
 	}
 }

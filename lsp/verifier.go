@@ -229,7 +229,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 				return "", err
 			}
 			if decide.ProofOf(q.Choice) != nil && v.Grade() == verify.GradePass {
-				return "✓ proved for all bounds", nil
+				return "✓ proved for all bounds" + decide.AfterRecovery(q.Choice), nil
 			}
 			return titleOf(v), nil
 		}})
@@ -237,14 +237,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	for _, e := range p.expected {
 		list = append(list, job{key: text + "\x00" + e.String() + "\x00" + strings.Join(e.Nodes, ","), line: e.Pos.Line, name: e.Place(),
 			ask: func(ctx context.Context) (string, error) {
-				_, difference, err := e.CheckSource(ctx, p.loaded.Program)
-				switch {
-				case err != nil:
-					return "", err
-				case difference != "":
-					return "✗ " + difference, nil
-				}
-				return "✓ " + string(e.Verdict), nil
+				return checkExpectation(ctx, p.loaded, e)
 			}})
 	}
 	return append(list, job{key: "lint", name: path, program: p, done: func() bool { return p.linted.Load() != nil },

@@ -125,6 +125,12 @@ func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Re
 	return r, found, difference, nil
 }
 
+// Prove is [Expectation.CheckSource] for an unbounded expectation, and returns the whole result.
+func (e Expectation) Prove(ctx context.Context, p *dedalus.Program) (r *prove.Result, difference string, err error) {
+	r, _, difference, err = e.proveSource(ctx, p)
+	return r, difference, err
+}
+
 // proveSource is like CheckSource but also returns the result of the proof.
 func (e Expectation) proveSource(ctx context.Context, p *dedalus.Program) (r *prove.Result, found Outcome, difference string, err error) {
 	p = e.program(p)
@@ -132,7 +138,27 @@ func (e Expectation) proveSource(ctx context.Context, p *dedalus.Program) (r *pr
 	if difference == "" && found.Verdict == Proved {
 		difference = r.Inconclusive(p, nil)
 	}
+	if err == nil && e.needsSettle(ctx, p, r) {
+		difference += "; it is proved if crashes stop too, as verify assumes: add settle=yes"
+	}
 	return r, found, difference, err
+}
+
+// needsSettle reports whether an expected proof has failed only because crashes never stop.
+func (e Expectation) needsSettle(ctx context.Context, p *dedalus.Program, r *prove.Result) bool {
+	if e.Verdict != Proved || e.Settle || e.Spec.Crashes == 0 || r.Verdict == prove.Proved {
+		return false
+	}
+	// Without a loop, the run violates safety or a deadline, and the hint would hide that bug.
+	if w := r.Witness; r.Verdict == prove.Counterexample && (w.Loop.To == 0 || len(w.Scenario.Crashes()) == 0) {
+		return false
+	}
+	ctx, cancel := meter.WithLimit(ctx, decide.DefaultEffort*meter.Second)
+	defer cancel()
+	e.Settle = true
+	e.Recovery = nil
+	_, difference, err := e.Prove(ctx, p)
+	return err == nil && difference == ""
 }
 
 // prove checks an unbounded expectation and saves the certificate of a proof.

@@ -1,0 +1,84 @@
+package lsp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"molly"
+	"molly/dedalus"
+	"molly/export/text"
+	"molly/verify"
+	"molly/verify/expect"
+	"molly/verify/prove"
+)
+
+// checkExpectation checks an expectation as molly test does, and returns its code lens title.
+func checkExpectation(ctx context.Context, p *molly.Program, e expect.Expectation) (title string, err error) {
+	var proof *prove.Result
+	var difference string
+	if e.Unbounded() {
+		proof, difference, err = e.Prove(ctx, p.Program)
+	} else {
+		_, difference, err = e.CheckSource(ctx, p.Program)
+	}
+	switch {
+	case err != nil:
+		return "", err
+	case difference != "":
+		return "✗ " + difference, nil
+	case e.Verdict == expect.Proved && proof.Recovery == prove.UnknownRecovery:
+		return "✓ proved, but the recovery time is unknown", nil
+	}
+	return "✓ " + string(e.Verdict), nil
+}
+
+// resized returns the program with the roles of an expectation.
+func resized(ctx context.Context, p *molly.Program, e expect.Expectation) (*molly.Program, error) {
+	other := *p
+	for _, role := range e.Roles {
+		program, problems := other.Program.WithRoles(ctx, role)
+		if program == nil {
+			return nil, errors.New(problems.Errors()[0].Message)
+		}
+		other.Program = program
+		other.Define = append(slices.Clip(other.Define), dedalus.RolePrefix+role.String())
+	}
+	return &other, nil
+}
+
+// proofReport decides an unbounded expectation, and formats the result as molly prove does.
+func proofReport(ctx context.Context, p *molly.Program, e expect.Expectation) (string, error) {
+	start := time.Now()
+	r, _, err := e.Prove(ctx, p.Program)
+	if err := cmp.Or(context.Cause(ctx), err); err != nil {
+		return "", err
+	}
+	o := molly.Options{}.With(e.Settings())
+	o.EOT, o.EFF = new(1), new(0) // a Question needs bounds, but only those of a witness are printed
+	q, err := p.Question(o)
+	if err == nil && r.Witness != nil {
+		q, err = q.UnderForRun(ctx, r.Witness.Spec, r.Witness.Scenario...)
+	}
+	if err != nil {
+		return "", err
+	}
+	warnings := slices.Concat(p.Warnings, q.Program.UnboundedWarnings(q.Setting))
+	proof := text.Proof{
+		Result: r, NoPass: r.Inconclusive(p.Program, nil), Doubt: warnings.Doubt(), Elapsed: time.Since(start),
+	}
+	if r.Verdict == prove.Counterexample {
+		run := verify.Judged{Scenario: r.Witness.Scenario, Violated: r.Witness.Violated}
+		proof.Unminimized = &verify.Finding{Judged: run, Alike: 1}
+		refuted := &verify.Verdict{Kind: verify.Counterexample, Findings: []verify.Finding{*proof.Unminimized}}
+		if proof.Why, err = q.Summarized(ctx, refuted); err != nil {
+			return "", err
+		}
+	}
+	var b strings.Builder
+	err = text.Prove(&b, text.Style{}, q.Subject(), proof)
+	return b.String(), err
+}
