@@ -11,7 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/tolerance"
+	"molly/internal/front/render/scope"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -88,9 +88,6 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 	case c.Verdict == certify.Counterexample:
 	case transients != nil:
 		p.printf("  %s\n", verify.DescribeJudged(source, c.Spec.EOT))
-		for _, tuples := range tolerance.LateTuples(source, c.Spec) {
-			p.printf("  not checked: %s\n", tuples)
-		}
 	case c.Invariant == certify.Never:
 		p.printf("  checked: never is empty at every time\n")
 	case c.Invariant == certify.PrePostNever:
@@ -109,6 +106,9 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 	if c.Vacuous {
 		p.printf("  %s the failure-free run is vacuous; the certificate "+
 			"does not record whether runs with faults are too\n", p.Paint(Doubt, "note:"))
+	}
+	if c.Verdict != certify.Counterexample && source != nil {
+		p.scope(scope.Limits(source, c.Spec, c.Nodes))
 	}
 	if clauses.Name != "" {
 		p.printf("Clauses in %s, %s.\n", clauses.Name, numeral.Count(clauses.Bytes, "byte"))

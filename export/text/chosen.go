@@ -7,8 +7,6 @@ import (
 	"io"
 	"strings"
 
-	"molly/datalog"
-	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/spec/implies"
@@ -85,22 +83,7 @@ func (p *printer) holdsAlways(s Subject, r Search) {
 	for _, reason := range r.Choice.Vacuity {
 		p.printf("  %s\n", reason)
 	}
-	p.section("Covered")
-	faults := proof.Options
-	faults.Settle = false // it has a line of its own
-	p.printf("  runs of any length on nodes %s: %s\n", strings.Join(r.Nodes, ", "), provedFaults(s.Program, faults, "faults stop"))
-	if r.Choice.Settled {
-		p.printf("  Assumed: crashes stop too, so the protocol has time to react to them.\n")
-	}
-	if s.Program.JudgesPersistence() && !r.OnlyClaims {
-		p.printf("  %s\n", defaultApplies)
-	}
-	if !r.Unseen.Nothing() && proof.Recovery > 0 {
-		p.printf("  %s pre and post can be violated until recovery. %s\n", p.Paint(Doubt, "Note:"), everyTimeHint)
-	}
-	p.networkAssumptions(s.Program, implies.Unbounded(proof.Options.Spec))
-	p.cutoffs(s.Program, implies.Unbounded(proof.Options.Spec))
-	p.notCovered(tolerance.NotProved(s.Program, proof.Options.Spec, r.Nodes))
+	p.covered(s, r)
 	p.printf("\n%s, %.3f s\n", proofSize(proof.Result), r.Elapsed.Seconds())
 }
 
@@ -158,13 +141,6 @@ func (p *printer) chosenBounds(r Search) {
 		p.printf("; the state keeps growing, and the violation is still there at time %d", r.Choice.Lasts)
 	}
 	p.printf(".\n")
-}
-
-// cutoffs names the inputs and crashes that stop before the run does.
-func (p *printer) cutoffs(program *datalog.Program, spec failure.Spec) {
-	if list := tolerance.Cutoffs(program, spec); list != nil {
-		p.printf("  %s %s\n", p.Paint(Doubt, "Not covered:"), strings.Join(list, "; "))
-	}
 }
 
 // longer describes a violation that disappears in a longer run.

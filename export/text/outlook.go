@@ -3,18 +3,8 @@ package text
 import (
 	"fmt"
 
-	"molly/datalog"
-	"molly/failure"
-	"molly/internal/tolerance"
 	"molly/verify"
 )
-
-// lateTransients states which tuples of transient relations a bounded pass leaves out.
-func (p *printer) lateTransients(program *datalog.Program, spec failure.Spec) {
-	for _, tuples := range tolerance.LateTuples(program, spec) {
-		p.printf("  %s %s; see molly prove\n", p.Paint(Doubt, "Not covered:"), tuples)
-	}
-}
 
 // outlook describes how a violation depends on the end of the run or on unfair choices, or returns "".
 func outlook(s Subject, f verify.Finding, why Explained) (text string) {

@@ -12,8 +12,8 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/front/render/scope"
 	"molly/internal/spec/implies"
-	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -100,117 +100,6 @@ func theorem(program string, o prove.Options, recovery int) string {
 	return fmt.Sprintf("the invariant of %s holds from %s after %s stop", program, numeral.Count(recovery, "round"), faults)
 }
 
-// provedFaults lists the faults that a proof covers. end names the time at which message faults stop.
-func provedFaults(program *datalog.Program, o prove.Options, end string) string {
-	var faults []string
-	if o.Spec.Reliable && o.Spec.FIFO {
-		faults = append(faults, "any delay of messages, in FIFO order, until "+end)
-	} else if o.Spec.Reliable {
-		faults = append(faults, "any delay and reordering of messages until "+end)
-	}
-	if o.Spec.Async && !o.Spec.Reliable {
-		faults = append(faults, "any loss, delay, reordering and duplication of messages before "+end)
-	} else if !o.Spec.NoLoss {
-		faults = append(faults, "any losses before "+end)
-	}
-	crashes := "no crashes"
-	if n := o.Spec.Crashes; n > 0 {
-		crashes = "at most " + numeral.Count(n, "crashed node")
-		if o.Spec.RepeatsFailures() {
-			crashes = fmt.Sprintf("at most %d crashes", n)
-		}
-		if o.Settle {
-			crashes += " and no crash after EFF"
-		}
-	}
-	faults = append(faults, crashes)
-	if o.Spec.More() != "" {
-		faults = append(faults, o.Spec.More())
-	}
-	for _, r := range program.Relations {
-		if r.SyncedBy != "" && o.Spec.Restarts > 0 {
-			faults = append(faults, "unsynced writes to "+r.Name+" may be lost")
-		} else if r.Choice != nil && r.Choice.Fault == failure.Declared {
-			faults = append(faults, fmt.Sprintf("fault %s at most %s", r.For, numeral.Count(r.Choice.Repeats+1, "time")))
-		}
-	}
-	return strings.Join(faults, "; ")
-}
-
-// proofScope lists the executions that a proof covers.
-func (p *printer) proofScope(program *datalog.Program, o prove.Options, recovery int) {
-	p.printf("  nodes %s: %s\n", strings.Join(o.Nodes, ", "), provedFaults(program, o, "EFF"))
-	p.inputWindows(program)
-	if program.Never != datalog.NoRelation {
-		p.printf("  never: empty at every time, for every EOT and EFF\n")
-	}
-	bounds := "for every EOT and EFF"
-	if recovery == prove.UnknownRecovery {
-		bounds = "for every EFF, if EOT is late enough; this implies no result for a given EOT"
-	} else if recovery > 0 {
-		bounds += fmt.Sprintf(" with EOT − max(EFF, 1) ≥ %d", recovery)
-	}
-	switch {
-	case program.StatesPrePost() && o.Outcomes == verify.FailureFree:
-		p.printf("  pre and post, restricted to the failure-free outcomes: %s\n", bounds)
-	case program.StatesPrePost():
-		p.printf("  pre and post: %s\n", bounds)
-	case program.JudgesPersistence() && len(program.Persistent) > 0:
-		p.printf("  persistent tuples of the failure-free run: %s\n", bounds)
-	}
-	for _, t := range program.Transients {
-		if t.Bounded {
-			p.printf("  %s: for every EOT and EFF\n", program.FormatTransient(&t))
-		} else {
-			p.printf("  %s: %s\n", program.FormatTransient(&t), bounds)
-		}
-	}
-	if len(o.Caps) > 0 {
-		p.printf("  %s executions that exceed the cap %v, and progress\n", p.Paint(Doubt, "Not covered:"), o.Caps)
-	}
-}
-
-// capacity states the bound on messages in flight that a proof has shown.
-func (p *printer) capacity(o prove.Options, n int) {
-	switch {
-	case n == 0 || int64(n) == o.Caps[prove.InFlight]:
-	case o.Spec.FIFO:
-		p.printf("  capacity: no link ever holds the messages of more than %s\n", numeral.Count(n, "round"))
-	case n > 1:
-		p.printf("  capacity: at most %d copies of a queued message are ever in flight\n", n)
-	}
-}
-
-// inputWindows lists the may facts, because a proof for every EOT does not extend their ranges.
-func (p *printer) inputWindows(program *datalog.Program) {
-	const maxListed = 8
-	inputs := slices.DeleteFunc(slices.Clone(program.Inputs), func(in datalog.Input) bool {
-		return program.Relations[program.Delivered(in.Relation)].For != ""
-	})
-	if len(inputs) > 0 {
-		p.printf("  inputs, only within these windows:\n")
-	}
-	for _, in := range inputs[:min(len(inputs), maxListed)] {
-		once := ""
-		if in.Repeats == 0 && (in.Open || len(in.Times) > 1) {
-			once = " (at most once)"
-		}
-		p.printf("    %s%s\n", program.FormatInput(in), once)
-	}
-	if len(inputs) > maxListed {
-		p.printf("    and %d more\n", len(inputs)-maxListed)
-	}
-	var rules []string
-	for _, r := range program.Rules {
-		if strings.HasPrefix(r.Source, "may ") && !slices.Contains(rules, r.Source) {
-			rules = append(rules, r.Source)
-		}
-	}
-	if len(rules) > 0 {
-		p.printf("  inputs, only as these clauses allow:\n    %s\n", strings.Join(rules, "\n    "))
-	}
-}
-
 func (p *printer) proofHeadline(s Subject, r Proof, theorem string) {
 	verdict := p.Paint(Good, "proved")
 	if len(r.Vacuous()) > 0 {
@@ -231,14 +120,7 @@ func (p *printer) proved(s Subject, r Proof) {
 	r.NoPass = cmp.Or(r.NoPass, s.Unchecked, r.Grounds().Inconclusive())
 	p.proofHeadline(s, r, theorem(s.Name(), r.Options, r.Recovery))
 	p.section("Covered")
-	p.proofScope(s.Program, r.Options, r.Recovery)
-	p.capacity(r.Options, r.Invariant.Capacity)
-	if r.Witness != nil {
-		p.printf("  The recovery time %d is the least possible. This run ends one round too early:\n    %s\n",
-			r.Recovery, s.witnessCommand(r.Witness))
-	}
-	p.networkAssumptions(s.Program, implies.Unbounded(r.Options.Spec))
-	p.notCovered(tolerance.NotProved(s.Program, r.Options.Spec, r.Options.Nodes))
+	p.scope(scope.OfProof(s.Program, r.Result, s.witnessCommand))
 	p.provedProperties(s, r)
 	if r.ShowInvariant {
 		p.section("Inductive invariant")
@@ -324,8 +206,9 @@ func (p *printer) refuted(s Subject, r Proof) {
 		p.printf("\nA minimal counterexample under %v follows.\n", w.Spec)
 		p.finding(s, v.Findings[0], r.Why, verdictLines-frameLines)
 	} else if r.Unminimized != nil {
+		r.Why.loops = w.Loop.To > 0
 		p.finding(s, *r.Unminimized, r.Why, verdictLines-frameLines)
-		p.printf("\nMinimization did not finish. To repeat it: %s\n", s.Command("verify", nil))
+		p.printf("\nThis run may not be minimal. To minimize it: %s\n", s.Command("verify", nil))
 	} else {
 		p.section("Violated")
 		for _, violation := range w.Violated {
@@ -433,9 +316,7 @@ func (s Subject) selecting(names []string) Subject {
 func CheckedProof(w io.Writer, style Style, name string, program *datalog.Program, c *prove.Certificate) error {
 	p := &printer{Style: style, w: w}
 	p.printf("%s: %s\n", p.Paint(Good, "valid"), theorem(name, c.Options(), c.Recovery))
-	p.proofScope(program, c.Options(), c.Recovery)
-	p.capacity(c.Options(), c.Capacity)
-	p.promptMessages(program, c.Spec)
+	p.scope(scope.OfProofCertificate(program, c))
 	if len(c.Constants) > 0 {
 		p.printf("  constants: %s\n", listed(c.Constants))
 	}

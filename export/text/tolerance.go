@@ -111,15 +111,3 @@ func (p *printer) columns(cells [][]string) {
 		p.printf("%s\n", strings.TrimRight(line.String(), " "))
 	}
 }
-
-// notCovered prints the kinds of faults that a pass leaves out.
-func (p *printer) notCovered(kinds []string) {
-	line := func(advice string, omit func(string) bool) {
-		if list := slices.DeleteFunc(slices.Clone(kinds), omit); len(list) > 0 {
-			p.printf("  %s %s; see %s\n", p.Paint(Doubt, "Not covered:"), strings.Join(list, ", "), advice)
-		}
-	}
-	line("molly tolerance", tolerance.HasRecipe)
-	line("molly help cookbook", func(kind string) bool { return !tolerance.HasRecipe(kind) })
-	p.printf("  %s %s\n", p.Paint(Doubt, "Not covered:"), tolerance.OtherSizes)
-}

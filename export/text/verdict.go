@@ -12,7 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/tolerance"
+	"molly/internal/front/render/scope"
 	"molly/verify"
 )
 
@@ -66,8 +66,6 @@ func (p *printer) headline(s Subject, r Search) string {
 	return words + ": " + sentence
 }
 
-const defaultApplies = "No invariant is stated, so the default applies: persistent tuples of the failure-free run must hold."
-
 // counterexample prints a violation and whether it is minimal.
 func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	if r.Choice == nil {
@@ -83,7 +81,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		room-- // its note has a second line
 	}
 	if s.Program.JudgesPersistence() {
-		p.printf("%s\n", defaultApplies)
+		p.printf("%s\n", scope.DefaultApplies)
 		room--
 	}
 	why.mayClear, why.loops = r.Choice == nil, r.Choice != nil && r.Choice.Loops
@@ -146,22 +144,7 @@ func (p *printer) certified(s Subject, r Search) {
 		p.vacuous(s, r)
 	}
 	p.properties(s, r)
-	p.section("Covered")
-	p.printf("  %s\n", r.DescribeSize())
-	p.printf("  nodes %s: %s\n", strings.Join(r.Nodes, ", "), r.Spec.DescribeOn(r.Nodes))
-	if r.Unseen.Nothing() && !r.OnlyClaims { // otherwise a note or the headline has this
-		p.printf("  %s\n", verify.DescribeJudged(s.Program, r.Spec.EOT))
-	}
 	p.covered(s, r)
-	p.lateTransients(s.Program, r.Spec)
-	p.networkAssumptions(s.Program, r.Spec)
-	spec := r.Spec
-	if r.Choice != nil && r.Choice.Settled {
-		p.printf("  Assumed: no crash after time %d, so the protocol has time to react.\n", spec.CrashUntil)
-		spec.CrashUntil = 0
-	}
-	p.cutoffs(s.Program, spec)
-	p.notCovered(tolerance.NotCovered(s.Program, r.Spec, r.Nodes))
 	p.printf("\n%s\n", effort(r))
 }
 
@@ -212,48 +195,25 @@ func (p *printer) vacuous(s Subject, r Search) {
 	}
 }
 
-// everyTimeHint follows the notes about transient violations that a check at EOT misses.
-const everyTimeHint = "To check a property at every time, write a never rule (see molly help language)."
-
-// covered prints whether the invariant is vacuous under faults, and the transient violations that
-// the check may miss.
+// covered prints the scope of a pass.
 func (p *printer) covered(s Subject, r Search) {
-	with := "with faults"
-	if r.Spec.Inputs.HasOptional() {
-		with = "with faults or inputs"
+	p.section("Covered")
+	p.scope(scope.Of(scope.Pass{
+		Verdict: r.Verdict, Program: s.Program, Choice: r.Choice, Outcomes: s.Outcomes, Doubt: r.Doubt,
+		Replay: func(faults failure.Scenario) string { return s.Command("run", faults) },
+	}))
+}
+
+func (p *printer) scope(s scope.Scope) {
+	for _, line := range s.Lines {
+		if line.Caveat != "" {
+			line.Text = p.Paint(Doubt, line.Caveat) + " " + line.Text
+		}
+		p.printf("  %s\n", line.Text)
+		for _, detail := range line.Details {
+			p.printf("    %s\n", detail)
+		}
 	}
-	switch {
-	case !r.Spec.AllowsFaults(len(r.Nodes)) && !r.Spec.Inputs.HasOptional():
-		p.printf("  No fault is admissible: only the failure-free run was checked.\n")
-	case r.Unchecked != "", r.Doubt != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Vacuous:
-	case len(s.Program.Claims()) > 0: // their witnesses are stronger evidence
-	case r.Owed.Separately:
-		p.printf("  Non-vacuous: each premise of a never rule holds in some execution, but no execution has them all.\n")
-	case r.Owed.OnlyUnderFaults():
-		p.printf("  %s\n", s.onlyUnderFaults(r.Owed))
-		p.printf("  Example: %s\n", s.Command("run", r.Owed.First))
-	case r.Owed.UnderFaults && s.Program.Transients != nil:
-		p.printf("  Non-vacuous: a progress property is exercised in at least one execution %s.\n", with)
-	case s.Program.Transients != nil:
-		p.printf("  %s no progress property is exercised in an execution %s.\n", p.Paint(Doubt, "Note:"), with)
-	case r.Owed.UnderFaults && s.Program.HasInvariant():
-		p.printf("  Non-vacuous: pre holds in at least one execution %s.\n", with)
-	case r.Owed.UnderFaults && !s.Program.JudgesPersistence():
-		p.printf("  Non-vacuous: a never rule is exercised in at least one execution %s.\n", with)
-	case r.Owed.UnderFaults:
-		p.printf("  Non-vacuous: the persistent relations have tuples that must survive faults.\n")
-	case !r.Vacuous && !s.Program.HasInvariant() && !s.Program.JudgesPersistence():
-		p.printf("  %s every execution %s is vacuous: no never rule is exercised.\n", p.Paint(Doubt, "Note:"), with)
-	case !r.Vacuous:
-		p.printf("  %s every execution %s is vacuous: pre is empty.\n", p.Paint(Doubt, "Note:"), with)
-	}
-	if r.Vacuous || r.Unseen.Nothing() {
-		return
-	}
-	for _, sentence := range r.Unseen.Describe(s.Program, r.Spec.EOT) {
-		p.printf("  %s %s\n", p.Paint(Doubt, "Note:"), sentence)
-	}
-	p.printf("  %s\n", everyTimeHint)
 }
 
 // inexact prints that an inexact search found no violation.

@@ -3,7 +3,7 @@ package wire
 import (
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/tolerance"
+	"molly/internal/front/render/scope"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove"
@@ -32,6 +32,10 @@ type Prove struct {
 	// if proved, the kinds of faults that could affect the spec but are outside the failure model,
 	// as in verify
 	NotCovered []string `json:"not_covered,omitempty"`
+	// if proved, the crashes and inputs that stop before the run does, or cannot repeat
+	Cutoffs []string `json:"cutoffs,omitempty"`
+	// if proved, the assumptions on which the proof rests, as sentences
+	Assumed []string `json:"assumed,omitempty"`
 	// caps on counters, such as term=3; a proof then covers only safety, and only within the caps
 	Caps        string   `json:"caps,omitempty"`
 	Vacuous     []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
@@ -85,7 +89,10 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 		OnlyClaims: p.OnlyClaims(), Searched: r.Searched, Proved: r.ProvedInvariants(),
 	}
 	if r.Verdict == prove.Proved {
-		out.NotCovered = tolerance.NotProved(p, o.Spec, o.Nodes)
+		covered := scope.OfProof(p, r, nil)
+		out.NotCovered = covered.NotCovered
+		out.Cutoffs = covered.Cutoffs
+		out.Assumed = covered.Assumed
 		out.Recovery, out.Eventually = recoveryTime(r.Recovery)
 		out.Within = leastBounds(r)
 		if showProof {

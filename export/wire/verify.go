@@ -5,7 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/tolerance"
+	"molly/internal/front/render/scope"
 	"molly/provenance"
 	"molly/verify"
 )
@@ -69,6 +69,8 @@ type Verify struct {
 	NotCovered []string `json:"not_covered,omitempty"`
 	// if certified, the crashes and inputs that stop before the run does, or cannot repeat
 	Cutoffs []string `json:"cutoffs,omitempty"`
+	// if certified, the assumptions on which the result rests, as sentences
+	Assumed []string `json:"assumed,omitempty"`
 	// without EOT or EFF, how far the verdict reaches; spec then has the bounds that Molly chose
 	Chosen *Reach `json:"chosen,omitempty"`
 	// without EOT or EFF, the never invariants that are proved for all bounds, although the others are not
@@ -156,8 +158,10 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 		out.Scenarios = digits(v.Scenarios)
 	}
 	if v.Kind == verify.Certified {
-		out.NotCovered = tolerance.NotCovered(p, v.Spec, v.Nodes)
-		out.Cutoffs = tolerance.Cutoffs(p, v.Spec)
+		limits := scope.Limits(p, v.Spec, v.Nodes)
+		out.NotCovered = limits.NotCovered
+		out.Cutoffs = limits.Cutoffs
+		out.Assumed = limits.Assumed
 	}
 	if v.IgnoreNegation {
 		out.Negation = provenance.Ignore

@@ -12,7 +12,7 @@ import (
 	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/tolerance"
+	"molly/internal/front/render/scope"
 	"molly/verify"
 	"molly/viz/sample"
 )
@@ -32,6 +32,12 @@ func (f *filler) head(written sample.Result) Report {
 		p.Incomplete = append(p.Incomplete,
 			fmt.Sprintf("The report is incomplete after %s: %s.", numeral.Count(written.Shown, "execution"), reason))
 	}
+	if v.Kind == verify.Certified {
+		p.covered = f.covered().Lines
+		if f.Choice != nil && !f.proved() {
+			p.Notes = append(p.Notes, "There is no proof for all bounds: "+f.Choice.NoProof+".")
+		}
+	}
 	if text := decide.DescribeShallow(f.Choice); text != "" {
 		p.Notes = append(p.Notes, "Shallow: "+text)
 	}
@@ -40,14 +46,6 @@ func (f *filler) head(written sample.Result) Report {
 	} else {
 		for _, q := range v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
 			p.Notes = append(p.Notes, "The "+q.Describe()+".")
-		}
-	}
-	if len(v.Owed.First) > 0 {
-		p.Notes = append(p.Notes, fmt.Sprintf("%s Example: %v.", f.Outcomes.DescribeOnlyUnderFaults(program, v.Owed), v.Owed.First))
-	}
-	if v.Kind == verify.Certified {
-		for _, s := range v.Unseen.Describe(program, v.Spec.EOT) {
-			p.Notes = append(p.Notes, "Note: "+s)
 		}
 	}
 	for _, w := range f.Warnings {
@@ -62,15 +60,42 @@ func (f *filler) head(written sample.Result) Report {
 	return p
 }
 
+// proved reports whether the verdict holds for all bounds.
+func (f *filler) proved() bool {
+	return f.Verdict.Kind == verify.Certified && decide.ProofOf(f.Choice) != nil
+}
+
+// stated returns the verdict of the headline. The page may show executions under smaller bounds.
+func (f *filler) stated() *verify.Verdict {
+	if f.Choice != nil && !f.proved() && f.Verdict.Grade() == verify.GradePass {
+		return decide.Largest(f.Choice)
+	}
+	return f.Verdict
+}
+
+// covered returns the scope of a certified verdict.
+func (f *filler) covered() scope.Scope {
+	pass := scope.Pass{
+		Verdict: f.stated(), Program: f.Program.Datalog(), Choice: f.Choice,
+		Outcomes: f.Outcomes, Doubt: f.Warnings.Doubt(),
+	}
+	if pass.Spec == f.Verdict.Spec { // the command has the bounds of the executions
+		pass.Replay = f.Replay
+	}
+	return scope.Of(pass)
+}
+
 // facts describes the search.
 func (f *filler) facts() []Fact {
 	v, program := f.Verdict, f.Program.Datalog()
-	if !v.HasBounds() { // a proof without a recovery time
-		return []Fact{
-			{Name: "failure model", Text: fmt.Sprintf("runs of any length, crashes up to %d, %s", v.Spec.Crashes, v.Spec.More())},
-			{Name: "nodes", Text: strings.Join(v.Nodes, ", ")},
-			{Name: "not covered", Text: strings.Join(append(tolerance.NotProved(program, v.Spec, v.Nodes), tolerance.OtherSizes), ", ")},
+	if f.proved() || f.stated().Spec != v.Spec {
+		facts := []Fact{{Name: "nodes", Text: strings.Join(v.Nodes, ", ")}}
+		if v.HasBounds() {
+			facts = append(facts,
+				Fact{Name: "executions", Text: fmt.Sprintf("examples under %v", v.Spec)},
+				Fact{Name: "command", Text: f.Command})
 		}
+		return facts
 	}
 	effort := numeral.Count(v.Executions, "execution") + ", strategy " + v.Strategy.String()
 	if v.Strategy == verify.Random {
@@ -80,7 +105,7 @@ func (f *filler) facts() []Fact {
 	if !v.Spec.Classic() {
 		faults = "message faults"
 	}
-	facts := []Fact{
+	return []Fact{
 		{Name: "failure model", Text: fmt.Sprintf("%v: runs end at time EOT = %d, %s before EFF = %d, crashes up to %d", v.Spec, v.Spec.EOT, faults, v.Spec.EFF, v.Spec.Crashes)},
 		{Name: "admissible", Text: v.Spec.DescribeOn(v.Nodes)},
 		{Name: "nodes", Text: strings.Join(v.Nodes, ", ")},
@@ -89,13 +114,6 @@ func (f *filler) facts() []Fact {
 		{Name: "search", Text: effort},
 		{Name: "command", Text: f.Command},
 	}
-	omitted := tolerance.NotCovered(program, v.Spec, v.Nodes)
-	omitted = append(omitted, tolerance.LateTuples(program, v.Spec)...)
-	if v.Kind == verify.Certified {
-		omitted = append(omitted, tolerance.OtherSizes)
-		facts = append(facts, Fact{Name: "not covered", Text: strings.Join(omitted, ", ")})
-	}
-	return facts
 }
 
 // kindOf returns the badge of a verdict.
@@ -130,7 +148,7 @@ func (f *filler) files() []File {
 
 // invariant describes the invariant, followed by its rules.
 func (f *filler) invariant() []string {
-	p, eot := f.Program.Datalog(), f.Verdict.Spec.EOT
+	p, eot := f.Program.Datalog(), f.stated().Spec.EOT
 	if p.OnlyClaims() {
 		return []string{verify.NoInvariant}
 	}
@@ -140,12 +158,16 @@ func (f *filler) invariant() []string {
 			names = append(names, p.Relations[id].Name)
 		}
 		slices.Sort(names)
-		return []string{fmt.Sprintf("every run must contain the failure-free run's tuples at time %d in %s", eot, strings.Join(names, ", "))}
+		when := fmt.Sprint("at time ", eot)
+		if f.proved() {
+			when = "after recovery"
+		}
+		return []string{fmt.Sprintf("every run must contain the failure-free run's tuples %s in %s", when, strings.Join(names, ", "))}
 	}
 	var list []string
 	if p.StatesPrePost() {
 		text := fmt.Sprintf("every tuple that is in pre at time %d must be in post", eot)
-		if eot == 0 {
+		if f.proved() || eot == 0 {
 			text = "after recovery, every tuple that is in pre must be in post"
 		}
 		if f.Outcomes == verify.FailureFree {

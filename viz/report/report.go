@@ -18,6 +18,7 @@
 package report
 
 import (
+	"molly/internal/front/render/scope"
 	"molly/verify/coverage"
 	"molly/viz"
 	"molly/viz/view"
@@ -42,6 +43,8 @@ type Report struct {
 	Coverage *coverage.Result
 	// Tolerance, if set, adds a section with the tolerance table.
 	Tolerance *Tolerance
+
+	covered []scope.Line // the scope of a pass
 }
 
 // Kind is the badge of a verdict or an execution.

@@ -18,8 +18,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/spec/implies"
-	"molly/internal/tolerance"
+	"molly/internal/front/render/scope"
 	"molly/verify"
 )
 
@@ -143,11 +142,11 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 		run := verify.Judged{Scenario: r.Choice.Unresolved.Scenario, Violated: r.Choice.Unresolved.Violated}
 		out.Unresolved = new(wire.NewCounterexample(r.Question.Datalog(), run))
 	}
-	if decide.ProofOf(r.Choice) != nil {
-		out.Cutoffs = tolerance.Cutoffs(r.Question.Datalog(), implies.Unbounded(decide.ProofOf(r.Choice).Options.Spec))
-	}
-	if r.Choice != nil && r.Choice.Eventual != nil { // the verdict need not have bounds
-		out.NotCovered = tolerance.NotProved(r.Question.Datalog(), r.Choice.Eventual.Options.Spec, r.Nodes)
+	if r.Choice != nil && r.Kind == verify.Certified { // NewVerify knows only the verdict's bounds
+		covered := scope.Of(scope.Pass{Verdict: r.Verdict, Program: r.Question.Datalog(), Choice: r.Choice})
+		out.NotCovered = covered.NotCovered
+		out.Cutoffs = covered.Cutoffs
+		out.Assumed = covered.Assumed
 	}
 	if l := why.Longer; l != nil && l.Lasting == nil {
 		out.Outlook.Sufficient = new(wire.NewSpec(l.Spec, r.Nodes))
