@@ -36,7 +36,7 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 	}
 	result := &Against{Spec: fix.Name()}
 	fixed, err := q.replayOn(ctx, sc, fix, q.Spec)
-	if err == nil && q.choseEOT {
+	if err == nil && q.Chosen {
 		fixed, err = q.followOn(ctx, sc, fix, fixed)
 	}
 	if cause := context.Cause(ctx); cause != nil {
@@ -69,12 +69,12 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 // followOn returns a run of another program that is long enough to judge it. Bounds that suit the
 // counterexample may end before that program recovers, or before it fails too.
 func (q *Question) followOn(ctx context.Context, sc Scenario, p *Program, short *Execution) (*Execution, error) {
-	problem := decide.Problem{Program: p.Datalog(), Options: q.options(), OpenEOT: true, OpenEFF: q.choseEFF}
+	problem := decide.Problem{Program: p.Datalog(), Options: q.options(), OpenEOT: q.choseEOT, OpenEFF: q.choseEFF}
 	spec, err := decide.Decisive(ctx, problem, q.Spec, short.Scenario)
 	if err == nil && spec != q.Spec {
 		short, err = q.replayOn(ctx, sc, p, spec)
 	}
-	if err != nil || len(short.Violated) > 0 {
+	if err != nil || len(short.Violated) > 0 || !q.choseEOT {
 		return short, err
 	}
 	// The program can violate safety after it has recovered. A limit of that run is no violation.

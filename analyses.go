@@ -320,5 +320,6 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result, error) {
 	o.OpenEOT = o.OpenEOT || q.choseEOT
 	o.OpenEFF = o.OpenEFF || q.choseEFF
+	o.OpenCrashUntil = o.OpenCrashUntil || (q.Choice != nil && q.Choice.Settled)
 	return repair.Search(ctx, q.Program.Program, q.options(), o)
 }

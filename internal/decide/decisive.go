@@ -27,15 +27,14 @@ const decisiveWork = 4 * meter.Second
 // Decisive raises the open bounds of a scenario until its run ends in a violation exactly if it is
 // stuck, or has already violated safety. A slow run thus gets the time to finish.
 //
-// With an error, the bounds are unchanged. It is an *UndecidedError if their run has a violation that
-// might still clear.
+// The bounds admit the faults even with an error. That is an *UndecidedError if a violation might still clear.
 func Decisive(ctx context.Context, p Problem, spec failure.Spec, faults []failure.Fault) (failure.Spec, error) {
 	onlySafety := !p.Program.HasInvariant() && !p.Program.JudgesPersistence()
-	if !p.OpenEOT || onlySafety {
+	if !p.open() || onlySafety {
 		return spec, nil
 	}
 	violated, final, err := p.judge(ctx, spec, faults)
-	if err != nil || final {
+	if err != nil || final || (violated && !p.OpenEOT) {
 		return spec, err
 	}
 	ctx, cancel := meter.WithLimit(ctx, decisiveWork)
@@ -50,7 +49,7 @@ func Decisive(ctx context.Context, p Problem, spec failure.Spec, faults []failur
 		}
 		spec.EOT = later.Clears
 	}
-	return p.showingLateWait(ctx, spec, faults), nil
+	return p.showingLateWait(ctx, spec, faults)
 }
 
 // judge reports whether a run has a violation, and whether it has one that no longer run clears.
@@ -63,29 +62,31 @@ func (p Problem) judge(ctx context.Context, spec failure.Spec, faults []failure.
 }
 
 // showingLateWait returns bounds under which a run that holds so far is stuck, if it gets stuck later.
-// Otherwise, and after a limit, it returns the given bounds.
-func (p Problem) showingLateWait(ctx context.Context, spec failure.Spec, faults []failure.Fault) failure.Spec {
+// Otherwise it returns the given bounds. A limit is an error only if a violation has been seen.
+func (p Problem) showingLateWait(ctx context.Context, spec failure.Spec, faults []failure.Fault) (failure.Spec, error) {
 	r, err := p.prepare(spec.Allowing(faults), faults)
 	if err != nil {
-		return spec
+		return spec, err
 	}
 	later, err := obligation.FollowUntilSteady(ctx, r.evaluator, r.spec, r.scenario, p.Outcomes == verify.FailureFree)
-	if err != nil || later.Steady == 0 {
-		return spec
-	}
 	late := spec
-	late.EOT = later.Steady + reactionRounds
-	if later.Clears > 0 && p.OpenEFF && p.Program.Transients != nil {
-		late.EFF = later.Steady // a transient tuple counts only if it holds at EFF
+	if p.OpenEOT {
+		late.EOT = later.Steady + reactionRounds
+	}
+	if later.Clears > 0 && later.Steady > 0 && p.OpenEFF && p.Program.Transients != nil {
+		late.EFF = min(later.Steady, late.EOT) // a transient tuple counts only if it holds at EFF
 		later, err = p.follow(ctx, late.Allowing(faults), faults)
 	}
-	if err != nil || later.Clears > 0 {
-		return spec
+	switch {
+	case later.Lasts == 0 || (!p.OpenEOT && late.EFF == spec.EFF):
+		return spec, nil
+	case err != nil:
+		return spec, &UndecidedError{Time: later.Lasts, Limit: err}
 	}
-	if violated, _, _ := p.judge(ctx, late, faults); !violated { // the violation comes and goes
+	if violated, _, _ := p.judge(ctx, late, faults); !violated && p.OpenEOT { // the violation comes and goes
 		late.EOT = later.Lasts
 	}
-	return late
+	return late, nil
 }
 
 // Recovers reports whether EOT is open, and a brief search shows that a longer run clears every violation.

@@ -15,6 +15,9 @@ const editEffort = 2
 func (s *search) problem(c *candidate) decide.Problem {
 	p := decide.Problem{Program: c.program.Datalog(), Options: s.original.Options, OpenEOT: s.OpenEOT, OpenEFF: s.OpenEFF}
 	p.Spec.Inputs = nil
+	if s.OpenCrashUntil {
+		p.Spec.CrashUntil = 0
+	}
 	return p
 }
 

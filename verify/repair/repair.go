@@ -38,6 +38,8 @@ type Options struct {
 	// OpenEOT and OpenEFF mean that a bound was chosen for the original's counterexample. Each edit
 	// is then judged under bounds of its own.
 	OpenEOT, OpenEFF bool
+	// OpenCrashUntil means the same for the last round with a crash.
+	OpenCrashUntil bool
 	// Progress, if set, is called from one goroutine at a time.
 	Progress func(phase string, done, total int)
 }

@@ -17,15 +17,47 @@ func (r Runs) Approaching(ctx context.Context) *datalog.Rule {
 	for _, run := range r.List {
 		p := run.Program()
 		h := &history{run: run, rounds: map[datalog.RelID][]round{}}
-		for i := range p.Rules {
-			approaches := func(c comparison) bool { return h.approaches(ctx, c) }
-			rule := &p.Rules[i]
-			if r.Relevant[rule.Head.Relation] && slices.ContainsFunc(comparisonsOf(p, rule), approaches) {
-				return rule
+		approaches := func(c comparison) bool { return h.approaches(ctx, c) }
+		for _, rule := range slices.Concat(p.Rules, invariantRules(p)) {
+			matters := r.Relevant[rule.Head.Relation] && !slices.ContainsFunc(rule.Body, h.neverMatches)
+			if matters && slices.ContainsFunc(comparisonsOf(p, &rule), approaches) {
+				return &rule
 			}
 		}
 	}
 	return nil
+}
+
+// invariantRules states the comparison of pre with post, which no rule of a program makes.
+func invariantRules(p *datalog.Program) []datalog.Rule {
+	if !p.HasInvariant() {
+		return nil
+	}
+	var tuple []datalog.Term
+	for v := range datalog.VarID(p.Relations[p.Pre].Arity()) {
+		tuple = append(tuple, datalog.Term{Kind: datalog.Variable, Var: v})
+	}
+	body := []datalog.Literal{
+		{Kind: datalog.Positive, Atom: datalog.Atom{Relation: p.Pre, Args: tuple}},
+		{Kind: datalog.Negative, Atom: datalog.Atom{Relation: p.Post, Args: tuple}},
+	}
+	return []datalog.Rule{{
+		Head: datalog.Head{Relation: p.Post}, Body: body, Vars: make([]string, len(tuple)), Pos: p.Defined(p.Post),
+	}}
+}
+
+// neverMatches reports whether a positive premise has no tuple in the measured rounds. The comparisons of its
+// rule then decide nothing, and those that could give it a tuple are in other rules.
+func (h *history) neverMatches(l datalog.Literal) bool {
+	if l.Kind != datalog.Positive {
+		return false
+	}
+	for time := h.run.EOT() / 4; time <= h.run.EOT(); time++ {
+		if len(h.run.At(l.Atom.Relation, cmp.Or(l.Atom.At, time))) > 0 {
+			return false
+		}
+	}
+	return true
 }
 
 // history has the decoded tuples of a run.

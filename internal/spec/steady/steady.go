@@ -43,11 +43,11 @@ func (r Runs) Cycle(ctx context.Context) Cycle {
 	return Cycle{}
 }
 
-// OnlyGrows reports whether the last state has occurred before, except for the columns that grow.
+// OnlyGrows reports whether the last state occurs in the first half too, except for the columns that grow.
 func (r Runs) OnlyGrows(ctx context.Context) bool {
 	growing, last := r.growing(ctx), r.List[0].EOT()
 	final := r.state(ctx, last, growing)
-	for time := last - 1; time >= r.Calm && ctx.Err() == nil; time-- {
+	for time := last / 2; time >= r.Calm && ctx.Err() == nil; time-- {
 		if r.state(ctx, time, growing) == final {
 			return true
 		}
