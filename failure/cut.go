@@ -115,9 +115,8 @@ func quotedAll(nodes []string) []string {
 	return list
 }
 
-// Summary is [Scenario.Describe] with one line for each cut, and for each loss that an
-// arrival turns into a delay. Lines are ordered by their first
-// fault.
+// Summary is [Scenario.Describe] with one line for each cut, for consecutive losses on a link, and for
+// each loss that an arrival turns into a delay. Lines are ordered by their first fault.
 func (s Scenario) Summary() []string {
 	type line struct {
 		first Fault
@@ -133,9 +132,14 @@ func (s Scenario) Summary() []string {
 	for _, f := range s {
 		if arrives, late := delays[f]; late {
 			lines = append(lines, line{f, describeHeldUp(f, arrives)})
-		} else if (f.Kind != Omission || slices.Contains(rest, f)) && !slices.Contains(delayed, f) {
+		} else if f.Kind == Lose {
+			rest = append(rest, f)
+		} else if f.Kind != Omission && !slices.Contains(delayed, f) {
 			lines = append(lines, line{f, s.DescribeFault(f)})
 		}
+	}
+	for _, streak := range streaks(rest) {
+		lines = append(lines, line{streak[0], describeStreak(streak)})
 	}
 	slices.SortStableFunc(lines, func(a, b line) int { return a.first.Compare(b.first) })
 	list := make([]string, len(lines))

@@ -31,7 +31,7 @@ func TestSummary(t *testing.T) {
 		want   []string
 	}{
 		"nothing":           {nil, nil},
-		"two losses":        {lost("a", "b", 1, 2), []string{"messages from a to b at time 1 are lost", "messages from a to b at time 2 are lost"}},
+		"two losses":        {lost("a", "b", 1, 3), []string{"messages from a to b at time 1 are lost", "messages from a to b at time 3 are lost"}},
 		"a link":            {lost("a", "b", 2, 3, 4, 5), []string{"a → b lost at 2…5: 4 losses"}},
 		"a flapping link":   {lost("a", "b", 2, 4, 6), []string{"a → b lost at 2, 4, 6: 3 losses"}},
 		"one way":           {lost("c", "a,b", 3, 4, 5, 6), []string{"a and b receive nothing that c sends from 3 to 6: 8 losses"}},
