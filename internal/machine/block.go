@@ -85,18 +85,23 @@ func (m *Machine) Evaluate(b *Block, db []*Set, use func(Result) error) error {
 	count := 0
 	m.branch(db, b.strata, &count, func(db database) {
 		clear(m.kept)
-		for _, r := range b.temporal {
-			later := next
-			if r.Timing == datalog.Asynchronous {
-				later = sent
-			}
-			later[r.head] = m.Union(later[r.head], m.derive(r, db))
-		}
+		m.advance(b.temporal, Result{db, next, sent})
 		if m.err == nil {
 			m.fail(use(Result{db, next, sent}))
 		}
 	})
 	return m.finish()
+}
+
+// advance applies @next and @async rules.
+func (m *Machine) advance(rules []*rule, result Result) {
+	for _, r := range rules {
+		later := result.Next
+		if r.Timing == datalog.Asynchronous {
+			later = result.Sent
+		}
+		later[r.head] = m.Union(later[r.head], m.derive(r, result.Now))
+	}
 }
 
 // The cost of operations, relative to copying one cell of a set.

@@ -26,6 +26,8 @@ type Machine struct {
 	effort  int   // rules and premises; see [Machine.Effort]
 	setWork int   // in copied cells; see [Machine.Effort]
 
+	forgotten int // the sets that Forget has freed, whose IDs are not used again
+
 	// Buffers.
 	env, derived, sortedCells []value
 	order                     []int

@@ -197,7 +197,7 @@ func (m *Machine) sortedSet(arity int, cells []value) *Set {
 	if s := m.sets.find(hash, equal); s != nil {
 		return s
 	}
-	s := &Set{uint32(m.sets.count + 1), arity, len(cells) / arity, slices.Clone(cells)}
+	s := &Set{uint32(m.forgotten + m.sets.count + 1), arity, len(cells) / arity, slices.Clone(cells)}
 	m.sets.add(hash, s)
 	m.cells += len(cells)
 	m.setWork += newCellWork * len(cells)
