@@ -19,7 +19,8 @@ import (
 // The options and results of choosing bounds.
 type (
 	// ChooseOptions has the fields Effort, the work in about CPU seconds (default 20); Modest, which
-	// prefers small bounds for a pass; Fix, a program for [Question.Against]; and Progress, a callback.
+	// prefers small bounds for a pass; Fix, a program for [Question.Against]; Seed, which selects
+	// the guided runs; and Progress, a callback.
 	ChooseOptions = decide.Options
 	// Choice is the result of a search without bounds. It has the Verdict under the chosen bounds and,
 	// for a pass, a Proof for all bounds or the reason NoProof. A proof without a recovery time is in Eventual.

@@ -406,7 +406,7 @@ func TestNamedTests(t *testing.T) {
 	for _, row := range rows(t, readPage(t, "docs/internals/architecture.md"), "| Component | Compared with | Tests |") {
 		for _, name := range regexp.MustCompile(`\bTest\w+`).FindAllString(row[2], -1) {
 			found := false
-			for _, room := range []string{"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry", "verify", "verify/prove", "verify/prove/internal/interleave", "eval/internal/mutex", "internal/dev/sugar", "internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl", "internal/tolerance", "internal/explain/linear", "internal/decide"} {
+			for _, room := range []string{"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry", "verify", "verify/prove", "verify/prove/internal/interleave", "eval/internal/mutex", "internal/dev/sugar", "internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl", "internal/tolerance", "internal/explain/linear", "internal/decide", "internal/guided"} {
 				files, err := filepath.Glob(filepath.Join("../..", room, "*_test.go"))
 				if err != nil {
 					t.Fatal(err)

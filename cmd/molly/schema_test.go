@@ -300,7 +300,7 @@ persistent log, seq(N, K) key(N) default 0;
 seq(N, K + 1)@next :- seq(N, K);
 log("b", K * K * K)@async :- seq("a", K);
 total(N, sum<K>) :- log(N, K);
-audit("a", S)@async :- total(N, S), seq(N, 20);
+audit("a", S)@async :- total(N, S), seq(N, 40);
 persistent audited;
 audited(N, S) :- audit(N, S);
 never("too large", N) :- total(N, S), seq(N, K), S > K * K * K * K;

@@ -74,7 +74,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := f.checkCombinations(); err != nil {
 		return err
 	}
-	f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Effort: f.effort})
+	f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed})
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err

@@ -41,6 +41,8 @@ type search struct {
 	first          failure.Spec // the first rung
 	atTop          bool         // the last horizon is certified
 
+	guidance guidance
+
 	firstFiring []int                                // by rule, its earliest time in a random run
 	unwitnessed *prove.Result                        // see witnessClaims
 	bound       map[*verify.Verdict]*datalog.Program // see Answer.Bound
@@ -102,6 +104,7 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 	s := newSearch(p)
 	s.Effort = o.Effort
 	s.NoProof = o.NoProof
+	s.Seed = cmp.Or(o.Seed, s.Seed)
 	if o.Progress != nil {
 		s.progress = o.Progress
 	}
@@ -156,6 +159,7 @@ func (s *search) answer() *Answer {
 	} else {
 		s.Proof = s.proof
 	}
+	s.Simulated = s.sampled()
 	s.Bound = s.bound[s.Verdict]
 	s.Elapsed = time.Since(s.start)
 	if !s.open() {

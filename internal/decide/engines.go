@@ -34,6 +34,7 @@ var engines = []engine{
 	{run: (*search).searchSafety, applies: (*search).triesSafety, share: (*search).safetyShare, account: effort},
 	{run: (*search).searchDeep, applies: (*search).looksDeep, share: (*search).deepShare, account: extra},
 	{run: (*search).searchRandomly, applies: (*search).drawsRuns, share: (*search).randomShare, account: extra},
+	{run: (*search).searchGuided, applies: (*search).drawsRuns, share: (*search).guidedShare, account: extra},
 }
 
 func (s *search) given() bool      { return !s.open() }
@@ -92,10 +93,19 @@ func (s *search) randomShare() meter.Work {
 	switch {
 	case s.given() && s.Limit == nil && !late:
 		return 0
-	case s.hard():
+	case s.hard() && !s.canGuide():
 		return 2
 	}
 	return 1
+}
+
+// guidedShare leaves the small problems to the exact searches, whose counterexamples are minimal.
+func (s *search) guidedShare() meter.Work {
+	needed := s.hard() || s.running == 0
+	if s.randomShare() > 0 && needed && s.canGuide() {
+		return 5
+	}
+	return 0
 }
 
 // hard reports whether the exact searches have had a few turns.

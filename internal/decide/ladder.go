@@ -41,11 +41,16 @@ var (
 	errPostponed = errors.New(Postponed)
 )
 
-// searchLadder certifies growing bounds.
+// searchLadder certifies growing bounds. Once it can go no further, guided runs take its turns.
 func (s *search) searchLadder(ctx context.Context) {
-	s.Limit = s.climb(ctx, s.witnessClaims)
+	s.Limit = s.climbWithinShare(ctx)
 	if s.atTop && !s.witnessClaims() {
 		s.fillGaps(ctx)
+	}
+	outgrown := errors.Is(s.Limit, meter.ErrExhausted) || TooLarge(s.Limit)
+	if outgrown && !s.atTop && !s.decided() && !s.recovers {
+		s.progress(s.afterCertified("searching with guided runs"))
+		s.searchGuided(ctx)
 	}
 }
 
@@ -106,7 +111,7 @@ func (s *search) cover(ctx context.Context, least failure.Spec) error {
 	s.top = max(horizon, s.horizon)
 	s.slack = max(s.slack, least.EOT-s.top-s.within)
 	s.atTop = false
-	err := s.climb(ctx, func() bool { return false })
+	err := s.climb(ctx, func() bool { return false }, nil)
 	if !s.atTop {
 		s.certified = nil
 	}
@@ -135,11 +140,14 @@ func (s *search) fillGaps(ctx context.Context) {
 }
 
 // climb certifies growing bounds until it finds a counterexample, or has enough. It returns the limit
-// that stopped it, if any.
-func (s *search) climb(ctx context.Context, enough func() bool) error {
+// that stopped it, if any. Unless available is nil, it begins only rungs that are likely to fit in that work.
+func (s *search) climb(ctx context.Context, enough func() bool, available func() meter.Work) error {
 	top := s.top
+	var costs pace
 	for passed := 0; !enough(); {
-		v, err := s.settle(ctx, false)
+		var work meter.Work
+		v, err := s.settle(meter.Counting(ctx, &work), false)
+		costs.record(s.horizon, work)
 		switch {
 		case errors.Is(err, errPostponed) && s.narrow():
 			continue
@@ -165,6 +173,14 @@ func (s *search) climb(ctx context.Context, enough func() bool) error {
 			return nil
 		}
 		s.horizon = min(s.next(passed), top)
+		if available == nil {
+			continue
+		}
+		likely := costs.furthest(s.horizon, available())
+		s.horizon = max(likely, passed+1)
+		if likely <= passed && s.canGuide() && !enough() {
+			return meter.ErrExhausted
+		}
 	}
 	return nil
 }
@@ -264,16 +280,22 @@ func (s *search) report(spec failure.Spec) {
 	if s.recovers && !s.attempted {
 		return // SearchingRecovery stays
 	}
-	text := fmt.Sprint("searching under ", spec)
+	text := s.afterCertified(fmt.Sprint("searching under ", spec))
 	if s.found != nil {
 		text = fmt.Sprint("minimizing a counterexample under ", spec)
-	} else if s.passes() {
-		text = fmt.Sprintf("certified for %d rounds; %s", s.largest().Spec.EOT, text)
 	}
 	if s.Simulated.Growing != "" {
 		text += "; the largest relation is " + s.Simulated.Growing
 	}
 	s.progress(text)
+}
+
+// afterCertified begins a progress line with the best answer so far.
+func (s *search) afterCertified(step string) string {
+	if !s.passes() {
+		return step
+	}
+	return fmt.Sprintf("certified for %d rounds; %s", s.largest().Spec.EOT, step)
 }
 
 // noteGrowth records the relation that made the inputs too many to list.

@@ -11,6 +11,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/random"
 	"molly/internal/spec/implies"
+	"molly/internal/spec/obligation"
 	"molly/verify"
 )
 
@@ -34,7 +35,7 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program) *verify.V
 		v, err = s.settle(ctx, true)
 	}
 	if err == nil && v.Kind == verify.Counterexample {
-		known = s.unfold(ctx, v, fix)
+		known = s.unfold(ctx, s.withLaterFaults(ctx, v), fix)
 		s.Loops = false
 		if s.narrowed == everything {
 			return withoutGuesses(known)
@@ -64,6 +65,28 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program) *verify.V
 	return v
 }
 
+// withLaterFaults minimizes a violation of never again, with faults until it occurs. The rounds that another
+// invariant needs for recovery keep EFF early, and it can take many early faults to replace a late one.
+func (s *search) withLaterFaults(ctx context.Context, v *verify.Verdict) *verify.Verdict {
+	found := v.Findings[0]
+	i := slices.IndexFunc(found.Violated, s.isNever)
+	keptEarly := s.eventual && s.OpenEOT && s.OpenEFF
+	if i < 0 || !keptEarly || found.Scenario.Size() <= 1 || found.Violated[i].Time <= v.Spec.EFF {
+		return v
+	}
+	ctx, cancel := meter.WithLimit(ctx, max(s.work/gracePart, 2*s.exactWork))
+	defer cancel()
+	s.horizon = found.Violated[i].Time
+	later, err := s.settle(ctx, true)
+	if err == nil && later.Kind == verify.Counterexample && later.Findings[0].Scenario.Size() < found.Scenario.Size() {
+		return later
+	}
+	s.noteFuture(obligation.Future{})
+	return v
+}
+
+func (s *search) isNever(v verify.Violation) bool { return v.Relation == s.Program.Never }
+
 // position returns the horizon and the slack of a rung that includes some bounds.
 func (s *search) position(spec failure.Spec) (horizon, slack int) {
 	horizon = max(spec.EFF, 1)
@@ -73,10 +96,11 @@ func (s *search) position(spec failure.Spec) (horizon, slack int) {
 	return horizon, max(spec.EOT-horizon-s.within, 0)
 }
 
-// shrunk deletes faults and inputs from a counterexample that the solver could not minimize.
+// shrunk shortens a counterexample that the solver could not minimize.
 func (s *search) shrunk(ctx context.Context, known *verify.Verdict) *verify.Verdict {
-	o, fit := s.options(known.Spec), random.Fit{EOT: s.OpenEOT, EFF: s.OpenEFF}
-	small, err := random.Shrink(ctx, s.Program, o, known.Findings[0].Scenario, fit)
+	run, _ := s.shortened(ctx, s.violationOf(known))
+	o, fit := s.options(run.spec), random.Fit{EOT: s.OpenEOT, EFF: s.OpenEFF}
+	small, err := random.Shrink(ctx, s.Program, o, run.faults, fit)
 	if err != nil {
 		return known
 	}

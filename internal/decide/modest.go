@@ -40,7 +40,7 @@ func (s *search) modest(ctx context.Context) *verify.Verdict {
 	if interruptedByProof && s.proof.Grounds().Grade() == verify.GradePass {
 		s.slack = max(s.slack, s.recovery())
 		s.narrowed = everything
-		_ = s.climb(ctx, func() bool { return slices.ContainsFunc(s.certified, suffices) }) // the proof stands
+		_ = s.climb(ctx, func() bool { return slices.ContainsFunc(s.certified, suffices) }, nil) // the proof stands
 	}
 	if !s.passes() {
 		return nil

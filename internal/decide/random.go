@@ -48,7 +48,14 @@ func (s *search) searchRandomly(ctx context.Context) {
 			turns = i % turns
 		}
 	}
-	if s.simulated == nil || s.decided() {
+	if s.simulated != nil && s.guidance.found == nil {
+		s.awaitRivals(ctx)
+	}
+}
+
+// awaitRivals follows the counterexample of a run. It gives the exact searches a little longer to find a minimal one.
+func (s *search) awaitRivals(ctx context.Context) {
+	if s.decided() {
 		return
 	}
 	s.effortLeft.Lower(s.work/gracePart - s.exactWork)
@@ -123,7 +130,12 @@ func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) 
 		defer cancel()
 		ctx = late
 	}
-	s.progress(fmt.Sprint("shrinking a counterexample after ", numeral.Count(s.Simulated.Runs+1, "random run")))
+	runs := s.sampled().Runs + 1
+	s.progress(fmt.Sprint("shrinking a counterexample after ", numeral.Count(runs, "random run")))
+	var edits int
+	if listing.Err() == nil {
+		run, edits = s.shortened(ctx, run)
+	}
 	small, err := random.Shrink(ctx, s.Program, s.options(run.spec), run.faults, random.Fit{EOT: s.OpenEOT, EFF: s.OpenEFF})
 	if err != nil {
 		return nil, err
@@ -141,12 +153,20 @@ func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) 
 		return nil, cmp.Or(err, error(&verify.InternalError{Text: "the counterexample of a random run does not replay"}))
 	}
 	v.Strategy = verify.Random
-	v.Executions = s.Simulated.Runs + 1
-	v.MinimizationExecutions = small.Runs
+	v.Executions = runs
+	v.MinimizationExecutions = edits + small.Runs
 	v.Complete = len(v.Findings[0].Scenario) == 0
 	if !v.Complete {
 		v.Reason = "the solver did not minimize the counterexample of a random run"
 	}
 	s.NoProof = ""
 	return v, nil
+}
+
+// sampled describes the random runs, including the guided ones.
+func (s *search) sampled() verify.Simulated {
+	all := s.Simulated
+	all.Runs += s.guidance.runs
+	all.Rounds = max(all.Rounds, s.guidance.longest)
+	return all
 }

@@ -95,7 +95,7 @@ func (s *search) unknownVerdict(ctx context.Context) (*verify.Verdict, error) {
 	}
 	if !s.open() {
 		v.Strategy = verify.Random
-		v.Executions = s.Simulated.Runs
+		v.Executions = s.sampled().Runs
 	}
 	return v, nil
 }

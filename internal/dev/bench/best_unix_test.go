@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -22,11 +21,16 @@ type answerAndCost struct {
 func (a answerAndCost) decided() bool { return a.answer == "proved" || a.answer == "counterexample" }
 
 func measureAnswer(molly string, args ...string) answerAndCost {
+	got, _ := measureOutput(molly, args...)
+	return got
+}
+
+func measureOutput(molly string, args ...string) (answerAndCost, string) {
 	c := exec.Command(molly, args...)
 	out, _ := c.Output() // the answer shows a failure
 	answer, _, _ := strings.Cut(string(out), ":")
 	used := c.ProcessState.UserTime() + c.ProcessState.SystemTime()
-	return answerAndCost{answer, used.Seconds(), float64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)}
+	return answerAndCost{answer, used.Seconds(), float64(c.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)}, string(out)
 }
 
 var directiveLine = regexp.MustCompile(`(?m)^// *molly:.*`)
@@ -60,11 +64,11 @@ func BenchmarkBestSearch(b *testing.B) {
 	for _, dir := range append([]string{"protocols", models}, filepath.SplitList(os.Getenv("MOLLY_SPECS"))...) {
 		specs = append(specs, openSpecs(b, dir)...)
 	}
-	samples, missed := map[string][]float64{}, 0
+	measured, missed := samples{}, 0
 	verify := func(name, molly, spec string) answerAndCost {
 		got := measureAnswer(molly, "verify", withinBounds, spec)
-		samples[name+"-s"] = append(samples[name+"-s"], got.seconds)
-		samples[name+"-rss"] = append(samples[name+"-rss"], got.memory)
+		measured.add(name+"-s", got.seconds)
+		measured.add(name+"-rss", got.memory)
 		return got
 	}
 	for b.Loop() {
@@ -85,9 +89,5 @@ func BenchmarkBestSearch(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(missed)/float64(b.N), "missed")
-	for name, values := range samples {
-		slices.Sort(values)
-		b.ReportMetric(median(values), "median-"+name)
-		b.ReportMetric(slices.Max(values), "max-"+name)
-	}
+	measured.report(b)
 }

@@ -1,0 +1,148 @@
+package decide
+
+import (
+	"context"
+	"slices"
+
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/guided"
+)
+
+// guidedRounds is how long guided runs can have faults and inputs, beyond the times that the program names.
+const guidedRounds = 96
+
+// guidance is the state of the guided runs.
+type guidance struct {
+	search   *guided.Search // nil if they do not apply
+	prepared bool
+	found    *violation // by them
+	// Those without a violation, and the rounds of the longest.
+	runs, longest int
+}
+
+// guide returns the guided search, or nil. Preparing it would slow the many problems that never need it.
+func (s *search) guide() *guided.Search {
+	if s.guidance.prepared {
+		return s.guidance.search
+	}
+	s.guidance.prepared = true
+	spec := s.Spec
+	if s.OpenEOT {
+		spec.EOT = max(s.named, s.first.EFF, min(s.reach, guidedRounds)) + guidedRounds
+	}
+	if s.OpenEFF {
+		spec.EFF = spec.EOT
+	}
+	o := guided.Options{Options: s.options(spec), OpenEOT: s.OpenEOT, OpenEFF: s.OpenEFF}
+	o.Seed = s.Seed
+	s.guidance.search, _ = guided.New(s.Program, o) // random runs cover the other programs, and report errors
+	return s.guidance.search
+}
+
+// canGuide reports whether guided runs apply. They wait for one random run, because their engine cannot
+// interrupt a single step, and the ordinary evaluator has then shown that the steps are of a sane size.
+func (s *search) canGuide() bool { return s.Simulated.Runs > 0 && s.guide() != nil }
+
+// searchGuided continues the guided runs until one violates an invariant or the context ends.
+func (s *search) searchGuided(ctx context.Context) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	turns := meter.With(ctx, func(work meter.Work) {
+		meter.Charge(ctx, work)
+		if s.simulated != nil || s.recovers {
+			cancel()
+		}
+	})
+	for s.canGuide() && s.simulated == nil {
+		f := s.guide().Next(turns)
+		s.guidance.runs, s.guidance.longest = s.guide().Runs, s.guide().Longest
+		if f == nil {
+			return
+		}
+		run, err := s.confirmFinding(ctx, *f)
+		if err != nil {
+			return
+		}
+		if run != nil && s.simulated == nil {
+			s.guidance.found = run
+			s.accept(run)
+			s.awaitRivals(ctx)
+		}
+	}
+}
+
+// confirmFinding returns the violation of a finding, or nil unless the ordinary evaluator shows that it lasts.
+func (s *search) confirmFinding(ctx context.Context, f guided.Finding) (*violation, error) {
+	run := &violation{spec: s.boundsOf(f), faults: f.Faults}
+	// A limit must not discard the finding.
+	violated, final, err := s.judge(context.WithoutCancel(ctx), run.spec, run.faults)
+	if TooLarge(err) && f.Err == nil {
+		run.limit = err
+		s.violations = append(s.violations, run)
+	}
+	if !violated && !fatal(err) { // an invariant can read a crash before the engine has announced it
+		return nil, err
+	}
+	run.final = final || fatal(err) || s.given()
+	later, err := s.pursue(ctx, run)
+	if later.Clears > 0 && s.OpenEOT {
+		s.guide().WaitLonger(later.Clears - f.EOT)
+	}
+	if err != nil || later.Clears > 0 {
+		return nil, err
+	}
+	return run, nil
+}
+
+// boundsOf sets the open bounds to those of a finding.
+func (s *search) boundsOf(f guided.Finding) failure.Spec {
+	spec := s.Spec
+	spec.EOT = f.EOT
+	if s.OpenEFF {
+		spec.EFF = f.EFF
+	}
+	if s.Settled {
+		spec.CrashUntil = max(f.EFF, lastEvent(f.Faults.Crashes()), 1)
+	}
+	return spec
+}
+
+// shorteningPart divides the effort to give the most work for shortening a run.
+const shorteningPart = 8
+
+// shortened returns a lasting violation that is no harder to read than the given one. It takes about as
+// much work as the searches did.
+func (s *search) shortened(ctx context.Context, run *violation) (_ *violation, runs int) {
+	g := s.guide()
+	if g == nil {
+		return run, 0
+	}
+	judged, err := Replay(ctx, s.Program, s.options(run.spec), run.faults)
+	if err != nil {
+		return run, 0
+	}
+	unsafe := slices.ContainsFunc(judged.Violated, s.isNever)
+	limited, cancel := meter.WithLimit(ctx, min(s.exactWork+s.extraWork, s.work/shorteningPart))
+	defer cancel()
+	before := g.Runs
+	lasts := func(f guided.Finding) bool {
+		confirmed, _ := s.confirmFinding(limited, f) // a limit ends the shrinking too
+		return confirmed != nil
+	}
+	known := guided.Finding{Faults: judged.Scenario, EOT: run.spec.EOT, EFF: run.spec.EFF, Waits: !unsafe}
+	f := g.Shrink(limited, known, lasts)
+	candidates := []guided.Finding{f}
+	if f.Waits && s.OpenEOT { // the cause needs only the rounds in which something new happens
+		active := recoveringUntil(ctx, s.Problem, s.boundsOf(f), f.Faults)
+		f.EOT = max(active, f.EFF+s.within+1, lastEvent(f.Faults)+1)
+		candidates = slices.Insert(candidates, 0, f)
+	}
+	for _, f := range candidates {
+		// A limit leaves the given run.
+		if shorter, _ := s.confirmFinding(ctx, f); shorter != nil && (shorter.final || !run.final) {
+			return shorter, g.Runs - before
+		}
+	}
+	return run, g.Runs - before
+}

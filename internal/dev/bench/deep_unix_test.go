@@ -1,0 +1,99 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"molly/internal/dev/flaws"
+)
+
+var printedEOT = regexp.MustCompile(` --eot (\d+)`)
+
+// samples collects the values of some metrics.
+type samples map[string][]float64
+
+func (s samples) add(name string, value float64) { s[name] = append(s[name], value) }
+
+func (s samples) report(b *testing.B) {
+	for name, values := range s {
+		slices.Sort(values)
+		b.ReportMetric(median(values), "median-"+name)
+		b.ReportMetric(slices.Max(values), "max-"+name)
+	}
+}
+
+// BenchmarkDeepBugs runs verify without bounds on flaws of full-size protocols. It counts those that at least
+// four fifths of the seeds find, and compares their runs with the known ones. The binary that MOLLY_BASELINE
+// names, if any, runs once.
+func BenchmarkDeepBugs(b *testing.B) {
+	t := benchmarkTools(b)
+	for _, group := range []struct {
+		name  string
+		seeds int
+	}{{"consensus", 5}, {"tuning", 1}, {"unseen", 1}} {
+		b.Run(group.name, func(b *testing.B) {
+			measured, found, foundBefore := samples{}, 0, 0
+			for _, f := range flaws.Read(b, "internal/guided/testdata") {
+				if f.Group != group.name {
+					continue
+				}
+				if 5*measured.search(b, "molly", t.molly, f, group.seeds) >= 4*group.seeds {
+					found++
+				}
+				if baseline := os.Getenv("MOLLY_BASELINE"); baseline != "" {
+					foundBefore += measured.search(b, "baseline", baseline, f, 1)
+					b.ReportMetric(float64(foundBefore), "baseline-found")
+				}
+			}
+			b.ReportMetric(float64(found), "found")
+			measured.report(b)
+		})
+	}
+}
+
+// search returns the number of seeds with which a binary finds a flaw.
+func (s samples) search(b *testing.B, name, molly string, f flaws.Flaw, seeds int) (hits int) {
+	for seed := range seeds {
+		got, out := measureOutput(molly, append([]string{"verify", withinBounds, f.File, fmt.Sprint("--seed=", seed)}, f.Flags...)...)
+		s.add(name+"-s", got.seconds)
+		s.add(name+"-rss", got.memory)
+		rounds, inputs := 0, 0
+		if got.answer == "counterexample" {
+			hits++
+			command := replayCommand.FindString(out)
+			rounds, _ = strconv.Atoi(printedEOT.FindStringSubmatch(command)[1])
+			inputs = strings.Count(command, " --input ")
+			s.add(name+"-rounds-ratio", float64(rounds)/float64(f.Rounds))
+			s.add(name+"-inputs-ratio", float64(inputs)/float64(strings.Count(strings.Join(f.Faults, " "), "input=")))
+		}
+		b.Logf("%s, %s, seed %d: %v, %d rounds, %d inputs", f.Name, name, seed, got, rounds, inputs)
+	}
+	return hits
+}
+
+// BenchmarkShallowBugs shows what the guided runs cost on the small models of bugs, with five seeds.
+func BenchmarkShallowBugs(b *testing.B) {
+	t := benchmarkTools(b)
+	measured := samples{}
+	for _, spec := range openSpecs(b, models) {
+		for seed := 0; seed < 5 && strings.HasSuffix(spec, "_bug.ded"); seed++ {
+			got := measureAnswer(t.molly, "verify", spec, fmt.Sprint("--seed=", seed))
+			if got.answer != "counterexample" {
+				b.Errorf("seed %d misses the bug of %s", seed, filepath.Base(spec))
+			}
+			measured.add("molly-s", got.seconds)
+			if baseline := os.Getenv("MOLLY_BASELINE"); baseline != "" {
+				measured.add("baseline-s", measureAnswer(baseline, "verify", spec).seconds)
+			}
+		}
+	}
+	measured.report(b)
+}

@@ -1,0 +1,228 @@
+// Package guided searches for deep bugs with short random runs from saved states.
+//
+// A bug in a full-size protocol needs a chain of unlikely phases, such as three elections with a partly
+// replicated entry after each. Independent runs must hit the whole chain at once. This search saves each
+// state that is new in some respect (abstraction.go, archive.go), and continues from the rare ones
+// (adversary.go), so it finds one link at a time. It then shortens the violating run (shrink.go).
+//
+// The result depends only on the arguments and the work. It never supports a pass.
+package guided
+
+import (
+	"context"
+	"math"
+	"math/rand/v2"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/random"
+	"molly/internal/rounds"
+	"molly/verify"
+)
+
+// Options has Spec, Nodes, Outcomes and Seed. An open bound of Spec is the largest that faults and
+// inputs may need.
+type Options struct {
+	verify.Options
+	OpenEOT, OpenEFF bool
+}
+
+// Finding is a run that seems to violate an invariant, or to have an error. The caller must confirm it.
+type Finding struct {
+	Faults   failure.Scenario
+	EOT, EFF int
+	// Waits means that the run still lacks a tuple of post, long after the faults. It may only be slow.
+	Waits bool
+	// Err has ended the run. It is an overflow, or a limit of the engine.
+	Err error
+}
+
+// Search is the state of a search. It charges its work only between runs, so the tasks of
+// [meter.Interleave] can share it.
+type Search struct {
+	Runs    int // without a finding, or to shrink one
+	Longest int // the rounds of the longest run, from time 1
+
+	source      *datalog.Program
+	properties  []datalog.RelID
+	options     Options
+	engine      *rounds.Engine
+	random      *rand.Rand
+	adversary   *adversary
+	abstraction *abstraction
+	archive     *archive
+	recovery    recovery
+	start       snapshot
+	state       rounds.State // of the current run
+	ceiling     int          // runs end at this cost
+
+	work    meter.Work // apart from that of the engine and the abstraction
+	charged meter.Work
+}
+
+const (
+	// A run from a saved state has this many rounds, or twice or four times as many.
+	shortRun = 5
+	// freshRun is the length of the few runs that begin at time 1.
+	freshRun   = 48
+	freshShare = 0.02
+	// sequel is the least number of rounds for which a run continues after it has found a new cell.
+	sequel = 8
+	// eventCost is the cost of an input, a crash or a pause, in rounds.
+	eventCost = 3
+
+	runWork      = 40
+	snapshotWork = 20
+)
+
+// New fails with [rounds.ErrUnsupported] if the engine can evaluate no invariant of the program.
+func New(source *datalog.Program, o Options) (*Search, error) {
+	s := &Search{source: source, options: o, random: rand.New(rand.NewPCG(o.Seed, 0)), ceiling: math.MaxInt}
+	s.properties = []datalog.RelID{source.Never}
+	if source.HasInvariant() && o.Outcomes == verify.AllRuns {
+		s.properties = append(s.properties, source.Pre, source.Post)
+		s.recovery = newRecovery(source)
+	} else if source.Never == datalog.NoRelation {
+		return nil, rounds.ErrUnsupported
+	}
+	if err := s.restart(); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// restart frees all states and values. The random generator continues, so the following runs are new.
+func (s *Search) restart() error {
+	e, err := rounds.New(s.source, s.options.Nodes, s.options.Spec, s.properties...)
+	if err != nil {
+		return err
+	}
+	if s.engine != nil {
+		s.work += s.engine.Work() + s.abstraction.work
+	}
+	s.engine = e
+	s.adversary = newAdversary(e, s.random)
+	s.abstraction = newAbstraction(e, s.properties)
+	s.archive = newArchive(s.abstraction.variables, s.random)
+	s.start.state.Set(e.Start())
+	return nil
+}
+
+// The archive limits the number of states. These limits bound the memory if states are large, or keep
+// having new values.
+const (
+	maxSavedTuples = 1 << 22
+	maxValues      = 1 << 18
+)
+
+func (s *Search) full() bool {
+	return s.archive.tuples > maxSavedTuples || s.engine.Values()+len(s.abstraction.symbols) > maxValues
+}
+
+// Next continues the search until it has a finding. It returns nil if the context ends first.
+func (s *Search) Next(ctx context.Context) (found *Finding) {
+	for found == nil && ctx.Err() == nil {
+		if s.full() {
+			_ = s.restart() // it has succeeded before
+		}
+		if found = s.run(); found == nil {
+			s.Runs++
+			s.Longest = max(s.Longest, s.state.Time)
+		}
+		s.charge(ctx)
+	}
+	return found
+}
+
+func (s *Search) uncharged() meter.Work {
+	return s.work + s.engine.Work() + s.abstraction.work - s.charged
+}
+
+func (s *Search) charge(ctx context.Context) {
+	s.work += runWork
+	work := s.uncharged()
+	s.charged += work
+	meter.Charge(ctx, work)
+}
+
+// overdue reports whether the current run must be abandoned, because it takes too long to stay unmetered.
+func (s *Search) overdue() bool { return s.uncharged() > meter.Second/10 }
+
+func costOf(s *rounds.State) int { return s.Time + eventCost*s.Events }
+
+// run continues one saved state.
+func (s *Search) run() *Finding {
+	from, left := s.archive.pick(), shortRun<<s.random.IntN(3)
+	if from == nil || s.adversary.chance(freshShare) {
+		from, left = &s.start, freshRun
+	}
+	state := &s.state
+	state.Set(&from.state)
+	s.adversary.resume(from)
+	s.abstraction.load(state)
+	for ; left > 0 && state.Time < s.engine.Spec.EOT; left-- {
+		if costOf(state) >= s.ceiling || s.overdue() {
+			return nil
+		}
+		if err := s.adversary.advance(state); err != nil || state.Unsafe {
+			return s.unsafe(err)
+		}
+		if state.Time == 1 {
+			s.start.offered = s.adversary.offered
+		}
+		if s.save() {
+			left = max(left, sequel)
+		}
+	}
+	return s.sampleRecovery()
+}
+
+// save offers the current state to each view in which it has changed, and reports whether it has a new cell.
+func (s *Search) save() (discovered bool) {
+	s.abstraction.load(&s.state)
+	var saved *snapshot
+	for _, lane := range s.archive.lanes {
+		for _, v := range lane {
+			if !s.abstraction.anyChanged(v.variables) {
+				continue
+			}
+			key, size := s.abstraction.hash(v.variables)
+			c := s.archive.enter(v, cell{key: key, size: int32(size), cost: int32(costOf(&s.state))})
+			if c == nil {
+				continue
+			}
+			if saved == nil {
+				saved = &snapshot{partition: s.adversary.partition, offered: s.adversary.offered, tuples: s.state.Tuples()}
+				saved.state.Set(&s.state)
+				s.work += snapshotWork
+			}
+			discovered = discovered || c.snapshot == nil
+			s.archive.store(c, saved)
+		}
+	}
+	return discovered
+}
+
+// unsafe returns the finding of a run that has ended with a tuple of never, or with an error.
+func (s *Search) unsafe(err error) *Finding {
+	f := &Finding{Faults: s.state.Faults(), EOT: s.state.Time, EFF: s.options.Spec.EFF, Err: err}
+	if s.options.OpenEFF {
+		f.EFF = max(random.NeedsEFF(f.Faults), 1)
+	}
+	if err != nil {
+		f.EOT++ // the last round of package eval does not apply the @next and @async rules
+	}
+	f.EOT = max(f.EOT, f.EFF, lastTime(f.Faults))
+	if !s.options.OpenEOT {
+		f.EOT = s.options.Spec.EOT
+	}
+	return f
+}
+
+func lastTime(sc failure.Scenario) int {
+	if len(sc) == 0 {
+		return 0
+	}
+	return sc[len(sc)-1].Time
+}
