@@ -167,3 +167,9 @@ func TestDecideUsesGuidedRuns(t *testing.T) {
 		}
 	}
 }
+
+// Each proposer chooses among 2,500 pairs, which a step must not compare with each other.
+func TestFindsABugBehindAWideChoice(t *testing.T) {
+	p := load(t, flaws.Flaw{File: "../decide/testdata/ppaxos_bug.ded"})
+	confirm(t, p, newSearch(p).Next(limited(t, 2*meter.Second)))
+}

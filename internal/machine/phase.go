@@ -29,6 +29,8 @@ func CompilePhases(p *datalog.Program, local, global []*datalog.Rule) (m *Machin
 		Program: p, constants: values{ids: map[datalog.Value]value{}},
 		relations: len(p.Relations) + 1, self: datalog.RelID(len(p.Relations)),
 	}
+	local = withLinearRejections(p, local)
+	global = withLinearRejections(p, global)
 	for _, r := range local {
 		if err := s.localize(r); err != nil {
 			return nil, nil, nil, err
@@ -94,6 +96,7 @@ func (s *Spec) decidedWith(input datalog.RelID) (inputs []datalog.RelID) {
 
 // Apply closes r.Now under the deductive rules of a phase, and adds the results of its other rules to r.Next
 // and r.Sent. decide adds the selected options to some inputs in r.Now, and reports whether there are any.
+// For a choose rule, it must select exactly one option of each group.
 // It is called again if a may rule reads its own head, because that can give the rule more options.
 func (m *Machine) Apply(phase *Phase, r Result, decide func(inputs []datalog.RelID) bool) error {
 	db := database(r.Now)

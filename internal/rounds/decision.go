@@ -13,6 +13,7 @@ type Decision struct {
 	Options []Option
 	// Optional means that nothing happens by default. Otherwise the smallest option is the default.
 	Optional bool
+	chooses  bool // it belongs to a choose rule
 }
 
 // Option is an input or a declared fault.
@@ -67,7 +68,7 @@ func (e *Engine) decisions(inputs []datalog.RelID, db []*machine.Set) []*Decisio
 			e.scratch.offered[id] = options
 		}
 	}
-	onlyDefault := count == 1 && !e.Program.Relations[inputs[0]].Choice.Optional
+	onlyDefault := count == 1 && e.Program.Relations[inputs[0]].Queue > 0
 	if count == 0 || onlyDefault {
 		return nil
 	}
@@ -85,6 +86,7 @@ func (e *Engine) group(options []Entry) (list []*Decision) {
 	p, groups := e.Program, map[string]*Decision{}
 	for _, entry := range options {
 		point := p.Relations[entry.Relation].Choice
+		chooses := !point.Optional && p.Relations[entry.Relation].Queue == 0
 		once := point.Optional && (p.OffersOnce(entry.Relation) || point.Fault == failure.LostWrite)
 		for _, tuple := range e.Tuples(entry) {
 			var shared []datalog.Value
@@ -95,7 +97,7 @@ func (e *Engine) group(options []Entry) (list []*Decision) {
 			}
 			key := datalog.FormatArgs(shared)
 			if groups[key] == nil {
-				groups[key] = &Decision{Optional: point.Optional}
+				groups[key] = &Decision{Optional: point.Optional, chooses: chooses}
 				list = append(list, groups[key])
 			}
 			o := e.newOption(p.OptionInput(entry.Relation, tuple), p.OptionFault(entry.Relation, tuple, 0))
@@ -103,7 +105,22 @@ func (e *Engine) group(options []Entry) (list []*Decision) {
 			groups[key].Options = append(groups[key].Options, o)
 		}
 	}
-	return slices.DeleteFunc(list, func(d *Decision) bool { return !d.Optional && len(d.Options) == 1 })
+	return list
+}
+
+// selection returns the options that become inputs. A choose rule gets exactly the one that it derives,
+// which saves it from comparing all pairs of options.
+func (d *Decision) selection(ask func(*Decision) []int) (taken []int) {
+	if d.Optional || len(d.Options) > 1 {
+		taken = ask(d)
+	}
+	switch {
+	case !d.chooses:
+		return taken
+	case len(taken) == 0:
+		return []int{0}
+	}
+	return taken[len(taken)-1:]
 }
 
 // Admits reports whether the failure model has room for an option in the current round of a run.

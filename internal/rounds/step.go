@@ -160,7 +160,7 @@ func (e *Engine) evaluate(node int, bags []*Bag, ask func(*Decision) []int) (*ou
 	}
 	err := e.machine.Apply(rules, result, func(inputs []datalog.RelID) (selected bool) {
 		for _, d := range e.decisions(inputs, db) {
-			for _, i := range ask(d) {
+			for _, i := range d.selection(ask) {
 				e.load(db, d.Options[i].bag)
 				selected = true
 			}
