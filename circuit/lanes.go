@@ -26,6 +26,9 @@ func NewLanes(scenarios []failure.Scenario) *Lanes {
 	return l
 }
 
+// Add puts an input into the scenarios that a bit mask selects. Its variable must not have been simulated.
+func (l *Lanes) Add(input failure.Fault, scenarios uint64) { l.faults[input] |= scenarios }
+
 // Simulate evaluates the nodes added to c since l was last simulated.
 func (c *Circuit) Simulate(l *Lanes) {
 	n := len(l.value)

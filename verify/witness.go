@@ -2,6 +2,7 @@ package verify
 
 import (
 	"context"
+	"math"
 	"math/bits"
 	"math/rand/v2"
 	"slices"
@@ -54,9 +55,9 @@ func withoutFaults(spec failure.Spec) failure.Spec {
 
 // simpleWitness looks for a fault-free scenario in which l holds, by simulating the circuit. It tries
 // the first scenarios by failure.Scenario.Compare, which have at most one input, and then, unless
-// best is set, some with all inputs at random times.
+// best is set, some with many inputs at random times.
 func (o Options) simpleWitness(c *circuit.Circuit, l circuit.Lit, best bool) (failure.Scenario, bool) {
-	inputs := o.Spec.Inputs.Until(o.Spec.EOT)
+	inputs := inputsRead(c, o.Spec)
 	list := []failure.Scenario{nil}
 	for _, times := range inputs { // in the order of Compare
 		for _, f := range times[:min(len(times), 4*circuit.LaneCount-len(list))] {
@@ -67,16 +68,58 @@ func (o Options) simpleWitness(c *circuit.Circuit, l circuit.Lit, best bool) (fa
 	if found || best || len(inputs) < 2 {
 		return sc, found
 	}
-	random := rand.New(rand.NewPCG(1, 0))
-	list = nil
-	for range circuit.LaneCount / 2 {
-		var chosen []failure.Fault
-		for _, times := range inputs {
-			chosen = append(chosen, times[random.IntN(len(times))])
+	return randomWitness(c, l, inputs)
+}
+
+// randomWitness looks for a scenario in which l holds, among some that have one input of every group, or
+// of about half of them. It builds only the scenario that it returns, because each can be very large.
+func randomWitness(c *circuit.Circuit, l circuit.Lit, groups [][]failure.Fault) (failure.Scenario, bool) {
+	each := func(visit func(input failure.Fault, scenarios uint64)) {
+		random := rand.New(rand.NewPCG(1, 0))
+		for _, times := range groups {
+			taken := random.Uint64() | math.MaxUint32
+			if len(times) == 1 {
+				visit(times[0], taken)
+				continue
+			}
+			for lane := range circuit.LaneCount {
+				visit(times[random.IntN(len(times))], taken&(1<<lane))
+			}
 		}
-		list = append(list, failure.NewScenario(chosen...))
 	}
-	return firstSatisfying(c, l, list)
+	lanes := circuit.NewLanes([]failure.Scenario{nil})
+	each(lanes.Add)
+	c.Simulate(lanes)
+	if lanes.Holds(l) == 0 {
+		return nil, false
+	}
+	first := uint64(1) << bits.TrailingZeros64(lanes.Holds(l))
+	var chosen []failure.Fault
+	each(func(input failure.Fault, scenarios uint64) {
+		if scenarios&first != 0 {
+			chosen = append(chosen, input)
+		}
+	})
+	return failure.NewScenario(chosen...), true
+}
+
+// inputsRead is [failure.Inputs.Until] without the inputs that a circuit has no variable for.
+func inputsRead(c *circuit.Circuit, spec failure.Spec) (groups [][]failure.Fault) {
+	if !spec.Inputs.HasOptional() {
+		return nil
+	}
+	read := map[failure.Fault]bool{}
+	for node := 1; node < c.Len(); node++ {
+		if f, isVariable := c.Fault(circuit.Lit(2 * node)); isVariable {
+			read[f] = true
+		}
+	}
+	for _, times := range spec.Inputs.Until(spec.EOT) {
+		if times = slices.DeleteFunc(times, func(f failure.Fault) bool { return !read[f] }); len(times) > 0 {
+			groups = append(groups, times)
+		}
+	}
+	return groups
 }
 
 // firstSatisfying returns the first scenario of a list in which l holds.

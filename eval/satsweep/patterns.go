@@ -51,12 +51,33 @@ func (p *patterns) simulate(ctx context.Context) error {
 			p.drawn = append(p.drawn, newLanes(ctx, part))
 		}
 	}
+	p.drawFreeInputs()
 	for _, l := range slices.Concat(p.drawn, p.learned) {
 		p.circuit.Simulate(l)
 	}
 	meter.Charge(ctx, meter.Work((len(p.drawn)+len(p.learned))*(p.circuit.Len()-p.simulated)/nodesPerWork))
 	p.simulated = p.circuit.Len()
 	return context.Cause(ctx)
+}
+
+// drawFreeInputs adds the free inputs that the circuit has begun to read to the random scenarios.
+func (p *patterns) drawFreeInputs() {
+	if p.complete {
+		return
+	}
+	for node := max(p.simulated, 1); node < p.circuit.Len(); node++ {
+		f, isVariable := p.circuit.Fault(circuit.Lit(2 * node))
+		if !isVariable || !p.isFree(f) {
+			continue
+		}
+		for i, l := range p.drawn {
+			scenarios := p.lanes()
+			if i == 0 {
+				scenarios &^= 1 // the failure-free run
+			}
+			l.Add(f, scenarios)
+		}
+	}
 }
 
 func charged(ctx context.Context, sc failure.Scenario) failure.Scenario {

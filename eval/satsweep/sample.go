@@ -14,12 +14,35 @@ type sampler struct {
 	*rand.Rand
 	spec      failure.Spec
 	nodes     []string
-	groups    func() []failure.Group // computed on demand, because there can be millions
+	groups    func() []failure.Group // without the free inputs; computed on demand, because there can be millions
 	fixedKind int                    // if nonzero, selects the same fault for all faulty messages of a scenario
 }
 
 func newSampler(spec failure.Spec, nodes []string) *sampler {
-	return &sampler{Rand: rand.New(rand.NewPCG(1, 0)), spec: spec, nodes: nodes, groups: sync.OnceValue(spec.Groups)}
+	s := &sampler{Rand: rand.New(rand.NewPCG(1, 0)), spec: spec, nodes: nodes}
+	s.groups = sync.OnceValue(func() []failure.Group {
+		return slices.DeleteFunc(spec.Groups(), func(g failure.Group) bool { return s.isFree(g.Faults[0]) })
+	})
+	return s
+}
+
+// isFree reports whether f is an input that any scenario can have, whatever else it has. A program can list
+// a hundred times more of them than its circuit reads, so each is drawn only once it has a variable.
+func (s *sampler) isFree(f failure.Fault) bool {
+	if f.Kind != failure.Input || s.spec.Allows(f, s.nodes) != nil {
+		return false
+	}
+	return len(s.spec.Inputs.List()[s.spec.Inputs.Index(f)].Times) <= s.spec.Inputs.Most(f)
+}
+
+// lanes draws the scenarios that have a free input. Frequent inputs, such as timeouts, can keep a protocol in
+// its first phase, so a quarter of the scenarios has every second one, another quarter every fourth, and so on.
+func (s *sampler) lanes() uint64 {
+	mask := s.Uint64()
+	for denser := 16; denser < 64; denser += 16 {
+		mask &= s.Uint64() | (1<<denser - 1)
+	}
+	return mask
 }
 
 // lossy reports whether messages can be lost, delayed or duplicated.
@@ -32,7 +55,7 @@ func (s *sampler) onlyLoss() bool {
 	return !s.spec.NoLoss && s.spec.Delay == 0 && !s.spec.Twice && s.spec.Lossy == ""
 }
 
-// scenario draws a random scenario with node faults, message faults and inputs.
+// scenario draws a random scenario with node faults, message faults and the inputs that are not free.
 func (s *sampler) scenario() failure.Scenario {
 	return s.bounded(s.inputs(s.messages(s.nodeFaults())))
 }
