@@ -8,8 +8,9 @@ import (
 )
 
 // Extend evaluates additional views of a finished symbolic evaluation, without repeating its rounds.
-// e's program must be that of base, followed by built-in relations and by relations that only
-// deductive rules derive and that base's rules do not read.
+// e's program must be that of base, followed by built-in relations and by relations that base's rules do
+// not read. Only deductive rules may derive those or, if never is one of them and they are not stable,
+// also @next rules.
 //
 // Unless never is one of the views, only the facts at EOT of the result are complete. Those of base have
 // no firings. It fails like [Evaluator.Space].
@@ -43,6 +44,11 @@ func (e *Evaluator) Extend(ctx context.Context, base *Space) (*Space, error) {
 		for i, s := range m.strata {
 			if m.err == nil && s.relations[0] >= known {
 				m.closeStratum(i)
+			}
+		}
+		for _, r := range m.inductive {
+			if m.err == nil && time < eot && int(r.Head.Relation) >= known {
+				m.derive(r)
 			}
 		}
 	}

@@ -5,10 +5,11 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/eval"
 )
 
 // searchVariant returns the first counterexample, or nil, of a program that has other invariants than
-// w's. If it only adds views, the programs share a symbolic evaluation.
+// w's. If it only observes w's program, they share a symbolic evaluation.
 // prover is for p, and may be nil.
 func (w *World) searchVariant(
 	ctx context.Context, p *datalog.Program, strategy Strategy, prover Prover,
@@ -20,10 +21,7 @@ func (w *World) searchVariant(
 	if strategy == IC3 { // it finds no counterexample
 		strategy = Auto
 	}
-	addsState := slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool {
-		return r.Timing != datalog.Deductive && int(r.Head.Relation) >= len(w.program.Relations)
-	})
-	if w.space != nil && !addsState && (strategy == Auto || strategy == Symbolic) {
+	if w.space != nil && extends(w.space, p) && (strategy == Auto || strategy == Symbolic) {
 		if variant.space, err = variant.eval.Extend(ctx, w.space); err != nil {
 			return nil, nil, err
 		}
@@ -33,4 +31,24 @@ func (w *World) searchVariant(
 		return nil, nil, err
 	}
 	return variant, &v.Findings[0], nil
+}
+
+// extends reports whether [eval.Evaluator.Extend] can add the new relations of a variant to an evaluation.
+func extends(base *eval.Space, variant *datalog.Program) bool {
+	isNew := func(id datalog.RelID) bool { return int(id) >= len(base.Program().Relations) }
+	skipped := func(l datalog.Literal) bool {
+		return l.Kind != datalog.Comparison && !isNew(l.Atom.Relation) && base.Skips(l.Atom.Relation, 1)
+	}
+	stores, readsSkipped := false, false
+	for _, r := range variant.Rules {
+		if !isNew(r.Head.Relation) {
+			continue
+		}
+		if r.Timing == datalog.Asynchronous || slices.Contains(variant.Stable, r.Head.Relation) {
+			return false
+		}
+		stores = stores || r.Timing == datalog.Inductive
+		readsSkipped = readsSkipped || slices.ContainsFunc(r.Body, skipped)
+	}
+	return !stores || (isNew(variant.Never) && !readsSkipped)
 }
