@@ -4,7 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 
+	"molly/circuit"
 	"molly/datalog"
 	"molly/internal/base/memlimit"
 )
@@ -21,6 +23,7 @@ type Growth struct {
 	Expected float64 // the estimated memory use at EOT, in bytes
 
 	// Largest names the relation with the most possible tuples in that round, including those of its helpers.
+	// It is never a constant table.
 	Largest string
 
 	previous float64 // Bytes after the previous round
@@ -63,7 +66,7 @@ func (m *machine) largestNow() (name string) {
 	sizes := map[string]int{}
 	for id := range datalog.RelID(len(m.program.Relations)) {
 		source := m.program.SourceName(id)
-		if n := m.table(int(id), m.now).n; n > 0 && !m.program.BuiltIn(id) {
+		if n := m.table(int(id), m.now).n; n > 0 && !m.program.BuiltIn(id) && !m.isConstant(id) {
 			sizes[source] += n
 		}
 		if sizes[source] > sizes[name] {
@@ -71,6 +74,13 @@ func (m *machine) largestNow() (name string) {
 		}
 	}
 	return name
+}
+
+// isConstant reports whether a relation is as large as in round 1, and has the same tuples in every scenario.
+func (m *machine) isConstant(id datalog.RelID) bool {
+	now := m.table(int(id), m.now)
+	uncertain := func(f FactID) bool { return m.facts[f].lit != circuit.True }
+	return now.n == m.table(int(id), 1).n && !slices.ContainsFunc(now.ids, uncertain)
 }
 
 // bytes estimates the memory used by the lineage and the circuit.

@@ -32,6 +32,7 @@ func (s *search) useSpace(space *eval.Space, free Judged) error {
 	if err := s.checkOverflow(); err != nil {
 		return err
 	}
+	s.rounds.errorless = s.options.Spec.EOT
 	return s.crossCheck(free, space.Circuit.Evaluate(nil))
 }
 

@@ -12,8 +12,8 @@ import (
 type Partial struct {
 	// Evaluated is the last round that was evaluated for all scenarios.
 	Evaluated int
-	// SafeUntil is a time up to which no admissible execution violates a `never` rule, or 0. It does
-	// not cover pre and post.
+	// SafeUntil is a time up to which no admissible execution violates a `never` rule or has an error,
+	// or 0. It does not cover pre and post.
 	SafeUntil int
 	// Growing lists up to three relations that gained the most possible tuples between the rounds
 	// Evaluated/2 and Evaluated.
@@ -58,7 +58,7 @@ func (s *search) partial() *Partial {
 		return nil
 	}
 	s.clock.enter(s.clock.phase)
-	p := &Partial{Evaluated: r.complete, SafeUntil: r.safe}
+	p := &Partial{Evaluated: r.complete, SafeUntil: r.certified()}
 	p.Evaluation, p.Solving, p.Minimization = s.clock.spent[0], s.clock.spent[1], s.clock.spent[2]
 	if len(s.verdict.Findings) == 0 { // without a counterexample, the last phase was the vacuity check
 		p.Solving, p.Minimization = p.Solving+p.Minimization, 0

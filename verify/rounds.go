@@ -3,6 +3,7 @@ package verify
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
@@ -30,13 +31,15 @@ var errShallow = errors.New("never is violated before EOT")
 
 // rounds is the state of checking the `never` rules round by round during symbolic evaluation.
 type rounds struct {
-	check    bool          // false if the search only records evaluation progress
-	lineage  *eval.Lineage // nil until the first round is complete
-	complete int           // the last complete round
-	firings  int           // up to that round
-	safe     int           // no admissible execution derives `never` up to this time
-	violated int           // the earliest time at which `never` can hold, or 0 if unknown
-	retry    int           // the next round at which to check, after a query ran out of budget
+	check     bool          // false if the search only records evaluation progress
+	lineage   *eval.Lineage // nil until the first round is complete
+	complete  int           // the last complete round
+	firings   int           // up to that round
+	safe      int           // no admissible execution derives `never` up to this time
+	violated  int           // the earliest time at which `never` can hold, or 0 if unknown
+	errorless int           // no admissible execution has an overflow or another error up to this time
+	retry     int           // the next round at which to check, after a query ran out of budget
+	failing   bool          // a later error is possible, or was too hard to rule out
 }
 
 // advance records a complete round, and reports whether evaluating up to EOT looks expensive.
@@ -97,7 +100,42 @@ func (s *search) checkNever(time int, l *eval.Lineage, c *circuit.Circuit) error
 			r.safe++
 		}
 	}
+	return s.checkErrors(l, c)
+}
+
+// checkErrors advances s.rounds.errorless to the last safe round, so that an unfinished search knows
+// the bounds that it has certified. The check of all rounds reuses these refutations.
+func (s *search) checkErrors(l *eval.Lineage, c *circuit.Circuit) error {
+	r := &s.rounds
+	if r.failing || r.errorless >= r.safe || r.firings < smallSpace {
+		return nil
+	}
+	var lits []circuit.Lit
+	for _, o := range l.Overflows() {
+		if r.errorless <= o.Time && o.Time <= r.safe { // the @next rules of a round follow its check
+			lits = append(lits, o.Lit)
+		}
+	}
+	if len(lits) > 0 {
+		_, found, err := s.world.satSweep.some(s.ctx, lits, roundBudget*int64(c.Len()))
+		r.failing = found || errors.Is(err, satsweep.ErrUndecided)
+		if r.failing {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+	r.errorless = r.safe
 	return nil
+}
+
+// certified returns the last time up to which no execution violates a `never` rule or has an error.
+func (r *rounds) certified() int {
+	early := func(o eval.Overflow) bool { return o.Time <= r.safe }
+	if !slices.ContainsFunc(r.lineage.Overflows(), early) {
+		return r.safe
+	}
+	return min(r.safe, r.errorless)
 }
 
 // shallow reports the smallest scenario among those that violate a `never` rule earliest.

@@ -196,6 +196,9 @@ func (w *World) Known() *eval.Space {
 	return w.space
 }
 
+// Evaluated is like [World.Known], but also returns an evaluation that is [eval.Space.Projected].
+func (w *World) Evaluated() *eval.Space { return w.space }
+
 // Space returns the symbolic evaluation of all executions, with the same SAT sweeping as in a
 // search, or nil if it exceeds Options.MaxFacts. It fails only with the context's error.
 func (w *World) Space(ctx context.Context) (*eval.Space, error) {

@@ -434,6 +434,7 @@ prove only-safe.ded --cap ping=8 --json
 verify ballots.ded --effort 1 --json
 verify unresolved.ded --effort 1 --max-facts 5000 --json
 verify shallow.ded --effort 1 --json
+verify shallow.ded --effort 1000 --timeout 1s --json
 verify open.ded --json
 verify open.ded --eff 0 --json
 verify open.ded --eot 3 --json

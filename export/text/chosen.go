@@ -106,7 +106,20 @@ func (p *printer) unprovedChoice(s Subject, a *decide.Answer) {
 	if a.Limit != nil && !errors.Is(a.Limit, meter.ErrExhausted) && !printed(decide.DescribeLimit(a.Limit)) {
 		p.printf("The search stopped here: %s.\n", decide.DescribeLimit(a.Limit))
 	}
+	p.guards(decide.WorthOf(a).Guards)
 	p.moreEffort(a)
+}
+
+// guards advises how to bound the values that keep the search from longer runs.
+func (p *printer) guards(list []decide.Guard) {
+	if list == nil {
+		return
+	}
+	p.printf("Growing values limit the search. To certify longer runs, guard the rules that increase them:\n")
+	for _, g := range list {
+		p.printf("  add %s to the rule for %s that computes %s (%s)\n", g.Comparison, g.Relation, g.Increment, g.Pos.Short())
+	}
+	p.printf("A guard can exclude a bug, so also verify the spec without it.\n")
 }
 
 // shallow names the rules that the chosen bounds do not cover.
@@ -133,8 +146,8 @@ func (p *printer) moreEffort(a *decide.Answer) {
 }
 
 // chosenBounds names the bounds of a counterexample that Molly has chosen.
-func (p *printer) chosenBounds(r Search) {
-	p.printf("Molly chose the bounds %v", r.Spec)
+func (p *printer) chosenBounds(s Subject, r Search) {
+	p.printf("Molly chose the bounds %v", s.shown(r.Spec))
 	if r.Choice.Repeats {
 		p.printf("; a longer run repeats its state, so it never recovers")
 	} else if r.Choice.Lasts > 0 {

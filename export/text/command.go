@@ -20,7 +20,7 @@ func (s Subject) Command(command string, faults failure.Scenario) string {
 	words = append(words,
 		"--eot", strconv.Itoa(s.Spec.EOT), "--eff", strconv.Itoa(s.Spec.EFF),
 		"--crashes", strconv.Itoa(s.Spec.Crashes), "--nodes", Quote(failure.QuoteNodes(s.Nodes)))
-	for _, w := range WiderFlags(s.Spec, s.Own) {
+	for _, w := range WiderFlags(s.shown(s.Spec), s.Own) {
 		words = append(words, Quote(w))
 	}
 	for _, f := range faults {

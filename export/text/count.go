@@ -20,9 +20,9 @@ func Count(w io.Writer, style Style, s Subject, t *verify.Tally, chances []verif
 	bad, all := verify.Total(t.Violating), verify.Total(t.Scenarios)
 	if bad.Sign() == 0 {
 		p.printf("%s: none of the %s of %s under %v violates the invariant\n", p.Paint(Good, "certified"),
-			numeral.CountBig(all, "admissible scenario"), s.Name(), t.Spec)
+			numeral.CountBig(all, "admissible scenario"), s.Name(), s.shown(t.Spec))
 	} else {
-		p.printf("%s under %v: %s of %s violate the invariant (%s)\n", s.Name(), t.Spec,
+		p.printf("%s under %v: %s of %s violate the invariant (%s)\n", s.Name(), s.shown(t.Spec),
 			p.Paint(Bad, numeral.Grouped(bad)), numeral.CountBig(all, "admissible scenario"), percent(bad, all))
 	}
 	switch {

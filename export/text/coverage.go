@@ -20,7 +20,7 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 		p.printf("%s\nCoverage requires a certified spec. Run: %s\n", v.Describe(s.Name()), s.Command("verify", nil))
 		return p.err
 	}
-	p.printf("%s is certified under %v.", s.Name(), s.Spec)
+	p.printf("%s is certified under %v.", s.Name(), s.shown(s.Spec))
 	if r.Complete {
 		p.printf(" Each of %s deletes one part of it.", numeral.Count(len(r.Mutants), "mutant"))
 	}
@@ -51,9 +51,9 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 		if m := q.Mutant; m != nil {
 			p.printf("  %q fails without the %s  [%s]\n", q.Name, m.Name(), m.Deleted.Pos.Short())
 			if len(q.Scenario) == 0 {
-				p.printf("    in the failure-free run under %v\n", m.Spec)
+				p.printf("    in the failure-free run under %v\n", s.shown(m.Spec))
 			} else {
-				p.printf("    with %v under %v\n", q.Scenario, m.Spec)
+				p.printf("    with %v under %v\n", q.Scenario, s.shown(m.Spec))
 			}
 		} else if r.Complete {
 			p.printf("  %q %s: check its rules, the inputs and the failure model\n", q.Name, p.Paint(Doubt, "holds in every mutant"))

@@ -13,7 +13,7 @@ import (
 // Hazard prints the candidate faults from the failure-free lineage, and the result of running each.
 func Hazard(w io.Writer, style Style, s Subject, r *verify.HazardReport) error {
 	p := &printer{Style: style, w: w}
-	p.printf("%s under %v: hazard analysis of the failure-free run (negation: %v)\n", s.Name(), r.Spec, r.Negation)
+	p.printf("%s under %v: hazard analysis of the failure-free run (negation: %v)\n", s.Name(), s.shown(r.Spec), r.Negation)
 	if r.Formula == "" { // a resource limit was exceeded first
 		p.printf("\n%s No result: %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason)
 		return p.err

@@ -15,7 +15,7 @@ import (
 func Listed(w io.Writer, style Style, s Subject, number int, f verify.Finding, group bool) error {
 	p := &printer{Style: style, w: w}
 	if number == 1 {
-		p.printf("%s: %s can violate its invariant under %v\n", p.Paint(Bad, "counterexamples"), s.Name(), s.Spec)
+		p.printf("%s: %s can violate its invariant under %v\n", p.Paint(Bad, "counterexamples"), s.Name(), s.shown(s.Spec))
 	}
 	alike := ""
 	if group && f.Alike > 1 {

@@ -194,16 +194,16 @@ func (p *printer) refuted(s Subject, r Proof) {
 		p.printf("\nThis run has %s at times %d and %d, so %s:\n  %s\n",
 			state, w.Loop.From, w.Loop.To, consequenceOfLoop(s.Program, r), s.witnessCommand(w))
 	case slices.ContainsFunc(w.Violated, func(v verify.Violation) bool { return v.Relation == s.Program.Never }):
-		p.printf("violates a never rule under %v\n", w.Spec)
+		p.printf("violates a never rule under %v\n", s.shown(w.Spec))
 	default:
-		p.printf("exceeds the bound of a transient relation under %v\n", w.Spec)
+		p.printf("exceeds the bound of a transient relation under %v\n", s.shown(w.Spec))
 	}
 	if r.Looping != nil {
-		p.printf("\nThis run is explained below, because the minimal counterexample under %v disappears in a longer run.\n", w.Spec)
+		p.printf("\nThis run is explained below, because the minimal counterexample under %v disappears in a longer run.\n", s.shown(w.Spec))
 		r.Why.loops = true
 		p.finding(s, *r.Looping, r.Why, verdictLines-frameLines)
 	} else if v := r.Minimized; v != nil && v.Complete {
-		p.printf("\nA minimal counterexample under %v follows.\n", w.Spec)
+		p.printf("\nA minimal counterexample under %v follows.\n", s.shown(w.Spec))
 		p.finding(s, v.Findings[0], r.Why, verdictLines-frameLines)
 	} else if r.Unminimized != nil {
 		r.Why.loops = w.Loop.To > 0
@@ -249,7 +249,7 @@ func (p *printer) unproved(s Subject, r Proof) {
 	}
 	if w := r.Witness; w != nil {
 		p.printf("%s %s violates its invariant under %v. That does not rule out a longer recovery time.\n  %s\n",
-			p.Paint(Bad, "Note:"), s.Name(), w.Spec, s.Command("verify", nil))
+			p.Paint(Bad, "Note:"), s.Name(), s.shown(w.Spec), s.Command("verify", nil))
 	}
 	if r.Searched > 0 {
 		p.printf("A bounded search found no violation of a never rule up to time %d.\n", r.Searched)

@@ -21,9 +21,9 @@ func Run(ctx context.Context, w io.Writer, style Style, s Subject, x *verify.Jud
 	p := &printer{Style: style, w: w}
 	r := &runText{printer: p, Subject: s, run: x.Run, view: view}
 	if len(x.Run.Scenario) == 0 {
-		p.printf("%s under %v, without faults\n", s.Name(), s.Spec)
+		p.printf("%s under %v, without faults\n", s.Name(), s.shown(s.Spec))
 	} else {
-		p.printf("%s under %v, where\n", s.Name(), s.Spec)
+		p.printf("%s under %v, where\n", s.Name(), s.shown(s.Spec))
 		for _, words := range p.faults(x.Run.Scenario) {
 			p.printf("  %s\n", words)
 		}

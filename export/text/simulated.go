@@ -11,17 +11,26 @@ import (
 	"molly/verify"
 )
 
-// simulated describes the random runs of a search that the size of the spec has kept from a result.
-func (p *printer) simulated(r Search) {
+// sampled describes the random runs of a search without a proof.
+func (p *printer) sampled(r Search) {
+	text := decide.DescribeSampled(r.Choice)
+	if runs := r.Simulated; text == "" && runs != nil && runs.Runs > 0 {
+		text = fmt.Sprintf("%s of up to %s found no violation.",
+			numeral.Count(runs.Runs, "random run"), numeral.Count(runs.Rounds, "round"))
+	}
+	switch {
+	case text == "":
+	case r.Grade().Passes():
+		p.printf("Sampled: %s They miss rare bugs.\n", text)
+	default:
+		p.printf("%s That is not a pass: they miss rare bugs.\n", text)
+	}
+}
+
+// smallerSearch advises on a spec whose size has kept it from a result, unless guards are better advice.
+func (p *printer) smallerSearch(r Search) {
 	s := r.Simulated
-	if s == nil {
-		return
-	}
-	if s.Runs > 0 {
-		p.printf("%s of up to %s found no violation. That is not a pass: they miss rare bugs.\n",
-			numeral.Count(s.Runs, "random run"), numeral.Count(s.Rounds, "round"))
-	}
-	if s.Growing == "" {
+	if s == nil || s.Growing == "" || decide.WorthOf(r.Choice).Guards != nil {
 		return
 	}
 	at := ""

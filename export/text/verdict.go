@@ -44,10 +44,13 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 		p.certified(s, r)
 	case r.Choice != nil && r.Choice.Unresolved != nil:
 		p.unresolved(s, r.Choice)
+		p.results(s, r)
 	case r.Choice != nil:
 		p.printf("%s: no bounds of %s could be certified: %s\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
+		p.sampled(r)
 		p.unprovedChoice(s, r.Choice)
-		p.simulated(r)
+		p.smallerSearch(r)
+		p.results(s, r)
 	case errors.Is(r.Err, verify.ErrNegationIgnored):
 		p.inexact(s, r)
 	default:
@@ -58,7 +61,9 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 
 // headline returns the verdict as a sentence, with its keywords coloured.
 func (p *printer) headline(s Subject, r Search) string {
-	words, sentence, _ := strings.Cut(r.Describe(s.Name()), ": ")
+	v := *r.Verdict
+	v.Spec = s.shown(v.Spec)
+	words, sentence, _ := strings.Cut(v.Describe(s.Name()), ": ")
 	words = strings.NewReplacer(
 		"counterexample", p.Paint(Bad, "counterexample"), "certified", p.Paint(Good, "certified"),
 		"vacuously", p.Paint(Doubt, "vacuously"), "unknown", p.Paint(Doubt, "unknown"),
@@ -89,7 +94,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	p.printf("%s", table.String())
 	p.printf("\n%s\n", effort(r))
 	if r.Choice != nil {
-		p.chosenBounds(r)
+		p.chosenBounds(s, r)
 	}
 	switch {
 	case r.MinimalUntil > 0:
@@ -129,21 +134,26 @@ func fewer(f verify.Finding) string {
 // certified prints a pass and its scope.
 func (p *printer) certified(s Subject, r Search) {
 	if why := r.Inconclusive(); why != "" {
-		p.printf("%s: %s\nNo violation was found in %s under %v.\n", p.Paint(Doubt, "inconclusive"), why, s.Name(), r.Spec)
+		p.printf("%s: %s\nNo violation was found in %s under %v.\n", p.Paint(Doubt, "inconclusive"), why, s.Name(), s.shown(r.Spec))
 	} else {
 		p.printf("%s\n", p.headline(s, r))
 		p.bounds(r.Spec)
-		p.shallow(r.Choice)
 		p.doubt(r.Doubt)
 	}
 	if r.Choice != nil {
+		p.shallow(r.Choice)
+		p.sampled(r)
 		p.unprovedChoice(s, r.Choice)
-		p.simulated(r)
+		p.smallerSearch(r)
 	}
 	if r.Vacuous && r.Unchecked == "" {
 		p.vacuous(s, r)
 	}
-	p.properties(s, r)
+	if r.Choice != nil {
+		p.results(s, r)
+	} else {
+		p.properties(s, r)
+	}
 	p.covered(s, r)
 	p.printf("\n%s\n", effort(r))
 }
@@ -219,7 +229,7 @@ func (p *printer) scope(s scope.Scope) {
 // inexact prints that an inexact search found no violation.
 func (p *printer) inexact(s Subject, r Search) {
 	p.printf("%s: negation ignored: no candidate faults from the "+
-		"lineage of %s under %v violate its invariant\n", p.Paint(Doubt, "not certified"), s.Name(), r.Spec)
+		"lineage of %s under %v violate its invariant\n", p.Paint(Doubt, "not certified"), s.Name(), s.shown(r.Spec))
 	p.section("Searched")
 	p.printf("  %s\n", effort(r))
 	p.printf("  of %s\n", r.DescribeSize())
@@ -235,7 +245,8 @@ func (p *printer) unknown(s Subject, r Search) {
 	p.printf("  of %s\n", r.DescribeSize())
 	p.printf("  No violation was found, but the search is incomplete.\n")
 	p.partial(r)
-	p.simulated(r)
+	p.sampled(r)
+	p.smallerSearch(r)
 	if r.Executions > 0 && r.Owed.Nothing() {
 		p.printf("  %s all of these executions were vacuous.\n", p.Paint(Doubt, "Note:"))
 	}

@@ -24,6 +24,30 @@ type Reach struct {
 	// the run has repeated a state by then, so the violation is permanent
 	Repeats bool   `json:"repeats,omitempty"`
 	Command string `json:"command,omitempty"` // with --look-further, the command that shows the counterexample
+
+	// without a proof or a counterexample, what is known of each invariant
+	Invariants []InvariantResult `json:"invariants,omitempty"`
+	// the rules that the random runs have fired, of those that the constants and the failure model enable
+	FiredRules   int `json:"fired_rules,omitempty"`
+	EnabledRules int `json:"enabled_rules,omitempty"`
+	// the limit that has ended the search for out_of_reach, which may therefore lack some rules
+	ReachUnfinished string  `json:"out_of_reach_unfinished,omitempty"`
+	Guards          []Guard `json:"guards,omitempty"` // comparisons that would let the search certify longer runs
+}
+
+// InvariantResult is the evidence for one invariant of a spec without a proof.
+type InvariantResult struct {
+	Name string `json:"name"`
+	// proved (for all bounds), certified (under spec), sampled (only random runs have exercised it), vacuous
+	// (no run is known to exercise it) or undecided
+	Result string `json:"result"`
+	Spec   *Spec  `json:"spec,omitempty"` // the largest bounds under which no run violates it
+}
+
+// Guard is a comparison to add to a rule that increases a value.
+type Guard struct {
+	Comparison string `json:"comparison"` // such as T < 2
+	Rule       string `json:"rule"`       // its position
 }
 
 // NewReach converts the result of a search without bounds, which may be nil.
@@ -39,7 +63,25 @@ func NewReach(a *decide.Answer) *Reach {
 	} else if v != nil && v.Kind != verify.Unknown {
 		out.Answer, out.Spec = string(v.Kind), new(NewSpec(v.Spec, v.Nodes))
 	}
+	out.addWorth(decide.WorthOf(a), a.Asked.Nodes)
 	return out
+}
+
+func (out *Reach) addWorth(w decide.Worth, nodes []string) {
+	for _, r := range w.Results {
+		result := InvariantResult{Name: r.Name, Result: string(r.Strength)}
+		if r.Bounds.EOT > 0 {
+			result.Spec = new(NewSpec(r.Bounds, nodes))
+		}
+		out.Invariants = append(out.Invariants, result)
+	}
+	out.FiredRules, out.EnabledRules = w.Fired, w.Rules
+	if w.Unfinished != nil {
+		out.ReachUnfinished = decide.DescribeLimit(w.Unfinished)
+	}
+	for _, g := range w.Guards {
+		out.Guards = append(out.Guards, Guard{g.Comparison, g.Pos.Short()})
+	}
 }
 
 // Simulated describes random runs. They are no evidence for a pass.

@@ -77,7 +77,8 @@ type Verify struct {
 	Proved []string `json:"proved_invariants,omitempty"`
 	// without EOT or EFF, a violation under spec that a longer run might clear; a limit has ended that run
 	Unresolved *Counterexample `json:"unresolved,omitempty"`
-	// the positions of the rules that fire in a random run, but cannot within the chosen bounds
+	// the positions of the rules that cannot fire within the chosen bounds, unless a constant or the failure
+	// model disables them
 	OutOfReach []string `json:"out_of_reach,omitempty"`
 	// with --look-further, the result of a short search beyond certified bounds, or with one more node
 	Further *Reach `json:"further,omitempty"`

@@ -101,8 +101,8 @@ type Answer struct {
 	Safe []string
 	// Capped is instead their proof under a cap, or nil.
 	Capped *prove.Result
-	// OutOfReach lists the rules that fire in a random run, but cannot under the largest certified bounds.
-	// They are in the order of their first firings.
+	// OutOfReach lists the rules that cannot fire under the largest certified bounds, although neither a constant
+	// nor the failure model disables them. Those that a random run has fired come first.
 	OutOfReach []*datalog.Rule
 	// SuggestedEffort is a larger effort, or 0 if none could improve the answer.
 	SuggestedEffort int
@@ -133,6 +133,7 @@ type Answer struct {
 	Elapsed time.Duration
 
 	graded evidence
+	worth  Worth
 	runs   failure.Spec // see RunBounds
 }
 

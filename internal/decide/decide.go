@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"molly/datalog"
@@ -43,7 +42,10 @@ type search struct {
 
 	guidance guidance
 
-	firstFiring []int                                // by rule, its earliest time in a random run
+	samples samples
+	// The evaluations of the latest bounded search, the largest certified rung, and safeRung.
+	probed, rungSpace, safeSpace evaluation
+
 	unwitnessed *prove.Result                        // see witnessClaims
 	bound       map[*verify.Verdict]*datalog.Program // see Answer.Bound
 	err         error                                // see fatal
@@ -53,7 +55,6 @@ func newSearch(p Problem) *search {
 	traits := implies.For(p.Program, p.Nodes)
 	s := &search{Problem: p, eventual: !traits.LaterEOT(), everyEFF: !traits.LaterEFF(), progress: func(string) {}}
 	s.Asked = p
-	s.firstFiring = slices.Repeat([]int{neverFired}, len(p.Program.Rules))
 	s.named = max(lastNamed(p.Program), p.Spec.CrashUntil)
 	s.within = longestBound(p.Program)
 	s.bound = map[*verify.Verdict]*datalog.Program{}
@@ -166,6 +167,8 @@ func (s *search) answer() *Answer {
 		s.Simulated.Elapsed = s.Elapsed
 	}
 	s.graded = s.evidence
+	// The answer keeps the search alive.
+	s.probed, s.rungSpace, s.safeSpace = evaluation{}, evaluation{}, evaluation{}
 	if s.Verdict != nil {
 		Apply(&s.Answer, s.Verdict)
 	}

@@ -22,14 +22,20 @@ func (s *search) searchDeep(ctx context.Context) {
 			continue
 		}
 		_, _, err := deep.probe(ctx, spec, false)
-		s.err = cmp.Or(s.err, deep.err)
-		if deep.violations != nil { // even if a limit has ended the search
-			seen := deep.violations[0]
-			s.adopt(ctx, &prove.Witness{Spec: seen.spec, Scenario: seen.faults}, verify.Symbolic)
-			return
-		}
-		if err != nil {
+		if s.takeFindings(ctx, &deep) || err != nil {
 			return
 		}
 	}
+}
+
+// takeFindings adopts the error or the violation that a search of some invariants has seen, even if a limit has
+// ended it. It reports whether there was a violation.
+func (s *search) takeFindings(ctx context.Context, part *search) bool {
+	s.err = cmp.Or(s.err, part.err)
+	if part.violations == nil {
+		return false
+	}
+	seen := part.violations[0]
+	s.adopt(ctx, &prove.Witness{Spec: seen.spec, Scenario: seen.faults}, verify.Symbolic)
+	return true
 }

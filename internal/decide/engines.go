@@ -20,9 +20,9 @@ type engine struct {
 type account int
 
 const (
-	unlimited account = iota
-	effort            // for the searches that can support a pass
-	extra             // a part of the effort again, for those that can only find a violation
+	unlimited account = iota // or limited by the engine itself
+	effort                   // for the searches that can support a pass
+	extra                    // a part of the effort again, for those that can only find a violation
 )
 
 // engines lists the searches in the order of their turns. An exact search decides most small problems in
@@ -32,6 +32,7 @@ var engines = []engine{
 	{run: (*search).searchLadder, applies: (*search).open, share: (*search).ladderShare, account: effort},
 	{run: (*search).searchProof, applies: (*search).triesProof, share: (*search).proofShare, account: effort},
 	{run: (*search).searchSafety, applies: (*search).triesSafety, share: (*search).safetyShare, account: effort},
+	{run: (*search).searchSafeRounds, applies: (*search).hidesSafety, share: (*search).safeRoundsShare, account: unlimited},
 	{run: (*search).searchDeep, applies: (*search).looksDeep, share: (*search).deepShare, account: extra},
 	{run: (*search).searchRandomly, applies: (*search).drawsRuns, share: (*search).randomShare, account: extra},
 	{run: (*search).searchGuided, applies: (*search).drawsRuns, share: (*search).guidedShare, account: extra},
@@ -42,6 +43,13 @@ func (s *search) triesProof() bool { return s.open() && s.NoProof == "" }
 
 func (s *search) triesSafety() bool {
 	return s.triesProof() && !s.terse && !s.verdictOnly
+}
+
+// hidesSafety reports whether other invariants can keep the ladder from certifying the never invariants.
+func (s *search) hidesSafety() bool {
+	nevers := len(NeverNames(s.Program))
+	mixed := nevers > 0 && nevers < len(s.Program.Invariants())
+	return s.open() && mixed && !s.terse && !s.verdictOnly
 }
 
 func (s *search) looksDeep() bool { return s.OpenEOT && s.OpenEFF && SafetyNames(s.Program) != nil }
@@ -75,6 +83,14 @@ func (s *search) proofShare() meter.Work {
 func (s *search) safetyShare() meter.Work {
 	unlikely := s.eventual && !s.recovers && s.exactWork > s.work/2
 	if s.attempted || unlikely {
+		return 2
+	}
+	return 0
+}
+
+// safeRoundsShare waits until the searches that could make this one needless have had most of the effort.
+func (s *search) safeRoundsShare() meter.Work {
+	if s.running == 0 || s.exactWork > s.work/2 {
 		return 2
 	}
 	return 0

@@ -29,6 +29,9 @@ type evidence struct {
 	// For the spec.
 	proof     *prove.Result     // of every invariant, for all bounds
 	certified []*verify.Verdict // by growing horizon
+	// For the never invariants, if other invariants or an unfinished search have kept the ladder below these.
+	safeRung   *verify.Verdict // of a search of only them, or nil
+	safeBounds failure.Spec    // the largest that are certified; it has no inputs
 
 	// What limits the certified bounds.
 	narrowed    narrowing

@@ -144,15 +144,21 @@ func (s *search) fillGaps(ctx context.Context) {
 func (s *search) climb(ctx context.Context, enough func() bool, available func() meter.Work) error {
 	top := s.top
 	var costs pace
+	var tooLarge error
+	oversized := 0 // the horizon at which that size limit was exceeded
 	for passed := 0; !enough(); {
 		var work meter.Work
 		v, err := s.settle(meter.Counting(ctx, &work), false)
-		costs.record(s.horizon, work)
+		if err == nil {
+			costs.record(s.horizon, work)
+		}
 		switch {
 		case errors.Is(err, errPostponed) && s.narrow():
 			continue
 		case errors.Is(err, errEndsEarly) && passed > 0: // the given EOT needs an earlier EFF
 			top = s.horizon - 1
+		case TooLarge(err) && passed > 0 && s.horizon > passed+1: // a smaller step may fit
+			oversized, tooLarge = s.horizon, err
 		case err != nil:
 			return err
 		case v.Kind == verify.Counterexample && s.outlasted():
@@ -163,6 +169,7 @@ func (s *search) climb(ctx context.Context, enough func() bool, available func()
 		case s.narrowed == everything:
 			passed = s.horizon
 			s.certified = append(s.certified, v)
+			s.rungSpace = s.probed
 		default:
 			passed = s.horizon
 		}
@@ -173,13 +180,19 @@ func (s *search) climb(ctx context.Context, enough func() bool, available func()
 			return nil
 		}
 		s.horizon = min(s.next(passed), top)
+		if tooLarge != nil {
+			s.horizon = passed + 1
+		}
+		if s.horizon == oversized {
+			return tooLarge
+		}
 		if available == nil {
 			continue
 		}
 		likely := costs.furthest(s.horizon, available())
 		s.horizon = max(likely, passed+1)
 		if likely <= passed && s.canGuide() && !enough() {
-			return meter.ErrExhausted
+			return cmp.Or(tooLarge, meter.ErrExhausted)
 		}
 	}
 	return nil
@@ -254,7 +267,13 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 	if s.narrowed == earlyInputs {
 		o.Spec.Inputs = inputsUntil(p, max(s.horizon, s.named))
 	}
-	v, err = verify.Verify(ctx, p, o)
+	w, err := verify.NewSearchWorld(p, o)
+	if err != nil {
+		return nil, later, err
+	}
+	s.probed = evaluation{}
+	v, err = w.Verify(ctx, o)
+	s.probed = evaluation{s.Program, w.Evaluated(), s.Nodes}
 	if fatal(err) {
 		s.err = &Error{spec, err}
 	}
@@ -262,6 +281,7 @@ func (s *search) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 		return nil, later, cmp.Or(context.Cause(ctx), err)
 	}
 	s.bound[v] = p
+	s.noteSafeRounds(v)
 	if v.Kind == verify.Counterexample { // a stopped search can have one too
 		var unfinished error
 		later, unfinished = s.pursue(ctx, s.violationOf(v))

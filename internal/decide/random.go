@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
@@ -95,12 +96,10 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 		return err
 	}
 	if r.search.Simulated.Growing == "" && r.search.Simulated.Runs == 0 { // until an exact search has a better guess
-		if largest := run.Largest(); len(largest) > 0 {
-			r.search.grows(largest[0].Name, datalog.Position{})
-		}
+		r.search.grows(largestVarying(run.Lineage), datalog.Position{})
 	}
 	if !run.Fails {
-		r.search.noteFirings(run.Lineage)
+		r.search.samples.addRun(r.search.Program, run.Lineage)
 		r.search.Simulated.Runs++
 		r.search.Simulated.Rounds = max(r.search.Simulated.Rounds, spec.EOT)
 		return nil
@@ -117,6 +116,19 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 		clear(r.simulators)
 	}
 	return err
+}
+
+// largestVarying names the largest relation of a run whose size changes, unlike that of a constant table, or "".
+func largestVarying(run *eval.Lineage) string {
+	for _, size := range run.Largest() {
+		id, declared := run.Program().Lookup(size.Name)
+		for time := 2; declared && time <= run.EOT(); time++ {
+			if len(run.At(id, time)) != len(run.At(id, 1)) {
+				return size.Name
+			}
+		}
+	}
+	return ""
 }
 
 // lateShrinking is the work for shrinking a counterexample after the context has ended.

@@ -40,7 +40,7 @@ func (s *search) selecting(names []string) *datalog.Program {
 	return p
 }
 
-// partialPart divides the effort to give the most that searchSafety or outOfReach takes.
+// partialPart divides the effort to give the most that searchSafety or assess takes.
 const partialPart = 8
 
 // searchSafety proves what it can of a spec without a proof: the never invariants alone or, if a counter

@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -12,88 +13,130 @@ import (
 	"molly/eval"
 	"molly/hazard"
 	"molly/hazard/solver"
-	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
-	"molly/verify"
+	"molly/internal/spec/clause"
+	"molly/verify/prove"
 )
 
-// This file finds the rules that a pass without a proof does not cover. Rewriting a program for its faults
-// keeps the numbers of its rules, so those identify a rule under any bounds.
+// This file finds the rules that a pass without a proof does not cover, in the evaluation of its largest rung.
 
-// noteFirings records when the rules of a random run first fire.
-func (s *search) noteFirings(run *eval.Lineage) {
-	for id := range eval.FiringID(run.Firings()) {
-		f := run.Firing(id)
-		// The rules that only pre and post read fire just in the last round, however long the run is.
-		if f.Rule < len(s.firstFiring) && f.Time < run.EOT() {
-			s.firstFiring[f.Rule] = min(s.firstFiring[f.Rule], f.Time)
-		}
-	}
-}
-
-// outOfReach returns the value of [Answer.OutOfReach], or nil if a part of the effort cannot tell.
-func (s *search) outOfReach(ctx context.Context) []*datalog.Rule {
-	v := s.largest()
-	covered := v.Spec.EOT // the bounds admit the beginning of every run up to this time
+// outOfReach returns the value of [Answer.OutOfReach]. With the context's error, that can lack some rules.
+func (s *search) outOfReach(ctx context.Context, enabled []*datalog.Rule) ([]*datalog.Rule, error) {
+	spec := s.largest().Spec
+	covered := spec.EOT // the bounds admit the beginning of every run up to this time
 	if s.OpenEFF {
-		covered = v.Spec.EFF
+		covered = spec.EFF
 	}
-	var late []*datalog.Rule
-	for i, time := range s.firstFiring {
-		if r := &s.Program.Rules[i]; time != neverFired && time >= covered && isWritten(s.Program, r) {
-			late = append(late, r)
-		}
-	}
-	if late == nil {
-		return nil
-	}
-	s.progress(fmt.Sprint("checking which rules can fire under ", v.Spec))
-	ctx, cancel := meter.WithLimit(ctx, s.work/partialPart)
-	defer cancel()
-	slices.SortStableFunc(late, func(a, b *datalog.Rule) int { return s.firstFiring[a.ID] - s.firstFiring[b.ID] })
-	return s.cannotFire(ctx, v, late)
+	firstFiring := func(r *datalog.Rule) int { return cmp.Or(s.samples.fired[r.Pos], math.MaxInt) }
+	late := slices.DeleteFunc(s.withSampled(enabled), func(r *datalog.Rule) bool { return firstFiring(r) < covered })
+	slices.SortStableFunc(late, func(a, b *datalog.Rule) int { return cmp.Compare(firstFiring(a), firstFiring(b)) })
+	return s.rungSpace.cannotFire(ctx, late, nil)
 }
 
-// cannotFire returns those of some rules whose clauses are known to fire in no run of a rung.
-func (s *search) cannotFire(ctx context.Context, v *verify.Verdict, rules []*datalog.Rule) (list []*datalog.Rule) {
-	w, err := verify.NewWorld(s.bound[v], s.options(v.Spec))
-	if err != nil {
-		return nil
+// withSampled adds the other clauses that a random run has fired, such as the views of an invariant.
+func (s *search) withSampled(clauses []*datalog.Rule) []*datalog.Rule {
+	list, listed := slices.Clone(clauses), map[datalog.Position]bool{}
+	for _, r := range clauses {
+		listed[r.Pos] = true
 	}
-	space, _ := w.Space(ctx)
-	if space == nil {
-		return nil
-	}
-	// A clause with a disjunction has several rules. It fires if one of them does.
-	firings := map[datalog.Position][]circuit.Lit{}
-	for id := range eval.FiringID(space.Firings()) {
-		if f := space.Firing(id); f.Rule < len(s.Program.Rules) && isWritten(s.Program, &s.Program.Rules[f.Rule]) {
-			clause := s.Program.Rules[f.Rule].Pos
-			firings[clause] = append(firings[clause], f.Lit)
-		}
-	}
-	var fires []circuit.Lit
-	for _, r := range rules {
-		fires = append(fires, space.Circuit.Or(firings[r.Pos]...))
-	}
-	possible, err := hazard.NewSearch(space.Circuit, space.Spec, s.Nodes, solver.CDCL).Within(ctx).Possible(ctx, fires)
-	for i, r := range rules {
-		impossible := fires[i] == circuit.False || (err == nil && !possible[i])
-		listed := slices.ContainsFunc(list, func(other *datalog.Rule) bool { return other.Pos == r.Pos })
-		if impossible && !listed {
+	for i, written := range s.samples.written {
+		if r := &s.Program.Rules[i]; written && s.samples.fired[r.Pos] > 0 && !listed[r.Pos] {
+			listed[r.Pos] = true
 			list = append(list, r)
 		}
 	}
 	return list
 }
 
-const neverFired = math.MaxInt
+// evaluation is the symbolic evaluation of a program under some bounds.
+type evaluation struct {
+	source *datalog.Program // before its faults were added
+	space  *eval.Space      // nil if the search did not get that far
+	nodes  []string
+}
 
-// isWritten reports whether a rule derives a head that the user has written, unlike the rules for a
-// declaration or a premise.
-func isWritten(p *datalog.Program, r *datalog.Rule) bool {
-	isClause := r.Source == "" || strings.Contains(r.Source, ":-")
-	return r.Pos.IsValid() && isClause && p.Relations[r.Head.Relation].Purpose.HasTuples()
+// cannotFire returns those of some clauses that are known to fire in no run. Unless it is nil, counts has the
+// condition under which a firing at each time counts. The error is the context's.
+func (e evaluation) cannotFire(
+	ctx context.Context, clauses []*datalog.Rule, counts []circuit.Lit,
+) (list []*datalog.Rule, err error) {
+	c, firings := e.space.Circuit, map[datalog.Position][]circuit.Lit{}
+	wanted := make([]bool, len(e.source.Rules))
+	for i := range e.source.Rules {
+		r := &e.source.Rules[i]
+		listed := slices.ContainsFunc(clauses, func(other *datalog.Rule) bool { return other.Pos == r.Pos })
+		// A search evaluates the rules that only pre and post read just in the last round.
+		wanted[i] = listed && clause.IsWritten(e.source, r) && !e.space.Skips(r.Head.Relation, 1)
+		if wanted[i] {
+			firings[r.Pos] = []circuit.Lit{circuit.False}
+		}
+	}
+	clauses = slices.DeleteFunc(slices.Clone(clauses), func(r *datalog.Rule) bool { return firings[r.Pos] == nil })
+	if len(clauses) == 0 {
+		return nil, nil
+	}
+	for id := range eval.FiringID(e.space.Firings()) {
+		f := e.space.Firing(id)
+		if f.Rule >= len(wanted) || !wanted[f.Rule] {
+			continue
+		}
+		if counts != nil {
+			f.Lit = c.And(f.Lit, counts[f.Time])
+		}
+		position := e.source.Rules[f.Rule].Pos
+		firings[position] = append(firings[position], f.Lit)
+	}
+	var fires []circuit.Lit
+	for _, r := range clauses {
+		fires = append(fires, c.Or(firings[r.Pos]...))
+	}
+	possible, err := hazard.NewSearch(c, e.space.Spec, e.nodes, solver.CDCL).Within(ctx).Possible(ctx, fires)
+	for i, r := range clauses {
+		if fires[i] == circuit.False || (err == nil && !possible[i]) {
+			list = append(list, r)
+		}
+	}
+	return list, err
+}
+
+// capStopsRules reports whether a rule that can fire is not known to do so under the cap of [Answer.Capped].
+// Such a proof can miss the very runs that the invariants are about.
+func (s *search) capStopsRules(ctx context.Context, enabled []*datalog.Rule) bool {
+	e := s.safeSpace
+	if e.space == nil {
+		e = s.rungSpace
+	}
+	if e.space == nil {
+		return true
+	}
+	stopped, err := e.cannotFire(ctx, s.withSampled(enabled), withinCaps(e.space, s.Capped.Options.Caps))
+	if err != nil || slices.ContainsFunc(stopped, func(r *datalog.Rule) bool { return s.samples.fired[r.Pos] > 0 }) {
+		return true
+	}
+	dead, _ := e.cannotFire(ctx, stopped, nil) // a limit only shortens the list
+	return len(dead) < len(stopped)
+}
+
+// withinCaps returns, by time, the condition that no capped relation has had a larger integer than its cap.
+func withinCaps(space *eval.Space, caps prove.Caps) []circuit.Lit {
+	within := []circuit.Lit{circuit.True}
+	for time := 1; time <= space.EOT(); time++ {
+		all := []circuit.Lit{within[time-1]}
+		for id, r := range space.Program().Relations {
+			limit, capped := caps[r.Name]
+			if !capped {
+				continue
+			}
+			exceeds := func(v datalog.Value) bool { return v.Type() == datalog.Integer && v.Number() > limit }
+			for _, f := range space.At(datalog.RelID(id), time) {
+				if slices.ContainsFunc(space.Args(f), exceeds) {
+					all = append(all, space.Lit(f).Not())
+				}
+			}
+		}
+		within = append(within, space.Circuit.And(all...))
+	}
+	return within
 }
 
 // namedRules limits the rules that [DescribeShallow] names.
@@ -101,16 +144,22 @@ const namedRules = 4
 
 // DescribeShallow returns a sentence on the rules that a pass does not cover, or "". The answer may be nil.
 func DescribeShallow(a *Answer) string {
-	if a == nil || a.OutOfReach == nil {
+	if a == nil {
 		return ""
 	}
-	var list []string
+	var sentences, list []string
 	for _, r := range a.OutOfReach[:min(len(a.OutOfReach), namedRules)] {
 		list = append(list, fmt.Sprintf("%s (%s)", a.Asked.Program.SourceName(r.Head.Relation), r.Pos.Short()))
 	}
 	if more := len(a.OutOfReach) - namedRules; more > 0 {
 		list = append(list, fmt.Sprintf("and %d more", more))
 	}
-	return fmt.Sprintf("%s can fire only beyond these bounds: %s.",
-		numeral.Count(len(a.OutOfReach), "rule"), strings.Join(list, ", "))
+	if list != nil {
+		sentences = append(sentences, fmt.Sprintf("%s cannot fire within these bounds: %s.",
+			numeral.Count(len(a.OutOfReach), "rule"), strings.Join(list, ", ")))
+	}
+	if limit := a.worth.Unfinished; limit != nil {
+		sentences = append(sentences, fmt.Sprintf("The search for rules that cannot fire did not finish: %s.", DescribeLimit(limit)))
+	}
+	return strings.Join(sentences, " ")
 }

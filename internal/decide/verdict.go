@@ -49,14 +49,14 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 		s.Verdict, err = s.unresolvedVerdict(ctx)
 	case byBounds:
 		s.Verdict = cmp.Or(modest, s.largest())
-		if !s.terse {
-			s.OutOfReach = s.outOfReach(ctx)
-		}
 	case noBasis:
 		s.Verdict, err = s.unknownVerdict(ctx)
 	}
 	if err := cmp.Or(s.err, err); err != nil {
 		return err
+	}
+	if (b == byBounds || b == byUnresolved || b == noBasis) && s.open() && !s.terse {
+		s.assess(ctx, b == byBounds)
 	}
 	if b == byExact || b == byRandom {
 		s.Verdict = s.withoutPassing(ctx, s.Verdict)

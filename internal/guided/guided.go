@@ -43,6 +43,8 @@ type Finding struct {
 type Search struct {
 	Runs    int // without a finding, or to shrink one
 	Longest int // the rounds of the longest run, from time 1
+	// Examples has runs without a violation that together fire the rules that all such runs have fired.
+	Examples []Finding
 
 	source      *datalog.Program
 	properties  []datalog.RelID
@@ -126,13 +128,30 @@ func (s *Search) Next(ctx context.Context) (found *Finding) {
 		if s.full() {
 			_ = s.restart() // it has succeeded before
 		}
+		used := s.engine.UsedRules()
 		if found = s.run(); found == nil {
 			s.Runs++
 			s.Longest = max(s.Longest, s.state.Time)
+			s.keepExample(used)
 		}
 		s.charge(ctx)
 	}
 	return found
+}
+
+// maxExamples limits the examples, which each restart adds again.
+const maxExamples = 256
+
+// keepExample records the latest run if more than the given number of rules have fired by now.
+func (s *Search) keepExample(used int) {
+	if s.engine.UsedRules() == used || len(s.Examples) == maxExamples {
+		return
+	}
+	example := *s.unsafe(nil)
+	if s.options.OpenEOT {
+		example.EOT++ // for the @next and @async rules of its last round
+	}
+	s.Examples = append(s.Examples, example)
 }
 
 func (s *Search) uncharged() meter.Work {

@@ -305,6 +305,10 @@ func (m *Machine) derive(r *rule, db database) *Set {
 		return nil
 	}
 	m.fired.add(r.clause)
+	if !m.used[r.id] {
+		m.used[r.id] = true
+		m.usedRules++
+	}
 	if r.aggregates {
 		return m.aggregate(r, result)
 	}

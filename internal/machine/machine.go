@@ -26,6 +26,9 @@ type Machine struct {
 	effort  int   // rules and premises; see [Machine.Effort]
 	setWork int   // in copied cells; see [Machine.Effort]
 
+	used      []bool // by rule: it has derived a tuple
+	usedRules int
+
 	forgotten int // the sets that Forget has freed, whose IDs are not used again
 
 	// Buffers.
@@ -41,6 +44,7 @@ func New(s *Spec) *Machine {
 	return &Machine{
 		Spec: s, values: values{slices.Clone(s.constants.list), maps.Clone(s.constants.ids)},
 		cache: new(cache), latest: make([]cached, s.rules+1), rounds: map[[2]int]*round{},
+		used: make([]bool, s.rules+1),
 	}
 }
 

@@ -140,3 +140,6 @@ func (m *Machine) Forget() {
 
 // Values returns the number of interned strings and integers, which [Machine.Forget] does not free.
 func (m *Machine) Values() int { return len(m.values.list) }
+
+// UsedRules returns the number of rules that have derived a tuple.
+func (m *Machine) UsedRules() int { return m.usedRules }

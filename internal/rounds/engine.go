@@ -171,6 +171,9 @@ func (e *Engine) Work() meter.Work { return e.work + meter.Work(e.machine.Effort
 // Values counts the distinct values and limited inputs that the engine keeps for as long as it lives.
 func (e *Engine) Values() int { return e.machine.Values() + len(e.budgets) }
 
+// UsedRules counts the rules that have fired in some run.
+func (e *Engine) UsedRules() int { return e.machine.UsedRules() }
+
 // Lossy reports whether the messages from one node to another can have faults.
 func (e *Engine) Lossy(from, to int) bool { return e.lossy[from*len(e.Nodes)+to] }
 

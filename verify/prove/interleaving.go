@@ -68,7 +68,7 @@ func onlySafety(p *datalog.Program) bool {
 
 // newInterleaving returns an error if the search does not apply.
 func newInterleaving(p *datalog.Program, o Options) (*interleaving, error) {
-	if err := serial.Supports(o.Spec); err != nil {
+	if err := serial.Supports(p, o.Spec); err != nil {
 		return nil, err
 	}
 	if !onlySafety(p) && !p.HasInvariant() {

@@ -41,6 +41,9 @@ func (f *filler) head(written sample.Result) Report {
 	if text := decide.DescribeShallow(f.Choice); text != "" {
 		p.Notes = append(p.Notes, "Shallow: "+text)
 	}
+	if text := decide.DescribeSampled(f.Choice); text != "" {
+		p.Notes = append(p.Notes, "Sampled: "+text)
+	}
 	if v.Vacuous {
 		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. The invariant holds trivially.", f.Outcomes.DescribeVacuous(program)))
 	} else {

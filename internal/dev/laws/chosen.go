@@ -6,6 +6,7 @@ import (
 
 	"molly"
 	"molly/internal/base/meter"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
@@ -35,6 +36,7 @@ func chosenBounds(edit func(*molly.Choice)) Law {
 		q := must(source.Choose(limited, molly.Options{}, molly.ChooseOptions{}))
 		edit(q.Choice)
 		g := grid{t, source, q}
+		g.checkResults()
 		switch v := q.Choice.Verdict; {
 		case q.Choice.Proof != nil:
 			t.checked("proved")
@@ -119,6 +121,24 @@ func (g grid) checkCertified() {
 	for _, eff := range g.effs() {
 		if eff <= reached.EFF && g.final(g.violation(g.under(min(eff+3, max(reached.EFF, eff)), eff, reached.CrashUntil))) {
 			g.fail("false pass", "%v is certified, but EFF %d has a final violation", reached, eff)
+		}
+	}
+}
+
+// checkResults compares the result of each invariant with a direct search under its bounds.
+func (g grid) checkResults() {
+	for _, r := range decide.WorthOf(g.chosen.Choice).Results {
+		if r.Bounds.EOT == 0 || r.Bounds.EOT > muchLonger {
+			continue
+		}
+		o := verify.Options{Spec: r.Bounds, Nodes: g.chosen.Nodes, Properties: true}
+		v, err := decide.Verify(g.ctx, decide.Given(must(g.source.Datalog().Select(r.Name)), o, nil))
+		switch {
+		case tooLarge(err):
+		case err != nil || v.Kind != verify.Certified:
+			g.fail("false result", "%s is not certified under %v: %v", r.Name, r.Bounds, err)
+		case r.Strength == decide.Certified && len(v.PropertiesWith(verify.StatusVacuous)) > 0:
+			g.fail("false result", "%s is vacuous under %v", r.Name, r.Bounds)
 		}
 	}
 }

@@ -27,7 +27,8 @@
 //
 // TestLawNoRunContradictsAPass checks passes without bounds against long runs, on programs of its own.
 // TestLawSlowIsNotStuck checks programs that finish after up to 100,000 rounds, and their stuck twins.
-// TestLawLimitsOnlyWeaken, in internal/decide, ends a search at many points.
+// TestLawLimitsOnlyWeaken and TestLawResultsHold, in internal/decide, end a search at many points, and
+// TestLawGuardsWork applies the guards that it advises.
 //
 // Replay, Output and FrontEnds run the command line in process, so their tests are in cmd/molly.
 //

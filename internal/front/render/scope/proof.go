@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/spec/implies"
+	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/prove"
@@ -71,7 +72,7 @@ func provedFaults(program *datalog.Program, o prove.Options, end string) string 
 	}
 	faults = append(faults, crashes)
 	if o.Spec.More() != "" {
-		faults = append(faults, o.Spec.More())
+		faults = append(faults, roles.Abbreviate(program, o.Spec).More())
 	}
 	for _, r := range program.Relations {
 		if r.SyncedBy != "" && o.Spec.Restarts > 0 {

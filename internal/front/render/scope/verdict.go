@@ -6,6 +6,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/decide"
+	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/prove"
@@ -63,7 +64,7 @@ func (s *Scope) unbounded(r Pass, proof *prove.Result) {
 
 func (s *Scope) bounded(r Pass) {
 	s.add("%s", r.DescribeSize())
-	s.add("nodes %s: %s", strings.Join(r.Nodes, ", "), r.Spec.DescribeOn(r.Nodes))
+	s.add("nodes %s: %s", strings.Join(r.Nodes, ", "), roles.Abbreviate(r.Program, r.Spec).DescribeOn(r.Nodes))
 	if r.Unseen.Nothing() && !r.OnlyClaims { // otherwise a note or the headline has this
 		s.add("%s", verify.DescribeJudged(r.Program, r.Spec.EOT))
 	}

@@ -14,9 +14,11 @@ import (
 // Invariant: the network has at least the letters that the run can still deliver, and a letter that is
 // [System.Due] only if the run has it too.
 
-// Supports returns an error unless sequences of moves cover the faults of a failure model.
-func Supports(spec failure.Spec) error {
+// Supports returns an error unless sequences of moves cover the messages of a program under a failure model.
+func Supports(p *datalog.Program, spec failure.Spec) error {
 	switch {
+	case p.Parts != nil: // it comes first, because no other network would help
+		return errors.New("the program has messages with parts")
 	case !spec.Async:
 		return errors.New("the network is neither async=yes nor async=reliable")
 	case spec.Legacy:

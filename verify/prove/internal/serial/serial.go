@@ -12,7 +12,6 @@
 package serial
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -164,11 +163,8 @@ func (s *System) Exceeds(id datalog.RelID, tuple []datalog.Value) bool {
 // Reduce returns the system of a program, which must come from [datalog.Program.WithFaults] for runs of any
 // length. An error explains why there is none.
 func Reduce(p *datalog.Program, o Options) (*System, error) {
-	if err := Supports(o.Spec); err != nil {
+	if err := Supports(p, o.Spec); err != nil {
 		return nil, err
-	}
-	if p.Parts != nil {
-		return nil, errors.New("the program has messages with parts")
 	}
 	r := newReducer(p.WithoutTransients(), o)
 	r.transients = p.Transients

@@ -1,0 +1,66 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/verify"
+)
+
+// This file certifies the never invariants beyond the bounds of the verdict. A violation of them is in every
+// longer run too, so the first rounds of any search are a complete search of shorter runs.
+
+// safeRoundsPart divides the effort to give the work of searchSafeRounds, which is in addition to it.
+const safeRoundsPart = 4
+
+// searchSafeRounds climbs a ladder for only the never invariants. Each of its rungs has faults until the last
+// round, whereas the rounds that other invariants need for recovery can keep all faults early.
+func (s *search) searchSafeRounds(turns context.Context) {
+	needless := func() bool {
+		proved, covered := s.Safe != nil || s.recovers, s.atTop && s.passes()
+		return proved || covered || s.simulated != nil
+	}
+	ctx, cancel := meter.WithLimit(turns, s.work/safeRoundsPart)
+	defer cancel()
+	problem := s.Problem
+	problem.Program = s.selecting(NeverNames(s.Program))
+	problem.Options.Progress = nil
+	part := newSearch(problem)
+	_ = part.climb(ctx, needless, nil) // the other searches report the limit
+	if part.passes() {
+		s.safeRung = part.largest()
+		s.safeSpace = part.rungSpace
+	}
+	s.raiseSafeBounds(part.safeBounds)
+	s.takeFindings(turns, part)
+}
+
+// noteSafeRounds records the bounds under which a search, finished or not, has certified the never invariants.
+func (s *search) noteSafeRounds(v *verify.Verdict) {
+	spec := v.Spec
+	switch {
+	case s.narrowed == earlyInputs: // the search has left out some inputs
+		return
+	case v.Kind == verify.Certified:
+	case v.Kind == verify.Unknown && v.Partial != nil && v.Partial.SafeUntil > 0:
+		spec.EOT = v.Partial.SafeUntil
+		spec.EFF = min(spec.EFF, spec.EOT)
+	default:
+		return
+	}
+	spec.Inputs = nil
+	s.raiseSafeBounds(spec)
+}
+
+func (s *search) raiseSafeBounds(spec failure.Spec) {
+	if reachesFurther(spec, s.safeBounds) {
+		s.safeBounds = spec
+	}
+}
+
+// reachesFurther reports whether some bounds have later faults than others or, with equal faults, more rounds.
+func reachesFurther(a, b failure.Spec) bool {
+	return cmp.Or(cmp.Compare(a.EFF, b.EFF), cmp.Compare(a.EOT, b.EOT)) > 0
+}
