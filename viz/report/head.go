@@ -44,6 +44,9 @@ func (f *filler) head(written sample.Result) Report {
 	if text := decide.DescribeSampled(f.Choice); text != "" {
 		p.Notes = append(p.Notes, "Sampled: "+text)
 	}
+	for _, r := range scope.Results(program, f.Choice) {
+		p.Notes = append(p.Notes, fmt.Sprintf("Invariant, %s: %s.", r.Strength, r.Text))
+	}
 	if v.Vacuous {
 		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. The invariant holds trivially.", f.Outcomes.DescribeVacuous(program)))
 	} else {
