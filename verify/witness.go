@@ -115,7 +115,8 @@ func inputsRead(c *circuit.Circuit, spec failure.Spec) (groups [][]failure.Fault
 		}
 	}
 	for _, times := range spec.Inputs.Until(spec.EOT) {
-		if times = slices.DeleteFunc(times, func(f failure.Fault) bool { return !read[f] }); len(times) > 0 {
+		times = slices.DeleteFunc(times, func(f failure.Fault) bool { return !read[f] })
+		if len(times) > 0 {
 			groups = append(groups, times)
 		}
 	}

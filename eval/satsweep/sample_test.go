@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"molly/circuit"
 	"molly/failure"
 )
 
@@ -23,7 +24,9 @@ func TestSamplerIsAdmissible(t *testing.T) {
 		s := newSampler(spec, nodes)
 		missing := map[failure.Fault]bool{}
 		for _, f := range spec.Faults(nodes) {
-			missing[f] = true
+			if !s.isFree(f) { // see TestFreeInputsAreDrawn
+				missing[f] = true
+			}
 		}
 		empty := 0
 		for range 1200 {
@@ -48,6 +51,20 @@ func TestSamplerIsAdmissible(t *testing.T) {
 	for range 20 {
 		if sc, again := one.scenario(), other.scenario(); sc.Compare(again) != 0 {
 			t.Fatalf("another sampler draws %v instead of %v", again, sc)
+		}
+	}
+}
+
+// An input without a limit is drawn when the circuit first reads it, also after the sample was made.
+func TestFreeInputsAreDrawn(t *testing.T) {
+	inputs := failure.NewInputs([]failure.Choice{{Tuple: `p("a")`, Times: []int{1, 2, 9}, Repeats: failure.Unlimited}})
+	c := circuit.New()
+	s := New(c, failure.Spec{EOT: 6, EFF: 6, Inputs: inputs}, []string{"a", "b", "c"}, nil)
+	for time, admissible := range map[int]bool{1: true, 2: true, 3: false, 9: false} {
+		input := c.Var(inputs.At(0, time))
+		s.Simulate()
+		if _, constant := s.Candidate(input); constant == admissible {
+			t.Errorf("time %d: admissible is %t, but so is constant", time, admissible)
 		}
 	}
 }

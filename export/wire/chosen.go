@@ -27,9 +27,9 @@ type Reach struct {
 
 	// without a proof or a counterexample, what is known of each invariant
 	Invariants []InvariantResult `json:"invariants,omitempty"`
-	// the rules that the random runs have fired, of those that the constants and the failure model enable
-	FiredRules   int `json:"fired_rules,omitempty"`
+	// the rules that neither a constant nor the failure model disables, if random runs went beyond the exact search
 	EnabledRules int `json:"enabled_rules,omitempty"`
+	FiredRules   int `json:"fired_rules,omitempty"` // those of them that the random runs have fired
 	// the limit that has ended the search for out_of_reach, which may therefore lack some rules
 	ReachUnfinished string  `json:"out_of_reach_unfinished,omitempty"`
 	Guards          []Guard `json:"guards,omitempty"` // comparisons that would let the search certify longer runs
@@ -37,7 +37,7 @@ type Reach struct {
 
 // InvariantResult is the evidence for one invariant of a spec without a proof.
 type InvariantResult struct {
-	Name string `json:"name"`
+	Name string `json:"name"` // as for --invariant
 	// proved (for all bounds), certified (under spec), sampled (only random runs have exercised it), vacuous
 	// (no run is known to exercise it) or undecided
 	Result string `json:"result"`

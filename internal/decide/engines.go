@@ -20,9 +20,9 @@ type engine struct {
 type account int
 
 const (
-	unlimited account = iota // or limited by the engine itself
-	effort                   // for the searches that can support a pass
-	extra                    // a part of the effort again, for those that can only find a violation
+	unlimited account = iota
+	effort            // for the searches that can support a pass
+	extra             // a part of the effort again, for those that can only find a violation
 )
 
 // engines lists the searches in the order of their turns. An exact search decides most small problems in
@@ -32,7 +32,7 @@ var engines = []engine{
 	{run: (*search).searchLadder, applies: (*search).open, share: (*search).ladderShare, account: effort},
 	{run: (*search).searchProof, applies: (*search).triesProof, share: (*search).proofShare, account: effort},
 	{run: (*search).searchSafety, applies: (*search).triesSafety, share: (*search).safetyShare, account: effort},
-	{run: (*search).searchSafeRounds, applies: (*search).hidesSafety, share: (*search).safeRoundsShare, account: unlimited},
+	{run: (*search).searchSafeRounds, applies: (*search).hidesSafety, share: (*search).safeRoundsShare, account: effort},
 	{run: (*search).searchDeep, applies: (*search).looksDeep, share: (*search).deepShare, account: extra},
 	{run: (*search).searchRandomly, applies: (*search).drawsRuns, share: (*search).randomShare, account: extra},
 	{run: (*search).searchGuided, applies: (*search).drawsRuns, share: (*search).guidedShare, account: extra},
@@ -88,9 +88,14 @@ func (s *search) safetyShare() meter.Work {
 	return 0
 }
 
-// safeRoundsShare waits until the searches that could make this one needless have had most of the effort.
+// safeRoundsShare waits for the searches that could make this one needless, but less long if nothing is certified.
 func (s *search) safeRoundsShare() meter.Work {
-	if s.running == 0 || s.exactWork > s.work/2 {
+	patience := s.work / 4
+	if s.passes() {
+		patience = s.work / 2
+	}
+	alone := s.running == 1
+	if alone || s.exactWork > patience {
 		return 2
 	}
 	return 0

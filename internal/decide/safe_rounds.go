@@ -12,7 +12,7 @@ import (
 // This file certifies the never invariants beyond the bounds of the verdict. A violation of them is in every
 // longer run too, so the first rounds of any search are a complete search of shorter runs.
 
-// safeRoundsPart divides the effort to give the work of searchSafeRounds, which is in addition to it.
+// safeRoundsPart divides the effort to give the most that searchSafeRounds takes.
 const safeRoundsPart = 4
 
 // searchSafeRounds climbs a ladder for only the never invariants. Each of its rungs has faults until the last
