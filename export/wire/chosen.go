@@ -24,8 +24,13 @@ type Reach struct {
 	// the run has repeated a state by then, so the violation is permanent
 	Repeats bool   `json:"repeats,omitempty"`
 	Command string `json:"command,omitempty"` // with --look-further, the command that shows the counterexample
+	// without a proof or a counterexample, what the searches have covered
+	Evidence *Evidence `json:"evidence,omitempty"`
+}
 
-	// without a proof or a counterexample, what is known of each invariant
+// Evidence states what an answer without a proof is worth.
+type Evidence struct {
+	// what is known of each invariant
 	Invariants []InvariantResult `json:"invariants,omitempty"`
 	// the rules that neither a constant nor the failure model disables, if random runs went beyond the exact search
 	EnabledRules int `json:"enabled_rules,omitempty"`
@@ -63,11 +68,16 @@ func NewReach(a *decide.Answer) *Reach {
 	} else if v != nil && v.Kind != verify.Unknown {
 		out.Answer, out.Spec = string(v.Kind), new(NewSpec(v.Spec, v.Nodes))
 	}
-	out.addWorth(decide.WorthOf(a), a.Asked.Nodes)
+	out.Evidence = newEvidence(decide.WorthOf(a), a.Asked.Nodes)
 	return out
 }
 
-func (out *Reach) addWorth(w decide.Worth, nodes []string) {
+// newEvidence returns nil if there is none.
+func newEvidence(w decide.Worth, nodes []string) *Evidence {
+	if w.Results == nil && w.Rules == 0 && w.Unfinished == nil && w.Guards == nil {
+		return nil
+	}
+	out := &Evidence{}
 	for _, r := range w.Results {
 		result := InvariantResult{Name: r.Name, Result: string(r.Strength)}
 		if r.Bounds.EOT > 0 {
@@ -82,6 +92,7 @@ func (out *Reach) addWorth(w decide.Worth, nodes []string) {
 	for _, g := range w.Guards {
 		out.Guards = append(out.Guards, Guard{g.Comparison, g.Pos.Short()})
 	}
+	return out
 }
 
 // Simulated describes random runs. They are no evidence for a pass.
