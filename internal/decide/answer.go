@@ -72,6 +72,8 @@ type Options struct {
 	// Least, if set, has bounds that a pass without a proof must cover, whatever the effort. The search then goes
 	// only as far beyond them as the timers need. That suits a caller with many problems.
 	Least *failure.Spec
+	// Recovery limits the search for the recovery time, once the rest of a proof is known.
+	Recovery RecoverySearch
 	// Seed selects other guided runs.
 	Seed uint64
 	// NoProof, if set, is why a proof is not worth trying.

@@ -27,6 +27,8 @@ type search struct {
 	verdictOnly bool
 	// terse skips the partial proofs and the notes of a pass.
 	terse bool
+	// recoverySearch is [Options.Recovery].
+	recoverySearch RecoverySearch
 
 	eventual bool // some invariant needs time to recover
 	within   int  // the largest bound of a transient relation
@@ -105,6 +107,7 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 	s := newSearch(p)
 	s.Effort = o.Effort
 	s.NoProof = o.NoProof
+	s.recoverySearch = o.Recovery
 	s.Seed = cmp.Or(o.Seed, s.Seed)
 	if o.Progress != nil {
 		s.progress = o.Progress

@@ -69,6 +69,7 @@ func (s *search) noteRecovery(p prove.Progress) {
 	if p.Proved && !s.recovers {
 		s.recovers = true
 		s.extraLeft.Lower(0)
+		s.effortLeft.Lower(s.recoverySearch.work(s.work))
 		s.progress(SearchingRecovery)
 	}
 }

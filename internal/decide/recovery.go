@@ -1,0 +1,54 @@
+package decide
+
+import (
+	"context"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/verify/prove"
+)
+
+// RecoverySearch is how long a proof waits for its least recovery time. That search can take far longer than
+// the proof did.
+type RecoverySearch int
+
+// The values of [Options.Recovery].
+const (
+	FullRecovery  RecoverySearch = iota // the rest of the effort; for an answer that a program can read
+	BriefRecovery                       // a tenth of the effort
+	SkipRecovery                        // for a caller that ignores the recovery time
+)
+
+// briefPart divides the effort to give the work of BriefRecovery.
+const briefPart = 10
+
+// work returns the most that the search gets of an effort.
+func (r RecoverySearch) work(effort meter.Work) meter.Work {
+	switch r {
+	case BriefRecovery:
+		return effort / briefPart
+	case SkipRecovery:
+		return 0
+	}
+	return effort
+}
+
+// ProveWithoutRecovery is [Prove] for a caller that ignores the recovery time, which can thus be
+// [prove.UnknownRecovery].
+func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
+	var work meter.Work
+	proving, cancel := context.WithCancel(meter.Counting(ctx, &work))
+	defer cancel()
+	report := o.Progress
+	o.Eventually = true
+	o.Progress = func(step prove.Progress) {
+		if step.Proved {
+			cancel()
+		} else if report != nil {
+			report(step)
+		}
+	}
+	r, err := prove.Prove(proving, p, o)
+	minimizeWitnesses(ctx, p, r, work)
+	return r, err
+}
