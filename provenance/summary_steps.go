@@ -32,7 +32,7 @@ func (s *Summary) listSteps(steps []*story.Step) {
 	c := &converter{Summary: s, story: told, of: map[*story.Step]*listed{}, views: map[string]*listed{}}
 	c.beyond = told.MaxLevel() + 1
 	for _, step := range steps {
-		if !step.IsDetail() && (step.ErasedBy() == nil || step.Discarded) {
+		if !step.IsDetail() && (step.ErasedBy() == nil || step.Change().Discarded) {
 			c.convert(step)
 		}
 	}
@@ -72,16 +72,16 @@ func (c *converter) convert(s *story.Step) {
 	}
 	step := Step{
 		Kind: kindOf(s, own.Rule, c.Program), Node: s.Node, Time: s.Time, Tuple: s.Tuple,
-		Rule: ruleID(own.Rule), KeptBy: NoRuleID, Premises: c.story.Premises(own), Replaces: s.Old,
-		Conflicting: s.Conflict, Handles: s.Kind == story.Handle, Before: s.Before, told: s,
+		Rule: ruleID(own.Rule), KeptBy: NoRuleID, Premises: c.story.Premises(own), Replaces: s.Change().Old,
+		Conflicting: s.Conflict, Handles: s.Kind == story.Handle, Before: s.Handle().Before, told: s,
 	}
-	if s.Discarded {
+	if s.Change().Discarded {
 		step.Time-- // the round of the write
 	}
-	if s.Rival != nil {
-		step.Tuple.Time = s.Rival.Tuple.Time // when the write takes effect
+	if s.Still().Rival != nil {
+		step.Tuple.Time = s.Still().Rival.Tuple.Time // when the write takes effect
 	}
-	if s.Ignored {
+	if s.Refusal().Ignored {
 		step.Tuple = atTime(s.Trigger.Tuple, s.Time)
 	}
 	if s.Tuple.Relation != datalog.NoRelation {
@@ -94,12 +94,12 @@ func (c *converter) convert(s *story.Step) {
 	if s.Kind == story.Refusal {
 		step.Repeats = c.story.Repeats(s)
 	}
-	step.Keeps = s.Kind == story.Still && (s.Trigger != nil || s.Overrides)
+	step.Keeps = s.Kind == story.Still && (s.Trigger != nil || s.Still().Overrides)
 	step.Tuple.Pos = c.givenAt(step)
 	c.addFaults(&step, s.Faults)
 	l := c.add(step, level, s.Causes)
 	l.through, c.of[s] = through, l
-	if s.Ignored && c.story.Blocks(s) { // the message is ignored, and the tuple that it would derive is blocked
+	if s.Refusal().Ignored && c.story.Blocks(s) { // the message is ignored, and the tuple that it would derive is blocked
 		blocked := step
 		blocked.Kind, blocked.Tuple, blocked.State = StepBlocked, s.Tuple, c.story.IsStored(s.Tuple.Relation)
 		c.add(blocked, level+c.beyond, s.Causes)
@@ -107,7 +107,8 @@ func (c *converter) convert(s *story.Step) {
 	if s.Kind == story.Gain && !step.State {
 		c.views[c.Program.FormatFact(s.Tuple)] = l
 	}
-	if s.Old != nil && slices.ContainsFunc(c.Conflict, func(claim Claim) bool { return covers(claim.Fact, *s.Old) }) {
+	if s.Change().Old != nil &&
+		slices.ContainsFunc(c.Conflict, func(claim Claim) bool { return covers(claim.Fact, *s.Change().Old) }) {
 		c.addReplaced(l)
 	}
 }
@@ -142,27 +143,27 @@ func kindOf(s *story.Step, rule *datalog.Rule, p *datalog.Program) StepKind {
 		return StepInput
 	case s.Kind == story.Input, s.Initial() && rule == nil:
 		return StepFact
-	case s.Kind == story.Still && s.Trigger == nil && !s.Overrides:
+	case s.Kind == story.Still && s.Trigger == nil && !s.Still().Overrides:
 		return StepOld
 	case s.Kind == story.Prepare:
 		return StepHeld
-	case s.Ignored:
+	case s.Refusal().Ignored:
 		return StepIgnored
 	case s.Kind == story.Refusal && (s.Guard.Keeps || p.Relations[rule.Head.Relation].Purpose == datalog.DeleteHelper):
 		return StepKept
 	case s.Kind == story.Refusal:
 		return StepBlocked
-	case s.Discarded:
+	case s.Change().Discarded:
 		return StepDiscarded
 	case s.Kind == story.Loss:
 		return StepExpired
 	case s.Kind != story.Message:
 		return StepDerived
-	case s.Delivery.Lost:
+	case s.Message().Delivery.Lost:
 		return StepLost
-	case s.Delivery.Copy:
+	case s.Message().Delivery.Copy:
 		return StepDuplicated
-	case s.Delivery.Time > s.Time+1:
+	case s.Message().Delivery.Time > s.Time+1:
 		return StepDelayed
 	}
 	return StepSent
@@ -218,10 +219,11 @@ func (c *converter) addReplaced(write *listed) {
 // and the storing of a message to that message.
 func (c *converter) merge(s *story.Step) {
 	if outage := c.of[s.ErasedBy()]; outage != nil {
-		if !s.Discarded {
+		if !s.Change().Discarded {
 			c.of[s], outage.causes = outage, append(slices.Clip(outage.causes), s.Causes...)
 		}
-		if (s.Discarded || c.story.IsStored(s.Tuple.Relation)) && !slices.Contains(c.Program.Stable, s.Tuple.Relation) {
+		if (s.Change().Discarded || c.story.IsStored(s.Tuple.Relation)) &&
+			!slices.Contains(c.Program.Stable, s.Tuple.Relation) {
 			outage.Erased = append(outage.Erased, s.Tuple)
 		}
 		return

@@ -232,9 +232,9 @@ func (t *timeline) describe(step Step) string {
 		if premises != "" {
 			text += " :- " + premises
 		}
-		if step.told != nil && step.told.Rival != nil {
+		if step.told != nil && step.told.Still().Rival != nil {
 			text += " (its key has several values)"
-		} else if step.told != nil && step.told.Overrides {
+		} else if step.told != nil && step.told.Still().Overrides {
 			text += " (overrides a deletion)"
 		}
 	case StepExpired:

@@ -230,7 +230,7 @@ func TestCauseWithoutARewriteIsIncomplete(t *testing.T) {
 		t.Errorf("the whole cause has problems: %v", problems)
 	}
 	for _, m := range e.Story.Moments {
-		m.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *story.Step) bool { return s.Rival != nil })
+		m.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *story.Step) bool { return s.Still().Rival != nil })
 	}
 	if !slices.ContainsFunc(e.Check(t.Context()), func(p causes.Problem) bool { return p.Kind == "missing change" }) {
 		t.Error("a cause without the second write passes")
@@ -252,7 +252,7 @@ func TestChainThatEndsEarlyIsIncomplete(t *testing.T) {
 	if problems := e.Check(t.Context()); problems != nil {
 		t.Errorf("the whole chain has problems: %v", problems)
 	}
-	e.Story.Waits[0].Awaits = nil
+	e.Story.Waits[0].Refusal().Awaits = nil
 	if !slices.ContainsFunc(e.Check(t.Context()), func(p causes.Problem) bool { return p.Kind == "unfinished wait" }) {
 		t.Error("a chain without its second wait passes")
 	}

@@ -37,7 +37,7 @@ func (s Subject) hasSteps(ctx context.Context, goals []provenance.Goal) bool {
 	s.goals = goals
 	told, err := s.tellGoals(ctx)
 	return err == nil && len(goals) == 1 && slices.ContainsFunc(told.Roots(), func(c story.Cause) bool {
-		return !told.Look(c.Step).Hidden && !c.Lasting
+		return !told.Look(c.Step).Hidden && !c.Refusal().Lasting
 	})
 }
 

@@ -51,7 +51,7 @@ func (s Subject) slanted(ctx context.Context, o lamport.Options) (*scene.Scene, 
 func (s Subject) selectedTrace(told *story.Story, steps []*story.Step, o lamport.Options, all bool) viz.Trace {
 	words := wording.Labeler{Story: told, Neutral: o.Neutral}
 	if s.Show != nil { // the author chooses the boxes
-		steps = slices.DeleteFunc(steps, func(step *story.Step) bool { return step.Lasting })
+		steps = slices.DeleteFunc(steps, func(step *story.Step) bool { return step.Refusal().Lasting })
 	}
 	t := withMessages(Trace(s.Title, s.Run, nil), words, steps, all)
 	t.Changes = marks(words, steps)
@@ -75,7 +75,8 @@ func withMessages(t viz.Trace, words wording.Labeler, steps []*story.Step, all b
 	p, total := words.Run.Program(), len(t.Messages)
 	t.Messages = edited(t.Messages, func(m *viz.Message) bool {
 		i := slices.IndexFunc(steps, func(s *story.Step) bool {
-			return s.Kind == story.Message && s.Node == m.From && s.To == m.To && s.Time == m.Sent && s.Delivery.Time == m.Arrives &&
+			return s.Kind == story.Message && s.Node == m.From && s.To == m.To && s.Time == m.Sent &&
+				s.Message().Delivery.Time == m.Arrives &&
 				p.SourceName(s.Tuple.Relation) == m.Label && strings.HasSuffix(m.Detail, datalog.FormatArgs(s.Tuple.Args[1:]))
 		})
 		if i < 0 {
@@ -84,7 +85,7 @@ func withMessages(t viz.Trace, words wording.Labeler, steps []*story.Step, all b
 		}
 		_, arguments, _ := strings.Cut(words.Payload(steps[i].Tuple), "(")
 		m.Faint, m.Brief = false, strings.ReplaceAll(strings.TrimSuffix(arguments, ")"), ",", ", ")
-		if !all && steps[i].Delivery.Lost && len(words.Look(steps[i]).Again) > 0 {
+		if !all && steps[i].Message().Delivery.Lost && len(words.Look(steps[i]).Again) > 0 {
 			m.Resent = len(words.Look(steps[i]).Again)
 			m.Cause = failure.Names(words.AllFaults(steps[i]))
 		}
@@ -105,8 +106,8 @@ func marks(words wording.Labeler, steps []*story.Step) (list []viz.Change) {
 	for _, s := range steps {
 		switch s.Kind {
 		case story.Gain:
-			if s.Old != nil {
-				add(s.Node, s.Time, viz.Removed, *s.Old, false)
+			if s.Change().Old != nil {
+				add(s.Node, s.Time, viz.Removed, *s.Change().Old, false)
 			}
 			add(s.Node, s.Time, viz.Added, s.Tuple, s.Conflict)
 		case story.Loss:

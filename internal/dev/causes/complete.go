@@ -72,7 +72,9 @@ func (c *checker) allMessages(steps []*story.Step) {
 			continue
 		}
 		for _, d := range c.Run.Deliveries(m) {
-			sends := func(s *story.Step) bool { return s.Kind == story.Message && s.Delivery == d && c.is(m, s, s.Time) }
+			sends := func(s *story.Step) bool {
+				return s.Kind == story.Message && s.Message().Delivery == d && c.is(m, s, s.Time)
+			}
 			if !slices.ContainsFunc(steps, sends) {
 				c.report("missing message", "%s", c.key(m.Relation, m.From.Text(), p.Payload(m.Relation, m.Args), m.Sent))
 			}
@@ -93,15 +95,17 @@ func (c *checker) receipts(steps []*story.Step) {
 		c.namedOnce(m)
 		for _, s := range messages {
 			received[s] = true
-			if !slices.Contains(steps, s) || s.Time >= m.Time || s.Arrives > m.Time || s.To != m.Node || s.Lost() {
+			if !slices.Contains(steps, s) || s.Time >= m.Time || s.Message().Arrives > m.Time ||
+				s.To != m.Node || s.Lost() {
 				c.report("unsent message", "%s receives a message of time %d at time %d", m.Node, s.Time, m.Time)
 			}
 		}
 	}
 	for _, s := range steps {
-		due := s.Kind == story.Message && !s.Lost() && s.Arrives < c.Story.Violated.Time && c.isRunning(s.To, s.Arrives)
+		due := s.Kind == story.Message && !s.Lost() && s.Message().Arrives < c.Story.Violated.Time &&
+			c.isRunning(s.To, s.Message().Arrives)
 		if due && !received[s] && c.Run.Program().QueueOf(s.Tuple.Relation) == nil {
-			c.report("missing receipt", "%s at time %d, from %s", s.To, s.Arrives, s.Node)
+			c.report("missing receipt", "%s at time %d, from %s", s.To, s.Message().Arrives, s.Node)
 		}
 	}
 }
@@ -134,8 +138,8 @@ func (c *checker) replay(steps []*story.Step) {
 			if !s.IsChange() || s.Tuple.Time != time || !c.Story.IsStored(s.Tuple.Relation) {
 				continue
 			}
-			if s.Old != nil {
-				delete(state, name(*s.Old))
+			if s.Change().Old != nil {
+				delete(state, name(*s.Change().Old))
 			}
 			delete(state, name(s.Tuple))
 			if s.Kind == story.Gain {
@@ -172,7 +176,8 @@ func (c *checker) replaceKeys(state map[string]datalog.Fact, steps []*story.Step
 		}
 		maps.DeleteFunc(state, func(_ string, old datalog.Fact) bool {
 			return sameKey(old, write.Tuple) && !slices.ContainsFunc(steps, func(s *story.Step) bool {
-				return s.Rival != nil && s.Rival.Tuple.Time == time && at(s.Tuple, 0).Equal(at(old, 0))
+				return s.Still().Rival != nil && s.Still().Rival.Tuple.Time == time &&
+					at(s.Tuple, 0).Equal(at(old, 0))
 			})
 		})
 	}
@@ -261,7 +266,8 @@ func (c *checker) repeatsTurn(later *story.Moment, s *story.Step) bool {
 // repeats reports whether two steps are equal or, unless exact is set, differ only in numbers.
 func repeats(a, b *story.Step, exact bool) bool {
 	x, y := a.Subject(), b.Subject()
-	return a.Kind == b.Kind && a.Node == b.Node && a.To == b.To && a.Delivery.Lost == b.Delivery.Lost &&
+	return a.Kind == b.Kind && a.Node == b.Node && a.To == b.To &&
+		a.Message().Delivery.Lost == b.Message().Delivery.Lost &&
 		x.Relation == y.Relation && slices.EqualFunc(x.Args, y.Args, func(v, w datalog.Value) bool {
 		return v == w || !exact && v.Type() == datalog.Integer
 	})

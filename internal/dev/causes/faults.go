@@ -48,11 +48,11 @@ func (c *checker) descriptions() {
 			c.arrival(phrase.Step, phrase.Text)
 		}
 		for _, m := range phrase.Received {
-			if strings.HasPrefix(phrase.Text, "receives the delayed") && m.Delivery.Time == m.Time+1 {
+			if strings.HasPrefix(phrase.Text, "receives the delayed") && m.Message().Delivery.Time == m.Time+1 {
 				c.report("false delay", "%s %s", m.To, phrase.Text)
 			}
-			if !c.takesStep(m.To, m.Arrives) && c.isRunning(m.To, m.Arrives) {
-				c.report("false receipt", "%s at time %d %s", m.To, m.Arrives, phrase.Text)
+			if !c.takesStep(m.To, m.Message().Arrives) && c.isRunning(m.To, m.Message().Arrives) {
+				c.report("false receipt", "%s at time %d %s", m.To, m.Message().Arrives, phrase.Text)
 			}
 		}
 	}
@@ -60,8 +60,8 @@ func (c *checker) descriptions() {
 }
 
 func (c *checker) arrival(m *story.Step, text string) {
-	if time, found := stated(arrivesAt, text); found && time != m.Delivery.Time {
-		c.report("false delay", "%s, but it arrives at time %d", text, m.Delivery.Time)
+	if time, found := stated(arrivesAt, text); found && time != m.Message().Delivery.Time {
+		c.report("false delay", "%s, but it arrives at time %d", text, m.Message().Delivery.Time)
 	}
 }
 

@@ -118,7 +118,7 @@ func (c *checker) placement() {
 		if len(s.Tuple.Args) > 1 {
 			tuple = datalog.FormatTuple(tuple, s.Tuple.Args[1:])
 		}
-		key := fmt.Sprintln(tuple, s.Node, s.To, s.Time, s.Delivery.Time, s.Delivery.Lost)
+		key := fmt.Sprintln(tuple, s.Node, s.To, s.Time, s.Message().Delivery.Time, s.Message().Delivery.Lost)
 		selected[key] = true
 		if look := c.Story.Look(s); look.Into == nil && !look.Omitted && s.Time < c.Story.Violated.Time && !drawn[key] {
 			c.report("dropped message", "%s", key)

@@ -42,7 +42,7 @@ func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	c.losses(ctx, o)
 	c.cut(ctx, faults)
 	for _, s := range o.Story.Steps {
-		if r := s.Redundancy; r != nil && r.Group[0] == s {
+		if r := s.Message().Redundancy; r != nil && r.Group[0] == s {
 			c.redundancy(ctx, r)
 			c.attempt(ctx, r)
 		}

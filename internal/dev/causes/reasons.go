@@ -18,7 +18,7 @@ func (c *checker) reasons() {
 			continue
 		}
 		text := wording.Prose{Story: c.Story}.Actions([]*story.Step{s})[0]
-		for _, g := range append([]*facts.Guard{s.Guard}, s.Others...) {
+		for _, g := range append([]*facts.Guard{s.Guard}, s.Refusal().Others...) {
 			if g.Option != nil {
 				if strings.Contains(text, " enabled ") == c.exceedsLimit(g) {
 					c.report("false option", "%s at time %d %s", s.Node, s.Time, text)

@@ -52,7 +52,8 @@ func (c *checker) slice() {
 func (c *checker) followable(claims []story.Claim, time int, omitted []*story.Step) {
 	for _, claim := range claims {
 		for _, s := range omitted {
-			changes := facts.Covers(claim.Fact, s.Tuple) || (s.Old != nil && facts.Covers(claim.Fact, *s.Old))
+			changes := facts.Covers(claim.Fact, s.Tuple) || (s.Change().Old != nil &&
+				facts.Covers(claim.Fact, *s.Change().Old))
 			if s.IsChange() && changes && s.Time <= time {
 				c.report("sliced change", "%s changes at time %d", c.Run.Program().FormatFact(claim.Fact), s.Time)
 			}

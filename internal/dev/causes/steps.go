@@ -138,8 +138,8 @@ func (c *checker) message(s *story.Step) string {
 		return "its sender has crashed"
 	}
 	found := slices.ContainsFunc(c.Run.Messages(), func(m eval.Message) bool {
-		return c.is(m, s, s.Time) && slices.Contains(c.Run.Deliveries(m), s.Delivery) &&
-			(s.Lost() || slices.Contains(m.Arrivals, s.Delivery.Time))
+		return c.is(m, s, s.Time) && slices.Contains(c.Run.Deliveries(m), s.Message().Delivery) &&
+			(s.Lost() || slices.Contains(m.Arrivals, s.Message().Delivery.Time))
 	})
 	return unless(found, "the run has no such delivery")
 }
@@ -170,13 +170,14 @@ func (c *checker) change(s *story.Step) string {
 	switch {
 	case s.Time != s.Tuple.Time && s.Time != s.Tuple.Time-1, located && node != s.Node:
 		return "it is misplaced"
-	case s.Discarded:
+	case s.Change().Discarded:
 		return unless(!now && !before && down, "no outage discards it")
 	case s.Kind == story.Loss:
 		return unless(before && !now, "the tuple does not disappear")
-	case s.Old != nil && (!c.holds(at(*s.Old, s.Tuple.Time-1)) || c.holds(at(*s.Old, s.Tuple.Time))):
+	case s.Change().Old != nil && (!c.holds(at(*s.Change().Old, s.Tuple.Time-1)) ||
+		c.holds(at(*s.Change().Old, s.Tuple.Time))):
 		return "it does not replace the old tuple"
-	case slices.ContainsFunc(s.Counts, func(count datalog.Fact) bool { return !c.holds(count) }):
+	case slices.ContainsFunc(s.Change().Counts, func(count datalog.Fact) bool { return !c.holds(count) }):
 		return "a count is wrong"
 	}
 	return unless(now && (!before || c.derivedAgain(s)), "the tuple does not appear")
@@ -194,7 +195,7 @@ func (c *checker) derivedAgain(s *story.Step) bool {
 }
 
 func (c *checker) refusal(ctx context.Context, s *story.Step) string {
-	if m := s.Underway; m != nil && c.holds(at(m.Tuple, s.Time)) {
+	if m := s.Refusal().Underway; m != nil && c.holds(at(m.Tuple, s.Time)) {
 		return "the message is not underway"
 	}
 	if g := s.Guard; g != nil && g.Option != nil {
@@ -207,7 +208,7 @@ func (c *checker) refusal(ctx context.Context, s *story.Step) string {
 	if s.Trigger != nil && (!c.holds(at(s.Trigger.Tuple, s.Time)) || s.Trigger.Tuple.Args[0].Text() != s.Node) {
 		return "the node does not get the message"
 	}
-	if s.Ignored {
+	if s.Refusal().Ignored {
 		return c.ignored(ctx, s)
 	}
 	if s.Guard.Keeps {
@@ -227,7 +228,8 @@ func (c *checker) refusal(ctx context.Context, s *story.Step) string {
 func (c *checker) ignored(ctx context.Context, s *story.Step) string {
 	m, p := s.Trigger, c.Run.Program()
 	// Removing a message that waits, or arrives twice, would also change other steps.
-	if m.Kind != story.Message || m.Delivery.Time != s.Time || m.Faults != nil || p.QueueOf(m.Tuple.Relation) != nil ||
+	if m.Kind != story.Message || m.Message().Delivery.Time != s.Time || m.Faults != nil ||
+		p.QueueOf(m.Tuple.Relation) != nil ||
 		c.Run.Spec.Twice || c.Run.Spec.Async {
 		return ""
 	}
@@ -258,7 +260,8 @@ func (c *checker) expires(s *story.Step) bool {
 			continue
 		}
 		for _, f := range c.Run.At(datalog.RelID(id), s.Time) {
-			if c.Run.Args(f)[0].Text() == s.Node && c.holds(at(p.Armed(c.Run.Fact(f)), s.Time-s.Waited)) {
+			if c.Run.Args(f)[0].Text() == s.Node &&
+				c.holds(at(p.Armed(c.Run.Fact(f)), s.Time-s.Timeout().Waited)) {
 				return true
 			}
 		}

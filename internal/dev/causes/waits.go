@@ -27,7 +27,7 @@ func (c *checker) waits(ctx context.Context) {
 			c.report("wait without its fault", "%s, but not without %v", text, f)
 		}
 		// A chain in which each wait has a successor reaches a cycle or an earlier step.
-		ends := len(wait.Awaits) > 0 || wait.Guard.Option != nil || wait.Underway != nil
+		ends := len(wait.Refusal().Awaits) > 0 || wait.Guard.Option != nil || wait.Refusal().Underway != nil
 		if rule := c.blockedWriter(wait.Guard); !ends && rule != nil {
 			c.report("unfinished wait", "%s, which leaves out %s", text, c.Run.Program().FormatRule(rule))
 		}

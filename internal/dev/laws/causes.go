@@ -42,13 +42,13 @@ func explained(edit func(*causes.Explanation)) Law {
 			}
 			for _, s := range e.Story.All() {
 				switch {
-				case s.Rival != nil:
+				case s.Still().Rival != nil:
 					t.checked("rewritten key")
 				case s.Kind == story.Prepare:
 					t.checked("held message")
-				case s.Arrives > s.Delivery.Time:
+				case s.Message().Arrives > s.Message().Delivery.Time:
 					t.checked("buffered message")
-				case s.Underway != nil:
+				case s.Refusal().Underway != nil:
 					t.checked("message underway")
 				case s.Guard != nil && s.Guard.Option != nil:
 					t.checked("option not taken")
@@ -57,7 +57,7 @@ func explained(edit func(*causes.Explanation)) Law {
 			if e.Sliced.Omitted > 0 {
 				t.checked("slice")
 			}
-			if slices.ContainsFunc(e.Story.Waits, func(s *story.Step) bool { return s.Awaits != nil }) {
+			if slices.ContainsFunc(e.Story.Waits, func(s *story.Step) bool { return s.Refusal().Awaits != nil }) {
 				t.checked("chain of waits")
 			}
 			if e.Story.Loop != nil {

@@ -25,7 +25,7 @@ func TestBrokenChainsAreRejected(t *testing.T) {
 	tier.Slow(t, "draws each program")
 	unlinked := explained(func(e *causes.Explanation) {
 		for _, wait := range e.Story.Waits {
-			wait.Causes, wait.Awaits = nil, nil
+			wait.Causes, wait.Refusal().Awaits = nil, nil
 		}
 	})
 	rejectsOnRequests(t, unlinked, "unconnected wait", "wait without its fault")
@@ -47,7 +47,7 @@ func TestPostdatedWriteIsRejected(t *testing.T) {
 	postdated := explained(func(e *causes.Explanation) {
 		violated := e.Story.Violated
 		for _, s := range e.Story.Steps {
-			write := s.Kind == story.Gain && s.Old == nil && e.Story.IsStored(s.Tuple.Relation)
+			write := s.Kind == story.Gain && s.Change().Old == nil && e.Story.IsStored(s.Tuple.Relation)
 			if write && s.Conflict && violated.Relation == e.Run.Program().Never {
 				s.Time, s.Tuple.Time = violated.Time, violated.Time
 			}

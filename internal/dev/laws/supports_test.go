@@ -22,8 +22,8 @@ func TestSupportsRejectsFalseOutcomes(t *testing.T) {
 		"smaller cut":          func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = nil },
 		"false redundancy": func(o *causes.Outcome) {
 			for _, s := range o.Story.Steps {
-				if s.Redundancy != nil {
-					s.Redundancy.Needed = 0
+				if s.Message().Redundancy != nil {
+					s.Message().Redundancy.Needed = 0
 				}
 			}
 		},

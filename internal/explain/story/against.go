@@ -35,18 +35,18 @@ type Decision struct {
 // changing the story's selection. It returns nil if the violation's cause has no such step, as when
 // only the invariants differ.
 func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
-	tellers := [2]*teller{s.teller, newTeller(ctx, fixed)}
-	c := compare(tellers[0].History, tellers[1].History)
-	tellers[1].Reconfigured = func(f datalog.Fact) bool {
-		found, comparable := c.Across(1, f)
-		return !comparable || (found != nil) != tellers[1].Has(f)
+	builders := [2]*builder{s.builder, newBuilder(ctx, fixed)}
+	c := compare(builders[ownRun].History, builders[otherRun].History)
+	builders[otherRun].Reconfigured = func(f datalog.Fact) bool {
+		found, comparable := c.Across(otherRun, f)
+		return !comparable || (found != nil) != builders[otherRun].Has(f)
 	}
 	for start := range c.differences(s) {
 		if start == nil {
 			continue
 		}
 		for _, end := range []*facts.Trail{start.End(), c.lastStep(start)} {
-			if d := s.decideAt(c, tellers, start, c.FirstInSameState(end)); d != nil {
+			if d := s.decideAt(c, builders, start, c.FirstInSameState(end)); d != nil {
 				return d
 			}
 		}
@@ -55,84 +55,84 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 }
 
 // decideAt returns the step at the origin of a difference, or nil if that is a fact or in the invariant.
-func (s *Story) decideAt(c *comparison, tellers [2]*teller, start, end *facts.Trail) *Decision {
-	queued := c.onlyQueued(tellers, end) && end != start && end.Next == nil
+func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.Trail) *Decision {
+	queued := c.onlyQueued(builders, end) && end != start && end.Next == nil
 	if queued {
 		links := start.Links()
 		end = links[len(links)-2] // the receiver decides, not the sender
 	}
-	ending := tellers[end.Side]
+	ending := builders[end.Side]
 	if end.Binding.Rule == nil || ending.Location(end.Binding) == "" ||
 		ending.ofInvariant(end.Fact) && ending.Observer[end.Binding.Rule.Head.Relation] {
 		return nil
 	}
 	d := &Decision{Node: ending.Location(end.Binding), Time: end.Binding.Time,
-		Fixed: tellers[1].story, violating: s}
+		Fixed: builders[otherRun].story, violating: s}
 	var own *Step // the last step on the trail, if it is in the deciding round
-	side := 0
+	side := ownRun
 	for _, link := range append(start.Links(), end) {
-		if step := tellers[link.Side].stepOn(link); step != nil && step.Node == d.Node && step.Time == d.Time {
+		if step := builders[link.Side].stepOn(link); step != nil && step.Node == d.Node && step.Time == d.Time {
 			own, side = step, link.Side
 		}
 	}
 	only := [2][]*Step{}
-	for i, t := range tellers {
+	for i, t := range builders {
 		for _, step := range t.stepsAt(d.Node, d.Time) {
-			if !c.hasTwin(tellers, i, step) {
+			if !c.hasTwin(builders, i, step) {
 				only[i] = append(only[i], step)
 			}
 		}
 	}
-	if own == nil && only[0] == nil && only[1] == nil && ending.IsSource(ending.Run.Relation(end.Fact)) {
+	if own == nil && only[ownRun] == nil && only[otherRun] == nil && ending.IsSource(ending.Run.Relation(end.Fact)) {
 		own, side = ending.gain(end.Fact), end.Side
 	}
 	if own != nil {
 		only[side] = []*Step{own}
-		same := slices.DeleteFunc(slices.Clone(only[1-side]), func(other *Step) bool {
+		same := slices.DeleteFunc(slices.Clone(only[opposite(side)]), func(other *Step) bool {
 			return c.Relation[side][own.Tuple.Relation] != other.Tuple.Relation
 		})
-		if len(same) > 0 || side == 1 {
-			only[1-side] = same
+		if len(same) > 0 || side == otherRun {
+			only[opposite(side)] = same
 		}
 	}
-	d.Bug, d.Fix = only[0], only[1]
-	d.Triggers = c.triggers(tellers, d, end)
+	d.Bug, d.Fix = only[ownRun], only[otherRun]
+	d.Triggers = c.triggers(builders, d, end)
 	if len(d.Fix) == 0 {
-		d.Refusal = c.refusal(tellers, 0, d.Bug)
+		d.Refusal = c.refusal(builders, ownRun, d.Bug)
 	} else if len(d.Bug) == 0 {
-		d.BugRefusal = cmp.Or(s.overrideAt(d.Node, d.Time), c.refusal(tellers, 1, d.Fix))
+		d.BugRefusal = cmp.Or(s.overrideAt(d.Node, d.Time), c.refusal(builders, otherRun, d.Fix))
 	}
 	if queued && len(d.Fix) == 0 {
-		d.Refusal = tellers[1].handledInstead(c.twin(tellers, end.Next.Side,
-			tellers[end.Next.Side].stepOn(end.Next)))
+		d.Refusal = builders[otherRun].handledInstead(c.twin(builders, end.Next.Side,
+			builders[end.Next.Side].stepOn(end.Next)))
 	}
 	return d
 }
 
 // onlyQueued reports whether a trail ends at a message of the violating run that the fixed run
 // sends too, but does not handle at once.
-func (c *comparison) onlyQueued(tellers [2]*teller, end *facts.Trail) bool {
-	m := tellers[end.Side].stepOn(end)
-	if end.Side != 0 || m == nil || m.Kind != Message {
+func (c *comparison) onlyQueued(builders [2]*builder, end *facts.Trail) bool {
+	m := builders[end.Side].stepOn(end)
+	if end.Side != ownRun || m == nil || m.Kind != Message {
 		return false
 	}
-	twin := c.twin(tellers, 0, m)
-	return twin != nil && c.Sides[1].Program.QueueOf(twin.Tuple.Relation) != nil
+	twin := c.twin(builders, ownRun, m)
+	return twin != nil && c.Sides[otherRun].Program.QueueOf(twin.Tuple.Relation) != nil
 }
 
 // handledInstead returns the step in which a node leaves an arriving message in its queue, or nil.
-func (t *teller) handledInstead(m *Step) *Step {
+func (t *builder) handledInstead(m *Step) *Step {
 	for r := range datalog.RelID(len(t.Sent)) {
-		for _, tuple := range t.story.Holding(r, m.To, m.Arrives) {
+		for _, tuple := range t.story.Holding(r, m.To, m.Message().Arrives) {
 			waiting := t.Deferred(tuple)
 			if !slices.ContainsFunc(waiting, func(f datalog.Fact) bool { return facts.Covers(f, m.Tuple) }) {
 				continue
 			}
 			if s := t.triggerOf(t.Find(tuple)[0]); s != nil {
-				return &Step{
-					Kind: Handle, Node: m.To, Time: m.Arrives, Tuple: tuple,
-					Trigger: cmp.Or(s.Trigger, s), Before: waiting,
-				}
+				handle := newStep(Handle, m.To, m.Message().Arrives, tuple)
+				handle.Trigger = cmp.Or(s.Trigger, s)
+				handle.Handle().Before = waiting
+				return handle
 			}
 		}
 	}
@@ -169,18 +169,18 @@ func (x *Index) stepOn(link *facts.Trail) *Step {
 // stepsAt returns the messages and changes of a node in one round.
 func (x *Index) stepsAt(node string, time int) []*Step {
 	return slices.DeleteFunc(append(x.allChanges(), x.Messages...), func(s *Step) bool {
-		return s.Node != node || s.Time != time || s.OnArrival || s.original != nil
+		return s.Node != node || s.Time != time || s.Change().OnArrival || s.Message().original != nil
 	})
 }
 
 // hasTwin reports whether the other run has a message or change too.
-func (c *comparison) hasTwin(tellers [2]*teller, side int, s *Step) bool {
-	return c.twin(tellers, side, s) != nil
+func (c *comparison) hasTwin(builders [2]*builder, side int, s *Step) bool {
+	return c.twin(builders, side, s) != nil
 }
 
 // twin returns the same message or change in the other run, or nil.
-func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
-	other, tuple := tellers[1-side], s.Tuple
+func (c *comparison) twin(builders [2]*builder, side int, s *Step) *Step {
+	other, tuple := builders[opposite(side)], s.Tuple
 	if s.Kind == Fault || s.Kind == Timeout || s.IsRemark() {
 		return nil
 	}
@@ -210,25 +210,25 @@ func (c *comparison) twin(tellers [2]*teller, side int, s *Step) *Step {
 }
 
 // triggers returns the events of the deciding round that the differing rule reads.
-func (c *comparison) triggers(tellers [2]*teller, d *Decision, end *facts.Trail) (list []*Step) {
+func (c *comparison) triggers(builders [2]*builder, d *Decision, end *facts.Trail) (list []*Step) {
 	r := &reads{}
-	tellers[end.Side].readBinding(r, end.Binding)
+	builders[end.Side].readBinding(r, end.Binding)
 	for _, step := range [2][]*Step{d.Bug, d.Fix}[end.Side] {
-		r.merge(tellers[end.Side].readsOf(step), Cause{})
+		r.merge(builders[end.Side].readsOf(step), Cause{})
 	}
 	for i := 0; i < len(r.causes); i++ {
 		cause := r.causes[i]
 		step := cause.Step
 		if step.Kind == Gain && step.Time == d.Time { // a message that is stored at once
-			r.merge(tellers[end.Side].readsOf(step), cause)
+			r.merge(builders[end.Side].readsOf(step), cause)
 		}
-		current := step.Kind == Message && step.Arrives == d.Time ||
+		current := step.Kind == Message && step.Message().Arrives == d.Time ||
 			step.Time == d.Time && (step.Kind == Input || step.Kind == Handle)
 		if step.Kind == Handle {
 			step = step.Trigger
 		}
-		if end.Side == 1 {
-			step = c.twin(tellers, 1, step)
+		if end.Side == otherRun {
+			step = c.twin(builders, otherRun, step)
 		}
 		if current && step != nil && !cause.weak && !slices.Contains(list, step) {
 			list = append(list, step)
@@ -260,12 +260,12 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	if d == nil {
 		return false
 	}
-	t := s.teller
+	t := s.builder
 	for _, step := range slices.Concat(d.Bug, d.Triggers) {
 		t.add(step)
 		s.look(step).Marked = len(d.Bug) == 0 || slices.Contains(d.Bug, step)
 	}
-	if d.BugRefusal != nil && d.BugRefusal.Overrides {
+	if d.BugRefusal != nil && d.BugRefusal.Still().Overrides {
 		t.add(d.BugRefusal)
 		s.look(d.BugRefusal).Marked = true
 	}
@@ -277,10 +277,10 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 		last = fixed.EOT()
 	}
 	d.Fixed.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: last}}
-	d.Fixed.teller.listRun()
+	d.Fixed.builder.listRun()
 	for _, step := range d.Instead() {
 		step = d.Fixed.listed(step)
-		d.Fixed.teller.add(step)
+		d.Fixed.builder.add(step)
 		d.Fixed.look(step).Marked = true
 	}
 	return true

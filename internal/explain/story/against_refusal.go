@@ -8,8 +8,8 @@ import (
 )
 
 // refusal returns the guard by which the other run does not take one of a side's steps, or nil.
-func (c *comparison) refusal(tellers [2]*teller, side int, steps []*Step) *Step {
-	other := tellers[1-side]
+func (c *comparison) refusal(builders [2]*builder, side int, steps []*Step) *Step {
+	other := builders[opposite(side)]
 	other.Edited = func(r *datalog.Rule) bool { return !c.Sides[side].HasRule(other.Program, r) }
 	defer func() { other.Edited = nil }() // the lines of a run do not depend on the comparison
 	for _, step := range steps {
@@ -18,7 +18,7 @@ func (c *comparison) refusal(tellers [2]*teller, side int, steps []*Step) *Step 
 		if tuple.Relation == datalog.NoRelation {
 			continue
 		}
-		own, _ := tellers[side].story.Firings(step)
+		own, _ := builders[side].story.Firings(step)
 		rules := c.counterparts(side, step, own.Rule)
 		r := other.refusalOf(step.Node, step.Time, tuple, rules)
 		// The exact values may need a message that nobody sends. Ask why the one that arrives yields nothing.
@@ -28,7 +28,7 @@ func (c *comparison) refusal(tellers [2]*teller, side int, steps []*Step) *Step 
 				r = wider
 			}
 		}
-		if r != nil && (side == 1 || c.SharesOperands(r.Guard)) {
+		if r != nil && (side == otherRun || c.SharesOperands(r.Guard)) {
 			return r
 		}
 	}
@@ -39,7 +39,7 @@ func (c *comparison) refusal(tellers [2]*teller, side int, steps []*Step) *Step 
 // be nil: the same rule, or else those that differ or react to the same event, or likewise to none.
 // Any other rule for the relation fails too, but for a reason that is unrelated to the fix.
 func (c *comparison) counterparts(side int, step *Step, own *datalog.Rule) (list []*datalog.Rule) {
-	here, there := c.Sides[side], c.Sides[1-side]
+	here, there := c.Sides[side], c.Sides[opposite(side)]
 	rulesFor := (*facts.Schema).Writers
 	if step.Kind == Loss {
 		rulesFor = (*facts.Schema).Deleters
@@ -56,7 +56,7 @@ func (c *comparison) counterparts(side int, step *Step, own *datalog.Rule) (list
 		}
 		_, others := there.Below([]*datalog.Rule{rule})
 		shared := slices.ContainsFunc(others, func(r datalog.RelID) bool {
-			return slices.Contains(events, c.Relation[1-side][r])
+			return slices.Contains(events, c.Relation[opposite(side)][r])
 		})
 		if shared || !slices.ContainsFunc(rulesFor(here.Schema, step.Tuple.Relation), same) {
 			list = append(list, rule)
@@ -90,7 +90,9 @@ func (x *Index) refusalOf(node string, time int, tuple datalog.Fact, rules []*da
 				cost += facts.MaxFailures
 			}
 			if (best == nil || cost < lowest) && !x.inVain(g, tuple) {
-				best, lowest = &Step{Kind: Refusal, Node: node, Time: time, Tuple: tuple, Guard: g}, cost
+				best = newStep(Refusal, node, time, tuple)
+				best.Guard = g
+				lowest = cost
 			}
 		}
 	}

@@ -28,18 +28,18 @@ func (m *Moment) IsTrigger(s *Step) bool {
 	case Fault, Input, Timeout, Handle:
 		return true
 	default:
-		return s.ErasedBy() != nil || (s.Defaulted && m.Restarts)
+		return s.ErasedBy() != nil || (s.Change().Defaulted && m.Restarts)
 	}
 }
 
 // addImplied adds the tuples that the description of a step shows its node to have, or to lack, before it.
 func (s *Step) addImplied(present, absent *facts.Set) {
-	keeps := s.Kind == Refusal && s.Lasting && s.Guard.Keeps
+	keeps := s.Kind == Refusal && s.Refusal().Lasting && s.Guard.Keeps
 	if s.IsChange() || s.Kind == Still || keeps {
 		present.Add(s.Tuple)
 	}
-	if s.Old != nil {
-		present.Add(*s.Old)
+	if s.Change().Old != nil {
+		present.Add(*s.Change().Old)
 	} else if s.Kind == Gain {
 		absent.Add(s.Tuple)
 	}
@@ -56,7 +56,7 @@ func (s *Step) addImplied(present, absent *facts.Set) {
 // Views and aggregates are looked through. Configuration counts only if a guard compares it, or
 // if it keeps a tuple.
 func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
-	t := s.teller
+	t := s.builder
 	var noted facts.Set
 	note := func(f datalog.Fact, holds bool) {
 		f, r := facts.At(f, m.Time), f.Relation
@@ -85,7 +85,7 @@ func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
 		for _, g := range slices.Concat(step.guards(), t.Tests(step)) {
 			noteGuard(g)
 		}
-		if step.Lasting { // no other step of this moment shows how far the node has come
+		if step.Refusal().Lasting { // no other step of this moment shows how far the node has come
 			for _, f := range t.Outstanding(step.Guard) {
 				note(f, false)
 			}

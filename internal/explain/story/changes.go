@@ -36,24 +36,24 @@ func (x *Index) gainAt(f eval.FactID) *Step {
 	if !fresh {
 		return s
 	}
-	s.Old = x.Replaced(fact)
+	s.Change().Old = x.Replaced(fact)
 	if outage := x.restart(fact); outage != nil && !x.Program.Relations[fact.Relation].Ghost &&
 		x.RevertsTo(fact) {
-		s.Restored = true
+		s.Change().Restored = true
 		s.basis = func() *reads { return x.undoing(fact, outage) }
 		return s
 	}
 	s.basis = func() *reads { return x.expand(f) }
 	if b, ok := x.Writing(f); ok && x.Program.IsDefault(b.Rule) {
-		s.Defaulted = true
+		s.Change().Defaulted = true
 		x.explainDefault(s)
 	} else if ok {
 		waited := x.Program.Relations[b.Rule.Head.Relation].Purpose == datalog.InboxHelper // for a pause to end
-		s.OnArrival = b.Rule.Timing == datalog.Asynchronous || waited && x.Sent[fact.Relation]
+		s.Change().OnArrival = b.Rule.Timing == datalog.Asynchronous || waited && x.Sent[fact.Relation]
 		if b.Rule.Timing == datalog.Inductive && !waited {
 			s.Time--
 		}
-		if s.Node == "" && !s.OnArrival {
+		if s.Node == "" && !s.Change().OnArrival {
 			s.Node = x.Location(b)
 		}
 	}
@@ -74,8 +74,8 @@ func (x *Index) undoing(tuple datalog.Fact, outage *reads) *reads {
 // explainDefault attributes the return of a default value to the deletion or restart before it.
 func (x *Index) explainDefault(s *Step) {
 	r := x.restart(facts.At(s.Tuple, s.Time-1))
-	if r == nil && s.Old != nil {
-		if b, ok := x.Unkept(facts.At(*s.Old, s.Time)); ok {
+	if r == nil && s.Change().Old != nil {
+		if b, ok := x.Unkept(facts.At(*s.Change().Old, s.Time)); ok {
 			s.Time = b.Time
 			s.basis = func() *reads {
 				r := &reads{}
@@ -299,7 +299,7 @@ func (x *Index) isTick(s *Step) bool {
 // discarded returns the step for a write that an outage in the next round undoes.
 func (x *Index) discarded(fact datalog.Fact, write facts.Binding) *Step {
 	s, _ := x.step(Loss, fact)
-	s.Discarded = true
+	s.Change().Discarded = true
 	s.basis = func() *reads {
 		r := x.restart(fact)
 		x.readBinding(r, write)

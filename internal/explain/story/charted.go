@@ -13,7 +13,7 @@ import (
 // Charted lists the steps of the run that a chart draws, without the changes of some relations. A step
 // stands for those that are folded into it.
 func (s *Story) Charted(omitted []string) []*Step {
-	t := s.teller
+	t := s.builder
 	return slices.DeleteFunc(s.All(), func(step *Step) bool {
 		switch {
 		case step.Node == "", step.isStart() && !s.look(step).Marked && !step.Conflict:
@@ -24,7 +24,7 @@ func (s *Story) Charted(omitted []string) []*Step {
 			return true
 		case step.isIdle():
 			return !step.selected // a chart has no room for every rule that changes nothing
-		case !step.IsChange() || step.Discarded && !t.Stored[step.Tuple.Relation]:
+		case !step.IsChange() || step.Change().Discarded && !t.Stored[step.Tuple.Relation]:
 			return false
 		case s.edit.State != nil:
 			return !slices.Contains(s.edit.State, step.Tuple.Relation)
@@ -32,7 +32,7 @@ func (s *Story) Charted(omitted []string) []*Step {
 			return false
 		}
 		relation := t.Program.Relations[step.Tuple.Relation]
-		drawnAlready := step.Old == nil && (step.OnArrival || t.storesInput(step))
+		drawnAlready := step.Change().Old == nil && (step.Change().OnArrival || t.storesInput(step))
 		return drawnAlready || slices.Contains(omitted, relation.Name)
 	})
 }
@@ -55,7 +55,7 @@ func (s *Story) Omissible() []string {
 
 // FirstState returns the first state of a node, in the relations that change or are in the conflict.
 func (s *Story) FirstState(node string, omitted []string) (list []datalog.Fact) {
-	t := s.teller
+	t := s.builder
 	for r := range datalog.RelID(len(t.Stored)) {
 		relation := t.Program.Relations[r]
 		inConflict := s.edit.State == nil && slices.ContainsFunc(s.Conflict, func(c Claim) bool {
@@ -80,7 +80,7 @@ func (s *Story) FirstState(node string, omitted []string) (list []datalog.Fact) 
 // same reason.
 func (s *Story) Broadcast(message *Step) string {
 	key := ""
-	for _, event := range s.teller.readsOf(message).eventsAt(message.Time) {
+	for _, event := range s.builder.readsOf(message).eventsAt(message.Time) {
 		key += fmt.Sprintln(event.Node, facts.KeyOf(event.Tuple))
 	}
 	if rule := s.Index.ruleOf(message); rule != nil {

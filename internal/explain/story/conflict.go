@@ -10,7 +10,7 @@ import (
 )
 
 // findConflict finds the tuples of the protocol, present or absent, that violate the invariant.
-func (t *teller) findConflict() {
+func (t *builder) findConflict() {
 	violated := t.story.Violated
 	seen := map[eval.FactID]bool{}
 	switch declared := t.Program.TransientNamed(t.Program.Relations[violated.Relation].Name); {
@@ -31,7 +31,7 @@ func (t *teller) findConflict() {
 	}
 }
 
-func (t *teller) claim(f datalog.Fact, holds bool) {
+func (t *builder) claim(f datalog.Fact, holds bool) {
 	known := slices.ContainsFunc(t.story.Conflict, func(c Claim) bool { return c.Equal(f) })
 	if !known && t.IsSource(f.Relation) {
 		t.story.Conflict = append(t.story.Conflict, Claim{Fact: f, Holds: holds})
@@ -39,11 +39,11 @@ func (t *teller) claim(f datalog.Fact, holds bool) {
 }
 
 // progress reports whether the violation is that something does not happen.
-func (t *teller) progress() bool { return !t.story.Violated.Holds || t.story.Transient != nil }
+func (t *builder) progress() bool { return !t.story.Violated.Holds || t.story.Transient != nil }
 
 // unfoldWait adds a tuple that holds for too long to the conflict. If rules derive it in every round,
 // it adds their premises too, present or absent.
-func (t *teller) unfoldWait(f eval.FactID, seen map[eval.FactID]bool) {
+func (t *builder) unfoldWait(f eval.FactID, seen map[eval.FactID]bool) {
 	fact := t.Run.Fact(f)
 	if fact.Relation == t.Program.Crash {
 		t.unfold(f, seen)
@@ -71,7 +71,7 @@ func (t *teller) unfoldWait(f eval.FactID, seen map[eval.FactID]bool) {
 }
 
 // unfoldPost explains a missing tuple of post by its closest attempt.
-func (t *teller) unfoldPost(post datalog.Fact, seen map[eval.FactID]bool) {
+func (t *builder) unfoldPost(post datalog.Fact, seen map[eval.FactID]bool) {
 	attempts := t.FailedAttempts(t.Rules[post.Relation], post)
 	// A rule with a variable in place of a name also matches the tuples of other invariants.
 	slices.SortStableFunc(attempts, func(a, b facts.Binding) int { return constants(b.Rule) - constants(a.Rule) })
@@ -107,7 +107,7 @@ func (t *teller) unfoldPost(post datalog.Fact, seen map[eval.FactID]bool) {
 	}
 }
 
-func (t *teller) unfoldPre(post datalog.Fact, seen map[eval.FactID]bool) {
+func (t *builder) unfoldPre(post datalog.Fact, seen map[eval.FactID]bool) {
 	for _, f := range t.Find(datalog.Fact{Relation: t.Program.Pre, Args: post.Args, Time: post.Time}) {
 		t.unfold(f, seen)
 	}
@@ -123,7 +123,7 @@ func constants(r *datalog.Rule) (n int) {
 }
 
 // ofInvariant reports whether a fact is part of the invariant's own computation, not of a node.
-func (t *teller) ofInvariant(f eval.FactID) bool {
+func (t *builder) ofInvariant(f eval.FactID) bool {
 	fact, d := t.Run.Fact(f), t.Derive(f)
 	switch {
 	case d == nil || d.Rule.Timing != datalog.Deductive || t.Stored[fact.Relation]:
@@ -139,7 +139,7 @@ func (t *teller) ofInvariant(f eval.FactID) bool {
 }
 
 // unfold adds a fact to the conflict or, if it is part of the invariant, its premises.
-func (t *teller) unfold(f eval.FactID, seen map[eval.FactID]bool) {
+func (t *builder) unfold(f eval.FactID, seen map[eval.FactID]bool) {
 	if seen[f] {
 		return
 	}
@@ -169,7 +169,7 @@ func (t *teller) unfold(f eval.FactID, seen map[eval.FactID]bool) {
 }
 
 // explainConflict adds the causes of each claim to the derivation, those that hold first.
-func (t *teller) explainConflict() {
+func (t *builder) explainConflict() {
 	conflict := t.story.Conflict
 	for i := range conflict {
 		if c := &conflict[i]; c.Holds {
@@ -184,7 +184,7 @@ func (t *teller) explainConflict() {
 }
 
 // explainAbsence adds the step that removed a missing tuple, and the one that stored the tuple in its place.
-func (t *teller) explainAbsence(c *Claim) {
+func (t *builder) explainAbsence(c *Claim) {
 	var steps []*Step
 	if f, held := t.LastHeld(c.Fact); held && (t.Stored[c.Relation] || t.IsView(c.Relation)) {
 		if s := t.loss(f); s != nil && (t.Stored[c.Relation] || len(t.readsOf(s).causes) > 0) {
@@ -204,7 +204,7 @@ func (t *teller) explainAbsence(c *Claim) {
 }
 
 // linkRemarks adds the remarks about the tuples of the derivation to it.
-func (t *teller) linkRemarks() {
+func (t *builder) linkRemarks() {
 	for i := range t.story.Conflict {
 		c := &t.story.Conflict[i]
 		for _, s := range t.refusalsOf(c.Fact) {
@@ -219,7 +219,8 @@ func (t *teller) linkRemarks() {
 				continue
 			}
 			kept := t.gain(t.Find(s.Tuple)[0])
-			overridesChain := (kept.Chain && s.Overrides) || (s.Rival != nil && s.Rival.Chain)
+			overridesChain := (kept.Chain && s.Still().Overrides) || (s.Still().Rival != nil &&
+				s.Still().Rival.Chain)
 			if kept.Conflict || overridesChain || t.sustainsConflict(kept) {
 				s.essential = true
 				t.link(&t.story.Violated.Causes, Cause{Step: s})
@@ -229,14 +230,14 @@ func (t *teller) linkRemarks() {
 }
 
 // sustainsConflict reports whether a view of the conflict reads nothing but a stored tuple.
-func (t *teller) sustainsConflict(stored *Step) bool {
+func (t *builder) sustainsConflict(stored *Step) bool {
 	return slices.ContainsFunc(t.story.Roots(), func(c Cause) bool {
 		return c.Conflict && t.IsView(c.Tuple.Relation) && len(c.Causes) == 1 && c.Causes[0].Step == stored
 	})
 }
 
 // refusalsOf returns the last refusal of each node at each guard that keeps a pattern from changing.
-func (t *teller) refusalsOf(pattern datalog.Fact) (list []*Step) {
+func (t *builder) refusalsOf(pattern datalog.Fact) (list []*Step) {
 	holds := t.Has(facts.At(pattern, t.story.Violated.Time))
 	keyed := t.Program.Relations[pattern.Relation].Key != nil
 	if keyed {
@@ -253,7 +254,7 @@ func (t *teller) refusalsOf(pattern datalog.Fact) (list []*Step) {
 	return list
 }
 
-func (t *teller) explainPresence(c *Claim) {
+func (t *builder) explainPresence(c *Claim) {
 	f := t.Find(c.Fact)[0]
 	// A message that waits, or follows an equal one, is no change of its relation.
 	message := t.Sent[c.Relation] && !t.Stored[c.Relation] && t.triggerOf(f) != nil &&
@@ -277,11 +278,11 @@ func (t *teller) explainPresence(c *Claim) {
 	s.Conflict, s.essential = true, true
 	counts := slices.DeleteFunc(slices.Clone(t.readsOf(s).counts), s.Tuple.Equal)
 	if slices.ContainsFunc(counts, func(count datalog.Fact) bool { return !t.Constant[count.Relation] }) {
-		s.Counts = counts
+		s.Change().Counts = counts
 	}
 	t.locate(s)
-	if s.Old != nil {
-		t.link(&s.Causes, Cause{Step: t.gain(t.Find(*s.Old)[0]), weak: true})
+	if s.Change().Old != nil {
+		t.link(&s.Causes, Cause{Step: t.gain(t.Find(*s.Change().Old)[0]), weak: true})
 	}
 }
 
@@ -294,16 +295,16 @@ func (x *Index) locate(s *Step) {
 }
 
 // linkGain selects the step that stored the tuple which another step loses.
-func (t *teller) linkGain(loss *Step) {
+func (t *builder) linkGain(loss *Step) {
 	if held := t.Find(facts.At(loss.Tuple, loss.Tuple.Time-1)); held != nil && t.Stored[loss.Tuple.Relation] {
 		t.link(&loss.Causes, Cause{Step: t.gain(held[0]), weak: true})
 	}
 }
 
 // isReaction reports whether a fact is a view that a message or an input of its own round derives.
-func (t *teller) isReaction(f eval.FactID) bool {
+func (t *builder) isReaction(f eval.FactID) bool {
 	return t.IsView(t.Run.Relation(f)) && slices.ContainsFunc(t.expand(f).causes, func(c Cause) bool {
-		arrives := c.Kind == Message && c.Arrives == t.Run.Time(f)
+		arrives := c.Kind == Message && c.Message().Arrives == t.Run.Time(f)
 		occurs := (c.Kind == Handle || c.Kind == Input) && c.Time == t.Run.Time(f)
 		return (arrives || occurs) && !c.weak && !c.Absence
 	})

@@ -7,6 +7,14 @@ import (
 	"molly/internal/explain/facts"
 )
 
+// The sides of a comparison.
+const (
+	ownRun   = 0 // the run that the story explains
+	otherRun = 1 // the run of the fixed program, or that without a fault
+)
+
+func opposite(side int) int { return otherRun - side }
+
 // comparison relates the differences between two runs to their steps.
 type comparison struct{ *facts.Comparison }
 
@@ -14,17 +22,17 @@ func compare(a, b *facts.History) *comparison { return &comparison{facts.Compare
 
 // ofViolation traces a violation of the first run. It returns nil if the second one has it too.
 func (c *comparison) ofViolation(violated Claim) *facts.Trail {
-	first := c.Sides[0]
+	first := c.Sides[ownRun]
 	if violated.Holds {
-		return c.Trace(0, first.Find(violated.Fact)[0])
+		return c.Trace(ownRun, first.Find(violated.Fact)[0])
 	}
-	if found, _ := c.Across(0, violated.Fact); found != nil {
-		return c.Trace(1, found[0])
+	if found, _ := c.Across(ownRun, violated.Fact); found != nil {
+		return c.Trace(otherRun, found[0])
 	}
 	if violated.Relation == first.Program.Post {
 		violated.Relation = first.Program.Pre
 		for _, pre := range first.Find(violated.Fact) {
-			return c.Trace(0, pre)
+			return c.Trace(ownRun, pre)
 		}
 	}
 	return nil
@@ -36,7 +44,7 @@ func (c *comparison) effects(start *facts.Trail) (list []Claim) {
 	for _, link := range slices.Backward(start.Links()) {
 		h := c.Sides[link.Side]
 		fact := h.Run.Fact(link.Fact)
-		claim, last := Claim{Fact: fact, Holds: link.Side == 0, Until: fact.Time}, len(list)-1
+		claim, last := Claim{Fact: fact, Holds: link.Side == ownRun, Until: fact.Time}, len(list)-1
 		if last >= 0 && list[last].Holds == claim.Holds && facts.Covers(list[last].Fact, fact) {
 			list[last].Until = fact.Time
 		} else if h.IsSource(fact.Relation) {

@@ -4,7 +4,7 @@
 // A [Step] is a message, a change of stored state, an input, a fault, or a remark about a step that did
 // not happen. Views and helper relations are looked through (reads.go). Changes come from comparing
 // consecutive rounds (changes.go). An [Index] creates the steps, and a [Look] says how a figure
-// presents each.
+// presents each. Each kind of step has its own detail (kinds.go).
 //
 // # The run
 //

@@ -59,7 +59,7 @@ type Edit struct {
 
 // Apply changes the selection.
 func (s *Story) Apply(e Edit) {
-	t, p := s.teller, s.Run.Program()
+	t, p := s.builder, s.Run.Program()
 	s.edit = e
 	if e.AllMessages {
 		s.SliceAbove(math.MaxInt)
@@ -99,7 +99,8 @@ func (s *Story) Apply(e Edit) {
 		steps := slices.DeleteFunc(s.All(), func(step *Step) bool {
 			undrawn := s.look(step).Into != nil || s.look(step).Omitted
 			return !sel.Matches(p, step) || step.Node == "" || undrawn && sel.First == 0 ||
-				step.OnArrival && !step.Conflict || step.Kind == Input && s.look(step).Hidden && e.Hide == nil
+				step.Change().OnArrival && !step.Conflict || step.Kind == Input &&
+				s.look(step).Hidden && e.Hide == nil
 		})
 		if !marks || len(steps) == 0 { // a mark prefers the steps that the story has
 			steps = append(steps, s.Named(sel)...)
@@ -120,7 +121,7 @@ func (s *Story) Apply(e Edit) {
 // Named returns the messages and changes of the run that a selector names. Without rounds, those
 // after the violation are left out.
 func (s *Story) Named(sel Selector) (list []*Step) {
-	t, p := s.teller, s.Run.Program()
+	t, p := s.builder, s.Run.Program()
 	last := s.Violated.Time
 	if sel.First > 0 {
 		last = sel.Last
@@ -132,7 +133,7 @@ func (s *Story) Named(sel Selector) (list []*Step) {
 	for _, step := range steps {
 		transient := step.Kind == Loss && !t.Stored[step.Tuple.Relation] &&
 			!t.Has(facts.At(step.Tuple, step.Tuple.Time-2))
-		if sel.Matches(p, step) && step.Time <= last && !step.OnArrival && !transient {
+		if sel.Matches(p, step) && step.Time <= last && !step.Change().OnArrival && !transient {
 			list = append(list, step)
 		}
 	}
@@ -140,7 +141,7 @@ func (s *Story) Named(sel Selector) (list []*Step) {
 }
 
 // add shows a step in every figure. Its causes stay hidden unless the story has them already.
-func (t *teller) add(s *Step) {
+func (t *builder) add(s *Step) {
 	known := len(t.story.Steps)
 	t.include(s)
 	for _, cause := range t.story.Steps[known:] {
@@ -158,14 +159,14 @@ func (s *Story) Holding(relation datalog.RelID, node string, time int) (list []d
 	pattern := datalog.Fact{Relation: relation, Time: time}
 	pattern.Args = make([]datalog.Value, s.Run.Program().Relations[relation].Arity())
 	pattern.Args[0] = datalog.String(node)
-	for _, f := range s.teller.Find(pattern) {
+	for _, f := range s.builder.Find(pattern) {
 		list = append(list, s.Run.Fact(f))
 	}
 	return list
 }
 
 // IsStored reports whether nodes keep the tuples of a relation from round to round.
-func (s *Story) IsStored(relation datalog.RelID) bool { return s.teller.Stored[relation] }
+func (s *Story) IsStored(relation datalog.RelID) bool { return s.builder.Stored[relation] }
 
 // Links returns the nearest shown steps on which some causes depend. Indirect is set for those that
 // are behind a message that is not shown.

@@ -10,7 +10,7 @@ import (
 // findEndings records each change that replaces or deletes a shown tuple, if a figure has the step of
 // the node that makes the change. Otherwise the tuple would seem to outlast that step. The changes are
 // not part of the derivation.
-func (t *teller) findEndings() {
+func (t *builder) findEndings() {
 	t.story.endings = map[*Step]int{}
 	for _, s := range t.story.Steps {
 		if t.story.StartsWith(s) {
@@ -22,7 +22,7 @@ func (t *teller) findEndings() {
 }
 
 // followTuple records the successive endings of a tuple that is shown at a level.
-func (t *teller) followTuple(s *Step, level int) {
+func (t *builder) followTuple(s *Step, level int) {
 	for s.Kind == Gain {
 		s = t.ending(s)
 		if s == nil || t.story.look(s).Hidden || t.story.hides(s) ||
@@ -45,7 +45,7 @@ func (t *teller) followTuple(s *Step, level int) {
 
 // isUnreadExpiry reports whether a tuple ends only because no rule keeps it, and the derivation does not
 // read its absence.
-func (t *teller) isUnreadExpiry(s *Step) bool {
+func (t *builder) isUnreadExpiry(s *Step) bool {
 	_, deleted := t.Deletion(facts.At(s.Tuple, s.Tuple.Time-1))
 	return s.Kind == Loss && !s.selected && !deleted
 }
@@ -62,7 +62,7 @@ func (s *Story) Drawn(level int) []*Step {
 			list = append(list, step)
 		}
 	}
-	s.teller.sortSteps(list)
+	s.builder.sortSteps(list)
 	return list
 }
 
@@ -70,7 +70,7 @@ func (s *Story) Drawn(level int) []*Step {
 func (s *Story) EndsTuple(step *Step) bool { return s.endings[step] > 0 }
 
 // ending returns the step that removes the stored tuple of a Gain before the violation, or nil.
-func (t *teller) ending(gain *Step) *Step {
+func (t *builder) ending(gain *Step) *Step {
 	held := t.Find(gain.Tuple)
 	if held == nil || !t.Stored[gain.Tuple.Relation] {
 		return nil
@@ -87,7 +87,7 @@ func (t *teller) ending(gain *Step) *Step {
 
 // levelOfOccasion returns the lowest level that shows a change's node acting in the same round, or
 // receiving a message that the change reads. It returns unreached if there is none.
-func (t *teller) levelOfOccasion(change *Step) int {
+func (t *builder) levelOfOccasion(change *Step) int {
 	level := unreached
 	for _, s := range t.story.Steps {
 		if !t.story.look(s).Hidden && s.Node == change.Node && s.Time == change.Time {
@@ -95,7 +95,8 @@ func (t *teller) levelOfOccasion(change *Step) int {
 		}
 	}
 	for _, c := range t.readsOf(change).causes {
-		if c.Kind == Message && c.selected && !t.story.look(c.Step).Hidden && c.Arrives == change.Time {
+		if c.Kind == Message && c.selected && !t.story.look(c.Step).Hidden &&
+			c.Message().Arrives == change.Time {
 			level = min(level, c.Level)
 		}
 	}
@@ -104,7 +105,8 @@ func (t *teller) levelOfOccasion(change *Step) int {
 
 // replacesAtOnce reports whether a step replaces the tuple of a Gain of the same round.
 func (s *Step) replacesAtOnce(gain *Step) bool {
-	return gain.Kind == Gain && s.Time == gain.Time && s.Old != nil && gain.Tuple.Equal(*s.Old)
+	return gain.Kind == Gain && s.Time == gain.Time && s.Change().Old != nil &&
+		gain.Tuple.Equal(*s.Change().Old)
 }
 
 // StartsWith reports whether a lineage lists the tuple of a step as initial state.

@@ -13,7 +13,7 @@ const maxComparisons = 60
 
 // connectFaults adds every fault and input to the derivation, and links it to the step that it affects.
 // A goal gets only the inputs that it needs.
-func (t *teller) connectFaults() {
+func (t *builder) connectFaults() {
 	var scenario failure.Scenario
 	for _, f := range t.Run.Scenario {
 		if t.IsUnoffered(f) {
@@ -50,7 +50,7 @@ func (t *teller) connectFaults() {
 
 // traceFault finds the effects of a fault by a run without it, and connects the fault unless a
 // derivation reads it. It reports false if that run has the violation too.
-func (t *teller) traceFault(f failure.Fault, without failure.Scenario, read bool) bool {
+func (t *builder) traceFault(f failure.Fault, without failure.Scenario, read bool) bool {
 	other, err := t.Run.Evaluator.Run(t.ctx, t.Run.Spec, without)
 	if err != nil { // a scenario that is not admissible, or exceeds a limit, leaves the effect unknown
 		return true
@@ -70,7 +70,7 @@ func (t *teller) traceFault(f failure.Fault, without failure.Scenario, read bool
 }
 
 // stepFor returns a selected step that stands for a fault or input, or nil.
-func (t *teller) stepFor(f failure.Fault) *Step {
+func (t *builder) stepFor(f failure.Fault) *Step {
 	if s := t.events[f]; s != nil {
 		if !s.selected {
 			return nil
@@ -95,8 +95,7 @@ func (x *Index) defaultStep(f failure.Fault) *Step {
 			return m
 		}
 	}
-	s := &Step{Kind: Fault, Node: f.Location(), Time: f.Time, Faults: []failure.Fault{f}}
-	s.Tuple.Relation = datalog.NoRelation
+	s := faultStep(f)
 	if x.Nodes[s.Node] == 0 {
 		s.Node = ""
 	}
@@ -105,12 +104,12 @@ func (x *Index) defaultStep(f failure.Fault) *Step {
 }
 
 // connectOld links a fault to the old tuples that would have been replaced without it.
-func (t *teller) connectOld(c *comparison, f failure.Fault) {
+func (t *builder) connectOld(c *comparison, f failure.Fault) {
 	for _, s := range slices.Clone(t.story.Steps) {
 		if s.Kind != Still || len(s.Causes) > 1 {
 			continue
 		}
-		if start := c.Trace(0, t.Find(s.Tuple)[0]); start != nil {
+		if start := c.Trace(ownRun, t.Find(s.Tuple)[0]); start != nil {
 			t.connect(c, start, f, s)
 		}
 	}
@@ -118,7 +117,7 @@ func (t *teller) connectOld(c *comparison, f failure.Fault) {
 
 // connection walks a trail from an effect to its fault, and links the steps that it passes.
 type connection struct {
-	teller *teller
+	builder *builder
 	*comparison
 	affected *Step    // the last step reached; nil at the violation
 	causes   *[]Cause // those of the affected step
@@ -126,8 +125,8 @@ type connection struct {
 }
 
 // connect selects the steps of the run on a trail to a fault, from a step or from the violation.
-func (t *teller) connect(c *comparison, start *facts.Trail, f failure.Fault, from *Step) {
-	k := &connection{teller: t, comparison: c, affected: from, causes: &t.story.Violated.Causes}
+func (t *builder) connect(c *comparison, start *facts.Trail, f failure.Fault, from *Step) {
+	k := &connection{builder: t, comparison: c, affected: from, causes: &t.story.Violated.Causes}
 	if from != nil {
 		k.causes = &from.Causes
 	}
@@ -138,7 +137,7 @@ func (t *teller) connect(c *comparison, start *facts.Trail, f failure.Fault, fro
 				k.causes = &t.story.Conflict[i].Causes
 			}
 		}
-		if link.Side == 0 {
+		if link.Side == ownRun {
 			k.passOwn(link, fact)
 		} else {
 			k.passOther(link, fact)
@@ -152,52 +151,52 @@ func (k *connection) reach(s *Step) {
 	if s == nil || s == k.affected || k.affected != nil && (s.Time > k.affected.Time || dependsOn(s, k.affected)) {
 		return
 	}
-	k.teller.link(k.causes, Cause{Step: s, Absence: k.absence})
+	k.builder.link(k.causes, Cause{Step: s, Absence: k.absence})
 	k.affected, k.causes, k.absence = s, &s.Causes, false
 }
 
 // passOwn reaches the steps for a fact that only the violating run has.
 func (k *connection) passOwn(link *facts.Trail, fact datalog.Fact) {
-	if k.teller.Stored[fact.Relation] || k.teller.steps[stepKey{Gain, facts.KeyOf(fact)}] != nil {
-		s := k.teller.gain(link.Fact)
-		if found, _ := k.Across(0, s.Tuple); found == nil {
+	if k.builder.Stored[fact.Relation] || k.builder.steps[stepKey{Gain, facts.KeyOf(fact)}] != nil {
+		s := k.builder.gain(link.Fact)
+		if found, _ := k.Across(ownRun, s.Tuple); found == nil {
 			k.reach(s)
 		} else if k.affected != nil && fact.Time == k.affected.Time { // the other run has replaced it by now
-			k.reach(k.teller.still(s, k.affected))
+			k.reach(k.builder.still(s, k.affected))
 		}
 	}
 	if link.Binding.Rule != nil && link.Binding.Rule.Timing == datalog.Asynchronous {
-		k.reach(k.teller.delivery(link.Binding, fact.Time))
+		k.reach(k.builder.delivery(link.Binding, fact.Time))
 	}
 }
 
 // passOther reaches the step that removes a stored fact which the other run keeps, or that the
 // violating run takes instead of storing it.
 func (k *connection) passOther(link *facts.Trail, fact datalog.Fact) {
-	if k.affected != nil && !k.absence && !k.teller.isTick(k.affected) {
+	if k.affected != nil && !k.absence && !k.builder.isTick(k.affected) {
 		k.affected.essential = true
 	}
 	k.absence = true
-	waits := k.teller.Purpose(fact.Relation) == datalog.BacklogHelper
-	tuple, _ := k.teller.Source(fact)
-	if waits && k.teller.restart(tuple) != nil && !k.teller.Has(facts.At(tuple, tuple.Time-1)) {
+	waits := k.builder.Purpose(fact.Relation) == datalog.BacklogHelper
+	tuple, _ := k.builder.Source(fact)
+	if waits && k.builder.restart(tuple) != nil && !k.builder.Has(facts.At(tuple, tuple.Time-1)) {
 		if waiting, ok := k.ownBinding(link.End()); ok && waiting.Time == fact.Time-1 {
-			k.reach(k.teller.discarded(tuple, waiting))
+			k.reach(k.builder.discarded(tuple, waiting))
 		}
 	}
-	if !k.teller.Stored[fact.Relation] || k.teller.CrashedBefore(k.teller.NodeOf(fact), fact.Time) {
+	if !k.builder.Stored[fact.Relation] || k.builder.CrashedBefore(k.builder.NodeOf(fact), fact.Time) {
 		return
 	}
 	var s *Step
-	if before := k.teller.Find(facts.At(fact, fact.Time-1)); before != nil {
-		s = k.teller.loss(before[0])
+	if before := k.builder.Find(facts.At(fact, fact.Time-1)); before != nil {
+		s = k.builder.loss(before[0])
 	} else if write, ok := k.ownBinding(link.End()); ok &&
-		k.teller.restart(fact) != nil && write.Time == fact.Time-1 {
-		s = k.teller.discarded(fact, write)
-	} else if _, removed := k.teller.Changed(fact); removed != nil && !k.Sides[1].Has(facts.At(fact, fact.Time-1)) {
-		s = k.teller.loss(k.teller.Find(removed[0])[0])
+		k.builder.restart(fact) != nil && write.Time == fact.Time-1 {
+		s = k.builder.discarded(fact, write)
+	} else if _, removed := k.builder.Changed(fact); removed != nil && !k.Sides[otherRun].Has(facts.At(fact, fact.Time-1)) {
+		s = k.builder.loss(k.builder.Find(removed[0])[0])
 	}
-	if s != nil && (s.Discarded || !k.teller.isTick(s)) {
+	if s != nil && (s.Change().Discarded || !k.builder.isTick(s)) {
 		k.reach(s)
 		s.essential = true
 	}
@@ -209,7 +208,7 @@ func (k *connection) ownBinding(end *facts.Trail) (facts.Binding, bool) {
 	b := end.Binding
 	b.Premises = nil
 	for _, p := range end.Binding.Premises {
-		found := k.teller.Find(k.Sides[end.Side].Run.Fact(p))
+		found := k.builder.Find(k.Sides[end.Side].Run.Fact(p))
 		if found == nil {
 			return b, false
 		}
@@ -222,31 +221,31 @@ func (k *connection) ownBinding(end *facts.Trail) (facts.Binding, bool) {
 // request.
 func (k *connection) finish(end *facts.Trail, f failure.Fault) {
 	if b := end.Binding; b.Rule != nil && b.Rule.Timing == datalog.Asynchronous {
-		tuple, _ := k.teller.Source(facts.At(b.Head(), b.Time))
-		if m := k.teller.sentAt(k.teller.Location(b), tuple); m != nil && slices.Contains(m.Faults, f) {
+		tuple, _ := k.builder.Source(facts.At(b.Head(), b.Time))
+		if m := k.builder.sentAt(k.builder.Location(b), tuple); m != nil && slices.Contains(m.Faults, f) {
 			k.reach(m)
-		} else if m == nil && end.Side == 1 {
+		} else if m == nil && end.Side == otherRun {
 			k.addRequests(b)
 		}
 	}
-	s := k.teller.stepFor(f)
+	s := k.builder.stepFor(f)
 	if s == nil {
-		s = k.teller.defaultStep(f)
+		s = k.builder.defaultStep(f)
 	}
 	k.reach(s)
 	if !s.selected {
-		k.teller.link(&k.teller.story.Violated.Causes, Cause{Step: s, Absence: true})
+		k.builder.link(&k.builder.story.Violated.Causes, Cause{Step: s, Absence: true})
 	}
 }
 
 func (k *connection) addRequests(answer facts.Binding) {
 	for _, p := range answer.Premises {
-		found, _ := k.Across(1, k.Sides[1].Run.Fact(p))
+		found, _ := k.Across(otherRun, k.Sides[otherRun].Run.Fact(p))
 		for _, f := range found {
-			for _, c := range k.teller.read(f).causes {
-				if c.Kind == Message && c.Arrives == answer.Time &&
+			for _, c := range k.builder.read(f).causes {
+				if c.Kind == Message && c.Message().Arrives == answer.Time &&
 					(k.affected == nil || c.Time <= k.affected.Time) {
-					k.teller.link(k.causes, Cause{Step: c.Step, Absence: true})
+					k.builder.link(k.causes, Cause{Step: c.Step, Absence: true})
 					c.essential = true
 				}
 			}
@@ -269,10 +268,10 @@ func dependsOn(s, cause *Step) bool {
 }
 
 // still returns the remark that a step uses an old tuple, or nil if the tuple is new or a counter.
-func (t *teller) still(stored, user *Step) *Step {
+func (t *builder) still(stored, user *Step) *Step {
 	tuple := facts.At(stored.Tuple, user.Time)
 	if user.Kind == Still || stored.Node != user.Node || tuple.Time <= stored.Tuple.Time || !t.Has(tuple) ||
-		stored.OnArrival || t.isTick(stored) {
+		stored.Change().OnArrival || t.isTick(stored) {
 		return nil
 	}
 	for _, known := range t.story.Steps { // one remark per tuple

@@ -113,7 +113,7 @@ func (s *Story) Premises(f Firing) (list []string) {
 // KeptBy returns the rule or declaration that carries the tuple of a Gain into a later
 // round, or nil.
 func (s *Story) KeptBy(step *Step) *datalog.Rule {
-	t := s.teller
+	t := s.builder
 	for time := step.Tuple.Time + 1; t.Has(facts.At(step.Tuple, time)); time++ {
 		b, ok := t.Writing(t.Find(facts.At(step.Tuple, time))[0])
 		if ok && b.Rule.Timing == datalog.Inductive && t.Copied(b.Rule) >= 0 && b.Rule.Pos.IsValid() {
@@ -124,16 +124,19 @@ func (s *Story) KeptBy(step *Step) *datalog.Rule {
 }
 
 // IsDetail reports whether a step only stores a message of the same relation.
-func (s *Step) IsDetail() bool { return s.OnArrival && !s.Conflict && s.Old == nil }
+func (s *Step) IsDetail() bool { return s.Change().OnArrival && !s.Conflict && s.Change().Old == nil }
 
 // Votes returns the messages that a step counts. A nil step has none.
 func (s *Story) Votes(step *Step) (list []*Step) {
 	if step == nil || step.reads == nil || len(step.reads.counts) == 0 {
 		return nil
 	}
-	for _, l := range Links(step.Causes, func(c *Step) bool { return !c.OnArrival && !c.ballot }) {
+	for _, l := range Links(step.Causes, func(c *Step) bool {
+		return !c.Change().OnArrival &&
+			!c.Change().ballot
+	}) {
 		direct := slices.ContainsFunc(step.Causes, func(c Cause) bool { return c.Step == l.Step })
-		counted := s.teller.IsCounted(l.Tuple.Relation) || !direct
+		counted := s.builder.IsCounted(l.Tuple.Relation) || !direct
 		if l.Kind == Message && l.To == step.Node && !l.Absence && counted {
 			list = append(list, l.Step)
 		}
@@ -144,8 +147,8 @@ func (s *Story) Votes(step *Step) (list []*Step) {
 // Blocks reports whether the guard of a Refusal keeps its tuple from being derived.
 func (s *Story) Blocks(step *Step) bool {
 	g := step.Guard
-	return step.Kind == Refusal && g != nil && !g.Keeps && !s.teller.Deletes(g.Attempt.Rule) &&
-		!s.teller.inVain(g, step.Tuple)
+	return step.Kind == Refusal && g != nil && !g.Keeps && !s.builder.Deletes(g.Attempt.Rule) &&
+		!s.builder.inVain(g, step.Tuple)
 }
 
 // Tests returns the comparisons that let a node take a step of the conflict, or prepare a message.
@@ -170,7 +173,7 @@ func (x *Index) Tests(s *Step) (list []*facts.Guard) {
 
 // takes reports whether a firing is that of a step, and not of a view that the step reads.
 func (x *Index) takes(f firing, s *Step) bool {
-	removes := s.Kind == Loss && !s.Discarded
+	removes := s.Kind == Loss && !s.Change().Discarded
 	return facts.Covers(s.Tuple, f.tuple) && s.Kind != Refusal && removes == x.Deletes(f.bindings[0].Rule)
 }
 

@@ -16,13 +16,13 @@ type cell struct {
 }
 
 // markChains marks the steps that supply the values of the conflict, and those that trigger them.
-func (t *teller) markChains() {
+func (t *builder) markChains() {
 	for _, root := range t.story.Roots() {
 		if root.Lost() || root.Kind == Fault {
 			continue
 		}
 		for _, c := range root.Causes {
-			replaces := root.Old != nil && c.Tuple.Relation == root.Tuple.Relation
+			replaces := root.Change().Old != nil && c.Tuple.Relation == root.Tuple.Relation
 			if root.Conflict && !root.Chain && !c.weak && !c.Absence && !replaces {
 				t.noteAge(c.Step, root.Step)
 			}
@@ -57,7 +57,7 @@ func (s *Step) continues() bool {
 func (c Cause) drives() bool { return !c.weak && !c.Absence && !c.Initial() && c.Kind != Still }
 
 // markTrigger extends a chain to the latest cause of a step, and reports whether that is new.
-func (t *teller) markTrigger(s *Step) bool {
+func (t *builder) markTrigger(s *Step) bool {
 	trigger := s.latestCause()
 	if trigger == nil || trigger.Chain {
 		return false
@@ -96,10 +96,10 @@ func (s *Step) urgency() int {
 }
 
 // readable returns the first round in which a rule can read the result of a step.
-func (s *Step) readable() int { return max(s.Tuple.Time, s.Arrives) }
+func (s *Step) readable() int { return max(s.Tuple.Time, s.Message().Arrives) }
 
 // followStep follows the values that a step stores, receives or compares.
-func (t *teller) followStep(s *Step) {
+func (t *builder) followStep(s *Step) {
 	switch {
 	case s.Kind == Refusal && s.Guard != nil && s.Guard.Kind == datalog.Comparison:
 		b := s.Guard.Attempt
@@ -115,7 +115,7 @@ func (t *teller) followStep(s *Step) {
 }
 
 // follow marks the steps through which a value reaches the step that uses it.
-func (t *teller) follow(c cell, user *Step) {
+func (t *builder) follow(c cell, user *Step) {
 	relation := t.Run.Relation(c.fact)
 	if t.Constant[relation] || t.ctx.Err() != nil {
 		return
@@ -152,21 +152,21 @@ func (t *teller) follow(c cell, user *Step) {
 }
 
 // supply puts a change on the chain of a step that uses its value.
-func (t *teller) supply(stored *Step, column int, user *Step) {
+func (t *builder) supply(stored *Step, column int, user *Step) {
 	stored.Chain = true
 	if user.Kind == Message {
 		t.noteAge(stored, user)
 	}
 	// Of the steps of a counter, only the one whose value is passed on matters.
-	counts := stored.Old == nil || stored.Old.Args[column] != stored.Tuple.Args[column]
+	counts := stored.Change().Old == nil || stored.Change().Old.Args[column] != stored.Tuple.Args[column]
 	copies := user.Kind == Gain && user.Tuple.Relation != stored.Tuple.Relation && !t.isTick(user)
 	if counts && (user.Kind == Message || user.Conflict || copies) {
-		stored.passedOn = true
+		stored.Change().passedOn = true
 	}
 }
 
 // followTerms follows the variables of some terms to the premises that bind them.
-func (t *teller) followTerms(b facts.Binding, user *Step, terms ...datalog.Term) {
+func (t *builder) followTerms(b facts.Binding, user *Step, terms ...datalog.Term) {
 	seen := map[datalog.VarID]bool{}
 	var visit func(datalog.VarID)
 	visit = func(v datalog.VarID) {
@@ -193,7 +193,7 @@ func (t *teller) followTerms(b facts.Binding, user *Step, terms ...datalog.Term)
 
 // binder returns the premise that gives a variable its value. In a join, that is the newest one,
 // because the older premises only accept the value that it brings.
-func (t *teller) binder(b facts.Binding, v datalog.VarID) (source cell, found bool) {
+func (t *builder) binder(b facts.Binding, v datalog.VarID) (source cell, found bool) {
 	newest := 0
 	for i, l := range b.Rule.Body {
 		column := slices.IndexFunc(l.Atom.Args, func(term datalog.Term) bool { return facts.IsVar(term, v) })
@@ -221,7 +221,7 @@ func (x *Index) since(f eval.FactID) (time int) {
 
 // withdrawn returns the last removal of a tuple that would give an aggregate another value, or nil. The
 // rule is that of the aggregate or of one of its branches, which have the same variables.
-func (t *teller) withdrawn(result cell, rule *datalog.Rule, group datalog.Fact) (last *Step) {
+func (t *builder) withdrawn(result cell, rule *datalog.Rule, group datalog.Fact) (last *Step) {
 	b, unifies := t.ForHead(rule, group, false)
 	for i, l := range rule.Body {
 		if !unifies || l.Kind != datalog.Positive {
@@ -244,7 +244,7 @@ func (t *teller) withdrawn(result cell, rule *datalog.Rule, group datalog.Fact) 
 }
 
 // alters reports whether one more value of a variable would change an aggregate.
-func (t *teller) alters(result cell, variable string, v datalog.Value) bool {
+func (t *builder) alters(result cell, variable string, v datalog.Value) bool {
 	rule := t.Derive(result.fact).Rule
 	column := rule.Head.Args[result.column]
 	if column.Term.Format(rule.Vars) != variable {
@@ -275,7 +275,7 @@ func (x *Index) removals(pattern datalog.Fact) (list []*Step) {
 }
 
 // noteAge remarks that a step uses a stored tuple although another node has a newer one.
-func (t *teller) noteAge(stored, user *Step) {
+func (t *builder) noteAge(stored, user *Step) {
 	if stored == nil || stored.Kind != Gain || user.Time-stored.Time < oldAge || t.story.Outcome != nil {
 		return
 	}

@@ -21,7 +21,7 @@ const minSeries = 3
 
 // folder finds the repetition in a run.
 type folder struct {
-	teller       *teller
+	builder      *builder
 	story        *Story
 	patterns     map[*Moment]pattern
 	byPlace      map[place]*Moment
@@ -30,10 +30,10 @@ type folder struct {
 }
 
 // fold makes the lines of a slice. Repetition is all that they leave out.
-func (t *teller) fold(slice []*Moment) {
+func (t *builder) fold(slice []*Moment) {
 	t.story.setSlice(slice)
 	f := &folder{
-		teller: t, story: t.story,
+		builder: t, story: t.story,
 		patterns: map[*Moment]pattern{}, byPlace: map[place]*Moment{}, folded: map[*Moment]bool{},
 		again: map[*Moment][]*Moment{}, turns: map[*Moment][]*Moment{},
 	}
@@ -87,9 +87,9 @@ func (f *folder) addLines(m *Moment, handlers []*Moment) {
 			continue
 		}
 		lines[i].Varies = lines[i].Varies || varies
-		lines[i].Moment = f.teller.merged(lines[i].Moment, h)
+		lines[i].Moment = f.builder.merged(lines[i].Moment, h)
 		for k, later := range again {
-			lines[i].Again[k] = f.teller.merged(lines[i].Again[k], later)
+			lines[i].Again[k] = f.builder.merged(lines[i].Again[k], later)
 		}
 	}
 	slices.SortStableFunc(lines, func(a, b *Line) int { return len(a.Again) - len(b.Again) })
@@ -125,8 +125,8 @@ func (s *Step) Counterpart(m *Moment, varies bool) *Step {
 	var similar *Step
 	for _, other := range m.Steps {
 		if other.Kind != s.Kind || other.To != s.To || other.Subject().Relation != s.Subject().Relation ||
-			other.Delivery.Copy != s.Delivery.Copy ||
-			other.Ignored && s.Ignored && other.Trigger.Node != s.Trigger.Node {
+			other.Message().Delivery.Copy != s.Message().Delivery.Copy ||
+			other.Refusal().Ignored && s.Refusal().Ignored && other.Trigger.Node != s.Trigger.Node {
 			continue
 		}
 		if slices.Equal(other.Subject().Args, s.Subject().Args) {
@@ -154,7 +154,7 @@ func (f *folder) foldSeries(handlers []*Moment) {
 	for i, first := range handlers {
 		shape, text := f.patterns[first].shape, f.patterns[first].text()
 		byShape[shape], byText[text] = byShape[shape][1:], byText[text][1:]
-		if f.folded[first] || f.teller.ctx.Err() != nil {
+		if f.folded[first] || f.builder.ctx.Err() != nil {
 			continue
 		}
 		equal := slices.DeleteFunc(slices.Clone(byText[text]), func(m *Moment) bool { return !f.canFold(first, m) })
@@ -238,7 +238,7 @@ func (f *folder) foldSteps() {
 		for _, s := range m.Steps {
 			for _, c := range s.Causes {
 				if f.story.look(s).Into == nil && c.Kind == Message &&
-					(c.Arrives == m.Time || s.Kind == Handle) && !f.teller.isRoutine(s) {
+					(c.Message().Arrives == m.Time || s.Kind == Handle) && !f.builder.isRoutine(s) {
 					f.story.separate(c.Step)
 				}
 			}
@@ -254,7 +254,7 @@ func (f *folder) unfoldInterleaved() {
 	for _, m := range f.story.Slice {
 		for _, s := range m.Steps {
 			switch key := (state{s.Node, s.Tuple.Relation}); {
-			case !s.IsChange() || f.teller.Program.Relations[key.relation].Key == nil:
+			case !s.IsChange() || f.builder.Program.Relations[key.relation].Key == nil:
 			case f.story.look(s).Into == nil && len(f.story.look(s).Again) == 0 && f.story.look(s).Period == 0:
 				single[key] = s.Time
 			case f.story.look(s).Into != nil && single[key] > f.story.look(s).Into.Time:
@@ -266,11 +266,11 @@ func (f *folder) unfoldInterleaved() {
 
 // isRoutine reports whether a step only states that a message has no effect, after an equal one has arrived.
 func (x *Index) isRoutine(s *Step) bool {
-	if !s.Ignored || s.Guard != nil {
+	if !s.Refusal().Ignored || s.Guard != nil {
 		return false
 	}
 	m := cmp.Or(s.Trigger.Trigger, s.Trigger)
-	return x.firstArrivals[m.sentAs(0)] < m.Arrives
+	return x.firstArrivals[m.sentAs(0)] < m.Message().Arrives
 }
 
 // foldInto lets the steps of a moment stand for those of a later one, and returns the latter.

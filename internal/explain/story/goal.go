@@ -23,7 +23,7 @@ type Outcome struct {
 // Reach explains why some tuples hold in a run. They take the place of the violation, and the tuples
 // of the protocol behind them that of the conflict. The error is the context's.
 func Reach(ctx context.Context, run *eval.Run, tuples []datalog.Fact) (*Story, error) {
-	t := newTeller(ctx, run)
+	t := newBuilder(ctx, run)
 	s := t.story
 	s.Outcome = &Outcome{Tuples: tuples}
 	s.Violated = Claim{Fact: slices.MaxFunc(tuples,
@@ -56,7 +56,7 @@ func Reach(ctx context.Context, run *eval.Run, tuples []datalog.Fact) (*Story, e
 }
 
 // unfoldAlternatives adds the other tuples that satisfy the same rule of post, such as further replicas.
-func (t *teller) unfoldAlternatives(f eval.FactID, seen map[eval.FactID]bool) {
+func (t *builder) unfoldAlternatives(f eval.FactID, seen map[eval.FactID]bool) {
 	if t.Run.Relation(f) != t.Program.Post || !t.ofInvariant(f) {
 		return
 	}
@@ -70,7 +70,7 @@ func (t *teller) unfoldAlternatives(f eval.FactID, seen map[eval.FactID]bool) {
 }
 
 // condition returns the pattern that must hold for another run to reach a tuple too.
-func (t *teller) condition(tuple datalog.Fact) datalog.Fact {
+func (t *builder) condition(tuple datalog.Fact) datalog.Fact {
 	if r := tuple.Relation; r == t.Program.Crash || r == t.Program.Outage {
 		return facts.At(tuple, 1)
 	}
@@ -86,7 +86,7 @@ func (t *teller) condition(tuple datalog.Fact) datalog.Fact {
 }
 
 // keepPhases puts each kind of message that the goal reads on a chain, with those of the same round.
-func (t *teller) keepPhases() {
+func (t *builder) keepPhases() {
 	for _, m := range t.story.Steps {
 		like := func(s *Step) bool { return s.Kind == Message && s.Chain && s.Tuple.Relation == m.Tuple.Relation }
 		together := func(s *Step) bool { return like(s) && s.Time == m.Time }
@@ -100,7 +100,7 @@ func (t *teller) keepPhases() {
 
 // Assess finds the redundancy of the messages of an outcome, and its smallest cut.
 func (s *Story) Assess(ctx context.Context) error {
-	s.teller.markRedundancy()
+	s.builder.markRedundancy()
 	cut, err := support.SmallestCut(ctx, s.Run, s.Outcome.Goal)
 	s.Outcome.Cut = &cut
 	return err

@@ -4,7 +4,7 @@ import "slices"
 
 // handlersOf splits a moment into its independent parts. An event is with all steps that read it, and a
 // step with those of the same rule or of the same fault.
-func (t *teller) handlersOf(m *Moment) []*Moment {
+func (t *builder) handlersOf(m *Moment) []*Moment {
 	faulty := func(s *Step) bool { return s.Kind == Fault }
 	if m.Restarts || slices.ContainsFunc(m.Steps, faulty) {
 		return []*Moment{new(*m)}
@@ -69,7 +69,7 @@ func (p partition) join(a, b any) {
 }
 
 // merged returns the union of some parts of a moment.
-func (t *teller) merged(parts ...*Moment) *Moment {
+func (t *builder) merged(parts ...*Moment) *Moment {
 	m := &Moment{Node: parts[0].Node, Time: parts[0].Time, Restarts: parts[0].Restarts}
 	for _, part := range parts {
 		m.Received = append(m.Received, part.Received...)

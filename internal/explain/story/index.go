@@ -63,7 +63,7 @@ func (x *Index) step(kind Kind, tuple datalog.Fact) (*Step, bool) {
 	if s := x.steps[key]; s != nil {
 		return s, false
 	}
-	x.steps[key] = &Step{Kind: kind, Node: x.NodeOf(tuple), Time: tuple.Time, Tuple: tuple}
+	x.steps[key] = newStep(kind, x.NodeOf(tuple), tuple.Time, tuple)
 	return x.steps[key], true
 }
 
@@ -72,7 +72,7 @@ func (x *Index) sortSteps(steps []*Step) {
 		return cmp.Or(
 			a.Time-b.Time, a.phase()-b.phase(), int(a.Kind)-int(b.Kind), x.Nodes[a.Node]-x.Nodes[b.Node],
 			int(a.Tuple.Relation-b.Tuple.Relation), x.Nodes[a.To]-x.Nodes[b.To],
-			datalog.CompareTuples(a.Tuple.Args, b.Tuple.Args), a.Arrives-b.Arrives,
+			datalog.CompareTuples(a.Tuple.Args, b.Tuple.Args), a.Message().Arrives-b.Message().Arrives,
 		)
 	})
 }

@@ -24,7 +24,7 @@ func (s *Story) Roots() []Cause {
 
 // implied reports whether a change tells the reader of a derivation nothing new.
 func (x *Index) implied(s *Step) bool {
-	return s.OnArrival || x.isTick(s) && !s.essential && !s.passedOn ||
+	return s.Change().OnArrival || x.isTick(s) && !s.essential && !s.Change().passedOn ||
 		x.Program.Relations[s.Tuple.Relation].Ghost || x.isBallot(s) || x.storesInput(s)
 }
 
@@ -47,20 +47,20 @@ func (x *Index) isBallot(s *Step) bool {
 }
 
 // hideDetails hides the steps of the derivation that only connect others.
-func (t *teller) hideDetails() {
+func (t *builder) hideDetails() {
 	for _, s := range t.story.Steps {
 		if s.IsChange() {
-			s.ballot = t.isBallot(s)
+			s.Change().ballot = t.isBallot(s)
 			shown := !s.Initial() && !t.implied(s)
 			t.story.look(s).Hidden = !shown && !s.Conflict && !s.followsTimeout() ||
 				t.CrashedBefore(s.Node, s.Time) && !s.Conflict
 		}
 		overtaken := func(m *Step) bool {
 			return m.Kind == Message && m != s.Trigger && m.To == s.Node &&
-				s.Trigger.Arrives <= m.Arrives && m.Arrives < s.Time
+				s.Trigger.Message().Arrives <= m.Message().Arrives && m.Message().Arrives < s.Time
 		}
 		t.story.look(s).Hidden = t.story.look(s).Hidden || s.Node == "" ||
-			s.Kind == Handle && s.Faults == nil && !s.Conflict && !s.overtakes &&
+			s.Kind == Handle && s.Faults == nil && !s.Conflict && !s.Handle().overtakes &&
 				!slices.ContainsFunc(t.story.Steps, overtaken)
 		if s.IsChange() && !t.story.look(s).Hidden && !slices.Contains(t.story.State, s.Tuple.Relation) {
 			t.story.State = append(t.story.State, s.Tuple.Relation)
@@ -69,7 +69,7 @@ func (t *teller) hideDetails() {
 }
 
 // assignLevels gives each step its distance, in messages, from the chains and the essential steps.
-func (t *teller) assignLevels() {
+func (t *builder) assignLevels() {
 	var work []*Step
 	for _, s := range t.story.Steps {
 		switch {
@@ -94,7 +94,7 @@ func (t *teller) assignLevels() {
 		s := work[0]
 		for _, c := range s.Causes {
 			level := max(s.Level, OnChain)
-			held := c.Late() && c.Arrives == s.Time // otherwise the step would seem to have no trigger
+			held := c.Late() && c.Message().Arrives == s.Time // otherwise the step would seem to have no trigger
 			held = held || c.Kind == Timeout && c.Time == s.Time
 			if !t.story.look(s).Hidden && s.Kind != Handle && (!s.Conflict || c.weak) &&
 				!t.sameQuorum(c.Step, s) && !held {
@@ -115,7 +115,7 @@ func (t *teller) assignLevels() {
 }
 
 // demoteLoops makes the middle of a chain optional if the chain takes the same step many times.
-func (t *teller) demoteLoops() {
+func (t *builder) demoteLoops() {
 	type use struct {
 		kind     Kind
 		relation datalog.RelID
@@ -140,6 +140,6 @@ func (t *teller) demoteLoops() {
 func (x *Index) sameQuorum(cause, effect *Step) bool {
 	return slices.ContainsFunc(effect.Causes, func(c Cause) bool {
 		return c.Chain && c.Kind == cause.Kind && c.Tuple.Relation == cause.Tuple.Relation &&
-			(c.Kind == Message || c.OnArrival)
+			(c.Kind == Message || c.Change().OnArrival)
 	})
 }

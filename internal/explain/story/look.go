@@ -31,7 +31,7 @@ func (s *Story) Look(step *Step) Look {
 	if l := s.looks[step]; l != nil {
 		return *l
 	}
-	return Look{Hidden: step.absorbed}
+	return Look{Hidden: step.input().absorbed}
 }
 
 // look is Look for a caller that may change it.

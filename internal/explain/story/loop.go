@@ -17,7 +17,7 @@ func (f *folder) foldLoop() {
 		return moments[i:]
 	}
 	// No loop folds its first turn, so a longer period soon cannot win.
-	for period := 1; len(from(period+1)) > most && f.teller.ctx.Err() == nil; period++ {
+	for period := 1; len(from(period+1)) > most && f.builder.ctx.Err() == nil; period++ {
 		if turns := from(f.periodicSince(period)); len(turns) > 0 {
 			loop := &Loop{Start: turns[0].Time, Period: period}
 			if n := f.covered(loop, turns); n > most {

@@ -22,8 +22,8 @@ func (x *Index) indexScenario() {
 		if f.Kind.OfLink() || f.Kind.OfMessage() {
 			continue
 		}
-		s := &Step{Kind: Fault, Node: f.Location(), Time: f.Time, Faults: []failure.Fault{f}, essential: true}
-		s.Tuple.Relation = datalog.NoRelation
+		s := faultStep(f)
+		s.essential = true
 		x.events[f] = s
 		in, ok := x.Program.InputOf(f)
 		if !ok || !f.Kind.OfInput() {
@@ -39,9 +39,16 @@ func (x *Index) indexScenario() {
 		}
 		if f.Kind == failure.Input {
 			s.Kind = Input
+			s.detail = &InputDetail{}
 			x.steps[stepKey{Input, facts.KeyOf(s.Tuple)}] = s
 		}
 	}
+}
+
+func faultStep(f failure.Fault) *Step {
+	s := newStep(Fault, f.Location(), f.Time, datalog.Fact{Relation: datalog.NoRelation})
+	s.Faults = []failure.Fault{f}
+	return s
 }
 
 // indexMessages creates a step for each delivery between nodes.
@@ -54,15 +61,16 @@ func (x *Index) indexMessages() {
 		}
 		var original *Step
 		for _, d := range x.Run.Deliveries(m) {
-			s := &Step{
-				Kind: Message, Node: from, To: to, Time: m.Sent, Tuple: facts.At(tuple, d.Time),
-				Delivery: d, Arrives: d.Time, Faults: d.Faults(), original: original,
-			}
-			for d.Arrived() && x.IsPaused(to, s.Arrives) {
-				s.Arrives++
+			s := newStep(Message, from, m.Sent, facts.At(tuple, d.Time))
+			s.To = to
+			s.Faults = d.Faults()
+			detail := s.Message()
+			*detail = MessageDetail{Delivery: d, Arrives: d.Time, original: original}
+			for d.Arrived() && x.IsPaused(to, detail.Arrives) {
+				detail.Arrives++
 			}
 			if s.Buffered() {
-				_, s.Unread = x.Run.Scenario.OutageAt(to, s.Arrives)
+				_, detail.Unread = x.Run.Scenario.OutageAt(to, detail.Arrives)
 			}
 			s.basis = func() *reads { return x.sending(s, m) }
 			x.absorbChoice(s)
@@ -81,13 +89,13 @@ func (x *Index) indexMessages() {
 // Ahead returns the delayed message behind which another one waits on a FIFO link, or nil. Both have
 // the fault, but the scenario names only the first.
 func (x *Index) Ahead(m *Step) (first *Step) {
-	delay := m.Delivery.By
+	delay := m.Message().Delivery.By
 	if delay == (failure.Fault{}) || delay.Kind != failure.Late && delay.Kind != failure.Hold ||
 		delay.Time >= m.Time {
 		return nil
 	}
 	for _, other := range x.Messages {
-		named := other.Time == delay.Time && other.Delivery.By == delay
+		named := other.Time == delay.Time && other.Message().Delivery.By == delay
 		if named && (first == nil || other.selected && !first.selected) {
 			first = other
 		}
@@ -106,7 +114,7 @@ func (x *Index) absorbChoice(m *Step) {
 		supplied, _ := x.Program.InputOf(f)
 		if choice := x.Program.Relations[supplied.Relation].Choice; choice != nil && choice.Sent {
 			m.Faults = append(m.Faults, f)
-			x.events[f], in.absorbed = m, true
+			x.events[f], in.input().absorbed = m, true
 		}
 	}
 }
@@ -125,10 +133,10 @@ func (x *Index) sending(s *Step, m eval.Message) *reads {
 			break
 		}
 	}
-	if outage, _ := x.Run.Scenario.OutageAt(s.To, s.Arrives); s.Unread {
+	if outage, _ := x.Run.Scenario.OutageAt(s.To, s.Message().Arrives); s.Message().Unread {
 		r.add(Cause{Step: x.events[outage]})
 	}
-	for _, f := range s.Delivery.Faults() {
+	for _, f := range s.Message().Delivery.Faults() {
 		if f.Kind.OfNode() {
 			r.add(Cause{Step: x.events[f]})
 		}
@@ -150,7 +158,7 @@ func (x *Index) delivery(b facts.Binding, time int) *Step {
 	tuple, _ := x.Source(facts.At(b.Head(), time))
 	var found *Step
 	for _, m := range x.arrivals[arrival{x.Location(b), facts.KeyOf(tuple)}] {
-		if m.Delivery.Arrived() && (found == nil || m.Time == b.Time) {
+		if m.Message().Delivery.Arrived() && (found == nil || m.Time == b.Time) {
 			found = m
 		}
 	}
@@ -162,7 +170,7 @@ func (x *Index) indexSend(m *Step) {
 		x.sends[key] = m
 	}
 	if key := m.sentAs(0); !m.Lost() {
-		x.firstArrivals[key] = min(m.Arrives, cmp.Or(x.firstArrivals[key], m.Arrives))
+		x.firstArrivals[key] = min(m.Message().Arrives, cmp.Or(x.firstArrivals[key], m.Message().Arrives))
 	}
 }
 
@@ -187,19 +195,20 @@ func (x *Index) sentAt(from string, tuple datalog.Fact) *Step {
 func (x *Index) handling(tuple datalog.Fact, waiting *reads) *reads {
 	i := slices.IndexFunc(waiting.causes, func(c Cause) bool { return c.Kind == Message })
 	chosen := x.steps[stepKey{Input, facts.KeyOf(tuple)}]
-	if chosen != nil && chosen.absorbed { // the sender's choice of an equal message
+	if chosen != nil && chosen.input().absorbed { // the sender's choice of an equal message
 		chosen = nil
 	}
 	if i < 0 {
 		return waiting
 	}
 	passed := x.leftBehind(waiting.causes[i].Step, tuple)
-	if chosen == nil && passed == nil && (waiting.causes[i].Arrives == tuple.Time || x.IsPart(tuple.Relation)) {
+	if chosen == nil && passed == nil && (waiting.causes[i].Message().Arrives == tuple.Time ||
+		x.IsPart(tuple.Relation)) {
 		return waiting
 	}
 	s, _ := x.step(Handle, tuple)
-	s.Trigger, s.Before = waiting.causes[i].Step, x.Deferred(tuple)
-	s.overtakes = passed != nil
+	s.Trigger, s.Handle().Before = waiting.causes[i].Step, x.Deferred(tuple)
+	s.Handle().overtakes = passed != nil
 	s.basis = func() *reads {
 		r := &reads{causes: []Cause{{Step: s.Trigger}}}
 		if passed != nil {
@@ -219,7 +228,8 @@ func (x *Index) handling(tuple datalog.Fact, waiting *reads) *reads {
 func (x *Index) leftBehind(message *Step, handled datalog.Fact) *Step {
 	for _, waiting := range x.Deferred(handled) {
 		for _, m := range slices.Backward(x.Messages) {
-			if m.Node == message.Node && !m.Lost() && m.Arrives <= handled.Time && facts.Covers(waiting, m.Tuple) {
+			if m.Node == message.Node && !m.Lost() && m.Message().Arrives <= handled.Time &&
+				facts.Covers(waiting, m.Tuple) {
 				if m.Time < message.Time {
 					return m
 				}
@@ -245,7 +255,7 @@ func (x *Index) receipt(f eval.FactID) *Step {
 // triggerOf returns the message, handling or input that delivers a fact in the fact's round, or nil.
 func (x *Index) triggerOf(f eval.FactID) *Step {
 	for _, c := range x.expand(f).causes {
-		current := c.Kind == Handle || c.Kind == Message && c.Arrives == x.Run.Time(f) ||
+		current := c.Kind == Handle || c.Kind == Message && c.Message().Arrives == x.Run.Time(f) ||
 			c.Kind == Input && c.Time == x.Run.Time(f)
 		if current && facts.Covers(c.Tuple, x.Run.Fact(f)) { // not a contribution to an aggregate
 			return c.Step
@@ -274,12 +284,12 @@ func Anonymous(m *Step) datalog.Fact {
 func (s *Story) LastDelivered(wait *Step) *Step {
 	var last *Step
 	for _, m := range s.Index.Messages {
-		if wait.Lasting && m.Node == wait.Node && facts.Covers(wait.Tuple, m.Tuple) &&
+		if wait.Refusal().Lasting && m.Node == wait.Node && facts.Covers(wait.Tuple, m.Tuple) &&
 			(last == nil || m.Time > last.Time) {
 			last = m
 		}
 	}
-	if last == nil || last.Lost() || last.Arrives > s.Violated.Time {
+	if last == nil || last.Lost() || last.Message().Arrives > s.Violated.Time {
 		return nil
 	}
 	return last

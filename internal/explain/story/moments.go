@@ -21,7 +21,7 @@ type Moment struct {
 
 // listing collects the moments of a run.
 type listing struct {
-	teller  *teller
+	builder *builder
 	last    int
 	moments map[place]*Moment
 }
@@ -32,8 +32,8 @@ type place struct {
 }
 
 // listRun lists everything that takes effect by the time of the violation, and every fault and input.
-func (t *teller) listRun() {
-	l := &listing{teller: t, last: t.story.Violated.Time, moments: map[place]*Moment{}}
+func (t *builder) listRun() {
+	l := &listing{builder: t, last: t.story.Violated.Time, moments: map[place]*Moment{}}
 	for _, m := range t.Messages {
 		// A crashed node computes on, which matters only if the invariant reads the result.
 		if m.Time < l.last && (m.selected || !t.CrashedBefore(m.Node, m.Time) || t.isObserved(m.Node)) {
@@ -72,7 +72,7 @@ func (t *teller) listRun() {
 }
 
 // indexRun records the setbacks and the repetitions of the whole run.
-func (t *teller) indexRun() {
+func (t *builder) indexRun() {
 	t.setbacks = map[datalog.RelID][]*Step{}
 	t.firsts = map[*Step]*Step{}
 	t.refusedIn = map[*Step][]*Step{}
@@ -95,7 +95,7 @@ func (t *teller) indexRun() {
 }
 
 // isObserved reports whether the conflict has a tuple that a node must derive again in each round.
-func (t *teller) isObserved(node string) bool {
+func (t *builder) isObserved(node string) bool {
 	return slices.ContainsFunc(t.story.Conflict, func(c Claim) bool {
 		return !t.Stored[c.Relation] && t.NodeOf(c.Fact) == node
 	})
@@ -105,7 +105,7 @@ func (l *listing) moment(node string, time int) *Moment {
 	key := place{node, time}
 	if l.moments[key] == nil {
 		l.moments[key] = &Moment{Node: node, Time: time}
-		l.moments[key].Restarts = slices.ContainsFunc(l.teller.Run.Scenario, func(f failure.Fault) bool {
+		l.moments[key].Restarts = slices.ContainsFunc(l.builder.Run.Scenario, func(f failure.Fault) bool {
 			return f.Kind == failure.Outage && f.Node == node && f.Until == time
 		})
 	}
@@ -126,14 +126,14 @@ func (x *Index) resolve(s *Step) {
 
 // add lists a step, and the steps without a tuple of their own that it reads.
 func (l *listing) add(s *Step) {
-	if s.inRun || l.teller.ctx.Err() != nil {
+	if s.inRun || l.builder.ctx.Err() != nil {
 		return
 	}
-	l.teller.resolve(s)
+	l.builder.resolve(s)
 	s.inRun = true
 	m := l.moment(s.Node, s.Time)
 	m.Steps = append(m.Steps, s)
-	for _, c := range l.teller.readsOf(s).causes {
+	for _, c := range l.builder.readsOf(s).causes {
 		if c.Kind == Prepare || c.Kind == Timeout || c.Kind == Handle || s.Kind == Handle && c.Step == s.Trigger {
 			l.add(c.Step)
 		}
@@ -143,38 +143,38 @@ func (l *listing) add(s *Step) {
 // addChanges lists the changes of stored state, and the writes and deletions that come to nothing.
 func (l *listing) addChanges() {
 	var changes []*Step
-	for r := range datalog.RelID(len(l.teller.Stored)) {
-		if l.teller.Stored[r] {
-			changes = append(changes, l.teller.changesUntil(r, l.last)...)
+	for r := range datalog.RelID(len(l.builder.Stored)) {
+		if l.builder.Stored[r] {
+			changes = append(changes, l.builder.changesUntil(r, l.last)...)
 		}
 	}
 	for _, s := range changes {
-		changes = append(changes, l.teller.rewrites(s)...)
+		changes = append(changes, l.builder.rewrites(s)...)
 	}
-	for _, f := range l.teller.Run.Scenario.Of(failure.Outage) {
+	for _, f := range l.builder.Run.Scenario.Of(failure.Outage) {
 		if f.Time <= l.last {
-			changes = append(changes, l.teller.discardedBy(f)...)
+			changes = append(changes, l.builder.discardedBy(f)...)
 		}
 	}
 	for time := 1; time < l.last; time++ {
-		changes = append(changes, l.teller.overrides(time)...)
+		changes = append(changes, l.builder.overrides(time)...)
 	}
 	for _, s := range changes {
-		l.teller.resolve(s)
+		l.builder.resolve(s)
 	}
 	for _, s := range changes {
 		if s.Kind == Gain {
-			l.teller.locate(s)
+			l.builder.locate(s)
 		}
 		r := s.Tuple.Relation
 		// A crashed node computes on, and can still write the ghost of another.
-		owner := cmp.Or(l.teller.NodeOf(s.Tuple), s.Node)
-		if s.isStart() || l.teller.CrashedBefore(s.Node, s.Time) && l.teller.CrashedBefore(owner, s.Time) {
+		owner := cmp.Or(l.builder.NodeOf(s.Tuple), s.Node)
+		if s.isStart() || l.builder.CrashedBefore(s.Node, s.Time) && l.builder.CrashedBefore(owner, s.Time) {
 			continue
 		}
 		l.add(s)
-		if l.teller.Stored[r] && s.Node != "" && !slices.Contains(l.teller.story.State, r) {
-			l.teller.story.State = append(l.teller.story.State, r)
+		if l.builder.Stored[r] && s.Node != "" && !slices.Contains(l.builder.story.State, r) {
+			l.builder.story.State = append(l.builder.story.State, r)
 		}
 	}
 }
@@ -184,13 +184,13 @@ func (s *Step) isStart() bool { return s.Initial() && s.Tuple.Time == 1 }
 
 // addScenario lists each fault and input, even after the violation, which may observe a later crash.
 func (l *listing) addScenario() {
-	for _, f := range l.teller.Run.Scenario {
-		if l.teller.IsUnoffered(f) {
+	for _, f := range l.builder.Run.Scenario {
+		if l.builder.IsUnoffered(f) {
 			continue
 		}
 		hits := func(m *Step) bool { return m.inRun && slices.Contains(m.Faults, f) }
-		if l.teller.events[f] != nil || !slices.ContainsFunc(l.teller.Messages, hits) {
-			l.add(l.teller.defaultStep(f))
+		if l.builder.events[f] != nil || !slices.ContainsFunc(l.builder.Messages, hits) {
+			l.add(l.builder.defaultStep(f))
 		}
 	}
 }
@@ -204,30 +204,30 @@ type event struct {
 
 // listEvents lists the events up to the violation. A message in a queue counts when its node handles it.
 func (l *listing) listEvents() (list []event) {
-	for _, m := range l.teller.Messages {
-		if m.Lost() || m.Arrives > l.last || l.teller.Program.QueueOf(m.Tuple.Relation) != nil {
+	for _, m := range l.builder.Messages {
+		if m.Lost() || m.Message().Arrives > l.last || l.builder.Program.QueueOf(m.Tuple.Relation) != nil {
 			continue
 		}
-		e := event{place: place{m.To, m.Arrives}, step: m}
-		tuple := facts.At(m.Tuple, m.Arrives)
-		if !l.teller.Stored[tuple.Relation] || !l.teller.Has(facts.At(tuple, m.Arrives-1)) {
-			e.facts = l.teller.Find(tuple)
+		e := event{place: place{m.To, m.Message().Arrives}, step: m}
+		tuple := facts.At(m.Tuple, m.Message().Arrives)
+		if !l.builder.Stored[tuple.Relation] || !l.builder.Has(facts.At(tuple, m.Message().Arrives-1)) {
+			e.facts = l.builder.Find(tuple)
 		}
 		list = append(list, e)
 	}
-	for r := range datalog.RelID(len(l.teller.Stored)) {
-		queued := l.teller.Sent[r] && l.teller.Program.QueueOf(r) != nil
-		timer := l.teller.Purpose(r) == datalog.TimeoutHelper && !l.teller.Program.Relations[r].Ghost
+	for r := range datalog.RelID(len(l.builder.Stored)) {
+		queued := l.builder.Sent[r] && l.builder.Program.QueueOf(r) != nil
+		timer := l.builder.Purpose(r) == datalog.TimeoutHelper && !l.builder.Program.Relations[r].Ghost
 		for time := 1; time <= l.last &&
-			(queued || l.teller.Input[r] || timer || r == l.teller.Program.Boot); time++ {
-			for _, f := range l.teller.TuplesAt(r, time) {
-				fact := l.teller.Run.Fact(f)
-				e := event{place: place{l.teller.NodeOf(fact), time}, facts: []eval.FactID{f}}
+			(queued || l.builder.Input[r] || timer || r == l.builder.Program.Boot); time++ {
+			for _, f := range l.builder.TuplesAt(r, time) {
+				fact := l.builder.Run.Fact(f)
+				e := event{place: place{l.builder.NodeOf(fact), time}, facts: []eval.FactID{f}}
 				occurs := time > 1 // a boot
 				if timer {
-					e.step, occurs = l.teller.timeoutOf(f), !l.teller.Has(facts.At(fact, time-1))
-				} else if r != l.teller.Program.Boot {
-					e.step = l.teller.triggerOf(f)
+					e.step, occurs = l.builder.timeoutOf(f), !l.builder.Has(facts.At(fact, time-1))
+				} else if r != l.builder.Program.Boot {
+					e.step = l.builder.triggerOf(f)
 					occurs = e.step != nil && (queued || e.step.Kind == Input)
 				}
 				if occurs && e.node != "" {
@@ -236,7 +236,7 @@ func (l *listing) listEvents() (list []event) {
 			}
 		}
 	}
-	return slices.DeleteFunc(list, func(e event) bool { return l.teller.CrashedBefore(e.node, e.time) })
+	return slices.DeleteFunc(list, func(e event) bool { return l.builder.CrashedBefore(e.node, e.time) })
 }
 
 // timeoutOf returns the step of an expired timer, or nil.
@@ -261,7 +261,7 @@ func (l *listing) addEvent(e event) {
 	for _, f := range e.facts {
 		for _, s := range l.remarksOn(e, f) {
 			m := l.moment(e.node, e.time)
-			if s.Ignored || !slices.ContainsFunc(m.Steps, s.sameRefusal) {
+			if s.Refusal().Ignored || !slices.ContainsFunc(m.Steps, s.sameRefusal) {
 				l.add(s)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 )
 
 // findOrderConflict makes the operations without a valid order the conflict, beginning with the wrong result.
-func (t *teller) findOrderConflict(l *datalog.Linearizable) {
+func (t *builder) findOrderConflict(l *datalog.Linearizable) {
 	s := t.story
 	s.Invariant = t.Derive(t.Find(s.Violated.Fact)[0]).Rule
 	s.Order = linear.Explain(t.Run, s.Violated.Fact)

@@ -49,7 +49,7 @@ func (x *Index) override(stored *Step, time int) *Step {
 		return nil
 	}
 	s, _ := x.step(Still, facts.At(stored.Tuple, round))
-	s.Overrides = true
+	s.Still().Overrides = true
 	if inserts != nil {
 		s.Trigger = inserts[0]
 	}
@@ -79,7 +79,7 @@ func (x *Index) rewrites(rival *Step) (list []*Step) {
 			tuple.Time--
 		}
 		s, _ := x.step(Still, tuple)
-		s.Overrides, s.Rival = true, rival
+		s.Still().Overrides, s.Still().Rival = true, rival
 		s.basis = func() *reads { return x.expand(f) }
 		list = append(list, s)
 	}
@@ -89,7 +89,7 @@ func (x *Index) rewrites(rival *Step) (list []*Step) {
 // overrideAt returns the remark about an overridden deletion of a node in a round, or nil.
 func (s *Story) overrideAt(node string, time int) *Step {
 	for _, step := range s.All() {
-		if step.Overrides && step.Node == node && step.Time == time {
+		if step.Still().Overrides && step.Node == node && step.Time == time {
 			return step
 		}
 	}

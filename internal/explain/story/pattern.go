@@ -28,11 +28,11 @@ type patternWriter struct {
 	numbers []int
 }
 
-func (t *teller) patternOf(m *Moment) pattern {
+func (t *builder) patternOf(m *Moment) pattern {
 	w := &patternWriter{index: t.Index}
 	w.words(m.Restarts)
 	for _, message := range m.Received {
-		w.words("from", message.Node, message.Delivery.Copy, message.Delayed(), message.Buffered())
+		w.words("from", message.Node, message.Message().Delivery.Copy, message.Delayed(), message.Buffered())
 		w.tuples(message.Tuple)
 		w.waiting(t.Deferred(facts.At(message.Tuple, m.Time)))
 	}
@@ -76,12 +76,13 @@ func (w *patternWriter) waiting(messages []datalog.Fact) {
 }
 
 func (w *patternWriter) step(s *Step) {
-	w.words(s.Kind, s.Node, s.To, s.Ignored, s.Overrides, s.Rival != nil, s.Defaulted, s.Restored, s.IsChosen())
+	w.words(s.Kind, s.Node, s.To, s.IsChosen(), s.Refusal().Ignored)
+	w.words(s.Still().Overrides, s.Still().Rival != nil, s.Change().Defaulted, s.Change().Restored)
 	w.tuples(s.Subject())
-	w.waiting(s.Before)
-	w.values(datalog.Int(int64(s.Waited)))
-	if s.Old != nil {
-		w.tuples(*s.Old)
+	w.waiting(s.Handle().Before)
+	w.values(datalog.Int(int64(s.Timeout().Waited)))
+	if s.Change().Old != nil {
+		w.tuples(*s.Change().Old)
 	}
 	if premise, deleted := w.index.DeletedOn(s); deleted {
 		w.tuples(premise)
@@ -89,22 +90,23 @@ func (w *patternWriter) step(s *Step) {
 	for _, g := range s.guards() {
 		w.guard(g)
 	}
+	m := s.Message()
 	switch {
 	case s.Kind == Fault:
 		w.words(s.Faults[0].Kind, s.Faults[0].Until, s.Faults[0].Step, s.Faults[0].Node)
 	case s.Kind == Input:
 		w.words(s.Deletes())
-	case s.Kind == Handle, s.Ignored:
+	case s.Kind == Handle, s.Refusal().Ignored:
 		w.words(cmp.Or(s.Trigger.Trigger, s.Trigger).Node)
-	case s.Delivery.Lost:
-		w.words("lost", s.Delivery.Taken.Kind == failure.Crash, s.Delivery.Taken.Kind == failure.Outage)
-	case s.Late(), s.Delivery.Copy:
-		w.words("late", s.Delivery.Copy, s.Delayed(), s.Buffered(), s.Unread, w.index.Ahead(s) != nil)
-		w.values(datalog.Int(int64(s.Arrives)))
+	case m.Delivery.Lost:
+		w.words("lost", m.Delivery.Taken.Kind == failure.Crash, m.Delivery.Taken.Kind == failure.Outage)
+	case s.Late(), m.Delivery.Copy:
+		w.words("late", m.Delivery.Copy, s.Delayed(), s.Buffered(), m.Unread, w.index.Ahead(s) != nil)
+		w.values(datalog.Int(int64(m.Arrives)))
 		if s.Delayed() && s.Buffered() {
-			w.values(datalog.Int(int64(s.Delivery.Time)))
+			w.values(datalog.Int(int64(m.Delivery.Time)))
 		}
-	case s.Discarded:
+	case s.Change().Discarded:
 		w.words("discarded", s.Time)
 	}
 }

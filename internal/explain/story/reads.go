@@ -102,7 +102,7 @@ func (x *Index) expand(f eval.FactID) *reads {
 		}
 		if i >= len(d.Winners) { // name only the messages that lost; old values of a maximum are no news
 			one.causes = slices.DeleteFunc(one.causes, func(c Cause) bool {
-				return c.Kind != Message && !c.OnArrival
+				return c.Kind != Message && !c.Change().OnArrival
 			})
 		}
 		r.merge(one, Cause{weak: i >= len(d.Winners)})
@@ -143,7 +143,7 @@ func (x *Index) readBinding(r *reads, b facts.Binding) {
 // choice returns the input that prefers an option, or nil.
 func (x *Index) choice(option datalog.Fact) *Step {
 	tuple, _ := x.Source(option)
-	if s := x.steps[stepKey{Input, facts.KeyOf(tuple)}]; s != nil && !s.absorbed {
+	if s := x.steps[stepKey{Input, facts.KeyOf(tuple)}]; s != nil && !s.input().absorbed {
 		return s
 	}
 	return nil
@@ -152,7 +152,7 @@ func (x *Index) choice(option datalog.Fact) *Step {
 // given returns the step that supplies a base fact, or nil for configuration and clocks.
 func (x *Index) given(fact datalog.Fact) *Step {
 	if s := x.inputs[facts.KeyOf(fact)]; s != nil {
-		if s.absorbed {
+		if s.input().absorbed {
 			return nil
 		}
 		return s

@@ -27,14 +27,14 @@ type Redundancy struct {
 
 // trials repeats a run without some messages.
 type trials struct {
-	teller *teller
-	runs   int
-	failed bool // a run exceeded a limit, so that its answer is unknown
+	builder *builder
+	runs    int
+	failed  bool // a run exceeded a limit, so that its answer is unknown
 }
 
 // markRedundancy sets the redundancy of the messages of the derivation, beginning with those on the chains.
-func (t *teller) markRedundancy() {
-	x := &trials{teller: t}
+func (t *builder) markRedundancy() {
+	x := &trials{builder: t}
 	tried := map[*Step]bool{}
 	steps := slices.Clone(t.story.Steps)
 	slices.SortStableFunc(steps, func(a, b *Step) int { return a.Level - b.Level })
@@ -45,14 +45,14 @@ func (t *teller) markRedundancy() {
 		r, group := x.measureGroupOf(m)
 		for _, member := range group {
 			tried[member] = true
-			if r == nil || x.failed || !slices.Contains(r.Group, member) || member.Redundancy != nil {
+			if r == nil || x.failed || !slices.Contains(r.Group, member) || member.Message().Redundancy != nil {
 				continue
 			}
 			if !member.selected || m.Level < member.Level {
 				member.Level = m.Level
 			}
 			t.includeAlone(member)
-			member.Redundancy = r
+			member.Message().Redundancy = r
 		}
 	}
 	t.sort()
@@ -61,7 +61,7 @@ func (t *teller) markRedundancy() {
 // measureGroupOf returns the redundancy of the equal replies of a message's round, or of its broadcast. A
 // message that neither needs by itself can still be part of a quorum in the other.
 func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
-	replies, broadcast := x.teller.groupsOf(m)
+	replies, broadcast := x.builder.groupsOf(m)
 	if len(replies) < 2 {
 		return x.measure(broadcast), broadcast
 	}
@@ -77,7 +77,7 @@ func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
 // groupsOf returns the equal replies of a message's round, and its broadcast.
 func (x *Index) groupsOf(m *Step) (replies, broadcast []*Step) {
 	for _, other := range x.Messages {
-		if other.Time != m.Time || other.Lost() || other.Node == other.To || other.original != nil {
+		if other.Time != m.Time || other.Lost() || other.Node == other.To || other.Message().original != nil {
 			continue
 		}
 		if other.To == m.To && facts.Covers(Anonymous(m), Anonymous(other)) {
@@ -124,7 +124,7 @@ func (x *trials) threshold(group []*Step) (needed int, ok bool) {
 				lost = append(lost, m)
 			}
 		}
-		if x.survives(func(m eval.Message) bool { return x.teller.isCopy(m, lost...) }) {
+		if x.survives(func(m eval.Message) bool { return x.builder.isCopy(m, lost...) }) {
 			leastPassing = min(leastPassing, len(group)-len(lost))
 		} else {
 			mostFailing = max(mostFailing, len(group)-len(lost))
@@ -138,14 +138,14 @@ func (x *trials) threshold(group []*Step) (needed int, ok bool) {
 func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
 	times := map[int]bool{}
 	x.survives(func(m eval.Message) bool {
-		if x.teller.isCopy(m, message) {
+		if x.builder.isCopy(m, message) {
 			times[m.Sent] = true
 		}
-		return x.teller.isCopy(m, message) || x.teller.isCopy(m, lost...)
+		return x.builder.isCopy(m, message) || x.builder.isCopy(m, lost...)
 	})
 	for _, time := range slices.Sorted(maps.Keys(times)) {
 		if x.survives(func(m eval.Message) bool {
-			return x.teller.isCopy(m, message) && m.Sent != time || x.teller.isCopy(m, lost...)
+			return x.builder.isCopy(m, message) && m.Sent != time || x.builder.isCopy(m, lost...)
 		}) {
 			n++
 		} else if time == message.Time {
@@ -154,7 +154,7 @@ func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
 	}
 	// A later attempt can suffice alone, but not behind the earlier ones in a queue.
 	withoutMessage := func(m eval.Message) bool {
-		return (x.teller.isCopy(m, message) && m.Sent == message.Time) || x.teller.isCopy(m, lost...)
+		return (x.builder.isCopy(m, message) && m.Sent == message.Time) || x.builder.isCopy(m, lost...)
 	}
 	if n > 1 && !x.survives(withoutMessage) {
 		return 1
@@ -177,7 +177,7 @@ func (x *trials) survives(loses func(eval.Message) bool) bool {
 		x.failed = true
 		return false
 	}
-	run, err := x.teller.Run.Restricted(x.teller.ctx, func(m eval.Message) bool { return !loses(m) })
+	run, err := x.builder.Run.Restricted(x.builder.ctx, func(m eval.Message) bool { return !loses(m) })
 	x.failed = err != nil
-	return err == nil && x.teller.story.Outcome.Goal.Holds(run)
+	return err == nil && x.builder.story.Outcome.Goal.Holds(run)
 }

@@ -10,33 +10,33 @@ import (
 
 // remarksOn returns the guards that refuse an event, and the tuples that a rule keeps because of it.
 func (l *listing) remarksOn(e event, f eval.FactID) (list []*Step) {
-	r, relation := l.teller.React(f), l.teller.Run.Relation(f)
-	refusals := l.teller.refusalsIn(r, e)
-	observed := l.teller.Observer[relation]
+	r, relation := l.builder.React(f), l.builder.Run.Relation(f)
+	refusals := l.builder.refusalsIn(r, e)
+	observed := l.builder.Observer[relation]
 	for _, b := range r.Fired {
 		head := b.Head()
 		id := head.Relation
-		observed = observed || l.teller.IsSource(id) && !l.teller.Stored[id] && l.teller.Observer[id]
-		if e.step == nil || e.time == l.last || !l.teller.Keeps(b) || l.teller.NodeOf(head) != e.node {
+		observed = observed || l.builder.IsSource(id) && !l.builder.Stored[id] && l.builder.Observer[id]
+		if e.step == nil || e.time == l.last || !l.builder.Keeps(b) || l.builder.NodeOf(head) != e.node {
 			continue
 		}
-		if _, isNew := r.Seen[l.teller.Find(facts.At(head, b.Time))[0]]; !isNew {
-			list = append(list, l.teller.keeping(b, e.step))
+		if _, isNew := r.Seen[l.builder.Find(facts.At(head, b.Time))[0]]; !isNew {
+			list = append(list, l.builder.keeping(b, e.step))
 		}
 	}
 	// A message that is counted, or that an invariant reads, is not ignored. In the last round, its
 	// effects are unknown.
 	counts := slices.ContainsFunc(refusals, func(s *Step) bool { return s.Guard.Counted != datalog.NoRelation })
-	counts = counts || slices.ContainsFunc(l.teller.Rules[relation], func(r *datalog.Rule) bool {
+	counts = counts || slices.ContainsFunc(l.builder.Rules[relation], func(r *datalog.Rule) bool {
 		return r.Timing == datalog.Asynchronous && r.Aggregates()
 	})
 	message := e.step != nil && (e.step.Kind == Message || e.step.Kind == Handle)
 	if message && !counts && (!observed || refusals != nil) && e.time < l.last &&
-		!l.teller.HasEffect(f, map[eval.FactID]bool{}) {
-		return append(list, l.teller.ignoring(e, refusals))
+		!l.builder.HasEffect(f, map[eval.FactID]bool{}) {
+		return append(list, l.builder.ignoring(e, refusals))
 	}
 	for _, s := range refusals {
-		if len(s.Guard.Attempt.Failed) == 1 && l.teller.refuses(s) && s.Tuple.Time <= l.last {
+		if len(s.Guard.Attempt.Failed) == 1 && l.builder.refuses(s) && s.Tuple.Time <= l.last {
 			list = append(list, s)
 		}
 	}
@@ -80,7 +80,7 @@ func (x *Index) refusalsIn(r facts.Reaction, e event) (list []*Step) {
 				len(s.Guard.Attempt.Failed) == 1 && x.refuses(s)
 		})
 		if s := x.refusal(e.node, head, g, e.step); i >= 0 && len(b.Failed) == 1 && x.refuses(s) {
-			list[i].Others = append(list[i].Others, g)
+			list[i].Refusal().Others = append(list[i].Refusal().Others, g)
 		} else {
 			list = append(list, s)
 		}
@@ -94,12 +94,12 @@ func (x *Index) ignoring(e event, refusals []*Step) *Step {
 		refusals = slices.DeleteFunc(refusals, func(s *Step) bool { return !x.refuses(s) })
 	}
 	s := x.refusal(e.node, facts.At(e.step.Tuple, e.time), nil, e.step)
-	s.Time, s.Ignored = e.time, true
+	s.Time, s.Refusal().Ignored = e.time, true
 	for _, other := range refusals {
 		if s.Guard == nil {
-			s.Tuple, s.Guard, s.Others = other.Tuple, other.Guard, other.Others
+			s.Tuple, s.Guard, s.Refusal().Others = other.Tuple, other.Guard, other.Refusal().Others
 		} else if len(other.Guard.Attempt.Failed) == 1 && !s.failsAt(other.Guard) {
-			s.Others = append(s.Others, other.Guard)
+			s.Refusal().Others = append(s.Refusal().Others, other.Guard)
 		}
 	}
 	return s
@@ -107,7 +107,8 @@ func (x *Index) ignoring(e event, refusals []*Step) *Step {
 
 // refusal returns a step for a guard that keeps a node from deriving a tuple. The trigger may be nil.
 func (x *Index) refusal(node string, head datalog.Fact, g *facts.Guard, trigger *Step) *Step {
-	s := &Step{Kind: Refusal, Node: node, Tuple: head, Guard: g}
+	s := newStep(Refusal, node, 0, head)
+	s.Guard = g
 	if g != nil {
 		s.Time = g.Attempt.Time
 	}

@@ -5,7 +5,7 @@ import "slices"
 // withoutIdleRemarks returns the moments without the remarks on rules that change nothing, except those
 // about an ignored message and those that concern the derivation. A remark stays or goes with its repetitions,
 // so that a repeated handler still folds.
-func (t *teller) withoutIdleRemarks() (list []*Moment) {
+func (t *builder) withoutIdleRemarks() (list []*Moment) {
 	needed := t.neededRemarks()
 	for _, m := range t.story.Moments {
 		part := *m
@@ -22,7 +22,7 @@ func (t *teller) withoutIdleRemarks() (list []*Moment) {
 }
 
 // neededRemarks returns the representatives of the idle remarks that a cause keeps.
-func (t *teller) neededRemarks() map[*Step]bool {
+func (t *builder) neededRemarks() map[*Step]bool {
 	needed := map[*Step]bool{}
 	for _, c := range t.story.Conflict {
 		for _, s := range t.lastChances(c) {
@@ -46,7 +46,7 @@ func (t *teller) neededRemarks() map[*Step]bool {
 
 // lastChances returns the refusals of the last round in which a step of the derivation could have changed
 // the stored relation of a claim at its node. They may be those of a view that the change needs.
-func (t *teller) lastChances(c Claim) (list []*Step) {
+func (t *builder) lastChances(c Claim) (list []*Step) {
 	if !t.Stored[c.Relation] {
 		return nil
 	}
@@ -65,5 +65,5 @@ func (t *teller) lastChances(c Claim) (list []*Step) {
 
 // isIdle reports whether a step only says that one rule changes nothing.
 func (s *Step) isIdle() bool {
-	return (s.Kind == Refusal && !s.Ignored) || (s.Kind == Still && !s.Overrides)
+	return (s.Kind == Refusal && !s.Refusal().Ignored) || (s.Kind == Still && !s.Still().Overrides)
 }

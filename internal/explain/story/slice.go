@@ -16,7 +16,7 @@ const (
 
 // reduce chooses the slice. It drops the refusals that explain nothing and, if the run is still long, the
 // handlers outside the closure that [slicer] computes.
-func (t *teller) reduce() {
+func (t *builder) reduce() {
 	s := t.story
 	quiet := t.withoutIdleRemarks()
 	s.Omitted = 0
@@ -56,7 +56,7 @@ func (m *Moment) size() int { return len(m.Received) + len(m.Steps) }
 func (s *Story) Show(node string, time int) {
 	if at := (place{node, time}); !slices.Contains(s.pinned, at) {
 		s.pinned = append(s.pinned, at)
-		s.teller.reduce()
+		s.builder.reduce()
 	}
 }
 
@@ -64,7 +64,7 @@ func (s *Story) Show(node string, time int) {
 func (s *Story) SliceAbove(rows int) {
 	s.longest = rows
 	if s.Outcome == nil && s.Violated.Relation != datalog.NoRelation {
-		s.teller.reduce()
+		s.builder.reduce()
 	}
 }
 
@@ -94,16 +94,16 @@ type state struct {
 // slicer computes a closed set of handlers. With a handler, the set has those on which it depends, and
 // every earlier change of the state that it reads or writes. A reader can thus follow each value.
 type slicer struct {
-	teller *teller
-	owner  map[*Step]*Moment
+	builder *builder
+	owner   map[*Step]*Moment
 	// writers are the handlers that change some state, by time, without those that keepHistory has kept.
 	writers map[state][]*Moment
 	kept    map[*Moment]bool
 }
 
 // closure returns the closed slice of some moments, and the number of steps and receipts outside it.
-func (t *teller) closure(moments []*Moment) (slice []*Moment, omitted int) {
-	x := &slicer{teller: t, owner: map[*Step]*Moment{}, writers: map[state][]*Moment{}, kept: map[*Moment]bool{}}
+func (t *builder) closure(moments []*Moment) (slice []*Moment, omitted int) {
+	x := &slicer{builder: t, owner: map[*Step]*Moment{}, writers: map[state][]*Moment{}, kept: map[*Moment]bool{}}
 	handlers := make([][]*Moment, len(moments))
 	for i, m := range moments {
 		handlers[i] = t.handlersOf(m)
@@ -137,9 +137,12 @@ func (t *teller) closure(moments []*Moment) (slice []*Moment, omitted int) {
 func (s *Step) Alone() *Moment { return &Moment{Node: s.Node, Time: s.Time, Steps: []*Step{s}} }
 
 // isAnchor reports whether every slice has a handler.
-func (t *teller) isAnchor(h *Moment) bool {
+func (t *builder) isAnchor(h *Moment) bool {
 	inLoop := t.story.Loop != nil && h.Time >= t.story.Loop.Start
-	matters := func(s *Step) bool { return s.selected || s.Faults != nil || (s.Ignored && s.Guard != nil) }
+	matters := func(s *Step) bool {
+		return s.selected || s.Faults != nil || (s.Refusal().Ignored &&
+			s.Guard != nil)
+	}
 	return h.Restarts || inLoop || slices.Contains(t.story.pinned, place{h.Node, h.Time}) ||
 		slices.ContainsFunc(h.Steps, matters) || slices.ContainsFunc(h.Received, (*Step).InDerivation)
 }
@@ -147,8 +150,8 @@ func (t *teller) isAnchor(h *Moment) bool {
 func (x *slicer) index(h *Moment) {
 	for _, s := range h.Steps {
 		x.owner[s] = h
-		if s.IsChange() || s.Overrides {
-			key := state{x.teller.NodeOf(s.Tuple), s.Tuple.Relation}
+		if s.IsChange() || s.Still().Overrides {
+			key := state{x.builder.NodeOf(s.Tuple), s.Tuple.Relation}
 			x.writers[key] = append(x.writers[key], h)
 		}
 	}
@@ -171,16 +174,16 @@ func (x *slicer) keep(h *Moment) {
 			x.keepHistory(c.Fact, h.Time)
 		}
 	}
-	for _, c := range x.teller.story.Reads(h, h.Steps) {
+	for _, c := range x.builder.story.Reads(h, h.Steps) {
 		x.keepHistory(c.Fact, h.Time)
 	}
 }
 
 // keepHistory keeps the changes of a pattern's relation at its nodes, up to a round.
 func (x *slicer) keepHistory(pattern datalog.Fact, until int) {
-	nodes := []string{x.teller.NodeOf(pattern)}
+	nodes := []string{x.builder.NodeOf(pattern)}
 	if facts.IsAny(pattern.Args[0]) {
-		nodes = append(nodes, x.teller.Run.Nodes()...)
+		nodes = append(nodes, x.builder.Run.Nodes()...)
 	}
 	for _, node := range nodes {
 		key := state{node, pattern.Relation}

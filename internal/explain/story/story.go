@@ -59,7 +59,7 @@ type Story struct {
 	Outcome  *Outcome  // set by [Reach]
 	Missed   bool      // Violated is a goal that the author asks about, not a property
 
-	teller  *teller
+	builder *builder
 	looks   map[*Step]*Look
 	edit    Edit
 	repeats map[*Step][]int // see [Story.Repeats]
@@ -68,8 +68,8 @@ type Story struct {
 	endings map[*Step]int   // the level from which [Story.Drawn] adds each change
 }
 
-// teller builds a story from the steps of its run.
-type teller struct {
+// builder builds a story from the steps of its run.
+type builder struct {
 	*Index
 	story    *Story
 	followed map[cell]bool
@@ -79,17 +79,17 @@ type teller struct {
 	refusedIn map[*Step][]*Step // by message, the steps that refuse or ignore it
 }
 
-func newTeller(ctx context.Context, run *eval.Run) *teller {
+func newBuilder(ctx context.Context, run *eval.Run) *builder {
 	s := &Story{Run: run, Effects: map[failure.Fault][]Claim{}, looks: map[*Step]*Look{}, longest: longRun}
 	s.Index = newIndex(ctx, run, &s.Conflict)
-	s.teller = &teller{Index: s.Index, story: s, followed: map[cell]bool{}}
-	return s.teller
+	s.builder = &builder{Index: s.Index, story: s, followed: map[cell]bool{}}
+	return s.builder
 }
 
 // Tell explains a violation: a tuple of never or of a transient relation that holds in the run, or a
 // required tuple that does not. It costs at most one concrete run per fault. The error is the context's.
 func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, error) {
-	t := newTeller(ctx, run)
+	t := newBuilder(ctx, run)
 	s := t.story
 	s.Violated = Claim{Fact: violated, Holds: t.Has(violated)}
 	t.findConflict()
@@ -110,20 +110,20 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 
 // Whole lists a run without a violation. Its story has no derivation.
 func Whole(ctx context.Context, run *eval.Run) (*Story, error) {
-	t := newTeller(ctx, run)
+	t := newBuilder(ctx, run)
 	t.story.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: run.EOT()}}
 	t.listRun()
 	return t.story, context.Cause(ctx)
 }
 
 // include adds a step to the derivation and, transitively, its causes.
-func (t *teller) include(s *Step) *Step {
+func (t *builder) include(s *Step) *Step {
 	if s.selected || t.ctx.Err() != nil {
 		return s
 	}
 	t.includeAlone(s)
-	if s.original != nil {
-		t.include(s.original).essential = true
+	if s.Message().original != nil {
+		t.include(s.Message().original).essential = true
 	}
 	for _, c := range t.readsOf(s).causes {
 		t.link(&s.Causes, c)
@@ -137,7 +137,7 @@ func (t *teller) include(s *Step) *Step {
 }
 
 // includeAlone adds a step to the derivation without its causes.
-func (t *teller) includeAlone(s *Step) {
+func (t *builder) includeAlone(s *Step) {
 	if !s.selected {
 		s.selected = true
 		t.story.Steps = append(t.story.Steps, s)
@@ -145,7 +145,7 @@ func (t *teller) includeAlone(s *Step) {
 }
 
 // link selects a cause and adds it to a list.
-func (t *teller) link(causes *[]Cause, c Cause) {
+func (t *builder) link(causes *[]Cause, c Cause) {
 	if c.Step == nil {
 		return
 	}
@@ -155,7 +155,7 @@ func (t *teller) link(causes *[]Cause, c Cause) {
 	}
 }
 
-func (t *teller) sort() { t.sortSteps(t.story.Steps) }
+func (t *builder) sort() { t.sortSteps(t.story.Steps) }
 
 // Shown lists the steps of the derivation at a level of detail.
 func (s *Story) Shown(level int) (list []*Step) {
@@ -198,6 +198,6 @@ func (s *Story) All() []*Step {
 			list = append(list, step)
 		}
 	}
-	s.teller.sortSteps(list)
+	s.builder.sortSteps(list)
 	return list
 }

@@ -87,8 +87,8 @@ post(S) :- sent(S, K), K >= 2;`
 func TestWaitsLeadToLostMessage(t *testing.T) {
 	s := tell(t, runs.Of(t, window, "r,s", 4, "omit=r:s:1"), "post s")
 	checkSteps(t, s, s.Waits, "s:sent@4 s:limit@4 r:credit@4")
-	checkSteps(t, s, s.Waits[0].Awaits, "s:limit@4")
-	checkSteps(t, s, s.Waits[1].Awaits, "r:credit@1 r:credit@4")
+	checkSteps(t, s, s.Waits[0].Refusal().Awaits, "s:limit@4")
+	checkSteps(t, s, s.Waits[1].Refusal().Awaits, "r:credit@1 r:credit@4")
 }
 
 func TestWaitsLookPastAViewThatMergesState(t *testing.T) {

@@ -45,8 +45,8 @@ func (w *wait) topic() topic { return topic{w.Relation, w.Args[0], w.holds} }
 
 // inquiry builds the graph of waits on demand.
 type inquiry struct {
-	teller *teller
-	waits  map[topic][]*wait
+	builder *builder
+	waits   map[topic][]*wait
 }
 
 // maxQuestions limits the waits of one topic, so that the graph is finite even if a rule counts down.
@@ -54,7 +54,7 @@ const maxQuestions = 16
 
 // ask returns the wait for a tuple. There is none if no rule can change it.
 func (q *inquiry) ask(f datalog.Fact, holds bool) []*wait {
-	t := q.teller
+	t := q.builder
 	if t.Constant[f.Relation] || t.Program.BuiltIn(f.Relation) || !t.IsSource(f.Relation) || t.ctx.Err() != nil {
 		return nil
 	}
@@ -96,7 +96,7 @@ func (q *inquiry) ask(f datalog.Fact, holds bool) []*wait {
 }
 
 func (q *inquiry) addBlock(w *wait, attempt facts.Binding, remote bool) {
-	t := q.teller
+	t := q.builder
 	node, g := t.Location(attempt), t.lastingGuard(attempt, w)
 	hasSent := w.underway != nil && w.underway.Node == node
 	if g == nil || hasSent {
@@ -136,7 +136,7 @@ func (q *inquiry) addBlock(w *wait, attempt facts.Binding, remote bool) {
 
 // askBehind asks why the tuple of a guard is missing, or why the state by which it fails does not change.
 func (q *inquiry) askBehind(g *facts.Guard) []*wait {
-	t := q.teller
+	t := q.builder
 	switch {
 	case g.IsMissing():
 		return q.ask(g.Tuple, false)
@@ -154,7 +154,7 @@ func (q *inquiry) askBehind(g *facts.Guard) []*wait {
 
 // askToEnd asks why some tuples keep holding.
 func (q *inquiry) askToEnd(obstacles []eval.FactID) (list []*wait) {
-	t := q.teller
+	t := q.builder
 	for _, f := range t.WithPremises(obstacles) {
 		fact := t.Run.Fact(f)
 		if t.Stored[fact.Relation] {
@@ -175,7 +175,7 @@ func (q *inquiry) askToEnd(obstacles []eval.FactID) (list []*wait) {
 
 // askSender asks why the state does not change from which a refused message has its numbers.
 func (q *inquiry) askSender(message eval.FactID) (list []*wait) {
-	t := q.teller
+	t := q.builder
 	m := t.triggerOf(message)
 	if m == nil {
 		return nil
@@ -191,7 +191,7 @@ func (q *inquiry) askSender(message eval.FactID) (list []*wait) {
 
 // askForMore asks why a count does not grow. If it counts nodes, the question is about those that it lacks.
 func (q *inquiry) askForMore(counted datalog.Fact) (list []*wait) {
-	t := q.teller
+	t := q.builder
 	for _, f := range t.Find(counted) {
 		for column, v := range t.Run.Args(f) {
 			if !facts.IsAny(counted.Args[column]) || v.Type() != datalog.Text || t.Nodes[v.Text()] == 0 {
@@ -214,7 +214,7 @@ func (q *inquiry) askForMore(counted datalog.Fact) (list []*wait) {
 // askPost asks what keeps each live node from satisfying a missing tuple of post. The conflict has
 // only the closest attempt, and only its tuples.
 func (q *inquiry) askPost(post datalog.Fact) (list []*wait) {
-	t := q.teller
+	t := q.builder
 	for _, b := range t.attemptsByNode(post) {
 		if g := t.Guard(b, b.Failed[0]); g != nil {
 			list = append(list, q.askBehind(g)...)
@@ -236,7 +236,7 @@ func (b *block) underway() *Step {
 
 // lastingGuard returns the guard of an attempt to end a wait. Unlike that of a refusal, it can be a message
 // that a view lacks. A rule of the view that needs the awaited tuple itself explains nothing.
-func (t *teller) lastingGuard(b facts.Binding, w *wait) *facts.Guard {
+func (t *builder) lastingGuard(b facts.Binding, w *wait) *facts.Guard {
 	if g := t.PassedOver(b, 0); g != nil {
 		return g
 	}
@@ -250,7 +250,7 @@ func (w *wait) isRestatedBy(g *facts.Guard) bool {
 }
 
 // refusalInLoop returns the step of the loop in which a node fails at a guard, or nil.
-func (t *teller) refusalInLoop(node string, g *facts.Guard) *Step {
+func (t *builder) refusalInLoop(node string, g *facts.Guard) *Step {
 	for _, m := range t.story.Lines {
 		if loop := t.story.Loop; loop != nil && m.Time >= loop.Start {
 			if s := refusalAt(m.Steps, node, g); s != nil {
@@ -266,7 +266,7 @@ func refusalAt(steps []*Step, node string, g *facts.Guard) *Step {
 		if s.Kind != Refusal || s.Node != node {
 			continue
 		}
-		if s.Guard.Key() == g.Key() || (s.Ignored && s.failsLike(g)) {
+		if s.Guard.Key() == g.Key() || (s.Refusal().Ignored && s.failsLike(g)) {
 			return s
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // closestAttempts returns the attempts to end a wait that fail at the fewest premises, one for each rule
 // and node. It returns none if a rule fires, as for a message that is sent but has not arrived yet. The
 // remote attempts are the other ones that fail.
-func (t *teller) closestAttempts(w *wait) (list, remote []facts.Binding) {
+func (t *builder) closestAttempts(w *wait) (list, remote []facts.Binding) {
 	try := func(rules []*datalog.Rule, pattern datalog.Fact) {
 		for _, rule := range rules {
 			var involved, idle []facts.Binding
@@ -59,7 +59,7 @@ func (t *teller) closestAttempts(w *wait) (list, remote []facts.Binding) {
 }
 
 // attemptsByNode returns the closest attempt of each live node at a missing tuple of post.
-func (t *teller) attemptsByNode(post datalog.Fact) (list []facts.Binding) {
+func (t *builder) attemptsByNode(post datalog.Fact) (list []facts.Binding) {
 	rules := t.Rules[post.Relation]
 	for _, rule := range rules {
 		start, unifies := t.ForHead(rule, post, false)
@@ -91,7 +91,7 @@ func (t *teller) attemptsByNode(post datalog.Fact) (list []facts.Binding) {
 
 // lastingAttempt returns the closest attempt of a live node at the end of the run: in the last turn of
 // the loop, or else in the last round. One that has its messages is closer than any other.
-func (t *teller) lastingAttempt(rule *datalog.Rule, node string, pattern datalog.Fact) (best facts.Binding, found bool) {
+func (t *builder) lastingAttempt(rule *datalog.Rule, node string, pattern datalog.Fact) (best facts.Binding, found bool) {
 	first, last := t.story.Violated.Time, t.story.Violated.Time
 	if loop := t.story.Loop; loop != nil {
 		first -= loop.Period
@@ -119,7 +119,7 @@ func (t *teller) lastingAttempt(rule *datalog.Rule, node string, pattern datalog
 }
 
 // missing returns the tuple that a failed positive premise lacks, behind its views.
-func (t *teller) missing(b facts.Binding, literal int) (datalog.Fact, bool) {
+func (t *builder) missing(b facts.Binding, literal int) (datalog.Fact, bool) {
 	if b.Rule.Body[literal].Kind != datalog.Positive {
 		return datalog.Fact{}, false
 	}
@@ -131,7 +131,7 @@ func (t *teller) missing(b facts.Binding, literal int) (datalog.Fact, bool) {
 
 // isFutile reports whether an attempt needs an optional input or a restart, on which progress cannot rely,
 // or a fact that its node was never given.
-func (t *teller) isFutile(b facts.Binding) bool {
+func (t *builder) isFutile(b facts.Binding) bool {
 	return slices.ContainsFunc(b.Failed, func(i int) bool {
 		f, lacks := t.missing(b, i)
 		if !lacks {
@@ -148,7 +148,7 @@ func (t *teller) isFutile(b facts.Binding) bool {
 
 // needsPredecessor reports whether an attempt first needs another tuple of the awaited relation, such as
 // the previous entry of a log. It moves that premise to the front of the failed ones.
-func (t *teller) needsPredecessor(b facts.Binding, w *wait) bool {
+func (t *builder) needsPredecessor(b facts.Binding, w *wait) bool {
 	for k, i := range b.Failed {
 		f, lacks := t.missing(b, i)
 		// A view that merges the stored tuple with new ones has other rules that could end the wait.
@@ -163,7 +163,7 @@ func (t *teller) needsPredecessor(b facts.Binding, w *wait) bool {
 
 // isInvolved reports whether the node of an attempt has state for it, or has ever had the relations that
 // it lacks. A rule that does not name its node can be tried at every node, but most have no part in it.
-func (t *teller) isInvolved(b facts.Binding) bool {
+func (t *builder) isInvolved(b facts.Binding) bool {
 	hasState := slices.ContainsFunc(t.WithPremises(b.Premises), func(f eval.FactID) bool {
 		r := t.Run.Relation(f)
 		return t.IsSource(r) && !t.Program.BuiltIn(r) // the rules for a FIFO link read the time

@@ -14,21 +14,21 @@ import (
 // From the last reason it continues until a wait recurs or no rule can end one, because that part says
 // why the run does not recover.
 type chain struct {
-	teller *teller
-	root   *[]Cause // those of the claim, or of the violation, from which the current path starts
-	shown  []*wait
-	faulty bool // the chain has reached a fault
-	linked map[*Step]bool
-	steps  map[*wait][]*Step // the steps that answer each shown wait
+	builder *builder
+	root    *[]Cause // those of the claim, or of the violation, from which the current path starts
+	shown   []*wait
+	faulty  bool // the chain has reached a fault
+	linked  map[*Step]bool
+	steps   map[*wait][]*Step // the steps that answer each shown wait
 }
 
 // findWaits explains what a run without progress waits for.
-func (t *teller) findWaits() {
+func (t *builder) findWaits() {
 	if !t.progress() {
 		return
 	}
-	q := &inquiry{teller: t, waits: map[topic][]*wait{}}
-	c := &chain{teller: t, linked: map[*Step]bool{}, steps: map[*wait][]*Step{}}
+	q := &inquiry{builder: t, waits: map[topic][]*wait{}}
+	c := &chain{builder: t, linked: map[*Step]bool{}, steps: map[*wait][]*Step{}}
 	var roots []*wait
 	causesOf := map[*wait]*[]Cause{}
 	for i, claim := range t.story.Conflict {
@@ -126,7 +126,7 @@ func (c *chain) isReason(b *block) bool {
 // isRefused reports whether state stops one of the closest attempts, and not only a tuple that has yet to come.
 func (c *chain) isRefused(b *block) bool {
 	g := b.guard
-	return !b.remote && (!g.IsMissing() || c.teller.IsFleeting(g.Tuple) || c.teller.IsReplaced(g))
+	return !b.remote && (!g.IsMissing() || c.builder.IsFleeting(g.Tuple) || c.builder.IsReplaced(g))
 }
 
 // choose returns the blocks of a wait to show: those that are nearest to a reason, those that state
@@ -143,7 +143,7 @@ func (c *chain) choose(w *wait) (list []*block) {
 	var closest []*block
 	for _, b := range w.blocks {
 		wouldResend := !b.remote && slices.ContainsFunc(w.reasons, func(s *Step) bool {
-			return s.Lost() && s.Node == c.teller.Location(b.attempt)
+			return s.Lost() && s.Node == c.builder.Location(b.attempt)
 		})
 		if distances[b] == least || c.isRefused(b) || wouldResend {
 			list = append(list, b)
@@ -186,14 +186,14 @@ func (c *chain) showBlocks(w *wait, blocks []*block, asker *Step) {
 	for i, b := range blocks {
 		s := b.final
 		if s == nil || asker == nil { // a stuck run ends with what it waits for
-			s = c.teller.waitStep(b)
+			s = c.builder.waitStep(b)
 		}
 		if s == nil { // the chain passes through the block
 			continue
 		}
 		c.link(asker, s)
 		c.steps[w] = append(c.steps[w], s)
-		if s.Lasting { // a refusal in the run is earlier than any wait, so none can be its cause
+		if s.Refusal().Lasting { // a refusal in the run is earlier than any wait, so none can be its cause
 			askers[i] = s
 		}
 	}
@@ -236,14 +236,14 @@ func (c *chain) link(asker, s *Step) {
 	c.faulty = c.faulty || isFaulty(s)
 	if asker != nil {
 		causes = &asker.Causes
-		if !slices.Contains(asker.Awaits, s) {
-			asker.Awaits = append(asker.Awaits, s)
+		if !slices.Contains(asker.Refusal().Awaits, s) {
+			asker.Refusal().Awaits = append(asker.Refusal().Awaits, s)
 		}
 		if leadsTo(s, func(cause *Step) bool { return cause == asker }) {
 			return // Causes has no cycles
 		}
 	}
-	c.teller.link(causes, Cause{Step: s, Absence: true})
+	c.builder.link(causes, Cause{Step: s, Absence: true})
 }
 
 // leadsTo reports whether a step, or one of its direct or indirect causes, passes a test.
@@ -252,7 +252,7 @@ func leadsTo(s *Step, test func(*Step) bool) bool {
 }
 
 // waitStep returns the step for a block, which the loop or an earlier wait may have already, or nil.
-func (t *teller) waitStep(b *block) *Step {
+func (t *builder) waitStep(b *block) *Step {
 	node := t.Location(b.attempt)
 	if node == "" || !t.IsHandler(b.attempt.Rule) || t.inVain(b.guard, b.head) {
 		return nil
@@ -267,8 +267,8 @@ func (t *teller) waitStep(b *block) *Step {
 		}
 	}
 	s := t.refusal(node, b.head, b.guard, nil)
-	s.Lasting, s.inRun = true, true
-	s.Underway = b.underway()
+	s.Refusal().Lasting, s.inRun = true, true
+	s.Refusal().Underway = b.underway()
 	t.story.Waits = append(t.story.Waits, s)
 	// The rule could not fire even if it got past its guard, if the node has removed another premise.
 	for _, i := range b.attempt.Failed[1:] {
@@ -281,7 +281,7 @@ func (t *teller) waitStep(b *block) *Step {
 
 // connectWaits links a fault to the waits that do not lead to one yet, if the run without it has the
 // state that they lack. No rule shows such an edge, for example if the sender of a message has crashed.
-func (t *teller) connectWaits(c *comparison, f failure.Fault) {
+func (t *builder) connectWaits(c *comparison, f failure.Fault) {
 	isFault := func(s *Step) bool { return s.Faults != nil }
 	for _, s := range slices.Backward(t.story.Waits) {
 		if start := c.OfGuard(s.Guard); start != nil && !leadsTo(s, isFault) {

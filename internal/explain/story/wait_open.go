@@ -9,13 +9,13 @@ import (
 
 // underway returns a message for a pattern that is sent and not lost, but that its receiver has not
 // handled by the end of the run, or nil. In a loop, such a message will fare like the earlier ones.
-func (t *teller) underway(pattern datalog.Fact) *Step {
+func (t *builder) underway(pattern datalog.Fact) *Step {
 	last := t.story.Violated.Time
 	if t.story.Loop != nil {
 		return nil
 	}
 	for _, m := range slices.Backward(t.Messages) {
-		if m.Time > last || m.Delivery.Lost || m.Delivery.Copy ||
+		if m.Time > last || m.Message().Delivery.Lost || m.Message().Delivery.Copy ||
 			!facts.Covers(pattern, m.Tuple) || t.CrashedBefore(m.To, last+1) {
 			continue
 		}
@@ -25,7 +25,7 @@ func (t *teller) underway(pattern datalog.Fact) *Step {
 		queued := slices.ContainsFunc(t.Deferred(facts.At(m.Tuple, last)), func(f datalog.Fact) bool {
 			return facts.Covers(f, m.Tuple)
 		})
-		if m.Delivery.AfterEnd || m.Arrives > last || queued {
+		if m.Message().Delivery.AfterEnd || m.Message().Arrives > last || queued {
 			return m
 		}
 	}
@@ -34,7 +34,7 @@ func (t *teller) underway(pattern datalog.Fact) *Step {
 
 // sentLast returns a message for a pattern that a node sends in the last round, or nil. The run has no
 // record of it.
-func (t *teller) sentLast(pattern datalog.Fact) *Step {
+func (t *builder) sentLast(pattern datalog.Fact) *Step {
 	last := t.story.Violated.Time
 	for _, rule := range t.Writers(pattern.Relation) {
 		start, unifies := t.ForHead(rule, facts.At(pattern, last+1), false)
@@ -46,7 +46,10 @@ func (t *teller) sentLast(pattern datalog.Fact) *Step {
 			from, to := t.Location(b), t.NodeOf(tuple)
 			if facts.Covers(pattern, tuple) && !t.Has(facts.At(tuple, last)) &&
 				!t.CrashedBefore(from, last+1) && !t.CrashedBefore(to, last+1) {
-				return &Step{Kind: Message, Node: from, To: to, Time: last, Tuple: tuple, Arrives: last + 1}
+				m := newStep(Message, from, last, tuple)
+				m.To = to
+				m.Message().Arrives = last + 1
+				return m
 			}
 		}
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // undelivered returns the lost messages for a pattern that no later message of their sender makes up for.
-func (t *teller) undelivered(pattern datalog.Fact) (lost []*Step) {
+func (t *builder) undelivered(pattern datalog.Fact) (lost []*Step) {
 	delivered := map[arrival]bool{}
 	for _, m := range slices.Backward(t.byRelation[pattern.Relation]) {
 		if !m.inRun || !facts.Covers(pattern, m.Tuple) {
@@ -18,7 +18,7 @@ func (t *teller) undelivered(pattern datalog.Fact) (lost []*Step) {
 		key := m.sentAs(0)
 		if !m.Lost() {
 			delivered[key] = true
-		} else if (m.Delivery.Lost || m.Unread) && !delivered[key] {
+		} else if (m.Message().Delivery.Lost || m.Message().Unread) && !delivered[key] {
 			lost = append(lost, m)
 		}
 	}
@@ -26,7 +26,7 @@ func (t *teller) undelivered(pattern datalog.Fact) (lost []*Step) {
 }
 
 // erasures returns the steps in which an outage takes a tuple of a pattern from its node for good.
-func (t *teller) erasures(pattern datalog.Fact) (list []*Step) {
+func (t *builder) erasures(pattern datalog.Fact) (list []*Step) {
 	f, held := t.LastHeld(pattern)
 	for _, s := range t.setbacks[pattern.Relation] {
 		regained := held && t.Run.Time(f) >= s.Time
@@ -39,13 +39,14 @@ func (t *teller) erasures(pattern datalog.Fact) (list []*Step) {
 
 // lastRefused returns the steps in which the rule of a guard has the message that the guard lacks, to no
 // effect. Only the last message of each sender counts.
-func (t *teller) lastRefused(g *facts.Guard) (list []*Step) {
+func (t *builder) lastRefused(g *facts.Guard) (list []*Step) {
 	if !g.IsMissing() {
 		return nil
 	}
 	seen := map[string]bool{}
 	for _, m := range slices.Backward(t.byRelation[g.Tuple.Relation]) {
-		if m.Lost() || m.Arrives >= t.story.Violated.Time || seen[m.Node] || !facts.Covers(g.Tuple, m.Tuple) {
+		if m.Lost() || m.Message().Arrives >= t.story.Violated.Time || seen[m.Node] ||
+			!facts.Covers(g.Tuple, m.Tuple) {
 			continue
 		}
 		seen[m.Node] = true
@@ -53,7 +54,7 @@ func (t *teller) lastRefused(g *facts.Guard) (list []*Step) {
 			if t.isRoutine(s) {
 				continue
 			}
-			if s.Ignored || s.Tuple.Relation == t.Served[g.Attempt.Rule.Head.Relation] {
+			if s.Refusal().Ignored || s.Tuple.Relation == t.Served[g.Attempt.Rule.Head.Relation] {
 				list = append(list, s)
 			}
 		}
@@ -63,7 +64,7 @@ func (t *teller) lastRefused(g *facts.Guard) (list []*Step) {
 
 // firstLike returns the step that stands for a refusal: that of the loop, or else the first equal one,
 // since which the node has refused.
-func (t *teller) firstLike(refusal *Step) *Step {
+func (t *builder) firstLike(refusal *Step) *Step {
 	s := t.story.Representative(refusal)
 	if t.story.Look(s).Period > 0 || s.Guard == nil {
 		return s
@@ -79,7 +80,7 @@ func (t *teller) firstLike(refusal *Step) *Step {
 }
 
 // isOvercome reports whether the node of a refusal sends or has its tuple later.
-func (t *teller) isOvercome(refusal *Step) bool {
+func (t *builder) isOvercome(refusal *Step) bool {
 	if t.Sent[refusal.Tuple.Relation] {
 		return slices.ContainsFunc(t.byRelation[refusal.Tuple.Relation], func(m *Step) bool {
 			return m.Node == refusal.Node && m.Time > refusal.Time && facts.Covers(refusal.Tuple, m.Tuple)
@@ -90,7 +91,7 @@ func (t *teller) isOvercome(refusal *Step) bool {
 }
 
 // stillFails reports whether the state by which an earlier guard fails is the same at the end of the run.
-func (t *teller) stillFails(g *facts.Guard) bool {
+func (t *builder) stillFails(g *facts.Guard) bool {
 	last, obstacles := t.story.Violated.Time, g.Operands
 	if g.Kind == datalog.Positive {
 		return !t.IsMomentary(g.Tuple.Relation) && !t.Has(facts.At(g.Tuple, last))

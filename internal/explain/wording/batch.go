@@ -15,10 +15,10 @@ const (
 // batchOf returns a key that steps share if they differ only in their values.
 func batchOf(s *story.Step) string {
 	sender := ""
-	if s.Ignored {
+	if s.Refusal().Ignored {
 		sender = s.Trigger.Node
 	}
-	return fmt.Sprintln(s.Kind, s.Node, s.To, sender, s.Time, s.Arrives, s.Tuple.Relation, s.Guard.Key(), s.Faults)
+	return fmt.Sprintln(s.Kind, s.Node, s.To, sender, s.Time, s.Message().Arrives, s.Tuple.Relation, s.Guard.Key(), s.Faults)
 }
 
 // abridge keeps a few items of each batch: the first, and the first ones that matter. Items of the kind ""

@@ -110,7 +110,7 @@ func (n *narrator) unsent(s *story.Step) (story.Claim, bool) {
 		return story.Claim{}, false
 	}
 	for other := range n.shown {
-		if other.Lost() && other.Delivery.Taken == s.Faults[0] {
+		if other.Lost() && other.Message().Delivery.Taken == s.Faults[0] {
 			return story.Claim{}, false
 		}
 	}

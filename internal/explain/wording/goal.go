@@ -118,7 +118,7 @@ func (w Labeler) cutMessage(f failure.Fault) string {
 
 // Redundancy writes how many messages like a step the goal needs, or returns "".
 func (w Labeler) Redundancy(s *story.Step) string {
-	r := s.Redundancy
+	r := s.Message().Redundancy
 	if r == nil {
 		return ""
 	}

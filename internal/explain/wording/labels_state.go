@@ -55,9 +55,9 @@ func (w Labeler) Changes(steps []*story.Step) string {
 	removes := false
 	for _, s := range steps {
 		text := w.Stored(s.Tuple, s.Node)
-		if s.Discarded && !w.Index.Stored[s.Tuple.Relation] {
+		if s.Change().Discarded && !w.Index.Stored[s.Tuple.Relation] {
 			text = w.Word("loses the waiting ", "−") + w.Payload(s.Tuple)
-		} else if s.Discarded {
+		} else if s.Change().Discarded {
 			text = w.Word("loses the write of ", "−") + text
 		} else if s.Kind == story.Loss {
 			text = "−" + w.Tuple(s.Tuple, s.Node)
@@ -66,12 +66,12 @@ func (w Labeler) Changes(steps []*story.Step) string {
 				text = w.Word("then ", "") + text
 			}
 		} else if w.needsOld(s) {
-			text = w.replacement(*s.Old, s.Tuple)
+			text = w.replacement(*s.Change().Old, s.Tuple)
 		} else if removes && !strings.Contains(text, ": ") { // otherwise the minus would seem to cover it
 			text = "+" + text
 		}
 		removes = removes || s.Kind == story.Loss
-		for i, count := range s.Counts {
+		for i, count := range s.Change().Counts {
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
 		}
 		parts = append(parts, text+w.more(s))
@@ -90,14 +90,15 @@ func JoinLabels(labels []string) string {
 // needsOld reports whether the label of a change has the old values. Without them, both tuples of a
 // relation without a key would seem to hold. A lineage, which lacks the earlier state, has them if they fit.
 func (w Labeler) needsOld(s *story.Step) bool {
-	if s.Old == nil || s.Tuple.Args[0] != datalog.String(s.Node) {
+	if s.Change().Old == nil || s.Tuple.Args[0] != datalog.String(s.Node) {
 		return false
 	}
 	if _, values := w.keyed(s.Tuple); values == nil {
 		return true
 	}
 	return !w.Charted &&
-		(w.IsMarked(s) || s.Conflict || len([]rune(w.replacement(*s.Old, s.Tuple))) <= longestReplacement)
+		(w.IsMarked(s) || s.Conflict ||
+			len([]rune(w.replacement(*s.Change().Old, s.Tuple))) <= longestReplacement)
 }
 
 // Stored writes a stored tuple of a node. That of a keyed relation reads "name(key): values".

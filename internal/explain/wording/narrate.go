@@ -56,8 +56,8 @@ func (n *narrator) narrate(m *story.Moment) []Phrase {
 	n.receipt = map[facts.TupleAt]int{}
 	n.prose.stated = map[facts.TupleAt]bool{}
 	for _, s := range slices.Concat(m.Received, m.Steps) {
-		n.ignored[s.Trigger] = n.ignored[s.Trigger] || s.Ignored
-		if !s.IsRemark() && s.Kind != story.Loss && max(s.Tuple.Time, s.Arrives) == m.Time {
+		n.ignored[s.Trigger] = n.ignored[s.Trigger] || s.Refusal().Ignored
+		if !s.IsRemark() && s.Kind != story.Loss && max(s.Tuple.Time, s.Message().Arrives) == m.Time {
 			n.prose.stated[timeless(s.Tuple)] = true
 		}
 	}
@@ -71,7 +71,7 @@ func (n *narrator) narrate(m *story.Moment) []Phrase {
 			last = append(last, s)
 		case m.IsTrigger(s):
 			triggers = append(triggers, s)
-		case s.Ignored:
+		case s.Refusal().Ignored:
 			ignored = append(ignored, s)
 		default:
 			actions = append(actions, s)
@@ -124,7 +124,7 @@ func (n *narrator) act(steps []*story.Step) {
 		}
 		p := Phrase{Step: s, Claims: s.Claims()}
 		n.describe(&p, group)
-		if s.Ignored && s.Trigger.Kind == story.Message {
+		if s.Refusal().Ignored && s.Trigger.Kind == story.Message {
 			p.Received = []*story.Step{s.Trigger}
 			p.sender = s.Trigger.Node
 		}
@@ -152,8 +152,8 @@ func (n *narrator) act(steps []*story.Step) {
 			n.addEffect(&p, group)
 		}
 		n.add(p)
-		if s.Underway != nil {
-			n.add(Phrase{Text: n.prose.underway(s.Underway)})
+		if s.Refusal().Underway != nil {
+			n.add(Phrase{Text: n.prose.underway(s.Refusal().Underway)})
 		}
 	}
 }
@@ -170,7 +170,7 @@ func (n *narrator) describe(p *Phrase, group []*story.Step) {
 	for _, s := range group {
 		if s.Conflict {
 			p.emphasis = Conflict
-		} else if s.Kind == story.Fault || len(s.Delivery.Faults()) > 0 {
+		} else if s.Kind == story.Fault || len(s.Message().Delivery.Faults()) > 0 {
 			p.emphasis = Fault
 		}
 	}
@@ -179,7 +179,7 @@ func (n *narrator) describe(p *Phrase, group []*story.Step) {
 // mergeReceived lets the receipt of a message stand for a step that only states that its node has it.
 func (n *narrator) mergeReceived(s *story.Step) bool {
 	i, received := n.receipt[timeless(s.Tuple)]
-	onlyHas := (s.Kind == story.Gain && s.Old == nil) || s.Kind == story.Handle
+	onlyHas := (s.Kind == story.Gain && s.Change().Old == nil) || s.Kind == story.Handle
 	if !received || !onlyHas {
 		return false
 	}

@@ -91,7 +91,7 @@ func (p Prose) refused(s *story.Step) string {
 // replacement writes a Gain with the old value of each column that changes, as in age(6→7).
 func (p Prose) replacement(s *story.Step) string {
 	values := p.values(s.Tuple.Args)
-	for i, old := range p.values(s.Old.Args) {
+	for i, old := range p.values(s.Change().Old.Args) {
 		if old != values[i] {
 			values[i] = old + "→" + values[i]
 		}
@@ -149,7 +149,7 @@ func (p Prose) compared(m *story.Moment) map[facts.TupleAt]bool {
 	for _, s := range m.Steps {
 		tests := p.Index.Tests(s)
 		if s.Kind == story.Refusal && s.Guard != nil {
-			tests = slices.Concat(p.Index.Behind(s.Guard), s.Others, []*facts.Guard{s.Guard})
+			tests = slices.Concat(p.Index.Behind(s.Guard), s.Refusal().Others, []*facts.Guard{s.Guard})
 		}
 		for _, g := range tests {
 			for _, v := range g.Variables {

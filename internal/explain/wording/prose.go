@@ -87,10 +87,10 @@ func (p Prose) action(group []*story.Step) string {
 	case story.Handle:
 		return "handles " + p.event(s) + p.Overtaken(s)
 	case story.Still:
-		if s.Rival != nil {
+		if s.Still().Rival != nil {
 			return "stores " + p.tuple(s.Tuple, s.Node) + " again, so its key has several values"
 		}
-		if s.Overrides {
+		if s.Still().Overrides {
 			return "keeps " + p.tuple(s.Tuple, s.Node) + " because a new insertion overrides its deletion"
 		}
 		if s.Trigger != nil {
@@ -131,10 +131,10 @@ func InputVerb(s *story.Step) string {
 
 // Overtaken names the messages that keep waiting during a Handle, as in " before try(1)".
 func (p Prose) Overtaken(s *story.Step) string {
-	if len(s.Before) == 0 {
+	if len(s.Handle().Before) == 0 {
 		return ""
 	}
-	return " before " + p.waiting(s.Before, s.Tuple)
+	return " before " + p.waiting(s.Handle().Before, s.Tuple)
 }
 
 // waiting names some messages that stay in a queue while their node handles another.
@@ -161,32 +161,33 @@ func (p Prose) change(s *story.Step) string {
 		return "deletes " + text
 	case deleted:
 		return "deletes " + text + " because " + p.tuple(premise, s.Node) + " holds"
-	case s.Discarded && !p.Index.Stored[relation]:
+	case s.Change().Discarded && !p.Index.Stored[relation]:
 		return "loses the waiting " + text
-	case s.Restored && s.Old != nil:
-		return "reverts to " + text + ", losing " + p.tuple(*s.Old, s.Node)
-	case s.Restored:
+	case s.Change().Restored && s.Change().Old != nil:
+		return "reverts to " + text + ", losing " + p.tuple(*s.Change().Old, s.Node)
+	case s.Change().Restored:
 		return "reverts to " + text
-	case s.Defaulted && s.Old != nil:
-		return "has the default " + text + " after deleting " + p.tuple(*s.Old, s.Node)
-	case s.Defaulted:
+	case s.Change().Defaulted && s.Change().Old != nil:
+		return "has the default " + text + " after deleting " + p.tuple(*s.Change().Old, s.Node)
+	case s.Change().Defaulted:
 		return "has the default " + text
-	case s.Discarded:
+	case s.Change().Discarded:
 		return fmt.Sprintf("loses its write of %s from time %d", text, s.Time-1)
 	case s.Kind == story.Loss && s.Guard != nil && !p.isStated(s.Guard.Tuple):
 		return "loses " + text + " because " + p.guard(s.Guard, s.Node)
 	case s.Kind == story.Loss:
 		return "loses " + text
-	case s.OnArrival && s.Old == nil, s.Initial() && s.Tuple.Time == 1 && p.Index.Stored[relation]:
+	case s.Change().OnArrival && s.Change().Old == nil, s.Initial() && s.Tuple.Time == 1 &&
+		p.Index.Stored[relation]:
 		return "has " + text
 	case p.Run.Program().Relations[relation].Ghost:
 		return "records " + text
 	case !p.Index.Stored[relation]:
 		return "derives " + text
-	case s.Old != nil && p.Short:
+	case s.Change().Old != nil && p.Short:
 		return "stores " + p.replacement(s)
-	case s.Old != nil:
-		return "stores " + text + ", replacing " + p.tuple(*s.Old, s.Node)
+	case s.Change().Old != nil:
+		return "stores " + text + ", replacing " + p.tuple(*s.Change().Old, s.Node)
 	}
 	return "stores " + text
 }
@@ -213,17 +214,17 @@ func (p Prose) fate(m *story.Step) string {
 	if text := p.delivery(m); text != "" {
 		parts = append(parts, text)
 	}
-	if m.Unread {
-		parts = append(parts, fmt.Sprintf("lost unread when %s goes down at time %d", m.To, m.Arrives))
+	if m.Message().Unread {
+		parts = append(parts, fmt.Sprintf("lost unread when %s goes down at time %d", m.To, m.Message().Arrives))
 	} else if m.Buffered() {
-		parts = append(parts, fmt.Sprintf("not read before time %d", m.Arrives))
+		parts = append(parts, fmt.Sprintf("not read before time %d", m.Message().Arrives))
 	}
 	return strings.Join(parts, " and ")
 }
 
 // delivery describes what the network does to a message, or returns "".
 func (p Prose) delivery(m *story.Step) string {
-	switch d := m.Delivery; {
+	switch d := m.Message().Delivery; {
 	case d.Lost:
 		return "lost" + LossDetail(m)
 	case d.Copy:
@@ -238,7 +239,7 @@ func (p Prose) delivery(m *story.Step) string {
 
 // LossDetail returns the circumstances of a lost message, with a leading space, or "".
 func LossDetail(s *story.Step) string {
-	switch f := s.Delivery.Taken; {
+	switch f := s.Message().Delivery.Taken; {
 	case f.Kind == failure.Crash:
 		return " in the crash"
 	case f.Kind == failure.Outage:
@@ -254,7 +255,7 @@ func (p Prose) refusal(s *story.Step) string {
 		text = p.tuple(s.Trigger.Tuple, s.Node) + " has no effect"
 	case s.Guard == nil:
 		text = "receives " + p.event(s.Trigger) + ", which has no effect"
-	case s.Ignored:
+	case s.Refusal().Ignored:
 		text = "ignores " + p.event(s.Trigger) + " because " + p.obstacle(s.Guard, s.Node)
 	default:
 		text = "cannot " + p.verb(s) + " " + p.refused(s)
@@ -267,15 +268,15 @@ func (p Prose) refusal(s *story.Step) string {
 			text += " because " + p.obstacle(s.Guard, s.Node)
 		}
 	}
-	if s.Lasting && s.Guard.IsMissing() && p.Index.IsFleeting(s.Guard.Tuple) {
+	if s.Refusal().Lasting && s.Guard.IsMissing() && p.Index.IsFleeting(s.Guard.Tuple) {
 		text += ", and no rule persists it"
 	}
-	for _, other := range s.Others {
+	for _, other := range s.Refusal().Others {
 		implies := func(g *facts.Guard) bool {
 			return g.IsMissing() && other.IsMissing() && facts.Covers(g.Tuple, other.Tuple) &&
 				!g.Tuple.Equal(other.Tuple)
 		}
-		if !p.Short || !slices.ContainsFunc(s.Others, implies) {
+		if !p.Short || !slices.ContainsFunc(s.Refusal().Others, implies) {
 			text += ", and " + p.guard(other, s.Node)
 		}
 	}
@@ -284,10 +285,10 @@ func (p Prose) refusal(s *story.Step) string {
 
 // underway describes a message for which a node still waits at the end of the run.
 func (p Prose) underway(m *story.Step) string {
-	if !m.Delivery.AfterEnd && m.Arrives <= p.Violated.Time {
+	if !m.Message().Delivery.AfterEnd && m.Message().Arrives <= p.Violated.Time {
 		return p.event(m) + " waits in the queue"
 	}
-	if m.Delivery.Time > 0 && m.Delivery.Time <= p.Violated.Time {
+	if m.Message().Delivery.Time > 0 && m.Message().Delivery.Time <= p.Violated.Time {
 		return p.event(m) + " is buffered until the pause ends"
 	}
 	return fmt.Sprintf("%s, sent at time %d, is in transit", p.event(m), m.Time)
@@ -296,7 +297,8 @@ func (p Prose) underway(m *story.Step) string {
 func (p Prose) verb(refusal *story.Step) string {
 	remote := p.Index.NodeOf(refusal.Tuple) != refusal.Node
 	switch rule := refusal.Guard.Attempt.Rule; {
-	case refusal.Lasting && refusal.Guard.Keeps && p.Index.Program.Relations[refusal.Tuple.Relation].Key != nil:
+	case refusal.Refusal().Lasting && refusal.Guard.Keeps &&
+		p.Index.Program.Relations[refusal.Tuple.Relation].Key != nil:
 		return "change"
 	case p.Index.Deletes(rule), refusal.Guard.Keeps:
 		return "delete"
@@ -355,4 +357,6 @@ func (p Prose) Shortage() string {
 }
 
 // TimesOut describes a Timeout.
-func TimesOut(s *story.Step) string { return "times out after " + numeral.Count(s.Waited, "round") }
+func TimesOut(s *story.Step) string {
+	return "times out after " + numeral.Count(s.Timeout().Waited, "round")
+}

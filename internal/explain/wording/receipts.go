@@ -44,7 +44,7 @@ func (n *narrator) backlog() {
 // lateness returns the words before a message that is not read on time, or "".
 func lateness(m *story.Step) string {
 	switch {
-	case m.Delivery.Copy:
+	case m.Message().Delivery.Copy:
 		return "the duplicate "
 	case m.Delayed():
 		return "the delayed "

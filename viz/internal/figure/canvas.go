@@ -70,7 +70,7 @@ func (c *canvas) redundancyOf(s *story.Step) string {
 // first of their group have it, and those share an arrow.
 func (c *canvas) withRedundancy(s *story.Step) string {
 	label := c.words.Label(s)
-	if text := c.redundancyOf(s); text != "" && label == c.words.Label(s.Redundancy.Group[0]) {
+	if text := c.redundancyOf(s); text != "" && label == c.words.Label(s.Message().Redundancy.Group[0]) {
 		return label + " [" + text + "]"
 	}
 	return label

@@ -201,7 +201,7 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 // They are drawn after that message.
 func outdates(changes []*story.Step, m *story.Step) bool {
 	return slices.ContainsFunc(changes, func(s *story.Step) bool {
-		removed := s.Old
+		removed := s.Change().Old
 		if s.Kind == story.Loss {
 			removed = &s.Tuple
 		}
@@ -218,12 +218,13 @@ func outdates(changes []*story.Step, m *story.Step) bool {
 }
 
 func (c *canvas) messageOf(s *story.Step) *chart.Message {
+	d := s.Message().Delivery
 	m := &chart.Message{
-		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: s.Delivery.Time,
+		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: d.Time,
 		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(c.words.AllFaults(s)),
-		Lost: s.Delivery.Lost, Bends: s.Delayed() || s.Delivery.AfterEnd, Faulty: true, Duplicate: s.Delivery.Copy,
-		Resent: s.Delivery.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s), Broadcast: c.words.Broadcast(s),
-		Buffering: c.words.Buffering(s), Read: s.Arrives,
+		Lost: d.Lost, Bends: s.Delayed() || d.AfterEnd, Faulty: true, Duplicate: d.Copy,
+		Resent: d.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s), Broadcast: c.words.Broadcast(s),
+		Buffering: c.words.Buffering(s), Read: s.Message().Arrives,
 	}
 	m.Tuple = c.words.Run.Program().SourceName(s.Tuple.Relation)
 	if len(s.Tuple.Args) > 1 {
@@ -232,7 +233,7 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 	if m.Duplicate {
 		m.Landing = c.words.Word("duplicate ", "+")
 	} else {
-		m.Delay = c.words.Word(numeral.Count(s.Delivery.Time-s.Time-1, "round")+" late", "")
+		m.Delay = c.words.Word(numeral.Count(d.Time-s.Time-1, "round")+" late", "")
 	}
 	return m
 }

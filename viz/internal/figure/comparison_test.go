@@ -128,7 +128,7 @@ func TestPanelsShowOnlyTrueDifferences(t *testing.T) {
 // Before the first fault, a segment is accepted instead of being answered as a duplicate.
 func TestRoutineBranchIsNoRefusal(t *testing.T) {
 	s := tell(t, replayPair(t, "window", lostProbe...)[0])
-	refusals := slices.DeleteFunc(s.All(), func(s *story.Step) bool { return s.Kind != story.Refusal || s.Lasting })
+	refusals := slices.DeleteFunc(s.All(), func(s *story.Step) bool { return s.Kind != story.Refusal || s.Refusal().Lasting })
 	if got := listing(s, refusals); len(got) > 0 {
 		t.Errorf("the refusals are %q, want none", got)
 	}

@@ -76,7 +76,7 @@ func (o Options) limit(tallest float64) float64 {
 // within drops the steps outside the drawn rounds.
 func (o Options) within(steps []*story.Step) []*story.Step {
 	return slices.DeleteFunc(steps, func(step *story.Step) bool {
-		return !o.base().Within(step.Time) && !(step.Late() && o.base().Within(step.Arrives))
+		return !o.base().Within(step.Time) && !(step.Late() && o.base().Within(step.Message().Arrives))
 	})
 }
 

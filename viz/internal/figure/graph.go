@@ -86,11 +86,13 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	}
 	connect := func(v *vertex, causes []story.Cause, chain bool) {
 		for _, l := range story.Links(causes, func(s *story.Step) bool { return boxOf[s] != nil }) {
-			if to := boxOf[l.Step]; (to.time <= v.time || (l.Lasting && v == root)) && !to.reaches(v, nil) {
+			if to := boxOf[l.Step]; (to.time <= v.time || (l.Refusal().Lasting && v == root)) &&
+				!to.reaches(v, nil) {
 				// A message that arrived earlier acts through state that is not drawn.
-				received := l.Kind == story.Message && !l.Indirect && !l.Absence && l.Arrives >= v.time
+				received := l.Kind == story.Message && !l.Indirect && !l.Absence &&
+					l.Message().Arrives >= v.time
 				fixed := received || l.Kind == story.Fault || l.Lost() || l.Late()
-				onChain := l.Lasting || (chain && l.Chain && !l.Indirect && !l.Absence)
+				onChain := l.Refusal().Lasting || (chain && l.Chain && !l.Indirect && !l.Absence)
 				if c.Goal && l.Kind != story.Loss && l.Kind != story.Fault {
 					l.Absence = false // a tuple that ends a wait, as in "no vote is missing", supports a goal
 				}
@@ -130,9 +132,9 @@ func (c *canvas) timesOfWaits() map[*story.Step]int {
 		}
 		times[s] = c.words.Run.EOT() + 1
 		for _, cause := range s.Causes {
-			if cause.Lasting && cause.Node == s.Node {
+			if cause.Refusal().Lasting && cause.Node == s.Node {
 				times[s] = max(times[s], timeOf(cause.Step))
-			} else if cause.Lasting {
+			} else if cause.Refusal().Lasting {
 				times[s] = max(times[s], timeOf(cause.Step)+1)
 			}
 		}
@@ -152,7 +154,7 @@ func (c *canvas) sortWaits(steps []*story.Step) {
 }
 
 // isWait reports whether a box has waits, and so no other steps.
-func (v *vertex) isWait() bool { return len(v.steps) > 0 && v.steps[0].Lasting }
+func (v *vertex) isWait() bool { return len(v.steps) > 0 && v.steps[0].Refusal().Lasting }
 
 // round returns the round of the run in which the steps of a box happen.
 func (v *vertex) round() int {

@@ -134,7 +134,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 	}
 	for _, group := range c.words.Groups(v.steps) {
 		label := ""
-		if r := group[0].Redundancy; !c.labelled[r] {
+		if r := group[0].Message().Redundancy; !c.labelled[r] {
 			label, c.labelled[r] = c.redundancyOf(group[0]), true
 		}
 		k.rows = append(k.rows, c.annotate(c.row(group, room), label, room)...)

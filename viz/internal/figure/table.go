@@ -122,7 +122,7 @@ func (t *table) chooseRounds(changes []*story.Step) []int {
 		}
 	}
 	for _, s := range changes {
-		if s.Conflict && (s.Old != nil || s.Kind == story.Loss) { // the value that the conflict overwrites
+		if s.Conflict && (s.Change().Old != nil || s.Kind == story.Loss) { // the value that the conflict overwrites
 			add([]int{s.Tuple.Time - 1}, 1)
 		}
 	}

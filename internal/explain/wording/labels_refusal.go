@@ -1,0 +1,111 @@
+package wording
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/story"
+)
+
+// refusal writes a refusal, or several messages that a node ignores for the same reason.
+func (w Labeler) refusal(group []*story.Step) string {
+	s := group[0]
+	var messages []string
+	for _, other := range group {
+		if other.Refusal().Ignored && !slices.Contains(messages, w.ignored(other, group)) {
+			messages = append(messages, w.ignored(other, group)+w.more(other))
+		}
+	}
+	text := strings.Join(messages, ", ")
+	switch {
+	case s.Refusal().Ignored && s.Guard == nil && len(messages)+len(w.Batch(s)) > 1:
+		text += w.Word(" have no effect", " → ø")
+	case s.Refusal().Ignored && s.Guard == nil:
+		text += w.Word(" has no effect", " → ø")
+	case s.Refusal().Ignored:
+		text = w.Word("ignores ", "") + text + w.Word("", " → ø")
+	case s.Guard.Keeps:
+		text = w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
+	case w.Index.Sent[s.Tuple.Relation] && !w.Index.Stored[s.Tuple.Relation]:
+		text = w.Word("no ", "¬") + w.Payload(s.Tuple)
+	default:
+		text = w.Word("no ", "¬") + w.Tuple(s.Tuple, s.Node)
+	}
+	if !s.Refusal().Ignored {
+		text += w.more(s)
+	}
+	return text + w.repetition(s) + w.reason(s)
+}
+
+// ignored names the message of a refusal, with its sender if the group does not cover an equal one that
+// arrives with it.
+func (w Labeler) ignored(s *story.Step, group []*story.Step) string {
+	message, text := s.Trigger, w.Payload(s.Trigger.Tuple)
+	isTwin := func(m *story.Step) bool {
+		together := m.To == message.To && m.Message().Arrives == message.Message().Arrives &&
+			m.Node != message.Node && !m.Lost()
+		return together && w.Payload(m.Tuple) == text &&
+			!slices.ContainsFunc(group, func(other *story.Step) bool { return other.Trigger == m })
+	}
+	if message.Kind == story.Message && slices.ContainsFunc(w.Index.Messages, isTwin) {
+		text += w.Word(" from\u00a0", " ←\u00a0") + w.Name(message.Node)
+	}
+	return text
+}
+
+// reason writes the guard of a refusal after a colon, or returns "".
+func (w Labeler) reason(s *story.Step) string {
+	if s.Guard == nil {
+		return ""
+	}
+	return ": " + w.Guard(s.Guard, s.Node)
+}
+
+var operators = [...]string{"=", "≠", "<", "≤", ">", "≥"}
+
+// Guard writes why a premise fails.
+func (w Labeler) Guard(g *facts.Guard, node string) string {
+	switch g.Kind {
+	case datalog.Positive:
+		if g.Option != nil && g.Option.Spent > 0 {
+			return w.Word("has used up ", "¬» ") + w.Tuple(g.Tuple, node)
+		}
+		if g.Option != nil {
+			return w.Word("does not take ", "¬» ") + w.Tuple(g.Tuple, node)
+		}
+		return w.Word("needs ", "¬") + w.Tuple(g.Tuple, node)
+	case datalog.Negative:
+		text := w.Word("has ", "") + w.Tuple(g.Tuple, node)
+		for _, test := range w.Index.Behind(g) {
+			text += w.Word(" with ", " ← ") + w.comparison(test)
+		}
+		return text
+	default:
+		if v := g.Variables; g.IsThreshold() && g.Left == v[0].Name && !w.Neutral {
+			return fmt.Sprintf("needs %s %s %s, has %v", w.operand(v[0]), operators[g.Op], g.Right, v[0].Value)
+		}
+		return w.Word("needs "+w.comparison(g), "¬("+w.comparison(g)+")")
+	}
+}
+
+// comparison writes a comparison with the state that it reads, as in "sent 2 < limit 2".
+func (w Labeler) comparison(g *facts.Guard) string {
+	left, right := g.Sides(func(v facts.Variable) string { return w.operand(v) + "\u00a0" + w.value(v.Value) })
+	return strings.NewReplacer(" * ", "·", " - ", " − ").Replace(left + " " + operators[g.Op] + " " + right)
+}
+
+// operand names a variable of a comparison after the relation that supplies it.
+func (w Labeler) operand(v facts.Variable) string {
+	switch {
+	case v.Source.Args == nil:
+		return v.Name
+	case v.Counts:
+		return v.CountName(w.Relation, w.Word(" with ", ", "), w.Word(" without ", ", ¬"))
+	case v.Column != "":
+		return w.Relation(v.Source.Relation) + "." + v.Column
+	}
+	return w.Relation(v.Source.Relation)
+}

@@ -1,0 +1,102 @@
+package wording
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly/datalog"
+	"molly/internal/base/numeral"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/story"
+)
+
+// Violation writes the name of the invariant and the conflict, or returns "" if there is none.
+func (w Labeler) Violation() string {
+	if w.Violated.Relation == datalog.NoRelation {
+		return ""
+	}
+	if w.Outcome != nil {
+		return w.outcome()
+	}
+	if w.Order != nil && !w.Neutral && len(w.Labels) == 0 {
+		return "Not linearizable: " + w.Order.Reason
+	}
+	claims := w.claims(w.Conflict)
+	for _, crash := range w.Crashes {
+		if text := w.Name(crash.Args[1].Text()) + w.Word("\u00a0crashes", "†"); !slices.Contains(claims, text) {
+			claims = append(claims, text)
+		}
+	}
+	if w.Shortfall != nil {
+		claims = append(claims, w.Guard(w.Shortfall, ""))
+	}
+	if w.Missed {
+		return fmt.Sprint(w.Word("Goal not reached in round\u00a0", "× @"), w.Violated.Time) +
+			": " + strings.Join(claims, ", ")
+	}
+	round := ""
+	if w.Violated.Holds && w.Transient == nil { // the other violations are at the end of the run
+		round = fmt.Sprint(w.Word(" in round\u00a0", " @"), w.Violated.Time)
+	}
+	return w.Word("Violation", "×") + w.invariant() + round + ": " + strings.Join(claims, ", ")
+}
+
+// claims writes some claims, each once with all its nodes.
+func (w Labeler) claims(list []story.Claim) []string {
+	var claims []string
+	for i, c := range list {
+		text, nodes := w.claim(c)
+		if slices.ContainsFunc(list[:i],
+			func(d story.Claim) bool { other, _ := w.claim(d); return other == text }) {
+			continue
+		}
+		for _, d := range list[i+1:] {
+			if other, more := w.claim(d); other == text {
+				nodes = append(nodes, more...)
+			}
+		}
+		if nodes != nil {
+			text += w.Word(" at\u00a0", "\u00a0@\u00a0") + w.Word(numeral.And(nodes), strings.Join(nodes, ", "))
+		}
+		if i == 0 && w.Transient != nil {
+			text += w.Word(" still holds in round\u00a0", "\u00a0…\u00a0") + strconv.Itoa(c.Time)
+		}
+		claims = append(claims, text)
+	}
+	return claims
+}
+
+func (w Labeler) claim(c story.Claim) (text string, nodes []string) {
+	node := w.Index.NodeOf(c.Fact)
+	for _, cause := range c.Causes {
+		if cause.Conflict && facts.Covers(c.Fact, cause.Tuple) && cause.Node != node {
+			node = "" // a ghost that another node's step records
+		}
+	}
+	if node != "" {
+		nodes = []string{w.Name(node)}
+	}
+	if !c.Holds {
+		text = w.Word("no\u00a0", "¬")
+	}
+	return text + w.Tuple(c.Fact, node), nodes
+}
+
+// invariant returns the quoted name of the violated invariant, or "".
+func (w Labeler) invariant() string {
+	if t := w.Transient; t != nil {
+		return w.Word(" of", "") + " “" + w.Run.Program().FormatTransient(t) + "”"
+	}
+	for _, property := range w.Run.Program().Invariants() {
+		if property.Named() && (property.Kind == datalog.NeverProperty) == w.Violated.Holds &&
+			property.Has(w.Violated.Args) {
+			if w.Violated.Holds {
+				return " “" + property.Name + "”"
+			}
+			return w.Word(" of", "") + " “" + property.Name + "”"
+		}
+	}
+	return ""
+}
