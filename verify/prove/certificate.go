@@ -33,6 +33,8 @@ const (
 	interleavedHeader = formatName + " 5"
 	// faultyStepsHeader is for those of them with async=yes, restarts or [UnknownRecovery].
 	faultyStepsHeader = formatName + " 6"
+	// countedStepsHeader is for those of them with a recovery time above 0.
+	countedStepsHeader = formatName + " 7"
 )
 
 // ErrOtherFormat means that a file is not a certificate of Prove.
@@ -94,6 +96,8 @@ func (c *Certificate) Options() Options {
 func (c *Certificate) header() string {
 	faultsOrProgress := !c.Spec.Reliable || c.Spec.Restarts > 0 || c.Recovery == UnknownRecovery
 	switch {
+	case c.Interleaved && c.Recovery > 0 && c.Recovery != UnknownRecovery:
+		return countedStepsHeader
 	case c.Interleaved && faultsOrProgress:
 		return faultyStepsHeader
 	case c.Interleaved:
@@ -126,9 +130,9 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 		return nil, ErrOtherFormat
 	}
 	version := string(bytes.TrimSpace(first))
-	interleaved := version == interleavedHeader || version == faultyStepsHeader
+	interleaved := slices.Contains([]string{interleavedHeader, faultyStepsHeader, countedStepsHeader}, version)
 	if !interleaved && !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader}, version) {
-		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 6: the file may come from a newer release", formatName)
+		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 7: the file may come from a newer release", formatName)
 	}
 	c := &Certificate{}
 	d := json.NewDecoder(bytes.NewReader(body))
@@ -260,14 +264,13 @@ func (c *Certificate) checkInterleaved(ctx context.Context, source *dedalus.Prog
 		return invalid("%v", err)
 	}
 	p := source.Datalog()
-	// Steps do not count rounds, so reject each claim that the search below would not confirm.
-	progress := c.Recovery == UnknownRecovery
-	claimsRecovery := !progress && c.Recovery != 0
+	// Reject each claim that the searches below would not confirm.
+	progress := c.Recovery != 0 || !onlySafety(p)
 	switch {
-	case !progress && !onlySafety(p):
-		return invalid("the certificate states a recovery time, but for given bounds interleaved steps prove only never invariants")
-	case claimsRecovery || c.Capacity != 0:
-		return invalid("interleaved steps prove neither a recovery time nor a capacity")
+	case onlySafety(p) && c.Recovery != 0 && c.Recovery != UnknownRecovery:
+		return invalid("interleaved steps prove a recovery time only for pre, post and transient relations")
+	case c.Capacity != 0:
+		return invalid("interleaved steps prove no capacity")
 	case c.Inboxes != (p.Queues != nil):
 		return invalid("the field inboxes does not match the program's queues")
 	}
@@ -276,22 +279,29 @@ func (c *Certificate) checkInterleaved(ctx context.Context, source *dedalus.Prog
 		return invalid("%v", err)
 	}
 	// The system for progress assumes that no run has an error, which the one for safety shows.
-	if err := checkSteps(ctx, m, false); err != nil || !progress {
+	if err := c.checkSteps(ctx, m, false); err != nil || !progress {
 		return err
 	}
-	return checkSteps(ctx, m, true)
+	return c.checkSteps(ctx, m, true)
 }
 
 // checkSteps checks safety or progress. It first checks the conditions of the reduction to steps,
 // because the certificate is no evidence that they hold.
-func checkSteps(ctx context.Context, m *model, progress bool) error {
+func (c *Certificate) checkSteps(ctx context.Context, m *model, progress bool) error {
 	system, err := m.reduce(progress)
 	if err != nil {
 		return invalid("interleaved steps do not apply, because %v", err)
 	}
-	_, err = serialcheck.Check(ctx, system)
 	switch {
-	case errors.Is(err, serialcheck.ErrViolated), errors.Is(err, serialcheck.ErrStuck):
+	case !progress || c.Recovery == UnknownRecovery:
+		_, err = serialcheck.Check(ctx, system)
+	case system.CountsRounds():
+		err = serialcheck.CheckRecovery(ctx, system, c.Recovery)
+	default:
+		return invalid("interleaved steps prove a recovery time only on a reliable network without loss or crashes")
+	}
+	switch {
+	case errors.Is(err, serialcheck.ErrViolated), errors.Is(err, serialcheck.ErrStuck), errors.Is(err, serialcheck.ErrSlow):
 		return invalid("%v", err)
 	case err != nil && ctx.Err() == nil:
 		// A limit of the checker does not make the certificate invalid.

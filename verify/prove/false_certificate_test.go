@@ -46,7 +46,10 @@ func (q falseProperty) problem(t *testing.T, violated, queued bool, settings str
 	if queued {
 		source += `queue msg;`
 	}
-	return problem(t, source, "nodes=a,b crashes=1 "+settings)
+	if !strings.Contains(settings, "crashes") {
+		settings += " crashes=1"
+	}
+	return problem(t, source, "nodes=a,b "+settings)
 }
 
 func wantRejection(t *testing.T, err error, reason string) {
@@ -65,7 +68,7 @@ func wantVersion(t *testing.T, file []byte, version int) {
 
 // checkClaimedProof checks a certificate that has the right state variables and no clause.
 func checkClaimedProof(t *testing.T, q falseProperty, version int, violated bool) error {
-	settings := map[int]string{2: "pauses=1", 5: "async=reliable", 6: "async=yes"}
+	settings := map[int]string{2: "pauses=1", 5: "async=reliable", 6: "async=yes", 7: "async=reliable crashes=0"}
 	p, o := q.problem(t, violated, version == 3, settings[version])
 	invariant := &Invariant{Interleaved: true}
 	if version < 5 {
@@ -81,6 +84,8 @@ func checkClaimedProof(t *testing.T, q falseProperty, version int, violated bool
 	r := &Result{Verdict: Proved, Options: o, Invariant: invariant}
 	if version == 6 && !q.onlySafety {
 		r.Recovery = UnknownRecovery
+	} else if version == 7 {
+		r.Recovery = 9
 	}
 	file := r.Certificate(p).Bytes()
 	wantVersion(t, file, version)
@@ -90,17 +95,21 @@ func checkClaimedProof(t *testing.T, q falseProperty, version int, violated bool
 }
 
 func TestFalseProofCertificates(t *testing.T) {
-	reasons := map[int]string{4: "state violates the property", 5: "a sequence of steps violates", 6: "of steps violates"}
-	for version := 1; version <= 6; version++ {
+	reasons := map[int]string{4: "state violates the property", 5: "a sequence of steps violates", 6: "of steps violates", 7: "a sequence of rounds violates"}
+	for version := 1; version <= 7; version++ {
 		for _, q := range falseProperties {
 			t.Run(fmt.Sprint(version, " ", q.name), func(t *testing.T) {
 				err := checkClaimedProof(t, q, version, true)
-				if version == 5 && !q.onlySafety {
-					wantRejection(t, err, "interleaved steps prove only never invariants")
+				if version == 7 && q.onlySafety {
+					wantRejection(t, err, "a recovery time only for pre, post")
 					return
 				}
-				if version == 6 && q.outsideSteps() {
+				if version >= 5 && q.outsideSteps() {
 					wantRejection(t, err, "interleaved steps do not apply")
+					return
+				}
+				if version == 5 && !q.onlySafety {
+					wantRejection(t, err, "only on a reliable network without loss or crashes")
 					return
 				}
 				wantRejection(t, err, cmp.Or(reasons[version], "the clauses do not imply the property"))

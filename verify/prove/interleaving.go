@@ -27,6 +27,7 @@ type interleaving struct {
 	names   map[string]int // of the watches
 	goals   []watchedGoal
 	suspicions
+	unmet interleave.Mask // for progress: the watch for pre without post, or 0
 
 	bounded *datalog.Program  // source for runs with bounds; nil before the first
 	shown   []interleave.Mask // by concrete run: the watches that hold in it

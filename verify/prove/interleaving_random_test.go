@@ -64,22 +64,8 @@ func decideWith(t testing.TB, p *dedalus.Program, o Options, only engines) (*Res
 // search. It returns which of them has decided, and any difference.
 func disagreement(t testing.TB, p *dedalus.Program, o Options, r *Result, err error) (oracle, difference string) {
 	got := conclusions(r, err)
-	if other, err := decideWith(t, p, o, onlyCircuit); other != nil {
-		// A sequence of steps can have premises together that no run has, and then omits that note.
-		for i := range min(len(r.Properties), len(other.Properties)) {
-			other.Properties[i].Separately = other.Properties[i].Separately && r.Properties[i].Separately
-			if r.Properties[i].Within == UnknownRecovery {
-				other.Properties[i].Within = UnknownRecovery
-			}
-		}
-		if r.Recovery == UnknownRecovery {
-			other.Recovery = UnknownRecovery
-		}
-		// A counterexample is valid even if it exceeds a cap.
-		if want := conclusions(other, err); got != want && (got != "violated" || o.Caps == nil) {
-			difference = fmt.Sprintf("interleaved steps: %s\ncircuit: %s", got, want)
-		}
-		return "the circuit", difference
+	if other, otherErr := decideWith(t, p, o, onlyCircuit); other != nil {
+		return "the circuit", differenceFrom(other, otherErr, r, got)
 	}
 	if o.Caps != nil {
 		return "nothing", ""
@@ -101,6 +87,26 @@ func disagreement(t testing.TB, p *dedalus.Program, o Options, r *Result, err er
 		difference = fmt.Sprintf("interleaved steps: %s\nviolated under %v: %t, %v", got, spec, violated, err)
 	}
 	return "bounds", difference
+}
+
+// differenceFrom compares a result of interleaved steps, and its conclusions, with that of the circuit.
+func differenceFrom(circuit *Result, err error, r *Result, got string) string {
+	// A sequence of steps can have premises together that no run has, and then omits that note.
+	for i := range min(len(r.Properties), len(circuit.Properties)) {
+		q := &circuit.Properties[i]
+		q.Separately = q.Separately && r.Properties[i].Separately
+		if r.Properties[i].Within == UnknownRecovery {
+			q.Within = UnknownRecovery
+		}
+	}
+	if r.Recovery == UnknownRecovery {
+		circuit.Recovery = UnknownRecovery
+	}
+	// A counterexample is valid even if it exceeds a cap.
+	if want := conclusions(circuit, err); got != want && (got != "violated" || r.Options.Caps == nil) {
+		return fmt.Sprintf("interleaved steps: %s\ncircuit: %s", got, want)
+	}
+	return ""
 }
 
 // checkerAgrees compares the search with the checker of certificates, also if no run confirms its violation.

@@ -200,14 +200,15 @@ func TestInterleavingWinsTheRace(t *testing.T) {
 }
 
 func TestSafetyIsProvedWithoutProgress(t *testing.T) {
-	p := parse(t, anySpeed+`
+	// A crash can lose a message, so only the circuit finds the recovery time.
+	p := parse(t, strings.Replace(anySpeed, "crashes=0", "crashes=1 crashable=b", 1)+`
 		queue m;
 		persistent waits, got;
 		may asks("a")@1;
 		m("b")@async, waits(N)@next :- asks(N);
 		got(N)@next :- m(N);
 		never("x") :- got(_), notin waits(_);
-		pre(N) :- waits(N);
+		pre(N) :- waits(N), notin crash(_, _, _);
 		post(N) :- waits(N), got(_);`)
 	o := optionsOfDirective(t, p)
 	r, err := Prove(t.Context(), p.Datalog(), o)

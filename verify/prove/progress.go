@@ -36,6 +36,10 @@ func (x *interleaving) forProgress() (*interleaving, error) {
 		}
 		next.watches = append(next.watches, w)
 	}
+	if system.CountsRounds() && system.UnmetPost != datalog.NoRelation {
+		next.unmet = 1 << len(next.watches)
+		next.watches = append(next.watches, watchAny(system.UnmetPost, anyTuple))
+	}
 	next.search, err = interleave.New(system, next.watches)
 	return next, err
 }

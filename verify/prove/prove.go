@@ -6,7 +6,8 @@
 // (search.go). A concrete run confirms every witness, and a new solver checks every invariant of IC3.
 //
 // On an asynchronous network, a search of interleaved steps (interleaving.go) takes turns with all that
-// (turns.go). It needs no circuit. It can also prove progress, but without a recovery time (progress.go).
+// (turns.go). It needs no circuit. It can also prove progress (progress.go), but finds the recovery time only if
+// the network loses nothing (recovery.go).
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package prove

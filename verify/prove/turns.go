@@ -41,10 +41,9 @@ const (
 
 // See [turns.pace].
 var (
-	fastPace     = pace{first: meter.Second / 8, growth: meter.Second / 200, limit: 24}
-	slowPace     = pace{first: meter.Second / 50, growth: meter.Second, limit: 1}
-	progressPace = pace{growth: meter.Second, limit: 0.4}
-	leastPace    = pace{growth: meter.Second, limit: leastShare}
+	fastPace  = pace{first: meter.Second / 8, growth: meter.Second / 200, limit: 24}
+	slowPace  = pace{first: meter.Second / 50, growth: meter.Second, limit: 1}
+	leastPace = pace{growth: meter.Second, limit: leastShare}
 )
 
 // grace is the work that the search of steps still gets once a counter or a channel seems to grow forever.
@@ -72,6 +71,9 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 		err = t.run(ctx, searchCircuit)
 		r.Options = o
 	}
+	if t.safety != nil && r.Verdict == Proved {
+		r.ExcludedWarnings = t.safety.ExcludedWarnings
+	}
 	contradicted := r.Verdict == Counterexample || errors.As(err, new(*verify.ProgramError))
 	switch {
 	case t.recovers() && contradicted:
@@ -95,7 +97,7 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 	return err
 }
 
-// searchSteps decides safety, and then progress.
+// searchSteps decides safety, then progress, and then the recovery time.
 func (t *turns) searchSteps(ctx context.Context) (*Result, error) {
 	x := t.interleaving
 	r, err := x.run(ctx)
@@ -108,8 +110,20 @@ func (t *turns) searchSteps(ctx context.Context) (*Result, error) {
 		return nil, err
 	}
 	t.interleaving = next
-	return next.runProgress(ctx, r)
+	r, err = next.runProgress(ctx, r)
+	if err != nil || r.Verdict != Proved || !next.system.CountsRounds() {
+		return r, err
+	}
+	t.result = r
+	t.report(Progress{Phase: searchingRecovery})
+	least, err := next.leastRecovery(ctx, r)
+	if err != nil {
+		return r, nil // the circuit can still find the recovery time
+	}
+	return least, nil
 }
+
+const searchingRecovery = "searching for the least recovery time"
 
 // report passes on the progress of any search.
 func (t *turns) report(p Progress) {
@@ -129,7 +143,7 @@ func (t *turns) run(parent context.Context, searchCircuit func(context.Context) 
 			t.result, t.err = result, err
 		}
 		if t.recovers() {
-			t.report(Progress{Phase: "searching for the least recovery time"})
+			t.report(Progress{Phase: searchingRecovery})
 		}
 		t.ended = true
 		t.interleaving.search = nil // its tables can be large
@@ -203,12 +217,10 @@ func (t *turns) pace() pace {
 	x := t.interleaving
 	provesSafety := t.safety == nil && (x.written.Never != datalog.NoRelation || onlySafety(x.written))
 	switch {
-	case t.promising() && onlySafety(x.written):
-		return fastPace
-	case provesSafety && !x.system.Pooled(), onlySafety(x.written) && x.written.Queues != nil:
-		return slowPace
 	case t.promising():
-		return progressPace // only the circuit can find the recovery time, so it keeps most of the work
+		return fastPace
+	case provesSafety && !x.system.Pooled(), x.written.Queues != nil:
+		return slowPace
 	}
 	return leastPace // a step can receive any subset of the old messages that have no queue
 }

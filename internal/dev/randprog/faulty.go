@@ -16,6 +16,22 @@ func FaultyMessaging(r *rand.Rand) string {
 	return strings.Join(slices.Concat(lines, w.protocol(), w.faults(), []string{w.ghost()}, w.faultyProperties()), "\n")
 }
 
+// LosslessProgress is like [FaultyMessaging], but the network loses nothing, and there is a progress property.
+func LosslessProgress(r *rand.Rand) string {
+	w := messenger{r, []string{"a", "b", "c"}[:2+r.IntN(4)/3]}
+	lines := []string{"// molly: nodes=" + strings.Join(w.nodes, ",") + " async=reliable crashes=0" +
+		w.pick(" pauses=any", " pauses=any", " pauses=any", " pauses=any pausable=a", " pauses=1", "") +
+		w.rarely(4, " fifo=yes")}
+	if w.IntN(2) == 0 {
+		return strings.Join(slices.Concat(lines, w.requests(), []string{w.requestProgress()}), "\n")
+	}
+	properties := w.waits()
+	if w.IntN(2) == 0 {
+		properties = append(w.obligations(), w.rarely(2, "transient "+w.pick("m", "n", "f")+";"))
+	}
+	return strings.Join(slices.Concat(lines, w.protocol(), w.faults(), []string{w.ghost()}, properties), "\n")
+}
+
 func (w messenger) faultyDirective() string {
 	network := w.pick("yes", "yes", "yes", "yes "+w.pick("lossy=a->b", "delay=1", "twice=yes"),
 		"reliable", "reliable", "reliable "+w.pick("fifo=yes", "fifo=yes", "loss=yes"))
@@ -53,11 +69,19 @@ func (w messenger) faultyProperties() []string {
 			w.rarely(3, `sometimes("y") :- had(N), boot(N), `+w.seen("N")+";"),
 		}
 	case 2:
-		return []string{
-			`pre("z", N) :- member(N, N), ` + w.pick(w.state(), w.seen("_")) + w.alive("N") + ";",
-			`post("z", N) :- member(N, N), ` + w.pick("", "notin ") + w.seen(w.pick("N", "_")) + ";",
-		}
+		return w.obligations()
 	}
+	return w.waits()
+}
+
+func (w messenger) obligations() []string {
+	return []string{
+		`pre("z", N) :- member(N, N), ` + w.pick(w.state(), w.seen("_")) + w.alive("N") + ";",
+		`post("z", N) :- member(N, N), ` + w.pick("", "notin ") + w.seen(w.pick("N", "_")) + ";",
+	}
+}
+
+func (w messenger) waits() []string {
 	return []string{
 		"waits(N) :- " + w.seen("N") + w.rarely(2, ", notin "+w.seen("N"), ", notin "+w.seen("_")) + w.alive("N") + ";",
 		"transient waits;",
@@ -85,9 +109,13 @@ func (w messenger) requests() []string {
 	}
 }
 
-func (w messenger) requestProperties() []string {
-	progress := w.pick("transient open;", "transient open;", "waits(N) :- open(N)"+w.alive(`"b"`)+";  transient waits;",
+func (w messenger) requestProgress() string {
+	return w.pick("transient open;", "transient open;", "waits(N) :- open(N)"+w.alive(`"b"`)+";  transient waits;",
 		`pre("z", N) :- began(N)`+w.alive("N")+`;  post("z", N) :- began(N), `+w.pick("notin open(N)", "served(_)", "s(_, 2)")+";")
+}
+
+func (w messenger) requestProperties() []string {
+	progress := w.requestProgress()
 	safety := w.pick(`never("x", N) :- s(N, 2), served(N);`, `never("x", N) :- began(N), notin open(N), notin served(_);`,
 		`never("x", N) :- served(N), notin began(_)`+w.alive("N")+";",
 		`linearizable call, done as register from 0;  may look(*)@1..;  call(N, 1, "write", 1) :- go(N), notin began(N);  `+

@@ -15,10 +15,17 @@ type observer struct {
 	viewSetKey []int32 // a set of views for each node, and a cost; the argument of observeAll
 	viewKey    []int32 // a view for each node, and the crashed nodes; the argument of observe
 
-	viewSetKeys, viewKeys   vectors
-	seenInSets, seenInViews []Mask // by their numbers
+	viewSetKeys, viewKeys vectors
+	seenInSets            []Mask        // by the number of its key
+	observations          []observation // likewise
 
 	monitored map[uint64]monitoring // by state and record
+}
+
+// observation is the result of the observer's rules in one round.
+type observation struct {
+	seen  Mask
+	waits int32 // the sets of [serial.System.SharedTransients]
 }
 
 // monitoring is the result of a step of the monitor.
@@ -57,7 +64,7 @@ func (s *Search) observeAll(spent int32) (seen Mask) {
 	}
 	for views, cost := range s.combinations(spent) {
 		for _, crashed := range s.CrashSets(s.outages(cost)) {
-			seen |= s.observe(views, crashed)
+			seen |= s.observe(views, crashed).seen
 		}
 	}
 	s.seenInSets = append(s.seenInSets, seen)
@@ -90,14 +97,14 @@ func (s *Search) combinations(spent int32) iter.Seq2[[]view, int32] {
 }
 
 // observe evaluates the observer's rules on a view of each node.
-func (s *Search) observe(views []view, crashed serial.NodeSet) (seen Mask) {
+func (s *Search) observe(views []view, crashed serial.NodeSet) (result observation) {
 	for node, v := range views {
 		s.viewKey[node] = v.sets
 	}
 	s.viewKey[len(views)] = int32(crashed)
 	id, added := s.viewKeys.add(s.viewKey)
 	if !added {
-		return s.seenInViews[id]
+		return s.observations[id]
 	}
 	s.db = append(s.db[:0], s.roles...)
 	for _, v := range views {
@@ -106,9 +113,11 @@ func (s *Search) observe(views []view, crashed serial.NodeSet) (seen Mask) {
 	for _, f := range s.CrashFacts(crashed) {
 		s.db[f.Relation] = s.machine.Union(s.db[f.Relation], s.machine.SetOf(f.Args))
 	}
-	s.run(s.observerBlock, func(r machine.Result) { seen = s.see(r.Now) })
-	s.seenInViews = append(s.seenInViews, seen)
-	return seen
+	s.run(s.observerBlock, func(r machine.Result) {
+		result = observation{s.see(r.Now), s.store(s.SharedTransients, r.Now)}
+	})
+	s.observations = append(s.observations, result)
+	return result
 }
 
 // monitor adds the calls and returns of one move to a history.

@@ -21,7 +21,7 @@ func (s *scheduler) pauses(last int) (list []failure.Fault) {
 				list = append(list, failure.PauseOf(name, previous+1, round))
 			}
 		}
-		for i, move := range s.moves {
+		for i, move := range s.moves[:s.calm] {
 			if move.Node != node || move.Paused {
 				continue
 			}
@@ -94,7 +94,7 @@ func (s *scheduler) lossesAndArrivals() (list []failure.Fault) {
 // delays holds each message until it is received, or until a later one on its FIFO link is.
 func (s *scheduler) delays() (list []failure.Fault) {
 	for _, c := range s.sendings {
-		arrives := s.rounds[c.received]
+		arrives := min(s.rounds[c.received], s.rounds[len(s.moves)]) // after EFF it waits in its queue
 		for _, later := range s.sendings {
 			if s.Spec.FIFO && later.From == c.From && later.To == c.To && later.sent > c.sent {
 				arrives = min(arrives, s.rounds[later.received])

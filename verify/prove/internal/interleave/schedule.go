@@ -10,9 +10,11 @@ import (
 // Schedule has the faults and inputs with which a run follows a trace. They are not numbered, and many of
 // them are unnecessary: an input can name a default, and a delayed message could often wait at its receiver.
 type Schedule struct {
-	Rounds int // the goal holds in the last one, and all faults end one round later
+	Rounds int // before EFF; the goal holds in the last one, unless the trace has calm rounds
 	Pauses []failure.Fault
 	Others []failure.Fault
+	// Acausal means that no run follows the trace, because a step receives a message that a pause still holds.
+	Acausal bool
 }
 
 // sending is a message of a trace, with indexes of moves.
@@ -30,7 +32,8 @@ type scheduler struct {
 	sendings []sending // in the order of their moves
 	repeated []Message // those that a node may send in any round in which it waits
 	stalls   []bool    // by move: its messages do not leave
-	rounds   []int     // by move, and then the round after the last
+	rounds   []int     // by move, and then EFF
+	calm     int       // the index of the first move from EFF on
 }
 
 // Schedule puts each move into the earliest round after those on which it depends, so that independent
@@ -38,15 +41,20 @@ type scheduler struct {
 func (t *Trace) Schedule(system *serial.System) Schedule {
 	s := &scheduler{System: system, moves: slices.Concat(t.Moves, t.Last)}
 	s.dropUnheard()
+	s.calm = len(s.moves)
+	s.moves = slices.Concat(s.moves, slices.Concat(t.Calm...))
 	s.matchMessages()
-	s.holdOwnMessages()
-	last := s.assignRounds(len(s.moves) - len(t.Last))
+	s.holdMessages()
+	last := s.assignRounds(s.calm - len(t.Last))
 	messageFaults := s.delays
 	if s.Pooled() {
 		messageFaults = s.lossesAndArrivals
 	}
 	others := slices.Concat(messageFaults(), s.nodeFaults(t.Crashed), s.inputs())
-	return Schedule{Rounds: last, Pauses: s.pauses(last), Others: others}
+	acausal := slices.ContainsFunc(s.sendings, func(c sending) bool {
+		return c.received < len(s.moves) && s.rounds[c.received] <= s.rounds[c.leaves]
+	})
+	return Schedule{Rounds: last, Pauses: s.pauses(last), Others: others, Acausal: acausal}
 }
 
 // dropUnheard removes the moves that only send messages which no later move receives.
@@ -93,16 +101,23 @@ func (m Message) same(other Message) bool {
 	return m.Relation == other.Relation && slices.Equal(m.Args, other.Args)
 }
 
-// holdOwnMessages lets a node stall while it ignores a message from itself, which no network delays.
-func (s *scheduler) holdOwnMessages() {
+// holdMessages lets a sender stall while a step ignores a message that the network cannot delay: one from the node
+// itself or, at EFF, any.
+func (s *scheduler) holdMessages() {
 	s.stalls = make([]bool, len(s.moves))
 	for _, c := range s.sendings {
-		if c.From != c.To || !s.Spec.PausesHoldMessages() {
+		if !s.Spec.PausesHoldMessages() || c.sent >= s.calm {
 			continue
 		}
 		rival := func(m Message) bool { return s.Queue[m.Relation] != 0 && s.Queue[m.Relation] == s.Queue[c.Relation] }
-		for i, stalled := s.nextStep(c.sent), c.sent; i < c.received; i = s.nextStep(i) {
-			for ; stalled < i && !slices.ContainsFunc(s.moves[i].Receives, rival); stalled = s.nextStep(stalled) {
+		stalled := c.sent
+		for i := c.sent + 1; i < c.received; i++ {
+			step := s.moves[i].Node == c.To && !s.moves[i].Paused
+			prompt := c.From == c.To || i >= s.calm
+			if !step || !prompt || slices.ContainsFunc(s.moves[i].Receives, rival) {
+				continue
+			}
+			for ; stalled < min(i, s.calm); stalled = s.nextStep(stalled) {
 				s.stalls[stalled] = true
 			}
 		}
@@ -123,7 +138,7 @@ func (s *scheduler) nextStep(i int) int {
 	return i
 }
 
-// assignRounds returns the last round, which has the moves from some index on.
+// assignRounds returns the last round before EFF. The moves from some index on share it, except the calm ones.
 func (s *scheduler) assignRounds(joint int) (last int) {
 	s.rounds = make([]int, len(s.moves)+1)
 	latest, returned := make([]int, len(s.Nodes)), 0
@@ -142,9 +157,15 @@ func (s *scheduler) assignRounds(joint int) (last int) {
 			returned = max(returned, after+1)
 		}
 	}
-	last = slices.Max(latest) + 1
-	for i := joint; i < len(s.moves); i++ {
+	last = slices.Max(latest)
+	if s.calm == len(s.moves) {
+		last++
+	}
+	for i := joint; i < s.calm; i++ {
 		s.rounds[i] = last
+	}
+	for i := s.calm; i < len(s.moves); i++ {
+		s.rounds[i] = last + 1 + (i-s.calm)/len(s.Nodes)
 	}
 	s.rounds[len(s.moves)] = last + 1
 	return last

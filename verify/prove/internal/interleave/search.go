@@ -5,7 +5,8 @@
 // and the faults so far (budget.go). All are interned. The rules run once for each local state and input
 // (local.go), and the moves are listed once for each configuration (config.go), so most transitions only look up
 // numbers. Messages that can no longer have an effect are dropped (dead.go), and retransmissions are sent at once
-// (saturate.go). Progress is decided on the complete graph of states (fair.go).
+// (saturate.go). Progress is decided on the complete graph of states (fair.go), and so is the recovery
+// time (recovery.go).
 package interleave
 
 import (

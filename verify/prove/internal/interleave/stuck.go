@@ -95,7 +95,7 @@ func (f *fairness) seenInRound(state int32, arcs []arc) (seen Mask) {
 	}
 	for _, crashed := range f.LaterCrashSets(f.crashed, f.outages(f.states.at(state)[len(f.Nodes)+costSlot])) {
 		for round := range f.combinations(0) {
-			seen |= f.observe(round, crashed)
+			seen |= f.observe(round, crashed).seen
 		}
 	}
 	return seen

@@ -11,7 +11,8 @@ import (
 // Trace is a sequence of moves. The last ones share a round, in which the goal of the trace holds.
 type Trace struct {
 	Moves   []Move
-	Last    []Move // by different nodes
+	Last    []Move   // by different nodes
+	Calm    [][]Move // instead of Last: the rounds from EFF on, each with a step of every node
 	Crashed serial.NodeSet
 }
 
@@ -89,7 +90,7 @@ func (s *Search) lastRound(state []int32, goal Mask) (moves []Move, crashed seri
 	}
 	for views, cost := range s.combinations(spent) {
 		for _, crashed := range s.CrashSets(s.outages(cost)) {
-			if s.observe(views, crashed)&goal == 0 {
+			if s.observe(views, crashed).seen&goal == 0 {
 				continue
 			}
 			for node, id := range state[:n] {

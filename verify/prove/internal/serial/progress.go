@@ -69,7 +69,7 @@ func (r *reducer) addProgress() error {
 		return errors.New("a cap hides failures of progress")
 	}
 	if p.Pre != datalog.NoRelation {
-		r.addUnmet(p.Pre, not(holds(p.Post, r.tuple(p.Pre)...)))
+		r.UnmetPost = r.addUnmet(p.Pre, not(holds(p.Post, r.tuple(p.Pre)...)))
 	}
 	for _, t := range r.transients {
 		if t.Bounded {
@@ -96,7 +96,11 @@ func (r *reducer) addUnmet(required datalog.RelID, premises ...datalog.Literal) 
 func (r *reducer) localizeTransients(p *placement) {
 	for _, t := range r.transients {
 		unmet, checked := r.unmetOf[t.Relation]
-		if !checked || p.shared[t.Relation] {
+		if !checked {
+			continue
+		}
+		if p.shared[t.Relation] {
+			r.SharedTransients = append(r.SharedTransients, t.Relation)
 			continue
 		}
 		r.Transients = append(r.Transients, t.Relation)

@@ -5,7 +5,7 @@
 // messages of earlier rounds, so the moves of one round can be made one after another. Every run is
 // then such a sequence if each [Condition] holds. [Reduce] rejects a program that violates [NoGlobalTime] or
 // [CommutingGhosts]. The others are obligations of a search, which [System] and its methods describe: for
-// messages (network.go), for the faults of nodes (faults.go) and for progress (progress.go).
+// messages (network.go), for the faults of nodes (faults.go) and for progress (progress.go, recovery.go).
 //
 // The converse does not hold: a sequence can delay any message, and lets any node fall behind, even if
 // the failure model does not. A violation therefore counts only if a concrete run confirms it.
@@ -57,6 +57,8 @@ const (
 	BoundedBacklog
 	// LateViolations: pre and post are also checked in the rounds that can follow a fair cycle.
 	LateViolations
+	// HeldMessages: a message that a pause holds until EFF arrives a round later. Only the recovery time needs this.
+	HeldMessages
 )
 
 // ConditionError reports that a program violates a condition.
@@ -121,6 +123,8 @@ type System struct {
 	Errors                               []datalog.RelID
 	Returns                              []datalog.RelID // those of Recorded that hold returns instead of calls
 	Unmet, Transients                    []datalog.RelID // see progress.go
+	SharedTransients                     []datalog.RelID // the observer's; Unmet has a relation for each
+	UnmetPost                            datalog.RelID   // the relation of Unmet for pre and post, or NoRelation
 	Budgets                              []Budget
 
 	// Choices has the relations with a choice point. No options depend on their own choice or on a later one.
@@ -202,7 +206,7 @@ func newReducer(p *datalog.Program, o Options) *reducer {
 	s := &System{
 		Options: o, Program: bare, Facts: make([][]datalog.Fact, len(o.Nodes)),
 		Paused: datalog.NoRelation, Stopped: datalog.NoRelation, crash: datalog.NoRelation,
-		Queue: map[datalog.RelID]int{},
+		UnmetPost: datalog.NoRelation, Queue: map[datalog.RelID]int{},
 	}
 	s.Caps = maps.Clone(o.Caps)
 	r := &reducer{

@@ -40,9 +40,9 @@ type checker struct {
 	moves     map[int][]move       // by the number of a node
 	posted    map[[2]int]int       // by the numbers of a node and a batch
 	batches   numbered[[]letter]
-	monitored map[[2]int]int  // by state and record
-	observed  map[string]bool // by views and crashed nodes: the observer has a tuple in Unmet
-	resends   map[int][][]int // by the number of a node; see saturate
+	monitored map[[2]int]int         // by state and record
+	observed  map[string]observation // by views and crashed nodes
+	resends   map[int][][]int        // by the number of a node; see saturate
 
 	states numbered[string] // encoded
 }
@@ -90,9 +90,19 @@ func (n *numbered[T]) number(key string, item T) int {
 // Check returns the number of states of a correct system. The error is [ErrViolated], [ErrStuck], the context's, or
 // names a limit.
 func Check(ctx context.Context, s *serial.System) (states int, err error) {
+	c := explore(ctx, s)
+	if s.Progress && c.err == nil {
+		c.checkProgress()
+	}
+	return len(c.states.items), c.err
+}
+
+// explore returns a checker that has visited every state, or has an error.
+func explore(ctx context.Context, s *serial.System) *checker {
 	c := &checker{
 		System: s, ctx: ctx, outcomes: map[[3]int][]outcome{}, moves: map[int][]move{}, posted: map[[2]int]int{},
-		monitored: map[[2]int]int{}, observed: map[string]bool{}, resends: map[int][][]int{}, inputs: map[int][]int{},
+		monitored: map[[2]int]int{}, observed: map[string]observation{}, resends: map[int][][]int{},
+		inputs:    map[int][]int{},
 		stepRules: newRules(s, s.Step), pauseRules: newRules(s, s.Pause), downRules: newRules(s, s.Down),
 		observerRules: newRules(s, s.Observer), monitorRules: newRules(s, s.Monitor),
 	}
@@ -106,10 +116,7 @@ func Check(ctx context.Context, s *serial.System) (states int, err error) {
 	for i := 0; i < len(c.states.items) && c.spend(len(s.Nodes)); i++ {
 		c.expand(c.state(i))
 	}
-	if s.Progress && c.err == nil {
-		c.checkProgress()
-	}
-	return len(c.states.items), c.err
+	return c
 }
 
 func (c *checker) fail(err error) {
@@ -275,11 +282,19 @@ func (c *checker) eachRoundOf(moves [][]move, views, faults []int, yield func(vi
 	}
 }
 
-// observe evaluates the observer on a view of each node, and reports whether it has a tuple in Unmet.
-func (c *checker) observe(views []int, crashed serial.NodeSet) (unmet bool) {
+// observation is what progress needs of the observer's tuples.
+type observation struct {
+	unmet, unmetPost bool           // it has a tuple in Unmet, or in UnmetPost
+	waits            []datalog.Fact // of SharedTransients
+}
+
+// observe evaluates the observer on a view of each node.
+func (c *checker) observe(views []int, crashed serial.NodeSet) observation {
 	key := encode(append(slices.Clip(views), int(crashed)))
 	if _, known := c.observed[key]; !known {
-		c.observed[key] = c.runGlobal(c.observerRules, c.union(views...), c.CrashFacts(crashed)).unmet
+		result := c.runGlobal(c.observerRules, c.union(views...), c.CrashFacts(crashed))
+		unmetPost := len(only(result.now, c.UnmetPost)) > 0
+		c.observed[key] = observation{result.unmet, unmetPost, only(result.now, c.SharedTransients...)}
 	}
 	return c.observed[key]
 }

@@ -198,7 +198,7 @@ func (c *checker) checkRounds(moves [][]move, crashSets []serial.NodeSet) {
 	}
 	c.eachRoundOf(moves, nil, nil, func(views, _ []int) {
 		for _, crashed := range crashSets {
-			if c.observe(views, crashed) {
+			if c.observe(views, crashed).unmet {
 				c.fail(ErrStuck)
 			}
 		}
