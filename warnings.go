@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/verify"
@@ -15,9 +16,6 @@ import (
 )
 
 // This file finds the warnings about a verdict that need searches or runs of their own.
-
-// warningsPart divides the effort of a search to give that of its warnings.
-const warningsPart = 5
 
 // PassWarnings returns the warnings that [Question.Verify] adds to a certified verdict, unless
 // o.DeferWarnings is set. If a limit ends the search for some of them, a warning names those.
@@ -68,24 +66,34 @@ type passChecks struct {
 
 // passCheck is the search for one kind of warning.
 type passCheck struct {
-	code    string
-	applies func() bool // otherwise the search would end at once
-	search  func(context.Context, *verify.World) ([]verify.Warning, error)
+	code string
+	// suspects returns the most warnings that the search can give about a proof, or uncounted.
+	suspects func() int
+	search   func(context.Context, *verify.World) ([]verify.Warning, error)
 }
+
+// uncounted means that only the search itself can tell whether it has found all of its warnings.
+const uncounted = -1
 
 func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	checks := c.checks()
 	if c.proof != nil { // a proof has no evaluation yet, which can be expensive
 		checks = slices.DeleteFunc(checks, func(k passCheck) bool {
-			return slices.Contains(c.proof.ExcludedWarnings, k.code) || !k.applies()
+			return slices.Contains(c.proof.ExcludedWarnings, k.code) || k.suspects() == 0
 		})
 	}
 	if len(checks) == 0 {
 		return nil
 	}
 	effort := min(cmp.Or(c.effort, decide.DefaultEffort), decide.MaxEffort)
-	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second/warningsPart)
+	ctx, cancel := meter.WithLimit(ctx, decide.WarningsWork(c.question.Choice, effort))
 	defer cancel()
+	if c.proof != nil {
+		list, checks = c.withoutFaults(ctx, checks)
+	}
+	if len(checks) == 0 {
+		return list
+	}
 	w, limit := c.world(ctx)
 	var unfinished []string
 	for _, k := range checks {
@@ -109,87 +117,141 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	})
 }
 
+// withoutFaults tries the checks of a proof on the runs without faults, which is far cheaper. It returns the
+// warnings of those that have found all they can, and the other checks.
+func (c *passChecks) withoutFaults(ctx context.Context, checks []passCheck) (list []verify.Warning, rest []passCheck) {
+	if !slices.ContainsFunc(checks, func(k passCheck) bool { return k.suspects() > 0 }) {
+		return nil, checks
+	}
+	spec := c.proofBounds(ctx)
+	spec.EFF, spec.CrashUntil, spec.Crashes, spec.Restarts = 1, 0, 0, 0
+	calm := *c
+	w, err := calm.worldUnder(ctx, spec)
+	if err != nil {
+		return nil, checks
+	}
+	for _, k := range calm.checks() {
+		i := slices.IndexFunc(checks, func(wanted passCheck) bool { return wanted.code == k.code })
+		if i < 0 {
+			continue
+		}
+		var found []verify.Warning
+		if k.suspects() > 0 {
+			found, _ = k.search(ctx, w) // the search with faults reports an error
+		}
+		if len(found) == k.suspects() {
+			list = append(list, found...)
+		} else {
+			rest = append(rest, checks[i])
+		}
+	}
+	return list, rest
+}
+
 // world returns the evaluator for the searches. For a proof, it also gives c bounds.
 func (c *passChecks) world(ctx context.Context) (*verify.World, error) {
 	if c.proof != nil {
-		spec := c.question.Spec
-		spec.EOT, spec.EFF = c.question.Program.Settings().Bounds()
-		if spec.EOT == 0 {
-			spec.EFF = decide.ShortHorizon(ctx, c.question.problem())
-			spec.EOT = 2 * spec.EFF
-			if c.proof.Recovery != prove.UnknownRecovery {
-				spec.EOT = spec.EFF + c.proof.Recovery + 1
-			}
-		}
-		bounded, err := c.question.under(spec, allInputs(ctx))
-		if err != nil {
-			return nil, err
-		}
-		c.question = bounded
+		return c.worldUnder(ctx, c.proofBounds(ctx))
 	}
 	return c.question.searchAll(ctx)
 }
 
+func (c *passChecks) worldUnder(ctx context.Context, spec failure.Spec) (*verify.World, error) {
+	bounded, err := c.question.under(spec, allInputs(ctx))
+	if err != nil {
+		return nil, err
+	}
+	c.question = bounded
+	return c.question.searchAll(ctx)
+}
+
+// proofBounds returns those of the directive, or else short runs that leave time to recover.
+func (c *passChecks) proofBounds(ctx context.Context) failure.Spec {
+	spec := c.question.Spec
+	spec.EOT, spec.EFF = c.question.Program.Settings().Bounds()
+	if spec.EOT > 0 {
+		return spec
+	}
+	spec.EFF = decide.ShortHorizon(ctx, c.question.problem())
+	spec.EOT = 2 * spec.EFF
+	if c.proof.Recovery != prove.UnknownRecovery {
+		spec.EOT = spec.EFF + c.proof.Recovery + 1
+	}
+	return spec
+}
+
 func (c *passChecks) checks() []passCheck {
 	return []passCheck{
-		{"crashed-state", c.mayNeedCrashedState, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+		{"crashed-state", c.crashedStates, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
 			return w.CrashedState(ctx, c.strategy)
 		}},
-		{"racing-updates", c.mayRace, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+		{"racing-updates", c.races, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
 			return w.RacingUpdates(ctx, c.strategy, c.proverFor())
 		}},
-		{"hidden-wait", c.mayHideWait, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+		{"hidden-wait", c.renewedWaits, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
 			return w.HiddenWaits(ctx, c.strategy)
 		}},
-		{"key-conflict", c.mayConflict, c.keyConflicts},
-		{"no-return", c.hasHistory, c.missingReturns},
-		{"history", c.hasHistory, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+		{"key-conflict", c.doubtfulKeys, c.keyConflicts},
+		{"no-return", c.histories, c.missingReturns},
+		{"history", c.histories, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
 			return w.ReusedIDs(ctx, c.strategy)
 		}},
-		{"timer-reset", c.mayResetTimer, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
+		{"timer-reset", c.resetTimers, func(ctx context.Context, w *verify.World) ([]verify.Warning, error) {
 			return w.TimerResets(ctx, c.strategy)
 		}},
 	}
 }
 
-func (c *passChecks) mayNeedCrashedState() bool {
+func (c *passChecks) crashedStates() int {
 	if c.question.Spec.Crashes == 0 {
-		return false
+		return 0
 	}
 	probe, _ := c.question.Datalog().WithSurvivorsOnly(c.question.Nodes, c.question.Spec.Crashable.Has)
-	return probe != nil
+	return uncountedIf(probe != nil)
 }
 
-func (c *passChecks) hasHistory() bool { return c.question.Datalog().Linearizables != nil }
+func (c *passChecks) histories() int { return uncountedIf(c.question.Datalog().Linearizables != nil) }
 
-func (c *passChecks) mayRace() bool {
+func (c *passChecks) races() (n int) {
 	for id := range datalog.RelID(len(c.question.Datalog().Relations)) {
 		if c.question.Datalog().WithRacingUpdates(id) != nil {
-			return true
+			n++
 		}
 	}
-	return false
+	return n
 }
 
-func (c *passChecks) mayHideWait() bool {
-	return slices.ContainsFunc(c.question.Datalog().Transients, func(t datalog.Transient) bool {
-		probe, _ := c.question.Datalog().WithRenewals(t)
-		return probe != nil
-	})
+func (c *passChecks) renewedWaits() (n int) {
+	for _, t := range c.question.Datalog().Transients {
+		if probe, _ := c.question.Datalog().WithRenewals(t); probe != nil {
+			n++
+		}
+	}
+	return n
 }
 
-func (c *passChecks) mayResetTimer() bool {
+func (c *passChecks) resetTimers() int {
 	p := c.question.Datalog()
-	return slices.ContainsFunc(p.Timers(), func(t datalog.Timer) bool {
+	return uncountedIf(slices.ContainsFunc(p.Timers(), func(t datalog.Timer) bool {
 		probe, _ := p.WithRestarts(t)
-		return probe != nil || c.question.Spec.Pauses > 0 && p.OnlyInvariantsRead(t)
-	})
+		return probe != nil || (c.question.Spec.Pauses > 0 && p.OnlyInvariantsRead(t))
+	}))
 }
 
-func (c *passChecks) mayConflict() bool {
-	return slices.ContainsFunc(c.question.Datalog().DoubtfulKeys(), func(keyed datalog.RelID) bool {
-		return !slices.Contains(c.proof.UniqueKeys, keyed)
-	})
+func (c *passChecks) doubtfulKeys() (n int) {
+	for _, keyed := range c.question.Datalog().DoubtfulKeys() {
+		if !slices.Contains(c.proof.UniqueKeys, keyed) {
+			n++
+		}
+	}
+	return n
+}
+
+func uncountedIf(applies bool) int {
+	if applies {
+		return uncounted
+	}
+	return 0
 }
 
 // proverFor returns nil if the searched program is rewritten for its faults, which a prover does itself.

@@ -130,6 +130,15 @@ func (f *verifyFlags) registerReach(c *cobra.Command) {
 	c.Flags().Lookup("look-further").NoOptDefVal = "yes"
 }
 
+// recoverySearch keeps the whole effort for the recovery time if a program can read it, or the user has set that effort.
+func (f *verifyFlags) recoverySearch(c *cobra.Command, format cli.Format) decide.RecoverySearch {
+	stored := f.sources.json || format == cli.JSON || f.certificate.file != ""
+	if stored || c.Flags().Changed("effort") {
+		return decide.FullRecovery
+	}
+	return decide.BriefRecovery
+}
+
 // begin chooses missing bounds by a search only if the figure needs the result of one.
 func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, error) {
 	f.rounds = slices.Max(append([]int{f.times.Last, verification.LastTime(f.lineage.goal)}, f.edits.Rounds...))

@@ -9,10 +9,10 @@ import (
 	"molly/verify"
 )
 
-// progress displays the progress of a search on a terminal. The zero value displays nothing.
+// progress displays the progress of a search. The zero value displays nothing.
 type progress struct{ *terminal.Progress }
 
-// newProgress starts a progress display on w, if w is a terminal.
+// newProgress starts a progress display on w.
 func newProgress(w io.Writer, o verify.Options) progress {
 	p := progress{terminal.NewProgress(w, expected(o))}
 	p.Tell(verify.Event{})

@@ -54,7 +54,7 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 	return e, nil
 }
 
-// showProgress reports progress on a terminal until the returned function is called.
+// showProgress reports progress until the returned function is called.
 func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 	line := terminal.NewProgress(t.Stderr, 0)
 	start, noted := time.Now(), false

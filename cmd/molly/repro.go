@@ -80,9 +80,9 @@ func (t *tool) repro(ctx context.Context, f *reproFlags, which string) error {
 	if err := f.plot.Validate(); err != nil {
 		return err
 	}
-	progress, end := terminal.NewLog(t.Stderr)
-	defer end()
-	o := repro.Options{Library: protocols.Library(), For: f.limit, Progress: progress}
+	line := terminal.NewProgress(t.Stderr, 0)
+	defer line.End()
+	o := repro.Options{Library: protocols.Library(), For: f.limit, Progress: line.Say}
 	figures, err := repro.Measure(ctx, which, o, t.printFigure)
 	if err != nil {
 		return err
@@ -110,9 +110,9 @@ func (t *tool) reproDEMi(c *cobra.Command, f *reproFlags) error {
 	if f.demi.Seeds < 1 || f.demi.Executions < 1 {
 		return usageError("--seeds and --executions must be at least 1")
 	}
-	progress, end := terminal.NewLog(t.Stderr)
-	defer end()
-	f.demi.Progress = progress
+	line := terminal.NewProgress(t.Stderr, 0)
+	defer line.End()
+	f.demi.Progress = line.Say
 	figures, err := demi.Measure(c.Context(), f.demi, t.printFigure)
 	if err != nil {
 		return err
@@ -129,9 +129,9 @@ func (t *tool) reproMacePC(c *cobra.Command, f *reproFlags) error {
 	if seeds < 1 {
 		return usageError("--seeds must be at least 1")
 	}
-	progress, end := terminal.NewLog(t.Stderr)
-	defer end()
-	figures, err := macepc.Measure(c.Context(), seeds, progress, t.printFigure)
+	line := terminal.NewProgress(t.Stderr, 0)
+	defer line.End()
+	figures, err := macepc.Measure(c.Context(), seeds, line.Say, t.printFigure)
 	if err != nil {
 		return err
 	}
@@ -142,9 +142,9 @@ func (t *tool) reproSTS(c *cobra.Command) error {
 	if name := firstSet(c, "for", "draw", "report", "output", "seeds", "executions"); name != "" {
 		return usageError("--%s does not apply to sts", name)
 	}
-	progress, end := terminal.NewLog(t.Stderr)
-	figure, err := sts.Measure(c.Context(), progress)
-	end()
+	line := terminal.NewProgress(t.Stderr, 0)
+	figure, err := sts.Measure(c.Context(), line.Say)
+	line.End()
 	if len(figure.Table.Rows) > 0 {
 		t.printFigure(figure)
 	}

@@ -74,7 +74,8 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := f.checkCombinations(); err != nil {
 		return err
 	}
-	f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed})
+	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recoverySearch(c, t.Output.Format)}
+	f.choose = f.against.loadAndVerify(f.sources, how)
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err

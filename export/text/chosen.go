@@ -77,6 +77,9 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 func (p *printer) holdsAlways(s Subject, r Search) {
 	proof := Proof{Result: decide.ProofOf(r.Choice), Doubt: r.Doubt, NoPass: r.Inconclusive()}
 	p.proofHeadline(s, proof, s.Name()+" holds for all bounds"+decide.AfterRecovery(r.Choice))
+	if decide.RecoveryUnfinished(r.Choice) {
+		p.printf("To search longer for the recovery time:\n  %s\n", s.ProveCommand(proof.Options))
+	}
 	if len(proof.Properties) > 1 || proof.Grounds().Vacuous || r.OnlyClaims {
 		p.provedProperties(s, proof)
 	}

@@ -17,6 +17,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/spec/obligation"
 	"molly/verify"
 	"molly/verify/prove"
@@ -134,9 +135,11 @@ type Answer struct {
 	Effort  int
 	Elapsed time.Duration
 
-	graded evidence
-	worth  Worth
-	runs   failure.Spec // see RunBounds
+	spent       meter.Work // by Decide
+	graded      evidence
+	recoveryCut bool // see RecoveryUnfinished
+	worth       Worth
+	runs        failure.Spec // see RunBounds
 }
 
 // ProofOf returns the proof of an answer, with or without a recovery time. Both may be nil.

@@ -26,7 +26,7 @@ func (s *search) audit(ctx context.Context) {
 		horizons = append(horizons, s.reach+reactionRounds)
 	}
 	for _, horizon := range horizons {
-		spec := s.rungAt(horizon, s.recovery())
+		spec := s.rungAt(horizon, s.recoveryTime())
 		if s.exempts && s.proof == nil {
 			s.auditTransients(ctx, spec, horizon)
 		}

@@ -53,8 +53,7 @@ func (s *search) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.
 	spec.EOT = later.Clears
 	spec.Inputs = nil
 	if v.Complete && len(found.Scenario) > 0 { // only the solver can tell whether it is still minimal
-		s.horizon, s.slack = s.position(spec)
-		if longer, err := s.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
+		if longer, err := s.ladderAt(spec).settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
 			return withoutGuesses(longer)
 		}
 	}

@@ -7,59 +7,40 @@ import (
 	"time"
 
 	"molly/datalog"
-	"molly/dedalus"
-	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/spec/clock"
-	"molly/internal/spec/implies"
 	"molly/verify"
-	"molly/verify/prove"
 )
 
-// search is the state of one call of Decide. Its tasks never run at the same time.
+// search is what the engines of one call of Decide share. They never run at the same time.
 type search struct {
 	Problem
+	traits
 	Answer
 	evidence
 	schedule
-	progress func(string)
+	status status
 	// verdictOnly skips vacuity and claims.
 	verdictOnly bool
 	// terse skips the partial proofs and the notes of a pass.
 	terse bool
-	// recoverySearch is [Options.Recovery].
-	recoverySearch RecoverySearch
 
-	eventual bool // some invariant needs time to recover
-	within   int  // the largest bound of a transient relation
-	everyEFF bool // a later EFF can hide a violation
-	named    int  // the latest time that the program or the failure model names
-	reach    int  // see clock.Reach
-
-	// The next rung allows faults for horizon rounds, and then slack rounds for recovery.
-	horizon, slack int
-	top            int          // the last horizon
-	first          failure.Spec // the first rung
-	atTop          bool         // the last horizon is certified
-
-	guidance guidance
+	// The engines whose state others read.
+	ladder     *ladder // it certifies the bounds of the answer
+	safeLadder *ladder // for only the never invariants; nil unless it has certified some bounds
+	prover     *prover
+	guide      *guide
 
 	samples samples
-	// The evaluations of the latest bounded search, the largest certified rung, and safeRung.
-	probed, rungSpace, safeSpace evaluation
-
-	unwitnessed *prove.Result                        // see witnessClaims
-	bound       map[*verify.Verdict]*datalog.Program // see Answer.Bound
-	err         error                                // see fatal
+	bound   map[*verify.Verdict]*datalog.Program // see Answer.Bound
+	err     error                                // see fatal
 }
 
 func newSearch(p Problem) *search {
-	traits := implies.For(p.Program, p.Nodes)
-	s := &search{Problem: p, eventual: !traits.LaterEOT(), everyEFF: !traits.LaterEFF(), progress: func(string) {}}
+	s := &search{Problem: p, traits: traitsOf(p), bound: map[*verify.Verdict]*datalog.Program{}}
 	s.Asked = p
-	s.named = max(lastNamed(p.Program), p.Spec.CrashUntil)
-	s.within = longestBound(p.Program)
-	s.bound = map[*verify.Verdict]*datalog.Program{}
+	s.ladder = &ladder{search: s}
+	s.prover = &prover{search: s}
+	s.guide = &guide{search: s}
 	if !p.open() {
 		s.first = p.Spec
 		return s
@@ -76,20 +57,8 @@ func newSearch(p Problem) *search {
 	}
 	// No protocol can react to a crash at EOT, so crashes must end with the other faults.
 	s.Settled = s.eventual && s.Spec.Crashes > 0 && s.Spec.CrashUntil == 0
-	switch {
-	case !s.OpenEFF:
-		s.horizon = max(s.Spec.EFF, 1)
-	case s.everyEFF || !s.OpenEOT:
-		s.horizon = 1
-	default:
-		s.horizon = 2
-	}
-	if s.eventual {
-		s.slack = 1
-	}
-	s.first = s.rung()
-	s.reach = min(clock.Reach(p.Program), dedalus.LargestEOT/8)
-	s.top = s.lastHorizon(DefaultEffort)
+	s.ladder.begin()
+	s.first = s.ladder.rung()
 	return s
 }
 
@@ -97,7 +66,7 @@ func newSearch(p Problem) *search {
 // largest ones that it can. If the context ends, it returns the best answer so far.
 func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	o.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
-	return decideWithin(ctx, p, o, meter.Work(o.Effort)*meter.Second)
+	return decideWithin(ctx, p, o, workOf(o.Effort))
 }
 
 func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*Answer, error) {
@@ -107,19 +76,18 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 	s := newSearch(p)
 	s.Effort = o.Effort
 	s.NoProof = o.NoProof
-	s.recoverySearch = o.Recovery
+	s.prover.recovery = o.Recovery
 	s.Seed = cmp.Or(o.Seed, s.Seed)
-	if o.Progress != nil {
-		s.progress = o.Progress
-	}
-	s.top = s.lastHorizon(s.Effort)
+	s.status.send = o.Progress
+	s.ladder.top = s.ladder.lastHorizon(s.Effort)
 	if o.Least != nil {
 		s.terse = true
-		s.top = max(s.horizonOf(*o.Least), s.reach+modestRounds)
+		s.ladder.top = max(s.ladder.horizonOf(*o.Least), s.reach+modestRounds)
 	}
+	ctx = meter.Counting(ctx, &s.spent)
 	s.race(ctx, work)
 	if o.Least != nil && !s.decided() && s.simulated == nil {
-		s.Limit = s.cover(ctx, *o.Least)
+		s.Limit = s.ladder.cover(ctx, *o.Least)
 	}
 	// The audit can add violations, so it comes first. After resolve, each is a counterexample, has cleared, or
 	// keeps certified bounds from being a pass.
@@ -171,14 +139,9 @@ func (s *search) answer() *Answer {
 	}
 	s.graded = s.evidence
 	// The answer keeps the search alive.
-	s.probed, s.rungSpace, s.safeSpace = evaluation{}, evaluation{}, evaluation{}
+	s.ladder, s.safeLadder, s.guide = nil, nil, nil
 	if s.Verdict != nil {
 		Apply(&s.Answer, s.Verdict)
 	}
 	return &s.Answer
-}
-
-// lastNamed returns the latest constant time in a program.
-func lastNamed(p *datalog.Program) int {
-	return min(clock.LastNamed(p), dedalus.LargestEOT/8) // several multiples of it must be valid times
 }

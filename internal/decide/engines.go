@@ -38,6 +38,10 @@ var engines = []engine{
 	{run: (*search).searchGuided, applies: (*search).drawsRuns, share: (*search).guidedShare, account: extra},
 }
 
+func (s *search) searchLadder(ctx context.Context) { s.ladder.run(ctx) }
+func (s *search) searchProof(ctx context.Context)  { s.prover.run(ctx) }
+func (s *search) searchGuided(ctx context.Context) { s.guide.run(ctx) }
+
 func (s *search) given() bool      { return !s.open() }
 func (s *search) triesProof() bool { return s.open() && s.NoProof == "" }
 
@@ -64,6 +68,9 @@ func fixed(share meter.Work) func(*search) meter.Work {
 }
 
 func (s *search) ladderShare() meter.Work {
+	if s.prover.seeksRecovery() && s.prover.recovery != FullRecovery {
+		return 0 // only a program reads the certified bounds of such a proof
+	}
 	if s.verdictOnly {
 		return 8 // a counterexample is the note that matters most
 	}
@@ -81,8 +88,8 @@ func (s *search) proofShare() meter.Work {
 
 // safetyShare waits until the proof of the whole spec has failed, or is unlikely to end.
 func (s *search) safetyShare() meter.Work {
-	unlikely := s.eventual && !s.recovers && s.exactWork > s.work/2
-	if s.attempted || unlikely {
+	unlikely := s.eventual && !s.prover.recovers && s.exactWork > s.work/2
+	if s.prover.ended || unlikely {
 		return 2
 	}
 	return 0
@@ -114,7 +121,7 @@ func (s *search) randomShare() meter.Work {
 	switch {
 	case s.given() && s.Limit == nil && !late:
 		return 0
-	case s.hard() && !s.canGuide():
+	case s.hard() && !s.guide.applies():
 		return 2
 	}
 	return 1
@@ -123,7 +130,7 @@ func (s *search) randomShare() meter.Work {
 // guidedShare leaves the small problems to the exact searches, whose counterexamples are minimal.
 func (s *search) guidedShare() meter.Work {
 	needed := s.hard() || s.running == 0
-	if s.randomShare() > 0 && needed && s.canGuide() {
+	if s.randomShare() > 0 && needed && s.guide.applies() {
 		return 5
 	}
 	return 0

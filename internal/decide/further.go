@@ -15,15 +15,16 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 	p.OpenEOT, p.OpenEFF = true, given.EFF > 1
 	s := newSearch(p)
 	s.verdictOnly = true
-	s.progress = progress
+	s.status.send = progress
+	l := s.ladder
 	switch {
 	case s.everyEFF:
 	case s.eventual:
-		s.horizon, s.slack = s.next(max(given.EFF, 1)), given.EOT-given.EFF
+		l.horizon, l.slack = s.nextHorizon(max(given.EFF, 1)), given.EOT-given.EFF
 	default:
-		s.horizon = s.next(given.EOT)
+		l.horizon = s.nextHorizon(given.EOT)
 	}
-	s.top = s.lastHorizon(DefaultEffort)
+	l.top = l.lastHorizon(DefaultEffort)
 	return s.probeBriefly(ctx, max(work, meter.Second))
 }
 
@@ -31,7 +32,8 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
 	s := newSearch(p)
 	s.verdictOnly = true
-	s.progress = progress
+	s.status.send = progress
+	s.prover.recovery = SkipRecovery
 	return s.probeBriefly(ctx, work*extraPart/(extraPart+1))
 }
 
@@ -72,7 +74,7 @@ func Lengthen(ctx context.Context, p Problem, clears int, work meter.Work) *Long
 	s.verdictOnly = true
 	// Each scenario is violated just before it clears, so no step skips the least sufficient EOT.
 	for spec.EOT = clears; spec.EOT <= 4*max(clears, s.named)+32; {
-		v, later, err := s.probe(ctx, spec, false)
+		v, later, err := s.ladder.probe(ctx, spec, false)
 		switch {
 		case err != nil:
 			return nil

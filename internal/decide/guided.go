@@ -12,62 +12,63 @@ import (
 // guidedRounds is how long guided runs can have faults and inputs, beyond the times that the program names.
 const guidedRounds = 96
 
-// guidance is the state of the guided runs.
-type guidance struct {
-	search   *guided.Search // nil if they do not apply
+// guide is the search by guided runs.
+type guide struct {
+	*search
 	prepared bool
-	found    *violation // by them
-	// Those without a violation, and the rounds of the longest.
-	runs, longest int
+	runs     *guided.Search // nil if they do not apply
+	finding  *violation
+	// The runs without a violation, and the rounds of the longest.
+	passed, longest int
 }
 
-// guide returns the guided search, or nil. Preparing it would slow the many problems that never need it.
-func (s *search) guide() *guided.Search {
-	if s.guidance.prepared {
-		return s.guidance.search
+// engine returns the guided runs, or nil. Preparing it would slow the many problems that never need it.
+func (g *guide) engine() *guided.Search {
+	if g.prepared {
+		return g.runs
 	}
-	s.guidance.prepared = true
-	spec := s.Spec
-	if s.OpenEOT {
-		spec.EOT = max(s.named, s.first.EFF, min(s.reach, guidedRounds)) + guidedRounds
+	g.prepared = true
+	spec := g.Spec
+	if g.OpenEOT {
+		spec.EOT = max(g.named, g.first.EFF, min(g.reach, guidedRounds)) + guidedRounds
 	}
-	if s.OpenEFF {
+	if g.OpenEFF {
 		spec.EFF = spec.EOT
 	}
-	o := guided.Options{Options: s.options(spec), OpenEOT: s.OpenEOT, OpenEFF: s.OpenEFF}
-	o.Seed = s.Seed
-	s.guidance.search, _ = guided.New(s.Program, o) // random runs cover the other programs, and report errors
-	return s.guidance.search
+	o := guided.Options{Options: g.options(spec), OpenEOT: g.OpenEOT, OpenEFF: g.OpenEFF}
+	o.Seed = g.Seed
+	g.runs, _ = guided.New(g.Program, o) // random runs cover the other programs, and report errors
+	return g.runs
 }
 
-// canGuide reports whether guided runs apply. They wait for one random run, because their engine cannot
+// applies reports whether guided runs apply. They wait for one random run, because their engine cannot
 // interrupt a single step, and the ordinary evaluator has then shown that the steps are of a sane size.
-func (s *search) canGuide() bool { return s.Simulated.Runs > 0 && s.guide() != nil }
+func (g *guide) applies() bool { return g.Simulated.Runs > 0 && g.engine() != nil }
 
-// searchGuided continues the guided runs until one violates an invariant or the context ends.
-func (s *search) searchGuided(ctx context.Context) {
+// run continues the guided runs until one violates an invariant or the context ends.
+func (g *guide) run(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	turns := meter.With(ctx, func(work meter.Work) {
 		meter.Charge(ctx, work)
-		if s.simulated != nil || s.recovers {
+		if g.simulated != nil || g.prover.recovers {
 			cancel()
 		}
 	})
-	for s.canGuide() && s.simulated == nil {
-		f := s.guide().Next(turns)
-		s.guidance.runs, s.guidance.longest = s.guide().Runs, s.guide().Longest
+	for g.applies() && g.simulated == nil {
+		f := g.runs.Next(turns)
+		g.passed, g.longest = g.runs.Runs, g.runs.Longest
 		if f == nil {
 			return
 		}
-		run, err := s.confirmFinding(ctx, *f)
+		run, err := g.confirmFinding(ctx, *f)
 		if err != nil {
 			return
 		}
-		if run != nil && s.simulated == nil {
-			s.guidance.found = run
-			s.accept(run)
-			s.awaitRivals(ctx)
+		if run != nil && g.simulated == nil {
+			g.finding = run
+			g.accept(run)
+			g.awaitRivals(ctx)
 		}
 	}
 }
@@ -87,7 +88,7 @@ func (s *search) confirmFinding(ctx context.Context, f guided.Finding) (*violati
 	run.final = final || fatal(err) || s.given()
 	later, err := s.pursue(ctx, run)
 	if later.Clears > 0 && s.OpenEOT {
-		s.guide().WaitLonger(later.Clears - f.EOT)
+		s.guide.engine().WaitLonger(later.Clears - f.EOT)
 	}
 	if err != nil || later.Clears > 0 {
 		return nil, err
@@ -114,7 +115,7 @@ const shorteningPart = 8
 // shortened returns a lasting violation that is no harder to read than the given one. It takes about as
 // much work as the searches did.
 func (s *search) shortened(ctx context.Context, run *violation) (_ *violation, runs int) {
-	g := s.guide()
+	g := s.guide.engine()
 	if g == nil {
 		return run, 0
 	}

@@ -25,17 +25,17 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program) *verify.V
 	known, reason := s.found, "a smaller scenario only ends too early"
 	if known.Strategy != verify.Symbolic {
 		// No search has succeeded under these bounds. It may take far longer than the proof did.
-		work = max(work/gracePart, s.exactWork)
+		work = max(work/partialPart, s.exactWork)
 	}
 	ctx, cancel := meter.WithLimit(whole, work)
 	defer cancel()
-	s.horizon, s.slack = s.position(known.Spec)
-	v, err := s.settle(ctx, true)
-	if errors.Is(err, errPostponed) && !s.Loops && s.narrow() {
-		v, err = s.settle(ctx, true)
+	l := s.ladderAt(known.Spec)
+	v, err := l.settle(ctx, true)
+	if errors.Is(err, errPostponed) && !s.Loops && l.narrow() {
+		v, err = l.settle(ctx, true)
 	}
 	if err == nil && v.Kind == verify.Counterexample {
-		known = s.unfold(ctx, s.withLaterFaults(ctx, v), fix)
+		known = l.unfold(ctx, l.withLaterFaults(ctx, v), fix)
 		s.Loops = false
 		if s.narrowed == everything {
 			return withoutGuesses(known)
@@ -67,34 +67,30 @@ func (s *search) minimize(whole context.Context, fix *datalog.Program) *verify.V
 
 // withLaterFaults minimizes a violation of never again, with faults until it occurs. The rounds that another
 // invariant needs for recovery keep EFF early, and it can take many early faults to replace a late one.
-func (s *search) withLaterFaults(ctx context.Context, v *verify.Verdict) *verify.Verdict {
+func (l *ladder) withLaterFaults(ctx context.Context, v *verify.Verdict) *verify.Verdict {
 	found := v.Findings[0]
-	i := slices.IndexFunc(found.Violated, s.isNever)
-	keptEarly := s.eventual && s.OpenEOT && s.OpenEFF
+	i := slices.IndexFunc(found.Violated, l.isNever)
+	keptEarly := l.eventual && l.OpenEOT && l.OpenEFF
 	if i < 0 || !keptEarly || found.Scenario.Size() <= 1 || found.Violated[i].Time <= v.Spec.EFF {
 		return v
 	}
-	ctx, cancel := meter.WithLimit(ctx, max(s.work/gracePart, 2*s.exactWork))
+	ctx, cancel := l.refining(ctx)
 	defer cancel()
-	s.horizon = found.Violated[i].Time
-	later, err := s.settle(ctx, true)
+	l.horizon = found.Violated[i].Time
+	later, err := l.settle(ctx, true)
 	if err == nil && later.Kind == verify.Counterexample && later.Findings[0].Scenario.Size() < found.Scenario.Size() {
 		return later
 	}
-	s.noteFuture(obligation.Future{})
+	l.noteFuture(obligation.Future{})
 	return v
 }
 
-func (s *search) isNever(v verify.Violation) bool { return v.Relation == s.Program.Never }
-
-// position returns the horizon and the slack of a rung that includes some bounds.
-func (s *search) position(spec failure.Spec) (horizon, slack int) {
-	horizon = max(spec.EFF, 1)
-	if s.Settled && !s.OpenEFF {
-		horizon = max(horizon, spec.CrashUntil)
-	}
-	return horizon, max(spec.EOT-horizon-s.within, 0)
+// refining limits a search that would only replace one minimal counterexample with a clearer one.
+func (s *search) refining(ctx context.Context) (context.Context, context.CancelFunc) {
+	return meter.WithLimit(ctx, max(s.work/partialPart, 2*s.exactWork))
 }
+
+func (s *search) isNever(v verify.Violation) bool { return v.Relation == s.Program.Never }
 
 // shrunk shortens a counterexample that the solver could not minimize.
 func (s *search) shrunk(ctx context.Context, known *verify.Verdict) *verify.Verdict {
@@ -137,15 +133,13 @@ func withoutGuesses(v *verify.Verdict) *verify.Verdict {
 
 // unfold lengthens the run of a lasting violation until the protocol has done all that it will. In a
 // shorter run, the cause could blame a message that is merely on its way.
-func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Program) *verify.Verdict {
-	if s.Lasts == 0 || !s.OpenEOT {
+func (l *ladder) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Program) *verify.Verdict {
+	if l.Lasts == 0 || !l.OpenEOT {
 		return v
 	}
-	eot := recoveringUntil(ctx, s.Problem, v.Spec, v.Findings[0].Scenario)
+	eot := recoveringUntil(ctx, l.Problem, v.Spec, v.Findings[0].Scenario)
 	if fix != nil {
-		problem := s.Problem
-		problem.Program = fix
-		fixed := newSearch(problem)
+		fixed := l.part(fix)
 		eot = max(eot, recoveringUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
 		// The replay on the fix reports an error in it.
 		if failing, _ := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); failing != nil {
@@ -156,8 +150,10 @@ func (s *search) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Pro
 	if eot <= v.Spec.EOT {
 		return v
 	}
-	s.slack += eot - v.Spec.EOT
-	if longer, err := s.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
+	ctx, cancel := l.refining(ctx)
+	defer cancel()
+	l.slack += eot - v.Spec.EOT
+	if longer, err := l.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
 		return longer
 	}
 	return v

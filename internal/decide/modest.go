@@ -18,12 +18,12 @@ const reactionRounds = 6
 
 // modest returns a small rung that exercises every property, or nil. It is long enough to expose most
 // mistakes in an edited spec, and lets an edited spec recover more slowly.
-func (s *search) modest(ctx context.Context) *verify.Verdict {
-	if s.proof != nil && s.Program.OnlyClaims() {
+func (l *ladder) modest(ctx context.Context) *verify.Verdict {
+	if l.proof != nil && l.Program.OnlyClaims() {
 		return nil // the bounds of the proof's witnesses suffice
 	}
-	active, lastStart := activeUntil(ctx, s.Problem, s.first, nil), 1
-	for _, in := range s.Program.Inputs {
+	active, lastStart := activeUntil(ctx, l.Problem, l.first, nil), 1
+	for _, in := range l.Program.Inputs {
 		lastStart = max(lastStart, in.Times[0])
 	}
 	if lastStart > 1 { // the failure-free run has no inputs, so it does not show their effects
@@ -31,32 +31,32 @@ func (s *search) modest(ctx context.Context) *verify.Verdict {
 	}
 	suffices := func(v *verify.Verdict) bool {
 		rounds := v.Spec.EOT
-		if s.OpenEFF {
+		if l.OpenEFF {
 			rounds = v.Spec.EFF
 		}
 		return exercises(v) && v.Spec.EOT >= active && (rounds >= max(active, modestRounds) || v.Size.Firings >= modestFirings)
 	}
-	interruptedByProof := s.proof != nil && s.exactWork <= s.work
-	if interruptedByProof && s.proof.Grounds().Grade() == verify.GradePass {
-		s.slack = max(s.slack, s.recovery())
-		s.narrowed = everything
-		_ = s.climb(ctx, func() bool { return slices.ContainsFunc(s.certified, suffices) }, nil) // the proof stands
+	interruptedByProof := l.proof != nil && l.exactWork <= l.work
+	if interruptedByProof && l.proof.Grounds().Grade() == verify.GradePass {
+		l.slack = max(l.slack, l.recoveryTime())
+		l.narrowed = everything
+		_ = l.climb(ctx, func() bool { return slices.ContainsFunc(l.certified, suffices) }, nil) // the proof stands
 	}
-	if !s.passes() {
+	if !l.passes() {
 		return nil
 	}
-	v := s.largest()
-	if i := slices.IndexFunc(s.certified, suffices); i >= 0 {
-		v = s.certified[i]
+	v := l.largest()
+	if i := slices.IndexFunc(l.certified, suffices); i >= 0 {
+		v = l.certified[i]
 	}
 	if !exercises(v) {
 		return nil
 	}
-	if s.eventual && s.OpenEOT {
+	if l.eventual && l.OpenEOT {
 		spec := v.Spec
-		spec.EOT = spec.EOT + s.slack + 2
+		spec.EOT = spec.EOT + l.slack + 2
 		spec.Inputs = nil
-		if longer, _, err := s.probe(ctx, spec, false); err == nil && longer.Kind == verify.Certified && exercises(longer) {
+		if longer, _, err := l.probe(ctx, spec, false); err == nil && longer.Kind == verify.Certified && exercises(longer) {
 			return longer
 		}
 	}

@@ -15,21 +15,21 @@ const (
 )
 
 // climbWithinShare is climb for the ladder's turns.
-func (s *search) climbWithinShare(turns context.Context) error {
+func (l *ladder) climbWithinShare(turns context.Context) error {
 	ctx, stop := context.WithCancelCause(turns)
 	defer stop(nil)
 	var spent meter.Work
 	ctx = meter.With(ctx, func(work meter.Work) {
 		spent += work
 		meter.Charge(turns, work)
-		if spent > s.work/5*allowedFifths && s.canGuide() {
+		if spent > l.work/5*allowedFifths && l.guide.applies() {
 			stop(meter.ErrExhausted)
 		}
 	})
-	return s.climb(ctx, s.witnessClaims, func() meter.Work {
-		left := s.work - s.exactWork
-		if s.hard() && s.canGuide() {
-			return min(left, s.work/5*plannedFifths-spent)
+	return l.climb(ctx, l.prover.witnessClaims, func() meter.Work {
+		left := l.work - l.exactWork
+		if l.hard() && l.guide.applies() {
+			return min(left, l.work/5*plannedFifths-spent)
 		}
 		return left
 	})

@@ -25,71 +25,88 @@ func favoringSteps(turn, outOfTurn context.Context) context.Context {
 	})
 }
 
-// searchProof attempts a proof for all bounds.
-func (s *search) searchProof(ctx context.Context) {
-	defer func() { s.attempted = true }()
-	ctx = favoringSteps(ctx, s.outOfTurn)
+// prover is the search for a proof of the whole spec.
+type prover struct {
+	*search
+	recovery    RecoverySearch
+	ended       bool
+	recovers    bool          // the proof lacks only the recovery time
+	unwitnessed *prove.Result // see witnessClaims
+}
+
+// run attempts a proof for all bounds.
+func (p *prover) run(ctx context.Context) {
+	defer func() { p.ended = true }()
+	ctx = favoringSteps(ctx, p.outOfTurn)
 	// A proof without a recovery time says nothing about a given EOT.
-	r, err := s.attempt(ctx, s.Program, prove.Options{Settle: s.Settled, Eventually: s.OpenEOT, Progress: s.noteRecovery})
-	s.NoSteps = r.NoSteps
-	if r.Verdict == prove.Proved && s.Settled && s.everyEFF {
+	r, err := p.attempt(ctx, p.Program, prove.Options{Settle: p.Settled, Eventually: p.OpenEOT, Progress: p.noteRecovery})
+	p.NoSteps = r.NoSteps
+	p.recoveryCut = lacksRecovery(r) && errors.Is(context.Cause(ctx), meter.ErrExhausted)
+	if r.Verdict == prove.Proved && p.Settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
-		if strict, failed := s.attempt(ctx, s.safety(), prove.Options{}); strict.Verdict != prove.Proved {
+		if strict, failed := p.attempt(ctx, p.safety(), prove.Options{}); strict.Verdict != prove.Proved {
 			r, err = strict, failed
 		}
 	}
-	if s.Safe == nil {
-		s.Safe = r.ProvedInvariants()
+	if p.Safe == nil {
+		p.Safe = r.ProvedInvariants()
 	}
 	switch {
-	case s.decided(): // by another search, which has ended this one
+	case p.decided(): // by another search, which has ended this one
 	case r.Verdict == prove.Counterexample:
-		s.adopt(ctx, r.Witness, verify.IC3)
-	case errors.As(err, new(*verify.ProgramError)) && s.OpenEOT && s.OpenEFF:
-		s.err = s.shrunkError(ctx, r.Witness, err)
-	case lacksRecovery(r) && s.simulated != nil && s.simulated.certain(): // see [search.confirm]
+		p.adopt(ctx, r.Witness, verify.IC3)
+	case errors.As(err, new(*verify.ProgramError)) && p.OpenEOT && p.OpenEFF:
+		p.err = p.shrunkError(ctx, r.Witness, err)
+	case lacksRecovery(r) && p.simulated != nil && p.simulated.certain(): // see [search.confirm]
 	case ctx.Err() != nil && !lacksRecovery(r): // such a proof has waited for the limit
 	case errors.As(err, new(*verify.InternalError)):
-		s.err = err
-	case r.Verdict == prove.Proved && !s.OpenEOT && s.Spec.EOT-r.Recovery < max(s.first.EFF, 1):
-		s.NoProof = "the spec holds only in runs that are longer than the given EOT"
+		p.err = err
+	case r.Verdict == prove.Proved && !p.OpenEOT && p.Spec.EOT-r.Recovery < max(p.first.EFF, 1):
+		p.NoProof = "the spec holds only in runs that are longer than the given EOT"
 	case r.Verdict == prove.Proved:
-		s.unwitnessed = r
-		s.NoProof = "the invariants hold, but a claim was reached only beyond the given bound"
-		s.witnessClaims()
+		p.unwitnessed = r
+		p.NoProof = "the invariants hold, but a claim was reached only beyond the given bound"
+		p.witnessClaims()
 	default:
-		s.NoProof = r.Reason
-		s.Cap = r.Cap
-		s.SuggestedCap = r.SuggestedCap
+		p.NoProof = r.Reason
+		p.Cap = r.Cap
+		p.SuggestedCap = r.SuggestedCap
 	}
 }
 
-// noteRecovery ends the searches that can only find a violation, once the proof lacks only its recovery time.
-func (s *search) noteRecovery(p prove.Progress) {
-	if p.Proved && !s.recovers {
-		s.recovers = true
-		s.extraLeft.Lower(0)
-		s.effortLeft.Lower(s.recoverySearch.work(s.work))
-		s.progress(SearchingRecovery)
+// noteRecovery ends the searches that can only find a violation, once the proof lacks only its recovery time,
+// and limits the others.
+func (p *prover) noteRecovery(step prove.Progress) {
+	if step.Proved && !p.recovers {
+		p.recovers = true
+		if !p.OpenEFF && p.Program.Claims() != nil {
+			p.recovery = FullRecovery // the ladder may have to witness a claim within the given bound
+		}
+		p.extraLeft.Lower(0)
+		p.effortLeft.Lower(p.recovery.work(p.work))
+		p.announce(SearchingRecovery)
 	}
 }
+
+// seeksRecovery reports whether the spec is proved, and the search for its recovery time continues.
+func (p *prover) seeksRecovery() bool { return p.recovers && !p.ended }
 
 // SearchingRecovery describes that phase.
-const SearchingRecovery = "proved; searching for the least recovery time (Ctrl-C keeps the proof)"
+const SearchingRecovery = "seeking the recovery time"
 
 // outlasted reports whether a proof shows that the ladder's latest violation clears, later than it was followed.
 func (s *search) outlasted() bool {
-	proved := s.recovers || s.proof != nil
+	proved := s.prover.recovers || s.proof != nil
 	return proved && s.Lasts > 0 && !s.Repeats
 }
 
 // lacksRecovery reports whether a result is a proof with an unknown recovery time.
 func lacksRecovery(r *prove.Result) bool { return r != nil && r.Recovery == prove.UnknownRecovery }
 
-// recovery returns the recovery time of the proof or, if that is unknown, the ladder's estimate.
-func (s *search) recovery() int {
+// recoveryTime returns that of the proof or, if it is unknown, the ladder's estimate.
+func (s *search) recoveryTime() int {
 	if s.proof == nil || lacksRecovery(s.proof) {
-		return s.slack
+		return s.ladder.slack
 	}
 	return s.proof.Recovery
 }

@@ -2,6 +2,7 @@ package decide_test
 
 import (
 	"context"
+	"strings"
 	"testing"
 
 	"molly/dedalus"
@@ -48,7 +49,7 @@ func TestAProofWithoutARecoveryTimeCertifiesNoBounds(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	a, err := decide.Decide(ctx, *p, decide.Options{Progress: func(phase string) {
-		if phase == decide.SearchingRecovery {
+		if strings.HasSuffix(phase, decide.SearchingRecovery) {
 			interrupt()
 		}
 	}})

@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/base/numeral"
 	"molly/internal/random"
 	"molly/internal/spec/obligation"
 	"molly/verify"
@@ -49,7 +47,7 @@ func (s *search) searchRandomly(ctx context.Context) {
 			turns = i % turns
 		}
 	}
-	if s.simulated != nil && s.guidance.found == nil {
+	if s.simulated != nil && s.guide.finding == nil {
 		s.awaitRivals(ctx)
 	}
 }
@@ -143,7 +141,7 @@ func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) 
 		ctx = late
 	}
 	runs := s.sampled().Runs + 1
-	s.progress(fmt.Sprint("shrinking a counterexample after ", numeral.Count(runs, "random run")))
+	s.announce("shrinking it")
 	var edits int
 	if listing.Err() == nil {
 		run, edits = s.shortened(ctx, run)
@@ -178,7 +176,7 @@ func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) 
 // sampled describes the random runs, including the guided ones.
 func (s *search) sampled() verify.Simulated {
 	all := s.Simulated
-	all.Runs += s.guidance.runs
-	all.Rounds = max(all.Rounds, s.guidance.longest)
+	all.Runs += s.guide.passed
+	all.Rounds = max(all.Rounds, s.guide.longest)
 	return all
 }

@@ -52,3 +52,6 @@ func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Optio
 	minimizeWitnesses(ctx, p, r, work)
 	return r, err
 }
+
+// RecoveryUnfinished reports whether a proof lacks its recovery time only because the effort has ended that search.
+func RecoveryUnfinished(a *Answer) bool { return a.Eventual != nil && a.recoveryCut }

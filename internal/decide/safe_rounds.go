@@ -19,19 +19,16 @@ const safeRoundsPart = 4
 // round, whereas the rounds that other invariants need for recovery can keep all faults early.
 func (s *search) searchSafeRounds(turns context.Context) {
 	needless := func() bool {
-		proved, covered := s.Safe != nil || s.recovers, s.atTop && s.passes()
+		proved, covered := s.Safe != nil || s.prover.recovers, s.ladder.atTop && s.passes()
 		return proved || covered || s.simulated != nil
 	}
 	ctx, cancel := meter.WithLimit(turns, s.work/safeRoundsPart)
 	defer cancel()
-	problem := s.Problem
-	problem.Program = s.selecting(NeverNames(s.Program))
-	problem.Options.Progress = nil
-	part := newSearch(problem)
-	_ = part.climb(ctx, needless, nil) // the other searches report the limit
+	part := s.part(s.selecting(NeverNames(s.Program)))
+	_ = part.ladder.climb(ctx, needless, nil) // the other searches report the limit
 	if part.passes() {
 		s.safeRung = part.largest()
-		s.safeSpace = part.rungSpace
+		s.safeLadder = part.ladder
 	}
 	s.raiseSafeBounds(part.safeBounds)
 	s.takeFindings(turns, part)

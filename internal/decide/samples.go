@@ -143,10 +143,10 @@ func valueOf(l *eval.Lineage, f eval.Firing, variable string) (value int64, boun
 
 // addGuidedRuns replays the examples of the guided runs, whose engine keeps no lineage.
 func (s *search) addGuidedRuns(ctx context.Context) {
-	if s.guidance.search == nil {
+	if s.guide.runs == nil {
 		return
 	}
-	for _, example := range s.guidance.search.Examples {
+	for _, example := range s.guide.runs.Examples {
 		r, err := s.prepare(s.boundsOf(example), example.Faults)
 		if err != nil {
 			continue

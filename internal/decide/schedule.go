@@ -26,8 +26,6 @@ type schedule struct {
 	exactWork, extraWork  meter.Work      // spent from those budgets
 	running               int             // the engines of the account effort that have not ended
 	begun                 bool            // some engine has had a turn
-	attempted             bool            // the proof of the whole spec has ended
-	recovers              bool            // that proof lacks only the recovery time
 	outOfTurn             context.Context // charges the effort, but no turn
 	start, halfTime       time.Time       // halfTime is zero without a deadline
 }
@@ -50,7 +48,7 @@ func (s *search) race(ctx context.Context, work meter.Work) {
 			tasks = append(tasks, s.task(e))
 		}
 	}
-	meter.Interleave(ctx, tasks...)
+	meter.Interleave(s.publishingShare(ctx), tasks...)
 	if !s.begun { // the context had ended, and the first engine reports that limit
 		tasks[0].Run(ctx)
 	}
@@ -102,7 +100,7 @@ func (s *search) task(e engine) meter.Task {
 // limitExtra decides how long the other engines continue after the exact searches have ended.
 func (s *search) limitExtra(exhausted bool) {
 	switch {
-	case s.passes() && s.atTop:
+	case s.passes() && s.ladder.atTop:
 		s.extraLeft.Lower(meter.Quantum - s.extraWork) // without a proof, a pass waits for their first turn
 	case TooLarge(s.Limit):
 		if !s.passes() || !exercises(s.largest()) {

@@ -30,7 +30,7 @@ func (s *search) outOfReach(ctx context.Context, enabled []*datalog.Rule) ([]*da
 	firstFiring := func(r *datalog.Rule) int { return cmp.Or(s.samples.fired[r.Pos], math.MaxInt) }
 	late := slices.DeleteFunc(s.withSampled(enabled), func(r *datalog.Rule) bool { return firstFiring(r) < covered })
 	slices.SortStableFunc(late, func(a, b *datalog.Rule) int { return cmp.Compare(firstFiring(a), firstFiring(b)) })
-	return s.rungSpace.cannotFire(ctx, late, nil)
+	return s.ladder.space.cannotFire(ctx, late, nil)
 }
 
 // withSampled adds the other clauses that a random run has fired, such as the views of an invariant.
@@ -102,9 +102,9 @@ func (e evaluation) cannotFire(
 // capStopsRules reports whether a rule that can fire is not known to do so under the cap of [Answer.Capped].
 // Such a proof can miss the very runs that the invariants are about.
 func (s *search) capStopsRules(ctx context.Context, enabled []*datalog.Rule) bool {
-	e := s.safeSpace
-	if e.space == nil {
-		e = s.rungSpace
+	e := s.ladder.space
+	if s.safeLadder != nil && s.safeLadder.space.space != nil {
+		e = s.safeLadder.space
 	}
 	if e.space == nil {
 		return true

@@ -25,7 +25,7 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 	b, insufficient := grade(s.Asked, s.evidence, false)
 	holds := b == byProof || b == byBounds
 	if o.Modest && holds && insufficient == "" {
-		modest = s.modest(ctx)
+		modest = s.ladder.modest(ctx)
 		s.resolve(parent) // its searches can see a violation too
 	}
 	s.interrupted = context.Cause(parent)
@@ -73,7 +73,7 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 // restsOnRandomRuns reports whether random runs have found the counterexample, or are all that is known
 // because the spec is too large for a pass.
 func (s *search) restsOnRandomRuns() bool {
-	tooHard := !s.atTop && s.Limit != nil && !errors.Is(s.Limit, errEndsEarly) && !errors.Is(s.Limit, errPostponed)
+	tooHard := !s.ladder.atTop && s.Limit != nil && !errors.Is(s.Limit, errEndsEarly) && !errors.Is(s.Limit, errPostponed)
 	b, insufficient := grade(s.Asked, s.evidence, false)
 	noPass := b == noBasis || (b == byBounds && (insufficient != "" || s.Verdict.ClaimsFail()))
 	return b == byRandom || (tooHard && noPass)
@@ -118,18 +118,18 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 	if lacksRecovery(s.proof) && s.passes() && exercises(s.largest()) {
 		return s.largest(), nil
 	}
-	s.horizon, s.slack = 2, s.recovery()
+	l := &ladder{search: s, horizon: 2, slack: s.recoveryTime()}
 	var witnesses []failure.Fault
 	for _, q := range s.proof.Properties {
 		if q.Witness != nil {
 			witnesses = append(witnesses, q.Witness.Scenario...)
-			s.horizon = max(s.horizon, q.Witness.Spec.EOT)
+			l.horizon = max(l.horizon, q.Witness.Spec.EOT)
 		}
 	}
 	if s.OpenEOT {
-		s.slack = max(s.slack, activeUntil(ctx, s.Problem, s.rung(), nil)-s.horizon)
+		l.slack = max(l.slack, activeUntil(ctx, s.Problem, l.rung(), nil)-l.horizon)
 	} else {
-		s.horizon = s.Spec.EOT - s.slack
+		l.horizon = s.Spec.EOT - l.slack
 		s.within = 0 // the proof of a bound covers every crash
 	}
 	listing := ctx
@@ -138,11 +138,11 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 		listing, cancel = meter.WithLimit(ctx, meter.Second/100)
 		defer cancel()
 	}
-	p, err := s.Program.ForRuns(listing, s.Nodes, s.rung(), witnesses)
+	p, err := s.Program.ForRuns(listing, s.Nodes, l.rung(), witnesses)
 	if err != nil {
 		return nil, err
 	}
-	v := s.newVerdict(verify.Certified, s.rung(), p)
+	v := s.newVerdict(verify.Certified, l.rung(), p)
 	v.Complete = true
 	v.Vacuous = !v.OnlyClaims
 	for _, q := range s.proof.Properties {
@@ -171,7 +171,7 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 			v.Properties = append(v.Properties, property)
 		}
 	}
-	s.explainVacuity(ctx, v)
+	l.explainVacuity(ctx, v)
 	if len(s.certified) > 0 {
 		v.Unseen, v.Warnings = s.largest().Unseen, s.largest().Warnings
 	}
@@ -184,22 +184,22 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 }
 
 // explainVacuity names the premise that keeps a never rule vacuous. Only a bounded search finds it.
-func (s *search) explainVacuity(ctx context.Context, v *verify.Verdict) {
+func (l *ladder) explainVacuity(ctx context.Context, v *verify.Verdict) {
 	if len(v.PropertiesWith(verify.StatusVacuous)) == 0 {
 		return
 	}
 	ctx, cancel := meter.WithLimit(ctx, meter.Second)
 	defer cancel()
-	if s.OpenEOT {
-		s.horizon = max(s.horizon, s.named+modestRounds)
+	if l.OpenEOT {
+		l.horizon = max(l.horizon, l.named+modestRounds)
 	}
-	bounded, _, err := s.probe(ctx, s.rung(), false)
+	bounded, _, err := l.probe(ctx, l.rung(), false)
 	if err != nil {
 		return
 	}
 	for _, q := range bounded.PropertiesWith(verify.StatusVacuous) {
-		if q.Kind == datalog.NeverProperty && slices.Contains(s.proof.Vacuous(), q.Name) {
-			s.Vacuity = append(s.Vacuity, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
+		if q.Kind == datalog.NeverProperty && slices.Contains(l.proof.Vacuous(), q.Name) {
+			l.Vacuity = append(l.Vacuity, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
 		}
 	}
 }

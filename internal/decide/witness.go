@@ -15,23 +15,23 @@ import (
 
 // witnessClaims accepts a proof once each claim has a witness within the given bound, and reports whether
 // it has. The prover knows no bounds, so the ladder may have to supply such a witness.
-func (s *search) witnessClaims() bool {
-	proof := s.unwitnessed
+func (p *prover) witnessClaims() bool {
+	proof := p.unwitnessed
 	if proof == nil {
 		return false
 	}
 	for i, q := range proof.Properties {
-		if q.Witness == nil || s.verdictOnly {
+		if q.Witness == nil || p.verdictOnly {
 			continue
 		}
-		candidates := append([]*prove.Witness{q.Witness}, s.certifiedWitnesses(q.Name)...)
-		fitting := slices.IndexFunc(candidates, func(w *prove.Witness) bool { return s.admits(w, proof.Recovery) })
+		candidates := append([]*prove.Witness{q.Witness}, p.certifiedWitnesses(q.Name)...)
+		fitting := slices.IndexFunc(candidates, func(w *prove.Witness) bool { return p.admits(w, proof.Recovery) })
 		if fitting < 0 {
 			return false
 		}
 		proof.Properties[i].Witness = candidates[fitting]
 	}
-	s.proof = proof
+	p.proof = proof
 	return true
 }
 

@@ -70,23 +70,23 @@ const guardedValues = 2
 
 // assess finds the worth of an answer without a proof. bounded means that the answer is the largest rung.
 func (s *search) assess(ctx context.Context, bounded bool) {
-	ctx, cancel := meter.WithLimit(ctx, s.work/partialPart)
+	ctx, cancel := meter.WithLimit(ctx, min(s.work/partialPart, left(s.work, s.spent)))
 	defer cancel()
 	s.samples.prepare(s.Program)
 	clauses, err := clause.Enabled(ctx, s.Program, s.Spec)
 	s.addGuidedRuns(ctx)
 	s.worth.Results = s.results(bounded)
-	if !s.atTop && s.sampled().Runs > 0 {
+	if !s.ladder.atTop && s.sampled().Runs > 0 {
 		s.worth.Rules = len(clauses)
 		s.worth.Fired = len(slices.DeleteFunc(slices.Clone(clauses), func(r *datalog.Rule) bool {
 			return s.samples.fired[r.Pos] == 0
 		}))
 	}
-	if !s.atTop && (errors.Is(s.Limit, meter.ErrExhausted) || TooLarge(s.Limit)) {
+	if !s.ladder.atTop && (errors.Is(s.Limit, meter.ErrExhausted) || TooLarge(s.Limit)) {
 		s.worth.Guards = s.guards()
 	}
 	if bounded && err == nil {
-		s.progress(fmt.Sprint("checking which rules can fire under ", s.largest().Spec))
+		s.announce("checking the rules")
 		s.OutOfReach, err = s.outOfReach(ctx, clauses)
 	}
 	if bounded {

@@ -162,7 +162,7 @@ func (s *Search) charge(ctx context.Context) {
 	s.work += runWork
 	work := s.uncharged()
 	s.charged += work
-	meter.Charge(ctx, work)
+	meter.Charge(ctx, work+work/4) // the tables of a full-size protocol outgrow the processor's caches
 }
 
 // overdue reports whether the current run must be abandoned, because it takes too long to stay unmetered.

@@ -111,7 +111,7 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 			}
 			b.inputs = append(b.inputs, words)
 			b.Evaluate(words)
-			meter.Charge(ctx, meter.Work(b.Gates()/16))
+			meter.Charge(ctx, meter.Work(b.Gates()/16+len(words)/2))
 			for lanes := b.Lanes(s.calm[0]) &^ b.Lanes(s.calm[1]); lanes != 0; lanes &= lanes - 1 {
 				b.eff[bits.TrailingZeros64(lanes)] = time
 			}

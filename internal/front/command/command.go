@@ -102,7 +102,7 @@ func (s *Set) Mount(root *cobra.Command) {
 	}
 }
 
-// progress shows a status line until end is called. Without a terminal, update is nil.
+// progress shows a status line until end is called. If there is no display, update is nil.
 func (s *Set) progress() (update func(string), end func()) {
 	p := terminal.NewProgress(s.Stderr, 0)
 	if p == nil {

@@ -59,10 +59,10 @@ func (s *Set) minimize(f *minimizeFlags, file string, args []string) error {
 		return err
 	}
 	defer t.Close()
-	update, end := terminal.NewLog(s.Stderr)
-	f.Tell = update
+	line := terminal.NewProgress(s.Stderr, 0)
+	f.Tell = line.Say
 	r, err := t.Minimize(s.Context(), tr, &f.Minimize)
-	end()
+	line.End()
 	if r == nil {
 		return s.traceFailure(file, err)
 	}

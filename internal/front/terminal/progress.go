@@ -1,24 +1,36 @@
 package terminal
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"os"
+	"strings"
 	"sync"
 	"time"
+	"unicode/utf8"
 
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
 )
 
-// showAfter delays the progress display, so that short commands have none.
-const showAfter = 500 * time.Millisecond
+const (
+	// showAfter delays the progress display, so that short commands have none.
+	showAfter = 500 * time.Millisecond
+	// logInterval is the time between two lines of progress in a file or a pipe.
+	logInterval = 30 * time.Second
 
-// Progress is a progress display that is erased when it ends. A nil Progress displays nothing.
+	defaultWidth = 80
+	barWidth     = 20
+)
+
+// Progress displays the status of long work. On a terminal it is one line, which is erased when it ends. A file or
+// a pipe gets a line after each logInterval. A nil Progress displays nothing.
 type Progress struct {
 	start time.Time
-	timer *time.Timer
 
 	mu     sync.Mutex
+	timer  *time.Timer
 	done   int64
 	status func() string // formats the status; may be nil
 	bar    *mpb.Bar
@@ -26,36 +38,28 @@ type Progress struct {
 	ended  bool
 }
 
-// NewProgress returns a display that appears after a short delay, or nil if w is not a terminal.
-// total is the maximum for At; if it is 0, the display has a spinner instead of a bar.
+// NewProgress returns a display that appears after a delay. It returns nil unless w is a file, because another
+// goroutine writes to it. total is the maximum for At; if it is 0, the display has a spinner instead of a bar.
 func NewProgress(w io.Writer, total int64) *Progress {
-	if !Dynamic(w) {
+	return newProgress(w, total, logInterval)
+}
+
+func newProgress(w io.Writer, total int64, interval time.Duration) *Progress {
+	if _, isFile := w.(*os.File); !isFile {
 		return nil
 	}
 	p := &Progress{start: time.Now()}
-	p.timer = time.AfterFunc(showAfter, func() { p.show(w, total) })
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if Dynamic(w) {
+		p.timer = time.AfterFunc(showAfter, func() { p.show(w, total) })
+	} else {
+		p.timer = time.AfterFunc(interval, func() { p.log(w, interval) })
+	}
 	return p
 }
 
-// logInterval is the least time between two lines of a progress log.
-const logInterval = 10 * time.Second
-
-// NewLog is NewProgress for work that takes many minutes. If w is not a terminal, report writes a
-// line to it, at most once per logInterval.
-func NewLog(w io.Writer) (report func(status string), end func()) {
-	if p := NewProgress(w, 0); p != nil {
-		return p.Say, p.End
-	}
-	start, next := time.Now(), logInterval
-	return func(status string) {
-		if elapsed := time.Since(start); elapsed >= next {
-			next = elapsed + logInterval
-			fmt.Fprintf(w, "%v: %s\n", elapsed.Round(time.Second), status)
-		}
-	}, func() {}
-}
-
-// Say sets the status text.
+// Say sets the status text. A narrow terminal omits its last clauses, which semicolons separate.
 func (p *Progress) Say(text string) {
 	if p == nil {
 		return
@@ -79,6 +83,28 @@ func (p *Progress) At(done int64, status func() string) {
 	}
 }
 
+// text returns the status. The caller must not hold the lock, which the function of At may need.
+func (p *Progress) text() string {
+	p.mu.Lock()
+	status := p.status
+	p.mu.Unlock()
+	if status == nil {
+		return "working"
+	}
+	return status()
+}
+
+// log writes a line, and schedules the next.
+func (p *Progress) log(w io.Writer, interval time.Duration) {
+	text := p.text()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.ended {
+		fmt.Fprintf(w, "%v: %s\n", time.Since(p.start).Round(time.Second), text)
+		p.timer.Reset(interval)
+	}
+}
+
 // show starts the bar.
 func (p *Progress) show(w io.Writer, total int64) {
 	p.mu.Lock()
@@ -86,8 +112,16 @@ func (p *Progress) show(w io.Writer, total int64) {
 	if p.ended {
 		return
 	}
-	p.bars = mpb.New(mpb.WithOutput(w), mpb.WithWidth(32), mpb.WithRefreshRate(150*time.Millisecond))
-	line := mpb.PrependDecorators(decor.Any(func(decor.Statistics) string { return p.line() }))
+	filler := 1 // the spinner
+	if total > 0 {
+		filler = barWidth
+	}
+	const margins = 2
+	line := mpb.PrependDecorators(decor.Any(func(decor.Statistics) string {
+		seconds := fmt.Sprintf(", %.1f s", time.Since(p.start).Seconds())
+		return fit(p.text(), cmp.Or(Width(w), defaultWidth)-len(seconds)-filler-margins) + seconds
+	}))
+	p.bars = mpb.New(mpb.WithOutput(w), mpb.WithWidth(filler), mpb.WithRefreshRate(150*time.Millisecond))
 	if total > 0 {
 		p.bar = p.bars.AddBar(total+1, line, mpb.BarRemoveOnComplete()) // the extra unit prevents completion before End
 	} else {
@@ -96,16 +130,16 @@ func (p *Progress) show(w io.Writer, total int64) {
 	p.bar.SetCurrent(p.done)
 }
 
-// line returns the status and the elapsed time.
-func (p *Progress) line() string {
-	p.mu.Lock()
-	status := p.status
-	p.mu.Unlock()
-	seconds := fmt.Sprintf("%.1f s ", time.Since(p.start).Seconds())
-	if status == nil {
-		return seconds
+// fit shortens a status to some columns, by whole clauses if that is enough.
+func fit(text string, columns int) string {
+	for utf8.RuneCountInString(text) > columns {
+		last := strings.LastIndex(text, "; ")
+		if last < 0 {
+			return string([]rune(text)[:max(columns-1, 0)]) + "…"
+		}
+		text = text[:last]
 	}
-	return status() + ", " + seconds
+	return text
 }
 
 // End erases the display.
@@ -113,8 +147,8 @@ func (p *Progress) End() {
 	if p == nil {
 		return
 	}
-	p.timer.Stop()
 	p.mu.Lock()
+	p.timer.Stop()
 	p.ended = true
 	bar, bars := p.bar, p.bars
 	p.mu.Unlock()

@@ -1,4 +1,4 @@
-// Package terminal detects terminals and displays progress on them.
+// Package terminal detects terminals and displays progress.
 package terminal
 
 import (

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"molly/export/text"
-	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -35,9 +34,6 @@ func (r Result) LookFurther(ctx context.Context, progress func(string)) *text.Fu
 	return &text.Further{Answer: answer, Err: err}
 }
 
-// moreNodesEffort limits the search with one more node.
-const moreNodesEffort = 3
-
 func (r Result) oneMoreNode(ctx context.Context, progress func(string)) *text.Further {
 	asked := r.Choice.Asked
 	row := tolerance.OneMoreNode(ctx, r.Question.Source().Program, asked.Spec, asked.Nodes)
@@ -46,8 +42,8 @@ func (r Result) oneMoreNode(ctx context.Context, progress func(string)) *text.Fu
 	}
 	grown := row.Problem(asked.Options)
 	grown.OpenEOT, grown.OpenEFF = asked.OpenEOT, asked.OpenEFF
-	work := meter.Work(min(moreNodesEffort, r.Choice.Effort)) * meter.Second
-	answer, err := decide.Briefly(ctx, grown, work, func(step string) { progress("with " + row.Assumption + ": " + step) })
+	work := decide.OneMoreNodeWork(r.Choice)
+	answer, err := decide.Briefly(ctx, grown, work, func(step string) { progress("with " + row.Assumption + "; " + step) })
 	if err == nil && (answer.Verdict == nil || answer.Verdict.Kind != verify.Counterexample) {
 		return nil
 	}

@@ -177,7 +177,6 @@ func run(t *cli.Tool, f *flags) error {
 		if err := context.Cause(ctx); err != nil {
 			r.err = cmp.Or(r.err, err)
 		} else if f.replays > 0 {
-			out.beginMinimizing()
 			update := o.updater(i)
 			e.Reduced = update
 			failure, err := examine(ctx, trace)

@@ -22,26 +22,11 @@ type console struct {
 	mu       sync.Mutex
 	stderr   io.Writer
 	progress *terminal.Progress
-	log      func(string) // replaces progress, or is nil
-}
-
-// beginMinimizing also shows progress if standard error is no terminal, because minimization has
-// no time limit.
-func (c *console) beginMinimizing() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if !terminal.Dynamic(c.stderr) {
-		c.log, _ = terminal.NewLog(c.stderr) // a log needs no end
-	}
 }
 
 func (c *console) showProgress(text string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.log != nil {
-		c.log(text)
-		return
-	}
 	if c.progress == nil {
 		c.progress = terminal.NewProgress(c.stderr, 0)
 	}

@@ -130,7 +130,6 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 	if err != nil {
 		return err
 	}
-	out.beginMinimizing()
 	k := &keeper{file: o.Output, original: s.file}
 	e.Reduced = func(f *search.Failure) { _ = k.save(&group{Failure: f}) } // the last save reports errors
 	failure, err := e.Minimize(ctx, s.trace)

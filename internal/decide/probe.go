@@ -1,0 +1,125 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/hazard/solver"
+	"molly/internal/base/meter"
+	"molly/internal/spec/obligation"
+	"molly/verify"
+)
+
+// sizeWork is the work for each gate, clause or possible input that a search sets up.
+const sizeWork = 8
+
+// probe runs one bounded search, and continues its counterexample. It records a fatal error.
+func (l *ladder) probe(ctx context.Context, spec failure.Spec, minimal bool) (v *verify.Verdict, later obligation.Future, err error) {
+	l.announceRung(spec)
+	p, o, err := l.bind(ctx, spec)
+	if err != nil {
+		l.noteGrowth(err)
+		return nil, later, err
+	}
+	o.Progress = func(e verify.Event) {
+		if l.Options.Progress != nil {
+			l.Options.Progress(e)
+		}
+		if g := e.Growth; e.Kind == verify.Grounding && g.Largest != "" && g.Time > 1 {
+			l.grows(g.Largest, datalog.Position{})
+		}
+	}
+	o.NoMinimize = !minimal
+	o.Earliest = true
+	o.Properties = !l.verdictOnly
+	if l.narrowed == earlyInputs {
+		o.Spec.Inputs = inputsUntil(p, max(l.horizon, l.named))
+	}
+	w, err := verify.NewSearchWorld(p, o)
+	if err != nil {
+		return nil, later, err
+	}
+	l.probed = evaluation{}
+	v, err = w.Verify(ctx, o)
+	l.probed = evaluation{l.Program, w.Evaluated(), l.Nodes}
+	if fatal(err) {
+		l.err = &Error{spec, err}
+	}
+	if v == nil {
+		return nil, later, cmp.Or(context.Cause(ctx), err)
+	}
+	l.bound[v] = p
+	l.noteSafeRounds(v)
+	if v.Kind == verify.Counterexample { // a stopped search can have one too
+		var unfinished error
+		later, unfinished = l.pursue(ctx, l.violationOf(v))
+		err = cmp.Or(err, unfinished)
+	}
+	if err != nil {
+		return nil, later, cmp.Or(context.Cause(ctx), err)
+	}
+	if v.Kind == verify.Certified || later.Clears > 0 {
+		meter.Charge(ctx, sizeWork*meter.Work(v.Size.Nodes+v.Size.Question.Clauses))
+	}
+	return v, later, cmp.Or(context.Cause(ctx), err)
+}
+
+// noteGrowth records the relation that made the inputs too many to list.
+func (s *search) noteGrowth(err error) {
+	if listing, failed := errors.AsType[*datalog.ListingError](err); failed && listing.Relation != "" {
+		s.grows(listing.Relation, listing.Pos)
+	} else if limit, failed := errors.AsType[*eval.LimitError](err); failed && len(limit.Largest) > 0 {
+		s.grows(limit.Largest[0].Name, datalog.Position{})
+	}
+}
+
+func (s *search) grows(relation string, at datalog.Position) {
+	if id, declared := s.Program.Lookup(relation); declared && !at.IsValid() {
+		at = s.Program.Defined(id)
+	}
+	s.Simulated.Growing, s.Simulated.GrowingPos = relation, at
+}
+
+// options returns the options for a search or a run under some bounds.
+func (p Problem) options(spec failure.Spec) verify.Options {
+	// Only the built-in solver counts its work.
+	return verify.Options{Spec: spec, Nodes: p.Nodes, Outcomes: p.Outcomes, MaxFacts: p.MaxFacts, Solver: solver.CDCL}
+}
+
+// bind returns the program with its inputs for some bounds, and the options for a search of it.
+func (s *search) bind(ctx context.Context, spec failure.Spec) (*datalog.Program, verify.Options, error) {
+	o := s.options(spec)
+	source := s.Program
+	if s.narrowed == safetyOnly {
+		source = s.safety()
+	}
+	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(s.Nodes))); err != nil {
+		return nil, o, err
+	}
+	p, err := source.WithChoicesContext(ctx, o.Nodes, spec)
+	if err != nil {
+		return nil, o, err
+	}
+	o.Spec.Inputs = p.Choices()
+	for _, in := range p.Inputs {
+		meter.Charge(ctx, sizeWork*meter.Work(len(in.Times)))
+	}
+	return p, o, nil
+}
+
+// inputsUntil returns the inputs of a program without the later times of its may clauses.
+func inputsUntil(p *datalog.Program, last int) *failure.Inputs {
+	list := slices.Clone(p.Choices().List())
+	for i, in := range p.Inputs {
+		if c := p.Relations[in.Relation].Choice; c == nil || c.Optional {
+			kept, _ := slices.BinarySearch(in.Times, last+1)
+			list[i].Times = in.Times[:max(kept, 1)] // an input needs a time
+		}
+	}
+	return failure.NewInputs(list)
+}
