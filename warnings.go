@@ -130,19 +130,17 @@ func (c *passChecks) withoutFaults(ctx context.Context, checks []passCheck) (lis
 	if err != nil {
 		return nil, checks
 	}
-	for _, k := range calm.checks() {
-		i := slices.IndexFunc(checks, func(wanted passCheck) bool { return wanted.code == k.code })
-		if i < 0 {
-			continue
-		}
+	calmChecks := calm.checks()
+	for _, k := range checks {
 		var found []verify.Warning
 		if k.suspects() > 0 {
-			found, _ = k.search(ctx, w) // the search with faults reports an error
+			same := slices.IndexFunc(calmChecks, func(other passCheck) bool { return other.code == k.code })
+			found, _ = calmChecks[same].search(ctx, w) // the search with faults reports an error
 		}
 		if len(found) == k.suspects() {
 			list = append(list, found...)
 		} else {
-			rest = append(rest, checks[i])
+			rest = append(rest, k)
 		}
 	}
 	return list, rest
