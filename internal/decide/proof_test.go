@@ -2,10 +2,14 @@ package decide_test
 
 import (
 	"context"
+	"fmt"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/verify"
 )
@@ -58,5 +62,65 @@ func TestAProofWithoutARecoveryTimeCertifiesNoBounds(t *testing.T) {
 	}
 	if a.Verdict.Spec.EOT != 0 || decide.RunBounds(a).EOT == 0 || decide.Uncertified(a) == nil {
 		t.Errorf("the verdict has the bounds %v, and runs have %v", a.Verdict.Spec, decide.RunBounds(a))
+	}
+}
+
+func TestTheRecoveryTimeGetsOnlyItsPartOfTheEffort(t *testing.T) {
+	source, problems := dedalus.Loader{}.Load("../dev/bench/testdata/interleaved/quorum.ded")
+	if source == nil {
+		t.Fatal(problems)
+	}
+	p, err := decide.Open(source, dedalus.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const effort = 2
+	work := map[decide.RecoverySearch]meter.Work{}
+	for _, search := range []decide.RecoverySearch{decide.SkipRecovery, decide.BriefRecovery, decide.FullRecovery} {
+		var spent meter.Work
+		a, err := decide.Decide(meter.Counting(t.Context(), &spent), *p, decide.Options{Effort: effort, Recovery: search})
+		if err != nil || !decide.RecoveryUnfinished(a) || a.Verdict.Grade() != verify.GradePass {
+			t.Fatalf("search %d: got %+v, %v; want a proof without a recovery time", search, a, err)
+		}
+		work[search] = spent
+	}
+	brief := work[decide.BriefRecovery] - work[decide.SkipRecovery]
+	if brief <= 0 || brief > effort*meter.Second/6 {
+		t.Errorf("the brief search adds the work %d", brief)
+	}
+	if work[decide.SkipRecovery] > effort*meter.Second/2 || work[decide.FullRecovery] < effort*meter.Second {
+		t.Errorf("the searches take %v", work)
+	}
+}
+
+func TestProgressHasTheBestAnswerAndTheShareOfTheEffort(t *testing.T) {
+	const spec = `// molly: nodes=a crashes=0
+		persistent ticks(N, K) key(N) default 0;
+		bit("a", 0)@1..;  bit("a", 1)@1..;
+		step(N, choose<D>) :- bit(N, D);
+		ticks(N, K + D)@next :- ticks(N, K), step(N, D);
+		never("ahead") :- ticks(_, K), now(_, T), K > T;`
+	var lines []string
+	a, err := decide.DecideWithin(t.Context(), openProblem(t, spec), decide.Options{
+		Effort: 1, Progress: func(line string) { lines = append(lines, line) },
+	}, meter.Second/10)
+	if err != nil || a.Verdict.Kind != verify.Certified {
+		t.Fatalf("got %+v, %v", a, err)
+	}
+	form := regexp.MustCompile(`^(no answer yet|(?:safe|certified) for \d+ rounds?); (\d+)% of the effort`)
+	answer, share := "", 0
+	for _, line := range lines {
+		parts := form.FindStringSubmatch(line)
+		if parts == nil {
+			t.Fatalf("got the line %q", line)
+		}
+		later, _ := strconv.Atoi(parts[2])
+		if later < share || later > 100 {
+			t.Errorf("%q follows %d%%", line, share)
+		}
+		answer, share = parts[1], later
+	}
+	if want := fmt.Sprintf("certified for %d rounds", a.Verdict.Spec.EOT); answer != want || share < 50 {
+		t.Errorf("the last line is %q; want %q", lines[len(lines)-1], want)
 	}
 }

@@ -31,13 +31,6 @@ func BenchmarkInterleaved(b *testing.B) {
 		{name: "paxos-loss", molly: paxos + "--async", stateright: "paxos check 2 unordered_duplicating"},
 		{name: "paxos-loss-3-clients", molly: paxos + "--async --role client=c1..c3"},
 		{name: "paxos-restart", molly: paxos + "--crashes 1 --restarts 1 --crashable server"},
-		// The search for a recovery time takes the rest of the effort.
-		{name: "quorum", molly: verify + "quorum.ded"},
-		{name: "register", molly: verify + "register.ded"},
-		{name: "synod", molly: verify + "synod.ded"},
-		{name: "quorum-effort-3", molly: verify + "quorum.ded --effort 3"},
-		{name: "register-effort-3", molly: verify + "register.ded --effort 3"},
-		{name: "synod-effort-3", molly: verify + "synod.ded --effort 3"},
 		{"lamport", "prove " + specs + "lamport_may.ded --cap stamp=6", "", "lamport_mutex/MCLamportMutex", mutex},
 		{"chang-8-nodes", "prove " + specs + "chang_never.ded --nodes n01..n08", "", "chang_roberts/MCChangRoberts", ring},
 	} {

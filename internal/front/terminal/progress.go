@@ -132,10 +132,11 @@ func (p *Progress) show(w io.Writer, total int64) {
 
 // fit shortens a status to some columns, by whole clauses if that is enough.
 func fit(text string, columns int) string {
+	columns = max(columns, 1)
 	for utf8.RuneCountInString(text) > columns {
 		last := strings.LastIndex(text, "; ")
 		if last < 0 {
-			return string([]rune(text)[:max(columns-1, 0)]) + "…"
+			return string([]rune(text)[:columns-1]) + "…"
 		}
 		text = text[:last]
 	}
