@@ -1,6 +1,7 @@
 package molly
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,9 +46,6 @@ func (q *Question) verdict(ctx context.Context, o Search) (*Verdict, error) {
 	if q.Choice != nil && (!o.All || q.Choice.Verdict.Kind != verify.Counterexample) {
 		return q.chosenVerdict(), nil
 	}
-	if q.stopped != nil {
-		return new(*q.stopped.Verdict), q.stopped.Limit
-	}
 	v, err := q.decide(ctx, o)
 	lost := ctx.Err() != nil || decide.TooLarge(err)
 	if v != nil {
@@ -63,25 +61,19 @@ func (q *Question) verdict(ctx context.Context, o Search) (*Verdict, error) {
 
 // decide searches under the bounds of q, and keeps the evaluation for explanations.
 func (q *Question) decide(ctx context.Context, o Search) (*Verdict, error) {
-	w, err := q.searchAll(ctx)
-	if err != nil {
-		return nil, err
+	// Random runs stand in for a listing that fails, unless they have nothing to add to the Choice.
+	if q.Choice != nil || !q.Datalog().Unlisted() {
+		if _, err := q.searchAll(ctx); err != nil {
+			return nil, err
+		}
 	}
-	o.Properties, o.Prover = true, q.prover()
-	model := q.options()
-	model.Strategy, model.MaxExecutions = o.Strategy, o.MaxExecutions
-	exact := func(ctx context.Context) (*Verdict, error) { return w.Verify(ctx, o) }
-	// With the program of w, the finding of a random run has the numbers of its inputs.
-	answer, err := decide.Decide(ctx, decide.Given(w.Program(), model, exact), decide.Options{})
-	if err != nil {
-		return nil, err
-	}
-	return answer.Verdict, answer.Limit
-}
-
-// prover returns the prover for the strategies IC3 and Auto.
-func (q *Question) prover() verify.Prover {
-	return prove.For(q.Source().Datalog(), q.options())
+	problem := q.allRuns()
+	o.Spec, o.Nodes = problem.Spec, problem.Nodes
+	o.Outcomes, o.Solver, o.MaxFacts = problem.Outcomes, problem.Solver, problem.MaxFacts
+	o.Properties = true
+	o.Prover = problem.Prover
+	problem.Options = o
+	return decide.Search(ctx, problem)
 }
 
 // Run executes one scenario and checks the invariant. It fails with a *verify.ProgramError, an
@@ -91,7 +83,7 @@ func (q *Question) Run(ctx context.Context, sc Scenario) (*Execution, error) {
 	if err != nil {
 		return nil, err
 	}
-	w, err := q.show()
+	w, err := q.show(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +97,7 @@ func (q *Question) RunAtEOT(ctx context.Context, sc Scenario) (*eval.Run, error)
 	if err != nil {
 		return nil, err
 	}
-	w, err := q.search()
+	w, err := q.search(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -256,15 +248,15 @@ func (q *Question) ASP(ctx context.Context) (string, error) {
 	if err := q.Outcomes.Check(q.Datalog()); err != nil {
 		return "", err
 	}
-	q, err := q.listed(ctx)
+	all, err := decide.Listed(ctx, q.allRuns())
 	if err != nil {
 		return "", err
 	}
-	if err := verify.Fit32(ctx, q.Datalog(), q.options()); err != nil {
+	if err := verify.Fit32(ctx, all.Program, all.Options); err != nil {
 		return "", err
 	}
 	return asp.Question{
-		Program: q.Datalog(), Nodes: q.Nodes, Spec: q.Spec, FailureFree: q.Outcomes == verify.FailureFree,
+		Program: all.Program, Nodes: q.Nodes, Spec: all.Spec, FailureFree: q.Outcomes == verify.FailureFree,
 	}.Text(), nil
 }
 
@@ -297,11 +289,11 @@ func (q *Question) Souffle(ctx context.Context, sc Scenario) (string, error) {
 // To minimize and explain a counterexample, verify a Question under the result's Witness.Spec.
 func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*prove.Result, error) {
 	o.EOT, o.EFF = new(1), new(0)
-	s, err := p.Setting(o.Settings())
+	q, err := p.QuestionContext(ctx, o)
 	if err != nil {
 		return nil, err
 	}
-	how.Spec, how.Nodes, how.Outcomes, how.MaxFacts = s.Spec, s.Nodes, o.Outcomes, o.MaxFacts
+	how.Spec, how.Nodes, how.Outcomes, how.MaxFacts = q.Spec, q.Nodes, o.Outcomes, o.MaxFacts
 	if how.SearchEOT == 0 {
 		how.SearchEOT, how.SearchEFF = p.Settings().Bounds()
 	}
@@ -312,6 +304,9 @@ func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*pro
 // mutants, to show that every invariant can fail. The errors are those of [Question.Verify]. If a
 // limit ends the analysis, the result is partial.
 func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.Result, error) {
+	if v, err := q.failedSearch(ctx); v != nil {
+		return &coverage.Result{Verdict: v, Complete: err == nil}, err
+	}
 	return coverage.Analyze(ctx, q.Program.Program, q.options(), o)
 }
 
@@ -321,5 +316,25 @@ func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result
 	o.OpenEOT = o.OpenEOT || q.choseEOT
 	o.OpenEFF = o.OpenEFF || q.choseEFF
 	o.OpenCrashUntil = o.OpenCrashUntil || (q.Choice != nil && q.Choice.Settled)
+	v, err := q.failedSearch(ctx)
+	if v != nil && v.Kind != verify.Counterexample {
+		return &repair.Result{Verdict: v}, err
+	}
+	o.Counterexample = cmp.Or(o.Counterexample, v)
 	return repair.Search(ctx, q.Program.Program, q.options(), o)
+}
+
+// failedSearch returns the verdict of [Program.Choose] if that is a counterexample, or if its given bounds are too
+// large for an exact search. Otherwise it returns nil.
+func (q *Question) failedSearch(ctx context.Context) (v *Verdict, err error) {
+	switch {
+	case q.Choice != nil && q.Choice.Verdict.Kind == verify.Counterexample:
+		v = q.chosenVerdict()
+	case decide.OnlySampled(q.allRuns()):
+		v, err = decide.Verify(ctx, q.allRuns())
+	}
+	if v != nil {
+		v.CheckSource(q.Program.Program)
+	}
+	return v, err
 }

@@ -150,25 +150,35 @@ func isInadmissible(d dedalus.Diagnostic) bool { return d.Code == "inadmissible"
 
 // underGivenBounds is Program.Question for a search. If the inputs are too many to list, random runs
 // replace that search, and the Question holds their result.
-func (p *Program) underGivenBounds(ctx context.Context, o Options) (q *Question, err error) {
-	unbound, err := p.unboundQuestion(o)
+func (p *Program) underGivenBounds(ctx context.Context, o Options) (*Question, error) {
+	q, err := p.keepingCounterexamples(ctx, o)
 	if err != nil {
 		return nil, err
 	}
-	model := unbound.options()
-	model.Strategy = verify.Auto
-	list := func(ctx context.Context) (_ *Verdict, err error) {
-		q, err = p.keepingCounterexamples(ctx, o)
-		return nil, err
+	problem := decide.Given(p.Datalog(), q.options())
+	var listed *Choice
+	q, err = q.under(q.Spec, func(*datalog.Program, dedalus.Setting) (_ *datalog.Program, err error) {
+		if listed, err = decide.List(ctx, problem); err != nil {
+			return nil, err
+		}
+		return listed.Bound, nil
+	})
+	if err != nil {
+		return nil, settingError(err)
 	}
-	answer, err := decide.Decide(ctx, decide.Given(p.Datalog(), model, list), decide.Options{})
-	if err != nil || q != nil {
-		return q, err
+	if listed != nil && listed.Verdict != nil {
+		q.given = &problem
+		listed.Verdict.Spec = q.Spec
 	}
-	if q, err = p.question(o, known(answer.Bound)); err == nil {
-		q.stopped, answer.Verdict.Spec = answer, q.Spec
+	return q, nil
+}
+
+// settingError blames the failure model for an error of the listing, but not for one of a random run.
+func settingError(err error) error {
+	if errors.As(err, new(*BoundsError)) || errors.As(err, new(*verify.InternalError)) {
+		return err
 	}
-	return q, err
+	return &dedalus.SpecError{Problem: err}
 }
 
 // problem returns the verification problem of q, whose bounds are set.
@@ -176,14 +186,14 @@ func (q *Question) problem() decide.Problem {
 	return decide.Problem{Program: q.Source().Datalog(), Options: q.options()}
 }
 
-// keepingCounterexamples is Program.Question, but keeps the directive's network if [decide.KeepsReliable].
+// keepingCounterexamples is unboundQuestion, but keeps the directive's network if [decide.KeepsReliable].
 func (p *Program) keepingCounterexamples(ctx context.Context, o Options) (*Question, error) {
-	q, err := p.question(o, allInputs(ctx))
+	q, err := p.unboundQuestion(o)
 	if err != nil || !decide.KeepsReliable(ctx, p.Program, o.Settings(), q.options()) {
 		return q, err
 	}
 	o.Async, o.Reliable = nil, nil
-	own, err := p.question(o, allInputs(ctx))
+	own, err := p.unboundQuestion(o)
 	if err != nil {
 		return nil, err
 	}

@@ -24,7 +24,7 @@ func (q *Question) Certify(ctx context.Context, v *Verdict) (*certify.Certificat
 	if v.Kind == verify.Certified && !v.HasBounds() && q.Choice != nil {
 		return nil, errors.New("the verdict has no bounds: use the certificate of Choice.Eventual")
 	}
-	w, err := q.search()
+	w, err := q.search(ctx)
 	if v.Kind == verify.Certified {
 		w, err = q.searchAll(ctx)
 	}

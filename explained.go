@@ -25,7 +25,7 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if complete, err := q.Run(ctx, f.Scenario); err == nil {
 		run = complete.Run
 	}
-	if w, err := q.search(); err == nil {
+	if w, err := q.search(ctx); err == nil {
 		why.Outlook = w.Outlook(ctx, f.Judged)
 	}
 	if q.Choice != nil && q.Choice.Lasts > 0 { // a much longer run has the violation again

@@ -8,6 +8,7 @@
 // The methods of [Program] are:
 //
 //	Question                  combine the program with a failure model and nodes
+//	QuestionContext           the same, with cancellation
 //	Choose, ChooseForRun      the same, and choose missing bounds for a search or for one run
 //	Prove                     decide the invariant for runs of any length
 //	Tolerance                 find the kinds of faults that the program tolerates

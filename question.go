@@ -92,20 +92,25 @@ type Question struct {
 
 	source   *Program            // Program without the faults and inputs of the failure model
 	excluded dedalus.Diagnostics // see excludedFaults
-	complete *Question           // see listed
-	stopped  *decide.Answer      // set if Choose could not list the inputs under given bounds
 	choseEOT bool                // Chosen applies to EOT, not only to EFF
 	choseEFF bool                // and likewise to EFF
 	effOfRun bool                // EFF was chosen only to admit the faults of one run
 
-	// Lazily created evaluators. shown computes all relations at every time; searched computes
+	given *decide.Problem // see allRuns
+	// Lazily created evaluators of Program. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.
 	searched, shown *verify.World
 }
 
 // Question combines the program with a failure model. It fails like dedalus.Program.Setting.
 func (p *Program) Question(o Options) (*Question, error) {
-	return p.question(o, allInputs(context.Background()))
+	return p.QuestionContext(context.Background(), o)
+}
+
+// QuestionContext is [Program.Question] with cancellation, because it can take long to list the possible
+// inputs of all runs. If the context ends, the error wraps its cause.
+func (p *Program) QuestionContext(ctx context.Context, o Options) (*Question, error) {
+	return p.question(o, allInputs(ctx))
 }
 
 // A lister adds the inputs that depend on the bounds to a program.
@@ -172,22 +177,20 @@ func (q *Question) under(s Spec, list lister) (*Question, error) {
 	other.Spec, other.Spec.Inputs = s, inputs
 	other.Undecided = nil
 	other.effOfRun = q.effOfRun && s.EFF == q.Spec.EFF
-	other.Choice, other.stopped, other.complete, other.searched, other.shown = nil, nil, nil, nil, nil
+	other.Choice, other.given, other.searched, other.shown = nil, nil, nil, nil
 	return &other, nil
 }
 
-// listed returns q or, if q has only the inputs of some runs, an equal Question that has all of them.
-func (q *Question) listed(ctx context.Context) (_ *Question, err error) {
-	if !q.Datalog().Unlisted() {
-		return q, nil
+// allRuns returns the problem that lists and evaluates the inputs of all runs, even if q has only some.
+func (q *Question) allRuns() decide.Problem {
+	if q.given == nil {
+		source := q.Source().Datalog()
+		q.given = new(decide.Given(source, q.options()))
+		if !q.Datalog().Unlisted() {
+			q.given.Program = q.Datalog()
+		}
 	}
-	if q.stopped != nil {
-		return nil, q.stopped.Limit
-	}
-	if q.complete == nil {
-		q.complete, err = q.under(q.Spec, allInputs(ctx))
-	}
-	return q.complete, err
+	return *q.given
 }
 
 // admitting returns q or, if q lacks the inputs of a scenario, an equal Question that has them.
@@ -270,47 +273,53 @@ func (q *Question) options() verify.Options {
 	return verify.Options{Spec: q.Spec, Nodes: q.Nodes, Outcomes: q.Outcomes, Solver: q.Solver, MaxFacts: q.MaxFacts}
 }
 
-// search returns the evaluator for searches.
-func (q *Question) search() (*verify.World, error) {
-	if q.searched == nil {
-		w, err := verify.NewSearchWorld(q.Datalog(), q.options())
-		if err != nil {
-			return nil, err
-		}
-		q.searched = w
+// search returns the evaluator for searches, with the inputs that q has.
+func (q *Question) search(ctx context.Context) (_ *verify.World, err error) {
+	switch {
+	case q.searched != nil:
+	case q.Datalog().Unlisted():
+		q.searched, err = verify.NewSearchWorldContext(ctx, q.Datalog(), q.options())
+	default:
+		q.searched, err = decide.SearchWorld(ctx, q.allRuns())
 	}
-	return q.searched, nil
+	return q.searched, err
 }
 
 // searchAll returns the evaluator for searches of all runs.
 func (q *Question) searchAll(ctx context.Context) (*verify.World, error) {
-	q, err := q.listed(ctx)
-	if err != nil {
-		return nil, err
+	if q.Datalog().Unlisted() {
+		return decide.SearchWorld(ctx, q.allRuns())
 	}
-	return q.search()
+	return q.search(ctx)
 }
 
-// show returns the evaluator for complete runs.
-func (q *Question) show() (*verify.World, error) {
-	if q.shown == nil {
-		w, err := verify.NewWorld(q.Datalog(), q.options())
-		if err != nil {
-			return nil, err
-		}
-		q.shown = w
+// show returns the evaluator for complete runs, with the inputs that q has.
+func (q *Question) show(ctx context.Context) (_ *verify.World, err error) {
+	switch {
+	case q.shown != nil:
+	case q.Datalog().Unlisted():
+		q.shown, err = verify.NewWorldContext(ctx, q.Datalog(), q.options())
+	default:
+		q.shown, err = decide.ShownWorld(ctx, q.allRuns())
 	}
-	return q.shown, nil
+	return q.shown, err
+}
+
+// showAll returns the evaluator for all complete runs.
+func (q *Question) showAll(ctx context.Context) (*verify.World, error) {
+	if q.Datalog().Unlisted() {
+		return decide.ShownWorld(ctx, q.allRuns())
+	}
+	return q.show(ctx)
 }
 
 // Space returns the symbolic evaluation of all executions, or nil if it exceeds MaxFacts. It fails
 // only with the context's error.
 func (q *Question) Space(ctx context.Context) (*eval.Space, error) {
-	q, err := q.listed(ctx)
-	if err != nil {
+	if _, err := decide.Listed(ctx, q.allRuns()); err != nil {
 		return nil, context.Cause(ctx)
 	}
-	w, err := q.show()
+	w, err := q.showAll(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -332,7 +341,7 @@ func (q *Question) SpaceAtEOT(ctx context.Context) (*eval.Space, error) {
 // cheapSpace returns the symbolic evaluation of all executions, or nil if it looks expensive.
 // Explanations then use a single run.
 func (q *Question) cheapSpace(ctx context.Context) (*eval.Space, error) {
-	w, err := q.show()
+	w, err := q.show(ctx)
 	if err != nil {
 		return nil, err
 	}

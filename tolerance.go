@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"molly/internal/decide"
 	"molly/internal/tolerance"
 )
 
@@ -37,7 +38,7 @@ const (
 // It fails like [Program.Choose] and [Question.Verify], or if the program has no invariant or no bounds
 // can be chosen. If the context ends, it returns the table so far with the context's error.
 func (p *Program) Tolerance(ctx context.Context, o Options, how ToleranceOptions) (*Tolerance, error) {
-	q, err := p.Choose(ctx, o, ChooseOptions{Modest: true})
+	q, err := p.Choose(ctx, o, decide.Prompt(ChooseOptions{}))
 	if err == nil && q.Choice.NoBounds() != nil {
 		err = cmp.Or(context.Cause(ctx), q.Choice.NoBounds())
 	}

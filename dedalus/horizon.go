@@ -1,9 +1,11 @@
 package dedalus
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
+	"molly/datalog"
 	"molly/failure"
 )
 
@@ -52,6 +54,18 @@ func (p *Program) unbounded(s Setting) Diagnostics {
 // the settings.
 func (p *Program) OwnHorizon() Diagnostics { return p.Unignored(p.ownHorizon()) }
 
+// settingForRuns returns the setting of the directive, with all inputs only if they take a moment to list.
+func (p *Program) settingForRuns() (Setting, error) {
+	s, err := p.UnlistedSetting(Settings{})
+	if err != nil {
+		return s, err
+	}
+	_, s.Spec.Inputs, err = p.WithInputs(s, func() (*datalog.Program, error) {
+		return p.program.ForRuns(context.Background(), s.Nodes, s.Spec, nil)
+	})
+	return s, err
+}
+
 func (p *Program) ownHorizon() Diagnostics {
 	var list Diagnostics
 	var own failure.Spec
@@ -60,7 +74,7 @@ func (p *Program) ownHorizon() Diagnostics {
 	if p.settings.EFF != nil && setting.Nodes != nil && own.Validate(len(setting.Nodes)) == nil {
 		var err error
 		if own.Pauses > 0 || own.Skew > 0 {
-			setting, err = p.Setting(Settings{}) // these faults are instances of generated rules
+			setting, err = p.settingForRuns() // these faults are instances of generated rules
 		}
 		if err == nil {
 			list = p.inadmissible(setting)

@@ -111,7 +111,7 @@ func (r *Result) sweep(ctx context.Context, p *datalog.Program, plan Plan, v Var
 	if err != nil {
 		return err
 	}
-	s, err := New(shifted, o)
+	s, err := prepare(ctx, shifted, o)
 	if err != nil {
 		return err
 	}

@@ -44,18 +44,21 @@ type Sweep struct {
 }
 
 // New prepares a sweep.
-func New(p *datalog.Program, o Options) (*Sweep, error) {
+func New(p *datalog.Program, o Options) (*Sweep, error) { return prepare(context.Background(), p, o) }
+
+// prepare is New with cancellation. If the context ends, the first cell reports that.
+func prepare(ctx context.Context, p *datalog.Program, o Options) (*Sweep, error) {
 	if o.MinCrashes > o.MaxCrashes {
 		return nil, fmt.Errorf("crashes from %d to %d: the first must not be larger", o.MinCrashes, o.MaxCrashes)
 	}
 	o.Verify.Spec.EOT, o.Verify.Spec.EFF, o.Verify.Spec.Crashes = o.MaxEOT, o.MaxEOT, o.MaxCrashes
 	s := &Sweep{program: p, traits: implies.For(p, o.Verify.Nodes), known: map[failure.Spec]Cell{}}
-	listed, err := p.WithChoices(o.Verify.Nodes, o.Verify.Spec)
+	listed, err := p.WithChoicesContext(ctx, o.Verify.Nodes, o.Verify.Spec)
 	if err == nil {
 		s.program, o.Verify.Spec.Inputs = listed, listed.Choices()
 		s.horizons, err = verify.NewHorizons(listed, o.Verify)
 	}
-	if err != nil && !decide.TooLarge(err) {
+	if err != nil && !IsBound(err) {
 		return nil, err
 	}
 	s.options = o
@@ -117,19 +120,12 @@ func (s *Sweep) verify(ctx context.Context, spec failure.Spec) (*verify.Verdict,
 	}
 	o := s.options.Verify
 	o.Spec, o.All = spec, false
-	o.Strategy, o.Prover = verify.Auto, nil
+	problem := decide.Given(s.program, o)
+	problem.Prover = nil
 	if s.options.Source != nil {
-		o.Prover = prove.For(s.options.Source, o)
+		problem.Prover = prove.For(s.options.Source, o)
 	}
-	exact := func(ctx context.Context) (*verify.Verdict, error) {
-		listed, err := s.program.WithChoicesContext(ctx, o.Nodes, spec)
-		if err != nil {
-			return nil, err
-		}
-		o.Spec.Inputs = listed.Choices()
-		return verify.Verify(ctx, listed, o)
-	}
-	v, err := decide.Verify(ctx, decide.Given(s.program, o, exact))
+	v, err := decide.Verify(ctx, problem)
 	if err == nil && s.horizons != nil && len(v.Findings) > 0 { // all cells share the numbers of the inputs
 		v.Findings[0].Scenario, err = spec.Inputs.FindAll(v.Findings[0].Scenario)
 	}

@@ -41,7 +41,7 @@ func NewHorizons(p *datalog.Program, o Options) (*Horizons, error) {
 	if err := o.Outcomes.Check(p); err != nil {
 		return nil, err
 	}
-	p, err := o.bindInputs(p)
+	p, err := o.bindInputs(context.Background(), p)
 	if err != nil {
 		return nil, err
 	}

@@ -88,7 +88,7 @@ func passesWithCopies(ctx context.Context, run *eval.Run, outcomes Outcomes) boo
 	if err != nil {
 		return false
 	}
-	world, err := NewWorld(p, Options{Spec: spec, Nodes: run.Nodes(), Outcomes: outcomes})
+	world, err := NewWorldContext(ctx, p, Options{Spec: spec, Nodes: run.Nodes(), Outcomes: outcomes})
 	if err != nil {
 		return false
 	}

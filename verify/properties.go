@@ -150,7 +150,7 @@ func (s *search) affordableSpace() (*eval.Space, error) {
 	}
 	o := s.options
 	o.MaxFacts = affordableFacts
-	w, err := NewSearchWorld(s.world.program, o)
+	w, err := NewSearchWorldContext(s.ctx, s.world.program, o)
 	if err != nil {
 		return nil, err
 	}

@@ -47,10 +47,10 @@ type search struct {
 // Verify searches for counterexamples with o.Strategy.
 //
 // A *ProgramError or *InternalError comes without a verdict. If a resource limit or the context
-// ends the search, or the error is ErrNegationIgnored, the verdict is partial. For the context, the
-// error is its cause.
+// ends the search, or the error is ErrNegationIgnored, the verdict is partial, or nil if the inputs were
+// not yet listed. For the context, the error is its cause.
 func Verify(ctx context.Context, p *datalog.Program, o Options) (*Verdict, error) {
-	w, err := NewSearchWorld(p, o)
+	w, err := NewSearchWorldContext(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}
@@ -115,7 +115,7 @@ func (o Options) validate() error {
 
 // newSearch creates a search with a new evaluator (a [World]) that shares no cached results.
 func newSearch(ctx context.Context, p *datalog.Program, o Options, how eval.Options) (*search, error) {
-	w, err := newWorld(p, o, how)
+	w, err := newWorld(ctx, p, o, how)
 	if err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -37,16 +38,26 @@ type World struct {
 // NewWorld creates an evaluator. It uses the options Spec, Nodes, Outcomes, Solver and MaxFacts. For a
 // program from [datalog.Program.WithScenario], searches fail with eval.ErrUnlisted.
 func NewWorld(p *datalog.Program, o Options) (*World, error) {
-	return newWorld(p, o, eval.Options{MaxFacts: o.MaxFacts})
+	return NewWorldContext(context.Background(), p, o)
+}
+
+// NewWorldContext is [NewWorld] with cancellation, because it can take long to list the inputs of p.
+func NewWorldContext(ctx context.Context, p *datalog.Program, o Options) (*World, error) {
+	return newWorld(ctx, p, o, eval.Options{MaxFacts: o.MaxFacts})
 }
 
 // NewSearchWorld is like NewWorld, but derives relations that only the invariant reads at EOT only.
 // That is enough to search and to explain verdicts.
 func NewSearchWorld(p *datalog.Program, o Options) (*World, error) {
-	return newWorld(p, o, eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true})
+	return NewSearchWorldContext(context.Background(), p, o)
 }
 
-func newWorld(p *datalog.Program, o Options, evalOptions eval.Options) (*World, error) {
+// NewSearchWorldContext is [NewSearchWorld] with cancellation.
+func NewSearchWorldContext(ctx context.Context, p *datalog.Program, o Options) (*World, error) {
+	return newWorld(ctx, p, o, eval.Options{MaxFacts: o.MaxFacts, SkipObservers: true})
+}
+
+func newWorld(ctx context.Context, p *datalog.Program, o Options, evalOptions eval.Options) (*World, error) {
 	if err := o.Spec.Validate(len(o.Nodes)); err != nil {
 		return nil, err
 	}
@@ -57,7 +68,7 @@ func newWorld(p *datalog.Program, o Options, evalOptions eval.Options) (*World, 
 		o.Spec.Inputs = p.Choices()
 		return worldOf(p, o, evalOptions)
 	}
-	p, err := o.bindInputs(p)
+	p, err := o.bindInputs(ctx, p)
 	if err != nil {
 		return nil, err
 	}
@@ -92,10 +103,10 @@ func worldOf(p *datalog.Program, o Options, evalOptions eval.Options) (w *World,
 }
 
 // bindInputs returns p with the inputs of its choose rules, and sets the inputs of o.Spec.
-func (o *Options) bindInputs(p *datalog.Program) (*datalog.Program, error) {
-	bound, err := p.WithChoices(o.Nodes, o.Spec)
+func (o *Options) bindInputs(ctx context.Context, p *datalog.Program) (*datalog.Program, error) {
+	bound, err := p.WithChoicesContext(ctx, o.Nodes, o.Spec)
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(context.Cause(ctx), err)
 	}
 	if bound != p {
 		o.Spec.Inputs = nil

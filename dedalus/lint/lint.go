@@ -60,9 +60,15 @@ var (
 
 // evaluate runs the dynamic checks, and reports whether they covered all executions.
 func evaluate(ctx context.Context, p *dedalus.Program, expected []expect.Expectation) (dedalus.Diagnostics, bool, error) {
-	s, err := p.Setting(dedalus.Settings{})
+	s, err := p.UnlistedSetting(dedalus.Settings{})
 	if err != nil {
 		return nil, false, nil // no complete directive, so nothing to evaluate
+	}
+	_, s.Spec.Inputs, err = p.WithInputs(s, func() (*datalog.Program, error) {
+		return p.Datalog().WithChoicesContext(ctx, s.Nodes, s.Spec)
+	})
+	if err != nil {
+		return nil, false, context.Cause(ctx) // past a size limit, the static checks stand
 	}
 	l := &linter{ctx: ctx, program: p, setting: s, expected: expected}
 	for _, check := range []func() error{
@@ -109,7 +115,7 @@ func (l *linter) evaluate() (err error) {
 func (l *linter) datalog() *datalog.Program { return l.program.Datalog() }
 
 func (l *linter) worldOf(p *datalog.Program, s dedalus.Setting) (*verify.World, error) {
-	return verify.NewWorld(p, verify.Options{Spec: s.Spec, Nodes: s.Nodes})
+	return verify.NewWorldContext(l.ctx, p, verify.Options{Spec: s.Spec, Nodes: s.Nodes})
 }
 
 // warned records the warnings that a search would give.

@@ -54,7 +54,8 @@ func (l *linter) unreachable() error {
 			break
 		}
 		s := dedalus.Setting{Spec: e.Spec, Nodes: e.Nodes}
-		if slices.ContainsFunc(settings, func(o dedalus.Setting) bool { return o.Spec == s.Spec && slices.Equal(o.Nodes, s.Nodes) }) {
+		same := func(o dedalus.Setting) bool { return sameModel(o.Spec, s.Spec) && slices.Equal(o.Nodes, s.Nodes) }
+		if slices.ContainsFunc(settings, same) {
 			continue
 		}
 		settings = append(settings, s)
@@ -170,7 +171,7 @@ func premisePosition(l *datalog.Literal) datalog.Position {
 func expectations(ctx context.Context, p *dedalus.Program) (list []expect.Expectation, wrong dedalus.Diagnostics) {
 	for _, s := range p.Sources() {
 		if s.Named {
-			more, problems := expect.Parse(dedalus.Comments(ctx, s.Name, s.Text), p)
+			more, problems := expect.ParseContext(ctx, dedalus.Comments(ctx, s.Name, s.Text), p)
 			list, wrong = append(list, more...), append(wrong, problems...)
 		}
 	}

@@ -3,6 +3,7 @@ package lint
 import (
 	"fmt"
 
+	"molly/failure"
 	"molly/verify"
 	"molly/verify/expect"
 )
@@ -67,9 +68,15 @@ func (l *linter) messagesIrrelevant() bool {
 // expectsVacuous reports whether the program expects a vacuous verdict.
 func (l *linter) expectsVacuous() bool {
 	for _, e := range l.expected {
-		if e.Verdict == expect.Vacuous && e.Spec == l.setting.Spec {
+		if e.Verdict == expect.Vacuous && sameModel(e.Spec, l.setting.Spec) {
 			return true
 		}
 	}
 	return false
+}
+
+// sameModel compares failure models without their inputs, which an expectation need not have listed.
+func sameModel(a, b failure.Spec) bool {
+	a.Inputs, b.Inputs = nil, nil
+	return a == b
 }

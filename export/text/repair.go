@@ -107,6 +107,9 @@ func (p *printer) evidence(x repair.Suggestion, r *repair.Result) {
 		bounds = append(bounds, spec.String())
 	}
 	p.printf("\n  certified  %s\n", strings.Join(bounds, " and "))
+	if x.Proof != prove.Proved && x.Certified[len(x.Certified)-1].EOT < r.Verdict.Spec.EOT {
+		p.printf("  replayed   the counterexample, which is longer than the certified runs\n")
+	}
 	if x.FailsAt != nil {
 		p.printf("  fails      %v\n", x.FailsAt)
 	}

@@ -37,7 +37,9 @@ type Problem struct {
 	verify.Options
 	OpenEOT, OpenEFF bool
 
-	exact Exact // see [Given]
+	listing   *listing // see [Given]
+	listOnly  bool     // see [List]
+	fallsBack bool     // see [Verify]
 }
 
 func (p Problem) open() bool { return p.OpenEOT || p.OpenEFF }
@@ -81,6 +83,8 @@ type Options struct {
 	NoProof string
 	// Progress, if set, receives a description of the current step.
 	Progress func(string)
+
+	prompt bool // see [Prompt]
 }
 
 // Answer is the result for a problem.

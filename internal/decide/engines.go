@@ -60,7 +60,7 @@ func (s *search) looksDeep() bool { return s.OpenEOT && s.OpenEFF && SafetyNames
 
 // drawsRuns reports false if the user has selected one strategy, or has limited the runs.
 func (s *search) drawsRuns() bool {
-	return s.open() || (s.Strategy == verify.Auto && s.MaxExecutions == 0)
+	return s.open() || s.fallsBack || (s.Strategy == verify.Auto && s.MaxExecutions == 0)
 }
 
 func fixed(share meter.Work) func(*search) meter.Work {

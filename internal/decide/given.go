@@ -10,48 +10,42 @@ import (
 	"molly/verify/prove"
 )
 
-// Exact is a search under given bounds. It fails like [verify.Verify].
-type Exact func(context.Context) (*verify.Verdict, error)
-
-// Given returns a problem with both bounds. exact is nil unless the caller keeps the evaluation of that
-// search. If it returns neither a verdict nor an error, the answer need not have a verdict either.
-func Given(p *datalog.Program, o verify.Options, exact Exact) Problem {
-	return Problem{Program: p, Options: o, exact: exact}
+// Given returns a problem with both bounds and the strategy Auto. Its copies share the list of inputs and the
+// evaluators, so they may differ only in the options of [verify.World.Verify], and are not safe for concurrent use.
+//
+// A program that already has its inputs needs the Prover of its source, or none.
+func Given(p *datalog.Program, o verify.Options) Problem {
+	o.Strategy = verify.Auto
+	o.Prover = prove.For(p, o)
+	return Problem{Program: p, Options: o, listing: &listing{}}
 }
 
-// Verify decides a problem with both bounds as the command line does. It fails like [verify.Verify],
-// except that a size limit is no error if there is a counterexample.
-func Verify(ctx context.Context, p Problem) (*verify.Verdict, error) {
-	p.Strategy = verify.Auto
+// Search decides a problem from [Given] as molly verify does. It fails like [verify.Verify].
+func Search(ctx context.Context, p Problem) (*verify.Verdict, error) {
+	if OnlySampled(p) {
+		return new(*p.listing.sampled.Verdict), p.listing.limit
+	}
 	answer, err := Decide(ctx, p, Options{})
 	if err != nil {
 		return nil, err
 	}
-	if answer.Verdict.Kind == verify.Counterexample && TooLarge(answer.Limit) {
-		return answer.Verdict, nil
-	}
 	return answer.Verdict, answer.Limit
 }
 
-// listAndVerify is the default exact search.
-func (p Problem) listAndVerify(ctx context.Context) (*verify.Verdict, error) {
-	listed, err := p.Program.WithChoicesContext(ctx, p.Nodes, p.Spec)
-	if err != nil {
-		return nil, cmp.Or(context.Cause(ctx), err)
+// Verify is [Search] for a caller that only needs the verdict. Past a limit, random runs follow any strategy,
+// and a size limit is no error if they find a counterexample.
+func Verify(ctx context.Context, p Problem) (*verify.Verdict, error) {
+	p.fallsBack = true
+	v, err := Search(ctx, p)
+	if v != nil && v.Kind == verify.Counterexample && TooLarge(err) {
+		return v, nil
 	}
-	if listed != p.Program {
-		p.Spec.Inputs = listed.Choices()
-	}
-	p.Prover = prove.For(p.Program, p.Options)
-	return verify.Verify(ctx, listed, p.Options)
+	return v, err
 }
 
 // searchGiven runs the exact search under given bounds.
 func (s *search) searchGiven(ctx context.Context) {
-	if s.exact == nil {
-		s.exact = s.listAndVerify
-	}
-	s.bounded, s.Limit = s.exact(ctx)
+	s.bounded, s.Limit = s.listAndVerify(ctx)
 	limited := TooLarge(s.Limit) || errors.Is(s.Limit, context.DeadlineExceeded)
 	refuted := s.bounded != nil && len(s.bounded.Findings) > 0
 	s.answered = refuted || !limited || !s.drawsRuns()
@@ -59,4 +53,20 @@ func (s *search) searchGiven(ctx context.Context) {
 		s.err = cmp.Or(s.err, s.Limit)
 	}
 	s.noteGrowth(s.Limit)
+}
+
+func (s *search) listAndVerify(ctx context.Context) (*verify.Verdict, error) {
+	if s.listing == nil {
+		s.listing = &listing{}
+	}
+	listed, err := Listed(ctx, s.Problem)
+	if err != nil || s.listOnly {
+		return nil, err
+	}
+	w, err := SearchWorld(ctx, listed)
+	if err != nil {
+		return nil, err
+	}
+	s.Program = listed.Program // so that the finding of a random run has the numbers of these inputs
+	return w.Verify(ctx, listed.Options)
 }

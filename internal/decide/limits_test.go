@@ -172,7 +172,7 @@ func TestALimitKeepsAPartialList(t *testing.T) {
 			interrupt()
 		}
 	}
-	v, err := decide.Verify(ctx, decide.Given(p.Program, o, nil))
+	v, err := decide.Verify(ctx, decide.Given(p.Program, o))
 	if !errors.Is(err, context.Canceled) || v == nil || v.Kind != verify.Counterexample {
 		t.Fatalf("got %+v, %v; want a counterexample and the limit", v, err)
 	}

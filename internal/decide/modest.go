@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"molly/internal/base/meter"
 	"molly/verify"
 )
 
@@ -16,11 +17,26 @@ const (
 // reactionRounds is the time that a protocol gets to react to its last fact or input.
 const reactionRounds = 6
 
+// Prompt returns options with [Options.Modest] for a caller that can do without certified bounds if there is
+// a proof. The search for them then gets a small part of the effort.
+func Prompt(o Options) Options {
+	o.Modest, o.prompt = true, true
+	return o
+}
+
+// promptPart divides the effort to give that part.
+const promptPart = 20
+
 // modest returns a small rung that exercises every property, or nil. It is long enough to expose most
 // mistakes in an edited spec, and lets an edited spec recover more slowly.
-func (l *ladder) modest(ctx context.Context) *verify.Verdict {
+func (l *ladder) modest(ctx context.Context, prompt bool) *verify.Verdict {
 	if l.proof != nil && l.Program.OnlyClaims() {
 		return nil // the bounds of the proof's witnesses suffice
+	}
+	if l.proof != nil && prompt {
+		limited, cancel := meter.WithLimit(ctx, l.work/promptPart)
+		defer cancel()
+		ctx = limited
 	}
 	active, lastStart := activeUntil(ctx, l.Problem, l.first, nil), 1
 	for _, in := range l.Program.Inputs {

@@ -40,7 +40,7 @@ func (l *ladder) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 	if l.narrowed == earlyInputs {
 		o.Spec.Inputs = inputsUntil(p, max(l.horizon, l.named))
 	}
-	w, err := verify.NewSearchWorld(p, o)
+	w, err := verify.NewSearchWorldContext(ctx, p, o)
 	if err != nil {
 		return nil, later, err
 	}

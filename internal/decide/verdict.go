@@ -25,7 +25,7 @@ func (s *search) conclude(parent context.Context, o Options) (err error) {
 	b, insufficient := grade(s.Asked, s.evidence, false)
 	holds := b == byProof || b == byBounds
 	if o.Modest && holds && insufficient == "" {
-		modest = s.ladder.modest(ctx)
+		modest = s.ladder.modest(ctx, o.prompt)
 		s.resolve(parent) // its searches can see a violation too
 	}
 	s.interrupted = context.Cause(parent)

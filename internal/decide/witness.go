@@ -116,7 +116,7 @@ func smallestWitness(
 	p.Program, _ = source.Select(claim) // the name is its own
 	p.Spec.Inputs = nil
 	p.Properties = true
-	v, err := p.listAndVerify(ctx)
+	v, err := verify.Verify(ctx, p.Program, p.Options)
 	if err != nil || len(v.PropertiesWith(verify.StatusReached)) == 0 {
 		return nil
 	}

@@ -156,7 +156,7 @@ func TestFindsAMissedDeadline(t *testing.T) {
 func TestDecideUsesGuidedRuns(t *testing.T) {
 	tier.Second(t, "a full-size spec")
 	chosen := load(t, named(t, "raft-1"))
-	given := decide.Given(chosen.Program, chosen.Options, nil)
+	given := decide.Given(chosen.Program, chosen.Options)
 	given.Spec.EOT, given.Spec.EFF, given.Spec.Inputs = 40, 38, nil
 	given.Strategy = verify.Auto
 	for _, p := range []decide.Problem{chosen, given} {

@@ -33,12 +33,19 @@ type Options struct {
 	// Progress, if set, is called when a row starts or ends, by one goroutine at a time.
 	Progress func(done, total int, running []string)
 
-	known *decide.Answer // see [After]
+	known    *decide.Answer        // see [After]
+	recovery decide.RecoverySearch // see [WithRecovery]
 }
 
 // After returns options that reuse the pass with which the bounds of the own model were chosen.
 func After(pass decide.Answer, o Options) Options {
 	o.known = &pass
+	return o
+}
+
+// WithRecovery returns options that limit the search for the recovery time of each row.
+func WithRecovery(r decide.RecoverySearch, o Options) Options {
+	o.recovery = r
 	return o
 }
 
@@ -229,13 +236,7 @@ func (a *analysis) toleratedFaults() (list []assumption) {
 func (a *analysis) checkEvidence(ctx context.Context) error {
 	ctx, cancel := a.budget(ctx)
 	defer cancel()
-	o := a.search
-	o.Properties, o.Earliest = true, true
-	var exact decide.Exact
-	if a.known != nil {
-		exact = func(context.Context) (*verify.Verdict, error) { return a.known.Verdict, nil }
-	}
-	v, err := decide.Verify(ctx, decide.Given(a.Program, o, exact))
+	v, err := a.ownVerdict(ctx)
 	if err != nil {
 		a.Inconclusive = "the check for vacuity and unreachable claims ended early: " + describeError(ctx, err)
 		return fatal(err, a.Own())
@@ -244,4 +245,14 @@ func (a *analysis) checkEvidence(ctx context.Context) error {
 	a.EndsEarly = v.Kind == verify.Counterexample
 	a.Inconclusive, a.Warnings = cmp.Or(v.Unchecked, v.Inconclusive()), v.Warnings
 	return nil
+}
+
+// ownVerdict returns the verdict of verify under the own model.
+func (a *analysis) ownVerdict(ctx context.Context) (*verify.Verdict, error) {
+	if a.known != nil {
+		return a.known.Verdict, nil
+	}
+	o := a.search
+	o.Properties, o.Earliest = true, true
+	return decide.Verify(ctx, decide.Given(a.Program, o))
 }

@@ -28,7 +28,8 @@ type check struct {
 func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check, error) {
 	p, err := row.program.Select(names...)
 	c := &check{Problem: row.Problem(a.search)}
-	c.Program, c.how = p, decide.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec}
+	c.Program = p
+	c.how = decide.Options{Effort: effortUnit * max(a.Effort, 1), Least: &row.Spec, Recovery: a.recovery}
 	if smaller != nil && smaller.Verdict == Certified {
 		c.how.NoProof = smaller.Reason // a wider model would fare no better
 		c.how.Effort /= proofShare

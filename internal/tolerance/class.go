@@ -76,7 +76,7 @@ type runSet struct {
 }
 
 func newRunSet(ctx context.Context, p *datalog.Program, o verify.Options) (*runSet, error) {
-	world, err := verify.NewWorld(p, o)
+	world, err := verify.NewWorldContext(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

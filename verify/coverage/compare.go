@@ -27,7 +27,7 @@ func (a *analysis) classify() error {
 	}
 	survivors := a.filter(func(m *mutant) bool { return m.Status == Survives })
 	return a.each("comparing survivors", survivors, func(m *mutant) error {
-		model, err := mutate.NewModel(m.program, a.search)
+		model, err := mutate.NewModel(a.ctx, m.program, a.search)
 		if err != nil {
 			return err
 		}

@@ -38,7 +38,7 @@ type analysis struct {
 	Options
 	*Result
 	ctx      context.Context
-	search   verify.Options
+	search   mutate.Options
 	original *mutate.Model
 	source   *mutate.Source
 	roles    mutate.Roles
@@ -48,35 +48,41 @@ type analysis struct {
 // Analyze verifies p and its mutants. Of search it reads Spec, Nodes, Outcomes, Solver and MaxFacts.
 // The errors are those of [verify.Verify]. If a limit ends the analysis, the result is partial.
 func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o Options) (*Result, error) {
-	original, err := mutate.NewModel(p, search)
-	if err != nil {
-		return nil, err
-	}
-	v, err := mutate.Check(ctx, p, search, mutate.Minimal)
+	v, err := mutate.Decide(ctx, p, search)
 	if v == nil {
 		return nil, err
 	}
 	v.CheckSource(p)
-	a := &analysis{Options: o, Result: &Result{Verdict: v}, ctx: ctx, search: search, original: original}
+	a := &analysis{Options: o, Result: &Result{Verdict: v}, ctx: ctx}
 	if v.Kind != verify.Certified {
 		a.Complete = err == nil
 		return a.Result, err
 	}
-	a.source, a.search.MaxFacts = mutate.Parse(p), mutate.FactLimit(v, search.MaxFacts)
-	for _, q := range original.Program.Invariants() {
+	a.source = mutate.Parse(p)
+	for _, q := range p.Datalog().Invariants() {
 		a.Invariants = append(a.Invariants, Invariant{Name: q.Name})
 	}
 	if len(a.Invariants) == 0 && !v.OnlyClaims {
 		a.Invariants = []Invariant{{Name: defaultInvariant}}
 	}
+	prepare := func() error { return a.prepare(search) }
 	larger := func() error { return a.verifyLarger(search) }
-	for _, phase := range []func() error{a.generate, a.verify, a.findWitnesses, larger, a.classify} {
+	for _, phase := range []func() error{prepare, a.generate, a.verify, a.findWitnesses, larger, a.classify} {
 		if err = phase(); err != nil {
 			return a.Result, err
 		}
 	}
 	a.Complete = true
 	return a.Result, nil
+}
+
+// prepare sets the model of the original and the limits of the mutants.
+func (a *analysis) prepare(search verify.Options) (err error) {
+	if a.original, err = mutate.NewModel(a.ctx, a.source.Program, mutate.Options{Options: search}); err != nil {
+		return err
+	}
+	a.search, err = a.source.Limit(a.ctx, search, a.Verdict.Size)
+	return err
 }
 
 // generate lists the deletions that leave a valid program.
@@ -229,16 +235,21 @@ func (a *analysis) verifyLarger(search verify.Options) error {
 	}
 	a.progress("verifying at larger bounds", 0, 1)
 	search.Spec = mutate.Longer(search.Spec, rounds)
-	v, err := mutate.Check(a.ctx, a.source.Program, search, mutate.Minimal)
+	v, err := mutate.Check(a.ctx, a.source.Program, mutate.Options{Options: search}, mutate.Minimal)
 	a.Larger = v
 	if v == nil || v.Kind != verify.Certified {
 		return mutate.Fatal(a.ctx, err)
 	}
-	a.search.MaxFacts = mutate.FactLimit(v, search.MaxFacts)
-	search.MaxFacts = a.search.MaxFacts
+	larger, err := a.source.Limit(a.ctx, search, v.Size)
+	if err != nil {
+		return err
+	}
+	own := a.search.Spec
+	a.search = larger
+	a.search.Spec = own // findWitnesses verifies under both models
 	survivors := a.filter(func(m *mutant) bool { return m.Status.Survived() })
 	err = a.each("verifying at larger bounds", survivors, func(m *mutant) error {
-		v, err := mutate.Check(a.ctx, m.program, search, mutate.AnyViolation)
+		v, err := mutate.Check(a.ctx, m.program, larger, mutate.AnyViolation)
 		if v != nil && v.Kind == verify.Counterexample {
 			m.Status, m.Names, m.Spec = ViolatesLater, violated(m.program.Datalog(), v), v.Spec
 		} else if err != nil && a.ctx.Err() == nil {

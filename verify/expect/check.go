@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -67,7 +68,7 @@ func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Prog
 		return e
 	}
 	own.Async, own.Reliable = nil, nil
-	if s, err := p.Setting(own); err == nil { // KeepsReliable has searched under it
+	if s, err := p.UnlistedSetting(own); err == nil { // KeepsReliable has searched under it
 		e.Spec = s.Spec
 	}
 	return e
@@ -97,9 +98,8 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 			return nil, found, difference, err
 		}
 	}
-	o := verify.Options{Spec: e.Spec, Nodes: e.Nodes, Solver: solver.CDCL}
+	problem := decide.Given(p, verify.Options{Spec: e.Spec, Nodes: e.Nodes, Solver: solver.CDCL})
 	if v == nil {
-		problem := decide.Given(p, o, e.exact)
 		problem.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
 		problem.Earliest = e.earliest
 		v, err = decide.Verify(ctx, problem)
@@ -128,21 +128,48 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	if found.Verdict == Certified {
 		return v, found, v.Insufficient, nil
 	}
-	// Past a size limit, the counterexample of a random run is not known to be minimal.
-	unminimized := v.Simulated != nil && !e.openEOT && !e.openEFF
-	if len(e.Faults) == 0 || (!unminimized && found.Faults.Compare(e.Faults) == 0) {
+	if len(e.Faults) == 0 {
 		return v, found, "", nil
 	}
-	m, err := verify.Minimal(ctx, p, o, e.Faults)
-	switch {
-	case err != nil:
+	// Past a size limit, the counterexample of a random run is not known to be minimal.
+	unminimized := v.Simulated != nil && !e.openEOT && !e.openEFF
+	expected, err := v.Spec.Inputs.FindAll(e.Faults)
+	if err == nil && !unminimized && found.Faults.Compare(expected) == 0 {
+		return v, found, "", nil
+	}
+	if difference, err = e.checkFaults(ctx, problem, found.Faults); err != nil {
 		difference, err = tooLarge(err)
-	case len(m.Violated) == 0:
-		difference = "these faults do not violate the invariant; a minimal counterexample is" + faultSuffix(found.Faults)
-	case !m.Minimal:
-		difference = "these faults are not minimal; a smaller counterexample is" + faultSuffix(m.Below)
 	}
 	return v, found, difference, err
+}
+
+// checkFaults returns why the expected faults are no minimal counterexample, unlike those that were found, or "".
+func (e Expectation) checkFaults(ctx context.Context, problem decide.Problem, found failure.Scenario) (string, error) {
+	problem, err := decide.Listed(ctx, problem)
+	if err != nil {
+		return "", cmp.Or(context.Cause(ctx), err)
+	}
+	expected, err := problem.Spec.Inputs.FindAll(e.Faults)
+	if err := cmp.Or(err, expected.Admissible(problem.Spec, e.Nodes)); err != nil {
+		if e.openEOT || e.openEFF {
+			return fmt.Sprintf("under the chosen bounds %v, %v", problem.Spec, err), nil
+		}
+		return err.Error(), nil
+	}
+	w, err := decide.SearchWorld(ctx, problem)
+	if err != nil {
+		return "", err
+	}
+	m, err := w.Minimal(ctx, problem.Options, expected)
+	switch {
+	case err != nil:
+		return "", err
+	case len(m.Violated) == 0:
+		return "these faults do not violate the invariant; a minimal counterexample is" + faultSuffix(found), nil
+	case !m.Minimal:
+		return "these faults are not minimal; a smaller counterexample is" + faultSuffix(m.Below), nil
+	}
+	return "", nil
 }
 
 func outcome(v *verify.Verdict) Outcome {

@@ -7,7 +7,6 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/decide"
 	"molly/verify/prove"
 )
 
@@ -26,7 +25,8 @@ var verdicts = []string{string(Certified), string(Vacuous), string(Counterexampl
 // Expectation is a parsed "// expect:" comment.
 //
 // Invariant: Spec is valid over Nodes, unless Unbounded. Faults is admissible, in normal form, and
-// nil unless Verdict is Counterexample.
+// nil unless Verdict is Counterexample. If the inputs of all runs take more than a moment to list,
+// Spec.Inputs has only those of Faults.
 type Expectation struct {
 	Pos     datalog.Position // the position of the comment
 	Spec    failure.Spec
@@ -46,9 +46,10 @@ type Expectation struct {
 
 	given            dedalus.Settings
 	openEOT, openEFF bool             // see Open
-	exact            decide.Exact     // returns the error of listing the inputs, if they are too many
 	resized          *dedalus.Program // the program with Roles, or nil if there are none
 	earliest         bool             // stop at an early violation, as release 0.9.0 did
+	effort           int              // see File.Effort
+	keepsRecovery    bool             // the caller reads or saves the recovery time of a proof
 	acceptsTrivial   bool             // under language version 1, a trivial invariant counts as certified
 }
 

@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"cmp"
 	"context"
 	"io/fs"
 	"path/filepath"
@@ -22,6 +23,7 @@ type File struct {
 	Errors       dedalus.Diagnostics
 	Warnings     dedalus.Diagnostics // static warnings under the file's directive
 	Limit        time.Duration       // time limit per expectation; 0 means none
+	Effort       int                 // for an expectation without bounds, in about CPU seconds; 0 means 20
 	Define       []string            // overridden constants, as NAME=VALUE
 	Certificates string              // output directory for certificates; "" disables them
 }
@@ -70,7 +72,7 @@ func read(ctx context.Context, name, text string, load func(...string) (*dedalus
 	f.Program, f.Errors, f.Warnings = program, found.Errors(), found.Warnings()
 	if program != nil {
 		f.Warnings = program.Findings()
-		f.Expectations, f.Errors = Parse(comments, program)
+		f.Expectations, f.Errors = ParseContext(cmp.Or(ctx, context.Background()), comments, program)
 	}
 	return f
 }

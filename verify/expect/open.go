@@ -17,16 +17,23 @@ import (
 // Open reports which bounds neither the expectation nor the directive sets. Checking it chooses them.
 func (e Expectation) Open() (eot, eff bool) { return e.openEOT, e.openEFF }
 
-// choose decides an expectation with open bounds. It sets them, and resolves the expected faults.
+// choose decides an expectation with open bounds. It sets them so that they admit the expected faults.
 func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify.Verdict, difference string, err error) {
 	problem := decide.Problem{Program: p, Options: verify.Options{Spec: e.Spec, Nodes: e.Nodes}, OpenEOT: e.openEOT, OpenEFF: e.openEFF}
-	answer, err := decide.Decide(ctx, problem, decide.Options{})
+	how := decide.Options{Effort: e.effort}
+	if !e.keepsRecovery {
+		how.Recovery = decide.SkipRecovery
+	}
+	answer, err := decide.Decide(ctx, problem, how)
 	if err := cmp.Or(context.Cause(ctx), err); err != nil {
 		return nil, "", err
 	}
 	v = answer.Verdict
 	if v.Kind == verify.Unknown {
-		return nil, "no verdict: " + v.Reason, nil
+		return nil, "no verdict: " + v.Reason + moreEffort(answer), nil
+	}
+	if v.Insufficient != "" {
+		v.Insufficient += moreEffort(answer)
 	}
 	e.Spec = decide.RunBounds(answer)
 	if v.Kind != verify.Counterexample || len(e.Faults) == 0 {
@@ -46,15 +53,15 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 		}
 		e.Spec.EOT = max(own.EOT, e.Spec.EFF) + recovery
 	}
-	if p, err = p.WithChoicesContext(ctx, e.Nodes, e.Spec); err != nil {
-		return nil, "", err
-	}
-	e.Spec.Inputs = p.Choices()
-	e.Faults, err = e.Spec.Inputs.FindAll(e.Faults)
-	if err := cmp.Or(err, e.Faults.Admissible(e.Spec, e.Nodes)); err != nil {
-		return nil, fmt.Sprintf("under the chosen bounds %v, %v", e.Spec, err), nil
-	}
 	return v, "", nil
+}
+
+// moreEffort ends the description of a weak answer with the effort that could improve it, if there is one.
+func moreEffort(a *decide.Answer) string {
+	if a.SuggestedEffort == 0 {
+		return ""
+	}
+	return fmt.Sprint("; to search further, use --effort ", a.SuggestedEffort)
 }
 
 // starred writes the failure model with a star for each bound that is not fixed.

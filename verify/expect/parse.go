@@ -10,13 +10,13 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/spec/offered"
-	"molly/verify"
 )
 
 // keyword, followed by a colon, begins an expectation.
@@ -58,6 +58,12 @@ func hasVerdict(text string) bool {
 // Parse parses the expectations in a file's comments, in order. Omitted settings default to those
 // of p. All diagnostics are errors.
 func Parse(comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedalus.Diagnostics) {
+	return ParseContext(context.Background(), comments, p)
+}
+
+// ParseContext is [Parse] with cancellation, because each expectation can take a moment. If the context
+// ends, the result is unreliable.
+func ParseContext(ctx context.Context, comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedalus.Diagnostics) {
 	var list []Expectation
 	var found dedalus.Diagnostics
 	for _, c := range comments {
@@ -75,7 +81,7 @@ func Parse(comments []dedalus.Comment, p *dedalus.Program) ([]Expectation, dedal
 			continue
 		}
 		l := &line{comment: c, start: len(c.Text) - len(rest)}
-		e := l.read(p)
+		e := l.read(ctx, p)
 		found = append(found, l.found...)
 		if len(l.found) == 0 {
 			list = append(list, e)
@@ -172,7 +178,7 @@ func inputWord(text string, n int) int {
 
 func isArrow(word string) bool { return word == "→" || word == "->" }
 
-func (l *line) read(p *dedalus.Program) Expectation {
+func (l *line) read(ctx context.Context, p *dedalus.Program) Expectation {
 	e := Expectation{Pos: l.comment.Pos, acceptsTrivial: p.Language() == 1}
 	words := l.words()
 	whole := word{strings.TrimSpace(l.comment.Text[l.start-len(keyword)-1:]), l.start - len(keyword) - 1}
@@ -186,6 +192,7 @@ func (l *line) read(p *dedalus.Program) Expectation {
 	}
 	if e.Unbounded() {
 		l.specification(&e, l.unboundedSettings(&e, words[:arrow]), whole, p)
+		l.inputs(ctx, &e, p, whole, nil)
 		e.Spec.EOT = 0
 		l.recovery(&e, words[arrow+2:])
 		return e
@@ -204,7 +211,9 @@ func (l *line) read(p *dedalus.Program) Expectation {
 		l.fail(verdict, fmt.Sprintf("unknown verdict %s", verdict.text), hint)
 		return e
 	}
-	l.faults(&e, p, words[arrow+2:])
+	named := numberedFaults(ctx, &e, p, words[arrow+2:])
+	l.inputs(ctx, &e, p, whole, named)
+	l.faults(&e, words[arrow+2:], named)
 	return e
 }
 
@@ -243,21 +252,34 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 		}
 	}
 	e.Own, e.given = set["nodes"], given
-	s, err := p.Setting(given)
+	s, err := p.UnlistedSetting(given)
 	if errors.As(err, new(*dedalus.MissingError)) {
 		var open *decide.Problem
 		if open, err = decide.Open(p, given); err == nil {
 			s.Spec, e.openEOT, e.openEFF = open.Spec, open.OpenEOT, open.OpenEFF
 		}
 	}
-	if limit := err; decide.TooLarge(limit) { // random runs can still find a counterexample
-		e.exact = func(context.Context) (*verify.Verdict, error) { return nil, limit }
-		err = nil
-	}
 	e.Spec, e.Nodes = s.Spec, s.Nodes
 	if err != nil && len(l.found) == 0 {
 		l.settingError(whole, err)
 	}
+}
+
+// inputs gives a failure model with both bounds the inputs that validate some faults. Only the check waits for
+// the inputs of all runs.
+func (l *line) inputs(ctx context.Context, e *Expectation, p *dedalus.Program, whole word, faults []failure.Fault) {
+	if e.openEOT || e.openEFF || len(l.found) > 0 {
+		return
+	}
+	p = e.program(p)
+	_, inputs, err := p.WithInputs(dedalus.Setting{Spec: e.Spec, Nodes: e.Nodes}, func() (*datalog.Program, error) {
+		return p.Datalog().ForRuns(ctx, e.Nodes, e.Spec, faults)
+	})
+	if err != nil {
+		l.settingError(whole, err)
+		return
+	}
+	e.Spec.Inputs = inputs
 }
 
 // settingError reports an incomplete or invalid failure model.
@@ -273,26 +295,24 @@ func (l *line) settingError(whole word, err error) {
 }
 
 // numberedFaults parses the faults together, because the rule that offers an input depends on the whole
-// run. It returns nil if a word is invalid or the bounds are open.
-func numberedFaults(e *Expectation, p *dedalus.Program, words []word) (faults []failure.Fault) {
+// run. It leaves out the invalid words, and returns nil if the bounds are open.
+func numberedFaults(ctx context.Context, e *Expectation, p *dedalus.Program, words []word) (faults []failure.Fault) {
 	if e.openEOT || e.openEFF {
 		return nil
 	}
 	for _, w := range words {
-		f, err := failure.ParseFault(w.text, e.Nodes)
-		if err != nil {
-			return nil
+		if f, err := failure.ParseFault(w.text, e.Nodes); err == nil {
+			faults = append(faults, f)
 		}
-		faults = append(faults, f)
 	}
-	return offered.Number(context.Background(), e.program(p).Datalog(), e.Nodes, e.Spec, faults)
+	return offered.Number(ctx, e.program(p).Datalog(), e.Nodes, e.Spec, faults)
 }
 
-// faults parses the faults after the verdict.
-func (l *line) faults(e *Expectation, p *dedalus.Program, words []word) {
+// faults parses the faults after the verdict. numbered is the result of numberedFaults.
+func (l *line) faults(e *Expectation, words []word, numbered []failure.Fault) {
 	var faults []failure.Fault
-	bounded := !e.openEOT && !e.openEFF && e.exact == nil // otherwise the check validates the faults
-	numbered := numberedFaults(e, p, words)
+	bounded := !e.openEOT && !e.openEFF // otherwise the check validates the faults
+	listed := len(l.found) == 0
 	for i, w := range words {
 		key, value, _ := strings.Cut(w.text, "=")
 		kind, ok := failure.KindOfFlag(key)
@@ -301,10 +321,10 @@ func (l *line) faults(e *Expectation, p *dedalus.Program, words []word) {
 			continue
 		}
 		f, err := kind.Parse(value, e.Nodes)
-		if numbered != nil {
+		if len(numbered) == len(words) {
 			f = numbered[i]
 		}
-		if err == nil && bounded {
+		if err == nil && bounded && listed {
 			f, err = e.Spec.Inputs.Find(f)
 		}
 		if e.Verdict != Counterexample {

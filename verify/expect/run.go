@@ -68,6 +68,8 @@ func Run(ctx context.Context, files []*File, jobs int, report func(Tested)) ([]T
 
 func checkOne(ctx context.Context, f *File, line int) Result {
 	r := Result{Expectation: f.Expectations[line]}
+	r.effort = f.Effort
+	r.keepsRecovery = f.Certificates != ""
 	r.Err = context.Cause(ctx)
 	if r.Err != nil {
 		r.NotReached = true

@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -78,20 +79,24 @@ func (l *line) recovery(e *Expectation, words []word) {
 	}
 }
 
-// runProof accepts a proof without a recovery time, unless one is expected. The search for that time then
-// gets the effort of molly verify.
+// runProof accepts a proof without a recovery time, unless one is expected. If the caller or the description
+// of a mismatch uses that time, the search for it gets the effort of molly verify.
 func (e Expectation) runProof(ctx context.Context, p *datalog.Program) (*prove.Result, error) {
 	o := e.ProveOptions()
-	if e.Recovery != nil || !o.Spec.Async {
+	switch {
+	case e.Verdict == Proved && e.Recovery == nil && !e.keepsRecovery:
+		return decide.ProveWithoutRecovery(ctx, p, o)
+	case e.Recovery != nil || !o.Spec.Async:
 		return prove.Prove(ctx, p, o)
 	}
+	effort := meter.Work(min(cmp.Or(e.effort, decide.DefaultEffort), decide.MaxEffort))
 	budget := meter.NewBudget(math.MaxInt64)
 	ctx, cancel := budget.Limit(ctx)
 	defer cancel()
 	o.Eventually = true
 	o.Progress = func(p prove.Progress) {
 		if p.Proved {
-			budget.Lower(decide.DefaultEffort * meter.Second / 2) // a proof takes about twice its work
+			budget.Lower(effort * meter.Second / 2) // a proof takes about twice its work
 		}
 	}
 	return prove.Prove(ctx, p, o)
@@ -127,6 +132,7 @@ func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Re
 
 // Prove is [Expectation.CheckSource] for an unbounded expectation, and returns the whole result.
 func (e Expectation) Prove(ctx context.Context, p *dedalus.Program) (r *prove.Result, difference string, err error) {
+	e.keepsRecovery = true
 	r, _, difference, err = e.proveSource(ctx, p)
 	return r, difference, err
 }
@@ -157,7 +163,8 @@ func (e Expectation) needsSettle(ctx context.Context, p *dedalus.Program, r *pro
 	defer cancel()
 	e.Settle = true
 	e.Recovery = nil
-	_, difference, err := e.Prove(ctx, p)
+	e.keepsRecovery = false
+	_, difference, err := e.CheckSource(ctx, p)
 	return err == nil && difference == ""
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/base/meter"
 	"molly/verify/expect"
 	"molly/verify/prove"
 )
@@ -47,6 +48,21 @@ func TestUnbounded(t *testing.T) {
 		}
 		if !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", line, got, want)
+		}
+	}
+}
+
+// The search for the recovery time of this spec takes the whole effort, and the proof a small part.
+func TestAnIgnoredRecoveryTimeIsNotSearched(t *testing.T) {
+	f, err := expect.Read(dedalus.Loader{}, "testdata/tickets.ded")
+	if err != nil || len(f.Expectations) != 2 {
+		t.Fatal(f, err)
+	}
+	for _, e := range f.Expectations {
+		var work meter.Work
+		_, difference, err := e.CheckSource(meter.Counting(t.Context(), &work), f.Program)
+		if err != nil || difference != "" || work > 2*meter.Second {
+			t.Errorf("%v: got %q and %v after %d units of effort", e, difference, err, work/meter.Second)
 		}
 	}
 }

@@ -171,7 +171,7 @@ func fires(runs []behavior, rule datalog.Position) bool {
 // screen runs an edited program on the known counterexamples and the reference runs. If it passes
 // them, screen scores it and applies the rejection tests that need no solver.
 func (s *search) screen(c *candidate) error {
-	m, err := mutate.NewModel(c.program, s.limited)
+	m, err := s.model(c.program, mutate.NewModel)
 	if err != nil {
 		return err
 	}
@@ -376,8 +376,8 @@ func otherModels(own failure.Spec) (list []failure.Spec) {
 // regression rejects an edit that violates an invariant under another failure model, in which the
 // original satisfies it.
 func (s *search) regression(c *candidate) (*Objection, error) {
-	for _, spec := range otherModels(s.original.Spec) {
-		o := s.limited
+	for _, spec := range otherModels(c.limited.Spec) {
+		o := c.limited
 		o.Spec = spec
 		if s.tolerated[spec] == nil {
 			answers, err := mutate.Violable(s.ctx, s.schema.Program, o)

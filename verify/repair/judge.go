@@ -43,6 +43,9 @@ func (s *search) replay(c *candidate, m *mutate.Model, sc failure.Scenario) (*ev
 
 // certify returns the verdict of an edited program if it is certified, and otherwise nil.
 func (s *search) certify(c *candidate, m *mutate.Model) (*verify.Verdict, error) {
+	if s.runsOnly {
+		return s.certifyAlone(c)
+	}
 	v, err := m.Verify(s.ctx, verify.Options{Properties: true, Earliest: true, NoMinimize: true})
 	if v != nil && v.Kind == verify.Counterexample {
 		if _, recovers, _ := s.replay(c, m, v.Findings[0].Scenario); !recovers {
@@ -54,7 +57,11 @@ func (s *search) certify(c *candidate, m *mutate.Model) (*verify.Verdict, error)
 		return v, err
 	}
 	// The original's bounds can end before this program fails, or before it recovers.
-	answer, err := decide.Decide(s.ctx, s.problem(c), decide.Options{Effort: editEffort})
+	how := decide.Options{Effort: editEffort}
+	if v.Kind == verify.Certified {
+		how.Recovery = decide.SkipRecovery // no other bounds are needed
+	}
+	answer, err := decide.Decide(s.ctx, s.problem(c), how)
 	switch {
 	case err != nil || answer.Verdict.Kind == verify.Counterexample || answer.Unresolved != nil:
 		return nil, err

@@ -59,11 +59,11 @@ func newConflict(want, got []behavior) *Objection {
 // possibleConflict rejects an edit if any admissible execution has a conflict in a relation that
 // has none in the original.
 func (s *search) possibleConflict(c *candidate) (*Objection, error) {
-	edited, err := s.conflicting(c.program)
+	edited, err := s.conflicting(c.program, c.limited)
 	if len(edited) == 0 || err != nil {
 		return nil, err
 	}
-	known, err := s.conflicting(s.schema.Program)
+	known, err := s.conflicting(s.schema.Program, c.limited)
 	if err != nil {
 		return nil, err
 	}
@@ -76,11 +76,11 @@ func (s *search) possibleConflict(c *candidate) (*Objection, error) {
 }
 
 // conflicting lists the relations for which a query with a budget finds a key conflict.
-func (s *search) conflicting(p *dedalus.Program) (names []string, err error) {
+func (s *search) conflicting(p *dedalus.Program, o mutate.Options) (names []string, err error) {
 	if !slices.ContainsFunc(p.Datalog().Relations, func(r datalog.Relation) bool { return r.Key != nil }) {
 		return nil, nil
 	}
-	m, err := mutate.NewModel(p, s.limited)
+	m, err := mutate.NewModel(s.ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

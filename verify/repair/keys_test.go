@@ -6,6 +6,7 @@ import (
 
 	"molly/dedalus"
 	"molly/verify"
+	"molly/verify/internal/mutate"
 )
 
 // Sampled runs can miss a conflict, so the solver must find it, and only if it is reachable.
@@ -24,8 +25,8 @@ func TestConflictingIsExact(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &search{ctx: t.Context(), limited: verify.Options{Spec: setting.Spec, Nodes: setting.Nodes}}
-	names, err := s.conflicting(p)
+	s := &search{ctx: t.Context()}
+	names, err := s.conflicting(p, mutate.Options{Options: verify.Options{Spec: setting.Spec, Nodes: setting.Nodes}})
 	if err != nil || !slices.Equal(names, []string{"both"}) {
 		t.Errorf("got %q, %v", names, err)
 	}

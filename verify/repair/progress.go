@@ -5,12 +5,14 @@ import (
 
 	"molly/datalog"
 	"molly/internal/tolerance"
+	"molly/verify"
 )
 
 // progressProperties names the properties that require something to happen: progress invariants,
 // deadlines and reachability claims.
-func (s *search) progressProperties(p *datalog.Program) ([]string, error) {
-	_, names, err := tolerance.Classify(s.ctx, p, s.limited)
+func (s *search) progressProperties(o verify.Options) ([]string, error) {
+	p := s.schema.Program.Datalog()
+	_, names, err := tolerance.Classify(s.ctx, p, o)
 	if err != nil {
 		return nil, err
 	}

@@ -40,6 +40,9 @@ type Options struct {
 	OpenEOT, OpenEFF bool
 	// OpenCrashUntil means the same for the last round with a crash.
 	OpenCrashUntil bool
+	// Counterexample, if set, is a verdict of that kind under the given failure model, from which the search
+	// starts. It need not be minimal, and the bounds may be too large for an exact search.
+	Counterexample *verify.Verdict
 	// Progress, if set, is called from one goroutine at a time.
 	Progress func(phase string, done, total int)
 }
@@ -69,8 +72,9 @@ type candidate struct {
 	program   *dedalus.Program // the edited program; kept only if it passes the known scenarios
 	passes    bool             // it satisfies the invariant in all known scenarios
 	objection *Objection
-	losses    int // the number of reference runs in which the edit loses a result that a property reads
-	distance  int // the number of tuples that differ from the original's, over all runs
+	limited   mutate.Options // for the exact searches of the guards; set once the edit is certified
+	losses    int            // the number of reference runs in which the edit loses a result that a property reads
+	distance  int            // the number of tuples that differ from the original's, over all runs
 }
 
 type search struct {
@@ -78,7 +82,10 @@ type search struct {
 	*Result
 	ctx      context.Context
 	original *mutate.Model
-	limited  verify.Options // the original's options, with a size limit for candidates
+	limited  mutate.Options // the original's options, with size limits for candidates
+	// runsOnly means that the bounds of the counterexample are too large for an exact search. They then serve
+	// only for single runs, and each edit is verified under its own bounds.
+	runsOnly bool
 	schema   *schema
 
 	counterexamples []failure.Scenario
@@ -94,12 +101,14 @@ type search struct {
 // problem it reads Spec, Nodes, Outcomes, Solver and MaxFacts. The errors are those of
 // [verify.Verify]. If a limit ends the search, the result has the suggestions so far.
 func Search(ctx context.Context, p *dedalus.Program, problem verify.Options, o Options) (*Result, error) {
-	v, err := mutate.Check(ctx, p, problem, mutate.Minimal)
+	v, exact, err := firstVerdict(ctx, p, problem, o.Counterexample)
 	if v == nil {
 		return nil, err
 	}
 	v.CheckSource(p)
-	s := &search{Options: o, Result: &Result{Verdict: v, Rejected: map[Guard]int{}}, ctx: ctx, limited: problem}
+	s := &search{Options: o, Result: &Result{Verdict: v, Rejected: map[Guard]int{}}, ctx: ctx}
+	s.limited.Options = problem
+	s.runsOnly = !exact
 	s.Untried = slices.DeleteFunc(Kinds(), o.tries)
 	if v.Kind == verify.Counterexample && err == nil {
 		err = s.run(p)
@@ -157,7 +166,8 @@ func (s *search) run(p *dedalus.Program) error {
 // prepare analyzes the original. It returns the relations in the counterexample's causal slice, with
 // their ranks.
 func (s *search) prepare(p *dedalus.Program) (relevance map[string]int, err error) {
-	if s.original, err = mutate.NewModel(p, s.limited); err != nil {
+	s.counterexamples = []failure.Scenario{s.Verdict.Findings[0].Scenario}
+	if s.original, err = s.model(p, mutate.NewModel); err != nil {
 		return nil, err
 	}
 	source := mutate.Parse(p)
@@ -168,15 +178,20 @@ func (s *search) prepare(p *dedalus.Program) (relevance map[string]int, err erro
 	s.schema, s.tolerated = newSchema(source, roles), map[failure.Spec]map[string]mutate.Answer{}
 	_, found := source.Apply(s.ctx)
 	s.warnings = countWarnings(found)
-	s.limited.MaxFacts = mutate.FactLimit(s.Verdict, s.limited.MaxFacts)
 	free, err := s.original.Free(s.ctx)
 	if err != nil {
 		return nil, err
 	}
 	s.Messages = len(free.Messages())
-	s.counterexamples = []failure.Scenario{s.Verdict.Findings[0].Scenario}
+	// The verdict can come from another list of the inputs.
+	if s.counterexamples[0], err = s.original.Spec.Inputs.FindAll(s.counterexamples[0]); err != nil {
+		return nil, err
+	}
 	run, err := s.original.Judge(s.ctx, s.counterexamples[0])
 	if err != nil {
+		return nil, err
+	}
+	if err := s.limit(source, run.Run); err != nil {
 		return nil, err
 	}
 	s.violating = s.observe(run.Run)
@@ -316,7 +331,7 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 	if c.program == nil {
 		return nil, context.Cause(s.ctx)
 	}
-	m, err := mutate.NewSearchModel(c.program, s.limited)
+	m, err := s.model(c.program, mutate.NewSearchModel)
 	if err != nil {
 		return nil, err
 	}
@@ -327,6 +342,9 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 	}
 	v, err := s.certify(c, m)
 	if v == nil || err != nil || c.program.Unchecked() != "" {
+		return nil, err
+	}
+	if c.limited, err = s.limitsOf(v); err != nil {
 		return nil, err
 	}
 	free, err := m.Free(s.ctx)
@@ -355,13 +373,15 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 // verifyLonger verifies a candidate with more rounds. If it fails only when the faults also continue
 // for longer, it is still a repair for the requested failure model.
 func (s *search) verifyLonger(c *candidate, suggestion *Suggestion) (*Objection, error) {
-	o := s.limited
+	ctx, cancel := s.limitGuard()
+	defer cancel()
+	o := c.limited
 	o.MaxFacts *= 2
 	o.Spec = suggestion.Certified[0]
 	quiet := o.Spec
 	quiet.EOT += extraRounds
 	for _, o.Spec = range slices.Compact([]failure.Spec{mutate.Longer(o.Spec, extraRounds), quiet}) {
-		v, err := mutate.Check(s.ctx, c.program, o, mutate.AnyViolation)
+		v, err := mutate.Check(ctx, c.program, o, mutate.AnyViolation)
 		switch {
 		case v == nil || v.Kind == verify.Unknown:
 			return nil, mutate.Fatal(s.ctx, err)
@@ -379,7 +399,7 @@ func (s *search) prove(c *candidate, suggestion *Suggestion) error {
 	s.progress("proving", len(s.Suggestions), MaxSuggestions)
 	ctx, cancel := context.WithCancelCause(s.ctx)
 	defer cancel(nil)
-	steps, o := 0, s.limited
+	steps, o := 0, c.limited
 	o.Spec.Inputs = nil
 	r, err := prove.Prove(ctx, c.program.Datalog(), prove.Options{
 		Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts,
@@ -412,7 +432,7 @@ func (s *search) findLoophole(passing []*candidate) error {
 		s.progress("verifying rejected edits", i, min(len(passing), maxLoopholeTries))
 		suggestion, err := s.verify(c)
 		if suggestion != nil && suggestion.Objection.Guard != Vacuous {
-			if s.ProgressProperties, err = s.progressProperties(s.schema.Program.Datalog()); err == nil {
+			if s.ProgressProperties, err = s.progressProperties(c.limited.Options); err == nil {
 				s.Loophole = suggestion
 			}
 			return mutate.Fatal(s.ctx, err)

@@ -98,6 +98,7 @@ type Suggestion struct {
 	Pos    datalog.Position
 	Change Change
 	// Certified lists the bounds at which the edited text was verified, starting with the requested ones.
+	// If those are open and too large for an exact search, it has smaller ones.
 	Certified []failure.Spec
 	// FailsAt is set if the edited spec has a counterexample when faults continue for longer.
 	FailsAt *failure.Spec

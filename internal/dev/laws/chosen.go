@@ -132,7 +132,7 @@ func (g grid) checkResults() {
 			continue
 		}
 		o := verify.Options{Spec: r.Bounds, Nodes: g.chosen.Nodes, Properties: true}
-		v, err := decide.Verify(g.ctx, decide.Given(must(g.source.Datalog().Select(r.Name)), o, nil))
+		v, err := decide.Verify(g.ctx, decide.Given(must(g.source.Datalog().Select(r.Name)), o))
 		switch {
 		case tooLarge(err):
 		case err != nil || v.Kind != verify.Certified:

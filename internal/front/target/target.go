@@ -105,7 +105,7 @@ func program(ctx context.Context, files []string, o *Options) (*command.Target, 
 	if unbounded {
 		options.EOT = new(1)
 	}
-	q, err := p.Question(options)
+	q, err := p.QuestionContext(ctx, options)
 	if err != nil {
 		return nil, err
 	}

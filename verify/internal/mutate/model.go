@@ -16,6 +16,7 @@ import (
 	"molly/failure"
 	"molly/hazard"
 	"molly/hazard/solver"
+	"molly/internal/decide"
 	"molly/internal/spec/obligation"
 	"molly/verify"
 )
@@ -32,29 +33,45 @@ type Model struct {
 
 // NewModel prepares to evaluate all relations of p in every round. It reads Spec, Nodes, Outcomes,
 // Solver and MaxFacts, and replaces the inputs of Spec with those of p.
-func NewModel(p *dedalus.Program, o verify.Options) (*Model, error) {
-	return newModel(p, o, verify.NewWorld)
+func NewModel(ctx context.Context, p *dedalus.Program, o Options) (*Model, error) {
+	return newModel(ctx, p, o, decide.ShownWorld)
 }
 
 // NewSearchModel is NewModel for verification: see [verify.NewSearchWorld].
-func NewSearchModel(p *dedalus.Program, o verify.Options) (*Model, error) {
-	return newModel(p, o, verify.NewSearchWorld)
+func NewSearchModel(ctx context.Context, p *dedalus.Program, o Options) (*Model, error) {
+	return newModel(ctx, p, o, decide.SearchWorld)
 }
 
 func newModel(
-	p *dedalus.Program, o verify.Options, world func(*datalog.Program, verify.Options) (*verify.World, error),
+	ctx context.Context, p *dedalus.Program, o Options,
+	world func(context.Context, decide.Problem) (*verify.World, error),
 ) (*Model, error) {
-	o.Spec.Inputs = nil
-	p, err := p.WithChoices(dedalus.Setting{Spec: o.Spec, Nodes: o.Nodes})
+	problem, err := o.list(ctx, p)
 	if err != nil {
 		return nil, err
 	}
-	m := &Model{Program: p.Datalog(), Options: verify.Options{
-		Spec: o.Spec, Nodes: o.Nodes, Outcomes: o.Outcomes, Solver: o.Solver, MaxFacts: o.MaxFacts,
-	}}
-	m.Spec.Inputs = m.Program.Choices()
-	m.World, err = world(m.Program, m.Options)
+	w, err := world(ctx, problem)
+	return &Model{World: w, Options: o.model(problem.Spec.Inputs), Program: problem.Program}, err
+}
+
+// NewRunModel is NewModel for the runs of some faults and inputs. It lists no others, and so cannot search.
+func NewRunModel(ctx context.Context, p *dedalus.Program, o Options, faults []failure.Fault) (*Model, error) {
+	program, err := p.Datalog().WithScenario(o.Nodes, o.Spec, faults)
+	if err != nil {
+		return nil, err
+	}
+	m := &Model{Options: o.model(program.Choices()), Program: program}
+	m.World, err = verify.NewWorldContext(ctx, program, m.Options)
 	return m, err
+}
+
+// Decide returns the verdict of the original program, as [decide.Verify] does. Its exact search is that of
+// the mutants, whose limits follow from its size.
+func Decide(ctx context.Context, p *dedalus.Program, o verify.Options) (*verify.Verdict, error) {
+	problem := decide.Given(p.Datalog(), Options{Options: o}.model(nil))
+	problem.Strategy = verify.Symbolic
+	problem.Properties, problem.Earliest = true, true
+	return decide.Verify(ctx, problem)
 }
 
 // Depth selects how much of a verdict [Check] computes.
@@ -68,8 +85,8 @@ const (
 )
 
 // Check verifies p. The errors are those of [verify.Verify].
-func Check(ctx context.Context, p *dedalus.Program, o verify.Options, depth Depth) (*verify.Verdict, error) {
-	m, err := NewSearchModel(p, o)
+func Check(ctx context.Context, p *dedalus.Program, o Options, depth Depth) (*verify.Verdict, error) {
+	m, err := NewSearchModel(ctx, p, o)
 	if err != nil {
 		return nil, err
 	}
@@ -172,9 +189,9 @@ func Violation(space *eval.Space, q *datalog.Property) circuit.Lit {
 
 // Violable decides within a budget which invariants of p can be violated. It omits all of them if
 // the program is too large.
-func Violable(ctx context.Context, p *dedalus.Program, o verify.Options) (map[string]Answer, error) {
+func Violable(ctx context.Context, p *dedalus.Program, o Options) (map[string]Answer, error) {
 	answers := map[string]Answer{}
-	m, err := NewSearchModel(p, o)
+	m, err := NewSearchModel(ctx, p, o)
 	if err != nil {
 		return answers, Fatal(ctx, err)
 	}
@@ -194,16 +211,6 @@ func Longer(spec failure.Spec, rounds int) failure.Spec {
 		spec.EFF += rounds
 	}
 	return spec
-}
-
-// FactLimit returns MaxFacts for the mutants of a program with the given verdict. An edit can remove
-// the premise that bounds a recursion, and such a mutant must fail quickly.
-func FactLimit(v *verify.Verdict, limit int) int {
-	own := max(20_000, 10*v.Size.Facts, 10*v.Size.Firings)
-	if limit > 0 {
-		return min(limit, own)
-	}
-	return own
 }
 
 // Fatal returns the error if it must end the whole analysis. Other errors, such as an overflow or a
