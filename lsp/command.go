@@ -15,6 +15,7 @@ import (
 	"molly/export/text"
 	"molly/hazard/solver"
 	"molly/internal/base/memlimit"
+	"molly/internal/decide"
 	"molly/internal/front/verification"
 )
 
@@ -93,13 +94,19 @@ func (q *request) progress(token json.RawMessage, title string) (end func()) {
 	return func() { report(map[string]any{"kind": "end"}) }
 }
 
+// Only people read the results of the language server, so a proof does not wait long for its recovery time.
+var (
+	forVerdict = molly.ChooseOptions{Recovery: decide.BriefRecovery}
+	forRuns    = decide.Prompt(forVerdict)
+)
+
 // question returns the verification problem that a document's directive defines.
 func (q *request) question(uri string) (*molly.Question, *document, error) {
 	p, d, err := q.rootProgram(uri)
 	if err != nil {
 		return nil, nil, err
 	}
-	ask, err := q.choose(p, molly.Options{}, molly.ChooseOptions{Modest: true})
+	ask, err := q.choose(p, molly.Options{}, forRuns)
 	if err == nil {
 		err = ask.Choice.NoBounds()
 	}
@@ -149,7 +156,7 @@ func (q *request) verify(t target) (string, error) {
 		}
 		o = o.With(e.Settings())
 	}
-	ask, err := q.choose(p, o, molly.ChooseOptions{})
+	ask, err := q.choose(p, o, forVerdict)
 	if err != nil {
 		return "", err
 	}

@@ -59,7 +59,7 @@ func proofReport(ctx context.Context, p *molly.Program, e expect.Expectation) (s
 	}
 	o := molly.Options{}.With(e.Settings())
 	o.EOT, o.EFF = new(1), new(0) // a Question needs bounds, but only those of a witness are printed
-	q, err := p.Question(o)
+	q, err := p.QuestionContext(ctx, o)
 	if err == nil && r.Witness != nil {
 		q, err = q.UnderForRun(ctx, r.Witness.Spec, r.Witness.Scenario...)
 	}

@@ -220,7 +220,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	text := p.canonical() + p.loaded.Unchecked() // a lint:ignore comment can change the verdict
 	if at := p.loaded.Settings().Pos; at.IsValid() {
 		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
-			q, err := p.loaded.Choose(ctx, molly.Options{Solver: solver.CDCL}, molly.ChooseOptions{})
+			q, err := p.loaded.Choose(ctx, molly.Options{Solver: solver.CDCL}, forVerdict)
 			if err != nil {
 				return "", err
 			}

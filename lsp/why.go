@@ -40,7 +40,7 @@ func (q *request) explain(t target, holds bool) (string, error) {
 	if t.Faults != nil {
 		ask, err = verification.ForRun(q.ctx, p, molly.Options{}, strings.Fields(*t.Faults), tuple)
 	} else {
-		ask, err = q.choose(p, molly.Options{}, molly.ChooseOptions{Modest: true})
+		ask, err = q.choose(p, molly.Options{}, forRuns)
 	}
 	if err != nil {
 		return "", err

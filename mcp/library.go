@@ -52,7 +52,7 @@ func addResource(s *sdk.Server, r sdk.Resource, content string) {
 	})
 }
 
-func protocolsTool(_ context.Context, _ progress, in protocolsInput) (answer, error) {
+func protocolsTool(_ context.Context, _ *progress, in protocolsInput) (answer, error) {
 	if content, found := protocols.Text(in.Name); found {
 		return answer{text: string(content)}, nil
 	}
@@ -69,7 +69,7 @@ func protocolsTool(_ context.Context, _ progress, in protocolsInput) (answer, er
 	return answer{b.String(), wire.NewProtocols(list)}, nil
 }
 
-func docsTool(_ context.Context, _ progress, in docsInput) (answer, error) {
+func docsTool(_ context.Context, _ *progress, in docsInput) (answer, error) {
 	var b strings.Builder
 	var names []string
 	for _, p := range docs.Pages() {

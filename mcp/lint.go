@@ -36,12 +36,12 @@ func addFormat(s *sdk.Server, w *worker) {
 		func(formatInput) float64 { return 0 }, formatTool)
 }
 
-func formatTool(_ context.Context, _ progress, in formatInput) (answer, error) {
+func formatTool(_ context.Context, _ *progress, in formatInput) (answer, error) {
 	formatted, err := format.Source(inlineName, in.Program)
 	return answer{text: formatted}, err
 }
 
-func lintTool(ctx context.Context, _ progress, in lintInput) (answer, error) {
+func lintTool(ctx context.Context, _ *progress, in lintInput) (answer, error) {
 	p, err := in.load(ctx)
 	var wrong *molly.LoadError
 	var found dedalus.Diagnostics

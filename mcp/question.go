@@ -90,8 +90,21 @@ type commonInput struct {
 	Timeout float64 `json:"timeout,omitempty" jsonschema:"time limit in seconds, after which partial results are returned"`
 }
 
+// searchInput holds the arguments of the tools that verify a program.
+type searchInput struct {
+	commonInput
+	Effort int `json:"effort,omitempty" jsonschema:"without eot or eff, search for about this many CPU seconds (default 20); raise timeout too"`
+}
+
 // question loads the program and returns the verification problem and its warnings.
-func (a commonInput) question(ctx context.Context, how molly.ChooseOptions) (*molly.Question, dedalus.Diagnostics, error) {
+func (a searchInput) question(
+	ctx context.Context, tell *progress, how molly.ChooseOptions,
+) (*molly.Question, dedalus.Diagnostics, error) {
+	if a.Effort < 0 || a.Effort > decide.MaxEffort {
+		return nil, nil, fmt.Errorf("effort %d: it must be from 1 to %d", a.Effort, decide.MaxEffort)
+	}
+	how.Effort = a.Effort
+	how.Progress = tell.say
 	return a.resolve(ctx, func(p *molly.Program, o molly.Options) (*molly.Question, error) {
 		q, err := p.Choose(ctx, o, how)
 		if err == nil && how.Modest {

@@ -11,13 +11,13 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/verify"
+	"molly/internal/decide"
 	"molly/verify/coverage"
 	"molly/verify/repair"
 )
 
 type repairInput struct {
-	commonInput
+	searchInput
 	Speculative bool `json:"speculative,omitempty" jsonschema:"also try kinds of edits that are often certified but rarely right"`
 }
 
@@ -29,25 +29,19 @@ func addMutations(s *sdk.Server, w *worker) {
 	add(s, w, "coverage", "Check that a certified protocol can fail",
 		"Delete each rule and premise of a certified program in turn and verify the result. Reports invariants that no deletion violates, "+
 			"premises that no invariant needs, and bounds that are too small. Call it before trusting a certified verdict.",
-		func(in commonInput) float64 { return in.Timeout }, coverageTool)
+		func(in searchInput) float64 { return in.Timeout }, coverageTool)
 }
 
-// editProgress sends progress notifications that count the edits processed in the current phase.
-func editProgress(ctx context.Context, tell progress) func(string, int, int) {
-	report := tell(ctx)
-	if report == nil {
-		return nil
-	}
-	return func(_ string, done, _ int) { report(verify.Event{Executions: done}) }
-}
+// forMutants chooses small bounds. The results of these tools have no recovery time.
+var forMutants = molly.ChooseOptions{Modest: true, Recovery: decide.BriefRecovery}
 
-func repairTool(ctx context.Context, tell progress, in repairInput) (answer, error) {
-	q, warnings, err := in.question(ctx, molly.ChooseOptions{Modest: true})
+func repairTool(ctx context.Context, tell *progress, in repairInput) (answer, error) {
+	q, warnings, err := in.question(ctx, tell, forMutants)
 	if err != nil {
 		return answer{}, err
 	}
 	start := time.Now()
-	r, err := q.Repair(ctx, repair.Options{Speculative: in.Speculative, Progress: editProgress(ctx, tell)})
+	r, err := q.Repair(ctx, repair.Options{Speculative: in.Speculative, Progress: tell.phase})
 	if r == nil || err != nil && ctx.Err() == nil {
 		return answer{}, withDiagnostics(q, warnings, err)
 	}
@@ -58,13 +52,13 @@ func repairTool(ctx context.Context, tell progress, in repairInput) (answer, err
 	return answer{rendered(warnings) + b.String(), out}, err
 }
 
-func coverageTool(ctx context.Context, tell progress, in commonInput) (answer, error) {
-	q, warnings, err := in.question(ctx, molly.ChooseOptions{Modest: true})
+func coverageTool(ctx context.Context, tell *progress, in searchInput) (answer, error) {
+	q, warnings, err := in.question(ctx, tell, forMutants)
 	if err != nil {
 		return answer{}, err
 	}
 	start := time.Now()
-	r, err := q.Coverage(ctx, coverage.Options{Progress: editProgress(ctx, tell)})
+	r, err := q.Coverage(ctx, coverage.Options{Progress: tell.phase})
 	if r == nil || err != nil && ctx.Err() == nil {
 		return answer{}, withDiagnostics(q, warnings, err)
 	}

@@ -25,7 +25,7 @@ func addRun(s *sdk.Server, w *worker) {
 		func(in runInput) float64 { return in.Timeout }, runTool)
 }
 
-func runTool(ctx context.Context, _ progress, in runInput) (answer, error) {
+func runTool(ctx context.Context, _ *progress, in runInput) (answer, error) {
 	q, warnings, sc, err := in.execution(ctx, in.FaultList)
 	if err != nil {
 		return answer{}, err
@@ -69,7 +69,7 @@ func addExplain(s *sdk.Server, w *worker) {
 // maxDepth limits the depth of an explanation.
 const maxDepth = 100
 
-func explainTool(ctx context.Context, _ progress, in explainInput) (answer, error) {
+func explainTool(ctx context.Context, _ *progress, in explainInput) (answer, error) {
 	q, warnings, sc, err := in.execution(ctx, in.FaultList, in.Tuples...)
 	if err != nil {
 		return answer{}, err

@@ -75,7 +75,7 @@ type answer struct {
 const maxResultSize = 200_000
 
 // add registers a tool. timeout extracts the time limit from its input, in seconds.
-func add[In any](s *sdk.Server, w *worker, name, title, description string, timeout func(In) float64, do func(context.Context, progress, In) (answer, error)) {
+func add[In any](s *sdk.Server, w *worker, name, title, description string, timeout func(In) float64, do func(context.Context, *progress, In) (answer, error)) {
 	tool := &sdk.Tool{
 		Name: name, Title: title, Description: description, InputSchema: schemaOf[In](),
 		Annotations: &sdk.ToolAnnotations{Title: title, ReadOnlyHint: true, IdempotentHint: true, OpenWorldHint: new(false)},
@@ -97,7 +97,7 @@ func add[In any](s *sdk.Server, w *worker, name, title, description string, time
 			return nil, nil, err
 		}
 		defer stop()
-		a, err := runWithGrace(limited, func() (answer, error) { return do(limited, progressOf(call), in) })
+		a, err := runWithGrace(limited, func() (answer, error) { return do(limited, startProgress(limited, call), in) })
 		if err != nil {
 			return nil, nil, userError(err)
 		}

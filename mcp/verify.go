@@ -12,7 +12,7 @@ import (
 )
 
 type verifyInput struct {
-	commonInput
+	searchInput
 	All bool `json:"all,omitempty" jsonschema:"list all minimal counterexamples, smallest first (at most 50)"`
 }
 
@@ -33,14 +33,15 @@ func addVerify(s *sdk.Server, w *worker) {
 		func(in verifyInput) float64 { return in.Timeout }, verifyTool)
 }
 
-func verifyTool(ctx context.Context, tell progress, in verifyInput) (answer, error) {
-	q, warnings, err := in.question(ctx, molly.ChooseOptions{})
+func verifyTool(ctx context.Context, tell *progress, in verifyInput) (answer, error) {
+	q, warnings, err := in.question(ctx, tell, molly.ChooseOptions{})
 	if err != nil {
 		return answer{}, err
 	}
 	search := verification.Default()
 	search.All = in.All
-	search.Progress = tell(ctx)
+	search.Progress = tell.event
+	search.Effort = in.Effort
 	r := verification.Run(ctx, q, warnings, search)
 	if r.Verdict == nil {
 		return answer{}, withDiagnostics(q, warnings, r.Err)

@@ -29,8 +29,16 @@ func byVerifying(how molly.ChooseOptions) chooser {
 		defer line.End()
 		how := how
 		how.Progress = line.Say
-		q, err := p.Choose(t.Context(), o, how)
-		if err == nil && how.Modest && q.Choice.NoBounds() != nil {
+		return p.Choose(t.Context(), o, how)
+	}
+}
+
+// requiringBounds is byVerifying for a command that goes on under the chosen bounds, so that they must not be
+// arbitrary.
+func requiringBounds(how molly.ChooseOptions) chooser {
+	return func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+		q, err := byVerifying(how)(t, p, o)
+		if err == nil && q.Choice.NoBounds() != nil {
 			none := cli.Exit(exitInconclusive, q.Choice.NoBounds().Error())
 			return nil, cmp.Or[error](context.Cause(t.Context()), none)
 		}
@@ -48,7 +56,15 @@ func modestly(t *tool, p *molly.Program, o molly.Options) (*molly.Question, erro
 }
 
 // forWitnesses chooses small bounds that admit a witness of each claim.
-var forWitnesses = byVerifying(molly.ChooseOptions{Modest: true})
+var forWitnesses = requiringBounds(molly.ChooseOptions{Modest: true, Recovery: decide.BriefRecovery})
+
+// recoveryFor returns how long a command whose output only people read searches for a recovery time.
+func recoveryFor(c *cobra.Command) decide.RecoverySearch {
+	if c.Flags().Changed("effort") {
+		return decide.FullRecovery
+	}
+	return decide.BriefRecovery
+}
 
 // loadAndVerify loads the fix, if there is one, and chooses bounds that are long enough for it too.
 func (f *againstFlag) loadAndVerify(s sources, how molly.ChooseOptions) chooser {
@@ -65,7 +81,7 @@ func (f *againstFlag) loadAndVerify(s sources, how molly.ChooseOptions) chooser 
 
 // bySuggesting serves the commands that must use the same bounds as an external solver.
 func bySuggesting(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-	q, err := p.Question(o)
+	q, err := p.QuestionContext(t.Context(), o)
 	missing, open := errors.AsType[*dedalus.MissingError](err)
 	if !open {
 		return q, err
@@ -147,7 +163,7 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 		claimed := len(p.Selected()) > 0 && p.Datalog().OnlyClaims()
 		switch {
 		case f.counterexample: // exactly as verify does
-			return f.against.loadAndVerify(f.sources, molly.ChooseOptions{})(t, p, o)
+			return f.against.loadAndVerify(f.sources, molly.ChooseOptions{Recovery: decide.BriefRecovery})(t, p, o)
 		case !f.faults.Given() && (claimed || f.lineage.goal == witness):
 			return forWitnesses(t, p, o)
 		case f.against.file != "":

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,6 +29,7 @@ type reportFlags struct {
 	searchFlags
 	dir       string
 	limit     int
+	effort    int
 	prototype bool
 	against   againstFlag
 }
@@ -38,6 +40,7 @@ func (t *tool) reportCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.StringVarP(&f.dir, "output", "o", "", "write the report to `dir`")
 	flags.IntVar(&f.limit, "limit", molly.DefaultReported, "show at most `N` executions")
+	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "without EOT or EFF, search for about `N` CPU seconds")
 	flagvalue.Among(c, &f.prototype, "format",
 		"output format: an HTML page, or the file layout of the Molly prototype", []string{"html", "molly"}, false, true)
 	f.against.register(c)
@@ -56,7 +59,9 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		return err
 	}
 	ctx := c.Context()
-	f.choose = f.against.loadAndVerify(f.sources, molly.ChooseOptions{Modest: true})
+	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: recoveryFor(c)}
+	f.choose = f.against.loadAndVerify(f.sources, decide.Prompt(how))
+	f.options.Effort = f.effort
 	e, err := f.begin(t, c, files) // also validates --limit
 	if err != nil {
 		return err
@@ -79,6 +84,9 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	})
 	if v == nil {
 		return e.failed(searchErr)
+	}
+	if e.Choice.NoBounds() != nil { // the page has what is known of each invariant
+		searchErr = cmp.Or(context.Cause(ctx), e.Choice.NoBounds())
 	}
 	if errors.Is(searchErr, context.Canceled) {
 		return cli.Exit(exitInterrupted, fmt.Sprintf("interrupted after %s: no report was written", numeral.Count(v.Executions, "execution")))

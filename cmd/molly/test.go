@@ -25,6 +25,7 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/flagvalue"
@@ -40,6 +41,7 @@ type testFlags struct {
 	jobs     int
 	liveJobs int // --jobs, if it is given
 	each     time.Duration
+	effort   int
 	shard    shardfile.Flags
 	junit    string
 	baseline baselineFlags
@@ -66,6 +68,8 @@ func (t *tool) testCommand() *cobra.Command {
 	process.TimeFlag(c)
 	flags := c.Flags()
 	flags.DurationVar(&f.each, "timeout-each", 0, "`time` limit for each expectation, such as 30s")
+	flags.IntVar(&f.effort, "effort", decide.DefaultEffort,
+		"search for about `N` CPU seconds for an expectation without EOT or EFF")
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "also list passing expectations")
 	flags.StringVar(&f.pattern, "run", "", `check only expectations whose "FILE:LINE ⟨EOT,EFF,Crashes⟩ `+
 		"→ verdict faults\" matches `regexp`")
@@ -86,6 +90,8 @@ func (f *testFlags) validate(o cli.Output) error {
 	switch {
 	case f.jobs < 1:
 		return usageError("--jobs %d: must be at least 1", f.jobs)
+	case f.effort < 1 || f.effort > maxEffort:
+		return usageError("--effort %d: must be between 1 and %d", f.effort, maxEffort)
 	case f.each < 0:
 		return usageError("--timeout-each %v: must be positive", f.each)
 	case f.junit == "-" && o.Format != cli.Text:
@@ -213,6 +219,7 @@ func (t *tool) selectExpectations(f *testFlags, all []*expect.File, pattern *reg
 	files := expect.Matching(all, pattern)
 	for _, x := range files {
 		x.Limit, x.Certificates = f.each, f.certificates
+		x.Effort = f.effort
 	}
 	return files
 }

@@ -31,6 +31,8 @@ type toleranceFlags struct {
 	require []string
 	format  string
 	page    pageFlag
+
+	recovery decide.RecoverySearch
 }
 
 // toleranceSpec is one argument of molly tolerance.
@@ -76,6 +78,9 @@ func (f *toleranceFlags) validate(c *cobra.Command, files []string) error {
 	if f.sources.json {
 		f.format = "json"
 	}
+	if f.format != "json" {
+		f.recovery = recoveryFor(c)
+	}
 	f.how.RowTime = cmp.Or(f.how.RowTime, -1)
 	return cmp.Or(checkBounds(c), f.page.validate())
 }
@@ -116,7 +121,8 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	if s.source, err = t.load(f.sources, []string{file}); err != nil {
 		return err
 	}
-	if s.session, err = t.newSession(s.source, options(f.spec, f.options), forWitnesses); err != nil {
+	choose := requiringBounds(decide.Prompt(molly.ChooseOptions{Recovery: f.recovery}))
+	if s.session, err = t.newSession(s.source, options(f.spec, f.options), choose); err != nil {
 		return err
 	}
 	names := tolerance.RowNames(s.session.Spec, s.session.Nodes)
@@ -131,7 +137,7 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 
 func (f *toleranceFlags) analyze(ctx context.Context, s *toleranceSpec) (err error) {
 	line := terminal.NewProgress(s.session.Stderr, 0)
-	how := f.how
+	how := tolerance.WithRecovery(f.recovery, f.how)
 	how.Progress = func(done, total int, running []string) {
 		if len(running) > 0 {
 			line.Say(fmt.Sprintf("%s: %d of %d rows, checking %s", s.source.Name(), done, total, strings.Join(running, ", ")))
@@ -183,7 +189,8 @@ func (f *toleranceFlags) writePage(ctx context.Context, s toleranceSpec) (err er
 	}
 	f.page.tolerance = s.table
 	if own := s.table.Own(); own.Verdict == tolerance.Breaks && own.Decisive().Spec.EOT > s.session.Spec.EOT {
-		if s.session.Question, err = s.session.Under(own.Decisive().Spec); err != nil {
+		broken := own.Decisive()
+		if s.session.Question, err = s.session.UnderForRun(ctx, broken.Spec, broken.Scenario...); err != nil {
 			return err
 		}
 	}
