@@ -219,7 +219,7 @@ func (t *turns) pace() pace {
 	switch {
 	case t.promising():
 		return fastPace
-	case provesSafety && !x.system.Pooled(), x.written.Queues != nil:
+	case provesSafety && !x.system.Pooled(), onlySafety(x.written) && x.written.Queues != nil:
 		return slowPace
 	}
 	return leastPace // a step can receive any subset of the old messages that have no queue
