@@ -59,6 +59,9 @@ func (t *tool) testCommand() *cobra.Command {
 			if c.Flags().Changed("jobs") {
 				f.liveJobs = f.jobs
 			}
+			if err := checkBounds(c); err != nil {
+				return err
+			}
 			return t.test(c.Context(), &f, dirs)
 		},
 	}
@@ -90,8 +93,6 @@ func (f *testFlags) validate(o cli.Output) error {
 	switch {
 	case f.jobs < 1:
 		return usageError("--jobs %d: must be at least 1", f.jobs)
-	case f.effort < 1 || f.effort > maxEffort:
-		return usageError("--effort %d: must be between 1 and %d", f.effort, maxEffort)
 	case f.each < 0:
 		return usageError("--timeout-each %v: must be positive", f.each)
 	case f.junit == "-" && o.Format != cli.Text:
