@@ -41,13 +41,25 @@ func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	c.supports(ctx, o)
 	c.losses(ctx, o)
 	c.cut(ctx, faults)
-	for _, s := range o.Story.Steps {
+	c.derivations = []*story.Story{o.Story}
+	for _, r := range o.Story.Outcome.Routes {
+		c.derivations = append(c.derivations, r.Story)
+	}
+	c.labels(ctx, o.Story.Steps)
+	for _, r := range o.Story.Outcome.Routes {
+		c.route(ctx, r)
+	}
+	return c.problems
+}
+
+// labels checks the redundancy of each group of messages.
+func (c *checker) labels(ctx context.Context, steps []*story.Step) {
+	for _, s := range steps {
 		if r := s.Message().Redundancy; r != nil && r.Group[0] == s {
 			c.redundancy(ctx, r)
 			c.attempt(ctx, r)
 		}
 	}
-	return c.problems
 }
 
 // reaches reports whether a run has the goal.
@@ -108,22 +120,37 @@ func (c *checker) supports(ctx context.Context, o Outcome) {
 
 func (c *checker) cut(ctx context.Context, faults []failure.Fault) {
 	cut := c.Story.Outcome.Cut
-	removes := func(more ...failure.Fault) bool {
+	try := func(more ...failure.Fault) (removes, keepsPre bool) {
 		sc := failure.NewScenario(append(more, c.Run.Scenario...)...)
-		return sc.Admissible(c.Run.Spec, c.Run.Nodes()) == nil &&
-			!c.reaches(c.Run.Evaluator.Run(ctx, c.Run.Spec, sc))
+		if sc.Admissible(c.Run.Spec, c.Run.Nodes()) != nil {
+			return false, false
+		}
+		run, err := c.Run.Evaluator.Run(ctx, c.Run.Spec, sc)
+		if c.reaches(run, err) || err != nil {
+			return false, false
+		}
+		stays := func(p support.Precondition) bool { return holds(run, p.Pre) }
+		return true, slices.ContainsFunc(c.Story.Preconditions(), stays)
 	}
+	removes, keepsPre := try(slices.Clone(cut.Faults)...)
 	if cut.Unknown {
 		c.report("unknown cut", "the search for a cut failed")
-	} else if cut.Faults != nil && !removes(slices.Clone(cut.Faults)...) {
+	} else if cut.Faults != nil && (!removes || (cut.KeepsPre && !keepsPre) || (cut.Vacuous && keepsPre)) {
 		c.report("false cut", "%v", cut.Faults)
 	}
 	if bound := c.Run.Spec.MaxFaults; bound > 0 && c.Run.Scenario.Size() == bound {
 		return // a further fault is only admissible if it replaces one
 	}
 	for _, f := range faults {
-		if len(cut.Faults) != 1 && f.Kind != failure.Input && removes(f) {
+		if f.Kind == failure.Input || (len(cut.Faults) == 1 && !cut.Vacuous) {
+			continue
+		}
+		removes, keepsPre := try(f)
+		if len(cut.Faults) != 1 && removes && (keepsPre || !cut.KeepsPre) {
 			c.report("smaller cut", "%v instead of %v", f, cut.Faults)
+		}
+		if cut.Vacuous && keepsPre {
+			c.report("vacuous cut", "%v leaves pre true, unlike %v", f, cut.Faults)
 		}
 	}
 }
@@ -131,9 +158,14 @@ func (c *checker) cut(ctx context.Context, faults []failure.Fault) {
 // redundancy delivers each prefix of a group.
 func (c *checker) redundancy(ctx context.Context, r *story.Redundancy) {
 	for n := range r.Group {
-		reached := c.reaches(c.Run.Restricted(ctx, func(m eval.Message) bool {
-			return !slices.ContainsFunc(r.Group[n:], func(s *story.Step) bool { return c.is(m, s, m.Sent) })
-		}))
+		run, err := c.Run.Restricted(ctx, func(m eval.Message) bool {
+			lost := slices.ContainsFunc(r.Group[n:], func(s *story.Step) bool { return c.is(m, s, m.Sent) })
+			return !lost && !r.Without(m)
+		})
+		reached := c.reaches(run, err)
+		if reached {
+			c.accounted(ctx, run)
+		}
 		if reached != (n >= r.Needed) {
 			c.report("false redundancy", "%d of %d are needed, but with %d the goal is %v", r.Needed, len(r.Group), n, reached)
 		}
@@ -165,8 +197,9 @@ func (c *checker) losses(ctx context.Context, o Outcome) {
 
 // attempt checks that a message with the label "any of n attempts" suffices without its retransmissions.
 func (c *checker) attempt(ctx context.Context, r *story.Redundancy) {
-	if s := r.Group[0]; r.Attempts > 1 && len(r.Group) == 1 &&
-		!c.reaches(c.Run.Restricted(ctx, func(m eval.Message) bool { return !c.is(m, s, m.Sent) || m.Sent == s.Time })) {
+	s := r.Group[0]
+	alone := func(m eval.Message) bool { return !r.Without(m) && (!c.is(m, s, m.Sent) || m.Sent == s.Time) }
+	if r.Attempts > 1 && len(r.Group) == 1 && !c.reaches(c.Run.Restricted(ctx, alone)) {
 		c.report("false redundancy", "the attempt of time %d does not suffice", s.Time)
 	}
 }

@@ -138,7 +138,8 @@ func (c *checker) message(s *story.Step) string {
 		return "its sender has crashed"
 	}
 	found := slices.ContainsFunc(c.Run.Messages(), func(m eval.Message) bool {
-		return c.is(m, s, s.Time) && slices.Contains(c.Run.Deliveries(m), s.Message().Delivery) &&
+		fated := c.restricted || slices.Contains(c.Run.Deliveries(m), s.Message().Delivery)
+		return c.is(m, s, s.Time) && fated &&
 			(s.Lost() || slices.Contains(m.Arrivals, s.Message().Delivery.Time))
 	})
 	return unless(found, "the run has no such delivery")

@@ -10,7 +10,7 @@ import (
 )
 
 // Supports is the law that a goal holds if only the messages of a support arrive, and fails without any
-// one of them, that each cut removes the goal, and that the steps of its figures are in the run.
+// one of them, that each cut removes the goal, and that the steps of its figures are in the run of their route.
 func Supports() Law { return supported(func(*causes.Outcome) {}) }
 
 // supported is [Supports] for outcomes that a function has edited.
@@ -44,6 +44,12 @@ func supported(edit func(*causes.Outcome)) Law {
 			}
 			if o.Story.Outcome.Cut.Faults != nil {
 				t.checked("cut")
+			}
+			if o.Story.Outcome.Cut.KeepsPre || o.Story.Outcome.Cut.Vacuous {
+				t.checked("cut with a precondition")
+			}
+			if len(o.Story.Outcome.Routes) > 0 {
+				t.checked("several routes")
 			}
 			if o.Losses != nil {
 				t.checked("loss of a single message")

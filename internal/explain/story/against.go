@@ -35,7 +35,7 @@ type Decision struct {
 // changing the story's selection. It returns nil if the violation's cause has no such step, as when
 // only the invariants differ.
 func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
-	builders := [2]*builder{s.builder, newBuilder(ctx, fixed)}
+	builders := [2]*builder{s.builder, newBuilder(ctx, fixed, fixed.Deliveries)}
 	c := compare(builders[ownRun].History, builders[otherRun].History)
 	builders[otherRun].Reconfigured = func(f datalog.Fact) bool {
 		found, comparable := c.Across(otherRun, f)

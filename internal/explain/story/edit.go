@@ -116,6 +116,11 @@ func (s *Story) Apply(e Edit) {
 	}
 	t.findEndings()
 	t.sort()
+	if s.Outcome != nil && e.Hide != nil {
+		for _, r := range s.Outcome.Routes {
+			r.Apply(Edit{Hide: e.Hide})
+		}
+	}
 }
 
 // Named returns the messages and changes of the run that a selector names. Without rounds, those

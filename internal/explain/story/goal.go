@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -16,6 +17,8 @@ type Outcome struct {
 	// Goal is the condition that redundancy and cuts refer to. A claim may be reached at any time.
 	Goal support.Goal
 	Cut  *support.Cut // set by [Story.Assess]
+	// Routes are the other routes that the redundancy and the cut rely on. [Story.Assess] sets them.
+	Routes []*Route
 
 	Sufficient int // the claims of Story.Conflict from this index on are alternatives
 }
@@ -23,7 +26,17 @@ type Outcome struct {
 // Reach explains why some tuples hold in a run. They take the place of the violation, and the tuples
 // of the protocol behind them that of the conflict. The error is the context's.
 func Reach(ctx context.Context, run *eval.Run, tuples []datalog.Fact) (*Story, error) {
-	t := newBuilder(ctx, run)
+	t := newBuilder(ctx, run, run.Deliveries)
+	t.deriveGoal(tuples)
+	t.connectFaults()
+	t.hideDetails()
+	t.assignLevels()
+	t.sort()
+	return t.story, context.Cause(ctx)
+}
+
+// deriveGoal selects the derivation of some tuples, and marks its chains.
+func (t *builder) deriveGoal(tuples []datalog.Fact) {
 	s := t.story
 	s.Outcome = &Outcome{Tuples: tuples}
 	s.Violated = Claim{Fact: slices.MaxFunc(tuples,
@@ -48,11 +61,6 @@ func Reach(ctx context.Context, run *eval.Run, tuples []datalog.Fact) (*Story, e
 	}
 	t.markChains()
 	t.keepPhases()
-	t.connectFaults()
-	t.hideDetails()
-	t.assignLevels()
-	t.sort()
-	return s, context.Cause(ctx)
 }
 
 // unfoldAlternatives adds the other tuples that satisfy the same rule of post, such as further replicas.
@@ -98,19 +106,46 @@ func (t *builder) keepPhases() {
 	t.markChains()
 }
 
-// Assess finds the redundancy of the messages of an outcome, and its smallest cut.
+// Assess finds the smallest cut of an outcome, its other routes, and the redundancy of the messages of each.
 func (s *Story) Assess(ctx context.Context) error {
-	s.builder.markRedundancy()
-	cut, err := support.SmallestCut(ctx, s.Run, s.Outcome.Goal)
+	cut, err := support.SmallestCut(ctx, s.Run, s.Outcome.Goal, s.Preconditions())
 	s.Outcome.Cut = &cut
-	return err
+	s.builder.findRoutes()
+	return cmp.Or(err, context.Cause(ctx))
 }
 
-// Exempts reports whether another run loses only tuples of post, and their tuples of pre as well.
-func (s *Story) Exempts(other *eval.Run) bool {
-	p := other.Program()
-	return !slices.ContainsFunc(s.Outcome.Goal, func(f datalog.Fact) bool {
-		pre := support.Goal{{Relation: p.Pre, Args: f.Args, Time: f.Time}}
-		return !(support.Goal{f}).Holds(other) && (f.Relation != p.Post || pre.Holds(other))
+// Preconditions pairs each pattern of the goal with the tuples of pre whose tuples of post rest on it.
+func (s *Story) Preconditions() (list []support.Precondition) {
+	x, p := s.Index, s.Run.Program()
+	if !p.HasInvariant() {
+		return nil
+	}
+	for _, goal := range s.Outcome.Goal {
+		time := s.Run.EOT()
+		if goal.Relation == p.Post {
+			time = goal.Time
+		}
+		for _, post := range x.TuplesAt(p.Post, time) {
+			pre := datalog.Fact{Relation: p.Pre, Args: s.Run.Args(post), Time: time}
+			if x.Has(pre) && x.restsOn(post, goal, map[eval.FactID]bool{}) {
+				list = append(list, support.Precondition{Of: goal, Pre: pre})
+			}
+		}
+	}
+	return list
+}
+
+// restsOn reports whether a fact matches a pattern, or a fact of its derivation does.
+func (x *Index) restsOn(f eval.FactID, pattern datalog.Fact, seen map[eval.FactID]bool) bool {
+	if seen[f] {
+		return false
+	}
+	seen[f] = true
+	if facts.Covers(pattern, x.Run.Fact(f)) {
+		return true
+	}
+	d := x.Derive(f)
+	return d != nil && slices.ContainsFunc(d.Winners, func(b facts.Binding) bool {
+		return slices.ContainsFunc(b.Premises, func(p eval.FactID) bool { return x.restsOn(p, pattern, seen) })
 	})
 }

@@ -31,7 +31,7 @@ type Index struct {
 	ticks         map[*Step]bool
 }
 
-func newIndex(ctx context.Context, run *eval.Run, conflict *[]Claim) *Index {
+func newIndex(ctx context.Context, run *eval.Run, deliveries fates, conflict *[]Claim) *Index {
 	x := &Index{
 		History:       facts.NewHistory(ctx, run, facts.NewSchema(run.Program())),
 		ctx:           ctx,
@@ -48,7 +48,7 @@ func newIndex(ctx context.Context, run *eval.Run, conflict *[]Claim) *Index {
 		ticks:         map[*Step]bool{},
 	}
 	x.indexScenario()
-	x.indexMessages()
+	x.indexMessages(deliveries)
 	return x
 }
 

@@ -2,6 +2,7 @@ package story
 
 import (
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/facts"
 )
@@ -85,6 +86,7 @@ type MessageDetail struct {
 	// Redundancy is set by [Story.Assess] if the message leads to a goal, and it is known.
 	Redundancy *Redundancy
 
+	sent     eval.Message
 	original *Step // of a duplicate
 }
 

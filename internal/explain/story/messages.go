@@ -51,8 +51,19 @@ func faultStep(f failure.Fault) *Step {
 	return s
 }
 
+// fates lists what becomes of a message.
+type fates func(eval.Message) []failure.Delivery
+
+// arrivalsOnly is the [fates] of a trial, whose scenario does not show which messages it loses.
+func arrivalsOnly(m eval.Message) (list []failure.Delivery) {
+	for i, time := range m.Arrivals {
+		list = append(list, failure.Delivery{Time: time, Copy: i > 0})
+	}
+	return list
+}
+
 // indexMessages creates a step for each delivery between nodes.
-func (x *Index) indexMessages() {
+func (x *Index) indexMessages(deliveries fates) {
 	for _, m := range x.Run.Messages() {
 		tuple, ok := x.Source(datalog.Fact{Relation: m.Relation, Args: m.Args})
 		from, to := m.From.Text(), m.To.Text()
@@ -60,12 +71,12 @@ func (x *Index) indexMessages() {
 			continue
 		}
 		var original *Step
-		for _, d := range x.Run.Deliveries(m) {
+		for _, d := range deliveries(m) {
 			s := newStep(Message, from, m.Sent, facts.At(tuple, d.Time))
 			s.To = to
 			s.Faults = d.Faults()
 			detail := s.Message()
-			*detail = MessageDetail{Delivery: d, Arrives: d.Time, original: original}
+			*detail = MessageDetail{Delivery: d, Arrives: d.Time, sent: m, original: original}
 			for d.Arrived() && x.IsPaused(to, detail.Arrives) {
 				detail.Arrives++
 			}

@@ -11,11 +11,12 @@ import (
 
 const (
 	maxQuorum = 7   // the messages of a group whose subsets are all tried
-	maxTrials = 600 // the runs that measure the redundancy of one outcome
+	maxTrials = 600 // the runs that measure the redundancy of the routes of one outcome
+	maxPasses = 3   // a pass measures all routes, and another follows if it finds more
 )
 
-// Redundancy states which of a group of messages a goal needs, if all other messages arrive. The group
-// is a broadcast, equal replies or a single message, each with its retransmissions.
+// Redundancy states which of a group of messages a goal needs, if all other messages of its route arrive.
+// The group is a broadcast, equal replies or a single message, each with its retransmissions.
 type Redundancy struct {
 	Group []*Step
 	// Needed is the N such that the goal holds exactly if at least N of the group arrive.
@@ -23,20 +24,59 @@ type Redundancy struct {
 	// Attempts, if above 1, is the least number of transmissions of a message that each suffice.
 	// There may be further ones, which are too late for the goal's deadline.
 	Attempts int
+	// Without reports whether a message is lost in all trials, so that no other route takes over.
+	Without func(eval.Message) bool
 }
 
-// trials repeats a run without some messages.
+// trials repeats the run of a route without some messages.
 type trials struct {
-	builder *builder
+	router  *router
+	builder *builder                // of the route
+	without func(eval.Message) bool // see [Redundancy]
 	runs    int
 	failed  bool // a run exceeded a limit, so that its answer is unknown
 }
 
-// markRedundancy sets the redundancy of the messages of the derivation, beginning with those on the chains.
-func (t *builder) markRedundancy() {
-	x := &trials{builder: t}
-	tried := map[*Step]bool{}
-	steps := slices.Clone(t.story.Steps)
+// measured is the redundancy of a message, with the step of the derivation for which it was measured.
+type measured struct {
+	message, reason *Step
+	redundancy      *Redundancy
+}
+
+// findRoutes finds the other routes to a goal, and sets the redundancy of the messages of those that a
+// figure can draw. Each trial that reaches the goal is recorded, so no result relies on an unknown route.
+func (t *builder) findRoutes() {
+	lossless := func(eval.Message) bool { return false }
+	x := &router{routes: []*Route{newRoute(t.story, lossless)}}
+	var results [][]measured // by route
+	for pass := 0; pass == 0 || (x.grown && pass < maxPasses); pass++ {
+		x.grown = false
+		results = nil
+		trial := &trials{router: x}
+		for _, r := range x.routes[:min(len(x.routes), MaxRoutes)] {
+			results = append(results, trial.measureRoute(r))
+		}
+		if pass == 0 { // each fault of the cut blocks a route
+			for _, run := range t.story.Outcome.Cut.Partial {
+				x.record(run, lossless)
+			}
+		}
+	}
+	for i, list := range results {
+		x.routes[i].builder.markRedundancy(list)
+	}
+	t.story.Outcome.Routes = x.routes[1:]
+}
+
+// measureRoute measures the messages of a route's derivation, beginning with those on the chains.
+func (x *trials) measureRoute(route *Route) (list []measured) {
+	x.builder = route.builder
+	x.without = x.router.isolating(route)
+	if len(x.router.routes) > 1 && !x.survives(route.Loses) {
+		x.without = route.Loses // the route needs a message of another, although it does not read it
+	}
+	tried, labelled := map[*Step]bool{}, map[*Step]bool{}
+	steps := slices.Clone(route.Steps)
 	slices.SortStableFunc(steps, func(a, b *Step) int { return a.Level - b.Level })
 	for _, m := range steps {
 		if m.Kind != Message || m.Lost() || m.Node == m.To || tried[m] {
@@ -45,15 +85,23 @@ func (t *builder) markRedundancy() {
 		r, group := x.measureGroupOf(m)
 		for _, member := range group {
 			tried[member] = true
-			if r == nil || x.failed || !slices.Contains(r.Group, member) || member.Message().Redundancy != nil {
-				continue
+			if r != nil && !x.failed && slices.Contains(r.Group, member) && !labelled[member] {
+				labelled[member] = true
+				list = append(list, measured{member, m, r})
 			}
-			if !member.selected || m.Level < member.Level {
-				member.Level = m.Level
-			}
-			t.includeAlone(member)
-			member.Message().Redundancy = r
 		}
+	}
+	return list
+}
+
+// markRedundancy adds the measured messages to the derivation.
+func (t *builder) markRedundancy(list []measured) {
+	for _, m := range list {
+		if !m.message.selected || m.reason.Level < m.message.Level {
+			m.message.Level = m.reason.Level
+		}
+		t.includeAlone(m.message)
+		m.message.Message().Redundancy = m.redundancy
 	}
 	t.sort()
 }
@@ -61,7 +109,7 @@ func (t *builder) markRedundancy() {
 // measureGroupOf returns the redundancy of the equal replies of a message's round, or of its broadcast. A
 // message that neither needs by itself can still be part of a quorum in the other.
 func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
-	replies, broadcast := x.builder.groupsOf(m)
+	replies, broadcast := x.groupsOf(m)
 	if len(replies) < 2 {
 		return x.measure(broadcast), broadcast
 	}
@@ -75,15 +123,18 @@ func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
 }
 
 // groupsOf returns the equal replies of a message's round, and its broadcast.
-func (x *Index) groupsOf(m *Step) (replies, broadcast []*Step) {
-	for _, other := range x.Messages {
+func (x *trials) groupsOf(m *Step) (replies, broadcast []*Step) {
+	for _, other := range x.builder.Messages {
 		if other.Time != m.Time || other.Lost() || other.Node == other.To || other.Message().original != nil {
+			continue
+		}
+		if x.without(other.Message().sent) {
 			continue
 		}
 		if other.To == m.To && facts.Covers(Anonymous(m), Anonymous(other)) {
 			replies = append(replies, other)
 		}
-		if other.Node == m.Node && x.SamePayload(m, other) {
+		if other.Node == m.Node && x.builder.SamePayload(m, other) {
 			broadcast = append(broadcast, other)
 		}
 	}
@@ -100,7 +151,7 @@ func (x *trials) measure(group []*Step) *Redundancy {
 	} else if !ok {
 		return nil
 	}
-	r := &Redundancy{Group: group, Needed: needed}
+	r := &Redundancy{Group: group, Needed: needed, Without: x.without}
 	for i := 0; i < len(group) && needed > 0; i++ {
 		others := slices.Delete(slices.Clone(group), i, i+1)
 		attempts := x.attemptsOf(group[i], others[needed-1:])
@@ -177,7 +228,13 @@ func (x *trials) survives(loses func(eval.Message) bool) bool {
 		x.failed = true
 		return false
 	}
-	run, err := x.builder.Run.Restricted(x.builder.ctx, func(m eval.Message) bool { return !loses(m) })
+	without := x.without
+	lost := func(m eval.Message) bool { return without(m) || loses(m) }
+	run, err := x.builder.Run.Restricted(x.builder.ctx, func(m eval.Message) bool { return !lost(m) })
 	x.failed = err != nil
-	return err == nil && x.builder.story.Outcome.Goal.Holds(run)
+	if x.failed || !x.router.routes[0].Outcome.Goal.Holds(run) {
+		return false
+	}
+	x.router.record(run, lost)
+	return true
 }

@@ -79,9 +79,9 @@ type builder struct {
 	refusedIn map[*Step][]*Step // by message, the steps that refuse or ignore it
 }
 
-func newBuilder(ctx context.Context, run *eval.Run) *builder {
+func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {
 	s := &Story{Run: run, Effects: map[failure.Fault][]Claim{}, looks: map[*Step]*Look{}, longest: longRun}
-	s.Index = newIndex(ctx, run, &s.Conflict)
+	s.Index = newIndex(ctx, run, deliveries, &s.Conflict)
 	s.builder = &builder{Index: s.Index, story: s, followed: map[cell]bool{}}
 	return s.builder
 }
@@ -89,7 +89,7 @@ func newBuilder(ctx context.Context, run *eval.Run) *builder {
 // Tell explains a violation: a tuple of never or of a transient relation that holds in the run, or a
 // required tuple that does not. It costs at most one concrete run per fault. The error is the context's.
 func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, error) {
-	t := newBuilder(ctx, run)
+	t := newBuilder(ctx, run, run.Deliveries)
 	s := t.story
 	s.Violated = Claim{Fact: violated, Holds: t.Has(violated)}
 	t.findConflict()
@@ -110,7 +110,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 
 // Whole lists a run without a violation. Its story has no derivation.
 func Whole(ctx context.Context, run *eval.Run) (*Story, error) {
-	t := newBuilder(ctx, run)
+	t := newBuilder(ctx, run, run.Deliveries)
 	t.story.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: run.EOT()}}
 	t.listRun()
 	return t.story, context.Cause(ctx)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"molly/circuit"
+	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/hazard"
@@ -16,20 +17,50 @@ import (
 type Cut struct {
 	Faults  []failure.Fault // nil if there is no such set
 	Run     *eval.Run       // the run with the faults, which confirms them
+	Partial []*eval.Run     // the runs that lack one of the faults, and reach the goal
 	Unknown bool            // the search exceeded its limit
+	// KeepsPre is set if the cut is only the smallest of those that leave a precondition true, and
+	// Vacuous if there are no such cuts.
+	KeepsPre, Vacuous bool
 }
 
-// SmallestCut finds a cut for a goal that holds. The inputs and choices of the run stay as they are. The
+// Precondition is a tuple of pre that makes an invariant require one pattern of a goal.
+type Precondition struct{ Of, Pre datalog.Fact }
+
+// Violated reports whether a run has the precondition, but not its pattern.
+func (p Precondition) Violated(run *eval.Run) bool {
+	return Goal{p.Pre}.Holds(run) && !Goal{p.Of}.Holds(run)
+}
+
+// SmallestCut finds a cut for a goal that holds. It prefers one that leaves a precondition true, because
+// any other says nothing about the invariant. The inputs and choices of the run stay as they are. The
 // error is the context's.
-func SmallestCut(ctx context.Context, run *eval.Run, goal Goal) (Cut, error) {
-	cut, err := smallestCut(ctx, run, goal)
+func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (Cut, error) {
+	cut, err := smallestCut(ctx, run, goal, nil)
 	if err != nil {
-		cut = Cut{Unknown: true}
+		return Cut{Unknown: true}, context.Cause(ctx)
+	}
+	violated := func(p Precondition) bool { return p.Violated(cut.Run) }
+	removed := func(p Precondition) bool { return !Goal{p.Of}.Holds(cut.Run) }
+	if cut.Faults != nil && slices.ContainsFunc(pre, removed) && !slices.ContainsFunc(pre, violated) {
+		other, err := smallestCut(ctx, run, goal, pre)
+		cut.Vacuous = err == nil
+		if err == nil && other.Faults != nil {
+			cut = other
+			cut.KeepsPre = true
+		}
+	}
+	for _, f := range cut.Faults {
+		others := slices.DeleteFunc(slices.Clone(cut.Run.Scenario), func(g failure.Fault) bool { return g == f })
+		if partial, err := run.Evaluator.Run(ctx, run.Spec, others); err == nil && goal.Holds(partial) {
+			cut.Partial = append(cut.Partial, partial)
+		}
 	}
 	return cut, context.Cause(ctx)
 }
 
-func smallestCut(ctx context.Context, run *eval.Run, goal Goal) (cut Cut, err error) {
+// smallestCut finds the fewest faults that remove a goal and, if there are preconditions, violate one.
+func smallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (cut Cut, err error) {
 	if run.Spec.MaxFaults > 0 && run.Scenario.Size() >= run.Spec.MaxFaults {
 		return cut, nil
 	}
@@ -50,7 +81,15 @@ func smallestCut(ctx context.Context, run *eval.Run, goal Goal) (cut Cut, err er
 			kept = c.And(kept, c.Var(f))
 		}
 	}
-	required := c.And(kept, substitute(c, goal.function(l, c), known).Not())
+	wanted := goal.function(l, c).Not()
+	if pre != nil {
+		var violations []circuit.Lit
+		for _, p := range pre {
+			violations = append(violations, c.And(Goal{p.Pre}.function(l, c), Goal{p.Of}.function(l, c).Not()))
+		}
+		wanted = c.Or(violations...)
+	}
+	required := c.And(kept, substitute(c, wanted, known))
 	best := func(spec failure.Spec) (failure.Scenario, bool, error) {
 		search := hazard.NewSearch(c, spec, run.Nodes(), solver.CDCL).Within(ctx)
 		search.Require(required)

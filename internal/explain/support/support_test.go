@@ -42,7 +42,7 @@ func TestQuorum(t *testing.T) {
 	if len(list) != 2 || complete {
 		t.Errorf("with a limit of 2: %v, complete: %v", list, complete)
 	}
-	if cut, err := SmallestCut(t.Context(), run, goal); len(cut.Faults) != 2 {
+	if cut, err := SmallestCut(t.Context(), run, goal, nil); len(cut.Faults) != 2 {
 		t.Errorf("cut: %v, error: %v", cut.Faults, err)
 	}
 }
@@ -55,7 +55,7 @@ func TestTooLarge(t *testing.T) {
 	if list, complete, err := Enumerate(t.Context(), run, goal, 3); fmt.Sprint(list) != "[[O(a,l,1) O(b,l,1)]]" || complete {
 		t.Errorf("supports: %v, complete: %v, error: %v", list, complete, err)
 	}
-	if cut, err := SmallestCut(t.Context(), run, goal); !cut.Unknown || err != nil {
+	if cut, err := SmallestCut(t.Context(), run, goal, nil); !cut.Unknown || err != nil {
 		t.Errorf("cut: %+v, error: %v", cut, err)
 	}
 }

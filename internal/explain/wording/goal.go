@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/numeral"
 	"molly/internal/explain/story"
 )
 
@@ -69,11 +70,32 @@ func (w Labeler) Cut() string {
 	for _, f := range cut.Faults {
 		faults = append(faults, w.cutFault(f))
 	}
-	text := w.Word("Smallest cut (goal"+w.deadline()+"): ", "min cut = ") + strings.Join(faults, ", ")
-	if w.Exempts(cut.Run) {
-		text += w.Word("; the precondition then fails too", " (¬pre)")
+	head := w.Word("Smallest cut (goal"+w.deadline()+"): ", "min cut = ")
+	if cut.KeepsPre {
+		head = w.Word("Smallest cut that leaves pre true (goal"+w.deadline()+"): ", "min cut (pre) = ")
+	}
+	text := head + strings.Join(faults, ", ")
+	if cut.Vacuous {
+		text += w.Word("; no cut leaves pre true", " (¬pre)")
 	}
 	return text
+}
+
+// Route names a route to the goal. That of the run has the number 1.
+func (w Labeler) Route(number int, r *story.Route) string {
+	if r.AfterLoss {
+		return fmt.Sprintf(w.Word("route %d, only after a loss", "(%d) ×"), number)
+	}
+	return fmt.Sprintf(w.Word("route %d", "(%d)"), number)
+}
+
+// OtherRoutes counts the known routes to a goal that a figure lacks if it draws some, or returns "".
+func (w Labeler) OtherRoutes(drawn int) string {
+	if w.Outcome == nil || len(w.Outcome.Routes) == drawn {
+		return ""
+	}
+	n := len(w.Outcome.Routes) - drawn
+	return w.Word("At least "+numeral.Count(n, "other route")+" not shown", fmt.Sprintf("∨ … (≥ %d)", n))
 }
 
 func (w Labeler) cutFault(f failure.Fault) string {

@@ -16,6 +16,8 @@ type canvas struct {
 	words    wording.Labeler
 	cells    bool                       // it is a state table
 	labelled map[*story.Redundancy]bool // the groups that have their label in a lineage
+
+	otherRoutesDrawn int
 }
 
 func newCanvas(s *story.Story, o Options) *canvas {
@@ -52,6 +54,15 @@ func (c *canvas) cut() chart.Paragraph {
 		p.Class += " unknown"
 	}
 	return p
+}
+
+// otherRoutes counts the routes that are not drawn, unless the author removes all that relies on them.
+func (c *canvas) otherRoutes() chart.Paragraph {
+	_, unlabelled := c.Lines["redundancy"]
+	if unlabelled && c.cut().Text == "" {
+		return chart.Paragraph{}
+	}
+	return chart.Paragraph{Class: "routes", Text: c.words.OtherRoutes(c.otherRoutesDrawn), Colour: c.Ink}
 }
 
 func (c *canvas) start(nodes []string) chart.Paragraph {

@@ -119,7 +119,7 @@ func (c *canvas) gaps(steps, undrawn []*story.Step) chart.Paragraph {
 
 // footer sets the text below a chart: the violation, the lines that the author words, and the legend.
 func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
-	out.Footer = []chart.Paragraph{c.violation(), c.cut(), {Class: "start", Text: c.Lines["initially"], Colour: c.Soft}}
+	out.Footer = []chart.Paragraph{c.violation(), c.otherRoutes(), c.cut(), {Class: "start", Text: c.Lines["initially"], Colour: c.Soft}}
 	if text, replaced := c.Lines["columns"]; !replaced {
 		out.Key = c.words.Columns(steps, false)
 	} else if !c.NoLegend {

@@ -41,7 +41,8 @@ func (c *canvas) markExchange(boxes []*vertex, message *story.Step) {
 	}
 	rest := func(v *vertex) []*story.Step { return slices.DeleteFunc(slices.Clone(v.steps), like) }
 	for _, v := range senders {
-		if v.exchange != "" || !c.canMerge(v, boxes) || !c.sameRows(rest(v), rest(senders[0])) {
+		if v.exchange != "" || c.isSingledOut(v) || v.hasEdgeInRound(boxes) ||
+			!c.sameRows(rest(v), rest(senders[0])) {
 			return
 		}
 	}

@@ -36,6 +36,7 @@ type Options struct {
 	Footer string
 
 	omitted []string // if not nil, the relations that a chart leaves out, whatever its height
+	routes  int      // how many other routes to a goal a lineage draws
 }
 
 // Note is an author's remark about a node in one round.

@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"molly"
+	"molly/eval"
 	"molly/internal/dev/causes"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
+	"molly/viz/scene"
 )
 
 // The figures of a good outcome fit a column and have every phase of their protocol.
@@ -72,4 +74,76 @@ func TestCutNamesItsDeadline(t *testing.T) {
 			t.Errorf("%s:\n got %s\nwant %s", goal, got, want)
 		}
 	}
+}
+
+// A lineage draws the routes on which its labels rely, and tells the five broadcasts apart.
+func TestRoutes(t *testing.T) {
+	for _, c := range []struct {
+		spec, goal string
+		routes     int
+		texts      string
+	}{
+		{"delivery/simple", `log("b", "hello")@4`, 0, "Smallest cut (goal in round 4): loss a→b @1"},
+		{"delivery/retry", `log("b", "hello")@4`, 0, "Smallest cut that leaves pre true|crash of a @2"},
+		{"delivery/classic", `log("b", "hello")@4`, 1, "@2 or 3|by either route|route 2"},
+		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 3 attempts|any of 2 attempts|no cut leaves pre true"},
+		{"commit/2pc-ctp", `decided("a", "commit")`, 2, "ask → |route 2, only after a loss|route 3"},
+		{"commit/3pc", `decided("a", "commit")`, 1, "route 2, only after a loss"},
+	} {
+		q := must(must(molly.Load(t.Context(), c.spec)).Question(molly.Options{}))
+		run := must(q.Run(t.Context(), nil)).Run
+		outcome := must(causes.Reach(t.Context(), run, must(q.Goal(c.goal)).Matches(run)[0]))
+		for _, p := range outcome.Check(t.Context(), nil) {
+			t.Errorf("%s: %s: %s", c.spec, p.Kind, p.Detail)
+		}
+		if got := len(outcome.Story.Outcome.Routes); got != c.routes {
+			t.Errorf("%s has %d other routes, want %d", c.spec, got, c.routes)
+		}
+		lineage := figure.Lineage(outcome.Story, column)
+		checkFits(t, c.spec, lineage.Scene)
+		for want := range strings.SplitSeq(c.texts, "|") {
+			if !strings.Contains(visibleText(lineage), want) {
+				t.Errorf("the lineage of %s lacks %q:\n%s", c.spec, want, visibleText(lineage))
+			}
+		}
+		counts := strings.Contains(visibleText(figure.Chart(outcome.Story, column)), "other route")
+		if counts != (c.routes > 0) {
+			t.Errorf("the chart of %s counts other routes: %v", c.spec, counts)
+		}
+	}
+}
+
+func TestFalseRoutesAreRejected(t *testing.T) {
+	q := must(must(molly.Load(t.Context(), "commit/2pc-ctp")).Question(molly.Options{}))
+	run := must(q.Run(t.Context(), nil)).Run
+	for kind, edit := range map[string]func(*story.Story){
+		"false route": func(s *story.Story) { s.Outcome.Routes[0].Loses = func(eval.Message) bool { return true } },
+		"unknown route": func(s *story.Story) {
+			s.Outcome.Routes = nil
+			for _, step := range s.Steps {
+				if r := step.Message().Redundancy; r != nil {
+					r.Without = func(eval.Message) bool { return false }
+				}
+			}
+		},
+	} {
+		outcome := must(causes.Reach(t.Context(), run, must(q.Goal(`decided("a", "commit")`)).Matches(run)[0]))
+		edit(outcome.Story)
+		problems := outcome.Check(t.Context(), nil)
+		if !slices.ContainsFunc(problems, func(p causes.Problem) bool { return p.Kind == kind }) {
+			t.Errorf("no %s among %v", kind, problems)
+		}
+	}
+}
+
+func visibleText(f figure.Figure) string {
+	var texts []string
+	for _, item := range f.Items {
+		for _, shape := range item.Shapes {
+			if text, ok := shape.(scene.Text); ok {
+				texts = append(texts, text.String)
+			}
+		}
+	}
+	return strings.ReplaceAll(strings.Join(texts, " "), "\u00a0", " ")
 }

@@ -18,6 +18,10 @@ type vertex struct {
 	exchange string
 	notes    []string
 	edges    []edge // to the boxes on which it depends
+
+	routes      []string // the names of the other routes to a goal that end here
+	either      bool     // several routes meet here
+	otherRounds []int    // the rounds in which the other routes arrive
 }
 
 type edge struct {
@@ -27,6 +31,7 @@ type edge struct {
 	fixed bool
 	// minor is set for any other dependency that is not part of a chain.
 	minor bool
+	joins bool // another route to a goal ends with it
 }
 
 // edgeKind is ordered: of two edges between the same boxes, the greater one is drawn.
@@ -54,58 +59,79 @@ func kindOf(l story.Link) edgeKind {
 	return messageEdge
 }
 
+// graph is a lineage under construction.
+type graph struct {
+	root  *vertex
+	boxes []*vertex // without the root
+	boxOf map[*story.Step]*vertex
+	goal  bool
+}
+
+func (g *graph) has(s *story.Step) bool { return g.boxOf[s] != nil }
+
+func (g *graph) boxAt(node string, time int) *vertex {
+	for _, v := range g.boxes {
+		if v.nodes[0] == node && v.time == time {
+			return v
+		}
+	}
+	v := &vertex{nodes: []string{node}, time: time}
+	g.boxes = append(g.boxes, v)
+	return v
+}
+
+func (g *graph) add(s *story.Step, time int) {
+	v := g.boxAt(s.Node, time)
+	v.steps = append(v.steps, s)
+	g.boxOf[s] = v
+}
+
+// connect adds the edges from a box to the nearest drawn steps behind some causes.
+func (g *graph) connect(v *vertex, causes []story.Cause, chain bool) {
+	for _, l := range story.Links(causes, g.has) {
+		to, lasting := g.boxOf[l.Step], l.Refusal().Lasting
+		if (to.time <= v.time || (lasting && v == g.root)) && !to.reaches(v, nil) {
+			// A message that arrived earlier acts through state that is not drawn.
+			received := l.Kind == story.Message && !l.Indirect && !l.Absence && l.Message().Arrives >= v.time
+			fixed := received || l.Kind == story.Fault || l.Lost() || l.Late()
+			onChain := lasting || (chain && l.Chain && !l.Indirect && !l.Absence)
+			if g.goal && l.Kind != story.Loss && l.Kind != story.Fault {
+				l.Absence = false // a tuple that ends a wait, as in "no vote is missing", supports a goal
+			}
+			v.connect(edge{to: to, kind: kindOf(l), fixed: fixed, minor: v != g.root && !fixed && !onChain})
+		} else if l.Kind == story.Fault && !v.reaches(to, nil) { // a message is lost to a later outage
+			to.connect(edge{to: v, kind: absenceEdge})
+		}
+	}
+}
+
 // graph returns the boxes of some steps, the root first and then the latest.
 func (c *canvas) graph(steps []*story.Step) []*vertex {
 	root := &vertex{time: c.words.Violated.Time}
+	g := &graph{root: root, boxOf: map[*story.Step]*vertex{}, goal: c.Goal}
 	waits := c.timesOfWaits()
 	steps = c.words.Abridge(steps)
-	var boxes []*vertex
-	boxAt := func(node string, time int) *vertex {
-		i := slices.IndexFunc(boxes, func(v *vertex) bool { return v.nodes[0] == node && v.time == time })
-		if i < 0 {
-			i, boxes = len(boxes), append(boxes, &vertex{nodes: []string{node}, time: time})
-		}
-		return boxes[i]
-	}
-	boxOf := map[*story.Step]*vertex{}
 	for _, s := range steps {
-		boxOf[s] = boxAt(s.Node, cmp.Or(waits[s], s.Time))
-		boxOf[s].steps = append(boxOf[s].steps, s)
+		g.add(s, cmp.Or(waits[s], s.Time))
 		for _, like := range c.words.Batch(s) {
-			boxOf[like] = boxOf[s]
+			g.boxOf[like] = g.boxOf[s]
 		}
 		for _, later := range c.words.Look(s).Again {
 			if later.Lost() {
-				boxOf[later] = boxOf[s]
+				g.boxOf[later] = g.boxOf[s]
 			}
 		}
 	}
 	for _, n := range c.remarks() {
-		v := boxAt(n.Node, n.Time)
+		v := g.boxAt(n.Node, n.Time)
 		v.notes = append(v.notes, n.Text)
 	}
-	connect := func(v *vertex, causes []story.Cause, chain bool) {
-		for _, l := range story.Links(causes, func(s *story.Step) bool { return boxOf[s] != nil }) {
-			if to := boxOf[l.Step]; (to.time <= v.time || (l.Refusal().Lasting && v == root)) &&
-				!to.reaches(v, nil) {
-				// A message that arrived earlier acts through state that is not drawn.
-				received := l.Kind == story.Message && !l.Indirect && !l.Absence &&
-					l.Message().Arrives >= v.time
-				fixed := received || l.Kind == story.Fault || l.Lost() || l.Late()
-				onChain := l.Refusal().Lasting || (chain && l.Chain && !l.Indirect && !l.Absence)
-				if c.Goal && l.Kind != story.Loss && l.Kind != story.Fault {
-					l.Absence = false // a tuple that ends a wait, as in "no vote is missing", supports a goal
-				}
-				v.connect(edge{to: to, kind: kindOf(l), fixed: fixed, minor: v != root && !fixed && !onChain})
-			} else if l.Kind == story.Fault && !v.reaches(to, nil) { // a message is lost to a later outage
-				to.connect(edge{to: v, kind: absenceEdge})
-			}
-		}
-	}
-	connect(root, c.words.Roots(), true)
+	g.connect(root, c.words.Roots(), true)
 	for _, s := range steps {
-		connect(boxOf[s], s.Causes, s.Chain || s.IsRemark())
+		g.connect(g.boxOf[s], s.Causes, s.Chain || s.IsRemark())
 	}
+	c.addRoutes(g)
+	boxes := g.boxes
 	slices.SortStableFunc(boxes, func(a, b *vertex) int { return b.time - a.time })
 	for _, v := range boxes {
 		c.sortWaits(v.steps)
@@ -181,7 +207,10 @@ func (v *vertex) connect(e edge) {
 		return
 	}
 	known := &v.edges[i]
-	known.kind, known.fixed, known.minor = max(known.kind, e.kind), known.fixed || e.fixed, known.minor && e.minor
+	known.kind = max(known.kind, e.kind)
+	known.fixed = known.fixed || e.fixed
+	known.minor = known.minor && e.minor
+	known.joins = known.joins || e.joins
 }
 
 // dropMinor removes the minor edges whose ends both stay connected, the longest first.
@@ -214,8 +243,10 @@ func (v *vertex) reaches(target *vertex, seen map[*vertex]bool) bool {
 func (v *vertex) dropImplied() {
 	all := slices.Clone(v.edges)
 	v.edges = slices.DeleteFunc(v.edges, func(e edge) bool {
-		implies := func(other edge) bool { return other.to != e.to && other.to.reaches(e.to, nil) }
-		return (!e.fixed || v.nodes == nil) && slices.ContainsFunc(all, implies)
+		implies := func(other edge) bool {
+			return other.to != e.to && !other.joins && other.to.reaches(e.to, nil)
+		}
+		return (!e.fixed || v.nodes == nil) && !e.joins && slices.ContainsFunc(all, implies)
 	})
 }
 
@@ -229,9 +260,14 @@ func (c *canvas) mergeEqual(boxes []*vertex) (merged []*vertex) {
 		into[v] = v
 		for _, other := range merged {
 			equal := other.time == v.time && other.exchange == v.exchange && c.sameRows(other.steps, v.steps)
-			if equal && c.canMerge(v, boxes) && c.canMerge(other, boxes) {
+			if !equal || c.isSingledOut(v) || c.isSingledOut(other) {
+				continue
+			}
+			// A member of a quorum that the derivation does not read has no edges, and so closes no cycle.
+			if v.isAlone(boxes) || (!v.hasEdgeInRound(boxes) && !other.hasEdgeInRound(boxes)) {
 				other.nodes, into[v] = append(other.nodes, v.nodes...), other
 				other.equal = append(other.equal, v.steps...)
+				other.routes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(other.routes, v.routes))))
 				break
 			}
 		}
@@ -258,10 +294,16 @@ func (c *canvas) sameRows(a, b []*story.Step) bool {
 	return slices.Equal(c.words.Lines(a), c.words.Lines(b)) && slices.EqualFunc(a, b, sameRedundancy)
 }
 
-// canMerge reports whether nothing singles out the node of a box.
-func (c *canvas) canMerge(v *vertex, boxes []*vertex) bool {
-	emphasized := v.notes != nil || slices.ContainsFunc(v.steps, c.words.IsMarked)
-	return v.nodes != nil && !emphasized && !v.hasEdgeInRound(boxes)
+// isSingledOut reports whether a box must not stand for several nodes.
+func (c *canvas) isSingledOut(v *vertex) bool {
+	return v.nodes == nil || v.notes != nil || v.either || slices.ContainsFunc(v.steps, c.words.IsMarked)
+}
+
+// isAlone reports whether a box has no edges.
+func (v *vertex) isAlone(boxes []*vertex) bool {
+	return len(v.edges) == 0 && !slices.ContainsFunc(boxes, func(from *vertex) bool {
+		return slices.ContainsFunc(from.edges, func(e edge) bool { return e.to == v })
+	})
 }
 
 // hasEdgeInRound reports whether an edge joins a box to one that is not earlier, so that merging it

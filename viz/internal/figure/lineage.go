@@ -19,8 +19,20 @@ import (
 const maxCrossings = 1
 
 // Lineage draws the steps as a graph, with the violation at the top and time running upward. A box
-// is one step of a node.
+// is one step of a node. A goal gets as many of its routes as fit.
 func Lineage(s *story.Story, o Options) Figure {
+	if s.Outcome != nil {
+		o.routes = min(len(s.Outcome.Routes), story.MaxRoutes-1)
+	}
+	f := fittedLineage(s, o)
+	for o.routes > 0 && f.H > o.limit(tallestLineage) {
+		o.routes--
+		f = fittedLineage(s, o)
+	}
+	return f
+}
+
+func fittedLineage(s *story.Story, o Options) Figure {
 	f := mostDetailed(s, o, tallestLineage, func(steps []*story.Step) (best *scene.Scene, clear bool) {
 		steps = withoutAsides(s, steps)
 		least := math.Inf(1)
@@ -94,7 +106,7 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 		items = append(items, c.paintCard(card, i, layout.Boxes[i]))
 	}
 	items = scene.Moved(items, (c.W-layout.W)/2, 0.2*c.Em)
-	footer := []chart.Paragraph{{}, c.cut(), c.start(c.nodesOf(steps)), c.columns(steps)}
+	footer := []chart.Paragraph{{}, c.otherRoutes(), c.cut(), c.start(c.nodesOf(steps)), c.columns(steps)}
 	picture := c.Finish(items, layout.H+0.5*c.Em, footer, c.edgeKey(kinds))
 	if o.Title == "" {
 		picture.Title = c.words.Violation()
@@ -126,11 +138,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 			names = append(names, c.words.Name(n))
 		}
 		k.name = c.Wrap(strings.Join(names, ", "), true, c.Ink, room-2*c.Em, "")
-		when := fmt.Sprint("@", v.round())
-		if v.isWait() {
-			when = c.words.Word("at\u00a0end", when)
-		}
-		k.round = c.Wrap(when, false, c.Soft, room, "")
+		k.round = c.Wrap(c.when(v), false, c.Soft, room, "")
 	}
 	for _, group := range c.words.Groups(v.steps) {
 		label := ""
@@ -142,6 +150,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 	if v.exchange != "" {
 		k.rows = append(k.rows, row{Block: c.Wrap(v.exchange, false, c.Chain, room, c.NextNumber(false))})
 	}
+	k.rows = append(k.rows, c.routeRows(v, room)...)
 	for _, note := range v.notes {
 		k.rows = append(k.rows, row{Block: c.Wrap(note, false, c.Ink, room, ""), fill: caption.NoteColour(c.Style)})
 	}

@@ -238,7 +238,7 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 		y = bottom
 	}
 	items = append(items, scene.Item{Class: "rule", Shapes: []scene.Shape{chart.Line(0, y, t.W, y, t.Pen(t.Ink, 0.5))}})
-	footer := []chart.Paragraph{t.violation(), t.redundancy(), t.cut()}
+	footer := []chart.Paragraph{t.violation(), t.redundancy(), t.otherRoutes(), t.cut()}
 	for _, n := range t.remarks() {
 		footer = append(footer, chart.Paragraph{Class: "note", Text: fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), Colour: t.Ink})
 	}

@@ -1,0 +1,187 @@
+package story
+
+import (
+	"maps"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/explain/facts"
+)
+
+// MaxRoutes is the most routes that a figure draws, including that of the run itself.
+const MaxRoutes = 3
+
+// Route is a way to reach a goal: the links, timeouts and last rules of a derivation, without their times.
+// Derivations are of the same route if a renaming of nodes makes one a part of the other, as for two quorums.
+type Route struct {
+	// Story has the derivation in the first run that takes the route.
+	*Story
+	// Loses reports whether that run lacks a message, in addition to those that its scenario loses.
+	Loses func(eval.Message) bool
+	// AfterLoss is set if the run of the figure lacks a message or a change of the route.
+	AfterLoss bool
+
+	hops  []hop        // of the derivation
+	links map[hop]bool // the messages of all derivations of the route
+}
+
+// hop is a step without its time and values. That of a message has no rule.
+type hop struct {
+	kind     Kind
+	node, to string
+	relation datalog.RelID
+	rule     datalog.Position
+}
+
+func (s *Story) hopOf(step *Step) hop {
+	h := hop{kind: step.Kind, node: step.Node, to: step.To, relation: step.Tuple.Relation}
+	if rule := s.Index.ruleOf(step); rule != nil && step.Kind != Message {
+		h.rule = rule.Pos
+	}
+	return h
+}
+
+// Identity is equal for the steps that several routes share, even if they take them in different rounds.
+type Identity struct {
+	hop
+	tuple facts.TupleAt
+}
+
+// Identity identifies a step of the derivation among all routes.
+func (s *Story) Identity(step *Step) Identity {
+	return Identity{s.hopOf(step), facts.KeyOf(facts.At(step.Tuple, 0))}
+}
+
+func newRoute(s *Story, loses func(eval.Message) bool) *Route {
+	r := &Route{Story: s, Loses: loses, links: map[hop]bool{}}
+	for _, step := range s.Steps {
+		if !step.marksRoute() {
+			continue
+		}
+		h := s.hopOf(step)
+		if !slices.Contains(r.hops, h) {
+			r.hops = append(r.hops, h)
+		}
+		if step.Kind == Message {
+			r.links[h] = true
+		}
+	}
+	return r
+}
+
+// marksRoute reports whether a step tells routes apart. The state between two messages does not, because
+// it varies with their timing.
+func (s *Step) marksRoute() bool {
+	travels := s.Kind == Message && !s.Lost() && s.Node != s.To
+	return travels || s.Kind == Timeout || s.Conflict
+}
+
+// router collects the routes of the runs that reach a goal.
+type router struct {
+	routes []*Route // the first is that of the figure's run
+	grown  bool     // a route or a link has been added
+}
+
+// record adds the derivation of a run to its route.
+func (x *router) record(run *eval.Run, loses func(eval.Message) bool) {
+	own := x.routes[0].Story
+	t := newBuilder(own.Index.ctx, run, arrivalsOnly)
+	t.deriveGoal(t.reaching(own.Outcome.Goal))
+	t.hideDetails()
+	t.assignLevels()
+	t.sort()
+	next := newRoute(t.story, loses)
+	for _, known := range x.routes {
+		if embeds(next.hops, known.hops, map[string]string{"": ""}) {
+			before := len(known.links)
+			maps.Copy(known.links, next.links)
+			x.grown = x.grown || (len(known.links) > before && len(x.routes) > 1)
+			return
+		}
+	}
+	next.AfterLoss = slices.ContainsFunc(next.Steps, func(s *Step) bool {
+		return s.marksRoute() && !x.occurs(next, s)
+	})
+	x.routes = append(x.routes, next)
+	x.grown = true
+}
+
+// occurs reports whether the figure's run takes a step of a route too, in any round.
+func (x *router) occurs(r *Route, step *Step) bool {
+	own := x.routes[0].Index
+	if step.Kind == Message {
+		return slices.ContainsFunc(own.byRelation[step.Tuple.Relation], func(m *Step) bool {
+			return m.sentAs(0) == step.sentAs(0)
+		})
+	}
+	rule := r.Index.ruleOf(step)
+	if step.Kind != Gain || rule == nil { // the steps that follow a timeout show whether it occurs
+		return true
+	}
+	for time := 1; time <= own.Run.EOT(); time++ {
+		start, unifies := own.ForHead(rule, facts.At(step.Tuple, time), false)
+		if unifies && own.Attempts(start, 0) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// embeds reports whether a renaming of nodes can be extended so that it maps some hops into others.
+func embeds(hops, into []hop, names map[string]string) bool {
+	if len(hops) == 0 {
+		return true
+	}
+	h := hops[0]
+	for _, image := range into {
+		if image.kind != h.kind || image.relation != h.relation || image.rule != h.rule {
+			continue
+		}
+		extended := maps.Clone(names)
+		renames := rename(extended, h.node, image.node) && rename(extended, h.to, image.to)
+		if renames && embeds(hops[1:], into, extended) {
+			return true
+		}
+	}
+	return false
+}
+
+// rename adds a pair to a one-to-one mapping, and reports whether that is possible.
+func rename(names map[string]string, from, to string) bool {
+	if known, ok := names[from]; ok {
+		return known == to
+	}
+	if slices.Contains(slices.Collect(maps.Values(names)), to) {
+		return false
+	}
+	names[from] = to
+	return true
+}
+
+// isolating returns the losses that leave a route on its own: those of its run, and the messages
+// that only other routes use.
+func (x *router) isolating(r *Route) func(eval.Message) bool {
+	foreign := map[hop]bool{}
+	for _, other := range x.routes {
+		for link := range other.links {
+			foreign[link] = !r.links[link]
+		}
+	}
+	return func(m eval.Message) bool {
+		link := hop{kind: Message, node: m.From.Text(), to: m.To.Text(), relation: r.Index.Served[m.Relation]}
+		return r.Loses(m) || foreign[link]
+	}
+}
+
+// reaching returns the first tuples by which a run reaches a goal.
+func (x *Index) reaching(goal []datalog.Fact) (tuples []datalog.Fact) {
+	for _, pattern := range goal {
+		pattern.Time = max(pattern.Time, 1)
+		for !x.Has(pattern) && pattern.Time < x.Run.EOT() {
+			pattern.Time++
+		}
+		tuples = append(tuples, x.Run.Fact(x.Find(pattern)[0]))
+	}
+	return tuples
+}
