@@ -32,7 +32,7 @@ func (s *Summary) listSteps(steps []*story.Step) {
 	c := &converter{Summary: s, story: told, of: map[*story.Step]*listed{}, views: map[string]*listed{}}
 	c.beyond = told.MaxLevel() + 1
 	for _, step := range steps {
-		if !step.IsDetail() && (step.ErasedBy() == nil || step.Change().Discarded) {
+		if !step.IsDetail() && step.Kind != story.Lack && (step.ErasedBy() == nil || step.Change().Discarded) {
 			c.convert(step)
 		}
 	}

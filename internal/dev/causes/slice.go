@@ -3,6 +3,7 @@ package causes
 import (
 	"slices"
 
+	"molly/failure"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
@@ -12,15 +13,20 @@ import (
 // every change of the state that it reads or writes. It must also count what it omits.
 func (c *checker) slice() {
 	shown := map[*story.Step]bool{}
+	faults := map[failure.Fault]bool{}
 	for _, m := range c.Story.Slice {
 		for _, s := range m.Steps {
 			shown[s] = true
+			for _, f := range s.Faults {
+				faults[f] = true
+			}
 		}
 	}
+	isHidden := func(f failure.Fault) bool { return !faults[f] }
 	var omitted []*story.Step
 	for _, m := range c.Story.Moments {
 		for _, s := range m.Steps {
-			if !shown[s] && (s.Faults != nil || s.InDerivation()) {
+			if !shown[s] && (slices.ContainsFunc(s.Faults, isHidden) || s.InDerivation()) {
 				c.report("sliced cause", "the slice lacks a fault, input or cause at %s at time %d", s.Node, s.Time)
 			} else if !shown[s] && !s.IsRemark() {
 				omitted = append(omitted, s)

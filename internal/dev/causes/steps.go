@@ -64,6 +64,8 @@ func (c *checker) step(ctx context.Context, s *story.Step) string {
 		return c.change(s)
 	case story.Refusal:
 		return c.refusal(ctx, s)
+	case story.Lack:
+		return c.lack(s)
 	case story.Prepare:
 		return c.prepared(s)
 	default:
@@ -143,6 +145,18 @@ func (c *checker) message(s *story.Step) string {
 			(s.Lost() || slices.Contains(m.Arrivals, s.Message().Delivery.Time))
 	})
 	return unless(found, "the run has no such delivery")
+}
+
+// lack checks that a node lacks a tuple and the view that it names, or does not send a message.
+func (c *checker) lack(s *story.Step) string {
+	if s.To != "" {
+		sends := func(m eval.Message) bool { return c.is(m, s, s.Time) }
+		return unless(!slices.ContainsFunc(c.Run.Messages(), sends), "the node sends the message")
+	}
+	if view := s.Lack().Negated; view != nil && c.holds(at(*view, s.Time)) {
+		return "the negated view holds"
+	}
+	return unless(!c.holds(at(s.Tuple, s.Time)), "the node has the tuple")
 }
 
 // prepared checks that a message waits in its sender's outbox from the next round on.

@@ -44,6 +44,8 @@ func explained(edit func(*causes.Explanation)) Law {
 				switch {
 				case s.Still().Rival != nil:
 					t.checked("rewritten key")
+				case s.Kind == story.Lack:
+					t.checked("state behind a guard")
 				case s.Kind == story.Prepare:
 					t.checked("held message")
 				case s.Message().Arrives > s.Message().Delivery.Time:

@@ -119,9 +119,10 @@ func (t *builder) connectOld(c *comparison, f failure.Fault) {
 type connection struct {
 	builder *builder
 	*comparison
-	affected *Step    // the last step reached; nil at the violation
-	causes   *[]Cause // those of the affected step
-	absence  bool     // the trail has passed a fact of the other run since then
+	affected *Step          // the last step reached; nil at the violation
+	causes   *[]Cause       // those of the affected step
+	absence  bool           // the trail has passed a fact of the other run since then
+	path     []*facts.Trail // the last fact of the story's run, and those of the other run since then
 }
 
 // connect selects the steps of the run on a trail to a fault, from a step or from the violation.
@@ -139,7 +140,11 @@ func (t *builder) connect(c *comparison, start *facts.Trail, f failure.Fault, fr
 		}
 		if link.Side == ownRun {
 			k.passOwn(link, fact)
+			k.path = []*facts.Trail{link}
 		} else {
+			if k.path != nil {
+				k.path = append(k.path, link)
+			}
 			k.passOther(link, fact)
 		}
 	}
@@ -151,8 +156,14 @@ func (k *connection) reach(s *Step) {
 	if s == nil || s == k.affected || k.affected != nil && (s.Time > k.affected.Time || dependsOn(s, k.affected)) {
 		return
 	}
+	for _, lack := range k.lacksOn(k.path, s) {
+		k.builder.link(k.causes, Cause{Step: lack, Absence: true})
+		k.causes = &lack.Causes
+	}
 	k.builder.link(k.causes, Cause{Step: s, Absence: k.absence})
-	k.affected, k.causes, k.absence = s, &s.Causes, false
+	k.affected, k.causes = s, &s.Causes
+	k.absence = false
+	k.path = nil
 }
 
 // passOwn reaches the steps for a fact that only the violating run has.

@@ -17,6 +17,7 @@ const (
 	Timeout             // a timer expires; the step has no Tuple
 	Handle              // the node takes Tuple from its queue, after a wait or out of order
 	Still               // the node uses Tuple, which it stored long ago, or keeps it on a Trigger
+	Lack                // because of a fault, the node lacks Tuple, or does not send it To another
 	Prepare             // the node derives the message Tuple, and a pause begins before it leaves
 	Refusal             // Guard keeps the node from deriving Tuple, or Trigger has no effect
 	Loss                // Tuple held in the previous round, and no longer does
@@ -47,6 +48,12 @@ type StillDetail struct {
 	Overrides bool
 	// Rival is set in addition if no rule deletes the tuple, but this Gain would have replaced it.
 	Rival *Step
+}
+
+// LackDetail describes a Lack.
+type LackDetail struct {
+	// Negated is the view that needs the tuple, and whose absence lets a rule fire, or nil.
+	Negated *datalog.Fact
 }
 
 // RefusalDetail describes a Refusal.
@@ -102,6 +109,8 @@ func newStep(kind Kind, node string, time int, tuple datalog.Fact) *Step {
 		s.detail = &HandleDetail{}
 	case Still:
 		s.detail = &StillDetail{}
+	case Lack:
+		s.detail = &LackDetail{}
 	case Refusal:
 		s.detail = &RefusalDetail{}
 	case Gain, Loss:
@@ -132,6 +141,9 @@ func (s *Step) Handle() *HandleDetail { return detailOf[HandleDetail](s) }
 
 // Still returns the detail of a Still, or a zero value.
 func (s *Step) Still() *StillDetail { return detailOf[StillDetail](s) }
+
+// Lack returns the detail of a Lack, or a zero value.
+func (s *Step) Lack() *LackDetail { return detailOf[LackDetail](s) }
 
 // Refusal returns the detail of a Refusal, or a zero value.
 func (s *Step) Refusal() *RefusalDetail { return detailOf[RefusalDetail](s) }

@@ -26,13 +26,18 @@ func (r *reads) add(c Cause) {
 	}
 	known := &r.causes[i]
 	// One direct use makes a cause direct, whatever its other uses are.
-	known.Absence, known.weak = known.Absence && c.Absence, known.weak && c.weak
+	known.Absence = known.Absence && c.Absence
+	known.weak = known.weak && c.weak
+	known.renews = known.renews && c.renews
 }
 
 // merge adds other reads, with the flags of as in addition to their own.
 func (r *reads) merge(other *reads, as Cause) {
 	for _, c := range other.causes {
-		r.add(Cause{Step: c.Step, Absence: c.Absence || as.Absence, weak: c.weak || as.weak})
+		c.Absence = c.Absence || as.Absence
+		c.weak = c.weak || as.weak
+		c.renews = c.renews || as.renews
+		r.add(c)
 	}
 	for _, count := range other.counts {
 		if !as.weak && !as.Absence && !slices.ContainsFunc(r.counts, count.Equal) {
@@ -129,7 +134,7 @@ func (x *Index) expand(f eval.FactID) *reads {
 // readBinding adds what the literals of a binding read, except those that fail.
 func (x *Index) readBinding(r *reads, b facts.Binding) {
 	for _, p := range b.Premises {
-		r.merge(x.read(p), Cause{})
+		r.merge(x.read(p), Cause{renews: x.isRenewed(p)})
 	}
 	for _, pattern := range b.Negated() {
 		if x.Purpose(pattern.Relation) == datalog.RejectedHelper {

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"math"
 	"slices"
 
 	"molly/datalog"
@@ -14,8 +15,8 @@ const (
 	stepsPerRow = 4
 )
 
-// reduce chooses the slice. It drops the refusals that explain nothing and, if the run is still long, the
-// handlers outside the closure that [slicer] computes.
+// reduce chooses the slice. It drops the refusals that explain nothing, the exchanges that only share a faulty
+// link with the derivation and, if the run is still long, all handlers outside the closure that [slicer] computes.
 func (t *builder) reduce() {
 	s := t.story
 	quiet := t.withoutIdleRemarks()
@@ -27,10 +28,10 @@ func (t *builder) reduce() {
 		t.fold(quiet)
 	}
 	rows := s.rows()
-	if rows <= s.longest {
+	if s.longest == math.MaxInt {
 		return
 	}
-	slice, omitted := t.closure(quiet)
+	slice, omitted := t.closure(quiet, rows > s.longest)
 	if omitted == 0 {
 		return
 	}
@@ -102,7 +103,8 @@ type slicer struct {
 }
 
 // closure returns the closed slice of some moments, and the number of steps and receipts outside it.
-func (t *builder) closure(moments []*Moment) (slice []*Moment, omitted int) {
+// That of a short run has all handlers except those of the collateral exchanges.
+func (t *builder) closure(moments []*Moment, long bool) (slice []*Moment, omitted int) {
 	x := &slicer{builder: t, owner: map[*Step]*Moment{}, writers: map[state][]*Moment{}, kept: map[*Moment]bool{}}
 	handlers := make([][]*Moment, len(moments))
 	for i, m := range moments {
@@ -122,6 +124,9 @@ func (t *builder) closure(moments []*Moment) (slice []*Moment, omitted int) {
 	for _, c := range t.story.Conflict {
 		x.keepHistory(c.Fact, t.story.Violated.Time)
 	}
+	if !long {
+		x.keepUnaffected(slices.Concat(handlers...))
+	}
 	for i, m := range moments {
 		omitted += m.size()
 		if kept := slices.DeleteFunc(handlers[i], func(h *Moment) bool { return !x.kept[h] }); len(kept) > 0 {
@@ -140,8 +145,8 @@ func (s *Step) Alone() *Moment { return &Moment{Node: s.Node, Time: s.Time, Step
 func (t *builder) isAnchor(h *Moment) bool {
 	inLoop := t.story.Loop != nil && h.Time >= t.story.Loop.Start
 	matters := func(s *Step) bool {
-		return s.selected || s.Faults != nil || (s.Refusal().Ignored &&
-			s.Guard != nil)
+		faulty := s.Faults != nil && !t.isCollateral(s)
+		return s.selected || faulty || (s.Refusal().Ignored && s.Guard != nil)
 	}
 	return h.Restarts || inLoop || slices.Contains(t.story.pinned, place{h.Node, h.Time}) ||
 		slices.ContainsFunc(h.Steps, matters) || slices.ContainsFunc(h.Received, (*Step).InDerivation)

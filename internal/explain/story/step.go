@@ -21,7 +21,7 @@ type Step struct {
 	// Faults are the entries of the scenario that the step stands for, including inputs.
 	Faults []failure.Fault
 
-	To string // the receiver of a Message or a Prepare
+	To string // the receiver of a Message, Prepare or Lack
 	// Trigger is the message or input to which a Handle, Still or Refusal reacts, if any.
 	Trigger *Step
 	// Guard is the premise that fails in a Refusal, or that fails to keep the tuple of a Loss. It is nil
@@ -48,7 +48,8 @@ type Cause struct {
 	// Absence is set if the dependency passes through a tuple that does not hold.
 	Absence bool
 
-	weak bool // the cause is background, such as a value that lost to a maximum
+	weak   bool // the cause is background, such as a value that lost to a maximum
+	renews bool // it only maintains a view that has held from the start
 }
 
 // phase orders the steps of a round by kind, and changes by when they take effect. A conflicting
@@ -91,7 +92,9 @@ func (s *Step) Buffered() bool {
 func (s *Step) IsChange() bool { return s.Kind == Gain || s.Kind == Loss }
 
 // IsRemark reports whether the step explains why something does not change, or changes late.
-func (s *Step) IsRemark() bool { return s.Kind == Still || s.Kind == Prepare || s.Kind == Refusal }
+func (s *Step) IsRemark() bool {
+	return s.Kind == Still || s.Kind == Lack || s.Kind == Prepare || s.Kind == Refusal
+}
 
 // Initial reports whether the step only gives a node its first state. A replacement in round 1 is
 // already a step of the protocol.

@@ -101,6 +101,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 	t.linkRemarks()
 	t.markChains()  // again, for the roots that faults and remarks add
 	t.hideDetails() // before the levels, because a hidden step adds no distance
+	t.hideRenewals()
 	t.assignLevels()
 	t.findEndings()
 	t.sort()

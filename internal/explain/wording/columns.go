@@ -50,7 +50,8 @@ func (w Labeler) Columns(steps []*story.Step, inCells bool) (list []string) {
 		}
 	}
 	for _, s := range steps {
-		if s.Kind != story.Fault && s.Kind != story.Refusal && w.Index.NodeOf(s.Tuple) != "" {
+		if s.Kind != story.Fault && s.Kind != story.Refusal && s.Kind != story.Lack &&
+			w.Index.NodeOf(s.Tuple) != "" {
 			add(s.Tuple.Relation, s.Kind == story.Message || s.Kind == story.Handle || s.Kind == story.Prepare)
 		}
 	}

@@ -126,6 +126,8 @@ func (w Labeler) Label(s *story.Step) string {
 			mark += "delete "
 		}
 		return mark + w.Tuple(s.Tuple, s.Node)
+	case story.Lack:
+		return w.lack([]*story.Step{s})
 	case story.Refusal:
 		return w.refusal([]*story.Step{s})
 	default:
@@ -196,6 +198,9 @@ func (w Labeler) Groups(steps []*story.Step) (groups [][]*story.Step) {
 				return first.Kind == story.Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s) &&
 					first.Message().Redundancy == s.Message().Redundancy
 			}
+			if s.Kind == story.Lack {
+				return first.Kind == story.Lack && w.sameLack(first, s)
+			}
 			if s.Refusal().Ignored && first.Refusal().Ignored {
 				return w.reason(first) == w.reason(s)
 			}
@@ -223,6 +228,9 @@ func (w Labeler) Line(group []*story.Step) string {
 	}
 	if s.Kind == story.Refusal {
 		return w.refusal(group)
+	}
+	if s.Kind == story.Lack {
+		return w.lack(group)
 	}
 	if s.Kind != story.Message {
 		return w.Label(s) + w.more(s) + w.repetition(s)

@@ -76,7 +76,7 @@ func (w Labeler) Changes(steps []*story.Step) string {
 		}
 		parts = append(parts, text+w.more(s))
 	}
-	return JoinLabels(parts)
+	return JoinLabels(asSets(parts, smallestSet))
 }
 
 // JoinLabels joins the labels of changes. Commas would be ambiguous after the values of a keyed relation.

@@ -111,6 +111,9 @@ func (n *narrator) reads() {
 			absent = append(absent, "no "+text)
 		}
 	}
+	if n.prose.Short {
+		present = asSets(present, smallestSet)
+	}
 	if len(claims) > 0 {
 		n.add(Phrase{Text: "has " + numeral.And(append(present, absent...)), Claims: claims})
 	}

@@ -30,14 +30,14 @@ func (p Phrase) rest() string { return p.Text[len(p.verb)+len(p.object):] }
 
 // Join returns the texts of some phrases. Neighbors that differ only in their tuples share one.
 func Join(phrases []Phrase) (texts []string) {
-	for _, p := range joined(phrases) {
+	for _, p := range joined(phrases, false) {
 		texts = append(texts, p.Text)
 	}
 	return texts
 }
 
-// joined merges the neighbors that differ only in their objects.
-func joined(phrases []Phrase) (list []Phrase) {
+// joined merges the neighbors that differ only in their objects. The short notation has sets.
+func joined(phrases []Phrase, short bool) (list []Phrase) {
 	for len(phrases) > 0 {
 		first := phrases[0]
 		rest, objects := first.rest(), []string{first.object}
@@ -51,10 +51,13 @@ func joined(phrases []Phrase) (list []Phrase) {
 		if len(objects) > 1 {
 			rest = strings.Replace(rest, "which has no effect", "which have no effect", 1)
 		}
+		phrases = phrases[len(objects):]
+		if short {
+			objects = asSets(objects, smallestSet)
+		}
 		first.object = numeral.And(objects)
 		first.Text = first.verb + first.object + rest
 		list = append(list, first)
-		phrases = phrases[len(objects):]
 	}
 	return list
 }
@@ -66,7 +69,7 @@ func (p Phrase) joins(next Phrase) bool {
 
 // clauses shortens the phrases of a line: it counts most of a batch, and names a verb or a reason once.
 func (p Prose) clauses(phrases []Phrase) []Phrase {
-	list := joined(p.abridged(phrases))
+	list := joined(p.abridged(phrases), true)
 	for i := range list {
 		c := &list[i]
 		if c.sender == "" || !strings.HasPrefix(c.rest(), " from "+c.sender) {
@@ -76,7 +79,7 @@ func (p Prose) clauses(phrases []Phrase) []Phrase {
 		c.verb += c.object + " from "
 		c.object = c.sender
 	}
-	return joined(list)
+	return joined(list, true)
 }
 
 // abridged replaces most phrases of a batch with their number.

@@ -97,6 +97,8 @@ func (p Prose) action(group []*story.Step) string {
 			return "keeps " + p.tuple(s.Tuple, s.Node)
 		}
 		return "still has " + p.tuple(s.Tuple, s.Node)
+	case story.Lack:
+		return "lacks " + p.tuple(s.Tuple, s.Node)
 	case story.Prepare:
 		return "prepares " + p.payload(s.Tuple, s.To) + " to " + s.To
 	case story.Refusal:

@@ -11,7 +11,6 @@ import (
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
-	"molly/viz/scene"
 )
 
 // The figures of a good outcome fit a column and have every phase of their protocol.
@@ -137,13 +136,5 @@ func TestFalseRoutesAreRejected(t *testing.T) {
 }
 
 func visibleText(f figure.Figure) string {
-	var texts []string
-	for _, item := range f.Items {
-		for _, shape := range item.Shapes {
-			if text, ok := shape.(scene.Text); ok {
-				texts = append(texts, text.String)
-			}
-		}
-	}
-	return strings.ReplaceAll(strings.Join(texts, " "), "\u00a0", " ")
+	return strings.ReplaceAll(strings.Join(texts(f.Scene), " "), "\u00a0", " ")
 }

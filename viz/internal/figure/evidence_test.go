@@ -1,0 +1,54 @@
+package figure_test
+
+import (
+	"strings"
+	"testing"
+
+	"molly"
+	"molly/internal/dev/causes"
+	"molly/viz/internal/figure"
+)
+
+// explain replays a violation of a small model or a bundled spec, and checks its explanation.
+func explain(t *testing.T, spec string, o molly.Options, faults string) *causes.Explanation {
+	t.Helper()
+	if !strings.Contains(spec, "/") {
+		spec = "testdata/small/" + spec + ".ded"
+	}
+	q, scenario, err := must(must(molly.Load(t.Context(), spec)).Question(o)).Replay(strings.Fields(faults)...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := must(causes.Explain(t.Context(), q, scenario, 0))
+	for _, p := range e.Check(t.Context()) {
+		t.Errorf("%s: %s: %s", spec, p.Kind, p.Detail)
+	}
+	return e
+}
+
+// checkText looks for some parts, separated by "|". Those that begin with "!" must not occur.
+func checkText(t *testing.T, text, parts string) {
+	t.Helper()
+	for part := range strings.SplitSeq(parts, "|") {
+		wanted, unwanted := strings.CutPrefix(part, "!")
+		if strings.Contains(text, wanted) == unwanted {
+			t.Errorf("want %q in:\n%s", part, text)
+		}
+	}
+}
+
+func TestLineageHasTheStateBehindAGuard(t *testing.T) {
+	roster := explain(t, "roster", molly.Options{}, "omit=b:m:1")
+	checkText(t, visibleText(figure.Lineage(roster.Story, column)), "roster: {p} lacks b, so no behind|no roster(b) → p")
+
+	kafka := explain(t, "replication/kafka-0.8", molly.Options{},
+		"omit=b:z:1 omit=c:z:1 omit=u:a:1 omit=a:b:3 omit=a:c:3 crash=a@4")
+	checkText(t, visibleText(figure.Lineage(kafka.Story, column)),
+		"isr: {a,b,c} → {a}, so no lagging(x)|no insync({b,c}) → a|!leads")
+	checkText(t, kafka.Summary.Cause(), "sends insync({a,b,c})")
+}
+
+func TestCauseOmitsExchangesThatOnlyShareALink(t *testing.T) {
+	e := explain(t, "signup", molly.Options{EOT: new(5), EFF: new(3)}, "omit=c:s:1")
+	checkText(t, e.Summary.Cause(), "sends payment to s (lost)|other steps omitted|!photo|!address")
+}
