@@ -14,7 +14,7 @@ import (
 // stands for those that are folded into it.
 func (s *Story) Charted(omitted []string) []*Step {
 	t := s.builder
-	return slices.DeleteFunc(s.All(), func(step *Step) bool {
+	list := slices.DeleteFunc(s.All(), func(step *Step) bool {
 		switch {
 		case step.Node == "", step.isStart() && !s.look(step).Marked && !step.Conflict:
 			return true
@@ -35,6 +35,47 @@ func (s *Story) Charted(omitted []string) []*Step {
 		drawnAlready := step.Change().Old == nil && (step.Change().OnArrival || t.storesInput(step))
 		return drawnAlready || slices.Contains(omitted, relation.Name)
 	})
+	return s.withFewWaits(list)
+}
+
+// maxEndBoxes is the most waits with different reasons that a chart draws.
+const maxEndBoxes = 3
+
+// withFewWaits drops the waits that repeat a refusal of their round, and all but a few of the others. The
+// first wait says what is missing, and those that end a chain say why.
+func (s *Story) withFewWaits(steps []*Step) []*Step {
+	isWait := func(step *Step) bool { return step.Refusal().Lasting }
+	steps = slices.DeleteFunc(slices.Clone(steps), func(wait *Step) bool {
+		return isWait(wait) && !s.IsKept(wait) && slices.ContainsFunc(steps, wait.repeatsRefusal)
+	})
+	waits := slices.DeleteFunc(slices.Clone(s.Waits), func(wait *Step) bool { return !slices.Contains(steps, wait) })
+	continues := func(wait *Step) bool { return slices.ContainsFunc(wait.Refusal().Awaits, isWait) }
+	ends := slices.DeleteFunc(slices.Clone(waits), continues)
+	var reasons []facts.GuardKey
+	for _, wait := range slices.Concat(waits[:min(len(waits), 1)], ends, waits) {
+		if len(reasons) < maxEndBoxes && !slices.Contains(reasons, wait.Guard.Key()) {
+			reasons = append(reasons, wait.Guard.Key())
+		}
+	}
+	return slices.DeleteFunc(steps, func(step *Step) bool {
+		return isWait(step) && !s.IsKept(step) && !slices.Contains(reasons, step.Guard.Key())
+	})
+}
+
+// repeatsRefusal reports whether another step of the run has the guard of a wait, in the same round.
+func (s *Step) repeatsRefusal(other *Step) bool {
+	samePlace := other.Node == s.Node && other.Time == s.Time
+	return samePlace && !other.Refusal().Lasting && other.sameRefusal(s)
+}
+
+// OmittedWaits counts the waits that the steps of a chart lack, unless the author hides them.
+func (s *Story) OmittedWaits(charted []*Step) (n int) {
+	for _, wait := range s.Waits {
+		if !slices.Contains(charted, wait) && !s.hides(wait) && !slices.ContainsFunc(charted, wait.repeatsRefusal) {
+			n++
+		}
+	}
+	return n
 }
 
 // Omissible lists the relations whose changes a chart can leave out to fit, those with the most first.

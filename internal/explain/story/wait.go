@@ -58,7 +58,7 @@ func (q *inquiry) ask(f datalog.Fact, holds bool) []*wait {
 	if t.Constant[f.Relation] || t.Program.BuiltIn(f.Relation) || !t.IsSource(f.Relation) || t.ctx.Err() != nil {
 		return nil
 	}
-	f.Time = t.story.Violated.Time
+	f.Time = t.end()
 	if current, outgrown := t.Outgrown(f); outgrown && t.IsView(f.Relation) {
 		return q.askToEnd([]eval.FactID{current})
 	} else if outgrown && t.Deleters(f.Relation) == nil {
@@ -125,6 +125,10 @@ func (q *inquiry) addBlock(w *wait, attempt facts.Binding, remote bool) {
 	if b.known == nil && guarded && t.stillFails(refused[0].Guard) && t.undelivered(g.Tuple) == nil {
 		b.final = b.refused[0]
 		g = refused[0].Guard
+		if g.Attempt.Rule == attempt.Rule && slices.Contains(attempt.Failed, g.Literal) {
+			b.guard = cmp.Or(t.Guard(attempt, g.Literal), b.guard)
+			b.guard.Keeps = g.Keeps
+		}
 	}
 	if b.known != nil && b.known.Guard.Key() != b.guard.Key() { // the loop has the tuple in another rule
 		b.refused = append(b.refused, b.known)
@@ -181,7 +185,7 @@ func (q *inquiry) askSender(message eval.FactID) (list []*wait) {
 		return nil
 	}
 	for _, c := range t.readsOf(cmp.Or(m.Trigger, m)).causes {
-		current := facts.At(c.Tuple, t.story.Violated.Time)
+		current := facts.At(c.Tuple, t.end())
 		if c.Kind == Gain && t.Program.Relations[current.Relation].Key != nil && t.Has(current) {
 			list = append(list, q.ask(current, true)...)
 		}

@@ -92,10 +92,7 @@ func (t *builder) attemptsByNode(post datalog.Fact) (list []facts.Binding) {
 // lastingAttempt returns the closest attempt of a live node at the end of the run: in the last turn of
 // the loop, or else in the last round. One that has its messages is closer than any other.
 func (t *builder) lastingAttempt(rule *datalog.Rule, node string, pattern datalog.Fact) (best facts.Binding, found bool) {
-	first, last := t.story.Violated.Time, t.story.Violated.Time
-	if loop := t.story.Loop; loop != nil {
-		first -= loop.Period
-	}
+	first, last := t.lastTurn()
 	start, unifies := t.ForHead(rule, facts.At(pattern, 2), !facts.IsAdditive(rule))
 	if !unifies || rule.Location == nil || t.CrashedBefore(node, last+1) ||
 		!facts.Bind([]datalog.Term{*rule.Location}, []datalog.Value{datalog.String(node)}, start.Vars) {
@@ -114,6 +111,9 @@ func (t *builder) lastingAttempt(rule *datalog.Rule, node string, pattern datalo
 				best, found = b, true
 			}
 		}
+	}
+	if found {
+		best = t.lastRestart(start, t.latestLike(start, best))
 	}
 	return best, found
 }

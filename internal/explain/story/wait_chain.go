@@ -15,9 +15,11 @@ import (
 // why the run does not recover.
 type chain struct {
 	builder *builder
+	inquiry *inquiry
 	root    *[]Cause // those of the claim, or of the violation, from which the current path starts
 	shown   []*wait
 	faulty  bool // the chain has reached a fault
+	turned  bool // it has turned from an abandoned view to the current one
 	linked  map[*Step]bool
 	steps   map[*wait][]*Step // the steps that answer each shown wait
 }
@@ -28,14 +30,14 @@ func (t *builder) findWaits() {
 		return
 	}
 	q := &inquiry{builder: t, waits: map[topic][]*wait{}}
-	c := &chain{builder: t, linked: map[*Step]bool{}, steps: map[*wait][]*Step{}}
+	c := &chain{builder: t, inquiry: q, linked: map[*Step]bool{}, steps: map[*wait][]*Step{}}
 	var roots []*wait
 	causesOf := map[*wait]*[]Cause{}
-	for i, claim := range t.story.Conflict {
+	for _, claim := range t.claimsInTurn() {
 		if !claim.Holds || (t.story.Transient != nil && t.Stored[claim.Relation]) {
 			for _, w := range q.ask(claim.Fact, claim.Holds) {
 				roots = append(roots, w)
-				causesOf[w] = &t.story.Conflict[i].Causes
+				causesOf[w] = t.story.causesOf(claim)
 			}
 		}
 	}
@@ -157,7 +159,19 @@ func (c *chain) choose(w *wait) (list []*block) {
 	case closest == nil && len(w.reasons) == 0 && len(w.blocks) > 0 && !w.blocks[0].remote:
 		return w.blocks[:1] // it closes a cycle
 	}
-	return closest
+	return c.nearestToRefusal(closest)
+}
+
+// nearestToRefusal returns the blocks from which the fewest waits lead to one that state refuses. Many nodes
+// could send a message, but the one that has tried has the reason.
+func (c *chain) nearestToRefusal(blocks []*block) []*block {
+	refused := func(w *wait) bool { return slices.ContainsFunc(w.blocks, c.isRefused) }
+	distances, least := map[*block]int{}, unreached
+	for _, b := range blocks {
+		distances[b] = c.distance(refused, b.next()...)
+		least = min(least, distances[b])
+	}
+	return slices.DeleteFunc(blocks, func(b *block) bool { return distances[b] > least })
 }
 
 // show adds the answers to a wait as causes of the step that raises it, or of the violation if that is nil.
@@ -183,7 +197,13 @@ func (c *chain) show(w *wait, asker *Step) {
 
 func (c *chain) showBlocks(w *wait, blocks []*block, asker *Step) {
 	askers := slices.Repeat([]*Step{asker}, len(blocks))
+	blocks = slices.Clone(blocks)
 	for i, b := range blocks {
+		if !c.turned && !w.holds {
+			blocks[i] = c.inquiry.inCurrentView(b)
+			c.turned = blocks[i] != b
+			b = blocks[i]
+		}
 		s := b.final
 		if s == nil || asker == nil { // a stuck run ends with what it waits for
 			s = c.builder.waitStep(b)

@@ -45,7 +45,7 @@ func (t *builder) lastRefused(g *facts.Guard) (list []*Step) {
 	}
 	seen := map[string]bool{}
 	for _, m := range slices.Backward(t.byRelation[g.Tuple.Relation]) {
-		if m.Lost() || m.Message().Arrives >= t.story.Violated.Time || seen[m.Node] ||
+		if m.Lost() || m.Message().Arrives >= t.end() || seen[m.Node] ||
 			!facts.Covers(g.Tuple, m.Tuple) {
 			continue
 		}
@@ -92,7 +92,7 @@ func (t *builder) isOvercome(refusal *Step) bool {
 
 // stillFails reports whether the state by which an earlier guard fails is the same at the end of the run.
 func (t *builder) stillFails(g *facts.Guard) bool {
-	last, obstacles := t.story.Violated.Time, g.Operands
+	last, obstacles := t.end(), g.Operands
 	if g.Kind == datalog.Positive {
 		return !t.IsMomentary(g.Tuple.Relation) && !t.Has(facts.At(g.Tuple, last))
 	}

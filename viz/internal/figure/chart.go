@@ -132,13 +132,19 @@ func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
 		}
 		out.Omits = "Changes of " + numeral.And(names) + " not shown"
 	}
-	if n := c.words.OmittedChanges(); n > 0 && c.words.Charted {
-		counts := numeral.Count(n, "change")
+	var counts []string
+	if n := c.words.OmittedChanges(); n > 0 {
+		counts = append(counts, numeral.Count(n, "change"))
+	}
+	if n := c.words.OmittedWaits(steps); n > 0 {
+		counts = append(counts, numeral.Count(n, "wait"))
+	}
+	if counts != nil && c.words.Charted {
 		if out.Omitted > 0 {
-			counts = numeral.Count(out.Omitted, "message") + " and " + counts
+			counts = slices.Insert(counts, 0, numeral.Count(out.Omitted, "message"))
 		}
 		out.Omitted = 0
-		out.Omits = strings.TrimPrefix(out.Omits+"; "+counts+" not shown", "; ")
+		out.Omits = strings.TrimPrefix(out.Omits+"; "+numeral.And(counts)+" not shown", "; ")
 	}
 	if c.words.Decision != nil && slices.ContainsFunc(steps, c.words.IsMarked) {
 		out.MarkKey = "deciding step"

@@ -1,6 +1,8 @@
 package figure_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,4 +53,48 @@ func TestLineageHasTheStateBehindAGuard(t *testing.T) {
 func TestCauseOmitsExchangesThatOnlyShareALink(t *testing.T) {
 	e := explain(t, "signup", molly.Options{EOT: new(5), EFF: new(3)}, "omit=c:s:1")
 	checkText(t, e.Summary.Cause(), "sends payment to s (lost)|other steps omitted|!photo|!address")
+}
+
+// A livelock has the same reasons wherever its run ends.
+func TestLivelockIsExplainedOverAPeriod(t *testing.T) {
+	for _, c := range []struct{ spec, faults, lineage string }{
+		{"starved", "", "has touched|!needs acquire"},
+		{"redeliver", "omit=w:d:3", "needs receipt|mark 1"},
+	} {
+		var first []string
+		for eot := 30; eot <= 36; eot++ {
+			e := explain(t, c.spec, molly.Options{EOT: new(eot), EFF: new(5)}, c.faults)
+			checkText(t, visibleText(figure.Lineage(e.Story, column)), c.lineage)
+			var reasons []string
+			for _, wait := range e.Story.Waits {
+				reasons = append(reasons, fmt.Sprint(wait.Node, wait.Tuple.Relation, wait.Guard.Key()))
+			}
+			if first == nil {
+				first = reasons
+			}
+			if reasons == nil || !slices.Equal(reasons, first) {
+				t.Errorf("%s: the waits for EOT %d are %v, but those for 30 are %v", c.spec, eot, reasons, first)
+			}
+		}
+	}
+}
+
+func TestWaitsNameWhatIsMissingForGood(t *testing.T) {
+	short := explain(t, "starved", molly.Options{EOT: new(8), EFF: new(2)}, "")
+	checkText(t, short.Summary.Cause(), "because touched holds|!from c is missing")
+
+	views := explain(t, "views", molly.Options{}, "")
+	checkText(t, views.Summary.Cause(), "ballot(1) is missing|banned(x) holds")
+	chart := visibleText(figure.Chart(views.Story, column))
+	checkText(t, chart, "no chosen|has banned|waits not shown")
+	if n := strings.Count(chart, ": needs") + strings.Count(chart, ": has"); n > 3 {
+		t.Errorf("the chart ends with %d boxes: %s", n, chart)
+	}
+}
+
+func TestChartHasAGuardOncePerRound(t *testing.T) {
+	e := explain(t, "quorum", molly.Options{EOT: new(3), EFF: new(2)}, "")
+	if text := visibleText(figure.Chart(e.Story, column)); strings.Count(text, "no won: needs") != 1 {
+		t.Errorf("want one box for the guard: %s", text)
+	}
 }

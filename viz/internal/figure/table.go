@@ -102,7 +102,7 @@ func (t *table) chooseRounds(changes []*story.Step) []int {
 	slices.SortStableFunc(changes, func(a, b *story.Step) int { return level(a) - level(b) })
 	var candidates []int
 	for _, s := range t.words.Shown(story.Essential) {
-		if s.IsRemark() {
+		if s.IsRemark() && s.Kind != story.Lack {
 			candidates = append(candidates, s.Time)
 		}
 	}
