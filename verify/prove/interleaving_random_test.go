@@ -71,10 +71,13 @@ func disagreement(t testing.TB, p *dedalus.Program, o Options, r *Result, err er
 		return "nothing", ""
 	}
 	spec := o.Bounded(6, 6)
-	if r.Witness != nil {
-		spec = o.Bounded(r.Witness.Spec.EOT, r.Witness.Spec.EFF)
-	} else if r.Recovery == UnknownRecovery {
+	switch {
+	case r.Recovery == UnknownRecovery:
 		spec = o.Bounded(64, 4) // a busy queue can take over 30 rounds to recover
+	case r.Recovery > 0:
+		spec = o.Bounded(4+r.Recovery, 4)
+	case r.Witness != nil:
+		spec = o.Bounded(r.Witness.Spec.EOT, r.Witness.Spec.EFF)
 	}
 	ctx, cancel := meter.WithLimit(t.Context(), 2*meter.Second)
 	defer cancel()

@@ -73,6 +73,9 @@ func TestRecoveryTimeOfStepsAgrees(t *testing.T) {
 			continue
 		}
 		counts["confirmed"]++
+		if r.Recovery > 0 && len(r.Witness.Violated) == 0 {
+			t.Errorf("seed %d: the witness %v violates nothing\n%s", seed, r.Witness.Scenario, source)
+		}
 		if difference := differenceFrom(exact, nil, r, conclusions(r, err)); difference != "" {
 			t.Errorf("seed %d:\n%s\n%s", seed, difference, source)
 		}
@@ -153,5 +156,24 @@ func TestABoundWithoutAWitnessIsNoRecoveryTime(t *testing.T) {
 	}
 	if r, err := Prove(t.Context(), p.Datalog(), o); r.Recovery != 1 {
 		t.Errorf("all searches give %s", conclusions(r, err))
+	}
+}
+
+// The slowest path handles new requests while an old answer waits, which no fair run does.
+func TestAnUnfairRunIsNoWitness(t *testing.T) {
+	p := parse(t, `// molly: nodes=a,b async=reliable crashes=0
+		queue ask, ok;  persistent open;
+		may go("a")@1.. up to 2 times;
+		open(N)@next, again(N)@next :- go(N);
+		ask(M)@async :- (go(N) or again(N)), member(N, M);
+		ok("a")@async :- ask(_);
+		delete open(N)@next :- ok(N);
+		transient open;`)
+	o := optionsOfDirective(t, p)
+	if _, bound, _ := boundOfSteps(t, p, o); bound != 6 {
+		t.Errorf("the bound is %d", bound)
+	}
+	if r, err := Prove(t.Context(), p.Datalog(), o); r.Recovery != 5 {
+		t.Errorf("got %s, want 5 rounds", conclusions(r, err))
 	}
 }

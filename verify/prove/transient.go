@@ -64,7 +64,8 @@ func (s *system) leastBound(ctx context.Context, prover *race, name string, reco
 func violatesTransient(name string) func(*verify.Judged) bool {
 	return func(x *verify.Judged) bool {
 		p := x.Run.Program()
-		return len(x.Run.Overdue(p.TransientNamed(name), x.Run.EOT())) > 0
+		overdue := len(x.Run.Overdue(p.TransientNamed(name), x.Run.EOT())) > 0
+		return overdue && violates(x) // a run that starves a message violates nothing
 	}
 }
 
