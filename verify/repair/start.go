@@ -67,14 +67,26 @@ func (s *search) limit(source *mutate.Source, run *eval.Run) (err error) {
 // certifyAlone is certify without the bounds of the counterexample, unless the user has given them. The edit
 // gets the searches and the effort of molly verify, because less might not have found that counterexample.
 func (s *search) certifyAlone(c *candidate) (*verify.Verdict, error) {
+	// A rejected edit matters only as a loophole, and a brief search rules out most of them.
+	if c.objection != nil && !s.Unguarded {
+		v, err := s.certifyWithin(c, editEffort)
+		if v == nil || unexercised(v) != nil {
+			return nil, err
+		}
+	}
+	return s.certifyWithin(c, decide.DefaultEffort)
+}
+
+func (s *search) certifyWithin(c *candidate, effort int) (*verify.Verdict, error) {
 	problem, ctx := s.problem(c), s.ctx
 	if !s.OpenEOT && !s.OpenEFF {
-		limited, cancel := meter.WithLimit(ctx, decide.DefaultEffort*meter.Second)
+		limited, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second)
 		defer cancel()
 		problem.Properties = true
 		ctx = limited
 	}
-	answer, err := decide.Decide(ctx, problem, decide.Options{Modest: true, Recovery: decide.BriefRecovery})
+	how := decide.Options{Effort: effort, Modest: true, Recovery: decide.BriefRecovery}
+	answer, err := decide.Decide(ctx, problem, how)
 	if err != nil {
 		return nil, err
 	}
