@@ -154,7 +154,7 @@ func (e Expectation) checkFaults(ctx context.Context, problem decide.Problem, fo
 		if e.openEOT || e.openEFF {
 			return fmt.Sprintf("under the chosen bounds %v, %v", problem.Spec, err), nil
 		}
-		return err.Error(), nil
+		return "", err // a mistake in the file, which Parse reports if it has listed all inputs
 	}
 	w, err := decide.SearchWorld(ctx, problem)
 	if err != nil {
