@@ -197,7 +197,8 @@ func (t *turns) promising() bool {
 		return false
 	}
 	found, expanded := t.interleaving.search.Totals()
-	return t.stepping < slowPace.first || 5*expanded >= 2*found
+	likeSafety := t.safety != nil && found <= t.safety.Invariant.States // that search has ended
+	return t.stepping < slowPace.first || likeSafety || 5*expanded >= 2*found
 }
 
 // decided reports whether the search of steps has answered the whole problem.
