@@ -11,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/internal/dev/scenes"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/viz/scene"
 )
 
@@ -43,6 +44,24 @@ func (c *checker) figures(ctx context.Context) {
 	c.placement()
 	c.order()
 	c.state()
+	c.counts()
+}
+
+// counts checks that a label stands for later steps with other values only if it has an ellipsis.
+func (c *checker) counts() {
+	charted := wording.Labeler{Story: c.Story, Charted: true}
+	for _, s := range c.Story.Charted(nil) {
+		label := charted.Line([]*story.Step{s})
+		for _, later := range c.Story.Look(s).Again {
+			differs := !slices.Equal(s.Subject().Args, later.Subject().Args)
+			if s.Kind == story.Refusal && s.Guard != nil && later.Guard != nil {
+				differs = differs || charted.Guard(s.Guard, s.Node) != charted.Guard(later.Guard, s.Node)
+			}
+			if differs && !strings.Contains(label, "…") {
+				c.report("false count", "%s at time %d: %s", s.Node, s.Time, label)
+			}
+		}
+	}
 }
 
 // order checks that no arrowhead touches a lifeline above a message that the node sends before that arrival.

@@ -10,8 +10,8 @@ import (
 	"molly/internal/explain/facts"
 )
 
-// Charted lists the steps of the run that a chart draws, without the changes of some relations. A step
-// stands for those that are folded into it.
+// Charted lists the steps of the run that a chart draws, without the changes of some relations, except those
+// of the derivation in a relation that the conflict reads. A step stands for those that are folded into it.
 func (s *Story) Charted(omitted []string) []*Step {
 	t := s.builder
 	list := slices.DeleteFunc(s.All(), func(step *Step) bool {
@@ -33,9 +33,24 @@ func (s *Story) Charted(omitted []string) []*Step {
 		}
 		relation := t.Program.Relations[step.Tuple.Relation]
 		drawnAlready := step.Change().Old == nil && (step.Change().OnArrival || t.storesInput(step))
-		return drawnAlready || slices.Contains(omitted, relation.Name)
+		if slices.Contains(omitted, relation.Name) {
+			return drawnAlready || !step.selected || !s.readByConflict(step.Tuple.Relation)
+		}
+		return drawnAlready
 	})
-	return s.withFewWaits(list)
+	return s.withFewWaits(s.withoutIgnoredHandles(list))
+}
+
+// withoutIgnoredHandles drops the step that takes a message from a queue if the next one ignores that message.
+func (s *Story) withoutIgnoredHandles(steps []*Step) []*Step {
+	ignored := map[*Step]bool{}
+	for _, step := range steps {
+		ignored[step.Trigger] = ignored[step.Trigger] || step.Refusal().Ignored
+	}
+	return slices.DeleteFunc(steps, func(step *Step) bool {
+		plain := step.Faults == nil && !step.Conflict && !s.IsKept(step) && s.Look(step).Again == nil
+		return step.Kind == Handle && ignored[step] && plain
+	})
 }
 
 // maxEndBoxes is the most waits with different reasons that a chart draws.
@@ -78,20 +93,31 @@ func (s *Story) OmittedWaits(charted []*Step) (n int) {
 	return n
 }
 
-// Omissible lists the relations whose changes a chart can leave out to fit, those with the most first.
+// Omissible lists the relations whose changes a chart can leave out to fit. Those that only copy messages come
+// first, those that the conflict reads last, and otherwise those with the most changes first.
 func (s *Story) Omissible() []string {
-	changes := map[string]int{}
+	const copies, other, evidence = 0, 1, 2
+	name := func(step *Step) string { return s.Run.Program().SourceName(step.Tuple.Relation) }
+	changes, worth := map[string]int{}, map[string]int{}
 	for _, step := range s.Charted(nil) {
-		if step.IsChange() && !step.Conflict && !s.look(step).kept && s.IsStored(step.Tuple.Relation) {
-			changes[s.Run.Program().SourceName(step.Tuple.Relation)]++
+		if !step.IsChange() || step.Conflict || s.look(step).kept || !s.IsStored(step.Tuple.Relation) {
+			continue
+		}
+		changes[name(step)]++
+		if step.Kind == Gain && s.Index.copied(step) == nil {
+			worth[name(step)] = max(worth[name(step)], other)
+		}
+		if s.readByConflict(step.Tuple.Relation) {
+			worth[name(step)] = evidence
 		}
 	}
 	for _, c := range s.Conflict {
 		delete(changes, s.Run.Program().SourceName(c.Relation))
 	}
 	return slices.SortedFunc(maps.Keys(changes), func(a, b string) int {
-		return cmp.Or(changes[b]-changes[a], cmp.Compare(a, b))
+		return cmp.Or(worth[a]-worth[b], changes[b]-changes[a], cmp.Compare(a, b))
 	})
+
 }
 
 // FirstState returns the first state of a node, in the relations that change or are in the conflict.

@@ -105,6 +105,9 @@ func (s *Story) Apply(e Edit) {
 		if !marks || len(steps) == 0 { // a mark prefers the steps that the story has
 			steps = append(steps, s.Named(sel)...)
 		}
+		if sel.First == 0 {
+			steps = s.withoutRetransmissions(steps)
+		}
 		for _, step := range steps {
 			replaces := func(next *Step) bool { return next.replacesAtOnce(step) }
 			if step.Initial() && !step.Conflict && slices.ContainsFunc(steps, replaces) {
@@ -121,6 +124,33 @@ func (s *Story) Apply(e Edit) {
 			r.Apply(Edit{Hide: e.Hide})
 		}
 	}
+}
+
+// withoutRetransmissions drops the messages that repeat an earlier one of some steps, unless a chart draws
+// them anyway. The first one then stands for them.
+func (s *Story) withoutRetransmissions(steps []*Step) []*Step {
+	type transmission struct {
+		arrival
+		lost bool
+	}
+	firsts := map[transmission]*Step{}
+	slices.SortStableFunc(steps, func(a, b *Step) int { return a.Time - b.Time })
+	return slices.DeleteFunc(steps, func(m *Step) bool {
+		if m.Kind != Message || m.Late() || m.Message().Delivery.Copy {
+			return false
+		}
+		key, look := transmission{m.sentAs(0), m.Lost()}, s.look(m)
+		first := firsts[key]
+		if first == nil || first == m {
+			firsts[key] = m
+			return false
+		}
+		if look.Omitted && look.Into == nil && !look.kept {
+			look.Into = first
+			s.look(first).Again = append(s.look(first).Again, m)
+		}
+		return look.Into != nil
+	})
 }
 
 // Named returns the messages and changes of the run that a selector names. Without rounds, those

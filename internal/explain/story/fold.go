@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/explain/facts"
 )
 
 // Line is a part of a moment that the cause prints, with the later ones for which it stands. Most moments
@@ -278,13 +279,23 @@ func (f *folder) foldInto(m, later *Moment, varies bool) (folded []*Step) {
 	for _, s := range later.Steps {
 		if first := s.Counterpart(m, varies); first != nil && !s.Conflict && !f.story.Look(s).kept {
 			f.story.look(s).Into = first
-			if !slices.Equal(first.Subject().Args, s.Subject().Args) {
+			if !first.hasValuesOf(s) {
 				f.story.look(first).Varies = true
 			}
 			folded = append(folded, s)
 		}
 	}
 	return folded
+}
+
+// hasValuesOf reports whether the label of a step has the same values as that of another of its kind.
+func (s *Step) hasValuesOf(other *Step) bool {
+	sameValue := func(a, b facts.Variable) bool { return a.Value == b.Value }
+	sameGuard := func(a, b *facts.Guard) bool {
+		return slices.Equal(a.Tuple.Args, b.Tuple.Args) && slices.EqualFunc(a.Variables, b.Variables, sameValue)
+	}
+	return slices.Equal(s.Subject().Args, other.Subject().Args) &&
+		(s.Kind != Refusal || slices.EqualFunc(s.guards(), other.guards(), sameGuard))
 }
 
 // Repeats returns the later rounds of the whole run in which a step recurs with the same tuple.

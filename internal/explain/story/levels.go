@@ -97,7 +97,7 @@ func (t *builder) assignLevels() {
 			held := c.Late() && c.Message().Arrives == s.Time // otherwise the step would seem to have no trigger
 			held = held || c.Kind == Timeout && c.Time == s.Time
 			if !t.story.look(s).Hidden && s.Kind != Handle && (!s.Conflict || c.weak) &&
-				!t.sameQuorum(c.Step, s) && !held {
+				!t.sameQuorum(c.Step, s) && !t.belongsWith(c, s) && !held {
 				level++
 			}
 			if level < c.Level {

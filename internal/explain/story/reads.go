@@ -29,6 +29,7 @@ func (r *reads) add(c Cause) {
 	known.Absence = known.Absence && c.Absence
 	known.weak = known.weak && c.weak
 	known.renews = known.renews && c.renews
+	known.votes = known.votes || c.votes
 }
 
 // merge adds other reads, with the flags of as in addition to their own.
@@ -105,10 +106,11 @@ func (x *Index) expand(f eval.FactID) *reads {
 		} else {
 			x.readBinding(one, b)
 		}
+		for k, c := range one.causes {
+			one.causes[k].votes = c.votes || (d.Rule.Aggregates() && !c.Absence && x.isVote(c.Step))
+		}
 		if i >= len(d.Winners) { // name only the messages that lost; old values of a maximum are no news
-			one.causes = slices.DeleteFunc(one.causes, func(c Cause) bool {
-				return c.Kind != Message && !c.Change().OnArrival
-			})
+			one.causes = slices.DeleteFunc(one.causes, func(c Cause) bool { return !x.isVote(c.Step) })
 		}
 		r.merge(one, Cause{weak: i >= len(d.Winners)})
 	}

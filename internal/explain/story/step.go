@@ -50,6 +50,7 @@ type Cause struct {
 
 	weak   bool // the cause is background, such as a value that lost to a maximum
 	renews bool // it only maintains a view that has held from the start
+	votes  bool // an aggregate reads its message
 }
 
 // phase orders the steps of a round by kind, and changes by when they take effect. A conflicting

@@ -40,13 +40,15 @@ func (w Labeler) delivery(s *story.Step) string {
 	return ""
 }
 
-// repetition returns the mark of a step that recurs, with a leading space, or "". A lost message has it
-// in its fate.
+// repetition returns the mark of a step that recurs, with a leading space, or "". A lost message has its
+// number in its fate.
 func (w Labeler) repetition(s *story.Step) string {
 	switch {
 	case !w.Charted && w.Look(s).Period > 0 && !w.Look(s).Varies:
 		return w.Word(" (loop: "+Every(w.Look(s).Period)+")",
 			fmt.Sprintf(" (@%d, %d, …)", s.Time, s.Time+w.Look(s).Period))
+	case s.Message().Delivery.Lost && len(w.Look(s).Again) > 0 && w.Look(s).Varies:
+		return " …"
 	case !w.Charted || len(w.Look(s).Again) == 0 || s.Message().Delivery.Lost:
 		return ""
 	case w.Look(s).Varies:

@@ -35,7 +35,7 @@ func Chart(s *story.Story, o Options) Figure {
 	}
 	omissible := s.Omissible()
 	shortest := draw(omissible)
-	if shortest.H > o.limit(tallestRun) && o.Height <= 0 {
+	if shortest.H > o.limit(tallestPage) && o.Height <= 0 {
 		return whole // it needs more than a page anyway
 	}
 	// Omitting more relations makes a chart shorter, so bisect. The last one that fits omits the fewest.
@@ -131,6 +131,12 @@ func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
 			names = append(names, c.words.Name(name))
 		}
 		out.Omits = "Changes of " + numeral.And(names) + " not shown"
+		isOmitted := func(s *story.Step) bool {
+			return s.IsChange() && slices.Contains(c.omitted, c.words.Run.Program().SourceName(s.Tuple.Relation))
+		}
+		if slices.ContainsFunc(steps, isOmitted) {
+			out.Omits = "Some changes of " + numeral.And(names) + " not shown"
+		}
 	}
 	var counts []string
 	if n := c.words.OmittedChanges(); n > 0 {

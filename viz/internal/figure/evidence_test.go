@@ -8,6 +8,7 @@ import (
 
 	"molly"
 	"molly/internal/dev/causes"
+	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
 )
 
@@ -96,5 +97,26 @@ func TestChartHasAGuardOncePerRound(t *testing.T) {
 	e := explain(t, "quorum", molly.Options{EOT: new(3), EFF: new(2)}, "")
 	if text := visibleText(figure.Chart(e.Story, column)); strings.Count(text, "no won: needs") != 1 {
 		t.Errorf("want one box for the guard: %s", text)
+	}
+}
+
+// A quorum of two elects the empty log, because the longer one is from an older view.
+func TestShorteningKeepsTheEvidence(t *testing.T) {
+	e := explain(t, "takeover", molly.Options{}, "")
+	o := column
+	o.Height = 1
+	checkText(t, visibleText(figure.Lineage(e.Story, o)), "report(2,0)|report(1,5)")
+	if names := e.Story.Omissible(); !slices.Equal(names, []string{"reports", "beats", "mode"}) {
+		t.Errorf("a chart omits %v in this order", names)
+	}
+	checkText(t, visibleText(figure.Chart(e.Story, o)), "mode: electing|!reports(|!beats: 1|Some changes of")
+}
+
+func TestKeepLeavesRetransmissionsFolded(t *testing.T) {
+	s := explain(t, "resend", molly.Options{}, "").Story
+	s.Apply(story.Edit{Keep: []story.Selector{{Relation: "hello"}}})
+	checkText(t, visibleText(figure.Chart(s, column)), "hello ×16")
+	if n := strings.Count(visibleText(figure.Lineage(s, column)), "hello →"); n > 4 {
+		t.Errorf("the lineage has %d of the 17 transmissions", n)
 	}
 }

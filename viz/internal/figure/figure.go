@@ -55,8 +55,10 @@ type Figure struct {
 	rounds  []int    // the columns of a state table
 }
 
-// The defaults of Options.Height, in font sizes at 7 points. The chart of a run may fill a column of a page.
+// The defaults of Options.Height, in font sizes at 7 points. The chart of a run may fill a column of a page,
+// and a whole page if it cannot be shorter.
 const (
+	tallestPage    = 250 * 72 / 25.4 / scene.Legible
 	tallestRun     = 200 * 72 / 25.4 / scene.Legible
 	tallestChart   = 120 * 72 / 25.4 / scene.Legible
 	tallestLineage = 110 * 72 / 25.4 / scene.Legible
