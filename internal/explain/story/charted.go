@@ -53,7 +53,7 @@ func (s *Story) withoutIgnoredHandles(steps []*Step) []*Step {
 	})
 }
 
-// maxEndBoxes is the most waits with different reasons that a chart draws.
+// maxEndBoxes is the most waits that a chart draws.
 const maxEndBoxes = 3
 
 // withFewWaits drops the waits that repeat a refusal of their round, and all but a few of the others. The
@@ -66,14 +66,21 @@ func (s *Story) withFewWaits(steps []*Step) []*Step {
 	waits := slices.DeleteFunc(slices.Clone(s.Waits), func(wait *Step) bool { return !slices.Contains(steps, wait) })
 	continues := func(wait *Step) bool { return slices.ContainsFunc(wait.Refusal().Awaits, isWait) }
 	ends := slices.DeleteFunc(slices.Clone(waits), continues)
-	var reasons []facts.GuardKey
+	var drawn []*Step
 	for _, wait := range slices.Concat(waits[:min(len(waits), 1)], ends, waits) {
-		if len(reasons) < maxEndBoxes && !slices.Contains(reasons, wait.Guard.Key()) {
-			reasons = append(reasons, wait.Guard.Key())
+		sameGuard := func(other *Step) bool { return other.Guard.Key() == wait.Guard.Key() }
+		if !slices.ContainsFunc(drawn, sameGuard) {
+			drawn = append(drawn, wait)
 		}
 	}
+	for _, wait := range waits { // the same guards at other nodes
+		if !slices.Contains(drawn, wait) {
+			drawn = append(drawn, wait)
+		}
+	}
+	drawn = drawn[:min(len(drawn), maxEndBoxes)]
 	return slices.DeleteFunc(steps, func(step *Step) bool {
-		return isWait(step) && !s.IsKept(step) && !slices.Contains(reasons, step.Guard.Key())
+		return isWait(step) && !s.IsKept(step) && !slices.Contains(drawn, step)
 	})
 }
 
