@@ -13,11 +13,15 @@ import (
 // lacksOn returns the Lacks for a part of a trail, from its effect on. The first link is a fact of the story's
 // run, and the others are facts that only the other run has. Those that the next step states get none.
 func (k *connection) lacksOn(path []*facts.Trail, next *Step) (list []*Step) {
-	if len(path) < 2 || k.affected == nil || k.affected.Refusal().Lasting {
+	if len(path) < 2 || (k.affected != nil && k.affected.Refusal().Lasting) {
 		return nil
 	}
-	if s := k.lackBehindGuard(path, next); s != nil {
-		list = append(list, s)
+	last := k.builder.story.Violated.Time
+	if k.affected != nil { // otherwise a tuple of the conflict stays, because no message ends it
+		last = k.affected.Time
+		if s := k.lackBehindGuard(path, next); s != nil {
+			list = append(list, s)
+		}
 	}
 	for _, link := range path[1:] {
 		if s := k.unsent(link); s != nil {
@@ -28,7 +32,7 @@ func (k *connection) lacksOn(path []*facts.Trail, next *Step) (list []*Step) {
 		list[i] = k.builder.firstLack(s)
 	}
 	return slices.DeleteFunc(list, func(s *Step) bool {
-		return s.Time > k.affected.Time || s.Time < next.Time || dependsOn(next, s)
+		return s.Time > last || s.Time < next.Time || dependsOn(next, s)
 	})
 }
 

@@ -147,7 +147,11 @@ func (x *trials) measure(group []*Step) *Redundancy {
 	needed, ok := x.threshold(group)
 	used := slices.DeleteFunc(slices.Clone(group), func(m *Step) bool { return !m.selected })
 	if (!ok || needed == 0) && len(used) < len(group) {
-		return x.measure(used)
+		r := x.measure(used)
+		if !ok && r != nil && r.Needed == 0 {
+			return nil // others of the group take their place, which "redundant" would hide
+		}
+		return r
 	} else if !ok {
 		return nil
 	}

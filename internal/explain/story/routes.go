@@ -12,8 +12,8 @@ import (
 // MaxRoutes is the most routes that a figure draws, including that of the run itself.
 const MaxRoutes = 3
 
-// Route is a way to reach a goal: the links, timeouts and last rules of a derivation, without their times.
-// Derivations are of the same route if a renaming of nodes makes one a part of the other, as for two quorums.
+// Route is a way to reach a goal: the stages of a derivation. A derivation belongs to the first route
+// that has all its stages, so all quorums and all equivalent relays are one route.
 type Route struct {
 	// Story has the derivation in the first run that takes the route.
 	*Story
@@ -22,8 +22,8 @@ type Route struct {
 	// AfterLoss is set if the run of the figure lacks a message or a change of the route.
 	AfterLoss bool
 
-	hops  []hop        // of the derivation
-	links map[hop]bool // the messages of all derivations of the route
+	stages map[stage]bool // of the derivation
+	links  map[hop]bool   // the messages of all derivations of the route
 }
 
 // hop is a step without its time and values. That of a message has no rule.
@@ -42,6 +42,31 @@ func (s *Story) hopOf(step *Step) hop {
 	return h
 }
 
+// stage is a hop without its nodes. That of a message has the most messages that lead to it one after the other.
+type stage struct {
+	kind     Kind
+	relation datalog.RelID
+	rule     datalog.Position
+	depth    int
+}
+
+// depthOf returns the most messages in a row that lead to a step, including itself.
+func depthOf(s *Step, known map[*Step]int) int {
+	if depth, ok := known[s]; ok {
+		return depth
+	}
+	known[s] = 0 // ends a cycle
+	depth := 0
+	for _, c := range s.Causes {
+		depth = max(depth, depthOf(c.Step, known))
+	}
+	if s.Kind == Message {
+		depth++
+	}
+	known[s] = depth
+	return depth
+}
+
 // Identity is equal for the steps that several routes share, even if they take them in different rounds.
 type Identity struct {
 	hop
@@ -54,18 +79,19 @@ func (s *Story) Identity(step *Step) Identity {
 }
 
 func newRoute(s *Story, loses func(eval.Message) bool) *Route {
-	r := &Route{Story: s, Loses: loses, links: map[hop]bool{}}
+	r := &Route{Story: s, Loses: loses, stages: map[stage]bool{}, links: map[hop]bool{}}
+	depths := map[*Step]int{}
 	for _, step := range s.Steps {
 		if !step.marksRoute() {
 			continue
 		}
 		h := s.hopOf(step)
-		if !slices.Contains(r.hops, h) {
-			r.hops = append(r.hops, h)
-		}
+		st := stage{kind: h.kind, relation: h.relation, rule: h.rule}
 		if step.Kind == Message {
+			st.depth = depthOf(step, depths)
 			r.links[h] = true
 		}
+		r.stages[st] = true
 	}
 	return r
 }
@@ -93,7 +119,7 @@ func (x *router) record(run *eval.Run, loses func(eval.Message) bool) {
 	t.sort()
 	next := newRoute(t.story, loses)
 	for _, known := range x.routes {
-		if embeds(next.hops, known.hops, map[string]string{"": ""}) {
+		if known.includes(next) {
 			before := len(known.links)
 			maps.Copy(known.links, next.links)
 			x.grown = x.grown || (len(known.links) > before && len(x.routes) > 1)
@@ -128,34 +154,12 @@ func (x *router) occurs(r *Route, step *Step) bool {
 	return false
 }
 
-// embeds reports whether a renaming of nodes can be extended so that it maps some hops into others.
-func embeds(hops, into []hop, names map[string]string) bool {
-	if len(hops) == 0 {
-		return true
-	}
-	h := hops[0]
-	for _, image := range into {
-		if image.kind != h.kind || image.relation != h.relation || image.rule != h.rule {
-			continue
-		}
-		extended := maps.Clone(names)
-		renames := rename(extended, h.node, image.node) && rename(extended, h.to, image.to)
-		if renames && embeds(hops[1:], into, extended) {
-			return true
+func (r *Route) includes(other *Route) bool {
+	for st := range other.stages {
+		if !r.stages[st] {
+			return false
 		}
 	}
-	return false
-}
-
-// rename adds a pair to a one-to-one mapping, and reports whether that is possible.
-func rename(names map[string]string, from, to string) bool {
-	if known, ok := names[from]; ok {
-		return known == to
-	}
-	if slices.Contains(slices.Collect(maps.Values(names)), to) {
-		return false
-	}
-	names[from] = to
 	return true
 }
 

@@ -44,6 +44,9 @@ func TestLineageHasTheStateBehindAGuard(t *testing.T) {
 	roster := explain(t, "roster", molly.Options{}, "omit=b:m:1")
 	checkText(t, visibleText(figure.Lineage(roster.Story, column)), "roster: {p} lacks b, so no behind|no roster(b) → p")
 
+	stale := explain(t, "purge", molly.Options{}, "omit=e1:reg:1")
+	checkText(t, visibleText(figure.Lineage(stale.Story, column)), "no known(e1) → o|no purge → e1")
+
 	kafka := explain(t, "replication/kafka-0.8", molly.Options{},
 		"omit=b:z:1 omit=c:z:1 omit=u:a:1 omit=a:b:3 omit=a:c:3 crash=a@4")
 	checkText(t, visibleText(figure.Lineage(kafka.Story, column)),
