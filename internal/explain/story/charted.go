@@ -10,8 +10,8 @@ import (
 	"molly/internal/explain/facts"
 )
 
-// Charted lists the steps of the run that a chart draws, without the changes of some relations, except those
-// of the derivation in a relation that the conflict reads. A step stands for those that are folded into it.
+// Charted lists the steps of the run that a chart draws, without the changes of some relations. A step
+// stands for those that are folded into it.
 func (s *Story) Charted(omitted []string) []*Step {
 	t := s.builder
 	list := slices.DeleteFunc(s.All(), func(step *Step) bool {
@@ -33,10 +33,7 @@ func (s *Story) Charted(omitted []string) []*Step {
 		}
 		relation := t.Program.Relations[step.Tuple.Relation]
 		drawnAlready := step.Change().Old == nil && (step.Change().OnArrival || t.storesInput(step))
-		if slices.Contains(omitted, relation.Name) {
-			return drawnAlready || !step.selected || !s.readByConflict(step.Tuple.Relation)
-		}
-		return drawnAlready
+		return drawnAlready || slices.Contains(omitted, relation.Name)
 	})
 	return s.withFewWaits(s.withoutIgnoredHandles(list))
 }

@@ -35,6 +35,11 @@ func (x *Index) belongsWith(c Cause, effect *Step) bool {
 	return isMember || (x.IsCounted(effect.Tuple.Relation) && x.copied(effect) == c.Step)
 }
 
+// IsEvidence reports whether a step is a change of the derivation, in a relation that the conflict reads.
+func (s *Story) IsEvidence(step *Step) bool {
+	return step.selected && step.IsChange() && s.readByConflict(step.Tuple.Relation)
+}
+
 // readByConflict reports whether a step of the conflict reads a stored relation.
 func (s *Story) readByConflict(r datalog.RelID) bool {
 	reads := func(c Cause) bool { return c.IsChange() && c.Tuple.Relation == r && s.Index.copied(c.Step) == nil }

@@ -22,10 +22,11 @@ func Chart(s *story.Story, o Options) Figure {
 			return chart.Draw(c.content(steps), c.Canvas.Options), true
 		})
 	}
+	spared := s.IsEvidence
 	draw := func(omitted []string) Figure {
 		o := o
 		o.omitted = omitted
-		c, steps := newCanvas(s, o), o.within(s.Charted(omitted))
+		c, steps := newCanvas(s, o), o.within(o.charted(s, spared))
 		c.words.Charted = true
 		return Figure{Scene: chart.Draw(c.content(steps), c.Canvas.Options), Steps: steps, omitted: omitted}
 	}
@@ -35,8 +36,14 @@ func Chart(s *story.Story, o Options) Figure {
 	}
 	omissible := s.Omissible()
 	shortest := draw(omissible)
-	if shortest.H > o.limit(tallestPage) && o.Height <= 0 {
-		return whole // it needs more than a page anyway
+	if shortest.H > o.limit(tallestRun) && o.Height <= 0 {
+		// It needs more than a column anyway, so it keeps the changes that every lineage has.
+		chains := s.Shown(story.OnChain)
+		spared = func(step *story.Step) bool { return s.IsEvidence(step) || slices.Contains(chains, step) }
+		if page := draw(omissible); page.H <= o.limit(tallestPage) {
+			return page
+		}
+		return whole
 	}
 	// Omitting more relations makes a chart shorter, so bisect. The last one that fits omits the fewest.
 	for tooFew := 0; len(shortest.omitted)-tooFew > 1; {
@@ -48,6 +55,18 @@ func Chart(s *story.Story, o Options) Figure {
 		}
 	}
 	return shortest
+}
+
+// charted returns the steps of a run's chart. It spares some changes of the omitted relations, except in a
+// comparison, where the other run would seem to lack them.
+func (o Options) charted(s *story.Story, spared func(*story.Step) bool) []*story.Step {
+	shown := map[*story.Step]bool{}
+	for _, step := range s.Charted(o.omitted) {
+		shown[step] = true
+	}
+	return slices.DeleteFunc(s.Charted(nil), func(step *story.Step) bool {
+		return !shown[step] && (o.BesideFix || !spared(step))
+	})
 }
 
 // heads returns the role and the initial state of some nodes. It omits a relation that has undrawn changes
