@@ -22,11 +22,12 @@
 //     the variables of the rules (flow.go).
 //   - An absent tuple is explained by the step that removed it, the tuple in its place, or its refusals.
 //   - A fault, or an input that no derivation reads, is connected to its effect by comparing the
-//     run with the run that lacks it (difference.go, faults.go).
+//     run with the run that lacks it (difference.go, faults.go). What it prevents on the way is a Lack (lack.go).
 //
 // Each of these steps gets a level (levels.go), so that a lineage can leave out the remote ones. If a shown
 // step removes a shown tuple, the lineage adds that change (endings.go). [Reach] finds the derivation of a
-// goal that holds (goal.go, redundancy.go), and [Story.Against] the step that a fixed program takes differently.
+// goal that holds (goal.go), [Story.Assess] its other routes (routes.go, redundancy.go), and
+// [Story.Against] the step that a fixed program takes differently.
 //
 // # Invariants
 //

@@ -204,7 +204,8 @@ func (k *connection) passOther(link *facts.Trail, fact datalog.Fact) {
 	} else if write, ok := k.ownBinding(link.End()); ok &&
 		k.builder.restart(fact) != nil && write.Time == fact.Time-1 {
 		s = k.builder.discarded(fact, write)
-	} else if _, removed := k.builder.Changed(fact); removed != nil && !k.Sides[otherRun].Has(facts.At(fact, fact.Time-1)) {
+	} else if _, removed := k.builder.Changed(fact); removed != nil &&
+		!k.Sides[otherRun].Has(facts.At(fact, fact.Time-1)) {
 		s = k.builder.loss(k.builder.Find(removed[0])[0])
 	}
 	if s != nil && (s.Change().Discarded || !k.builder.isTick(s)) {

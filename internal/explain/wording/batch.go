@@ -18,7 +18,8 @@ func batchOf(s *story.Step) string {
 	if s.Refusal().Ignored {
 		sender = s.Trigger.Node
 	}
-	return fmt.Sprintln(s.Kind, s.Node, s.To, sender, s.Time, s.Message().Arrives, s.Tuple.Relation, s.Guard.Key(), s.Faults)
+	return fmt.Sprintln(s.Kind, s.Node, s.To, sender, s.Time, s.Message().Arrives,
+		s.Tuple.Relation, s.Guard.Key(), s.Faults)
 }
 
 // abridge keeps a few items of each batch: the first, and the first ones that matter. Items of the kind ""

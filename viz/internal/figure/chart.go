@@ -138,7 +138,8 @@ func (c *canvas) gaps(steps, undrawn []*story.Step) chart.Paragraph {
 
 // footer sets the text below a chart: the violation, the lines that the author words, and the legend.
 func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
-	out.Footer = []chart.Paragraph{c.violation(), c.otherRoutes(), c.cut(), {Class: "start", Text: c.Lines["initially"], Colour: c.Soft}}
+	start := chart.Paragraph{Class: "start", Text: c.Lines["initially"], Colour: c.Soft}
+	out.Footer = []chart.Paragraph{c.violation(), c.otherRoutes(), c.cut(), start}
 	if text, replaced := c.Lines["columns"]; !replaced {
 		out.Key = c.words.Columns(steps, false)
 	} else if !c.NoLegend {
@@ -254,8 +255,8 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 		From: c.words.Name(s.Node), To: c.words.Name(s.To), Sent: s.Time, Arrives: d.Time,
 		Label: c.withRedundancy(s), Fate: c.words.Fate(s), Faults: failure.Names(c.words.AllFaults(s)),
 		Lost: d.Lost, Bends: s.Delayed() || d.AfterEnd, Faulty: true, Duplicate: d.Copy,
-		Resent: d.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s), Broadcast: c.words.Broadcast(s),
-		Buffering: c.words.Buffering(s), Read: s.Message().Arrives,
+		Resent: d.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s),
+		Broadcast: c.words.Broadcast(s), Buffering: c.words.Buffering(s), Read: s.Message().Arrives,
 	}
 	m.Tuple = c.words.Run.Program().SourceName(s.Tuple.Relation)
 	if len(s.Tuple.Args) > 1 {
