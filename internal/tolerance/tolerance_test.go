@@ -336,7 +336,7 @@ func TestBreakSurvivesItsMinimization(t *testing.T) {
 	defer cancel()
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
 	c := check{row.Problem(o), decide.Options{Progress: func(step string) {
-		if strings.HasPrefix(step, "minimizing") {
+		if strings.Contains(step, "minimizing") {
 			cancel()
 		}
 	}}}

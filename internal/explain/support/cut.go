@@ -52,7 +52,11 @@ func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 	}
 	for _, f := range cut.Faults {
 		others := slices.DeleteFunc(slices.Clone(cut.Run.Scenario), func(g failure.Fault) bool { return g == f })
-		if partial, err := run.Evaluator.Run(ctx, run.Spec, others); err == nil && goal.Holds(partial) {
+		partial := run
+		if !slices.Equal(others, run.Scenario) {
+			partial, err = run.Evaluator.Run(ctx, run.Spec, others)
+		}
+		if err == nil && goal.Holds(partial) {
 			cut.Partial = append(cut.Partial, partial)
 		}
 	}
