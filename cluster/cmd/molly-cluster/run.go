@@ -161,8 +161,9 @@ func (r *run) download(id string, request campaign.Request, dir string, name fun
 	if err := campaign.Start(ctx, r.client, id, r.target, request); err != nil {
 		return err
 	}
-	bar := terminal.NewProgress(r.Stderr, int64(total))
-	if bar != nil {
+	var bar *terminal.Progress
+	if terminal.Dynamic(r.Stderr) { // otherwise each tenth of the work gets a line
+		bar = terminal.NewProgress(r.Stderr, int64(total))
 		defer bar.End()
 	}
 	status, err := campaign.Wait(ctx, r.client, id, func(x campaign.Result) error {

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -91,8 +92,11 @@ func (t Target) Output(ctx context.Context, args ...string) ([]byte, error) {
 	case <-p.Done:
 	}
 	if !p.State().Success() {
-		message := strings.ToValidUTF8(stderr.String(), "?")
+		message := strings.ToValidUTF8(progressLines.ReplaceAllString(stderr.String(), ""), "?")
 		err = fmt.Errorf("%s %s: %v\n%.*s", t.Program, args[0], p.State(), maxMessage, message)
 	}
 	return stdout.Bytes(), err
 }
+
+// progressLines matches the progress of a long command, which would fill an error message.
+var progressLines = regexp.MustCompile(`(?m)^(\d+[hm])*\d+s: .*\n`)
