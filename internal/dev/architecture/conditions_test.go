@@ -4,10 +4,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"io/fs"
-	"path/filepath"
-	"slices"
-	"strings"
 	"testing"
 )
 
@@ -28,26 +24,10 @@ func bareConjunctions(root ast.Node) (list []ast.Expr) {
 }
 
 func TestMixedConditionsHaveParentheses(t *testing.T) {
-	files, checked := token.NewFileSet(), 0
-	err := filepath.WalkDir("../../..", func(path string, d fs.DirEntry, err error) error {
-		if err == nil && slices.Contains([]string{"testdata", "node_modules"}, d.Name()) {
-			return filepath.SkipDir
+	for _, file := range allSources(t) {
+		for _, and := range bareConjunctions(file.syntax) {
+			t.Errorf("%s: name this && operand of ||, or put it in parentheses", positions.Position(and.Pos()))
 		}
-		if err != nil || !strings.HasSuffix(path, ".go") {
-			return err
-		}
-		file, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
-		if err != nil {
-			return err
-		}
-		checked++
-		for _, and := range bareConjunctions(file) {
-			t.Errorf("%s: name this && operand of ||, or put it in parentheses", files.Position(and.Pos()))
-		}
-		return nil
-	})
-	if err != nil || checked < 1000 {
-		t.Errorf("checked %d files: %v", checked, err)
 	}
 }
 

@@ -4,33 +4,15 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"io/fs"
-	"path/filepath"
-	"strings"
 	"testing"
 )
 
 // The statement in the header of an if or a switch may only compute what the condition tests.
 func TestHeadersOnlyComputeTheirInputs(t *testing.T) {
-	files := token.NewFileSet()
-	err := filepath.WalkDir("../../..", func(path string, d fs.DirEntry, err error) error {
-		if err == nil && (d.Name() == "testdata" || d.Name() == "node_modules" || d.Name() == ".ci") {
-			return filepath.SkipDir
+	for _, file := range allSources(t) {
+		for _, at := range headersWithEffects(file.syntax) {
+			t.Errorf("%s: move this statement to its own line", positions.Position(at))
 		}
-		if err != nil || !strings.HasSuffix(path, ".go") {
-			return err
-		}
-		file, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
-		if err != nil {
-			return err
-		}
-		for _, at := range headersWithEffects(file) {
-			t.Errorf("%s: move this statement to its own line", files.Position(at))
-		}
-		return nil
-	})
-	if err != nil || files.Base() == 1 {
-		t.Fatalf("no source was checked: %v", err)
 	}
 }
 

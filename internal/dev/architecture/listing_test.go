@@ -4,9 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"io/fs"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -37,32 +35,21 @@ var mayList = map[string]string{
 
 // A listing can take longer than any search, so a timeout or Ctrl-C must be able to end it.
 func TestInputsAreListedUnderAContext(t *testing.T) {
-	const root = "../../../"
-	files := token.NewFileSet()
 	unused := maps.Clone(mayList)
-	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
-		name := strings.TrimPrefix(filepath.ToSlash(path), root)
-		if err == nil && (name == "internal/dev" || slices.Contains([]string{"testdata", "node_modules", ".ci"}, d.Name())) {
-			return filepath.SkipDir
+	for _, file := range allSources(t) {
+		if strings.HasPrefix(file.name, "internal/dev/") || strings.HasSuffix(file.name, "_test.go") {
+			continue
 		}
-		if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
-			return err
-		}
-		file, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
-		if err != nil {
-			return err
-		}
-		for _, call := range uncancellableCalls(file) {
-			key := name + " " + call.Name
+		for _, call := range uncancellableCalls(file.syntax) {
+			key := file.name + " " + call.Name
 			delete(unused, key)
 			if mayList[key] == "" {
-				t.Errorf("%s: %s takes no context; use decide.Given, or the variant that does", files.Position(call.Pos()), call.Name)
+				t.Errorf("%s: %s takes no context; use decide.Given, or the variant that does", positions.Position(call.Pos()), call.Name)
 			}
 		}
-		return nil
-	})
-	if err != nil || len(unused) > 0 {
-		t.Errorf("these exceptions are not needed: %q (%v)", slices.Sorted(maps.Keys(unused)), err)
+	}
+	if len(unused) > 0 {
+		t.Errorf("these exceptions are not needed: %q", slices.Sorted(maps.Keys(unused)))
 	}
 }
 
