@@ -14,12 +14,31 @@ func (s *Story) Background(m *Moment) []Claim {
 	for _, step := range m.Steps {
 		step.addImplied(&present, &absent)
 	}
-	return slices.DeleteFunc(s.Reads(m, actions), func(read Claim) bool {
+	reads := slices.DeleteFunc(s.Reads(m, actions), func(read Claim) bool {
 		if read.Holds {
 			return present.Matches(read.Fact)
 		}
 		return absent.Matches(read.Fact)
 	})
+	return s.builder.mergeAbsences(reads)
+}
+
+// mergeAbsences replaces several absent tuples of a relation by the whole relation, if their node has never had
+// any tuple of it. The claims must be sorted, and of one node and time.
+func (x *Index) mergeAbsences(claims []Claim) (list []Claim) {
+	for i, c := range claims {
+		if i > 0 && claims[i-1].Relation == c.Relation {
+			whole := c.Fact
+			whole.Args = make([]datalog.Value, len(c.Args))
+			whole.Args[0] = c.Args[0]
+			if _, held := x.LastHeld(facts.At(whole, c.Time+1)); !held {
+				list[len(list)-1].Fact = whole
+				continue
+			}
+		}
+		list = append(list, c)
+	}
+	return list
 }
 
 // IsTrigger reports whether a step happens to its node, and is not the node's reaction.
