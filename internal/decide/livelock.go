@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/base/meter"
 	"molly/internal/spec/obligation"
 	"molly/internal/spec/steady"
 	"molly/verify"
@@ -54,19 +55,23 @@ func (s *search) finalLoop(ctx context.Context, v *verify.Verdict) steady.Cycle 
 	if err != nil {
 		return steady.Cycle{}
 	}
-	loop := periodicEnd(abstractStates(run))
+	loop := periodicEnd(abstractStates(ctx, run))
 	loop.From = max(loop.From, lastEvent(faults)+1)
 	return loop
 }
 
 // abstractStates numbers the rounds of a run, so that those which differ only in integers are equal. It omits
-// the last round, in which alone the invariant may be derived.
-func abstractStates(run *eval.Run) (states []int) {
+// the last round, in which alone the invariant may be derived. It returns nil if the context ends.
+func abstractStates(ctx context.Context, run *eval.Run) (states []int) {
 	numbers := map[string]int{}
 	for time := 1; time < run.EOT(); time++ {
 		var state strings.Builder
 		for id := range datalog.RelID(len(run.Program().Relations)) {
 			state.WriteString(contents(run, id, time, false) + "\n")
+		}
+		meter.Charge(ctx, meter.Work(state.Len())) // formatting takes about one unit for each byte
+		if ctx.Err() != nil {
+			return nil
 		}
 		if numbers[state.String()] == 0 {
 			numbers[state.String()] = len(numbers) + 1
