@@ -11,6 +11,7 @@ var allReleases = flag.Bool("all-releases", false, "test every release of the An
 // By default, the test uses the oldest release, which needs cgo, and disabled releases with each kind
 // of output.
 func TestAntithesisReleases(t *testing.T) {
+	t.Parallel()
 	const sdk = "github.com/antithesishq/antithesis-sdk-go"
 	w := newWorkspace(t, "testdata/antithesis")
 	releases := []string{"v0.3.8", "v0.7.2-default-no-op", "v0.9.0-default-no-op"}

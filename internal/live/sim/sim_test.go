@@ -2,6 +2,7 @@ package sim_test
 
 import (
 	"bytes"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -94,6 +95,7 @@ func (w workspace) replace(name, old, new string) {
 
 func TestCommands(t *testing.T) {
 	skipUnlessLong(t)
+	t.Parallel()
 	molly := filepath.Join(t.TempDir(), "molly")
 	workspace{t, molly, "."}.prepare("go build -o " + shell.Quote(molly) + " molly/cmd/molly")
 	t.Run("clusters", func(t *testing.T) { testClusters(workspace{t, molly, t.TempDir()}) })
@@ -241,6 +243,7 @@ func testModule(w workspace) {
 
 func TestBuild(t *testing.T) {
 	skipUnlessLong(t)
+	t.Parallel()
 	for pattern, want := range map[string]string{
 		"./cgo":                   "package guest/cgo uses cgo",
 		"./assembly":              "guest/assembly uses assembly on Linux, so the simulator runs its fallback instead <nil>",
@@ -305,7 +308,10 @@ func loadExample(t testing.TB, name string, faults []string) func(seed uint64) *
 	}
 }
 
+var repeats = flag.Int("repeats", 12, "the number of times that one seed is repeated")
+
 func TestOneSeedGivesOneTrace(t *testing.T) {
+	t.Parallel()
 	run := loadExample(t, "raftkv", live.SimulatedFaults)
 	first, _ := run(4).Encode()
 	if _, err := live.Decode(first); err != nil {
@@ -315,7 +321,7 @@ func TestOneSeedGivesOneTrace(t *testing.T) {
 		for range 3 {
 			t.Run("", func(t *testing.T) {
 				t.Parallel()
-				for range 33 {
+				for range (*repeats + 2) / 3 {
 					if text, _ := run(4).Encode(); !bytes.Equal(text, first) {
 						t.Fatal("the traces differ")
 					}

@@ -20,6 +20,7 @@ func newWorkspace(t *testing.T, module string) workspace {
 }
 
 func TestSimulateCommand(t *testing.T) {
+	t.Parallel()
 	w := newWorkspace(t, "testdata/project")
 	original, err := os.ReadFile("testdata/project/deploy/cluster.yaml")
 	if err != nil {
