@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"molly/internal/dev/tier"
 )
 
 // unprovable has no bounds and no proof, so its search takes the whole effort.
@@ -15,6 +17,7 @@ seq(N, K + 1)@next, ping(M, K * K)@async :- seq(N, K), member(N, M), M != N;
 never("negative") :- ping(_, K), K < 0;`
 
 func TestEffort(t *testing.T) {
+	tier.Slow(t, "a long search")
 	s := session(t, bounded, nil)
 	text, _, wrong := call(t, s, "verify", map[string]any{"program": unprovable, "effort": 1})
 	if wrong || !strings.Contains(text, "--effort 5") {
@@ -29,6 +32,7 @@ func TestEffort(t *testing.T) {
 }
 
 func TestProgressWithoutBounds(t *testing.T) {
+	tier.Slow(t, "a long search")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	onProgress := func(_ context.Context, r *mcp.ProgressNotificationClientRequest) {

@@ -26,6 +26,7 @@ func TestLawOutput(t *testing.T) {
 
 // Each law must detect a mutant of the command line.
 func TestLawsCanFail(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	// replacing returns a Main that edits the arguments of one command.
 	replacing := func(command string, edit func(args []string) []string) laws.Main {
 		return func(args []string, stdin io.Reader, stdout, stderr io.Writer) int {

@@ -17,6 +17,7 @@ import (
 	"molly/failure"
 	"molly/internal/decide"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/verify"
@@ -395,6 +396,7 @@ func TestNotCovered(t *testing.T) {
 
 // Each row of a random program is checked by verify, which knows nothing of classes, reuse or proofs.
 func TestRowsAgreeWithVerify(t *testing.T) {
+	tier.Slow(t, "many searches per program")
 	seen := map[Verdict]int{}
 	for seed := range uint64(volume.Of(12, 300)) {
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, volume.Seed())), randprog.Options{Wide: seed%2 == 0}, 100)

@@ -103,6 +103,7 @@ func TestLawsOfQueuedParts(t *testing.T) {
 
 // Each law must detect a mutant or a false statement.
 func TestLawsCanFail(t *testing.T) {
+	tier.Slow(t, "many random programs")
 	narrowing := []faultKind{{name: "no faults", widen: func(s *failure.Spec) { s.EFF, s.Crashes, s.Restarts = 0, 0, 0 }}}
 	replacing := []faultKind{{name: "async", widen: func(s *failure.Spec) { *s = s.WithAsync() }}}
 	exaggerate := func(edit func(*failure.Spec)) Law {
