@@ -165,7 +165,7 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 		case f.counterexample: // exactly as verify does
 			return f.against.loadAndVerify(f.sources, molly.ChooseOptions{Recovery: decide.BriefRecovery})(t, p, o)
 		case !f.faults.Given() && (claimed || f.lineage.goal == witness):
-			return forWitnesses(t, p, o)
+			return f.forClaim(t, p, o)
 		case f.against.file != "":
 			return f.forBothRuns(t, p, o)
 		case !f.faults.Given() && f.lineage.isTuple():
@@ -174,6 +174,20 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 		return f.forRun(t, p, o)
 	}
 	return f.scenarioFlags.begin(t, c, files)
+}
+
+// forClaim is forWitnesses, unless only a random run reaches the selected claim. It then has the bounds of that run.
+func (f *drawFlags) forClaim(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	q, err := forWitnesses(t, p, o)
+	if err != nil || len(p.Selected()) != 1 {
+		return q, err
+	}
+	f.sampled = decide.WitnessOf(q.Choice, p.Selected()[0])
+	if f.sampled == nil {
+		return q, nil
+	}
+	o.EOT, o.EFF = &f.sampled.Spec.EOT, &f.sampled.Spec.EFF
+	return p.ChooseForRun(t.Context(), o, 0, f.sampled.Scenario...)
 }
 
 // forGoal is forRun for the lineage of a tuple in the failure-free run. Unless EOT is given, a tuple

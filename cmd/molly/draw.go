@@ -8,6 +8,7 @@ import (
 
 	"molly"
 	"molly/failure"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/verification"
@@ -35,6 +36,8 @@ type drawFlags struct {
 	against        againstFlag
 	stored         string // the name of a figure in the spec
 	figure         cli.FigureFlags
+
+	sampled *decide.Witness // see forClaim
 }
 
 func (t *tool) drawCommand() *cobra.Command {
@@ -116,7 +119,7 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	ctx := c.Context()
 	claimed := len(e.Program.Selected()) > 0 && e.Datalog().OnlyClaims()
 	if claimed && !f.faults.Given() && !f.failureFree {
-		if scenario, err = e.findWitness(ctx); err != nil {
+		if scenario, err = e.findWitness(ctx, f.sampled); err != nil {
 			return err
 		}
 	}

@@ -120,7 +120,11 @@ func (p *printer) guards(list []decide.Guard) {
 	}
 	p.printf("Growing values limit the search. To certify longer runs, guard the rules that increase them:\n")
 	for _, g := range list {
-		p.printf("  add %s to the rule for %s that computes %s (%s)\n", g.Comparison, g.Relation, g.Increment, g.Pos.Short())
+		edit := fmt.Sprintf("add %s to", g.Comparison)
+		if g.Replaces != "" {
+			edit = fmt.Sprintf("lower %s to %s in", g.Replaces, g.Comparison)
+		}
+		p.printf("  %s the rule for %s that computes %s (%s)\n", edit, g.Relation, g.Increment, g.Pos.Short())
 	}
 	p.printf("A guard can exclude a bug, so also verify the spec without it.\n")
 }

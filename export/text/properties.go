@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
@@ -71,6 +72,10 @@ func (p *printer) property(s Subject, r Search, q verify.PropertyVerdict) {
 		}
 	default:
 		detail = fmt.Sprintf(": %s (%s)", q.Reason, q.ReasonPos.Short())
+	}
+	if w := decide.WitnessOf(r.Choice, q.Name); w != nil && q.Status == verify.StatusUnreached {
+		s.Spec = w.Spec
+		detail = fmt.Sprintf(": only beyond these bounds, at time %d of\n%13s%s", w.Time, "", s.Command("run", w.Scenario))
 	}
 	p.printf("  %s  %s%s\n", p.Paint(colour, fmt.Sprintf("%-9s", q.Status)), q.Name, detail)
 }

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"molly/failure"
 	"molly/internal/decide"
 	"molly/verify"
 	"molly/verify/prove"
@@ -38,6 +39,16 @@ type Evidence struct {
 	// the limit that has ended the search for out_of_reach, which may therefore lack some rules
 	ReachUnfinished string  `json:"out_of_reach_unfinished,omitempty"`
 	Guards          []Guard `json:"guards,omitempty"` // comparisons that would let the search certify longer runs
+	// random runs that reach claims beyond the certified bounds
+	Witnesses []ClaimWitness `json:"witnesses,omitempty"`
+}
+
+// ClaimWitness is a run that reaches a sometimes claim.
+type ClaimWitness struct {
+	Name   string         `json:"name"`   // of the claim
+	Time   int            `json:"time"`   // at which the run first reaches it
+	Spec   Spec           `json:"spec"`   // the bounds of the run
+	Faults failure.Faults `json:"faults"` // its faults and inputs
 }
 
 // InvariantResult is the evidence for one invariant of a spec without a proof.
@@ -74,7 +85,7 @@ func NewReach(a *decide.Answer) *Reach {
 
 // newEvidence returns nil if there is none.
 func newEvidence(w decide.Worth, nodes []string) *Evidence {
-	if w.Results == nil && w.Rules == 0 && w.Unfinished == nil && w.Guards == nil {
+	if w.Results == nil && w.Rules == 0 && w.Unfinished == nil && w.Guards == nil && w.Witnesses == nil {
 		return nil
 	}
 	out := &Evidence{}
@@ -91,6 +102,9 @@ func newEvidence(w decide.Worth, nodes []string) *Evidence {
 	}
 	for _, g := range w.Guards {
 		out.Guards = append(out.Guards, Guard{g.Comparison, g.Pos.Short()})
+	}
+	for _, run := range w.Witnesses {
+		out.Witnesses = append(out.Witnesses, ClaimWitness{run.Claim, run.Time, NewSpec(run.Spec, nodes), run.Scenario.Faults()})
 	}
 	return out
 }

@@ -85,13 +85,14 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 		s.ladder.top = max(s.ladder.horizonOf(*o.Least), s.reach+modestRounds)
 	}
 	ctx = meter.Counting(ctx, &s.spent)
-	s.race(ctx, work)
+	s.race(ctx, work, engines)
 	if o.Least != nil && !s.decided() && s.simulated == nil {
 		s.Limit = s.ladder.cover(ctx, *o.Least)
 	}
-	// The audit can add violations, so it comes first. After resolve, each is a counterexample, has cleared, or
-	// keeps certified bounds from being a pass.
+	// The audit and the witnesses can add violations, so they come first. After resolve, each is a
+	// counterexample, has cleared, or keeps certified bounds from being a pass.
 	s.audit(ctx)
+	s.searchWitnesses(ctx)
 	s.resolve(ctx)
 	if err := s.conclude(ctx, o); err != nil {
 		return nil, err

@@ -27,13 +27,17 @@ const (
 
 // engines lists the searches in the order of their turns. An exact search decides most small problems in
 // its first turn, so random runs come last.
-var engines = []engine{
+var engines = append([]engine{
 	{run: (*search).searchGiven, applies: (*search).given, share: fixed(2), account: unlimited},
 	{run: (*search).searchLadder, applies: (*search).open, share: (*search).ladderShare, account: effort},
 	{run: (*search).searchProof, applies: (*search).triesProof, share: (*search).proofShare, account: effort},
 	{run: (*search).searchSafety, applies: (*search).triesSafety, share: (*search).safetyShare, account: effort},
 	{run: (*search).searchSafeRounds, applies: (*search).hidesSafety, share: (*search).safeRoundsShare, account: effort},
 	{run: (*search).searchDeep, applies: (*search).looksDeep, share: (*search).deepShare, account: extra},
+}, samplers...)
+
+// samplers are the searches by concrete runs.
+var samplers = []engine{
 	{run: (*search).searchRandomly, applies: (*search).drawsRuns, share: (*search).randomShare, account: extra},
 	{run: (*search).searchGuided, applies: (*search).drawsRuns, share: (*search).guidedShare, account: extra},
 }

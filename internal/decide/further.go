@@ -38,7 +38,7 @@ func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(stri
 }
 
 func (s *search) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
-	s.race(ctx, work)
+	s.race(ctx, work, engines)
 	s.resolve(ctx)
 	switch b, _ := grade(s.Asked, s.evidence, false); {
 	case b == byExact:

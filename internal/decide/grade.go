@@ -35,8 +35,9 @@ type evidence struct {
 
 	// What limits the certified bounds.
 	narrowed    narrowing
-	exempts     bool  // the given EFF leaves the tuples of transient relations after time 1 unchecked
-	interrupted error // the cause with which the caller's context has ended
+	witnesses   []Witness // of claims that they do not reach
+	exempts     bool      // the given EFF leaves the tuples of transient relations after time 1 unchecked
+	interrupted error     // the cause with which the caller's context has ended
 }
 
 // basis is the part of the evidence on which an answer rests.
@@ -55,10 +56,18 @@ const (
 // The values of [verify.Verdict.Insufficient] that callers rephrase.
 const (
 	Vacuous = "an invariant is vacuous under the largest bounds that were checked"
+	// TooShort means that the unreached claims have witnesses beyond the certified bounds.
+	TooShort = "a sometimes claim was not reached within the certified bounds, only beyond them"
 	// Postponed can also be the reason for an unknown verdict.
 	Postponed = "late inputs or choices can always postpone recovery until the run ends; " +
 		"give may clauses a last time, or declare the waiting relation transient"
 )
+
+// CoversFaults reports whether the bounds of a certified verdict support a pass, except that they may not
+// exercise some property. The verdict's properties then show which.
+func CoversFaults(v *verify.Verdict) bool {
+	return v.Insufficient == "" || v.Insufficient == Vacuous || v.Insufficient == TooShort
+}
 
 // grade returns the strongest evidence and, if that has no violation but is no pass either, the reason.
 // It is a pure function. The statuses of the properties decide the rest, in [verify.Verdict.Grade].
@@ -117,6 +126,8 @@ func shortcoming(p Problem, e evidence) string {
 			timers[slow].Pos.Short())
 	case p.excludesFaults(v.Spec):
 		return "the largest bounds that were checked are too small for some kind of fault"
+	case e.onlyTooShort():
+		return TooShort
 	}
 	return ""
 }

@@ -31,7 +31,7 @@ type schedule struct {
 }
 
 // race lets the engines that apply take turns.
-func (s *search) race(ctx context.Context, work meter.Work) {
+func (s *search) race(ctx context.Context, work meter.Work, engines []engine) {
 	s.work = work
 	s.start = time.Now()
 	s.effortLeft = meter.NewBudget(work)
@@ -102,6 +102,8 @@ func (s *search) limitExtra(exhausted bool) {
 	switch {
 	case s.passes() && s.ladder.atTop:
 		s.extraLeft.Lower(meter.Quantum - s.extraWork) // without a proof, a pass waits for their first turn
+	case s.passes() && s.Program.OnlyClaims(): // they could only find an error
+		s.extraLeft.Lower(s.work / gracePart)
 	case TooLarge(s.Limit):
 		if !s.passes() || !exercises(s.largest()) {
 			s.extraLeft.Take(s.effortLeft) // only they can still tell anything

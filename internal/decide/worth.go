@@ -24,6 +24,8 @@ type Worth struct {
 	Unfinished error
 	// Guards would let the search certify longer runs.
 	Guards []Guard
+	// Witnesses reach claims that the certified bounds do not.
+	Witnesses []Witness
 }
 
 // WorthOf returns the zero Worth for a proof, a counterexample or a nil answer.
@@ -59,6 +61,7 @@ type Result struct {
 // Guard is a comparison that would keep a rule from increasing a value further.
 type Guard struct {
 	Comparison string // such as T < 2
+	Replaces   string // a wider limit that the rule already has, such as T < 100, or ""
 	Relation   string
 	Increment  string // such as T + 1
 	Pos        datalog.Position
@@ -91,6 +94,7 @@ func (s *search) assess(ctx context.Context, bounded bool) {
 	}
 	if bounded {
 		s.worth.Unfinished = err
+		s.noteWitnesses()
 	}
 	if s.Capped != nil && (err != nil || s.capStopsRules(ctx, clauses)) {
 		s.Capped = nil
@@ -163,12 +167,16 @@ func (s *search) guards() (list []Guard) {
 		if len(c.values) <= guardedValues {
 			continue
 		}
-		list = append(list, Guard{
+		g := Guard{
 			Comparison: fmt.Sprintf("%s < %d", c.Rule.Vars[c.Variable], c.values[guardedValues]),
 			Relation:   s.Program.SourceName(c.Rule.Head.Relation),
 			Increment:  c.Result.Format(c.Rule.Vars),
 			Pos:        c.Rule.Pos,
-		})
+		}
+		if limit := c.Limit(); limit != nil {
+			g.Replaces = s.Program.FormatLiteral(c.Rule, *limit)
+		}
+		list = append(list, g)
 	}
 	return list
 }

@@ -128,10 +128,14 @@ func TestLawGuardsWork(t *testing.T) {
 		return answer
 	}
 	for number := range volume.Of(3, 9) {
-		before := solve(fmt.Sprintf(election(number), "", ""))
+		limit := []string{"", "T < 100", "99 >= T"}[number%3]
+		before := solve(fmt.Sprintf(election(number), strings.TrimSuffix(", "+limit, ", "), ", I >= 0"))
 		guards := decide.WorthOf(before).Guards
 		if len(guards) != 2 || guards[0].Pos.Line != 4 || guards[1].Pos.Line != 7 {
 			t.Fatalf("program %d: got the guards %v, want those of lines 4 and 7", number, guards)
+		}
+		if guards[0].Replaces != limit || guards[1].Replaces != "" {
+			t.Errorf("program %d: got the guards %v, want only %q replaced", number, guards, limit)
 		}
 		after := solve(fmt.Sprintf(election(number), ", "+guards[0].Comparison, ", "+guards[1].Comparison))
 		if again := decide.WorthOf(after).Guards; again != nil {

@@ -65,7 +65,7 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: describeError(ctx, answer.Limit)}
-	case v.Kind == verify.Certified && (v.Insufficient == "" || v.Insufficient == decide.Vacuous):
+	case v.Kind == verify.Certified && decide.CoversFaults(v):
 		o.Verdict, o.Reason = Certified, answer.NoProof
 	case cmp.Or(v.Insufficient, v.Reason) == decide.Postponed: // a table needs a shorter text
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: lateInput}

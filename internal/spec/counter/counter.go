@@ -21,6 +21,24 @@ type Counter struct {
 	Result   datalog.Term // the increased value
 }
 
+// Limit returns the comparison of the rule that keeps the variable below a constant, or nil.
+func (c Counter) Limit() *datalog.Literal {
+	variable := datalog.Term{Kind: datalog.Variable, Var: c.Variable}
+	for i, l := range c.Rule.Body {
+		if l.Kind != datalog.Comparison || l.Op == datalog.Equal || l.Op == datalog.NotEqual {
+			continue
+		}
+		lower, upper := l.Left, l.Right
+		if l.Op == datalog.Greater || l.Op == datalog.GreaterEqual {
+			lower, upper = upper, lower
+		}
+		if lower == variable && upper.Kind == datalog.Constant {
+			return &c.Rule.Body[i]
+		}
+	}
+	return nil
+}
+
 // messageCost is the length of an edge through a message. That through another written rule is 1.
 const messageCost = 1000
 

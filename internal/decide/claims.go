@@ -1,0 +1,126 @@
+package decide
+
+import (
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/guided"
+	"molly/internal/random"
+	"molly/verify"
+)
+
+// Witness is a random run that reaches a claim beyond the certified bounds. It shows that those bounds are too
+// small, and that the spec is not at fault. It never supports a pass.
+type Witness struct {
+	Claim    string
+	Time     int // at which the run first reaches the claim
+	Spec     failure.Spec
+	Scenario failure.Scenario
+}
+
+// WitnessOf returns the random run that reaches a claim of an answer. Both may be nil.
+func WitnessOf(a *Answer, claim string) *Witness { return witnessIn(WorthOf(a).Witnesses, claim) }
+
+func witnessIn(list []Witness, claim string) *Witness {
+	if i := slices.IndexFunc(list, func(w Witness) bool { return w.Claim == claim }); i >= 0 {
+		return &list[i]
+	}
+	return nil
+}
+
+// witnessPart divides the effort to give that of the searches for all witnesses. They have only random runs,
+// so they spend less than half of it.
+const witnessPart = 4
+
+// searchWitnesses looks for runs that reach the claims that a limit has kept the ladder from reaching.
+func (s *search) searchWitnesses(ctx context.Context) {
+	b, _ := grade(s.Asked, s.evidence, false)
+	if b != byBounds || s.ladder.atTop || s.terse {
+		return
+	}
+	claims := s.largest().PropertiesWith(verify.StatusUnreached)
+	work := min(s.work/witnessPart, left(s.work, s.spent))
+	for _, claim := range claims {
+		if ctx.Err() != nil || s.err != nil || s.simulated != nil {
+			return
+		}
+		s.announce("looking for witnesses")
+		w, err := s.sampleWitness(ctx, claim.Name, work/meter.Work(len(claims)))
+		if fatal(err) {
+			s.err = err
+		}
+		if w != nil {
+			s.addWitness(ctx, *w)
+		}
+	}
+}
+
+// sampleWitness returns a short run that reaches a claim, or nil. That is a counterexample to the claim's
+// negation, so the searches for deep bugs find it and shrink it.
+func (s *search) sampleWitness(ctx context.Context, claim string, work meter.Work) (*Witness, error) {
+	p := s.Problem
+	p.Program = negateClaim(p.Program, claim)
+	negated := newSearch(p)
+	negated.exactWork = s.exactWork // the exact searches have had their turn
+	negated.race(ctx, work, samplers)
+	if negated.simulated == nil || negated.err != nil {
+		return nil, negated.err
+	}
+	ctx, cancel := meter.WithLimit(ctx, work/extraPart)
+	defer cancel()
+	v, err := negated.simulatedVerdict(ctx)
+	if err != nil {
+		return nil, err
+	}
+	spec, run := v.Spec, &v.Findings[0].Judged
+	if p.OpenEFF { // so that the cut in a figure of the run can have faults at any time
+		wider := spec
+		wider.EFF = spec.EOT
+		same, err := Replay(context.WithoutCancel(ctx), p.Program, negated.options(wider), run.Scenario)
+		if err == nil && len(same.Violated) > 0 {
+			spec, run = wider, same
+		}
+	}
+	spec.Inputs = nil
+	first := slices.MinFunc(run.Violated, func(a, b verify.Violation) int { return a.Time - b.Time })
+	return &Witness{Claim: claim, Time: first.Time, Spec: spec, Scenario: run.Scenario}, nil
+}
+
+// negateClaim returns a program whose only invariant is that a claim is never reached.
+func negateClaim(p *datalog.Program, claim string) *datalog.Program {
+	negated, _ := p.Select(claim) // the name is its own
+	negated.Never = negated.Sometimes()
+	negated.Relations[negated.Never].Claims = false
+	negated.Pre, negated.Post = datalog.NoRelation, datalog.NoRelation // an invariant can have the same name
+	return negated
+}
+
+// addWitness records a witness. No other search has tried its run, so that may be a counterexample too.
+func (s *search) addWitness(ctx context.Context, w Witness) {
+	spec := s.boundsOf(guided.Finding{Faults: w.Scenario, EOT: w.Spec.EOT, EFF: w.Spec.EFF})
+	violated, final, err := s.judge(ctx, spec, w.Scenario)
+	if violated || fatal(err) {
+		ctx, cancel := meter.WithLimit(ctx, s.work/gracePart)
+		defer cancel()
+		s.confirm(ctx, random.Suspect{Spec: spec, Faults: w.Scenario, Final: final || fatal(err)})
+	}
+	s.witnesses = append(s.witnesses, w)
+}
+
+// onlyTooShort reports whether the largest rung leaves some claims unreached, but each has a witness.
+func (e evidence) onlyTooShort() bool {
+	return e.witnesses != nil && len(e.witnesses) == len(e.largest().PropertiesWith(verify.StatusUnreached))
+}
+
+// noteWitnesses adds the witnesses to the answer.
+func (s *search) noteWitnesses() {
+	s.worth.Witnesses = s.witnesses
+	for i, q := range s.Verdict.Properties {
+		if q.Status == verify.StatusUnreached && witnessIn(s.witnesses, q.Name) != nil {
+			s.Verdict.Properties[i].Reason += ", but a random run beyond them does"
+		}
+	}
+}
