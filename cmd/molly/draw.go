@@ -262,6 +262,9 @@ func (e *session) findCounterexample(c *cobra.Command) (*verify.Verdict, error) 
 		return nil, e.failed(err)
 	case len(v.Findings) > 0:
 		return v, nil
+	}
+	e.Show(e.warnings) // a mistake in the spec may be why there is none
+	switch {
 	case v.Inconclusive() != "", v.OnlyClaims, !v.HasBounds():
 		return nil, usageError("no counterexample to draw\n%s", v.Describe(e.Program.Name()))
 	case v.Kind == verify.Certified:

@@ -155,8 +155,11 @@ const searchLonger = "Run molly verify with a larger --effort, and give molly dr
 
 // unreached explains why a claim has no witness.
 func (e *session) unreached(claim verify.PropertyVerdict) error {
+	e.Show(e.warnings)
 	problem := fmt.Sprintf("no witness to draw: no execution under %v reaches %q\n", e.Spec, claim.Name)
 	switch {
+	case e.warnings.Doubt() != "":
+		return usageError("%sThe cause may be this warning: %s", problem, e.warnings.Doubt())
 	case e.Choice == nil:
 		return usageError("%sRaise --eot and --eff, or check the claim at %s.", problem, claim.Pos.Short())
 	case decide.ProofOf(e.Choice) != nil:

@@ -81,7 +81,8 @@ func (c *Comparison) Trace(side int, f eval.FactID) *Trail {
 			t.Next, t.Binding, t.start = next, b, next.start
 		}
 	}
-	if d := h.Derive(f); d != nil {
+	d := h.Derive(f)
+	if d != nil {
 		t.Binding, t.start = d.Winners[0], d.Winners[0].Time
 		for _, b := range d.Winners {
 			for _, next := range c.obstacles(side, b) {
@@ -92,7 +93,7 @@ func (c *Comparison) Trace(side int, f eval.FactID) *Trail {
 			c.traceGroup(t, d, consider)
 		}
 	}
-	if t.Next == nil && !comparable && h.Purpose(fact.Relation) == datalog.NonzeroHelper {
+	if t.Next == nil && !comparable && d != nil && d.Rule.Aggregates() {
 		for _, next := range c.uncounted(side, fact) {
 			consider(next, t.Binding)
 		}
@@ -143,7 +144,7 @@ func (c *Comparison) obstacles(side int, b Binding) (list []*Trail) {
 	return decisive
 }
 
-// uncounted traces the tuples by which a count would be higher in the other run. The helpers of counts
+// uncounted traces the tuples that only the other run adds to an aggregate. The helpers of aggregates
 // are numbered, so those of two programs cannot be matched by name.
 func (c *Comparison) uncounted(side int, count datalog.Fact) (list []*Trail) {
 	h := c.Sides[side]

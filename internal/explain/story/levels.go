@@ -94,8 +94,11 @@ func (t *builder) assignLevels() {
 		s := work[0]
 		for _, c := range s.Causes {
 			level := max(s.Level, OnChain)
-			if !t.story.look(s).Hidden && s.Kind != Handle && (!s.Conflict || c.weak) &&
-				!t.sameQuorum(c.Step, s) && !t.belongsWith(c, s) && !s.needsTrigger(c) {
+			// The chart of a goal has only these steps, so a change would seem to need no message.
+			prompts := t.story.Outcome != nil && s.IsChange() && c.bringsMessageAt(s.Time)
+			transparent := t.story.look(s).Hidden || s.Kind == Handle || (s.Conflict && !c.weak)
+			inseparable := prompts || t.sameQuorum(c.Step, s) || t.belongsWith(c, s) || s.needsTrigger(c)
+			if !transparent && !inseparable {
 				level++
 			}
 			if level < c.Level {

@@ -66,6 +66,9 @@ func (s *Step) phase() int {
 	if !s.IsChange() {
 		return perKind * int(s.Kind)
 	}
+	if s.Change().Defaulted && s.Tuple.Time == s.Time && s.Time > 1 { // a node restarts with it
+		return perKind*int(Fault) + 1
+	}
 	phase := perKind*int(Loss) + 2*(s.Tuple.Time-s.Time)
 	if s.Conflict {
 		phase++

@@ -67,7 +67,7 @@ func (w Labeler) Changes(steps []*story.Step) string {
 			}
 		} else if w.needsOld(s) {
 			text = w.replacement(*s.Change().Old, s.Tuple)
-		} else if removes && !strings.Contains(text, ": ") { // otherwise the minus would seem to cover it
+		} else if removes && text == w.Tuple(s.Tuple, s.Node) { // otherwise the minus would seem to cover it
 			text = "+" + text
 		}
 		removes = removes || s.Kind == story.Loss

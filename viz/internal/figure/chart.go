@@ -229,8 +229,8 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 	return out
 }
 
-// outdates reports whether some changes remove a value that a message of the same round still carries.
-// They are drawn after that message.
+// outdates reports whether some changes remove a value that a message of the same round still carries, instead
+// of the new one. They are drawn after that message.
 func outdates(changes []*story.Step, m *story.Step) bool {
 	return slices.ContainsFunc(changes, func(s *story.Step) bool {
 		removed := s.Change().Old
@@ -240,9 +240,15 @@ func outdates(changes []*story.Step, m *story.Step) bool {
 		if removed == nil {
 			return false
 		}
-		carried := slices.ContainsFunc(removed.Args[1:], func(v datalog.Value) bool {
-			return slices.Contains(m.Tuple.Args[1:], v) && (s.Kind == story.Loss || !slices.Contains(s.Tuple.Args, v))
-		})
+		carries := func(values, except []datalog.Value) bool {
+			return slices.ContainsFunc(values[1:], func(v datalog.Value) bool {
+				return slices.Contains(m.Tuple.Args[1:], v) && !slices.Contains(except, v)
+			})
+		}
+		carried := carries(removed.Args, nil)
+		if s.Kind != story.Loss {
+			carried = carries(removed.Args, s.Tuple.Args) && !carries(s.Tuple.Args, removed.Args)
+		}
 		return carried && slices.ContainsFunc(m.Causes, func(c story.Cause) bool {
 			return c.Kind == story.Gain && c.Tuple.Relation == removed.Relation && slices.Equal(c.Tuple.Args, removed.Args)
 		})
@@ -279,8 +285,7 @@ func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 		Framed: s.Kind == story.Input && c.words.Charted,
 	}
 	first.Removes = slices.ContainsFunc(group, func(s *story.Step) bool { return s.Kind == story.Loss })
-	first.Adds = s.Kind == story.Gain && strings.HasPrefix(first.Text, c.words.Tuple(s.Tuple, s.Node)) &&
-		!strings.Contains(first.Text, ": ")
+	first.Adds = s.Kind == story.Gain && strings.HasPrefix(first.Text, c.words.Tuple(s.Tuple, s.Node))
 	if c.needsSender(s, steps) {
 		first.Text += c.words.Word(" from\u00a0", " ←\u00a0") + c.words.Name(s.Trigger.Node)
 	}
