@@ -158,12 +158,12 @@ func (e *session) unreached(claim verify.PropertyVerdict) error {
 	e.Show(e.warnings)
 	problem := fmt.Sprintf("no witness to draw: no execution under %v reaches %q\n", e.Spec, claim.Name)
 	switch {
-	case e.warnings.Doubt() != "":
-		return usageError("%sThe cause may be this warning: %s", problem, e.warnings.Doubt())
 	case e.Choice == nil:
 		return usageError("%sRaise --eot and --eff, or check the claim at %s.", problem, claim.Pos.Short())
 	case decide.ProofOf(e.Choice) != nil:
 		return usageError("no witness to draw: no execution of any length reaches %q\nCheck the claim at %s.", claim.Name, claim.Pos.Short())
+	case e.warnings.Doubt() != "":
+		return usageError("%sThe cause may be this warning: %s", problem, e.warnings.Doubt())
 	}
 	return usageError("%sThese are the largest bounds that the search reached.\n%s", problem, searchLonger)
 }

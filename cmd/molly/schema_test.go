@@ -424,8 +424,14 @@ post(N) :- got(N);`,
 		pre(N) :- up(N);
 		post(N) :- done(N);`,
 	"counting.ded": `n("a", 0)@1; n(N, K + 1) :- n(N, K), K < 3; never("negative") :- n(_, K), K < 0;`,
-	"wrong.ded":    "p(\"a\", 1)@1;\np(X) :- p(X, 1), Y > 2;\nr(X :- p(X);",
-	"expects.ded":  "// expect: eot=2 eff=1 → counterexample\n// expect: eot=x\np(\"a\")@1; p(N)@next :- p(N); q(N) :- p(N); pre(N) :- p(N); post(N) :- p(N);",
+	"late-claim.ded": `// molly: nodes=a,b
+		persistent log, seq(N, K) key(N) default 0;
+		seq(N, K + 1)@next, log("b", K * K * K)@async :- seq(N, K), N == "a";
+		total(N, sum<K>) :- log(N, K);
+		never("negative", N) :- total(N, S), S < 0;
+		sometimes("late") :- seq("a", 20), total("b", S), S > 0;`,
+	"wrong.ded":   "p(\"a\", 1)@1;\np(X) :- p(X, 1), Y > 2;\nr(X :- p(X);",
+	"expects.ded": "// expect: eot=2 eff=1 → counterexample\n// expect: eot=x\np(\"a\")@1; p(N)@next :- p(N); q(N) :- p(N); pre(N) :- p(N); post(N) :- p(N);",
 }
 
 // unusual lists commands that print optional keys.
@@ -435,6 +441,7 @@ prove only-safe.ded --cap ping=8 --json
 verify ballots.ded --effort 1 --json
 verify unresolved.ded --effort 1 --max-facts 5000 --json
 verify shallow.ded --effort 1 --json
+verify late-claim.ded --effort 1 --max-facts 3000 --json
 verify shallow.ded --effort 1000 --timeout 1s --json
 verify open.ded --json
 verify open.ded --eff 0 --json
