@@ -17,6 +17,7 @@ import (
 
 	"molly"
 	"molly/internal/base/meter"
+	"molly/internal/dev/bundled"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/front/process"
@@ -78,8 +79,13 @@ var expectedRefusal = regexp.MustCompile(`open .*cert: |not supported: use`)
 func TestEveryCommandOnEverySpec(t *testing.T) {
 	tier.Second(t, "checks the whole library")
 	libraries := map[string]string{"bounded": copyLibrary(t, true), "open": copyLibrary(t, false)}
+	bounded := bundled.Bounded()
 	for _, p := range protocols.All() {
+		hasBounds := slices.ContainsFunc(bounded, func(b protocols.Protocol) bool { return b.Name == p.Name })
 		for variant, library := range libraries {
+			if variant == "bounded" && !hasBounds {
+				continue // both variants are the same
+			}
 			t.Run(p.Name+"/"+variant, func(t *testing.T) {
 				t.Parallel()
 				spec := filepath.Join(library, p.File())
