@@ -18,6 +18,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/machine"
 	"molly/internal/spec/clock"
+	"molly/internal/spec/shortcut"
 )
 
 // Engine runs one program under one failure model. It is not safe for concurrent use.
@@ -52,13 +53,13 @@ type phase struct {
 // maxNodes is a limit because each round visits every link.
 const maxNodes = 64
 
-// ErrUnsupported reports too many nodes, or a rule of the protocol that spans nodes, aggregates messages, or
-// reads crash or outage.
+// ErrUnsupported reports too many nodes, a feature that [shortcut.GuidedRuns] refuses, or a rule of the
+// protocol that spans nodes or reads crash or outage.
 var ErrUnsupported = errors.New("the rounds of the program cannot be run as steps of single nodes")
 
 // New prepares a program for runs that derive at least some relations, which may be NoRelation.
 func New(source *datalog.Program, nodes []string, spec failure.Spec, watched ...datalog.RelID) (*Engine, error) {
-	if len(nodes) > maxNodes {
+	if len(nodes) > maxNodes || shortcut.GuidedRuns.Supports(source, spec) != nil {
 		return nil, ErrUnsupported
 	}
 	p, err := source.WithScenario(nodes, spec, nil)
@@ -124,8 +125,6 @@ func (e *Engine) compile(watched []datalog.RelID) (err error) {
 		switch {
 		case r.Aborts || r.Head.Relation == p.Failing(): // see [Engine.lifecycle]
 		case !isLocal(&r) && !shown[r.Head.Relation]:
-		case r.Timing == datalog.Asynchronous && r.Aggregates():
-			return ErrUnsupported
 		case isLocal(&r):
 			nodeRules = append(nodeRules, &r)
 			e.node.horizon = max(e.node.horizon, clock.Horizon(p, &r))

@@ -298,7 +298,8 @@ func (c *Certificate) checkSteps(ctx context.Context, m *model, progress bool) e
 	case system.CountsRounds():
 		err = serialcheck.CheckRecovery(ctx, system, c.Recovery)
 	default:
-		return invalid("interleaved steps prove a recovery time only on a reliable network without loss or crashes")
+		return invalid("interleaved steps prove a recovery time only on a reliable network without loss, delay or crashes; " +
+			"reissue the certificate with prove --certificate")
 	}
 	switch {
 	case errors.Is(err, serialcheck.ErrViolated), errors.Is(err, serialcheck.ErrStuck), errors.Is(err, serialcheck.ErrSlow):

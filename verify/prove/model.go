@@ -10,6 +10,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/spec/shortcut"
 	"molly/verify"
 	"molly/verify/prove/internal/ic3"
 )
@@ -149,6 +150,9 @@ func newModel(p *datalog.Program, o Options) (*model, error) {
 }
 
 func (m *model) checkSupported() error {
+	if err := shortcut.Circuit.Supports(m.source, m.Spec); err != nil {
+		return unsupported("%v", err)
+	}
 	p := m.program
 	m.lastNamed = max(m.Spec.CrashUntil, 1)
 	for _, facts := range [][]datalog.Fact{p.Facts, p.Lasting} {

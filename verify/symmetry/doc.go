@@ -6,7 +6,7 @@
 // a scenario to the run of the renamed scenario, tuple by tuple, because the language can
 // distinguish names only by order (comparisons such as "<", min and max). A symmetry must therefore
 // fix every node whose name can reach such an operation (ordered.go). It must also preserve the
-// failure model's lossy links and crashable nodes, and fix every node that an input mentions
+// failure model's sets of links and nodes, and fix every node that an input mentions
 // (statement.go). docs/internals/symmetry.md has the proof.
 //
 // [Find] works in three steps.

@@ -5,6 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/shortcut"
 )
 
 // maxWork limits the search, measured in node occurrences visited.
@@ -20,8 +21,8 @@ type search struct {
 	work    int // remaining budget
 }
 
-// Find returns the symmetries of a program on the given nodes. They also preserve spec.Lossy and
-// spec.Crashable.
+// Find returns the symmetries of a program on the given nodes. They also preserve spec.Lossy,
+// spec.Crashable and spec.Pausable.
 func Find(p *datalog.Program, nodes []string, spec failure.Spec) *Group {
 	nodes = slices.Clone(nodes)
 	slices.Sort(nodes)
@@ -29,8 +30,9 @@ func Find(p *datalog.Program, nodes []string, spec failure.Spec) *Group {
 	s := newSearch(p, nodes, spec)
 	start := make(colouring, len(nodes))
 	chosen := inInputs(p, s.verify.number)
+	unsupported := shortcut.Symmetry.Supports(p, spec) != nil
 	for n, pinned := range ordered(p, s.verify.number) {
-		if pinned || chosen[n] {
+		if unsupported || pinned || chosen[n] {
 			start = start.mark(n, n)
 		}
 	}

@@ -18,6 +18,7 @@ const (
 	lasting                      // it holds from its time on
 	lossy                        // the link can lose, delay or duplicate messages
 	crashes                      // the node may crash
+	pauses                       // the node may pause
 )
 
 // statementsOf lists the program's facts and the failure model's restrictions. Restrictions that
@@ -45,6 +46,9 @@ func statementsOf(p *datalog.Program, nodes []string, spec failure.Spec) []state
 		}
 		if spec.Crashable != "" && spec.Crashable.Has(n) {
 			say(crashes, n)
+		}
+		if spec.Pauses > 0 && spec.Pausable != "" && spec.Pausable.Has(n) {
+			say(pauses, n)
 		}
 	}
 	return list

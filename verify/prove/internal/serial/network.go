@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/shortcut"
 )
 
 // This file defines the network of a system. It holds letters: messages with their origin. It never loses
@@ -16,13 +17,12 @@ import (
 
 // Supports returns an error unless sequences of moves cover the messages of a program under a failure model.
 func Supports(p *datalog.Program, spec failure.Spec) error {
+	if err := shortcut.Steps.Supports(p, spec); err != nil {
+		return err // it comes first, because no other network would help
+	}
 	switch {
-	case p.Parts != nil: // it comes first, because no other network would help
-		return errors.New("the program has messages with parts")
 	case !spec.Async:
 		return errors.New("the network is neither async=yes nor async=reliable")
-	case spec.Legacy:
-		return errors.New("the failure model is that of an earlier release")
 	case spec.Reliable && spec.Twice:
 		return errors.New("twice=yes is combined with async=reliable")
 	case spec.FIFO && !spec.Reliable:

@@ -15,10 +15,8 @@ package serial
 //
 // That is an upper bound. No run need reach the first state at EFF, or take the messages of a queue in that order.
 
-// CountsRounds reports whether the network loses no message, so that the states determine a recovery time.
-func (s *System) CountsRounds() bool {
-	return s.Progress && s.Spec.Reliable && s.Spec.NoLoss && s.Spec.Crashes == 0
-}
+// CountsRounds reports whether every message arrives by EFF, so that the states determine a recovery time.
+func (s *System) CountsRounds() bool { return s.Progress && s.punctual }
 
 // MayBeHeld reports whether a pause of its sender can keep a letter until EFF, so that it arrives a round later.
 func (s *System) MayBeHeld(origin int) bool {

@@ -40,7 +40,7 @@ func (r *reducer) deliverDirectly(rule *datalog.Rule) error {
 	gathers := func(h datalog.Relation) bool { // for the largest or smallest tuple that arrives
 		return h.For == p.Relations[message].Name && h.Purpose == datalog.ArrivedHelper && h.Envelope == 0
 	}
-	if rule.Aggregates() || slices.ContainsFunc(p.Relations, gathers) {
+	if slices.ContainsFunc(p.Relations, gathers) {
 		return refuse(rule.Pos, "aggregates in an @async head")
 	}
 	if p.Relations[message].Ghost || p.Relations[message].For != "" {

@@ -18,6 +18,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/shortcut"
 )
 
 // Condition is a condition under which the sequences of moves cover every run.
@@ -148,6 +149,7 @@ type System struct {
 	bookkeeping []datalog.RelID // the added state that no outage erases
 	crash       datalog.RelID   // NoRelation unless it is modeled
 	crashSets   []NodeSet
+	punctual    bool // see [System.CountsRounds]
 }
 
 // Models reports whether the system derives a relation. It omits those that are always empty, those on
@@ -172,6 +174,7 @@ func Reduce(p *datalog.Program, o Options) (*System, error) {
 	}
 	r := newReducer(p.WithoutTransients(), o)
 	r.transients = p.Transients
+	r.punctual = o.Spec.Reliable && shortcut.RecoveryTime.Supports(p, o.Spec) == nil
 	r.exemptsCrashes = o.Progress && exemptsCrashes(p)
 	for _, pass := range []func() error{
 		r.copyRules, r.addFacts, r.addOutages, r.addInputs, r.addProgress,
