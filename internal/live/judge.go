@@ -188,6 +188,7 @@ func (r *run) report(a *check.Anomaly, late bool) {
 		return
 	}
 	v := &Violation{Kind: a.Kind, Text: a.Text, Nodes: a.Nodes, Key: a.Key, Transient: a.Transient, Late: late}
+	v.Lost = a.Lost
 	for _, op := range a.Ops {
 		event := r.invocations[op.Call]
 		v.Witnesses = append(v.Witnesses, event)

@@ -67,6 +67,9 @@ type Violation struct {
 	Inputs    []int    `json:"inputs,omitempty"`    // the operations that witness it
 	Witnesses []int    `json:"witnesses,omitempty"` // their Invoke events, including final reads
 	Nodes     []string `json:"nodes,omitempty"`     // whose final reads are wrong
+	// Lost counts the values of a lost-value violation. Traces of earlier releases lack it, and
+	// their Nodes cover only the first value.
+	Lost int `json:"lost,omitempty"`
 	// Key is the affected key, if the witnesses may also use others.
 	Key string `json:"key,omitempty"`
 	// Property is the violated assertion or condition.

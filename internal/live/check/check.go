@@ -20,6 +20,7 @@ type Anomaly struct {
 	Ops   []history.Operation // the witnesses
 	Nodes []string            // whose final reads are wrong
 	Key   string              // the affected key, if the witnesses may also use others
+	Lost  int                 // for LostValue, the acknowledged values that some final read lacks
 	// Transient marks replicas that have not converged. Later reads may no longer show it.
 	Transient bool
 	// Legal marks behavior that the specification allows, and that only deserves a warning.

@@ -47,10 +47,13 @@ func Set(ops, final []history.Operation) *Anomaly {
 			has[read.Client][v] = true
 		}
 	}
+	var tally losses
+	lost := map[history.Value]bool{} // by acknowledged value, which several operations can add
 	for _, op := range ops {
-		if op.F == history.Read || op.Outcome != history.OK {
+		if op.F == history.Read || op.Outcome != history.OK || lost[op.Input] {
 			continue
 		}
+		lost[op.Input] = false
 		var missing []string
 		witnesses := []history.Operation{op}
 		for _, read := range final {
@@ -62,10 +65,12 @@ func Set(ops, final []history.Operation) *Anomaly {
 			a := anomaly(LostValue, fmt.Sprintf("%s acknowledged %s, but it is missing from %s",
 				op.Client, op.Input, strings.Join(missing, ", ")), witnesses...)
 			a.Nodes, a.Transient = missing, true
-			return a
+			lost[op.Input] = true
+			tally.add(a)
 		}
 	}
-	return nil
+	tally.acknowledged = len(lost)
+	return tally.anomaly()
 }
 
 // Counter checks that each final read is the sum of the acknowledged deltas and a subset of the

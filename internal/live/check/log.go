@@ -48,10 +48,12 @@ func Delivered(ops, final []history.Operation) *Anomaly {
 			}
 		}
 	}
+	var tally losses
 	for _, op := range ops {
 		if op.F != "send" || op.Outcome != history.OK {
 			continue
 		}
+		tally.acknowledged++
 		a := &Anomaly{Kind: LostValue, Ops: []history.Operation{op}, Transient: true}
 		for _, node := range slices.Sorted(maps.Keys(replicas[op.Key])) {
 			if r := replicas[op.Key][node]; !r.messages[Decode[int](op.Input)] {
@@ -61,10 +63,10 @@ func Delivered(ops, final []history.Operation) *Anomaly {
 		if a.Nodes != nil {
 			a.Text = fmt.Sprintf("%s was acknowledged at offset %s of %s, but polls at %s do not return it",
 				op.Input, op.Output, op.Key, strings.Join(a.Nodes, ", "))
-			return a
+			tally.add(a)
 		}
 	}
-	return nil
+	return tally.anomaly()
 }
 
 // Logs checks Kafka-style logs with unique messages. Offsets may be sparse and polls may be stale.

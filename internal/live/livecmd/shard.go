@@ -34,6 +34,7 @@ type shardFailure struct {
 	Trace          string
 	Seeds          []string
 	Original, Runs int
+	Lost           int `json:",omitempty"`
 	Minimality     search.Minimality
 }
 
@@ -68,7 +69,7 @@ func (f *flags) finishShard(r *report) error {
 		if err != nil {
 			return err
 		}
-		s.Failures = append(s.Failures, shardFailure{string(text), g.seeds, g.Original, g.Runs, g.Minimality})
+		s.Failures = append(s.Failures, shardFailure{string(text), g.seeds, g.Original, g.Runs, g.Lost, g.Minimality})
 	}
 	return f.shard.Finish(s)
 }
@@ -93,6 +94,7 @@ func Merge(t *cli.Tool, m *command.Merge) error {
 			}
 			next.Failures = append(next.Failures, trace)
 			failure := &search.Failure{Trace: trace, Original: f.Original, Runs: f.Runs, Minimality: f.Minimality}
+			failure.Lost = f.Lost
 			r.add(failure, f.Seeds...)
 		}
 		if !r.search.Merge(next, c.Search) {

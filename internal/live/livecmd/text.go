@@ -138,6 +138,9 @@ func printFailure(t *cli.Tool, g *group) {
 	}
 	printLast(t, "Effects on the disks", view.Effects(g.Trace))
 	printLast(t, "Witnesses", view.Witnesses(g.Trace))
+	if g.Lost > g.Violation.Lost {
+		t.Printf("Before minimization, the run lost %s.\n", numeral.Count(g.Lost, "acknowledged value"))
+	}
 	if g.Violation.Kind == live.NoProgress {
 		t.Printf("If the system may take longer to recover, raise --settle.\n")
 	}

@@ -22,6 +22,7 @@ const (
 type Failure struct {
 	*live.Trace
 	Original   int // inputs before minimization
+	Lost       int // values that were lost before minimization
 	Runs       int // spent on minimization and measurement
 	Minimality Minimality
 	// Unconfirmed marks the result of an unfinished minimization that has only failed with a shorter
@@ -31,7 +32,11 @@ type Failure struct {
 
 // Unminimized returns a failing trace as it was found.
 func Unminimized(t *live.Trace) *Failure {
-	return &Failure{Trace: t, Original: len(t.Inputs), Minimality: NotMinimized}
+	f := &Failure{Trace: t, Original: len(t.Inputs), Minimality: NotMinimized}
+	if t.Violation != nil { // an undecided run has none
+		f.Lost = t.Violation.Lost
+	}
+	return f
 }
 
 const (

@@ -7,7 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"molly/history"
 	"molly/internal/live"
+	"molly/internal/live/check"
 	"molly/internal/live/workload"
 	"molly/viz"
 )
@@ -141,11 +143,7 @@ func (d *diagramBuilder) addOperation(e live.Event, in *live.Input) {
 		d.final = nil
 	case e.Kind == live.Complete && in == nil:
 		d.completed = d.Last
-		v := cmp.Or(d.source.Violation, &live.Violation{})
-		wrong := slices.Contains(v.Nodes, e.Node) || (!d.converges && v.Nodes == nil)
-		if d.converges || slices.Contains(v.Witnesses, e.Ref) {
-			d.final = append(d.final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
-		}
+		d.addFinalRead(e)
 	case e.Kind == live.Complete:
 		row := d.mark(e.Node, 0, "returns "+result(e))
 		d.completed = max(d.completed, row)
@@ -153,6 +151,20 @@ func (d *diagramBuilder) addOperation(e live.Event, in *live.Input) {
 		d.fault = d.mark(e.Node, d.Last, e.Text) - 1 // like a fault, it can affect any switch
 	case e.Kind == live.Invoke && in != nil:
 		d.mark(e.Node, d.completed, e.Text)
+	}
+}
+
+// addFinalRead shows a final read if it is known to be wrong, or known to be correct.
+func (d *diagramBuilder) addFinalRead(e live.Event) {
+	v := cmp.Or(d.source.Violation, &live.Violation{})
+	if !d.converges && !slices.Contains(v.Witnesses, e.Ref) {
+		return
+	}
+	wrong := slices.Contains(v.Nodes, e.Node) || (!d.converges && v.Nodes == nil)
+	onlyFirstValue := v.Kind == check.LostValue && v.Lost == 0
+	checked := e.Text == string(history.OK) && v.Nodes != nil && !onlyFirstValue
+	if wrong || checked {
+		d.final = append(d.final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
 	}
 }
 
