@@ -15,8 +15,11 @@ import (
 // baselineVersion is the version of the files that WriteBaseline writes.
 const baselineVersion = 1
 
-// baselineRevision increases when test can report another counterexample of the same program.
-const baselineRevision = 1
+// The revision increases when test can report another counterexample of the same program.
+const (
+	allRoundsRevision = 1
+	baselineRevision  = 2
+)
 
 // Baseline is the file that molly test --save-baseline writes.
 type Baseline struct {
@@ -74,6 +77,8 @@ func WriteBaseline(w io.Writer, b expect.Baseline) error {
 	for _, k := range b {
 		if k.Legacy {
 			file.Revision = 0
+		} else if k.AllRounds {
+			file.Revision = min(file.Revision, allRoundsRevision)
 		}
 		file.Verdicts = append(file.Verdicts, SavedVerdict{k.File, k.Name, *knownVerdict(&k)})
 	}
@@ -106,7 +111,8 @@ func ReadBaseline(text []byte) (expect.Baseline, error) {
 		}
 		b = append(b, expect.Known{
 			File: v.File, Name: v.Name, Program: v.Program, Verdict: expect.Verdict(v.Verdict),
-			Faults: v.Faults, Certificate: v.Certificate, Legacy: file.Revision < baselineRevision,
+			Faults: v.Faults, Certificate: v.Certificate,
+			Legacy: file.Revision < allRoundsRevision, AllRounds: file.Revision == allRoundsRevision,
 		})
 	}
 	return b, nil

@@ -27,6 +27,10 @@ type Known struct {
 	Certificate string
 	// Legacy means that a release with another search saved the result; see [Baseline.Upgrade].
 	Legacy bool
+	// AllRounds means that the search is known to have continued past an early violation.
+	AllRounds bool
+
+	repeated *Outcome // the current result of that search, if Upgrade has needed it
 }
 
 // NoVerdict is the verdict of a search that did not finish.
@@ -139,6 +143,10 @@ func (b Baseline) Compare(list []Judged, gone func(Known) bool) []Change {
 			continue // in merged baselines, the first entry wins
 		}
 		before[at] = true
+		if now := current[at]; now != nil && old.repeated != nil {
+			now.Verdict = cmp.Or(old.repeated.Verdict, NoVerdict)
+			now.Faults = faultWords(old.repeated.Faults)
+		}
 		switch now := current[at]; {
 		case now == nil && gone(*old):
 			changes = append(changes, Change{Kind: Gone, Before: old})

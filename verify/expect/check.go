@@ -101,7 +101,7 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	problem := decide.Given(p, verify.Options{Spec: e.Spec, Nodes: e.Nodes, Solver: solver.CDCL})
 	if v == nil {
 		problem.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
-		problem.Earliest = e.earliest
+		problem.Earliest = len(e.Faults) == 0 && !e.allRounds
 		v, err = decide.Verify(ctx, problem)
 	}
 	if err != nil {
@@ -131,8 +131,8 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	if len(e.Faults) == 0 {
 		return v, found, "", nil
 	}
-	// Past a size limit, the counterexample of a random run is not known to be minimal.
-	unminimized := v.Simulated != nil && !e.openEOT && !e.openEFF
+	// Past a size or memory limit, a counterexample is not known to be minimal.
+	unminimized := (v.Simulated != nil || ctx.Err() != nil) && !e.openEOT && !e.openEFF
 	expected, err := v.Spec.Inputs.FindAll(e.Faults)
 	if err == nil && !unminimized && found.Faults.Compare(expected) == 0 {
 		return v, found, "", nil

@@ -47,7 +47,7 @@ type Expectation struct {
 	given            dedalus.Settings
 	openEOT, openEFF bool             // see Open
 	resized          *dedalus.Program // the program with Roles, or nil if there are none
-	earliest         bool             // stop at an early violation, as release 0.9.0 did
+	allRounds        bool             // search past an early violation; see Baseline.Upgrade
 	effort           int              // see File.Effort
 	keepsRecovery    bool             // the caller reads or saves the recovery time of a proof
 	acceptsTrivial   bool             // under language version 1, a trivial invariant counts as certified

@@ -22,6 +22,8 @@ type Result struct {
 	// Undecided is the file's time limit if the search exceeded it, else 0.
 	Undecided time.Duration
 	Elapsed   time.Duration
+
+	stoppedEarly bool // at the earliest violation, so a later one may have fewer faults
 }
 
 // Holds reports whether the result is the expected one.
@@ -87,6 +89,7 @@ func checkOne(ctx context.Context, f *File, line int) Result {
 		r.Expectation = r.keepingCounterexamples(limited, f.Program)
 		var v *verify.Verdict
 		v, r.Found, r.Difference, r.Err = r.searchSource(limited, f.Program)
+		r.stoppedEarly = v != nil && v.MinimalUntil > 0
 		if r.Err == nil {
 			r.Certificate, r.Err = f.certify(limited, r.Expectation, v)
 		}
