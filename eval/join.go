@@ -175,11 +175,16 @@ func (m *machine) negate(s *step) bool {
 	if !m.refute(s.relation, s.at, s.index, s.key, key) {
 		return false
 	}
+	m.tick((len(m.lits) - first) / denialsPerTick)
 	if m.build.Project && len(m.lits)-first > sharedAbove {
 		m.lits = append(m.lits[:first], m.circuit.And(m.lits[first:]...))
 	}
 	return true
 }
+
+// denialsPerTick makes a wide negation observe the context. It stores every fact that it denies, so
+// a few thousand bindings can take all memory.
+const denialsPerTick = 64
 
 // refute adds the negation of every fact that matches the key to the current binding's condition.
 // It returns false if one of those facts holds unconditionally.

@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"molly/datalog"
+	"molly/internal/base/memlimit"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -33,11 +34,12 @@ func Search(ctx context.Context, p Problem) (*verify.Verdict, error) {
 }
 
 // Verify is [Search] for a caller that only needs the verdict. Past a limit, random runs follow any strategy,
-// and a size limit is no error if they find a counterexample.
+// and a size or memory limit is no error if there is a counterexample.
 func Verify(ctx context.Context, p Problem) (*verify.Verdict, error) {
 	p.fallsBack = true
 	v, err := Search(ctx, p)
-	if v != nil && v.Kind == verify.Counterexample && TooLarge(err) {
+	tooLarge := TooLarge(err) || errors.As(err, new(*memlimit.Exceeded))
+	if v != nil && v.Kind == verify.Counterexample && tooLarge {
 		return v, nil
 	}
 	return v, err

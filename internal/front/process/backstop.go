@@ -6,6 +6,8 @@ import (
 	"io"
 	"sync"
 	"time"
+
+	"molly/internal/base/memlimit"
 )
 
 // A Backstop ends the process if a command does not stop after its context ends. Long computations
@@ -35,12 +37,28 @@ func NewBackstop() *Backstop { return &Backstop{overdue: make(chan struct{})} }
 func (b *Backstop) Watch(ctx context.Context) {
 	context.AfterFunc(ctx, func() {
 		time.AfterFunc(overtime, func() {
+			if exceeded, ok := errors.AsType[*memlimit.Exceeded](context.Cause(ctx)); ok {
+				waitUnlessGrowing(exceeded.Limit, memlimit.Used)
+			}
 			b.once.Do(func() {
 				b.cause = context.Cause(ctx)
 				close(b.overdue)
 			})
 		})
 	})
+}
+
+// memoryOvertime follows overtime at the memory limit. One large allocation can take seconds
+// there, and the command may still have a counterexample to report.
+const memoryOvertime = 10 * time.Second
+
+// waitUnlessGrowing waits for memoryOvertime, or until the process takes noticeably more memory.
+func waitUnlessGrowing(limit int64, used func() int64) {
+	ceiling := max(used(), limit) + limit/16
+	deadline := time.Now().Add(memoryOvertime)
+	for time.Now().Before(deadline) && used() <= ceiling {
+		time.Sleep(20 * time.Millisecond)
+	}
 }
 
 // Overdue is closed when a context has ended and the command has not.

@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -133,4 +134,19 @@ func TestPatientReader(t *testing.T) {
 	if _, err := io.ReadAll(PatientReader{ctx, silent}); !errors.Is(err, context.Canceled) {
 		t.Errorf("a silent reader ends with %v", err)
 	}
+}
+
+func TestMemoryOvertimeEndsIfMemoryGrows(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for _, growth := range []int64{0, 10} {
+			start, used := time.Now(), int64(1500)
+			waitUnlessGrowing(1000, func() int64 {
+				used += growth
+				return used
+			})
+			if waited := time.Since(start); (waited < time.Second) != (growth > 0) {
+				t.Errorf("growth %d: waited for %v", growth, waited)
+			}
+		}
+	})
 }
