@@ -149,3 +149,15 @@ func TestAWitnessCanBeACounterexample(t *testing.T) {
 		}
 	}
 }
+
+// Random runs can find an error beyond the certified bounds, so a pass needs all of them.
+func TestAPassOfClaimsKeepsItsRandomRuns(t *testing.T) {
+	for status, keeps := range map[verify.Status]bool{verify.StatusReached: true, verify.StatusUnreached: false} {
+		p := openProblem(t, `p("a")@1; sometimes("y") :- p(_);`)
+		claim := verify.PropertyVerdict{Property: p.Program.Claims()[0], Status: status}
+		rung := &verify.Verdict{Kind: verify.Certified, Properties: []verify.PropertyVerdict{claim}}
+		if got := decide.KeepsSampling(t.Context(), p, rung); got != keeps {
+			t.Errorf("%v: the runs continue: %t, want %t", status, got, keeps)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/internal/base/meter"
+	"molly/verify"
 )
 
 // DecideWithin lets a test end the effort at any point.
@@ -22,4 +23,17 @@ func WitnessRefutes(ctx context.Context, p Problem, w Witness) bool {
 	s.work = workOf(DefaultEffort)
 	s.addWitness(ctx, w)
 	return s.simulated != nil
+}
+
+// KeepsSampling reports whether random runs keep their work if the effort ends after a rung.
+func KeepsSampling(ctx context.Context, p Problem, rung *verify.Verdict) bool {
+	s := newSearch(p)
+	s.work = workOf(DefaultEffort)
+	s.extraLeft = meter.NewBudget(s.work / extraPart)
+	s.certified = []*verify.Verdict{rung}
+	s.limitExtra(true)
+	ctx, cancel := s.charging(ctx, extra)
+	defer cancel()
+	meter.Charge(ctx, s.work/extraPart/2)
+	return ctx.Err() == nil
 }

@@ -102,7 +102,8 @@ func (s *search) limitExtra(exhausted bool) {
 	switch {
 	case s.passes() && s.ladder.atTop:
 		s.extraLeft.Lower(meter.Quantum - s.extraWork) // without a proof, a pass waits for their first turn
-	case s.passes() && s.Program.OnlyClaims(): // they could only find an error
+	case s.passes() && s.Program.OnlyClaims() && s.largest().ClaimsFail():
+		// They could only find an error, and there is no pass for it to contradict.
 		s.extraLeft.Lower(s.work / gracePart)
 	case TooLarge(s.Limit):
 		if !s.passes() || !exercises(s.largest()) {
