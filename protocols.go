@@ -1,6 +1,7 @@
 package molly
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -58,6 +59,42 @@ func ownSetting(p *dedalus.Program) (dedalus.Setting, error) {
 	s, err := p.UnlistedSetting(dedalus.Settings{EOT: new(1), EFF: new(0)})
 	s.Spec.EOT = 0
 	return s, err
+}
+
+// The default bounds of the bundled protocols that set none. An exact search takes seconds.
+const (
+	bundledEOT = 6
+	bundledEFF = 3
+)
+
+// withBundledBounds completes the bounds of a bundled protocol, because callers rely on every such
+// protocol having a [Question].
+func (p *Program) withBundledBounds(o Options) Options {
+	if p.Settings().EOT != nil || !p.isBundled() {
+		return o
+	}
+	if o.EOT == nil {
+		eff := cmp.Or(o.EFF, new(0))
+		o.EOT = new(max(bundledEOT, *eff))
+	}
+	if o.EFF == nil {
+		o.EFF = new(min(bundledEFF, *o.EOT))
+	}
+	return o
+}
+
+// isBundled compares the text too, because a file on disk can have the name of a bundled protocol.
+func (p *Program) isBundled() bool {
+	if len(p.Files) != 1 {
+		return false
+	}
+	bundled, found := protocols.Text(p.Files[0])
+	for _, source := range p.Sources() {
+		if found && source.Text == bundled {
+			return true
+		}
+	}
+	return false
 }
 
 func named(name string) ([]protocols.Protocol, error) {

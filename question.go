@@ -103,6 +103,7 @@ type Question struct {
 }
 
 // Question combines the program with a failure model. It fails like dedalus.Program.Setting.
+// A bundled protocol without bounds defaults to EOT 6 and EFF 3; [Program.Choose] searches further.
 func (p *Program) Question(o Options) (*Question, error) {
 	return p.QuestionContext(context.Background(), o)
 }
@@ -110,7 +111,7 @@ func (p *Program) Question(o Options) (*Question, error) {
 // QuestionContext is [Program.Question] with cancellation, because it can take long to list the possible
 // inputs of all runs. If the context ends, the error wraps its cause.
 func (p *Program) QuestionContext(ctx context.Context, o Options) (*Question, error) {
-	return p.question(o, allInputs(ctx))
+	return p.question(p.withBundledBounds(o), allInputs(ctx))
 }
 
 // A lister adds the inputs that depend on the bounds to a program.
@@ -207,7 +208,8 @@ func (q *Question) admitting(sc Scenario) (*Question, Scenario, error) {
 
 // Allowing prepares the replay of parsed faults. It returns q with its failure model widened to
 // allow their kinds, and the faults matched to the program's inputs by [failure.Inputs.Find].
-// An input needs the number of its rule only if an earlier rule offers it too.
+// An input needs the number of its rule only if an earlier rule offers it too. A choice of the
+// default option has no effect, and can be missing from the result.
 func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err error) {
 	if len(faults) == 0 { // another Question would lack the result of [Program.Choose]
 		return q, nil, nil
@@ -218,6 +220,7 @@ func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err err
 			return nil, nil, err
 		}
 	}
+	faults = offered.WithoutDefaults(context.Background(), q.Source().Datalog(), q.Nodes, q.Spec, faults)
 	for _, f := range faults {
 		if f.Kind.OfMessage() && q.Spec.Reliable != (f.Kind == failure.Hold) {
 			return nil, nil, q.Spec.Allows(f, q.Nodes) // the other kind of network

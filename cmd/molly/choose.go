@@ -81,12 +81,13 @@ func (f *againstFlag) loadAndVerify(s sources, how molly.ChooseOptions) chooser 
 
 // bySuggesting serves the commands that must use the same bounds as an external solver.
 func bySuggesting(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-	q, err := p.QuestionContext(t.Context(), o)
+	_, err := p.UnlistedSetting(o.Settings())
 	missing, open := errors.AsType[*dedalus.MissingError](err)
 	if !open {
-		return q, err
+		return p.QuestionContext(t.Context(), o)
 	}
-	if q, err = modestly(t, p, o); err != nil {
+	q, err := modestly(t, p, o)
+	if err != nil {
 		return nil, err
 	}
 	return nil, usageError("this command needs %s\nTo use the bounds that molly verify chooses, add %s",

@@ -129,7 +129,12 @@ func (e *session) warnUnknownCut(picture *scene.Scene) {
 // findWitness returns the run that reaches the claim that --invariant selects. sampled may be nil.
 func (e *session) findWitness(ctx context.Context, sampled *decide.Witness) (failure.Scenario, error) {
 	if sampled != nil {
-		return e.Scenario(sampled.Scenario...)
+		q, faults, err := e.Allowing(sampled.Scenario) // its search had another list of inputs
+		if err != nil {
+			return nil, err
+		}
+		e.Question = q
+		return e.Scenario(faults...)
 	}
 	if n := len(e.Datalog().Claims()); n > 1 {
 		return nil, usageError("--invariant selects %d claims, but a figure shows the witness of one", n)

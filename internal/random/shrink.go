@@ -8,6 +8,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/spec/obligation"
+	"molly/internal/spec/offered"
 	"molly/verify"
 )
 
@@ -30,6 +31,8 @@ type shrinker struct {
 	// open means that the bounds are not given, so a run that only ends too early is no counterexample.
 	open  bool
 	final bool // no longer run can undo the failure of Scenario
+	// offered is Scenario without the options that its run does not offer.
+	offered failure.Scenario
 
 	evaluator *eval.Evaluator
 	terms     obligation.Terms
@@ -57,6 +60,10 @@ func Shrink(ctx context.Context, source *datalog.Program, o verify.Options, faul
 		if size > 1 || !deleted {
 			size = min(size, len(s.Scenario)+1) / 2
 		}
+	}
+	// An unfinished deletion can leave inputs that no run under the fitted bounds offers.
+	if len(s.offered) < len(s.Scenario) {
+		_, _ = s.try(confirming, s.offered) // as in deleteChunks
 	}
 	return s.Counterexample, nil
 }
@@ -114,6 +121,7 @@ func (s *shrinker) try(ctx context.Context, sc failure.Scenario) (fails bool, er
 		return false, nil
 	}
 	s.Scenario, s.final = sc, final
+	s.offered = offered.WithoutUnoffered(s.previous)
 	if final {
 		s.shorten(ctx, time)
 	}

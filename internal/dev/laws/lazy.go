@@ -83,6 +83,10 @@ func (t *trial) checkRandomRun(s *subject, sampled random.Run) {
 		t.fail("inadmissible random run", "%v", sc.Admissible(s.Spec, s.Nodes))
 		return
 	}
+	// With no effort left for shrinking, Molly prints a command with all of these faults.
+	if _, _, err := s.Allowing(sampled.Faults); err != nil {
+		t.fail("random run does not replay", "%v: %v", sampled.Faults, err)
+	}
 	for _, f := range sc {
 		t.checked("random " + f.Kind.Flag())
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // Replay is the law that every saved counterexample, and every printed command that reproduces one,
-// gives the same violation. It writes its files to dir.
+// gives the same violation. Every other printed command is valid. It writes its files to dir.
 func Replay(main Main, dir string) Law {
 	check := func(t *trial) {
 		if t.load(t.program) == nil {
@@ -22,8 +22,11 @@ func Replay(main Main, dir string) Law {
 		if t.IntN(proveEvery) == 0 {
 			w.replayProof()
 		}
+		if t.IntN(proveEvery) == 0 {
+			w.replayLimitedSearch()
+		}
 	}
-	evidence := []string{"run", "explain", "trace", "certificate", "claim", "prove"}
+	evidence := []string{"run", "explain", "trace", "certificate", "claim", "prove", "limited search"}
 	return Law{
 		check:       check,
 		share:       0.5,
@@ -36,7 +39,7 @@ func Replay(main Main, dir string) Law {
 var (
 	violationPattern = regexp.MustCompile(`(?:never|post)\([^()]*\)|\w+\([^()]*\) is (?:missing|transient)`)
 	commandPattern   = regexp.MustCompile(`(?m)^ +molly ((?:run|explain) .*)$`)
-	claimPattern     = regexp.MustCompile(`reached +(?P<name>\w+), at time (?P<time>\d+) of\n +molly (?P<command>.*)`)
+	claimPattern     = regexp.MustCompile(`reached +(?P<name>\w+)(?:: only beyond these bounds)?, at time (?P<time>\d+) of\n +molly (?P<command>.*)`)
 	violatedPattern  = regexp.MustCompile(`in another scenario \(see --invariant (?P<name>\w+)\)`)
 )
 
@@ -60,6 +63,7 @@ func (w *workspace) replayVerdict() {
 	file := w.unusedFile("saved." + saved)
 	verdict := w.onSpec("verify", "--"+saved, file)
 	w.replayWitnesses(verdict)
+	w.runPrintedCommands(verdict)
 	if !strings.HasPrefix(verdict.stdout, "counterexample") {
 		w.checkSaved(verdict, file) // a pass has no trace, so any file is a certificate
 		return
@@ -138,16 +142,20 @@ func (w *workspace) reproduce(verdict result) (tuples []string) {
 
 // replayWitnesses follows the references in the table of properties.
 func (w *workspace) replayWitnesses(verdict result) {
+	w.replayClaim(verdict)
+	if m := find(violatedPattern, verdict.stdout); m != nil {
+		w.checked("another invariant")
+		w.reproduce(w.onSpec("verify", "--invariant", m["name"]))
+	}
+}
+
+func (w *workspace) replayClaim(verdict result) {
 	if m := find(claimPattern, verdict.stdout); m != nil {
 		w.checked("claim")
 		again := w.molly(append(must(shell.Split(m["command"])), "--relation", "sometimes", "--at", m["time"])...)
 		if !strings.Contains(again.stdout, `"`+m["name"]+`"`) {
 			w.fail("the printed command does not reach the claim", "%v\n%v", verdict, again)
 		}
-	}
-	if m := find(violatedPattern, verdict.stdout); m != nil {
-		w.checked("another invariant")
-		w.reproduce(w.onSpec("verify", "--invariant", m["name"]))
 	}
 }
 
@@ -157,6 +165,7 @@ func (w *workspace) replayProof() {
 	file := w.unusedFile("proof.certificate")
 	proof := w.prove("--certificate", file)
 	w.checkSaved(proof, file)
+	w.runPrintedCommands(proof)
 	if m := find(proofRunPattern, proof.stdout); m != nil {
 		w.checked("prove")
 		again := w.molly(must(shell.Split(m["command"]))...)

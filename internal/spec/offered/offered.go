@@ -1,4 +1,4 @@
-// Package offered finds the rule that an input belongs to, if its name omits the rule's number.
+// Package offered matches the inputs of a scenario with the options that its run offers.
 package offered
 
 import (
