@@ -130,10 +130,21 @@ func (v *Verdict) DescribeSize() string {
 		return "an unknown number of admissible scenarios"
 	}
 	size := numeral.CountBig(v.Scenarios, "admissible scenario")
-	if !v.Spec.Classic() {
-		return size // the paper counts only message loss and crashes
+	var notes []string
+	switch {
+	case v.Scenarios.BitLen() <= 1: // one scenario is one run
+	case len(v.Spec.Inputs.List()) > 0:
+		notes = append(notes, "sets of faults and inputs, not distinct runs")
+	default:
+		notes = append(notes, "sets of faults, not distinct runs")
 	}
-	return fmt.Sprintf("%s (the LDFI paper counts %s)", size, numeral.CountBig(v.Combinations, "combination"))
+	if v.Spec.Classic() { // the paper counts only message loss and crashes
+		notes = append(notes, "the LDFI paper counts "+numeral.CountBig(v.Combinations, "combination"))
+	}
+	if notes == nil {
+		return size
+	}
+	return fmt.Sprintf("%s (%s)", size, strings.Join(notes, "; "))
 }
 
 // Goal returns the tuple whose presence or absence explains the violation.

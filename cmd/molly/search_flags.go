@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/hazard/solver"
 	shellwords "molly/internal/base/shell"
+	"molly/internal/decide"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/verify"
@@ -74,7 +75,7 @@ func (f *searchFlags) registerStrategy(c *cobra.Command, group string) {
 	flags.BoolVar(&o.Group, "group", false, group)
 	flags.IntVar(&o.Width, "width", 0, "ldfi: keep all alternatives of a disjunction with at "+
 		"most `W` operands (0: as in the paper, -1: no limit)")
-	flags.Uint64Var(&o.Seed, "seed", 0, "seed for --strategy random and, in verify without bounds, for guided runs")
+	flags.Uint64Var(&o.Seed, "seed", 0, "seed for --strategy random and for guided runs")
 	flags.IntVar(&o.MaxExecutions, "max-executions", 0, fmt.Sprintf("stop after `N` executions (default %d for --strategy random)", verify.DefaultMaxExecutions))
 }
 
@@ -87,13 +88,18 @@ func (f *searchFlags) warnUnused(c *cobra.Command, e *session) {
 		{"width", verify.LDFI}, {"negation", verify.LDFI}, {"seed", verify.Random},
 		{"no-minimize", verify.Symbolic},
 	} {
-		if flag.name == "seed" && e.Choice != nil && c.Flags().Lookup("effort") != nil {
+		if flag.name == "seed" && f.maySample(e) {
 			continue // it selects the guided runs
 		}
 		if s := f.options.Strategy; s != flag.usedBy && (s != verify.Auto || flag.usedBy != verify.Symbolic) {
 			e.warnings = append(e.warnings, unusedFlags(c, "--strategy "+flag.usedBy.String(), flag.name)...)
 		}
 	}
+}
+
+// maySample reports whether random and guided runs can take part in the search.
+func (f *searchFlags) maySample(e *session) bool {
+	return e.Choice != nil || e.Datalog().Unlisted() || decide.SamplesPastLimits(f.options)
 }
 
 // unusedFlags returns a warning for each of the flags that is set, saying that it applies only to

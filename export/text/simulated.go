@@ -25,6 +25,9 @@ func (p *printer) sampled(r Search) {
 	default:
 		p.printf("%s That is not a pass: they miss rare bugs.\n", text)
 	}
+	if why := decide.WorthOf(r.Choice).Unguided; why != nil {
+		p.printf("Guided runs, which find deeper bugs, do not apply: %v.\n", why)
+	}
 }
 
 // smallerSearch advises on a spec whose size has kept it from a result, unless guards are better advice.
@@ -49,7 +52,10 @@ func (p *printer) shrunk(s Subject, r Search) {
 		return
 	}
 	p.printf(".\n")
-	p.minimizing(s, r, "To let the solver look for a smaller one")
+	// The solver needs the inputs of all runs, and more room than under the smaller bounds so far.
+	if !s.Program.Unlisted() && !decide.TooLarge(r.Choice.Limit) {
+		p.minimizing(s, r, "To let the solver look for a smaller one")
+	}
 }
 
 // minimizing prints the command that minimizes a counterexample under the chosen bounds. It checks only

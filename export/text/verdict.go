@@ -247,7 +247,8 @@ func (p *printer) unknown(s Subject, r Search) {
 	p.partial(r)
 	p.sampled(r)
 	p.smallerSearch(r)
-	if r.Executions > 0 && r.Owed.Nothing() {
+	sampled := r.Simulated != nil && r.Simulated.Runs > 0 // Owed does not cover those runs
+	if r.Executions > 0 && r.Owed.Nothing() && !sampled {
 		p.printf("  %s all of these executions were vacuous.\n", p.Paint(Doubt, "Note:"))
 	}
 }

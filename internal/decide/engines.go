@@ -62,9 +62,12 @@ func (s *search) hidesSafety() bool {
 
 func (s *search) looksDeep() bool { return s.OpenEOT && s.OpenEFF && SafetyNames(s.Program) != nil }
 
-// drawsRuns reports false if the user has selected one strategy, or has limited the runs.
-func (s *search) drawsRuns() bool {
-	return s.open() || s.fallsBack || (s.Strategy == verify.Auto && s.MaxExecutions == 0)
+func (s *search) drawsRuns() bool { return s.open() || s.fallsBack || SamplesPastLimits(s.Options) }
+
+// SamplesPastLimits reports whether random and guided runs follow a search under given bounds that
+// a limit ends. They do not if the user has selected one strategy, or has limited the runs.
+func SamplesPastLimits(o verify.Options) bool {
+	return o.Strategy == verify.Auto && o.MaxExecutions == 0
 }
 
 func fixed(share meter.Work) func(*search) meter.Work {

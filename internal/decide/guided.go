@@ -7,6 +7,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/guided"
+	"molly/verify"
 )
 
 // guidedRounds is how long guided runs can have faults and inputs, beyond the times that the program names.
@@ -17,7 +18,9 @@ type guide struct {
 	*search
 	prepared bool
 	runs     *guided.Search // nil if they do not apply
-	finding  *violation
+	// unsupported is why they cannot run the rules of the program, or nil.
+	unsupported error
+	finding     *violation
 	// The runs without a violation, and the rounds of the longest.
 	passed, longest int
 }
@@ -37,7 +40,11 @@ func (g *guide) engine() *guided.Search {
 	}
 	o := guided.Options{Options: g.options(spec), OpenEOT: g.OpenEOT, OpenEFF: g.OpenEFF}
 	o.Seed = g.Seed
-	g.runs, _ = guided.New(g.Program, o) // random runs cover the other programs, and report errors
+	var err error
+	g.runs, err = guided.New(g.Program, o) // random runs cover the other programs, and report errors
+	if NeverNames(g.Program) != nil || (g.Program.HasInvariant() && g.Outcomes == verify.AllRuns) {
+		g.unsupported = err
+	}
 	return g.runs
 }
 

@@ -20,6 +20,8 @@ type Worth struct {
 	// The random and guided runs have fired Fired of the Rules that the failure model and the constants enable.
 	// Both are 0 if the runs add nothing to the certified bounds.
 	Fired, Rules int
+	// Unguided is why those runs include no guided ones, or nil.
+	Unguided error
 	// Unfinished is the limit that has ended the search for [Answer.OutOfReach], or nil.
 	Unfinished error
 	// Guards would let the search certify longer runs.
@@ -80,6 +82,7 @@ func (s *search) assess(ctx context.Context, bounded bool) {
 	s.addGuidedRuns(ctx)
 	s.worth.Results = s.results(bounded)
 	if !s.ladder.atTop && s.sampled().Runs > 0 {
+		s.worth.Unguided = s.guide.unsupported
 		s.worth.Rules = len(clauses)
 		s.worth.Fired = len(slices.DeleteFunc(slices.Clone(clauses), func(r *datalog.Rule) bool {
 			return s.samples.fired[r.Pos] == 0
