@@ -27,3 +27,18 @@ func (t *Trace) Leading() []Input {
 	began := occurred(t.Events[:t.LastWitness()+1])
 	return slices.DeleteFunc(slices.Clone(t.Inputs), func(in Input) bool { return !began[in.ID] })
 }
+
+// WitnessNodes returns the Nodes of the violation, except those that lack only later values.
+func (t *Trace) WitnessNodes() []string {
+	v := t.Violation
+	if v.Lost <= 1 {
+		return v.Nodes
+	}
+	var nodes []string
+	for _, witness := range v.Witnesses {
+		if e := t.Events[witness]; e.Input == 0 {
+			nodes = append(nodes, e.Node)
+		}
+	}
+	return nodes
+}

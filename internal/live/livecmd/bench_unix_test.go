@@ -87,7 +87,7 @@ func replayRaces(b *testing.B, c live.Config) {
 						b.Fatal(err)
 					}
 					// The same value must be missing from the same nodes.
-					if replay.Violation != nil && replay.Violation.Text == t.Violation.Text {
+					if replay.Violation != nil && replay.Violation.Summary() == t.Violation.Summary() {
 						reproduced[mode]++
 					}
 				}

@@ -35,7 +35,7 @@ func (r *reducer) learnOrder() *live.Trace {
 		case at == len(t.Events) && run == 0:
 			return nil
 		case reproduces(t, replay) && slices.Equal(t.Violation.Inputs, replay.Violation.Inputs) &&
-			slices.Equal(t.Violation.Nodes, replay.Violation.Nodes):
+			slices.Equal(t.WitnessNodes(), replay.WitnessNodes()):
 			return r.confirm(replay, live.Ordered)
 		case at > repeated && at < len(t.Events):
 			candidates, repeated = script.Reorderings(t.Events[at]), at

@@ -54,7 +54,7 @@ func TestHandlerOrderIsLearned(t *testing.T) {
 			found := must(live.Run(t.Context(), e.Open, c, o.Plan.Inputs(c), nil))
 			repeats := func(tr *live.Trace) bool {
 				v := must(live.Run(t.Context(), e.Open, c, tr.Inputs, tr.Script(tr.Inputs))).Violation
-				return v != nil && v.Text == found.Violation.Text
+				return v != nil && v.Summary() == found.Violation.Summary()
 			}
 			if found.Violation == nil || repeats(found) {
 				continue
@@ -62,7 +62,7 @@ func TestHandlerOrderIsLearned(t *testing.T) {
 			learned++
 			ordered := e.newReducer(t.Context(), Unminimized(found), found).learnOrder()
 			if ordered == nil || !repeats(ordered) {
-				t.Errorf("seed %d: no order reproduces %q", c.Seed, found.Violation.Text)
+				t.Errorf("seed %d: no order reproduces %q", c.Seed, found.Violation.Summary())
 			}
 		}
 		if learned < 3 {

@@ -239,6 +239,9 @@ func (d *diagramBuilder) addOutcomes() {
 		d.Outcomes = append(d.Outcomes, viz.Outcome{Name: "final read", Cells: d.final})
 	}
 	verdict := []viz.Cell{{Text: v.Summary(), Missing: true}}
+	if v.Lost > 1 {
+		verdict[0].Text += fmt.Sprintf("; %d values are lost in all", v.Lost)
+	}
 	d.Outcomes = append(d.Outcomes, viz.Outcome{Name: v.Kind, Cells: verdict})
 }
 

@@ -65,7 +65,7 @@ func Lineage(t *live.Trace) (viz.Graph, error) {
 		}
 		return goals[node]
 	}
-	for _, node := range lackingFirstValue(t) {
+	for _, node := range t.WitnessNodes() {
 		var reasons []int
 		for _, drop := range drops[node] {
 			lost := message(t.Events[drop.Ref])
@@ -91,19 +91,4 @@ func Lineage(t *live.Trace) (viz.Graph, error) {
 		}
 	}
 	return g, nil
-}
-
-// lackingFirstValue returns the nodes whose final reads witness the loss of the reported value.
-func lackingFirstValue(t *live.Trace) []string {
-	v := t.Violation
-	if v.Lost <= 1 {
-		return v.Nodes
-	}
-	var nodes []string
-	for _, witness := range v.Witnesses {
-		if e := t.Events[witness]; e.Input == 0 {
-			nodes = append(nodes, e.Node)
-		}
-	}
-	return nodes
 }
