@@ -3,14 +3,11 @@ package molly
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"molly/export/text"
 	"molly/internal/decide"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
-	"molly/internal/spec/clock"
-	"molly/verify"
 	"molly/viz/view"
 )
 
@@ -18,7 +15,8 @@ import (
 type Against = text.Against
 
 // Against replays a violating scenario on a fixed program, under q's failure model and nodes, and
-// finds the deciding step. If Molly has chosen EOT, the run of the fixed program continues beyond it.
+// finds the deciding step. The run of the fixed program continues beyond EOT, unless the violation
+// is only due to that bound.
 // It fails like Run, or with view.ErrNothingViolated.
 func (q *Question) Against(ctx context.Context, sc Scenario, fix *Program) (*Against, error) {
 	result, _, err := q.against(ctx, sc, fix)
@@ -36,8 +34,8 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 	}
 	result := &Against{Spec: fix.Name()}
 	fixed, err := q.replayOn(ctx, sc, fix, q.Spec)
-	if err == nil && q.Chosen {
-		fixed, err = q.followOn(ctx, sc, fix, fixed)
+	if err == nil {
+		fixed, err = q.followOn(ctx, x.Scenario, fix, fixed)
 	}
 	if cause := context.Cause(ctx); cause != nil {
 		return nil, nil, cause
@@ -47,6 +45,9 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 	} else if err != nil {
 		result.Inapplicable = err.Error()
 		return result, nil, nil
+	}
+	if fixed.Run.EOT() > q.Spec.EOT {
+		result.EOT = fixed.Run.EOT()
 	}
 	if len(fixed.Violated) > 0 {
 		result.Violated = fixed.Violated[0].Describe(fixed.Run.Program())
@@ -69,23 +70,17 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 // followOn returns a run of another program that is long enough to judge it. Bounds that suit the
 // counterexample may end before that program recovers, or before it fails too.
 func (q *Question) followOn(ctx context.Context, sc Scenario, p *Program, short *Execution) (*Execution, error) {
-	problem := decide.Problem{Program: p.Datalog(), Options: q.options(), OpenEOT: q.choseEOT, OpenEFF: q.choseEFF}
-	spec, err := decide.Decisive(ctx, problem, q.Spec, short.Scenario)
-	if err == nil && spec != q.Spec {
-		short, err = q.replayOn(ctx, sc, p, spec)
+	fix := decide.Problem{Program: p.Datalog(), Options: q.options(), OpenEOT: true, OpenEFF: true}
+	run, lasts := decide.Perpetuate(ctx, q.problem(), decide.Run{Spec: q.Spec, Faults: sc}, fix)
+	if !lasts && len(short.Violated) > 0 {
+		return short, nil
 	}
-	if err != nil || len(short.Violated) > 0 || !q.choseEOT {
+	run.Faults = short.Scenario // the fix can number its inputs differently
+	shown, _, err := decide.Judge(ctx, fix, run)
+	if err != nil || (shown.Spec == q.Spec && len(shown.Faults) == len(sc)) {
 		return short, err
 	}
-	// The program can violate safety after it has recovered. A limit of that run is no violation.
-	const extraRounds = 32
-	spec.EOT = 2*max(spec.EOT, clock.TimersEnd(p.Datalog())) + extraRounds
-	long, err := q.replayOn(ctx, sc, p, spec)
-	final := func(v verify.Violation) bool { return v.Final(long.Run.Program()) }
-	if err == nil && slices.ContainsFunc(long.Violated, final) {
-		return long, nil
-	}
-	return short, nil
+	return q.replayOn(ctx, shown.Faults, p, shown.Spec)
 }
 
 // replayOn runs a scenario of q on another program, under other bounds.

@@ -88,7 +88,9 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 		return nil, err
 	}
 	q.effOfRun = problem.OpenEFF
-	if slow {
+	if slow && undecided.Holds {
+		q.Unfinished = undecided
+	} else if slow {
 		q.Undecided = fmt.Errorf("unknown: the run may be slow rather than stuck; set EOT to see its first rounds\n%w", undecided)
 	}
 	return q, nil

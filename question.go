@@ -86,7 +86,9 @@ type Question struct {
 	// Undecided is set if [Program.ChooseForRun] could not tell whether the run is stuck or only slow. Its
 	// violation at EOT is then no counterexample.
 	Undecided error
-	Choice    *Choice
+	// Unfinished is set instead if the run has no violation, but a limit ended it while one could still occur.
+	Unfinished error
+	Choice     *Choice
 	// Elapsed is the wall-clock time of [Program.Choose], which under given bounds lists the inputs.
 	Elapsed time.Duration
 
@@ -177,6 +179,9 @@ func (q *Question) under(s Spec, list lister) (*Question, error) {
 	other.Program, _ = q.Program.with(bound, nil)
 	other.Spec, other.Spec.Inputs = s, inputs
 	other.Undecided = nil
+	if s.EOT != q.Spec.EOT {
+		other.Unfinished = nil
+	}
 	other.effOfRun = q.effOfRun && s.EFF == q.Spec.EFF
 	other.Choice, other.given, other.searched, other.shown = nil, nil, nil, nil
 	return &other, nil

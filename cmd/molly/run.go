@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -9,6 +10,7 @@ import (
 	"molly/eval"
 	"molly/export/text"
 	"molly/failure"
+	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/verify"
@@ -86,6 +88,9 @@ func (t *tool) run(c *cobra.Command, f *runFlags, files []string) error {
 	}
 	if len(x.Violated) > 0 {
 		return ended(exitCounterexample)
+	}
+	if e.Unfinished != nil {
+		return cli.Exit(exitInconclusive, fmt.Sprintf("unknown: %v\nSet EOT to check only the first rounds.", e.Unfinished))
 	}
 	return nil
 }

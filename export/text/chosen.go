@@ -158,7 +158,7 @@ func (p *printer) chosenBounds(s Subject, r Search) {
 	if r.Choice.Repeats {
 		p.printf("; a longer run repeats its state, so it never recovers")
 	} else if r.Choice.Lasts > 0 {
-		p.printf("; the state keeps growing, and the violation is still there at time %d", r.Choice.Lasts)
+		p.printf("; in a longer run, the violation is still there at time %d", r.Choice.Lasts)
 	}
 	p.printf(".\n")
 }

@@ -52,6 +52,9 @@ func (r *runText) judgement(x *verify.Judged) {
 	case r.Unchecked != "":
 		r.printf("\nno violation in this run, but %s\n", r.Paint(Doubt, r.Unchecked))
 		return
+	case r.Unfinished:
+		r.printf("\nno violation until time %d, but %s\n", r.Spec.EOT, r.Paint(Doubt, "a longer run may have one"))
+		return
 	case r.Program.OnlyClaims():
 		r.printf("\n%s\n", verify.NoInvariant)
 		return
@@ -61,6 +64,7 @@ func (r *runText) judgement(x *verify.Judged) {
 			r.printf(", %s", r.Paint(Doubt, "but vacuously: "+r.whyVacuous()))
 		}
 		r.printf("\n")
+		r.lateWaits()
 		return
 	}
 	r.printf("\n%s: the invariant does not hold in this run\n", r.Paint(Bad, "violated"))

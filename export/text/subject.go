@@ -27,6 +27,8 @@ type Subject struct {
 
 	Selected  []string // the names given with --invariant
 	Unchecked string   // see [dedalus.Program.Unchecked]
+	// Unfinished means that EOT was chosen for a run that could not be followed to its end.
+	Unfinished bool
 }
 
 // Name names the program in a sentence.

@@ -6,10 +6,12 @@ type Against struct {
 	Spec string `json:"spec"`
 	// the reason why the fixed spec cannot run the scenario
 	Inapplicable string `json:"inapplicable,omitempty"`
-	// why it is unknown whether the fixed spec recovers
+	// why it is unknown whether the fixed spec passes
 	Undecided string `json:"undecided,omitempty"`
 	// the first violation of the fixed spec, if it fails in the scenario too
 	Violated string `json:"violated,omitempty"`
+	// the length of the fixed spec's run, if the result shows only after the counterexample's EOT
+	EOT int `json:"eot,omitempty"`
 	// the node that takes the deciding step; absent if there is no such step
 	Node string `json:"node,omitempty"`
 	// the round of the deciding step

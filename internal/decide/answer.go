@@ -40,6 +40,7 @@ type Problem struct {
 	listing   *listing // see [Given]
 	listOnly  bool     // see [List]
 	fallsBack bool     // see [Verify]
+	patience  int      // see [search.misjudged]
 }
 
 func (p Problem) open() bool { return p.OpenEOT || p.OpenEFF }

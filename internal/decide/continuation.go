@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/spec/obligation"
 	"molly/verify"
@@ -13,11 +14,33 @@ import (
 
 // follow continues a run beyond its EOT. It fails like [obligation.Follow].
 func (p Problem) follow(ctx context.Context, spec failure.Spec, faults []failure.Fault) (obligation.Future, error) {
-	r, err := p.prepare(spec, faults)
+	subject, err := p.subject(Run{Spec: spec, Faults: faults})
 	if err != nil {
 		return obligation.Future{}, err
 	}
-	return obligation.Follow(ctx, r.evaluator, r.spec, r.scenario, p.Outcomes == verify.FailureFree)
+	return obligation.Follow(ctx, subject)
+}
+
+// subject prepares a run for [obligation.Follow].
+func (p Problem) subject(r Run) (obligation.Subject, error) {
+	r.Spec = r.Spec.Allowing(r.Faults)
+	first, err := p.prepare(r.Spec, r.Faults)
+	if err != nil {
+		return obligation.Subject{}, err
+	}
+	unroll := func(until int) (*eval.Evaluator, failure.Scenario, error) {
+		plain := r.unrolled(until)
+		longer, err := p.prepare(plain.Spec, plain.Faults)
+		if err != nil {
+			return nil, nil, err
+		}
+		return longer.evaluator, longer.scenario, nil
+	}
+	return obligation.Subject{
+		Evaluator: first.evaluator, Spec: first.spec, Scenario: first.scenario,
+		OnlyExpected: p.Outcomes == verify.FailureFree, Patience: p.patience,
+		Period: r.loop.period, Unroll: unroll,
+	}, nil
 }
 
 // loopSustains reports whether one tuple is violated throughout the loop of a witness. That run is stuck

@@ -73,7 +73,23 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 	if err := p.Outcomes.Check(p.Program); err != nil && p.open() {
 		return nil, err
 	}
-	s := newSearch(p)
+	for s := newSearch(p); ; {
+		counted := meter.Counting(ctx, &s.spent)
+		if err := s.decide(counted, o, max(work-s.spent, 0)); err != nil {
+			return nil, err
+		}
+		p.patience = s.misjudged(counted)
+		if p.patience == 0 {
+			return s.answer(), nil
+		}
+		hasty := s
+		s = newSearch(p)
+		s.inherit(hasty)
+	}
+}
+
+// decide runs the engines, and sets the verdict.
+func (s *search) decide(ctx context.Context, o Options, work meter.Work) error {
 	s.Effort = o.Effort
 	s.NoProof = o.NoProof
 	s.prover.recovery = o.Recovery
@@ -84,7 +100,6 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 		s.terse = true
 		s.ladder.top = max(s.ladder.horizonOf(*o.Least), s.reach+modestRounds)
 	}
-	ctx = meter.Counting(ctx, &s.spent)
 	s.race(ctx, work, engines)
 	if o.Least != nil && !s.decided() && s.simulated == nil {
 		s.Limit = s.ladder.cover(ctx, *o.Least)
@@ -94,10 +109,7 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 	s.audit(ctx)
 	s.searchWitnesses(ctx)
 	s.resolve(ctx)
-	if err := s.conclude(ctx, o); err != nil {
-		return nil, err
-	}
-	return s.answer(), nil
+	return s.conclude(ctx, o)
 }
 
 // decided reports whether an exact search has the answer.

@@ -38,6 +38,7 @@ func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(stri
 }
 
 func (s *search) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
+	ctx = meter.Counting(ctx, &s.spent)
 	s.race(ctx, work, engines)
 	s.resolve(ctx)
 	switch b, _ := grade(s.Asked, s.evidence, false); {
@@ -49,6 +50,9 @@ func (s *search) probeBriefly(ctx context.Context, work meter.Work) (*Answer, er
 		s.Verdict, s.err = s.simulatedVerdict(limited)
 	case b == byBounds:
 		s.Verdict = s.largest()
+	}
+	if s.misjudged(ctx) > 0 {
+		s.Verdict = nil
 	}
 	return s.answer(), s.err
 }

@@ -7,7 +7,6 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/internal/base/meter"
 	"molly/internal/spec/obligation"
 	"molly/internal/spec/steady"
 	"molly/verify"
@@ -67,9 +66,8 @@ func abstractStates(ctx context.Context, run *eval.Run) (states []int) {
 	for time := 1; time < run.EOT(); time++ {
 		var state strings.Builder
 		for id := range datalog.RelID(len(run.Program().Relations)) {
-			state.WriteString(contents(run, id, time, false) + "\n")
+			state.WriteString(contents(ctx, run, id, time, false) + "\n")
 		}
-		meter.Charge(ctx, meter.Work(state.Len())) // formatting takes about one unit for each byte
 		if ctx.Err() != nil {
 			return nil
 		}

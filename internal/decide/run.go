@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/obligation"
 	"molly/verify"
@@ -21,7 +22,7 @@ const watchedRounds = 128
 // ForRun chooses the open bounds for one scenario, whose tuples need not be resolved. EFF follows the
 // last fault. The run lasts at least the given rounds, and ends once it only repeats itself.
 //
-// It fails like [Decisive]. With another error, the bounds only admit the faults, if any bounds do.
+// It fails like [Judge]. With another error, the bounds only admit the faults, if any bounds do.
 func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) (failure.Spec, error) {
 	spec, events := p.Spec, lastEvent(faults)
 	if p.OpenEFF {
@@ -45,7 +46,7 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 	if err != nil {
 		return spec, err
 	}
-	spec.EOT = max(spec.EOT, repeatsFrom(run))
+	spec.EOT = max(spec.EOT, repeatsFrom(ctx, run))
 	if len(faults) > 0 { // a fault can end a run early, and that is only visible if the run goes on
 		spec.EOT = max(spec.EOT, activeUntil(ctx, p, spec, nil))
 	}
@@ -53,7 +54,8 @@ func ForRun(ctx context.Context, p Problem, faults []failure.Fault, rounds int) 
 		// A transient tuple counts only if it holds at EFF. One that lasts as long again is stuck.
 		spec.EFF, spec.EOT = spec.EOT, 2*spec.EOT
 	}
-	return Decisive(ctx, p, spec, faults)
+	shown, _, err := Judge(ctx, p, Run{Spec: spec, Faults: faults})
+	return shown.Spec, err
 }
 
 // Replay runs the scenario of an answer, without listing the inputs of other runs.
@@ -109,19 +111,19 @@ func (r preparedRun) activeUntil(ctx context.Context) int {
 	}
 	last := 0
 	for id := range datalog.RelID(len(run.Program().Relations)) {
-		last = max(last, lastNovelty(run, id, false))
+		last = max(last, lastNovelty(ctx, run, id, false))
 	}
 	return last
 }
 
 // repeatsFrom returns the time from which a watched run only repeats itself, except that some counters
 // may grow forever. The values of all other relations count.
-func repeatsFrom(run *eval.Run) (last int) {
+func repeatsFrom(ctx context.Context, run *eval.Run) (last int) {
 	endless := run.EOT() - watchedRounds/4 - obligation.LongestWait(run)
 	for id := range datalog.RelID(len(run.Program().Relations)) {
-		time := lastNovelty(run, id, true)
+		time := lastNovelty(ctx, run, id, true)
 		if time > endless {
-			time = lastNovelty(run, id, false)
+			time = lastNovelty(ctx, run, id, false)
 		}
 		last = max(last, time)
 	}
@@ -179,10 +181,10 @@ func longestBound(p *datalog.Program) (longest int) {
 
 // lastNovelty returns the last time at which a relation changes in a way that it has not before. Unless
 // exact is set, all integers count as equal.
-func lastNovelty(run *eval.Run, id datalog.RelID, exact bool) (last int) {
+func lastNovelty(ctx context.Context, run *eval.Run, id datalog.RelID, exact bool) (last int) {
 	seen, before := map[[2]string]bool{}, ""
-	for time := 1; time <= run.EOT(); time++ {
-		now := contents(run, id, time, exact)
+	for time := 1; time <= run.EOT() && ctx.Err() == nil; time++ {
+		now := contents(ctx, run, id, time, exact)
 		if change := [2]string{before, now}; now != before && !seen[change] {
 			seen[change] = true
 			last = time
@@ -194,18 +196,22 @@ func lastNovelty(run *eval.Run, id datalog.RelID, exact bool) (last int) {
 
 // contents identifies the tuples of a relation in one round, with their integers only if exact is set.
 // Built-in relations count as empty.
-func contents(run *eval.Run, id datalog.RelID, time int, exact bool) string {
+func contents(ctx context.Context, run *eval.Run, id datalog.RelID, time int, exact bool) string {
 	if p := run.Program(); p.BuiltIn(id) || p.Relations[id].Name == p.LocalTime {
 		return ""
 	}
 	var tuples []string
+	size := 1
 	for _, f := range run.At(id, time) {
 		args := run.Args(f)
 		if !exact {
 			args = slices.DeleteFunc(args, func(v datalog.Value) bool { return v.Type() == datalog.Integer })
 		}
-		tuples = append(tuples, datalog.FormatTuple("", args))
+		text := datalog.FormatTuple("", args)
+		tuples = append(tuples, text)
+		size += len(text)
 	}
+	meter.Charge(ctx, meter.Work(size)) // formatting takes about one unit for each byte
 	slices.Sort(tuples)
 	return strings.Join(slices.Compact(tuples), ";")
 }

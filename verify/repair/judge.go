@@ -1,8 +1,12 @@
 package repair
 
 import (
+	"context"
+	"slices"
+
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/verify"
 	"molly/verify/internal/mutate"
@@ -10,6 +14,9 @@ import (
 
 // editEffort is the effort for verifying one edit without bounds.
 const editEffort = 2
+
+// screeningWork limits the longer runs of an edit that has not been verified yet.
+const screeningWork = meter.Second / 10
 
 // problem returns the verification problem of an edited program, with the bounds that the user left open.
 func (s *search) problem(c *candidate) decide.Problem {
@@ -23,13 +30,17 @@ func (s *search) problem(c *candidate) decide.Problem {
 
 // judge runs a scenario of another version of the program.
 func (s *search) judge(m *mutate.Model, sc failure.Scenario) (*verify.Judged, error) {
+	return m.Judge(s.ctx, translated(m, sc))
+}
+
+func translated(m *mutate.Model, sc failure.Scenario) failure.Scenario {
 	var own []failure.Fault
 	for _, f := range sc {
 		if f, ok := m.Translate(f); ok {
 			own = append(own, f)
 		}
 	}
-	return m.Judge(s.ctx, failure.NewScenario(own...))
+	return failure.NewScenario(own...)
 }
 
 // replay is like judge. It reports false for a violation, unless that is only due to a chosen EOT.
@@ -38,7 +49,31 @@ func (s *search) replay(c *candidate, m *mutate.Model, sc failure.Scenario) (*ev
 	if err != nil {
 		return nil, false, err
 	}
-	return run.Run, len(run.Violated) == 0 || decide.Recovers(s.ctx, s.problem(c), run), nil
+	if len(run.Violated) == 0 || !s.OpenEOT {
+		return run.Run, len(run.Violated) == 0, nil
+	}
+	ctx, cancel := meter.WithLimit(s.ctx, screeningWork)
+	defer cancel()
+	return run.Run, s.passes(ctx, c, decide.Run{Spec: run.Run.Spec, Faults: run.Scenario}), nil
+}
+
+// passes reports whether an edited program passes a run, as far as that can be followed.
+func (s *search) passes(ctx context.Context, c *candidate, run decide.Run) bool {
+	_, fails, err := decide.Judge(ctx, s.problem(c), run)
+	return !fails && (err == nil || decide.HoldsSoFar(err))
+}
+
+// postpones reports whether an edit only moves a known counterexample beyond the chosen bounds.
+func (s *search) postpones(c *candidate, m *mutate.Model) bool {
+	if !s.OpenEOT && !s.OpenEFF {
+		return false
+	}
+	original := decide.Problem{Program: s.schema.Program.Datalog(), Options: s.original.Options}
+	return slices.ContainsFunc(s.counterexamples, func(sc failure.Scenario) bool {
+		run := decide.Run{Spec: m.Spec, Faults: translated(m, sc)}
+		run, _ = decide.Perpetuate(s.ctx, original, run, s.problem(c))
+		return !s.passes(s.ctx, c, run)
+	})
 }
 
 // certify returns the verdict of an edited program if it is certified, and otherwise nil.

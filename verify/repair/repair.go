@@ -341,7 +341,7 @@ func (s *search) verify(c *candidate) (*Suggestion, error) {
 		}
 	}
 	v, err := s.certify(c, m)
-	if v == nil || err != nil || c.program.Unchecked() != "" {
+	if v == nil || err != nil || c.program.Unchecked() != "" || s.postpones(c, m) {
 		return nil, err
 	}
 	if c.limited, err = s.limitsOf(v); err != nil {

@@ -32,6 +32,11 @@ var delays = []string{
 	 high(N, K + 1)@next :- high(N, K), low(N, 0), K < Side; ready(N) :- high(N, Side);`,
 	`x(peer, 1)@1; x(N, (K + 1) % Side)@next :- x(N, K); y(peer, 1)@1; y(N, (K + 1) % (Side + 1))@next :- y(N, K);
 	 ready(N) :- x(N, 0), y(N, 0);`,
+	// Two remainders meet only after the product of their periods.
+	`ready(N) :- now(N, T), T % Side == 0, T % (Side + 1) == 0;`,
+	counter + `x(N) :- n(N, K), (K + 1) % Side == 0; ready(N) :- x(N), now(N, T), T % (Side + 1) == 0;`,
+	// A distance grows for half of the time, ever more slowly.
+	counter + `ready(N) :- n(N, K), K * K > K * Length;`,
 }
 
 const counter = `n(peer, 0)@1; n(N, K + 1)@next :- n(N, K); `
@@ -43,6 +48,10 @@ var livelocks = []string{
 	 ready(N) :- ask(N, T), term(N, U), T > U + 1;`,
 	`persistent wait(N, D, Due) key(N) default (2, 2); ready(N) :- wait(N, 1, _);
 	 wait(N, 2 * D, T + D)@next :- wait(N, D, Due), now(N, T), T >= Due;`,
+	// A leader rotates ever more slowly.
+	`persistent view(N, V, Gap, Due) key(N) default (0, 2, 2); seat(peer, 5)@1..;
+	 view(N, V + 1, 2 * G, T + G)@next :- view(N, V, G, Due), now(N, T), T >= Due;
+	 leader(N, V % 3) :- view(N, V, _, _); ready(N) :- leader(N, L), seat(N, L);`,
 }
 
 // slowProgram finishes after about side² rounds, unless it is stuck.
@@ -73,6 +82,26 @@ func TestLawSlowIsNotStuck(t *testing.T) {
 			byVerify, byRun := calledStuck(t, text)
 			if byVerify != stuck || byRun != stuck {
 				t.Errorf("stuck: %v, but verify reports %v and run %v\n%s", stuck, byVerify, byRun, text)
+			}
+		}
+	}
+}
+
+// A deadline at the end of the same waits is a violation of safety, which no run may miss.
+func TestLawPendingIsNoPass(t *testing.T) {
+	tier.Slow(t, "long runs")
+	r := rand.New(rand.NewPCG(16, 1))
+	for _, delay := range delays {
+		for _, spared := range []bool{false, true} {
+			side := pick(r, 3, 5, 12)
+			if !spared {
+				side = pick(r, 20, 40, volume.Of(50, 316))
+			}
+			text := slowProgram(delay, pick(r, livelocks...), `never("late") :- done("a");`, side, spared)
+			q := must(must(molly.Parse(mainFile, text)).ChooseForRun(t.Context(), molly.Options{}, 0))
+			holds := len(must(q.Run(t.Context(), nil)).Violated) == 0 && q.Unfinished == nil
+			if holds != spared {
+				t.Errorf("holds: %v, want %v (%v)\n%s", holds, spared, q.Unfinished, text)
 			}
 		}
 	}

@@ -59,7 +59,11 @@ func (t *builder) traceFault(f failure.Fault, without failure.Scenario, read boo
 	t.connectWaits(c, f)
 	start := c.ofViolation(t.story.Violated)
 	if start == nil {
-		return false
+		needed := t.mayRecover(without)
+		if needed && t.stepFor(f) == nil { // its effect shows only after EOT
+			t.link(&t.story.Violated.Causes, Cause{Step: t.defaultStep(f), Absence: true})
+		}
+		return needed
 	}
 	t.story.Effects[f] = c.effects(start)
 	if !read || f.Kind == failure.Outage { // a derivation may read the restart, but not what it erases

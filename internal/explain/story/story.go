@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/linear"
 )
@@ -77,6 +78,8 @@ type builder struct {
 	setbacks  map[datalog.RelID][]*Step
 	firsts    map[*Step]*Step   // the representative of each step in the whole run
 	refusedIn map[*Step][]*Step // by message, the steps that refuse or ignore it
+
+	longerRuns meter.Work // their part of followWork
 }
 
 func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {

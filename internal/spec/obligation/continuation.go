@@ -40,15 +40,35 @@ func (c Continuation) FirstFrom(time int) int {
 }
 
 // Sustains reports whether the same obligation is violated at every time of a range.
-func (c Continuation) Sustains(first, last int) bool {
-	always := c.violatedAt(last)
-	for time := first; time < last; time++ {
+func (c Continuation) Sustains(first, last int) bool { return c.sustainedUntil(first, last) == last }
+
+// sustainedUntil returns the last time of a range until which one obligation is always violated.
+func (c Continuation) sustainedUntil(first, last int) int {
+	always := c.violatedAt(first)
+	for time := first; time <= last; time++ {
 		now := c.violatedAt(time)
 		always = slices.DeleteFunc(always, func(f datalog.Fact) bool {
 			return !slices.ContainsFunc(now, func(g datalog.Fact) bool { return f.Compare(g) == 0 })
 		})
+		if len(always) == 0 {
+			return time - 1
+		}
 	}
-	return len(always) > 0
+	return last
+}
+
+// firstUnsafe returns the first time with a violation that no longer run clears, or 0.
+func (c Continuation) firstUnsafe() int {
+	p := c.Program()
+	bounded := func(f datalog.Fact) bool { return p.TransientOf(f) != nil && p.TransientOf(f).Bounded }
+	overdue := slices.ContainsFunc(c.violatedAt(c.EOT()), bounded)
+	for time := 1; time <= c.EOT(); time++ {
+		never := p.Never != datalog.NoRelation && len(c.At(p.Never, time)) > 0
+		if never || (overdue && slices.ContainsFunc(c.violatedAt(time), bounded)) {
+			return time
+		}
+	}
+	return 0
 }
 
 // Continue runs a counterexample under spec up to a later time. The evaluator must derive all relations
@@ -56,11 +76,15 @@ func (c Continuation) Sustains(first, last int) bool {
 func Continue(
 	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool, until int,
 ) (Continuation, error) {
-	longer := spec
+	return Subject{Evaluator: ev, Spec: spec, Scenario: sc, OnlyExpected: onlyExpected}.continued(ctx, until)
+}
+
+func (s Subject) continued(ctx context.Context, until int) (Continuation, error) {
+	ev, longer := s.Evaluator, s.Spec
 	longer.EOT = until
-	run, err := ev.Run(ctx, longer, sc)
+	run, err := ev.Run(ctx, longer, s.Scenario)
 	free := run // it is read only in the following cases
-	if err == nil && (onlyExpected || ev.Program().JudgesPersistence()) {
+	if err == nil && (s.OnlyExpected || ev.Program().JudgesPersistence()) {
 		free, err = ev.Run(ctx, longer, nil)
 	}
 	if err != nil {
@@ -69,15 +93,21 @@ func Continue(
 	constants := circuit.New()
 	c := Continuation{Run: run, Last: until, violatedAt: func(time int) (list []datalog.Fact) {
 		longer.EOT = time
-		for _, o := range From(free, longer, onlyExpected).Of(run.Lineage, constants) {
-			if o.Violated == circuit.True {
+		for _, o := range From(free, longer, s.OnlyExpected).Of(run.Lineage, constants) {
+			if o.Violated == circuit.True && (s.Counts == nil || s.Counts(o.Fact)) {
 				list = append(list, datalog.Fact{Relation: o.Relation, Args: o.Args})
 			}
 		}
 		return list
 	}}
 	c.runs = slices.Compact([]*eval.Run{run, free})
-	for c.Last > spec.EOT && c.violatedAt(c.Last) == nil {
+	if s.Period > 0 && !c.Sustains(until/2, until) { // new inputs keep adding obligations that are soon met
+		c.Last = max(c.sustainedUntil(s.Spec.EOT, until), s.Spec.EOT)
+	}
+	if s.Question == Safety { // its slice has no obligations
+		c.violatedAt = func(int) []datalog.Fact { return nil }
+	}
+	for c.Last > s.Spec.EOT && c.violatedAt(c.Last) == nil {
 		c.Last--
 	}
 	return c, nil

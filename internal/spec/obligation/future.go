@@ -7,12 +7,11 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
-	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/spec/clock"
-	"molly/internal/spec/steady"
 )
 
-// Future describes a run that continues without further faults or inputs.
+// Future describes a run that continues beyond its EOT.
 type Future struct {
 	Clears int // the time from which the invariants hold, or 0
 	Lasts  int // otherwise, the latest time at which one was seen to be violated
@@ -20,6 +19,12 @@ type Future struct {
 	Repeats bool
 	// Steady is a time from which the run does nothing new, or 0 if it was not followed that far.
 	Steady int
+	// Unsafe is the time of a violation that no longer run clears, or 0. [Recovery] does not look for one.
+	Unsafe int
+	// Resumes, if not 0, is a length at which a run that had seemed stuck no longer does.
+	Resumes int
+	// Rounds is the length of the longest run.
+	Rounds int
 }
 
 const (
@@ -31,6 +36,8 @@ const (
 	// No run is followed beyond this many rounds, or rounds times relations, which take memory.
 	maxRounds = 100_000
 	maxTables = 1 << 20
+	// maxUnrolled replaces maxRounds if inputs repeat, because the scenario grows with the run.
+	maxUnrolled = 5000
 )
 
 // SlowError reports a run that is still making progress when it has become too long to follow.
@@ -45,95 +52,107 @@ func (e *SlowError) Error() string {
 	return "the run has not begun to repeat itself"
 }
 
-// Follow decides whether a violation lasts, for every command. It doubles the length of the run until its
-// second half is free of violations, or it is steady. Its arguments are those of [Continue].
+// Follow answers a question about the future of a run, for every command. It doubles the length of the
+// run until that repeats a state or is steady. For [Recovery], a second half without violations suffices.
 //
-// If a limit ends the runs before they can tell, that is the error, and Lasts is how far they got.
-func Follow(
-	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool,
-) (Future, error) {
+// If a limit ends the runs before they can tell, that is the error, and the result is that of the longest.
+func Follow(ctx context.Context, s Subject) (Future, error) {
+	later, err := s.untilSteady(ctx, Future{}, 2*s.Spec.EOT+spareRounds)
+	guessed := err == nil && later.Lasts > 0 && !later.Repeats
+	if !guessed || s.Further == 0 {
+		return later, err
+	}
+	return FollowFurther(ctx, s, later)
+}
+
+// FollowFurther is the last part of [Follow]. It tests the guess that a growing run is stuck, which
+// stands if the work [Subject.Further] ends.
+func FollowFurther(ctx context.Context, s Subject, later Future) (_ Future, err error) {
+	later, changed := s.further(ctx, later)
+	if changed == 0 {
+		return later, nil
+	}
+	later, err = s.untilSteady(ctx, later, changed)
+	if err != nil || later.Lasts == 0 {
+		later.Resumes = changed
+	}
+	return later, err
+}
+
+// untilSteady begins with a run of some length. later is the result of the shorter runs.
+func (s Subject) untilSteady(ctx context.Context, later Future, until int) (Future, error) {
+	runs, longest := s.state(), s.longest()
 	// Until then, a timer can bring a cleared violation back.
-	expired := 2*max(spec.EOT, clock.TimersEnd(ev.Program())) + spareRounds
-	return follow(ctx, ev, spec, sc, onlyExpected, expired)
-}
-
-// FollowUntilSteady is like [Follow], but also continues a run that has cleared, to find Steady.
-func FollowUntilSteady(
-	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool,
-) (Future, error) {
-	return follow(ctx, ev, spec, sc, onlyExpected, maxRounds)
-}
-
-// follow ends a run that has cleared at the time enough.
-func follow(
-	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool, enough int,
-) (later Future, err error) {
-	p, ev := ev.Program(), Slice(ev, spec)
-	runs := stateOf(p, spec)
-	longest := min(maxRounds, maxTables/len(p.Relations))
-	for until := 2*spec.EOT + spareRounds; ; until = min(2*until, longest) {
-		run, err := Continue(ctx, ev, spec, sc, onlyExpected, until)
-		if err != nil && later.Clears > 0 {
+	expired := min(2*max(s.Spec.EOT, clock.TimersEnd(s.Evaluator.Program()))+spareRounds, longest)
+	recovered := func() bool { return s.Question == Recovery && later.Clears > 0 }
+	for ; ; until = min(2*until, longest) {
+		run, err := s.run(ctx, until)
+		if err != nil && recovered() {
 			return later, nil
 		} else if err != nil {
 			return later, cmp.Or(context.Cause(ctx), err)
 		}
-		runs.List = run.runs
-		if cycle := runs.Cycle(ctx); cycle.Period > 0 {
-			if run.Last < cycle.From {
-				return Future{Clears: run.Last + 1, Repeats: true, Steady: cycle.From}, nil
+		if s.Question != Recovery {
+			if time := run.firstUnsafe(); time > 0 {
+				return Future{Unsafe: time, Rounds: until}, nil
 			}
-			return Future{Lasts: run.Last, Repeats: true, Steady: cycle.From}, nil
 		}
-		if later = (Future{Clears: run.Clears()}); later.Clears == 0 {
-			later.Lasts = run.Last
-		} else if until >= min(enough, longest) {
+		runs.List = run.runs
+		// With repeated inputs, only a violation throughout the second half counts.
+		if cycle := runs.Cycle(ctx); cycle.Period > 0 && (s.Period == 0 || cycle.From+cycle.Period <= until/2) {
+			later = futureOf(run, run.Last < cycle.From)
+			later.Repeats = true
+			later.Steady = cycle.From
 			return later, nil
 		}
-		if until < min(longRounds, longest) && run.Firings() < longFirings {
+		later = futureOf(run, run.Clears() > 0)
+		if recovered() && until >= expired {
+			return later, nil
+		}
+		short := until < longRounds && run.Firings() < longFirings
+		if (short || until < s.Patience) && until < longest {
 			continue
 		}
-		slow := stillProgresses(ctx, runs)
-		switch {
+		switch steady, pending := runs.Steady(ctx); {
 		case ctx.Err() != nil: // the next run reports it
-		case slow == nil:
+		case steady:
 			later.Steady = until / 2
 			return later, nil
+		case until >= longest && pending != nil:
+			return later, &SlowError{Rule: pending.Pos}
 		case until >= longest:
-			return later, slow
+			return later, &SlowError{}
 		}
 	}
 }
 
-// stateOf selects the relations and rounds that decide the future of a run.
-func stateOf(p *datalog.Program, spec failure.Spec) steady.Runs {
-	runs := steady.Runs{
-		Relevant: p.Cone(roots(p), nil),
-		Calm:     max(spec.EOT, clock.LastFact(p)) + spec.Delay + spec.CopyDelay() + 1,
+func futureOf(run Continuation, cleared bool) Future {
+	if cleared {
+		return Future{Clears: run.Last + 1, Rounds: run.EOT()}
 	}
-	horizon := 0
-	for i, r := range p.Rules {
-		if runs.Relevant[r.Head.Relation] {
-			horizon = max(horizon, clock.Horizon(p, &p.Rules[i]))
-		}
-	}
-	// The time is no part of the state once it has passed every constant that it is compared with.
-	if horizon > 0 && horizon < clock.Forever {
-		runs.Relevant[p.Now] = false
-		runs.Calm = max(runs.Calm, horizon)
-	}
-	return runs
+	return Future{Lasts: run.Last, Rounds: run.EOT()}
 }
 
-// stillProgresses returns nil if runs that repeat no state are steady.
-func stillProgresses(ctx context.Context, runs steady.Runs) *SlowError {
-	if rule := runs.Approaching(ctx); rule != nil {
-		return &SlowError{Rule: rule.Pos}
+// further lengthens a run that seems stuck until a limit ends it. If the violation ends instead, it
+// also returns that length.
+func (s Subject) further(ctx context.Context, later Future) (_ Future, changed int) {
+	const growth = 4 // each run starts over
+	ctx, cancel := meter.WithLimit(ctx, s.Further)
+	defer cancel()
+	for later.Rounds < s.longest() {
+		run, err := s.run(ctx, min(growth*later.Rounds, s.longest()))
+		if err != nil || len(run.Overflows()) > 0 { // an overflow drops tuples, which is no recovery
+			break
+		}
+		// The pauses of a violation that comes and goes can grow, as those of a backoff do.
+		ended := run.Last < run.EOT() && run.Sustains(later.Steady, 2*later.Steady)
+		if ended || run.Last <= run.EOT()/growth {
+			return later, run.EOT()
+		}
+		later.Lasts = run.Last
+		later.Rounds = run.EOT()
 	}
-	if 2*runs.Calm > runs.List[0].EOT() || !runs.OnlyGrows(ctx) {
-		return &SlowError{}
-	}
-	return nil
+	return later, 0
 }
 
 // TimerSpan returns the number of rounds for which the timers of a run may still have something new to do.

@@ -11,21 +11,15 @@ import (
 	"molly/internal/base/meter"
 )
 
-// Approaching returns a rule that compares two values which are still getting closer, or nil. That
-// includes a pending timer, whose age approaches its duration.
-func (r Runs) Approaching(ctx context.Context) *datalog.Rule {
-	for _, run := range r.List {
-		p := run.Program()
-		h := &history{run: run, rounds: map[datalog.RelID][]round{}}
-		approaches := func(c comparison) bool { return h.approaches(ctx, c) }
-		for _, rule := range slices.Concat(p.Rules, invariantRules(p)) {
-			matters := r.Relevant[rule.Head.Relation] && !slices.ContainsFunc(rule.Body, h.neverMatches)
-			if matters && slices.ContainsFunc(comparisonsOf(p, &rule), approaches) {
-				return &rule
-			}
+// comparisons lists those that can affect the relevant relations.
+func (h *history) comparisons(relevant []bool) (list []comparison) {
+	p := h.run.Program()
+	for _, rule := range slices.Concat(p.Rules, invariantRules(p)) {
+		if relevant[rule.Head.Relation] && !slices.ContainsFunc(rule.Body, h.neverMatches) {
+			list = append(list, comparisonsOf(p, &rule)...)
 		}
 	}
-	return nil
+	return list
 }
 
 // invariantRules states the comparison of pre with post, which no rule of a program makes.
@@ -92,10 +86,8 @@ func (h *history) of(ctx context.Context, id datalog.RelID) []round {
 // approaches measures the distances between the sides of a comparison in each round. Only bindings
 // with a fresh tuple can have a new distance, so the work is about linear in the size of the run.
 func (h *history) approaches(ctx context.Context, c comparison) bool {
-	m := &measurement{
-		comparison: c, ctx: ctx, values: make([]datalog.Value, c.variables),
-		candidates: make([][][]datalog.Value, len(c.atoms)), gaps: map[instance]gap{},
-	}
+	m := newMeasurement(ctx, c)
+	m.visit = m.record
 	last := h.run.EOT()
 	for m.time = last/4 + 1; m.time <= last && ctx.Err() == nil; m.time++ {
 		for changed, a := range c.atoms {
@@ -103,22 +95,20 @@ func (h *history) approaches(ctx context.Context, c comparison) bool {
 			if fresh == nil || a.At > 0 {
 				continue
 			}
-			for i, other := range c.atoms {
-				m.candidates[i] = h.of(ctx, other.Relation)[min(cmp.Or(other.At, m.time), last)].all
-			}
+			m.load(h, m.time)
 			m.candidates[changed] = fresh
 			m.join(0, 0)
 		}
 	}
 	for _, g := range m.gaps {
-		if g.closes(last) {
+		if g.closes(last) || g.turns(last) {
 			return true
 		}
 	}
 	return false
 }
 
-// measurement is the state of one call of approaches.
+// measurement enumerates the bindings of a comparison.
 type measurement struct {
 	comparison
 	ctx        context.Context
@@ -126,6 +116,21 @@ type measurement struct {
 	candidates [][][]datalog.Value // by atom
 	values     []datalog.Value     // by variable; a string variable is zero while it is unbound
 	gaps       map[instance]gap
+	visit      func(strings uint64) // called for each binding
+}
+
+func newMeasurement(ctx context.Context, c comparison) *measurement {
+	return &measurement{
+		comparison: c, ctx: ctx, values: make([]datalog.Value, c.variables),
+		candidates: make([][][]datalog.Value, len(c.atoms)), gaps: map[instance]gap{},
+	}
+}
+
+// load makes all tuples of a round the candidates.
+func (m *measurement) load(h *history, time int) {
+	for i, a := range m.atoms {
+		m.candidates[i] = h.of(m.ctx, a.Relation)[min(cmp.Or(a.At, time), h.run.EOT())].all
+	}
 }
 
 // instance separates the bindings of a comparison, so that one node's values do not hide another's.
@@ -134,10 +139,10 @@ type instance struct {
 	sign    int    // of left - right
 }
 
-// join binds the atoms from the given one on, and records the distance for each binding.
+// join binds the atoms from the given one on, and visits each binding.
 func (m *measurement) join(atom int, strings uint64) {
 	if atom == len(m.atoms) {
-		m.record(strings)
+		m.visit(strings)
 		return
 	}
 	meter.Charge(m.ctx, tupleWork*meter.Work(len(m.candidates[atom])))
@@ -216,4 +221,29 @@ func (g gap) closes(rounds int) bool {
 	// A backoff that doubles is never much longer than the run so far.
 	beganLongApproach := peak > 2*int64(rounds) && g[peak].last < newest
 	return closerThanBefore || lessFarThanBefore || beganLongApproach
+}
+
+// turns reports whether a distance grows ever more slowly, at a rate that will bring it back. The
+// growth of a square root or a logarithm slows too, but by less and less.
+func (g gap) turns(rounds int) bool {
+	var peak int64
+	for distance := range g {
+		peak = max(peak, distance)
+	}
+	end := g[peak].first // it may have turned already
+	if end <= rounds/2 {
+		return false
+	}
+	step := (end - rounds/4) * 3 / 10
+	var peaks [4]float64 // the largest distance until each of four evenly spaced times
+	for distance, times := range g {
+		for i := range peaks {
+			if times.first <= end-(3-i)*step {
+				peaks[i] = max(peaks[i], float64(distance))
+			}
+		}
+	}
+	const rounding, undiminished = 2, 0.75
+	early, middle, late := peaks[1]-peaks[0], peaks[2]-peaks[1], peaks[3]-peaks[2]
+	return peaks[0] > 0 && early-middle > rounding && middle-late >= undiminished*(early-middle)
 }

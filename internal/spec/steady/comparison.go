@@ -10,6 +10,7 @@ import (
 // the comparison operators, a rule compares the columns that it joins, a dividend with the next
 // multiple of its divisor, and the candidates of a minimum or maximum with the winner.
 type comparison struct {
+	rule        *datalog.Rule
 	left, right datalog.Term
 	// atoms bind the variables of both terms. Each integer variable occurs once in them, so that
 	// the other comparisons of the rule cannot hide this one.
@@ -45,7 +46,7 @@ func comparisonsOf(p *datalog.Program, r *datalog.Rule) (list []comparison) {
 		left, leftKnown := u.expand(pair[0])
 		right, rightKnown := u.expand(pair[1])
 		if leftKnown && rightKnown {
-			list = append(list, comparison{left, right, u.bindersOf(left, right), u.variables})
+			list = append(list, comparison{r, left, right, u.bindersOf(left, right), u.variables})
 		}
 	}
 	return list

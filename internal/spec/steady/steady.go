@@ -2,17 +2,19 @@
 //
 // A run without further faults or inputs is deterministic, so it repeats forever once it repeats a
 // state. If integers grow, it never does, and the question is undecidable. Such a run counts as
-// steady if its state repeats except for the growing columns (this file), and no value approaches
-// another one that a rule compares it with (approach.go).
+// steady if its finite state repeats, including the remainders of the growing values (growth.go),
+// and no value approaches another one that a rule compares it with (approach.go).
 package steady
 
 import (
 	"context"
 	"hash/fnv"
+	"slices"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
+	"molly/internal/spec/clock"
 )
 
 // tupleWork is the work of reading one tuple of a run.
@@ -25,6 +27,10 @@ type Runs struct {
 	Relevant []bool
 	// Calm is a time from which no fault, input, delayed message or dated fact occurs.
 	Calm int
+	// Period is that of the inputs, if they repeat after Calm. A state includes its place in that period.
+	Period int
+	// Stamps are the columns of which only the order matters, if there are any.
+	Stamps clock.Stamps
 }
 
 // Cycle describes a state that holds at the time From, and again after each Period.
@@ -34,7 +40,7 @@ type Cycle struct{ From, Period int }
 func (r Runs) Cycle(ctx context.Context) Cycle {
 	seen := map[uint64]int{}
 	for time := r.Calm; time <= r.List[0].EOT() && ctx.Err() == nil; time++ {
-		state := r.state(ctx, time, nil)
+		state := r.state(ctx, time, r.ranking(ctx, time))
 		if from, repeats := seen[state]; repeats {
 			return Cycle{From: from, Period: time - from}
 		}
@@ -43,16 +49,35 @@ func (r Runs) Cycle(ctx context.Context) Cycle {
 	return Cycle{}
 }
 
-// OnlyGrows reports whether the last state occurs in the first half too, except for the columns that grow.
-func (r Runs) OnlyGrows(ctx context.Context) bool {
-	growing, last := r.growing(ctx), r.List[0].EOT()
-	final := r.state(ctx, last, growing)
-	for time := last / 2; time >= r.Calm && ctx.Err() == nil; time-- {
-		if r.state(ctx, time, growing) == final {
-			return true
-		}
+// abstraction replaces a value by the part of it that belongs to the state.
+type abstraction func(column, datalog.Value) datalog.Value
+
+// ranking replaces the stamps of a round by the smallest times with the same order.
+func (r Runs) ranking(ctx context.Context, time int) abstraction {
+	// The times of faults come before Calm, and rules can read them.
+	fixed := int64(max(r.Stamps.Fixed, r.Calm))
+	isStamp := func(c column, v datalog.Value) bool {
+		return v.Number() > fixed && r.Stamps.Columns[clock.Column{Relation: c.relation, Index: c.index}]
 	}
-	return false
+	var stamps []int64
+	if r.Stamps.Columns != nil {
+		r.eachTuple(ctx, time, func(c column, tuple []datalog.Value) {
+			for c.index = range tuple {
+				if isStamp(c, tuple[c.index]) {
+					stamps = append(stamps, tuple[c.index].Number())
+				}
+			}
+		})
+	}
+	slices.Sort(stamps)
+	stamps = slices.Compact(stamps)
+	return func(c column, v datalog.Value) datalog.Value {
+		if !isStamp(c, v) {
+			return v
+		}
+		rank, _ := slices.BinarySearch(stamps, v.Number())
+		return datalog.Int(fixed + 1 + int64(rank))
+	}
 }
 
 // column is a column of a relation in one of the runs.
@@ -79,34 +104,16 @@ func (r Runs) eachTuple(ctx context.Context, time int, visit func(column, []data
 	meter.Charge(ctx, tupleWork*meter.Work(tuples))
 }
 
-// growing returns the columns whose integers reach a new magnitude in the second half of their run.
-func (r Runs) growing(ctx context.Context) map[column]bool {
-	largest, growing := map[column]int64{}, map[column]bool{}
-	last := r.List[0].EOT()
-	for time := last / 4; time <= last && ctx.Err() == nil; time++ {
-		r.eachTuple(ctx, time, func(c column, tuple []datalog.Value) {
-			for c.index = range tuple {
-				if n := magnitude(tuple[c.index].Number()); n > 0 && n > largest[c] {
-					largest[c] = n
-					growing[c] = time > last/2
-				}
-			}
-		})
-	}
-	return growing
-}
-
 func magnitude(n int64) int64 { return max(n, -n) }
 
-// state hashes the set of tuples of a round, without some columns.
-func (r Runs) state(ctx context.Context, time int, without map[column]bool) (sum uint64) {
+// state hashes the set of tuples of a round.
+func (r Runs) state(ctx context.Context, time int, abstract abstraction) uint64 {
+	sum := uint64(time % max(r.Period, 1))
 	distinct := map[uint64]bool{}
 	r.eachTuple(ctx, time, func(c column, tuple []datalog.Value) {
 		h := mix(uint64(c.run), datalog.Int(int64(c.relation)))
 		for c.index = range tuple {
-			if !without[c] {
-				h = mix(h, tuple[c.index])
-			}
+			h = mix(h, abstract(c, tuple[c.index]))
 		}
 		if !distinct[h] {
 			distinct[h] = true
