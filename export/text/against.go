@@ -21,18 +21,12 @@ func (a *Against) Problem() string {
 	case a.Violated != "":
 		return fmt.Sprintf("%s fails in this scenario too: %s", a.Spec, a.Violated)
 	case a.Node == "" && a.EOT > 0:
-		return a.passes() + ", but no step differs before the counterexample ends"
+		return fmt.Sprintf("%s passes this scenario in a longer run (--eot %d), but no step of the cause differs",
+			a.Spec, a.EOT)
 	case a.Node == "":
-		return a.passes() + ", but no step of the cause differs; compare the invariants"
+		return a.Spec + " passes this scenario, but no step of the cause differs; compare the invariants"
 	}
 	return ""
-}
-
-func (a *Against) passes() string {
-	if a.EOT > 0 {
-		return fmt.Sprintf("%s passes this scenario in a longer run (--eot %d)", a.Spec, a.EOT)
-	}
-	return a.Spec + " passes this scenario"
 }
 
 // String describes the result in a few lines.
@@ -50,6 +44,10 @@ func (a *Against) String() string {
 		}
 		return strings.Join(steps, "; ")
 	}
-	return fmt.Sprintf("%s; %s decides at time %d%s:\n  with the bug  %s\n  with the fix  %s\n",
-		a.passes(), a.Node, a.Time, on, list(a.Bug), list(a.Fix))
+	longer := ""
+	if a.EOT > 0 {
+		longer = fmt.Sprintf("The fix needs a longer run to recover (--eot %d).\n", a.EOT)
+	}
+	return fmt.Sprintf("%s passes this scenario; %s decides at time %d%s:\n  with the bug  %s\n  with the fix  %s\n",
+		a.Spec, a.Node, a.Time, on, list(a.Bug), list(a.Fix)) + longer
 }

@@ -12,10 +12,10 @@ import (
 )
 
 // comparisons lists those that can affect the relevant relations.
-func (h *history) comparisons(relevant []bool) (list []comparison) {
+func (h *history) comparisons(ctx context.Context, relevant []bool) (list []comparison) {
 	p := h.run.Program()
 	for _, rule := range slices.Concat(p.Rules, invariantRules(p)) {
-		if relevant[rule.Head.Relation] && !slices.ContainsFunc(rule.Body, h.neverMatches) {
+		if relevant[rule.Head.Relation] && !h.disables(ctx, &rule) {
 			list = append(list, comparisonsOf(p, &rule)...)
 		}
 	}
@@ -38,20 +38,6 @@ func invariantRules(p *datalog.Program) []datalog.Rule {
 	return []datalog.Rule{{
 		Head: datalog.Head{Relation: p.Post}, Body: body, Vars: make([]string, len(tuple)), Pos: p.Defined(p.Post),
 	}}
-}
-
-// neverMatches reports whether a positive premise has no tuple in the measured rounds. The comparisons of its
-// rule then decide nothing, and those that could give it a tuple are in other rules.
-func (h *history) neverMatches(l datalog.Literal) bool {
-	if l.Kind != datalog.Positive {
-		return false
-	}
-	for time := h.run.EOT() / 4; time <= h.run.EOT(); time++ {
-		if len(h.run.At(l.Atom.Relation, cmp.Or(l.Atom.At, time))) > 0 {
-			return false
-		}
-	}
-	return true
 }
 
 // history has the decoded tuples of a run.

@@ -15,7 +15,7 @@ func (r Runs) Steady(ctx context.Context) (steady bool, pending *datalog.Rule) {
 	var all []watched
 	for i, run := range r.List {
 		h := &history{run: run, rounds: map[datalog.RelID][]round{}}
-		for _, c := range h.comparisons(r.Relevant) {
+		for _, c := range h.comparisons(ctx, r.Relevant) {
 			all = append(all, watched{c, h, i, growing})
 		}
 	}
