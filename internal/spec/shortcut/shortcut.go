@@ -108,3 +108,27 @@ var GuidedRuns = declare("guided runs", Shortcut{
 	},
 	refuses: []Feature{Legacy, AsyncAggregates},
 })
+
+// SentMessages is the abstract system of a proof by lemmas, and its checker. It can deliver any sent
+// message at any time, and it ignores the settings that only remove runs.
+var SentMessages = declare("sent messages", Shortcut{
+	handles: []Feature{
+		Async, Reliable, Loss, Delay, Twice, FIFO, Crashes, Restarts, Pauses, Skew,
+		MaxFaults, Lossy, Crashable, CrashUntil, Pausable,
+		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
+		Clocks, Past, FailureOracles,
+	},
+	refuses: []Feature{Legacy, AsyncAggregates},
+})
+
+// ConsumedMessages is the variant of [SentMessages] that delivers each message at most once, within
+// the maximum delay.
+var ConsumedMessages = declare("consumed messages", Shortcut{
+	handles: []Feature{
+		Loss, Delay, FIFO, Crashes, Restarts, Skew,
+		MaxFaults, Lossy, Crashable, CrashUntil, Pausable,
+		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
+		Clocks, Past, FailureOracles,
+	},
+	refuses: []Feature{Async, Reliable, Twice, Pauses, Legacy, AsyncAggregates},
+})

@@ -1,0 +1,152 @@
+// Package sentset builds the abstract system on which a proof by lemmas rests. A proof trusts it.
+//
+// A state is a set of tuples: those that the nodes store, all messages that were ever sent, and
+// some counters (tuple.go). A round is that of package eval, except that
+//
+//   - a node receives any of the sent messages, but at most one of each queue (network.go),
+//   - a timer can expire whenever its body holds (rules.go), and
+//   - a node can be down or paused in any round, if it can be at all (faults.go).
+//
+// So each admissible run is a run of the system, which TestLawAbstraction checks. The converse is false, and a
+// violation of the system counts only if a concrete run confirms it.
+//
+// Only the tuples of a given universe have a bit in the state. That no round leaves the universe is
+// a property to prove, like never, overflows, aborts and ambiguous parts (system.go).
+package sentset
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/spec/shortcut"
+)
+
+// Precision selects how closely a system follows the failure model. A lower one covers more
+// faults, and usually needs fewer lemmas.
+type Precision int
+
+// The precisions.
+const (
+	// EverSent lets a node restart any number of times.
+	EverSent Precision = iota
+	// CountedRestarts enforces the limit on restarts.
+	CountedRestarts
+	// Consumed also delivers each message at most once, and within the maximum delay.
+	Consumed
+)
+
+// Column is an argument position of a relation.
+type Column struct {
+	Relation datalog.RelID
+	Index    int
+}
+
+// Options describe the runs that a system must contain.
+type Options struct {
+	Nodes     []string
+	Spec      failure.Spec // EOT and EFF are ignored
+	Precision Precision
+	// Caps has the largest values that the covered runs store or send.
+	Caps map[Column]int64
+	// Tracked are relations that the system must derive, besides those that safety depends on.
+	Tracked  []datalog.RelID
+	MaxFacts int // per round, as in [eval.Options]
+}
+
+// Model has the rules of a system, and a universe that can grow.
+type Model struct {
+	Options
+	// Program has the relations of the source under their numbers, and some more.
+	Program *datalog.Program
+	// Universe has the tuples that a state can contain. They keep their indexes.
+	Universe []Tuple
+
+	index      map[string]int // of Universe, by key
+	transition *eval.Transition
+	tracked    []bool                          // by relation
+	messageOf  map[datalog.RelID]datalog.RelID // by the helper for the tuples that a round sends
+	queueOf    map[datalog.RelID]int           // from 1
+	paused     datalog.RelID                   // NoRelation if nodes cannot pause
+	horizon    int                             // all rounds from this time on are alike
+
+	// options has the options of may, fault and choose rules and of timers that were found so far.
+	options []Tuple
+	offered map[string]bool // their keys
+}
+
+// New returns the model of a program, which must come from [datalog.Program.WithFaults] for runs of
+// any length. Its universe is empty. An error explains why there is no model.
+func New(p *datalog.Program, o Options) (*Model, error) {
+	if err := supports(p, o); err != nil {
+		return nil, err
+	}
+	m := &Model{
+		Options: o, index: map[string]int{}, offered: map[string]bool{}, paused: datalog.NoRelation,
+		messageOf: map[datalog.RelID]datalog.RelID{}, queueOf: map[datalog.RelID]int{},
+	}
+	if err := m.rewrite(p); err != nil {
+		return nil, err
+	}
+	if err := m.track(); err != nil {
+		return nil, err
+	}
+	var err error
+	m.transition, err = eval.NewTransition(m.Program, o.Nodes, o.MaxFacts)
+	return m, err
+}
+
+func supports(p *datalog.Program, o Options) error {
+	switch {
+	case o.Precision < EverSent || o.Precision > Consumed:
+		return fmt.Errorf("the precision %d is unknown", o.Precision)
+	case o.Spec.Restarts > 0 && p.HasUnsynced():
+		return errors.New("a relation is declared with synced by")
+	case o.Precision == Consumed:
+		return shortcut.ConsumedMessages.Supports(p, o.Spec)
+	}
+	return shortcut.SentMessages.Supports(p, o.Spec)
+}
+
+// Add returns the index of a tuple, after adding it to the universe if it is new.
+func (m *Model) Add(t Tuple) int {
+	key := t.Key()
+	if _, known := m.index[key]; !known {
+		m.index[key] = len(m.Universe)
+		m.Universe = append(m.Universe, t)
+	}
+	return m.index[key]
+}
+
+// Tracks reports whether the system derives all tuples of a relation. It omits the relations on
+// which nothing depends, the ages of timers, and the helpers in which messages wait.
+func (m *Model) Tracks(id datalog.RelID) bool {
+	return id != datalog.NoRelation && int(id) < len(m.tracked) && m.tracked[id]
+}
+
+// Node returns the index of a location. All locations that are no nodes share the index len(Nodes).
+func (m *Model) Node(location datalog.Value) int {
+	if i := slices.Index(m.Nodes, location.Text()); i >= 0 && location.Type() == datalog.Text {
+		return i
+	}
+	return len(m.Nodes)
+}
+
+// location is the inverse of [Model.Node].
+func (m *Model) location(node int) datalog.Value {
+	if node == len(m.Nodes) {
+		return datalog.Int(0)
+	}
+	return datalog.String(m.Nodes[node])
+}
+
+// Owner returns the node whose moves change a tuple of the state.
+func (m *Model) Owner(t Tuple) int {
+	if t.Kind == Sent || t.Kind == Due {
+		return m.Node(m.Sender(t))
+	}
+	return m.Node(t.Args[0])
+}

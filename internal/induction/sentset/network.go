@@ -1,0 +1,109 @@
+package sentset
+
+import (
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+)
+
+// This file defines the network. A message that was ever sent can be received in any later round, or
+// never, which covers loss, delay, duplication and reordering. Under the precision Consumed, most
+// messages are only due in one round instead, and then wait in their queue if they have one.
+
+// consumes reports whether the messages of a relation are received at most once. A FIFO queue can
+// hold several copies of a tuple, which one bit cannot count.
+func (m *Model) consumes(message datalog.RelID) bool {
+	keepsCopies := m.Spec.FIFO && m.queueOf[message] > 0
+	return m.Precision == Consumed && !keepsCopies && m.Program.PartOf(message) == nil
+}
+
+// remembers reports whether the state has all messages of a relation that were ever sent.
+func (m *Model) remembers(message datalog.RelID) bool {
+	isHeader := slices.ContainsFunc(m.Program.Parts, func(d datalog.Part) bool { return d.Header == message })
+	return isHeader || !m.consumes(message)
+}
+
+// receive gives each node its messages, and keeps those that remain.
+func (b *builder) receive() {
+	m, c := b.m, b.Circuit
+	arrives := slices.Repeat([]circuit.Lit{circuit.False}, len(b.Latches))
+	// busy has, by node and queue, the condition that an earlier input asks for one of its messages.
+	busy := map[[2]int]circuit.Lit{}
+	selects := func(latch int, message Tuple) circuit.Lit {
+		node, queue := m.Node(message.Args[0]), m.queueOf[message.Relation]
+		request := b.input(Input{Tuple: message.as(Receives), Message: latch, Queue: queue})
+		taken, known := busy[[2]int{node, queue}]
+		if !known {
+			taken = b.listens[node].Not()
+		}
+		if queue > 0 {
+			busy[[2]int{node, queue}] = c.Or(taken, request)
+		}
+		return c.And(request, taken.Not(), b.Latches[latch].Lit)
+	}
+	for i, t := range m.Universe {
+		present := b.Latches[i].Lit
+		switch t.Kind {
+		case Sent:
+			b.set(t, present)
+			if m.consumes(t.Relation) || m.Program.PartOf(t.Relation) != nil {
+				continue
+			}
+			arrives[i] = selects(i, t)
+		case Due:
+			last := len(t.Args) - 1
+			message, rounds := Tuple{Sent, t.Relation, t.Args[:last]}, int(t.Args[last].Number())
+			if rounds != 0 || !m.consumes(t.Relation) {
+				b.set(message.as(Due, rounds-1), present)
+				continue
+			}
+			arrives[i] = present
+			if m.queueOf[t.Relation] > 0 {
+				arrives[i] = selects(i, message)
+				b.set(t, c.And(present, arrives[i].Not(), b.isDown(m.Node(t.Args[0])).Not()))
+			}
+		default:
+			continue
+		}
+		b.give(t.Relation, m.Payload(t), arrives[i])
+	}
+	b.receiveParts(arrives)
+}
+
+// send adds a message to the network.
+func (b *builder) send(message Tuple, when circuit.Lit) {
+	m := b.m
+	if !m.betweenNodes(message) {
+		// It never arrives, but a part without a header is an error even so.
+		if m.Program.PartOf(message.Relation) != nil {
+			b.forbid(when)
+		}
+		return
+	}
+	if m.remembers(message.Relation) {
+		b.set(message, when)
+		b.sending = append(b.sending, sending{message, when})
+	}
+	if m.consumes(message.Relation) {
+		b.transmit(message, when)
+	}
+}
+
+// transmit applies the faults of its link to a message. A crash of the sender counts as a loss.
+func (b *builder) transmit(message Tuple, when circuit.Lit) {
+	c, spec := b.Circuit, b.m.Spec
+	from, to := b.m.Sender(message), message.Args[0]
+	link := Tuple{Loses, datalog.NoRelation, []datalog.Value{from, to}}
+	faulty := from != to && spec.Lossy.Has(from.Text(), to.Text())
+	mortal := from != to && spec.Crashes > 0 && spec.Crashable.Has(from.Text())
+	if mortal || (faulty && !spec.NoLoss) {
+		when = c.And(when, b.input(Input{Tuple: link}).Not())
+	}
+	for rounds := 1; faulty && rounds <= spec.Delay; rounds++ {
+		late := b.input(Input{Tuple: link.as(Delays, rounds)})
+		b.set(message.as(Due, rounds), c.And(when, late))
+		when = c.And(when, late.Not())
+	}
+	b.set(message.as(Due, 0), when)
+}

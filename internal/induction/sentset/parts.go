@@ -1,0 +1,97 @@
+package sentset
+
+import (
+	"molly/circuit"
+	"molly/datalog"
+)
+
+// A header arrives with every matching part that its sender has ever sent. That is the message
+// which was sent only if a header identifies its parts, so that is a property to prove.
+
+// sending is the condition that some rule sends a message in the round.
+type sending struct {
+	Tuple
+	lit circuit.Lit
+}
+
+// eachPart lists the parts in the universe, each with the latches of its possible headers.
+func (b *builder) eachPart(yield func(part int, headers []int)) {
+	m := b.m
+	messages := map[datalog.RelID][]int{}
+	for i, t := range m.Universe {
+		if t.Kind == Sent || t.Kind == Due {
+			messages[t.Relation] = append(messages[t.Relation], i)
+		}
+	}
+	for _, d := range m.Program.Parts {
+		for _, i := range messages[d.Relation] {
+			var headers []int
+			for _, h := range messages[d.Header] {
+				sameSender := b.Latches[h].Owner == b.Latches[i].Owner
+				if sameSender && d.Matches(m.Universe[h].Args, m.Universe[i].Args) {
+					headers = append(headers, h)
+				}
+			}
+			yield(i, headers)
+		}
+	}
+}
+
+// receiveParts takes the condition that each message arrives.
+func (b *builder) receiveParts(arrives []circuit.Lit) {
+	b.eachPart(func(i int, headers []int) {
+		var carried []circuit.Lit
+		for _, h := range headers {
+			carried = append(carried, arrives[h])
+		}
+		part := b.m.Universe[i]
+		b.give(part.Relation, b.m.Payload(part), b.Circuit.And(b.Latches[i].Lit, b.Circuit.Or(carried...)))
+	})
+}
+
+// checkParts forbids each error of parts. The tuples outside the universe are forbidden anyway.
+func (b *builder) checkParts() {
+	if b.m.Program.Parts == nil {
+		return
+	}
+	c, rules := b.Circuit, map[int][]circuit.Lit{}
+	for _, s := range b.sending {
+		if i, known := b.m.index[s.Key()]; known {
+			rules[i] = append(rules[i], s.lit)
+		}
+	}
+	b.eachPart(func(i int, headers []int) {
+		sends, sent := c.Or(rules[i]...), b.Latches[i].Lit
+		var errors []circuit.Lit
+		leaving, rivals := newTally(1), newTally(2)
+		for _, h := range headers {
+			if b.m.Universe[h].Kind != Sent {
+				continue
+			}
+			sendsHeader, sentHeader := c.Or(rules[h]...), b.Latches[h].Lit
+			removed, added := c.And(sendsHeader, sent, sends.Not()), c.And(sentHeader, sends, sent.Not())
+			errors = append(errors, removed, added)
+			leaving.add(c, sendsHeader)
+			if b.m.Spec.PausesHoldMessages() { // the headers of different steps can leave together
+				sendsHeader = c.Or(sendsHeader, sentHeader)
+			}
+			rivals.add(c, sendsHeader)
+		}
+		orphaned, contested := c.And(sends, leaving[1].Not()), c.And(sends, rivals[2])
+		// A header that is new to the universe, or above a cap, must not make its parts look orphaned.
+		regular := c.And(b.Allowed[b.Latches[i].Owner], b.newHeader(b.m.Universe[i]).Not())
+		b.forbid(c.And(c.Or(append(errors, orphaned, contested)...), regular))
+	})
+}
+
+// newHeader returns the condition that a header of a part escapes.
+func (b *builder) newHeader(part Tuple) circuit.Lit {
+	d := b.m.Program.PartOf(part.Relation)
+	var escapes []circuit.Lit
+	for _, e := range b.Escapes {
+		if e.Kind == Sent && e.Relation == d.Header && e.Owner == b.m.Owner(part) && d.Matches(e.Args, part.Args) {
+			escapes = append(escapes, e.Lit)
+		}
+	}
+	return b.Circuit.Or(escapes...)
+}
