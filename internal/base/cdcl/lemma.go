@@ -80,6 +80,9 @@ func (s *Solver) refutation() []lit {
 
 // choose returns the next decision variable, or 0 if all are assigned.
 func (s *Solver) choose() uint32 {
+	if v := s.nextUnwanted(); v != 0 {
+		return v
+	}
 	if s.patience > 0 {
 		return s.nextInQueue()
 	}

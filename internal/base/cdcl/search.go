@@ -44,6 +44,10 @@ func (s *schedule) shouldRestart() bool {
 // about that much [Solver.Work], or the context's. The solver remains usable after an error.
 func (s *Solver) Solve(ctx context.Context, budget int64, assumptions ...Literal) (bool, error) {
 	s.assume(assumptions)
+	return s.search(ctx, budget)
+}
+
+func (s *Solver) search(ctx context.Context, budget int64) (bool, error) {
 	s.lastSolve = s.conflicts
 	start, poll := s.work, s.work
 	defer s.charge(ctx)

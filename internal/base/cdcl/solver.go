@@ -43,6 +43,7 @@ type Solver struct {
 	analysis
 	schedule
 	domain
+	minimization
 	assumed  []lit
 	focus    []Literal // variables to prefer at the next decision
 	refuted  bool      // the clauses are unsatisfiable without assumptions
@@ -138,4 +139,5 @@ func (s *Solver) backtrack(level int) {
 		}
 	}
 	s.trail, s.levels, s.head, s.skipped = s.trail[:start], s.levels[:level], start, 0
+	s.refused = 0
 }

@@ -1,0 +1,96 @@
+package lemmas
+
+import (
+	"slices"
+
+	"molly/circuit"
+	"molly/internal/base/meter"
+	"molly/internal/induction/sentset"
+)
+
+// An obligation is a conjunction of gates that must be false in each state that satisfies the lemmas.
+type obligation struct {
+	goal  []circuit.Lit
+	moves []*sentset.Move // that share the goal; its last gate is that one of them is possible
+	// If it has been proved, core has the lemmas that the proof needs.
+	proved bool
+	core   []*lemma
+}
+
+// holds reports whether the obligation has a proof that rests on no refuted lemma.
+func (o *obligation) holds() bool {
+	return o.proved && !slices.ContainsFunc(o.core, func(l *lemma) bool { return l.refuted })
+}
+
+// gates translates patterns to the circuit of a system.
+type gates struct {
+	system     *sentset.System
+	vocabulary *vocabulary
+	moves      []sentset.Move
+	current    []circuit.Lit   // by pattern; True until it is needed
+	next       [][]circuit.Lit // by pattern and move
+	work       meter.Work
+}
+
+// now returns the condition that a literal holds before a move.
+func (g *gates) now(l literal) circuit.Lit {
+	p := l.pattern()
+	if g.current[p] == circuit.True {
+		var latches []circuit.Lit
+		for _, tuple := range g.vocabulary.patterns[p].tuples {
+			latches = append(latches, g.system.Latches[tuple].Lit)
+		}
+		g.current[p] = g.system.Circuit.Or(latches...)
+	}
+	return g.current[p] ^ circuit.Lit(l&1)
+}
+
+// after returns the condition that a literal holds after a move.
+func (g *gates) after(l literal, move int) circuit.Lit {
+	p := l.pattern()
+	if g.next[p] == nil {
+		tuples := g.vocabulary.patterns[p].tuples
+		g.next[p] = make([]circuit.Lit, len(g.moves))
+		for i := range g.moves {
+			g.next[p][i] = g.system.AnyAfter(&g.moves[i], tuples, g.now(l&^1))
+		}
+		g.work += meter.Work(len(g.moves) * (8 + len(tuples)) / 8)
+	}
+	return g.next[p][move] ^ circuit.Lit(l&1)
+}
+
+// preserving returns the obligations that no move enters a cube.
+func (g *gates) preserving(c cube) []obligation {
+	before, goal := make([]circuit.Lit, len(c)), make([]circuit.Lit, len(c))
+	for i, l := range c {
+		before[i] = g.now(l)
+	}
+	return g.byMove(func(move int) []circuit.Lit {
+		for i, l := range c {
+			goal[i] = g.after(l, move)
+		}
+		if slices.Equal(goal, before) {
+			return nil
+		}
+		return goal
+	})
+}
+
+// confining returns the obligations that no move leaves the universe.
+func (g *gates) confining() (list []obligation) {
+	if !g.system.Joint {
+		return g.byMove(func(move int) []circuit.Lit { return []circuit.Lit{g.moves[move].Escapes} })
+	}
+	for _, e := range g.system.Escapes { // a joint move is too large for one query
+		list = append(list, g.byMove(func(int) []circuit.Lit { return []circuit.Lit{e.Lit} })...)
+	}
+	return list
+}
+
+func (g *gates) byMove(goalOf func(move int) []circuit.Lit) (list []obligation) {
+	for _, c := range g.system.Cases(g.moves, goalOf) {
+		list = append(list, obligation{goal: c.Goal, moves: c.Moves})
+	}
+	g.work += meter.Work(len(g.moves) * (8 + len(list)) / 16)
+	return list
+}

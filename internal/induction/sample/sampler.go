@@ -1,0 +1,173 @@
+// Package sample finds reachable states of an abstract system, and the tuples that they need.
+//
+// It simulates many random runs at once (episode.go, adversary.go), and continues from the states
+// that were the first to have some pair of literals (archive.go). No proof trusts it.
+package sample
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/induction/sentset"
+)
+
+// The limits on a system. Larger ones take longer than anybody waits.
+const (
+	maxNodes  = 32
+	maxTuples = 4096
+	maxGates  = 400_000
+)
+
+// ErrTooLarge reports that a system exceeds a limit, usually because its values grow without bound.
+var ErrTooLarge = errors.New("the abstract state keeps growing")
+
+// Violation reports a reachable state that has a violation under some inputs.
+type Violation struct{ Sample *Sample }
+
+func (*Violation) Error() string { return "the abstract system has a violation" }
+
+// Watch returns a condition on a round.
+type Watch func(*sentset.System) circuit.Lit
+
+// Options configure a sampler.
+type Options struct {
+	Symmetric bool // guess a symmetry
+	MaxValues int  // of the integers in one column
+	Watches   []Watch
+	Seed      uint64
+}
+
+// Sampler has the samples of one model.
+type Sampler struct {
+	// System can lack the latest tuples of the universe; see [Sampler.Outgrown].
+	System   *sentset.System
+	Symmetry *Symmetry
+	// Archive begins with the initial state, and only grows.
+	Archive []*Sample
+	// Seen has, for each watch, a state in which it can hold, or nil.
+	Seen   []*Sample
+	Random Random
+
+	model   *sentset.Model
+	options Options
+	novelty novelty
+	bytes   int // of the archive
+
+	simulator        simulator
+	violated, escape circuit.Lit
+	watched          []circuit.Lit
+	runs             [Width]run
+	adversary        adversary
+}
+
+// New returns a sampler for a model with an empty universe.
+func New(ctx context.Context, m *sentset.Model, o Options) (*Sampler, error) {
+	if len(m.Nodes) > maxNodes {
+		return nil, fmt.Errorf("there are more than %d nodes", maxNodes)
+	}
+	s := &Sampler{model: m, options: o, Archive: []*Sample{{}}, Seen: make([]*Sample, len(o.Watches)), Random: Random(o.Seed)}
+	if err := s.ground(ctx); err != nil {
+		return nil, err
+	}
+	group := []renaming{{}}
+	if o.Symmetric {
+		group = guessGroup(s.System)
+	}
+	s.Symmetry = newSymmetry(m, group)
+	return s, nil
+}
+
+// Outgrown reports whether the universe has tuples that the system lacks.
+func (s *Sampler) Outgrown() bool { return len(s.model.Universe) > len(s.System.Latches) }
+
+func (s *Sampler) ground(ctx context.Context) error {
+	if err := s.checkSize(); err != nil {
+		return err
+	}
+	system, err := s.model.Ground(ctx)
+	if err != nil {
+		return err
+	}
+	if system.Circuit.Len() > maxGates {
+		return fmt.Errorf("%w: one round has more than %d gates", ErrTooLarge, maxGates)
+	}
+	s.System, s.watched = system, nil
+	for _, watch := range s.options.Watches {
+		s.watched = append(s.watched, watch(system))
+	}
+	whole := system.Whole(sentset.Everyone)
+	s.violated, s.escape = system.Circuit.Or(system.Violations...), whole.Escapes
+	roots := append(append(whole.Next, s.violated, s.escape), system.Allowed...)
+	for _, e := range system.Escapes {
+		roots = append(roots, e.Lit)
+	}
+	s.simulator = newSimulator(system.Circuit, append(roots, s.watched...))
+	s.novelty.grow(len(system.Latches))
+	s.adversary.prepare(s)
+	meter.Charge(ctx, meter.Work(system.Circuit.Len()))
+	return nil
+}
+
+func (s *Sampler) checkSize() error {
+	if len(s.model.Universe) > maxTuples {
+		return fmt.Errorf("%w: it has more than %d tuples", ErrTooLarge, maxTuples)
+	}
+	values := map[sentset.Column]map[int64]bool{}
+	for _, t := range s.model.Universe {
+		for i, v := range t.Args {
+			if v.Type() != datalog.Integer || (t.Kind != sentset.Stored && t.Kind != sentset.Sent) {
+				continue
+			}
+			column := sentset.Column{Relation: t.Relation, Index: i}
+			if values[column] == nil {
+				values[column] = map[int64]bool{}
+			}
+			values[column][v.Number()] = true
+			if len(values[column]) > s.options.MaxValues {
+				name := s.model.Program.SourceName(t.Relation)
+				return fmt.Errorf("%w: the integers in %s take more than %d values", ErrTooLarge, name, s.options.MaxValues)
+			}
+		}
+	}
+	return nil
+}
+
+// The steps of the runs that begin in a saved state, and of those that begin in the initial state.
+const (
+	ResumedSteps = 48
+	FreshSteps   = 128
+)
+
+// Explore runs episodes until a number of them in a row have hardly added to the universe. The
+// system then has all of it. The error is a *Violation, ErrTooLarge, or that of grounding.
+func (s *Sampler) Explore(ctx context.Context, patience int) error {
+	for quiet, n := 0, 0; quiet < patience; quiet, n = quiet+1, n+1 {
+		// Grounding a large system costs as much as several episodes.
+		if tuples := len(s.System.Latches); s.Outgrown() && n%(1+tuples/300) == 0 {
+			if 200*(len(s.model.Universe)-tuples) > tuples {
+				quiet = 0
+			}
+			if err := s.ground(ctx); err != nil {
+				return err
+			}
+		}
+		e := Episode{Starts: s.Archive[:1], Steps: FreshSteps}
+		if n%3 != 2 || quiet <= 5 {
+			e = Episode{Steps: ResumedSteps}
+			for range Width {
+				e.Starts = append(e.Starts, s.Rare())
+			}
+		}
+		if err := s.Run(ctx, e); err != nil {
+			return err
+		}
+	}
+	if s.Outgrown() {
+		return s.ground(ctx)
+	}
+	return nil
+}
