@@ -100,11 +100,19 @@ func New(p *datalog.Program, o Options) (*Model, error) {
 }
 
 func supports(p *datalog.Program, o Options) error {
+	has := func(purpose datalog.Purpose) bool {
+		return slices.ContainsFunc(p.Relations, func(r datalog.Relation) bool { return r.Purpose == purpose })
+	}
 	switch {
 	case o.Precision < EverSent || o.Precision > Consumed:
 		return fmt.Errorf("the precision %d is unknown", o.Precision)
 	case o.Spec.Restarts > 0 && p.HasUnsynced():
 		return errors.New("a relation is declared with synced by")
+	case o.Spec.Pauses > 0 && !has(datalog.BeginsHelper):
+		return errors.New("the program lacks the rules for pauses")
+	case has(datalog.TimedHelper), p.Queues == nil && has(datalog.WaitingHelper):
+		// Messages would bypass these helpers, and the network does not replace them.
+		return errors.New("the program has the rules of an earlier release")
 	case o.Precision == Consumed:
 		return shortcut.ConsumedMessages.Supports(p, o.Spec)
 	}
@@ -123,6 +131,9 @@ func (m *Model) Add(t Tuple) int {
 
 // Tracks reports whether the system derives all tuples of a relation. It omits the relations on
 // which nothing depends, the ages of timers, and the helpers in which messages wait.
+//
+// The times in now and crash are not those of the run, and outage is empty. The relations pre and
+// post lack the tuples that transient declarations add.
 func (m *Model) Tracks(id datalog.RelID) bool {
 	return id != datalog.NoRelation && int(id) < len(m.tracked) && m.tracked[id]
 }

@@ -81,7 +81,7 @@ func (m *Model) Sender(t Tuple) datalog.Value { return t.Args[len(m.Payload(t))]
 
 // WellFormed reports whether a tuple can be added to the universe.
 func (m *Model) WellFormed(t Tuple) bool {
-	if len(t.Args) == 0 {
+	if len(t.Args) == 0 || t.Relation < datalog.NoRelation || int(t.Relation) >= len(m.Program.Relations) {
 		return false
 	}
 	var types []datalog.Type
