@@ -20,6 +20,7 @@ type Decision struct {
 type Option struct {
 	Fault    failure.Fault // at time 0, without the number of an input
 	Relation datalog.RelID
+	Args     []datalog.Value
 	// Last means that no later round offers it.
 	Last bool
 
@@ -32,7 +33,7 @@ func (e *Engine) newOption(in datalog.Input, f failure.Fault) Option {
 	e.work += namingWork
 	e.memo.bytes += 2 * recordBytes
 	o := Option{
-		Fault: unnumbered(f.At(0)), Relation: in.Relation,
+		Fault: unnumbered(f.At(0)), Relation: in.Relation, Args: in.Args,
 		bag: e.bagOf(fact(in.Relation, in.Args...)), node: e.nodeOf(in.Args[0]),
 	}
 	if in.Repeats == failure.Unlimited {

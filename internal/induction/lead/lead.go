@@ -1,0 +1,58 @@
+// Package lead turns a run of an abstract system into a concrete run.
+//
+// It recovers the inputs of the abstract run (inputs.go), and edits the run until it is short and
+// its messages arrive promptly (replay.go, minimize.go). That gives each node a list of steps
+// (plan.go). A randomized adversary supplies the events of each node's next step, and withholds the
+// other messages (adversary.go). Runs continue from the states that got furthest (follow.go).
+//
+// Nothing here is trusted: the caller confirms each finding with package eval.
+package lead
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+
+	"molly/circuit"
+	"molly/internal/induction/sample"
+	"molly/internal/induction/sentset"
+)
+
+// ErrNoRun reports a path that the system cannot take, for example after a wrong guess of symmetry.
+var ErrNoRun = errors.New("the path is not a run of the abstract system")
+
+// Lead is a short abstract run that reaches a target. It is not safe for concurrent use.
+type Lead struct {
+	replayer *replayer
+	run      run
+}
+
+// move is a step of one node, or of [sentset.Everyone].
+type move struct {
+	node   int
+	inputs []int // the indexes of the true ones; never changed in place
+}
+
+// run ends with the move of everyone in which the target holds.
+type run []move
+
+// New takes the states of a run, from the initial one to one in which the target can hold. The
+// error is ErrNoRun or the context's.
+func New(ctx context.Context, system *sentset.System, path []sample.State, target circuit.Lit) (*Lead, error) {
+	r := newReplayer(system, target)
+	moves, err := r.recoverRun(ctx, path)
+	if err != nil {
+		return nil, err
+	}
+	m := newMinimizer(ctx, r, moves, rand.New(rand.NewPCG(0, 0)))
+	if m.best != nil {
+		m.prune(ctx)
+	}
+	if err := context.Cause(ctx); err != nil {
+		return nil, err
+	}
+	if m.best == nil {
+		return nil, ErrNoRun
+	}
+	return &Lead{r, m.best}, nil
+}

@@ -1,0 +1,104 @@
+package lead
+
+import (
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/induction/sample"
+	"molly/internal/induction/sentset"
+)
+
+// plan has the steps of each location. The last one is its share of the target's round.
+type plan [][]step
+
+// step is the share of one location in a move.
+type step struct {
+	order    int         // the index of the move
+	before   sample.Bits // the abstract state
+	receives []int       // as numbered by [translator]
+	sends    []int       // only the messages that some step receives
+	options  []string    // the names of inputs, choices and declared faults
+	faults   []sentset.Kind
+}
+
+// newPlan returns an incomplete plan if the context ends.
+func newPlan(ctx context.Context, t *translator, moves run) plan {
+	p, order, received := make(plan, len(t.stored)), 0, t.setOf(nil)
+	t.replay(ctx, moves, func(m move, state, result sample.Bits) {
+		for node := range p {
+			if m.node != node && m.node != sentset.Everyone {
+				continue
+			}
+			s := t.stepOf(node, m, state, result)
+			s.order = order
+			for _, message := range s.receives {
+				received.Add(message)
+			}
+			p[node] = append(p[node], s)
+		}
+		order++
+	})
+	for _, steps := range p {
+		for i := range steps {
+			steps[i].sends = slices.DeleteFunc(steps[i].sends, func(m int) bool { return !received.Has(m) })
+		}
+	}
+	return p
+}
+
+func (t *translator) stepOf(node int, m move, state, result sample.Bits) step {
+	model, s := t.system.Model, step{before: slices.Clone(state)}
+	for _, i := range m.inputs {
+		in := &t.system.Inputs[i]
+		if in.Node != node {
+			continue
+		}
+		switch in.Kind {
+		case sentset.Receives:
+			s.receives = append(s.receives, t.canonical[in.Message])
+		case sentset.Takes, sentset.Chooses:
+			s.options = append(s.options, model.Program.InputName(datalog.Input{Relation: in.Relation, Args: in.Args}))
+		case sentset.IsDown, sentset.Pauses, sentset.Crashes:
+			s.faults = append(s.faults, in.Kind)
+		}
+	}
+	for i := range intersection(state, t.arriving).All() {
+		if model.Node(model.Universe[i].Args[0]) == node {
+			s.receives = append(s.receives, t.canonical[i])
+		}
+	}
+	for i := range result.All() {
+		if t.system.Latches[i].Owner == node && !state.Has(i) {
+			s.sends = append(s.sends, t.canonical[i])
+		}
+	}
+	return s
+}
+
+// position relates a concrete state to a plan.
+type position struct {
+	next []int       // by location: the index of its next step
+	sent sample.Bits // the messages so far
+}
+
+func (p position) clone() position { return position{slices.Clone(p.next), slices.Clone(p.sent)} }
+
+func (p position) hasSent(messages []int) bool {
+	return !slices.ContainsFunc(messages, func(m int) bool { return !p.sent.Has(m) })
+}
+
+// lookahead is the number of steps that a node can skip in one round.
+const lookahead = 4
+
+// nearest returns the first of the coming steps whose state is closest to some stored tuples. A step
+// thus counts by its effect, whichever event has caused it.
+func nearest(steps []step, next int, tuples, mask sample.Bits) (best, least int) {
+	best, least = next, distance(tuples, steps[next].before, mask)
+	for i := next + 1; i < min(next+1+lookahead, len(steps)) && least > 0; i++ {
+		if d := distance(tuples, steps[i].before, mask); d < least {
+			best, least = i, d
+		}
+	}
+	return best, least
+}

@@ -1,0 +1,210 @@
+package lead
+
+import (
+	"context"
+	"math/bits"
+	"slices"
+
+	"molly/circuit"
+	"molly/internal/base/meter"
+	"molly/internal/induction/sample"
+	"molly/internal/induction/sentset"
+	"molly/internal/rounds"
+)
+
+// replayer executes abstract runs. It memoizes moves by the tuples that they can read, because an
+// edit of a run leaves most of them unchanged.
+type replayer struct {
+	system *sentset.System
+	target circuit.Lit
+	movers []mover                // one for each node, or one for everyone
+	sent   sample.Bits            // the tuples of that kind
+	memo   map[uint64]sample.Bits // the mover's tuples after a move, or nil if it is impossible
+
+	values []int8     // by node of the circuit: 1, -1, or 0 if unknown
+	visits meter.Work // of gates and words since the last charge
+}
+
+type mover struct {
+	node     int
+	possible circuit.Lit
+	owned    sample.Bits
+	reads    sample.Bits // apart from the messages that it receives
+}
+
+const (
+	maxMemo       = 1 << 15
+	visitsPerWork = 6
+)
+
+func newReplayer(s *sentset.System, target circuit.Lit) *replayer {
+	r := &replayer{system: s, target: target, memo: map[uint64]sample.Bits{}}
+	r.sent = r.where(func(t sentset.Tuple) bool { return t.Kind == sentset.Sent })
+	if s.Joint {
+		r.addMover(sentset.Everyone)
+	} else {
+		for node := range s.Allowed {
+			r.addMover(node)
+		}
+	}
+	r.values = make([]int8, s.Circuit.Len())
+	return r
+}
+
+func (r *replayer) addMover(node int) {
+	model, whole := r.system.Model, r.system.Whole(node)
+	moves := func(other int) bool { return node == sentset.Everyone || node == other }
+	r.movers = append(r.movers, mover{
+		node:     node,
+		possible: r.system.Circuit.And(whole.Guard, whole.Escapes.Not()),
+		owned:    r.where(func(t sentset.Tuple) bool { return moves(model.Owner(t)) }),
+		reads: r.where(func(t sentset.Tuple) bool {
+			if t.Kind == sentset.Sent && model.Program.PartOf(t.Relation) == nil {
+				return false
+			}
+			return moves(model.Node(t.Args[0])) || t.Kind == sentset.Outages || t.Kind == sentset.Faults
+		}),
+	})
+}
+
+// replay returns a run without the moves and receipts that have no effect, or nil if it misses the
+// target. visit gets each remaining move, the state before it, and the mover's tuples after it,
+// which include the messages that it sends.
+func (r *replayer) replay(ctx context.Context, moves run, visit func(m move, state, result sample.Bits)) (kept run) {
+	state, next := r.setOf(nil), r.setOf(nil)
+	unsent := func(i int) bool {
+		in := &r.system.Inputs[i]
+		return in.Kind == sentset.Receives && !state.Has(in.Message)
+	}
+	defer r.charge(ctx)
+	for i, m := range moves {
+		if slices.ContainsFunc(m.inputs, unsent) {
+			m.inputs = slices.DeleteFunc(slices.Clone(m.inputs), unsent)
+		}
+		if i == len(moves)-1 {
+			r.assign(state, m.inputs)
+			if !r.holds(r.target) {
+				break
+			}
+			visit(m, state, nil)
+			return append(kept, m)
+		}
+		result := r.apply(ctx, m, state)
+		if result == nil {
+			continue
+		}
+		for k, owned := range r.movers[max(m.node, 0)].owned {
+			next[k] = state[k]&(r.sent[k]|^owned) | result[k]
+		}
+		if !slices.Equal(state, next) {
+			visit(m, state, result)
+			kept = append(kept, m)
+			state, next = next, state
+		}
+	}
+	return nil
+}
+
+func (r *replayer) apply(ctx context.Context, m move, state sample.Bits) sample.Bits {
+	mover, key := &r.movers[max(m.node, 0)], uint64(m.node)
+	for i, word := range state {
+		key = rounds.Mix(key, word&mover.reads[i])
+	}
+	for _, i := range m.inputs {
+		key = rounds.Mix(key, uint64(i))
+	}
+	r.visits += meter.Work(20 + len(state))
+	result, known := r.memo[key]
+	if known || ctx.Err() != nil {
+		return result
+	}
+	r.assign(intersection(state, mover.reads), m.inputs)
+	if r.holds(mover.possible) {
+		result = r.setOf(nil)
+		for tuple := range mover.owned.All() {
+			if r.holds(r.system.Latches[tuple].Next) {
+				result.Add(tuple)
+			}
+		}
+	}
+	if len(r.memo) == maxMemo {
+		clear(r.memo)
+	}
+	r.memo[key] = result
+	r.charge(ctx)
+	return result
+}
+
+// assign makes only some tuples true, and some inputs with the messages that they receive.
+func (r *replayer) assign(state sample.Bits, inputs []int) {
+	clear(r.values)
+	r.visits += meter.Work(len(r.values) / 256)
+	r.values[0] = 1
+	for tuple := range state.All() {
+		r.values[r.system.Latches[tuple].Lit.Node()] = 1
+	}
+	for _, i := range inputs {
+		in := &r.system.Inputs[i]
+		r.values[in.Lit.Node()] = 1
+		if in.Kind == sentset.Receives {
+			r.values[r.system.Latches[in.Message].Lit.Node()] = 1
+		}
+	}
+}
+
+// holds is like [sample.Valuation.Holds], but counts its work.
+func (r *replayer) holds(l circuit.Lit) bool {
+	r.visits++
+	if r.values[l.Node()] == 0 {
+		children := r.system.Circuit.Children(l)
+		all := len(children) > 0
+		for i := 0; all && i < len(children); i++ {
+			all = r.holds(children[i])
+		}
+		r.values[l.Node()] = -1
+		if all {
+			r.values[l.Node()] = 1
+		}
+	}
+	return (r.values[l.Node()] > 0) != l.Negated()
+}
+
+func (r *replayer) charge(ctx context.Context) {
+	meter.Charge(ctx, 1+r.visits/visitsPerWork)
+	r.visits = 0
+}
+
+func (r *replayer) setOf(tuples sample.State) sample.Bits {
+	set := sample.NewBits(len(r.system.Latches))
+	for _, tuple := range tuples {
+		set.Add(int(tuple))
+	}
+	return set
+}
+
+func (r *replayer) where(test func(sentset.Tuple) bool) sample.Bits {
+	set := r.setOf(nil)
+	for i := range r.system.Latches {
+		if test(r.system.Model.Universe[i]) {
+			set.Add(i)
+		}
+	}
+	r.visits += meter.Work(4 * len(r.system.Latches))
+	return set
+}
+
+func intersection(a, b sample.Bits) sample.Bits {
+	both := slices.Clone(a)
+	for i, word := range b {
+		both[i] &= word
+	}
+	return both
+}
+
+// distance counts the tuples of a mask on which two states differ.
+func distance(a, b, mask sample.Bits) (n int) {
+	for i, word := range mask {
+		n += bits.OnesCount64((a[i] ^ b[i]) & word)
+	}
+	return n
+}
