@@ -134,7 +134,7 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 		s.within = 0 // the proof of a bound covers every crash
 	}
 	listing := ctx
-	if s.proof.Invariant.Interleaved { // listing the inputs of all runs would take longer than the proof did
+	if inv := s.proof.Invariant; inv.Interleaved || inv.Abstraction != nil { // listing the inputs of all runs would take longer than the proof did
 		var cancel context.CancelFunc
 		listing, cancel = meter.WithLimit(ctx, meter.Second/100)
 		defer cancel()

@@ -35,6 +35,8 @@ const (
 	faultyStepsHeader = formatName + " 6"
 	// countedStepsHeader is for those of them with a recovery time above 0.
 	countedStepsHeader = formatName + " 7"
+	// lemmasHeader is for certificates with the field Abstraction.
+	lemmasHeader = formatName + " 8"
 )
 
 // ErrOtherFormat means that a file is not a certificate of Prove.
@@ -96,6 +98,8 @@ func (c *Certificate) Options() Options {
 func (c *Certificate) header() string {
 	faultsOrProgress := !c.Spec.Reliable || c.Spec.Restarts > 0 || c.Recovery == UnknownRecovery
 	switch {
+	case c.Abstraction != nil:
+		return lemmasHeader
 	case c.Interleaved && c.Recovery > 0 && c.Recovery != UnknownRecovery:
 		return countedStepsHeader
 	case c.Interleaved && faultsOrProgress:
@@ -131,8 +135,8 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 	}
 	version := string(bytes.TrimSpace(first))
 	interleaved := slices.Contains([]string{interleavedHeader, faultyStepsHeader, countedStepsHeader}, version)
-	if !interleaved && !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader}, version) {
-		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 7: the file may come from a newer release", formatName)
+	if !interleaved && !slices.Contains([]string{header, revisedHeader, inboxHeader, statesHeader, lemmasHeader}, version) {
+		return nil, fmt.Errorf("line 1 is not %q with a version from 1 to 8: the file may come from a newer release", formatName)
 	}
 	c := &Certificate{}
 	d := json.NewDecoder(bytes.NewReader(body))
@@ -145,6 +149,9 @@ func ParseCertificate(file []byte) (*Certificate, error) {
 	}
 	if c.Interleaved != interleaved {
 		return nil, errors.New("the field interleaved does not match the version in line 1")
+	}
+	if (c.Abstraction != nil) != (version == lemmasHeader) {
+		return nil, errors.New("the field abstraction does not match the version in line 1")
 	}
 	// Legacy is not stored: the version implies it.
 	c.Spec.Legacy = c.Spec.Revised() && version == header
@@ -160,7 +167,8 @@ func invalid(format string, args ...any) error {
 // the SAT solver, but nothing that the search computed. It does not check that the recovery time is
 // minimal, and checks neither vacuity nor `sometimes` claims.
 //
-// For a proof by interleaved steps, it trusts their reduction and the reference evaluator instead.
+// For a proof by interleaved steps, it trusts their reduction and the reference evaluator instead. For a
+// proof by lemmas, the transition system is an abstraction that contains every run.
 func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
 	_, err := c.CheckScope(ctx, p)
 	return err
@@ -168,6 +176,9 @@ func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
 
 // CheckScope is [Certificate.Check], and also returns the limits of a certificate of an earlier release.
 func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certify.Scope, error) {
+	if c.Abstraction != nil {
+		return certify.Scope{}, c.checkLemmas(ctx, p)
+	}
 	if c.Interleaved {
 		return certify.Scope{}, c.checkInterleaved(ctx, p)
 	}

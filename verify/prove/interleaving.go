@@ -6,9 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"molly/circuit"
 	"molly/datalog"
-	"molly/failure"
 	"molly/verify"
 	"molly/verify/prove/internal/interleave"
 	"molly/verify/prove/internal/serial"
@@ -18,26 +16,11 @@ import (
 // covers every run, but can have more. So it proves that something is unreachable, and a concrete run
 // (replay.go) must confirm everything else: a violation, a claim, and that an invariant is not vacuous.
 type interleaving struct {
-	*model
-	written *datalog.Program // as given to Prove
-	system  *serial.System
-	search  *interleave.Search
-
-	watches []interleave.Watch
-	names   map[string]int // of the watches
-	goals   []watchedGoal
+	*watcher
+	system *serial.System
+	search *interleave.Search
 	suspicions
 	unmet interleave.Mask // for progress: the watch for pre without post, or 0
-
-	bounded *datalog.Program  // source for runs with bounds; nil before the first
-	shown   []interleave.Mask // by concrete run: the watches that hold in it
-}
-
-// watchedGoal is a [goal] in terms of watches.
-type watchedGoal struct {
-	datalog.Property
-	reads interleave.Mask
-	holds func(seen interleave.Mask) bool
 }
 
 // reduce returns the serial system for the safety or the progress of a problem.
@@ -83,77 +66,11 @@ func newInterleaving(p *datalog.Program, o Options) (*interleaving, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := &interleaving{model: m, written: p, system: system, names: map[string]int{}}
+	x := &interleaving{watcher: newWatcher(m, p, system.Program, system.Models), system: system}
 	x.watchGoals()
 	x.watchWarnings()
 	x.search, err = interleave.New(x.system, x.watches)
 	return x, err
-}
-
-func (x *interleaving) models(id datalog.RelID) bool {
-	return int(id) < len(x.source.Relations) && x.system.Models(id)
-}
-
-// watch returns the index of a watch, which it adds on first use.
-func (x *interleaving) watch(name string, w interleave.Watch) int {
-	if _, known := x.names[name]; !known {
-		x.names[name], x.watches = len(x.watches), append(x.watches, w)
-	}
-	return x.names[name]
-}
-
-// watchAny watches for a tuple that matches.
-func watchAny(id datalog.RelID, matches func([]datalog.Value) bool) interleave.Watch {
-	holds := func(tuples, _ [][]datalog.Value) bool { return slices.ContainsFunc(tuples, matches) }
-	return interleave.Watch{Relations: [2]datalog.RelID{id, id}, Holds: holds}
-}
-
-func (x *interleaving) watchGoals() {
-	for _, q := range append(x.program.Invariants(), x.program.Claims()...) {
-		switch q.Kind {
-		case datalog.NeverProperty:
-			for _, r := range x.program.RulesOf(q) {
-				x.goals = append(x.goals, x.exercises(q, r))
-			}
-			x.goals = append(x.goals, watchedGoal{Property: q, holds: func(interleave.Mask) bool { return true }})
-		case datalog.SometimesProperty:
-			i := x.watch("claim "+q.Name, watchAny(q.Relation, q.Has))
-			x.goals = append(x.goals, watchedGoal{q, 1 << i, func(seen interleave.Mask) bool { return seen.Has(i) }})
-		}
-	}
-}
-
-// exercises returns the goal that a run makes a never rule non-vacuous.
-func (x *interleaving) exercises(q datalog.Property, r *datalog.Rule) watchedGoal {
-	c, lit, atoms := circuit.New(), circuit.False, map[string]interleave.Watch{}
-	if _, found := x.program.CannotFire(r, x.Nodes, x.Spec); !found {
-		lit = x.exercisedWhen(r, c, func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
-			// Helpers of the network are not modeled, but their messages can all be received.
-			if !x.models(id) || id == x.program.Never {
-				return circuit.False
-			}
-			name := datalog.FormatTuple(x.program.Relations[id].Name, pattern)
-			atoms[name] = watchAny(id, pattern.Matches)
-			return c.Var(failure.Choose(name, 0, 0))
-		})
-	}
-	g, variables := watchedGoal{Property: q}, map[int]failure.Fault{}
-	for _, node := range c.Cone(lit) {
-		if f, isVariable := c.Fault(node); isVariable {
-			i := x.watch(f.Node, atoms[f.Node])
-			g.reads, variables[i] = g.reads|1<<i, f
-		}
-	}
-	g.holds = func(seen interleave.Mask) bool {
-		var matched []failure.Fault
-		for i, f := range variables {
-			if seen.Has(i) {
-				matched = append(matched, f)
-			}
-		}
-		return c.Evaluate(failure.NewScenario(matched...)).Holds(lit)
-	}
-	return g
 }
 
 // run returns a counterexample, or a proof of the never invariants. With a *verify.ProgramError, the result has
@@ -182,10 +99,6 @@ func (x *interleaving) run(ctx context.Context) (*Result, error) {
 	r.Invariant = &Invariant{State: [][]string{}, Clauses: [][]int{}, States: found.States, Interleaved: true}
 	r.Invariant.Capacity = found.Capacity
 	return r, nil
-}
-
-func (x *interleaving) violatesNever(run *verify.Judged) bool {
-	return slices.ContainsFunc(run.Violated, func(v verify.Violation) bool { return v.Relation == x.program.Never })
 }
 
 // reach decides a goal, after a complete search.
@@ -236,40 +149,4 @@ func (x *interleaving) show(ctx context.Context, watch int, found *interleave.Re
 		return err
 	}
 	return nil
-}
-
-// confirmed returns the watches that hold in some concrete run so far.
-func (x *interleaving) confirmed() (all interleave.Mask) {
-	for _, seen := range x.shown {
-		all |= seen
-	}
-	return all
-}
-
-// seenIn returns the watches that hold in a run, as long as it stays within the caps.
-func (x *interleaving) seenIn(judged *verify.Judged) (seen interleave.Mask) {
-	run := judged.Run
-	tuples := func(r *datalog.Relation, time int) (list [][]datalog.Value) {
-		if same, found := run.Program().Lookup(r.Name); found {
-			for _, f := range run.At(same, time) {
-				list = append(list, run.Args(f))
-			}
-		}
-		return list
-	}
-	for time := 1; time <= run.EOT(); time++ {
-		for c, limit := range x.caps {
-			exceeds := func(tuple []datalog.Value) bool { return tuple[c.index].Number() > limit }
-			if time > 1 && slices.ContainsFunc(tuples(&x.program.Relations[c.relation], time), exceeds) {
-				return seen
-			}
-		}
-		for i, w := range x.watches {
-			first, second := &x.system.Program.Relations[w.Relations[0]], &x.system.Program.Relations[w.Relations[1]]
-			if !seen.Has(i) && w.Holds(tuples(first, time), tuples(second, time)) {
-				seen |= 1 << i
-			}
-		}
-	}
-	return seen
 }

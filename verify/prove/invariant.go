@@ -41,6 +41,10 @@ type Invariant struct {
 	// fields are empty.
 	Interleaved bool `json:"interleaved,omitempty"`
 
+	// Abstraction is set for a proof by lemmas. The numbers in Clauses then refer to its sets of tuples, and
+	// the other fields are empty.
+	Abstraction *Abstraction `json:"abstraction,omitempty"`
+
 	labels [][]string // State in the terms of the source; nil if it was read from a certificate
 }
 
@@ -89,6 +93,8 @@ func (inv *Invariant) Formulas() (lines []string) {
 	state := inv.State
 	if inv.labels != nil {
 		state = inv.labels
+	} else if inv.Abstraction != nil {
+		state = inv.Abstraction.names()
 	}
 	for _, group := range state {
 		for _, name := range group[1:] {

@@ -28,7 +28,7 @@ func (x *interleaving) forProgress() (*interleaving, error) {
 	if err != nil {
 		return nil, err
 	}
-	next := &interleaving{model: x.model, written: x.written, system: system}
+	next := &interleaving{watcher: newWatcher(x.model, x.written, system.Program, system.Models), system: system}
 	for _, q := range x.progressProperties() {
 		w := watchAny(q.Relation, q.Has)
 		if q.Transient != nil {
@@ -131,7 +131,7 @@ func (x *interleaving) lasso(ctx context.Context, t *interleave.Trace) *Witness 
 	r.dropFaults(ctx)
 	// Whole turns of the loop can go, as long as one remains.
 	loop := firstLoop(ctx, r.run.Run, r.spec.EFF)
-	shorter := replay{interleaving: x, shows: violates}
+	shorter := replay{watcher: x.watcher, shows: violates}
 	eot := loop.To + (r.spec.EOT-loop.To)%(loop.To-loop.From)
 	if shorter.start(ctx, x.Bounded(eot, r.spec.EFF), r.run.Scenario) == nil {
 		r = &shorter

@@ -9,6 +9,9 @@
 // (turns.go). It needs no circuit. It can also prove progress (progress.go), but finds the recovery time only if
 // the network loses nothing (recovery.go).
 //
+// So does a search for lemmas about an abstract system (induction.go), which proves the safety of specs whose
+// circuit is far too large.
+//
 // This package is low-level; docs/library.md lists the packages that most users need.
 package prove
 
@@ -78,6 +81,8 @@ type Progress struct {
 	States                 int // enumerated so far
 	// Proved means that only the recovery time is still open; see [Options.Eventually].
 	Proved bool
+	// Safe means that the never invariants are proved, but something else is still open.
+	Safe bool
 }
 
 func (o *Options) report(p Progress) {
@@ -111,7 +116,7 @@ type Result struct {
 	Properties []Property
 	Invariant  *Invariant
 	// Safety has the never invariants and the claims, if the verdict is unknown although those are proved.
-	// Only progress properties are then undecided.
+	// Only progress properties, and those that it lacks because they have no witness, are then undecided.
 	Safety []Property
 	// UniqueKeys lists those of [datalog.Program.DoubtfulKeys] for which the proof excludes a conflict.
 	UniqueKeys []datalog.RelID
@@ -129,10 +134,14 @@ type Result struct {
 	// NoSteps explains why the search of interleaved steps has not decided a program with queues. It is empty
 	// if that search only lacked time.
 	NoSteps string
+	// NoLemmas likewise explains why the search for lemmas has given up.
+	NoLemmas string
+	// Fragile is a violation of never under more faults than Options.Spec has, if one was found on the way.
+	Fragile *Witness
 	// Searched is the largest EOT up to which a bounded search found no `never` violation, or 0.
 	Searched int
 
-	Latches int // the size of the circuit's state; 0 if the search of interleaved steps has decided
+	Latches int // the bits of the state; 0 for interleaved steps, and for a counterexample of the search for lemmas
 }
 
 // Property is an invariant or a `sometimes` claim of a proved program.

@@ -20,6 +20,7 @@ const (
 	onlyIC3
 	onlyEnumeration
 	onlyInterleaving
+	onlyLemmas
 )
 
 // The work of IC3 up to which the enumeration waits. Clauses are the better proof, because they can be read.

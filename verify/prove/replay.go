@@ -18,11 +18,11 @@ var errUnconfirmed = errors.New("a concrete run does not confirm a sequence of i
 
 // replay is a concrete run that shows the goal of a trace.
 type replay struct {
-	interleaving *interleaving
-	shows        func(*verify.Judged) bool
-	spec         failure.Spec
-	world        *verify.World
-	run          *verify.Judged
+	watcher *watcher
+	shows   func(*verify.Judged) bool
+	spec    failure.Spec
+	world   *verify.World
+	run     *verify.Judged
 }
 
 // replay runs the schedule of a trace, and then some calm rounds. With a *verify.ProgramError, the result has
@@ -31,7 +31,7 @@ func (x *interleaving) replay(
 	ctx context.Context, t *interleave.Trace, calm int, shows func(*verify.Judged) bool,
 ) (*replay, error) {
 	s := t.Schedule(x.system)
-	r := &replay{interleaving: x, shows: shows}
+	r := &replay{watcher: x.watcher, shows: shows}
 	// Most nodes do nothing while they wait, so they need no pauses.
 	eff := s.Rounds + 1
 	err := r.start(ctx, x.Bounded(eff+calm, eff), s.Others)
@@ -47,20 +47,20 @@ const compileWork = 200
 // start runs those of some faults that a failure model allows. The others name default options, or
 // messages that cannot be delayed.
 func (r *replay) start(ctx context.Context, spec failure.Spec, faults []failure.Fault) error {
-	p, err := cmp.Or(r.interleaving.bounded, r.interleaving.source).WithScenario(r.interleaving.Nodes, spec, faults)
+	p, err := cmp.Or(r.watcher.bounded, r.watcher.source).WithScenario(r.watcher.Nodes, spec, faults)
 	if err != nil {
 		return err
 	}
-	r.interleaving.bounded = cmp.Or(r.interleaving.bounded, p) // its queues and pauses need no further rewriting
+	r.watcher.bounded = cmp.Or(r.watcher.bounded, p) // its queues and pauses need no further rewriting
 	meter.Charge(ctx, compileWork*meter.Work(len(p.Rules)))
 	r.spec, r.spec.Inputs = spec, p.Choices()
 	var allowed []failure.Fault
 	for _, f := range faults {
-		if f, err := r.spec.Inputs.Find(f); err == nil && r.spec.Allows(f, r.interleaving.Nodes) == nil {
+		if f, err := r.spec.Inputs.Find(f); err == nil && r.spec.Allows(f, r.watcher.Nodes) == nil {
 			allowed = append(allowed, f)
 		}
 	}
-	options := verify.Options{Spec: r.spec, Nodes: r.interleaving.Nodes, MaxFacts: r.interleaving.MaxFacts}
+	options := verify.Options{Spec: r.spec, Nodes: r.watcher.Nodes, MaxFacts: r.watcher.MaxFacts}
 	r.world, err = verify.NewWorld(p, options)
 	if err != nil {
 		return err
@@ -70,7 +70,7 @@ func (r *replay) start(ctx context.Context, spec failure.Spec, faults []failure.
 
 // try adopts a scenario if its run shows the goal.
 func (r *replay) try(ctx context.Context, sc failure.Scenario) error {
-	if sc.Admissible(r.spec, r.interleaving.Nodes) != nil {
+	if sc.Admissible(r.spec, r.watcher.Nodes) != nil {
 		return errUnconfirmed
 	}
 	run, err := r.world.Judge(ctx, sc)
@@ -87,6 +87,11 @@ func (r *replay) try(ctx context.Context, sc failure.Scenario) error {
 // witness returns a short run that shows the goal of a trace.
 func (x *interleaving) witness(ctx context.Context, t *interleave.Trace, shows func(*verify.Judged) bool) (*Witness, error) {
 	r, err := x.replay(context.WithoutCancel(ctx), t, 0, shows) // a limit must not discard a violation
+	return r.witness(ctx, err)
+}
+
+// witness shortens the run, unless its start has failed with an error.
+func (r *replay) witness(ctx context.Context, err error) (*Witness, error) {
 	if wrong, is := errors.AsType[*verify.ProgramError](err); is {
 		return &Witness{Spec: r.spec, Scenario: wrong.Scenario}, err
 	} else if err != nil {
@@ -98,7 +103,8 @@ func (x *interleaving) witness(ctx context.Context, t *interleave.Trace, shows f
 }
 
 var dropOrder = []failure.Kind{
-	failure.Pause, failure.Hold, failure.Lose, failure.Arrive, failure.Outage, failure.Crash, failure.Declared, failure.Input,
+	failure.Pause, failure.Hold, failure.Lose, failure.Arrive, failure.Omission, failure.Late, failure.Twice,
+	failure.Outage, failure.Crash, failure.Declared, failure.Input,
 }
 
 // dropFaults removes faults and inputs until each one is needed, or the context ends. Faults go first, because
@@ -133,7 +139,7 @@ func (r *replay) lowerBounds(ctx context.Context) {
 	eff := max(random.NeedsEFF(r.run.Scenario), 1)
 	for eot := max(r.spec.EOT-1, eff); eot >= eff; eot-- {
 		shorter := *r
-		if shorter.start(ctx, r.interleaving.Bounded(eot, eff), r.run.Scenario) != nil {
+		if shorter.start(ctx, r.watcher.Bounded(eot, eff), r.run.Scenario) != nil {
 			return
 		}
 		*r = shorter

@@ -99,7 +99,7 @@ func (x *interleaving) watchRaces() {
 		if err != nil || len(system.State) > len(x.system.State) || len(x.watches)+len(o.Probes) > interleave.MaxWatches {
 			return
 		}
-		x.system = system
+		x.system, x.relations, x.derives = system, system.Program.Relations, system.Models
 	}
 	for _, id := range o.Probes {
 		x.races = append(x.races, x.watch(p.Relations[id].Name, watchAny(id, anyTuple)))

@@ -12,9 +12,12 @@ import (
 	"molly/verify"
 )
 
-// turns divides the work between the search of interleaved steps and the searches of the circuit.
+// turns divides the work between the search of interleaved steps, the searches of the circuit and the search
+// for lemmas (lemma_turns.go).
 type turns struct {
-	interleaving *interleaving // for safety, and then for progress
+	options      Options
+	interleaving *interleaving // for safety, and then for progress; nil if that search does not apply
+	lemmas       lemmaTurns
 
 	stepping meter.Work // spent on steps
 	circuit  meter.Work // spent on the other searches
@@ -51,25 +54,28 @@ const grace = meter.Second / 2
 
 // race decides a problem with all searches that apply to it.
 func (r *Result) race(ctx context.Context, p *datalog.Program) error {
-	if e := r.Options.engines; e != allEngines && e != onlyInterleaving {
+	only := r.Options.engines
+	if only != allEngines && only != onlyInterleaving && only != onlyLemmas {
 		return r.searchCircuit(ctx, p)
 	}
 	searchCircuit := func(ctx context.Context) error {
-		if r.Options.engines == onlyInterleaving {
-			return unsupported("the search of interleaved steps has given up")
+		if only != allEngines {
+			return unsupported("the selected search has given up")
 		}
 		return r.searchCircuit(ctx, p)
 	}
-	t := &turns{}
-	var err error
-	t.interleaving, t.err = newInterleaving(p, r.Options)
-	if t.err != nil {
-		err = searchCircuit(ctx)
-	} else {
-		o := r.Options
-		r.Options.Progress = t.report
-		err = t.run(ctx, searchCircuit)
-		r.Options = o
+	t := &turns{options: r.Options, ended: true}
+	t.lemmas = lemmaTurns{program: p, ended: only == onlyInterleaving || (p.Never == datalog.NoRelation && !p.OnlyClaims())}
+	if only != onlyLemmas {
+		t.interleaving, t.err = newInterleaving(p, r.Options)
+		t.ended = t.err != nil
+	}
+	r.Options.Progress = t.reportCircuit
+	err := t.run(ctx, searchCircuit)
+	r.Options = t.options
+	if t.lemmas.decided() {
+		*r = *t.lemmas.result
+		return t.lemmas.err
 	}
 	if t.safety != nil && r.Verdict == Proved {
 		r.ExcludedWarnings = t.safety.ExcludedWarnings
@@ -79,6 +85,9 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 	case t.recovers() && contradicted:
 		r.Verdict = Unknown
 		return &verify.InternalError{Text: "a run contradicts the proof by interleaved steps: " + r.Witness.Scenario.String()}
+	case contradicted && t.lemmas.excludes(r.Witness):
+		r.Verdict = Unknown
+		return &verify.InternalError{Text: "a run contradicts the proof by lemmas: " + r.Witness.Scenario.String()}
 	case t.decided():
 		*r = *t.result
 		return t.err
@@ -88,6 +97,7 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 		*r = *t.result
 		return nil
 	}
+	t.lemmas.addTo(r)
 	if t.safety != nil {
 		r.Safety = t.safety.Properties
 	}
@@ -127,8 +137,9 @@ const searchingRecovery = "searching for the least recovery time"
 
 // report passes on the progress of any search.
 func (t *turns) report(p Progress) {
-	p.Proved = t.recovers() && t.interleaving.Eventually
-	t.interleaving.report(p)
+	p.Proved = t.recovers() && t.options.Eventually
+	p.Safe = t.safety != nil || t.lemmas.safe()
+	t.options.report(p)
 }
 
 // run interleaves the searches, and returns the error of searchCircuit.
@@ -162,6 +173,7 @@ func (t *turns) run(parent context.Context, searchCircuit func(context.Context) 
 		} else if is || errors.As(err, new(*eval.LimitError)) {
 			t.last = math.MaxInt64
 		}
+		t.lemmas.outlive(err)
 		return t.last == 0
 	}
 	// The tasks charge parent themselves. The limit keeps their results independent of the clock.
@@ -169,7 +181,8 @@ func (t *turns) run(parent context.Context, searchCircuit func(context.Context) 
 	defer cancel()
 	meter.Interleave(ctx,
 		meter.Task{Run: steps, Share: t.stepsTurn},
-		meter.Task{Run: circuit, Share: func() meter.Work { return turn - t.stepsTurn() }})
+		meter.Task{Run: circuit, Share: func() meter.Work { return turn - max(t.stepsTurn(), t.lemmasTurn()) }},
+		meter.Task{Run: func(ctx context.Context) bool { return t.searchLemmas(parent, ctx) }, Share: t.lemmasTurn})
 	if !begun {
 		return context.Cause(parent)
 	}
@@ -228,13 +241,16 @@ func (t *turns) pace() pace {
 
 // stepsTurn is 0 if the search of steps has had its share of the work so far.
 func (t *turns) stepsTurn() meter.Work {
+	if t.ended {
+		return 0
+	}
 	p := t.pace()
 	share := min(p.limit, leastShare+float64(t.circuit)/float64(p.growth))
 	allowance := p.first + meter.Work(share*float64(t.circuit))
 	if t.interleaving.PreferClauses && t.circuit < readableHeadStart {
 		allowance = 0
 	}
-	if t.ended || t.stepping >= cmp.Or(t.last, allowance) {
+	if t.stepping >= cmp.Or(t.last, allowance) {
 		return 0
 	}
 	return turn

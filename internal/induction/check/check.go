@@ -35,22 +35,26 @@ func Check(ctx context.Context, system *sentset.System, inv Invariant, excluded 
 	if err := inv.checkInitiation(len(system.Latches)); err != nil {
 		return err
 	}
-	moves, err := system.Moves(ctx)
-	if err != nil {
+	var queries []query
+	for _, bad := range slices.Concat(system.Violations, excluded) {
+		queries = append(queries, query{[]circuit.Lit{bad}, invalid("the lemmas do not imply the property")})
+	}
+	if err := newChecker(system, inv).refute(ctx, queries); err != nil {
 		return err
 	}
-	c := newChecker(system, inv)
-	for _, bad := range slices.Concat(system.Violations, excluded) {
-		if err := c.refute(ctx, []circuit.Lit{bad}, "the lemmas do not imply the property"); err != nil {
-			return err
-		}
-	}
-	for _, group := range groups(system, moves) {
-		if err := newChecker(system, inv).checkMoves(ctx, group); err != nil {
+	for _, move := range system.WholeMoves() {
+		c := newChecker(system, inv) // a solver for each move stays small
+		if err := c.refute(ctx, c.consecution(&move)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// A query is a conjunction of gates that must be false, with the error if it is not.
+type query struct {
+	gates []circuit.Lit
+	err   error
 }
 
 // checkInitiation checks that the clauses are well formed, and hold in the empty state.
@@ -69,17 +73,6 @@ func (inv Invariant) checkInitiation(tuples int) error {
 		}
 	}
 	return nil
-}
-
-// groups divides the moves by node. Each group gets its own solver, which then stays small.
-func groups(_ *sentset.System, moves []sentset.Move) (list [][]sentset.Move) {
-	for i, move := range moves {
-		if i == 0 || move.Node != moves[i-1].Node {
-			list = append(list, nil)
-		}
-		list[len(list)-1] = append(list[len(list)-1], move)
-	}
-	return list
 }
 
 // checker is a solver that assumes the invariant in the current state.
@@ -119,46 +112,36 @@ func broken(clause []int, sets []circuit.Lit) []circuit.Lit {
 	return gates
 }
 
-// checkMoves checks that some moves stay in the universe, and preserve each clause.
-func (c *checker) checkMoves(ctx context.Context, moves []sentset.Move) error {
-	after := make([][]circuit.Lit, len(moves))
-	for i := range moves {
-		move := &moves[i]
-		const reason = "a step can store or send a tuple that the certificate does not list"
-		if err := c.refute(ctx, []circuit.Lit{move.Guard, move.Escapes}, reason); err != nil {
-			return err
-		}
-		for k, set := range c.invariant.Sets {
-			after[i] = append(after[i], c.system.AnyAfter(move, set, c.before[k]))
-		}
-		meter.Charge(ctx, 2*meter.Work(len(c.before)+len(c.invariant.Clauses)))
+// consecution returns the queries that a move stays in the universe, and preserves each clause.
+func (c *checker) consecution(move *sentset.Move) []query {
+	escapes := invalid("a step can store or send a tuple that the certificate does not list")
+	queries := []query{{[]circuit.Lit{move.Escapes}, escapes}}
+	var after []circuit.Lit
+	for k, set := range c.invariant.Sets {
+		after = append(after, c.system.AnyAfter(move, set, c.before[k]))
 	}
 	for i, clause := range c.invariant.Clauses {
-		unchanged := broken(clause, c.before)
-		cases := c.system.Cases(moves, func(move int) []circuit.Lit { return broken(clause, after[move]) })
-		for _, k := range cases {
-			if slices.Equal(k.Goal[:len(clause)], unchanged) {
-				continue
-			}
-			if err := c.refute(ctx, k.Goal, fmt.Sprintf("lemma %d is not preserved by every step", i+1)); err != nil {
-				return err
-			}
+		if gates := broken(clause, after); !slices.Equal(gates, broken(clause, c.before)) {
+			queries = append(queries, query{append(gates, move.Guard), invalid("lemma %d is not preserved by every step", i+1)})
 		}
 	}
-	return nil
+	return queries
 }
 
-// queryWork is the work of a short query, which gini does not report.
-const queryWork = 1000
-
-// refute fails with a reason if some gates can all be true.
-func (c *checker) refute(ctx context.Context, gates []circuit.Lit, reason string) error {
-	meter.Charge(ctx, queryWork)
-	satisfiable, err := c.sat.Solve(ctx, c.encode(gates)...)
-	if err == nil && satisfiable {
-		return &InvalidError{reason}
+func (c *checker) refute(ctx context.Context, queries []query) error {
+	for _, q := range queries { // gini scans all clauses in a query that follows a new variable
+		c.encode(q.gates)
 	}
-	return err
+	for _, q := range queries {
+		meter.Charge(ctx, meter.Work(len(c.encoded))/2) // gini does not report the work of a short query
+		if satisfiable, err := c.sat.Solve(ctx, c.encode(q.gates)...); err != nil {
+			return err
+		} else if satisfiable {
+			return q.err
+		}
+		c.deny(q.gates) // it is implied now, and shortens the later queries
+	}
+	return nil
 }
 
 // deny adds the clause that some gates are not all true.

@@ -2,20 +2,15 @@ package lemmas
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
-	"molly/datalog"
 	"molly/internal/induction/check"
-	"molly/internal/induction/sentset"
 )
 
 // Invariant is the result of a search, which is yet to be checked.
 type Invariant struct {
 	check.Invariant
-	// Labels has each set of tuples in the terms of the source.
-	Labels []string
+	Forms []Form // by set
 }
 
 // export lists all symmetric copies of some lemmas, the shortest first.
@@ -31,7 +26,7 @@ func (s *Search) export(needed []*lemma) *Invariant {
 		for _, l := range c {
 			if p := &s.vocabulary.patterns[l.pattern()]; numbers[l.pattern()] == 0 {
 				inv.Sets = append(inv.Sets, p.tuples)
-				inv.Labels = append(inv.Labels, p.label(s.gates.system.Model.Program))
+				inv.Forms = append(inv.Forms, p.Form)
 				numbers[l.pattern()] = len(inv.Sets)
 			}
 			if l.negated() {
@@ -43,8 +38,4 @@ func (s *Search) export(needed []*lemma) *Invariant {
 		inv.Clauses = append(inv.Clauses, clause)
 	}
 	return inv
-}
-
-func (f form) label(p *datalog.Program) string {
-	return fmt.Sprint(f.Kind, p.Relations[max(f.Relation, 0)].Name, f.Args, f.bounded, f.op, strings.TrimSpace(string(sentset.Kind(""))))
 }

@@ -14,7 +14,7 @@ import (
 // A pattern holds in a state that has one of its tuples. It fixes a few columns of a relation, and
 // can bound one of those instead, as in vote("s1", _, >=4, _).
 type pattern struct {
-	form
+	Form
 	tuples []uint16
 	images []int32 // by renaming
 	// nodes has a bit for each node whose own state it reads. Messages and ghosts have none.
@@ -22,21 +22,21 @@ type pattern struct {
 	family string // the relation in the source
 }
 
-// form is the notation of a pattern, which keeps its meaning when the universe grows.
-type form struct {
+// Form is the notation of a pattern, which keeps its meaning when the universe grows.
+type Form struct {
 	sentset.Tuple // with the zero value in each free column
-	bounded       int
-	op            datalog.CompareOp // for the column bounded; the others are compared for equality
+	Bounded       int
+	Op            datalog.CompareOp // for the column Bounded; the others are compared for equality
 }
 
-func (f form) matches(t sentset.Tuple) bool {
+func (f Form) matches(t sentset.Tuple) bool {
 	if t.Kind != f.Kind || t.Relation != f.Relation {
 		return false
 	}
 	for i, v := range f.Args {
 		op := datalog.Equal
-		if i == f.bounded {
-			op = f.op
+		if i == f.Bounded {
+			op = f.Op
 		}
 		if v.Type() != datalog.Unknown && !op.Holds(t.Args[i].Compare(v)) {
 			return false
@@ -46,13 +46,13 @@ func (f form) matches(t sentset.Tuple) bool {
 }
 
 // complexity prefers the form with fewer conditions among those of one set of tuples.
-func (f form) complexity() (n int) {
+func (f Form) complexity() (n int) {
 	for _, v := range f.Args {
 		if v.Type() != datalog.Unknown {
 			n += 2
 		}
 	}
-	if f.op != datalog.Equal {
+	if f.Op != datalog.Equal {
 		n++
 	}
 	return n
@@ -119,15 +119,15 @@ func (v *vocabulary) enumerate(conditions int) {
 	for _, tuples := range v.group(all, byRelation) {
 		free := v.universe[tuples[0]]
 		free.Args = make([]datalog.Value, len(free.Args))
-		v.refine(form{Tuple: free}, tuples, 0, conditions)
+		v.refine(Form{Tuple: free}, tuples, 0, conditions)
 		for _, copies := range v.group(tuples, byColumns) {
 			anywhere := v.universe[copies[0]]
 			anywhere.Args = slices.Concat([]datalog.Value{{}}, anywhere.Args[1:])
-			v.add(form{Tuple: anywhere}, copies)
+			v.add(Form{Tuple: anywhere}, copies)
 		}
 	}
 	for i, t := range v.universe {
-		v.add(form{Tuple: t}, all[i:i+1])
+		v.add(Form{Tuple: t}, all[i:i+1])
 	}
 }
 
@@ -145,7 +145,7 @@ func (v *vocabulary) group(tuples []uint16, compare func(a, b sentset.Tuple) int
 }
 
 // refine adds a form, and those that have some more conditions from a column on.
-func (v *vocabulary) refine(f form, tuples []uint16, first, conditions int) {
+func (v *vocabulary) refine(f Form, tuples []uint16, first, conditions int) {
 	v.add(f, tuples)
 	for column := first; column < len(f.Args) && conditions > 0 && len(v.patterns) <= maxPatterns; column++ {
 		classes := v.group(tuples, func(a, b sentset.Tuple) int { return a.Args[column].Compare(b.Args[column]) })
@@ -158,23 +158,23 @@ func (v *vocabulary) refine(f form, tuples []uint16, first, conditions int) {
 			narrower.Args[column] = v.universe[class[0]].Args[column]
 			v.refine(narrower, class, column+1, conditions-1)
 			inner := 0 < i && i < len(classes)-1
-			if inner && f.op == datalog.Equal && narrower.Args[column].Type() == datalog.Integer {
-				narrower.bounded, narrower.op = column, datalog.LessEqual
+			if inner && f.Op == datalog.Equal && narrower.Args[column].Type() == datalog.Integer {
+				narrower.Bounded, narrower.Op = column, datalog.LessEqual
 				v.refine(narrower, slices.Concat(classes[:i+1]...), column+1, conditions-1)
-				narrower.op = datalog.GreaterEqual
+				narrower.Op = datalog.GreaterEqual
 				v.refine(narrower, slices.Concat(classes[i:]...), column+1, conditions-1)
 			}
 		}
 	}
 }
 
-func (v *vocabulary) add(f form, tuples []uint16) {
+func (v *vocabulary) add(f Form, tuples []uint16) {
 	key := setKey(tuples)
 	if i, known := v.bySet[key]; !known {
 		v.bySet[key] = int32(len(v.patterns))
-		v.patterns = append(v.patterns, pattern{form: f, tuples: slices.Sorted(slices.Values(tuples))})
+		v.patterns = append(v.patterns, pattern{Form: f, tuples: slices.Sorted(slices.Values(tuples))})
 	} else if f.complexity() < v.patterns[i].complexity() {
-		v.patterns[i].form = f
+		v.patterns[i].Form = f
 	}
 }
 

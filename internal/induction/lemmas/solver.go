@@ -136,8 +136,13 @@ func (s *solver) prove(ctx context.Context, o *obligation) error {
 	}
 	assumed := slices.Grow(s.assumed, len(o.goal))
 	s.assumed = assumed
-	for _, l := range o.goal {
-		assumed = append(assumed, s.encode(l))
+	// The cases of a lemma share the literals that do not change, so the solver keeps their consequences.
+	for _, shared := range []bool{true, false} {
+		for _, l := range o.goal {
+			if (s.visited[l.Node()] == always && l != circuit.True) == shared {
+				assumed = append(assumed, s.encode(l))
+			}
+		}
 	}
 	satisfiable, err := s.sat.Solve(ctx, cdcl.Unlimited, assumed...)
 	o.proved, o.core = err == nil && !satisfiable, nil

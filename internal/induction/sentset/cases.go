@@ -64,3 +64,14 @@ func (s *System) Cases(moves []Move, goalOf func(move int) []circuit.Lit) (list 
 	}
 	return list
 }
+
+// WholeMoves returns moves such that each round is a sequence of them.
+func (s *System) WholeMoves() (list []Move) {
+	if s.Joint {
+		return []Move{s.Whole(Everyone)}
+	}
+	for node := range s.Allowed {
+		list = append(list, s.Whole(node))
+	}
+	return list
+}

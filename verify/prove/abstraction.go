@@ -1,0 +1,160 @@
+package prove
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"reflect"
+	"strconv"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/internal/induction/check"
+	"molly/internal/induction/lemmas"
+	"molly/internal/induction/sentset"
+)
+
+// Abstraction describes the system of a proof by lemmas. Unless its fields restrict that, any message that was
+// ever sent can arrive again, and a node that can restart or pause can do so any number of times. A timer can
+// always expire early.
+type Abstraction struct {
+	// CountsRestarts means that the limit on restarts applies.
+	CountsRestarts bool `json:"counts_restarts,omitempty"`
+	// ConsumesMessages means that the failure model's network applies too.
+	ConsumesMessages bool `json:"consumes_messages,omitempty"`
+	// Tuples lists all that a state can have. Each has a kind, the name of a relation or "", and values as in a
+	// program.
+	Tuples [][]string `json:"tuples"`
+	// Sets has indexes of Tuples, from 0. A set holds in a state that has one of its tuples.
+	Sets [][]uint16 `json:"sets"`
+}
+
+func (a *Abstraction) precision() sentset.Precision {
+	switch {
+	case a.ConsumesMessages:
+		return sentset.Consumed
+	case a.CountsRestarts:
+		return sentset.CountedRestarts
+	}
+	return sentset.EverSent
+}
+
+// names returns a name for each set, for a certificate, which lacks the patterns.
+func (a *Abstraction) names() (list [][]string) {
+	for i := range a.Sets {
+		list = append(list, []string{fmt.Sprintf("[set %d]", i+1)})
+	}
+	return list
+}
+
+func (x *induction) export(found *lemmas.Invariant) *Invariant {
+	a := &Abstraction{
+		CountsRestarts:   x.abstract.Precision >= sentset.CountedRestarts,
+		ConsumesMessages: x.abstract.Precision == sentset.Consumed,
+		Tuples:           [][]string{}, Sets: append([][]uint16{}, found.Sets...),
+	}
+	for _, t := range x.abstract.Universe {
+		words := []string{string(t.Kind), ""}
+		if t.Relation != datalog.NoRelation {
+			words[1] = x.source.Relations[t.Relation].Name
+		}
+		for _, v := range t.Args {
+			words = append(words, v.String())
+		}
+		a.Tuples = append(a.Tuples, words)
+	}
+	inv := &Invariant{State: [][]string{}, Clauses: append([][]int{}, found.Clauses...), Abstraction: a}
+	for _, form := range found.Forms {
+		inv.labels = append(inv.labels, []string{x.labelPattern(form)})
+	}
+	return inv
+}
+
+// parseTuple is the inverse of the notation in [Abstraction.Tuples].
+func parseTuple(p *datalog.Program, words []string) (t sentset.Tuple, ok bool) {
+	if len(words) < 2 {
+		return t, false
+	}
+	t.Kind = sentset.Kind(words[0])
+	if t.Relation, ok = p.Lookup(words[1]); !ok && words[1] != "" {
+		return t, false
+	}
+	for _, word := range words[2:] {
+		if n, err := strconv.ParseInt(word, 10, 64); err == nil {
+			t.Args = append(t.Args, datalog.Int(n))
+		} else if text, err := strconv.Unquote(word); err == nil {
+			t.Args = append(t.Args, datalog.String(text))
+		} else {
+			return t, false
+		}
+	}
+	return t, true
+}
+
+// checkLemmas builds the abstract system for the certificate's tuples, and checks the lemmas.
+func (c *Certificate) checkLemmas(ctx context.Context, source *dedalus.Program) error {
+	if err := c.checkClaim(source); err != nil {
+		return invalid("%v", err)
+	}
+	// Reject each claim that the check would not confirm.
+	p, rest := source.Datalog(), c.Invariant
+	rest.State, rest.Clauses, rest.Abstraction, rest.labels = nil, nil, nil, nil
+	switch {
+	case !onlySafety(p) || c.Recovery != 0:
+		return invalid("lemmas prove only never invariants")
+	case len(c.State) > 0 || !reflect.ValueOf(rest).IsZero():
+		return invalid("a proof by lemmas has only clauses and an abstraction")
+	case c.Inboxes != (p.Queues != nil):
+		return invalid("the field inboxes does not match the program's queues")
+	case c.Abstraction.ConsumesMessages && !c.Abstraction.CountsRestarts:
+		return invalid("an abstraction that consumes messages also counts restarts")
+	}
+	abstract, err := c.abstractSystem(p)
+	if err != nil {
+		return invalid("%v", err)
+	}
+	system, err := abstract.Ground(ctx)
+	if err == nil {
+		err = check.Check(ctx, system, check.Invariant{Sets: c.Abstraction.Sets, Clauses: c.Clauses})
+	}
+	if wrong, is := errors.AsType[*check.InvalidError](err); is {
+		return invalid("%v", wrong)
+	}
+	return err
+}
+
+// abstractSystem returns the model with the certificate's tuples. Too few cannot hide a run, because
+// leaving them is a violation too.
+func (c *Certificate) abstractSystem(p *datalog.Program) (*sentset.Model, error) {
+	m, err := newModel(p, c.Options())
+	if err != nil {
+		return nil, err
+	}
+	if len(c.Abstraction.Tuples) > math.MaxUint16 {
+		return nil, fmt.Errorf("there are more than %d tuples", math.MaxUint16)
+	}
+	unfit := func(i int) error {
+		return fmt.Errorf("tuple %d is repeated, or does not fit the program: %q", i, strings.Join(c.Abstraction.Tuples[i], " "))
+	}
+	var tuples []sentset.Tuple
+	var tracked []datalog.RelID // the claims can have added some
+	for i, words := range c.Abstraction.Tuples {
+		t, ok := parseTuple(m.source, words)
+		if !ok {
+			return nil, unfit(i)
+		}
+		tuples, tracked = append(tuples, t), append(tracked, t.Relation)
+	}
+	abstract, err := m.abstraction(c.Abstraction.precision(), tracked)
+	if err != nil {
+		return nil, fmt.Errorf("lemmas do not apply, because %w", err)
+	}
+	for i, t := range tuples {
+		if !abstract.WellFormed(t) || abstract.Add(t) != i {
+			return nil, unfit(i)
+		}
+	}
+	return abstract, nil
+}

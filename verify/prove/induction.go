@@ -1,0 +1,206 @@
+package prove
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/induction/check"
+	"molly/internal/induction/lead"
+	"molly/internal/induction/lemmas"
+	"molly/internal/induction/sample"
+	"molly/internal/induction/sentset"
+	"molly/verify"
+	"molly/verify/prove/internal/interleave"
+)
+
+// induction is one search for lemmas, on an abstract system with more runs than the failure model. It proves
+// that something is unreachable, and a concrete run (lemma_runs.go) must confirm everything else.
+type induction struct {
+	*watcher
+	abstract *sentset.Model
+	sampler  *sample.Sampler
+	search   *lemmas.Search
+	excluded interleave.Mask // the watches that are proved never to hold
+}
+
+var (
+	errAsymmetric = errors.New("the guessed symmetry is false")
+	errNoWitness  = errors.New("no concrete run was found that exercises")
+)
+
+// spuriousError reports a violation of the abstract system that no admissible run has confirmed.
+type spuriousError struct{ lead *lead.Lead }
+
+func (*spuriousError) Error() string {
+	return "its safety may depend on timers, or on the order or number of deliveries"
+}
+
+// briefGrowth is the work within which a system that keeps growing is worth a more precise attempt.
+const briefGrowth = meter.Second / 4
+
+// proveByLemmas tries ever more precise abstractions. It returns an error only if that is the answer: a
+// *verify.ProgramError, with its witness, or a *verify.InternalError.
+func proveByLemmas(ctx context.Context, p *datalog.Program, o Options) (*Result, error) {
+	r := &Result{Verdict: Unknown}
+	m, err := newModel(p, o)
+	if err != nil {
+		return r, nil // the searches of the circuit report it
+	}
+	var leads []*lead.Lead
+	for _, precision := range m.precisions() {
+		var work meter.Work
+		counted := meter.Counting(ctx, &work)
+		if err = r.induce(counted, m, p, precision, true); errors.Is(err, errAsymmetric) {
+			err = r.induce(counted, m, p, precision, false)
+		}
+		spurious, violated := errors.AsType[*spuriousError](err)
+		if violated {
+			leads = append(leads, spurious.lead)
+		}
+		grows := errors.Is(err, sample.ErrTooLarge) && work < briefGrowth
+		if !violated && !grows && !errors.Is(err, errNoWitness) {
+			break
+		}
+	}
+	if errors.As(err, new(*verify.ProgramError)) || errors.As(err, new(*verify.InternalError)) {
+		return r, err
+	}
+	if err != nil && ctx.Err() == nil {
+		r.NoLemmas = err.Error()
+	}
+	if r.Verdict != Counterexample {
+		r.Fragile = underMoreFaults(ctx, p, o, leads)
+	}
+	return r, nil
+}
+
+// abstraction returns the abstract system of a problem, with an empty universe.
+func (m *model) abstraction(precision sentset.Precision, tracked []datalog.RelID) (*sentset.Model, error) {
+	caps := map[sentset.Column]int64{}
+	for c, limit := range m.caps {
+		if int(c.relation) < len(m.source.Relations) {
+			caps[sentset.Column{Relation: c.relation, Index: c.index}] = limit
+		}
+	}
+	return sentset.New(m.source, sentset.Options{
+		Nodes: m.Nodes, Spec: m.Spec, Precision: precision, Caps: caps, Tracked: tracked, MaxFacts: m.MaxFacts,
+	})
+}
+
+// precisions lists those that differ under the failure model.
+func (m *model) precisions() []sentset.Precision {
+	list := []sentset.Precision{sentset.EverSent}
+	if m.Spec.Restarts > 0 {
+		list = append(list, sentset.CountedRestarts)
+	}
+	if _, err := m.abstraction(sentset.Consumed, nil); err == nil {
+		list = append(list, sentset.Consumed)
+	}
+	return list
+}
+
+func newInduction(
+	ctx context.Context, m *model, p *datalog.Program, precision sentset.Precision, symmetric bool,
+) (*induction, error) {
+	if _, capped := m.Caps[InFlight]; capped { // a witness could exceed it
+		return nil, errors.New("the messages in flight have a cap")
+	}
+	abstract, err := m.abstraction(precision, []datalog.RelID{m.source.Sometimes()})
+	if err != nil {
+		return nil, err
+	}
+	x := &induction{watcher: newWatcher(m, p, abstract.Program, abstract.Tracks), abstract: abstract}
+	x.watchGoals()
+	if len(x.watches) > interleave.MaxWatches {
+		return nil, fmt.Errorf("the properties have more than %d premises and claims", interleave.MaxWatches)
+	}
+	o := sample.Options{Symmetric: symmetric, MaxValues: cmp.Or(m.MaxValues, DefaultMaxValues)}
+	for _, limit := range m.Caps {
+		o.MaxValues += int(min(max(limit, 0), maxTime))
+	}
+	for i := range x.watches {
+		o.Watches = append(o.Watches, x.atoms[i].holds)
+	}
+	if x.sampler, err = sample.New(ctx, abstract, o); err != nil {
+		return nil, err
+	}
+	x.search = lemmas.New(x.sampler)
+	x.search.Progress = func(lemmas int) {
+		m.report(Progress{Phase: "guessing lemmas", Latches: len(abstract.Universe), Lemmas: lemmas})
+	}
+	return x, nil
+}
+
+// holds returns the condition that a round has a tuple that matches.
+func (a atom) holds(system *sentset.System) circuit.Lit {
+	var matches []circuit.Lit
+	for _, f := range system.Tuples(a.relation) {
+		if a.pattern.Matches(f.Args) {
+			matches = append(matches, f.Lit)
+		}
+	}
+	return system.Circuit.Or(matches...)
+}
+
+// induce records the answer of one search. If only the never invariants are decided, it sets Safety.
+func (r *Result) induce(
+	ctx context.Context, m *model, p *datalog.Program, precision sentset.Precision, symmetric bool,
+) error {
+	x, err := newInduction(ctx, m, p, precision, symmetric)
+	if err != nil {
+		return err
+	}
+	inv, err := x.prove(ctx)
+	if violation, is := errors.AsType[*sample.Violation](err); is {
+		if r.Witness, err = x.counterexample(ctx, violation.Sample); err == nil {
+			r.Verdict = Counterexample
+		}
+		return err
+	} else if err != nil {
+		return err
+	}
+	invariant := x.export(inv)
+	properties, err := x.reachGoals(ctx)
+	if err == nil && onlySafety(p) {
+		r.Verdict, r.Properties, r.Invariant, r.Safety = Proved, properties, invariant, nil
+		r.Latches = len(invariant.Abstraction.Tuples)
+	} else if len(properties) > len(r.Safety) {
+		r.Safety = properties
+	}
+	return err
+}
+
+// prove returns a checked invariant that excludes all violations, and some watches.
+func (x *induction) prove(ctx context.Context, watches ...sample.Watch) (*lemmas.Invariant, error) {
+	inv, err := x.search.Prove(ctx, watches...)
+	if err != nil {
+		return nil, err
+	}
+	x.report(Progress{Phase: "checking the lemmas", Latches: len(x.abstract.Universe), Lemmas: len(inv.Clauses)})
+	system, err := x.abstract.Ground(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var excluded []circuit.Lit
+	for _, watch := range watches {
+		excluded = append(excluded, watch(system))
+	}
+	err = check.Check(ctx, system, inv.Invariant, excluded...)
+	if errors.As(err, new(*check.InvalidError)) {
+		return nil, x.blameSymmetry(err)
+	}
+	return inv, err
+}
+
+// blameSymmetry returns the error for a wrong result of the search, which only a false symmetry excuses.
+func (x *induction) blameSymmetry(err error) error {
+	if len(x.sampler.Symmetry.Images) > 1 {
+		return errAsymmetric
+	}
+	return &verify.InternalError{Text: "the search for lemmas has a wrong result: " + err.Error()}
+}

@@ -1,0 +1,130 @@
+package prove
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/induction/sample"
+	"molly/verify"
+)
+
+// reachGoals decides the claims and vacuity, after a proof. With an error, it returns the decided properties.
+func (x *induction) reachGoals(ctx context.Context) (list []Property, err error) {
+	results := make([]Property, len(x.goals))
+	var open []datalog.Property
+	for i, g := range slices.Backward(x.goals) { // the witnesses of the claims exercise most invariants
+		var failed error
+		if results[i], failed = x.reach(ctx, g); failed != nil {
+			err, open = cmp.Or(err, failed), append(open, g.Property)
+		}
+	}
+	trivial, _ := x.program.TrivialInvariants()
+	for _, q := range results {
+		if !slices.ContainsFunc(open, func(o datalog.Property) bool { return o.Kind == q.Kind && o.Name == q.Name }) {
+			list = addGoal(list, q, trivial)
+		}
+	}
+	return list, err
+}
+
+// reach confirms a goal by concrete runs, or excludes it by further lemmas.
+func (x *induction) reach(ctx context.Context, g watchedGoal) (q Property, err error) {
+	q.Property = g.Property
+	reached := func() bool {
+		if g.Kind == datalog.SometimesProperty {
+			return q.Witness != nil
+		}
+		return g.holds(x.confirmed())
+	}
+	// The watches that were sampled come first, because the others need a proof.
+	var sampled, others []int
+	for i := range x.watches {
+		if g.reads.Has(i) && x.sampler.Seen[i] != nil {
+			sampled = append(sampled, i)
+		} else if g.reads.Has(i) {
+			others = append(others, i)
+		}
+	}
+	for _, i := range append(sampled, others...) {
+		known := x.excluded.Has(i) || (x.confirmed().Has(i) && g.Kind != datalog.SometimesProperty)
+		if known || reached() || !g.holds(^x.excluded) {
+			continue
+		}
+		w, err := x.decideWatch(ctx, i)
+		if err != nil {
+			return q, err
+		}
+		if g.Kind == datalog.SometimesProperty {
+			q.Witness = w
+		}
+	}
+	if q.Reached = reached(); !q.Reached && g.holds(^x.excluded) {
+		return q, cmp.Or(context.Cause(ctx), fmt.Errorf("%w %q", errNoWitness, g.Name))
+	}
+	return q, nil
+}
+
+// decideWatch returns a run in which a watch holds, or excludes the watch, or does neither.
+func (x *induction) decideWatch(ctx context.Context, i int) (*Witness, error) {
+	if x.sampler.Seen[i] == nil {
+		_, err := x.prove(ctx, x.atoms[i].holds)
+		if err == nil {
+			x.excluded |= 1 << i
+		}
+		violation, holds := errors.AsType[*sample.Violation](err)
+		if !holds {
+			return nil, err
+		}
+		x.sampler.Seen[i] = violation.Sample
+	}
+	target := target{
+		program: forbidding(x.written, x.atoms[i]), shrinking: witnessShrinking,
+		shows: func(run *verify.Judged) bool { return x.seenIn(run).Has(i) },
+	}
+	if target.program == nil {
+		return nil, nil
+	}
+	// An error of a run is beyond the caps, because the proof has excluded all others.
+	w, err := x.guide(ctx, target)
+	if err != nil {
+		l, failed := x.leadTo(ctx, x.sampler.Seen[i], x.atoms[i].holds(x.sampler.System))
+		if failed != nil {
+			return nil, failed
+		}
+		w, err = x.follow(ctx, l, target)
+	}
+	if err != nil {
+		return nil, nil
+	}
+	return w, nil
+}
+
+// forbidding returns a program whose only never rule is that an atom holds, or nil if only the rewriting of
+// faults adds its relation.
+func forbidding(written *datalog.Program, a atom) *datalog.Program {
+	p := *written.WithoutFaults()
+	if int(a.relation) >= len(p.Relations) {
+		return nil
+	}
+	premise := datalog.Atom{Relation: a.relation}
+	for i := range p.Relations[a.relation].Types {
+		term := datalog.Term{Kind: datalog.Wildcard}
+		if i < len(a.pattern) && a.pattern[i].Type() != datalog.Unknown {
+			term = datalog.Term{Kind: datalog.Constant, Value: a.pattern[i]}
+		}
+		premise.Args = append(premise.Args, term)
+	}
+	p.Never = datalog.RelID(len(p.Relations))
+	p.Relations = append(slices.Clip(p.Relations), datalog.Relation{Name: "#reached", Types: []datalog.Type{datalog.Integer}})
+	nowhere := datalog.HeadTerm{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.Int(0)}}
+	p.Rules = append(slices.Clip(p.Rules), datalog.Rule{
+		ID: len(p.Rules), Head: datalog.Head{Relation: p.Never, Args: []datalog.HeadTerm{nowhere}},
+		Body: []datalog.Literal{{Atom: premise}}, Location: &premise.Args[0],
+	})
+	p.Strata, _ = datalog.Stratify(len(p.Relations), p.Dependencies())
+	return &p
+}

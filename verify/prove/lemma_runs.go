@@ -1,0 +1,145 @@
+package prove
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/guided"
+	"molly/internal/induction/lead"
+	"molly/internal/induction/sample"
+	"molly/internal/spec/clock"
+	"molly/verify"
+)
+
+// This file finds the concrete runs for the states that the search for lemmas has reached.
+
+// target describes a wanted run.
+type target struct {
+	program   *datalog.Program // in which that run violates never
+	shows     func(*verify.Judged) bool
+	shrinking meter.Work
+}
+
+// The limits on the work for one run, and on its rounds beyond the program's timers.
+const (
+	runSearching            = meter.Second
+	witnessShrinking        = meter.Second / 20
+	counterexampleShrinking = meter.Second
+	runRounds               = 128
+)
+
+// counterexample confirms an abstract violation. It fails with a *spuriousError if it finds no such run.
+func (x *induction) counterexample(ctx context.Context, last *sample.Sample) (*Witness, error) {
+	system := x.sampler.System
+	l, err := x.leadTo(ctx, last, system.Circuit.Or(system.Violations...))
+	if err != nil {
+		return nil, err
+	}
+	w, err := x.follow(ctx, l, target{x.written, x.violatesNever, counterexampleShrinking})
+	if errors.Is(err, errUnconfirmed) {
+		return nil, &spuriousError{l}
+	}
+	return w, err
+}
+
+func (x *induction) leadTo(ctx context.Context, last *sample.Sample, condition circuit.Lit) (*lead.Lead, error) {
+	l, err := lead.New(ctx, x.sampler.System, x.sampler.Symmetry.Path(last), condition)
+	if errors.Is(err, lead.ErrNoRun) {
+		return nil, x.blameSymmetry(err)
+	}
+	return l, err
+}
+
+// follow returns a run that imitates an abstract one. It fails like [interleaving.witness].
+func (x *watcher) follow(ctx context.Context, l *lead.Lead, t target) (*Witness, error) {
+	limited, cancel := meter.WithLimit(ctx, runSearching)
+	defer cancel()
+	return x.confirmFinding(ctx, l.Follow(limited, t.program, x.runOptions(runRounds, runRounds)), t)
+}
+
+// guide is like follow, but uses guided runs.
+func (x *watcher) guide(ctx context.Context, t target) (*Witness, error) {
+	search, err := x.guidedRuns(t, 0)
+	if err != nil {
+		return nil, errUnconfirmed
+	}
+	limited, cancel := meter.WithLimit(ctx, runSearching)
+	defer cancel()
+	return x.confirmFinding(ctx, search.Next(limited), t)
+}
+
+func (x *watcher) guidedRuns(t target, rounds int) (*guided.Search, error) {
+	rounds = max(rounds, clock.TimersEnd(t.program)) + runRounds
+	o := guided.Options{Options: x.runOptions(rounds, rounds), OpenEOT: true, OpenEFF: true}
+	o.Outcomes = verify.FailureFree // the search then ignores pre and post
+	return guided.New(t.program, o)
+}
+
+// confirmFinding shortens a finding, which may be nil, and runs it with the ordinary evaluator.
+func (x *watcher) confirmFinding(ctx context.Context, found *guided.Finding, t target) (*Witness, error) {
+	if found == nil {
+		return nil, errUnconfirmed
+	}
+	candidates := []guided.Finding{*found}
+	if search, err := x.guidedRuns(t, found.EOT); err == nil {
+		limited, cancel := meter.WithLimit(ctx, t.shrinking)
+		defer cancel()
+		candidates = slices.Insert(candidates, 0, search.Shrink(limited, *found, nil))
+	}
+	for _, f := range candidates {
+		r := &replay{watcher: x, shows: t.shows}
+		// A limit must not discard a violation.
+		w, err := r.witness(ctx, r.start(context.WithoutCancel(ctx), x.Bounded(f.EOT+1, f.EOT+1), f.Faults))
+		if err == nil {
+			x.shown = append(x.shown, x.seenIn(r.run))
+		}
+		if !errors.Is(err, errUnconfirmed) {
+			return w, err
+		}
+	}
+	return nil, errUnconfirmed
+}
+
+// underMoreFaults returns a run that follows one of some spurious leads under a wider failure model, or nil.
+func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, leads []*lead.Lead) *Witness {
+	if leads == nil {
+		return nil
+	}
+	for _, spec := range widenings(o.Spec) {
+		o.Spec, o.Caps = spec, nil
+		m, err := newModel(p, o)
+		if err != nil {
+			continue
+		}
+		x := newWatcher(m, p, m.source, nil)
+		// The last lead comes from the most precise system, so it needs the fewest further faults.
+		if w, err := x.follow(ctx, leads[len(leads)-1], target{p, x.violatesNever, witnessShrinking}); err == nil {
+			return w
+		}
+	}
+	return nil
+}
+
+// widenings lists failure models that each add to the previous one some faults of the abstract system.
+func widenings(spec failure.Spec) (list []failure.Spec) {
+	const moreRestarts = 3
+	wider := spec.WithAsync()
+	wider.FIFO, wider.Lossy, wider.MaxFaults = false, "", 0
+	if wider != spec {
+		list = append(list, wider)
+	}
+	if spec.Restarts > 0 {
+		wider.Crashes, wider.Restarts = spec.Crashes+moreRestarts, spec.Restarts+moreRestarts
+		list = append(list, wider)
+	}
+	if spec.Pauses != failure.Unlimited {
+		wider.Pauses = failure.Unlimited
+		list = append(list, wider)
+	}
+	return list
+}
