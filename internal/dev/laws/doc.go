@@ -21,6 +21,7 @@
 //   - [Inputs]: each choice and each fault of a message that a run offers is an input.
 //   - [LazyRuns]: given and random runs without the list of all inputs equal those with it.
 //   - [OneSemantics]: the engine of guided runs takes the admissible scenarios, and agrees with package eval.
+//   - [Abstraction]: each run maps to rounds and moves of the abstract system for proofs by lemmas.
 //   - [Slices]: a relation has the same tuples in a run of only the rules that can affect it.
 //   - [Transients]: verdicts and least bounds of transient relations follow from their definition.
 //   - [Output]: no internal name or error reaches the output of a command.

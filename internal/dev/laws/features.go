@@ -18,6 +18,8 @@ type preferences struct {
 	required []string // the features that every program has
 	mistakes bool     // half of the programs have a mistake
 	violated bool     // prefer invariants that faults violate to those that hold
+	// additions extend a complete program. Two thirds of the programs get one of them.
+	additions []func(*generator)
 }
 
 // allowed lists the features that are not excluded, in the order in which they are planned.

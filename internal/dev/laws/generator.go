@@ -76,6 +76,9 @@ func generate(from loader, seed uint64, prefer preferences) (*program, error) {
 		if err == nil && prefer.mistakes && g.oneIn(2) {
 			pick(random, mistakes...)(g)
 		}
+		if err == nil && prefer.additions != nil && !g.oneIn(3) {
+			pick(random, prefer.additions...)(g)
+		}
 		if !tooLarge(err) {
 			return &g.program, err
 		}

@@ -26,6 +26,8 @@ type Law struct {
 	sample   int
 	decides  float64  // the smallest acceptable share of decided programs
 	evidence []string // the cases that a run must have checked; see trial.checked
+	// sampleDecides is the smallest acceptable number of decided programs in the sample.
+	sampleDecides int
 }
 
 // Requiring returns the law for the programs that have some features, such as "parts".
@@ -107,6 +109,9 @@ func (l Law) Test(t *testing.T, firstSeed uint64, programs int) {
 		}
 	}
 	t.Log(total)
+	if count >= l.sample && total.decided < l.sampleDecides {
+		t.Errorf("only %d of %d programs were decided", total.decided, total.programs)
+	}
 	if count >= length {
 		for _, gap := range l.gaps(total) {
 			t.Error(gap)

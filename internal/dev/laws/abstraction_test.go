@@ -1,0 +1,42 @@
+package laws
+
+import (
+	"testing"
+
+	"molly/circuit"
+	"molly/failure"
+	"molly/internal/dev/tier"
+	"molly/internal/induction/sentset"
+)
+
+func TestLawAbstraction(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	Abstraction().Test(t, *firstSeed, *programs)
+}
+
+func TestAbstractionCanFail(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	narrow := func(feature string, edit func(*failure.Spec)) Law {
+		return abstraction(abstractionBug{spec: edit}).Requiring(feature)
+	}
+	damage := func(edit func(*sentset.System)) Law { return abstraction(abstractionBug{system: edit}) }
+	for name, mutant := range map[string]struct {
+		law  Law
+		kind string
+	}{
+		"no pauses":     {narrow("pauses", func(s *failure.Spec) { s.Pauses = 0 }), "no image"},
+		"few restarts":  {narrow("restarts", func(s *failure.Spec) { s.Restarts-- }), "no image"},
+		"short delays":  {narrow("delay", func(s *failure.Spec) { s.Delay-- }), "no image"},
+		"no escapes":    {damage(func(s *sentset.System) { s.Escapes = nil }), "no image"},
+		"no violations": {damage(func(s *sentset.System) { s.Violations = nil }), "lacks a violation"},
+		"never joint":   {damage(func(s *sentset.System) { s.Joint = false }), "no sequence of moves"},
+		"false guard":   {damage(func(s *sentset.System) { s.Allowed[0] = circuit.False }), "no move escapes"},
+		"always unsafe": {
+			damage(func(s *sentset.System) { s.Violations = []circuit.Lit{circuit.True} }), "spurious",
+		},
+	} {
+		if !mutant.law.Rejects(t.Context(), mutant.kind) {
+			t.Errorf("%s: no %q", name, mutant.kind)
+		}
+	}
+}
