@@ -26,6 +26,7 @@ import (
 type Options struct {
 	verify.Options
 	OpenEOT, OpenEFF bool
+	OnlyNever        bool // ignore pre and post
 }
 
 // Finding is a run that seems to violate an invariant, or to have an error. The caller must confirm it.
@@ -82,7 +83,7 @@ const (
 func New(source *datalog.Program, o Options) (*Search, error) {
 	s := &Search{source: source, options: o, random: rand.New(rand.NewPCG(o.Seed, 0)), ceiling: math.MaxInt}
 	s.properties = []datalog.RelID{source.Never}
-	if source.HasInvariant() && o.Outcomes == verify.AllRuns {
+	if source.HasInvariant() && o.Outcomes == verify.AllRuns && !o.OnlyNever {
 		s.properties = append(s.properties, source.Pre, source.Post)
 		s.recovery = newRecovery(source)
 	} else if source.Never == datalog.NoRelation {
@@ -137,6 +138,12 @@ func (s *Search) Next(ctx context.Context) (found *Finding) {
 		s.charge(ctx)
 	}
 	return found
+}
+
+// Visit saves the states of a run without a violation, so that later runs can continue from them.
+func (s *Search) Visit(ctx context.Context, run Finding) {
+	s.replay(run, run.EOT, s.save)
+	s.charge(ctx)
 }
 
 // maxExamples limits the examples, which each restart adds again.

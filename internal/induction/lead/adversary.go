@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"molly/failure"
+	"molly/internal/induction/sample"
 	"molly/internal/induction/sentset"
 	"molly/internal/rounds"
 )
@@ -23,8 +24,8 @@ type adversary struct {
 
 // style determines how freely an episode follows the plan. The zero style follows it exactly.
 type style struct {
-	slack   int  // the moves by which a node can be ahead of the slowest
-	loose   bool // similar messages do too
+	slack   int  // the rounds by which a node can be ahead of the slowest
+	loose   bool // similar messages are delivered too
 	freezes bool // waiting nodes pause, which stops their timers
 	// The probabilities that a node waits for a round, that it gives up a step, that a message for a
 	// later step arrives, that any other does, and that an input occurs out of turn.
@@ -38,7 +39,7 @@ func (a *adversary) chance(p float64) bool { return p > 0 && a.random.Float64() 
 func (a *adversary) drawStyle() {
 	r := a.random
 	a.style = style{
-		slack: oneOf(r, 0, 0, 2, 6, math.MaxInt), loose: a.chance(0.5), freezes: a.chance(0.25),
+		slack: oneOf(r, 0, 0, 1, 3, math.MaxInt), loose: a.chance(0.5), freezes: a.chance(0.25),
 		wait: oneOf(r, 0, 0, 0.3, 0.7), skip: oneOf(r, 0, 0, 0.05, 0.3), early: oneOf(r, 0, 0.5, 1),
 		leak: oneOf(r, 0, 0, 0, 0.1, 0.5, 1), stray: oneOf(r, 0, 0, 0, 0.03),
 	}
@@ -61,6 +62,9 @@ func (a *adversary) prepare() (last bool) {
 	return slowest == a.plan[0][len(a.plan[0])-1].order
 }
 
+// stepScore is the worth of a step, in tuples that deviate from the plan.
+const stepScore = 2
+
 // observe updates the position after a round. It returns a measure of the progress, and a hash that
 // ignores the ages of timers and the messages that no step wants.
 func (a *adversary) observe(s *rounds.State) (score int, key uint64) {
@@ -75,15 +79,18 @@ func (a *adversary) observe(s *rounds.State) (score int, key uint64) {
 		}
 	}
 	for node, steps := range a.plan {
-		next, deviation := nearest(steps, a.at.next[node], tuples, a.stored[node])
-		for next+1 < len(steps) && a.passes(node, next, distance(tuples, steps[next+1].before, a.stored[node]) <= deviation) {
-			next++
+		next, deviation := a.nearest(node, tuples)
+		for ; next+1 < len(steps); next++ {
+			unchanged := distance(tuples, steps[next+1].before, a.stored[node]) <= deviation
+			if !a.passes(node, next, unchanged) {
+				break
+			}
 		}
 		a.at.next[node] = next
-		score += next - distance(tuples, steps[next].before, a.stored[node])
+		score += stepScore*next - distance(tuples, steps[next].before, a.stored[node])
 		for i := range steps[:next] {
-			if a.at.hasSent(steps[i].sends) {
-				score++
+			if !a.at.hasSent(steps[i].sends) {
+				score -= stepScore + 1 // giving up a step is worse than waiting for it
 			}
 		}
 		key = rounds.Mix(key, uint64(next))
@@ -93,6 +100,25 @@ func (a *adversary) observe(s *rounds.State) (score int, key uint64) {
 		key = rounds.Mix(key, word)
 	}
 	return score, rounds.Mix(key, uint64(score))
+}
+
+// lookahead is the number of steps that a node can skip in one round.
+const lookahead = 4
+
+// nearest returns the first of the coming steps whose state is closest to some stored tuples. A step
+// thus counts by its effect, whichever event has caused it.
+func (a *adversary) nearest(node int, tuples sample.Bits) (best, least int) {
+	steps, next := a.plan[node], a.at.next[node]
+	least = math.MaxInt
+	for i := next; i < min(next+1+lookahead, len(steps)) && least > 0; i++ {
+		if d := distance(tuples, steps[i].before, a.stored[node]); d < least {
+			best, least = i, d
+		}
+		if !a.at.hasSent(steps[i].sends) && !a.chance(a.skip) {
+			break
+		}
+	}
+	return best, least
 }
 
 // passes reports whether a node leaves a step behind. If the step would not change its stored tuples,
@@ -110,6 +136,9 @@ func (a *adversary) Interrupt(s *rounds.State) (faults []failure.Fault) {
 	for node, name := range a.engine.Nodes {
 		has := func(kind sentset.Kind) bool { return a.ready[node] && slices.Contains(a.step(node).faults, kind) }
 		until := s.Time + 1
+		for i := a.at.next[node] + 1; i < len(a.plan[node]) && a.plan[node][i].faults != nil; i++ {
+			until++
+		}
 		if a.loose {
 			until += a.random.IntN(1 << a.random.IntN(4))
 		}

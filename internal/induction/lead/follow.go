@@ -18,26 +18,29 @@ import (
 
 const (
 	maxRounds = 2048
+	roundWork = 20
 	// Follow gives up after this many variants of the abstract run.
 	maxPlans = 64
-	// The work for editing a run and for following it, for each of its moves.
-	editWork   = meter.Second / 600
-	followWork = meter.Second / 400
+	// The work for editing a run, for following it and for a detour, for each of its moves.
+	editWork   = meter.Second / 300
+	followWork = meter.Second / 700
+	detourWork = meter.Second / 300
+	// A detour comes after several plans, and begins with some runs of the latest.
+	plansPerDetour = 3
+	detourRuns     = 16
 	// An episode ends after this many rounds without progress. A few wait longer, for slow timers.
 	patience = 10
-	// Package eval runs this many completions of each plan.
-	maxEvaluations = 2
 )
 
 // follower searches for a concrete run along one plan after another.
 type follower struct {
 	adversary
-	source      *datalog.Program
-	options     verify.Options
-	archive     archive
-	state       rounds.State
-	evaluations int
-	charged     meter.Work // of the engine's work
+	source    *datalog.Program
+	options   verify.Options
+	archive   archive
+	state     rounds.State
+	evaluated int        // the highest score of a run of this plan that package eval has checked
+	charged   meter.Work // of the engine's work
 }
 
 // Follow returns a run of a program that has a tuple of never or an error, and that o.Spec admits
@@ -52,22 +55,26 @@ func (l *Lead) Follow(ctx context.Context, source *datalog.Program, o verify.Opt
 	f := &follower{source: source, options: o}
 	f.translator = newTranslator(l.replayer, engine)
 	f.random = rand.New(rand.NewPCG(o.Seed, 0))
-	m := newMinimizer(ctx, l.replayer, l.run, f.random)
+	costs := newAppraiser(l.replayer, o.Spec, promptTimers(source, f.system.Model))
+	m := newMinimizer(ctx, costs, l.run, f.random)
 	for i := 0; i < maxPlans && ctx.Err() == nil; i++ {
-		if found := f.attempt(ctx, m.best); found != nil {
+		if found := f.attempt(ctx, m.best, m.rounds); found != nil {
 			return found
 		}
-		editing, cancel := meter.WithLimit(ctx, editWork*meter.Work(len(m.best)))
-		m.anneal(editing)
-		cancel()
+		if i%plansPerDetour == plansPerDetour-1 {
+			if found := f.detour(ctx, detourWork*meter.Work(len(m.best))); found != nil {
+				return found
+			}
+		}
+		m.anneal(ctx, editWork*meter.Work(len(m.best)))
 	}
 	return nil
 }
 
 // attempt follows one abstract run for a while.
-func (f *follower) attempt(ctx context.Context, moves run) (found *guided.Finding) {
-	f.plan = newPlan(ctx, f.translator, moves)
-	f.style, f.evaluations = style{}, 0
+func (f *follower) attempt(ctx context.Context, moves run, rounds []int) (found *guided.Finding) {
+	f.plan = newPlan(ctx, f.translator, moves, rounds)
+	f.style, f.evaluated = style{}, math.MinInt
 	f.archive = archive{cells: map[uint64]*cell{}}
 	f.archive.save(f.engine.Start(), position{make([]int, len(f.plan)), f.setOf(nil)}, 0, 0)
 	var work meter.Work
@@ -77,6 +84,24 @@ func (f *follower) attempt(ctx context.Context, moves run) (found *guided.Findin
 		f.drawStyle()
 	}
 	return found
+}
+
+// detour lets a guided search continue from the runs that got furthest. The failure model may
+// admit the same bug only by another route.
+func (f *follower) detour(ctx context.Context, work meter.Work) *guided.Finding {
+	o := guided.Options{Options: f.options, OpenEOT: true, OpenEFF: true, OnlyNever: true}
+	o.Seed = f.random.Uint64()
+	search, err := guided.New(f.source, o)
+	if err != nil {
+		return nil
+	}
+	ctx, cancel := meter.WithLimit(ctx, work)
+	defer cancel()
+	for i := 0; i < detourRuns && ctx.Err() == nil; i++ {
+		s := &f.archive.pick(f.random).state
+		search.Visit(ctx, guided.Finding{Faults: s.Faults(), EOT: s.Time})
+	}
+	return search.Next(ctx)
 }
 
 // episode continues one saved state.
@@ -92,18 +117,19 @@ func (f *follower) episode(ctx context.Context) *guided.Finding {
 	for s.Time < deadline && ctx.Err() == nil {
 		last := f.prepare()
 		err := f.engine.Advance(s, f)
-		f.visits += visitsPerWork * (f.engine.Work() - f.charged)
+		meter.Charge(ctx, roundWork+(f.engine.Work()-f.charged)*5/4) // as in package guided
 		f.charged = f.engine.Work()
 		f.charge(ctx)
 		if err != nil || s.Unsafe {
 			return f.finding(err)
 		}
-		if last {
+		score, key := f.observe(s)
+		if last && max(best, score) > f.evaluated {
+			f.evaluated = max(best, score)
 			if err := f.abort(ctx); err != nil {
 				return f.finding(err)
 			}
 		}
-		score, key := f.observe(s)
 		f.archive.save(s, f.at, score, key)
 		if score > best {
 			best, deadline = score, min(s.Time+limit, maxRounds)
@@ -126,10 +152,9 @@ func (f *follower) finding(err error) *guided.Finding {
 // aborts nor ambiguous parts.
 func (f *follower) abort(ctx context.Context) error {
 	aborts := slices.ContainsFunc(f.engine.Program.Rules, func(r datalog.Rule) bool { return r.Aborts })
-	if f.evaluations == maxEvaluations || (!aborts && f.source.Parts == nil) {
+	if !aborts && f.source.Parts == nil {
 		return nil
 	}
-	f.evaluations++
 	found, o := f.finding(nil), f.options
 	o.Spec.EOT, o.Spec.EFF = max(found.EOT, f.state.Time+1), found.EFF
 	p, err := f.source.WithScenario(o.Nodes, o.Spec, found.Faults)
@@ -142,7 +167,7 @@ func (f *follower) abort(ctx context.Context) error {
 		return nil
 	}
 	_, err = verify.Judge(ctx, p, o, faults)
-	if ctx.Err() != nil || errors.As(err, new(*eval.LimitError)) {
+	if ctx.Err() != nil || errors.As(err, new(*eval.LimitError)) || errors.As(err, new(*eval.MemoryError)) {
 		return nil
 	}
 	return err

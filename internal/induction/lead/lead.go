@@ -1,7 +1,7 @@
 // Package lead turns a run of an abstract system into a concrete run.
 //
-// It recovers the inputs of the abstract run (inputs.go), and edits the run until it is short and
-// its messages arrive promptly (replay.go, minimize.go). That gives each node a list of steps
+// It recovers the inputs of the abstract run (inputs.go), and edits the run (minimize.go) until it is
+// short and nearly fits the failure model (cost.go). That gives each node a timed list of steps
 // (plan.go). A randomized adversary supplies the events of each node's next step, and withholds the
 // other messages (adversary.go). Runs continue from the states that got furthest (follow.go).
 //
@@ -11,7 +11,6 @@ package lead
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 
 	"molly/circuit"
 	"molly/internal/induction/sample"
@@ -44,7 +43,7 @@ func New(ctx context.Context, system *sentset.System, path []sample.State, targe
 	if err != nil {
 		return nil, err
 	}
-	m := newMinimizer(ctx, r, moves, rand.New(rand.NewPCG(0, 0)))
+	m := newMinimizer(ctx, newAppraiser(r, system.Model.Spec, nil), moves, nil)
 	if m.best != nil {
 		m.prune(ctx)
 	}

@@ -14,7 +14,7 @@ type plan [][]step
 
 // step is the share of one location in a move.
 type step struct {
-	order    int         // the index of the move
+	order    int         // the round of the move, if no node had to wait for a timer
 	before   sample.Bits // the abstract state
 	receives []int       // as numbered by [translator]
 	sends    []int       // only the messages that some step receives
@@ -23,7 +23,7 @@ type step struct {
 }
 
 // newPlan returns an incomplete plan if the context ends.
-func newPlan(ctx context.Context, t *translator, moves run) plan {
+func newPlan(ctx context.Context, t *translator, moves run, rounds []int) plan {
 	p, order, received := make(plan, len(t.stored)), 0, t.setOf(nil)
 	t.replay(ctx, moves, func(m move, state, result sample.Bits) {
 		for node := range p {
@@ -31,7 +31,7 @@ func newPlan(ctx context.Context, t *translator, moves run) plan {
 				continue
 			}
 			s := t.stepOf(node, m, state, result)
-			s.order = order
+			s.order = rounds[order]
 			for _, message := range s.receives {
 				received.Add(message)
 			}
@@ -86,19 +86,4 @@ func (p position) clone() position { return position{slices.Clone(p.next), slice
 
 func (p position) hasSent(messages []int) bool {
 	return !slices.ContainsFunc(messages, func(m int) bool { return !p.sent.Has(m) })
-}
-
-// lookahead is the number of steps that a node can skip in one round.
-const lookahead = 4
-
-// nearest returns the first of the coming steps whose state is closest to some stored tuples. A step
-// thus counts by its effect, whichever event has caused it.
-func nearest(steps []step, next int, tuples, mask sample.Bits) (best, least int) {
-	best, least = next, distance(tuples, steps[next].before, mask)
-	for i := next + 1; i < min(next+1+lookahead, len(steps)) && least > 0; i++ {
-		if d := distance(tuples, steps[i].before, mask); d < least {
-			best, least = i, d
-		}
-	}
-	return best, least
 }

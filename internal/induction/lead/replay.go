@@ -34,7 +34,7 @@ type mover struct {
 
 const (
 	maxMemo       = 1 << 15
-	visitsPerWork = 6
+	visitsPerWork = 4
 )
 
 func newReplayer(s *sentset.System, target circuit.Lit) *replayer {
@@ -122,7 +122,9 @@ func (r *replayer) apply(ctx context.Context, m move, state sample.Bits) sample.
 	if r.holds(mover.possible) {
 		result = r.setOf(nil)
 		for tuple := range mover.owned.All() {
-			if r.holds(r.system.Latches[tuple].Next) {
+			l := r.system.Latches[tuple]
+			// An old message stays, but the move has not sent it.
+			if r.holds(l.Next) && !(r.sent.Has(tuple) && r.holds(l.Lit)) {
 				result.Add(tuple)
 			}
 		}
@@ -192,6 +194,8 @@ func (r *replayer) where(test func(sentset.Tuple) bool) sample.Bits {
 	r.visits += meter.Work(4 * len(r.system.Latches))
 	return set
 }
+
+func remove(set sample.Bits, i int) { set[i/64] &^= 1 << (i % 64) }
 
 func intersection(a, b sample.Bits) sample.Bits {
 	both := slices.Clone(a)

@@ -1,0 +1,182 @@
+package lead_test
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"reflect"
+	"testing"
+
+	"molly/dedalus"
+	"molly/internal/base/meter"
+	"molly/internal/decide"
+	"molly/internal/guided"
+	"molly/internal/induction/lead"
+	"molly/internal/induction/sample"
+	"molly/internal/induction/sentset"
+	"molly/verify"
+)
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+// problem is a spec with a path to an abstract violation.
+type problem struct {
+	source  *dedalus.Program
+	options verify.Options
+	system  *sentset.System
+	path    []sample.State
+}
+
+func load(t *testing.T, settings, rules string, precision sentset.Precision) *problem {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "spec.ded")
+	if err := os.WriteFile(file, []byte("// molly: nodes=a,b "+settings+"\n"+rules), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	source, problems := new(dedalus.Loader).Load(file)
+	if source == nil {
+		t.Fatal(problems)
+	}
+	setting := must(source.UnlistedSetting(dedalus.Settings{EOT: new(1), EFF: new(0)}))
+	o := verify.Options{Nodes: setting.Nodes, Spec: setting.Spec}
+	o.Spec.EOT = 0
+	program := must(source.Datalog().WithFaults(o.Nodes, o.Spec))
+	model := must(sentset.New(program, sentset.Options{Nodes: o.Nodes, Spec: o.Spec, Precision: precision}))
+	sampler := must(sample.New(t.Context(), model, sample.Options{MaxValues: 16}))
+	var violation *sample.Violation
+	if err := sampler.Explore(t.Context(), 20); !errors.As(err, &violation) {
+		t.Fatalf("no abstract violation: %v", err)
+	}
+	return &problem{source, o, sampler.System, sampler.Symmetry.Path(violation.Sample)}
+}
+
+func (p *problem) lead(ctx context.Context) (*lead.Lead, error) {
+	return lead.New(ctx, p.system, p.path, p.system.Circuit.Or(p.system.Violations...))
+}
+
+func (p *problem) follow(ctx context.Context, limit meter.Work) *guided.Finding {
+	ctx, cancel := meter.WithLimit(ctx, limit)
+	defer cancel()
+	l, err := p.lead(ctx)
+	if err != nil {
+		return nil
+	}
+	return l.Follow(ctx, p.source.Datalog(), p.options)
+}
+
+func (p *problem) replay(t *testing.T, f *guided.Finding) (*verify.Judged, error) {
+	t.Helper()
+	if f == nil {
+		t.Fatal("no finding")
+	}
+	o := p.options
+	o.Spec.EOT, o.Spec.EFF = f.EOT, f.EFF
+	return decide.Replay(t.Context(), p.source.Datalog(), o, f.Faults)
+}
+
+const (
+	twoMessages = `
+		persistent got;
+		may start("a")@1..;
+		m("b", 1)@async, again(N)@next :- start(N);
+		m("b", 2)@async :- again(_);
+		got(N, X)@next :- m(N, X);
+	`
+	gap       = twoMessages + `never("gap") :- got(N, 2), notin got(N, 1);`
+	reordered = twoMessages + `never("reordered") :- m(N, 1), got(N, 2);`
+	repeated  = twoMessages + `never("repeated") :- m(N, 1), got(N, 1);`
+	forgotten = twoMessages + `ghost had; had(N) :- got(N, 1); never("lost") :- had(N), notin got(N, 1);`
+	slow      = twoMessages + `late("a")@async :- got(_, 2) after 100; never("late") :- late(_);`
+	queued    = `
+		queue m;
+		persistent got;
+		m("a", 1)@async, m("a", 2)@async :- boot("a");
+		got(N, X)@next :- m(N, X);
+		never("order") :- m(N, 1), got(N, 2);`
+	drift = `
+		ghost gap;
+		persistent ticks(N, K) key(N) default 0;
+		ticks(N, K + 1)@next :- ticks(N, K), K < 6;
+		gap("a", X - Y)@next :- ticks("a", X), ticks("b", Y);
+		never("far apart") :- gap(_, D), D > 4;`
+)
+
+func TestFindingsReplay(t *testing.T) {
+	for _, c := range []struct {
+		name, settings, rules string
+		precision             sentset.Precision
+	}{
+		{"loss", "", gap, sentset.EverSent},
+		{"async", "async=yes", reordered, sentset.EverSent},
+		{"reliable", "async=reliable", reordered, sentset.EverSent},
+		{"delay", "delay=2", reordered, sentset.EverSent},
+		{"consumed", "delay=2", reordered, sentset.Consumed},
+		{"duplicate", "twice=yes", repeated, sentset.EverSent},
+		{"restart", "crashes=1 restarts=1", forgotten, sentset.CountedRestarts},
+		{"timer", "", slow, sentset.EverSent},
+		{"queue", "", queued, sentset.EverSent},
+		{"pause", "pauses=1", drift, sentset.EverSent},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			p := load(t, c.settings, c.rules, c.precision)
+			found := p.follow(t.Context(), meter.Second/4)
+			if run, err := p.replay(t, found); err != nil || len(run.Violated) == 0 {
+				t.Errorf("%v is no counterexample: %v", found, err)
+			}
+			if again := p.follow(t.Context(), meter.Second/4); !reflect.DeepEqual(found, again) {
+				t.Errorf("found %v, and then %v", found, again)
+			}
+		})
+	}
+}
+
+func TestErrorsReplay(t *testing.T) {
+	const safe = twoMessages + `never("unsent") :- got(_, 3);`
+	for name, rules := range map[string]string{
+		"overflow": `big(N, X + 9223372036854775806)@next :- got(N, X);`,
+		"abort":    `tick(N)@next :- got(N, X) after X * 300;`,
+	} {
+		p := load(t, "", safe+rules, sentset.EverSent)
+		found := p.follow(t.Context(), meter.Second/4)
+		if _, err := p.replay(t, found); err == nil || found.Err == nil {
+			t.Errorf("%s: found %v, whose replay has the error %v", name, found, err)
+		}
+	}
+}
+
+func TestInadmissibleLead(t *testing.T) {
+	p := load(t, "", reordered, sentset.EverSent)
+	for limit := meter.Work(1); limit < meter.Second/8; limit *= 2 {
+		var work meter.Work
+		if found := p.follow(meter.Counting(t.Context(), &work), limit); found != nil {
+			t.Fatalf("a synchronous network has reordered messages: %v", found)
+		}
+		if work > limit+meter.Quantum {
+			t.Errorf("the work is %d under a limit of %d", work, limit)
+		}
+	}
+	p.options.Spec.Async = true
+	if run, err := p.replay(t, p.follow(t.Context(), meter.Second/4)); err != nil || len(run.Violated) == 0 {
+		t.Errorf("no counterexample on an asynchronous network: %v", err)
+	}
+}
+
+func TestBrokenPath(t *testing.T) {
+	p := load(t, "", gap, sentset.EverSent)
+	for name, path := range map[string][]sample.State{
+		"jump":          {nil, p.path[len(p.path)-1]},
+		"no target":     {nil},
+		"unknown tuple": {nil, {4000}},
+	} {
+		p.path = path
+		if _, err := p.lead(t.Context()); !errors.Is(err, lead.ErrNoRun) {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
