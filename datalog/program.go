@@ -78,6 +78,9 @@ type Program struct {
 	Linearizables []Linearizable
 	// Roles has the first declared role of each node that has one, for figures.
 	Roles map[string]string
+	// ComparedConstants has the named constants in each comparison of the source, as NAME=VALUE,
+	// for reports. The key is [Literal.Pos].
+	ComparedConstants map[Position][]string
 
 	// Crash is the built-in relation crash(Observer, Node, Time), or NoRelation if the program does
 	// not read it. No rule or fact defines it.

@@ -77,11 +77,35 @@ func (ld *loading) constants() bool {
 					"rename the variable", ld.Note(k.Span, "the constant"))
 			}
 		}
+		ld.noteCompared(c, byName)
 		c.EachVariable(substitute)
 		ld.constantTime(c.When, byName, fail)
 		c.Atoms(func(a *ast.Atom, _ bool) { ld.constantTime(a.When, byName, fail) })
 	}
 	return ok
+}
+
+// noteCompared records the constants in the comparisons of a clause, before they lose their names.
+func (ld *loading) noteCompared(c *ast.Clause, byName map[string]*ast.Constant) {
+	for _, l := range c.Body {
+		if l.Kind != datalog.Comparison {
+			continue
+		}
+		note := func(v *ast.Expr) {
+			k := byName[v.Name]
+			if k == nil {
+				return
+			}
+			if ld.compared == nil {
+				ld.compared = map[datalog.Position][]string{}
+			}
+			if text := k.Name + "=" + k.Value.String(); !slices.Contains(ld.compared[l.Pos], text) {
+				ld.compared[l.Pos] = append(ld.compared[l.Pos], text)
+			}
+		}
+		l.Left.Variables(note)
+		l.Right.Variables(note)
+	}
 }
 
 // constantTime rejects a constant used as a time.

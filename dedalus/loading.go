@@ -5,6 +5,7 @@ import (
 	"io"
 	"io/fs"
 
+	"molly/datalog"
 	"molly/dedalus/internal/build"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
@@ -46,6 +47,8 @@ type loading struct {
 	gather  directives        // the settings from directives
 	shapes  map[factShape]int // the number of plain facts per relation and column types; see addRow
 	ignore  []Ignore          // the comments that suppress warnings, from all files
+
+	compared map[datalog.Position][]string // see [datalog.Program.ComparedConstants]
 
 	reloading bool // the sources are given, so include clauses are ignored
 }

@@ -139,6 +139,7 @@ func (ld *loading) compile() (p *datalog.Program, order []lower.ClauseRef) {
 	if u.Ended || u.Failed() {
 		return nil, nil
 	}
+	p.ComparedConstants = ld.compared
 	// Define the built-in localtime as the global time. Without faults, this cannot fail.
 	p, _ = p.WithFaults(nil, failure.Spec{})
 	for _, analyze := range analyses {

@@ -1,0 +1,83 @@
+package counter
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+)
+
+// Limits describes what can stop the counters of a program: each named constant that the protocol
+// compares with a counter, such as MaxTerm=4, and each other [Counter.Limit] with its position.
+func Limits(p *datalog.Program) (list []string) {
+	add := func(limits ...string) {
+		for _, limit := range limits {
+			if !slices.Contains(list, limit) {
+				list = append(list, limit)
+			}
+		}
+	}
+	p = p.WithoutFaults()
+	g := newGraph(p)
+	counting := g.counting()
+	properties := []datalog.RelID{p.Never, p.Pre, p.Post, p.Sometimes()}
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		if slices.Contains(properties, r.Head.Relation) {
+			continue
+		}
+		for _, l := range r.Body {
+			names := p.ComparedConstants[l.Pos]
+			if l.Kind != datalog.Comparison || names == nil {
+				continue
+			}
+			if g.reads(r, l.Left, counting) || g.reads(r, l.Right, counting) {
+				add(names...)
+			}
+		}
+	}
+	for _, c := range Find(p) {
+		if l := c.Limit(); l != nil && p.ComparedConstants[l.Pos] == nil {
+			add(fmt.Sprintf("%s (%s)", p.FormatLiteral(c.Rule, *l), c.Rule.Pos.Short()))
+		}
+	}
+	return list
+}
+
+// counting marks the columns whose values come from an increasing cycle. That includes a table
+// of numbers, because a protocol can take its ballots from one.
+func (g *graph) counting() []bool {
+	marked := make([]bool, len(g.edges))
+	var mark func(int)
+	mark = func(v int) {
+		if !marked[v] {
+			marked[v] = true
+			g.successors(v, mark)
+		}
+	}
+	datalog.Components(len(g.edges), g.successors, func(members []int) {
+		for _, v := range members {
+			for _, e := range g.edges[v] {
+				if e.increment != nil && slices.Contains(members, e.to) {
+					mark(v)
+				}
+			}
+		}
+	})
+	return marked
+}
+
+// reads reports whether a term of a rule takes a value from a marked column.
+func (g *graph) reads(r *datalog.Rule, t datalog.Term, marked []bool) (found bool) {
+	visit := func(v datalog.VarID) {
+		for _, l := range r.Body {
+			i := slices.Index(l.Atom.Args, datalog.Term{Kind: datalog.Variable, Var: v})
+			if l.Kind == datalog.Positive && i >= 0 && marked[g.first[l.Atom.Relation]+i] {
+				found = true
+			}
+		}
+	}
+	t.Variables(visit)
+	definition(r, t).Variables(visit)
+	return found
+}
