@@ -144,7 +144,9 @@ type Answer struct {
 	graded      evidence
 	recoveryCut bool // see RecoveryUnfinished
 	worth       Worth
-	runs        failure.Spec // see RunBounds
+	noLemmas    string         // see NoLemmas
+	fragile     *prove.Witness // see Fragile
+	runs        failure.Spec   // see RunBounds
 }
 
 // ProofOf returns the proof of an answer, with or without a recovery time. Both may be nil.
@@ -153,6 +155,32 @@ func ProofOf(a *Answer) *prove.Result {
 		return nil
 	}
 	return cmp.Or(a.Proof, a.Eventual)
+}
+
+// ByLemmas reports whether a result, which may be nil, is a proof by lemmas.
+func ByLemmas(r *prove.Result) bool {
+	return r != nil && r.Invariant != nil && r.Invariant.Abstraction != nil
+}
+
+// NoLemmas returns [WhyNoLemmas] for an answer without a proof.
+func NoLemmas(a *Answer) string { return a.noLemmas }
+
+// WhyNoLemmas returns why the search for lemmas has given up, unless a growing counter or a
+// violation under more faults already explains that.
+func WhyNoLemmas(r *prove.Result) string {
+	grows := r.Growing != nil && r.Cap != prove.InFlight
+	if r.Verdict != prove.Unknown || grows || r.Fragile != nil {
+		return ""
+	}
+	return r.NoLemmas
+}
+
+// Fragile returns a violation under more faults, or nil if the answer is nil or a counterexample.
+func Fragile(a *Answer) *prove.Witness {
+	if a == nil || a.Verdict == nil || a.Verdict.Kind == verify.Counterexample {
+		return nil
+	}
+	return a.fragile
 }
 
 // RunBounds returns the bounds of the verdict or, if it has none, bounds that admit its witnesses.

@@ -41,6 +41,8 @@ func (p *prover) run(ctx context.Context) {
 	// A proof without a recovery time says nothing about a given EOT.
 	r, err := p.attempt(ctx, p.Program, prove.Options{Settle: p.Settled, Eventually: p.OpenEOT, Progress: p.noteRecovery})
 	p.NoSteps = r.NoSteps
+	p.noLemmas = WhyNoLemmas(r)
+	p.fragile = r.Fragile
 	p.recoveryCut = lacksRecovery(r) && errors.Is(context.Cause(ctx), meter.ErrExhausted)
 	if r.Verdict == prove.Proved && p.Settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.

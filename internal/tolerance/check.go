@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/internal/decide"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // effortUnit is the effort of verify that one unit of Options.Effort stands for.
@@ -61,6 +62,7 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 			(o.Lasts > 0 && c.how.NoProof == "" && decide.Refuted(ctx, c.Problem, c.how.Effort/2))
 	case proof != nil:
 		o.Verdict, o.Spec, o.Recovery, o.Vacuous = Proved, c.Spec, proof.Recovery, proof.Vacuous()
+		o.lemmas = c.extentOfLemmas(proof)
 	case answer.Unresolved != nil:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):
@@ -73,6 +75,14 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}
 	}
 	return o, nil
+}
+
+// extentOfLemmas returns nil for other proofs.
+func (c *check) extentOfLemmas(proof *prove.Result) *Extent {
+	if !decide.ByLemmas(proof) {
+		return nil
+	}
+	return new(ExtentOf(c.Program, proof))
 }
 
 func vacuous(v *verify.Verdict) (names []string) {

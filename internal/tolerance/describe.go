@@ -8,6 +8,7 @@ import (
 
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/spec/counter"
 	"molly/verify/prove"
 )
 
@@ -30,6 +31,9 @@ func (r *Result) Introduction() []string {
 	}
 	if r.Program.JudgesPersistence() {
 		list = append(list, "Progress: the default invariant, that persistent tuples of the failure-free run hold.")
+	}
+	if limits := counter.Limits(r.Program); limits != nil {
+		list = append(list, "No row covers larger limits than "+strings.Join(limits, ", ")+".")
 	}
 	return list
 }

@@ -121,6 +121,8 @@ type Outcome struct {
 	// violates a never rule. Permanent means that prove shows that no recovery time is enough.
 	Lasts     int
 	Permanent bool
+
+	lemmas *Extent // of a proof by lemmas, or nil
 }
 
 // Outcomes returns the outcomes that the row has, safety first.

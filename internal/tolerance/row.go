@@ -84,6 +84,16 @@ func (c *check) provedBy(row *Row, class func(*Row) *Outcome, others neighbors) 
 		class(others.wider).alwaysHolds() && includes(traits, others.wider, row)
 }
 
+// provedByLemmas reports whether the proof of a smaller row extends to the faults of a row.
+func (c *check) provedByLemmas(row *Row, class func(*Row) *Outcome, smaller *Row) bool {
+	proved := class(smaller)
+	if !proved.alwaysHolds() || proved.lemmas == nil {
+		return false
+	}
+	keepsWitnesses := includes(implies.For(c.Program, row.Nodes), row, smaller)
+	return keepsWitnesses && proved.lemmas.CoversSafety(c.Program, row.Spec)
+}
+
 // includes reports whether a proof without recovery time under the row wide is also one under the row
 // narrow.
 func includes(traits implies.Program, wide, narrow *Row) bool {
@@ -97,7 +107,7 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 	if err != nil {
 		return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: err.Error()}, err
 	}
-	if c.provedBy(row, class, others) {
+	if c.provedBy(row, class, others) || c.provedByLemmas(row, class, others.smaller) {
 		return &Outcome{Verdict: Proved, Spec: row.Spec}, nil
 	}
 	if proved := a.knownProof(row, c); proved != nil {
@@ -122,7 +132,7 @@ func (a *analysis) knownProof(row *Row, c *check) *Outcome {
 	others := func(p *datalog.Program) int { return len(p.Invariants()) - len(decide.NeverNames(p)) }
 	switch others(c.Program) {
 	case others(a.Program):
-		return &Outcome{Verdict: Proved, Spec: row.Spec, Recovery: proof.Recovery}
+		return &Outcome{Verdict: Proved, Spec: row.Spec, Recovery: proof.Recovery, lemmas: c.extentOfLemmas(proof)}
 	case 0:
 		return &Outcome{Verdict: Proved, Spec: row.Spec}
 	}

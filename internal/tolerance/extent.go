@@ -1,0 +1,78 @@
+package tolerance
+
+import (
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/decide"
+	"molly/internal/spec/implies"
+	"molly/internal/spec/roles"
+	"molly/verify/prove"
+)
+
+// Extent is the failure model that a proof covers. That of a proof by lemmas can exceed the
+// requested one, because its abstract system ignores some settings.
+type Extent struct {
+	Spec   failure.Spec // without bounds
+	Settle bool         // as in [prove.Options]
+	// AnyNetwork means that every message, even from a node to itself or in a queue, can arrive
+	// at any later time and any number of times.
+	AnyNetwork bool
+	// Beyond describes the faults that were not requested.
+	Beyond []string
+
+	nodes []string
+}
+
+// ExtentOf returns the extent of a proof of p. Each widening must leave the system of package
+// sentset unchanged, which TestExtentKeepsLemmas checks.
+func ExtentOf(p *datalog.Program, proof *prove.Result) Extent {
+	o := proof.Options
+	e := Extent{Spec: implies.Unbounded(o.Spec), Settle: o.Settle, nodes: o.Nodes}
+	if !decide.ByLemmas(proof) || p.OnlyClaims() {
+		return e
+	}
+	a, asked := proof.Invariant.Abstraction, roles.Abbreviate(p, o.Spec)
+	describe := func(isNew bool, faults string) {
+		if isNew {
+			e.Beyond = append(e.Beyond, faults)
+		}
+	}
+	// On another network, a pause could hold two headers back and so make their parts ambiguous.
+	needsOrder := p.Parts != nil && asked.Pauses > 0 && !asked.PausesHoldMessages()
+	if !a.ConsumesMessages && !needsOrder {
+		e.AnyNetwork = true
+		e.Spec = withAnyNetwork(e.Spec)
+		restricted := !implies.EmulatesLinks(asked) || asked.Lossy != ""
+		describe(restricted && ignoresMessageFaults(p, o.Nodes) == "",
+			"any loss, delay, duplication and reordering on all links")
+	}
+	if !a.CountsRestarts && asked.Restarts > 0 {
+		e.Spec.Restarts = failure.Unlimited
+		describe(true, "any number of restarts"+of(asked.Crashable))
+	}
+	if asked.Pauses > 0 {
+		e.Spec.Pauses = failure.Unlimited
+		describe(asked.Pauses != failure.Unlimited, "any number of pauses"+of(asked.Pausable))
+	}
+	e.Settle = false
+	e.Spec.CrashUntil = 0
+	describe(asked.Crashes > 0 && (o.Settle || asked.CrashUntil > 0), "crashes at any time")
+	return e
+}
+
+func withAnyNetwork(spec failure.Spec) failure.Spec {
+	spec = spec.WithAsync()
+	spec.FIFO = false
+	spec.Lossy = ""
+	spec.MaxFaults = 0
+	return spec
+}
+
+// CoversSafety reports whether the proof's never invariants hold under a failure model, on the
+// same nodes and under the same caps.
+func (e Extent) CoversSafety(p *datalog.Program, spec failure.Spec) bool {
+	if e.AnyNetwork {
+		spec = withAnyNetwork(spec)
+	}
+	return !e.Settle && implies.For(p, e.nodes).Covers(e.Spec, implies.Unbounded(spec)) == nil
+}
