@@ -2,6 +2,8 @@ package prove
 
 import (
 	"fmt"
+	"math"
+	"slices"
 	"strings"
 
 	"molly/datalog"
@@ -9,61 +11,121 @@ import (
 	"molly/internal/induction/sentset"
 )
 
+// lemmaPattern is a form with the text of its columns, such as "a", _ and >=2.
+type lemmaPattern struct {
+	lemmas.Form
+	columns []string
+}
+
+func newLemmaPattern(f lemmas.Form) lemmaPattern {
+	p := lemmaPattern{Form: f}
+	for i, v := range f.Args {
+		p.columns = append(p.columns, v.String())
+		if i == f.Bounded && f.Op != datalog.Equal {
+			p.columns[i] = f.Op.String() + p.columns[i]
+		}
+	}
+	return p
+}
+
+func (p lemmaPattern) isFree(column int) bool { return p.Args[column].Type() == datalog.Unknown }
+
+func (p lemmaPattern) node(column int) string {
+	switch {
+	case p.isFree(column):
+		return "some node"
+	case p.Args[column].Type() != datalog.Text:
+		return "no node"
+	}
+	return quote(p.Args[column].Text())
+}
+
+// sender names the node of a column after a preposition, unless any node matches.
+func (p lemmaPattern) sender(preposition string, column int) string {
+	if p.isFree(column) {
+		return ""
+	}
+	return " " + preposition + " " + p.node(column)
+}
+
+// atLeast returns the least value of a counter that matches. Its tuples are its values from first
+// up to the current one.
+func (p lemmaPattern) atLeast(first int64) int64 {
+	last := len(p.Args) - 1
+	if p.Bounded == last && p.Op == datalog.LessEqual {
+		return first
+	}
+	return max(p.Args[last].Number(), first)
+}
+
 // labelPattern writes a pattern in the terms of the source, such as [vote("a", >=2) was sent].
 func (m *model) labelPattern(f lemmas.Form) string {
-	var columns []string
-	for i, v := range f.Args {
-		columns = append(columns, v.String())
-		if i == f.Bounded && f.Op != datalog.Equal {
-			columns[i] = f.Op.String() + columns[i]
-		}
-	}
-	last := len(columns) - 1
-	node := func(column int) string {
-		if f.Args[column].Type() == datalog.Unknown {
-			return "some node"
-		}
-		return strings.Trim(columns[column], `"`)
-	}
-	// The tuples of a counter are its values up to the current one.
-	atLeast := func(first int64) int64 {
-		if f.Bounded == last && f.Op == datalog.LessEqual {
-			return first
-		}
-		return max(f.Args[last].Number(), first)
-	}
-	tuple := func(end int) string {
-		first := 0
-		if point := m.source.Relations[f.Relation].Choice; point != nil && point.Sent {
-			first = 1
-		}
-		return m.source.SourceName(f.Relation) + "(" + strings.Join(columns[first:end], ", ") + ")"
-	}
+	p, last := newLemmaPattern(f), len(f.Args)-1
 	switch f.Kind {
 	case sentset.Sent:
-		return strings.Replace(fmt.Sprintf("[%s was sent by %s]", tuple(last), node(last)), " by some node]", "]", 1)
+		return fmt.Sprintf("[%s was sent%s]", m.patternTuple(p, last), p.sender("by", last))
 	case sentset.Due:
-		return strings.Replace(fmt.Sprintf("[%s from %s is due in %s rounds]", tuple(last-1), node(last-1), columns[last]),
-			"is due in _ rounds]", "is in flight]", 1)
+		message := m.patternTuple(p, last-1) + p.sender("from", last-1)
+		if p.isFree(last) {
+			return "[" + message + " is in flight]"
+		}
+		return fmt.Sprintf("[%s is due in %s rounds]", message, p.columns[last])
 	case sentset.Time:
-		return fmt.Sprintf("[time at %s >= %d]", node(0), atLeast(2))
+		return fmt.Sprintf("[time at %s >= %d]", p.node(0), p.atLeast(2))
 	case sentset.Running:
-		return "[" + node(0) + " has booted]"
+		return "[" + p.node(0) + " has booted]"
 	case sentset.WasDown:
-		return "[" + node(0) + " is down]"
+		return "[" + p.node(0) + " is down]"
 	case sentset.Uses:
-		return fmt.Sprintf("[uses of %s at %s >= %d]", tuple(last), node(0), atLeast(1))
+		return m.labelUses(p)
 	case sentset.Faults:
-		return fmt.Sprintf("[uses of %s at %s >= %d]", m.source.SourceName(f.Relation), node(0), atLeast(1))
+		return fmt.Sprintf("[uses of %s at %s >= %d]", m.source.SourceName(f.Relation), p.node(0), p.atLeast(1))
 	case sentset.Outages:
-		return fmt.Sprintf("[outages of %s >= %d]", node(0), atLeast(1))
+		return fmt.Sprintf("[outages of %s >= %d]", p.node(0), p.atLeast(1))
 	}
-	if purpose := m.source.Relations[f.Relation].Purpose; purpose == "" || purpose == datalog.StoredHelper {
-		return tuple(len(columns))
+	return m.labelStored(p)
+}
+
+// patternTuple writes the columns of a pattern before end as a tuple of its relation.
+func (m *model) patternTuple(p lemmaPattern, end int) string {
+	columns := p.columns[:end]
+	if m.choosesMessage(p.Relation) {
+		columns = columns[1:]
 	}
-	label := m.describe(datalog.Fact{Relation: f.Relation, Args: f.Args})
-	if f.Op != datalog.Equal {
-		label += fmt.Sprintf("[with %s for %v]", columns[f.Bounded], f.Args[f.Bounded])
+	return m.source.SourceName(p.Relation) + "(" + strings.Join(columns, ", ") + ")"
+}
+
+// choosesMessage reports whether a relation is the input of an @async rule. Its first column is then
+// the sender.
+func (m *model) choosesMessage(id datalog.RelID) bool {
+	point := m.source.Relations[id].Choice
+	return point != nil && point.Sent
+}
+
+func (m *model) labelUses(p lemmaPattern) string {
+	input := m.patternTuple(p, len(p.Args)-1)
+	if m.choosesMessage(p.Relation) {
+		input += p.sender("from", 0)
 	}
-	return label
+	if n := p.atLeast(1); n > 1 {
+		return fmt.Sprintf("[%s has occurred at least %d times]", input, n)
+	}
+	return "[" + input + " has occurred]"
+}
+
+func (m *model) labelStored(p lemmaPattern) string {
+	r := &m.source.Relations[p.Relation]
+	switch {
+	case r.Purpose == "", r.Purpose == datalog.StoredHelper:
+		return m.patternTuple(p, len(p.Args))
+	case r.Purpose.OfMonitor() && !r.Purpose.HasTuples(): // these share one phrase, without columns
+		return fmt.Sprintf("[the history of %s has record #%d(%s)]", r.For, p.Relation, strings.Join(p.columns, ", "))
+	case p.Op == datalog.Equal:
+		return m.describe(datalog.Fact{Relation: p.Relation, Args: p.Args})
+	}
+	// A phrase can move the columns, so a placeholder marks the bounded one.
+	placeholder, args := datalog.Int(math.MinInt64), slices.Clone(p.Args)
+	args[p.Bounded] = placeholder
+	label := m.describe(datalog.Fact{Relation: p.Relation, Args: args})
+	return strings.ReplaceAll(label, placeholder.String(), p.columns[p.Bounded])
 }
