@@ -41,6 +41,8 @@ type Judged struct {
 	Known
 	Pos  datalog.Position
 	Open bool // no result: it was not run, or its file has errors
+
+	outgrown bool // a proof satisfies an expectation of a vacuous result
 }
 
 // Judge lists the results of all expectations in the files.
@@ -56,7 +58,8 @@ func Judge(list []Tested) (all []Judged) {
 				k.Verdict = NoVerdict
 			}
 			k.Faults = faultWords(r.Found.Faults)
-			all = append(all, Judged{k, r.Pos, t.Bad() || r.NotReached})
+			outgrown := r.Holds() && r.Verdict == Vacuous && k.Verdict == Certified
+			all = append(all, Judged{k, r.Pos, t.Bad() || r.NotReached, outgrown})
 		}
 	}
 	return all
@@ -150,6 +153,7 @@ func (b Baseline) Compare(list []Judged, gone func(Known) bool) []Change {
 		switch now := current[at]; {
 		case now == nil && gone(*old):
 			changes = append(changes, Change{Kind: Gone, Before: old})
+		case now != nil && now.outgrown && old.Verdict == Vacuous && old.Program == now.Program:
 		case now != nil && !now.Open && old.differs(now.Known) != "":
 			changes = append(changes, Change{old.differs(now.Known), now.Pos, old, &now.Known})
 		}

@@ -122,7 +122,7 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 		q := v.Trivial[0]
 		return v, found, fmt.Sprintf("%v (%s)", q, q.Reason.Pos.Short()), nil
 	}
-	if found.Verdict != e.Verdict {
+	if found.Verdict != e.Verdict && !e.outgrown {
 		return v, found, fmt.Sprintf("expected %s, found %s", e.Verdict, found), nil
 	}
 	if found.Verdict == Certified {

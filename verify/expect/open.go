@@ -35,6 +35,11 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 	if v.Insufficient != "" {
 		v.Insufficient += moreEffort(answer)
 	}
+	if e.Verdict == Vacuous && outcome(v).Verdict == Certified && decide.ByLemmas(answer.Proof) {
+		if e.outgrown, err = tooDeep(ctx, problem, answer.Effort); err != nil {
+			return nil, "", err
+		}
+	}
 	e.Spec = decide.RunBounds(answer)
 	if v.Kind != verify.Counterexample || len(e.Faults) == 0 {
 		return v, "", nil
@@ -54,6 +59,20 @@ func (e *Expectation) choose(ctx context.Context, p *datalog.Program) (v *verify
 		e.Spec.EOT = max(own.EOT, e.Spec.EFF) + recovery
 	}
 	return v, "", nil
+}
+
+// boundedPart divides the effort to give about what bounded searches get beside a proof attempt.
+const boundedPart = 4
+
+// tooDeep reports whether bounded searches alone cannot exercise a spec. An expectation calls that
+// vacuous, and it must not fail because lemmas prove the spec.
+func tooDeep(ctx context.Context, problem decide.Problem, effort int) (bool, error) {
+	how := decide.Options{Effort: max(effort/boundedPart, 1), NoProof: "it is known"}
+	answer, err := decide.Decide(ctx, problem, how)
+	if err := cmp.Or(context.Cause(ctx), err); err != nil {
+		return false, err
+	}
+	return answer.Verdict.Kind == verify.Unknown || outcome(answer.Verdict).Verdict == Vacuous, nil
 }
 
 // moreEffort ends the description of a weak answer with the effort that could improve it, if there is one.
