@@ -92,10 +92,12 @@ func (c *certificate) json() *wire.Written {
 	return wire.NewWritten(c.file, c.bytes)
 }
 
-// checkInvariants rejects --certificate together with --invariant.
+// checkInvariants rejects --certificate together with --invariant, because a bounded certificate
+// does not name its invariants.
 func (c *certificate) checkInvariants(s sources) error {
 	if c.file != "" && len(s.invariants) > 0 {
-		return usageError("--certificate cannot be combined with --invariant: a certificate covers all invariants")
+		return usageError("--certificate cannot be combined with --invariant: a certificate of verify " +
+			"covers all invariants; molly prove accepts both flags")
 	}
 	return nil
 }

@@ -13,12 +13,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly"
+	"molly/datalog"
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
+	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
+	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove"
@@ -114,6 +117,9 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	if warning := text.LegacyScope(k.scope); warning != "" {
 		t.Complain("warning: " + warning)
 	}
+	if unbounded != nil && scope.Omitted(program.Datalog(), unbounded) != nil {
+		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
+	}
 	switch {
 	case unbounded != nil && k.sources.json:
 		return wire.Encode(&t.Out, wire.ValidProof(program.Datalog(), unbounded).Within(k.scope))
@@ -166,15 +172,46 @@ func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Pr
 	if k.cnf != "" || k.lrat != "" {
 		return nil, usageError("--cnf and --lrat require a certificate from verify; to cross-check prove, use compile --to aiger")
 	}
-	k.scope, err = c.CheckScope(ctx, program.Program)
-	switch {
-	case err != nil:
-	case k.settle:
-		err = c.CoversSettled(k.spec.Settings(), k.outcomes)
-	case k.asked:
-		err = c.Covers(k.spec.Settings(), k.outcomes)
+	k.scope, err = checkSelected(ctx, program, c)
+	if err == nil && (k.settle || k.asked) {
+		err = k.checkRequest(program.Datalog(), c)
 	}
 	return c, err
+}
+
+// checkSelected checks a certificate against the whole program, and then against the part that
+// prove --invariant would have selected. That part has no claims, even if it has all invariants.
+func checkSelected(ctx context.Context, program *molly.Program, c *prove.Certificate) (certify.Scope, error) {
+	limits, err := c.CheckScope(ctx, program.Program)
+	p := program.Datalog()
+	differs := scope.Omitted(p, c) != nil || len(p.Claims()) > 0
+	if differs && isError[*certify.InvalidError](err) {
+		if selected, unknown := program.Select(c.Properties...); unknown == nil {
+			return c.CheckScope(ctx, selected.Program)
+		}
+	}
+	return limits, err
+}
+
+// checkRequest checks that a valid certificate proves the whole program under the requested model.
+func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate) error {
+	if omitted := scope.Omitted(p, c); omitted != nil {
+		return &certify.InvalidError{Text: fmt.Sprintf(
+			"the certificate omits the invariant %q; reissue it for all invariants", omitted[0])}
+	}
+	given, claim := k.spec.Settings(), *c
+	if c.Abstraction != nil {
+		asked := c.Spec
+		given.Apply(&asked)
+		extent := tolerance.ExtentOf(p, &prove.Result{Options: c.Options(), Invariant: &c.Invariant})
+		if extent.CoversSafety(p, asked) { // the nodes and the caps remain to be compared
+			claim.Spec, claim.Settle = asked, false
+		}
+	}
+	if k.settle {
+		return claim.CoversSettled(given, k.outcomes)
+	}
+	return claim.Covers(given, k.outcomes)
 }
 
 // check validates a certificate against the program and the requested failure model. With --lrat,

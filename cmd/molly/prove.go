@@ -57,27 +57,44 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 // showProgress reports progress until the returned function is called.
 func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 	line := terminal.NewProgress(t.Stderr, 0)
-	start, noted := time.Now(), false
+	start, noted := time.Now(), ""
 	f.Progress = func(p prove.Progress) {
-		// That search may never end, so even a log must show that the answer is known.
-		if p.Proved && !noted && time.Since(start) > recoveryPatience {
-			noted = true
+		// The remaining search may never end, so even a log must show what is known.
+		if note := provedSoFar(p); note != "" && note != noted && time.Since(start) > recoveryPatience {
+			noted = note
 			line.End()
-			fmt.Fprintln(t.Stderr, "note: the spec is proved to recover; the search for the least recovery time continues\n"+
-				"  hint: Ctrl-C or --timeout ends it, and prints the proof")
+			fmt.Fprintln(t.Stderr, note)
 			line = terminal.NewProgress(t.Stderr, 0)
 		}
-		line.At(0, func() string {
-			if p.States > 0 {
-				return fmt.Sprintf("%s: %s, %s", p.Phase, numeral.Count(p.Lemmas, "lemma"), numeral.Count(p.States, "state"))
-			}
-			if p.Lemmas == 0 {
-				return p.Phase + ": " + numeral.Count(p.Latches, "state bit")
-			}
-			return fmt.Sprintf("%s: depth %d, %s", p.Phase, p.Depth, numeral.Count(p.Lemmas, "lemma"))
-		})
+		line.At(0, func() string { return describeProofProgress(p) })
 	}
 	return func() { line.End() }
+}
+
+// provedSoFar returns a note on the finished part of a proof, or "".
+func provedSoFar(p prove.Progress) string {
+	switch {
+	case p.Proved:
+		return "note: the spec is proved to recover; the search for the least recovery time continues\n" +
+			"  hint: Ctrl-C or --timeout ends it, and prints the proof"
+	case p.Safe:
+		return "note: the never invariants are proved; the search continues for the other properties\n" +
+			"  hint: Ctrl-C or --timeout ends it, and prints the proved invariants"
+	}
+	return ""
+}
+
+func describeProofProgress(p prove.Progress) string {
+	lemmas := numeral.Count(p.Lemmas, "lemma")
+	switch {
+	case p.States > 0:
+		return fmt.Sprintf("%s: %s, %s", p.Phase, lemmas, numeral.Count(p.States, "state"))
+	case p.Lemmas == 0:
+		return p.Phase + ": " + numeral.Count(p.Latches, "state bit")
+	case p.Depth == 0:
+		return p.Phase + ": " + lemmas
+	}
+	return fmt.Sprintf("%s: depth %d, %s", p.Phase, p.Depth, lemmas)
 }
 
 const recoveryPatience = 5 * time.Second
@@ -107,9 +124,13 @@ func (t *tool) proveCommand() *cobra.Command {
 func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	ctx, start := c.Context(), time.Now()
 	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)
-	err = cmp.Or(err, f.certificate.validate(), f.certificate.checkInvariants(f.sources))
+	err = cmp.Or(err, f.certificate.validate())
 	if err != nil {
 		return err
+	}
+	if f.certificate.file != "" && len(f.sources.invariants) > 0 && len(e.Datalog().Claims()) > 0 {
+		return usageError("--certificate covers no sometimes claim: remove --invariant %s",
+			quote(e.Datalog().Claims()[0].Name))
 	}
 	if p := e.Datalog(); p.JudgesPersistence() && len(p.Persistent) == 0 && len(p.Claims()) == 0 {
 		e.Show(e.warnings)

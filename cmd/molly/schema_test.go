@@ -28,6 +28,7 @@ import (
 	"molly/node"
 	"molly/node/trace"
 	"molly/verify/expect"
+	"molly/verify/prove"
 )
 
 // judge validates command output against the schema, and records the keys that occur.
@@ -228,9 +229,16 @@ func TestOutputFitsSchema(t *testing.T) {
 		Stages: []reduce.Stage{{Name: "initial"}}, Pace: []reduce.Pace{{}}, Left: []reduce.Left{{Violation: &other}},
 	}))
 	// These need a large spec.
+	spec := wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"})
+	fragile := wire.NewProofWitness(nil, &prove.Witness{Spec: failure.Spec{EOT: 9}}, []string{"a"})
+	j.encode(t, "prove", wire.Prove{
+		Schema: wire.Schema, Verdict: "unknown", Spec: spec, Warnings: []wire.Diagnostic{},
+		Fragile: fragile, NoLemmas: "the program reads localtime",
+	})
 	j.encode(t, "verify", wire.Verify{
 		Schema: wire.Schema, Verdict: "counterexample", Spec: wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"}),
 		Scenarios: "1", Combinations: "1", JudgedAt: "every time", MinimalUntil: 7, Warnings: []wire.Diagnostic{},
+		Fragile: fragile, AlsoCovered: []string{"any number of pauses"}, CounterLimits: []string{"MaxTerm=4"},
 		Against: &wire.Against{Spec: "fixed.ded", EOT: 8, Inapplicable: "no such input", Undecided: "timed out", Violated: "never()", Bug: []string{"stores p(1)"}, On: []string{"q(1)"}},
 		Cause:   &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}, Omitted: 1},
 	})
@@ -296,6 +304,20 @@ ping(M, 2 * K)@async, got(N)@next :- ping(N, K), member(N, M), M != N, K < 10000
 never("zero") :- ping(_, K), K < 1;
 pre(N) :- now(N, T), T > 1; // the clock keeps interleaved steps from proving progress
 post(N) :- got(N);`,
+	"lemmas.ded": `// molly: async=reliable fifo=yes
+const MaxVersion = 2;
+role client = "c";
+role server = "s";
+queue put;
+stable persistent version(C, max<V>) default 0 at client, stored, acked;
+
+may edit(C) :- version(C, V), V < MaxVersion;
+version(C, V + 1)@next :- edit(C), version(C, V);
+put(S, C, V)@async :- version(C, V), server(S), notin acked(C, V);
+stored(S, V)@next, acked(C, V)@async :- put(S, C, V);
+never("early") :- acked(_, V), notin stored(_, V);
+never("invented") :- stored(_, V), version(_, W), V > W;
+sometimes("edited") :- acked(_, 1);`,
 	"shallow.ded": `// molly: nodes=a,b
 persistent log, seq(N, K) key(N) default 0;
 seq(N, K + 1)@next :- seq(N, K);
@@ -452,6 +474,8 @@ tolerance open.ded --no-loss --json
 verify agreement/paxos-forgets --json
 verify fifo.ded --json
 prove asks.ded --json
+prove lemmas.ded --invariant early --certificate lemmas.cert --json
+check-certificate lemmas.cert lemmas.ded --json
 verify eventual.ded --json
 prove eventual.ded --settle --certificate eventual.cert --json
 check-certificate eventual.cert eventual.ded --json

@@ -102,7 +102,8 @@ func (p *printer) unprovedChoice(s Subject, a *decide.Answer) {
 	if a.Beyond != nil {
 		p.printf("  %s\n", s.witnessCommand(a.Beyond))
 	}
-	p.provedSafety(a.Safe, nil)
+	p.noLemmas(decide.NoLemmas(a))
+	p.provedSafety(s.Program, a.Safe, nil)
 	if a.Capped != nil {
 		p.printf("Safety is proved for small values, under a cap:\n  %s\n", s.forCap().ProveCommand(a.Capped.Options))
 	}
@@ -142,7 +143,7 @@ func (p *printer) unresolved(s Subject, a *decide.Answer) {
 	run := verify.Judged{Scenario: a.Unresolved.Scenario, Violated: a.Unresolved.Violated}
 	p.finding(s, verify.Finding{Judged: run}, Explained{}, 0)
 	p.printf("\nThe violation could be followed only until time %d: %s.\n", a.Lasts, decide.DescribeLimit(a.Limit))
-	p.provedSafety(a.Safe, nil)
+	p.provedSafety(s.Program, a.Safe, nil)
 	p.moreEffort(a)
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -43,7 +44,7 @@ func Prove(w io.Writer, style Style, s Subject, r Proof) error {
 			if r.Invariant.Symmetric {
 				size += " after symmetry reduction"
 			}
-		} else if !r.Invariant.Interleaved {
+		} else if !r.Invariant.Interleaved && !decide.ByLemmas(r.Result) {
 			size += ", " + numeral.Count(len(r.Invariant.Clauses), "invariant clause")
 		}
 	case prove.Counterexample:
@@ -51,7 +52,8 @@ func Prove(w io.Writer, style Style, s Subject, r Proof) error {
 	default:
 		p.unproved(s, r)
 	}
-	if r.Latches > 0 || (r.Verdict == prove.Proved && r.Invariant.Interleaved) {
+	p.fragile(s, r.Options.Spec, r.Fragile)
+	if r.Latches > 0 || decide.ByLemmas(r.Result) || (r.Verdict == prove.Proved && r.Invariant.Interleaved) {
 		p.printf("\n%s, %.3f s\n", size, r.Elapsed.Seconds())
 	}
 	return p.err
@@ -62,7 +64,18 @@ func proofSize(r *prove.Result) string {
 	if r.Invariant != nil && r.Invariant.Interleaved {
 		return numeral.Count(r.Invariant.States, "state") + " of interleaved steps"
 	}
+	if decide.ByLemmas(r) {
+		tuples, lemmas := len(r.Invariant.Abstraction.Tuples), len(r.Invariant.Clauses)
+		return numeral.Count(tuples, "tuple") + ", " + numeral.Count(lemmas, "lemma")
+	}
 	return numeral.Count(r.Latches, "state bit")
+}
+
+// fragile prints a violation under a wider failure model, unless it is nil.
+func (p *printer) fragile(s Subject, asked failure.Spec, w *prove.Witness) {
+	if w != nil {
+		p.printf("\n%s %s:\n  %s\n", p.Paint(Doubt, "Note:"), scope.Fragile(asked, w), s.witnessCommand(w))
+	}
 }
 
 // ProveCommand writes the command line that runs prove with the given options.
@@ -124,6 +137,9 @@ func (p *printer) proved(s Subject, r Proof) {
 	p.provedProperties(s, r)
 	if r.ShowInvariant {
 		p.section("Inductive invariant")
+		if decide.ByLemmas(r.Result) {
+			p.printf("  // A pattern such as p(_, >=2) holds if some tuple matches it.\n")
+		}
 		for _, formula := range r.Invariant.Formulas() {
 			p.printf("  %s\n", formula)
 		}
@@ -208,13 +224,14 @@ func (p *printer) refuted(s Subject, r Proof) {
 	} else if r.Unminimized != nil {
 		r.Why.loops = w.Loop.To > 0
 		p.finding(s, *r.Unminimized, r.Why, verdictLines-frameLines)
-		p.printf("\nThis run may not be minimal. To minimize it: %s\n", s.Command("verify", nil))
+		p.printf("\nThis run may not be minimal.%s\n", adviseMinimizing(s, r, "To minimize it"))
 	} else {
 		p.section("Violated")
 		for _, violation := range w.Violated {
 			p.printf("  %s\n", violation.Describe(s.Program))
 		}
-		p.printf("\nTo reproduce: %s\nMinimization did not finish. To repeat it: %s\n", s.witnessCommand(w), s.Command("verify", nil))
+		p.printf("\nTo reproduce: %s\nMinimization did not finish.%s\n",
+			s.witnessCommand(w), adviseMinimizing(s, r, "To repeat it"))
 	}
 	note := p.Paint(Doubt, "Note:")
 	if s.Own.EFF != nil && *s.Own.EFF <= 1 && len(w.Scenario.Omissions()) > 0 {
@@ -226,6 +243,15 @@ func (p *printer) refuted(s Subject, r Proof) {
 			p.printf("The built-in crash holds from time 1, so a wait that begins with it begins before the node fails.\n")
 		}
 	}
+}
+
+// adviseMinimizing returns a sentence with the exact search under the bounds of a counterexample.
+// It returns "" if a search without a circuit has won, because the solver then rarely finishes.
+func adviseMinimizing(s Subject, r Proof, purpose string) string {
+	if r.Latches == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" %s: %s", purpose, s.Command("verify", nil))
 }
 
 // consequenceOfLoop states what follows if the loop of a counterexample is repeated.
@@ -243,7 +269,8 @@ func consequenceOfLoop(program *datalog.Program, r Proof) string {
 func (p *printer) unproved(s Subject, r Proof) {
 	p.printf("%s: no verdict on %s for every EOT and EFF: %s\n\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
 	p.noSteps(r.NoSteps)
-	p.provedSafety(r.ProvedInvariants(), r.Options.Caps)
+	p.noLemmas(decide.WhyNoLemmas(r.Result))
+	p.provedSafety(s.Program, r.ProvedInvariants(), r.Options.Caps)
 	if r.Recovery > 0 {
 		p.printf("The recovery time, if there is one, is at least %s.\n", numeral.Count(r.Recovery, "round"))
 	}
@@ -275,8 +302,14 @@ func (p *printer) noSteps(reason string) {
 	}
 }
 
-// provedSafety lists the never invariants that are proved, although the progress properties are not.
-func (p *printer) provedSafety(names []string, caps prove.Caps) {
+func (p *printer) noLemmas(reason string) {
+	if reason != "" {
+		p.printf("The search for lemmas gave up, because %s.\n", reason)
+	}
+}
+
+// provedSafety lists the never invariants that are proved, although other properties are not.
+func (p *printer) provedSafety(program *datalog.Program, names []string, caps prove.Caps) {
 	var list []string
 	for _, name := range names {
 		if name == string(datalog.NeverProperty) {
@@ -289,8 +322,13 @@ func (p *printer) provedSafety(names []string, caps prove.Caps) {
 	if len(caps) > 0 {
 		capped = fmt.Sprint(" under the cap ", caps)
 	}
+	open := "Progress is undecided"
+	if len(decide.NeverNames(program)) == len(program.Invariants()) {
+		open = "The proof lacks a witness for another property"
+	}
 	if list != nil {
-		p.printf("Proved for all bounds%s: %s. Progress is undecided.\n", capped, strings.Join(list, ", "))
+		p.printf("Proved for all bounds%s%s: %s. %s.\n",
+			scope.WithLimits(program), capped, strings.Join(list, ", "), open)
 	}
 }
 
@@ -315,13 +353,24 @@ func (s Subject) selecting(names []string) Subject {
 // CheckedProof writes that a certificate from prove is valid, and what it shows.
 func CheckedProof(w io.Writer, style Style, name string, program *datalog.Program, c *prove.Certificate) error {
 	p := &printer{Style: style, w: w}
-	p.printf("%s: %s\n", p.Paint(Good, "valid"), theorem(name, c.Options(), c.Recovery))
+	claim := theorem(name, c.Options(), c.Recovery)
+	if omitted := scope.Omitted(program, c); omitted != nil {
+		p.printf("%s only for %s: %s\n", p.Paint(Doubt, "valid"), quotedList(c.Properties),
+			strings.Replace(claim, "the invariant of", "that part of the invariant of", 1))
+		p.printf("  %s %s\n", p.Paint(Doubt, "Not proved:"), quotedList(omitted))
+	} else {
+		p.printf("%s: %s\n", p.Paint(Good, "valid"), claim)
+	}
 	p.scope(scope.OfProofCertificate(program, c))
 	if len(c.Constants) > 0 {
 		p.printf("  constants: %s\n", listed(c.Constants))
 	}
 	if c.Interleaved {
 		p.printf("  trusted: the reduction of rounds to interleaved steps, and the reference evaluator\n")
+	} else if c.Abstraction != nil {
+		p.printf("  trusted: the abstraction of the network, timers and faults, the evaluator, and the SAT solver\n")
+		p.printf("  not checked: vacuity and sometimes claims\n")
+		return p.err
 	} else {
 		p.printf("  trusted: the translation of the program to a circuit, and the SAT solver\n")
 	}
@@ -331,4 +380,12 @@ func CheckedProof(w io.Writer, style Style, name string, program *datalog.Progra
 	}
 	p.printf("  not checked: vacuity, sometimes claims, and %s\n", recovery)
 	return p.err
+}
+
+func quotedList(names []string) string {
+	var list []string
+	for _, name := range names {
+		list = append(list, strconv.Quote(name))
+	}
+	return listed(list)
 }

@@ -56,6 +56,9 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 	default:
 		p.unknown(s, r)
 	}
+	if r.Choice != nil {
+		p.fragile(s, r.Choice.Asked.Spec, decide.Fragile(r.Choice))
+	}
 	return p.err
 }
 

@@ -26,6 +26,7 @@ type CheckCertificate struct {
 	LRAT            *Written        `json:"lrat,omitempty"`              // with --lrat: the file with the proof
 	Unbounded       *Unbounded      `json:"unbounded,omitempty"`         // present for a certificate from prove; eot and eff of spec are then 0
 	Eventual        *Eventual       `json:"eventual,omitempty"`          // present instead of unbounded if the recovery time is unknown
+	Scope           *ProofScope     `json:"scope,omitempty"`             // present for a certificate from prove
 
 	Vacuous  bool      `json:"vacuous"`            // for readers of schema 2: the negation of owed_failure_free; false if the certificate is invalid
 	Faults   *[]string `json:"faults,omitempty"`   // for readers of schema 2: the faults of counterexample, as text

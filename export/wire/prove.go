@@ -3,7 +3,9 @@ package wire
 import (
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/decide"
 	"molly/internal/front/render/scope"
+	"molly/internal/spec/counter"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove"
@@ -36,6 +38,17 @@ type Prove struct {
 	Cutoffs []string `json:"cutoffs,omitempty"`
 	// if proved, the assumptions on which the proof rests, as sentences
 	Assumed []string `json:"assumed,omitempty"`
+	// if proved, the faults outside the failure model that the proof covers too, as phrases
+	AlsoCovered []string `json:"also_covered,omitempty"`
+	// if an invariant is proved, the constants and guards that stop a counter, such as MaxTerm=4;
+	// larger values are not covered
+	CounterLimits []string `json:"counter_limits,omitempty"`
+	// a violation of a never rule under a wider failure model, if the proof search has met one
+	Fragile *ProofWitness `json:"fragile,omitempty"`
+	// for a proof by lemmas, their number; state_bits then counts its tuples
+	Lemmas *int `json:"lemmas,omitempty"`
+	// if the verdict is unknown, why the search for lemmas gave up
+	NoLemmas string `json:"no_lemmas,omitempty"`
 	// caps on counters, such as term=3; a proof then covers only safety, and only within the caps
 	Caps        string   `json:"caps,omitempty"`
 	Vacuous     []string `json:"vacuous_invariants,omitempty"` // invariants that hold only trivially
@@ -74,6 +87,15 @@ type Eventual struct {
 	Settle bool `json:"settle,omitempty"` // crashes occur only until EFF
 }
 
+// ProofScope states the invariants and the limits of a certificate from molly prove.
+type ProofScope struct {
+	Invariants []string `json:"invariants,omitempty"` // the invariants that it proves
+	// the other invariants of the program; if there is one, verdict and invariant are absent
+	Omitted       []string `json:"omitted_invariants,omitempty"`
+	AlsoCovered   []string `json:"also_covered,omitempty"`   // as in prove
+	CounterLimits []string `json:"counter_limits,omitempty"` // as in prove
+}
+
 func newCounterexample(p *datalog.Program, s failure.Scenario, violated []verify.Violation) *Counterexample {
 	return &Counterexample{Faults: s.Faults(), Violations: NewViolations(p, violated)}
 }
@@ -87,26 +109,41 @@ func NewProve(p *datalog.Program, r *prove.Result, minimized *verify.Verdict, sh
 		Schema: Schema, Verdict: r.Verdict, Reason: r.Reason, Growing: r.Growing, Spec: NewSpec(o.Spec, o.Nodes),
 		Settle: o.Settle, Caps: o.Caps.String(), Vacuous: r.Vacuous(), Unreachable: r.Unreachable(), StateBits: r.Latches,
 		OnlyClaims: p.OnlyClaims(), Searched: r.Searched, Proved: r.ProvedInvariants(),
+		NoLemmas: decide.WhyNoLemmas(r),
+		Witness:  NewProofWitness(p, r.Witness, o.Nodes), Fragile: NewProofWitness(p, r.Fragile, o.Nodes),
+	}
+	if r.Verdict == prove.Proved || out.Proved != nil {
+		out.CounterLimits = counter.Limits(p)
+	}
+	if decide.ByLemmas(r) {
+		out.Lemmas = new(len(r.Invariant.Clauses))
 	}
 	if r.Verdict == prove.Proved {
 		covered := scope.OfProof(p, r, nil)
 		out.NotCovered = covered.NotCovered
 		out.Cutoffs = covered.Cutoffs
 		out.Assumed = covered.Assumed
+		out.AlsoCovered = covered.AlsoCovered
 		out.Recovery, out.Eventually = recoveryTime(r.Recovery)
 		out.Within = leastBounds(r)
 		if showProof {
 			out.Proof = r.Invariant.Formulas()
 		}
 	}
-	if w := r.Witness; w != nil {
-		out.Witness = &ProofWitness{Spec: NewSpec(w.Spec, o.Nodes), Execution: *newCounterexample(p, w.Scenario, w.Violated)}
-		if w.Loop.To > 0 {
-			out.Witness.Loop = []int{w.Loop.From, w.Loop.To}
-		}
-	}
 	if minimized != nil && minimized.Complete {
 		out.Counterexample = newCounterexample(p, minimized.Findings[0].Scenario, minimized.Findings[0].Violated)
+	}
+	return out
+}
+
+// NewProofWitness converts a violating execution, which may be nil.
+func NewProofWitness(p *datalog.Program, w *prove.Witness, nodes []string) *ProofWitness {
+	if w == nil {
+		return nil
+	}
+	out := &ProofWitness{Spec: NewSpec(w.Spec, nodes), Execution: *newCounterexample(p, w.Scenario, w.Violated)}
+	if w.Loop.To > 0 {
+		out.Loop = []int{w.Loop.From, w.Loop.To}
 	}
 	return out
 }
@@ -139,6 +176,11 @@ func ValidProof(p *datalog.Program, c *prove.Certificate) CheckCertificate {
 		out.Eventual = &Eventual{c.Settle}
 	} else {
 		out.Unbounded = &Unbounded{c.Recovery, c.Settle, c.Caps.String()}
+	}
+	covered := scope.OfProofCertificate(p, c)
+	out.Scope = &ProofScope{c.Properties, scope.Omitted(p, c), covered.AlsoCovered, covered.CounterLimits}
+	if out.Scope.Omitted != nil { // a reader that ignores the scope must not see a certified program
+		out.Verdict, out.Invariant = "", ""
 	}
 	if c.FailureFree {
 		out.Outcomes = certify.FailureFree

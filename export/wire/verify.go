@@ -71,6 +71,13 @@ type Verify struct {
 	Cutoffs []string `json:"cutoffs,omitempty"`
 	// if certified, the assumptions on which the result rests, as sentences
 	Assumed []string `json:"assumed,omitempty"`
+	// if proved, the faults outside the failure model that the proof covers too, as phrases
+	AlsoCovered []string `json:"also_covered,omitempty"`
+	// if an invariant is proved, the constants and guards that stop a counter, such as MaxTerm=4;
+	// larger values are not covered
+	CounterLimits []string `json:"counter_limits,omitempty"`
+	// a violation of a never rule under a wider failure model, if the proof search has met one
+	Fragile *ProofWitness `json:"fragile,omitempty"`
 	// without EOT or EFF, how far the verdict reaches; spec then has the bounds that Molly chose
 	Chosen *Reach `json:"chosen,omitempty"`
 	// without EOT or EFF, the never invariants that are proved for all bounds, although the others are not

@@ -44,6 +44,10 @@ func (f *filler) head(written sample.Result) Report {
 	if text := decide.DescribeSampled(f.Choice); text != "" {
 		p.Notes = append(p.Notes, "Sampled: "+text)
 	}
+	if w := decide.Fragile(f.Choice); w != nil {
+		p.Notes = append(p.Notes, fmt.Sprintf("Note: %s. Under %v, the scenario is %v.",
+			scope.Fragile(f.Choice.Asked.Spec, w), w.Spec, w.Scenario))
+	}
 	for _, r := range scope.Results(program, f.Choice) {
 		p.Notes = append(p.Notes, fmt.Sprintf("Invariant, %s: %s.", r.Strength, r.Text))
 	}

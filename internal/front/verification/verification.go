@@ -19,6 +19,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
+	"molly/internal/spec/counter"
 	"molly/verify"
 )
 
@@ -134,6 +135,10 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out.Chosen = wire.NewReach(r.Choice)
 	if r.Choice != nil {
 		out.Proved = r.Choice.Safe
+		out.Fragile = wire.NewProofWitness(r.Question.Datalog(), decide.Fragile(r.Choice), r.Nodes)
+		if out.Proved != nil || decide.ProofOf(r.Choice) != nil {
+			out.CounterLimits = counter.Limits(r.Question.Datalog())
+		}
 		for _, rule := range r.Choice.OutOfReach {
 			out.OutOfReach = append(out.OutOfReach, rule.Pos.Short())
 		}
@@ -147,6 +152,7 @@ func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 		out.NotCovered = covered.NotCovered
 		out.Cutoffs = covered.Cutoffs
 		out.Assumed = covered.Assumed
+		out.AlsoCovered = covered.AlsoCovered
 	}
 	if l := why.Longer; l != nil && l.Lasting == nil {
 		out.Outlook.Sufficient = new(wire.NewSpec(l.Spec, r.Nodes))

@@ -10,10 +10,15 @@ import (
 // networkAssumptions states what a pass assumes about an asynchronous network and about queues.
 func (s *Scope) networkAssumptions(program *datalog.Program, spec failure.Spec) {
 	s.promptMessages(program, spec)
+	s.equalSpeeds(spec)
+	s.queueAssumptions(program, spec)
+}
+
+// equalSpeeds states that an asynchronous network does not make the nodes asynchronous.
+func (s *Scope) equalSpeeds(spec failure.Spec) {
 	if spec.Async && spec.Pauses != failure.Unlimited {
 		s.assume("", "no node falls behind unless it is paused. For nodes of any speed, add --pauses any.")
 	}
-	s.queueAssumptions(program, spec)
 }
 
 // promptMessages qualifies the claim that an asynchronous network delays any message.

@@ -8,7 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
-	"molly/internal/spec/implies"
+	"molly/internal/spec/counter"
 	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -27,24 +27,62 @@ func OfProof(program *datalog.Program, r *prove.Result, replay func(*prove.Witne
 		s.add("The recovery time %d is the least possible. This run ends one round too early:", r.Recovery)
 		s.detail("%s", replay(r.Witness))
 	}
-	s.proofLimits(program, r.Options)
+	s.proofLimits(program, r)
 	return s
 }
 
 // OfProofCertificate returns the scope of a valid certificate for all bounds.
 func OfProofCertificate(program *datalog.Program, c *prove.Certificate) Scope {
+	if Omitted(program, c) != nil {
+		if selected, err := program.Select(c.Properties...); err == nil {
+			program = selected
+		}
+	}
 	proof := &prove.Result{Options: c.Options(), Recovery: c.Recovery, Invariant: &c.Invariant}
 	return OfProof(program, proof, nil)
 }
 
-// proofLimits adds the assumptions and exclusions of a proof.
-func (s *Scope) proofLimits(program *datalog.Program, o prove.Options) {
-	spec := implies.Unbounded(o.Spec)
-	if o.Settle && spec.Crashes > 0 {
+// Omitted names the invariants of a program that a certificate does not cover.
+func Omitted(program *datalog.Program, c *prove.Certificate) (names []string) {
+	for _, q := range program.Invariants() {
+		if !slices.Contains(c.Properties, q.Name) {
+			names = append(names, q.Name)
+		}
+	}
+	return names
+}
+
+// WithLimits returns a phrase such as " with MaxTerm=4" to qualify a proof that has no [Scope], or "".
+func WithLimits(program *datalog.Program) string {
+	if limits := counter.Limits(program); limits != nil {
+		return " with " + numeral.And(limits)
+	}
+	return ""
+}
+
+// proofLimits adds the further faults, the assumptions and the exclusions of a proof.
+func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
+	o, extent := proof.Options, tolerance.ExtentOf(program, proof)
+	s.AlsoCovered = extent.Beyond
+	if s.AlsoCovered != nil {
+		s.add("Also covered: %s", strings.Join(s.AlsoCovered, "; "))
+	}
+	if len(o.Caps) > 0 {
+		s.warn(notCovered, "executions that exceed the cap %v, and progress", o.Caps)
+	}
+	if extent.Settle && o.Spec.Crashes > 0 {
 		s.assume("", "crashes stop too, so the protocol has time to react to them.")
 	}
-	s.networkAssumptions(program, spec)
-	s.exclude(program, spec, tolerance.NotProved(program, o.Spec, o.Nodes))
+	if !extent.AnyNetwork {
+		s.networkAssumptions(program, extent.Spec)
+	} else if o.Spec.Async {
+		s.equalSpeeds(extent.Spec)
+	}
+	s.CounterLimits = counter.Limits(program)
+	if s.CounterLimits != nil {
+		s.warn(notCovered, "larger limits than %s", strings.Join(s.CounterLimits, ", "))
+	}
+	s.exclude(program, extent.Spec, tolerance.NotProved(program, extent.Spec, o.Nodes))
 }
 
 // provedFaults lists the faults that a proof covers. end names the time at which message faults stop.
@@ -111,9 +149,6 @@ func (s *Scope) provedRuns(program *datalog.Program, o prove.Options, recovery i
 		} else {
 			s.add("%s: %s", program.FormatTransient(&t), bounds)
 		}
-	}
-	if len(o.Caps) > 0 {
-		s.warn(notCovered, "executions that exceed the cap %v, and progress", o.Caps)
 	}
 }
 

@@ -43,7 +43,7 @@ func evidence(program *datalog.Program, r decide.Result) string {
 	vacuous := r.Exact != nil && r.Exact.Status == verify.StatusVacuous
 	switch {
 	case r.Strength == decide.Proved:
-		return ", for all bounds"
+		return ", for all bounds" + WithLimits(program)
 	case r.Strength == decide.Certified && r.Exact.Note != "":
 		return fmt.Sprintf(", under %v (%s)", bounds, r.Exact.Note)
 	case r.Strength == decide.Certified:

@@ -17,9 +17,11 @@ type Scope struct {
 	Lines []Line
 
 	// Parts of Lines, for machine-readable output.
-	Assumed    []string
-	Cutoffs    []string // see [tolerance.Cutoffs]
-	NotCovered []string // see [tolerance.NotCovered]
+	Assumed       []string
+	Cutoffs       []string // see [tolerance.Cutoffs]
+	NotCovered    []string // see [tolerance.NotCovered]
+	AlsoCovered   []string // see [tolerance.Extent.Beyond]
+	CounterLimits []string // of a proof; see [counter.Limits]
 }
 
 // Line is one statement of a scope.

@@ -59,7 +59,7 @@ func (s *Scope) unbounded(r Pass, proof *prove.Result) {
 	if !r.Unseen.Nothing() && proof.Recovery > 0 {
 		s.warn(note, "pre and post can be violated until recovery. %s", everyTimeHint)
 	}
-	s.proofLimits(r.Program, proof.Options)
+	s.proofLimits(r.Program, proof)
 }
 
 func (s *Scope) bounded(r Pass) {

@@ -1,0 +1,58 @@
+package text_test
+
+import (
+	"strings"
+	"testing"
+
+	"molly/export/text"
+	"molly/failure"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+const guardedCounter = `const Max = 2; n("a", 0)@1; n(N, K + 1)@next :- n(N, K), K < Max;
+never("negative") :- n(_, K), K < 0; `
+
+func TestPartialProof(t *testing.T) {
+	for property, open := range map[string]string{
+		`transient n;`:                 "Progress is undecided.",
+		`sometimes("two") :- n(_, 2);`: "The proof lacks a witness for another property.",
+	} {
+		g := &golden{T: t}
+		s := g.written(guardedCounter+property, failure.Spec{EOT: 3}, "a")
+		r := &prove.Result{Verdict: prove.Unknown}
+		for _, q := range s.Program.Invariants() {
+			r.Safety = append(r.Safety, prove.Property{Property: q, Reached: true})
+		}
+		g.do(text.Prove(g, text.Style{}, s, text.Proof{Result: r}))
+		if want := `Proved for all bounds with Max=2: never "negative". ` + open; !strings.Contains(g.String(), want) {
+			t.Errorf("no %q in:\n%s", want, g.String())
+		}
+	}
+}
+
+func TestNoLemmasYieldsToGrowingCounter(t *testing.T) {
+	for _, growing := range [][]string{nil, {"n"}} {
+		g := &golden{T: t}
+		s := g.written(guardedCounter, failure.Spec{EOT: 3}, "a")
+		r := &prove.Result{Verdict: prove.Unknown, NoLemmas: "of a limit", Growing: growing}
+		g.do(text.Prove(g, text.Style{}, s, text.Proof{Result: r}))
+		if strings.Contains(g.String(), "because of a limit") != (growing == nil) {
+			t.Errorf("growing %q:\n%s", growing, g.String())
+		}
+	}
+}
+
+func TestMinimizationIsAdvisedOnlyAfterCircuit(t *testing.T) {
+	for _, latches := range []int{0, 5} {
+		g := &golden{T: t}
+		s := g.written(`bad("a")@1; never(N) :- bad(N);`, failure.Spec{EOT: 3}, "a")
+		_, run := g.execute(s, nil)
+		w := &prove.Witness{Spec: s.Spec, Violated: run.Violated}
+		r := &prove.Result{Verdict: prove.Counterexample, Witness: w, Latches: latches}
+		g.do(text.Prove(g, text.Style{}, s, text.Proof{Result: r, Unminimized: &verify.Finding{Judged: *run}}))
+		if strings.Contains(g.String(), "To minimize it") != (latches > 0) {
+			t.Errorf("%d latches:\n%s", latches, g.String())
+		}
+	}
+}
