@@ -61,6 +61,7 @@ func reparse(t *testing.T, p *dedalus.Program) *dedalus.Program {
 // withoutPositions returns a copy of a program without source positions.
 func withoutPositions(p *datalog.Program) *datalog.Program {
 	copied := *p
+	copied.ComparedConstants = nil // its keys are positions, and the rules have its values
 	copied.Facts = append([]datalog.Fact{}, p.Facts...)
 	for i := range copied.Facts {
 		copied.Facts[i].Pos = datalog.Position{}
