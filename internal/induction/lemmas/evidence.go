@@ -110,27 +110,30 @@ func (e *evidence) column(t *table, p int) sample.Bits {
 	return column
 }
 
+// block is the number of words that scan intersects at a time.
+const block = 32
+
+var allSamples = [block]uint64(slices.Repeat([]uint64{^uint64(0)}, block))
+
 // scan calls yield with the samples that satisfy the image of a cube, 64 at a time, until it
 // returns false. The first literals should be the rarest.
 func (e *evidence) scan(t *table, c cube, renaming int, yield func(first int, word uint64) bool) {
-	const block = 32
 	var buffer [block]uint64
 	columns := make([]sample.Bits, 0, 16)
 	for start, words := 0, (len(t.samples)+63)/64; start < words; start += block {
 		matches := buffer[:min(block, words-start)]
-		for i := range matches {
-			matches[i] = ^uint64(0)
-		}
+		buffer = allSamples
 		if start+block >= words {
 			matches[len(matches)-1] >>= 64*words - len(t.samples)
 		}
 		some := true
-		for k := 0; k < len(c) && some; k++ {
-			if k == len(columns) {
-				columns = append(columns, e.column(t, e.vocabulary.renamed(c[k], renaming).pattern()))
+		for k := 0; k < len(c) && some; k += 2 {
+			next := min(k+1, len(c)-1)
+			for len(columns) <= next {
+				columns = append(columns, e.column(t, e.vocabulary.renamed(c[len(columns)], renaming).pattern()))
 			}
-			some = intersect(matches, columns[k][start:], -uint64(c[k]&1))
-			e.work++
+			some = intersect(matches, columns[k][start:], columns[next][start:], c[k], c[next])
+			e.work += 2
 		}
 		for i := 0; some && i < len(matches); i++ {
 			if matches[i] != 0 && !yield(64*(start+i), matches[i]) {
@@ -140,11 +143,18 @@ func (e *evidence) scan(t *table, c cube, renaming int, yield func(first int, wo
 	}
 }
 
-func intersect(matches, column []uint64, flip uint64) (some bool) {
+// intersect keeps the samples that satisfy two literals, given their columns. Inlined, its variables
+// would not fit in registers.
+//
+//go:noinline
+func intersect(matches, first, second []uint64, a, b literal) (some bool) {
 	var union uint64
-	for i, word := range column[:len(matches)] {
-		matches[i] &= word ^ flip
-		union |= matches[i]
+	flipFirst, flipSecond := -uint64(a&1), -uint64(b&1)
+	first, second = first[:len(matches)], second[:len(matches)]
+	for i, word := range matches {
+		word &= (first[i] ^ flipFirst) & (second[i] ^ flipSecond)
+		matches[i] = word
+		union |= word
 	}
 	return union != 0
 }

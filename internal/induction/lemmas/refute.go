@@ -99,6 +99,7 @@ const shortRun = 16
 
 // run tests the lemmas in some steps of an episode, and a suspect, if there is one, in all.
 func (s *Search) run(ctx context.Context, e sample.Episode, suspect *lemma) error {
+	s.tester.cubes = slices.DeleteFunc(s.tester.cubes, func(t testedCube) bool { return t.lemma.refuted })
 	e.Observe = func(step int, tuples []sample.Lanes, live sample.Lanes) {
 		if suspect != nil && !suspect.refuted {
 			broken := live
@@ -136,15 +137,18 @@ func (s *Search) testAll(ctx context.Context) error {
 	return s.run(ctx, sample.Episode{Starts: s.sampler.Archive[:1], Steps: sample.FreshSteps}, nil)
 }
 
-// testOne runs from states that miss the cube of a lemma by one literal.
+// testOne runs from states that miss the cube of a lemma by one literal. Most runs keep the others.
 func (s *Search) testOne(ctx context.Context, suspect *lemma) error {
 	e := sample.Episode{Steps: shortRun}
+	random := &s.sampler.Random
 	for i, l := range suspect.cube {
-		if p := &s.vocabulary.patterns[l.pattern()]; l.negated() && p.Kind == sentset.Sent {
-			e.Avoid = append(e.Avoid, p.tuples...) // no move takes a message back
-		} else {
+		p := &s.vocabulary.patterns[l.pattern()]
+		keep := sample.Condition{Tuples: p.tuples, Absent: l.negated(), Lanes: sample.AllLanes}
+		if !l.negated() || p.Kind != sentset.Sent { // no move takes a message back
+			keep.Lanes = random.OneIn(4).Not()
 			e.Starts = append(e.Starts, s.satisfying(suspect.cube.without(i), sample.Width/len(suspect.cube))...)
 		}
+		e.Keep = append(e.Keep, keep)
 	}
 	if e.Starts == nil {
 		return nil

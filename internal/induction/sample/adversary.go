@@ -39,19 +39,19 @@ func (a *adversary) prepare(s *Sampler) {
 }
 
 func (a *adversary) start(fresh bool) {
-	a.fresh, a.busy, a.wasBusy = fresh, a.random.oneIn(2), a.random.oneIn(2)
+	a.fresh, a.busy, a.wasBusy = fresh, a.random.OneIn(2), a.random.OneIn(2)
 	a.network.start()
 }
 
 func (a *adversary) beginPhase() {
 	r := a.random
 	for i := range a.rates {
-		a.rates[i] = [2]Lanes{r.oneIn(2), r.oneIn(2)}
+		a.rates[i] = [2]Lanes{r.OneIn(2), r.OneIn(2)}
 	}
 	for node := range a.nodes {
-		a.asleep[node] = r.oneIn(8)
+		a.asleep[node] = r.OneIn(8)
 	}
-	a.patient, a.hasty = r.oneIn(8).Not(), r.oneIn(4)
+	a.patient, a.hasty = r.OneIn(8).Not(), r.OneIn(4)
 	a.network.partition()
 }
 
@@ -72,12 +72,12 @@ func (a *adversary) decide(step int) (moving []Lanes) {
 		in := &s.System.Inputs[i]
 		s.simulator.values[in.Lit.Node()] = a.draw(in, resting.Or(a.patient.Not()))
 	}
-	releasing := idle.And(r.oneIn(2)).And(r.oneIn(2).Or(a.hasty))
+	releasing := idle.And(r.OneIn(2)).And(r.OneIn(2).Or(a.hasty))
 	a.network.holdOrRelease(releasing, opening)
 	for node := range a.moving {
 		a.moving[node] = AllLanes
 		if !s.System.Joint {
-			a.moving[node] = a.asleep[node].Or(r.oneIn(8)).Not()
+			a.moving[node] = a.asleep[node].Or(r.OneIn(8)).Not()
 		}
 		if node < a.nodes {
 			a.network.deliver(node, a.moving[node].And(a.asleep[node].Not()))
@@ -95,21 +95,21 @@ func (a *adversary) draw(in *sentset.Input, ready Lanes) Lanes {
 	r, rate := a.random, &a.rates[in.Relation+1]
 	switch in.Kind {
 	case sentset.Loses:
-		exceptions := r.oneIn(4).And(rate[0]).And(rate[1].Or(r.oneIn(2)))
+		exceptions := r.OneIn(4).And(rate[0]).And(rate[1].Or(r.OneIn(2)))
 		return a.network.cuts[in.Node*a.nodes+a.sampler.model.Node(in.Args[1])].xor(exceptions)
 	case sentset.Delays:
-		return r.oneIn(4).And(rate[1])
+		return r.OneIn(4).And(rate[1])
 	case sentset.Chooses, sentset.Expires, sentset.Crashes:
-		return r.oneIn(2).And(rate[0].Or(rate[1]).Or(r.oneIn(4)))
+		return r.OneIn(2).And(rate[0].Or(rate[1]).Or(r.OneIn(4)))
 	case sentset.Pauses:
-		return a.asleep[in.Node].Or(r.oneIn(16))
+		return a.asleep[in.Node].Or(r.OneIn(16))
 	}
-	lucky := r.oneIn(4)
-	lanes := r.oneIn(2).And(rate[0].Or(lucky)).And(rate[1].Or(r.oneIn(2)))
+	lucky := r.OneIn(4)
+	lanes := r.OneIn(2).And(rate[0].Or(lucky)).And(rate[1].Or(r.OneIn(2)))
 	if in.Kind == sentset.IsDown {
-		lanes = lanes.And(r.oneIn(8))
+		lanes = lanes.And(r.OneIn(8))
 	}
-	return lanes.And(ready.Or(lucky.And(r.oneIn(16))))
+	return lanes.And(ready.Or(lucky.And(r.OneIn(16))))
 }
 
 // dequeue takes consumed messages from their queues. Some runs let those of a relation wait.
@@ -127,7 +127,7 @@ func (a *adversary) dequeue(releasing Lanes) {
 		}
 		rate, queue := &a.rates[in.Relation+1], [2]int{in.Node, in.Queue}
 		prompt := rate[0].Or(rate[1]).Or(a.network.holders.Not()).Or(releasing)
-		lanes := waiting.And(prompt).And(r.oneIn(2)).And(taken[queue].Not())
+		lanes := waiting.And(prompt).And(r.OneIn(2)).And(taken[queue].Not())
 		taken[queue] = taken[queue].Or(lanes)
 		values[in.Lit.Node()] = values[in.Lit.Node()].Or(lanes)
 	}

@@ -11,11 +11,18 @@ import (
 type Episode struct {
 	Starts []*Sample // the lanes take them in turn; the system must have their tuples
 	Steps  int
-	// Avoid lists tuples that no move should add.
-	Avoid []uint16
+	// Keep lists conditions that no move may make false.
+	Keep []Condition
 	// Observe, if set, gets the tuples of the runs that are still going after each step. It can
 	// call [Sampler.Snapshot].
 	Observe func(step int, tuples []Lanes, live Lanes)
+}
+
+// Condition holds if the state has one of some tuples or, if Absent is set, none of them.
+type Condition struct {
+	Tuples []uint16
+	Absent bool
+	Lanes  Lanes // to which it applies
 }
 
 // run is the state of one lane.
@@ -91,18 +98,29 @@ func (e *episode) start() {
 	s.adversary.start(e.Steps >= FreshSteps)
 }
 
-// restrain stops the moves that exceed a cap, or that add a tuple to avoid.
+// restrain stops the moves that exceed a cap, or that break a condition to keep.
 func (e *episode) restrain(moving []Lanes) {
 	system, sim := e.sampler.System, &e.sampler.simulator
 	for node, allowed := range system.Allowed {
 		moving[node] = moving[node].And(sim.holds(allowed)).And(e.live)
 	}
-	if system.Joint {
-		return
-	}
-	for _, tuple := range e.Avoid {
-		l := system.Latches[tuple]
-		moving[l.Owner] = moving[l.Owner].And(sim.holds(l.Next.Not()).Or(e.tuples[tuple]))
+	for _, c := range e.Keep {
+		var before, after Lanes
+		var owners uint64
+		for _, tuple := range c.Tuples {
+			l := system.Latches[tuple]
+			before, after = before.Or(e.tuples[tuple]), after.Or(sim.holds(l.Next))
+			owners |= 1 << l.Owner
+		}
+		if c.Absent {
+			before, after = before.Not(), after.Not()
+		}
+		harmless := before.And(after.Not()).And(c.Lanes).Not()
+		for node := range moving {
+			if system.Joint || owners>>node&1 == 1 {
+				moving[node] = moving[node].And(harmless)
+			}
+		}
 	}
 }
 

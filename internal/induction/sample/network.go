@@ -80,7 +80,7 @@ func (n *network) start() {
 		box := &n.inboxes[i]
 		box.all, box.fresh = box.all[:0], box.fresh[:0]
 	}
-	n.holders = n.random.oneIn(4).Not()
+	n.holders = n.random.OneIn(4).Not()
 	for lane := range Width {
 		n.held[lane] = n.held[lane][:0]
 		var muted uint64 // the senders whose old messages are held
@@ -132,9 +132,9 @@ func (n *network) partition() {
 // holdOrRelease decides whose next messages are held, and releases one batch in some runs.
 func (n *network) holdOrRelease(releasing Lanes, opening bool) {
 	for node := range n.holding {
-		n.holding[node] = n.holders.And(n.random.oneIn(8))
+		n.holding[node] = n.holders.And(n.random.OneIn(8))
 		if opening {
-			n.holding[node] = n.holders.And(n.random.oneIn(4).Not())
+			n.holding[node] = n.holders.And(n.random.OneIn(4).Not())
 		}
 	}
 	for lane := range releasing.all() {
@@ -171,7 +171,7 @@ func (n *network) deliver(node int, lanes Lanes) {
 	const maxBatch = 6
 	var queues [Width]uint64 // that have a message already
 	values := n.sampler.simulator.values
-	lanes = lanes.And(n.random.oneIn(16).Not())
+	lanes = lanes.And(n.random.OneIn(16).Not())
 	for range maxBatch {
 		for lane := range lanes.all() {
 			box := &n.inboxes[node*Width+lane]
@@ -188,7 +188,7 @@ func (n *network) deliver(node int, lanes Lanes) {
 				values[r.input].Add(lane)
 			}
 		}
-		lanes = lanes.And(n.random.oneIn(2))
+		lanes = lanes.And(n.random.OneIn(2))
 	}
 }
 

@@ -27,8 +27,8 @@ func (r *Random) bits(odds int) uint64 {
 	return word
 }
 
-// oneIn is like bits, for lanes.
-func (r *Random) oneIn(odds int) Lanes {
+// OneIn returns each lane with the probability 1/odds, which is a power of two.
+func (r *Random) OneIn(odds int) Lanes {
 	lanes := AllLanes
 	for ; odds > 1; odds /= 2 {
 		lanes = lanes.And(Lanes{r.next(), r.next(), r.next(), r.next()})
