@@ -24,6 +24,8 @@ type Abstraction struct {
 	CountsRestarts bool `json:"counts_restarts,omitempty"`
 	// ConsumesMessages means that the failure model's network applies too.
 	ConsumesMessages bool `json:"consumes_messages,omitempty"`
+	// ConsumesQueued means that queued messages are no exception to that.
+	ConsumesQueued bool `json:"consumes_queued,omitempty"`
 	// Tuples lists all that a state can have. Each has a kind, the name of a relation or "", and values as in a
 	// program.
 	Tuples [][]string `json:"tuples"`
@@ -33,8 +35,10 @@ type Abstraction struct {
 
 func (a *Abstraction) precision() sentset.Precision {
 	switch {
-	case a.ConsumesMessages:
+	case a.ConsumesQueued:
 		return sentset.Consumed
+	case a.ConsumesMessages:
+		return sentset.Punctual
 	case a.CountsRestarts:
 		return sentset.CountedRestarts
 	}
@@ -52,7 +56,8 @@ func (a *Abstraction) names() (list [][]string) {
 func (x *induction) export(found *lemmas.Invariant) *Invariant {
 	a := &Abstraction{
 		CountsRestarts:   x.abstract.Precision >= sentset.CountedRestarts,
-		ConsumesMessages: x.abstract.Precision == sentset.Consumed,
+		ConsumesMessages: x.abstract.Precision >= sentset.Punctual,
+		ConsumesQueued:   x.abstract.Precision == sentset.Consumed,
 		Tuples:           [][]string{}, Sets: append([][]uint16{}, found.Sets...),
 	}
 	for _, t := range x.abstract.Universe {
@@ -110,6 +115,8 @@ func (c *Certificate) checkLemmas(ctx context.Context, source *dedalus.Program) 
 		return invalid("the field inboxes does not match the program's queues")
 	case c.Abstraction.ConsumesMessages && !c.Abstraction.CountsRestarts:
 		return invalid("an abstraction that consumes messages also counts restarts")
+	case c.Abstraction.ConsumesQueued && !c.Abstraction.ConsumesMessages:
+		return invalid("an abstraction that consumes queued messages also consumes the others")
 	}
 	abstract, err := c.abstractSystem(p)
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"molly/internal/induction/lemmas"
 	"molly/internal/induction/sample"
 	"molly/internal/induction/sentset"
+	"molly/internal/spec/shortcut"
 	"molly/verify"
 	"molly/verify/prove/internal/interleave"
 )
@@ -26,6 +27,9 @@ type induction struct {
 	sampler  *sample.Sampler
 	search   *lemmas.Search
 	excluded interleave.Mask // the watches that are proved never to hold
+	// conditions has those of the watches, and then a conflict in each of the doubtful keys.
+	conditions []sample.Watch
+	keys       []datalog.RelID
 }
 
 var (
@@ -40,10 +44,20 @@ func (*spuriousError) Error() string {
 	return "its safety may depend on timers, or on the order or number of deliveries"
 }
 
+// attempt has the settings of an induction.
+type attempt struct {
+	precision sentset.Precision
+	symmetric bool
+	seed      uint64
+}
+
+// maxLeads limits the violations of the most precise system that are followed.
+const maxLeads = 4
+
 // briefGrowth is the work within which a system that keeps growing is worth a more precise attempt.
 const briefGrowth = meter.Second / 4
 
-// proveByLemmas tries ever more precise abstractions. It returns an error only if that is the answer: a
+// proveByLemmas decides the never invariants and the claims. It returns an error only if that is the answer: a
 // *verify.ProgramError, with its witness, or a *verify.InternalError.
 func proveByLemmas(ctx context.Context, p *datalog.Program, o Options) (*Result, error) {
 	r := &Result{Verdict: Unknown}
@@ -51,32 +65,42 @@ func proveByLemmas(ctx context.Context, p *datalog.Program, o Options) (*Result,
 	if err != nil {
 		return r, nil // the searches of the circuit report it
 	}
-	var leads []*lead.Lead
-	for _, precision := range m.precisions() {
-		var work meter.Work
-		counted := meter.Counting(ctx, &work)
-		if err = r.induce(counted, m, p, precision, true); errors.Is(err, errAsymmetric) {
-			err = r.induce(counted, m, p, precision, false)
-		}
-		spurious, violated := errors.AsType[*spuriousError](err)
-		if violated {
-			leads = append(leads, spurious.lead)
-		}
-		grows := errors.Is(err, sample.ErrTooLarge) && work < briefGrowth
-		if !violated && !grows && !errors.Is(err, errNoWitness) {
-			break
-		}
-	}
+	last, err := r.refine(ctx, m, p)
 	if errors.As(err, new(*verify.ProgramError)) || errors.As(err, new(*verify.InternalError)) {
 		return r, err
 	}
 	if err != nil && ctx.Err() == nil {
 		r.NoLemmas = err.Error()
 	}
-	if r.Verdict != Counterexample {
-		r.Fragile = underMoreFaults(ctx, p, o, leads)
+	if r.Verdict != Counterexample && last != nil { // the most precise system needs the fewest further faults
+		r.Fragile = underMoreFaults(ctx, p, o, last.lead)
 	}
 	return r, nil
+}
+
+// refine tries ever more precise abstractions. It returns their last spurious violation, if any, and the
+// error of the last attempt.
+func (r *Result) refine(ctx context.Context, m *model, p *datalog.Program) (last *spuriousError, err error) {
+	precisions := m.precisions()
+	a := attempt{symmetric: true}
+	for a.seed < maxLeads {
+		var work meter.Work
+		a.precision = precisions[0]
+		err = r.induce(meter.Counting(ctx, &work), m, p, a)
+		spurious := errors.As(err, &last)
+		grows := errors.Is(err, sample.ErrTooLarge) && work < briefGrowth
+		switch {
+		case errors.Is(err, errAsymmetric):
+			a.symmetric = false
+		case len(precisions) > 1 && (spurious || grows || errors.Is(err, errNoWitness)):
+			precisions = precisions[1:]
+		case spurious: // another abstract run may be easier to follow
+			a.seed++
+		default:
+			return last, err
+		}
+	}
+	return last, err
 }
 
 // abstraction returns the abstract system of a problem, with an empty universe.
@@ -98,19 +122,21 @@ func (m *model) precisions() []sentset.Precision {
 	if m.Spec.Restarts > 0 {
 		list = append(list, sentset.CountedRestarts)
 	}
-	if _, err := m.abstraction(sentset.Consumed, nil); err == nil {
+	if shortcut.ConsumedMessages.Supports(m.source, m.Spec) != nil {
+		return list
+	}
+	list = append(list, sentset.Punctual)
+	if m.source.Queues != nil && !m.Spec.FIFO {
 		list = append(list, sentset.Consumed)
 	}
 	return list
 }
 
-func newInduction(
-	ctx context.Context, m *model, p *datalog.Program, precision sentset.Precision, symmetric bool,
-) (*induction, error) {
+func newInduction(ctx context.Context, m *model, p *datalog.Program, a attempt) (*induction, error) {
 	if _, capped := m.Caps[InFlight]; capped { // a witness could exceed it
 		return nil, errors.New("the messages in flight have a cap")
 	}
-	abstract, err := m.abstraction(precision, []datalog.RelID{m.source.Sometimes()})
+	abstract, err := m.abstraction(a.precision, []datalog.RelID{m.source.Sometimes()})
 	if err != nil {
 		return nil, err
 	}
@@ -119,13 +145,15 @@ func newInduction(
 	if len(x.watches) > interleave.MaxWatches {
 		return nil, fmt.Errorf("the properties have more than %d premises and claims", interleave.MaxWatches)
 	}
-	o := sample.Options{Symmetric: symmetric, MaxValues: cmp.Or(m.MaxValues, DefaultMaxValues)}
+	o := sample.Options{Symmetric: a.symmetric, Seed: a.seed, MaxValues: cmp.Or(m.MaxValues, DefaultMaxValues)}
 	for _, limit := range m.Caps {
 		o.MaxValues += int(min(max(limit, 0), maxTime))
 	}
 	for i := range x.watches {
-		o.Watches = append(o.Watches, x.atoms[i].holds)
+		x.conditions = append(x.conditions, x.atoms[i].holds)
 	}
+	x.watchKeys()
+	o.Watches = x.conditions
 	if x.sampler, err = sample.New(ctx, abstract, o); err != nil {
 		return nil, err
 	}
@@ -148,14 +176,16 @@ func (a atom) holds(system *sentset.System) circuit.Lit {
 }
 
 // induce records the answer of one search. If only the never invariants are decided, it sets Safety.
-func (r *Result) induce(
-	ctx context.Context, m *model, p *datalog.Program, precision sentset.Precision, symmetric bool,
-) error {
-	x, err := newInduction(ctx, m, p, precision, symmetric)
+func (r *Result) induce(ctx context.Context, m *model, p *datalog.Program, a attempt) error {
+	x, err := newInduction(ctx, m, p, a)
 	if err != nil {
 		return err
 	}
-	inv, err := x.prove(ctx)
+	var conflicts []int
+	for i := range x.keys {
+		conflicts = append(conflicts, len(x.watches)+i)
+	}
+	inv, err := x.prove(ctx, conflicts...)
 	if violation, is := errors.AsType[*sample.Violation](err); is {
 		if r.Witness, err = x.counterexample(ctx, violation.Sample); err == nil {
 			r.Verdict = Counterexample
@@ -168,15 +198,16 @@ func (r *Result) induce(
 	properties, err := x.reachGoals(ctx)
 	if err == nil && onlySafety(p) {
 		r.Verdict, r.Properties, r.Invariant, r.Safety = Proved, properties, invariant, nil
-		r.Latches = len(invariant.Abstraction.Tuples)
+		r.Latches, r.UniqueKeys = len(invariant.Abstraction.Tuples), x.uniqueKeys()
 	} else if len(properties) > len(r.Safety) {
 		r.Safety = properties
 	}
 	return err
 }
 
-// prove returns a checked invariant that excludes all violations, and some watches.
-func (x *induction) prove(ctx context.Context, watches ...sample.Watch) (*lemmas.Invariant, error) {
+// prove returns a checked invariant that excludes all violations, and those of some conditions that the
+// sampler has not seen by then.
+func (x *induction) prove(ctx context.Context, watches ...int) (*lemmas.Invariant, error) {
 	inv, err := x.search.Prove(ctx, watches...)
 	if err != nil {
 		return nil, err
@@ -188,7 +219,9 @@ func (x *induction) prove(ctx context.Context, watches ...sample.Watch) (*lemmas
 	}
 	var excluded []circuit.Lit
 	for _, watch := range watches {
-		excluded = append(excluded, watch(system))
+		if x.sampler.Seen[watch] == nil {
+			excluded = append(excluded, x.conditions[watch](system))
+		}
 	}
 	err = check.Check(ctx, system, inv.Invariant, excluded...)
 	if errors.As(err, new(*check.InvalidError)) {

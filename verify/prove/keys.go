@@ -14,21 +14,23 @@ import (
 
 // watchKeys builds the condition that a key has two values, for each doubtful relation.
 func (s *system) watchKeys(run *eval.Round) {
-	c := s.Circuit
 	for _, keyed := range s.doubtfulKeys {
-		relation := &s.program.Relations[keyed]
-		var conflicts []circuit.Lit
-		taken := map[string]circuit.Lit{} // by key: one of the earlier tuples holds
-		for _, f := range run.Tuples(keyed) {
-			key := datalog.FormatTuple(relation.Name, keyOf(relation, f.Args))
-			if earlier, exists := taken[key]; exists {
-				conflicts = append(conflicts, c.And(earlier, f.Lit))
-				f.Lit = c.Or(earlier, f.Lit)
-			}
-			taken[key] = f.Lit
-		}
-		s.conflicts = append(s.conflicts, c.Or(conflicts...))
+		s.conflicts = append(s.conflicts, keyConflict(s.Circuit, &s.program.Relations[keyed], run.Tuples(keyed)))
 	}
+}
+
+func keyConflict(c *circuit.Circuit, relation *datalog.Relation, tuples []eval.Conditional) circuit.Lit {
+	var conflicts []circuit.Lit
+	taken := map[string]circuit.Lit{} // by key: one of the earlier tuples holds
+	for _, f := range tuples {
+		key := datalog.FormatTuple(relation.Name, keyOf(relation, f.Args))
+		if earlier, exists := taken[key]; exists {
+			conflicts = append(conflicts, c.And(earlier, f.Lit))
+			f.Lit = c.Or(earlier, f.Lit)
+		}
+		taken[key] = f.Lit
+	}
+	return c.Or(conflicts...)
 }
 
 func keyOf(r *datalog.Relation, tuple []datalog.Value) (key []datalog.Value) {

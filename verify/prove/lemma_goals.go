@@ -3,12 +3,12 @@ package prove
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
+	"molly/circuit"
 	"molly/datalog"
-	"molly/internal/induction/sample"
+	"molly/internal/induction/sentset"
 	"molly/verify"
 )
 
@@ -62,7 +62,8 @@ func (x *induction) reach(ctx context.Context, g watchedGoal) (q Property, err e
 			q.Witness = w
 		}
 	}
-	if q.Reached = reached(); !q.Reached && g.holds(^x.excluded) {
+	q.Reached = reached()
+	if !q.Reached && g.holds(^x.excluded) {
 		return q, cmp.Or(context.Cause(ctx), fmt.Errorf("%w %q", errNoWitness, g.Name))
 	}
 	return q, nil
@@ -71,15 +72,13 @@ func (x *induction) reach(ctx context.Context, g watchedGoal) (q Property, err e
 // decideWatch returns a run in which a watch holds, or excludes the watch, or does neither.
 func (x *induction) decideWatch(ctx context.Context, i int) (*Witness, error) {
 	if x.sampler.Seen[i] == nil {
-		_, err := x.prove(ctx, x.atoms[i].holds)
-		if err == nil {
-			x.excluded |= 1 << i
-		}
-		violation, holds := errors.AsType[*sample.Violation](err)
-		if !holds {
+		if _, err := x.prove(ctx, i); err != nil {
 			return nil, err
 		}
-		x.sampler.Seen[i] = violation.Sample
+	}
+	if x.sampler.Seen[i] == nil {
+		x.excluded |= 1 << i
+		return nil, nil
 	}
 	target := target{
 		program: forbidding(x.written, x.atoms[i]), shrinking: witnessShrinking,
@@ -101,6 +100,28 @@ func (x *induction) decideWatch(ctx context.Context, i int) (*Witness, error) {
 		return nil, nil
 	}
 	return w, nil
+}
+
+// watchKeys lets the proof exclude the warning key-conflict, whose bounded search would hardly end. Most
+// proofs need those lemmas anyway. A cap hides runs in which a warning can have its scenario.
+func (x *induction) watchKeys() {
+	for _, id := range x.written.DoubtfulKeys() {
+		if x.models(id) && len(x.Caps) == 0 {
+			x.keys = append(x.keys, id)
+			x.conditions = append(x.conditions, func(s *sentset.System) circuit.Lit {
+				return keyConflict(s.Circuit, &x.relations[id], s.Tuples(id))
+			})
+		}
+	}
+}
+
+func (x *induction) uniqueKeys() (list []datalog.RelID) {
+	for i, id := range x.keys {
+		if x.sampler.Seen[len(x.watches)+i] == nil {
+			list = append(list, id)
+		}
+	}
+	return list
 }
 
 // forbidding returns a program whose only never rule is that an atom holds, or nil if only the rewriting of

@@ -75,8 +75,7 @@ func (x *watcher) guide(ctx context.Context, t target) (*Witness, error) {
 
 func (x *watcher) guidedRuns(t target, rounds int) (*guided.Search, error) {
 	rounds = max(rounds, clock.TimersEnd(t.program)) + runRounds
-	o := guided.Options{Options: x.runOptions(rounds, rounds), OpenEOT: true, OpenEFF: true}
-	o.Outcomes = verify.FailureFree // the search then ignores pre and post
+	o := guided.Options{Options: x.runOptions(rounds, rounds), OpenEOT: true, OpenEFF: true, OnlyNever: true}
 	return guided.New(t.program, o)
 }
 
@@ -105,11 +104,8 @@ func (x *watcher) confirmFinding(ctx context.Context, found *guided.Finding, t t
 	return nil, errUnconfirmed
 }
 
-// underMoreFaults returns a run that follows one of some spurious leads under a wider failure model, or nil.
-func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, leads []*lead.Lead) *Witness {
-	if leads == nil {
-		return nil
-	}
+// underMoreFaults returns a run that follows a spurious lead under a wider failure model, or nil.
+func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, l *lead.Lead) *Witness {
 	for _, spec := range widenings(o.Spec) {
 		o.Spec, o.Caps = spec, nil
 		m, err := newModel(p, o)
@@ -117,8 +113,7 @@ func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, leads [
 			continue
 		}
 		x := newWatcher(m, p, m.source, nil)
-		// The last lead comes from the most precise system, so it needs the fewest further faults.
-		if w, err := x.follow(ctx, leads[len(leads)-1], target{p, x.violatesNever, witnessShrinking}); err == nil {
+		if w, err := x.follow(ctx, l, target{p, x.violatesNever, witnessShrinking}); err == nil {
 			return w
 		}
 	}

@@ -25,26 +25,30 @@ type lemmaTurns struct {
 }
 
 // The circuit decides more: progress, exact timers and exact networks. So the search for lemmas waits for a
-// moment, and then takes a small share, which grows with the size of the circuit and with its work. A circuit
-// with thousands of latches is hardly ever decided.
+// moment, and then takes a small share, which grows with the work of the others. A large circuit is hardly
+// ever decided.
 const (
 	lemmasDelay      = meter.Second / 4
-	leastLemmasShare = 0.08
-	maxLemmasShare   = 16
-	equalLatches     = 600               // the share is 1 at this size
-	equalWork        = 60 * meter.Second // or after this much work
+	leastLemmasShare = 0.12
+	maxLemmasShare   = 32
+	largeState       = 1000              // latches
+	equalWork        = 20 * meter.Second // the share is 1 after this much work
 )
 
 func (t *turns) lemmasShare() float64 {
-	size := max(float64(t.lemmas.latches)/equalLatches, float64(t.circuit+t.stepping)/float64(equalWork))
-	return min(max(size*size*size, leastLemmasShare), maxLemmasShare)
+	if t.lemmas.latches > largeState && !t.promising() {
+		return maxLemmasShare
+	}
+	overdue := float64(t.circuit+t.stepping) / float64(equalWork)
+	return min(max(overdue*overdue*overdue, leastLemmasShare), maxLemmasShare/8)
 }
 
 // lemmasTurn is 0 if the search for lemmas has had its share of the work so far.
 func (t *turns) lemmasTurn() meter.Work {
 	l := &t.lemmas
 	allowance := meter.Work(t.lemmasShare()*float64(t.circuit-lemmasDelay)) + meter.Work(leastLemmasShare*float64(t.stepping))
-	if l.alone && !(t.promising() && t.stepsTurn() > 0 && t.stepping < grace) {
+	stepsLead := t.promising() && t.stepsTurn() > 0
+	if l.alone && !stepsLead {
 		allowance = math.MaxInt64
 	}
 	if l.ended || t.safety != nil || l.work >= allowance {

@@ -38,7 +38,7 @@ var probes = map[string]string{
 // Run alone under every pair of settings, a search or checker refuses or agrees with the bounded search.
 func TestLawShortcutsAgreeUnderEveryPairOfSettings(t *testing.T) {
 	tier.Slow(t, "many failure models")
-	searches := map[string]engines{"steps": onlyInterleaving, "enumeration": onlyEnumeration}
+	searches := map[string]engines{"steps": onlyInterleaving, "enumeration": onlyEnumeration, "lemmas": onlyLemmas}
 	counts := map[string]int{}
 	for name, source := range probes {
 		p := parse(t, "// molly: nodes=a,b\n"+source)

@@ -24,6 +24,7 @@ type abstractionBug struct {
 var precisionNames = []string{
 	sentset.EverSent:        "ever sent",
 	sentset.CountedRestarts: "counted restarts",
+	sentset.Punctual:        "punctual",
 	sentset.Consumed:        "consumed",
 }
 

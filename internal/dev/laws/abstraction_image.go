@@ -30,7 +30,7 @@ func (x *imageSearch) ground() {
 	if x.damage != nil {
 		x.damage(s)
 	}
-	x.system, x.moves = s, must(s.Moves(x.trial.ctx))
+	x.system, x.moves = s, s.Moves()
 	x.violation, x.escape = s.Circuit.Or(s.Violations...), circuit.False
 	for _, e := range s.Escapes {
 		x.escape = s.Circuit.Or(x.escape, e.Lit)

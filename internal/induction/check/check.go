@@ -42,7 +42,7 @@ func Check(ctx context.Context, system *sentset.System, inv Invariant, excluded 
 	if err := newChecker(system, inv).refute(ctx, queries); err != nil {
 		return err
 	}
-	for _, move := range system.WholeMoves() {
+	for _, move := range system.Moves() {
 		c := newChecker(system, inv) // a solver for each move stays small
 		if err := c.refute(ctx, c.consecution(&move)); err != nil {
 			return err
@@ -86,17 +86,23 @@ type checker struct {
 
 func newChecker(system *sentset.System, inv Invariant) *checker {
 	c := &checker{system: system, invariant: inv, sat: solver.New(solver.Gini), encoded: map[int]solver.Literal{}}
-	for _, set := range inv.Sets {
-		var latches []circuit.Lit
-		for _, tuple := range set {
-			latches = append(latches, system.Latches[tuple].Lit)
-		}
-		c.before = append(c.before, system.Circuit.Or(latches...))
-	}
+	c.before = c.sets(func(tuple uint16) circuit.Lit { return system.Latches[tuple].Lit })
 	for _, clause := range inv.Clauses {
 		c.deny(broken(clause, c.before))
 	}
 	return c
+}
+
+// sets returns the gate of each set, given that of each tuple.
+func (c *checker) sets(gateOf func(tuple uint16) circuit.Lit) (list []circuit.Lit) {
+	for _, set := range c.invariant.Sets {
+		var gates []circuit.Lit
+		for _, tuple := range set {
+			gates = append(gates, gateOf(tuple))
+		}
+		list = append(list, c.system.Circuit.Or(gates...))
+	}
+	return list
 }
 
 // broken returns gates that all hold if a clause is false, given the gate of each set.
@@ -116,10 +122,7 @@ func broken(clause []int, sets []circuit.Lit) []circuit.Lit {
 func (c *checker) consecution(move *sentset.Move) []query {
 	escapes := invalid("a step can store or send a tuple that the certificate does not list")
 	queries := []query{{[]circuit.Lit{move.Escapes}, escapes}}
-	var after []circuit.Lit
-	for k, set := range c.invariant.Sets {
-		after = append(after, c.system.AnyAfter(move, set, c.before[k]))
-	}
+	after := c.sets(func(tuple uint16) circuit.Lit { return move.Next[tuple] })
 	for i, clause := range c.invariant.Clauses {
 		if gates := broken(clause, after); !slices.Equal(gates, broken(clause, c.before)) {
 			queries = append(queries, query{append(gates, move.Guard), invalid("lemma %d is not preserved by every step", i+1)})

@@ -52,7 +52,7 @@ func newReplayer(s *sentset.System, target circuit.Lit) *replayer {
 }
 
 func (r *replayer) addMover(node int) {
-	model, whole := r.system.Model, r.system.Whole(node)
+	model, whole := r.system.Model, r.system.Move(node)
 	moves := func(other int) bool { return node == sentset.Everyone || node == other }
 	r.movers = append(r.movers, mover{
 		node:     node,

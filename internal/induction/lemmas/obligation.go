@@ -11,7 +11,7 @@ import (
 // An obligation is a conjunction of gates that must be false in each state that satisfies the lemmas.
 type obligation struct {
 	goal  []circuit.Lit
-	moves []*sentset.Move // that share the goal; its last gate is that one of them is possible
+	moves []*moveCase // that share the goal; its last gate is that one of them is possible
 	// If it has been proved, core has the lemmas that the proof needs.
 	proved bool
 	core   []*lemma
@@ -26,7 +26,7 @@ func (o *obligation) holds() bool {
 type gates struct {
 	system     *sentset.System
 	vocabulary *vocabulary
-	moves      []sentset.Move
+	moves      []moveCase
 	current    []circuit.Lit   // by pattern; True until it is needed
 	next       [][]circuit.Lit // by pattern and move
 	work       meter.Work
@@ -52,11 +52,38 @@ func (g *gates) after(l literal, move int) circuit.Lit {
 		tuples := g.vocabulary.patterns[p].tuples
 		g.next[p] = make([]circuit.Lit, len(g.moves))
 		for i := range g.moves {
-			g.next[p][i] = g.system.AnyAfter(&g.moves[i], tuples, g.now(l&^1))
+			g.next[p][i] = anyAfter(g.system, &g.moves[i], tuples, g.now(l&^1))
 		}
 		g.work += meter.Work(len(g.moves) * (8 + len(tuples)) / 8)
 	}
 	return g.next[p][move] ^ circuit.Lit(l&1)
+}
+
+// anyAfter returns the condition that the state has one of some tuples after a move, given that
+// condition before the move.
+func anyAfter(s *sentset.System, move *moveCase, tuples []uint16, before circuit.Lit) circuit.Lit {
+	c := s.Circuit
+	// If the move removes none of them, a solver need not find out which one was there before.
+	terms := append(make([]circuit.Lit, 0, 16), before)
+	for _, tuple := range tuples {
+		latch, next := s.Latches[tuple].Lit, move.Next[tuple]
+		if next == latch {
+			continue
+		}
+		if keeps := next.Negated() && slices.Contains(c.Children(next), latch.Not()); !keeps {
+			terms = terms[:0]
+			for _, tuple := range tuples {
+				terms = append(terms, move.Next[tuple])
+			}
+			break
+		}
+		for _, child := range c.Children(next) {
+			if child != latch.Not() {
+				terms = append(terms, child.Not())
+			}
+		}
+	}
+	return c.Or(terms...)
 }
 
 // preserving returns the obligations that no move enters a cube.
@@ -87,9 +114,28 @@ func (g *gates) confining() (list []obligation) {
 	return list
 }
 
+// byMove groups the moves by a goal, because most messages have the same effect on a few tuples. It
+// omits those whose goal is nil or false.
 func (g *gates) byMove(goalOf func(move int) []circuit.Lit) (list []obligation) {
-	for _, c := range g.system.Cases(g.moves, goalOf) {
-		list = append(list, obligation{goal: c.Goal, moves: c.Moves})
+	for i := range g.moves {
+		goal := goalOf(i)
+		if goal == nil || slices.Contains(goal, circuit.False) {
+			continue
+		}
+		k := slices.IndexFunc(list, func(o obligation) bool { return slices.Equal(o.goal, goal) })
+		switch {
+		case k < 0:
+			list = append(list, obligation{goal: slices.Clone(goal), moves: []*moveCase{&g.moves[i]}})
+		case list[k].moves[0].Guard != circuit.True:
+			list[k].moves = append(list[k].moves, &g.moves[i])
+		}
+	}
+	for k, o := range list {
+		var guards []circuit.Lit
+		for _, move := range o.moves {
+			guards = append(guards, move.Guard)
+		}
+		list[k].goal = append(o.goal, g.system.Circuit.Or(guards...))
 	}
 	g.work += meter.Work(len(g.moves) * (8 + len(list)) / 16)
 	return list

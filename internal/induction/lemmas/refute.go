@@ -74,7 +74,6 @@ func (s *Search) refuteBy(refuter *sample.Sample) {
 		holds := slices.ContainsFunc(tested.cube, func(l literal) bool { return !l.holdsIn(row) })
 		if l := tested.lemma; !holds && !l.refuted {
 			l.refuted, l.obligations = true, nil
-			s.Stats[4]++
 			s.solver.withdraw(l)
 		}
 	}
@@ -153,7 +152,6 @@ func (s *Search) testOne(ctx context.Context, suspect *lemma) error {
 	if e.Starts == nil {
 		return nil
 	}
-	s.Stats[7]++
 	return s.run(ctx, e, suspect)
 }
 
@@ -187,6 +185,10 @@ func (s *Search) satisfying(c cube, count int) (list []*sample.Sample) {
 // follow lets a sample make the move of the solver's counterexample. That violates the property,
 // leaves the universe or refutes the lemma.
 func (s *Search) follow(ctx context.Context, l *lemma, o *obligation, from *sample.Sample) error {
+	if l.seen != nil {
+		*l.seen, l.refuted = from, true
+		return nil
+	}
 	if o.moves == nil {
 		return &sample.Violation{Sample: from}
 	}
@@ -196,7 +198,6 @@ func (s *Search) follow(ctx context.Context, l *lemma, o *obligation, from *samp
 		l.escapes = true
 		return nil
 	}
-	s.Stats[5]++
 	s.refuteBy(next)
 	if !l.refuted {
 		return errors.New("a sample does not follow a counterexample to induction")
@@ -206,22 +207,22 @@ func (s *Search) follow(ctx context.Context, l *lemma, o *obligation, from *samp
 }
 
 // successor returns the state after the first possible one of some moves, with the solver's inputs.
-func (s *Search) successor(state sample.State, moves []*sentset.Move) (next sample.State) {
+func (s *Search) successor(state sample.State, moves []*moveCase) (next sample.State) {
 	system := s.gates.system
 	values := sample.NewValuation(system, state)
 	for _, in := range system.Inputs {
 		values.Set(in.Lit, s.solver.holds(in.Lit))
 	}
-	move := moves[slices.IndexFunc(moves, func(m *sentset.Move) bool { return values.Holds(m.Guard) })]
-	next = values.Next(move)
+	move := moves[slices.IndexFunc(moves, func(m *moveCase) bool { return values.Holds(m.Guard) })]
+	next = values.Next(&move.Move)
 	s.work += meter.Work(len(system.Inputs) + 2*len(system.Latches))
 	if move.Escapes == circuit.False || !values.Holds(move.Escapes) {
 		return next
 	}
 	// The conditions of single escapes are not restricted to the move. No gate that was evaluated so
 	// far reads a trigger.
-	for _, i := range system.Triggers(move.Node) {
-		values.Set(system.Inputs[i].Lit, i == move.Trigger)
+	for _, i := range triggersOf(system, move.Node) {
+		values.Set(system.Inputs[i].Lit, i == move.trigger)
 	}
 	for _, e := range system.Escapes {
 		if (move.Node == sentset.Everyone || move.Node == e.Owner) && values.Holds(e.Lit) {

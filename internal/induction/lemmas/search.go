@@ -31,6 +31,8 @@ type lemma struct {
 	obligations []obligation
 	// escapes means that a move of the property leaves the universe, so it waits for the next system.
 	escapes bool
+	// seen points to the sampler's witness if the property is that a watch never holds.
+	seen **sample.Sample
 	// children counts the lemmas that were guessed for this one. At suspicion it is tested by runs.
 	children, suspicion int
 	visit               int // the last call of survey that found it needed
@@ -56,7 +58,6 @@ type Search struct {
 
 	guesses, visits int
 	work            meter.Work
-	Stats           [8]int
 }
 
 // New returns a search that takes its evidence from a sampler.
@@ -77,10 +78,10 @@ const (
 	maxGarbage = 30_000
 )
 
-// Prove returns an invariant that excludes the violations and escapes of the system, and some
-// watches. A later call keeps the lemmas. It fails like [sample.Sampler.Explore], and a
-// *sample.Violation can then be one of those watches.
-func (s *Search) Prove(ctx context.Context, excluded ...sample.Watch) (*Invariant, error) {
+// Prove returns an invariant that excludes the violations and escapes of the system. It also excludes
+// each of some watches of the sampler, unless that has seen it by then. A later call keeps the
+// lemmas. It fails like [sample.Sampler.Explore].
+func (s *Search) Prove(ctx context.Context, excluded ...int) (*Invariant, error) {
 	patience := firstPatience
 	for {
 		if err := s.sampler.Explore(ctx, patience); err != nil {
@@ -104,7 +105,6 @@ func (s *Search) close(ctx context.Context) (*Invariant, error) {
 		if s.Progress != nil {
 			s.Progress(len(needed))
 		}
-		s.Stats[0], s.Stats[1] = len(open), s.guesses
 		switch {
 		case s.sampler.Outgrown() && (open == nil || s.guesses > due):
 			return nil, nil
@@ -133,6 +133,7 @@ func (s *Search) close(ctx context.Context) (*Invariant, error) {
 // nearest to the property first.
 func (s *Search) survey() (needed, open []*lemma) {
 	s.visits++
+	s.properties = slices.DeleteFunc(s.properties, func(l *lemma) bool { return l.seen != nil && *l.seen != nil })
 	needed = slices.Clone(s.properties)
 	for i := 0; i < len(needed); i++ {
 		l := needed[i]
@@ -173,7 +174,6 @@ func (s *Search) discharge(ctx context.Context, l *lemma) error {
 	for _, o := range open {
 		for !l.refuted && !l.escapes && !o.holds() {
 			s.charge(ctx)
-			s.Stats[2]++
 			err := s.solver.prove(ctx, o)
 			if err == nil && !o.proved {
 				err = s.block(ctx, l, o)
@@ -226,16 +226,14 @@ func (s *Search) resetSolver() {
 }
 
 // rebuild takes over the sampler's system. The lemmas stay, but need new proofs.
-func (s *Search) rebuild(ctx context.Context, excluded []sample.Watch) error {
+func (s *Search) rebuild(ctx context.Context, excluded []int) error {
 	system, oldLemmas, oldVocabulary := s.sampler.System, s.lemmas, s.vocabulary
-	moves, err := system.Moves(ctx)
+	moves, err := splitMoves(ctx, system)
 	if err != nil {
 		return err
 	}
-	s.Stats[3]++
 	v := newVocabulary(system, s.sampler.Symmetry)
 	s.vocabulary, s.evidence = v, newEvidence(v, s.sampler.Symmetry)
-	s.Stats[6] = len(v.patterns)
 	s.gates = &gates{
 		system: system, vocabulary: v, moves: moves,
 		current: make([]circuit.Lit, len(v.patterns)), next: make([][]circuit.Lit, len(v.patterns)),
@@ -258,12 +256,13 @@ func (s *Search) rebuild(ctx context.Context, excluded []sample.Watch) error {
 	for _, violation := range system.Violations {
 		obligations = append(obligations, obligation{goal: []circuit.Lit{violation}})
 	}
-	for _, watch := range excluded {
-		obligations = append(obligations, obligation{goal: []circuit.Lit{watch(system)}})
-	}
 	s.properties = nil
 	for i := range obligations {
 		s.properties = append(s.properties, &lemma{expanded: true, obligations: obligations[i : i+1]})
+	}
+	for _, watch := range excluded {
+		unseen := []obligation{{goal: []circuit.Lit{s.sampler.Watched[watch]}}}
+		s.properties = append(s.properties, &lemma{expanded: true, obligations: unseen, seen: &s.sampler.Seen[watch]})
 	}
 	return context.Cause(ctx)
 }

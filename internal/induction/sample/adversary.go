@@ -23,6 +23,7 @@ type adversary struct {
 	asleep         []Lanes    // by node
 	rates          [][2]Lanes // by relation, plus one: two chances to be frequent
 	moving         []Lanes
+	stuck          []Lanes // by tuple: the consumed message stays in its queue
 }
 
 const (
@@ -41,6 +42,11 @@ func (a *adversary) prepare(s *Sampler) {
 func (a *adversary) start(fresh bool) {
 	a.fresh, a.busy, a.wasBusy = fresh, a.random.OneIn(2), a.random.OneIn(2)
 	a.network.start()
+	a.stuck = make([]Lanes, len(a.network.routes))
+	often := a.random.OneIn(2)
+	for _, in := range a.network.queued {
+		a.stuck[in.Message] = a.network.holders.And(a.random.OneIn(2)).And(often.Or(a.random.OneIn(2)))
+	}
 }
 
 func (a *adversary) beginPhase() {
@@ -112,7 +118,7 @@ func (a *adversary) draw(in *sentset.Input, ready Lanes) Lanes {
 	return lanes.And(ready.Or(lucky.And(r.OneIn(16))))
 }
 
-// dequeue takes consumed messages from their queues. Some runs let those of a relation wait.
+// dequeue takes consumed messages from their queues. Some wait until their run has come to rest.
 func (a *adversary) dequeue(releasing Lanes) {
 	r, values, queued := a.random, a.sampler.simulator.values, a.network.queued
 	if len(queued) == 0 {
@@ -125,8 +131,8 @@ func (a *adversary) dequeue(releasing Lanes) {
 		if !waiting.Any() {
 			continue
 		}
-		rate, queue := &a.rates[in.Relation+1], [2]int{in.Node, in.Queue}
-		prompt := rate[0].Or(rate[1]).Or(a.network.holders.Not()).Or(releasing)
+		queue := [2]int{in.Node, in.Queue}
+		prompt := a.stuck[in.Message].Not().Or(releasing.And(r.OneIn(8)))
 		lanes := waiting.And(prompt).And(r.OneIn(2)).And(taken[queue].Not())
 		taken[queue] = taken[queue].Or(lanes)
 		values[in.Lit.Node()] = values[in.Lit.Node()].Or(lanes)

@@ -63,7 +63,7 @@ func (s *Sampler) Run(ctx context.Context, given Episode) error {
 		if violated := s.simulator.holds(s.violated).And(e.live); violated.Any() {
 			return &Violation{s.Snapshot(violated.First())}
 		}
-		for i, watch := range s.watched {
+		for i, watch := range s.Watched {
 			if seen := s.simulator.holds(watch).And(e.live); s.Seen[i] == nil && seen.Any() {
 				s.Seen[i] = s.Snapshot(seen.First())
 			}

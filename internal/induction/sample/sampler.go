@@ -48,9 +48,10 @@ type Sampler struct {
 	Symmetry *Symmetry
 	// Archive begins with the initial state, and only grows.
 	Archive []*Sample
-	// Seen has, for each watch, a state in which it can hold, or nil.
-	Seen   []*Sample
-	Random Random
+	// Watched has the condition of each watch, and Seen a state in which it can hold, or nil.
+	Watched []circuit.Lit
+	Seen    []*Sample
+	Random  Random
 
 	model   *sentset.Model
 	options Options
@@ -59,7 +60,6 @@ type Sampler struct {
 
 	simulator        simulator
 	violated, escape circuit.Lit
-	watched          []circuit.Lit
 	runs             [Width]run
 	adversary        adversary
 }
@@ -95,17 +95,17 @@ func (s *Sampler) ground(ctx context.Context) error {
 	if system.Circuit.Len() > maxGates {
 		return fmt.Errorf("%w: one round has more than %d gates", ErrTooLarge, maxGates)
 	}
-	s.System, s.watched = system, nil
+	s.System, s.Watched = system, nil
 	for _, watch := range s.options.Watches {
-		s.watched = append(s.watched, watch(system))
+		s.Watched = append(s.Watched, watch(system))
 	}
-	whole := system.Whole(sentset.Everyone)
+	whole := system.Move(sentset.Everyone)
 	s.violated, s.escape = system.Circuit.Or(system.Violations...), whole.Escapes
 	roots := append(append(whole.Next, s.violated, s.escape), system.Allowed...)
 	for _, e := range system.Escapes {
 		roots = append(roots, e.Lit)
 	}
-	s.simulator = newSimulator(system.Circuit, append(roots, s.watched...))
+	s.simulator = newSimulator(system.Circuit, append(roots, s.Watched...))
 	s.novelty.grow(len(system.Latches))
 	s.adversary.prepare(s)
 	meter.Charge(ctx, meter.Work(system.Circuit.Len()))
@@ -142,10 +142,12 @@ const (
 	FreshSteps   = 128
 )
 
-// Explore runs episodes until a number of them in a row have hardly added to the universe. The
-// system then has all of it. The error is a *Violation, ErrTooLarge, or that of grounding.
+// Explore runs episodes until a number of them in a row have hardly added to the universe, or
+// fewer if that is small. The system then has all of it.
+//
+// The error is a *Violation, ErrTooLarge, or that of grounding.
 func (s *Sampler) Explore(ctx context.Context, patience int) error {
-	for quiet, n := 0, 0; quiet < patience; quiet, n = quiet+1, n+1 {
+	for quiet, n := 0, 0; quiet < min(patience, 2+len(s.model.Universe)/8); quiet, n = quiet+1, n+1 {
 		// Grounding a large system costs as much as several episodes.
 		if tuples := len(s.System.Latches); s.Outgrown() && n%(1+tuples/300) == 0 {
 			if 200*(len(s.model.Universe)-tuples) > tuples {

@@ -35,7 +35,9 @@ const (
 	EverSent Precision = iota
 	// CountedRestarts enforces the limit on restarts.
 	CountedRestarts
-	// Consumed also delivers each message at most once, and within the maximum delay.
+	// Punctual also delivers each message without a queue at most once, within the maximum delay.
+	Punctual
+	// Consumed does so for queued messages too, which can then wait for any time.
 	Consumed
 )
 
@@ -113,7 +115,7 @@ func supports(p *datalog.Program, o Options) error {
 	case has(datalog.TimedHelper), p.Queues == nil && has(datalog.WaitingHelper):
 		// Messages would bypass these helpers, and the network does not replace them.
 		return errors.New("the program has the rules of an earlier release")
-	case o.Precision == Consumed:
+	case o.Precision >= Punctual:
 		return shortcut.ConsumedMessages.Supports(p, o.Spec)
 	}
 	return shortcut.SentMessages.Supports(p, o.Spec)

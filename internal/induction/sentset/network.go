@@ -8,14 +8,16 @@ import (
 )
 
 // This file defines the network. A message that was ever sent can be received in any later round, or
-// never, which covers loss, delay, duplication and reordering. Under the precision Consumed, most
+// never, which covers loss, delay, duplication and reordering. From the precision Punctual on, some
 // messages are only due in one round instead, and then wait in their queue if they have one.
 
 // consumes reports whether the messages of a relation are received at most once. A FIFO queue can
 // hold several copies of a tuple, which one bit cannot count.
 func (m *Model) consumes(message datalog.RelID) bool {
-	keepsCopies := m.Spec.FIFO && m.queueOf[message] > 0
-	return m.Precision == Consumed && !keepsCopies && m.Program.PartOf(message) == nil
+	if m.queueOf[message] > 0 {
+		return m.Precision == Consumed && !m.Spec.FIFO && m.Program.PartOf(message) == nil
+	}
+	return m.Precision >= Punctual && m.Program.PartOf(message) == nil
 }
 
 // remembers reports whether the state has all messages of a relation that were ever sent.

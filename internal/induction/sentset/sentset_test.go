@@ -51,14 +51,10 @@ func violates(t *testing.T, m *sentset.Model) bool {
 		if err != nil {
 			t.Fatal(err)
 		}
-		moves, err := s.Moves(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
 		if len(s.Latches) > 64 || len(s.Inputs) > 12 {
 			t.Fatalf("%d latches and %d inputs are too many", len(s.Latches), len(s.Inputs))
 		}
-		if found := explore(s, moves); found || len(m.Universe) == len(s.Latches) {
+		if found := explore(s, s.Moves()); found || len(m.Universe) == len(s.Latches) {
 			return found
 		}
 	}

@@ -192,7 +192,7 @@ func (b *builder) finish() {
 	b.forbid(b.round.Overflow)
 	b.forbid(b.round.OverflowNext)
 	b.checkParts()
-	b.Joint = m.Precision == Consumed || b.spansNodes()
+	b.Joint = m.Precision >= Punctual || b.spansNodes()
 	if b.Joint {
 		b.Allowed = slices.Repeat([]circuit.Lit{c.And(b.Allowed...)}, len(b.Allowed))
 	}
