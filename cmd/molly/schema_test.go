@@ -230,7 +230,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	}))
 	// These need a large spec.
 	spec := wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"})
-	fragile := wire.NewProofWitness(nil, &prove.Witness{Spec: failure.Spec{EOT: 9}}, []string{"a"})
+	fragile := wire.NewProofWitness(datalog.NewProgram(), &prove.Witness{Spec: failure.Spec{EOT: 9}}, []string{"a"})
 	j.encode(t, "prove", wire.Prove{
 		Schema: wire.Schema, Verdict: "unknown", Spec: spec, Warnings: []wire.Diagnostic{},
 		Fragile: fragile, NoLemmas: "the program reads localtime",
