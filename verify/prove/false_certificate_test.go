@@ -109,7 +109,7 @@ func TestFalseProofCertificates(t *testing.T) {
 					return
 				}
 				if version == 5 && !q.onlySafety {
-					wantRejection(t, err, "only on a reliable network without loss or crashes")
+					wantRejection(t, err, "only on a reliable network without loss, delay or crashes")
 					return
 				}
 				wantRejection(t, err, cmp.Or(reasons[version], "the clauses do not imply the property"))

@@ -136,7 +136,7 @@ func TestCertificateOfARecoveryTimeBySteps(t *testing.T) {
 		wantRejection(t, c.Check(t.Context(), p), "after the recovery time")
 	}
 	c.Recovery, c.Spec.NoLoss = 100, false
-	wantRejection(t, c.Check(t.Context(), p), "without loss or crashes")
+	wantRejection(t, c.Check(t.Context(), p), "without loss, delay or crashes")
 }
 
 // Without pauses the nodes count together, but a sequence of steps lets one fall behind.

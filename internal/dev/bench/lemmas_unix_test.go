@@ -1,0 +1,40 @@
+//go:build unix
+
+package main
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// BenchmarkLemmas proves full-size protocols safe, including the check of the lemmas and the witnesses. The
+// binary that MOLLY_BASELINE names, if any, gets a minute for each.
+func BenchmarkLemmas(b *testing.B) {
+	const specs = "internal/dev/bench/testdata/lemmas/"
+	t, baseline := benchmarkTools(b), os.Getenv("MOLLY_BASELINE")
+	for _, problem := range []struct{ name, arguments, invariant string }{
+		{"vr", "consensus/vr", ""},
+		{"raft", "consensus/raft -D MaxTerm=4 -D MaxIndex=1", ""},
+		{"multi-paxos", specs + "multi-paxos-guarded.ded", ""},
+		{"percolator", specs + "percolator.ded", "atomicity"},
+		{"mongo", specs + "mongo.ded -D MaxTerm=3 -D MaxIndex=1", "committed entries agree"},
+	} {
+		b.Run(problem.name, func(b *testing.B) {
+			args := strings.Fields("prove " + problem.arguments)
+			if problem.invariant != "" {
+				args = append(args, "--invariant", problem.invariant)
+			}
+			for b.Loop() {
+				if out := reportUsage(b, "molly", append([]string{t.molly}, args...)); !strings.HasPrefix(out, "proved") {
+					b.Errorf("no proof:\n%s", out)
+				}
+				if baseline != "" {
+					reportUsage(b, "baseline", slices.Concat([]string{baseline}, args, []string{"--timeout", "1m"}))
+				}
+			}
+			b.ReportMetric(0, "ns/op")
+		})
+	}
+}

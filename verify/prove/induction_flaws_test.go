@@ -1,0 +1,160 @@
+package prove
+
+import (
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/internal/base/meter"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
+	"molly/internal/induction/sample"
+)
+
+const (
+	bundledSpecs = "../../protocols/"
+	bundledRaft  = bundledSpecs + "consensus/raft.ded"
+	bundledVR    = bundledSpecs + "consensus/vr.ded"
+	guardedPaxos = "../../internal/dev/bench/testdata/lemmas/multi-paxos-guarded.ded"
+)
+
+// loadInstance loads a file, which may be followed by constants such as MaxTerm=2.
+func loadInstance(t *testing.T, instance string) *dedalus.Program {
+	words, loader := strings.Fields(instance), dedalus.Loader{Constants: map[string]string{}}
+	for _, definition := range words[1:] {
+		name, value, _ := strings.Cut(definition, "=")
+		loader.Constants[name] = value
+	}
+	p, problems := loader.Load(words[0])
+	if p == nil {
+		t.Fatal(problems)
+	}
+	return p
+}
+
+func TestLemmasProveViewstampedReplication(t *testing.T) {
+	tier.Second(t, "a full-size protocol")
+	p := loadInstance(t, bundledVR)
+	r, err := Prove(t.Context(), p.Datalog(), optionsOfDirective(t, p))
+	if err != nil || r.Verdict != Proved || r.Invariant.Abstraction == nil || r.Inconclusive(p, nil) != "" {
+		t.Fatalf("got %+v, %v", r, err)
+	}
+}
+
+// abstractVerdicts runs the search at each precision, on a program that violates never. It follows no lead, so
+// only the abstract system and the check stand between the flaw and a proof.
+func abstractVerdicts(t *testing.T, name string, p *datalog.Program, o Options, work meter.Work, counts map[string]int) {
+	m, err := newModel(p, o)
+	if err != nil {
+		counts["refused"]++
+		return
+	}
+	outcome := "violation"
+	for _, precision := range m.precisions() {
+		ctx, cancel := meter.WithLimit(t.Context(), work)
+		x, err := newInduction(ctx, m, p, attempt{precision: precision, symmetric: true})
+		if err == nil {
+			_, err = x.prove(ctx)
+		}
+		cancel()
+		switch {
+		case err == nil:
+			t.Errorf("%s is proved at the precision %d", name, precision)
+		case x == nil:
+			outcome = "refused"
+		case !errors.As(err, new(*sample.Violation)):
+			outcome = "undecided at some precision"
+		}
+	}
+	counts[outcome]++
+}
+
+// refutedByARun reports whether guided runs find a violation of never that the ordinary evaluator confirms.
+func refutedByARun(t *testing.T, p *datalog.Program, o Options, work meter.Work) bool {
+	m, err := newModel(p, o)
+	if err != nil || p.Never == datalog.NoRelation {
+		return false
+	}
+	ctx, cancel := meter.WithLimit(t.Context(), work)
+	defer cancel()
+	x := newWatcher(m, p, m.source, nil)
+	_, err = x.guide(ctx, target{program: p, shows: x.violatesNever})
+	return err == nil
+}
+
+func TestLemmasProveNoRecordedBug(t *testing.T) {
+	tier.Slow(t, "many specs")
+	counts := map[string]int{}
+	files, _ := filepath.Glob("../../internal/dev/testdata/bugs/*_bug.ded")
+	for _, file := range volume.Every(6, files) {
+		p := loadInstance(t, file)
+		if o := optionsOfDirective(t, p); refutedByARun(t, p.Datalog(), o, meter.Second/2) {
+			abstractVerdicts(t, file, p.Datalog(), o, meter.Second, counts)
+		}
+	}
+	for _, flaw := range volume.Every(6, []string{
+		bundledVR + " EagerTransfer=1",
+		bundledRaft + " CommitOldTerms=1 MaxTerm=4 MaxIndex=1",
+		guardedPaxos + " AcceptWithoutPromise=1",
+		guardedPaxos + " VolatilePromise=1",
+		guardedPaxos + " SkipRewrite=1 MaxBallot=6 MaxSlot=1",
+	}) {
+		p := loadInstance(t, flaw)
+		abstractVerdicts(t, flaw, p.Datalog(), optionsOfDirective(t, p), 10*meter.Second, counts)
+	}
+	t.Log(counts)
+	if counts["violation"] < volume.Of(2, 15) {
+		t.Error("too few bugs are violations of the abstract system")
+	}
+}
+
+// withoutOneGuard returns the programs that each lack one negation or inequality of the protocol.
+func withoutOneGuard(source *datalog.Program) (mutants []*datalog.Program, places []datalog.Position) {
+	observed := source.Observed()
+	for i, r := range source.Rules {
+		for k, l := range r.Body {
+			guards := l.Kind == datalog.Negative || (l.Kind == datalog.Comparison && l.Op != datalog.Equal)
+			if !guards || r.Generated() || (observed[r.Head.Relation] && r.Timing == datalog.Deductive) {
+				continue
+			}
+			p := *source
+			p.Rules = slices.Clone(p.Rules)
+			p.Rules[i].Body = slices.Delete(slices.Clone(r.Body), k, k+1)
+			mutants, places = append(mutants, &p), append(places, r.Pos)
+		}
+	}
+	return mutants, places
+}
+
+func TestLemmasProveNoRefutedMutant(t *testing.T) {
+	tier.Slow(t, "many mutants")
+	instances := []string{bundledSpecs + "starter/paxos.ded"}
+	if !volume.Reduced() {
+		instances, _ = filepath.Glob(bundledSpecs + "*/*.ded")
+		instances = slices.DeleteFunc(instances, func(file string) bool { return strings.Contains(file, "consensus") })
+		instances = append(instances, bundledVR, bundledRaft+" MaxTerm=3 MaxIndex=1", guardedPaxos+" MaxSlot=1")
+	}
+	counts := map[string]int{}
+	for _, instance := range instances {
+		p := loadInstance(t, instance)
+		if _, err := p.Setting(dedalus.Settings{EOT: new(1), EFF: new(0)}); err != nil {
+			continue // only other files include it
+		}
+		o := optionsOfDirective(t, p)
+		o.MaxFacts = 100_000 // without its guard, a recursive rule may never end
+		mutants, places := withoutOneGuard(p.Datalog().WithoutFaults())
+		for i, mutant := range mutants {
+			if refutedByARun(t, mutant, o, meter.Second/10) {
+				abstractVerdicts(t, "the mutant at "+places[i].Short(), mutant, o, meter.Second/2, counts)
+			}
+		}
+	}
+	t.Log(counts)
+	if counts["violation"] < volume.Of(2, 50) {
+		t.Error("too few mutants are violations of the abstract system")
+	}
+}
