@@ -12,6 +12,7 @@ import (
 
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
@@ -220,7 +221,12 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 
 // explainWitness explains the execution that prove has found.
 func explainWitness(ctx context.Context, e *session, w *prove.Witness, brief bool) (*verify.Finding, text.Explained, error) {
-	finding := verify.Finding{Judged: verify.Judged{Scenario: w.Scenario, Violated: w.Violated}, Alike: 1}
+	q, faults, err := e.Allowing(w.Scenario) // its search can have numbered the inputs differently
+	if err != nil {
+		return nil, text.Explained{}, err
+	}
+	e.Question = q
+	finding := verify.Finding{Judged: verify.Judged{Scenario: failure.NewScenario(faults...), Violated: w.Violated}, Alike: 1}
 	verdict := &verify.Verdict{Kind: verify.Counterexample, Findings: []verify.Finding{finding}}
 	why, err := (&report{session: e, verdict: verdict, brief: brief}).explained(ctx)
 	return &finding, why, err

@@ -97,10 +97,10 @@ func TestLemmasProveNoRecordedBug(t *testing.T) {
 		}
 	}
 	for _, flaw := range volume.Every(6, []string{
+		guardedPaxos + " VolatilePromise=1",
 		bundledVR + " EagerTransfer=1",
 		bundledRaft + " CommitOldTerms=1 MaxTerm=4 MaxIndex=1",
 		guardedPaxos + " AcceptWithoutPromise=1",
-		guardedPaxos + " VolatilePromise=1",
 		guardedPaxos + " SkipRewrite=1 MaxBallot=6 MaxSlot=1",
 	}) {
 		p := loadInstance(t, flaw)

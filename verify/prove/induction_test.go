@@ -197,6 +197,14 @@ func TestLemmasSurviveAFalseSymmetry(t *testing.T) {
 	}
 }
 
+// The ghost joins the nodes only once the universe has the second round. Until then they move singly.
+func TestLemmasDropTheSamplesOfSingleMoves(t *testing.T) {
+	p := parse(t, "// molly: nodes=a,b\n"+probes["lockstep"])
+	if r := byLemmas(t, p, nil); r.Verdict != Proved {
+		t.Errorf("%s (%s)", r.Verdict, r.NoLemmas)
+	}
+}
+
 func TestLemmasExcludeOnlyImpossibleKeyConflicts(t *testing.T) {
 	p := parse(t, anySpeed+`queue m;  persistent one(N, V) key(N), both(N, V) key(N);
 		two(*, 0)@1..;  two(*, 1)@1..;

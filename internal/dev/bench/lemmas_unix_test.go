@@ -17,6 +17,7 @@ func BenchmarkLemmas(b *testing.B) {
 	for _, problem := range []struct{ name, arguments, invariant string }{
 		{"vr", "consensus/vr", ""},
 		{"raft", "consensus/raft -D MaxTerm=4 -D MaxIndex=1", ""},
+		{"raft-2-entries", "consensus/raft -D MaxTerm=3 -D MaxIndex=2", ""},
 		{"multi-paxos", specs + "multi-paxos-guarded.ded", ""},
 		{"percolator", specs + "percolator.ded", "atomicity"},
 		{"mongo", specs + "mongo.ded -D MaxTerm=3 -D MaxIndex=1", "committed entries agree"},

@@ -232,6 +232,9 @@ func (s *Search) rebuild(ctx context.Context, excluded []int) error {
 	if err != nil {
 		return err
 	}
+	if s.gates != nil && s.gates.system.Joint != system.Joint {
+		s.refuters = nil // as the sampler has dropped its own samples
+	}
 	v := newVocabulary(system, s.sampler.Symmetry)
 	s.vocabulary, s.evidence = v, newEvidence(v, s.sampler.Symmetry)
 	s.gates = &gates{

@@ -46,7 +46,7 @@ type Sampler struct {
 	// System can lack the latest tuples of the universe; see [Sampler.Outgrown].
 	System   *sentset.System
 	Symmetry *Symmetry
-	// Archive begins with the initial state, and only grows.
+	// Archive begins with the initial state, and only grows while the system stays the same.
 	Archive []*Sample
 	// Watched has the condition of each watch, and Seen a state in which it can hold, or nil.
 	Watched []circuit.Lit
@@ -94,6 +94,10 @@ func (s *Sampler) ground(ctx context.Context) error {
 	}
 	if system.Circuit.Len() > maxGates {
 		return fmt.Errorf("%w: one round has more than %d gates", ErrTooLarge, maxGates)
+	}
+	if s.System != nil && system.Joint && !s.System.Joint { // the samples have let nodes fall behind
+		s.Archive, s.novelty, s.bytes = []*Sample{{}}, novelty{}, 0
+		clear(s.Seen)
 	}
 	s.System, s.Watched = system, nil
 	for _, watch := range s.options.Watches {
