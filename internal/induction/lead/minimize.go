@@ -33,7 +33,8 @@ func newMinimizer(ctx context.Context, a *appraiser, moves run, random *rand.Ran
 // try adopts a run if it reaches the target within a cost.
 func (m *minimizer) try(ctx context.Context, moves run, limit int) bool {
 	// Most edits miss the target, and need no appraisal.
-	if moves = m.replay(ctx, moves, func(move, sample.Bits, sample.Bits) {}); moves == nil {
+	moves = m.replay(ctx, moves, func(move, sample.Bits, sample.Bits) {})
+	if moves == nil {
 		return false
 	}
 	a := m.appraise(ctx, moves)

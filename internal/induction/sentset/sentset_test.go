@@ -128,7 +128,7 @@ func TestRefusals(t *testing.T) {
 		reason string
 		problem
 	}{
-		{"precision 3", problem{source: plain, precision: 3}},
+		{"precision 4", problem{source: plain, precision: 4}},
 		{"precision -1", problem{source: plain, precision: -1}},
 		{"earlier release", problem{source: plain, spec: failure.Spec{Legacy: true}}},
 		{"async", consumed(failure.Spec{Async: true})},
