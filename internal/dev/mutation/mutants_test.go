@@ -275,12 +275,12 @@ var mutants = []mutant{
 	},
 	{
 		name: "symmetry ignores that names are compared", file: "verify/symmetry/find.go",
-		old: "\t\tif pinned || chosen[n] {\n", new: "\t\tif pinned && false || chosen[n] {\n",
+		old: "\t\tif unsupported || pinned || chosen[n] {\n", new: "\t\tif unsupported || pinned && false || chosen[n] {\n",
 		packages: "./verify/symmetry",
 	},
 	{
 		name: "symmetry renames what inputs name", file: "verify/symmetry/find.go",
-		old: "\t\tif pinned || chosen[n] {\n", new: "\t\tif pinned || chosen[n] && false {\n",
+		old: "\t\tif unsupported || pinned || chosen[n] {\n", new: "\t\tif unsupported || pinned || chosen[n] && false {\n",
 		packages: "./verify/symmetry",
 	},
 	{
