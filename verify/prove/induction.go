@@ -38,7 +38,10 @@ var (
 )
 
 // spuriousError reports a violation of the abstract system that no admissible run has confirmed.
-type spuriousError struct{ lead *lead.Lead }
+type spuriousError struct {
+	lead *lead.Lead
+	work meter.Work // for following it
+}
 
 func (*spuriousError) Error() string {
 	return "its safety may depend on timers, or on the order or number of deliveries"
@@ -73,7 +76,7 @@ func proveByLemmas(ctx context.Context, p *datalog.Program, o Options) (*Result,
 		r.NoLemmas = err.Error()
 	}
 	if r.Verdict != Counterexample && last != nil { // the most precise system needs the fewest further faults
-		r.Fragile = underMoreFaults(ctx, p, o, last.lead)
+		r.Fragile = underMoreFaults(ctx, p, o, last)
 	}
 	return r, nil
 }

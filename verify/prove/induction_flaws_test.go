@@ -79,10 +79,8 @@ func refutedByARun(t *testing.T, p *datalog.Program, o Options, work meter.Work)
 	if err != nil || p.Never == datalog.NoRelation {
 		return false
 	}
-	ctx, cancel := meter.WithLimit(t.Context(), work)
-	defer cancel()
 	x := newWatcher(m, p, m.source, nil)
-	_, err = x.guide(ctx, target{program: p, shows: x.violatesNever})
+	_, err = x.guide(t.Context(), target{program: p, shows: x.violatesNever, searching: work})
 	return err == nil
 }
 

@@ -81,7 +81,7 @@ func (x *induction) decideWatch(ctx context.Context, i int) (*Witness, error) {
 		return nil, nil
 	}
 	target := target{
-		program: forbidding(x.written, x.atoms[i]), shrinking: witnessShrinking,
+		program: forbidding(x.written, x.atoms[i]), searching: x.runWork(), shrinking: witnessShrinking,
 		shows: func(run *verify.Judged) bool { return x.seenIn(run).Has(i) },
 	}
 	if target.program == nil {

@@ -20,18 +20,24 @@ import (
 
 // target describes a wanted run.
 type target struct {
-	program   *datalog.Program // in which that run violates never
-	shows     func(*verify.Judged) bool
-	shrinking meter.Work
+	program *datalog.Program // in which that run violates never
+	shows   func(*verify.Judged) bool
+	// The limits on the work.
+	searching, shrinking meter.Work
 }
 
-// The limits on the work for one run, and on its rounds beyond the program's timers.
 const (
-	runSearching            = meter.Second
-	witnessShrinking        = meter.Second / 20
-	counterexampleShrinking = meter.Second
-	runRounds               = 128
+	// witnessShrinking is the work for shortening a run that is no counterexample.
+	witnessShrinking = meter.Second / 20
+	// runRounds limits a run, beyond the program's timers.
+	runRounds = 128
 )
+
+// runWork returns the work for finding one run. It grows with the system, because that run may not exist.
+func (x *induction) runWork() meter.Work {
+	const workPerTuple = meter.Second / 200
+	return min(max(workPerTuple*meter.Work(len(x.abstract.Universe)), meter.Second/20), meter.Second)
+}
 
 // counterexample confirms an abstract violation. It fails with a *spuriousError if it finds no such run.
 func (x *induction) counterexample(ctx context.Context, last *sample.Sample) (*Witness, error) {
@@ -40,9 +46,9 @@ func (x *induction) counterexample(ctx context.Context, last *sample.Sample) (*W
 	if err != nil {
 		return nil, err
 	}
-	w, err := x.follow(ctx, l, target{x.written, x.violatesNever, counterexampleShrinking})
+	w, err := x.follow(ctx, l, target{x.written, x.violatesNever, x.runWork(), x.runWork()})
 	if errors.Is(err, errUnconfirmed) {
-		return nil, &spuriousError{l}
+		return nil, &spuriousError{l, x.runWork()}
 	}
 	return w, err
 }
@@ -57,7 +63,7 @@ func (x *induction) leadTo(ctx context.Context, last *sample.Sample, condition c
 
 // follow returns a run that imitates an abstract one. It fails like [interleaving.witness].
 func (x *watcher) follow(ctx context.Context, l *lead.Lead, t target) (*Witness, error) {
-	limited, cancel := meter.WithLimit(ctx, runSearching)
+	limited, cancel := meter.WithLimit(ctx, t.searching)
 	defer cancel()
 	return x.confirmFinding(ctx, l.Follow(limited, t.program, x.runOptions(runRounds, runRounds)), t)
 }
@@ -68,7 +74,7 @@ func (x *watcher) guide(ctx context.Context, t target) (*Witness, error) {
 	if err != nil {
 		return nil, errUnconfirmed
 	}
-	limited, cancel := meter.WithLimit(ctx, runSearching)
+	limited, cancel := meter.WithLimit(ctx, t.searching)
 	defer cancel()
 	return x.confirmFinding(ctx, search.Next(limited), t)
 }
@@ -105,7 +111,7 @@ func (x *watcher) confirmFinding(ctx context.Context, found *guided.Finding, t t
 }
 
 // underMoreFaults returns a run that follows a spurious lead under a wider failure model, or nil.
-func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, l *lead.Lead) *Witness {
+func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, spurious *spuriousError) *Witness {
 	for _, spec := range widenings(o.Spec) {
 		o.Spec, o.Caps = spec, nil
 		m, err := newModel(p, o)
@@ -113,7 +119,7 @@ func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, l *lead
 			continue
 		}
 		x := newWatcher(m, p, m.source, nil)
-		if w, err := x.follow(ctx, l, target{p, x.violatesNever, witnessShrinking}); err == nil {
+		if w, err := x.follow(ctx, spurious.lead, target{p, x.violatesNever, spurious.work, witnessShrinking}); err == nil {
 			return w
 		}
 	}
