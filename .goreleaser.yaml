@@ -49,6 +49,7 @@ archives:
       - internal/dev/architecture/layers_test.go
       - internal/dev/bench/programs/*.ded
       - internal/dev/bench/testdata/interleaved
+      - internal/dev/bench/testdata/lemmas
       - internal/dev/bench/testdata/tlc
       - internal/dev/laws/doc.go
       - node/etcdraft/README.md
