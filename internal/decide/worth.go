@@ -28,6 +28,8 @@ type Worth struct {
 	Guards []Guard
 	// Witnesses reach claims that the certified bounds do not.
 	Witnesses []Witness
+	// Scope is the largest in which safety is proved, or nil.
+	Scope *Scope
 }
 
 // WorthOf returns the zero Worth for a proof, a counterexample or a nil answer.
