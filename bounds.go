@@ -50,7 +50,7 @@ func (p *Program) choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 		return nil, err
 	}
 	if problem == nil {
-		return p.underGivenBounds(ctx, o, how.Seed)
+		return p.underGivenBounds(ctx, o, how)
 	}
 	choice, err := decide.Decide(ctx, *problem, how)
 	if err != nil {
@@ -152,13 +152,13 @@ func isInadmissible(d dedalus.Diagnostic) bool { return d.Code == "inadmissible"
 
 // underGivenBounds is Program.Question for a search. If the inputs are too many to list, random runs
 // replace that search, and the Question holds their result.
-func (p *Program) underGivenBounds(ctx context.Context, o Options, seed uint64) (*Question, error) {
+func (p *Program) underGivenBounds(ctx context.Context, o Options, how ChooseOptions) (*Question, error) {
 	q, err := p.keepingCounterexamples(ctx, o)
 	if err != nil {
 		return nil, err
 	}
 	problem := decide.Given(p.Datalog(), q.options())
-	problem.Seed = seed
+	problem.Seed, problem.Effort = how.Seed, how.Effort
 	var listed *Choice
 	q, err = q.under(q.Spec, func(*datalog.Program, dedalus.Setting) (_ *datalog.Program, err error) {
 		if listed, err = decide.List(ctx, problem); err != nil {

@@ -93,7 +93,7 @@ type commonInput struct {
 // searchInput holds the arguments of the tools that verify a program.
 type searchInput struct {
 	commonInput
-	Effort int `json:"effort,omitempty" jsonschema:"without eot or eff, search for this many units of work, each of 1 to 2 CPU seconds (default 20); raise timeout too"`
+	Effort int `json:"effort,omitempty" jsonschema:"without eot or eff, search for this many units of work, each of 1 to 2 CPU seconds (default 20); with both, it limits guided runs; raise timeout too"`
 }
 
 // question loads the program and returns the verification problem and its warnings.

@@ -92,14 +92,14 @@ type Options struct {
 	// IgnoreNegation makes LDFI assume that notin premises stay true, like the first formula in
 	// Appendix B of the paper. It may miss counterexamples, so it never certifies.
 	IgnoreNegation bool
-	Seed           uint64 // for Random
+	Seed           uint64 // for Random, and for the guided runs of molly.Question.Verify
 	// MaxExecutions limits the concrete runs. 0 means no limit, or DefaultMaxExecutions for Random.
 	MaxExecutions int
 	MaxFacts      int // as in eval.Options
 
 	// DeferWarnings makes molly.Question.Verify leave out the warnings that need searches of their own, so
 	// that the caller can show the verdict first. Effort limits those searches to a fifth of that many
-	// CPU seconds; the default is 20.
+	// CPU seconds; the default is 20. It also limits the guided runs that join a slow search.
 	DeferWarnings bool
 	Effort        int
 	// Prover is required by IC3. Without it, Auto races only the other strategies.

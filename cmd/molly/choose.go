@@ -142,7 +142,9 @@ func (r *report) further(ctx context.Context) *text.Further {
 
 // registerReach adds the flags of verify and watch that control the search for bounds.
 func (f *verifyFlags) registerReach(c *cobra.Command) {
-	c.Flags().IntVar(&f.effort, "effort", decide.DefaultEffort, "without EOT or EFF, search for `N` to 1.5 N units of work, each of 1 to 2 CPU seconds")
+	c.Flags().IntVar(&f.effort, "effort", decide.DefaultEffort,
+		"search for `N` to 1.5 N units of work, each of 1 to 2 CPU seconds; "+
+			"with EOT and EFF, it limits the exact search only after a guided run finds a violation")
 	c.Flags().Var(&f.further, "look-further", "after a pass, briefly search beyond the given bounds, or with one more node (default: in text output)")
 	c.Flags().Lookup("look-further").NoOptDefVal = "yes"
 }

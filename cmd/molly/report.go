@@ -40,7 +40,7 @@ func (t *tool) reportCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.StringVarP(&f.dir, "output", "o", "", "write the report to `dir`")
 	flags.IntVar(&f.limit, "limit", molly.DefaultReported, "show at most `N` executions")
-	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "without EOT or EFF, search with the effort `N` of molly verify")
+	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "search with the effort `N` of molly verify")
 	flagvalue.Among(c, &f.prototype, "format",
 		"output format: an HTML page, or the file layout of the Molly prototype", []string{"html", "molly"}, false, true)
 	f.against.register(c)

@@ -85,15 +85,15 @@ func (f *searchFlags) warnUnused(c *cobra.Command, e *session) {
 		name   string
 		usedBy verify.Strategy
 	}{
-		{"width", verify.LDFI}, {"negation", verify.LDFI}, {"seed", verify.Random},
-		{"no-minimize", verify.Symbolic},
+		{"width", verify.LDFI}, {"negation", verify.LDFI}, {"no-minimize", verify.Symbolic},
 	} {
-		if flag.name == "seed" && f.maySample(e) {
-			continue // it selects the guided runs
-		}
 		if s := f.options.Strategy; s != flag.usedBy && (s != verify.Auto || flag.usedBy != verify.Symbolic) {
 			e.warnings = append(e.warnings, unusedFlags(c, "--strategy "+flag.usedBy.String(), flag.name)...)
 		}
+	}
+	if f.options.Strategy != verify.Random && !f.maySample(e) {
+		const purpose = "--strategy random, or auto without --max-executions"
+		e.warnings = append(e.warnings, unusedFlags(c, purpose, "seed")...)
 	}
 }
 

@@ -71,8 +71,7 @@ func (t *tool) testCommand() *cobra.Command {
 	process.TimeFlag(c)
 	flags := c.Flags()
 	flags.DurationVar(&f.each, "timeout-each", 0, "`time` limit for each expectation, such as 30s")
-	flags.IntVar(&f.effort, "effort", decide.DefaultEffort,
-		"for an expectation without EOT or EFF, search with the effort `N` of molly verify")
+	flags.IntVar(&f.effort, "effort", decide.DefaultEffort, "search with the effort `N` of molly verify")
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "also list passing expectations")
 	flags.StringVar(&f.pattern, "run", "", `check only expectations whose "FILE:LINE ⟨EOT,EFF,Crashes⟩ `+
 		"→ verdict faults\" matches `regexp`")

@@ -26,7 +26,7 @@ func Search(ctx context.Context, p Problem) (*verify.Verdict, error) {
 	if OnlySampled(p) {
 		return new(*p.listing.sampled.Verdict), p.listing.limit
 	}
-	answer, err := Decide(ctx, p, Options{})
+	answer, err := Decide(ctx, p, Options{Effort: p.Effort, Seed: p.Seed})
 	if err != nil {
 		return nil, err
 	}

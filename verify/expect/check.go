@@ -101,6 +101,7 @@ func (e Expectation) search(ctx context.Context, p *datalog.Program, properties 
 	problem := decide.Given(p, verify.Options{Spec: e.Spec, Nodes: e.Nodes, Solver: solver.CDCL})
 	if v == nil {
 		problem.Properties = e.Verdict != Counterexample && (properties || len(p.Claims()) > 0)
+		problem.Effort = e.effort
 		problem.Earliest = len(e.Faults) == 0 && !e.allRounds
 		v, err = decide.Verify(ctx, problem)
 	}

@@ -23,7 +23,7 @@ type File struct {
 	Errors       dedalus.Diagnostics
 	Warnings     dedalus.Diagnostics // static warnings under the file's directive
 	Limit        time.Duration       // time limit per expectation; 0 means none
-	Effort       int                 // for an expectation without bounds, in about CPU seconds; 0 means 20
+	Effort       int                 // as for molly verify, in about CPU seconds; 0 means 20
 	Define       []string            // overridden constants, as NAME=VALUE
 	Certificates string              // output directory for certificates; "" disables them
 }
