@@ -12,13 +12,13 @@ import (
 
 // audit checks a pass against long runs, which do not depend on the bounds that the search chose. A run that
 // contradicts the ladder becomes the counterexample. One that contradicts the proof is an error in Molly.
-func (s *search) audit(ctx context.Context) {
-	refuted := s.found != nil || s.simulated != nil || s.err != nil
-	holds := s.proof != nil || s.passes()
+func (s search) audit(ctx context.Context, recovery int) {
+	refuted := s.known.found != nil || s.known.simulated != nil || s.known.err != nil
+	holds := s.known.proof != nil || s.known.passes()
 	if !s.OpenEOT || refuted || !holds {
 		return
 	}
-	ctx, cancel := meter.WithLimit(ctx, random.AuditWork(s.exactWork))
+	ctx, cancel := meter.WithLimit(ctx, random.AuditWork(s.budget.exactWork))
 	defer cancel()
 	// The first runs have early faults, and the others also have faults after the timers have expired.
 	horizons := []int{max(s.named, s.first.EFF) + reactionRounds}
@@ -26,12 +26,12 @@ func (s *search) audit(ctx context.Context) {
 		horizons = append(horizons, s.reach+reactionRounds)
 	}
 	for _, horizon := range horizons {
-		spec := s.rungAt(horizon, s.recoveryTime())
-		if s.exempts && s.proof == nil {
+		spec := s.rungAt(horizon, recovery)
+		if s.known.exempts && s.known.proof == nil {
 			s.auditTransients(ctx, spec, horizon)
 		}
 		for suspect := range random.Audit(ctx, s.Program, s.options(spec), horizon) {
-			if s.simulated != nil || s.confirm(ctx, suspect) {
+			if s.known.simulated != nil || s.known.confirm(ctx, suspect) {
 				return
 			}
 		}
@@ -39,27 +39,27 @@ func (s *search) audit(ctx context.Context) {
 }
 
 // auditTransients judges the failure-free run under a later EFF, which adds no fault to it.
-func (s *search) auditTransients(ctx context.Context, spec failure.Spec, horizon int) {
+func (s search) auditTransients(ctx context.Context, spec failure.Spec, horizon int) {
 	spec.EFF = horizon
 	if suspect, _ := random.Outlast(ctx, s.Program, s.options(spec), nil, 1); suspect != nil { // an error leaves no pass
-		s.confirm(ctx, *suspect)
+		s.known.confirm(ctx, *suspect)
 	}
 }
 
 // confirm reports whether a run overturns the pass, and records that.
-func (s *search) confirm(ctx context.Context, suspect random.Suspect) bool {
+func (f *findings) confirm(ctx context.Context, suspect random.Suspect) bool {
 	// A late violation alone does not contradict an unknown recovery time.
-	if s.proof != nil && (suspect.Final || !lacksRecovery(s.proof)) {
+	if f.proof != nil && (suspect.Final || !lacksRecovery(f.proof)) {
 		text := fmt.Sprintf("the run of %v under %v contradicts the proof", failure.Names(suspect.Faults), suspect.Spec)
-		s.err = &verify.InternalError{Text: text}
+		f.err = &verify.InternalError{Text: text}
 		return true
 	}
 	run := &violation{spec: suspect.Spec, faults: suspect.Faults, final: suspect.Final}
-	later, err := s.pursue(ctx, run)
-	if err != nil || later.Clears > 0 || (s.proof != nil && !run.certain()) {
+	later, err := f.pursue(ctx, run)
+	if err != nil || later.Clears > 0 || (f.proof != nil && !run.certain()) {
 		return false
 	}
-	s.simulated = run
-	s.proof = nil
+	f.simulated = run
+	f.proof = nil
 	return true
 }

@@ -31,26 +31,22 @@ func witnessIn(list []Witness, claim string) *Witness {
 	return nil
 }
 
-// witnessPart divides the effort to give that of the searches for all witnesses. They have only random runs,
-// so they spend less than half of it.
-const witnessPart = 4
-
 // searchWitnesses looks for runs that reach the claims that a limit has kept the ladder from reaching.
-func (s *search) searchWitnesses(ctx context.Context) {
-	b, _ := grade(s.Asked, s.evidence, false)
-	if b != byBounds || s.ladder.atTop || s.terse {
+func (s search) searchWitnesses(ctx context.Context) {
+	b, _ := grade(s.asked, s.known.evidence, false)
+	if b != byBounds || s.terse {
 		return
 	}
-	claims := s.largest().PropertiesWith(verify.StatusUnreached)
-	work := min(s.work/witnessPart, left(s.work, s.spent))
+	claims := s.known.largest().PropertiesWith(verify.StatusUnreached)
+	work := min(s.budget.work/witnessPart, left(s.budget.work, s.budget.spent))
 	for _, claim := range claims {
-		if ctx.Err() != nil || s.err != nil || s.simulated != nil {
+		if ctx.Err() != nil || s.known.err != nil || s.known.simulated != nil {
 			return
 		}
-		s.announce("looking for witnesses")
+		s.status.announce("looking for witnesses")
 		w, err := s.sampleWitness(ctx, claim.Name, work/meter.Work(len(claims)))
 		if fatal(err) {
-			s.err = err
+			s.known.err = err
 		}
 		if w != nil {
 			s.addWitness(ctx, *w)
@@ -60,18 +56,18 @@ func (s *search) searchWitnesses(ctx context.Context) {
 
 // sampleWitness returns a short run that reaches a claim, or nil. That is a counterexample to the claim's
 // negation, so the searches for deep bugs find it and shrink it.
-func (s *search) sampleWitness(ctx context.Context, claim string, work meter.Work) (*Witness, error) {
+func (s search) sampleWitness(ctx context.Context, claim string, work meter.Work) (*Witness, error) {
 	p := s.Problem
 	p.Program = negateClaim(p.Program, claim)
-	negated := newSearch(p)
-	negated.exactWork = s.exactWork // the exact searches have had their turn
+	negated := newScheduler(p)
+	negated.budget.exactWork = s.budget.exactWork // the exact searches have had their turn
 	negated.race(ctx, work, samplers)
-	if negated.simulated == nil || negated.err != nil {
-		return nil, negated.err
+	if negated.known.simulated == nil || negated.known.err != nil {
+		return nil, negated.known.err
 	}
 	ctx, cancel := meter.WithLimit(ctx, work/extraPart)
 	defer cancel()
-	v, err := negated.simulatedVerdict(ctx)
+	v, err := negated.minimizer().simulatedVerdict(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -99,15 +95,15 @@ func negateClaim(p *datalog.Program, claim string) *datalog.Program {
 }
 
 // addWitness records a witness. No other search has tried its run, so that may be a counterexample too.
-func (s *search) addWitness(ctx context.Context, w Witness) {
+func (s search) addWitness(ctx context.Context, w Witness) {
 	spec := s.boundsOf(guided.Finding{Faults: w.Scenario, EOT: w.Spec.EOT, EFF: w.Spec.EFF})
 	violated, final, err := s.judge(ctx, spec, w.Scenario)
 	if violated || fatal(err) {
-		ctx, cancel := meter.WithLimit(ctx, s.work/gracePart)
+		ctx, cancel := meter.WithLimit(ctx, s.budget.work/gracePart)
 		defer cancel()
-		s.confirm(ctx, random.Suspect{Spec: spec, Faults: w.Scenario, Final: final || fatal(err)})
+		s.known.confirm(ctx, random.Suspect{Spec: spec, Faults: w.Scenario, Final: final || fatal(err)})
 	}
-	s.witnesses = append(s.witnesses, w)
+	s.known.witnesses = append(s.known.witnesses, w)
 }
 
 // onlyTooShort reports whether the largest rung leaves some claims unreached, but each has a witness.
@@ -116,11 +112,11 @@ func (e evidence) onlyTooShort() bool {
 }
 
 // noteWitnesses adds the witnesses to the answer.
-func (s *search) noteWitnesses() {
-	s.worth.Witnesses = s.witnesses
-	for i, q := range s.Verdict.Properties {
-		if q.Status == verify.StatusUnreached && witnessIn(s.witnesses, q.Name) != nil {
-			s.Verdict.Properties[i].Reason += ", but a random run beyond them does"
+func (c *conclusion) noteWitnesses() {
+	c.worth.Witnesses = c.known.witnesses
+	for i, q := range c.Verdict.Properties {
+		if q.Status == verify.StatusUnreached && witnessIn(c.known.witnesses, q.Name) != nil {
+			c.Verdict.Properties[i].Reason += ", but a random run beyond them does"
 		}
 	}
 }

@@ -62,31 +62,31 @@ func (p Problem) loopSustains(ctx context.Context, w *prove.Witness) bool {
 
 // withoutPassing lengthens a counterexample with a final violation until its other violations have cleared,
 // if they do. They are due to the chosen EOT, and the cause would explain them instead.
-func (s *search) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.Verdict {
-	p, found := s.bound[v], v.Findings[0]
+func (m minimizer) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.Verdict {
+	p, found := m.bound[v], v.Findings[0]
 	final := func(w verify.Violation) bool { return w.Final(p) }
-	if !s.OpenEOT || final(found.Violated[0]) || !slices.ContainsFunc(found.Violated, final) {
+	if !m.OpenEOT || final(found.Violated[0]) || !slices.ContainsFunc(found.Violated, final) {
 		return v
 	}
-	later, err := s.follow(ctx, v.Spec, found.Scenario)
+	later, err := m.follow(ctx, v.Spec, found.Scenario)
 	if err != nil || later.Clears == 0 {
 		return v
 	}
-	return s.lengthened(ctx, v, later.Clears)
+	return m.lengthened(ctx, v, later.Clears)
 }
 
 // lengthened returns a counterexample with a later EOT, or else the given one.
-func (s *search) lengthened(ctx context.Context, v *verify.Verdict, eot int) *verify.Verdict {
+func (m minimizer) lengthened(ctx context.Context, v *verify.Verdict, eot int) *verify.Verdict {
 	spec, found := v.Spec, v.Findings[0]
 	spec.EOT = eot
 	spec.Inputs = nil
 	// Only the solver can tell whether it is still minimal, and the status of each property.
 	if v.Complete && (len(found.Scenario) > 0 || len(v.Properties) > 0) {
-		if longer, err := s.ladderAt(spec).settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
+		if longer, err := m.ladderAt(spec).settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
 			return withoutGuesses(longer)
 		}
 	}
-	longer, err := s.replay(ctx, spec, found.Scenario)
+	longer, err := m.replay(ctx, spec, found.Scenario)
 	if longer == nil || err != nil {
 		return v
 	}

@@ -6,61 +6,8 @@ import (
 	"errors"
 	"time"
 
-	"molly/datalog"
 	"molly/internal/base/meter"
-	"molly/verify"
 )
-
-// search is what the engines of one call of Decide share. They never run at the same time.
-type search struct {
-	Problem
-	traits
-	Answer
-	evidence
-	schedule
-	status status
-	// verdictOnly skips vacuity and claims.
-	verdictOnly bool
-	// terse skips the partial proofs and the notes of a pass.
-	terse bool
-
-	// The engines whose state others read.
-	ladder     *ladder // it certifies the bounds of the answer
-	safeLadder *ladder // for only the never invariants; nil unless it has certified some bounds
-	prover     *prover
-	guide      *guide
-
-	samples samples
-	bound   map[*verify.Verdict]*datalog.Program // see Answer.Bound
-	err     error                                // see fatal
-}
-
-func newSearch(p Problem) *search {
-	s := &search{Problem: p, traits: traitsOf(p), bound: map[*verify.Verdict]*datalog.Program{}}
-	s.Asked = p
-	s.ladder = &ladder{search: s}
-	s.prover = &prover{search: s}
-	s.guide = &guide{search: s}
-	if !p.open() {
-		s.first = p.Spec
-		return s
-	}
-	s.Spec.Inputs = nil
-	// EFF 0 means "no message faults", but it would also exempt every transient tuple that appears after
-	// time 1. So those faults are disabled instead, if the failure model can express that.
-	if p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil {
-		s.exempts = NeedsEFF(p.Program, p.Spec)
-		if !s.exempts {
-			s.Spec = Effective(s.Spec)
-			s.OpenEFF = true
-		}
-	}
-	// No protocol can react to a crash at EOT, so crashes must end with the other faults.
-	s.Settled = s.eventual && s.Spec.Crashes > 0 && s.Spec.CrashUntil == 0
-	s.ladder.begin()
-	s.first = s.ladder.rung()
-	return s
-}
 
 // Decide finds a minimal counterexample, proves that there is none, or certifies the given bounds or the
 // largest ones that it can. If the context ends, it returns the best answer so far.
@@ -73,88 +20,91 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 	if err := p.Outcomes.Check(p.Program); err != nil && p.open() {
 		return nil, err
 	}
-	for s := newSearch(p); ; {
-		counted := meter.Counting(ctx, &s.spent)
-		if err := s.decide(counted, o, max(work-s.spent, 0)); err != nil {
+	for s := newScheduler(p); ; {
+		counted := meter.Counting(ctx, &s.budget.spent)
+		s.decide(counted, o, max(work-s.budget.spent, 0))
+		c := newConclusion(s)
+		if err := c.conclude(counted, o); err != nil {
 			return nil, err
 		}
-		p.patience = s.misjudged(counted)
+		p.patience = s.misjudged(counted, c.Verdict)
 		if p.patience == 0 {
-			return s.answer(), nil
+			return c.answer(o.Effort), nil
 		}
-		hasty := s
-		s = newSearch(p)
+		hasty := s.search
+		s = newScheduler(p)
 		s.inherit(hasty)
 	}
 }
 
-// decide runs the engines, and sets the verdict.
-func (s *search) decide(ctx context.Context, o Options, work meter.Work) error {
-	s.Effort = o.Effort
-	s.NoProof = o.NoProof
+// decide runs the engines, and checks their findings.
+func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
+	s.known.noProof = o.NoProof
 	s.prover.recovery = o.Recovery
 	s.Seed = cmp.Or(o.Seed, s.Seed)
 	s.status.send = o.Progress
-	s.ladder.top = s.ladder.lastHorizon(s.Effort)
+	s.ladder.top = s.ladder.lastHorizon(o.Effort)
 	if o.Least != nil {
 		s.terse = true
 		s.ladder.top = max(s.ladder.horizonOf(*o.Least), s.reach+modestRounds)
 	}
 	s.race(ctx, work, engines)
-	if o.Least != nil && !s.decided() && s.simulated == nil {
-		s.Limit = s.ladder.cover(ctx, *o.Least)
+	if o.Least != nil && !s.known.decided() && s.known.simulated == nil {
+		s.known.limit = s.ladder.cover(ctx, *o.Least)
 	}
 	// The audit and the witnesses can add violations, so they come first. After resolve, each is a
 	// counterexample, has cleared, or keeps certified bounds from being a pass.
-	s.audit(ctx)
-	s.searchWitnesses(ctx)
+	s.audit(ctx, s.ladder.recoveryTime())
+	if !s.ladder.atTop {
+		s.searchWitnesses(ctx)
+	}
 	s.resolve(ctx)
-	return s.conclude(ctx, o)
-}
-
-// decided reports whether an exact search has the answer.
-func (s *search) decided() bool {
-	return s.answered || s.proof != nil || s.found != nil || s.err != nil
 }
 
 // starved reports whether the end of the effort has stopped a search that could give a better answer.
-func (s *search) starved() bool {
-	if s.Unresolved != nil {
-		return errors.Is(s.Limit, meter.ErrExhausted)
+func (c *conclusion) starved() bool {
+	if c.Unresolved != nil {
+		return errors.Is(c.known.limit, meter.ErrExhausted)
 	}
-	canPass := !s.refuted && !s.exempts && s.narrowed == everything
-	return s.exactWork > s.work && canPass && !s.decided() && s.simulated == nil
+	canPass := !c.known.refuted && !c.known.exempts && c.known.narrowed == everything
+	return c.budget.exactWork > c.budget.work && canPass && !c.known.decided() && c.known.simulated == nil
 }
 
-// answer publishes the evidence.
-func (s *search) answer() *Answer {
-	if s.found != nil || s.proof != nil {
-		s.NoProof, s.NoSteps = "", ""
-		s.Capped = nil
+// answer publishes the findings.
+func (c *conclusion) answer(effort int) *Answer {
+	a, known, attempt := c.Answer, c.known, &c.turns.prover.result
+	a.Asked, a.Effort, a.Settled = c.asked, effort, c.settled
+	a.Limit, a.Beyond = known.limit, known.beyond
+	a.Repeats, a.Loops = known.repeats, known.loops
+	a.noLemmas, a.fragile = WhyNoLemmas(attempt), attempt.Fragile
+	if known.found == nil && known.proof == nil {
+		a.NoProof, a.NoSteps = known.noProof, attempt.NoSteps
+		a.Cap, a.SuggestedCap = attempt.Cap, attempt.SuggestedCap
+		a.Capped = known.capped
 	}
-	if s.proof != nil {
-		s.Safe = nil
-		s.Lasts = 0
+	switch {
+	case known.proof == nil:
+		a.Safe, a.Lasts = known.safe, known.lasts
+	case lacksRecovery(known.proof):
+		a.Eventual, a.recoveryCut = known.proof, c.turns.prover.recoveryCut
+	default:
+		a.Proof = known.proof
 	}
-	if s.starved() {
-		s.SuggestedEffort = min(5*s.Effort, MaxEffort)
+	if c.starved() {
+		a.SuggestedEffort = min(5*effort, MaxEffort)
 	}
-	if lacksRecovery(s.proof) {
-		s.Eventual = s.proof
-	} else {
-		s.Proof = s.proof
+	a.Simulated = known.sampled()
+	a.Bound = c.bound[a.Verdict]
+	a.Elapsed, a.spent = time.Since(c.turns.start), c.budget.spent
+	if !c.open() {
+		a.Simulated.Elapsed = a.Elapsed
 	}
-	s.Simulated = s.sampled()
-	s.Bound = s.bound[s.Verdict]
-	s.Elapsed = time.Since(s.start)
-	if !s.open() {
-		s.Simulated.Elapsed = s.Elapsed
+	a.graded = known.evidence
+	if a.Verdict != nil {
+		Apply(&a, a.Verdict)
 	}
-	s.graded = s.evidence
-	// The answer keeps the search alive.
-	s.ladder, s.safeLadder, s.guide = nil, nil, nil
-	if s.Verdict != nil {
-		Apply(&s.Answer, s.Verdict)
+	if c.sampledOnly {
+		a.Verdict.Simulated = &a.Simulated
 	}
-	return &s.Answer
+	return &a
 }

@@ -12,28 +12,28 @@ var DecideWithin = decideWithin
 
 // SampleWitness searches without a ladder, which would reach the claims of a small program.
 func SampleWitness(ctx context.Context, p Problem, claim string, work meter.Work) (*Witness, error) {
-	s := newSearch(p)
-	s.exactWork = meter.Second
+	s := newScheduler(p)
+	s.budget.exactWork = meter.Second
 	return s.sampleWitness(ctx, claim, work)
 }
 
 // WitnessRefutes reports whether a witness becomes the counterexample of a search.
 func WitnessRefutes(ctx context.Context, p Problem, w Witness) bool {
-	s := newSearch(p)
-	s.work = workOf(DefaultEffort)
+	s := newScheduler(p)
+	s.budget.work = workOf(DefaultEffort)
 	s.addWitness(ctx, w)
-	return s.simulated != nil
+	return s.known.simulated != nil
 }
 
 // KeepsSampling reports whether random runs keep their work if the effort ends after a rung.
 func KeepsSampling(ctx context.Context, p Problem, rung *verify.Verdict) bool {
-	s := newSearch(p)
-	s.work = workOf(DefaultEffort)
-	s.extraLeft = meter.NewBudget(s.work / extraPart)
-	s.certified = []*verify.Verdict{rung}
+	s := newScheduler(p)
+	s.budget.work = workOf(DefaultEffort)
+	s.budget.extraLeft = meter.NewBudget(s.budget.work / extraPart)
+	s.known.certified = []*verify.Verdict{rung}
 	s.limitExtra(true)
-	ctx, cancel := s.charging(ctx, extra)
+	ctx, cancel := s.budget.charging(ctx, extra)
 	defer cancel()
-	meter.Charge(ctx, s.work/extraPart/2)
+	meter.Charge(ctx, s.budget.work/extraPart/2)
 	return ctx.Err() == nil
 }

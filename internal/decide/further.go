@@ -13,7 +13,7 @@ import (
 func Further(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
 	given := p.Spec
 	p.OpenEOT, p.OpenEFF = true, given.EFF > 1
-	s := newSearch(p)
+	s := newScheduler(p)
 	s.verdictOnly = true
 	s.status.send = progress
 	l := s.ladder
@@ -30,31 +30,32 @@ func Further(ctx context.Context, p Problem, work meter.Work, progress func(stri
 
 // Briefly is like [Further] for a problem with open bounds. It takes about the given work in all.
 func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
-	s := newSearch(p)
+	s := newScheduler(p)
 	s.verdictOnly = true
 	s.status.send = progress
 	s.prover.recovery = SkipRecovery
 	return s.probeBriefly(ctx, work*extraPart/(extraPart+1))
 }
 
-func (s *search) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
-	ctx = meter.Counting(ctx, &s.spent)
+func (s *scheduler) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
+	ctx = meter.Counting(ctx, &s.budget.spent)
 	s.race(ctx, work, engines)
 	s.resolve(ctx)
-	switch b, _ := grade(s.Asked, s.evidence, false); {
+	c := newConclusion(s)
+	switch b, _ := grade(s.asked, s.known.evidence, false); {
 	case b == byExact:
-		s.Verdict = s.found
-	case b == byRandom && s.err == nil:
+		c.Verdict = s.known.found
+	case b == byRandom && s.known.err == nil:
 		limited, cancel := meter.WithLimit(ctx, work/extraPart)
 		defer cancel()
-		s.Verdict, s.err = s.simulatedVerdict(limited)
+		c.Verdict, s.known.err = s.minimizer().simulatedVerdict(limited)
 	case b == byBounds:
-		s.Verdict = s.largest()
+		c.Verdict = s.known.largest()
 	}
-	if s.misjudged(ctx) > 0 {
-		s.Verdict = nil
+	if s.misjudged(ctx, c.Verdict) > 0 {
+		c.Verdict = nil
 	}
-	return s.answer(), s.err
+	return c.answer(0), s.known.err
 }
 
 // Longer describes the runs with the faults of a failure model, but more rounds.
@@ -74,7 +75,7 @@ const longerWork = 5 * meter.Second
 func Lengthen(ctx context.Context, p Problem, clears int, work meter.Work) *Longer {
 	ctx, cancel := meter.WithLimit(ctx, max(4*work, longerWork))
 	defer cancel()
-	s, spec := newSearch(p), p.Spec
+	s, spec := newScheduler(p), p.Spec
 	s.verdictOnly = true
 	// Each scenario is violated just before it clears, so no step skips the least sufficient EOT.
 	for spec.EOT = clears; spec.EOT <= 4*max(clears, s.named)+32; {

@@ -46,18 +46,18 @@ func Verify(ctx context.Context, p Problem) (*verify.Verdict, error) {
 }
 
 // searchGiven runs the exact search under given bounds.
-func (s *search) searchGiven(ctx context.Context) {
-	s.bounded, s.Limit = s.listAndVerify(ctx)
-	limited := TooLarge(s.Limit) || errors.Is(s.Limit, context.DeadlineExceeded)
-	refuted := s.bounded != nil && len(s.bounded.Findings) > 0
-	s.answered = refuted || !limited || !s.drawsRuns()
-	if s.answered && s.bounded == nil {
-		s.err = cmp.Or(s.err, s.Limit)
+func (s search) searchGiven(ctx context.Context) {
+	s.known.bounded, s.known.limit = s.listAndVerify(ctx)
+	limited := TooLarge(s.known.limit) || errors.Is(s.known.limit, context.DeadlineExceeded)
+	refuted := s.known.bounded != nil && len(s.known.bounded.Findings) > 0
+	s.known.answered = refuted || !limited || !s.drawsRuns()
+	if s.known.answered && s.known.bounded == nil {
+		s.known.err = cmp.Or(s.known.err, s.known.limit)
 	}
-	s.noteGrowth(s.Limit)
+	s.known.noteGrowth(s.known.limit)
 }
 
-func (s *search) listAndVerify(ctx context.Context) (*verify.Verdict, error) {
+func (s search) listAndVerify(ctx context.Context) (*verify.Verdict, error) {
 	if s.listing == nil {
 		s.listing = &listing{}
 	}

@@ -36,7 +36,7 @@ var (
 
 // ladder is a sequence of exact searches under growing bounds.
 type ladder struct {
-	*search
+	search
 	horizon, slack int  // of the next rung
 	top            int  // the last horizon
 	atTop          bool // the last horizon is certified
@@ -44,33 +44,14 @@ type ladder struct {
 	probed, space evaluation
 }
 
-// begin puts a ladder on the first rung.
-func (l *ladder) begin() {
-	switch {
-	case !l.OpenEFF:
-		l.horizon = max(l.Spec.EFF, 1)
-	case l.everyEFF || !l.OpenEOT:
-		l.horizon = 1
-	default:
-		l.horizon = 2
+// newLadder returns a ladder on the first rung.
+func newLadder(s search) *ladder {
+	l := &ladder{search: s}
+	if s.open() {
+		l.horizon, l.slack = s.firstRung()
+		l.top = l.lastHorizon(DefaultEffort)
 	}
-	if l.eventual {
-		l.slack = 1
-	}
-	l.top = l.lastHorizon(DefaultEffort)
-}
-
-// run certifies growing bounds. Once it can go no further, guided runs take its turns.
-func (l *ladder) run(ctx context.Context) {
-	l.Limit = l.climbWithinShare(ctx)
-	if l.atTop && !l.prover.witnessClaims() {
-		l.fillGaps(ctx)
-	}
-	outgrown := errors.Is(l.Limit, meter.ErrExhausted) || TooLarge(l.Limit)
-	if outgrown && !l.atTop && !l.decided() && !l.prover.recovers {
-		l.announce("trying guided runs")
-		l.guide.run(ctx)
-	}
+	return l
 }
 
 // rung returns the bounds for the current horizon and slack.
@@ -98,15 +79,15 @@ func (l *ladder) horizonOf(spec failure.Spec) int {
 // cover climbs until a rung includes some bounds, and returns the limit that stopped it, if any.
 func (l *ladder) cover(ctx context.Context, least failure.Spec) error {
 	horizon := l.horizonOf(least)
-	hasRounds := l.passes() && l.largest().Spec.EOT >= least.EOT
-	hasFaults := l.passes() && l.horizon > horizon && l.largest().Spec.EFF >= least.EFF
+	hasRounds := l.known.passes() && l.known.largest().Spec.EOT >= least.EOT
+	hasFaults := l.known.passes() && l.horizon > horizon && l.known.largest().Spec.EFF >= least.EFF
 	if hasRounds && (l.atTop || hasFaults) {
-		return l.Limit
+		return l.known.limit
 	}
 	// Smaller rungs must not count as a pass for the caller's bounds.
-	if l.narrowed != everything || TooLarge(l.Limit) {
-		l.certified = nil
-		return l.Limit
+	if l.known.narrowed != everything || TooLarge(l.known.limit) {
+		l.known.certified = nil
+		return l.known.limit
 	}
 	if !l.everyEFF {
 		l.horizon = max(horizon, l.horizon)
@@ -116,7 +97,7 @@ func (l *ladder) cover(ctx context.Context, least failure.Spec) error {
 	l.atTop = false
 	err := l.climb(ctx, func() bool { return false }, nil)
 	if !l.atTop {
-		l.certified = nil
+		l.known.certified = nil
 	}
 	return err
 }
@@ -125,17 +106,17 @@ func (l *ladder) cover(ctx context.Context, least failure.Spec) error {
 // comes and goes, such as one of a periodic protocol, can be absent at every rung.
 func (l *ladder) fillGaps(ctx context.Context) {
 	skippedNone := l.everyEFF && l.OpenEFF
-	if !l.eventual || !l.passes() || skippedNone {
+	if !l.eventual || !l.known.passes() || skippedNone {
 		return
 	}
-	ctx, cancel := meter.WithLimit(ctx, l.exactWork)
+	ctx, cancel := meter.WithLimit(ctx, l.budget.exactWork)
 	defer cancel()
 	reached, slack := l.horizon, l.slack
 	for l.horizon = max(l.first.EFF, 1); l.horizon < reached; l.horizon++ {
 		if v, err := l.settle(ctx, false); err != nil {
 			break
-		} else if v.Kind == verify.Counterexample && !l.outlasted() {
-			l.found = v
+		} else if v.Kind == verify.Counterexample && !l.known.outlasted() {
+			l.known.found = v
 			return
 		}
 	}
@@ -143,8 +124,8 @@ func (l *ladder) fillGaps(ctx context.Context) {
 }
 
 // climb certifies growing bounds until it finds a counterexample, or has enough. It returns the limit
-// that stopped it, if any. Unless available is nil, it begins only rungs that are likely to fit in that work.
-func (l *ladder) climb(ctx context.Context, enough func() bool, available func() meter.Work) error {
+// that stopped it, if any. With a plan, it begins only rungs that are likely to fit.
+func (l *ladder) climb(ctx context.Context, enough func() bool, plan *allowance) error {
 	top := l.top
 	var costs pace
 	var tooLarge error
@@ -164,14 +145,14 @@ func (l *ladder) climb(ctx context.Context, enough func() bool, available func()
 			oversized, tooLarge = l.horizon, err
 		case err != nil:
 			return err
-		case v.Kind == verify.Counterexample && l.outlasted():
+		case v.Kind == verify.Counterexample && l.known.outlasted():
 			return &obligation.SlowError{}
 		case v.Kind == verify.Counterexample:
-			l.found = v
+			l.known.found = v
 			return nil
-		case l.narrowed == everything:
+		case l.known.narrowed == everything:
 			passed = l.horizon
-			l.certified = append(l.certified, v)
+			l.known.certified = append(l.known.certified, v)
 			l.space = l.probed
 		default:
 			passed = l.horizon
@@ -189,12 +170,12 @@ func (l *ladder) climb(ctx context.Context, enough func() bool, available func()
 		if l.horizon == oversized {
 			return tooLarge
 		}
-		if available == nil {
+		if plan == nil {
 			continue
 		}
-		likely := costs.furthest(l.horizon, available())
+		likely := costs.furthest(l.horizon, plan.available())
 		l.horizon = max(likely, passed+1)
-		if likely <= passed && l.guide.applies() && !enough() {
+		if likely <= passed && plan.contested() && !enough() {
 			return cmp.Or(tooLarge, meter.ErrExhausted)
 		}
 	}
@@ -204,10 +185,10 @@ func (l *ladder) climb(ctx context.Context, enough func() bool, available func()
 // narrow moves to the next smaller problem, and reports whether there is one.
 func (l *ladder) narrow() bool {
 	l.slack = 1
-	if l.narrowed == safetyOnly || (l.narrowed == earlyInputs && l.safety() == nil) {
+	if l.known.narrowed == safetyOnly || (l.known.narrowed == earlyInputs && l.safety() == nil) {
 		return false
 	}
-	l.narrowed++
+	l.known.narrowed++
 	return true
 }
 
@@ -222,7 +203,7 @@ func (l *ladder) settle(ctx context.Context, minimal bool) (*verify.Verdict, err
 		}
 		if later.Clears == 0 {
 			if v.Kind == verify.Counterexample {
-				l.noteFuture(later)
+				l.known.noteFuture(later)
 			}
 			return v, nil
 		}

@@ -14,35 +14,35 @@ import (
 
 // withRepetition lengthens the counterexample of a livelock until its loop is visible. It keeps the shorter
 // run if the solver does not soon confirm the longer one.
-func (s *search) withRepetition(ctx context.Context, v *verify.Verdict) *verify.Verdict {
-	if !s.OpenEOT || s.Lasts == 0 || s.Loops {
+func (m minimizer) withRepetition(ctx context.Context, v *verify.Verdict) *verify.Verdict {
+	if !m.OpenEOT || m.known.lasts == 0 || m.known.loops {
 		return v
 	}
-	ctx, cancel := s.refining(ctx)
+	ctx, cancel := m.budget.refining(ctx)
 	defer cancel()
-	loop := s.finalLoop(ctx, v)
+	loop := m.finalLoop(ctx, v)
 	turns := 2
-	if !s.Repeats {
+	if !m.known.repeats {
 		turns = 3 // two turns do not show how a number grows
 	}
 	eot := loop.From + turns*loop.Period
 	if loop.Period <= 1 || eot <= v.Spec.EOT {
 		return v
 	}
-	known := obligation.Future{Lasts: s.Lasts, Repeats: s.Repeats}
-	longer := s.lengthened(ctx, v, eot)
+	known := obligation.Future{Lasts: m.known.lasts, Repeats: m.known.repeats}
+	longer := m.lengthened(ctx, v, eot)
 	knowsLess := longer.Complete != v.Complete || len(longer.Properties) < len(v.Properties)
 	if longer == v || knowsLess {
-		s.noteFuture(known) // the solver may have followed other runs
+		m.known.noteFuture(known) // the solver may have followed other runs
 		return v
 	}
-	s.Lasts = max(s.Lasts, longer.Spec.EOT)
+	m.known.lasts = max(m.known.lasts, longer.Spec.EOT)
 	return longer
 }
 
 // finalLoop continues a counterexample, and returns the loop that follows its last event. Integers do not
 // count, nor does the state that cannot affect recovery. The period is 0 if no loop is found.
-func (s *search) finalLoop(ctx context.Context, v *verify.Verdict) steady.Cycle {
+func (s *setup) finalLoop(ctx context.Context, v *verify.Verdict) steady.Cycle {
 	faults := v.Findings[0].Scenario
 	r, err := s.prepare(v.Spec, faults)
 	if err != nil {

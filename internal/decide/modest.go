@@ -24,17 +24,14 @@ func Prompt(o Options) Options {
 	return o
 }
 
-// promptPart divides the effort to give that part.
-const promptPart = 20
-
 // modest returns a small rung that exercises every property, or nil. It is long enough to expose most
 // mistakes in an edited spec, and lets an edited spec recover more slowly.
 func (l *ladder) modest(ctx context.Context, prompt bool) *verify.Verdict {
-	if l.proof != nil && l.Program.OnlyClaims() {
+	if l.known.proof != nil && l.Program.OnlyClaims() {
 		return nil // the bounds of the proof's witnesses suffice
 	}
-	if l.proof != nil && prompt {
-		limited, cancel := meter.WithLimit(ctx, l.work/promptPart)
+	if l.known.proof != nil && prompt {
+		limited, cancel := meter.WithLimit(ctx, l.budget.work/promptPart)
 		defer cancel()
 		ctx = limited
 	}
@@ -52,18 +49,18 @@ func (l *ladder) modest(ctx context.Context, prompt bool) *verify.Verdict {
 		}
 		return exercises(v) && v.Spec.EOT >= active && (rounds >= max(active, modestRounds) || v.Size.Firings >= modestFirings)
 	}
-	interruptedByProof := l.proof != nil && l.exactWork <= l.work
-	if interruptedByProof && l.proof.Grounds().Grade() == verify.GradePass {
+	interruptedByProof := l.known.proof != nil && l.budget.exactWork <= l.budget.work
+	if interruptedByProof && l.known.proof.Grounds().Grade() == verify.GradePass {
 		l.slack = max(l.slack, l.recoveryTime())
-		l.narrowed = everything
-		_ = l.climb(ctx, func() bool { return slices.ContainsFunc(l.certified, suffices) }, nil) // the proof stands
+		l.known.narrowed = everything
+		_ = l.climb(ctx, func() bool { return slices.ContainsFunc(l.known.certified, suffices) }, nil) // the proof stands
 	}
-	if !l.passes() {
+	if !l.known.passes() {
 		return nil
 	}
-	v := l.largest()
-	if i := slices.IndexFunc(l.certified, suffices); i >= 0 {
-		v = l.certified[i]
+	v := l.known.largest()
+	if i := slices.IndexFunc(l.known.certified, suffices); i >= 0 {
+		v = l.known.certified[i]
 	}
 	if !exercises(v) {
 		return nil

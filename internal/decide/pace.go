@@ -7,32 +7,32 @@ import (
 	"molly/internal/base/meter"
 )
 
-// If guided runs can use the rest, the ladder plans with two fifths of the effort. Its costs often grow
-// faster than predicted, so it is stopped only after three fifths.
-const (
-	plannedFifths = 2
-	allowedFifths = 3
-)
-
-// climbWithinShare is climb for the ladder's turns.
-func (l *ladder) climbWithinShare(turns context.Context) error {
+// climbWithinShare is climb for the ladder's turns. It leaves a part of the effort if guided runs apply.
+func (l *ladder) climbWithinShare(turns context.Context, guided func() bool) error {
 	ctx, stop := context.WithCancelCause(turns)
 	defer stop(nil)
 	var spent meter.Work
 	ctx = meter.With(ctx, func(work meter.Work) {
 		spent += work
 		meter.Charge(turns, work)
-		if spent > l.work/5*allowedFifths && l.guide.applies() {
+		if spent > l.budget.work/5*allowedFifths && guided() {
 			stop(meter.ErrExhausted)
 		}
 	})
-	return l.climb(ctx, l.prover.witnessClaims, func() meter.Work {
-		left := l.work - l.exactWork
-		if l.hard() && l.guide.applies() {
-			return min(left, l.work/5*plannedFifths-spent)
+	available := func() meter.Work {
+		left := l.budget.work - l.budget.exactWork
+		if l.budget.hard() && guided() {
+			return min(left, l.budget.work/5*plannedFifths-spent)
 		}
 		return left
-	})
+	}
+	return l.climb(ctx, l.known.witnessClaims, &allowance{available, guided})
+}
+
+// allowance is the work that a ladder plans with.
+type allowance struct {
+	available func() meter.Work
+	contested func() bool // another search can use what the ladder leaves
 }
 
 // pace predicts the work of the ladder's next rung from that of the last two.

@@ -3,11 +3,9 @@ package decide
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"molly/datalog"
-	"molly/eval"
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
@@ -20,10 +18,10 @@ const sizeWork = 8
 
 // probe runs one bounded search, and continues its counterexample. It records a fatal error.
 func (l *ladder) probe(ctx context.Context, spec failure.Spec, minimal bool) (v *verify.Verdict, later obligation.Future, err error) {
-	l.announceRung(spec)
+	l.status.announceRung(spec)
 	p, o, err := l.bind(ctx, spec)
 	if err != nil {
-		l.noteGrowth(err)
+		l.known.noteGrowth(err)
 		return nil, later, err
 	}
 	o.Progress = func(e verify.Event) {
@@ -31,13 +29,13 @@ func (l *ladder) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 			l.Options.Progress(e)
 		}
 		if g := e.Growth; e.Kind == verify.Grounding && g.Largest != "" && g.Time > 1 {
-			l.grows(g.Largest, datalog.Position{})
+			l.known.grows(g.Largest, datalog.Position{})
 		}
 	}
 	o.NoMinimize = !minimal
 	o.Earliest = true
 	o.Properties = !l.verdictOnly
-	if l.narrowed == earlyInputs {
+	if l.known.narrowed == earlyInputs {
 		o.Spec.Inputs = inputsUntil(p, max(l.horizon, l.named))
 	}
 	w, err := verify.NewSearchWorldContext(ctx, p, o)
@@ -48,16 +46,16 @@ func (l *ladder) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 	v, err = w.Verify(ctx, o)
 	l.probed = evaluation{l.Program, w.Evaluated(), l.Nodes}
 	if fatal(err) {
-		l.err = &Error{spec, err}
+		l.known.err = &Error{spec, err}
 	}
 	if v == nil {
 		return nil, later, cmp.Or(context.Cause(ctx), err)
 	}
 	l.bound[v] = p
-	l.noteSafeRounds(v)
+	l.known.noteSafeRounds(v)
 	if v.Kind == verify.Counterexample { // a stopped search can have one too
 		var unfinished error
-		later, unfinished = l.pursue(ctx, l.violationOf(v))
+		later, unfinished = l.known.pursue(ctx, l.violationOf(v))
 		err = cmp.Or(err, unfinished)
 	}
 	if err != nil {
@@ -69,22 +67,6 @@ func (l *ladder) probe(ctx context.Context, spec failure.Spec, minimal bool) (v 
 	return v, later, cmp.Or(context.Cause(ctx), err)
 }
 
-// noteGrowth records the relation that made the inputs too many to list.
-func (s *search) noteGrowth(err error) {
-	if listing, failed := errors.AsType[*datalog.ListingError](err); failed && listing.Relation != "" {
-		s.grows(listing.Relation, listing.Pos)
-	} else if limit, failed := errors.AsType[*eval.LimitError](err); failed && len(limit.Largest) > 0 {
-		s.grows(limit.Largest[0].Name, datalog.Position{})
-	}
-}
-
-func (s *search) grows(relation string, at datalog.Position) {
-	if id, declared := s.Program.Lookup(relation); declared && !at.IsValid() {
-		at = s.Program.Defined(id)
-	}
-	s.Simulated.Growing, s.Simulated.GrowingPos = relation, at
-}
-
 // options returns the options for a search or a run under some bounds.
 func (p Problem) options(spec failure.Spec) verify.Options {
 	// Only the built-in solver counts its work.
@@ -92,13 +74,13 @@ func (p Problem) options(spec failure.Spec) verify.Options {
 }
 
 // bind returns the program with its inputs for some bounds, and the options for a search of it.
-func (s *search) bind(ctx context.Context, spec failure.Spec) (*datalog.Program, verify.Options, error) {
-	o := s.options(spec)
-	source := s.Program
-	if s.narrowed == safetyOnly {
-		source = s.safety()
+func (l *ladder) bind(ctx context.Context, spec failure.Spec) (*datalog.Program, verify.Options, error) {
+	o := l.options(spec)
+	source := l.Program
+	if l.known.narrowed == safetyOnly {
+		source = l.safety()
 	}
-	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(s.Nodes))); err != nil {
+	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(l.Nodes))); err != nil {
 		return nil, o, err
 	}
 	p, err := source.WithChoicesContext(ctx, o.Nodes, spec)

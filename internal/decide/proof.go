@@ -27,103 +27,98 @@ func favoringSteps(turn, outOfTurn context.Context) context.Context {
 
 // prover is the search for a proof of the whole spec.
 type prover struct {
-	*search
+	search
 	recovery    RecoverySearch
-	ended       bool
-	recovers    bool          // the proof lacks only the recovery time
-	unwitnessed *prove.Result // see witnessClaims
+	result      prove.Result // of the attempt, once it has ended
+	recoveryCut bool         // see [RecoveryUnfinished]
 }
 
 // run attempts a proof for all bounds.
 func (p *prover) run(ctx context.Context) {
-	defer func() { p.ended = true }()
-	ctx = favoringSteps(ctx, p.outOfTurn)
+	defer func() { p.known.proofEnded = true }()
+	ctx = favoringSteps(ctx, p.budget.outOfTurn)
 	// A proof without a recovery time says nothing about a given EOT.
-	r, err := p.attempt(ctx, p.Program, prove.Options{Settle: p.Settled, Eventually: p.OpenEOT, Progress: p.noteRecovery})
-	p.NoSteps = r.NoSteps
-	p.noLemmas = WhyNoLemmas(r)
-	p.fragile = r.Fragile
+	r, err := p.attempt(ctx, p.Program, prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: p.noteRecovery})
+	p.result = *r
 	p.recoveryCut = lacksRecovery(r) && errors.Is(context.Cause(ctx), meter.ErrExhausted)
-	if r.Verdict == prove.Proved && p.Settled && p.everyEFF {
+	if r.Verdict == prove.Proved && p.settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
 		if strict, failed := p.attempt(ctx, p.safety(), prove.Options{}); strict.Verdict != prove.Proved {
 			r, err = strict, failed
 		}
 	}
-	if p.Safe == nil {
-		p.Safe = r.ProvedInvariants()
+	if p.known.safe == nil {
+		p.known.safe = r.ProvedInvariants()
 	}
 	switch {
-	case p.decided(): // by another search, which has ended this one
+	case p.known.decided(): // by another search, which has ended this one
 	case r.Verdict == prove.Counterexample:
-		p.adopt(ctx, r.Witness, verify.IC3)
+		p.known.adopt(ctx, r.Witness, verify.IC3)
 	case errors.As(err, new(*verify.ProgramError)) && p.OpenEOT && p.OpenEFF:
-		p.err = p.shrunkError(ctx, r.Witness, err)
-	case lacksRecovery(r) && p.simulated != nil && p.simulated.certain(): // see [search.confirm]
+		p.known.err = p.shrunkError(ctx, r.Witness, err)
+	case lacksRecovery(r) && p.known.simulated != nil && p.known.simulated.certain(): // see [findings.confirm]
 	case ctx.Err() != nil && !lacksRecovery(r): // such a proof has waited for the limit
 	case errors.As(err, new(*verify.InternalError)):
-		p.err = err
+		p.known.err = err
 	case r.Verdict == prove.Proved && !p.OpenEOT && p.Spec.EOT-r.Recovery < max(p.first.EFF, 1):
-		p.NoProof = "the spec holds only in runs that are longer than the given EOT"
+		p.known.noProof = "the spec holds only in runs that are longer than the given EOT"
 	case r.Verdict == prove.Proved:
-		p.unwitnessed = r
-		p.NoProof = "the invariants hold, but a claim was reached only beyond the given bound"
-		p.witnessClaims()
+		p.known.unwitnessed = r
+		p.known.noProof = "the invariants hold, but a claim was reached only beyond the given bound"
+		p.known.witnessClaims()
 	default:
-		p.NoProof = r.Reason
-		p.Cap = r.Cap
-		p.SuggestedCap = r.SuggestedCap
+		p.known.noProof = r.Reason
 	}
 }
 
 // noteRecovery ends the searches that can only find a violation, once the proof lacks only its recovery time,
 // and limits the others.
 func (p *prover) noteRecovery(step prove.Progress) {
-	if step.Proved && !p.recovers {
-		p.recovers = true
+	if step.Proved && !p.known.recovers {
+		p.known.recovers = true
 		if !p.OpenEFF && p.Program.Claims() != nil {
 			p.recovery = FullRecovery // the ladder may have to witness a claim within the given bound
 		}
-		p.extraLeft.Lower(0)
-		p.effortLeft.Lower(p.recovery.work(p.work))
-		p.announce(SearchingRecovery)
+		p.budget.extraLeft.Lower(0)
+		p.budget.effortLeft.Lower(p.recovery.work(p.budget.work))
+		p.status.announce(SearchingRecovery)
 	}
 }
 
 // seeksRecovery reports whether the spec is proved, and the search for its recovery time continues.
-func (p *prover) seeksRecovery() bool { return p.recovers && !p.ended }
+func (f *findings) seeksRecovery() bool { return f.recovers && !f.proofEnded }
 
 // SearchingRecovery describes that phase.
 const SearchingRecovery = "seeking the recovery time"
 
 // outlasted reports whether a proof shows that the ladder's latest violation clears, later than it was followed.
-func (s *search) outlasted() bool {
-	proved := s.prover.recovers || s.proof != nil
-	return proved && s.Lasts > 0 && !s.Repeats
+func (f *findings) outlasted() bool {
+	proved := f.recovers || f.proof != nil
+	return proved && f.lasts > 0 && !f.repeats
 }
 
 // lacksRecovery reports whether a result is a proof with an unknown recovery time.
 func lacksRecovery(r *prove.Result) bool { return r != nil && r.Recovery == prove.UnknownRecovery }
 
 // recoveryTime returns that of the proof or, if it is unknown, the ladder's estimate.
-func (s *search) recoveryTime() int {
-	if s.proof == nil || lacksRecovery(s.proof) {
-		return s.ladder.slack
+func (l *ladder) recoveryTime() int {
+	if l.known.proof == nil || lacksRecovery(l.known.proof) {
+		return l.slack
 	}
-	return s.proof.Recovery
+	return l.known.proof.Recovery
 }
 
 // Refuted reports whether a proof attempt shows, within some effort, that no recovery time is enough.
 func Refuted(ctx context.Context, p Problem, effort int) bool {
 	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second)
 	defer cancel()
-	s := newSearch(p)
-	r, _ := s.attempt(ctx, s.Program, prove.Options{Settle: s.Settled}) // an error leaves the verdict unknown
+	s := newSetup(p)
+	r, _ := s.attempt(ctx, s.Program, prove.Options{Settle: s.settled}) // an error leaves the verdict unknown
 	return r.Verdict == prove.Counterexample
 }
 
 // shrunkError deletes the faults and inputs that an error in the program does not need.
-func (s *search) shrunkError(ctx context.Context, w *prove.Witness, err error) error {
+func (s *setup) shrunkError(ctx context.Context, w *prove.Witness, err error) error {
 	small, failed := random.Shrink(ctx, s.Program, s.options(w.Spec), w.Scenario, random.Fit{EOT: true, EFF: true})
 	if failed == nil {
 		if _, again := s.replay(ctx, small.Spec, small.Scenario); errors.As(again, new(*verify.ProgramError)) {
@@ -133,7 +128,7 @@ func (s *search) shrunkError(ctx context.Context, w *prove.Witness, err error) e
 	return &Error{w.Spec, err}
 }
 
-func (s *search) attempt(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
+func (s *setup) attempt(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
 	spec := s.Spec
 	if !s.OpenEFF {
 		spec = EffectiveFor(p, spec)
@@ -144,46 +139,4 @@ func (s *search) attempt(ctx context.Context, p *datalog.Program, o prove.Option
 	o.Outcomes, o.MaxFacts = s.Outcomes, s.MaxFacts
 	o.NoSearch = true
 	return prove.Prove(scaled, p, o)
-}
-
-// adopt takes the counterexample of a proof or a deep rung, unless a given bound excludes it or it only ends too early.
-func (s *search) adopt(ctx context.Context, w *prove.Witness, by verify.Strategy) {
-	spec := s.Spec
-	spec.CrashUntil = w.Spec.CrashUntil
-	if s.OpenEOT {
-		spec.EOT = max(w.Spec.EOT, spec.EFF)
-	}
-	if s.OpenEFF {
-		spec.EFF = min(w.Spec.EFF, spec.EOT)
-	}
-	const beyond = "the invariant is violated beyond the given bound"
-	v, err := s.replay(ctx, spec, w.Scenario)
-	if err != nil {
-		s.NoProof = DescribeLimit(err)
-		s.violations = append(s.violations, &violation{spec: spec, faults: w.Scenario, limit: err})
-		return
-	} else if v == nil {
-		s.Beyond = w
-		s.NoProof = beyond
-		return
-	}
-	v.Strategy = by
-	seen := s.violationOf(v)
-	later, err := s.pursue(ctx, seen)
-	lasts := err == nil && later.Clears == 0
-	stuck := !lasts && s.loopSustains(ctx, w)
-	switch {
-	case s.decided(): // by another search, during the longer run
-	case lasts:
-		s.accept(seen)
-	case !s.OpenEOT:
-		s.Beyond = w
-		s.NoProof = beyond
-	case stuck:
-		s.accept(seen)
-		s.Loops = true
-	default:
-		s.NoProof = Postponed
-		s.refuted = true
-	}
 }

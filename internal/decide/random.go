@@ -1,7 +1,6 @@
 package decide
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -9,9 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
-	"molly/internal/base/meter"
 	"molly/internal/random"
-	"molly/internal/spec/obligation"
 	"molly/verify"
 )
 
@@ -24,56 +21,48 @@ const simulatedSlack = 16
 
 // simulation is the random search for a problem.
 type simulation struct {
-	search     *search
+	search
+	found      bool
 	slack      int
 	simulators []*random.Simulator // by horizon; nil until needed
 }
 
-// searchRandomly tries random runs until one violates an invariant or the context ends.
-func (s *search) searchRandomly(ctx context.Context) {
+func newSimulation(s search) *simulation {
 	r := &simulation{search: s, simulators: make([]*random.Simulator, len(simulatedHorizons))}
 	if s.eventual {
 		r.slack = simulatedSlack
 	}
+	return r
+}
+
+// run tries random runs until there is a counterexample or the context ends. It reports whether it has found one.
+func (r *simulation) run(ctx context.Context) (found bool) {
 	turns := len(r.simulators)
-	for i := 0; ctx.Err() == nil && s.simulated == nil && s.err == nil; i++ {
+	for i := 0; ctx.Err() == nil && r.known.simulated == nil && r.known.err == nil; i++ {
 		err := r.try(ctx, i%turns)
 		switch {
 		case errors.As(err, new(*verify.InternalError)):
-			s.err = err
+			r.known.err = err
 		case err != nil && i%turns == 0:
-			return
+			return false
 		case err != nil: // the runs of this length and longer exceed a size limit
 			turns = i % turns
 		}
 	}
-	if s.simulated != nil && s.guide.finding == nil {
-		s.awaitRivals(ctx)
-	}
-}
-
-// awaitRivals follows the counterexample of a run. It gives the exact searches a little longer to find a minimal one.
-func (s *search) awaitRivals(ctx context.Context) {
-	if s.decided() {
-		return
-	}
-	s.effortLeft.Lower(s.work/gracePart - s.exactWork)
-	if s.given() && s.Limit == nil { // the exact search continues until the timeout, which leaves no time to shrink
-		s.Verdict, s.err = s.simulatedVerdict(ctx)
-	}
+	return r.found
 }
 
 // bounds returns the failure model of a turn, and the time after which its runs are left alone.
 func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
-	if !r.search.open() {
-		return r.search.Spec, r.search.Spec.EOT
+	if !r.open() {
+		return r.Spec, r.Spec.EOT
 	}
-	horizon := max(r.search.named, r.search.first.EFF) + simulatedHorizons[turn]
-	if !r.search.OpenEOT {
-		horizon = min(horizon, max(r.search.Spec.EOT-r.search.within-min(r.slack, r.search.Spec.EOT/2), 1))
+	horizon := max(r.named, r.first.EFF) + simulatedHorizons[turn]
+	if !r.OpenEOT {
+		horizon = min(horizon, max(r.Spec.EOT-r.within-min(r.slack, r.Spec.EOT/2), 1))
 	}
-	spec = r.search.rungAt(horizon, r.slack)
-	if r.search.eventual {
+	spec = r.rungAt(horizon, r.slack)
+	if r.eventual {
 		return spec, horizon
 	}
 	return spec, spec.EOT
@@ -82,10 +71,10 @@ func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
 // try executes one run.
 func (r *simulation) try(ctx context.Context, turn int) (err error) {
 	spec, quiet := r.bounds(turn)
-	o := r.search.options(spec)
+	o := r.options(spec)
 	if r.simulators[turn] == nil {
-		o.Seed = uint64(r.search.Simulated.Runs)
-		if r.simulators[turn], err = random.New(ctx, r.search.Program, o, quiet); err != nil {
+		o.Seed = uint64(r.known.random.Runs)
+		if r.simulators[turn], err = random.New(ctx, r.Program, o, quiet); err != nil {
 			return err
 		}
 	}
@@ -93,23 +82,24 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 	if err != nil {
 		return err
 	}
-	if r.search.Simulated.Growing == "" && r.search.Simulated.Runs == 0 { // until an exact search has a better guess
-		r.search.grows(largestVarying(run.Lineage), datalog.Position{})
+	if r.known.random.Growing == "" && r.known.random.Runs == 0 { // until an exact search has a better guess
+		r.known.grows(largestVarying(run.Lineage), datalog.Position{})
 	}
 	if !run.Fails {
-		r.search.samples.addRun(r.search.Program, run.Lineage)
-		r.search.Simulated.Runs++
-		r.search.Simulated.Rounds = max(r.search.Simulated.Rounds, spec.EOT)
+		r.known.samples.addRun(r.Program, run.Lineage)
+		r.known.random.Runs++
+		r.known.random.Rounds = max(r.known.random.Rounds, spec.EOT)
 		return nil
 	}
 	// Under given bounds, there is no longer run.
-	found := &violation{spec: spec, faults: slices.Clone(run.Faults), final: run.Final || !r.search.open()}
-	later, err := r.search.pursue(ctx, found)
+	found := &violation{spec: spec, faults: slices.Clone(run.Faults), final: run.Final || !r.open()}
+	later, err := r.known.pursue(ctx, found)
 	switch {
 	case err != nil:
 	case later.Clears == 0:
-		r.search.accept(found)
-	case r.search.OpenEOT: // later runs get more time to recover
+		r.known.accept(found)
+		r.found = true
+	case r.OpenEOT: // later runs get more time to recover
 		r.slack += later.Clears - spec.EOT + r.slack/2
 		clear(r.simulators)
 	}
@@ -127,56 +117,4 @@ func largestVarying(run *eval.Lineage) string {
 		}
 	}
 	return ""
-}
-
-// lateShrinking is the work for shrinking a counterexample after the context has ended.
-const lateShrinking = meter.Second / 16
-
-// simulatedVerdict shrinks the failing run, which the ordinary evaluator confirms.
-func (s *search) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) {
-	run, listing := s.simulated, ctx
-	if ctx.Err() != nil {
-		late, cancel := meter.WithLimit(context.WithoutCancel(ctx), lateShrinking)
-		defer cancel()
-		ctx = late
-	}
-	runs := s.sampled().Runs + 1
-	s.announce("shrinking it")
-	var edits int
-	if listing.Err() == nil {
-		run, edits = s.shortened(ctx, run)
-	}
-	small, err := random.Shrink(ctx, s.Program, s.options(run.spec), run.faults, random.Fit{EOT: s.OpenEOT, EFF: s.OpenEFF})
-	if err != nil {
-		return nil, err
-	}
-	v, err := s.replay(listing, small.Spec, small.Scenario)
-	s.noteFuture(obligation.Future{})
-	if v != nil && !run.final && !s.lasts(ctx, v) {
-		v, err = s.replay(listing, run.spec, run.faults)
-		s.noteFuture(run.later)
-	}
-	if fatal(err) {
-		err = &Error{small.Spec, err}
-	}
-	if v == nil || err != nil {
-		return nil, cmp.Or(err, error(&verify.InternalError{Text: "the counterexample of a random run does not replay"}))
-	}
-	v.Strategy = verify.Random
-	v.Executions = runs
-	v.MinimizationExecutions = edits + small.Runs
-	v.Complete = len(v.Findings[0].Scenario) == 0
-	if !v.Complete {
-		v.Reason = "the solver did not minimize the counterexample of a random run"
-	}
-	s.NoProof = ""
-	return v, nil
-}
-
-// sampled describes the random runs, including the guided ones.
-func (s *search) sampled() verify.Simulated {
-	all := s.Simulated
-	all.Runs += s.guide.passed
-	all.Rounds = max(all.Rounds, s.guide.longest)
-	return all
 }

@@ -19,9 +19,6 @@ const (
 	SkipRecovery                        // for a caller that ignores the recovery time
 )
 
-// briefPart divides the effort to give the work of BriefRecovery.
-const briefPart = 10
-
 // work returns the most that the search gets of an effort.
 func (r RecoverySearch) work(effort meter.Work) meter.Work {
 	switch r {

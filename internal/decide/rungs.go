@@ -36,7 +36,7 @@ func lastNamed(p *datalog.Program) int {
 	return min(clock.LastNamed(p), dedalus.LargestEOT/8) // several multiples of it must be valid times
 }
 
-func (s *search) rungAt(horizon, slack int) failure.Spec {
+func (s *setup) rungAt(horizon, slack int) failure.Spec {
 	spec := s.Spec
 	if s.OpenEFF {
 		spec.EFF = horizon
@@ -46,25 +46,38 @@ func (s *search) rungAt(horizon, slack int) failure.Spec {
 	if s.OpenEOT {
 		spec.EOT = last + slack
 	}
-	if s.Settled {
+	if s.settled {
 		spec.CrashUntil = last
 	}
 	return spec
 }
 
 // ladderAt returns a new ladder whose next rung includes some bounds.
-func (s *search) ladderAt(spec failure.Spec) *ladder {
+func (s search) ladderAt(spec failure.Spec) *ladder {
 	horizon := max(spec.EFF, 1)
-	if s.Settled && !s.OpenEFF {
+	if s.settled && !s.OpenEFF {
 		horizon = max(horizon, spec.CrashUntil)
 	}
 	return &ladder{search: s, horizon: horizon, slack: max(spec.EOT-horizon-s.within, 0)}
 }
 
 // nextHorizon returns the horizon that follows a certified one.
-func (s *search) nextHorizon(horizon int) int {
+func (s *setup) nextHorizon(horizon int) int {
 	if s.everyEFF && s.OpenEFF {
 		return horizon + 1
 	}
 	return horizon + (horizon+1)/2
+}
+
+func (s *setup) firstRung() (horizon, slack int) {
+	if s.eventual {
+		slack = 1
+	}
+	switch {
+	case !s.OpenEFF:
+		return max(s.Spec.EFF, 1), slack
+	case s.everyEFF || !s.OpenEOT:
+		return 1, slack
+	}
+	return 2, slack
 }

@@ -12,33 +12,30 @@ import (
 // This file certifies the never invariants beyond the bounds of the verdict. A violation of them is in every
 // longer run too, so the first rounds of any search are a complete search of shorter runs.
 
-// safeRoundsPart divides the effort to give the most that searchSafeRounds takes.
-const safeRoundsPart = 4
-
 // searchSafeRounds climbs a ladder for only the never invariants. Each of its rungs has faults until the last
 // round, whereas the rounds that other invariants need for recovery can keep all faults early.
-func (s *search) searchSafeRounds(turns context.Context) {
+func (s *scheduler) searchSafeRounds(turns context.Context) {
 	needless := func() bool {
-		proved, covered := s.Safe != nil || s.prover.recovers, s.ladder.atTop && s.passes()
-		return proved || covered || s.simulated != nil
+		proved, covered := s.known.safe != nil || s.known.recovers, s.ladder.atTop && s.known.passes()
+		return proved || covered || s.known.simulated != nil
 	}
-	ctx, cancel := meter.WithLimit(turns, s.work/safeRoundsPart)
+	ctx, cancel := meter.WithLimit(turns, s.budget.work/safeRoundsPart)
 	defer cancel()
-	part := s.part(s.selecting(NeverNames(s.Program)))
-	_ = part.ladder.climb(ctx, needless, nil) // the other searches report the limit
-	if part.passes() {
-		s.safeRung = part.largest()
-		s.safeLadder = part.ladder
+	part := newLadder(s.part(s.selecting(NeverNames(s.Program))))
+	_ = part.climb(ctx, needless, nil) // the other searches report the limit
+	if part.known.passes() {
+		s.known.safeRung = part.known.largest()
+		s.safeLadder = part
 	}
-	s.raiseSafeBounds(part.safeBounds)
-	s.takeFindings(turns, part)
+	s.known.raiseSafeBounds(part.known.safeBounds)
+	s.known.takeFindings(turns, part.known)
 }
 
 // noteSafeRounds records the bounds under which a search, finished or not, has certified the never invariants.
-func (s *search) noteSafeRounds(v *verify.Verdict) {
+func (f *findings) noteSafeRounds(v *verify.Verdict) {
 	spec := v.Spec
 	switch {
-	case s.narrowed == earlyInputs: // the search has left out some inputs
+	case f.narrowed == earlyInputs: // the search has left out some inputs
 		return
 	case v.Kind == verify.Certified:
 	case v.Kind == verify.Unknown && v.Partial != nil && v.Partial.SafeUntil > 0:
@@ -48,12 +45,12 @@ func (s *search) noteSafeRounds(v *verify.Verdict) {
 		return
 	}
 	spec.Inputs = nil
-	s.raiseSafeBounds(spec)
+	f.raiseSafeBounds(spec)
 }
 
-func (s *search) raiseSafeBounds(spec failure.Spec) {
-	if reachesFurther(spec, s.safeBounds) {
-		s.safeBounds = spec
+func (f *findings) raiseSafeBounds(spec failure.Spec) {
+	if reachesFurther(spec, f.safeBounds) {
+		f.safeBounds = spec
 	}
 }
 

@@ -30,9 +30,9 @@ func invariantNames(p *datalog.Program, wanted func(implies.Kind) bool) (names [
 }
 
 // safety returns the program with the invariants of [SafetyNames], or nil if it has none.
-func (s *search) safety() *datalog.Program { return s.selecting(SafetyNames(s.Program)) }
+func (s *setup) safety() *datalog.Program { return s.selecting(SafetyNames(s.Program)) }
 
-func (s *search) selecting(names []string) *datalog.Program {
+func (s *setup) selecting(names []string) *datalog.Program {
 	if names == nil {
 		return nil
 	}
@@ -40,37 +40,34 @@ func (s *search) selecting(names []string) *datalog.Program {
 	return p
 }
 
-// partialPart divides the effort to give the most that searchSafety or assess takes.
-const partialPart = 8
-
 // searchSafety proves what it can of a spec without a proof: the never invariants alone or, if a counter
 // grows, under a cap.
-func (s *search) searchSafety(ctx context.Context) {
-	ctx, cancel := meter.WithLimit(ctx, s.work/partialPart)
+func (s *scheduler) searchSafety(ctx context.Context) {
+	ctx, cancel := meter.WithLimit(ctx, s.budget.work/partialPart)
 	defer cancel()
 	names := NeverNames(s.Program)
 	p, o := s.selecting(names), prove.Options{}
 	if p == nil { // pre and post can state safety too
 		p = s.Program
-		o.Settle = s.Settled
+		o.Settle = s.settled
 	}
-	r := &prove.Result{SuggestedCap: s.SuggestedCap}
+	r := &prove.Result{SuggestedCap: s.prover.result.SuggestedCap}
 	mixed := names != nil && len(names) < len(s.Program.Invariants())
-	if mixed && s.Safe == nil {
+	if mixed && s.known.safe == nil {
 		r, _ = s.attempt(ctx, p, o) // the other searches report an error
 	}
-	if s.Safe == nil && r.SuggestedCap != "" && o.Caps.Set(r.SuggestedCap) == nil {
+	if s.known.safe == nil && r.SuggestedCap != "" && o.Caps.Set(r.SuggestedCap) == nil {
 		r, _ = s.attempt(ctx, p, o)
 	}
 	switch {
-	case s.decided(): // by another search, which has ended this one
+	case s.known.decided(): // by another search, which has ended this one
 	case r.Verdict == prove.Counterexample:
-		s.adopt(ctx, r.Witness, verify.IC3)
+		s.known.adopt(ctx, r.Witness, verify.IC3)
 	case r.Verdict != prove.Proved:
 	case o.Caps == nil:
 		r.Safety = r.Properties
-		s.Safe = r.ProvedInvariants()
+		s.known.safe = r.ProvedInvariants()
 	case r.Grounds().Grade() == verify.GradePass:
-		s.Capped = r
+		s.known.capped = r
 	}
 }

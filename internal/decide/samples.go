@@ -142,12 +142,12 @@ func valueOf(l *eval.Lineage, f eval.Firing, variable string) (value int64, boun
 }
 
 // addGuidedRuns replays the examples of the guided runs, whose engine keeps no lineage.
-func (s *search) addGuidedRuns(ctx context.Context) {
-	if s.guide.runs == nil {
+func (g *guide) addGuidedRuns(ctx context.Context) {
+	if g.runs == nil {
 		return
 	}
-	for _, example := range s.guide.runs.Examples {
-		r, err := s.prepare(s.boundsOf(example), example.Faults)
+	for _, example := range g.runs.Examples {
+		r, err := g.prepare(g.boundsOf(example), example.Faults)
 		if err != nil {
 			continue
 		}
@@ -155,6 +155,6 @@ func (s *search) addGuidedRuns(ctx context.Context) {
 		if err != nil {
 			return // a limit only understates what the runs have covered
 		}
-		s.samples.addRun(s.Program, run.Lineage)
+		g.known.samples.addRun(g.Program, run.Lineage)
 	}
 }

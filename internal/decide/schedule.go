@@ -3,6 +3,7 @@ package decide
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -11,77 +12,67 @@ import (
 	"molly/verify"
 )
 
-const (
-	// extraPart divides the effort to give the account extra.
-	extraPart = 4
-	// gracePart divides the effort to give the work of the exact searches if a random run finds a
-	// counterexample. Theirs is minimal, so it is worth a short wait.
-	gracePart = 32
-)
+// scheduler lets the searches of one problem take turns. They never run at the same time, and know
+// of each other only through their findings.
+type scheduler struct {
+	search
+	ladder     *ladder // it certifies the bounds of the answer
+	safeLadder *ladder // for only the never invariants; nil unless it has certified some bounds
+	prover     *prover
+	guide      *guide
 
-// schedule is the state of the turns.
-type schedule struct {
-	work                  meter.Work // the whole effort
-	effortLeft, extraLeft *meter.Budget
-	exactWork, extraWork  meter.Work      // spent from those budgets
-	running               int             // the engines of the account effort that have not ended
-	begun                 bool            // some engine has had a turn
-	outOfTurn             context.Context // charges the effort, but no turn
-	start, halfTime       time.Time       // halfTime is zero without a deadline
+	running         int             // the engines of the account effort that have not ended
+	begun           bool            // some engine has had a turn
+	start, halfTime time.Time       // halfTime is zero without a deadline
+	early           *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
+}
+
+func newScheduler(p Problem) *scheduler {
+	s := newSearch(p)
+	return &scheduler{search: s, ladder: newLadder(s), prover: &prover{search: s}, guide: &guide{search: s}}
 }
 
 // race lets the engines that apply take turns.
-func (s *search) race(ctx context.Context, work meter.Work, engines []engine) {
-	s.work = work
+func (s *scheduler) race(ctx context.Context, work meter.Work, engines []engine) {
+	s.budget.work = work
 	s.start = time.Now()
-	s.effortLeft = meter.NewBudget(work)
-	s.extraLeft = meter.NewBudget(work / extraPart)
+	s.budget.effortLeft = meter.NewBudget(work)
+	s.budget.extraLeft = meter.NewBudget(work / extraPart)
 	if deadline, set := ctx.Deadline(); set {
 		s.halfTime = s.start.Add(time.Until(deadline) / 2)
 	}
-	outOfTurn, cancel := s.charging(ctx, effort)
+	outOfTurn, cancel := s.budget.charging(ctx, effort)
 	defer cancel()
-	s.outOfTurn = outOfTurn
+	s.budget.outOfTurn = outOfTurn
 	var tasks []meter.Task
 	for _, e := range engines {
 		if e.applies(s) {
 			tasks = append(tasks, s.task(e))
 		}
 	}
-	meter.Interleave(s.publishingShare(ctx), tasks...)
+	meter.Interleave(s.status.publishingShare(ctx, s.budget), tasks...)
 	if !s.begun { // the context had ended, and the first engine reports that limit
 		tasks[0].Run(ctx)
 	}
 	// The searches check each other: no pass can stand beside a violation that no longer run clears.
-	holds := s.proof != nil || (s.bounded != nil && s.bounded.Kind == verify.Certified)
-	if i := slices.IndexFunc(s.violations, func(v *violation) bool { return v.final }); holds && i >= 0 {
-		s.err = &verify.InternalError{Text: "a run contradicts the pass: " + failure.Names(s.violations[i].faults)}
+	holds := s.known.proof != nil || (s.known.bounded != nil && s.known.bounded.Kind == verify.Certified)
+	if i := slices.IndexFunc(s.known.violations, func(v *violation) bool { return v.final }); holds && i >= 0 {
+		s.known.err = &verify.InternalError{Text: "a run contradicts the pass: " + failure.Names(s.known.violations[i].faults)}
 	}
-	if s.found != nil || s.proof != nil {
-		s.Limit = nil
-	} else if s.NoProof == "" {
-		s.NoProof = DescribeLimit(cmp.Or(context.Cause(ctx), meter.ErrExhausted))
+	if s.known.found != nil || s.known.proof != nil {
+		s.known.limit = nil
+	} else if s.known.noProof == "" {
+		s.known.noProof = DescribeLimit(cmp.Or(context.Cause(ctx), meter.ErrExhausted))
 	}
 }
 
-// charging returns a context that ends once an account is used up.
-func (s *search) charging(ctx context.Context, a account) (context.Context, context.CancelFunc) {
-	switch a {
-	case effort:
-		return s.effortLeft.Limit(meter.Counting(ctx, &s.exactWork))
-	case extra:
-		return s.extraLeft.Limit(meter.Counting(ctx, &s.extraWork))
-	}
-	return ctx, func() {}
-}
-
-func (s *search) task(e engine) meter.Task {
+func (s *scheduler) task(e engine) meter.Task {
 	if e.account == effort {
 		s.running++
 	}
 	run := func(turn context.Context) bool {
 		s.begun = true
-		ctx, cancel := s.charging(turn, e.account)
+		ctx, cancel := s.budget.charging(turn, e.account)
 		defer cancel()
 		e.run(s, ctx)
 		if e.account == effort {
@@ -91,25 +82,61 @@ func (s *search) task(e engine) meter.Task {
 			}
 		}
 		// The counterexample of a random run stands once no exact search can offer a minimal one.
-		unrivaled := s.open() && s.running == 0 && s.simulated != nil
-		return s.decided() || unrivaled
+		unrivaled := s.open() && s.running == 0 && s.known.simulated != nil
+		return s.known.decided() || unrivaled
 	}
 	return meter.Task{Run: run, Share: func() meter.Work { return e.share(s) * meter.Quantum }}
 }
 
 // limitExtra decides how long the other engines continue after the exact searches have ended.
-func (s *search) limitExtra(exhausted bool) {
+func (s *scheduler) limitExtra(exhausted bool) {
 	switch {
-	case s.passes() && s.ladder.atTop:
-		s.extraLeft.Lower(meter.Quantum - s.extraWork) // without a proof, a pass waits for their first turn
-	case s.passes() && s.Program.OnlyClaims() && s.largest().ClaimsFail():
+	case s.known.passes() && s.ladder.atTop:
+		s.budget.extraLeft.Lower(meter.Quantum - s.budget.extraWork) // without a proof, a pass waits for their first turn
+	case s.known.passes() && s.Program.OnlyClaims() && s.known.largest().ClaimsFail():
 		// They could only find an error, and there is no pass for it to contradict.
-		s.extraLeft.Lower(s.work / gracePart)
-	case TooLarge(s.Limit):
-		if !s.passes() || !exercises(s.largest()) {
-			s.extraLeft.Take(s.effortLeft) // only they can still tell anything
+		s.budget.extraLeft.Lower(s.budget.work / gracePart)
+	case TooLarge(s.known.limit):
+		if !s.known.passes() || !exercises(s.known.largest()) {
+			s.budget.extraLeft.Take(s.budget.effortLeft) // only they can still tell anything
 		}
 	case !exhausted:
-		s.extraLeft.Lower(s.work / gracePart)
+		s.budget.extraLeft.Lower(s.budget.work / gracePart)
+	}
+}
+
+// searchLadder certifies growing bounds. Once the ladder can go no further, guided runs take its turns.
+func (s *scheduler) searchLadder(ctx context.Context) {
+	s.known.limit = s.ladder.climbWithinShare(ctx, s.guide.applies)
+	if s.ladder.atTop && !s.known.witnessClaims() {
+		s.ladder.fillGaps(ctx)
+	}
+	outgrown := errors.Is(s.known.limit, meter.ErrExhausted) || TooLarge(s.known.limit)
+	if outgrown && !s.ladder.atTop && !s.known.decided() && !s.known.recovers {
+		s.status.announce("trying guided runs")
+		s.searchGuided(ctx)
+	}
+}
+
+func (s *scheduler) searchGuided(ctx context.Context) {
+	if s.guide.run(ctx) {
+		s.awaitRivals(ctx)
+	}
+}
+
+func (s *scheduler) searchRandomly(ctx context.Context) {
+	if newSimulation(s.search).run(ctx) {
+		s.awaitRivals(ctx)
+	}
+}
+
+// awaitRivals follows the counterexample of a run. It gives the exact searches a little longer to find a minimal one.
+func (s *scheduler) awaitRivals(ctx context.Context) {
+	if s.known.decided() {
+		return
+	}
+	s.budget.effortLeft.Lower(s.budget.work/gracePart - s.budget.exactWork)
+	if s.given() && s.known.limit == nil { // the exact search continues until the timeout, which leaves no time to shrink
+		s.early, s.known.err = s.minimizer().simulatedVerdict(ctx)
 	}
 }

@@ -21,26 +21,26 @@ import (
 // This file finds the rules that a pass without a proof does not cover, in the evaluation of its largest rung.
 
 // outOfReach returns the value of [Answer.OutOfReach]. With the context's error, that can lack some rules.
-func (s *search) outOfReach(ctx context.Context, enabled []*datalog.Rule) ([]*datalog.Rule, error) {
-	spec := s.largest().Spec
+func (c *conclusion) outOfReach(ctx context.Context, enabled []*datalog.Rule) ([]*datalog.Rule, error) {
+	spec := c.known.largest().Spec
 	covered := spec.EOT // the bounds admit the beginning of every run up to this time
-	if s.OpenEFF {
+	if c.OpenEFF {
 		covered = spec.EFF
 	}
-	firstFiring := func(r *datalog.Rule) int { return cmp.Or(s.samples.fired[r.Pos], math.MaxInt) }
-	late := slices.DeleteFunc(s.withSampled(enabled), func(r *datalog.Rule) bool { return firstFiring(r) < covered })
+	firstFiring := func(r *datalog.Rule) int { return cmp.Or(c.known.samples.fired[r.Pos], math.MaxInt) }
+	late := slices.DeleteFunc(c.withSampled(enabled), func(r *datalog.Rule) bool { return firstFiring(r) < covered })
 	slices.SortStableFunc(late, func(a, b *datalog.Rule) int { return cmp.Compare(firstFiring(a), firstFiring(b)) })
-	return s.ladder.space.cannotFire(ctx, late, nil)
+	return c.turns.ladder.space.cannotFire(ctx, late, nil)
 }
 
 // withSampled adds the other clauses that a random run has fired, such as the views of an invariant.
-func (s *search) withSampled(clauses []*datalog.Rule) []*datalog.Rule {
+func (c *conclusion) withSampled(clauses []*datalog.Rule) []*datalog.Rule {
 	list, listed := slices.Clone(clauses), map[datalog.Position]bool{}
 	for _, r := range clauses {
 		listed[r.Pos] = true
 	}
-	for i, written := range s.samples.written {
-		if r := &s.Program.Rules[i]; written && s.samples.fired[r.Pos] > 0 && !listed[r.Pos] {
+	for i, written := range c.known.samples.written {
+		if r := &c.Program.Rules[i]; written && c.known.samples.fired[r.Pos] > 0 && !listed[r.Pos] {
 			listed[r.Pos] = true
 			list = append(list, r)
 		}
@@ -101,16 +101,16 @@ func (e evaluation) cannotFire(
 
 // capStopsRules reports whether a rule that can fire is not known to do so under the cap of [Answer.Capped].
 // Such a proof can miss the very runs that the invariants are about.
-func (s *search) capStopsRules(ctx context.Context, enabled []*datalog.Rule) bool {
-	e := s.ladder.space
-	if s.safeLadder != nil && s.safeLadder.space.space != nil {
-		e = s.safeLadder.space
+func (c *conclusion) capStopsRules(ctx context.Context, enabled []*datalog.Rule) bool {
+	e := c.turns.ladder.space
+	if c.turns.safeLadder != nil && c.turns.safeLadder.space.space != nil {
+		e = c.turns.safeLadder.space
 	}
 	if e.space == nil {
 		return true
 	}
-	stopped, err := e.cannotFire(ctx, s.withSampled(enabled), withinCaps(e.space, s.Capped.Options.Caps))
-	if err != nil || slices.ContainsFunc(stopped, func(r *datalog.Rule) bool { return s.samples.fired[r.Pos] > 0 }) {
+	stopped, err := e.cannotFire(ctx, c.withSampled(enabled), withinCaps(e.space, c.known.capped.Options.Caps))
+	if err != nil || slices.ContainsFunc(stopped, func(r *datalog.Rule) bool { return c.known.samples.fired[r.Pos] > 0 }) {
 		return true
 	}
 	dead, _ := e.cannotFire(ctx, stopped, nil) // a limit only shortens the list

@@ -12,70 +12,71 @@ import (
 
 // status is the state of [Options.Progress].
 type status struct {
+	known   *findings
 	send    func(string) // may be nil
 	step    string
 	percent int // of the work that the engines may take
 }
 
 // announce reports a new step.
-func (s *search) announce(step string) {
-	s.status.step = step
+func (s *status) announce(step string) {
+	s.step = step
 	s.publish()
 }
 
-func (s *search) announceRung(spec failure.Spec) {
+func (s *status) announceRung(spec failure.Spec) {
 	switch {
-	case s.found != nil:
+	case s.known.found != nil:
 		s.announce("minimizing it")
-	case !s.prover.seeksRecovery():
+	case !s.known.seeksRecovery():
 		s.announce("trying " + numeral.Count(spec.EOT, "round"))
 	}
 }
 
 // publishingShare returns a context whose work updates the share of the effort that is reported.
-func (s *search) publishingShare(ctx context.Context) context.Context {
-	if s.status.send == nil {
+func (s *status) publishingShare(ctx context.Context, b *budget) context.Context {
+	if s.send == nil {
 		return ctx
 	}
 	return meter.With(ctx, func(work meter.Work) {
 		meter.Charge(ctx, work)
-		allowed := max(s.work+s.work/extraPart, 1)
-		percent := int(min(100*(s.exactWork+s.extraWork)/allowed, 100))
-		if percent > s.status.percent {
-			s.status.percent = percent
+		allowed := max(b.work+b.work/extraPart, 1)
+		percent := int(min(100*(b.exactWork+b.extraWork)/allowed, 100))
+		if percent > s.percent {
+			s.percent = percent
 			s.publish()
 		}
 	})
 }
 
 // publish sends the clauses of the status, most important first. A narrow display omits the last ones.
-func (s *search) publish() {
-	if s.status.send == nil {
+func (s *status) publish() {
+	if s.send == nil {
 		return
 	}
-	clauses := []string{s.bestAnswer(), fmt.Sprintf("%d%% of the effort", s.status.percent)}
-	if s.status.step != "" {
-		clauses = append(clauses, s.status.step)
+	clauses := []string{s.bestAnswer(), fmt.Sprintf("%d%% of the effort", s.percent)}
+	if s.step != "" {
+		clauses = append(clauses, s.step)
 	}
-	if s.Simulated.Growing != "" && !s.prover.recovers {
-		clauses = append(clauses, "the largest relation is "+s.Simulated.Growing)
+	if s.known.random.Growing != "" && !s.known.recovers {
+		clauses = append(clauses, "the largest relation is "+s.known.random.Growing)
 	}
-	s.status.send(strings.Join(clauses, "; "))
+	s.send(strings.Join(clauses, "; "))
 }
 
 // bestAnswer describes the strongest evidence so far.
-func (s *search) bestAnswer() string {
+func (s *status) bestAnswer() string {
 	switch {
-	case s.found != nil || s.simulated != nil:
+	case s.known.found != nil || s.known.simulated != nil:
 		return "found a counterexample"
-	case s.proof != nil:
+	case s.known.proof != nil:
 		return "proved"
-	case s.prover.recovers:
+	case s.known.recovers:
 		return "proved (Ctrl-C keeps it)"
-	case s.passes():
-		return "certified for " + numeral.Count(s.largest().Spec.EOT, "round")
-	case s.safeBounds.EOT > 0 && NeverNames(s.Program) != nil:
-		return "safe for " + numeral.Count(s.safeBounds.EOT, "round")
+	case s.known.passes():
+		return "certified for " + numeral.Count(s.known.largest().Spec.EOT, "round")
+	case s.known.safeBounds.EOT > 0 && NeverNames(s.known.Program) != nil:
+		return "safe for " + numeral.Count(s.known.safeBounds.EOT, "round")
 	}
 	return "no answer yet"
 }

@@ -14,139 +14,137 @@ import (
 	"molly/verify"
 )
 
+// conclusion turns the findings into an answer, once the turns have ended.
+type conclusion struct {
+	search
+	Answer
+	turns       *scheduler
+	sampledOnly bool // see restsOnRandomRuns
+}
+
+func newConclusion(s *scheduler) *conclusion {
+	return &conclusion{search: s.search, turns: s, Answer: Answer{Verdict: s.early}}
+}
+
 // conclude presents the strongest evidence as the verdict. That may take the effort again.
-func (s *search) conclude(parent context.Context, o Options) (err error) {
-	if s.err != nil {
-		return s.err
+func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
+	if c.known.err != nil {
+		return c.known.err
 	}
-	ctx, cancel := meter.WithLimit(parent, s.work)
+	ctx, cancel := meter.WithLimit(parent, c.budget.work)
 	defer cancel()
 	var modest *verify.Verdict
-	b, insufficient := grade(s.Asked, s.evidence, false)
+	b, insufficient := grade(c.asked, c.known.evidence, false)
 	holds := b == byProof || b == byBounds
 	if o.Modest && holds && insufficient == "" {
-		modest = s.ladder.modest(ctx, o.prompt)
-		s.resolve(parent) // its searches can see a violation too
+		modest = c.turns.ladder.modest(ctx, o.prompt)
+		c.resolve(parent) // its searches can see a violation too
 	}
-	s.interrupted = context.Cause(parent)
-	b, _ = grade(s.Asked, s.evidence, false)
+	c.known.interrupted = context.Cause(parent)
+	b, _ = grade(c.asked, c.known.evidence, false)
 	switch b {
 	case byGiven:
-		s.Verdict = s.bounded
+		c.Verdict = c.known.bounded
 	case byExact:
-		s.Verdict = s.minimize(ctx, o.Fix)
+		c.Verdict = c.turns.minimizer().minimize(ctx, o.Fix)
 	case byRandom:
-		if s.Verdict == nil { // see searchRandomly
-			s.Verdict, err = s.simulatedVerdict(ctx)
+		if c.Verdict == nil { // see searchRandomly
+			c.Verdict, err = c.turns.minimizer().simulatedVerdict(ctx)
 		}
 	case byProof:
-		s.minimizeWitnesses(ctx)
-		s.Verdict = modest
+		c.minimizeWitnesses(ctx)
+		c.Verdict = modest
 		if modest == nil {
-			s.Verdict, err = s.proofVerdict(ctx)
+			c.Verdict, err = c.proofVerdict(ctx)
 		}
 	case byUnresolved:
-		s.Verdict, err = s.unresolvedVerdict(ctx)
+		c.Verdict, err = c.unresolvedVerdict(ctx)
 	case byBounds:
-		s.Verdict = cmp.Or(modest, s.largest())
+		c.Verdict = cmp.Or(modest, c.known.largest())
 	case noBasis:
-		s.Verdict, err = s.unknownVerdict(ctx)
+		c.Verdict, err = c.unknownVerdict(ctx)
 	}
-	if err := cmp.Or(s.err, err); err != nil {
+	if err := cmp.Or(c.known.err, err); err != nil {
 		return err
 	}
-	if (b == byBounds || b == byUnresolved || b == noBasis) && s.open() && !s.terse {
-		s.assess(ctx, b == byBounds)
+	if (b == byBounds || b == byUnresolved || b == noBasis) && c.open() && !c.terse {
+		c.assess(ctx, b == byBounds)
 	}
 	if b == byExact || b == byRandom {
-		s.Verdict = s.withoutPassing(ctx, s.Verdict)
-		s.Verdict = s.withRepetition(ctx, s.Verdict)
+		c.Verdict = c.turns.minimizer().withoutPassing(ctx, c.Verdict)
+		c.Verdict = c.turns.minimizer().withRepetition(ctx, c.Verdict)
 	}
-	if s.bounded != nil {
-		s.Verdict.Spec = s.bounded.Spec // with the caller's list of inputs
+	if c.known.bounded != nil {
+		c.Verdict.Spec = c.known.bounded.Spec // with the caller's list of inputs
 	}
-	if s.restsOnRandomRuns() {
-		s.Verdict.Simulated = &s.Simulated
-	}
-	return s.err
+	c.sampledOnly = c.restsOnRandomRuns()
+	return c.known.err
 }
 
 // restsOnRandomRuns reports whether random runs have found the counterexample, or are all that is known
 // because the spec is too large for a pass.
-func (s *search) restsOnRandomRuns() bool {
-	tooHard := !s.ladder.atTop && s.Limit != nil && !errors.Is(s.Limit, errEndsEarly) && !errors.Is(s.Limit, errPostponed)
-	b, insufficient := grade(s.Asked, s.evidence, false)
-	noPass := b == noBasis || (b == byBounds && (insufficient != "" || s.Verdict.ClaimsFail()))
+func (c *conclusion) restsOnRandomRuns() bool {
+	tooHard := !c.turns.ladder.atTop && c.known.limit != nil && !errors.Is(c.known.limit, errEndsEarly) && !errors.Is(c.known.limit, errPostponed)
+	b, insufficient := grade(c.asked, c.known.evidence, false)
+	noPass := b == noBasis || (b == byBounds && (insufficient != "" || c.Verdict.ClaimsFail()))
 	return b == byRandom || (tooHard && noPass)
 }
 
 // unknownVerdict reports the limit that has ended the search.
-func (s *search) unknownVerdict(ctx context.Context) (*verify.Verdict, error) {
-	if s.bounded != nil {
-		return s.bounded, nil
+func (c *conclusion) unknownVerdict(ctx context.Context) (*verify.Verdict, error) {
+	if c.known.bounded != nil {
+		return c.known.bounded, nil
 	}
-	p, err := s.Program.ForRuns(ctx, s.Nodes, s.first, nil)
+	p, err := c.Program.ForRuns(ctx, c.Nodes, c.first, nil)
 	if err != nil {
 		return nil, err
 	}
-	v := s.newVerdict(verify.Unknown, s.first, p)
+	v := c.newVerdict(verify.Unknown, c.first, p)
 	v.Reason = Postponed
-	if s.narrowed == everything {
-		v.Reason = DescribeLimit(s.Limit)
+	if c.known.narrowed == everything {
+		v.Reason = DescribeLimit(c.known.limit)
 	}
-	if !s.open() {
+	if !c.open() {
 		v.Strategy = verify.Random
-		v.Executions = s.sampled().Runs
+		v.Executions = c.known.sampled().Runs
 	}
 	return v, nil
 }
 
-// newVerdict returns a verdict that does not come from a bounded search. p has the inputs of spec.
-func (s *search) newVerdict(kind verify.Kind, spec failure.Spec, p *datalog.Program) *verify.Verdict {
-	spec.Inputs = p.Choices()
-	v := &verify.Verdict{Kind: kind, Spec: spec, Nodes: s.Nodes, Strategy: verify.IC3, OnlyClaims: p.OnlyClaims()}
-	v.Combinations = spec.Combinations(len(s.Nodes))
-	if !p.Unlisted() {
-		v.Scenarios = spec.Scenarios(s.Nodes)
-	}
-	s.bound[v] = p
-	return v
-}
-
 // proofVerdict presents the proof as a verdict, under bounds that admit the witnesses of its claims
 // and show the whole failure-free run.
-func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
-	if lacksRecovery(s.proof) && s.passes() && exercises(s.largest()) {
-		return s.largest(), nil
+func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
+	if lacksRecovery(c.known.proof) && c.known.passes() && exercises(c.known.largest()) {
+		return c.known.largest(), nil
 	}
-	l := &ladder{search: s, horizon: 2, slack: s.recoveryTime()}
+	l := &ladder{search: c.search, horizon: 2, slack: c.turns.ladder.recoveryTime()}
 	var witnesses []failure.Fault
-	for _, q := range s.proof.Properties {
+	for _, q := range c.known.proof.Properties {
 		if q.Witness != nil {
 			witnesses = append(witnesses, q.Witness.Scenario...)
 			l.horizon = max(l.horizon, q.Witness.Spec.EOT)
 		}
 	}
-	if s.OpenEOT {
-		l.slack = max(l.slack, activeUntil(ctx, s.Problem, l.rung(), nil)-l.horizon)
+	if c.OpenEOT {
+		l.slack = max(l.slack, activeUntil(ctx, c.Problem, l.rung(), nil)-l.horizon)
 	} else {
-		l.horizon = s.Spec.EOT - l.slack
-		s.within = 0 // the proof of a bound covers every crash
+		l.horizon = c.Spec.EOT - l.slack
+		c.within = 0 // the proof of a bound covers every crash
 	}
 	listing := ctx
-	if inv := s.proof.Invariant; inv.Interleaved || inv.Abstraction != nil { // listing the inputs of all runs would take longer than the proof did
+	if inv := c.known.proof.Invariant; inv.Interleaved || inv.Abstraction != nil { // listing the inputs of all runs would take longer than the proof did
 		var cancel context.CancelFunc
 		listing, cancel = meter.WithLimit(ctx, meter.Second/100)
 		defer cancel()
 	}
-	p, err := s.Program.ForRuns(listing, s.Nodes, l.rung(), witnesses)
+	p, err := c.Program.ForRuns(listing, c.Nodes, l.rung(), witnesses)
 	if err != nil {
 		return nil, err
 	}
-	v := s.newVerdict(verify.Certified, l.rung(), p)
+	v := c.newVerdict(verify.Certified, l.rung(), p)
 	v.Complete = true
 	v.Vacuous = !v.OnlyClaims
-	for _, q := range s.proof.Properties {
+	for _, q := range c.known.proof.Properties {
 		property := verify.PropertyVerdict{Property: q.Property, Status: verify.StatusHolds}
 		switch {
 		case q.Witness != nil:
@@ -172,22 +170,22 @@ func (s *search) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
 			v.Properties = append(v.Properties, property)
 		}
 	}
-	l.explainVacuity(ctx, v)
-	if len(s.certified) > 0 {
-		v.Unseen, v.Warnings = s.largest().Unseen, s.largest().Warnings
+	c.Vacuity = l.explainVacuity(ctx, v)
+	if len(c.known.certified) > 0 {
+		v.Unseen, v.Warnings = c.known.largest().Unseen, c.known.largest().Warnings
 	}
-	if lacksRecovery(s.proof) { // nothing has certified these bounds
-		s.runs = v.Spec
-		v.Spec.EOT, v.Spec.EFF, v.Spec.CrashUntil = 0, 0, s.Spec.CrashUntil
+	if lacksRecovery(c.known.proof) { // nothing has certified these bounds
+		c.runs = v.Spec
+		v.Spec.EOT, v.Spec.EFF, v.Spec.CrashUntil = 0, 0, c.Spec.CrashUntil
 		v.Scenarios, v.Combinations = nil, new(big.Int)
 	}
 	return v, nil
 }
 
 // explainVacuity names the premise that keeps a never rule vacuous. Only a bounded search finds it.
-func (l *ladder) explainVacuity(ctx context.Context, v *verify.Verdict) {
+func (l *ladder) explainVacuity(ctx context.Context, v *verify.Verdict) (list []string) {
 	if len(v.PropertiesWith(verify.StatusVacuous)) == 0 {
-		return
+		return nil
 	}
 	ctx, cancel := meter.WithLimit(ctx, meter.Second)
 	defer cancel()
@@ -196,11 +194,12 @@ func (l *ladder) explainVacuity(ctx context.Context, v *verify.Verdict) {
 	}
 	bounded, _, err := l.probe(ctx, l.rung(), false)
 	if err != nil {
-		return
+		return nil
 	}
 	for _, q := range bounded.PropertiesWith(verify.StatusVacuous) {
-		if q.Kind == datalog.NeverProperty && slices.Contains(l.proof.Vacuous(), q.Name) {
-			l.Vacuity = append(l.Vacuity, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
+		if q.Kind == datalog.NeverProperty && slices.Contains(l.known.proof.Vacuous(), q.Name) {
+			list = append(list, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
 		}
 	}
+	return list
 }

@@ -15,29 +15,29 @@ import (
 
 // witnessClaims accepts a proof once each claim has a witness within the given bound, and reports whether
 // it has. The prover knows no bounds, so the ladder may have to supply such a witness.
-func (p *prover) witnessClaims() bool {
-	proof := p.unwitnessed
+func (f *findings) witnessClaims() bool {
+	proof := f.unwitnessed
 	if proof == nil {
 		return false
 	}
 	for i, q := range proof.Properties {
-		if q.Witness == nil || p.verdictOnly {
+		if q.Witness == nil || f.verdictOnly {
 			continue
 		}
-		candidates := append([]*prove.Witness{q.Witness}, p.certifiedWitnesses(q.Name)...)
-		fitting := slices.IndexFunc(candidates, func(w *prove.Witness) bool { return p.admits(w, proof.Recovery) })
+		candidates := append([]*prove.Witness{q.Witness}, f.certifiedWitnesses(q.Name)...)
+		fitting := slices.IndexFunc(candidates, func(w *prove.Witness) bool { return f.withinBound(w, proof.Recovery) })
 		if fitting < 0 {
 			return false
 		}
 		proof.Properties[i].Witness = candidates[fitting]
 	}
-	p.proof = proof
+	f.proof = proof
 	return true
 }
 
 // certifiedWitnesses returns the runs in which the ladder has reached a claim.
-func (s *search) certifiedWitnesses(claim string) (list []*prove.Witness) {
-	for _, v := range s.certified {
+func (f *findings) certifiedWitnesses(claim string) (list []*prove.Witness) {
+	for _, v := range f.certified {
 		for _, q := range v.PropertiesWith(verify.StatusReached) {
 			if q.Name == claim {
 				list = append(list, &prove.Witness{Spec: v.Spec, Scenario: q.Scenario})
@@ -47,8 +47,8 @@ func (s *search) certifiedWitnesses(claim string) (list []*prove.Witness) {
 	return list
 }
 
-// admits reports whether a run is within the given bound, and leaves some time for recovery.
-func (s *search) admits(w *prove.Witness, recovery int) bool {
+// withinBound reports whether a run is within the given bound, and leaves some time for recovery.
+func (s *setup) withinBound(w *prove.Witness, recovery int) bool {
 	switch {
 	case !s.OpenEOT:
 		return w.Spec.EOT <= s.Spec.EOT && w.Spec.EFF <= s.Spec.EOT-recovery
@@ -69,12 +69,12 @@ func Prove(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Res
 }
 
 // minimizeWitnesses is [minimizeWitnesses] within the given bound.
-func (s *search) minimizeWitnesses(ctx context.Context) {
-	before := slices.Clone(s.proof.Properties)
-	minimizeWitnesses(ctx, s.Program, s.proof, s.exactWork)
-	for i, q := range s.proof.Properties {
-		if q.Witness != nil && !s.admits(q.Witness, s.proof.Recovery) {
-			s.proof.Properties[i] = before[i]
+func (s search) minimizeWitnesses(ctx context.Context) {
+	before := slices.Clone(s.known.proof.Properties)
+	minimizeWitnesses(ctx, s.Program, s.known.proof, s.budget.exactWork)
+	for i, q := range s.known.proof.Properties {
+		if q.Witness != nil && !s.withinBound(q.Witness, s.known.proof.Recovery) {
+			s.known.proof.Properties[i] = before[i]
 		}
 	}
 }

@@ -76,58 +76,58 @@ type Guard struct {
 const guardedValues = 2
 
 // assess finds the worth of an answer without a proof. bounded means that the answer is the largest rung.
-func (s *search) assess(ctx context.Context, bounded bool) {
-	ctx, cancel := meter.WithLimit(ctx, min(s.work/partialPart, left(s.work, s.spent)))
+func (c *conclusion) assess(ctx context.Context, bounded bool) {
+	ctx, cancel := meter.WithLimit(ctx, min(c.budget.work/partialPart, left(c.budget.work, c.budget.spent)))
 	defer cancel()
-	s.samples.prepare(s.Program)
-	clauses, err := clause.Enabled(ctx, s.Program, s.Spec)
-	s.addGuidedRuns(ctx)
-	s.worth.Results = s.results(bounded)
-	if !s.ladder.atTop && s.sampled().Runs > 0 {
-		s.worth.Unguided = s.guide.unsupported
-		s.worth.Rules = len(clauses)
-		s.worth.Fired = len(slices.DeleteFunc(slices.Clone(clauses), func(r *datalog.Rule) bool {
-			return s.samples.fired[r.Pos] == 0
+	c.known.samples.prepare(c.Program)
+	clauses, err := clause.Enabled(ctx, c.Program, c.Spec)
+	c.turns.guide.addGuidedRuns(ctx)
+	c.worth.Results = c.results(bounded)
+	if !c.turns.ladder.atTop && c.known.sampled().Runs > 0 {
+		c.worth.Unguided = c.turns.guide.unsupported
+		c.worth.Rules = len(clauses)
+		c.worth.Fired = len(slices.DeleteFunc(slices.Clone(clauses), func(r *datalog.Rule) bool {
+			return c.known.samples.fired[r.Pos] == 0
 		}))
 	}
-	if !s.ladder.atTop && (errors.Is(s.Limit, meter.ErrExhausted) || TooLarge(s.Limit)) {
-		s.worth.Guards = s.guards()
+	if !c.turns.ladder.atTop && (errors.Is(c.known.limit, meter.ErrExhausted) || TooLarge(c.known.limit)) {
+		c.worth.Guards = c.guards()
 	}
 	if bounded && err == nil {
-		s.announce("checking the rules")
-		s.OutOfReach, err = s.outOfReach(ctx, clauses)
+		c.status.announce("checking the rules")
+		c.OutOfReach, err = c.outOfReach(ctx, clauses)
 	}
 	if bounded {
-		s.worth.Unfinished = err
-		s.noteWitnesses()
+		c.worth.Unfinished = err
+		c.noteWitnesses()
 	}
-	if s.Capped != nil && (err != nil || s.capStopsRules(ctx, clauses)) {
-		s.Capped = nil
+	if c.known.capped != nil && (err != nil || c.capStopsRules(ctx, clauses)) {
+		c.known.capped = nil
 	}
 }
 
-func (s *search) results(bounded bool) (list []Result) {
-	for _, q := range s.Program.Invariants() {
+func (c *conclusion) results(bounded bool) (list []Result) {
+	for _, q := range c.Program.Invariants() {
 		r := Result{Name: q.Name}
 		if bounded {
-			r.raise(s.largest())
+			r.raise(c.known.largest())
 		}
 		if q.Kind == datalog.NeverProperty {
-			r.raise(s.safeRung)
-			if reachesFurther(s.safeBounds, r.Bounds) {
-				r.Bounds = s.safeBounds
+			r.raise(c.known.safeRung)
+			if reachesFurther(c.known.safeBounds, r.Bounds) {
+				r.Bounds = c.known.safeBounds
 			}
 		}
 		switch {
-		case slices.Contains(s.Safe, q.Name):
+		case slices.Contains(c.known.safe, q.Name):
 			r.Strength = Proved
-		case s.violations != nil && q.Kind != datalog.NeverProperty, s.refuted && q.Kind != datalog.NeverProperty:
+		case c.known.violations != nil && q.Kind != datalog.NeverProperty, c.known.refuted && q.Kind != datalog.NeverProperty:
 			r = Result{Name: q.Name, Strength: Undecided}
 		case r.holds():
 			r.Strength = Certified
-		case s.violations == nil && s.samples.exercise(s.Program, q) && !r.isTrivial(s.Program):
+		case c.known.violations == nil && c.known.samples.exercise(c.Program, q) && !r.isTrivial(c.Program):
 			r.Strength = Sampled
-		case r.Exact != nil || (s.violations == nil && s.sampled().Runs > 0):
+		case r.Exact != nil || (c.known.violations == nil && c.known.sampled().Runs > 0):
 			r.Strength = Unexercised
 		default:
 			r.Strength = Undecided
@@ -167,19 +167,19 @@ func (r *Result) isTrivial(p *datalog.Program) bool {
 }
 
 // guards returns a guard for each counter that has taken more values in the random runs than the guard would allow.
-func (s *search) guards() (list []Guard) {
-	for _, c := range s.samples.counters {
-		if len(c.values) <= guardedValues {
+func (c *conclusion) guards() (list []Guard) {
+	for _, counter := range c.known.samples.counters {
+		if len(counter.values) <= guardedValues {
 			continue
 		}
 		g := Guard{
-			Comparison: fmt.Sprintf("%s < %d", c.Rule.Vars[c.Variable], c.values[guardedValues]),
-			Relation:   s.Program.SourceName(c.Rule.Head.Relation),
-			Increment:  c.Result.Format(c.Rule.Vars),
-			Pos:        c.Rule.Pos,
+			Comparison: fmt.Sprintf("%s < %d", counter.Rule.Vars[counter.Variable], counter.values[guardedValues]),
+			Relation:   c.Program.SourceName(counter.Rule.Head.Relation),
+			Increment:  counter.Result.Format(counter.Rule.Vars),
+			Pos:        counter.Rule.Pos,
 		}
-		if limit := c.Limit(); limit != nil {
-			g.Replaces = s.Program.FormatLiteral(c.Rule, *limit)
+		if limit := counter.Limit(); limit != nil {
+			g.Replaces = c.Program.FormatLiteral(counter.Rule, *limit)
 		}
 		list = append(list, g)
 	}

@@ -1,0 +1,120 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"molly/internal/base/meter"
+	"molly/internal/guided"
+	"molly/internal/random"
+	"molly/internal/spec/obligation"
+	"molly/verify"
+)
+
+// lateShrinking is the work for shrinking a counterexample after the context has ended.
+const lateShrinking = meter.Second / 16
+
+// simulatedVerdict shrinks the failing run, which the ordinary evaluator confirms.
+func (m minimizer) simulatedVerdict(ctx context.Context) (*verify.Verdict, error) {
+	run, listing := m.known.simulated, ctx
+	if ctx.Err() != nil {
+		late, cancel := meter.WithLimit(context.WithoutCancel(ctx), lateShrinking)
+		defer cancel()
+		ctx = late
+	}
+	runs := m.known.sampled().Runs + 1
+	m.status.announce("shrinking it")
+	var edits int
+	if listing.Err() == nil {
+		run, edits = m.shortened(ctx, run)
+	}
+	small, err := random.Shrink(ctx, m.Program, m.options(run.spec), run.faults, random.Fit{EOT: m.OpenEOT, EFF: m.OpenEFF})
+	if err != nil {
+		return nil, err
+	}
+	v, err := m.replay(listing, small.Spec, small.Scenario)
+	m.known.noteFuture(obligation.Future{})
+	if v != nil && !run.final && !m.lasts(ctx, v) {
+		v, err = m.replay(listing, run.spec, run.faults)
+		m.known.noteFuture(run.later)
+	}
+	if fatal(err) {
+		err = &Error{small.Spec, err}
+	}
+	if v == nil || err != nil {
+		return nil, cmp.Or(err, error(&verify.InternalError{Text: "the counterexample of a random run does not replay"}))
+	}
+	v.Strategy = verify.Random
+	v.Executions = runs
+	v.MinimizationExecutions = edits + small.Runs
+	v.Complete = len(v.Findings[0].Scenario) == 0
+	if !v.Complete {
+		v.Reason = "the solver did not minimize the counterexample of a random run"
+	}
+	m.known.noProof = ""
+	return v, nil
+}
+
+// shrunk shortens a counterexample that the solver could not minimize.
+func (m minimizer) shrunk(ctx context.Context, known *verify.Verdict) *verify.Verdict {
+	run, _ := m.shortened(ctx, m.violationOf(known))
+	o, fit := m.options(run.spec), random.Fit{EOT: m.OpenEOT, EFF: m.OpenEFF}
+	small, err := random.Shrink(ctx, m.Program, o, run.faults, fit)
+	if err != nil {
+		return known
+	}
+	v, _ := m.replay(ctx, small.Spec, small.Scenario) // an error leaves the known one
+	if v == nil || !m.lasts(ctx, v) {
+		return known
+	}
+	v.Strategy = known.Strategy
+	m.known.loops = false
+	return v
+}
+
+// shortened returns a lasting violation that is no harder to read than the given one. It takes about as
+// much work as the searches did.
+func (m minimizer) shortened(ctx context.Context, run *violation) (_ *violation, runs int) {
+	g := m.guide.engine()
+	if g == nil {
+		return run, 0
+	}
+	judged, err := Replay(ctx, m.Program, m.options(run.spec), run.faults)
+	if err != nil {
+		return run, 0
+	}
+	unsafe := slices.ContainsFunc(judged.Violated, m.isNever)
+	limited, cancel := meter.WithLimit(ctx, min(m.budget.exactWork+m.budget.extraWork, m.budget.work/shorteningPart))
+	defer cancel()
+	before := g.Runs
+	lasts := func(f guided.Finding) bool {
+		confirmed, _ := m.guide.confirmFinding(limited, f) // a limit ends the shrinking too
+		return confirmed != nil
+	}
+	known := guided.Finding{Faults: judged.Scenario, EOT: run.spec.EOT, EFF: run.spec.EFF, Waits: !unsafe}
+	f := g.Shrink(limited, known, lasts)
+	candidates := []guided.Finding{f}
+	if f.Waits && m.OpenEOT { // the cause needs only the rounds in which something new happens
+		active := recoveringUntil(ctx, m.Problem, m.boundsOf(f), f.Faults)
+		f.EOT = max(active, f.EFF+m.within+1, lastEvent(f.Faults)+1)
+		candidates = slices.Insert(candidates, 0, f)
+	}
+	for _, f := range candidates {
+		// A limit leaves the given run.
+		if shorter, _ := m.guide.confirmFinding(ctx, f); shorter != nil && (shorter.final || !run.final) {
+			return shorter, g.Runs - before
+		}
+	}
+	return run, g.Runs - before
+}
+
+// lasts reports whether a shrunk counterexample is known to outlast a longer run, and then sets Lasts.
+func (m minimizer) lasts(ctx context.Context, v *verify.Verdict) bool {
+	later, err := m.known.pursue(ctx, m.violationOf(v))
+	if err != nil || later.Clears > 0 {
+		return false
+	}
+	m.known.noteFuture(later)
+	return true
+}
