@@ -25,20 +25,22 @@ func (w *World) HiddenWaits(ctx context.Context, strategy Strategy) (list []Warn
 			list = append(list, Warning{
 				Code: "hidden-wait", Pos: t.Pos,
 				Text: fmt.Sprintf("%s replaces %s %s, which counts as the end of the wait", found.tuple(1), found.tuple(0), found.when()),
-				Hint: "if both stand for one wait, omit the changing columns: " + projection(w.program.Relations[t.Relation], steady),
+				Hint: renewalHint(w.program.Relations[t.Relation], steady),
 			})
 		}
 	}
 	return list, nil
 }
 
-// projection writes the clauses that declare some columns of a relation transient.
-func projection(r datalog.Relation, columns []int) string {
-	var head []string
-	body := slices.Repeat([]string{"_"}, r.Arity())
-	for _, column := range columns {
-		body[column] = fmt.Sprint("X", column+1)
-		head = append(head, body[column])
+// renewalHint offers no clauses to paste, because only the author can tell a retry from new work.
+// Under steady inputs, a view without the changing columns can hold forever in a correct spec.
+func renewalHint(r datalog.Relation, steady []int) string {
+	var changing []string
+	for column := range r.Arity() {
+		if !slices.Contains(steady, column) {
+			changing = append(changing, fmt.Sprint(column+1))
+		}
 	}
-	return fmt.Sprintf("`still_%s(%s) :- %[1]s(%[3]s); transient still_%[1]s;`", r.Name, strings.Join(head, ", "), strings.Join(body, ", "))
+	return "if steady inputs or progress cause this, add `// lint:ignore hidden-wait each tuple is new work`; " +
+		"if only a retry changes column " + strings.Join(changing, " or ") + ", declare a view without it transient instead"
 }

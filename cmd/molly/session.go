@@ -81,6 +81,9 @@ func (e *session) warnLate(code int, search func() []verify.Warning) error {
 	if code == exitInconclusive || earlier.Doubt() != "" {
 		return nil
 	}
+	for i := range late {
+		late[i].Message = late[i].Code // the message has just been printed, and its scenario can be long
+	}
 	return text.LateDoubt(&e.Out, e.style, late.Doubt())
 }
 

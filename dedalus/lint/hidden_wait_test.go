@@ -9,7 +9,7 @@ go("c")@1; req("s", 1)@async :- go(_);
 	const attempt = `persistent n(C, A) key(C); n("c", 0)@1; n(C, 1 - A)@next :- n(C, A);`
 	checkCode(t, "hidden-wait", frame, map[string]string{
 		attempt + `transient n;`:                                         `n("c", 0) replaces n("c", 1) at time 3 without faults`,
-		attempt + `w(C, 7, A) :- n(C, A); transient w;`:                  "`still_w(X1, X2) :- w(X1, X2, _);",
+		attempt + `w(C, 7, A) :- n(C, A); transient w;`:                  "only a retry changes column 3,",
 		attempt + `w(C) :- n(C, _); transient w;`:                        "",
 		`w("c", 0)@1; w(C, A + 1)@next :- w(C, A); transient w;`:         "replaces",
 		`w("c", T) :- now("c", T); transient w;`:                         "replaces",
