@@ -75,7 +75,11 @@ func (p *Program) ChooseForRun(ctx context.Context, o Options, rounds int, fault
 		return nil, err
 	}
 	if problem == nil {
-		return p.question(o, inputsForRuns(ctx, faults))
+		q, err := p.question(o, inputsForRuns(ctx, faults))
+		if err == nil {
+			q.singleRun = true
+		}
+		return q, err
 	}
 	spec, err := decide.ForRun(ctx, *problem, faults, rounds)
 	numbered := offered.Number(ctx, problem.Program, problem.Nodes, spec, faults)

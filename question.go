@@ -92,11 +92,12 @@ type Question struct {
 	// Elapsed is the wall-clock time of [Program.Choose], which under given bounds lists the inputs.
 	Elapsed time.Duration
 
-	source   *Program            // Program without the faults and inputs of the failure model
-	excluded dedalus.Diagnostics // see excludedFaults
-	choseEOT bool                // Chosen applies to EOT, not only to EFF
-	choseEFF bool                // and likewise to EFF
-	effOfRun bool                // EFF was chosen only to admit the faults of one run
+	source    *Program            // Program without the faults and inputs of the failure model
+	excluded  dedalus.Diagnostics // see excludedFaults
+	choseEOT  bool                // Chosen applies to EOT, not only to EFF
+	choseEFF  bool                // and likewise to EFF
+	effOfRun  bool                // EFF was chosen only to admit the faults of one run
+	singleRun bool                // the given bounds are for one run, not for a search
 
 	given *decide.Problem // see allRuns
 	// Lazily created evaluators of Program. shown computes all relations at every time; searched computes
@@ -270,7 +271,9 @@ func (q *Question) Warnings() dedalus.Diagnostics {
 		expiring := slices.DeleteFunc(q.Program.Horizon(q.Spec.EOT), func(d dedalus.Diagnostic) bool { return d.Code == "horizon" })
 		list = slices.Concat(list, expiring, q.Program.UnboundedWarnings(q.Setting))
 	}
-	if q.Chosen { // the user is not to blame for a fault that only the chosen bounds exclude
+	// The user is not to blame for a fault that only the chosen bounds exclude, and a single run
+	// needs no faults but its own.
+	if q.Chosen || q.singleRun {
 		return append(slices.DeleteFunc(list, isInadmissible), q.excluded...)
 	}
 	return list

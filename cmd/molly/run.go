@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"molly/dedalus"
 	"molly/eval"
 	"molly/export/text"
 	"molly/failure"
@@ -109,6 +110,10 @@ func (e *session) execute(ctx context.Context, sc failure.Scenario) (*verify.Jud
 		return nil, e.failed(err)
 	}
 	e.warn(x.Warnings())
+	isNever := func(v verify.Violation) bool { return v.Relation == x.Run.Program().Never }
+	if slices.ContainsFunc(x.Violated, isNever) { // no later round can undo the violation
+		e.warnings = slices.DeleteFunc(e.warnings, func(d dedalus.Diagnostic) bool { return d.Code == "horizon" })
+	}
 	for _, f := range x.Run.Unoffered() {
 		e.note("unused-flag", "--%s %s has no effect: it is not an option at time %d of this run", f.Kind.Flag(), quote(f.Flag()), f.Time)
 	}
