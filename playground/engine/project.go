@@ -25,7 +25,7 @@ type Project struct {
 	Main     string            `json:"main"`
 	Files    map[string]string `json:"files,omitempty"`
 	Settings Settings          `json:"settings"`
-	// Effort limits the search if Molly chooses the bounds, like the flag --effort. The default is 5.
+	// Effort limits the search, like the flag --effort. The default is 5.
 	Effort int `json:"effort,omitempty"`
 }
 
@@ -133,7 +133,7 @@ func (e *Engine) askReporting(ctx context.Context, p Project, tell Tell) (*molly
 	if err != nil {
 		return nil, err
 	}
-	how := molly.ChooseOptions{Effort: cmp.Or(max(p.Effort, 0), defaultEffort), Modest: true, Progress: steps(tell)}
+	how := molly.ChooseOptions{Effort: p.effort(), Modest: true, Progress: steps(tell)}
 	q, err := program.Choose(ctx, o, how)
 	if err != nil {
 		return nil, err
@@ -144,6 +144,8 @@ func (e *Engine) askReporting(ctx context.Context, p Project, tell Tell) (*molly
 
 // defaultEffort is small, because WebAssembly is several times slower than the command line.
 const defaultEffort = 5
+
+func (p Project) effort() int { return cmp.Or(max(p.Effort, 0), defaultEffort) }
 
 // configured returns the program with the page's roles, and the page's other settings.
 func (p Project) configured(ctx context.Context, program *molly.Program) (*molly.Program, molly.Options, error) {

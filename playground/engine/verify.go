@@ -57,6 +57,7 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	}
 	search := verification.Default()
 	search.All, search.Group = w.All, w.All
+	search.Effort = w.Project.effort()
 	search.Progress = progress(tell)
 	r := verification.Run(ctx, q, verification.Warnings(q), search)
 	if r.Verdict == nil {
