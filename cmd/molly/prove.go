@@ -109,6 +109,7 @@ type proveFlags struct {
 
 func (t *tool) proveCommand() *cobra.Command {
 	var f proveFlags
+	f.searches = true
 	c := specCommand("prove FILE…", "Prove the invariant for runs of any length", &f, t.prove)
 	f.register(c)
 	f.sources.registerJSON(c)

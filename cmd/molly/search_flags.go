@@ -18,10 +18,11 @@ import (
 
 // questionFlags are the flags of commands that analyze a program under a failure model.
 type questionFlags struct {
-	sources sources
-	spec    flagvalue.Setting
-	options verify.Options
-	choose  chooser // by default, modestly
+	sources  sources
+	spec     flagvalue.Setting
+	options  verify.Options
+	choose   chooser // by default, modestly
+	searches bool    // the command can take long, so it prints static warnings first
 }
 
 func (f *questionFlags) register(c *cobra.Command) {
@@ -45,6 +46,9 @@ func (f *questionFlags) begin(t *tool, c *cobra.Command, files []string) (*sessi
 	if f.choose == nil {
 		f.choose = modestly
 	}
+	if f.searches {
+		t.previewWarnings(f.sources, program, options(f.spec, f.options))
+	}
 	e, err := t.newSession(program, options(f.spec, f.options), f.choose)
 	if err == nil {
 		f.options.Spec, f.options.Nodes = e.Spec, e.Nodes
@@ -62,6 +66,7 @@ func (f *searchFlags) register(c *cobra.Command) {
 
 // registerSearch is register without --json.
 func (f *searchFlags) registerSearch(c *cobra.Command) {
+	f.searches = true
 	f.questionFlags.register(c)
 	chooseSolver(c, &f.options.Solver)
 }

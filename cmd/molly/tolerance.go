@@ -122,6 +122,7 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 		return err
 	}
 	choose := requiringBounds(decide.Prompt(molly.ChooseOptions{Recovery: f.recovery}))
+	t.previewWarnings(f.sources, s.source, options(f.spec, f.options))
 	if s.session, err = t.newSession(s.source, options(f.spec, f.options), choose); err != nil {
 		return err
 	}

@@ -74,6 +74,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if err := f.checkCombinations(); err != nil {
 		return err
 	}
+	t.Output.Fold = !f.verbose && c.Flags().Lookup("verbose") != nil // watch lacks the flag
 	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recoverySearch(c, t.Output.Format)}
 	f.choose = f.against.loadAndVerify(f.sources, how)
 	e, err := f.begin(t, c, files)

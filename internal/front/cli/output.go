@@ -29,8 +29,11 @@ const (
 type Output struct {
 	Format Format
 	Werror bool
+	Fold   bool               // text has only the first of many warnings of one kind
 	raised int                // warnings that count as errors
 	found  []sariflog.Finding // for the log
+
+	previewed dedalus.Diagnostics // see [Tool.Preview]
 }
 
 // RegisterOutput adds --format, --json and --werror.
@@ -105,7 +108,7 @@ func (t *Tool) AddFindings(list ...sariflog.Finding) {
 	case GitHub:
 		_ = github.Write(&t.Out, plain) // writing to a Buffer cannot fail
 	default:
-		_ = plain.Render(t.Stderr) // a failure of standard error cannot be reported
+		t.render(plain)
 	}
 }
 
