@@ -161,6 +161,7 @@ func (f *verifyFlags) recoverySearch(c *cobra.Command, format cli.Format) decide
 // begin chooses missing bounds by a search only if the figure needs the result of one.
 func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, error) {
 	f.rounds = slices.Max(append([]int{f.times.Last, verification.LastTime(f.lineage.goal)}, f.edits.Rounds...))
+	f.searches = true
 	f.ofTuple = f.lineage.isTuple()
 	f.choose = func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 		claimed := len(p.Selected()) > 0 && p.Datalog().OnlyClaims()
@@ -177,20 +178,6 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 		return f.forRun(t, p, o)
 	}
 	return f.scenarioFlags.begin(t, c, files)
-}
-
-// forClaim is forWitnesses, unless only a random run reaches the selected claim. It then has the bounds of that run.
-func (f *drawFlags) forClaim(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-	q, err := forWitnesses(t, p, o)
-	if err != nil || len(p.Selected()) != 1 {
-		return q, err
-	}
-	f.sampled = decide.WitnessOf(q.Choice, p.Selected()[0])
-	if f.sampled == nil {
-		return q, nil
-	}
-	o.EOT, o.EFF = &f.sampled.Spec.EOT, &f.sampled.Spec.EFF
-	return p.ChooseForRun(t.Context(), o, 0, f.sampled.Scenario...)
 }
 
 // forGoal is forRun for the lineage of a tuple in the failure-free run. Unless EOT is given, a tuple
