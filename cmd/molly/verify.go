@@ -57,7 +57,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	t.registerEachLoss(c)
 	flags.BoolVar(&f.diagram, "diagram", false,
 		"print the message diagram even if the output exceeds 40 lines")
-	flags.BoolVar(&f.verbose, "verbose", false, "print every step of the cause with its rule and premises")
+	flags.BoolVar(&f.verbose, "verbose", false, "print every step of the cause, or witnesses and why there is no proof")
 	f.registerReach(c)
 	f.against.register(c)
 	f.certificate.register(c)
@@ -267,7 +267,7 @@ type report struct {
 	outcome verification.Result
 	brief   bool // print the verdict without its explanation
 	diagram bool // print the message diagram regardless of length
-	verbose bool // print every step of the cause
+	verbose bool // see text.Explained.Verbose
 
 	looksFurther bool
 	list         *listing // nil without --all

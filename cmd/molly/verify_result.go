@@ -135,7 +135,7 @@ func (r *report) verdictText(ctx context.Context) error {
 // so instead.
 func (r *report) explained(ctx context.Context) (why text.Explained, err error) {
 	if r.brief {
-		return text.Explained{Unexplained: "run molly explain for the cause"}, nil
+		return text.Explained{Unexplained: "run molly explain for the cause", Verbose: r.verbose}, nil
 	}
 	if r.diagram {
 		why, err = r.Explained(ctx, r.verdict)

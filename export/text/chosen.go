@@ -1,13 +1,10 @@
 package text
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
-	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
@@ -67,7 +64,7 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	case decide.ProofOf(f.Answer) != nil:
 		p.printf("the spec holds for all bounds%s.\n", quiet+decide.AfterRecovery(f.Answer))
 	default:
-		p.printf("a short search could not tell whether the spec holds beyond these bounds. " +
+		p.printf("a short search could not tell whether the spec holds beyond these bounds.\n" +
 			"Without eot and eff, verify searches longer.\n")
 	}
 	return p.err
@@ -84,57 +81,10 @@ func (p *printer) holdsAlways(s Subject, r Search) {
 		p.provedProperties(s, proof)
 	}
 	for _, reason := range r.Choice.Vacuity {
-		p.printf("  %s\n", reason)
+		p.wrapf("  ", "%s", reason)
 	}
 	p.covered(s, r)
 	p.printf("\n%s, %.3f s\n", proofSize(proof.Result), r.Elapsed.Seconds())
-}
-
-// unprovedChoice explains why a search without bounds stopped at the printed ones.
-func (p *printer) unprovedChoice(s Subject, a *decide.Answer) {
-	printed := func(reason string) bool {
-		return strings.HasSuffix(cmp.Or(a.Verdict.Reason, a.Verdict.Insufficient), reason)
-	}
-	if !printed(a.NoProof) {
-		p.printf("There is no proof for all bounds: %s.\n", a.NoProof)
-	}
-	p.noSteps(a.NoSteps)
-	if a.Beyond != nil {
-		p.printf("  %s\n", s.witnessCommand(a.Beyond))
-	}
-	p.noLemmas(decide.NoLemmas(a))
-	p.provedSafety(s.Program, a.Safe, nil)
-	if a.Capped != nil {
-		p.printf("Safety is proved for small values, under a cap:\n  %s\n", s.forCap().ProveCommand(a.Capped.Options))
-	}
-	if a.Limit != nil && !errors.Is(a.Limit, meter.ErrExhausted) && !printed(decide.DescribeLimit(a.Limit)) {
-		p.printf("The search stopped here: %s.\n", decide.DescribeLimit(a.Limit))
-	}
-	p.guards(decide.WorthOf(a).Guards)
-	p.moreEffort(a)
-}
-
-// guards advises how to bound the values that keep the search from longer runs.
-func (p *printer) guards(list []decide.Guard) {
-	if list == nil {
-		return
-	}
-	p.printf("Growing values limit the search. To certify longer runs, guard the rules that increase them:\n")
-	for _, g := range list {
-		edit := fmt.Sprintf("add %s to", g.Comparison)
-		if g.Replaces != "" {
-			edit = fmt.Sprintf("lower %s to %s in", g.Replaces, g.Comparison)
-		}
-		p.printf("  %s the rule for %s that computes %s (%s)\n", edit, g.Relation, g.Increment, g.Pos.Short())
-	}
-	p.printf("A guard can exclude a bug, so also verify the spec without it.\n")
-}
-
-// shallow names the rules that the chosen bounds do not cover.
-func (p *printer) shallow(a *decide.Answer) {
-	if text := decide.DescribeShallow(a); text != "" {
-		p.printf("%s %s\n", p.Paint(Doubt, "Shallow:"), text)
-	}
 }
 
 // unresolved prints a violation whose longer run a limit has ended.
@@ -143,14 +93,6 @@ func (p *printer) unresolved(s Subject, a *decide.Answer) {
 	run := verify.Judged{Scenario: a.Unresolved.Scenario, Violated: a.Unresolved.Violated}
 	p.finding(s, verify.Finding{Judged: run}, Explained{}, 0)
 	p.printf("\nThe violation could be followed only until time %d: %s.\n", a.Lasts, decide.DescribeLimit(a.Limit))
-	p.provedSafety(s.Program, a.Safe, nil)
-	p.moreEffort(a)
-}
-
-func (p *printer) moreEffort(a *decide.Answer) {
-	if a.SuggestedEffort > a.Effort {
-		p.printf("To search further, use --effort %d.\n", a.SuggestedEffort)
-	}
 }
 
 // chosenBounds names the bounds of a counterexample that Molly has chosen.

@@ -34,6 +34,7 @@ type Explained struct {
 	// no Reason, the diagram of the run is printed only if the verdict still fits in 40 lines.
 	Summary *provenance.Summary
 	// Verbose prints every step of the summary with its rule and premises instead of the outline.
+	// Without a counterexample or a proof, it adds the details of a search under chosen bounds.
 	Verbose bool
 	// Outlook qualifies a violation that is checked at EOT.
 	Outlook verify.Outlook

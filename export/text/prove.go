@@ -122,7 +122,7 @@ func (p *printer) proofHeadline(s Subject, r Proof, theorem string) {
 	case r.NoPass != "":
 		p.printf("%s: %s\nNo violation was found in %s.\n", p.Paint(Doubt, "inconclusive"), r.NoPass, s.Name())
 	case !s.Program.OnlyClaims():
-		p.printf("%s: %s\n", verdict, theorem)
+		p.wrapf("", "%s: %s", verdict, theorem)
 		p.doubt(r.Doubt)
 	default:
 		p.printf("reached: every checked claim of %s has a witness; %s\n", s.Name(), verify.NoInvariant)

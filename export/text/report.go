@@ -23,7 +23,9 @@ type Written struct {
 func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
 	p := &printer{w: w}
 	p.printf("%s\n", decide.Describe(r.Choice, v, program))
-	p.shallow(r.Choice)
+	if text := decide.DescribeShallow(r.Choice); text != "" {
+		p.printf("%s %s\n", p.Paint(Doubt, "Shallow:"), text)
+	}
 	p.printf("%s: %s\n", filepath.Join(r.Folder, r.File), numeral.Count(r.Shown, "execution"))
 	for _, sentence := range r.Without {
 		p.printf("  %s\n", sentence)

@@ -1,37 +1,147 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"molly/datalog"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
 	"molly/verify"
 )
 
-// results prints what is known of each property of a spec without a proof.
-func (p *printer) results(s Subject, r Search) {
-	results := scope.Results(s.Program, r.Choice)
-	if results == nil {
-		p.properties(s, r)
+// The cells of the table of results. They follow the name of the property, and are true whether
+// that names the desired behavior or the bug.
+const (
+	noViolation  = "no violation"
+	notExercised = "not exercised"
+	noResult     = "-"
+)
+
+// resultRow has the result of each kind of search for one property. An empty cell has none.
+type resultRow struct {
+	name, proved, exact, sampled string
+
+	note string // a sentence for below the table, or ""
+}
+
+// results prints a row for each property, with a column for each label of [printer.searchedRuns].
+func (p *printer) results(s Subject, r Search, worth decide.Worth) {
+	head := resultRow{name: "Property", exact: "Exact"}
+	if worth.Scope != nil {
+		head.proved = "Proved (small values)"
+	} else if len(r.Choice.Safe) > 0 {
+		head.proved = "Proved"
+	}
+	if sampledRuns(r) != nil {
+		head.sampled = "Sampled"
+	}
+	var rows []resultRow
+	for _, q := range worth.Results {
+		rows = append(rows, p.invariantRow(worth.Scope, q))
+	}
+	for _, q := range s.Program.Claims() {
+		rows = append(rows, p.claimRow(r, worth.Scope, q.Name))
+	}
+	if rows == nil {
 		return
 	}
-	p.section("Invariants")
-	for _, q := range results {
-		colour := Doubt
-		if q.Strength == decide.Proved || q.Strength == decide.Certified {
-			colour = Good
+	table := [][]string{head.cells(head)}
+	for i, title := range table[0] {
+		table[0][i] = p.Paint(Title, title)
+	}
+	for _, row := range rows {
+		table = append(table, row.cells(head))
+	}
+	p.printf("\n")
+	p.aligned(table)
+	for _, row := range rows {
+		if row.note != "" {
+			p.wrapf("  ", "%s", row.note)
 		}
-		p.printf("  %s  %s\n", p.Paint(colour, fmt.Sprintf("%-9s", q.Strength)), q.Text)
 	}
-	claims := slices.DeleteFunc(slices.Clone(r.Properties), func(q verify.PropertyVerdict) bool {
-		return q.Kind != datalog.SometimesProperty
-	})
-	if len(claims) > 0 {
-		p.section("Reachability")
+}
+
+// cells returns the cells of the columns that have a title.
+func (r resultRow) cells(head resultRow) []string {
+	cells := []string{r.name}
+	if head.proved != "" {
+		cells = append(cells, cmp.Or(r.proved, noResult))
 	}
-	for _, q := range claims {
-		p.property(s, r, q)
+	cells = append(cells, cmp.Or(r.exact, noResult))
+	if head.sampled != "" {
+		cells = append(cells, cmp.Or(r.sampled, noResult))
 	}
+	return cells
+}
+
+func (p *printer) invariantRow(small *decide.Scope, q decide.Result) resultRow {
+	row := resultRow{name: q.Name, sampled: noViolation}
+	if q.Strength == decide.Proved || inScope(small, q.Name) {
+		row.proved = p.Paint(Good, "proved: "+noViolation)
+	}
+	switch {
+	case isVacuous(q):
+		row.exact = p.Paint(Doubt, notExercised)
+	case q.Exact != nil && q.Exact.Status == verify.StatusHolds:
+		row.exact = p.Paint(Good, noViolation)
+		if q.Exact.Note != "" {
+			row.note = fmt.Sprintf("%q: %s", q.Name, q.Exact.Note)
+		}
+	case q.Bounds.EOT > 0:
+		row.exact = p.Paint(Doubt, "may be vacuous")
+	case q.Strength != decide.Proved:
+		row.exact = p.Paint(Doubt, "undecided")
+	}
+	switch q.Strength {
+	case decide.Unexercised:
+		row.sampled = p.Paint(Doubt, notExercised)
+	case decide.Undecided:
+		row.sampled = ""
+	}
+	if isVacuous(q) && isUnexercised(small, q) {
+		row.note = vacuityNote(q)
+	}
+	return row
+}
+
+func (p *printer) claimRow(r Search, small *decide.Scope, name string) resultRow {
+	row := resultRow{name: name, exact: p.Paint(Doubt, "undecided")}
+	if inScope(small, name) {
+		row.proved = p.Paint(Good, "reached")
+	}
+	if w := decide.WitnessOf(r.Choice, name); w != nil {
+		row.sampled = fmt.Sprint("reached at time ", w.Time)
+	}
+	for _, q := range r.Properties {
+		switch {
+		case q.Name != name || q.Kind != datalog.SometimesProperty:
+		case q.Status == verify.StatusReached:
+			row.exact = p.Paint(Good, fmt.Sprint("reached at time ", q.Time))
+		case q.Status == verify.StatusUnreached:
+			row.exact = p.Paint(Doubt, "not reached")
+			if row.proved == "" && row.sampled == "" {
+				row.note = fmt.Sprintf("%q is unreached: %s (%s)", name, q.Reason, q.ReasonPos.Short())
+			}
+		}
+	}
+	return row
+}
+
+// inScope reports whether the proof for small values, which may be nil, covers a property.
+func inScope(small *decide.Scope, name string) bool {
+	return small != nil && slices.Contains(small.Properties, name)
+}
+
+// isVacuous reports whether the exact search does not exercise an invariant.
+func isVacuous(q decide.Result) bool { return q.Exact != nil && q.Exact.Status == verify.StatusVacuous }
+
+// isUnexercised reports whether no search has exercised an invariant, which suggests a mistake in it.
+func isUnexercised(small *decide.Scope, q decide.Result) bool {
+	return q.Strength == decide.Unexercised && !inScope(small, q.Name)
+}
+
+func vacuityNote(q decide.Result) string {
+	return fmt.Sprintf("%q is vacuous in the exact search: %s (%s)",
+		q.Name, q.Exact.Reason, q.Exact.ReasonPos.Short())
 }

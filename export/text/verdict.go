@@ -40,17 +40,10 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 		p.counterexample(s, r, why)
 	case decide.ProofOf(r.Choice) != nil:
 		p.holdsAlways(s, r)
+	case r.Choice != nil:
+		p.summary(s, r, why.Verbose)
 	case r.Kind == verify.Certified:
 		p.certified(s, r)
-	case r.Choice != nil && r.Choice.Unresolved != nil:
-		p.unresolved(s, r.Choice)
-		p.results(s, r)
-	case r.Choice != nil:
-		p.printf("%s: no bounds of %s could be certified: %s\n", p.Paint(Doubt, "unknown"), s.Name(), r.Reason)
-		p.sampled(r)
-		p.unprovedChoice(s, r.Choice)
-		p.smallerSearch(r)
-		p.results(s, r)
 	case errors.Is(r.Err, verify.ErrNegationIgnored):
 		p.inexact(s, r)
 	default:
@@ -83,7 +76,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		p.printf("%s: %s can violate its invariant\n", p.Paint(Bad, "counterexample"), s.Name())
 	}
 	var table strings.Builder
-	(&printer{Style: p.Style, w: &table}).properties(s, r)
+	(&printer{Style: p.Style, w: &table}).violatedInvariants(s, r)
 	room := verdictLines - frameLines - strings.Count(table.String(), "\n")
 	if r.MinimalUntil > 0 {
 		room-- // its note has a second line
@@ -105,13 +98,10 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 			"has fewer faults.\nA later violation may need fewer; --all-rounds searches up to EOT.\n",
 			r.MinimalUntil)
 	case !r.Complete && r.Simulated != nil:
-		p.shrunk(s, r)
+		p.shrunk(r)
 	case !r.Complete:
 		p.printf("%s The search ended early: %s.\nA run confirms this counterexample, but it is not proved minimal.\n"+
 			"There may be counterexamples with fewer %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason, fewer(r.Findings[0]))
-		if r.Choice != nil && r.Reason == decide.Unminimized {
-			p.minimizing(s, r, "To let the solver take as long as it needs")
-		}
 	case len(r.Findings[0].Scenario) == 0:
 		p.printf("The program violates its invariant without faults.\n")
 	case r.Findings[0].Scenario.Size() == 0:
@@ -134,29 +124,21 @@ func fewer(f verify.Finding) string {
 	return "faults"
 }
 
-// certified prints a pass and its scope.
+// certified prints a pass under given bounds, and its scope.
 func (p *printer) certified(s Subject, r Search) {
 	if why := r.Inconclusive(); why != "" {
-		p.printf("%s: %s\nNo violation was found in %s under %v.\n", p.Paint(Doubt, "inconclusive"), why, s.Name(), s.shown(r.Spec))
+		p.printf("%s: %s\n", p.Paint(Doubt, "inconclusive"), why)
+		p.wrapf("", "No violation was found in %s under %v.", s.Name(), s.shown(r.Spec))
 	} else {
-		p.printf("%s\n", p.headline(s, r))
+		p.wrapf("", "%s", p.headline(s, r))
 		p.bounds(r.Spec)
 		p.doubt(r.Doubt)
-	}
-	if r.Choice != nil {
-		p.shallow(r.Choice)
-		p.sampled(r)
-		p.unprovedChoice(s, r.Choice)
-		p.smallerSearch(r)
 	}
 	if r.Vacuous && r.Unchecked == "" {
 		p.vacuous(s, r)
 	}
-	if r.Choice != nil {
-		p.results(s, r)
-	} else {
-		p.properties(s, r)
-	}
+	p.invariants(s, r)
+	p.claims(s, r)
 	p.covered(s, r)
 	p.printf("\n%s\n", effort(r))
 }
@@ -179,8 +161,8 @@ func (p *printer) bounds(spec failure.Spec) {
 // doubt qualifies a pass.
 func (p *printer) doubt(warning string) {
 	if warning != "" {
-		p.printf("%s a warning may hide a violation: %s\nWith --werror, any warning is an error.\n",
-			p.Paint(Doubt, "Note:"), warning)
+		p.wrapf("", "%s a warning may hide a violation: %s", p.Paint(Doubt, "Note:"), warning)
+		p.printf("With --werror, any warning is an error.\n")
 	}
 }
 
@@ -211,22 +193,31 @@ func (p *printer) vacuous(s Subject, r Search) {
 // covered prints the scope of a pass.
 func (p *printer) covered(s Subject, r Search) {
 	p.section("Covered")
-	p.scope(scope.Of(scope.Pass{
+	p.scope(scope.Of(s.pass(r)))
+}
+
+func (s Subject) pass(r Search) scope.Pass {
+	return scope.Pass{
 		Verdict: r.Verdict, Program: s.Program, Choice: r.Choice, Outcomes: s.Outcomes, Doubt: r.Doubt,
 		Replay: func(faults failure.Scenario) string { return s.Command("run", faults) },
-	}))
+	}
 }
 
 func (p *printer) scope(s scope.Scope) {
 	for _, line := range s.Lines {
-		if line.Caveat != "" {
-			line.Text = p.Paint(Doubt, line.Caveat) + " " + line.Text
-		}
-		p.printf("  %s\n", line.Text)
+		p.wrapf("  ", "%s", p.statement(line))
 		for _, detail := range line.Details {
-			p.printf("    %s\n", detail)
+			p.wrapf("    ", "%s", detail)
 		}
 	}
+}
+
+// statement returns the text of a line after its caveat, if any.
+func (p *printer) statement(line scope.Line) string {
+	if line.Caveat == "" {
+		return line.Text
+	}
+	return p.Paint(Doubt, line.Caveat) + " " + line.Text
 }
 
 // inexact prints that an inexact search found no violation.
@@ -249,7 +240,6 @@ func (p *printer) unknown(s Subject, r Search) {
 	p.printf("  No violation was found, but the search is incomplete.\n")
 	p.partial(r)
 	p.sampled(r)
-	p.smallerSearch(r)
 	sampled := r.Simulated != nil && r.Simulated.Runs > 0 // Owed does not cover those runs
 	if r.Executions > 0 && r.Owed.Nothing() && !sampled {
 		p.printf("  %s all of these executions were vacuous.\n", p.Paint(Doubt, "Note:"))

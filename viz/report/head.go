@@ -48,9 +48,7 @@ func (f *filler) head(written sample.Result) Report {
 		p.Notes = append(p.Notes, fmt.Sprintf("Note: %s. Under %v, the scenario is %v.",
 			scope.Fragile(f.Choice.Asked.Spec, w), w.Spec, w.Scenario))
 	}
-	for _, r := range scope.Results(program, f.Choice) {
-		p.Notes = append(p.Notes, fmt.Sprintf("Invariant, %s: %s.", r.Strength, r.Text))
-	}
+	p.Notes = append(p.Notes, scope.Results(program, f.Choice)...)
 	if v.Vacuous {
 		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. The invariant holds trivially.", f.Outcomes.DescribeVacuous(program)))
 	} else {

@@ -181,6 +181,7 @@ func (r Result) Report(ctx context.Context, limit int) (string, wire.Verify, err
 			why.Unexplained, err = "the explanation timed out; explain the scenario separately", nil
 		}
 		r.Lengthen(ctx, &why)
+		why.Verbose = len(r.Findings) == 0 // these callers have no flag that shows the details
 		_ = text.Verdict(&b, text.Style{}, subject, r.Search, why)
 	}
 	return b.String(), r.Document(ctx, why), err

@@ -14,10 +14,12 @@ func (s *Scope) networkAssumptions(program *datalog.Program, spec failure.Spec) 
 	s.queueAssumptions(program, spec)
 }
 
+const anySpeedHint = " For nodes of any speed, add --pauses any."
+
 // equalSpeeds states that an asynchronous network does not make the nodes asynchronous.
 func (s *Scope) equalSpeeds(spec failure.Spec) {
 	if spec.Async && spec.Pauses != failure.Unlimited {
-		s.assume("", "no node falls behind unless it is paused. For nodes of any speed, add --pauses any.")
+		s.assume("", "no node falls behind unless it is paused.%s", anySpeedHint)
 	}
 }
 

@@ -85,18 +85,23 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 	s.exclude(program, extent.Spec, tolerance.NotProved(program, extent.Spec, o.Nodes))
 }
 
-// provedFaults lists the faults that a proof covers. end names the time at which message faults stop.
+// provedFaults lists the faults that a proof covers. end names the time at which message faults stop,
+// or is "".
 func provedFaults(program *datalog.Program, o prove.Options, end string) string {
 	var faults []string
+	var until, before string
+	if end != "" {
+		until, before = " until "+end, " before "+end
+	}
 	if o.Spec.Reliable && o.Spec.FIFO {
-		faults = append(faults, "any delay of messages, in FIFO order, until "+end)
+		faults = append(faults, strings.TrimSuffix("any delay of messages, in FIFO order,"+until, ","))
 	} else if o.Spec.Reliable {
-		faults = append(faults, "any delay and reordering of messages until "+end)
+		faults = append(faults, "any delay and reordering of messages"+until)
 	}
 	if o.Spec.Async && !o.Spec.Reliable {
-		faults = append(faults, "any loss, delay, reordering and duplication of messages before "+end)
+		faults = append(faults, "any loss, delay, reordering and duplication of messages"+before)
 	} else if !o.Spec.NoLoss {
-		faults = append(faults, "any losses before "+end)
+		faults = append(faults, "any losses"+before)
 	}
 	crashes := "no crashes"
 	if n := o.Spec.Crashes; n > 0 {

@@ -10,15 +10,9 @@ import (
 	"molly/verify"
 )
 
-// Result is a row of the list of invariants.
-type Result struct {
-	Strength decide.Strength
-	Text     string // the name of the invariant, and the scope of its result
-}
-
-// Results states what is known of each invariant of an answer, which may be nil. It returns nil if the
-// verdict already implies that.
-func Results(program *datalog.Program, a *decide.Answer) (list []Result) {
+// Results states what is known of each invariant of an answer, which may be nil, in one sentence
+// each. It returns nil if the verdict already implies that.
+func Results(program *datalog.Program, a *decide.Answer) (list []string) {
 	adds := func(r decide.Result) bool {
 		if a.Verdict.Kind != verify.Certified {
 			return r.Strength == decide.Proved || r.Bounds.EOT > 0
@@ -27,17 +21,21 @@ func Results(program *datalog.Program, a *decide.Answer) (list []Result) {
 		sameBounds := r.Bounds.EOT == stated.EOT && r.Bounds.EFF == stated.EFF
 		return r.Strength == decide.Proved || r.Strength == decide.Sampled || !sameBounds
 	}
-	results := decide.WorthOf(a).Results
-	if !slices.ContainsFunc(results, adds) {
+	worth := decide.WorthOf(a)
+	if worth.Scope == nil && !slices.ContainsFunc(worth.Results, adds) {
 		return nil
 	}
-	for _, r := range results {
-		list = append(list, Result{r.Strength, r.Name + evidence(program, r)})
+	for _, r := range worth.Results {
+		text := fmt.Sprintf("Invariant %q: %s%s.", r.Name, r.Strength, evidence(program, r))
+		if worth.Scope != nil && slices.Contains(worth.Scope.Properties, r.Name) {
+			text += fmt.Sprintf(" It is proved for runs of any length %s.", SmallValues(program, worth.Scope))
+		}
+		list = append(list, text)
 	}
 	return list
 }
 
-// evidence describes the scope of a result, as the end of its row.
+// evidence describes the scope of a result, as the end of its sentence.
 func evidence(program *datalog.Program, r decide.Result) string {
 	bounds := roles.Abbreviate(program, r.Bounds)
 	vacuous := r.Exact != nil && r.Exact.Status == verify.StatusVacuous

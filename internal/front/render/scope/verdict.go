@@ -19,6 +19,8 @@ const DefaultApplies = "No invariant is stated, so the default applies: " +
 // everyTimeHint follows the notes about transient violations that a check at EOT misses.
 const everyTimeHint = "To check a property at every time, write a never rule (see molly help language)."
 
+const noFaults = "No fault is admissible: only the failure-free run was checked."
+
 // Pass is a certified verdict with its context.
 type Pass struct {
 	*verify.Verdict
@@ -97,7 +99,7 @@ func (s *Scope) vacuity(r Pass) {
 	}
 	switch {
 	case !r.Spec.AllowsFaults(len(r.Nodes)) && !r.Spec.Inputs.HasOptional():
-		s.add("No fault is admissible: only the failure-free run was checked.")
+		s.add(noFaults)
 	case r.Unchecked != "", r.Doubt != "", len(r.PropertiesWith(verify.StatusVacuous)) > 0, r.Vacuous:
 	case len(r.Program.Claims()) > 0: // their witnesses are stronger evidence
 	case r.Owed.Separately:

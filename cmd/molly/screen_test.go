@@ -1,0 +1,37 @@
+package main
+
+import (
+	"io"
+	"regexp"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"molly/internal/dev/tier"
+)
+
+func TestFullSizeVerdictFitsScreen(t *testing.T) {
+	tier.Slow(t, "runs large specs")
+	misleading := regexp.MustCompile(`(holds|proved|certified)  +a committed|(?s)random runs.*1 execution`)
+	for _, args := range []string{
+		"consensus/raft", "consensus/vr", "consensus/multi-paxos", "consensus/vr --eot 5 --eff 5",
+	} {
+		t.Run(args, func(t *testing.T) {
+			var out strings.Builder
+			run(strings.Fields("verify --effort 1 --look-further=no "+args), nil, &out, io.Discard)
+			text := out.String()
+			if !strings.Contains(text, "Not covered") || misleading.MatchString(text) {
+				t.Errorf("unexpected verdict:\n%s", text)
+			}
+			if lines := strings.Count(text, "\n"); lines > 30 {
+				t.Errorf("%d lines:\n%s", lines, text)
+			}
+			for line := range strings.SplitSeq(text, "\n") {
+				isCommand := strings.HasPrefix(strings.TrimSpace(line), "molly ")
+				if utf8.RuneCountInString(line) > 100 && !isCommand {
+					t.Errorf("too wide: %s", line)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,85 @@
+package scope
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/internal/decide"
+	"molly/internal/spec/counter"
+	"molly/internal/spec/roles"
+	"molly/internal/tolerance"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// Model returns the part of the scope that all searches under chosen bounds share. The verdict may
+// be unknown.
+func Model(r Pass) Scope {
+	var s Scope
+	asked, spec := r.Choice.Asked, r.Spec
+	spec.CrashUntil = asked.Spec.CrashUntil // see OfChosenBounds
+	faults := provedFaults(r.Program, prove.Options{Spec: spec}, "")
+	if !asked.OpenEFF {
+		faults = roles.Abbreviate(r.Program, spec).DescribeOn(r.Nodes)
+	}
+	s.add("nodes %s: %s", strings.Join(r.Nodes, ", "), faults)
+	if r.Program.JudgesPersistence() && !r.OnlyClaims {
+		s.add("%s", DefaultApplies)
+	}
+	s.networkAssumptions(r.Program, spec)
+	for i := range s.Lines { // the hint would take another line
+		s.Lines[i].Text = strings.TrimSuffix(s.Lines[i].Text, anySpeedHint)
+	}
+	s.NotCovered = tolerance.NotCovered(r.Program, spec, r.Nodes)
+	if r.Kind != verify.Certified && asked.OpenEFF { // its bounds are arbitrary
+		spec.EOT, spec.EFF = 0, 0
+		s.NotCovered = tolerance.NotProved(r.Program, spec, r.Nodes)
+	}
+	if len(s.NotCovered) > 0 {
+		s.warn(notCovered, "%s", strings.Join(s.NotCovered, ", "))
+	}
+	s.warn(notCovered, "%s", tolerance.OtherSizes)
+	for _, cutoff := range tolerance.Cutoffs(r.Program, spec) {
+		s.warn(notCovered, "%s", cutoff)
+	}
+	return s
+}
+
+// OfChosenBounds returns the caveats of a certified verdict that [Model] lacks.
+func OfChosenBounds(r Pass) Scope {
+	var s Scope
+	s.vacuity(r)
+	s.Lines = slices.DeleteFunc(s.Lines, func(l Line) bool { return l.Caveat == "" && l.Text != noFaults })
+	if r.Choice.Settled {
+		s.warn(notCovered, "crashes after time %d", r.Spec.CrashUntil)
+	}
+	for _, tuples := range tolerance.LateTuples(r.Program, r.Spec) {
+		s.warn(notCovered, "%s", tuples)
+	}
+	return s
+}
+
+// SmallValues returns a phrase such as "with MaxTerm=3; larger values can have a bug".
+func SmallValues(program *datalog.Program, small *decide.Scope) string {
+	limits := Override(counter.Limits(program), small.Constants)
+	if caps := small.Proof.Options.Caps; len(caps) > 0 {
+		limits = append(limits, fmt.Sprint("the cap ", caps))
+	}
+	return fmt.Sprintf("with %s; larger values can have a bug", strings.Join(limits, ", "))
+}
+
+// Override adds constants to a copy of some definitions, and drops the definitions of the same
+// names. Both have the form NAME=VALUE.
+func Override(definitions, constants []string) []string {
+	kept := slices.DeleteFunc(slices.Clone(definitions), func(definition string) bool {
+		return slices.ContainsFunc(constants, func(c string) bool { return nameOf(c) == nameOf(definition) })
+	})
+	return append(kept, constants...)
+}
+
+func nameOf(definition string) string {
+	name, _, _ := strings.Cut(definition, "=")
+	return strings.TrimSpace(name)
+}
