@@ -122,7 +122,7 @@ func (p *printer) proofHeadline(s Subject, r Proof, theorem string) {
 	case r.NoPass != "":
 		p.printf("%s: %s\nNo violation was found in %s.\n", p.Paint(Doubt, "inconclusive"), r.NoPass, s.Name())
 	case !s.Program.OnlyClaims():
-		p.wrapf("", "%s: %s", verdict, theorem)
+		p.wrapHeadline(s, verdict+": "+theorem)
 		p.doubt(r.Doubt)
 	default:
 		p.printf("reached: every checked claim of %s has a witness; %s\n", s.Name(), verify.NoInvariant)
@@ -159,7 +159,7 @@ func (p *printer) provedProperties(s Subject, r Proof) {
 		case q.Reached && (r.NoPass != "" || r.Doubt != ""):
 			p.printf("  %s: holds as written\n", name)
 		case q.Reached && q.Separately:
-			p.printf("  %s: holds; %s\n", name, verify.NeverTogether)
+			p.printf("  %s: proved; %s\n", name, verify.NeverTogether)
 		case q.Trivial != nil:
 			p.printf("  %s: %s %s (%s)\n", name, p.Paint(Doubt, "VACUOUS:"), q.Trivial.Describe("it"), q.Trivial.Pos.Short())
 		case q.Reached && q.Kind == datalog.PostProperty && r.Recovery == prove.UnknownRecovery:
@@ -170,7 +170,7 @@ func (p *printer) provedProperties(s Subject, r Proof) {
 				p.printf("    %s\n", s.witnessCommand(q.Slowest))
 			}
 		case q.Reached:
-			p.printf("  %s: holds, non-vacuous\n", name)
+			p.printf("  %s: proved, non-vacuous\n", name)
 		case q.Transient != nil && len(r.Options.Caps) > 0:
 			p.printf("  %s: %s no execution stays under the cap for long enough to violate it\n", name, p.Paint(Doubt, "VACUOUS:"))
 		case q.Transient != nil:

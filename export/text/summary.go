@@ -139,7 +139,7 @@ func (p *printer) next(s Subject, r Search, verbose bool) {
 		steps = append(steps, "to try other faults, see molly tolerance")
 	}
 	if !verbose {
-		steps = append(steps, "for details, use --verbose")
+		steps = append(steps, "for details, run verify with --verbose")
 	}
 	if steps != nil {
 		p.printf("\n")

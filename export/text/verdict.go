@@ -130,7 +130,7 @@ func (p *printer) certified(s Subject, r Search) {
 		p.printf("%s: %s\n", p.Paint(Doubt, "inconclusive"), why)
 		p.wrapf("", "No violation was found in %s under %v.", s.Name(), s.shown(r.Spec))
 	} else {
-		p.wrapf("", "%s", p.headline(s, r))
+		p.wrapHeadline(s, p.headline(s, r))
 		p.bounds(r.Spec)
 		p.doubt(r.Doubt)
 	}

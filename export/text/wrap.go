@@ -38,6 +38,16 @@ func (p *printer) wrapf(prefix, format string, args ...any) {
 	p.printf("%s%s\n", prefix, rest)
 }
 
+// wrapHeadline prints the first line of a verdict. After a long path, it does not wrap the line,
+// because the breaks would depend on the directory.
+func (p *printer) wrapHeadline(s Subject, headline string) {
+	if columns(s.Name()) > screenWidth/3 {
+		p.printf("%s\n", headline)
+	} else {
+		p.wrapf("", "%s", headline)
+	}
+}
+
 // lineEnd returns the length of the first line of a text. It prefers the end of a clause, so that
 // a search for a phrase still finds it.
 func lineEnd(s string, width int) int {

@@ -122,7 +122,8 @@ class Search {
 
   // say shows the verdict.
   say({ kind, vacuous, text, warnings, unproved, furtherEffort }) {
-    const [headline] = text.split("\n");
+    // A long headline continues on indented lines. The line that explains the bounds is no part of it.
+    const [headline] = text.replace(/\n {2}(?!that is,)/g, " ").split("\n");
     const mark = kind === "counterexample" ? "bad" : kind === "certified" && !vacuous && !unproved ? "good" : "doubt";
     byId("headline").textContent = headline;
     byId("headline").className = mark;
