@@ -78,7 +78,7 @@ func (b *builder) interruptNodes() {
 			return b.input(Input{Tuple: m.about(node, kind)})
 		}
 		canFail := spec.Crashes > 0 && spec.Crashable.Has(name)
-		down := request(IsDown, canFail && spec.Restarts > 0)
+		down := request(IsDown, m.canRestart(node))
 		pauses := c.And(request(Pauses, m.paused != datalog.NoRelation && spec.Pausable.Has(name)), down.Not())
 		b.listens = append(b.listens, c.And(down.Not(), pauses.Not()))
 		b.give(m.paused, []datalog.Value{m.location(node)}, pauses)
@@ -94,6 +94,27 @@ func (b *builder) interruptNodes() {
 		}
 		if canFail && m.Tracks(m.Program.Crash) {
 			b.announceCrash(node, b.grant(crashes, request(Crashes, true), nobody))
+		}
+	}
+}
+
+func (m *Model) canRestart(node int) bool {
+	return node < len(m.Nodes) && m.Spec.Crashes > 0 && m.Spec.Restarts > 0 && m.Spec.Crashable.Has(m.Nodes[node])
+}
+
+// eraseEarly takes the volatile state from the next state of each node, under its condition. A run
+// stays within a cap despite a larger write only if the node goes down before that takes effect. The
+// outage erases the same state, so that run keeps its image.
+func (b *builder) eraseEarly(erased []circuit.Lit) {
+	volatile := func(t Tuple) bool { return t.Kind == Running || (t.Kind == Stored && !b.m.survives(t.Relation)) }
+	for i, l := range b.Latches {
+		if erased[l.Owner] != circuit.False && volatile(b.m.Universe[i]) {
+			b.Latches[i].Next = b.Circuit.And(l.Next, erased[l.Owner].Not())
+		}
+	}
+	for i, e := range b.Escapes {
+		if erased[e.Owner] != circuit.False && volatile(e.Tuple) {
+			b.Escapes[i].Lit = b.Circuit.And(e.Lit, erased[e.Owner].Not())
 		}
 	}
 }

@@ -147,7 +147,6 @@ func TestRefusals(t *testing.T) {
 		{"time of 64", problem{source: `q("a", 1)@64;` + watched}},
 		{"time of 64", problem{source: `may q("a", 1)@65..;` + watched}},
 		{"another node", restarting(start + `q("b", X)@next :- p(N, X);` + watched)},
-		{"not stable", problem{source: plain, spec: oneRestart, caps: map[string]int64{"q": 1}}},
 	} {
 		t.Run(c.reason, func(t *testing.T) {
 			if _, err := c.model(t); err == nil || !strings.Contains(err.Error(), c.reason) {
@@ -189,6 +188,14 @@ func capped(source, relation string, limit int64) problem {
 	return problem{source: source, caps: map[string]int64{relation: limit}}
 }
 
+// overshoot writes n(2) and a stable mark in one round, under the cap n=1.
+func overshoot(invariant string, spec failure.Spec) problem {
+	q := capped(`stable persistent mark; persistent old; n(N, 0) :- boot(N);
+		n(N, K + 1)@next :- n(N, K); mark(N)@next, old(N)@next :- n(N, 1);`+invariant, "n", 1)
+	q.spec = spec
+	return q
+}
+
 func checkAll(t *testing.T, want bool, problems map[string]problem) {
 	for name, q := range problems {
 		t.Run(name, func(t *testing.T) {
@@ -206,22 +213,23 @@ func checkAll(t *testing.T, want bool, problems map[string]problem) {
 func TestUnsafe(t *testing.T) {
 	twoRestarts := failure.Spec{Crashes: 2, Restarts: 2}
 	checkAll(t, true, map[string]problem{
-		"stored at the cap":  capped(counter, "n", 3),
-		"sent at the cap":    capped(echo, "m", 3),
-		"two faults":         {source: twoFaults + " up to 2 times;"},
-		"two inputs":         {source: repeated + `may go("a")@1.. up to 2 times;`},
-		"redelivery":         {source: delivered},
-		"unlimited restarts": {source: reboots, spec: oneRestart},
-		"two restarts":       {source: reboots, spec: twoRestarts, precision: sentset.CountedRestarts},
-		"orphaned part":      {source: parcels + `p("b", 1)@1;`},
-		"contested part":     {source: parcels + `p("a", 1)@1; h("a", 2)@1;`},
-		"added part":         {source: parcels + `p("a", 1)@2; h("a", 1)@2;`},
-		"removed part":       {source: parcels + `p("a", 1)@1; h("a", 1)@2;`},
-		"sum of equal terms": {source: sum + `never(N) :- total(N, 4);`},
-		"overflowing sum":    {source: sum + `p("a", 3, 9223372036854775804)@1;`},
-		"invalid duration":   {source: `p("a", 501)@1; q(N)@next :- p(N, X) after X;`},
-		"pause gap":          {source: pauseGap, spec: failure.Spec{NoLoss: true, Pauses: 1}},
-		"open limit":         {source: openLimit},
+		"stored at the cap":    capped(counter, "n", 3),
+		"sent at the cap":      capped(echo, "m", 3),
+		"erased above the cap": overshoot(`never(N) :- mark(N), boot(N);`, oneRestart),
+		"two faults":           {source: twoFaults + " up to 2 times;"},
+		"two inputs":           {source: repeated + `may go("a")@1.. up to 2 times;`},
+		"redelivery":           {source: delivered},
+		"unlimited restarts":   {source: reboots, spec: oneRestart},
+		"two restarts":         {source: reboots, spec: twoRestarts, precision: sentset.CountedRestarts},
+		"orphaned part":        {source: parcels + `p("b", 1)@1;`},
+		"contested part":       {source: parcels + `p("a", 1)@1; h("a", 2)@1;`},
+		"added part":           {source: parcels + `p("a", 1)@2; h("a", 1)@2;`},
+		"removed part":         {source: parcels + `p("a", 1)@1; h("a", 1)@2;`},
+		"sum of equal terms":   {source: sum + `never(N) :- total(N, 4);`},
+		"overflowing sum":      {source: sum + `p("a", 3, 9223372036854775804)@1;`},
+		"invalid duration":     {source: `p("a", 501)@1; q(N)@next :- p(N, X) after X;`},
+		"pause gap":            {source: pauseGap, spec: failure.Spec{NoLoss: true, Pauses: 1}},
+		"open limit":           {source: openLimit},
 		"timed invariant": {
 			source: `p("a")@1..; never(N) :- p(N) after 9;`, spec: failure.Spec{Pauses: 1},
 		},
@@ -233,6 +241,8 @@ func TestSafe(t *testing.T) {
 		"stored above the cap": capped(counter, "n", 2),
 		"sent above the cap":   capped(echo, "m", 2),
 		"queued above the cap": capped(echo+"queue m;", "m", 2),
+		"never erased":         overshoot(`never(N) :- mark(N);`, failure.Spec{}),
+		"erased with the rest": overshoot(`never(N) :- old(N), n(N, _);`, oneRestart),
 		"one fault":            {source: twoFaults + ";"},
 		"one input":            {source: repeated + `may go("a")@1..;`},
 		"consumed message":     {source: delivered, precision: sentset.Consumed},

@@ -173,10 +173,13 @@ func (b *builder) storedTuples() (list []eval.Conditional) {
 // finish derives the next state and the violations from the evaluated round.
 func (b *builder) finish() {
 	m, c := b.m, b.Circuit
+	erased := slices.Repeat([]circuit.Lit{circuit.False}, len(b.Allowed))
 	for _, f := range b.round.Next {
 		message, sends := m.messageOf[f.Relation]
 		switch node := m.Node(f.Args[0]); {
 		case !m.Tracks(f.Relation) || (sends && !m.Tracks(message)):
+		case m.exceedsCap(f) && !sends && !m.survives(f.Relation) && m.canRestart(node):
+			erased[node] = c.Or(erased[node], f.Lit)
 		case m.exceedsCap(f):
 			b.Allowed[node] = c.And(b.Allowed[node], f.Lit.Not())
 		case sends:
@@ -185,6 +188,7 @@ func (b *builder) finish() {
 			b.set(Tuple{Stored, f.Relation, f.Args}, f.Lit)
 		}
 	}
+	b.eraseEarly(erased)
 	b.countInputs()
 	for _, f := range b.round.Tuples(m.Program.Never) {
 		b.forbid(f.Lit)

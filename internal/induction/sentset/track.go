@@ -122,12 +122,6 @@ func (m *Model) checkRule(rule *datalog.Rule) error {
 	if home := homeOf(rule); home != nil && home.Args[0] != rule.Head.Args[0].Term {
 		return refuse(rule.Pos, "stores a tuple at another node")
 	}
-	// A move that exceeds a cap ends the run. But the run goes on if an outage erases that write.
-	for i := range rule.Head.Args {
-		if _, capped := m.Caps[Column{head, i}]; capped && !m.survives(head) {
-			return fmt.Errorf("%s has a cap, but is not stable", p.SourceName(head))
-		}
-	}
 	return nil
 }
 
