@@ -1,6 +1,7 @@
 package dedalus
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -23,6 +24,17 @@ type Constant struct {
 
 // Constants returns the named constants in source order. The clauses already contain their values.
 func (p *Program) Constants() []Constant { return p.constants }
+
+// WithConstants returns the program with other values for some constants. It fails like [Program.Reload].
+func (p *Program) WithConstants(ctx context.Context, constants ...Constant) (*Program, Diagnostics) {
+	q := *p
+	q.constants = slices.Clone(p.constants)
+	for _, k := range constants {
+		k.Given = true
+		q.constants = append(q.constants, k)
+	}
+	return q.Reload(ctx, p.parsed())
+}
 
 // constants substitutes the values of constants in all clauses, and reports whether it succeeded.
 func (ld *loading) constants() bool {

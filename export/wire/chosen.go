@@ -38,9 +38,18 @@ type Evidence struct {
 	FiredRules   int `json:"fired_rules,omitempty"` // those of them that the random runs have fired
 	// the limit that has ended the search for out_of_reach, which may therefore lack some rules
 	ReachUnfinished string  `json:"out_of_reach_unfinished,omitempty"`
-	Guards          []Guard `json:"guards,omitempty"` // comparisons that would let the search certify longer runs
+	Guards          []Guard `json:"guards,omitempty"` // comparisons with which the whole spec is proved
 	// random runs that reach claims beyond the certified bounds
 	Witnesses []ClaimWitness `json:"witnesses,omitempty"`
+	// the largest limits on growing values under which safety is proved, for runs of any length
+	Scope *ProvedScope `json:"scope,omitempty"`
+}
+
+// ProvedScope has the settings of molly prove for a smaller instance of a spec.
+type ProvedScope struct {
+	Constants  []string `json:"constants,omitempty"`  // for -D, such as MaxTerm=3
+	Caps       string   `json:"caps,omitempty"`       // for --cap
+	Properties []string `json:"properties,omitempty"` // for --invariant: the proved invariants and reached claims
 }
 
 // ClaimWitness is a run that reaches a sometimes claim.
@@ -85,7 +94,7 @@ func NewReach(a *decide.Answer) *Reach {
 
 // newEvidence returns nil if there is none.
 func newEvidence(w decide.Worth, nodes []string) *Evidence {
-	if w.Results == nil && w.Rules == 0 && w.Unfinished == nil && w.Guards == nil && w.Witnesses == nil {
+	if w.Results == nil && w.Rules == 0 && w.Unfinished == nil && w.Scope == nil && w.Witnesses == nil {
 		return nil
 	}
 	out := &Evidence{}
@@ -99,6 +108,9 @@ func newEvidence(w decide.Worth, nodes []string) *Evidence {
 	out.FiredRules, out.EnabledRules = w.Fired, w.Rules
 	if w.Unfinished != nil {
 		out.ReachUnfinished = decide.DescribeLimit(w.Unfinished)
+	}
+	if s := w.Scope; s != nil {
+		out.Scope = &ProvedScope{s.Constants, s.Proof.Options.Caps.String(), s.Properties}
 	}
 	for _, g := range w.Guards {
 		out.Guards = append(out.Guards, Guard{g.Comparison, g.Pos.Short()})

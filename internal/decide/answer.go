@@ -37,6 +37,9 @@ type Problem struct {
 	verify.Options
 	OpenEOT, OpenEFF bool
 
+	// Source, if set, has Program. It lets a proof lower the constants; see [Scope].
+	Source *dedalus.Program
+
 	listing   *listing // see [Given]
 	listOnly  bool     // see [List]
 	fallsBack bool     // see [Verify]
@@ -60,7 +63,7 @@ func Open(p *dedalus.Program, given dedalus.Settings) (*Problem, error) {
 		return nil, err
 	}
 	o := verify.Options{Spec: s.Spec, Nodes: s.Nodes}
-	return &Problem{Program: p.Datalog(), Options: o, OpenEOT: eot == nil, OpenEFF: eff == nil}, nil
+	return &Problem{Program: p.Datalog(), Source: p, Options: o, OpenEOT: eot == nil, OpenEFF: eff == nil}, nil
 }
 
 // Options configure [Decide].
@@ -107,7 +110,7 @@ type Answer struct {
 	SuggestedCap string
 	// Safe names the never invariants that are proved for all bounds, if the other invariants are not.
 	Safe []string
-	// Capped is instead their proof under a cap, or nil.
+	// Capped is instead their proof under caps, or nil; see also [Worth.Scope].
 	Capped *prove.Result
 	// OutOfReach lists the rules that cannot fire under the largest certified bounds, although neither a constant
 	// nor the failure model disables them. Those that a random run has fired come first.
@@ -223,5 +226,6 @@ func TooLarge(err error) bool {
 	listing, failed := errors.AsType[*datalog.ListingError](err)
 	stopped := failed && (errors.Is(listing, context.Canceled) || errors.Is(listing, context.DeadlineExceeded))
 	tooManyInputs := failed && !stopped
-	return tooManyInputs || errors.As(err, new(*eval.LimitError)) || errors.As(err, new(*obligation.SlowError))
+	tooSlow := errors.Is(err, errSlow) || errors.As(err, new(*obligation.SlowError))
+	return tooManyInputs || tooSlow || errors.As(err, new(*eval.LimitError))
 }

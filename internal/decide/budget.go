@@ -14,13 +14,18 @@ import (
 // the lengths of the turns.
 const (
 	// During the turns.
-	extraPart      = 4  // the account extra
-	gracePart      = 32 // exact searches after a run has found a counterexample, because theirs is minimal
-	safeRoundsPart = 4  // the ladder for only the never invariants
-	partialPart    = 8  // a proof of safety alone; also a clearer counterexample, or an assessment
-	briefPart      = 10 // [BriefRecovery]
+	extraPart    = 4  // the account extra
+	gracePart    = 32 // exact searches after a run has found a counterexample, because theirs is minimal
+	safeRunsPart = 6  // guided runs for only the never invariants
+	briefPart    = 10 // [BriefRecovery]
+
+	// The work of the exact searches after which the turns change.
+	slowPart         = 10 // without a result: runs join a search under given bounds, and safety is searched alone
+	shallowPart      = 5  // with certified bounds: the proof is favored
+	laggingProofPart = 2  // with certified bounds: safety is searched alone
 
 	// Before the verdict.
+	partialPart    = 8  // a clearer counterexample, a scope without never, or the assessment of a pass
 	witnessPart    = 4  // all witnesses; they have only random runs, which spend less than half of it
 	resolvePart    = 4  // the longer runs of violations whose turns have ended
 	shorteningPart = 8  // shortening a run
@@ -33,18 +38,21 @@ const (
 	slackPart    = 40 // what the searches do beyond their limits, because they charge in installments
 )
 
-// If guided runs can use the rest, the ladder plans with two fifths of the effort. Its costs often grow
-// faster than predicted, so it is stopped only after three fifths.
+// Each sequence of growing bounds or scopes plans with two fifths of the effort, if guided runs can use
+// the rest. Its costs often grow faster than predicted, so it is stopped only after three fifths.
 const (
 	plannedFifths = 2
 	allowedFifths = 3
 )
+
+func (b *budget) fifths(n meter.Work) meter.Work { return b.work / 5 * n }
 
 // budget has the accounts of one problem.
 type budget struct {
 	work                  meter.Work // the whole effort
 	effortLeft, extraLeft *meter.Budget
 	exactWork, extraWork  meter.Work      // spent from those budgets
+	givenWork             meter.Work      // by the exact search under given bounds, which has no limit
 	spent                 meter.Work      // in all, also after the turns
 	outOfTurn             context.Context // charges the effort, but no turn
 }
@@ -57,11 +65,24 @@ func (b *budget) charging(ctx context.Context, a account) (context.Context, cont
 	case extra:
 		return b.extraLeft.Limit(meter.Counting(ctx, &b.extraWork))
 	}
-	return ctx, func() {}
+	return meter.Counting(ctx, &b.givenWork), func() {}
 }
 
 // hard reports whether the exact searches have had a few turns.
-func (b *budget) hard() bool { return b.exactWork > 20*meter.Quantum }
+func (b *budget) hard() bool { return b.exactWork > fewTurns }
+
+const fewTurns = 20 * meter.Quantum
+
+// until returns a context that ends with the first work after which a condition holds.
+func until(parent context.Context, needless func() bool) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(parent)
+	return meter.With(ctx, func(work meter.Work) {
+		meter.Charge(parent, work)
+		if needless() {
+			cancel()
+		}
+	}), cancel
+}
 
 func workOf(effort int) meter.Work {
 	return meter.Work(min(cmp.Or(effort, DefaultEffort), MaxEffort)) * meter.Second

@@ -80,7 +80,6 @@ func (c *conclusion) answer(effort int) *Answer {
 	if known.found == nil && known.proof == nil {
 		a.NoProof, a.NoSteps = known.noProof, attempt.NoSteps
 		a.Cap, a.SuggestedCap = attempt.Cap, attempt.SuggestedCap
-		a.Capped = known.capped
 	}
 	switch {
 	case known.proof == nil:

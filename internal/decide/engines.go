@@ -2,7 +2,6 @@ package decide
 
 import (
 	"context"
-	"time"
 
 	"molly/internal/base/meter"
 	"molly/verify"
@@ -28,11 +27,12 @@ const (
 // engines lists the searches in the order of their turns. An exact search decides most small problems in
 // its first turn, so random runs come last.
 var engines = append([]engine{
-	{run: (*scheduler).searchGiven, applies: (*scheduler).given, share: fixed(2), account: unlimited},
+	{run: (*scheduler).searchGiven, applies: (*scheduler).given, share: (*scheduler).givenShare, account: unlimited},
 	{run: (*scheduler).searchLadder, applies: (*scheduler).open, share: (*scheduler).ladderShare, account: effort},
 	{run: (*scheduler).searchProof, applies: (*scheduler).triesProof, share: (*scheduler).proofShare, account: effort},
 	{run: (*scheduler).searchSafety, applies: (*scheduler).triesSafety, share: (*scheduler).safetyShare, account: effort},
 	{run: (*scheduler).searchSafeRounds, applies: (*scheduler).hidesSafety, share: (*scheduler).safeRoundsShare, account: effort},
+	{run: (*scheduler).searchSafeRuns, applies: (*scheduler).hidesSafety, share: (*scheduler).safeRoundsShare, account: effort},
 	{run: (*scheduler).searchDeep, applies: (*scheduler).looksDeep, share: (*scheduler).deepShare, account: extra},
 }, samplers...)
 
@@ -53,23 +53,37 @@ func (s *scheduler) triesSafety() bool {
 
 // hidesSafety reports whether other invariants can keep the ladder from certifying the never invariants.
 func (s *setup) hidesSafety() bool {
-	nevers := len(NeverNames(s.Program))
-	mixed := nevers > 0 && nevers < len(s.Program.Invariants())
-	return s.open() && mixed && !s.terse && !s.verdictOnly
+	return s.open() && s.mixed() && !s.terse && !s.verdictOnly
 }
 
 func (s *setup) looksDeep() bool { return s.OpenEOT && s.OpenEFF && SafetyNames(s.Program) != nil }
 
 func (s *setup) drawsRuns() bool { return s.open() || s.fallsBack || SamplesPastLimits(s.Options) }
 
-// SamplesPastLimits reports whether random and guided runs follow a search under given bounds that
-// a limit ends. They do not if the user has selected one strategy, or has limited the runs.
+// SamplesPastLimits reports whether random and guided runs join a slow search under given
+// bounds. They do not if the user has selected one strategy, or has limited the runs.
 func SamplesPastLimits(o verify.Options) bool {
 	return o.Strategy == verify.Auto && o.MaxExecutions == 0
 }
 
-func fixed(share meter.Work) func(*scheduler) meter.Work {
-	return func(*scheduler) meter.Work { return share }
+// givenShare leaves runs a quarter of the turns, or half if a timeout could end the search.
+func (s *scheduler) givenShare() meter.Work {
+	if s.timed {
+		return 6
+	}
+	return 18
+}
+
+// slow reports whether the exact search under given bounds has had the work in which it decides most
+// problems, or has failed.
+func (s *scheduler) slow() bool {
+	switch {
+	case s.known.limit != nil:
+		return true
+	case s.timed:
+		return s.budget.givenWork > fewTurns/4
+	}
+	return s.acceptsRuns() && s.budget.givenWork > s.budget.work/slowPart
 }
 
 func (s *scheduler) ladderShare() meter.Work {
@@ -85,7 +99,7 @@ func (s *scheduler) ladderShare() meter.Work {
 // proofShare favors the proof once the ladder has had the time in which it finds most bugs, and has
 // exercised every property. Unless the state is finite, the proof soon ends by itself.
 func (s *scheduler) proofShare() meter.Work {
-	if s.budget.exactWork > s.budget.work/5 && !s.verdictOnly && s.known.passes() && exercises(s.known.largest()) {
+	if s.budget.exactWork > s.budget.work/shallowPart && !s.verdictOnly && s.known.passes() && exercises(s.known.largest()) {
 		return 8
 	}
 	return 2
@@ -93,24 +107,33 @@ func (s *scheduler) proofShare() meter.Work {
 
 // safetyShare waits until the proof of the whole spec has failed, or is unlikely to end.
 func (s *scheduler) safetyShare() meter.Work {
-	unlikely := s.eventual && !s.known.recovers && s.budget.exactWork > s.budget.work/2
-	if s.known.proofEnded || unlikely {
+	open := s.mixed() && !s.known.provesSafety && !s.known.recovers
+	switch {
+	case s.known.random.Runs == 0 && s.running > 1 && !s.budget.hard(): // a run shows the first values
+		return 0
+	case s.known.proofEnded && s.known.scope != nil:
+		return 2
+	case s.known.proofEnded, open && s.progressLags():
+		return 4
+	}
+	return 0
+}
+
+// safeRoundsShare waits for the searches that could make this one needless.
+func (s *scheduler) safeRoundsShare() meter.Work {
+	if s.ladderEnded || s.progressLags() {
 		return 2
 	}
 	return 0
 }
 
-// safeRoundsShare waits for the searches that could make this one needless, but less long if nothing is certified.
-func (s *scheduler) safeRoundsShare() meter.Work {
-	patience := s.budget.work / 4
-	if s.known.passes() {
-		patience = s.budget.work / 2
+// progressLags reports whether the searches of the whole spec have kept safety waiting long enough. They
+// get longer if they have certified some bounds, because a proof is then more likely.
+func (s *scheduler) progressLags() bool {
+	if s.known.passes() && exercises(s.known.largest()) {
+		return s.budget.exactWork > s.budget.work/laggingProofPart
 	}
-	alone := s.running == 1
-	if alone || s.budget.exactWork > patience {
-		return 2
-	}
-	return 0
+	return s.budget.exactWork > s.budget.work/slowPart
 }
 
 func (s *scheduler) deepShare() meter.Work {
@@ -121,10 +144,8 @@ func (s *scheduler) deepShare() meter.Work {
 }
 
 func (s *scheduler) randomShare() meter.Work {
-	// Under given bounds, the runs stand in for a search that a limit ends. They cannot wait for a timeout.
-	late := !s.halfTime.IsZero() && time.Now().After(s.halfTime)
 	switch {
-	case s.given() && s.known.limit == nil && !late:
+	case s.given() && !s.slow():
 		return 0
 	case s.budget.hard() && !s.guide.applies():
 		return 2

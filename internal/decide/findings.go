@@ -24,13 +24,14 @@ type findings struct {
 	repeats, loops bool
 
 	// Of the proof.
-	noProof     string
-	beyond      *prove.Witness
-	safe        []string
-	capped      *prove.Result
-	recovers    bool          // it lacks only the recovery time
-	proofEnded  bool          // with or without a proof
-	unwitnessed *prove.Result // see witnessClaims
+	noProof      string
+	beyond       *prove.Witness
+	safe         []string
+	scope        *Scope
+	provesSafety bool          // it has the never invariants, whatever becomes of the rest
+	recovers     bool          // it lacks only the recovery time
+	proofEnded   bool          // with or without a proof
+	unwitnessed  *prove.Result // see witnessClaims
 
 	// Of the runs without a violation.
 	random, guided verify.Simulated

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"sync/atomic"
 
 	"molly/datalog"
 	"molly/internal/base/memlimit"
@@ -45,10 +46,37 @@ func Verify(ctx context.Context, p Problem) (*verify.Verdict, error) {
 	return v, err
 }
 
-// searchGiven runs the exact search under given bounds.
-func (s search) searchGiven(ctx context.Context) {
-	s.known.bounded, s.known.limit = s.listAndVerify(ctx)
-	limited := TooLarge(s.known.limit) || errors.Is(s.known.limit, context.DeadlineExceeded)
+// errSlow ends an exact search under given bounds, once a run has the answer. It counts as [TooLarge].
+var errSlow = errors.New("the exact search found no counterexample within the effort")
+
+// acceptsRuns reports whether the counterexample of a run may replace that of a slow exact search.
+func (s *setup) acceptsRuns() bool {
+	return s.listOnly || (s.Earliest && !s.All && !s.fallsBack)
+}
+
+// searchGiven runs the exact search under given bounds. It has no limit, unless a run finds a violation
+// first. It must then find its own within the effort.
+func (s search) searchGiven(turns context.Context) {
+	var minimizing atomic.Bool
+	progress := func(e verify.Event) {
+		if e.Kind == verify.Answered || e.Kind == verify.Confirmed {
+			minimizing.Store(true)
+		}
+		if s.Options.Progress != nil {
+			s.Options.Progress(e)
+		}
+	}
+	ctx, cancel := until(turns, func() bool {
+		overdue := s.budget.givenWork > s.budget.work && !minimizing.Load()
+		return overdue && s.known.simulated != nil && s.acceptsRuns()
+	})
+	defer cancel()
+	s.known.bounded, s.known.limit = s.listAndVerify(ctx, progress)
+	if ctx.Err() != nil && turns.Err() == nil && s.known.limit != nil {
+		s.known.limit = errSlow
+	}
+	interrupted := errors.Is(s.known.limit, context.Canceled) && s.known.simulated != nil
+	limited := TooLarge(s.known.limit) || errors.Is(s.known.limit, context.DeadlineExceeded) || interrupted
 	refuted := s.known.bounded != nil && len(s.known.bounded.Findings) > 0
 	s.known.answered = refuted || !limited || !s.drawsRuns()
 	if s.known.answered && s.known.bounded == nil {
@@ -57,7 +85,7 @@ func (s search) searchGiven(ctx context.Context) {
 	s.known.noteGrowth(s.known.limit)
 }
 
-func (s search) listAndVerify(ctx context.Context) (*verify.Verdict, error) {
+func (s search) listAndVerify(ctx context.Context, progress func(verify.Event)) (*verify.Verdict, error) {
 	if s.listing == nil {
 		s.listing = &listing{}
 	}
@@ -70,5 +98,6 @@ func (s search) listAndVerify(ctx context.Context) (*verify.Verdict, error) {
 		return nil, err
 	}
 	s.Program = listed.Program // so that the finding of a random run has the numbers of these inputs
+	listed.Progress = progress
 	return w.Verify(ctx, listed.Options)
 }

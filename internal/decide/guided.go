@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"molly/failure"
-	"molly/internal/base/meter"
 	"molly/internal/guided"
 	"molly/verify"
 )
@@ -15,10 +14,13 @@ const guidedRounds = 96
 // guide is the search by guided runs.
 type guide struct {
 	search
-	prepared bool
-	runs     *guided.Search // nil if they do not apply
+	// onlyNever leaves out the other invariants, whose state and longer runs slow the search.
+	onlyNever bool
+	prepared  bool
+	runs      *guided.Search // nil if they do not apply
 	// unsupported is why they cannot run the rules of the program, or nil.
 	unsupported error
+	reported    int // of its runs
 }
 
 // engine returns the guided runs, or nil. Preparing it would slow the many problems that never need it.
@@ -34,7 +36,7 @@ func (g *guide) engine() *guided.Search {
 	if g.OpenEFF {
 		spec.EFF = spec.EOT
 	}
-	o := guided.Options{Options: g.options(spec), OpenEOT: g.OpenEOT, OpenEFF: g.OpenEFF}
+	o := guided.Options{Options: g.options(spec), OpenEOT: g.OpenEOT, OpenEFF: g.OpenEFF, OnlyNever: g.onlyNever}
 	o.Seed = g.Seed
 	var err error
 	g.runs, err = guided.New(g.Program, o) // random runs cover the other programs, and report errors
@@ -51,17 +53,13 @@ func (g *guide) applies() bool { return g.known.random.Runs > 0 && g.engine() !=
 // run continues the guided runs until one violates an invariant or the context ends. It reports
 // whether it has found the counterexample.
 func (g *guide) run(ctx context.Context) (found bool) {
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := until(ctx, func() bool { return g.known.simulated != nil || g.known.recovers })
 	defer cancel()
-	turns := meter.With(ctx, func(work meter.Work) {
-		meter.Charge(ctx, work)
-		if g.known.simulated != nil || g.known.recovers {
-			cancel()
-		}
-	})
 	for g.applies() && g.known.simulated == nil {
-		f := g.runs.Next(turns)
-		g.known.guided.Runs, g.known.guided.Rounds = g.runs.Runs, g.runs.Longest
+		f := g.runs.Next(ctx)
+		g.known.guided.Runs += g.runs.Runs - g.reported
+		g.known.guided.Rounds = max(g.known.guided.Rounds, g.runs.Longest)
+		g.reported = g.runs.Runs
 		if f == nil {
 			return false
 		}

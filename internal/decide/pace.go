@@ -15,14 +15,14 @@ func (l *ladder) climbWithinShare(turns context.Context, guided func() bool) err
 	ctx = meter.With(ctx, func(work meter.Work) {
 		spent += work
 		meter.Charge(turns, work)
-		if spent > l.budget.work/5*allowedFifths && guided() {
+		if spent > l.budget.fifths(allowedFifths) && guided() {
 			stop(meter.ErrExhausted)
 		}
 	})
 	available := func() meter.Work {
 		left := l.budget.work - l.budget.exactWork
 		if l.budget.hard() && guided() {
-			return min(left, l.budget.work/5*plannedFifths-spent)
+			return min(left, l.budget.fifths(plannedFifths)-spent)
 		}
 		return left
 	}

@@ -29,7 +29,7 @@ func favoringSteps(turn, outOfTurn context.Context) context.Context {
 type prover struct {
 	search
 	recovery    RecoverySearch
-	result      prove.Result // of the attempt, once it has ended
+	result      prove.Result // empty until the attempt has ended
 	recoveryCut bool         // see [RecoveryUnfinished]
 }
 
@@ -74,6 +74,7 @@ func (p *prover) run(ctx context.Context) {
 // noteRecovery ends the searches that can only find a violation, once the proof lacks only its recovery time,
 // and limits the others.
 func (p *prover) noteRecovery(step prove.Progress) {
+	p.known.provesSafety = step.Safe
 	if step.Proved && !p.known.recovers {
 		p.known.recovers = true
 		if !p.OpenEFF && p.Program.Claims() != nil {

@@ -15,20 +15,42 @@ import (
 // searchSafeRounds climbs a ladder for only the never invariants. Each of its rungs has faults until the last
 // round, whereas the rounds that other invariants need for recovery can keep all faults early.
 func (s *scheduler) searchSafeRounds(turns context.Context) {
-	needless := func() bool {
-		proved, covered := s.known.safe != nil || s.known.recovers, s.ladder.atTop && s.known.passes()
-		return proved || covered || s.known.simulated != nil
-	}
-	ctx, cancel := meter.WithLimit(turns, s.budget.work/safeRoundsPart)
+	var spent meter.Work
+	limited, cancel := meter.WithLimit(meter.Counting(turns, &spent), s.budget.fifths(allowedFifths))
 	defer cancel()
+	ctx, stop := until(limited, s.safetySettled)
+	defer stop()
 	part := newLadder(s.part(s.selecting(NeverNames(s.Program))))
-	_ = part.climb(ctx, needless, nil) // the other searches report the limit
-	if part.known.passes() {
-		s.known.safeRung = part.known.largest()
-		s.safeLadder = part
+	report := func() (enough bool) {
+		if part.known.passes() {
+			s.known.safeRung = part.known.largest()
+		}
+		s.known.raiseSafeBounds(part.known.safeBounds)
+		return s.safetySettled()
 	}
-	s.known.raiseSafeBounds(part.known.safeBounds)
+	available := func() meter.Work { return s.budget.fifths(plannedFifths) - spent }
+	_ = part.climb(ctx, report, &allowance{available, s.guide.applies}) // the other searches report the limit
+	report()
 	s.known.takeFindings(turns, part.known)
+}
+
+// searchSafeRuns tries guided runs for only the never invariants.
+func (s *scheduler) searchSafeRuns(turns context.Context) {
+	limited, cancel := meter.WithLimit(turns, s.budget.work/safeRunsPart)
+	defer cancel()
+	ctx, stop := until(limited, s.safetySettled)
+	defer stop()
+	runs := &guide{search: s.search, onlyNever: true}
+	if !s.safetySettled() && runs.run(ctx) {
+		s.awaitRivals(ctx)
+	}
+}
+
+// safetySettled reports whether a separate search of the never invariants could add nothing.
+func (s *scheduler) safetySettled() bool {
+	proved := s.known.safe != nil || s.known.provesSafety || s.known.recovers
+	covered := s.ladder.atTop && s.known.passes()
+	return proved || covered || s.known.simulated != nil
 }
 
 // noteSafeRounds records the bounds under which a search, finished or not, has certified the never invariants.

@@ -15,11 +15,11 @@ import (
 // samples is what the random and guided runs without a violation have exercised. Rewriting a program for its
 // faults keeps the numbers of its rules and relations, so those are the same in every run.
 type samples struct {
-	prepared bool
-	written  []bool                   // by rule
-	fired    map[datalog.Position]int // by clause, its earliest time
-	premises []*premise               // of the invariants
-	counters []*observedCounter
+	prepared  bool
+	written   []bool                   // by rule
+	fired     map[datalog.Position]int // by clause, its earliest time
+	premises  []*premise               // of the invariants
+	sequences []*observedSequence
 }
 
 // premise is a kind of tuple without which an invariant is vacuous.
@@ -30,9 +30,9 @@ type premise struct {
 	matched  bool
 }
 
-// observedCounter has the smallest values that a counter was seen to increase, in order.
-type observedCounter struct {
-	counter.Counter
+// observedSequence has the smallest values that its counters were seen to produce, in order.
+type observedSequence struct {
+	counter.Sequence
 	values []int64
 }
 
@@ -48,8 +48,8 @@ func (x *samples) prepare(p *datalog.Program) {
 	for _, q := range p.Invariants() {
 		x.exercise(p, q) // only to collect its premises
 	}
-	for _, c := range counter.Find(p) {
-		x.counters = append(x.counters, &observedCounter{Counter: c})
+	for _, s := range counter.Sequences(p) {
+		x.sequences = append(x.sequences, &observedSequence{Sequence: s})
 	}
 }
 
@@ -110,35 +110,19 @@ func (x *samples) addRun(p *datalog.Program, run *eval.Lineage) {
 	}
 }
 
-// addValues records the value that a firing increases, if its rule is a counter.
+// addValues records the value that a firing produces, if its rule is a counter.
 func (x *samples) addValues(l *eval.Lineage, f eval.Firing) {
-	for _, c := range x.counters {
-		if c.Rule.ID != f.Rule {
-			continue
-		}
-		value, bound := valueOf(l, f, c.Rule.Vars[c.Variable])
-		if i, known := slices.BinarySearch(c.values, value); bound && !known {
-			c.values = slices.Insert(c.values, i, value)
-			c.values = c.values[:min(len(c.values), guardedValues+1)]
-		}
-	}
-}
-
-// valueOf returns the integer that a positive premise of a firing gives a variable.
-func valueOf(l *eval.Lineage, f eval.Firing, variable string) (value int64, bound bool) {
-	r, premises := l.Program().Rule(f.Rule), f.Premises
-	for _, literal := range r.Body {
-		if literal.Kind != datalog.Positive {
-			continue
-		}
-		for i, t := range literal.Atom.Args {
-			if t.Kind == datalog.Variable && r.Vars[t.Var] == variable {
-				return l.Args(premises[0])[i].Number(), true
+	for _, s := range x.sequences {
+		for _, c := range s.Counters {
+			if c.Rule.ID != f.Rule || f.Head < 0 {
+				continue
+			}
+			value := l.Args(f.Head)[c.Column].Number()
+			if i, known := slices.BinarySearch(s.values, value); !known && i < scopeValues {
+				s.values = slices.Insert(s.values, i, value)
 			}
 		}
-		premises = premises[1:]
 	}
-	return 0, false
 }
 
 // addGuidedRuns replays the examples of the guided runs, whose engine keeps no lineage.

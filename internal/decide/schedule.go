@@ -16,15 +16,16 @@ import (
 // of each other only through their findings.
 type scheduler struct {
 	search
-	ladder     *ladder // it certifies the bounds of the answer
-	safeLadder *ladder // for only the never invariants; nil unless it has certified some bounds
-	prover     *prover
-	guide      *guide
+	ladder *ladder // it certifies the bounds of the answer
+	prover *prover
+	guide  *guide
 
-	running         int             // the engines of the account effort that have not ended
-	begun           bool            // some engine has had a turn
-	start, halfTime time.Time       // halfTime is zero without a deadline
-	early           *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
+	running     int  // the engines of the account effort that have not ended
+	begun       bool // some engine has had a turn
+	ladderEnded bool
+	timed       bool // the context has a deadline
+	start       time.Time
+	early       *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
 }
 
 func newScheduler(p Problem) *scheduler {
@@ -38,9 +39,7 @@ func (s *scheduler) race(ctx context.Context, work meter.Work, engines []engine)
 	s.start = time.Now()
 	s.budget.effortLeft = meter.NewBudget(work)
 	s.budget.extraLeft = meter.NewBudget(work / extraPart)
-	if deadline, set := ctx.Deadline(); set {
-		s.halfTime = s.start.Add(time.Until(deadline) / 2)
-	}
+	_, s.timed = ctx.Deadline()
 	outOfTurn, cancel := s.budget.charging(ctx, effort)
 	defer cancel()
 	s.budget.outOfTurn = outOfTurn
@@ -111,11 +110,16 @@ func (s *scheduler) searchLadder(ctx context.Context) {
 	if s.ladder.atTop && !s.known.witnessClaims() {
 		s.ladder.fillGaps(ctx)
 	}
+	s.ladderEnded = true
 	outgrown := errors.Is(s.known.limit, meter.ErrExhausted) || TooLarge(s.known.limit)
 	if outgrown && !s.ladder.atTop && !s.known.decided() && !s.known.recovers {
 		s.status.announce("trying guided runs")
 		s.searchGuided(ctx)
 	}
+}
+
+func (s *scheduler) searchSafety(ctx context.Context) {
+	(&safetyProver{search: s.search}).run(ctx, &s.prover.result)
 }
 
 func (s *scheduler) searchGuided(ctx context.Context) {
@@ -136,7 +140,7 @@ func (s *scheduler) awaitRivals(ctx context.Context) {
 		return
 	}
 	s.budget.effortLeft.Lower(s.budget.work/gracePart - s.budget.exactWork)
-	if s.given() && s.known.limit == nil { // the exact search continues until the timeout, which leaves no time to shrink
+	if s.given() && s.known.limit == nil { // the exact search may continue until a timeout, which leaves no time to shrink
 		s.early, s.known.err = s.minimizer().simulatedVerdict(ctx)
 	}
 }

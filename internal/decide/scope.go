@@ -1,6 +1,15 @@
 package decide
 
-import "molly/verify/prove"
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/internal/spec/counter"
+	"molly/verify/prove"
+)
 
 // Scope is a proof of safety for runs of any length, under limits on the growing values that Molly
 // has chosen. It never changes the verdict, because a bug can need larger values.
@@ -12,4 +21,112 @@ type Scope struct {
 	// Properties names the invariants that it proves and exercises, and the claims that it reaches.
 	// If the program has others, the command for the proof must select these.
 	Properties []string
+
+	guards []Guard
+}
+
+// Guard is a comparison that would keep a rule from increasing a value further.
+type Guard struct {
+	Comparison string // such as T < 2
+	Pos        datalog.Position
+}
+
+// scopeValues is the most values of one sequence in a scope. Larger scopes rarely have new behavior.
+const scopeValues = 6
+
+// limit stops one sequence after some of its values: by its constant if it has one, or else by a cap.
+type limit struct {
+	counter.Sequence
+	values []int64 // the candidates, in order; the first is the current one
+	raised int
+}
+
+// newLimit continues the values that were seen with their last difference.
+func newLimit(s counter.Sequence, seen []int64) *limit {
+	values := slices.Clone(seen)
+	if values == nil {
+		values = []int64{1}
+	}
+	for n := len(values); n < scopeValues; n++ {
+		step := int64(1)
+		if n > 1 {
+			step = values[n-1] - values[n-2]
+		}
+		values = append(values, values[n-1]+step)
+	}
+	return &limit{Sequence: s, values: values[:scopeValues]}
+}
+
+// binds reports whether the limit is lower than the spec's own.
+func (l *limit) binds() bool { return l.Constant == "" || l.values[0] < l.Limit }
+
+// limits define a scope.
+type limits []*limit
+
+// raise admits one more value of the sequence that has the fewest. It reports whether any limit
+// could rise, and some still binds.
+func (list limits) raise() bool {
+	var lowest *limit
+	for _, l := range list {
+		if l.binds() && len(l.values) > 1 && (lowest == nil || l.raised < lowest.raised) {
+			lowest = l
+		}
+	}
+	if lowest == nil {
+		return false
+	}
+	lowest.values = lowest.values[1:]
+	lowest.raised++
+	return slices.ContainsFunc(list, (*limit).binds)
+}
+
+// settings returns the constants and caps. If sequences share one, it admits the values of each.
+func (list limits) settings() (constants []dedalus.Constant, caps prove.Caps) {
+	largestFirst := func(a, b *limit) int { return cmp.Compare(b.values[0], a.values[0]) }
+	for _, l := range slices.SortedStableFunc(slices.Values(list), largestFirst) {
+		defined := slices.ContainsFunc(constants, func(k dedalus.Constant) bool { return k.Name == l.Constant })
+		switch {
+		case l.Constant == "":
+			_ = caps.Set(fmt.Sprint(l.Store, "=", l.values[0])) // it keeps the first of two
+		case l.binds() && !defined:
+			constants = append(constants, dedalus.Constant{Name: l.Constant, Value: datalog.Int(l.values[0])})
+		}
+	}
+	return constants, caps
+}
+
+// dropConstants replaces them by caps, and reports whether there were any.
+func (list limits) dropConstants() (dropped bool) {
+	for _, l := range list {
+		dropped = dropped || l.Constant != ""
+		l.Constant = ""
+	}
+	return dropped
+}
+
+// withCap adds the cap that a failed proof has suggested, and reports whether it is new.
+func (list limits) withCap(r *prove.Result) (limits, bool) {
+	var suggested prove.Caps
+	known := func(l *limit) bool { return l.Constant == "" && l.Store == r.Cap }
+	if suggested.Set(r.SuggestedCap) != nil || slices.ContainsFunc(list, known) {
+		return list, false
+	}
+	return append(list, newLimit(counter.Sequence{Store: r.Cap}, []int64{suggested[r.Cap]})), true
+}
+
+// guardsOf returns the comparisons in which a program has some constants.
+func guardsOf(p *datalog.Program, constants []string) (list []Guard) {
+	lowered := func(constant string) bool { return slices.Contains(constants, constant) }
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		for _, l := range r.Body {
+			if l.Kind != datalog.Comparison || !slices.ContainsFunc(p.ComparedConstants[l.Pos], lowered) {
+				continue
+			}
+			if g := (Guard{p.FormatLiteral(r, l), r.Pos}); !slices.Contains(list, g) {
+				list = append(list, g)
+			}
+		}
+	}
+	return list
 }

@@ -61,7 +61,7 @@ func (p Problem) exemptsTransients() bool {
 // part returns a separate search for a variant of the program, such as one with only some invariants.
 func (s *setup) part(variant *datalog.Program) search {
 	problem := s.Problem
-	problem.Program = variant
+	problem.Program, problem.Source = variant, nil
 	problem.Options.Progress = nil
 	return newSearch(problem)
 }

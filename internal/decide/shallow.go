@@ -15,7 +15,6 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/base/numeral"
 	"molly/internal/spec/clause"
-	"molly/verify/prove"
 )
 
 // This file finds the rules that a pass without a proof does not cover, in the evaluation of its largest rung.
@@ -30,7 +29,7 @@ func (c *conclusion) outOfReach(ctx context.Context, enabled []*datalog.Rule) ([
 	firstFiring := func(r *datalog.Rule) int { return cmp.Or(c.known.samples.fired[r.Pos], math.MaxInt) }
 	late := slices.DeleteFunc(c.withSampled(enabled), func(r *datalog.Rule) bool { return firstFiring(r) < covered })
 	slices.SortStableFunc(late, func(a, b *datalog.Rule) int { return cmp.Compare(firstFiring(a), firstFiring(b)) })
-	return c.turns.ladder.space.cannotFire(ctx, late, nil)
+	return c.turns.ladder.space.cannotFire(ctx, late)
 }
 
 // withSampled adds the other clauses that a random run has fired, such as the views of an invariant.
@@ -55,11 +54,8 @@ type evaluation struct {
 	nodes  []string
 }
 
-// cannotFire returns those of some clauses that are known to fire in no run. Unless it is nil, counts has the
-// condition under which a firing at each time counts. The error is the context's.
-func (e evaluation) cannotFire(
-	ctx context.Context, clauses []*datalog.Rule, counts []circuit.Lit,
-) (list []*datalog.Rule, err error) {
+// cannotFire returns those of some clauses that are known to fire in no run. The error is the context's.
+func (e evaluation) cannotFire(ctx context.Context, clauses []*datalog.Rule) (list []*datalog.Rule, err error) {
 	c, firings := e.space.Circuit, map[datalog.Position][]circuit.Lit{}
 	wanted := make([]bool, len(e.source.Rules))
 	for i := range e.source.Rules {
@@ -80,9 +76,6 @@ func (e evaluation) cannotFire(
 		if f.Rule >= len(wanted) || !wanted[f.Rule] {
 			continue
 		}
-		if counts != nil {
-			f.Lit = c.And(f.Lit, counts[f.Time])
-		}
 		position := e.source.Rules[f.Rule].Pos
 		firings[position] = append(firings[position], f.Lit)
 	}
@@ -97,46 +90,6 @@ func (e evaluation) cannotFire(
 		}
 	}
 	return list, err
-}
-
-// capStopsRules reports whether a rule that can fire is not known to do so under the cap of [Answer.Capped].
-// Such a proof can miss the very runs that the invariants are about.
-func (c *conclusion) capStopsRules(ctx context.Context, enabled []*datalog.Rule) bool {
-	e := c.turns.ladder.space
-	if c.turns.safeLadder != nil && c.turns.safeLadder.space.space != nil {
-		e = c.turns.safeLadder.space
-	}
-	if e.space == nil {
-		return true
-	}
-	stopped, err := e.cannotFire(ctx, c.withSampled(enabled), withinCaps(e.space, c.known.capped.Options.Caps))
-	if err != nil || slices.ContainsFunc(stopped, func(r *datalog.Rule) bool { return c.known.samples.fired[r.Pos] > 0 }) {
-		return true
-	}
-	dead, _ := e.cannotFire(ctx, stopped, nil) // a limit only shortens the list
-	return len(dead) < len(stopped)
-}
-
-// withinCaps returns, by time, the condition that no capped relation has had a larger integer than its cap.
-func withinCaps(space *eval.Space, caps prove.Caps) []circuit.Lit {
-	within := []circuit.Lit{circuit.True}
-	for time := 1; time <= space.EOT(); time++ {
-		all := []circuit.Lit{within[time-1]}
-		for id, r := range space.Program().Relations {
-			limit, capped := caps[r.Name]
-			if !capped {
-				continue
-			}
-			exceeds := func(v datalog.Value) bool { return v.Type() == datalog.Integer && v.Number() > limit }
-			for _, f := range space.At(datalog.RelID(id), time) {
-				if slices.ContainsFunc(space.Args(f), exceeds) {
-					all = append(all, space.Lit(f).Not())
-				}
-			}
-		}
-		within = append(within, space.Circuit.And(all...))
-	}
-	return within
 }
 
 // namedRules limits the rules that [DescribeShallow] names.

@@ -73,6 +73,8 @@ func (s *status) bestAnswer() string {
 		return "proved"
 	case s.known.recovers:
 		return "proved (Ctrl-C keeps it)"
+	case s.known.safe != nil || s.known.provesSafety:
+		return "safety is proved"
 	case s.known.passes():
 		return "certified for " + numeral.Count(s.known.largest().Spec.EOT, "round")
 	case s.known.safeBounds.EOT > 0 && NeverNames(s.known.Program) != nil:

@@ -2,7 +2,6 @@ package decide
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -24,7 +23,7 @@ type Worth struct {
 	Unguided error
 	// Unfinished is the limit that has ended the search for [Answer.OutOfReach], or nil.
 	Unfinished error
-	// Guards would let the search certify longer runs.
+	// Guards make the whole spec that of Scope, which is proved.
 	Guards []Guard
 	// Witnesses reach claims that the certified bounds do not.
 	Witnesses []Witness
@@ -62,19 +61,6 @@ type Result struct {
 	Exact *verify.PropertyVerdict
 }
 
-// Guard is a comparison that would keep a rule from increasing a value further.
-type Guard struct {
-	Comparison string // such as T < 2
-	Replaces   string // a wider limit that the rule already has, such as T < 100, or ""
-	Relation   string
-	Increment  string // such as T + 1
-	Pos        datalog.Position
-}
-
-// guardedValues is the number of values that a guard lets its rule increase. A conflict between terms, ballots
-// or slots needs two.
-const guardedValues = 2
-
 // assess finds the worth of an answer without a proof. bounded means that the answer is the largest rung.
 func (c *conclusion) assess(ctx context.Context, bounded bool) {
 	ctx, cancel := meter.WithLimit(ctx, min(c.budget.work/partialPart, left(c.budget.work, c.budget.spent)))
@@ -90,8 +76,11 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 			return c.known.samples.fired[r.Pos] == 0
 		}))
 	}
-	if !c.turns.ladder.atTop && (errors.Is(c.known.limit, meter.ErrExhausted) || TooLarge(c.known.limit)) {
-		c.worth.Guards = c.guards()
+	if scope := c.known.scope; scope != nil && c.known.safe == nil {
+		c.worth.Scope, c.worth.Guards = scope, scope.guards
+		if scope.Constants == nil {
+			c.Capped = scope.Proof
+		}
 	}
 	if bounded && err == nil {
 		c.status.announce("checking the rules")
@@ -101,9 +90,7 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 		c.worth.Unfinished = err
 		c.noteWitnesses()
 	}
-	if c.known.capped != nil && (err != nil || c.capStopsRules(ctx, clauses)) {
-		c.known.capped = nil
-	}
+
 }
 
 func (c *conclusion) results(bounded bool) (list []Result) {
@@ -164,26 +151,6 @@ func (r *Result) holds() bool { return r.Exact != nil && r.Exact.Status == verif
 func (r *Result) isTrivial(p *datalog.Program) bool {
 	trivial, _ := p.TrivialInvariants()
 	return slices.ContainsFunc(trivial, func(q datalog.TrivialInvariant) bool { return q.Name == r.Name })
-}
-
-// guards returns a guard for each counter that has taken more values in the random runs than the guard would allow.
-func (c *conclusion) guards() (list []Guard) {
-	for _, counter := range c.known.samples.counters {
-		if len(counter.values) <= guardedValues {
-			continue
-		}
-		g := Guard{
-			Comparison: fmt.Sprintf("%s < %d", counter.Rule.Vars[counter.Variable], counter.values[guardedValues]),
-			Relation:   c.Program.SourceName(counter.Rule.Head.Relation),
-			Increment:  counter.Result.Format(counter.Rule.Vars),
-			Pos:        counter.Rule.Pos,
-		}
-		if limit := counter.Limit(); limit != nil {
-			g.Replaces = c.Program.FormatLiteral(counter.Rule, *limit)
-		}
-		list = append(list, g)
-	}
-	return list
 }
 
 // DescribeSampled returns a sentence on the random and guided runs of an answer that may be nil, or "".

@@ -99,55 +99,6 @@ func TestFalseResultsAreRejected(t *testing.T) {
 	}
 }
 
-// election returns a program in which terms and a log grow. %s stands for a guard in each counter.
-func election(number int) string {
-	next := []string{"T + 1", "(T / 2 + 1) * 2", "U"}[number%3]
-	equation := []string{"", "", ", U == T + 2"}[number%3]
-	return strings.Join([]string{
-		"// molly: nodes=a,b,c",
-		fmt.Sprintf("persistent term(N, max<T>) default %d, size(N, max<I>) default 0, entry;", number/3),
-		"may timeout(N) :- member(N, N);",
-		"stands(N, " + next + ") :- timeout(N), term(N, T)" + equation + "%s;",
-		"claim(M, T)@async :- stands(N, T), member(N, M);",
-		"term(N, T)@next :- claim(N, T);",
-		"size(N, I + 1)@next, append(M, I, T)@async :- stands(N, T), size(N, I), member(N, M)%s;",
-		"entry(N, I + 1, T) :- append(N, I, T);", // it only follows the counter
-		"total(N, sum<T>) :- entry(N, _, T);",
-		`never("negative", N) :- total(N, S), term(N, T), S + T < 0;`,
-	}, "\n")
-}
-
-// Each advised guard gives a valid program, which needs no guard and is certified for longer runs.
-func TestLawGuardsWork(t *testing.T) {
-	tier.Slow(t, "two searches per program")
-	solve := func(text string) *decide.Answer {
-		answer, err := decide.DecideWithin(t.Context(), openProblem(t, text), decide.Options{Effort: 1}, meter.Second/2)
-		if err != nil {
-			t.Fatalf("%v\n%s", err, text)
-		}
-		return answer
-	}
-	for number := range volume.Of(3, 9) {
-		limit := []string{"", "T < 100", "99 >= T"}[number%3]
-		before := solve(fmt.Sprintf(election(number), strings.TrimSuffix(", "+limit, ", "), ", I >= 0"))
-		guards := decide.WorthOf(before).Guards
-		if len(guards) != 2 || guards[0].Pos.Line != 4 || guards[1].Pos.Line != 7 {
-			t.Fatalf("program %d: got the guards %v, want those of lines 4 and 7", number, guards)
-		}
-		if guards[0].Replaces != limit || guards[1].Replaces != "" {
-			t.Errorf("program %d: got the guards %v, want only %q replaced", number, guards, limit)
-		}
-		after := solve(fmt.Sprintf(election(number), ", "+guards[0].Comparison, ", "+guards[1].Comparison))
-		if again := decide.WorthOf(after).Guards; again != nil {
-			t.Errorf("program %d: after %v, the advice is %v", number, guards, again)
-		}
-		longer := after.Proof != nil || after.Verdict.Spec.EOT > before.Verdict.Spec.EOT
-		if !longer || !after.Verdict.Grade().Passes() {
-			t.Errorf("program %d: %v changes %v to %v", number, guards, before.Verdict.Spec, after.Verdict.Spec)
-		}
-	}
-}
-
 func TestEachInvariantHasItsResult(t *testing.T) {
 	p := openProblem(t, ledger(0)+`
 		late(N) :- seq(N, 20);

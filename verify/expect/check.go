@@ -77,6 +77,7 @@ func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Prog
 // searchSource is like CheckSource but also returns the verdict, if any.
 func (e Expectation) searchSource(ctx context.Context, p *dedalus.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
 	p = e.program(p)
+	e.source = p
 	// A misspelled node matters only if it makes an invariant vacuous, so decide each invariant.
 	v, found, difference, err = e.search(ctx, p.Datalog(), p.MisspelledNode(e.Nodes) != "")
 	if v == nil {

@@ -50,6 +50,7 @@ type Expectation struct {
 	allRounds        bool             // search past an early violation; see Baseline.Upgrade
 	effort           int              // see File.Effort
 	keepsRecovery    bool             // the caller reads or saves the recovery time of a proof
+	source           *dedalus.Program // of the program that is being checked, if known
 	outgrown         bool             // a proof has replaced the expected vacuous result; see tooDeep
 	acceptsTrivial   bool             // under language version 1, a trivial invariant counts as certified
 }

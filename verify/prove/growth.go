@@ -2,10 +2,13 @@ package prove
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 
 	"molly/circuit"
+	"molly/internal/base/meter"
+	"molly/internal/induction/sentset"
 )
 
 // largeCircuit is the number of gates from which a rebuild is slow enough to justify probeGrowth.
@@ -42,6 +45,28 @@ func (m *model) probeGrowth(ctx context.Context) error {
 				return err
 			}
 		}
+	}
+	return nil
+}
+
+// briefProbe is the work in which probeGrowth finds most growing counters.
+const briefProbe = meter.Second / 25
+
+// trackedGrowth returns the error of a brief probe, if an abstract system has that counter. The
+// system itself would take gigabytes to show the same.
+func (m *model) trackedGrowth(ctx context.Context, abstract *sentset.Model) error {
+	if m.probed || m.counters == nil {
+		return nil
+	}
+	m.probed = true
+	ctx, cancel := meter.WithLimit(ctx, briefProbe)
+	defer cancel()
+	growth, grows := errors.AsType[*UnsupportedError](m.probeGrowth(ctx))
+	if !grows {
+		return nil
+	}
+	if id, declared := m.source.Lookup(growth.Cap); declared && abstract.Tracks(id) {
+		return growth
 	}
 	return nil
 }

@@ -143,6 +143,9 @@ func newInduction(ctx context.Context, m *model, p *datalog.Program, a attempt) 
 	if err != nil {
 		return nil, err
 	}
+	if err := m.trackedGrowth(ctx, abstract); err != nil {
+		return nil, err
+	}
 	x := &induction{watcher: newWatcher(m, p, abstract.Program, abstract.Tracks), abstract: abstract}
 	x.watchGoals()
 	if len(x.watches) > interleave.MaxWatches {

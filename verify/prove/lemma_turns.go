@@ -36,7 +36,7 @@ const (
 )
 
 func (t *turns) lemmasShare() float64 {
-	if t.lemmas.latches > largeState && !t.promising() {
+	if t.options.PreferLemmas || (t.lemmas.latches > largeState && !t.promising()) {
 		return maxLemmasShare
 	}
 	overdue := float64(t.circuit+t.stepping) / float64(equalWork)
@@ -47,7 +47,10 @@ func (t *turns) lemmasShare() float64 {
 func (t *turns) lemmasTurn() meter.Work {
 	l := &t.lemmas
 	allowance := meter.Work(t.lemmasShare()*float64(t.circuit-lemmasDelay)) + meter.Work(leastLemmasShare*float64(t.stepping))
-	stepsLead := t.promising() && t.stepsTurn() > 0
+	if t.options.PreferLemmas {
+		allowance = maxLemmasShare * (t.circuit + t.stepping)
+	}
+	stepsLead := !t.options.PreferLemmas && t.promising() && t.stepsTurn() > 0
 	if l.alone && !stepsLead {
 		allowance = math.MaxInt64
 	}
@@ -82,7 +85,7 @@ func (t *turns) searchLemmas(parent, turn context.Context) (decisive bool) {
 	l, o := &t.lemmas, t.options
 	ctx := meter.With(turn, func(work meter.Work) {
 		l.work += work
-		if t.lemmasLead() {
+		if t.lemmasLead() || o.PreferLemmas {
 			meter.Charge(meter.Favored(parent), work)
 		} else {
 			meter.Charge(parent, work)

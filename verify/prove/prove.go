@@ -58,6 +58,8 @@ type Options struct {
 	NoSearch bool
 	// PreferClauses gives IC3 much longer to find an invariant before the states are enumerated.
 	PreferClauses bool
+	// PreferLemmas gives most of the work to the search for lemmas, until that ends.
+	PreferLemmas bool
 	// Eventually accepts a proof with [UnknownRecovery]. Prove still searches for the least recovery time, and
 	// returns such a proof, without an error, only if that search gives up or the context ends.
 	Eventually bool

@@ -241,7 +241,7 @@ func (t *turns) pace() pace {
 
 // stepsTurn is 0 if the search of steps has had its share of the work so far.
 func (t *turns) stepsTurn() meter.Work {
-	if t.ended {
+	if t.ended || (t.options.PreferLemmas && t.lemmasTurn() > 0) {
 		return 0
 	}
 	p := t.pace()

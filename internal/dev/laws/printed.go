@@ -34,7 +34,7 @@ func (w *workspace) replayLimitedSearch() {
 	_, clauses, _ := strings.Cut(w.files()[mainFile], "\n")
 	source := "// molly: " + strings.Join(settings, " ") + "\n" + clauses
 	must(0, os.WriteFile(w.spec[0], []byte(source), 0o666))
-	verdict := w.unbounded("verify", "--look-further=no",
+	verdict := w.unbounded("verify", "--look-further=no", "--verbose",
 		fmt.Sprint("--effort=", 1+w.IntN(2)),
 		fmt.Sprint("--seed=", w.IntN(100)),
 		fmt.Sprint("--max-facts=", 500<<w.IntN(6)))

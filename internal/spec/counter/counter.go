@@ -19,24 +19,28 @@ type Counter struct {
 	Rule     *datalog.Rule
 	Variable datalog.VarID
 	Result   datalog.Term // the increased value
+	Column   int          // of the head, which gets that value
 }
 
 // Limit returns the comparison of the rule that keeps the variable below a constant, or nil.
 func (c Counter) Limit() *datalog.Literal {
 	variable := datalog.Term{Kind: datalog.Variable, Var: c.Variable}
 	for i, l := range c.Rule.Body {
-		if l.Kind != datalog.Comparison || l.Op == datalog.Equal || l.Op == datalog.NotEqual {
-			continue
-		}
-		lower, upper := l.Left, l.Right
-		if l.Op == datalog.Greater || l.Op == datalog.GreaterEqual {
-			lower, upper = upper, lower
-		}
-		if lower == variable && upper.Kind == datalog.Constant {
+		lower, upper, ordered := sides(l)
+		if ordered && lower == variable && upper.Kind == datalog.Constant {
 			return &c.Rule.Body[i]
 		}
 	}
 	return nil
+}
+
+// sides returns the smaller and the larger term of a literal, if it orders two.
+func sides(l datalog.Literal) (lower, upper datalog.Term, ordered bool) {
+	ordered = l.Kind == datalog.Comparison && l.Op != datalog.Equal && l.Op != datalog.NotEqual
+	if l.Op == datalog.Greater || l.Op == datalog.GreaterEqual {
+		return l.Right, l.Left, ordered
+	}
+	return l.Left, l.Right, ordered
 }
 
 // messageCost is the length of an edge through a message. That through another written rule is 1.
@@ -112,7 +116,7 @@ func (g *graph) addFlows(p *datalog.Program, r *datalog.Rule, column int) {
 	grows := written && result.Kind == datalog.Expression && (result.Op == datalog.Add || result.Op == datalog.Mul)
 	result.Variables(func(v datalog.VarID) {
 		if grows {
-			e.increment = &Counter{Rule: r, Variable: v, Result: result}
+			e.increment = &Counter{Rule: r, Variable: v, Result: result, Column: column}
 		}
 		connect(datalog.Term{Kind: datalog.Variable, Var: v})
 	})

@@ -2,6 +2,7 @@ package counter
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"molly/datalog"
@@ -20,20 +21,9 @@ func Limits(p *datalog.Program) (list []string) {
 	p = p.WithoutFaults()
 	g := newGraph(p)
 	counting := g.counting()
-	properties := []datalog.RelID{p.Never, p.Pre, p.Post, p.Sometimes()}
-	for i := range p.Rules {
-		r := &p.Rules[i]
-		if slices.Contains(properties, r.Head.Relation) {
-			continue
-		}
-		for _, l := range r.Body {
-			names := p.ComparedConstants[l.Pos]
-			if l.Kind != datalog.Comparison || names == nil {
-				continue
-			}
-			if g.reads(r, l.Left, counting) || g.reads(r, l.Right, counting) {
-				add(names...)
-			}
+	for r, l := range namedComparisons(p) {
+		if g.reads(r, l.Left, counting) || g.reads(r, l.Right, counting) {
+			add(p.ComparedConstants[l.Pos]...)
 		}
 	}
 	for _, c := range Find(p) {
@@ -42,6 +32,22 @@ func Limits(p *datalog.Program) (list []string) {
 		}
 	}
 	return list
+}
+
+// namedComparisons yields the comparisons with a named constant, except for those of properties.
+func namedComparisons(p *datalog.Program) iter.Seq2[*datalog.Rule, datalog.Literal] {
+	properties := []datalog.RelID{p.Never, p.Pre, p.Post, p.Sometimes()}
+	return func(yield func(*datalog.Rule, datalog.Literal) bool) {
+		for i := range p.Rules {
+			r := &p.Rules[i]
+			for _, l := range r.Body {
+				named := l.Kind == datalog.Comparison && p.ComparedConstants[l.Pos] != nil
+				if named && !slices.Contains(properties, r.Head.Relation) && !yield(r, l) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // counting marks the columns whose values come from an increasing cycle. That includes a table

@@ -1,0 +1,137 @@
+package decide_test
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/internal/base/meter"
+	"molly/internal/decide"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// sequencer is a program that numbers messages.
+type sequencer struct {
+	// guard is "", "input" if a constant stops the protocol, or "counter" if it only stops the
+	// counter, so that lowering it repeats a number.
+	guard       string
+	first, step int
+	claimed     int // a run must send this many numbers
+	flawed      int // unless it is 0, sending this many violates an invariant
+	progress    bool
+}
+
+func (s sequencer) String() string {
+	guards := map[string]string{s.guard: ", K < Max"}
+	lines := []string{
+		"// molly: nodes=a,b",
+		"const Max = 1000000;",
+		fmt.Sprintf("persistent seq(N, K) key(N) default %d, used(N, max<K>), got;", s.first),
+		`may tick("a") :- seq("a", K), K >= 0` + guards["input"] + ";",
+		fmt.Sprintf("seq(N, K + %d)@next :- tick(N), seq(N, K)%s;", s.step, guards["counter"]),
+		`used(N, K)@next, put("b", K)@async :- tick(N), seq(N, K);`,
+		"got(N, K) :- put(N, K);",
+		`never("reused") :- tick(N), seq(N, K), used(N, J), 2 * J >= 2 * K;`,
+		fmt.Sprintf(`sometimes("arrives") :- got("b", %d);`, s.after(s.claimed-1)),
+	}
+	if s.flawed > 0 {
+		lines = append(lines, fmt.Sprintf(`never("flaw") :- got(N, K), used(_, J), K + J >= %d;`, 2*s.after(s.flawed-1)))
+	}
+	if s.progress {
+		lines = append(lines, "busy(N)@next :- boot(N); transient busy;")
+	}
+	return strings.Join(lines, "\n")
+}
+
+// after returns the counter's value after some messages.
+func (s sequencer) after(messages int) int { return s.first + messages*s.step }
+
+// objection describes what is false about a scope, or returns "".
+func (s sequencer) objection(t *testing.T, scope *decide.Scope) string {
+	p, o := openProblem(t, s.String()).Source, scope.Proof.Options
+	largest := int(o.Caps["seq"])
+	for _, definition := range scope.Constants {
+		largest, _ = strconv.Atoi(strings.TrimPrefix(definition, "Max="))
+		p, _ = p.WithConstants(t.Context(), dedalus.Constant{Name: "Max", Value: datalog.Int(int64(largest))})
+	}
+	switch {
+	case largest < s.after(s.claimed):
+		return "the claim is out of reach"
+	case s.flawed > 0 && largest >= s.after(s.flawed):
+		return "the flaw is within reach"
+	}
+	p, err := p.Select(scope.Properties...)
+	if err != nil {
+		return err.Error()
+	}
+	direct, err := prove.Prove(t.Context(), p.Datalog(), prove.Options{Spec: o.Spec, Nodes: o.Nodes, Caps: o.Caps})
+	if err != nil || direct.Verdict != prove.Proved || direct.Grounds().Grade() != verify.GradePass {
+		return fmt.Sprint("a direct proof fails: ", direct.Reason, err)
+	}
+	return ""
+}
+
+// At any effort, a scope is true, stays within the budget, and neither causes nor hides a counterexample.
+func TestLawScopesHold(t *testing.T) {
+	tier.Slow(t, "many proofs per program")
+	for number := range volume.Of(6, 60) {
+		s := sequencer{
+			guard: []string{"", "input", "counter"}[number%3], progress: number%2 == 1,
+			first: 10 * (number % 4), step: 1 + number%7, claimed: 1 + number/2%3,
+			flawed: []int{0, 0, 0, 5, 0}[number%5],
+		}
+		var last decide.Worth
+		for _, work := range []meter.Work{meter.Second / 8, meter.Second / 2, 2 * meter.Second} {
+			var spent meter.Work
+			counted := meter.Counting(t.Context(), &spent)
+			answer, err := decide.DecideWithin(counted, openProblem(t, s.String()), decide.Options{Effort: 1}, work)
+			if err != nil {
+				t.Fatalf("%v\n%s", err, s)
+			}
+			refuted := answer.Verdict.Kind == verify.Counterexample
+			if refuted != (s.flawed > 0) || decide.ProofOf(answer) != nil {
+				t.Errorf("work %d: the verdict is %s\n%s", work, answer.Verdict.Kind, s)
+			}
+			if !refuted && work >= meter.Second && spent > work*3/2 {
+				t.Errorf("work %d: spent %d\n%s", work, spent, s)
+			}
+			last = decide.WorthOf(answer)
+			if last.Scope == nil {
+				continue
+			}
+			if problem := s.objection(t, last.Scope); problem != "" {
+				t.Errorf("work %d: %s\n%s", work, problem, s)
+			}
+		}
+		if s.flawed > 0 {
+			continue
+		}
+		lowers := s.guard == "input"
+		if last.Scope == nil || (last.Scope.Constants != nil) != lowers {
+			t.Errorf("got the scope %+v\n%s", last.Scope, s)
+		}
+		if harmless := lowers && !s.progress; (last.Guards != nil) != harmless {
+			t.Errorf("got the guards %v\n%s", last.Guards, s)
+		}
+	}
+}
+
+func TestFalseScopesAreRejected(t *testing.T) {
+	for _, s := range []sequencer{
+		{guard: "input", step: 1, claimed: 4},
+		{guard: "input", step: 1, claimed: 1, flawed: 3},
+		{guard: "counter", step: 1, claimed: 1},
+	} {
+		p := openProblem(t, s.String())
+		proof := &prove.Result{Options: prove.Options{Spec: p.Spec, Nodes: p.Nodes}}
+		if s.objection(t, &decide.Scope{Constants: []string{"Max=3"}, Proof: proof}) == "" {
+			t.Errorf("Max=3 is accepted for\n%s", s)
+		}
+	}
+}
