@@ -102,6 +102,9 @@ func otherBounds(s Subject, r Search) (lines []string) {
 	invariants := map[string][]string{}
 	for _, q := range decide.WorthOf(r.Choice).Results {
 		if runs := everyRun(q.Bounds); q.Bounds.EOT > 0 && runs != stated {
+			if stated != "" && r.Spec.EFF < r.Spec.EOT && q.Bounds.EFF >= q.Bounds.EOT {
+				runs += ", with faults throughout"
+			}
 			invariants[runs] = append(invariants[runs], q.Name)
 		}
 	}

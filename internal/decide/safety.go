@@ -122,16 +122,16 @@ func (s *safetyProver) raiseScope(ctx context.Context) {
 		before := s.spent
 		scope, err := s.proveScope(ctx)
 		r := scope.Proof
+		fails := r.Verdict == prove.Counterexample || err != nil
 		switch {
 		case s.known.decided():
 			return
-		case r.Verdict == prove.Counterexample && s.violatedBy(ctx, r.Witness):
-			s.known.adopt(ctx, r.Witness, verify.IC3)
+		case fails && s.takeViolation(ctx, r.Witness):
 			return
 		case errors.As(err, new(*verify.InternalError)):
 			s.known.err = err
 			return
-		case r.Verdict == prove.Counterexample, err != nil:
+		case fails:
 			// A lower constant can break the protocol. A cap only removes runs.
 			goesOn = s.limits.dropConstants()
 		case r.SuggestedCap != "":
@@ -171,15 +171,28 @@ func (s *safetyProver) proveScope(ctx context.Context) (scope *Scope, err error)
 		scope.Properties = append(scope.Properties, q.Name)
 	}
 	if s.mixed() {
-		p, _ = p.Select(scope.Properties...) // the names are its own
+		if p, err = p.Select(scope.Properties...); err != nil {
+			return scope, err
+		}
 	}
 	s.status.announce("proving safety with " + strings.Trim(strings.Join(scope.Constants, ",")+","+caps.String(), ","))
 	scope.Proof, err = s.attempt(ctx, p, o)
 	return scope, err
 }
 
-// violatedBy reports whether the counterexample of a scope is one of the spec too, or may be.
-func (s *safetyProver) violatedBy(ctx context.Context, w *prove.Witness) bool {
+// takeViolation reports a failing run of a scope, which may be nil, if it can fail for the spec too.
+func (s *safetyProver) takeViolation(ctx context.Context, w *prove.Witness) (taken bool) {
+	if w == nil {
+		return false
+	}
 	violated, _, err := s.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario)
-	return violated || TooLarge(err)
+	switch {
+	case fatal(err) && s.OpenEOT && s.OpenEFF:
+		s.known.err = s.shrunkError(ctx, w, err)
+	case violated, TooLarge(err):
+		s.known.adopt(ctx, w, verify.IC3)
+	default:
+		return false
+	}
+	return true
 }
