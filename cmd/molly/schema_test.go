@@ -283,6 +283,12 @@ func TestSchemaIsStrict(t *testing.T) {
 
 // rare holds programs that produce keys that the bundled protocols do not.
 var rare = map[string]string{
+	"limited.ded": `// molly: nodes=a
+const Max = 1000000;
+ping("a", 0)@1;
+ping(N, K + 1)@async :- ping(N, K), K < Max;
+never("square") :- ping(_, K), K * K == 2;
+`,
 	"ballots.ded": `// molly: async=reliable
 role proposer = "p1", "p2", "p3";
 role acceptor = "a1", "a2", "a3";
@@ -461,6 +467,7 @@ const unusual = `
 verify only-safe.ded --effort 1 --json
 prove only-safe.ded --cap ping=8 --json
 verify ballots.ded --effort 1 --json
+verify limited.ded --effort 1 --json
 verify unresolved.ded --effort 1 --max-facts 5000 --json
 verify shallow.ded --effort 1 --json
 verify late-claim.ded --effort 1 --max-facts 3000 --json

@@ -61,7 +61,7 @@ func (s search) sampleWitness(ctx context.Context, claim string, work meter.Work
 	p.Program = negateClaim(p.Program, claim)
 	negated := newScheduler(p)
 	negated.budget.exactWork = s.budget.exactWork // the exact searches have had their turn
-	negated.race(ctx, work, samplers)
+	negated.race(ctx, work, negated.samplers())
 	if negated.known.simulated == nil || negated.known.err != nil {
 		return nil, negated.known.err
 	}

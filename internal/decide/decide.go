@@ -48,7 +48,7 @@ func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
 		s.terse = true
 		s.ladder.top = max(s.ladder.horizonOf(*o.Least), s.reach+modestRounds)
 	}
-	s.race(ctx, work, engines)
+	s.race(ctx, work, s.engines())
 	if o.Least != nil && !s.known.decided() && s.known.simulated == nil {
 		s.known.limit = s.ladder.cover(ctx, *o.Least)
 	}

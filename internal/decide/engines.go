@@ -9,9 +9,9 @@ import (
 
 // An engine is a search that records its evidence.
 type engine struct {
-	run     func(*scheduler, context.Context)
-	applies func(*scheduler) bool
-	share   func(*scheduler) meter.Work // the quanta of its next turn; 0 makes it wait
+	run     func(context.Context)
+	applies bool
+	share   func() meter.Work // the quanta of its next turn; 0 makes it wait
 	account account
 }
 
@@ -20,29 +20,31 @@ type account int
 
 const (
 	unlimited account = iota
-	effort            // for the searches that can support a pass
+	effort            // for the searches that can support a pass, and all those of safety alone
 	extra             // a part of the effort again, for those that can only find a violation
 )
 
 // engines lists the searches in the order of their turns. An exact search decides most small problems in
 // its first turn, so random runs come last.
-var engines = append([]engine{
-	{run: (*scheduler).searchGiven, applies: (*scheduler).given, share: (*scheduler).givenShare, account: unlimited},
-	{run: (*scheduler).searchLadder, applies: (*scheduler).open, share: (*scheduler).ladderShare, account: effort},
-	{run: (*scheduler).searchProof, applies: (*scheduler).triesProof, share: (*scheduler).proofShare, account: effort},
-	{run: (*scheduler).searchSafety, applies: (*scheduler).triesSafety, share: (*scheduler).safetyShare, account: effort},
-	{run: (*scheduler).searchSafeRounds, applies: (*scheduler).hidesSafety, share: (*scheduler).safeRoundsShare, account: effort},
-	{run: (*scheduler).searchSafeRuns, applies: (*scheduler).hidesSafety, share: (*scheduler).safeRoundsShare, account: effort},
-	{run: (*scheduler).searchDeep, applies: (*scheduler).looksDeep, share: (*scheduler).deepShare, account: extra},
-}, samplers...)
-
-// samplers are the searches by concrete runs.
-var samplers = []engine{
-	{run: (*scheduler).searchRandomly, applies: (*scheduler).drawsRuns, share: (*scheduler).randomShare, account: extra},
-	{run: (*scheduler).searchGuided, applies: (*scheduler).drawsRuns, share: (*scheduler).guidedShare, account: extra},
+func (s *scheduler) engines() []engine {
+	return append([]engine{
+		{s.searchGiven, s.given(), s.givenShare, unlimited},
+		{s.searchLadder, s.open(), s.ladderShare, effort},
+		{s.prover.run, s.triesProof(), s.proofShare, effort},
+		{s.searchSafety, s.triesSafety(), s.safetyShare, effort},
+		{s.searchSafeRounds, s.hidesSafety(), s.safeRoundsShare, effort},
+		{s.searchSafeRuns, s.hidesSafety(), s.safeRoundsShare, effort},
+		{s.searchDeep, s.looksDeep(), s.deepShare, extra},
+	}, s.samplers()...)
 }
 
-func (s *scheduler) searchProof(ctx context.Context) { s.prover.run(ctx) }
+// samplers lists the searches by concrete runs.
+func (s *scheduler) samplers() []engine {
+	return []engine{
+		{s.searchRandomly, s.drawsRuns(), s.randomShare, extra},
+		{s.searchGuided, s.drawsRuns(), s.guidedShare, extra},
+	}
+}
 
 func (s *setup) given() bool          { return !s.open() }
 func (s *scheduler) triesProof() bool { return s.open() && s.known.noProof == "" }

@@ -39,7 +39,7 @@ func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(stri
 
 func (s *scheduler) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
 	ctx = meter.Counting(ctx, &s.budget.spent)
-	s.race(ctx, work, engines)
+	s.race(ctx, work, s.engines())
 	s.resolve(ctx)
 	c := newConclusion(s)
 	switch b, _ := grade(s.asked, s.known.evidence, false); {

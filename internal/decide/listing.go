@@ -70,8 +70,8 @@ func (p Problem) world(ctx context.Context, cached **verify.World, create worldC
 }
 
 // List lists the inputs of a problem from [Given] before its search is known. The answer has them in Bound, and
-// no verdict. If a size limit or a timeout prevents that, random runs replace every search: the answer is
-// theirs, and [Search] repeats it.
+// no verdict. If a limit prevents that, or a run finds a violation while it outlasts the effort, random
+// runs replace every search: the answer is theirs, and [Search] repeats it.
 func List(ctx context.Context, p Problem) (*Answer, error) {
 	p.listOnly = true
 	answer, err := Decide(ctx, p, Options{Effort: p.Effort})

@@ -45,7 +45,7 @@ func (s *scheduler) race(ctx context.Context, work meter.Work, engines []engine)
 	s.budget.outOfTurn = outOfTurn
 	var tasks []meter.Task
 	for _, e := range engines {
-		if e.applies(s) {
+		if e.applies {
 			tasks = append(tasks, s.task(e))
 		}
 	}
@@ -73,7 +73,7 @@ func (s *scheduler) task(e engine) meter.Task {
 		s.begun = true
 		ctx, cancel := s.budget.charging(turn, e.account)
 		defer cancel()
-		e.run(s, ctx)
+		e.run(ctx)
 		if e.account == effort {
 			s.running--
 			if s.running == 0 {
@@ -84,7 +84,7 @@ func (s *scheduler) task(e engine) meter.Task {
 		unrivaled := s.open() && s.running == 0 && s.known.simulated != nil
 		return s.known.decided() || unrivaled
 	}
-	return meter.Task{Run: run, Share: func() meter.Work { return e.share(s) * meter.Quantum }}
+	return meter.Task{Run: run, Share: func() meter.Work { return e.share() * meter.Quantum }}
 }
 
 // limitExtra decides how long the other engines continue after the exact searches have ended.

@@ -48,7 +48,7 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 	case byExact:
 		c.Verdict = c.turns.minimizer().minimize(ctx, o.Fix)
 	case byRandom:
-		if c.Verdict == nil { // see searchRandomly
+		if c.Verdict == nil { // see [scheduler.awaitRivals]
 			c.Verdict, err = c.turns.minimizer().simulatedVerdict(ctx)
 		}
 	case byProof:
@@ -84,7 +84,9 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 // restsOnRandomRuns reports whether random runs have found the counterexample, or are all that is known
 // because the spec is too large for a pass.
 func (c *conclusion) restsOnRandomRuns() bool {
-	tooHard := !c.turns.ladder.atTop && c.known.limit != nil && !errors.Is(c.known.limit, errEndsEarly) && !errors.Is(c.known.limit, errPostponed)
+	limit := c.known.limit
+	needsTime := errors.Is(limit, errEndsEarly) || errors.Is(limit, errPostponed)
+	tooHard := !c.turns.ladder.atTop && limit != nil && !needsTime
 	b, insufficient := grade(c.asked, c.known.evidence, false)
 	noPass := b == noBasis || (b == byBounds && (insufficient != "" || c.Verdict.ClaimsFail()))
 	return b == byRandom || (tooHard && noPass)
@@ -132,7 +134,8 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 		c.within = 0 // the proof of a bound covers every crash
 	}
 	listing := ctx
-	if inv := c.known.proof.Invariant; inv.Interleaved || inv.Abstraction != nil { // listing the inputs of all runs would take longer than the proof did
+	if inv := c.known.proof.Invariant; inv.Interleaved || inv.Abstraction != nil {
+		// Listing the inputs of all runs would take longer than the proof did.
 		var cancel context.CancelFunc
 		listing, cancel = meter.WithLimit(ctx, meter.Second/100)
 		defer cancel()
