@@ -130,7 +130,7 @@ func (p *printer) certified(s Subject, r Search) {
 		p.printf("%s: %s\n", p.Paint(Doubt, "inconclusive"), why)
 		p.wrapf("", "No violation was found in %s under %v.", s.Name(), s.shown(r.Spec))
 	} else {
-		p.wrapHeadline(s, p.headline(s, r))
+		p.printf("%s\n", p.headline(s, r)) // scripts read the bounds from this line
 		p.bounds(r.Spec)
 		p.doubt(r.Doubt)
 	}
