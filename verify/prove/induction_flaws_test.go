@@ -88,7 +88,8 @@ func TestLemmasProveNoRecordedBug(t *testing.T) {
 	tier.Slow(t, "many specs")
 	counts := map[string]int{}
 	files, _ := filepath.Glob("../../internal/dev/testdata/bugs/*_bug.ded")
-	for _, file := range volume.Every(6, files) {
+	rewritten, _ := filepath.Glob("../../internal/dev/rewritten/testdata/rewritten/*_bug.ded")
+	for _, file := range volume.Every(6, append(files, rewritten...)) {
 		p := loadInstance(t, file)
 		if o := optionsOfDirective(t, p); refutedByARun(t, p.Datalog(), o, meter.Second/2) {
 			abstractVerdicts(t, file, p.Datalog(), o, meter.Second, counts)
@@ -133,7 +134,10 @@ func TestLemmasProveNoRefutedMutant(t *testing.T) {
 	instances := []string{bundledSpecs + "starter/paxos.ded"}
 	if !volume.Reduced() {
 		instances, _ = filepath.Glob(bundledSpecs + "*/*.ded")
-		instances = slices.DeleteFunc(instances, func(file string) bool { return strings.Contains(file, "consensus") })
+		instances = slices.DeleteFunc(instances, func(file string) bool {
+			alone, _ := dedalus.Loader{}.Load(file) // a part of other specs can lack their constants
+			return alone == nil || strings.Contains(file, "consensus")
+		})
 		instances = append(instances, bundledVR, bundledRaft+" MaxTerm=3 MaxIndex=1", guardedPaxos+" MaxSlot=1")
 	}
 	counts := map[string]int{}
