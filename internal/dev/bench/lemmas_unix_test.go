@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 // BenchmarkLemmas proves full-size protocols safe, including the check of the lemmas and the witnesses. The
@@ -28,7 +29,8 @@ func BenchmarkLemmas(b *testing.B) {
 				args = append(args, "--invariant", problem.invariant)
 			}
 			for b.Loop() {
-				if out := reportUsage(b, "molly", append([]string{t.molly}, args...)); !strings.HasPrefix(out, "proved") {
+				out := reportUsageWithin(b, 10*time.Minute, "molly", append([]string{t.molly}, args...))
+				if !strings.HasPrefix(out, "proved") {
 					b.Errorf("no proof:\n%s", out)
 				}
 				if baseline != "" {

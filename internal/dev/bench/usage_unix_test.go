@@ -49,7 +49,11 @@ func (t *tools) reportBothFlags(b *testing.B, args []string) string {
 // reportUsage reports the CPU time and the peak memory of a command, and returns its output. It stops the command
 // after five minutes.
 func reportUsage(b *testing.B, tool string, words []string) string {
-	ctx, cancel := context.WithTimeout(b.Context(), 5*time.Minute)
+	return reportUsageWithin(b, 5*time.Minute, tool, words)
+}
+
+func reportUsageWithin(b *testing.B, limit time.Duration, tool string, words []string) string {
+	ctx, cancel := context.WithTimeout(b.Context(), limit)
 	defer cancel()
 	c := exec.CommandContext(ctx, words[0], words[1:]...)
 	out, err := c.Output()
