@@ -139,6 +139,23 @@ func (h *History) Unkept(gone datalog.Fact) (Binding, bool) {
 	return Binding{}, false
 }
 
+// EndsByRule reports whether the previous step of its node removes a tuple: a delete rule fires or a
+// guard fails to keep it, and no rule writes it again.
+func (h *History) EndsByRule(gone datalog.Fact) bool {
+	b, unkept := h.Unkept(gone)
+	if !unkept || b.Time == gone.Time {
+		return false
+	}
+	_, deleted := h.Deletion(At(gone, b.Time))
+	guarded := slices.ContainsFunc(b.Failed, func(i int) bool { return h.Guard(b, i) != nil })
+	writes := func(rule *datalog.Rule) bool {
+		start, unifies := h.ForHead(rule, gone, true)
+		return unifies && rule.Timing == datalog.Inductive && h.Attempts(start, 0) != nil
+	}
+	rules := slices.Concat(h.Rules[gone.Relation], h.Writers(gone.Relation))
+	return (deleted || guarded) && !slices.ContainsFunc(rules, writes)
+}
+
 // Deletion returns the fact by which a delete rule fires for a tuple at the tuple's time.
 func (h *History) Deletion(tuple datalog.Fact) (eval.FactID, bool) {
 	for _, rule := range h.Deleters(tuple.Relation) {

@@ -256,6 +256,26 @@ func (h *History) DeepGuard(b Binding, literal, depth int, wanted func(*Guard) b
 	return cmp.Or(first, h.Guard(b, literal))
 }
 
+// WriteGuards returns the guards that each alone keep a node from writing a pattern in a round,
+// early enough for the pattern's time.
+func (h *History) WriteGuards(pattern datalog.Fact, node string, time int) (list []*Guard) {
+	for _, rule := range h.Writers(pattern.Relation) {
+		want := At(pattern, time)
+		if rule.Timing != datalog.Deductive {
+			want.Time++
+		}
+		if want.Time > pattern.Time || h.Has(want) {
+			continue
+		}
+		for _, b := range h.FailedAttemptsAt(node, rule, want) {
+			if g := h.RootGuard(b, b.Failed[0], 0); g != nil && len(b.Failed) == 1 {
+				list = append(list, g)
+			}
+		}
+	}
+	return list
+}
+
 // AwaitsEvent reports whether a guard only fails because no message or input arrives.
 func (h *History) AwaitsEvent(g *Guard) bool {
 	r := g.Tuple.Relation

@@ -20,6 +20,7 @@ type History struct {
 	indexes  map[TupleAt]map[TupleAt][]eval.FactID // by bound columns, then by their values
 	changed  map[TupleAt][2][]datalog.Fact         // the results of Changed
 	lastHeld map[TupleAt][]eval.FactID
+	ended    map[TupleAt]endings // by pattern without its time
 	// identities caches [History.repeatsLocation].
 	identities map[columnOf]bool
 	// Reconfigured, if not nil, reports whether a compared program has other configuration for a pattern.
@@ -34,6 +35,7 @@ func NewHistory(ctx context.Context, run *eval.Run, s *Schema) *History {
 	h.indexes = map[TupleAt]map[TupleAt][]eval.FactID{}
 	h.changed = map[TupleAt][2][]datalog.Fact{}
 	h.lastHeld = map[TupleAt][]eval.FactID{}
+	h.ended = map[TupleAt]endings{}
 	h.derived = map[eval.FactID]*Derivation{}
 	h.identities = map[columnOf]bool{}
 	for i, n := range run.Nodes() {

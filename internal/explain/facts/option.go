@@ -32,6 +32,22 @@ func (h *History) IsUnoffered(f failure.Fault) bool {
 	})
 }
 
+// TimesOut reports whether an expired timer is an event in its round. That of an optional rule only
+// enables the rule, so it counts when the run takes the option.
+func (h *History) TimesOut(timer eval.FactID) bool {
+	fact := h.Run.Fact(timer)
+	isInput := func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && h.Purpose(l.Atom.Relation) == datalog.OccursHelper
+	}
+	optional := slices.DeleteFunc(slices.Clone(h.readersOf[fact.Relation]), func(r *datalog.Rule) bool {
+		return !slices.ContainsFunc(r.Body, isInput)
+	})
+	if len(optional) > 0 {
+		return h.readers(optional, timer, 0) != nil
+	}
+	return !h.Has(At(fact, fact.Time-1))
+}
+
 // Option is a tuple that a may or choose rule offers in the rounds from First to Last, and that the run
 // does not take in any of them.
 type Option struct {

@@ -152,7 +152,9 @@ func (x *Index) loss(f eval.FactID) *Step {
 		return s
 	}
 	// An outage erases a stable tuple only if it also loses the write.
-	if outage := x.restart(gone); outage != nil && (!x.Stable[gone.Relation] || len(outage.causes) > 1) {
+	outage := x.restart(gone)
+	erases := outage != nil && (!x.Stable[gone.Relation] || len(outage.causes) > 1)
+	if erases && !x.EndsByRule(gone) {
 		s.basis = func() *reads { return outage }
 		return s
 	}

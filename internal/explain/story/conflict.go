@@ -207,7 +207,7 @@ func (t *builder) explainAbsence(c *Claim) {
 func (t *builder) linkRemarks() {
 	for i := range t.story.Conflict {
 		c := &t.story.Conflict[i]
-		for _, s := range t.refusalsOf(c.Fact) {
+		for _, s := range slices.Concat(t.refusalsOf(c.Fact), t.refusedWrite(*c)) {
 			s = t.firstLike(s)
 			s.essential = true
 			t.link(&c.Causes, Cause{Step: s, Absence: true})
@@ -252,6 +252,23 @@ func (t *builder) refusalsOf(pattern datalog.Fact) (list []*Step) {
 		}
 	}
 	return list
+}
+
+// refusedWrite returns the last refusal whose guard keeps a missing tuple from being stored, if any.
+// It may name a view that the write needs, or another head of the rule. A stuck run has waits instead.
+func (t *builder) refusedWrite(c Claim) []*Step {
+	if c.Holds || !t.Stored[c.Relation] || t.progress() {
+		return nil
+	}
+	for _, m := range slices.Backward(t.story.Moments) {
+		for _, s := range m.Steps {
+			refuses := s.Kind == Refusal && s.Guard != nil
+			if refuses && slices.ContainsFunc(t.WriteGuards(c.Fact, s.Node, s.Time), s.failsAt) {
+				return []*Step{s}
+			}
+		}
+	}
+	return nil
 }
 
 func (t *builder) explainPresence(c *Claim) {

@@ -140,7 +140,7 @@ func (t *builder) follow(c cell, user *Step) {
 	}
 	t.followed[c] = true
 	if d.Rule.Head.Args[c.column].Aggregate != datalog.NoAggregate && d.Rule.Timing == datalog.Deductive {
-		if loss := t.withdrawn(c, d.Rule, d.Winners[0].Group()); loss != nil {
+		if loss := t.withdrawn(c.fact); loss != nil {
 			t.link(&user.Causes, Cause{Step: loss, Absence: true})
 			loss.Chain = true
 		}
@@ -225,59 +225,14 @@ func (x *Index) since(f eval.FactID) (time int) {
 	return time
 }
 
-// withdrawn returns the last removal of a tuple that would give an aggregate another value, or nil. The
-// rule is that of the aggregate or of one of its branches, which have the same variables.
-func (t *builder) withdrawn(result cell, rule *datalog.Rule, group datalog.Fact) (last *Step) {
-	b, unifies := t.ForHead(rule, group, false)
-	for i, l := range rule.Body {
-		if !unifies || l.Kind != datalog.Positive {
-			continue
-		}
-		if t.Purpose(l.Atom.Relation) == datalog.BranchHelper {
-			for _, branch := range t.Rules[l.Atom.Relation] {
-				last = cmp.Or(t.withdrawn(result, branch, b.Atom(i)), last)
-			}
-		}
-		for _, loss := range t.removals(b.Atom(i)) {
-			for column, term := range l.Atom.Args {
-				if t.alters(result, term.Format(rule.Vars), loss.Tuple.Args[column]) {
-					last = loss
-				}
-			}
+// withdrawn returns the last deletion of a tuple that would give an aggregate another value, or nil.
+func (x *Index) withdrawn(aggregate eval.FactID) (last *Step) {
+	for _, c := range x.suppressing(x.Rivals(aggregate)).causes {
+		if c.Kind == Loss && (last == nil || c.Time >= last.Time) {
+			last = c.Step
 		}
 	}
 	return last
-}
-
-// alters reports whether one more value of a variable would change an aggregate.
-func (t *builder) alters(result cell, variable string, v datalog.Value) bool {
-	rule := t.Derive(result.fact).Rule
-	column := rule.Head.Args[result.column]
-	if column.Term.Format(rule.Vars) != variable {
-		return false
-	}
-	switch value := t.Run.Args(result.fact)[result.column]; column.Aggregate {
-	case datalog.Max:
-		return v.Compare(value) > 0
-	case datalog.Min:
-		return v.Compare(value) < 0
-	default:
-		return true
-	}
-}
-
-// removals returns the steps that have removed stored tuples of a pattern by its time.
-func (x *Index) removals(pattern datalog.Fact) (list []*Step) {
-	if !x.Stored[pattern.Relation] {
-		return nil
-	}
-	for _, s := range x.changesOf(pattern.Relation, pattern.Time) {
-		gone := s.Kind == Loss && s.Tuple.Time <= pattern.Time && !x.Has(facts.At(s.Tuple, pattern.Time))
-		if gone && facts.Covers(pattern, s.Tuple) {
-			list = append(list, s)
-		}
-	}
-	return list
 }
 
 // noteAge remarks that a step uses a stored tuple although another node has a newer one.

@@ -120,7 +120,8 @@ func (s *Step) needsTrigger(c Cause) bool {
 	arrivesLate := c.Late() && c.Message().Arrives == s.Time
 	expires := c.Kind == Timeout && c.Time == s.Time
 	refused := s.Kind == Refusal && !s.Refusal().Ignored && c.Step == s.Trigger // "ignores" names its message
-	return arrivesLate || expires || refused
+	reenables := c.Kind == Loss && c.Absence && !c.weak && !s.IsRemark()
+	return arrivesLate || expires || refused || reenables
 }
 
 // demoteLoops makes the middle of a chain optional if the chain takes the same step many times.

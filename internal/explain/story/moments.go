@@ -169,7 +169,8 @@ func (l *listing) addChanges() {
 		r := s.Tuple.Relation
 		// A crashed node computes on, and can still write the ghost of another.
 		owner := cmp.Or(l.builder.NodeOf(s.Tuple), s.Node)
-		if s.isStart() || (l.builder.CrashedBefore(s.Node, s.Time) && l.builder.CrashedBefore(owner, s.Time)) {
+		crashed := l.builder.CrashedBefore(s.Node, s.Time) && l.builder.CrashedBefore(owner, s.Time)
+		if s.isStart() || (crashed && !s.selected) {
 			continue
 		}
 		l.add(s)
@@ -225,7 +226,7 @@ func (l *listing) listEvents() (list []event) {
 				e := event{place: place{l.builder.NodeOf(fact), time}, facts: []eval.FactID{f}}
 				occurs := time > 1 // a boot
 				if timer {
-					e.step, occurs = l.builder.timeoutOf(f), !l.builder.Has(facts.At(fact, time-1))
+					e.step, occurs = l.builder.timeoutOf(f), l.builder.TimesOut(f)
 				} else if r != l.builder.Program.Boot {
 					e.step = l.builder.triggerOf(f)
 					occurs = e.step != nil && (queued || e.step.Kind == Input)
@@ -236,7 +237,7 @@ func (l *listing) listEvents() (list []event) {
 			}
 		}
 	}
-	return slices.DeleteFunc(list, func(e event) bool { return l.builder.CrashedBefore(e.node, e.time) })
+	return list
 }
 
 // timeoutOf returns the step of an expired timer, or nil.
@@ -247,8 +248,15 @@ func (x *Index) timeoutOf(f eval.FactID) *Step {
 	return nil
 }
 
-// addEvent lists an event, and the remarks on the rules that read it.
+// addEvent lists an event, and the remarks on the rules that read it. A crashed node has only
+// the events of the derivation, without remarks.
 func (l *listing) addEvent(e event) {
+	if l.builder.CrashedBefore(e.node, e.time) {
+		if e.step == nil || !e.step.selected {
+			return
+		}
+		e.facts = nil
+	}
 	if e.step != nil && e.step.Kind == Message {
 		m := l.moment(e.node, e.time)
 		if slices.Contains(m.Received, e.step) {

@@ -114,6 +114,9 @@ func (x *Index) expand(f eval.FactID) *reads {
 		}
 		r.merge(one, Cause{weak: i >= len(d.Winners)})
 	}
+	if d.Rule.Aggregates() && !facts.IsAdditive(d.Rule) {
+		r.merge(x.suppressing(x.Rivals(f)), Cause{Absence: true})
+	}
 	if d.Rule.Timing != datalog.Asynchronous {
 		x.noteFiring(r, fact, d.Winners)
 	}
@@ -145,6 +148,7 @@ func (x *Index) readBinding(r *reads, b facts.Binding) {
 			r.merge(x.lapsed(pattern), Cause{Absence: true})
 		}
 	}
+	r.merge(x.suppressing(x.Uncounted(b)), Cause{Absence: true})
 }
 
 // choice returns the input that prefers an option, or nil.
@@ -197,30 +201,20 @@ func (x *Index) observedFailure(f datalog.Fact) *Step {
 	return nil
 }
 
-// lapsed returns the steps without which a negated pattern would hold: the removal of a stored
-// tuple, or the tuples that a view negates in turn, as in "no vote is missing".
+// lapsed returns the steps without which a negated pattern would hold: the removals of stored
+// tuples, or the tuples that a view negates in turn, as in "no vote is missing".
 func (x *Index) lapsed(pattern datalog.Fact) *reads {
+	return x.suppressing(x.Suppressed(pattern))
+}
+
+// suppressing returns the steps that suppress some tuples. Those behind a premise are background.
+func (x *Index) suppressing(list []facts.Suppression) *reads {
 	r := &reads{}
-	if x.Stored[pattern.Relation] {
-		if f, held := x.LastHeld(pattern); held {
-			r.add(Cause{Step: x.loss(f)})
-		}
-		return r
-	}
-	if !x.IsView(pattern.Relation) {
-		return r
-	}
-	for _, b := range x.FailedAttempts(x.Rules[pattern.Relation], pattern) {
-		if len(b.Failed) > 1 {
-			break
-		}
-		failing := b.Atom(b.Failed[0])
-		switch kind := b.Rule.Body[b.Failed[0]].Kind; {
-		case kind == datalog.Comparison || !x.IsSource(failing.Relation):
-		case kind == datalog.Negative:
-			r.merge(x.read(x.Find(failing)[0]), Cause{})
-		case x.Stored[failing.Relation]:
-			r.merge(x.lapsed(failing), Cause{weak: true})
+	for _, s := range list {
+		if s.Removed {
+			r.add(Cause{Step: x.loss(s.By), weak: s.Nested})
+		} else {
+			r.merge(x.read(s.By), Cause{weak: s.Nested})
 		}
 	}
 	return r

@@ -1,24 +1,69 @@
 package story
 
-import "slices"
+import (
+	"math"
+	"slices"
+)
 
 // withoutIdleRemarks returns the moments without the remarks on rules that change nothing, except those
 // about an ignored message and those that concern the derivation. A remark stays or goes with its repetitions,
 // so that a repeated handler still folds.
 func (t *builder) withoutIdleRemarks() (list []*Moment) {
-	needed := t.neededRemarks()
+	needed, bystanders := t.neededRemarks(), t.bystanders()
 	for _, m := range t.story.Moments {
 		part := *m
 		part.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *Step) bool {
 			return s.isIdle() && !needed[t.firsts[s]]
 		})
+		if bystanders[m.Node] {
+			part.dropIgnored()
+		}
 		// The effects of a message that arrives in the last round come after the violation.
-		receives := len(m.Received) > 0 && m.Time < t.story.Violated.Time
+		receives := len(part.Received) > 0 && m.Time < t.story.Violated.Time
 		if len(part.Steps) > 0 || receives || m.Restarts {
 			list = append(list, &part)
 		}
 	}
 	return list
+}
+
+// bystanders returns the nodes that have no part in a violation of safety. A stuck run has none,
+// because any ignored message can be its reason.
+func (t *builder) bystanders() map[string]bool {
+	if t.progress() || t.story.longest == math.MaxInt {
+		return nil
+	}
+	nodes := map[string]bool{}
+	for node := range t.Nodes {
+		nodes[node] = true
+	}
+	for _, c := range t.story.Conflict {
+		if !c.Holds && t.NodeOf(c.Fact) == "" { // any node could have supplied it
+			return nil
+		}
+		delete(nodes, t.NodeOf(c.Fact))
+	}
+	for _, s := range t.story.Steps {
+		delete(nodes, s.Node)
+		delete(nodes, s.To)
+	}
+	for _, at := range t.story.pinned {
+		delete(nodes, at.node)
+	}
+	return nodes
+}
+
+// dropIgnored removes the receipts that a moment ignores, and the remarks on them.
+func (m *Moment) dropIgnored() {
+	ignored := map[*Step]bool{}
+	m.Steps = slices.DeleteFunc(m.Steps, func(s *Step) bool {
+		drops := s.Refusal().Ignored && s.Trigger.Kind == Message
+		if drops {
+			ignored[s.Trigger] = true
+		}
+		return drops
+	})
+	m.Received = slices.DeleteFunc(slices.Clone(m.Received), func(s *Step) bool { return ignored[s] })
 }
 
 // neededRemarks returns the representatives of the idle remarks that a cause keeps.

@@ -19,8 +19,8 @@ type Route struct {
 	*Story
 	// Loses reports whether that run lacks a message, in addition to those that its scenario loses.
 	Loses func(eval.Message) bool
-	// AfterLoss is set if the run of the figure lacks a message or a change of the route.
-	AfterLoss bool
+	// AfterFault is set if the run of the figure lacks a message or a change of the route.
+	AfterFault bool
 
 	stages map[stage]bool // of the derivation
 	links  map[hop]bool   // the messages of all derivations of the route
@@ -126,7 +126,7 @@ func (x *router) record(run *eval.Run, loses func(eval.Message) bool) {
 			return
 		}
 	}
-	next.AfterLoss = slices.ContainsFunc(next.Steps, func(s *Step) bool {
+	next.AfterFault = slices.ContainsFunc(next.Steps, func(s *Step) bool {
 		return s.marksRoute() && !x.occurs(next, s)
 	})
 	x.routes = append(x.routes, next)

@@ -38,7 +38,10 @@ func (w Labeler) Columns(steps []*story.Step, inCells bool) (list []string) {
 		if !message && !inCells {
 			tuple := datalog.Fact{Relation: r}
 			for _, name := range names {
-				tuple.Args = append(tuple.Args, datalog.String(strings.ReplaceAll(name, "_", "any")))
+				if name == "_" {
+					name = "any"
+				}
+				tuple.Args = append(tuple.Args, datalog.String(name))
 			}
 			if _, values := w.keyed(tuple); values != nil {
 				text = Labeler{Story: w.Story}.Stored(tuple, tuple.Args[0].Text())

@@ -83,8 +83,8 @@ func (w Labeler) Cut() string {
 
 // Route names a route to the goal. That of the run has the number 1.
 func (w Labeler) Route(number int, r *story.Route) string {
-	if r.AfterLoss {
-		return fmt.Sprintf(w.Word("route %d, only after a loss", "(%d) ×"), number)
+	if r.AfterFault {
+		return fmt.Sprintf(w.Word("route %d, only after a fault", "(%d) ×"), number)
 	}
 	return fmt.Sprintf(w.Word("route %d", "(%d)"), number)
 }

@@ -89,6 +89,22 @@ func (t Template) Fill(value func(column int) string) string {
 	return text
 }
 
+// forPattern drops the wildcards at the end of a label, unless a word names them.
+func (t Template) forPattern(pattern datalog.Fact) Template {
+	n := len(t.Columns)
+	closing := t.Texts[n]
+	if strings.Trim(closing, ")]}") != "" {
+		return t
+	}
+	isBare := func(i int) bool {
+		return facts.IsAny(pattern.Args[t.Columns[i]]) && strings.Trim(t.Texts[i], " ,:;=@/") == ""
+	}
+	for n > 1 && isBare(n-1) {
+		n--
+	}
+	return Template{Texts: append(slices.Clone(t.Texts[:n]), closing), Columns: t.Columns[:n]}
+}
+
 func (w Labeler) template(r datalog.RelID) (Template, bool) {
 	t, ok := w.Templates[w.Run.Program().SourceName(r)]
 	return t, ok
@@ -100,7 +116,7 @@ const longestNamed = 32
 // call writes some columns of a tuple, or fills the template of its relation.
 func (w Labeler) call(f datalog.Fact, columns []int) string {
 	if t, ok := w.template(f.Relation); ok {
-		return t.Fill(func(column int) string { return w.value(f.Args[column]) })
+		return t.forPattern(f).Fill(func(column int) string { return w.value(f.Args[column]) })
 	}
 	var args []datalog.Value
 	var named []string

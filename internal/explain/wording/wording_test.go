@@ -115,3 +115,23 @@ func TestIgnoredMessageNamesItsSenderBesideAnEqualOne(t *testing.T) {
 		t.Errorf("the ignored message has no sender:\n%s", lines)
 	}
 }
+
+func TestTemplateDropsBareWildcards(t *testing.T) {
+	run := runs.Of(t, `log("a", 1, "write", "x")@1;`, "a", 2)
+	pattern := runs.Pattern(t, run, "log a 1 _ _", 2)
+	for label, want := range map[string]string{
+		"log {2}: {3} {4}":     "log 1",
+		"Log({2}, {3}, {4})":   "Log(1)",
+		"log {2}, op {3} {4}":  "log 1, op _",
+		"log {3} {2}":          "log _ 1",
+		"log {2}: {3} pending": "log 1: _ pending",
+	} {
+		template, err := wording.ParseTemplate(run.Program(), pattern.Relation, label)
+		if err != nil {
+			t.Fatal(err)
+		}
+		w := wording.Labeler{Story: tell(t, run, "log a 1 _ _")}
+		w.Templates = map[string]wording.Template{"log": *template}
+		checkLines(t, []string{w.Tuple(pattern, "a")}, want)
+	}
+}

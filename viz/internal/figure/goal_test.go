@@ -86,8 +86,8 @@ func TestRoutes(t *testing.T) {
 		{"delivery/retry", `log("b", "hello")@4`, 0, "Smallest cut that leaves pre true|crash of a @2"},
 		{"delivery/classic", `log("b", "hello")@4`, 1, "@2 or 3|by either route|route 2"},
 		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 3 attempts|any of 2 attempts|no cut leaves pre true"},
-		{"commit/2pc-ctp", `decided("a", "commit")`, 1, "ask → |route 2, only after a loss"},
-		{"commit/3pc", `decided("a", "commit")`, 1, "route 2, only after a loss"},
+		{"commit/2pc-ctp", `decided("a", "commit")`, 1, "ask → |route 2, only after a fault"},
+		{"commit/3pc", `decided("a", "commit")`, 1, "route 2, only after a fault"},
 	} {
 		q := must(must(molly.Load(t.Context(), c.spec)).Question(molly.Options{}))
 		run := must(q.Run(t.Context(), nil)).Run

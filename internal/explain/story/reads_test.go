@@ -1,0 +1,53 @@
+package story_test
+
+import (
+	"slices"
+	"testing"
+
+	"molly/datalog"
+	"molly/internal/dev/runs"
+	"molly/internal/explain/story"
+)
+
+// In answers, p keeps three records of the answers that a and b send in different rounds.
+const answers = `
+persistent awaits, acked, match(P, B, max<I>);
+peer("p", "a")@1..; peer("p", "b")@1..;
+ready("a")@1; ready("b")@3;
+ack("p", B)@async :- ready(B);
+awaits(P, B), match(P, B, 0) :- boot(P), peer(P, B);
+delete awaits(P, B)@next, acked(P, B), match(P, B, 1) :- ack(P, B);
+`
+
+func TestWaitForAllReadsEveryAnswer(t *testing.T) {
+	const unlessHeld = `done(P) :- peer(P, _), notin held(P);`
+	for name, rules := range map[string]string{
+		"deletions":       `done(P) :- peer(P, _), notin awaits(P, _);`,
+		"count of zero":   `done(P) :- peer(P, _), count<B : peer(P, B), notin acked(P, B)> == 0;`,
+		"small count":     `done(P) :- peer(P, _), count<B : awaits(P, B)> < 1;`,
+		"minimum":         `least(P, min<I>) :- match(P, _, I); done(P) :- least(P, 1);`,
+		"maximum":         `lag(P, max<D>) :- match(P, _, I), D == 1 - I; done(P) :- lag(P, 0);`,
+		"comparison":      `held(P) :- match(P, _, I), I < 1;` + unlessHeld,
+		"negated count":   `held(P) :- peer(P, _), count<B : acked(P, B)> < 2;` + unlessHeld,
+		"negated minimum": `least(P, min<I>) :- match(P, _, I); held(P) :- least(P, 0);` + unlessHeld,
+		"projection": `missing(P, B) :- awaits(P, B), notin acked(P, B);
+			held(P) :- missing(P, _);` + unlessHeld,
+	} {
+		t.Run(name, func(t *testing.T) {
+			run := runs.Of(t, answers+rules, "a,b,p", 6)
+			s, err := story.Reach(t.Context(), run, []datalog.Fact{runs.Pattern(t, run, "done p", 6)})
+			if err != nil {
+				t.Fatal(err)
+			}
+			isLocal := func(step *story.Step) bool { return step.Kind != story.Message }
+			checkSteps(t, s, slices.DeleteFunc(s.Steps, isLocal), "a:ack@1 b:ack@3")
+		})
+	}
+}
+
+func TestMaximumDoesNotReadSmallerValues(t *testing.T) {
+	const rules = `top(P, max<B>) :- awaits(P, B);
+		late(P) :- top(P, "b"), now(P, 4); never("late") :- late(_);`
+	s := tell(t, runs.Of(t, answers+rules, "a,b,p", 4), "never late")
+	checkSteps(t, s, s.Steps, "p:awaits@1 p:late@4")
+}
