@@ -52,10 +52,6 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	if roots == nil {
 		return nil, StyleError("the tuple has no derivation, with or without the faults; the default style shows why")
 	}
-	graph, err := provenance.Explain(ctx, run, nil, roots...)
-	if err != nil {
-		return nil, err
-	}
 	supports, complete, err := support.Enumerate(ctx, run, goal, MaxSupport)
 	if err != nil {
 		return nil, err
@@ -63,6 +59,10 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 	n := s.LDFI.Support
 	if n < 0 || n > len(supports) {
 		return nil, StyleError(fmt.Sprintf("there is no support %d: choose from 1 to %d", n, len(supports)))
+	}
+	graph, err := lineageOfSupports(ctx, run, supports, roots)
+	if err != nil {
+		return nil, err
 	}
 	b.graph, b.run, b.events = graph, run, facts.NewSchema(run.Program()).Input
 	b.affected = affectedRelations(run, b.events)
@@ -72,7 +72,7 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		if err != nil {
 			return nil, err
 		}
-		if b.graph, err = provenance.Explain(ctx, alone, nil, roots...); err != nil {
+		if b.graph, err = lineageOfSupports(ctx, alone, supports[n-1:n], roots); err != nil {
 			return nil, err
 		}
 		b.highlight(supports[n-1:n], 1)

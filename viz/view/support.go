@@ -1,13 +1,43 @@
 package view
 
 import (
+	"context"
 	"maps"
 	"slices"
 
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/support"
 	"molly/provenance"
 )
+
+// lineageOfSupports explains some goals. A message that they need can be missing from the lineage of
+// one run, if it only raises a minimum or ends a negated view. The runs without it show its part.
+func lineageOfSupports(
+	ctx context.Context, run *eval.Run, supports []support.Support, goals []provenance.Goal,
+) (*provenance.Graph, error) {
+	g, err := provenance.Explain(ctx, run, nil, goals...)
+	if err != nil || !slices.ContainsFunc(supports, func(s support.Support) bool { return omitsPart(g, s) }) {
+		return g, err
+	}
+	space, err := support.Space(ctx, run)
+	if err != nil { // above the size limit, the lineage of the run has to do
+		return g, context.Cause(ctx)
+	}
+	return provenance.Explain(ctx, run, space, goals...)
+}
+
+// omitsPart reports whether a lineage derives its roots from a support without one of its transmissions.
+func omitsPart(g *provenance.Graph, s support.Support) bool {
+	nodes, derived := proofOf(g, s)
+	used := map[failure.Fault]bool{}
+	for id := range nodes {
+		if n := g.Node(id); n.Kind == provenance.Arrived {
+			used[transmissionOf(n)] = true
+		}
+	}
+	return derived && slices.ContainsFunc(s, func(sent failure.Fault) bool { return !used[sent] })
+}
 
 // proof selects a derivation in a lineage that uses only the messages of a support.
 type proof struct {

@@ -64,7 +64,18 @@ func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 }
 
 // smallestCut finds the fewest faults that remove a goal and, if there are preconditions, violate one.
-func smallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (cut Cut, err error) {
+func smallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (Cut, error) {
+	cut, err := solveCut(ctx, run, goal, pre)
+	if err != nil {
+		if single, found := singleFaultCut(ctx, run, goal, pre); found {
+			return single, nil
+		}
+	}
+	return cut, err
+}
+
+// solveCut is smallestCut on the Boolean function of the goal, which may exceed the limits.
+func solveCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (cut Cut, err error) {
 	if run.Spec.MaxFaults > 0 && run.Scenario.Size() >= run.Spec.MaxFaults {
 		return cut, nil
 	}

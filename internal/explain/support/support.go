@@ -64,15 +64,7 @@ func Enumerate(ctx context.Context, run *eval.Run, goal Goal, limit int) (list [
 // variable of an omission is true if its transmission arrives.
 func (arrived traffic) solve(ctx context.Context, run *eval.Run, goal Goal, limit int) (list []Support, complete bool) {
 	c := circuit.New()
-	l, err := run.Conditional(ctx, c, func(m eval.Message) circuit.Lit {
-		switch {
-		case m.From == m.To:
-			return circuit.True
-		case arrived[keyOf(m)]:
-			return c.Var(transmission(m))
-		}
-		return circuit.False
-	}, limited)
+	l, err := run.Conditional(ctx, c, arrived.provided(c.Var), limited)
 	if err != nil {
 		return nil, false
 	}
@@ -88,6 +80,31 @@ func (arrived traffic) solve(ctx context.Context, run *eval.Run, goal Goal, limi
 		}
 		list = append(list, Support(next))
 		search.Exclude(next)
+	}
+}
+
+// Space evaluates a run under the loss of any of its transmissions, whatever its failure model
+// allows. It has the derivations that the messages of the run prevent.
+func Space(ctx context.Context, run *eval.Run) (*eval.Space, error) {
+	c, arrived := circuit.New(), arrivedIn(run)
+	isKept := func(f failure.Fault) circuit.Lit { return c.Var(f).Not() }
+	l, err := run.Conditional(ctx, c, arrived.provided(isKept), eval.BuildOptions{Round: limited.Round})
+	if err != nil {
+		return nil, err
+	}
+	return &eval.Space{Lineage: *l, Circuit: c, Spec: run.Spec}, nil
+}
+
+// provided returns the condition under which a message arrives, given that of its transmission.
+func (arrived traffic) provided(kept func(failure.Fault) circuit.Lit) func(eval.Message) circuit.Lit {
+	return func(m eval.Message) circuit.Lit {
+		switch {
+		case m.From == m.To:
+			return circuit.True
+		case arrived[keyOf(m)]:
+			return kept(transmission(m))
+		}
+		return circuit.False
 	}
 }
 

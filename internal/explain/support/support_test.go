@@ -59,3 +59,16 @@ func TestTooLarge(t *testing.T) {
 		t.Errorf("cut: %+v, error: %v", cut, err)
 	}
 }
+
+func TestSingleFaultCutAboveTheLimits(t *testing.T) {
+	defer func(o eval.BuildOptions) { limited = o }(limited)
+	limited.Round = func(int, *eval.Lineage, *circuit.Circuit) error { return errTooLarge }
+	run, goal := quorum(t)
+	run, err := run.Evaluator.Run(t.Context(), run.Spec, failure.NewScenario(failure.Omit("a", "l", 1)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if cut, err := SmallestCut(t.Context(), run, goal, nil); fmt.Sprint(cut.Faults) != "[O(b,l,1)]" {
+		t.Errorf("cut: %+v, error: %v", cut, err)
+	}
+}
