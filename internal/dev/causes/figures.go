@@ -22,6 +22,11 @@ func attribute(it scene.Item, name string) string {
 	return ""
 }
 
+func number(it scene.Item, name string) int {
+	n, _ := strconv.Atoi(attribute(it, name))
+	return n
+}
+
 // figures checks that the figures are legible and show every fault and input, that the chart draws
 // the steps where they are, and that the lineage connects what the violation needs.
 func (c *checker) figures(ctx context.Context) {
@@ -43,6 +48,8 @@ func (c *checker) figures(ctx context.Context) {
 	}
 	c.placement()
 	c.order()
+	c.fifo()
+	c.edges()
 	c.state()
 	c.counts()
 }
@@ -66,10 +73,6 @@ func (c *checker) counts() {
 
 // order checks that no arrowhead touches a lifeline above a message that the node sends before that arrival.
 func (c *checker) order() {
-	number := func(it scene.Item, name string) int {
-		n, _ := strconv.Atoi(attribute(it, name))
-		return n
-	}
 	arrows := slices.DeleteFunc(slices.Clone(c.Chart.Items), func(it scene.Item) bool { return it.Edge == nil })
 	for _, in := range arrows {
 		head := in.Edge.Route.Steps[len(in.Edge.Route.Steps)-1].To
@@ -77,6 +80,27 @@ func (c *checker) order() {
 			earlier := attribute(in, "to") == attribute(out, "from") && number(out, "sent") < number(in, "arrives")
 			if earlier && in.Edge.Arrow && head.Y < out.Edge.Route.Steps[0].To.Y-0.01 {
 				c.report("false order", "%s arrives above %s", in.Title, out.Title)
+			}
+		}
+	}
+}
+
+// fifo checks that the arrows of a FIFO link end in the order in which they begin.
+func (c *checker) fifo() {
+	if !c.Run.Spec.FIFO {
+		return
+	}
+	link := func(it scene.Item) [2]string { return [2]string{attribute(it, "from"), attribute(it, "to")} }
+	tip := func(it scene.Item) float64 { return it.Edge.Route.Steps[len(it.Edge.Route.Steps)-1].To.Y }
+	arrows := slices.DeleteFunc(slices.Clone(c.Chart.Items), func(it scene.Item) bool {
+		return it.Edge == nil || !it.Edge.Arrow
+	})
+	for _, first := range arrows {
+		for _, second := range arrows {
+			follows := link(first) == link(second) && number(first, "sent") < number(second, "sent")
+			inOrder := number(first, "arrives") <= number(second, "arrives") // a duplicate can be later
+			if follows && inOrder && tip(second) < tip(first)-0.01 {
+				c.report("overtaking", "%s ends above %s", second.Title, first.Title)
 			}
 		}
 	}

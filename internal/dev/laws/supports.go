@@ -11,6 +11,7 @@ import (
 
 // Supports is the law that a goal holds if only the messages of a support arrive, and fails without any
 // one of them, that each cut removes the goal, and that the steps of its figures are in the run of their route.
+// The derivation of a wait for all answers has each answer that it needs.
 func Supports() Law { return supported(func(*causes.Outcome) {}) }
 
 // supported is [Supports] for outcomes that a function has edited.
@@ -29,6 +30,7 @@ func supported(edit func(*causes.Outcome)) Law {
 		}
 		judged := must(s.Run(t.ctx, sc))
 		run := judged.Run
+		t.checkWait(run, edit)
 		goals := goalsOf(t.ctx, run)
 		var faults []failure.Fault
 		for range 8 {
@@ -60,7 +62,13 @@ func supported(edit func(*causes.Outcome)) Law {
 			}
 		}
 	}
-	return Law{check: check, decides: 0.5, evidence: []string{"goal", "several supports", "cut"}, share: 1.2}
+	return Law{
+		check:       check,
+		preferences: preferences{additions: []func(*generator){waitForAll}},
+		decides:     0.5,
+		evidence:    []string{"goal", "several supports", "cut", "wait for all"},
+		share:       1.2,
+	}
 }
 
 // goalsOf lists the tuples of a run that need a message between nodes or, if none does, all of them.

@@ -20,6 +20,7 @@ func TestSupportsRejectsFalseOutcomes(t *testing.T) {
 		"false falsifier":      func(o *causes.Outcome) { o.Losses = nil },
 		"false cut":            func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = []failure.Fault{} },
 		"smaller cut":          func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = nil },
+		"necessary message":    func(o *causes.Outcome) { o.Story.Steps = nil },
 		"false redundancy": func(o *causes.Outcome) {
 			for _, s := range o.Story.Steps {
 				if s.Message().Redundancy != nil {

@@ -78,6 +78,28 @@ type Message struct {
 	Marked                                 bool
 }
 
+// KeepOrder bends each message that arrives on time, but together with a late one on its link. A
+// straight arrow ends in the round of its send, so it would seem to overtake the late message.
+func KeepOrder(messages []*Message) {
+	type arrival struct {
+		from, to string
+		time     int
+	}
+	late := map[arrival]bool{}
+	for _, m := range messages {
+		if m.Bends && !m.Lost {
+			late[arrival{m.From, m.To, m.Arrives}] = true
+		}
+	}
+	for _, m := range messages {
+		if !m.Bends && !m.Lost && late[arrival{m.From, m.To, m.Arrives}] {
+			m.Bends = true
+			m.Faulty = false
+			m.Delay = ""
+		}
+	}
+}
+
 // Chip is a box of text on the lifelines of one node, or of several neighbors.
 type Chip struct {
 	Nodes  []string

@@ -284,6 +284,7 @@ func (c *chart) land(time int) {
 			c.flights = append(c.flights, &flight{arrow: a, start: from, corner: from})
 		}
 	}
+	slices.SortStableFunc(c.flights, func(a, b *flight) int { return a.Sent - b.Sent })
 	for _, f := range c.flights {
 		if f.Arrives != time || f.landed || f.crosses {
 			continue

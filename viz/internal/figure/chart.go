@@ -212,6 +212,9 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 		}
 		own[at] = append(own[at], s)
 	}
+	if c.words.Run.Spec.FIFO {
+		chart.KeepOrder(out.Messages)
+	}
 	for _, at := range places {
 		c.sortWaits(own[at])
 		for _, group := range c.words.Groups(own[at]) {

@@ -38,18 +38,20 @@ type edge struct {
 type edgeKind uint8
 
 const (
-	indirectEdge edgeKind = iota // it passes through messages that are not drawn
+	indirectEdge edgeKind = iota // it passes through steps that are not drawn, or reads another node
 	absenceEdge
 	stateEdge
 	messageEdge
 	lateEdge
 )
 
-func kindOf(l story.Link) edgeKind {
+// kindOf returns the kind of the edge from a box to one of its causes.
+func (v *vertex) kindOf(l story.Link) edgeKind {
+	remote := !v.canRead(l.Step)
 	switch {
-	case l.Lost() || l.Absence:
+	case l.Lost(), l.Absence, remote && l.Kind == story.Fault && !l.Indirect:
 		return absenceEdge
-	case l.Indirect:
+	case l.Indirect, remote:
 		return indirectEdge
 	case l.Kind != story.Message:
 		return stateEdge
@@ -59,12 +61,22 @@ func kindOf(l story.Link) edgeKind {
 	return messageEdge
 }
 
+// canRead reports whether a step takes effect at the node of a box. The root reads all nodes.
+func (v *vertex) canRead(s *story.Step) bool {
+	if s.Kind == story.Message {
+		return v.nodes == nil || v.nodes[0] == s.To
+	}
+	return v.nodes == nil || v.nodes[0] == s.Node
+}
+
 // graph is a lineage under construction.
 type graph struct {
 	root  *vertex
 	boxes []*vertex // without the root
 	boxOf map[*story.Step]*vertex
-	goal  bool
+	// receiver has the earliest box that reads each message.
+	receiver map[*story.Step]*vertex
+	goal     bool
 }
 
 func (g *graph) has(s *story.Step) bool { return g.boxOf[s] != nil }
@@ -98,17 +110,31 @@ func (g *graph) connect(v *vertex, causes []story.Cause, chain bool) {
 			if g.goal && l.Kind != story.Loss && l.Kind != story.Fault {
 				l.Absence = false // a tuple that ends a wait, as in "no vote is missing", supports a goal
 			}
-			v.connect(edge{to: to, kind: kindOf(l), fixed: fixed, minor: v != g.root && !fixed && !onChain})
+			kind := v.kindOf(l)
+			if kind >= messageEdge && !g.receives(v, l.Step) {
+				kind, fixed = indirectEdge, false
+			}
+			v.connect(edge{to: to, kind: kind, fixed: fixed, minor: v != g.root && !fixed && !onChain})
 		} else if l.Kind == story.Fault && !v.reaches(to) { // a message is lost to a later outage
 			to.connect(edge{to: v, kind: absenceEdge})
 		}
 	}
 }
 
+// receives reports whether a box is the first to read a message. The later ones read state that the
+// message has left. Boxes must ask in the order of their rounds.
+func (g *graph) receives(v *vertex, message *story.Step) bool {
+	if g.receiver[message] == nil && v != g.root {
+		g.receiver[message] = v
+	}
+	return v == g.root || v == g.receiver[message]
+}
+
 // graph returns the boxes of some steps, the root first and then the latest.
 func (c *canvas) graph(steps []*story.Step) []*vertex {
 	root := &vertex{time: c.words.Violated.Time}
 	g := &graph{root: root, boxOf: map[*story.Step]*vertex{}, goal: c.Goal}
+	g.receiver = map[*story.Step]*vertex{}
 	waits := c.timesOfWaits()
 	steps = c.words.Abridge(steps)
 	for _, s := range steps {
@@ -139,9 +165,34 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 			root.connect(edge{to: v, kind: absenceEdge})
 		}
 	}
-	boxes = c.mergeEqual(append([]*vertex{root}, boxes...))
+	boxes = c.mergeEqual(c.withoutDeadEnds(append([]*vertex{root}, boxes...)))
 	prune(boxes)
 	return boxes
+}
+
+// withoutDeadEnds drops the boxes whose effects are not drawn, such as the timeout before a folded
+// retransmission. Faults, inputs, the other members of a quorum and the author's choices stay.
+func (c *canvas) withoutDeadEnds(boxes []*vertex) []*vertex {
+	stays := func(s *story.Step) bool {
+		return c.words.AllFaults(s) != nil || s.Message().Redundancy != nil || c.words.IsKept(s)
+	}
+	live := map[*vertex]bool{}
+	for _, v := range boxes {
+		if c.isSingledOut(v) || slices.ContainsFunc(v.steps, stays) {
+			v.addAncestors(live)
+		}
+	}
+	return slices.DeleteFunc(boxes, func(v *vertex) bool { return !live[v] })
+}
+
+// addAncestors adds a box and all on which it depends to a set.
+func (v *vertex) addAncestors(set map[*vertex]bool) {
+	if !set[v] {
+		set[v] = true
+		for _, e := range v.edges {
+			e.to.addAncestors(set)
+		}
+	}
 }
 
 // prune removes edges. The ends of every edge that is not minor stay connected by a path.

@@ -60,7 +60,7 @@ func (g *graph) join(v *vertex, round int, causes []story.Cause, own []*story.St
 			continue
 		}
 		l.Absence = false
-		v.connect(edge{to: to, kind: kindOf(l), fixed: true, joins: true})
+		v.connect(edge{to: to, kind: v.kindOf(l), fixed: true, joins: true})
 		if !slices.Contains(to.routes, route) {
 			to.routes = append(to.routes, route)
 		}
