@@ -60,6 +60,8 @@ type Story struct {
 	Outcome  *Outcome  // set by [Reach]
 	Missed   bool      // Violated is a goal that the author asks about, not a property
 
+	StoredLabels map[string]string // those of the spec, for the text of an outline
+
 	builder *builder
 	looks   map[*Step]*Look
 	edit    Edit

@@ -1,0 +1,158 @@
+package outline
+
+import (
+	"cmp"
+	"slices"
+
+	"molly/internal/explain/story"
+)
+
+// path is the part of a derivation that lies within one node and after its previous milestone.
+type path struct {
+	chain            []*story.Step // from the effect on
+	messages, inputs []*story.Step // at which it begins
+	continues        bool          // it also begins at another milestone
+	count            *story.Step   // the last step that counts messages, or nil
+}
+
+// pathTo follows the enablers of some steps of a milestone, which may be nil.
+func (b *builder) pathTo(own *Milestone, steps ...*story.Step) (p path) {
+	seen := map[*story.Step]bool{}
+	for work := slices.Clone(steps); len(work) > 0; work = work[1:] {
+		s := work[0]
+		if seen[s] {
+			continue
+		}
+		seen[s] = true
+		p.chain = append(p.chain, s)
+		if p.count == nil && b.counts(s) {
+			p.count = s
+		}
+		group := b.enablers(s)
+		for _, c := range group {
+			switch {
+			case c.Kind == story.Message && (!isInput(c) || c.To != c.Node):
+				p.messages = appendNew(p.messages, c)
+			case b.owner[c] != nil && b.owner[c] != own:
+				p.continues = true
+			case isInput(c):
+				p.inputs = appendNew(p.inputs, c)
+			case b.isMember(c, group):
+				work = append(work, c)
+			}
+		}
+	}
+	return p
+}
+
+// counts reports whether a step is enabled by a count of messages, or by those of several nodes.
+func (b *builder) counts(s *story.Step) bool {
+	group := b.enablers(s)
+	var senders []string
+	for _, c := range group {
+		if c.Kind == story.Gain {
+			for _, m := range filter(b.premises(c), isReceipt) {
+				senders = appendNew(senders, cmp.Or(m.Trigger, m).Node)
+			}
+		}
+	}
+	return slices.ContainsFunc(group, func(c *story.Step) bool {
+		r := c.Tuple.Relation
+		isVote := b.counted[r] || len(senders) > 1
+		return isVote && r != s.Tuple.Relation && b.isArrival(c) && b.owner[c] == nil
+	})
+}
+
+// isMember reports whether an enabler records a message, or completes a group that has none. A node's
+// own vote does neither.
+func (b *builder) isMember(c *story.Step, group []*story.Step) bool {
+	if b.isArrival(c) {
+		return true
+	}
+	if every(group, func(other *story.Step) bool { return readable(other) <= readable(c) }) {
+		return !slices.ContainsFunc(group, b.isArrival)
+	}
+	return slices.ContainsFunc(b.premises(c), isReceipt)
+}
+
+// contract gives the milestones their messages and inputs, and adds the junctions between them.
+func (b *builder) contract() {
+	b.addObserved()
+	reactions := filter(b.ordered(), (*Milestone).isReaction)
+	for _, m := range reactions {
+		b.citeEnablers(m)
+	}
+	for _, m := range reactions {
+		b.followMessages(m)
+	}
+	b.addQuorums()
+	b.mergeJunctions()
+	b.addDissent()
+	b.addLateMessages()
+	b.addInputs()
+}
+
+func (b *builder) citeEnablers(m *Milestone) {
+	p := b.pathTo(m, m.Steps...)
+	m.chain = p.chain
+	events := slices.Concat(p.messages, p.inputs)
+	if m.Deciding {
+		events = append(events, b.Story.Decision.Triggers...)
+	}
+	for _, s := range events {
+		b.cite(m, s)
+	}
+}
+
+// cite adds a message or an input to a milestone, unless the outline has it already.
+func (b *builder) cite(m *Milestone, s *story.Step) {
+	received := s.Kind == story.Message && s.To == m.Nodes[0] && !(isInput(s) && s.To == s.Node)
+	switch {
+	case b.isCited(s):
+		return
+	case received:
+		m.Messages = append(m.Messages, s)
+	case isInput(s) && b.owner[s] == nil:
+		m.Inputs = append(m.Inputs, s)
+	default:
+		return
+	}
+	b.citer[s] = m
+}
+
+func (b *builder) isCited(s *story.Step) bool { return b.citer[s] != nil }
+
+// isCovered reports whether a milestone already shows how a path begins.
+func (b *builder) isCovered(p path) bool {
+	return p.continues || slices.ContainsFunc(slices.Concat(p.messages, p.inputs), b.isCited)
+}
+
+func (b *builder) followMessages(m *Milestone) {
+	for _, message := range m.Messages {
+		b.follow(message, m)
+	}
+}
+
+// follow contracts the steps that lead to a message, up to a milestone or a new junction.
+func (b *builder) follow(message *story.Step, to *Milestone) {
+	if b.followed[message] || b.owner[message] != nil {
+		return
+	}
+	b.followed[message] = true
+	p := b.pathTo(nil, message)
+	if b.isCovered(p) {
+		return
+	}
+	if s := b.junctionOn(p, to); s != nil && !b.Story.Hides(s) {
+		b.followMessages(b.addJunction(s))
+		return
+	}
+	for _, input := range p.inputs {
+		if input.Node == to.Nodes[0] {
+			b.cite(to, input)
+		}
+	}
+	for _, earlier := range p.messages {
+		b.follow(earlier, to)
+	}
+}

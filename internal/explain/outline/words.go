@@ -1,0 +1,234 @@
+package outline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
+)
+
+// Words writes the parts of an outline. Each method returns "" if its part is empty.
+type Words struct {
+	*Outline
+	labels wording.Labeler
+}
+
+// Words returns the words of an outline with the labels and the language of a figure.
+func (o *Outline) Words(labels wording.Labeler) Words {
+	labels.Story = o.Story
+	labels.Charted = true
+	return Words{o, labels}
+}
+
+// Action writes what a node does in a milestone, and when its views end.
+func (w Words) Action(m *Milestone) string {
+	own := filter(m.Steps, func(s *story.Step) bool { return s.Node == m.Nodes[0] })
+	var parts []string
+	for len(own) > 0 {
+		s, n := own[0], 1
+		for n < len(own) && w.sharesLabel(s, own[n]) {
+			n++
+		}
+		parts = appendNew(parts, w.action(own[:n])+w.until(s))
+		own = own[n:]
+	}
+	for _, pattern := range m.Missing {
+		parts = append(parts, w.labels.Word("no\u00a0", "¬")+w.labels.Tuple(pattern, m.Nodes[0]))
+	}
+	return cmp.Or(wording.JoinLabels(parts), w.labels.Word("omits a step", "ø"))
+}
+
+// sharesLabel reports whether two steps are changes that can be written as a set.
+func (w Words) sharesLabel(a, b *story.Step) bool {
+	_, isOperation := w.operations[a]
+	sameRelation := a.IsChange() && b.IsChange() && a.Tuple.Relation == b.Tuple.Relation
+	return sameRelation && !isOperation && w.Until[a] == w.Until[b]
+}
+
+func (w Words) action(group []*story.Step) string {
+	s, l := group[0], w.labels
+	op, isOperation := w.operations[s]
+	switch {
+	case isOperation && op.result == nil:
+		return l.Word("calls ", "") + l.Call(op.Operation)
+	case isOperation:
+		return l.Return(op.Operation, *op.result)
+	case s.IsChange():
+		return l.Changes(group)
+	case s.Kind == story.Message && !(isInput(s) && s.To == s.Node):
+		text := l.Word("sends ", "→ ") + l.Payload(s.Tuple)
+		if s.Message().Delivery.Lost {
+			text += " (" + l.Word("lost to ", "× ") + l.Name(s.To) + ")"
+		}
+		return text
+	case Stops(s) && s.Faults[0].Until > 0:
+		return l.Label(s) + l.Word(fmt.Sprint(" until\u00a0", s.Faults[0].Until), "")
+	}
+	return w.event(s)
+}
+
+func (w Words) event(s *story.Step) string {
+	if s.Kind == story.Message {
+		return w.labels.Payload(s.Tuple)
+	}
+	return w.labels.Label(s)
+}
+
+// until writes the end of a view, unless it is an event of one round.
+func (w Words) until(s *story.Step) string {
+	end := w.Until[s]
+	if end == 0 || (end == s.Tuple.Time+1 && w.Story.Index.IsMomentary(s.Tuple.Relation)) {
+		return ""
+	}
+	return fmt.Sprint(w.labels.Word(" until\u00a0", " …\u00a0"), end)
+}
+
+// Messages writes the messages of a milestone. If arrows show their senders, it names those only to
+// tell the messages apart.
+func (w Words) Messages(m *Milestone, hasArrows bool) string {
+	var payloads listing
+	var timings []string
+	// The senders with a time come first, so that none seems to cover the whole list.
+	timed := filter(m.Messages, func(s *story.Step) bool { return w.timing(s, m) != "" })
+	for _, s := range appendNew(timed, m.Messages...) {
+		payloads.add(w.labels.Payload(s.Tuple), w.labels.Name(s.Node)+w.timing(s, m))
+		timings = appendNew(timings, w.timing(s, m))
+	}
+	fromItself := func(s *story.Step) bool { return s.Node == s.To && len(m.Nodes) == 1 }
+	isUniform := len(payloads.keys) == 1 && len(timings) == 1
+	if hasArrows && isUniform && !slices.ContainsFunc(m.Messages, fromItself) {
+		return payloads.keys[0] + timings[0]
+	}
+	return payloads.join(w.labels.Word(" from\u00a0", " ←\u00a0"), w.labels.Word(" and ", "; "))
+}
+
+// timing writes when a message was sent, if it is late or another milestone of its sender or its
+// receiver lies between it and its effect.
+func (w Words) timing(s *story.Step, effect *Milestone) string {
+	intervenes := func(m *Milestone) bool {
+		atSender := slices.Contains(m.Nodes, s.Node) && m.Time > s.Time
+		atReceiver := slices.Contains(m.Nodes, s.To) && m.Time > s.Message().Arrives
+		return (atSender || atReceiver) && m.Time < effect.Time
+	}
+	sent := fmt.Sprint(w.labels.Word("sent\u00a0at\u00a0", "@"), s.Time)
+	switch {
+	case s.Message().Delivery.Copy:
+		return " (" + w.labels.Word("duplicate, ", "+") + sent + ")"
+	case s.Late():
+		return " (" + w.labels.Word("late, ", "") + sent + ")"
+	case s.Node != s.To && slices.ContainsFunc(w.Milestones, intervenes):
+		return " (" + sent + ")"
+	}
+	return ""
+}
+
+// Context writes the inputs of a milestone, and the other state that it reads.
+func (w Words) Context(m *Milestone) string {
+	var inputs listing
+	for _, s := range m.Inputs {
+		text := w.event(s)
+		if s.Node != "" && !slices.Equal(m.Nodes, []string{s.Node}) {
+			text = w.labels.Name(s.Node) + w.labels.Word("'s ", ": ") + text
+		}
+		inputs.add(text, fmt.Sprint(s.Time))
+	}
+	text := inputs.join(w.labels.Word(" at\u00a0", "\u00a0@"), ", ")
+	if every(m.Inputs, func(s *story.Step) bool { return s.Time == m.Time }) {
+		text = strings.Join(inputs.keys, ", ")
+	}
+	return joinClauses(prefixed(w.labels.Word("after ", "» "), text), w.reads(m))
+}
+
+func (w Words) reads(m *Milestone) string {
+	var tuples []string
+	for _, s := range m.Reads {
+		tuples = appendNew(tuples, w.labels.Tuple(s.Tuple, m.Nodes[0]))
+	}
+	return prefixed(w.labels.Word("has ", ""), strings.Join(tuples, ", "))
+}
+
+// Initially writes the first tuples of the vocabulary, except for declared defaults.
+func (w Words) Initially() string {
+	var tuples listing
+	for _, s := range w.Start {
+		if !s.Change().Defaulted {
+			tuples.add(w.labels.Stored(s.Tuple, s.Node), w.labels.Name(s.Node)+w.until(s))
+		}
+	}
+	return prefixed(w.labels.Word("Initially ", "1: "), tuples.join(w.labels.Word(" at ", " @ "), "; "))
+}
+
+// Losses writes the lost and the delayed messages that no milestone has, with the rounds of sending.
+func (w Words) Losses() string {
+	var lost, delayed listing
+	for _, s := range w.Lost {
+		list, l := &delayed, w.labels
+		if s.Message().Delivery.Lost || s.Message().Unread {
+			list = &lost
+		}
+		list.add(w.messageName(s)+" "+l.Name(s.Node)+"→"+l.Name(s.To), fmt.Sprint(s.Time))
+	}
+	at := w.labels.Word(" at\u00a0", "\u00a0@")
+	return joinClauses(
+		prefixed(w.labels.Word("Lost: ", "× "), lost.join(at, "; ")),
+		prefixed(w.labels.Word("Delayed: ", "… "), delayed.join(at, "; ")))
+}
+
+// messageName writes a message without its values, unless it has a template or its link has another
+// one of its relation in that round.
+func (w Words) messageName(s *story.Step) string {
+	r := s.Tuple.Relation
+	_, hasTemplate := w.labels.Templates[w.Story.Index.Program.SourceName(r)]
+	isSibling := func(m *story.Step) bool {
+		together := m.Node == s.Node && m.To == s.To && m.Time == s.Time
+		return together && m.Tuple.Relation == r && !alike(m.Tuple, s.Tuple) && !slices.Contains(w.Lost, m)
+	}
+	if hasTemplate || slices.ContainsFunc(w.Story.Index.Messages, isSibling) {
+		return w.labels.Payload(s.Tuple)
+	}
+	return w.labels.Relation(r)
+}
+
+// Columns names the columns of the tuples in the outline, those of its boxes first.
+func (w Words) Columns() []string {
+	return w.labels.Columns(filter(append(stepsOf(w.Milestones), w.Steps()...), func(s *story.Step) bool {
+		_, isOperation := w.operations[s]
+		return !isOperation
+	}), false)
+}
+
+// listing groups texts under keys, in the order of their first occurrence.
+type listing struct {
+	keys  []string
+	items map[string][]string
+}
+
+func (l *listing) add(key, item string) {
+	if l.items == nil {
+		l.items = map[string][]string{}
+	}
+	l.keys = appendNew(l.keys, key)
+	l.items[key] = appendNew(l.items[key], item)
+}
+
+func (l *listing) join(preposition, separator string) string {
+	var parts []string
+	for _, key := range l.keys {
+		parts = append(parts, key+prefixed(preposition, strings.Join(l.items[key], ", ")))
+	}
+	return strings.Join(parts, separator)
+}
+
+func prefixed(prefix, text string) string {
+	if text == "" {
+		return ""
+	}
+	return prefix + text
+}
+
+func joinClauses(clauses ...string) string {
+	return strings.Join(filter(clauses, func(c string) bool { return c != "" }), "; ")
+}
