@@ -23,6 +23,21 @@ func (q *Question) Against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 	return result, err
 }
 
+// ExplainAgainst sets why.Against to the result of [Question.Against] for an explained counterexample,
+// and adds the deciding step to its outline. Without a counterexample it does nothing.
+func (q *Question) ExplainAgainst(ctx context.Context, why *text.Explained, fix *Program) error {
+	if why.Run == nil {
+		return nil
+	}
+	result, fixed, err := q.against(ctx, why.Run.Scenario, fix)
+	why.Against = result
+	if fixed != nil && why.Summary != nil {
+		told := story.Of(why.Summary)
+		told.Decision = told.Decide(ctx, fixed.Run)
+	}
+	return err
+}
+
 // against also returns the run of the fixed program, if that has a deciding step.
 func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Against, *Execution, error) {
 	x, err := q.Run(ctx, sc)

@@ -142,7 +142,11 @@ func (q *Question) explain(ctx context.Context, x *Execution, space *eval.Space,
 	if len(goals) > 0 {
 		return provenance.Explain(ctx, x.Run, space, goals...)
 	}
-	return provenance.Violations(ctx, x.Run, space, verify.Goals(x.Violated)...)
+	graph, err := provenance.Violations(ctx, x.Run, space, verify.Goals(x.Violated)...)
+	if err == nil {
+		q.label(ctx, graph.Summary)
+	}
+	return graph, err
 }
 
 // HazardOptions configure [Question.Hazard].

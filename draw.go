@@ -81,7 +81,7 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 }
 
 // DrawSteps draws the steps by which the goals hold or fail as a step chart or, if p.Style selects it, as
-// a state table. It fails like Run.
+// a state table or an outline. It fails like Run.
 func (q *Question) DrawSteps(ctx context.Context, sc Scenario, p Picture, goals ...provenance.Goal) (*scene.Scene, error) {
 	q, sc, err := q.forCuts(ctx, sc, goals)
 	if err != nil {
@@ -151,7 +151,7 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 		half.Title, half.Diagram.Style, half.Difference = &titles[1], style, false
 		if p.LDFI != nil {
 			half.Style = view.LamportDiagram // as in the paper
-		} else if p.Style == view.StepChart || p.Style == view.StateTable {
+		} else if p.Style == view.StepChart || p.Style == view.StateTable || p.Style == view.Outline {
 			return keep(q.DrawSteps(ctx, sc, half, goals...))
 		}
 		return keep(q.Draw(ctx, sc, half))

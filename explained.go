@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/export/text"
+	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/verify"
 )
@@ -32,7 +33,16 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 		why.Outlook.Clears, why.Outlook.LateInput = 0, nil
 	}
 	why.Summary, err = provenance.Summarize(ctx, run, verify.Goals(f.Violated)...)
+	q.label(ctx, why.Summary)
 	return why, err
+}
+
+// label gives the outline of a summary, which may be nil, the labels that the spec stores.
+func (q *Question) label(ctx context.Context, summary *provenance.Summary) {
+	if summary != nil {
+		stored, _ := q.StoredLabels(ctx) // the figures report the warnings
+		story.Of(summary).StoredLabels = stored.Labels
+	}
 }
 
 // Explained returns the run of a verdict's first counterexample and one cause of its violations,

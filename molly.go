@@ -20,7 +20,7 @@
 // The methods of [Question] are:
 //
 //	Verify                    find a minimal counterexample, or show that there is none
-//	Against                   replays a counterexample on a fixed program
+//	Against, ExplainAgainst   replay a counterexample on a fixed program
 //	Summarized, Explained     give the cause of a counterexample, briefly or with its derivation
 //	Certify                   create a certificate, which CheckCertificate checks
 //	Tolerance                 add one kind of fault at a time to the failure model

@@ -60,7 +60,10 @@ func TestConsensusExpectationsAndFigures(t *testing.T) {
 			checkExit(t, exitOK, "draw", p.Name, "--figure", "all")
 		}
 	}
-	for _, file := range []string{"raft-old-term.svg", "vr-transfer.svg", "multi-paxos-promise.svg"} {
+	for _, file := range []string{
+		"raft-old-term.svg", "vr-transfer.svg", "multi-paxos-promise.svg",
+		"raft-outline.svg", "vr-outline.svg", "multi-paxos-outline.svg",
+	} {
 		if figure, err := os.ReadFile(file); !bytes.Contains(figure, []byte("Violation")) {
 			t.Errorf("%s shows no violation: %v", file, err)
 		}

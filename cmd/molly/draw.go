@@ -68,8 +68,8 @@ func (t *tool) newDrawCommand() (*cobra.Command, *drawFlags) {
 	flagvalue.Complete(c, "times", "all")
 	kinds := []string{"relevant", "all", "lineage"}
 	flagvalue.Among(c, &f.only, "only", "messages to draw", kinds, kinds...)
-	styles := []string{"default", "steps", "lamport", "table", "ldfi"}
-	flagvalue.Among(c, &f.style, "style", "a step chart, a Lamport diagram, a state table, or a lineage as in the LDFI paper",
+	styles := []string{"default", "outline", "steps", "lamport", "table", "ldfi"}
+	flagvalue.Among(c, &f.style, "style", "an outline, a step chart, a Lamport diagram, a state table, or a lineage as in the LDFI paper",
 		styles, styles...)
 	flags.IntSliceVar(&f.edits.Rounds, "rounds", nil, "with --style table, the `rounds` to show, such as 3,7,10")
 	flagvalue.Complete(c, "rounds")
@@ -186,7 +186,9 @@ func (t *tool) drawRun(
 	ctx := c.Context()
 	how := f.options(c)
 	picture, err := f.picture(ctx, e.Question, scenario, how, goals)
-	if err != nil {
+	if errors.Is(err, view.ErrNoOutline) {
+		return e.noOutline(ctx, scenario, goals)
+	} else if err != nil {
 		return err
 	}
 	f.show.noteEmpty(e, picture)
@@ -210,11 +212,38 @@ func (t *tool) drawRun(
 	return nil
 }
 
-var runStyles = map[string]view.RunStyle{"steps": view.StepChart, "lamport": view.LamportDiagram, "table": view.StateTable}
+// noOutline explains why --style outline does not apply to a run.
+func (e *session) noOutline(ctx context.Context, sc failure.Scenario, goals []provenance.Goal) error {
+	x, err := e.Run(ctx, sc)
+	switch {
+	case err != nil:
+		return err
+	case goals != nil:
+		return usageError("--style outline: the tuple does not hold in this run; --style steps draws why")
+	case len(x.Violated) == 0:
+		return usageError("--style outline: this run has no violation; " +
+			"use --counterexample, or --style steps to draw the whole run")
+	}
+	return usageError("--style outline: only a violation of never or linearizable has an outline; " +
+		"select one with --invariant, or use --style steps")
+}
 
-// charted reports whether the goal of --lineage is drawn as a step chart or a state table.
+var runStyles = map[string]view.RunStyle{
+	"outline": view.Outline, "steps": view.StepChart, "lamport": view.LamportDiagram, "table": view.StateTable,
+}
+
+// runStyle returns the style of the run. A stored figure is an outline only on request, so that it
+// does not change with the length of its run.
+func (f *drawFlags) runStyle() view.RunStyle {
+	if style, given := runStyles[f.style]; given || f.stored != "" || f.lineage.goal != "" {
+		return style
+	}
+	return view.OutlineIfLong
+}
+
+// charted reports whether the goal of --lineage is drawn as an outline, a step chart or a state table.
 func (f *drawFlags) charted() bool {
-	return f.lineage.goal != "" && !f.lineage.pair && (f.style == "steps" || f.style == "table")
+	return f.lineage.goal != "" && !f.lineage.pair && (f.style == "outline" || f.style == "steps" || f.style == "table")
 }
 
 // check rejects flags that contradict each other.
@@ -225,6 +254,8 @@ func (f *drawFlags) check(c *cobra.Command) error {
 	switch {
 	case f.edits.Rounds != nil && f.style != "table":
 		return usageError("--rounds requires --style table")
+	case f.style == "outline" && (f.difference || c.Flags().Changed("only")):
+		return usageError("--style outline cannot be combined with --difference or --only; use --style steps")
 	case f.charted() && (f.lineage.lanes || f.lineage.full || c.Flags().Changed("fold")):
 		return usageError("--style %s cannot be combined with --lanes, --full or --fold", f.style)
 	case f.style == "lamport" && f.lineage.goal != "" && !f.lineage.pair:
@@ -232,7 +263,7 @@ func (f *drawFlags) check(c *cobra.Command) error {
 	case f.difference && f.against.file == "" && ofRun && f.style != "lamport":
 		return usageError("--difference with --style %s requires --against", f.style)
 	case f.against.file != "" && (f.style == "lamport" || f.lineage.ldfi || (f.lineage.goal != "" && (f.lineage.goal != violation || !f.lineage.ofSteps(c)))):
-		return usageError("--against requires a step chart, a state table or the default diagram of --lineage violation")
+		return usageError("--against requires an outline, a step chart, a state table or the default diagram of --lineage violation")
 	case f.against.file != "" && f.difference && f.lineage.goal != "":
 		return usageError("--against with --difference cannot be combined with --lineage")
 	case f.counterexample && faults:
@@ -280,6 +311,8 @@ func (f *drawFlags) smaller() string {
 	switch {
 	case f.style == "table":
 		return "--rounds and --show select fewer columns and rows"
+	case f.style == "outline":
+		return "--hide leaves out relations"
 	case f.lineage.goal == "", f.charted():
 		return "--only lineage draws fewer messages"
 	case f.lineage.lanes:
@@ -296,7 +329,7 @@ func (f *drawFlags) smaller() string {
 func (f *drawFlags) options(c *cobra.Command) molly.Picture {
 	style, height := f.figure.Style(c), f.figure.Height.Points
 	how := molly.Picture{Difference: f.difference, Show: f.show.selection, Edits: &f.edits.Edits, AllMessages: f.only == "all"}
-	how.Style, how.Against = runStyles[f.style], f.against.program
+	how.Style, how.Against = f.runStyle(), f.against.program
 	if c.Flags().Changed("title") {
 		how.Title = &f.figure.Title
 	}
@@ -355,7 +388,9 @@ func (e *session) drawAgainst(ctx context.Context, f *cli.DrawFlag, found *failu
 		return nil
 	}
 	draw := func(style scene.Style) (*scene.Scene, error) {
-		return e.Draw(ctx, *found, molly.Picture{Against: fix, Diagram: lamport.Options{Style: style, Height: f.Height.Points}})
+		return e.Draw(ctx, *found, molly.Picture{
+			Style: view.OutlineIfLong, Against: fix, Diagram: lamport.Options{Style: style, Height: f.Height.Points},
+		})
 	}
 	picture, err := draw(f.Style())
 	if err != nil {

@@ -29,7 +29,7 @@ func (f *drawFlags) remedies(figure *scene.Scene, how molly.Picture, eot int, dr
 		}
 		return list
 	}
-	if !how.Diagram.Strong {
+	if !how.Diagram.Strong && f.style != "outline" {
 		strong := how
 		strong.Diagram.Strong, strong.AllMessages = true, false
 		add("--only lineage", strong)

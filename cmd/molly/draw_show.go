@@ -45,7 +45,7 @@ func (f *showFlag) resolve(p *datalog.Program) error {
 }
 
 // drawnChanges are the classes of the items that can show state.
-var drawnChanges = []string{"change", "value", "step"}
+var drawnChanges = []string{"change", "value", "step", "junction"}
 
 // noteEmpty explains a diagram in which the selected relations leave no mark.
 func (f *showFlag) noteEmpty(e *session, picture *scene.Scene) {

@@ -165,6 +165,9 @@ func TestOutputFitsSchema(t *testing.T) {
 	if err := os.CopyFS(filepath.Join(folder, "queues"), os.DirFS("testdata/compat/3ea92fd")); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.CopyFS(filepath.Join(folder, "models"), os.DirFS("../../internal/dev/testdata/bugs")); err != nil {
+		t.Fatal(err)
+	}
 	for name, text := range rare {
 		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o666); err != nil {
 			t.Fatal(err)
@@ -537,6 +540,7 @@ run sum.ded --eot 3 --eff 2 --nodes a,b,c --omit a:c:1 --json
 explain delivery/retry --omit a:b:1 --crash a@2 --json
 explain sum.ded --eot 3 --eff 2 --nodes a,b,c --omit a:c:1 --json
 explain seen-crash.ded --json
+verify models/phantom_bug.ded --against models/phantom_fixed.ded --json
 explain many.ded 'r("a")@1' --eot 1 --eff 0 --json
 hazard kept.ded --eot 3 --eff 2 --json
 hazard sum.ded --eot 3 --eff 2 --nodes a,b,c --json

@@ -144,8 +144,8 @@ func (r *report) explained(ctx context.Context) (why text.Explained, err error) 
 	}
 	why.Verbose = r.verbose
 	r.outcome.Lengthen(ctx, &why)
-	if err == nil && r.against != nil && len(r.verdict.Findings) > 0 {
-		why.Against, err = r.Against(ctx, r.verdict.Findings[0].Scenario, r.against)
+	if err == nil && r.against != nil {
+		err = r.ExplainAgainst(ctx, &why, r.against)
 	}
 	if err != nil && ctx.Err() != nil {
 		why.Unexplained, err = classify(context.Cause(ctx)).Text+" before the cause was found; run molly explain", nil

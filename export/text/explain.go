@@ -32,6 +32,9 @@ func (s Style) Explanation(w io.Writer, subject Subject, graph *provenance.Graph
 			if story.Of(graph.Summary) != nil {
 				p.printf("%s\n%s\n", p.Paint(Title, "Cause"), indent(p.cause(graph.Summary)))
 			}
+			if outline := p.outline(graph.Summary); outline != "" {
+				p.printf("%s\n%s\n", p.Paint(Title, "Outline"), indent(outline))
+			}
 		}
 		p.printf("%s", brief(graph, o))
 	}

@@ -33,7 +33,7 @@ type Explained struct {
 	// Summary explains the first violation; by default it is that of Reason. With a Summary and
 	// no Reason, the diagram of the run is printed only if the verdict still fits in 40 lines.
 	Summary *provenance.Summary
-	// Verbose prints every step of the summary with its rule and premises instead of the outline.
+	// Verbose prints every step of the summary with its rule and premises instead of the cause.
 	// Without a counterexample or a proof, it adds the details of a search under chosen bounds.
 	Verbose bool
 	// Outlook qualifies a violation that is checked at EOT.
@@ -86,6 +86,8 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		}
 		section("Cause", p.cause(why.Summary))
 	}
+	outline := p.outline(why.Summary)
+	section("Outline", outline)
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())
 	}
@@ -100,7 +102,11 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 			section("Execution", diagram)
 		}
 	}
-	section("To reproduce", s.Command("run", f.Scenario)+"\n"+s.Command("explain", f.Scenario)+"\n")
+	explain := s.Command("explain", f.Scenario)
+	if outline != "" { // a second long command would push it off the screen
+		explain = "(the commands explain and draw take the same arguments)"
+	}
+	section("To reproduce", s.Command("run", f.Scenario)+"\n"+explain+"\n")
 }
 
 // lastViolation returns the time after which no event can be a cause of a finding.

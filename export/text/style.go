@@ -4,6 +4,9 @@ import (
 	"cmp"
 
 	"molly/failure"
+	"molly/internal/explain/outline"
+	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 	"molly/internal/front/render/ansi"
 	"molly/provenance"
 )
@@ -24,10 +27,30 @@ const widest = 120
 // cause writes the cause of a violation, and leaves room to indent it.
 func (s Style) cause(summary *provenance.Summary) string {
 	return summary.StyledCause(provenance.CauseStyle{
-		Width:    min(cmp.Or(s.Width, widest), widest) - len("  "),
-		Fault:    func(text string) string { return s.Paint(Doubt, text) },
-		Conflict: func(text string) string { return s.Paint(Bad, text) },
+		Width:    s.indentedWidth(),
+		Fault:    s.painter(Doubt),
+		Conflict: s.painter(Bad),
 	})
+}
+
+// outline writes the outline of a long cause, or returns "". The summary may be nil.
+func (s Style) outline(summary *provenance.Summary) string {
+	if summary == nil {
+		return ""
+	}
+	page := &wording.Page{Width: s.indentedWidth(), Paint: map[wording.Emphasis]func(string) string{
+		wording.Fault: s.painter(Doubt), wording.Conflict: s.painter(Bad),
+	}}
+	if o := outline.OfLong(story.Of(summary)); o != nil {
+		o.Write(page)
+	}
+	return page.String()
+}
+
+func (s Style) indentedWidth() int { return min(cmp.Or(s.Width, widest), widest) - len("  ") }
+
+func (s Style) painter(c Colour) func(string) string {
+	return func(text string) string { return s.Paint(c, text) }
 }
 
 // faults describes the faults of a scenario in words.

@@ -2,10 +2,12 @@ package view
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"molly/datalog"
 	"molly/internal/base/within"
+	"molly/internal/explain/outline"
 	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
 	"molly/viz/lamport"
@@ -23,7 +25,14 @@ const (
 	StepChart
 	LamportDiagram
 	StateTable
+	// Outline has only the milestones of a safety violation, or of goals that hold.
+	Outline
+	// OutlineIfLong is Outline for a long safety violation, and otherwise AutomaticStyle.
+	OutlineIfLong
 )
+
+// ErrNoOutline means that the style Outline does not apply to a run.
+var ErrNoOutline = errors.New("only a safety violation and a goal that holds have an outline")
 
 // tell selects the steps to draw: those of the goals, or of the first violation, or else all.
 func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err error) {
@@ -77,7 +86,22 @@ func (s Subject) figureOptions(e *editor, style scene.Style, height float64) fig
 	return o
 }
 
-// steps draws a step chart or a state table, beside that of the fixed run if Difference is set.
+// outline returns the outline that the style and the options select, or nil.
+func (s Subject) outline(told *story.Story, o lamport.Options) *outline.Outline {
+	selectsSteps := s.Difference || s.AllMessages || o.Every || o.Strong || o.Times != [2]int{}
+	switch {
+	case s.Style == Outline:
+		return outline.Of(told)
+	case selectsSteps:
+		return nil
+	case s.Style == OutlineIfLong, s.Style == StateTable && s.Show == nil:
+		return outline.OfLong(told)
+	}
+	return nil
+}
+
+// steps draws an outline, a step chart or a state table. With Difference, the latter two are beside
+// that of the fixed run.
 func (s Subject) steps(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
 	e := s.editor()
 	told, err := s.tell(ctx, e)
@@ -89,7 +113,15 @@ func (s Subject) steps(ctx context.Context, o lamport.Options) (*scene.Scene, er
 	if s.Style == StateTable {
 		draw = figure.Table
 	}
+	if s.Style == Outline && !outline.Applies(told) {
+		return nil, ErrNoOutline
+	}
 	return within.Context(ctx, func() *scene.Scene {
+		if summary := s.outline(told, o); summary != nil && s.Style == StateTable {
+			return e.formulas.Resolve(figure.OutlineTable(summary, options).Scene)
+		} else if summary != nil {
+			return e.formulas.Resolve(figure.Outline(summary, options).Scene)
+		}
 		if !s.Difference || told.Decision == nil {
 			return e.formulas.Resolve(draw(told, options).Scene)
 		}

@@ -76,9 +76,10 @@ func (s Subject) trace(title string, judged *verify.Judged, about *provenance.Gr
 // is set.
 func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene, error) {
 	violated := len(s.Run.Violated) > 0
+	automatic := s.Style == AutomaticStyle || s.Style == OutlineIfLong
 	switch whole := !violated || s.AllMessages || o.Every; {
 	case s.Free != nil:
-	case s.Style == StepChart, s.Style == StateTable, s.Style == AutomaticStyle && (!whole || s.Fixed != nil):
+	case s.Style == StepChart, s.Style == StateTable, s.Style == Outline, automatic && (!whole || s.Fixed != nil):
 		return s.steps(ctx, o)
 	case violated:
 		return s.slanted(ctx, o)
@@ -111,6 +112,7 @@ var ErrNothingViolated = errors.New("the run has no violation")
 // violation. If Free is set, it draws the failure-free lineage and marks the parts that are lost.
 func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
 	e := s.editor()
+	s.Style = AutomaticStyle // it applies only to the diagram of the run
 	draw := s.ruleGoalGraph
 	if s.LDFI != nil {
 		draw = s.ldfi

@@ -55,10 +55,14 @@ func (s Subject) tellGoals(ctx context.Context) (*story.Story, error) {
 	if err != nil {
 		return nil, err
 	}
+	if s.Style == Outline { // it shows neither cuts nor other routes
+		return told, nil
+	}
 	return told, told.Assess(ctx)
 }
 
-// Steps draws why goals hold or do not hold as a step chart or, if Style selects it, as a state table.
+// Steps draws why goals hold or do not hold as a step chart or, if Style selects it, as a state table
+// or an outline.
 func (s Subject) Steps(ctx context.Context, goals []provenance.Goal, o lamport.Options) (*scene.Scene, error) {
 	s.goals = goals
 	return s.steps(ctx, o)

@@ -53,6 +53,9 @@ func (s Subject) Explain(ctx context.Context, graph *provenance.Graph) (x Explan
 		}
 	}
 	x.Cause = summary.Cause()
+	if s.Style == AutomaticStyle {
+		s.Style = OutlineIfLong
+	}
 	style := scene.Style{Width: max(screenWidth, laneWidth*float64(len(judged.Run.Nodes())))}
 	if x.Diagram, err = s.SpaceTime(ctx, lamport.Options{Style: style}); err != nil {
 		return x, err

@@ -173,12 +173,17 @@ func (c *chart) round(time int) {
 		return
 	}
 	c.bottom = math.Max(c.bottom+0.15*c.Em, c.top+1.35*c.Em)
+	c.addBand(time, c.top, c.top+1.05*c.Em)
+}
+
+// addBand draws the background of a round down to the current bottom, and its number on a baseline.
+func (c *chart) addBand(time int, top, baseline float64) {
 	number := strconv.Itoa(time)
 	c.bands = append(c.bands, scene.Item{Class: "time", Data: Attributes("time", number), Shapes: []scene.Shape{
-		Line(0, c.top, c.W, c.top, c.Pen(c.ground, 0.1)), // the pages read the band's top from it
-		scene.Rectangle(Box(0, c.top, c.W, c.bottom-c.top), 0).Filled(c.ground),
+		Line(0, top, c.W, top, c.Pen(c.ground, 0.1)), // the pages read the band's top from it
+		scene.Rectangle(Box(0, top, c.W, c.bottom-top), 0).Filled(c.ground),
 		scene.Text{
-			String: number, At: Point(c.gutter-0.4*c.Em, c.top+1.05*c.Em), Anchor: scene.End, Size: c.Em, Colour: c.Soft,
+			String: number, At: Point(c.gutter-0.4*c.Em, baseline), Anchor: scene.End, Size: c.Em, Colour: c.Soft,
 		},
 	}})
 }

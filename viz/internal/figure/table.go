@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/internal/explain/outline"
 	"molly/internal/explain/story"
 	"molly/viz/internal/caption"
 	"molly/viz/internal/chart"
@@ -22,6 +23,7 @@ type table struct {
 	*canvas
 	rows    []tableRow
 	colours map[string]scene.Colour // by value
+	wraps   bool                    // the columns that exceed the width continue below
 }
 
 type tableRow struct {
@@ -30,18 +32,41 @@ type tableRow struct {
 }
 
 // Table draws the relations that change, at the rounds after the changes nearest to the conflict.
-func Table(s *story.Story, o Options) Figure {
+func Table(s *story.Story, o Options) Figure { return drawTable(s, o, s.State, s.All(), nil) }
+
+// OutlineTable draws the vocabulary of an outline at the end of each of its phases.
+func OutlineTable(summary *outline.Outline, o Options) Figure {
+	s, steps := summary.Story, slices.Concat(summary.Start, summary.Steps())
+	var relations []datalog.RelID
+	for _, step := range steps {
+		r := step.Tuple.Relation
+		wanted := step.IsChange() && (slices.Contains(summary.Vocabulary, r) || s.IsKept(step))
+		if wanted && !slices.Contains(relations, r) {
+			relations = append(relations, r)
+		}
+	}
+	if relations == nil {
+		return Table(s, o)
+	}
+	return drawTable(s, o, relations, steps, summary.Phases())
+}
+
+// drawTable draws some relations. Unless the author chooses the rounds, they are those of the phases, if
+// there are any.
+func drawTable(s *story.Story, o Options, relations []datalog.RelID, steps []*story.Step, phases []int) Figure {
 	t := &table{canvas: newCanvas(s, o)}
 	t.cells = true
 	var changes []*story.Step
-	for _, step := range s.All() {
-		if step.IsChange() && slices.Contains(s.State, step.Tuple.Relation) {
+	for _, step := range steps {
+		if step.IsChange() && slices.Contains(relations, step.Tuple.Relation) {
 			changes = append(changes, step)
 		}
 	}
 	rounds := slices.Compact(slices.Sorted(slices.Values(o.Rounds)))
-	t.findRows(changes)
-	if len(rounds) == 0 {
+	t.findRows(relations, changes)
+	if len(rounds) == 0 && phases != nil {
+		rounds, t.wraps = phases, true
+	} else if len(rounds) == 0 {
 		rounds = t.chooseRounds(changes)
 	}
 	t.rows = slices.DeleteFunc(t.rows, func(r tableRow) bool {
@@ -72,9 +97,9 @@ func (t *table) isBackground(r tableRow) bool {
 }
 
 // findRows lists each shown relation at the nodes that take part in the story.
-func (t *table) findRows(changes []*story.Step) {
+func (t *table) findRows(relations []datalog.RelID, changes []*story.Step) {
 	for _, node := range t.nodesOf(t.words.All()) {
-		for _, relation := range t.words.State {
+		for _, relation := range relations {
 			changed := func(s *story.Step) bool { return s.Node == node && s.Tuple.Relation == relation }
 			if t.words.IsStored(relation) || slices.ContainsFunc(changes, changed) {
 				t.rows = append(t.rows, tableRow{node, relation})
@@ -206,16 +231,16 @@ func (t *table) edges(rounds []int) []float64 {
 	return edges
 }
 
-func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
-	t.chooseColours(rounds)
-	edges := t.edges(rounds)
+// panel draws the columns of some rounds from the first on, and returns their height.
+func (t *table) panel(rounds []int, first int) ([]scene.Item, float64) {
+	edges := t.edges(rounds[first:])
 	names, _ := t.margins()
 	plain := func(text string, bold bool, colour scene.Colour, x, y float64) scene.Shape {
 		return scene.Text{String: text, At: chart.Point(x, y+0.93*t.Em), Size: t.Em, Bold: bold, Colour: colour}
 	}
 	y := 1.55 * t.Em
 	head := scene.Item{Class: "heading", Shapes: []scene.Shape{chart.Line(0, y, t.W, y, t.Pen(t.Ink, 0.5))}}
-	for i, time := range rounds {
+	for i, time := range rounds[first:] {
 		head.Shapes = append(head.Shapes, plain(t.heading(time), true, t.Ink, edges[i], 0.15*t.Em))
 	}
 	items := []scene.Item{head}
@@ -231,13 +256,29 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 		item.Shapes = append(item.Shapes, plain(t.words.Relation(r.relation), false, t.Soft, names+0.2*t.Em, y))
 		items = append(items, item)
 		bottom := y + 1.5*t.Em
-		for column := range rounds {
-			cells, end := t.paintCell(r, rounds[:column+1], chart.Box(edges[column], y, edges[column+1]-edges[column], 0))
+		for column := range rounds[first:] {
+			cells, end := t.paintCell(r, rounds[:first+column+1], chart.Box(edges[column], y, edges[column+1]-edges[column], 0))
 			items, bottom = append(items, cells...), math.Max(bottom, end)
 		}
 		y = bottom
 	}
 	items = append(items, scene.Item{Class: "rule", Shapes: []scene.Shape{chart.Line(0, y, t.W, y, t.Pen(t.Ink, 0.5))}})
+	return items, y
+}
+
+func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
+	t.chooseColours(rounds)
+	var items []scene.Item
+	y := 0.0
+	for first, end := 0, 0; first < len(rounds); first = end {
+		end = len(rounds)
+		for t.wraps && t.Width > 0 && end > first+1 && t.leastWidth(rounds[first:end]) > t.Width {
+			end--
+		}
+		panel, height := t.panel(rounds[:end], first)
+		items = append(items, scene.Moved(panel, 0, y)...)
+		y += height
+	}
 	footer := []chart.Paragraph{t.violation(), t.redundancy(), t.otherRoutes(), t.cut()}
 	for _, n := range t.remarks() {
 		footer = append(footer, chart.Paragraph{Class: "note", Text: fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), Colour: t.Ink})
