@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/explain/story"
 )
@@ -23,11 +22,7 @@ func explained(edit func(*causes.Explanation)) Law {
 		if s == nil {
 			return
 		}
-		scenarios := []molly.Scenario{s.draw(t.Rand)}
-		if verdict := must(s.Verify(t.ctx, molly.Search{})); len(verdict.Findings) > 0 {
-			scenarios = append(scenarios, verdict.Findings[0].Scenario)
-		}
-		for _, sc := range scenarios {
+		for _, sc := range t.scenariosToExplain(s) {
 			e := must(causes.Explain(t.ctx, s.Question, sc, pick(t.Rand, 0.0, 1)))
 			if e == nil {
 				continue

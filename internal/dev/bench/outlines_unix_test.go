@@ -1,0 +1,34 @@
+//go:build unix
+
+package main
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"molly/internal/dev/causes"
+	"molly/internal/dev/flaws"
+)
+
+// BenchmarkOutlines measures the outlines of the known runs of deep flaws: their lines in a terminal,
+// and their height at a width of 84 mm.
+func BenchmarkOutlines(b *testing.B) {
+	const mmPerPoint = 25.4 / 72
+	measured := samples{}
+	deep, rare := flaws.Read(b, "../../guided/testdata"), flaws.Read(b, "../../explain/outline/testdata")
+	for _, f := range slices.Concat(deep, rare) {
+		o, err := causes.Outline(b.Context(), causes.Replay(b, f), nil)
+		if err != nil || o == nil {
+			b.Fatalf("%s has no outline: %v", f.Name, err)
+		}
+		if problems := o.Check(); problems != nil || o.Figure.W > causes.Column {
+			b.Errorf("%s: width %.0f pt, problems %v", f.Name, o.Figure.W, problems)
+		}
+		lines, height := strings.Count(o.Text, "\n"), o.Figure.H*mmPerPoint
+		measured.add("lines", float64(lines))
+		measured.add("mm", height)
+		b.Logf("%s: %d lines, %.0f mm", f.Name, lines, height)
+	}
+	measured.report(b)
+}

@@ -1,0 +1,244 @@
+package causes
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"molly"
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/explain/facts"
+	"molly/internal/explain/outline"
+	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
+	"molly/provenance"
+	"molly/viz/lamport"
+	"molly/viz/scene"
+	"molly/viz/view"
+)
+
+// Outlined is an outline with its text, and its figure for a column.
+type Outlined struct {
+	*outline.Outline
+	Text   string
+	Figure *scene.Scene
+}
+
+// Outline outlines the safety violation of a run, or returns nil. The fixed run may be nil.
+func Outline(ctx context.Context, run, fixed *molly.Execution) (*Outlined, error) {
+	if len(run.Violated) == 0 {
+		return nil, nil
+	}
+	told, err := story.Tell(ctx, run.Run, run.Violated[0].Goal().Fact)
+	if err != nil || !outline.Applies(told) {
+		return nil, err
+	}
+	if fixed != nil {
+		told.Against(ctx, fixed.Run)
+	}
+	return present(ctx, told, view.Subject{Run: run, Fixed: fixed})
+}
+
+// OutlineGoal outlines how a run reaches a tuple.
+func OutlineGoal(ctx context.Context, run *molly.Execution, goal datalog.Fact) (*Outlined, error) {
+	told, err := story.Reach(ctx, run.Run, []datalog.Fact{goal})
+	if err != nil {
+		return nil, err
+	}
+	return present(ctx, told, view.Subject{Run: run}, provenance.Goal{Fact: goal})
+}
+
+func present(ctx context.Context, told *story.Story, s view.Subject, goals ...provenance.Goal) (*Outlined, error) {
+	const terminalWidth = 118 // without the indentation of verify
+	o, page := outline.Of(told), &wording.Page{Width: terminalWidth}
+	if o == nil {
+		return nil, context.Cause(ctx)
+	}
+	o.Write(page)
+	s.Style = view.Outline
+	figure, err := s.Steps(ctx, goals, lamport.Options{Style: scene.Style{Width: Column}})
+	return &Outlined{o, page.String(), figure}, err
+}
+
+// Check returns the problems of an outline that hides nothing, and of its figure.
+func (o *Outlined) Check() []Problem {
+	c := outlineChecker{&checker{Explanation: &Explanation{Run: o.Story.Run, Story: o.Story}}, o.Outline}
+	c.replay()
+	c.conflictShown()
+	for _, m := range o.Milestones {
+		c.citations(m)
+		c.drawn(m, o.Figure)
+	}
+	for _, s := range o.Lost {
+		if sent, arrives := c.delivery(s, s.Time+1); !sent || (arrives && !s.Message().Unread) {
+			c.report("false loss", "%s is not lost or late", c.text(s.Tuple))
+		}
+	}
+	c.legible(o.Figure)
+	return c.problems
+}
+
+type outlineChecker struct {
+	*checker
+	summary *outline.Outline
+}
+
+func (c outlineChecker) text(f datalog.Fact) string {
+	return datalog.FormatTuple(c.Run.Program().SourceName(f.Relation), f.Args)
+}
+
+// replay applies the changes of the outline round by round, and compares the result with the run.
+func (c outlineChecker) replay() {
+	x, changes, held := c.Story.Index, c.summary.Changes(), map[string]datalog.Fact{}
+	for time := 1; time <= c.Story.Violated.Time; time++ {
+		for ; len(changes) > 0 && changes[0].Time <= time; changes = changes[1:] {
+			if f := changes[0].Fact; changes[0].Holds {
+				held[c.text(f)] = f
+			} else {
+				delete(held, c.text(f))
+			}
+		}
+		for _, text := range slices.Sorted(maps.Keys(held)) {
+			if f := facts.At(held[text], time); c.isObservable(f) && !holds(c.Run, f) {
+				c.report("false tuple", "the run lacks %s at time %d", text, time)
+			}
+		}
+		for _, r := range c.summary.Vocabulary {
+			for _, id := range c.Run.At(r, time) {
+				f := c.Run.Fact(id)
+				required := c.inConflict(f) || (!x.Program.Relations[r].Ghost && c.isObservable(f))
+				if _, has := held[c.text(f)]; required && !has {
+					c.report("missing tuple", "the outline lacks %s at time %d", c.text(f), time)
+				}
+			}
+		}
+	}
+}
+
+func (c outlineChecker) inConflict(f datalog.Fact) bool {
+	return slices.ContainsFunc(c.Story.Conflict, func(claim story.Claim) bool {
+		return claim.Time == f.Time && facts.Covers(claim.Fact, f)
+	})
+}
+
+// isObservable reports whether the node of a tuple runs, or the invariant reads the tuple anyway.
+func (c outlineChecker) isObservable(f datalog.Fact) bool {
+	x := c.Story.Index
+	node := x.NodeOf(f)
+	return !x.IsPaused(node, f.Time) && (!x.CrashedBefore(node, f.Time) || c.inConflict(f))
+}
+
+// conflictShown checks that each step of the conflict is in a conflicting milestone.
+func (c outlineChecker) conflictShown() {
+	for _, s := range c.Story.Steps {
+		shows := func(m *outline.Milestone) bool { return m.Conflict && slices.Contains(m.Steps, s) }
+		if s.Conflict && !slices.ContainsFunc(c.summary.Milestones, shows) {
+			c.report("missing conflict", "no milestone marks %s", c.text(s.Tuple))
+		}
+	}
+}
+
+// citations checks the place of a milestone, and all that it cites.
+func (c outlineChecker) citations(m *outline.Milestone) {
+	for _, s := range m.Steps {
+		if s.Time != m.Time || !slices.Contains(m.Nodes, s.Node) {
+			c.report("misplaced step", "%v at time %d has a step of %s at %d", m.Nodes, m.Time, s.Node, s.Time)
+		}
+	}
+	past := c.ancestors(m)
+	for _, s := range slices.Concat(m.Messages, m.Inputs, m.Reads) {
+		if !past[s] {
+			c.report("no ancestor", "%v at time %d cites a step of %s at %d", m.Nodes, m.Time, s.Node, s.Time)
+		}
+	}
+	for _, s := range m.Messages {
+		time := s.Message().Delivery.Time
+		if _, arrives := c.delivery(s, time); !arrives || time > m.Time || !slices.Contains(m.Nodes, s.To) {
+			c.report("false message", "%s does not reach %v by time %d", c.text(s.Tuple), m.Nodes, m.Time)
+		}
+	}
+	for _, s := range m.Lost {
+		if sent, arrives := c.delivery(s, s.Time+1); !sent || arrives {
+			c.report("false loss", "%s is not lost", c.text(s.Tuple))
+		}
+	}
+	for _, s := range m.Reads {
+		if !holds(c.Run, facts.At(s.Tuple, m.Time)) {
+			c.report("false tuple", "the run lacks %s at time %d", c.text(s.Tuple), m.Time)
+		}
+	}
+}
+
+// ancestors returns the steps on which a milestone depends. The deciding step also depends on what
+// the fixed program reads in it.
+func (c outlineChecker) ancestors(m *outline.Milestone) map[*story.Step]bool {
+	past, work := map[*story.Step]bool{}, slices.Clone(m.Steps)
+	if m.Deciding {
+		work = append(work, c.Story.Decision.Triggers...)
+	}
+	for ; len(work) > 0; work = work[1:] {
+		if s := work[0]; s != nil && !past[s] {
+			past[s] = true
+			work = append(work, s.Trigger)
+			for _, cause := range c.Story.Basis(s) {
+				work = append(work, cause.Step)
+			}
+		}
+	}
+	return past
+}
+
+// delivery reports whether the run has a message, and whether that arrives at a time.
+func (c outlineChecker) delivery(s *story.Step, time int) (sent, arrives bool) {
+	isStep := func(m eval.Message) bool {
+		tuple, _ := c.Story.Index.Source(datalog.Fact{Relation: m.Relation, Args: m.Args})
+		return m.Sent == s.Time && m.From.Text() == s.Node && facts.Covers(s.Tuple, tuple)
+	}
+	for _, m := range c.Run.Messages() {
+		if isStep(m) {
+			sent = true
+			arrives = arrives || slices.Contains(m.Arrivals, time)
+		}
+	}
+	return sent, arrives
+}
+
+// drawn checks that a figure has the box and the arrows of a milestone.
+func (c outlineChecker) drawn(m *outline.Milestone, figure *scene.Scene) {
+	has := func(want map[string]any) bool {
+		return slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
+			for name, value := range want {
+				if !slices.Contains(it.Data, scene.Attribute{Name: name, Value: fmt.Sprint(value)}) {
+					return false
+				}
+			}
+			return true
+		})
+	}
+	if m.Nodes[0] != "" && !has(map[string]any{"node": m.Nodes[0], "time": m.Time}) {
+		c.report("undrawn milestone", "%v at time %d", m.Nodes, m.Time)
+	}
+	for _, s := range slices.Concat(m.Messages, m.Lost) {
+		if s.Node != s.To && !has(map[string]any{"from": s.Node, "to": s.To, "sent": s.Time}) {
+			c.report("undrawn message", "%s", c.text(s.Tuple))
+		}
+	}
+}
+
+// legible checks that no text of a figure covers another, or crosses its edge.
+func (c outlineChecker) legible(figure *scene.Scene) {
+	var boxes []scene.Box
+	for _, it := range figure.Items {
+		for _, shape := range it.Shapes {
+			if text, isText := shape.(scene.Text); isText {
+				b := text.Box(figure.Face)
+				if b.X0 < 0 || b.X1 > figure.W || slices.ContainsFunc(boxes, b.Overlaps) {
+					c.report("illegible text", "%q", text.String)
+				}
+				boxes = append(boxes, b)
+			}
+		}
+	}
+}
