@@ -209,15 +209,42 @@ func (x *Index) lapsed(pattern datalog.Fact) *reads {
 
 // suppressing returns the steps that suppress some tuples. Those behind a premise are background.
 func (x *Index) suppressing(list []facts.Suppression) *reads {
-	r := &reads{}
+	r, implied := &reads{}, x.beforeRemovals(list)
 	for _, s := range list {
-		if s.Removed {
-			r.add(Cause{Step: x.loss(s.By), weak: s.Nested})
-		} else {
+		if !s.Removed {
 			r.merge(x.read(s.By), Cause{weak: s.Nested})
+		} else if loss := x.loss(s.By); !implied[loss] {
+			r.add(Cause{Step: loss, weak: s.Nested})
 		}
 	}
 	return r
+}
+
+// beforeRemovals returns the steps on which several removals depend, back to the first of them.
+// Without it, each request of a sequential client would read the ends of all earlier ones.
+func (x *Index) beforeRemovals(list []facts.Suppression) map[*Step]bool {
+	var work []*Step
+	first := x.Run.EOT()
+	for _, s := range list {
+		if !s.Removed || len(list) == 1 {
+			continue
+		}
+		// A removal in the reader's own round may read facts whose reads are still incomplete.
+		if loss := x.loss(s.By); loss != nil && loss.Time == x.Run.Time(s.By) {
+			work = append(work, loss)
+			first = min(first, loss.Time)
+		}
+	}
+	ancestors := map[*Step]bool{}
+	for ; len(work) > 0; work = work[1:] {
+		for _, c := range x.readsOf(work[0]).causes {
+			if !ancestors[c.Step] && c.Step != work[0] && first <= c.Time && c.Time <= work[0].Time {
+				ancestors[c.Step] = true
+				work = append(work, c.Step)
+			}
+		}
+	}
+	return ancestors
 }
 
 // guardReads returns the steps by which a guard fails.

@@ -51,3 +51,16 @@ func TestMaximumDoesNotReadSmallerValues(t *testing.T) {
 	s := tell(t, runs.Of(t, answers+rules, "a,b,p", 4), "never late")
 	checkSteps(t, s, s.Steps, "p:awaits@1 p:late@4")
 }
+
+func TestRequestReadsOnlyTheEndOfThePreviousOne(t *testing.T) {
+	s := tell(t, runs.Of(t, `persistent pending;
+		ask("b", T)@async, pending("a", T)@next :- now("a", T), notin pending("a", _);
+		ack("a", T)@async :- ask(_B, T);
+		delete pending(N, T)@next :- ack(N, T);
+		never("fourth") :- pending(_, 10);`, "a,b", 11), "never fourth")
+	var causes []*story.Step
+	for _, c := range s.Roots()[0].Causes {
+		causes = append(causes, c.Step)
+	}
+	checkSteps(t, s, causes, "a:pending@9")
+}
