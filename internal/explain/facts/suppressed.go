@@ -125,12 +125,32 @@ func (s *suppressionSearch) matching(pattern datalog.Fact) []Suppression {
 		for _, f := range s.former(pattern) {
 			list = append(list, Suppression{Tuple: s.Run.Fact(f), By: f, Removed: true})
 		}
+		list = append(list, s.beaten(pattern)...)
 	case s.IsView(r):
 		s.open[r] = true
 		list = s.ofView(pattern)
 		s.open[r] = false
 	}
 	s.found[KeyOf(pattern)] = list
+	return list
+}
+
+// beaten returns the writes to a max or min column that never held, each suppressed by the value
+// of its key.
+func (s *suppressionSearch) beaten(pattern datalog.Fact) (list []Suppression) {
+	for helper := range datalog.RelID(len(s.Served)) {
+		if s.Served[helper] != pattern.Relation || s.Purpose(helper) != datalog.BeatenHelper {
+			continue
+		}
+		losers := datalog.Fact{Relation: helper, Args: pattern.Args, Time: pattern.Time}
+		for _, f := range slices.Concat(s.former(losers), s.Find(losers)) {
+			tuple, _ := s.Source(At(s.Run.Fact(f), pattern.Time))
+			_, held := s.LastHeld(At(tuple, tuple.Time+1))
+			if winner, outgrown := s.Outgrown(tuple); outgrown && !held {
+				list = append(list, Suppression{Tuple: tuple, By: winner})
+			}
+		}
+	}
 	return list
 }
 

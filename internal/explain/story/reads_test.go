@@ -30,6 +30,10 @@ func TestWaitForAllReadsEveryAnswer(t *testing.T) {
 		"comparison":      `held(P) :- match(P, _, I), I < 1;` + unlessHeld,
 		"negated count":   `held(P) :- peer(P, _), count<B : acked(P, B)> < 2;` + unlessHeld,
 		"negated minimum": `least(P, min<I>) :- match(P, _, I); held(P) :- least(P, 0);` + unlessHeld,
+		"beaten write": `persistent level(P, B, max<I>);
+			level(P, B, 1) :- ack(P, B);
+			level(P, B, 0) :- peer(P, B), now(P, 5);
+			done(P) :- now(P, 6), notin level(P, _, 0);`,
 		"projection": `missing(P, B) :- awaits(P, B), notin acked(P, B);
 			held(P) :- missing(P, _);` + unlessHeld,
 	} {
