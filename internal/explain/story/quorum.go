@@ -22,11 +22,6 @@ func (x *Index) copied(s *Step) *Step {
 	return events[0]
 }
 
-// IsDispensableCopy reports whether a step only stores a message, and neither the conflict nor the author needs it.
-func (s *Story) IsDispensableCopy(step *Step) bool {
-	return step.Level > Essential && s.Index.copied(step) != nil
-}
-
 // isVote reports whether a step brings a message to an aggregate, directly or as a stored copy.
 func (x *Index) isVote(s *Step) bool {
 	return s.Kind == Message || s.Kind == Handle || s.Change().OnArrival || x.copied(s) != nil

@@ -154,5 +154,5 @@ func TestFiguresOfRaftHaveQuorumsButNoStaleReplies(t *testing.T) {
 	checkText(t, visibleText(figure.Lineage(s, column)), "append_ok(term 3, index 1) → a|vote(term 4) → c|votes(4,a)")
 	short := column
 	short.Height = 100 * millimetre
-	checkText(t, visibleText(figure.Lineage(s, short)), "vote(term 4) → c|!votes(4,a)")
+	checkText(t, visibleText(figure.Lineage(s, short)), "vote(term 4) → c")
 }

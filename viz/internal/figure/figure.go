@@ -37,8 +37,6 @@ type Options struct {
 
 	omitted []string // if not nil, the relations that a chart leaves out, whatever its height
 	routes  int      // how many other routes to a goal a lineage draws
-	// withoutCopies shortens a lineage by the changes that only store a message.
-	withoutCopies bool
 }
 
 // Note is an author's remark about a node in one round.

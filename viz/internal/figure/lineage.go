@@ -29,16 +29,12 @@ func Lineage(s *story.Story, o Options) Figure {
 		o.routes--
 		f = fittedLineage(s, o)
 	}
-	if f.H > o.limit(tallestRun) {
-		o.withoutCopies = true
-		f = fittedLineage(s, o)
-	}
 	return f
 }
 
 func fittedLineage(s *story.Story, o Options) Figure {
 	f := mostDetailed(s, o, tallestLineage, func(steps []*story.Step) (best *scene.Scene, clear bool) {
-		steps = o.boxed(s, steps)
+		steps = withoutAsides(s, steps)
 		least := math.Inf(1)
 		for _, perRow := range []float64{1, 2, 3} { // how many boxes of full width fit side by side
 			next, crossings := drawLineage(s, steps, o, perRow)
@@ -52,16 +48,8 @@ func fittedLineage(s *story.Story, o Options) Figure {
 		}
 		return best, clear
 	})
-	f.Steps = o.boxed(s, f.Steps)
+	f.Steps = withoutAsides(s, f.Steps)
 	return f
-}
-
-// boxed returns the steps of a derivation that get a row in its lineage.
-func (o Options) boxed(s *story.Story, steps []*story.Step) []*story.Step {
-	if o.withoutCopies {
-		steps = slices.DeleteFunc(slices.Clone(steps), s.IsDispensableCopy)
-	}
-	return withoutAsides(s, steps)
 }
 
 // withoutAsides drops the changes that the violation does not depend on, except those that remove a
