@@ -127,7 +127,10 @@ func OfLong(s *story.Story) *Outline {
 	if len(b.places) >= rows { // a cause folds repetition, and an outline does not
 		return nil
 	}
-	return b.complete()
+	if o := b.complete(); o != nil && len(o.Milestones) < rows {
+		return o
+	}
+	return nil
 }
 
 func (b *builder) complete() *Outline {
