@@ -34,3 +34,10 @@ func TestBrokenOutlinesAreRejected(t *testing.T) {
 		}
 	}
 }
+
+// In this program, a delayed message also arrives on time.
+func TestOutlineOfATimelyCopy(t *testing.T) {
+	for _, v := range Outlines().trySeed(t.Context(), 3107).violations {
+		t.Errorf("%s: %s", v.kind, v.detail)
+	}
+}

@@ -17,7 +17,7 @@ const maxReruns = 40
 // messages that are lost or come too late, the outline gets those that matter.
 func (b *builder) addLosses() {
 	for _, lost := range b.index.Messages {
-		if !lost.Message().Delivery.Lost || b.Story.Hides(lost) {
+		if !lost.Message().Delivery.Lost || b.Story.Hides(lost) || b.hasTimelyCopy(lost) {
 			continue
 		}
 		isSibling := func(s *story.Step) bool {
@@ -54,7 +54,15 @@ func (b *builder) losses() (list []*story.Step) {
 	}
 	slices.SortStableFunc(list, inOrder)
 	return filter(list, func(m *story.Step) bool {
-		return !b.Story.Hides(m) && !b.isCited(m) && b.owner[m] == nil
+		return !b.Story.Hides(m) && !b.isCited(m) && b.owner[m] == nil && !b.hasTimelyCopy(m)
+	})
+}
+
+// hasTimelyCopy reports whether an asynchronous network also delivers a message on time.
+func (b *builder) hasTimelyCopy(m *story.Step) bool {
+	return slices.ContainsFunc(b.index.Messages, func(other *story.Step) bool {
+		onTime := !other.Lost() && other.Message().Delivery.Time == m.Time+1
+		return onTime && other.Node == m.Node && facts.Covers(m.Tuple, other.Tuple)
 	})
 }
 
