@@ -88,6 +88,9 @@ func (c *outline) spans() (bars []scene.Item) {
 				c.absences = append(c.absences, absence{node: node, from: from, to: to, kind: r.Absence})
 				continue
 			}
+			if i == len(c.rows)-1 { // only a stub would show
+				continue
+			}
 			bar := Box(c.x(node)-barWidth*c.Em/2, from, barWidth*c.Em, to-from)
 			bars = append(bars, scene.Item{
 				Class: "bar", Title: r.Text, Data: Attributes("node", node),

@@ -119,7 +119,8 @@ func (c *outline) sidewaysPlans(r Row, number string) (plans []plan) {
 	left, right := max(c.gutter, x-c.lane+0.6*c.Em), min(c.rightEdge(), x+c.lane-0.6*c.Em)
 	for _, m := range r.remote() {
 		from := c.x(m.From)
-		if m.Lost && (from < x) == (x < c.x(m.To)) { // it would seem to leave the box
+		touches := min(from, c.x(m.To)) <= x && x <= max(from, c.x(m.To))
+		if m.Lost && touches { // it would seem to leave the box
 			return nil
 		}
 		if from < x {
