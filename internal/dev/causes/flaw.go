@@ -1,6 +1,7 @@
 package causes
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -8,9 +9,10 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/flaws"
+	"molly/verify"
 )
 
-// Replay returns the known run of a flaw.
+// Replay returns the known run of a flaw. Its faults last to the end, so only violations of safety count.
 func Replay(t testing.TB, f flaws.Flaw) *molly.Execution {
 	t.Helper()
 	check := func(err error) {
@@ -20,7 +22,6 @@ func Replay(t testing.TB, f flaws.Flaw) *molly.Execution {
 		}
 	}
 	var sources molly.Sources
-	var invariants []string
 	var settings dedalus.Settings
 	for _, flag := range f.Flags {
 		name, value, _ := strings.Cut(flag[2:], "=")
@@ -29,18 +30,12 @@ func Replay(t testing.TB, f flaws.Flaw) *molly.Execution {
 			sources.Define = append(sources.Define, flag[2:])
 		case name == "role":
 			sources.Define = append(sources.Define, dedalus.RolePrefix+value)
-		case name == "invariant":
-			invariants = append(invariants, value)
 		default:
 			check(settings.Set(name, value))
 		}
 	}
 	p, err := sources.Load(t.Context(), f.File)
 	check(err)
-	if invariants != nil {
-		p, err = p.Select(invariants...)
-		check(err)
-	}
 	faults := make([]molly.Fault, len(f.Faults))
 	for i, text := range f.Faults {
 		faults[i], err = failure.ParseFault(text, p.Nodes(p.Settings().Nodes))
@@ -55,5 +50,8 @@ func Replay(t testing.TB, f flaws.Flaw) *molly.Execution {
 	check(err)
 	run, err := q.Run(t.Context(), scenario)
 	check(err)
+	run.Violated = slices.DeleteFunc(run.Violated, func(v verify.Violation) bool {
+		return v.Relation != q.Datalog().Never
+	})
 	return run
 }
