@@ -6,6 +6,7 @@ import (
 
 	"molly/export/text"
 	"molly/internal/decide"
+	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 	"molly/viz/view"
@@ -68,7 +69,7 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 		result.Violated = fixed.Violated[0].Describe(fixed.Run.Program())
 		return result, nil, nil
 	}
-	told, err := story.Tell(ctx, x.Run, x.Violated[0].Goal().Fact)
+	told, err := story.Tell(ctx, x.Run, focus.Goals(x.Run.Program(), x.Violated)[0].Fact)
 	if err != nil {
 		return nil, nil, err
 	}

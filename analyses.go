@@ -12,6 +12,7 @@ import (
 	"molly/export/souffle"
 	"molly/export/text"
 	"molly/internal/decide"
+	"molly/internal/explain/focus"
 	"molly/provenance"
 	"molly/sweep"
 	"molly/verify"
@@ -142,7 +143,7 @@ func (q *Question) explain(ctx context.Context, x *Execution, space *eval.Space,
 	if len(goals) > 0 {
 		return provenance.Explain(ctx, x.Run, space, goals...)
 	}
-	graph, err := provenance.Violations(ctx, x.Run, space, verify.Goals(x.Violated)...)
+	graph, err := provenance.Violations(ctx, x.Run, space, focus.Goals(x.Run.Program(), x.Violated)...)
 	if err == nil {
 		q.label(ctx, graph.Summary)
 	}

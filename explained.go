@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"molly/export/text"
+	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
 	"molly/provenance"
-	"molly/verify"
 )
 
 // Summarized returns the run and the summary of a verdict's first counterexample, for
@@ -32,7 +32,7 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if q.Choice != nil && q.Choice.Lasts > 0 { // a much longer run has the violation again
 		why.Outlook.Clears, why.Outlook.LateInput = 0, nil
 	}
-	why.Summary, err = provenance.Summarize(ctx, run, verify.Goals(f.Violated)...)
+	why.Summary, err = provenance.Summarize(ctx, run, focus.Goals(run.Program(), f.Violated)...)
 	q.label(ctx, why.Summary)
 	return why, err
 }
@@ -61,8 +61,9 @@ func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explaine
 			return why, err
 		}
 	}
-	violated := f.Violated[:min(len(f.Violated), text.MostViolations)]
-	graph, err := provenance.Violations(ctx, why.Run, space, verify.Goals(violated)...)
+	goals := focus.Goals(why.Run.Program(), f.Violated)
+	goals = goals[:min(len(goals), text.MostViolations)]
+	graph, err := provenance.Violations(ctx, why.Run, space, goals...)
 	if err == nil {
 		why.Reason = graph.Reason()
 	}

@@ -28,6 +28,7 @@ func (s Style) Explanation(w io.Writer, subject Subject, graph *provenance.Graph
 		p.printf("%s", graph.Text(o))
 	} else {
 		if graph.Summary != nil && len(violated) > 0 {
+			violated = explainedFirst(subject, violated, graph.Summary)
 			p.printf("%s\n", violations(subject, violated, graph.Summary))
 			if story.Of(graph.Summary) != nil {
 				p.printf("%s\n%s\n", p.Paint(Title, "Cause"), indent(p.cause(graph.Summary)))

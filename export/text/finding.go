@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/verify"
@@ -30,7 +31,7 @@ type Explained struct {
 	// is nil, Unexplained says why.
 	Reason      *provenance.Graph
 	Unexplained string
-	// Summary explains the first violation; by default it is that of Reason. With a Summary and
+	// Summary explains one violation; by default it is that of Reason. With a Summary and
 	// no Reason, the diagram of the run is printed only if the verdict still fits in 40 lines.
 	Summary *provenance.Summary
 	// Verbose prints every step of the summary with its rule and premises instead of the cause.
@@ -59,6 +60,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	if why.Summary == nil && why.Reason != nil {
 		why.Summary = why.Reason.Summary
 	}
+	f.Violated = explainedFirst(s, f.Violated, why.Summary)
 	section := func(title, body string) {
 		if body != "" {
 			p.section(title)
@@ -107,6 +109,14 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 		explain = "(the commands explain and draw take the same arguments)"
 	}
 	section("To reproduce", s.Command("run", f.Scenario)+"\n"+explain+"\n")
+}
+
+// explainedFirst orders violations to match their summary, which may be nil or the caller's own.
+func explainedFirst(s Subject, list []verify.Violation, summary *provenance.Summary) []verify.Violation {
+	if summary != nil && summary.Violated.Relation != s.Program.Never {
+		return list
+	}
+	return focus.Order(s.Program, list)
 }
 
 // lastViolation returns the time after which no event can be a cause of a finding.

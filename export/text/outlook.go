@@ -25,7 +25,8 @@ func outlook(s Subject, f verify.Finding, why Explained) (text string) {
 			"To state that every request is eventually answered, declare the waiting relation `transient` (see molly help language).\n",
 			in.Node, in.Time, s.Spec.EOT)
 	}
-	if in := o.Starved; in != nil {
+	aboutSafety := len(f.Violated) > 0 && f.Violated[0].Relation == s.Program.Never
+	if in := o.Starved; in != nil && !aboutSafety {
 		text += fmt.Sprintf("This run starves an option: --input %s would clear the tuple, but choose and may are not fair.\n",
 			Quote(in.String()))
 	}

@@ -28,7 +28,7 @@ type Executed struct {
 	Holds    bool     `json:"holds"` // the invariant holds
 	Vacuous  bool     `json:"vacuous"`
 	Violated []Goal   `json:"violated"`
-	// Conflict and Cause explain the first violation, as molly verify does.
+	// Conflict and Cause explain one violation, as molly verify does.
 	Conflict string `json:"conflict"`
 	Cause    string `json:"cause"`
 	// Diagram is the space-time diagram. Lineage explains the violation, or else the claims that the run

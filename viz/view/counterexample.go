@@ -34,7 +34,7 @@ const (
 // ErrNoOutline means that the style Outline does not apply to a run.
 var ErrNoOutline = errors.New("only a safety violation and a goal that holds have an outline")
 
-// tell selects the steps to draw: those of the goals, or of the first violation, or else all.
+// tell selects the steps to draw: those of the goals, or of a violation, or else all.
 func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err error) {
 	unedited := s.Fixed == nil && s.Show == nil && !s.AllMessages && len(e.Hide)+len(e.Keep)+len(e.Mark) == 0
 	if unedited && s.goals == nil && s.known != nil && s.known.Summary != nil &&
@@ -45,7 +45,7 @@ func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err er
 		told, err = s.tellGoals(ctx)
 	} else if len(s.Run.Violated) == 0 {
 		told, err = story.Whole(ctx, s.Run.Run)
-	} else if told, err = story.Tell(ctx, s.Run.Run, s.Run.Violated[0].Goal().Fact); err == nil && s.Fixed != nil {
+	} else if told, err = story.Tell(ctx, s.Run.Run, violatedGoals(s.Run)[0].Fact); err == nil && s.Fixed != nil {
 		told.Against(ctx, s.Fixed.Run)
 	}
 	if err != nil {

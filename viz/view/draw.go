@@ -117,7 +117,7 @@ func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage
 	if s.LDFI != nil {
 		draw = s.ldfi
 		if len(goals) == 0 {
-			if goals = verify.Goals(s.Run.Violated); len(goals) == 0 {
+			if goals = violatedGoals(s.Run); len(goals) == 0 {
 				return nil, ErrNothingViolated
 			}
 			goals = goals[:1]
@@ -138,7 +138,7 @@ func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenanc
 	how, run := explainer(provenance.Explain), s.Run.Run
 	o.Lanes = o.Lanes || e.Order != nil
 	if len(goals) == 0 {
-		if goals = verify.Goals(s.Run.Violated); len(goals) == 0 {
+		if goals = violatedGoals(s.Run); len(goals) == 0 {
 			return nil, ErrNothingViolated
 		}
 		if s.Free == nil && drawsSteps(o) {

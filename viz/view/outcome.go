@@ -5,6 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/focus"
 	"molly/provenance"
 	"molly/verify"
 )
@@ -19,7 +20,7 @@ func NoSpace(context.Context) (*eval.Space, error) { return nil, nil }
 // Outcome explains a run's violations or, if it has none, its tuples of post at EOT. The graph is
 // nil if there are neither.
 func Outcome(ctx context.Context, judged *verify.Judged, space Space) (*provenance.Graph, error) {
-	if goals := verify.Goals(judged.Violated); len(goals) > 0 {
+	if goals := violatedGoals(judged); len(goals) > 0 {
 		return explain(ctx, provenance.Violations, judged.Run, space, goals)
 	}
 	return explain(ctx, provenance.Explain, judged.Run, space, achieved(judged.Run))
@@ -33,6 +34,11 @@ func Before(ctx context.Context, free, judged *verify.Judged, space Space) (*pro
 		goals = achieved(free.Run)
 	}
 	return explain(ctx, provenance.Explain, free.Run, space, goals)
+}
+
+// violatedGoals returns the goals of a run's violations, beginning with the one to explain.
+func violatedGoals(judged *verify.Judged) []provenance.Goal {
+	return focus.Goals(judged.Run.Program(), judged.Violated)
 }
 
 // explainer is [provenance.Explain] or [provenance.Violations].

@@ -39,6 +39,9 @@ func Explain(ctx context.Context, q *molly.Question, sc molly.Scenario, height f
 	if err != nil || len(run.Violated) == 0 {
 		return nil, err
 	}
+	if run.Run.Program().TransientOf(run.Violated[0].Fact) != nil {
+		run.Violated = run.Violated[:1] // check the waits even if never holds too
+	}
 	e := &Explanation{Run: run.Run}
 	if e.Summary, err = provenance.Summarize(ctx, run.Run, verify.Goals(run.Violated)...); err != nil {
 		return nil, err

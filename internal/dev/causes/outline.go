@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/explain/facts"
+	"molly/internal/explain/focus"
 	"molly/internal/explain/outline"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
@@ -31,7 +32,7 @@ func Outline(ctx context.Context, run, fixed *molly.Execution) (*Outlined, error
 	if len(run.Violated) == 0 {
 		return nil, nil
 	}
-	told, err := story.Tell(ctx, run.Run, run.Violated[0].Goal().Fact)
+	told, err := story.Tell(ctx, run.Run, focus.Goals(run.Run.Program(), run.Violated)[0].Fact)
 	if err != nil || !outline.Applies(told) {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/failure"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 )
@@ -66,8 +67,17 @@ func (w Words) action(group []*story.Step) string {
 		return text
 	case Stops(s) && s.Faults[0].Until > 0:
 		return l.Label(s) + l.Word(fmt.Sprint(" until\u00a0", s.Faults[0].Until), "")
+	case Stops(s) && s.Faults[0].Kind == failure.Crash && w.actsAfterCrash(s.Node):
+		return l.Label(s) + l.Word(" (still computes, but cannot send)", "")
 	}
 	return w.event(s)
+}
+
+// actsAfterCrash reports whether a crashed node has a milestone, which would seem impossible.
+func (w Words) actsAfterCrash(node string) bool {
+	return slices.ContainsFunc(w.Milestones, func(m *Milestone) bool {
+		return slices.Contains(m.Nodes, node) && w.Story.Index.CrashedBefore(node, m.Time)
+	})
 }
 
 func (w Words) event(s *story.Step) string {
