@@ -83,13 +83,20 @@ func (e *FlagError) Unwrap() error { return e.Err }
 // grace is the time allowed for printing partial results after a limit is exceeded.
 const grace = 400 * time.Millisecond
 
-// Late returns a context for printing results: ctx if it is still live, and otherwise one that ends
-// after a grace period with the same cause.
+// Late returns a context for printing results. It ends with the cause of ctx, but a grace period later,
+// so a limit that falls just after a search does not cost the explanation of its result.
 func Late(ctx context.Context) (context.Context, context.CancelFunc) {
-	if ctx.Err() == nil {
-		return ctx, func() {}
+	if ctx.Err() != nil {
+		return context.WithTimeoutCause(context.WithoutCancel(ctx), grace, context.Cause(ctx))
 	}
-	return context.WithTimeoutCause(context.WithoutCancel(ctx), grace, context.Cause(ctx))
+	late, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() {
+		time.AfterFunc(grace, func() { cancel(context.Cause(ctx)) })
+	})
+	return late, func() {
+		stop()
+		cancel(nil)
+	}
 }
 
 // IsBound reports whether an error is a timeout, an exceeded memory limit or an interrupt.

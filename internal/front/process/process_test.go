@@ -55,8 +55,8 @@ func TestBound(t *testing.T) {
 func TestLate(t *testing.T) {
 	live, cancel := Late(context.Background())
 	defer cancel()
-	if live != context.Background() {
-		t.Error("a context that lives is another one")
+	if _, timed := live.Deadline(); timed || live.Err() != nil {
+		t.Error("printing is limited although the search was not")
 	}
 	over, stop := WithTimeout(context.Background(), time.Nanosecond)
 	defer stop()
