@@ -48,10 +48,7 @@ func (m *Machine) apply(r *rule, db, absent database, how mode) *Set {
 	}
 	slot := m.cache.slot(&key)
 	if slot.operation != key {
-		j := m.newJoin(r, db, absent, how)
-		j.run(0)
-		m.derived = j.cells
-		result := m.set(len(r.result), j.cells)
+		result := m.join(r, db, absent, how)
 		if m.err != nil || len(r.operands) > len(key.sets) {
 			return result
 		}
@@ -59,6 +56,14 @@ func (m *Machine) apply(r *rule, db, absent database, how mode) *Set {
 	}
 	*latest = *slot
 	return slot.result
+}
+
+// join is apply without a cache.
+func (m *Machine) join(r *rule, db, absent database, how mode) *Set {
+	j := m.newJoin(r, db, absent, how)
+	j.run(0)
+	m.derived = j.cells
+	return m.set(len(r.result), j.cells)
 }
 
 // join enumerates the bindings of one rule.
@@ -301,6 +306,11 @@ func (m *Machine) derive(r *rule, db database) *Set {
 	if !r.copies {
 		result = m.apply(r, db, db, mode{})
 	}
+	return m.fire(r, result)
+}
+
+// fire records the use of a rule if it has a result, and aggregates that.
+func (m *Machine) fire(r *rule, result *Set) *Set {
 	if result == nil {
 		return nil
 	}

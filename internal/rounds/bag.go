@@ -51,13 +51,12 @@ func (e *Engine) intern(entries []Entry) *Bag {
 	return b
 }
 
-// drain moves the tuples of a database to a bag.
-func (e *Engine) drain(db []*machine.Set) *Bag {
+// collect returns the tuples of a database.
+func (e *Engine) collect(db []*machine.Set) *Bag {
 	entries := e.scratch.entries[:0]
 	for id, set := range db {
 		if set != nil {
 			entries = append(entries, Entry{datalog.RelID(id), set})
-			db[id] = nil
 		}
 	}
 	e.scratch.entries = entries

@@ -216,9 +216,9 @@ func (r round) loses(t Transit) bool {
 	e.work += int64(len(s.Pool)) / 8
 	arrives := !lost && !s.down(t.To, s.Time)
 	if !slices.ContainsFunc(s.Pool, t.same) {
-		s.Pool = append(slices.Clip(s.Pool), t.Message)
+		s.Pool = append(s.Pool, t.Message)
 		if !arrives {
-			s.Missing = append(slices.Clip(s.Missing), t.Message)
+			s.Missing = append(s.Missing, t.Message)
 		}
 	} else if arrives {
 		s.found(t.Message)

@@ -81,12 +81,8 @@ func (a *Script) Redeliver(s *State) (list []*Message) {
 func (a *Script) Take(s *State, d *Decision, taken []int) []int {
 	faults := a.at(s.Time)
 	for i := range d.Options {
-		option := &d.Options[i].Fault
-		for k := range faults {
-			if faults[k].Node == option.Node && unnumbered(faults[k].At(0)) == *option {
-				taken = append(taken, i)
-				break
-			}
+		if slices.ContainsFunc(faults, d.Options[i].Is) {
+			taken = append(taken, i)
 		}
 	}
 	return taken
