@@ -61,7 +61,7 @@ func (p Problem) loopSustains(ctx context.Context, w *prove.Witness) bool {
 }
 
 // withoutPassing lengthens a counterexample with a final violation until its other violations have cleared,
-// if they do. They are due to the chosen EOT, and the cause would explain them instead.
+// if they do. They are due to the chosen EOT, and would look like further bugs.
 func (m minimizer) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.Verdict {
 	p, found := m.bound[v], v.Findings[0]
 	final := func(w verify.Violation) bool { return w.Final(p) }

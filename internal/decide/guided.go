@@ -17,18 +17,27 @@ type guide struct {
 	// onlyNever leaves out the other invariants, whose state and longer runs slow the search.
 	onlyNever bool
 	prepared  bool
-	runs      *guided.Search // nil if they do not apply
+	runs      *guided.Team // nil if they do not apply
 	// unsupported is why they cannot run the rules of the program, or nil.
 	unsupported error
 	reported    int // of its runs
 }
 
 // engine returns the guided runs, or nil. Preparing it would slow the many problems that never need it.
-func (g *guide) engine() *guided.Search {
+func (g *guide) engine() *guided.Team {
 	if g.prepared {
 		return g.runs
 	}
 	g.prepared = true
+	var err error // random runs cover the other programs, and report errors
+	g.runs, err = guided.NewTeam(g.Program, g.runOptions(), g.budget.work)
+	if NeverNames(g.Program) != nil || (g.Program.HasInvariant() && g.Outcomes == verify.AllRuns) {
+		g.unsupported = err
+	}
+	return g.runs
+}
+
+func (g *guide) runOptions() guided.Options {
 	spec := g.Spec
 	if g.OpenEOT {
 		spec.EOT = max(g.named, g.first.EFF, min(g.reach, guidedRounds)) + guidedRounds
@@ -38,12 +47,7 @@ func (g *guide) engine() *guided.Search {
 	}
 	o := guided.Options{Options: g.options(spec), OpenEOT: g.OpenEOT, OpenEFF: g.OpenEFF, OnlyNever: g.onlyNever}
 	o.Seed = g.Seed
-	var err error
-	g.runs, err = guided.New(g.Program, o) // random runs cover the other programs, and report errors
-	if NeverNames(g.Program) != nil || (g.Program.HasInvariant() && g.Outcomes == verify.AllRuns) {
-		g.unsupported = err
-	}
-	return g.runs
+	return o
 }
 
 // applies reports whether guided runs apply. They wait for one random run, because their engine cannot
@@ -63,7 +67,7 @@ func (g *guide) run(ctx context.Context) (found bool) {
 		if f == nil {
 			return false
 		}
-		run, err := g.confirmFinding(ctx, *f)
+		run, err := g.confirmFinding(ctx, *f, g.runs.WaitLonger)
 		if err != nil {
 			return false
 		}
@@ -76,7 +80,7 @@ func (g *guide) run(ctx context.Context) (found bool) {
 }
 
 // confirmFinding returns the violation of a finding, or nil unless the ordinary evaluator shows that it lasts.
-func (g *guide) confirmFinding(ctx context.Context, f guided.Finding) (*violation, error) {
+func (g *guide) confirmFinding(ctx context.Context, f guided.Finding, waitLonger func(rounds int)) (*violation, error) {
 	run := &violation{spec: g.boundsOf(f), faults: f.Faults}
 	// A limit must not discard the finding.
 	violated, final, err := g.judge(context.WithoutCancel(ctx), run.spec, run.faults)
@@ -90,7 +94,7 @@ func (g *guide) confirmFinding(ctx context.Context, f guided.Finding) (*violatio
 	run.final = final || fatal(err) || g.given()
 	later, err := g.known.pursue(ctx, run)
 	if later.Clears > 0 && g.OpenEOT {
-		g.engine().WaitLonger(later.Clears - f.EOT)
+		waitLonger(later.Clears - f.EOT)
 	}
 	if err != nil || later.Clears > 0 {
 		return nil, err

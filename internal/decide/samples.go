@@ -130,7 +130,7 @@ func (g *guide) addGuidedRuns(ctx context.Context) {
 	if g.runs == nil {
 		return
 	}
-	for _, example := range g.runs.Examples {
+	for _, example := range g.runs.Examples() {
 		r, err := g.prepare(g.boundsOf(example), example.Faults)
 		if err != nil {
 			continue

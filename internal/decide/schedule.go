@@ -141,6 +141,8 @@ func (s *scheduler) awaitRivals(ctx context.Context) {
 	}
 	s.budget.effortLeft.Lower(s.budget.work/gracePart - s.budget.exactWork)
 	if s.given() && s.known.limit == nil { // the exact search may continue until a timeout, which leaves no time to shrink
-		s.early, s.known.err = s.minimizer().simulatedVerdict(ctx)
+		early, err := s.minimizer().simulatedVerdict(ctx)
+		s.early = early
+		s.known.err = cmp.Or(s.known.err, err) // another search can have failed meanwhile
 	}
 }

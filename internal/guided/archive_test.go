@@ -44,7 +44,7 @@ func TestAbstractionIgnoresOnlyNamesAndGaps(t *testing.T) {
 }
 
 func TestFullViewStaysBoundedAndTakesSmallerStates(t *testing.T) {
-	a := newArchive(variables{}, rand.New(rand.NewPCG(1, 2)))
+	a := newViews(&abstraction{}, rand.New(rand.NewPCG(1, 2)))
 	v := a.lanes[0][0]
 	for key := range uint64(3 * v.capacity) {
 		a.enter(v, cell{key: key, size: 2 + int32(key%7)})
@@ -75,6 +75,6 @@ func TestSearchStartsAfreshWhenValuesAccumulate(t *testing.T) {
 		cancel()
 	}
 	if s.engine == first || s.full() {
-		t.Errorf("the search has kept %d values", len(s.abstraction.symbols))
+		t.Errorf("the search has kept %d values", s.archive.usage().values)
 	}
 }

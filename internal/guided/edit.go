@@ -33,13 +33,12 @@ func edit(r *rand.Rand, f Finding) Finding {
 		}
 	case 6: // shorten a delay, or lengthen it so that it can replace the next one
 		f.Faults[i] = endingAt(chosen, endOf(chosen)+oneOf(r, -amount, amount))
-	case 7: // let the losses also catch the messages that another edit has moved
-		shift := oneOf(r, -amount, amount)
-		for _, g := range f.Faults[i:] {
-			if g.Kind == failure.Omission || g.Kind == failure.Lose {
-				f.Faults = append(f.Faults, g.At(max(g.Time+shift, 1)))
-			}
-		}
+	case 7: // delete a phase: a step, the rounds that follow it, and their faults
+		f.Faults = slices.DeleteFunc(f.Faults, func(g failure.Fault) bool {
+			during := chosen.Time <= g.Time && g.Time < chosen.Time+amount
+			return g == chosen || (during && g.Kind.IsFault())
+		})
+		f = withoutRounds(f, chosen.Time, amount)
 	}
 	return f
 }

@@ -26,7 +26,7 @@ func must[T any](value T, err error) T {
 }
 
 // load returns the problem of a flaw, with open bounds of up to 96 rounds.
-func load(t *testing.T, f flaws.Flaw) decide.Problem {
+func load(t testing.TB, f flaws.Flaw) decide.Problem {
 	t.Helper()
 	loader := dedalus.Loader{Constants: map[string]string{}, Roles: map[string][]string{}}
 	var settings dedalus.Settings
@@ -62,7 +62,7 @@ func newSearch(p decide.Problem) *guided.Search {
 	return must(guided.New(p.Program, guided.Options{Options: p.Options, OpenEOT: true, OpenEFF: true}))
 }
 
-func limited(t *testing.T, work meter.Work) context.Context {
+func limited(t testing.TB, work meter.Work) context.Context {
 	ctx, cancel := meter.WithLimit(t.Context(), work)
 	t.Cleanup(cancel)
 	return ctx
@@ -82,14 +82,28 @@ func confirm(t *testing.T, p decide.Problem, f *guided.Finding) *verify.Judged {
 	return run
 }
 
+func scripted(p decide.Problem, rounds int, words ...string) *guided.Finding {
+	f := &guided.Finding{EOT: rounds, EFF: rounds}
+	for _, word := range words {
+		f.Faults = append(f.Faults, must(failure.ParseFault(word, p.Nodes)))
+	}
+	return f
+}
+
+func parse(t *testing.T, spec string) decide.Problem {
+	t.Helper()
+	source, problems := dedalus.ParseString("test.ded", spec)
+	if problems.HasErrors() {
+		t.Fatal(problems)
+	}
+	return open(source, dedalus.Settings{})
+}
+
 func TestEngineReplaysEveryWitness(t *testing.T) {
 	for _, f := range flaws.Read(t, "testdata") {
 		p := load(t, f)
-		witness := &guided.Finding{EOT: f.Rounds, EFF: f.Rounds}
-		for _, word := range f.Faults {
-			witness.Faults = append(witness.Faults, must(failure.ParseFault(word, p.Nodes)))
-		}
-		run := confirm(t, p, witness)
+		run := confirm(t, p, scripted(p, f.Rounds, f.Faults...))
+		run.Violated = slices.DeleteFunc(run.Violated, func(v verify.Violation) bool { return v.Relation != p.Program.Never })
 		first := slices.MinFunc(run.Violated, func(a, b verify.Violation) int { return a.Time - b.Time })
 		e := must(rounds.New(p.Program, p.Nodes, p.Spec, p.Program.Never))
 		state, script := e.Start(), rounds.NewScript(e, run.Scenario)
@@ -138,16 +152,9 @@ func TestFindsAMissedDeadline(t *testing.T) {
 		ask("s")@async, backoff(C, E)@next :- waits(C), backoff(C, D), (D < 8, E == D + 1 or D == 8, E == D) after D every D;
 		done("c")@async :- ask("s");
 		transient waits within `
-	problem := func(bound string) decide.Problem {
-		source, problems := dedalus.ParseString("backoff.ded", spec+bound)
-		if problems.HasErrors() {
-			t.Fatal(problems)
-		}
-		return open(source, dedalus.Settings{})
-	}
-	tight := problem("8;")
+	tight := parse(t, spec+"8;")
 	confirm(t, tight, newSearch(tight).Next(limited(t, meter.Second)))
-	if found := newSearch(problem("14;")).Next(limited(t, meter.Second/10)); found != nil {
+	if found := newSearch(parse(t, spec+"14;")).Next(limited(t, meter.Second/10)); found != nil {
 		t.Errorf("a deadline that is always met has the finding %+v", found)
 	}
 }

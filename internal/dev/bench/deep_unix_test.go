@@ -30,38 +30,53 @@ func (s samples) report(b *testing.B) {
 	}
 }
 
+// The README states how many flaws of each group verify finds.
+var statedScore = regexp.MustCompile(`(\d+) of (\d+) (deep|rare) flaws`)
+
 // BenchmarkDeepBugs runs verify without bounds on flaws of full-size protocols. It counts those that at least
-// four fifths of the seeds find, and compares their runs with the known ones. The binary that MOLLY_BASELINE
-// names, if any, runs once.
+// four fifths of the seeds find, fails if the README states more, and compares their runs with the known
+// ones. The binary that MOLLY_BASELINE names, if any, runs once.
 func BenchmarkDeepBugs(b *testing.B) {
 	t := benchmarkTools(b)
-	for _, group := range []struct {
-		name  string
-		seeds int
-	}{{"consensus", 5}, {"tuning", 1}, {"unseen", 1}} {
-		b.Run(group.name, func(b *testing.B) {
-			measured, found, foundBefore := samples{}, 0, 0
-			for _, f := range flaws.Read(b, "internal/guided/testdata") {
-				if f.Group != group.name {
-					continue
-				}
-				if 5*measured.search(b, "molly", t.molly, f, group.seeds) >= 4*group.seeds {
-					found++
-				}
-				if baseline := os.Getenv("MOLLY_BASELINE"); baseline != "" {
-					foundBefore += measured.search(b, "baseline", baseline, f, 1)
-					b.ReportMetric(float64(foundBefore), "baseline-found")
-				}
+	seeds := map[string]int{"deep": 1, "rare": 5}
+	scores := statedScore.FindAllStringSubmatch(readSpec(b, "README.md"), -1)
+	if len(scores) != len(seeds) {
+		b.Fatalf("the README has the scores %q", scores)
+	}
+	for _, score := range scores {
+		stated, _ := strconv.Atoi(score[1])
+		total, _ := strconv.Atoi(score[2])
+		group := score[3]
+		b.Run(group, func(b *testing.B) {
+			list := slices.DeleteFunc(flaws.Read(b, deepFlaws), func(f flaws.Flaw) bool { return f.Group != group })
+			if found := countFound(b, t.molly, list, seeds[group]); found < stated || total != len(list) {
+				b.Errorf("verify finds %d of %d, but the README states %s", found, len(list), score[0])
 			}
-			b.ReportMetric(float64(found), "found")
-			measured.report(b)
 		})
 	}
 }
 
-// search returns the number of seeds with which a binary finds a flaw.
+const deepFlaws = "internal/guided/testdata"
+
+func countFound(b *testing.B, molly string, list []flaws.Flaw, seeds int) (found int) {
+	measured, foundBefore := samples{}, 0
+	for _, f := range list {
+		if 5*measured.search(b, "molly", molly, f, seeds) >= 4*seeds {
+			found++
+		}
+		if baseline := os.Getenv("MOLLY_BASELINE"); baseline != "" {
+			foundBefore += measured.search(b, "baseline", baseline, f, 1)
+			b.ReportMetric(float64(foundBefore), "baseline-found")
+		}
+	}
+	b.ReportMetric(float64(found), "found")
+	measured.report(b)
+	return found
+}
+
+// search returns the number of seeds with which a binary finds a flaw. It stops once more than a fifth have missed.
 func (s samples) search(b *testing.B, name, molly string, f flaws.Flaw, seeds int) (hits int) {
-	for seed := range seeds {
+	for seed := 0; seed < seeds && seed-hits <= seeds/5; seed++ {
 		got, out := measureOutput(molly, append([]string{"verify", withinBounds, f.File, fmt.Sprint("--seed=", seed)}, f.Flags...)...)
 		s.add(name+"-s", got.seconds)
 		s.add(name+"-rss", got.memory)

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -16,8 +15,7 @@ import (
 func BenchmarkOutlines(b *testing.B) {
 	const mmPerPoint = 25.4 / 72
 	measured := samples{}
-	deep, rare := flaws.Read(b, "../../guided/testdata"), flaws.Read(b, "../../explain/outline/testdata")
-	for _, f := range slices.Concat(deep, rare) {
+	for _, f := range flaws.Read(b, "../../guided/testdata") {
 		o, err := causes.Outline(b.Context(), causes.Replay(b, f), nil)
 		if err != nil || o == nil {
 			b.Fatalf("%s has no outline: %v", f.Name, err)
