@@ -17,6 +17,7 @@ const (
 	extraPart    = 4  // the account extra
 	gracePart    = 32 // exact searches after a run has found a counterexample, because theirs is minimal
 	safeRunsPart = 6  // guided runs for only the never invariants
+	lentPart     = 4  // guided runs in the turns of the ladder, before it continues
 	briefPart    = 10 // [BriefRecovery]
 
 	// The work of the exact searches after which the turns change.
@@ -66,6 +67,11 @@ func (b *budget) charging(ctx context.Context, a account) (context.Context, cont
 		return b.extraLeft.Limit(meter.Counting(ctx, &b.extraWork))
 	}
 	return meter.Counting(ctx, &b.givenWork), func() {}
+}
+
+// projected returns the part of the effort that a search gets if it keeps its present share of the turns.
+func (b *budget) projected(spent meter.Work) meter.Work {
+	return meter.Work(float64(b.work) * float64(spent) / float64(b.exactWork))
 }
 
 // hard reports whether the exact searches have had a few turns.

@@ -101,7 +101,7 @@ func (s *scheduler) ladderShare() meter.Work {
 // proofShare favors the proof once the ladder has had the time in which it finds most bugs, and has
 // exercised every property. Unless the state is finite, the proof soon ends by itself.
 func (s *scheduler) proofShare() meter.Work {
-	if s.budget.exactWork > s.budget.work/shallowPart && !s.verdictOnly && s.known.passes() && exercises(s.known.largest()) {
+	if s.budget.exactWork > s.budget.work/shallowPart && !s.verdictOnly && s.known.exercised() {
 		return 8
 	}
 	return 2
@@ -132,7 +132,7 @@ func (s *scheduler) safeRoundsShare() meter.Work {
 // progressLags reports whether the searches of the whole spec have kept safety waiting long enough. They
 // get longer if they have certified some bounds, because a proof is then more likely.
 func (s *scheduler) progressLags() bool {
-	if s.known.passes() && exercises(s.known.largest()) {
+	if s.known.exercised() {
 		return s.budget.exactWork > s.budget.work/laggingProofPart
 	}
 	return s.budget.exactWork > s.budget.work/slowPart
@@ -158,8 +158,11 @@ func (s *scheduler) randomShare() meter.Work {
 // guidedShare leaves the small problems to the exact searches, whose counterexamples are minimal.
 func (s *scheduler) guidedShare() meter.Work {
 	needed := s.budget.hard() || s.running == 0
-	if s.randomShare() > 0 && needed && s.guide.applies() {
+	switch {
+	case s.randomShare() == 0 || !needed || !s.guide.applies():
+		return 0
+	case s.given() || s.known.exercised():
 		return 5
 	}
-	return 0
+	return 10 // the ladder is still too shallow for some property
 }

@@ -149,6 +149,9 @@ func (e evidence) passes() bool { return len(e.certified) > 0 && e.narrowed == e
 
 func (e evidence) largest() *verify.Verdict { return e.certified[len(e.certified)-1] }
 
+// exercised reports whether the ladder has certified bounds that exercise every property.
+func (e evidence) exercised() bool { return e.passes() && exercises(e.largest()) }
+
 // exercises reports whether no invariant of a verdict is vacuous, and every claim is reached.
 func exercises(v *verify.Verdict) bool {
 	return !v.Vacuous && len(v.PropertiesWith(verify.StatusHolds, verify.StatusReached)) == len(v.Properties)

@@ -170,12 +170,12 @@ func (l *ladder) climb(ctx context.Context, enough func() bool, plan *allowance)
 		if l.horizon == oversized {
 			return tooLarge
 		}
-		if plan == nil {
+		if plan == nil || enough() {
 			continue
 		}
-		likely := costs.furthest(l.horizon, plan.available())
+		likely := plan.next(&costs, l.horizon)
 		l.horizon = max(likely, passed+1)
-		if likely <= passed && plan.contested() && !enough() {
+		if likely <= passed && plan.contested() {
 			return cmp.Or(tooLarge, meter.ErrExhausted)
 		}
 	}

@@ -31,7 +31,7 @@ func (m minimizer) minimize(whole context.Context, fix *datalog.Program) *verify
 	known, reason := m.known.found, "a smaller scenario only ends too early"
 	if known.Strategy != verify.Symbolic {
 		// No search has succeeded under these bounds. It may take far longer than the proof did.
-		work = max(work/partialPart, m.budget.exactWork)
+		work /= partialPart
 	}
 	ctx, cancel := meter.WithLimit(whole, work)
 	defer cancel()

@@ -8,7 +8,8 @@ import (
 )
 
 // climbWithinShare is climb for the ladder's turns. It leaves a part of the effort if guided runs apply.
-func (l *ladder) climbWithinShare(turns context.Context, guided func() bool) error {
+// If the proofs could use up that part, it calls lend before its expensive rungs.
+func (l *ladder) climbWithinShare(turns context.Context, guided func() bool, lend func()) error {
 	ctx, stop := context.WithCancelCause(turns)
 	defer stop(nil)
 	var spent meter.Work
@@ -19,20 +20,42 @@ func (l *ladder) climbWithinShare(turns context.Context, guided func() bool) err
 			stop(meter.ErrExhausted)
 		}
 	})
-	available := func() meter.Work {
+	lent := false
+	plan := &allowance{contested: guided}
+	plan.available = func() meter.Work {
 		left := l.budget.work - l.budget.exactWork
-		if l.budget.hard() && guided() {
-			return min(left, l.budget.fifths(plannedFifths)-spent)
+		if !l.budget.hard() || !guided() {
+			return left
 		}
-		return left
+		planned := l.budget.fifths(plannedFifths)
+		if !lent {
+			planned = min(planned, l.budget.projected(spent)/2)
+		}
+		return min(left, planned-spent)
 	}
-	return l.climb(ctx, l.known.witnessClaims, &allowance{available, guided})
+	plan.renew = func() {
+		if !lent {
+			lent = true
+			lend()
+		}
+	}
+	return l.climb(ctx, l.known.witnessClaims, plan)
 }
 
 // allowance is the work that a ladder plans with.
 type allowance struct {
 	available func() meter.Work
 	contested func() bool // another search can use what the ladder leaves
+	renew     func()      // lets that search go first, after which more can be available; may be nil
+}
+
+// next returns the horizon of the next rung, up to the wanted one. It is that of the latest rung if no other fits.
+func (a *allowance) next(costs *pace, wanted int) int {
+	fits := costs.furthest(wanted, a.available()) > costs.latest.horizon
+	if !fits && a.renew != nil && a.contested() {
+		a.renew()
+	}
+	return costs.furthest(wanted, a.available())
 }
 
 // pace predicts the work of the ladder's next rung from that of the last two.

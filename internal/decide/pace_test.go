@@ -19,3 +19,23 @@ func TestPaceTakesTheLargestStepThatFits(t *testing.T) {
 		}
 	}
 }
+
+func TestLadderYieldsOnlyIfNoRungFits(t *testing.T) {
+	var tripling pace
+	tripling.record(5, 100)
+	tripling.record(8, 2700)
+	for _, c := range []struct {
+		available meter.Work
+		contested bool
+		want      int
+	}{{9000, true, 9}, {8000, true, 10}, {8000, false, 8}} {
+		plan := allowance{
+			available: func() meter.Work { return c.available },
+			contested: func() bool { return c.contested },
+			renew:     func() { c.available = 25_000 },
+		}
+		if got := plan.next(&tripling, 12); got != c.want {
+			t.Errorf("%+v: got the horizon %d", c, got)
+		}
+	}
+}

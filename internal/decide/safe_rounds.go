@@ -29,7 +29,8 @@ func (s *scheduler) searchSafeRounds(turns context.Context) {
 		return s.safetySettled()
 	}
 	available := func() meter.Work { return s.budget.fifths(plannedFifths) - spent }
-	_ = part.climb(ctx, report, &allowance{available, s.guide.applies}) // the other searches report the limit
+	plan := &allowance{available: available, contested: s.guide.applies}
+	_ = part.climb(ctx, report, plan) // the other searches report the limit
 	report()
 	s.known.takeFindings(turns, part.known)
 }

@@ -96,7 +96,7 @@ func (s *scheduler) limitExtra(exhausted bool) {
 		// They could only find an error, and there is no pass for it to contradict.
 		s.budget.extraLeft.Lower(s.budget.work / gracePart)
 	case TooLarge(s.known.limit):
-		if !s.known.passes() || !exercises(s.known.largest()) {
+		if !s.known.exercised() {
 			s.budget.extraLeft.Take(s.budget.effortLeft) // only they can still tell anything
 		}
 	case !exhausted:
@@ -106,13 +106,23 @@ func (s *scheduler) limitExtra(exhausted bool) {
 
 // searchLadder certifies growing bounds. Once the ladder can go no further, guided runs take its turns.
 func (s *scheduler) searchLadder(ctx context.Context) {
-	s.known.limit = s.ladder.climbWithinShare(ctx, s.guide.applies)
+	s.known.limit = s.ladder.climbWithinShare(ctx, s.guide.applies, func() {
+		lent, cancel := meter.WithLimit(ctx, s.budget.work/lentPart)
+		defer cancel()
+		s.replaceLadder(lent)
+	})
 	if s.ladder.atTop && !s.known.witnessClaims() {
 		s.ladder.fillGaps(ctx)
 	}
 	s.ladderEnded = true
 	outgrown := errors.Is(s.known.limit, meter.ErrExhausted) || TooLarge(s.known.limit)
-	if outgrown && !s.ladder.atTop && !s.known.decided() && !s.known.recovers {
+	if outgrown && !s.ladder.atTop {
+		s.replaceLadder(ctx)
+	}
+}
+
+func (s *scheduler) replaceLadder(ctx context.Context) {
+	if !s.known.decided() && !s.known.recovers {
 		s.status.announce("trying guided runs")
 		s.searchGuided(ctx)
 	}

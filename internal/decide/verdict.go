@@ -116,7 +116,7 @@ func (c *conclusion) unknownVerdict(ctx context.Context) (*verify.Verdict, error
 // proofVerdict presents the proof as a verdict, under bounds that admit the witnesses of its claims
 // and show the whole failure-free run.
 func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) {
-	if lacksRecovery(c.known.proof) && c.known.passes() && exercises(c.known.largest()) {
+	if lacksRecovery(c.known.proof) && c.known.exercised() {
 		return c.known.largest(), nil
 	}
 	l := &ladder{search: c.search, horizon: 2, slack: c.turns.ladder.recoveryTime()}

@@ -64,7 +64,8 @@ func TestSearchStartsAfreshWhenValuesAccumulate(t *testing.T) {
 	if problems.HasErrors() {
 		t.Fatal(problems)
 	}
-	s, err := New(source.Datalog(), Options{Options: verify.Options{Spec: failure.Spec{EOT: 96}, Nodes: []string{"a", "b"}}})
+	o := Options{Options: verify.Options{Spec: failure.Spec{EOT: 96}, Nodes: []string{"a", "b"}}}
+	s, err := newSearch(source.Datalog(), o, 0, maxMembers)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -74,7 +75,8 @@ func TestSearchStartsAfreshWhenValuesAccumulate(t *testing.T) {
 		s.Next(ctx)
 		cancel()
 	}
-	if s.engine == first || s.full() {
+	// The last run before the restart can exceed the member's part.
+	if s.engine == first || s.full() || first.Values() > 2*maxValues/maxMembers {
 		t.Errorf("the search has kept %d values", s.archive.usage().values)
 	}
 }

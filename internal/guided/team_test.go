@@ -4,6 +4,7 @@ import (
 	"context"
 	"reflect"
 	"runtime"
+	"strings"
 	"testing"
 	"time"
 
@@ -75,4 +76,29 @@ func BenchmarkCores(b *testing.B) {
 	one, two := rate(1), rate(2)
 	b.ReportMetric(one, "runs/s")
 	b.ReportMetric(two/one, "speedup")
+}
+
+func TestInterruptedShrinkingKeepsTheViolation(t *testing.T) {
+	tier.Second(t, "a full-size spec")
+	p := load(t, named(t, "zab-3"))
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	shrinking := false
+	var spent meter.Work
+	metered := meter.With(ctx, func(work meter.Work) {
+		if shrinking {
+			spent += work
+		}
+		if spent > meter.Second/10 {
+			interrupt()
+		}
+	})
+	answer := must(decide.Decide(metered, p, decide.Options{Progress: func(status string) {
+		shrinking = strings.Contains(status, "shrinking")
+	}}))
+	v := answer.Verdict
+	if ctx.Err() == nil || len(v.Findings) == 0 || v.MinimizationExecutions == 0 {
+		t.Fatalf("got %+v after %v; want a counterexample whose shrinking was interrupted", v, ctx.Err())
+	}
+	confirm(t, p, &guided.Finding{Faults: v.Findings[0].Scenario, EOT: v.Spec.EOT, EFF: v.Spec.EFF})
 }
