@@ -309,3 +309,39 @@ func TestResume(t *testing.T) {
 		}
 	}
 }
+
+// After EFF, a run on an asynchronous network is resumed too, and keeps the fates of its messages.
+func TestResumeAfterAsynchrony(t *testing.T) {
+	source, _ := dedalus.ParseString("test.ded", `persistent stopped;
+		may stop("a")@7..9;
+		stopped(N)@next :- stop(N);
+		ping("b")@async :- member("a", "a"), notin stopped("a");
+		never(N) :- ping(N), stopped(N);`)
+	nodes, spec := []string{"a", "b"}, failure.Spec{EOT: 12, EFF: 5, Async: true}
+	p, err := source.Datalog().WithChoices(nodes, spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ev, err := eval.New(p, nodes, eval.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	stoppingAt := func(time int) failure.Scenario {
+		const ping = `ping("b") from a`
+		return failure.NewScenario(failure.LoseMessage(ping, 1), failure.ArriveAt(ping, 4), p.InputFault(0, time))
+	}
+	run := func(time int) *eval.Run {
+		r, err := ev.Run(t.Context(), spec, stoppingAt(time))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return r
+	}
+	resumed, err := ev.Resume(t.Context(), run(7), stoppingAt(9))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if d := diffLines(runLines(run(9)), runLines(resumed)); d != "" {
+		t.Errorf("-fresh +resumed:\n%s", d)
+	}
+}

@@ -44,11 +44,16 @@ func (e *Evaluator) run(ctx context.Context, spec failure.Spec, s failure.Scenar
 	if err := m.run(); err != nil {
 		return nil, err
 	}
+	return m.result(spec, s), nil
+}
+
+// result returns the run that a machine has evaluated.
+func (m *machine) result(spec failure.Spec, s failure.Scenario) *Run {
 	run := &Run{Lineage: &m.Lineage, Spec: spec, Scenario: s, machine: m}
 	if m.unreliable != nil {
 		run.attributeArrivals()
 	}
-	return run, nil
+	return run
 }
 
 // Resume executes another scenario, reusing the rounds of prev before the first observable
@@ -58,7 +63,9 @@ func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (
 		return nil, err
 	}
 	from := e.firstDifference(prev.Scenario, s, prev.Spec)
-	if from < 1 || prev.Spec.Async { // attributeArrivals has changed the earlier rounds
+	// attributeArrivals has changed the rounds in which a faulty message can arrive.
+	attributed := prev.Spec.Async && from <= prev.Spec.EFF+prev.Spec.Delay+prev.Spec.CopyDelay()
+	if from < 1 || attributed {
 		return e.run(ctx, prev.Spec, s, prev.machine)
 	}
 	if err := context.Cause(ctx); err != nil {
@@ -73,7 +80,7 @@ func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (
 			return nil, m.err
 		}
 	}
-	return &Run{Lineage: &m.Lineage, Spec: prev.Spec, Scenario: s, machine: m}, nil
+	return m.result(prev.Spec, s), nil
 }
 
 // setScenario installs the faults of a scenario.
