@@ -98,6 +98,9 @@ func (s Subject) untilSteady(ctx context.Context, later Future, until int) (Futu
 			}
 		}
 		runs.List = run.runs
+		if s.observe != nil {
+			s.observe(runs)
+		}
 		// With repeated inputs, only a violation throughout the second half counts.
 		if cycle := runs.Cycle(ctx); cycle.Period > 0 && (s.Period == 0 || cycle.From+cycle.Period <= until/2) {
 			later = futureOf(run, run.Last < cycle.From)

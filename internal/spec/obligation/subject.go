@@ -39,6 +39,8 @@ type Subject struct {
 	// scenario that have them until some time.
 	Period int
 	Unroll func(until int) (*eval.Evaluator, failure.Scenario, error)
+
+	observe func(steady.Runs) // if not nil, it gets the runs of each length
 }
 
 func (s Subject) roots() []datalog.RelID {

@@ -67,12 +67,7 @@ func (r Runs) finiteStateRepeats(ctx context.Context, growing map[column]bool, a
 		}
 		return list
 	}
-	finite := func(c column, v datalog.Value) datalog.Value {
-		if growing[c] {
-			return datalog.Value{}
-		}
-		return v
-	}
+	finite := without(growing)
 	last := r.List[0].EOT()
 	final, phases := r.state(ctx, last, finite), remainders(last)
 	for time := last / 2; time >= r.Calm && ctx.Err() == nil; time-- {

@@ -1,0 +1,40 @@
+package steady
+
+import (
+	"context"
+
+	"molly/datalog"
+)
+
+// Loop is like [Runs.Cycle] but, if no state repeats, ignores the columns that grow. It then returns
+// the shortest period of the second half of the runs.
+func (r Runs) Loop(ctx context.Context) Cycle {
+	if cycle := r.Cycle(ctx); cycle.Period > 0 {
+		return cycle
+	}
+	finite, last := without(r.growing(ctx)), r.List[0].EOT()
+	states := make([]uint64, last+1)
+	for time := r.Calm; time <= last && ctx.Err() == nil; time++ {
+		states[time] = r.state(ctx, time, finite)
+	}
+	for period := 1; 4*period <= last && ctx.Err() == nil; period++ {
+		from := last - period + 1
+		for from > r.Calm && states[from-1] == states[from-1+period] {
+			from--
+		}
+		if from <= last/2 {
+			return Cycle{From: from, Period: period}
+		}
+	}
+	return Cycle{}
+}
+
+// without returns the abstraction that ignores some columns.
+func without(ignored map[column]bool) abstraction {
+	return func(c column, v datalog.Value) datalog.Value {
+		if ignored[c] {
+			return datalog.Value{}
+		}
+		return v
+	}
+}
