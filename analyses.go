@@ -62,6 +62,7 @@ func (q *Question) verdict(ctx context.Context, o Search) (*Verdict, error) {
 
 // decide searches under the bounds of q, and keeps the evaluation for explanations.
 func (q *Question) decide(ctx context.Context, o Search) (*Verdict, error) {
+	q.effort = o.Effort
 	// Random runs stand in for a listing that fails, unless they have nothing to add to the Choice.
 	if q.Choice != nil || !q.Datalog().Unlisted() {
 		if _, err := q.searchAll(ctx); err != nil {

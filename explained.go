@@ -4,13 +4,15 @@ import (
 	"context"
 
 	"molly/export/text"
+	"molly/internal/decide"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 	"molly/provenance"
 )
 
 // Summarized returns the run and the summary of a verdict's first counterexample, for
-// [text.Verdict]. Unlike [Question.Explained], it needs only a few concrete runs. When the context
+// [text.Verdict]. Unlike [Question.Explained], it needs only concrete runs. When the context
 // ends, the error is its cause, and there may be a run without a summary.
 func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explained, err error) {
 	if len(v.Findings) == 0 {
@@ -32,9 +34,18 @@ func (q *Question) Summarized(ctx context.Context, v *Verdict) (why text.Explain
 	if q.Choice != nil && q.Choice.Lasts > 0 { // a much longer run has the violation again
 		why.Outlook.Clears, why.Outlook.LateInput = 0, nil
 	}
-	why.Summary, err = provenance.Summarize(ctx, run, focus.Goals(run.Program(), f.Violated)...)
+	why.Summary, err = provenance.Summarize(q.limitingWaits(ctx), run, focus.Goals(run.Program(), f.Violated)...)
 	q.label(ctx, why.Summary)
 	return why, err
+}
+
+// limitingWaits gives the tests of a stuck run their share of the search's effort.
+func (q *Question) limitingWaits(ctx context.Context) context.Context {
+	effort := q.effort
+	if q.Choice != nil {
+		effort = q.Choice.Effort
+	}
+	return waits.WithWork(ctx, decide.WaitsWork(effort))
 }
 
 // label gives the outline of a summary, which may be nil, the labels that the spec stores.
@@ -63,7 +74,7 @@ func (q *Question) Explained(ctx context.Context, v *Verdict) (why text.Explaine
 	}
 	goals := focus.Goals(why.Run.Program(), f.Violated)
 	goals = goals[:min(len(goals), text.MostViolations)]
-	graph, err := provenance.Violations(ctx, why.Run, space, goals...)
+	graph, err := provenance.Violations(q.limitingWaits(ctx), why.Run, space, goals...)
 	if err == nil {
 		why.Reason = graph.Reason()
 	}

@@ -99,7 +99,8 @@ type Question struct {
 	effOfRun  bool                // EFF was chosen only to admit the faults of one run
 	singleRun bool                // the given bounds are for one run, not for a search
 
-	given *decide.Problem // see allRuns
+	given  *decide.Problem // see allRuns
+	effort int             // of the last search under the given bounds
 	// Lazily created evaluators of Program. shown computes all relations at every time; searched computes
 	// those that only the invariant reads just at EOT.
 	searched, shown *verify.World

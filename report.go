@@ -60,6 +60,7 @@ type writer interface {
 // If the context ends, the page has the executions written so far, as the result records. Otherwise
 // it fails like Run.
 func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o ReportOptions) (sample.Result, error) {
+	ctx = q.limitingWaits(ctx)
 	if o.Limit == 0 {
 		o.Limit = DefaultReported
 	}

@@ -141,7 +141,8 @@ type Change struct {
 
 // Summarize explains the first of a run's violations, which are given as for [Violations]. It
 // returns nil if there is none. It costs about one concrete run per fault, at most 100 in all, and
-// needs no symbolic evaluation. The error is the context's.
+// needs no symbolic evaluation. For a stuck run, it also spends up to about two CPU seconds on reruns
+// that test its waits. The error is the context's.
 func Summarize(ctx context.Context, run *eval.Run, violated ...Goal) (*Summary, error) {
 	if len(violated) == 0 {
 		return nil, nil

@@ -224,7 +224,7 @@ func (e *session) noOutline(ctx context.Context, sc failure.Scenario, goals []pr
 		return usageError("--style outline: this run has no violation; " +
 			"use --counterexample, or --style steps to draw the whole run")
 	}
-	return usageError("--style outline: only a violation of never or linearizable has an outline; " +
+	return usageError("--style outline: only a safety violation and a run that is known to be stuck have an outline; " +
 		"select one with --invariant, or use --style steps")
 }
 

@@ -15,8 +15,8 @@ import (
 
 // A command does not repeat an evaluation. An instrumented binary counts the evaluators, spaces and
 // runs. Showing every round takes a second evaluator, because the search's evaluator skips, before
-// EOT, the relations that only the invariant reads. Each summary adds a run without the fault, and an
-// evaluator and a run in which bcast persists.
+// EOT, the relations that only the invariant reads. Each summary adds a run without the fault, and four
+// evaluators and seven runs that test its wait.
 func TestEvaluations(t *testing.T) {
 	tier.Second(t, "builds an instrumented binary")
 	folder := t.TempDir()
@@ -34,12 +34,12 @@ func TestEvaluations(t *testing.T) {
 		command                  string
 		evaluators, spaces, runs int
 	}{
-		{"verify delivery/simple", 3, 1, 5}, // one of each runs the counterexample for longer
-		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 3, 1, 9},
-		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 2, 1, 5},
-		{"report delivery/simple -o DIR/c", 2, 1, 9}, // one run confirms the cut of the good outcome
+		{"verify delivery/simple", 7, 1, 12}, // one of each runs the counterexample for longer
+		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 15, 1, 30},
+		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 6, 1, 12},
+		{"report delivery/simple -o DIR/c", 10, 1, 23}, // one run confirms the cut of the good outcome
 		{"run delivery/simple --omit a:b:1", 1, 0, 1},
-		{"explain delivery/simple --omit a:b:1", 1, 1, 2},
+		{"explain delivery/simple --omit a:b:1", 5, 1, 9},
 		{"hazard delivery/simple", 1, 1, 3},
 		{"count delivery/simple", 1, 1, 1},
 		{"test delivery/simple", 5, 5, 7}, // five expectations

@@ -47,7 +47,8 @@ func ExampleVerdict() {
 	// Cause
 	//   time 1  a  is given bcast(hello); stores log(hello); sends log(hello) to b (lost) and c
 	//   time 2  c  receives log(hello) from a
-	//   at end  a  cannot send log(hello) to b because bcast(hello) is missing, and no rule persists it
+	//   at end  a  cannot send log(hello) to b because bcast(hello) is missing, and no rule persists it;
+	//                confirmed: a rerun that delivers log(hello) ends the wait
 	//   time 4  violation: post("b", "hello") fails: log("a", "hello"), but no log("b", "hello")
 	//
 	// Execution

@@ -93,6 +93,9 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	if why.Against != nil {
 		section("Against the fix", why.Against.String())
 	}
+	if why.Summary != nil && story.Of(why.Summary) != nil && story.Of(why.Summary).Stuck != nil {
+		why.mayClear = false // a longer run has not cleared it
+	}
 	run, last := cmp.Or(why.Run, f.Run), lastViolation(f)
 	section("Note", separation(run, last)+merge(s, run, last)+outlook(s, f, why))
 	if always := why.Reason != nil || why.Summary == nil; why.Run != nil && (always || room > headingLines) {

@@ -15,7 +15,9 @@ type Cause struct {
 	Omitted   int             `json:"omitted,omitempty"`   // no longer set, because steps has the whole run
 	Redundant *failure.Faults `json:"redundant,omitempty"` // faults without which the violation still occurs
 	Batches   []CauseBatch    `json:"batches,omitempty"`   // messages of a FIFO link that arrive in one round
-	Outline   *Outline        `json:"outline,omitempty"`   // a summary, if a safety violation has a long cause
+	Outline   *Outline        `json:"outline,omitempty"`   // a summary, if a safety violation or a stuck run has a long cause
+	Waits     []CauseWait     `json:"waits,omitempty"`     // the rules that a run without progress cannot fire
+	Period    int             `json:"period,omitempty"`    // the rounds of a turn of the loop, if the run is known to be stuck
 }
 
 // CauseTuple is a tuple that is present or absent at a time.
@@ -66,7 +68,7 @@ func NewCause(s *provenance.Summary) *Cause {
 	c := causeEncoder{s}
 	out := &Cause{
 		Conflict: c.claims(s.Conflict), Invariant: c.rule(s.Invariant), Steps: []CauseStep{}, Omitted: s.Omitted,
-		Outline: c.outline(),
+		Outline: c.outline(), Waits: c.waits(), Period: c.period(),
 	}
 	if len(s.Redundant) > 0 {
 		out.Redundant = faults(s.Redundant)

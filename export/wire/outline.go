@@ -5,7 +5,7 @@ import (
 	"molly/internal/explain/story"
 )
 
-// Outline summarizes a long cause of a safety violation in a few milestones.
+// Outline summarizes a long cause of a safety violation or of a stuck run in a few milestones.
 type Outline struct {
 	Relations  []string         `json:"relations"`           // the relations whose changes are milestones
 	Initially  []CauseTuple     `json:"initially,omitempty"` // their first tuples, and when those of views end

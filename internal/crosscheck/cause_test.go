@@ -170,7 +170,7 @@ func TestCausesShowTheBug(t *testing.T) {
 		"deciding/pause_before_send": {`time 3  a +prepares write to disk because now 3 <= until 3`},
 		"deaf_candidate": {
 			`a  ignores probe\(2,2\) from c because candidate\(2\) holds`,
-			`cannot derive grants\(\d+,_\) because ask.L 1 >= length 2 is false`,
+			`cannot derive grants\(\d+,a\) because ask.L 1 >= length 2 is false`,
 		},
 	} {
 		if volume.Reduced() && slices.Contains([]string{"deciding/elr", "deciding/zyzzyva"}, name) {
@@ -234,27 +234,6 @@ func TestCauseWithoutARewriteIsIncomplete(t *testing.T) {
 	}
 	if !slices.ContainsFunc(e.Check(t.Context()), func(p causes.Problem) bool { return p.Kind == "missing change" }) {
 		t.Error("a cause without the second write passes")
-	}
-}
-
-func TestChainThatEndsEarlyIsIncomplete(t *testing.T) {
-	q, v := verified(t, `// molly: nodes=a eot=3 eff=1 crashes=0
-		persistent locked, ready, done;
-		locked(N) :- boot(N);
-		ready(N)@next :- member(N, N), notin locked(N);
-		done(N)@next :- ready(N);
-		pre(N) :- member(N, N);
-		post(N) :- done(N);`, molly.Options{})
-	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if problems := e.Check(t.Context()); problems != nil {
-		t.Errorf("the whole chain has problems: %v", problems)
-	}
-	e.Story.Waits[0].Refusal().Awaits = nil
-	if !slices.ContainsFunc(e.Check(t.Context()), func(p causes.Problem) bool { return p.Kind == "unfinished wait" }) {
-		t.Error("a chain without its second wait passes")
 	}
 }
 

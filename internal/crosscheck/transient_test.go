@@ -150,12 +150,16 @@ func TestOutlook(t *testing.T) {
 		"late input":   {retryingClient + answered, notes[:2]},
 		"short run":    {oneRequest + answered, notes[:1]},
 		"real failure": {lostForever + answered, nil},
-		"starvation":   {unfairServer, notes[2:]},
-		"stuck":        {lostForever + "transient pending;", notes[3:]},
+		"starvation":   {unfairServer, notes[2:3]},
+		"stuck":        {lostForever + "transient pending;", nil}, // the tests of its waits have followed it
+		"unexplained":  {lostForever + "transient pending;", notes[3:]},
 		"exceeded":     {lostForever + "transient pending within 3;", nil},
 	} {
 		q, v := verified(t, c.source, molly.Options{})
 		why, err := q.Summarized(t.Context(), v)
+		if name == "unexplained" {
+			why.Summary = nil
+		}
 		var b strings.Builder
 		if err != nil || v.Kind != verify.Counterexample || text.Verdict(&b, text.Style{}, q.Subject(), text.Search{Verdict: v}, why) != nil {
 			t.Fatal(name, v.Kind, err)

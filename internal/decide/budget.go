@@ -35,6 +35,7 @@ const (
 
 	// After the verdict.
 	warningsPart = 5
+	waitsPart    = 10 // the tests of a stuck run's waits
 	oneMorePart  = 40
 	slackPart    = 40 // what the searches do beyond their limits, because they charge in installments
 )

@@ -25,14 +25,14 @@ const (
 	StepChart
 	LamportDiagram
 	StateTable
-	// Outline has only the milestones of a safety violation, or of goals that hold.
+	// Outline has only the milestones of a safety violation, of a stuck run, or of goals that hold.
 	Outline
-	// OutlineIfLong is Outline for a long safety violation, and otherwise AutomaticStyle.
+	// OutlineIfLong is Outline for a long safety violation or stuck run, and otherwise AutomaticStyle.
 	OutlineIfLong
 )
 
 // ErrNoOutline means that the style Outline does not apply to a run.
-var ErrNoOutline = errors.New("only a safety violation and a goal that holds have an outline")
+var ErrNoOutline = errors.New("only a safety violation, a stuck run and a goal that holds have an outline")
 
 // tell selects the steps to draw: those of the goals, or of a violation, or else all.
 func (s Subject) tell(ctx context.Context, e *editor) (told *story.Story, err error) {
@@ -94,7 +94,7 @@ func (s Subject) outline(told *story.Story, o lamport.Options) *outline.Outline 
 		return outline.Of(told)
 	case selectsSteps:
 		return nil
-	case s.Style == OutlineIfLong, s.Style == StateTable && s.Show == nil:
+	case s.Style == OutlineIfLong, s.Style == StateTable && s.Show == nil && told.Stuck == nil:
 		return outline.OfLong(told)
 	}
 	return nil

@@ -27,7 +27,7 @@ type Outlined struct {
 	Figure *scene.Scene
 }
 
-// Outline outlines the safety violation of a run, or returns nil. The fixed run may be nil.
+// Outline outlines a safety violation or a stuck run, or returns nil. The fixed run may be nil.
 func Outline(ctx context.Context, run, fixed *molly.Execution) (*Outlined, error) {
 	if len(run.Violated) == 0 {
 		return nil, nil
@@ -67,9 +67,13 @@ func present(ctx context.Context, told *story.Story, s view.Subject, goals ...pr
 func (o *Outlined) Check() []Problem {
 	c := outlineChecker{&checker{Explanation: &Explanation{Run: o.Story.Run, Story: o.Story}}, o.Outline}
 	c.replay()
-	c.conflictShown()
+	if o.Story.Stuck == nil {
+		c.conflictShown()
+	}
 	for _, m := range o.Milestones {
 		c.citations(m)
+	}
+	for _, m := range o.Rows() {
 		c.drawn(m, o.Figure)
 	}
 	for _, s := range o.Lost {

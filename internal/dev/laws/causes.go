@@ -12,7 +12,7 @@ import (
 // message, change and absence that they show is in the run, at that node and round and in that order.
 // Each stated reason is one for which the rule fails, and each fault has the stated effect.
 // Before folding, the cause has every message, change, input and fault up to the violation.
-// The slice of a long run is closed, and the waits of a stuck run form chains that lead to its faults.
+// The slice of a long run is closed, and the waits of a stuck run lead to its faults.
 func Causes() Law { return explained(func(*causes.Explanation) {}) }
 
 // explained is [Causes] for explanations that a function has edited.
@@ -54,8 +54,8 @@ func explained(edit func(*causes.Explanation)) Law {
 			if e.Sliced.Omitted > 0 {
 				t.checked("slice")
 			}
-			if slices.ContainsFunc(e.Story.Waits, func(s *story.Step) bool { return s.Refusal().Awaits != nil }) {
-				t.checked("chain of waits")
+			if e.Story.Waits != nil {
+				t.checked("wait")
 			}
 			if e.Story.Loop != nil {
 				t.checked("loop")
@@ -69,7 +69,7 @@ func explained(edit func(*causes.Explanation)) Law {
 		}
 	}
 	return Law{
-		check: check, preferences: preferences{violated: true}, decides: 0.5, evidence: []string{"violation", "messages", "slice", "chain of waits"},
+		check: check, preferences: preferences{violated: true}, decides: 0.5, evidence: []string{"violation", "messages", "slice", "wait"},
 		share: 1.6, // a third of the programs have no violation
 	}
 }

@@ -18,15 +18,16 @@ func TestLawCausesForRequests(t *testing.T) {
 		t.checked("program") // even if it is correct
 		check(t)
 	}
-	testOnRequests(t, law, volume.Of(30, 2000), "chain of waits")
+	testOnRequests(t, law, volume.Of(30, 2000), "wait")
 }
 
-func TestBrokenChainsAreRejected(t *testing.T) {
+func TestUnlinkedWaitsAreRejected(t *testing.T) {
 	tier.Slow(t, "draws each program")
 	unlinked := explained(func(e *causes.Explanation) {
 		for _, wait := range e.Story.Waits {
-			wait.Causes, wait.Refusal().Awaits = nil, nil
+			wait.Causes = nil
 		}
+		e.Story.Violated.Causes = nil
 	})
 	rejectsOnRequests(t, unlinked, "unconnected wait", "wait without its fault")
 }

@@ -10,7 +10,8 @@
 //   - [Diagnostics] and [Needed]: warnings, verdicts and coverage notes agree with enumeration.
 //   - [Hints]: applying a hint gives a valid program without the diagnostic.
 //   - [Causes]: each message, change and absence in a cause or figure is in the run, and a cause has all,
-//     or a closed slice. Each wait of a stuck run leads to its reason.
+//     or a closed slice.
+//   - [Waits]: a stuck run stays stuck, and recovers if a confirmed wait is lifted in any turn of its loop.
 //   - [Supports]: a goal needs exactly the messages of a support, and each cut removes it.
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.

@@ -49,7 +49,7 @@ func TestLawCausesForReplication(t *testing.T) {
 		}
 	}
 	t.Log(total)
-	for _, name := range []string{"chain of waits", "option not taken", "buffered message", "held message"} {
+	for _, name := range []string{"wait", "option not taken", "buffered message", "held message"} {
 		if total.cases[name] == 0 && *programs == 0 {
 			t.Errorf("no program had the case %q", name)
 		}

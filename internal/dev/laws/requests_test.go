@@ -37,10 +37,15 @@ func requestProtocol(seed uint64) *program {
 
 // testOnRequests checks a law on request protocols, each of which it must decide.
 func testOnRequests(t *testing.T, law Law, count int, evidence ...string) {
+	testOn(t, requestProtocol, law, count, evidence...)
+}
+
+// testOn is testOnRequests for the programs of any generator.
+func testOn(t *testing.T, generate func(seed uint64) *program, law Law, count int, evidence ...string) {
 	total := newTally()
 	for i := range uint64(cmp.Or(*programs, count)) {
 		seed := *firstSeed + i
-		p := requestProtocol(seed)
+		p := generate(seed)
 		for _, v := range total.add(law.try(newLoader(t.Context()), p, seed), seed) {
 			t.Errorf("%s (repeat with -seed %d -programs 1)\n%s\n\n%v", v.kind, seed, v.detail, p.files())
 		}

@@ -35,7 +35,11 @@ func Of(t testing.TB, source, nodes string, eot int, faults ...string) *eval.Run
 		}
 		scenario = append(scenario, f)
 	}
-	evaluator, err := eval.New(program.Datalog(), names, eval.Options{})
+	p, err := program.Datalog().WithScenario(names, spec, scenario)
+	if err != nil {
+		t.Fatal(err)
+	}
+	evaluator, err := eval.New(p, names, eval.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -158,6 +158,15 @@ func (h *History) test(b Binding, literal int) (holds, decided bool) {
 	}
 }
 
+// Fails reports whether a literal is false under a binding.
+func (h *History) Fails(b Binding, literal int) bool {
+	if b.Rule.Body[literal].Kind == datalog.Positive {
+		return !h.Has(b.Atom(literal))
+	}
+	holds, decided := h.test(b, literal)
+	return decided && !holds
+}
+
 // MaxFailures is the most literals that fail in an attempt that is worth an explanation.
 const MaxFailures = 3
 

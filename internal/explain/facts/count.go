@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/eval"
 )
 
 // Filter is a premise of a count that excludes some tuples of the counted relation.
@@ -105,23 +104,6 @@ func (h *History) Exclusions(count Variable) (list []*Guard) {
 		}
 	}
 	return list
-}
-
-// Overcounted returns the tuple of a view whose count is greater than that of a missing tuple.
-func (h *History) Overcounted(missing datalog.Fact) (eval.FactID, bool) {
-	for column, wanted := range missing.Args {
-		counts := h.IsView(missing.Relation) && h.Counted(missing.Relation, column) != datalog.NoRelation
-		if IsAny(wanted) || !counts {
-			continue
-		}
-		group := missing
-		group.Args = slices.Clone(missing.Args)
-		group.Args[column] = datalog.Value{}
-		if found := h.Find(group); len(found) == 1 && h.Run.Args(found[0])[column].Compare(wanted) > 0 {
-			return found[0], true
-		}
-	}
-	return 0, false
 }
 
 // onlyExcludes reports whether a failed attempt would contribute to an aggregate that has a value anyway.

@@ -177,6 +177,12 @@ func (h *History) operands(b Binding, name string) (list []eval.FactID) {
 // IsMissing reports whether a guard lacks a tuple that other rules would have to derive.
 func (g *Guard) IsMissing() bool { return g.Kind == datalog.Positive && g.Option == nil }
 
+// Position returns that of the premise or, if the premise is generated, of its rule.
+func (g *Guard) Position() datalog.Position {
+	l := g.Attempt.Rule.Body[g.Literal]
+	return cmp.Or(l.Pos, l.Atom.Pos, g.Attempt.Rule.Pos)
+}
+
 // Order compares the sides of a comparison, and returns -1, 0 or 1.
 func (g *Guard) Order() int { return cmp.Compare(datalog.CompareTuples(g.Values[0], g.Values[1]), 0) }
 

@@ -89,7 +89,7 @@ func (b *builder) decisive(omission failure.Fault, lost []*story.Step) []*story.
 		if err != nil {
 			return lost
 		}
-		if !everHolds(rerun, b.Story.Violated.Fact) {
+		if !b.violates(rerun) {
 			found = append(found, arrives)
 		}
 	}
@@ -102,6 +102,16 @@ func (b *builder) decisive(omission failure.Fault, lost []*story.Step) []*story.
 func (b *builder) isMessage(s *story.Step, m eval.Message) bool {
 	tuple, _ := b.index.Source(datalog.Fact{Relation: m.Relation, Args: m.Args})
 	return m.Sent == s.Time && m.From.Text() == s.Node && facts.Covers(s.Tuple, tuple)
+}
+
+// violates reports whether another run has the violation of the story.
+func (b *builder) violates(run *eval.Run) bool {
+	violated := b.Story.Violated
+	if b.Story.Stuck == nil {
+		return everHolds(run, violated.Fact)
+	}
+	_, holds := run.Find(violated.Relation, violated.Time, violated.Args)
+	return holds == violated.Holds
 }
 
 // everHolds ignores the time of a tuple, because a message that only postpones it is harmless.

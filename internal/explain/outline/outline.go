@@ -1,11 +1,11 @@
-// Package outline summarizes a safety violation, or the witness of a claim, in a few milestones.
+// Package outline summarizes a violation, or the witness of a claim, in a few milestones.
 //
 // An outline projects the run onto a vocabulary of relations (vocabulary.go). Each change of the
 // vocabulary and each fault of a node is a [Milestone] (projection.go). The steps between them are
 // contracted to the messages and inputs that enable them (graph.go, contraction.go), except for
 // the junctions, at which a quorum forms or a message is relayed (junctions.go), and the effects
 // of remote inputs (inputs.go). Reruns select the lost messages (losses.go). Nothing is scored
-// or cut to a size.
+// or cut to a size. The milestones of a stuck run are only the steps behind its waits (stuck.go).
 //
 // The text (text.go) and the figure have the same words (words.go). A state table takes its
 // columns from the same milestones (phases.go).
@@ -38,6 +38,10 @@ type Outline struct {
 	Until map[*story.Step]int
 	Lost  []*story.Step // the lost messages that matter, and that no milestone has
 
+	// Of a stuck run:
+	Inputs []*story.Step // those that no milestone cites
+	Waits  []*story.Step
+
 	operations map[*story.Step]endpoint
 }
 
@@ -50,6 +54,7 @@ const (
 	Junction Kind = "junction" // a step that connects other milestones
 	Input    Kind = "input"    // an input that no other milestone cites
 	Fault    Kind = "fault"    // a fault of a node, with the state that it erases
+	Wait     Kind = "wait"     // a rule that a stuck run cannot fire; see [Outline.Rows]
 )
 
 // Milestone is a step of one node, or the equal steps of several nodes in one round.
@@ -102,9 +107,11 @@ type builder struct {
 	followed map[*story.Step]bool
 }
 
-// Applies reports whether a story is about something that happens. A stuck run has no outline,
-// because the changes of its state do not show what it waits for.
-func Applies(s *story.Story) bool { return s != nil && s.Violated.Holds && s.Transient == nil }
+// Applies reports whether a story is about something that happens, or about a stuck run. A run that is
+// only late has no outline.
+func Applies(s *story.Story) bool {
+	return s != nil && (s.Stuck != nil || (s.Violated.Holds && s.Transient == nil))
+}
 
 // Of returns the outline of a story, or nil if it has none or its context has ended.
 func Of(s *story.Story) *Outline {
@@ -120,7 +127,7 @@ func OfLong(s *story.Story) *Outline {
 		return nil
 	}
 	rows, long := s.Length()
-	if !long {
+	if !long || mayBeUnsafe(s) {
 		return nil
 	}
 	b := project(s)
@@ -134,7 +141,11 @@ func OfLong(s *story.Story) *Outline {
 }
 
 func (b *builder) complete() *Outline {
-	b.contract()
+	if b.Story.Stuck != nil {
+		b.citeTriggers()
+	} else {
+		b.contract()
+	}
 	b.addContext()
 	b.joinTwins()
 	b.addLosses()
@@ -198,7 +209,7 @@ func (o *Outline) Steps() []*story.Step {
 	for _, m := range o.Milestones {
 		list = append(list, slices.Concat(m.Steps, m.Messages, m.Lost, m.Inputs, m.Reads)...)
 	}
-	return list
+	return slices.Concat(list, o.Inputs, o.Waits)
 }
 
 func stepsOf(milestones []*Milestone) (list []*story.Step) {

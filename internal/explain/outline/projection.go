@@ -23,15 +23,20 @@ func project(s *story.Story) *builder {
 		citer:    map[*story.Step]*Milestone{},
 		followed: map[*story.Step]bool{},
 	}
-	b.chooseVocabulary()
+	if s.Stuck == nil || s.Edit().State != nil {
+		b.chooseVocabulary()
+	}
 	b.addDecision()
 	b.addFaults()
 	for _, r := range b.Vocabulary {
 		b.addChanges(r)
 	}
-	if s.Order != nil {
+	switch {
+	case s.Stuck != nil:
+		b.addWaits()
+	case s.Order != nil:
 		b.addOperations()
-	} else {
+	default:
 		b.addConflict()
 	}
 	b.addRequested()

@@ -14,10 +14,11 @@ import (
 func (o *Outline) Write(page *wording.Page) {
 	w := o.Words(o.textLabels())
 	timeWidth, nodeWidth := 0, 0
-	for _, m := range o.Milestones {
+	for _, m := range o.Rows() {
 		timeWidth = max(timeWidth, len(fmt.Sprint(m.Time)))
 		nodeWidth = max(nodeWidth, utf8.RuneCountInString(strings.Join(m.Nodes, ",")))
 	}
+	page.Row("", wording.Conflict, w.Stuck())
 	page.Row("", 0, w.Initially())
 	for _, m := range o.Milestones {
 		mark, emphasis := " ", wording.Emphasis(0)
@@ -33,8 +34,21 @@ func (o *Outline) Write(page *wording.Page) {
 		head := fmt.Sprintf("%s %*d  %-*s  ", mark, timeWidth, m.Time, nodeWidth, strings.Join(m.Nodes, ","))
 		page.Row(head, emphasis, w.clauses(m)...)
 	}
+	page.Row("", 0, w.OtherInputs())
 	page.Row("", wording.Fault, w.Losses())
-	page.Row("", wording.Conflict, w.labels.Violation())
+	if o.Story.Stuck == nil {
+		page.Row("", wording.Conflict, w.labels.Violation())
+		return
+	}
+	page.Row("", 0, w.Repeats()...)
+	for _, wait := range o.Waits {
+		head := fmt.Sprintf("! %*d  %-*s  ", timeWidth, wait.Time, nodeWidth, wait.Node)
+		position := " [" + wait.Guard.Position().Short() + "]"
+		row := rowOf(wait)
+		page.Row(head, wording.Conflict, w.Action(row)+position, prefixed("on ", w.Messages(row, false)),
+			w.holdings(wait), w.confirmation(wait))
+	}
+	page.Row("", 0, w.Tested())
 }
 
 // Describe writes a milestone without its time and its nodes.

@@ -57,6 +57,8 @@ func (w Words) action(group []*story.Step) string {
 		return l.Word("calls ", "") + l.Call(op.Operation)
 	case isOperation:
 		return l.Return(op.Operation, *op.result)
+	case w.Story.Stuck != nil && s.Refusal().Ignored && s.Guard != nil: // the row cites the message
+		return l.Word("ignored: ", "ø: ") + l.Guard(s.Guard, s.Node)
 	case s.IsChange():
 		return l.Changes(group)
 	case s.Kind == story.Message && !(isInput(s) && s.To == s.Node):
@@ -137,6 +139,9 @@ func (w Words) timing(s *story.Step, effect *Milestone) string {
 
 // Context writes the inputs of a milestone, and the other state that it reads.
 func (w Words) Context(m *Milestone) string {
+	if m.Kind == Wait {
+		return joinClauses(w.holdings(m.Steps[0]), w.confirmation(m.Steps[0]))
+	}
 	var inputs listing
 	for _, s := range m.Inputs {
 		text := w.event(s)

@@ -53,31 +53,14 @@ func (s *Story) withoutIgnoredHandles(steps []*Step) []*Step {
 // maxEndBoxes is the most waits that a chart draws.
 const maxEndBoxes = 3
 
-// withFewWaits drops the waits that repeat a refusal of their round, and all but a few of the others. The
-// first wait says what is missing, and those that end a chain say why.
+// withFewWaits drops the waits that repeat a refusal of their round, and all but the first few of the others.
 func (s *Story) withFewWaits(steps []*Step) []*Step {
-	isWait := func(step *Step) bool { return step.Refusal().Lasting }
-	steps = slices.DeleteFunc(slices.Clone(steps), func(wait *Step) bool {
-		return isWait(wait) && !s.IsKept(wait) && slices.ContainsFunc(steps, wait.repeatsRefusal)
+	drawn := slices.DeleteFunc(slices.Clone(s.Waits), func(wait *Step) bool {
+		return !slices.Contains(steps, wait) || slices.ContainsFunc(steps, wait.repeatsRefusal)
 	})
-	waits := slices.DeleteFunc(slices.Clone(s.Waits), func(wait *Step) bool { return !slices.Contains(steps, wait) })
-	continues := func(wait *Step) bool { return slices.ContainsFunc(wait.Refusal().Awaits, isWait) }
-	ends := slices.DeleteFunc(slices.Clone(waits), continues)
-	var drawn []*Step
-	for _, wait := range slices.Concat(waits[:min(len(waits), 1)], ends, waits) {
-		sameGuard := func(other *Step) bool { return other.Guard.Key() == wait.Guard.Key() }
-		if !slices.ContainsFunc(drawn, sameGuard) {
-			drawn = append(drawn, wait)
-		}
-	}
-	for _, wait := range waits { // the same guards at other nodes
-		if !slices.Contains(drawn, wait) {
-			drawn = append(drawn, wait)
-		}
-	}
 	drawn = drawn[:min(len(drawn), maxEndBoxes)]
 	return slices.DeleteFunc(steps, func(step *Step) bool {
-		return isWait(step) && !s.IsKept(step) && !slices.Contains(drawn, step)
+		return step.Refusal().Lasting && !s.IsKept(step) && !slices.Contains(drawn, step)
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/facts"
+	"molly/internal/explain/waits"
 )
 
 // Kind is the kind of a [Step]. Within a round, a node's steps are in this order.
@@ -65,8 +66,9 @@ type RefusalDetail struct {
 	Lasting bool
 	// Underway is a message that the guard lacks, and that is still in transit or in a queue, or nil.
 	Underway *Step
-	// Awaits are the next steps in the chain of waits. Unlike Causes, they can form a cycle.
-	Awaits []*Step
+	On       *Step      // the message that the rule reads, or nil
+	AtEnd    bool       // the state that the step names is that of the last round
+	Wait     waits.Wait // with its evidence
 }
 
 // ChangeDetail describes a Gain or a Loss.

@@ -5,6 +5,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/explain/waits"
 	"molly/internal/spec/obligation"
 )
 
@@ -38,17 +39,9 @@ func (t *builder) mayRecover(other failure.Scenario) bool {
 // run can meet it.
 func (t *builder) violatedObligation() func(datalog.Fact) bool {
 	violated, transient := t.story.Violated, t.story.Transient
-	switch {
-	case violated.Time != t.Run.EOT():
-	case transient != nil && !transient.Bounded:
-		return func(f datalog.Fact) bool {
-			of := t.Program.TransientOf(f)
-			return of != nil && of.Relation == transient.Relation
-		}
-	case transient == nil && !violated.Holds:
-		return func(f datalog.Fact) bool {
-			return f.Relation == violated.Relation && datalog.CompareTuples(f.Args, violated.Args) == 0
-		}
+	canBeMet := !violated.Holds || (transient != nil && !transient.Bounded)
+	if canBeMet && violated.Time == t.Run.EOT() {
+		return waits.Obligation(t.Program, violated.Fact, transient)
 	}
 	return nil
 }

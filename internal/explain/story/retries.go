@@ -10,8 +10,8 @@ import (
 // minRetries is the number of ignored messages that shows that retrying does not help.
 const minRetries = 3
 
-// linkFutileRetries adds the requests that a stuck run repeats in vain. The waits follow the closest attempt,
-// which can be one that the protocol has given up, whereas these are its own attempts to recover.
+// linkFutileRetries adds the requests that a stuck run repeats in vain. They are the protocol's own
+// attempts to recover, even if no test confirms the guard that ignores them.
 func (t *builder) linkFutileRetries() {
 	if !t.progress() {
 		return

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -147,11 +148,20 @@ func (t *builder) isAnchor(h *Moment) bool {
 	matters := func(s *Step) bool {
 		faulty := s.Faults != nil && !t.isCollateral(s)
 		// Any ignored message can be why a run is stuck. A run that goes wrong mostly ignores stale replies.
-		blocks := t.progress() && s.Refusal().Ignored && s.Guard != nil
+		blocks := t.progress() && s.Refusal().Ignored && s.Guard != nil && !t.isIgnoredInLoop(s)
 		return s.selected || faulty || blocks
 	}
 	return h.Restarts || inLoop || slices.Contains(t.story.pinned, place{h.Node, h.Time}) ||
 		slices.ContainsFunc(h.Steps, matters) || slices.ContainsFunc(h.Received, (*Step).InDerivation)
+}
+
+// isIgnoredInLoop reports whether the loop also ignores the messages of a step's link and relation.
+func (t *builder) isIgnoredInLoop(ignored *Step) bool {
+	loop, message := t.story.Loop, cmp.Or(ignored.Trigger.Trigger, ignored.Trigger)
+	inLoop := func(s *Step) bool { return s.Time >= loop.Start && s.Refusal().Ignored && s.failsLike(ignored.Guard) }
+	return loop != nil && slices.ContainsFunc(t.byRelation[message.Tuple.Relation], func(m *Step) bool {
+		return m.sameChannel(message) && slices.ContainsFunc(t.refusedIn[m], inLoop)
+	})
 }
 
 func (x *slicer) index(h *Moment) {

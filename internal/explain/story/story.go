@@ -10,6 +10,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/linear"
+	"molly/internal/explain/waits"
 )
 
 // The levels of the steps of a derivation. Higher levels are further from these.
@@ -48,6 +49,8 @@ type Story struct {
 	Lines   []*Line // the slice without its repetition
 	Loop    *Loop   // how the run ends, or nil
 	Waits   []*Step // the refusals that keep a stuck run from continuing
+	// Stuck is how the run continues if it is known never to recover, and otherwise nil.
+	Stuck *waits.Loop
 	// Steps are the derivation of the conflict, which a lineage draws, sorted by time, kind and node.
 	Steps []*Step
 	State []datalog.RelID // the relations that change, or those that the author chooses
@@ -92,7 +95,8 @@ func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {
 }
 
 // Tell explains a violation: a tuple of never or of a transient relation that holds in the run, or a
-// required tuple that does not. It costs at most one concrete run per fault. The error is the context's.
+// required tuple that does not. It costs at most one concrete run per fault, and the tests of
+// [waits.Find]. The error is the context's.
 func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, error) {
 	t := newBuilder(ctx, run, run.Deliveries)
 	s := t.story

@@ -84,11 +84,9 @@ noise("r", T * T)@next :- now("r", T);
 pre("s") :- member("s", "s");
 post(S) :- sent(S, K), K >= 2;`
 
-func TestWaitsLeadToLostMessage(t *testing.T) {
+func TestWaitIsAtTheGuardThatALossCloses(t *testing.T) {
 	s := tell(t, runs.Of(t, window, "r,s", 4, "omit=r:s:1"), "post s")
-	checkSteps(t, s, s.Waits, "s:sent@4 s:limit@4 r:credit@4")
-	checkSteps(t, s, s.Waits[0].Refusal().Awaits, "s:limit@4")
-	checkSteps(t, s, s.Waits[1].Refusal().Awaits, "r:credit@1 r:credit@4")
+	checkSteps(t, s, s.Waits, "s:sent@4")
 }
 
 func TestWaitsLookPastAViewThatMergesState(t *testing.T) {
@@ -102,7 +100,7 @@ func TestWaitsLookPastAViewThatMergesState(t *testing.T) {
 		version(N, V)@next :- known(N, V), notin stale(N, V);
 		pre(N) :- version(N, _);
 		post(N) :- version(N, 1);`, "a,b", 4, "omit=b:a:1"), "post a")
-	checkSteps(t, s, s.Waits, "a:version@4 b:gossip@4")
+	checkSteps(t, s, s.Waits, "b:gossip@4")
 }
 
 func TestWaitsAskWhyAStaleTupleStays(t *testing.T) {
@@ -112,7 +110,7 @@ func TestWaitsAskWhyAStaleTupleStays(t *testing.T) {
 		delete cached(N, V)@next :- cached(N, V), invalidate(N);
 		pre(N) :- cached(N, _);
 		post(N) :- cached(N, V), value(_, V);`, "a,b", 4, "omit=b:a:1"), "post a")
-	checkSteps(t, s, s.Waits, "a:cached@4")
+	checkSteps(t, s, s.Waits, "a:cached@4 b:invalidate@4")
 }
 
 func TestOnlyLongRunsAreSliced(t *testing.T) {

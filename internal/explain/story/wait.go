@@ -3,289 +3,150 @@ package story
 import (
 	"cmp"
 	"slices"
-	"sync"
 
-	"molly/datalog"
-	"molly/eval"
+	"molly/failure"
 	"molly/internal/explain/facts"
+	"molly/internal/explain/waits"
 )
 
-// wait is a question about the lasting state of a stuck run: why a stored tuple keeps holding, or why
-// nothing comes to match a pattern. Waits and their blocks form a graph.
-type wait struct {
-	datalog.Fact
-	holds bool
-
-	blocks []*block // the closest first
-	// reasons are the steps that have kept the wait from ending, such as a lost message.
-	reasons  []*Step
-	underway *Step // a message that would end the wait
-}
-
-// block is an attempt to end a wait, with the guard at which it fails.
-type block struct {
-	attempt facts.Binding
-	head    datalog.Fact // the tuple that it would derive or remove
-	guard   *facts.Guard
-	known   *Step          // the refusal in the loop that has the guard, or nil
-	refused []*Step        // the earlier attempts that have the missing message
-	final   *Step          // the one of those that any later message would meet too, or nil
-	remote  bool           // another attempt is closer, or the node has no part in the rule
-	next    func() []*wait // the questions that the guard raises
-}
-
-// topic is the relation and node of a wait.
-type topic struct {
-	relation datalog.RelID
-	node     datalog.Value
-	holds    bool
-}
-
-func (w *wait) topic() topic { return topic{w.Relation, w.Args[0], w.holds} }
-
-// mirrors reports whether two waits differ only in their node.
-func (w *wait) mirrors(other *wait) bool {
-	return w.Relation == other.Relation && w.holds == other.holds && slices.Equal(w.Args[1:], other.Args[1:])
-}
-
-// inquiry builds the graph of waits on demand.
-type inquiry struct {
-	builder *builder
-	waits   map[topic][]*wait
-}
-
-// maxQuestions limits the waits of one topic, so that the graph is finite even if a rule counts down.
-const maxQuestions = 16
-
-// ask returns the wait for a tuple. There is none if no rule can change it.
-func (q *inquiry) ask(f datalog.Fact, holds bool) []*wait {
-	t := q.builder
-	if t.Constant[f.Relation] || t.Program.BuiltIn(f.Relation) || !t.IsSource(f.Relation) || t.ctx.Err() != nil {
-		return nil
-	}
-	f.Time = t.end()
-	if current, outgrown := t.Outgrown(f); outgrown && t.IsView(f.Relation) {
-		return q.askToEnd([]eval.FactID{current})
-	} else if outgrown && t.Deleters(f.Relation) == nil {
-		return nil
-	}
-	if current, over := t.Overcounted(f); over {
-		return q.askToEnd([]eval.FactID{current})
-	}
-	w := &wait{Fact: f, holds: holds}
-	for _, known := range q.waits[w.topic()] {
-		if slices.Equal(known.Args, f.Args) {
-			return []*wait{known}
-		}
-	}
-	if len(q.waits[w.topic()]) == maxQuestions {
-		return nil
-	}
-	q.waits[w.topic()] = append(q.waits[w.topic()], w)
-	for _, s := range slices.DeleteFunc(t.refusalsOf(f), t.isOvercome) {
-		first := t.firstLike(s)
-		if t.story.Look(first).Period == 0 { // the loop may have the same guard for another head of the rule
-			first = cmp.Or(t.refusalInLoop(s.Node, s.Guard), first)
-		}
-		w.reasons = append(w.reasons, first)
-	}
-	if !holds {
-		w.reasons = slices.Concat(w.reasons, t.undelivered(f), t.erasures(f))
-		w.underway = t.underway(f)
-	}
-	closest, remote := t.closestAttempts(w)
-	for i, attempt := range slices.Concat(closest, remote) {
-		q.addBlock(w, attempt, i >= len(closest))
-	}
-	return []*wait{w}
-}
-
-func (q *inquiry) addBlock(w *wait, attempt facts.Binding, remote bool) {
-	t := q.builder
-	node, g := t.Location(attempt), t.lastingGuard(attempt, w)
-	hasSent := w.underway != nil && w.underway.Node == node
-	if g == nil || hasSent {
+// findWaits explains what a run without progress waits for.
+func (t *builder) findWaits() {
+	s := t.story
+	if !t.progress() {
 		return
 	}
-	if w.holds && g.Kind == datalog.Negative && facts.Covers(w.Fact, g.Tuple) {
-		return // the rule waits for the same tuple to end
+	question := waits.Question{
+		History: t.History, Goal: s.Violated.Fact, Transient: s.Transient, Needs: t.needs(), Period: 1,
+		Underway: func(g *facts.Guard) bool { return t.underwayFor(g) != nil },
+		InVain:   t.inVain,
 	}
-	g.Keeps = t.Deletes(attempt.Rule)
-	head, _ := t.Source(attempt.Wanted())
-	open := slices.ContainsFunc(head.Args, facts.IsAny)
-	if w.holds && head.Relation == w.Relation && (open || facts.Covers(head, w.Fact)) {
-		head = facts.At(w.Fact, attempt.Time) // the new value is unknown, so name the old one
-		g.Keeps = true
+	if s.Loop != nil {
+		question.Period = s.Loop.Period
 	}
-	if !open && t.inVain(g, head) {
+	for i, c := range s.Conflict {
+		if !c.Holds {
+			t.linkReasons(&s.Conflict[i].Causes, t.undelivered(c.Fact), c.Time)
+		}
+	}
+	found := waits.Find(t.ctx, question)
+	s.Stuck = found.Loop
+	for _, w := range found.Waits {
+		t.addWait(w)
+	}
+}
+
+// needs returns the missing tuples of the conflict, and then its stored ones.
+func (t *builder) needs() []waits.Need {
+	var missing, stored []waits.Need
+	for _, c := range t.story.Conflict {
+		if !c.Holds {
+			missing = append(missing, waits.Need{Fact: c.Fact})
+		} else if t.Stored[c.Relation] {
+			stored = append(stored, waits.Need{Fact: c.Fact, Ends: true})
+		}
+	}
+	if g := t.story.Shortfall; g != nil {
+		missing = append(missing, waits.Need{Fact: g.Count.Source})
+	}
+	return append(missing, stored...)
+}
+
+// addWait adds a wait to the derivation, with the steps behind it and the lost messages that it is about.
+func (t *builder) addWait(w waits.Wait) {
+	repeats := func(known *Step) bool {
+		sameStep := known.Guard.Attempt.Rule.Pos == w.Guard.Attempt.Rule.Pos || facts.Covers(known.Tuple, w.Head)
+		return known.Node == w.Node && sameStep && known.failsAt(w.Guard)
+	}
+	if slices.ContainsFunc(t.story.Waits, repeats) {
 		return
 	}
-	b := &block{attempt: attempt, head: head, guard: g, known: t.refusalInLoop(node, g), remote: remote}
-	refused := t.lastRefused(g)
-	for _, s := range refused {
-		b.refused = append(b.refused, t.firstLike(s))
+	s := t.refusal(w.Node, w.Head, w.Guard, nil)
+	s.inRun, s.essential = true, true
+	detail := s.Refusal()
+	detail.Lasting, detail.Wait = true, w
+	detail.On = t.refusedMessage(w.Guard.Attempt)
+	detail.Underway = t.underwayFor(w.Guard)
+	detail.AtEnd = t.lastsToEnd(s)
+	t.story.Waits = append(t.story.Waits, s)
+	t.link(t.awaitedCauses(), Cause{Step: s, Absence: true})
+	reasons := slices.Concat(t.undelivered(w.Head), t.removals(s), t.missedChances(s))
+	if w.Guard.IsMissing() {
+		reasons = append(reasons, t.undelivered(w.Guard.Tuple)...)
 	}
-	// If another message would fare no better, the guard that refused the last one is what blocks.
-	guarded := len(refused) == 1 && refused[0].Guard != nil
-	if b.known == nil && guarded && t.stillFails(refused[0].Guard) && t.undelivered(g.Tuple) == nil {
-		b.final = b.refused[0]
-		g = refused[0].Guard
-		if g.Attempt.Rule == attempt.Rule && slices.Contains(attempt.Failed, g.Literal) {
-			b.guard = cmp.Or(t.Guard(attempt, g.Literal), b.guard)
-			b.guard.Keeps = g.Keeps
+	t.linkReasons(&s.Causes, reasons, s.Time)
+}
+
+// linkReasons adds the steps up to some round that keep a tuple from holding.
+func (t *builder) linkReasons(causes *[]Cause, reasons []*Step, until int) {
+	for _, s := range reasons {
+		if s.Time <= until {
+			s.essential = true
+			t.link(causes, Cause{Step: s, Absence: true})
 		}
 	}
-	if b.known != nil && b.known.Guard.Key() != b.guard.Key() { // the loop has the tuple in another rule
-		b.refused = append(b.refused, b.known)
-		b.final, b.known = b.known, nil
-	}
-	b.next = sync.OnceValue(func() []*wait { return q.askBehind(g) })
-	w.blocks = append(w.blocks, b)
 }
 
-// askBehind asks why the tuple of a guard is missing, or why the state by which it fails does not change.
-func (q *inquiry) askBehind(g *facts.Guard) []*wait {
-	t := q.builder
-	switch {
-	case g.IsMissing():
-		return q.ask(g.Tuple, false)
-	case g.Counted != datalog.NoRelation && g.NeedsMore():
-		list := q.askForMore(g.Count.Source)
-		for _, exclusion := range t.Exclusions(g.Count) {
-			list = append(list, q.askBehind(exclusion)...)
-		}
-		return list
-	case g.Kind == datalog.Negative:
-		return q.askToEnd(t.Find(g.Tuple))
+// awaitedCauses returns the causes of the first missing tuple of the conflict, or else of the violation.
+func (t *builder) awaitedCauses() *[]Cause {
+	if i := slices.IndexFunc(t.story.Conflict, func(c Claim) bool { return !c.Holds }); i >= 0 {
+		return &t.story.Conflict[i].Causes
 	}
-	return q.askToEnd(g.Operands)
+	return &t.story.Violated.Causes
 }
 
-// askToEnd asks why some tuples keep holding.
-func (q *inquiry) askToEnd(obstacles []eval.FactID) (list []*wait) {
-	t := q.builder
-	for _, f := range t.WithPremises(obstacles) {
-		fact := t.Run.Fact(f)
-		if t.Stored[fact.Relation] {
-			list = append(list, q.ask(fact, true)...)
-		} else if t.Sent[fact.Relation] {
-			list = append(list, q.askSender(f)...)
-		} else if d := t.Derive(f); d != nil && t.IsView(fact.Relation) {
-			// A view also ends if a tuple that it negates comes to hold.
-			for _, b := range d.Winners {
-				for _, pattern := range b.Negated() {
-					list = append(list, q.ask(pattern, false)...)
-				}
-			}
-		}
-	}
-	return list
-}
-
-// askSender asks why the state does not change from which a refused message has its numbers.
-func (q *inquiry) askSender(message eval.FactID) (list []*wait) {
-	t := q.builder
-	m := t.triggerOf(message)
-	if m == nil {
-		return nil
-	}
-	for _, c := range t.readsOf(cmp.Or(m.Trigger, m)).causes {
-		current := facts.At(c.Tuple, t.end())
-		if c.Kind == Gain && t.Program.Relations[current.Relation].Key != nil && t.Has(current) {
-			list = append(list, q.ask(current, true)...)
-		}
-	}
-	return list
-}
-
-// askForMore asks why a count does not grow. If it counts nodes, the question is about those that it lacks.
-func (q *inquiry) askForMore(counted datalog.Fact) (list []*wait) {
-	t := q.builder
-	for _, f := range t.Find(counted) {
-		for column, v := range t.Run.Args(f) {
-			if !facts.IsAny(counted.Args[column]) || v.Type() != datalog.Text || t.Nodes[v.Text()] == 0 {
-				continue
-			}
-			for _, node := range t.Run.Nodes() {
-				vote := counted
-				vote.Args = slices.Clone(counted.Args)
-				vote.Args[column] = datalog.String(node)
-				if !t.Has(vote) {
-					list = append(list, q.ask(vote, false)...)
-				}
-			}
-			return list
-		}
-	}
-	return q.ask(counted, false)
-}
-
-// askPost asks what keeps each live node from satisfying a missing tuple of post. The conflict has
-// only the closest attempt, and only its tuples.
-func (q *inquiry) askPost(post datalog.Fact) (list []*wait) {
-	t := q.builder
-	for _, b := range t.attemptsByNode(post) {
-		if g := t.Guard(b, b.Failed[0]); g != nil {
-			list = append(list, q.askBehind(g)...)
-		}
-	}
-	return list
-}
-
-// underway returns a message that would get a block past its guard, or nil.
-func (b *block) underway() *Step {
-	for _, w := range b.next() {
-		m := w.underway
-		if m != nil && (facts.Covers(b.guard.Tuple, m.Tuple) || facts.Covers(b.guard.Count.Source, m.Tuple)) {
-			return m
-		}
-	}
-	return nil
-}
-
-// lastingGuard returns the guard of an attempt to end a wait. Unlike that of a refusal, it can be a message
-// that a view lacks. A rule of the view that needs the awaited tuple itself explains nothing.
-func (t *builder) lastingGuard(b facts.Binding, w *wait) *facts.Guard {
-	if g := t.PassedOver(b, 0); g != nil {
-		return g
-	}
-	return t.DeepGuard(b, b.Failed[0], 0, func(g *facts.Guard) bool {
-		return !w.isRestatedBy(g) && (!t.AwaitsEvent(g) || t.Sent[g.Tuple.Relation])
-	})
-}
-
-func (w *wait) isRestatedBy(g *facts.Guard) bool {
-	return !w.holds && g.IsMissing() && facts.Covers(w.Fact, g.Tuple)
-}
-
-// refusalInLoop returns the step of the loop in which a node fails at a guard, or nil.
-func (t *builder) refusalInLoop(node string, g *facts.Guard) *Step {
-	for _, m := range t.story.Lines {
-		if loop := t.story.Loop; loop != nil && m.Time >= loop.Start {
-			if s := refusalAt(m.Steps, node, g); s != nil {
-				return s
-			}
-		}
-	}
-	return nil
-}
-
-func refusalAt(steps []*Step, node string, g *facts.Guard) *Step {
-	for _, s := range steps {
-		if s.Kind != Refusal || s.Node != node {
+// refusedMessage returns the message that an attempt reads, or nil.
+func (t *builder) refusedMessage(attempt facts.Binding) *Step {
+	for _, f := range t.WithPremises(attempt.Premises) {
+		if r := t.Run.Relation(f); !t.Sent[r] || t.Stored[r] || t.IsPart(r) {
 			continue
 		}
-		if s.Guard.Key() == g.Key() || (s.Refusal().Ignored && s.failsLike(g)) {
-			return s
+		if s := t.triggerOf(f); s != nil && s.Kind != Input {
+			return cmp.Or(s.Trigger, s)
 		}
 	}
 	return nil
 }
 
-// failsLike reports whether any guard of a step is the same premise, or tests the same tuple.
-func (s *Step) failsLike(g *facts.Guard) bool {
-	return slices.ContainsFunc(s.guards(), func(own *facts.Guard) bool {
-		sameTuple := g.Kind != datalog.Comparison && own.Kind == g.Kind && facts.Covers(own.Tuple, g.Tuple)
-		return sameTuple || own.Key() == g.Key()
+// lastsToEnd reports whether the state that a wait names is still that of the last round.
+func (t *builder) lastsToEnd(wait *Step) bool {
+	claims := slices.Concat(wait.Claims(), t.story.Reads(wait.Alone(), []*Step{wait}))
+	for _, f := range wait.Guard.Operands {
+		claims = append(claims, Claim{Fact: t.Run.Fact(f), Holds: true})
+	}
+	claims = append(claims, Claim{Fact: wait.Tuple, Holds: wait.Guard.Keeps})
+	end := t.story.Violated.Time
+	return wait.Time == end || !slices.ContainsFunc(claims, func(c Claim) bool {
+		return !t.IsMomentary(c.Relation) && t.Has(facts.At(c.Fact, end)) != c.Holds
 	})
+}
+
+// Ignores reports whether the receiver of a repeated message has crashed, or ignores it
+// throughout the last turn.
+func (s *Story) Ignores(repeated waits.Message) (ignores bool) {
+	t := s.builder
+	if t.CrashedBefore(t.NodeOf(repeated.Tuple), s.Violated.Time) {
+		return true
+	}
+	for _, m := range t.byRelation[repeated.Tuple.Relation] {
+		inTurn := t.arrivesInTime(m) && m.Message().Arrives >= s.Violated.Time-s.Stuck.Period
+		if !inTurn || m.Node != repeated.From || !facts.Covers(repeated.Tuple, m.Tuple) {
+			continue
+		}
+		ignores = slices.ContainsFunc(t.refusedIn[m], func(s *Step) bool { return s.Refusal().Ignored })
+		if !ignores {
+			break
+		}
+	}
+	return ignores
+}
+
+// connectWaits links a fault to the waits that do not lead to one yet, if the run without it has the
+// state that they lack. No rule shows such an edge, for example if the sender of a message has crashed.
+func (t *builder) connectWaits(c *comparison, f failure.Fault) {
+	isFault := func(s *Step) bool { return s.Faults != nil }
+	for _, s := range slices.Backward(t.story.Waits) {
+		if start := c.OfGuard(s.Guard); start != nil && Links(s.Causes, isFault) == nil {
+			t.connect(c, start, f, s)
+		}
+	}
 }

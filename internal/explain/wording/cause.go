@@ -20,6 +20,7 @@ type causeLine struct {
 	when, node string
 	clauses    []Phrase
 	likewise   []string // the other nodes that take the same step
+	isWait     bool
 }
 
 // Cause writes the slice of a story in the short notation: a line for each node and round, the waits
@@ -79,8 +80,12 @@ func (p Prose) causeLines() (lines []causeLine, loopAt int) {
 			lines = append(lines, l)
 		}
 	}
-	for _, wait := range p.Waits {
-		if l := (causeLine{when: atEnd, node: wait.Node, clauses: clauses(wait.Alone())}); !l.joinEqual(lines) {
+	for _, wait := range p.waitsInOrder() {
+		l := causeLine{when: atEnd, node: wait.Node, clauses: p.waitClauses(wait), isWait: true}
+		if !wait.Refusal().AtEnd {
+			l.when = fmt.Sprint("at ", wait.Time)
+		}
+		if !l.joinEqual(lines) {
 			lines = append(lines, l)
 		}
 	}
@@ -104,7 +109,7 @@ func (l causeLine) joinEqual(lines []causeLine) bool {
 // continues reports whether a line is another handler of the same step. It starts a row of its own, so
 // that the scope of its repetition is clear.
 func (l causeLine) continues(previous causeLine) bool {
-	return l.when == previous.when && l.node == previous.node && l.when != atEnd
+	return l.when == previous.when && l.node == previous.node && !l.isWait
 }
 
 // repeats reports whether a line has the text of another if their nodes swap their names.

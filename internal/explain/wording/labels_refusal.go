@@ -37,7 +37,7 @@ func (w Labeler) refusal(group []*story.Step) string {
 	if !s.Refusal().Ignored {
 		text += w.more(s)
 	}
-	return text + w.repetition(s) + w.reason(s)
+	return text + w.repetition(s) + w.reason(s) + w.doubt(s)
 }
 
 // ignored names the message of a refusal, with its sender if the group does not cover an equal one that

@@ -43,6 +43,19 @@ func (w Labeler) Violation() string {
 	return w.Word("Violation", "×") + w.invariant() + round + ": " + strings.Join(claims, ", ")
 }
 
+// Stuck writes the tuple that keeps holding from some round on, or else the conflict.
+func (w Labeler) Stuck(since int) string {
+	start := fmt.Sprint(w.Word("Stuck, waiting since round\u00a0", "× @"), since, w.Word("", "…"))
+	if w.Transient == nil {
+		return start + w.Word(". ", " ") + w.Violation()
+	}
+	text, nodes := w.claim(w.Violated)
+	if nodes != nil {
+		text += w.Word(" at\u00a0", "\u00a0@\u00a0") + nodes[0]
+	}
+	return start + ": " + text
+}
+
 // claims writes some claims, each once with all its nodes.
 func (w Labeler) claims(list []story.Claim) []string {
 	var claims []string

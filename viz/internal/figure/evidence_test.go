@@ -64,7 +64,7 @@ func TestCauseOmitsExchangesThatOnlyShareALink(t *testing.T) {
 func TestLivelockIsExplainedOverAPeriod(t *testing.T) {
 	for _, c := range []struct{ spec, faults, lineage string }{
 		{"starved", "", "has touched|!needs acquire"},
-		{"redeliver", "omit=w:d:3", "needs receipt|mark 1"},
+		{"redeliver", "omit=w:d:3", "no receipt|mark 1"},
 	} {
 		var first []string
 		for eot := 30; eot <= 36; eot++ {
@@ -89,9 +89,9 @@ func TestWaitsNameWhatIsMissingForGood(t *testing.T) {
 	checkText(t, short.Summary.Cause(), "because touched holds|!from c is missing")
 
 	views := explain(t, "views", molly.Options{}, "")
-	checkText(t, views.Summary.Cause(), "ballot(1) is missing|banned(x) holds")
+	checkText(t, views.Summary.Cause(), "count of tally is 2|banned(x) holds")
 	chart := visibleText(figure.Chart(views.Story, column))
-	checkText(t, chart, "no chosen|has banned|waits not shown")
+	checkText(t, chart, "no chosen|has banned|!waits not shown")
 	if n := strings.Count(chart, ": needs") + strings.Count(chart, ": has"); n > 3 {
 		t.Errorf("the chart ends with %d boxes: %s", n, chart)
 	}
@@ -130,11 +130,10 @@ func TestLineageOfAStuckRunHasItsFutileRetries(t *testing.T) {
 	checkText(t, visibleText(figure.Lineage(tell(t, x), column)), "has candidate")
 }
 
-func TestReplicasThatWaitForEachOtherShareABox(t *testing.T) {
+// An agent that has voted cannot abort by itself, so asking the other agents does not help.
+func TestLineageOfCooperativeTermination(t *testing.T) {
 	e := explain(t, "commit/2pc-ctp", molly.Options{}, "crash=C@4")
-	if text := visibleText(figure.Lineage(e.Story, column)); strings.Count(text, "no decision: needs decided") != 1 {
-		t.Errorf("want one box for b and d: %s", text)
-	}
+	checkText(t, visibleText(figure.Lineage(e.Story, column)), "no decided(abort): has voted|ignores ask|crashes")
 }
 
 // This is figure 8 of the Raft paper. Server b only takes part in the quorums.

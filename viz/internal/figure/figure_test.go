@@ -121,7 +121,7 @@ func TestSmallCases(t *testing.T) {
 		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) … ×9 → b; b@4 job: 3 … ×9; b@4 pong(3) … ×9 → c; c@21 ping(21) → b",
 		"5-delete-round":       "a@1 ask; a@1 promised: 2; a@3 wipe; a@3 promised: 0; a@5 old; a@5 takes; Violation “breaks promise” in round 5: takes at a",
 		"6-queued-message":     "a@1 go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both” in round 4: done(1) at b, done(2) at b",
-		"7-keep-twice":         "a@1 go; a@1 update(a) → b; b@2 owner: a; b@5 no owner(b): needs update(b); Violation of “mine”: no owner(b) at b",
+		"7-keep-twice":         "a@1 go; a@1 update(a) → b; b@2 owner: a; b@5 no owner(b): needs update(b) (unconfirmed); Violation of “mine”: no owner(b) at b",
 		"8-fold-nodes":         "a@21 heartbeat_request(6) → b; b@22 highest_seen(6)",
 		"override":             "b@3 drop; b@3 keeps holds: insert overrides delete",
 		"fifo_wait":            "a@1 beat → b late @5; a@3 beat → b late @5",

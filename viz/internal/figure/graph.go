@@ -1,7 +1,6 @@
 package figure
 
 import (
-	"cmp"
 	"slices"
 
 	"molly/internal/explain/story"
@@ -11,7 +10,7 @@ import (
 // The root, which is the violation, has no nodes.
 type vertex struct {
 	nodes []string
-	time  int // that of a wait is after the run; see timesOfWaits
+	time  int // that of a wait at the end is after the run
 	steps []*story.Step
 	equal []*story.Step // the steps of the other nodes
 	// exchange, if not empty, is the row for a message that the nodes send to each other.
@@ -135,10 +134,13 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	root := &vertex{time: c.words.Violated.Time}
 	g := &graph{root: root, boxOf: map[*story.Step]*vertex{}, goal: c.Goal}
 	g.receiver = map[*story.Step]*vertex{}
-	waits := c.timesOfWaits()
 	steps = c.words.Abridge(steps)
 	for _, s := range steps {
-		g.add(s, cmp.Or(waits[s], s.Time))
+		time := s.Time
+		if s.Refusal().AtEnd {
+			time = c.words.Run.EOT() + 1
+		}
+		g.add(s, time)
 		for _, like := range c.words.Batch(s) {
 			g.boxOf[like] = g.boxOf[s]
 		}
@@ -203,40 +205,15 @@ func prune(boxes []*vertex) {
 	dropMinor(boxes)
 }
 
-// timesOfWaits places the waits after the run, each later than the waits of other nodes on which it
-// depends. A chain that returns to a node thus gets a new box.
-func (c *canvas) timesOfWaits() map[*story.Step]int {
-	times := map[*story.Step]int{}
-	var timeOf func(*story.Step) int
-	timeOf = func(s *story.Step) int {
-		if times[s] > 0 {
-			return times[s]
-		}
-		times[s] = c.words.Run.EOT() + 1
-		for _, cause := range s.Causes {
-			if cause.Refusal().Lasting && cause.Node == s.Node {
-				times[s] = max(times[s], timeOf(cause.Step))
-			} else if cause.Refusal().Lasting {
-				times[s] = max(times[s], timeOf(cause.Step)+1)
-			}
-		}
-		return times[s]
-	}
-	for _, s := range c.words.Waits {
-		timeOf(s)
-	}
-	return times
-}
-
-// sortWaits moves the waits among some steps to the end, in the order of their chain.
+// sortWaits moves the waits among some steps to the end, in their own order.
 func (c *canvas) sortWaits(steps []*story.Step) {
 	slices.SortStableFunc(steps, func(a, b *story.Step) int {
 		return slices.Index(c.words.Waits, a) - slices.Index(c.words.Waits, b)
 	})
 }
 
-// isWait reports whether a box has waits, and so no other steps.
-func (v *vertex) isWait() bool { return len(v.steps) > 0 && v.steps[0].Refusal().Lasting }
+// isWait reports whether a box has the waits at the end, and so no other steps.
+func (v *vertex) isWait() bool { return len(v.steps) > 0 && v.steps[0].Refusal().AtEnd }
 
 // round returns the round of the run in which the steps of a box happen.
 func (v *vertex) round() int {

@@ -14,9 +14,16 @@ import (
 func Outline(summary *outline.Outline, o Options) Figure {
 	c := newCanvas(summary.Story, o)
 	words, steps := summary.Words(c.words), summary.Steps()
+	violation := c.violation()
+	if summary.Story.Stuck != nil && violation.Text == c.words.Violation() { // not the author's line
+		violation.Text = words.Stuck()
+	}
 	script := chart.Script{Last: c.words.Run.EOT(), Footer: []chart.Paragraph{
-		c.violation(),
+		violation,
+		{Class: "loop", Text: strings.Join(words.Repeats(), "; "), Colour: c.Ink},
+		{Class: "tested", Text: words.Tested(), Colour: c.Soft},
 		{Class: "start", Text: c.line("initially", words.Initially()), Colour: c.Soft},
+		{Class: "inputs", Text: words.OtherInputs(), Colour: c.Soft},
 		{Class: "losses", Text: words.Losses(), Colour: c.Soft},
 	}}
 	if _, replaced := c.Lines["columns"]; replaced {
@@ -26,7 +33,7 @@ func Outline(summary *outline.Outline, o Options) Figure {
 	}
 	var rows []chart.Row
 	var drawn []*story.Step
-	for _, m := range summary.Milestones {
+	for _, m := range summary.Rows() {
 		rows = append(rows, c.rowOf(m, words))
 		drawn = slices.Concat(drawn, m.Messages, m.Lost)
 		for _, node := range m.Nodes {
@@ -36,6 +43,7 @@ func Outline(summary *outline.Outline, o Options) Figure {
 			script.MarkKey = "deciding step"
 		}
 	}
+	slices.SortStableFunc(rows, func(a, b chart.Row) int { return a.Time - b.Time })
 	for _, node := range c.nodesOf(drawn) {
 		script.Nodes = append(script.Nodes, c.words.Name(node))
 	}
@@ -73,6 +81,8 @@ func (c *canvas) rowOf(m *outline.Milestone, words outline.Words) chart.Row {
 		r.Class = "change violating"
 	} else if m.Kind == outline.State {
 		r.Class = "change"
+	} else if m.Kind == outline.Wait {
+		r.Class, r.Text = "remark", "!\u00a0"+r.Text
 	}
 	for _, node := range m.Nodes {
 		if node != "" {

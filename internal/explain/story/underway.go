@@ -7,6 +7,17 @@ import (
 	"molly/internal/explain/facts"
 )
 
+// underwayFor returns a message that would get a rule past its guard, or nil.
+func (t *builder) underwayFor(g *facts.Guard) *Step {
+	switch {
+	case g.IsMissing():
+		return t.underway(g.Tuple)
+	case g.Counted != datalog.NoRelation && g.NeedsMore():
+		return t.underway(g.Count.Source)
+	}
+	return nil
+}
+
 // underway returns a message for a pattern that is sent and not lost, but that its receiver has not
 // handled by the end of the run, or nil. In a loop, such a message will fare like the earlier ones.
 func (t *builder) underway(pattern datalog.Fact) *Step {

@@ -1,0 +1,48 @@
+package wire
+
+import (
+	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
+)
+
+// CauseWait is a rule that a node cannot fire at the end of a run. It is also a blocked or kept step.
+type CauseWait struct {
+	Node     string    `json:"node"`               // the node
+	Time     int       `json:"time"`               // a round of the last turn in which the rule fails
+	Tuple    string    `json:"tuple"`              // the tuple or pattern that it would derive or delete
+	Guard    string    `json:"guard"`              // the premise that fails
+	Position *Position `json:"position,omitempty"` // that premise
+	// the rerun that ends the wait: waived_once, waived_for_turn, waived_for_good, delivered or taken;
+	// otherwise unconfirmed or untested
+	Test    string `json:"test"`
+	Message string `json:"message,omitempty"` // the message that is delivered, or the first of several
+}
+
+func (c causeEncoder) waits() (list []CauseWait) {
+	told := story.Of(c.Summary)
+	if told == nil {
+		return nil
+	}
+	for _, s := range told.Waits {
+		g, tested := s.Guard, s.Refusal().Wait
+		w := CauseWait{
+			Node: s.Node, Time: s.Time, Tuple: c.tuple(s.Tuple), Test: string(tested.Test),
+			Guard: told.Index.Premise(g.Attempt, g.Literal), Position: newPosition(g.Position()),
+		}
+		if g.Option != nil {
+			w.Guard = c.tuple(g.Tuple)
+		}
+		if tested.Test == waits.Delivered {
+			w.Message = c.tuple(tested.Message)
+		}
+		list = append(list, w)
+	}
+	return list
+}
+
+func (c causeEncoder) period() int {
+	if told := story.Of(c.Summary); told != nil && told.Stuck != nil {
+		return told.Stuck.Period
+	}
+	return 0
+}

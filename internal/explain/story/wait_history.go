@@ -1,0 +1,115 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/internal/explain/facts"
+)
+
+// Behind returns the steps that wrote the state by which a wait's guard fails, the events that failed
+// to change it, and the writes by which those fail.
+func (s *Story) Behind(wait *Step) []*Step {
+	t := s.builder
+	list := append(t.writers(wait), t.removals(wait)...)
+	for _, refusal := range t.missedChances(wait) {
+		if !slices.ContainsFunc(s.Waits, refusal.restates) {
+			list = append(append(list, refusal), t.writers(refusal)...)
+		}
+	}
+	return list
+}
+
+// writers returns the changes by which the guard of a refusal fails.
+func (t *builder) writers(refusal *Step) (list []*Step) {
+	if refusal.Guard == nil {
+		return nil
+	}
+	for _, c := range t.guardReads(refusal.Guard).causes {
+		if c.IsChange() && !c.weak {
+			list = append(list, c.Step)
+		}
+	}
+	return list
+}
+
+// removals returns the steps that have removed the tuples of a wait's other premises. Such a step may
+// have undone only half of an earlier one.
+func (t *builder) removals(wait *Step) (list []*Step) {
+	attempt := wait.Guard.Attempt
+	for i, l := range attempt.Rule.Body {
+		isState := l.Kind != datalog.Comparison && t.Stored[l.Atom.Relation]
+		if !isState || i == wait.Guard.Literal || t.Has(attempt.Atom(i)) {
+			continue
+		}
+		for _, c := range t.lapsed(attempt.Atom(i)).causes {
+			if c.IsChange() && !c.weak {
+				list = append(list, c.Step)
+			}
+		}
+	}
+	return list
+}
+
+// missedChances returns the last event that fails to change the state behind a wait, and the last
+// one that ignores its message or the answer that is sent instead. A missing rule has no guard, so
+// these are its only trace.
+func (t *builder) missedChances(wait *Step) (list []*Step) {
+	addLast := func(refusals []*Step, since int) {
+		refusals = slices.DeleteFunc(refusals, func(s *Step) bool {
+			return s.Trigger == nil || s.Time < since || s.restates(wait)
+		})
+		if len(refusals) == 0 {
+			return
+		}
+		last := slices.MaxFunc(refusals, func(a, b *Step) int { return a.Time - b.Time })
+		if first := t.firstLike(last); first.Time >= since {
+			last = first
+		}
+		list = append(list, last)
+	}
+	written := 0
+	for _, s := range t.writers(wait) {
+		written = max(written, s.Tuple.Time)
+	}
+	var unchanged, ignored []*Step
+	for _, f := range t.obstacles(wait.Guard) {
+		unchanged = append(unchanged, slices.DeleteFunc(t.refusalsOf(f), t.isOvercome)...)
+	}
+	for _, m := range t.Messages {
+		awaited := wait.Guard.IsMissing() && facts.Covers(wait.Guard.Tuple, m.Tuple)
+		sameLink := m.Node == wait.Node && m.To == t.NodeOf(wait.Tuple)
+		if awaited || (sameLink && m.Tuple.Relation == wait.Tuple.Relation) {
+			ignored = append(ignored, t.refusedIn[m]...)
+		}
+	}
+	addLast(unchanged, written)
+	addLast(slices.DeleteFunc(ignored, func(s *Step) bool { return !s.Refusal().Ignored }), 0)
+	return list
+}
+
+// obstacles returns the tuple that a guard lacks or counts, and the stored ones by which it fails.
+func (t *builder) obstacles(g *facts.Guard) (list []datalog.Fact) {
+	var read []eval.FactID
+	switch {
+	case g.IsMissing():
+		return []datalog.Fact{g.Tuple}
+	case g.Counted != datalog.NoRelation:
+		return []datalog.Fact{g.Count.Source}
+	case g.Kind == datalog.Negative:
+		read = t.Find(g.Tuple)
+	}
+	for _, f := range t.WithPremises(slices.Concat(read, g.Operands)) {
+		if t.Stored[t.Run.Relation(f)] {
+			list = append(list, t.Run.Fact(f))
+		}
+	}
+	return list
+}
+
+// restates reports whether a refusal is of the same node and rule as a wait.
+func (s *Step) restates(wait *Step) bool {
+	sameRule := func(g *facts.Guard) bool { return g.Attempt.Rule.Pos == wait.Guard.Attempt.Rule.Pos }
+	return s.Node == wait.Node && (s.failsAt(wait.Guard) || slices.ContainsFunc(s.guards(), sameRule))
+}

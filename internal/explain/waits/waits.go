@@ -1,0 +1,176 @@
+// Package waits finds out by experiment what a stuck run waits for.
+//
+// The run is followed to its loop (loop.go). A candidate is a guard that alone keeps a rule from
+// firing there (guards.go), a message that is no longer sent (messages.go), or an option that is never
+// taken (options.go). A rerun lifts each candidate, and confirms it if the wait ends (rerun.go).
+// A healthy run, which lacks one fault or input, shows the guards that normally refuse (healthy.go).
+// If no test passes, the closest attempts are shown as near misses (misses.go).
+//
+// # Invariants
+//
+// Package internal/dev/causes checks these with other, longer runs.
+//
+//   - If a result has a loop, the unchanged run stays stuck.
+//   - The lift of a confirmed wait ends the wait in any turn of the loop.
+package waits
+
+import (
+	"context"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/explain/facts"
+	"molly/internal/spec/waiver"
+)
+
+// Test is the evidence for a wait.
+type Test string
+
+// The results of tests.
+const (
+	Untested      Test = "untested"    // the run is not known to be stuck, or the work has ended
+	Unconfirmed   Test = "unconfirmed" // no test ends the wait
+	WaivedOnce    Test = "waived_once" // at one node, for one round or until the rule's timer expires
+	WaivedForTurn Test = "waived_for_turn"
+	WaivedForGood Test = "waived_for_good"
+	Delivered     Test = "delivered"
+	Taken         Test = "taken" // an option
+)
+
+// Confirms reports whether a rerun has ended the wait.
+func (t Test) Confirms() bool { return t != Untested && t != Unconfirmed }
+
+// Wait is a rule that a node cannot fire in the last turn of a run.
+type Wait struct {
+	Node  string
+	Head  datalog.Fact // the tuple that the rule would derive or remove
+	Guard *facts.Guard
+
+	Test    Test
+	Lift    waiver.Lift  // the change that confirms the wait
+	Message datalog.Fact // the one that is Delivered
+	Others  int          // the further messages of its relation that are delivered with it
+
+	origin *facts.Guard // of a near miss: that of the first attempt on its path from the goal, or nil
+}
+
+// Need is a tuple whose change would bring a run closer to its goal.
+type Need struct {
+	datalog.Fact
+	Ends bool // the tuple holds; otherwise it is a missing pattern
+
+	origin *facts.Guard // as in [Wait]
+}
+
+// Question is a run that violates a progress property.
+type Question struct {
+	History *facts.History
+	// Goal is the missing tuple, or that of Transient which holds for too long.
+	Goal      datalog.Fact
+	Transient *datalog.Transient
+	Needs     []Need // those of the conflict
+	Period    int    // that with which the run seems to end, at least 1
+	// Underway reports whether a guard only lacks a message that is in transit or in a queue.
+	Underway func(*facts.Guard) bool
+	// InVain reports whether the head that a guard prevents comes about anyway.
+	InVain func(*facts.Guard, datalog.Fact) bool
+}
+
+// Result is the answer to a [Question].
+type Result struct {
+	Loop  *Loop  // nil unless the run is known to be stuck
+	Waits []Wait // the confirmed ones, or else the near misses
+}
+
+// DefaultWork limits the tests of one run, unless the context comes from [WithWork].
+const DefaultWork = 2 * meter.Second
+
+type workKey struct{}
+
+// WithWork sets the limit for the tests of each run that is explained under a context.
+func WithWork(ctx context.Context, work meter.Work) context.Context {
+	return context.WithValue(ctx, workKey{}, work)
+}
+
+// inquiry is the state of [Find].
+type inquiry struct {
+	Question
+	ctx  context.Context // ends with the work
+	work meter.Work
+
+	timers  []datalog.Timer
+	loop    *Loop
+	stuck   *rerun // without lifts
+	healthy healthyRun
+}
+
+// candidate is a possible wait, with its tests from the mildest on.
+type candidate []trial
+
+// trial is one test, with the rule instances that can stand for it if it passes.
+type trial struct {
+	test      Test
+	lift      waiver.Lift
+	instances []Wait
+}
+
+// Find tests the waits of a run. If the work ends, it returns those that it has confirmed.
+func Find(ctx context.Context, question Question) Result {
+	work, limited := ctx.Value(workKey{}).(meter.Work)
+	if !limited {
+		work = DefaultWork
+	}
+	testing, cancel := meter.WithLimit(ctx, work)
+	defer cancel()
+	q := &inquiry{Question: question, ctx: testing, work: work, timers: question.History.Program.Timers()}
+	if !q.findLoop() {
+		return Result{Waits: q.nearMisses(q.closestAttempts(ctx), Untested)}
+	}
+	if found := q.testRules(); found != nil {
+		return Result{q.loop, found}
+	}
+	attempts := q.closestAttempts(ctx)
+	if found := q.confirm(q.options(attempts)); found != nil {
+		return Result{q.loop, []Wait{found[0].Wait}}
+	}
+	if testing.Err() != nil {
+		return Result{q.loop, q.nearMisses(attempts, Untested)}
+	}
+	attempts = slices.DeleteFunc(attempts, func(w Wait) bool { return w.Guard.Option != nil })
+	return Result{q.loop, q.nearMisses(attempts, Unconfirmed)}
+}
+
+// testRules returns the abnormal guards that pass, or else the deepest message, or else the normal guards.
+func (q *inquiry) testRules() (list []Wait) {
+	q.findHealthyRun()
+	abnormal, normal := q.guards()
+	found := q.confirm(abnormal)
+	if found == nil {
+		found = deepest(q.confirm(q.messages()))
+	}
+	if found == nil {
+		found = q.confirm(normal)
+	}
+	for _, r := range found {
+		list = append(list, r.Wait)
+	}
+	return list
+}
+
+// waitAt describes an attempt that fails at a guard, which may be nil. It reports false if that is no
+// step that a live node misses.
+func (q *inquiry) waitAt(attempt facts.Binding, g *facts.Guard) (Wait, bool) {
+	h := q.History
+	head, _ := h.Source(attempt.Wanted())
+	w := Wait{Node: h.Location(attempt), Head: head, Guard: g}
+	if g == nil || !q.isLive(w.Node) || !h.IsHandler(attempt.Rule) {
+		return w, false
+	}
+	g.Keeps = h.Deletes(attempt.Rule)
+	return w, !q.InVain(g, head)
+}
+
+func (q *inquiry) isLive(node string) bool {
+	return node != "" && !q.History.CrashedBefore(node, q.Goal.Time+1)
+}

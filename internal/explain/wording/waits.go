@@ -1,0 +1,67 @@
+package wording
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
+)
+
+// waitsInOrder returns the waits that are true only of their own rounds, and then those of the end.
+func (p Prose) waitsInOrder() []*story.Step {
+	round := func(wait *story.Step) int {
+		if wait.Refusal().AtEnd {
+			return p.Violated.Time
+		}
+		return wait.Time
+	}
+	return slices.SortedStableFunc(slices.Values(p.Waits), func(a, b *story.Step) int { return round(a) - round(b) })
+}
+
+// waitClauses writes a wait with the message that it refuses, and with its evidence.
+func (p Prose) waitClauses(wait *story.Step) (list []Phrase) {
+	if m := wait.Refusal().On; m != nil {
+		list = append(list, Phrase{Text: "on " + p.event(m)})
+	}
+	list = append(list, p.clauses(p.Phrases([]*story.Moment{wait.Alone()})[0])...)
+	return append(list, Phrase{Text: Labeler{Story: p.Story}.Evidence(wait)})
+}
+
+// Evidence writes the result of the test of a wait. It describes a rerun, because a waiver is no fix.
+func (w Labeler) Evidence(s *story.Step) string {
+	var change string
+	switch wait := s.Refusal().Wait; wait.Test {
+	case waits.Untested, waits.Unconfirmed:
+		return w.Word(string(wait.Test), "?")
+	case waits.WaivedOnce:
+		change = "waives this guard once"
+	case waits.WaivedForTurn:
+		change = "waives this guard" + w.atNodes(wait) + " for one turn"
+	case waits.WaivedForGood:
+		change = "keeps waiving this guard" + w.atNodes(wait)
+	case waits.Taken:
+		change = "takes this option"
+	case waits.Delivered:
+		change = "delivers " + w.Payload(wait.Message)
+		if wait.Others > 0 {
+			change += fmt.Sprintf(" and %d more", wait.Others)
+		}
+	}
+	return w.Word("confirmed: a rerun that "+change+" ends the wait", "")
+}
+
+func (w Labeler) atNodes(wait waits.Wait) string {
+	if len(wait.Lift.Nodes) == 1 {
+		return ""
+	}
+	return fmt.Sprintf(" at %d nodes", len(wait.Lift.Nodes))
+}
+
+// doubt marks the label of a wait that no test confirms.
+func (w Labeler) doubt(s *story.Step) string {
+	if !s.Refusal().Lasting || s.Refusal().Wait.Test.Confirms() || w.Missed {
+		return ""
+	}
+	return " (" + w.Evidence(s) + ")"
+}
