@@ -4,8 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/base/meter"
 	"molly/internal/dev/causes"
 	"molly/internal/explain/story"
+	"molly/internal/explain/waits"
 )
 
 // Causes is the law that the cause and the diagrams of a violation are true and complete. Each
@@ -23,7 +25,8 @@ func explained(edit func(*causes.Explanation)) Law {
 			return
 		}
 		for _, sc := range t.scenariosToExplain(s) {
-			e := must(causes.Explain(t.ctx, s.Question, sc, pick(t.Rand, 0.0, 1)))
+			height := pick(t.Rand, 0.0, 1)
+			e := must(causes.Explain(waits.WithWork(t.ctx, t.waitsWork()), s.Question, sc, height))
 			if e == nil {
 				continue
 			}
@@ -72,4 +75,13 @@ func explained(edit func(*causes.Explanation)) Law {
 		check: check, preferences: preferences{violated: true}, decides: 0.5, evidence: []string{"violation", "messages", "slice", "wait"},
 		share: 1.6, // a third of the programs have no violation
 	}
+}
+
+// waitsWork is mostly enough only for a run whose state repeats. Each figure follows a growing run again,
+// for a thousand rounds, and a cause must also be true if its tests end early.
+func (t *trial) waitsWork() meter.Work {
+	if t.IntN(10) == 0 {
+		return waits.DefaultWork
+	}
+	return waits.DefaultWork / 200
 }
