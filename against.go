@@ -3,12 +3,16 @@ package molly
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 
 	"molly/export/text"
+	"molly/failure"
 	"molly/internal/decide"
 	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
+	"molly/internal/spec/offered"
 	"molly/viz/view"
 )
 
@@ -48,7 +52,7 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 	if len(x.Violated) == 0 {
 		return nil, nil, view.ErrNothingViolated
 	}
-	result := &Against{Spec: fix.Name()}
+	result := &Against{Spec: q.nameOfFix(fix)}
 	fixed, err := q.replayOn(ctx, sc, fix, q.Spec)
 	if err == nil {
 		fixed, err = q.followOn(ctx, x.Scenario, fix, fixed)
@@ -111,7 +115,7 @@ func (q *Question) replayOn(ctx context.Context, sc Scenario, p *Program, spec S
 	if other, err = other.UnderForRun(ctx, spec, sc...); err != nil {
 		return nil, err
 	}
-	other, faults, err := other.Allowing(sc)
+	other, faults, err := other.Allowing(other.withoutDisabled(ctx, sc))
 	if err != nil {
 		return nil, err
 	}
@@ -119,4 +123,35 @@ func (q *Question) replayOn(ctx context.Context, sc Scenario, p *Program, spec S
 		return nil, err
 	}
 	return other.Run(ctx, sc)
+}
+
+// withoutDisabled removes the inputs and declared faults for which the program has a rule, but
+// which that rule offers in no run. They have no effect, like those that only this run does not offer.
+func (q *Question) withoutDisabled(ctx context.Context, sc Scenario) []Fault {
+	source := q.Source().Datalog()
+	faults := offered.Number(ctx, source, q.Nodes, q.Spec, sc)
+	named, err := source.WithScenario(q.Nodes, q.Spec, faults)
+	if err != nil {
+		return sc // the replay reports the error
+	}
+	declared := named.Choices()
+	return slices.DeleteFunc(faults, func(f Fault) bool {
+		if f.Kind != failure.Input && f.Kind != failure.Declared {
+			return false
+		}
+		_, undeclared := declared.Find(f)
+		_, impossible := q.Spec.Inputs.Find(f)
+		return undeclared == nil && impossible != nil
+	})
+}
+
+// nameOfFix adds the definitions that only the fix has, because its files can be those of q.
+func (q *Question) nameOfFix(fix *Program) string {
+	own := slices.DeleteFunc(slices.Clone(fix.Define), func(d string) bool {
+		return slices.Contains(q.Program.Define, d)
+	})
+	if len(own) == 0 {
+		return fix.Name()
+	}
+	return fix.Name() + " with " + strings.Join(own, " ")
 }

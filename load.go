@@ -61,15 +61,15 @@ func LoadFS(ctx context.Context, files fs.FS, names ...string) (*Program, error)
 	return Sources{FS: files}.Load(ctx, names...)
 }
 
-// Parse parses and checks source text, which cannot include files. Source positions use name as the
-// file name. The error is a *LoadError.
+// Parse parses and checks source text, which can include only bundled protocols. Source positions
+// use name as the file name. The error is a *LoadError.
 func Parse(name, text string) (*Program, error) {
 	return ParseContext(context.Background(), name, text)
 }
 
 // ParseContext is [Parse] with cancellation. The error is a *LoadError or the context's.
 func ParseContext(ctx context.Context, name, text string) (*Program, error) {
-	p, found := dedalus.Loader{Context: ctx}.ParseString(name, text)
+	p, found := dedalus.Loader{Context: ctx, Library: protocols.Library()}.ParseString(name, text)
 	if ended := context.Cause(ctx); ended != nil && p == nil {
 		return nil, ended
 	}

@@ -88,6 +88,7 @@ var allCodes = []Code{
 	{"silent-node", Warning, "a node that cannot send or receive messages", true},
 	{"single-use", Warning, "a variable that is used once", true},
 	{"stable", Error, "an invalid stable declaration", false},
+	{"stale-figure", Warning, "a stored figure whose faults cause no violation", true},
 	{"swapped", Warning, "swapped arguments that disable an invariant", true},
 	{"syntax", Error, "a syntax error", false},
 	{"time", Error, "an invalid or misplaced time annotation", false},

@@ -26,15 +26,23 @@ func (ld *loading) fileHint(name string, err error) string {
 			return "did you mean " + near + "?"
 		}
 	}
+	if !absent(err) && !errors.Is(err, errIsDirectory) {
+		return ""
+	}
+	return ld.libraryHint(name, absent(err))
+}
+
+// libraryHint lists the bundled protocols in a directory or, if guess is set, suggests a similar name.
+func (ld *loading) libraryHint(name string, guess bool) string {
 	library := ld.loader.Library
-	if library == nil || (!absent(err) && !errors.Is(err, errIsDirectory)) {
+	if library == nil {
 		return ""
 	}
 	dirName := path.Clean(filepath.ToSlash(name))
 	if list := programsIn(library, dirName); len(list) > 0 {
 		return dirName + " is a directory of bundled protocols: " + listed(dirName, list, ".ded")
 	}
-	if !absent(err) {
+	if !guess {
 		return ""
 	}
 	var names []string

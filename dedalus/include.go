@@ -1,32 +1,60 @@
 package dedalus
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 )
 
-// lookUp finds an included file in the directory of the including file, then those of the root
-// files, then the include directories. On failure it returns an error message.
+// lookUp finds an included file, or else the bundled spec of that name. On failure it returns an
+// error message.
 func (ld *loading) lookUp(from *source, name string) (f fileRef, text, problem string) {
+	bundled, bundledText, isBundled := ld.bundled(name)
+	if !isBundled {
+		return ld.search(from, name)
+	}
+	// An edited copy must hide the bundled spec, even if the name lacks the suffix.
+	for _, candidate := range []string{name, bundled.path} {
+		for _, f := range ld.candidates(from, candidate) {
+			if _, err := ld.loader.text(f); !absent(err) && !errors.Is(err, errIsDirectory) {
+				return ld.search(from, candidate)
+			}
+		}
+	}
+	return bundled, bundledText, ""
+}
+
+// candidates lists the paths of an included file: in the directory of the including file, then those
+// of the root files, then the include directories.
+func (ld *loading) candidates(from *source, name string) (list []fileRef) {
+	if ld.closed {
+		return nil
+	}
+	dirs := append([]directory{from.dir}, ld.roots...)
+	for _, dir := range ld.loader.IncludeDirs {
+		dirs = append(dirs, directory{dir: dir})
+	}
+	seen := map[string]bool{}
+	for _, dir := range dirs {
+		if f := dir.join(name); !seen[f.key()] {
+			seen[f.key()] = true
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
+// search reads the first candidate that exists.
+func (ld *loading) search(from *source, name string) (f fileRef, text, problem string) {
 	if ld.closed {
 		return f, "", fmt.Sprintf("cannot include %q", name)
 	}
 	if name == "" {
 		return f, "", "missing file name in include"
 	}
-	dirs := append([]directory{from.dir}, ld.roots...)
-	for _, dir := range ld.loader.IncludeDirs {
-		dirs = append(dirs, directory{dir: dir})
-	}
 	var tried []string
-	seen := map[string]bool{}
-	for _, dir := range dirs {
-		f := dir.join(name)
-		if seen[f.key()] {
-			continue
-		}
-		seen[f.key()] = true
+	for _, f := range ld.candidates(from, name) {
 		text, err := ld.loader.text(f)
 		switch {
 		case err == nil:

@@ -8,6 +8,7 @@ import (
 	"iter"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/dedalus/internal/ast"
@@ -54,7 +55,8 @@ func ParseString(name, src string) (*Program, Diagnostics) {
 	return Loader{}.ParseString(name, src)
 }
 
-// ParseString is like the function [ParseString], but uses the loader's context and constants.
+// ParseString is like the function [ParseString], but uses the loader's context, constants and
+// library, whose files the text can include.
 func (l Loader) ParseString(name, src string) (*Program, Diagnostics) {
 	ld := newLoading(l)
 	ld.closed = true
@@ -184,7 +186,11 @@ func (ld *loading) parse(s *source) (comments []syntax.Token, clauses iter.Seq[*
 
 // include reads the file that an include clause names.
 func (ld *loading) include(from *source, n *syntax.Tree) {
-	if ld.reloading {
+	clause := inclusion{file: from.Name, name: n.Include.Value}
+	if ld.reloaded != nil {
+		if next := len(ld.sources); next < len(ld.reloaded) && ld.reloaded[next].includedBy == clause {
+			ld.rereadNext()
+		}
 		return
 	}
 	at := ast.SpanOf(*n.Include)
@@ -197,15 +203,18 @@ func (ld *loading) include(from *source, n *syntax.Tree) {
 	f, text, problem := ld.lookUp(from, name)
 	if problem != "" {
 		ld.Broken = true
-		hint := ""
-		if ld.closed {
+		// A name such as "util.ded" is meant as the user's own file.
+		hint := ld.libraryHint(name, strings.Contains(name, "/") || filepath.Ext(name) == "")
+		if hint == "" && ld.closed {
 			hint = "a program passed as a string cannot include files"
 		}
 		ld.Fail(at, "include", problem, hint)
 		return
 	}
 	if ld.once(f.key()) {
-		ld.read(newSource(f.source(text, false), f.dir()))
+		included := f.source(text, false)
+		included.includedBy = clause
+		ld.read(newSource(included, f.dir()))
 	}
 }
 
@@ -231,7 +240,7 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 		settings: ld.gather.settings, language: ld.Language, meaning: ld.Defaults,
 		sources: ld.sources, byName: ld.FileNamed, roles: values(ld.Roles), replacedNodes: ld.ReplacedNodes,
 		warnings: found, ignores: ld.ignore, misspelled: diagnosticsOf(ld.Misspelled),
-		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes,
+		times: ld.Times, overwrites: ld.Overwrites, offNodes: ld.OffNodes, queues: ld.Queues,
 	}
 	d.Roles = map[string]string{}
 	for _, r := range slices.Backward(p.roles) {

@@ -41,7 +41,7 @@ type loading struct {
 	*unit.Unit
 	sources []Source
 	loader  Loader
-	closed  bool              // includes are not allowed
+	closed  bool              // only bundled files can be included
 	roots   []directory       // directories of the root files
 	seen    map[string]bool   // the files that were read, by key
 	gather  directives        // the settings from directives
@@ -50,7 +50,7 @@ type loading struct {
 
 	compared map[datalog.Position][]string // see [datalog.Program.ComparedConstants]
 
-	reloading bool // the sources are given, so include clauses are ignored
+	reloaded []Source // if set, these sources are read instead of files
 }
 
 func newLoading(l Loader) *loading {

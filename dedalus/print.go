@@ -2,6 +2,7 @@ package dedalus
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -64,11 +65,18 @@ func (p *Program) writeSources(b *strings.Builder) {
 	}
 	for _, s := range p.sources {
 		for c := range syntax.ScanClauses(s.Name, s.Text) {
-			if n := c.Tree(); n.Include == nil && n.Const == nil && n.Role == nil {
+			if n := c.Tree(); n.Include == nil && n.Const == nil && n.Role == nil && !p.isExtendedQueue(n) {
 				b.WriteString(ast.OneLine(c) + "\n")
 			}
 		}
 	}
+}
+
+// isExtendedQueue reports whether a clause declares a queue that a later declaration replaces.
+func (p *Program) isExtendedQueue(n *syntax.Tree) bool {
+	return n.Queue != nil && !slices.ContainsFunc(p.queues, func(q ast.Queue) bool {
+		return q[0].Pos == ast.SpanOf(n.Queue[0].Name).Pos
+	})
 }
 
 // String formats the settings as a directive line, or returns "" if none is set.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/lower"
 	"molly/dedalus/internal/report"
 	"molly/dedalus/internal/unit"
@@ -31,6 +32,7 @@ type Program struct {
 	misspelled Diagnostics
 	overwrites []unit.Overwrite
 	offNodes   map[string]bool // the relations that hold history at a location that is not a node
+	queues     []ast.Queue     // without those that another file extends
 	selected   []string
 	settled    *settledChoices
 }

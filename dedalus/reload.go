@@ -2,13 +2,14 @@ package dedalus
 
 import (
 	"context"
+	"slices"
 
 	"molly/dedalus/internal/unit"
 	"molly/dedalus/syntax"
 )
 
 // Reload checks the program again with other contents for its sources, in the order of
-// [Program.Sources]. It reads no files and ignores include clauses. Overridden constants and
+// [Program.Sources]. It reads no files and ignores new include clauses. Overridden constants and
 // roles, and selected properties are kept. The program is nil if there is an error.
 func (p *Program) Reload(ctx context.Context, files []*syntax.File) (*Program, Diagnostics) {
 	return p.reload(ctx, files, p.meaning.Legacy)
@@ -42,9 +43,7 @@ func (p *Program) parsed() (files []*syntax.File) {
 }
 
 func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit.Legacy) (*Program, Diagnostics) {
-	var current *syntax.File
 	l := Loader{Context: ctx, Constants: map[string]string{}, Roles: map[string][]string{}}
-	l.Syntax = func(string, string) *syntax.File { return current }
 	for _, k := range p.constants {
 		if k.Given {
 			l.Constants[k.Name] = k.Value.String()
@@ -56,10 +55,14 @@ func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit
 		}
 	}
 	ld := newLoading(l)
-	ld.reloading, ld.Legacy = true, meaning
-	for i, s := range p.sources {
-		current, s.Text = files[i], files[i].Text
-		ld.read(newSource(s, directory{}))
+	ld.Legacy = meaning
+	ld.loader.Syntax = func(string, string) *syntax.File { return files[len(ld.sources)-1] }
+	ld.reloaded = slices.Clone(p.sources)
+	for i := range ld.reloaded {
+		ld.reloaded[i].Text = files[i].Text
+	}
+	for len(ld.sources) < len(ld.reloaded) {
+		ld.rereadNext()
 	}
 	q, found := ld.finish()
 	if q == nil {
@@ -71,3 +74,7 @@ func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit
 	}
 	return q, found
 }
+
+// rereadNext reads the next source of a reloaded program. Its includes are expanded in place again,
+// because certificates and the names of inputs depend on the order of the clauses.
+func (ld *loading) rereadNext() { ld.read(newSource(ld.reloaded[len(ld.sources)], directory{})) }

@@ -27,8 +27,12 @@ type Source struct {
 	// Marked means that the file begins with a byte order mark, which Text omits.
 	Marked bool
 
-	raw string // the content before decoding
+	raw        string    // the content before decoding
+	includedBy inclusion // the clause that has loaded it, unless Named
 }
+
+// inclusion identifies an include clause by its file and its quoted name, which survive edits.
+type inclusion struct{ file, name string }
 
 // Bytes returns the exact bytes of the source.
 func (s Source) Bytes() []byte {

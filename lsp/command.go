@@ -148,9 +148,7 @@ func (q *request) verify(t target) (string, error) {
 		if t.Line == nil || e.Pos.Line != d.text.row(*t.Line) {
 			continue
 		}
-		if p, err = resized(q.ctx, p, e); err != nil {
-			return "", err
-		}
+		p = variant(p, e)
 		if e.Unbounded() {
 			return proofReport(q.ctx, p, e)
 		}

@@ -47,6 +47,12 @@ func (c *completer) comment(typed string) {
 		c.add(1, roleKey, roleKey+"=", completeProperty, settingDocs[roleKey], "")
 	}
 	if keyword == "expect" {
+		declared := c.request.declared(c.d.path)
+		for _, name := range sortedKeys(declared) {
+			if declared[name] == constant {
+				c.add(1, name, name+"=", completeConstant, "constant", "")
+			}
+		}
 		c.add(2, "→", "→ ", completeKeyword, "followed by the verdict", "")
 	}
 }

@@ -23,7 +23,7 @@ func (q *request) definition(p positionParams) ([]Location, error) {
 	if err != nil {
 		return nil, err
 	}
-	if file := q.includedAt(d, offset); file != "" {
+	if file := q.includedAt(d, offset); file != "" && !isBundled(file) {
 		return []Location{{URI: q.uri(file)}}, nil
 	}
 	s, ok := q.symbolAt(d, offset)
@@ -36,7 +36,7 @@ func (q *request) definition(p positionParams) ([]Location, error) {
 	}
 	var list []Location
 	for _, o := range uses {
-		if o.defines() {
+		if o.defines() && !o.isBundled() {
 			list = append(list, q.location(o))
 		}
 	}
@@ -90,7 +90,7 @@ func (q *request) references(p referenceParams) ([]Location, error) {
 	}
 	list := []Location{}
 	for _, o := range q.allOccurrences(s) {
-		if p.Context.IncludeDeclaration || !o.defines() {
+		if !o.isBundled() && (p.Context.IncludeDeclaration || !o.defines()) {
 			list = append(list, q.location(o))
 		}
 	}

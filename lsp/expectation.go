@@ -3,13 +3,11 @@ package lsp
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"time"
 
 	"molly"
-	"molly/dedalus"
 	"molly/export/text"
 	"molly/verify"
 	"molly/verify/expect"
@@ -36,18 +34,12 @@ func checkExpectation(ctx context.Context, p *molly.Program, e expect.Expectatio
 	return "✓ " + string(e.Verdict), nil
 }
 
-// resized returns the program with the roles of an expectation.
-func resized(ctx context.Context, p *molly.Program, e expect.Expectation) (*molly.Program, error) {
+// variant returns the program with the constants and roles of an expectation.
+func variant(p *molly.Program, e expect.Expectation) *molly.Program {
 	other := *p
-	for _, role := range e.Roles {
-		program, problems := other.Program.WithRoles(ctx, role)
-		if program == nil {
-			return nil, errors.New(problems.Errors()[0].Message)
-		}
-		other.Program = program
-		other.Define = append(slices.Clip(other.Define), dedalus.RolePrefix+role.String())
-	}
-	return &other, nil
+	other.Program = e.Program(p.Program)
+	other.Define = e.Define(p.Define)
+	return &other
 }
 
 // proofReport decides an unbounded expectation, and formats the result as molly prove does.

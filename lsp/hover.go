@@ -161,6 +161,9 @@ func usesHelper(p *datalog.Program, r *datalog.Rule) bool {
 
 // link formats a Markdown link to a symbol's line.
 func (q *request) link(s symbol) string {
+	if s.isBundled() {
+		return fmt.Sprintf("%s:%d", s.file, s.token.Pos.Line)
+	}
 	return fmt.Sprintf("[%s:%d](%s#L%[2]d)", shortName(s.file), s.token.Pos.Line, q.uri(s.file))
 }
 

@@ -3,7 +3,7 @@ package lsp
 // keywordDocs are the hover texts for keywords and operators.
 var keywordDocs = map[string]string{
 	"notin":   "`notin p(…)`: no tuple of `p` matches. A `_` in it means any value; every variable must be bound elsewhere.",
-	"include": "`include \"file.ded\";` loads another file once. The path is relative to this file, or else to a file on the command line.",
+	"include": "`include \"file.ded\";` loads another file once. The path is relative to this file, or else to a file on the command line. It can also name a bundled protocol.",
 	"const":   "`const K = 3;` declares a constant. `molly verify -D K=5` overrides it.",
 	"stable":  "`stable p, q;`: the tuples of `p` and `q` survive a restart.",
 	"may":     "`may p(\"a\")@2..6;` is an input: it holds at one of these times, or not at all. `may p(N) :- …;` can fire or not, in every round. A search tries all choices.",

@@ -98,7 +98,9 @@ func (n *snapshot) diagnose(s *Server) map[string][]finding {
 		roots, _ := n.programsOf(path)
 		for _, root := range roots {
 			for _, file := range n.filesOf(root) {
-				found[file] = nil
+				if !isBundled(file) {
+					found[file] = nil
+				}
 			}
 		}
 	}
@@ -116,6 +118,7 @@ func (n *snapshot) findingsIn(s *Server, file string) []finding {
 	count := map[string]int{}
 	for _, root := range roots {
 		for _, d := range n.program(s.ctx, root).findings() {
+			d = n.outsideBundled(d, root)
 			if at := n.fileOf(d.Pos, root); at != file || (alone && n.suppressed(s, d, root)) {
 				continue
 			}
@@ -184,7 +187,8 @@ func (n *snapshot) toProtocol(s *Server, file string, d dedalus.Diagnostic, root
 	}
 	var more strings.Builder
 	for _, note := range d.Notes {
-		if note.Pos.IsValid() && s.client.TextDocument.PublishDiagnostics.RelatedInformation {
+		linkable := note.Pos.IsValid() && !isBundled(note.Pos.File)
+		if linkable && s.client.TextDocument.PublishDiagnostics.RelatedInformation {
 			at := n.fileOf(note.Pos, root)
 			shown.RelatedInformation = append(shown.RelatedInformation, relatedInformation{
 				Location{n.uri(at), n.rangeOf(s, at, note.Pos, 1)}, note.Text,

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/dedalus"
 	"molly/dedalus/syntax"
 	"molly/internal/base/lazy"
 )
@@ -13,7 +14,7 @@ import (
 // The roles in directives and expectations are symbols of their own; see settingNames.
 var (
 	labelComment  = lazy.Regexp(`^//\s*label\s+(.*)`)
-	figureComment = lazy.Regexp(`^//\s*figure\s+[\w.-]+\s*:\s*(-.*)`)
+	figureComment = lazy.Regexp(`^//[\s\pZ]*figure[\s\pZ]+[\w.-]+[\s\pZ]*:[\s\pZ]*(-.*)`)
 	expectComment = lazy.Regexp(`^//\s*expect:(.*)`)
 )
 
@@ -27,7 +28,7 @@ var (
 	columnName = lazy.Regexp(`\{\{|\\\$|\$[^$]*\$|\{ *([\w.?]+) *\}`)
 )
 
-var shellWord = lazy.Regexp(`((?:'[^']*'|"(?:\\.|[^"\\])*"|[^\s'"])+)`)
+var shellWord = lazy.Regexp(`((?:'[^']*'|"(?:\\.|[^"\\])*"|[^\s\pZ'"])+)`)
 
 // fragment is a part of a comment.
 type fragment struct {
@@ -46,7 +47,7 @@ func (f fragment) find(pattern *regexp.Regexp) (list []fragment) {
 }
 
 // commentOccurrences returns the occurrences of s in stored labels, in stored figures and in the
-// faults of expectations.
+// constants and faults of expectations.
 func (n *snapshot) commentOccurrences(s symbol) (list []symbol) {
 	if s.kind == variable {
 		return nil
@@ -82,6 +83,11 @@ func namesInComment(comment fragment, s symbol) (names []fragment) {
 		if s.kind == relation {
 			names = append(names, expectation.find(tupleName())...)
 		}
+		if s.kind == constant && !slices.Contains(dedalus.SettingKeys(), s.name) {
+			for _, word := range expectation.find(shellWord()) {
+				names = append(names, word.find(assignedName())...)
+			}
+		}
 	}
 	for _, flags := range comment.find(figureComment()) {
 		previous := ""
@@ -115,6 +121,8 @@ var (
 	tupleFlags    = []string{"arrive", "fault", "hold", "input", "lineage", "lose", "lost-write"}
 )
 
+var constantFlags = []string{"-D", "against", "define"}
+
 // namesInFlag reads the value of a flag of molly draw.
 func namesInFlag(flag string, value fragment, s symbol) []fragment {
 	switch {
@@ -124,7 +132,7 @@ func namesInFlag(flag string, value fragment, s symbol) []fragment {
 		return value.find(selectedName())
 	case s.kind == relation && slices.Contains(tupleFlags, flag):
 		return value.find(tupleName())
-	case s.kind == constant && (flag == "define" || flag == "-D"), s.kind == nodeRole && flag == roleKey:
+	case s.kind == constant && slices.Contains(constantFlags, flag), s.kind == nodeRole && flag == roleKey:
 		return value.find(assignedName())
 	case s.kind == nodeRole && (flag == "order" || flag == "-N" || slices.Contains(nodeListKeys, flag)):
 		return value.find(listedName())

@@ -24,7 +24,8 @@ may §put("a", 1)@1;`},
 // label get={value}
 // figure f: --rename 'put={§value}' --rename 'get={value}'`},
 		{"K", `const §K = 1;
-// figure f: -D §K=2 --define=§K=3 --rename K=k`},
+// expect: §K=2 MaxK=1 → certified
+// figure f: --against §K=1 -D §K=2 --define=§K=3 --rename K=k`},
 		{"writer", `role §writer = "a", "my-writer";
 // figure f: --order my-writer,§writer --lossy '§writer->§writer' --role §writer=a,b --hide writer`},
 	} {

@@ -69,7 +69,7 @@ func (q *request) offer(d *document, list []repair.Suggestion) {
 	change := list[i].Change
 	path := q.fileOf(list[i].Pos, d.path)
 	before, current := q.text(path, q.enc), now.text(path, q.enc)
-	if before == nil || current == nil || current.content != before.content {
+	if isBundled(list[i].Pos.File) || before == nil || current == nil || current.content != before.content {
 		q.notify("window/showMessage", messageParams{messageError, change.File + " has changed or is not editable"})
 		return
 	}

@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"cmp"
 	"context"
 	"path/filepath"
 	"slices"
@@ -144,8 +145,20 @@ func (n *snapshot) filesOf(root string) []string {
 }
 
 // resolveInclude returns the path of the file that from includes as name, or "".
-// Like the loader, it looks next to from and then next to root.
+// It searches like the loader.
 func (n *snapshot) resolveInclude(name, from, root string) string {
+	if isBundled(from) {
+		return bundledPath(filepath.Join(filepath.Dir(from), name))
+	}
+	found, bundled := n.findFile(name, from, root), bundledPath(name)
+	if found != "" || bundled == "" {
+		return found
+	}
+	return cmp.Or(n.findFile(bundled, from, root), bundled)
+}
+
+// findFile looks for a file next to from and then next to root, and returns its path or "".
+func (n *snapshot) findFile(name, from, root string) string {
 	for _, dir := range []string{filepath.Dir(from), filepath.Dir(root)} {
 		path := name
 		if !filepath.IsAbs(name) {

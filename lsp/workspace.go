@@ -11,6 +11,7 @@ import (
 
 	"molly/dedalus/syntax"
 	"molly/internal/base/textfile"
+	"molly/protocols"
 )
 
 // maxFiles limits the .ded files listed per folder. Files later in lexical order are ignored.
@@ -122,8 +123,13 @@ func (w *workspace) list(folder string, recursive bool) []string {
 	return list
 }
 
-// read returns a file from disk, using the cache if its size and modification time are unchanged.
+// read returns a bundled file or a file from disk. It uses the cache if the size and modification
+// time are unchanged.
 func (w *workspace) read(path string) (*savedFile, error) {
+	if text, bundled := protocols.Text(path); bundled {
+		cut := w.parse(path, text)
+		return &savedFile{text: text, syntax: cut, outline: newOutline(cut)}, nil
+	}
 	info, err := os.Stat(path)
 	if err != nil {
 		return nil, err

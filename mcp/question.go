@@ -16,7 +16,7 @@ import (
 
 // source selects the program of a tool call.
 type source struct {
-	Program string   `json:"program,omitempty" jsonschema:"Dedalus source text, without includes; set either program or files"`
+	Program string   `json:"program,omitempty" jsonschema:"Dedalus source text, which can include only bundled protocols; set either program or files"`
 	Files   []string `json:"files,omitempty" jsonschema:"paths of .ded files or names of bundled protocols, such as delivery/ack, loaded as one program; set either program or files"`
 	Define  []string `json:"define,omitempty" jsonschema:"constant overrides, as NAME=VALUE, and role overrides, such as 'role writer=w1,w2'"`
 }

@@ -2,32 +2,89 @@ package main
 
 import (
 	"context"
+	"os"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"molly"
+	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/base/lazy"
+	"molly/internal/base/setting"
 )
 
 // againstFlag names a fixed spec on which a counterexample is replayed.
 type againstFlag struct {
-	file    string
+	file    string         // "" for the spec itself
+	define  []string       // the constants of the fix, as NAME=VALUE
 	program *molly.Program // nil without the flag
 }
 
+var constantDefinition = lazy.Regexp(`^[A-Za-z_][\w.?]*=`)
+
 func (f *againstFlag) register(c *cobra.Command) {
-	c.Flags().StringVar(&f.file, "against", "", "replay the counterexample on the fixed spec in `file`, and show the deciding step")
+	const usage = "replay the counterexample on the `fix`, a file or CONSTANT=VALUE, and show the deciding step"
+	c.Flags().Func("against", usage, func(text string) error {
+		if _, err := os.Stat(text); err != nil && constantDefinition().MatchString(text) {
+			f.define = setting.Redefine(f.define, text)
+		} else {
+			f.file = text
+		}
+		return nil
+	})
 }
 
-// load reads the fixed spec with the same -I, -D and --invariant as the spec itself.
-func (f *againstFlag) load(t *tool, s sources) (err error) {
-	if f.file == "-" {
+func (f *againstFlag) given() bool { return f.file != "" || f.define != nil }
+
+// load reads the fix of a spec with the same -I, -D and --invariant as the spec itself.
+func (f *againstFlag) load(t *tool, s sources, spec *molly.Program) (err error) {
+	if !f.given() || f.program != nil {
+		return nil
+	}
+	files := spec.Files
+	if f.file != "" {
+		files = []string{f.file}
+	}
+	if slices.Contains(files, "-") {
 		return usageError("--against cannot read standard input")
 	}
-	if f.file != "" && f.program == nil {
-		f.program, err = t.load(s, []string{f.file})
+	info, missing := os.Stat(f.file)
+	if missing != nil && declares(spec, f.file) {
+		return usageError("--against: constant %s needs a value, as in --against %[1]s=VALUE", f.file)
 	}
-	return err
+	rereadable := missing != nil || info.Mode().IsRegular() // a bundled spec is, but a pipe is not
+	if f.file != "" && len(s.define) > 0 && rereadable {
+		s.define = t.declaredIn(files, s)
+	}
+	s.define = setting.Redefine(s.define, f.define...)
+	if f.program, err = t.load(s, files); err != nil {
+		return err
+	}
+	sameValue := func(a, b dedalus.Constant) bool { return a.Value == b.Value }
+	if f.file == "" && slices.EqualFunc(spec.Constants(), f.program.Constants(), sameValue) {
+		return usageError("--against: the spec already has %s; set the flawed value with -D, "+
+			"and the fixed value with --against", strings.Join(f.define, " "))
+	}
+	return nil
+}
+
+// declaredIn returns the definitions of s, except those of constants that a fix no longer declares.
+// The spec itself declares them all, so none is a typo.
+func (t *tool) declaredIn(fix []string, s sources) []string {
+	program, err := t.read(sources{include: s.include}, fix)
+	if err != nil {
+		return s.define // loading reports the error, unless these definitions avoid it
+	}
+	return slices.DeleteFunc(slices.Clone(s.define), func(d string) bool {
+		name, _, _ := strings.Cut(d, "=")
+		return !strings.HasPrefix(d, dedalus.RolePrefix) && !declares(program, name)
+	})
+}
+
+func declares(p *molly.Program, constant string) bool {
+	return slices.ContainsFunc(p.Constants(), func(k dedalus.Constant) bool { return k.Name == constant })
 }
 
 // noteProblem warns if a figure of a scenario cannot mark a deciding step.

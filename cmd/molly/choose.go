@@ -69,7 +69,7 @@ func recoveryFor(c *cobra.Command) decide.RecoverySearch {
 // loadAndVerify loads the fix, if there is one, and chooses bounds that are long enough for it too.
 func (f *againstFlag) loadAndVerify(s sources, how molly.ChooseOptions) chooser {
 	return func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-		if err := f.load(t, s); err != nil {
+		if err := f.load(t, s, p); err != nil {
 			return nil, err
 		}
 		if f.program != nil {
@@ -170,7 +170,7 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 			return f.against.loadAndVerify(f.sources, molly.ChooseOptions{Recovery: decide.BriefRecovery})(t, p, o)
 		case !f.faults.Given() && (claimed || f.lineage.goal == witness):
 			return f.forClaim(t, p, o)
-		case f.against.file != "":
+		case f.against.given():
 			return f.forBothRuns(t, p, o)
 		case !f.faults.Given() && f.lineage.isTuple():
 			return f.forGoal(t, p, o)
@@ -205,7 +205,7 @@ func (f *drawFlags) forGoal(t *tool, p *molly.Program, o molly.Options) (*molly.
 
 // forBothRuns is forRun, but leaves the fix enough time to recover from the faults too.
 func (f *drawFlags) forBothRuns(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-	if err := f.against.load(t, f.sources); err != nil {
+	if err := f.against.load(t, f.sources, p); err != nil {
 		return nil, err
 	}
 	if fixed, err := f.forRun(t, f.against.program, o); err == nil { // the replay reports an error

@@ -37,7 +37,8 @@ type drawFlags struct {
 	stored         string // the name of a figure in the spec
 	figure         cli.FigureFlags
 
-	sampled *decide.Witness // see forClaim
+	sampled  *decide.Witness // see forClaim
+	storedAt *storedLine     // the first line of the stored figure, or nil
 }
 
 func (t *tool) drawCommand() *cobra.Command {
@@ -106,7 +107,7 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err := f.resolve(e); err != nil {
 		return err
 	}
-	if err := f.against.load(t, f.sources); err != nil {
+	if err := f.against.load(t, f.sources, e.Program); err != nil {
 		return err
 	}
 	if f.counterexample {
@@ -159,6 +160,9 @@ func (f *drawFlags) checkRun(
 		return nil, err
 	}
 	f.lineage.noteEarlier(e, x, goals)
+	if !claimed {
+		f.warnStale(e, x)
+	}
 	witnessByDefault := claimed && f.lineage.goal == "" && f.style != "lamport" && !f.difference
 	if f.lineage.goal == witness || witnessByDefault {
 		if goals = view.Claims(x.Run); goals == nil && f.lineage.goal == witness {
@@ -260,17 +264,17 @@ func (f *drawFlags) check(c *cobra.Command) error {
 		return usageError("--style %s cannot be combined with --lanes, --full or --fold", f.style)
 	case f.style == "lamport" && f.lineage.goal != "" && !f.lineage.pair:
 		return usageError("--style %s cannot be combined with --lineage, unless --pair draws both", f.style)
-	case f.difference && f.against.file == "" && ofRun && f.style != "lamport":
+	case f.difference && !f.against.given() && ofRun && f.style != "lamport":
 		return usageError("--difference with --style %s requires --against", f.style)
-	case f.against.file != "" && (f.style == "lamport" || f.lineage.ldfi || (f.lineage.goal != "" && (f.lineage.goal != violation || !f.lineage.ofSteps(c)))):
+	case f.against.given() && (f.style == "lamport" || f.lineage.ldfi || (f.lineage.goal != "" && (f.lineage.goal != violation || !f.lineage.ofSteps(c)))):
 		return usageError("--against requires an outline, a step chart, a state table or the default diagram of --lineage violation")
-	case f.against.file != "" && f.difference && f.lineage.goal != "":
+	case f.against.given() && f.difference && f.lineage.goal != "":
 		return usageError("--against with --difference cannot be combined with --lineage")
 	case f.counterexample && faults:
 		return usageError("--counterexample cannot be combined with fault flags such as --omit and --crash")
 	case f.failureFree && (faults || f.counterexample):
 		return usageError("--failure-free cannot be combined with --omit, --crash or --counterexample")
-	case f.difference && !faults && !f.counterexample && f.against.file == "":
+	case f.difference && !faults && !f.counterexample && !f.against.given():
 		return usageError("--difference requires a run with faults: add --omit, --crash or --counterexample")
 	case f.lineage.pair, f.charted(): // these use the flags of space-time diagrams
 	case f.lineage.goal != "" && c.Flags().Changed("only"):

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"molly"
 	"molly/datalog"
@@ -18,6 +19,7 @@ import (
 	"molly/internal/base/latex"
 	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
+	"molly/internal/base/setting"
 	"molly/internal/base/shell"
 	"molly/viz/format"
 )
@@ -30,8 +32,22 @@ var nearFigureComment = lazy.Regexp(`(?i)^[\s/]*(molly:?\s*)?fig(ures?|\.)?\b.*[
 
 // storedLine is one such comment. Lines with the same figure name are concatenated.
 type storedLine struct {
-	pos   datalog.Position
-	flags string
+	pos    datalog.Position
+	source string // the whole line
+	flags  string
+}
+
+// quotedOrSpace matches the parts of a line that a shell takes literally, and all kinds of spaces.
+var quotedOrSpace = lazy.Regexp(`'[^']*'|"(?:\\.|[^"\\])*"|\\.|\pZ`)
+
+// plainSpaces replaces the unquoted no-break spaces, and similar ones, which pasted text can have.
+func plainSpaces(line string) string {
+	return quotedOrSpace().ReplaceAllStringFunc(line, func(match string) string {
+		if strings.TrimSpace(match) == "" {
+			return " "
+		}
+		return match
+	})
 }
 
 // drawStored draws the figures that --figure names.
@@ -73,11 +89,12 @@ func (t *tool) storedFigures(ctx context.Context, program *molly.Program) (names
 			continue
 		}
 		for _, comment := range dedalus.Comments(ctx, source.Name, source.Text) {
+			comment.Text = plainSpaces(comment.Text)
 			if m := figureComment().FindStringSubmatch(comment.Text); m != nil {
 				if lines[m[1]] == nil {
 					names = append(names, m[1])
 				}
-				lines[m[1]] = append(lines[m[1]], storedLine{comment.Pos, m[2]})
+				lines[m[1]] = append(lines[m[1]], storedLine{comment.Pos, comment.Line, m[2]})
 			} else if nearFigureComment().MatchString(comment.Text) {
 				warning := dedalus.Warned("figure-comment", "this comment is ignored: %s", figureMistake(comment.Text))
 				warning.Pos, warning.Line = comment.Pos, comment.Line
@@ -95,16 +112,27 @@ func figureMistake(comment string) string {
 	return "a stored figure has the form // figure NAME: FLAGS"
 }
 
-// drawFigure draws with the stored flags, followed by those of the command line.
+// drawFigure draws with the stored flags and those of the command line, which take precedence.
 func (t *tool) drawFigure(outer *cobra.Command, lines []storedLine, redirected bool, files []string) error {
 	c, f := t.newDrawCommand()
 	c.SetContext(outer.Context())
 	c.Flags().SetNormalizeFunc(normalizeFlag)
+	f.storedAt = &lines[0]
+	store := func(flag *pflag.Flag, value string) error {
+		if slices.Contains([]string{"figure", "timeout", "max-memory"}, flag.Name) {
+			return fmt.Errorf("--%s cannot be stored; pass it on the command line", flag.Name)
+		}
+		// The help text is the one place that marks the flags whose values add up.
+		if outer.Flags().Changed(flag.Name) && !strings.Contains(flag.Usage, "repeatable") {
+			return nil
+		}
+		return c.Flags().Set(flag.Name, value)
+	}
 	var unsafe error // applies only to TikZ, which is not known to be a target yet
 	for _, line := range lines {
 		words, err := shell.Split(line.flags)
 		if err == nil {
-			err = c.Flags().Parse(bareTwice(append([]string{"draw"}, words...))[1:])
+			err = c.Flags().ParseAll(bareTwice(append([]string{"draw"}, words...))[1:], store)
 		}
 		if err == nil {
 			err = checkStored(c, f)
@@ -122,9 +150,12 @@ func (t *tool) drawFigure(outer *cobra.Command, lines []storedLine, redirected b
 	if redirected {
 		f.figure.Outputs = nil
 	}
+	storedDefinitions := f.sources.define
+	f.sources.define = nil
 	if err := c.Flags().Parse(t.args); err != nil {
 		return usageError("%v", err)
 	}
+	f.sources.define = setting.Redefine(storedDefinitions, f.sources.define...)
 	targets, err := f.figure.Targets()
 	if err != nil {
 		return err
@@ -135,14 +166,25 @@ func (t *tool) drawFigure(outer *cobra.Command, lines []storedLine, redirected b
 	return t.draw(c, f, files)
 }
 
+// warnStale warns if a stored figure looks like a counterexample, but its run has no violation.
+// Inputs alone also drive ordinary runs, so they count only if a constant is overridden.
+func (f *drawFlags) warnStale(e *session, x *molly.Execution) {
+	if f.storedAt == nil || len(x.Violated) > 0 || f.lineage.goal != "" || len(x.Scenario) == 0 {
+		return
+	}
+	redefined := slices.ContainsFunc(e.Program.Constants(), func(k dedalus.Constant) bool { return k.Given })
+	if x.Scenario.Size() == 0 && !redefined {
+		return
+	}
+	warning := dedalus.Warned("stale-figure", "the run of this stored figure has no violation")
+	warning.Pos, warning.Line = f.storedAt.pos, f.storedAt.source
+	warning.Hint = "if it should have one, replace its faults and inputs with those that molly verify prints"
+	e.warnings = append(e.warnings, e.Program.Unignored(dedalus.Diagnostics{warning})...)
+}
+
 func checkStored(c *cobra.Command, f *drawFlags) error {
 	if c.Flags().NArg() > 0 {
 		return fmt.Errorf("unexpected argument %q; quote values that contain spaces", c.Flags().Arg(0))
-	}
-	for _, name := range []string{"figure", "timeout", "max-memory"} {
-		if c.Flags().Changed(name) {
-			return fmt.Errorf("--%s cannot be stored; pass it on the command line", name)
-		}
 	}
 	for _, path := range f.figure.Outputs {
 		if !filepath.IsLocal(path) { // a downloaded spec must not overwrite arbitrary files

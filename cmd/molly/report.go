@@ -66,7 +66,7 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	if f.prototype && f.against.file != "" {
+	if f.prototype && f.against.given() {
 		return usageError("--against cannot be combined with --format molly")
 	}
 	page.against = f.against.program

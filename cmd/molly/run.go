@@ -36,7 +36,7 @@ func (t *tool) runCommand() *cobra.Command {
 	flags.StringVar(&f.clingo, "from-clingo", "",
 		"take the faults from the last answer in a clingo output `file` (- for standard input)")
 	t.registerEachLoss(c)
-	flags.StringArrayVar(&f.relations, "relation", nil, "show only this `relation` (repeatable)")
+	flags.StringSliceVar(&f.relations, "relation", nil, "show only these `relations`, such as log,ack (repeatable)")
 	flags.Var(&f.at, "at", "show only this time")
 	f.format.register(c)
 	f.path.register(c, "the execution")

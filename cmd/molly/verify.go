@@ -141,7 +141,7 @@ func (f *verifyFlags) checkCombinations() error {
 	if err := cmp.Or(f.certificate.validate(), f.picture.Validate(), f.page.validate()); err != nil {
 		return err
 	}
-	if f.against.file != "" && f.options.All {
+	if f.against.given() && f.options.All {
 		return usageError("--against cannot be combined with --all; molly report --against compares several counterexamples")
 	}
 	return nil

@@ -49,21 +49,28 @@ func (l *linter) unreachable() error {
 		}
 	}
 	settings := []dedalus.Setting{l.setting}
+	evaluated := 1
 	for _, e := range l.expected {
 		if len(dead) == 0 {
 			break
 		}
 		s := dedalus.Setting{Spec: e.Spec, Nodes: e.Nodes}
 		same := func(o dedalus.Setting) bool { return sameModel(o.Spec, s.Spec) && slices.Equal(o.Nodes, s.Nodes) }
-		if slices.ContainsFunc(settings, same) {
-			continue
+		variant := e.Program(l.program)
+		if variant == l.program {
+			if e.Unbounded() || slices.ContainsFunc(settings, same) {
+				continue
+			}
+			settings = append(settings, s)
 		}
-		settings = append(settings, s)
-		other, err := l.reach(p, s)
-		if err != nil {
+		if e.Unbounded() { // its constants can enable a rule within the bounds of the directive
+			s.Spec.EOT, s.Spec.EFF = l.setting.Spec.EOT, l.setting.Spec.EFF
+		} else {
+			evaluated++
+		}
+		if fires, err = l.firesUnder(variant.Datalog(), s); err != nil {
 			return err
 		}
-		fires = sourceFires(p, other.Fires)
 		dead = slices.DeleteFunc(dead, func(i int) bool { return fires[silent[i]] })
 	}
 	if len(dead) == 0 {
@@ -94,9 +101,22 @@ func (l *linter) unreachable() error {
 		return err
 	}
 	for _, i := range dead {
-		l.found = append(l.found, l.neverFires(&p.Rules[i], silent[i], blocks[i], len(settings)))
+		l.found = append(l.found, l.neverFires(&p.Rules[i], silent[i], blocks[i], evaluated))
 	}
 	return nil
+}
+
+// firesUnder returns the rules and branches of a program that fire in some admissible execution.
+func (l *linter) firesUnder(p *datalog.Program, s dedalus.Setting) (firing, error) {
+	w, err := l.worldOf(p, s)
+	if err != nil {
+		return nil, err
+	}
+	reach, err := w.Reach(l.ctx)
+	if err != nil {
+		return nil, err
+	}
+	return sourceFires(p, reach.Fires), nil
 }
 
 // firing is the set of the source rules and branches that fire, by position.
@@ -175,7 +195,7 @@ func expectations(ctx context.Context, p *dedalus.Program) (list []expect.Expect
 			list, wrong = append(list, more...), append(wrong, problems...)
 		}
 	}
-	return slices.DeleteFunc(list, expect.Expectation.Unbounded), wrong
+	return list, wrong
 }
 
 // premisesNonEmpty reports whether every relation in a rule's positive premises is nonempty in some

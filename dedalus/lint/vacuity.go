@@ -68,7 +68,7 @@ func (l *linter) messagesIrrelevant() bool {
 // expectsVacuous reports whether the program expects a vacuous verdict.
 func (l *linter) expectsVacuous() bool {
 	for _, e := range l.expected {
-		if e.Verdict == expect.Vacuous && sameModel(e.Spec, l.setting.Spec) {
+		if e.Verdict == expect.Vacuous && e.Program(l.program) == l.program && sameModel(e.Spec, l.setting.Spec) {
 			return true
 		}
 	}

@@ -3,10 +3,8 @@ package text
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
-	"molly/dedalus"
 	"molly/explore/replay"
 	"molly/internal/base/numeral"
 	"molly/verify/expect"
@@ -48,12 +46,7 @@ func Tested(w io.Writer, style Style, f expect.Tested, include []string, verbose
 
 // TestCommand returns the command line that reproduces an expectation's verdict.
 func TestCommand(f *expect.File, include []string, x expect.Result) string {
-	s := Subject{Files: []string{f.Name}, Include: include, Define: f.Define, Spec: x.Spec, Nodes: x.Nodes}
-	for _, r := range x.Roles {
-		prefix := dedalus.RolePrefix + r.Name + "="
-		s.Define = slices.DeleteFunc(slices.Clone(s.Define), func(d string) bool { return strings.HasPrefix(d, prefix) })
-		s.Define = append(s.Define, dedalus.RolePrefix+r.String())
-	}
+	s := Subject{Files: []string{f.Name}, Include: include, Define: x.Define(f.Define), Spec: x.Spec, Nodes: x.Nodes}
 	if f.Program != nil {
 		s.Own = f.Program.Settings()
 	}

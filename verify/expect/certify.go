@@ -31,7 +31,7 @@ func (f *File) certify(ctx context.Context, e Expectation, v *verify.Verdict) (c
 	if v.Inconclusive() != "" || v.OnlyClaims || !v.HasBounds() {
 		return c, nil
 	}
-	made, err := verify.Certificate(ctx, e.program(f.Program), verify.Options{Spec: v.Spec, Nodes: e.Nodes}, v)
+	made, err := verify.Certificate(ctx, e.Program(f.Program), verify.Options{Spec: v.Spec, Nodes: e.Nodes}, v)
 	var size *certify.SizeError
 	if errors.As(err, &size) || (err != nil && ctx.Err() != nil) {
 		return c, nil

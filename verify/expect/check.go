@@ -42,6 +42,9 @@ func (o Outcome) Unchecked(p *dedalus.Program) string {
 // "". Errors are runtime errors, internal errors or the context's; an exceeded size limit is
 // reported as a mismatch.
 func (e Expectation) Check(ctx context.Context, p *datalog.Program) (found Outcome, difference string, err error) {
+	if e.variant != nil {
+		p = e.variant.Datalog()
+	}
 	if e.Unbounded() {
 		_, found, difference, err = e.prove(ctx, p)
 	} else {
@@ -63,7 +66,7 @@ func (e Expectation) CheckSource(ctx context.Context, p *dedalus.Program) (found
 
 // keepingCounterexamples returns the expectation with the network that verify would use.
 func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Program) Expectation {
-	p, own := e.program(p), e.given
+	p, own := e.Program(p), e.given
 	if e.openEOT || e.openEFF || !decide.KeepsReliable(ctx, p, own, verify.Options{}) {
 		return e
 	}
@@ -76,7 +79,7 @@ func (e Expectation) keepingCounterexamples(ctx context.Context, p *dedalus.Prog
 
 // searchSource is like CheckSource but also returns the verdict, if any.
 func (e Expectation) searchSource(ctx context.Context, p *dedalus.Program) (v *verify.Verdict, found Outcome, difference string, err error) {
-	p = e.program(p)
+	p = e.Program(p)
 	e.source = p
 	// A misspelled node matters only if it makes an invariant vacuous, so decide each invariant.
 	v, found, difference, err = e.search(ctx, p.Datalog(), p.MisspelledNode(e.Nodes) != "")

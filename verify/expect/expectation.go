@@ -45,17 +45,18 @@ type Expectation struct {
 	Recovery *int // the expected number of rounds to recover after EFF, or nil
 
 	given            dedalus.Settings
-	openEOT, openEFF bool             // see Open
-	resized          *dedalus.Program // the program with Roles, or nil if there are none
-	allRounds        bool             // search past an early violation; see Baseline.Upgrade
-	effort           int              // see File.Effort
-	keepsRecovery    bool             // the caller reads or saves the recovery time of a proof
-	source           *dedalus.Program // of the program that is being checked, if known
-	outgrown         bool             // a proof has replaced the expected vacuous result; see tooDeep
-	acceptsTrivial   bool             // under language version 1, a trivial invariant counts as certified
+	openEOT, openEFF bool               // see Open
+	constants        []dedalus.Constant // the overridden constants, sorted by name
+	variant          *dedalus.Program   // the program with Roles and constants, or nil if there are none
+	allRounds        bool               // search past an early violation; see Baseline.Upgrade
+	effort           int                // see File.Effort
+	keepsRecovery    bool               // the caller reads or saves the recovery time of a proof
+	source           *dedalus.Program   // of the program that is being checked, if known
+	outgrown         bool               // a proof has replaced the expected vacuous result; see tooDeep
+	acceptsTrivial   bool               // under language version 1, a trivial invariant counts as certified
 }
 
-// Setting formats the failure model, and the nodes if the expectation lists them.
+// Setting formats the failure model, and the nodes, roles and constants that the expectation sets.
 func (e Expectation) Setting() string {
 	text := e.failureModel()
 	if e.Own {
@@ -63,6 +64,9 @@ func (e Expectation) Setting() string {
 	}
 	for _, r := range e.Roles {
 		text += " role=" + r.String()
+	}
+	for _, k := range e.constantWords() {
+		text += " " + k
 	}
 	return text
 }

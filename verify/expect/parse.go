@@ -1,6 +1,7 @@
 package expect
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
@@ -36,9 +38,17 @@ func Has(comments []dedalus.Comment) bool {
 func misspelled(c dedalus.Comment) (first string, ok bool) {
 	return dedalus.Resembles(c.Text, keyword, func(word string) bool {
 		key, _, assigns := strings.Cut(word, "=")
-		return isArrow(word) || (assigns && slices.Contains(dedalus.SettingKeys(), strings.ToLower(key))) || boundedVerdict(word)
+		sets := slices.Contains(dedalus.SettingKeys(), strings.ToLower(key)) || endsInVerdict().MatchString(c.Text)
+		return isArrow(word) || (assigns && sets) || boundedVerdict(word)
 	}, hasVerdict)
 }
+
+// endsInVerdict matches the end of an expectation. Any name can be a constant, so only this
+// distinguishes it from prose.
+var endsInVerdict = lazy.Regexp(`(→|->)\s*(` + strings.Join(verdicts, "|") + `)\s*($|\s\S+=)`)
+
+// quotedValue matches a word such as Text="a b" in group 1.
+var quotedValue = lazy.Regexp(`^([\w.?]+="(?:\\.|[^"\\])*")(?:[\s\pZ→]|->|$)`)
 
 // boundedVerdict reports whether a word is a verdict other than "proved" and "refuted", which
 // existing programs may use in ordinary comments.
@@ -138,11 +148,14 @@ func (l *line) words() []word {
 		}
 		n := dedalus.SettingLength(text[i:])
 		key, _, _ := strings.Cut(text[i:i+n], "=")
+		quoted := quotedValue().FindStringSubmatch(text[i:])
 		switch kind, isFault := failure.KindOfFlag(key); {
 		case strings.HasPrefix(text[i:], "lossy="): // its value contains arrows, which must not split it
 			n = len(strings.Split(text[i:i+n], "→")[0])
 		case isFault && kind.OfTuple(): // its tuple may have spaces
 			n = inputWord(text[i:], n)
+		case quoted != nil && !slices.Contains(dedalus.SettingKeys(), key):
+			n = len(quoted[1])
 		default:
 			n = beforeArrow(text[i:], n)
 		}
@@ -190,6 +203,14 @@ func (l *line) read(ctx context.Context, p *dedalus.Program) Expectation {
 	if len(words) > arrow+1 {
 		e.Verdict = Verdict(words[arrow+1].text)
 	}
+	for _, w := range words[arrow+1:] {
+		key, _, assigns := strings.Cut(w.text, "=")
+		_, isFault := failure.KindOfFlag(key)
+		if assigns && !isFault && key != "recovery" && slices.Contains(constantNames(p), key) {
+			l.fail(w, "constant "+key+" is set after the arrow", "move it before the arrow")
+			return e
+		}
+	}
 	if e.Unbounded() {
 		l.specification(&e, l.unboundedSettings(&e, words[:arrow]), whole, p)
 		l.inputs(ctx, &e, p, whole, nil)
@@ -220,6 +241,7 @@ func (l *line) read(ctx context.Context, p *dedalus.Program) Expectation {
 // specification parses the settings before the arrow, with defaults from the program.
 func (l *line) specification(e *Expectation, words []word, whole word, p *dedalus.Program) {
 	words, p = l.resize(e, words, p)
+	words, p = l.redefine(e, words, p)
 	var given dedalus.Settings
 	set := map[string]bool{}
 	keys := dedalus.SettingKeys()
@@ -231,13 +253,7 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 			l.fail(w, w.text+" is not of the form key=value", known+", as in eot=4")
 			continue
 		case !slices.Contains(keys, key):
-			hint := known
-			if _, isFault := failure.KindOfFlag(key); isFault {
-				hint = "faults come after the verdict"
-			} else if near := nearest.Word(strings.ToLower(key), keys); near != "" {
-				hint = fmt.Sprintf("did you mean `%s`?", near)
-			}
-			l.fail(word{key, w.at}, "unknown setting "+key, hint)
+			l.unknownKey(word{key, w.at}, known, constantNames(p))
 			continue
 		case set[key]:
 			l.fail(w, key+" is given twice", "")
@@ -265,13 +281,32 @@ func (l *line) specification(e *Expectation, words []word, whole word, p *dedalu
 	}
 }
 
+// unknownKey reports a key that is neither a setting nor a constant. known lists the settings.
+func (l *line) unknownKey(key word, known string, constants []string) {
+	noun, hint := "setting", known
+	if len(constants) > 0 {
+		noun = "setting or constant"
+		hint = "the spec declares " + numeral.And(constants) + "; " + known
+	}
+	near := cmp.Or(
+		nearest.Word(key.text, constants),
+		nearest.Word(strings.ToLower(key.text), dedalus.SettingKeys()),
+	)
+	if _, isFault := failure.KindOfFlag(key.text); isFault {
+		hint = "faults come after the verdict"
+	} else if near != "" {
+		hint = fmt.Sprintf("did you mean `%s`?", near)
+	}
+	l.fail(key, "unknown "+noun+" "+key.text, hint)
+}
+
 // inputs gives a failure model with both bounds the inputs that validate some faults. Only the check waits for
 // the inputs of all runs.
 func (l *line) inputs(ctx context.Context, e *Expectation, p *dedalus.Program, whole word, faults []failure.Fault) {
 	if e.openEOT || e.openEFF || len(l.found) > 0 {
 		return
 	}
-	p = e.program(p)
+	p = e.Program(p)
 	_, inputs, err := p.WithInputs(dedalus.Setting{Spec: e.Spec, Nodes: e.Nodes}, func() (*datalog.Program, error) {
 		return p.Datalog().ForRuns(ctx, e.Nodes, e.Spec, faults)
 	})
@@ -305,7 +340,7 @@ func numberedFaults(ctx context.Context, e *Expectation, p *dedalus.Program, wor
 			faults = append(faults, f)
 		}
 	}
-	return offered.Number(ctx, e.program(p).Datalog(), e.Nodes, e.Spec, faults)
+	return offered.Number(ctx, e.Program(p).Datalog(), e.Nodes, e.Spec, faults)
 }
 
 // faults parses the faults after the verdict. numbered is the result of numberedFaults.

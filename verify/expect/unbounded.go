@@ -139,7 +139,7 @@ func (e Expectation) Prove(ctx context.Context, p *dedalus.Program) (r *prove.Re
 
 // proveSource is like CheckSource but also returns the result of the proof.
 func (e Expectation) proveSource(ctx context.Context, p *dedalus.Program) (r *prove.Result, found Outcome, difference string, err error) {
-	p = e.program(p)
+	p = e.Program(p)
 	r, found, difference, err = e.prove(ctx, p.Datalog())
 	if difference == "" && found.Verdict == Proved {
 		difference = r.Inconclusive(p, nil)
@@ -173,7 +173,7 @@ func (f *File) prove(ctx context.Context, r *Result) {
 	var proof *prove.Result
 	proof, r.Found, r.Difference, r.Err = r.proveSource(ctx, f.Program)
 	if f.Certificates != "" && r.Found.Verdict != "" && proof.Verdict == prove.Proved &&
-		proof.Inconclusive(f.Program, nil) == "" && !f.Program.Datalog().OnlyClaims() {
-		r.Certificate, r.Err = f.save(r.Expectation, proof.Certificate(r.program(f.Program)).Bytes())
+		proof.Inconclusive(r.Program(f.Program), nil) == "" && !f.Program.Datalog().OnlyClaims() {
+		r.Certificate, r.Err = f.save(r.Expectation, proof.Certificate(r.Program(f.Program)).Bytes())
 	}
 }

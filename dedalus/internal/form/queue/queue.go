@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"molly/datalog"
 	"molly/dedalus/internal/ast"
@@ -16,13 +17,34 @@ import (
 // maxQueued limits the relations of one queue, because each one reads all that precede it.
 const maxQueued = 32
 
-// Read reads a declaration.
+// Read reads a declaration. It replaces each queue of another file whose relations it repeats.
 func Read(u *unit.Unit, names []*syntax.Name) {
 	var q ast.Queue
 	for _, n := range names {
 		q = append(q, ast.Named{Span: ast.SpanOf(n.Name), Name: n.Name.Value})
 	}
+	u.Queues = slices.DeleteFunc(u.Queues, func(earlier ast.Queue) bool {
+		return earlier[0].Pos.File != q[0].Pos.File && len(without(earlier, q)) == 0
+	})
 	u.Queues = append(u.Queues, q)
+}
+
+// without returns the relations of q that another queue lacks.
+func without(q, other ast.Queue) ast.Queue {
+	return slices.DeleteFunc(slices.Clone(q), func(n ast.Named) bool { return other.Has(n.Name) })
+}
+
+// overlapHint returns the hint for a relation of q that is already in a queue.
+func overlapHint(u *unit.Unit, q ast.Queue, name string) string {
+	first := u.Queues[slices.IndexFunc(u.Queues, func(other ast.Queue) bool { return other.Has(name) })]
+	if first[0].Pos.File == q[0].Pos.File {
+		return "a relation can be in one queue"
+	}
+	var names []string
+	for _, n := range slices.Concat(first, without(q, first)) {
+		names = append(names, n.Name)
+	}
+	return "to extend a queue, repeat all of it after the include: `queue " + strings.Join(names, ", ") + ";`"
 }
 
 // Check checks that each queued relation is a message, and in only one queue.
@@ -34,7 +56,7 @@ func Check(u *unit.Unit) {
 		}
 		for _, n := range q {
 			if first, twice := seen[n.Name]; twice {
-				u.Fail(n.Span, "queue", n.Name+" is queued twice", "a relation can be in one queue", u.Note(first, "first queued here"))
+				u.Fail(n.Span, "queue", n.Name+" is queued twice", overlapHint(u, q, n.Name), u.Note(first, "first queued here"))
 				continue
 			}
 			seen[n.Name] = n.Span
