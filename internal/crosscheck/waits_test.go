@@ -69,6 +69,10 @@ func TestWaitsAreTested(t *testing.T) {
 				persistent used; grant(C)@async, used(S)@next :- ask(S, C), notin locked(S), notin used(S);`,
 			"", "c pending unconfirmed, s grant unconfirmed",
 		},
+		"another period": {
+			lockedOut + `beat("s")@async :- pending(C) every 5; never(S) :- beat(S), pending(S);`,
+			"", "s grant waived_once",
+		},
 		"slow run": {slow, "", "c pending untested"},
 	} {
 		told := pendingStory(t.Context(), t, c.rules, strings.Fields(c.fault)...)

@@ -12,7 +12,7 @@ import (
 // Loop is how a stuck run continues without further faults or inputs.
 type Loop struct {
 	Start, Period int // Start is after the end of the given run
-	// Messages are those of one turn on which a property depends. A value that changes is a wildcard.
+	// Messages are those of one turn on which the goal depends. A value that changes is a wildcard.
 	Messages []Message
 }
 
@@ -96,10 +96,11 @@ func (q *inquiry) lastTurn() []int { return lastRounds(q.Goal.Time, q.Period) }
 
 // repeatedMessages merges the messages of each link and relation in two turns.
 func (q *inquiry) repeatedMessages() (list []Message) {
+	relevant := q.History.Program.Cone([]datalog.RelID{q.Goal.Relation}, nil) // others can have another period
 	for _, sent := range q.stuck.run.Messages() {
 		m, ok := q.messageOf(sent)
 		inTurns := q.loop.Start <= sent.Sent && sent.Sent < q.loop.Start+2*q.loop.Period
-		if !ok || !inTurns || !q.isLive(m.From) {
+		if !ok || !inTurns || !relevant[sent.Relation] || !q.isLive(m.From) {
 			continue
 		}
 		i := slices.IndexFunc(list, func(known Message) bool {
