@@ -313,12 +313,21 @@ func (q *Question) Coverage(ctx context.Context, o coverage.Options) (*coverage.
 	if v, err := q.failedSearch(ctx); v != nil {
 		return &coverage.Result{Verdict: v, Complete: err == nil}, err
 	}
+	if decide.IsLarge(ctx, q.Choice) {
+		o.Large = q.chosenVerdict()
+	}
 	return coverage.Analyze(ctx, q.Program.Program, q.options(), o)
 }
 
 // Repair searches for small edits of the protocol after which it is certified. It changes no file.
 // The errors are those of [Question.Verify]. If a limit ends the search, the result is partial.
 func (q *Question) Repair(ctx context.Context, o repair.Options) (*repair.Result, error) {
+	if decide.IsLarge(ctx, q.Choice) {
+		v := q.chosenVerdict()
+		v.CheckSource(q.Program.Program)
+		fails := v.Kind == verify.Counterexample
+		return &repair.Result{Verdict: v, TooLarge: fails, Complete: v.Kind == verify.Certified}, nil
+	}
 	o.OpenEOT = o.OpenEOT || q.choseEOT
 	o.OpenEFF = o.OpenEFF || q.choseEFF
 	o.OpenCrashUntil = o.OpenCrashUntil || (q.Choice != nil && q.Choice.Settled)

@@ -38,8 +38,8 @@ const (
 // It fails like [Program.Choose] and [Question.Verify], or if the program has no invariant or no bounds
 // can be chosen. If the context ends, it returns the table so far with the context's error.
 func (p *Program) Tolerance(ctx context.Context, o Options, how ToleranceOptions) (*Tolerance, error) {
-	q, err := p.Choose(ctx, o, decide.Prompt(ChooseOptions{}))
-	if err == nil && q.Choice.NoBounds() != nil {
+	q, err := p.Choose(ctx, o, tolerance.Choosing(how))
+	if err == nil && q.Choice.NoBounds() != nil && !decide.SkippedLadder(q.Choice) {
 		err = cmp.Or(context.Cause(ctx), q.Choice.NoBounds())
 	}
 	if err != nil {
@@ -54,7 +54,7 @@ func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolera
 	if q.Choice != nil && q.Choice.Settled {
 		o.Spec.CrashUntil = 0 // the table leaves time to react itself, and its proofs cover later crashes
 	}
-	if q.Choice != nil && q.Choice.Verdict.Grade().Passes() {
+	if decide.SkippedLadder(q.Choice) || (q.Choice != nil && q.Choice.Verdict.Grade().Passes()) {
 		pass := *q.Choice
 		pass.Verdict = q.chosenVerdict()
 		how = tolerance.After(pass, how)

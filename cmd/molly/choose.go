@@ -34,11 +34,11 @@ func byVerifying(how molly.ChooseOptions) chooser {
 }
 
 // requiringBounds is byVerifying for a command that goes on under the chosen bounds, so that they must not be
-// arbitrary.
+// arbitrary. A command that has asked to sample a large spec needs none.
 func requiringBounds(how molly.ChooseOptions) chooser {
 	return func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 		q, err := byVerifying(how)(t, p, o)
-		if err == nil && q.Choice.NoBounds() != nil {
+		if err == nil && q.Choice.NoBounds() != nil && !decide.SkippedLadder(q.Choice) {
 			none := cli.Exit(exitInconclusive, q.Choice.NoBounds().Error())
 			return nil, cmp.Or[error](context.Cause(t.Context()), none)
 		}
@@ -48,15 +48,26 @@ func requiringBounds(how molly.ChooseOptions) chooser {
 
 // modestly chooses the bounds of a command that analyzes a spec further. It is the default.
 func modestly(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-	q, err := forWitnesses(t, p, o)
-	if err == nil && decide.Uncertified(q.Choice) != nil {
+	return certified(forWitnesses(t, p, o))
+}
+
+// modestlyUnlessLarge only samples a spec that is too large for a search of each mutant.
+func modestlyUnlessLarge(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	return certified(requiringBounds(decide.SamplingIfLarge(modest, decide.SamplingEffort/2))(t, p, o))
+}
+
+// certified rejects chosen bounds under which a search could mislead.
+func certified(q *molly.Question, err error) (*molly.Question, error) {
+	if err == nil && decide.Uncertified(q.Choice) != nil && !decide.SkippedLadder(q.Choice) {
 		return nil, cli.Exit(exitInconclusive, decide.Uncertified(q.Choice).Error())
 	}
 	return q, err
 }
 
 // forWitnesses chooses small bounds that admit a witness of each claim.
-var forWitnesses = requiringBounds(molly.ChooseOptions{Modest: true, Recovery: decide.BriefRecovery})
+var forWitnesses = requiringBounds(modest)
+
+var modest = molly.ChooseOptions{Modest: true, Recovery: decide.BriefRecovery}
 
 // recoveryFor returns how long a command whose output only people read searches for a recovery time.
 func recoveryFor(c *cobra.Command) decide.RecoverySearch {

@@ -45,6 +45,7 @@ func (t *tool) coverage(c *cobra.Command, f *coverageFlags, files []string) erro
 	if err := f.page.validate(); err != nil {
 		return err
 	}
+	f.choose = modestlyUnlessLarge
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err

@@ -233,6 +233,13 @@ func TestOutputFitsSchema(t *testing.T) {
 	}))
 	// These need a large spec.
 	spec := wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"})
+	sampled := wire.ToleranceRow{
+		Verdict: "undecided", Spec: spec,
+		Safety: &wire.ToleranceOutcome{Verdict: "undecided", Runs: 9, ProvedWith: "MaxTerm=2"},
+	}
+	j.encode(t, "tolerance", wire.Tolerance{Schema: wire.Schema, Tables: []wire.ToleranceTable{
+		{Spec: spec, Rows: []wire.ToleranceRow{sampled}, Warnings: []wire.Diagnostic{}},
+	}})
 	fragile := wire.NewProofWitness(datalog.NewProgram(), &prove.Witness{Spec: failure.Spec{EOT: 9}}, []string{"a"})
 	j.encode(t, "prove", wire.Prove{
 		Schema: wire.Schema, Verdict: "unknown", Spec: spec, Warnings: []wire.Diagnostic{},
@@ -549,6 +556,7 @@ hazard delivery/ack --max-executions 2 --json
 count takeover.ded --json
 coverage agreement/paxos --eot 7 --eff 6 --extra-rounds 1 --json
 coverage delivery/counter --json
+coverage delivery/ack --json
 tolerance delivery/retry delivery/simple --json
 tolerance waits.ded --eot 4 --eff 3 --nodes a,b --json
 tolerance delivery/simple replication/wal --max-facts 20 --json

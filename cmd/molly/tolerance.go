@@ -102,7 +102,7 @@ func (t *tool) tolerance(c *cobra.Command, f *toleranceFlags, files []string) er
 	}
 	ctx, start := c.Context(), time.Now()
 	for i := range specs {
-		if err := f.analyze(ctx, &specs[i]); err != nil {
+		if err := f.analyze(ctx, &specs[i], len(specs) == 1 && f.format == "text"); err != nil {
 			return err
 		}
 	}
@@ -121,7 +121,7 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	if s.source, err = t.load(f.sources, []string{file}); err != nil {
 		return err
 	}
-	choose := requiringBounds(decide.Prompt(molly.ChooseOptions{Recovery: f.recovery}))
+	choose := requiringBounds(tolerance.Choosing(tolerance.WithRecovery(f.recovery, f.how)))
 	t.previewWarnings(f.sources, s.source, options(f.spec, f.options))
 	if s.session, err = t.newSession(s.source, options(f.spec, f.options), choose); err != nil {
 		return err
@@ -136,13 +136,22 @@ func (f *toleranceFlags) load(t *tool, file string, s *toleranceSpec) (err error
 	return nil
 }
 
-func (f *toleranceFlags) analyze(ctx context.Context, s *toleranceSpec) (err error) {
+func (f *toleranceFlags) analyze(ctx context.Context, s *toleranceSpec, streams bool) (err error) {
 	line := terminal.NewProgress(s.session.Stderr, 0)
 	how := tolerance.WithRecovery(f.recovery, f.how)
 	how.Progress = func(done, total int, running []string) {
 		if len(running) > 0 {
 			line.Say(fmt.Sprintf("%s: %d of %d rows, checking %s", s.source.Name(), done, total, strings.Join(running, ", ")))
 		}
+	}
+	if streams {
+		how = tolerance.OnBreak(func(row *tolerance.Row) {
+			line.End()
+			fmt.Fprintf(&s.session.Out, "%s\n  To reproduce: %s\n\n",
+				tolerance.DescribeBreak(row), s.tolerated().Command(row))
+			_ = s.session.Flush() // the error recurs with the table
+			line = terminal.NewProgress(s.session.Stderr, 0)
+		}, how)
 	}
 	s.table, err = s.session.Tolerance(ctx, how)
 	line.End()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mattn/go-runewidth"
 
+	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/verify"
 	"molly/verify/coverage"
@@ -16,6 +17,12 @@ import (
 // Coverage writes the result of a coverage analysis, with the annotated source unless brief is set.
 func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief bool) error {
 	p := &printer{Style: style, w: w}
+	if r.TooLarge {
+		p.printf("%s was only sampled for invented values: %s.\n", s.Name(), numeral.Count(len(r.Invented), "finding"))
+		p.inventions(s, r.Invented)
+		p.printf("\n%s: %s; to try small bounds, set --eot and --eff\n", p.Paint(Doubt, "inconclusive"), r.Inconclusive())
+		return p.err
+	}
 	if v := r.Verdict; v.Kind != verify.Certified {
 		p.printf("%s\nCoverage requires a certified spec. Run: %s\n", v.Describe(s.Name()), s.Command("verify", nil))
 		return p.err
@@ -46,15 +53,12 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 	}
 	p.mutants("Undecided", r, func(m *coverage.Mutant) bool { return m.Status == coverage.Undecided && r.Complete })
 	p.mutants("Needed only at larger bounds", r, func(m *coverage.Mutant) bool { return m.Status == coverage.ViolatesLater })
+	p.inventions(s, r.Invented)
 	p.section("Invariants")
 	for _, q := range r.Invariants {
 		if m := q.Mutant; m != nil {
 			p.printf("  %q fails without the %s  [%s]\n", q.Name, m.Name(), m.Deleted.Pos.Short())
-			if len(q.Scenario) == 0 {
-				p.printf("    in the failure-free run under %v\n", s.shown(m.Spec))
-			} else {
-				p.printf("    with %v under %v\n", q.Scenario, s.shown(m.Spec))
-			}
+			p.mutantRun(s, q.Scenario, m.Spec)
 		} else if r.Complete {
 			p.printf("  %q %s: check its rules, the inputs and the failure model\n", q.Name, p.Paint(Doubt, "holds in every mutant"))
 		} else {
@@ -71,6 +75,29 @@ func Coverage(w io.Writer, style Style, s Subject, r *coverage.Result, brief boo
 		p.printf("%s: every invariant is violated by some mutant\n", p.Paint(Good, "covered"))
 	}
 	return p.err
+}
+
+// inventions prints the section on invented values, if there are any.
+func (p *printer) inventions(s Subject, list []coverage.Invention) {
+	if len(list) == 0 {
+		return
+	}
+	p.section("Invented values")
+	for _, x := range list {
+		head := strings.Join(strings.Fields(x.Head.Text), " ")
+		p.printf("  %s holds, and the run violates no invariant\n", x.Tuple)
+		p.printf("    if %q replaces %s in %s  [%s]\n", x.Value, x.Variable.Text, head, x.Variable.Pos.Short())
+		p.mutantRun(s, x.Scenario, x.Spec)
+	}
+	p.printf("  If such a tuple is wrong, add an invariant that states where its values come from.\n")
+}
+
+func (p *printer) mutantRun(s Subject, sc failure.Scenario, spec failure.Spec) {
+	if len(sc) == 0 {
+		p.printf("    in the failure-free run under %v\n", s.shown(spec))
+	} else {
+		p.printf("    with %v under %v\n", sc, s.shown(spec))
+	}
 }
 
 // annotate prints a clause and underlines each part that a mutant deletes.

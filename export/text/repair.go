@@ -32,6 +32,10 @@ func Repair(w io.Writer, style Style, s Subject, r *repair.Result) error {
 	if v.Kind != verify.Counterexample {
 		return p.err
 	}
+	if r.TooLarge {
+		p.printf("\n%s: %s; molly verify shows the cause\n", p.Paint(Doubt, "stopped"), r.Inconclusive())
+		return p.err
+	}
 	for i, x := range r.Suggestions {
 		label := ""
 		if x.Kind.Speculative() {

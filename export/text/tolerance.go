@@ -84,7 +84,7 @@ func (p *printer) paragraph(lines []string) {
 
 var verdictColours = map[string]Colour{
 	"proved": Good, "certified": Good, "breaks": Bad, "unsafe": Bad, "stalls": Bad,
-	"undecided": Doubt, "vacuous": Doubt, "inconclusive": Doubt,
+	"undecided": Doubt, "sampled": Doubt, "vacuous": Doubt, "inconclusive": Doubt,
 }
 
 // columns prints aligned cells under a header, and colours the verdicts that begin them.

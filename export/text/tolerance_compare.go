@@ -77,6 +77,10 @@ func comparisonNotes(specs []Tolerated) []string {
 	if slices.ContainsFunc(comparison(specs), func(line []string) bool { return slices.ContainsFunc(line[1:], starred) }) {
 		notes = append(notes, "An entry with * holds only if the crashed node restarts.")
 	}
+	sampled := func(cell string) bool { return strings.TrimSuffix(cell, "*") == "sampled" }
+	if slices.ContainsFunc(slices.Concat(comparison(specs)...), sampled) {
+		notes = append(notes, "sampled: random runs found no violation, which is not a pass.")
+	}
 	for _, t := range specs {
 		if why := t.Table.Inconclusive; why != "" {
 			notes = append(notes, fmt.Sprintf("%s is inconclusive: %s.", t.Subject.Name(), why))

@@ -11,12 +11,14 @@ type SpecCoverage struct {
 	Schema  int         `json:"schema"`
 	Spec    Spec        `json:"spec"`    // the failure model
 	Verdict verify.Kind `json:"verdict"` // the verdict on the unmodified spec; mutants are tried only if it is certified
-	// false if a time limit, a memory limit or an interrupt ended the analysis
+	// false if the size of the spec, a time limit, a memory limit or an interrupt ended the analysis
 	Complete bool `json:"complete"`
 	// why the result does not show that every invariant can fail
 	Inconclusive string             `json:"inconclusive,omitempty"`
 	Invariants   []CoveredInvariant `json:"invariants"` // for each invariant, a mutant that violates it
 	Mutants      []Mutant           `json:"mutants"`    // the mutants, in source order
+	// invented values that no invariant notices in some run
+	Invented []Invention `json:"invented,omitempty"`
 	// the larger bounds at which surviving mutants were verified again
 	Larger        *failure.Bounds `json:"larger,omitempty"`
 	LargerVerdict verify.Kind     `json:"larger_verdict,omitempty"` // the verdict on the unmodified spec at the larger bounds
@@ -44,6 +46,16 @@ type Mutant struct {
 	Reason string   `json:"reason,omitempty"` // why the mutant is undecided
 }
 
+// Invention is a run without a violation in which a constant replaces a variable of a head.
+type Invention struct {
+	Tuple    string          `json:"tuple"`    // a tuple with the constant, which holds at the end of the run
+	Value    string          `json:"value"`    // the constant
+	Variable string          `json:"variable"` // the variable that it replaces
+	Position *Position       `json:"position"` // the position of that variable
+	Spec     Spec            `json:"spec"`     // the bounds of the run
+	Scenario *failure.Faults `json:"scenario"` // its faults and inputs
+}
+
 // NewSpecCoverage returns a coverage result, without warnings and time.
 func NewSpecCoverage(r *coverage.Result) SpecCoverage {
 	v := r.Verdict
@@ -62,6 +74,12 @@ func NewSpecCoverage(r *coverage.Result) SpecCoverage {
 	}
 	for _, m := range r.Mutants {
 		out.Mutants = append(out.Mutants, mutant(m))
+	}
+	for _, x := range r.Invented {
+		out.Invented = append(out.Invented, Invention{
+			Tuple: x.Tuple, Value: x.Value, Variable: x.Variable.Text, Position: newPosition(x.Variable.Pos),
+			Spec: NewSpec(x.Spec, v.Nodes), Scenario: faults(x.Scenario),
+		})
 	}
 	for _, q := range r.Invariants {
 		covered := CoveredInvariant{Name: q.Name}

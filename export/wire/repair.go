@@ -14,7 +14,7 @@ type Repair struct {
 	Schema  int         `json:"schema"`
 	Spec    Spec        `json:"spec"`    // the failure model
 	Verdict verify.Kind `json:"verdict"` // the verdict on the unmodified spec
-	// why a certified verdict does not count as a pass
+	// why a certified verdict does not count as a pass, or why no edit was tried
 	Inconclusive string `json:"inconclusive,omitempty"`
 	Complete     bool   `json:"complete"` // false if a limit or an interrupt ended the search
 	Messages     int    `json:"messages"` // the number of messages in the original's failure-free run

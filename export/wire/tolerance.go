@@ -62,6 +62,10 @@ type ToleranceOutcome struct {
 	// for pre and post, a much later time at which the scenario still violates them
 	Lasts     int  `json:"still_violated_at,omitempty"`
 	Permanent bool `json:"permanent,omitempty"` // it is proved that no recovery time is enough
+	// if a large spec is undecided, the number of sampled runs without a violation
+	Runs int `json:"sampled_runs,omitempty"`
+	// limits under which an undecided outcome is proved, such as MaxTerm=2
+	ProvedWith string `json:"proved_with,omitempty"`
 }
 
 // NewToleranceTable converts a table, without warnings. command returns the command line for a row
@@ -98,7 +102,7 @@ func newToleranceOutcome(r *tolerance.Result, row *tolerance.Row, o *tolerance.O
 	}
 	out := &ToleranceOutcome{
 		Verdict: o.Verdict, Vacuous: o.Vacuous, Reason: o.Reason, IfRestarted: o.IfRestarted,
-		Minimal: o.Minimal, Lasts: o.Lasts, Permanent: o.Permanent,
+		Minimal: o.Minimal, Lasts: o.Lasts, Permanent: o.Permanent, Runs: o.Runs, ProvedWith: o.ProvedWith,
 	}
 	switch o.Verdict {
 	case tolerance.Proved:

@@ -88,7 +88,9 @@ type Options struct {
 	// Progress, if set, receives a description of the current step.
 	Progress func(string)
 
-	prompt bool // see [Prompt]
+	prompt        bool // see [Prompt]
+	noLadder      bool // see [WithoutLadder]
+	effortIfLarge int  // see [SamplingIfLarge]
 }
 
 // Answer is the result for a problem.
@@ -147,6 +149,7 @@ type Answer struct {
 	graded      evidence
 	recoveryCut bool // see RecoveryUnfinished
 	worth       Worth
+	noLadder    bool           // see SkippedLadder
 	noLemmas    string         // see NoLemmas
 	fragile     *prove.Witness // see Fragile
 	runs        failure.Spec   // see RunBounds

@@ -12,6 +12,9 @@ import (
 // Decide finds a minimal counterexample, proves that there is none, or certifies the given bounds or the
 // largest ones that it can. If the context ends, it returns the best answer so far.
 func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
+	if o.effortIfLarge > 0 && p.isLarge(ctx) {
+		o = OnlyRuns(o.effortIfLarge)
+	}
 	o.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
 	return decideWithin(ctx, p, o, workOf(o.Effort))
 }
@@ -44,11 +47,16 @@ func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
 	s.Seed = cmp.Or(o.Seed, s.Seed)
 	s.status.send = o.Progress
 	s.ladder.top = s.ladder.lastHorizon(o.Effort)
+	s.noLadder = o.noLadder
+	s.terse = o.noLadder && o.NoProof != ""
 	if o.Least != nil {
 		s.terse = true
 		s.ladder.top = max(s.ladder.horizonOf(*o.Least), s.reach+modestRounds)
 	}
 	s.race(ctx, work, s.engines())
+	if s.noLadder && !s.known.decided() {
+		s.known.limit = cmp.Or(context.Cause(ctx), errLarge)
+	}
 	if o.Least != nil && !s.known.decided() && s.known.simulated == nil {
 		s.known.limit = s.ladder.cover(ctx, *o.Least)
 	}
@@ -99,6 +107,7 @@ func (c *conclusion) answer(effort int) *Answer {
 		a.Simulated.Elapsed = a.Elapsed
 	}
 	a.graded = known.evidence
+	a.noLadder = c.setup.noLadder
 	if a.Verdict != nil {
 		Apply(&a, a.Verdict)
 	}

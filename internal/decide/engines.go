@@ -29,7 +29,7 @@ const (
 func (s *scheduler) engines() []engine {
 	return append([]engine{
 		{s.searchGiven, s.given(), s.givenShare, unlimited},
-		{s.searchLadder, s.open(), s.ladderShare, effort},
+		{s.searchLadder, s.climbs(), s.ladderShare, effort},
 		{s.prover.run, s.triesProof(), s.proofShare, effort},
 		{s.searchSafety, s.triesSafety(), s.safetyShare, effort},
 		{s.searchSafeRounds, s.hidesSafety(), s.safeRoundsShare, effort},
@@ -47,6 +47,7 @@ func (s *scheduler) samplers() []engine {
 }
 
 func (s *setup) given() bool          { return !s.open() }
+func (s *setup) climbs() bool         { return s.open() && !s.noLadder }
 func (s *scheduler) triesProof() bool { return s.open() && s.known.noProof == "" }
 
 func (s *scheduler) triesSafety() bool {
@@ -55,10 +56,12 @@ func (s *scheduler) triesSafety() bool {
 
 // hidesSafety reports whether other invariants can keep the ladder from certifying the never invariants.
 func (s *setup) hidesSafety() bool {
-	return s.open() && s.mixed() && !s.terse && !s.verdictOnly
+	return s.climbs() && s.mixed() && !s.terse && !s.verdictOnly
 }
 
-func (s *setup) looksDeep() bool { return s.OpenEOT && s.OpenEFF && SafetyNames(s.Program) != nil }
+func (s *setup) looksDeep() bool {
+	return s.climbs() && s.OpenEOT && s.OpenEFF && SafetyNames(s.Program) != nil
+}
 
 func (s *setup) drawsRuns() bool { return s.open() || s.fallsBack || SamplesPastLimits(s.Options) }
 

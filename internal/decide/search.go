@@ -31,7 +31,9 @@ type setup struct {
 	verdictOnly bool
 	// terse skips the partial proofs and the notes of a pass.
 	terse bool
-	bound map[*verify.Verdict]*datalog.Program // see [Answer.Bound]
+	// noLadder skips all bounded searches.
+	noLadder bool
+	bound    map[*verify.Verdict]*datalog.Program // see [Answer.Bound]
 }
 
 func newSetup(p Problem) *setup {

@@ -35,9 +35,11 @@ type Options struct {
 
 	known    *decide.Answer        // see [After]
 	recovery decide.RecoverySearch // see [WithRecovery]
+	onBreak  func(*Row)            // see [OnBreak]
 }
 
-// After returns options that reuse the pass with which the bounds of the own model were chosen.
+// After returns options that reuse the pass with which the bounds of the own model were chosen,
+// or the sampled runs of a large spec.
 func After(pass decide.Answer, o Options) Options {
 	o.known = &pass
 	return o
@@ -75,18 +77,32 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 		return nil, err
 	}
 	search.Spec.Inputs = nil
+	large := decide.SkippedLadder(o.known)
+	if large {
+		search.Spec.EOT, search.Spec.EFF = decide.SampledRounds, decide.SampledRounds
+	}
 	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o}
+	a.large = large
 	a.source, a.search = source, search
 	a.list = assumptions(a.Spec, a.Nodes)
 	a.Rows = make([]Row, len(a.list)+2)
 	a.pool = newPool(runtime.GOMAXPROCS(0), len(a.Rows), o.Progress)
-	a.checkOwn(ctx)
-	a.checkAssumptions(ctx)
-	a.checkCombination(ctx)
+	a.checkRows(ctx)
+	if large {
+		a.proveOwn(ctx)
+	}
 	if err := a.pool.failure(); err != nil {
 		return nil, err
 	}
 	return a.Result, context.Cause(ctx)
+}
+
+func (a *analysis) checkRows(ctx context.Context) {
+	a.checkOwn(ctx)
+	a.announce(a.Own())
+	a.checkAssumptions(ctx)
+	a.checkCombination(ctx)
+	a.announce(a.Row(CombinedRow))
 }
 
 // budget limits a context to the time of one row.
@@ -110,7 +126,7 @@ func (a *analysis) checkOwn(ctx context.Context) {
 	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: decide.EffectiveFor(a.Program, a.Spec), Nodes: a.Nodes}
 	own.program, a.base = a.Program, own
 	a.runRow(ctx, own, func(ctx context.Context) (err error) {
-		if a.Safety, a.Result.Progress, err = Classify(ctx, a.Program, a.search); err != nil {
+		if a.Safety, a.Result.Progress, err = a.classify(ctx); err != nil {
 			own.Verdict, own.Reason = Undecided, describeError(ctx, err)
 			return fatal(err, own)
 		}
@@ -154,6 +170,10 @@ type neighbors struct{ smaller, wider *Row }
 func (a *analysis) checkAssumptions(ctx context.Context) {
 	for i, added := range a.list {
 		a.Rows[i+1] = a.newRow(ctx, added)
+	}
+	if a.large {
+		a.sampleRows(ctx)
+		return
 	}
 	var evidence sync.WaitGroup
 	if a.Own().Verdict.Holds() {
@@ -206,6 +226,9 @@ func (r *Row) reuse(finished []Row) {
 func (a *analysis) checkCombination(ctx context.Context) {
 	last := len(a.Rows) - 1
 	row := Row{Name: CombinedRow, Assumption: "all tolerated faults", Nodes: a.Nodes, program: a.Program}
+	if a.large {
+		row.Assumption = "all faults without a break"
+	}
 	added := a.toleratedFaults()
 	for _, kind := range added {
 		row.Combines = append(row.Combines, kind.name)
@@ -220,12 +243,12 @@ func (a *analysis) checkCombination(ctx context.Context) {
 	a.checkRow(ctx, &a.Rows[last], neighbors{a.base, &Row{}})
 }
 
-// toleratedFaults returns the kinds of faults whose rows hold, except those within another of them.
+// toleratedFaults returns the kinds of faults whose rows are unbroken, except those within another of them.
 func (a *analysis) toleratedFaults() (list []assumption) {
 	for _, kind := range a.list {
 		row, wider := a.Row(kind.name), a.Row(kind.within)
-		covered := wider != nil && wider.Verdict.Holds() && includes(implies.Program{Nodes: a.Nodes}, wider, row)
-		if kind.newNodes == 0 && row.Verdict.Holds() && !covered {
+		covered := wider != nil && wider.unbroken() && includes(implies.Program{Nodes: a.Nodes}, wider, row)
+		if kind.newNodes == 0 && row.unbroken() && !covered {
 			list = append(list, kind)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"molly/datalog"
+	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/verify"
 	"molly/verify/prove"
@@ -35,6 +36,9 @@ func (a *analysis) newCheck(row *Row, names []string, smaller *Outcome) (*check,
 		c.how.NoProof = smaller.Reason // a wider model would fare no better
 		c.how.Effort /= proofShare
 	}
+	if a.large {
+		c.how = decide.OnlyRuns(a.samplingEffort(row))
+	}
 	return c, err
 }
 
@@ -50,6 +54,10 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 	if err != nil {
 		return &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: describeError(ctx, err)}, err
 	}
+	return c.outcomeOf(ctx, answer), nil
+}
+
+func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 	v := answer.Verdict
 	o := &Outcome{Spec: v.Spec, Vacuous: vacuous(v)}
 	o.Spec.Inputs = nil
@@ -67,6 +75,9 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: describeError(ctx, answer.Limit)}
+	case decide.SkippedLadder(answer) && answer.Simulated.Runs > 0:
+		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Runs: answer.Simulated.Runs}
+		o.Reason = "no violation in " + numeral.Count(o.Runs, "run")
 	case v.Kind == verify.Certified && decide.CoversFaults(v):
 		o.Verdict, o.Reason = Certified, answer.NoProof
 	case cmp.Or(v.Insufficient, v.Reason) == decide.Postponed: // a table needs a shorter text
@@ -74,7 +85,7 @@ func (c *check) decide(ctx context.Context) (*Outcome, error) {
 	default:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}
 	}
-	return o, nil
+	return o
 }
 
 // extentOfLemmas returns nil for other proofs.

@@ -53,8 +53,23 @@ func Classify(ctx context.Context, p *datalog.Program, o verify.Options) (safety
 		}
 		undecided = rest
 	}
+	safety, progress = split(p, undecided)
+	return safety, progress, nil
+}
+
+// classify counts pre and post as progress in a large spec, whose runs cannot all be evaluated.
+func (a *analysis) classify(ctx context.Context) (safety, progress []string, err error) {
+	if !a.large {
+		return Classify(ctx, a.Program, a.search)
+	}
+	safety, progress = split(a.Program, nil)
+	return safety, progress, nil
+}
+
+// split returns the classes, given the invariants with pre and post that are safety.
+func split(p *datalog.Program, safe []datalog.Property) (safety, progress []string) {
 	for _, q := range p.Invariants() {
-		immediate := slices.ContainsFunc(undecided, func(other datalog.Property) bool { return other.Name == q.Name })
+		immediate := slices.ContainsFunc(safe, func(other datalog.Property) bool { return other.Name == q.Name })
 		if q.Kind == datalog.PostProperty && !immediate {
 			progress = append(progress, q.Name)
 		}
@@ -64,7 +79,7 @@ func Classify(ctx context.Context, p *datalog.Program, o verify.Options) (safety
 			safety = append(safety, q.Name)
 		}
 	}
-	return safety, progress, nil
+	return safety, progress
 }
 
 // runSet holds all runs of a failure model or, if that is expensive, the failure-free run.

@@ -66,11 +66,13 @@ func (r *Result) Describe(row *Row) string {
 	case Breaks:
 		text = "breaks " + row.class(o) + r.describeCause(row)
 	default:
-		text = "undecided: " + o.Reason
+		text = o.label() + ": " + o.Reason
 	}
 	for _, other := range row.Outcomes() {
-		if other.Verdict != row.Verdict {
-			text += fmt.Sprintf("; %s is %s", row.class(other), other.Verdict)
+		if other.ProvedWith != "" {
+			text += fmt.Sprintf("; %s is proved with %s", row.class(other), other.ProvedWith)
+		} else if other.label() != o.label() {
+			text += fmt.Sprintf("; %s is %s", row.class(other), other.label())
 		}
 	}
 	if row.ifRestarted() {
@@ -83,6 +85,22 @@ func (r *Result) Describe(row *Row) string {
 		text += "; but " + row.Idle
 	}
 	return text
+}
+
+const sampledLabel = "sampled"
+
+// label returns the verdict as the table prints it.
+func (o *Outcome) label() string {
+	if o.Runs > 0 {
+		return sampledLabel
+	}
+	return string(o.Verdict)
+}
+
+// DescribeBreak returns a line on a row that breaks. It does not depend on the other rows.
+func DescribeBreak(row *Row) string {
+	o := row.Decisive()
+	return row.Name + " breaks " + row.class(o) + ": " + o.Violated[0].Describe(row.program)
 }
 
 func (r *Row) ifRestarted() bool {
@@ -167,6 +185,10 @@ func (r *Result) Notes() (list []string) {
 	if r.Inconclusive != "" {
 		list = append(list, "Inconclusive: "+r.Inconclusive+".")
 	}
+	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.sampled() }) {
+		list = append(list, "The spec is too large for a bounded search of each row. "+
+			"A sampled row is not a pass; --effort adds runs.")
+	}
 	if r.EndsEarly {
 		list = append(list, fmt.Sprintf("verify reports a violation under %v, but only because the run ends too early.", r.Spec))
 	}
@@ -235,6 +257,10 @@ func (r *Result) Word(row *Row) string {
 		return "unsafe"
 	case row.Verdict == Breaks:
 		return "stalls"
+	case row.sampled() && row.ifRestarted():
+		return sampledLabel + "*"
+	case row.sampled():
+		return sampledLabel
 	case row.Verdict.Holds() && (r.Inconclusive != "" || row.Idle != ""):
 		return "inconclusive"
 	case row.Verdict.Holds() && r.allVacuous(row):

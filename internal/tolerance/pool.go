@@ -64,7 +64,7 @@ func (p *pool) update(change func()) {
 	defer p.mu.Unlock()
 	change()
 	if p.progress != nil {
-		p.progress(len(p.done), p.total, slices.Clone(p.running))
+		p.progress(min(len(p.done), p.total), p.total, slices.Clone(p.running))
 	}
 }
 

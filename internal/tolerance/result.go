@@ -3,7 +3,7 @@
 // Each row of the result adds one assumption to the spec's own failure model (assumption.go). The
 // invariants are split into safety and progress (class.go), and each class is decided as
 // verify does without bounds (check.go). Rows run in parallel (analyze.go) and reuse each other's
-// results (row.go) if one failure model includes another.
+// results (row.go) if one failure model includes another. A large spec is sampled (large.go).
 package tolerance
 
 import (
@@ -53,6 +53,8 @@ type Result struct {
 	Warnings     []verify.Warning // from the search under the own model
 	// EndsEarly means that the own model holds, but its EOT leaves too little time to recover.
 	EndsEarly bool
+
+	large bool // the rows have no bounded searches
 }
 
 // Own returns the row of the spec's own failure model.
@@ -112,6 +114,10 @@ type Outcome struct {
 	Vacuous []string
 	// Reason explains an undecided verdict, or why a certified one is not proved.
 	Reason string
+	// Runs counts the sampled runs without a violation, if a large spec is undecided after them.
+	Runs int
+	// ProvedWith has limits under which an undecided outcome is proved, such as MaxTerm=2, or is "".
+	ProvedWith string
 
 	// Scenario breaks the invariants, with these violations of [Result.ProgramOf] the row.
 	Scenario failure.Scenario
@@ -159,6 +165,8 @@ func (r *Result) Unmet(row *Row) string {
 		return ""
 	case row.Harmless:
 		return r.Unmet(r.Own()) // it has the same runs
+	case row.sampled():
+		return "is only sampled"
 	case !row.Verdict.Holds():
 		return "is " + string(row.Verdict)
 	case r.allVacuous(row):

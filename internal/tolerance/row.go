@@ -113,11 +113,14 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 	if proved := a.knownProof(row, c); proved != nil {
 		return proved, nil
 	}
+	if known := a.knownRuns(ctx, row, c, names); known != nil {
+		return known, nil
+	}
 	found, err := c.decide(ctx)
 	if len(found.Scenario.Crashes()) > 0 && a.onlyRestarts(row) && !c.Program.JudgesPersistence() {
 		c.Program = exemptingCrashes(c.Program)
 		found, err = c.decide(ctx)
-		found.IfRestarted = found.Verdict.Holds()
+		found.IfRestarted = found.Verdict.Holds() || found.Runs > 0
 	}
 	return found, fatal(err, row)
 }

@@ -22,6 +22,9 @@ type Options struct {
 	// ExtraRounds is added to EOT and EFF to verify surviving mutants again. 0 means
 	// DefaultExtraRounds; a negative value skips that phase.
 	ExtraRounds int
+	// Large, if set, is the verdict of a spec that is too large to verify each mutant. The analysis
+	// then only invents values, in sampled runs of any length.
+	Large *verify.Verdict
 	// Progress, if set, is called from one goroutine at a time.
 	Progress func(phase string, done, total int)
 }
@@ -48,6 +51,12 @@ type analysis struct {
 // Analyze verifies p and its mutants. Of search it reads Spec, Nodes, Outcomes, Solver and MaxFacts.
 // The errors are those of [verify.Verify]. If a limit ends the analysis, the result is partial.
 func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o Options) (*Result, error) {
+	if o.Large != nil {
+		o.Large.CheckSource(p)
+		r := &Result{Verdict: o.Large, TooLarge: true}
+		a := &analysis{Options: o, Result: r, ctx: ctx, source: mutate.Parse(p)}
+		return r, a.invent(search)
+	}
 	v, err := mutate.Decide(ctx, p, search)
 	if v == nil {
 		return nil, err
@@ -67,7 +76,9 @@ func Analyze(ctx context.Context, p *dedalus.Program, search verify.Options, o O
 	}
 	prepare := func() error { return a.prepare(search) }
 	larger := func() error { return a.verifyLarger(search) }
-	for _, phase := range []func() error{prepare, a.generate, a.verify, a.findWitnesses, larger, a.classify} {
+	invent := func() error { return a.invent(search) }
+	phases := []func() error{invent, prepare, a.generate, a.verify, a.findWitnesses, larger, a.classify}
+	for _, phase := range phases {
 		if err = phase(); err != nil {
 			return a.Result, err
 		}
@@ -85,14 +96,16 @@ func (a *analysis) prepare(search verify.Options) (err error) {
 	return err
 }
 
+func excerptOf(source *mutate.Source, at mutate.Span) Excerpt {
+	return Excerpt{source.Position(at), at.Start, source.Text(at)}
+}
+
 // generate lists the deletions that leave a valid program.
 func (a *analysis) generate() (err error) {
 	if a.roles, err = a.source.Roles(a.ctx, a.original); err != nil {
 		return err
 	}
-	excerpt := func(at mutate.Span) Excerpt {
-		return Excerpt{a.source.Position(at), at.Start, a.source.Text(at)}
-	}
+	excerpt := func(at mutate.Span) Excerpt { return excerptOf(a.source, at) }
 	add := func(part Part, clause, deleted mutate.Span, sends bool, edits ...mutate.Edit) {
 		m := &Mutant{Part: part, Deleted: excerpt(deleted), Clause: excerpt(clause), Spec: a.Verdict.Spec}
 		m.Status, m.Reason = Undecided, "not verified"

@@ -92,10 +92,17 @@ type Result struct {
 	Larger *verify.Verdict
 	// Complete is false if a time limit, a memory limit or an interrupt ended the analysis.
 	Complete bool
+	// TooLarge means that no deletion was tried, so Complete is false too; see [Options.Large].
+	TooLarge bool
+	// Invented suggests missing validity properties. It does not affect [Result.Inconclusive].
+	Invented []Invention
 }
 
 // Inconclusive returns why the result does not show that every invariant can fail, or "".
 func (r *Result) Inconclusive() string {
+	if r.TooLarge {
+		return "the spec is too large to verify each deletion"
+	}
 	if !r.Complete {
 		return "the analysis is incomplete"
 	}

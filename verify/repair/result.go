@@ -135,12 +135,18 @@ type Result struct {
 	Rejected map[Guard]int
 	// Complete is false if a limit ended the search before all candidates were decided.
 	Complete bool
+	// TooLarge means that no edit was tried, because the spec is too large to verify each one.
+	TooLarge bool
 	// Untried lists the kinds of edits that the options left out.
 	Untried []Kind
 }
 
-// Inconclusive returns why a certified verdict does not show that no repair is needed, or "".
+// Inconclusive returns why a certified verdict does not show that no repair is needed, or why
+// no edit was tried, or "".
 func (r *Result) Inconclusive() string {
+	if r.TooLarge {
+		return "the spec is too large to verify each edit"
+	}
 	if o := unexercised(r.Verdict); o != nil && r.Verdict.Kind == verify.Certified {
 		return o.Text
 	}

@@ -25,7 +25,7 @@ type coveredPart struct {
 }
 
 func newCoverage(r *coverage.Result) *coverageData {
-	if r == nil || len(r.Invariants)+len(r.Mutants) == 0 {
+	if r == nil || (len(r.Invariants)+len(r.Mutants) == 0 && !r.TooLarge) {
 		return nil
 	}
 	d := &coverageData{}
@@ -34,6 +34,10 @@ func newCoverage(r *coverage.Result) *coverageData {
 			d.Summary = append(d.Summary,
 				fmt.Sprintf("%q fails without the %s (%s) under %v.", q.Name, m.Name(), m.Deleted.Pos.Short(), m.Spec))
 		}
+	}
+	for _, x := range r.Invented {
+		d.Summary = append(d.Summary, fmt.Sprintf("If %q replaces %s (%s), %s holds in a run that violates no invariant.",
+			x.Value, x.Variable.Text, x.Variable.Pos.Short(), x.Tuple))
 	}
 	if note := r.DescribeBounds(); note != "" {
 		d.Summary = append(d.Summary, note)

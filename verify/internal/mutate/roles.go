@@ -28,6 +28,19 @@ var observable = []string{"crash", "outage", "paused"}
 // specification if it is a property or a ghost, joins several nodes, reads the specification, or is
 // empty in every correct execution of the model: it then describes a forbidden state.
 func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
+	return s.roles(m.Program, func(id datalog.RelID) (bool, error) { return m.forbidden(ctx, id) })
+}
+
+// RolesInRuns is [Source.Roles] if only some correct runs are known. There must be at least one.
+func (s *Source) RolesInRuns(runs []*eval.Run) Roles {
+	roles, _ := s.roles(runs[0].Program(), func(id datalog.RelID) (bool, error) { // it cannot fail
+		derives := func(run *eval.Run) bool { return len(tuples(run.Lineage, id)) > 0 }
+		return !slices.ContainsFunc(runs, derives), nil
+	})
+	return roles
+}
+
+func (s *Source) roles(p *datalog.Program, isForbidden func(datalog.RelID) (bool, error)) (Roles, error) {
 	roles := Roles{Frozen: map[string]bool{}, Outcomes: map[string]bool{}, ghosts: map[string]bool{}}
 	var messages, properties []string
 	for _, r := range s.Rules {
@@ -36,7 +49,6 @@ func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
 		}
 	}
 	roles.Sending = s.Cone(messages...)
-	p := m.Program
 	for _, r := range p.Relations {
 		property := slices.Contains([]string{"pre", "post", "never"}, r.Name) || r.Claims || p.TransientNamed(r.Name) != nil
 		roles.Frozen[r.Name], roles.ghosts[r.Name] = r.Ghost || (property && !roles.Sending[r.Name]), r.Ghost
@@ -58,7 +70,7 @@ func (s *Source) Roles(ctx context.Context, m *Model) (Roles, error) {
 		}
 		roles.Frozen[name] = r.Keyword != "fault" && s.joinsNodes(r)
 		if id, ok := p.Lookup(name); ok && read[name] && !decided[name] && !roles.Frozen[name] && r.Keyword == "" {
-			forbidden, err := m.forbidden(ctx, id)
+			forbidden, err := isForbidden(id)
 			if err != nil {
 				return roles, err
 			}

@@ -1,0 +1,80 @@
+package decide
+
+import (
+	"context"
+	"errors"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/spec/clause"
+)
+
+// This file serves the analyses that need a bounded search for each of many variants of a spec.
+// On a large spec, each of those would use up its effort within the first few rounds.
+
+const (
+	// largeRules is the least size of a large spec. Smaller ones often have a quick proof even if
+	// their bounded searches are slow.
+	largeRules = 40
+	// The symbolic evaluation of trialRounds takes more than trialWork in a large spec.
+	trialRounds = 16
+	trialWork   = meter.Second / 2
+)
+
+// SamplingEffort is the effort that gives random and guided runs one second of work.
+const SamplingEffort = extraPart
+
+// SampledRounds is the least time for which the guided runs of open bounds can have faults.
+const SampledRounds = guidedRounds
+
+var errLarge = errors.New("the spec is too large for repeated bounded searches")
+
+// WithoutLadder returns options that leave only the proofs and the sampled runs.
+func WithoutLadder(o Options) Options {
+	o.noLadder = true
+	return o
+}
+
+// OnlyRuns returns options that leave only the sampled runs, so the answer is never a pass.
+func OnlyRuns(effort int) Options {
+	return WithoutLadder(Options{Effort: effort, NoProof: errLarge.Error()})
+}
+
+// SamplingIfLarge returns options that become [OnlyRuns] with some effort if the spec is large.
+func SamplingIfLarge(o Options, effort int) Options {
+	o.effortIfLarge = effort
+	return o
+}
+
+// SkippedLadder reports whether an answer, which may be nil, has had no bounded search.
+func SkippedLadder(a *Answer) bool { return a != nil && a.noLadder }
+
+// IsLarge reports whether an answer, which may be nil, is that of a large spec without bounds.
+func IsLarge(ctx context.Context, a *Answer) bool {
+	return SkippedLadder(a) || (a != nil && a.Asked.isLarge(ctx))
+}
+
+func (p Problem) isLarge(ctx context.Context) bool {
+	if !p.OpenEOT || !p.OpenEFF || writtenRules(p.Program) < largeRules {
+		return false
+	}
+	trial, cancel := meter.WithLimit(ctx, trialWork)
+	defer cancel()
+	s := newSetup(p)
+	world, err := SearchWorld(trial, Given(p.Program, s.options(s.rungAt(trialRounds, 0))))
+	if err == nil {
+		_, err = world.Space(trial)
+	}
+	return ctx.Err() == nil && (trial.Err() != nil || TooLarge(err))
+}
+
+// writtenRules counts the rules of the source, however many each was rewritten to.
+func writtenRules(p *datalog.Program) int {
+	positions := map[datalog.Position]bool{}
+	for i := range p.Rules {
+		if clause.IsWritten(p, &p.Rules[i]) {
+			positions[p.Rules[i].Pos] = true
+		}
+	}
+	return len(positions)
+}

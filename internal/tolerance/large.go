@@ -1,0 +1,174 @@
+package tolerance
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"molly/internal/decide"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// This file fills the table of a large spec. Guided runs try to break each row. One proof attempt
+// under the own model follows, whose lemmas can cover other rows too.
+
+// Choosing returns the options with which to choose the bounds of the own model.
+func Choosing(o Options) decide.Options {
+	how := decide.Prompt(decide.Options{Recovery: o.recovery})
+	return decide.SamplingIfLarge(how, decide.SamplingEffort*max(o.Effort, 1))
+}
+
+// OnBreak returns options that report each row of a large spec as soon as it breaks. The calls
+// have a fixed order, and only the given row is finished.
+func OnBreak(report func(*Row), o Options) Options {
+	o.onBreak = report
+	return o
+}
+
+// announce reports a finished row if it has a new break.
+func (a *analysis) announce(row *Row) {
+	if a.large && a.onBreak != nil && row.Verdict == Breaks && row.SameAs == "" {
+		a.pool.update(func() { a.onBreak(row) })
+	}
+}
+
+// sampleRows checks the rows between the first and the last. Those that only narrow or extend
+// another row come last, because they rarely show a new break.
+func (a *analysis) sampleRows(ctx context.Context) {
+	var first, last []*Row
+	for i, added := range a.list {
+		if added.within == "" && added.newNodes <= 1 {
+			first = append(first, &a.Rows[i+1])
+		} else {
+			last = append(last, &a.Rows[i+1])
+		}
+	}
+	// A slot is taken before the goroutine starts, so that the rows start in order.
+	slots := make(chan struct{}, cap(a.pool.slots))
+	latest := new(sync.WaitGroup)
+	for _, row := range slices.Concat(first, last) {
+		slots <- struct{}{}
+		previous := latest
+		latest = new(sync.WaitGroup)
+		latest.Go(func() {
+			a.checkRow(ctx, row, neighbors{a.base, &Row{}})
+			<-slots
+			previous.Wait()
+			a.announce(row)
+		})
+	}
+	latest.Wait()
+}
+
+// samplingEffort doubles for more nodes, whose runs are slower and have more choices.
+func (a *analysis) samplingEffort(row *Row) int {
+	effort := decide.SamplingEffort * max(a.Effort, 1)
+	if len(row.Nodes) > len(a.Nodes) {
+		return 2 * effort
+	}
+	return effort
+}
+
+// knownRuns returns the outcome of a check of the own row, if the known answer has one.
+func (a *analysis) knownRuns(ctx context.Context, row *Row, c *check, names []string) *Outcome {
+	if !a.large || row != a.Own() {
+		return nil
+	}
+	known := c.outcomeOf(ctx, a.known)
+	if len(names) == len(a.Program.Invariants()) {
+		return known
+	}
+	if known.Verdict != Breaks {
+		return nil
+	}
+	run, err := replay(context.WithoutCancel(ctx), c.Program, c.Options, known)
+	if err != nil || len(run.Violated) == 0 {
+		return nil
+	}
+	// Only a violation of never is known to last if the run has both kinds.
+	if len(run.Violated) < len(known.Violated) && decide.NeverNames(c.Program) == nil {
+		return nil
+	}
+	known.Violated = run.Violated
+	return known
+}
+
+// proveOwn attempts the proof, and strengthens the rows that it covers.
+func (a *analysis) proveOwn(ctx context.Context) {
+	own := a.Own()
+	if own.Verdict == Breaks || ctx.Err() != nil {
+		return
+	}
+	a.pool.run("a proof", func() error {
+		problem := own.Problem(a.search)
+		problem.Source = a.source
+		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Recovery: a.recovery, Seed: 1}
+		answer, err := decide.Decide(ctx, problem, decide.WithoutLadder(how))
+		if err == nil {
+			a.known = answer
+		}
+		return fatal(err, own)
+	})
+	proof, scope := decide.ProofOf(a.known), decide.WorthOf(a.known).Scope
+	switch {
+	case a.known.Verdict.Kind == verify.Counterexample:
+		a.checkRows(ctx) // they now start from a model without faults
+	case proof != nil:
+		a.pool.runUnlisted(func() error { return a.checkEvidence(ctx) })
+		if a.known.Verdict.Grade().Passes() {
+			a.adoptProof(proof)
+		}
+	case scope != nil && slices.Equal(decide.NeverNames(a.Program), a.Safety):
+		limits := append(slices.Clone(scope.Constants), scope.Proof.Options.Caps.String())
+		for _, o := range a.safetyCoveredBy(scope.Proof) {
+			o.ProvedWith = strings.Trim(strings.Join(limits, ", "), ", ")
+		}
+	case own.Safety != nil && slices.Equal(a.known.Safe, a.Safety):
+		*own.Safety = Outcome{Verdict: Proved, Spec: own.Spec}
+	}
+}
+
+// adoptProof records a proof of every invariant under the own model.
+func (a *analysis) adoptProof(proof *prove.Result) {
+	for _, o := range a.safetyCoveredBy(proof) {
+		*o = Outcome{Verdict: Proved, Spec: o.Spec}
+	}
+	if o := a.Own().Progress; o != nil {
+		*o = Outcome{Verdict: Proved, Spec: o.Spec, Recovery: proof.Recovery}
+	}
+	for i := range a.Rows {
+		if row := &a.Rows[i]; row.Decisive() == nil && len(row.Outcomes()) > 0 {
+			row.Verdict = weakest(row.Outcomes())
+		}
+	}
+}
+
+// safetyCoveredBy returns the undecided safety outcomes to which a proof of the own row extends.
+func (a *analysis) safetyCoveredBy(proof *prove.Result) (list []*Outcome) {
+	c, err := a.newCheck(a.Own(), a.Safety, nil)
+	if err != nil {
+		return nil
+	}
+	proved := *a.Own()
+	proved.Safety = &Outcome{Verdict: Proved, lemmas: c.extentOfLemmas(proof)}
+	for i := range a.Rows {
+		row := &a.Rows[i]
+		open := row.Safety != nil && row.Safety.Verdict == Undecided
+		if open && (row == a.Own() || c.provedByLemmas(row, safetyOf, &proved)) {
+			list = append(list, row.Safety)
+		}
+	}
+	return list
+}
+
+// sampled reports whether a row is undecided only because sampled runs support no pass.
+func (r *Row) sampled() bool {
+	stopped := func(o *Outcome) bool { return o.Verdict == Undecided && o.Runs == 0 }
+	checked := r.Verdict == Undecided && r.Decisive() != nil
+	return checked && !slices.ContainsFunc(r.Outcomes(), stopped)
+}
+
+// unbroken reports whether the faults of a row belong in the combination.
+func (r *Row) unbroken() bool { return r.Verdict.Holds() || r.sampled() }
