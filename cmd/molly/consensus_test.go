@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -36,7 +37,9 @@ func TestConsensusFlaws(t *testing.T) {
 			for _, fault := range f.Faults {
 				replay = append(replay, "--"+fault)
 			}
-			checkExit(t, exitCounterexample, slices.Concat(replay, f.Flags)...)
+			trace := filepath.Join(t.TempDir(), "run.trace")
+			checkExit(t, exitCounterexample, slices.Concat(replay, f.Flags, []string{"--trace", trace})...)
+			checkExit(t, exitCounterexample, "replay", trace)
 			checkExit(t, exitOK, slices.Concat(replay, f.Flags[1:])...)
 			if f.Group == "found" && !volume.Reduced() {
 				checkExit(t, exitCounterexample, slices.Concat([]string{"verify", f.File}, f.Flags)...)

@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/excerpt"
 	"molly/node"
 )
 
@@ -87,7 +88,7 @@ func (o *oracle) requireInputs(c *node.Coverage) {
 		c.RequireCommand(r.Name, func() string {
 			body, _ := json.Marshal(in.Args) // integers and strings always encode
 			return fmt.Sprintf("may input %s is never supplied: use molly verify, or add it as a command "+
-				"(explore --do 'command %s %s %s', or fuzz --plan)", r.Name, at, r.Name, body)
+				"(explore --do 'command %s %s %s', or fuzz --plan)", r.Name, at, r.Name, excerpt.JSON(body))
 		})
 	}
 }

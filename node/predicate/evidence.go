@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/base/excerpt"
 	"molly/node"
 )
 
@@ -110,9 +111,10 @@ func (c *Cache) describeTuple(w *node.World, t *tupleNode) []string {
 
 func shortJSON(value any) string {
 	const limit = 60
-	text, _ := json.Marshal(value) // it has been decoded from JSON
-	if runes := []rune(string(text)); len(runes) > limit {
+	encoded, _ := json.Marshal(value) // it has been decoded from JSON
+	text := excerpt.JSON(encoded)
+	if runes := []rune(text); len(runes) > limit {
 		return string(runes[:limit]) + "…"
 	}
-	return string(text)
+	return text
 }

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"molly/internal/base/excerpt"
 	"molly/node/predicate"
 	"molly/node/session"
 	"molly/node/trace"
@@ -110,7 +111,7 @@ func (r *Runner) show(_ context.Context, rest string) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(r.Out, "%s (%v) %s\n", name, r.Session.World.Status(i), state)
+		fmt.Fprintf(r.Out, "%s (%v) %s\n", name, r.Session.World.Status(i), excerpt.JSON(state))
 		for _, it := range r.Session.World.Pending() {
 			if it.To != i {
 				continue
@@ -124,7 +125,7 @@ func (r *Runner) show(_ context.Context, rest string) error {
 				what = fmt.Sprintf("%s from %s", it.Type, r.Session.System.Nodes[it.From])
 			}
 			if string(body) != "null" {
-				what += " " + string(body)
+				what += " " + excerpt.JSON(body)
 			}
 			if why := r.Session.World.Why(it); why != nil {
 				what += " (blocked: " + why.Error() + ")"

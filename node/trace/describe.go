@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"molly/internal/base/excerpt"
 	"molly/node"
 )
 
@@ -26,7 +27,7 @@ func (r Record) String() string {
 	case node.Stabilize:
 		return "stabilize: heal all faults and run a fair schedule"
 	case node.Command:
-		return fmt.Sprintf("%s: command %s %s", r.Node, r.Type, r.Body)
+		return fmt.Sprintf("%s: command %s %s", r.Node, r.Type, excerpt.JSON(r.Body))
 	case node.Restart:
 		if r.Lost {
 			return r.Node + ": restart without stable storage"
@@ -122,7 +123,7 @@ func (t *Trace) text(w io.Writer, bodies bool) error {
 	}
 	for _, r := range t.Records {
 		if empty := r.Body == nil || string(r.Body) == "{}"; bodies && r.Do == node.Deliver && !empty {
-			r.Notes = append([]string{"body: " + string(r.Body)}, r.Notes...)
+			r.Notes = append([]string{"body: " + excerpt.JSON(r.Body)}, r.Notes...)
 		}
 		_ = r.Text(&b) // writing to a Buffer cannot fail
 	}

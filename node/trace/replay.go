@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"molly/internal/base/excerpt"
 	"molly/node"
 )
 
@@ -82,7 +83,7 @@ func compare(was, is Record) *Difference {
 	case was.Type != is.Type:
 		return differ("the type", was.Type, is.Type)
 	case !bytes.Equal(was.Body, is.Body):
-		return differ("the body", string(was.Body), string(is.Body))
+		return differ("the body", excerpt.JSON(was.Body), excerpt.JSON(is.Body))
 	case (was.Broken == "") != (is.Broken == ""): // the text has paths and log output
 		return differ("whether the node fails", was.Broken, is.Broken)
 	case !slices.EqualFunc(was.Sent, is.Sent, Made.equal):
@@ -116,7 +117,7 @@ func (m Made) equal(other Made) bool {
 func (m Made) String() string {
 	text := m.Type
 	if len(m.Body) > 0 {
-		text += " " + string(m.Body)
+		text += " " + excerpt.JSON(m.Body)
 	}
 	if m.To != "" {
 		text += " to " + m.To

@@ -105,15 +105,15 @@ func program(ctx context.Context, files []string, o *Options) (*command.Target, 
 	if unbounded {
 		options.EOT = new(1)
 	}
-	q, err := p.QuestionContext(ctx, options)
+	setting, err := p.UnlistedSetting(options.Settings())
 	if err != nil {
 		return nil, err
 	}
-	until := q.Spec.EOT
+	until := setting.Spec.EOT
 	if unbounded {
 		until = 0
 	}
-	s, err := dedalus.System(p.Name(), p.Datalog(), q.Nodes, dedalus.Options{Until: until, Unchecked: p.Unchecked()})
+	s, err := dedalus.System(p.Name(), p.Datalog(), setting.Nodes, dedalus.Options{Until: until, Unchecked: p.Unchecked()})
 	if err != nil {
 		return nil, err
 	}
