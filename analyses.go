@@ -13,6 +13,7 @@ import (
 	"molly/export/text"
 	"molly/internal/decide"
 	"molly/internal/explain/focus"
+	"molly/internal/spec/edition"
 	"molly/provenance"
 	"molly/sweep"
 	"molly/verify"
@@ -231,6 +232,9 @@ func (q *Question) OpenJournal(name string) (*sweep.Journal, error) {
 	}
 	for _, digest := range certify.LegacyDigests(p) {
 		about.Aliases = append(about.Aliases, digest+constants)
+	}
+	if old := edition.First(context.Background(), p); old != nil {
+		about.Superseded = certify.Identity(old) + constants
 	}
 	j, err := sweep.OpenJournal(name, about)
 	var wrong *sweep.JournalError

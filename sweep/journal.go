@@ -41,6 +41,8 @@ type Subject struct {
 	Outcomes verify.Outcomes
 	// Aliases are values of Program under which earlier releases stored the same program.
 	Aliases []string
+	// Superseded is the value of Program for an earlier edition with fewer invariants, or "".
+	Superseded string
 	// LanguageChanged reports that the program had another meaning in language version 1.
 	LanguageChanged bool
 	// DefaultsChanged reports that the program had another meaning before revision 1, because it has a
@@ -144,7 +146,8 @@ func (j *Journal) read(text []byte, about Subject) ([]byte, error) {
 				return nil, &JournalError{number, fmt.Sprintf("not a journal entry: %v", err)}
 			}
 			revised := stored.Revision != wanted.Revision || entry.Revision < j.revisionOf(c.Spec)
-			if !revised && (stored.Schema > oldSchema || (!c.Vacuous && !about.LanguageChanged)) {
+			superseded := stored.Program == about.Superseded
+			if !revised && !superseded && (stored.Schema > oldSchema || (!c.Vacuous && !about.LanguageChanged)) {
 				j.cells[entry.Shift] = append(j.cells[entry.Shift], c)
 				current = append(append(current, '\n'), l...)
 			}
@@ -168,7 +171,7 @@ func (s Subject) checkHead(text []byte) (h head, err error) {
 		problem = "is not a sweep journal"
 	case h.Schema < oldSchema || h.Schema > journalSchema:
 		problem = fmt.Sprintf("has journal schema %d, but this version reads %d to %d", h.Schema, oldSchema, journalSchema)
-	case h.Program != s.Program && !slices.Contains(s.Aliases, h.Program):
+	case h.Program != s.Program && h.Program != s.Superseded && !slices.Contains(s.Aliases, h.Program):
 		problem = "is the journal of another program"
 	case !slices.Equal(h.Nodes, s.Nodes) || h.Outcomes != int(s.Outcomes):
 		problem = "is the journal of a sweep with different --nodes or --outcomes"

@@ -21,6 +21,7 @@ import (
 	"molly/internal/front/process"
 	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
+	"molly/internal/spec/edition"
 	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/certify"
@@ -117,6 +118,11 @@ func (t *tool) checkCertificate(ctx context.Context, k *certificateCheck, name s
 	if warning := text.LegacyScope(k.scope); warning != "" {
 		t.Complain("warning: " + warning)
 	}
+	if k.scope.FirstEdition {
+		old := edition.First(context.WithoutCancel(ctx), program.Program)
+		t.Complain(edition.Warning("certificate", program.Program, old))
+		program.Program = old
+	}
 	if unbounded != nil && scope.Omitted(program.Datalog(), unbounded) != nil {
 		t.Complain("warning: the certificate proves only some invariants of " + program.Name())
 	}
@@ -174,7 +180,8 @@ func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Pr
 	}
 	k.scope, err = checkSelected(ctx, program, c)
 	if err == nil && (k.settle || k.asked) {
-		err = k.checkRequest(program.Datalog(), c)
+		issued := edition.Matching(ctx, program.Program, certify.Identity, c.Program)
+		err = k.checkRequest(issued.Datalog(), c)
 	}
 	return c, err
 }

@@ -39,7 +39,9 @@ func TestConsensusFlaws(t *testing.T) {
 			}
 			trace := filepath.Join(t.TempDir(), "run.trace")
 			checkExit(t, exitCounterexample, slices.Concat(replay, f.Flags, []string{"--trace", trace})...)
-			checkExit(t, exitCounterexample, "replay", trace)
+			if out := checkExit(t, exitCounterexample, "replay", trace); strings.Contains(out, "warning") {
+				t.Errorf("a new trace is not of the current edition:\n%s", out)
+			}
 			checkExit(t, exitOK, slices.Concat(replay, f.Flags[1:])...)
 			if f.Group == "found" && !volume.Reduced() {
 				checkExit(t, exitCounterexample, slices.Concat([]string{"verify", f.File}, f.Flags)...)

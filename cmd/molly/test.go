@@ -143,6 +143,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 		if end.Code == exitOK && slices.ContainsFunc(found.changes, expect.Change.Matters) {
 			end.Code = exitCounterexample
 		}
+		t.warnOfEditions(ctx, found.changes, found.tested)
 		t.findChanges(found.changes, found.tested)
 	}
 	err = t.result(f, end, found)

@@ -2,7 +2,9 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -12,6 +14,7 @@ import (
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
+	"molly/internal/spec/edition"
 	"molly/verify/expect"
 )
 
@@ -56,6 +59,21 @@ func (t *tool) findChanges(changes []expect.Change, tested []expect.Tested) {
 	for _, c := range changes {
 		if c.Matters() {
 			t.Show(dedalus.Diagnostics{text.Changed(c, programs[c.Now().File])})
+		}
+	}
+}
+
+// warnOfEditions names the invariants that a bundled spec has gained since a baseline was saved.
+func (t *tool) warnOfEditions(ctx context.Context, changes []expect.Change, tested []expect.Tested) {
+	for _, x := range tested {
+		i := slices.IndexFunc(changes, func(c expect.Change) bool {
+			return c.Before != nil && c.Before.File == filepath.ToSlash(x.Name)
+		})
+		if i < 0 || x.Program == nil {
+			continue
+		}
+		if old := edition.Matching(ctx, x.Program, expect.Identity, changes[i].Before.Program); old != x.Program {
+			t.Complain(edition.Warning("baseline of "+x.Name, x.Program, old))
 		}
 	}
 }

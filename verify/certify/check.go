@@ -13,6 +13,7 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/spec/edition"
 )
 
 // InvalidError reports why a certificate is invalid.
@@ -51,11 +52,15 @@ type Scope struct {
 	LegacyBranches bool // it holds only for [datalog.Program.WithUnguardedBranches]
 	MergedCopies   bool // it holds only for [datalog.Program.WithMergedCopies]
 	Release7       bool // it holds only for [datalog.Program.AsRelease7]
+	FirstEdition   bool // it omits the invariants that a bundled spec has gained since release 0.10.0
 }
 
 // CheckScope is [Check], and also returns the limits of an old certificate. Certificates do not record
 // the meaning of the language that they were written for, so the current one is tried first.
 func CheckScope(ctx context.Context, program *dedalus.Program, c *Certificate, lrat io.Writer) (scope Scope, err error) {
+	issued := edition.Matching(ctx, program, Identity, c.Program)
+	scope.FirstEdition = issued != program
+	program = issued
 	// The evidence applies only to the source and constants that it was issued for.
 	if err := cmp.Or(c.checkProgram(program), c.checkFields(), c.constants(program)); err != nil {
 		return scope, err

@@ -14,6 +14,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/textfile"
+	"molly/internal/spec/edition"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove/internal/ic3"
@@ -176,6 +177,13 @@ func (c *Certificate) Check(ctx context.Context, p *dedalus.Program) error {
 
 // CheckScope is [Certificate.Check], and also returns the limits of a certificate of an earlier release.
 func (c *Certificate) CheckScope(ctx context.Context, p *dedalus.Program) (certify.Scope, error) {
+	issued := edition.Matching(ctx, p, certify.Identity, c.Program)
+	scope, err := c.checkEdition(ctx, issued)
+	scope.FirstEdition = issued != p
+	return scope, err
+}
+
+func (c *Certificate) checkEdition(ctx context.Context, p *dedalus.Program) (certify.Scope, error) {
 	if c.Abstraction != nil {
 		return certify.Scope{}, c.checkLemmas(ctx, p)
 	}

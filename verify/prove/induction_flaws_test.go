@@ -19,7 +19,7 @@ const (
 	bundledSpecs = "../../protocols/"
 	bundledRaft  = bundledSpecs + "consensus/raft.ded"
 	bundledVR    = bundledSpecs + "consensus/vr.ded"
-	guardedPaxos = "../../internal/dev/bench/testdata/lemmas/multi-paxos-guarded.ded"
+	guardedPaxos = bundledSpecs + "consensus/multi-paxos.ded MaxBallot=5 MaxSlot=2"
 )
 
 // loadInstance loads a file, which may be followed by constants such as MaxTerm=2.

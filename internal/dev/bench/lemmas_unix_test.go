@@ -16,10 +16,10 @@ func BenchmarkLemmas(b *testing.B) {
 	const specs = "internal/dev/bench/testdata/lemmas/"
 	t, baseline := benchmarkTools(b), os.Getenv("MOLLY_BASELINE")
 	for _, problem := range []struct{ name, arguments, invariant string }{
-		{"vr", "consensus/vr", "a committed operation is lost"},
+		{"vr", "consensus/vr", ""},
 		{"raft", "consensus/raft -D MaxTerm=4 -D MaxIndex=1", ""},
 		{"raft-2-entries", "consensus/raft -D MaxTerm=3 -D MaxIndex=2", ""},
-		{"multi-paxos", specs + "multi-paxos-guarded.ded --async", "agreement"},
+		{"multi-paxos", "consensus/multi-paxos -D MaxBallot=5 -D MaxSlot=2 --async", ""},
 		{"percolator", specs + "percolator.ded", "atomicity"},
 		{"mongo", specs + "mongo.ded -D MaxTerm=3 -D MaxIndex=1", "committed entries agree"},
 	} {

@@ -40,6 +40,8 @@ func (f *flags) register(set *pflag.FlagSet) {
 	set.StringVar(&o.Listen, "listen", "", "wait on `address` for the processes in --nodes to register")
 	set.BoolVar(&o.AllowExit, "allow-exit", false,
 		"treat a process that exits or breaks the protocol as crashed, not as a violation")
+	set.IntVar(&o.edition, command.EditionFlag, 0, "the edition of a bundled spec, in trace headers")
+	set.Lookup(command.EditionFlag).Hidden = true
 	command.Executes(set, "process", "listen")
 }
 
@@ -51,6 +53,9 @@ func (o Options) Words(args []string) []string {
 	}
 	if len(o.Nodes) > 0 {
 		list = list.Add("nodes", failure.QuoteNodes(o.Nodes))
+	}
+	if o.edition > 1 {
+		list = list.Add(command.EditionFlag, strconv.Itoa(o.edition))
 	}
 	if o.Members > 0 {
 		list = list.Add("members", strconv.Itoa(o.Members))

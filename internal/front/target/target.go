@@ -19,6 +19,7 @@ import (
 	"molly/internal/base/nearest"
 	"molly/internal/base/shell"
 	"molly/internal/front/command"
+	"molly/internal/spec/edition"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/node/process"
@@ -37,6 +38,8 @@ type Options struct {
 	AllowExit       bool
 	Stdin           io.Reader
 	Tell            func(string) // receives notes, such as a chosen EOT or a wait for processes
+
+	edition int // of a bundled spec; 0 is the current one
 }
 
 // Open opens a target. If a Dedalus program is invalid, the error is a *molly.LoadError.
@@ -89,6 +92,9 @@ func program(ctx context.Context, files []string, o *Options) (*command.Target, 
 		suggestSample(err, files[0])
 		return nil, err
 	}
+	if err := o.selectEdition(ctx, p); err != nil {
+		return nil, err
+	}
 	chosen := cmp.Or(o.EOT, p.Settings().EOT) == nil
 	if chosen {
 		steps, err := chooseSteps(ctx, p, o)
@@ -121,6 +127,28 @@ func program(ctx context.Context, files []string, o *Options) (*command.Target, 
 	t.Ends = !unbounded
 	t.Plan = programPlan(p, until, chosen)
 	return &command.Target{Subject: t, Close: func() {}, Program: p.Program}, nil
+}
+
+// selectEdition replaces a bundled spec by the edition that a trace has recorded. A later one has more
+// ghost state, and can report another violation first.
+func (o *Options) selectEdition(ctx context.Context, p *molly.Program) error {
+	switch {
+	case !edition.Named(p.Program):
+		o.edition = 0
+	case o.edition == 1:
+		old := edition.First(ctx, p.Program)
+		if old == nil {
+			return cmp.Or(context.Cause(ctx), errors.New(
+				"the trace is for the bundled spec of release 0.10.0, which lacks a constant or relation: record it again"))
+		}
+		if o.Tell != nil {
+			o.Tell(edition.Warning("trace", p.Program, old))
+		}
+		p.Program = old
+	default:
+		o.edition = edition.Current
+	}
+	return nil
 }
 
 // suggestSample adds the samples as a hint to a missing-file error, if the name has no directory

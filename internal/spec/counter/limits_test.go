@@ -40,7 +40,7 @@ func TestLimitsOfProtocols(t *testing.T) {
 		"raft":        "MaxTerm=100, MaxIndex=100",
 		"vr":          "MaxView=2",
 		"election":    "MaxTerm=2",
-		"multi-paxos": "",
+		"multi-paxos": "MaxBallot=1000, MaxSlot=1000",
 	} {
 		p, found := dedalus.Loader{Library: protocols.Library()}.Load("consensus/" + name)
 		if found.HasErrors() {
