@@ -17,6 +17,7 @@ func BenchmarkLemmas(b *testing.B) {
 	t, baseline := benchmarkTools(b), os.Getenv("MOLLY_BASELINE")
 	for _, problem := range []struct{ name, arguments, invariant string }{
 		{"vr", "consensus/vr", ""},
+		{"vr-restart", "consensus/vr -D MaxView=1 --role client=c1 --crashes 1 --restarts 1 --crashable replica", ""},
 		{"raft", "consensus/raft -D MaxTerm=4 -D MaxIndex=1", ""},
 		{"raft-2-entries", "consensus/raft -D MaxTerm=3 -D MaxIndex=2", ""},
 		{"multi-paxos", "consensus/multi-paxos -D MaxBallot=5 -D MaxSlot=2 --async", ""},
