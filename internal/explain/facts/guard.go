@@ -118,7 +118,22 @@ func (h *History) comparison(g *Guard, l *datalog.Literal) *Guard {
 	g.predicate = p
 	g.Op, g.Values = p.op, values
 	g.Left, g.Right = formatSide(p.left, names), formatSide(p.right, names)
+	if g.Variables == nil {
+		g.nameConstants(h.Program.ComparedConstants[l.Pos])
+	}
 	return g
+}
+
+// nameConstants restores the names in a switch such as Flaw == 1, whose values alone explain nothing.
+func (g *Guard) nameConstants(definitions []string) {
+	for _, definition := range definitions {
+		switch name, value, _ := strings.Cut(definition, "="); value {
+		case g.Left:
+			g.Left = name
+		case g.Right:
+			g.Right = name
+		}
+	}
 }
 
 // variable finds the first premise of the source program that binds a variable.
@@ -149,6 +164,9 @@ func (h *History) variable(b Binding, name string) Variable {
 
 // Sides writes the sides of a comparison, with a text in place of each variable.
 func (g *Guard) Sides(text func(Variable) string) (left, right string) {
+	if g.Variables == nil {
+		return g.Left, g.Right
+	}
 	p := g.predicate
 	names := slices.Clone(p.rule.Vars)
 	for i, v := range p.variables() {
