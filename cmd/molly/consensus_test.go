@@ -42,7 +42,8 @@ func TestConsensusFlaws(t *testing.T) {
 			if out := checkExit(t, exitCounterexample, "replay", trace); strings.Contains(out, "warning") {
 				t.Errorf("a new trace is not of the current edition:\n%s", out)
 			}
-			checkExit(t, exitOK, slices.Concat(replay, f.Flags[1:])...)
+			checkExit(t, exitOK, slices.Concat(replay, f.Flags[1:], []string{"--trace", trace})...)
+			checkExit(t, exitOK, "replay", trace) // the invariants also hold between the steps of a round
 			if f.Group == "found" && !volume.Reduced() {
 				checkExit(t, exitCounterexample, slices.Concat([]string{"verify", f.File}, f.Flags)...)
 			}

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/base/shell"
 	"molly/internal/dev/flaws"
 )
 
@@ -81,9 +82,9 @@ func (s samples) search(b *testing.B, name, molly string, f flaws.Flaw, seeds in
 		s.add(name+"-s", got.seconds)
 		s.add(name+"-rss", got.memory)
 		rounds, inputs := 0, 0
-		if got.answer == "counterexample" {
+		command := replayCommand.FindString(out)
+		if got.answer == "counterexample" && !unsafeWithoutFlaw(b, molly, command) {
 			hits++
-			command := replayCommand.FindString(out)
 			rounds, _ = strconv.Atoi(printedEOT.FindStringSubmatch(command)[1])
 			inputs = strings.Count(command, " --input ")
 			s.add(name+"-rounds-ratio", float64(rounds)/float64(f.Rounds))
@@ -92,6 +93,24 @@ func (s samples) search(b *testing.B, name, molly string, f flaws.Flaw, seeds in
 		b.Logf("%s, %s, seed %d: %v, %d rounds, %d inputs", f.Name, name, seed, got, rounds, inputs)
 	}
 	return hits
+}
+
+var (
+	flawConstant  = regexp.MustCompile(` -D (Bug|Flaw|Diskless)=\d+`)
+	violatedNever = regexp.MustCompile(`never\(.*\) holds at time`)
+)
+
+// unsafeWithoutFlaw reports whether a printed run shows another bug than the one that a constant enables.
+func unsafeWithoutFlaw(b *testing.B, molly, command string) bool {
+	if !flawConstant.MatchString(command) {
+		return false
+	}
+	words, err := shell.Split(flawConstant.ReplaceAllString(command, ""))
+	if err != nil {
+		b.Fatal(err)
+	}
+	_, out := measureOutput(molly, words[1:]...)
+	return violatedNever.MatchString(out)
 }
 
 // BenchmarkShallowBugs shows what the guided runs cost on the small models of bugs, with five seeds.
