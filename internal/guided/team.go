@@ -19,7 +19,8 @@ type Team struct {
 	Runs    int // without a finding
 	Longest int // the rounds of the longest run
 
-	members []*member
+	members  []*member
+	maxSlice meter.Work
 }
 
 // member is a search of a team. Only its job may use search, work and result while there is one.
@@ -42,11 +43,13 @@ const (
 	// A slice is an eighth of the work so far, within these limits. Little is wasted after a finding.
 	shortestSlice = meter.Quantum / 2
 	longestSlice  = 5 * meter.Quantum
+	// The slices that are running when a limit is reached exceed it, so each is a small part of the effort.
+	slicePart = 80
 )
 
 // NewTeam returns a team for a problem with some effort. It fails like [New].
 func NewTeam(source *datalog.Program, o Options, effort meter.Work) (*Team, error) {
-	t := &Team{}
+	t := &Team{maxSlice: min(effort/slicePart, longestSlice)}
 	size := min(2*int(max(effort/effortPerPair, 1)), maxMembers)
 	for i := range size {
 		o.Pairs = i%2 == 1
@@ -99,18 +102,17 @@ func (t *Team) start() {
 	for _, m := range t.members {
 		beaten := winner != nil && m.spent > winner.spent
 		if m.job == nil && m.found == nil && !beaten {
-			m.start()
+			m.start(max(min(m.spent/8, t.maxSlice), shortestSlice))
 		}
 	}
 }
 
-func (m *member) start() {
+func (m *member) start(slice meter.Work) {
 	for _, rounds := range m.waits {
 		m.search.WaitLonger(rounds)
 	}
 	m.waits = nil
 	m.work = 0
-	slice := min(max(m.spent/8, shortestSlice), longestSlice)
 	m.job = meter.NewJob(context.Background(), meter.AnyLead, func(ctx context.Context) {
 		ctx, cancel := meter.WithLimit(meter.Counting(ctx, &m.work), slice)
 		defer cancel()
