@@ -62,11 +62,14 @@ func (a *analysis) sampleRows(ctx context.Context) {
 	latest.Wait()
 }
 
-// samplingEffort doubles for more nodes, whose runs are slower and have more choices.
+// samplingEffort is larger for the rows whose bugs are rarer among the runs.
 func (a *analysis) samplingEffort(row *Row) int {
 	effort := decide.SamplingEffort * max(a.Effort, 1)
-	if len(row.Nodes) > len(a.Nodes) {
-		return 2 * effort
+	switch {
+	case row.Spec.Restarts > a.Spec.Restarts && row.Name != CombinedRow:
+		return 4 * effort // the only restart must hit one node within a few rounds
+	case len(row.Nodes) > len(a.Nodes):
+		return 2 * effort // the runs are slower, and have more choices
 	}
 	return effort
 }
