@@ -32,7 +32,8 @@ func TestEveryCommandStopsListing(t *testing.T) {
 		}
 		values := strings.NewReplacer("SPEC", spec, "DIR", dir, "GOAL", "code(_, _)", "CONDITION", "some code(_, _)")
 		for _, line := range lines {
-			args := strings.Fields(line)
+			// fuzz lists nothing, so its runs take place, and their allocations count too.
+			args := strings.Fields(strings.Replace(line, "fuzz SPEC --runs 2", "fuzz SPEC --runs 1", 1))
 			if name == "paused" && args[0] != "check" && args[0] != "lint" {
 				continue
 			}
