@@ -84,12 +84,26 @@ func (p Prose) causeLines() (lines []causeLine, loopAt int) {
 		l := causeLine{when: atEnd, node: wait.Node, clauses: p.waitClauses(wait), isWait: true}
 		if !wait.Refusal().AtEnd {
 			l.when = fmt.Sprint("at ", wait.Time)
+			l.omitStatedReads(lines, wait.Time)
 		}
 		if !l.joinEqual(lines) {
 			lines = append(lines, l)
 		}
 	}
 	return lines, loopAt
+}
+
+// omitStatedReads drops the state that another line of the same node shows for a round.
+func (l *causeLine) omitStatedReads(lines []causeLine, round int) {
+	for _, other := range lines {
+		if other.node != l.node || other.when != fmt.Sprint("time ", round) {
+			continue
+		}
+		l.clauses = slices.DeleteFunc(l.clauses, func(c Phrase) bool {
+			same := func(d Phrase) bool { return d.Text == c.Text }
+			return strings.HasPrefix(c.Text, "has ") && slices.ContainsFunc(other.clauses, same)
+		})
+	}
 }
 
 // isUnique reports whether a step needs a line of its own node.

@@ -25,6 +25,10 @@ func (p Prose) waitClauses(wait *story.Step) (list []Phrase) {
 		list = append(list, Phrase{Text: "on " + p.event(m)})
 	}
 	list = append(list, p.clauses(p.Phrases([]*story.Moment{wait.Alone()})[0])...)
+	if len(p.Waits) > 1 && wait.Refusal().Wait.Test == waits.WaivedOnce {
+		// The whole sentence on each line would bury the guards.
+		return append(list, Phrase{Text: "confirmed by waiver"})
+	}
 	return append(list, Phrase{Text: Labeler{Story: p.Story}.Evidence(wait)})
 }
 

@@ -79,6 +79,18 @@ func checkFits(t *testing.T, name string, s *scene.Scene) {
 	}
 }
 
+// repeatsAsWait reports whether a wait refuses the deciding message again. A message that is ignored in
+// every turn is drawn only once, at the end.
+func repeatsAsWait(d *story.Decision, shown []*story.Step) bool {
+	return slices.ContainsFunc(shown, func(wait *story.Step) bool {
+		again := wait.Refusal().On
+		return again != nil && slices.ContainsFunc(d.Triggers, func(m *story.Step) bool {
+			sameTuple := m.Tuple.Relation == again.Tuple.Relation && slices.Equal(m.Tuple.Args, again.Tuple.Args)
+			return sameTuple && m.Node == again.Node
+		})
+	})
+}
+
 // The default figures, which do not know the fix, fit a column. Every chart has the step that the fix changes.
 func TestFiguresOfBugs(t *testing.T) {
 	tier.Slow(t, "checks the whole library")
@@ -103,7 +115,7 @@ func TestFiguresOfBugs(t *testing.T) {
 		if !d.Contains(chart.Steps) {
 			t.Errorf("the chart of %s lacks the deciding step", b.name)
 		}
-		if d.Contains(lineage.Steps) {
+		if d.Contains(lineage.Steps) || repeatsAsWait(d, lineage.Steps) {
 			lineages++
 		} else {
 			t.Logf("the lineage of %s lacks the deciding step", b.name)
