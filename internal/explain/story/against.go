@@ -76,8 +76,8 @@ func (s *Story) decideAt(c *comparison, builders [2]*builder, start, end *facts.
 		}
 	}
 	only := [2][]*Step{}
-	for i, t := range builders {
-		for _, step := range t.stepsAt(d.Node, d.Time) {
+	for i, b := range builders {
+		for _, step := range b.stepsAt(d.Node, d.Time) {
 			if !c.hasTwin(builders, i, step) {
 				only[i] = append(only[i], step)
 			}
@@ -121,14 +121,14 @@ func (c *comparison) onlyQueued(builders [2]*builder, end *facts.Trail) bool {
 }
 
 // handledInstead returns the step in which a node leaves an arriving message in its queue, or nil.
-func (t *builder) handledInstead(m *Step) *Step {
-	for r := range datalog.RelID(len(t.Sent)) {
-		for _, tuple := range t.story.Holding(r, m.To, m.Message().Arrives) {
-			waiting := t.Deferred(tuple)
+func (b *builder) handledInstead(m *Step) *Step {
+	for r := range datalog.RelID(len(b.Sent)) {
+		for _, tuple := range b.story.Holding(r, m.To, m.Message().Arrives) {
+			waiting := b.Deferred(tuple)
 			if !slices.ContainsFunc(waiting, func(f datalog.Fact) bool { return facts.Covers(f, m.Tuple) }) {
 				continue
 			}
-			if s := t.triggerOf(t.Find(tuple)[0]); s != nil {
+			if s := b.triggerOf(b.Find(tuple)[0]); s != nil {
 				handle := newStep(Handle, m.To, m.Message().Arrives, tuple)
 				handle.Trigger = cmp.Or(s.Trigger, s)
 				handle.Handle().Before = waiting
@@ -260,20 +260,20 @@ func (s *Story) Against(ctx context.Context, fixed *eval.Run) bool {
 	if d == nil {
 		return false
 	}
-	t := s.builder
+	b := s.builder
 	for _, step := range slices.Concat(d.Bug, d.Triggers) {
-		t.add(step)
+		b.add(step)
 		s.look(step).Marked = len(d.Bug) == 0 || slices.Contains(d.Bug, step)
 	}
 	if d.BugRefusal != nil && d.BugRefusal.Still().Overrides {
-		t.add(d.BugRefusal)
+		b.add(d.BugRefusal)
 		s.look(d.BugRefusal).Marked = true
 	}
 	s.Decision = d
-	t.sort()
+	b.sort()
 	s.Show(d.Node, d.Time)
 	last := s.Violated.Time
-	if t.progress() {
+	if b.progress() {
 		last = fixed.EOT()
 	}
 	d.Fixed.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: last}}

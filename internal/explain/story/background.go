@@ -75,13 +75,13 @@ func (s *Step) addImplied(present, absent *facts.Set) {
 // Views and aggregates are looked through. Configuration counts only if a guard compares it, or
 // if it keeps a tuple.
 func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
-	t := s.builder
+	b := s.builder
 	var noted facts.Set
 	note := func(f datalog.Fact, holds bool) {
 		f, r := facts.At(f, m.Time), f.Relation
-		state := t.IsSource(r) && (t.Stored[r] || t.Constant[r]) &&
-			!t.Program.BuiltIn(r) && !t.Program.Relations[r].Ghost
-		if state && t.NodeOf(f) == m.Node && t.Has(f) == holds && !noted.Covers(f) {
+		state := b.IsSource(r) && (b.Stored[r] || b.Constant[r]) &&
+			!b.Program.BuiltIn(r) && !b.Program.Relations[r].Ghost
+		if state && b.NodeOf(f) == m.Node && b.Has(f) == holds && !noted.Covers(f) {
 			noted.Add(f)
 			list = append(list, Claim{Fact: f, Holds: holds})
 		}
@@ -94,40 +94,40 @@ func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
 		}
 	}
 	noteGuard := func(g *facts.Guard) {
-		noteAll(t.guardReads(g))
+		noteAll(b.guardReads(g))
 		for _, f := range g.Operands {
-			note(t.Run.Fact(f), true)
+			note(b.Run.Fact(f), true)
 		}
 	}
 	for _, step := range steps {
-		noteAll(t.readsOf(step))
-		for _, g := range slices.Concat(step.guards(), t.Tests(step)) {
+		noteAll(b.readsOf(step))
+		for _, g := range slices.Concat(step.guards(), b.Tests(step)) {
 			noteGuard(g)
 		}
 		if step.Refusal().Lasting { // no other step of this moment shows how far the node has come
-			for _, f := range t.Outstanding(step.Guard) {
+			for _, f := range b.Outstanding(step.Guard) {
 				note(f, false)
 			}
 			for _, f := range step.Guard.Attempt.Premises {
-				if t.Stored[t.Run.Relation(f)] && !t.Constant[t.Run.Relation(f)] {
-					note(t.Run.Fact(f), true)
+				if b.Stored[b.Run.Relation(f)] && !b.Constant[b.Run.Relation(f)] {
+					note(b.Run.Fact(f), true)
 				}
 			}
 		}
-		for _, f := range t.readsOf(step).firings {
+		for _, f := range b.readsOf(step).firings {
 			for _, premise := range f.bindings[0].Premises {
 				if step.Kind == Still {
-					note(t.Run.Fact(premise), true)
+					note(b.Run.Fact(premise), true)
 				}
 			}
 			for _, pattern := range f.bindings[0].Negated() {
-				if pattern.Time != m.Time || !t.IsSource(pattern.Relation) || t.Constant[pattern.Relation] {
+				if pattern.Time != m.Time || !b.IsSource(pattern.Relation) || b.Constant[pattern.Relation] {
 					continue
 				}
-				if g := t.WhyNot(pattern); g != nil {
+				if g := b.WhyNot(pattern); g != nil {
 					noteGuard(g)
 					pattern = g.Tuple
-					if g.Kind != datalog.Positive || t.Constant[pattern.Relation] {
+					if g.Kind != datalog.Positive || b.Constant[pattern.Relation] {
 						continue
 					}
 				}
@@ -135,6 +135,6 @@ func (s *Story) Reads(m *Moment, steps []*Step) (list []Claim) {
 			}
 		}
 	}
-	slices.SortFunc(list, func(a, b Claim) int { return a.Fact.Compare(b.Fact) })
+	slices.SortFunc(list, func(p, q Claim) int { return p.Fact.Compare(q.Fact) })
 	return list
 }

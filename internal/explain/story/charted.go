@@ -13,26 +13,26 @@ import (
 // Charted lists the steps of the run that a chart draws, without the changes of some relations. A step
 // stands for those that are folded into it.
 func (s *Story) Charted(omitted []string) []*Step {
-	t := s.builder
+	b := s.builder
 	list := slices.DeleteFunc(s.All(), func(step *Step) bool {
 		switch {
 		case step.Node == "", step.isStart() && !s.look(step).Marked && !step.Conflict:
 			return true
 		case s.look(step).kept:
 			return false
-		case !step.inRun, s.look(step).Omitted, s.look(step).Into != nil, s.hides(step), t.isRoutine(step):
+		case !step.inRun, s.look(step).Omitted, s.look(step).Into != nil, s.hides(step), b.isRoutine(step):
 			return true
 		case step.isIdle():
 			return !step.selected // a chart has no room for every rule that changes nothing
-		case !step.IsChange() || (step.Change().Discarded && !t.Stored[step.Tuple.Relation]):
+		case !step.IsChange() || (step.Change().Discarded && !b.Stored[step.Tuple.Relation]):
 			return false
 		case s.edit.State != nil:
 			return !slices.Contains(s.edit.State, step.Tuple.Relation)
 		case step.Conflict:
 			return false
 		}
-		relation := t.Program.Relations[step.Tuple.Relation]
-		drawnAlready := step.Change().Old == nil && (step.Change().OnArrival || t.storesInput(step))
+		relation := b.Program.Relations[step.Tuple.Relation]
+		drawnAlready := step.Change().Old == nil && (step.Change().OnArrival || b.storesInput(step))
 		return drawnAlready || slices.Contains(omitted, relation.Name)
 	})
 	return s.withFewWaits(s.withoutIgnoredHandles(list))
@@ -109,20 +109,20 @@ func (s *Story) Omissible() []string {
 
 // FirstState returns the first state of a node, in the relations that change or are in the conflict.
 func (s *Story) FirstState(node string, omitted []string) (list []datalog.Fact) {
-	t := s.builder
-	for r := range datalog.RelID(len(t.Stored)) {
-		relation := t.Program.Relations[r]
+	b := s.builder
+	for r := range datalog.RelID(len(b.Stored)) {
+		relation := b.Program.Relations[r]
 		inConflict := s.edit.State == nil && slices.ContainsFunc(s.Conflict, func(c Claim) bool {
 			return c.Relation == r
 		})
-		if !t.Stored[r] || relation.Ghost || slices.Contains(omitted, relation.Name) ||
+		if !b.Stored[r] || relation.Ghost || slices.Contains(omitted, relation.Name) ||
 			(!slices.Contains(s.State, r) && !inConflict && !s.Requested(r)) {
 			continue
 		}
 		for _, tuple := range s.Holding(r, node, 1) {
-			step := t.gain(t.Find(tuple)[0])
-			later := func(c Cause) bool { return c.Kind != Gain || len(t.readsOf(c.Step).causes) > 0 }
-			if !slices.ContainsFunc(t.readsOf(step).causes, later) && (s.look(step).kept || !s.hides(step)) {
+			step := b.gain(b.Find(tuple)[0])
+			later := func(c Cause) bool { return c.Kind != Gain || len(b.readsOf(c.Step).causes) > 0 }
+			if !slices.ContainsFunc(b.readsOf(step).causes, later) && (s.look(step).kept || !s.hides(step)) {
 				list = append(list, tuple)
 			}
 		}

@@ -8,13 +8,13 @@ import (
 )
 
 // isCollateral reports whether a message outside the derivation only shares a faulty link with one inside.
-func (t *builder) isCollateral(m *Step) bool {
+func (b *builder) isCollateral(m *Step) bool {
 	if m.Kind != Message || m.selected || m.Faults == nil {
 		return false
 	}
 	return !slices.ContainsFunc(m.Faults, func(f failure.Fault) bool {
 		shows := func(s *Step) bool { return s.inRun && slices.Contains(s.Faults, f) }
-		return !f.Kind.OfLink() || !slices.ContainsFunc(t.story.Steps, shows)
+		return !f.Kind.OfLink() || !slices.ContainsFunc(b.story.Steps, shows)
 	})
 }
 

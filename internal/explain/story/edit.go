@@ -59,7 +59,7 @@ type Edit struct {
 
 // Apply changes the selection.
 func (s *Story) Apply(e Edit) {
-	t, p := s.builder, s.Run.Program()
+	b, p := s.builder, s.Run.Program()
 	s.edit = e
 	if e.AllMessages {
 		s.SliceAbove(math.MaxInt)
@@ -72,16 +72,16 @@ func (s *Story) Apply(e Edit) {
 			s.look(step).kept = s.look(step).kept && !step.IsChange()
 		}
 		for _, r := range e.State {
-			for _, step := range t.changesOf(r, last) {
+			for _, step := range b.changesOf(r, last) {
 				if !step.Initial() || step.Conflict {
-					t.add(step)
+					b.add(step)
 				}
 			}
 		}
 	}
-	for _, m := range t.Messages {
+	for _, m := range b.Messages {
 		if e.AllMessages && m.Time < last {
-			t.add(m)
+			b.add(m)
 		}
 	}
 	for _, step := range s.Steps {
@@ -113,12 +113,12 @@ func (s *Story) Apply(e Edit) {
 			if step.Initial() && !step.Conflict && slices.ContainsFunc(steps, replaces) {
 				continue // the replacement shows the initial value
 			}
-			t.add(step)
+			b.add(step)
 			s.look(step).Marked = s.look(step).Marked || marks
 		}
 	}
-	t.findEndings()
-	t.sort()
+	b.findEndings()
+	b.sort()
 	if s.Outcome != nil && e.Hide != nil {
 		for _, r := range s.Outcome.Routes {
 			r.Apply(Edit{Hide: e.Hide})
@@ -156,18 +156,18 @@ func (s *Story) withoutRetransmissions(steps []*Step) []*Step {
 // Named returns the messages and changes of the run that a selector names. Without rounds, those
 // after the violation are left out.
 func (s *Story) Named(sel Selector) (list []*Step) {
-	t, p := s.builder, s.Run.Program()
+	b, p := s.builder, s.Run.Program()
 	last := s.Violated.Time
 	if sel.First > 0 {
 		last = sel.Last
 	}
-	steps := slices.Clone(t.Messages)
-	if r, ok := p.Lookup(sel.Relation); ok && t.IsSource(r) && (t.Stored[r] || !t.Sent[r]) {
-		steps = append(steps, t.changesOf(r, last)...)
+	steps := slices.Clone(b.Messages)
+	if r, ok := p.Lookup(sel.Relation); ok && b.IsSource(r) && (b.Stored[r] || !b.Sent[r]) {
+		steps = append(steps, b.changesOf(r, last)...)
 	}
 	for _, step := range steps {
-		transient := step.Kind == Loss && !t.Stored[step.Tuple.Relation] &&
-			!t.Has(facts.At(step.Tuple, step.Tuple.Time-2))
+		transient := step.Kind == Loss && !b.Stored[step.Tuple.Relation] &&
+			!b.Has(facts.At(step.Tuple, step.Tuple.Time-2))
 		if sel.Matches(p, step) && step.Time <= last && !step.Change().OnArrival && !transient {
 			list = append(list, step)
 		}
@@ -176,17 +176,17 @@ func (s *Story) Named(sel Selector) (list []*Step) {
 }
 
 // add shows a step in every figure. Its causes stay hidden unless the story has them already.
-func (t *builder) add(s *Step) {
-	known := len(t.story.Steps)
-	t.include(s)
-	for _, cause := range t.story.Steps[known:] {
-		t.story.look(cause).Hidden = true
+func (b *builder) add(s *Step) {
+	known := len(b.story.Steps)
+	b.include(s)
+	for _, cause := range b.story.Steps[known:] {
+		b.story.look(cause).Hidden = true
 	}
 	s.Level = Essential
-	look := t.story.look(s)
+	look := b.story.look(s)
 	look.Hidden, look.Aside = false, false
 	look.kept = true
-	t.story.separate(s)
+	b.story.separate(s)
 }
 
 // Holding returns the tuples of a relation at a node and a time, sorted.

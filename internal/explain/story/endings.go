@@ -10,43 +10,43 @@ import (
 // findEndings records each change that replaces or deletes a shown tuple, if a figure has the step of
 // the node that makes the change. Otherwise the tuple would seem to outlast that step. The changes are
 // not part of the derivation.
-func (t *builder) findEndings() {
-	t.story.endings = map[*Step]int{}
-	for _, s := range t.story.Steps {
-		if t.story.StartsWith(s) {
-			t.followTuple(s, OnChain)
-		} else if !t.story.look(s).Hidden {
-			t.followTuple(s, max(s.Level, OnChain))
+func (b *builder) findEndings() {
+	b.story.endings = map[*Step]int{}
+	for _, s := range b.story.Steps {
+		if b.story.StartsWith(s) {
+			b.followTuple(s, OnChain)
+		} else if !b.story.look(s).Hidden {
+			b.followTuple(s, max(s.Level, OnChain))
 		}
 	}
 }
 
 // followTuple records the successive endings of a tuple that is shown at a level.
-func (t *builder) followTuple(s *Step, level int) {
+func (b *builder) followTuple(s *Step, level int) {
 	for s.Kind == Gain {
-		s = t.ending(s)
-		if s == nil || t.story.look(s).Hidden || t.story.hides(s) ||
-			t.implied(s) || t.CrashedBefore(s.Node, s.Time) {
+		s = b.ending(s)
+		if s == nil || b.story.look(s).Hidden || b.story.hides(s) ||
+			b.implied(s) || b.CrashedBefore(s.Node, s.Time) {
 			return
 		}
-		if t.story.Outcome != nil && t.isUnreadExpiry(s) {
+		if b.story.Outcome != nil && b.isUnreadExpiry(s) {
 			return
 		}
-		level = max(level, t.levelOfOccasion(s))
-		if known, ok := t.story.endings[s]; level == unreached || (ok && known <= level) {
+		level = max(level, b.levelOfOccasion(s))
+		if known, ok := b.story.endings[s]; level == unreached || (ok && known <= level) {
 			return
 		}
-		t.story.endings[s] = level
+		b.story.endings[s] = level
 		if !s.selected {
-			t.story.look(s).Aside, s.Level = true, level
+			b.story.look(s).Aside, s.Level = true, level
 		}
 	}
 }
 
 // isUnreadExpiry reports whether a tuple ends only because no rule keeps it, and the derivation does not
 // read its absence.
-func (t *builder) isUnreadExpiry(s *Step) bool {
-	_, deleted := t.Deletion(facts.At(s.Tuple, s.Tuple.Time-1))
+func (b *builder) isUnreadExpiry(s *Step) bool {
+	_, deleted := b.Deletion(facts.At(s.Tuple, s.Tuple.Time-1))
 	return s.Kind == Loss && !s.selected && !deleted
 }
 
@@ -70,16 +70,16 @@ func (s *Story) Drawn(level int) []*Step {
 func (s *Story) EndsTuple(step *Step) bool { return s.endings[step] > 0 }
 
 // ending returns the step that removes the stored tuple of a Gain before the violation, or nil.
-func (t *builder) ending(gain *Step) *Step {
-	held := t.Find(gain.Tuple)
-	if held == nil || !t.Stored[gain.Tuple.Relation] {
+func (b *builder) ending(gain *Step) *Step {
+	held := b.Find(gain.Tuple)
+	if held == nil || !b.Stored[gain.Tuple.Relation] {
 		return nil
 	}
-	for time := gain.Tuple.Time + 1; time <= t.story.Violated.Time; time++ {
-		if next := t.Find(facts.At(gain.Tuple, time)); next != nil {
+	for time := gain.Tuple.Time + 1; time <= b.story.Violated.Time; time++ {
+		if next := b.Find(facts.At(gain.Tuple, time)); next != nil {
 			held = next
-		} else if !t.IsPaused(gain.Node, time) {
-			return t.loss(held[0])
+		} else if !b.IsPaused(gain.Node, time) {
+			return b.loss(held[0])
 		}
 	}
 	return nil
@@ -87,15 +87,15 @@ func (t *builder) ending(gain *Step) *Step {
 
 // levelOfOccasion returns the lowest level that shows a change's node acting in the same round, or
 // receiving a message that the change reads. It returns unreached if there is none.
-func (t *builder) levelOfOccasion(change *Step) int {
+func (b *builder) levelOfOccasion(change *Step) int {
 	level := unreached
-	for _, s := range t.story.Steps {
-		if !t.story.look(s).Hidden && s.Node == change.Node && s.Time == change.Time {
+	for _, s := range b.story.Steps {
+		if !b.story.look(s).Hidden && s.Node == change.Node && s.Time == change.Time {
 			level = min(level, s.Level)
 		}
 	}
-	for _, c := range t.readsOf(change).causes {
-		if c.Kind == Message && c.selected && !t.story.look(c.Step).Hidden &&
+	for _, c := range b.readsOf(change).causes {
+		if c.Kind == Message && c.selected && !b.story.look(c.Step).Hidden &&
 			c.Message().Arrives == change.Time {
 			level = min(level, c.Level)
 		}

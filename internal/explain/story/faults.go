@@ -13,36 +13,36 @@ const maxComparisons = 60
 
 // connectFaults adds every fault and input to the derivation, and links it to the step that it affects.
 // A goal gets only the inputs that it needs.
-func (t *builder) connectFaults() {
+func (b *builder) connectFaults() {
 	var scenario failure.Scenario
-	for _, f := range t.Run.Scenario {
-		if t.IsUnoffered(f) {
-			t.story.Redundant = append(t.story.Redundant, f)
+	for _, f := range b.Run.Scenario {
+		if b.IsUnoffered(f) {
+			b.story.Redundant = append(b.story.Redundant, f)
 		} else {
 			scenario = append(scenario, f)
 		}
 	}
 	comparisons := 0
 	for _, f := range scenario {
-		read := t.stepFor(f) != nil
+		read := b.stepFor(f) != nil
 		if read && f.Kind == failure.Input {
 			continue
 		}
 		comparisons++
 		without := slices.DeleteFunc(slices.Clone(scenario), func(g failure.Fault) bool { return g == f })
-		if comparisons <= maxComparisons && !t.traceFault(f, without, read) {
+		if comparisons <= maxComparisons && !b.traceFault(f, without, read) {
 			scenario = without // leaving it out from now on exposes the faults that it masks
-			t.story.Redundant = append(t.story.Redundant, f)
+			b.story.Redundant = append(b.story.Redundant, f)
 		}
-		unrelated := t.story.Outcome != nil && f.Kind == failure.Input && slices.Contains(t.story.Redundant, f)
-		if t.stepFor(f) == nil && !unrelated {
-			t.include(t.defaultStep(f))
+		unrelated := b.story.Outcome != nil && f.Kind == failure.Input && slices.Contains(b.story.Redundant, f)
+		if b.stepFor(f) == nil && !unrelated {
+			b.include(b.defaultStep(f))
 		}
 	}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		erased := s.Kind == Loss && slices.ContainsFunc(s.Causes, func(c Cause) bool { return c.Kind == Fault })
 		if erased {
-			t.linkGain(s)
+			b.linkGain(s)
 		}
 		s.essential = s.essential || s.Faults != nil || erased
 	}
@@ -50,38 +50,38 @@ func (t *builder) connectFaults() {
 
 // traceFault finds the effects of a fault by a run without it, and connects the fault unless a
 // derivation reads it. It reports false if that run has the violation too.
-func (t *builder) traceFault(f failure.Fault, without failure.Scenario, read bool) bool {
-	other, err := t.Run.Evaluator.Run(t.ctx, t.Run.Spec, without)
+func (b *builder) traceFault(f failure.Fault, without failure.Scenario, read bool) bool {
+	other, err := b.Run.Evaluator.Run(b.ctx, b.Run.Spec, without)
 	if err != nil { // a scenario that is not admissible, or exceeds a limit, leaves the effect unknown
 		return true
 	}
-	c := compare(t.History, facts.NewHistory(t.ctx, other, t.Schema))
-	t.connectWaits(c, f)
-	start := c.ofViolation(t.story.Violated)
+	c := compare(b.History, facts.NewHistory(b.ctx, other, b.Schema))
+	b.connectWaits(c, f)
+	start := c.ofViolation(b.story.Violated)
 	if start == nil {
-		needed := t.mayRecover(without)
-		if needed && t.stepFor(f) == nil { // its effect shows only after EOT
-			t.link(&t.story.Violated.Causes, Cause{Step: t.defaultStep(f), Absence: true})
+		needed := b.mayRecover(without)
+		if needed && b.stepFor(f) == nil { // its effect shows only after EOT
+			b.link(&b.story.Violated.Causes, Cause{Step: b.defaultStep(f), Absence: true})
 		}
 		return needed
 	}
-	t.story.Effects[f] = c.effects(start)
+	b.story.Effects[f] = c.effects(start)
 	if !read || f.Kind == failure.Outage { // a derivation may read the restart, but not what it erases
-		t.connect(c, start, f, nil)
-		t.connectOld(c, f)
+		b.connect(c, start, f, nil)
+		b.connectOld(c, f)
 	}
 	return true
 }
 
 // stepFor returns a selected step that stands for a fault or input, or nil.
-func (t *builder) stepFor(f failure.Fault) *Step {
-	if s := t.events[f]; s != nil {
+func (b *builder) stepFor(f failure.Fault) *Step {
+	if s := b.events[f]; s != nil {
 		if !s.selected {
 			return nil
 		}
 		return s
 	}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		if slices.Contains(s.Faults, f) {
 			return s
 		}
@@ -108,13 +108,13 @@ func (x *Index) defaultStep(f failure.Fault) *Step {
 }
 
 // connectOld links a fault to the old tuples that would have been replaced without it.
-func (t *builder) connectOld(c *comparison, f failure.Fault) {
-	for _, s := range slices.Clone(t.story.Steps) {
+func (b *builder) connectOld(c *comparison, f failure.Fault) {
+	for _, s := range slices.Clone(b.story.Steps) {
 		if s.Kind != Still || len(s.Causes) > 1 {
 			continue
 		}
-		if start := c.Trace(ownRun, t.Find(s.Tuple)[0]); start != nil {
-			t.connect(c, start, f, s)
+		if start := c.Trace(ownRun, b.Find(s.Tuple)[0]); start != nil {
+			b.connect(c, start, f, s)
 		}
 	}
 }
@@ -130,16 +130,16 @@ type connection struct {
 }
 
 // connect selects the steps of the run on a trail to a fault, from a step or from the violation.
-func (t *builder) connect(c *comparison, start *facts.Trail, f failure.Fault, from *Step) {
-	k := &connection{builder: t, comparison: c, affected: from, causes: &t.story.Violated.Causes}
+func (b *builder) connect(c *comparison, start *facts.Trail, f failure.Fault, from *Step) {
+	k := &connection{builder: b, comparison: c, affected: from, causes: &b.story.Violated.Causes}
 	if from != nil {
 		k.causes = &from.Causes
 	}
 	for link := start; link != nil; link = link.Next {
 		fact := c.Sides[link.Side].Run.Fact(link.Fact)
-		for i, claim := range t.story.Conflict {
+		for i, claim := range b.story.Conflict {
 			if k.affected == nil && claim.Time == fact.Time && facts.Covers(claim.Fact, fact) {
-				k.causes = &t.story.Conflict[i].Causes
+				k.causes = &b.story.Conflict[i].Causes
 			}
 		}
 		if link.Side == ownRun {
@@ -284,22 +284,22 @@ func dependsOn(s, cause *Step) bool {
 }
 
 // still returns the remark that a step uses an old tuple, or nil if the tuple is new or a counter.
-func (t *builder) still(stored, user *Step) *Step {
+func (b *builder) still(stored, user *Step) *Step {
 	tuple := facts.At(stored.Tuple, user.Time)
-	if user.Kind == Still || stored.Node != user.Node || tuple.Time <= stored.Tuple.Time || !t.Has(tuple) ||
-		stored.Change().OnArrival || t.isTick(stored) {
+	if user.Kind == Still || stored.Node != user.Node || tuple.Time <= stored.Tuple.Time || !b.Has(tuple) ||
+		stored.Change().OnArrival || b.isTick(stored) {
 		return nil
 	}
-	for _, known := range t.story.Steps { // one remark per tuple
+	for _, known := range b.story.Steps { // one remark per tuple
 		if known.Kind == Still && facts.Covers(known.Tuple, tuple) && known.Time <= user.Time {
 			return known
 		}
 	}
-	s, fresh := t.step(Still, tuple)
+	s, fresh := b.step(Still, tuple)
 	s.essential = true
 	if fresh {
 		causes := []Cause{{Step: stored}}
-		if refused := t.refusedUpdate(stored, user.Time); refused != nil {
+		if refused := b.refusedUpdate(stored, user.Time); refused != nil {
 			refused.essential = true
 			causes = append(causes, Cause{Step: refused, Absence: true})
 		}
@@ -309,9 +309,9 @@ func (t *builder) still(stored, user *Step) *Step {
 }
 
 // refusedUpdate returns the last step before a time in which a guard keeps a stored tuple from being replaced, or nil.
-func (t *builder) refusedUpdate(stored *Step, before int) *Step {
-	key := t.KeyPattern(stored.Tuple)
-	for _, s := range slices.Backward(t.setbacks[key.Relation]) {
+func (b *builder) refusedUpdate(stored *Step, before int) *Step {
+	key := b.KeyPattern(stored.Tuple)
+	for _, s := range slices.Backward(b.setbacks[key.Relation]) {
 		between := stored.Time < s.Time && s.Time < before
 		replaces := facts.Agree(s.Tuple.Args, key.Args) && !facts.Agree(s.Tuple.Args, stored.Tuple.Args)
 		if s.Kind == Refusal && between && replaces {

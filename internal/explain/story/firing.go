@@ -113,11 +113,11 @@ func (s *Story) Premises(f Firing) (list []string) {
 // KeptBy returns the rule or declaration that carries the tuple of a Gain into a later
 // round, or nil.
 func (s *Story) KeptBy(step *Step) *datalog.Rule {
-	t := s.builder
-	for time := step.Tuple.Time + 1; t.Has(facts.At(step.Tuple, time)); time++ {
-		b, ok := t.Writing(t.Find(facts.At(step.Tuple, time))[0])
-		if ok && b.Rule.Timing == datalog.Inductive && t.Copied(b.Rule) >= 0 && b.Rule.Pos.IsValid() {
-			return b.Rule
+	b := s.builder
+	for time := step.Tuple.Time + 1; b.Has(facts.At(step.Tuple, time)); time++ {
+		binding, ok := b.Writing(b.Find(facts.At(step.Tuple, time))[0])
+		if ok && binding.Rule.Timing == datalog.Inductive && b.Copied(binding.Rule) >= 0 && binding.Rule.Pos.IsValid() {
+			return binding.Rule
 		}
 	}
 	return nil

@@ -16,25 +16,25 @@ type cell struct {
 }
 
 // markChains marks the steps that supply the values of the conflict, and those that trigger them.
-func (t *builder) markChains() {
-	for _, root := range t.story.Roots() {
+func (b *builder) markChains() {
+	for _, root := range b.story.Roots() {
 		if root.Lost() || root.Kind == Fault {
 			continue
 		}
 		for _, c := range root.Causes {
 			replaces := root.Change().Old != nil && c.Tuple.Relation == root.Tuple.Relation
 			if root.Conflict && !root.Chain && !c.weak && !c.Absence && !replaces {
-				t.noteAge(c.Step, root.Step)
+				b.noteAge(c.Step, root.Step)
 			}
 		}
 		root.Chain = true
-		t.followStep(root.Step)
-		t.markTrigger(root.Step)
+		b.followStep(root.Step)
+		b.markTrigger(root.Step)
 	}
 	for grown := true; grown; {
 		grown = false
-		for _, s := range t.story.Steps {
-			if s.Chain && !s.continues() && t.markTrigger(s) {
+		for _, s := range b.story.Steps {
+			if s.Chain && !s.continues() && b.markTrigger(s) {
 				grown = true
 			}
 		}
@@ -63,13 +63,13 @@ func (c Cause) bringsMessageAt(time int) bool {
 func (c Cause) drives() bool { return !c.weak && !c.Absence && !c.Initial() && c.Kind != Still }
 
 // markTrigger extends a chain to the latest cause of a step, and reports whether that is new.
-func (t *builder) markTrigger(s *Step) bool {
+func (b *builder) markTrigger(s *Step) bool {
 	trigger := s.latestCause()
 	if trigger == nil || trigger.Chain {
 		return false
 	}
 	trigger.Chain = true
-	t.followStep(trigger)
+	b.followStep(trigger)
 	return true
 }
 
@@ -105,86 +105,86 @@ func (s *Step) urgency() int {
 func (s *Step) readable() int { return max(s.Tuple.Time, s.Message().Arrives) }
 
 // followStep follows the values that a step stores, receives or compares.
-func (t *builder) followStep(s *Step) {
+func (b *builder) followStep(s *Step) {
 	switch {
 	case s.Kind == Refusal && s.Guard != nil && s.Guard.Kind == datalog.Comparison:
-		b := s.Guard.Attempt
-		l := b.Rule.Body[s.Guard.Literal]
-		t.followTerms(b, s, l.Left, l.Right)
+		binding := s.Guard.Attempt
+		l := binding.Rule.Body[s.Guard.Literal]
+		b.followTerms(binding, s, l.Left, l.Right)
 	case s.Kind == Gain, s.Kind == Handle, s.Kind == Message:
-		for _, f := range t.Find(s.Tuple) {
+		for _, f := range b.Find(s.Tuple) {
 			for column := 1; column < len(s.Tuple.Args); column++ {
-				t.follow(cell{f, column}, s)
+				b.follow(cell{f, column}, s)
 			}
 		}
 	}
 }
 
 // follow marks the steps through which a value reaches the step that uses it.
-func (t *builder) follow(c cell, user *Step) {
-	relation := t.Run.Relation(c.fact)
-	if t.Constant[relation] || t.ctx.Err() != nil {
+func (b *builder) follow(c cell, user *Step) {
+	relation := b.Run.Relation(c.fact)
+	if b.Constant[relation] || b.ctx.Err() != nil {
 		return
 	}
-	if t.Stored[relation] {
-		stored := t.gain(c.fact)
+	if b.Stored[relation] {
+		stored := b.gain(c.fact)
 		if !stored.selected {
 			return
 		}
-		t.supply(stored, c.column, user)
-		c.fact, user = t.Find(stored.Tuple)[0], stored
+		b.supply(stored, c.column, user)
+		c.fact, user = b.Find(stored.Tuple)[0], stored
 	}
-	d := t.Derive(c.fact)
-	if t.followed[c] || d == nil {
+	d := b.Derive(c.fact)
+	if b.followed[c] || d == nil {
 		return
 	}
-	t.followed[c] = true
+	b.followed[c] = true
 	if d.Rule.Head.Args[c.column].Aggregate != datalog.NoAggregate && d.Rule.Timing == datalog.Deductive {
-		if loss := t.withdrawn(c.fact); loss != nil {
-			t.link(&user.Causes, Cause{Step: loss, Absence: true})
+		if loss := b.withdrawn(c.fact); loss != nil {
+			b.link(&user.Causes, Cause{Step: loss, Absence: true})
 			loss.Chain = true
 		}
 	}
-	for _, b := range d.Winners {
+	for _, binding := range d.Winners {
 		next := user
-		if b.Rule.Timing == datalog.Asynchronous {
-			if next = t.delivery(b, t.Run.Time(c.fact)); next == nil || !next.selected {
+		if binding.Rule.Timing == datalog.Asynchronous {
+			if next = b.delivery(binding, b.Run.Time(c.fact)); next == nil || !next.selected {
 				continue
 			}
 			next.Chain = true
 		}
-		t.followTerms(b, next, b.Rule.Head.Args[c.column].Term)
+		b.followTerms(binding, next, binding.Rule.Head.Args[c.column].Term)
 	}
 }
 
 // supply puts a change on the chain of a step that uses its value.
-func (t *builder) supply(stored *Step, column int, user *Step) {
+func (b *builder) supply(stored *Step, column int, user *Step) {
 	stored.Chain = true
 	if user.Kind == Message {
-		t.noteAge(stored, user)
+		b.noteAge(stored, user)
 	}
 	// Of the steps of a counter, only the one whose value is passed on matters.
 	counts := stored.Change().Old == nil || stored.Change().Old.Args[column] != stored.Tuple.Args[column]
-	copies := user.Kind == Gain && user.Tuple.Relation != stored.Tuple.Relation && !t.isTick(user)
+	copies := user.Kind == Gain && user.Tuple.Relation != stored.Tuple.Relation && !b.isTick(user)
 	if counts && (user.Kind == Message || user.Conflict || copies) {
 		stored.Change().passedOn = true
 	}
 }
 
 // followTerms follows the variables of some terms to the premises that bind them.
-func (t *builder) followTerms(b facts.Binding, user *Step, terms ...datalog.Term) {
+func (b *builder) followTerms(binding facts.Binding, user *Step, terms ...datalog.Term) {
 	seen := map[datalog.VarID]bool{}
 	var visit func(datalog.VarID)
 	visit = func(v datalog.VarID) {
-		if seen[v] || (b.Rule.Location != nil && facts.IsVar(*b.Rule.Location, v)) {
+		if seen[v] || (binding.Rule.Location != nil && facts.IsVar(*binding.Rule.Location, v)) {
 			return
 		}
 		seen[v] = true
-		if source, ok := t.binder(b, v); ok {
-			t.follow(source, user)
+		if source, ok := b.binder(binding, v); ok {
+			b.follow(source, user)
 			return
 		}
-		for _, l := range b.Rule.Body {
+		for _, l := range binding.Rule.Body {
 			if l.Kind == datalog.Comparison && l.Op == datalog.Equal &&
 				(facts.IsVar(l.Left, v) || facts.IsVar(l.Right, v)) {
 				l.Left.Variables(visit)
@@ -199,15 +199,15 @@ func (t *builder) followTerms(b facts.Binding, user *Step, terms ...datalog.Term
 
 // binder returns the premise that gives a variable its value. In a join, that is the newest one,
 // because the older premises only accept the value that it brings.
-func (t *builder) binder(b facts.Binding, v datalog.VarID) (source cell, found bool) {
+func (b *builder) binder(binding facts.Binding, v datalog.VarID) (source cell, found bool) {
 	newest := 0
-	for i, l := range b.Rule.Body {
+	for i, l := range binding.Rule.Body {
 		column := slices.IndexFunc(l.Atom.Args, func(term datalog.Term) bool { return facts.IsVar(term, v) })
-		if l.Kind != datalog.Positive || column < 0 || t.OnlySelects(l.Atom.Relation) {
+		if l.Kind != datalog.Positive || column < 0 || b.OnlySelects(l.Atom.Relation) {
 			continue
 		}
-		for _, p := range b.Premises {
-			if since := t.since(p); facts.Covers(b.Atom(i), t.Run.Fact(p)) && (!found || since > newest) {
+		for _, p := range binding.Premises {
+			if since := b.since(p); facts.Covers(binding.Atom(i), b.Run.Fact(p)) && (!found || since > newest) {
 				source, found, newest = cell{p, column}, true, since
 			}
 		}
@@ -236,15 +236,15 @@ func (x *Index) withdrawn(aggregate eval.FactID) (last *Step) {
 }
 
 // noteAge remarks that a step uses a stored tuple although another node has a newer one.
-func (t *builder) noteAge(stored, user *Step) {
-	if stored == nil || stored.Kind != Gain || user.Time-stored.Time < oldAge || t.story.Outcome != nil {
+func (b *builder) noteAge(stored, user *Step) {
+	if stored == nil || stored.Kind != Gain || user.Time-stored.Time < oldAge || b.story.Outcome != nil {
 		return
 	}
-	newer := slices.ContainsFunc(t.story.Steps, func(s *Step) bool {
+	newer := slices.ContainsFunc(b.story.Steps, func(s *Step) bool {
 		return s.Kind == Gain && s.Tuple.Relation == stored.Tuple.Relation && s.Node != stored.Node &&
 			stored.Time < s.Time && s.Time < user.Time && !slices.Equal(s.Tuple.Args[1:], stored.Tuple.Args[1:])
 	})
-	if newer && len(t.Find(t.KeyPattern(facts.At(stored.Tuple, user.Time)))) == 1 {
-		t.link(&user.Causes, Cause{Step: t.still(stored, user)})
+	if newer && len(b.Find(b.KeyPattern(facts.At(stored.Tuple, user.Time)))) == 1 {
+		b.link(&user.Causes, Cause{Step: b.still(stored, user)})
 	}
 }

@@ -31,38 +31,38 @@ type folder struct {
 }
 
 // fold makes the lines of a slice. Repetition is all that they leave out.
-func (t *builder) fold(slice []*Moment) {
-	t.story.setSlice(slice)
+func (b *builder) fold(slice []*Moment) {
+	b.story.setSlice(slice)
 	f := &folder{
-		builder: t, story: t.story,
+		builder: b, story: b.story,
 		patterns: map[*Moment]pattern{}, byPlace: map[place]*Moment{}, folded: map[*Moment]bool{},
 		again: map[*Moment][]*Moment{}, turns: map[*Moment][]*Moment{},
 	}
-	for _, m := range t.story.Slice {
-		f.patterns[m], f.byPlace[place{m.Node, m.Time}] = t.patternOf(m), m
+	for _, m := range b.story.Slice {
+		f.patterns[m], f.byPlace[place{m.Node, m.Time}] = b.patternOf(m), m
 	}
-	if t.progress() { // a run without a violation counts too
+	if b.progress() { // a run without a violation counts too
 		f.foldLoop()
 	}
 	handlers := map[*Moment][]*Moment{}
 	series := map[place][]*Moment{} // by node, before and in the loop
-	for _, m := range t.story.Slice {
+	for _, m := range b.story.Slice {
 		key := place{node: m.Node}
-		if loop := t.story.Loop; loop != nil && m.Time >= loop.Start {
+		if loop := b.story.Loop; loop != nil && m.Time >= loop.Start {
 			key.time = loop.Start
 		}
 		if !f.folded[m] {
-			handlers[m] = t.handlersOf(m)
+			handlers[m] = b.handlersOf(m)
 			series[key] = append(series[key], handlers[m]...)
 		}
 	}
 	for _, list := range series {
 		for _, h := range list {
-			f.patterns[h] = t.patternOf(h)
+			f.patterns[h] = b.patternOf(h)
 		}
 		f.foldSeries(list)
 	}
-	for _, m := range t.story.Slice {
+	for _, m := range b.story.Slice {
 		f.addLines(m, handlers[m])
 	}
 	f.foldSteps()

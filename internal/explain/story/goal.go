@@ -26,66 +26,66 @@ type Outcome struct {
 // Reach explains why some tuples hold in a run. They take the place of the violation, and the tuples
 // of the protocol behind them that of the conflict. The error is the context's.
 func Reach(ctx context.Context, run *eval.Run, tuples []datalog.Fact) (*Story, error) {
-	t := newBuilder(ctx, run, run.Deliveries)
-	t.deriveGoal(tuples)
-	t.connectFaults()
-	t.hideDetails()
-	t.assignLevels()
-	t.sort()
-	return t.story, context.Cause(ctx)
+	b := newBuilder(ctx, run, run.Deliveries)
+	b.deriveGoal(tuples)
+	b.connectFaults()
+	b.hideDetails()
+	b.assignLevels()
+	b.sort()
+	return b.story, context.Cause(ctx)
 }
 
 // deriveGoal selects the derivation of some tuples, and marks its chains.
-func (t *builder) deriveGoal(tuples []datalog.Fact) {
-	s := t.story
+func (b *builder) deriveGoal(tuples []datalog.Fact) {
+	s := b.story
 	s.Outcome = &Outcome{Tuples: tuples}
 	s.Violated = Claim{Fact: slices.MaxFunc(tuples,
-		func(a, b datalog.Fact) int { return a.Time - b.Time }), Holds: true}
+		func(p, q datalog.Fact) int { return p.Time - q.Time }), Holds: true}
 	seen := map[eval.FactID]bool{}
 	for _, tuple := range tuples {
-		t.unfold(t.Find(tuple)[0], seen)
-		s.Outcome.Goal = append(s.Outcome.Goal, t.condition(tuple))
+		b.unfold(b.Find(tuple)[0], seen)
+		s.Outcome.Goal = append(s.Outcome.Goal, b.condition(tuple))
 	}
 	s.Outcome.Sufficient = len(s.Conflict)
 	for _, tuple := range tuples {
-		t.unfoldAlternatives(t.Find(tuple)[0], seen)
+		b.unfoldAlternatives(b.Find(tuple)[0], seen)
 	}
 	for i := range s.Conflict {
 		if c := &s.Conflict[i]; c.Holds {
-			t.explainPresence(c)
+			b.explainPresence(c)
 		} else {
-			for _, cause := range t.lapsed(c.Fact).causes {
-				t.link(&c.Causes, cause)
+			for _, cause := range b.lapsed(c.Fact).causes {
+				b.link(&c.Causes, cause)
 			}
 		}
 	}
-	t.markChains()
-	t.keepPhases()
+	b.markChains()
+	b.keepPhases()
 }
 
 // unfoldAlternatives adds the other tuples that satisfy the same rule of post, such as further replicas.
-func (t *builder) unfoldAlternatives(f eval.FactID, seen map[eval.FactID]bool) {
-	if t.Run.Relation(f) != t.Program.Post || !t.ofInvariant(f) {
+func (b *builder) unfoldAlternatives(f eval.FactID, seen map[eval.FactID]bool) {
+	if b.Run.Relation(f) != b.Program.Post || !b.ofInvariant(f) {
 		return
 	}
-	for id := range t.Run.FiringsOf(f) {
-		if firing := t.Run.Firing(id); firing.Rule == t.Derive(f).Rule.ID && len(t.story.Conflict) < maxQuorum {
+	for id := range b.Run.FiringsOf(f) {
+		if firing := b.Run.Firing(id); firing.Rule == b.Derive(f).Rule.ID && len(b.story.Conflict) < maxQuorum {
 			for _, p := range firing.Premises {
-				t.unfold(p, seen)
+				b.unfold(p, seen)
 			}
 		}
 	}
 }
 
 // condition returns the pattern that must hold for another run to reach a tuple too.
-func (t *builder) condition(tuple datalog.Fact) datalog.Fact {
-	if r := tuple.Relation; r == t.Program.Crash || r == t.Program.Outage {
+func (b *builder) condition(tuple datalog.Fact) datalog.Fact {
+	if r := tuple.Relation; r == b.Program.Crash || r == b.Program.Outage {
 		return facts.At(tuple, 1)
 	}
-	for _, claim := range t.Program.Claims() {
+	for _, claim := range b.Program.Claims() {
 		if claim.Relation == tuple.Relation && claim.Has(tuple.Args) {
 			if claim.Named() {
-				tuple = t.KeyPattern(tuple)
+				tuple = b.KeyPattern(tuple)
 			}
 			return facts.At(tuple, 0)
 		}
@@ -94,16 +94,16 @@ func (t *builder) condition(tuple datalog.Fact) datalog.Fact {
 }
 
 // keepPhases puts each kind of message that the goal reads on a chain, with those of the same round.
-func (t *builder) keepPhases() {
-	for _, m := range t.story.Steps {
+func (b *builder) keepPhases() {
+	for _, m := range b.story.Steps {
 		like := func(s *Step) bool { return s.Kind == Message && s.Chain && s.Tuple.Relation == m.Tuple.Relation }
 		together := func(s *Step) bool { return like(s) && s.Time == m.Time }
 		if m.Kind == Message &&
-			(!slices.ContainsFunc(t.story.Steps, like) || slices.ContainsFunc(t.story.Steps, together)) {
+			(!slices.ContainsFunc(b.story.Steps, like) || slices.ContainsFunc(b.story.Steps, together)) {
 			m.Chain = true
 		}
 	}
-	t.markChains()
+	b.markChains()
 }
 
 // Assess finds the smallest cut of an outcome, its other routes, and the redundancy of the messages of each.

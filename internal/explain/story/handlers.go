@@ -4,7 +4,7 @@ import "slices"
 
 // handlersOf splits a moment into its independent parts. An event is with all steps that read it, and a
 // step with those of the same rule or of the same fault.
-func (t *builder) handlersOf(m *Moment) []*Moment {
+func (b *builder) handlersOf(m *Moment) []*Moment {
 	faulty := func(s *Step) bool { return s.Kind == Fault }
 	if m.Restarts || slices.ContainsFunc(m.Steps, faulty) {
 		return []*Moment{new(*m)}
@@ -27,7 +27,7 @@ func (t *builder) handlersOf(m *Moment) []*Moment {
 		if s.IsChange() {
 			parts.join(s, s.Tuple.Relation)
 		}
-		if rule := t.ruleOf(s); rule != nil && s.Kind != Refusal {
+		if rule := b.ruleOf(s); rule != nil && s.Kind != Refusal {
 			parts.join(s, rule.Pos)
 		}
 	}
@@ -69,13 +69,13 @@ func (p partition) join(a, b any) {
 }
 
 // merged returns the union of some parts of a moment.
-func (t *builder) merged(parts ...*Moment) *Moment {
+func (b *builder) merged(parts ...*Moment) *Moment {
 	m := &Moment{Node: parts[0].Node, Time: parts[0].Time, Restarts: parts[0].Restarts}
 	for _, part := range parts {
 		m.Received = append(m.Received, part.Received...)
 		m.Steps = append(m.Steps, part.Steps...)
 	}
-	t.sortSteps(m.Received)
-	t.sortSteps(m.Steps)
+	b.sortSteps(m.Received)
+	b.sortSteps(m.Steps)
 	return m
 }

@@ -37,8 +37,8 @@ func (k *connection) lacksOn(path []*facts.Trail, next *Step) (list []*Step) {
 }
 
 // firstLack returns the step of the derivation that states a Lack already, in any round, or else that Lack.
-func (t *builder) firstLack(s *Step) *Step {
-	for _, known := range t.story.Steps {
+func (b *builder) firstLack(s *Step) *Step {
+	for _, known := range b.story.Steps {
 		if known.Kind == Lack && known.Node == s.Node && known.To == s.To && facts.Covers(known.Tuple, s.Tuple) {
 			return known
 		}
@@ -49,16 +49,16 @@ func (t *builder) firstLack(s *Step) *Step {
 // lackBehindGuard returns the Lack of the tuple on which a negated view or a count depends, or else of the negated
 // tuple itself. It returns nil if the next step is a change at the same node, or that tuple as a message.
 func (k *connection) lackBehindGuard(path []*facts.Trail, next *Step) *Step {
-	t, reader := k.builder, path[0].Binding
+	b, reader := k.builder, path[0].Binding
 	var missing []datalog.Fact
 	for _, link := range path[1:] {
 		fact := k.Sides[otherRun].Run.Fact(link.Fact)
-		if fact.Time != reader.Time || t.NodeOf(fact) != k.affected.Node {
+		if fact.Time != reader.Time || b.NodeOf(fact) != k.affected.Node {
 			break
 		}
 		result := link.Binding.Rule != nil && link.Binding.Rule.Aggregates() // it only has another value
-		ofProtocol := !t.Program.BuiltIn(fact.Relation) && !t.Program.Relations[fact.Relation].Ghost
-		if t.IsSource(fact.Relation) && ofProtocol && !result {
+		ofProtocol := !b.Program.BuiltIn(fact.Relation) && !b.Program.Relations[fact.Relation].Ghost
+		if b.IsSource(fact.Relation) && ofProtocol && !result {
 			missing = append(missing, fact)
 		}
 	}
@@ -72,12 +72,12 @@ func (k *connection) lackBehindGuard(path []*facts.Trail, next *Step) *Step {
 		}
 	}
 	tuple := missing[0]
-	if negated != nil && len(missing) > 1 && t.IsView(negated.Relation) {
+	if negated != nil && len(missing) > 1 && b.IsView(negated.Relation) {
 		tuple = missing[1]
 	} else if negated != nil {
 		tuple, negated = *negated, nil
 	}
-	isMessage := t.Sent[tuple.Relation] && !t.Stored[tuple.Relation]
+	isMessage := b.Sent[tuple.Relation] && !b.Stored[tuple.Relation]
 	if isMessage || next.Tuple.Relation == tuple.Relation || (next.IsChange() && next.Node == k.affected.Node) {
 		return nil
 	}
@@ -89,19 +89,19 @@ func (k *connection) lackBehindGuard(path []*facts.Trail, next *Step) *Step {
 
 // unsent returns the Lack of a message that only the other run sends, or nil. A node that is down needs none.
 func (k *connection) unsent(link *facts.Trail) *Step {
-	t, b := k.builder, link.Binding
-	if b.Rule == nil || b.Rule.Timing != datalog.Asynchronous {
+	b, binding := k.builder, link.Binding
+	if binding.Rule == nil || binding.Rule.Timing != datalog.Asynchronous {
 		return nil
 	}
-	tuple, ok := t.Source(facts.At(b.Head(), b.Time))
-	sender := t.Location(b)
-	_, down := t.Run.Scenario.OutageAt(sender, b.Time)
-	inactive := down || t.CrashedBefore(sender, b.Time) || t.IsPaused(sender, b.Time)
-	if !ok || sender == "" || t.NodeOf(tuple) == "" || inactive || t.sentAt(sender, tuple) != nil {
+	tuple, ok := b.Source(facts.At(binding.Head(), binding.Time))
+	sender := b.Location(binding)
+	_, down := b.Run.Scenario.OutageAt(sender, binding.Time)
+	inactive := down || b.CrashedBefore(sender, binding.Time) || b.IsPaused(sender, binding.Time)
+	if !ok || sender == "" || b.NodeOf(tuple) == "" || inactive || b.sentAt(sender, tuple) != nil {
 		return nil
 	}
-	s := newStep(Lack, sender, b.Time, tuple)
-	s.To = t.NodeOf(tuple)
+	s := newStep(Lack, sender, binding.Time, tuple)
+	s.To = b.NodeOf(tuple)
 	return s
 }
 

@@ -47,31 +47,31 @@ func (x *Index) isBallot(s *Step) bool {
 }
 
 // hideDetails hides the steps of the derivation that only connect others.
-func (t *builder) hideDetails() {
-	for _, s := range t.story.Steps {
+func (b *builder) hideDetails() {
+	for _, s := range b.story.Steps {
 		if s.IsChange() {
-			s.Change().ballot = t.isBallot(s)
-			shown := !s.Initial() && !t.implied(s)
-			t.story.look(s).Hidden = (!shown && !s.Conflict && !s.followsTimeout()) ||
-				(t.CrashedBefore(s.Node, s.Time) && !s.Conflict)
+			s.Change().ballot = b.isBallot(s)
+			shown := !s.Initial() && !b.implied(s)
+			b.story.look(s).Hidden = (!shown && !s.Conflict && !s.followsTimeout()) ||
+				(b.CrashedBefore(s.Node, s.Time) && !s.Conflict)
 		}
 		overtaken := func(m *Step) bool {
 			return m.Kind == Message && m != s.Trigger && m.To == s.Node &&
 				s.Trigger.Message().Arrives <= m.Message().Arrives && m.Message().Arrives < s.Time
 		}
-		t.story.look(s).Hidden = t.story.look(s).Hidden || s.Node == "" ||
+		b.story.look(s).Hidden = b.story.look(s).Hidden || s.Node == "" ||
 			(s.Kind == Handle && s.Faults == nil && !s.Conflict && !s.Handle().overtakes &&
-				!slices.ContainsFunc(t.story.Steps, overtaken))
-		if s.IsChange() && !t.story.look(s).Hidden && !slices.Contains(t.story.State, s.Tuple.Relation) {
-			t.story.State = append(t.story.State, s.Tuple.Relation)
+				!slices.ContainsFunc(b.story.Steps, overtaken))
+		if s.IsChange() && !b.story.look(s).Hidden && !slices.Contains(b.story.State, s.Tuple.Relation) {
+			b.story.State = append(b.story.State, s.Tuple.Relation)
 		}
 	}
 }
 
 // assignLevels gives each step its distance, in messages, from the chains and the essential steps.
-func (t *builder) assignLevels() {
+func (b *builder) assignLevels() {
 	var work []*Step
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		switch {
 		case s.essential:
 			s.Level = Essential
@@ -83,7 +83,7 @@ func (t *builder) assignLevels() {
 		}
 		work = append(work, s)
 	}
-	for _, c := range t.story.Roots() {
+	for _, c := range b.story.Roots() {
 		if c.Level == unreached {
 			c.Level = OnChain
 			work = append(work, c.Step)
@@ -95,9 +95,9 @@ func (t *builder) assignLevels() {
 		for _, c := range s.Causes {
 			level := max(s.Level, OnChain)
 			// The chart of a goal has only these steps, so a change would seem to need no message.
-			prompts := t.story.Outcome != nil && s.IsChange() && c.bringsMessageAt(s.Time)
-			transparent := t.story.look(s).Hidden || s.Kind == Handle || (s.Conflict && !c.weak)
-			inseparable := prompts || t.sameQuorum(c.Step, s) || t.belongsWith(c, s) || s.needsTrigger(c)
+			prompts := b.story.Outcome != nil && s.IsChange() && c.bringsMessageAt(s.Time)
+			transparent := b.story.look(s).Hidden || s.Kind == Handle || (s.Conflict && !c.weak)
+			inseparable := prompts || b.sameQuorum(c.Step, s) || b.belongsWith(c, s) || s.needsTrigger(c)
 			if !transparent && !inseparable {
 				level++
 			}
@@ -107,12 +107,12 @@ func (t *builder) assignLevels() {
 			}
 		}
 	}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		if s.Level == unreached {
 			s.Level = OnChain + 1
 		}
 	}
-	t.demoteLoops()
+	b.demoteLoops()
 }
 
 // needsTrigger reports whether a step would seem to happen for no reason without a cause.
@@ -125,7 +125,7 @@ func (s *Step) needsTrigger(c Cause) bool {
 }
 
 // demoteLoops makes the middle of a chain optional if the chain takes the same step many times.
-func (t *builder) demoteLoops() {
+func (b *builder) demoteLoops() {
 	type use struct {
 		kind     Kind
 		relation datalog.RelID
@@ -133,12 +133,12 @@ func (t *builder) demoteLoops() {
 	}
 	useOf := func(s *Step) use { return use{s.Kind, s.Tuple.Relation, s.Node, s.To} }
 	times := map[use][]int{}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		if u := useOf(s); s.Level == OnChain && !slices.Contains(times[u], s.Time) {
 			times[u] = append(times[u], s.Time)
 		}
 	}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		list := times[useOf(s)]
 		if s.Level == OnChain && len(list) > maxTurns && slices.Min(list) < s.Time && s.Time < slices.Max(list) {
 			s.Level++

@@ -32,14 +32,14 @@ type place struct {
 }
 
 // listRun lists everything that takes effect by the time of the violation, and every fault and input.
-func (t *builder) listRun() {
-	l := &listing{builder: t, last: t.story.Violated.Time, moments: map[place]*Moment{}}
-	for _, m := range t.Messages {
+func (b *builder) listRun() {
+	l := &listing{builder: b, last: b.story.Violated.Time, moments: map[place]*Moment{}}
+	for _, m := range b.Messages {
 		// A crashed node computes on, which matters only if the invariant reads the result.
-		if m.Time < l.last && (m.selected || !t.CrashedBefore(m.Node, m.Time) || t.isObserved(m.Node)) {
+		if m.Time < l.last && (m.selected || !b.CrashedBefore(m.Node, m.Time) || b.isObserved(m.Node)) {
 			l.add(m)
-		} else if t.Paused != datalog.NoRelation { // it may have been prepared in time
-			for _, c := range t.readsOf(m).causes {
+		} else if b.Paused != datalog.NoRelation { // it may have been prepared in time
+			for _, c := range b.readsOf(m).causes {
 				if c.Kind == Prepare && c.Time < l.last {
 					l.add(c.Step)
 				}
@@ -50,7 +50,7 @@ func (t *builder) listRun() {
 	for _, e := range l.listEvents() {
 		l.addEvent(e)
 	}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		if s.Conflict && (s.Node != "" || s.Kind == Gain) {
 			l.add(s)
 		}
@@ -59,45 +59,45 @@ func (t *builder) listRun() {
 	for _, m := range l.moments {
 		// The effects of a message that arrives in the last round may come after the violation.
 		if m.Steps != nil || m.Time < l.last {
-			t.sortSteps(m.Received)
-			t.sortSteps(m.Steps)
-			t.story.Moments = append(t.story.Moments, m)
+			b.sortSteps(m.Received)
+			b.sortSteps(m.Steps)
+			b.story.Moments = append(b.story.Moments, m)
 		}
 	}
-	slices.SortFunc(t.story.Moments, func(a, b *Moment) int {
-		return cmp.Or(a.Time-b.Time, cmp.Compare(a.Node, b.Node))
+	slices.SortFunc(b.story.Moments, func(p, q *Moment) int {
+		return cmp.Or(p.Time-q.Time, cmp.Compare(p.Node, q.Node))
 	})
-	t.fold(t.story.Moments)
-	t.indexRun()
+	b.fold(b.story.Moments)
+	b.indexRun()
 }
 
 // indexRun records the setbacks and the repetitions of the whole run.
-func (t *builder) indexRun() {
-	t.setbacks = map[datalog.RelID][]*Step{}
-	t.firsts = map[*Step]*Step{}
-	t.refusedIn = map[*Step][]*Step{}
-	t.story.repeats = map[*Step][]int{}
-	for _, m := range t.story.Moments {
+func (b *builder) indexRun() {
+	b.setbacks = map[datalog.RelID][]*Step{}
+	b.firsts = map[*Step]*Step{}
+	b.refusedIn = map[*Step][]*Step{}
+	b.story.repeats = map[*Step][]int{}
+	for _, m := range b.story.Moments {
 		for _, s := range m.Steps {
 			if (s.Kind == Refusal && s.Guard != nil) || s.ErasedBy() != nil {
-				t.setbacks[s.Tuple.Relation] = append(t.setbacks[s.Tuple.Relation], s)
+				b.setbacks[s.Tuple.Relation] = append(b.setbacks[s.Tuple.Relation], s)
 			}
 			if s.Trigger != nil && s.Kind == Refusal {
 				message := cmp.Or(s.Trigger.Trigger, s.Trigger)
-				t.refusedIn[message] = append(t.refusedIn[message], s)
+				b.refusedIn[message] = append(b.refusedIn[message], s)
 			}
-			t.firsts[s] = t.story.Representative(s)
-			if first := t.story.Look(s).Into; first != nil && slices.Equal(first.Tuple.Args, s.Tuple.Args) {
-				t.story.repeats[first] = append(t.story.repeats[first], s.Time)
+			b.firsts[s] = b.story.Representative(s)
+			if first := b.story.Look(s).Into; first != nil && slices.Equal(first.Tuple.Args, s.Tuple.Args) {
+				b.story.repeats[first] = append(b.story.repeats[first], s.Time)
 			}
 		}
 	}
 }
 
 // isObserved reports whether the conflict has a tuple that a node must derive again in each round.
-func (t *builder) isObserved(node string) bool {
-	return slices.ContainsFunc(t.story.Conflict, func(c Claim) bool {
-		return !t.Stored[c.Relation] && t.NodeOf(c.Fact) == node
+func (b *builder) isObserved(node string) bool {
+	return slices.ContainsFunc(b.story.Conflict, func(c Claim) bool {
+		return !b.Stored[c.Relation] && b.NodeOf(c.Fact) == node
 	})
 }
 

@@ -8,12 +8,12 @@ import (
 )
 
 // findOrderConflict makes the operations without a valid order the conflict, beginning with the wrong result.
-func (t *builder) findOrderConflict(l *datalog.Linearizable) {
-	s := t.story
-	s.Invariant = t.Derive(t.Find(s.Violated.Fact)[0]).Rule
-	s.Order = linear.Explain(t.Run, s.Violated.Fact)
-	for _, f := range linear.Evidence(t.Run, l, s.Order, s.Violated.Time) {
-		t.claim(f, true)
+func (b *builder) findOrderConflict(l *datalog.Linearizable) {
+	s := b.story
+	s.Invariant = b.Derive(b.Find(s.Violated.Fact)[0]).Rule
+	s.Order = linear.Explain(b.Run, s.Violated.Fact)
+	for _, f := range linear.Evidence(b.Run, l, s.Order, s.Violated.Time) {
+		b.claim(f, true)
 	}
 }
 

@@ -28,18 +28,18 @@ type patternWriter struct {
 	numbers []int
 }
 
-func (t *builder) patternOf(m *Moment) pattern {
-	w := &patternWriter{index: t.Index}
+func (b *builder) patternOf(m *Moment) pattern {
+	w := &patternWriter{index: b.Index}
 	w.words(m.Restarts)
 	for _, message := range m.Received {
 		w.words("from", message.Node, message.Message().Delivery.Copy, message.Delayed(), message.Buffered())
 		w.tuples(message.Tuple)
-		w.waiting(t.Deferred(facts.At(message.Tuple, m.Time)))
+		w.waiting(b.Deferred(facts.At(message.Tuple, m.Time)))
 	}
 	for _, s := range m.Steps {
 		w.step(s)
 	}
-	for _, read := range t.story.Background(m) {
+	for _, read := range b.story.Background(m) {
 		w.words("reads", read.Holds)
 		w.tuples(read.Fact)
 	}

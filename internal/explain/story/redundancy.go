@@ -45,9 +45,9 @@ type measured struct {
 
 // findRoutes finds the other routes to a goal, and sets the redundancy of the messages of those that a
 // figure can draw. Each trial that reaches the goal is recorded, so no result relies on an unknown route.
-func (t *builder) findRoutes() {
+func (b *builder) findRoutes() {
 	lossless := func(eval.Message) bool { return false }
-	x := &router{routes: []*Route{newRoute(t.story, lossless)}}
+	x := &router{routes: []*Route{newRoute(b.story, lossless)}}
 	var results [][]measured // by route
 	for pass := 0; pass == 0 || (x.grown && pass < maxPasses); pass++ {
 		x.grown = false
@@ -57,7 +57,7 @@ func (t *builder) findRoutes() {
 			results = append(results, trial.measureRoute(r))
 		}
 		if pass == 0 { // each fault of the cut blocks a route
-			for _, run := range t.story.Outcome.Cut.Partial {
+			for _, run := range b.story.Outcome.Cut.Partial {
 				x.record(run, lossless)
 			}
 		}
@@ -65,7 +65,7 @@ func (t *builder) findRoutes() {
 	for i, list := range results {
 		x.routes[i].builder.markRedundancy(list)
 	}
-	t.story.Outcome.Routes = x.routes[1:]
+	b.story.Outcome.Routes = x.routes[1:]
 }
 
 // measureRoute measures the messages of a route's derivation, beginning with those on the chains.
@@ -95,15 +95,15 @@ func (x *trials) measureRoute(route *Route) (list []measured) {
 }
 
 // markRedundancy adds the measured messages to the derivation.
-func (t *builder) markRedundancy(list []measured) {
+func (b *builder) markRedundancy(list []measured) {
 	for _, m := range list {
 		if !m.message.selected || m.reason.Level < m.message.Level {
 			m.message.Level = m.reason.Level
 		}
-		t.includeAlone(m.message)
+		b.includeAlone(m.message)
 		m.message.Message().Redundancy = m.redundancy
 	}
-	t.sort()
+	b.sort()
 }
 
 // measureGroupOf returns the redundancy of the equal replies of a message's round, or of its broadcast. A

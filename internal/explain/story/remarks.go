@@ -8,18 +8,18 @@ import (
 // withoutIdleRemarks returns the moments without the remarks on rules that change nothing, except those
 // about an ignored message and those that concern the derivation. A remark stays or goes with its repetitions,
 // so that a repeated handler still folds.
-func (t *builder) withoutIdleRemarks() (list []*Moment) {
-	needed, bystanders := t.neededRemarks(), t.bystanders()
-	for _, m := range t.story.Moments {
+func (b *builder) withoutIdleRemarks() (list []*Moment) {
+	needed, bystanders := b.neededRemarks(), b.bystanders()
+	for _, m := range b.story.Moments {
 		part := *m
 		part.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s *Step) bool {
-			return s.isIdle() && !needed[t.firsts[s]]
+			return s.isIdle() && !needed[b.firsts[s]]
 		})
 		if bystanders[m.Node] {
 			part.dropIgnored()
 		}
 		// The effects of a message that arrives in the last round come after the violation.
-		receives := len(part.Received) > 0 && m.Time < t.story.Violated.Time
+		receives := len(part.Received) > 0 && m.Time < b.story.Violated.Time
 		if len(part.Steps) > 0 || receives || m.Restarts {
 			list = append(list, &part)
 		}
@@ -29,25 +29,25 @@ func (t *builder) withoutIdleRemarks() (list []*Moment) {
 
 // bystanders returns the nodes that have no part in a violation of safety. A stuck run has none,
 // because any ignored message can be its reason.
-func (t *builder) bystanders() map[string]bool {
-	if t.progress() || t.story.longest == math.MaxInt {
+func (b *builder) bystanders() map[string]bool {
+	if b.progress() || b.story.longest == math.MaxInt {
 		return nil
 	}
 	nodes := map[string]bool{}
-	for node := range t.Nodes {
+	for node := range b.Nodes {
 		nodes[node] = true
 	}
-	for _, c := range t.story.Conflict {
-		if !c.Holds && t.NodeOf(c.Fact) == "" { // any node could have supplied it
+	for _, c := range b.story.Conflict {
+		if !c.Holds && b.NodeOf(c.Fact) == "" { // any node could have supplied it
 			return nil
 		}
-		delete(nodes, t.NodeOf(c.Fact))
+		delete(nodes, b.NodeOf(c.Fact))
 	}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		delete(nodes, s.Node)
 		delete(nodes, s.To)
 	}
-	for _, at := range t.story.pinned {
+	for _, at := range b.story.pinned {
 		delete(nodes, at.node)
 	}
 	return nodes
@@ -67,23 +67,23 @@ func (m *Moment) dropIgnored() {
 }
 
 // neededRemarks returns the representatives of the idle remarks that a cause keeps.
-func (t *builder) neededRemarks() map[*Step]bool {
+func (b *builder) neededRemarks() map[*Step]bool {
 	needed := map[*Step]bool{}
-	for _, c := range t.story.Conflict {
-		for _, s := range t.lastChances(c) {
-			needed[t.firsts[s]] = true
+	for _, c := range b.story.Conflict {
+		for _, s := range b.lastChances(c) {
+			needed[b.firsts[s]] = true
 		}
 	}
-	for _, s := range t.story.All() {
+	for _, s := range b.story.All() {
 		if s.selected && s.Lost() { // why it is not sent again
-			for _, retry := range t.refusalsOf(s.Tuple) {
-				if retry.Node == s.Node && retry.Time > s.Time && !t.isOvercome(retry) {
-					needed[t.firsts[retry]] = true
+			for _, retry := range b.refusalsOf(s.Tuple) {
+				if retry.Node == s.Node && retry.Time > s.Time && !b.isOvercome(retry) {
+					needed[b.firsts[retry]] = true
 				}
 			}
 		}
-		if s.isIdle() && (s.selected || slices.Contains(t.story.pinned, place{s.Node, s.Time})) {
-			needed[t.firsts[s]] = true
+		if s.isIdle() && (s.selected || slices.Contains(b.story.pinned, place{s.Node, s.Time})) {
+			needed[b.firsts[s]] = true
 		}
 	}
 	return needed
@@ -91,15 +91,15 @@ func (t *builder) neededRemarks() map[*Step]bool {
 
 // lastChances returns the refusals of the last round in which a step of the derivation could have changed
 // the stored relation of a claim at its node. They may be those of a view that the change needs.
-func (t *builder) lastChances(c Claim) (list []*Step) {
-	if !t.Stored[c.Relation] {
+func (b *builder) lastChances(c Claim) (list []*Step) {
+	if !b.Stored[c.Relation] {
 		return nil
 	}
 	last := 0
-	for _, r := range t.Deciders(c.Relation) {
-		for _, s := range t.setbacks[r] {
-			here := s.Kind == Refusal && s.Node == t.NodeOf(c.Fact) && s.Time < t.story.Violated.Time
-			if here && s.Trigger != nil && s.Trigger.selected && !t.isOvercome(s) {
+	for _, r := range b.Deciders(c.Relation) {
+		for _, s := range b.setbacks[r] {
+			here := s.Kind == Refusal && s.Node == b.NodeOf(c.Fact) && s.Time < b.story.Violated.Time
+			if here && s.Trigger != nil && s.Trigger.selected && !b.isOvercome(s) {
 				list = append(list, s)
 				last = max(last, s.Time)
 			}

@@ -23,7 +23,7 @@ func (x *Index) isRenewed(f eval.FactID) bool {
 
 // hideRenewals hides the steps that lead to a violation only through a renewal. A goal keeps them, because
 // its cut may be there.
-func (t *builder) hideRenewals() {
+func (b *builder) hideRenewals() {
 	matters := map[*Step]bool{}
 	var visit func(*Step)
 	visit = func(s *Step) {
@@ -37,17 +37,17 @@ func (t *builder) hideRenewals() {
 			}
 		}
 	}
-	for _, c := range t.story.Roots() {
+	for _, c := range b.story.Roots() {
 		visit(c.Step)
 	}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		if s.essential {
 			visit(s)
 		}
 	}
-	for _, s := range t.story.Steps {
+	for _, s := range b.story.Steps {
 		if !matters[s] {
-			t.story.look(s).Hidden = true
+			b.story.look(s).Hidden = true
 		}
 	}
 }

@@ -112,12 +112,12 @@ type router struct {
 // record adds the derivation of a run to its route.
 func (x *router) record(run *eval.Run, loses func(eval.Message) bool) {
 	own := x.routes[0].Story
-	t := newBuilder(own.Index.ctx, run, arrivalsOnly)
-	t.deriveGoal(t.reaching(own.Outcome.Goal))
-	t.hideDetails()
-	t.assignLevels()
-	t.sort()
-	next := newRoute(t.story, loses)
+	b := newBuilder(own.Index.ctx, run, arrivalsOnly)
+	b.deriveGoal(b.reaching(own.Outcome.Goal))
+	b.hideDetails()
+	b.assignLevels()
+	b.sort()
+	next := newRoute(b.story, loses)
 	for _, known := range x.routes {
 		if known.includes(next) {
 			before := len(known.links)

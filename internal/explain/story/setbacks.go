@@ -8,9 +8,9 @@ import (
 )
 
 // undelivered returns the lost messages for a pattern that no later message of their sender makes up for.
-func (t *builder) undelivered(pattern datalog.Fact) (lost []*Step) {
+func (b *builder) undelivered(pattern datalog.Fact) (lost []*Step) {
 	delivered := map[arrival]bool{}
-	for _, m := range slices.Backward(t.byRelation[pattern.Relation]) {
+	for _, m := range slices.Backward(b.byRelation[pattern.Relation]) {
 		if !m.inRun || !facts.Covers(pattern, m.Tuple) {
 			continue
 		}
@@ -26,30 +26,30 @@ func (t *builder) undelivered(pattern datalog.Fact) (lost []*Step) {
 
 // firstLike returns the step that stands for a refusal: that of the loop, or else the first equal one,
 // since which the node has refused.
-func (t *builder) firstLike(refusal *Step) *Step {
-	s := t.story.Representative(refusal)
-	if t.story.Look(s).Period > 0 || s.Guard == nil {
+func (b *builder) firstLike(refusal *Step) *Step {
+	s := b.story.Representative(refusal)
+	if b.story.Look(s).Period > 0 || s.Guard == nil {
 		return s
 	}
-	for _, earlier := range t.setbacks[s.Tuple.Relation] {
+	for _, earlier := range b.setbacks[s.Tuple.Relation] {
 		equal := earlier.Node == s.Node && earlier.Guard.Key() == s.Guard.Key() &&
 			slices.Equal(earlier.Tuple.Args, s.Tuple.Args)
-		if equal && earlier.Time < s.Time && !t.isOvercome(earlier) {
-			return t.story.Representative(earlier)
+		if equal && earlier.Time < s.Time && !b.isOvercome(earlier) {
+			return b.story.Representative(earlier)
 		}
 	}
 	return s
 }
 
 // isOvercome reports whether the node of a refusal sends or has its tuple later.
-func (t *builder) isOvercome(refusal *Step) bool {
-	if t.Sent[refusal.Tuple.Relation] {
-		return slices.ContainsFunc(t.byRelation[refusal.Tuple.Relation], func(m *Step) bool {
+func (b *builder) isOvercome(refusal *Step) bool {
+	if b.Sent[refusal.Tuple.Relation] {
+		return slices.ContainsFunc(b.byRelation[refusal.Tuple.Relation], func(m *Step) bool {
 			return m.Node == refusal.Node && m.Time > refusal.Time && facts.Covers(refusal.Tuple, m.Tuple)
 		})
 	}
-	f, held := t.LastHeld(facts.At(refusal.Tuple, t.story.Violated.Time+1))
-	return held && !refusal.Guard.Keeps && t.Run.Time(f) > refusal.Time
+	f, held := b.LastHeld(facts.At(refusal.Tuple, b.story.Violated.Time+1))
+	return held && !refusal.Guard.Keeps && b.Run.Time(f) > refusal.Time
 }
 
 func refusalAt(steps []*Step, node string, g *facts.Guard) *Step {

@@ -18,29 +18,29 @@ const (
 
 // reduce chooses the slice. It drops the refusals that explain nothing, the exchanges that only share a faulty
 // link with the derivation and, if the run is still long, all handlers outside the closure that [slicer] computes.
-func (t *builder) reduce() {
-	s := t.story
-	quiet := t.withoutIdleRemarks()
+func (b *builder) reduce() {
+	s := b.story
+	quiet := b.withoutIdleRemarks()
 	s.Omitted = 0
-	same := func(a, b *Moment) bool {
-		return slices.Equal(a.Steps, b.Steps) && slices.Equal(a.Received, b.Received)
+	same := func(p, q *Moment) bool {
+		return slices.Equal(p.Steps, q.Steps) && slices.Equal(p.Received, q.Received)
 	}
 	if !slices.EqualFunc(quiet, s.Slice, same) {
-		t.fold(quiet)
+		b.fold(quiet)
 	}
 	rows := s.rows()
 	if s.longest == math.MaxInt {
 		return
 	}
-	slice, omitted := t.closure(quiet, rows > s.longest)
+	slice, omitted := b.closure(quiet, rows > s.longest)
 	if omitted == 0 {
 		return
 	}
-	t.fold(slice)
+	b.fold(slice)
 	if s.rows()+1 < rows { // the note on the omitted steps takes a row
 		s.Omitted = omitted
 	} else {
-		t.fold(quiet)
+		b.fold(quiet)
 	}
 }
 
@@ -105,25 +105,25 @@ type slicer struct {
 
 // closure returns the closed slice of some moments, and the number of steps and receipts outside it.
 // That of a short run has all handlers except those of the collateral exchanges.
-func (t *builder) closure(moments []*Moment, long bool) (slice []*Moment, omitted int) {
-	x := &slicer{builder: t, owner: map[*Step]*Moment{}, writers: map[state][]*Moment{}, kept: map[*Moment]bool{}}
+func (b *builder) closure(moments []*Moment, long bool) (slice []*Moment, omitted int) {
+	x := &slicer{builder: b, owner: map[*Step]*Moment{}, writers: map[state][]*Moment{}, kept: map[*Moment]bool{}}
 	handlers := make([][]*Moment, len(moments))
 	for i, m := range moments {
-		handlers[i] = t.handlersOf(m)
+		handlers[i] = b.handlersOf(m)
 		for _, h := range handlers[i] {
 			x.index(h)
 		}
 	}
 	for _, h := range slices.Concat(handlers...) {
-		if t.isAnchor(h) {
+		if b.isAnchor(h) {
 			x.keep(h)
 		}
 	}
-	for _, wait := range t.story.Waits {
+	for _, wait := range b.story.Waits {
 		x.keep(wait.Alone())
 	}
-	for _, c := range t.story.Conflict {
-		x.keepHistory(c.Fact, t.story.Violated.Time)
+	for _, c := range b.story.Conflict {
+		x.keepHistory(c.Fact, b.story.Violated.Time)
 	}
 	if !long {
 		x.keepUnaffected(slices.Concat(handlers...))
@@ -131,7 +131,7 @@ func (t *builder) closure(moments []*Moment, long bool) (slice []*Moment, omitte
 	for i, m := range moments {
 		omitted += m.size()
 		if kept := slices.DeleteFunc(handlers[i], func(h *Moment) bool { return !x.kept[h] }); len(kept) > 0 {
-			part := t.merged(kept...)
+			part := b.merged(kept...)
 			slice = append(slice, part)
 			omitted -= part.size()
 		}
@@ -143,24 +143,24 @@ func (t *builder) closure(moments []*Moment, long bool) (slice []*Moment, omitte
 func (s *Step) Alone() *Moment { return &Moment{Node: s.Node, Time: s.Time, Steps: []*Step{s}} }
 
 // isAnchor reports whether every slice has a handler.
-func (t *builder) isAnchor(h *Moment) bool {
-	inLoop := t.story.Loop != nil && h.Time >= t.story.Loop.Start
+func (b *builder) isAnchor(h *Moment) bool {
+	inLoop := b.story.Loop != nil && h.Time >= b.story.Loop.Start
 	matters := func(s *Step) bool {
-		faulty := s.Faults != nil && !t.isCollateral(s)
+		faulty := s.Faults != nil && !b.isCollateral(s)
 		// Any ignored message can be why a run is stuck. A run that goes wrong mostly ignores stale replies.
-		blocks := t.progress() && s.Refusal().Ignored && s.Guard != nil && !t.isIgnoredInLoop(s)
+		blocks := b.progress() && s.Refusal().Ignored && s.Guard != nil && !b.isIgnoredInLoop(s)
 		return s.selected || faulty || blocks
 	}
-	return h.Restarts || inLoop || slices.Contains(t.story.pinned, place{h.Node, h.Time}) ||
+	return h.Restarts || inLoop || slices.Contains(b.story.pinned, place{h.Node, h.Time}) ||
 		slices.ContainsFunc(h.Steps, matters) || slices.ContainsFunc(h.Received, (*Step).InDerivation)
 }
 
 // isIgnoredInLoop reports whether the loop also ignores the messages of a step's link and relation.
-func (t *builder) isIgnoredInLoop(ignored *Step) bool {
-	loop, message := t.story.Loop, cmp.Or(ignored.Trigger.Trigger, ignored.Trigger)
+func (b *builder) isIgnoredInLoop(ignored *Step) bool {
+	loop, message := b.story.Loop, cmp.Or(ignored.Trigger.Trigger, ignored.Trigger)
 	inLoop := func(s *Step) bool { return s.Time >= loop.Start && s.Refusal().Ignored && s.failsLike(ignored.Guard) }
-	return loop != nil && slices.ContainsFunc(t.byRelation[message.Tuple.Relation], func(m *Step) bool {
-		return m.sameChannel(message) && slices.ContainsFunc(t.refusedIn[m], inLoop)
+	return loop != nil && slices.ContainsFunc(b.byRelation[message.Tuple.Relation], func(m *Step) bool {
+		return m.sameChannel(message) && slices.ContainsFunc(b.refusedIn[m], inLoop)
 	})
 }
 

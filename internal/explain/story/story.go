@@ -98,49 +98,49 @@ func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {
 // required tuple that does not. It costs at most one concrete run per fault, and the tests of
 // [waits.Find]. The error is the context's.
 func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, error) {
-	t := newBuilder(ctx, run, run.Deliveries)
-	s := t.story
-	s.Violated = Claim{Fact: violated, Holds: t.Has(violated)}
-	t.findConflict()
-	t.explainConflict()
-	t.listRun()
-	t.findWaits()  // in the last turn of the loop
-	t.markChains() // finds the old tuples, to which connectFaults links the lost updates
-	t.connectFaults()
-	t.linkRemarks()
-	t.linkFutileRetries()
-	t.markChains()  // again, for the roots that faults and remarks add
-	t.hideDetails() // before the levels, because a hidden step adds no distance
-	t.hideRenewals()
-	t.assignLevels()
-	t.findEndings()
-	t.sort()
-	t.reduce()
+	b := newBuilder(ctx, run, run.Deliveries)
+	s := b.story
+	s.Violated = Claim{Fact: violated, Holds: b.Has(violated)}
+	b.findConflict()
+	b.explainConflict()
+	b.listRun()
+	b.findWaits()  // in the last turn of the loop
+	b.markChains() // finds the old tuples, to which connectFaults links the lost updates
+	b.connectFaults()
+	b.linkRemarks()
+	b.linkFutileRetries()
+	b.markChains()  // again, for the roots that faults and remarks add
+	b.hideDetails() // before the levels, because a hidden step adds no distance
+	b.hideRenewals()
+	b.assignLevels()
+	b.findEndings()
+	b.sort()
+	b.reduce()
 	return s, context.Cause(ctx)
 }
 
 // Whole lists a run without a violation. Its story has no derivation.
 func Whole(ctx context.Context, run *eval.Run) (*Story, error) {
-	t := newBuilder(ctx, run, run.Deliveries)
-	t.story.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: run.EOT()}}
-	t.listRun()
-	return t.story, context.Cause(ctx)
+	b := newBuilder(ctx, run, run.Deliveries)
+	b.story.Violated = Claim{Fact: datalog.Fact{Relation: datalog.NoRelation, Time: run.EOT()}}
+	b.listRun()
+	return b.story, context.Cause(ctx)
 }
 
 // include adds a step to the derivation and, transitively, its causes.
-func (t *builder) include(s *Step) *Step {
-	if s.selected || t.ctx.Err() != nil {
+func (b *builder) include(s *Step) *Step {
+	if s.selected || b.ctx.Err() != nil {
 		return s
 	}
-	t.includeAlone(s)
+	b.includeAlone(s)
 	if s.Message().original != nil {
-		t.include(s.Message().original).essential = true
+		b.include(s.Message().original).essential = true
 	}
-	for _, c := range t.readsOf(s).causes {
-		t.link(&s.Causes, c)
+	for _, c := range b.readsOf(s).causes {
+		b.link(&s.Causes, c)
 	}
-	if ahead := t.Ahead(s); ahead != nil {
-		t.link(&s.Causes, Cause{Step: ahead, Absence: true})
+	if ahead := b.Ahead(s); ahead != nil {
+		b.link(&s.Causes, Cause{Step: ahead, Absence: true})
 		ahead.essential = true
 	}
 	s.Causes = slices.DeleteFunc(s.Causes, func(c Cause) bool { return c.Step == s })
@@ -148,25 +148,25 @@ func (t *builder) include(s *Step) *Step {
 }
 
 // includeAlone adds a step to the derivation without its causes.
-func (t *builder) includeAlone(s *Step) {
+func (b *builder) includeAlone(s *Step) {
 	if !s.selected {
 		s.selected = true
-		t.story.Steps = append(t.story.Steps, s)
+		b.story.Steps = append(b.story.Steps, s)
 	}
 }
 
 // link selects a cause and adds it to a list.
-func (t *builder) link(causes *[]Cause, c Cause) {
+func (b *builder) link(causes *[]Cause, c Cause) {
 	if c.Step == nil {
 		return
 	}
-	t.include(c.Step)
+	b.include(c.Step)
 	if !slices.ContainsFunc(*causes, func(known Cause) bool { return known.Step == c.Step }) {
 		*causes = append(*causes, c)
 	}
 }
 
-func (t *builder) sort() { t.sortSteps(t.story.Steps) }
+func (b *builder) sort() { b.sortSteps(b.story.Steps) }
 
 // Shown lists the steps of the derivation at a level of detail.
 func (s *Story) Shown(level int) (list []*Step) {

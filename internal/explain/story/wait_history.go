@@ -11,22 +11,22 @@ import (
 // Behind returns the steps that wrote the state by which a wait's guard fails, the events that failed
 // to change it, and the writes by which those fail.
 func (s *Story) Behind(wait *Step) []*Step {
-	t := s.builder
-	list := append(t.writers(wait), t.removals(wait)...)
-	for _, refusal := range t.missedChances(wait) {
+	b := s.builder
+	list := append(b.writers(wait), b.removals(wait)...)
+	for _, refusal := range b.missedChances(wait) {
 		if !slices.ContainsFunc(s.Waits, refusal.restates) {
-			list = append(append(list, refusal), t.writers(refusal)...)
+			list = append(append(list, refusal), b.writers(refusal)...)
 		}
 	}
 	return list
 }
 
 // writers returns the changes by which the guard of a refusal fails.
-func (t *builder) writers(refusal *Step) (list []*Step) {
+func (b *builder) writers(refusal *Step) (list []*Step) {
 	if refusal.Guard == nil {
 		return nil
 	}
-	for _, c := range t.guardReads(refusal.Guard).causes {
+	for _, c := range b.guardReads(refusal.Guard).causes {
 		if c.IsChange() && !c.weak {
 			list = append(list, c.Step)
 		}
@@ -36,14 +36,14 @@ func (t *builder) writers(refusal *Step) (list []*Step) {
 
 // removals returns the steps that have removed the tuples of a wait's other premises. Such a step may
 // have undone only half of an earlier one.
-func (t *builder) removals(wait *Step) (list []*Step) {
+func (b *builder) removals(wait *Step) (list []*Step) {
 	attempt := wait.Guard.Attempt
 	for i, l := range attempt.Rule.Body {
-		isState := l.Kind != datalog.Comparison && t.Stored[l.Atom.Relation]
-		if !isState || i == wait.Guard.Literal || t.Has(attempt.Atom(i)) {
+		isState := l.Kind != datalog.Comparison && b.Stored[l.Atom.Relation]
+		if !isState || i == wait.Guard.Literal || b.Has(attempt.Atom(i)) {
 			continue
 		}
-		for _, c := range t.lapsed(attempt.Atom(i)).causes {
+		for _, c := range b.lapsed(attempt.Atom(i)).causes {
 			if c.IsChange() && !c.weak {
 				list = append(list, c.Step)
 			}
@@ -55,7 +55,7 @@ func (t *builder) removals(wait *Step) (list []*Step) {
 // missedChances returns the last event that fails to change the state behind a wait, and the last
 // one that ignores its message or the answer that is sent instead. A missing rule has no guard, so
 // these are its only trace.
-func (t *builder) missedChances(wait *Step) (list []*Step) {
+func (b *builder) missedChances(wait *Step) (list []*Step) {
 	addLast := func(refusals []*Step, since int) {
 		refusals = slices.DeleteFunc(refusals, func(s *Step) bool {
 			return s.Trigger == nil || s.Time < since || s.restates(wait)
@@ -63,25 +63,25 @@ func (t *builder) missedChances(wait *Step) (list []*Step) {
 		if len(refusals) == 0 {
 			return
 		}
-		last := slices.MaxFunc(refusals, func(a, b *Step) int { return a.Time - b.Time })
-		if first := t.firstLike(last); first.Time >= since {
+		last := slices.MaxFunc(refusals, func(p, q *Step) int { return p.Time - q.Time })
+		if first := b.firstLike(last); first.Time >= since {
 			last = first
 		}
 		list = append(list, last)
 	}
 	written := 0
-	for _, s := range t.writers(wait) {
+	for _, s := range b.writers(wait) {
 		written = max(written, s.Tuple.Time)
 	}
 	var unchanged, ignored []*Step
-	for _, f := range t.obstacles(wait.Guard) {
-		unchanged = append(unchanged, slices.DeleteFunc(t.refusalsOf(f), t.isOvercome)...)
+	for _, f := range b.obstacles(wait.Guard) {
+		unchanged = append(unchanged, slices.DeleteFunc(b.refusalsOf(f), b.isOvercome)...)
 	}
-	for _, m := range t.Messages {
+	for _, m := range b.Messages {
 		awaited := wait.Guard.IsMissing() && facts.Covers(wait.Guard.Tuple, m.Tuple)
-		sameLink := m.Node == wait.Node && m.To == t.NodeOf(wait.Tuple)
+		sameLink := m.Node == wait.Node && m.To == b.NodeOf(wait.Tuple)
 		if awaited || (sameLink && m.Tuple.Relation == wait.Tuple.Relation) {
-			ignored = append(ignored, t.refusedIn[m]...)
+			ignored = append(ignored, b.refusedIn[m]...)
 		}
 	}
 	addLast(unchanged, written)
@@ -90,7 +90,7 @@ func (t *builder) missedChances(wait *Step) (list []*Step) {
 }
 
 // obstacles returns the tuple that a guard lacks or counts, and the stored ones by which it fails.
-func (t *builder) obstacles(g *facts.Guard) (list []datalog.Fact) {
+func (b *builder) obstacles(g *facts.Guard) (list []datalog.Fact) {
 	var read []eval.FactID
 	switch {
 	case g.IsMissing():
@@ -98,11 +98,11 @@ func (t *builder) obstacles(g *facts.Guard) (list []datalog.Fact) {
 	case g.Counted != datalog.NoRelation:
 		return []datalog.Fact{g.Count.Source}
 	case g.Kind == datalog.Negative:
-		read = t.Find(g.Tuple)
+		read = b.Find(g.Tuple)
 	}
-	for _, f := range t.WithPremises(slices.Concat(read, g.Operands)) {
-		if t.Stored[t.Run.Relation(f)] {
-			list = append(list, t.Run.Fact(f))
+	for _, f := range b.WithPremises(slices.Concat(read, g.Operands)) {
+		if b.Stored[b.Run.Relation(f)] {
+			list = append(list, b.Run.Fact(f))
 		}
 	}
 	return list
