@@ -71,12 +71,16 @@ func Wait(
 	}
 }
 
+// errStalePage reports that the server has rejected its own page token. Temporal does that after a
+// failover, and occasionally during a long poll of a busy workflow. A new read succeeds.
+var errStalePage = errors.New("the server interrupted a read of the campaign's history")
+
 func transient(err error) bool {
 	switch serviceerror.ToStatus(err).Code() {
 	case codes.Unavailable, codes.DeadlineExceeded, codes.Canceled, codes.ResourceExhausted:
 		return true
 	}
-	return errors.Is(err, context.DeadlineExceeded)
+	return errors.Is(err, context.DeadlineExceeded) || errors.Is(err, errStalePage)
 }
 
 // follower reads the histories of a campaign and its batches.
@@ -128,8 +132,12 @@ func (s *Status) update(e *history.HistoryEvent) {
 
 func (f *follower) events(ctx context.Context, id string, visit func(*history.HistoryEvent) error) error {
 	events := f.client.GetWorkflowHistory(ctx, id, "", f.receive != nil, enums.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
-	for events.HasNext() {
+	for read := 0; events.HasNext(); read++ {
 		e, err := events.Next()
+		// A later request differs from the first only in its page token.
+		if read > 0 && serviceerror.ToStatus(err).Code() == codes.InvalidArgument {
+			return fmt.Errorf("%w: %v", errStalePage, err)
+		}
 		if err == nil {
 			err = visit(e)
 		}
