@@ -124,34 +124,37 @@ func newStep(kind Kind, node string, time int, tuple datalog.Fact) *Step {
 	return s
 }
 
-// detailOf returns the detail of a step. For a step of another kind, it returns a zero value that
-// belongs to no step, so that a test of one field need not test the kind first.
-func detailOf[T any](s *Step) *T {
+// detailOf returns a copy of a step's detail. For a step of another kind, it returns the zero value,
+// so that a test of one field need not test the kind first.
+func detailOf[T any](s *Step) (zero T) {
 	if detail, ok := s.detail.(*T); ok {
-		return detail
+		return *detail
 	}
-	return new(T)
+	return zero
 }
 
-func (s *Step) input() *InputDetail { return detailOf[InputDetail](s) }
+// editDetail returns a step's detail for writing. It panics for a step of another kind.
+func editDetail[T any](s *Step) *T { return s.detail.(*T) }
+
+func (s *Step) input() InputDetail { return detailOf[InputDetail](s) }
 
 // Timeout returns the detail of a Timeout, or a zero value.
-func (s *Step) Timeout() *TimeoutDetail { return detailOf[TimeoutDetail](s) }
+func (s *Step) Timeout() TimeoutDetail { return detailOf[TimeoutDetail](s) }
 
 // Handle returns the detail of a Handle, or a zero value.
-func (s *Step) Handle() *HandleDetail { return detailOf[HandleDetail](s) }
+func (s *Step) Handle() HandleDetail { return detailOf[HandleDetail](s) }
 
 // Still returns the detail of a Still, or a zero value.
-func (s *Step) Still() *StillDetail { return detailOf[StillDetail](s) }
+func (s *Step) Still() StillDetail { return detailOf[StillDetail](s) }
 
 // Lack returns the detail of a Lack, or a zero value.
-func (s *Step) Lack() *LackDetail { return detailOf[LackDetail](s) }
+func (s *Step) Lack() LackDetail { return detailOf[LackDetail](s) }
 
 // Refusal returns the detail of a Refusal, or a zero value.
-func (s *Step) Refusal() *RefusalDetail { return detailOf[RefusalDetail](s) }
+func (s *Step) Refusal() RefusalDetail { return detailOf[RefusalDetail](s) }
 
 // Change returns the detail of a Gain or a Loss, or a zero value.
-func (s *Step) Change() *ChangeDetail { return detailOf[ChangeDetail](s) }
+func (s *Step) Change() ChangeDetail { return detailOf[ChangeDetail](s) }
 
 // Message returns the detail of a Message, or a zero value.
-func (s *Step) Message() *MessageDetail { return detailOf[MessageDetail](s) }
+func (s *Step) Message() MessageDetail { return detailOf[MessageDetail](s) }

@@ -83,7 +83,7 @@ func (k *connection) lackBehindGuard(path []*facts.Trail, next *Step) *Step {
 	}
 	s := newStep(Lack, k.affected.Node, tuple.Time, tuple)
 	s.essential = true // unlike the messages that are not sent, it needs no box of its own
-	s.Lack().Negated = negated
+	editDetail[LackDetail](s).Negated = negated
 	return s
 }
 

@@ -75,7 +75,7 @@ func (x *Index) indexMessages(deliveries fates) {
 			s := newStep(Message, from, m.Sent, facts.At(tuple, d.Time))
 			s.To = to
 			s.Faults = d.Faults()
-			detail := s.Message()
+			detail := editDetail[MessageDetail](s)
 			*detail = MessageDetail{Delivery: d, Arrives: d.Time, sent: m, original: original}
 			for d.Arrived() && x.IsPaused(to, detail.Arrives) {
 				detail.Arrives++
@@ -125,7 +125,8 @@ func (x *Index) absorbChoice(m *Step) {
 		supplied, _ := x.Program.InputOf(f)
 		if choice := x.Program.Relations[supplied.Relation].Choice; choice != nil && choice.Sent {
 			m.Faults = append(m.Faults, f)
-			x.events[f], in.input().absorbed = m, true
+			x.events[f] = m
+			editDetail[InputDetail](in).absorbed = true
 		}
 	}
 }
@@ -218,8 +219,9 @@ func (x *Index) handling(tuple datalog.Fact, waiting *reads) *reads {
 		return waiting
 	}
 	s, _ := x.step(Handle, tuple)
-	s.Trigger, s.Handle().Before = waiting.causes[i].Step, x.Deferred(tuple)
-	s.Handle().overtakes = passed != nil
+	s.Trigger = waiting.causes[i].Step
+	editDetail[HandleDetail](s).Before = x.Deferred(tuple)
+	editDetail[HandleDetail](s).overtakes = passed != nil
 	s.basis = func() *reads {
 		r := &reads{causes: []Cause{{Step: s.Trigger}}}
 		if passed != nil {

@@ -80,12 +80,18 @@ func (x *Index) refusalsIn(r facts.Reaction, e event) (list []*Step) {
 				len(s.Guard.Attempt.Failed) == 1 && x.refuses(s)
 		})
 		if s := x.refusal(e.node, head, g, e.step); i >= 0 && len(b.Failed) == 1 && x.refuses(s) {
-			list[i].Refusal().Others = append(list[i].Refusal().Others, g)
+			list[i].addGuards(g)
 		} else {
 			list = append(list, s)
 		}
 	}
 	return list
+}
+
+// addGuards records premises of other rules that also refuse the tuple.
+func (s *Step) addGuards(guards ...*facts.Guard) {
+	detail := editDetail[RefusalDetail](s)
+	detail.Others = append(detail.Others, guards...)
 }
 
 // ignoring returns the step for a message without effect, with the guards of its closest attempts.
@@ -94,12 +100,14 @@ func (x *Index) ignoring(e event, refusals []*Step) *Step {
 		refusals = slices.DeleteFunc(refusals, func(s *Step) bool { return !x.refuses(s) })
 	}
 	s := x.refusal(e.node, facts.At(e.step.Tuple, e.time), nil, e.step)
-	s.Time, s.Refusal().Ignored = e.time, true
+	s.Time = e.time
+	editDetail[RefusalDetail](s).Ignored = true
 	for _, other := range refusals {
 		if s.Guard == nil {
-			s.Tuple, s.Guard, s.Refusal().Others = other.Tuple, other.Guard, other.Refusal().Others
+			s.Tuple, s.Guard = other.Tuple, other.Guard
+			s.addGuards(other.Refusal().Others...)
 		} else if len(other.Guard.Attempt.Failed) == 1 && !s.failsAt(other.Guard) {
-			s.Refusal().Others = append(s.Refusal().Others, other.Guard)
+			s.addGuards(other.Guard)
 		}
 	}
 	return s

@@ -38,7 +38,8 @@ func (x *Index) timeout(f eval.FactID) *reads {
 	s, fresh := x.step(Timeout,
 		datalog.Fact{Args: []datalog.Value{fact.Args[0], datalog.Int(int64(waited))}, Time: fact.Time})
 	if fresh {
-		s.Tuple, s.Timeout().Waited = datalog.Fact{Relation: datalog.NoRelation, Time: fact.Time}, waited
+		s.Tuple = datalog.Fact{Relation: datalog.NoRelation, Time: fact.Time}
+		editDetail[TimeoutDetail](s).Waited = waited
 		s.basis = func() *reads { return &reads{causes: x.read(x.Find(facts.At(armed, start))[0]).causes} }
 	}
 	r.add(Cause{Step: s})
