@@ -34,50 +34,100 @@ type operation struct {
 // Slice selects the operations that the violation depends on. Without witnesses, these are all
 // operations, latest first.
 func (t *Trace) Slice() Slice {
-	s := Slice{End: t.LastWitness(), trace: t}
-	v, graph := cmp.Or(t.Violation, &Violation{}), t.dependencies(s.End)
-	selected := map[int]bool{}
-	add := func(ops ...int) {
-		for _, op := range ops {
-			if !selected[op] {
-				selected[op] = true
-				s.Operations = append(s.Operations, op)
-			}
+	end := t.LastWitness()
+	s := slicer{
+		Slice:     Slice{End: end, trace: t},
+		violation: cmp.Or(t.Violation, &Violation{}),
+		graph:     t.dependencies(end),
+		keys:      map[string]bool{},
+		selected:  map[int]bool{},
+	}
+	s.addWitnesses()
+	s.addMostContended()
+	s.addRivals()
+	s.addDependencies()
+	s.addRestOfKeys()
+	return s.Slice
+}
+
+// A slicer builds a Slice. The order of its rules ranks the operations.
+type slicer struct {
+	Slice
+	violation *Violation
+	graph     map[int]*operation
+	keys      map[string]bool // those of the violation
+	selected  map[int]bool    // the members of Operations
+}
+
+func (s *slicer) add(ops ...int) {
+	for _, op := range ops {
+		if !s.selected[op] {
+			s.selected[op] = true
+			s.Operations = append(s.Operations, op)
 		}
 	}
-	keys := map[string]bool{}
+}
+
+func (s *slicer) hasKey(op int) bool {
+	return slices.ContainsFunc(s.graph[op].Keys, func(key string) bool { return s.keys[key] })
+}
+
+func (s *slicer) latestFirst() []int {
+	ops := slices.Sorted(maps.Keys(s.graph))
+	slices.Reverse(ops)
+	return ops
+}
+
+// addWitnesses also determines the keys of the violation.
+func (s *slicer) addWitnesses() {
+	v := s.violation
 	for _, witness := range slices.Backward(slices.Sorted(slices.Values(v.Witnesses))) {
-		add(witness)
-		for _, key := range graph[witness].Keys {
-			keys[key] = v.Key == "" || key == v.Key
+		s.add(witness)
+		for _, key := range s.graph[witness].Keys {
+			s.keys[key] = v.Key == "" || key == v.Key
 		}
 	}
 	s.Witnesses = len(s.Operations)
-	hasKey := func(op int) bool {
-		return slices.ContainsFunc(graph[op].Keys, func(key string) bool { return keys[key] })
+}
+
+// addMostContended guesses which update went wrong if the witnesses are final reads, which do not
+// show it. A race is likeliest under contention.
+func (s *slicer) addMostContended() {
+	related := filter(s.latestFirst(), s.hasKey)
+	if len(s.violation.Inputs) > 0 || len(related) == 0 {
+		return
 	}
-	latestFirst := slices.Sorted(maps.Keys(graph))
-	slices.Reverse(latestFirst)
-	if related := filter(latestFirst, hasKey); len(v.Inputs) == 0 && len(related) > 0 {
-		// Final reads do not show which update went wrong. A race is likeliest under contention.
-		add(slices.MaxFunc(related, func(a, b int) int { return graph[a].contention - graph[b].contention }))
-	}
+	byContention := func(a, b int) int { return s.graph[a].contention - s.graph[b].contention }
+	s.add(slices.MaxFunc(related, byContention))
+}
+
+// addRivals adds the updates that overlap a selected one, but not their rivals in turn.
+func (s *slicer) addRivals() {
 	for _, op := range s.Operations {
-		add(graph[op].rivals...)
+		s.add(s.graph[op].rivals...)
 	}
-	for i := 0; i < len(s.Operations); i++ { // breadth first
-		if op := s.Operations[i]; hasKey(op) {
-			add(filter(graph[op].needs, func(need int) bool { return hasKey(need) || graph[need].ReadOnly })...)
+}
+
+// addDependencies follows the graph within the keys of the violation, breadth first.
+func (s *slicer) addDependencies() {
+	matters := func(op int) bool { return s.hasKey(op) || s.graph[op].ReadOnly }
+	for i := 0; i < len(s.Operations); i++ {
+		if op := s.Operations[i]; s.hasKey(op) {
+			s.add(filter(s.graph[op].needs, matters)...)
 		}
 	}
-	for _, op := range latestFirst {
+}
+
+// addRestOfKeys adds the other operations on those keys, unless they only observe the violation.
+func (s *slicer) addRestOfKeys() {
+	for _, op := range s.latestFirst() {
+		finalRead := s.trace.Events[op].Input == 0
 		later := s.Witnesses > 0 && op > s.Operations[0]
-		onlyObserves := t.Events[op].Input == 0 || (graph[op].ReadOnly && (later || v.Transient))
-		if !onlyObserves && (s.Witnesses == 0 || hasKey(op)) {
-			add(op)
+		onlyObserves := finalRead || (s.graph[op].ReadOnly && (later || s.violation.Transient))
+		if !onlyObserves && (s.Witnesses == 0 || s.hasKey(op)) {
+			s.add(op)
 		}
 	}
-	return s
 }
 
 // dependencies returns the operations up to an event, by their Invoke events. An update needs the
