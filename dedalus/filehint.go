@@ -59,8 +59,13 @@ func (ld *loading) libraryHint(name string, guess bool) string {
 	}
 	program := strings.TrimSuffix(dirName, ".ded")
 	near := nearest.Word(program, names)
-	if i := slices.IndexFunc(names, func(n string) bool { return path.Base(n) == program }); i >= 0 {
-		near = names[i] // the name lacks only its directory
+	// The name may lack only its directory.
+	namesakes := slices.DeleteFunc(names, func(n string) bool { return path.Base(n) != program })
+	if len(namesakes) > 1 {
+		return "did you mean " + strings.Join(namesakes, " or ") + " (bundled protocols)?"
+	}
+	if len(namesakes) == 1 {
+		near = namesakes[0]
 	}
 	if list := programsIn(library, near); len(list) > 0 {
 		return fmt.Sprintf("did you mean a bundled protocol in %s: %s?", near, listed(near, list, ".ded"))

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"molly/internal/base/shell"
+	"molly/protocols"
 )
 
 // accepted describes the files that a command or flag accepts.
@@ -109,10 +110,28 @@ func (in accepted) check(command string, paths ...string) error {
 		if kind == nil || slices.Contains(in.kinds, kind) {
 			continue
 		}
-		if slices.Contains(in.kinds, specFile) && parsesAsDedalus(path) {
-			continue
+		advice := kind.adviceFor(path)
+		if slices.Contains(in.kinds, specFile) {
+			if parsesAsDedalus(path) {
+				continue
+			}
+			advice += namesakeAdvice(command, path)
 		}
-		return usageError("%s needs %s, but %s is %s\n%s", command, in.name, shell.Quote(path), kind.name, kind.adviceFor(path))
+		return usageError("%s needs %s, but %s is %s\n%s", command, in.name, shell.Quote(path), kind.name, advice)
 	}
 	return nil
+}
+
+// namesakeAdvice lists the bundled specs that have a name, apart from their directory.
+func namesakeAdvice(command, name string) string {
+	var lines string
+	for _, p := range protocols.All() {
+		if strings.HasSuffix(p.Name, "/"+name) {
+			lines += fmt.Sprintf("\n  molly %s %s  # %s", command, p.Name, p.Title)
+		}
+	}
+	if lines == "" {
+		return ""
+	}
+	return "\nFor a bundled spec of that name:" + lines
 }
