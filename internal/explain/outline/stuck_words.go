@@ -23,7 +23,7 @@ func (w Words) Stuck() string {
 // OtherInputs writes the inputs that no milestone cites.
 func (w Words) OtherInputs() string {
 	var inputs listing
-	for _, s := range w.Inputs {
+	for _, s := range w.abridge(w.Inputs) {
 		inputs.add(w.labels.Name(s.Node)+w.labels.Word("'s ", ": ")+w.event(s), fmt.Sprint(s.Time))
 	}
 	return prefixed(w.labels.Word("Inputs: ", "» "), inputs.join(w.labels.Word(" at\u00a0", "\u00a0@"), "; "))

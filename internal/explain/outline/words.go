@@ -24,9 +24,15 @@ func (o *Outline) Words(labels wording.Labeler) Words {
 	return Words{o, labels}
 }
 
+// abridge leaves out most steps of each batch, as the cause does. The views of a batch end together.
+func (w *Words) abridge(steps []*story.Step) []*story.Step {
+	return w.labels.AbridgeBy(steps, w.until)
+}
+
 // Action writes what a node does in a milestone, and when its views end.
 func (w Words) Action(m *Milestone) string {
 	own := filter(m.Steps, func(s *story.Step) bool { return s.Node == m.Nodes[0] })
+	own = w.abridge(own)
 	var parts []string
 	for len(own) > 0 {
 		s, n := own[0], 1
@@ -54,15 +60,17 @@ func (w Words) action(group []*story.Step) string {
 	op, isOperation := w.operations[s]
 	switch {
 	case isOperation && op.result == nil:
-		return l.Word("calls ", "") + l.Call(op.Operation)
+		return l.Word("calls ", "") + l.Call(op.Operation) + l.More(s)
 	case isOperation:
-		return l.Return(op.Operation, *op.result)
+		return l.Return(op.Operation, *op.result) + l.More(s)
 	case w.Story.Stuck != nil && s.Refusal().Ignored && s.Guard != nil: // the row cites the message
-		return l.Word("ignored: ", "ø: ") + l.Guard(s.Guard, s.Node)
+		return l.Word("ignored: ", "ø: ") + l.Guard(s.Guard, s.Node) + l.More(s)
+	case s.Kind == story.Refusal:
+		return l.Label(s)
 	case s.IsChange():
 		return l.Changes(group)
 	case s.Kind == story.Message && !(isInput(s) && s.To == s.Node):
-		text := l.Word("sends ", "→ ") + l.Payload(s.Tuple)
+		text := l.Word("sends ", "→ ") + w.event(s)
 		if s.Message().Delivery.Lost {
 			text += " (" + l.Word("lost to ", "× ") + l.Name(s.To) + ")"
 		}
@@ -84,9 +92,9 @@ func (w Words) actsAfterCrash(node string) bool {
 
 func (w Words) event(s *story.Step) string {
 	if s.Kind == story.Message {
-		return w.labels.Payload(s.Tuple)
+		return w.labels.Payload(s.Tuple) + w.labels.More(s)
 	}
-	return w.labels.Label(s)
+	return w.labels.Label(s) + w.labels.More(s)
 }
 
 // until writes the end of a view, unless it is an event of one round.
@@ -103,10 +111,11 @@ func (w Words) until(s *story.Step) string {
 func (w Words) Messages(m *Milestone, hasArrows bool) string {
 	var payloads listing
 	var timings []string
+	named := w.abridge(m.Messages)
 	// The senders with a time come first, so that none seems to cover the whole list.
-	timed := filter(m.Messages, func(s *story.Step) bool { return w.timing(s, m) != "" })
-	for _, s := range appendNew(timed, m.Messages...) {
-		payloads.add(w.labels.Payload(s.Tuple), w.labels.Name(s.Node)+w.timing(s, m))
+	timed := filter(named, func(s *story.Step) bool { return w.timing(s, m) != "" })
+	for _, s := range appendNew(timed, named...) {
+		payloads.add(w.event(s), w.labels.Name(s.Node)+w.timing(s, m))
 		timings = appendNew(timings, w.timing(s, m))
 	}
 	fromItself := func(s *story.Step) bool { return s.Node == s.To && len(m.Nodes) == 1 }
@@ -115,6 +124,11 @@ func (w Words) Messages(m *Milestone, hasArrows bool) string {
 		return payloads.keys[0] + timings[0]
 	}
 	return payloads.join(w.labels.Word(" from\u00a0", " ←\u00a0"), w.labels.Word(" and ", "; "))
+}
+
+// Arrows returns the messages of a milestone that a figure draws. Those of a batch would coincide.
+func (w Words) Arrows(m *Milestone) []*story.Step {
+	return w.abridge(slices.Concat(m.Messages, m.Lost))
 }
 
 // timing writes when a message was sent, if it is late or another milestone of its sender or its
@@ -143,7 +157,7 @@ func (w Words) Context(m *Milestone) string {
 		return joinClauses(w.holdings(m.Steps[0]), w.confirmation(m.Steps[0]))
 	}
 	var inputs listing
-	for _, s := range m.Inputs {
+	for _, s := range w.abridge(m.Inputs) {
 		text := w.event(s)
 		if s.Node != "" && !slices.Equal(m.Nodes, []string{s.Node}) {
 			text = w.labels.Name(s.Node) + w.labels.Word("'s ", ": ") + text
@@ -159,8 +173,8 @@ func (w Words) Context(m *Milestone) string {
 
 func (w Words) reads(m *Milestone) string {
 	var tuples []string
-	for _, s := range m.Reads {
-		tuples = appendNew(tuples, w.labels.Tuple(s.Tuple, m.Nodes[0]))
+	for _, s := range w.abridge(m.Reads) {
+		tuples = appendNew(tuples, w.labels.Tuple(s.Tuple, m.Nodes[0])+w.labels.More(s))
 	}
 	return prefixed(w.labels.Word("has ", ""), strings.Join(tuples, ", "))
 }
@@ -168,10 +182,9 @@ func (w Words) reads(m *Milestone) string {
 // Initially writes the first tuples of the vocabulary, except for declared defaults.
 func (w Words) Initially() string {
 	var tuples listing
-	for _, s := range w.Start {
-		if !s.Change().Defaulted {
-			tuples.add(w.labels.Stored(s.Tuple, s.Node), w.labels.Name(s.Node)+w.until(s))
-		}
+	given := filter(w.Start, func(s *story.Step) bool { return !s.Change().Defaulted })
+	for _, s := range w.abridge(given) {
+		tuples.add(w.labels.Stored(s.Tuple, s.Node)+w.labels.More(s), w.labels.Name(s.Node)+w.until(s))
 	}
 	return prefixed(w.labels.Word("Initially ", "1: "), tuples.join(w.labels.Word(" at ", " @ "), "; "))
 }
@@ -179,7 +192,7 @@ func (w Words) Initially() string {
 // Losses writes the lost and the delayed messages that no milestone has, with the rounds of sending.
 func (w Words) Losses() string {
 	var lost, delayed listing
-	for _, s := range w.Lost {
+	for _, s := range w.abridge(w.Lost) {
 		list, l := &delayed, w.labels
 		if s.Message().Delivery.Lost || s.Message().Unread {
 			list = &lost
@@ -202,7 +215,7 @@ func (w Words) messageName(s *story.Step) string {
 		return together && m.Tuple.Relation == r && !alike(m.Tuple, s.Tuple) && !slices.Contains(w.Lost, m)
 	}
 	if hasTemplate || slices.ContainsFunc(w.Story.Index.Messages, isSibling) {
-		return w.labels.Payload(s.Tuple)
+		return w.event(s)
 	}
 	return w.labels.Relation(r)
 }

@@ -28,7 +28,7 @@ func (b *builder) reduce() {
 	if !slices.EqualFunc(quiet, s.Slice, same) {
 		b.fold(quiet)
 	}
-	rows := s.rows()
+	rows := s.rows((*Moment).size)
 	if s.longest == math.MaxInt {
 		return
 	}
@@ -37,22 +37,42 @@ func (b *builder) reduce() {
 		return
 	}
 	b.fold(slice)
-	if s.rows()+1 < rows { // the note on the omitted steps takes a row
+	if s.rows((*Moment).size)+1 < rows { // the note on the omitted steps takes a row
 		s.Omitted = omitted
 	} else {
 		b.fold(quiet)
 	}
 }
 
-func (s *Story) rows() int {
+func (s *Story) rows(size func(*Moment) int) int {
 	rows := len(s.Waits)
 	for _, l := range s.Lines {
-		rows += (l.size() + stepsPerRow - 1) / stepsPerRow
+		rows += (size(l.Moment) + stepsPerRow - 1) / stepsPerRow
 	}
 	return rows
 }
 
 func (m *Moment) size() int { return len(m.Received) + len(m.Steps) }
+
+// LargestGroup is the most like steps of a node and round that are all named. More form a batch.
+const LargestGroup = 8
+
+// abridgedSize is like size, but does not grow with a batch.
+func (m *Moment) abridgedSize() (size int) {
+	type group struct {
+		kind     Kind
+		from, to string
+		relation datalog.RelID
+	}
+	counts := map[group]int{}
+	for _, s := range slices.Concat(m.Received, m.Steps) {
+		counts[group{s.Kind, s.Node, s.To, s.Tuple.Relation}]++
+	}
+	for _, count := range counts {
+		size += min(count, LargestGroup)
+	}
+	return size
+}
 
 // Show adds all that a node does in a round to the slice, with the steps on which that depends.
 func (s *Story) Show(node string, time int) {

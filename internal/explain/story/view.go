@@ -19,7 +19,10 @@ func (s *Story) History(r datalog.RelID) []*Step { return s.Index.changesUntil(r
 func (s *Story) IsTick(step *Step) bool { return s.Index.isTick(step) }
 
 // Length estimates the rows of the cause, and reports whether they make a long run.
-func (s *Story) Length() (rows int, long bool) { return s.rows(), s.rows() > longRun }
+func (s *Story) Length() (rows int, long bool) {
+	rows = s.rows((*Moment).abridgedSize)
+	return rows, rows > longRun
+}
 
 // Edit returns the author's changes to the selection.
 func (s *Story) Edit() Edit { return s.edit }

@@ -6,11 +6,8 @@ import (
 	"molly/internal/explain/story"
 )
 
-// A batch is more than largestGroup like steps of one node and round. At most batchSamples are named.
-const (
-	largestGroup = 8
-	batchSamples = 3
-)
+// batchSamples is the most steps of a batch that are named.
+const batchSamples = 3
 
 // batchOf returns a key that steps share if they differ only in their values.
 func batchOf(s *story.Step) string {
@@ -25,7 +22,7 @@ func batchOf(s *story.Step) string {
 // abridge keeps a few items of each batch: the first, and the first ones that matter. Items of the kind ""
 // are in no batch. It returns the others of a batch under the index of its last kept item.
 func abridge[T any](items []T, kindOf func(T) string, matters func(T) bool) (kept []T, others map[int][]T) {
-	if len(items) <= largestGroup {
+	if len(items) <= story.LargestGroup {
 		return items, nil
 	}
 	type batch struct {
@@ -43,7 +40,7 @@ func abridge[T any](items []T, kindOf func(T) string, matters func(T) bool) (kep
 	}
 	for i, item := range items {
 		b := batches[i]
-		if b.size <= largestGroup || b.samples == 0 || (b.samples < batchSamples && matters(item)) {
+		if b.size <= story.LargestGroup || b.samples == 0 || (b.samples < batchSamples && matters(item)) {
 			b.samples++
 			b.last = len(kept)
 			kept = append(kept, item)
@@ -61,11 +58,16 @@ func abridge[T any](items []T, kindOf func(T) string, matters func(T) bool) (kep
 // Abridge leaves out most steps of each batch, except those that the author asks for. From then on, the label of a step
 // counts those for which it stands.
 func (w *Labeler) Abridge(steps []*story.Step) []*story.Step {
+	return w.AbridgeBy(steps, w.repetition)
+}
+
+// AbridgeBy is like Abridge, for labels that end with a note. The steps of a batch have equal notes.
+func (w *Labeler) AbridgeBy(steps []*story.Step, note func(*story.Step) string) []*story.Step {
 	kindOf := func(s *story.Step) string {
 		if w.IsKept(s) {
 			return ""
 		}
-		return fmt.Sprint(batchOf(s), s.Conflict, w.repetition(s))
+		return fmt.Sprint(batchOf(s), s.Conflict, note(s))
 	}
 	kept, others := abridge(steps, kindOf, (*story.Step).InDerivation)
 	w.batches = map[*story.Step][]*story.Step{}
@@ -78,8 +80,8 @@ func (w *Labeler) Abridge(steps []*story.Step) []*story.Step {
 // Batch returns the steps that [Labeler.Abridge] has left out in favor of a step.
 func (w Labeler) Batch(s *story.Step) []*story.Step { return w.batches[s] }
 
-// more writes the size of a step's batch, with a leading space, or returns "".
-func (w Labeler) more(s *story.Step) string {
+// More writes the size of a step's batch, with a leading space, or returns "".
+func (w Labeler) More(s *story.Step) string {
 	if n := len(w.batches[s]); n > 0 {
 		return fmt.Sprintf(w.Word(" and %d\u00a0more", " …\u00a0+%d"), n)
 	}

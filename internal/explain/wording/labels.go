@@ -91,7 +91,7 @@ func (w Labeler) Label(s *story.Step) string {
 		if s.IsChosen() {
 			return "» " + w.Payload(s.Tuple)
 		}
-		return w.Payload(s.Tuple) + w.more(s) + w.repetition(s)
+		return w.Payload(s.Tuple) + w.More(s) + w.repetition(s)
 	case story.Gain, story.Loss:
 		return w.Changes([]*story.Step{s})
 	case story.Prepare:
@@ -233,7 +233,7 @@ func (w Labeler) Line(group []*story.Step) string {
 		return w.lack(group)
 	}
 	if s.Kind != story.Message {
-		return w.Label(s) + w.more(s) + w.repetition(s)
+		return w.Label(s) + w.More(s) + w.repetition(s)
 	}
 	var receivers []string
 	for _, m := range group {

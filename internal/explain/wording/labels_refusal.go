@@ -16,7 +16,7 @@ func (w Labeler) refusal(group []*story.Step) string {
 	var messages []string
 	for _, other := range group {
 		if other.Refusal().Ignored && !slices.Contains(messages, w.ignored(other, group)) {
-			messages = append(messages, w.ignored(other, group)+w.more(other))
+			messages = append(messages, w.ignored(other, group)+w.More(other))
 		}
 	}
 	text := strings.Join(messages, ", ")
@@ -35,7 +35,7 @@ func (w Labeler) refusal(group []*story.Step) string {
 		text = w.Word("no ", "¬") + w.Tuple(s.Tuple, s.Node)
 	}
 	if !s.Refusal().Ignored {
-		text += w.more(s)
+		text += w.More(s)
 	}
 	return text + w.repetition(s) + w.reason(s) + w.doubt(s)
 }

@@ -74,7 +74,7 @@ func (w Labeler) Changes(steps []*story.Step) string {
 		for i, count := range s.Change().Counts {
 			text += [...]string{w.Word(" by ", " ← "), w.Word(" and ", ", ")}[min(i, 1)] + w.Tuple(count, s.Node)
 		}
-		parts = append(parts, text+w.more(s))
+		parts = append(parts, text+w.More(s))
 	}
 	return JoinLabels(asSets(parts, smallestSet))
 }

@@ -49,7 +49,7 @@ func (p Prose) ending(first, last *story.Moment) string {
 			texts = append(texts, p.tuple(tuple, s.Node))
 		}
 	}
-	if texts == nil || len(texts) > largestGroup {
+	if texts == nil || len(texts) > story.LargestGroup {
 		return "with other numbers"
 	}
 	return "ending with " + numeral.And(texts)

@@ -96,7 +96,7 @@ func (c *canvas) rowOf(m *outline.Milestone, words outline.Words) chart.Row {
 			r.Absence = absenceOf(s.Faults[0])
 		}
 	}
-	for _, s := range slices.Concat(m.Messages, m.Lost) {
+	for _, s := range words.Arrows(m) {
 		r.Messages = append(r.Messages, c.messageOf(s))
 	}
 	return r
