@@ -40,7 +40,7 @@ type verifyFlags struct {
 
 func (t *tool) verifyCommand() *cobra.Command {
 	var f verifyFlags
-	c := specCommand("verify FILE…", "Find a minimal counterexample, or certify that none exists", &f, t.verify)
+	c := specCommand("verify FILE…", "Find a counterexample, or certify that none exists", &f, t.verify)
 	f.registerSearch(c)
 	t.RegisterOutput(c, &f.sources.json)
 	o := &f.options
