@@ -121,7 +121,11 @@ func goalOf(t *testing.T, spec string) (goal string) {
 
 func checkNoCrash(t *testing.T, args []string) {
 	// Some commands have no default limit, and some phases do not count their work.
-	ctx, cancel := context.WithTimeout(t.Context(), time.Duration(volume.Of(5, 60))*time.Second)
+	seconds := volume.Of(5, 60)
+	if args[0] == "explore" || args[0] == "count" { // most runs end at once or at the timeout
+		seconds = volume.Of(1, 60)
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Duration(seconds)*time.Second)
 	defer cancel()
 	if volume.Reduced() {
 		ctx = timeOutAfterWork(t, ctx, meter.Second/25)

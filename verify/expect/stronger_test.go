@@ -35,7 +35,7 @@ func TestProofSatisfiesWeakerExpectation(t *testing.T) {
 	} {
 		p, _ := dedalus.Loader{Constants: map[string]string{"Wait": test.wait}}.ParseString("t.ded", delayedFlood)
 		list, _ := expect.Parse(dedalus.Comments(t.Context(), "t.ded", "// expect: → "+string(test.verdict)), p)
-		file := &expect.File{Name: "t.ded", Program: p, Expectations: list}
+		file := &expect.File{Name: "t.ded", Program: p, Expectations: list, Effort: 4}
 		tested, _ := expect.Run(t.Context(), []*expect.File{file}, 1, func(expect.Tested) {})
 		if r := tested[0].Results[0]; r.Holds() != test.holds || r.Found.Verdict != expect.Certified {
 			t.Errorf("%+v: found %v; %s", test, r.Found, r.Difference)

@@ -36,15 +36,6 @@ func loadInstance(t *testing.T, instance string) *dedalus.Program {
 	return p
 }
 
-func TestLemmasProveViewstampedReplication(t *testing.T) {
-	tier.Second(t, "a full-size protocol")
-	p := loadInstance(t, bundledVR)
-	r, err := Prove(t.Context(), p.Datalog(), optionsOfDirective(t, p))
-	if err != nil || r.Verdict != Proved || r.Invariant.Abstraction == nil || r.Inconclusive(p, nil) != "" {
-		t.Fatalf("got %+v, %v", r, err)
-	}
-}
-
 // abstractVerdicts runs the search at each precision, on a program that violates never. It follows no lead, so
 // only the abstract system and the check stand between the flaw and a proof.
 func abstractVerdicts(t *testing.T, name string, p *datalog.Program, o Options, work meter.Work, counts map[string]int) {

@@ -241,14 +241,21 @@ func TestInterleavingAgrees(t *testing.T) {
 // The checker rejects the certificate of that proof.
 func TestEachConditionIsNeeded(t *testing.T) {
 	tier.Slow(t, "many random programs")
+	// Known programs save the search. If the generator changes, it continues from there.
+	firstSeeds := map[serial.Condition]int{
+		serial.JointRounds: 271, serial.CommutingGhosts: 951, serial.LateSelfMessages: 276,
+		serial.Duplicates: 58, serial.Outages: 230, serial.DeclaredFaults: 117, serial.Crashes: 136,
+		serial.MergedCopies: 185,
+	}
 	for condition := serial.CompleteSteps; condition <= serial.LateViolations; condition++ {
 		if condition == serial.BoundedBacklog {
 			continue // such a program recovers in every run, so no counterexample exists; see TestABacklogPreventsTheProof
 		}
-		seed := 0
+		seed := firstSeeds[condition]
 		for seed < 5000 && !needsCondition(t, seed, condition) {
 			seed++
 		}
+		t.Logf("condition %d needs seed %d", condition, seed)
 		if seed == 5000 {
 			t.Errorf("no program needs condition %d", condition)
 		}
