@@ -113,7 +113,7 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	return append(list, verify.Warning{
 		Code: "unfinished",
 		Text: fmt.Sprintf("the search for %s was cut short: %s", strings.Join(unfinished, ", "), decide.DescribeLimit(limit)),
-		Hint: fmt.Sprintf("the verdict stands; to search longer, use molly verify with --effort %d", min(5*effort, decide.MaxEffort)),
+		Hint: "the verdict stands; to search longer, " + decide.Remedy(limit, effort),
 	})
 }
 

@@ -59,3 +59,14 @@ func DescribeLimit(err error) string {
 	}
 	return err.Error()
 }
+
+// Remedy advises how to get past the limit that has ended a search with some effort.
+func Remedy(limit error, effort int) string {
+	switch {
+	case errors.Is(limit, context.DeadlineExceeded):
+		return "raise --timeout"
+	case TooLarge(limit):
+		return "raise that limit, or check a smaller instance"
+	}
+	return fmt.Sprint("use molly verify with --effort ", min(5*effort, MaxEffort))
+}
