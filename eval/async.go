@@ -196,10 +196,10 @@ func (r *Run) carrier(m Message) string {
 // firings that [Run.Deliveries] attributes it to. The others would duplicate its lineage.
 func (r *Run) attributeArrivals() {
 	r.sendTimes, r.linkHolds = map[string][]int{}, map[[2]datalog.Value][]failure.Fault{}
-	for _, m := range r.sendings() {
+	for _, m := range r.sendings() { // in the order of time
 		name := r.carrier(m)
-		if !slices.Contains(r.sendTimes[name], m.Sent) {
-			r.sendTimes[name] = append(r.sendTimes[name], m.Sent)
+		if times := r.sendTimes[name]; len(times) == 0 || times[len(times)-1] != m.Sent {
+			r.sendTimes[name] = append(times, m.Sent)
 		}
 		if hold, held := r.Scenario.HoldOf(name, m.Sent); held && r.Spec.FIFO {
 			link := [2]datalog.Value{m.From, m.To}
