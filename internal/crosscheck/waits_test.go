@@ -91,7 +91,9 @@ func TestWaitsAreTested(t *testing.T) {
 }
 
 func TestFalseWaitsAreRejected(t *testing.T) {
-	first := func(s *story.Story) *story.RefusalDetail { return s.Waits[0].Refusal() }
+	first := func(s *story.Story) *story.RefusalDetail {
+		return story.EditDetail[story.RefusalDetail](s.Waits[0])
+	}
 	for problem, c := range map[string]struct {
 		rules string
 		edit  func(*story.Story)

@@ -131,7 +131,7 @@ func (b *builder) handledInstead(m *Step) *Step {
 			if s := b.triggerOf(b.Find(tuple)[0]); s != nil {
 				handle := newStep(Handle, m.To, m.Message().Arrives, tuple)
 				handle.Trigger = cmp.Or(s.Trigger, s)
-				editDetail[HandleDetail](handle).Before = waiting
+				EditDetail[HandleDetail](handle).Before = waiting
 				return handle
 			}
 		}

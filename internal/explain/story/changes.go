@@ -36,20 +36,20 @@ func (x *Index) gainAt(f eval.FactID) *Step {
 	if !fresh {
 		return s
 	}
-	editDetail[ChangeDetail](s).Old = x.Replaced(fact)
+	EditDetail[ChangeDetail](s).Old = x.Replaced(fact)
 	if outage := x.restart(fact); outage != nil && !x.Program.Relations[fact.Relation].Ghost &&
 		x.RevertsTo(fact) {
-		editDetail[ChangeDetail](s).Restored = true
+		EditDetail[ChangeDetail](s).Restored = true
 		s.basis = func() *reads { return x.undoing(fact, outage) }
 		return s
 	}
 	s.basis = func() *reads { return x.expand(f) }
 	if b, ok := x.Writing(f); ok && x.Program.IsDefault(b.Rule) {
-		editDetail[ChangeDetail](s).Defaulted = true
+		EditDetail[ChangeDetail](s).Defaulted = true
 		x.explainDefault(s)
 	} else if ok {
 		waited := x.Program.Relations[b.Rule.Head.Relation].Purpose == datalog.InboxHelper // for a pause to end
-		editDetail[ChangeDetail](s).OnArrival = b.Rule.Timing == datalog.Asynchronous || (waited && x.Sent[fact.Relation])
+		EditDetail[ChangeDetail](s).OnArrival = b.Rule.Timing == datalog.Asynchronous || (waited && x.Sent[fact.Relation])
 		if b.Rule.Timing == datalog.Inductive && !waited {
 			s.Time--
 		}
@@ -301,7 +301,7 @@ func (x *Index) isTick(s *Step) bool {
 // discarded returns the step for a write that an outage in the next round undoes.
 func (x *Index) discarded(fact datalog.Fact, write facts.Binding) *Step {
 	s, _ := x.step(Loss, fact)
-	editDetail[ChangeDetail](s).Discarded = true
+	EditDetail[ChangeDetail](s).Discarded = true
 	s.basis = func() *reads {
 		r := x.restart(fact)
 		x.readBinding(r, write)

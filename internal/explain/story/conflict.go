@@ -295,7 +295,7 @@ func (b *builder) explainPresence(c *Claim) {
 	s.Conflict, s.essential = true, true
 	counts := slices.DeleteFunc(slices.Clone(b.readsOf(s).counts), s.Tuple.Equal)
 	if slices.ContainsFunc(counts, func(count datalog.Fact) bool { return !b.Constant[count.Relation] }) {
-		editDetail[ChangeDetail](s).Counts = counts
+		EditDetail[ChangeDetail](s).Counts = counts
 	}
 	b.locate(s)
 	if s.Change().Old != nil {

@@ -167,7 +167,7 @@ func (b *builder) supply(stored *Step, column int, user *Step) {
 	counts := stored.Change().Old == nil || stored.Change().Old.Args[column] != stored.Tuple.Args[column]
 	copies := user.Kind == Gain && user.Tuple.Relation != stored.Tuple.Relation && !b.isTick(user)
 	if counts && (user.Kind == Message || user.Conflict || copies) {
-		editDetail[ChangeDetail](stored).passedOn = true
+		EditDetail[ChangeDetail](stored).passedOn = true
 	}
 }
 

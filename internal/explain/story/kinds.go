@@ -133,8 +133,8 @@ func detailOf[T any](s *Step) (zero T) {
 	return zero
 }
 
-// editDetail returns a step's detail for writing. It panics for a step of another kind.
-func editDetail[T any](s *Step) *T { return s.detail.(*T) }
+// EditDetail returns a step's detail for writing. It panics for a step of another kind.
+func EditDetail[T any](s *Step) *T { return s.detail.(*T) }
 
 func (s *Step) input() InputDetail { return detailOf[InputDetail](s) }
 

@@ -83,7 +83,7 @@ func (k *connection) lackBehindGuard(path []*facts.Trail, next *Step) *Step {
 	}
 	s := newStep(Lack, k.affected.Node, tuple.Time, tuple)
 	s.essential = true // unlike the messages that are not sent, it needs no box of its own
-	editDetail[LackDetail](s).Negated = negated
+	EditDetail[LackDetail](s).Negated = negated
 	return s
 }
 

@@ -9,9 +9,6 @@ import (
 	"molly/internal/spec/obligation"
 )
 
-// followWork limits the longer runs of one story.
-const followWork = 2 * meter.Second
-
 // mayRecover reports whether a scenario that has the story's violation at EOT may only be slow,
 // although the story's run is stuck.
 func (b *builder) mayRecover(other failure.Scenario) bool {
@@ -24,7 +21,7 @@ func (b *builder) mayRecover(other failure.Scenario) bool {
 	if err != nil {
 		return true
 	}
-	ctx, cancel := meter.WithLimit(meter.Counting(b.ctx, &b.longerRuns), followWork-b.longerRuns)
+	ctx, cancel := meter.WithLimit(meter.Counting(b.ctx, &b.longerRuns), waits.Work(b.ctx)-b.longerRuns)
 	defer cancel()
 	subject := obligation.Subject{Evaluator: ev, Spec: b.Run.Spec, Scenario: other, Counts: isViolated}
 	if later, err := obligation.Follow(ctx, subject); err == nil && later.Clears == 0 {

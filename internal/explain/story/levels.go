@@ -50,7 +50,7 @@ func (x *Index) isBallot(s *Step) bool {
 func (b *builder) hideDetails() {
 	for _, s := range b.story.Steps {
 		if s.IsChange() {
-			editDetail[ChangeDetail](s).ballot = b.isBallot(s)
+			EditDetail[ChangeDetail](s).ballot = b.isBallot(s)
 			shown := !s.Initial() && !b.implied(s)
 			b.story.look(s).Hidden = (!shown && !s.Conflict && !s.followsTimeout()) ||
 				(b.CrashedBefore(s.Node, s.Time) && !s.Conflict)

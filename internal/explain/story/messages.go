@@ -75,7 +75,7 @@ func (x *Index) indexMessages(deliveries fates) {
 			s := newStep(Message, from, m.Sent, facts.At(tuple, d.Time))
 			s.To = to
 			s.Faults = d.Faults()
-			detail := editDetail[MessageDetail](s)
+			detail := EditDetail[MessageDetail](s)
 			*detail = MessageDetail{Delivery: d, Arrives: d.Time, sent: m, original: original}
 			for d.Arrived() && x.IsPaused(to, detail.Arrives) {
 				detail.Arrives++
@@ -126,7 +126,7 @@ func (x *Index) absorbChoice(m *Step) {
 		if choice := x.Program.Relations[supplied.Relation].Choice; choice != nil && choice.Sent {
 			m.Faults = append(m.Faults, f)
 			x.events[f] = m
-			editDetail[InputDetail](in).absorbed = true
+			EditDetail[InputDetail](in).absorbed = true
 		}
 	}
 }
@@ -220,8 +220,8 @@ func (x *Index) handling(tuple datalog.Fact, waiting *reads) *reads {
 	}
 	s, _ := x.step(Handle, tuple)
 	s.Trigger = waiting.causes[i].Step
-	editDetail[HandleDetail](s).Before = x.Deferred(tuple)
-	editDetail[HandleDetail](s).overtakes = passed != nil
+	EditDetail[HandleDetail](s).Before = x.Deferred(tuple)
+	EditDetail[HandleDetail](s).overtakes = passed != nil
 	s.basis = func() *reads {
 		r := &reads{causes: []Cause{{Step: s.Trigger}}}
 		if passed != nil {

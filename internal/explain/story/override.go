@@ -49,7 +49,7 @@ func (x *Index) override(stored *Step, time int) *Step {
 		return nil
 	}
 	s, _ := x.step(Still, facts.At(stored.Tuple, round))
-	editDetail[StillDetail](s).Overrides = true
+	EditDetail[StillDetail](s).Overrides = true
 	if inserts != nil {
 		s.Trigger = inserts[0]
 	}
@@ -79,7 +79,7 @@ func (x *Index) rewrites(rival *Step) (list []*Step) {
 			tuple.Time--
 		}
 		s, _ := x.step(Still, tuple)
-		*editDetail[StillDetail](s) = StillDetail{Overrides: true, Rival: rival}
+		*EditDetail[StillDetail](s) = StillDetail{Overrides: true, Rival: rival}
 		s.basis = func() *reads { return x.expand(f) }
 		list = append(list, s)
 	}

@@ -101,7 +101,7 @@ func (b *builder) markRedundancy(list []measured) {
 			m.message.Level = m.reason.Level
 		}
 		b.includeAlone(m.message)
-		editDetail[MessageDetail](m.message).Redundancy = m.redundancy
+		EditDetail[MessageDetail](m.message).Redundancy = m.redundancy
 	}
 	b.sort()
 }

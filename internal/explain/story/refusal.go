@@ -90,7 +90,7 @@ func (x *Index) refusalsIn(r facts.Reaction, e event) (list []*Step) {
 
 // addGuards records premises of other rules that also refuse the tuple.
 func (s *Step) addGuards(guards ...*facts.Guard) {
-	detail := editDetail[RefusalDetail](s)
+	detail := EditDetail[RefusalDetail](s)
 	detail.Others = append(detail.Others, guards...)
 }
 
@@ -101,7 +101,7 @@ func (x *Index) ignoring(e event, refusals []*Step) *Step {
 	}
 	s := x.refusal(e.node, facts.At(e.step.Tuple, e.time), nil, e.step)
 	s.Time = e.time
-	editDetail[RefusalDetail](s).Ignored = true
+	EditDetail[RefusalDetail](s).Ignored = true
 	for _, other := range refusals {
 		if s.Guard == nil {
 			s.Tuple, s.Guard = other.Tuple, other.Guard

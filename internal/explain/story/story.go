@@ -84,7 +84,7 @@ type builder struct {
 	firsts    map[*Step]*Step   // the representative of each step in the whole run
 	refusedIn map[*Step][]*Step // by message, the steps that refuse or ignore it
 
-	longerRuns meter.Work // their part of followWork
+	longerRuns meter.Work // the work of mayRecover so far
 }
 
 func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {

@@ -39,7 +39,7 @@ func (x *Index) timeout(f eval.FactID) *reads {
 		datalog.Fact{Args: []datalog.Value{fact.Args[0], datalog.Int(int64(waited))}, Time: fact.Time})
 	if fresh {
 		s.Tuple = datalog.Fact{Relation: datalog.NoRelation, Time: fact.Time}
-		editDetail[TimeoutDetail](s).Waited = waited
+		EditDetail[TimeoutDetail](s).Waited = waited
 		s.basis = func() *reads { return &reads{causes: x.read(x.Find(facts.At(armed, start))[0]).causes} }
 	}
 	r.add(Cause{Step: s})

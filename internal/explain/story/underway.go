@@ -59,7 +59,7 @@ func (b *builder) sentLast(pattern datalog.Fact) *Step {
 				!b.CrashedBefore(from, last+1) && !b.CrashedBefore(to, last+1) {
 				m := newStep(Message, from, last, tuple)
 				m.To = to
-				editDetail[MessageDetail](m).Arrives = last + 1
+				EditDetail[MessageDetail](m).Arrives = last + 1
 				return m
 			}
 		}

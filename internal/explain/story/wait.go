@@ -62,7 +62,7 @@ func (b *builder) addWait(w waits.Wait) {
 	}
 	s := b.refusal(w.Node, w.Head, w.Guard, nil)
 	s.inRun, s.essential = true, true
-	detail := editDetail[RefusalDetail](s)
+	detail := EditDetail[RefusalDetail](s)
 	detail.Lasting, detail.Wait = true, w
 	detail.On = b.refusedMessage(w.Guard.Attempt)
 	detail.Underway = b.underwayFor(w.Guard)

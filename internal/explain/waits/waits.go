@@ -93,6 +93,14 @@ func WithWork(ctx context.Context, work meter.Work) context.Context {
 	return context.WithValue(ctx, workKey{}, work)
 }
 
+// Work returns that limit.
+func Work(ctx context.Context) meter.Work {
+	if work, limited := ctx.Value(workKey{}).(meter.Work); limited {
+		return work
+	}
+	return DefaultWork
+}
+
 // inquiry is the state of [Find].
 type inquiry struct {
 	Question
@@ -117,10 +125,7 @@ type trial struct {
 
 // Find tests the waits of a run. If the work ends, it returns those that it has confirmed.
 func Find(ctx context.Context, question Question) Result {
-	work, limited := ctx.Value(workKey{}).(meter.Work)
-	if !limited {
-		work = DefaultWork
-	}
+	work := Work(ctx)
 	testing, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
 	q := &inquiry{Question: question, ctx: testing, work: work, timers: question.History.Program.Timers()}
