@@ -6,11 +6,13 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/dev/tier"
 	"molly/verify"
 )
 
 // Many runs violate the invariant, but the exact search must first evaluate all sums.
 func TestRunsJoinASlowExactSearch(t *testing.T) {
+	tier.Slow(t, "long searches")
 	p := openProblem(t, ledger(0)+`never("late", N) :- total(N, S), seq(N, 14), S % 2 == 0;`)
 	o := verify.Options{Spec: failure.Spec{EOT: 15, EFF: 15}, Nodes: p.Nodes, Earliest: true}
 	for work, minimal := range map[meter.Work]bool{meter.Second / 50: false, 5 * meter.Second: true} {

@@ -205,6 +205,7 @@ func TestAsyncRowIncludesAReliableNetwork(t *testing.T) {
 }
 
 func TestOnlyAProofMakesABreakPermanent(t *testing.T) {
+	tier.Slow(t, "follows growing runs")
 	const directive = "// molly: eot=4 eff=2 nodes=a,b\n"
 	if o := analyze(t, directive+retry).Row("crashes=1").Progress; !o.Permanent {
 		t.Errorf("got %+v", o)

@@ -6,6 +6,7 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/internal/dev/causes"
+	"molly/internal/dev/tier"
 	"molly/internal/explain/story"
 	"molly/internal/explain/waits"
 )
@@ -80,7 +81,7 @@ func explained(edit func(*causes.Explanation)) Law {
 // waitsWork is mostly enough only for a run whose state repeats. Each figure follows a growing run again,
 // for a thousand rounds, and a cause must also be true if its tests end early.
 func (t *trial) waitsWork() meter.Work {
-	if t.IntN(10) == 0 {
+	if t.IntN(10) == 0 && tier.RunsSlow() {
 		return waits.DefaultWork
 	}
 	return waits.DefaultWork / 200

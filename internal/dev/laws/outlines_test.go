@@ -8,7 +8,10 @@ import (
 	"molly/internal/explain/outline"
 )
 
-func TestLawOutlines(t *testing.T) { Outlines().Test(t, *firstSeed, *programs) }
+func TestLawOutlines(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	Outlines().Test(t, *firstSeed, *programs)
+}
 
 func TestBrokenOutlinesAreRejected(t *testing.T) {
 	tier.Slow(t, "draws each program")

@@ -9,6 +9,7 @@ import (
 	"molly"
 	"molly/failure"
 	"molly/internal/dev/causes"
+	"molly/internal/dev/tier"
 	"molly/internal/explain/story"
 	"molly/viz/internal/figure"
 )
@@ -62,6 +63,7 @@ func TestCauseOmitsExchangesThatOnlyShareALink(t *testing.T) {
 
 // A livelock has the same reasons wherever its run ends.
 func TestLivelockIsExplainedOverAPeriod(t *testing.T) {
+	tier.Slow(t, "follows growing runs")
 	for _, c := range []struct{ spec, faults, lineage string }{
 		{"starved", "", "has touched|!needs acquire"},
 		{"redeliver", "omit=w:d:3", "no receipt|mark 1"},
@@ -132,6 +134,7 @@ func TestLineageOfAStuckRunHasItsFutileRetries(t *testing.T) {
 
 // An agent that has voted cannot abort by itself, so asking the other agents does not help.
 func TestLineageOfCooperativeTermination(t *testing.T) {
+	tier.Slow(t, "tests many waits")
 	e := explain(t, "commit/2pc-ctp", molly.Options{}, "crash=C@4")
 	checkText(t, visibleText(figure.Lineage(e.Story, column)), "no decided(abort): has voted|ignores ask|crashes")
 }

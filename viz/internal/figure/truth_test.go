@@ -7,6 +7,7 @@ import (
 
 	"molly"
 	"molly/internal/dev/causes"
+	"molly/internal/dev/tier"
 	"molly/viz/scene"
 )
 
@@ -61,6 +62,7 @@ func explainTruth(t *testing.T, name string) *causes.Explanation {
 }
 
 func TestExplanationsAreTrue(t *testing.T) {
+	tier.Slow(t, "follows growing runs")
 	for name, c := range truthRuns {
 		t.Run(name, func(t *testing.T) {
 			e := explainTruth(t, name)
