@@ -98,9 +98,15 @@ func (s Scenario) AsyncDeliveries(spec Spec, m Sending) []Delivery {
 		d.Taken, d.Lost = s.OutageAt(m.To, d.Time)
 		return []Delivery{d}
 	}
-	sent := slices.DeleteFunc(append(slices.Clone(m.Times), m.Time), crashed)
+	// A retransmitted message has a time for each round, so a scan would make a run quadratic.
+	sent := func(t int) bool {
+		_, listed := slices.BinarySearch(m.Times, t)
+		return (listed || t == m.Time) && !crashed(t)
+	}
+	next, _ := slices.BinarySearch(m.Times, m.Time+1)
+	resent := next < len(m.Times) && !crashed(m.Times[next])
 	own := slices.DeleteFunc(slices.Clone(s), func(f Fault) bool {
-		return !f.Kind.OfMessage() || f.Node != m.Message || (f.Kind == Lose && !slices.Contains(sent, f.Time))
+		return !f.Kind.OfMessage() || f.Node != m.Message || (f.Kind == Lose && !sent(f.Time))
 	})
 	if lost := LoseMessage(m.Message, m.Time); own.Has(lost) {
 		list = []Delivery{{Time: m.Time + 1, Lost: true, Taken: lost}}
@@ -110,7 +116,7 @@ func (s Scenario) AsyncDeliveries(spec Spec, m Sending) []Delivery {
 		sentAt[arrives] = lost.Time
 	}
 	for _, f := range own.Of(Arrive) {
-		superseded := slices.ContainsFunc(sent, func(t int) bool { return m.Time < t && t < f.Time })
+		superseded := resent && m.Times[next] < f.Time
 		if at, delayed := sentAt[f]; f.Time <= m.Time || (delayed && at != m.Time) || (!delayed && superseded) {
 			continue
 		}
