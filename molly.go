@@ -19,7 +19,7 @@
 //
 // The methods of [Question] are:
 //
-//	Verify                    find a minimal counterexample, or show that there is none
+//	Verify                    find a counterexample, or show that there is none
 //	Against, ExplainAgainst   replay a counterexample on a fixed program
 //	Summarized, Explained     give the cause of a counterexample, briefly or with its derivation
 //	Certify                   create a certificate, which CheckCertificate checks

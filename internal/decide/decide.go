@@ -9,7 +9,7 @@ import (
 	"molly/internal/base/meter"
 )
 
-// Decide finds a minimal counterexample, proves that there is none, or certifies the given bounds or the
+// Decide finds a counterexample, proves that there is none, or certifies the given bounds or the
 // largest ones that it can. If the context ends, it returns the best answer so far.
 func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
 	if o.effortIfLarge > 0 && p.isLarge(ctx) {
