@@ -80,15 +80,18 @@ func TestEveryCommandOnEverySpec(t *testing.T) {
 	tier.Second(t, "checks the whole library")
 	libraries := map[string]string{"bounded": copyLibrary(t, true), "open": copyLibrary(t, false)}
 	bounded := bundled.Bounded()
-	for _, p := range protocols.All() {
-		hasBounds := slices.ContainsFunc(bounded, func(b protocols.Protocol) bool { return b.Name == p.Name })
-		for variant, library := range libraries {
-			if variant == "bounded" && !hasBounds {
-				continue // both variants are the same
-			}
+	for number, p := range protocols.All() {
+		variants := []string{"open"}
+		if slices.ContainsFunc(bounded, func(b protocols.Protocol) bool { return b.Name == p.Name }) {
+			variants = append(variants, "bounded")
+		}
+		if volume.Reduced() { // neighbors are usually versions of one protocol, which thus gets both
+			variants = []string{variants[number%len(variants)]}
+		}
+		for _, variant := range variants {
 			t.Run(p.Name+"/"+variant, func(t *testing.T) {
 				t.Parallel()
-				spec := filepath.Join(library, p.File())
+				spec := filepath.Join(libraries[variant], p.File())
 				goal := goalOf(t, spec)
 				values := strings.NewReplacer(
 					"SPEC", spec, "DIR", t.TempDir(), "GOAL", goal, "CONDITION", "some "+goal)

@@ -39,10 +39,12 @@ func needed(falsify func(*coverage.Mutant)) Law {
 		}
 	}
 	return Law{
-		check:    check,
-		share:    0.1,
-		decides:  0.7,
-		evidence: []string{"violates", "disables", "equivalent", "changes-state"},
+		check:         check,
+		share:         0.1,
+		sample:        30,
+		sampleDecides: 20,
+		decides:       0.7,
+		evidence:      []string{"violates", "disables", "equivalent", "changes-state"},
 	}
 }
 

@@ -28,11 +28,13 @@ func Replay(main Main, dir string) Law {
 	}
 	evidence := []string{"run", "explain", "trace", "certificate", "claim", "prove", "limited search"}
 	return Law{
-		check:       check,
-		share:       0.5,
-		decides:     0.4,
-		evidence:    evidence,
-		preferences: preferences{violated: true},
+		check:         check,
+		share:         0.5,
+		sample:        40,
+		sampleDecides: 30,
+		decides:       0.4,
+		evidence:      evidence,
+		preferences:   preferences{violated: true},
 	}
 }
 

@@ -3,12 +3,14 @@ package laws
 import (
 	"context"
 	"errors"
+	"math"
 	"slices"
 	"strings"
 
 	"molly"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/prove"
@@ -16,19 +18,21 @@ import (
 
 // Tolerance is the law that each row of a tolerance table has the documented failure model, and the
 // result of a direct prove or verify under that model.
-func Tolerance() Law { return tolerated(func(*molly.Tolerance) {}) }
+func Tolerance() Law { return tolerated(math.MaxInt64, func(*molly.Tolerance) {}) }
 
 // maxDirectProof limits a direct proof, in lemmas × state bits.
 const maxDirectProof = 500_000
 
-// tolerated applies edit to each table.
-func tolerated(edit func(*molly.Tolerance)) Law {
+// tolerated applies edit to each table. It skips a program whose table exceeds a limit.
+func tolerated(limit meter.Work, edit func(*molly.Tolerance)) Law {
 	check := func(t *trial) {
 		if t.load(t.program) == nil {
 			return
 		}
-		table, err := must(t.read(t.files())).Tolerance(t.ctx, molly.Options{}, molly.ToleranceOptions{RowTime: -1})
-		if errors.Is(err, tolerance.ErrNoInvariant) {
+		ctx, release := meter.WithLimit(t.ctx, limit)
+		defer release()
+		table, err := must(t.read(t.files())).Tolerance(ctx, molly.Options{}, molly.ToleranceOptions{RowTime: -1})
+		if ctx.Err() != nil || errors.Is(err, tolerance.ErrNoInvariant) {
 			return
 		}
 		edit(must(table, err))
@@ -42,12 +46,13 @@ func tolerated(edit func(*molly.Tolerance)) Law {
 		}
 	}
 	return Law{
-		check:       check,
-		preferences: preferences{favored: "fault limit"},
-		share:       0.25,
-		sample:      10, // one table can take a minute
-		decides:     0.8,
-		evidence:    []string{"proved", "proved under a fault limit", "breaks", "breaks under a fault limit", "a larger role"},
+		check:         check,
+		preferences:   preferences{favored: "fault limit"},
+		share:         0.25,
+		sample:        10,
+		sampleDecides: 6,
+		decides:       0.8,
+		evidence:      []string{"proved", "proved under a fault limit", "breaks", "breaks under a fault limit", "a larger role"},
 	}
 }
 

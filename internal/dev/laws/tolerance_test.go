@@ -1,17 +1,24 @@
 package laws
 
 import (
+	"math"
 	"strings"
 	"testing"
 
 	"molly"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
 )
 
 func TestLawTolerance(t *testing.T) {
 	tier.Second(t, "proves a table for each program")
-	Tolerance().Test(t, *firstSeed, *programs)
+	law := Tolerance()
+	if volume.Reduced() { // a few tables take minutes
+		law = tolerated(3*meter.Second, func(*molly.Tolerance) {})
+	}
+	law.Test(t, *firstSeed, *programs)
 }
 
 func TestToleranceLawCanFail(t *testing.T) {
@@ -21,7 +28,7 @@ func TestToleranceLawCanFail(t *testing.T) {
 		"prove disagrees":     func(row *molly.ToleranceRow) { row.Safety.Verdict = molly.ToleranceProved },
 		"verify disagrees":    func(row *molly.ToleranceRow) { row.Safety.Verdict = molly.ToleranceCertified },
 	} {
-		law := tolerated(func(table *molly.Tolerance) { edit(table.Row("duplication")) })
+		law := tolerated(math.MaxInt64, func(table *molly.Tolerance) { edit(table.Row("duplication")) })
 		if found := law.try(newLoader(t.Context()), p, 0).violations; len(found) == 0 || found[0].kind != kind {
 			t.Errorf("the law misses %q", kind)
 		}
