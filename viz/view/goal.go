@@ -47,8 +47,11 @@ func (s Subject) tellGoals(ctx context.Context) (*story.Story, error) {
 	for _, g := range s.goals {
 		if len(g.Matches(run)) == 0 {
 			told, err := story.Tell(ctx, run, g.Fact)
+			if err != nil {
+				return nil, err
+			}
 			told.Missed = true
-			return told, err
+			return told, nil
 		}
 	}
 	told, err := story.Reach(ctx, run, reached(run, s.goals))

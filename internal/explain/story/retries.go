@@ -18,6 +18,9 @@ func (b *builder) linkFutileRetries() {
 	}
 	relevant := b.Program.Cone([]datalog.RelID{b.story.Violated.Relation}, nil)
 	for _, last := range b.lastArrivals() {
+		if b.ctx.Err() != nil {
+			return
+		}
 		streak := b.ignoredInARow(last)
 		if len(streak) < minRetries {
 			continue

@@ -98,25 +98,36 @@ func newBuilder(ctx context.Context, run *eval.Run, deliveries fates) *builder {
 // required tuple that does not. It costs at most one concrete run per fault, and the tests of
 // [waits.Find]. The error is the context's.
 func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, error) {
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
 	b := newBuilder(ctx, run, run.Deliveries)
 	s := b.story
 	s.Violated = Claim{Fact: violated, Holds: b.Has(violated)}
-	b.findConflict()
-	b.explainConflict()
-	b.listRun()
-	b.findWaits()  // in the last turn of the loop
-	b.markChains() // finds the old tuples, to which connectFaults links the lost updates
-	b.connectFaults()
-	b.linkRemarks()
-	b.linkFutileRetries()
-	b.markChains()  // again, for the roots that faults and remarks add
-	b.hideDetails() // before the levels, because a hidden step adds no distance
-	b.hideRenewals()
-	b.assignLevels()
-	b.findEndings()
-	b.sort()
-	b.reduce()
-	return s, context.Cause(ctx)
+	passes := []func(){
+		b.findConflict,
+		b.explainConflict,
+		b.listRun,
+		b.findWaits,  // in the last turn of the loop
+		b.markChains, // finds the old tuples, to which connectFaults links the lost updates
+		b.connectFaults,
+		b.linkRemarks,
+		b.linkFutileRetries,
+		b.markChains,  // again, for the roots that faults and remarks add
+		b.hideDetails, // before the levels, because a hidden step adds no distance
+		b.hideRenewals,
+		b.assignLevels,
+		b.findEndings,
+		b.sort,
+		b.reduce,
+	}
+	for _, pass := range passes {
+		pass()
+		if ctx.Err() != nil {
+			return nil, context.Cause(ctx)
+		}
+	}
+	return s, nil
 }
 
 // Whole lists a run without a violation. Its story has no derivation.

@@ -1,6 +1,8 @@
 package story_test
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -45,6 +47,16 @@ func TestDerivationHasOnlyCauses(t *testing.T) {
 	s := tell(t, runs.Of(t, pings, "a,b", 3), "never seen")
 	checkSteps(t, s, s.Steps, "a:ping@1 b:seen@2")
 	checkSteps(t, s, s.All(), "a:ping@1 b:logged@2 b:seen@2 a:ping@2")
+}
+
+func TestTellDoesNoWorkAfterItsContextEnds(t *testing.T) {
+	run := runs.Of(t, pings, "a,b", 3)
+	violated := runs.Pattern(t, run, "never seen", 3)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if s, err := story.Tell(ctx, run, violated); s != nil || !errors.Is(err, context.Canceled) {
+		t.Errorf("got a story: %t, and the error %v", s != nil, err)
+	}
 }
 
 func TestConflictHasTheLastOfEqualReactions(t *testing.T) {

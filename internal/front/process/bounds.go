@@ -87,7 +87,12 @@ const grace = 400 * time.Millisecond
 // so a limit that falls just after a search does not cost the explanation of its result.
 func Late(ctx context.Context) (context.Context, context.CancelFunc) {
 	if ctx.Err() != nil {
-		return context.WithTimeoutCause(context.WithoutCancel(ctx), grace, context.Cause(ctx))
+		// The backstop counts from the deadline, so the time that the search took to stop counts too.
+		ended := time.Now()
+		if deadline, ok := ctx.Deadline(); ok && deadline.Before(ended) {
+			ended = deadline
+		}
+		return context.WithDeadlineCause(context.WithoutCancel(ctx), ended.Add(grace), context.Cause(ctx))
 	}
 	late, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() {

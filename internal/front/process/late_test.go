@@ -9,7 +9,7 @@ import (
 )
 
 func TestPrintingOutlastsATimeoutByTheGracePeriod(t *testing.T) {
-	for _, left := range []time.Duration{0, time.Millisecond} {
+	for _, left := range []time.Duration{-grace / 2, 0, time.Millisecond} {
 		synctest.Test(t, func(t *testing.T) {
 			start := time.Now()
 			ctx, stop := context.WithTimeout(t.Context(), left)
