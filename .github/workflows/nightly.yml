@@ -5,12 +5,32 @@ on:
   workflow_dispatch:
     inputs:
       time:
-        description: total time budget
+        description: time budget of each runner
         default: 5h
 permissions:
   contents: read
 jobs:
+  plan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      groups: ${{ steps.list.outputs.groups }}
+    steps:
+      - uses: actions/checkout@v5
+      # A job that must run to its end gets its own runner, and so do the laws, whose rounds are long.
+      # The other random tests and the fuzzers share one.
+      - id: list
+        run: |
+          groups=$(.ci/nightly -l |
+            awk '$3 == "once" || $1 == "laws" { print $1; next } { rest = rest " " $1 } END { print rest }' |
+            jq -Rnc '[inputs]')
+          echo "groups=$groups" >>"$GITHUB_OUTPUT"
   long-tests:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        group: ${{ fromJSON(needs.plan.outputs.groups) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
@@ -26,13 +46,16 @@ jobs:
             tools.sum
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/tools
-      - run: .ci/nightly -t "${TIME:-5h}" -o nightly
+      - run: |
+          read -ra jobs <<<"$GROUP"
+          .ci/nightly -t "${TIME:-5h}" -o nightly "${jobs[@]}"
         env:
+          GROUP: ${{ matrix.group }}
           TIME: ${{ inputs.time }}
       - uses: actions/upload-artifact@v6
         if: failure()
         with:
-          name: nightly
+          name: nightly-${{ strategy.job-index }}
           path: |
             nightly/*.log
             nightly/*.jsonl
