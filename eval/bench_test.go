@@ -177,6 +177,39 @@ func BenchmarkAsynchrony(b *testing.B) {
 	}
 }
 
+// BenchmarkRetransmissions sends one message in every round of an asynchronous run. The time per round
+// should not grow with the length of the run.
+func BenchmarkRetransmissions(b *testing.B) {
+	program := parse(b, `
+		peer("a", "b")@1;
+		peer(N, M)@next :- peer(N, M);
+		ping(M)@async :- peer(N, M);`)
+	nodes := []string{"a", "b"}
+	for _, rounds := range []int{1_000, 30_000} {
+		b.Run(fmt.Sprint(rounds), func(b *testing.B) {
+			spec := failure.Spec{EOT: rounds, EFF: 5, Async: true}
+			asynchronous, err := program.WithChoices(nodes, spec)
+			if err != nil {
+				b.Fatal(err)
+			}
+			ev, err := eval.New(asynchronous, nodes, eval.Options{})
+			if err != nil {
+				b.Fatal(err)
+			}
+			for b.Loop() {
+				run, err := ev.Run(b.Context(), spec, nil)
+				if err != nil {
+					b.Fatal(err)
+				}
+				for _, m := range run.Messages() {
+					run.Deliveries(m)
+				}
+			}
+			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*rounds), "ns/round")
+		})
+	}
+}
+
 // BenchmarkRecursionInSpace computes reachability symbolically within one round. Each link is a
 // message that may be lost.
 func BenchmarkRecursionInSpace(b *testing.B) {
