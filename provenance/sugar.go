@@ -245,7 +245,9 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 		}
 		subject = datalog.FormatTuple(helper.For, pattern)
 	case datalog.TickHelper:
-		if age := f.Args[len(f.Args)-1]; age.Type() == datalog.Integer && strings.Contains(helper.Name, ".elapsed") {
+		// Of the steps of a timer, only its age reaches the next round.
+		carries := func(r datalog.Rule) bool { return r.Head.Relation == f.Relation && r.Timing == datalog.Inductive }
+		if age := f.Args[len(f.Args)-1]; age.Type() == datalog.Integer && slices.ContainsFunc(p.Rules, carries) {
 			predicate = strings.Replace(predicate, "a certain age", "age "+age.String(), 1)
 		}
 	case datalog.OffsetHelper, datalog.StartHelper:

@@ -48,11 +48,14 @@ func meeting(run *eval.Run, a, b eval.Message) (time int, meet bool) {
 	p, relation := run.Program(), run.Program().Delivered(a.Relation)
 	time = max(a.Arrivals[0], b.Arrivals[0])
 	holds := func(purpose datalog.Purpose, time int, tuple []datalog.Value) bool {
-		helper, exists := p.Lookup(p.SourceName(relation) + "." + string(purpose))
-		if exists {
-			_, exists = run.Find(helper, time, tuple)
+		helper := slices.IndexFunc(p.Relations, func(h datalog.Relation) bool {
+			return h.Purpose == purpose && h.For == p.SourceName(relation)
+		})
+		if helper < 0 {
+			return false
 		}
-		return exists
+		_, found := run.Find(datalog.RelID(helper), time, tuple)
+		return found
 	}
 	if run.Spec.FIFO && p.QueueOf(relation) != nil {
 		return time, holds(datalog.MergedHelper, time, b.Tuple())
