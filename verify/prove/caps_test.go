@@ -36,6 +36,8 @@ func TestLeastCap(t *testing.T) {
 		{"grows after boot", alwaysTicks + bootsAtTen, "term", 11},
 		{"late node", alwaysTicks + `term("a", 0)@1; go("b")@3; term(N, 10)@next :- go(N);`, "term", 11},
 		{"overflows", terms + `term("a", 1)@1; term(N, T * 2)@next :- term(N, T);`, "term", 2},
+		{"timer", mayTick + `term("a", 0)@1; term(N, T)@next :- term(N, T) after 9;`, "term", 0},
+		{"overwritable", mayTick + `term("a", 32)@1; term(N, 10) :- now(N, 2);`, "term", 32},
 		{"burst", backlog + `write("a", 1)@1; write("a", 2)@2; write("a", 3)@3; write("a", 4)@4;`, InFlight, 3},
 		{"flood", backlog + `write("a", 1)@1..;`, InFlight, 1},
 	} {
@@ -44,6 +46,43 @@ func TestLeastCap(t *testing.T) {
 		if got, err := leastCap(ended, p.Datalog(), o, test.capped); got != test.want || err != nil {
 			t.Errorf("%s: got %d, %v; want %d", test.name, got, err, test.want)
 		}
+	}
+}
+
+// Each program violates never in a run whose counter obeys the cap, or else only beyond the cap.
+func TestCapLimitsOnlyItsRelation(t *testing.T) {
+	const (
+		keyed     = `persistent term(N, T) key(N) default 0;`
+		resets    = `may reset("a")@2..; term(N, 0) :- reset(N);`
+		jumps     = `persistent moved; may term(N, T + 9)@next, moved(N)@next :- term(N, T);`
+		neverHigh = `never("high") :- term(_, T), T > 20;`
+	)
+	for _, test := range []struct{ name, program, want string }{
+		{"age of a timer", keyed + `term(N, T + 1)@next :- term(N, T) after 6; never(N) :- term(N, 1);`, "never"},
+		{"key of a timer", keyed + `persistent ticket(N, T) key(N) default 0;
+			may ticket(N, T + 1)@next :- ticket(N, T), T < 6;
+			term(N, T - 5)@next, ticket(N, T)@next :- ticket(N, T), T > 5 after 1;
+			may term(N, T + 1)@next :- term(N, T), T > 0; never(N) :- term(N, 1);`, "never"},
+		{"overwritten value", keyed + resets + jumps + `never(N) :- moved(N), term(N, 0);`, "never"},
+		{"beyond the cap", keyed + resets + jumps + neverHigh, "K=0"},
+	} {
+		p, o := problem(t, test.program, "nodes=a cap=term=3")
+		o.NoSearch = true
+		if got := summary(Prove(t.Context(), p.Datalog(), o)); got != test.want {
+			t.Errorf("%s: Prove under the cap term=3 = %s, want %s", test.name, got, test.want)
+		}
+	}
+}
+
+// The timer of bump remembers the term, but a cap on bump would not limit it.
+func TestSuggestedCapNamesTheCounter(t *testing.T) {
+	p, o := problem(t, `bump(N, T + 1) :- term(N, T) after 2; term(N, T)@next :- bump(N, T);`+
+		terms+`term("a", 0)@1;`, "nodes=a")
+	o.NoSearch = true
+	r, err := Prove(t.Context(), p.Datalog(), o)
+	must(t, err)
+	if r.Cap != "term" {
+		t.Errorf("Prove suggests a cap on %q (%s), want term", r.Cap, r.Reason)
 	}
 }
 

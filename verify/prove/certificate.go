@@ -271,7 +271,11 @@ func (c *Certificate) checkInvariant(ctx context.Context, p *datalog.Program) er
 	} else if cubes, err = s.cubes(&c.Invariant); err == nil {
 		err = s.Check(ctx, cubes, s.bad(c.Recovery))
 	}
-	if wrong, ok := errors.AsType[*ic3.InvalidError](err); ok {
+	wrong, isInvalid := errors.AsType[*ic3.InvalidError](err)
+	switch {
+	case isInvalid && len(c.Caps) > 0 && (m.heldCaps != nil || p.Timers() != nil):
+		return invalid("%v; up to release 0.11.0, a cap could exclude runs that obey it: run prove again", wrong)
+	case isInvalid:
 		return invalid("%v", wrong)
 	}
 	return err

@@ -3,7 +3,6 @@ package prove
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -154,47 +153,32 @@ func (m *model) lastTime(relation datalog.RelID, index int) int {
 	return int(m.timerOf(column{relation, index}).bound)
 }
 
-func (m *model) capped(c column) bool {
-	_, capped := m.caps[c]
-	return capped
-}
-
-func (m *model) resolveCaps(growing []column) error {
-	names, other := m.storedNames(growing), ""
-	if m.ranksStamps() {
-		other = "; to limit messages, cap " + InFlight
-	}
-	for _, name := range slices.Sorted(maps.Keys(m.Caps)) {
-		if name != InFlight && !slices.Contains(names, name) {
-			written := m.source.WithoutFaults()
-			own := slices.DeleteFunc(names, func(name string) bool {
-				id, declared := written.Lookup(name)
-				return !declared || written.BuiltIn(id) // such as the countdown of a pause
-			})
-			return fmt.Errorf("cannot cap %s: it does not store a counter (relations that do: %s)%s",
-				name, cmp.Or(strings.Join(own, ", "), "none"), other)
-		}
-		for _, c := range growing {
-			if m.relationName(c.relation) == name && stored(m.program, c.relation) {
-				m.caps[c] = m.Caps[name]
-			}
-		}
-	}
-	return m.checkInFlight()
-}
-
-// relationName returns the name under which the user knows a relation.
-func (m *model) relationName(r datalog.RelID) string {
-	return cmp.Or(m.program.Relations[r].For, m.program.Relations[r].Name)
-}
-
-func (m *model) storedNames(columns []column) (names []string) {
+// sourceNames returns the relations that some columns belong to or serve, each once.
+func (m *model) sourceNames(columns []column) (names []string) {
 	for _, c := range columns {
-		if name := m.relationName(c.relation); stored(m.program, c.relation) && !slices.Contains(names, name) {
+		if name := m.program.SourceName(c.relation); !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}
 	return names
+}
+
+// storedNames is sourceNames for the columns whose values reach a later round.
+func (m *model) storedNames(columns []column) []string {
+	return m.sourceNames(slices.DeleteFunc(slices.Clone(columns), func(c column) bool {
+		return !stored(m.program, c.relation)
+	}))
+}
+
+// endBeyondHeldCaps leaves a round without a successor if an overwritable column exceeds its cap.
+func (s *system) endBeyondHeldCaps(round *eval.Round) {
+	for _, c := range s.heldCaps {
+		for _, f := range round.Tuples(c.relation) {
+			if f.Args[c.index].Number() > s.caps[c] {
+				s.Enabled = s.Circuit.And(s.Enabled, f.Lit.Not())
+			}
+		}
+	}
 }
 
 // confine saturates the timers of a next state, and removes the tuples that exceed a cap or have a
@@ -310,14 +294,12 @@ func (m *model) widen(escapes []escape) error {
 func (m *model) growing(columns []column, how string) *UnsupportedError {
 	err := &UnsupportedError{Growing: m.storedNames(columns), times: slices.Contains(columns, column{m.program.Now, 1})}
 	if i := slices.IndexFunc(columns, func(c column) bool { return m.program.BuiltIn(c.relation) }); i >= 0 {
-		err.Growing = append(err.Growing, m.relationName(columns[i].relation))
-	} else if names := m.storedNames(slices.DeleteFunc(slices.Concat(cycles(m.program)...), func(c column) bool {
-		return !slices.Contains(columns, c) || m.capped(c)
-	})); len(names) > 0 {
-		err.Cap = names[0]
+		err.Growing = append(err.Growing, m.program.SourceName(columns[i].relation))
+	} else {
+		err.Cap = m.missingCap(columns)
 	}
 	if len(err.Growing) == 0 {
-		err.Growing = []string{m.relationName(columns[0].relation)}
+		err.Growing = []string{m.program.SourceName(columns[0].relation)}
 	}
 	err.Reason = fmt.Sprintf("the integers in %s %s and may grow without bound", strings.Join(err.Growing, ", "), how)
 	return err

@@ -108,15 +108,19 @@ func (r *Result) refine(ctx context.Context, m *model, p *datalog.Program) (last
 
 // abstraction returns the abstract system of a problem, with an empty universe.
 func (m *model) abstraction(precision sentset.Precision, tracked []datalog.RelID) (*sentset.Model, error) {
-	caps := map[sentset.Column]int64{}
+	o := sentset.Options{
+		Nodes: m.Nodes, Spec: m.Spec, Precision: precision, Tracked: tracked, MaxFacts: m.MaxFacts,
+		Caps: map[sentset.Column]int64{},
+	}
 	for c, limit := range m.caps {
 		if int(c.relation) < len(m.source.Relations) {
-			caps[sentset.Column{Relation: c.relation, Index: c.index}] = limit
+			o.Caps[sentset.Column{Relation: c.relation, Index: c.index}] = limit
 		}
 	}
-	return sentset.New(m.source, sentset.Options{
-		Nodes: m.Nodes, Spec: m.Spec, Precision: precision, Caps: caps, Tracked: tracked, MaxFacts: m.MaxFacts,
-	})
+	for _, c := range m.heldCaps {
+		o.HeldCaps = append(o.HeldCaps, sentset.Column{Relation: c.relation, Index: c.index})
+	}
+	return sentset.New(m.source, o)
 }
 
 // precisions lists those that differ under the failure model.

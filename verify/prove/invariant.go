@@ -130,6 +130,9 @@ func (m *model) adopt(inv *Invariant) error {
 	for _, t := range m.timers {
 		name := t.columns[0].name(m.program)
 		t.bound = inv.Timers[name]
+		if t.bound == 0 && len(m.Caps) > 0 {
+			t.bound = m.enumeratedBound(t, inv)
+		}
 		if t.bound < t.least || t.bound > maxTime {
 			return invalid("the timer %s must saturate between %d and %d", name, t.least, maxTime)
 		}
@@ -138,6 +141,19 @@ func (m *model) adopt(inv *Invariant) error {
 		k.values = inv.Counters[k.columns[0].name(m.program)]
 	}
 	return nil
+}
+
+// enumeratedBound returns a bound above the values that an invariant lists for a timer. Up to release
+// 0.11.0, the timers of a capped relation were counters. Such an invariant still holds, unless the cap
+// kept one of them from expiring.
+func (m *model) enumeratedBound(t *timer, inv *Invariant) int64 {
+	bound := t.least
+	for _, c := range t.columns {
+		for _, value := range inv.Counters[c.name(m.program)] {
+			bound = max(bound, min(value, maxTime)+1)
+		}
+	}
+	return bound
 }
 
 // cubes translates an invariant to the latches of a system: first its clauses, then the

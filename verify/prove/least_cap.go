@@ -60,13 +60,15 @@ func leastCounterCap(
 	if err != nil {
 		return 0, err
 	}
-	byNode := map[string]counterHistory{}
-	for _, c := range slices.Concat(cycles(p)...) {
-		if p.SourceName(c.relation) != name {
+	growing, origin := slices.Concat(cycles(p)...), origins(p)
+	limited := cappableColumns(p, growing).of(p, name)
+	least, byNode := noValue, map[string]counterHistory{}
+	for _, c := range growing {
+		if source, holdsValues := origin[c]; !holdsValues || p.Relations[source.relation].Name != name {
 			continue
 		}
-		last := 1 // a cap limits only stored columns, but others can hold the initial value
-		if stored(p, c.relation) {
+		last := 1 // a column without a cap can hold the initial value
+		if slices.Contains(limited.all(), c) {
 			last = rounds
 		}
 		for i := range last {
@@ -77,10 +79,12 @@ func leastCounterCap(
 					byNode[node] = slices.Repeat(counterHistory{noValue}, rounds)
 				}
 				byNode[node][i] = max(byNode[node][i], args[c.index].Number())
+				if i == 0 && slices.Contains(limited.held, c) { // only such a cap applies to round 1
+					least = max(least, args[c.index].Number())
+				}
 			}
 		}
 	}
-	least := noValue
 	for _, h := range byNode {
 		least = max(least, h.leastCap())
 	}
@@ -93,7 +97,7 @@ type counterHistory []int64
 const noValue int64 = math.MinInt64
 
 // leastCap returns the largest value up to the counter's first increase. Excluding the later ones is the
-// purpose of a cap. A cap does not apply to round 1.
+// purpose of a cap. A cap on stored values does not apply to round 1.
 func (h counterHistory) leastCap() int64 {
 	previous := noValue
 	for i, value := range h {

@@ -35,6 +35,7 @@ type model struct {
 	timers   []*timer
 	counters []*counter
 	caps     map[column]int64
+	heldCaps []column // the capped columns that are overwritable
 	capacity int      // of each channel; see stamps.go
 	listed   []string // the variables of the certificate that is being checked
 	probed   bool     // probeGrowth has run
@@ -366,6 +367,7 @@ func (s *system) step(ctx context.Context, env *eval.Environment, twin bool) (*e
 	if err := context.Cause(ctx); err != nil {
 		return nil, err
 	}
+	s.endBeyondHeldCaps(round)
 	for _, f := range s.rank(s.confine(s.forgetVersions(round))) {
 		name := datalog.FormatTuple(s.program.Relations[f.Relation].Name, f.Args)
 		if f.At > 0 {

@@ -99,7 +99,7 @@ func (s *system) countStamps(k *channelStamps) {
 	if overflows := used.atLeast[s.capacity+1]; int64(s.capacity) == s.Caps[InFlight] {
 		s.Enabled = c.And(s.Enabled, overflows.Not())
 	} else {
-		s.escapes = append(s.escapes, escape{lit: c.And(overflows, s.Enabled), crowded: s.relationName(k.relation)})
+		s.escapes = append(s.escapes, escape{lit: c.And(overflows, s.Enabled), crowded: s.program.SourceName(k.relation)})
 	}
 }
 

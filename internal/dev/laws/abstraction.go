@@ -13,12 +13,14 @@ import (
 
 // Abstraction is the law that each admissible run has an image in the system of package sentset:
 // rounds with the same tracked tuples and the same violations, each of which is a sequence of moves.
+// That also holds under caps which the run obeys.
 func Abstraction() Law { return abstraction(abstractionBug{}) }
 
 // An abstractionBug damages the abstract system. Its functions can be nil.
 type abstractionBug struct {
 	spec   func(*failure.Spec)
 	system func(*sentset.System)
+	lowers int64 // the caps are too low by this much
 }
 
 var precisionNames = []string{
@@ -43,7 +45,7 @@ func abstraction(bug abstractionBug) Law {
 	}
 	evidence := slices.Concat(precisionNames, []string{
 		"never", "overflow", "abort by parts", "abort by timer", "abort by linearizable",
-		"escape", "single moves", "joint moves", "arbitrary universe",
+		"escape", "single moves", "joint moves", "arbitrary universe", "caps",
 		"given omit", "given late", "given twice", "given lose", "given arrive", "given hold",
 		"given crash", "given outage", "given pause", "given fault", "given input",
 	})
@@ -84,6 +86,10 @@ func (t *trial) checkAbstraction(s *subject, bug abstractionBug) {
 	}
 	for _, o.Tracked = range [][]datalog.RelID{trackable(p, o), nil} {
 		for o.Precision = range sentset.Consumed + 1 {
+			o.Caps, o.HeldCaps = nil, nil
+			if t.IntN(3) == 0 {
+				o.Caps, o.HeldCaps = t.obeyedCaps(p, runs, bug.lowers)
+			}
 			model, err := sentset.New(p, o)
 			if err != nil {
 				continue
@@ -97,8 +103,50 @@ func (t *trial) checkAbstraction(s *subject, bug abstractionBug) {
 				search.check(r)
 			}
 			t.checked(precisionNames[o.Precision])
+			if len(o.Caps) > 0 {
+				t.checked("caps")
+			}
 		}
 	}
+}
+
+// obeyedCaps caps each integer column of the source at its largest value in some runs, less lowered.
+// It skips messages, because the relation of a message lacks those that were lost.
+func (t *trial) obeyedCaps(
+	p *datalog.Program, runs []*run, lowered int64,
+) (caps map[sentset.Column]int64, held []sentset.Column) {
+	caps = map[sentset.Column]int64{}
+	for _, id := range comparedRelations(p) {
+		sends := func(r datalog.Rule) bool {
+			return r.Timing == datalog.Asynchronous && p.Delivered(r.Head.Relation) == id
+		}
+		if slices.ContainsFunc(p.Rules, sends) {
+			continue
+		}
+		for i, columnType := range p.Relations[id].Types {
+			if columnType != datalog.Integer {
+				continue
+			}
+			column := sentset.Column{Relation: id, Index: i}
+			caps[column] = largestValue(p, column, runs) - lowered
+			if t.IntN(2) == 0 {
+				held = append(held, column)
+			}
+		}
+	}
+	return caps, held
+}
+
+// largestValue returns the largest value of a column in some runs, and at least 0.
+func largestValue(p *datalog.Program, column sentset.Column, runs []*run) (largest int64) {
+	for _, r := range runs {
+		for time := 1; time <= r.EOT; time++ {
+			for _, args := range r.tuplesOf(p, column.Relation, time) {
+				largest = max(largest, args[column.Index].Number())
+			}
+		}
+	}
+	return largest
 }
 
 // comparedRelations lists the relations of the source, except for the built-in ones with times. It

@@ -22,7 +22,8 @@ type imageSearch struct {
 	moves     []sentset.Move
 	violation circuit.Lit
 	escape    circuit.Lit
-	anyRound  *frame // begins in any state
+	allowed   circuit.Lit // the round stays within the caps
+	anyRound  *frame      // begins in any state
 }
 
 func (x *imageSearch) ground() {
@@ -35,6 +36,7 @@ func (x *imageSearch) ground() {
 	for _, e := range s.Escapes {
 		x.escape = s.Circuit.Or(x.escape, e.Lit)
 	}
+	x.allowed = s.Circuit.And(s.Allowed...)
 	x.anyRound = newFrame(s.Circuit, cdcl.New())
 }
 
@@ -127,6 +129,10 @@ func (x *imageSearch) unroll(r *run) *unrolling {
 		case time < r.EOT && !x.stopsAtViolation(): // a run omits the @next rules of its last round
 			require(x.violation.Not(), "image has a spurious violation", "the round")
 		}
+		f.literal(x.allowed) // checkMoves reads its value
+		if time < min(r.EOT, firstError) {
+			require(x.allowed, "image exceeds a cap", "the round")
+		}
 		endings := []cdcl.Literal{ended, f.literal(x.escape)}
 		if x.stopsAtViolation() {
 			endings = append(endings, f.literal(x.violation))
@@ -193,6 +199,9 @@ func (x *imageSearch) checkMoves(r *run, image *unrolling) {
 	for i, round := range image.frames {
 		if x.stopsAtViolation() && round.holds(x.violation) {
 			return
+		}
+		if len(x.model.Caps) > 0 && !round.holds(x.allowed) {
+			return // the last round can write a value that the run never holds
 		}
 		order := x.trial.Perm(len(x.model.Nodes) + 1)
 		if x.system.Joint {

@@ -31,6 +31,7 @@ func TestAbstractionCanFail(t *testing.T) {
 		"no violations": {damage(func(s *sentset.System) { s.Violations = nil }), "lacks a violation"},
 		"never joint":   {damage(func(s *sentset.System) { s.Joint = false }), "no sequence of moves"},
 		"false guard":   {damage(func(s *sentset.System) { s.Allowed[0] = circuit.False }), "no move escapes"},
+		"low caps":      {abstraction(abstractionBug{lowers: 1}), "image exceeds a cap"},
 		"always unsafe": {
 			damage(func(s *sentset.System) { s.Violations = []circuit.Lit{circuit.True} }), "spurious",
 		},

@@ -54,6 +54,8 @@ type Options struct {
 	Precision Precision
 	// Caps has the largest values that the covered runs store or send.
 	Caps map[Column]int64
+	// HeldCaps lists the columns of Caps that also limit the tuples which hold within a round.
+	HeldCaps []Column
 	// Tracked are relations that the system must derive, besides those that safety depends on.
 	Tracked  []datalog.RelID
 	MaxFacts int // per round, as in [eval.Options]

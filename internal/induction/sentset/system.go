@@ -189,6 +189,7 @@ func (b *builder) finish() {
 		}
 	}
 	b.eraseEarly(erased)
+	b.applyHeldCaps()
 	b.countInputs()
 	for _, f := range b.round.Tuples(m.Program.Never) {
 		b.forbid(f.Lit)
@@ -202,6 +203,17 @@ func (b *builder) finish() {
 	}
 	for i, e := range b.Escapes {
 		b.Escapes[i].Lit = c.And(e.Lit, b.Allowed[e.Owner])
+	}
+}
+
+// applyHeldCaps disallows the moves in which a tuple of the round itself exceeds a cap.
+func (b *builder) applyHeldCaps() {
+	for _, column := range b.m.HeldCaps {
+		for _, f := range b.round.Tuples(column.Relation) {
+			if node := b.m.Node(f.Args[0]); b.m.Tracks(f.Relation) && b.m.exceedsCap(f) {
+				b.Allowed[node] = b.Circuit.And(b.Allowed[node], f.Lit.Not())
+			}
+		}
 	}
 }
 

@@ -29,7 +29,7 @@ func Sequences(p *datalog.Program) (list []Sequence) {
 			return
 		}
 		slices.SortStableFunc(counters, func(a, b Counter) int { return a.Rule.ID - b.Rule.ID })
-		s := Sequence{Counters: counters, Store: p.SourceName(g.store(counters[0], members))}
+		s := Sequence{Counters: counters, Store: p.SourceName(g.store(p, counters[0], members))}
 		s.Constant, s.Limit = g.upperLimit(p, members)
 		list = append(list, s)
 	})
@@ -46,22 +46,29 @@ func (g *graph) sends(v int, visited map[int]bool) bool {
 	return slices.ContainsFunc(g.edges[v], func(e edge) bool { return e.cost == messageCost || g.sends(e.to, visited) })
 }
 
-// store returns the head of the temporal rule that is closest to a counter, within its component.
-func (g *graph) store(c Counter, members []int) datalog.RelID {
+// store returns the head of the temporal rule that is closest to a counter, within its component. It
+// skips the helpers of a timer, which remember the value too, but which no cap limits.
+func (g *graph) store(p *datalog.Program, c Counter, members []int) datalog.RelID {
 	head := c.Rule.Head.Relation
 	if c.Rule.Timing != datalog.Deductive {
 		return head
 	}
-	closest, shortest := 0, math.MaxInt
+	closest, shortest := head, math.MaxInt
 	for _, v := range members {
 		distance := g.distance(g.first[head]+c.Column, v)
 		for _, e := range g.edges[v] {
-			if e.temporal && slices.Contains(members, e.to) && distance+e.cost < shortest {
-				closest, shortest = e.to, distance+e.cost
+			stores := e.temporal && p.Relations[g.relation(e.to)].Purpose.HasTuples()
+			if stores && slices.Contains(members, e.to) && distance+e.cost < shortest {
+				closest, shortest = g.relation(e.to), distance+e.cost
 			}
 		}
 	}
-	following, _ := slices.BinarySearch(g.first, closest+1)
+	return closest
+}
+
+// relation returns the relation whose column a vertex is.
+func (g *graph) relation(vertex int) datalog.RelID {
+	following, _ := slices.BinarySearch(g.first, vertex+1)
 	return datalog.RelID(following - 1)
 }
 

@@ -1,0 +1,295 @@
+package prove
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/dev/volume"
+	"molly/internal/random"
+	"molly/verify"
+)
+
+// A cap excludes only the runs in which the named relation exceeds it. The law draws a run of a random
+// program, caps the relations at the largest values of that run, and forbids the state that the run
+// reaches. No search may then prove the program. The law reads only the relations of the source.
+
+// A variant is one way to write a part of a program or of its failure model.
+type variant struct{ name, text string }
+
+// The variants of a program that counts in term, and sends its count in vote. K stands for a duration,
+// and mark records that a rule has fired. The last column of vote is no counter, and exceeds every cap.
+var (
+	storageVariants = []variant{
+		{"key", `persistent term(N, T) key(N) default 0;`},
+		{"stable", `stable persistent term(N, T) key(N) default 0;`},
+		{"synced", `stable persistent term(N, T) key(N) default 0 synced by flush; may flush("a")@1..;`},
+		{"max", `persistent term(N, max<T>) default 0; term(N, 1) :- poke(N);`},
+		{"min", `persistent term(N, min<T>) default 0; term(N, 0) :- poke(N);`},
+		{"overwritten", `persistent term(N, T) key(N) default 0; term(N, 0) :- poke(N);`},
+	}
+	writerVariants = []variant{
+		{"after", `term(N, T + 1)@next, mark(N, 1)@next :- term(N, T), member(N, "a") after K;`},
+		{"every", `term(N, T)@next, mark(N, 1)@next :- term(N, T), notin poke(N) after K every K;
+			term(N, T + 1)@next :- term(N, T), mark(N, 1), poke(N);`},
+		{"variable timer", `term(N, T + 1)@next, mark(N, 1)@next :- term(N, T), D == K after D;`},
+		{"may", `may term("a", T + 5)@next, mark("a", 1)@next :- term("a", T);`},
+		{"may with timer", `may term(N, T + 1)@next, mark(N, 1)@next :- term(N, T), due(N);
+			due(N) :- term(N, _) after K;`},
+	}
+	senderVariants = []variant{
+		{"no messages", ``},
+		{"may send", `may vote("b", T + 1, 99)@async :- term("a", T) up to 1 times;`},
+		{"timed send", `vote("b", T + 1, 99)@async, mark("a", 2)@next :- term("a", T) after K;`},
+		{"queue", `queue vote; vote("b", T + 1, 99)@async :- term("a", T) after K;`},
+		{"part", `part vote(M, _, _) of envelope(M, _);
+			envelope("b", 50)@async, vote("b", T + 1, 99)@async :- boot("a"), term("a", T);`},
+	}
+	networkVariants = []variant{
+		{"loss", ""},
+		{"delay", "delay=2 loss=no"},
+		{"async", "async=yes"},
+		{"reliable", "async=reliable"},
+		{"fifo", "async=reliable fifo=yes"},
+	}
+	nodeFaultVariants = []variant{
+		{"no node faults", ""},
+		{"restarts", "crashes=1 restarts=1"},
+		{"pauses", "pauses=1"},
+	}
+	capDimensions = [][]variant{
+		storageVariants, writerVariants, senderVariants, networkVariants, nodeFaultVariants,
+	}
+)
+
+// voteHandler closes the cycle that makes vote a counter.
+const voteHandler = `mark(N, 3)@next :- vote(N, _, _);
+	reply("a", T)@async :- vote("b", T, _);
+	term(N, T)@next :- reply(N, T), term(N, U), T > U;`
+
+// cappedProgram is a random program without an invariant, and its failure model.
+type cappedProgram struct {
+	source, settings string
+	features         []string
+}
+
+func randomCappedProgram(r *rand.Rand) cappedProgram {
+	var c cappedProgram
+	var texts []string
+	for _, variants := range capDimensions {
+		v := variants[r.IntN(len(variants))]
+		c.features = append(c.features, v.name)
+		texts = append(texts, strings.ReplaceAll(v.text, "K", fmt.Sprint(2+r.IntN(3))))
+	}
+	rules, faults := texts[:3], texts[3:]
+	c.source = `persistent mark; may poke("a")@2..;` + "\n" + strings.Join(rules, "\n") + "\n"
+	if strings.Contains(c.source, "vote") {
+		c.source += voteHandler + "\n"
+	}
+	c.settings = "nodes=a,b " + strings.Join(faults, " ")
+	return c
+}
+
+// drawRun returns a random run of a program.
+func (c cappedProgram) drawRun(t *testing.T, seed int) *eval.Run {
+	const eot, eff = 9, 6
+	source, o := problem(t, c.source+`never("unreached") :- mark(_, 9);`, c.settings)
+	bounded := o.runOptions(eot, eff)
+	bounded.Seed = uint64(seed)
+	simulator, err := random.New(t.Context(), source.Datalog(), bounded, eot)
+	must(t, err)
+	var drawn random.Run
+	for range 3 { // the first runs have few faults
+		drawn, err = simulator.Next(t.Context())
+		must(t, err)
+	}
+	p, err := source.Datalog().WithScenario(o.Nodes, bounded.Spec, drawn.Faults)
+	must(t, err)
+	bounded.Spec.Inputs = p.Choices()
+	scenario, err := bounded.Spec.Inputs.FindAll(drawn.Faults)
+	must(t, err)
+	judged, err := verify.Judge(t.Context(), p, bounded, scenario)
+	if err != nil {
+		return nil // such as a part that changes under its header
+	}
+	return judged.Run
+}
+
+// tuplesAt returns the tuples of a source relation in one round of a run.
+func tuplesAt(run *eval.Run, name string, time int) (list [][]datalog.Value) {
+	id, _ := run.Program().Lookup(name)
+	for _, f := range run.At(id, time) {
+		list = append(list, run.Args(f))
+	}
+	return list
+}
+
+// lastNewState returns the last round in which a run has a state for the first time, and that state as
+// the premises of a rule.
+func lastNewState(run *eval.Run) (last int, premises string) {
+	seen := map[string]bool{"": true}
+	for time := 1; time <= run.EOT(); time++ {
+		var state []string
+		for _, name := range []string{"term", "mark"} {
+			for _, args := range tuplesAt(run, name, time) {
+				state = append(state, datalog.FormatTuple(name, args))
+			}
+		}
+		if text := strings.Join(state, ", "); !seen[text] {
+			seen[text] = true
+			last, premises = time, text
+		}
+	}
+	return last, premises
+}
+
+// tightCaps returns the largest values that a run holds or sends up to a round.
+func tightCaps(run *eval.Run, last int) Caps {
+	caps := Caps{}
+	for time := 1; time <= last; time++ {
+		for _, args := range tuplesAt(run, "term", time) {
+			caps["term"] = max(caps["term"], args[1].Number())
+		}
+	}
+	// A message counts as soon as its rule fires, but a run lists it only when it leaves a paused node.
+	vote, sends := run.Program().Lookup("vote")
+	if !sends || len(run.Scenario.Of(failure.Pause)) > 0 {
+		return caps
+	}
+	caps["vote"] = 0
+	for _, m := range run.Messages() {
+		if m.Sent < last && run.Program().Delivered(m.Relation) == vote {
+			caps["vote"] = max(caps["vote"], m.Args[1].Number())
+		}
+	}
+	return caps
+}
+
+var cappedSearches = []struct {
+	name   string
+	engine engines
+}{{"circuit", onlyCircuit}, {"interleaving", onlyInterleaving}, {"lemmas", onlyLemmas}}
+
+// cappedTally counts the programs for which a search has found the forbidden state, or has proved it
+// unreachable.
+type cappedTally struct {
+	refuted, proved map[string]int // by search
+	pairs           map[[2]string]bool
+	decided         int
+}
+
+// checkCappedPrograms lowers the caps of each run by slack, and calls proved for each proof.
+func checkCappedPrograms(t *testing.T, count int, slack int64, proved func(string)) cappedTally {
+	tally := cappedTally{refuted: map[string]int{}, proved: map[string]int{}, pairs: map[[2]string]bool{}}
+	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
+		c := randomCappedProgram(rand.New(rand.NewPCG(21, uint64(seed))))
+		run := c.drawRun(t, seed)
+		if run == nil {
+			continue
+		}
+		last, state := lastNewState(run)
+		source := c.source + `never("reached") :- ` + state + ";"
+		p, o := problem(t, source, c.settings)
+		o.Caps = tightCaps(run, last)
+		o.Caps["term"] -= slack
+		decided := false
+		for _, search := range cappedSearches {
+			o.engines = search.engine
+			switch verdictUnderCaps(t, p.Datalog(), o) {
+			case Proved:
+				tally.proved[search.name]++
+				proved(fmt.Sprintf("seed %d: the %s proves the program under %s and the caps %v, "+
+					"which the run %v obeys until it violates never at time %d:\n%s",
+					seed, search.name, c.settings, o.Caps, run.Scenario, last, source))
+			case Counterexample:
+				tally.refuted[search.name]++
+				decided = true
+			}
+		}
+		if decided {
+			tally.add(c.features)
+		}
+	}
+	return tally
+}
+
+func (tally *cappedTally) add(features []string) {
+	tally.decided++
+	for i, first := range features {
+		for _, second := range features[i+1:] {
+			tally.pairs[[2]string{first, second}] = true
+		}
+	}
+}
+
+// missingPairs lists the pairs of variants that no decided program has combined.
+func (tally *cappedTally) missingPairs() (missing [][2]string) {
+	for i, variants := range capDimensions {
+		for _, first := range variants {
+			for _, second := range slices.Concat(capDimensions[i+1:]...) {
+				if pair := [2]string{first.name, second.name}; !tally.pairs[pair] {
+					missing = append(missing, pair)
+				}
+			}
+		}
+	}
+	return missing
+}
+
+// verdictUnderCaps runs only the searches. Prove also tries runs without the caps, which would hide most
+// wrong proofs of such small programs.
+func verdictUnderCaps(t *testing.T, p *datalog.Program, o Options) Verdict {
+	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/10)
+	defer cancel()
+	r := &Result{Verdict: Unknown, Options: o}
+	r.Options.withoutGoals = true
+	err := r.race(ctx, p)
+	gaveUp := errors.As(err, new(*UnsupportedError)) || context.Cause(ctx) != nil
+	if err != nil && !gaveUp && !errors.As(err, new(*verify.ProgramError)) {
+		t.Errorf("race under the caps %v: %v; want a verdict or a limit", o.Caps, err)
+	}
+	if r.Safety != nil {
+		return Proved
+	}
+	return r.Verdict
+}
+
+func TestLawCaps(t *testing.T) {
+	const programsForAllPairs = 150
+	count := volume.Tiered(10, programsForAllPairs, cmp.Or(*programs, 2000))
+	tally := checkCappedPrograms(t, count, 0, func(problem string) { t.Error(problem) })
+	t.Logf("%d of %d programs were decided; counterexamples by search: %v", tally.decided, count, tally.refuted)
+	if tally.decided < count*2/3 {
+		t.Errorf("%d of %d programs were decided, want at least two thirds", tally.decided, count)
+	}
+	if count < programsForAllPairs {
+		return
+	}
+	for _, search := range cappedSearches {
+		if tally.refuted[search.name] == 0 {
+			t.Errorf("the %s found no counterexample in %d programs", search.name, count)
+		}
+	}
+	if missing := tally.missingPairs(); missing != nil {
+		t.Errorf("no decided program combines %q", missing)
+	}
+}
+
+// A cap that is one too low does exclude the run, so the law must see proofs from every search.
+func TestLawCapsCanFail(t *testing.T) {
+	tally := checkCappedPrograms(t, 10, 1, func(string) {})
+	for _, search := range cappedSearches {
+		if tally.proved[search.name] == 0 {
+			t.Errorf("the %s proved no program under a cap that is too low; proofs: %v", search.name, tally.proved)
+		}
+	}
+}
