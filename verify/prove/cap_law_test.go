@@ -82,11 +82,21 @@ type cappedProgram struct {
 	features         []string
 }
 
-func randomCappedProgram(r *rand.Rand) cappedProgram {
+// The seeds of one block form an orthogonal array, so their programs have every pair of variants. That
+// needs a prime of at least the number of dimensions, and of the variants in each.
+const (
+	arrayOrder = 7
+	blockSize  = arrayOrder * arrayOrder
+)
+
+func randomCappedProgram(seed int) cappedProgram {
 	var c cappedProgram
 	var texts []string
-	for _, variants := range capDimensions {
-		v := variants[r.IntN(len(variants))]
+	r := rand.New(rand.NewPCG(21, uint64(seed)))
+	block := rand.New(rand.NewPCG(22, uint64(seed/blockSize)))
+	for i, variants := range capDimensions {
+		level := (seed + i*(seed/arrayOrder)) % arrayOrder
+		v := variants[block.Perm(arrayOrder)[level]%len(variants)]
 		c.features = append(c.features, v.name)
 		texts = append(texts, strings.ReplaceAll(v.text, "K", fmt.Sprint(2+r.IntN(3))))
 	}
@@ -191,7 +201,7 @@ type cappedTally struct {
 func checkCappedPrograms(t *testing.T, count int, slack int64, proved func(string)) cappedTally {
 	tally := cappedTally{refuted: map[string]int{}, proved: map[string]int{}, pairs: map[[2]string]bool{}}
 	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
-		c := randomCappedProgram(rand.New(rand.NewPCG(21, uint64(seed))))
+		c := randomCappedProgram(seed)
 		run := c.drawRun(t, seed)
 		if run == nil {
 			continue
@@ -264,7 +274,7 @@ func verdictUnderCaps(t *testing.T, p *datalog.Program, o Options) Verdict {
 }
 
 func TestLawCaps(t *testing.T) {
-	const programsForAllPairs = 150
+	const programsForAllPairs = 2 * blockSize // at least one whole block, from any seed
 	count := volume.Tiered(10, programsForAllPairs, cmp.Or(*programs, 2000))
 	tally := checkCappedPrograms(t, count, 0, func(problem string) { t.Error(problem) })
 	t.Logf("%d of %d programs were decided; counterexamples by search: %v", tally.decided, count, tally.refuted)
