@@ -296,7 +296,7 @@ func TestLawCaps(t *testing.T) {
 
 // A cap that is one too low does exclude the run, so the law must see proofs from every search.
 func TestLawCapsCanFail(t *testing.T) {
-	tally := checkCappedPrograms(t, 10, 1, func(string) {})
+	tally := checkCappedPrograms(t, 16, 1, func(string) {})
 	for _, search := range cappedSearches {
 		if tally.proved[search.name] == 0 {
 			t.Errorf("the %s proved no program under a cap that is too low; proofs: %v", search.name, tally.proved)
