@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/spec/admissible"
+	"molly/internal/spec/clock"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -112,6 +113,7 @@ func vacuityOf(p Problem, proof *prove.Result) string {
 func shortcoming(p Problem, e evidence) string {
 	v, timers := e.largest(), p.Program.Timers()
 	slow := slices.IndexFunc(timers, func(t datalog.Timer) bool { return t.After >= v.Spec.EOT })
+	milestone := clock.LastMilestone(p.Program)
 	switch {
 	case e.interrupted != nil:
 		return "the search ended early: " + DescribeLimit(e.interrupted)
@@ -124,12 +126,22 @@ func shortcoming(p Problem, e evidence) string {
 	case slow >= 0 && p.OpenEOT:
 		return fmt.Sprintf("the largest bounds that were checked end before a timer can expire (%s)",
 			timers[slow].Pos.Short())
+	case milestone.Time > v.Spec.EOT && p.OpenEOT:
+		return endsBefore(milestone)
 	case p.excludesFaults(v.Spec):
 		return "the largest bounds that were checked are too small for some kind of fault"
 	case e.onlyTooShort():
 		return TooShort
 	}
 	return ""
+}
+
+func endsBefore(m clock.Milestone) string {
+	why := "which the spec names"
+	if m.Compared {
+		why = "when a condition on the clock can first change"
+	}
+	return fmt.Sprintf("the largest bounds that were checked end before time %d, %s (%s)", m.Time, why, m.Pos.Short())
 }
 
 // excludesFaults reports whether larger open bounds would admit another kind of fault.

@@ -121,3 +121,25 @@ func TestGrade(t *testing.T) {
 		t.Errorf("molly prove passes a vacuous spec, but its grade is %d", g)
 	}
 }
+
+func TestBoundsMustReachTheTimesOfTheRules(t *testing.T) {
+	program, _ := dedalus.ParseString("spec.ded", `// molly: nodes=a
+		epoch(N, T / 7) :- now(N, T);
+		never(N) :- epoch(N, 2), notin member(N, N);`)
+	const early = "the largest bounds that were checked end before time 14, " +
+		"when a condition on the clock can first change (spec.ded:3)"
+	for _, c := range []struct {
+		given dedalus.Settings
+		eot   int
+		want  string
+	}{{eot: 13, want: early}, {eot: 14}, {given: dedalus.Settings{EOT: new(13)}, eot: 13}} {
+		p, err := Open(program, c.given)
+		if err != nil {
+			t.Fatal(err)
+		}
+		e := evidence{certified: []*verify.Verdict{rung(c.eot, c.eot, verify.StatusHolds)}}
+		if _, got := grade(*p, e, false); got != c.want {
+			t.Errorf("grade of EOT %d, given %v: got %q, want %q", c.eot, c.given, got, c.want)
+		}
+	}
+}

@@ -17,7 +17,7 @@ type traits struct {
 	within   int          // the largest bound of a transient relation
 	everyEFF bool         // a later EFF can hide a violation
 	named    int          // the latest time that the program or the failure model names
-	reach    int          // see clock.Reach; 0 under given bounds
+	reach    int          // see clock.ReachWithMilestones; 0 under given bounds
 	first    failure.Spec // the first rung
 }
 
@@ -26,7 +26,7 @@ func traitsOf(p Problem) traits {
 	t := traits{eventual: !kinds.LaterEOT(), within: longestBound(p.Program), everyEFF: !kinds.LaterEFF()}
 	t.named = max(lastNamed(p.Program), p.Spec.CrashUntil)
 	if p.open() {
-		t.reach = min(clock.Reach(p.Program), dedalus.LargestEOT/8)
+		t.reach = min(clock.ReachWithMilestones(p.Program), dedalus.LargestEOT/8)
 	}
 	return t
 }

@@ -82,3 +82,11 @@ func Reach(p *datalog.Program) int {
 	}
 	return TimersEnd(p) + 2*largest
 }
+
+// ReachWithMilestones is like [Reach], but also passes the times that the rules calculate, as in T / 20 == 30.
+func ReachWithMilestones(p *datalog.Program) int {
+	if last := LastMilestone(p).Time; last <= longestWait {
+		return max(Reach(p), last)
+	}
+	return Reach(p)
+}
