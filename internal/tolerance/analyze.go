@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"molly/dedalus"
+	"molly/failure"
 	"molly/internal/decide"
 	"molly/internal/spec/implies"
 	"molly/verify"
@@ -186,7 +187,7 @@ func (a *analysis) checkAssumptions(ctx context.Context) {
 // newRow returns the row of an assumption, with a verdict if it needs no check.
 func (a *analysis) newRow(ctx context.Context, added assumption) Row {
 	row := Row{Name: added.name, Spec: widen(a.base.Spec, added), Nodes: a.Nodes, program: a.Program}
-	row.Assumption = added.words(row.Spec)
+	row.Assumption = added.words(row.Spec) + a.raisedLimit(row.Spec)
 	if added.irrelevant != nil {
 		row.Reason = added.irrelevant(a.Program, a.Nodes)
 	}
@@ -209,6 +210,15 @@ func (a *analysis) newRow(ctx context.Context, added assumption) Row {
 		row.Assumption += " (in own)"
 	}
 	return row
+}
+
+// raisedLimit names the limit on all faults if a row raises it, because the spec's own kinds of faults can
+// use up the difference.
+func (a *analysis) raisedLimit(spec failure.Spec) string {
+	if spec.MaxFaults == a.base.Spec.MaxFaults {
+		return ""
+	}
+	return fmt.Sprintf(", %d faults in all", spec.MaxFaults)
 }
 
 // reuse copies the result of the first finished row that has the same model, if there is one.
@@ -234,6 +244,7 @@ func (a *analysis) checkCombination(ctx context.Context) {
 		row.Combines = append(row.Combines, kind.name)
 	}
 	row.Spec = widen(a.base.Spec, added...)
+	row.Assumption += a.raisedLimit(row.Spec)
 	if added == nil && a.Own().Verdict == Breaks {
 		row.Verdict, row.Reason = NotApplicable, "no kind of fault is known to be tolerated"
 	} else {

@@ -75,7 +75,7 @@ func describePauses(s failure.Spec) string {
 }
 
 func describeDelay(s failure.Spec) string {
-	if implies.EmulatesLinks(s) {
+	if s.Reliable || implies.EmulatesLinks(s) { // these networks have no bound on a delay
 		return onLinks("any delay, reordering")(s)
 	}
 	return onLinks(fmt.Sprintf("delay ≤ %d, reordering", s.Delay))(s)

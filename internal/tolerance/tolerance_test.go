@@ -476,3 +476,25 @@ func BenchmarkTables(b *testing.B) {
 	slices.Sort(seconds)
 	b.ReportMetric(seconds[len(seconds)/2], "median-s")
 }
+
+func TestRowTextAdmitsItsWitness(t *testing.T) {
+	const swapped = `// molly: eot=8 eff=8 async=reliable fifo=yes nodes=a,b
+		persistent got;
+		change("a", 1)@1; change("a", 2)@6;
+		update("b", V)@async :- change(_A, V);
+		got(B, V)@next :- update(B, V);
+		never(B) :- update(B, 1), got(B, 2);`
+	const twoLosses = `// molly: eot=4 eff=4 faults=1 nodes=a,b
+		persistent got;
+		got("b")@async :- now("a", T), T < 3;
+		never(N) :- now(N, 4), N == "b", notin got(N), notin crash(_, _, _);`
+	for _, c := range []struct{ spec, row, want string }{
+		{swapped, "delay", "any delay, reordering"},
+		{twoLosses, "crashes=2", "2 crashes, 2 faults in all"},
+	} {
+		row := analyze(t, c.spec).Row(c.row)
+		if row.Assumption != c.want || row.Safety.Scenario == nil {
+			t.Errorf("the row %s is %q with the witness %v, want %q with one", c.row, row.Assumption, row.Safety.Scenario, c.want)
+		}
+	}
+}

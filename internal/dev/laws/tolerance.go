@@ -3,8 +3,11 @@ package laws
 import (
 	"context"
 	"errors"
+	"fmt"
 	"math"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"molly"
@@ -39,6 +42,7 @@ func tolerated(limit meter.Work, edit func(*molly.Tolerance)) Law {
 		for i := range table.Rows {
 			row := &table.Rows[i]
 			t.checkModel(table, row)
+			t.checkWitnesses(table, row)
 			if row.SameAs == "" {
 				t.checkOutcome(row, row.Safety, table.Safety)
 				t.checkOutcome(row, row.Progress, table.Progress)
@@ -111,6 +115,44 @@ func (t *trial) checkModel(table *molly.Tolerance, row *molly.ToleranceRow) {
 	want.EOT, want.EFF = row.Spec.EOT, row.Spec.EFF
 	if row.Spec != want {
 		t.fail("wrong failure model", "the row %s has %v instead of %v", row.Name, row.Spec, want)
+	}
+}
+
+// statedLimits are the numbers in the text of a row, and how much of each a scenario uses.
+var statedLimits = []struct {
+	text *regexp.Regexp
+	used func(failure.Scenario) int
+}{
+	{regexp.MustCompile(`delay ≤ (\d+)`), longestDelay},
+	{regexp.MustCompile(`^(\d+) crash`), func(sc failure.Scenario) int { return len(sc.Crashes()) }},
+	{regexp.MustCompile(`^(\d+) restart`), func(sc failure.Scenario) int { return len(sc.Of(failure.Outage)) }},
+	{regexp.MustCompile(`^(\d+) pause`), func(sc failure.Scenario) int { return len(sc.Of(failure.Pause)) }},
+}
+
+func longestDelay(sc failure.Scenario) (rounds int) {
+	for _, f := range slices.Concat(sc.Of(failure.Late), sc.Of(failure.Hold)) {
+		rounds = max(rounds, f.D)
+	}
+	return rounds
+}
+
+// checkWitnesses compares the scenarios of a row with its text, which is all that a reader knows of its model.
+func (t *trial) checkWitnesses(table *molly.Tolerance, row *molly.ToleranceRow) {
+	if row.SameAs != "" {
+		return // the witness is that of another row
+	}
+	for _, o := range row.Outcomes() {
+		for _, limit := range statedLimits {
+			stated := limit.text.FindStringSubmatch(row.Assumption)
+			if stated != nil && limit.used(o.Scenario) > must(strconv.Atoi(stated[1])) {
+				t.fail("witness exceeds its row", "the row %q has the witness %v", row.Assumption, o.Scenario)
+			}
+		}
+		faults := len(o.Scenario) - len(o.Scenario.Of(failure.Input))
+		stated := strings.Contains(row.Assumption, fmt.Sprint(row.Spec.MaxFaults, " faults in all"))
+		if own := table.Own().Spec.MaxFaults; own > 0 && faults > own && !stated {
+			t.fail("witness exceeds its row", "the row %q has the witness %v under faults=%d", row.Assumption, o.Scenario, own)
+		}
 	}
 }
 

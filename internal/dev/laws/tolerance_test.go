@@ -25,8 +25,12 @@ func TestToleranceLawCanFail(t *testing.T) {
 	p := programOf(failure.Spec{EOT: 4, EFF: 3, NoLoss: true}, `start("a")@1`, detectors[3], `never(N) :- bad(N)`)
 	for kind, edit := range map[string]func(*molly.ToleranceRow){
 		"wrong failure model": func(row *molly.ToleranceRow) { row.Spec.Twice = false },
-		"prove disagrees":     func(row *molly.ToleranceRow) { row.Safety.Verdict = molly.ToleranceProved },
-		"verify disagrees":    func(row *molly.ToleranceRow) { row.Safety.Verdict = molly.ToleranceCertified },
+		"witness exceeds its row": func(row *molly.ToleranceRow) {
+			row.Assumption = "delay ≤ 2"
+			row.Safety.Scenario = failure.Scenario{{Kind: failure.Hold, D: 3}}
+		},
+		"prove disagrees":  func(row *molly.ToleranceRow) { row.Safety.Verdict = molly.ToleranceProved },
+		"verify disagrees": func(row *molly.ToleranceRow) { row.Safety.Verdict = molly.ToleranceCertified },
 	} {
 		law := tolerated(math.MaxInt64, func(table *molly.Tolerance) { edit(table.Row("duplication")) })
 		if found := law.try(newLoader(t.Context()), p, 0).violations; len(found) == 0 || found[0].kind != kind {
