@@ -79,7 +79,7 @@ func CertificateAnswers(c *certify.Certificate, o Options) error {
 // It fails with a *certify.InvalidError if the model is not covered, with a *certify.SizeError, or
 // if the options are invalid.
 func (p *Program) CertificateAnswers(c *certify.Certificate, o Options) error {
-	return certificateAnswers(p.Datalog(), c, o)
+	return certificateAnswers(p.Datalog(), c, o.With(p.ExpandRoles(o.Settings())))
 }
 
 func certificateAnswers(p *datalog.Program, c *certify.Certificate, o Options) error {

@@ -192,6 +192,10 @@ func nodesOf(roles []Role, names []string) (nodes []string) {
 	return nodes
 }
 
+// ExpandRoles replaces the role names and ranges in some settings by their nodes. [Program.Setting] does
+// that itself, but functions that take settings without a program need the result.
+func (p *Program) ExpandRoles(s Settings) Settings { return s.withoutRoles(p.roles) }
+
 // withoutRoles replaces the role names and ranges in the settings by their nodes.
 func (s Settings) withoutRoles(roles []Role) Settings {
 	expand := func(name string) []string { return nodesOf(roles, []string{name}) }

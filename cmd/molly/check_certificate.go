@@ -14,6 +14,7 @@ import (
 
 	"molly"
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
@@ -181,7 +182,7 @@ func (k *certificateCheck) checkUnbounded(ctx context.Context, program *molly.Pr
 	k.scope, err = checkSelected(ctx, program, c)
 	if err == nil && (k.settle || k.asked) {
 		issued := edition.Matching(ctx, program.Program, certify.Identity, c.Program)
-		err = k.checkRequest(issued.Datalog(), c)
+		err = k.checkRequest(issued.Datalog(), c, program.ExpandRoles(k.spec.Settings()))
 	}
 	return c, err
 }
@@ -201,15 +202,17 @@ func checkSelected(ctx context.Context, program *molly.Program, c *prove.Certifi
 }
 
 // checkRequest checks that a valid certificate proves the whole program under the requested model.
-func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate) error {
+func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate, given dedalus.Settings) error {
 	if omitted := scope.Omitted(p, c); omitted != nil {
 		return &certify.InvalidError{Text: fmt.Sprintf(
 			"the certificate omits the invariant %q; reissue it for all invariants", omitted[0])}
 	}
-	given, claim := k.spec.Settings(), *c
+	claim, asked := *c, c.Spec
+	given.Apply(&asked)
+	if err := asked.CheckNames(c.Nodes); err != nil && given.Nodes == nil {
+		return err // a misspelled node or role does not make the certificate invalid
+	}
 	if c.Abstraction != nil {
-		asked := c.Spec
-		given.Apply(&asked)
 		extent := tolerance.ExtentOf(p, &prove.Result{Options: c.Options(), Invariant: &c.Invariant})
 		if extent.CoversSafety(p, asked) { // the nodes and the caps remain to be compared
 			claim.Spec, claim.Settle = asked, false

@@ -112,7 +112,7 @@ func (t *tool) rewrite(c *cobra.Command, f *compileFlags, files []string) error 
 	}
 	unused := unusedFlags(c, "--to asp or souffle", append(ignored, "outcomes", "max-facts")...)
 	t.Show(append(append(program.Warnings, unused...), program.OwnHorizon()...))
-	spec, own, given := failure.Spec{EOT: 1}, program.Settings(), f.spec.Settings()
+	spec, own, given := failure.Spec{EOT: 1}, program.Settings(), program.ExpandRoles(f.spec.Settings())
 	own.Apply(&spec)
 	given.Apply(&spec)
 	withFaults, err := program.Datalog().WithFaults(nil, spec)
