@@ -46,7 +46,8 @@ type escape struct {
 	lit     circuit.Lit
 	counter *counter
 	timer   *timer
-	crowded string // the relation of a channel that is full
+	channel *channelStamps
+	crowded string // the relation that fills the channel, once the escape is reached
 	value   int64  // the new value, or the largest one with which the timer is compared
 }
 

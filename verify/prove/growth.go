@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
-	"slices"
 
 	"molly/circuit"
 	"molly/internal/base/meter"
@@ -95,7 +94,7 @@ func (m *model) runFixed(ctx context.Context, rounds int, value func(in input, t
 			continue // a new message had no input yet, so it has overtaken those in transit
 		}
 		if s.escaped == circuit.True { // widen, and repeat the round
-			if err := m.widen(slices.DeleteFunc(s.escapes, func(e escape) bool { return e.lit != circuit.True })); err != nil {
+			if err := m.widen(s.reachedEscapes(constantLane)); err != nil {
 				return err
 			}
 			continue

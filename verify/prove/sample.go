@@ -142,7 +142,7 @@ func (s *system) survey(ctx context.Context, prefix ic3.Trace, widening bool) (v
 	s.simulate(ctx, min(2+s.base/8, 32), prefix, func(b *batch) bool {
 		exact := b.alive &^ b.Lanes(s.escaped)
 		if widening && exact != b.alive {
-			v.escape, v.escapes = b.trace(b.alive&^exact), s.reachedEscapes(b.Simulator)
+			v.escape, v.escapes = b.trace(b.alive&^exact), s.reachedEscapes(b.Lanes)
 			return false
 		}
 		if lanes := exact & b.Lanes(s.unsafe); lanes != 0 {

@@ -36,9 +36,31 @@ func (m *model) channel(r datalog.RelID, k datalog.Stamps) string {
 
 // channelStamps describes the stamps of one channel in a next state.
 type channelStamps struct {
-	relation datalog.RelID           // of one of its tuples
 	tuples   map[int64][]circuit.Lit // by stamp
 	ranks    map[int64][]circuit.Lit // by stamp: the conditions that 0, 1, … smaller stamps are in use
+	messages []stampedMessage
+}
+
+// stampedMessage is the condition that a channel holds a message of a source relation under a stamp.
+type stampedMessage struct {
+	relation string
+	stamp    int64
+	lit      circuit.Lit
+}
+
+// fullest returns the relation whose messages have the most stamps in a state, and so have piled up.
+func (k *channelStamps) fullest(holds func(circuit.Lit) bool) string {
+	stamps := map[string][]int64{}
+	fullest := k.messages[0].relation
+	for _, m := range k.messages {
+		if holds(m.lit) && !slices.Contains(stamps[m.relation], m.stamp) {
+			stamps[m.relation] = append(stamps[m.relation], m.stamp)
+		}
+		if len(stamps[m.relation]) > len(stamps[fullest]) {
+			fullest = m.relation
+		}
+	}
+	return fullest
 }
 
 // stampColumn is a column of a tuple that holds a stamp of a channel.
@@ -69,10 +91,11 @@ func (s *system) rank(next []eval.Conditional) (ranked []eval.Conditional) {
 				name += " leaves"
 			}
 			if channels[name] == nil {
-				channels[name] = &channelStamps{f.Relation, map[int64][]circuit.Lit{}, map[int64][]circuit.Lit{}}
+				channels[name] = &channelStamps{tuples: map[int64][]circuit.Lit{}, ranks: map[int64][]circuit.Lit{}}
 			}
 			of := channels[name]
 			of.tuples[stamp] = append(of.tuples[stamp], f.Lit)
+			of.messages = append(of.messages, stampedMessage{s.program.SourceName(f.Relation), stamp, f.Lit})
 			columns[i] = append(columns[i], stampColumn{column, of})
 		}
 	}
@@ -99,7 +122,7 @@ func (s *system) countStamps(k *channelStamps) {
 	if overflows := used.atLeast[s.capacity+1]; int64(s.capacity) == s.Caps[InFlight] {
 		s.Enabled = c.And(s.Enabled, overflows.Not())
 	} else {
-		s.escapes = append(s.escapes, escape{lit: c.And(overflows, s.Enabled), crowded: s.program.SourceName(k.relation)})
+		s.escapes = append(s.escapes, escape{lit: c.And(overflows, s.Enabled), channel: k})
 	}
 }
 

@@ -56,7 +56,7 @@ func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x ex
 		sim.Apply(step)
 		x.trace = append(x.trace, step)
 		if sim.Holds(s.escaped) {
-			x.escapes = s.reachedEscapes(sim)
+			x.escapes = s.reachedEscapes(sim.Lanes)
 			break
 		}
 		if x.eff == 0 && sim.Holds(s.calm[0]) {
@@ -103,8 +103,20 @@ func (s *system) partialLoop(idling [][]byte, start, last int, condition circuit
 	return Loop{}
 }
 
-func (s *system) reachedEscapes(sim *ic3.Simulator) []escape {
-	return slices.DeleteFunc(slices.Clone(s.escapes), func(e escape) bool { return !sim.Holds(e.lit) })
+// reachedEscapes returns the escapes of a round, given the lanes in which each condition holds.
+func (s *system) reachedEscapes(lanes func(circuit.Lit) uint64) (reached []escape) {
+	for _, e := range s.escapes {
+		reaching := lanes(e.lit)
+		if reaching == 0 {
+			continue
+		}
+		if e.channel != nil {
+			first := reaching & -reaching
+			e.crowded = e.channel.fullest(func(l circuit.Lit) bool { return lanes(l)&first != 0 })
+		}
+		reached = append(reached, e)
+	}
+	return reached
 }
 
 // prolong tries to make a violation recur, by waiting at the end of the trace or before a crash.
@@ -208,4 +220,12 @@ func (s *system) faults(trace ic3.Trace) (list []failure.Fault) {
 		sim.Advance()
 	}
 	return list
+}
+
+// constantLane evaluates a condition of a round whose state and inputs are fixed.
+func constantLane(l circuit.Lit) uint64 {
+	if l == circuit.True {
+		return 1
+	}
+	return 0
 }
