@@ -232,7 +232,7 @@ func (q *Question) Allowing(faults []Fault) (_ *Question, found []Fault, err err
 		if f.Kind.OfMessage() && q.Spec.Reliable != (f.Kind == failure.Hold) {
 			return nil, nil, q.Spec.Allows(f, q.Nodes) // the other kind of network
 		}
-		if f, err = q.Spec.Inputs.Find(f); err != nil {
+		if f, err = offered.Find(q.Datalog(), q.Spec.Inputs, f); err != nil {
 			return nil, nil, err
 		}
 		found = append(found, f)

@@ -10,6 +10,7 @@ import (
 	"molly/export/text"
 	"molly/failure"
 	"molly/internal/front/verification"
+	"molly/internal/spec/offered"
 	"molly/provenance"
 	"molly/verify"
 	"molly/verify/expect"
@@ -104,7 +105,7 @@ func faultsOf(q *molly.Question, written string) (failure.Scenario, error) {
 	for _, word := range strings.Fields(written) {
 		f, err := failure.ParseFault(word, q.Nodes)
 		if err == nil {
-			f, err = q.Spec.Inputs.Find(f)
+			f, err = offered.Find(q.Datalog(), q.Spec.Inputs, f)
 		}
 		if err != nil {
 			return nil, invalid("%v", err)
