@@ -71,7 +71,7 @@ func partDeclaration(found *sighting, relations []string) string {
 			}
 		}
 	}
-	if len(pair) < 2 || pair[0].From != pair[1].From {
+	if len(pair) < 2 || pair[0].From != pair[1].From || !commonOrigin(p, pair[0], pair[1]) {
 		return ""
 	}
 	s := guessHeader(p, pair[0], pair[1])

@@ -10,8 +10,8 @@ import (
 	"molly/eval"
 )
 
-// Separation is a pair of tuples that a node sent to another in one round, and that an asynchronous
-// network did not deliver together. The author may have meant them as one message.
+// Separation is a pair of tuples that a node sent to another because of the same event, and that an
+// asynchronous network did not deliver together. The author may have meant them as one message.
 type Separation struct {
 	Header, Part eval.Message // which is which is a guess
 
@@ -35,7 +35,8 @@ func Separated(run *eval.Run) (s Separation, found bool) {
 			if a.From != b.From || a.To != b.To || slices.Equal(a.Arrivals, b.Arrivals) {
 				continue
 			}
-			if next := guessHeader(p, a, b); !found || next.likeness(p) > s.likeness(p) {
+			next := guessHeader(p, a, b)
+			if (!found || next.likeness() > s.likeness()) && commonOrigin(p, a, b) {
 				s, found = next, true
 				s.run = run
 			}
@@ -44,16 +45,9 @@ func Separated(run *eval.Run) (s Separation, found bool) {
 	return s, found
 }
 
-// likeness ranks separations. It prefers, in this order, different relations, rules with a common
-// premise, and a part that never arrives.
-func (s Separation) likeness(p *datalog.Program) (rank int) {
-	related := slices.ContainsFunc(p.Rules[s.Header.Rule].Body, func(l datalog.Literal) bool {
-		return l.Kind == datalog.Positive && !p.BuiltIn(l.Atom.Relation) &&
-			slices.ContainsFunc(p.Rules[s.Part.Rule].Body, func(k datalog.Literal) bool {
-				return k.Kind == datalog.Positive && k.Atom.Relation == l.Atom.Relation
-			})
-	})
-	for _, preferred := range []bool{s.Header.Relation != s.Part.Relation, related, !s.Part.Arrived} {
+// likeness ranks separations. It prefers different relations, and then a part that never arrives.
+func (s Separation) likeness() (rank int) {
+	for _, preferred := range []bool{s.Header.Relation != s.Part.Relation, !s.Part.Arrived} {
 		rank *= 2
 		if preferred {
 			rank++
