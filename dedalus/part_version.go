@@ -36,7 +36,7 @@ func (p *Program) VersionParts(at datalog.Position) (clauses []string, fix Fix) 
 		}
 	}
 	column := ast.FreshName(taken, "sent")
-	fix.Title = "add the send time to " + names[0] + " and its parts"
+	fix.Title = "add the send time to " + names[0] + " and its parts (can prevent a proof)"
 	for _, s := range p.sources {
 		for c := range syntax.ScanClauses(s.Name, s.Text) {
 			v := &versioning{

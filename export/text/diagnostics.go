@@ -78,6 +78,12 @@ func participants(s dedalus.Setting, list []verify.Warning) []string {
 	return taking
 }
 
+// The advice on the version column of a header.
+const (
+	provableVersion = "For a proof, change the version only when the parts change; if parts are only added, use their count."
+	sendTimeVersion = "The send time is a valid version too, but it grows without bound, which can prevent every proof:"
+)
+
 // Overflow converts an error found by evaluation, such as an integer overflow, to a diagnostic.
 func Overflow(p *dedalus.Program, err *verify.ProgramError) dedalus.Diagnostic {
 	d := dedalus.Diagnostic{
@@ -90,8 +96,9 @@ func Overflow(p *dedalus.Program, err *verify.ProgramError) dedalus.Diagnostic {
 	if !err.Resent {
 		return d
 	}
+	d.Hint += ".\n  " + provableVersion
 	if clauses, fix := p.VersionParts(err.Pos); clauses != nil {
-		d.Hint += ". With the send time as the version:\n    " + strings.Join(clauses, "\n    ")
+		d.Hint += "\n  " + sendTimeVersion + "\n    " + strings.Join(clauses, "\n    ")
 		d.Fixes = []dedalus.Fix{fix}
 	}
 	return d
