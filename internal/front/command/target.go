@@ -47,9 +47,6 @@ func (s *Set) given(args []string) Settings { return Changed(s.TargetFlags()).Ad
 
 func (s *Set) isCommon(x Setting) bool { return s.common.Lookup(x.Flag) != nil }
 
-// EditionFlag records in a trace header which edition of a bundled spec it names, unless it is the first.
-const EditionFlag = "edition"
-
 // merge combines the options of a trace header with the command line, which takes precedence.
 func (s *Set) merge(header []string, given Settings) (Settings, error) {
 	replaced := s.resolver.Replaces(given)
@@ -57,8 +54,6 @@ func (s *Set) merge(header []string, given Settings) (Settings, error) {
 	if replaced {
 		// Without the recorded properties, a replay would pass while checking nothing.
 		recorded = recorded.Filter(s.isCommon)
-	} else if f := s.TargetFlags().Lookup(EditionFlag); f != nil && f.Hidden && !recorded.Has(EditionFlag) {
-		recorded = recorded.Add(EditionFlag, "1")
 	}
 	if given.Filter(s.isCommon).Has("spec", "spec-invariants") { // either replaces both
 		recorded = recorded.Filter(func(x Setting) bool {

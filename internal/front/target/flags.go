@@ -15,6 +15,9 @@ import (
 	"molly/internal/front/flagvalue"
 )
 
+// editionFlag records in a trace header which edition of a bundled spec it names, unless it is the first.
+const editionFlag = "edition"
+
 // flags are the flags of molly that select a target.
 type flags struct {
 	options Options
@@ -40,8 +43,8 @@ func (f *flags) register(set *pflag.FlagSet) {
 	set.StringVar(&o.Listen, "listen", "", "wait on `address` for the processes in --nodes to register")
 	set.BoolVar(&o.AllowExit, "allow-exit", false,
 		"treat a process that exits or breaks the protocol as crashed, not as a violation")
-	set.IntVar(&o.edition, command.EditionFlag, 0, "the edition of a bundled spec, in trace headers")
-	set.Lookup(command.EditionFlag).Hidden = true
+	set.IntVar(&o.edition, editionFlag, 0, "the edition of a bundled spec, in trace headers")
+	set.Lookup(editionFlag).Hidden = true
 	command.Executes(set, "process", "listen")
 }
 
@@ -55,7 +58,7 @@ func (o Options) Words(args []string) []string {
 		list = list.Add("nodes", failure.QuoteNodes(o.Nodes))
 	}
 	if o.edition > 1 {
-		list = list.Add(command.EditionFlag, strconv.Itoa(o.edition))
+		list = list.Add(editionFlag, strconv.Itoa(o.edition))
 	}
 	if o.Members > 0 {
 		list = list.Add("members", strconv.Itoa(o.Members))

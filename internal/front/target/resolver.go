@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -43,6 +44,10 @@ func (r Resolver) Open(ctx context.Context, own command.Settings, common command
 	args, err := own.Assign(&set)
 	if err != nil {
 		return nil, err
+	}
+	fromTrace := slices.ContainsFunc(own, func(x command.Setting) bool { return x.Recorded })
+	if fromTrace && !own.Has(editionFlag) {
+		f.options.edition = 1
 	}
 	f.options.EOT, f.options.Nodes = f.eot.OrNil(), f.nodes.List
 	f.options.Define = append(f.options.Define, f.roles.Definitions...)
