@@ -24,7 +24,8 @@ type Entry struct {
 // Tuples decodes an entry.
 func (e *Engine) Tuples(entry Entry) [][]datalog.Value { return e.machine.Tuples(entry.Set) }
 
-// Mix adds a number to a hash.
+// Mix adds a number to a hash. The first hash of a sequence must be a constant or a hash itself, and not
+// a small number, because Mix(1, 0) equals Mix(0, 32).
 func Mix(hash, n uint64) uint64 {
 	hash = (hash<<5 | hash>>59) + n + 0x632BE59BD9B4E019
 	hash = (hash ^ hash>>31) * 0x9E3779B97F4A7C15

@@ -72,12 +72,14 @@ func (a *adversary) observe(s *rounds.State) (score int, key uint64) {
 	for _, bag := range s.Stored {
 		a.add(tuples, bag, noSender)
 	}
+	var expecting uint64 // the nodes to which a wanted message is in flight
 	for _, t := range s.Flight {
 		a.add(a.at.sent, t.Bag, t.From)
 		if a.carries(t.Message, a.step(t.To), false) {
-			key |= 1 << t.To
+			expecting |= 1 << t.To
 		}
 	}
+	key = rounds.Mix(0, expecting)
 	for node, steps := range a.plan {
 		next, deviation := a.nearest(node, tuples)
 		for ; next+1 < len(steps); next++ {

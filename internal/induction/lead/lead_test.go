@@ -136,6 +136,18 @@ func TestFindingsReplay(t *testing.T) {
 	}
 }
 
+// The two nodes read different states whose words are small numbers, so weak memo keys confuse their moves.
+func TestMovesOfDifferentNodes(t *testing.T) {
+	const stages = `
+		stage("a", 1)@next :- member("a", "a"), notin stage("a", _);
+		stage("a", K + 1)@next :- stage("a", K), K < 8;
+		ready("b")@next :- member("b", "b");
+		never("both are ready") :- stage("a", 8), ready("b");`
+	if _, err := load(t, "", stages, sentset.EverSent).lead(t.Context()); err != nil {
+		t.Errorf("lead.New = %v, want a lead for the abstract violation", err)
+	}
+}
+
 func TestErrorsReplay(t *testing.T) {
 	const safe = twoMessages + `never("unsent") :- got(_, 3);`
 	for name, rules := range map[string]string{

@@ -2,6 +2,7 @@ package lead
 
 import (
 	"context"
+	"encoding/binary"
 	"math/bits"
 	"slices"
 
@@ -9,7 +10,6 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/induction/sample"
 	"molly/internal/induction/sentset"
-	"molly/internal/rounds"
 )
 
 // replayer executes abstract runs. It memoizes moves by the tuples that they can read, because an
@@ -19,7 +19,8 @@ type replayer struct {
 	target circuit.Lit
 	movers []mover                // one for each node, or one for everyone
 	sent   sample.Bits            // the tuples of that kind
-	memo   map[uint64]sample.Bits // the mover's tuples after a move, or nil if it is impossible
+	memo   map[string]sample.Bits // the mover's tuples after a move, or nil if it is impossible
+	key    []byte                 // a buffer for keyOf
 
 	values []int8     // by node of the circuit: 1, -1, or 0 if unknown
 	visits meter.Work // of gates and words since the last charge
@@ -38,7 +39,7 @@ const (
 )
 
 func newReplayer(s *sentset.System, target circuit.Lit) *replayer {
-	r := &replayer{system: s, target: target, memo: map[uint64]sample.Bits{}}
+	r := &replayer{system: s, target: target, memo: map[string]sample.Bits{}}
 	r.sent = r.where(func(t sentset.Tuple) bool { return t.Kind == sentset.Sent })
 	if s.Joint {
 		r.addMover(sentset.Everyone)
@@ -105,16 +106,30 @@ func (r *replayer) replay(ctx context.Context, moves run, visit func(m move, sta
 	return nil
 }
 
-func (r *replayer) apply(ctx context.Context, m move, state sample.Bits) sample.Bits {
-	mover, key := &r.movers[max(m.node, 0)], uint64(m.node)
-	for i, word := range state {
-		key = rounds.Mix(key, word&mover.reads[i])
-	}
+// keyOf encodes all that a move depends on, in a buffer that the next call overwrites. The key is
+// exact, because the result of another move would make a valid run miss its target. Only the words
+// with a tuple are listed, because a mover reads a small part of the state.
+func (r *replayer) keyOf(m move, state, reads sample.Bits) []byte {
+	key := binary.AppendVarint(r.key[:0], int64(m.node))
+	key = binary.AppendUvarint(key, uint64(len(m.inputs)))
 	for _, i := range m.inputs {
-		key = rounds.Mix(key, uint64(i))
+		key = binary.AppendUvarint(key, uint64(i))
 	}
+	for i, word := range state {
+		if read := word & reads[i]; read != 0 {
+			key = binary.AppendUvarint(key, uint64(i))
+			key = binary.LittleEndian.AppendUint64(key, read)
+		}
+	}
+	r.key = key
+	return key
+}
+
+func (r *replayer) apply(ctx context.Context, m move, state sample.Bits) sample.Bits {
+	mover := &r.movers[max(m.node, 0)]
+	key := r.keyOf(m, state, mover.reads)
 	r.visits += meter.Work(20 + len(state))
-	result, known := r.memo[key]
+	result, known := r.memo[string(key)]
 	if known || ctx.Err() != nil {
 		return result
 	}
@@ -132,7 +147,7 @@ func (r *replayer) apply(ctx context.Context, m move, state sample.Bits) sample.
 	if len(r.memo) == maxMemo {
 		clear(r.memo)
 	}
-	r.memo[key] = result
+	r.memo[string(key)] = result
 	r.charge(ctx)
 	return result
 }

@@ -44,6 +44,27 @@ func invariantRules(p *datalog.Program) []datalog.Rule {
 type history struct {
 	run    *eval.Run
 	rounds map[datalog.RelID][]round // by time
+	lists  map[listCell]stringList
+}
+
+// stringList numbers a list of strings within a history. The empty list is 0.
+type stringList int
+
+// listCell is a list that is not empty.
+type listCell struct {
+	front stringList
+	last  string
+}
+
+// extend returns the number of a list with one more string.
+func (h *history) extend(list stringList, text string) stringList {
+	cell := listCell{list, text}
+	number, known := h.lists[cell]
+	if !known {
+		number = stringList(len(h.lists) + 1)
+		h.lists[cell] = number
+	}
+	return number
 }
 
 // round has the tuples of a relation at one time, and those of them that the previous round lacks.
@@ -72,7 +93,7 @@ func (h *history) of(ctx context.Context, id datalog.RelID) []round {
 // approaches measures the distances between the sides of a comparison in each round. Only bindings
 // with a fresh tuple can have a new distance, so the work is about linear in the size of the run.
 func (h *history) approaches(ctx context.Context, c comparison) bool {
-	m := newMeasurement(ctx, c)
+	m := newMeasurement(ctx, h, c)
 	m.visit = m.record
 	last := h.run.EOT()
 	for m.time = last/4 + 1; m.time <= last && ctx.Err() == nil; m.time++ {
@@ -81,7 +102,7 @@ func (h *history) approaches(ctx context.Context, c comparison) bool {
 			if fresh == nil || a.At > 0 {
 				continue
 			}
-			m.load(h, m.time)
+			m.load(m.time)
 			m.candidates[changed] = fresh
 			m.join(0, 0)
 		}
@@ -98,22 +119,24 @@ func (h *history) approaches(ctx context.Context, c comparison) bool {
 type measurement struct {
 	comparison
 	ctx        context.Context
+	history    *history
 	time       int
 	candidates [][][]datalog.Value // by atom
 	values     []datalog.Value     // by variable; a string variable is zero while it is unbound
 	gaps       map[instance]gap
-	visit      func(strings uint64) // called for each binding
+	visit      func(strings stringList) // called for each binding
 }
 
-func newMeasurement(ctx context.Context, c comparison) *measurement {
+func newMeasurement(ctx context.Context, h *history, c comparison) *measurement {
 	return &measurement{
-		comparison: c, ctx: ctx, values: make([]datalog.Value, c.variables),
+		comparison: c, ctx: ctx, history: h, values: make([]datalog.Value, c.variables),
 		candidates: make([][][]datalog.Value, len(c.atoms)), gaps: map[instance]gap{},
 	}
 }
 
 // load makes all tuples of a round the candidates.
-func (m *measurement) load(h *history, time int) {
+func (m *measurement) load(time int) {
+	h := m.history
 	for i, a := range m.atoms {
 		m.candidates[i] = h.of(m.ctx, a.Relation)[min(cmp.Or(a.At, time), h.run.EOT())].all
 	}
@@ -121,12 +144,12 @@ func (m *measurement) load(h *history, time int) {
 
 // instance separates the bindings of a comparison, so that one node's values do not hide another's.
 type instance struct {
-	strings uint64 // a hash of those in the tuples
-	sign    int    // of left - right
+	strings stringList // those in the tuples
+	sign    int        // of left - right
 }
 
 // join binds the atoms from the given one on, and visits each binding.
-func (m *measurement) join(atom int, strings uint64) {
+func (m *measurement) join(atom int, strings stringList) {
 	if atom == len(m.atoms) {
 		m.visit(strings)
 		return
@@ -144,7 +167,7 @@ func (m *measurement) join(atom int, strings uint64) {
 	}
 }
 
-func (m *measurement) bind(a datalog.Atom, tuple []datalog.Value, strings uint64) (_ uint64, matches bool) {
+func (m *measurement) bind(a datalog.Atom, tuple []datalog.Value, strings stringList) (_ stringList, matches bool) {
 	for i, t := range a.Args {
 		want := t.Value
 		if t.Kind == datalog.Variable {
@@ -155,13 +178,13 @@ func (m *measurement) bind(a datalog.Atom, tuple []datalog.Value, strings uint64
 			return 0, false
 		}
 		if tuple[i].Type() == datalog.Text {
-			strings = mix(strings, tuple[i])
+			strings = m.history.extend(strings, tuple[i].Text())
 		}
 	}
 	return strings, true
 }
 
-func (m *measurement) record(strings uint64) {
+func (m *measurement) record(strings stringList) {
 	left, right := m.evaluate(m.left), m.evaluate(m.right)
 	key := instance{strings, cmp.Compare(left, right)}
 	if m.gaps[key] == nil {

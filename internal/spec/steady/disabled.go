@@ -25,7 +25,7 @@ func (h *history) everMatches(ctx context.Context, r *datalog.Rule, premise data
 			guards = append(guards, l.Atom)
 		}
 	}
-	m := newMeasurement(ctx, comparison{variables: len(r.Vars)})
+	m := newMeasurement(ctx, h, comparison{variables: len(r.Vars)})
 	last := h.run.EOT()
 	for time := last / 4; time <= last && ctx.Err() == nil; time++ {
 		excludes := func(guard datalog.Atom) bool {

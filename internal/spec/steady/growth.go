@@ -2,6 +2,7 @@ package steady
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"molly/datalog"
@@ -14,7 +15,7 @@ func (r Runs) Steady(ctx context.Context) (steady bool, pending *datalog.Rule) {
 	growing := r.growing(ctx)
 	var all []watched
 	for i, run := range r.List {
-		h := &history{run: run, rounds: map[datalog.RelID][]round{}}
+		h := &history{run: run, rounds: map[datalog.RelID][]round{}, lists: map[listCell]stringList{}}
 		for _, c := range h.comparisons(ctx, r.Relevant) {
 			all = append(all, watched{c, h, i, growing})
 		}
@@ -61,7 +62,7 @@ func (r Runs) growing(ctx context.Context) map[column]bool {
 // that grow, only the remainders count.
 func (r Runs) finiteStateRepeats(ctx context.Context, growing map[column]bool, all []watched) bool {
 	divisions := slices.DeleteFunc(slices.Clone(all), func(w watched) bool { return !w.wraps() })
-	remainders := func(time int) (list []uint64) {
+	remaindersAt := func(time int) (list []remainders) {
 		for _, w := range divisions {
 			list = append(list, w.remainders(ctx, time))
 		}
@@ -69,9 +70,14 @@ func (r Runs) finiteStateRepeats(ctx context.Context, growing map[column]bool, a
 	}
 	finite := without(growing)
 	last := r.List[0].EOT()
-	final, phases := r.state(ctx, last, finite), remainders(last)
+	final := r.stateAt(last, finite)
+	hash, phases := final.hash(ctx), remaindersAt(last)
 	for time := last / 2; time >= r.Calm && ctx.Err() == nil; time-- {
-		if r.state(ctx, time, finite) == final && slices.Equal(remainders(time), phases) {
+		earlier := r.stateAt(time, finite)
+		if earlier.hash(ctx) != hash {
+			continue
+		}
+		if slices.EqualFunc(remaindersAt(time), phases, remainders.equal) && earlier.equals(ctx, final) {
 			return true
 		}
 	}
@@ -108,23 +114,34 @@ func (w watched) wraps() bool {
 	return remainder && w.right.Kind == datalog.Constant && w.grows(*w.left.Left) && !w.grows(w.left)
 }
 
-// remainders hashes the values of the left side in a round. A growing set soon has every remainder,
-// so that of the largest dividend counts separately.
-func (w watched) remainders(ctx context.Context, time int) (sum uint64) {
-	distinct := map[uint64]bool{}
-	var largest, ofLargest int64
-	m := newMeasurement(ctx, w.comparison)
-	m.visit = func(strings uint64) {
-		remainder := m.evaluate(w.left)
-		distinct[mix(strings, datalog.Int(remainder))] = true
+// remainders are the values of the left side of a comparison in a round. A growing set soon has every
+// remainder, so that of the largest dividend counts separately.
+type remainders struct {
+	all       map[remainder]bool
+	ofLargest int64
+}
+
+type remainder struct {
+	strings stringList // of the binding
+	value   int64
+}
+
+func (a remainders) equal(b remainders) bool {
+	return a.ofLargest == b.ofLargest && maps.Equal(a.all, b.all)
+}
+
+func (w watched) remainders(ctx context.Context, time int) remainders {
+	found := remainders{all: map[remainder]bool{}}
+	var largest int64
+	m := newMeasurement(ctx, w.history, w.comparison)
+	m.visit = func(strings stringList) {
+		value := m.evaluate(w.left)
+		found.all[remainder{strings, value}] = true
 		if dividend := magnitude(m.evaluate(*w.left.Left)); dividend > largest {
-			largest, ofLargest = dividend, remainder
+			largest, found.ofLargest = dividend, value
 		}
 	}
-	m.load(w.history, time)
+	m.load(time)
 	m.join(0, 0)
-	for h := range distinct {
-		sum += h
-	}
-	return mix(sum, datalog.Int(ofLargest))
+	return found
 }

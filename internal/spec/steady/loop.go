@@ -13,16 +13,16 @@ func (r Runs) Loop(ctx context.Context) Cycle {
 		return cycle
 	}
 	finite, last := without(r.growing(ctx)), r.List[0].EOT()
-	states := make([]uint64, last+1)
+	hashes := make([]uint64, last+1)
 	for time := r.Calm; time <= last && ctx.Err() == nil; time++ {
-		states[time] = r.state(ctx, time, finite)
+		hashes[time] = r.stateAt(time, finite).hash(ctx)
 	}
 	for period := 1; 4*period <= last && ctx.Err() == nil; period++ {
 		from := last - period + 1
-		for from > r.Calm && states[from-1] == states[from-1+period] {
+		for from > r.Calm && hashes[from-1] == hashes[from-1+period] {
 			from--
 		}
-		if from <= last/2 {
+		if from <= last/2 && r.stateAt(from, finite).equals(ctx, r.stateAt(from+period, finite)) {
 			return Cycle{From: from, Period: period}
 		}
 	}

@@ -8,7 +8,6 @@ package steady
 
 import (
 	"context"
-	"hash/fnv"
 	"slices"
 
 	"molly/datalog"
@@ -38,13 +37,16 @@ type Cycle struct{ From, Period int }
 
 // Cycle returns the first state that repeats. Its Period is 0 if there is none.
 func (r Runs) Cycle(ctx context.Context) Cycle {
-	seen := map[uint64]int{}
+	seen := map[uint64][]int{} // times, by the hash of their state
 	for time := r.Calm; time <= r.List[0].EOT() && ctx.Err() == nil; time++ {
-		state := r.state(ctx, time, r.ranking(ctx, time))
-		if from, repeats := seen[state]; repeats {
-			return Cycle{From: from, Period: time - from}
+		now := r.stateAt(time, r.ranking(ctx, time))
+		hash := now.hash(ctx)
+		for _, from := range seen[hash] {
+			if now.equals(ctx, r.stateAt(from, r.ranking(ctx, from))) {
+				return Cycle{From: from, Period: time - from}
+			}
 		}
-		seen[state] = time
+		seen[hash] = append(seen[hash], time)
 	}
 	return Cycle{}
 }
@@ -105,31 +107,3 @@ func (r Runs) eachTuple(ctx context.Context, time int, visit func(column, []data
 }
 
 func magnitude(n int64) int64 { return max(n, -n) }
-
-// state hashes the set of tuples of a round.
-func (r Runs) state(ctx context.Context, time int, abstract abstraction) uint64 {
-	sum := uint64(time % max(r.Period, 1))
-	distinct := map[uint64]bool{}
-	r.eachTuple(ctx, time, func(c column, tuple []datalog.Value) {
-		h := mix(uint64(c.run), datalog.Int(int64(c.relation)))
-		for c.index = range tuple {
-			h = mix(h, abstract(c, tuple[c.index]))
-		}
-		if !distinct[h] {
-			distinct[h] = true
-			sum += h
-		}
-	})
-	return sum
-}
-
-// mix adds a value to a hash.
-func mix(h uint64, v datalog.Value) uint64 {
-	const odd = 0x9E3779B97F4A7C15
-	text := fnv.New64a()
-	text.Write([]byte(v.Text()))
-	h = h*odd + text.Sum64() + uint64(v.Number())
-	h = (h ^ h>>32) * odd
-	h = (h ^ h>>29) * odd
-	return h ^ h>>32
-}
