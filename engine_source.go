@@ -21,7 +21,7 @@ import (
 //go:embed verify/*.go verify/*/*.go verify/internal/*/*.go verify/prove/internal/*/*.go
 //go:embed export/*/*.go viz/*.go viz/*/*.go viz/internal/*/*.go explore/*.go explore/*/*.go
 //go:embed node/*.go node/dedalus/*.go node/predicate/*.go node/trace/*.go
-//go:embed internal/base/*/*.go internal/spec/*/*.go internal/explain/*/*.go internal/spec/edition/first
+//go:embed internal/base/*/*.go internal/spec/*/*.go internal/explain/*/*.go internal/spec/frozen/first
 //go:embed internal/front/render/*/*.go internal/front/verification/*.go
 //go:embed internal/decide/*.go internal/machine/*.go internal/random/*.go internal/tolerance/*.go
 //go:embed internal/guided/*.go internal/rounds/*.go internal/induction/*/*.go

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"molly/datalog"
 	"molly/dedalus/internal/ast"
@@ -36,7 +37,7 @@ func (p *Program) WithConstants(ctx context.Context, constants ...Constant) (*Pr
 	return q.Reload(ctx, p.parsed())
 }
 
-// constants substitutes the values of constants in all clauses, and reports whether it succeeded.
+// constants substitutes the values of constants in the clauses that see them, and reports whether it succeeded.
 func (ld *loading) constants() bool {
 	byName := map[string]*ast.Constant{}
 	ok := true
@@ -46,7 +47,8 @@ func (ld *loading) constants() bool {
 	}
 	for _, k := range ld.Consts {
 		if first := byName[k.Name]; first != nil {
-			fail(k.Span, fmt.Sprintf("constant %s is declared twice", k.Name), "", ld.Note(first.Span, "first declared here"))
+			fail(k.Span, fmt.Sprintf("constant %s is declared twice", k.Name), ld.redeclarationHint(first, k),
+				ld.Note(first.Span, "first declared here"))
 			if k.Value.Compare(first.Value) < 0 { // keep the smaller value, so that later diagnostics do not depend on the clause order
 				first.Value = k.Value
 			}
@@ -71,9 +73,13 @@ func (ld *loading) constants() bool {
 		k.Value, k.Given = v, true
 	}
 	substitute := func(v *ast.Expr) {
-		if k := byName[v.Name]; k != nil {
+		switch k := byName[v.Name]; {
+		case k == nil:
+		case ld.Sees(v.Span, k):
 			k.Used = true
 			v.Kind, v.Value, v.Name = datalog.Constant, k.Value, ""
+		case k.Namesake == nil:
+			k.Namesake = new(v.Span)
 		}
 	}
 	for _, e := range ld.DeclaredValues() {
@@ -84,7 +90,7 @@ func (ld *loading) constants() bool {
 			return false
 		}
 		for _, col := range c.Cols {
-			if k := byName[col.Name]; k != nil && col.Aggregate != datalog.NoAggregate {
+			if k := byName[col.Name]; k != nil && col.Aggregate != datalog.NoAggregate && ld.Sees(c.Span, k) {
 				fail(col.Expr.Span, fmt.Sprintf("%s is a constant, but %s requires a variable", k.Name, col.AggregateName()),
 					"rename the variable", ld.Note(k.Span, "the constant"))
 			}
@@ -97,6 +103,25 @@ func (ld *loading) constants() bool {
 	return ok
 }
 
+// redeclarationHint advises a user who declares a bundled constant again, presumably to set it.
+func (ld *loading) redeclarationHint(a, b *ast.Constant) string {
+	if ld.Bundled[a.Pos.File] == ld.Bundled[b.Pos.File] {
+		return ""
+	}
+	return fmt.Sprintf("to set the constant of the bundled spec, use -D %s=VALUE; otherwise rename yours", a.Name)
+}
+
+// confinedConstants lists a file's constants that are named like a variable of a bundled file.
+func (ld *loading) confinedConstants(file string) string {
+	var names []string
+	for _, k := range ld.Consts {
+		if k.Namesake != nil && k.Pos.File == file {
+			names = append(names, k.Name)
+		}
+	}
+	return strings.Join(names, " ")
+}
+
 // noteCompared records the constants in the comparisons of a clause, before they lose their names.
 func (ld *loading) noteCompared(c *ast.Clause, byName map[string]*ast.Constant) {
 	for _, l := range c.Body {
@@ -105,7 +130,7 @@ func (ld *loading) noteCompared(c *ast.Clause, byName map[string]*ast.Constant) 
 		}
 		note := func(v *ast.Expr) {
 			k := byName[v.Name]
-			if k == nil {
+			if k == nil || !ld.Sees(v.Span, k) {
 				return
 			}
 			if ld.compared == nil {

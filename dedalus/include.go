@@ -28,6 +28,9 @@ func (ld *loading) lookUp(from *source, name string) (f fileRef, text, problem s
 // candidates lists the paths of an included file: in the directory of the including file, then those
 // of the root files, then the include directories.
 func (ld *loading) candidates(from *source, name string) (list []fileRef) {
+	if ld.closed && from.Library { // a bundled file can still include its neighbors
+		return []fileRef{from.dir.join(name)}
+	}
 	if ld.closed {
 		return nil
 	}
@@ -47,7 +50,7 @@ func (ld *loading) candidates(from *source, name string) (list []fileRef) {
 
 // search reads the first candidate that exists.
 func (ld *loading) search(from *source, name string) (f fileRef, text, problem string) {
-	if ld.closed {
+	if ld.closed && !from.Library {
 		return f, "", fmt.Sprintf("cannot include %q", name)
 	}
 	if name == "" {

@@ -47,7 +47,7 @@ func (ld *loading) load(files []string, open func(name string) *source) (*Progra
 	if len(files) == 0 {
 		ld.Fail(ast.Span{}, "file", "no file is given", "")
 	}
-	return ld.finish()
+	return ld.finishWithEdition()
 }
 
 // ParseString parses and checks source text, which cannot include files.
@@ -61,7 +61,7 @@ func (l Loader) ParseString(name, src string) (*Program, Diagnostics) {
 	ld := newLoading(l)
 	ld.closed = true
 	ld.read(newSource(Source{Name: name, Named: true, Text: src}, directory{}))
-	return ld.finish()
+	return ld.finishWithEdition()
 }
 
 // open reads a root file. It returns nil for a duplicate or on error.
@@ -138,6 +138,7 @@ func (ld *loading) openStdin() *source {
 func (ld *loading) read(s *source) {
 	ld.Add(s.lines)
 	ld.sources = append(ld.sources, s.Source)
+	ld.Bundled[s.Name] = s.bundled
 	if !s.checkEncoding(ld.Reporter) {
 		ld.Broken = true
 		return
@@ -250,6 +251,9 @@ func (ld *loading) finish() (*Program, Diagnostics) {
 	}
 	for _, k := range ld.Consts {
 		p.constants = append(p.constants, Constant{k.Name, k.Value, k.Given})
+	}
+	for i := range p.sources {
+		p.sources[i].confined = ld.confinedConstants(p.sources[i].Name)
 	}
 	p.markDeadRules()
 	return p, withoutIgnored(ld.ignore, found)

@@ -56,7 +56,7 @@ type loading struct {
 func newLoading(l Loader) *loading {
 	r := report.New()
 	r.Ctx = l.Context
-	u := &unit.Unit{Reporter: r, Build: build.Builder{Reporter: r}}
+	u := &unit.Unit{Reporter: r, Build: build.Builder{Reporter: r}, Bundled: map[string]bool{}}
 	return &loading{Unit: u, loader: l, shapes: map[factShape]int{}, seen: map[string]bool{}}
 }
 

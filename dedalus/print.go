@@ -9,10 +9,11 @@ import (
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/internal/lower"
 	"molly/dedalus/syntax"
+	"molly/internal/spec/frozen"
 )
 
 // String returns the program as Dedalus text, one clause per line, in source order with includes
-// expanded. It parses to the same program, except for positions.
+// expanded. It parses to the same program, except for positions and the names of variables.
 func (p *Program) String() string {
 	var b strings.Builder
 	b.WriteString(p.settings.String())
@@ -64,12 +65,46 @@ func (p *Program) writeSources(b *strings.Builder) {
 		fmt.Fprintf(b, "role %s = %s;\n", r.Name, strings.Join(nodes, ", "))
 	}
 	for _, s := range p.sources {
+		renamed := p.namesakes(s)
 		for c := range syntax.ScanClauses(s.Name, s.Text) {
 			if n := c.Tree(); n.Include == nil && n.Const == nil && n.Role == nil && !p.isExtendedQueue(n) {
-				b.WriteString(ast.OneLine(c) + "\n")
+				b.WriteString(renameVariables(ast.OneLine(c), renamed) + "\n")
 			}
 		}
 	}
+}
+
+// namesakes returns unused names for the variables of a bundled source that are named like a constant
+// of another file. In a single text, that constant would replace them.
+func (p *Program) namesakes(s Source) map[string]string {
+	renamed := map[string]string{}
+	for _, other := range p.sources {
+		for _, name := range strings.Fields(other.confined) {
+			if !s.bundled || other.Name == s.Name || frozen.Imports(s.Name, name) {
+				continue
+			}
+			unused := name + "_"
+			for slices.ContainsFunc(p.sources, func(s Source) bool { return strings.Contains(s.Text, unused) }) {
+				unused += "_"
+			}
+			renamed[name] = unused
+		}
+	}
+	return renamed
+}
+
+// renameVariables replaces variables in the text of one clause.
+func renameVariables(line string, renamed map[string]string) string {
+	if len(renamed) == 0 {
+		return line
+	}
+	c := syntax.Parse("", line).Clauses[0]
+	for i, role := range slices.Backward(c.Roles()) {
+		if t := c.Tokens[i]; role == syntax.RoleVariable && renamed[t.Value] != "" {
+			line = line[:t.Pos.Offset] + renamed[t.Value] + line[t.Pos.Offset+len(t.Value):]
+		}
+	}
+	return line
 }
 
 // isExtendedQueue reports whether a clause declares a queue that a later declaration replaces.

@@ -61,9 +61,7 @@ func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit
 	for i := range ld.reloaded {
 		ld.reloaded[i].Text = files[i].Text
 	}
-	for len(ld.sources) < len(ld.reloaded) {
-		ld.rereadNext()
-	}
+	ld.rereadAll()
 	q, found := ld.finish()
 	if q == nil {
 		return nil, found
@@ -73,6 +71,12 @@ func (p *Program) reload(ctx context.Context, files []*syntax.File, meaning unit
 		return nil, append(found, Diagnostic{Severity: Error, Code: "invariant", Message: err.Error()})
 	}
 	return q, found
+}
+
+func (ld *loading) rereadAll() {
+	for len(ld.sources) < len(ld.reloaded) {
+		ld.rereadNext()
+	}
 }
 
 // rereadNext reads the next source of a reloaded program. Its includes are expanded in place again,

@@ -10,6 +10,7 @@ import (
 	"molly/dedalus/internal/report"
 	"molly/dedalus/syntax"
 	"molly/internal/base/textfile"
+	"molly/internal/spec/frozen"
 )
 
 // Source is a source file of a program.
@@ -29,6 +30,8 @@ type Source struct {
 
 	raw        string    // the content before decoding
 	includedBy inclusion // the clause that has loaded it, unless Named
+	bundled    bool      // it was loaded with the text that Molly ships; Library is also set for other file systems
+	confined   string    // its constants that are named like a variable of a bundled file
 }
 
 // inclusion identifies an include clause by its file and its quoted name, which survive edits.
@@ -62,7 +65,9 @@ func newSource(s Source, f directory) *source {
 
 func (f fileRef) source(text string, named bool) Source {
 	s := Source{Name: f.path, Named: named, Text: text, Library: f.library != nil}
-	if !s.Library {
+	if s.Library {
+		s.bundled = frozen.Is(f.path, text)
+	} else {
 		s.Path = f.real()
 	}
 	return s

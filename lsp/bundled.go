@@ -10,6 +10,8 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/dedalus/syntax"
+	"molly/internal/spec/frozen"
 	"molly/protocols"
 )
 
@@ -28,6 +30,15 @@ func bundledPath(name string) string {
 }
 
 func (s symbol) isBundled() bool { return isBundled(s.file) }
+
+// seesConstant reports whether a constant of its program is visible in a file. In a bundled file, the
+// name is otherwise that of a variable.
+func seesConstant(file string, f *syntax.File, name string) bool {
+	declares := func(c *syntax.Clause) bool {
+		return c.Declares() == syntax.RoleConstant && c.Tokens[1].Value == name
+	}
+	return !isBundled(file) || frozen.Imports(bundledPath(file), name) || slices.ContainsFunc(f.Clauses, declares)
+}
 
 // outsideBundled moves a diagnostic from a bundled file to the root file of its program, and
 // removes the fixes that would edit a bundled file.

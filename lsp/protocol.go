@@ -150,6 +150,7 @@ type codeDescription struct {
 const (
 	severityError   = 1
 	severityWarning = 2
+	severityInfo    = 3
 )
 
 // tagUnnecessary makes an editor fade out the range.

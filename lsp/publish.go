@@ -179,8 +179,11 @@ func (n *snapshot) toProtocol(s *Server, file string, d dedalus.Diagnostic, root
 	if _, known := dedalus.CodeNamed(d.Code); known && s.options.Docs != "" {
 		shown.CodeDescription = &codeDescription{s.options.Docs + "lint.md#" + d.Code}
 	}
-	if d.Severity == dedalus.Warning {
+	switch d.Severity {
+	case dedalus.Warning:
 		shown.Severity = severityWarning
+	case dedalus.Info:
+		shown.Severity = severityInfo
 	}
 	if d.Code == "unread" || d.Code == "single-use" {
 		shown.Tags = []int{tagUnnecessary}

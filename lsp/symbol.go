@@ -182,7 +182,7 @@ func (n *snapshot) occurrences(path, name string, k kind) []symbol {
 		return n.index(path).relations[name]
 	}
 	f := n.syntax(path)
-	if f == nil || !n.mentions(path, name) {
+	if f == nil || !n.mentions(path, name) || (k == constant && !seesConstant(path, f, name)) {
 		return nil
 	}
 	var list []symbol

@@ -52,6 +52,9 @@ var released string
 // LegacyDigests returns the digests under which earlier releases may have stored a program: those
 // of its files with either line ending, and of released library files with the same tokens.
 func LegacyDigests(p *dedalus.Program) []string {
+	if slices.ContainsFunc(p.Sources(), hasConfinedConstant) {
+		return nil
+	}
 	var digests []string
 	// Earlier releases misread a lone CR, so their results for such a file do not apply.
 	if !slices.ContainsFunc(p.Sources(), hasLoneCR) {
@@ -69,6 +72,12 @@ func LegacyDigests(p *dedalus.Program) []string {
 		digests = append(digests, hashSources(p, func(s dedalus.Source) string { return releasedHash(release, s) }))
 	}
 	return digests
+}
+
+// hasConfinedConstant reports whether earlier releases replaced a variable of a bundled spec by a
+// constant of s. Only then does its identity depend on more than its text.
+func hasConfinedConstant(s dedalus.Source) bool {
+	return s.Identity() != dedalus.Source{Name: s.Name, Text: s.Text}.Identity()
 }
 
 func hasLoneCR(s dedalus.Source) bool {
@@ -97,6 +106,10 @@ func (c *Certificate) checkProgram(p *dedalus.Program) error {
 	}
 	if legacy && slices.Contains(LegacyDigests(p), c.Program) {
 		return nil
+	}
+	if slices.ContainsFunc(p.Sources(), hasConfinedConstant) {
+		return invalid("the certificate is for another program, or from a release in which a constant " +
+			"replaced a variable of the bundled spec; reissue it with verify --certificate")
 	}
 	cause := "the clauses or directives have changed"
 	if first := p.Sources()[0]; first.Library {

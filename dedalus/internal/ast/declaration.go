@@ -42,6 +42,8 @@ type Constant struct {
 	Value datalog.Value
 	Given bool // the loader overrides the value
 	Used  bool
+	// Namesake is a variable with the same name in a bundled file that does not see the constant, or nil.
+	Namesake *Span
 }
 
 // Queue lists message relations of which a node handles one tuple per round.

@@ -57,7 +57,7 @@ func similarVariables(u *unit.Unit, c *ast.Clause) {
 			return
 		}
 		for _, k := range u.Consts {
-			if k.Name != v.Name && strings.EqualFold(k.Name, v.Name) {
+			if k.Name != v.Name && strings.EqualFold(k.Name, v.Name) && u.Sees(v.Span, k) {
 				reported[v.Name] = true
 				u.Warn(v.Span, "case", fmt.Sprintf("variable %s and constant %s differ only in case", v.Name, k.Name),
 					"use the constant's spelling, or rename the variable", u.Note(k.Span, k.Name+" is here"))

@@ -107,9 +107,19 @@ func Definitions(u *unit.Unit) {
 	}
 	for _, k := range u.Consts {
 		if !k.Used && !failed {
-			u.Warn(k.Span, "unread", fmt.Sprintf("unused constant %s", k.Name), "")
+			unusedConstant(u, k)
 		}
 	}
+}
+
+func unusedConstant(u *unit.Unit, k *ast.Constant) {
+	message := "unused constant " + k.Name
+	if k.Namesake == nil {
+		u.Warn(k.Span, "unread", message, "")
+		return
+	}
+	u.Warn(k.Span, "unread", message, "a constant does not replace a variable of a bundled spec",
+		u.Note(*k.Namesake, k.Name+" is a variable here"))
 }
 
 func readNames(u *unit.Unit) (names []string) {

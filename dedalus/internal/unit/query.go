@@ -11,6 +11,7 @@ import (
 	"molly/dedalus/internal/ast"
 	"molly/dedalus/syntax"
 	"molly/internal/base/nearest"
+	"molly/internal/spec/frozen"
 )
 
 // Rename returns the edits that rename a relation.
@@ -254,6 +255,13 @@ func (u *Unit) DeclaresProperty() bool { return u.Transients != nil || u.Lineari
 // IsHistory reports whether a relation has the calls or returns of a linearizable declaration.
 func (u *Unit) IsHistory(name string) bool {
 	return slices.ContainsFunc(u.Linearizables, func(l *ast.Linearizable) bool { return l.Call.Name == name || l.Done.Name == name })
+}
+
+// Sees reports whether a constant is visible at a position. The user's files see every constant. A
+// bundled file sees only those that it was written for, so that its variables remain variables.
+func (u *Unit) Sees(at ast.Span, k *ast.Constant) bool {
+	file := at.Pos.File
+	return !u.Bundled[file] || k.Pos.File == file || frozen.Imports(file, k.Name)
 }
 
 // DeclaredValues lists the expressions in declarations, in which constants can occur.

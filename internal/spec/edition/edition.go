@@ -1,12 +1,12 @@
-// Package edition keeps the first edition of the bundled specs that have gained invariants since
-// release 0.10.0. Their protocols behave the same, so a stored result for the first edition is still true of
-// the invariants that it has.
+// Package edition matches stored files with the first edition of the bundled specs that have gained
+// invariants since release 0.10.0. Their protocols behave the same, so a stored result for the first
+// edition is still true of the invariants that it has.
 package edition
 
 import (
 	"cmp"
 	"context"
-	"embed"
+	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -14,27 +14,21 @@ import (
 
 	"molly/dedalus"
 	"molly/dedalus/syntax"
-	"molly/protocols"
+	"molly/internal/spec/frozen"
 )
 
 // Current is the number of the edition in package protocols.
 const Current = 2
 
-//go:embed first
-var first embed.FS
-
-// firstText returns the first edition of a source, or "" unless it has the clauses of a revised spec.
+// firstText returns the first edition of a source, or "" unless it has exactly the clauses of the second.
 func firstText(s dedalus.Source) string {
-	name := strings.TrimSuffix(filepath.Base(s.Name), ".ded")
-	old, err := first.ReadFile("first/" + name + ".txt")
-	if err != nil {
-		return ""
+	name := strings.TrimSuffix(filepath.Base(s.Name), ".ded") + ".ded"
+	for _, r := range frozen.Revisions {
+		if path.Base(r.Path) == name && s.Identity() == r.Identity {
+			return r.First()
+		}
 	}
-	current, _ := protocols.Text("consensus/" + name)
-	if s.Identity() != (dedalus.Source{Name: s.Name, Text: current}).Identity() {
-		return ""
-	}
-	return string(old)
+	return ""
 }
 
 // Named reports whether a program was loaded by the bundled name of a revised spec.

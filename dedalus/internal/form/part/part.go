@@ -54,7 +54,7 @@ func messagePattern(u *unit.Unit, n *syntax.Pattern) bool {
 func distinctVariables(u *unit.Unit, n *syntax.Pattern) bool {
 	for i, c := range n.Columns {
 		name, at := c.Name.Value, ast.SpanOf(c.Name)
-		if slices.ContainsFunc(u.Consts, func(k *ast.Constant) bool { return k.Name == name }) {
+		if slices.ContainsFunc(u.Consts, func(k *ast.Constant) bool { return k.Name == name && u.Sees(at, k) }) {
 			u.Fail(at, "part", name+" is a constant, but a part declaration needs a variable or `_`", "rename the variable")
 			return false
 		}
