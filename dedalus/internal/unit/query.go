@@ -261,7 +261,9 @@ func (u *Unit) IsHistory(name string) bool {
 // bundled file sees only those that it was written for, so that its variables remain variables.
 func (u *Unit) Sees(at ast.Span, k *ast.Constant) bool {
 	file := at.Pos.File
-	return !u.Bundled[file] || k.Pos.File == file || frozen.Imports(file, k.Name)
+	// A second declaration in another file is an error, which must not cause further ones.
+	declaredHere := func(own *ast.Constant) bool { return own.Name == k.Name && own.Pos.File == file }
+	return !u.Bundled[file] || slices.ContainsFunc(u.Consts, declaredHere) || frozen.Imports(file, k.Name)
 }
 
 // DeclaredValues lists the expressions in declarations, in which constants can occur.
