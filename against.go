@@ -70,10 +70,10 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 		result.EOT = fixed.Run.EOT()
 	}
 	if len(fixed.Violated) > 0 {
-		result.Violated = fixed.Violated[0].Describe(fixed.Run.Program())
+		result.Violated = focus.First(fixed.Run.Program(), fixed.Violated).Describe(fixed.Run.Program())
 		return result, nil, nil
 	}
-	told, err := story.Tell(ctx, x.Run, focus.Goals(x.Run.Program(), x.Violated)[0].Fact)
+	told, err := story.Tell(ctx, x.Run, focus.First(x.Run.Program(), x.Violated).Goal().Fact)
 	if err != nil {
 		return nil, nil, err
 	}

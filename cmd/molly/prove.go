@@ -16,6 +16,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/explain/focus"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
@@ -213,6 +214,11 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 	}
 	e.warn(v.Warnings)
 	proof.Minimized = v
+	// Under the witness's bounds, fewer faults may leave an obligation pending, which is not the reported bug.
+	if focus.Outranks(e.Datalog(), proof.Witness.Violated, v.Findings[0].Violated) {
+		proof.Unminimized, proof.Why, err = explainWitness(shown, e, proof.Witness, f.sources.json)
+		return err
+	}
 	proof.Why, err = (&report{session: e, verdict: v, brief: f.sources.json}).explained(shown)
 	if err == nil && proof.Witness.Loop.To > 0 && proof.Why.Outlook.Clears > 0 {
 		return explainLoop(shown, e, proof)

@@ -116,10 +116,11 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 
 // explainedFirst orders violations to match their summary, which may be nil or the caller's own.
 func explainedFirst(s Subject, list []verify.Violation, summary *provenance.Summary) []verify.Violation {
-	if summary != nil && summary.Violated.Relation != s.Program.Never {
+	ordered := focus.Order(s.Program, list)
+	if summary != nil && len(list) > 0 && summary.Violated.Relation != ordered[0].Goal().Relation {
 		return list
 	}
-	return focus.Order(s.Program, list)
+	return ordered
 }
 
 // lastViolation returns the time after which no event can be a cause of a finding.

@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/internal/explain/focus"
 	"molly/verify"
 	"molly/verify/expect"
 )
@@ -31,6 +32,7 @@ func Found(s Subject, p *dedalus.Program, f verify.Finding) dedalus.Diagnostic {
 		Severity: dedalus.Error, Code: CodeCounterexample, Width: 1, Hint: s.Command("explain", f.Scenario),
 		Message: s.Name() + " can violate its invariant under " + s.Spec.String() + ": " + faults,
 	}
+	f.Violated = focus.Order(s.Program, f.Violated)
 	for _, v := range f.Violated[:min(len(f.Violated), MostViolations)] {
 		d.Message += "\n" + v.Describe(s.Program)
 	}

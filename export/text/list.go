@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/focus"
 	"molly/verify"
 )
 
@@ -30,7 +31,7 @@ func Listed(w io.Writer, style Style, s Subject, number int, f verify.Finding, g
 	} else {
 		p.printf("  Violated\n")
 	}
-	violated := verify.Separate(s.Program, f.Violated)
+	violated := verify.Separate(s.Program, focus.Order(s.Program, f.Violated))
 	shown := violated[:min(MostViolations, len(violated))]
 	for _, v := range shown {
 		p.printf("    %s\n%s", v.Describe(s.Program), indent(indent(indent(instead(s, v)))))

@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/explain/focus"
 	"molly/internal/front/render/scope"
 	"molly/internal/spec/implies"
 	"molly/verify"
@@ -24,7 +25,7 @@ type Proof struct {
 	*prove.Result
 	Minimized     *verify.Verdict // under the bounds of a counterexample; nil if verify found none in time
 	Looping       *verify.Finding // the witness, if it is shown because Minimized ends in a longer run
-	Unminimized   *verify.Finding // the witness, if it is shown because there is no Minimized
+	Unminimized   *verify.Finding // the witness, if Minimized is nil or lacks its kind of violation
 	Why           Explained       // of Looping or Unminimized, or else of Minimized
 	NoPass        string          // see [prove.Result.Inconclusive]
 	Doubt         string          // see [dedalus.Diagnostics.Doubt]
@@ -218,6 +219,10 @@ func (p *printer) refuted(s Subject, r Proof) {
 		p.printf("\nThis run is explained below, because the minimal counterexample under %v disappears in a longer run.\n", s.shown(w.Spec))
 		r.Why.loops = true
 		p.finding(s, *r.Looping, r.Why, verdictLines-frameLines)
+	} else if r.Minimized != nil && r.Unminimized != nil {
+		p.printf("\nThis run may not be minimal. The minimal counterexample under %v violates another invariant.\n",
+			s.shown(w.Spec))
+		p.finding(s, *r.Unminimized, r.Why, verdictLines-frameLines)
 	} else if v := r.Minimized; v != nil && v.Complete {
 		p.printf("\nA minimal counterexample under %v follows.\n", s.shown(w.Spec))
 		p.finding(s, v.Findings[0], r.Why, verdictLines-frameLines)
@@ -227,7 +232,7 @@ func (p *printer) refuted(s Subject, r Proof) {
 		p.printf("\nThis run may not be minimal.%s\n", adviseMinimizing(s, r, "To minimize it"))
 	} else {
 		p.section("Violated")
-		for _, violation := range w.Violated {
+		for _, violation := range focus.Order(s.Program, w.Violated) {
 			p.printf("  %s\n", violation.Describe(s.Program))
 		}
 		p.printf("\nTo reproduce: %s\nMinimization did not finish.%s\n",

@@ -6,8 +6,8 @@ import (
 	"molly/provenance"
 )
 
-// Cause summarizes the steps that lead to the first violation, taking never before transient
-// relations. Tuples are Dedalus text, in which _ matches any value.
+// Cause summarizes the steps that lead to the first violation, taking never before the other
+// invariants. Tuples are Dedalus text, in which _ matches any value.
 type Cause struct {
 	Conflict  []CauseTuple    `json:"conflict"`            // the tuples that together violate the invariant
 	Invariant *Position       `json:"invariant,omitempty"` // the rule that reads the conflicting tuples

@@ -8,6 +8,7 @@ import (
 
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/explain/focus"
 	"molly/internal/spec/counter"
 	"molly/verify/prove"
 )
@@ -100,7 +101,7 @@ func (o *Outcome) label() string {
 // DescribeBreak returns a line on a row that breaks. It does not depend on the other rows.
 func DescribeBreak(row *Row) string {
 	o := row.Decisive()
-	return row.Name + " breaks " + row.class(o) + ": " + o.Violated[0].Describe(row.program)
+	return row.Name + " breaks " + row.class(o) + ": " + focus.First(row.program, o.Violated).Describe(row.program)
 }
 
 func (r *Row) ifRestarted() bool {
@@ -160,7 +161,7 @@ func (r *Result) FirstWithBreak(row *Row) *Row {
 // DescribeViolation returns sentences about the violation in a row that breaks.
 func (r *Result) DescribeViolation(row *Row) []string {
 	o := row.Decisive()
-	violation := o.Violated[0].Describe(r.ProgramOf(row))
+	violation := focus.First(r.ProgramOf(row), o.Violated).Describe(r.ProgramOf(row))
 	if more := len(o.Violated) - 1; more > 0 {
 		violation += " (and " + numeral.Count(more, "more violation") + ")"
 	}

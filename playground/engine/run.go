@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/focus"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
 	"molly/viz/svg"
@@ -84,7 +85,7 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 		Name: sc.String(), Words: sc.Summary(), Command: q.Subject().Command("run", sc), EOT: q.Spec.EOT,
 		Holds: len(ran.Violated) == 0, Vacuous: ran.Vacuous, Violated: []Goal{}, Nodes: map[string]string{},
 	}
-	for _, v := range ran.Violated {
+	for _, v := range focus.Order(q.Datalog(), ran.Violated) {
 		out.Violated = append(out.Violated, Goal{v.Describe(q.Datalog()), q.Datalog().FormatFact(v.Goal().Fact)})
 	}
 	for _, n := range q.Nodes {

@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/focus"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz/sample"
@@ -88,7 +89,7 @@ const maxViolations = 8
 // violations describes each violation, with the conflict of the first.
 func violations(p *datalog.Program, list []verify.Violation, conflict string) []string {
 	var taught []string
-	for i, v := range list {
+	for i, v := range focus.Order(p, list) {
 		if i == maxViolations {
 			return append(taught, "and "+numeral.Count(len(list)-i, "tuple")+" more")
 		}
