@@ -30,6 +30,15 @@ func (h *History) Writing(f eval.FactID) (Binding, bool) {
 	return b, true
 }
 
+// IsKept reports whether a rule carries a tuple of a stored relation into the next round. If the run
+// ends or the node stops before that round, it reports whether the relation has such a rule.
+func (h *History) IsKept(tuple datalog.Fact) bool {
+	node, next := h.NodeOf(tuple), tuple.Time+1
+	_, down := h.Run.Scenario.OutageAt(node, next)
+	continues := next <= h.Run.EOT() && !down && !h.IsPaused(node, next)
+	return h.Carried[tuple.Relation] && (!continues || h.Has(At(tuple, next)))
+}
+
 // Changed returns the tuples with the key of a tuple that appear and disappear at its time.
 func (h *History) Changed(tuple datalog.Fact) (added, removed []datalog.Fact) {
 	key := h.KeyPattern(tuple)
@@ -164,25 +173,4 @@ func (h *History) Deletion(tuple datalog.Fact) (eval.FactID, bool) {
 		}
 	}
 	return 0, false
-}
-
-// Outgrown returns the maximum or minimum that is already past the value of a missing tuple. No further
-// derivation of that value would make the tuple hold.
-func (h *History) Outgrown(missing datalog.Fact) (eval.FactID, bool) {
-	extreme, group := h.Program.Relations[missing.Relation].Extreme, h.KeyPattern(missing)
-	if rules := h.Rules[missing.Relation]; len(rules) == 1 && h.IsView(missing.Relation) {
-		copy(group.Args, missing.Args)
-		for i, column := range rules[0].Head.Args {
-			if column.Aggregate != datalog.NoAggregate {
-				extreme = column.Aggregate
-				group.Args[i] = datalog.Value{}
-			}
-		}
-	}
-	current := h.Find(group)
-	if len(current) != 1 || slices.ContainsFunc(missing.Args, IsAny) {
-		return 0, false
-	}
-	order := datalog.CompareTuples(h.Run.Args(current[0]), missing.Args)
-	return current[0], (extreme == datalog.Max && order > 0) || (extreme == datalog.Min && order < 0)
 }

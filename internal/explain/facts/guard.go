@@ -26,6 +26,8 @@ type Guard struct {
 	Keeps bool
 	// Option is set for a Positive guard of a wait if the node only has to take Tuple.
 	Option *Option
+	// Actual is set for a Positive guard of a wait if Tuple has another value; see [History.Actual].
+	Actual *datalog.Fact
 
 	Attempt   Binding
 	Literal   int

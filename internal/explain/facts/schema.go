@@ -16,6 +16,7 @@ type Schema struct {
 	// helper serves, or NoRelation.
 	Served   []datalog.RelID
 	Stored   []bool // a source relation that @next rules write, or a ghost
+	Carried  []bool // a stored relation that is persistent, or whose tuples an @next rule copies
 	Stable   []bool // a source relation that survives an outage
 	Sent     []bool // a source relation that @async rules derive
 	Input    []bool // a source relation with optional or timed facts
@@ -31,7 +32,7 @@ func NewSchema(p *datalog.Program) *Schema {
 	s := &Schema{
 		Program: p, Rules: make([][]*datalog.Rule, n), Served: make([]datalog.RelID, n),
 		Stored: make([]bool, n), Sent: make([]bool, n), Input: make([]bool, n),
-		Observer: eval.Observed(p), readersOf: make([][]*datalog.Rule, n),
+		Carried: make([]bool, n), Observer: eval.Observed(p), readersOf: make([][]*datalog.Rule, n),
 	}
 	s.Paused, _ = p.Lookup(p.Paused)
 	for _, r := range p.Relations {
@@ -51,6 +52,7 @@ func NewSchema(p *datalog.Program) *Schema {
 			s.Served[i] = datalog.NoRelation
 		}
 		s.Stored[i] = r.For == "" && (r.Ghost || r.Key != nil)
+		s.Carried[i] = s.Stored[i]
 	}
 	for i := range p.Rules {
 		r := &p.Rules[i]
@@ -68,6 +70,7 @@ func NewSchema(p *datalog.Program) *Schema {
 			s.Sent[served] = s.Sent[served] || r.Timing == datalog.Asynchronous
 			keeps := head == served || s.Purpose(head) == datalog.StoredHelper
 			s.Stored[served] = s.Stored[served] || (r.Timing == datalog.Inductive && keeps)
+			s.Carried[served] = s.Carried[served] || (keeps && s.carries(r))
 		}
 	}
 	for _, r := range inputRelations(p) {
@@ -90,6 +93,14 @@ func NewSchema(p *datalog.Program) *Schema {
 		}
 	}
 	return s
+}
+
+// carries reports whether a rule copies a tuple into the next round at a node that is not paused.
+func (s *Schema) carries(r *datalog.Rule) bool {
+	needsPause := slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && l.Atom.Relation == s.Paused
+	})
+	return r.Timing == datalog.Inductive && !needsPause && s.Copied(r) >= 0
 }
 
 // inputRelations lists the relations that a scenario can supply. A program may list only the inputs of one run.

@@ -44,7 +44,11 @@ func (x *Index) gainAt(f eval.FactID) *Step {
 		return s
 	}
 	s.basis = func() *reads { return x.expand(f) }
-	if b, ok := x.Writing(f); ok && x.Program.IsDefault(b.Rule) {
+	b, ok := x.Writing(f)
+	written := ok && b.Rule.Timing == datalog.Inductive
+	EditDetail[ChangeDetail](s).Unstored = x.Stored[fact.Relation] && !written && !x.IsKept(fact)
+	EditDetail[ChangeDetail](s).Given = !ok
+	if ok && x.Program.IsDefault(b.Rule) {
 		EditDetail[ChangeDetail](s).Defaulted = true
 		x.explainDefault(s)
 	} else if ok {

@@ -82,6 +82,9 @@ type ChangeDetail struct {
 	OnArrival bool           // it only stores a message of the same relation
 	Defaulted bool           // its tuple is the default value of a keyed relation
 	Restored  bool           // an outage brings its old tuple back from the disk
+	// Unstored is set if no @next rule writes or keeps the tuple, although its relation is stored.
+	Unstored bool
+	Given    bool // no rule derives the tuple, because the program states it
 
 	ballot   bool // it only records a message, with its sender, for a count
 	passedOn bool // a chain carries its value into a message or another relation

@@ -128,6 +128,9 @@ func (s *Step) Claims() (list []Claim) {
 		if g.Kind != datalog.Comparison && g.Option == nil {
 			list = append(list, Claim{Fact: g.Tuple, Holds: g.Kind == datalog.Negative})
 		}
+		if g.Actual != nil {
+			list = append(list, Claim{Fact: *g.Actual, Holds: true})
+		}
 	}
 	return list
 }

@@ -46,7 +46,7 @@ func (b *builder) needs() []waits.Need {
 		}
 	}
 	if g := b.story.Shortfall; g != nil {
-		missing = append(missing, waits.Need{Fact: g.Count.Source})
+		missing = append(missing, waits.NeedsOf(b.History, g)...)
 	}
 	return append(missing, stored...)
 }

@@ -47,8 +47,17 @@ func (q *inquiry) closestAttempts(ctx context.Context) (list []Wait) {
 			continue
 		}
 		seen[timeless(need.Fact)] = true
+		if excess, exceeds := h.Excess(need.Fact); exceeds && !need.Ends {
+			if h.IsView(need.Relation) { // a stored maximum or minimum has no contributions to remove
+				needs = append(needs, from(need.origin, removals(h, []eval.FactID{excess}))...)
+			}
+			continue
+		}
 		for _, b := range q.attemptsFor(need) {
-			w, ok := q.waitAt(b, q.guardOf(b))
+			w, ok := q.waitAt(b, q.nearestGuard(b))
+			if need.origin != nil && q.countsDown(need, w.Guard) {
+				continue
+			}
 			w.origin = need.origin
 			origin := need.origin
 			if ok {
@@ -58,10 +67,7 @@ func (q *inquiry) closestAttempts(ctx context.Context) (list []Wait) {
 			if w.Guard == nil || q.Underway(w.Guard) || (!ok && h.IsHandler(b.Rule)) {
 				continue
 			}
-			for _, next := range q.needsOf(w.Guard) {
-				next.origin = origin
-				needs = append(needs, next)
-			}
+			needs = append(needs, from(origin, NeedsOf(h, w.Guard))...)
 		}
 		if need.Ends {
 			for _, ending := range h.Endings(need.Fact) {
@@ -70,6 +76,21 @@ func (q *inquiry) closestAttempts(ctx context.Context) (list []Wait) {
 		}
 	}
 	return list
+}
+
+// countsDown reports whether an attempt at a past value of a counter needs another past value, which says
+// nothing new. The guard may be nil.
+func (q *inquiry) countsDown(need Need, g *facts.Guard) bool {
+	ofCounter := g != nil && g.IsMissing() && g.Tuple.Relation == need.Relation
+	return ofCounter && q.History.IsPast(need.Fact) && q.History.IsPast(g.Tuple)
+}
+
+// from sets the origin of some needs.
+func from(origin *facts.Guard, needs []Need) []Need {
+	for i := range needs {
+		needs[i].origin = origin
+	}
+	return needs
 }
 
 // attemptsFor returns the closest attempt of each rule and node to meet a need, the closest first.
@@ -155,6 +176,17 @@ func (q *inquiry) isInvolved(b facts.Binding) bool {
 	return slices.ContainsFunc(h.WithPremises(b.Premises), isState) || slices.ContainsFunc(b.Failed, hasHad)
 }
 
+// nearestGuard is guardOf, but prefers a value that the node is past. The other premises of the attempt,
+// such as a message, would not help.
+func (q *inquiry) nearestGuard(b facts.Binding) *facts.Guard {
+	for _, literal := range b.Failed {
+		if g := q.History.Guard(b, literal); g != nil && g.IsMissing() && q.History.IsPast(g.Tuple) {
+			return g
+		}
+	}
+	return q.guardOf(b)
+}
+
 // guardOf returns the option that an attempt passes over, or else its first failure behind the views.
 func (q *inquiry) guardOf(b facts.Binding) *facts.Guard {
 	h := q.History
@@ -168,9 +200,9 @@ func (q *inquiry) guardOf(b facts.Binding) *facts.Guard {
 	})
 }
 
-// needsOf returns the tuple that a guard lacks, or the stored ones by which it fails.
-func (q *inquiry) needsOf(g *facts.Guard) (list []Need) {
-	h, obstacles := q.History, g.Operands
+// NeedsOf returns the tuple that a guard lacks, or the stored ones by which it fails.
+func NeedsOf(h *facts.History, g *facts.Guard) (list []Need) {
+	obstacles := g.Operands
 	for _, f := range h.Outstanding(g) {
 		list = append(list, Need{Fact: f})
 	}
@@ -182,6 +214,11 @@ func (q *inquiry) needsOf(g *facts.Guard) (list []Need) {
 	case g.Kind == datalog.Negative:
 		obstacles = h.Find(g.Tuple)
 	}
+	return append(list, removals(h, obstacles)...)
+}
+
+// removals returns the stored tuples among and behind some facts, as needs to end them.
+func removals(h *facts.History, obstacles []eval.FactID) (list []Need) {
 	for _, f := range h.WithPremises(obstacles) {
 		if h.Stored[h.Run.Relation(f)] {
 			list = append(list, Need{Fact: h.Run.Fact(f), Ends: true})

@@ -173,7 +173,22 @@ func (q *inquiry) waitAt(attempt facts.Binding, g *facts.Guard) (Wait, bool) {
 		return w, false
 	}
 	g.Keeps = h.Deletes(attempt.Rule)
-	return w, !q.InVain(g, head)
+	if g.IsMissing() {
+		if actual, differs := h.Actual(g.Tuple); differs {
+			g.Actual = new(h.Run.Fact(actual))
+		}
+	}
+	return w, !q.InVain(g, head) && (g.Keeps || !q.hasStored(head, attempt))
+}
+
+// hasStored reports whether a stored tuple holds in the round of an attempt to store it. The next round
+// cannot show that the attempt is in vain, because the run may have ended.
+func (q *inquiry) hasStored(head datalog.Fact, attempt facts.Binding) bool {
+	h := q.History
+	remote := h.NodeOf(head) != h.Location(attempt)
+	sends := attempt.Rule.Timing == datalog.Asynchronous || (h.Sent[head.Relation] && remote)
+	isPattern := slices.ContainsFunc(head.Args, facts.IsAny)
+	return h.Stored[head.Relation] && !sends && !isPattern && h.Has(facts.At(head, attempt.Time))
 }
 
 func (q *inquiry) isLive(node string) bool {

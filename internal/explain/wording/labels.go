@@ -62,12 +62,30 @@ func (w Labeler) Values(args []datalog.Value) string {
 // Relation returns the label of a relation.
 func (w Labeler) Relation(r datalog.RelID) string { return w.Name(w.Run.Program().SourceName(r)) }
 
-// Tuple writes a tuple as seen from a node, without the column that names that node.
+// Tuple writes a tuple as seen from a node, without the column that names that node. It names any
+// other node, even if the template omits the location.
 func (w Labeler) Tuple(f datalog.Fact, node string) string {
 	if facts.IsAny(f.Args[0]) || f.Args[0] == datalog.String(node) {
 		return w.call(f, w.columnsFrom(f.Relation, 1))
 	}
-	return w.call(f, w.columnsFrom(f.Relation, 0))
+	text := w.call(f, w.columnsFrom(f.Relation, 0))
+	if owner := w.Index.NodeOf(f); owner != "" && w.omitsLocation(f.Relation) {
+		text += w.at(w.Name(owner))
+	}
+	return text
+}
+
+// at writes the location of a tuple, with a leading space.
+func (w Labeler) at(nodes string) string { return w.Word(" at\u00a0", "\u00a0@\u00a0") + nodes }
+
+// unsent writes a message that a node does not send yet, or at all. It names the receiver, because
+// there is no arrow.
+func (w Labeler) unsent(s *story.Step) string {
+	text := w.Payload(s.Tuple)
+	if to := w.Index.NodeOf(s.Tuple); to != "" && to != s.Node {
+		text += "\u00a0→\u00a0" + w.Name(to)
+	}
+	return text
 }
 
 // Payload writes a message without its receiver and sender.
@@ -95,7 +113,7 @@ func (w Labeler) Label(s *story.Step) string {
 	case story.Gain, story.Loss:
 		return w.Changes([]*story.Step{s})
 	case story.Prepare:
-		return w.Word("prepares ", "… ") + w.Payload(s.Tuple)
+		return w.Word("prepares ", "… ") + w.unsent(s)
 	case story.Still:
 		if s.Still().Rival != nil {
 			return w.Word("also ", "+") + w.Stored(s.Tuple, s.Node)

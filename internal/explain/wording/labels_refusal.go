@@ -19,7 +19,7 @@ func (w Labeler) refusal(group []*story.Step) string {
 			messages = append(messages, w.ignored(other, group)+w.More(other))
 		}
 	}
-	text := strings.Join(messages, ", ")
+	text, prose := strings.Join(messages, ", "), Prose{Story: w.Story}
 	switch {
 	case s.Refusal().Ignored && s.Guard == nil && len(messages)+len(w.Batch(s)) > 1:
 		text += w.Word(" have no effect", " → ø")
@@ -29,8 +29,10 @@ func (w Labeler) refusal(group []*story.Step) string {
 		text = w.Word("ignores ", "") + text + w.Word("", " → ø")
 	case s.Guard.Keeps:
 		text = w.Word("keeps ", "") + w.Tuple(s.Tuple, s.Node)
-	case w.Index.Sent[s.Tuple.Relation] && !w.Index.Stored[s.Tuple.Relation]:
-		text = w.Word("no ", "¬") + w.Payload(s.Tuple)
+	case prose.verb(s) == "send":
+		text = w.Word("no ", "¬") + w.unsent(s)
+	case prose.refusesAnother(s):
+		text = w.Word("no other ", "¬+") + w.Tuple(s.Tuple, s.Node)
 	default:
 		text = w.Word("no ", "¬") + w.Tuple(s.Tuple, s.Node)
 	}

@@ -51,7 +51,7 @@ func (w Labeler) Stuck(since int) string {
 	}
 	text, nodes := w.claim(w.Violated)
 	if nodes != nil {
-		text += w.Word(" at\u00a0", "\u00a0@\u00a0") + nodes[0]
+		text += w.at(nodes[0])
 	}
 	return start + ": " + text
 }
@@ -71,7 +71,7 @@ func (w Labeler) claims(list []story.Claim) []string {
 			}
 		}
 		if nodes != nil {
-			text += w.Word(" at\u00a0", "\u00a0@\u00a0") + w.Word(numeral.And(nodes), strings.Join(nodes, ", "))
+			text += w.at(w.Word(numeral.And(nodes), strings.Join(nodes, ", ")))
 		}
 		if i == 0 && w.Transient != nil {
 			text += w.Word(" still holds in round\u00a0", "\u00a0…\u00a0") + strconv.Itoa(c.Time)

@@ -21,6 +21,7 @@ type narrator struct {
 	phrases []Phrase
 	ignored map[*story.Step]bool  // the messages and Handles that the moment ignores
 	receipt map[facts.TupleAt]int // by tuple without its time, the phrase that receives it
+	supply  map[facts.TupleAt]int // likewise, the phrase of its input or declared fault
 }
 
 // Phrases describes each of some moments.
@@ -54,6 +55,7 @@ func (n *narrator) narrate(m *story.Moment) []Phrase {
 	n.moment, n.phrases = m, nil
 	n.ignored = map[*story.Step]bool{}
 	n.receipt = map[facts.TupleAt]int{}
+	n.supply = map[facts.TupleAt]int{}
 	n.prose.stated = map[facts.TupleAt]bool{}
 	for _, s := range slices.Concat(m.Received, m.Steps) {
 		n.ignored[s.Trigger] = n.ignored[s.Trigger] || s.Refusal().Ignored
@@ -154,6 +156,9 @@ func (n *narrator) act(steps []*story.Step) {
 			}
 			n.addEffect(&p, group)
 		}
+		if s.Kind == story.Input || (s.Kind == story.Fault && s.Tuple.Args != nil) {
+			n.supply[timeless(s.Tuple)] = len(n.phrases)
+		}
 		n.add(p)
 		if s.Refusal().Underway != nil {
 			n.add(Phrase{Text: n.prose.underway(s.Refusal().Underway)})
@@ -179,9 +184,13 @@ func (n *narrator) describe(p *Phrase, group []*story.Step) {
 	}
 }
 
-// mergeReceived lets the receipt of a message stand for a step that only states that its node has it.
+// mergeReceived lets the receipt of a message, or an input that no rule stores, stand for a step that only
+// states that its node has the tuple.
 func (n *narrator) mergeReceived(s *story.Step) bool {
 	i, received := n.receipt[timeless(s.Tuple)]
+	if !received && s.Change().Unstored {
+		i, received = n.supply[timeless(s.Tuple)]
+	}
 	onlyHas := (s.Kind == story.Gain && s.Change().Old == nil) || s.Kind == story.Handle
 	if !received || !onlyHas {
 		return false

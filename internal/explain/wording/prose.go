@@ -187,11 +187,24 @@ func (p Prose) change(s *story.Step) string {
 	case !p.Index.Stored[relation]:
 		return "derives " + text
 	case s.Change().Old != nil && p.Short:
-		return "stores " + p.replacement(s)
+		return gainVerb(s) + p.replacement(s)
 	case s.Change().Old != nil:
-		return "stores " + text + ", replacing " + p.tuple(*s.Change().Old, s.Node)
+		return gainVerb(s) + text + ", replacing " + p.tuple(*s.Change().Old, s.Node)
 	}
-	return "stores " + text
+	return gainVerb(s) + text
+}
+
+// gainVerb returns the word for a new tuple of a stored relation, with a trailing space.
+func gainVerb(s *story.Step) string {
+	switch change := s.Change(); {
+	case !change.Unstored:
+		return "stores "
+	case change.Given:
+		return "is given "
+	case change.OnArrival:
+		return "has "
+	}
+	return "derives "
 }
 
 func (p Prose) fault(s *story.Step) string {
@@ -260,7 +273,11 @@ func (p Prose) refusal(s *story.Step) string {
 	case s.Refusal().Ignored:
 		text = "ignores " + p.event(s.Trigger) + " because " + p.obstacle(s.Guard, s.Node)
 	default:
-		text = "cannot " + p.verb(s) + " " + p.refused(s)
+		text = "cannot " + p.verb(s) + " "
+		if p.refusesAnother(s) {
+			text += "another "
+		}
+		text += p.refused(s)
 		if m := p.LastDelivered(s); m != nil { // the wait is not for the first such message
 			text += fmt.Sprintf(", last sent at time %d,", m.Time)
 		}
@@ -313,6 +330,12 @@ func (p Prose) verb(refusal *story.Step) string {
 	return "derive"
 }
 
+// refusesAnother reports whether a node cannot store a pattern of which it has some tuple.
+func (p Prose) refusesAnother(refusal *story.Step) bool {
+	return p.verb(refusal) == "store" && slices.ContainsFunc(refusal.Tuple.Args, facts.IsAny) &&
+		p.Index.Has(facts.At(refusal.Tuple, refusal.Time))
+}
+
 // obstacle describes the guard of a refusal, with the comparisons behind it.
 func (p Prose) obstacle(g *facts.Guard, node string) string {
 	text := p.guard(g, node)
@@ -327,6 +350,8 @@ func (p Prose) guard(g *facts.Guard, node string) string {
 	switch {
 	case g.Option != nil:
 		return p.untaken(g.Option, p.tuple(g.Tuple, node))
+	case g.Actual != nil:
+		return p.tuple(*g.Actual, node) + " holds instead of " + p.tuple(g.Tuple, node)
 	case g.Kind == datalog.Positive:
 		return p.tuple(g.Tuple, node) + " is missing"
 	case g.Kind == datalog.Negative:

@@ -110,6 +110,12 @@ func (w Labeler) template(r datalog.RelID) (Template, bool) {
 	return t, ok
 }
 
+// omitsLocation reports whether a relation has a template without its first column.
+func (w Labeler) omitsLocation(r datalog.RelID) bool {
+	t, ok := w.template(r)
+	return ok && !slices.Contains(t.Columns, 0)
+}
+
 // longestNamed is the most characters for which a label includes the declared names of its columns.
 const longestNamed = 32
 

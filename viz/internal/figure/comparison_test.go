@@ -132,7 +132,7 @@ func TestRoutineBranchIsNoRefusal(t *testing.T) {
 	if got := listing(s, refusals); len(got) > 0 {
 		t.Errorf("the refusals are %q, want none", got)
 	}
-	if got := listing(s, s.Waits); !slices.Contains(got, "s@22 no probe: has probed") {
+	if got := listing(s, s.Waits); !slices.Contains(got, "s@22 no probe\u00a0→\u00a0r: has probed") {
 		t.Errorf("the waits %q lack the guard of the probe", got)
 	}
 }

@@ -35,9 +35,9 @@ func texts(s *scene.Scene) (list []string) {
 func TestChartsExplainAbsences(t *testing.T) {
 	for name, wanted := range map[string][]string{
 		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
-		"cdc":       {"cdc@9 cursor: 1", "pg@12 ignores poll(1): needs wal(2,_)"},
+		"cdc":       {"cdc@9 cursor: 1", "pg@11 ignores poll(1): needs wal(2,_)", "cdc@26 no sink(x,1): needs cursor(0) (unconfirmed)"},
 		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs refused.Prev\u00a01 > progress.M\u00a01"},
-		"tcc":       {"stock@8 branch: tried", "tc@16 no order(cancel): has finished(stock)"},
+		"tcc":       {"stock@8 branch: tried", "tc@16 no order(cancel)\u00a0→\u00a0stock: has finished(stock)"},
 		"ibft_lock": {"a@7 no decided(b): needs #commit ≥ 3, has 2"},
 		"redlock":   {"y@3 loses the write of key(p,4)"},
 		"kubelet":   {"api2@11 listed(1,k1,running) → k1", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
