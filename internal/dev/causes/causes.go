@@ -11,6 +11,7 @@ import (
 	"molly"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/focus"
 	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/verify"
@@ -39,7 +40,7 @@ func Explain(ctx context.Context, q *molly.Question, sc molly.Scenario, height f
 	if err != nil || len(run.Violated) == 0 {
 		return nil, err
 	}
-	if run.Run.Program().TransientOf(run.Violated[0].Fact) != nil {
+	if first := run.Violated[0]; !focus.First(run.Run.Program(), run.Violated).Equal(first.Fact) {
 		run.Violated = run.Violated[:1] // check the waits even if never holds too
 	}
 	e := &Explanation{Run: run.Run}
@@ -88,6 +89,9 @@ func (e *Explanation) Check(ctx context.Context) []Problem {
 	c.reasons()
 	c.descriptions()
 	c.waits(ctx)
+	c.waitClaims()
+	c.stores()
+	c.locations()
 	c.figures(ctx)
 	sliced := &checker{Explanation: &Explanation{Run: e.Run, Story: e.Sliced}}
 	sliced.slice()

@@ -23,6 +23,7 @@ func CheckWaits(ctx context.Context, told *story.Story) []Problem {
 	if told.Stuck != nil {
 		c.staysStuck(ctx)
 	}
+	c.waitClaims()
 	misses := 0
 	for _, s := range told.Waits {
 		text := s.Node + " " + wording.Prose{Story: told}.Actions([]*story.Step{s})[0]

@@ -14,6 +14,7 @@ import (
 // Causes is the law that the cause and the diagrams of a violation are true and complete. Each
 // message, change and absence that they show is in the run, at that node and round and in that order.
 // Each stated reason is one for which the rule fails, and each fault has the stated effect.
+// No wait, confirmed or not, is for a tuple that its node has, or calls a value missing that is too large.
 // Before folding, the cause has every message, change, input and fault up to the violation.
 // The slice of a long run is closed, and the waits of a stuck run lead to its faults.
 func Causes() Law { return explained(func(*causes.Explanation) {}) }
@@ -55,6 +56,7 @@ func explained(edit func(*causes.Explanation)) Law {
 					t.checked("option not taken")
 				}
 			}
+			t.tallyClaims(e.Story)
 			if e.Sliced.Omitted > 0 {
 				t.checked("slice")
 			}
@@ -75,6 +77,20 @@ func explained(edit func(*causes.Explanation)) Law {
 	return Law{
 		check: check, preferences: preferences{violated: true}, decides: 0.5, evidence: []string{"violation", "messages", "slice", "wait"},
 		share: 1.6, // a third of the programs have no violation
+	}
+}
+
+func (t *trial) tallyClaims(told *story.Story) {
+	for _, s := range told.All() {
+		if s.Change().Unstored {
+			t.checked("unstored tuple")
+		}
+		if s.Refusal().Wait.Test == waits.Unconfirmed {
+			t.checked("unconfirmed wait")
+		}
+		if s.Guard != nil && s.Guard.Actual != nil {
+			t.checked("wait with another value")
+		}
 	}
 }
 

@@ -63,8 +63,13 @@ func testOn(t *testing.T, generate func(seed uint64) *program, law Law, count in
 
 // rejectsOnRequests checks that a mutated law reports each kind of violation.
 func rejectsOnRequests(t *testing.T, law Law, kinds ...string) {
+	rejectsOn(t, requestProtocol, law, kinds...)
+}
+
+// rejectsOn is rejectsOnRequests for the programs of any generator.
+func rejectsOn(t *testing.T, generate func(seed uint64) *program, law Law, kinds ...string) {
 	for seed := uint64(0); seed < 200 && len(kinds) > 0; seed++ {
-		for _, v := range law.try(newLoader(t.Context()), requestProtocol(seed), seed).violations {
+		for _, v := range law.try(newLoader(t.Context()), generate(seed), seed).violations {
 			kinds = without(kinds, []string{v.kind})
 		}
 	}
