@@ -38,8 +38,8 @@ type client struct {
 	encoding  Encoding
 }
 
-// offered holds the client's capabilities.
-const offered = `{"textDocument": {"publishDiagnostics": {"relatedInformation": true},
+// offeredCapabilities holds the client's capabilities.
+const offeredCapabilities = `{"textDocument": {"publishDiagnostics": {"relatedInformation": true},
 	"completion": {"completionItem": {"snippetSupport": true}}},
 	"workspace": {"codeLens": {"refreshSupport": true}, "didChangeWatchedFiles": {"dynamicRegistration": true}}`
 
@@ -79,7 +79,7 @@ func begin(t testing.TB, dir string) *client {
 // initialize performs the handshake, with optional general capabilities.
 func (c *client) initialize(pid int, general string) {
 	c.t.Helper()
-	capabilities := offered
+	capabilities := offeredCapabilities
 	if general != "" {
 		capabilities += `, "general": ` + general
 	}
