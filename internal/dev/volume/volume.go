@@ -37,8 +37,14 @@ func Tiered(first, second, full int) int {
 }
 
 // Every returns every nth input, starting with the first, in a reduced run, and all otherwise.
-func Every[T any](n int, inputs []T) (sample []T) {
-	for i := 0; i < len(inputs); i += Of(n, 1) {
+func Every[T any](n int, inputs []T) []T { return stride(Of(n, 1), inputs) }
+
+// Sample returns every nth input, starting with the first, in a plain go test, and all from the second
+// tier on.
+func Sample[T any](n int, inputs []T) []T { return stride(Tiered(n, 1, 1), inputs) }
+
+func stride[T any](n int, inputs []T) (sample []T) {
+	for i := 0; i < len(inputs); i += n {
 		sample = append(sample, inputs[i])
 	}
 	return sample
