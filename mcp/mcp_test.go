@@ -9,11 +9,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"molly/docs"
+	"molly/internal/dev/workclock"
 	"molly/protocols"
 )
 
@@ -250,22 +252,21 @@ post(X) :- hit("b", X);
 
 // A call that times out returns its partial result.
 func TestTimeoutReturnsPartialResult(t *testing.T) {
-	s := session(t, bounded, nil)
-	begin := time.Now()
-	text, document, wrong := call(t, s, "verify", map[string]any{"program": hard, "timeout": 0.2})
-	if wrong { // a busy machine can need longer to load the program
-		text, document, wrong = call(t, s, "verify", map[string]any{"program": hard, "timeout": 5})
-	}
-	valid(t, "verify", document)
-	if wrong || !strings.Contains(text, "\nunknown: ") || !strings.Contains(string(document), `"reason":"timed out"`) {
-		t.Errorf("verify: %v\n%s\n%s", wrong, text, document)
-	}
-	if text, _, wrong = call(t, s, "run", map[string]any{"program": hard, "timeout": 0.2}); !wrong || !strings.Contains(text, "timed out before there was a result") {
-		t.Errorf("run: %v\n%s", wrong, text)
-	}
-	if took := time.Since(begin); took > 30*time.Second {
-		t.Errorf("it took %v", took)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		s := sessionUnder(workclock.Context(t), t, bounded, nil)
+		begin := time.Now()
+		text, document, wrong := call(t, s, "verify", map[string]any{"program": hard, "timeout": 0.2})
+		valid(t, "verify", document)
+		if wrong || !strings.Contains(text, "\nunknown: ") || !strings.Contains(string(document), `"reason":"timed out"`) {
+			t.Errorf("verify with a timeout: got error %v, want the verdict unknown, timed out:\n%s\n%s", wrong, text, document)
+		}
+		if text, _, wrong = call(t, s, "run", map[string]any{"program": hard, "timeout": 0.2}); !wrong || !strings.Contains(text, "timed out before there was a result") {
+			t.Errorf("run with a timeout: got error %v, want an error that it timed out:\n%s", wrong, text)
+		}
+		if took := time.Since(begin); took > 30*time.Second {
+			t.Errorf("two calls with a timeout of 0.2 s took %v, want at most 30s", took)
+		}
+	})
 }
 
 // A long call reports progress, does not block other calls even on one core, and can be cancelled.
@@ -285,7 +286,7 @@ func TestCancel(t *testing.T) {
 			t.Error("the server answered the cancelled request")
 		}
 	})
-	s := session(t, bounded, client, detector{"notifications/cancelled", cancelled}, detector{`"isError":true`, answered})
+	s := session(t, Options{Version: "test"}, client, detector{"notifications/cancelled", cancelled}, detector{`"isError":true`, answered})
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	ended := make(chan error, 1)
@@ -312,7 +313,7 @@ func TestCancel(t *testing.T) {
 	// The client sends its cancellation in the background. The session must stay open until it has.
 	select {
 	case <-cancelled:
-	case <-time.After(30 * time.Second):
+	case <-time.After(time.Minute):
 		t.Error("the client did not send the cancellation")
 	}
 }

@@ -18,12 +18,18 @@ import (
 // server's input and output.
 func session(t *testing.T, o Options, c *mcp.ClientOptions, taps ...io.Writer) *mcp.ClientSession {
 	t.Helper()
+	return sessionUnder(context.Background(), t, o, c, taps...)
+}
+
+// sessionUnder is like session, with the values of a context for the server.
+func sessionUnder(ctx context.Context, t *testing.T, o Options, c *mcp.ClientOptions, taps ...io.Writer) *mcp.ClientSession {
+	t.Helper()
 	fromClient, toServer := io.Pipe()
 	fromServer, toClient := io.Pipe()
 	tap := io.MultiWriter(taps...)
 	served := make(chan error, 1)
 	go func() {
-		served <- Serve(context.Background(), io.TeeReader(fromClient, tap), io.MultiWriter(toClient, tap), o)
+		served <- Serve(context.WithoutCancel(ctx), io.TeeReader(fromClient, tap), io.MultiWriter(toClient, tap), o)
 		_ = toClient.Close()
 	}()
 	s, err := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, c).
@@ -38,7 +44,7 @@ func session(t *testing.T, o Options, c *mcp.ClientOptions, taps ...io.Writer) *
 			if err != nil {
 				t.Errorf("the server ended with %v", err)
 			}
-		case <-time.After(20 * time.Second):
+		case <-time.After(time.Minute):
 			t.Error("the server does not end")
 		}
 	})

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"molly"
 	"molly/internal/dev/sarifschema"
@@ -84,9 +85,13 @@ func TestSettledForms(t *testing.T) {
 			if werror {
 				want = exitUsage
 			}
-			code, settled := tool.Backstop.Abandon(&stdout)
+			var code int
+			var settled bool
+			// Abandon waits only briefly for its write, so it needs a virtual clock.
+			synctest.Test(t, func(*testing.T) { code, settled = tool.Backstop.Abandon(&stdout) })
 			if !settled || code != want || !check(stdout.Bytes()) {
-				t.Errorf("form %d, warnings as errors %v: code %d, %v:\n%s", f, werror, code, settled, stdout.String())
+				t.Errorf("Abandon in format %d, warnings as errors %v = %d, %v; want %d, true and a complete verdict:\n%s",
+					f, werror, code, settled, want, stdout.String())
 			}
 		}
 	}

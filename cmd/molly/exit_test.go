@@ -110,26 +110,24 @@ func TestInterruptedInput(t *testing.T) {
 // waiting interrupts a command that is blocked on standard input.
 func waiting(t *testing.T, args ...string) {
 	t.Helper()
-	problem := patiently(func(patience time.Duration) string {
-		cmd := exec.Command("molly", args...)
-		if _, err := cmd.StdinPipe(); err != nil {
-			t.Fatal(err)
-		}
-		if err := cmd.Start(); err != nil {
-			t.Fatal(err)
-		}
-		time.Sleep(patience)
-		if err := cmd.Process.Signal(os.Interrupt); err != nil {
-			t.Fatal(err)
-		}
-		_ = cmd.Wait() // the exit status is checked below
-		if code := cmd.ProcessState.ExitCode(); code != exitInterrupted {
-			return fmt.Sprintf("the code is %d, want %d", code, exitInterrupted)
-		}
-		return ""
-	})
-	if problem != "" {
-		t.Errorf("%v: %s", args, problem)
+	cmd := exec.Command("molly", args...)
+	stdin, err := cmd.StdinPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	// This is more than a pipe holds, so the command is reading when the write returns.
+	if _, err := stdin.Write([]byte(strings.Repeat("\n", 1<<20+1))); err != nil {
+		t.Errorf("writing to molly %v: %v", args, err)
+	}
+	if err := cmd.Process.Signal(os.Interrupt); err != nil {
+		t.Fatal(err)
+	}
+	_ = cmd.Wait() // the exit status is checked below
+	if code := cmd.ProcessState.ExitCode(); code != exitInterrupted {
+		t.Errorf("molly %v after an interrupt: got exit code %d, want %d", args, code, exitInterrupted)
 	}
 }
 

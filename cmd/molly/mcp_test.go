@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
@@ -19,7 +20,7 @@ func TestMCP(t *testing.T) {
 	put(t, filepath.Join(folder, "lock.ded"), skeleton.Text("lock"))
 	server := exec.Command("molly", "mcp")
 	server.Dir, server.Stderr = folder, os.Stderr
-	s, err := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil).Connect(t.Context(), &mcp.CommandTransport{Command: server}, nil)
+	s, err := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil).Connect(t.Context(), &mcp.CommandTransport{Command: server, TerminateDuration: time.Minute}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,6 +19,9 @@ import (
 	"molly/verify/expect"
 )
 
+// newWatcher is a variable because tests on a virtual clock cannot wait for the operating system.
+var newWatcher = watch.New
+
 // watching holds the state of molly watch.
 type watching struct {
 	tool    *tool
@@ -59,7 +62,7 @@ func (w *watching) run(c *cobra.Command, files []string) error {
 		}
 		return usageError("cannot watch the bundled protocol %s\nCopy it first: molly protocols copy %[1]s .", quote(files[0]))
 	}
-	w.files, w.watcher = files, watch.New()
+	w.files, w.watcher = files, newWatcher()
 	defer w.watcher.Close()
 	return watch.Rounds(c.Context(), w.watcher, w.round)
 }

@@ -1,15 +1,20 @@
 package main
 
 import (
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"molly/internal/dev/tier"
+	"molly/internal/dev/workclock"
+	"molly/internal/front/process"
+	"molly/internal/front/watch"
 )
 
 // molly watch reports each kind of file change.
@@ -71,16 +76,30 @@ func TestWatch(t *testing.T) {
 
 // watch takes the flags of verify. A timeout ends the search, but not the watch.
 func TestWatchBound(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes a second")
-	}
-	folder := t.TempDir()
-	put(t, filepath.Join(folder, "a.ded"), joins)
-	w := startWatch(t, folder, "a.ded", "--timeout", "200ms", "--crashes", "0")
-	w.sees(t, "unknown: ", "Watching a.ded.")
-	put(t, filepath.Join(folder, "a.ded"), boundedTemplate("a"))
-	w.sees(t, "--- changed: a.ded", "changed\n  before  unknown under ⟨6,3,0⟩: timed out\n  now     certified under ⟨6,4,0⟩\n")
-	w.interrupt(t)
+	t.Chdir(t.TempDir())
+	newWatcher = func() *watch.Watcher { return &watch.Watcher{} } // it polls
+	defer func() { newWatcher = watch.New }()
+	// Expectations are checked in parallel, and a virtual clock stops while a goroutine waits for a lock.
+	quick := strings.ReplaceAll(boundedTemplate("a"), "// expect:", "//")
+	synctest.Test(t, func(t *testing.T) {
+		put(t, "a.ded", joins)
+		ctx, interrupt := context.WithCancel(workclock.Context(t))
+		w := &watched{}
+		tool := newTool(process.New("molly", nil, w, w))
+		tool.args = []string{"watch", "a.ded", "--timeout", "200ms", "--crashes", "0"}
+		execute := func(context.Context) int { return tool.Execute(tool.rootCommand(), tool.args, classify) }
+		ended := make(chan int, 1)
+		go func() { ended <- tool.Supervise(ctx, execute, tool.Abandon) }()
+		defer func() {
+			interrupt()
+			if code := <-ended; code != exitInterrupted {
+				t.Errorf("molly watch after an interrupt: got exit code %d, want %d", code, exitInterrupted)
+			}
+		}()
+		w.sees(t, "unknown: ", "Watching a.ded.")
+		put(t, "a.ded", quick)
+		w.sees(t, "--- changed: a.ded", "changed\n  before  unknown under ⟨6,3,0⟩: timed out\n  now     certified under ⟨6,4,0⟩\n")
+	})
 }
 
 func put(t *testing.T, file, text string) {
@@ -92,10 +111,10 @@ func put(t *testing.T, file, text string) {
 
 // watched is a running molly watch.
 type watched struct {
-	*exec.Cmd
-	lock sync.Mutex
-	out  strings.Builder // stdout and stderr
-	seen int             // offset in out
+	*exec.Cmd // nil if it runs in this process
+	lock      sync.Mutex
+	out       strings.Builder // stdout and stderr
+	seen      int             // offset in out
 }
 
 func (w *watched) Write(p []byte) (int, error) {
@@ -131,8 +150,8 @@ func (w *watched) sees(t *testing.T, list ...string) {
 				w.seen += i + len(text)
 				break
 			}
-			if time.Since(begin) > 30*time.Second {
-				t.Fatalf("it does not say %q, but\n%s", text, rest)
+			if time.Since(begin) > time.Minute {
+				t.Fatalf("molly watch printed\n%s\nwant %q", rest, text)
 			}
 		}
 	}

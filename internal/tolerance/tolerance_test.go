@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"molly/dedalus"
@@ -19,6 +20,7 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/dev/workclock"
 	"molly/protocols"
 	"molly/verify"
 )
@@ -315,10 +317,13 @@ func TestLimitsLeaveRowsUndecided(t *testing.T) {
 		}
 	}
 	p, o = load(t, "agreement/raft")
-	r, err = Analyze(t.Context(), p, o, Options{RowTime: time.Nanosecond})
-	if err != nil || r.Describe(r.Own()) != "undecided: timed out after 1ns" || r.Unmet(r.Own()) == "" {
-		t.Errorf("got %q, %v", r.Describe(r.Own()), err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		const want = "undecided: timed out after 1ns"
+		r, err := Analyze(workclock.Context(t), p, o, Options{RowTime: time.Nanosecond})
+		if err != nil || r.Describe(r.Own()) != want || r.Unmet(r.Own()) == "" {
+			t.Errorf("Analyze with a row time of 1ns = %q, %v; want %q", r.Describe(r.Own()), err, want)
+		}
+	})
 }
 
 func TestWorkLimitLeavesACertifiedRow(t *testing.T) {

@@ -5,10 +5,12 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"molly/failure"
 	"molly/internal/dev/bench/programs"
+	"molly/internal/dev/workclock"
 	"molly/verify"
 )
 
@@ -38,6 +40,8 @@ func TestNames(t *testing.T) {
 }
 
 func TestMeasure(t *testing.T) {
+	defer func(before time.Duration) { enough = before }(enough)
+	enough = time.Hour // even a slow machine makes all repeats
 	for _, c := range []struct {
 		program programs.Program
 		verdict string
@@ -51,7 +55,7 @@ func TestMeasure(t *testing.T) {
 			t.Fatal(err)
 		}
 		if m.Verdict != c.verdict || m.Faults != c.faults || m.Repeats != 3 || m.Ended != "" {
-			t.Errorf("%s: %+v", c.program.Family, m)
+			t.Errorf("measure(%s) = %+v, want %s with %d faults in 3 repeats", c.program.Family, m, c.verdict, c.faults)
 		}
 		if m.Facts == 0 || m.Firings == 0 || m.Nodes == 0 || m.Clauses == 0 || m.Executions == 0 {
 			t.Errorf("%s: a size is missing: %+v", c.program.Family, m)
@@ -65,13 +69,15 @@ func TestMeasure(t *testing.T) {
 
 // A measurement that times out reports the phase that it was in.
 func TestMeasureTimeout(t *testing.T) {
-	m, err := measure(t.Context(), task{program: programs.Delivery("ack", 20), spec: failure.Spec{EOT: 40, EFF: 40, Crashes: 3}}, 3, 50*time.Millisecond)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if m.Verdict != "unknown" || m.Ended == "" || m.Repeats != 1 {
-		t.Errorf("%+v", m)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		m, err := measure(workclock.Context(t), task{program: programs.Delivery("ack", 20), spec: failure.Spec{EOT: 40, EFF: 40, Crashes: 3}}, 3, 50*time.Millisecond)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if m.Verdict != "unknown" || m.Ended == "" || m.Repeats != 1 {
+			t.Errorf("measure with a timeout = %+v, want unknown with a reason after 1 repeat", m)
+		}
+	})
 }
 
 func TestTables(t *testing.T) {

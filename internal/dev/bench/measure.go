@@ -16,7 +16,7 @@ import (
 )
 
 // enough is how long a question is repeated at most.
-const enough = 3 * time.Second
+var enough = 3 * time.Second
 
 // measure asks a question several times. Each time everything is done anew, from the text
 // on; the memory of the time before is collected first.
