@@ -10,6 +10,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/hazard/solver"
+	"molly/internal/base/meter"
 	"molly/internal/dev/randcircuit"
 )
 
@@ -44,26 +45,27 @@ func TestContextEndsQuestions(t *testing.T) {
 		// A solver that ignores the context runs to completion and returns no error. gophersat gets
 		// a smaller query, which finishes soon even without cancellation.
 		hard := pigeons(map[solver.Backend]int{solver.Gini: 14, solver.Gophersat: 7}[b], b)
-		for _, question := range []func(context.Context) (failure.Scenario, bool, error){hard.Any, hard.Best} {
-			ctx, cancel := context.WithTimeout(context.Background(), 5*time.Millisecond)
-			_, found, err := question(ctx)
+		questions := map[string]func(context.Context) (failure.Scenario, bool, error){"Any": hard.Any, "Best": hard.Best}
+		for _, name := range []string{"Any", "Best"} {
+			ctx, cancel := meter.WithLimit(t.Context(), 0)
+			_, found, err := questions[name](ctx)
 			cancel()
-			if found || !errors.Is(err, context.DeadlineExceeded) {
-				t.Errorf("%v: found %v, error %v", b, found, err)
+			if found || !errors.Is(err, meter.ErrExhausted) {
+				t.Errorf("%v: %s past a work limit = %v, %v; want false, %v", b, name, found, err, meter.ErrExhausted)
 			}
 		}
 		ctx, cancel := context.WithCancel(context.Background())
 		cancel()
 		if _, _, err := hard.Any(ctx); !errors.Is(err, context.Canceled) {
-			t.Errorf("%v: error %v under an ended context", b, err)
+			t.Errorf("%v: Any under a canceled context: got %v, want %v", b, err, context.Canceled)
 		}
 		hard.Require(circuit.False)
 		if _, found := ask(t, hard.Any); found {
-			t.Errorf("%v: found something false", b)
+			t.Errorf("%v: Any after Require(False) found a scenario, want none", b)
 		}
 		start := time.Now()
 		if _, found := ask(t, pigeons(4, b).Any); found {
-			t.Errorf("%v: found room for five pigeons in four holes", b)
+			t.Errorf("%v: Any found room for five pigeons in four holes, want none", b)
 		}
 		t.Logf("%v: the next question took %v", b, time.Since(start))
 	}
@@ -71,15 +73,22 @@ func TestContextEndsQuestions(t *testing.T) {
 
 // An interrupted gini answers later queries correctly.
 func TestSearchSurvivesItsContext(t *testing.T) {
-	s := pigeons(7, solver.Gini)
-	ctx, cancel := context.WithTimeout(context.Background(), 100*time.Microsecond)
-	defer cancel()
-	if _, found, err := s.Any(ctx); found || err == nil {
-		t.Fatalf("found %v, error %v", found, err)
+	// gini runs on its own goroutine, and can finish if the one that interrupts it is not scheduled.
+	const attempts = 20
+	for range attempts {
+		s := pigeons(7, solver.Gini)
+		ctx, cancel := meter.WithLimit(t.Context(), 0)
+		_, found, err := s.Any(ctx)
+		cancel()
+		if _, foundLater := ask(t, s.Any); found || foundLater {
+			t.Fatalf("Any for eight pigeons in seven holes = %v, %v, and then %v; want false both times",
+				found, err, foundLater)
+		}
+		if err != nil {
+			return
+		}
 	}
-	if _, found := ask(t, s.Any); found {
-		t.Error("found room for eight pigeons in seven holes")
-	}
+	t.Errorf("Any past a work limit returned no error in %d attempts, want %v", attempts, meter.ErrExhausted)
 }
 
 // A deadline that is not reached affects neither answers nor statistics.

@@ -1,10 +1,10 @@
 package solver
 
 import (
-	"context"
 	"errors"
 	"testing"
-	"time"
+
+	"molly/internal/base/meter"
 )
 
 // The pigeonhole formula takes far longer to refute than any test may run, so the second query is
@@ -22,12 +22,12 @@ func TestCancellationReleasesGophersat(t *testing.T) {
 		}
 		clauses = append(clauses, somewhere)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Millisecond)
+	ctx, cancel := meter.WithLimit(t.Context(), 100*conflictWork)
 	defer cancel()
-	if _, err := runGophersat(ctx, holes*(holes+1), clauses); !errors.Is(err, context.DeadlineExceeded) {
-		t.Fatalf("got %v, want cancellation", err)
+	if _, err := runGophersat(ctx, holes*(holes+1), clauses); !errors.Is(err, meter.ErrExhausted) {
+		t.Fatalf("runGophersat past a work limit: got %v, want %v", err, meter.ErrExhausted)
 	}
 	if model, err := runGophersat(t.Context(), 2, [][]int{{1, 2}, {-1}}); err != nil || model[0] || !model[1] {
-		t.Errorf("got %v, %v", model, err)
+		t.Errorf("the next runGophersat = %v, %v; want [false true], nil", model, err)
 	}
 }

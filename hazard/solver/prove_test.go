@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"molly/hazard/solver"
+	"molly/internal/base/meter"
 	"molly/verify/certify"
 )
 
@@ -90,9 +90,9 @@ func TestProveEnds(t *testing.T) {
 		}
 		clauses = append(clauses, some)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Millisecond)
+	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/100)
 	defer cancel()
-	if _, _, err := solver.Prove(ctx, (holes+1)*holes, clauses); err != context.DeadlineExceeded {
-		t.Errorf("%v", err)
+	if _, _, err := solver.Prove(ctx, (holes+1)*holes, clauses); err != meter.ErrExhausted {
+		t.Errorf("Prove past a work limit: got %v, want %v", err, meter.ErrExhausted)
 	}
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"math/rand/v2"
 	"testing"
-	"time"
 
+	"molly/internal/base/meter"
 	"molly/internal/dev/volume"
 )
 
@@ -136,7 +136,7 @@ func TestEndedContext(t *testing.T) {
 
 // Cancellation interrupts gini during a hard query.
 func TestContextEndsGini(t *testing.T) {
-	const holes = 9 // with one more pigeon than holes
+	const holes = 14 // with one more pigeon, gini cannot finish before it is interrupted
 	s := New(Gini)
 	var in [holes + 1][holes]Literal
 	for p := range in {
@@ -148,9 +148,9 @@ func TestContextEndsGini(t *testing.T) {
 		}
 		s.Add(in[p][:]...)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Millisecond)
+	ctx, cancel := meter.WithLimit(t.Context(), 0)
 	defer cancel()
-	if found, err := s.Solve(ctx); found || err != context.DeadlineExceeded {
-		t.Errorf("%v, %v", found, err)
+	if found, err := s.Solve(ctx); found || err != meter.ErrExhausted {
+		t.Errorf("Solve past a work limit = %v, %v; want false, %v", found, err, meter.ErrExhausted)
 	}
 }
