@@ -5,6 +5,7 @@ import (
 	"net"
 	"strings"
 	"testing"
+	"time"
 
 	"molly/node"
 	"molly/node/process"
@@ -38,7 +39,7 @@ func leaseSystem(t *testing.T, firing int, condition func(elapsed float64) bool)
 	}()
 	listener := make(pipeListener, 1)
 	listener <- ours
-	s, stop, err := process.Listen(t.Context(), listener, []string{"a"}, node.Any, process.Limits{}, nil)
+	s, stop, err := process.Listen(t.Context(), listener, []string{"a"}, node.Any, process.Limits{Answer: time.Minute}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

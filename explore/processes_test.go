@@ -5,6 +5,7 @@ import (
 	"net"
 	"slices"
 	"testing"
+	"time"
 
 	"molly/node"
 	"molly/node/process"
@@ -32,7 +33,7 @@ func asProcesses(t *testing.T, s *node.System) (stop func()) {
 		listener <- ours
 		go serve(theirs, s.Nodes, i, s.New)
 	}
-	remote, stop, err := process.Listen(t.Context(), listener, s.Nodes, s.Order, process.Limits{}, nil)
+	remote, stop, err := process.Listen(t.Context(), listener, s.Nodes, s.Order, process.Limits{Answer: time.Minute}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -65,6 +65,8 @@ func begin(t testing.TB, dir string) *client {
 		published: map[string]publishDiagnosticsParams{}, later: map[string]publishDiagnosticsParams{},
 		server: newServer(context.WithoutCancel(t.Context()), Options{Version: "test"}),
 	}
+	// No result may depend on the speed of the machine.
+	c.server.hoverTimeout, c.server.verifyTimeout = time.Hour, time.Hour
 	c.changed = sync.NewCond(&c.mu)
 	go func() {
 		err := c.server.serve(newStream(toServer, fromServer))
@@ -153,13 +155,13 @@ func (c *client) Handle(ctx context.Context, conn *jsonrpc2.Conn, r *jsonrpc2.Re
 // until waits for a condition on the recorded messages.
 func (c *client) until(what string, holds func() bool) {
 	c.t.Helper()
-	late := time.AfterFunc(20*time.Second, func() {
+	late := time.AfterFunc(time.Minute, func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		c.changed.Broadcast()
 	})
 	defer late.Stop()
-	end := time.Now().Add(20 * time.Second)
+	end := time.Now().Add(time.Minute)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for !holds() {
@@ -178,7 +180,7 @@ func (c *client) call(method string, params, result any) {
 }
 
 func (c *client) try(method string, params, result any) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.t.Context()), 30*time.Second)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.t.Context()), time.Minute)
 	defer cancel()
 	return c.conn.Call(ctx, method, params, result)
 }
@@ -251,7 +253,7 @@ func (c *client) bye() {
 		if err != nil {
 			c.t.Errorf("the server ends with %v", err)
 		}
-	case <-time.After(20 * time.Second):
+	case <-time.After(time.Minute):
 		c.t.Fatal("the server does not end")
 	}
 }

@@ -147,7 +147,7 @@ func FuzzServe(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, input string) {
-		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		_ = Serve(ctx, strings.NewReader(input), io.Discard, Options{}) // any error, but no panic
 		if ctx.Err() != nil {

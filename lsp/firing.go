@@ -29,7 +29,7 @@ const hoverTimeout = 3 * time.Second
 // failureFree returns the program's failure-free run, computing it on first use.
 func (q *request) failureFree(p *program) *failureFree {
 	p.ran.Do(func() {
-		ctx, cancel := context.WithTimeout(q.Server.ctx, hoverTimeout)
+		ctx, cancel := context.WithTimeout(q.Server.ctx, q.hoverTimeout)
 		defer cancel()
 		ctx, stop := memlimit.Watch(ctx, q.options.Memory)
 		defer stop()

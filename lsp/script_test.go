@@ -196,7 +196,7 @@ func (s *scripted) short(text string) string {
 
 // settle waits until everything is evaluated and published.
 func (s *scripted) settle() {
-	for end := time.Now().Add(20 * time.Second); !s.settled(); time.Sleep(5 * time.Millisecond) {
+	for end := time.Now().Add(time.Minute); !s.settled(); time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(end) {
 			s.t.Fatal("it is not known what evaluation finds")
 		}

@@ -40,8 +40,10 @@ type Server struct {
 	stage      stage
 	ready      chan struct{} // closed once conn is set
 	parentPoll time.Duration // interval between checks that the client's process is alive
-	publish    *publisher
-	verdicts   *verifier
+	// Tests raise these limits, which are otherwise the constants of the same names.
+	hoverTimeout, verifyTimeout time.Duration
+	publish                     *publisher
+	verdicts                    *verifier
 
 	mu       sync.Mutex
 	current  *snapshot
@@ -70,6 +72,7 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 
 func newServer(ctx context.Context, o Options) *Server {
 	s := &Server{options: o, enc: UTF16, folders: &workspace{}, requests: map[jsonrpc2.ID]context.CancelFunc{}, ready: make(chan struct{}), parentPoll: 3 * time.Second}
+	s.hoverTimeout, s.verifyTimeout = hoverTimeout, verifyTimeout
 	s.ctx, s.end = context.WithCancelCause(ctx)
 	s.publish = newPublisher(s)
 	s.verdicts = newVerifier(s)

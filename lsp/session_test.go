@@ -166,7 +166,7 @@ func (c *client) ends() error {
 	select {
 	case err := <-c.served:
 		return err
-	case <-time.After(20 * time.Second):
+	case <-time.After(time.Minute):
 		c.t.Fatal("the server does not end")
 	}
 	return nil

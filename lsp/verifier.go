@@ -132,7 +132,7 @@ func (v *verifier) next() (job, bool) {
 // verify runs a job, cancelling it if an edit makes it obsolete. It returns false if the session
 // ends.
 func (v *verifier) verify(j job) bool {
-	ctx, cancel := context.WithTimeoutCause(v.server.ctx, verifyTimeout, errVerifyTimeout)
+	ctx, cancel := context.WithTimeoutCause(v.server.ctx, v.server.verifyTimeout, errVerifyTimeout)
 	defer cancel()
 	ctx, stop := memlimit.Watch(ctx, v.server.options.Memory)
 	defer stop()

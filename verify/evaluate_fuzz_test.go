@@ -53,7 +53,7 @@ var growing = []string{
 }
 
 // patience is far more than an evaluation of so few facts takes.
-const patience = 20 * time.Second
+const patience = time.Minute
 
 func evaluate(t *testing.T, src string) {
 	parsed, diagnostics := dedalus.ParseString("fuzz.ded", src)

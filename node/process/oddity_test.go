@@ -53,7 +53,7 @@ func TestOddity(t *testing.T) {
 			}
 		}
 	}()
-	s, stop, err := Listen(t.Context(), l, []string{"1", "b"}, node.Any, Limits{}, nil)
+	s, stop, err := Listen(t.Context(), l, []string{"1", "b"}, node.Any, patient, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -159,14 +159,16 @@ func TestEnds(t *testing.T) {
 	const text = `import json, os, sys, time
 for line in sys.stdin:
     if json.loads(line)["msgtype"] == "timeout":
-        time.sleep(60)
+        open(sys.argv[0] + ".asleep", "w").close()
+        time.sleep(600)
     print(json.dumps({"msgtype": "response", "state": os.getpid(), "timeouts": [{"type": "t"}]}), flush=True)
 `
 	file := filepath.Join(t.TempDir(), "sleeper.py")
 	if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	s, done, err := System("test", []Program{{"a", []string{"python3", file}}, {"b", []string{"python3", file}}}, node.Any, patient)
+	s, done, err := System("test", []Program{{"a", []string{"python3", file}}, {"b", []string{"python3", file}}}, node.Any,
+		Limits{Answer: 10 * time.Minute})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -182,7 +184,6 @@ for line in sys.stdin:
 		}
 		pids = append(pids, pid)
 	}
-	begin := time.Now()
 	asked := make(chan *node.Event, 1)
 	go func() {
 		e, err := w.Do(node.Action{Kind: node.Fire, Item: w.Pending()[0].ID})
@@ -191,26 +192,31 @@ for line in sys.stdin:
 		}
 		asked <- e
 	}()
-	time.Sleep(100 * time.Millisecond)
+	for _, err := os.Stat(file + ".asleep"); err != nil && len(asked) == 0; _, err = os.Stat(file + ".asleep") {
+		time.Sleep(time.Millisecond)
+	}
+	begin := time.Now()
 	done()
 	if e := <-asked; e == nil || e.Broken == nil {
-		t.Error("it has answered")
+		t.Errorf("Do while the system closes: got %+v, want a broken node", e)
 	}
-	if took := time.Since(begin); took > 30*time.Second { // half the time until it would answer
-		t.Errorf("it took %v", took)
+	if took := time.Since(begin); took > time.Minute {
+		t.Errorf("closing the system took %v, want it not to wait for the answer", took)
 	}
 	for _, pid := range pids {
 		if p, err := os.FindProcess(pid); err == nil && p.Signal(syscall.Signal(0)) == nil {
-			t.Errorf("process %d is left", pid)
+			t.Errorf("after closing the system, process %d exists, want it gone", pid)
 		}
 	}
 	w.Close()
 	if e, err := w.Do(node.Action{Kind: node.Restart, Node: 0}); err != nil || e.Broken == nil || !strings.Contains(e.Broken.Error(), errClosed.Error()) {
-		t.Errorf("%v, %+v", err, e)
+		t.Errorf("Do(Restart) after closing = %+v, %v; want a node broken by %q", e, err, errClosed)
 	}
 }
 
 func TestStrayOutputDoesNotCutAStepShort(t *testing.T) {
+	defer func(before time.Duration) { exitGrace = before }(exitGrace)
+	exitGrace = time.Minute
 	self := []string{"env", "MOLLY_TEST_PROCESS=stray", os.Args[0]}
 	s, closeAll, err := System("stray", []Program{{"a", self}}, 0, Limits{Answer: time.Minute, AllowExit: true})
 	if err != nil {
@@ -220,7 +226,7 @@ func TestStrayOutputDoesNotCutAStepShort(t *testing.T) {
 	n := s.New(0)
 	n.Start(nil)
 	if e := n.Fire(node.Timer{Type: "t"}); e.Broken == nil || !strings.Contains(e.Broken.Error(), "step finished") {
-		t.Errorf("got %v", e.Broken)
+		t.Errorf("Fire with stray output: got %v, want an error with the later line \"step finished\"", e.Broken)
 	}
 }
 

@@ -15,6 +15,9 @@ import (
 	"molly/node"
 )
 
+// exitGrace is how long an exiting process has to finish its output. Tests can raise it.
+var exitGrace = time.Second
+
 // Program is the command line of a node.
 type Program struct {
 	Name    string   // of the node
@@ -117,7 +120,7 @@ func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 	}
 	stderr := &logtail.Tail{}
 	cmd.Stderr = stderr
-	cmd.WaitDelay = time.Second // its children may keep its output open
+	cmd.WaitDelay = exitGrace // its children may keep its output open
 	ownGroup(cmd)
 	if err := cmd.Start(); err != nil {
 		return nil, fmt.Errorf("cannot start: %w", err)
@@ -132,7 +135,7 @@ func (p *programSource) open(i int, dir string) (_ *connection, err error) {
 			// error.
 			grace := time.Duration(0)
 			if c.gone.Load() || c.finishing.Load() {
-				grace = time.Second
+				grace = exitGrace
 			}
 			kill := time.AfterFunc(grace, func() { endGroup(cmd) })
 			if exit, ok := errors.AsType[*exec.ExitError](cmd.Wait()); ok {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"molly/failure"
@@ -310,9 +311,11 @@ func TestLint(t *testing.T) {
 		}
 		return list
 	}
-	if l := call[linted](t, &e, "lint", project(never)); !l.Complete || !slices.Contains(codes(l), "no-effect") {
-		t.Errorf("%+v", l)
-	}
+	synctest.Test(t, func(t *testing.T) { // the clock stands still, so lint cannot time out
+		if l := call[linted](t, &e, "lint", project(never)); !l.Complete || !slices.Contains(codes(l), "no-effect") {
+			t.Errorf("lint = %+v, want a complete result with no-effect", l)
+		}
+	})
 	if _, failed := try[linted](t, &e, "lint", project("p(")); failed == nil {
 		t.Error("a broken program is linted")
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io/fs"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -67,27 +68,30 @@ func TestAvailable(t *testing.T) {
 }
 
 func TestWatch(t *testing.T) {
-	ctx, stop := Watch(context.Background(), Used()+50<<20)
-	var hoard [][]byte
-	for begin := time.Now(); ctx.Err() == nil && time.Since(begin) < 20*time.Second; time.Sleep(time.Millisecond) {
-		b := make([]byte, 1<<20)
-		for i := range b {
-			b[i] = 1
+	synctest.Test(t, func(t *testing.T) {
+		ctx, stop := Watch(context.Background(), Used()+50<<20)
+		var hoard [][]byte
+		for ; ctx.Err() == nil; time.Sleep(time.Millisecond) {
+			b := make([]byte, 1<<20)
+			for i := range b {
+				b[i] = 1
+			}
+			hoard = append(hoard, b)
+			if len(hoard) > 1000 {
+				stop()
+				t.Fatal("Watch with 50 MB to spare: the context is live after 1 GB, want it ended")
+			}
 		}
-		hoard = append(hoard, b)
-		if len(hoard) > 1000 {
-			t.Fatal("1 GB of 50 MB are used, and nobody says so")
+		var exceeded *Exceeded
+		if cause := context.Cause(ctx); !errors.As(cause, &exceeded) {
+			t.Errorf("Watch past its limit: got the cause %v, want an *Exceeded", cause)
 		}
-	}
-	var exceeded *Exceeded
-	if cause := context.Cause(ctx); !errors.As(cause, &exceeded) {
-		t.Errorf("the cause is %v", cause)
-	}
-	stop()
-	ctx, stop = Watch(context.Background(), 1<<50)
-	time.Sleep(3 * interval)
-	if ctx.Err() != nil {
-		t.Error(context.Cause(ctx))
-	}
-	stop()
+		stop()
+		ctx, stop = Watch(context.Background(), 1<<50)
+		time.Sleep(3 * interval)
+		if ctx.Err() != nil {
+			t.Errorf("Watch within its limit: got the cause %v, want none", context.Cause(ctx))
+		}
+		stop()
+	})
 }

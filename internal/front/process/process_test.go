@@ -53,73 +53,85 @@ func TestBound(t *testing.T) {
 
 // Late grants extra time to print results, and then ends with the original cause.
 func TestLate(t *testing.T) {
-	live, cancel := Late(context.Background())
-	defer cancel()
-	if _, timed := live.Deadline(); timed || live.Err() != nil {
-		t.Error("printing is limited although the search was not")
-	}
-	over, stop := WithTimeout(context.Background(), time.Nanosecond)
-	defer stop()
-	<-over.Done()
-	late, cancel := Late(over)
-	defer cancel()
-	if late.Err() != nil {
-		t.Error("there is no time to show anything")
-	}
-	<-late.Done()
-	if err := context.Cause(late); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("it ends with %v", err)
-	}
-	if free, _ := WithTimeout(context.Background(), 0); free.Done() != nil {
-		t.Error("no bound is one")
-	}
+	synctest.Test(t, func(t *testing.T) {
+		live, cancel := Late(context.Background())
+		defer cancel()
+		if _, timed := live.Deadline(); timed || live.Err() != nil {
+			t.Errorf("Late(Background): got deadline %v and error %v, want neither", timed, live.Err())
+		}
+		over, stop := WithTimeout(context.Background(), time.Nanosecond)
+		defer stop()
+		<-over.Done()
+		late, cancel := Late(over)
+		defer cancel()
+		if late.Err() != nil {
+			t.Errorf("Late just after a timeout: got %v, want a live context", late.Err())
+		}
+		<-late.Done()
+		if err := context.Cause(late); !errors.Is(err, context.DeadlineExceeded) {
+			t.Errorf("Late after a timeout: got the cause %v, want %v", err, context.DeadlineExceeded)
+		}
+		if free, _ := WithTimeout(context.Background(), 0); free.Done() != nil {
+			t.Error("WithTimeout(0): got a context that can end, want one that cannot")
+		}
+	})
 }
 
-type stuck struct{}
+// stuck is a writer that blocks until a channel is closed.
+type stuck <-chan struct{}
 
-func (stuck) Write([]byte) (int, error) { select {} }
+func (s stuck) Write([]byte) (int, error) {
+	<-s
+	return 0, io.ErrClosedPipe
+}
 
 // The backstop prints an overdue command's settled result, unless the command was interrupted or is
 // already printing it.
 func TestAbandon(t *testing.T) {
-	abandoned := func(ctx context.Context, out io.Writer, begin func(*Backstop)) (int, bool) {
-		b := NewBackstop()
-		begin(b)
-		b.Watch(ctx)
-		<-b.Overdue()
-		return b.Abandon(out)
-	}
-	timedOut, cancel := context.WithTimeout(context.Background(), 0)
-	defer cancel()
-	interrupted, interrupt := context.WithCancel(context.Background())
-	interrupt()
-	settle := func(b *Backstop) { b.Settle([]byte("certified\n"), 7) }
+	synctest.Test(t, func(t *testing.T) {
+		abandoned := func(ctx context.Context, out io.Writer, begin func(*Backstop)) (int, bool) {
+			b := NewBackstop()
+			begin(b)
+			b.Watch(ctx)
+			<-b.Overdue()
+			return b.Abandon(out)
+		}
+		timedOut, cancel := context.WithTimeout(context.Background(), 0)
+		defer cancel()
+		interrupted, interrupt := context.WithCancel(context.Background())
+		interrupt()
+		settle := func(b *Backstop) { b.Settle([]byte("certified\n"), 7) }
 
-	var out bytes.Buffer
-	if code, settled := abandoned(timedOut, &out, settle); code != 7 || !settled || out.String() != "certified\n" {
-		t.Errorf("after its time: %d, %v, %q", code, settled, out.String())
-	}
-	out.Reset()
-	if _, settled := abandoned(interrupted, &out, settle); settled || out.String() != "certified\n" {
-		t.Errorf("after an interrupt: %v, %q", settled, out.String())
-	}
-	out.Reset()
-	if _, settled := abandoned(timedOut, &out, func(*Backstop) {}); settled || out.Len() > 0 {
-		t.Errorf("without a result: %v, %q", settled, out.String())
-	}
-	if code, settled := abandoned(timedOut, stuck{}, settle); code != 7 || !settled {
-		t.Errorf("where nobody reads: %d, %v", code, settled)
-	}
-	writing := make(chan struct{})
-	if _, settled := abandoned(timedOut, &out, func(b *Backstop) {
-		settle(b)
-		go func() {
-			_ = b.Write(func() error { close(writing); select {} })
-		}()
-		<-writing
-	}); settled || out.Len() > 0 {
-		t.Errorf("while the result is written: %v, %q", settled, out.String())
-	}
+		var out bytes.Buffer
+		if code, settled := abandoned(timedOut, &out, settle); code != 7 || !settled || out.String() != "certified\n" {
+			t.Errorf("Abandon after a timeout = %d, %v and printed %q; want 7, true and the result", code, settled, out.String())
+		}
+		out.Reset()
+		if _, settled := abandoned(interrupted, &out, settle); settled || out.String() != "certified\n" {
+			t.Errorf("Abandon after an interrupt = %v and printed %q; want false and the result", settled, out.String())
+		}
+		out.Reset()
+		if _, settled := abandoned(timedOut, &out, func(*Backstop) {}); settled || out.Len() > 0 {
+			t.Errorf("Abandon without a result = %v and printed %q; want false and nothing", settled, out.String())
+		}
+		if code, settled := abandoned(timedOut, stuck(t.Context().Done()), settle); code != 7 || !settled {
+			t.Errorf("Abandon with blocked output = %d, %v; want 7, true", code, settled)
+		}
+		writing := make(chan struct{})
+		if _, settled := abandoned(timedOut, &out, func(b *Backstop) {
+			settle(b)
+			go func() {
+				_ = b.Write(func() error {
+					close(writing)
+					<-t.Context().Done()
+					return nil
+				})
+			}()
+			<-writing
+		}); settled || out.Len() > 0 {
+			t.Errorf("Abandon during Write = %v and printed %q; want false and nothing", settled, out.String())
+		}
+	})
 }
 
 // A PatientReader passes on its input, and stops when its context ends.

@@ -18,37 +18,50 @@ func write(t *testing.T, name, text string) {
 	}
 }
 
-// expect makes a change and waits for the watcher to report it. On a busy machine, that can take
-// several notifications.
+// expect makes a change and checks which files the watcher reports. Events arrive in order, so the
+// change has no more of them once the watcher reports a marker that is created after it.
 func expect(t *testing.T, w *Watcher, want []string, change func()) {
 	t.Helper()
+	marker := watchMarker(t, w)
 	change()
-	var all []string
-	for patience := 30 * time.Second; ; patience = pollInterval + 2*quietPeriod {
-		ctx, cancel := context.WithTimeout(t.Context(), patience)
-		got, err := w.Next(ctx)
-		cancel()
-		if err != nil {
-			break
+	if err := os.Mkdir(marker, 0o777); err != nil { // one event, unlike writing a file
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	var got []string
+	for _, name := range append([]string{marker}, want...) {
+		for !slices.Contains(got, name) {
+			changed, err := w.Next(ctx)
+			if err != nil {
+				t.Fatalf("Next reported %q and then %v; want %q", got, err, name)
+			}
+			got = append(got, changed...)
 		}
-		all = append(all, got...)
 	}
-	slices.Sort(all)
-	all = slices.Compact(all)
-	if !slices.Equal(all, want) {
-		t.Errorf("changed: %q; want %q", all, want)
+	got = slices.DeleteFunc(got, func(name string) bool { return name == marker })
+	slices.Sort(got)
+	if got = slices.Compact(got); !slices.Equal(got, want) {
+		t.Errorf("Next reported %q, want %q", got, want)
 	}
+}
+
+// watchMarker adds a path that does not exist yet to the watched files.
+func watchMarker(t *testing.T, w *Watcher) string {
+	marker := filepath.Join(t.TempDir(), "marker")
+	w.lock.Lock()
+	defer w.lock.Unlock()
+	w.files[marker] = marker
+	if !w.notified(filepath.Dir(marker)) {
+		w.polled[marker] = nil
+	}
+	return marker
 }
 
 // nothing makes a change that the watcher must ignore.
 func nothing(t *testing.T, w *Watcher, change func()) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*quietPeriod+pollInterval)
-	defer cancel()
-	change()
-	if got, err := w.Next(ctx); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("changed: %q, %v; want nothing", got, err)
-	}
+	expect(t, w, nil, change)
 }
 
 // Every way of saving a file is detected, both by notifications and by polling.
