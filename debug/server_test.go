@@ -118,9 +118,10 @@ func TestOnlyItsOwnPage(t *testing.T) {
 }
 
 // A search runs in the background and can be cancelled. Meanwhile, the session rejects other changes.
+// It has too many steps to finish first.
 func TestSearch(t *testing.T) {
 	url := serve(t, begin(t), Options{})
-	if _, text := ask(t, "POST", url+"until", `{"condition":"a.Sent == 100000","steps":60}`, nil); strings.Contains(text, "error") {
+	if _, text := ask(t, "POST", url+"until", `{"condition":"a.Sent == 100000","steps":100000}`, nil); strings.Contains(text, "error") {
 		t.Fatal(text)
 	}
 	if _, text := ask(t, "POST", url+"settle", `{}`, nil); !strings.Contains(text, "a search is running") {
