@@ -41,7 +41,8 @@ func expect(t *testing.T, w *Watcher, want []string, change func()) {
 	}
 	got = slices.DeleteFunc(got, func(name string) bool { return name == marker })
 	slices.Sort(got)
-	if got = slices.Compact(got); !slices.Equal(got, want) {
+	got = slices.Compact(got)
+	if !slices.Equal(got, want) {
 		t.Errorf("Next reported %q, want %q", got, want)
 	}
 }
