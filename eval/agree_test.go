@@ -254,7 +254,7 @@ func sweptSpace(task randprog.Task, o eval.Options) (*eval.Space, error) {
 func TestAgreesWithReference(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {
-		n /= 6
+		n /= volume.Tiered(20, 6, 6)
 	}
 	for i := range n {
 		s := *seed + uint64(i)

@@ -62,7 +62,7 @@ func widened(r *rand.Rand, p *datalog.Program) *datalog.Program {
 func TestWideSpace(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {
-		n /= 12
+		n /= volume.Tiered(30, 12, 12)
 	}
 	ctx := context.Background()
 	for i := range n {
@@ -134,7 +134,7 @@ func TestWideSpace(t *testing.T) {
 
 // Redundant settings in a model with only losses and crashes change no fact, firing or circuit.
 func TestNoMoreThanClassic(t *testing.T) {
-	for i := range 60 {
+	for i := range volume.Tiered(15, 60, 60) {
 		r := rand.New(rand.NewPCG(*seed+uint64(i), 23))
 		task := randprog.NewTask(r, randprog.Options{}, 5000)
 		same := task.Spec

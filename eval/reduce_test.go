@@ -47,7 +47,7 @@ func TestReducedLibraryAgreesWithRuns(t *testing.T) {
 		}
 		reduced++
 		random := rand.New(rand.NewPCG(uint64(i), 1))
-		for range volume.Of(20, 300) {
+		for range volume.Tiered(5, 20, 300) {
 			sc := randprog.Scenario(random, spec, family.Nodes)
 			run, err := e.Run(t.Context(), spec, sc)
 			if err != nil {

@@ -14,6 +14,7 @@ import (
 	"molly/failure"
 	families "molly/internal/dev/bench/programs"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // spaceText formats a whole space, including its circuit literals.
@@ -114,7 +115,7 @@ func TestSATSweepOfFewScenarios(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for sc := range task.Spec.Each(task.Nodes) {
+	for _, sc := range volume.Sample(5, slices.Collect(task.Spec.Each(task.Nodes))) {
 		run, err := ev.Run(context.Background(), task.Spec, sc)
 		if err != nil {
 			t.Fatal(err)

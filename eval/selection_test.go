@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/dev/volume"
 )
 
 // wideChoice has side² options for each of two groups, which are derived from the largest down.
@@ -50,7 +51,7 @@ func runWideChoice(t *testing.T, p *datalog.Program, spec failure.Spec, sc failu
 func TestWideChoiceAgreesWithReference(t *testing.T) {
 	const side = 7
 	random := rand.New(rand.NewPCG(1, 1))
-	for range 20 {
+	for range volume.Tiered(6, 20, 20) {
 		var faults []failure.Fault
 		for range random.IntN(5) { // some are not valid options
 			name := fmt.Sprintf(`a chooses drawn("a", %q, %d, %d)`, "xy"[random.IntN(2):][:1], 1+random.IntN(side+1), 1+random.IntN(side))

@@ -273,7 +273,7 @@ func readsAbsoluteTime(p *datalog.Program) bool {
 
 // Steps agree with runs on the bundled protocols.
 func TestStepsOfProtocols(t *testing.T) {
-	for _, p := range bundled.Bounded() {
+	for _, p := range volume.Sample(3, bundled.Bounded()) {
 		t.Run(p.Name, func(t *testing.T) {
 			task := protocolTask(t, p.Name)
 			task.Program = task.Program.WithoutTransients().WithoutLinearizables() // a stepper checks neither

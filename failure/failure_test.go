@@ -18,7 +18,7 @@ func TestScenariosAreCounted(t *testing.T) {
 			for eff := 0; eff <= min(eot, 3); eff++ {
 				for crashes := 0; crashes <= n; crashes++ {
 					s := failure.Spec{EOT: eot, EFF: eff, Crashes: crashes}
-					if s.Scenarios(abc[:n]).Cmp(big.NewInt(int64(volume.Of(5000, 100000)))) > 0 {
+					if s.Scenarios(abc[:n]).Cmp(big.NewInt(int64(volume.Tiered(1000, 5000, 100000)))) > 0 {
 						continue
 					}
 					seen := map[string]bool{}

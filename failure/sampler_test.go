@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/failure"
+	"molly/internal/dev/volume"
 )
 
 // distribution returns the documented probability of each fault set before normalization. Crashes
@@ -87,10 +88,11 @@ func TestSamplerDistribution(t *testing.T) {
 		if math.Abs(sum-1) > 1e-9 {
 			t.Fatalf("%v: the probabilities add up to %v", spec, sum)
 		}
-		const n = 60000
+		draws := volume.Tiered(10000, 60000, 60000)
+		n := float64(draws)
 		got := map[string]int{}
 		sampler := failure.NewSampler(spec, nodes, 7)
-		for range n {
+		for range draws {
 			sc := sampler.Draw()
 			if err := sc.Admissible(spec, nodes); err != nil {
 				t.Fatalf("%v: %v", spec, err)

@@ -7,6 +7,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/dev/randcircuit"
+	"molly/internal/dev/volume"
 )
 
 func TestCountFewest(t *testing.T) {
@@ -15,8 +16,8 @@ func TestCountFewest(t *testing.T) {
 }
 
 func countFewest(t *testing.T, random func(*rand.Rand) setting) {
-	several := 0
-	for seed := range uint64(400) {
+	cases, several := volume.Tiered(60, 400, 400), 0
+	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 19))
 		set := random(r)
 		w := randcircuit.New(set.nodes, set.ground)
@@ -48,7 +49,7 @@ func countFewest(t *testing.T, random func(*rand.Rand) setting) {
 			several++
 		}
 	}
-	if several < 100 {
-		t.Errorf("only %d questions with several answers", several)
+	if least := volume.Tiered(10, 100, 100); several < least {
+		t.Errorf("CountFewest found several answers to %d queries, want at least %d", several, least)
 	}
 }

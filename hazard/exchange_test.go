@@ -35,7 +35,7 @@ func TestExchangeable(t *testing.T) {
 }
 
 func exchangeable(t *testing.T, random func(r *rand.Rand, n int) failure.Spec) {
-	cases := volume.Tiered(150, 300, 1200)
+	cases := volume.Tiered(60, 300, 1200)
 	ctx := context.Background()
 	none, several, crashes, moved := 0, 0, 0, 0
 	for seed := range uint64(cases) {

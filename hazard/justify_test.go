@@ -15,8 +15,8 @@ import (
 // it, until it equals the literal.
 func TestJustifyLaws(t *testing.T) {
 	spec := failure.Spec{EOT: 3, EFF: 2, Crashes: 1}
-	narrower := 0
-	for seed := range uint64(volume.Of(90, 300)) {
+	cases, narrower := volume.Tiered(18, 90, 300), 0
+	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 9))
 		w := randcircuit.New(3, spec)
 		l := w.Random(r, 4)
@@ -55,8 +55,8 @@ func TestJustifyLaws(t *testing.T) {
 			narrower++
 		}
 	}
-	if narrower < volume.Of(30, 100) {
-		t.Errorf("only %d justifications were narrower than the literal", narrower)
+	if narrower < cases/3 {
+		t.Errorf("Justify narrowed %d literals, want at least %d", narrower, cases/3)
 	}
 }
 

@@ -10,12 +10,13 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
 )
 
 // The encoding must use the crash limit to bound the sum of crash times. Otherwise the solver takes
 // minutes here.
 func TestLatestOfMany(t *testing.T) {
-	spec := failure.Spec{EOT: 200, EFF: 1, Crashes: 3}
+	spec := failure.Spec{EOT: volume.Tiered(70, 200, 200), EFF: 1, Crashes: 3}
 	c := circuit.New()
 	var nodes []string
 	var crashed, pairs []circuit.Lit

@@ -125,14 +125,14 @@ func (s strictSolver) Add(clause ...solver.Literal) {
 
 // A search and its reference get the same random constraints and queries.
 func TestSearchAgreesWithEnumeration(t *testing.T) {
-	t.Run("classic", func(t *testing.T) { searchAgrees(t, randomSetting, "begins", "list") })
+	t.Run("classic", func(t *testing.T) { searchAgrees(t, randomSetting, 200, "begins", "list") })
 	t.Run("all kinds", func(t *testing.T) {
-		searchAgrees(t, wideSetting, "inputs", "which inputs", "late", "rounds", "begins", "outages", "down", "list")
+		searchAgrees(t, wideSetting, 50, "inputs", "which inputs", "late", "rounds", "begins", "outages", "down", "list")
 	})
 }
 
-func searchAgrees(t *testing.T, random func(*rand.Rand) setting, deciding ...string) {
-	cases := volume.Tiered(200, 500, 3000)
+func searchAgrees(t *testing.T, random func(*rand.Rand) setting, sample int, deciding ...string) {
+	cases := volume.Tiered(sample, 500, 3000)
 	seen := census{decided: map[string]int{}}
 	for seed := range uint64(cases) {
 		for _, b := range backends {
@@ -230,8 +230,8 @@ func searchAgrees(t *testing.T, random func(*rand.Rand) setting, deciding ...str
 		t.Errorf("the random questions are too plain")
 	}
 	for _, what := range deciding {
-		if seen.decided[what] < cases/100 {
-			t.Errorf("%s decides between answers %d times only", what, seen.decided[what])
+		if least := max(1, cases/100); seen.decided[what] < least {
+			t.Errorf("%s decides between answers %d times, want at least %d", what, seen.decided[what], least)
 		}
 	}
 }

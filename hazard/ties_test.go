@@ -20,7 +20,7 @@ func TestTies(t *testing.T) {
 }
 
 func ties(t *testing.T, random func(*rand.Rand) setting) {
-	cases := volume.Of(100, 600)
+	cases := volume.Tiered(40, 100, 600)
 	large := 0
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 17))

@@ -131,7 +131,7 @@ var errEnough = errors.New("enough")
 // twice.
 func TestResume(t *testing.T) {
 	p := load(t, "delivery/ack")
-	o := sweep.Options{MaxEOT: volume.Of(5, 7), MaxCrashes: 1, Verify: verify.Options{Nodes: p.Settings().Nodes}}
+	o := sweep.Options{MaxEOT: volume.Tiered(4, 5, 7), MaxCrashes: 1, Verify: verify.Options{Nodes: p.Settings().Nodes}}
 	resume(t, p.Datalog(), o)
 	// Repeat with optional payloads and delays.
 	open := *p.Datalog()
@@ -142,7 +142,7 @@ func TestResume(t *testing.T) {
 		}
 		return bcast
 	})
-	o.MaxEOT, o.Verify.Spec.Delay = 5, 1
+	o.MaxEOT, o.Verify.Spec.Delay = volume.Tiered(4, 5, 5), 1
 	resume(t, &open, o)
 }
 

@@ -113,7 +113,7 @@ func countDiffers(judge *Verdict, tally *Tally, all string, err error) string {
 func TestStrategiesAgree(t *testing.T) {
 	n := *programs
 	if volume.Reduced() {
-		n /= 4
+		n /= volume.Tiered(14, 4, 4)
 	}
 	broken, holding, empty, wrong, unknown, plain := 0, 0, 0, 0, 0, 0
 	valid := map[Kind]int{} // certificates
@@ -187,7 +187,7 @@ func TestStrategiesAgree(t *testing.T) {
 	if n >= 500 && 500*max(unknown, plain) > n {
 		t.Errorf("%d of %d programs too large: that hides too much", unknown, n)
 	}
-	if n >= 100 && (3*broken < n || 3*holding < n) {
+	if n >= 25 && (3*broken < n || 3*holding < n) {
 		t.Errorf("the programs bite too little: %d of %d violated, %d hold without being vacuous", broken, n, holding)
 	}
 }

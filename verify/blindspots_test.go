@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 func relationNames(p *datalog.Program, list []datalog.RelID) (names []string) {
@@ -62,8 +63,8 @@ dead(N) :- crash(N, N, _);
 
 // Without blind spots, the evidence of a violation persists to the end of every run.
 func TestUnseenIsForgotten(t *testing.T) {
-	kept, lost := 0, 0
-	for i := range uint64(*programs) / 2 {
+	n, kept, lost := *programs/volume.Tiered(8, 2, 2), 0, 0
+	for i := range uint64(n) {
 		r := rand.New(rand.NewPCG(*seed+i, 12))
 		source := randprog.Program(r, randprog.Options{NoOverflow: true})
 		parsed, found := dedalus.ParseString("random.ded", source)
@@ -108,7 +109,7 @@ func TestUnseenIsForgotten(t *testing.T) {
 		}
 	}
 	t.Logf("%d runs with nothing unseen, %d with something that does not stay", kept, lost)
-	if n := *programs / 2; n >= 200 && (5*kept < n || 5*lost < n) {
-		t.Errorf("too few: %d and %d", kept, lost)
+	if n >= 50 && (5*kept < n || 5*lost < n) {
+		t.Errorf("%d runs have nothing unseen and %d lose a tuple, want at least %d of each", kept, lost, n/5)
 	}
 }

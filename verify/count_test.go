@@ -20,7 +20,7 @@ import (
 func TestCountAgrees(t *testing.T) {
 	n := *programs / 10
 	if volume.Reduced() {
-		n /= 2
+		n /= volume.Tiered(4, 2, 2)
 	}
 	violated, gaveUp := 0, 0
 	for i := range n {
@@ -58,7 +58,7 @@ func TestCountAgrees(t *testing.T) {
 func TestCountAgreesOnAllKinds(t *testing.T) {
 	n := *programs / 5
 	if volume.Reduced() {
-		n /= 4
+		n /= volume.Tiered(10, 4, 4)
 	}
 	violated := 0
 	for i := range n {

@@ -13,7 +13,7 @@ import (
 // The check of crashed nodes' state gives the same warning with the space of a search as with an
 // enumeration.
 func TestCrashedStateReusesTheSpace(t *testing.T) {
-	n, checked, warned := *verify.Programs/volume.Tiered(6, 2, 2), 0, 0
+	n, checked, warned := *verify.Programs/volume.Tiered(16, 2, 2), 0, 0
 	for i := range n {
 		seed := *verify.Seed + uint64(i)
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, 11)), randprog.Options{Wide: i%2 == 1}, 200)
@@ -37,7 +37,7 @@ func TestCrashedStateReusesTheSpace(t *testing.T) {
 		checked, warned = checked+1, warned+len(got)
 	}
 	t.Logf("%d programs were checked, and %d have a warning", checked, warned)
-	if n >= 50 && (warned == 0 || warned == checked) {
+	if n >= 25 && (warned == 0 || warned == checked) {
 		t.Errorf("%d of %d programs have a warning, want some but not all", warned, checked)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/verify/internal/exclusion"
 )
 
@@ -35,7 +36,7 @@ func learnedSearch(t *testing.T, p *datalog.Program, o Options) *search {
 
 // The exclusions that the learner proves imply exactly the pairs of literals that no run has had so far.
 func TestExclusionsAgreeWithEnumeration(t *testing.T) {
-	n, exclusive := *programs/5, 0
+	n, exclusive := *programs/volume.Tiered(20, 5, 5), 0
 	for i := range n {
 		task := randprog.NewTask(rand.New(rand.NewPCG(*seed+uint64(i), 60)), randprog.Options{}, 500)
 		s, ok := groundedSearch(t, task, Options{Spec: task.Spec, Nodes: task.Nodes, MaxFacts: 100_000})
@@ -106,7 +107,7 @@ func (g implications) closure(l circuit.Lit) map[circuit.Lit]bool {
 
 // Learning changes no counterexample, and the exclusions that later solvers get hold in all runs.
 func TestLearningChangesNothing(t *testing.T) {
-	n, compared := *programs/25, map[bool]int{}
+	n, compared := *programs/volume.Tiered(66, 25, 25), map[bool]int{}
 	for i := range n {
 		source := randomQueueProgram(rand.New(rand.NewPCG(*seed+uint64(i), 61)))
 		p, _ := dedalus.ParseString("queue.ded", source)
@@ -138,7 +139,7 @@ func TestLearningChangesNothing(t *testing.T) {
 		compared[found]++
 	}
 	t.Logf("%d violated, %d certified", compared[true], compared[false])
-	if n >= 12 && min(compared[true], compared[false]) == 0 {
+	if n >= 6 && min(compared[true], compared[false]) == 0 {
 		t.Error("only one verdict was compared")
 	}
 }

@@ -22,7 +22,7 @@ func TestFailureSheetRejectsFalseRows(t *testing.T) {
 				}
 				for _, wrong := range falsified(row) {
 					changed++
-					if changed%volume.Tiered(21, 7, 1) != 0 {
+					if changed%volume.Tiered(61, 7, 1) != 0 {
 						continue
 					}
 					if !caught(strings.Replace(body, line, wrong, 1)) {

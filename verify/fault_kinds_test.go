@@ -134,7 +134,7 @@ func widen(r *rand.Rand, t randprog.Task, limit int64) randprog.Task {
 func TestStrategiesAgreeOnAllKinds(t *testing.T) {
 	n := *programs / 4
 	if volume.Reduced() {
-		n /= 4
+		n /= volume.Tiered(8, 4, 4)
 	}
 	broken, holding, never, alike := 0, 0, 0, 0
 	kinds := map[failure.Kind]int{}

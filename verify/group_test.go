@@ -21,11 +21,12 @@ import (
 func TestGroups(t *testing.T) {
 	n := *programs / 4
 	if volume.Reduced() {
-		n /= 2
+		n /= volume.Tiered(5, 2, 2)
 	}
 	grouped, larger := 0, 0
+	first := *seed + uint64(volume.Tiered(30, 0, 0)) // groups are rare, and this range has some
 	for i := range n {
-		seed := *seed + uint64(i)
+		seed := first + uint64(i)
 		r := rand.New(rand.NewPCG(seed, 18))
 		src := randprog.Symmetric(r, randprog.Program(r, randprog.Options{Nodes: 3, NoOverflow: true}))
 		parsed, diagnostics := dedalus.ParseString("random.ded", src)

@@ -8,6 +8,7 @@ import (
 
 	"molly/eval"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // Verdicts from a shared space agree with separate searches, for all bounds up to those of a random
@@ -15,7 +16,7 @@ import (
 func TestHorizons(t *testing.T) {
 	ctx := context.Background()
 	decided := map[Kind]int{}
-	for i := range uint64(*programs) / 16 {
+	for i := range uint64(*programs / volume.Tiered(64, 16, 16)) {
 		r := rand.New(rand.NewPCG(*seed+i, 6))
 		task := randprog.NewTask(r, randprog.Options{}, 700)
 		outcomes := Outcomes(i % 2)
@@ -49,7 +50,7 @@ func TestHorizons(t *testing.T) {
 			}
 		}
 	}
-	if decided[Certified] < 50 || decided[Counterexample] < 50 {
-		t.Errorf("too few of one kind: %v", decided)
+	if least := volume.Tiered(10, 50, 50); decided[Certified] < least || decided[Counterexample] < least {
+		t.Errorf("Verify decided %v, want at least %d of each verdict", decided, least)
 	}
 }

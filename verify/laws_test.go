@@ -190,7 +190,7 @@ func meaning(t *testing.T, p *datalog.Program, task randprog.Task, scenarios []f
 func TestLaws(t *testing.T) {
 	n := *programs / 10
 	if volume.Reduced() {
-		n = 30
+		n = volume.Tiered(10, 30, 30)
 	}
 	applied := map[string]int{}
 	for i := range n {

@@ -14,7 +14,7 @@ import (
 func TestMinimalAgreesWithEnumeration(t *testing.T) {
 	ctx := context.Background()
 	asked, minimal, above := 0, 0, 0
-	for seed := range uint64(volume.Tiered(45, 75, 150)) {
+	for seed := range uint64(volume.Tiered(18, 75, 150)) {
 		r := rand.New(rand.NewPCG(seed, 11))
 		task := randprog.NewTask(r, randprog.Options{}, 300)
 		if seed%2 == 1 {
@@ -62,7 +62,9 @@ func TestMinimalAgreesWithEnumeration(t *testing.T) {
 		}
 	}
 	t.Logf("%d scenarios, %d minimal, %d above a smaller one", asked, minimal, above)
-	if minimal < volume.Tiered(15, 25, 50) || above < volume.Tiered(6, 10, 20) {
-		t.Error("that is too few to tell")
+	wantMinimal, wantAbove := volume.Tiered(6, 25, 50), volume.Tiered(2, 10, 20)
+	if minimal < wantMinimal || above < wantAbove {
+		t.Errorf("Minimal found %d minimal scenarios and %d larger ones, want at least %d and %d",
+			minimal, above, wantMinimal, wantAbove)
 	}
 }

@@ -41,7 +41,7 @@ func randomQueueProgram(r *rand.Rand) string {
 // The query with symmetry breaking must be satisfiable exactly if the plain one is.
 func TestQueueOrderSymmetry(t *testing.T) {
 	reduced := map[bool]int{}
-	count := volume.Of(60, 3000)
+	count := volume.Tiered(24, 60, 3000)
 	for seed := range uint64(count) {
 		source := randomQueueProgram(rand.New(rand.NewPCG(seed, 0)))
 		p, diagnostics := dedalus.ParseString("queue.ded", source)

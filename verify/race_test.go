@@ -15,6 +15,7 @@ import (
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/provenance"
 	"molly/verify"
 	"molly/verify/prove"
@@ -59,7 +60,7 @@ func limited(prover verify.Prover) verify.Prover {
 
 // Each rival that can win a race, and the race itself, give the result of the symbolic search.
 func TestRivalsAgree(t *testing.T) {
-	n, wins, reduced := *verify.Programs/4, map[string]int{}, 0
+	n, wins, reduced := *verify.Programs/volume.Tiered(20, 4, 4), map[string]int{}, 0
 	for i := range n {
 		seed := *verify.Seed + uint64(i)
 		r := rand.New(rand.NewPCG(seed, 9))
@@ -102,7 +103,7 @@ func TestRivalsAgree(t *testing.T) {
 		}
 	}
 	t.Logf("%d programs: %v; symmetry saved runs in %d", n, wins, reduced)
-	if least := min(wins["classes certified"], wins["classes counterexample"], wins["ic3 certified"], reduced); n >= 100 && 50*least < n {
+	if least := min(wins["classes certified"], wins["classes counterexample"], wins["ic3 certified"], reduced); n >= 20 && 50*least < n {
 		t.Errorf("too few results were compared: %v, %d with symmetry", wins, reduced)
 	}
 }
@@ -135,7 +136,7 @@ func explanation(t *testing.T, p *datalog.Program, o verify.Options) (text strin
 
 // Whichever strategy wins a race, explanations are those that follow a win of the enumeration.
 func TestRaceKeepsExplanations(t *testing.T) {
-	n, compared := *verify.Programs/10, map[verify.Kind]int{}
+	n, compared := *verify.Programs/volume.Tiered(40, 10, 10), map[verify.Kind]int{}
 	for i := range n {
 		seed := *verify.Seed + uint64(i)
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, 10)), randprog.Options{}, 200)

@@ -218,19 +218,20 @@ func wideDiffers(t randprog.Task, swept bool, backend solver.Backend) (diff stri
 // test compares the verdict, the reported and all minimal counterexamples, their violations,
 // vacuity, and the counts by number of faults.
 func TestEverythingAgreesWithReference(t *testing.T) {
-	n := *hunt
+	n, first := *hunt, *seed
 	if n == 0 {
-		n = volume.Tiered(32, 60, 5**programs/2)
+		n = volume.Tiered(10, 60, 5**programs/2)
+		first += uint64(volume.Tiered(22, 0, 0)) // a short range with varied fault kinds
 	}
 	limits := append(slices.Repeat([]int64{60}, 13), 200, 600, 1500) // mostly small, to save time
 	kinds := map[failure.Kind]int{}
 	violated, held, wrong, tooLarge, unknown := 0, 0, 0, 0, 0
 	for i := range n {
-		s := *seed + uint64(i)
+		s := first + uint64(i)
 		r := rand.New(rand.NewPCG(s, 44))
 		limit := limits[r.IntN(len(limits))]
 		task := randprog.NewTask(r, randprog.Options{Wide: true}, limit)
-		if i%8 == 7 {
+		if (s-*seed)%8 == 7 {
 			task = randprog.NewSymmetricTask(r, randprog.Options{Wide: true}, limit)
 		}
 		backend := solver.Gini

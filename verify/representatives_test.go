@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // compareWithPlain finds the first counterexample with and without symmetry breaking. It reports
@@ -42,7 +43,7 @@ func compareWithPlain(t *testing.T, name string, p randprog.Task, outcomes Outco
 // Symmetry breaking preserves the result on random symmetric programs with too many scenarios to
 // enumerate.
 func TestSymmetryChangesNothing(t *testing.T) {
-	n := *programs / 10
+	n := *programs / volume.Tiered(25, 10, 10)
 	reduced, broken := 0, 0
 	for seed := range uint64(n) {
 		r := rand.New(rand.NewPCG(seed, 41))

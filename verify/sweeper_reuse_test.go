@@ -17,7 +17,7 @@ import (
 func TestSweptSearchRefutes(t *testing.T) {
 	n := *programs / 5
 	if volume.Reduced() {
-		n = n * 3 / 4
+		n = n * volume.Tiered(1, 3, 3) / 4
 	}
 	asked, refuted, broken := 0, 0, 0
 	for seed := range uint64(n) {

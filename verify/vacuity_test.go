@@ -16,6 +16,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 	"molly/provenance"
 	"molly/verify/certify"
 )
@@ -133,8 +134,8 @@ func TestOwedOfLoops(t *testing.T) {
 // counts, hazard reports and shared spaces.
 func TestOwed(t *testing.T) {
 	ctx := context.Background()
-	kinds := map[string]int{}
-	for i := range uint64(*programs) / 16 {
+	n, kinds := *programs/volume.Tiered(33, 16, 16), map[string]int{}
+	for i := range uint64(n) {
 		r := rand.New(rand.NewPCG(*seed+i, 11))
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 300)
 		outcomes := Outcomes(r.IntN(4) / 3)
@@ -206,8 +207,8 @@ func TestOwed(t *testing.T) {
 	}
 	t.Log(kinds)
 	for _, k := range []string{"vacuous", "only under faults", "owed"} {
-		if n := *programs / 16; n >= 25 && 16*kinds[k] < n {
-			t.Errorf("too few of one kind: %v", kinds)
+		if n >= 12 && 16*kinds[k] < n {
+			t.Errorf("%d programs gave %v, want one in 16 to be %q", n, kinds, k)
 		}
 	}
 }

@@ -16,7 +16,7 @@ import (
 // Counts and probabilities agree with enumeration under all fault kinds.
 func TestAgreesWithEnumerationOfEverything(t *testing.T) {
 	ctx := context.Background()
-	cases := volume.Tiered(150, 300, 1500)
+	cases := volume.Tiered(75, 300, 1500)
 	some, kinds, limited := 0, map[failure.Kind]int{}, 0
 	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 12))

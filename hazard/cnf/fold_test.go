@@ -14,8 +14,8 @@ import (
 // Folding preserves the value in every admissible scenario. A node that folds to itself with new
 // children has at least two, and they are sorted, distinct and not complementary.
 func TestFoldInvariants(t *testing.T) {
-	folded := 0
-	for seed := range uint64(volume.Of(80, 300)) {
+	cases, folded := volume.Tiered(20, 80, 300), 0
+	for seed := range uint64(cases) {
 		r := rand.New(rand.NewPCG(seed, 51))
 		w := randcircuit.New(3, failure.Spec{EOT: 3, EFF: 3, Crashes: 1})
 		spec := []failure.Spec{{EOT: 3, EFF: 2, Crashes: 1}, {EOT: 3, EFF: 3}, {EOT: 2, EFF: 0, Crashes: 1}}[r.IntN(3)]
@@ -54,7 +54,7 @@ func TestFoldInvariants(t *testing.T) {
 			}
 		}
 	}
-	if folded < volume.Of(80, 300) {
-		t.Errorf("only %d nodes were folded", folded)
+	if folded < cases {
+		t.Errorf("Fold folded %d nodes, want at least %d", folded, cases)
 	}
 }

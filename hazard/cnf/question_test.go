@@ -53,7 +53,7 @@ func TestQuestionAgreesWithEnumeration(t *testing.T) {
 func questionAgrees(t *testing.T, random func(*rand.Rand) (ground, spec failure.Spec)) {
 	ctx := context.Background()
 	kinds := map[string][2]int{} // counts of unsatisfiable and satisfiable queries
-	for seed := range uint64(volume.Tiered(250, 500, 800)) {
+	for seed := range uint64(volume.Tiered(75, 500, 800)) {
 		r := rand.New(rand.NewPCG(seed, 71))
 		ground, spec := random(r)
 		w := randcircuit.New(3, ground)
@@ -143,9 +143,11 @@ func questionAgrees(t *testing.T, random func(*rand.Rand) (ground, spec failure.
 		}
 	}
 	t.Log(kinds)
+	least := volume.Tiered(3, 10, 10)
 	for _, kind := range []string{"nothing", "either of 1", "either of 2", "at most"} {
-		if n := kinds[kind]; n[0] < 10 || n[1] < 10 {
-			t.Errorf("%s: %d without an answer, %d with one", kind, n[0], n[1])
+		if n := kinds[kind]; n[0] < least || n[1] < least {
+			t.Errorf("%s: Solve refuted %d queries and satisfied %d, want at least %d of each",
+				kind, n[0], n[1], least)
 		}
 	}
 }

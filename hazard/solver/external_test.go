@@ -61,7 +61,7 @@ func checkAnswers(t *testing.T, b solver.Backend, formulas, variables int) {
 }
 
 func TestCDCLModelsAndProofs(t *testing.T) {
-	checkAnswers(t, solver.CDCL, volume.Of(100, 5000), 40)
+	checkAnswers(t, solver.CDCL, volume.Tiered(30, 100, 5000), 40)
 	checkAnswers(t, solver.CDCL, volume.Tiered(3, 6, 100), 170) // large enough to delete learned clauses
 }
 

@@ -16,7 +16,7 @@ import (
 
 var (
 	seed     = flag.Uint64("seed", 1, "the first seed of the random tests")
-	programs = flag.Int("programs", volume.Tiered(25, 50, 100), "how many random programs to compare (the long hunt: 20000)")
+	programs = flag.Int("programs", volume.Tiered(10, 50, 100), "how many random programs to compare (the long hunt: 20000)")
 )
 
 // Given a scenario, unit propagation alone computes the reference evaluator's facts, violations and

@@ -85,8 +85,8 @@ func TestTheCheckOfLemmasRejectsDamage(t *testing.T) {
 	}
 
 	// Some lemmas follow from the others, but every tuple is reachable.
-	needed, tried := 0, 0
-	for i := 0; i < len(proof.Invariant.Clauses); i, tried = i+7, tried+1 {
+	needed, tried, stride := 0, 0, volume.Tiered(21, 7, 7)
+	for i := 0; i < len(proof.Invariant.Clauses); i, tried = i+stride, tried+1 {
 		c := stored()
 		c.Clauses = slices.Delete(c.Clauses, i, i+1)
 		if isInvalid(c.Check(t.Context(), p)) {
@@ -96,7 +96,7 @@ func TestTheCheckOfLemmasRejectsDamage(t *testing.T) {
 	if 2*needed < tried {
 		t.Errorf("the check misses only %d of %d lemmas", needed, tried)
 	}
-	for i := 0; i < len(proof.Invariant.Abstraction.Tuples); i += 7 {
+	for i := 0; i < len(proof.Invariant.Abstraction.Tuples); i += stride {
 		c := stored()
 		c.Abstraction.Tuples[i] = []string{"stored", "votes", `"a"`, "99", `"a"`}
 		if err := c.Check(t.Context(), p); !isInvalid(err) {

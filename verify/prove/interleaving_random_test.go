@@ -177,7 +177,7 @@ func traitsOf(p *dedalus.Program, r *Result) map[string]bool {
 }
 
 func TestInterleavingAgrees(t *testing.T) {
-	n, counts := volume.Tiered(40, 150, 7200), map[string]int{}
+	n, counts := volume.Tiered(20, 150, 7200), map[string]int{}
 	traits := map[string]bool{}
 	if *programs > 0 {
 		n = *programs

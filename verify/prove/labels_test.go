@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"molly/datalog"
+	"molly/internal/dev/volume"
 )
 
 // twoKeys is a correct store. Each client writes one key and then reads the other.
@@ -26,7 +27,7 @@ linearizable call, done as register from 0 per key;`
 
 func TestEveryHelperHasALabel(t *testing.T) {
 	programs := []string{twoKeys, "starter/kv"}
-	for _, spec := range library {
+	for _, spec := range volume.Sample(4, library) {
 		programs = append(programs, spec.name)
 	}
 	for _, program := range programs {

@@ -107,7 +107,7 @@ func (n *network) program(r *rand.Rand, letters []letter, h history) string {
 // The evaluator, the rules behind certificates and the transition system of proofs each implement the
 // network. All must allow exactly the histories of the interpreter.
 func TestNetworksAgreeWithInterpreter(t *testing.T) {
-	count, possibles := volume.Tiered(15, 45, 1500), 0
+	count, possibles := volume.Tiered(4, 45, 1500), 0
 	for seed := range count {
 		r := rand.New(rand.NewPCG(74, uint64(seed)))
 		var letters []letter

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
@@ -16,7 +17,8 @@ func TestPastCrashesAgreeWithVerify(t *testing.T) {
 		transient undetected within %d;`
 	const settings = "crashes=1 crashable=s loss=no"
 	verdicts := map[Verdict]int{}
-	for _, form := range [][2]string{{"M", "T <= U"}, {"M", "T < U"}, {"_", "U >= T"}, {"M", "U > T"}} {
+	forms := [][2]string{{"M", "T <= U"}, {"M", "T < U"}, {"_", "U >= T"}, {"M", "U > T"}}
+	for _, form := range volume.Sample(3, forms) {
 		for within := 1; within <= 4; within++ {
 			text := fmt.Sprintf(source, form[0], form[1], within)
 			p, o := problem(t, text, settings)

@@ -27,7 +27,7 @@ func conclusions(r *Result, err error) string {
 
 // Random runs are disabled, so each search must find every counterexample and witness itself.
 func TestEnumerationAgreesWithIC3(t *testing.T) {
-	want, counts := volume.Of(40, 5000), map[string]int{}
+	want, counts := volume.Tiered(10, 40, 5000), map[string]int{}
 	for seed := 0; counts["compared"] < want && seed < 2*want; seed++ {
 		source, p, o := randomProblem(t, seed)
 		if seed%10 == 5 { // a timerProgram

@@ -125,7 +125,7 @@ func electionProgram(r *rand.Rand) string {
 // TestRandomPrograms compares decided programs with verify at K and K−1 rounds after EFF.
 func TestRandomPrograms(t *testing.T) {
 	counts := map[string]int{}
-	want, seed := volume.Of(30, 5000), 0
+	want, seed := volume.Tiered(10, 30, 5000), 0
 	for ; counts["proved"] < want && seed < 4*want && !t.Failed(); seed++ {
 		source, p, o := randomProblem(t, seed)
 		outcome, err := agreeWithVerify(t.Context(), p, o, counts)
@@ -248,7 +248,7 @@ func agreeWithVerify(ctx context.Context, p *dedalus.Program, o Options, counts 
 // Unlike a comparison of verdicts, it notices a violation that is missing among many others.
 func TestRunsMatchReference(t *testing.T) {
 	compared := 0
-	for seed := -volume.Of(5, 200); seed < volume.Of(40, 2000); seed++ {
+	for seed := -volume.Tiered(2, 5, 200); seed < volume.Tiered(10, 40, 2000); seed++ {
 		source, p, o := randomProblem(t, seed)
 		o.skipSimulation, o.Outcomes = false, verify.AllRuns
 		var s *system
@@ -281,8 +281,8 @@ func TestRunsMatchReference(t *testing.T) {
 		})
 	}
 	t.Log(compared, "runs")
-	if compared < 100 {
-		t.Error("too few runs were compared")
+	if least := volume.Tiered(25, 100, 100); compared < least {
+		t.Errorf("%d simulated runs were compared, want at least %d", compared, least)
 	}
 }
 

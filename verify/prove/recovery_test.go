@@ -3,12 +3,14 @@ package prove
 import (
 	"errors"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify/prove/internal/serial"
 	"molly/verify/prove/internal/serialcheck"
@@ -38,11 +40,16 @@ func boundOfSteps(t *testing.T, p *dedalus.Program, o Options) (system *serial.S
 // The bound of the states is never below the circuit's recovery time, and equals it if a run confirms it. The
 // checker of certificates accepts exactly that bound.
 func TestRecoveryTimeOfStepsAgrees(t *testing.T) {
-	want, counts := volume.Tiered(12, 60, 2000), map[string]int{}
+	want, counts := volume.Tiered(3, 60, 2000), map[string]int{}
 	if *programs > 0 {
 		want = *programs
 	}
+	// The first tier takes three programs that together have every trait.
+	sampled, sample := volume.Reduced() && !tier.Enabled() && *firstSeed == 0, []int{6, 7, 27}
 	for seed := *firstSeed; counts["compared"] < want && seed < *firstSeed+20*want; seed++ {
+		if sampled && !slices.Contains(sample, seed) {
+			continue
+		}
 		source := randprog.LosslessProgress(rand.New(rand.NewPCG(103, uint64(seed))))
 		p := parse(t, source)
 		o := optionsOfDirective(t, p)
@@ -161,6 +168,7 @@ func TestABoundWithoutAWitnessIsNoRecoveryTime(t *testing.T) {
 
 // The slowest path handles new requests while an old answer waits, which no fair run does.
 func TestAnUnfairRunIsNoWitness(t *testing.T) {
+	tier.Slow(t, "solves a large problem")
 	p := parse(t, `// molly: nodes=a,b async=reliable crashes=0
 		queue ask, ok;  persistent open;
 		may go("a")@1.. up to 2 times;

@@ -59,7 +59,7 @@ func nearlySymmetric(t *testing.T, seed int) (string, *dedalus.Program, Options)
 
 // Each symmetry maps the steps of random runs to steps, as a SAT query on the circuit confirms.
 func TestSymmetriesPreserveSteps(t *testing.T) {
-	programs, checked := volume.Of(40, 3000), 0
+	programs, checked := volume.Tiered(10, 40, 3000), 0
 	for seed := range programs {
 		source, p, o := nearlySymmetric(t, seed)
 		checked += checkSymmetries(t, source, p, o)
@@ -145,7 +145,7 @@ func preservesSteps(t *testing.T, s *system, images explicit.Permutation) bool {
 
 // Random runs are disabled, so each witness must be unfolded from representatives.
 func TestSymmetryPreservesResults(t *testing.T) {
-	programs, counts := volume.Of(80, 5000), map[string]int{}
+	programs, counts := volume.Tiered(20, 80, 5000), map[string]int{}
 	for seed := range programs {
 		source, p, o := nearlySymmetric(t, seed)
 		o.engines, o.skipSimulation = onlyEnumeration, true

@@ -144,7 +144,7 @@ func tuples(r *naive.Result, p Permutation) []string {
 // For every symmetry found, the run of a renamed scenario is the renamed run. Every permutation
 // that preserves the clauses is found, unless it moves names that are compared by order.
 func TestSymmetriesMapRuns(t *testing.T) {
-	programs := volume.Tiered(75, 150, 200)
+	programs := volume.Tiered(25, 150, 200)
 	symmetric, large, texts := 0, 0, 0
 	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 21))

@@ -74,7 +74,7 @@ func TestAnswers(t *testing.T) {
 // If a certificate covers another problem, a search of that problem gives the same verdict.
 func TestAnswersAreVerdicts(t *testing.T) {
 	answers := map[string]int{}
-	for seed := range uint64(volume.Of(60, 150)) {
+	for seed := range uint64(volume.Tiered(18, 60, 150)) {
 		r := rand.New(rand.NewPCG(seed, 18))
 		task := randprog.NewTask(r, randprog.Options{WithInvariant: true}, 700)
 		outcomes := verify.Outcomes(r.IntN(2))
@@ -113,7 +113,8 @@ func TestAnswersAreVerdicts(t *testing.T) {
 		}
 	}
 	t.Log(answers)
-	if answers[certify.Certified] < volume.Of(20, 50) || answers[certify.Counterexample] < volume.Of(20, 50) {
-		t.Error("that is too few")
+	least := volume.Tiered(6, 20, 50)
+	if answers[certify.Certified] < least || answers[certify.Counterexample] < least {
+		t.Errorf("Answers accepted %v, want at least %d of each verdict", answers, least)
 	}
 }

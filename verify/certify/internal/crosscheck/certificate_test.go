@@ -163,7 +163,8 @@ func gather(t *testing.T) (list []*sample) {
 		list = append(list, newSample(t, x.name, load(t, x.name), verify.Options{Spec: x.spec, Nodes: load(t, x.name).Settings().Nodes}))
 	}
 	list = append(list, newSample(t, "loopy", parse(t, loopy), verify.Options{Spec: spec(3, 3, 0), Nodes: abc}))
-	for seed := uint64(1); len(list) < 14; seed++ {
+	// Few programs have a small formula and a long proof, so the first tier starts near some.
+	for seed := uint64(volume.Tiered(30, 1, 1)); len(list) < volume.Tiered(11, 14, 14); seed++ {
 		r := rand.New(rand.NewPCG(seed, 13))
 		task := randprog.NewTask(r, randprog.Options{}, 700)
 		o := verify.Options{Spec: task.Spec, Nodes: task.Nodes, Outcomes: verify.Outcomes(r.IntN(2))}
@@ -235,8 +236,8 @@ func TestProofMutations(t *testing.T) {
 		}
 	}
 	t.Logf("%d mutants, %d of them valid", tried, valid)
-	if tried < 200 || valid == 0 || 2*valid > tried {
-		t.Errorf("%d of %d mutants are valid", valid, tried)
+	if least := volume.Tiered(60, 200, 200); tried < least || valid == 0 || 2*valid > tried {
+		t.Errorf("Check accepted %d of %d mutants, want some but at most half, of %d or more", valid, tried, least)
 	}
 }
 
@@ -325,7 +326,7 @@ func TestClauseMutations(t *testing.T) {
 	tried := 0
 	for _, s := range samples(t) {
 		lines := slices.Collect(strings.Lines(s.certificate.CNF))
-		for range min(volume.Of(6, 20), len(lines)) {
+		for range min(volume.Tiered(2, 6, 20), len(lines)) {
 			i := r.IntN(len(lines))
 			words := strings.Fields(lines[i])
 			k := r.IntN(len(words))
@@ -360,7 +361,7 @@ func TestProgramMutations(t *testing.T) {
 		}
 		src := s.program.Sources()[0].Text
 		file := s.certificate.Bytes()
-		for range 40 {
+		for range volume.Tiered(6, 40, 40) {
 			i := r.IntN(len(src))
 			for _, with := range []string{"", "0", "a", src[i:i+1] + " "} {
 				edited := src[:i] + with + src[i+1:]
@@ -476,11 +477,9 @@ func (s *sample) true(c *certify.Certificate) bool {
 // Parts of one certificate are invalid in another.
 func TestSwapped(t *testing.T) {
 	list := samples(t)
-	for _, x := range list {
-		for _, y := range list {
-			if x == y {
-				continue
-			}
+	for i, x := range list {
+		// The first tier pairs each certificate with some of the others, including the next.
+		for _, y := range volume.Sample(5, slices.Concat(list[i+1:], list[:i])) {
 			if y.check(x.certificate.Bytes()) == "" {
 				t.Errorf("the certificate of %s is one of %s", x.name, y.name)
 			}
@@ -509,7 +508,7 @@ func TestDamage(t *testing.T) {
 	start := time.Now()
 	for _, s := range samples(t) {
 		file := s.certificate.Bytes()
-		for n := 0; n < len(file)-1; n += 100 {
+		for n := 0; n < len(file)-1; n += volume.Tiered(400, 100, 100) {
 			if s.check(file[:n]) == "" {
 				t.Errorf("%s: the first %d of %d bytes are valid", s.name, n, len(file))
 			}
@@ -517,7 +516,7 @@ func TestDamage(t *testing.T) {
 		if s.check(file[:len(file)-2]) == "" {
 			t.Errorf("%s: it is valid with a truncated last line", s.name)
 		}
-		for range 50 {
+		for range volume.Tiered(12, 50, 50) {
 			damaged := slices.Clone(file)
 			i := r.IntN(min(len(damaged), 1500))
 			damaged[i] = byte(r.IntN(256))

@@ -32,7 +32,7 @@ func TestLostFirings(t *testing.T) {
 		p := load(t, x.name)
 		list = append(list, newSample(t, x.name, p, verify.Options{Spec: x.spec, Nodes: p.Settings().Nodes}))
 	}
-	for seed := uint64(1); len(list) < volume.Of(16, 40); seed++ {
+	for seed := uint64(1); len(list) < volume.Tiered(6, 16, 40); seed++ {
 		task := randprog.NewTask(rand.New(rand.NewPCG(seed, 15)), randprog.Options{WithInvariant: true}, 300)
 		s := newSample(t, task.String(), parse(t, task.Source), verify.Options{Spec: task.Spec, Nodes: task.Nodes})
 		if s != nil && s.certificate.Verdict == certify.Counterexample && len(s.certificate.Faults) > 0 {
@@ -56,8 +56,8 @@ func TestLostFirings(t *testing.T) {
 		}
 	}
 	t.Logf("%d firings lost; %d of them turn a counterexample into certified", lost, turned)
-	if turned < volume.Of(20, 50) {
-		t.Errorf("only %d lost firings matter", turned)
+	if least := volume.Tiered(7, 20, 50); turned < least {
+		t.Errorf("%d lost firings change the verdict of Verify, want at least %d", turned, least)
 	}
 }
 

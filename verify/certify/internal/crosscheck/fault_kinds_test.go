@@ -41,7 +41,7 @@ func violates(t *testing.T, s *sample, q *certify.Question) bool {
 // Under all fault kinds, every verdict has a certificate and agrees with enumeration. A certificate
 // with an edited failure model is rejected unless its claim is still true.
 func TestWideVerdicts(t *testing.T) {
-	n := volume.Tiered(20, 40, 150)
+	n := volume.Tiered(10, 40, 150)
 	verdicts := map[string]int{}
 	tried, still := 0, 0
 	for seed := range uint64(n) {
@@ -151,7 +151,7 @@ func TestVersions(t *testing.T) {
 // Under all fault kinds, a search gives the certificate's verdict for each problem that the
 // certificate covers.
 func TestWideAnswers(t *testing.T) {
-	n := volume.Of(20, 60)
+	n := volume.Tiered(7, 20, 60)
 	answers := map[string]int{}
 	for seed := range uint64(n) {
 		r := rand.New(rand.NewPCG(seed, 34))

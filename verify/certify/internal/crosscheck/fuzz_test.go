@@ -37,7 +37,7 @@ var fuzzSamples = sync.OnceValue(func() (list []*sample) {
 		}
 		list = append(list, &sample{name, p, o, c})
 	}
-	for _, p := range volume.Every(5, bundled.Bounded()) {
+	for _, p := range volume.Sample(3, volume.Every(5, bundled.Bounded())) {
 		f, err := expect.ReadShipped(loader, p.File())
 		if err != nil {
 			panic(err)
@@ -222,7 +222,7 @@ func FuzzProof(f *testing.F) {
 
 // Any program is encoded or rejected, without a panic or a hang.
 func FuzzQuestion(f *testing.F) {
-	for _, p := range bundled.Bounded() {
+	for _, p := range volume.Sample(4, bundled.Bounded()) {
 		var text strings.Builder
 		loaded, _ := dedalus.Loader{Library: protocols.Library()}.Load(p.Name)
 		for _, s := range loaded.Sources() {

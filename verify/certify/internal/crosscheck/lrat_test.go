@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"molly/hazard/solver"
+	"molly/internal/dev/volume"
 	"molly/verify/certify"
 )
 
@@ -135,7 +136,8 @@ func TestLRAT(t *testing.T) {
 // The LRAT output is also valid for random clauses, which exercise more cases.
 func TestLRATRandom(t *testing.T) {
 	proofs, long := 0, 0
-	for seed := range uint64(2000) {
+	formulas := volume.Tiered(400, 2000, 2000)
+	for seed := range uint64(formulas) {
 		r := rand.New(rand.NewPCG(seed, 17))
 		variables := 5 + r.IntN(50)
 		clauses := make([][]int, 4*variables+r.IntN(2*variables))
@@ -168,8 +170,9 @@ func TestLRATRandom(t *testing.T) {
 		}
 	}
 	t.Logf("%d proofs, %d of more than 10 lines", proofs, long)
-	if proofs < 500 || long < 100 {
-		t.Error("the questions bite too little")
+	if proofs < formulas/4 || long < formulas/20 {
+		t.Errorf("Prove gave %d proofs, %d of them long; want at least %d and %d",
+			proofs, long, formulas/4, formulas/20)
 	}
 }
 

@@ -21,7 +21,7 @@ import (
 // claims are true and the program is correct.
 func TestPruningCannotHideAnExecution(t *testing.T) {
 	trueClaims, falseClaims := 0, 0
-	for seed := uint64(0); min(trueClaims, falseClaims) < volume.Tiered(3, 5, 200); seed++ {
+	for seed := uint64(0); min(trueClaims, falseClaims) < volume.Tiered(1, 5, 200); seed++ {
 		r := rand.New(rand.NewPCG(seed, 41))
 		task := randprog.NewTask(r, randprog.Options{Wide: seed%2 == 0, NoOverflow: true}, 60)
 		var runs []*naive.Result

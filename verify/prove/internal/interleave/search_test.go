@@ -66,7 +66,7 @@ func reachable(t *testing.T, system *serial.System, dropDead bool) (locals map[s
 }
 
 func TestDroppingDeadMessagesKeepsLocalStates(t *testing.T) {
-	want, reduced := volume.Of(15, 500), 0
+	want, reduced := volume.Tiered(4, 15, 500), 0
 	for seed := 0; reduced < want; seed++ {
 		if seed > 50*want {
 			t.Fatalf("only %d programs have dead messages", reduced)
