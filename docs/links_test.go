@@ -16,6 +16,7 @@ var (
 	fenced      = regexp.MustCompile("(?s)```.*?```")
 	link        = regexp.MustCompile(`\]\(([^)#:]*)(?:#([^)]*))?\)`)
 	heading     = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	explicit    = regexp.MustCompile(`<a id="([^"]*)">`)
 	punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
 )
 
@@ -42,12 +43,19 @@ func markdownFiles(t *testing.T) (files []string) {
 
 // Relative links resolve, including their fragments.
 func TestLinks(t *testing.T) {
+	anchors := map[string][]string{} // by page
+	hasAnchor := func(page, anchor string) bool {
+		if anchors[page] == nil {
+			anchors[page] = anchorsOf(prose(t, page))
+		}
+		return slices.Contains(anchors[page], anchor)
+	}
 	for _, page := range markdownFiles(t) {
 		for _, m := range link.FindAllStringSubmatch(prose(t, page), -1) {
 			target := filepath.Join(filepath.Dir(page), cmp.Or(m[1], filepath.Base(page)))
 			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s: broken link: %v", page, err)
-			} else if m[2] != "" && !hasAnchor(prose(t, target), m[2]) {
+			} else if m[2] != "" && !hasAnchor(target, m[2]) {
 				t.Errorf("%s: %s has no anchor #%s", page, target, m[2])
 			}
 		}
@@ -82,13 +90,14 @@ func prose(t *testing.T, page string) string {
 	return fenced.ReplaceAllString(string(text), "")
 }
 
-// hasAnchor looks for an explicit anchor or one that GitHub derives from a heading.
-func hasAnchor(text, anchor string) bool {
+// anchorsOf lists the explicit anchors of a page and those that GitHub derives from its headings.
+func anchorsOf(text string) (anchors []string) {
 	for _, m := range heading.FindAllStringSubmatch(text, -1) {
 		title := punctuation.ReplaceAllString(strings.ToLower(m[1]), "")
-		if strings.ReplaceAll(title, " ", "-") == anchor {
-			return true
-		}
+		anchors = append(anchors, strings.ReplaceAll(title, " ", "-"))
 	}
-	return strings.Contains(text, `<a id="`+anchor+`">`)
+	for _, m := range explicit.FindAllStringSubmatch(text, -1) {
+		anchors = append(anchors, m[1])
+	}
+	return anchors
 }

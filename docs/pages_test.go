@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/verify/expect"
 )
@@ -17,23 +19,32 @@ import (
 //   - a program that names its file has no findings, and its expectations hold;
 //   - other blocks of rules are part of the program below them;
 //   - each row of a table of changes gives the verdict of the changed program.
+//
+// The first tier checks every nth section of a page.
 func TestPrograms(t *testing.T) {
-	for page, least := range map[string]struct{ programs, changes int }{"cookbook.md": {31, 39}, "coming-from.md": {2, 3}} {
+	for page, want := range map[string]struct{ nth, programs, changes int }{
+		"cookbook.md":    {6, volume.Tiered(3, 31, 31), volume.Tiered(3, 39, 39)},
+		"coming-from.md": {1, 2, 3},
+	} {
 		t.Run(page, func(t *testing.T) {
 			text, err := os.ReadFile(page)
 			if err != nil {
 				t.Fatal(err)
 			}
 			programs, changes := 0, 0
-			for _, section := range divider.Split(string(text), -1)[1:] {
+			for i, section := range divider.Split(string(text), -1)[1:] {
 				title, _, _ := strings.Cut(section, "\n")
 				t.Run(title, func(t *testing.T) {
+					if i%want.nth != 0 {
+						tier.Slow(t, "verifies many programs")
+					}
 					p, c := checkSection(t, section)
 					programs, changes = programs+p, changes+c
 				})
 			}
-			if programs < least.programs || changes < least.changes {
-				t.Errorf("%d programs and %d changes, at least %d and %d are expected", programs, changes, least.programs, least.changes)
+			if programs < want.programs || changes < want.changes {
+				t.Errorf("checked %d programs and %d changes, want at least %d and %d",
+					programs, changes, want.programs, want.changes)
 			}
 		})
 	}

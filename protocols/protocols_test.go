@@ -83,7 +83,7 @@ func TestProtocolsAreComplete(t *testing.T) {
 
 func TestExpectations(t *testing.T) {
 	var files []*expect.File
-	for _, p := range bundled.Bounded() {
+	for _, p := range volume.Sample(6, bundled.Bounded()) {
 		files = append(files, load(t, p.Name))
 	}
 	_, err := expect.Run(t.Context(), files, runtime.GOMAXPROCS(0), func(f expect.Tested) {

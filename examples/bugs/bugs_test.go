@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly"
+	"molly/internal/dev/volume"
 	"molly/verify"
 )
 
@@ -16,7 +17,7 @@ func TestVerdicts(t *testing.T) {
 		t.Fatal("no models")
 	}
 	grades := map[string]verify.Grade{"_bug.ded": verify.GradeViolated, "_fixed.ded": verify.GradePass}
-	for _, core := range cores {
+	for _, core := range volume.Sample(4, cores) {
 		name := strings.TrimSuffix(core, ".core.ded")
 		for version, want := range grades {
 			p, err := molly.Sources{}.Load(t.Context(), name+version)

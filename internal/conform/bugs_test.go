@@ -116,7 +116,7 @@ func median[T cmp.Ordered](list []T) T {
 
 func TestCorrectCodePasses(t *testing.T) {
 	for _, s := range correctSubjects(t) {
-		r := s.fuzz(t, s.checked(t), 1, volume.Of(12, 7000))
+		r := s.fuzz(t, s.checked(t), 1, volume.Tiered(4, 12, 7000))
 		if !r.Passed() {
 			t.Errorf("%s: %v %v", s.name, r.Violations, r.Inconclusive())
 		}

@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/explore/fuzz"
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/verify/prove"
@@ -63,7 +64,7 @@ func randomInvariant(r *rand.Rand) (rules, kind string) {
 // Code that runs a spec, with restarts and several steps in one event, never violates an invariant
 // that is proved for the spec. It does violate most of the others.
 func TestConformingCodeKeepsProvedInvariants(t *testing.T) {
-	n := cmp.Or(*programs, volume.Of(40, 2000))
+	n := cmp.Or(*programs, volume.Tiered(14, 40, 2000))
 	model := failure.Spec{Async: true, Crashes: 2, Restarts: 2, Pauses: 2}
 	tally := map[string]int{}
 	for seed := *firstSeed; seed < *firstSeed+uint64(n); seed++ {
@@ -94,10 +95,13 @@ func TestConformingCodeKeepsProvedInvariants(t *testing.T) {
 		}
 	}
 	t.Log(tally)
-	required := []string{"view", "ghost", "next", "message", "needs the steps"}
+	required := []string{"view", "ghost", "next", "message"}
+	if tier.Enabled() || !volume.Reduced() { // too rare for the sample of the first tier
+		required = append(required, "needs the steps")
+	}
 	if slices.ContainsFunc(required, func(key string) bool { return tally[key] == 0 }) ||
 		tally["false, violated: true"] <= 2*tally["false, violated: false"] {
-		t.Errorf("the sample is too weak: %v", tally)
+		t.Errorf("the sample has %v, want each of %q and most false invariants violated", tally, required)
 	}
 }
 

@@ -24,7 +24,7 @@ var (
 func TestAgreesWithEnumeration(t *testing.T) {
 	n := *programs
 	if n == 0 {
-		n = volume.Of(20, 2000)
+		n = volume.Tiered(5, 20, 2000)
 	}
 	tally := map[string]int{}
 	for i := range uint64(n) {
@@ -49,9 +49,13 @@ func TestAgreesWithEnumeration(t *testing.T) {
 		}
 	}
 	t.Log(tally)
+	least := n / 10
+	if *programs == 0 {
+		least = max(least, 1)
+	}
 	for _, outcome := range []string{"explained", "rejected", "out of bounds", "refuted in a slice"} {
-		if tally[outcome] < n/10 {
-			t.Errorf("only %d events of %d specs were %s", tally[outcome], n, outcome)
+		if tally[outcome] < least {
+			t.Errorf("%d events of %d specs were %s, want at least %d", tally[outcome], n, outcome, least)
 		}
 	}
 	if tally["unconfirmed"]*20 > tally["rejected"] {

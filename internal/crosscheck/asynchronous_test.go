@@ -14,7 +14,7 @@ import (
 // invariant.
 func TestCounterexamplesAsTraces(t *testing.T) {
 	opened := 0
-	for _, p := range volume.Every(3, bundled.Bounded()) {
+	for _, p := range volume.Sample(2, volume.Every(3, bundled.Bounded())) {
 		program, err := molly.Load(t.Context(), p.Name)
 		if err != nil {
 			t.Fatal(err)
@@ -53,7 +53,7 @@ func TestCounterexamplesAsTraces(t *testing.T) {
 		}
 		opened++
 	}
-	if opened < volume.Of(3, 8) {
-		t.Errorf("only %d counterexamples", opened)
+	if least := volume.Tiered(1, 3, 8); opened < least {
+		t.Errorf("replayed %d counterexamples as traces, want at least %d", opened, least)
 	}
 }

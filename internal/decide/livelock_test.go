@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"molly/internal/decide"
+	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
 	"molly/verify"
 )
 
 func TestCounterexampleOfALivelockShowsItsLoop(t *testing.T) {
-	for _, c := range []struct{ period, growth int }{{3, 0}, {5, 1}, {40, 0}, {40, 1}} {
+	loops := []struct{ period, growth int }{{3, 0}, {5, 1}, {40, 0}, {40, 1}}
+	for _, c := range loops[:volume.Tiered(2, len(loops), len(loops))] {
 		p := openProblem(t, fmt.Sprintf(`// molly: nodes=c,s
 			persistent locked, granted, attempt(C, K) key(C);
 			locked("s")@1;

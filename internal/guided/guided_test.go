@@ -13,6 +13,7 @@ import (
 	"molly/internal/decide"
 	"molly/internal/dev/flaws"
 	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
 	"molly/internal/guided"
 	"molly/internal/rounds"
 	"molly/verify"
@@ -100,7 +101,7 @@ func parse(t *testing.T, spec string) decide.Problem {
 }
 
 func TestEngineReplaysEveryWitness(t *testing.T) {
-	for _, f := range flaws.Read(t, "testdata") {
+	for _, f := range volume.Sample(5, flaws.Read(t, "testdata")) {
 		p := load(t, f)
 		run := confirm(t, p, scripted(p, f.Rounds, f.Faults...))
 		run.Violated = slices.DeleteFunc(run.Violated, func(v verify.Violation) bool { return v.Relation != p.Program.Never })
@@ -127,10 +128,12 @@ func TestFindsAndShortensADeepBug(t *testing.T) {
 	if again := newSearch(p).Next(limited(t, 8*meter.Second)); !reflect.DeepEqual(found, again) {
 		t.Errorf("the same seed gives %v and %v", found, again)
 	}
-	short := search.Shrink(limited(t, meter.Second), *found, nil)
+	work := meter.Second / meter.Work(volume.Tiered(4, 1, 1))
+	short := search.Shrink(limited(t, work), *found, nil)
 	confirm(t, p, &short)
 	if 2*short.EOT > 3*f.Rounds || 2*len(short.Faults) > 3*len(f.Faults) {
-		t.Errorf("%+v is much longer than the known run", short)
+		t.Errorf("Shrink = %+v, want at most 1.5 times the known %d rounds and %d faults",
+			short, f.Rounds, len(f.Faults))
 	}
 }
 

@@ -188,6 +188,9 @@ func TestRows(t *testing.T) {
 		}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
+			if strings.Contains(test.spec, unbounded) {
+				tier.Slow(t, "no row has a proof") // TestRowWithoutAProofIsLengthened checks one row
+			}
 			r := analyze(t, test.spec)
 			for name, want := range test.want {
 				got := r.Describe(r.Row(name))
@@ -326,6 +329,16 @@ func TestLimitsLeaveRowsUndecided(t *testing.T) {
 	})
 }
 
+func TestRowWithoutAProofIsLengthened(t *testing.T) {
+	p, o := load(t, "// molly: eot=4 eff=4 nodes=a,b\n"+retry+unbounded)
+	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
+	c := check{row.Problem(o), decide.Options{Effort: 1, Least: &row.Spec}}
+	found, err := c.decide(t.Context())
+	if err != nil || found.Verdict != Certified || found.Spec.EOT <= o.Spec.EOT {
+		t.Errorf("decide = %+v, %v; want a certified row with EOT > %d", found, err, o.Spec.EOT)
+	}
+}
+
 func TestWorkLimitLeavesACertifiedRow(t *testing.T) {
 	p, o := load(t, "agreement/raft")
 	row := &Row{Spec: o.Spec, Nodes: o.Nodes, program: p.Datalog()}
@@ -357,6 +370,7 @@ func TestBreakSurvivesItsMinimization(t *testing.T) {
 
 func TestUnmet(t *testing.T) {
 	const directive = "// molly: eot=4 eff=2 nodes=a,b\n"
+	results := map[string]*Result{} // by spec
 	for _, test := range []struct{ spec, row, want string }{
 		{directive + retry, "duplication", ""},
 		{directive + retry, "skew", ""},
@@ -365,7 +379,10 @@ func TestUnmet(t *testing.T) {
 		{directive + retry + `sometimes("a gets it") :- got("a");`, "own", "is inconclusive: a sometimes claim was not reached"},
 		{directive + "p(\"a\", 1)@1;\npre(N) :- p(N, 2);\npost(N) :- p(N, 3);", "own", "holds only vacuously"},
 	} {
-		r := analyze(t, test.spec)
+		if results[test.spec] == nil {
+			results[test.spec] = analyze(t, test.spec)
+		}
+		r := results[test.spec]
 		if got := r.Unmet(r.Row(test.row)); got != test.want {
 			t.Errorf("%s: got %q, want %q\n%s", test.row, got, test.want, test.spec)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/dev/bench/programs"
+	"molly/internal/dev/volume"
 	"molly/internal/dev/workclock"
 	"molly/verify"
 )
@@ -29,8 +30,10 @@ func TestNames(t *testing.T) {
 			if err := q.spec.Validate(len(q.program.Nodes)); err != nil {
 				t.Errorf("%s: %v", q.name(), err)
 			}
+		}
+		for _, q := range volume.Sample(10, list) {
 			if found, err := all.find(q.name()); err != nil || found.name() != q.name() {
-				t.Errorf("%s is not found: %v", q.name(), err)
+				t.Errorf("find(%q) = %q, %v; want the task of that name", q.name(), found.name(), err)
 			}
 		}
 	}

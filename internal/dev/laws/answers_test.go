@@ -15,7 +15,7 @@ func TestLawOneAnswer(t *testing.T) {
 
 func TestOneAnswerForRequests(t *testing.T) {
 	law := OneAnswer()
-	testOnRequests(t, law, volume.Tiered(12, 40, 1000), law.evidence...)
+	testOnRequests(t, law, volume.Tiered(6, 40, 1000), law.evidence...)
 }
 
 func TestToleranceForRequests(t *testing.T) {

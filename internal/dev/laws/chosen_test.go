@@ -16,7 +16,7 @@ func TestLawChosenBounds(t *testing.T) {
 
 func TestChosenBoundsForRequests(t *testing.T) {
 	law := ChosenBounds()
-	testOnRequests(t, law, volume.Tiered(12, 40, 1000), law.evidence...)
+	testOnRequests(t, law, volume.Tiered(3, 40, 1000), law.evidence...)
 }
 
 func TestChosenBoundsCanFail(t *testing.T) {

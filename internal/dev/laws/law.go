@@ -102,11 +102,7 @@ func (l Law) Test(t *testing.T, firstSeed uint64, programs int) {
 		if total.programs >= count && !l.closesGap(total, seed) {
 			continue
 		}
-		trial := l.trySeed(t.Context(), seed)
-		for _, v := range total.add(trial, seed) {
-			p, v := l.shrink(t.Context(), trial.program, seed, v)
-			t.Errorf("%s (repeat with -seed %d -programs 1)\n%s\n\n%v", v.kind, seed, v.detail, p.files())
-		}
+		l.testSeed(t, total, seed)
 	}
 	t.Log(total)
 	if count >= l.sample && total.decided < l.sampleDecides {
@@ -116,6 +112,15 @@ func (l Law) Test(t *testing.T, firstSeed uint64, programs int) {
 		for _, gap := range l.gaps(total) {
 			t.Error(gap)
 		}
+	}
+}
+
+// testSeed adds the trial of a seed to a tally, and reports each new kind of violation.
+func (l Law) testSeed(t *testing.T, total *tally, seed uint64) {
+	trial := l.trySeed(t.Context(), seed)
+	for _, v := range total.add(trial, seed) {
+		p, v := l.shrink(t.Context(), trial.program, seed, v)
+		t.Errorf("%s (repeat with -seed %d -programs 1)\n%s\n\n%v", v.kind, seed, v.detail, p.files())
 	}
 }
 

@@ -30,10 +30,21 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-func TestLawMonotonic(t *testing.T)  { Monotonic().Test(t, *firstSeed, *programs) }
-func TestLawCovered(t *testing.T)    { Covered().Test(t, *firstSeed, *programs) }
-func TestLawStuttering(t *testing.T) { Stuttering().Test(t, *firstSeed, *programs) }
-func TestLawCauses(t *testing.T)     { Causes().Test(t, *firstSeed, *programs) }
+func TestLawMonotonic(t *testing.T) {
+	testTiered(t, Monotonic(), mutant{monotonic(narrowing), "removes a counterexample"})
+}
+
+func TestLawCovered(t *testing.T) {
+	testTiered(t, Covered(), mutant{exaggerate(func(s *failure.Spec) { s.Crashes++ }), "unreached limit on crashes"})
+}
+
+func TestLawStuttering(t *testing.T) {
+	testTiered(t, Stuttering(), mutant{stuttering("pauses"), "a pause changes"}) // its programs read clocks
+}
+
+func TestLawCauses(t *testing.T) {
+	testTiered(t, Causes(), mutant{lacking(story.Message), "missing message"})
+}
 
 func TestLawAsync(t *testing.T) {
 	tier.Slow(t, "many random programs")
@@ -101,17 +112,21 @@ func TestLawsOfQueuedParts(t *testing.T) {
 	}
 }
 
+// narrowing claims to widen a failure model, but removes faults from it.
+var narrowing = []faultKind{{name: "no faults", widen: func(s *failure.Spec) { s.EFF, s.Crashes, s.Restarts = 0, 0, 0 }}}
+
+// exaggerate is [Covered] for a verdict that prints the limits of an edited failure model.
+func exaggerate(edit func(*failure.Spec)) Law {
+	return covered(func(s failure.Spec, _ []string) string {
+		edit(&s)
+		return s.Describe()
+	})
+}
+
 // Each law must detect a mutant or a false statement.
 func TestLawsCanFail(t *testing.T) {
 	tier.Slow(t, "many random programs")
-	narrowing := []faultKind{{name: "no faults", widen: func(s *failure.Spec) { s.EFF, s.Crashes, s.Restarts = 0, 0, 0 }}}
 	replacing := []faultKind{{name: "async", widen: func(s *failure.Spec) { *s = s.WithAsync() }}}
-	exaggerate := func(edit func(*failure.Spec)) Law {
-		return covered(func(s failure.Spec, _ []string) string {
-			edit(&s)
-			return s.Describe()
-		})
-	}
 	forge := func(message string) Law {
 		return diagnostics(func(t *trial, _ files) dedalus.Diagnostics {
 			at := datalog.Position{File: mainFile, Line: 2 + t.IntN(len(t.clauses))}
@@ -137,10 +152,7 @@ func TestLawsCanFail(t *testing.T) {
 			}
 		})
 	}
-	for _, c := range []struct {
-		law  Law
-		kind string
-	}{
+	for _, c := range []mutant{
 		{explained(func(e *causes.Explanation) { e.Chart.Items = nil }), "dropped message"},
 		{explained(func(e *causes.Explanation) {
 			for _, s := range e.Story.Steps {

@@ -33,5 +33,5 @@ func TestPlacementCoversRuns(t *testing.T) {
 			}
 		}
 	}
-	Law{check: check, share: 1, decides: 0.9}.Test(t, *firstSeed, *programs)
+	testTiered(t, Law{check: check, share: 1, decides: 0.9})
 }

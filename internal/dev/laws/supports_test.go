@@ -9,7 +9,10 @@ import (
 	"molly/internal/dev/tier"
 )
 
-func TestLawSupports(t *testing.T) { Supports().Test(t, *firstSeed, *programs) }
+func TestLawSupports(t *testing.T) {
+	emptied := supported(func(o *causes.Outcome) { o.Supports[0] = nil })
+	testTiered(t, Supports(), mutant{emptied, "insufficient support"})
+}
 
 func TestSupportsRejectsFalseOutcomes(t *testing.T) {
 	tier.Slow(t, "many random programs")

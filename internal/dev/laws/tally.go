@@ -58,7 +58,16 @@ func (total *tally) String() string {
 }
 
 // gaps lists the reasons why a run without violations is too weak to support the law.
-func (l Law) gaps(total *tally) (gaps []string) {
+func (l Law) gaps(total *tally) []string {
+	gaps := l.evidenceGaps(total)
+	for _, pair := range total.missingPairs(l.allowed()) {
+		gaps = append(gaps, fmt.Sprintf("no decided program had both %s and %s", pair[0], pair[1]))
+	}
+	return gaps
+}
+
+// evidenceGaps is gaps without the pairs of features.
+func (l Law) evidenceGaps(total *tally) (gaps []string) {
 	if float64(total.decided) < l.decides*float64(total.programs) {
 		gaps = append(gaps, fmt.Sprintf("only %d of %d programs were decided", total.decided, total.programs))
 	}
@@ -66,9 +75,6 @@ func (l Law) gaps(total *tally) (gaps []string) {
 		if total.cases[name] == 0 {
 			gaps = append(gaps, fmt.Sprintf("no program had the case %q", name))
 		}
-	}
-	for _, pair := range total.missingPairs(l.allowed()) {
-		gaps = append(gaps, fmt.Sprintf("no decided program had both %s and %s", pair[0], pair[1]))
 	}
 	return gaps
 }

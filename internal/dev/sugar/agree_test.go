@@ -118,8 +118,12 @@ func (f family) each(t *testing.T, n int, check func(*task)) {
 	}
 	text = ""
 	t.Logf("%d programs, %d with alternatives to choose from", n, choices)
-	if choices < n/10 {
-		t.Error("too few programs make a choice")
+	least := n / 10
+	if *programs == 0 && n >= 3 {
+		least = max(least, 1)
+	}
+	if choices < least {
+		t.Errorf("%d of %d programs make a choice, want at least %d", choices, n, least)
 	}
 	t.Log("programs by form:", used)
 	for form := range forms {
@@ -256,7 +260,7 @@ func (k *task) sameBehaviors(faults failure.Scenario, explored failure.Spec) {
 // The desugared program has exactly the behaviors of the source, and the search decides each
 // property as they do.
 func TestInterpreterAndReferenceAgree(t *testing.T) {
-	plain.each(t, volume.Of(30, 20_000), func(k *task) {
+	plain.each(t, volume.Tiered(10, 30, 20_000), func(k *task) {
 		if err := k.lowered.Check(); err != nil {
 			k.Fatal(err)
 		}
@@ -347,7 +351,7 @@ func TestFormatting(t *testing.T) {
 }
 
 func TestStrategiesAndCertificatesAgree(t *testing.T) {
-	each(t, volume.Of(8, 1000), func(k *task) {
+	each(t, volume.Tiered(3, 8, 1000), func(k *task) {
 		want := k.verify(verify.Symbolic)
 		for _, strategy := range []verify.Strategy{verify.LDFI, verify.Exhaustive} {
 			if got := k.verify(strategy); fmt.Sprint(got.Properties) != fmt.Sprint(want.Properties) {
@@ -394,7 +398,7 @@ func TestClingoAgrees(t *testing.T) {
 
 func TestMessagesNameNoHelpers(t *testing.T) {
 	helper := regexp.MustCompile(`.*r\d\.[a-z].*`)
-	each(t, volume.Tiered(6, 12, 500), func(k *task) {
+	each(t, volume.Tiered(3, 12, 500), func(k *task) {
 		q := must(must(molly.Parse("random.ded", k.source.String())).Question(molly.Options{}))
 		sc := failure.NewSampler(q.Spec, nodes, 1).Draw()
 		name := fmt.Sprint("r", 1+k.random.IntN(history))

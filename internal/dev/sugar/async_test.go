@@ -126,7 +126,7 @@ var asynchronous = family{
 // Every run of the interpreter's network is admissible. The rules of the pool, the evaluator's own
 // delivery and its symbolic evaluation all give that run.
 func TestAsyncAgreesWithInterpreter(t *testing.T) {
-	disturbed, n := 0, cmp.Or(*programs, volume.Tiered(12, 25, 1000))
+	disturbed, n := 0, cmp.Or(*programs, volume.Tiered(4, 25, 1000))
 	var in *interpreter
 	withNetwork := asynchronous
 	withNetwork.fits = func(k *task) bool {
@@ -149,8 +149,12 @@ func TestAsyncAgreesWithInterpreter(t *testing.T) {
 		k.sameFacts(failure.NewScenario(slices.Concat(in.faults, failure.NewSampler(k.free, nodes, k.random.Uint64()).Draw())...))
 	})
 	t.Logf("the network changes the run of %d programs", disturbed)
-	if disturbed < n/10 {
-		t.Fail()
+	least := n / 10
+	if *programs == 0 {
+		least = max(least, 1)
+	}
+	if disturbed < least {
+		t.Errorf("the network changes the run of %d programs, want at least %d", disturbed, least)
 	}
 }
 
@@ -218,7 +222,7 @@ func TestAsyncSubsumesDelay(t *testing.T) {
 			return forbidden != ""
 		},
 	}
-	delayed.each(t, volume.Of(15, 1000), func(k *task) {
+	delayed.each(t, volume.Tiered(5, 15, 1000), func(k *task) {
 		k = newTask(t, k.random, k.text+`never("late", "a") :- `+forbidden+";")
 		// Old messages arrive only before EFF, which cannot exceed EOT.
 		o := k.options
@@ -261,7 +265,7 @@ func (k *task) onlyIfUntimely() string {
 
 // Proofs and certificates use the rules of the pool, and the search does not.
 func TestAsyncProofsAndCertificates(t *testing.T) {
-	verdicts, n := map[prove.Verdict]int{}, volume.Of(10, 1000)
+	verdicts, n := map[prove.Verdict]int{}, volume.Tiered(4, 10, 1000)
 	small := family{
 		models: []string{"eot=5 eff=5 async=yes", "eot=5 eff=4 async=yes lossy=a->b crashes=1", "eot=4 eff=4 async=yes crashes=1 restarts=1",
 			"eot=5 eff=5 async=reliable crashes=1", "eot=4 eff=4 async=reliable crashes=1 restarts=1",

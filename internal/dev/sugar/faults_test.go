@@ -15,6 +15,7 @@ import (
 	"molly/dedalus/syntax"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify"
 	"molly/verify/prove"
@@ -325,7 +326,7 @@ func TestFaultsAgreeWithInterpreter(t *testing.T) {
 		faults: true,
 		fits:   (*task).drawFaults,
 	}
-	longer.each(t, cmp.Or(*faultyPrograms, volume.Of(40, 1000)), func(k *task) {
+	longer.each(t, cmp.Or(*faultyPrograms, volume.Tiered(12, 40, 1000)), func(k *task) {
 		if err := k.lowered.Check(); err != nil {
 			k.Fatal(err)
 		}
@@ -337,8 +338,10 @@ func TestFaultsAgreeWithInterpreter(t *testing.T) {
 	for kind := range failure.AllKinds() {
 		if kind.IsDeclared() && !kind.OfMessage() {
 			t.Logf("%s changes a run of %d programs", kind.Description().Noun, matters[kind])
-			if matters[kind] == 0 {
-				t.Fail()
+			// An offset changes too few runs for the sample of the first tier.
+			required := kind != failure.Offset || tier.Enabled() || !volume.Reduced()
+			if required && matters[kind] == 0 {
+				t.Errorf("%s changes no run, want at least one", kind.Description().Noun)
 			}
 		}
 	}

@@ -254,7 +254,7 @@ func TestQueueIsAnInbox(t *testing.T) {
 		"eff=5 pauses=1 pausable=s", "eff=5 fifo=yes pauses=1 pausable=s", "eff=5 fifo=yes crashes=1 restarts=1 crashable=s",
 	}
 	seen := map[string]int{}
-	for seed := range uint64(cmp.Or(*programs, volume.Of(22, 3000))) {
+	for seed := range uint64(cmp.Or(*programs, volume.Tiered(len(models), 22, 3000))) {
 		r := rand.New(rand.NewPCG(*firstSeed+seed, 0))
 		script, text := randomScript(r)
 		text = fmt.Sprintf("// molly: nodes=a,b,s eot=6 lossy=*->s %s\n%s", models[int(seed)%len(models)], text)

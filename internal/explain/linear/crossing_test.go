@@ -1,6 +1,7 @@
 package linear_test
 
 import (
+	"math"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -69,15 +70,23 @@ func TestPerKeyAgreesWithWholeHistories(t *testing.T) {
 	register := models[0]
 	monitor, random := register.monitor(t), rand.New(rand.NewPCG(volume.Seed(), 1))
 	counts := map[string]int{}
-	for range volume.Tiered(100, 400, 20_000) {
+	// The monitor is slow and some classes of histories are rare, so the first tier limits each class.
+	type class struct{ eachKey, whole bool }
+	drawn, perClass := map[class]int{}, volume.Tiered(6, math.MaxInt, math.MaxInt)
+	for range volume.Tiered(200, 400, 20_000) {
 		history := crossingHistory(random)
-		valid, conflict := check(t, register.withHistory(*monitor, history, random))
 		eachKey := true
 		for key := range 3 {
 			own := slices.DeleteFunc(slices.Clone(history), func(o operation) bool { return o.key != key })
 			eachKey = eachKey && hasOrder(own, [3]int{})
 		}
-		switch whole := hasOrder(history, [3]int{}); {
+		whole := hasOrder(history, [3]int{})
+		drawn[class{eachKey, whole}]++
+		if drawn[class{eachKey, whole}] > perClass {
+			continue
+		}
+		valid, conflict := check(t, register.withHistory(*monitor, history, random))
+		switch {
 		case valid != (conflict == nil):
 			t.Fatalf("the monitor reports %t, but the search finds %+v in %+v", valid, conflict, history)
 		case valid && !whole:
@@ -96,6 +105,6 @@ func TestPerKeyAgreesWithWholeHistories(t *testing.T) {
 	}
 	t.Log(counts)
 	if counts["valid"] == 0 || counts["invalid across keys"] == 0 {
-		t.Error("one verdict is too rare")
+		t.Errorf("checked the histories %v, want a valid one and one that is invalid across keys", counts)
 	}
 }

@@ -188,7 +188,7 @@ func TestMonitorAgreesWithPorcupine(t *testing.T) {
 	for _, m := range models {
 		t.Run(m.name, func(t *testing.T) {
 			monitor, random := m.monitor(t), rand.New(rand.NewPCG(volume.Seed(), 0))
-			verdicts, total := map[bool]int{}, volume.Tiered(40, 300, 10_000)
+			verdicts, total := map[bool]int{}, volume.Tiered(10, 300, 10_000)
 			for verdicts[true]+verdicts[false] < total {
 				history := m.history(random)
 				valid, conflict := check(t, m.withHistory(*monitor, history, random))
@@ -204,7 +204,7 @@ func TestMonitorAgreesWithPorcupine(t *testing.T) {
 			}
 			t.Log(verdicts)
 			if min(verdicts[true], verdicts[false]) < total/10 {
-				t.Error("one verdict is too rare")
+				t.Errorf("the monitor gives the verdicts %v, want each at least %d times", verdicts, total/10)
 			}
 		})
 	}

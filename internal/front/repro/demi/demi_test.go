@@ -29,9 +29,10 @@ func TestTable5(t *testing.T) {
 // result.
 func TestFigures(t *testing.T) {
 	o := Options{Seeds: 2, Executions: volume.Tiered(10, 30, 100)}
+	names := volume.Sample(2, []string{"raft-58a", "spark-3150"})
 	var all []*measured
 	for _, b := range bugs {
-		if b.String() != "raft-58a" && b.String() != "spark-3150" {
+		if !slices.Contains(names, b.String()) {
 			continue
 		}
 		m, err := o.measure(t.Context(), b)
@@ -70,8 +71,8 @@ func TestFigures(t *testing.T) {
 			}
 		}
 	}
-	if rows := sizes(all).Table.Rows; len(rows) != 6 || rows[2][2] != "2850 (108)" || !strings.Contains(rows[1][6], "…") {
-		t.Errorf("%v", rows)
+	if rows := sizes(all).Table.Rows; len(rows) != 3*len(names) || rows[2][2] != "2850 (108)" || !strings.Contains(rows[1][6], "…") {
+		t.Errorf("sizes has the rows %v, want the mean, the spread and the paper's result for each of %q", rows, names)
 	}
 }
 

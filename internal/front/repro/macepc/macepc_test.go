@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"molly/explore/perf"
+	"molly/internal/dev/volume"
 	"molly/internal/front/repro"
 )
 
@@ -19,7 +20,8 @@ func TestSamples(t *testing.T) {
 		Handlers: map[string]perf.Distribution{"*": {5 * time.Microsecond}},
 	}}
 	timers := []string{"recover", "maintenance", "exchange", "exchange", "stabilize", "refresh", "ransub"}
-	for i, v := range buggy {
+	timers = volume.Sample(3, timers)
+	for i, v := range volume.Sample(3, buggy) {
 		r, err := x.analyze(v, o)
 		if err != nil {
 			t.Fatal(err)
@@ -32,7 +34,7 @@ func TestSamples(t *testing.T) {
 		}
 	}
 	o.Runs = 15
-	for _, v := range fixed {
+	for _, v := range volume.Sample(4, fixed) {
 		r, err := x.analyze(v, o)
 		if err != nil {
 			t.Fatal(err)

@@ -85,7 +85,7 @@ func TestAgreesWithHostFileSystem(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("the disk follows Linux")
 	}
-	for seed := range uint64(volume.Of(30, 2000)) {
+	for seed := range uint64(volume.Tiered(10, 30, 2000)) {
 		dir := filepath.Join(t.TempDir(), "root")
 		os.Mkdir(dir, 0o700)
 		r, own, host := rand.New(rand.NewPCG(seed, 1)), newFS(), sysfs.DirFS(dir)

@@ -74,7 +74,7 @@ func TestStreamsKeepTheirBytes(t *testing.T) {
 	faults := []*live.Input{partition, {ID: 2, Fault: live.Cut, From: []int{1}, To: []int{0}},
 		{ID: 3, Fault: live.Loss}, {ID: 4, Fault: live.Delay}, {ID: 5, Fault: live.Duplicate}, {ID: 6, Fault: live.Reset}}
 	complete, broken := 0, 0
-	for seed := range uint64(volume.Of(150, 5000)) {
+	for seed := range uint64(volume.Tiered(50, 150, 5000)) {
 		f, r := newFixture(seed), rand.New(rand.NewPCG(seed, 0))
 		var ends [2]endpoint
 		ends[0], ends[1] = f.connect()
@@ -134,8 +134,10 @@ func TestStreamsKeepTheirBytes(t *testing.T) {
 			}
 		}
 	}
-	if complete < 50 || broken < 20 {
-		t.Errorf("%d complete and %d broken streams", complete, broken)
+	leastComplete, leastBroken := volume.Tiered(16, 50, 50), volume.Tiered(6, 20, 20)
+	if complete < leastComplete || broken < leastBroken {
+		t.Errorf("got %d complete and %d broken streams, want at least %d and %d",
+			complete, broken, leastComplete, leastBroken)
 	}
 }
 
