@@ -6,11 +6,12 @@ import (
 
 	"molly"
 	"molly/dedalus"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 )
 
 func TestEveryBundledProtocolHasAQuestion(t *testing.T) {
-	for _, protocol := range protocols.All() {
+	for _, protocol := range volume.Sample(5, protocols.All()) {
 		p, err := molly.Load(t.Context(), protocol.Name)
 		if err != nil {
 			t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"testing/fstest"
 
 	"molly/dedalus"
+	"molly/internal/dev/volume"
 	"molly/internal/spec/frozen"
 	"molly/protocols"
 )
@@ -34,7 +35,7 @@ func TestConstantsDoNotReplaceBundledVariables(t *testing.T) {
 	for name := 'A'; name <= 'Z'; name++ {
 		constants += " const " + string(name) + " = 1;"
 	}
-	for _, spec := range protocols.All() {
+	for _, spec := range volume.Sample(4, protocols.All()) {
 		plain := mustExtend(t, "", spec.Name)
 		extended, found := extension(constants, nil, spec.Name)
 		if extended == nil || slices.ContainsFunc(found, func(d dedalus.Diagnostic) bool { return d.Code != "unread" }) {

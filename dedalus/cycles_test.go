@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/dev/volume"
 )
 
 // randomRules returns a random program with one premise per line.
@@ -33,8 +34,8 @@ func randomRules(r *rand.Rand) []string {
 
 // After the reported negations and aggregates are removed, no cycle error remains.
 func TestCyclesAreReportedAtOnce(t *testing.T) {
-	several := 0
-	for seed := range uint64(600) {
+	several, programs := 0, volume.Tiered(150, 600, 600)
+	for seed := range uint64(programs) {
 		lines := randomRules(rand.New(rand.NewPCG(seed, 1)))
 		_, found := dedalus.ParseString("t", strings.Join(lines, "\n"))
 		cycles := 0
@@ -60,7 +61,7 @@ func TestCyclesAreReportedAtOnce(t *testing.T) {
 			}
 		}
 	}
-	if several < 60 {
-		t.Errorf("only %d programs have several cycles", several)
+	if want := programs / 10; several < want {
+		t.Errorf("ParseString found several cycles in %d programs, want at least %d", several, want)
 	}
 }

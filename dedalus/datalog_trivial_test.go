@@ -174,7 +174,7 @@ func randomObservers(r *rand.Rand) (rules string, state func() string) {
 
 func TestTrivialInvariantsHoldInRandomStates(t *testing.T) {
 	trivial, violated, other := 0, 0, 0
-	for seed := range uint64(volume.Tiered(100, 200, 20_000)) {
+	for seed := range uint64(volume.Tiered(35, 200, 20_000)) {
 		rules, state := randomObservers(rand.New(rand.NewPCG(seed, volume.Seed())))
 		p := parse(t, state()+rules)
 		c, found := firstTrivial(p)
@@ -200,15 +200,16 @@ func TestTrivialInvariantsHoldInRandomStates(t *testing.T) {
 		}
 	}
 	t.Logf("%d trivial, %d violated, %d neither", trivial, violated, other)
-	if trivial < 20 || violated < 20 {
-		t.Error("the generator is one-sided")
+	if want := volume.Tiered(7, 20, 20); trivial < want || violated < want {
+		t.Errorf("randomObservers gave %d trivial and %d violated invariants, want at least %d each",
+			trivial, violated, want)
 	}
 }
 
 // Dead rules and trivial invariants must also be right under faults.
 func TestDeadRulesNeverFire(t *testing.T) {
 	dead := 0
-	for seed := range uint64(volume.Of(60, 30_000)) {
+	for seed := range uint64(volume.Tiered(25, 60, 30_000)) {
 		r := rand.New(rand.NewPCG(seed, volume.Seed()))
 		task := randprog.NewTask(r, randprog.Options{Wide: true, NoOverflow: true}, 1<<20)
 		p, found := task.Program, task.Program.DeadRules()

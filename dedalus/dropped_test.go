@@ -9,6 +9,7 @@ import (
 	"molly/datalog/naive"
 	"molly/dedalus"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // droppedAt returns the position and message of each "dropped" warning for the given EOT.
@@ -87,8 +88,8 @@ func TestDropped(t *testing.T) {
 
 // A tuple that is reported as dropped holds in no run.
 func TestDroppedIsTrue(t *testing.T) {
-	warned := 0
-	for seed := range uint64(400) {
+	warned, programs := 0, volume.Tiered(120, 400, 400)
+	for seed := range uint64(programs) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		src := randprog.Program(r, randprog.Options{})
 		p, ds := dedalus.ParseString("t.ded", src)
@@ -119,8 +120,8 @@ func TestDroppedIsTrue(t *testing.T) {
 			}
 		}
 	}
-	if warned < 20 {
-		t.Errorf("only %d warnings", warned)
+	if want := programs / 20; warned < want {
+		t.Errorf("Horizon gave %d warnings of dropped tuples, want at least %d", warned, want)
 	}
 	t.Log(warned, "warnings")
 }

@@ -246,7 +246,7 @@ func TestLoadEndsWithItsContext(t *testing.T) {
 		t.Fatal("it is no program")
 	}
 	ended := 0
-	for after := 0; ; after += volume.Of(5, 1) {
+	for after := 0; ; after += volume.Tiered(16, 5, 1) {
 		ctx := &asked{Context: context.Background(), left: after}
 		p, found := dedalus.Loader{Context: ctx, Stdin: strings.NewReader(text.String())}.Load("-")
 		if p != nil {
@@ -257,8 +257,8 @@ func TestLoadEndsWithItsContext(t *testing.T) {
 		}
 		ended++
 	}
-	if ended < volume.Of(16, 80) {
-		t.Errorf("it looks at its context only %d times", ended)
+	if want := volume.Tiered(5, 16, 80); ended < want {
+		t.Errorf("Load ended early with %d contexts, want at least %d", ended, want)
 	}
 }
 

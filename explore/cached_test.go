@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"molly/history"
+	"molly/internal/dev/volume"
 	"molly/node"
 )
 
@@ -193,6 +194,7 @@ func randomSpace(r *rand.Rand, checker string, adapt func(*node.System)) *Space 
 // The cached search agrees with unreduced enumeration in its verdict, in the length of the shortest
 // violation, and in the states that it reaches.
 func TestCachedSearch(t *testing.T) {
+	affordable := volume.Tiered(200, 1200, 1200) // events of one enumeration
 	for _, checker := range []string{"state", "history", "misdeclared", "liveness", "operations"} {
 		t.Run(checker, func(t *testing.T) {
 			violated, merged, uncached, processes, n := 0, 0, 0, 0, *systems/2
@@ -209,7 +211,7 @@ func TestCachedSearch(t *testing.T) {
 				}
 				all, seen := map[uint64]bool{}, map[uint64]bool{contents(x.world, 0): true}
 				depth, want := 0, 0
-				for ; depth < 12 && x.count.Events < 1200 && want == 0; depth++ { // as deep as is affordable
+				for ; depth < 12 && x.count.Events < affordable && want == 0; depth++ {
 					x.back(0)
 					if x.syncWorld(t.Context()) == nil {
 						want = enumerate(t, x, depth+1, all)

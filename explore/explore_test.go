@@ -40,10 +40,11 @@ func lockstep(r *rand.Rand, y *toy) *Space {
 	return s
 }
 
-// spaces runs a test on random spaces that are small enough to enumerate all interleavings.
-func spaces(t *testing.T, joint bool, draw func(*rand.Rand, *toy) *Space, use func(t *testing.T, s *Space, n *naive)) {
+// spaces runs a test on limit random spaces that are small enough to enumerate all interleavings.
+func spaces(t *testing.T, limit int, joint bool, draw func(*rand.Rand, *toy) *Space,
+	use func(t *testing.T, s *Space, n *naive)) {
 	t.Helper()
-	done, large, limit := 0, 0, *toys
+	done, large := 0, 0
 	if testing.Short() {
 		limit = min(limit, 20)
 	}
@@ -73,7 +74,7 @@ func TestStates(t *testing.T) {
 	for name, draw := range map[string]func(*rand.Rand, *toy) *Space{"loose": loose(true), "lockstep": lockstep} {
 		t.Run(name, func(t *testing.T) {
 			violated := 0
-			spaces(t, true, draw, func(t *testing.T, s *Space, n *naive) {
+			spaces(t, *toys/volume.Tiered(3, 1, 1), true, draw, func(t *testing.T, s *Space, n *naive) {
 				holdStates(t, s, n)
 				if !s.Lockstep {
 					holdFewest(t, s, n)
@@ -143,7 +144,7 @@ func TestClasses(t *testing.T) {
 	for name, draw := range map[string]func(*rand.Rand, *toy) *Space{"loose": loose(false), "lockstep": lockstep} {
 		t.Run(name, func(t *testing.T) {
 			executions, blocked, all := 0, 0, 0
-			spaces(t, false, draw, func(t *testing.T, s *Space, n *naive) {
+			spaces(t, *toys, false, draw, func(t *testing.T, s *Space, n *naive) {
 				r := holdClasses(t, s, n)
 				executions, blocked, all = executions+r.Executions, blocked+r.Blocked, all+n.all
 			})

@@ -15,6 +15,8 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"molly/docs"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
 	"molly/internal/dev/workclock"
 	"molly/protocols"
 )
@@ -39,7 +41,7 @@ got("b")@async :- want("a");
 pre("b") :- want(_);
 post(N) :- got(N);`
 	s := session(t, bounded, nil)
-	for _, tool := range []string{"repair", "coverage"} {
+	for _, tool := range volume.Sample(2, []string{"repair", "coverage"}) {
 		text, _, wrong := call(t, s, tool, map[string]any{"program": program})
 		if !wrong || !strings.Contains(text, "no bounds could be chosen") {
 			t.Errorf("%s: %v\n%s", tool, wrong, text)
@@ -203,15 +205,20 @@ p("a", 9223372036854775807)@1; q(N, X + 1) :- p(N, X); pre(X) :- q(_, X); post(X
 // The bundled protocols and the manual are available as tools and as resources.
 func TestLibrary(t *testing.T) {
 	s := session(t, bounded, nil)
-	text, document, _ := call(t, s, "protocols", map[string]any{})
-	valid(t, "protocols", document)
-	if !strings.Contains(text, "agreement/paxos") {
-		t.Errorf("protocols: %s", text)
-	}
+	t.Run("all protocols", func(t *testing.T) {
+		tier.Slow(t, "loads every bundled spec")
+		text, document, _ := call(t, s, "protocols", map[string]any{})
+		valid(t, "protocols", document)
+		if !strings.Contains(text, "agreement/paxos") {
+			t.Errorf("protocols returned %s, want a list with agreement/paxos", text)
+		}
+	})
 	if text, _, _ := call(t, s, "protocols", map[string]any{"name": "delivery/ack"}); !strings.Contains(text, "// molly: ") {
 		t.Errorf("delivery/ack: %s", text)
 	}
-	if text, _, _ := call(t, s, "protocols", map[string]any{"name": "delivery"}); !strings.Contains(text, "delivery/ack") || strings.Contains(text, "paxos") {
+	text, document, _ := call(t, s, "protocols", map[string]any{"name": "delivery"})
+	valid(t, "protocols", document)
+	if !strings.Contains(text, "delivery/ack") || strings.Contains(text, "paxos") {
 		t.Errorf("delivery: %s", text)
 	}
 	if text, _, _ := call(t, s, "docs", map[string]any{}); !strings.Contains(text, "language: The language") {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/corpus"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/tier"
 	"molly/provenance"
 )
 
@@ -28,13 +30,24 @@ var update = flag.Bool("update", false, "rewrite the expected output in testdata
 // The views are listed in summaryView and graphView. A view that begins with "run-" is built
 // without a space.
 func TestCorpus(t *testing.T) {
-	corpus.Run(t, "testdata/corpus/*.txtar", *update, func(name, source string) (corpus.Answer, error) {
+	files, err := filepath.Glob("testdata/corpus/*.txtar")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("Glob found no archive in testdata/corpus (%v)", err)
+	}
+	load := func(name, source string) (corpus.Answer, error) {
 		s, err := newSubject(name, source)
 		if err != nil {
 			return nil, err
 		}
 		return s.answer, nil
-	})
+	}
+	for _, file := range files {
+		// The bundled specs take twice as long as the other archives together.
+		slow := filepath.Base(file) == "protocols.txtar"
+		if !slow || tier.RunsSlow() || *update {
+			corpus.Run(t, file, *update, load)
+		}
+	}
 }
 
 // subject is a program of the corpus, with the failure model of its directive.

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/internal/dev/volume"
 )
 
 var (
@@ -50,7 +52,14 @@ func TestGallery(t *testing.T) {
 		defer os.Remove(m[3])
 	}
 	var drawn []string
-	for _, m := range drawCommand.FindAllStringSubmatch(page, -1) {
+	commands := drawCommand.FindAllStringSubmatch(page, -1)
+	for _, m := range commands {
+		drawn = append(drawn, strings.TrimPrefix(m[2], "docs/"))
+	}
+	if !*update {
+		commands = volume.Sample(7, commands)
+	}
+	for _, m := range commands {
 		var stdout, stderr bytes.Buffer
 		if code := run(words(m[1]), nil, &stdout, &stderr); code != exitOK {
 			t.Errorf("molly %s ends with %d: %s", m[1], code, stderr.String())
@@ -64,7 +73,6 @@ func TestGallery(t *testing.T) {
 		if err != nil || !bytes.Equal(got, want) {
 			t.Errorf("%s is not what its command draws; go test ./cmd/molly -run TestGallery -update draws it", m[2])
 		}
-		drawn = append(drawn, strings.TrimPrefix(m[2], "docs/"))
 	}
 	slices.Sort(drawn)
 	var shown []string

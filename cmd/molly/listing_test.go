@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"molly/internal/base/meter"
+	"molly/internal/dev/volume"
 )
 
 // listingAllocations is a small part of what one whole listing of the inputs of digits.ded allocates. A
@@ -31,7 +32,7 @@ func TestEveryCommandStopsListing(t *testing.T) {
 			t.Fatal(err)
 		}
 		values := strings.NewReplacer("SPEC", spec, "DIR", dir, "GOAL", "code(_, _)", "CONDITION", "some code(_, _)")
-		for _, line := range lines {
+		for _, line := range volume.Sample(4, lines) {
 			// fuzz lists nothing, so its runs take place, and their allocations count too.
 			args := strings.Fields(strings.Replace(line, "fuzz SPEC --runs 2", "fuzz SPEC --runs 1", 1))
 			if name == "paused" && args[0] != "check" && args[0] != "lint" {

@@ -412,24 +412,24 @@ func testCommand(t *testing.T, command string) {
 
 // The tests that docs/internals/architecture.md names exist.
 func TestNamedTests(t *testing.T) {
+	var sources strings.Builder
+	for _, room := range []string{"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry", "verify", "verify/prove", "verify/prove/internal/interleave", "eval/internal/mutex", "internal/dev/sugar", "internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl", "internal/tolerance", "internal/explain/linear", "internal/decide", "internal/guided"} {
+		files, err := filepath.Glob(filepath.Join("../..", room, "*_test.go"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, f := range files {
+			text, err := os.ReadFile(f)
+			if err != nil {
+				t.Fatal(err)
+			}
+			sources.Write(text)
+		}
+	}
 	for _, row := range rows(t, readPage(t, "docs/internals/architecture.md"), "| Component | Compared with | Tests |") {
 		for _, name := range regexp.MustCompile(`\bTest\w+`).FindAllString(row[2], -1) {
-			found := false
-			for _, room := range []string{"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry", "verify", "verify/prove", "verify/prove/internal/interleave", "eval/internal/mutex", "internal/dev/sugar", "internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl", "internal/tolerance", "internal/explain/linear", "internal/decide", "internal/guided"} {
-				files, err := filepath.Glob(filepath.Join("../..", room, "*_test.go"))
-				if err != nil {
-					t.Fatal(err)
-				}
-				for _, f := range files {
-					text, err := os.ReadFile(f)
-					if err != nil {
-						t.Fatal(err)
-					}
-					found = found || strings.Contains(string(text), "func "+name+"(")
-				}
-			}
-			if !found {
-				t.Errorf("there is no test %s", name)
+			if !strings.Contains(sources.String(), "func "+name+"(") {
+				t.Errorf("architecture.md names %s, but there is no such test", name)
 			}
 		}
 	}

@@ -120,7 +120,7 @@ func TestRandomPrograms(t *testing.T) {
 			t.Log("seed", seed)
 		}
 	}()
-	for i := range volume.Of(60, 300) {
+	for i := range volume.Tiered(16, 60, 300) {
 		source := randprog.Program(random, randprog.Options{Wide: i%2 == 0})
 		text := layOut(random, source)
 		formatted, ok := keeps(t, text)
@@ -162,7 +162,7 @@ func layOutPlain(random *rand.Rand, text string) string {
 
 func TestProtocolsInAnyLayout(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
-	for _, text := range texts(t) {
+	for _, text := range volume.Sample(5, texts(t)) {
 		if _, ok := keeps(t, text); !ok {
 			continue // the program is malformed
 		}
@@ -192,7 +192,7 @@ func texts(t testing.TB) []string {
 
 func FuzzSource(f *testing.F) {
 	random := rand.New(rand.NewPCG(2, 2))
-	for _, text := range texts(f) {
+	for _, text := range volume.Sample(4, texts(f)) {
 		if len(text) < 4000 {
 			f.Add(text)
 			f.Add(layOut(random, text))

@@ -118,7 +118,7 @@ func TestColumns(t *testing.T) {
 // its source consistently.
 func TestInvariants(t *testing.T) {
 	local := 0
-	for seed := range uint64(volume.Of(80, 200)) {
+	for seed := range uint64(volume.Tiered(20, 80, 200)) {
 		source := randprog.NewTask(rand.New(rand.NewPCG(seed, 12)), randprog.Options{}, 5000).Program
 		w := rewrite.New(source)
 		p := *w.Datalog

@@ -13,7 +13,7 @@ func TestReparseIsParse(t *testing.T) {
 	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
 	texts := programs(t)
-	for range 60 {
+	for range volume.Tiered(15, 60, 60) {
 		text := texts[random.IntN(len(texts))]
 		if len(text) > 3000 {
 			text = text[:3000] // may split a token

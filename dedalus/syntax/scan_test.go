@@ -151,7 +151,7 @@ func randomText(random *rand.Rand) string {
 func TestScanIsByTheRules(t *testing.T) {
 	seed := volume.Seed()
 	random := rand.New(rand.NewPCG(seed, 0))
-	for range 5000 {
+	for range volume.Tiered(1000, 5000, 5000) {
 		text := randomText(random)
 		scansAlike(t, text)
 		wholeText(t, text)
@@ -160,7 +160,7 @@ func TestScanIsByTheRules(t *testing.T) {
 			t.Fatalf("seed %d", seed)
 		}
 	}
-	for _, text := range programs(t) {
+	for _, text := range volume.Sample(6, programs(t)) {
 		scansAlike(t, text)
 		wholeText(t, text)
 		checkStreaming(t, text)

@@ -133,7 +133,7 @@ func TestOddNodes(t *testing.T) {
 // Clingo and the search agree on the expectations of the bundled protocols.
 func TestAgreesOnLibrary(t *testing.T) {
 	loader := dedalus.Loader{Library: protocols.Library()}
-	for _, p := range volume.Every(2, bundled.Bounded()) {
+	for _, p := range volume.Sample(4, volume.Every(2, bundled.Bounded())) {
 		f, err := expect.ReadShipped(loader, p.File())
 		if err != nil || f == nil || len(f.Errors) > 0 {
 			t.Fatalf("%s: %v %v", p.Name, f, err)

@@ -76,14 +76,15 @@ func TestFill(t *testing.T) {
 		}
 	}
 	r := rand.New(rand.NewPCG(7, 7))
-	for i := range 30 {
+	for i := range volume.Tiered(8, 30, 30) {
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 1000)
 		check(i, task.String(), task.Program, verify.Options{Spec: task.Spec, Nodes: task.Nodes})
 	}
 	p, o := load(t, dedalus.Loader{Context: t.Context(), Stdin: strings.NewReader(odd)}, "-")
 	check(0, "odd", p, o)
-	if seen < 50 || goals < 1000 {
-		t.Errorf("only %d runs, %d goals", seen, goals)
+	wantRuns, wantGoals := volume.Tiered(14, 50, 50), volume.Tiered(270, 1000, 1000)
+	if seen < wantRuns || goals < wantGoals {
+		t.Errorf("fill wrote %d runs and %d goals, want at least %d and %d", seen, goals, wantRuns, wantGoals)
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 	"molly/export/shiviz"
 	"molly/failure"
 	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
 )
 
 // The vector clocks order two events exactly if a path of messages and local steps connects them.
@@ -23,7 +24,7 @@ func TestShiVizClocks(t *testing.T) {
 	parser := regexp.MustCompile(strings.ReplaceAll(shiviz.Parser, "(?<", "(?P<"))
 	r := rand.New(rand.NewPCG(8, 8))
 	arrivals, late := 0, 0
-	for i := range 80 {
+	for i := range volume.Tiered(28, 80, 80) {
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 1000)
 		e, err := eval.New(task.Program, task.Nodes, eval.Options{})
 		if err != nil {
@@ -104,7 +105,9 @@ func TestShiVizClocks(t *testing.T) {
 			}
 		}
 	}
-	if arrivals < 200 || late < 15 {
-		t.Errorf("only %d messages arrived, late by %d rounds in sum", arrivals, late)
+	wantArrivals, wantLate := volume.Tiered(70, 200, 200), volume.Tiered(5, 15, 15)
+	if arrivals < wantArrivals || late < wantLate {
+		t.Errorf("%d messages arrived, late by %d rounds in sum, want at least %d and %d",
+			arrivals, late, wantArrivals, wantLate)
 	}
 }

@@ -75,7 +75,7 @@ func TestNoWarnings(t *testing.T) {
 		clauses += strings.Count(text, ".\n")
 		hidden += strings.Count(text, " _") + strings.Count(text, "(_")
 	}
-	for _, p := range volume.Every(3, bundled.Bounded()) {
+	for _, p := range volume.Sample(5, volume.Every(3, bundled.Bounded())) {
 		loaded, found := dedalus.Loader{Library: protocols.Library()}.Load(p.Name)
 		if found.HasErrors() {
 			t.Fatal(found)
@@ -91,7 +91,7 @@ func TestNoWarnings(t *testing.T) {
 			x.Scenario = randprog.Scenario(r, x.Spec, x.Nodes)
 		}
 	}
-	for s := range uint64(volume.Of(30, 300)) {
+	for s := range uint64(volume.Tiered(8, 30, 300)) {
 		r := rand.New(rand.NewPCG(s, 80))
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true, Wide: s%2 == 1}, 700)
 		check(Execution{Program: task.Program, Nodes: task.Nodes, Spec: task.Spec, Scenario: randprog.Scenario(r, task.Spec, task.Nodes)})

@@ -26,7 +26,7 @@ import (
 )
 
 var (
-	programs   = flag.Int("programs", volume.Tiered(20, 50, 150), "how many random programs to explore in lockstep and to search by circuits")
+	programs   = flag.Int("programs", volume.Tiered(8, 50, 150), "how many random programs to explore in lockstep and to search by circuits")
 	executions = flag.Int("executions", 100, "how many executions such a program may have")
 	seed       = flag.Uint64("seed", 1, "the first seed of the random programs")
 )
@@ -261,8 +261,8 @@ func TestAgrees(t *testing.T) {
 		}
 	}
 	t.Logf("%d programs, %d of them violate something; %d were too large, and %d have rules of several places", tried, violated, large, remote)
-	if violated < most/20 || violated > most*19/20 {
-		t.Errorf("%d of %d programs violate something", violated, tried)
+	if violated < max(1, most/20) || violated > most*19/20 {
+		t.Errorf("%d of %d programs violate an invariant, want 5%% to 95%%", violated, tried)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"molly"
 	"molly/explore/fuzz"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
 	"molly/node/nodetest"
@@ -12,11 +13,12 @@ import (
 
 // Random executions with every kind of fault replay exactly.
 func TestReplays(t *testing.T) {
+	runs := volume.Tiered(6, 25, 25)
 	for _, name := range []string{"delivery/ack", "commit/3pc", "agreement/paxos", "delivery/counter"} {
 		s := system(t, name, node.Any)
-		nodetest.Replays(t, s, fuzz.Faults(150), 25)
+		nodetest.Replays(t, s, fuzz.Faults(150), runs)
 	}
-	nodetest.Replays(t, system(t, "commit/2pc", node.FIFO), fuzz.Faults(150), 25)
+	nodetest.Replays(t, system(t, "commit/2pc", node.FIFO), fuzz.Faults(150), runs)
 }
 
 func system(t testing.TB, name string, order node.Order) *node.System {

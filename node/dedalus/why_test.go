@@ -12,6 +12,7 @@ import (
 	"molly/eval"
 	"molly/explore/fuzz"
 	"molly/internal/dev/bundled"
+	"molly/internal/dev/volume"
 	"molly/node"
 	"molly/node/dedalus"
 )
@@ -90,7 +91,7 @@ func TestAsk(t *testing.T) {
 // tuple names only messages that were not received in that step.
 func TestExplanationsAreComplete(t *testing.T) {
 	explained, missed := 0, 0
-	for i, proto := range bundled.Bounded() {
+	for i, proto := range volume.Sample(8, bundled.Bounded()) {
 		p, err := molly.Load(t.Context(), proto.Name)
 		if err != nil {
 			t.Fatal(err)
@@ -163,8 +164,8 @@ func TestExplanationsAreComplete(t *testing.T) {
 			}
 		}
 	}
-	if explained < 300 || missed < 300 {
-		t.Errorf("%d tuples explained, %d missing ones", explained, missed)
+	if want := volume.Tiered(50, 300, 300); explained < want || missed < want {
+		t.Errorf("Why explained %d tuples and WhyNot %d, want at least %d each", explained, missed, want)
 	}
 	t.Logf("%d tuples explained, %d missing ones", explained, missed)
 }

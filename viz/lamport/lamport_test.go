@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/volume"
 	"molly/viz"
 	"molly/viz/dot"
 	"molly/viz/pdf"
@@ -229,14 +230,15 @@ func TestStrangeNames(t *testing.T) {
 		trace.Outcomes = append(trace.Outcomes, viz.Outcome{Name: n, Cells: []viz.Cell{{Node: n, Text: n}, {Text: n, Missing: true}}})
 		trace.Messages = append(trace.Messages, lost(n, n, strange[0], 1, n))
 	}
-	for _, family := range []scene.Family{scene.Sans, scene.Serif, scene.Mono} {
+	scale := float64(volume.Tiered(2, 10, 10)) / 100 // the time to write a PNG grows with its area
+	for _, family := range volume.Sample(3, []scene.Family{scene.Sans, scene.Serif, scene.Mono}) {
 		s := Draw(trace, Options{Style: scene.Style{Family: family}, Details: true})
 		picture := svg.Write(s)
 		if got := len(read(t, picture)); got != len(trace.Messages) {
 			t.Errorf("the SVG has %d messages of %d", got, len(trace.Messages))
 		}
 		for name, write := range map[string]func() ([]byte, error){
-			"pdf": func() ([]byte, error) { return pdf.Write(s) }, "png": func() ([]byte, error) { return png.Write(s.Scaled(0.1)) },
+			"pdf": func() ([]byte, error) { return pdf.Write(s) }, "png": func() ([]byte, error) { return png.Write(s.Scaled(scale)) },
 			"dot": func() ([]byte, error) { return dot.Write(s), nil }, "tikz": func() ([]byte, error) { return tikz.Write(s), nil },
 		} {
 			first, err := write()

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/volume"
 	"molly/viz/scene"
 )
 
@@ -42,7 +43,7 @@ var gaps = Gaps{Nodes: 10, Edges: 7, Layers: 16, Lanes: 20}
 
 // An edge touches only its own end nodes. Nodes keep their spacing, layers and lanes.
 func TestNothingTouches(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range uint64(volume.Tiered(20, 60, 60)) {
 		lanes := 1 + int(seed%4)
 		nodes, edges := random(seed, 5+int(seed)*2, lanes)
 		l := Compute(nodes, edges, gaps)
@@ -186,7 +187,7 @@ func TestAgainstGraphviz(t *testing.T) {
 	}
 	const size = 50
 	ours, theirs := 0, 0
-	for seed := range uint64(12) {
+	for seed := range uint64(volume.Tiered(3, 12, 12)) {
 		nodes, edges := random(seed, size, 1)
 		for i, e := range edges { // Graphviz has no edges that go up
 			if nodes[e.To].Layer < nodes[e.From].Layer {

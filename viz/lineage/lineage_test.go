@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/internal/dev/volume"
 	"molly/viz"
 	"molly/viz/dot"
 	"molly/viz/pdf"
@@ -224,6 +225,7 @@ func TestStrangeNames(t *testing.T) {
 		}
 		g.Nodes = append(g.Nodes, n)
 	}
+	scale := float64(volume.Tiered(1, 3, 3)) / 10 // the time to write a PNG grows with its area
 	for _, lanes := range []bool{false, true} {
 		s := Draw(g, Options{Lanes: lanes})
 		if labels, _ := drawn(t, svg.Write(s)); len(labels) != len(g.Nodes) {
@@ -232,7 +234,7 @@ func TestStrangeNames(t *testing.T) {
 		if _, err := pdf.Write(s); err != nil {
 			t.Error(err)
 		}
-		if _, err := png.Write(s.Scaled(0.3)); err != nil {
+		if _, err := png.Write(s.Scaled(scale)); err != nil {
 			t.Error(err)
 		}
 		if len(tikz.Write(s)) == 0 || len(dot.Write(s)) == 0 {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"molly/internal/dev/scenes"
+	"molly/internal/dev/volume"
 	"molly/viz"
 	"molly/viz/scene"
 )
@@ -16,7 +17,7 @@ import (
 // only as much as necessary.
 func TestWidths(t *testing.T) {
 	graphs := map[string]viz.Graph{"broadcast": broadcast(), "chain": chain(9), "retry": retry(8), "wide": wide(30)}
-	for seed := range uint64(6) {
+	for seed := range uint64(volume.Tiered(2, 6, 6)) {
 		graphs[fmt.Sprintf("rich %d", seed)] = rich(seed, 12+6*int(seed))
 	}
 	for name, g := range graphs {

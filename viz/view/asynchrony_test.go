@@ -165,7 +165,7 @@ func wideOptions(r *rand.Rand, p *datalog.Program, nodes []string) verify.Option
 func TestWideFaultsAreDrawn(t *testing.T) {
 	programs := *drawnPrograms
 	if volume.Reduced() {
-		programs = 60
+		programs = volume.Tiered(15, 60, 60)
 	}
 	drawn := 0
 	for seed := range programs {
@@ -186,7 +186,7 @@ func TestWideFaultsAreDrawn(t *testing.T) {
 // For random programs with delay, duplication and restarts, the diagram has every arrival, outage and
 // input of the run, and the lineage of its outcome can be drawn.
 func TestWidePictures(t *testing.T) {
-	programs := volume.Of(30, 150)
+	programs := volume.Tiered(10, 30, 150)
 	drawn, changed := 0, 0
 	for seed := range programs {
 		r := rand.New(rand.NewPCG(uint64(seed), 12))

@@ -20,6 +20,7 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/scenes"
 	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
 	"molly/protocols"
 	"molly/provenance"
 	"molly/verify"
@@ -159,8 +160,8 @@ func messagesIn(t *testing.T, picture []byte) []string {
 // The lineages of present and absent tuples of random programs can be drawn in every mode.
 func TestLineagesOfRandomPrograms(t *testing.T) {
 	r := rand.New(rand.NewPCG(6, 6))
-	drawn := 0
-	for range 16 {
+	drawn, programs := 0, volume.Tiered(6, 16, 16)
+	for range programs {
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 1000)
 		w, err := verify.NewWorld(task.Program, verify.Options{Spec: task.Spec, Nodes: task.Nodes})
 		if err != nil {
@@ -204,7 +205,7 @@ func TestLineagesOfRandomPrograms(t *testing.T) {
 			}
 		}
 	}
-	if drawn < 80 {
-		t.Errorf("only %d lineages", drawn)
+	if want := 5 * programs; drawn < want {
+		t.Errorf("Lineage drew %d diagrams, want at least %d", drawn, want)
 	}
 }

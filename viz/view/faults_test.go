@@ -37,7 +37,7 @@ var drawnPrograms = flag.Int("programs", 250, "TestFaultsAreDrawn: how many rand
 func TestFaultsAreDrawn(t *testing.T) {
 	programs := *drawnPrograms
 	if volume.Reduced() {
-		programs = 60
+		programs = volume.Tiered(15, 60, 60)
 	}
 	r := rand.New(rand.NewPCG(19, 5))
 	drawn := 0

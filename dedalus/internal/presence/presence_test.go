@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/dedalus/internal/presence"
 	"molly/failure"
+	"molly/internal/dev/volume"
 )
 
 // randomTimes is a program of random facts and rules in which times matter.
@@ -91,7 +92,7 @@ func everPresent(p *datalog.Program, end int) map[[2]int]bool {
 }
 
 func TestPresence(t *testing.T) {
-	for seed := range uint64(1000) {
+	for seed := range uint64(volume.Tiered(250, 1000, 1000)) {
 		src := randomTimes(rand.New(rand.NewPCG(seed, 3)))
 		p, found := dedalus.ParseString("t", src)
 		if p == nil {

@@ -21,7 +21,7 @@ import (
 	"molly/verify"
 )
 
-var tasks = flag.Int("tasks", volume.Tiered(40, 80, 300), "how many random programs to search for counterexamples to explain")
+var tasks = flag.Int("tasks", volume.Tiered(10, 80, 300), "how many random programs to search for counterexamples to explain")
 
 // The explanation of each violated tuple names every fault of a minimal counterexample. The test
 // covers the graph, its JSON, the full and brief texts and the lost messages, with and without SAT
@@ -79,8 +79,9 @@ func TestReasonNamesEveryFault(t *testing.T) {
 		}
 	}
 	t.Logf("%d explanations, %d of several faults", explained, several)
-	if explained < *tasks/4 || several < *tasks/20 {
-		t.Errorf("only %d counterexamples were explained, %d with several faults: the test has become dull", explained, several)
+	if explained < *tasks/4 || several < max(1, *tasks/20) {
+		t.Errorf("Violations explained %d counterexamples, %d with several faults, want at least %d and %d",
+			explained, several, *tasks/4, max(1, *tasks/20))
 	}
 }
 

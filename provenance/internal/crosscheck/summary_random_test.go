@@ -25,7 +25,7 @@ func holdsIn(run *eval.Run, f datalog.Fact) bool {
 // every fault is either placed or redundant.
 func TestSummariesAreTrue(t *testing.T) {
 	kinds := map[provenance.StepKind]int{}
-	for i := range volume.Tiered(30, 60, 1500) {
+	for i := range volume.Tiered(6, 60, 1500) {
 		n := *seed + uint64(i)
 		w, scenarios := newWideWorld(t, n, randprog.Options{})
 		if w == nil {
@@ -33,7 +33,7 @@ func TestSummariesAreTrue(t *testing.T) {
 		}
 		r := rand.New(rand.NewPCG(n, 34))
 		free := w.run(t, nil)
-		for _, sc := range scenarios[:min(4, len(scenarios))] {
+		for _, sc := range scenarios[:min(volume.Tiered(2, 4, 4), len(scenarios))] {
 			run, tried := w.run(t, sc), 0
 			for j, goal := range w.goals(r, 200) {
 				if (j > 1 && holdsIn(run, goal.Fact) == holdsIn(free, goal.Fact)) || tried > 6 {
@@ -57,8 +57,8 @@ func TestSummariesAreTrue(t *testing.T) {
 			}
 		}
 	}
-	if len(kinds) < 11 {
-		t.Errorf("some kinds of steps never occurred: %v", kinds)
+	if want := volume.Tiered(8, 11, 11); len(kinds) < want {
+		t.Errorf("Summarize returned %d kinds of steps, want at least %d: %v", len(kinds), want, kinds)
 	}
 }
 
@@ -183,7 +183,7 @@ var impossibleTuple = regexp.MustCompile(`(\w+\([^()]*\))(?:@([\d…, ]*\d))?(?:
 // No form of an explanation calls a tuple impossible if some execution has it.
 func TestImpossibleTuplesAreImpossible(t *testing.T) {
 	claims := 0
-	for i := range volume.Of(40, 600) {
+	for i := range volume.Tiered(15, 40, 600) {
 		n := *seed + uint64(i)
 		w, scenarios := newWideWorld(t, n, randprog.Options{})
 		if w == nil {
@@ -223,8 +223,8 @@ func TestImpossibleTuplesAreImpossible(t *testing.T) {
 			}
 		}
 	}
-	if claims < 50 {
-		t.Errorf("only %d claims were checked", claims)
+	if want := volume.Tiered(18, 50, 50); claims < want {
+		t.Errorf("Explain called %d tuples impossible, want at least %d", claims, want)
 	}
 }
 

@@ -87,16 +87,20 @@ func TestLivelockIsExplainedOverAPeriod(t *testing.T) {
 }
 
 func TestWaitsNameWhatIsMissingForGood(t *testing.T) {
-	short := explain(t, "starved", molly.Options{EOT: new(8), EFF: new(2)}, "")
-	checkText(t, short.Summary.Cause(), "because touched holds|!from c is missing")
-
-	views := explain(t, "views", molly.Options{}, "")
-	checkText(t, views.Summary.Cause(), "count of tally is 2|banned(x) holds")
-	chart := visibleText(figure.Chart(views.Story, column))
-	checkText(t, chart, "no chosen|has banned|!waits not shown")
-	if n := strings.Count(chart, ": needs") + strings.Count(chart, ": has"); n > 3 {
-		t.Errorf("the chart ends with %d boxes: %s", n, chart)
-	}
+	t.Run("starved", func(t *testing.T) {
+		tier.Slow(t, "takes over a second")
+		short := explain(t, "starved", molly.Options{EOT: new(8), EFF: new(2)}, "")
+		checkText(t, short.Summary.Cause(), "because touched holds|!from c is missing")
+	})
+	t.Run("views", func(t *testing.T) {
+		views := explain(t, "views", molly.Options{}, "")
+		checkText(t, views.Summary.Cause(), "count of tally is 2|banned(x) holds")
+		chart := visibleText(figure.Chart(views.Story, column))
+		checkText(t, chart, "no chosen|has banned|!waits not shown")
+		if n := strings.Count(chart, ": needs") + strings.Count(chart, ": has"); n > 3 {
+			t.Errorf("the chart ends with %d boxes: %s", n, chart)
+		}
+	})
 }
 
 func TestChartHasAGuardOncePerRound(t *testing.T) {
@@ -128,6 +132,7 @@ func TestKeepLeavesRetransmissionsFolded(t *testing.T) {
 }
 
 func TestLineageOfAStuckRunHasItsFutileRetries(t *testing.T) {
+	tier.Slow(t, "explains a long run")
 	_, x := bugNamed("deaf_candidate").replay(t, "bug")
 	checkText(t, visibleText(figure.Lineage(tell(t, x), column)), "has candidate")
 }
@@ -141,6 +146,7 @@ func TestLineageOfCooperativeTermination(t *testing.T) {
 
 // This is figure 8 of the Raft paper. Server b only takes part in the quorums.
 func TestFiguresOfRaftHaveQuorumsButNoStaleReplies(t *testing.T) {
+	tier.Slow(t, "explains a long run of Raft")
 	p := must(molly.Sources{Define: []string{"Bug=1"}}.Load(t.Context(), "../../../internal/guided/testdata/raft.ded"))
 	var inputs []molly.Fault
 	for _, text := range []string{

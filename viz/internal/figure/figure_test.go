@@ -2,11 +2,13 @@ package figure_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"molly"
+	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
@@ -33,7 +35,7 @@ func texts(s *scene.Scene) (list []string) {
 }
 
 func TestChartsExplainAbsences(t *testing.T) {
-	for name, wanted := range map[string][]string{
+	cases := map[string][]string{
 		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
 		"cdc":       {"cdc@9 cursor: 1", "pg@11 ignores poll(1): needs wal(2,_)", "cdc@26 no sink(x,1): needs cursor(0) (unconfirmed)"},
 		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs refused.Prev\u00a01 > progress.M\u00a01"},
@@ -42,11 +44,12 @@ func TestChartsExplainAbsences(t *testing.T) {
 		"redlock":   {"y@3 loses the write of key(p,4)"},
 		"kubelet":   {"api2@11 listed(1,k1,running) → k1", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
 		"epaxos":    {"A@10 had(4,2,v2) → p4", "C@10 had(4,3,v1) → p4"},
-	} {
+	}
+	for _, name := range volume.Sample(3, slices.Sorted(maps.Keys(cases))) {
 		_, x := bugNamed(name).replay(t, "bug")
 		s := tell(t, x)
 		lines := listing(s, figure.Chart(s, column).Steps)
-		for _, want := range wanted {
+		for _, want := range cases[name] {
 			if !slices.Contains(lines, want) {
 				t.Errorf("%s lacks %q:\n%s", name, want, strings.Join(lines, "\n"))
 			}
@@ -55,12 +58,13 @@ func TestChartsExplainAbsences(t *testing.T) {
 }
 
 func TestDecidingSteps(t *testing.T) {
-	for name, want := range map[string]string{
+	cases := map[string]string{
 		"cache":  "cache@6 [slot: empty→full, 0→1] []",
 		"cdc":    "cdc@9 [cursor: 1] [cursor: 0]",
 		"epaxos": "C@10 [had(4,3,v1) → p4] [had(4,1,v1) → p4]",
 		"tcc":    "stock@6 [] [branch: none→suspended]",
-	} {
+	}
+	for _, name := range volume.Sample(3, slices.Sorted(maps.Keys(cases))) {
 		_, x := bugNamed(name).replay(t, "bug")
 		_, fixed := bugNamed(name).replay(t, "fixed")
 		s := tell(t, x)
@@ -69,7 +73,7 @@ func TestDecidingSteps(t *testing.T) {
 		}
 		d := s.Decision
 		got := fmt.Sprintf("%s@%d %v %v", d.Node, d.Time, wording.Labeler{Story: s}.Lines(d.Bug), wording.Labeler{Story: d.Fixed}.Lines(d.Fix))
-		if got != want {
+		if want := cases[name]; got != want {
 			t.Errorf("%s: %s, want %s", name, got, want)
 		}
 		checkFits(t, name, figure.BesideFix(s, column, figure.Chart))

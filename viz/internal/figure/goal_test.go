@@ -8,6 +8,7 @@ import (
 	"molly"
 	"molly/eval"
 	"molly/internal/dev/causes"
+	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
@@ -15,7 +16,7 @@ import (
 
 // The figures of a good outcome fit a column and have every phase of their protocol.
 func TestGoodOutcomes(t *testing.T) {
-	for _, c := range []struct{ spec, inputs, goal, phases string }{
+	cases := []struct{ spec, inputs, goal, phases string }{
 		{"starter/paxos", `start("p1")@1`, `chosen("p1", "x")`, "prepare promise accept"},
 		{"starter/2pc", "", `state("p1", "committed")`, "prepare yes outcome"},
 		{"starter/cache", `write("db")@1 get("c")@1`, `entry(_, 1)@4`, "read fill"},
@@ -25,7 +26,8 @@ func TestGoodOutcomes(t *testing.T) {
 		{"starter/table-commit", `append("w1")@1`, `head(_, "w1")`, "load loaded put stored swap"},
 		{"agreement/raft", `timeout("a")@1 command("a","x")@3`, `committed("a", 1, 1, "x", 1)`, "request_vote vote append appended"},
 		{"replication/kafka-fixed", "", `acked(_, _)`, "write heartbeat insync copy holds done"},
-	} {
+	}
+	for _, c := range volume.Sample(5, cases) {
 		var inputs []string
 		for _, input := range strings.Fields(c.inputs) {
 			inputs = append(inputs, "input="+input)
@@ -77,7 +79,7 @@ func TestCutNamesItsDeadline(t *testing.T) {
 
 // A lineage draws the routes on which its labels rely, and tells the five broadcasts apart.
 func TestRoutes(t *testing.T) {
-	for _, c := range []struct {
+	cases := []struct {
 		spec, goal string
 		routes     int
 		texts      string
@@ -88,7 +90,8 @@ func TestRoutes(t *testing.T) {
 		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 3 attempts|any of 2 attempts|no cut leaves pre true"},
 		{"commit/2pc-ctp", `decided("a", "commit")`, 1, "ask → |route 2, only after a fault"},
 		{"commit/3pc", `decided("a", "commit")`, 1, "route 2, only after a fault"},
-	} {
+	}
+	for _, c := range volume.Sample(2, cases) {
 		q := must(must(molly.Load(t.Context(), c.spec)).Question(molly.Options{}))
 		run := must(q.Run(t.Context(), nil)).Run
 		outcome := must(causes.Reach(t.Context(), run, must(q.Goal(c.goal)).Matches(run)[0]))
