@@ -198,9 +198,9 @@ type cappedTally struct {
 }
 
 // checkCappedPrograms lowers the caps of each run by slack, and calls proved for each proof.
-func checkCappedPrograms(t *testing.T, count int, slack int64, proved func(string)) cappedTally {
+func checkCappedPrograms(t *testing.T, first, count int, slack int64, proved func(string)) cappedTally {
 	tally := cappedTally{refuted: map[string]int{}, proved: map[string]int{}, pairs: map[[2]string]bool{}}
-	for seed := *firstSeed; seed < *firstSeed+count; seed++ {
+	for seed := first; seed < first+count; seed++ {
 		c := randomCappedProgram(seed)
 		run := c.drawRun(t, seed)
 		if run == nil {
@@ -276,7 +276,7 @@ func verdictUnderCaps(t *testing.T, p *datalog.Program, o Options) Verdict {
 func TestLawCaps(t *testing.T) {
 	const programsForAllPairs = 2 * blockSize // at least one whole block, from any seed
 	count := volume.Tiered(10, programsForAllPairs, cmp.Or(*programs, 2000))
-	tally := checkCappedPrograms(t, count, 0, func(problem string) { t.Error(problem) })
+	tally := checkCappedPrograms(t, *firstSeed, count, 0, func(problem string) { t.Error(problem) })
 	t.Logf("%d of %d programs were decided; counterexamples by search: %v", tally.decided, count, tally.refuted)
 	if tally.decided < count*2/3 {
 		t.Errorf("%d of %d programs were decided, want at least two thirds", tally.decided, count)
@@ -296,7 +296,7 @@ func TestLawCaps(t *testing.T) {
 
 // A cap that is one too low does exclude the run, so the law must see proofs from every search.
 func TestLawCapsCanFail(t *testing.T) {
-	tally := checkCappedPrograms(t, 16, 1, func(string) {})
+	tally := checkCappedPrograms(t, 0, 16, 1, func(string) {})
 	for _, search := range cappedSearches {
 		if tally.proved[search.name] == 0 {
 			t.Errorf("the %s proved no program under a cap that is too low; proofs: %v", search.name, tally.proved)
