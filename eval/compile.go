@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval/satsweep"
 	"molly/failure"
+	"molly/internal/base/census"
 )
 
 // DefaultMaxFacts is the default for Options.MaxFacts.
@@ -92,6 +93,7 @@ type stratum struct {
 
 // New compiles a program for the given nodes. It fails if the node list is empty or has duplicates.
 func New(p *datalog.Program, nodes []string, o Options) (*Evaluator, error) {
+	census.Evaluators.Add(1)
 	if len(nodes) == 0 {
 		return nil, fmt.Errorf("no nodes to run on")
 	}

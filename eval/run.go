@@ -7,6 +7,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/census"
 )
 
 // Run is one execution.
@@ -22,6 +23,7 @@ type Run struct {
 // Run executes the program under an admissible scenario. It fails with ctx's error or a
 // *LimitError. Overflow is not an error: see [Lineage.Overflows].
 func (e *Evaluator) Run(ctx context.Context, spec failure.Spec, s failure.Scenario) (*Run, error) {
+	census.Runs.Add(1)
 	return e.run(ctx, spec, s, nil)
 }
 
@@ -59,6 +61,7 @@ func (m *machine) result(spec failure.Spec, s failure.Scenario) *Run {
 // Resume executes another scenario, reusing the rounds of prev before the first observable
 // difference. It consumes prev, even on error.
 func (e *Evaluator) Resume(ctx context.Context, prev *Run, s failure.Scenario) (*Run, error) {
+	census.Runs.Add(1)
 	if _, err := e.checkScenario(prev.Spec, s); err != nil {
 		return nil, err
 	}

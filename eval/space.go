@@ -6,6 +6,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
+	"molly/internal/base/census"
 )
 
 // Space is the symbolic evaluation of a failure model: the lineage of all its executions.
@@ -48,6 +49,7 @@ type BuildOptions struct {
 
 // Build is [Evaluator.Space] with options.
 func (e *Evaluator) Build(ctx context.Context, spec failure.Spec, o BuildOptions) (*Space, error) {
+	census.Spaces.Add(1)
 	spec, err := e.check(spec)
 	if err != nil {
 		return nil, err
