@@ -16,7 +16,10 @@ import (
 	"testing"
 )
 
-var plant = flag.Bool("plant", false, "plant the bugs: takes many minutes")
+var (
+	plant     = flag.Bool("plant", false, "plant the bugs: takes many minutes")
+	firstTier = flag.Bool("first-tier", false, "run only the tests of a plain go test, until one fails")
+)
 
 // mutant is a source edit that introduces a bug.
 type mutant struct {
@@ -46,9 +49,14 @@ func (m mutant) caught(t *testing.T) []string {
 	if err := os.WriteFile(overlayFile, overlay, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	args := append([]string{"test", "-overlay", overlayFile, "-short", "-count=1", "-timeout=5m"}, strings.Fields(m.packages)...)
-	cmd := exec.Command("go", args...)
-	cmd.Dir, cmd.Env = root, append(os.Environ(), "MOLLY_ALL=1")
+	args, tier := []string{"test", "-overlay", overlayFile, "-vet=off", "-count=1", "-timeout=5m"}, "MOLLY_ALL=1"
+	if *firstTier {
+		args, tier = append(args, "-failfast"), "MOLLY_ALL="
+	} else {
+		args = append(args, "-short")
+	}
+	cmd := exec.Command("go", append(args, strings.Fields(m.packages)...)...)
+	cmd.Dir, cmd.Env = root, append(os.Environ(), tier)
 	out, err := cmd.CombinedOutput()
 	if strings.Contains(string(out), "[build failed]") || strings.Contains(string(out), "[setup failed]") {
 		t.Fatalf("the mutant does not build:\n%s", out)
