@@ -16,9 +16,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: # together, all steps of .ci/run
+        steps: # together, the steps of .ci/run all
           - format vet lint notices apidiff
           - editors test
+          - first wasm
           - race live cluster
           - sim
           - platforms install

@@ -20,9 +20,9 @@ func TestWorkflowRunsEveryStepOnce(t *testing.T) {
 		slices.Sort(list)
 		return list
 	}
-	local := steps(".ci/run", `set -- tools (.*)`)
+	local := steps(".ci/run", `(?m)^(?:common|all)=\((.*)\)$`)
 	hosted := steps(".github/workflows/ci.yml", `(?m)^ +- ([a-z ]+)$`)
 	if len(local) == 0 || !slices.Equal(local, hosted) {
-		t.Errorf(".ci/run has the steps %v, but the workflow has %v", local, hosted)
+		t.Errorf(".ci/run all has the steps %v, but the workflow has %v", local, hosted)
 	}
 }

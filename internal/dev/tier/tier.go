@@ -1,6 +1,7 @@
 // Package tier keeps expensive integration tests out of a plain go test. The second tier has the
 // tests that build programs, run WebAssembly, open a browser, run other tools, start many processes
-// or solve large problems. It runs if MOLLY_ALL is set, as it is in .ci/run, or if MOLLY_LONG is set.
+// or solve large problems. It runs if MOLLY_ALL is set, as it is in .ci/run all, or if
+// MOLLY_LONG is set.
 package tier
 
 import (
