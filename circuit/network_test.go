@@ -70,7 +70,7 @@ func TestNetwork(t *testing.T) {
 			if count > 20000 {
 				break
 			}
-			if count > 100 && count%volume.Tiered(97, 13, 1) != 0 {
+			if count > 100 && count%volume.Of(13, 1) != 0 {
 				continue
 			}
 			v := c.Evaluate(s)

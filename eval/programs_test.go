@@ -125,7 +125,7 @@ var everyKind = []failure.Spec{
 }
 
 func TestPrograms(t *testing.T) {
-	few := volume.Tiered(2, 5, 40) // scenarios per failure model
+	few := volume.Of(5, 40) // scenarios per failure model
 	nodes := []string{"a", "b"}
 	for _, tt := range slices.Concat(programs2, widePrograms) {
 		t.Run(tt.name, func(t *testing.T) {

@@ -11,16 +11,14 @@ import (
 	"molly/datalog/naive"
 	"molly/failure"
 	"molly/internal/dev/randprog"
-	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 )
 
 // All strategies share the invariant checker, so comparing them cannot test it. This test applies
 // the definition of a violation directly to the reference evaluator's tuples.
 func TestJudgeAgreesWithReference(t *testing.T) {
-	tier.Slow(t, "many random programs")
-	counted := map[string]int{}
-	for i := range *programs * 2 / 5 {
+	counted, full := map[string]int{}, *programs*2/5
+	for i := range volume.Tiered(60, full, full) {
 		s := *seed + uint64(i)
 		r := rand.New(rand.NewPCG(s, 6))
 		task := randprog.NewTask(r, randprog.Options{NoOverflow: true}, 2000)
@@ -59,10 +57,11 @@ func TestJudgeAgreesWithReference(t *testing.T) {
 			}
 		}
 	}
+	least := volume.Tiered(1, 10, 20)
 	for _, kind := range []string{"invariant true, outcomes 0", "invariant true, outcomes 1", "invariant false, outcomes 0", "never"} {
 		for _, violated := range []string{"true", "false"} {
-			if name := kind + ", violated " + violated; counted[name] < volume.Of(10, 20) {
-				t.Errorf("%s: only %d runs", name, counted[name])
+			if name := kind + ", violated " + violated; counted[name] < least {
+				t.Errorf("%s: Judge got %d such runs, want at least %d", name, counted[name], least)
 			}
 		}
 	}

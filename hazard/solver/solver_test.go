@@ -13,7 +13,7 @@ import (
 // finds the clauses unsatisfiable. gini forgets such a conflict, and after more clauses would exit
 // the process on an invalid model.
 func TestSolversAgainstBruteForce(t *testing.T) {
-	sequences := volume.Tiered(125, 500, 1500)
+	sequences := volume.Of(500, 1500)
 	beyond := 0
 	for _, b := range []Backend{Gini, Gophersat, CDCL} {
 		for seed := range uint64(sequences) {

@@ -82,8 +82,7 @@ func TestLawStrategies(t *testing.T) {
 }
 
 func TestLawInputs(t *testing.T) {
-	tier.Slow(t, "many random programs")
-	Inputs().Test(t, *firstSeed, *programs)
+	testTiered(t, Inputs(), mutant{inputs(func(failure.Fault) bool { return false }), "missing input"})
 }
 
 func TestLawTransients(t *testing.T) {
