@@ -39,3 +39,11 @@ func TestArrivalsOfARetransmittedMessage(t *testing.T) {
 		}
 	}
 }
+
+// The faults of links can deliver a message after EFF, which the asynchronous network alone cannot.
+func TestAddAsyncKeepsTheFaultsOfLinks(t *testing.T) {
+	s := failure.Spec{EOT: 6, EFF: 3, Delay: 2, Twice: true}
+	if got := s.AddAsync(); !got.Async || got.Delay != s.Delay || !got.Twice {
+		t.Errorf("%v.AddAsync() = %v, want an asynchronous network with the same delay and duplicates", s, got)
+	}
+}

@@ -40,7 +40,7 @@ func TestReliableArrivals(t *testing.T) {
 			cases = append(cases, [2]uint{sent, arrivals})
 		}
 	}
-	for _, c := range volume.Sample(5, volume.Every(3, cases)) {
+	for _, c := range volume.Every(3, cases) {
 		sent, arrivals := c[0], c[1]
 		text := fmt.Sprintf("// molly: nodes=a,b eot=%d eff=%[1]d async=reliable\nm(\"b\")@async :- send(_N);\n", lastObserved+1)
 		pattern := fmt.Sprintf(`never("pattern") :- now("b", %d)`, lastObserved)

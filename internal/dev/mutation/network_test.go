@@ -10,7 +10,7 @@ var network = []mutant{
 	{
 		name: "an asynchronous network drops the faults of links", file: "failure/spec.go",
 		old: "\ts.Async = true\n", new: "\ts.Async, s.Delay, s.Twice = true, 0, false\n",
-		packages: "./internal/dev/laws",
+		packages: "./failure ./internal/dev/laws",
 	},
 	{
 		name: "a proof delivers the delayed copies of a message only together", file: "datalog/reliable.go",
