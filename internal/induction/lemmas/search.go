@@ -6,7 +6,8 @@
 // false (refute.go). Otherwise a few of them that no sample has become a new lemma (guess.go).
 //
 // Only the lemmas that unsatisfiable cores connect to the property need a proof, and a refuted lemma
-// reopens the proofs that used it. Nothing here is trusted: package check confirms the result.
+// reopens the proofs that used it. The result omits the lemmas that the others imply (essential.go).
+// Nothing here is trusted: package check confirms the result.
 package lemmas
 
 import (
@@ -109,7 +110,11 @@ func (s *Search) close(ctx context.Context) (*Invariant, error) {
 		case s.sampler.Outgrown() && (open == nil || s.guesses > due):
 			return nil, nil
 		case open == nil:
-			return s.export(needed), nil
+			kept, err := s.essential(ctx, needed)
+			if err != nil {
+				return nil, err
+			}
+			return s.export(kept), nil
 		case len(s.lemmas) > maxLemmas || s.gates.system.Circuit.Len() > maxGates:
 			return nil, fmt.Errorf("no invariant was found within the limit of %d lemmas and %d gates", maxLemmas, maxGates)
 		}
