@@ -2,6 +2,7 @@ package solver
 
 import (
 	"context"
+	"reflect"
 
 	"github.com/go-air/gini"
 	"github.com/go-air/gini/z"
@@ -61,29 +62,49 @@ func (s *giniSolver) backtrack() {
 	}
 }
 
-// giniPollWork is the work of gini between two polls.
-const giniPollWork = 4 * 20_000
+const (
+	// giniPoll is the number of propagations after which gini polls for control messages.
+	giniPoll = 20_000
+	// giniPollWork is the work of gini between two polls.
+	giniPollWork = 4 * giniPoll
+)
 
 // run returns gini's result: 1 if satisfiable, -1 if not, 0 if ctx ended.
 //
-// gini polls for control messages every 20,000 propagations. Pausing there to check ctx, unlike a
-// time limit, does not affect the search.
+// Pausing at a poll to check ctx, unlike a time limit, does not affect the search. gini skips a
+// pause if this goroutine is not waiting yet, so the work is counted in propagations, not in pauses.
 func (s *giniSolver) run(ctx context.Context) int {
 	if ctx.Done() == nil {
 		return s.g.Solve()
 	}
+	charged := s.propagations()
 	running := s.g.GoSolve()
 	for {
 		answer, paused := running.Pause()
-		if !paused {
+		ended := false
+		for ; !ended && s.propagations()-charged > giniPoll; charged += giniPoll {
+			meter.Charge(ctx, giniPollWork)
+			ended = ctx.Err() != nil
+		}
+		if paused {
+			running.Unpause()
+		}
+		switch {
+		case paused && ctx.Err() != nil:
+			running.Stop()
+			return 0
+		case ended:
+			return 0
+		case !paused:
 			return answer
 		}
-		meter.Charge(ctx, giniPollWork)
-		running.Unpause()
-		if context.Cause(ctx) != nil {
-			return running.Stop()
-		}
 	}
+}
+
+// propagations reads a counter that gini does not export. The solver must not be running.
+func (s *giniSolver) propagations() int64 {
+	trail := reflect.ValueOf(s.g).Elem().FieldByName("xo").Elem().FieldByName("Trail")
+	return trail.Elem().FieldByName("Props").Int()
 }
 
 func (s *giniSolver) Holds(l Literal) bool { return s.g.Value(z.Dimacs2Lit(int(l))) }
