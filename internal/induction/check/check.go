@@ -30,25 +30,24 @@ func (e *InvalidError) Error() string { return e.Reason }
 func invalid(format string, args ...any) error { return &InvalidError{fmt.Sprintf(format, args...)} }
 
 // Check returns nil if no reachable state of a system has a violation, an escape or one of some
-// further conditions. The error is an *InvalidError or the context's.
+// further conditions. The error is an *InvalidError or the context's. It adds gates to the system's
+// circuit, which no other goroutine may use meanwhile.
 func Check(ctx context.Context, system *sentset.System, inv Invariant, excluded ...circuit.Lit) error {
 	if err := inv.checkInitiation(len(system.Latches)); err != nil {
 		return err
 	}
-	var queries []query
-	for _, bad := range slices.Concat(system.Violations, excluded) {
-		queries = append(queries, query{[]circuit.Lit{bad}, invalid("the lemmas do not imply the property")})
-	}
-	if err := newChecker(system, inv).refute(ctx, queries); err != nil {
-		return err
-	}
+	// Only this function adds gates to the circuit. The steps run in parallel, and only read it.
+	before := inv.gates(system, func(tuple uint16) circuit.Lit { return system.Latches[tuple].Lit })
+	steps := []step{func(ctx context.Context) error {
+		return newChecker(system, inv, before).refute(ctx, safety(system, excluded))
+	}}
 	for _, move := range system.Moves() {
-		c := newChecker(system, inv) // a solver for each move stays small
-		if err := c.refute(ctx, c.consecution(&move)); err != nil {
-			return err
-		}
+		after := inv.gates(system, func(tuple uint16) circuit.Lit { return move.Next[tuple] })
+		steps = append(steps, func(ctx context.Context) error { // a solver for each move stays small
+			return newChecker(system, inv, before).refute(ctx, inv.consecution(&move, before, after))
+		})
 	}
-	return nil
+	return runAll(ctx, steps)
 }
 
 // A query is a conjunction of gates that must be false, with the error if it is not.
@@ -75,32 +74,14 @@ func (inv Invariant) checkInitiation(tuples int) error {
 	return nil
 }
 
-// checker is a solver that assumes the invariant in the current state.
-type checker struct {
-	system    *sentset.System
-	invariant Invariant
-	before    []circuit.Lit // by set
-	sat       solver.Solver
-	encoded   map[int]solver.Literal // by circuit node
-}
-
-func newChecker(system *sentset.System, inv Invariant) *checker {
-	c := &checker{system: system, invariant: inv, sat: solver.New(solver.Gini), encoded: map[int]solver.Literal{}}
-	c.before = c.sets(func(tuple uint16) circuit.Lit { return system.Latches[tuple].Lit })
-	for _, clause := range inv.Clauses {
-		c.deny(broken(clause, c.before))
-	}
-	return c
-}
-
-// sets returns the gate of each set, given that of each tuple.
-func (c *checker) sets(gateOf func(tuple uint16) circuit.Lit) (list []circuit.Lit) {
-	for _, set := range c.invariant.Sets {
+// gates returns the gate of each set, given that of each tuple.
+func (inv Invariant) gates(system *sentset.System, gateOf func(tuple uint16) circuit.Lit) (list []circuit.Lit) {
+	for _, set := range inv.Sets {
 		var gates []circuit.Lit
 		for _, tuple := range set {
 			gates = append(gates, gateOf(tuple))
 		}
-		list = append(list, c.system.Circuit.Or(gates...))
+		list = append(list, system.Circuit.Or(gates...))
 	}
 	return list
 }
@@ -118,17 +99,40 @@ func broken(clause []int, sets []circuit.Lit) []circuit.Lit {
 	return gates
 }
 
-// consecution returns the queries that a move stays in the universe, and preserves each clause.
-func (c *checker) consecution(move *sentset.Move) []query {
+// safety returns the queries that a state has no violation, and none of some further conditions.
+func safety(system *sentset.System, excluded []circuit.Lit) (queries []query) {
+	for _, bad := range slices.Concat(system.Violations, excluded) {
+		queries = append(queries, query{[]circuit.Lit{bad}, invalid("the lemmas do not imply the property")})
+	}
+	return queries
+}
+
+// consecution returns the queries that a move stays in the universe, and preserves each clause. It
+// takes the gates of the sets before and after the move.
+func (inv Invariant) consecution(move *sentset.Move, before, after []circuit.Lit) []query {
 	escapes := invalid("a step can store or send a tuple that the certificate does not list")
 	queries := []query{{[]circuit.Lit{move.Escapes}, escapes}}
-	after := c.sets(func(tuple uint16) circuit.Lit { return move.Next[tuple] })
-	for i, clause := range c.invariant.Clauses {
-		if gates := broken(clause, after); !slices.Equal(gates, broken(clause, c.before)) {
+	for i, clause := range inv.Clauses {
+		if gates := broken(clause, after); !slices.Equal(gates, broken(clause, before)) {
 			queries = append(queries, query{append(gates, move.Guard), invalid("lemma %d is not preserved by every step", i+1)})
 		}
 	}
 	return queries
+}
+
+// checker is a solver that assumes the invariant in the current state.
+type checker struct {
+	circuit *circuit.Circuit // shared with other checkers, so it must not change
+	sat     solver.Solver
+	encoded map[int]solver.Literal // by circuit node
+}
+
+func newChecker(system *sentset.System, inv Invariant, before []circuit.Lit) *checker {
+	c := &checker{circuit: system.Circuit, sat: solver.New(solver.Gini), encoded: map[int]solver.Literal{}}
+	for _, clause := range inv.Clauses {
+		c.deny(broken(clause, before))
+	}
+	return c
 }
 
 func (c *checker) refute(ctx context.Context, queries []query) error {
@@ -160,7 +164,7 @@ func (c *checker) deny(gates []circuit.Lit) {
 func (c *checker) encode(gates []circuit.Lit) (list []solver.Literal) {
 	for _, l := range gates {
 		if c.encoded[l.Node()] == 0 {
-			children := c.encode(c.system.Circuit.Children(l))
+			children := c.encode(c.circuit.Children(l))
 			gate := c.sat.NewVar()
 			for i, child := range children {
 				c.sat.Add(-gate, child)
