@@ -11,6 +11,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/random"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -62,6 +63,8 @@ type passChecks struct {
 	strategy verify.Strategy
 	effort   int
 	proof    *prove.Result // nil for a bounded verdict
+	// expiring has the relation Timeout of each timer that expires in a run within the bounds.
+	expiring map[datalog.RelID]bool
 }
 
 // passCheck is the search for one kind of warning.
@@ -76,8 +79,11 @@ type passCheck struct {
 const uncounted = -1
 
 func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
+	effort := min(cmp.Or(c.effort, decide.DefaultEffort), decide.MaxEffort)
+	work := decide.WarningsWork(c.question.Choice, effort)
 	checks := c.checks()
 	if c.proof != nil { // a proof has no evaluation yet, which can be expensive
+		c.expiring = c.expiringTimers(ctx, work/samplingPart)
 		checks = slices.DeleteFunc(checks, func(k passCheck) bool {
 			return slices.Contains(c.proof.ExcludedWarnings, k.code) || k.suspects() == 0
 		})
@@ -85,8 +91,7 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	if len(checks) == 0 {
 		return nil
 	}
-	effort := min(cmp.Or(c.effort, decide.DefaultEffort), decide.MaxEffort)
-	ctx, cancel := meter.WithLimit(ctx, decide.WarningsWork(c.question.Choice, effort))
+	ctx, cancel := meter.WithLimit(ctx, work)
 	defer cancel()
 	if c.proof != nil {
 		list, checks = c.withoutFaults(ctx, checks)
@@ -230,10 +235,61 @@ func (c *passChecks) renewedWaits() (n int) {
 
 func (c *passChecks) resetTimers() int {
 	p := c.question.Datalog()
-	return uncountedIf(slices.ContainsFunc(p.Timers(), func(t datalog.Timer) bool {
-		probe, _ := p.WithRestarts(t)
-		return probe != nil || (c.question.Spec.Pauses > 0 && p.OnlyInvariantsRead(t))
-	}))
+	stoppable := func(t datalog.Timer) bool { return c.question.Spec.Pauses > 0 && p.OnlyInvariantsRead(t) }
+	return uncountedIf(c.restartableTimers() != nil || slices.ContainsFunc(p.Timers(), stoppable))
+}
+
+// restartableTimers lists the timers that a changing variable can restart, and that are not known to expire.
+func (c *passChecks) restartableTimers() (list []datalog.Timer) {
+	p := c.question.Datalog()
+	for _, t := range p.Timers() {
+		if probe, _ := p.WithRestarts(t); probe != nil && !c.expiring[t.Timeout] {
+			list = append(list, t)
+		}
+	}
+	return list
+}
+
+// The timers of a proof get at most timerRuns random runs, and one part in samplingPart of the work
+// of the searches. That work is extra, so that it cannot cost a search its warning. Both timers of
+// consensus/raft expire in the first run; the limits only bound the cost of a timer that never does.
+const (
+	timerRuns    = 64
+	samplingPart = 20
+)
+
+// expiringTimers looks for random runs in which the restartable timers expire, within the bounds for
+// a proof. One such run refutes the warning that a timer never expires. The exact search must list
+// the inputs of all runs first, and cannot finish on a spec of the size of consensus/raft.
+func (c *passChecks) expiringTimers(ctx context.Context, work meter.Work) map[datalog.RelID]bool {
+	open := c.restartableTimers()
+	if open == nil || slices.Contains(c.proof.ExcludedWarnings, "timer-reset") {
+		return nil
+	}
+	ctx, cancel := meter.WithLimit(ctx, work)
+	defer cancel()
+	o := c.question.options()
+	o.Spec = c.proofBounds(ctx)
+	// An error only leaves the timers to the exact search.
+	simulator, err := random.New(ctx, c.question.Source().Datalog(), o, o.Spec.EOT)
+	if err != nil || ctx.Err() != nil {
+		return nil
+	}
+	expiring := map[datalog.RelID]bool{}
+	for runs := 0; runs < timerRuns && len(expiring) < len(open); runs++ {
+		run, err := simulator.Next(ctx)
+		if err != nil {
+			break
+		}
+		for _, t := range open {
+			for time := 1; time <= run.Last; time++ {
+				if len(run.Lineage.At(t.Timeout, time)) > 0 {
+					expiring[t.Timeout] = true
+				}
+			}
+		}
+	}
+	return expiring
 }
 
 func (c *passChecks) doubtfulKeys() (n int) {
