@@ -6,6 +6,7 @@ import (
 
 	"molly/internal/decide"
 	"molly/internal/tolerance"
+	"molly/verify"
 )
 
 // The options and results of [Program.Tolerance].
@@ -58,6 +59,8 @@ func (q *Question) Tolerance(ctx context.Context, how ToleranceOptions) (*Tolera
 		pass := *q.Choice
 		pass.Verdict = q.chosenVerdict()
 		how = tolerance.After(pass, how)
+	} else if q.Choice != nil && q.Choice.Verdict.Kind == verify.Counterexample {
+		how = tolerance.AfterBreak(how)
 	}
 	return tolerance.Analyze(ctx, q.Source().Program, o, how)
 }

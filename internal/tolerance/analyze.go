@@ -12,6 +12,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/spec/implies"
 	"molly/verify"
@@ -34,9 +35,11 @@ type Options struct {
 	// Progress, if set, is called when a row starts or ends, by one goroutine at a time.
 	Progress func(done, total int, running []string)
 
-	known    *decide.Answer        // see [After]
-	recovery decide.RecoverySearch // see [WithRecovery]
-	onBreak  func(*Row)            // see [OnBreak]
+	known       *decide.Answer        // see [After]
+	ownBreaks   bool                  // see [AfterBreak]
+	recovery    decide.RecoverySearch // see [WithRecovery]
+	onBreak     func(*Row)            // see [OnBreak]
+	slowOwnWork meter.Work            // replaces the constant in tests
 }
 
 // After returns options that reuse the pass with which the bounds of the own model were chosen,
@@ -63,6 +66,10 @@ type analysis struct {
 	classified bool // Safety and Progress are set
 	base       *Row // the model to which the rows add their assumptions
 	pool       *pool
+	preview    preview
+	// samplingUnit is the effort for the runs of an ordinary row, if the rows are sampled.
+	samplingUnit int
+	recalling    bool // the own row takes its outcomes from the known answer alone
 }
 
 // Analyze computes the tolerance table of a program, starting from the failure model in search.
@@ -84,6 +91,7 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 	}
 	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o}
 	a.large = large
+	a.samplingUnit = decide.SamplingEffort * max(o.Effort, 1)
 	a.source, a.search = source, search
 	a.list = assumptions(a.Spec, a.Nodes)
 	a.Rows = make([]Row, len(a.list)+2)
@@ -99,9 +107,13 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 }
 
 func (a *analysis) checkRows(ctx context.Context) {
-	a.checkOwn(ctx)
-	a.announce(a.Own())
-	a.checkAssumptions(ctx)
+	if a.large {
+		a.sampleOwnAndAssumptions(ctx)
+	} else {
+		a.checkOwn(ctx)
+		a.checkAssumptions(ctx)
+		a.adoptPreview()
+	}
 	a.checkCombination(ctx)
 	a.announce(a.Row(CombinedRow))
 }
@@ -122,19 +134,25 @@ func (a *analysis) budget(ctx context.Context) (context.Context, context.CancelF
 }
 
 // checkOwn classifies the invariants, checks the own model, and chooses the base of the other rows.
-func (a *analysis) checkOwn(ctx context.Context) {
+func (a *analysis) checkOwn(table context.Context) {
 	own := a.Own()
 	*own = Row{Name: OwnRow, Assumption: "the spec's failure model", Spec: decide.EffectiveFor(a.Program, a.Spec), Nodes: a.Nodes}
 	own.program, a.base = a.Program, own
-	a.runRow(ctx, own, func(ctx context.Context) (err error) {
+	a.runRow(table, own, func(ctx context.Context) (err error) {
 		if a.Safety, a.Result.Progress, err = a.classify(ctx); err != nil {
 			own.Verdict, own.Reason = Undecided, describeError(ctx, err)
 			return fatal(err, own)
 		}
 		a.classified = true
-		return a.decide(ctx, own, neighbors{&Row{}, &Row{}})
+		return a.decide(a.previewIfSlow(table, ctx), own, neighbors{&Row{}, &Row{}})
 	})
-	if own.Verdict == Breaks {
+	a.chooseBase(own.Verdict == Breaks)
+}
+
+// chooseBase lets the other rows start from the own model or, if that breaks, from one without its faults.
+func (a *analysis) chooseBase(ownBreaks bool) {
+	a.base = a.Own()
+	if ownBreaks {
 		a.base = &Row{Spec: faultless(a.Spec), Nodes: a.Nodes}
 	}
 }
@@ -169,9 +187,7 @@ type neighbors struct{ smaller, wider *Row }
 
 // checkAssumptions fills the rows between the first and the last.
 func (a *analysis) checkAssumptions(ctx context.Context) {
-	for i, added := range a.list {
-		a.Rows[i+1] = a.newRow(ctx, added)
-	}
+	a.newRows(ctx)
 	if a.large {
 		a.sampleRows(ctx)
 		return
@@ -182,6 +198,13 @@ func (a *analysis) checkAssumptions(ctx context.Context) {
 	}
 	a.eachRow(func(row *Row, others neighbors) { a.checkRow(ctx, row, others) })
 	evidence.Wait()
+}
+
+// newRows resets the rows between the first and the last.
+func (a *analysis) newRows(ctx context.Context) {
+	for i, added := range a.list {
+		a.Rows[i+1] = a.newRow(ctx, added)
+	}
 }
 
 // newRow returns the row of an assumption, with a verdict if it needs no check.

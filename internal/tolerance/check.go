@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/verify"
@@ -52,7 +53,7 @@ func (r *Row) Problem(o verify.Options) decide.Problem {
 func (c *check) decide(ctx context.Context) (*Outcome, error) {
 	answer, err := decide.Decide(ctx, c.Problem, c.how)
 	if err != nil {
-		return &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: describeError(ctx, err)}, err
+		return endedEarly(ctx, c.Spec, err), err
 	}
 	return c.outcomeOf(ctx, answer), nil
 }
@@ -74,7 +75,7 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 	case answer.Unresolved != nil:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):
-		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: describeError(ctx, answer.Limit)}
+		o = endedEarly(ctx, c.Spec, answer.Limit)
 	case decide.SkippedLadder(answer) && answer.Simulated.Runs > 0:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Runs: answer.Simulated.Runs}
 		o.Reason = "no violation in " + numeral.Count(o.Runs, "run")
@@ -86,6 +87,11 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}
 	}
 	return o
+}
+
+// endedEarly returns the outcome of a check that an error or the context has ended.
+func endedEarly(ctx context.Context, spec failure.Spec, err error) *Outcome {
+	return &Outcome{Verdict: Undecided, Spec: spec, Reason: describeError(ctx, err), stopped: ctx.Err() != nil}
 }
 
 // extentOfLemmas returns nil for other proofs.

@@ -20,8 +20,8 @@ func Choosing(o Options) decide.Options {
 	return decide.SamplingIfLarge(how, decide.SamplingEffort*max(o.Effort, 1))
 }
 
-// OnBreak returns options that report each row of a large spec as soon as it breaks. The calls
-// have a fixed order, and only the given row is finished.
+// OnBreak returns options that report each sampled row as soon as it breaks: those of a large spec,
+// and those of a preview. The calls have a fixed order, and only the given row is finished.
 func OnBreak(report func(*Row), o Options) Options {
 	o.onBreak = report
 	return o
@@ -31,6 +31,43 @@ func OnBreak(report func(*Row), o Options) Options {
 func (a *analysis) announce(row *Row) {
 	if a.large && a.onBreak != nil && row.Verdict == Breaks && row.SameAs == "" {
 		a.pool.update(func() { a.onBreak(row) })
+	}
+}
+
+// sampleOwnAndAssumptions fills all rows but the last. The known answer has already sampled the own
+// model, so the other rows go before the further runs for each class of the own row.
+func (a *analysis) sampleOwnAndAssumptions(ctx context.Context) {
+	own := a.Own()
+	a.recalling = true
+	a.checkOwn(context.WithoutCancel(ctx)) // it searches nothing
+	a.recalling = false
+	a.announce(own)
+	a.checkAssumptions(ctx)
+	all := len(a.Program.Invariants())
+	if len(a.Safety) == all || len(a.Result.Progress) == all {
+		return // the known runs were those of its only class
+	}
+
+	recalled := *own
+	a.checkOwn(ctx)
+	for _, class := range []func(*Row) *Outcome{safetyOf, progressOf} {
+		o, earlier := class(own), class(&recalled)
+		if o != nil && earlier != nil && o.stopped && (earlier.Verdict == Breaks || earlier.Runs > 0) {
+			*o = *earlier
+		}
+	}
+	if recalled.Verdict == Breaks && own.Verdict != Breaks {
+		own.Verdict, own.Hint = Breaks, recalled.Hint
+		a.chooseBase(true)
+	}
+	if own.Verdict != recalled.Verdict { // the other rows now start from a model without faults
+		a.announce(own)
+		a.checkAssumptions(ctx)
+	}
+	for i := range a.list {
+		if row := &a.Rows[i+1]; row.SameAs == OwnRow {
+			row.reuse(a.Rows[:1])
+		}
 	}
 }
 
@@ -64,7 +101,7 @@ func (a *analysis) sampleRows(ctx context.Context) {
 
 // samplingEffort is larger for the rows whose bugs are rarer among the runs.
 func (a *analysis) samplingEffort(row *Row) int {
-	effort := decide.SamplingEffort * max(a.Effort, 1)
+	effort := a.samplingUnit
 	switch {
 	case row.Spec.Restarts > a.Spec.Restarts && row.Name != CombinedRow:
 		return 4 * effort // the only restart must hit one node within a few rounds
@@ -74,15 +111,25 @@ func (a *analysis) samplingEffort(row *Row) int {
 	return effort
 }
 
-// knownRuns returns the outcome of a check of the own row, if the known answer has one.
+// knownRuns returns the outcome of a check of the own row, if the known answer makes it unnecessary
+// or the row is only recalled.
 func (a *analysis) knownRuns(ctx context.Context, row *Row, c *check, names []string) *Outcome {
 	if !a.large || row != a.Own() {
 		return nil
 	}
 	known := c.outcomeOf(ctx, a.known)
-	if len(names) == len(a.Program.Invariants()) {
+	if len(names) == len(a.Program.Invariants()) || (a.recalling && known.Verdict != Breaks) {
 		return known
 	}
+	broken := c.breakOfClass(ctx, known)
+	if broken == nil && a.recalling {
+		return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: "not sampled yet"}
+	}
+	return broken
+}
+
+// breakOfClass narrows an outcome of all invariants to those of the check. It returns nil unless they break.
+func (c *check) breakOfClass(ctx context.Context, known *Outcome) *Outcome {
 	if known.Verdict != Breaks {
 		return nil
 	}

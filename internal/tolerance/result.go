@@ -3,7 +3,8 @@
 // Each row of the result adds one assumption to the spec's own failure model (assumption.go). The
 // invariants are split into safety and progress (class.go), and each class is decided as
 // verify does without bounds (check.go). Rows run in parallel (analyze.go) and reuse each other's
-// results (row.go) if one failure model includes another. A large spec is sampled (large.go).
+// results (row.go) if one failure model includes another. A large spec is sampled (large.go), and so
+// are the rows that wait for a slow own row (preview.go).
 package tolerance
 
 import (
@@ -128,7 +129,8 @@ type Outcome struct {
 	Lasts     int
 	Permanent bool
 
-	lemmas *Extent // of a proof by lemmas, or nil
+	lemmas  *Extent // of a proof by lemmas, or nil
+	stopped bool    // a timeout or an interrupt has left it undecided
 }
 
 // Outcomes returns the outcomes that the row has, safety first.

@@ -67,7 +67,7 @@ func (a *analysis) decide(ctx context.Context, row *Row, others neighbors) error
 	meter.Interleave(ctx, tasks...)
 	for _, o := range row.Outcomes() {
 		if o.Verdict == Undecided && o.Reason == "" { // the context ended before its first turn
-			o.Reason = describeError(ctx, nil)
+			*o = *endedEarly(ctx, o.Spec, nil)
 		}
 	}
 	return cmp.Or(errs[:]...)
