@@ -13,12 +13,22 @@ type flow struct {
 	columns map[Column]values
 }
 
+// flowOf is like newFlow, but its result is empty if the program reads no clock.
 func flowOf(p *datalog.Program) *flow {
+	if !readsClock(p) {
+		return &flow{program: p}
+	}
+	return newFlow(p)
+}
+
+func readsClock(p *datalog.Program) bool {
+	localTime, _ := p.Lookup(p.LocalTime)
+	return p.Now != datalog.NoRelation || localTime != datalog.NoRelation
+}
+
+func newFlow(p *datalog.Program) *flow {
 	f := &flow{program: p, columns: map[Column]values{}}
 	localTime, _ := p.Lookup(p.LocalTime)
-	if p.Now == datalog.NoRelation && localTime == datalog.NoRelation {
-		return f
-	}
 	now := only(currentTime)
 	f.add(Column{p.Now, 1}, now)
 	f.add(Column{localTime, 1}, now)

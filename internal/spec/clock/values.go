@@ -78,6 +78,14 @@ func only(v value) (s values) {
 
 func (s values) all() []value { return slices.Concat(s.extremes, s.times) }
 
+// greatest returns the greatest known constant, at most [Forever], or 0 if there is none.
+func (s values) greatest() int {
+	if s.extremes == nil {
+		return 0
+	}
+	return int(min(s.extremes[1].at(1), Forever))
+}
+
 func (s values) hasStoredTime() bool {
 	return slices.ContainsFunc(s.times, func(v value) bool { return v.stored })
 }
