@@ -32,7 +32,7 @@ func (s *Search) replay(f Finding, last int, l leeway, visit func() int) *candid
 		}
 		last = max(state.EFF, lastTime(f.Faults))
 	}
-	s.work += 8 * int64(len(f.Faults))
+	s.work += scriptWork * int64(len(f.Faults))
 	script := s.newLenient(failure.NewScenario(f.Faults...), l)
 	for state.Time < min(last, s.engine.Spec.EOT) && !state.Unsafe {
 		if s.engine.Advance(state, script) != nil || s.overdue() {

@@ -124,7 +124,7 @@ func (r round) deliver() {
 // schedule delivers a message if it is due now, and otherwise keeps it in flight.
 func (r round) schedule(t Transit, due int) {
 	if due == r.state.Time {
-		r.engine.give(t.To, t.Bag)
+		r.engine.receive(t.Message)
 		return
 	}
 	t.due = due
@@ -243,7 +243,7 @@ func (r round) redeliver() {
 		if e.hasRoom(s) {
 			s.record(failure.ArriveAt(m.Name, s.Time))
 			s.found(m)
-			e.give(m.To, m.Bag)
+			e.receive(m)
 		}
 	}
 }
