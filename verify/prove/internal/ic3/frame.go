@@ -57,6 +57,7 @@ func (p *Prover) solver(k int) *solver {
 func (p *Prover) excluded(c Cube, k int) int {
 	signature := c.signature()
 	for level := len(p.frames) - 1; level >= k; level-- {
+		p.compared += len(p.frames[level].lemmas)
 		for i := range p.frames[level].lemmas {
 			if l := &p.frames[level].lemmas[i]; l.signature&^signature == 0 && l.subsumes(c) {
 				return level
@@ -70,6 +71,7 @@ func (p *Prover) excluded(c Cube, k int) int {
 func (p *Prover) addLemma(l lemma, first, last int) {
 	l.signature = l.Cube.signature()
 	for _, f := range p.frames[first : last+1] {
+		p.compared += len(f.lemmas)
 		f.dropSubsumed(l)
 		if f.solver != nil {
 			f.solver.exclude(l.Cube)
@@ -89,6 +91,7 @@ func (f *frame) dropSubsumed(l lemma) {
 // contains reports whether no lemma excludes a state from frame k.
 func (p *Prover) contains(k int, s state) bool {
 	for _, f := range p.frames[k:] {
+		p.compared += len(f.lemmas)
 		if slices.ContainsFunc(f.lemmas, func(l lemma) bool { return l.contains(s) }) {
 			return false
 		}
@@ -107,7 +110,7 @@ func (p *Prover) propagate(ctx context.Context) (bool, error) {
 				continue
 			}
 			s := p.solver(k)
-			if found, err := s.solve(ctx, s.enters(l.Cube), nil); err != nil {
+			if found, err := p.solve(ctx, s, s.enters(l.Cube), nil); err != nil {
 				return false, err
 			} else if found {
 				l.blocker = s.state()

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"molly/circuit"
+	"molly/internal/base/meter"
 )
 
 // Prover answers reachability queries about one system and keeps its lemmas between them. The
@@ -21,6 +22,26 @@ type Prover struct {
 	lemmas   int
 	activity []float64 // by literal: how often recent lemmas contain it
 	lifter   lifter
+	compared int // the lemmas and the words of samples that were read since the last charge
+}
+
+// The work of IC3 outside the solver, in operations that take as long as one step of the solver.
+const (
+	comparisonsPerWork = 8 // of a cube with a lemma, or with 64 samples
+	gatesPerWork       = 4 // in the cone of a query
+)
+
+// solve is [solver.solve], after charging the comparisons that have led to the query.
+func (p *Prover) solve(ctx context.Context, s *solver, all, some []circuit.Lit) (bool, error) {
+	meter.Charge(ctx, meter.Work(p.compared/comparisonsPerWork))
+	p.compared = 0
+	return s.solve(ctx, all, some)
+}
+
+// sampled returns a sample in the cube, or -1.
+func (p *Prover) sampled(c Cube) int {
+	p.compared += p.samples.Len() / 64
+	return p.samples.find(c)
 }
 
 // obligation is a cube whose states all lead to bad.
@@ -47,7 +68,7 @@ func (p *Prover) Invariant() []Cube { return slices.Clone(p.proved) }
 func (p *Prover) Reach(ctx context.Context, bad circuit.Lit) (Trace, error) {
 	for depth := 1; ; {
 		s := p.solver(depth)
-		found, err := s.solve(ctx, []circuit.Lit{bad}, nil)
+		found, err := p.solve(ctx, s, []circuit.Lit{bad}, nil)
 		if err != nil {
 			return nil, err
 		}
@@ -91,7 +112,7 @@ func (p *Prover) block(ctx context.Context, goal *obligation, depth int) (Trace,
 		}
 		level := p.excluded(o.cube, k)
 		if level < k {
-			guided := p.samples.find(o.cube) < 0
+			guided := p.sampled(o.cube) < 0
 			core, err := p.inductive(ctx, o.cube, k-1, guided)
 			if err != nil {
 				return nil, err
@@ -118,7 +139,7 @@ func (p *Prover) block(ctx context.Context, goal *obligation, depth int) (Trace,
 // and would otherwise be learned again in frame after frame. A refutation yields new samples.
 func (p *Prover) support(ctx context.Context, last int) error {
 	for _, l := range slices.Clone(p.frames[last-1].lemmas) {
-		if p.samples.find(l.Cube) >= 0 {
+		if p.sampled(l.Cube) >= 0 {
 			continue
 		}
 		trace, err := p.block(ctx, &obligation{cube: l.Cube}, last)
@@ -156,7 +177,7 @@ func (p *Prover) reached(c Cube, guided bool) int {
 	case c.initial():
 		return 0
 	case guided:
-		return p.samples.find(c)
+		return p.sampled(c)
 	}
 	return -1
 }
@@ -166,7 +187,7 @@ func (p *Prover) reached(c Cube, guided bool) int {
 // the result contains none.
 func (p *Prover) inductive(ctx context.Context, c Cube, k int, guided bool) (Cube, error) {
 	s, order := p.solver(k), p.byActivity(c)
-	if found, err := s.solve(ctx, s.enters(order), s.outside(c)); found || err != nil {
+	if found, err := p.solve(ctx, s, s.enters(order), s.outside(c)); found || err != nil {
 		return nil, err
 	}
 	failed := s.sat.Core()

@@ -22,7 +22,7 @@ func (p *Prover) Seed(ctx context.Context, root circuit.Lit) error {
 		s.exclude(p.proved...)
 		for first := range candidates {
 			for len(candidates[first]) > 0 {
-				found, err := s.solve(ctx, s.enters(Cube{Literal(first)}), s.enters(candidates[first])[1:])
+				found, err := p.solve(ctx, s, s.enters(Cube{Literal(first)}), s.enters(candidates[first])[1:])
 				if err != nil {
 					p.proved = nil
 					return err
@@ -31,7 +31,7 @@ func (p *Prover) Seed(ctx context.Context, root circuit.Lit) error {
 					break
 				}
 				stable = false
-				steps := refute(candidates, s, sim, random)
+				steps := p.refute(candidates, s, sim, random)
 				meter.Charge(ctx, meter.Work(steps*sim.Gates()/8))
 			}
 		}
@@ -70,7 +70,7 @@ func (p *Prover) candidates(ctx context.Context, root circuit.Lit) [][]Literal {
 // refute drops the candidates that the solver's model enters, at once or after a few random
 // steps. The model's state satisfies every inductive subset, and so do its successors. It returns
 // the number of steps.
-func refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG) (steps int) {
+func (p *Prover) refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG) (steps int) {
 	for i, l := range s.Latches {
 		sim.State[i] = 0
 		if s.holds(l.Lit) {
@@ -92,6 +92,7 @@ func refute(candidates [][]Literal, s *solver, sim *Simulator, random *rand.PCG)
 		dropped = false
 		for first, list := range candidates {
 			if holds := lanes(Literal(first)); holds != 0 {
+				p.compared += len(list)
 				candidates[first] = slices.DeleteFunc(list, func(l Literal) bool { return holds&lanes(l) != 0 })
 				dropped = dropped || len(candidates[first]) < len(list)
 			}

@@ -6,6 +6,7 @@ import (
 
 	"molly/circuit"
 	"molly/internal/base/cdcl"
+	"molly/internal/base/meter"
 )
 
 // solver is a SAT solver for one step. It encodes a gate when a query first needs it, and restricts
@@ -98,6 +99,7 @@ func (s *solver) solve(ctx context.Context, all, some []circuit.Lit) (bool, erro
 	}
 	s.assumed = s.need(s.assumed, all)
 	s.sat.Restrict(s.domain)
+	meter.Charge(ctx, meter.Work(len(s.domain)/gatesPerWork))
 	return s.sat.Solve(ctx, cdcl.Unlimited, s.assumed...)
 }
 
