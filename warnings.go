@@ -3,6 +3,7 @@ package molly
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/internal/decide"
 	"molly/internal/random"
 	"molly/verify"
@@ -79,6 +81,8 @@ type passCheck struct {
 const uncounted = -1
 
 func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
+	ctx, end := worktrace.Begin(ctx, "warnings")
+	defer end()
 	effort := min(cmp.Or(c.effort, decide.DefaultEffort), decide.MaxEffort)
 	work := decide.WarningsWork(c.question.Choice, effort)
 	checks := c.checks()
@@ -114,6 +118,9 @@ func (c *passChecks) run(ctx context.Context) (list []verify.Warning) {
 	}
 	if unfinished == nil {
 		return list
+	}
+	if errors.Is(limit, meter.ErrExhausted) {
+		worktrace.Report(ctx, worktrace.Exhausted)
 	}
 	return append(list, verify.Warning{
 		Code: "unfinished",

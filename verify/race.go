@@ -6,6 +6,7 @@ import (
 
 	"molly/eval"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 )
 
 const (
@@ -15,14 +16,13 @@ const (
 	longSearch = meter.Second
 	// The proof may do proofAllowance work, plus one part in proofShare of the symbolic search's
 	// expected work.
-	proofAllowance = 5 * meter.Second
-	proofShare     = 8
-	proofOverhead  = 2 // IC3 spends half of its time outside the solver
+	proofAllowance = 7 * meter.Second
+	proofShare     = 6
 	provedTurns    = 4 // with a proof, IC3 rarely loses
 	// proofLead is how far the proof, which has the second core, may be ahead of its turns.
 	proofLead = meter.Second / 4
 	// The symbolic search waits for IC3 for one part in yieldShare of the work that it still needs.
-	yieldShare = 10
+	yieldShare = 7
 	// The enumeration starts when the symbolic search has done one part in enumerationShare of the
 	// enumeration's expected work.
 	enumerationShare = 4
@@ -91,7 +91,12 @@ func (w *World) race(ctx context.Context, o Options) (v *Verdict, err error) {
 	o.Progress = r.observe
 	o.beforeWitnesses = func() { r.witnessing = true }
 	symbolic := func(ctx context.Context) (decisive bool) {
+		ctx, end := worktrace.Begin(ctx, "strategy "+Symbolic.String())
+		defer end()
 		v, err = w.decide(meter.With(ctx, func(work meter.Work) { r.advance(ctx, work) }), o)
+		if v != nil && len(v.Findings) > 0 {
+			worktrace.Report(ctx, worktrace.Refuted)
+		}
 		r.ended = true
 		return !errors.As(err, new(*eval.LimitError))
 	}
@@ -200,10 +205,8 @@ func (r *race) proofTurn() meter.Work {
 	switch {
 	case r.enumeration == searching:
 		return 0
-	case r.proof == searching && r.even:
+	case r.proof == searching && (r.even || r.proofWork <= allowance):
 		return r.turn
-	case r.proof == searching && r.proofWork <= allowance:
-		return r.turn / proofOverhead
 	case r.proof == proved, r.proof == hasWholeModel:
 		return provedTurns * r.turn
 	}
@@ -219,7 +222,8 @@ func (r *race) prove(ctx context.Context) (won bool) {
 	defer func() { r.proof = withdrawn }()
 	o := r.options
 	o.Prover = func(ctx context.Context) (proof Proof, err error) {
-		job := meter.NewJob(ctx, proofLead, func(ctx context.Context) { proof, err = r.options.Prover(ctx) })
+		// How far the job gets before it is canceled depends on timing, so it has no entries in the trace.
+		job := meter.NewJob(worktrace.Untraced(ctx), proofLead, func(ctx context.Context) { proof, err = r.options.Prover(ctx) })
 		if stopped := job.Wait(meter.Counting(ctx, &r.proofWork)); stopped != nil {
 			return Proof{}, stopped
 		}
@@ -242,6 +246,8 @@ func (r *race) claimWitnesses() {
 
 // compete runs a rival, which reports progress while the symbolic search does not.
 func (r *race) compete(ctx context.Context, strategy Strategy, o Options) (won bool) {
+	ctx, end := worktrace.Begin(ctx, "strategy "+strategy.String())
+	defer end()
 	o.Strategy, o.rival = strategy, true
 	progress := Event{Kind: Executed}
 	o.Progress = func(e Event) { progress.Executions = e.Executions }
@@ -254,6 +260,11 @@ func (r *race) compete(ctx context.Context, strategy Strategy, o Options) (won b
 	v, err := r.world.sibling().decide(reporting, o)
 	if err == nil && ctx.Err() == nil && v.stands() {
 		r.winner = v
+		if len(v.Findings) > 0 {
+			worktrace.Report(ctx, worktrace.Refuted)
+		}
+	} else if ctx.Err() == nil {
+		worktrace.Report(ctx, worktrace.GaveUp)
 	}
 	return r.winner != nil
 }

@@ -13,6 +13,7 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
+	"molly/internal/base/worktrace"
 	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/terminal"
@@ -29,7 +30,7 @@ func byVerifying(how molly.ChooseOptions) chooser {
 		defer line.End()
 		how := how
 		how.Progress = line.Say
-		return p.Choose(t.Context(), o, how)
+		return p.Choose(t.trace.Attach(t.Context()), o, how)
 	}
 }
 
@@ -38,7 +39,7 @@ func byVerifying(how molly.ChooseOptions) chooser {
 func requiringBounds(how molly.ChooseOptions) chooser {
 	return func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 		q, err := byVerifying(how)(t, p, o)
-		if err == nil && q.Choice.NoBounds() != nil && !decide.SkippedLadder(q.Choice) {
+		if err == nil && q.Choice.NoBounds() != nil && !decide.SkippedDeepening(q.Choice) {
 			none := cli.Exit(exitInconclusive, q.Choice.NoBounds().Error())
 			return nil, cmp.Or[error](context.Cause(t.Context()), none)
 		}
@@ -58,7 +59,7 @@ func modestlyUnlessLarge(t *tool, p *molly.Program, o molly.Options) (*molly.Que
 
 // certified rejects chosen bounds under which a search could mislead.
 func certified(q *molly.Question, err error) (*molly.Question, error) {
-	if err == nil && decide.Uncertified(q.Choice) != nil && !decide.SkippedLadder(q.Choice) {
+	if err == nil && decide.Uncertified(q.Choice) != nil && !decide.SkippedDeepening(q.Choice) {
 		return nil, cli.Exit(exitInconclusive, decide.Uncertified(q.Choice).Error())
 	}
 	return q, err
@@ -148,6 +149,8 @@ func (r *report) further(ctx context.Context) *text.Further {
 	}
 	line := terminal.NewProgress(r.Stderr, 0)
 	defer line.End()
+	ctx, end := worktrace.Begin(ctx, "looking further")
+	defer end()
 	return r.outcome.LookFurther(ctx, line.Say)
 }
 

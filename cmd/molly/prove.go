@@ -15,11 +15,13 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
+	"molly/internal/base/worktrace"
 	"molly/internal/decide"
 	"molly/internal/explain/focus"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
+	"molly/internal/front/render/searches"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
 	"molly/verify"
@@ -105,6 +107,7 @@ type proveFlags struct {
 	questionFlags
 	unbounded         unboundedFlags
 	strict, showProof bool
+	verbose           bool
 	certificate       certificate
 }
 
@@ -120,12 +123,13 @@ func (t *tool) proveCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.BoolVar(&f.strict, "strict", false, strictUsage)
 	flags.BoolVar(&f.showProof, "show-proof", false, "print the inductive invariant")
+	flags.BoolVar(&f.verbose, "verbose", false, "print the work of each search")
 	flags.Lookup("eot").Hidden, flags.Lookup("eff").Hidden = true, true
 	return c
 }
 
 func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
-	ctx, start := c.Context(), time.Now()
+	start := time.Now()
 	e, err := f.unbounded.begin(t, c, &f.questionFlags, files)
 	err = cmp.Or(err, f.certificate.validate())
 	if err != nil {
@@ -139,6 +143,8 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 		e.Show(e.warnings)
 		return cli.Exit(exitInconclusive, "nothing to prove: the program has no invariant")
 	}
+	t.trace = &worktrace.Trace{}
+	ctx := t.trace.Attach(c.Context())
 	end := f.unbounded.showProgress(t)
 	f.unbounded.PreferClauses = f.showProof
 	f.unbounded.Eventually = true
@@ -175,6 +181,9 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	if err = f.print(e, proof); err == nil && result.Verdict == prove.Proved && !f.sources.json {
 		err = e.warnLate(code, func() []verify.Warning { return e.ProofWarnings(ctx, result) })
 	}
+	if err == nil && f.verbose && !f.sources.json {
+		err = searches.Write(&e.Out, t.trace)
+	}
 	return cmp.Or(err, ended(code))
 }
 
@@ -198,7 +207,9 @@ func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof
 		minimizing, stop = meter.WithLimit(ctx, minimizationWork)
 	}
 	defer stop()
-	v, err := e.search(minimizing, verify.Options{Spec: e.Spec, Nodes: e.Nodes})
+	traced, end := worktrace.Begin(minimizing, "minimization")
+	v, err := e.search(worktrace.Untraced(traced), verify.Options{Spec: e.Spec, Nodes: e.Nodes})
+	end()
 	switch {
 	case v == nil && !process.IsBound(err) && !decide.TooLarge(err) && minimizing.Err() == nil:
 		return err
@@ -274,6 +285,7 @@ func (f *proveFlags) print(e *session, proof text.Proof) error {
 		out := wire.NewProve(e.Datalog(), proof.Result, proof.Minimized, f.showProof)
 		out.Certificate, out.Warnings, out.Elapsed = c.json(), wire.Diagnostics(e.Raise(e.warnings)), wire.Seconds(proof.Elapsed)
 		out.Inconclusive = f.inconclusive(e, proof.Result)
+		out.Searches = searches.Of(e.trace)
 		return wire.Encode(&e.Out, out)
 	}
 	proof.NoPass = f.inconclusive(e, proof.Result)

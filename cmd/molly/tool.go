@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"molly/export/text"
+	"molly/internal/base/worktrace"
 	"molly/internal/front/cli"
 	"molly/internal/front/command"
 	"molly/internal/front/flagvalue"
@@ -27,8 +28,9 @@ import (
 // tool is one invocation of molly.
 type tool struct {
 	cli.Tool
-	style text.Style // of standard output
-	args  []string   // the command line
+	style text.Style       // of standard output
+	args  []string         // the command line
+	trace *worktrace.Trace // of the searches; nil unless the command reports them
 }
 
 func newTool(p *process.Process) *tool {

@@ -9,9 +9,11 @@ import (
 
 	"molly"
 	"molly/internal/base/numeral"
+	"molly/internal/base/worktrace"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
+	"molly/internal/front/render/searches"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
 	"molly/internal/front/watch"
@@ -57,7 +59,8 @@ func (t *tool) verifyCommand() *cobra.Command {
 	t.registerEachLoss(c)
 	flags.BoolVar(&f.diagram, "diagram", false,
 		"print the message diagram even if the output exceeds 40 lines")
-	flags.BoolVar(&f.verbose, "verbose", false, "print every step of the cause, or witnesses and why there is no proof")
+	flags.BoolVar(&f.verbose, "verbose", false,
+		"print every step of the cause, or witnesses and why there is no proof; and the work of each search")
 	f.registerReach(c)
 	f.against.register(c)
 	f.certificate.register(c)
@@ -70,7 +73,8 @@ func (t *tool) verifyCommand() *cobra.Command {
 
 func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	defer relaxCollector()()
-	ctx := c.Context()
+	t.trace = &worktrace.Trace{}
+	ctx := t.trace.Attach(c.Context())
 	if err := f.checkCombinations(); err != nil {
 		return err
 	}
@@ -123,6 +127,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	if err == nil && (t.Output.Format == cli.Text || t.Output.Format == cli.GitHub) {
 		err = r.lookFurther(ctx, code)
+	}
+	if err == nil && f.verbose && t.Output.Format == cli.Text {
+		err = searches.Write(&t.Out, t.trace)
 	}
 	return cmp.Or(err, ended(code))
 }

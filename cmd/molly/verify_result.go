@@ -8,7 +8,9 @@ import (
 	"molly/export/sarif"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/base/worktrace"
 	"molly/internal/front/cli"
+	"molly/internal/front/render/searches"
 	"molly/verify"
 )
 
@@ -87,6 +89,7 @@ func (r *report) json(ctx context.Context) error {
 		out.Further = wire.NewReach(further.Answer)
 		out.Further.Command = further.Command(r.Subject())
 	}
+	out.Searches = searches.Of(r.trace)
 	return wire.Encode(&r.Out, out)
 }
 
@@ -137,6 +140,8 @@ func (r *report) explained(ctx context.Context) (why text.Explained, err error) 
 	if r.brief {
 		return text.Explained{Unexplained: "run molly explain for the cause", Verbose: r.verbose}, nil
 	}
+	ctx, end := worktrace.Begin(ctx, "explanation")
+	defer end()
 	if r.diagram {
 		why, err = r.Explained(ctx, r.verdict)
 	} else {

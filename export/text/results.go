@@ -26,9 +26,9 @@ type resultRow struct {
 }
 
 // results prints a row for each property, with a column for each label of [printer.searchedRuns].
-func (p *printer) results(s Subject, r Search, worth decide.Worth) {
+func (p *printer) results(s Subject, r Search, coverage decide.Coverage) {
 	head := resultRow{name: "Property", exact: "Exact"}
-	if worth.Scope != nil {
+	if coverage.Scope != nil {
 		head.proved = "Proved (small values)"
 	} else if len(r.Choice.Safe) > 0 {
 		head.proved = "Proved"
@@ -37,11 +37,11 @@ func (p *printer) results(s Subject, r Search, worth decide.Worth) {
 		head.sampled = "Sampled"
 	}
 	var rows []resultRow
-	for _, q := range worth.Results {
-		rows = append(rows, p.invariantRow(worth.Scope, q))
+	for _, q := range coverage.Results {
+		rows = append(rows, p.invariantRow(coverage.Scope, q))
 	}
 	for _, q := range s.Program.Claims() {
-		rows = append(rows, p.claimRow(r, worth.Scope, q.Name))
+		rows = append(rows, p.claimRow(r, coverage.Scope, q.Name))
 	}
 	if rows == nil {
 		return

@@ -23,7 +23,7 @@ const labelWidth = len("Sampled  ")
 // searchedRuns prints the failure model, and the runs that each kind of search covers.
 func (p *printer) searchedRuns(s Subject, r Search) {
 	p.labelled("Model", p.packed(scope.Model(s.pass(r))))
-	p.labelled("Proved", provedRuns(s, decide.WorthOf(r.Choice).Scope, r.Choice.Safe))
+	p.labelled("Proved", provedRuns(s, decide.CoverageOf(r.Choice).Scope, r.Choice.Safe))
 	p.labelled("Exact", append(p.exactRuns(s, r), exactLimit(r)...))
 	p.labelled("Sampled", sampledRuns(r))
 }
@@ -74,7 +74,7 @@ func (s Subject) forInvariants(names []string) string {
 // scopeCommand returns the command that repeats a proof for small values.
 func (s Subject) scopeCommand(small *decide.Scope) string {
 	s.Define = scope.Override(s.Define, small.Constants)
-	return s.selecting(small.Properties).ProveCommand(small.Proof.Options)
+	return s.withRoles(small.Roles).selecting(small.Properties).ProveCommand(small.Proof.Options)
 }
 
 // exactRuns describes the certified bounds, and what they leave out.
@@ -100,7 +100,7 @@ func otherBounds(s Subject, r Search) (lines []string) {
 		stated, also = everyRun(r.Spec), "also "
 	}
 	invariants := map[string][]string{}
-	for _, q := range decide.WorthOf(r.Choice).Results {
+	for _, q := range decide.CoverageOf(r.Choice).Results {
 		if runs := everyRun(q.Bounds); q.Bounds.EOT > 0 && runs != stated {
 			if stated != "" && r.Spec.EFF < r.Spec.EOT && q.Bounds.EFF >= q.Bounds.EOT {
 				runs += ", with faults throughout"
@@ -151,7 +151,7 @@ func tooLarge(r Search) bool { return r.Kind != verify.Certified || decide.TooLa
 
 // shallow counts the rules that cannot fire under the bounds of the verdict, or returns "".
 func shallow(a *decide.Answer) string {
-	unfinished := decide.WorthOf(a).Unfinished != nil
+	unfinished := decide.CoverageOf(a).Unfinished != nil
 	switch {
 	case len(a.OutOfReach) == 0 && unfinished:
 		return "the search for rules that cannot fire did not finish"
@@ -177,20 +177,20 @@ func ruleName(a *decide.Answer, r *datalog.Rule) string {
 
 // sampledRuns describes the random runs, unless they add nothing to the exact search.
 func sampledRuns(r Search) (lines []string) {
-	worth, runs := decide.WorthOf(r.Choice), r.Choice.Simulated
+	coverage, runs := decide.CoverageOf(r.Choice), r.Choice.Simulated
 	isSampled := func(q decide.Result) bool { return q.Strength == decide.Sampled }
-	cited := worth.Witnesses != nil || slices.ContainsFunc(worth.Results, isSampled)
-	if runs.Runs == 0 || (worth.Rules == 0 && r.Simulated == nil && !cited) {
+	cited := coverage.Witnesses != nil || slices.ContainsFunc(coverage.Results, isSampled)
+	if runs.Runs == 0 || (coverage.Rules == 0 && r.Simulated == nil && !cited) {
 		return nil
 	}
 	text := fmt.Sprintf("%s of up to %s",
 		numeral.CountBig(big.NewInt(int64(runs.Runs)), "random run"), numeral.Count(runs.Rounds, "round"))
-	if worth.Rules > 0 {
-		text += fmt.Sprintf(" fired %d of %s", worth.Fired, numeral.Count(worth.Rules, "rule"))
+	if coverage.Rules > 0 {
+		text += fmt.Sprintf(" fired %d of %s", coverage.Fired, numeral.Count(coverage.Rules, "rule"))
 	}
 	lines = append(lines, text+"; they can miss rare bugs")
-	if worth.Unguided != nil {
-		lines = append(lines, fmt.Sprintf("Guided runs, which find deeper bugs, do not apply: %v.", worth.Unguided))
+	if coverage.Unguided != nil {
+		lines = append(lines, fmt.Sprintf("Guided runs, which find deeper bugs, do not apply: %v.", coverage.Unguided))
 	}
 	return lines
 }

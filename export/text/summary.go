@@ -20,7 +20,7 @@ func (p *printer) summary(s Subject, r Search, verbose bool) {
 	}
 	p.printf("\n")
 	p.searchedRuns(s, r)
-	p.results(s, r, decide.WorthOf(r.Choice))
+	p.results(s, r, decide.CoverageOf(r.Choice))
 	if r.Kind == verify.Certified && r.Inconclusive() == "" {
 		p.doubt(r.Doubt)
 	}
@@ -50,7 +50,7 @@ func (p *printer) summaryHeadline(s Subject, r Search) string {
 
 // whyUnknown names the invariants without an exact result, if others have one.
 func whyUnknown(r Search) string {
-	results := decide.WorthOf(r.Choice).Results
+	results := decide.CoverageOf(r.Choice).Results
 	var open []string
 	for _, q := range results {
 		if q.Bounds.EOT == 0 && q.Strength != decide.Proved {
@@ -72,18 +72,19 @@ func whyInconclusive(r Search) string {
 	for _, q := range r.PropertiesWith(verify.StatusUnreached) {
 		unreached = append(unreached, q.Name)
 	}
-	for _, q := range decide.WorthOf(r.Choice).Results {
+	for _, q := range decide.CoverageOf(r.Choice).Results {
 		if isVacuous(q) {
 			vacuous = append(vacuous, q.Name)
 		}
 	}
-	why := r.Inconclusive()
+	why, shortfall := r.Inconclusive(), decide.ShortfallOf(r.Choice)
 	switch {
-	case why == decide.TooShort && unreached != nil:
+	case why != r.Insufficient: // another reason takes precedence
+	case shortfall == decide.TooShort && unreached != nil:
 		return "the exact search is too short to reach " + firstOf(unreached)
-	case why == decide.Vacuous && vacuous != nil:
+	case shortfall == decide.Vacuous && vacuous != nil:
 		return "the exact search is vacuous for " + firstOf(vacuous)
-	case why == decide.Vacuous && len(r.Properties) > 1:
+	case shortfall == decide.Vacuous && len(r.Properties) > 1:
 		return "no single exact search has exercised every invariant"
 	}
 	return why
@@ -112,9 +113,9 @@ func (p *printer) details(s Subject, r Search) {
 		p.printf("  %s\n", ruleName(a, rule))
 	}
 	p.printf("\n")
-	worth := decide.WorthOf(a)
-	for _, q := range worth.Results {
-		if isVacuous(q) && !isUnexercised(worth.Scope, q) { // the table has a note on the others
+	coverage := decide.CoverageOf(a)
+	for _, q := range coverage.Results {
+		if isVacuous(q) && !isUnexercised(coverage.Scope, q) { // the table has a note on the others
 			p.wrapf("", "%s", vacuityNote(q))
 		}
 	}

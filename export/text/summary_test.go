@@ -25,7 +25,7 @@ func TestProofForSmallValues(t *testing.T) {
 		Files: []string{"terms.ded"}, Define: []string{"Max=9", "MaxLog=2"},
 		Program: program.Datalog(), Nodes: []string{"a"},
 	}
-	worth := decide.Worth{
+	worth := decide.Coverage{
 		Results: []decide.Result{{Name: "a term is lost"}, {Name: "too large"}},
 		Scope: &decide.Scope{
 			Constants:  []string{"Max=3"},

@@ -26,7 +26,11 @@ func (t Tolerated) Command(row *tolerance.Row) string {
 // withNodesOf returns the subject with the nodes and roles of a row.
 func (s Subject) withNodesOf(row *tolerance.Row) Subject {
 	s.Nodes = row.Nodes
-	for _, role := range row.Roles {
+	return s.withRoles(row.Roles)
+}
+
+func (s Subject) withRoles(roles []dedalus.Role) Subject {
+	for _, role := range roles {
 		replaced := func(d string) bool { return strings.HasPrefix(d, dedalus.RolePrefix+role.Name+"=") }
 		s.Define = append(slices.DeleteFunc(slices.Clone(s.Define), replaced), dedalus.RolePrefix+role.String())
 	}

@@ -50,6 +50,7 @@ type ProvedScope struct {
 	Constants  []string `json:"constants,omitempty"`  // for -D, such as MaxTerm=3
 	Caps       string   `json:"caps,omitempty"`       // for --cap
 	Properties []string `json:"properties,omitempty"` // for --invariant: the proved invariants and reached claims
+	Roles      []string `json:"roles,omitempty"`      // for --role, such as client=c1
 }
 
 // ClaimWitness is a run that reaches a sometimes claim.
@@ -88,12 +89,12 @@ func NewReach(a *decide.Answer) *Reach {
 	} else if v != nil && v.Kind != verify.Unknown {
 		out.Answer, out.Spec = string(v.Kind), new(NewSpec(v.Spec, v.Nodes))
 	}
-	out.Evidence = newEvidence(decide.WorthOf(a), a.Asked.Nodes)
+	out.Evidence = newEvidence(decide.CoverageOf(a), a.Asked.Nodes)
 	return out
 }
 
 // newEvidence returns nil if there is none.
-func newEvidence(w decide.Worth, nodes []string) *Evidence {
+func newEvidence(w decide.Coverage, nodes []string) *Evidence {
 	if w.Results == nil && w.Rules == 0 && w.Unfinished == nil && w.Scope == nil && w.Witnesses == nil {
 		return nil
 	}
@@ -110,7 +111,10 @@ func newEvidence(w decide.Worth, nodes []string) *Evidence {
 		out.ReachUnfinished = decide.DescribeLimit(w.Unfinished)
 	}
 	if s := w.Scope; s != nil {
-		out.Scope = &ProvedScope{s.Constants, s.Proof.Options.Caps.String(), s.Properties}
+		out.Scope = &ProvedScope{Constants: s.Constants, Caps: s.Proof.Options.Caps.String(), Properties: s.Properties}
+		for _, role := range s.Roles {
+			out.Scope.Roles = append(out.Scope.Roles, role.String())
+		}
 	}
 	for _, g := range w.Guards {
 		out.Guards = append(out.Guards, Guard{g.Comparison, g.Pos.Short()})

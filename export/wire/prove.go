@@ -65,6 +65,8 @@ type Prove struct {
 	Certificate    *Written        `json:"certificate,omitempty"` // with --certificate: the file
 	Warnings       []Diagnostic    `json:"warnings"`              // warnings about the program
 	Elapsed        float64         `json:"elapsed_s"`             // elapsed time in seconds
+	// the searches of the command, in the order in which they began
+	Searches []SearchWork `json:"searches,omitempty"`
 }
 
 // ProofWitness is a violating execution with its bounds.

@@ -93,6 +93,8 @@ type Verify struct {
 	Properties []PropertyVerdict `json:"properties,omitempty"`
 	Warnings   []Diagnostic      `json:"warnings"`  // warnings about the program
 	Elapsed    float64           `json:"elapsed_s"` // search time in seconds
+	// the searches of the command, in the order in which they began
+	Searches []SearchWork `json:"searches,omitempty"`
 }
 
 // Counterexample is a scenario and its violations.

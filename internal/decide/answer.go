@@ -1,10 +1,3 @@
-// Package decide answers a verification problem, with given or open bounds. Every command and front end
-// gets its verdict from [Decide].
-//
-// The searches of one table take turns (engines.go, schedule.go), and record their evidence. One function grades
-// that (grade.go), and the verdict presents it (verdict.go). Without bounds, a violation counts only if it
-// outlasts a much longer run (violation.go), and long runs audit a pass (audit.go). All limits are counted
-// in work, so the answer is the same on every machine.
 package decide
 
 import (
@@ -43,7 +36,9 @@ type Problem struct {
 	listing   *listing // see [Given]
 	listOnly  bool     // see [List]
 	fallsBack bool     // see [Verify]
-	patience  int      // see [search.misjudged]
+	// onlyViolations skips vacuity and claims.
+	onlyViolations bool
+	leastRounds    int // for which a run is followed before it counts as stuck; see [scheduler.misjudged]
 }
 
 func (p Problem) open() bool { return p.OpenEOT || p.OpenEFF }
@@ -88,8 +83,8 @@ type Options struct {
 	// Progress, if set, receives a description of the current step.
 	Progress func(string)
 
+	plan          plan // replaces the default; see [Options.searches]
 	prompt        bool // see [Prompt]
-	noLadder      bool // see [WithoutLadder]
 	effortIfLarge int  // see [SamplingIfLarge]
 }
 
@@ -112,7 +107,7 @@ type Answer struct {
 	SuggestedCap string
 	// Safe names the never invariants that are proved for all bounds, if the other invariants are not.
 	Safe []string
-	// Capped is instead their proof under caps, or nil; see also [Worth.Scope].
+	// Capped is instead their proof under caps, or nil; see also [Coverage.Scope].
 	Capped *prove.Result
 	// OutOfReach lists the rules that cannot fire under the largest certified bounds, although neither a constant
 	// nor the failure model disables them. Those that a random run has fired come first.
@@ -148,8 +143,8 @@ type Answer struct {
 	spent       meter.Work // by Decide
 	graded      evidence
 	recoveryCut bool // see RecoveryUnfinished
-	worth       Worth
-	noLadder    bool           // see SkippedLadder
+	coverage    Coverage
+	onlySampled bool           // see SkippedDeepening
 	noLemmas    string         // see NoLemmas
 	fragile     *prove.Witness // see Fragile
 	runs        failure.Spec   // see RunBounds

@@ -33,13 +33,12 @@ func withFalseProof(t *testing.T, text string, recovery int) *scheduler {
 	}
 	s := newScheduler(*p)
 	s.known.proof = &prove.Result{Verdict: prove.Proved, Recovery: recovery}
-	s.known.noProof = "the test supplies the proof"
 	return s
 }
 
 func TestACounterexampleBesideAProofIsAnInternalError(t *testing.T) {
 	s := withFalseProof(t, unsafeSpec, 0)
-	s.race(t.Context(), meter.Second, s.engines())
+	s.race(t.Context(), meter.Second, fullPlan.without(wholeProof, safetyProof, scopeProofs))
 	if err := newConclusion(s).conclude(t.Context(), Options{}); !errors.As(err, new(*verify.InternalError)) {
 		t.Errorf("got %v, want an internal error", err)
 	}
@@ -57,11 +56,11 @@ func TestTheAuditRejectsAFalseProof(t *testing.T) {
 		{"progress without a recovery time", stuckSpec, prove.UnknownRecovery, false},
 	} {
 		s := withFalseProof(t, c.spec, c.recovery)
-		s.audit(t.Context(), s.ladder.recoveryTime())
+		s.audit(t.Context())
 		if errors.As(s.known.err, new(*verify.InternalError)) != c.internal {
 			t.Errorf("%s: got the error %v", c.name, s.known.err)
 		}
-		if b, _ := grade(s.Problem, s.known.evidence, false); !c.internal && b != byRandom {
+		if b, _ := grade(s.problem.Problem, s.known.evidence, false); !c.internal && b != byRandom {
 			t.Errorf("%s: got the basis %d, want a counterexample", c.name, b)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/internal/guided"
 	"molly/internal/random"
 	"molly/verify"
@@ -22,7 +23,7 @@ type Witness struct {
 }
 
 // WitnessOf returns the random run that reaches a claim of an answer. Both may be nil.
-func WitnessOf(a *Answer, claim string) *Witness { return witnessIn(WorthOf(a).Witnesses, claim) }
+func WitnessOf(a *Answer, claim string) *Witness { return witnessIn(CoverageOf(a).Witnesses, claim) }
 
 func witnessIn(list []Witness, claim string) *Witness {
 	if i := slices.IndexFunc(list, func(w Witness) bool { return w.Claim == claim }); i >= 0 {
@@ -31,22 +32,23 @@ func witnessIn(list []Witness, claim string) *Witness {
 	return nil
 }
 
-// searchWitnesses looks for runs that reach the claims that a limit has kept the ladder from reaching.
-func (s search) searchWitnesses(ctx context.Context) {
-	b, _ := grade(s.asked, s.known.evidence, false)
-	if b != byBounds || s.terse {
+// searchWitnesses looks for runs that reach the claims that a limit has kept the exact searches from reaching.
+func (s *scheduler) searchWitnesses(ctx context.Context) {
+	claims := s.unreachedClaims()
+	if claims == nil || ctx.Err() != nil {
 		return
 	}
-	claims := s.known.largest().PropertiesWith(verify.StatusUnreached)
-	work := min(s.budget.work/witnessPart, left(s.budget.work, s.budget.spent))
+	ctx, end := worktrace.Begin(ctx, string(witnessSearch))
+	defer end()
+	work := min(s.budget.effort/runsPart, s.budget.left())
 	for _, claim := range claims {
 		if ctx.Err() != nil || s.known.err != nil || s.known.simulated != nil {
 			return
 		}
 		s.status.announce("looking for witnesses")
-		w, err := s.sampleWitness(ctx, claim.Name, work/meter.Work(len(claims)))
+		w, err := s.sampleWitness(worktrace.Untraced(ctx), claim, work/meter.Work(len(claims)))
 		if fatal(err) {
-			s.known.err = err
+			s.known.fail(err)
 		}
 		if w != nil {
 			s.addWitness(ctx, *w)
@@ -54,18 +56,38 @@ func (s search) searchWitnesses(ctx context.Context) {
 	}
 }
 
+// unreachedClaims names the claims that an answer without a proof or a counterexample leaves open.
+func (s *scheduler) unreachedClaims() (names []string) {
+	switch b, _ := grade(s.problem.asked, s.known.evidence, false); {
+	case b == byBounds:
+		for _, q := range s.known.largest().PropertiesWith(verify.StatusUnreached) {
+			names = append(names, q.Name)
+		}
+	case s.problem.open() && (b == noBasis || b == byUnresolved):
+		for _, q := range s.problem.Program.Claims() {
+			names = append(names, q.Name)
+		}
+	}
+	return names
+}
+
 // sampleWitness returns a short run that reaches a claim, or nil. That is a counterexample to the claim's
-// negation, so the searches for deep bugs find it and shrink it.
-func (s search) sampleWitness(ctx context.Context, claim string, work meter.Work) (*Witness, error) {
-	p := s.Problem
+// negation, so the searches for deep bugs find it, unless an earlier run has, and shrink it.
+func (s *scheduler) sampleWitness(ctx context.Context, claim string, work meter.Work) (*Witness, error) {
+	p := s.problem.Problem
 	p.Program = negateClaim(p.Program, claim)
 	negated := newScheduler(p)
-	negated.budget.exactWork = s.budget.exactWork // the exact searches have had their turn
-	negated.race(ctx, work, negated.samplers())
+	negated.budget.exact = s.budget.exact // the exact searches have had their turn
+	if run, seen := s.known.samples.reached[claim]; seen {
+		negated.budget.effort = work
+		negated.known.accept(ctx, &violation{spec: run.Spec, faults: run.Faults, final: true})
+	} else {
+		negated.race(ctx, work, samplingPlan)
+	}
 	if negated.known.simulated == nil || negated.known.err != nil {
 		return nil, negated.known.err
 	}
-	ctx, cancel := meter.WithLimit(ctx, work/extraPart)
+	ctx, cancel := meter.WithLimit(ctx, work/runsPart)
 	defer cancel()
 	v, err := negated.minimizer().simulatedVerdict(ctx)
 	if err != nil {
@@ -75,7 +97,7 @@ func (s search) sampleWitness(ctx context.Context, claim string, work meter.Work
 	if p.OpenEFF { // so that the cut in a figure of the run can have faults at any time
 		wider := spec
 		wider.EFF = spec.EOT
-		same, err := Replay(context.WithoutCancel(ctx), p.Program, negated.options(wider), run.Scenario)
+		same, err := Replay(context.WithoutCancel(ctx), p.Program, negated.problem.options(wider), run.Scenario)
 		if err == nil && len(same.Violated) > 0 {
 			spec, run = wider, same
 		}
@@ -95,25 +117,27 @@ func negateClaim(p *datalog.Program, claim string) *datalog.Program {
 }
 
 // addWitness records a witness. No other search has tried its run, so that may be a counterexample too.
-func (s search) addWitness(ctx context.Context, w Witness) {
-	spec := s.boundsOf(guided.Finding{Faults: w.Scenario, EOT: w.Spec.EOT, EFF: w.Spec.EFF})
-	violated, final, err := s.judge(ctx, spec, w.Scenario)
+func (s *scheduler) addWitness(ctx context.Context, w Witness) {
+	spec := s.problem.boundsOf(guided.Finding{Faults: w.Scenario, EOT: w.Spec.EOT, EFF: w.Spec.EFF})
+	violated, final, err := s.problem.judge(ctx, spec, w.Scenario)
 	if violated || fatal(err) {
-		ctx, cancel := meter.WithLimit(ctx, s.budget.work/gracePart)
+		ctx, cancel := meter.WithLimit(ctx, s.budget.effort/gracePart)
 		defer cancel()
 		s.known.confirm(ctx, random.Suspect{Spec: spec, Faults: w.Scenario, Final: final || fatal(err)})
 	}
-	s.known.witnesses = append(s.known.witnesses, w)
+	s.known.witness(w)
 }
 
-// onlyTooShort reports whether the largest rung leaves some claims unreached, but each has a witness.
+func (f *findings) witness(w Witness) { f.witnesses = append(f.witnesses, w) }
+
+// onlyTooShort reports whether the largest certified bounds leave some claims unreached, but each has a witness.
 func (e evidence) onlyTooShort() bool {
 	return e.witnesses != nil && len(e.witnesses) == len(e.largest().PropertiesWith(verify.StatusUnreached))
 }
 
 // noteWitnesses adds the witnesses to the answer.
 func (c *conclusion) noteWitnesses() {
-	c.worth.Witnesses = c.known.witnesses
+	c.coverage.Witnesses = c.known.witnesses
 	for i, q := range c.Verdict.Properties {
 		if q.Status == verify.StatusUnreached && witnessIn(c.known.witnesses, q.Name) != nil {
 			c.Verdict.Properties[i].Reason += ", but a random run beyond them does"

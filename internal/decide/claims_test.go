@@ -103,7 +103,7 @@ func TestWitnessesBeyondTheBounds(t *testing.T) {
 		impossible = `sometimes("impossible") :- total(N, S), seq(N, K), S == 0 - K;`
 	)
 	for claims, want := range map[string]string{
-		late:              decide.TooShort,
+		late:              "a sometimes claim was not reached within the certified bounds, only beyond them",
 		late + impossible: "a sometimes claim was not reached",
 	} {
 		p := openProblem(t, ledger(0)+claims)
@@ -114,7 +114,7 @@ func TestWitnessesBeyondTheBounds(t *testing.T) {
 		if got := answer.Verdict.Inconclusive(); got != want {
 			t.Errorf("%s: inconclusive because %q, want %q", claims, got, want)
 		}
-		witnesses := decide.WorthOf(answer).Witnesses
+		witnesses := decide.CoverageOf(answer).Witnesses
 		if len(witnesses) != 1 || len(witnesses[0].Scenario) != 1 || firstReached(t, p, witnesses[0]) != 21 {
 			t.Fatalf("%s: got the witnesses %v", claims, witnesses)
 		}
@@ -150,14 +150,23 @@ func TestAWitnessCanBeACounterexample(t *testing.T) {
 	}
 }
 
-// Random runs can find an error beyond the certified bounds, so a pass needs all of them.
-func TestAPassOfClaimsKeepsItsRandomRuns(t *testing.T) {
-	for status, keeps := range map[verify.Status]bool{verify.StatusReached: true, verify.StatusUnreached: false} {
-		p := openProblem(t, `p("a")@1; sometimes("y") :- p(_);`)
-		claim := verify.PropertyVerdict{Property: p.Program.Claims()[0], Status: status}
-		rung := &verify.Verdict{Kind: verify.Certified, Properties: []verify.PropertyVerdict{claim}}
-		if got := decide.KeepsSampling(t.Context(), p, rung); got != keeps {
-			t.Errorf("%v: the runs continue: %t, want %t", status, got, keeps)
-		}
+// Progress is too hard for any bounded search within this work, but most random runs reach the claim.
+func TestClaimsHaveWitnessesWithoutCertifiedBounds(t *testing.T) {
+	p := openProblem(t, `// molly: nodes=a,b
+		persistent seq(N, K) key(N) default 0, want, got;
+		may ask("a")@1..;
+		seq(N, K + 1)@next :- seq(N, K);
+		want(N, K) :- ask(N), seq(N, K);
+		got("b", K)@async :- want("a", K);
+		pre(K) :- want(_, K);
+		post(K) :- got(_, K);
+		sometimes("served") :- got(_, K), K > 3;`)
+	answer, err := decide.DecideWithin(t.Context(), p, decide.Options{Effort: 1}, meter.Second/16)
+	if err != nil || answer.Verdict.Kind != verify.Unknown {
+		t.Fatalf("Decide = %+v, %v; want an unknown verdict", answer, err)
+	}
+	w := decide.WitnessOf(answer, "served")
+	if w == nil || firstReached(t, p, *w) != w.Time {
+		t.Errorf("WitnessOf = %+v; want a run that reaches the claim at its time", w)
 	}
 }

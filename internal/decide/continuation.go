@@ -38,7 +38,7 @@ func (p Problem) subject(r Run) (obligation.Subject, error) {
 	}
 	return obligation.Subject{
 		Evaluator: first.evaluator, Spec: first.spec, Scenario: first.scenario,
-		OnlyExpected: p.Outcomes == verify.FailureFree, Patience: p.patience,
+		OnlyExpected: p.Outcomes == verify.FailureFree, Patience: p.leastRounds,
 		Period: r.loop.period, Unroll: unroll,
 	}, nil
 }
@@ -63,12 +63,12 @@ func (p Problem) loopSustains(ctx context.Context, w *prove.Witness) bool {
 // withoutPassing lengthens a counterexample with a final violation until its other violations have cleared,
 // if they do. They are due to the chosen EOT, and would look like further bugs.
 func (m minimizer) withoutPassing(ctx context.Context, v *verify.Verdict) *verify.Verdict {
-	p, found := m.bound[v], v.Findings[0]
+	p, found := m.problem.bound[v], v.Findings[0]
 	final := func(w verify.Violation) bool { return w.Final(p) }
-	if !m.OpenEOT || final(found.Violated[0]) || !slices.ContainsFunc(found.Violated, final) {
+	if !m.problem.OpenEOT || final(found.Violated[0]) || !slices.ContainsFunc(found.Violated, final) {
 		return v
 	}
-	later, err := m.follow(ctx, v.Spec, found.Scenario)
+	later, err := m.problem.follow(ctx, v.Spec, found.Scenario)
 	if err != nil || later.Clears == 0 {
 		return v
 	}
@@ -82,11 +82,11 @@ func (m minimizer) lengthened(ctx context.Context, v *verify.Verdict, eot int) *
 	spec.Inputs = nil
 	// Only the solver can tell whether it is still minimal, and the status of each property.
 	if v.Complete && (len(found.Scenario) > 0 || len(v.Properties) > 0) {
-		if longer, err := m.ladderAt(spec).settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
+		if longer, err := m.deepeningAt(spec).settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
 			return withoutGuesses(longer)
 		}
 	}
-	longer, err := m.replay(ctx, spec, found.Scenario)
+	longer, err := m.problem.replay(ctx, spec, found.Scenario)
 	if longer == nil || err != nil {
 		return v
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"molly/internal/base/meter"
+	"molly/verify/prove"
 )
 
 // Decide finds a counterexample, proves that there is none, or certifies the given bounds or the
@@ -30,40 +31,40 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 		if err := c.conclude(counted, o); err != nil {
 			return nil, err
 		}
-		p.patience = s.misjudged(counted, c.Verdict)
-		if p.patience == 0 {
+		p.leastRounds = s.misjudged(counted, c.Verdict)
+		if p.leastRounds == 0 {
 			return c.answer(o.Effort), nil
 		}
-		hasty := s.search
+		previous := s
 		s = newScheduler(p)
-		s.inherit(hasty)
+		s.inherit(previous)
 	}
 }
 
-// decide runs the engines, and checks their findings.
+// decide runs the searches, and checks their findings.
 func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
-	s.known.noProof = o.NoProof
+	s.known.lacksProof(o.NoProof)
 	s.prover.recovery = o.Recovery
-	s.Seed = cmp.Or(o.Seed, s.Seed)
+	s.problem.Seed = cmp.Or(o.Seed, s.problem.Seed)
 	s.status.send = o.Progress
-	s.ladder.top = s.ladder.lastHorizon(o.Effort)
-	s.noLadder = o.noLadder
-	s.terse = o.noLadder && o.NoProof != ""
+	s.deepening.setLastHorizon(o.Effort)
 	if o.Least != nil {
-		s.terse = true
-		s.ladder.top = max(s.ladder.horizonOf(*o.Least), s.reach+modestRounds)
+		s.deepening.last = max(s.deepening.horizonOf(*o.Least), s.problem.reach+modestRounds)
 	}
-	s.race(ctx, work, s.engines())
-	if s.noLadder && !s.known.decided() {
-		s.known.limit = cmp.Or(context.Cause(ctx), errLarge)
+	s.race(ctx, work, o.searches())
+	if !s.plan.has(wholeDeepening) && !s.known.decided() {
+		s.known.stoppedBy(cmp.Or(context.Cause(ctx), errLarge))
 	}
 	if o.Least != nil && !s.known.decided() && s.known.simulated == nil {
-		s.known.limit = s.ladder.cover(ctx, *o.Least)
+		s.known.stoppedBy(s.deepening.cover(ctx, *o.Least))
 	}
 	// The audit and the witnesses can add violations, so they come first. After resolve, each is a
 	// counterexample, has cleared, or keeps certified bounds from being a pass.
-	s.audit(ctx, s.ladder.recoveryTime())
-	if !s.ladder.atTop {
+	s.audit(ctx)
+	if s.plan.has(coverageSearch) {
+		s.replayGuidedRuns(ctx)
+	}
+	if s.plan.has(witnessSearch) && !s.deepening.atLast {
 		s.searchWitnesses(ctx)
 	}
 	s.resolve(ctx)
@@ -75,13 +76,14 @@ func (c *conclusion) starved() bool {
 		return errors.Is(c.known.limit, meter.ErrExhausted)
 	}
 	canPass := !c.known.refuted && !c.known.exempts && c.known.narrowed == everything
-	return c.budget.exactWork > c.budget.work && canPass && !c.known.decided() && c.known.simulated == nil
+	usedUp := c.problem.open() && c.budget.exact+c.budget.sampled > c.budget.turnsWork()
+	return usedUp && canPass && !c.known.decided() && c.known.simulated == nil
 }
 
 // answer publishes the findings.
 func (c *conclusion) answer(effort int) *Answer {
-	a, known, attempt := c.Answer, c.known, &c.turns.prover.result
-	a.Asked, a.Effort, a.Settled = c.asked, effort, c.settled
+	a, known, attempt := c.Answer, c.known, cmp.Or(c.known.attempt, &prove.Result{})
+	a.Asked, a.Effort, a.Settled = c.problem.asked, effort, c.problem.settled
 	a.Limit, a.Beyond = known.limit, known.beyond
 	a.Repeats, a.Loops = known.repeats, known.loops
 	a.noLemmas, a.fragile = WhyNoLemmas(attempt), attempt.Fragile
@@ -101,13 +103,13 @@ func (c *conclusion) answer(effort int) *Answer {
 		a.SuggestedEffort = min(5*effort, MaxEffort)
 	}
 	a.Simulated = known.sampled()
-	a.Bound = c.bound[a.Verdict]
+	a.Bound = c.problem.bound[a.Verdict]
 	a.Elapsed, a.spent = time.Since(c.turns.start), c.budget.spent
-	if !c.open() {
+	if !c.problem.open() {
 		a.Simulated.Elapsed = a.Elapsed
 	}
 	a.graded = known.evidence
-	a.noLadder = c.setup.noLadder
+	a.onlySampled = !c.turns.plan.has(wholeDeepening)
 	if a.Verdict != nil {
 		Apply(&a, a.Verdict)
 	}

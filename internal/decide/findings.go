@@ -4,17 +4,21 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/failure"
+	"molly/internal/base/worktrace"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
-// findings is what the searches of a problem have reported. The evidence decides the answer, and the
-// other fields qualify it, like those of [Answer] with the same names.
+// findings is what the searches of a problem have reported. A search may read the fields, but changes
+// them only through the methods. The evidence decides the answer, and the other fields qualify it, like
+// those of [Answer] with the same names.
 type findings struct {
-	*setup
+	problem *setup
 	evidence
 	err   error // see fatal
 	limit error
@@ -22,20 +26,26 @@ type findings struct {
 	// Of the counterexample.
 	lasts          int
 	repeats, loops bool
+	shortened      bool // by the proof attempt that has found it
 
 	// Of the proof.
-	noProof      string
-	beyond       *prove.Witness
-	safe         []string
-	scope        *Scope
-	provesSafety bool          // it has the never invariants, whatever becomes of the rest
-	recovers     bool          // it lacks only the recovery time
-	proofEnded   bool          // with or without a proof
-	unwitnessed  *prove.Result // see witnessClaims
+	attempt       *prove.Result // on the whole spec; nil until it has ended
+	safetyAttempt *prove.Result // likewise on the never invariants, if it has failed
+	noProof       string
+	beyond        *prove.Witness
+	safe          []string
+	scope         *Scope
+	safeSoFar     bool          // the attempt has the never invariants, whatever becomes of the rest
+	recovers      bool          // it lacks only the recovery time
+	unwitnessed   *prove.Result // see witnessClaims
 
 	// Of the runs without a violation.
 	random, guided verify.Simulated
 	samples        samples
+}
+
+func newFindings(problem *setup) *findings {
+	return &findings{problem: problem, evidence: evidence{exempts: problem.exemptsTransients()}}
 }
 
 // decided reports whether an exact search has the answer.
@@ -43,21 +53,48 @@ func (f *findings) decided() bool {
 	return f.answered || f.proof != nil || f.found != nil || f.err != nil
 }
 
-// adopt takes the counterexample of a proof or a deep rung, unless a given bound excludes it or it only ends too early.
+// provesSafety reports whether the never invariants are proved.
+func (f *findings) provesSafety() bool { return f.safe != nil || f.safeSoFar || f.recovers }
+
+// fail records an error, which may be nil, that invalidates the answer. The first one stays.
+func (f *findings) fail(err error) { f.err = cmp.Or(f.err, err) }
+
+// stoppedBy records why the bounded searches went no further.
+func (f *findings) stoppedBy(limit error) { f.limit = limit }
+
+// lacksProof records why there is no proof.
+func (f *findings) lacksProof(reason string) { f.noProof = reason }
+
+// endTurns completes the findings of the turns, which a limit may have ended.
+func (f *findings) endTurns(limit error) {
+	// The searches check each other: no pass can stand beside a violation that no longer run clears.
+	holds := f.proof != nil || (f.bounded != nil && f.bounded.Kind == verify.Certified)
+	if i := slices.IndexFunc(f.violations, func(v *violation) bool { return v.final }); holds && i >= 0 {
+		f.err = &verify.InternalError{Text: "a run contradicts the pass: " + failure.Names(f.violations[i].faults)}
+	}
+	if f.found != nil || f.proof != nil {
+		f.limit = nil
+	} else if f.noProof == "" {
+		f.noProof = DescribeLimit(limit)
+	}
+}
+
+// adopt takes the counterexample of another problem's search, unless a given bound excludes it or it
+// only ends too early.
 func (f *findings) adopt(ctx context.Context, w *prove.Witness, by verify.Strategy) {
-	spec := f.Spec
+	p, spec := f.problem, f.problem.Spec
 	spec.CrashUntil = w.Spec.CrashUntil
-	if f.OpenEOT {
+	if p.OpenEOT {
 		spec.EOT = max(w.Spec.EOT, spec.EFF)
 	}
-	if f.OpenEFF {
+	if p.OpenEFF {
 		spec.EFF = min(w.Spec.EFF, spec.EOT)
 	}
 	const beyond = "the invariant is violated beyond the given bound"
-	v, err := f.replay(ctx, spec, w.Scenario)
+	v, err := p.replay(ctx, spec, w.Scenario)
 	if err != nil {
 		f.noProof = DescribeLimit(err)
-		f.violations = append(f.violations, &violation{spec: spec, faults: w.Scenario, limit: err})
+		f.postpone(&violation{spec: spec, faults: w.Scenario}, err)
 		return
 	} else if v == nil {
 		f.beyond = w
@@ -65,37 +102,59 @@ func (f *findings) adopt(ctx context.Context, w *prove.Witness, by verify.Strate
 		return
 	}
 	v.Strategy = by
-	seen := f.violationOf(v)
+	seen := p.violationOf(v)
 	later, err := f.pursue(ctx, seen)
 	lasts := err == nil && later.Clears == 0
-	stuck := !lasts && f.loopSustains(ctx, w)
+	stuck := !lasts && p.loopSustains(ctx, w)
 	switch {
 	case f.decided(): // by another search, during the longer run
 	case lasts:
-		f.accept(seen)
-	case !f.OpenEOT:
+		f.accept(ctx, seen)
+	case !p.OpenEOT:
 		f.beyond = w
 		f.noProof = beyond
 	case stuck:
-		f.accept(seen)
+		f.accept(ctx, seen)
 		f.loops = true
 	default:
-		f.noProof = Postponed
+		f.noProof = postponedText
 		f.refuted = true
 	}
 }
 
-// takeFindings adopts the error or the violation that a search of some invariants has seen, even if a limit has
-// ended it. It reports whether there was a violation.
-func (f *findings) takeFindings(ctx context.Context, part *findings) bool {
-	f.err = cmp.Or(f.err, part.err)
-	if part.violations == nil {
-		return false
+// adoptFromProof is adopt for the counterexample of a proof attempt.
+func (f *findings) adoptFromProof(ctx context.Context, r *prove.Result) {
+	undecided := !f.decided()
+	f.adopt(ctx, r.Witness, verify.IC3)
+	if undecided && f.found != nil && f.found.Strategy == verify.IC3 {
+		f.shortened = r.Latches == 0 // the searches without a circuit shorten their own runs
 	}
-	seen := part.violations[0]
-	f.adopt(ctx, &prove.Witness{Spec: seen.spec, Scenario: seen.faults}, verify.Symbolic)
-	return true
 }
+
+// takeFindings adopts the error or the violation that a search of some invariants has seen, even if a limit has
+// ended it.
+func (f *findings) takeFindings(ctx context.Context, part *findings) {
+	f.fail(part.err)
+	if part.violations != nil {
+		seen := part.violations[0]
+		f.adopt(ctx, &prove.Witness{Spec: seen.spec, Scenario: seen.faults}, verify.Symbolic)
+	}
+}
+
+// refute records the lasting counterexample of a bounded search.
+func (f *findings) refute(ctx context.Context, v *verify.Verdict) {
+	f.found = v
+	worktrace.Report(ctx, worktrace.Refuted)
+}
+
+// certify records bounds that are larger than the earlier ones.
+func (f *findings) certify(v *verify.Verdict) { f.certified = append(f.certified, v) }
+
+// withdrawBounds keeps the certified bounds from counting as a pass.
+func (f *findings) withdrawBounds() { f.certified = nil }
+
+// narrowTo records which part of the problem the bounded searches cover from now on.
+func (f *findings) narrowTo(part narrowing) { f.narrowed = part }
 
 // sampled describes the random runs, including the guided ones.
 func (f *findings) sampled() verify.Simulated {
@@ -103,6 +162,18 @@ func (f *findings) sampled() verify.Simulated {
 	all.Runs += f.guided.Runs
 	all.Rounds = max(all.Rounds, f.guided.Rounds)
 	return all
+}
+
+// addRandomRun records a run without a violation.
+func (f *findings) addRandomRun(run *eval.Lineage, spec failure.Spec, faults []failure.Fault) {
+	f.samples.addRun(f.problem.Program, run, Run{Spec: spec, Faults: faults})
+	f.random.Runs++
+	f.random.Rounds = max(f.random.Rounds, spec.EOT)
+}
+
+// noteGuidedRuns records the number of guided runs without a violation, and the rounds of the longest.
+func (f *findings) noteGuidedRuns(runs, rounds int) {
+	f.guided.Runs, f.guided.Rounds = runs, rounds
 }
 
 // noteGrowth records the relation that made the inputs too many to list.
@@ -115,8 +186,8 @@ func (f *findings) noteGrowth(err error) {
 }
 
 func (f *findings) grows(relation string, at datalog.Position) {
-	if id, declared := f.Program.Lookup(relation); declared && !at.IsValid() {
-		at = f.Program.Defined(id)
+	if id, declared := f.problem.Program.Lookup(relation); declared && !at.IsValid() {
+		at = f.problem.Program.Defined(id)
 	}
 	f.random.Growing, f.random.GrowingPos = relation, at
 }

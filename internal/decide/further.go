@@ -9,46 +9,48 @@ import (
 )
 
 // Further looks beyond the bounds of a certified problem, with about a second of work or the given work
-// if that is more. The verdict is an unminimized counterexample, the largest certified rung, or nil.
+// if that is more. The verdict is an unminimized counterexample, the largest certified one, or nil.
 func Further(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
 	given := p.Spec
 	p.OpenEOT, p.OpenEFF = true, given.EFF > 1
+	p.onlyViolations = true
 	s := newScheduler(p)
-	s.verdictOnly = true
 	s.status.send = progress
-	l := s.ladder
+	d := s.deepening
 	switch {
-	case s.everyEFF:
-	case s.eventual:
-		l.horizon, l.slack = s.nextHorizon(max(given.EFF, 1)), given.EOT-given.EFF
+	case s.problem.everyEFF:
+	case s.problem.eventual:
+		d.horizon, d.slack = s.problem.nextHorizon(max(given.EFF, 1)), given.EOT-given.EFF
 	default:
-		l.horizon = s.nextHorizon(given.EOT)
+		d.horizon = s.problem.nextHorizon(given.EOT)
 	}
-	l.top = l.lastHorizon(DefaultEffort)
+	d.setLastHorizon(DefaultEffort)
 	return s.probeBriefly(ctx, max(work, meter.Second))
 }
 
 // Briefly is like [Further] for a problem with open bounds. It takes about the given work in all.
 func Briefly(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
+	p.onlyViolations = true
 	s := newScheduler(p)
-	s.verdictOnly = true
 	s.status.send = progress
 	s.prover.recovery = SkipRecovery
-	return s.probeBriefly(ctx, work*extraPart/(extraPart+1))
+	return s.probeBriefly(ctx, work*runsPart/(runsPart+1))
 }
 
 func (s *scheduler) probeBriefly(ctx context.Context, work meter.Work) (*Answer, error) {
 	ctx = meter.Counting(ctx, &s.budget.spent)
-	s.race(ctx, work, s.engines())
+	s.race(ctx, work, notePlan)
 	s.resolve(ctx)
 	c := newConclusion(s)
-	switch b, _ := grade(s.asked, s.known.evidence, false); {
+	switch b, _ := grade(s.problem.asked, s.known.evidence, false); {
 	case b == byExact:
 		c.Verdict = s.known.found
 	case b == byRandom && s.known.err == nil:
-		limited, cancel := meter.WithLimit(ctx, work/extraPart)
+		limited, cancel := meter.WithLimit(ctx, work/runsPart)
 		defer cancel()
-		c.Verdict, s.known.err = s.minimizer().simulatedVerdict(limited)
+		v, err := s.minimizer().simulatedVerdict(limited)
+		c.Verdict = v
+		s.known.fail(err)
 	case b == byBounds:
 		c.Verdict = s.known.largest()
 	}
@@ -75,11 +77,11 @@ const longerWork = 5 * meter.Second
 func Lengthen(ctx context.Context, p Problem, clears int, work meter.Work) *Longer {
 	ctx, cancel := meter.WithLimit(ctx, max(4*work, longerWork))
 	defer cancel()
+	p.onlyViolations = true
 	s, spec := newScheduler(p), p.Spec
-	s.verdictOnly = true
 	// Each scenario is violated just before it clears, so no step skips the least sufficient EOT.
-	for spec.EOT = clears; spec.EOT <= 4*max(clears, s.named)+32; {
-		v, later, err := s.ladder.probe(ctx, spec, false)
+	for spec.EOT = clears; spec.EOT <= 4*max(clears, s.problem.named)+32; {
+		v, later, err := s.deepening.probe(ctx, spec, false)
 		switch {
 		case err != nil:
 			return nil

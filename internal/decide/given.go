@@ -1,13 +1,13 @@
 package decide
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"sync/atomic"
 
 	"molly/datalog"
 	"molly/internal/base/memlimit"
+	"molly/internal/base/worktrace"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -54,38 +54,59 @@ func (s *setup) acceptsRuns() bool {
 	return s.listOnly || (s.Earliest && !s.All && !s.fallsBack)
 }
 
+// SamplesPastLimits reports whether random and guided runs join a slow search under given
+// bounds. They do not if the user has selected one strategy, or has limited the runs.
+func SamplesPastLimits(o verify.Options) bool {
+	return o.Strategy == verify.Auto && o.MaxExecutions == 0
+}
+
+func (s *setup) drawsRuns() bool { return s.open() || s.fallsBack || SamplesPastLimits(s.Options) }
+
 // searchGiven runs the exact search under given bounds. It has no limit, unless a run finds a violation
-// first. It must then find its own within the effort.
-func (s search) searchGiven(turns context.Context) {
+// first. It must then find its own before it is overdue.
+func searchGiven(turns context.Context, problem *setup, known *findings, overdue func() bool) {
 	var minimizing atomic.Bool
 	progress := func(e verify.Event) {
 		if e.Kind == verify.Answered || e.Kind == verify.Confirmed {
 			minimizing.Store(true)
 		}
-		if s.Options.Progress != nil {
-			s.Options.Progress(e)
+		if problem.Options.Progress != nil {
+			problem.Options.Progress(e)
 		}
 	}
 	ctx, cancel := until(turns, func() bool {
-		overdue := s.budget.givenWork > s.budget.work && !minimizing.Load()
-		return overdue && s.known.simulated != nil && s.acceptsRuns()
+		return overdue() && !minimizing.Load() && known.simulated != nil && problem.acceptsRuns()
 	})
 	defer cancel()
-	s.known.bounded, s.known.limit = s.listAndVerify(ctx, progress)
-	if ctx.Err() != nil && turns.Err() == nil && s.known.limit != nil {
-		s.known.limit = errSlow
+	v, limit := problem.listAndVerify(ctx, progress)
+	if ctx.Err() != nil && turns.Err() == nil && limit != nil {
+		limit = errSlow
 	}
-	interrupted := errors.Is(s.known.limit, context.Canceled) && s.known.simulated != nil
-	limited := TooLarge(s.known.limit) || errors.Is(s.known.limit, context.DeadlineExceeded) || interrupted
-	refuted := s.known.bounded != nil && len(s.known.bounded.Findings) > 0
-	s.known.answered = refuted || !limited || !s.drawsRuns()
-	if s.known.answered && s.known.bounded == nil {
-		s.known.err = cmp.Or(s.known.err, s.known.limit)
+	known.answer(v, limit)
+	switch {
+	case v != nil && len(v.Findings) > 0:
+		worktrace.Report(ctx, worktrace.Refuted)
+	case errors.Is(limit, errSlow):
+		worktrace.Report(ctx, worktrace.Exhausted)
+	case TooLarge(limit):
+		worktrace.Report(ctx, worktrace.GaveUp)
 	}
-	s.known.noteGrowth(s.known.limit)
 }
 
-func (s search) listAndVerify(ctx context.Context, progress func(verify.Event)) (*verify.Verdict, error) {
+// answer records the result of the exact search under given bounds. Either value may be nil.
+func (f *findings) answer(v *verify.Verdict, limit error) {
+	f.bounded, f.limit = v, limit
+	interrupted := errors.Is(limit, context.Canceled) && f.simulated != nil
+	limited := TooLarge(limit) || errors.Is(limit, context.DeadlineExceeded) || interrupted
+	refuted := v != nil && len(v.Findings) > 0
+	f.answered = refuted || !limited || !f.problem.drawsRuns()
+	if f.answered && v == nil {
+		f.fail(limit)
+	}
+	f.noteGrowth(limit)
+}
+
+func (s *setup) listAndVerify(ctx context.Context, progress func(verify.Event)) (*verify.Verdict, error) {
 	if s.listing == nil {
 		s.listing = &listing{}
 	}

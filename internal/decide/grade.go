@@ -30,9 +30,9 @@ type evidence struct {
 	// For the spec.
 	proof     *prove.Result     // of every invariant, for all bounds
 	certified []*verify.Verdict // by growing horizon
-	// For the never invariants, if other invariants or an unfinished search have kept the ladder below these.
-	safeRung   *verify.Verdict // of a search of only them, or nil
-	safeBounds failure.Spec    // the largest that are certified; it has no inputs
+	// For the never invariants, if other invariants or an unfinished search have kept the verdict below these.
+	safeVerdict *verify.Verdict // of a search of only them, or nil
+	safeBounds  failure.Spec    // the largest that are certified; it has no inputs
 
 	// What limits the certified bounds.
 	narrowed    narrowing
@@ -51,97 +51,125 @@ const (
 	byRandom                  // a counterexample that may not be minimal
 	byProof                   // proved
 	byUnresolved              // unknown, with a violation that a longer run might clear
-	byBounds                  // certified under the largest rung
+	byBounds                  // certified under the largest bounds
 )
 
-// The values of [verify.Verdict.Insufficient] that callers rephrase.
+// Shortfall is why an answer without a violation is no pass.
+type Shortfall int
+
+// The shortfalls that callers treat specially.
 const (
-	Vacuous = "an invariant is vacuous under the largest bounds that were checked"
+	NoShortfall Shortfall = iota
+	// Vacuous means that the certified bounds do not exercise some invariant.
+	Vacuous
 	// TooShort means that the unreached claims have witnesses beyond the certified bounds.
-	TooShort = "a sometimes claim was not reached within the certified bounds, only beyond them"
-	// Postponed can also be the reason for an unknown verdict.
-	Postponed = "late inputs or choices can always postpone recovery until the run ends; " +
-		"give may clauses a last time, or declare the waiting relation transient"
+	TooShort
+	// Postponed means that inputs or choices can delay recovery in every bounded run.
+	Postponed
+	otherShortfall
 )
 
-// CoversFaults reports whether the bounds of a certified verdict support a pass, except that they may not
+const postponedText = "late inputs or choices can always postpone recovery until the run ends; " +
+	"give may clauses a last time, or declare the waiting relation transient"
+
+// reason is a shortfall with its description, the value of [verify.Verdict.Insufficient].
+type reason struct {
+	kind Shortfall
+	text string
+}
+
+func because(format string, args ...any) reason {
+	return reason{otherShortfall, fmt.Sprintf(format, args...)}
+}
+
+// ShortfallOf returns why an answer is no pass, although it has no violation.
+func ShortfallOf(a *Answer) Shortfall {
+	b, why := grade(a.Asked, a.graded, false)
+	if b == noBasis && a.graded.narrowed != everything {
+		return Postponed
+	}
+	return why.kind
+}
+
+// CoversFaults reports whether the bounds of a certified answer support a pass, except that they may not
 // exercise some property. The verdict's properties then show which.
-func CoversFaults(v *verify.Verdict) bool {
-	return v.Insufficient == "" || v.Insufficient == Vacuous || v.Insufficient == TooShort
+func CoversFaults(a *Answer) bool {
+	kind := ShortfallOf(a)
+	return kind == NoShortfall || kind == Vacuous || kind == TooShort
 }
 
 // grade returns the strongest evidence and, if that has no violation but is no pass either, the reason.
 // It is a pure function. The statuses of the properties decide the rest, in [verify.Verdict.Grade].
-func grade(p Problem, e evidence, strict bool) (b basis, insufficient string) {
+func grade(p Problem, e evidence, strict bool) (b basis, why reason) {
 	switch {
 	case e.answered:
-		return byGiven, "" // the user has chosen the bounds, so even a vacuous pass stands
+		return byGiven, reason{} // the user has chosen the bounds, so even a vacuous pass stands
 	case e.found != nil:
-		return byExact, ""
+		return byExact, reason{}
 	case e.proof != nil: // it shows that every violation at an early EOT clears
 		return byProof, vacuityOf(p, e.proof)
 	case e.simulated != nil:
-		return byRandom, ""
+		return byRandom, reason{}
 	case e.violations != nil:
-		return byUnresolved, ""
+		return byUnresolved, reason{}
 	case !e.passes():
-		return noBasis, ""
+		return noBasis, reason{}
 	}
-	insufficient = shortcoming(p, e)
-	if insufficient == "" && strict {
-		insufficient = "--strict requires a proof unless EOT and EFF are set"
+	why = shortcoming(p, e)
+	if why.kind == NoShortfall && strict {
+		why = because("--strict requires a proof unless EOT and EFF are set")
 	}
-	return byBounds, insufficient
+	return byBounds, why
 }
 
-// vacuityOf returns why a proof is no pass, or "".
-func vacuityOf(p Problem, proof *prove.Result) string {
+// vacuityOf returns why a proof is no pass, or the zero reason.
+func vacuityOf(p Problem, proof *prove.Result) reason {
 	exercised := func(q prove.Property) bool {
 		return q.Kind != datalog.SometimesProperty && q.Reached && q.Trivial == nil
 	}
 	switch {
 	case p.Program.OnlyClaims():
 	case !slices.ContainsFunc(proof.Properties, exercised):
-		return "every invariant is vacuous under all bounds"
+		return because("every invariant is vacuous under all bounds")
 	case len(proof.Vacuous()) > 0:
-		return "an invariant is vacuous under all bounds"
+		return because("an invariant is vacuous under all bounds")
 	}
-	return ""
+	return reason{}
 }
 
-// shortcoming returns why the largest certified rung is no pass, or "".
-func shortcoming(p Problem, e evidence) string {
+// shortcoming returns why the largest certified bounds are no pass, or the zero reason.
+func shortcoming(p Problem, e evidence) reason {
 	v, timers := e.largest(), p.Program.Timers()
 	slow := slices.IndexFunc(timers, func(t datalog.Timer) bool { return t.After >= v.Spec.EOT })
 	milestone := clock.LastMilestone(p.Program)
 	switch {
 	case e.interrupted != nil:
-		return "the search ended early: " + DescribeLimit(e.interrupted)
+		return because("the search ended early: %s", DescribeLimit(e.interrupted))
 	case e.refuted:
-		return Postponed
+		return reason{Postponed, postponedText}
 	case e.exempts:
-		return "with this EFF, transient applies only to the tuples of time 1; leave out eff"
+		return because("with this EFF, transient applies only to the tuples of time 1; leave out eff")
 	case !exercises(v) && !v.ClaimsFail():
-		return Vacuous
+		return reason{Vacuous, "an invariant is vacuous under the largest bounds that were checked"}
 	case slow >= 0 && p.OpenEOT:
-		return fmt.Sprintf("the largest bounds that were checked end before a timer can expire (%s)",
+		return because("the largest bounds that were checked end before a timer can expire (%s)",
 			timers[slow].Pos.Short())
 	case milestone.Time > v.Spec.EOT && p.OpenEOT:
 		return endsBefore(milestone)
 	case p.excludesFaults(v.Spec):
-		return "the largest bounds that were checked are too small for some kind of fault"
+		return because("the largest bounds that were checked are too small for some kind of fault")
 	case e.onlyTooShort():
-		return TooShort
+		return reason{TooShort, "a sometimes claim was not reached within the certified bounds, only beyond them"}
 	}
-	return ""
+	return reason{}
 }
 
-func endsBefore(m clock.Milestone) string {
+func endsBefore(m clock.Milestone) reason {
 	why := "which the spec names"
 	if m.Compared {
 		why = "when a condition on the clock can first change"
 	}
-	return fmt.Sprintf("the largest bounds that were checked end before time %d, %s (%s)", m.Time, why, m.Pos.Short())
+	return because("the largest bounds that were checked end before time %d, %s (%s)", m.Time, why, m.Pos.Short())
 }
 
 // excludesFaults reports whether larger open bounds would admit another kind of fault.
@@ -156,12 +184,12 @@ func (p Problem) excludesFaults(spec failure.Spec) bool {
 	return len(admissible.Excluded(spec, p.Nodes)) > len(admissible.Excluded(widest, p.Nodes))
 }
 
-// passes reports whether the ladder has certified the whole problem under some bounds.
+// passes reports whether the whole problem is certified under some bounds.
 func (e evidence) passes() bool { return len(e.certified) > 0 && e.narrowed == everything }
 
 func (e evidence) largest() *verify.Verdict { return e.certified[len(e.certified)-1] }
 
-// exercised reports whether the ladder has certified bounds that exercise every property.
+// exercised reports whether the largest certified bounds exercise every property.
 func (e evidence) exercised() bool { return e.passes() && exercises(e.largest()) }
 
 // exercises reports whether no invariant of a verdict is vacuous, and every claim is reached.
@@ -171,5 +199,6 @@ func exercises(v *verify.Verdict) bool {
 
 // Apply grades a copy of the answer's verdict. A strict check has set its Strictness.
 func Apply(a *Answer, v *verify.Verdict) {
-	_, v.Insufficient = grade(a.Asked, a.graded, v.Strictness != nil)
+	_, why := grade(a.Asked, a.graded, v.Strictness != nil)
+	v.Insufficient = why.text
 }

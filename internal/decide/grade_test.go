@@ -12,13 +12,13 @@ import (
 	"molly/verify/prove"
 )
 
-// passing has the features that affect the grade of a rung: a timer, and a fault kind that needs EFF
+// passing has the features that affect the grade of certified bounds: a timer, and a fault kind that needs EFF
 // 2.
 const passing = `// molly: nodes=a crashes=1 restarts=1
 	rings(N) :- member(N, N) after 5;
 	never("early", N) :- rings(N), now(N, 1);`
 
-func rung(eot, eff int, statuses ...verify.Status) *verify.Verdict {
+func certifiedAt(eot, eff int, statuses ...verify.Status) *verify.Verdict {
 	v := &verify.Verdict{Kind: verify.Certified, Spec: failure.Spec{EOT: eot, EFF: eff, Crashes: 1, Restarts: 1}}
 	for _, status := range statuses {
 		q := verify.PropertyVerdict{Status: status}
@@ -64,15 +64,15 @@ func TestGrade(t *testing.T) {
 		t.Fatal(err)
 	}
 	var (
-		holds     = rung(9, 9, verify.StatusHolds)
-		vacuous   = rung(9, 9, verify.StatusHolds, verify.StatusVacuous)
-		unreached = rung(9, 9, verify.StatusHolds, verify.StatusUnreached)
+		holds     = certifiedAt(9, 9, verify.StatusHolds)
+		vacuous   = certifiedAt(9, 9, verify.StatusHolds, verify.StatusVacuous)
+		unreached = certifiedAt(9, 9, verify.StatusHolds, verify.StatusUnreached)
 		refuted   = &verify.Verdict{Kind: verify.Counterexample}
 		stopped   = &verify.Verdict{Kind: verify.Unknown}
 		run       = &violation{}
 		seen      = []*violation{run}
 	)
-	rungs := func(list ...*verify.Verdict) []*verify.Verdict { return list }
+	growing := func(list ...*verify.Verdict) []*verify.Verdict { return list }
 	for _, c := range []struct {
 		name string
 		evidence
@@ -88,9 +88,9 @@ func TestGrade(t *testing.T) {
 		{"given: limit, random run", evidence{bounded: stopped, simulated: run}, byRandom, 1, 1, ""},
 
 		{"nothing", evidence{}, noBasis, 3, 3, ""},
-		{"counterexample", evidence{found: refuted, simulated: run, certified: rungs(holds)}, byExact, 1, 1, ""},
-		{"random run", evidence{simulated: run, violations: seen, certified: rungs(holds)}, byRandom, 1, 1, ""},
-		{"unresolved", evidence{violations: seen, certified: rungs(holds)}, byUnresolved, 3, 3, ""},
+		{"counterexample", evidence{found: refuted, simulated: run, certified: growing(holds)}, byExact, 1, 1, ""},
+		{"random run", evidence{simulated: run, violations: seen, certified: growing(holds)}, byRandom, 1, 1, ""},
+		{"unresolved", evidence{violations: seen, certified: growing(holds)}, byUnresolved, 3, 3, ""},
 
 		{"proved", evidence{proof: proofOf(true)}, byProof, 0, 0, ""},
 		{"proved to recover", evidence{proof: proofOf(true), violations: seen}, byProof, 0, 0, ""},
@@ -98,17 +98,18 @@ func TestGrade(t *testing.T) {
 		{"proved, vacuous", evidence{proof: proofOf(false)}, byProof, 3, 3, "every invariant"},
 		{"proved, partly vacuous", evidence{proof: proofOf(true, false)}, byProof, 3, 3, "an invariant"},
 
-		{"certified", evidence{certified: rungs(vacuous, holds)}, byBounds, 0, 3, ""},
-		{"vacuous", evidence{certified: rungs(vacuous)}, byBounds, 3, 3, Vacuous},
-		{"unreached claim", evidence{certified: rungs(unreached)}, byBounds, 3, 3, ""},
-		{"before a timer", evidence{certified: rungs(rung(5, 5))}, byBounds, 3, 3, "timer"},
-		{"before a fault", evidence{certified: rungs(rung(9, 1))}, byBounds, 3, 3, "kind of fault"},
-		{"interrupted", evidence{certified: rungs(holds), interrupted: context.Canceled}, byBounds, 3, 3, "interrupted"},
-		{"exempt tuples", evidence{certified: rungs(holds), exempts: true}, byBounds, 3, 3, "transient"},
-		{"refuted by the proof", evidence{certified: rungs(holds), refuted: true}, byBounds, 3, 3, Postponed},
-		{"narrowed", evidence{certified: rungs(holds), narrowed: earlyInputs}, noBasis, 3, 3, ""},
+		{"certified", evidence{certified: growing(vacuous, holds)}, byBounds, 0, 3, ""},
+		{"vacuous", evidence{certified: growing(vacuous)}, byBounds, 3, 3, "is vacuous"},
+		{"unreached claim", evidence{certified: growing(unreached)}, byBounds, 3, 3, ""},
+		{"before a timer", evidence{certified: growing(certifiedAt(5, 5))}, byBounds, 3, 3, "timer"},
+		{"before a fault", evidence{certified: growing(certifiedAt(9, 1))}, byBounds, 3, 3, "kind of fault"},
+		{"interrupted", evidence{certified: growing(holds), interrupted: context.Canceled}, byBounds, 3, 3, "interrupted"},
+		{"exempt tuples", evidence{certified: growing(holds), exempts: true}, byBounds, 3, 3, "transient"},
+		{"refuted by the proof", evidence{certified: growing(holds), refuted: true}, byBounds, 3, 3, "postpone"},
+		{"narrowed", evidence{certified: growing(holds), narrowed: earlyInputs}, noBasis, 3, 3, ""},
 	} {
-		b, reason := grade(*p, c.evidence, false)
+		b, why := grade(*p, c.evidence, false)
+		reason := why.text
 		if b != c.basis || !strings.Contains(reason, c.reason) || (c.reason == "" && reason != "") {
 			t.Errorf("%s: got the basis %d and %q, want %d and %q", c.name, b, reason, c.basis, c.reason)
 		}
@@ -137,9 +138,9 @@ func TestBoundsMustReachTheTimesOfTheRules(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		e := evidence{certified: []*verify.Verdict{rung(c.eot, c.eot, verify.StatusHolds)}}
-		if _, got := grade(*p, e, false); got != c.want {
-			t.Errorf("grade of EOT %d, given %v: got %q, want %q", c.eot, c.given, got, c.want)
+		e := evidence{certified: []*verify.Verdict{certifiedAt(c.eot, c.eot, verify.StatusHolds)}}
+		if _, got := grade(*p, e, false); got.text != c.want {
+			t.Errorf("grade of EOT %d, given %v: got %q, want %q", c.eot, c.given, got.text, c.want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/guided"
 	"molly/verify"
 )
@@ -13,14 +14,14 @@ const guidedRounds = 96
 
 // guide is the search by guided runs.
 type guide struct {
-	search
-	// onlyNever leaves out the other invariants, whose state and longer runs slow the search.
-	onlyNever bool
-	prepared  bool
-	runs      *guided.Team // nil if they do not apply
+	problem *setup
+	known   *findings
+	effort  meter.Work
+
+	prepared bool
+	runs     *guided.Team // nil if they do not apply
 	// unsupported is why they cannot run the rules of the program, or nil.
 	unsupported error
-	reported    int // of its runs
 }
 
 // engine returns the guided runs, or nil. Preparing it would slow the many problems that never need it.
@@ -30,23 +31,23 @@ func (g *guide) engine() *guided.Team {
 	}
 	g.prepared = true
 	var err error // random runs cover the other programs, and report errors
-	g.runs, err = guided.NewTeam(g.Program, g.runOptions(), g.budget.work)
-	if NeverNames(g.Program) != nil || (g.Program.HasInvariant() && g.Outcomes == verify.AllRuns) {
+	g.runs, err = guided.NewTeam(g.problem.Program, g.problem.guidedOptions(), g.effort)
+	if NeverNames(g.problem.Program) != nil || (g.problem.Program.HasInvariant() && g.problem.Outcomes == verify.AllRuns) {
 		g.unsupported = err
 	}
 	return g.runs
 }
 
-func (g *guide) runOptions() guided.Options {
-	spec := g.Spec
-	if g.OpenEOT {
-		spec.EOT = max(g.named, g.first.EFF, min(g.reach, guidedRounds)) + guidedRounds
+func (s *setup) guidedOptions() guided.Options {
+	spec := s.Spec
+	if s.OpenEOT {
+		spec.EOT = max(s.named, s.first.EFF, min(s.reach, guidedRounds)) + guidedRounds
 	}
-	if g.OpenEFF {
+	if s.OpenEFF {
 		spec.EFF = spec.EOT
 	}
-	o := guided.Options{Options: g.options(spec), OpenEOT: g.OpenEOT, OpenEFF: g.OpenEFF, OnlyNever: g.onlyNever}
-	o.Seed = g.Seed
+	o := guided.Options{Options: s.options(spec), OpenEOT: s.OpenEOT, OpenEFF: s.OpenEFF}
+	o.Seed = s.Seed
 	return o
 }
 
@@ -57,22 +58,20 @@ func (g *guide) applies() bool { return g.known.random.Runs > 0 && g.engine() !=
 // run continues the guided runs until one violates an invariant or the context ends. It reports
 // whether it has found the counterexample.
 func (g *guide) run(ctx context.Context) (found bool) {
-	ctx, cancel := until(ctx, func() bool { return g.known.simulated != nil || g.known.recovers })
+	ctx, cancel := until(ctx, func() bool { return g.known.simulated != nil })
 	defer cancel()
 	for g.applies() && g.known.simulated == nil {
 		f := g.runs.Next(ctx)
-		g.known.guided.Runs += g.runs.Runs - g.reported
-		g.known.guided.Rounds = max(g.known.guided.Rounds, g.runs.Longest)
-		g.reported = g.runs.Runs
+		g.known.noteGuidedRuns(g.runs.Runs, g.runs.Longest)
 		if f == nil {
 			return false
 		}
-		run, err := g.confirmFinding(ctx, *f, g.runs.WaitLonger)
+		run, err := g.known.confirmFinding(ctx, *f, g.runs.WaitLonger)
 		if err != nil {
 			return false
 		}
 		if run != nil && g.known.simulated == nil {
-			g.known.accept(run)
+			g.known.accept(ctx, run)
 			return true
 		}
 	}
@@ -80,21 +79,20 @@ func (g *guide) run(ctx context.Context) (found bool) {
 }
 
 // confirmFinding returns the violation of a finding, or nil unless the ordinary evaluator shows that it lasts.
-func (g *guide) confirmFinding(ctx context.Context, f guided.Finding, waitLonger func(rounds int)) (*violation, error) {
-	run := &violation{spec: g.boundsOf(f), faults: f.Faults}
+func (f *findings) confirmFinding(ctx context.Context, found guided.Finding, waitLonger func(rounds int)) (*violation, error) {
+	run := &violation{spec: f.problem.boundsOf(found), faults: found.Faults}
 	// A limit must not discard the finding.
-	violated, final, err := g.judge(context.WithoutCancel(ctx), run.spec, run.faults)
-	if TooLarge(err) && f.Err == nil {
-		run.limit = err
-		g.known.violations = append(g.known.violations, run)
+	violated, final, err := f.problem.judge(context.WithoutCancel(ctx), run.spec, run.faults)
+	if TooLarge(err) && found.Err == nil {
+		f.postpone(run, err)
 	}
 	if !violated && !fatal(err) { // an invariant can read a crash before the engine has announced it
 		return nil, err
 	}
-	run.final = final || fatal(err) || g.given()
-	later, err := g.known.pursue(ctx, run)
-	if later.Clears > 0 && g.OpenEOT {
-		waitLonger(later.Clears - f.EOT)
+	run.final = final || fatal(err) || !f.problem.open()
+	later, err := f.pursue(ctx, run)
+	if later.Clears > 0 && f.problem.OpenEOT {
+		waitLonger(later.Clears - found.EOT)
 	}
 	if err != nil || later.Clears > 0 {
 		return nil, err

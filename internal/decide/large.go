@@ -22,22 +22,22 @@ const (
 )
 
 // SamplingEffort is the effort that gives random and guided runs one second of work.
-const SamplingEffort = extraPart
+const SamplingEffort = runsPart
 
 // SampledRounds is the least time for which the guided runs of open bounds can have faults.
 const SampledRounds = guidedRounds
 
 var errLarge = errors.New("the spec is too large for repeated bounded searches")
 
-// WithoutLadder returns options that leave only the proofs and the sampled runs.
-func WithoutLadder(o Options) Options {
-	o.noLadder = true
+// WithoutDeepening returns options that leave only the proofs and the sampled runs.
+func WithoutDeepening(o Options) Options {
+	o.plan = fullPlan.without(wholeDeepening, safetyDeepening, longRuns)
 	return o
 }
 
 // OnlyRuns returns options that leave only the sampled runs, so the answer is never a pass.
 func OnlyRuns(effort int) Options {
-	return WithoutLadder(Options{Effort: effort, NoProof: errLarge.Error()})
+	return Options{Effort: effort, NoProof: errLarge.Error(), plan: samplingPlan}
 }
 
 // SamplingIfLarge returns options that become [OnlyRuns] with some effort if the spec is large.
@@ -46,12 +46,12 @@ func SamplingIfLarge(o Options, effort int) Options {
 	return o
 }
 
-// SkippedLadder reports whether an answer, which may be nil, has had no bounded search.
-func SkippedLadder(a *Answer) bool { return a != nil && a.noLadder }
+// SkippedDeepening reports whether an answer, which may be nil, has had no bounded search.
+func SkippedDeepening(a *Answer) bool { return a != nil && a.onlySampled }
 
 // IsLarge reports whether an answer, which may be nil, is that of a large spec without bounds.
 func IsLarge(ctx context.Context, a *Answer) bool {
-	return SkippedLadder(a) || (a != nil && a.Asked.isLarge(ctx))
+	return SkippedDeepening(a) || (a != nil && a.Asked.isLarge(ctx))
 }
 
 func (p Problem) isLarge(ctx context.Context) bool {
@@ -61,7 +61,7 @@ func (p Problem) isLarge(ctx context.Context) bool {
 	trial, cancel := meter.WithLimit(ctx, trialWork)
 	defer cancel()
 	s := newSetup(p)
-	world, err := SearchWorld(trial, Given(p.Program, s.options(s.rungAt(trialRounds, 0))))
+	world, err := SearchWorld(trial, Given(p.Program, s.options(s.boundsAt(trialRounds, 0))))
 	if err == nil {
 		_, err = world.Space(trial)
 	}

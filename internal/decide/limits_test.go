@@ -136,7 +136,7 @@ func TestLawLimitsOnlyWeaken(t *testing.T) {
 	}
 }
 
-// The ladder cannot reach this violation, because its sum has too many values. A concrete run sees it, but
+// No bounded search can reach this violation, because its sum has too many values. A concrete run sees it, but
 // the log then outgrows the limit.
 func TestConcreteRunsKeepTheirViolation(t *testing.T) {
 	for finder, expiry := range map[string]int{"a random run": 30, "the audit": 100} {

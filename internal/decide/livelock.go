@@ -15,12 +15,12 @@ import (
 // withRepetition lengthens the counterexample of a livelock until its loop is visible. It keeps the shorter
 // run if the solver does not soon confirm the longer one.
 func (m minimizer) withRepetition(ctx context.Context, v *verify.Verdict) *verify.Verdict {
-	if !m.OpenEOT || m.known.lasts == 0 || m.known.loops {
+	if !m.problem.OpenEOT || m.known.lasts == 0 || m.known.loops {
 		return v
 	}
 	ctx, cancel := m.budget.refining(ctx)
 	defer cancel()
-	loop := m.finalLoop(ctx, v)
+	loop := m.problem.finalLoop(ctx, v)
 	turns := 2
 	if !m.known.repeats {
 		turns = 3 // two turns do not show how a number grows
@@ -36,7 +36,7 @@ func (m minimizer) withRepetition(ctx context.Context, v *verify.Verdict) *verif
 		m.known.noteFuture(known) // the solver may have followed other runs
 		return v
 	}
-	m.known.lasts = max(m.known.lasts, longer.Spec.EOT)
+	m.known.lastsUntil(longer.Spec.EOT)
 	return longer
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/obligation"
@@ -18,49 +19,62 @@ const Unminimized = "the solver did not minimize the counterexample in a short t
 
 // minimizer makes the counterexample of a search small and easy to read.
 type minimizer struct {
-	search
-	guide *guide
+	problem *setup
+	known   *findings
+	status  *status
+	budget  *budget
 }
 
-func (s *scheduler) minimizer() minimizer { return minimizer{s.search, s.guide} }
+func (s *scheduler) minimizer() minimizer { return minimizer{s.problem, s.known, s.status, s.budget} }
+
+// deepeningAt returns a new search whose next bounds include some others.
+func (m minimizer) deepeningAt(spec failure.Spec) *deepening {
+	d := newDeepening(m.problem, m.known, m.status)
+	d.horizon, d.slack = m.problem.depthOf(spec)
+	return d
+}
 
 // minimize returns the verdict under bounds whose minimal counterexample lasts, so that a search under
 // them finds it again. Failing that, it returns the counterexample that is known.
 func (m minimizer) minimize(whole context.Context, fix *datalog.Program) *verify.Verdict {
-	work := m.budget.work
+	work := m.budget.effort
 	known, reason := m.known.found, "a smaller scenario only ends too early"
-	if known.Strategy != verify.Symbolic {
-		// No search has succeeded under these bounds. It may take far longer than the proof did.
+	// The solver has not succeeded under the bounds of a proof attempt, and may take far longer than that did.
+	// After a slow search it hardly ever does, so a run that is short already does not wait for it.
+	short := m.known.shortened && m.budget.slow()
+	if short {
+		work /= gracePart
+	} else if known.Strategy != verify.Symbolic {
 		work /= partialPart
 	}
 	ctx, cancel := meter.WithLimit(whole, work)
 	defer cancel()
-	l := m.ladderAt(known.Spec)
-	v, err := l.settle(ctx, true)
-	if errors.Is(err, errPostponed) && !m.known.loops && l.narrow() {
-		v, err = l.settle(ctx, true)
+	d := m.deepeningAt(known.Spec)
+	v, err := d.settle(ctx, true)
+	if errors.Is(err, errPostponed) && !m.known.loops && d.narrow() {
+		v, err = d.settle(ctx, true)
 	}
 	if err == nil && v.Kind == verify.Counterexample {
-		known = l.unfold(ctx, l.withLaterFaults(ctx, v), fix)
-		m.known.loops = false
+		known = m.unfold(ctx, d, m.withLaterFaults(ctx, d, v), fix)
+		m.known.dropLoop()
 		if m.known.narrowed == everything {
 			return withoutGuesses(known)
 		}
 	} else if err != nil && !errors.Is(err, errPostponed) && !errors.Is(err, errEndsEarly) {
 		reason = DescribeLimit(err)
-		m.known.limit = err
+		m.known.stoppedBy(err)
 		if whole.Err() == nil && errors.Is(err, meter.ErrExhausted) {
 			reason = Unminimized
 		}
-		known = m.shrunk(whole, known)
+		known = m.shrunk(whole, known, short)
 	}
 	// The whole program may have other inputs and further violations.
-	v, err = m.replay(context.WithoutCancel(ctx), known.Spec, known.Findings[0].Scenario)
+	v, err = m.problem.replay(context.WithoutCancel(ctx), known.Spec, known.Findings[0].Scenario)
 	if TooLarge(err) { // the search derived fewer relations than a whole run does
 		v = withoutGuesses(known)
 	}
 	if v == nil {
-		m.known.err = cmp.Or(m.known.err, err, error(&verify.InternalError{Text: "a counterexample does not replay"}))
+		m.known.fail(cmp.Or(err, error(&verify.InternalError{Text: "a counterexample does not replay"})))
 		return nil
 	}
 	v.Strategy = known.Strategy
@@ -73,27 +87,27 @@ func (m minimizer) minimize(whole context.Context, fix *datalog.Program) *verify
 
 // withLaterFaults minimizes a violation of never again, with faults until it occurs. The rounds that another
 // invariant needs for recovery keep EFF early, and it can take many early faults to replace a late one.
-func (l *ladder) withLaterFaults(ctx context.Context, v *verify.Verdict) *verify.Verdict {
+func (m minimizer) withLaterFaults(ctx context.Context, d *deepening, v *verify.Verdict) *verify.Verdict {
 	found := v.Findings[0]
-	i := slices.IndexFunc(found.Violated, l.isNever)
-	keptEarly := l.eventual && l.OpenEOT && l.OpenEFF
+	i := slices.IndexFunc(found.Violated, m.problem.isNever)
+	keptEarly := m.problem.eventual && m.problem.OpenEOT && m.problem.OpenEFF
 	if i < 0 || !keptEarly || found.Scenario.Size() <= 1 || found.Violated[i].Time <= v.Spec.EFF {
 		return v
 	}
-	ctx, cancel := l.budget.refining(ctx)
+	ctx, cancel := m.budget.refining(ctx)
 	defer cancel()
-	l.horizon = found.Violated[i].Time
-	later, err := l.settle(ctx, true)
+	d.horizon = found.Violated[i].Time
+	later, err := d.settle(ctx, true)
 	if err == nil && later.Kind == verify.Counterexample && later.Findings[0].Scenario.Size() < found.Scenario.Size() {
 		return later
 	}
-	l.known.noteFuture(obligation.Future{})
+	m.known.noteFuture(obligation.Future{})
 	return v
 }
 
 // refining limits a search that would only replace one minimal counterexample with a clearer one.
 func (b *budget) refining(ctx context.Context) (context.Context, context.CancelFunc) {
-	return meter.WithLimit(ctx, max(b.work/partialPart, 2*b.exactWork))
+	return meter.WithLimit(ctx, max(b.effort/partialPart, 2*b.exact))
 }
 
 func (s *setup) isNever(v verify.Violation) bool { return v.Relation == s.Program.Never }
@@ -112,27 +126,27 @@ func withoutGuesses(v *verify.Verdict) *verify.Verdict {
 
 // unfold lengthens the run of a lasting violation until the protocol has done all that it will. In a
 // shorter run, the cause could blame a message that is merely on its way.
-func (l *ladder) unfold(ctx context.Context, v *verify.Verdict, fix *datalog.Program) *verify.Verdict {
-	if l.known.lasts == 0 || !l.OpenEOT {
+func (m minimizer) unfold(ctx context.Context, d *deepening, v *verify.Verdict, fix *datalog.Program) *verify.Verdict {
+	if m.known.lasts == 0 || !m.problem.OpenEOT {
 		return v
 	}
-	eot := recoveringUntil(ctx, l.Problem, v.Spec, v.Findings[0].Scenario)
+	eot := recoveringUntil(ctx, m.problem.Problem, v.Spec, v.Findings[0].Scenario)
 	if fix != nil {
-		fixed := l.part(fix)
+		fixed := m.problem.variant(fix)
 		eot = max(eot, recoveringUntil(ctx, fixed.Problem, v.Spec, v.Findings[0].Scenario))
 		// The replay on the fix reports an error in it.
 		if failing, _ := fixed.replay(ctx, v.Spec, v.Findings[0].Scenario); failing != nil {
-			later, _ := fixed.known.pursue(ctx, fixed.violationOf(failing))
+			later, _ := newFindings(fixed).pursue(ctx, fixed.violationOf(failing))
 			eot = max(eot, later.Clears)
 		}
 	}
 	if eot <= v.Spec.EOT {
 		return v
 	}
-	ctx, cancel := l.budget.refining(ctx)
+	ctx, cancel := m.budget.refining(ctx)
 	defer cancel()
-	l.slack += eot - v.Spec.EOT
-	if longer, err := l.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
+	d.slack += eot - v.Spec.EOT
+	if longer, err := d.settle(ctx, true); err == nil && longer.Kind == verify.Counterexample {
 		return longer
 	}
 	return v

@@ -8,7 +8,8 @@ import (
 	"molly/verify"
 )
 
-// A modest rung allows faults and inputs for modestRounds, unless it already has modestFirings.
+// Commands that verify many variants of a spec need cheap bounds. They take the first certified depth with
+// modestRounds of faults and inputs, or with modestFirings of rules.
 const (
 	modestRounds  = 12
 	modestFirings = 10_000
@@ -24,19 +25,15 @@ func Prompt(o Options) Options {
 	return o
 }
 
-// modest returns a small rung that exercises every property, or nil. It is long enough to expose most
-// mistakes in an edited spec, and lets an edited spec recover more slowly.
-func (l *ladder) modest(ctx context.Context, prompt bool) *verify.Verdict {
-	if l.known.proof != nil && l.Program.OnlyClaims() {
+// modest returns a verdict under small bounds that exercise every property, or nil. They are long enough to
+// expose most mistakes in an edited spec, and let it recover more slowly. If a proof has interrupted the
+// search, resumes lets it continue.
+func (d *deepening) modest(ctx context.Context, resumes bool) *verify.Verdict {
+	if d.known.proof != nil && d.problem.Program.OnlyClaims() {
 		return nil // the bounds of the proof's witnesses suffice
 	}
-	if l.known.proof != nil && prompt {
-		limited, cancel := meter.WithLimit(ctx, l.budget.work/promptPart)
-		defer cancel()
-		ctx = limited
-	}
-	active, lastStart := activeUntil(ctx, l.Problem, l.first, nil), 1
-	for _, in := range l.Program.Inputs {
+	active, lastStart := activeUntil(ctx, d.problem.Problem, d.problem.first, nil), 1
+	for _, in := range d.problem.Program.Inputs {
 		lastStart = max(lastStart, in.Times[0])
 	}
 	if lastStart > 1 { // the failure-free run has no inputs, so it does not show their effects
@@ -44,34 +41,43 @@ func (l *ladder) modest(ctx context.Context, prompt bool) *verify.Verdict {
 	}
 	suffices := func(v *verify.Verdict) bool {
 		rounds := v.Spec.EOT
-		if l.OpenEFF {
+		if d.problem.OpenEFF {
 			rounds = v.Spec.EFF
 		}
 		return exercises(v) && v.Spec.EOT >= active && (rounds >= max(active, modestRounds) || v.Size.Firings >= modestFirings)
 	}
-	interruptedByProof := l.known.proof != nil && l.budget.exactWork <= l.budget.work
-	if interruptedByProof && l.known.proof.Grounds().Grade() == verify.GradePass {
-		l.slack = max(l.slack, l.recoveryTime())
-		l.known.narrowed = everything
-		_ = l.climb(ctx, func() bool { return slices.ContainsFunc(l.known.certified, suffices) }, nil) // the proof stands
+	if resumes && d.known.proof != nil && d.known.proof.Grounds().Grade() == verify.GradePass {
+		d.slack = max(d.slack, d.recoveryTime())
+		d.known.narrowTo(everything)
+		_ = d.deepen(ctx, func() bool { return slices.ContainsFunc(d.known.certified, suffices) }, nil) // the proof stands
 	}
-	if !l.known.passes() {
+	if !d.known.passes() {
 		return nil
 	}
-	v := l.known.largest()
-	if i := slices.IndexFunc(l.known.certified, suffices); i >= 0 {
-		v = l.known.certified[i]
+	v := d.known.largest()
+	if i := slices.IndexFunc(d.known.certified, suffices); i >= 0 {
+		v = d.known.certified[i]
 	}
 	if !exercises(v) {
 		return nil
 	}
-	if l.eventual && l.OpenEOT {
+	if d.problem.eventual && d.problem.OpenEOT {
 		spec := v.Spec
-		spec.EOT = spec.EOT + l.slack + 2
+		spec.EOT = spec.EOT + d.slack + 2
 		spec.Inputs = nil
-		if longer, _, err := l.probe(ctx, spec, false); err == nil && longer.Kind == verify.Certified && exercises(longer) {
+		if longer, _, err := d.probe(ctx, spec, false); err == nil && longer.Kind == verify.Certified && exercises(longer) {
 			return longer
 		}
 	}
 	return v
+}
+
+// modestVerdict is [deepening.modest] within the work that the options allow.
+func (c *conclusion) modestVerdict(ctx context.Context, o Options) *verify.Verdict {
+	if c.known.proof != nil && o.prompt {
+		limited, cancel := meter.WithLimit(ctx, c.budget.effort/briefPart)
+		defer cancel()
+		ctx = limited
+	}
+	return c.turns.deepening.modest(ctx, c.budget.exact <= c.budget.effort)
 }

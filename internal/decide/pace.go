@@ -1,76 +1,36 @@
 package decide
 
 import (
-	"context"
 	"math"
 
 	"molly/internal/base/meter"
 )
 
-// climbWithinShare is climb for the ladder's turns. It leaves a part of the effort if guided runs apply.
-// If the proofs could use up that part, it calls lend before its expensive rungs.
-func (l *ladder) climbWithinShare(turns context.Context, guided func() bool, lend func()) error {
-	ctx, stop := context.WithCancelCause(turns)
-	defer stop(nil)
-	var spent meter.Work
-	ctx = meter.With(ctx, func(work meter.Work) {
-		spent += work
-		meter.Charge(turns, work)
-		if spent > l.budget.fifths(allowedFifths) && guided() {
-			stop(meter.ErrExhausted)
-		}
-	})
-	lent := false
-	plan := &allowance{contested: guided}
-	plan.available = func() meter.Work {
-		left := l.budget.work - l.budget.exactWork
-		if !l.budget.hard() || !guided() {
-			return left
-		}
-		planned := l.budget.fifths(plannedFifths)
-		if !lent {
-			planned = min(planned, l.budget.projected(spent)/2)
-		}
-		return min(left, planned-spent)
-	}
-	plan.renew = func() {
-		if !lent {
-			lent = true
-			lend()
-		}
-	}
-	return l.climb(ctx, l.known.witnessClaims, plan)
+// forecast is the work that is left for a search whose steps grow. An unfinished step is wasted.
+type forecast struct {
+	likely meter.Work // if the shares stay as they are
+	most   meter.Work // beyond this, another search would make better use of the work
 }
 
-// allowance is the work that a ladder plans with.
-type allowance struct {
-	available func() meter.Work
-	contested func() bool // another search can use what the ladder leaves
-	renew     func()      // lets that search go first, after which more can be available; may be nil
-}
-
-// next returns the horizon of the next rung, up to the wanted one. It is that of the latest rung if no other fits.
-func (a *allowance) next(costs *pace, wanted int) int {
-	fits := costs.furthest(wanted, a.available()) > costs.latest.horizon
-	if !fits && a.renew != nil && a.contested() {
-		a.renew()
-	}
-	return costs.furthest(wanted, a.available())
-}
-
-// pace predicts the work of the ladder's next rung from that of the last two.
+// pace predicts the work of the next depth from that of the last two.
 type pace struct {
-	previous, latest rungCost
+	previous, latest depthCost
 }
 
-type rungCost struct {
+type depthCost struct {
 	horizon int
 	work    meter.Work
 }
 
 func (p *pace) record(horizon int, work meter.Work) {
 	p.previous = p.latest
-	p.latest = rungCost{horizon, work}
+	p.latest = depthCost{horizon, work}
+}
+
+// next returns the next horizon, up to the wanted one. It reports false if even one more round is too much.
+func (p *pace) next(wanted int, f forecast) (horizon int, fits bool) {
+	horizon = max(p.furthest(wanted, f.likely), p.latest.horizon+1)
+	return horizon, p.furthest(horizon, f.most) == horizon
 }
 
 // furthest returns the largest horizon up to the wanted one that is likely to take at most some work, or

@@ -10,7 +10,7 @@ func TestPaceTakesTheLargestStepThatFits(t *testing.T) {
 	var tripling pace
 	tripling.record(5, 100)
 	if got := tripling.furthest(8, 1); got != 8 {
-		t.Errorf("one rung predicts nothing, but the horizon is %d", got)
+		t.Errorf("one depth predicts nothing, but the horizon is %d", got)
 	}
 	tripling.record(8, 2700)
 	for available, want := range map[meter.Work]int{8000: 8, 9000: 9, 25_000: 10, 1 << 30: 12} {
@@ -20,22 +20,21 @@ func TestPaceTakesTheLargestStepThatFits(t *testing.T) {
 	}
 }
 
-func TestLadderYieldsOnlyIfNoRungFits(t *testing.T) {
+func TestDeepeningEndsOnlyIfNoDepthFits(t *testing.T) {
 	var tripling pace
 	tripling.record(5, 100)
 	tripling.record(8, 2700)
 	for _, c := range []struct {
-		available meter.Work
-		contested bool
-		want      int
-	}{{9000, true, 9}, {8000, true, 10}, {8000, false, 8}} {
-		plan := allowance{
-			available: func() meter.Work { return c.available },
-			contested: func() bool { return c.contested },
-			renew:     func() { c.available = 25_000 },
-		}
-		if got := plan.next(&tripling, 12); got != c.want {
-			t.Errorf("%+v: got the horizon %d", c, got)
+		forecast
+		horizon int
+		fits    bool
+	}{
+		{forecast{likely: 25_000, most: 1 << 30}, 10, true},
+		{forecast{likely: 8000, most: 9000}, 9, true},
+		{forecast{likely: 8000, most: 8000}, 9, false},
+	} {
+		if horizon, fits := tripling.next(12, c.forecast); horizon != c.horizon || fits != c.fits {
+			t.Errorf("next(12, %+v) = %d, %t; want %d, %t", c.forecast, horizon, fits, c.horizon, c.fits)
 		}
 	}
 }

@@ -17,45 +17,45 @@ import (
 const sizeWork = 8
 
 // probe runs one bounded search, and continues its counterexample. It records a fatal error.
-func (l *ladder) probe(ctx context.Context, spec failure.Spec, minimal bool) (v *verify.Verdict, later obligation.Future, err error) {
-	l.status.announceRung(spec)
-	p, o, err := l.bind(ctx, spec)
+func (d *deepening) probe(ctx context.Context, spec failure.Spec, minimal bool) (v *verify.Verdict, later obligation.Future, err error) {
+	d.status.announceBounds(spec)
+	p, o, err := d.bind(ctx, spec)
 	if err != nil {
-		l.known.noteGrowth(err)
+		d.known.noteGrowth(err)
 		return nil, later, err
 	}
 	o.Progress = func(e verify.Event) {
-		if l.Options.Progress != nil {
-			l.Options.Progress(e)
+		if d.problem.Options.Progress != nil {
+			d.problem.Options.Progress(e)
 		}
 		if g := e.Growth; e.Kind == verify.Grounding && g.Largest != "" && g.Time > 1 {
-			l.known.grows(g.Largest, datalog.Position{})
+			d.known.grows(g.Largest, datalog.Position{})
 		}
 	}
 	o.NoMinimize = !minimal
 	o.Earliest = true
-	o.Properties = !l.verdictOnly
-	if l.known.narrowed == earlyInputs {
-		o.Spec.Inputs = inputsUntil(p, max(l.horizon, l.named))
+	o.Properties = !d.problem.onlyViolations
+	if d.known.narrowed == earlyInputs {
+		o.Spec.Inputs = inputsUntil(p, max(d.horizon, d.problem.named))
 	}
 	w, err := verify.NewSearchWorldContext(ctx, p, o)
 	if err != nil {
 		return nil, later, err
 	}
-	l.probed = evaluation{}
+	d.probed = evaluation{}
 	v, err = w.Verify(ctx, o)
-	l.probed = evaluation{l.Program, w.Evaluated(), l.Nodes}
+	d.probed = evaluation{d.problem.Program, w.Evaluated(), d.problem.Nodes}
 	if fatal(err) {
-		l.known.err = &Error{spec, err}
+		d.known.fail(&Error{spec, err})
 	}
 	if v == nil {
 		return nil, later, cmp.Or(context.Cause(ctx), err)
 	}
-	l.bound[v] = p
-	l.known.noteSafeRounds(v)
+	d.problem.bound[v] = p
+	d.known.noteSafeRounds(v)
 	if v.Kind == verify.Counterexample { // a stopped search can have one too
 		var unfinished error
-		later, unfinished = l.known.pursue(ctx, l.violationOf(v))
+		later, unfinished = d.known.pursue(ctx, d.problem.violationOf(v))
 		err = cmp.Or(err, unfinished)
 	}
 	if err != nil {
@@ -74,13 +74,13 @@ func (p Problem) options(spec failure.Spec) verify.Options {
 }
 
 // bind returns the program with its inputs for some bounds, and the options for a search of it.
-func (l *ladder) bind(ctx context.Context, spec failure.Spec) (*datalog.Program, verify.Options, error) {
-	o := l.options(spec)
-	source := l.Program
-	if l.known.narrowed == safetyOnly {
-		source = l.safety()
+func (d *deepening) bind(ctx context.Context, spec failure.Spec) (*datalog.Program, verify.Options, error) {
+	o := d.problem.options(spec)
+	source := d.problem.Program
+	if d.known.narrowed == safetyOnly {
+		source = d.problem.safety()
 	}
-	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(l.Nodes))); err != nil {
+	if err := cmp.Or(context.Cause(ctx), spec.Validate(len(d.problem.Nodes))); err != nil {
 		return nil, o, err
 	}
 	p, err := source.WithChoicesContext(ctx, o.Nodes, spec)

@@ -6,93 +6,101 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/internal/random"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
-// proofOverhead scales the work of a proof, which spends half of its time outside the solver.
-const proofOverhead = 2
-
-// stepsFactor lengthens the turns of the search of interleaved steps, which rarely loses if it applies.
-const stepsFactor = 4
-
-// favoringSteps returns the context for a proof's turn. Most work of that search is charged to outOfTurn instead.
-func favoringSteps(turn, outOfTurn context.Context) context.Context {
-	return meter.WithFavored(turn, func(work meter.Work) {
-		meter.Charge(outOfTurn, work-work/stepsFactor)
-		meter.Charge(turn, work/stepsFactor)
-	})
-}
-
 // prover is the search for a proof of the whole spec.
 type prover struct {
-	search
-	recovery    RecoverySearch
-	result      prove.Result // empty until the attempt has ended
-	recoveryCut bool         // see [RecoveryUnfinished]
+	problem  *setup
+	known    *findings
+	recovery RecoverySearch
+	recovers func(RecoverySearch) // is called once the proof lacks only its recovery time
+
+	recoveryCut bool // see [RecoveryUnfinished]
 }
 
 // run attempts a proof for all bounds.
-func (p *prover) run(ctx context.Context) {
-	defer func() { p.known.proofEnded = true }()
-	ctx = favoringSteps(ctx, p.budget.outOfTurn)
+func (s *prover) run(ctx context.Context) {
+	p := s.problem
 	// A proof without a recovery time says nothing about a given EOT.
-	r, err := p.attempt(ctx, p.Program, prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: p.noteRecovery})
-	p.result = *r
-	p.recoveryCut = lacksRecovery(r) && errors.Is(context.Cause(ctx), meter.ErrExhausted)
+	whole, err := p.attempt(ctx, p.Program, prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe})
+	r := whole
+	s.recoveryCut = lacksRecovery(r) && errors.Is(context.Cause(ctx), meter.ErrExhausted)
 	if r.Verdict == prove.Proved && p.settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
 		if strict, failed := p.attempt(ctx, p.safety(), prove.Options{}); strict.Verdict != prove.Proved {
 			r, err = strict, failed
 		}
 	}
-	if p.known.safe == nil {
-		p.known.safe = r.ProvedInvariants()
-	}
+	s.known.endAttempt(whole, r.ProvedInvariants())
 	switch {
-	case p.known.decided(): // by another search, which has ended this one
+	case s.known.decided(): // by another search, which has ended this one
 	case r.Verdict == prove.Counterexample:
-		p.known.adopt(ctx, r.Witness, verify.IC3)
+		s.known.adoptFromProof(ctx, r)
 	case errors.As(err, new(*verify.ProgramError)) && p.OpenEOT && p.OpenEFF:
-		p.known.err = p.shrunkError(ctx, r.Witness, err)
-	case lacksRecovery(r) && p.known.simulated != nil && p.known.simulated.certain(): // see [findings.confirm]
-	case ctx.Err() != nil && !lacksRecovery(r): // such a proof has waited for the limit
+		s.known.fail(p.shrunkError(ctx, r.Witness, err))
+	case lacksRecovery(r) && s.known.simulated != nil && s.known.simulated.certain(): // see [findings.confirm]
+	case ctx.Err() != nil && r.Verdict != prove.Proved:
 	case errors.As(err, new(*verify.InternalError)):
-		p.known.err = err
+		s.known.fail(err)
 	case r.Verdict == prove.Proved && !p.OpenEOT && p.Spec.EOT-r.Recovery < max(p.first.EFF, 1):
-		p.known.noProof = "the spec holds only in runs that are longer than the given EOT"
+		s.known.lacksProof("the spec holds only in runs that are longer than the given EOT")
 	case r.Verdict == prove.Proved:
-		p.known.unwitnessed = r
-		p.known.noProof = "the invariants hold, but a claim was reached only beyond the given bound"
-		p.known.witnessClaims()
+		s.known.offerProof(ctx, r)
 	default:
-		p.known.noProof = r.Reason
+		s.known.lacksProof(r.Reason)
+		worktrace.Report(ctx, worktrace.GaveUp)
 	}
 }
 
-// noteRecovery ends the searches that can only find a violation, once the proof lacks only its recovery time,
-// and limits the others.
-func (p *prover) noteRecovery(step prove.Progress) {
-	p.known.provesSafety = step.Safe
-	if step.Proved && !p.known.recovers {
-		p.known.recovers = true
-		if !p.OpenEFF && p.Program.Claims() != nil {
-			p.recovery = FullRecovery // the ladder may have to witness a claim within the given bound
+// observe reports the parts of the proof that are finished.
+func (s *prover) observe(step prove.Progress) {
+	recovered := s.known.recovers
+	s.known.noteProgress(step)
+	if step.Proved && !recovered {
+		if !s.problem.OpenEFF && s.problem.Program.Claims() != nil {
+			s.recovery = FullRecovery // a bounded search may have to witness a claim within the given bound
 		}
-		p.budget.extraLeft.Lower(0)
-		p.budget.effortLeft.Lower(p.recovery.work(p.budget.work))
-		p.status.announce(SearchingRecovery)
+		s.recovers(s.recovery)
 	}
+}
+
+func (f *findings) noteProgress(step prove.Progress) {
+	f.safeSoFar = f.safeSoFar || step.Safe
+	f.recovers = f.recovers || step.Proved
+}
+
+// endAttempt records the result of the attempt on the whole spec, and the never invariants that it has proved.
+func (f *findings) endAttempt(r *prove.Result, safe []string) {
+	f.attempt, f.safeSoFar = r, false
+	f.proveSafe(safe)
+}
+
+// proveSafe records the never invariants that are proved, if any.
+func (f *findings) proveSafe(names []string) {
+	if len(names) > len(f.safe) {
+		f.safe = names
+	}
+}
+
+// offerProof records a proof, which counts once its claims have witnesses within a given bound.
+func (f *findings) offerProof(ctx context.Context, r *prove.Result) {
+	f.unwitnessed = r
+	f.noProof = "the invariants hold, but a claim was reached only beyond the given bound"
+	f.witnessClaims(ctx)
 }
 
 // seeksRecovery reports whether the spec is proved, and the search for its recovery time continues.
-func (f *findings) seeksRecovery() bool { return f.recovers && !f.proofEnded }
+func (f *findings) seeksRecovery() bool { return f.recovers && f.attempt == nil }
 
 // SearchingRecovery describes that phase.
 const SearchingRecovery = "seeking the recovery time"
 
-// outlasted reports whether a proof shows that the ladder's latest violation clears, later than it was followed.
+// outlasted reports whether a proof shows that the latest violation of a bounded search clears, later than
+// it was followed.
 func (f *findings) outlasted() bool {
 	proved := f.recovers || f.proof != nil
 	return proved && f.lasts > 0 && !f.repeats
@@ -101,12 +109,12 @@ func (f *findings) outlasted() bool {
 // lacksRecovery reports whether a result is a proof with an unknown recovery time.
 func lacksRecovery(r *prove.Result) bool { return r != nil && r.Recovery == prove.UnknownRecovery }
 
-// recoveryTime returns that of the proof or, if it is unknown, the ladder's estimate.
-func (l *ladder) recoveryTime() int {
-	if l.known.proof == nil || lacksRecovery(l.known.proof) {
-		return l.slack
+// recoveryTime returns that of the proof or, if it is unknown, the estimate of the bounded searches.
+func (d *deepening) recoveryTime() int {
+	if d.known.proof == nil || lacksRecovery(d.known.proof) {
+		return d.slack
 	}
-	return l.known.proof.Recovery
+	return d.known.proof.Recovery
 }
 
 // Refuted reports whether a proof attempt shows, within some effort, that no recovery time is enough.
@@ -129,15 +137,15 @@ func (s *setup) shrunkError(ctx context.Context, w *prove.Witness, err error) er
 	return &Error{w.Spec, err}
 }
 
+// attempt tries to prove a program under the failure model of the problem.
 func (s *setup) attempt(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
 	spec := s.Spec
 	if !s.OpenEFF {
 		spec = EffectiveFor(p, spec)
 	}
 	spec.EOT, spec.EFF = 1, 0
-	scaled := meter.With(ctx, func(work meter.Work) { meter.Charge(ctx, proofOverhead*work) })
 	o.Spec, o.Nodes = spec, s.Nodes
 	o.Outcomes, o.MaxFacts = s.Outcomes, s.MaxFacts
 	o.NoSearch = true
-	return prove.Prove(scaled, p, o)
+	return prove.Prove(ctx, p, o)
 }

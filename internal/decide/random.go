@@ -21,15 +21,17 @@ const simulatedSlack = 16
 
 // simulation is the random search for a problem.
 type simulation struct {
-	search
+	problem *setup
+	known   *findings
+
 	found      bool
 	slack      int
 	simulators []*random.Simulator // by horizon; nil until needed
 }
 
-func newSimulation(s search) *simulation {
-	r := &simulation{search: s, simulators: make([]*random.Simulator, len(simulatedHorizons))}
-	if s.eventual {
+func newSimulation(problem *setup, known *findings) *simulation {
+	r := &simulation{problem: problem, known: known, simulators: make([]*random.Simulator, len(simulatedHorizons))}
+	if problem.eventual {
 		r.slack = simulatedSlack
 	}
 	return r
@@ -42,7 +44,7 @@ func (r *simulation) run(ctx context.Context) (found bool) {
 		err := r.try(ctx, i%turns)
 		switch {
 		case errors.As(err, new(*verify.InternalError)):
-			r.known.err = err
+			r.known.fail(err)
 		case err != nil && i%turns == 0:
 			return false
 		case err != nil: // the runs of this length and longer exceed a size limit
@@ -54,15 +56,15 @@ func (r *simulation) run(ctx context.Context) (found bool) {
 
 // bounds returns the failure model of a turn, and the time after which its runs are left alone.
 func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
-	if !r.open() {
-		return r.Spec, r.Spec.EOT
+	if !r.problem.open() {
+		return r.problem.Spec, r.problem.Spec.EOT
 	}
-	horizon := max(r.named, r.first.EFF) + simulatedHorizons[turn]
-	if !r.OpenEOT {
-		horizon = min(horizon, max(r.Spec.EOT-r.within-min(r.slack, r.Spec.EOT/2), 1))
+	horizon := max(r.problem.named, r.problem.first.EFF) + simulatedHorizons[turn]
+	if !r.problem.OpenEOT {
+		horizon = min(horizon, max(r.problem.Spec.EOT-r.problem.within-min(r.slack, r.problem.Spec.EOT/2), 1))
 	}
-	spec = r.rungAt(horizon, r.slack)
-	if r.eventual {
+	spec = r.problem.boundsAt(horizon, r.slack)
+	if r.problem.eventual {
 		return spec, horizon
 	}
 	return spec, spec.EOT
@@ -71,10 +73,10 @@ func (r *simulation) bounds(turn int) (spec failure.Spec, quiet int) {
 // try executes one run.
 func (r *simulation) try(ctx context.Context, turn int) (err error) {
 	spec, quiet := r.bounds(turn)
-	o := r.options(spec)
+	o := r.problem.options(spec)
 	if r.simulators[turn] == nil {
 		o.Seed = uint64(r.known.random.Runs)
-		if r.simulators[turn], err = random.New(ctx, r.Program, o, quiet); err != nil {
+		if r.simulators[turn], err = random.New(ctx, r.problem.Program, o, quiet); err != nil {
 			return err
 		}
 	}
@@ -86,20 +88,18 @@ func (r *simulation) try(ctx context.Context, turn int) (err error) {
 		r.known.grows(largestVarying(run.Lineage), datalog.Position{})
 	}
 	if !run.Fails {
-		r.known.samples.addRun(r.Program, run.Lineage)
-		r.known.random.Runs++
-		r.known.random.Rounds = max(r.known.random.Rounds, spec.EOT)
+		r.known.addRandomRun(run.Lineage, spec, run.Faults)
 		return nil
 	}
 	// Under given bounds, there is no longer run.
-	found := &violation{spec: spec, faults: slices.Clone(run.Faults), final: run.Final || !r.open()}
+	found := &violation{spec: spec, faults: slices.Clone(run.Faults), final: run.Final || !r.problem.open()}
 	later, err := r.known.pursue(ctx, found)
 	switch {
 	case err != nil:
 	case later.Clears == 0:
-		r.known.accept(found)
+		r.known.accept(ctx, found)
 		r.found = true
-	case r.OpenEOT: // later runs get more time to recover
+	case r.problem.OpenEOT: // later runs get more time to recover
 		r.slack += later.Clears - spec.EOT + r.slack/2
 		clear(r.simulators)
 	}

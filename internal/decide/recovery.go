@@ -15,7 +15,7 @@ type RecoverySearch int
 // The values of [Options.Recovery].
 const (
 	FullRecovery  RecoverySearch = iota // the rest of the effort; for an answer that a program can read
-	BriefRecovery                       // a tenth of the effort
+	BriefRecovery                       // a sixteenth of the effort
 	SkipRecovery                        // for a caller that ignores the recovery time
 )
 

@@ -3,55 +3,40 @@ package decide
 import (
 	"cmp"
 	"context"
+	"errors"
 
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/verify"
 )
 
 // This file certifies the never invariants beyond the bounds of the verdict. A violation of them is in every
 // longer run too, so the first rounds of any search are a complete search of shorter runs.
 
-// searchSafeRounds climbs a ladder for only the never invariants. Each of its rungs has faults until the last
-// round, whereas the rounds that other invariants need for recovery can keep all faults early.
-func (s *scheduler) searchSafeRounds(turns context.Context) {
-	var spent meter.Work
-	limited, cancel := meter.WithLimit(meter.Counting(turns, &spent), s.budget.fifths(allowedFifths))
-	defer cancel()
-	ctx, stop := until(limited, s.safetySettled)
-	defer stop()
-	part := newLadder(s.part(s.selecting(NeverNames(s.Program))))
+// deepenSafety is iterative deepening for only the never invariants. It has faults until the last round,
+// whereas the rounds that other invariants need for recovery can keep all faults early.
+func deepenSafety(ctx context.Context, problem *setup, known *findings, expected func() forecast) {
+	part := problem.variant(problem.selecting(NeverNames(problem.Program)))
+	own := newFindings(part)
 	report := func() (enough bool) {
-		if part.known.passes() {
-			s.known.safeRung = part.known.largest()
-		}
-		s.known.raiseSafeBounds(part.known.safeBounds)
-		return s.safetySettled()
+		known.certifySafety(own)
+		return false
 	}
-	available := func() meter.Work { return s.budget.fifths(plannedFifths) - spent }
-	plan := &allowance{available: available, contested: s.guide.applies}
-	_ = part.climb(ctx, report, plan) // the other searches report the limit
+	// The search of the whole spec reports the limit.
+	if errors.Is(newDeepening(part, own, &status{}).deepen(ctx, report, expected), meter.ErrExhausted) {
+		worktrace.Report(ctx, worktrace.Exhausted)
+	}
 	report()
-	s.known.takeFindings(turns, part.known)
+	known.takeFindings(ctx, own)
 }
 
-// searchSafeRuns tries guided runs for only the never invariants.
-func (s *scheduler) searchSafeRuns(turns context.Context) {
-	limited, cancel := meter.WithLimit(turns, s.budget.work/safeRunsPart)
-	defer cancel()
-	ctx, stop := until(limited, s.safetySettled)
-	defer stop()
-	runs := &guide{search: s.search, onlyNever: true}
-	if !s.safetySettled() && runs.run(ctx) {
-		s.awaitRivals(ctx)
+// certifySafety records the bounds that a search of only the never invariants has certified.
+func (f *findings) certifySafety(part *findings) {
+	if part.passes() {
+		f.safeVerdict = part.largest()
 	}
-}
-
-// safetySettled reports whether a separate search of the never invariants could add nothing.
-func (s *scheduler) safetySettled() bool {
-	proved := s.known.safe != nil || s.known.provesSafety || s.known.recovers
-	covered := s.ladder.atTop && s.known.passes()
-	return proved || covered || s.known.simulated != nil
+	f.raiseSafeBounds(part.safeBounds)
 }
 
 // noteSafeRounds records the bounds under which a search, finished or not, has certified the never invariants.

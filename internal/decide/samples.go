@@ -7,6 +7,8 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/internal/spec/clause"
 	"molly/internal/spec/counter"
 	"molly/verify"
@@ -20,6 +22,7 @@ type samples struct {
 	fired     map[datalog.Position]int // by clause, its earliest time
 	premises  []*premise               // of the invariants
 	sequences []*observedSequence
+	reached   map[string]Run // by claim, the first run that reaches it
 }
 
 // premise is a kind of tuple without which an invariant is vacuous.
@@ -41,7 +44,7 @@ func (x *samples) prepare(p *datalog.Program) {
 		return
 	}
 	x.prepared = true
-	x.fired = map[datalog.Position]int{}
+	x.fired, x.reached = map[datalog.Position]int{}, map[string]Run{}
 	for i := range p.Rules {
 		x.written = append(x.written, clause.IsWritten(p, &p.Rules[i]))
 	}
@@ -51,6 +54,12 @@ func (x *samples) prepare(p *datalog.Program) {
 	for _, s := range counter.Sequences(p) {
 		x.sequences = append(x.sequences, &observedSequence{Sequence: s})
 	}
+}
+
+// sequencesOf returns the values that the counters of the program have produced so far.
+func (x *samples) sequencesOf(p *datalog.Program) []*observedSequence {
+	x.prepare(p)
+	return x.sequences
 }
 
 // exercise reports whether the runs make an invariant non-vacuous. As in a verdict, each premise of a never rule
@@ -84,7 +93,7 @@ func (x *samples) matches(wanted premise) bool {
 }
 
 // addRun records a run of the given program.
-func (x *samples) addRun(p *datalog.Program, run *eval.Lineage) {
+func (x *samples) addRun(p *datalog.Program, run *eval.Lineage, scenario Run) {
 	x.prepare(p)
 	seen := make([]bool, len(x.written))
 	for id := range eval.FiringID(run.Firings()) { // in the order of time
@@ -103,11 +112,23 @@ func (x *samples) addRun(p *datalog.Program, run *eval.Lineage) {
 		}
 	}
 	for _, wanted := range x.premises {
-		accepted := func(f eval.FactID) bool { return wanted.accepts(run.Args(f)) }
-		for time := 1; time <= run.EOT() && !wanted.matched; time++ {
-			wanted.matched = slices.ContainsFunc(run.At(wanted.relation, time), accepted)
+		wanted.matched = wanted.matched || everHolds(run, wanted.relation, wanted.accepts)
+	}
+	for _, claim := range p.Claims() {
+		if _, known := x.reached[claim.Name]; !known && everHolds(run, claim.Relation, claim.Has) {
+			x.reached[claim.Name] = Run{Spec: scenario.Spec, Faults: slices.Clone(scenario.Faults)}
 		}
 	}
+}
+
+// everHolds reports whether a run has an accepted tuple of a relation in some round.
+func everHolds(run *eval.Lineage, relation datalog.RelID, accepts func([]datalog.Value) bool) bool {
+	for time := 1; time <= run.EOT(); time++ {
+		if slices.ContainsFunc(run.At(relation, time), func(f eval.FactID) bool { return accepts(run.Args(f)) }) {
+			return true
+		}
+	}
+	return false
 }
 
 // addValues records the value that a firing produces, if its rule is a counter.
@@ -125,13 +146,20 @@ func (x *samples) addValues(l *eval.Lineage, f eval.Firing) {
 	}
 }
 
-// addGuidedRuns replays the examples of the guided runs, whose engine keeps no lineage.
-func (g *guide) addGuidedRuns(ctx context.Context) {
-	if g.runs == nil {
+// replayGuidedRuns adds the examples of the guided runs, whose engine keeps no lineage, to the samples of
+// an answer that cites them.
+func (s *scheduler) replayGuidedRuns(ctx context.Context) {
+	if s.guide.runs == nil || !s.problem.open() || s.known.decided() || s.known.simulated != nil {
 		return
 	}
-	for _, example := range g.runs.Examples() {
-		r, err := g.prepare(g.boundsOf(example), example.Faults)
+	// The witnesses and the rest of the coverage need some of the work that is left.
+	ctx, cancel := meter.WithLimit(ctx, min(s.budget.effort/partialPart, s.budget.left()/2))
+	defer cancel()
+	ctx, end := worktrace.Begin(ctx, string(coverageSearch))
+	defer end()
+	for _, example := range s.guide.runs.Examples() {
+		spec := s.problem.boundsOf(example)
+		r, err := s.problem.prepare(spec, example.Faults)
 		if err != nil {
 			continue
 		}
@@ -139,6 +167,6 @@ func (g *guide) addGuidedRuns(ctx context.Context) {
 		if err != nil {
 			return // a limit only understates what the runs have covered
 		}
-		g.known.samples.addRun(g.Program, run.Lineage)
+		s.known.samples.addRun(s.problem.Program, run.Lineage, Run{Spec: spec, Faults: example.Faults})
 	}
 }

@@ -3,133 +3,188 @@ package decide
 import (
 	"cmp"
 	"context"
-	"errors"
-	"slices"
+	"math"
 	"time"
 
-	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/verify"
 )
 
 // scheduler lets the searches of one problem take turns. They never run at the same time, and know
-// of each other only through their findings.
+// of each other only through their findings. Only the scheduler knows them all.
 type scheduler struct {
-	search
-	ladder *ladder // it certifies the bounds of the answer
-	prover *prover
-	guide  *guide
+	problem *setup
+	known   *findings
+	budget  *budget
+	status  *status
 
-	running     int  // the engines of the account effort that have not ended
-	begun       bool // some engine has had a turn
-	ladderEnded bool
-	timed       bool // the context has a deadline
-	start       time.Time
-	early       *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
+	// The searches whose state outlasts the turns.
+	deepening *deepening // it certifies the bounds of the answer
+	prover    *prover
+	guide     *guide
+
+	plan       plan
+	running    []engine // those of the plan that apply
+	work       map[search]*meter.Work
+	ended      map[search]bool
+	scopesWait bool // for the end of the proof
+	begun      bool // some search has had a turn
+	timed      bool // the context has a deadline
+	start      time.Time
+	early      *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
+}
+
+// An engine is a search with the rules for its turns.
+type engine struct {
+	name     search
+	applies  bool
+	run      func(context.Context)
+	share    func() meter.Work // the length of its next turn
+	needless func() bool       // ends it early; may be nil
+	account  *meter.Work       // counts its work
 }
 
 func newScheduler(p Problem) *scheduler {
-	s := newSearch(p)
-	return &scheduler{search: s, ladder: newLadder(s), prover: &prover{search: s}, guide: &guide{search: s}}
+	problem := newSetup(p)
+	known := newFindings(problem)
+	s := &scheduler{problem: problem, known: known, budget: &budget{}, status: &status{known: known}}
+	s.deepening = newDeepening(problem, known, s.status)
+	s.prover = &prover{problem: problem, known: known, recovers: s.limitToRecovery}
+	s.guide = &guide{problem: problem, known: known}
+	return s
 }
 
-// race lets the engines that apply take turns.
-func (s *scheduler) race(ctx context.Context, work meter.Work, engines []engine) {
-	s.budget.work = work
+// race lets the searches of a plan take turns.
+func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) {
+	s.plan, s.work, s.ended = searches, map[search]*meter.Work{}, map[search]bool{}
+	s.budget.effort, s.guide.effort = effort, effort
+	s.budget.turns = meter.NewBudget(s.budget.turnsWork())
 	s.start = time.Now()
-	s.budget.effortLeft = meter.NewBudget(work)
-	s.budget.extraLeft = meter.NewBudget(work / extraPart)
 	_, s.timed = ctx.Deadline()
-	outOfTurn, cancel := s.budget.charging(ctx, effort)
-	defer cancel()
-	s.budget.outOfTurn = outOfTurn
 	var tasks []meter.Task
-	for _, e := range engines {
-		if e.applies {
-			tasks = append(tasks, s.task(e))
+	for _, e := range s.engines() {
+		s.work[e.name] = new(meter.Work)
+		if e.applies && searches.has(e.name) {
+			s.running = append(s.running, e)
+			tasks = append(tasks, meter.Task{Share: e.share, Run: func(turn context.Context) bool { return s.run(turn, e) }})
 		}
 	}
 	meter.Interleave(s.status.publishingShare(ctx, s.budget), tasks...)
-	if !s.begun { // the context had ended, and the first engine reports that limit
+	if !s.begun { // the context had ended, and the first search reports that limit
 		tasks[0].Run(ctx)
 	}
-	// The searches check each other: no pass can stand beside a violation that no longer run clears.
-	holds := s.known.proof != nil || (s.known.bounded != nil && s.known.bounded.Kind == verify.Certified)
-	if i := slices.IndexFunc(s.known.violations, func(v *violation) bool { return v.final }); holds && i >= 0 {
-		s.known.err = &verify.InternalError{Text: "a run contradicts the pass: " + failure.Names(s.known.violations[i].faults)}
-	}
-	if s.known.found != nil || s.known.proof != nil {
-		s.known.limit = nil
-	} else if s.known.noProof == "" {
-		s.known.noProof = DescribeLimit(cmp.Or(context.Cause(ctx), meter.ErrExhausted))
-	}
+	s.known.endTurns(cmp.Or(context.Cause(ctx), meter.ErrExhausted))
 }
 
-func (s *scheduler) task(e engine) meter.Task {
-	if e.account == effort {
-		s.running++
-	}
-	run := func(turn context.Context) bool {
-		s.begun = true
-		ctx, cancel := s.budget.charging(turn, e.account)
+// run runs one search, and reports whether the others are now unnecessary.
+func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
+	s.begun = true
+	ctx = meter.Counting(meter.Counting(ctx, e.account), s.work[e.name])
+	if e.name != boundedSearch {
+		limited, cancel := s.budget.turns.Limit(ctx)
 		defer cancel()
-		e.run(ctx)
-		if e.account == effort {
-			s.running--
-			if s.running == 0 {
-				s.limitExtra(ctx.Err() != nil)
+		ctx = limited
+	}
+	if e.needless != nil {
+		needed, cancel := until(ctx, e.needless)
+		defer cancel()
+		ctx = needed
+	}
+	if e.needless == nil || !e.needless() {
+		traced, end := worktrace.Begin(ctx, string(e.name))
+		e.run(traced)
+		end()
+	}
+	s.ended[e.name] = true
+	// The counterexample of a run stands once no exact search can offer a minimal one.
+	unrivaled := s.problem.open() && s.known.simulated != nil && !s.exactSearchesRun()
+	return s.known.decided() || unrivaled
+}
+
+// active reports whether a search has turns, or waits for them.
+func (s *scheduler) active(name search) bool {
+	for _, e := range s.running {
+		if e.name == name {
+			return !s.ended[name]
+		}
+	}
+	return false
+}
+
+// exactSearchesRun reports whether a search that can support a pass under open bounds is active.
+func (s *scheduler) exactSearchesRun() bool {
+	for _, e := range s.running {
+		if e.account == &s.budget.exact && !s.ended[e.name] {
+			return true
+		}
+	}
+	return false
+}
+
+// forecast returns the work that a search can still expect.
+func (s *scheduler) forecast(name search) func() forecast {
+	return func() forecast {
+		var own, all meter.Work
+		for _, e := range s.running {
+			if !s.ended[e.name] {
+				all += e.share()
+			}
+			if e.name == name {
+				own = e.share()
 			}
 		}
-		// The counterexample of a random run stands once no exact search can offer a minimal one.
-		unrivaled := s.open() && s.running == 0 && s.known.simulated != nil
-		return s.known.decided() || unrivaled
-	}
-	return meter.Task{Run: run, Share: func() meter.Work { return e.share() * meter.Quantum }}
-}
-
-// limitExtra decides how long the other engines continue after the exact searches have ended.
-func (s *scheduler) limitExtra(exhausted bool) {
-	switch {
-	case s.known.passes() && s.ladder.atTop:
-		s.budget.extraLeft.Lower(meter.Quantum - s.budget.extraWork) // without a proof, a pass waits for their first turn
-	case s.known.passes() && s.Program.OnlyClaims() && s.known.largest().ClaimsFail():
-		// They could only find an error, and there is no pass for it to contradict.
-		s.budget.extraLeft.Lower(s.budget.work / gracePart)
-	case TooLarge(s.known.limit):
-		if !s.known.exercised() {
-			s.budget.extraLeft.Take(s.budget.effortLeft) // only they can still tell anything
+		left := s.budget.turns.Left()
+		f := forecast{likely: left / max(all, 1) * own, most: math.MaxInt64}
+		if s.budget.hard() && s.guide.applies() { // they can use what this search leaves
+			f.most = max(f.likely, left/2)
 		}
-	case !exhausted:
-		s.budget.extraLeft.Lower(s.budget.work / gracePart)
+		return f
 	}
 }
 
-// searchLadder certifies growing bounds. Once the ladder can go no further, guided runs take its turns.
-func (s *scheduler) searchLadder(ctx context.Context) {
-	s.known.limit = s.ladder.climbWithinShare(ctx, s.guide.applies, func() {
-		lent, cancel := meter.WithLimit(ctx, s.budget.work/lentPart)
+// limitToRecovery is called once a proof lacks only its recovery time.
+func (s *scheduler) limitToRecovery(recovery RecoverySearch) {
+	s.budget.turns.Lower(recovery.work(s.budget.effort))
+	s.status.announce(SearchingRecovery)
+}
+
+func (s *scheduler) searchGiven(ctx context.Context) {
+	overdue := func() bool { return s.budget.given > s.budget.effort }
+	searchGiven(ctx, s.problem, s.known, overdue)
+}
+
+func (s *scheduler) deepen(ctx context.Context) { s.deepening.run(ctx, s.forecast(wholeDeepening)) }
+
+func (s *scheduler) deepenSafety(ctx context.Context) {
+	deepenSafety(ctx, s.problem, s.known, s.forecast(safetyDeepening))
+}
+
+func (s *scheduler) proveSafety(ctx context.Context) {
+	s.status.announce("proving safety")
+	proveSafety(ctx, s.problem, s.known)
+}
+
+func (s *scheduler) proveScopes(ctx context.Context) {
+	if NeverNames(s.problem.Program) == nil { // pre and post can state safety too, but rarely do
+		limited, cancel := meter.WithLimit(ctx, s.budget.effort/partialPart)
 		defer cancel()
-		s.replaceLadder(lent)
-	})
-	if s.ladder.atTop && !s.known.witnessClaims() {
-		s.ladder.fillGaps(ctx)
+		ctx = limited
 	}
-	s.ladderEnded = true
-	outgrown := errors.Is(s.known.limit, meter.ErrExhausted) || TooLarge(s.known.limit)
-	if outgrown && !s.ladder.atTop {
-		s.replaceLadder(ctx)
+	prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(scopeProofs)}
+	if prover.run(ctx) || !s.active(wholeProof) {
+		return
 	}
-}
-
-func (s *scheduler) replaceLadder(ctx context.Context) {
-	if !s.known.decided() && !s.known.recovers {
-		s.status.announce("trying guided runs")
-		s.searchGuided(ctx)
+	// Nothing could be lowered yet, but the proof may still fail because of a value that a cap can limit.
+	s.scopesWait = true
+	meter.Yield(ctx)
+	if ctx.Err() == nil {
+		prover.run(ctx)
 	}
 }
 
-func (s *scheduler) searchSafety(ctx context.Context) {
-	(&safetyProver{search: s.search}).run(ctx, &s.prover.result)
+func (s *scheduler) searchDeep(ctx context.Context) {
+	searchDeep(ctx, s.problem, s.known, s.deepening.last)
 }
 
 func (s *scheduler) searchGuided(ctx context.Context) {
@@ -139,20 +194,20 @@ func (s *scheduler) searchGuided(ctx context.Context) {
 }
 
 func (s *scheduler) searchRandomly(ctx context.Context) {
-	if newSimulation(s.search).run(ctx) {
+	if newSimulation(s.problem, s.known).run(ctx) {
 		s.awaitRivals(ctx)
 	}
 }
 
 // awaitRivals follows the counterexample of a run. It gives the exact searches a little longer to find a minimal one.
 func (s *scheduler) awaitRivals(ctx context.Context) {
-	if s.known.decided() {
-		return
-	}
-	s.budget.effortLeft.Lower(s.budget.work/gracePart - s.budget.exactWork)
-	if s.given() && s.known.limit == nil { // the exact search may continue until a timeout, which leaves no time to shrink
+	switch {
+	case s.known.decided():
+	case s.problem.open():
+		s.budget.turns.Lower(s.budget.effort/gracePart - s.budget.exact)
+	case s.known.limit == nil: // the exact search may continue until a timeout, which leaves no time to shrink
 		early, err := s.minimizer().simulatedVerdict(ctx)
 		s.early = early
-		s.known.err = cmp.Or(s.known.err, err) // another search can have failed meanwhile
+		s.known.fail(err)
 	}
 }

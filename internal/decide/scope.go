@@ -16,7 +16,9 @@ import (
 type Scope struct {
 	// Constants has the lowered constants of the spec, such as MaxTerm=3.
 	Constants []string
-	// Proof is that of the program with those constants. Its options have the caps, if any.
+	// Roles has the roles that have fewer nodes than in the spec.
+	Roles []dedalus.Role
+	// Proof is that of the program with those constants and roles. Its options have the caps, if any.
 	Proof *prove.Result
 	// Properties names the invariants that it proves and exercises, and the claims that it reaches.
 	// If the program has others, the command for the proof must select these.
@@ -63,6 +65,9 @@ func (l *limit) binds() bool { return l.Constant == "" || l.values[0] < l.Limit 
 // limits define a scope.
 type limits []*limit
 
+// bind reports whether some limit is lower than the spec's own.
+func (list limits) bind() bool { return slices.ContainsFunc(list, (*limit).binds) }
+
 // raise admits one more value of the sequence that has the fewest. It reports whether any limit
 // could rise, and some still binds.
 func (list limits) raise() bool {
@@ -77,7 +82,7 @@ func (list limits) raise() bool {
 	}
 	lowest.values = lowest.values[1:]
 	lowest.raised++
-	return slices.ContainsFunc(list, (*limit).binds)
+	return list.bind()
 }
 
 // settings returns the constants and caps. If sequences share one, it admits the values of each.

@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/internal/decide"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
@@ -86,7 +87,7 @@ func TestLawScopesHold(t *testing.T) {
 			first: 10 * (number % 4), step: 1 + number%7, claimed: 1 + number/2%3,
 			flawed: []int{0, 0, 0, 5, 0}[number%5],
 		}
-		var last decide.Worth
+		var last decide.Coverage
 		for _, work := range []meter.Work{meter.Second / 8, meter.Second / 2, 2 * meter.Second} {
 			var spent meter.Work
 			counted := meter.Counting(t.Context(), &spent)
@@ -101,7 +102,7 @@ func TestLawScopesHold(t *testing.T) {
 			if !refuted && work >= meter.Second && spent > work*3/2 {
 				t.Errorf("work %d: spent %d\n%s", work, spent, s)
 			}
-			last = decide.WorthOf(answer)
+			last = decide.CoverageOf(answer)
 			if last.Scope == nil {
 				continue
 			}
@@ -133,5 +134,53 @@ func TestFalseScopesAreRejected(t *testing.T) {
 		if s.objection(t, &decide.Scope{Constants: []string{"Max=3"}, Proof: proof}) == "" {
 			t.Errorf("Max=3 is accepted for\n%s", s)
 		}
+	}
+}
+
+// auction has clients whose bids grow up to a constant, so it is finite, but too large for a quick proof.
+const auction = `
+	const MaxBid = 12;
+	role house = "h";
+	role bidder = "a", "b", "c";
+	persistent bid(B, K) key(B) default 0 at bidder, offers;
+	may raises(B) :- bid(B, K), K < MaxBid;
+	bid(B, K + 1)@next, offers(H, B, K + 1)@async :- raises(B), bid(B, K), house(H);
+	volume(H, sum<K>) :- offers(H, _, K);
+	price(H, max<K>) :- offers(H, _, K);
+	never("invented bid") :- volume(H, N), price(H, K), N > 3 * K * K;`
+
+// scopesWithin returns the scopes that a search proves within some work, the first one first.
+func scopesWithin(t *testing.T, text string, work meter.Work) (scopes []string, last *decide.Scope) {
+	t.Helper()
+	var trace worktrace.Trace
+	answer, err := decide.DecideWithin(trace.Attach(t.Context()), openProblem(t, text), decide.WithoutDeepening(decide.Options{}), work)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if decide.ProofOf(answer) != nil {
+		t.Fatal("Decide has proved the whole spec; want a proof that is too slow")
+	}
+	for _, search := range trace.Searches() {
+		for _, attempt := range search.Nested {
+			if search.Name == "proofs of scopes" && attempt.Outcome == worktrace.ProvedSafety {
+				scopes = append(scopes, attempt.Name)
+			}
+		}
+	}
+	return scopes, decide.CoverageOf(answer).Scope
+}
+
+func TestASlowProofGetsAScope(t *testing.T) {
+	scopes, last := scopesWithin(t, "// molly: crashes=0"+auction, meter.Second/4)
+	if len(scopes) < 2 || scopes[0] != "MaxBid=1,bidder=a,b" || scopes[1] != "MaxBid=1" || last.Roles != nil {
+		t.Errorf("got the scopes %q and the answer %+v; want MaxBid=1 with two bidders, and then with all", scopes, last)
+	}
+}
+
+func TestAScopeKeepsTheClientsThatAClaimNeeds(t *testing.T) {
+	const claim = `sometimes("all bid") :- house(H), offers(H, "a", _), offers(H, "b", _), offers(H, "c", _);`
+	scopes, _ := scopesWithin(t, "// molly: crashes=0"+auction+claim, meter.Second/4)
+	if len(scopes) == 0 || scopes[0] != "MaxBid=1" {
+		t.Errorf("got the scopes %q; want MaxBid=1 with all bidders first", scopes)
 	}
 }

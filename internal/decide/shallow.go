@@ -17,19 +17,19 @@ import (
 	"molly/internal/spec/clause"
 )
 
-// This file finds the rules that a pass without a proof does not cover, in the evaluation of its largest rung.
+// This file finds the rules that a pass without a proof does not cover, in the evaluation of its largest bounds.
 
 // outOfReach returns the value of [Answer.OutOfReach]. With the context's error, that can lack some rules.
 func (c *conclusion) outOfReach(ctx context.Context, enabled []*datalog.Rule) ([]*datalog.Rule, error) {
 	spec := c.known.largest().Spec
 	covered := spec.EOT // the bounds admit the beginning of every run up to this time
-	if c.OpenEFF {
+	if c.problem.OpenEFF {
 		covered = spec.EFF
 	}
 	firstFiring := func(r *datalog.Rule) int { return cmp.Or(c.known.samples.fired[r.Pos], math.MaxInt) }
 	late := slices.DeleteFunc(c.withSampled(enabled), func(r *datalog.Rule) bool { return firstFiring(r) < covered })
 	slices.SortStableFunc(late, func(a, b *datalog.Rule) int { return cmp.Compare(firstFiring(a), firstFiring(b)) })
-	return c.turns.ladder.space.cannotFire(ctx, late)
+	return c.turns.deepening.space.cannotFire(ctx, late)
 }
 
 // withSampled adds the other clauses that a random run has fired, such as the views of an invariant.
@@ -39,7 +39,7 @@ func (c *conclusion) withSampled(clauses []*datalog.Rule) []*datalog.Rule {
 		listed[r.Pos] = true
 	}
 	for i, written := range c.known.samples.written {
-		if r := &c.Program.Rules[i]; written && c.known.samples.fired[r.Pos] > 0 && !listed[r.Pos] {
+		if r := &c.problem.Program.Rules[i]; written && c.known.samples.fired[r.Pos] > 0 && !listed[r.Pos] {
 			listed[r.Pos] = true
 			list = append(list, r)
 		}
@@ -111,7 +111,7 @@ func DescribeShallow(a *Answer) string {
 		sentences = append(sentences, fmt.Sprintf("%s cannot fire within these bounds: %s.",
 			numeral.Count(len(a.OutOfReach), "rule"), strings.Join(list, ", ")))
 	}
-	if limit := a.worth.Unfinished; limit != nil {
+	if limit := a.coverage.Unfinished; limit != nil {
 		sentences = append(sentences, fmt.Sprintf("The search for rules that cannot fire did not finish: %s.", DescribeLimit(limit)))
 	}
 	return strings.Join(sentences, " ")

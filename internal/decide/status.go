@@ -15,7 +15,7 @@ type status struct {
 	known   *findings
 	send    func(string) // may be nil
 	step    string
-	percent int // of the work that the engines may take
+	percent int // of the work that the turns may take
 }
 
 // announce reports a new step.
@@ -24,8 +24,9 @@ func (s *status) announce(step string) {
 	s.publish()
 }
 
-func (s *status) announceRung(spec failure.Spec) {
+func (s *status) announceBounds(spec failure.Spec) {
 	switch {
+	case s.send == nil:
 	case s.known.found != nil:
 		s.announce("minimizing it")
 	case !s.known.seeksRecovery():
@@ -40,8 +41,8 @@ func (s *status) publishingShare(ctx context.Context, b *budget) context.Context
 	}
 	return meter.With(ctx, func(work meter.Work) {
 		meter.Charge(ctx, work)
-		allowed := max(b.work+b.work/extraPart, 1)
-		percent := int(min(100*(b.exactWork+b.extraWork)/allowed, 100))
+		allowed := max(b.turnsWork(), 1)
+		percent := int(min(100*(b.exact+b.sampled)/allowed, 100))
 		if percent > s.percent {
 			s.percent = percent
 			s.publish()
@@ -73,11 +74,11 @@ func (s *status) bestAnswer() string {
 		return "proved"
 	case s.known.recovers:
 		return "proved (Ctrl-C keeps it)"
-	case s.known.safe != nil || s.known.provesSafety:
+	case s.known.provesSafety():
 		return "safety is proved"
 	case s.known.passes():
 		return "certified for " + numeral.Count(s.known.largest().Spec.EOT, "round")
-	case s.known.safeBounds.EOT > 0 && NeverNames(s.known.Program) != nil:
+	case s.known.safeBounds.EOT > 0 && NeverNames(s.known.problem.Program) != nil:
 		return "safe for " + numeral.Count(s.known.safeBounds.EOT, "round")
 	}
 	return "no answer yet"

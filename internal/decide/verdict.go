@@ -11,19 +11,24 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/verify"
 )
 
 // conclusion turns the findings into an answer, once the turns have ended.
 type conclusion struct {
-	search
 	Answer
-	turns       *scheduler
+	problem *setup
+	known   *findings
+	budget  *budget
+	status  *status
+	turns   *scheduler
+
 	sampledOnly bool // see restsOnRandomRuns
 }
 
 func newConclusion(s *scheduler) *conclusion {
-	return &conclusion{search: s.search, turns: s, Answer: Answer{Verdict: s.early}}
+	return &conclusion{problem: s.problem, known: s.known, budget: s.budget, status: s.status, turns: s}
 }
 
 // conclude presents the strongest evidence as the verdict. That may take the effort again.
@@ -31,48 +36,45 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 	if c.known.err != nil {
 		return c.known.err
 	}
-	ctx, cancel := meter.WithLimit(parent, c.budget.work)
+	ctx, cancel := meter.WithLimit(parent, c.budget.effort)
 	defer cancel()
 	var modest *verify.Verdict
-	b, insufficient := grade(c.asked, c.known.evidence, false)
+	b, why := grade(c.problem.asked, c.known.evidence, false)
 	holds := b == byProof || b == byBounds
-	if o.Modest && holds && insufficient == "" {
-		modest = c.turns.ladder.modest(ctx, o.prompt)
-		c.resolve(parent) // its searches can see a violation too
+	if o.Modest && holds && why.kind == NoShortfall {
+		modest = c.modestVerdict(ctx, o)
+		c.turns.resolve(parent) // its searches can see a violation too
 	}
-	c.known.interrupted = context.Cause(parent)
-	b, _ = grade(c.asked, c.known.evidence, false)
+	c.known.interrupt(context.Cause(parent))
+	b, _ = grade(c.problem.asked, c.known.evidence, false)
+	// The coverage comes first, because listing the inputs for the verdict can use up the work that is left.
+	assessed := (b == byBounds || b == byUnresolved || b == noBasis) && c.problem.open() && c.turns.plan.has(coverageSearch)
+	if assessed {
+		c.assess(ctx, b == byBounds)
+	}
 	switch b {
 	case byGiven:
 		c.Verdict = c.known.bounded
-	case byExact:
-		c.Verdict = c.turns.minimizer().minimize(ctx, o.Fix)
-	case byRandom:
-		if c.Verdict == nil { // see [scheduler.awaitRivals]
-			c.Verdict, err = c.turns.minimizer().simulatedVerdict(ctx)
-		}
+	case byExact, byRandom:
+		c.Verdict, err = c.counterexample(ctx, o.Fix)
 	case byProof:
-		c.minimizeWitnesses(ctx)
+		c.known.minimizeWitnesses(ctx, c.budget.exact)
 		c.Verdict = modest
 		if modest == nil {
-			c.Verdict, err = c.proofVerdict(ctx)
+			c.Verdict, err = presenting(ctx, c.proofVerdict)
 		}
 	case byUnresolved:
-		c.Verdict, err = c.unresolvedVerdict(ctx)
+		c.Verdict, err = presenting(ctx, c.unresolvedVerdict)
 	case byBounds:
 		c.Verdict = cmp.Or(modest, c.known.largest())
 	case noBasis:
-		c.Verdict, err = c.unknownVerdict(ctx)
+		c.Verdict, err = presenting(ctx, c.unknownVerdict)
 	}
 	if err := cmp.Or(c.known.err, err); err != nil {
 		return err
 	}
-	if (b == byBounds || b == byUnresolved || b == noBasis) && c.open() && !c.terse {
-		c.assess(ctx, b == byBounds)
-	}
-	if b == byExact || b == byRandom {
-		c.Verdict = c.turns.minimizer().withoutPassing(ctx, c.Verdict)
-		c.Verdict = c.turns.minimizer().withRepetition(ctx, c.Verdict)
+	if assessed {
+		c.noteWitnesses()
 	}
 	if c.known.bounded != nil {
 		c.Verdict.Spec = c.known.bounded.Spec // with the caller's list of inputs
@@ -81,14 +83,43 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 	return c.known.err
 }
 
+// presenting traces the work of building a verdict that no bounded search has supplied.
+func presenting(ctx context.Context, build func(context.Context) (*verify.Verdict, error)) (*verify.Verdict, error) {
+	ctx, end := worktrace.Begin(ctx, "preparing the verdict")
+	defer end()
+	return build(ctx)
+}
+
+// interrupt records the cause, if any, with which the caller's context has ended.
+func (f *findings) interrupt(cause error) { f.interrupted = cause }
+
+// counterexample presents the violation that an exact search or a run has found.
+func (c *conclusion) counterexample(ctx context.Context, fix *datalog.Program) (v *verify.Verdict, err error) {
+	ctx, end := worktrace.Begin(ctx, "minimization")
+	defer end()
+	m := c.turns.minimizer()
+	switch {
+	case c.known.found != nil:
+		v = m.minimize(ctx, fix)
+	case c.turns.early != nil: // see [scheduler.awaitRivals]
+		v = c.turns.early
+	default:
+		v, err = m.simulatedVerdict(ctx)
+	}
+	if err := cmp.Or(c.known.err, err); err != nil {
+		return nil, err
+	}
+	return m.withRepetition(ctx, m.withoutPassing(ctx, v)), nil
+}
+
 // restsOnRandomRuns reports whether random runs have found the counterexample, or are all that is known
 // because the spec is too large for a pass.
 func (c *conclusion) restsOnRandomRuns() bool {
 	limit := c.known.limit
 	needsTime := errors.Is(limit, errEndsEarly) || errors.Is(limit, errPostponed)
-	tooHard := !c.turns.ladder.atTop && limit != nil && !needsTime
-	b, insufficient := grade(c.asked, c.known.evidence, false)
-	noPass := b == noBasis || (b == byBounds && (insufficient != "" || c.Verdict.ClaimsFail()))
+	tooHard := !c.turns.deepening.atLast && limit != nil && !needsTime
+	b, why := grade(c.problem.asked, c.known.evidence, false)
+	noPass := b == noBasis || (b == byBounds && (why.kind != NoShortfall || c.Verdict.ClaimsFail()))
 	return b == byRandom || (tooHard && noPass)
 }
 
@@ -97,16 +128,16 @@ func (c *conclusion) unknownVerdict(ctx context.Context) (*verify.Verdict, error
 	if c.known.bounded != nil {
 		return c.known.bounded, nil
 	}
-	p, err := c.Program.ForRuns(ctx, c.Nodes, c.first, nil)
+	p, err := c.problem.Program.ForRuns(ctx, c.problem.Nodes, c.problem.first, nil)
 	if err != nil {
 		return nil, err
 	}
-	v := c.newVerdict(verify.Unknown, c.first, p)
-	v.Reason = Postponed
+	v := c.problem.newVerdict(verify.Unknown, c.problem.first, p)
+	v.Reason = postponedText
 	if c.known.narrowed == everything {
 		v.Reason = DescribeLimit(c.known.limit)
 	}
-	if !c.open() {
+	if !c.problem.open() {
 		v.Strategy = verify.Random
 		v.Executions = c.known.sampled().Runs
 	}
@@ -119,19 +150,20 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 	if lacksRecovery(c.known.proof) && c.known.exercised() {
 		return c.known.largest(), nil
 	}
-	l := &ladder{search: c.search, horizon: 2, slack: c.turns.ladder.recoveryTime()}
+	d := newDeepening(c.problem, c.known, c.status)
+	d.horizon, d.slack = 2, c.turns.deepening.recoveryTime()
 	var witnesses []failure.Fault
 	for _, q := range c.known.proof.Properties {
 		if q.Witness != nil {
 			witnesses = append(witnesses, q.Witness.Scenario...)
-			l.horizon = max(l.horizon, q.Witness.Spec.EOT)
+			d.horizon = max(d.horizon, q.Witness.Spec.EOT)
 		}
 	}
-	if c.OpenEOT {
-		l.slack = max(l.slack, activeUntil(ctx, c.Problem, l.rung(), nil)-l.horizon)
+	if c.problem.OpenEOT {
+		d.slack = max(d.slack, activeUntil(ctx, c.problem.Problem, d.bounds(), nil)-d.horizon)
 	} else {
-		l.horizon = c.Spec.EOT - l.slack
-		c.within = 0 // the proof of a bound covers every crash
+		d.horizon = c.problem.Spec.EOT - d.slack
+		c.problem.within = 0 // the proof of a bound covers every crash
 	}
 	listing := ctx
 	if inv := c.known.proof.Invariant; inv.Interleaved || inv.Abstraction != nil {
@@ -140,11 +172,11 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 		listing, cancel = meter.WithLimit(ctx, meter.Second/100)
 		defer cancel()
 	}
-	p, err := c.Program.ForRuns(listing, c.Nodes, l.rung(), witnesses)
+	p, err := c.problem.Program.ForRuns(listing, c.problem.Nodes, d.bounds(), witnesses)
 	if err != nil {
 		return nil, err
 	}
-	v := c.newVerdict(verify.Certified, l.rung(), p)
+	v := c.problem.newVerdict(verify.Certified, d.bounds(), p)
 	v.Complete = true
 	v.Vacuous = !v.OnlyClaims
 	for _, q := range c.known.proof.Properties {
@@ -173,34 +205,34 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 			v.Properties = append(v.Properties, property)
 		}
 	}
-	c.Vacuity = l.explainVacuity(ctx, v)
+	c.Vacuity = d.explainVacuity(ctx, v)
 	if len(c.known.certified) > 0 {
 		v.Unseen, v.Warnings = c.known.largest().Unseen, c.known.largest().Warnings
 	}
 	if lacksRecovery(c.known.proof) { // nothing has certified these bounds
 		c.runs = v.Spec
-		v.Spec.EOT, v.Spec.EFF, v.Spec.CrashUntil = 0, 0, c.Spec.CrashUntil
+		v.Spec.EOT, v.Spec.EFF, v.Spec.CrashUntil = 0, 0, c.problem.Spec.CrashUntil
 		v.Scenarios, v.Combinations = nil, new(big.Int)
 	}
 	return v, nil
 }
 
 // explainVacuity names the premise that keeps a never rule vacuous. Only a bounded search finds it.
-func (l *ladder) explainVacuity(ctx context.Context, v *verify.Verdict) (list []string) {
+func (d *deepening) explainVacuity(ctx context.Context, v *verify.Verdict) (list []string) {
 	if len(v.PropertiesWith(verify.StatusVacuous)) == 0 {
 		return nil
 	}
 	ctx, cancel := meter.WithLimit(ctx, meter.Second)
 	defer cancel()
-	if l.OpenEOT {
-		l.horizon = max(l.horizon, l.named+modestRounds)
+	if d.problem.OpenEOT {
+		d.horizon = max(d.horizon, d.problem.named+modestRounds)
 	}
-	bounded, _, err := l.probe(ctx, l.rung(), false)
+	bounded, _, err := d.probe(ctx, d.bounds(), false)
 	if err != nil {
 		return nil
 	}
 	for _, q := range bounded.PropertiesWith(verify.StatusVacuous) {
-		if q.Kind == datalog.NeverProperty && slices.Contains(l.known.proof.Vacuous(), q.Name) {
+		if q.Kind == datalog.NeverProperty && slices.Contains(d.known.proof.Vacuous(), q.Name) {
 			list = append(list, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/internal/spec/obligation"
 	"molly/verify"
 	"molly/verify/prove"
@@ -39,7 +40,7 @@ func (s *setup) violationOf(v *verify.Verdict) *violation {
 // [obligation.Follow]. Both times of the result are 0 if the violation is final.
 func (f *findings) pursue(ctx context.Context, v *violation) (later obligation.Future, err error) {
 	if !v.final {
-		later, err = f.follow(ctx, v.spec, v.faults)
+		later, err = f.problem.follow(ctx, v.spec, v.faults)
 	}
 	if later.Clears == 0 {
 		if later.Lasts >= v.later.Lasts {
@@ -51,8 +52,15 @@ func (f *findings) pursue(ctx context.Context, v *violation) (later obligation.F
 	return later, err
 }
 
+// postpone records a violation that a limit has kept from being followed.
+func (f *findings) postpone(v *violation, limit error) {
+	v.limit = limit
+	f.violations = append(f.violations, v)
+}
+
 // accept makes a lasting violation the counterexample.
-func (f *findings) accept(v *violation) {
+func (f *findings) accept(ctx context.Context, v *violation) {
+	worktrace.Report(ctx, worktrace.Refuted)
 	if v.verdict == nil {
 		f.simulated = v
 		return
@@ -69,27 +77,39 @@ func (f *findings) noteFuture(later obligation.Future) {
 	f.repeats = later.Repeats
 }
 
+// lastsUntil records that the counterexample has been followed until some time.
+func (f *findings) lastsUntil(time int) { f.lasts = max(f.lasts, time) }
+
+// dropLoop records that the counterexample no longer depends on a loop of inputs.
+func (f *findings) dropLoop() { f.loops = false }
+
 // resolve returns to the recorded violations of a search without an answer. The end of a turn can
 // have interrupted their longer runs. Afterwards, there is a counterexample, or all that remain
 // are unresolved.
-func (s search) resolve(ctx context.Context) {
-	if s.known.decided() || s.known.simulated != nil {
+func (s *scheduler) resolve(ctx context.Context) {
+	if s.known.decided() || s.known.simulated != nil || s.known.violations == nil {
 		return
 	}
-	ctx, cancel := meter.WithLimit(ctx, s.budget.work/resolvePart)
+	ctx, cancel := meter.WithLimit(ctx, s.budget.effort/runsPart)
 	defer cancel()
-	recorded := s.known.violations
-	s.known.violations = nil
+	ctx, end := worktrace.Begin(ctx, "longer runs")
+	defer end()
+	s.known.pursueAgain(ctx)
+}
+
+func (f *findings) pursueAgain(ctx context.Context) {
+	recorded := f.violations
+	f.violations = nil
 	for _, v := range recorded {
 		switch {
 		case v.limit == nil:
-			s.known.accept(v)
+			f.accept(ctx, v)
 			return
 		case TooLarge(v.limit): // more work would not help
-			s.known.violations = append(s.known.violations, v)
+			f.postpone(v, v.limit)
 		default:
-			if later, err := s.known.pursue(ctx, v); err == nil && later.Clears == 0 {
-				s.known.accept(v)
+			if later, err := f.pursue(ctx, v); err == nil && later.Clears == 0 {
+				f.accept(ctx, v)
 				return
 			}
 		}
@@ -99,19 +119,19 @@ func (s search) resolve(ctx context.Context) {
 // unresolvedVerdict reports the smallest violation whose longer run a limit has ended.
 func (c *conclusion) unresolvedVerdict(ctx context.Context) (*verify.Verdict, error) {
 	open := slices.MinFunc(c.known.violations, func(a, b *violation) int { return len(a.faults) - len(b.faults) })
-	p, err := c.Program.WithScenario(c.Nodes, open.spec, open.faults)
+	p, err := c.problem.Program.WithScenario(c.problem.Nodes, open.spec, open.faults)
 	if err != nil {
 		return nil, err
 	}
-	v := c.newVerdict(verify.Unknown, open.spec, p)
+	v := c.problem.newVerdict(verify.Unknown, open.spec, p)
 	c.Unresolved = &prove.Witness{Spec: v.Spec, Scenario: failure.NewScenario(open.faults...)}
 	// A size limit can prevent this run, which only adds the tuples.
-	if run, _ := c.replayOn(ctx, p, open.spec, open.faults); run != nil {
+	if run, _ := c.problem.replayOn(ctx, p, open.spec, open.faults); run != nil {
 		c.Unresolved.Scenario = run.Findings[0].Scenario
 		c.Unresolved.Violated = run.Findings[0].Violated
 	}
-	c.known.lasts = max(open.later.Lasts, open.spec.EOT)
-	c.known.limit = open.limit
+	c.known.noteFuture(obligation.Future{Lasts: max(open.later.Lasts, open.spec.EOT)})
+	c.known.stoppedBy(open.limit)
 	v.Reason = (&UndecidedError{Time: c.known.lasts, Limit: open.limit}).Error()
 	return v, nil
 }

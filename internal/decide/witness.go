@@ -8,34 +8,36 @@ import (
 	"molly/failure"
 	"molly/hazard/solver"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/internal/random"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
 // witnessClaims accepts a proof once each claim has a witness within the given bound, and reports whether
-// it has. The prover knows no bounds, so the ladder may have to supply such a witness.
-func (f *findings) witnessClaims() bool {
+// it has. The prover knows no bounds, so a bounded search may have to supply such a witness.
+func (f *findings) witnessClaims(ctx context.Context) bool {
 	proof := f.unwitnessed
 	if proof == nil {
 		return false
 	}
 	for i, q := range proof.Properties {
-		if q.Witness == nil || f.verdictOnly {
+		if q.Witness == nil || f.problem.onlyViolations {
 			continue
 		}
 		candidates := append([]*prove.Witness{q.Witness}, f.certifiedWitnesses(q.Name)...)
-		fitting := slices.IndexFunc(candidates, func(w *prove.Witness) bool { return f.withinBound(w, proof.Recovery) })
+		fitting := slices.IndexFunc(candidates, func(w *prove.Witness) bool { return f.problem.withinBound(w, proof.Recovery) })
 		if fitting < 0 {
 			return false
 		}
 		proof.Properties[i].Witness = candidates[fitting]
 	}
 	f.proof = proof
+	worktrace.Report(ctx, worktrace.Proved)
 	return true
 }
 
-// certifiedWitnesses returns the runs in which the ladder has reached a claim.
+// certifiedWitnesses returns the runs in which iterative deepening has reached a claim.
 func (f *findings) certifiedWitnesses(claim string) (list []*prove.Witness) {
 	for _, v := range f.certified {
 		for _, q := range v.PropertiesWith(verify.StatusReached) {
@@ -63,18 +65,28 @@ func (s *setup) withinBound(w *prove.Witness, recovery int) bool {
 // Prove is [prove.Prove] with minimized witnesses.
 func Prove(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
 	var work meter.Work
-	r, err := prove.Prove(meter.Counting(ctx, &work), p, o)
+	proving, end := worktrace.Begin(meter.Counting(ctx, &work), string(wholeProof))
+	r, err := prove.Prove(proving, p, o)
+	switch {
+	case r.Verdict == prove.Proved:
+		worktrace.Report(proving, worktrace.Proved)
+	case r.Verdict == prove.Counterexample:
+		worktrace.Report(proving, worktrace.Refuted)
+	case err == nil:
+		worktrace.Report(proving, worktrace.GaveUp)
+	}
+	end()
 	minimizeWitnesses(ctx, p, r, work)
 	return r, err
 }
 
 // minimizeWitnesses is [minimizeWitnesses] within the given bound.
-func (s search) minimizeWitnesses(ctx context.Context) {
-	before := slices.Clone(s.known.proof.Properties)
-	minimizeWitnesses(ctx, s.Program, s.known.proof, s.budget.exactWork)
-	for i, q := range s.known.proof.Properties {
-		if q.Witness != nil && !s.withinBound(q.Witness, s.known.proof.Recovery) {
-			s.known.proof.Properties[i] = before[i]
+func (f *findings) minimizeWitnesses(ctx context.Context, work meter.Work) {
+	before := slices.Clone(f.proof.Properties)
+	minimizeWitnesses(ctx, f.problem.Program, f.proof, work)
+	for i, q := range f.proof.Properties {
+		if q.Witness != nil && !f.problem.withinBound(q.Witness, f.proof.Recovery) {
+			f.proof.Properties[i] = before[i]
 		}
 	}
 }
@@ -88,8 +100,13 @@ func minimizeWitnesses(ctx context.Context, p *datalog.Program, proof *prove.Res
 	if len(proof.Options.Caps) > 0 {
 		return // a bounded search could exceed them
 	}
-	ctx, cancel := meter.WithLimit(ctx, max(work/extraPart, leastWitnessWork))
+	if !slices.ContainsFunc(proof.Properties, func(q prove.Property) bool { return q.Witness != nil }) {
+		return
+	}
+	ctx, cancel := meter.WithLimit(ctx, max(work/runsPart, leastWitnessWork))
 	defer cancel()
+	ctx, end := worktrace.Begin(ctx, string(witnessSearch))
+	defer end()
 	// Most claims need no fault, and that search is far cheaper.
 	for _, faulty := range []bool{false, true} {
 		for i, q := range proof.Properties {

@@ -85,7 +85,7 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 		return nil, err
 	}
 	search.Spec.Inputs = nil
-	large := decide.SkippedLadder(o.known)
+	large := decide.SkippedDeepening(o.known)
 	if large {
 		search.Spec.EOT, search.Spec.EFF = decide.SampledRounds, decide.SampledRounds
 	}

@@ -76,12 +76,12 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):
 		o = endedEarly(ctx, c.Spec, answer.Limit)
-	case decide.SkippedLadder(answer) && answer.Simulated.Runs > 0:
+	case decide.SkippedDeepening(answer) && answer.Simulated.Runs > 0:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Runs: answer.Simulated.Runs}
 		o.Reason = "no violation in " + numeral.Count(o.Runs, "run")
-	case v.Kind == verify.Certified && decide.CoversFaults(v):
+	case v.Kind == verify.Certified && decide.CoversFaults(answer):
 		o.Verdict, o.Reason = Certified, answer.NoProof
-	case cmp.Or(v.Insufficient, v.Reason) == decide.Postponed: // a table needs a shorter text
+	case decide.ShortfallOf(answer) == decide.Postponed: // a table needs a shorter text
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: lateInput}
 	default:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: cmp.Or(v.Insufficient, v.Reason)}

@@ -155,13 +155,13 @@ func (a *analysis) proveOwn(ctx context.Context) {
 		problem := own.Problem(a.search)
 		problem.Source = a.source
 		how := decide.Options{Effort: effortUnit * max(a.Effort, 1), Recovery: a.recovery, Seed: 1}
-		answer, err := decide.Decide(ctx, problem, decide.WithoutLadder(how))
+		answer, err := decide.Decide(ctx, problem, decide.WithoutDeepening(how))
 		if err == nil {
 			a.known = answer
 		}
 		return fatal(err, own)
 	})
-	proof, scope := decide.ProofOf(a.known), decide.WorthOf(a.known).Scope
+	proof, scope := decide.ProofOf(a.known), decide.CoverageOf(a.known).Scope
 	switch {
 	case a.known.Verdict.Kind == verify.Counterexample:
 		a.checkRows(ctx) // they now start from a model without faults

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"molly/datalog"
+	"molly/internal/base/worktrace"
 	"molly/verify"
 )
 
@@ -31,6 +32,8 @@ func leaveTimeForSearch(ctx context.Context) (context.Context, context.CancelFun
 func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
 	ctx, cancel := context.WithTimeout(ctx, searchTime)
 	defer cancel()
+	ctx, end := worktrace.Begin(ctx, "bounded search")
+	defer end()
 	o := r.Options
 	o.report(Progress{Phase: "searching for a violation within bounds", Latches: r.Latches})
 	find := func(p *datalog.Program, eot, eff, facts int) (w *Witness, decided bool) {

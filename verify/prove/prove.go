@@ -10,7 +10,7 @@
 // the network loses nothing (recovery.go).
 //
 // So does a search for lemmas about an abstract system (induction.go), which proves the safety of specs whose
-// circuit is far too large.
+// circuit is far too large. shares.go has the turns of the three searches, and the reasons for their lengths.
 //
 // This package is low-level; docs/library.md lists the packages that most users need.
 package prove

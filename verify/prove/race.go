@@ -6,6 +6,7 @@ import (
 
 	"molly/circuit"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/verify"
 	"molly/verify/prove/internal/explicit"
 	"molly/verify/prove/internal/ic3"
@@ -33,7 +34,7 @@ const (
 // gets only minShare of IC3's work, which suffices for small systems and costs the others little.
 // Afterward it gets up to equal work, and up to maxShare if it seems to be nearly complete.
 const (
-	patience = meter.Second / 200
+	patience = meter.Second / 150
 	minShare = 0.08
 	maxShare = 16
 )
@@ -92,7 +93,12 @@ func (r *race) due() bool {
 	return float64(r.enumerating) < share*float64(r.proving)
 }
 
-func (r *race) enumerate(ctx context.Context) {
+func (r *race) enumerate(parent context.Context) {
+	if !r.due() {
+		return
+	}
+	ctx, end := worktrace.Begin(parent, "state enumeration")
+	defer end()
 	for r.due() && ctx.Err() == nil {
 		if r.states == nil {
 			r.states = explicit.New(r.problem, r.system.symmetries()...)
@@ -106,6 +112,11 @@ func (r *race) enumerate(ctx context.Context) {
 		}
 		r.system.report(r.progress)
 	}
+	if r.tooLarge {
+		worktrace.Report(ctx, worktrace.GaveUp)
+	} else if !r.enumerated() && ctx.Err() == nil {
+		worktrace.Report(ctx, worktrace.Overtaken) // unless it has another turn
+	}
 }
 
 // run calls a function that uses IC3, and interrupts it if the enumeration wins.
@@ -114,8 +125,10 @@ func (r *race) run(ctx context.Context, phase string, prove func(context.Context
 	r.system.report(r.progress)
 	proving, interrupt := context.WithCancel(ctx)
 	defer interrupt()
+	traced, end := worktrace.Begin(proving, "IC3")
+	defer end()
 	count := func(work meter.Work) {
-		meter.Charge(ctx, work)
+		meter.Charge(traced, work)
 		r.proving += work
 		r.enumerate(ctx)
 		if r.enumerated() {

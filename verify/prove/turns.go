@@ -1,56 +1,40 @@
 package prove
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"math"
+	"slices"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
 	"molly/verify"
 )
 
-// turns divides the work between the search of interleaved steps, the searches of the circuit and the search
-// for lemmas (lemma_turns.go).
+// turns divides the work between the search of interleaved steps, the searches of the circuit and the
+// search for lemmas. shares.go has the lengths of their turns.
 type turns struct {
-	options      Options
+	program *datalog.Program
+	options Options
+
+	steps, circuit, lemmas contestant
+
 	interleaving *interleaving // for safety, and then for progress; nil if that search does not apply
-	lemmas       lemmaTurns
+	safety       *Result       // its proof of the never invariants, once there is one
+	latches      int           // of the circuit, so far
+	guessing     bool          // the abstract system has stopped growing, so the search for lemmas has begun
+}
 
-	stepping meter.Work // spent on steps
-	circuit  meter.Work // spent on the other searches
-	last     meter.Work // the limit of stepping once those have given up, or 0
-
+// contestant is the state of one search.
+type contestant struct {
+	work   meter.Work
+	limit  meter.Work // of that work, or 0
 	ended  bool
-	safety *Result // the proof of the never invariants, once there is one
-	result *Result // for the whole problem, or nil
+	result *Result // nil if there is none
 	err    error
 }
-
-// A pace gives the search of steps its share of the circuit's work. The share grows with that work, so that it
-// costs the small proofs little.
-type pace struct {
-	first  meter.Work // before the circuit begins
-	growth meter.Work // the circuit's work for which the share grows by 1
-	limit  float64
-}
-
-const (
-	leastShare = 0.15
-	turn       = meter.Second / 1000
-)
-
-// See [turns.pace].
-var (
-	fastPace  = pace{first: meter.Second / 8, growth: meter.Second / 200, limit: 24}
-	slowPace  = pace{first: meter.Second / 50, growth: meter.Second, limit: 1}
-	leastPace = pace{growth: meter.Second, limit: leastShare}
-)
-
-// grace is the work that the search of steps still gets once a counter or a channel seems to grow forever.
-const grace = meter.Second / 2
 
 // race decides a problem with all searches that apply to it.
 func (r *Result) race(ctx context.Context, p *datalog.Program) error {
@@ -64,47 +48,146 @@ func (r *Result) race(ctx context.Context, p *datalog.Program) error {
 		}
 		return r.searchCircuit(ctx, p)
 	}
-	t := &turns{options: r.Options, ended: true}
-	t.lemmas = lemmaTurns{program: p, ended: only == onlyInterleaving || (p.Never == datalog.NoRelation && !p.OnlyClaims())}
+	t := &turns{program: p, options: r.Options}
+	t.circuit.result = r
+	t.lemmas.ended = only == onlyInterleaving || (p.Never == datalog.NoRelation && !p.OnlyClaims())
 	if only != onlyLemmas {
-		t.interleaving, t.err = newInterleaving(p, r.Options)
-		t.ended = t.err != nil
+		t.interleaving, t.steps.err = newInterleaving(p, r.Options)
 	}
+	t.steps.ended = only == onlyLemmas || t.steps.err != nil
 	r.Options.Progress = t.reportCircuit
-	err := t.run(ctx, searchCircuit)
+	t.run(ctx, searchCircuit)
 	r.Options = t.options
-	if t.lemmas.decided() {
+	return t.combine(r)
+}
+
+// combine gives the circuit's result what the other searches have learned, and returns its error.
+func (t *turns) combine(r *Result) error {
+	if t.lemmasDecide() {
 		*r = *t.lemmas.result
 		return t.lemmas.err
 	}
 	if t.safety != nil && r.Verdict == Proved {
 		r.ExcludedWarnings = t.safety.ExcludedWarnings
 	}
+	err := t.circuit.err
 	contradicted := r.Verdict == Counterexample || errors.As(err, new(*verify.ProgramError))
 	switch {
 	case t.recovers() && contradicted:
 		r.Verdict = Unknown
 		return &verify.InternalError{Text: "a run contradicts the proof by interleaved steps: " + r.Witness.Scenario.String()}
-	case contradicted && t.lemmas.excludes(r.Witness):
+	case contradicted && t.lemmasExclude(r.Witness):
 		r.Verdict = Unknown
 		return &verify.InternalError{Text: "a run contradicts the proof by lemmas: " + r.Witness.Scenario.String()}
-	case t.decided():
-		*r = *t.result
-		return t.err
+	case t.stepsDecide():
+		*r = *t.steps.result
+		return t.steps.err
 	case err == nil, contradicted, errors.As(err, new(*verify.InternalError)):
 		return err
 	case t.recovers() && r.Options.Eventually:
-		*r = *t.result
+		*r = *t.steps.result
 		return nil
 	}
-	t.lemmas.addTo(r)
+	if l := t.lemmas.result; l != nil {
+		r.Safety, r.NoLemmas, r.Fragile = l.Safety, l.NoLemmas, l.Fragile
+	}
 	if t.safety != nil {
 		r.Safety = t.safety.Properties
 	}
-	if t.err != nil && (p.Queues != nil || r.Options.engines == onlyInterleaving) {
-		r.NoSteps = t.err.Error()
+	if t.steps.err != nil && (t.program.Queues != nil || r.Options.engines == onlyInterleaving) {
+		r.NoSteps = t.steps.err.Error()
 	}
 	return err
+}
+
+// run interleaves the searches.
+func (t *turns) run(parent context.Context, searchCircuit func(context.Context) error) {
+	task := func(name string, c *contestant, share func() meter.Work, search func(context.Context) (*Result, error)) meter.Task {
+		run := func(turn context.Context) (decisive bool) {
+			ctx, end := worktrace.Begin(meter.Counting(turn, &c.work), name)
+			defer end()
+			result, err := search(ctx)
+			// A limit of the caller must not discard a result, but that of another search replaces it.
+			if c == &t.circuit || turn.Err() == nil || (parent.Err() != nil && result != nil) {
+				c.result, c.err = result, err
+			}
+			c.ended = true
+			reportOutcome(ctx, result, c == &t.steps && t.safety != nil)
+			return t.finish(c)
+		}
+		return meter.Task{Run: run, Share: func() meter.Work { return c.turn(share) }}
+	}
+	circuit := func(ctx context.Context) (*Result, error) { return t.circuit.result, searchCircuit(ctx) }
+	// The limit keeps the results independent of the clock.
+	ctx, cancel := meter.WithLimit(parent, math.MaxInt64)
+	defer cancel()
+	meter.Interleave(ctx,
+		task("interleaved steps", &t.steps, t.stepsShare, t.runSteps),
+		task("circuit", &t.circuit, t.circuitShare, circuit),
+		task("lemmas", &t.lemmas, t.lemmasShare, t.runLemmas))
+	if !t.circuit.ended {
+		t.circuit.err = context.Cause(parent)
+	}
+}
+
+// turn returns the length of the next turn.
+func (c *contestant) turn(share func() meter.Work) meter.Work {
+	if c.ended || (c.limit > 0 && c.work >= c.limit) {
+		return 0
+	}
+	return share()
+}
+
+func reportOutcome(ctx context.Context, r *Result, safe bool) {
+	switch {
+	case r != nil && r.Verdict == Counterexample:
+		worktrace.Report(ctx, worktrace.Refuted)
+	case r != nil && r.Verdict == Proved:
+		worktrace.Report(ctx, worktrace.Proved)
+	case safe, r != nil && r.Safety != nil:
+		worktrace.Report(ctx, worktrace.ProvedSafety)
+	case ctx.Err() == nil:
+		worktrace.Report(ctx, worktrace.GaveUp)
+	}
+}
+
+// finish reacts to the end of a search, and reports whether the others are unnecessary.
+func (t *turns) finish(c *contestant) (decisive bool) {
+	switch c {
+	case &t.steps:
+		if t.recovers() {
+			t.report(Progress{Phase: searchingRecovery})
+		}
+		t.interleaving.search = nil // its tables can be large
+		return t.stepsDecide()
+	case &t.lemmas:
+		if t.lemmasProveSafety() {
+			t.report(Progress{Phase: "safety is proved", Latches: t.latches})
+		}
+		return t.lemmasDecide()
+	}
+	u, unsupported := errors.AsType[*UnsupportedError](c.err)
+	if unsupported && u.Growing != nil {
+		// Values that grow in concrete runs also grow for the other searches, so those can only find a violation.
+		t.steps.limit = t.steps.work + grace
+		if u.Cap != InFlight { // the abstract system does not count messages
+			t.lemmas.limit = t.lemmas.work + 1
+		}
+	}
+	return !unsupported && !errors.As(c.err, new(*eval.LimitError))
+}
+
+// runSteps is searchSteps, and reports its progress from time to time.
+func (t *turns) runSteps(ctx context.Context) (*Result, error) {
+	const interval = meter.Second / 20
+	due := interval
+	return t.searchSteps(meter.With(ctx, func(work meter.Work) {
+		meter.Charge(ctx, work)
+		if t.steps.work >= due {
+			due = t.steps.work + interval
+			t.report(Progress{Phase: "searching interleaved steps", States: t.interleaving.search.States()})
+		}
+	}))
 }
 
 // searchSteps decides safety, then progress, and then the recovery time.
@@ -124,7 +207,7 @@ func (t *turns) searchSteps(ctx context.Context) (*Result, error) {
 	if err != nil || r.Verdict != Proved || !next.system.CountsRounds() {
 		return r, err
 	}
-	t.result = r
+	t.steps.result = r
 	t.report(Progress{Phase: searchingRecovery})
 	least, err := next.leastRecovery(ctx, r)
 	if err != nil {
@@ -135,123 +218,65 @@ func (t *turns) searchSteps(ctx context.Context) (*Result, error) {
 
 const searchingRecovery = "searching for the least recovery time"
 
+func (t *turns) runLemmas(ctx context.Context) (*Result, error) {
+	o := t.options
+	o.Progress = func(p Progress) {
+		t.guessing = true
+		if t.lemmasLead() {
+			t.report(p)
+		}
+	}
+	result, err := proveByLemmas(ctx, t.program, o)
+	result.Options = t.options
+	return result, err
+}
+
 // report passes on the progress of any search.
 func (t *turns) report(p Progress) {
 	p.Proved = t.recovers() && t.options.Eventually
-	p.Safe = t.safety != nil || t.lemmas.safe()
+	p.Safe = t.safety != nil || t.lemmasProveSafety()
 	t.options.report(p)
 }
 
-// run interleaves the searches, and returns the error of searchCircuit.
-func (t *turns) run(parent context.Context, searchCircuit func(context.Context) error) (err error) {
-	steps := func(ctx context.Context) (decisive bool) {
-		result, err := t.searchSteps(meter.With(ctx, func(work meter.Work) {
-			t.chargeSteps(parent, work)
-			meter.Charge(ctx, work)
-		}))
-		// A limit of the caller must not discard a result, but the result of the circuit replaces it.
-		if ctx.Err() == nil || (parent.Err() != nil && result != nil) {
-			t.result, t.err = result, err
-		}
-		if t.recovers() {
-			t.report(Progress{Phase: searchingRecovery})
-		}
-		t.ended = true
-		t.interleaving.search = nil // its tables can be large
-		return t.decided()
+// reportCircuit passes on the progress of the circuit, unless that of the lemmas is shown.
+func (t *turns) reportCircuit(p Progress) {
+	t.latches = max(t.latches, p.Latches)
+	if !t.lemmasLead() {
+		t.report(p)
 	}
-	begun := false
-	circuit := func(ctx context.Context) (decisive bool) {
-		begun = true
-		err = searchCircuit(meter.With(ctx, func(work meter.Work) {
-			t.circuit += work
-			meter.Charge(parent, work)
-			meter.Charge(ctx, work)
-		}))
-		if u, is := errors.AsType[*UnsupportedError](err); is && u.Growing != nil {
-			t.last = t.stepping + grace
-		} else if is || errors.As(err, new(*eval.LimitError)) {
-			t.last = math.MaxInt64
-		}
-		t.lemmas.outlive(err)
-		return t.last == 0
-	}
-	// The tasks charge parent themselves. The limit keeps their results independent of the clock.
-	ctx, cancel := meter.WithLimit(meter.With(parent, nil), math.MaxInt64)
-	defer cancel()
-	meter.Interleave(ctx,
-		meter.Task{Run: steps, Share: t.stepsTurn},
-		meter.Task{Run: circuit, Share: func() meter.Work { return turn - max(t.stepsTurn(), t.lemmasTurn()) }},
-		meter.Task{Run: func(ctx context.Context) bool { return t.searchLemmas(parent, ctx) }, Share: t.lemmasTurn})
-	if !begun {
-		return context.Cause(parent)
-	}
-	return err
 }
 
-// chargeSteps charges work of the search of steps, and reports its progress from time to time.
-func (t *turns) chargeSteps(ctx context.Context, work meter.Work) {
-	const interval = meter.Second / 20
-	if t.promising() {
-		ctx = meter.Favored(ctx)
-	}
-	meter.Charge(ctx, work)
-	if (t.stepping+work)/interval > t.stepping/interval {
-		t.report(Progress{Phase: "searching interleaved steps", States: t.interleaving.search.States()})
-	}
-	t.stepping += work
+func (t *turns) lemmasLead() bool {
+	return t.guessing && t.lemmas.turn(t.lemmasShare) > t.circuit.turn(t.circuitShare)
 }
 
-// promising reports whether the search of steps is the most likely one to decide the problem. Nodes
-// must have queues, whose many orders make a circuit hard. If far more states wait than have been
-// expanded, they still multiply with each step, and the search will hardly end.
-func (t *turns) promising() bool {
-	if t.ended || t.interleaving.written.Queues == nil {
+// stepsDecide reports whether the search of steps has answered the whole problem.
+func (t *turns) stepsDecide() bool {
+	r := t.steps.result
+	if r == nil {
 		return false
 	}
-	found, expanded := t.interleaving.search.Totals()
-	likeSafety := t.safety != nil && found <= t.safety.Invariant.States // that search has ended
-	return t.stepping < slowPace.first || likeSafety || 5*expanded >= 2*found
-}
-
-// decided reports whether the search of steps has answered the whole problem.
-func (t *turns) decided() bool {
-	if t.result == nil {
-		return false
-	}
-	wrong := errors.As(t.err, new(*verify.ProgramError))
-	proved := t.result.Verdict == Proved && !t.recovers()
-	return wrong || proved || t.result.Verdict == Counterexample
+	wrong := errors.As(t.steps.err, new(*verify.ProgramError))
+	proved := r.Verdict == Proved && !t.recovers()
+	return wrong || proved || r.Verdict == Counterexample
 }
 
 // recovers reports whether the search of steps has proved everything except a recovery time.
-func (t *turns) recovers() bool { return t.result != nil && t.result.Recovery == UnknownRecovery }
-
-func (t *turns) pace() pace {
-	x := t.interleaving
-	provesSafety := t.safety == nil && (x.written.Never != datalog.NoRelation || onlySafety(x.written))
-	switch {
-	case t.promising():
-		return fastPace
-	case provesSafety && !x.system.Pooled(), onlySafety(x.written) && x.written.Queues != nil:
-		return slowPace
-	}
-	return leastPace // a step can receive any subset of the old messages that have no queue
+func (t *turns) recovers() bool {
+	return t.steps.result != nil && t.steps.result.Recovery == UnknownRecovery
 }
 
-// stepsTurn is 0 if the search of steps has had its share of the work so far.
-func (t *turns) stepsTurn() meter.Work {
-	if t.ended || (t.options.PreferLemmas && t.lemmasTurn() > 0) {
-		return 0
-	}
-	p := t.pace()
-	share := min(p.limit, leastShare+float64(t.circuit)/float64(p.growth))
-	allowance := p.first + meter.Work(share*float64(t.circuit))
-	if t.interleaving.PreferClauses && t.circuit < readableHeadStart {
-		allowance = 0
-	}
-	if t.stepping >= cmp.Or(t.last, allowance) {
-		return 0
-	}
-	return turn
+// lemmasDecide reports whether the search for lemmas has answered the whole problem.
+func (t *turns) lemmasDecide() bool {
+	return t.lemmas.result != nil && (t.lemmas.result.Verdict != Unknown || t.lemmas.err != nil)
+}
+
+func (t *turns) lemmasProveSafety() bool {
+	return t.lemmas.result != nil && t.lemmas.result.Safety != nil
+}
+
+// lemmasExclude reports whether the search for lemmas has proved that a run cannot exist.
+func (t *turns) lemmasExclude(w *Witness) bool {
+	unsafe := func(v verify.Violation) bool { return v.Relation == t.program.Never }
+	return t.lemmasProveSafety() && len(t.options.Caps) == 0 && slices.ContainsFunc(w.Violated, unsafe)
 }

@@ -24,7 +24,7 @@ func Await(ctx context.Context, wait func()) {
 		case <-done:
 			return
 		case <-ticks:
-			yield(ctx)
+			Yield(ctx)
 		}
 	}
 }
@@ -35,8 +35,8 @@ func withYield(ctx context.Context, endTurn func()) context.Context {
 	return context.WithValue(ctx, yieldKey{}, endTurn)
 }
 
-// yield ends the turn of the context's task, and of the tasks that contain it.
-func yield(ctx context.Context) {
+// Yield ends the turn of the context's task, and of the tasks that contain it.
+func Yield(ctx context.Context) {
 	if endTurn, _ := ctx.Value(yieldKey{}).(func()); endTurn != nil {
 		endTurn()
 	}

@@ -30,8 +30,8 @@ func NewBudget(limit Work) *Budget {
 // Lower leaves at most the given work.
 func (b *Budget) Lower(left Work) { b.left.Store(min(b.left.Load(), left)) }
 
-// Take moves the work that is left of another budget to b.
-func (b *Budget) Take(other *Budget) { b.left.Add(max(other.left.Swap(0), 0)) }
+// Left returns the work that has not been spent.
+func (b *Budget) Left() Work { return max(b.left.Load(), 0) }
 
 // Limit is [WithLimit] for the work that is left of the budget.
 func (b *Budget) Limit(parent context.Context) (context.Context, context.CancelFunc) {

@@ -79,7 +79,7 @@ func newCoroutine(ctx context.Context, endAll func(), task Task) *coroutine {
 			}
 		}
 		idle := func() {
-			yield(ctx)
+			Yield(ctx)
 			c.left = 0
 			endTurn()
 		}

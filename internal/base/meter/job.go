@@ -47,7 +47,7 @@ func NewJob(ctx context.Context, lead Work, run func(context.Context)) *Job {
 	j.Run = sync.OnceFunc(func() {
 		defer close(j.unpaid)
 		defer func() { j.panicked = withStack(recover()) }()
-		run(withYield(WithFavored(With(ctx, count), count), reportIdle))
+		run(withYield(With(ctx, count), reportIdle))
 	})
 	return j
 }
@@ -60,7 +60,7 @@ func (j *Job) Wait(ctx context.Context) error {
 	for running := true; running; {
 		select {
 		case <-j.idle:
-			yield(ctx)
+			Yield(ctx)
 		case _, running = <-j.unpaid:
 			if running && ctx.Err() == nil {
 				Charge(ctx, installment)

@@ -26,22 +26,6 @@ func Counting(ctx context.Context, total *Work) context.Context {
 	})
 }
 
-type favoredKey struct{}
-
-// WithFavored returns a context in which the work under [Favored] is passed to count instead of the meter. That
-// lets one part of a task have longer turns than the rest.
-func WithFavored(ctx context.Context, count func(Work)) context.Context {
-	return context.WithValue(ctx, favoredKey{}, count)
-}
-
-// Favored returns the context for the part of a task that is most likely to succeed.
-func Favored(ctx context.Context) context.Context {
-	if count, favors := ctx.Value(favoredKey{}).(func(Work)); favors {
-		return With(ctx, count)
-	}
-	return ctx
-}
-
 // Charge reports work to the context's meter, if it has one.
 func Charge(ctx context.Context, work Work) {
 	if count, _ := ctx.Value(key{}).(func(Work)); count != nil {

@@ -127,7 +127,7 @@ func (g grid) checkCertified() {
 
 // checkResults compares the result of each invariant with a direct search under its bounds.
 func (g grid) checkResults() {
-	for _, r := range decide.WorthOf(g.chosen.Choice).Results {
+	for _, r := range decide.CoverageOf(g.chosen.Choice).Results {
 		if r.Bounds.EOT == 0 || r.Bounds.EOT > muchLonger {
 			continue
 		}

@@ -1,4 +1,5 @@
-// Package verdicts tests that no spec of the project loses its verdict without bounds.
+// Package verdicts tests that no spec of the project loses its verdict without bounds, and records
+// how the searches of some specs take turns.
 package verdicts
 
 import (
@@ -73,12 +74,12 @@ func openSpecs(t *testing.T) (files fstest.MapFS, specs []string) {
 }
 
 // verdictOf returns the first word that verify prints.
-func verdictOf(ctx context.Context, files fs.FS, name string) (string, error) {
+func verdictOf(ctx context.Context, files fs.FS, name string, how molly.ChooseOptions) (string, error) {
 	p, err := molly.LoadFS(ctx, files, name)
 	if err != nil {
 		return "", err
 	}
-	q, err := p.Choose(ctx, molly.Options{}, molly.ChooseOptions{})
+	q, err := p.Choose(ctx, molly.Options{}, how)
 	if err != nil {
 		return "", err
 	}
@@ -136,7 +137,7 @@ func TestRecordedVerdicts(t *testing.T) {
 		}
 		t.Run(strings.ReplaceAll(name, "/", "_"), func(t *testing.T) {
 			var work meter.Work
-			got, err := verdictOf(meter.Counting(t.Context(), &work), files, name)
+			got, err := verdictOf(meter.Counting(t.Context(), &work), files, name, molly.ChooseOptions{})
 			t.Logf("%s after an effort of %.2f", got, float64(work)/float64(meter.Second))
 			switch want := records[name].verdict; {
 			case err != nil:

@@ -1,4 +1,5 @@
-// Package roles writes a failure model with the names of a program's roles, as its directive does.
+// Package roles finds the clients among a program's roles, and writes a failure model with the names of
+// those roles, as its directive does.
 package roles
 
 import (

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/spec/counter"
 	"molly/internal/spec/roles"
@@ -67,7 +68,12 @@ func SmallValues(program *datalog.Program, small *decide.Scope) string {
 	if caps := small.Proof.Options.Caps; len(caps) > 0 {
 		limits = append(limits, fmt.Sprint("the cap ", caps))
 	}
-	return fmt.Sprintf("with %s; larger values can have a bug", strings.Join(limits, ", "))
+	larger := "larger values"
+	for _, role := range small.Roles {
+		limits = append(limits, fmt.Sprintf("only %s in the role %s", numeral.Count(len(role.Nodes), "node"), role.Name))
+		larger = "a larger instance"
+	}
+	return fmt.Sprintf("with %s; %s can have a bug", strings.Join(limits, ", "), larger)
 }
 
 // Override adds constants to a copy of some definitions, and drops the definitions of the same

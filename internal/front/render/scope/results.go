@@ -21,14 +21,14 @@ func Results(program *datalog.Program, a *decide.Answer) (list []string) {
 		sameBounds := r.Bounds.EOT == stated.EOT && r.Bounds.EFF == stated.EFF
 		return r.Strength == decide.Proved || r.Strength == decide.Sampled || !sameBounds
 	}
-	worth := decide.WorthOf(a)
-	if worth.Scope == nil && !slices.ContainsFunc(worth.Results, adds) {
+	coverage := decide.CoverageOf(a)
+	if coverage.Scope == nil && !slices.ContainsFunc(coverage.Results, adds) {
 		return nil
 	}
-	for _, r := range worth.Results {
+	for _, r := range coverage.Results {
 		text := fmt.Sprintf("Invariant %q: %s%s.", r.Name, r.Strength, evidence(program, r))
-		if worth.Scope != nil && slices.Contains(worth.Scope.Properties, r.Name) {
-			text += fmt.Sprintf(" It is proved for runs of any length %s.", SmallValues(program, worth.Scope))
+		if coverage.Scope != nil && slices.Contains(coverage.Scope.Properties, r.Name) {
+			text += fmt.Sprintf(" It is proved for runs of any length %s.", SmallValues(program, coverage.Scope))
 		}
 		list = append(list, text)
 	}

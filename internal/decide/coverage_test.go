@@ -50,7 +50,7 @@ func TestLawResultsHold(t *testing.T) {
 			if err != nil { // the overflow
 				break
 			}
-			for _, r := range decide.WorthOf(answer).Results {
+			for _, r := range decide.CoverageOf(answer).Results {
 				key := fmt.Sprint(r.Name, r.Bounds, r.Strength)
 				if r.Bounds.EOT == 0 || checked[key] {
 					continue
@@ -113,7 +113,7 @@ func TestEachInvariantHasItsResult(t *testing.T) {
 		t.Fatal(err)
 	}
 	var got []string
-	for _, r := range decide.WorthOf(answer).Results {
+	for _, r := range decide.CoverageOf(answer).Results {
 		got = append(got, r.Name+" "+string(r.Strength))
 	}
 	want := []string{"too large certified", "late sampled", "flagged vacuous", "echo sampled"}
@@ -135,7 +135,7 @@ func TestUnfinishedSearchForRulesIsReported(t *testing.T) {
 	}
 }
 
-// The ladder steps from 12 rounds to 18, which exceed the limit. Some of the rounds between them fit.
+// Iterative deepening steps from 12 rounds to 18, which exceed the limit. Some of the rounds between them fit.
 func TestSizeLimitShortensTheStep(t *testing.T) {
 	p := openProblem(t, `// molly: nodes=a,b
 		persistent seq(N, K) key(N) default 0, wide;

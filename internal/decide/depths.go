@@ -8,17 +8,17 @@ import (
 	"molly/internal/spec/implies"
 )
 
-// This file defines the rungs of a problem: the bounds that allow faults until a horizon, and then some slack for
+// This file defines the depths of a problem: the bounds that allow faults until a horizon, and then some slack for
 // recovery.
 
-// traits are the properties of a problem that determine its rungs.
+// traits are the properties of a problem that determine its depths.
 type traits struct {
 	eventual bool         // some invariant needs time to recover
 	within   int          // the largest bound of a transient relation
 	everyEFF bool         // a later EFF can hide a violation
 	named    int          // the latest time that the program or the failure model names
 	reach    int          // see clock.ReachWithMilestones; 0 under given bounds
-	first    failure.Spec // the first rung
+	first    failure.Spec // the bounds at the first depth
 }
 
 func traitsOf(p Problem) traits {
@@ -36,7 +36,7 @@ func lastNamed(p *datalog.Program) int {
 	return min(clock.LastNamed(p), dedalus.LargestEOT/8) // several multiples of it must be valid times
 }
 
-func (s *setup) rungAt(horizon, slack int) failure.Spec {
+func (s *setup) boundsAt(horizon, slack int) failure.Spec {
 	spec := s.Spec
 	if s.OpenEFF {
 		spec.EFF = horizon
@@ -52,13 +52,13 @@ func (s *setup) rungAt(horizon, slack int) failure.Spec {
 	return spec
 }
 
-// ladderAt returns a new ladder whose next rung includes some bounds.
-func (s search) ladderAt(spec failure.Spec) *ladder {
-	horizon := max(spec.EFF, 1)
+// depthOf returns the least horizon and slack whose bounds include some others.
+func (s *setup) depthOf(spec failure.Spec) (horizon, slack int) {
+	horizon = max(spec.EFF, 1)
 	if s.settled && !s.OpenEFF {
 		horizon = max(horizon, spec.CrashUntil)
 	}
-	return &ladder{search: s, horizon: horizon, slack: max(spec.EOT-horizon-s.within, 0)}
+	return horizon, max(spec.EOT-horizon-s.within, 0)
 }
 
 // nextHorizon returns the horizon that follows a certified one.
@@ -69,7 +69,7 @@ func (s *setup) nextHorizon(horizon int) int {
 	return horizon + (horizon+1)/2
 }
 
-func (s *setup) firstRung() (horizon, slack int) {
+func (s *setup) firstDepth() (horizon, slack int) {
 	if s.eventual {
 		slack = 1
 	}

@@ -5,35 +5,14 @@ import (
 	"molly/verify"
 )
 
-// search is what each search of a problem is given.
-type search struct {
-	*setup
-	known  *findings
-	budget *budget
-	status *status
-}
-
-func newSearch(p Problem) search {
-	s := search{setup: newSetup(p), budget: &budget{}}
-	s.known = &findings{setup: s.setup}
-	s.known.exempts = s.exemptsTransients()
-	s.status = &status{known: s.known}
-	return s
-}
-
-// setup is a problem, prepared for its searches.
+// setup is a problem, prepared for its searches. It is their input.
 type setup struct {
 	Problem
 	traits
 	asked   Problem // before that preparation
 	settled bool    // see [Answer.Settled]
-	// verdictOnly skips vacuity and claims.
-	verdictOnly bool
-	// terse skips the partial proofs and the notes of a pass.
-	terse bool
-	// noLadder skips all bounded searches.
-	noLadder bool
-	bound    map[*verify.Verdict]*datalog.Program // see [Answer.Bound]
+	// bound remembers the program whose inputs each verdict refers to; see [Answer.Bound].
+	bound map[*verify.Verdict]*datalog.Program
 }
 
 func newSetup(p Problem) *setup {
@@ -51,7 +30,7 @@ func newSetup(p Problem) *setup {
 	}
 	// No protocol can react to a crash at EOT, so crashes must end with the other faults.
 	s.settled = s.eventual && s.Spec.Crashes > 0 && s.Spec.CrashUntil == 0
-	s.first = s.rungAt(s.firstRung())
+	s.first = s.boundsAt(s.firstDepth())
 	return s
 }
 
@@ -60,10 +39,10 @@ func (p Problem) exemptsTransients() bool {
 	return p.OpenEOT && !p.OpenEFF && p.Spec.EFF <= 1 && p.Program.Transients != nil
 }
 
-// part returns a separate search for a variant of the program, such as one with only some invariants.
-func (s *setup) part(variant *datalog.Program) search {
+// variant returns the problem for another program, such as one with only some invariants.
+func (s *setup) variant(program *datalog.Program) *setup {
 	problem := s.Problem
-	problem.Program, problem.Source = variant, nil
+	problem.Program, problem.Source = program, nil
 	problem.Options.Progress = nil
-	return newSearch(problem)
+	return newSetup(problem)
 }

@@ -9,12 +9,13 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
+	"molly/internal/base/worktrace"
 	"molly/internal/spec/clause"
 	"molly/verify"
 )
 
-// Worth qualifies an answer that has neither a proof nor a counterexample.
-type Worth struct {
+// Coverage qualifies an answer that has neither a proof nor a counterexample.
+type Coverage struct {
 	Results []Result // one for each invariant that the program states
 	// The random and guided runs have fired Fired of the Rules that the failure model and the constants enable.
 	// Both are 0 if the runs add nothing to the certified bounds.
@@ -31,12 +32,12 @@ type Worth struct {
 	Scope *Scope
 }
 
-// WorthOf returns the zero Worth for a proof, a counterexample or a nil answer.
-func WorthOf(a *Answer) Worth {
+// CoverageOf returns the zero Coverage for a proof, a counterexample or a nil answer.
+func CoverageOf(a *Answer) Coverage {
 	if a == nil {
-		return Worth{}
+		return Coverage{}
 	}
-	return a.worth
+	return a.coverage
 }
 
 // Strength is the kind of evidence for one invariant.
@@ -61,24 +62,25 @@ type Result struct {
 	Exact *verify.PropertyVerdict
 }
 
-// assess finds the worth of an answer without a proof. bounded means that the answer is the largest rung.
+// assess finds the coverage of an answer without a proof. bounded means that it has certified bounds.
 func (c *conclusion) assess(ctx context.Context, bounded bool) {
-	ctx, cancel := meter.WithLimit(ctx, min(c.budget.work/partialPart, left(c.budget.work, c.budget.spent)))
+	ctx, cancel := meter.WithLimit(ctx, min(c.budget.effort/partialPart, c.budget.left()))
 	defer cancel()
-	c.known.samples.prepare(c.Program)
-	clauses, err := clause.Enabled(ctx, c.Program, c.Spec)
-	c.turns.guide.addGuidedRuns(ctx)
-	c.worth.Results = c.results(bounded)
-	if !c.turns.ladder.atTop && c.known.sampled().Runs > 0 {
-		c.worth.Unguided = c.turns.guide.unsupported
-		c.worth.Rules = len(clauses)
-		c.worth.Fired = len(slices.DeleteFunc(slices.Clone(clauses), func(r *datalog.Rule) bool {
+	ctx, end := worktrace.Begin(ctx, string(coverageSearch))
+	defer end()
+	c.known.samples.prepare(c.problem.Program)
+	clauses, err := clause.Enabled(ctx, c.problem.Program, c.problem.Spec)
+	c.coverage.Results = c.results(bounded)
+	if !c.turns.deepening.atLast && c.known.sampled().Runs > 0 {
+		c.coverage.Unguided = c.turns.guide.unsupported
+		c.coverage.Rules = len(clauses)
+		c.coverage.Fired = len(slices.DeleteFunc(slices.Clone(clauses), func(r *datalog.Rule) bool {
 			return c.known.samples.fired[r.Pos] == 0
 		}))
 	}
 	if scope := c.known.scope; scope != nil && c.known.safe == nil {
-		c.worth.Scope, c.worth.Guards = scope, scope.guards
-		if scope.Constants == nil {
+		c.coverage.Scope, c.coverage.Guards = scope, scope.guards
+		if scope.Constants == nil && scope.Roles == nil {
 			c.Capped = scope.Proof
 		}
 	}
@@ -87,20 +89,18 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 		c.OutOfReach, err = c.outOfReach(ctx, clauses)
 	}
 	if bounded {
-		c.worth.Unfinished = err
-		c.noteWitnesses()
+		c.coverage.Unfinished = err
 	}
-
 }
 
 func (c *conclusion) results(bounded bool) (list []Result) {
-	for _, q := range c.Program.Invariants() {
+	for _, q := range c.problem.Program.Invariants() {
 		r := Result{Name: q.Name}
 		if bounded {
 			r.raise(c.known.largest())
 		}
 		if q.Kind == datalog.NeverProperty {
-			r.raise(c.known.safeRung)
+			r.raise(c.known.safeVerdict)
 			if reachesFurther(c.known.safeBounds, r.Bounds) {
 				r.Bounds = c.known.safeBounds
 			}
@@ -112,7 +112,7 @@ func (c *conclusion) results(bounded bool) (list []Result) {
 			r = Result{Name: q.Name, Strength: Undecided}
 		case r.holds():
 			r.Strength = Certified
-		case c.known.violations == nil && c.known.samples.exercise(c.Program, q) && !r.isTrivial(c.Program):
+		case c.known.violations == nil && c.known.samples.exercise(c.problem.Program, q) && !r.isTrivial(c.problem.Program):
 			r.Strength = Sampled
 		case r.Exact != nil || (c.known.violations == nil && c.known.sampled().Runs > 0):
 			r.Strength = Unexercised
@@ -124,24 +124,24 @@ func (c *conclusion) results(bounded bool) (list []Result) {
 	return list
 }
 
-// raise takes the verdict of a certified rung, which may be nil, unless an earlier one is stronger.
-func (r *Result) raise(rung *verify.Verdict) {
-	if rung == nil {
+// raise takes a certified verdict, which may be nil, unless an earlier one is stronger.
+func (r *Result) raise(v *verify.Verdict) {
+	if v == nil {
 		return
 	}
-	i := slices.IndexFunc(rung.Properties, func(q verify.PropertyVerdict) bool {
+	i := slices.IndexFunc(v.Properties, func(q verify.PropertyVerdict) bool {
 		return q.Name == r.Name && q.Kind != datalog.SometimesProperty
 	})
 	if i < 0 {
 		return
 	}
-	further := reachesFurther(rung.Spec, r.Bounds)
+	further := reachesFurther(v.Spec, r.Bounds)
 	if further {
-		r.Bounds = rung.Spec
+		r.Bounds = v.Spec
 		r.Bounds.Inputs = nil
 	}
-	if !r.holds() && (further || rung.Properties[i].Status == verify.StatusHolds) {
-		r.Exact = &rung.Properties[i]
+	if !r.holds() && (further || v.Properties[i].Status == verify.StatusHolds) {
+		r.Exact = &v.Properties[i]
 	}
 }
 
@@ -155,7 +155,7 @@ func (r *Result) isTrivial(p *datalog.Program) bool {
 
 // DescribeSampled returns a sentence on the random and guided runs of an answer that may be nil, or "".
 func DescribeSampled(a *Answer) string {
-	w := WorthOf(a)
+	w := CoverageOf(a)
 	if w.Rules == 0 {
 		return ""
 	}

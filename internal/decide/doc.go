@@ -1,0 +1,68 @@
+// Package decide answers a verification problem, with given or open bounds. Every command and front end
+// gets its verdict from [Decide].
+//
+// # The problem
+//
+// No search is best for every spec, and the user should not have to choose one. A bounded search finds
+// a minimal counterexample, but its cost soon grows exponentially with the rounds. A proof covers runs of
+// any length, but needs a finite state. Concrete runs reach any depth in a spec of any size, but can miss
+// a bug. So the searches take turns, and the first decisive one answers.
+//
+// With both bounds, the exact search of package verify runs alone unless it is slow. With open bounds,
+// these searches share 1.25 times the effort:
+//
+//   - Iterative deepening is the exact search under growing bounds (deepening.go). It has the first turn,
+//     and finds the bugs of small specs that need only a few rounds. Without a proof, its largest
+//     bounds are the verdict "certified". In a full-size spec it gets no further than about ten rounds.
+//   - The proof is that of package prove (proof.go). Only it gives the verdict "proved". It gives up at
+//     once if a counter grows forever. It has turns of its own: interleaved steps win if the network is
+//     asynchronous and nodes have queues, the circuit wins for other small specs, and lemmas win for
+//     large specs that have only never invariants and whose counters have low limits. The search for
+//     lemmas first samples an abstract system, which can find a flaw of such a spec too.
+//   - Random runs (random.go) find bugs that most runs show, however late. Guided runs (guided.go) find the
+//     rare and deep bugs of large specs. If they cannot run a spec, bounded searches with only early
+//     faults replace them (deep.go). None of these ever supports a pass.
+//   - If the proof fails or is slow, three substitutes save what they can, but never make the verdict a
+//     pass: a proof of only the never invariants (safety.go), such proofs with lower constants, caps or
+//     fewer clients (scope_proofs.go), and iterative deepening for only those invariants (safe_rounds.go).
+//
+// A plan lists the searches that a caller wants (plan.go), and shares.go has the lengths of their turns.
+// During the opening, iterative deepening and the proof have equal turns, and guided runs wait. Afterwards
+// the proof and the guided runs each get about two fifths of the work, until those runs have had a quarter
+// of the effort. A search that ends leaves its share to the others.
+//
+// # An example
+//
+// This is part of the trace that molly verify --verbose prints for consensus/vr with EagerTransfer=1:
+//
+//	iterative deepening    not needed
+//	proof                  counterexample
+//	  circuit              not needed
+//	  lemmas               counterexample
+//	guided runs            not needed
+//	minimization           finished
+//
+// The flaw needs 15 rounds, which is too deep for iterative deepening, and the opening ends without an
+// answer. The spec limits its views, so its state is finite, but its circuit is too large. The search for
+// lemmas therefore gets most turns of the proof, and one of its samples violates the invariant. A concrete
+// run confirms that, which ends all other searches. With unlimited views, the proof would have given up,
+// and the guided runs would have had most of the work.
+//
+// # From findings to a verdict
+//
+// A search reads its problem (setup.go), and reports evidence, never a verdict (findings.go). One pure
+// function grades the evidence (grade.go), and the verdict presents it (verdict.go). So a new search changes
+// no front end, and a limit can only weaken the answer, because what was reported stays.
+//
+// Without a given EOT, a run that ends while the protocol is still recovering is no counterexample. So a
+// violation counts only if it outlasts a much longer run, and it stays recorded until one clears it
+// (violation.go). In the other direction, long runs audit each pass, in case the chosen bounds have hidden
+// a bug (audit.go).
+//
+// # Why turns
+//
+// Turns and limits are counted in work, not in time, so the answer and the trace are the same on every
+// machine. Racing the searches on several cores would make the winner, and thus the counterexample, depend on
+// timing. Running them one after another would make every quick answer of a later search wait for the whole
+// limit of the earlier ones. With turns, the winner is slowed only by the inverse of its share.
+package decide

@@ -1,0 +1,64 @@
+package decide
+
+import "slices"
+
+// search names one search, as the trace shows it.
+type search string
+
+// The searches that take turns; see the package comment.
+const (
+	boundedSearch   search = "bounded search"
+	wholeDeepening  search = "iterative deepening"
+	wholeProof      search = "proof"
+	safetyProof     search = "proof of safety"
+	scopeProofs     search = "proofs of scopes"
+	safetyDeepening search = "iterative deepening for safety"
+	randomRuns      search = "random runs"
+	guidedRuns      search = "guided runs"
+	longRuns        search = "long bounded runs"
+)
+
+// The searches that qualify an answer without a proof, after the turns.
+const (
+	witnessSearch  search = "witnesses"
+	coverageSearch search = "coverage"
+)
+
+// A plan lists the searches that a caller wants. Of those, the scheduler runs the ones that apply to
+// the problem. The first is the leader, which has long turns if the problem is not decided at once.
+type plan []search
+
+var (
+	// fullPlan gives the strongest answer.
+	fullPlan = plan{
+		wholeProof, boundedSearch, wholeDeepening, safetyProof, scopeProofs, safetyDeepening,
+		randomRuns, guidedRuns, longRuns, witnessSearch, coverageSearch,
+	}
+	// verdictPlan suits a caller that shows only the verdict, such as a row of the tolerance table.
+	verdictPlan = plan{wholeProof, boundedSearch, wholeDeepening, randomRuns, guidedRuns, longRuns}
+	// notePlan suits a brief look beyond a pass, for which a counterexample is the most useful result.
+	notePlan = plan{wholeDeepening, wholeProof, randomRuns, guidedRuns, longRuns}
+	// samplingPlan can find a counterexample, but never a pass.
+	samplingPlan = plan{randomRuns, guidedRuns}
+)
+
+func (p plan) has(s search) bool { return slices.Contains(p, s) }
+
+func (p plan) without(unwanted ...search) plan {
+	return slices.DeleteFunc(slices.Clone(p), plan(unwanted).has)
+}
+
+// searches returns the plan that the options select.
+func (o Options) searches() plan {
+	p := fullPlan
+	if o.Least != nil {
+		p = verdictPlan
+	}
+	if o.plan != nil {
+		p = o.plan
+	}
+	if o.NoProof != "" {
+		p = p.without(wholeProof, safetyProof, scopeProofs)
+	}
+	return p
+}

@@ -1,0 +1,200 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/internal/base/meter"
+	"molly/internal/base/worktrace"
+	"molly/internal/spec/implies"
+	"molly/internal/spec/roles"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// scopeProver proves safety in growing scopes, for a spec whose own proof is impossible or too slow.
+type scopeProver struct {
+	problem  *setup
+	known    *findings
+	status   *status
+	forecast func() forecast
+
+	limits limits
+}
+
+// scopeGrowth is the least factor by which one more value multiplies the work of a proof.
+const scopeGrowth = 2
+
+// run begins when the attempts without limits have failed, or are still going on. It reports whether it has
+// found any value to limit.
+func (s *scopeProver) run(ctx context.Context) (limited bool) {
+	failed := cmp.Or(s.known.safetyAttempt, s.known.attempt)
+	if failed != nil && failed.Verdict != prove.Unknown {
+		return false
+	}
+	for _, seen := range s.known.samples.sequencesOf(s.problem.Program) {
+		s.limits = append(s.limits, newLimit(seen.Sequence, seen.values))
+	}
+	// Under a lower constant, pre and post could be proved after a recovery time, which is not safety.
+	if s.problem.Source == nil || NeverNames(s.problem.Program) == nil {
+		s.limits.dropConstants()
+	}
+	if failed == nil || failed.SuggestedCap == "" { // no value is known to grow forever, so none needs a cap
+		s.limits = slices.DeleteFunc(s.limits, func(l *limit) bool { return l.Constant == "" })
+	}
+	if !s.limits.bind() || (failed != nil && failed.Cap == prove.InFlight) {
+		s.limits = nil
+		if failed != nil {
+			s.limits, _ = s.limits.withCap(failed)
+		}
+	}
+	for goesOn := true; goesOn && ctx.Err() == nil; {
+		if s.known.scope == nil {
+			s.tryFewerClients(ctx)
+		}
+		goesOn = s.limits != nil && s.proveAndRaise(ctx)
+	}
+	return s.limits != nil
+}
+
+// tryFewerClients attempts the current limits with one client fewer. That is far cheaper, so there is
+// some scope even if the attempt with all clients does not finish. Any result but a pass can be due
+// to the missing client, so it is ignored.
+func (s *scopeProver) tryFewerClients(ctx context.Context) {
+	source := s.problem.Source
+	if source == nil || NeverNames(s.problem.Program) == nil {
+		return
+	}
+	clients := roles.Clients(source, s.problem.Nodes)
+	if clients == nil {
+		return
+	}
+	fewer := dedalus.Role{Name: clients.Name, Nodes: clients.Nodes[:len(clients.Nodes)-1]}
+	if scope, _ := s.prove(ctx, fewer); scope.passes() {
+		s.known.proveScope(scope)
+	}
+}
+
+// proveAndRaise attempts the current limits, and reports whether it has chosen others to try next.
+func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
+	var work meter.Work
+	scope, err := s.prove(meter.Counting(ctx, &work))
+	r := scope.Proof
+	fails := r.Verdict == prove.Counterexample || err != nil
+	switch {
+	case s.known.decided():
+		return false
+	case fails && s.takeViolation(ctx, r):
+		return false
+	case errors.As(err, new(*verify.InternalError)):
+		s.known.fail(err)
+		return false
+	case fails:
+		// A lower constant can break the protocol. A cap only removes runs.
+		return s.limits.dropConstants()
+	case r.SuggestedCap != "":
+		s.limits, goesOn = s.limits.withCap(r)
+		return goesOn
+	case scope.passes():
+		s.known.proveScope(scope)
+		return scopeGrowth*work <= s.forecast().most && s.limits.raise()
+	}
+	return r.Recovery == 0 && s.limits.raise() // the scope is too small, unless the properties need time to recover
+}
+
+func (f *findings) proveScope(scope *Scope) { f.scope = scope }
+
+// passes reports whether the proof has succeeded, and exercises every property.
+func (s *Scope) passes() bool {
+	return s.Proof.Verdict == prove.Proved && s.Proof.Grounds().Grade() == verify.GradePass
+}
+
+// prove attempts a proof under the current limits, and with some smaller roles.
+func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope *Scope, err error) {
+	constants, caps := s.limits.settings()
+	scope = &Scope{Proof: &prove.Result{}, Properties: NeverNames(s.problem.Program), Roles: smaller}
+	for _, k := range constants {
+		scope.Constants = append(scope.Constants, k.Name+"="+k.Value.String())
+	}
+	p := s.lowered(ctx, constants, smaller)
+	if p == nil {
+		return scope, errors.New("the constants or roles are invalid")
+	}
+	o := prove.Options{Caps: caps, PreferLemmas: true}
+	if scope.Properties == nil {
+		scope.Properties = invariantNames(p, func(implies.Kind) bool { return true })
+		o.Settle = s.problem.settled
+	} else if caps == nil && smaller == nil && !s.problem.mixed() {
+		scope.guards = guardsOf(p, scope.Constants)
+	}
+	for _, q := range p.Claims() {
+		scope.Properties = append(scope.Properties, q.Name)
+	}
+	if s.problem.mixed() {
+		if p, err = p.Select(scope.Properties...); err != nil {
+			return scope, err
+		}
+	}
+	name := scopeName(scope, caps)
+	s.status.announce("proving safety with " + name)
+	ctx, end := worktrace.Begin(ctx, name)
+	defer end()
+	scope.Proof, err = s.problem.attempt(ctx, p, o)
+	if scope.passes() {
+		worktrace.Report(ctx, worktrace.ProvedSafety)
+	}
+	return scope, err
+}
+
+// lowered returns the program with other constants and roles, or nil if they are invalid.
+func (s *scopeProver) lowered(ctx context.Context, constants []dedalus.Constant, smaller []dedalus.Role) *datalog.Program {
+	if constants == nil && smaller == nil {
+		return s.problem.Program
+	}
+	source := s.problem.Source
+	if constants != nil {
+		source, _ = source.WithConstants(ctx, constants...)
+	}
+	if source != nil && smaller != nil {
+		source, _ = source.WithRoles(ctx, smaller...)
+	}
+	if source == nil {
+		return nil
+	}
+	return source.Datalog()
+}
+
+func scopeName(scope *Scope, caps prove.Caps) string {
+	settings := slices.Clone(scope.Constants)
+	if len(caps) > 0 {
+		settings = append(settings, caps.String())
+	}
+	for _, role := range scope.Roles {
+		settings = append(settings, role.String())
+	}
+	return strings.Join(settings, ",")
+}
+
+// takeViolation reports the failing run of a scope, if it has one. Lowering a constant can create a
+// violation that the real spec lacks, so the run counts only if it still fails with the real constants.
+func (s *scopeProver) takeViolation(ctx context.Context, r *prove.Result) (taken bool) {
+	w := r.Witness
+	if w == nil {
+		return false
+	}
+	violated, _, err := s.problem.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario)
+	switch {
+	case fatal(err) && s.problem.OpenEOT && s.problem.OpenEFF:
+		s.known.fail(s.problem.shrunkError(ctx, w, err))
+	case violated, TooLarge(err):
+		s.known.adoptFromProof(ctx, r)
+	default:
+		return false
+	}
+	return true
+}

@@ -1,0 +1,172 @@
+package decide
+
+import "molly/internal/base/meter"
+
+// The lengths of a turn. A search that waits has the share 0. The specs in the comments of this file are
+// those of the recorded verdicts and the deep flaws, and their figures are units of effort.
+const (
+	shortTurn  = 1 * meter.Quantum
+	mediumTurn = 2 * meter.Quantum
+	// The proofs of phantom_fixed.ded, agreement/multi-paxos and abd.ded need about 12 of the 25 units.
+	longTurn = 8 * meter.Quantum
+)
+
+// engines lists the searches in the order of their turns. An exact search decides most small problems
+// in its first turn, so the runs come last.
+func (s *scheduler) engines() []engine {
+	p := s.problem
+	open, mixed, samples := p.open(), p.open() && p.mixed(), p.drawsRuns()
+	deep := p.OpenEOT && p.OpenEFF && SafetyNames(p.Program) != nil
+	return []engine{
+		{boundedSearch, !open, s.searchGiven, s.boundedShare, nil, &s.budget.given},
+		{wholeDeepening, open, s.deepen, s.deepeningShare, nil, &s.budget.exact},
+		{wholeProof, open, s.prover.run, s.proofShare, nil, &s.budget.exact},
+		{safetyProof, mixed, s.proveSafety, s.safetyProofShare, s.safetyKnown, &s.budget.exact},
+		{scopeProofs, open, s.proveScopes, s.scopesShare, s.safetyKnown, &s.budget.exact},
+		{safetyDeepening, mixed, s.deepenSafety, s.safetyDeepeningShare, s.safetyCovered, &s.budget.exact},
+		{randomRuns, samples, s.searchRandomly, s.randomShare, s.sampledEnough, &s.budget.sampled},
+		{guidedRuns, samples, s.searchGuided, s.guidedShare, s.sampledEnough, &s.budget.sampled},
+		{longRuns, deep, s.searchDeep, s.deepShare, s.sampledEnough, &s.budget.sampled},
+	}
+}
+
+// leading returns the share of a search that the plan can have as its leader. The proof does not lead during
+// the opening, because iterative deepening finds a bug such as that of commit/2pc-ctp under smaller bounds.
+func (s *scheduler) leading(name search) meter.Work {
+	if s.plan[0] == name && s.budget.hard() {
+		return longTurn
+	}
+	return mediumTurn
+}
+
+// isFresh reports whether a search that does not lead can still have long turns. Without that limit, the
+// scopes of bookkeeper.ded take 11 units, and leave its guided runs barely the 6 that its second flaw needs.
+func (s *scheduler) isFresh(name search) bool { return *s.work[name] <= s.budget.effort/runsPart }
+
+func (s *scheduler) proofShare() meter.Work { return s.leading(wholeProof) }
+
+func (s *scheduler) deepeningShare() meter.Work {
+	if s.known.seeksRecovery() && s.prover.recovery != FullRecovery {
+		return 0 // only a program reads the certified bounds of such a proof
+	}
+	return s.leading(wholeDeepening)
+}
+
+// boundedShare leaves the runs about a quarter of the turns, or half if a timeout could end the search.
+func (s *scheduler) boundedShare() meter.Work {
+	if s.timed {
+		return longTurn
+	}
+	return 3 * longTurn
+}
+
+// proofLags reports whether the proof of the whole spec has failed, or has kept its substitutes waiting
+// long enough. It gets longer if the bounded searches exercise every property, because a spec of that
+// size often has a proof, as elr_fixed.ded has after 7 units.
+func (s *scheduler) proofLags() bool {
+	switch {
+	case s.ended[wholeProof]:
+		return true
+	case s.known.exercised():
+		return s.budget.exact > s.budget.effort/laggingPart
+	}
+	return s.budget.slow()
+}
+
+func (s *scheduler) safetyProofShare() meter.Work {
+	if !s.proofLags() {
+		return 0
+	}
+	return mediumTurn
+}
+
+// scopesShare gives long turns until the first scope, because each further one adds less. They do not take
+// those from a likely proof: agreement/multi-paxos would lose its own to a scope.
+func (s *scheduler) scopesShare() meter.Work {
+	// The first scope has the values of a random run.
+	awaitsRun := s.known.random.Runs == 0 && !s.budget.hard() && !s.ended[wholeDeepening]
+	// If only progress has prevented the proof, safety often has a quick one without limits.
+	awaitsProof := (s.active(wholeProof) || s.active(safetyProof)) && !s.budget.slow()
+	switch {
+	case awaitsRun || awaitsProof || (s.scopesWait && s.active(wholeProof)):
+		return 0
+	case s.known.scope == nil && s.isFresh(scopeProofs) && (s.ended[wholeProof] || !s.known.exercised()):
+		return longTurn
+	}
+	return mediumTurn
+}
+
+func (s *scheduler) safetyDeepeningShare() meter.Work {
+	if s.ended[wholeDeepening] || (s.budget.slow() && s.proofLags()) {
+		return mediumTurn
+	}
+	return 0
+}
+
+// safetyKnown reports whether a separate search of the never invariants could not change their result.
+func (s *scheduler) safetyKnown() bool { return s.known.provesSafety() || s.known.simulated != nil }
+
+func (s *scheduler) safetyCovered() bool { return s.safetyKnown() || s.deepening.passesAtLast() }
+
+// randomShare is small, because random runs find a bug such as that of prevote_bug.ded at once or never.
+func (s *scheduler) randomShare() meter.Work {
+	if !s.runsAreDue() || !s.isFresh(guidedRuns) {
+		return 0
+	}
+	return shortTurn
+}
+
+func (s *scheduler) runsAreDue() bool { return s.problem.open() || s.boundedIsSlow() }
+
+// boundedIsSlow reports whether the search under given bounds has had the work in which it decides most
+// problems, or has failed.
+func (s *scheduler) boundedIsSlow() bool {
+	switch {
+	case s.known.limit != nil:
+		return true
+	case s.timed:
+		return s.budget.given > opening/4
+	}
+	return s.problem.acceptsRuns() && s.budget.given > s.budget.effort/slowPart
+}
+
+// guidedShare leaves the small problems to the exact searches, whose counterexamples are minimal. Guided
+// runs find most bugs while they are fresh: those of kafka.ded and chain.ded need less than 3 units.
+func (s *scheduler) guidedShare() meter.Work {
+	needed := s.budget.hard() || !s.exactSearchesRun()
+	switch {
+	case !s.runsAreDue() || !needed || !s.guide.applies():
+		return 0
+	case s.isFresh(guidedRuns):
+		return longTurn
+	case !s.proofLags():
+		return shortTurn
+	}
+	return mediumTurn
+}
+
+// deepShare replaces the guided runs if they do not apply, as in takeover_unguided.ded. Beside them, this search
+// wins on none of the recorded verdicts and deep flaws.
+func (s *scheduler) deepShare() meter.Work {
+	needed := s.budget.hard() || TooLarge(s.known.limit)
+	if !needed || s.guide.applies() {
+		return 0
+	}
+	return mediumTurn
+}
+
+// sampledEnough reports whether more runs could add little to the exact searches.
+func (s *scheduler) sampledEnough() bool {
+	allowed := s.budget.effort / runsPart
+	switch {
+	case s.known.recovers:
+		return true
+	case s.deepening.passesAtLast(): // the certified bounds are longer than the runs
+		allowed = shortTurn
+	case s.active(wholeDeepening), s.ended[wholeDeepening] && s.deepening.outgrown:
+		return false // only runs can go deeper, so they share the rest of the effort
+	case s.plan.has(wholeDeepening) && s.problem.open() && !s.exactSearchesRun():
+		allowed = s.budget.effort / gracePart // the obstacle is not the size of the spec
+	}
+	return s.budget.sampled > allowed
+}

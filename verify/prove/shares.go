@@ -1,0 +1,90 @@
+package prove
+
+import (
+	"molly/datalog"
+	"molly/internal/base/meter"
+)
+
+// The lengths of a turn. Those of the other searches depend on their chances, and are 0 while they wait.
+// The specs in the comments are those of the recorded verdicts, and their figures are units of effort.
+const (
+	circuitTurn = meter.Second / 1000
+	unlikely    = circuitTurn / 8
+	// With equal turns, agreement/multi-paxos loses its proof by the circuit within the default effort.
+	possible = circuitTurn / 2
+	// The lemmas of phantom_fixed.ded need 11 units, and the steps of abd.ded 10, which leaves little for others.
+	likely = circuitTurn * 16
+)
+
+const (
+	// opening is the work in which the circuit decides most small problems, such as the series commit. Its
+	// result is the best, because it has progress, a recovery time, exact timers and an exact network.
+	opening = meter.Second / 4
+	// stepsOpening is likewise the work in which the search of steps decides a spec such as chang_roberts.ded.
+	stepsOpening = meter.Second / 50
+	// After stepsLead, promising steps share their turns with the lemmas. The steps of percolator.ded still
+	// look promising after 40 units, but its lemmas need less than 3.
+	stepsLead = 2 * meter.Second
+	// sampling is the work in which an abstract system stops growing if it ever does. That of consensus/vr
+	// takes 1.2 units, and that of abd.ded keeps growing.
+	sampling = 5 * meter.Second / 4
+	// A circuit with more latches than largeState, such as that of consensus/vr, is hardly ever decided.
+	largeState = 1000
+	// grace is the work that the search of steps still gets once a counter or a channel seems to grow
+	// forever, as in caspaxos.ded.
+	grace = meter.Second / 2
+)
+
+func (t *turns) circuitShare() meter.Work { return circuitTurn }
+
+func (t *turns) stepsShare() meter.Work {
+	x := t.interleaving
+	provesSafety := t.safety == nil && (x.written.Never != datalog.NoRelation || onlySafety(x.written))
+	// A step can receive any subset of the old messages that have no queue.
+	fewMoves := (provesSafety && !x.system.Pooled()) || (onlySafety(x.written) && x.written.Queues != nil)
+	switch {
+	case t.options.PreferClauses && !t.circuit.ended && t.circuit.work < readableHeadStart:
+		return 0
+	case t.options.PreferLemmas && t.lemmas.turn(t.lemmasShare) > 0:
+		return 0
+	case t.stepsPromise(), fewMoves && t.steps.work < stepsOpening:
+		return likely
+	case fewMoves && t.pastOpening():
+		return possible
+	}
+	return unlikely
+}
+
+// stepsPromise reports whether the search of steps is the most likely one to decide the problem. Nodes
+// must have queues, whose many orders make a circuit hard. If far more states wait than have been
+// expanded, they still multiply with each step, and the search will hardly end.
+func (t *turns) stepsPromise() bool {
+	if t.steps.ended || t.interleaving.written.Queues == nil {
+		return false
+	}
+	found, expanded := t.interleaving.search.Totals()
+	likeSafety := t.safety != nil && found <= t.safety.Invariant.States // that search has ended
+	return t.steps.work < stepsOpening || likeSafety || 5*expanded >= 2*found
+}
+
+// lemmasShare starts the search early, because its first phase samples the abstract system, which finds many
+// flaws of large specs at once.
+func (t *turns) lemmasShare() meter.Work {
+	switch {
+	case t.safety != nil:
+		return 0
+	case t.options.PreferLemmas:
+		return likely
+	case !t.pastOpening():
+		return 0
+	case t.stepsPromise() && t.steps.work < stepsLead:
+		return possible
+	case t.stepsPromise() && (t.guessing || t.lemmas.work < sampling):
+		return likely
+	case !t.stepsPromise() && t.latches > largeState:
+		return likely
+	}
+	return possible
+}
+
+func (t *turns) pastOpening() bool { return t.circuit.ended || t.circuit.work+t.steps.work > opening }
