@@ -9,27 +9,32 @@
 // a bug. So the searches take turns, and the first decisive one answers.
 //
 // With both bounds, the exact search of package verify runs alone unless it is slow. With open bounds,
-// these searches share 1.25 times the effort:
+// these searches share 1.25 times the effort, which is 20 units of one or two CPU seconds by default:
 //
 //   - Iterative deepening is the exact search under growing bounds (deepening.go). It has the first turn,
-//     and finds the bugs of small specs that need only a few rounds. Without a proof, its largest
-//     bounds are the verdict "certified". In a full-size spec it gets no further than about ten rounds.
-//   - The proof is that of package prove (proof.go). Only it gives the verdict "proved". It gives up at
-//     once if a counter grows forever. It has turns of its own: interleaved steps win if the network is
-//     asynchronous and nodes have queues, the circuit wins for other small specs, and lemmas win for
-//     large specs that have only never invariants and whose counters have low limits. The search for
-//     lemmas first samples an abstract system, which can find a flaw of such a spec too.
-//   - Random runs (random.go) find bugs that most runs show, however late. Guided runs (guided.go) find the
-//     rare and deep bugs of large specs. If they cannot run a spec, bounded searches with only early
-//     faults replace them (deep.go). None of these ever supports a pass.
+//     and finds the bugs of small specs that need only a few rounds. If no search finds a proof or a
+//     counterexample, the verdict is "certified" for the largest bounds that it has finished, provided that
+//     they exercise every property. In a full-size spec it gets no further than about ten rounds.
+//   - The proof is that of package prove (proof.go). Only it gives the verdict "proved". It soon gives up if
+//     its random runs show a counter that keeps growing; a guard such as T < 3 prevents that, and deadlines
+//     that rules compute from the clock do not count. It has turns of its own. Interleaved steps win if the
+//     network is asynchronous and nodes have queues. The circuit wins for other specs with up to some
+//     hundred possible tuples. Lemmas win for larger ones, but prove only never invariants and claims, and
+//     only if safety does not depend on timers. Their search first samples an abstract system, which can
+//     find a flaw of such a spec too.
+//   - Random runs (random.go) find bugs that most runs show, however late. Guided runs (guided.go) continue
+//     from the states that earlier runs have rarely reached, and so find rare and deep bugs. If their engine
+//     lacks a form that the spec uses, bounded searches with only early faults replace them (deep.go). None
+//     of these ever supports a pass.
 //   - If the proof fails or is slow, three substitutes save what they can, but never make the verdict a
 //     pass: a proof of only the never invariants (safety.go), such proofs with lower constants, caps or
 //     fewer clients (scope_proofs.go), and iterative deepening for only those invariants (safe_rounds.go).
 //
 // A plan lists the searches that a caller wants (plan.go), and shares.go has the lengths of their turns.
-// During the opening, iterative deepening and the proof have equal turns, and guided runs wait. Afterwards
-// the proof and the guided runs each get about two fifths of the work, until those runs have had a quarter
-// of the effort. A search that ends leaves its share to the others.
+// The opening is the first 0.4 units of the exact searches. In it, iterative deepening and the proof have equal
+// turns, random runs have half as much, and guided runs wait. Afterwards the proof and the guided runs each
+// get about two fifths of the work, until those runs have had a quarter of the effort. A search that ends
+// leaves its share to the others.
 //
 // # An example
 //

@@ -28,7 +28,7 @@ type scheduler struct {
 	running    []engine // those of the plan that apply
 	work       map[search]*meter.Work
 	ended      map[search]bool
-	scopesWait bool // for the end of the proof
+	scopesWait bool // for the end of the proofs without limits
 	begun      bool // some search has had a turn
 	timed      bool // the context has a deadline
 	start      time.Time
@@ -172,10 +172,10 @@ func (s *scheduler) proveScopes(ctx context.Context) {
 		ctx = limited
 	}
 	prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(scopeProofs)}
-	if prover.run(ctx) || !s.active(wholeProof) {
+	if prover.run(ctx) || !s.proofsRun() {
 		return
 	}
-	// Nothing could be lowered yet, but the proof may still fail because of a value that a cap can limit.
+	// Nothing could be lowered yet, but a proof may still fail because of a value that a cap can limit.
 	s.scopesWait = true
 	meter.Yield(ctx)
 	if ctx.Err() == nil {

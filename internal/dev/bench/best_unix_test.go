@@ -3,6 +3,7 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -41,9 +42,7 @@ func openSpecs(b *testing.B, dir string) (specs []string) {
 	if err := os.CopyFS(work, os.DirFS(dir)); err != nil {
 		b.Fatal(err)
 	}
-	top, _ := filepath.Glob(filepath.Join(work, "*.ded"))
-	nested, _ := filepath.Glob(filepath.Join(work, "*", "*.ded"))
-	for _, file := range append(top, nested...) {
+	for _, file := range dedalusFiles(b, work) {
 		text := directiveLine.ReplaceAllStringFunc(readSpec(b, file), func(line string) string {
 			specs = append(specs, file)
 			return strings.TrimSuffix(givenBounds.ReplaceAllString(line, ""), "molly:")
@@ -53,6 +52,19 @@ func openSpecs(b *testing.B, dir string) (specs []string) {
 		}
 	}
 	return specs
+}
+
+func dedalusFiles(b *testing.B, dir string) (files []string) {
+	err := filepath.WalkDir(dir, func(file string, _ fs.DirEntry, err error) error {
+		if filepath.Ext(file) == ".ded" {
+			files = append(files, file)
+		}
+		return err
+	})
+	if err != nil {
+		b.Fatal(err)
+	}
+	return files
 }
 
 // BenchmarkBestSearch counts the specs that verify leaves undecided, although prove decides them in half of
