@@ -45,7 +45,7 @@ func TestRecoveryTimeOfStepsAgrees(t *testing.T) {
 		want = *programs
 	}
 	// The first tier takes three programs that together have every trait.
-	sampled, sample := volume.Reduced() && !tier.Enabled() && *firstSeed == 0, []int{6, 7, 27}
+	sampled, sample := volume.Reduced() && !tier.Enabled() && *firstSeed == 0, []int{6, 7, 34}
 	for seed := *firstSeed; counts["compared"] < want && seed < *firstSeed+20*want; seed++ {
 		if sampled && !slices.Contains(sample, seed) {
 			continue
