@@ -1,8 +1,11 @@
 package sentset
 
 import (
+	"context"
+
 	"molly/circuit"
 	"molly/datalog"
+	"molly/internal/base/meter"
 )
 
 // A header arrives with every matching part that its sender has ever sent. That is the message
@@ -50,7 +53,7 @@ func (b *builder) receiveParts(arrives []circuit.Lit) {
 }
 
 // checkParts forbids each error of parts. The tuples outside the universe are forbidden anyway.
-func (b *builder) checkParts() {
+func (b *builder) checkParts(ctx context.Context) {
 	if b.m.Program.Parts == nil {
 		return
 	}
@@ -60,6 +63,7 @@ func (b *builder) checkParts() {
 			rules[i] = append(rules[i], s.lit)
 		}
 	}
+	escaping := b.escapingMessages()
 	b.eachPart(func(i int, headers []int) {
 		sends, sent := c.Or(rules[i]...), b.Latches[i].Lit
 		var errors []circuit.Lit
@@ -79,17 +83,37 @@ func (b *builder) checkParts() {
 		}
 		orphaned, contested := c.And(sends, leaving[1].Not()), c.And(sends, rivals[2])
 		// A header that is new to the universe, or above a cap, must not make its parts look orphaned.
-		regular := c.And(b.Allowed[b.Latches[i].Owner], b.newHeader(b.m.Universe[i]).Not())
+		regular := c.And(b.Allowed[b.Latches[i].Owner], b.newHeader(ctx, b.m.Universe[i], escaping).Not())
 		b.forbid(c.And(c.Or(append(errors, orphaned, contested)...), regular))
 	})
 }
 
-// newHeader returns the condition that a header of a part escapes.
-func (b *builder) newHeader(part Tuple) circuit.Lit {
-	d := b.m.Program.PartOf(part.Relation)
-	var escapes []circuit.Lit
+// origin identifies the messages of one relation from one node.
+type origin struct {
+	relation datalog.RelID
+	sender   int
+}
+
+// escapingMessages indexes the sent tuples outside the universe, of which a growing system has very many.
+func (b *builder) escapingMessages() map[origin][]Escape {
+	escaping := map[origin][]Escape{}
 	for _, e := range b.Escapes {
-		if e.Kind == Sent && e.Relation == d.Header && e.Owner == b.m.Owner(part) && d.Matches(e.Args, part.Args) {
+		if e.Kind == Sent {
+			from := origin{e.Relation, e.Owner}
+			escaping[from] = append(escaping[from], e)
+		}
+	}
+	return escaping
+}
+
+// newHeader returns the condition that a header of a part escapes.
+func (b *builder) newHeader(ctx context.Context, part Tuple, escaping map[origin][]Escape) circuit.Lit {
+	d := b.m.Program.PartOf(part.Relation)
+	candidates := escaping[origin{d.Header, b.m.Owner(part)}]
+	meter.Charge(ctx, meter.Work(len(candidates)/4)) // a comparison is cheaper than a step of the solver
+	var escapes []circuit.Lit
+	for _, e := range candidates {
+		if d.Matches(e.Args, part.Args) {
 			escapes = append(escapes, e.Lit)
 		}
 	}

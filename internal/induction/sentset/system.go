@@ -75,7 +75,7 @@ func (m *Model) Ground(ctx context.Context) (*System, error) {
 		meter.Charge(ctx, tupleWork*meter.Work(len(b.round.Next)+len(b.Latches)+len(b.Inputs)))
 		// Each option needs an input, which can lead to further options.
 		if !b.findOptions() {
-			b.finish()
+			b.finish(ctx)
 			return b.System, nil
 		}
 	}
@@ -171,7 +171,7 @@ func (b *builder) storedTuples() (list []eval.Conditional) {
 }
 
 // finish derives the next state and the violations from the evaluated round.
-func (b *builder) finish() {
+func (b *builder) finish(ctx context.Context) {
 	m, c := b.m, b.Circuit
 	erased := slices.Repeat([]circuit.Lit{circuit.False}, len(b.Allowed))
 	for _, f := range b.round.Next {
@@ -196,7 +196,7 @@ func (b *builder) finish() {
 	}
 	b.forbid(b.round.Overflow)
 	b.forbid(b.round.OverflowNext)
-	b.checkParts()
+	b.checkParts(ctx)
 	b.Joint = m.Precision >= Punctual || b.spansNodes()
 	if b.Joint {
 		b.Allowed = slices.Repeat([]circuit.Lit{c.And(b.Allowed...)}, len(b.Allowed))
