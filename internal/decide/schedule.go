@@ -24,15 +24,15 @@ type scheduler struct {
 	prover    *prover
 	guide     *guide
 
-	plan       plan
-	running    []engine // those of the plan that apply
-	work       map[search]*meter.Work
-	ended      map[search]bool
-	scopesWait bool // for the end of the proofs without limits
-	begun      bool // some search has had a turn
-	timed      bool // the context has a deadline
-	start      time.Time
-	early      *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
+	plan    plan
+	running []engine // those of the plan that apply
+	work    map[search]*meter.Work
+	ended   map[search]bool
+	awaited search // the proof for whose end the scopes wait, if any
+	begun   bool   // some search has had a turn
+	timed   bool   // the context has a deadline
+	start   time.Time
+	early   *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
 }
 
 // An engine is a search with the rules for its turns.
@@ -172,14 +172,14 @@ func (s *scheduler) proveScopes(ctx context.Context) {
 		ctx = limited
 	}
 	prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(scopeProofs)}
-	if prover.run(ctx) || !s.proofsRun() {
-		return
-	}
-	// Nothing could be lowered yet, but a proof may still fail because of a value that a cap can limit.
-	s.scopesWait = true
-	meter.Yield(ctx)
-	if ctx.Err() == nil {
-		prover.run(ctx)
+	limited := prover.run(ctx)
+	// If nothing could be lowered yet, a proof may still fail because of a value that a cap can limit.
+	for _, proof := range []search{wholeProof, safetyProof} {
+		if !limited && s.active(proof) {
+			s.awaited = proof
+			meter.Yield(ctx)
+			limited = ctx.Err() != nil || prover.run(ctx)
+		}
 	}
 }
 

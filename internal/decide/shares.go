@@ -86,18 +86,15 @@ func (s *scheduler) scopesShare() meter.Work {
 	// The first scope has the values of a random run.
 	awaitsRun := s.known.random.Runs == 0 && !s.budget.hard() && !s.ended[wholeDeepening]
 	// If only progress has prevented the proof, safety often has a quick one without limits.
-	awaitsProof := s.proofsRun() && (s.scopesWait || !s.budget.slow())
+	awaitsProof := (s.active(wholeProof) || s.active(safetyProof)) && !s.budget.slow()
 	switch {
-	case awaitsRun || awaitsProof:
+	case awaitsRun || awaitsProof || s.active(s.awaited):
 		return 0
 	case s.known.scope == nil && s.isFresh(scopeProofs) && (s.ended[wholeProof] || !s.known.exercised()):
 		return longTurn
 	}
 	return mediumTurn
 }
-
-// proofsRun reports whether an attempt without limits is going on.
-func (s *scheduler) proofsRun() bool { return s.active(wholeProof) || s.active(safetyProof) }
 
 func (s *scheduler) safetyDeepeningShare() meter.Work {
 	if s.ended[wholeDeepening] || (s.budget.slow() && s.proofLags()) {
