@@ -84,8 +84,6 @@ func (w *sweeper) learnExclusions(ctx context.Context, time int, l *eval.Lineage
 
 // both is an exclusion.Query. It also passes each exclusion to the solvers of later queries.
 func (w *sweeper) both(ctx context.Context, a, b circuit.Lit) (failure.Scenario, bool, error) {
-	w.solving = true
-	defer func() { w.solving = false }()
 	w.search.Limit(pairBudget * int64(w.circuit.Len()))
 	return w.search.Both(ctx, a, b)
 }

@@ -97,17 +97,11 @@ func (p *partialSpaces) complete() error {
 	if p.search.options.rival && p.faultless() {
 		return errWithdrawn // the symbolic search is making the same evaluation
 	}
-	if wait := p.search.options.beforeEvaluation; wait != nil {
-		wait()
-	}
 	space, err := p.build(p.search.options.Spec)
 	if err != nil {
 		return err
 	}
 	p.search.setSpace(space)
-	if wait := p.search.options.beforeWitnesses; wait != nil {
-		wait()
-	}
 	return p.search.crossCheck(p.free, space.Circuit.Evaluate(nil))
 }
 

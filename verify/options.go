@@ -105,9 +105,6 @@ type Options struct {
 	// Prover is required by IC3. Without it, Auto races only the other strategies.
 	Prover Prover
 
-	beforeEvaluation func() // if set, IC3 calls it before it evaluates the whole failure model
-	beforeWitnesses  func() // if set, is called when that evaluation is needed only for witnesses
-
 	verdictOnly    bool // vacuity, warnings and the number of scenarios are not needed
 	rival          bool // the search competes with a symbolic one; see race
 	raceAlways     bool // for tests: start the rivals at once

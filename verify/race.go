@@ -9,22 +9,28 @@ import (
 	"molly/internal/base/worktrace"
 )
 
+// The specs in these comments are the fixed models of BenchmarkModels in internal/dev/bench, with its bounds, and
+// their figures are units of effort.
 const (
-	// headStart is the work that the symbolic search does alone, unless the remaining rounds are
-	// expected to take more than longSearch.
-	headStart  = meter.Second / 4
+	// headStart is the work that the symbolic search does alone. It decides most problems within that.
+	headStart = meter.Second / 4
+	// IC3 starts earlier if the remaining rounds are expected to take more than longSearch. redlock then
+	// takes 0.08 instead of 0.32.
 	longSearch = meter.Second
-	// The proof may do proofAllowance work, plus one part in proofShare of the symbolic search's
-	// expected work.
+	// The proof may do proofAllowance work, plus one part in proofShare of the symbolic search's expected work.
+	// That of elr needs about 7. It loses on agreement/raft with four terms and 22 rounds, where it gets 11
+	// beside the 21 of the symbolic search.
 	proofAllowance = 7 * meter.Second
 	proofShare     = 6
-	provedTurns    = 4 // with a proof, IC3 rarely loses
+	// With a proof, IC3 rarely loses. With equal turns, tcc with 1,800 rounds takes 2.2 instead of 1.6.
+	provedTurns = 4
 	// proofLead is how far the proof, which has the second core, may be ahead of its turns.
 	proofLead = meter.Second / 4
 	// The symbolic search waits for IC3 for one part in yieldShare of the work that it still needs.
+	// zab_sync then takes 1.5 instead of 2.5.
 	yieldShare = 7
 	// The enumeration starts when the symbolic search has done one part in enumerationShare of the
-	// enumeration's expected work.
+	// enumeration's expected work. swim then takes 1.4, or 2.4 if the symbolic search does not wait for it.
 	enumerationShare = 4
 )
 
@@ -43,19 +49,16 @@ type race struct {
 	winner  *Verdict // of a rival
 
 	// The symbolic search.
-	work       meter.Work
-	solving    meter.Work // the part of work that SAT queries took
-	rounds     meter.Work // the part of work up to the last complete round
-	ahead      meter.Work // the work of the remaining rounds, if each costs as much as that one
-	expected   meter.Work // the largest sum of work and ahead so far
-	waited     meter.Work // the work of IC3 for which it has waited
-	patience   meter.Work // the limit of waited
-	grounded   bool       // its evaluation is complete
-	witnessing bool       // it has only witnesses left to find
-	confirmed  bool       // it has a counterexample
-	waiting    bool
-	ended      bool
-	safeUntil  int // see Partial
+	work      meter.Work
+	rounds    meter.Work // the part of work up to the last complete round
+	ahead     meter.Work // the work of the remaining rounds, if each costs as much as that one
+	expected  meter.Work // the largest sum of work and ahead so far
+	waited    meter.Work // the work of IC3 for which it has waited
+	patience  meter.Work // the limit of waited
+	confirmed bool       // it has a counterexample
+	waiting   bool
+	ended     bool
+	safeUntil int // see Partial
 
 	proof, enumeration stage
 	proofWork          meter.Work
@@ -68,9 +71,7 @@ type stage uint8
 const (
 	notDue stage = iota
 	searching
-	proved          // IC3 evaluates failure models, for witnesses
-	needsWholeModel // IC3 is about to repeat the evaluation of the symbolic search
-	hasWholeModel   // IC3 has finished that evaluation first
+	proved // IC3 evaluates failure models, for witnesses
 	withdrawn
 )
 
@@ -89,7 +90,6 @@ func (w *World) race(ctx context.Context, o Options) (v *Verdict, err error) {
 		r.admitRivals(ctx, 1<<50)
 	}
 	o.Progress = r.observe
-	o.beforeWitnesses = func() { r.witnessing = true }
 	symbolic := func(ctx context.Context) (decisive bool) {
 		ctx, end := worktrace.Begin(ctx, "strategy "+Symbolic.String())
 		defer end()
@@ -129,8 +129,6 @@ func (r *race) observe(e Event) {
 	switch e.Kind {
 	case Confirmed:
 		r.confirmed = true
-	case Grounded:
-		r.grounded = true
 	case Grounding:
 		left := meter.Work(e.Growth.EOT - e.Growth.Time)
 		r.ahead = (r.work - r.rounds) * left
@@ -149,10 +147,6 @@ func (r *race) observe(e Event) {
 func (r *race) advance(ctx context.Context, work meter.Work) {
 	r.work += work
 	r.expected = max(r.expected, r.work+r.ahead)
-	sweeping := r.world.satSweep != nil && r.world.satSweep.solving
-	if r.grounded || sweeping {
-		r.solving += work
-	}
 	if r.work >= headStart || r.ahead >= longSearch || r.even {
 		r.admitRivals(ctx, r.work)
 	}
@@ -177,7 +171,7 @@ func (r *race) admitRivals(ctx context.Context, work meter.Work) {
 func (r *race) symbolicTurn() meter.Work {
 	proofTurn := r.proofTurn()
 	forEnumeration := r.enumeration == searching && r.ahead > r.cost.work
-	forProof := proofTurn > 0 && (r.proof == hasWholeModel || r.waited < r.patience)
+	forProof := proofTurn > 0 && r.waited < r.patience
 	r.waiting = (forEnumeration || forProof) && !r.even
 	if !r.waiting {
 		return r.turn
@@ -194,10 +188,6 @@ func (r *race) enumerationTurn() meter.Work {
 }
 
 func (r *race) proofTurn() meter.Work {
-	// A proof saves only SAT queries, so another evaluation pays off only if they dominate.
-	if r.proof == needsWholeModel && (r.ended || (!r.witnessing && 2*r.solving >= r.work)) {
-		r.proof = proved
-	}
 	allowance := proofAllowance + r.expected/proofShare
 	if r.ended { // at a size limit, so even a proof with a long preparation is worth trying
 		allowance *= 2
@@ -207,7 +197,7 @@ func (r *race) proofTurn() meter.Work {
 		return 0
 	case r.proof == searching && (r.even || r.proofWork <= allowance):
 		return r.turn
-	case r.proof == proved, r.proof == hasWholeModel:
+	case r.proof == proved:
 		return provedTurns * r.turn
 	}
 	return 0
@@ -230,18 +220,7 @@ func (r *race) prove(ctx context.Context) (won bool) {
 		r.proof = proved
 		return proof, err
 	}
-	o.beforeEvaluation = func() { r.proof = needsWholeModel }
-	o.beforeWitnesses = r.claimWitnesses
 	return r.compete(ctx, IC3, o)
-}
-
-// claimWitnesses is called when IC3 has evaluated the whole failure model. Both strategies would now
-// solve the same queries for witnesses, so only the first to get here continues.
-func (r *race) claimWitnesses() {
-	r.proof = hasWholeModel
-	if r.witnessing {
-		r.proof = needsWholeModel
-	}
 }
 
 // compete runs a rival, which reports progress while the symbolic search does not.

@@ -243,9 +243,6 @@ func (s *search) found(j Judged, orbitSize int) {
 // done marks the search as complete. If there is no counterexample, it first decides vacuity.
 func (s *search) done() error {
 	if len(s.verdict.Findings) == 0 && !s.options.verdictOnly {
-		if wait := s.options.beforeWitnesses; wait != nil && s.options.Strategy == Symbolic {
-			wait()
-		}
 		ask := s.checkVacuitySeparately // the concrete runs have decided the rest
 		if s.space != nil {
 			ask = s.checkVacuity
