@@ -12,6 +12,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/dev/tier"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove/internal/serial"
@@ -196,6 +197,19 @@ func TestInterleavingWinsTheRace(t *testing.T) {
 	if work[0] != work[1] || work[0] > meter.Second/4 || !reflect.DeepEqual(r.Invariant, results[1].Invariant) ||
 		!slices.Equal(r.Properties[1].Witness.Scenario, results[1].Properties[1].Witness.Scenario) {
 		t.Errorf("two proofs differ, or take long: their work is %v", work)
+	}
+}
+
+func TestStepsOutlastAGrowingCounter(t *testing.T) {
+	tier.Slow(t, "a run of a thousand rounds")
+	p := parse(t, `// molly: crashes=0 nodes=a,b async=reliable
+		queue ping;
+		ping("b", 0)@async :- boot("a");
+		ping(M, K + 1)@async :- ping(N, K), member(N, M), M != N;
+		never("late") :- ping(_, K), K * K == 1000000;`)
+	r, err := Prove(t.Context(), p.Datalog(), optionsOfDirective(t, p))
+	if err != nil || r.Verdict != Counterexample {
+		t.Errorf("Prove = %+v, %v; want the violation, although the circuit gives up long before it", r, err)
 	}
 }
 
