@@ -17,8 +17,7 @@ const opening = 20 * meter.Quantum
 // The parts divide the effort. The lengths of the turns are in shares.go.
 const (
 	runsPart    = 4  // see [scheduler.isFresh]; also the work by which the turns exceed the effort
-	slowPart    = 10 // a search is slow after this; consensus/raft with MaxTerm=6 then gets a scope
-	laggingPart = 2  // see [scheduler.proofLags]
+	slowPart    = 10 // an exact search is slow after this; most models of BenchmarkModels need less
 	gracePart   = 32 // making a known counterexample minimal; the solver fails on consensus/vr's
 	briefPart   = 16 // a search that only adds to a proof; see [BriefRecovery] and [Prompt]
 	followPart  = 10 // following a stuck run much further, or testing its waits

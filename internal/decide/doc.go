@@ -33,8 +33,8 @@
 // A plan lists the searches that a caller wants (plan.go), and shares.go has the lengths of their turns.
 // The opening is the first 0.4 units of the exact searches. In it, iterative deepening and the proof have equal
 // turns, random runs have half as much, and guided runs wait. Afterwards the proof and the guided runs each
-// get about two fifths of the work, until those runs have had a quarter of the effort. A search that ends
-// leaves its share to the others.
+// get over two fifths of the work, until each has had a quarter of the effort. A proof that still runs then gets
+// about three quarters of the rest, and the substitutes begin. A search that ends leaves its share to the others.
 //
 // # An example
 //

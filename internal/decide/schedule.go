@@ -27,10 +27,10 @@ type scheduler struct {
 	plan    plan
 	running []engine // those of the plan that apply
 	work    map[search]*meter.Work
-	ended   map[search]bool
-	awaited search // the proof for whose end the scopes wait, if any
-	begun   bool   // some search has had a turn
-	timed   bool   // the context has a deadline
+	active  map[search]bool // those that have not ended
+	awaited search          // the proof for whose end the scopes wait, if any
+	begun   bool            // some search has had a turn
+	timed   bool            // the context has a deadline
 	start   time.Time
 	early   *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
 }
@@ -57,7 +57,7 @@ func newScheduler(p Problem) *scheduler {
 
 // race lets the searches of a plan take turns.
 func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) {
-	s.plan, s.work, s.ended = searches, map[search]*meter.Work{}, map[search]bool{}
+	s.plan, s.work, s.active = searches, map[search]*meter.Work{}, map[search]bool{}
 	s.budget.effort, s.guide.effort = effort, effort
 	s.budget.turns = meter.NewBudget(s.budget.turnsWork())
 	s.start = time.Now()
@@ -67,6 +67,7 @@ func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) 
 		s.work[e.name] = new(meter.Work)
 		if e.applies && searches.has(e.name) {
 			s.running = append(s.running, e)
+			s.active[e.name] = true
 			tasks = append(tasks, meter.Task{Share: e.share, Run: func(turn context.Context) bool { return s.run(turn, e) }})
 		}
 	}
@@ -96,26 +97,16 @@ func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
 		e.run(traced)
 		end()
 	}
-	s.ended[e.name] = true
+	s.active[e.name] = false
 	// The counterexample of a run stands once no exact search can offer a minimal one.
 	unrivaled := s.problem.open() && s.known.simulated != nil && !s.exactSearchesRun()
 	return s.known.decided() || unrivaled
 }
 
-// active reports whether a search has turns, or waits for them.
-func (s *scheduler) active(name search) bool {
-	for _, e := range s.running {
-		if e.name == name {
-			return !s.ended[name]
-		}
-	}
-	return false
-}
-
 // exactSearchesRun reports whether a search that can support a pass under open bounds is active.
 func (s *scheduler) exactSearchesRun() bool {
 	for _, e := range s.running {
-		if e.account == &s.budget.exact && !s.ended[e.name] {
+		if e.account == &s.budget.exact && s.active[e.name] {
 			return true
 		}
 	}
@@ -127,7 +118,7 @@ func (s *scheduler) forecast(name search) func() forecast {
 	return func() forecast {
 		var own, all meter.Work
 		for _, e := range s.running {
-			if !s.ended[e.name] {
+			if s.active[e.name] {
 				all += e.share()
 			}
 			if e.name == name {
@@ -175,7 +166,7 @@ func (s *scheduler) proveScopes(ctx context.Context) {
 	limited := prover.run(ctx)
 	// If nothing could be lowered yet, a proof may still fail because of a value that a cap can limit.
 	for _, proof := range []search{wholeProof, safetyProof} {
-		if !limited && s.active(proof) {
+		if !limited && s.active[proof] {
 			s.awaited = proof
 			meter.Yield(ctx)
 			limited = ctx.Err() != nil || prover.run(ctx)

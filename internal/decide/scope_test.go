@@ -184,3 +184,34 @@ func TestAScopeKeepsTheClientsThatAClaimNeeds(t *testing.T) {
 		t.Errorf("got the scopes %q; want MaxBid=1 with all bidders first", scopes)
 	}
 }
+
+// The proof of the whole spec reveals which value needs a cap, but here only after the scopes have had a turn.
+func TestAScopeFollowsALateFailureOfTheProof(t *testing.T) {
+	tier.Slow(t, "a proof that fails slowly, twice")
+	const costly = `never("sum") :- got(N, K), got(N, J), got(N, L), got(N, M), K + J + L + M < 0;`
+	text := sequencer{step: 1, claimed: 1}.String() + costly
+	p := openProblem(t, text)
+	var failure meter.Work
+	o := prove.Options{Spec: p.Spec, Nodes: p.Nodes, NoSearch: true}
+	if r, err := prove.Prove(meter.Counting(t.Context(), &failure), p.Program, o); err != nil || r.SuggestedCap == "" {
+		t.Fatalf("Prove = %+v, %v; want a suggested cap", r, err)
+	}
+	// The scopes start when the proof has had a quarter of the effort, which is half of what it needs to fail.
+	if scopes, _ := scopesWithin(t, text, 2*failure); len(scopes) == 0 {
+		t.Errorf("with the work %d, Decide has proved no scope; want one with a cap on seq", 2*failure)
+	}
+}
+
+func TestAScopeLetsAFallingCounterRise(t *testing.T) {
+	const text = `// molly: nodes=a crashes=0
+		const Max = 1000000;
+		persistent balance(N, K) key(N) default 0, seen;
+		may earns("a") :- balance("a", K), K < Max;
+		may spends("a") :- balance("a", K), K > 0 - 2 * Max, notin earns("a");
+		balance(N, K + 1)@next, seen(N, K + 1)@async :- earns(N), balance(N, K);
+		balance(N, K - 1)@next :- spends(N), balance(N, K);
+		never("excess") :- balance(_, K), K > Max;`
+	if scopes, _ := scopesWithin(t, text, meter.Second/4); len(scopes) == 0 || scopes[0] != "Max=1" {
+		t.Errorf("got the scopes %q; want Max=1 first", scopes)
+	}
+}

@@ -25,7 +25,7 @@ func TestRunsContinueUnlessTheBoundsCoverThem(t *testing.T) {
 	}
 	for _, atLast := range []bool{false, true} {
 		s := newScheduler(*p)
-		s.plan, s.ended = fullPlan, map[search]bool{wholeDeepening: true}
+		s.plan = fullPlan
 		s.budget.effort, s.budget.sampled = workOf(DefaultEffort), 10*meter.Second
 		s.known.certify(&verify.Verdict{Kind: verify.Certified})
 		s.deepening.atLast, s.deepening.outgrown = atLast, !atLast
