@@ -13,6 +13,7 @@ import (
 	"molly/dedalus"
 	"molly/internal/induction/check"
 	"molly/internal/induction/lemmas"
+	"molly/internal/induction/limit"
 	"molly/internal/induction/sentset"
 )
 
@@ -31,6 +32,8 @@ type Abstraction struct {
 	Tuples [][]string `json:"tuples"`
 	// Sets has indexes of Tuples, from 0. A set holds in a state that has one of its tuples.
 	Sets [][]uint16 `json:"sets"`
+	// Progress is set if the proof also covers progress.
+	Progress *ProgressProof `json:"progress,omitempty"`
 }
 
 func (a *Abstraction) precision() sentset.Precision {
@@ -107,8 +110,10 @@ func (c *Certificate) checkLemmas(ctx context.Context, source *dedalus.Program) 
 	p, rest := source.Datalog(), c.Invariant
 	rest.State, rest.Clauses, rest.Abstraction, rest.labels = nil, nil, nil, nil
 	switch {
-	case !onlySafety(p) || c.Recovery != 0:
-		return invalid("lemmas prove only never invariants")
+	case c.Abstraction.Progress == nil && (!onlySafety(p) || c.Recovery != 0):
+		return invalid("without the field progress, lemmas prove only never invariants")
+	case c.Abstraction.Progress != nil && (onlySafety(p) || c.Recovery != UnknownRecovery):
+		return invalid("the field progress needs pre, post or a transient relation, and proves no recovery time")
 	case len(c.State) > 0 || !reflect.ValueOf(rest).IsZero():
 		return invalid("a proof by lemmas has only clauses and an abstraction")
 	case c.Inboxes != (p.Queues != nil):
@@ -118,27 +123,46 @@ func (c *Certificate) checkLemmas(ctx context.Context, source *dedalus.Program) 
 	case c.Abstraction.ConsumesQueued && !c.Abstraction.ConsumesMessages:
 		return invalid("an abstraction that consumes queued messages also consumes the others")
 	}
-	abstract, err := c.abstractSystem(p)
-	if err != nil {
-		return invalid("%v", err)
-	}
-	system, err := abstract.Ground(ctx)
-	if err == nil {
-		err = check.Check(ctx, system, check.Invariant{Sets: c.Abstraction.Sets, Clauses: c.Clauses})
-	}
+	err := c.checkAbstraction(ctx, p)
 	if wrong, is := errors.AsType[*check.InvalidError](err); is {
 		return invalid("%v", wrong)
+	} else if errors.Is(err, limit.ErrTooLarge) {
+		return unsupported("the certificate cannot be checked: %v", err)
 	}
 	return err
 }
 
-// abstractSystem returns the model with the certificate's tuples. Too few cannot hide a run, because
-// leaving them is a violation too.
-func (c *Certificate) abstractSystem(p *datalog.Program) (*sentset.Model, error) {
+func (c *Certificate) checkAbstraction(ctx context.Context, p *datalog.Program) error {
 	m, err := newModel(p, c.Options())
 	if err != nil {
-		return nil, err
+		return invalid("%v", err)
 	}
+	var progress *limit.Properties
+	var tracked []datalog.RelID
+	if c.Abstraction.Progress != nil {
+		if progress, err = m.progressProblem(); err != nil {
+			return invalid("lemmas do not prove progress, because %v", err)
+		}
+		tracked = progress.Relations()
+	}
+	abstract, err := c.abstractSystem(m, tracked)
+	if err != nil {
+		return invalid("%v", err)
+	}
+	system, err := abstract.Ground(ctx)
+	if err != nil {
+		return err
+	}
+	inv := check.Invariant{Sets: c.Abstraction.Sets, Clauses: c.Clauses}
+	if progress == nil {
+		return check.Check(ctx, system, inv)
+	}
+	return check.Progress(ctx, system, inv, *progress, c.Abstraction.Progress.proof())
+}
+
+// abstractSystem returns the model with the certificate's tuples. Too few cannot hide a run, because
+// leaving them is a violation too.
+func (c *Certificate) abstractSystem(m *model, tracked []datalog.RelID) (*sentset.Model, error) {
 	if len(c.Abstraction.Tuples) > math.MaxUint16 {
 		return nil, fmt.Errorf("there are more than %d tuples", math.MaxUint16)
 	}
@@ -146,13 +170,12 @@ func (c *Certificate) abstractSystem(p *datalog.Program) (*sentset.Model, error)
 		return fmt.Errorf("tuple %d is repeated, or does not fit the program: %q", i, strings.Join(c.Abstraction.Tuples[i], " "))
 	}
 	var tuples []sentset.Tuple
-	var tracked []datalog.RelID // the claims can have added some
 	for i, words := range c.Abstraction.Tuples {
 		t, ok := parseTuple(m.source, words)
 		if !ok {
 			return nil, unfit(i)
 		}
-		tuples, tracked = append(tuples, t), append(tracked, t.Relation)
+		tuples, tracked = append(tuples, t), append(tracked, t.Relation) // the claims can have added it
 	}
 	abstract, err := m.abstraction(c.Abstraction.precision(), tracked)
 	if err != nil {

@@ -49,7 +49,7 @@ func abstractVerdicts(t *testing.T, name string, p *datalog.Program, o Options, 
 		ctx, cancel := meter.WithLimit(t.Context(), work)
 		x, err := newInduction(ctx, m, p, attempt{precision: precision, symmetric: true})
 		if err == nil {
-			_, err = x.prove(ctx)
+			_, err = x.search.Prove(ctx)
 		}
 		cancel()
 		switch {

@@ -72,7 +72,11 @@ func (x *induction) reach(ctx context.Context, g watchedGoal) (q Property, err e
 // decideWatch returns a run in which a watch holds, or excludes the watch, or does neither.
 func (x *induction) decideWatch(ctx context.Context, i int) (*Witness, error) {
 	if x.sampler.Seen[i] == nil {
-		if _, err := x.prove(ctx, i); err != nil {
+		inv, err := x.search.Prove(ctx, append(x.conflicts(), i)...)
+		if err == nil {
+			err = x.check(ctx, inv, []int{i})
+		}
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -80,12 +84,13 @@ func (x *induction) decideWatch(ctx context.Context, i int) (*Witness, error) {
 		x.excluded |= 1 << i
 		return nil, nil
 	}
-	target := target{
-		program: forbidding(x.written, x.atoms[i]), searching: x.runWork(), shrinking: witnessShrinking,
-		shows: func(run *verify.Judged) bool { return x.seenIn(run).Has(i) },
-	}
-	if target.program == nil {
+	if int(x.atoms[i].relation) >= len(x.written.WithoutFaults().Relations) { // only the rewriting of faults adds it
 		return nil, nil
+	}
+	target := target{
+		program:   withOnlyNever(x.written, datalog.Literal{Atom: x.premiseFor(x.atoms[i])}),
+		searching: x.runWork(), shrinking: witnessShrinking,
+		shows: func(run *verify.Judged) bool { return x.seenIn(run).Has(i) },
 	}
 	// An error of a run is beyond the caps, because the proof has excluded all others.
 	w, err := x.guide(ctx, target)
@@ -115,6 +120,14 @@ func (x *induction) watchKeys() {
 	}
 }
 
+// conflicts returns the indexes of those conditions.
+func (x *induction) conflicts() (list []int) {
+	for i := range x.keys {
+		list = append(list, len(x.watches)+i)
+	}
+	return list
+}
+
 func (x *induction) uniqueKeys() (list []datalog.RelID) {
 	for i, id := range x.keys {
 		if x.sampler.Seen[len(x.watches)+i] == nil {
@@ -124,28 +137,30 @@ func (x *induction) uniqueKeys() (list []datalog.RelID) {
 	return list
 }
 
-// forbidding returns a program whose only never rule is that an atom holds, or nil if only the rewriting of
-// faults adds its relation.
-func forbidding(written *datalog.Program, a atom) *datalog.Program {
-	p := *written.WithoutFaults()
-	if int(a.relation) >= len(p.Relations) {
-		return nil
-	}
+// premiseFor returns the premise that an atom holds.
+func (x *induction) premiseFor(a atom) datalog.Atom {
 	premise := datalog.Atom{Relation: a.relation}
-	for i := range p.Relations[a.relation].Types {
+	for i := range x.relations[a.relation].Types {
 		term := datalog.Term{Kind: datalog.Wildcard}
 		if i < len(a.pattern) && a.pattern[i].Type() != datalog.Unknown {
 			term = datalog.Term{Kind: datalog.Constant, Value: a.pattern[i]}
 		}
 		premise.Args = append(premise.Args, term)
 	}
+	return premise
+}
+
+// withOnlyNever returns a program whose only never rule has some premises.
+func withOnlyNever(written *datalog.Program, premises ...datalog.Literal) *datalog.Program {
+	p := *written.WithoutFaults()
 	p.Never = datalog.RelID(len(p.Relations))
 	p.Relations = append(slices.Clip(p.Relations), datalog.Relation{Name: "#reached", Types: []datalog.Type{datalog.Integer}})
 	nowhere := datalog.HeadTerm{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.Int(0)}}
-	p.Rules = append(slices.Clip(p.Rules), datalog.Rule{
-		ID: len(p.Rules), Head: datalog.Head{Relation: p.Never, Args: []datalog.HeadTerm{nowhere}},
-		Body: []datalog.Literal{{Atom: premise}}, Location: &premise.Args[0],
-	})
+	rule := datalog.Rule{ID: len(p.Rules), Head: datalog.Head{Relation: p.Never, Args: []datalog.HeadTerm{nowhere}}, Body: premises}
+	if i := slices.IndexFunc(premises, func(l datalog.Literal) bool { return l.Kind == datalog.Positive }); i >= 0 {
+		rule.Location = &premises[i].Atom.Args[0]
+	}
+	p.Rules = append(slices.Clip(p.Rules), rule)
 	p.Strata, _ = datalog.Stratify(len(p.Relations), p.Dependencies())
 	return &p
 }

@@ -1,6 +1,6 @@
-// Package check confirms that an invariant proves an abstract system safe.
+// Package check confirms that an invariant proves an abstract system safe, and that it recovers.
 //
-// It trusts package sentset and the SAT solver gini. It uses neither the solver of the search, nor
+// It trusts the packages sentset and limit, and the SAT solver gini. It uses neither the solver of the search, nor
 // its samples, patterns or symmetries.
 package check
 
@@ -33,13 +33,18 @@ func invalid(format string, args ...any) error { return &InvalidError{fmt.Sprint
 // further conditions. The error is an *InvalidError or the context's. It adds gates to the system's
 // circuit, which no other goroutine may use meanwhile.
 func Check(ctx context.Context, system *sentset.System, inv Invariant, excluded ...circuit.Lit) error {
+	return inv.excludes(ctx, system, safety(system, excluded))
+}
+
+// excludes checks that the invariant is inductive, and that no state of it satisfies one of some queries.
+func (inv Invariant) excludes(ctx context.Context, system *sentset.System, queries []query) error {
 	if err := inv.checkInitiation(len(system.Latches)); err != nil {
 		return err
 	}
 	// Only this function adds gates to the circuit. The steps run in parallel, and only read it.
-	before := inv.gates(system, func(tuple uint16) circuit.Lit { return system.Latches[tuple].Lit })
+	before := inv.current(system)
 	steps := []step{func(ctx context.Context) error {
-		return newChecker(system, inv, before).refute(ctx, safety(system, excluded))
+		return newChecker(system, inv, before).refute(ctx, queries)
 	}}
 	for _, move := range system.Moves() {
 		after := inv.gates(system, func(tuple uint16) circuit.Lit { return move.Next[tuple] })
@@ -84,6 +89,11 @@ func (inv Invariant) gates(system *sentset.System, gateOf func(tuple uint16) cir
 		list = append(list, system.Circuit.Or(gates...))
 	}
 	return list
+}
+
+// current returns the gate of each set in the state.
+func (inv Invariant) current(system *sentset.System) []circuit.Lit {
+	return inv.gates(system, func(tuple uint16) circuit.Lit { return system.Latches[tuple].Lit })
 }
 
 // broken returns gates that all hold if a clause is false, given the gate of each set.
@@ -140,8 +150,7 @@ func (c *checker) refute(ctx context.Context, queries []query) error {
 		c.encode(q.gates)
 	}
 	for _, q := range queries {
-		meter.Charge(ctx, meter.Work(len(c.encoded))/2) // gini does not report the work of a short query
-		if satisfiable, err := c.sat.Solve(ctx, c.encode(q.gates)...); err != nil {
+		if satisfiable, err := c.solve(ctx, q.gates); err != nil {
 			return err
 		} else if satisfiable {
 			return q.err
@@ -149,6 +158,11 @@ func (c *checker) refute(ctx context.Context, queries []query) error {
 		c.deny(q.gates) // it is implied now, and shortens the later queries
 	}
 	return nil
+}
+
+func (c *checker) solve(ctx context.Context, gates []circuit.Lit) (satisfiable bool, err error) {
+	meter.Charge(ctx, meter.Work(len(c.encoded))/2) // gini does not report the work of a short query
+	return c.sat.Solve(ctx, c.encode(gates)...)
 }
 
 // deny adds the clause that some gates are not all true.

@@ -186,6 +186,9 @@ func (s *Search) satisfying(c cube, count int) (list []*sample.Sample) {
 // leaves the universe or refutes the lemma.
 func (s *Search) follow(ctx context.Context, l *lemma, o *obligation, from *sample.Sample) error {
 	if l.seen != nil {
+		if refined, err := s.refine(ctx, o, s.withState(from.State)); refined || err != nil {
+			return err
+		}
 		*l.seen, l.refuted = from, true
 		return nil
 	}

@@ -91,6 +91,7 @@ func (b *builder) interruptNodes() {
 		b.env.Boots = append(b.env.Boots, b.get(running).Not())
 		if m.Tracks(m.Program.Boot) || b.get(running) != circuit.False {
 			b.set(running, down.Not())
+			b.Started = c.And(b.Started, b.get(running))
 		}
 		if canFail && m.Tracks(m.Program.Crash) {
 			b.announceCrash(node, b.grant(crashes, request(Crashes, true), nobody))

@@ -132,3 +132,15 @@ var ConsumedMessages = declare("consumed messages", Shortcut{
 	},
 	refuses: []Feature{Async, Reliable, Twice, Pauses, Legacy, AsyncAggregates},
 })
+
+// Limit is the proof of progress on the system of [SentMessages], and its checker. After the last fault,
+// each of these failure models has a synchronous network, and nodes that take a step in every round.
+var Limit = declare("limit", Shortcut{
+	handles: []Feature{
+		Async, Reliable, Loss, Delay, Twice, FIFO, Crashes, Restarts, Pauses, Skew,
+		MaxFaults, Lossy, Crashable, CrashUntil, Pausable,
+		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
+		Clocks, Past, FailureOracles,
+	},
+	refuses: []Feature{Legacy, AsyncAggregates},
+})

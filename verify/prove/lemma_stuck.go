@@ -1,0 +1,108 @@
+package prove
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/base/numeral"
+	"molly/internal/induction/lemmas"
+	"molly/internal/induction/limit"
+	"molly/internal/induction/sentset"
+	"molly/verify"
+)
+
+// A stuck state of the abstract system is a lead. A concrete run to the same stored tuples, in which the
+// faults then stop, is often stuck too.
+
+// stuckError reports a state from which the abstract system may never recover.
+type stuckError struct {
+	description string
+	witness     *Witness // a concrete run that never recovers, or nil
+}
+
+func (e *stuckError) Error() string { return e.description }
+
+// describeStuck states what a stuck state waits for.
+func (x *induction) describeStuck(g limit.Guess) string {
+	p := x.abstract.Program
+	text := "pre can hold without post arbitrarily late"
+	if g.Waiting != nil {
+		text = datalog.FormatTuple(p.SourceName(g.Waiting.Relation), g.Waiting.Args) + " can hold forever"
+	}
+	if g.Crashed != nil {
+		text += " after the crash of " + numeral.And(g.Crashed)
+	}
+	var repeated []string
+	for _, message := range g.Live {
+		repeated = append(repeated, p.SourceName(message.Relation))
+	}
+	slices.Sort(repeated)
+	traffic := "send no message"
+	if repeated != nil {
+		traffic = "send only " + numeral.And(slices.Compact(repeated))
+	}
+	return fmt.Sprintf("in its abstract system %s, while the nodes %s; no concrete run was found that confirms this",
+		text, traffic)
+}
+
+// followStuck returns a concrete run that never recovers, or nil.
+func (x *induction) followStuck(ctx context.Context, stuck *lemmas.StuckError) *Witness {
+	program, condition := x.storing(stuck)
+	l, err := x.leadTo(ctx, stuck.Sample, condition)
+	if err != nil {
+		return nil
+	}
+	limited, cancel := meter.WithLimit(ctx, x.runWork())
+	defer cancel()
+	found := l.Follow(limited, program, x.runOptions(runRounds, runRounds))
+	if found == nil {
+		return nil
+	}
+	faults := slices.Clone(found.Faults)
+	for _, node := range stuck.Crashed {
+		crashes := func(f failure.Fault) bool { return f.Kind == failure.Crash && f.Node == node }
+		if !slices.ContainsFunc(faults, crashes) {
+			faults = append(faults, failure.CrashAt(node, found.EOT))
+		}
+	}
+	r, err := x.prolong(ctx, faults, found.EOT, x.violatesForever(ctx))
+	if err != nil {
+		return nil
+	}
+	return r.lasso(ctx)
+}
+
+// storing returns a program whose only never rule is that the nodes store exactly the tuples of a stuck
+// state, and that condition in the abstract system.
+func (x *induction) storing(stuck *lemmas.StuckError) (*datalog.Program, circuit.Lit) {
+	system, userRelations := x.sampler.System, len(x.written.WithoutFaults().Relations)
+	var premises []datalog.Literal
+	var gates []circuit.Lit
+	for i, latch := range system.Latches {
+		t := x.abstract.Universe[i]
+		if t.Kind != sentset.Stored || int(t.Relation) >= userRelations {
+			continue
+		}
+		premise, gate := datalog.Literal{Atom: x.premiseFor(atom{t.Relation, t.Args})}, latch.Lit
+		if _, stored := slices.BinarySearch(stuck.Sample.State, uint16(i)); !stored {
+			premise.Kind, gate = datalog.Negative, gate.Not()
+		}
+		premises, gates = append(premises, premise), append(gates, gate)
+	}
+	return withOnlyNever(x.written, premises...), system.Circuit.And(gates...)
+}
+
+// prolong runs some faults that end at a given time, and then enough rounds for a loop.
+func (x *induction) prolong(
+	ctx context.Context, faults []failure.Fault, end int, shows func(*verify.Judged) bool,
+) (*replay, error) {
+	// Equal rounds repeat only once no rule can tell them apart, and no delayed copy is in flight.
+	eff := max(end, x.abstract.Horizon()) + 2*x.Spec.Delay + 1
+	r := &replay{watcher: x.watcher, shows: shows}
+	return r, r.start(ctx, x.Bounded(eff+x.calmRounds(), eff), faults)
+}
