@@ -214,8 +214,8 @@ func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate
 	}
 	if c.Abstraction != nil {
 		extent := tolerance.ExtentOf(p, &prove.Result{Options: c.Options(), Invariant: &c.Invariant})
-		if extent.CoversSafety(p, asked) { // the nodes and the caps remain to be compared
-			claim.Spec, claim.Settle = asked, false
+		if extent.Covers(p, asked) { // the nodes and the caps remain to be compared
+			claim.Spec, claim.Settle = asked, extent.Settle
 		}
 	}
 	if k.settle {

@@ -20,7 +20,8 @@ type Extent struct {
 	// Beyond describes the faults that were not requested.
 	Beyond []string
 
-	nodes []string
+	nodes    []string
+	byLemmas bool
 }
 
 // ExtentOf returns the extent of a proof of p. Each widening must leave the system of package
@@ -54,9 +55,16 @@ func ExtentOf(p *datalog.Program, proof *prove.Result) Extent {
 		e.Spec.Pauses = failure.Unlimited
 		describe(asked.Pauses != failure.Unlimited, "any number of pauses"+of(asked.Pausable))
 	}
-	e.Settle = false
-	e.Spec.CrashUntil = 0
+	e.byLemmas = true
+	if a.Progress != nil { // it needs crashes to stop
+		return e
+	}
 	describe(asked.Crashes > 0 && (o.Settle || asked.CrashUntil > 0), "crashes at any time")
+	return e.withLateCrashes()
+}
+
+func (e Extent) withLateCrashes() Extent {
+	e.Settle, e.Spec.CrashUntil = false, 0
 	return e
 }
 
@@ -71,8 +79,16 @@ func withAnyNetwork(spec failure.Spec) failure.Spec {
 // CoversSafety reports whether the proof's never invariants hold under a failure model, on the
 // same nodes and under the same caps.
 func (e Extent) CoversSafety(p *datalog.Program, spec failure.Spec) bool {
+	if e.byLemmas {
+		e = e.withLateCrashes()
+	}
+	return !e.Settle && e.Covers(p, spec)
+}
+
+// Covers is like [Extent.CoversSafety] for all invariants, but leaves Settle to the caller.
+func (e Extent) Covers(p *datalog.Program, spec failure.Spec) bool {
 	if e.AnyNetwork {
 		spec = withAnyNetwork(spec)
 	}
-	return !e.Settle && implies.For(p, e.nodes).Covers(e.Spec, implies.Unbounded(spec)) == nil
+	return implies.For(p, e.nodes).Covers(e.Spec, implies.Unbounded(spec)) == nil
 }

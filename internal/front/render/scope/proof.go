@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/decide"
 	"molly/internal/spec/counter"
 	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
@@ -67,22 +68,41 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 	if s.AlsoCovered != nil {
 		s.add("Also covered: %s", strings.Join(s.AlsoCovered, "; "))
 	}
-	if len(o.Caps) > 0 {
+	eventual := proof.Recovery == prove.UnknownRecovery
+	if len(o.Caps) > 0 && eventual {
+		s.warn(notCovered, "executions that exceed the cap %v; that takes a fault or a may input", o.Caps)
+	} else if len(o.Caps) > 0 {
 		s.warn(notCovered, "executions that exceed the cap %v, and progress", o.Caps)
 	}
 	if extent.Settle && o.Spec.Crashes > 0 {
 		s.assume("", "crashes stop too, so the protocol has time to react to them.")
 	}
-	if !extent.AnyNetwork {
+	switch {
+	case !extent.AnyNetwork:
 		s.networkAssumptions(program, extent.Spec)
-	} else if o.Spec.Async {
+	case o.Spec.Async:
 		s.equalSpeeds(extent.Spec)
+	}
+	if eventual && extent.AnyNetwork {
+		s.fairQueues(program)
+	}
+	if eventual && decide.ByLemmas(proof) && hasInputs(program) {
+		s.add("Not assumed: that may and choose are fair.")
 	}
 	s.CounterLimits = counter.Limits(program)
 	if s.CounterLimits != nil {
 		s.warn(notCovered, "larger limits than %s", strings.Join(s.CounterLimits, ", "))
 	}
 	s.exclude(program, extent.Spec, tolerance.NotProved(program, extent.Spec, o.Nodes))
+}
+
+// hasInputs reports whether a program has may or choose.
+func hasInputs(program *datalog.Program) bool {
+	p := program.WithoutFaults()
+	optional := func(r datalog.Relation) bool {
+		return r.Choice != nil && !r.Choice.Fault.IsDeclared() && !r.Purpose.OrdersQueue()
+	}
+	return len(p.Inputs) > 0 || slices.ContainsFunc(p.Relations, optional)
 }
 
 // provedFaults lists the faults that a proof covers. end names the time at which message faults stop,
