@@ -54,14 +54,14 @@ const briefProbe = meter.Second / 25
 // trackedGrowth returns the error of a brief probe, if an abstract system has that counter. The
 // system itself would take gigabytes to show the same.
 func (m *model) trackedGrowth(ctx context.Context, abstract *sentset.Model) error {
-	if !m.probed && m.counters != nil {
-		m.probed = true
-		ctx, cancel := meter.WithLimit(ctx, briefProbe)
-		defer cancel()
-		m.growth, _ = errors.AsType[*UnsupportedError](m.probeGrowth(ctx))
+	if m.probed || m.counters == nil {
+		return nil
 	}
-	growth := m.growth
-	if growth == nil {
+	m.probed = true
+	ctx, cancel := meter.WithLimit(ctx, briefProbe)
+	defer cancel()
+	growth, grows := errors.AsType[*UnsupportedError](m.probeGrowth(ctx))
+	if !grows {
 		return nil
 	}
 	if id, declared := m.source.Lookup(growth.Cap); declared && abstract.Tracks(id) {

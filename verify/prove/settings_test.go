@@ -21,6 +21,8 @@ const remoteCall = `queue request, reply;  persistent waiting;
 // probes are small programs, each of which notices some kinds of faults.
 var probes = map[string]string{
 	"recovery": remoteCall,
+	"retry": `persistent got;  m("b")@async :- member("a", "a") every 2;  got(N)@next :- m(N);
+		waits("b") :- member("b", "b"), notin got("b");  transient waits;`,
 	"delivery": `persistent got;  got("b")@async :- boot("a");
 		pre("b") :- member("b", "b"), notin crash(_, _, _);  post(N) :- got(N);`,
 	"once": `queue m;  persistent got;  m(M)@async :- boot(N), member(N, M), M != N;
@@ -51,12 +53,20 @@ func TestLawShortcutsAgreeUnderEveryPairOfSettings(t *testing.T) {
 			o.MaxValues = 6 // a queue that grows would take most of the time
 			refuted := refuter(t, p, o)
 			for search, only := range searches {
+				o.Eventually, o.Settle = only == onlyLemmas, only == onlyLemmas
 				r, err := decideWith(t, p, o, only)
 				must(t, err)
 				if r == nil {
 					continue
 				}
 				counts[fmt.Sprint(search, " ", r.Verdict)]++
+				if r.Recovery == UnknownRecovery {
+					counts["lemmas prove progress"]++
+					if evidence, _ := contradiction(t, p, o, r, 0); evidence != "" {
+						t.Errorf("%s under %v: lemmas prove progress, but %s", name, spec, evidence)
+					}
+					continue
+				}
 				if r.Verdict == Proved && refuted(r.Recovery) {
 					t.Errorf("%s under %v: the recovery time %d of %s is false", name, spec, r.Recovery, search)
 				}
@@ -70,12 +80,16 @@ func TestLawShortcutsAgreeUnderEveryPairOfSettings(t *testing.T) {
 					}
 				}
 			}
+			o.Eventually, o.Settle = false, false
 			if recovery, accepted := forgeSteps(t, p, o); accepted && refuted(recovery) {
 				t.Errorf("%s under %v: the checker of steps accepts the recovery time %d", name, spec, recovery)
 			}
 		}
 	}
 	t.Log(counts)
+	if counts["lemmas prove progress"] < 20 {
+		t.Error("lemmas have proved progress for too few problems")
+	}
 	for search := range searches {
 		if counts[search+" proved"] < volume.Of(30, 200) || counts[search+" counterexample"] < volume.Of(30, 200) {
 			t.Errorf("%s has decided too few problems", search)

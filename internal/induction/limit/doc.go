@@ -34,7 +34,8 @@
 // round can raise a latch unless it also changes one that is known to be constant. Then that latch never
 // rises in the limit, so it is constant too. The same holds for falling. A proof lists such changes
 // in an order, which amounts to a lexicographic ranking function (settle.go). For example, term(2) can
-// rise only while term(1) falls, and term(1) only while term(0) falls, which never rises.
+// rise only while term(1) falls, and term(1) only while term(0) falls, which never rises. The formula
+// below could express the same, but each settled latch makes it smaller, and the invariant applies here.
 //
 // # Excluding stuck states
 //
