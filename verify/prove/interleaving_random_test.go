@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
 	"molly/hazard/solver"
@@ -50,10 +51,14 @@ func optionsOfDirective(t testing.TB, p *dedalus.Program) Options {
 
 // decideWith runs some searches for a while, and returns nil if they reach no verdict.
 func decideWith(t testing.TB, p *dedalus.Program, o Options, only engines) (*Result, error) {
-	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/4)
+	return decideRules(t, p.Datalog(), o, only, meter.Second/4)
+}
+
+func decideRules(t testing.TB, p *datalog.Program, o Options, only engines, work meter.Work) (*Result, error) {
+	ctx, cancel := meter.WithLimit(t.Context(), work)
 	defer cancel()
 	o.engines = only
-	r, err := Prove(ctx, p.Datalog(), o)
+	r, err := Prove(ctx, p, o)
 	if r.Verdict == Unknown && !errors.As(err, new(*verify.ProgramError)) && !errors.As(err, new(*verify.InternalError)) {
 		return nil, nil
 	}

@@ -77,14 +77,14 @@ func withinEpochCap(run *eval.Run) bool {
 
 // contradiction returns evidence against a proof of progress, or "". It also reports whether the exact prover has
 // decided the problem.
-func contradiction(t testing.TB, p *dedalus.Program, o Options, r *Result, seed int) (evidence string, exact bool) {
-	if run := stuckRun(t, p.Datalog(), o, seed); run != nil {
+func contradiction(t testing.TB, p *datalog.Program, o Options, r *Result, seed int) (evidence string, exact bool) {
+	if run := stuckRun(t, p, o, seed); run != nil {
 		return fmt.Sprintf("the run %v does not recover", run.Scenario), false
 	}
 	if o.Caps != nil {
 		return "", false
 	}
-	circuit, err := decideWith(t, p, o, onlyCircuit)
+	circuit, err := decideRules(t, p, o, onlyCircuit, meter.Second/4)
 	if circuit == nil {
 		return "", false
 	}
@@ -108,7 +108,7 @@ func checkRecovery(t *testing.T, first, count int, covered func(Options) Options
 				t.Errorf("seed %d: the circuit proves a program that %v refutes:\n%s", seed, r.Witness.Scenario, source)
 			}
 		default:
-			evidence, exact := contradiction(t, p, covered(o), r, seed)
+			evidence, exact := contradiction(t, p.Datalog(), covered(o), r, seed)
 			if evidence != "" {
 				report(fmt.Sprintf("seed %d: lemmas prove progress, but %s\n%s", seed, evidence, source))
 			}

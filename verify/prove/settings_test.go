@@ -62,7 +62,7 @@ func TestLawShortcutsAgreeUnderEveryPairOfSettings(t *testing.T) {
 				counts[fmt.Sprint(search, " ", r.Verdict)]++
 				if r.Recovery == UnknownRecovery {
 					counts["lemmas prove progress"]++
-					if evidence, _ := contradiction(t, p, o, r, 0); evidence != "" {
+					if evidence, _ := contradiction(t, p.Datalog(), o, r, 0); evidence != "" {
 						t.Errorf("%s under %v: lemmas prove progress, but %s", name, spec, evidence)
 					}
 					continue

@@ -31,8 +31,8 @@
 // TestLawSlowIsNotStuck checks programs that finish after up to 100,000 rounds, and their stuck twins.
 // TestLawLimitsOnlyWeaken and TestLawResultsHold, in internal/decide, end a search at many points, and
 // TestLawScopesHold checks the scopes that it chooses. TestLawCaps, in verify/prove, checks that a proof
-// under a cap covers every run that obeys the cap. The tests named …UnderEveryPairOfSettings
-// compare each specialized search with the bounded one.
+// under a cap covers every run that obeys the cap, and TestLawRecoveryIsReal that no run stays stuck after a
+// proof of progress by lemmas. The tests named …UnderEveryPairOfSettings compare each specialized search with the bounded one.
 //
 // Replay, Output and FrontEnds run the command line in process, so their tests are in cmd/molly.
 //
