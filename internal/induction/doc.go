@@ -1,5 +1,5 @@
-// Package induction proves never invariants for runs of any length, by guessing an inductive
-// invariant of an abstract system and checking it. It has no code: its subpackages are the parts,
+// Package induction proves never invariants and progress for runs of any length, by guessing an
+// inductive invariant of an abstract system and checking it. It has no code: its subpackages are the parts,
 // and verify/prove/induction.go connects them.
 //
 // # The problem
@@ -60,7 +60,10 @@
 // each other; sentset/moves.go has the argument. The universe is only a guess, so staying in it is
 // proved like any other property.
 //
-// The trusted code is therefore sentset, check, the solver gini, and the code on which sentset
+// Progress adds a third claim: if the lemmas also exclude the conditions of package limit, every
+// run recovers. That package has the argument.
+//
+// The trusted code is therefore sentset, limit, check, the solver gini, and the code on which sentset
 // builds: the compiler of the spec, the symbolic evaluator and package circuit. Packages sample,
 // lemmas and lead are not trusted, and neither is the guessed symmetry. A bug in them can cost a
 // proof or a counterexample, but cannot produce a false one: check rejects a wrong invariant, and
@@ -69,8 +72,8 @@
 // # Reasons for the design
 //
 //   - Timers have no ages and, at the lowest precision, the set of sent messages only grows. So one
-//     proof covers every delay. The price is that only safety can be proved, and only if it does
-//     not depend on timers.
+//     proof covers every delay. The price is that safety must not depend on timers, and that a
+//     proof of progress has no recovery time.
 //   - A guess needs no proof when it is made, only agreement with the samples, and a later run can
 //     refute it. Only the lemmas that unsatisfiable cores connect to the property need a proof.
 //   - A lemma is a clause over patterns, such as "some vote with a term of at least 2", so that
