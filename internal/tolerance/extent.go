@@ -4,6 +4,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/decide"
+	"molly/internal/induction/limit"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/roles"
 	"molly/verify/prove"
@@ -22,6 +23,8 @@ type Extent struct {
 
 	nodes    []string
 	byLemmas bool
+	// needsMerging means that the proof of progress may rely on queues that merge the copies of a message.
+	needsMerging bool
 }
 
 // ExtentOf returns the extent of a proof of p. Each widening must leave the system of package
@@ -57,14 +60,16 @@ func ExtentOf(p *datalog.Program, proof *prove.Result) Extent {
 	}
 	e.byLemmas = true
 	if a.Progress != nil { // it needs crashes to stop
+		e.needsMerging = p.Queues != nil && limit.MergesCopies(o.Spec)
 		return e
 	}
 	describe(asked.Crashes > 0 && (o.Settle || asked.CrashUntil > 0), "crashes at any time")
-	return e.withLateCrashes()
+	return e.forSafety()
 }
 
-func (e Extent) withLateCrashes() Extent {
-	e.Settle, e.Spec.CrashUntil = false, 0
+// forSafety drops the assumptions that only progress needs.
+func (e Extent) forSafety() Extent {
+	e.Settle, e.Spec.CrashUntil, e.needsMerging = false, 0, false
 	return e
 }
 
@@ -80,13 +85,16 @@ func withAnyNetwork(spec failure.Spec) failure.Spec {
 // same nodes and under the same caps.
 func (e Extent) CoversSafety(p *datalog.Program, spec failure.Spec) bool {
 	if e.byLemmas {
-		e = e.withLateCrashes()
+		e = e.forSafety()
 	}
 	return !e.Settle && e.Covers(p, spec)
 }
 
 // Covers is like [Extent.CoversSafety] for all invariants, but leaves Settle to the caller.
 func (e Extent) Covers(p *datalog.Program, spec failure.Spec) bool {
+	if e.needsMerging && !limit.MergesCopies(spec) {
+		return false
+	}
 	if e.AnyNetwork {
 		spec = withAnyNetwork(spec)
 	}

@@ -59,7 +59,7 @@ var twins = []twin{
 		waits(N) :- member(N, N), notin done(N);  transient waits;`,
 		"pick(N, _)", "pick(N, 0)",
 	}, {
-		"a queue is fair, but has no deadline", `// molly: nodes=a,b,c loss=no
+		"a queue is fair, but a busy one is slow", `// molly: nodes=a,b,c loss=no
 		queue m;  m("a", N)@async :- member(N, N), N != "a";
 		persistent lost;  lost(N)@next :- member(N, N), N == "a", notin m(N, "c"), notin boot(N) after 1;
 		waits(N) :- member(N, N), N == "a", notin m(N, "c");  transient waits;`,
@@ -87,6 +87,18 @@ var twins = []twin{
 		persistent up;  up(N)@next :- beat(N);  delete up(N)@next :- up(N), notin beat(N) after 2;
 		steady(N) :- up(N) after 4;  waits("b") :- member("b", "b"), notin steady("b");  transient waits;`,
 		"after 2", "after 1",
+	}, {
+		"a queued heartbeat can wait behind other messages", `// molly: nodes=a,b
+		queue beat, noise;  beat("b")@async :- member("a", "a") every 3;  noise("a")@async :- member("a", "a") every 2;
+		persistent up;  up(N)@next :- beat(N);  delete up(N)@next :- up(N), notin beat(N) after 2;
+		steady(N) :- up(N) after 6;  waits("b") :- member("b", "b"), notin steady("b");  transient waits;`,
+		`noise("a")@async`, `noise("b")@async`,
+	}, {
+		"a message that lemmas cannot model also takes its turn", `// molly: nodes=a,b
+		queue beat, noise;  beat("b")@async :- member("a", "a") every 3;  noise("b")@async :- member("a", "a"), boot("a");
+		persistent up;  up(N)@next :- beat(N);  delete up(N)@next :- up(N), notin beat(N) after 2;
+		steady(N) :- up(N) after 6;  waits("b") :- member("b", "b"), notin steady("b");  transient waits;`,
+		`, boot("a");`, `, member("a", "a")@1;`,
 	}, {
 		"two timers can be out of phase", `// molly: nodes=a,b crashes=1 restarts=1 crashable=b
 		tick(N) :- member(N, N) every 2;  tock(N) :- member(N, N) every 3;
@@ -232,8 +244,8 @@ func TestAStuckStateIsALead(t *testing.T) {
 	if r.Verdict != Counterexample || r.Witness.Loop.To == 0 || len(r.Witness.Scenario.Of(failure.Crash)) != 1 {
 		t.Errorf("got %s (%s) with %+v, want a loop after a crash", r.Verdict, r.NoLemmas, r.Witness)
 	}
-	// In a run, the only message of the queue is handled at once.
-	r = eventuallyByLemmas(t, parse(t, strings.Replace(twins[10].source, "\n", "\nqueue beat;", 1)), nil)
+	// In a run, the backlog of the queue drains, but lemmas do not count its copies.
+	r = eventuallyByLemmas(t, parse(t, strings.Replace(twins[10].source, "\n", " async=reliable\nqueue beat;", 1)), nil)
 	const want = `waits("b") can hold forever, while the nodes send only beat`
 	if r.Verdict != Unknown || !strings.Contains(r.NoLemmas, want) {
 		t.Errorf("got %s (%s), want unknown because %s", r.Verdict, r.NoLemmas, want)

@@ -45,9 +45,15 @@ var progress = []mutant{
 		packages: "./verify/prove -run Twin|CheckOfProgress|HidesNoLivelock",
 	},
 	{
-		name: "a queued message arrives at once", file: "internal/induction/limit/window.go",
-		old:      "case x != nil && x.Queue == 0:",
-		new:      "case x != nil:",
+		name: "a queue is exact without its untracked messages", file: "internal/induction/limit/queue.go",
+		old:      "return !m.Tracks(id) }",
+		new:      "return false }",
+		packages: "./verify/prove -run Twin|CheckOfProgress|HidesNoLivelock",
+	},
+	{
+		name: "no message waits behind another", file: "internal/induction/limit/queue.go",
+		old:      "implies(s.c, waits, s.c.Or(handled[inbox{x.To, x.Queue}]...))",
+		new:      "implies(s.c, waits, r.of(x.Arrives))",
 		packages: "./verify/prove -run Twin|CheckOfProgress|HidesNoLivelock",
 	},
 	{
@@ -70,7 +76,7 @@ var progress = []mutant{
 	},
 	{
 		name: "a cap cannot be overrun", file: "internal/induction/limit/settle.go",
-		old:      "l.c.And(l.system.Started, ",
+		old:      "l.c.And(withoutRestart, ",
 		new:      "l.c.And(circuit.False, ",
 		packages: "./verify/prove -run Twin|CheckOfProgress|HidesNoLivelock",
 	},

@@ -45,7 +45,8 @@
 // The formula requires:
 //
 //   - A window of consecutive rounds from the state, which keep to the guess (window.go). Timers with
-//     constant durations and messages without a queue are exact from one round to the next.
+//     constant durations and messages without a queue are exact from one round to the next. So are the
+//     queues that merge the copies of a message (queue.go).
 //   - Witnesses for the guess: further rounds that keep to it, and in which a live message is sent or
 //     received, an armed timer expires, another is disarmed, or a varying latch rises or falls
 //     (witness.go). A witness shares only the constant latches with the state.

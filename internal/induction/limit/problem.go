@@ -3,6 +3,7 @@ package limit
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"molly/datalog"
 	"molly/failure"
@@ -13,6 +14,8 @@ import (
 type Properties struct {
 	Transients []datalog.RelID
 	Pre, Post  datalog.RelID // both are NoRelation if the program states no such invariant
+	// Queued lists further relations to track. A window can follow a queue only if it has all its messages.
+	Queued []datalog.RelID
 }
 
 // PropertiesOf returns the progress properties of a program, or an error if the argument of this package
@@ -39,7 +42,7 @@ func PropertiesOf(p *datalog.Program, spec failure.Spec, settle bool) (Propertie
 
 // Relations returns the relations that the abstract system must track.
 func (q Properties) Relations() []datalog.RelID {
-	return append([]datalog.RelID{q.Pre, q.Post}, q.Transients...)
+	return slices.Concat([]datalog.RelID{q.Pre, q.Post}, q.Transients, q.Queued)
 }
 
 // Proof selects the conditions that an invariant must exclude. It is not trusted.

@@ -100,5 +100,11 @@ func (l *Limit) Unmet() circuit.Lit { return l.unmet }
 // Overrun returns the condition that a calm round without an optional input exceeds a cap.
 func (l *Limit) Overrun() circuit.Lit {
 	optional := func(in sentset.Input) bool { return in.Kind == sentset.Takes }
-	return l.c.And(l.system.Started, l.without(optional).of(l.c.And(l.allowed...)).Not())
+	var empty []circuit.Lit
+	for _, latch := range l.system.Latches {
+		empty = append(empty, latch.Lit.Not())
+	}
+	// A node boots only in the first round, whose state is empty, or after an outage, which is a fault.
+	withoutRestart := l.c.Or(l.system.Started, l.c.And(empty...))
+	return l.c.And(withoutRestart, l.without(optional).of(l.c.And(l.allowed...)).Not())
 }

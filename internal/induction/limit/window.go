@@ -23,23 +23,25 @@ var ErrTooLarge = errors.New("the formula for a stuck state is too large")
 // that the age is k. The last one is followed by After.
 type ages map[circuit.Lit][]circuit.Lit
 
+// timing is the state of a window that the abstract system lacks.
+type timing struct {
+	ages    ages
+	waiting backlog
+}
+
 // requireWindow adds consecutive rounds of the limit, which begin in the state.
 func (s *Stuck) requireWindow(ctx context.Context, rounds int) error {
-	age := ages{}
-	if rounds > 1 { // in a single round, an age says no more than a free input
-		age = s.anyAges()
+	var now timing
+	if rounds > 1 { // in a single round, it would say no more than free inputs
+		now = timing{s.anyAges(), s.anyBacklog()}
 	}
-	r := s.anyRound(func(leaf circuit.Lit) (circuit.Lit, bool) {
-		if age[leaf] != nil {
-			return age[leaf][s.expiries[leaf].After], true
-		}
-		return leaf, s.inputs[leaf] == nil
-	})
+	r := s.windowRound(nil, now)
 	for range rounds {
 		err := s.grow(ctx, func() {
 			s.requireRound(limitRound{r, circuit.True, sentset.Everyone})
-			age = s.older(age, r)
-			r = s.successor(r, age)
+			s.require(circuit.True, s.serves(r, now.waiting))
+			now = timing{s.older(now.ages, r), s.nextBacklog(now.waiting, r)}
+			r = s.windowRound(r, now)
 		})
 		if err != nil {
 			return err
@@ -48,7 +50,10 @@ func (s *Stuck) requireWindow(ctx context.Context, rounds int) error {
 	if s.late == circuit.False {
 		return nil
 	}
-	return s.grow(ctx, func() { s.requireLateViolation(r) })
+	return s.grow(ctx, func() {
+		s.require(circuit.True, s.serves(r, now.waiting))
+		s.requireLateViolation(r)
+	})
 }
 
 // grow charges for the gates that a function adds.
@@ -62,19 +67,23 @@ func (s *Stuck) grow(ctx context.Context, add func()) error {
 	return context.Cause(ctx)
 }
 
-// successor returns the round after another, given the ages in the new one.
-func (s *Stuck) successor(previous *round, age ages) *round {
+// windowRound returns the round after another one or, if that is nil, the round that begins in the state.
+func (s *Stuck) windowRound(previous *round, now timing) *round {
 	return s.anyRound(func(leaf circuit.Lit) (circuit.Lit, bool) {
 		x, isLatch := s.requests[leaf], s.inputs[leaf] == nil
+		waits, exactQueue := now.waiting[x]
 		switch {
-		case age[leaf] != nil:
-			return age[leaf][s.expiries[leaf].After], true
+		case now.ages[leaf] != nil:
+			return now.ages[leaf][s.expiries[leaf].After], true
+		case exactQueue:
+			return s.c.And(waits, newVariable(s.c)), true
+		case previous == nil:
 		case x != nil && x.Queue == 0:
 			return s.c.And(previous.of(x.Sends), x.delivered), true
-		case isLatch && s.varies[latchOf(leaf)] != circuit.False:
+		case isLatch && !s.settled[latchOf(leaf)]:
 			return previous.of(s.system.Latches[latchOf(leaf)].Next), true
 		}
-		return leaf, isLatch // a settled latch
+		return leaf, isLatch
 	})
 }
 

@@ -62,10 +62,6 @@ func (s *Scope) queueAssumptions(program *datalog.Program, spec failure.Spec) {
 	if !spec.Reliable {
 		s.assume("", "a retransmission merges with a copy that still waits in a queue.")
 	}
-	s.fairQueues(program)
-}
-
-func (s *Scope) fairQueues(program *datalog.Program) {
 	switch {
 	case program.Starving() == datalog.NoRelation:
 	case program.Transients != nil:

@@ -84,7 +84,7 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 		s.equalSpeeds(extent.Spec)
 	}
 	if eventual && extent.AnyNetwork {
-		s.fairQueues(program)
+		s.queueAssumptions(program, o.Spec)
 	}
 	if eventual && decide.ByLemmas(proof) && hasInputs(program) {
 		s.add("Not assumed: that may and choose are fair.")
