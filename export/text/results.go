@@ -28,7 +28,7 @@ type resultRow struct {
 // results prints a row for each property, with a column for each label of [printer.searchedRuns].
 func (p *printer) results(s Subject, r Search, coverage decide.Coverage) {
 	head := resultRow{name: "Property", exact: "Exact"}
-	if coverage.Scope != nil {
+	if coverage.Scope != nil || coverage.Recovery != nil {
 		head.proved = "Proved (small values)"
 	} else if len(r.Choice.Safe) > 0 {
 		head.proved = "Proved"
@@ -38,7 +38,7 @@ func (p *printer) results(s Subject, r Search, coverage decide.Coverage) {
 	}
 	var rows []resultRow
 	for _, q := range coverage.Results {
-		rows = append(rows, p.invariantRow(coverage.Scope, q))
+		rows = append(rows, p.invariantRow(coverage.ScopeOf(q.Name), q))
 	}
 	for _, q := range s.Program.Claims() {
 		rows = append(rows, p.claimRow(r, coverage.Scope, q.Name))

@@ -23,7 +23,7 @@ const labelWidth = len("Sampled  ")
 // searchedRuns prints the failure model, and the runs that each kind of search covers.
 func (p *printer) searchedRuns(s Subject, r Search) {
 	p.labelled("Model", p.packed(scope.Model(s.pass(r))))
-	p.labelled("Proved", provedRuns(s, decide.CoverageOf(r.Choice).Scope, r.Choice.Safe))
+	p.labelled("Proved", provedRuns(s, decide.CoverageOf(r.Choice), r.Choice.Safe))
 	p.labelled("Exact", append(p.exactRuns(s, r), exactLimit(r)...))
 	p.labelled("Sampled", sampledRuns(r))
 }
@@ -51,14 +51,22 @@ func (p *printer) packed(s scope.Scope) (lines []string) {
 	return lines
 }
 
-// provedRuns describes the proofs for small values, which may be nil, and of some safe invariants.
-func provedRuns(s Subject, small *decide.Scope, safe []string) (lines []string) {
+// provedRuns describes the proofs for small values, and of some safe invariants.
+func provedRuns(s Subject, coverage decide.Coverage, safe []string) (lines []string) {
 	const anyLength = "every run, of any length"
-	if small != nil {
-		lines = append(lines, anyLength+", "+scope.SmallValues(s.Program, small), s.scopeCommand(small))
+	if small := coverage.Scope; small != nil {
+		subject := ""
+		if coverage.Recovery != nil {
+			subject = "for the never rules, "
+		}
+		lines = append(lines, subject+anyLength+", "+scope.SmallValues(s.Program, small), s.scopeCommand(small))
 	}
 	if len(safe) > 0 {
 		lines = append(lines, s.forInvariants(safe)+anyLength+scope.WithLimits(s.Program))
+	}
+	if small := coverage.Recovery; small != nil {
+		recovers := "every run recovers eventually after all faults stop, "
+		lines = append(lines, s.forInvariants(small.Properties)+recovers+scope.SmallValues(s.Program, small), s.scopeCommand(small))
 	}
 	return lines
 }

@@ -115,7 +115,7 @@ func (p *printer) details(s Subject, r Search) {
 	p.printf("\n")
 	coverage := decide.CoverageOf(a)
 	for _, q := range coverage.Results {
-		if isVacuous(q) && !isUnexercised(coverage.Scope, q) { // the table has a note on the others
+		if isVacuous(q) && !isUnexercised(coverage.ScopeOf(q.Name), q) { // the table has a note on the others
 			p.wrapf("", "%s", vacuityNote(q))
 		}
 	}

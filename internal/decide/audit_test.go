@@ -38,7 +38,7 @@ func withFalseProof(t *testing.T, text string, recovery int) *scheduler {
 
 func TestACounterexampleBesideAProofIsAnInternalError(t *testing.T) {
 	s := withFalseProof(t, unsafeSpec, 0)
-	s.race(t.Context(), meter.Second, fullPlan.without(wholeProof, safetyProof, scopeProofs))
+	s.race(t.Context(), meter.Second, fullPlan.without(wholeProof, safetyProof, scopeProofs, recoveryScopes))
 	if err := newConclusion(s).conclude(t.Context(), Options{}); !errors.As(err, new(*verify.InternalError)) {
 		t.Errorf("got %v, want an internal error", err)
 	}

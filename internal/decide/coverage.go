@@ -30,6 +30,8 @@ type Coverage struct {
 	Witnesses []Witness
 	// Scope is the largest in which safety is proved, or nil.
 	Scope *Scope
+	// Recovery is the largest scope in which progress is proved, or nil. It has only caps.
+	Recovery *Scope
 }
 
 // CoverageOf returns the zero Coverage for a proof, a counterexample or a nil answer.
@@ -38,6 +40,16 @@ func CoverageOf(a *Answer) Coverage {
 		return Coverage{}
 	}
 	return a.coverage
+}
+
+// ScopeOf returns the scope in which a property is proved, or nil.
+func (c Coverage) ScopeOf(name string) *Scope {
+	for _, s := range []*Scope{c.Scope, c.Recovery} {
+		if s != nil && slices.Contains(s.Properties, name) {
+			return s
+		}
+	}
+	return nil
 }
 
 // Strength is the kind of evidence for one invariant.
@@ -84,6 +96,7 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 			c.Capped = scope.Proof
 		}
 	}
+	c.coverage.Recovery = c.known.recoveryScope
 	if bounded && err == nil {
 		c.status.announce("checking the rules")
 		c.OutOfReach, err = c.outOfReach(ctx, clauses)

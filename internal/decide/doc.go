@@ -19,16 +19,17 @@
 //     its random runs show a counter that keeps growing; a guard such as T < 3 prevents that, and deadlines
 //     that rules compute from the clock do not count. It has turns of its own. Interleaved steps win if the
 //     network is asynchronous and nodes have queues. The circuit wins for other specs with up to some
-//     hundred possible tuples. Lemmas win for larger ones, but prove only never invariants and claims, and
-//     only if safety does not depend on timers. Their search first samples an abstract system, which can
+//     hundred possible tuples. Lemmas win for larger ones, but give no recovery time, and fail if safety depends
+//     on timers. Their search first samples an abstract system, which can
 //     find a flaw of such a spec too.
 //   - Random runs (random.go) find bugs that most runs show, however late. Guided runs (guided.go) continue
 //     from the states that earlier runs have rarely reached, and so find rare and deep bugs. If their engine
 //     lacks a form that the spec uses, bounded searches with only early faults replace them (deep.go). None
 //     of these ever supports a pass.
-//   - If the proof fails or is slow, three substitutes save what they can, but never make the verdict a
+//   - If the proof fails or is slow, four substitutes save what they can, but never make the verdict a
 //     pass: a proof of only the never invariants (safety.go), such proofs with lower constants, caps or
-//     fewer clients (scope_proofs.go), and iterative deepening for only those invariants (safe_rounds.go).
+//     fewer clients (scope_proofs.go), proofs of progress under caps (recovery_scopes.go), and iterative
+//     deepening for only the never invariants (safe_rounds.go).
 //
 // A plan lists the searches that a caller wants (plan.go), and shares.go has the lengths of their turns.
 // The opening is the first 0.4 units of the exact searches. In it, iterative deepening and the proof have equal

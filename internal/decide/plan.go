@@ -12,6 +12,7 @@ const (
 	wholeProof      search = "proof"
 	safetyProof     search = "proof of safety"
 	scopeProofs     search = "proofs of scopes"
+	recoveryScopes  search = "proofs of progress under caps"
 	safetyDeepening search = "iterative deepening for safety"
 	randomRuns      search = "random runs"
 	guidedRuns      search = "guided runs"
@@ -31,7 +32,7 @@ type plan []search
 var (
 	// fullPlan gives the strongest answer.
 	fullPlan = plan{
-		wholeProof, boundedSearch, wholeDeepening, safetyProof, scopeProofs, safetyDeepening,
+		wholeProof, boundedSearch, wholeDeepening, safetyProof, scopeProofs, recoveryScopes, safetyDeepening,
 		randomRuns, guidedRuns, longRuns, witnessSearch, coverageSearch,
 	}
 	// verdictPlan suits a caller that shows only the verdict, such as a row of the tolerance table.
@@ -58,7 +59,7 @@ func (o Options) searches() plan {
 		p = o.plan
 	}
 	if o.NoProof != "" {
-		p = p.without(wholeProof, safetyProof, scopeProofs)
+		p = p.without(wholeProof, safetyProof, scopeProofs, recoveryScopes)
 	}
 	return p
 }

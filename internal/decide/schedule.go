@@ -174,6 +174,11 @@ func (s *scheduler) proveScopes(ctx context.Context) {
 	}
 }
 
+func (s *scheduler) proveRecoveryScopes(ctx context.Context) {
+	prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(recoveryScopes)}
+	prover.proveRecovery(ctx)
+}
+
 func (s *scheduler) searchDeep(ctx context.Context) {
 	searchDeep(ctx, s.problem, s.known, s.deepening.last)
 }

@@ -22,13 +22,17 @@ func Results(program *datalog.Program, a *decide.Answer) (list []string) {
 		return r.Strength == decide.Proved || r.Strength == decide.Sampled || !sameBounds
 	}
 	coverage := decide.CoverageOf(a)
-	if coverage.Scope == nil && !slices.ContainsFunc(coverage.Results, adds) {
+	if coverage.Scope == nil && coverage.Recovery == nil && !slices.ContainsFunc(coverage.Results, adds) {
 		return nil
 	}
 	for _, r := range coverage.Results {
 		text := fmt.Sprintf("Invariant %q: %s%s.", r.Name, r.Strength, evidence(program, r))
-		if coverage.Scope != nil && slices.Contains(coverage.Scope.Properties, r.Name) {
-			text += fmt.Sprintf(" It is proved for runs of any length %s.", SmallValues(program, coverage.Scope))
+		switch small := coverage.ScopeOf(r.Name); small {
+		case nil:
+		case coverage.Recovery:
+			text += fmt.Sprintf(" It is proved to hold eventually %s.", SmallValues(program, small))
+		default:
+			text += fmt.Sprintf(" It is proved for runs of any length %s.", SmallValues(program, small))
 		}
 		list = append(list, text)
 	}
