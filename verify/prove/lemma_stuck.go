@@ -19,14 +19,6 @@ import (
 // A stuck state of the abstract system is a lead. A concrete run to the same stored tuples, in which the
 // faults then stop, is often stuck too.
 
-// stuckError reports a state from which the abstract system may never recover.
-type stuckError struct {
-	description string
-	witness     *Witness // a concrete run that never recovers, or nil
-}
-
-func (e *stuckError) Error() string { return e.description }
-
 // describeStuck states what a stuck state waits for.
 func (x *induction) describeStuck(g limit.Guess) string {
 	p := x.abstract.Program
