@@ -75,9 +75,9 @@ var progress = []mutant{
 		packages: "./verify/prove -run Twin|CheckOfProgress|HidesNoLivelock",
 	},
 	{
-		name: "a cap cannot be overrun", file: "internal/induction/limit/settle.go",
-		old:      "l.c.And(withoutRestart, ",
-		new:      "l.c.And(circuit.False, ",
+		name: "a cap cannot be overrun", file: "internal/induction/limit/caps.go",
+		old:      "c.And(withoutRestart, ",
+		new:      "c.And(withoutRestart, circuit.False, ",
 		packages: "./verify/prove -run Twin|CheckOfProgress|HidesNoLivelock",
 	},
 	{

@@ -19,7 +19,7 @@ func Progress(
 	}
 	l := limit.New(system, properties)
 	queries := safety(system, excluded)
-	queries = append(queries, query{[]circuit.Lit{l.Overrun()}, invalid("a round without faults and inputs can exceed a cap")})
+	queries = append(queries, query{[]circuit.Lit{limit.Overrun(system)}, invalid("a round without faults and inputs can exceed a cap")})
 	if proof.PostHolds {
 		queries = append(queries, query{[]circuit.Lit{l.Unmet()}, invalid("the lemmas do not imply post")})
 	}

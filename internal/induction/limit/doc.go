@@ -69,5 +69,5 @@
 //
 // A livelock that raises a counter leaves every cap, so the claim alone would say little about it. A proof
 // must therefore also exclude that a calm round without an optional input exceeds a cap; see
-// [Limit.Overrun].
+// [Overrun].
 package limit

@@ -5,6 +5,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
+	"molly/internal/induction/sentset"
 )
 
 // round is a copy of the system's round with other latches and inputs. It is built on demand.
@@ -16,6 +17,17 @@ type round struct {
 
 func newRound(c *circuit.Circuit, leaf func(circuit.Lit) circuit.Lit) *round {
 	return &round{c, leaf, map[int]circuit.Lit{circuit.True.Node(): circuit.True}}
+}
+
+// roundWithout returns the round of a system, with some of its inputs false.
+func roundWithout(system *sentset.System, absent func(sentset.Input) bool) *round {
+	r := newRound(system.Circuit, func(leaf circuit.Lit) circuit.Lit { return leaf })
+	for _, in := range system.Inputs {
+		if absent(in) {
+			r.images[in.Lit.Node()] = circuit.False
+		}
+	}
+	return r
 }
 
 // of returns the copy of a gate.

@@ -41,9 +41,9 @@ func New(system *sentset.System, properties Properties) *Limit {
 	for i := range system.Inputs {
 		l.inputs[system.Inputs[i].Lit] = &system.Inputs[i]
 	}
-	calm := l.without(system.Model.EndsAtEFF)
-	for node, allowed := range system.Allowed {
-		l.allowed = append(l.allowed, calm.of(c.And(allowed, system.Erases[node].Not())))
+	calm := roundWithout(system, system.Model.EndsAtEFF)
+	for node := range system.Allowed {
+		l.allowed = append(l.allowed, calm.of(withinCaps(system, node)))
 	}
 	l.still = slices.Clone(l.allowed)
 	for i, latch := range system.Latches {
@@ -59,16 +59,6 @@ func New(system *sentset.System, properties Properties) *Limit {
 	}
 	l.unmet = calm.of(l.anyUnmet())
 	return l
-}
-
-// without returns the system's round, with some of its inputs false.
-func (l *Limit) without(absent func(sentset.Input) bool) *round {
-	return newRound(l.c, func(leaf circuit.Lit) circuit.Lit {
-		if in := l.inputs[leaf]; in != nil && absent(*in) {
-			return circuit.False
-		}
-		return leaf
-	})
 }
 
 func (l *Limit) anyUnmet() circuit.Lit {
@@ -96,15 +86,3 @@ func (l *Limit) Settle(x Change) {
 
 // Unmet returns the condition that a calm round has pre without post.
 func (l *Limit) Unmet() circuit.Lit { return l.unmet }
-
-// Overrun returns the condition that a calm round without an optional input exceeds a cap.
-func (l *Limit) Overrun() circuit.Lit {
-	optional := func(in sentset.Input) bool { return in.Kind == sentset.Takes }
-	var empty []circuit.Lit
-	for _, latch := range l.system.Latches {
-		empty = append(empty, latch.Lit.Not())
-	}
-	// A node boots only in the first round, whose state is empty, or after an outage, which is a fault.
-	withoutRestart := l.c.Or(l.system.Started, l.c.And(empty...))
-	return l.c.And(withoutRestart, l.without(optional).of(l.c.And(l.allowed...)).Not())
-}
