@@ -159,7 +159,7 @@ func (t *timeline) notes() (lines []string) {
 				t.tuple(b.First), b.First.Time, t.tuple(b.Second), b.Second.Time, b.Arrives),
 			fmt.Sprintf("The FIFO link from %s to %s does not order messages that arrive in the same round.", b.From, b.To))
 	}
-	return lines
+	return append(lines, wording.Prose{Story: t.told()}.LimitNote()...)
 }
 
 // relevantBatch picks a pair of FIFO messages that arrive together by the time of the violation,

@@ -18,6 +18,7 @@ type Cause struct {
 	Outline   *Outline        `json:"outline,omitempty"`   // a summary, if a safety violation or a stuck run has a long cause
 	Waits     []CauseWait     `json:"waits,omitempty"`     // the rules that a run without progress cannot fire
 	Period    int             `json:"period,omitempty"`    // the rounds of a turn of the loop, if the run is known to be stuck
+	Limit     *CauseLimit     `json:"limit,omitempty"`     // set if the run is stuck only at the limit of a counter
 }
 
 // CauseTuple is a tuple that is present or absent at a time.
@@ -68,7 +69,7 @@ func NewCause(s *provenance.Summary) *Cause {
 	c := causeEncoder{s}
 	out := &Cause{
 		Conflict: c.claims(s.Conflict), Invariant: c.rule(s.Invariant), Steps: []CauseStep{}, Omitted: s.Omitted,
-		Outline: c.outline(), Waits: c.waits(), Period: c.period(),
+		Outline: c.outline(), Waits: c.waits(), Period: c.period(), Limit: c.limit(),
 	}
 	if len(s.Redundant) > 0 {
 		out.Redundant = faults(s.Redundant)

@@ -46,3 +46,25 @@ func (c causeEncoder) period() int {
 	}
 	return 0
 }
+
+// CauseLimit is a guard that stops a counter in a stuck run. The counterexample may be an artifact of it.
+type CauseLimit struct {
+	Guard    string    `json:"guard"`              // the comparison, such as T < MaxTerm
+	Position *Position `json:"position,omitempty"` // that comparison
+	Constant string    `json:"constant,omitempty"` // the name of the limit, unless it is a literal number
+	Value    int       `json:"value"`              // the limit
+	Raised   int       `json:"raised"`             // the limit of a rerun in which the wait ends
+	Relation string    `json:"relation"`           // the relation of the counter, for --cap
+}
+
+func (c causeEncoder) limit() *CauseLimit {
+	told := story.Of(c.Summary)
+	if told == nil || told.Stuck == nil || told.Stuck.Limit == nil {
+		return nil
+	}
+	l := told.Stuck.Limit
+	return &CauseLimit{
+		Guard: l.Guard, Position: newPosition(l.Position), Constant: l.Constant,
+		Value: int(l.Limit), Raised: int(l.Raised), Relation: l.Store,
+	}
+}

@@ -14,6 +14,8 @@ type Loop struct {
 	Start, Period int // Start is after the end of the given run
 	// Messages are those of one turn on which the goal depends. A value that changes is a wildcard.
 	Messages []Message
+	// Limit is set if the run would recover with a higher limit of a counter.
+	Limit *Limit
 }
 
 // Message is a tuple of a source relation with its sender.
@@ -48,6 +50,7 @@ func (q *inquiry) findLoop() bool {
 	}
 	q.Period = cycle.Period
 	q.loop.Messages = q.repeatedMessages()
+	q.loop.Limit = q.blockingLimit()
 	return true
 }
 

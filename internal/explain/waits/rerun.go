@@ -1,6 +1,7 @@
 package waits
 
 import (
+	"context"
 	"slices"
 	"sync"
 
@@ -41,8 +42,21 @@ type rerun struct {
 // newRerun evaluates the unchanged run until some rounds after a deadline. It returns nil if that
 // fails, or does not violate the goal.
 func (q *inquiry) newRerun(lifts []waiver.Lift, deadline int) *rerun {
+	p, inputs := waiver.Apply(q.History.Run.Program(), lifts)
+	r := q.evaluate(q.ctx, p, deadline)
+	if r == nil {
+		return nil
+	}
+	r.inputs, r.unmet, r.unsafe = inputs, r.unmetIn(r.run), isUnsafe(r.run)
+	if !includes(r.unmet, q.Goal) {
+		return nil
+	}
+	return r
+}
+
+// evaluate runs the scenario with a program until some rounds after a deadline. It returns nil if that fails.
+func (q *inquiry) evaluate(ctx context.Context, p *datalog.Program, deadline int) *rerun {
 	given := q.History.Run
-	p, inputs := waiver.Apply(given.Program(), lifts)
 	if p.Transients != nil { // counted from the deadline, they also reject a wait that returns or is replaced
 		p = p.WithEFF(deadline)
 	}
@@ -50,19 +64,15 @@ func (q *inquiry) newRerun(lifts []waiver.Lift, deadline int) *rerun {
 	if err != nil {
 		return nil
 	}
-	r := &rerun{inquiry: q, spec: given.Spec, inputs: inputs, deadline: deadline}
+	r := &rerun{inquiry: q, spec: given.Spec, deadline: deadline}
 	r.spec.Inputs = nil // those of p
 	r.spec.EOT = deadline + max(shortestWatch, q.loop.Period)
 	if q.Transient != nil {
 		r.spec.EOT += q.Transient.Within
 	}
 	r.evaluator = ev.Slice(r.spec, q.Goal.Relation, p.Pre, p.Post, p.Never, p.Starving())
-	r.run, err = r.evaluator.Run(meter.Counting(q.ctx, &r.work), r.spec, given.Scenario)
+	r.run, err = r.evaluator.Run(meter.Counting(ctx, &r.work), r.spec, given.Scenario)
 	if err != nil {
-		return nil
-	}
-	r.unmet, r.unsafe = r.unmetIn(r.run), isUnsafe(r.run)
-	if !includes(r.unmet, q.Goal) {
 		return nil
 	}
 	return r
@@ -80,7 +90,12 @@ func (r *rerun) passes(lift int) bool {
 	} else {
 		r.run, err = r.evaluator.Resume(ctx, r.run, scenario)
 	}
-	return err == nil && r.isHealthy(r.run) && q.endOfWait(r.run) >= r.deadline
+	return err == nil && r.recovers(r.run)
+}
+
+// recovers reports whether the wait ends in a changed run.
+func (r *rerun) recovers(run *eval.Run) bool {
+	return r.isHealthy(run) && r.inquiry.endOfWait(run) >= r.deadline
 }
 
 // isHealthy reports whether a run violates neither the goal nor anything that the unchanged run satisfies.

@@ -5,6 +5,7 @@
 // taken (options.go). A rerun lifts each candidate, and confirms it if the wait ends (rerun.go).
 // A healthy run, which lacks one fault or input, shows the guards that normally refuse (healthy.go).
 // If no test passes, the closest attempts are shown as near misses (misses.go).
+// One more rerun tests whether only the limit of a counter keeps the run stuck (limit.go).
 //
 // # Invariants
 //

@@ -1,6 +1,7 @@
 package wording
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -68,4 +69,21 @@ func (w Labeler) doubt(s *story.Step) string {
 		return ""
 	}
 	return " (" + w.Evidence(s) + ")"
+}
+
+// LimitNote returns the lines about a run that is stuck only at the limit of a counter, or nil.
+func (p Prose) LimitNote() []string {
+	if p.Stuck == nil || p.Stuck.Limit == nil {
+		return nil
+	}
+	l := p.Stuck.Limit
+	return []string{
+		fmt.Sprintf("Note: the run is stuck at the guard %s (%s), which stops a counter.", l.Guard, l.Position.Short()),
+		fmt.Sprintf("A rerun that raises this limit from %d to %d ends the wait, "+
+			"so the counterexample may be an artifact of the limit.", l.Limit, l.Raised),
+		fmt.Sprintf("If the real protocol has no such limit, raise %s and verify again.", cmp.Or(l.Constant, "it")),
+		// A cap cannot prove progress here, because the rerun exceeds it without a further fault or input.
+		fmt.Sprintf("To prove safety, use --cap %s=%d instead of a low limit, because a cap only excludes runs.",
+			l.Store, l.Limit),
+	}
 }
