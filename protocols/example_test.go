@@ -15,5 +15,6 @@ func Example() {
 	// consensus/election.ded
 	// consensus/multi-paxos.ded
 	// consensus/raft.ded
+	// consensus/vr-progress.ded
 	// consensus/vr.ded
 }

@@ -38,13 +38,17 @@ func TestConsensusFlaws(t *testing.T) {
 				replay = append(replay, "--"+fault)
 			}
 			trace := filepath.Join(t.TempDir(), "run.trace")
-			checkExit(t, exitCounterexample, slices.Concat(replay, f.Flags, []string{"--trace", trace})...)
-			if out := checkExit(t, exitCounterexample, "replay", trace); strings.Contains(out, "warning") {
-				t.Errorf("a new trace is not of the current edition:\n%s", out)
+			if f.Group == "stuck" { // a trace cannot record the violation of a transient relation
+				checkExit(t, exitCounterexample, slices.Concat(replay, f.Flags)...)
+			} else {
+				checkExit(t, exitCounterexample, slices.Concat(replay, f.Flags, []string{"--trace", trace})...)
+				if out := checkExit(t, exitCounterexample, "replay", trace); strings.Contains(out, "warning") {
+					t.Errorf("a new trace is not of the current edition:\n%s", out)
+				}
 			}
 			checkExit(t, exitOK, slices.Concat(replay, f.Flags[1:], []string{"--trace", trace})...)
 			checkExit(t, exitOK, "replay", trace) // the invariants also hold between the steps of a round
-			if f.Group == "found" && !volume.Reduced() {
+			if f.Group != "missed" && !volume.Reduced() {
 				checkExit(t, exitCounterexample, slices.Concat([]string{"verify", f.File}, f.Flags)...)
 			}
 		})
@@ -62,7 +66,7 @@ func TestConsensusExpectationsAndFigures(t *testing.T) {
 		if !fullSize || !volume.Reduced() {
 			checkExit(t, exitOK, "test", p.Name)
 		}
-		if fullSize {
+		if source, _ := protocols.Text(p.Name); strings.Contains(source, "\n// figure ") {
 			checkExit(t, exitOK, "draw", p.Name, "--figure", "all")
 		}
 	}

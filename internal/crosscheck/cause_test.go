@@ -245,6 +245,8 @@ func TestCausesOfBundledCounterexamples(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// These set no bounds, and their flaws are constants. Package outline tests those.
+	names = slices.DeleteFunc(names, func(name string) bool { return strings.HasPrefix(name, "consensus/") })
 	var sizes accountSizes
 	for i, name := range names {
 		if volume.Reduced() && i%4 != 0 {

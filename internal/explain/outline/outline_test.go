@@ -11,10 +11,13 @@ import (
 	"molly/internal/explain/outline"
 )
 
-// The outline of each bundled flaw is the default, replays, and gets the deciding step from the fix.
+// The outline of each bundled flaw of safety is the default, replays, and gets the deciding step from the fix.
 func TestBundledFlaws(t *testing.T) {
 	tier.Slow(t, "runs large specs")
 	for _, f := range flaws.Read(t, "../../../protocols/testdata") {
+		if f.Group == "stuck" { // causes.Replay keeps only the violations of never rules
+			continue
+		}
 		t.Run(f.Name, func(t *testing.T) {
 			fix := f
 			fix.Flags = f.Flags[1:]
