@@ -5,8 +5,6 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/meter"
-	progress "molly/internal/induction/limit"
-	"molly/verify"
 	"molly/verify/prove"
 )
 
@@ -54,9 +52,3 @@ func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Optio
 
 // RecoveryUnfinished reports whether a proof lacks its recovery time only because the effort has ended that search.
 func RecoveryUnfinished(a *Answer) bool { return a.Eventual != nil && a.recoveryCut }
-
-// CapSuitsProgress reports whether a program has progress properties of the kinds that a proof under a cap can cover.
-func CapSuitsProgress(p *datalog.Program, o prove.Options) bool {
-	_, err := progress.PropertiesOf(p, o.Spec, true)
-	return err == nil && p.HasInvariant() && !p.OnlyClaims() && o.Outcomes == verify.AllRuns
-}

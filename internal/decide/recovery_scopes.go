@@ -7,12 +7,22 @@ import (
 	"molly/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
+	progress "molly/internal/induction/limit"
+	"molly/internal/spec/counter"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
 // A scope for progress has only caps. A lower constant could stop the protocol, or end a livelock that the real spec
 // has. A cap only excludes runs, and its proof shows that a livelock cannot exceed it.
+
+// CapSuitsProgress reports whether a proof of progress under a cap is worth trying. Lemmas must apply to the
+// properties, and the attempt would be in vain if the protocol raises each counter by itself.
+func CapSuitsProgress(p *datalog.Program, o prove.Options) bool {
+	_, err := progress.PropertiesOf(p, o.Spec, true)
+	applies := err == nil && progressNames(p) != nil && o.Outcomes == verify.AllRuns
+	return applies && counter.RaisedByInput(p)
+}
 
 // proveRecovery proves the progress properties under growing caps.
 func (s *scopeProver) proveRecovery(ctx context.Context) {
