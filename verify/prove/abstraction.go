@@ -27,6 +27,9 @@ type Abstraction struct {
 	ConsumesMessages bool `json:"consumes_messages,omitempty"`
 	// ConsumesQueued means that queued messages are no exception to that.
 	ConsumesQueued bool `json:"consumes_queued,omitempty"`
+	// CountsCopies means that the network is reliable, and the state counts the copies of each message. A
+	// message can arrive any number of times once more than three of its copies were in flight together.
+	CountsCopies bool `json:"counts_copies,omitempty"`
 	// Tuples lists all that a state can have. Each has a kind, the name of a relation or "", and values as in a
 	// program.
 	Tuples [][]string `json:"tuples"`
@@ -38,6 +41,8 @@ type Abstraction struct {
 
 func (a *Abstraction) precision() sentset.Precision {
 	switch {
+	case a.CountsCopies:
+		return sentset.CountedCopies
 	case a.ConsumesQueued:
 		return sentset.Consumed
 	case a.ConsumesMessages:
@@ -60,7 +65,8 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 	a := &Abstraction{
 		CountsRestarts:   x.abstract.Precision >= sentset.CountedRestarts,
 		ConsumesMessages: x.abstract.Precision >= sentset.Punctual,
-		ConsumesQueued:   x.abstract.Precision == sentset.Consumed,
+		ConsumesQueued:   x.abstract.Precision >= sentset.Consumed,
+		CountsCopies:     x.abstract.Precision == sentset.CountedCopies,
 		Tuples:           [][]string{}, Sets: append([][]uint16{}, found.Sets...),
 	}
 	for _, t := range x.abstract.Universe {
@@ -122,6 +128,8 @@ func (c *Certificate) checkLemmas(ctx context.Context, source *dedalus.Program) 
 		return invalid("an abstraction that consumes messages also counts restarts")
 	case c.Abstraction.ConsumesQueued && !c.Abstraction.ConsumesMessages:
 		return invalid("an abstraction that consumes queued messages also consumes the others")
+	case c.Abstraction.CountsCopies && !c.Abstraction.ConsumesQueued:
+		return invalid("an abstraction that counts copies also consumes queued messages")
 	}
 	err := c.checkAbstraction(ctx, p)
 	if wrong, is := errors.AsType[*check.InvalidError](err); is {

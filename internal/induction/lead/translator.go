@@ -40,7 +40,7 @@ func newTranslator(r *replayer, e *rounds.Engine) *translator {
 		switch tuple.Kind {
 		case sentset.Stored:
 			name = datalog.FormatTuple(p.Relations[tuple.Relation].Name, tuple.Args)
-		case sentset.Sent, sentset.Due:
+		case sentset.Sent, sentset.Due, sentset.Copies:
 			name = p.MessageName(tuple.Relation, model.Sender(tuple), tuple.Args)
 		}
 		if _, known := t.index[name]; !known {

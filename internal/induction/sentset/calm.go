@@ -19,6 +19,7 @@ type Message struct {
 	// Request is the input that lets the message arrive, or False if the state alone decides that.
 	Request circuit.Lit
 	// Pending means that the state shows a copy in flight or in a queue. It can be False despite one.
+	// It assumes that the input Loses is true on the links from a crashed node.
 	Pending circuit.Lit
 }
 

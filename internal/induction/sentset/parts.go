@@ -22,7 +22,7 @@ func (b *builder) eachPart(yield func(part int, headers []int)) {
 	m := b.m
 	messages := map[datalog.RelID][]int{}
 	for i, t := range m.Universe {
-		if t.Kind == Sent || t.Kind == Due {
+		if t.Kind.IsMessage() {
 			messages[t.Relation] = append(messages[t.Relation], i)
 		}
 	}

@@ -133,6 +133,18 @@ var ConsumedMessages = declare("consumed messages", Shortcut{
 	refuses: []Feature{Async, Reliable, Twice, Pauses, Legacy, AsyncAggregates},
 })
 
+// CountedMessages is the variant of [SentMessages] that delivers each copy of a message at most once,
+// at any time. It handles Async only together with Reliable.
+var CountedMessages = declare("counted messages", Shortcut{
+	handles: []Feature{
+		Async, Reliable, Loss, Delay, FIFO, Crashes, Restarts, Pauses, Skew,
+		MaxFaults, Lossy, Crashable, CrashUntil, Pausable,
+		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
+		Clocks, Past, FailureOracles,
+	},
+	refuses: []Feature{Twice, Legacy, AsyncAggregates},
+})
+
 // Limit is the proof of progress on the system of [SentMessages], and its checker. After the last fault,
 // each of these failure models has a synchronous network, and nodes that take a step in every round.
 var Limit = declare("limit", Shortcut{
