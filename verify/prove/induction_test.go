@@ -261,6 +261,9 @@ func TestLemmasAgree(t *testing.T) {
 			continue
 		}
 		counts[string(r.Verdict)]++
+		if r.Verdict == Proved && r.Invariant.Abstraction.CountsCopies {
+			counts["proved with counted copies"]++
+		}
 		if _, difference := disagreement(t, p, o, r, err); difference != "" {
 			t.Errorf("seed %d under %v, caps %v:\n%s\n%s", seed, o.Spec, o.Caps, difference, source)
 		}

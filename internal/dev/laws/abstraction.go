@@ -28,21 +28,27 @@ var precisionNames = []string{
 	sentset.CountedRestarts: "counted restarts",
 	sentset.Punctual:        "punctual",
 	sentset.Consumed:        "consumed",
+	sentset.CountedCopies:   "counted copies",
 }
 
-func abstraction(bug abstractionBug) Law {
-	check := func(t *trial) {
+// checkAbstractions returns the check of the precisions from a given one on.
+func checkAbstractions(lowest sentset.Precision, bug abstractionBug) func(*trial) {
+	return func(t *trial) {
 		if s := t.load(t.program); s != nil {
-			t.checkAbstraction(s, bug)
+			t.checkAbstraction(s, lowest, bug)
 		}
 		if len(t.cases) > 0 {
 			return
 		}
 		// Many generated invariants and choices read p(…)@k, which the system refuses.
 		if s := t.load(t.edited(dropAbsoluteTimes)); s != nil {
-			t.checkAbstraction(s, bug)
+			t.checkAbstraction(s, lowest, bug)
 		}
 	}
+}
+
+func abstraction(bug abstractionBug) Law {
+	check := checkAbstractions(sentset.EverSent, bug)
 	evidence := slices.Concat(precisionNames, []string{
 		"never", "overflow", "abort by parts", "abort by timer", "abort by linearizable",
 		"escape", "single moves", "joint moves", "arbitrary universe", "caps",
@@ -70,7 +76,7 @@ func dropAbsoluteTimes(p *program) {
 	}
 }
 
-func (t *trial) checkAbstraction(s *subject, bug abstractionBug) {
+func (t *trial) checkAbstraction(s *subject, lowest sentset.Precision, bug abstractionBug) {
 	o := sentset.Options{Nodes: s.Nodes, Spec: s.Spec}
 	o.Spec.EOT, o.Spec.EFF = 0, 0
 	p := must(s.Source().Datalog().WithFaults(o.Nodes, o.Spec))
@@ -85,7 +91,7 @@ func (t *trial) checkAbstraction(s *subject, bug abstractionBug) {
 		runs = append(runs, s.run(s.draw(t.Rand)))
 	}
 	for _, o.Tracked = range [][]datalog.RelID{trackable(p, o), nil} {
-		for o.Precision = range sentset.Consumed + 1 {
+		for o.Precision = lowest; o.Precision <= sentset.CountedCopies; o.Precision++ {
 			o.Caps, o.HeldCaps = nil, nil
 			if t.IntN(3) == 0 {
 				o.Caps, o.HeldCaps = t.obeyedCaps(p, runs, bug.lowers)
@@ -176,9 +182,11 @@ func (t *trial) addArbitraryTuples(m *sentset.Model) {
 	suffixes := map[sentset.Kind][]datalog.Type{}
 	suffixes[sentset.Sent] = []datalog.Type{datalog.Text}
 	suffixes[sentset.Due] = []datalog.Type{datalog.Text, datalog.Integer}
+	suffixes[sentset.Copies] = suffixes[sentset.Due]
 	suffixes[sentset.Uses] = []datalog.Type{datalog.Integer}
 	for range 60 {
-		kind := pick(t.Rand, sentset.Stored, sentset.Stored, sentset.Sent, sentset.Due, sentset.Uses)
+		kind := pick(t.Rand,
+			sentset.Stored, sentset.Stored, sentset.Sent, sentset.Due, sentset.Copies, sentset.Uses)
 		tuple := sentset.Tuple{Kind: kind, Relation: datalog.RelID(t.IntN(len(m.Program.Relations)))}
 		types := slices.Concat(m.Program.Relations[tuple.Relation].Types, suffixes[kind])
 		if t.IntN(3) == 0 {

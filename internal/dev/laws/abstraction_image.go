@@ -60,6 +60,7 @@ func (x *imageSearch) check(r *run) {
 		if x.solve(u.solver, slices.Concat(wanted, u.contained)...) {
 			x.checkMoves(r, u)
 			x.recordEvidence(r)
+			x.recordCopies(u)
 			return
 		}
 		if !x.solve(u.solver, wanted...) {
@@ -123,6 +124,7 @@ func (x *imageSearch) unroll(r *run) *unrolling {
 				require(x.hasExactly(id, r.tuplesOf(p, id, time)), "run has no image", p.Relations[id].Name)
 			}
 		}
+		require(x.nothingOverdue(r, time), "image has a pending message that never arrives", "the round")
 		switch {
 		case time == firstError || len(r.tuplesOf(p, p.Never, time)) > 0:
 			require(c.Or(x.violation, x.escape), "image lacks a violation", "the round")

@@ -14,6 +14,42 @@ func TestLawAbstraction(t *testing.T) {
 	Abstraction().Test(t, *firstSeed, *programs)
 }
 
+func TestLawAbstractionOfCopies(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	AbstractionOfCopies().Test(t, *firstSeed, *programs)
+}
+
+func TestAbstractionOfCopiesCanFail(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	narrow := func(feature string, edit func(*failure.Spec)) Law {
+		return abstractionOfCopies(abstractionBug{spec: edit}).Requiring(feature)
+	}
+	// forget keeps all counts below some value.
+	forget := func(copies int64) Law {
+		return abstractionOfCopies(abstractionBug{system: func(s *sentset.System) {
+			for i := range s.Latches {
+				if copiesOf(s.Model.Universe[i]) >= copies {
+					s.Latches[i].Next = circuit.False
+				}
+			}
+		}})
+	}
+	for name, mutant := range map[string]struct {
+		law  Law
+		kind string
+	}{
+		"duplicates":    {narrow("duplication", func(s *failure.Spec) { s.Twice = false }), "no image"},
+		"omissions":     {narrow("loss", func(s *failure.Spec) { s.NoLoss = true }), "pending"},
+		"crashes":       {narrow("crashes", func(s *failure.Spec) { s.Crashes = 0 }), "pending"},
+		"one copy":      {forget(2), "no image"},
+		"no saturation": {forget(sentset.Saturated), "no image"},
+	} {
+		if !mutant.law.Rejects(t.Context(), mutant.kind) {
+			t.Errorf("%s: no %q", name, mutant.kind)
+		}
+	}
+}
+
 func TestAbstractionCanFail(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	narrow := func(feature string, edit func(*failure.Spec)) Law {

@@ -101,8 +101,15 @@ func (f *follower) detour(ctx context.Context, work meter.Work) *guided.Finding 
 		s := &f.archive.pick(f.random).state
 		search.Visit(ctx, guided.Finding{Faults: s.Faults(), EOT: s.Time})
 	}
-	return search.Next(ctx)
+	if found := search.Next(ctx); found != nil && !f.isLimit(found.Err) {
+		return found
+	}
+	return nil
 }
+
+// isLimit reports whether an error of the engine cannot be an overflow that the abstract system has
+// shown. A long run exceeds the engine's limits if a queue keeps growing, and takes minutes to confirm.
+func (f *follower) isLimit(err error) bool { return err != nil && !f.system.CanOverflow }
 
 // episode continues one saved state.
 func (f *follower) episode(ctx context.Context) *guided.Finding {
@@ -120,6 +127,9 @@ func (f *follower) episode(ctx context.Context) *guided.Finding {
 		meter.Charge(ctx, roundWork+(f.engine.Work()-f.charged)*5/4) // as in package guided
 		f.charged = f.engine.Work()
 		f.charge(ctx)
+		if f.isLimit(err) {
+			return nil
+		}
 		if err != nil || s.Unsafe {
 			return f.finding(err)
 		}

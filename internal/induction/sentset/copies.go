@@ -10,17 +10,15 @@ import (
 // the end of a pause. A node can receive a counted copy in any round, or never, which covers delay,
 // reordering and loss.
 //
-// A count above exactCopies is saturated. It never falls again, so the message can then be received
-// any number of times, as at the precision EverSent. That keeps the system finite.
+// A count that reaches Saturated never falls again, so the message can then be received any
+// number of times, as at the precision EverSent. That keeps the system finite.
 //
 // Safety needs only that no count is too low. For progress, a run also has an image in which a count
 // is exact unless it is saturated, its link can omit messages, or its sender has crashed.
 
-const (
-	// exactCopies is part of the meaning of a certificate, so it cannot change.
-	exactCopies = 3
-	saturated   = exactCopies + 1
-)
+// Saturated is the count that stands for any number of copies. It is part of the meaning of a
+// certificate, so it cannot change.
+const Saturated = 4
 
 // counts reports whether the state counts the copies of a relation's messages. A part travels with
 // its header.
@@ -34,17 +32,17 @@ func (b *builder) atLeast(copies int, message Tuple) circuit.Lit {
 
 // keepCopies carries over the copies of a message that the round neither receives nor drops.
 func (b *builder) keepCopies(message Tuple, received circuit.Lit) {
-	c, left := b.Circuit, newTally(saturated)
-	left[saturated] = b.atLeast(saturated, message)
+	c, left := b.Circuit, newTally(Saturated)
+	left[Saturated] = b.atLeast(Saturated, message)
 	vanishes, dropped := b.canVanish(message, received), circuit.False
-	for k := 1; k <= exactCopies; k++ {
+	for k := 1; k < Saturated; k++ {
 		stays := c.Or(b.atLeast(k+1, message), c.And(b.atLeast(k, message), received.Not()))
 		if c.And(vanishes, stays) != circuit.False {
 			dropped = c.Or(dropped, c.And(vanishes, b.input(Input{Tuple: message.as(Drops, k)})))
 		}
-		left[k] = c.Or(left[saturated], c.And(stays, dropped.Not()))
+		left[k] = c.Or(left[Saturated], c.And(stays, dropped.Not()))
 	}
-	for k := 1; k <= saturated; k++ {
+	for k := 1; k <= Saturated; k++ {
 		b.set(message.as(Copies, k), left[k])
 	}
 	b.copiesLeft[message.Key()] = left
@@ -68,9 +66,9 @@ func (b *builder) canVanish(message Tuple, received circuit.Lit) circuit.Lit {
 func (b *builder) addCopy(message Tuple, when circuit.Lit) {
 	left, known := b.copiesLeft[message.Key()]
 	if !known {
-		left = newTally(saturated)
+		left = newTally(Saturated)
 	}
-	for k := 1; k <= saturated; k++ {
+	for k := 1; k <= Saturated; k++ {
 		b.set(message.as(Copies, k), b.Circuit.And(when, left[k-1]))
 	}
 }
@@ -82,7 +80,7 @@ func (b *builder) hasCopy(message Tuple) circuit.Lit {
 	if link.omits {
 		return circuit.False
 	}
-	exact := b.atLeast(saturated, message).Not()
+	exact := b.atLeast(Saturated, message).Not()
 	if link.mortal {
 		exact = b.Circuit.And(exact, b.input(Input{Tuple: link.Tuple}).Not())
 	}

@@ -1,6 +1,7 @@
 package sentset_test
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -21,7 +22,14 @@ type problem struct {
 	caps      map[string]int64 // of the second column of a relation and of its helpers
 }
 
-var oneRestart = failure.Spec{Crashes: 1, Restarts: 1}
+var (
+	oneRestart = failure.Spec{Crashes: 1, Restarts: 1}
+	reliable   = failure.Spec{NoLoss: true, Async: true, Reliable: true}
+)
+
+func counted(source string, spec failure.Spec) problem {
+	return problem{source: source, spec: spec, precision: sentset.CountedCopies}
+}
 
 func (q problem) model(t *testing.T) (*sentset.Model, error) {
 	t.Helper()
@@ -128,12 +136,15 @@ func TestRefusals(t *testing.T) {
 		reason string
 		problem
 	}{
-		{"precision 4", problem{source: plain, precision: 4}},
+		{"precision 5", problem{source: plain, precision: 5}},
 		{"precision -1", problem{source: plain, precision: -1}},
 		{"earlier release", problem{source: plain, spec: failure.Spec{Legacy: true}}},
 		{"async", consumed(failure.Spec{Async: true})},
 		{"twice", consumed(failure.Spec{Twice: true})},
 		{"pauses", consumed(failure.Spec{Pauses: 1})},
+		{"async=reliable", counted(plain, failure.Spec{Async: true})},
+		{"async=reliable", counted(plain, failure.Spec{})},
+		{"twice", counted(plain, failure.Spec{Async: true, Reliable: true, Twice: true})},
 		{"synced by", restarting(plain + `stable persistent q synced by flush; flush("a")@2;`)},
 		{"@async head", problem{source: start + `q("b", count<X>)@async :- p(N, X);`}},
 		{"@async head", problem{source: start + `q("b", max<X, Y>)@async :- p(N, X), p(N, Y);`}},
@@ -196,6 +207,13 @@ func overshoot(invariant string, spec failure.Spec) problem {
 	return q
 }
 
+// copies sends a message in the first rounds, and forbids some number of receipts.
+func copies(sent, received int) problem {
+	return counted(fmt.Sprintf(`queue m; persistent got(N, K) key(N) default 0;
+		go("a")@1..%d; m("b")@async :- go("a"); got(N, K + 1)@next :- m(N), got(N, K);
+		never(N) :- got(N, %d);`, sent, received), reliable)
+}
+
 func checkAll(t *testing.T, want bool, problems map[string]problem) {
 	for name, q := range problems {
 		t.Run(name, func(t *testing.T) {
@@ -219,6 +237,8 @@ func TestUnsafe(t *testing.T) {
 		"two faults":           {source: twoFaults + " up to 2 times;"},
 		"two inputs":           {source: repeated + `may go("a")@1.. up to 2 times;`},
 		"redelivery":           {source: delivered},
+		"each copy":            copies(3, 3),
+		"saturated count":      copies(sentset.Saturated, sentset.Saturated+2),
 		"unlimited restarts":   {source: reboots, spec: oneRestart},
 		"two restarts":         {source: reboots, spec: twoRestarts, precision: sentset.CountedRestarts},
 		"orphaned part":        {source: parcels + `p("b", 1)@1;`},
@@ -246,6 +266,8 @@ func TestSafe(t *testing.T) {
 		"one fault":            {source: twoFaults + ";"},
 		"one input":            {source: repeated + `may go("a")@1..;`},
 		"consumed message":     {source: delivered, precision: sentset.Consumed},
+		"counted message":      counted(delivered, reliable),
+		"counted copies":       copies(3, 4),
 		"one restart":          {source: reboots, spec: oneRestart, precision: sentset.CountedRestarts},
 		"resent part":          {source: parcels + `p("a", 1)@1..; h("a", 1)@2..;`},
 		"odd sum":              {source: sum + `never(N) :- total(N, 3);`},

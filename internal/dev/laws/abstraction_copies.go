@@ -1,0 +1,94 @@
+package laws
+
+import (
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/internal/induction/sentset"
+)
+
+// AbstractionOfCopies is [Abstraction] on a reliable asynchronous network, for programs that send
+// several copies of a message.
+func AbstractionOfCopies() Law { return abstractionOfCopies(abstractionBug{}) }
+
+func abstractionOfCopies(bug abstractionBug) Law {
+	l := abstraction(bug).Requiring(reliability)
+	l.check = checkAbstractions(sentset.CountedCopies, bug)
+	l.additions = []func(*generator){addCopies}
+	l.share, l.decides, l.sample, l.sampleDecides = 0.5, 0.4, 40, 15
+	l.evidence = []string{
+		precisionNames[sentset.CountedCopies], "never", "several copies", "saturated count", "idle receiver",
+		"given omit", "given late", "given hold", "given crash", "given outage", "given pause",
+	}
+	return l
+}
+
+// addCopies adds a message that a node sends in its first rounds, to another node or to itself.
+func addCopies(g *generator) {
+	g.add(`repeats("a")@%s`, g.of("1..2", "1..3", "1..5", "2.."))
+	g.add("repeated(%s)@async :- repeats(N)", g.of(`"b"`, `"b"`, "N"))
+	if g.oneIn(2) {
+		g.add(`rival(M)@async :- repeats(N), member(N, M)`)
+		g.add("queue repeated, rival")
+	}
+}
+
+// nothingOverdue returns the condition that no message is pending at an idle receiver, once the
+// network is timely. A proof of progress relies on that, for the value that it gives the input Loses.
+func (x *imageSearch) nothingOverdue(r *run, time int) circuit.Lit {
+	spec, gates := r.subject.Spec, []circuit.Lit{}
+	if x.model.Precision != sentset.CountedCopies || time <= spec.EFF+spec.Delay {
+		return circuit.True
+	}
+	for _, in := range x.system.Inputs {
+		if in.Kind == sentset.Loses {
+			_, crashes := r.scenario.CrashTime(in.Args[0].Text())
+			gates = append(gates, hasValue(in.Lit, crashes))
+		}
+	}
+	for _, m := range x.system.Messages {
+		if m.Pending != circuit.False && x.isIdle(r, m, time) {
+			gates = append(gates, m.Pending.Not())
+			x.trial.checked("idle receiver")
+		}
+	}
+	return x.system.Circuit.And(gates...)
+}
+
+// isIdle reports whether a node receives neither a message nor another one of the same queue.
+func (x *imageSearch) isIdle(r *run, m sentset.Message, time int) bool {
+	p, payload := x.model.Program, x.model.Payload(m.Tuple)
+	if m.Queue == 0 {
+		same := func(args []datalog.Value) bool { return slices.Equal(args, payload) }
+		return !slices.ContainsFunc(r.tuplesOf(p, m.Relation, time), same)
+	}
+	here := func(args []datalog.Value) bool { return args[0] == payload[0] }
+	return !slices.ContainsFunc(p.Queues[m.Queue-1].Relations, func(id datalog.RelID) bool {
+		return slices.ContainsFunc(r.tuplesOf(p, id, time), here)
+	})
+}
+
+// recordCopies records how far the counts of an image rise.
+func (x *imageSearch) recordCopies(image *unrolling) {
+	for i, l := range x.system.Latches {
+		t := x.model.Universe[i]
+		if t.Kind != sentset.Copies || !slices.ContainsFunc(image.frames, func(f *frame) bool { return f.holds(l.Lit) }) {
+			continue
+		}
+		switch copiesOf(t) {
+		case 2:
+			x.trial.checked("several copies")
+		case sentset.Saturated:
+			x.trial.checked("saturated count")
+		}
+	}
+}
+
+// copiesOf returns the count in a tuple of the kind Copies, or else 0.
+func copiesOf(t sentset.Tuple) int64 {
+	if t.Kind != sentset.Copies {
+		return 0
+	}
+	return t.Args[len(t.Args)-1].Number()
+}
