@@ -43,6 +43,8 @@ func TestRowsProvedByLemmas(t *testing.T) {
 	everSent := &prove.Abstraction{}
 	counted := &prove.Abstraction{CountsRestarts: true}
 	consumed := &prove.Abstraction{CountsRestarts: true, ConsumesMessages: true}
+	copies := &prove.Abstraction{CountsRestarts: true, ConsumesMessages: true, ConsumesQueued: true, CountsCopies: true}
+	reliable := failure.Spec{NoLoss: true, Async: true, Reliable: true}
 	type spec = failure.Spec
 	for name, test := range map[string]struct {
 		abstraction *prove.Abstraction
@@ -53,6 +55,8 @@ func TestRowsProvedByLemmas(t *testing.T) {
 		"delay":             {everSent, spec{}, spec{Delay: 2, Twice: true}, true},
 		"async":             {counted, spec{}, spec{}.WithAsync(), true},
 		"consumed":          {consumed, spec{}, spec{Twice: true}, false},
+		"counted copies":    {copies, reliable, reliable.WithAsync(), false},
+		"duplicated copies": {copies, reliable, spec{NoLoss: true, Async: true, Reliable: true, Twice: true}, false},
 		"first restart":     {everSent, spec{Crashes: 1}, spec{Crashes: 1, Restarts: 1}, false},
 		"more restarts":     {everSent, spec{Crashes: 2, Restarts: 1}, spec{Crashes: 2, Restarts: 2}, true},
 		"counted restarts":  {counted, spec{Crashes: 2, Restarts: 1}, spec{Crashes: 2, Restarts: 2}, false},

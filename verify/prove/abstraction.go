@@ -28,7 +28,7 @@ type Abstraction struct {
 	// ConsumesQueued means that queued messages are no exception to that.
 	ConsumesQueued bool `json:"consumes_queued,omitempty"`
 	// CountsCopies means that the network is reliable, and the state counts the copies of each message. A
-	// message can arrive any number of times once more than three of its copies were in flight together.
+	// message can arrive any number of times once more than 8 of its copies were in flight together.
 	CountsCopies bool `json:"counts_copies,omitempty"`
 	// Tuples lists all that a state can have. Each has a kind, the name of a relation or "", and values as in a
 	// program.
@@ -38,6 +38,10 @@ type Abstraction struct {
 	// Progress is set if the proof also covers progress.
 	Progress *ProgressProof `json:"progress,omitempty"`
 }
+
+// exactCopies is part of the meaning of [Abstraction.CountsCopies], so it cannot change. Flow control with
+// a window of N needs N.
+const exactCopies = 8
 
 func (a *Abstraction) precision() sentset.Precision {
 	switch {

@@ -45,6 +45,31 @@ func TestLemmasCountCopies(t *testing.T) {
 	}
 }
 
+// The ever-sent system of this spec takes longer than briefGrowth to show that its counter grows.
+func TestLemmasCountCopiesAfterSlowGrowth(t *testing.T) {
+	tier.Slow(t, "a large abstract system")
+	p := parse(t, `// molly: async=reliable fifo=yes pauses=any
+		role client = "c1", "c2", "c3", "c4";  role primary = "p";  role backup = "b1", "b2", "b3";
+		queue request, stored, poll;  queue replicate;
+		persistent seq(P, K) key(P) default 0 at primary, log, confirmed, answered, polled;
+		may submit(client)@1..;
+		request(P, C)@async :- submit(C), primary(P);
+		poll(P)@async :- backup(_B), primary(P) every 2;
+		polled(P)@next :- poll(P);
+		seq(P, K + 1)@next, log(P, K + 1, C)@next :- request(P, C), seq(P, K);
+		replicate(B, K + 1, C)@async :- request(P, C), seq(P, K), backup(B);
+		log(B, K, C)@next, stored(P, B, K)@async :- replicate(B, K, C), primary(P);
+		confirmed(P, B, K)@next :- stored(P, B, K);
+		reply(C, K)@async :- log(P, K, C), primary(P), count<B : confirmed(P, B, K)> == 3;
+		answered(C, K)@next :- reply(C, K);
+		never("answered but not replicated") :- answered(C, K), backup(B), notin log(B, K, C);
+		never("logs disagree") :- log(_, K, C), log(_, K, D), C != D;
+		sometimes("third") :- answered(_, 3), polled(_);`)
+	if r := byLemmas(t, p, nil); r.Verdict != Proved {
+		t.Errorf("got %s (%s), want a proof", r.Verdict, r.NoLemmas)
+	}
+}
+
 func TestLemmasCountCopiesOnlyIfNeeded(t *testing.T) {
 	p := parse(t, "// molly: nodes=a,b async=reliable\n"+threeCopies+`never("x") :- got("a", 1);`)
 	if r := byLemmas(t, p, nil); r.Verdict != Proved || r.Invariant.Abstraction.CountsCopies {

@@ -93,6 +93,7 @@ func (t *trial) checkAbstraction(s *subject, lowest sentset.Precision, bug abstr
 	for _, o.Tracked = range [][]datalog.RelID{trackable(p, o), nil} {
 		for o.Precision = lowest; o.Precision <= sentset.CountedCopies; o.Precision++ {
 			o.Caps, o.HeldCaps = nil, nil
+			o.ExactCopies = 1 + t.IntN(3) // so that short runs saturate some counts
 			if t.IntN(3) == 0 {
 				o.Caps, o.HeldCaps = t.obeyedCaps(p, runs, bug.lowers)
 			}

@@ -76,19 +76,18 @@ func (x *imageSearch) recordCopies(image *unrolling) {
 		if t.Kind != sentset.Copies || !slices.ContainsFunc(image.frames, func(f *frame) bool { return f.holds(l.Lit) }) {
 			continue
 		}
-		switch copiesOf(t) {
-		case 2:
-			x.trial.checked("several copies")
-		case sentset.Saturated:
+		if copiesOf(t) > x.model.ExactCopies {
 			x.trial.checked("saturated count")
+		} else if copiesOf(t) > 1 {
+			x.trial.checked("several copies")
 		}
 	}
 }
 
 // copiesOf returns the count in a tuple of the kind Copies, or else 0.
-func copiesOf(t sentset.Tuple) int64 {
+func copiesOf(t sentset.Tuple) int {
 	if t.Kind != sentset.Copies {
 		return 0
 	}
-	return t.Args[len(t.Args)-1].Number()
+	return int(t.Args[len(t.Args)-1].Number())
 }

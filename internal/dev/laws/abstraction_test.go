@@ -24,25 +24,32 @@ func TestAbstractionOfCopiesCanFail(t *testing.T) {
 	narrow := func(feature string, edit func(*failure.Spec)) Law {
 		return abstractionOfCopies(abstractionBug{spec: edit}).Requiring(feature)
 	}
-	// forget keeps all counts below some value.
-	forget := func(copies int64) Law {
-		return abstractionOfCopies(abstractionBug{system: func(s *sentset.System) {
-			for i := range s.Latches {
-				if copiesOf(s.Model.Universe[i]) >= copies {
-					s.Latches[i].Next = circuit.False
+	damage := func(edit func(*sentset.System)) Law { return abstractionOfCopies(abstractionBug{system: edit}) }
+	neverSaturates := func(s *sentset.System) {
+		for i := range s.Latches {
+			if copiesOf(s.Model.Universe[i]) > s.Model.ExactCopies {
+				s.Latches[i].Next = circuit.False
+			}
+		}
+	}
+	trustsEveryCount := func(s *sentset.System) {
+		for _, in := range s.Inputs {
+			for i, m := range s.Messages {
+				if m.Request == in.Lit && m.Pending != circuit.False {
+					s.Messages[i].Pending = s.Latches[in.Message].Lit
 				}
 			}
-		}})
+		}
 	}
 	for name, mutant := range map[string]struct {
 		law  Law
 		kind string
 	}{
-		"duplicates":    {narrow("duplication", func(s *failure.Spec) { s.Twice = false }), "no image"},
-		"omissions":     {narrow("loss", func(s *failure.Spec) { s.NoLoss = true }), "pending"},
-		"crashes":       {narrow("crashes", func(s *failure.Spec) { s.Crashes = 0 }), "pending"},
-		"one copy":      {forget(2), "no image"},
-		"no saturation": {forget(sentset.Saturated), "no image"},
+		"duplicates":     {narrow("duplication", func(s *failure.Spec) { s.Twice = false }), "no image"},
+		"omissions":      {narrow("loss", func(s *failure.Spec) { s.NoLoss = true }), "pending"},
+		"crashes":        {narrow("crashes", func(s *failure.Spec) { s.Crashes = 0 }), "pending"},
+		"no saturation":  {damage(neverSaturates), "no image"},
+		"inexact counts": {damage(trustsEveryCount), "pending"},
 	} {
 		if !mutant.law.Rejects(t.Context(), mutant.kind) {
 			t.Errorf("%s: no %q", name, mutant.kind)

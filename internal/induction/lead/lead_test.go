@@ -11,6 +11,7 @@ import (
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/dev/tier"
 	"molly/internal/guided"
 	"molly/internal/induction/lead"
 	"molly/internal/induction/sample"
@@ -47,7 +48,8 @@ func load(t *testing.T, settings, rules string, precision sentset.Precision) *pr
 	o := verify.Options{Nodes: setting.Nodes, Spec: setting.Spec}
 	o.Spec.EOT = 0
 	program := must(source.Datalog().WithFaults(o.Nodes, o.Spec))
-	model := must(sentset.New(program, sentset.Options{Nodes: o.Nodes, Spec: o.Spec, Precision: precision}))
+	abstract := sentset.Options{Nodes: o.Nodes, Spec: o.Spec, Precision: precision, ExactCopies: 8}
+	model := must(sentset.New(program, abstract))
 	sampler := must(sample.New(t.Context(), model, sample.Options{MaxValues: 16}))
 	var violation *sample.Violation
 	if err := sampler.Explore(t.Context(), 20); !errors.As(err, &violation) {
@@ -99,6 +101,13 @@ const (
 		m("a", 1)@async, m("a", 2)@async :- boot("a");
 		got(N, X)@next :- m(N, X);
 		never("order") :- m(N, 1), got(N, 2);`
+	backlog = `
+		queue m;
+		persistent sent(N, K) key(N) default 0, got(N, K) key(N) default 0;
+		may go("a")@1.. up to 4 times;
+		m("b")@async, sent(N, K + 1)@next :- go(N), sent(N, K);
+		got(N, K + 1)@next :- m(N), got(N, K);
+		never("behind") :- sent("a", 4), got("b", 1);`
 	drift = `
 		ghost gap;
 		persistent ticks(N, K) key(N) default 0;
@@ -115,6 +124,9 @@ func TestFindingsReplay(t *testing.T) {
 		{"loss", "", gap, sentset.EverSent},
 		{"async", "async=yes", reordered, sentset.EverSent},
 		{"reliable", "async=reliable", reordered, sentset.EverSent},
+		{"counted", "async=reliable", reordered, sentset.CountedCopies},
+		{"copies", "async=reliable fifo=yes pauses=any", backlog, sentset.CountedCopies},
+		{"lost copy", "async=reliable crashes=1 restarts=1", forgotten, sentset.CountedCopies},
 		{"delay", "delay=2", reordered, sentset.EverSent},
 		{"consumed", "delay=2", reordered, sentset.Consumed},
 		{"duplicate", "twice=yes", repeated, sentset.EverSent},
@@ -176,6 +188,22 @@ func TestInadmissibleLead(t *testing.T) {
 	p.options.Spec.Async = true
 	if run, err := p.replay(t, p.follow(t.Context(), meter.Second/4)); err != nil || len(run.Violated) == 0 {
 		t.Errorf("no counterexample on an asynchronous network: %v", err)
+	}
+}
+
+// The floods fill a FIFO queue until the engine fails, while the lead waits for a duplicate.
+func TestALimitOfTheEngineIsNoFinding(t *testing.T) {
+	tier.Slow(t, "long runs")
+	p := load(t, "async=reliable fifo=yes", `
+		queue m, flood;
+		persistent got;
+		m("b")@async :- boot("a");
+		flood("b", K)@async :- member(N, N), many(N, K);
+		many(*, 1)@1..;  many(*, 2)@1..;  many(*, 3)@1..;
+		got(N)@next :- m(N);
+		never("twice") :- m(N), got(N), notin flood(N, _);`, sentset.EverSent)
+	if found := p.follow(t.Context(), 2*meter.Second); found != nil {
+		t.Errorf("got a run of %d rounds with the error %v, want none", found.EOT, found.Err)
 	}
 }
 

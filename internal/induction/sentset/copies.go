@@ -10,15 +10,11 @@ import (
 // the end of a pause. A node can receive a counted copy in any round, or never, which covers delay,
 // reordering and loss.
 //
-// A count that reaches Saturated never falls again, so the message can then be received any
-// number of times, as at the precision EverSent. That keeps the system finite.
+// A count above ExactCopies is saturated. It never falls again, so the message can then be received
+// any number of times, as at the precision EverSent. That keeps the system finite.
 //
-// Safety needs only that no count is too low. For progress, a run also has an image in which a count
-// is exact unless it is saturated, its link can omit messages, or its sender has crashed.
-
-// Saturated is the count that stands for any number of copies. It is part of the meaning of a
-// certificate, so it cannot change.
-const Saturated = 4
+// Safety needs only that no count is too low. For progress, each run also has an image in which a
+// count is exact unless it is saturated, its link can omit messages, or its sender has crashed.
 
 // counts reports whether the state counts the copies of a relation's messages. A part travels with
 // its header.
@@ -32,17 +28,18 @@ func (b *builder) atLeast(copies int, message Tuple) circuit.Lit {
 
 // keepCopies carries over the copies of a message that the round neither receives nor drops.
 func (b *builder) keepCopies(message Tuple, received circuit.Lit) {
-	c, left := b.Circuit, newTally(Saturated)
-	left[Saturated] = b.atLeast(Saturated, message)
+	c, many := b.Circuit, b.m.ExactCopies+1
+	left := newTally(many)
+	left[many] = b.atLeast(many, message)
 	vanishes, dropped := b.canVanish(message, received), circuit.False
-	for k := 1; k < Saturated; k++ {
+	for k := 1; k < many; k++ {
 		stays := c.Or(b.atLeast(k+1, message), c.And(b.atLeast(k, message), received.Not()))
 		if c.And(vanishes, stays) != circuit.False {
 			dropped = c.Or(dropped, c.And(vanishes, b.input(Input{Tuple: message.as(Drops, k)})))
 		}
-		left[k] = c.Or(left[Saturated], c.And(stays, dropped.Not()))
+		left[k] = c.Or(left[many], c.And(stays, dropped.Not()))
 	}
-	for k := 1; k <= Saturated; k++ {
+	for k := 1; k <= many; k++ {
 		b.set(message.as(Copies, k), left[k])
 	}
 	b.copiesLeft[message.Key()] = left
@@ -65,10 +62,10 @@ func (b *builder) canVanish(message Tuple, received circuit.Lit) circuit.Lit {
 // addCopy counts a sending. All rules that send a message in one round send the same copy.
 func (b *builder) addCopy(message Tuple, when circuit.Lit) {
 	left, known := b.copiesLeft[message.Key()]
-	if !known {
-		left = newTally(Saturated)
+	if !known { // the universe lacks its first copy
+		left = newTally(1)
 	}
-	for k := 1; k <= Saturated; k++ {
+	for k := 1; k < len(left); k++ {
 		b.set(message.as(Copies, k), b.Circuit.And(when, left[k-1]))
 	}
 }
@@ -80,7 +77,7 @@ func (b *builder) hasCopy(message Tuple) circuit.Lit {
 	if link.omits {
 		return circuit.False
 	}
-	exact := b.atLeast(Saturated, message).Not()
+	exact := b.atLeast(b.m.ExactCopies+1, message).Not()
 	if link.mortal {
 		exact = b.Circuit.And(exact, b.input(Input{Tuple: link.Tuple}).Not())
 	}

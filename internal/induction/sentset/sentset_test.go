@@ -37,7 +37,7 @@ func (q problem) model(t *testing.T) (*sentset.Model, error) {
 	if parsed == nil {
 		t.Fatal(diagnostics)
 	}
-	o := sentset.Options{Nodes: []string{"a", "b"}, Spec: q.spec, Precision: q.precision}
+	o := sentset.Options{Nodes: []string{"a", "b"}, Spec: q.spec, Precision: q.precision, ExactCopies: 3}
 	p, err := parsed.Datalog().WithFaults(o.Nodes, o.Spec)
 	if err != nil {
 		t.Fatal(err)
@@ -238,7 +238,7 @@ func TestUnsafe(t *testing.T) {
 		"two inputs":           {source: repeated + `may go("a")@1.. up to 2 times;`},
 		"redelivery":           {source: delivered},
 		"each copy":            copies(3, 3),
-		"saturated count":      copies(sentset.Saturated, sentset.Saturated+2),
+		"saturated count":      copies(4, 6),
 		"unlimited restarts":   {source: reboots, spec: oneRestart},
 		"two restarts":         {source: reboots, spec: twoRestarts, precision: sentset.CountedRestarts},
 		"orphaned part":        {source: parcels + `p("b", 1)@1;`},
