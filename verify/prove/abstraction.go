@@ -85,9 +85,23 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 	}
 	inv := &Invariant{State: [][]string{}, Clauses: append([][]int{}, found.Clauses...), Abstraction: a}
 	for _, form := range found.Forms {
-		inv.labels = append(inv.labels, []string{x.labelPattern(form)})
+		label := x.labelPattern
+		if form.Kind == sentset.Copies {
+			label = x.labelCopies
+		}
+		inv.labels = append(inv.labels, []string{label(form)})
 	}
 	return inv
+}
+
+// labelCopies writes a pattern of counted messages, such as [copies of add("s") from c >= 2].
+func (m *model) labelCopies(f lemmas.Form) string {
+	p, sender := newLemmaPattern(f), len(f.Args)-2
+	message := m.patternTuple(p, sender) + p.sender("from", sender)
+	if n := p.atLeast(1); n > 1 {
+		return fmt.Sprintf("[copies of %s >= %d]", message, n)
+	}
+	return "[" + message + " is in flight]"
 }
 
 // parseTuple is the inverse of the notation in [Abstraction.Tuples].

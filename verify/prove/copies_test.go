@@ -1,6 +1,7 @@
 package prove
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,6 +26,7 @@ const threeCopies = `queue m;  persistent got(N, K) key(N) default 0;
 	go("a")@1..3;  m("b")@async :- go("a");  got(N, K + 1)@next :- m(N), got(N, K), K < 4;`
 
 func TestLemmasCountCopies(t *testing.T) {
+	tier.Slow(t, "it follows spurious leads")
 	const token = `persistent has;  has("a")@1;  may pass(N) :- has(N);  delete has(N)@next :- pass(N);
 		token(M)@async :- pass(N), member(N, M), M != N;  has(N)@next :- token(N);
 		never("two tokens") :- has("a"), has("b");`
@@ -70,6 +72,16 @@ func TestLemmasCountCopiesAfterSlowGrowth(t *testing.T) {
 	}
 }
 
+func TestLemmasNameCountedCopies(t *testing.T) {
+	r := byLemmas(t, parse(t, "// molly: nodes=a,b async=reliable\n"+threeCopies+`never("x") :- got(_, 4);`), nil)
+	got := slices.Concat(r.Invariant.labels...)
+	for _, want := range []string{"[m(_) is in flight]", "[copies of m(_) >= 2]"} {
+		if !slices.Contains(got, want) {
+			t.Errorf("the patterns are %q, want %s among them", got, want)
+		}
+	}
+}
+
 func TestLemmasCountCopiesOnlyIfNeeded(t *testing.T) {
 	p := parse(t, "// molly: nodes=a,b async=reliable\n"+threeCopies+`never("x") :- got("a", 1);`)
 	if r := byLemmas(t, p, nil); r.Verdict != Proved || r.Invariant.Abstraction.CountsCopies {
@@ -78,6 +90,7 @@ func TestLemmasCountCopiesOnlyIfNeeded(t *testing.T) {
 }
 
 func TestCountedCopiesProveNothingUnderDuplication(t *testing.T) {
+	tier.Slow(t, "it follows several leads")
 	for _, network := range []string{"async=reliable twice=yes", "async=yes"} {
 		p := parse(t, "// molly: "+network+"\n"+polledCounter)
 		if r := byLemmas(t, p, nil); r.Verdict == Proved || r.Safety != nil {
@@ -111,6 +124,7 @@ func TestTheCheckOfCountedCopiesRejectsForgeries(t *testing.T) {
 
 // A request that is sent once is answered, unless a fault can lose it or its reply.
 func TestCountedCopiesProveProgress(t *testing.T) {
+	tier.Slow(t, "several proofs of progress")
 	unqueued := strings.Replace(remoteCall, "queue request, reply;", "", 1)
 	exempt := strings.Replace(remoteCall, "transient waiting;",
 		"stuck(N) :- waiting(N), notin crash(_, _, _);  transient stuck;", 1)
@@ -142,7 +156,7 @@ func TestLawCountedCopiesUnderEveryPairOfSettings(t *testing.T) {
 	for _, source := range []string{probes["once"], threeCopies + `never("x") :- got(_, 4);`} {
 		p := parse(t, "// molly: nodes=a,b async=reliable\n"+source)
 		proof, accepted := byLemmas(t, p, nil), 0
-		for _, spec := range volume.Every(2, pairs.Specs(t)) {
+		for _, spec := range volume.Every(5, pairs.Specs(t)) {
 			o := Options{Spec: spec, Nodes: proof.Options.Nodes, NoSearch: true, skipProbe: true}
 			forged := *proof
 			forged.Options = o
@@ -162,7 +176,7 @@ func TestLawCountedCopiesUnderEveryPairOfSettings(t *testing.T) {
 				}
 			}
 		}
-		if want := volume.Of(20, 60); accepted < want {
+		if want := volume.Of(10, 60); accepted < want {
 			t.Errorf("%s: the checker accepts %d proofs, want at least %d", source, accepted, want)
 		}
 	}

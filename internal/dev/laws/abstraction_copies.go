@@ -9,7 +9,7 @@ import (
 )
 
 // AbstractionOfCopies is [Abstraction] on a reliable asynchronous network, for programs that send
-// several copies of a message.
+// several copies of a message. The image also has no pending message that the run has lost.
 func AbstractionOfCopies() Law { return abstractionOfCopies(abstractionBug{}) }
 
 func abstractionOfCopies(bug abstractionBug) Law {

@@ -11,7 +11,6 @@ import (
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
-	"molly/internal/dev/tier"
 	"molly/internal/guided"
 	"molly/internal/induction/lead"
 	"molly/internal/induction/sample"
@@ -191,19 +190,15 @@ func TestInadmissibleLead(t *testing.T) {
 	}
 }
 
-// The floods fill a FIFO queue until the engine fails, while the lead waits for a duplicate.
+// The rules that are added here stand for a queue that grows during a long run.
 func TestALimitOfTheEngineIsNoFinding(t *testing.T) {
-	tier.Slow(t, "long runs")
-	p := load(t, "async=reliable fifo=yes", `
-		queue m, flood;
-		persistent got;
-		m("b")@async :- boot("a");
-		flood("b", K)@async :- member(N, N), many(N, K);
-		many(*, 1)@1..;  many(*, 2)@1..;  many(*, 3)@1..;
-		got(N)@next :- m(N);
-		never("twice") :- m(N), got(N), notin flood(N, _);`, sentset.EverSent)
-	if found := p.follow(t.Context(), 2*meter.Second); found != nil {
-		t.Errorf("got a run of %d rounds with the error %v, want none", found.EOT, found.Err)
+	p := load(t, "", gap, sentset.EverSent)
+	p.source, _ = dedalus.ParseString("spec.ded", gap+`
+		many("a", 1)@1..;  many(N, K + 1) :- many(N, K), K < 60;
+		huge(N, I, J, K) :- many(N, I), many(N, J), many(N, K);
+		never("negative") :- huge(_, I, J, K), I + J < K - 60;`)
+	if found := p.follow(t.Context(), meter.Second/50); found != nil {
+		t.Errorf("Follow returns a run with the error %v, want none", found.Err)
 	}
 }
 
