@@ -15,8 +15,10 @@ func AbstractionOfCopies() Law { return abstractionOfCopies(abstractionBug{}) }
 func abstractionOfCopies(bug abstractionBug) Law {
 	l := abstraction(bug).Requiring(reliability)
 	l.check = checkAbstractions(sentset.CountedCopies, bug)
+	// The feature fifo adds a delay, with which this network cannot keep the order.
+	l.excluded = slices.Concat(l.excluded, []string{asynchrony, "duplication", "fifo"})
 	l.additions = []func(*generator){addCopies}
-	l.share, l.decides, l.sample, l.sampleDecides = 0.5, 0.4, 40, 15
+	l.share, l.decides, l.sample, l.sampleDecides = 0.5, 0.6, 30, 18
 	l.evidence = []string{
 		precisionNames[sentset.CountedCopies], "never", "several copies", "saturated count", "idle receiver",
 		"given omit", "given late", "given hold", "given crash", "given outage", "given pause",
@@ -25,7 +27,9 @@ func abstractionOfCopies(bug abstractionBug) Law {
 }
 
 // addCopies adds a message that a node sends in its first rounds, to another node or to itself.
+// It also decides whether the links keep their order.
 func addCopies(g *generator) {
+	g.spec.FIFO = g.spec.NoLoss && g.spec.Delay == 0 && !g.spec.Twice && g.oneIn(2)
 	g.add(`repeats("a")@%s`, g.of("1..2", "1..3", "1..5", "2.."))
 	g.add("repeated(%s)@async :- repeats(N)", g.of(`"b"`, `"b"`, "N"))
 	if g.oneIn(2) {

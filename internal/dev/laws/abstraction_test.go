@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"slices"
 	"testing"
 
 	"molly/circuit"
@@ -22,7 +23,9 @@ func TestLawAbstractionOfCopies(t *testing.T) {
 func TestAbstractionOfCopiesCanFail(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	narrow := func(feature string, edit func(*failure.Spec)) Law {
-		return abstractionOfCopies(abstractionBug{spec: edit}).Requiring(feature)
+		l := abstractionOfCopies(abstractionBug{spec: edit}).Requiring(feature)
+		l.excluded = slices.DeleteFunc(l.excluded, func(name string) bool { return name == feature })
+		return l
 	}
 	damage := func(edit func(*sentset.System)) Law { return abstractionOfCopies(abstractionBug{system: edit}) }
 	neverSaturates := func(s *sentset.System) {
@@ -46,6 +49,7 @@ func TestAbstractionOfCopiesCanFail(t *testing.T) {
 		kind string
 	}{
 		"duplicates":     {narrow("duplication", func(s *failure.Spec) { s.Twice = false }), "no image"},
+		"async=yes":      {narrow(asynchrony, func(s *failure.Spec) { s.Reliable = true }), "no image"},
 		"omissions":      {narrow("loss", func(s *failure.Spec) { s.NoLoss = true }), "pending"},
 		"crashes":        {narrow("crashes", func(s *failure.Spec) { s.Crashes = 0 }), "pending"},
 		"no saturation":  {damage(neverSaturates), "no image"},
