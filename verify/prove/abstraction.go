@@ -94,16 +94,6 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 	return inv
 }
 
-// labelCopies writes a pattern of counted messages, such as [copies of add("s") from c >= 2].
-func (m *model) labelCopies(f lemmas.Form) string {
-	p, sender := newLemmaPattern(f), len(f.Args)-2
-	message := m.patternTuple(p, sender) + p.sender("from", sender)
-	if n := p.atLeast(1); n > 1 {
-		return fmt.Sprintf("[copies of %s >= %d]", message, n)
-	}
-	return "[" + message + " is in flight]"
-}
-
 // parseTuple is the inverse of the notation in [Abstraction.Tuples].
 func parseTuple(p *datalog.Program, words []string) (t sentset.Tuple, ok bool) {
 	if len(words) < 2 {

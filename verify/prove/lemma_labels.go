@@ -129,3 +129,13 @@ func (m *model) labelStored(p lemmaPattern) string {
 	label := m.describe(datalog.Fact{Relation: p.Relation, Args: args})
 	return strings.ReplaceAll(label, placeholder.String(), p.columns[p.Bounded])
 }
+
+// labelCopies writes a pattern of counted messages, such as [copies of add("s") from c >= 2].
+func (m *model) labelCopies(f lemmas.Form) string {
+	p, sender := newLemmaPattern(f), len(f.Args)-2
+	message := m.patternTuple(p, sender) + p.sender("from", sender)
+	if n := p.atLeast(1); n > 1 {
+		return fmt.Sprintf("[copies of %s >= %d]", message, n)
+	}
+	return "[" + message + " is in flight]"
+}

@@ -48,9 +48,12 @@ func IgnoredDirective(p *molly.Program) dedalus.Diagnostics {
 	if p.Settings().Pos.IsValid() {
 		return nil
 	}
-	for _, s := range p.Sources() {
+	for i, s := range p.Sources() {
 		for _, c := range dedalus.Comments(context.Background(), s.Name, s.Text) {
-			if strings.HasPrefix(strings.TrimSpace(c.Text), "molly:") {
+			isDirective := strings.HasPrefix(strings.TrimSpace(c.Text), "molly:")
+			if isDirective && i == 0 { // the program's own, which sets only roles
+				return nil
+			} else if isDirective {
 				return dedalus.Diagnostics{{
 					Severity: dedalus.Info, Code: "ignored-directive", Pos: c.Pos, Line: c.Line, Width: len("//"),
 					Message: "the directive of an included file has no effect",
