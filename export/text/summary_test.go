@@ -35,7 +35,7 @@ func TestProofForSmallValues(t *testing.T) {
 	}
 	var b strings.Builder
 	p := &printer{w: &b}
-	p.labelled("Proved", provedRuns(s, worth.Scope, nil))
+	p.labelled("Proved", provedRuns(s, worth, nil))
 	p.results(s, Search{Verdict: &verify.Verdict{}, Choice: &decide.Answer{}}, worth)
 	const want = `Proved   every run, of any length, with Max=3, the cap term=2; larger values can have a bug
          molly prove terms.ded -D MaxLog=2 -D Max=3 --crashes 0 --nodes a ` +
