@@ -29,7 +29,10 @@ import (
 )
 
 // unboundedFlags are the flags that prove and compile --to aiger share.
-type unboundedFlags struct{ prove.Options }
+type unboundedFlags struct {
+	prove.Options
+	lacksSettle bool // see [decide.LacksSettle]
+}
 
 func (f *unboundedFlags) register(c *cobra.Command) {
 	flags := c.Flags()
@@ -64,7 +67,7 @@ func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 	start, noted := time.Now(), ""
 	f.Progress = func(p prove.Progress) {
 		// The remaining search may never end, so even a log must show what is known.
-		if note := provedSoFar(p); note != "" && note != noted && time.Since(start) > recoveryPatience {
+		if note := f.slowNote(p); note != "" && note != noted && time.Since(start) > recoveryPatience {
 			noted = note
 			line.End()
 			fmt.Fprintln(t.Stderr, note)
@@ -73,6 +76,19 @@ func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 		line.At(0, func() string { return describeProofProgress(p) })
 	}
 	return func() { line.End() }
+}
+
+// slowNote returns the note for a slow proof, or "".
+func (f *unboundedFlags) slowNote(p prove.Progress) string {
+	const hint = "  hint: lemmas, which suit large specs, prove progress only with --settle"
+	note := provedSoFar(p)
+	switch {
+	case !f.lacksSettle || p.Proved:
+		return note
+	case note == "":
+		return "note: nodes can crash until EOT\n" + hint
+	}
+	return note + "\n" + hint
 }
 
 // provedSoFar returns a note on the finished part of a proof, or "".
@@ -148,6 +164,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	end := f.unbounded.showProgress(t)
 	f.unbounded.PreferClauses = f.showProof
 	f.unbounded.Eventually = true
+	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
 	result, err := decide.Prove(ctx, e.Datalog(), f.unbounded.Options)
 	end()
 	if result.Witness != nil {

@@ -5,6 +5,8 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/meter"
+	progress "molly/internal/induction/limit"
+	"molly/verify"
 	"molly/verify/prove"
 )
 
@@ -52,3 +54,14 @@ func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Optio
 
 // RecoveryUnfinished reports whether a proof lacks its recovery time only because the effort has ended that search.
 func RecoveryUnfinished(a *Answer) bool { return a.Eventual != nil && a.recoveryCut }
+
+// LacksSettle reports whether only late crashes keep lemmas from attempting the progress of a program.
+func LacksSettle(p *datalog.Program, o prove.Options) bool {
+	return !lemmasApply(p, o, o.Settle) && lemmasApply(p, o, true)
+}
+
+// lemmasApply reports whether a program has progress properties, and lemmas can prove their kinds.
+func lemmasApply(p *datalog.Program, o prove.Options, settle bool) bool {
+	_, err := progress.PropertiesOf(p, o.Spec, settle)
+	return err == nil && progressNames(p) != nil && o.Outcomes == verify.AllRuns
+}

@@ -7,7 +7,6 @@ import (
 	"molly/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
-	progress "molly/internal/induction/limit"
 	"molly/internal/spec/counter"
 	"molly/verify"
 	"molly/verify/prove"
@@ -19,9 +18,7 @@ import (
 // CapSuitsProgress reports whether a proof of progress under a cap is worth trying. Lemmas must apply to the
 // properties, and the attempt would be in vain if the protocol raises each counter by itself.
 func CapSuitsProgress(p *datalog.Program, o prove.Options) bool {
-	_, err := progress.PropertiesOf(p, o.Spec, true)
-	applies := err == nil && progressNames(p) != nil && o.Outcomes == verify.AllRuns
-	return applies && counter.RaisedByInput(p)
+	return lemmasApply(p, o, true) && counter.RaisedByInput(p)
 }
 
 // proveRecovery proves the progress properties under growing caps.

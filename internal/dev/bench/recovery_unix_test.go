@@ -18,6 +18,7 @@ func BenchmarkRecovery(b *testing.B) {
 	for _, problem := range []struct{ name, command string }{
 		{"percolator", "prove " + specs + "percolator.ded --settle --invariant running"},
 		{"mongo", "prove " + specs + "mongo.ded --settle -D MaxIndex=1 --cap term=2 --invariant behind"},
+		{"vr-progress", "prove consensus/vr-progress"},
 		{"percolator-verify", "verify " + specs + "percolator.ded --look-further=no"},
 	} {
 		b.Run(problem.name, func(b *testing.B) {

@@ -8,14 +8,17 @@ import (
 	"molly/internal/induction/sentset"
 )
 
+// maxWindow is three periods of the longest possible timer.
+const maxWindow = 3000
+
 // Progress is like [Check], and also confirms that every run recovers after its faults stop. The
 // error can also be [limit.ErrTooLarge].
 func Progress(
 	ctx context.Context, system *sentset.System, inv Invariant,
 	properties limit.Properties, proof limit.Proof, excluded ...circuit.Lit,
 ) error {
-	if proof.Window < 1 {
-		return invalid("the window has no round")
+	if proof.Window < 1 || proof.Window > maxWindow {
+		return invalid("the window must have 1 to %d rounds", maxWindow)
 	}
 	l := limit.New(system, properties)
 	queries := safety(system, excluded)
