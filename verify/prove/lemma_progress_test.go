@@ -9,7 +9,6 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
-	"molly/internal/base/meter"
 )
 
 // eventuallyByLemmas returns the result of the search for lemmas alone, if crashes stop.
@@ -121,6 +120,11 @@ var twins = []twin{
 		pre(N) :- asked(N);  post(N) :- done(N);`,
 		", done(N)@next :- ask(N)", " :- ask(N);  done(N)@next :- asked(N)",
 	}, {
+		"a crashed node can keep itself busy", `// molly: nodes=a,b crashes=1 crashable=a
+		m("a")@async :- boot("a");
+		waits("b") :- member("b", "b"), m("a"), crash(_, "a", _);  transient waits;`,
+		`boot("a")`, `member("a", "a")`,
+	}, {
 		"post can fail again and again", `// molly: nodes=a
 		tick(N) :- member(N, N) every 3;  persistent on;  on(N)@next :- tick(N);  delete on(N)@next :- boot(N);
 		pre(N) :- member(N, N);  post(N) :- on(N);`,
@@ -144,11 +148,7 @@ func TestLemmasProveOnlyTheTwinThatRecovers(t *testing.T) {
 			if exact, _ := decideWith(t, flawed, o, onlyCircuit); exact == nil || exact.Verdict != Counterexample {
 				t.Fatalf("the circuit gives %v for the flawed twin, want a counterexample", exact)
 			}
-			// A false proof comes long before the search gives up on a concrete run.
-			ctx, cancel := meter.WithLimit(t.Context(), meter.Second/25)
-			defer cancel()
-			o.engines = onlyLemmas
-			if r, _ := Prove(ctx, flawed.Datalog(), o); r.Verdict == Proved {
+			if r := eventuallyByLemmas(t, flawed, nil); r.Verdict == Proved {
 				t.Error("lemmas prove the flawed twin")
 			}
 		})
@@ -245,8 +245,9 @@ func TestAStuckStateIsALead(t *testing.T) {
 	if r.Verdict != Counterexample || r.Witness.Loop.To == 0 || len(r.Witness.Scenario.Of(failure.Crash)) != 1 {
 		t.Errorf("got %s (%s) with %+v, want a loop after a crash", r.Verdict, r.NoLemmas, r.Witness)
 	}
+	heartbeat := slices.IndexFunc(twins, func(c twin) bool { return strings.HasPrefix(c.name, "a heartbeat") })
 	// In a run, the backlog of the queue drains, but lemmas do not count its copies.
-	r = eventuallyByLemmas(t, parse(t, strings.Replace(twins[10].source, "\n", " async=reliable\nqueue beat;", 1)), nil)
+	r = eventuallyByLemmas(t, parse(t, strings.Replace(twins[heartbeat].source, "\n", " async=reliable\nqueue beat;", 1)), nil)
 	const want = `waits("b") can hold forever, while the nodes send only beat`
 	if r.Verdict != Unknown || !strings.Contains(r.NoLemmas, want) {
 		t.Errorf("got %s (%s), want unknown because %s", r.Verdict, r.NoLemmas, want)
