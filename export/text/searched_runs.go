@@ -65,8 +65,8 @@ func provedRuns(s Subject, coverage decide.Coverage, safe []string) (lines []str
 		lines = append(lines, s.forInvariants(safe)+anyLength+scope.WithLimits(s.Program))
 	}
 	if small := coverage.Recovery; small != nil {
-		recovers := "every run recovers eventually after all faults stop, "
-		lines = append(lines, s.forInvariants(small.Properties)+recovers+scope.SmallValues(s.Program, small), s.scopeCommand(small))
+		recovers := s.forInvariants(small.Properties) + "every run recovers eventually after all faults stop, "
+		lines = append(lines, recovers+scope.SmallValues(s.Program, small), s.scopeCommand(small))
 	}
 	return lines
 }

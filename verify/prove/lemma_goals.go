@@ -156,7 +156,8 @@ func withOnlyNever(written *datalog.Program, premises ...datalog.Literal) *datal
 	p.Never = datalog.RelID(len(p.Relations))
 	p.Relations = append(slices.Clip(p.Relations), datalog.Relation{Name: "#reached", Types: []datalog.Type{datalog.Integer}})
 	nowhere := datalog.HeadTerm{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.Int(0)}}
-	rule := datalog.Rule{ID: len(p.Rules), Head: datalog.Head{Relation: p.Never, Args: []datalog.HeadTerm{nowhere}}, Body: premises}
+	head := datalog.Head{Relation: p.Never, Args: []datalog.HeadTerm{nowhere}}
+	rule := datalog.Rule{ID: len(p.Rules), Head: head, Body: premises}
 	if i := slices.IndexFunc(premises, func(l datalog.Literal) bool { return l.Kind == datalog.Positive }); i >= 0 {
 		rule.Location = &premises[i].Atom.Args[0]
 	}

@@ -167,7 +167,8 @@ const staircase = `// molly: nodes=a,b crashes=1
 func TestTheCheckOfProgressRejectsDamage(t *testing.T) {
 	p := parse(t, staircase)
 	proof := eventuallyByLemmas(t, p, nil)
-	if again := eventuallyByLemmas(t, p, nil); proof.Verdict != Proved || !reflect.DeepEqual(again.Invariant, proof.Invariant) {
+	again := eventuallyByLemmas(t, p, nil)
+	if proof.Verdict != Proved || !reflect.DeepEqual(again.Invariant, proof.Invariant) {
 		t.Fatalf("got %s (%s), want the same proof twice", proof.Verdict, proof.NoLemmas)
 	}
 	file := proof.Certificate(p).Bytes()

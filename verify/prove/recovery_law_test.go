@@ -141,7 +141,8 @@ func countProof(counts map[string]int, source string, r *Result, exact bool) {
 func TestLawRecoveryIsReal(t *testing.T) {
 	const programsForAllFeatures = 300
 	count := cmp.Or(*programs, volume.Tiered(8, programsForAllFeatures, 2000))
-	counts := checkRecovery(t, *firstSeed, count, func(o Options) Options { return o }, func(problem string) { t.Error(problem) })
+	same := func(o Options) Options { return o }
+	counts := checkRecovery(t, *firstSeed, count, same, func(problem string) { t.Error(problem) })
 	t.Log(count, "programs:", counts)
 	if counts["proved"] < max(count/10, 1) {
 		t.Errorf("lemmas proved %d of %d programs, want at least a tenth", counts["proved"], count)

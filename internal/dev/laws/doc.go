@@ -32,7 +32,8 @@
 // TestLawLimitsOnlyWeaken and TestLawResultsHold, in internal/decide, end a search at many points, and
 // TestLawScopesHold checks the scopes that it chooses. TestLawCaps, in verify/prove, checks that a proof
 // under a cap covers every run that obeys the cap, and TestLawRecoveryIsReal that no run stays stuck after a
-// proof of progress by lemmas. The tests named …UnderEveryPairOfSettings compare each specialized search with the bounded one.
+// proof of progress by lemmas. The tests named …UnderEveryPairOfSettings compare each
+// specialized search with the bounded one.
 //
 // Replay, Output and FrontEnds run the command line in process, so their tests are in cmd/molly.
 //

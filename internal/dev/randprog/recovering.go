@@ -25,7 +25,8 @@ func Recovering(r *rand.Rand) string {
 // timedDirective returns a failure model with a bounded delay.
 func (w messenger) timedDirective() string {
 	return "// molly: nodes=" + strings.Join(w.nodes, ",") +
-		w.pick(" crashes=0", " crashes=0", " crashes=1", " crashes=1 crashable=a", " crashes=1 restarts=1", " crashes=1 crash-until=3") +
+		w.pick(" crashes=0", " crashes=0", " crashes=1", " crashes=1 crashable=a",
+			" crashes=1 restarts=1", " crashes=1 crash-until=3") +
 		w.pick("", "", " loss=no", " lossy=a->b", " faults=1") +
 		w.rarely(3, " delay=1", " delay=2", " delay=2 fifo=yes", " twice=yes") +
 		w.rarely(5, " pauses=1", " pauses=any")
@@ -64,7 +65,8 @@ func (w messenger) reactions() []string {
 		"persistent x, y, z;" + w.rarely(2, " stable x;", " stable x, y, z;"),
 		"peer(N, M) :- member(N, M)" + w.pick(", M != N", ", M != N", "") + ";",
 		w.pick("go(N) :- boot(N);", `may go("a")@1..;`, "may go(*)@1;", "go(*)@3;", "may go(N) :- member(N, N), "+condition()+";",
-			"fault go(N) :- member(N, N);", "two(*, 0)@1..;  two(*, 1)@1..;  pick(N, choose<K>) :- two(N, K);  go(N) :- pick(N, 1);"),
+			"fault go(N) :- member(N, N);",
+			"two(*, 0)@1..;  two(*, 1)@1..;  pick(N, choose<K>) :- two(N, K);  go(N) :- pick(N, 1);"),
 		"x(N)@next :- go(N);",
 		"m(M)@async :- " + at() + ", x(N)" + w.pick(", go(N)", "", ", "+condition(), w.timer(), w.timer()) + ";",
 		"n(M)@async :- peer(N, M), m(N)" + w.rarely(2, ", "+condition()) + ";",
@@ -80,7 +82,8 @@ func (w messenger) reactions() []string {
 		trigger := w.pick("m(N)", "n(N)", "go(N)", condition(), condition()+w.timer(), condition()+", notin m(N)"+w.timer())
 		lines = append(lines, w.rarely(10, "may ")+effect+" :- "+at()+w.rarely(2, ", "+condition())+", "+trigger+";")
 	}
-	return append(lines, w.progressOf(w.pick("x(N)", "x(N)", "y(N)", "m(N)")+", notin "+w.pick("z(N)", "y(N)", "y(_)", "z(_)")))
+	waits := w.pick("x(N)", "x(N)", "y(N)", "m(N)") + ", notin " + w.pick("z(N)", "y(N)", "y(_)", "z(_)")
+	return append(lines, w.progressOf(waits))
 }
 
 // progressOf returns the property that some premises, which bind N, do not hold forever.

@@ -21,8 +21,8 @@ func Progress(
 		return invalid("the window must have 1 to %d rounds", maxWindow)
 	}
 	l := limit.New(system, properties)
-	queries := safety(system, excluded)
-	queries = append(queries, query{[]circuit.Lit{limit.Overrun(system)}, invalid("a round without faults and inputs can exceed a cap")})
+	overrun := invalid("a round without faults and inputs can exceed a cap")
+	queries := append(safety(system, excluded), query{[]circuit.Lit{limit.Overrun(system)}, overrun})
 	if proof.PostHolds {
 		queries = append(queries, query{[]circuit.Lit{l.Unmet()}, invalid("the lemmas do not imply post")})
 	}
