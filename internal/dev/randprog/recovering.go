@@ -65,8 +65,9 @@ func (w messenger) reactions() []string {
 		"persistent x, y, z;" + w.rarely(2, " stable x;", " stable x, y, z;"),
 		"peer(N, M) :- member(N, M)" + w.pick(", M != N", ", M != N", "") + ";",
 		w.pick("go(N) :- boot(N);", `may go("a")@1..;`, "may go(*)@1;", "go(*)@3;", "may go(N) :- member(N, N), "+condition()+";",
-			"fault go(N) :- member(N, N);",
-			"two(*, 0)@1..;  two(*, 1)@1..;  pick(N, choose<K>) :- two(N, K);  go(N) :- pick(N, 1);"),
+			"fault go(N) :- member(N, N);"),
+		w.rarely(4, "two(*, 0)@1..;  two(*, 1)@1..;  pick(N, choose<K>) :- two(N, K), "+w.pick("boot(N)", "m(N)", flag())+";  "+
+			w.pick(flag()+"@next", "delete "+flag()+"@next")+" :- pick(N, "+w.bit()+");"),
 		"x(N)@next :- go(N);",
 		"m(M)@async :- " + at() + ", x(N)" + w.pick(", go(N)", "", ", "+condition(), w.timer(), w.timer()) + ";",
 		"n(M)@async :- peer(N, M), m(N)" + w.rarely(2, ", "+condition()) + ";",
