@@ -65,8 +65,8 @@ func provedRuns(s Subject, coverage decide.Coverage, safe []string) (lines []str
 		lines = append(lines, s.forInvariants(safe)+anyLength+scope.WithLimits(s.Program))
 	}
 	if small := coverage.Recovery; small != nil {
-		recovers := s.forInvariants(small.Properties) + "every run recovers eventually after all faults stop, "
-		lines = append(lines, recovers+scope.SmallValues(s.Program, small), s.scopeCommand(small))
+		recovers := s.forInvariants(small.Properties) + "every run recovers " + scope.RecoveryUnderCaps(s.Program, small)
+		lines = append(lines, recovers, s.scopeCommand(small))
 	}
 	return lines
 }

@@ -124,6 +124,7 @@ func (p *printer) details(s Subject, r Search) {
 	}
 	p.noSteps(a.NoSteps)
 	p.noLemmas(decide.NoLemmas(a))
+	p.noRanks(decide.NoRanks(a))
 	if largest := largestRelation(r); largest != "" && !tooLarge(r) {
 		p.printf("%s\n", largest)
 	}

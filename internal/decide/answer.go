@@ -144,8 +144,9 @@ type Answer struct {
 	graded      evidence
 	recoveryCut bool // see RecoveryUnfinished
 	coverage    Coverage
-	onlySampled bool           // see SkippedDeepening
-	noLemmas    string         // see NoLemmas
+	onlySampled bool   // see SkippedDeepening
+	noLemmas    string // see NoLemmas
+	noRanks     string
 	fragile     *prove.Witness // see Fragile
 	runs        failure.Spec   // see RunBounds
 }
@@ -165,6 +166,9 @@ func ByLemmas(r *prove.Result) bool {
 
 // NoLemmas returns [WhyNoLemmas] for an answer without a proof.
 func NoLemmas(a *Answer) string { return a.noLemmas }
+
+// NoRanks returns [prove.Result.NoRanks] for an answer without a proof.
+func NoRanks(a *Answer) string { return a.noRanks }
 
 // WhyNoLemmas returns why the search for lemmas has given up, unless a growing counter or a
 // violation under more faults already explains that.

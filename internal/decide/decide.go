@@ -88,7 +88,7 @@ func (c *conclusion) answer(effort int) *Answer {
 	a.Repeats, a.Loops = known.repeats, known.loops
 	a.noLemmas, a.fragile = WhyNoLemmas(attempt), attempt.Fragile
 	if known.found == nil && known.proof == nil {
-		a.NoProof, a.NoSteps = known.noProof, attempt.NoSteps
+		a.NoProof, a.NoSteps, a.noRanks = known.noProof, attempt.NoSteps, attempt.NoRanks
 		a.Cap, a.SuggestedCap = attempt.Cap, attempt.SuggestedCap
 	}
 	switch {

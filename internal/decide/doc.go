@@ -28,7 +28,7 @@
 //     of these ever supports a pass.
 //   - If the proof fails or is slow, four substitutes save what they can, but never make the verdict a
 //     pass: a proof of only the never invariants (safety.go), such proofs with lower constants, caps or
-//     fewer clients (scope_proofs.go), proofs of progress under caps (recovery_scopes.go), and iterative
+//     fewer clients (scope_proofs.go), proofs of progress under caps, and iterative
 //     deepening for only the never invariants (safe_rounds.go).
 //
 // A plan lists the searches that a caller wants (plan.go), and shares.go has the lengths of their turns.

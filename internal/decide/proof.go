@@ -47,7 +47,7 @@ func (s *prover) run(ctx context.Context) {
 	case errors.As(err, new(*verify.InternalError)):
 		s.known.fail(err)
 	case r.Verdict == prove.Proved && !p.OpenEOT && p.Spec.EOT-r.Recovery < max(p.first.EFF, 1):
-		s.known.lacksProof("the spec holds only in runs that are longer than the given EOT")
+		s.known.lacksProof("the proof covers only runs that are longer than the given EOT")
 	case r.Verdict == prove.Proved:
 		s.known.offerProof(ctx, r)
 	default:

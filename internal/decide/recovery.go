@@ -6,6 +6,7 @@ import (
 	"molly/datalog"
 	"molly/internal/base/meter"
 	progress "molly/internal/induction/limit"
+	"molly/internal/spec/counter"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -64,4 +65,26 @@ func LacksSettle(p *datalog.Program, o prove.Options) bool {
 func lemmasApply(p *datalog.Program, o prove.Options, settle bool) bool {
 	_, err := progress.PropertiesOf(p, o.Spec, settle)
 	return err == nil && progressNames(p) != nil && o.Outcomes == verify.AllRuns
+}
+
+// CapSuitsProgress reports whether a program has progress properties that a proof under a cap can decide.
+func CapSuitsProgress(p *datalog.Program, outcomes verify.Outcomes) bool {
+	return progressNames(p) != nil && outcomes == verify.AllRuns
+}
+
+// lemmasSuitCaps reports whether lemmas may prove progress under a cap. They cannot if the protocol raises each
+// counter by itself, or if the run has a given length.
+func (s *setup) lemmasSuitCaps() bool {
+	o := prove.Options{Spec: s.Spec, Outcomes: s.Outcomes}
+	return s.OpenEOT && lemmasApply(s.Program, o, true) && counter.RaisedByInput(s.Program)
+}
+
+// progressNames returns the names of pre and post, and of the transient relations.
+func progressNames(p *datalog.Program) (names []string) {
+	for _, q := range p.Invariants() {
+		if q.Kind == datalog.PostProperty {
+			names = append(names, q.Name)
+		}
+	}
+	return names
 }

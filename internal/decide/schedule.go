@@ -27,10 +27,10 @@ type scheduler struct {
 	plan    plan
 	running []engine // those of the plan that apply
 	work    map[search]*meter.Work
-	active  map[search]bool // those that have not ended
-	awaited search          // the proof for whose end the scopes wait, if any
-	begun   bool            // some search has had a turn
-	timed   bool            // the context has a deadline
+	active  map[search]bool   // those that have not ended
+	awaited map[search]search // the proof for whose end a search for scopes waits, if any
+	begun   bool              // some search has had a turn
+	timed   bool              // the context has a deadline
 	start   time.Time
 	early   *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
 }
@@ -58,6 +58,7 @@ func newScheduler(p Problem) *scheduler {
 // race lets the searches of a plan take turns.
 func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) {
 	s.plan, s.work, s.active = searches, map[search]*meter.Work{}, map[search]bool{}
+	s.awaited = map[search]search{}
 	s.budget.effort, s.guide.effort = effort, effort
 	s.budget.turns = meter.NewBudget(s.budget.turnsWork())
 	s.start = time.Now()
@@ -156,27 +157,21 @@ func (s *scheduler) proveSafety(ctx context.Context) {
 	proveSafety(ctx, s.problem, s.known)
 }
 
-func (s *scheduler) proveScopes(ctx context.Context) {
-	if NeverNames(s.problem.Program) == nil { // pre and post can state safety too, but rarely do
-		limited, cancel := meter.WithLimit(ctx, s.budget.effort/partialPart)
-		defer cancel()
-		ctx = limited
-	}
-	prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(scopeProofs)}
-	limited := prover.run(ctx)
-	// If nothing could be lowered yet, a proof may still fail because of a value that a cap can limit.
-	for _, proof := range []search{wholeProof, safetyProof} {
-		if !limited && s.active[proof] {
-			s.awaited = proof
-			meter.Yield(ctx)
-			limited = ctx.Err() != nil || prover.run(ctx)
+// proveScopes returns a search for scopes. If it finds no value to limit, it tries again after each proof that is
+// still active, because that may fail on a value that a cap can limit.
+func (s *scheduler) proveScopes(name search) func(context.Context) {
+	return func(ctx context.Context) {
+		prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(name)}
+		prover.brief, prover.progress = s.budget.effort/partialPart, name == recoveryScopes
+		limited := prover.run(ctx)
+		for _, proof := range []search{wholeProof, safetyProof} {
+			if !limited && s.active[proof] {
+				s.awaited[name] = proof
+				meter.Yield(ctx)
+				limited = ctx.Err() != nil || prover.run(ctx)
+			}
 		}
 	}
-}
-
-func (s *scheduler) proveRecoveryScopes(ctx context.Context) {
-	prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(recoveryScopes)}
-	prover.proveRecovery(ctx)
 }
 
 func (s *scheduler) searchDeep(ctx context.Context) {

@@ -17,14 +17,16 @@ import (
 	"molly/verify/prove"
 )
 
-// scopeProver proves safety in growing scopes, for a spec whose own proof is impossible or too slow.
+// scopeProver proves safety, or progress, in growing scopes, for a spec whose own proof is impossible or too slow.
 type scopeProver struct {
 	problem  *setup
 	known    *findings
 	status   *status
 	forecast func() forecast
+	brief    meter.Work // for the attempts that succeed soon if at all
 
-	limits limits
+	progress bool // it proves only the progress properties of a spec that has never invariants too
+	limits   limits
 }
 
 // scopeGrowth is the least factor by which one more value multiplies the work of a proof.
@@ -33,19 +35,32 @@ const scopeGrowth = 2
 // run begins when the attempts without limits have failed, or are still going on. It reports whether it has
 // found any value to limit.
 func (s *scopeProver) run(ctx context.Context) (limited bool) {
-	failed := cmp.Or(s.known.safetyAttempt, s.known.attempt)
+	failed := s.known.attempt
+	if !s.progress {
+		failed = cmp.Or(s.known.safetyAttempt, failed)
+	}
 	if failed != nil && failed.Verdict != prove.Unknown {
 		return false
 	}
+	// A lower constant could stop the protocol, or end a livelock that the real spec has. So progress gets only
+	// caps, whose proofs show that no livelock hides beyond them.
+	onlyNever := !s.progress && NeverNames(s.problem.Program) != nil
+	lowers, byLemmas := onlyNever && s.problem.Source != nil, !onlyNever && s.problem.lemmasSuitCaps()
+	grows := failed != nil && failed.SuggestedCap != ""
+	s.limits = nil
 	for _, seen := range s.known.samples.sequencesOf(s.problem.Program) {
-		s.limits = append(s.limits, newLimit(seen.Sequence, seen.values))
+		l := newLimit(seen.Sequence, seen.values)
+		if grows || (l.Constant != "" && (lowers || (byLemmas && l.binds()))) {
+			s.limits = append(s.limits, l)
+		}
 	}
-	// Under a lower constant, pre and post could be proved after a recovery time, which is not safety.
-	if s.problem.Source == nil || NeverNames(s.problem.Program) == nil {
+	if !lowers {
 		s.limits.dropConstants()
 	}
-	if failed == nil || failed.SuggestedCap == "" { // no value is known to grow forever, so none needs a cap
-		s.limits = slices.DeleteFunc(s.limits, func(l *limit) bool { return l.Constant == "" })
+	if !onlyNever && !byLemmas { // the exact search proves an election of three nodes in 1 unit, but rarely more
+		brief, cancel := meter.WithLimit(ctx, s.brief)
+		defer cancel()
+		ctx = brief
 	}
 	if !s.limits.bind() || (failed != nil && failed.Cap == prove.InFlight) {
 		s.limits = nil
@@ -54,7 +69,7 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 		}
 	}
 	for goesOn := true; goesOn && ctx.Err() == nil; {
-		if s.known.scope == nil {
+		if s.known.scope == nil && onlyNever {
 			s.tryFewerClients(ctx)
 		}
 		goesOn = s.limits != nil && s.proveAndRaise(ctx)
@@ -67,7 +82,7 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 // to the missing client, so it is ignored.
 func (s *scopeProver) tryFewerClients(ctx context.Context) {
 	source := s.problem.Source
-	if source == nil || NeverNames(s.problem.Program) == nil {
+	if source == nil {
 		return
 	}
 	clients := roles.Clients(source, s.problem.Nodes)
@@ -76,7 +91,7 @@ func (s *scopeProver) tryFewerClients(ctx context.Context) {
 	}
 	fewer := dedalus.Role{Name: clients.Name, Nodes: clients.Nodes[:len(clients.Nodes)-1]}
 	if scope, _ := s.prove(ctx, fewer); scope.passes() {
-		s.known.proveScope(scope)
+		s.known.proveScope(scope, false)
 	}
 }
 
@@ -101,13 +116,21 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 		s.limits, goesOn = s.limits.withCap(r)
 		return goesOn
 	case scope.passes():
-		s.known.proveScope(scope)
+		s.known.proveScope(scope, s.progress)
 		return scopeGrowth*work <= s.forecast().most && s.limits.raise()
 	}
-	return r.Recovery == 0 && s.limits.raise() // the scope is too small, unless the properties need time to recover
+	tooSmall := r.Verdict == prove.Proved || (r.Recovery == 0 && (r.NoLemmas == "" || !r.Options.Eventually))
+	return tooSmall && s.limits.raise()
 }
 
-func (f *findings) proveScope(scope *Scope) { f.scope = scope }
+// proveScope records a scope. If the only invariants of a spec need no recovery time, they state safety.
+func (f *findings) proveScope(scope *Scope, ofProgress bool) {
+	if ofProgress || scope.Proof.Recovery > 0 {
+		f.recoveryScope = scope
+	} else {
+		f.scope = scope
+	}
+}
 
 // passes reports whether the proof has succeeded, and exercises every property.
 func (s *Scope) passes() bool {
@@ -125,15 +148,19 @@ func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope
 	if p == nil {
 		return scope, errors.New("the constants or roles are invalid")
 	}
-	o := prove.Options{Caps: caps, PreferLemmas: true}
-	if scope.Properties == nil {
-		scope.Properties = invariantNames(p, func(implies.Kind) bool { return true })
-		o.Settle = s.problem.settled
+	o, goal := prove.Options{Caps: caps, PreferLemmas: true}, "safety"
+	if s.progress || scope.Properties == nil {
+		goal, scope.Properties = "the invariants", invariantNames(p, func(implies.Kind) bool { return true })
+		o.Settle, o.Eventually = s.problem.settled, s.problem.lemmasSuitCaps()
+		o.PreferLemmas = o.Eventually
 	} else if caps == nil && smaller == nil && !s.problem.mixed() {
 		scope.guards = guardsOf(p, scope.Constants)
 	}
 	for _, q := range p.Claims() {
 		scope.Properties = append(scope.Properties, q.Name)
+	}
+	if s.progress {
+		goal, scope.Properties = "progress", progressNames(p)
 	}
 	if s.problem.mixed() {
 		if p, err = p.Select(scope.Properties...); err != nil {
@@ -141,11 +168,13 @@ func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope
 		}
 	}
 	name := scopeName(scope, caps)
-	s.status.announce("proving safety with " + name)
+	s.status.announce("proving " + goal + " with " + name)
 	ctx, end := worktrace.Begin(ctx, name)
 	defer end()
 	scope.Proof, err = s.problem.attempt(ctx, p, o)
-	if scope.passes() {
+	if scope.passes() && scope.Proof.Recovery > 0 {
+		worktrace.Report(ctx, worktrace.Proved)
+	} else if scope.passes() {
 		worktrace.Report(ctx, worktrace.ProvedSafety)
 	}
 	return scope, err

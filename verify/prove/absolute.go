@@ -17,13 +17,13 @@ type removal struct {
 }
 
 // absoluteFaults returns the faults and inputs of a trace. The circuit names an option, such as a
-// write that can be lost, by its relative times, and a scenario names it by its absolute times.
+// write that can be lost, by its relative times and ranks, and a scenario names it by its real values.
 func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
 	list := s.faults(trace)
-	if !s.relativeTimes {
+	if !s.relativeTimes && s.ranked == nil {
 		return list
 	}
-	removed := s.removedValues(trace)
+	removed, values := s.removedValues(trace), s.valuesByRound(trace)
 	p := s.program
 	options := map[string]datalog.Input{}
 	for _, in := range s.optional {
@@ -37,6 +37,7 @@ func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
 			continue
 		}
 		in.Args = s.absoluteArgs(in.Relation, in.Args, removed[f.Time-1])
+		in.Args = s.realArgs(in.Relation, in.Args, values[f.Time-1])
 		list[i].Node = p.InputName(in)
 	}
 	return list

@@ -18,6 +18,18 @@ func (c column) name(p *datalog.Program) string {
 	return fmt.Sprintf("%s/%d", p.Relations[c.relation].Name, c.index+1)
 }
 
+// parseColumn returns the integer column with a name.
+func parseColumn(p *datalog.Program, name string) (c column, found bool) {
+	for id, r := range p.Relations {
+		for i, t := range r.Types {
+			if c = (column{datalog.RelID(id), i}); t == datalog.Integer && c.name(p) == name {
+				return c, true
+			}
+		}
+	}
+	return column{}, false
+}
+
 // occurrences returns the columns of the body atoms of one kind that consist of the variable.
 func occurrences(r *datalog.Rule, v datalog.VarID, kind datalog.LiteralKind) (list []column) {
 	for _, l := range r.Body {

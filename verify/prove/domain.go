@@ -3,6 +3,7 @@ package prove
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -12,7 +13,7 @@ import (
 )
 
 // The state is finite because each column whose values could grow belongs to a timer, which
-// saturates, or a counter, whose values are enumerated. An execution "escapes" if it leaves these
+// saturates, or a counter, whose values or ranks are enumerated. An execution "escapes" if it leaves these
 // domains. A proof also shows that none does, so the domains can be guessed and widened on demand.
 
 // counter is a set of columns whose stored values are enumerated.
@@ -20,6 +21,7 @@ type counter struct {
 	columns []column
 	values  []int64       // sorted
 	held    map[cell]bool // the values that each column may hold
+	ranks   *ranks        // if set, the values are renumbered after each round
 }
 
 type cell struct {
@@ -41,12 +43,13 @@ func (k *counter) spread() []column {
 }
 
 // escape is the condition that a round leaves the assumed finite domains: it needs a new counter
-// value, a higher timer bound or a larger capacity.
+// value, a higher timer bound, a larger capacity, or a tuple that was dropped as dead.
 type escape struct {
 	lit     circuit.Lit
 	counter *counter
 	timer   *timer
 	channel *channelStamps
+	alive   string // the column of [Ranking.Dead] whose old tuples a rule looks up
 	crowded string // the relation that fills the channel, once the escape is reached
 	value   int64  // the new value, or the largest one with which the timer is compared
 }
@@ -59,6 +62,9 @@ type UnsupportedError struct {
 
 	falling bool // the values decrease
 	times   bool // the growing values derive from the clock
+	// counter is one of the growing columns if it is not a time, and model has found that it grows.
+	counter *column
+	model   *model
 }
 
 func (e *UnsupportedError) Error() string { return e.Reason }
@@ -75,6 +81,10 @@ func (m *model) classify() error {
 	all := cycles(p)
 	if err := m.resolveCaps(slices.Concat(all...)); err != nil {
 		return err
+	}
+	for _, k := range m.ranked {
+		m.counters = append(m.counters, &counter{columns: k.columns, held: map[cell]bool{}, ranks: k})
+		all = slices.DeleteFunc(all, func(cycle []column) bool { return slices.ContainsFunc(cycle, k.has) })
 	}
 	for _, c := range []column{{p.Now, 1}, {p.Crash, 2}, {p.Outage, 2}, {p.Outage, 3}} {
 		if c.relation == datalog.NoRelation {
@@ -176,7 +186,7 @@ func (s *system) endBeyondHeldCaps(round *eval.Round) {
 	for _, c := range s.heldCaps {
 		for _, f := range round.Tuples(c.relation) {
 			if f.Args[c.index].Number() > s.caps[c] {
-				s.Enabled = s.Circuit.And(s.Enabled, f.Lit.Not())
+				s.Enabled = s.Circuit.And(s.Enabled, s.Circuit.Or(f.Lit.Not(), s.capsLifted()))
 			}
 		}
 	}
@@ -189,7 +199,8 @@ func (s *system) confine(next []eval.Conditional) []eval.Conditional {
 	for i, f := range next {
 		for j, v := range f.Args {
 			if limit, capped := s.caps[column{f.Relation, j}]; capped && v.Number() > limit {
-				s.Enabled, next[i].Lit = c.And(s.Enabled, f.Lit.Not()), circuit.False
+				s.Enabled = c.And(s.Enabled, c.Or(f.Lit.Not(), s.capsLifted()))
+				next[i].Lit = c.And(f.Lit, s.capsLifted())
 			}
 		}
 	}
@@ -255,11 +266,17 @@ func (s *system) readable(relation datalog.RelID, rounds []*eval.Round) (list []
 	return list
 }
 
+// room returns the number of values after which a counter counts as unbounded.
+func (m *model) room() int64 { return int64(min(cmp.Or(m.MaxValues, DefaultMaxValues), math.MaxInt32)) }
+
 // widen extends the domains of timers and counters to cover the values that an execution reached.
 func (m *model) widen(escapes []escape) error {
-	limit := int64(cmp.Or(m.MaxValues, DefaultMaxValues))
+	limit := m.room()
 	raised := map[*timer]bool{}
 	for _, e := range escapes {
+		if e.alive != "" {
+			return &aliveError{e.alive}
+		}
 		if t := e.timer; t != nil && !raised[t] {
 			raised[t] = true
 			if e.value >= maxTime || t.bound >= maxTime || t.bound-max(t.least, e.value, int64(m.lastNamed)) > limit {
@@ -271,11 +288,7 @@ func (m *model) widen(escapes []escape) error {
 			t.bound = min(max(t.bound+t.bound/8, e.value)+1, maxTime)
 		}
 		if k := e.counter; k != nil && !slices.Contains(k.values, e.value) {
-			var underCap int64
-			for _, c := range k.columns {
-				underCap = max(underCap, m.caps[c])
-			}
-			if int64(len(k.values))-underCap >= limit {
+			if int64(len(k.values)) >= m.mostValues(k, limit) {
 				err := m.growing(k.spread(), fmt.Sprintf("take more than %d values", len(k.values)))
 				if e.value < k.values[0] { // a cap is an upper limit
 					err.Cap, err.falling, err.Reason = "", true, strings.Replace(err.Reason, "may grow", "may fall", 1)
@@ -292,12 +305,24 @@ func (m *model) widen(escapes []escape) error {
 	return nil
 }
 
+// mostValues returns the size at which the domain of a counter has room for some values beyond its cap.
+func (m *model) mostValues(k *counter, room int64) int64 {
+	if k.ranks != nil {
+		return min(k.ranks.floor, room) + room*k.ranks.Gap
+	}
+	var underCap int64
+	for _, c := range k.columns {
+		underCap = max(underCap, m.caps[c])
+	}
+	return min(underCap, math.MaxInt64-room) + room
+}
+
 func (m *model) growing(columns []column, how string) *UnsupportedError {
 	err := &UnsupportedError{Growing: m.storedNames(columns), times: slices.Contains(columns, column{m.program.Now, 1})}
 	if i := slices.IndexFunc(columns, func(c column) bool { return m.program.BuiltIn(c.relation) }); i >= 0 {
 		err.Growing = append(err.Growing, m.program.SourceName(columns[i].relation))
 	} else {
-		err.Cap = m.missingCap(columns)
+		err.Cap, err.counter, err.model = m.missingCap(columns), &columns[0], m
 	}
 	if len(err.Growing) == 0 {
 		err.Growing = []string{m.program.SourceName(columns[0].relation)}

@@ -48,6 +48,9 @@ func (s *system) checkProperties(run, twin *eval.Round) {
 		}
 	}
 	s.violation = c.And(c.Or(missing...), s.canEnd, s.reached(s.earliestEnd))
+	if s.endsAtRecovery() {
+		s.endRecovered(c.Or(missing...))
+	}
 	if !s.withoutGoals {
 		s.addGoals(run, required)
 	}

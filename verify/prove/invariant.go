@@ -17,6 +17,10 @@ type Invariant struct {
 	// Timers and Counters hold the saturation bounds and the values of columns, such as "age/2".
 	Timers   map[string]int64   `json:"timers,omitempty"`
 	Counters map[string][]int64 `json:"counters,omitempty"`
+	// Ranks lists the counters whose values are renumbered after each round. Counters then has their ranks.
+	Ranks []Ranking `json:"ranks,omitempty"`
+	// CapsUntilEFF means that the caps exclude only the runs that exceed them before EFF.
+	CapsUntilEFF bool `json:"caps_until_eff,omitempty"`
 	// Relative means that the stored times are relative to now.
 	Relative bool `json:"relative_times,omitempty"`
 	// PastCrashes means that comparisons of a crash's time with now are replaced by whether it has happened.
@@ -53,6 +57,7 @@ func (s *system) export(cubes []ic3.Cube) *Invariant {
 		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.calm) - 1,
 		Relative: s.relativeTimes, PastCrashes: s.pastCrashes, State: s.groups(), Clauses: [][]int{}, labels: s.labeledGroups(),
 	}
+	inv.Ranks, inv.CapsUntilEFF = s.rankings, s.capsUntilEFF
 	if s.ranksStamps() {
 		inv.Capacity = s.capacity
 	}

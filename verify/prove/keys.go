@@ -12,6 +12,12 @@ import (
 // A pass warns if a key can hold two values. A search of its own for that can take longer than the
 // proof, whereas the proof's lemmas or states usually exclude it at once.
 
+// omitsTuples reports whether the rounds of a model lack tuples that a relation has in some run.
+func (m *model) omitsTuples(relation datalog.RelID) bool {
+	_, dropsOld := m.oldSet(relation)
+	return len(m.Caps) > 0 || dropsOld || (m.ranked != nil && !m.relevant[relation])
+}
+
 // watchKeys builds the condition that a key has two values, for each doubtful relation.
 func (s *system) watchKeys(run *eval.Round) {
 	for _, keyed := range s.doubtfulKeys {

@@ -56,6 +56,9 @@ func (m *model) label(v variable) string {
 
 // describe returns a tuple, or in brackets the meaning of a helper's tuple.
 func (m *model) describe(f datalog.Fact) string {
+	if m.isMark(f.Relation) {
+		return fmt.Sprintf("[the old tuples of %s are those below %v]", quote(f.Args[0].Text()), f.Args[1])
+	}
 	if r := &m.program.Relations[f.Relation]; r.Purpose == datalog.CopiesHelper {
 		last := len(f.Args) - 1
 		return fmt.Sprintf("[at least %v copies of %s are delayed]", f.Args[last], m.program.MessageName(f.Relation, f.Args[0], f.Args[1:last]))

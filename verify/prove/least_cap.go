@@ -115,7 +115,7 @@ func (h counterHistory) leastCap() int64 {
 func leastCapacity(ctx context.Context, p *datalog.Program, o Options, rounds int) (least int64, err error) {
 	o.Caps = nil
 	o.MaxValues = math.MaxInt32
-	noFault := func(input, int) bool { return false }
+	noFault := func(input) bool { return false }
 	err = withModel(p, o, func(m *model) error {
 		if err := m.runFixed(ctx, rounds/2, noFault); err != nil {
 			return err

@@ -78,6 +78,8 @@ func (r *race) due() bool {
 		return false
 	case r.states == nil:
 		return true
+	case r.system.ranked != nil: // IC3 finds no short invariant about renumbered values
+		return r.enumerating < maxShare*r.proving
 	}
 	// share is the work that the enumeration may do for each unit of IC3's. Once IC3 has used up its
 	// patience, it is the larger of two terms. The first grows with the square of the overrun, and

@@ -61,7 +61,7 @@ func (b *batch) draw(inputs []input, style int, calm bool) []uint64 {
 			}
 		case nodeInput:
 			words[i] = b.rare(3 + style%5)
-		case freeInput:
+		case freeInput, gapInput:
 			words[i] = b.rare(1+style%7*2/3) ^ 0xff // inverted, and so frequent, in 8 of the 64 executions
 		}
 	}

@@ -76,8 +76,8 @@ func (m *model) leavesLater(id datalog.RelID, column int) bool {
 	return m.Spec.PausesHoldMessages() && r.Purpose == datalog.TransitHelper && column == r.Arity()-1
 }
 
-// rank replaces the stamps in a next state by their ranks.
-func (s *system) rank(next []eval.Conditional) (ranked []eval.Conditional) {
+// rankStamps replaces the stamps in a next state by their ranks.
+func (s *system) rankStamps(next []eval.Conditional) (ranked []eval.Conditional) {
 	if !s.ranksStamps() {
 		return next
 	}

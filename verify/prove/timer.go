@@ -26,6 +26,7 @@ type timer struct {
 	bound    int64
 	least    int64 // one more than the largest constant compared
 	compared [][2]column
+	ofClock  bool       // it has built-in times, which unlike other values cannot be enumerated instead
 	relative *deadlines // if set, times are relative to the clock, which stops at bound
 }
 
@@ -33,6 +34,7 @@ type timer struct {
 // a value in a way that saturation would change, it returns that rule instead.
 func newTimer(p *datalog.Program, sources []column) (*timer, *datalog.Rule) {
 	t := &timer{columns: slices.Clone(sources), least: 1}
+	t.ofClock = slices.ContainsFunc(sources, func(c column) bool { return p.BuiltIn(c.relation) })
 	for known := 0; known < len(t.columns); {
 		known = len(t.columns)
 		for i := range p.Rules {
@@ -85,7 +87,7 @@ func (t *timer) admitRule(r *datalog.Rule) bool {
 			case datalog.Wildcard:
 			case datalog.Variable:
 				sources := occurrences(r, term.Var, datalog.Positive)
-				if len(sources) == 0 || (positive && !(t.admitBody(r, term.Var, c) && t.admitHead(r, term.Var))) {
+				if len(sources) == 0 || (positive && !t.admitVariable(r, term.Var, c)) {
 					return false
 				}
 				if !positive {
@@ -99,6 +101,19 @@ func (t *timer) admitRule(r *datalog.Rule) bool {
 		}
 	}
 	return true
+}
+
+// admitVariable reports whether saturation leaves a rule's uses of a timer value unchanged. Any use of a time is
+// exact if the rule itself requires a time below the bound.
+func (t *timer) admitVariable(r *datalog.Rule, v datalog.VarID, source column) bool {
+	if t.admitBody(r, v, source) && t.admitHead(r, v) {
+		return true
+	}
+	limit, limited := upperLimits(r)[v]
+	if limited && t.ofClock {
+		t.least = max(t.least, limit+1)
+	}
+	return limited && t.ofClock
 }
 
 // admitBody reports whether a rule's body uses v, which holds a timer value, only in supported ways.

@@ -2,6 +2,7 @@ package prove
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"molly/circuit"
@@ -37,6 +38,10 @@ func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x ex
 	sim, seen, state := s.Simulate(), map[string]int{}, make([]byte, s.base)
 	end := len(trace)
 	var idling [][]byte // the states after the trace
+	var values realValues
+	if s.concrete {
+		values = s.initialValues()
+	}
 	if idle {
 		end += maxRefinements
 	}
@@ -44,8 +49,12 @@ func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x ex
 		for i := range state {
 			state[i] = byte(sim.State[i])
 		}
-		before := seen[string(state)]
-		seen[string(state)] = time
+		key := string(state)
+		if s.concrete {
+			key += fmt.Sprint(values)
+		}
+		before := seen[key]
+		seen[key] = time
 		if before > len(trace) {
 			end = min(end, 2*time-before-1)
 		}
@@ -53,7 +62,13 @@ func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x ex
 		if time <= len(trace) {
 			step = trace[time-1]
 		}
+		if s.concrete {
+			step = s.withRealGaps(step, values)
+		}
 		sim.Apply(step)
+		if s.concrete {
+			values = s.nextValues(sim, values)
+		}
 		x.trace = append(x.trace, step)
 		if sim.Holds(s.escaped) {
 			x.escapes = s.reachedEscapes(sim.Lanes)
@@ -63,12 +78,12 @@ func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x ex
 			x.eff = time
 		}
 		if x.loop.To == 0 && before > 0 && sim.Holds(s.calm[1]) {
-			x.loop = Loop{before, time}
+			x.loop, x.partial = Loop{before, time}, s.concrete // ranks omit the tuples that cannot matter
 		}
 		if sim.Holds(condition) {
 			x.last = time
 		}
-		if time > len(trace) && x.loop.To == 0 {
+		if time > len(trace) && x.loop.To == 0 && !s.concrete {
 			idling = append(idling, slices.Clone(state))
 			if loop := s.partialLoop(idling, len(trace), x.last, condition); loop.To > 0 {
 				x.loop, x.partial, x.last = loop, true, loop.To

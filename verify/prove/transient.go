@@ -33,8 +33,7 @@ func (s *system) leastBounds(ctx context.Context, prover *race, recovery int, li
 		}
 		within, slowest, err := s.leastBound(ctx, prover, q.Name, recovery)
 		if err == nil && within > 0 {
-			x := s.shortest(ctx, slowest, s.overdue(q.Name, within-1))
-			list[i].Slowest, err = s.confirm(ctx, x, violatesTransient(q.Name))
+			list[i].Slowest, err = s.confirmSlowest(ctx, slowest, s.overdue(q.Name, within-1), violatesTransient(q.Name))
 		}
 		if err != nil {
 			return err

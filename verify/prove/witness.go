@@ -39,6 +39,7 @@ func (o Options) Bounded(eot, eff int) failure.Spec {
 
 // shortest shrinks a trace that reaches a condition.
 func (s *system) shortest(ctx context.Context, trace ic3.Trace, condition circuit.Lit) execution {
+	s = s.concretely()
 	trace = s.shrink(ctx, trace, func(t ic3.Trace) bool { return s.replay(t, condition, false).last > 0 })
 	return s.replay(trace, condition, false)
 }

@@ -86,6 +86,18 @@ var Circuit = declare("circuit", Shortcut{
 	},
 })
 
+// Ranks is the [Circuit] with renumbered counters. On an asynchronous network, a state can hold messages with any
+// number of different values, and the circuit itself reads those.
+var Ranks = declare("ranks", Shortcut{
+	handles: []Feature{
+		Loss, Delay, Twice, FIFO, Crashes, Restarts, Pauses, Skew,
+		MaxFaults, Lossy, Crashable, CrashUntil, Pausable,
+		Parts, Queues, Timers, Inputs, FaultRules, Ghosts, Stable, Unsynced, Transients, Linearizable,
+		Clocks, Past, FailureOracles, AsyncAggregates,
+	},
+	refuses: []Feature{Async, Reliable, Legacy},
+})
+
 // Symmetry is the detection of symmetric nodes. A symmetry preserves the three settings that name
 // nodes, and the others treat all nodes alike.
 var Symmetry = declare("symmetry", Shortcut{

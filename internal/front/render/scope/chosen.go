@@ -76,6 +76,15 @@ func SmallValues(program *datalog.Program, small *decide.Scope) string {
 	return fmt.Sprintf("with %s; %s can have a bug", strings.Join(limits, ", "), larger)
 }
 
+// RecoveryUnderCaps returns a phrase such as "within 4 rounds if faults stop with the cap term=3; larger values
+// can have a bug".
+func RecoveryUnderCaps(program *datalog.Program, small *decide.Scope) string {
+	if small.Proof.Recovery == prove.UnknownRecovery {
+		return "eventually after all faults stop, " + SmallValues(program, small)
+	}
+	return fmt.Sprintf("within %s if all faults stop %s", numeral.Count(small.Proof.Recovery, "round"), SmallValues(program, small))
+}
+
 // Override adds constants to a copy of some definitions, and drops the definitions of the same
 // names. Both have the form NAME=VALUE.
 func Override(definitions, constants []string) []string {

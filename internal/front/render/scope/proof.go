@@ -27,6 +27,8 @@ func OfProof(program *datalog.Program, r *prove.Result, replay func(*prove.Witne
 	if r.Witness != nil && replay != nil {
 		s.add("The recovery time %d is the least possible. This run ends one round too early:", r.Recovery)
 		s.detail("%s", replay(r.Witness))
+	} else if r.Recovery > 0 && r.UpperBounds() && replay != nil {
+		s.add("The recovery time %d is an upper bound: no run is known to need that long.", r.Recovery)
 	}
 	s.proofLimits(program, r)
 	return s
@@ -71,6 +73,8 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 	eventual := proof.Recovery == prove.UnknownRecovery
 	if len(o.Caps) > 0 && eventual {
 		s.warn(notCovered, "executions that exceed the cap %v; that takes a fault or a may input", o.Caps)
+	} else if len(o.Caps) > 0 && proof.Recovery > 0 {
+		s.warn(notCovered, "executions that exceed the cap %v before EFF%s", o.Caps, cappedSafety(program))
 	} else if len(o.Caps) > 0 {
 		s.warn(notCovered, "executions that exceed the cap %v, and progress", o.Caps)
 	}
@@ -94,6 +98,14 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 		s.warn(notCovered, "larger limits than %s", strings.Join(s.CounterLimits, ", "))
 	}
 	s.exclude(program, extent.Spec, tolerance.NotProved(program, extent.Spec, o.Nodes))
+}
+
+// cappedSafety returns the end of a sentence on a cap that ends at EFF, if it does not end for some invariants.
+func cappedSafety(program *datalog.Program) string {
+	if program.Never == datalog.NoRelation {
+		return ""
+	}
+	return " or, for the never rules, at any time"
 }
 
 // hasInputs reports whether a program has may or choose.

@@ -30,7 +30,7 @@ func Results(program *datalog.Program, a *decide.Answer) (list []string) {
 		switch small := coverage.ScopeOf(r.Name); small {
 		case nil:
 		case coverage.Recovery:
-			text += fmt.Sprintf(" It is proved to hold eventually %s.", SmallValues(program, small))
+			text += fmt.Sprintf(" It is proved to hold %s.", RecoveryUnderCaps(program, small))
 		default:
 			text += fmt.Sprintf(" It is proved for runs of any length %s.", SmallValues(program, small))
 		}

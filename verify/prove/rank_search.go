@@ -1,0 +1,291 @@
+package prove
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/base/numeral"
+	"molly/internal/base/worktrace"
+	"molly/verify"
+)
+
+// Once a counter is known to grow, the searches of the circuit start again with ranks for it (ranks.go). This file
+// chooses the rankings. A wrong choice cannot cause a wrong proof.
+
+// rankWork is the work for all attempts with ranks, unless the caller has a deadline and no other limit. An election of
+// three nodes with priorities needs 1.6 units, and a proof that is still open after that rarely ends.
+const rankWork = 5 * meter.Second
+
+var (
+	errEndless   = errors.New("recovery may take longer the larger they get")
+	errLivelock  = fmt.Errorf("a run keeps changing them, and has not recovered %d rounds after faults stop", maxTime)
+	errRanksSlow = errors.New("there are still too many states; molly prove --timeout searches longer")
+)
+
+// rankSearch is the state of the attempts with ranks.
+type rankSearch struct {
+	program *datalog.Program
+	options Options  // with the current rankings
+	alive   []string // the columns whose old tuples have turned out to be read
+}
+
+// searchRanks continues a proof that a growing counter has ended, and returns the error that remains.
+func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure error) error {
+	growth, isGrowth := errors.AsType[*UnsupportedError](failure)
+	if !isGrowth || growth.counter == nil || growth.falling || len(r.Options.Caps) > 0 {
+		return failure
+	}
+	ctx, end := worktrace.Begin(parent, "ranks")
+	defer end()
+	if _, timed := ctx.Deadline(); !timed || meter.Limited(ctx) {
+		limited, cancel := meter.WithLimit(ctx, rankWork)
+		defer cancel()
+		ctx = limited
+	}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	o := r.Options
+	o.Progress = func(step Progress) {
+		if step.Latches > largeState {
+			stop()
+		}
+		r.Options.report(step)
+	}
+	result, err := (&rankSearch{program: p, options: o}).run(ctx, growth)
+	reportOutcome(ctx, result, false)
+	if err == nil || errors.As(err, new(*verify.ProgramError)) || errors.As(err, new(*verify.InternalError)) {
+		result.Options = r.Options
+		*r = *result
+		return err
+	}
+	if errors.Is(context.Cause(ctx), meter.ErrExhausted) {
+		err = errRanksSlow
+	} else if ctx.Err() != nil {
+		err = fmt.Errorf("a state still has over %d bits", largeState)
+	}
+	if parent.Err() != nil {
+		return context.Cause(parent)
+	}
+	r.NoRanks = err.Error()
+	if lacksProgress := errors.Is(err, errEndless) || errors.Is(err, errLivelock); lacksProgress && r.Safety == nil {
+		r.Safety = safetyByRanks(ctx, p, o, growth)
+	}
+	return failure
+}
+
+// safetyByRanks returns the never invariants of a program whose progress is open, if ranks prove them.
+func safetyByRanks(ctx context.Context, p *datalog.Program, o Options, growth *UnsupportedError) []Property {
+	var names []string
+	for _, q := range append(p.Invariants(), p.Claims()...) {
+		if q.Kind != datalog.PostProperty {
+			names = append(names, q.Name)
+		}
+	}
+	safety, err := p.Select(names...)
+	if p.Never == datalog.NoRelation || err != nil {
+		return nil
+	}
+	result, _ := (&rankSearch{program: safety, options: o}).run(ctx, growth) // another verdict has no properties
+	return result.Properties
+}
+
+// run tries ever finer rankings, and gives ranks to each further counter that grows.
+func (x *rankSearch) run(ctx context.Context, growth *UnsupportedError) (*Result, error) {
+	r, err := &Result{Verdict: Unknown}, error(growth)
+	for err != nil && ctx.Err() == nil {
+		err = x.refine(err)
+		if err != nil {
+			break
+		}
+		r = &Result{Verdict: Unknown, Options: x.options}
+		err = r.searchCircuit(ctx, x.program)
+	}
+	return r, err
+}
+
+// refine changes the rankings after a failed attempt. It returns an error if none are left to try.
+func (x *rankSearch) refine(failure error) error {
+	o := &x.options
+	growth, isGrowth := errors.AsType[*UnsupportedError](failure)
+	alive, isAlive := errors.AsType[*aliveError](failure)
+	switch {
+	case isAlive:
+		x.alive = append(x.alive, alive.origin)
+	case errors.Is(failure, errSpurious), errors.Is(failure, errEndless):
+		return x.widenGaps(failure)
+	case !isGrowth || growth.counter == nil || growth.falling:
+		return failure
+	case growth.model.isRanked(*growth.counter):
+		return growth.model.whyRanksGrow(*growth.counter)
+	default:
+		o.relativeTimes, o.pastCrashes = growth.model.relativeTimes, growth.model.pastCrashes
+		counter := Ranking{Counter: growth.counter.name(growth.model.program), Gap: 1}
+		o.rankings = append(slices.Clone(o.rankings), counter)
+	}
+	return x.guessDead()
+}
+
+// widenGaps keeps the differences exact that one round can bridge, after the order alone was not enough.
+func (x *rankSearch) widenGaps(failure error) error {
+	m, err := newModel(x.program, x.options)
+	if err != nil {
+		return err
+	}
+	finer := slices.Clone(x.options.rankings)
+	for i, k := range m.ranked {
+		switch exact := 1 + k.up + k.down; {
+		case k.Gap < exact:
+			finer[i].Gap, failure = exact, nil
+		case k.Gap == exact:
+			finer[i].Gap, failure = exact+2, nil
+		}
+	}
+	x.options.rankings = finer
+	return failure
+}
+
+// guessDead drops the old tuples of each stored set that rules only look up beside another stored value of its node.
+func (x *rankSearch) guessDead() error {
+	rankings := slices.Clone(x.options.rankings)
+	for i := range rankings {
+		rankings[i].Dead, rankings[i].Marks = nil, nil
+	}
+	x.options.rankings = rankings
+	m, err := newModel(x.program, x.options)
+	if err != nil {
+		return err
+	}
+	var dead []column
+	for i, k := range m.ranked {
+		for _, c := range k.columns {
+			name := c.name(m.program)
+			if !m.relevant[c.relation] || !persists(m.program, c.relation) || slices.Contains(x.alive, name) {
+				continue
+			}
+			old := m.findLookups(append(dead, c))
+			if old == nil || m.guessMarks(old, name) == nil {
+				continue
+			}
+			dead = append(dead, c)
+			rankings[i].Dead = append(rankings[i].Dead, name)
+			rankings[i].Marks = append(rankings[i].Marks, m.guessMarks(old, name)...)
+		}
+		slices.Sort(rankings[i].Marks)
+		rankings[i].Marks = slices.Compact(rankings[i].Marks)
+	}
+	return nil
+}
+
+// persists reports whether an @next rule writes to a relation.
+func persists(p *datalog.Program, relation datalog.RelID) bool {
+	return slices.ContainsFunc(p.Rules, func(r datalog.Rule) bool {
+		return r.Head.Relation == relation && r.Timing == datalog.Inductive
+	})
+}
+
+// guessMarks returns the columns that store the values with which the lookups of one set compare theirs.
+func (m *model) guessMarks(old *oldTuples, origin string) (names []string) {
+	p, origins := m.program, origins(m.program)
+	for _, l := range old.lookups {
+		if l.set.origin != origin {
+			continue
+		}
+		for _, guard := range m.sourcesInRound(l.guards()) {
+			for _, c := range m.ranksOf(l.set.column).columns {
+				purpose := p.Relations[c.relation].Purpose
+				isState := c == guard || (purpose == datalog.StoredHelper && origins[c] == guard)
+				_, isSet := old.sets[c.relation]
+				if isState && !isSet && p.Relations[guard.relation].For == "" && persists(p, c.relation) {
+					names = append(names, c.name(p))
+				}
+			}
+		}
+	}
+	return names
+}
+
+// sourcesInRound extends some columns by those from which deductive rules copy their values.
+func (m *model) sourcesInRound(columns []column) []column {
+	for known := 0; known < len(columns); {
+		known = len(columns)
+		for i, r := range m.program.Rules {
+			for _, f := range flows(&m.program.Rules[i]) {
+				isNew := slices.Contains(columns, f.to) && !slices.Contains(columns, f.from)
+				if isNew && r.Timing == datalog.Deductive && !persists(m.program, f.to.relation) {
+					columns = append(columns, f.from)
+				}
+			}
+		}
+	}
+	return columns
+}
+
+// guards returns the columns at the node of a lookup that have its value, or one that is compared with it.
+func (l lookup) guards() (list []column) {
+	related := map[datalog.VarID]bool{}
+	relate := func(v datalog.VarID) { related[v] = true }
+	l.value.Variables(relate)
+	for _, other := range l.others.Body {
+		comparesValue := false
+		l.value.Variables(func(v datalog.VarID) {
+			comparesValue = comparesValue || mentions(other.Left, v) || mentions(other.Right, v)
+		})
+		if other.Kind == datalog.Comparison && comparesValue {
+			other.Left.Variables(relate)
+			other.Right.Variables(relate)
+		}
+	}
+	for _, other := range l.others.Body {
+		if other.Kind != datalog.Positive || other.Atom.Args[0] != l.node {
+			continue
+		}
+		for i, t := range other.Atom.Args {
+			if t.Kind == datalog.Variable && related[t.Var] {
+				list = append(list, column{other.Atom.Relation, i})
+			}
+		}
+	}
+	return list
+}
+
+// whyRanksGrow explains why a ranked counter has outgrown its domain. The state of a probe shows which relations
+// have the values.
+func (m *model) whyRanksGrow(counter column) error {
+	k, values := m.ranksOf(counter), map[string][]int64{}
+	for _, v := range m.variables {
+		if v.tuple != nil && m.isProbe {
+			name := m.program.SourceName(v.tuple.Relation)
+			values[name] = append(values[name], k.valuesOf(*v.tuple)...)
+		}
+	}
+	var sets []string
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		slices.Sort(values[name])
+		if distinct := len(slices.Compact(values[name])); 2*int64(distinct) >= m.room() {
+			sets = append(sets, name)
+		}
+	}
+	if k.floor > m.room() {
+		return fmt.Errorf("they meet the constant %d, and all values below it stay exact", k.floor)
+	}
+	if sets == nil {
+		return errors.New("too many different ones can be stored at once")
+	}
+	return fmt.Errorf("old ones accumulate in %s, and rules may still read them", numeral.And(sets))
+}
+
+// probeRanks follows a few random runs, which is much faster than a new circuit for each rank that they reach.
+func (m *model) probeRanks(ctx context.Context) error {
+	if err := m.probeGrowth(ctx, rankWork/5); err != nil {
+		return err
+	}
+	for i, k := range m.counters {
+		k.values = slices.Clone(m.probe.counters[i].values)
+	}
+	return nil
+}

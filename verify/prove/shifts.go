@@ -1,0 +1,315 @@
+package prove
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+)
+
+// If rules only copy some integers, add constants to them and compare them, then only their order and their
+// small differences matter. Deadlines (deadline.go) and ranks (ranks.go) both rely on that. This file checks it,
+// and finds the columns that hold such values.
+
+// linear is the sum of a constant and of multiples of variables.
+type linear struct {
+	factors  map[datalog.VarID]int64
+	constant int64
+}
+
+// shift records that a rule adds a constant to the values of one column. The result goes to
+// another column, or is only compared.
+type shift struct {
+	from      column
+	by        int64
+	to        *column
+	deductive bool // the result can be shifted again in the same round
+}
+
+// shiftAnalysis has the columns that exchange values with one column, and the uses of those values.
+type shiftAnalysis struct {
+	program  *datalog.Program
+	columns  []column // the given one is first
+	shifts   []shift
+	floor    int64 // at least the largest constant that a value meets
+	lowest   int64 // at most the smallest value of a fact
+	ordered  bool  // rules can distinguish two stored values, other than by comparing them with now
+	obstacle error // why the exact values matter, or nil
+
+	// The state of the current rule.
+	inexact bool                    // it uses a value in an unsupported way
+	limits  map[datalog.VarID]int64 // the variables that count as plain integers; see [upperLimits]
+}
+
+func analyzeShifts(p *datalog.Program, first column) *shiftAnalysis {
+	a := &shiftAnalysis{program: p, columns: []column{first}}
+	for known := 0; known < len(a.columns); {
+		known, a.shifts = len(a.columns), nil
+		for i := range p.Rules {
+			a.rule(&p.Rules[i])
+		}
+	}
+	for _, c := range a.columns[1:] {
+		a.checkColumn(c)
+	}
+	stated := slices.Concat(p.Facts, p.Lasting)
+	for _, in := range p.Inputs {
+		stated = append(stated, datalog.Fact{Relation: in.Relation, Args: in.Args})
+	}
+	for _, f := range stated {
+		for i, v := range f.Args {
+			if a.has(column{f.Relation, i}) {
+				a.floor = max(a.floor, min(v.Number(), maxTime))
+				a.lowest = min(a.lowest, v.Number())
+			}
+		}
+	}
+	return a
+}
+
+func (a *shiftAnalysis) has(c column) bool { return slices.Contains(a.columns, c) }
+
+func (a *shiftAnalysis) refuse(err error) {
+	if a.obstacle == nil {
+		a.obstacle = err
+	}
+}
+
+// checkColumn refuses the uses of a column that no rule shows.
+func (a *shiftAnalysis) checkColumn(c column) {
+	p := a.program
+	isProperty := c.relation == p.Pre || c.relation == p.Post
+	switch {
+	case p.BuiltIn(c.relation):
+		a.refuse(fmt.Errorf("they meet the times in %s", p.SourceName(c.relation)))
+	case limitsEachTuple(p.Relations[c.relation].Choice):
+		a.refuse(fmt.Errorf("a may rule limits the uses of each tuple of %s", p.SourceName(c.relation)))
+	case isProperty && !(a.has(column{p.Pre, c.index}) && a.has(column{p.Post, c.index})):
+		a.refuse(errors.New("only one of pre and post has them"))
+	}
+}
+
+// limitsEachTuple reports whether a may rule counts the uses of each tuple. The count would need a
+// name for the tuple that lasts longer than a round, and relative times do not provide one.
+func limitsEachTuple(c *datalog.ChoicePoint) bool {
+	return c != nil && c.Optional && !c.Fault.IsDeclared() && c.Repeats < failure.Unlimited
+}
+
+// rule records how a rule uses the values. It may compute freely with those that it limits to the floor,
+// because they stay exact.
+func (a *shiftAnalysis) rule(r *datalog.Rule) {
+	before := *a
+	a.scan(r)
+	if a.inexact {
+		*a = before
+		a.limits = upperLimits(r)
+		a.scan(r)
+	}
+	if a.inexact {
+		a.refuse(fmt.Errorf("the rule at %s does more than copy them, compare them and add constants", r.Pos.Short()))
+	}
+	a.inexact, a.limits = false, nil
+}
+
+// upperLimits returns the largest values that comparisons with small constants leave to a rule's variables.
+func upperLimits(r *datalog.Rule) map[datalog.VarID]int64 {
+	limits := map[datalog.VarID]int64{}
+	for _, l := range r.Body {
+		if l.Kind != datalog.Comparison {
+			continue
+		}
+		// The sign is the outcome of the comparison if the variable exceeds the constant.
+		for sign, sides := range map[int][2]datalog.Term{1: {l.Left, l.Right}, -1: {l.Right, l.Left}} {
+			n, isConstant := constant(r, sides[1])
+			if sides[0].Kind == datalog.Variable && isConstant && n < maxTime && !l.Op.Holds(sign) {
+				limits[sides[0].Var] = n
+			}
+		}
+	}
+	return limits
+}
+
+// scan adds the columns that r joins with or fills with a value, and records its shifts.
+func (a *shiftAnalysis) scan(r *datalog.Rule) {
+	meet := func(c column, term datalog.Term) (linear, bool) {
+		if term.Kind == datalog.Wildcard || (!a.has(c) && !a.mentionsValue(r, term)) {
+			return linear{}, false
+		}
+		a.add(c)
+		return a.shifted(linearForm(r, term, nil)), true
+	}
+	for _, l := range r.Body {
+		if l.Kind == datalog.Comparison && (a.mentionsValue(r, l.Left) || a.mentionsValue(r, l.Right)) {
+			a.comparison(r, l)
+		}
+		for i, term := range l.Atom.Args {
+			c := column{l.Atom.Relation, i}
+			form, isValue := meet(c, term)
+			a.inexact = a.inexact || (isValue && l.Atom.At > 0 && c.relation == a.program.Now)
+			for v := range form.factors {
+				a.use(r, v, form.constant, nil)
+				binds := l.Kind == datalog.Positive && term.Kind == datalog.Variable && len(a.sources(r, v)) == 1
+				a.ordered = a.ordered || (!binds && !a.isNow(r, v) && c.relation != a.program.Now)
+			}
+			// A sum has one term per binding, even if the value is bound to a wildcard.
+			a.ordered = a.ordered || (a.has(c) && aggregates(r, datalog.Sum))
+		}
+	}
+	for i, head := range r.Head.Args {
+		c := column{r.Head.Relation, i}
+		if head.Aggregate == datalog.Count {
+			a.inexact = a.inexact || a.has(c)
+			a.ordered = a.ordered || a.mentionsValue(r, head.Term)
+			continue
+		}
+		form, isValue := meet(c, head.Term)
+		a.inexact = a.inexact || (isValue && head.Aggregate == datalog.Sum)
+		a.ordered = a.ordered || (isValue && head.Aggregate == datalog.NoAggregate && r.Aggregates())
+		for v := range form.factors {
+			a.use(r, v, form.constant, &c)
+		}
+	}
+}
+
+func aggregates(r *datalog.Rule, kind datalog.Aggregate) bool {
+	return slices.ContainsFunc(r.Head.Args, func(h datalog.HeadTerm) bool { return h.Aggregate == kind })
+}
+
+// shifted checks that a term is a constant, or a variable plus a constant.
+func (a *shiftAnalysis) shifted(form *linear) linear {
+	if form == nil || len(form.factors) > 1 || slices.ContainsFunc(slices.Collect(maps.Values(form.factors)), func(f int64) bool { return f != 1 }) {
+		a.inexact = true
+		return linear{}
+	}
+	if len(form.factors) == 0 {
+		a.floor = max(a.floor, form.constant)
+	}
+	return *form
+}
+
+// comparison accepts a comparison of a value with a constant, or of the difference of two values.
+func (a *shiftAnalysis) comparison(r *datalog.Rule, l datalog.Literal) {
+	form := linearForm(r, datalog.Term{Kind: datalog.Expression, Op: datalog.Sub, Left: &l.Left, Right: &l.Right}, nil)
+	if form == nil {
+		a.inexact = true
+		return
+	}
+	vars := slices.Sorted(maps.Keys(form.factors))
+	if len(vars) == 0 { // the equation only defines a variable
+		return
+	}
+	x, y := vars[0], vars[len(vars)-1]
+	sign := form.factors[x]
+	switch {
+	case sign*sign != 1, len(vars) > 2, x != y && form.factors[y] != -sign:
+		a.inexact = true
+	case x == y:
+		a.floor = max(a.floor, -sign*form.constant)
+	default:
+		a.use(r, x, sign*form.constant, nil)
+		a.use(r, y, 0, nil)
+		a.ordered = a.ordered || (!a.isNow(r, x) && !a.isNow(r, y))
+	}
+}
+
+// use records that a rule adds a constant to a variable that holds a value.
+func (a *shiftAnalysis) use(r *datalog.Rule, v datalog.VarID, by int64, to *column) {
+	for _, c := range a.sources(r, v) {
+		a.add(c)
+		if c.relation == a.program.Now || !a.isNow(r, v) {
+			a.shifts = append(a.shifts, shift{c, by, to, r.Timing == datalog.Deductive})
+		}
+	}
+}
+
+func (a *shiftAnalysis) add(c column) {
+	if !a.has(c) {
+		a.columns = append(a.columns, c)
+	}
+}
+
+func (a *shiftAnalysis) sources(r *datalog.Rule, v datalog.VarID) []column {
+	return occurrences(r, v, datalog.Positive)
+}
+
+func (a *shiftAnalysis) isNow(r *datalog.Rule, v datalog.VarID) bool {
+	return slices.Contains(a.sources(r, v), column{a.program.Now, 1})
+}
+
+// mentionsValue reports whether a term depends on a value of the columns.
+func (a *shiftAnalysis) mentionsValue(r *datalog.Rule, term datalog.Term) (found bool) {
+	seen := map[datalog.VarID]bool{}
+	var visit func(datalog.VarID)
+	visit = func(v datalog.VarID) {
+		if seen[v] {
+			return
+		}
+		seen[v] = true
+		holdsValue := slices.ContainsFunc(a.sources(r, v), a.has)
+		if limit, limited := a.limits[v]; limited && holdsValue {
+			a.floor = max(a.floor, limit)
+			return
+		}
+		found = found || holdsValue
+		for _, definition := range definitions(r, v) {
+			definition.Variables(visit)
+		}
+	}
+	term.Variables(visit)
+	return found
+}
+
+// definitions returns the terms that equalities bind a variable to, if no atom binds it.
+func definitions(r *datalog.Rule, v datalog.VarID) (list []datalog.Term) {
+	for _, l := range r.Body {
+		for _, sides := range [][2]datalog.Term{{l.Left, l.Right}, {l.Right, l.Left}} {
+			if l.Kind == datalog.Comparison && l.Op == datalog.Equal && sides[0].Kind == datalog.Variable && sides[0].Var == v {
+				list = append(list, sides[1])
+			}
+		}
+	}
+	if occurrences(r, v, datalog.Positive) != nil {
+		return nil
+	}
+	return list
+}
+
+// linearForm rewrites a term over the variables that atoms bind. It returns nil unless the term
+// only adds and subtracts them and small constants. expanding holds the variables being replaced.
+func linearForm(r *datalog.Rule, term datalog.Term, expanding []datalog.VarID) *linear {
+	if n, ok := constant(r, term); ok {
+		if n <= -maxTime || n >= maxTime {
+			return nil
+		}
+		return &linear{map[datalog.VarID]int64{}, n}
+	}
+	if term.Kind == datalog.Variable {
+		switch list := definitions(r, term.Var); {
+		case list == nil:
+			return &linear{map[datalog.VarID]int64{term.Var: 1}, 0}
+		case slices.Contains(expanding, term.Var) || len(expanding) > 4:
+			return nil
+		default:
+			return linearForm(r, list[0], append(expanding, term.Var))
+		}
+	}
+	sign, additive := map[datalog.Operator]int64{datalog.Add: 1, datalog.Sub: -1}[term.Op]
+	if !additive {
+		return nil
+	}
+	sum, other := linearForm(r, *term.Left, expanding), linearForm(r, *term.Right, expanding)
+	if sum == nil || other == nil {
+		return nil
+	}
+	sum.constant += sign * other.constant
+	for v, factor := range other.factors {
+		sum.factors[v] += sign * factor
+		if sum.factors[v] == 0 {
+			delete(sum.factors, v)
+		}
+	}
+	return sum
+}
