@@ -252,13 +252,17 @@ func TestOutputFitsSchema(t *testing.T) {
 		Against: &wire.Against{Spec: "fixed.ded", EOT: 8, Inapplicable: "no such input", Undecided: "timed out", Violated: "never()", Bug: []string{"stores p(1)"}, On: []string{"q(1)"}},
 		Cause:   &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{{Kind: "expired", ReplacedBy: "p(1)", Replaces: "p(0)"}}, Omitted: 1},
 	})
-	small := &wire.ProvedScope{Caps: "term=2", Roles: []string{"client=c1"}}
+	small := &wire.ProvedScope{Caps: "term=2", Roles: []string{"client=c1"}, Recovery: 4}
 	limit := &wire.CauseLimit{Guard: "T < MaxTerm", Position: &wire.Position{}, Constant: "MaxTerm"}
 	j.encode(t, "verify", wire.Verify{
 		Schema: wire.Schema, Verdict: "counterexample", Spec: spec, Scenarios: "1", Combinations: "1",
 		JudgedAt: "every time", Warnings: []wire.Diagnostic{},
-		Chosen: &wire.Reach{Answer: "unknown", Evidence: &wire.Evidence{RecoveryScope: small}},
+		Chosen: &wire.Reach{Answer: "unknown", UpperBounds: true, Evidence: &wire.Evidence{RecoveryScope: small}},
 		Cause:  &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{}, Limit: limit},
+	})
+	j.encode(t, "prove", wire.Prove{
+		Schema: wire.Schema, Verdict: "unknown", Spec: spec, Warnings: []wire.Diagnostic{},
+		UpperBounds: true, NoRanks: "the time ran out", ProvedRecovery: new(4),
 	})
 	j.encode(t, "check-certificate", wire.CheckCertificate{
 		Schema: wire.Schema, Valid: true, Eventual: &wire.Eventual{Caps: "term=2"},

@@ -30,7 +30,7 @@ type Coverage struct {
 	Witnesses []Witness
 	// Scope is the largest in which safety is proved, or nil.
 	Scope *Scope
-	// Recovery is the largest scope in which progress is proved, or nil. It has only caps, which end at EFF
+	// Recovery is the largest scope in which progress is proved, or nil. It has at most caps, which end at EFF
 	// if its proof has a recovery time.
 	Recovery *Scope
 }

@@ -77,6 +77,9 @@ func (f *findings) noteProgress(step prove.Progress) {
 func (f *findings) endAttempt(r *prove.Result, safe []string) {
 	f.attempt, f.safeSoFar = r, false
 	f.proveSafe(safe)
+	if r.OnlyProgress != nil && f.problem.OpenEOT {
+		f.recoveryScope = &Scope{Proof: r.OnlyProgress, Properties: progressNames(f.problem.Program)}
+	}
 }
 
 // proveSafe records the never invariants that are proved, if any.

@@ -22,9 +22,10 @@ import (
 const rankWork = 5 * meter.Second
 
 var (
-	errEndless   = errors.New("recovery may take longer the larger they get")
-	errLivelock  = fmt.Errorf("a run keeps changing them, and has not recovered %d rounds after faults stop", maxTime)
-	errRanksSlow = errors.New("there are still too many states; molly prove --timeout searches longer")
+	errEndless    = errors.New("recovery may take longer the larger they get")
+	errLivelock   = fmt.Errorf("a run keeps changing them, and has not recovered %d rounds after faults stop", maxTime)
+	errRanksLarge = fmt.Errorf("a state still has over %d bits", largeState)
+	errRanksSlow  = errors.New("there are still too many states; molly prove --timeout searches longer")
 )
 
 // rankSearch is the state of the attempts with ranks.
@@ -47,12 +48,13 @@ func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure
 		defer cancel()
 		ctx = limited
 	}
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
 	o := r.Options
+	o.PreferClauses = false // its head start for IC3 would take all the work
 	o.Progress = func(step Progress) {
 		if step.Latches > largeState {
-			stop()
+			stop(errRanksLarge)
 		}
 		r.Options.report(step)
 	}
@@ -63,35 +65,46 @@ func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure
 		*r = *result
 		return err
 	}
-	if errors.Is(context.Cause(ctx), meter.ErrExhausted) {
-		err = errRanksSlow
-	} else if ctx.Err() != nil {
-		err = fmt.Errorf("a state still has over %d bits", largeState)
-	}
-	if parent.Err() != nil {
+	switch cause := context.Cause(ctx); {
+	case errors.Is(context.Cause(parent), context.Canceled):
 		return context.Cause(parent)
+	case errors.Is(cause, meter.ErrExhausted):
+		err = errRanksSlow
+	case errors.Is(cause, context.DeadlineExceeded):
+		err = errors.New("the time ran out")
+	case cause != nil:
+		err = cause
 	}
 	r.NoRanks = err.Error()
-	if lacksProgress := errors.Is(err, errEndless) || errors.Is(err, errLivelock); lacksProgress && r.Safety == nil {
-		r.Safety = safetyByRanks(ctx, p, o, growth)
+	if p.Never != datalog.NoRelation && !onlySafety(p) {
+		r.proveParts(ctx, p, o, growth, !errors.Is(err, errEndless) && !errors.Is(err, errLivelock))
 	}
 	return failure
 }
 
-// safetyByRanks returns the never invariants of a program whose progress is open, if ranks prove them.
-func safetyByRanks(ctx context.Context, p *datalog.Program, o Options, growth *UnsupportedError) []Property {
-	var names []string
-	for _, q := range append(p.Invariants(), p.Claims()...) {
-		if q.Kind != datalog.PostProperty {
-			names = append(names, q.Name)
+// proveParts tries safety and progress separately. Often only one of them fails, or reads the values that accumulate.
+func (r *Result) proveParts(ctx context.Context, p *datalog.Program, o Options, growth *UnsupportedError, mayRecover bool) {
+	prove := func(progress bool) *Result {
+		var names []string
+		for _, q := range append(p.Invariants(), p.Claims()...) {
+			if (q.Kind == datalog.PostProperty) == progress {
+				names = append(names, q.Name)
+			}
 		}
+		part, _ := p.Select(names...) // the names are its own
+		result, _ := (&rankSearch{program: part, options: o}).run(ctx, growth)
+		result.Options = r.Options
+		return result
 	}
-	safety, err := p.Select(names...)
-	if p.Never == datalog.NoRelation || err != nil {
-		return nil
+	if r.Safety == nil {
+		r.Safety = prove(false).Properties // only a proof has any
 	}
-	result, _ := (&rankSearch{program: safety, options: o}).run(ctx, growth) // another verdict has no properties
-	return result.Properties
+	if !mayRecover {
+		return
+	}
+	if progress := prove(true); progress.Verdict == Proved && progress.Vacuous() == nil {
+		r.OnlyProgress = progress
+	}
 }
 
 // run tries ever finer rankings, and gives ranks to each further counter that grows.

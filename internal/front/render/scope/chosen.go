@@ -82,7 +82,11 @@ func RecoveryUnderCaps(program *datalog.Program, small *decide.Scope) string {
 	if small.Proof.Recovery == prove.UnknownRecovery {
 		return "eventually after all faults stop, " + SmallValues(program, small)
 	}
-	return fmt.Sprintf("within %s if all faults stop %s", numeral.Count(small.Proof.Recovery, "round"), SmallValues(program, small))
+	within := "within " + numeral.Count(small.Proof.Recovery, "round")
+	if len(small.Proof.Options.Caps) == 0 {
+		return within + " after all faults stop" + WithLimits(program)
+	}
+	return within + " if all faults stop " + SmallValues(program, small)
 }
 
 // Override adds constants to a copy of some definitions, and drops the definitions of the same
