@@ -29,7 +29,8 @@ jobs:
           fetch-depth: 0 # .ci/apidiff needs the last release
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: "1.26" # go.mod would select the first release, without patches
+          check-latest: true
           cache-dependency-path: |
             go.sum
             cluster/go.sum

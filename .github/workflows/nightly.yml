@@ -39,7 +39,8 @@ jobs:
           fetch-depth: 0 # .ci/sim needs an earlier release
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: "1.26" # go.mod would select the first release, without patches
+          check-latest: true
           cache-dependency-path: |
             go.sum
             cluster/go.sum
@@ -69,7 +70,8 @@ jobs:
           fetch-depth: 0 # .ci/apidiff needs the releases
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: "1.26" # go.mod would select the first release, without patches
+          check-latest: true
       - run: .ci/apidiff --all
       - run: .ci/platforms --all
   vulnerabilities:

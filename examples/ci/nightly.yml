@@ -21,7 +21,8 @@ jobs:
           path: .molly
       - uses: actions/setup-go@v6
         with:
-          go-version-file: .molly/go.mod
+          go-version: "1.26" # go.mod would select the first release, without patches
+          check-latest: true
           cache-dependency-path: .molly/go.sum
       - name: Build molly
         run: |
