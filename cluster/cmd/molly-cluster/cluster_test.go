@@ -106,6 +106,16 @@ func TestLocalServer(t *testing.T) {
 	f.start("env PATH=%s molly-cluster run '%s'", bin, target).expect(2, "temporalio-cli")
 }
 
+func TestRejectsAnEarlierCampaignsFiles(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	f.start("molly fuzz lock --runs 2 --shard 1/1 --shard-dir old").expect(0)
+	// Without temporal on the path, any later check would report the missing server instead.
+	bin := filepath.Dir(must(exec.LookPath("molly")))
+	f.start("env PATH=%s molly-cluster run 'molly fuzz lock' --runs 4 --shards 2 --shard-dir old", bin).
+		expect(2, "old/1-of-1.shard is from an earlier campaign")
+}
+
 func TestSimulate(t *testing.T) {
 	f := newFixture(t)
 	check(os.Mkdir(f.path("server"), 0o700)) // the go command ignores a module in $TMPDIR itself

@@ -72,7 +72,7 @@ The exit code is that of molly merge, or 3 if the campaign fails or is canceled.
 	f.IntVar(&r.request.Runs, "runs", 0, "run `N` executions in total (default: the target's)")
 	f.Uint64Var(seed, "seed", 0, "random `seed` (default: the target's)")
 	f.StringVar(&r.id, "id", "", "start or resume the campaign with this `ID` (default: a new one)")
-	f.StringVar(&r.dir, "shard-dir", "", "keep the shard files in `dir`")
+	f.StringVar(&r.dir, "shard-dir", "", "keep the shard files in `dir`, which must have none of another campaign")
 	f.StringVar(&r.minimize, "minimize", "", "fuzz: have the workers minimize each violation, into `dir`")
 	f.DurationVar(&r.request.HeartbeatTimeout, "heartbeat-timeout", 30*time.Second,
 		"retry a shard if its worker is silent for this `time`")
@@ -96,6 +96,11 @@ func (r *run) prepare(line string) (err error) {
 	}
 	if r.request.CampaignID, err = r.target.CampaignID(r.Context(), r.request); err != nil {
 		return err
+	}
+	if r.dir != "" {
+		if err := shardfile.CheckDir(r.dir, r.request.CampaignID, r.request.Shards); err != nil {
+			return fmt.Errorf("--shard-dir: %w", err)
+		}
 	}
 	r.id = cmp.Or(r.id, r.target.Command+"-"+strings.ToLower(rand.Text()[:10]))
 	_, err = r.target.Output(r.Context(), append([]string{"merge", "--help"}, r.mergeFlags...)...)

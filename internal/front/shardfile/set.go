@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"iter"
 	"os"
+	"path/filepath"
 
+	"molly/internal/base/shard"
 	"molly/internal/base/walk"
 )
 
@@ -53,6 +55,31 @@ func Open(ctx context.Context, names []string) (*Set, error) {
 		s.Paths = append(s.Paths, byIndex[i])
 	}
 	return s, nil
+}
+
+// CheckDir creates the directory for the n shards of a campaign. It fails if the directory has a shard
+// file that is not one of those. The campaign's own files may be there, because it can be resumed.
+func CheckDir(dir, id string, n int) error {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return err
+	}
+	paths, err := walk.OnDisk(dir, extension)
+	if err != nil {
+		return err
+	}
+	replaced := map[string]bool{}
+	for i := 1; i <= n; i++ {
+		replaced[filepath.Join(dir, Name(shard.Shard{Index: i, Of: n}))] = true
+	}
+	for _, path := range paths {
+		// An interrupted download can leave a corrupt file, which the campaign replaces.
+		h, err := Read(path, nil)
+		foreign := err == nil && h.ID() != id
+		if foreign || !replaced[filepath.Clean(path)] {
+			return fmt.Errorf("%s is from an earlier campaign: remove its files, or name another directory", path)
+		}
+	}
+	return nil
 }
 
 func expand(names []string) (paths []string, err error) {
