@@ -15,7 +15,7 @@ import (
 	"molly/protocols"
 )
 
-// A bundled file takes part in completion and hovers, but an editor cannot open or change it.
+// A bundled file takes part in completion and hovers, but an editor can open only a copy of it.
 
 // isBundled reports whether a path is that of a bundled file. All other paths are absolute.
 func isBundled(file string) bool { return bundledPath(file) != "" }

@@ -67,6 +67,7 @@ func begin(t testing.TB, dir string) *client {
 	}
 	// No result may depend on the speed of the machine.
 	c.server.hoverTimeout, c.server.verifyTimeout = time.Hour, time.Hour
+	c.server.copies.root = filepath.Join(dir, ".cache")
 	c.changed = sync.NewCond(&c.mu)
 	go func() {
 		err := c.server.serve(newStream(toServer, fromServer))

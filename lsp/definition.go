@@ -1,10 +1,12 @@
 package lsp
 
 import (
+	"path/filepath"
 	"slices"
 	"strconv"
 
 	"molly/dedalus/syntax"
+	"molly/internal/base/lazy"
 )
 
 // at resolves a protocol position to a document and a byte offset.
@@ -23,10 +25,15 @@ func (q *request) definition(p positionParams) ([]Location, error) {
 	if err != nil {
 		return nil, err
 	}
-	if file := q.includedAt(d, offset); file != "" && !isBundled(file) {
+	if file := q.includedAt(d, offset); isBundled(file) {
+		return q.locations([]symbol{{file: file}}) // the empty token is at the start of the file
+	} else if file != "" {
 		return []Location{{URI: q.uri(file)}}, nil
 	}
 	s, ok := q.symbolAt(d, offset)
+	if !ok {
+		s, ok = q.overriddenAt(d, offset)
+	}
 	if !ok {
 		return nil, nil
 	}
@@ -34,13 +41,38 @@ func (q *request) definition(p positionParams) ([]Location, error) {
 	if s.kind == variable {
 		return []Location{q.location(binding(uses))}, nil
 	}
-	var list []Location
-	for _, o := range uses {
-		if o.defines() && !o.isBundled() {
-			list = append(list, q.location(o))
-		}
+	wanted := symbol.defines
+	if !slices.ContainsFunc(uses, symbol.defines) { // a bundled file can leave the rules to its includer
+		wanted = symbol.declaresRelation
 	}
-	return list, nil
+	return q.locations(slices.DeleteFunc(uses, func(o symbol) bool { return !wanted(o) }))
+}
+
+// declaresRelation reports whether s is the name of a relation in a declaration, such as persistent.
+func (s symbol) declaresRelation() bool {
+	return s.kind == relation && (s.role == syntax.RoleStable || declaresColumns(s.clause))
+}
+
+// locations returns the locations of symbols, which for a bundled file are in its copy. If the copies
+// cannot be written, it returns the other locations, or fails if there are none.
+func (q *request) locations(symbols []symbol) (list []Location, err error) {
+	var dir string
+	if slices.ContainsFunc(symbols, symbol.isBundled) {
+		dir, err = q.copies.write()
+	}
+	for _, s := range symbols {
+		at := q.location(s)
+		if s.isBundled() && err != nil {
+			continue
+		} else if s.isBundled() {
+			at.URI = q.uri(filepath.Join(dir, bundledPath(s.file)))
+		}
+		list = append(list, at)
+	}
+	if len(list) > 0 {
+		return list, nil
+	}
+	return nil, err
 }
 
 // binding returns the occurrence that binds a variable: the first that is a whole argument of a
@@ -77,6 +109,26 @@ func (n *snapshot) includedAt(d *document, offset int) string {
 	roots, _ := n.programsOf(d.path)
 	return n.resolveInclude(name, d.path, roots[0])
 }
+
+// overriddenAt returns the constant that an expectation sets at offset, as in MaxTerm=3.
+func (n *snapshot) overriddenAt(d *document, offset int) (symbol, bool) {
+	_, base := d.text.body()
+	for _, comment := range n.syntax(d.path).Comments() {
+		if _, ok := settingsOf(comment.Value); !ok {
+			continue
+		}
+		at := offset - base - comment.Pos.Offset
+		for _, match := range settingKey().FindAllStringSubmatchIndex(comment.Value, -1) {
+			if from, to := match[2], match[3]; from <= at && at <= to {
+				name := comment.Value[from:to]
+				return symbol{kind: constant, name: name, file: d.path}, n.declared(d.path)[name] == constant
+			}
+		}
+	}
+	return symbol{}, false
+}
+
+var settingKey = lazy.Regexp(`[\s:]([^\s:=]+)=`)
 
 // references returns all occurrences of the symbol at the cursor.
 func (q *request) references(p referenceParams) ([]Location, error) {

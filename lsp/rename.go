@@ -36,7 +36,7 @@ func (q *request) renameTarget(p positionParams) (symbol, error) {
 		return s, invalid("%s is an invariant relation and cannot be renamed", s.name)
 	case s.kind == relation && q.builtin(s.file, s.name) != nil:
 		return s, invalid("%s is built in and cannot be renamed", s.name)
-	case slices.ContainsFunc(q.allOccurrences(s), symbol.isBundled):
+	case q.copies.contains(d.path), slices.ContainsFunc(q.allOccurrences(s), symbol.isBundled):
 		return s, invalid("%s occurs in a bundled protocol and cannot be renamed", s.name)
 	}
 	return s, nil

@@ -31,6 +31,8 @@ var update = flag.Bool("update", false, "rewrite the answers in testdata")
 //	> labels FILE L:C                 shows only the labels of the completions
 //	> lenses FILE                     waits for all verdicts, and shows them
 //	> settle                          waits for evaluation, and shows the diagnostics of all files
+//
+// The copies of the bundled files are in .cache/VERSION.
 func TestScripts(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.txtar")
 	if err != nil || len(files) == 0 {
@@ -97,7 +99,7 @@ func (s *scripted) do(out *bytes.Buffer, command string) {
 	words := strings.SplitN(command, " ", 3)
 	verb, file, rest := words[0], "", ""
 	if len(words) > 1 {
-		file = words[1]
+		file = strings.Replace(words[1], "VERSION", bundledVersion(), 1)
 	}
 	if len(words) > 2 {
 		rest = words[2]
@@ -191,6 +193,7 @@ var seconds = regexp.MustCompile(`\d+\.\d{3} s`)
 // short masks the temporary directory and elapsed times.
 func (s *scripted) short(text string) string {
 	text = strings.ReplaceAll(text, uriOf(s.dir)+"/", "")
+	text = strings.ReplaceAll(text, bundledVersion(), "VERSION")
 	return seconds.ReplaceAllString(strings.ReplaceAll(text, s.dir+string(filepath.Separator), ""), "0.000 s")
 }
 

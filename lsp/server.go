@@ -37,6 +37,7 @@ type Server struct {
 	client     clientCapabilities // set by initialize, before anything else
 	enc        Encoding
 	folders    *workspace
+	copies     *copies
 	stage      stage
 	ready      chan struct{} // closed once conn is set
 	parentPoll time.Duration // interval between checks that the client's process is alive
@@ -72,6 +73,7 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
 
 func newServer(ctx context.Context, o Options) *Server {
 	s := &Server{options: o, enc: UTF16, folders: &workspace{}, requests: map[jsonrpc2.ID]context.CancelFunc{}, ready: make(chan struct{}), parentPoll: 3 * time.Second}
+	s.copies = &copies{root: copiesRoot()}
 	s.hoverTimeout, s.verifyTimeout = hoverTimeout, verifyTimeout
 	s.ctx, s.end = context.WithCancelCause(ctx)
 	s.publish = newPublisher(s)

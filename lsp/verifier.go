@@ -212,6 +212,9 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	if o := n.outline(path); o == nil || !o.program {
 		return nil
 	}
+	if s.copies.contains(path) { // its proofs would delay the verdicts of the user's own files
+		return nil
+	}
 	p := n.program(s.ctx, path)
 	if p.loaded == nil {
 		return nil

@@ -95,7 +95,7 @@ syntax region dedalusBlockComment start=~/\*~ end=~\*/~ contains=dedalusTodo,@Sp
 syntax match dedalusSettingWord ~\%(//[ \t]*\)\@<=\%(molly:\|expect:\|lint:ignore\)~ contained
 syntax match dedalusSettingKey ~[a-z-]\+\ze=~ contained
 syntax match dedalusArrow ~→\|->~ contained
-syntax match dedalusVerdict ~\%(certified\|vacuous\|counterexample\)\ze\%([ \t\r]\|$\)~ contained
+syntax match dedalusVerdict ~\%(certified\|vacuous\|counterexample\|proved\|refuted\)\ze\%([ \t\r]\|$\)~ contained
 syntax keyword dedalusTodo TODO FIXME XXX contained
 
 highlight default link dedalusHead Function
