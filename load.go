@@ -69,11 +69,21 @@ func Parse(name, text string) (*Program, error) {
 
 // ParseContext is [Parse] with cancellation. The error is a *LoadError or the context's.
 func ParseContext(ctx context.Context, name, text string) (*Program, error) {
-	p, found := dedalus.Loader{Context: ctx, Library: protocols.Library()}.ParseString(name, text)
+	return Sources{}.Parse(ctx, name, text)
+}
+
+// Parse is [ParseContext] with the constants and roles of Define. The text can include only bundled
+// protocols or, if FS is set, its files. The error can also be a *DefinitionError.
+func (s Sources) Parse(ctx context.Context, name, text string) (*Program, error) {
+	l, err := s.loader(ctx)
+	if err != nil {
+		return nil, err
+	}
+	p, found := l.ParseString(name, text)
 	if ended := context.Cause(ctx); ended != nil && p == nil {
 		return nil, ended
 	}
-	return loaded(p, found, []string{name}, Sources{})
+	return loaded(p, found, []string{name}, s)
 }
 
 // Load reads and checks a program of one or more files. The error is a *LoadError or the

@@ -6,7 +6,7 @@
 // not a protocol error, so that the assistant can read it and try again.
 //
 // Each call has time and memory limits and can be canceled. At most one call per processor runs at a
-// time. A result that is too large becomes an error that says what to ask for instead.
+// time. If a result is too large, its text is shortened or its JSON is omitted, with a note.
 //
 // The server deliberately writes no files. It reads only the files that a call names and their
 // includes, with the permissions of the process.

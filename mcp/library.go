@@ -23,20 +23,26 @@ type docsInput struct {
 	Page string `json:"page,omitempty" jsonschema:"page name; omit to list the pages"`
 }
 
+// pages returns the pages on writing specs, and the page that explains the tool prove.
+func pages() []docs.Page {
+	proofs, _ := docs.Find("prove")
+	return append(docs.Pages(), proofs)
+}
+
 // addLibrary offers the bundled protocols and the documentation, both as tools and as resources.
 func addLibrary(s *sdk.Server, w *worker) {
 	add(s, w, "protocols", "Bundled protocols",
 		"List complete, commented protocols with their expected verdicts, or show the text of one.",
 		func(protocolsInput) float64 { return 0 }, protocolsTool)
 	var names []string
-	for _, p := range docs.Pages() {
+	for _, p := range pages() {
 		names = append(names, p.Name)
 	}
 	add(s, w, "docs", "Documentation",
 		"Show a page of the documentation: "+strings.Join(names, ", ")+". The page \"language\" is the Dedalus reference.",
 		func(docsInput) float64 { return 0 }, docsTool)
 
-	for _, p := range docs.Pages() {
+	for _, p := range pages() {
 		addResource(s, sdk.Resource{URI: "molly://docs/" + p.Name, Name: p.Name, Title: p.Title, MIMEType: "text/markdown"}, p.Text)
 	}
 	for _, p := range protocols.All() {
@@ -66,13 +72,13 @@ func protocolsTool(_ context.Context, _ *progress, in protocolsInput) (answer, e
 	}
 	var b strings.Builder
 	_ = text.Protocols(&b, text.Style{}, list) // writing to a Builder cannot fail
-	return answer{b.String(), wire.NewProtocols(list)}, nil
+	return answer{text: b.String(), document: wire.NewProtocols(list)}, nil
 }
 
 func docsTool(_ context.Context, _ *progress, in docsInput) (answer, error) {
 	var b strings.Builder
 	var names []string
-	for _, p := range docs.Pages() {
+	for _, p := range pages() {
 		if p.Name == in.Page {
 			return answer{text: p.Text}, nil
 		}

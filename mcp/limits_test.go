@@ -37,3 +37,15 @@ func TestSurvivesMalformedMessages(t *testing.T) {
 		t.Errorf("got %v and\n%s", err, got)
 	}
 }
+
+func TestTheDefaultTimeLimitIncludesTheWait(t *testing.T) {
+	w := worker{options: Options{Time: 50 * time.Second}}
+	for waited, want := range map[time.Duration]time.Duration{0: 50, 20: 30, 52: 5} {
+		if got := w.remainingTime(waited * time.Second); got != want*time.Second {
+			t.Errorf("remainingTime(%d s) = %v, want %d s", waited, got, want)
+		}
+	}
+	if got := new(worker).remainingTime(time.Second); got != 0 {
+		t.Errorf("remainingTime(1 s) without a limit = %v, want 0", got)
+	}
+}

@@ -38,7 +38,7 @@ func addFormat(s *sdk.Server, w *worker) {
 
 func formatTool(_ context.Context, _ *progress, in formatInput) (answer, error) {
 	formatted, err := format.Source(inlineName, in.Program)
-	return answer{text: formatted}, err
+	return answer{text: formatted, verbatim: true}, err
 }
 
 func lintTool(ctx context.Context, _ *progress, in lintInput) (answer, error) {
@@ -60,5 +60,5 @@ func lintTool(ctx context.Context, _ *progress, in lintInput) (answer, error) {
 	if p != nil {
 		_ = text.Sound(&b, text.Style{}, p.Datalog(), len(found.Warnings())) // writing to a Builder cannot fail
 	}
-	return answer{b.String(), wire.NewCheck(p != nil, found)}, nil
+	return answer{text: b.String(), document: wire.NewCheck(p != nil, found)}, nil
 }

@@ -64,7 +64,7 @@ func TestSession(t *testing.T) {
 		}
 	}
 	slices.Sort(names)
-	if got := strings.Join(names, " "); got != "coverage docs explain format lint protocols repair run verify" {
+	if got := strings.Join(names, " "); got != "coverage docs explain format lint protocols prove repair run verify" {
 		t.Errorf("the tools: %s", got)
 	}
 
@@ -159,6 +159,24 @@ func TestFiles(t *testing.T) {
 	}
 }
 
+// Every tool that takes define applies it to a program that is given as text.
+func TestDefineAppliesToProgram(t *testing.T) {
+	const program = `// molly: eot=3 eff=0
+include "consensus/election";`
+	s := session(t, bounded, nil)
+	for _, tool := range strings.Fields("lint verify prove coverage repair run explain") {
+		text, _, _ := call(t, s, tool, map[string]any{"program": program, "define": []string{"MaxTrem=3"}})
+		if !strings.Contains(text, "MaxTerm") {
+			t.Errorf("%s with a misspelled constant: got %s, want a hint with MaxTerm", tool, text)
+		}
+	}
+	arguments := map[string]any{"program": program + `limit("s1", MaxTerm)@1;`, "define": []string{"MaxTerm=7"}}
+	arguments["relations"] = []string{"limit"}
+	if text, _, wrong := call(t, s, "run", arguments); wrong || !strings.Contains(text, `"s1", 7`) {
+		t.Errorf("run %v: got %s, want the tuple limit(\"s1\", 7)", arguments, text)
+	}
+}
+
 // Invalid input gives a tool error that describes the fix.
 func TestToolErrors(t *testing.T) {
 	s := session(t, bounded, nil)
@@ -181,7 +199,11 @@ p("a", 9223372036854775807)@1; q(N, X + 1) :- p(N, X); pre(X) :- q(_, X); post(X
 		{"verify", m{"program": ping, "timeout": -1}, "timeout -1"},
 		{"verify", m{"files": []string{"nothing.ded"}}, "no such file"},
 		{"verify", m{"files": []string{"-"}}, "standard input is not available"},
-		{"verify", m{"program": ping, "define": []string{"K=1"}}, "define requires files"},
+		{"verify", m{"program": ping, "define": []string{"K=1"}}, "constant K"},
+		{"verify", m{"program": ping, "define": []string{"K"}}, "write NAME=VALUE"},
+		{"verify", m{"program": counting, "invariants": []string{"to high"}}, "too high"},
+		{"prove", m{"program": counting, "caps": []string{"level"}}, "expected RELATION=N"},
+		{"prove", m{"program": counting, "max_values": -1}, "max_values -1"},
 		{"verify", m{"program": overflow}, "the program has no result under"},
 		{"run", m{"program": overflow}, "error: "},
 		{"format", m{"program": "p(\"a\"@1;"}, "program.ded:1:6: error: "},
@@ -191,7 +213,6 @@ p("a", 9223372036854775807)@1; q(N, X + 1) :- p(N, X); pre(X) :- q(_, X); post(X
 		{"run", m{"program": ping, "faults": []string{"omit=a:b:3"}}, "not admissible"},
 		{"run", m{"program": ping, "relations": []string{"answr"}}, "did you mean answer?"},
 		{"explain", m{"program": ping, "tuples": []string{"answer(1"}}, "tuple answer(1: "},
-		{"run", m{"program": patientPing, "spec": m{"eot": 4000}}, "result is too large"},
 		{"protocols", m{"name": "delivery/akc"}, "did you mean delivery/ack?"},
 		{"docs", m{"page": "languag"}, "did you mean language?"},
 	} {
@@ -238,7 +259,7 @@ func TestLibrary(t *testing.T) {
 			t.Errorf("%s: %v", r.URI, err)
 		}
 	}
-	if want := len(docs.Pages()) + len(protocols.All()); count != want {
+	if want := len(pages()) + len(protocols.All()); count != want {
 		t.Errorf("%d resources, want %d", count, want)
 	}
 	if _, err := s.ReadResource(t.Context(), &mcp.ReadResourceParams{URI: "molly://docs/../go.mod"}); err == nil {

@@ -9,7 +9,9 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"molly/internal/base/numeral"
+	"molly/internal/front/proving"
 	"molly/verify"
+	"molly/verify/prove"
 )
 
 // progress holds the current step of a tool call. It is formatted only for a notification, because a search
@@ -57,6 +59,11 @@ func (p *progress) event(e verify.Event) {
 		}
 		return numeral.Count(e.Executions, "execution")
 	})
+}
+
+// proof records a step of a proof.
+func (p *progress) proof(step prove.Progress) {
+	p.set(func() string { return proving.DescribeProgress(step) })
 }
 
 // phase records a step of an analysis of mutants or edits.

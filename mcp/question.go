@@ -18,7 +18,7 @@ import (
 type source struct {
 	Program string   `json:"program,omitempty" jsonschema:"Dedalus source text, which can include only bundled protocols; set either program or files"`
 	Files   []string `json:"files,omitempty" jsonschema:"paths of .ded files or names of bundled protocols, such as delivery/ack, loaded as one program; set either program or files"`
-	Define  []string `json:"define,omitempty" jsonschema:"constant overrides, as NAME=VALUE, and role overrides, such as 'role writer=w1,w2'"`
+	Define  []string `json:"define,omitempty" jsonschema:"overrides of the constants of the program and its includes, as NAME=VALUE, and role overrides, such as 'role writer=w1,w2'"`
 }
 
 // inlineName is the file name of a program that is passed as text.
@@ -34,10 +34,7 @@ func (s source) load(ctx context.Context) (*molly.Program, error) {
 	case slices.Contains(s.Files, "-"):
 		return nil, errors.New("standard input is not available: pass the source text in program")
 	case s.Program != "":
-		if len(s.Define) > 0 {
-			return nil, errors.New("define requires files: edit the constant in the source text instead")
-		}
-		return molly.ParseContext(ctx, inlineName, s.Program)
+		return molly.Sources{Define: s.Define}.Parse(ctx, inlineName, s.Program)
 	}
 	return molly.Sources{Define: s.Define}.Load(ctx, s.Files...)
 }
@@ -86,8 +83,9 @@ func (s spec) options() (molly.Options, error) {
 // commonInput holds the arguments of all tools that analyze a program.
 type commonInput struct {
 	source
-	Spec    spec    `json:"spec,omitzero" jsonschema:"failure model and run length; overrides the program's directive"`
-	Timeout float64 `json:"timeout,omitempty" jsonschema:"time limit in seconds, after which partial results are returned"`
+	Spec       spec     `json:"spec,omitzero" jsonschema:"failure model and run length; overrides the program's directive"`
+	Invariants []string `json:"invariants,omitempty" jsonschema:"check only the invariants and claims with these names"`
+	Timeout    float64  `json:"timeout,omitempty" jsonschema:"time limit in seconds, after which partial results are returned; many clients abandon a call after 60"`
 }
 
 // searchInput holds the arguments of the tools that verify a program.
@@ -121,6 +119,9 @@ func (a commonInput) resolve(
 	p, err := a.load(ctx)
 	if err != nil {
 		return nil, nil, err
+	}
+	if p, err = p.Select(a.Invariants...); err != nil {
+		return nil, nil, fmt.Errorf("invariants: %w", err)
 	}
 	o, err := a.Spec.options()
 	if err != nil {

@@ -49,7 +49,7 @@ func repairTool(ctx context.Context, tell *progress, in repairInput) (answer, er
 	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))
 	var b strings.Builder
 	err = text.Repair(&b, text.Style{}, q.Subject(), r)
-	return answer{rendered(warnings) + b.String(), out}, err
+	return answer{text: rendered(warnings) + b.String(), document: out}, err
 }
 
 func coverageTool(ctx context.Context, tell *progress, in searchInput) (answer, error) {
@@ -66,5 +66,5 @@ func coverageTool(ctx context.Context, tell *progress, in searchInput) (answer, 
 	out.Warnings, out.Elapsed = wire.Diagnostics(warnings), wire.Seconds(time.Since(start))
 	var b strings.Builder
 	err = text.Coverage(&b, text.Style{}, q.Subject(), r, true)
-	return answer{rendered(warnings) + b.String(), out}, err
+	return answer{text: rendered(warnings) + b.String(), document: out}, err
 }

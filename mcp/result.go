@@ -2,49 +2,14 @@ package mcp
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"strings"
-	"time"
-
-	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
-	"molly/export/wire"
 	"molly/verify"
 )
-
-// encodeTimeout limits the time to encode a result as JSON.
-const encodeTimeout = 10 * time.Second
-
-// result converts an answer to a tool result, enforcing the size limit.
-func (a answer) result(ctx context.Context) (*sdk.CallToolResult, any, error) {
-	r := &sdk.CallToolResult{Content: []sdk.Content{&sdk.TextContent{Text: a.text}}}
-	if len(a.text) > maxResultSize {
-		return nil, nil, tooLarge(len(a.text))
-	}
-	if a.document == nil {
-		return r, nil, nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, encodeTimeout)
-	defer cancel()
-	var b strings.Builder
-	if err := wire.EncodeUntil(ctx, &b, a.document); err != nil {
-		return nil, nil, userError(err)
-	}
-	if b.Len() > maxResultSize {
-		return nil, nil, tooLarge(b.Len())
-	}
-	r.StructuredContent = json.RawMessage(b.String())
-	return r, nil, nil
-}
-
-func tooLarge(bytes int) error {
-	return fmt.Errorf("the result is too large: %d kB\nSelect fewer relations or tuples, or reduce eot", bytes/1000)
-}
 
 // programError is an evaluation error together with the program's diagnostics.
 type programError struct {

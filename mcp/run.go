@@ -49,7 +49,7 @@ func runTool(ctx context.Context, _ *progress, in runInput) (answer, error) {
 		return answer{}, err
 	}
 	out.Warnings = wire.Diagnostics(warnings)
-	return answer{b.String(), out}, nil
+	return answer{text: b.String(), document: out, narrowing: "select fewer relations, or reduce eot"}, nil
 }
 
 type explainInput struct {
@@ -110,5 +110,5 @@ func explainTool(ctx context.Context, _ *progress, in explainInput) (answer, err
 	b.WriteString(note)
 	out := wire.NewExplain(q.Spec, q.Nodes, sc, graph)
 	out.Warnings = wire.Diagnostics(warnings)
-	return answer{b.String(), out}, nil
+	return answer{text: b.String(), document: out, narrowing: "name fewer or earlier tuples, and omit full"}, nil
 }

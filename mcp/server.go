@@ -18,8 +18,8 @@ import (
 // Options configure a server.
 type Options struct {
 	Version string
-	// Time is the default time limit of a call. Memory limits the whole process, in bytes. Zero
-	// means no limit.
+	// Time is the default time limit of a call, and should be less than the client's. Memory limits
+	// the whole process, in bytes. Zero means no limit.
 	Time   time.Duration
 	Memory int64
 }
@@ -30,19 +30,24 @@ A protocol is a program in Dedalus: Datalog in which every tuple has a location 
 "language" (tool docs) before you write one; the page "cookbook" has idioms, and the tool protocols has complete examples.
 A program is given as text, or as files. Its comment "// molly: eot=6 eff=3 crashes=1 nodes=a,b,c" sets the run length and
 the failure model; the argument spec overrides it.
-Usual order: lint until there are no diagnostics; format; verify; for a counterexample, run and explain with its faults.
-"certified" is a proof for these nodes, inputs and bounds, not for longer runs.`
+Usual order: lint until there are no diagnostics; format; verify; for a counterexample, run and explain with its faults; prove.
+"certified" holds for these nodes, inputs and bounds, not for longer runs; "proved" holds for runs of any length.
+Results name command-line flags. Pass -D as define, --cap as caps, --invariant as invariants, and the failure model in spec.`
 
 // Serve serves a client until it closes its stream and all pending requests are answered. It fails
 // with an I/O error or the context's cause.
 func Serve(ctx context.Context, in io.Reader, out io.Writer, o Options) error {
+	// By default the SDK advertises listChanged, and then keeps subscriptions/listen open, which would
+	// delay the exit forever. The tools and resources never change.
+	fixedLists := &sdk.ServerCapabilities{Tools: &sdk.ToolCapabilities{}, Resources: &sdk.ResourceCapabilities{}}
 	s := sdk.NewServer(
 		&sdk.Implementation{Name: "molly", Title: "Molly", Version: o.Version},
-		&sdk.ServerOptions{Instructions: instructions, Capabilities: &sdk.ServerCapabilities{}},
+		&sdk.ServerOptions{Instructions: instructions, Capabilities: fixedLists},
 	)
 	// Even on one core, a long search must not block all other calls.
 	w := &worker{options: o, slots: make(chan struct{}, max(2, runtime.GOMAXPROCS(0)))}
 	addVerify(s, w)
+	addProve(s, w)
 	addMutations(s, w)
 	addRun(s, w)
 	addExplain(s, w)
@@ -69,10 +74,10 @@ type worker struct {
 type answer struct {
 	text     string // the command line's output
 	document any    // a value of package wire, or nil
-}
 
-// maxResultSize limits the text and the JSON of a result, each, in bytes.
-const maxResultSize = 200_000
+	narrowing string // how to get a shorter text, if the tool has arguments for that
+	verbatim  bool   // the text is a program, which must not be shortened
+}
 
 // add registers a tool. timeout extracts the time limit from its input, in seconds.
 func add[In any](s *sdk.Server, w *worker, name, title, description string, timeout func(In) float64, do func(context.Context, *progress, In) (answer, error)) {
@@ -86,22 +91,23 @@ func add[In any](s *sdk.Server, w *worker, name, title, description string, time
 				err = fmt.Errorf("internal error in molly: %v\n%s", p, debug.Stack())
 			}
 		}()
+		arrival := time.Now()
 		select {
 		case w.slots <- struct{}{}:
 			defer func() { <-w.slots }()
 		case <-ctx.Done():
 			return nil, nil, context.Cause(ctx)
 		}
-		limited, stop, err := w.limit(ctx, timeout(in))
+		limited, stop, err := w.limit(ctx, timeout(in), time.Since(arrival))
 		if err != nil {
 			return nil, nil, err
 		}
 		defer stop()
 		a, err := runWithGrace(limited, func() (answer, error) { return do(limited, startProgress(limited, call), in) })
 		if err != nil {
-			return nil, nil, userError(err)
+			return nil, nil, errors.New(shortened(userError(err).Error(), ""))
 		}
-		return a.result(ctx)
+		return a.result(ctx, name), nil, nil
 	})
 }
 
@@ -125,14 +131,20 @@ func runWithGrace(ctx context.Context, work func() (answer, error)) (answer, err
 }
 
 // limit applies the memory limit and a time limit to a call. Zero seconds selects the default.
-func (w *worker) limit(ctx context.Context, seconds float64) (context.Context, func(), error) {
+func (w *worker) limit(ctx context.Context, seconds float64, waited time.Duration) (context.Context, func(), error) {
 	if seconds < 0 || seconds > 86_400 {
 		return nil, nil, fmt.Errorf("timeout %v: it must be from 0 to 86400 seconds", seconds)
 	}
-	limits := process.Limits{Time: w.options.Time, Memory: w.options.Memory}
+	limits := process.Limits{Time: w.remainingTime(waited), Memory: w.options.Memory}
 	if seconds > 0 {
 		limits.Time = time.Duration(seconds * float64(time.Second))
 	}
 	ctx, stop := limits.Bound(ctx)
 	return ctx, stop, nil
+}
+
+// remainingTime returns the default time limit of a call that has waited for others. The client's
+// timeout includes the wait. A tenth always remains, so that a quick call behind long ones succeeds.
+func (w *worker) remainingTime(waited time.Duration) time.Duration {
+	return max(w.options.Time-waited, w.options.Time/10)
 }

@@ -1,11 +1,13 @@
 package mcp
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestBatchesAndCancellation(t *testing.T) {
@@ -40,6 +42,26 @@ func TestBatchesAndCancellation(t *testing.T) {
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: responses %q, want %q", name, got, c.want)
 		}
+	}
+}
+
+func TestExitsAfterASubscription(t *testing.T) {
+	const meta = `"_meta":{"io.modelcontextprotocol/protocolVersion":"2026-07-28",` +
+		`"io.modelcontextprotocol/clientInfo":{"name":"test","version":"1"},` +
+		`"io.modelcontextprotocol/clientCapabilities":{}}`
+	const input = `{"jsonrpc":"2.0","id":1,"method":"server/discover","params":{` + meta + "}}\n" +
+		`{"jsonrpc":"2.0","id":2,"method":"subscriptions/listen","params":{` + meta + `,"notifications":{` +
+		`"toolsListChanged":true,"resourcesListChanged":true,"promptsListChanged":true,` +
+		`"resourceSubscriptions":["molly://docs/language"]}}}`
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	var out strings.Builder
+	if err := Serve(ctx, strings.NewReader(input), &out, bounded); err != nil {
+		t.Fatalf("Serve: got %v, want it to end with its input", err)
+	}
+	got := out.String()
+	if strings.Contains(got, "istChanged") || !strings.Contains(got, `"tools":{}`) || !strings.Contains(got, `"id":2,"result"`) {
+		t.Errorf("Serve wrote\n%s\nwant tools without listChanged, and the end of the subscription", got)
 	}
 }
 

@@ -28,8 +28,10 @@ type verified struct {
 
 func addVerify(s *sdk.Server, w *worker) {
 	add(s, w, "verify", "Verify a protocol",
-		"Search a failure model for the fewest faults that violate the program's invariant (pre and post at the end, never at every time), "+
-			"or prove that no admissible faults do. The answer is exact. A counterexample comes with its faults, the reason, and a space-time diagram.",
+		"Search a failure model for faults that violate the program's invariants (pre and post at the end, never at every time). "+
+			"A counterexample is confirmed by a run, and comes with its faults and its cause. "+
+			"The verdict certified covers only the bounds (eot, eff) that it names. Without bounds, Molly chooses them, and may find a proof for all bounds (proved). "+
+			"The verdicts unknown and inconclusive are not passes, and a limit can also leave a counterexample unminimized.",
 		func(in verifyInput) float64 { return in.Timeout }, verifyTool)
 }
 
@@ -55,5 +57,5 @@ func verifyTool(ctx context.Context, tell *progress, in verifyInput) (answer, er
 			out.Counterexamples = append(out.Counterexamples, wire.NewListed(q.Datalog(), f, false).Counterexample)
 		}
 	}
-	return answer{rendered(r.Warnings) + report, out}, err
+	return answer{text: rendered(r.Warnings) + report, document: out}, err
 }

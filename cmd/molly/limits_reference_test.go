@@ -70,7 +70,7 @@ var inputLimits = [][5]string{
 	{"", "files indexed per workspace folder", "lsp/workspace.go", "maxFiles"},
 	{"", "background verification time", "lsp/verifier.go", "verifyTimeout / time.Second", "s"},
 	{"MCP server", "message size", "mcp/stream.go", "maxMessage", "B"},
-	{"", "result size, for text and JSON each", "mcp/server.go", "maxResultSize", "B"},
+	{"", "result size, for text and JSON each (a larger text is shortened, and larger JSON is omitted)", "mcp/size.go", "maxResultSize", "B"},
 }
 
 // The table of limits is generated from the constants that enforce them.

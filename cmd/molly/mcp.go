@@ -9,6 +9,10 @@ import (
 	"molly/mcp"
 )
 
+// callTimeout leaves time to deliver a partial result to a client of the TypeScript SDK, which
+// abandons a request after 60 seconds.
+const callTimeout = 50 * time.Second
+
 func (t *tool) mcpCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:               "mcp",
@@ -16,7 +20,7 @@ func (t *tool) mcpCommand() *cobra.Command {
 		Args:              cobra.NoArgs,
 		PersistentPreRunE: func(*cobra.Command, []string) error { return nil }, // limits apply to each call, not to the server
 	}
-	c.Flags().Duration("timeout", time.Minute, "default `time` limit for each call")
+	c.Flags().Duration("timeout", callTimeout, "default `time` limit for each call")
 	process.MemoryFlag(c)
 	c.RunE = func(*cobra.Command, []string) error {
 		limits, err := process.LimitsOf(c)

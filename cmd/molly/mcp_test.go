@@ -2,9 +2,12 @@ package main
 
 import (
 	"bytes"
+	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -60,6 +63,33 @@ func TestMCPPiped(t *testing.T) {
 	stderr.Reset()
 	if code := run([]string{"mcp", "--timeout", "0s"}, strings.NewReader(""), &stdout, &stderr); code != exitUsage || !strings.Contains(stderr.String(), "--timeout 0s") {
 		t.Errorf("it ends with %d: %s", code, stderr.String())
+	}
+}
+
+// The tool prove prints the same text as the command.
+func TestMCPProveEqualsTheCommand(t *testing.T) {
+	const requests = `{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"2025-06-18"}}
+{"jsonrpc":"2.0","method":"notifications/initialized"}
+{"jsonrpc":"2.0","id":2,"method":"tools/call","params":{"name":"prove","arguments":%s}}
+`
+	seconds := regexp.MustCompile(`[\d.]+ s\b`)
+	for command, arguments := range map[string]string{
+		"prove delivery/simple":       `{"files":["delivery/simple"]}`,
+		"prove delivery/ack --settle": `{"files":["delivery/ack"],"settle":true}`,
+	} {
+		_, want := standardOutput("", strings.Fields(command)...)
+		_, out := standardOutput(fmt.Sprintf(requests, arguments), "mcp")
+		_, line, _ := strings.Cut(out, "\n")
+		var response struct {
+			Result struct{ Content []struct{ Text string } }
+		}
+		if err := json.Unmarshal([]byte(line), &response); err != nil || len(response.Result.Content) != 1 {
+			t.Fatalf("prove %s: got %s, want one text", arguments, line)
+		}
+		got := response.Result.Content[0].Text
+		if seconds.ReplaceAllString(got, "") != seconds.ReplaceAllString(want, "") {
+			t.Errorf("prove %s: got\n%s\nwant the output of molly %s:\n%s", arguments, got, command, want)
+		}
 	}
 }
 

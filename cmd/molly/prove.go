@@ -5,25 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/failure"
-	"molly/internal/base/meter"
-	"molly/internal/base/numeral"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
-	"molly/internal/explain/focus"
-	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
-	"molly/internal/front/process"
+	"molly/internal/front/proving"
 	"molly/internal/front/render/searches"
 	"molly/internal/front/terminal"
-	"molly/internal/front/verification"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -52,12 +45,8 @@ func (f *unboundedFlags) begin(t *tool, c *cobra.Command, q *questionFlags, file
 	if err != nil {
 		return nil, err
 	}
-	// No fact lies beyond the end of every run, so the warnings about EOT do not apply.
-	e.warnings = slices.Concat(e.Program.Warnings, e.Program.UnboundedWarnings(e.Setting),
-		unusedFlags(c, "bounded searches such as verify", "eot", "eff"), verification.SettingNotes(e.Question),
-		verification.IgnoredDirective(e.Program))
-	f.Spec, f.Nodes, f.Outcomes, f.MaxFacts = e.Spec, e.Nodes, e.Outcomes, e.MaxFacts
-	f.SearchEOT, f.SearchEFF = e.Program.Settings().Bounds()
+	e.warnings = proving.Warnings(e.Question, unusedFlags(c, "bounded searches such as verify", "eot", "eff"))
+	f.Options = proving.Options(e.Question, f.Options)
 	return e, nil
 }
 
@@ -73,22 +62,21 @@ func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 			fmt.Fprintln(t.Stderr, note)
 			line = terminal.NewProgress(t.Stderr, 0)
 		}
-		line.At(0, func() string { return describeProofProgress(p) })
+		line.At(0, func() string { return proving.DescribeProgress(p) })
 	}
 	return func() { line.End() }
 }
 
 // slowNote returns the note for a slow proof, or "".
 func (f *unboundedFlags) slowNote(p prove.Progress) string {
-	const hint = "  hint: lemmas, which suit large specs, prove progress only with --settle"
 	note := provedSoFar(p)
 	switch {
 	case !f.lacksSettle || p.Proved:
 		return note
 	case note == "":
-		return "note: nodes can crash until EOT\n" + hint
+		return proving.SettleNote + "\n" + proving.SettleHint
 	}
-	return note + "\n" + hint
+	return note + "\n" + proving.SettleHint
 }
 
 // provedSoFar returns a note on the finished part of a proof, or "".
@@ -102,19 +90,6 @@ func provedSoFar(p prove.Progress) string {
 			"  hint: Ctrl-C or --timeout ends it, and prints the proved invariants"
 	}
 	return ""
-}
-
-func describeProofProgress(p prove.Progress) string {
-	lemmas := numeral.Count(p.Lemmas, "lemma")
-	switch {
-	case p.States > 0:
-		return fmt.Sprintf("%s: %s, %s", p.Phase, lemmas, numeral.Count(p.States, "state"))
-	case p.Lemmas == 0:
-		return p.Phase + ": " + numeral.Count(p.Latches, "state bit")
-	case p.Depth == 0:
-		return p.Phase + ": " + lemmas
-	}
-	return fmt.Sprintf("%s: depth %d, %s", p.Phase, p.Depth, lemmas)
 }
 
 const recoveryPatience = 5 * time.Second
@@ -155,48 +130,29 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 		return usageError("--certificate covers no sometimes claim: remove --invariant %s",
 			quote(e.Datalog().Claims()[0].Name))
 	}
-	if p := e.Datalog(); p.JudgesPersistence() && len(p.Persistent) == 0 && len(p.Claims()) == 0 {
-		e.Show(e.warnings)
-		return cli.Exit(exitInconclusive, "nothing to prove: the program has no invariant")
-	}
 	t.trace = &worktrace.Trace{}
 	ctx := t.trace.Attach(c.Context())
 	end := f.unbounded.showProgress(t)
 	f.unbounded.PreferClauses = f.showProof
-	f.unbounded.Eventually = true
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
-	result, err := decide.Prove(ctx, e.Datalog(), f.unbounded.Options)
+	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings}
+	err = a.Run(ctx, f.unbounded.Options)
 	end()
-	if result.Witness != nil {
-		var wrong error
-		if e.Question, wrong = e.UnderForRun(ctx, result.Witness.Spec, result.Witness.Scenario...); wrong != nil {
-			return wrong
-		}
+	if err == nil {
+		a.Proof.ShowInvariant, a.Proof.Elapsed = f.showProof, time.Since(start)
+		err = f.conclude(ctx, e, a)
 	}
-	if process.IsBound(err) {
-		result.Reason = classify(err).Text
-	} else if err != nil {
-		return e.failed(err)
-	}
-	if result.Verdict == prove.Proved && f.sources.json {
-		e.warn(e.ProofWarnings(ctx, result))
-	}
-	proof := text.Proof{Result: result, Doubt: e.warnings.Doubt(), ShowInvariant: f.showProof, Elapsed: time.Since(start)}
-	if result.Verdict == prove.Counterexample {
-		err = f.minimize(ctx, e, &proof)
-	} else {
-		err = f.writeCertificate(e, result)
-	}
+	e.Question, e.warnings = a.Question, a.Warnings
 	if err != nil {
 		return e.failed(err)
 	}
 	if !f.sources.json {
 		e.Show(e.warnings)
 	}
-	proof.Elapsed = time.Since(start)
-	code := f.code(ctx, e, result)
-	if err = f.print(e, proof); err == nil && result.Verdict == prove.Proved && !f.sources.json {
-		err = e.warnLate(code, func() []verify.Warning { return e.ProofWarnings(ctx, result) })
+	a.Proof.Elapsed = time.Since(start)
+	code := f.code(ctx, a.Proof)
+	if err = f.print(e, a); err == nil && a.Proof.Verdict == prove.Proved && !f.sources.json {
+		err = e.warnLate(code, func() []verify.Warning { return e.ProofWarnings(ctx, a.Proof.Result) })
 	}
 	if err == nil && f.verbose && !f.sources.json {
 		err = searches.Write(&e.Out, t.trace)
@@ -204,132 +160,62 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	return cmp.Or(err, ended(code))
 }
 
-// minimizationWork limits the minimization of a counterexample that a search without a circuit has found.
-const minimizationWork = 3 * meter.Second
-
-// minimize passes the bounds of a counterexample to verify. The verdict stands if that runs out
-// of time or memory.
-func (f *proveFlags) minimize(ctx context.Context, e *session, proof *text.Proof) error {
+// conclude grades the result of the search, and then minimizes its counterexample or writes its certificate.
+func (f *proveFlags) conclude(ctx context.Context, e *session, a *proving.Attempt) error {
+	if f.sources.json { // the text of a proof is printed before this search
+		a.SearchWarnings(ctx)
+	}
+	a.Grade(f.strict)
+	e.Question, e.warnings = a.Question, a.Warnings
+	if a.Proof.Verdict != prove.Counterexample {
+		f.writeCertificate(e, a.Proof)
+		return nil
+	}
 	if f.certificate.file != "" {
 		f.certificate.err = errors.New("prove certifies only proofs; use verify --certificate for a counterexample")
 	}
 	before := e.Output // the final result counts the warnings again
-	if err := f.print(e, *proof); err != nil {
+	if err := f.print(e, a); err != nil {
 		return err
 	}
 	e.tool.Settle(e.Counted(exitCounterexample))
 	e.Output = before
-	minimizing, stop := ctx, func() {}
-	if proof.Latches == 0 { // no circuit was needed, so the solver may be hopeless
-		minimizing, stop = meter.WithLimit(ctx, minimizationWork)
-	}
-	defer stop()
-	traced, end := worktrace.Begin(minimizing, "minimization")
-	v, err := e.search(worktrace.Untraced(traced), verify.Options{Spec: e.Spec, Nodes: e.Nodes})
-	end()
+	return a.Minimize(ctx, e.search, f.sources.json)
+}
+
+func (f *proveFlags) writeCertificate(e *session, proof text.Proof) {
 	switch {
-	case v == nil && !process.IsBound(err) && !decide.TooLarge(err) && minimizing.Err() == nil:
-		return err
-	case v != nil && v.Kind == verify.Certified:
-		return &verify.InternalError{Text: fmt.Sprintf("verify certifies %v, but %v violates the invariant", e.Spec, proof.Witness.Scenario)}
-	}
-	shown, cancel := process.Late(ctx)
-	defer cancel()
-	if v == nil || len(v.Findings) == 0 || !v.Complete {
-		e.warn(e.ScenarioWarnings(shown, proof.Witness.Scenario))
-		proof.Unminimized, proof.Why, err = explainWitness(shown, e, proof.Witness, f.sources.json)
-		return err
-	}
-	e.warn(v.Warnings)
-	proof.Minimized = v
-	// Under the witness's bounds, fewer faults may leave an obligation pending, which is not the reported bug.
-	if focus.Outranks(e.Datalog(), proof.Witness.Violated, v.Findings[0].Violated) {
-		proof.Unminimized, proof.Why, err = explainWitness(shown, e, proof.Witness, f.sources.json)
-		return err
-	}
-	proof.Why, err = (&report{session: e, verdict: v, brief: f.sources.json}).explained(shown)
-	if err == nil && proof.Witness.Loop.To > 0 && proof.Why.Outlook.Clears > 0 {
-		return explainLoop(shown, e, proof)
-	}
-	return err
-}
-
-// explainWitness explains the execution that prove has found.
-func explainWitness(ctx context.Context, e *session, w *prove.Witness, brief bool) (*verify.Finding, text.Explained, error) {
-	q, faults, err := e.Allowing(w.Scenario) // its search can have numbered the inputs differently
-	if err != nil {
-		return nil, text.Explained{}, err
-	}
-	e.Question = q
-	finding := verify.Finding{Judged: verify.Judged{Scenario: failure.NewScenario(faults...), Violated: w.Violated}, Alike: 1}
-	verdict := &verify.Verdict{Kind: verify.Counterexample, Findings: []verify.Finding{finding}}
-	why, err := (&report{session: e, verdict: verdict, brief: brief}).explained(ctx)
-	return &finding, why, err
-}
-
-// explainLoop explains the witness instead of a minimal counterexample that only ends too early, because
-// that counterexample would hide the defect. If both violate pre and post only briefly, the minimal one stays.
-func explainLoop(ctx context.Context, e *session, proof *text.Proof) error {
-	w := proof.Witness
-	looping, why, err := explainWitness(ctx, e, w, false)
-	if err != nil {
-		return err
-	}
-	if why.Outlook.Clears == 0 || e.Datalog().TransientOf(w.Violated[0].Fact) != nil {
-		proof.Looping, proof.Why = looping, why
-	}
-	return nil
-}
-
-func (f *proveFlags) writeCertificate(e *session, r *prove.Result) error {
-	if f.certificate.file == "" {
-		return nil
-	}
-	if r.Verdict != prove.Proved {
+	case f.certificate.file == "":
+	case proof.Verdict != prove.Proved:
 		f.certificate.err = errors.New("there is no verdict")
-		return nil
+	case !f.certificate.withhold(e, proof.NoPass != ""):
+		f.certificate.save(proof.Certificate(e.Program.Program).Bytes())
 	}
-	if f.certificate.withhold(e, f.inconclusive(e, r) != "") {
-		return nil
-	}
-	f.certificate.save(r.Certificate(e.Program.Program).Bytes())
-	return nil
 }
 
-func (f *proveFlags) print(e *session, proof text.Proof) error {
+func (f *proveFlags) print(e *session, a *proving.Attempt) error {
 	c := f.certificate
 	if f.sources.json {
-		out := wire.NewProve(e.Datalog(), proof.Result, proof.Minimized, f.showProof)
-		out.Certificate, out.Warnings, out.Elapsed = c.json(), wire.Diagnostics(e.Raise(e.warnings)), wire.Seconds(proof.Elapsed)
-		out.Inconclusive = f.inconclusive(e, proof.Result)
+		out := a.Document()
+		out.Certificate, out.Warnings = c.json(), wire.Diagnostics(e.Raise(e.warnings))
 		out.Searches = searches.Of(e.trace)
 		return wire.Encode(&e.Out, out)
 	}
-	proof.NoPass = f.inconclusive(e, proof.Result)
-	err := text.Prove(&e.Out, e.style, e.Subject(), proof)
+	err := text.Prove(&e.Out, e.style, e.Subject(), a.Proof)
 	if err == nil && c.file != "" {
 		err = text.Certificate(&e.Out, e.style, e.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
 	}
 	return err
 }
 
-func (f *proveFlags) code(ctx context.Context, e *session, r *prove.Result) int {
+func (f *proveFlags) code(ctx context.Context, proof text.Proof) int {
 	switch {
 	case errors.Is(context.Cause(ctx), context.Canceled):
 		return exitInterrupted
-	case r.Verdict == prove.Counterexample:
+	case proof.Verdict == prove.Counterexample:
 		return exitCounterexample
-	case r.Verdict == prove.Unknown, f.inconclusive(e, r) != "", f.certificate.err != nil:
+	case proof.Verdict == prove.Unknown, proof.NoPass != "", f.certificate.err != nil:
 		return exitInconclusive
 	}
 	return exitOK
-}
-
-// inconclusive returns why a proof does not count as a pass, or "".
-func (f *proveFlags) inconclusive(e *session, r *prove.Result) string {
-	var strictness *verify.Strictness
-	if f.strict {
-		strictness = verify.Strict(e.warnings)
-	}
-	return r.Inconclusive(e.Program.Program, strictness)
 }

@@ -1,0 +1,125 @@
+// Package proving is the path from a program to the result of molly prove, which the command line
+// and the MCP server share. It is separate from package verification, because the playground
+// embeds that package and runs no proofs of its own.
+package proving
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly"
+	"molly/dedalus"
+	"molly/export/text"
+	"molly/export/wire"
+	"molly/internal/base/numeral"
+	"molly/internal/decide"
+	"molly/internal/front/cli"
+	"molly/internal/front/process"
+	"molly/internal/front/verification"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// AnyBounds replaces EOT and EFF by placeholders. A question needs bounds, but a proof ignores them.
+func AnyBounds(o molly.Options) molly.Options {
+	o.EOT, o.EFF = new(1), new(0)
+	return o
+}
+
+// Warnings returns the warnings about a problem that need no evaluation, including those of the
+// caller about its arguments. No fact lies beyond the end of every run, so none concerns EOT.
+func Warnings(q *molly.Question, arguments dedalus.Diagnostics) dedalus.Diagnostics {
+	return slices.Concat(q.Program.Warnings, q.Program.UnboundedWarnings(q.Setting), arguments,
+		verification.SettingNotes(q), verification.IgnoredDirective(q.Program))
+}
+
+// Options completes the options of a proof with the failure model and the limits of a problem.
+func Options(q *molly.Question, o prove.Options) prove.Options {
+	o.Spec, o.Nodes, o.Outcomes, o.MaxFacts = q.Spec, q.Nodes, q.Outcomes, q.MaxFacts
+	o.SearchEOT, o.SearchEFF = q.Program.Settings().Bounds()
+	return o
+}
+
+// SettleNote explains a slow proof for which [decide.LacksSettle] holds, and SettleHint has the fix.
+const (
+	SettleNote = "note: nodes can crash until EOT"
+	SettleHint = "  hint: lemmas, which suit large specs, prove progress only with --settle"
+)
+
+// DescribeProgress formats the current step of a proof.
+func DescribeProgress(p prove.Progress) string {
+	lemmas := numeral.Count(p.Lemmas, "lemma")
+	switch {
+	case p.States > 0:
+		return fmt.Sprintf("%s: %s, %s", p.Phase, lemmas, numeral.Count(p.States, "state"))
+	case p.Lemmas == 0:
+		return p.Phase + ": " + numeral.Count(p.Latches, "state bit")
+	case p.Depth == 0:
+		return p.Phase + ": " + lemmas
+	}
+	return fmt.Sprintf("%s: depth %d, %s", p.Phase, p.Depth, lemmas)
+}
+
+// Attempt is one attempt to prove a program. The caller sets Question and Warnings, and each step
+// updates them, also if it fails.
+type Attempt struct {
+	Question *molly.Question // has the bounds of the counterexample, once there is one
+	Warnings dedalus.Diagnostics
+	Proof    text.Proof
+}
+
+// Run searches for a proof or a counterexample. If a resource limit is exceeded, the result has the
+// reason, and there is no error.
+func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
+	p := a.Question.Datalog()
+	if p.JudgesPersistence() && len(p.Persistent) == 0 && len(p.Claims()) == 0 {
+		return cli.Exit(cli.Inconclusive, "nothing to prove: the program has no invariant")
+	}
+	o.Eventually = true
+	result, err := decide.Prove(ctx, p, o)
+	if w := result.Witness; w != nil {
+		q, err := a.Question.UnderForRun(ctx, w.Spec, w.Scenario...)
+		if err != nil {
+			return err
+		}
+		a.Question = q
+	}
+	if process.IsBound(err) {
+		result.Reason = cli.Classify(err).Text
+	} else if err != nil {
+		return err
+	}
+	a.Proof = text.Proof{Result: result, Doubt: a.Warnings.Doubt()}
+	return nil
+}
+
+// SearchWarnings adds the warnings about a proof that need searches of their own.
+func (a *Attempt) SearchWarnings(ctx context.Context) {
+	if a.Proof.Verdict == prove.Proved {
+		a.warn(a.Question.ProofWarnings(ctx, a.Proof.Result))
+		a.Proof.Doubt = a.Warnings.Doubt()
+	}
+}
+
+func (a *Attempt) warn(list []verify.Warning) {
+	a.Warnings = text.Warned(a.Warnings, a.Question.Program.Program, a.Question.Setting, list)
+}
+
+// Grade records why a proof does not count as a pass, if it does not. strict is as in --strict.
+func (a *Attempt) Grade(strict bool) {
+	var strictness *verify.Strictness
+	if strict {
+		strictness = verify.Strict(a.Warnings)
+	}
+	a.Proof.NoPass = a.Proof.Result.Inconclusive(a.Question.Program.Program, strictness)
+}
+
+// Document returns the JSON report of a graded attempt.
+func (a *Attempt) Document() wire.Prove {
+	p := a.Proof
+	out := wire.NewProve(a.Question.Datalog(), p.Result, p.Minimized, p.ShowInvariant)
+	out.Warnings, out.Elapsed = wire.Diagnostics(a.Warnings), wire.Seconds(p.Elapsed)
+	out.Inconclusive = p.NoPass
+	return out
+}
