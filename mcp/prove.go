@@ -12,7 +12,6 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
-	"molly/internal/decide"
 	"molly/internal/front/proving"
 	"molly/internal/front/verification"
 	"molly/verify"
@@ -92,9 +91,5 @@ func proveTool(ctx context.Context, tell *progress, in proveInput) (answer, erro
 	var b strings.Builder
 	b.WriteString(rendered(a.Warnings))
 	err = text.Prove(&b, text.Style{}, a.Question.Subject(), a.Proof)
-	timedOut := a.Proof.Verdict == prove.Unknown && ctx.Err() != nil
-	if timedOut && decide.LacksSettle(q.Datalog(), o) {
-		fmt.Fprintf(&b, "\n%s\n%s\n", proving.SettleNote, proving.SettleHint)
-	}
 	return answer{text: b.String(), document: a.Document()}, err
 }

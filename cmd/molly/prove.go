@@ -69,14 +69,15 @@ func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 
 // slowNote returns the note for a slow proof, or "".
 func (f *unboundedFlags) slowNote(p prove.Progress) string {
+	const hint = "  hint: lemmas, which suit large specs, prove progress only with --settle"
 	note := provedSoFar(p)
 	switch {
 	case !f.lacksSettle || p.Proved:
 		return note
 	case note == "":
-		return proving.SettleNote + "\n" + proving.SettleHint
+		return "note: nodes can crash until EOT\n" + hint
 	}
-	return note + "\n" + proving.SettleHint
+	return note + "\n" + hint
 }
 
 // provedSoFar returns a note on the finished part of a proof, or "".

@@ -41,12 +41,6 @@ func Options(q *molly.Question, o prove.Options) prove.Options {
 	return o
 }
 
-// SettleNote explains a slow proof for which [decide.LacksSettle] holds, and SettleHint has the fix.
-const (
-	SettleNote = "note: nodes can crash until EOT"
-	SettleHint = "  hint: lemmas, which suit large specs, prove progress only with --settle"
-)
-
 // DescribeProgress formats the current step of a proof.
 func DescribeProgress(p prove.Progress) string {
 	lemmas := numeral.Count(p.Lemmas, "lemma")
