@@ -243,7 +243,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	fragile := wire.NewProofWitness(datalog.NewProgram(), &prove.Witness{Spec: failure.Spec{EOT: 9}}, []string{"a"})
 	j.encode(t, "prove", wire.Prove{
 		Schema: wire.Schema, Verdict: "unknown", Spec: spec, Warnings: []wire.Diagnostic{},
-		Fragile: fragile, NoLemmas: "the program reads localtime",
+		Fragile: fragile, NoLemmas: "the program reads localtime", UpperBounds: true, ProvedRecovery: new(4),
 	})
 	j.encode(t, "verify", wire.Verify{
 		Schema: wire.Schema, Verdict: "counterexample", Spec: wire.NewSpec(failure.Spec{EOT: 9}, []string{"a"}),
@@ -259,10 +259,6 @@ func TestOutputFitsSchema(t *testing.T) {
 		JudgedAt: "every time", Warnings: []wire.Diagnostic{},
 		Chosen: &wire.Reach{Answer: "unknown", UpperBounds: true, Evidence: &wire.Evidence{RecoveryScope: small}},
 		Cause:  &wire.Cause{Conflict: []wire.CauseTuple{}, Steps: []wire.CauseStep{}, Limit: limit},
-	})
-	j.encode(t, "prove", wire.Prove{
-		Schema: wire.Schema, Verdict: "unknown", Spec: spec, Warnings: []wire.Diagnostic{},
-		UpperBounds: true, NoRanks: "the time ran out", ProvedRecovery: new(4),
 	})
 	j.encode(t, "check-certificate", wire.CheckCertificate{
 		Schema: wire.Schema, Valid: true, Eventual: &wire.Eventual{Caps: "term=2"},
@@ -402,6 +398,16 @@ post(N) :- got(N);`,
 	"capped.ded": `// expect: cap=t=3 → proved recovery=0
 		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, Late);
 		const Late = 9;`,
+	// Safety has a proof, but the recovery time depends on a counter that grows forever.
+	"backlog.ded": `// molly: nodes=a,b
+		persistent sent(N, K) key(N) default 0, done(N, K) key(N) default 0, heard;
+		hello("a")@async :- member("b", "b");
+		heard(N)@next :- hello(N);
+		sent("a", K + 1)@next :- sent("a", K), notin heard("a");
+		done(N, J + 1)@next :- done(N, J), sent(N, K), J < K, heard(N);
+		never("ahead") :- done(N, J), sent(N, K), J > K;
+		behind(N) :- done(N, J), sent(N, K), J < K;
+		transient behind;`,
 	// A diagnostic with an automatic fix.
 	"mend.ded": `p(X) :- q(X), X = 1;`,
 	// A never rule, an optional input and a restart.
@@ -538,7 +544,7 @@ verify delivery/ack --strategy random --seed 7 --max-executions 5 --certificate 
 verify delivery/ack --strategy ldfi --negation ignore --json
 verify delivery/simple --certificate simple.cert --json
 prove delivery/simple --json
-prove replication/lease --json
+prove backlog.ded --json
 verify capped.ded --eot 2 --eff 0 --crashes 0 --invariant late --json
 prove capped.ded --cap t=3 --invariant late --json
 prove capped.ded --cap t=3 --json
