@@ -15,20 +15,20 @@
 //     and finds the bugs of small specs that need only a few rounds. If no search finds a proof or a
 //     counterexample, the verdict is "certified" for the largest bounds that it has finished, provided that
 //     they exercise every property. In a full-size spec it gets no further than about ten rounds.
-//   - The proof is that of package prove (proof.go). Only it gives the verdict "proved". It soon gives up if
-//     its random runs show a counter that keeps growing; a guard such as T < 3 prevents that, and deadlines
-//     that rules compute from the clock do not count. It has turns of its own. Interleaved steps win if the
-//     network is asynchronous and nodes have queues. The circuit wins for other specs with up to some
-//     hundred possible tuples. Lemmas win for larger ones, but give no recovery time, and fail if safety depends
-//     on timers. Their search first samples an abstract system, which can
-//     find a flaw of such a spec too.
+//   - The proof is that of package prove (proof.go). Only it gives the verdict "proved". It has turns of its own.
+//     Interleaved steps win if the network is asynchronous and nodes have queues. The circuit wins for other specs
+//     with up to some hundred possible tuples. Lemmas win for larger ones, but give no recovery time, and fail if
+//     safety depends on timers. Their search first samples an abstract system, which can find a flaw of such a
+//     spec too. If random runs show a counter that keeps growing, only ranks are left. They win for a small spec
+//     that keeps no history of the values, and otherwise soon give up. A guard such as T < 3 stops a counter,
+//     and deadlines that rules compute from the clock do not count.
 //   - Random runs (random.go) find bugs that most runs show, however late. Guided runs (guided.go) continue
 //     from the states that earlier runs have rarely reached, and so find rare and deep bugs. If their engine
 //     lacks a form that the spec uses, bounded searches with only early faults replace them (deep.go). None
 //     of these ever supports a pass.
 //   - If the proof fails or is slow, four substitutes save what they can, but never make the verdict a
 //     pass: a proof of only the never invariants (safety.go), such proofs with lower constants, caps or
-//     fewer clients (scope_proofs.go), proofs of progress under caps, and iterative
+//     fewer clients, and proofs of progress under caps (both in scope_proofs.go), and iterative
 //     deepening for only the never invariants (safe_rounds.go).
 //
 // A plan lists the searches that a caller wants (plan.go), and shares.go has the lengths of their turns.

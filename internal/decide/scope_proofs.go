@@ -42,31 +42,13 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 	if failed != nil && failed.Verdict != prove.Unknown {
 		return false
 	}
-	// A lower constant could stop the protocol, or end a livelock that the real spec has. So progress gets only
-	// caps, whose proofs show that no livelock hides beyond them.
 	onlyNever := !s.progress && NeverNames(s.problem.Program) != nil
-	lowers, byLemmas := onlyNever && s.problem.Source != nil, !onlyNever && s.problem.lemmasSuitCaps()
-	grows := failed != nil && failed.SuggestedCap != ""
-	s.limits = nil
-	for _, seen := range s.known.samples.sequencesOf(s.problem.Program) {
-		l := newLimit(seen.Sequence, seen.values)
-		if grows || (l.Constant != "" && (lowers || (byLemmas && l.binds()))) {
-			s.limits = append(s.limits, l)
-		}
-	}
-	if !lowers {
-		s.limits.dropConstants()
-	}
-	if !onlyNever && !byLemmas { // the exact search proves an election of three nodes in 1 unit, but rarely more
+	s.chooseLimits(failed, onlyNever)
+	// Without lemmas, the exact search proves an election of three nodes in 1 unit, but rarely much more.
+	if !onlyNever && !s.problem.lemmasSuitCaps() {
 		brief, cancel := meter.WithLimit(ctx, s.brief)
 		defer cancel()
 		ctx = brief
-	}
-	if !s.limits.bind() || (failed != nil && failed.Cap == prove.InFlight) {
-		s.limits = nil
-		if failed != nil {
-			s.limits, _ = s.limits.withCap(failed)
-		}
 	}
 	for goesOn := true; goesOn && ctx.Err() == nil; {
 		if s.known.scope == nil && onlyNever {
@@ -75,6 +57,32 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 		goesOn = s.limits != nil && s.proveAndRaise(ctx)
 	}
 	return s.limits != nil
+}
+
+// chooseLimits sets the first limits, given the attempt without any if that has failed.
+//
+// A lower constant could stop the protocol, or end a livelock that the real spec has. So progress gets only
+// caps, whose proofs show that no livelock hides beyond them.
+func (s *scopeProver) chooseLimits(failed *prove.Result, onlyNever bool) {
+	lowers, byLemmas := onlyNever && s.problem.Source != nil, !onlyNever && s.problem.lemmasSuitCaps()
+	grows := failed != nil && failed.SuggestedCap != ""
+	s.limits = nil
+	for _, seen := range s.known.samples.sequencesOf(s.problem.Program) {
+		l := newLimit(seen.Sequence, seen.values)
+		replacesConstant := l.Constant != "" && (lowers || (byLemmas && l.binds()))
+		if grows || replacesConstant {
+			s.limits = append(s.limits, l)
+		}
+	}
+	if !lowers {
+		s.limits.dropConstants()
+	}
+	if !s.limits.bind() || (failed != nil && failed.Cap == prove.InFlight) {
+		s.limits = nil
+		if failed != nil {
+			s.limits, _ = s.limits.withCap(failed)
+		}
+	}
 }
 
 // tryFewerClients attempts the current limits with one client fewer. That is far cheaper, so there is

@@ -333,7 +333,9 @@ func (s *system) proposeMarks(next []eval.Conditional) (marks []eval.Conditional
 }
 
 // someValue returns the condition that a node has a value that passes a test in one of some columns.
-func (s *system) someValue(tuples []eval.Conditional, node datalog.Value, test func(int64) bool, columns ...column) circuit.Lit {
+func (s *system) someValue(
+	tuples []eval.Conditional, node datalog.Value, test func(int64) bool, columns ...column,
+) circuit.Lit {
 	var lits []circuit.Lit
 	for _, f := range tuples {
 		for _, c := range columns {

@@ -204,7 +204,9 @@ func rankedModel(t *testing.T, p *datalog.Program, o Options, gap int64) *model 
 type problemGenerator func(t testing.TB, seed int) (source string, p *dedalus.Program, o Options)
 
 // checkImages follows random runs of some programs in the models that change returns.
-func checkImages(t *testing.T, first, count int, generate problemGenerator, change func(*model), report func(string)) map[string]int {
+func checkImages(
+	t *testing.T, first, count int, generate problemGenerator, change func(*model), report func(string),
+) map[string]int {
 	const runs, eot, eff = 3, 30, 24
 	counts := map[string]int{}
 	for seed := first; seed < first+count; seed++ {
@@ -221,7 +223,8 @@ func checkImages(t *testing.T, first, count int, generate problemGenerator, chan
 			case err != nil:
 				counts["escaped"]++
 			case difference != "":
-				report(fmt.Sprintf("seed %d: the image of %v under %v is wrong: %s\n%s", seed, run.Scenario, m.rankings, difference, source))
+				report(fmt.Sprintf("seed %d: the image of %v under %v is wrong: %s\n%s",
+					seed, run.Scenario, m.rankings, difference, source))
 			default:
 				x.count(counts, source)
 			}

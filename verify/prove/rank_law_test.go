@@ -27,8 +27,8 @@ import (
 
 // countingFeatures are the pieces of source text that the decided programs must include.
 var countingFeatures = []string{
-	"transient", "within", "pre(", "never", "sometimes", "queue", " after ", " every ", "may ", "choose", "fault forgets", "part ",
-	"ghost", "stable", "synced by", "now(", "@2", "count<", "voted", "T - 1", "U + 1)@next", "T + 2)@next",
+	"transient", "within", "pre(", "never", "sometimes", "queue", " after ", " every ", "may ", "choose",
+	"fault forgets", "part ", "ghost", "stable", "synced by", "now(", "@2", "count<", "voted", "T - 1", "U + 1)@next", "T + 2)@next",
 	"crashes=1", "restarts", "crash-until", "delay", "fifo", "twice", "pauses", "faults=30", "lossy",
 }
 

@@ -180,7 +180,8 @@ func aggregates(r *datalog.Rule, kind datalog.Aggregate) bool {
 
 // shifted checks that a term is a constant, or a variable plus a constant.
 func (a *shiftAnalysis) shifted(form *linear) linear {
-	if form == nil || len(form.factors) > 1 || slices.ContainsFunc(slices.Collect(maps.Values(form.factors)), func(f int64) bool { return f != 1 }) {
+	scales := func(factor int64) bool { return factor != 1 }
+	if form == nil || len(form.factors) > 1 || slices.ContainsFunc(slices.Collect(maps.Values(form.factors)), scales) {
 		a.inexact = true
 		return linear{}
 	}

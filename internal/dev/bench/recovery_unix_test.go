@@ -19,6 +19,8 @@ func BenchmarkRecovery(b *testing.B) {
 		{"percolator", "prove " + specs + "percolator.ded --settle --invariant running"},
 		{"mongo", "prove " + specs + "mongo.ded --settle -D MaxIndex=1 --cap term=2 --invariant behind"},
 		{"vr-progress", "prove consensus/vr-progress"},
+		{"ranks", "prove verify/prove/testdata/counters/priority.core.ded --settle"},
+		{"cap-until-eff", "prove verify/prove/testdata/counters/priority.core.ded --settle --cap term=2"},
 		{"percolator-verify", "verify " + specs + "percolator.ded --look-further=no"},
 	} {
 		b.Run(problem.name, func(b *testing.B) {

@@ -100,6 +100,7 @@ func (w messenger) countingProperties() []string {
 	)
 	return []string{
 		w.pick(safety, progress, progress, safety+"\n"+progress),
-		w.rarely(4, `sometimes("late") :- done(N), term(N, T), T > 3;`, `sometimes("apart") :- term(_, T), term(_, U), T > U + 2;`),
+		w.rarely(4, `sometimes("late") :- done(N), term(N, T), T > 3;`,
+			`sometimes("apart") :- term(_, T), term(_, U), T > U + 2;`),
 	}
 }

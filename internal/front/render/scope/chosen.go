@@ -82,6 +82,9 @@ func RecoveryUnderCaps(program *datalog.Program, small *decide.Scope) string {
 	if small.Proof.Recovery == prove.UnknownRecovery {
 		return "eventually after all faults stop, " + SmallValues(program, small)
 	}
+	if small.Proof.Recovery == 0 && len(small.Proof.Options.Caps) > 0 { // they apply to the whole run
+		return "at once, " + SmallValues(program, small)
+	}
 	within := "within " + numeral.Count(small.Proof.Recovery, "round")
 	if len(small.Proof.Options.Caps) == 0 {
 		return within + " after all faults stop" + WithLimits(program)
