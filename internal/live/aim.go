@@ -39,6 +39,9 @@ type Aim struct {
 	Skip int `json:"skip,omitempty"`
 }
 
+// AimDeadline returns when an aimed fault begins if it has not found its operation.
+func (in Input) AimDeadline() time.Duration { return (in.At + in.Until) / 2 }
+
 func drawAim(r *rand.Rand) *Aim {
 	classes := []string{"", "sync", "sync", "metadata"}
 	return &Aim{Class: classes[r.IntN(len(classes))], Skip: r.IntN(1 << r.IntN(4))}
@@ -66,7 +69,7 @@ func (r *run) aim(in *Input) {
 	a := &ambush{in, *in.Aim}
 	r.ambushes = append(r.ambushes, a)
 	r.watchDisks(a)
-	r.timers.At(r.origin+(in.At+in.Until)/2, func() {
+	r.timers.At(r.origin+in.AimDeadline(), func() {
 		if r.disarm(a) {
 			r.beginFault(in)
 		}

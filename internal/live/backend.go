@@ -52,6 +52,13 @@ type InputMeter interface {
 	Consumed(node int) int64
 }
 
+// WorkMeter is a deterministic Backend that measures its cost. Virtual time is no such measure,
+// because it is free while the nodes are idle, and starting them takes almost none.
+type WorkMeter interface {
+	// Work returns the loop iterations of all programs since the backend was opened.
+	Work() uint64
+}
+
 // Customizer is a Backend that adds its own operations or checker to the workload.
 type Customizer interface {
 	Customize(*workload.Workload) (*workload.Workload, error)

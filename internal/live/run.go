@@ -98,6 +98,9 @@ func Run(ctx context.Context, open Opener, c Config, inputs []Input, script Scri
 	}
 	r.trace.Stats.Unchecked = r.workload.Unchecked
 	r.trace.Stats.Duration = r.now()
+	if meter, ok := r.backend.(WorkMeter); ok {
+		r.trace.Stats.Work = meter.Work()
+	}
 	if v := r.trace.Violation; v != nil {
 		// Replays need not wait otherwise. A simulated program may fail by itself while Molly waits.
 		r.trace.Config.Linger = v.Late || (c.Simulate && c.Linger && v.Witnesses == nil)

@@ -154,6 +154,7 @@ type Stats struct {
 	Warning             string        // about legal but suspicious behavior
 	Absent              int           // expected events that a replay gave up on
 	Duration            time.Duration // on the backend's clock
+	Work                uint64        `json:"-"` // of one run, if its backend is a WorkMeter
 
 	Applied      map[string]bool   `json:",omitempty"` // by kind of injected fault: whether one had an effect
 	Restarts     map[string]int    `json:",omitempty"` // by Exit.Reason: the exits that a restart policy excused

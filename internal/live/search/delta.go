@@ -88,6 +88,12 @@ func (r *reducer) keep(wanted func(int, live.Input) bool) (inputs []live.Input) 
 }
 
 // fails tests a subsequence of the best trace in the current mode, and adopts it if it fails.
+// Otherwise variants get a turn, so the best trace may have lost other inputs when it returns false.
 func (r *reducer) fails(inputs []live.Input) bool {
-	return len(inputs) == len(r.best.Inputs) || r.attempt(inputs, r.rate.Mode, repeats(r.rate))
+	before := r.work
+	if len(inputs) == len(r.best.Inputs) || r.attempt(inputs, r.rate.Mode, repeats(r.rate)) {
+		return true
+	}
+	r.tryVariants(r.work - before)
+	return false
 }

@@ -22,8 +22,8 @@ func (r *reducer) tryExcerpts() {
 	}
 }
 
-// maySpeculate reports whether speculative replays in a mode are worthwhile. They save no time on a
-// deterministic backend, and each replay of a late violation takes all of Settle.
+// maySpeculate reports whether speculative replays in a mode are worthwhile. A deterministic backend
+// has variants instead, and each replay of a late violation takes all of Settle.
 func (e *Engine) maySpeculate(t *live.Trace, mode live.Mode) bool {
 	c := t.Config
 	return !c.Exact() && !c.OpenFlow() && !t.Violation.Late && slices.Contains(e.modes(c), mode)
@@ -53,7 +53,7 @@ func timings(excerpt []live.Input, c live.Config) [][]live.Input {
 	if len(ops) == 0 {
 		return nil
 	}
-	maxIdle := 100*time.Millisecond + 4*c.Latency // lets the effects of an input spread
+	maxIdle := spreadTime(c)
 	withFaults := slices.DeleteFunc(excerpt, func(in live.Input) bool {
 		before := ends(in) && in.Until < ops[0].At
 		after := in.At > ops[len(ops)-1].At+maxIdle
@@ -62,19 +62,22 @@ func timings(excerpt []live.Input, c live.Config) [][]live.Input {
 	})
 	if c.Cluster != "" { // servers may need the full time to detect a fault
 		return [][]live.Input{
-			compact(ops, maxIdle), compact(withFaults, maxIdle), compact(withFaults, math.MaxInt64),
+			compact(ops, 0, maxIdle), compact(withFaults, 0, maxIdle), compact(withFaults, 0, math.MaxInt64),
 		}
 	}
 	candidates := [][]live.Input{
-		compact(ops, maxIdle),
-		compact(ops, 0), // the operations may only have overlapped because of load or a pause
-		compact(withFaults, maxIdle),
+		compact(ops, 0, maxIdle),
+		compact(ops, 0, 0), // the operations may only have overlapped because of load or a pause
+		compact(withFaults, 0, maxIdle),
 	}
 	if len(ops) > maxRacing {
 		return slices.Insert(candidates, 0, serialize(ops, 10*time.Millisecond+4*c.Latency))
 	}
 	return candidates
 }
+
+// spreadTime is the idle time that lets the effects of an input spread.
+func spreadTime(c live.Config) time.Duration { return 100*time.Millisecond + 4*c.Latency }
 
 // maxRacing is the number of operations that suffices for most races. A longer excerpt more likely
 // depends on the order of its operations.
@@ -92,25 +95,34 @@ func serialize(ops []live.Input, gap time.Duration) []live.Input {
 
 func ends(in live.Input) bool { return isFault(in) && in.Fault != live.Crash }
 
-// compact moves inputs to the start of a run, and limits the time between consecutive beginnings
+// compact moves the first input to a start time, and limits the time between consecutive beginnings
 // and ends. It keeps their order.
-func compact(inputs []live.Input, maxIdle time.Duration) []live.Input {
+func compact(inputs []live.Input, start, maxIdle time.Duration) []live.Input {
 	inputs = slices.Clone(inputs)
-	var times []*time.Duration
-	for i := range inputs {
-		in := &inputs[i]
-		times = append(times, &in.At)
-		if ends(*in) {
-			in.Until = max(in.Until, in.At+1) // a late fault may have begun after its planned end
-			times = append(times, &in.Until)
+	for i, in := range inputs {
+		if ends(in) {
+			inputs[i].Until = max(in.Until, in.At+1) // a late fault may have begun after its planned end
 		}
 	}
-	slices.SortStableFunc(times, func(a, b *time.Duration) int { return cmp.Compare(*a, *b) })
-	previous, now := *times[0], time.Duration(0)
+	times := moments(inputs)
+	previous, now := *times[0], start
 	for _, at := range times {
 		now += min(*at-previous, maxIdle)
 		previous, *at = *at, now
 	}
 	live.SortInputs(inputs)
 	return inputs
+}
+
+// moments returns the beginnings and ends of inputs, in order.
+func moments(inputs []live.Input) (times []*time.Duration) {
+	for i := range inputs {
+		in := &inputs[i]
+		times = append(times, &in.At)
+		if ends(*in) {
+			times = append(times, &in.Until)
+		}
+	}
+	slices.SortStableFunc(times, func(a, b *time.Duration) int { return cmp.Compare(*a, *b) })
+	return times
 }

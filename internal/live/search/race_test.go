@@ -177,7 +177,7 @@ func TestCompactKeepsOrder(t *testing.T) {
 	got := compact([]live.Input{
 		{At: 100, Fault: live.Pause, Until: 500}, {At: 900, Fault: live.Crash},
 		{At: 300, Op: op}, {At: 302, Op: op},
-	}, 10)
+	}, 0, 10)
 	var times []time.Duration
 	for _, in := range got {
 		times = append(times, in.At, in.Until)

@@ -35,6 +35,10 @@ type reducer struct {
 	flaky   bool           // a candidate has failed and then passed
 	broken  bool           // a run has ended with a live.NodeError
 	err     error
+
+	work     uint64 // of all candidates
+	credit   int64  // the work that variants may still use; negative after an expensive one
+	variants uint64 // drawn so far
 }
 
 func (e *Engine) newReducer(ctx context.Context, f *Failure, t *live.Trace) *reducer {
@@ -48,7 +52,7 @@ func (e *Engine) newReducer(ctx context.Context, f *Failure, t *live.Trace) *red
 func (r *reducer) attempt(inputs []live.Input, mode live.Mode, runs int) bool {
 	key := []byte(mode)
 	for _, in := range inputs {
-		key = fmt.Appendln(key, in.ID, in.At, in.Until)
+		key = fmt.Appendln(key, in.ID, in.At, in.Until, in.Node, in.From, in.To, in.Aim)
 	}
 	for r.err == nil && r.tried[string(key)] < runs {
 		r.tried[string(key)]++
@@ -141,6 +145,7 @@ func (r *reducer) run(inputs []live.Input, mode live.Mode, script live.Script) *
 		return nil
 	}
 	r.failure.Runs++
+	r.work += t.Stats.Work
 	if reproduces(r.best, t) && (r.exit == nil || r.exit.Matches(t.Violation.Exit)) {
 		return t
 	}

@@ -32,6 +32,7 @@ type backend struct {
 	properties *properties
 	booted     bool
 	faulted    bool // a fault has begun
+	work       uint64
 
 	missing      []missingFeature // in the order of the first requests
 	exitSuspects []string         // of the latest exit
@@ -255,6 +256,9 @@ func (b *backend) advance(deadline time.Duration, done func() bool) {
 
 func (b *backend) Now() time.Duration     { return b.net.Now }
 func (b *backend) Stderr(node int) string { return b.hosts[node].log.String() }
+
+// Work implements live.WorkMeter.
+func (b *backend) Work() uint64 { return b.work }
 
 // Finish implements live.Simulator.
 func (b *backend) Finish() {

@@ -114,7 +114,9 @@ func (b *backend) logOf(h *host) io.Writer {
 // step runs a process until it blocks.
 func (b *backend) step(p *process) {
 	p.Skew = p.host.offset + p.host.skew
-	for _, out := range p.Step(b.Now()) {
+	outputs := p.Step(b.Now())
+	b.work += p.Work()
+	for _, out := range outputs {
 		if out.Kind == live.Exited || out.Kind == live.Broken {
 			p.status = string(out.Data)
 			b.end(p)

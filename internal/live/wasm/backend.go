@@ -13,6 +13,7 @@ type backend struct {
 	program *Program
 	config  live.Config
 	now     time.Duration
+	work    uint64
 	nodes   []node
 	outputs []live.Output
 }
@@ -61,6 +62,7 @@ func (b *backend) Next(deadline time.Duration) (live.Output, bool) {
 			return live.Output{}, false
 		}
 		b.outputs = b.nodes[next].Step(b.now)
+		b.work += b.nodes[next].Work()
 	}
 	out := b.outputs[0]
 	b.outputs = b.outputs[1:]
@@ -68,6 +70,9 @@ func (b *backend) Next(deadline time.Duration) (live.Output, bool) {
 }
 
 func (b *backend) Now() time.Duration { return b.now }
+
+// Work implements live.WorkMeter.
+func (b *backend) Work() uint64 { return b.work }
 
 func (b *backend) Stderr(i int) string {
 	if hint := b.program.Hint(); hint != "" {

@@ -85,6 +85,7 @@ type instance struct {
 	yields int // calls of sched_yield since it last blocked
 	budget uint64
 	fuel   api.MutableGlobal
+	burned uint64 // the result of Machine.Work
 	yield  func(struct{}) bool
 	resume func() (struct{}, bool)
 	stop   func()
@@ -129,6 +130,7 @@ func (p *Program) instantiate(ctx context.Context, process Process) *instance {
 			in.fuel = module.ExportedGlobal(fuelExport).(api.MutableGlobal)
 			in.fuel.Set(in.budget)
 			_, err = module.ExportedFunction("_start").Call(ctx)
+			in.burned = in.budget - in.fuel.Get()
 			if in.spinning {
 				in.abort(fmt.Errorf("polled the clock for %v: a busy loop starves the other "+
 					"goroutines in the simulator, so add a sleep to it%s", in.MaxSpin, stackOf(err)))
@@ -192,6 +194,7 @@ func (in *instance) suspend() {
 
 // block is suspend for an idle instance.
 func (in *instance) block() {
+	in.burned = in.budget - in.fuel.Get()
 	in.suspend()
 	in.fuel.Set(in.budget)
 	in.yields = 0

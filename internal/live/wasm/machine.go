@@ -74,7 +74,7 @@ func (m *Machine) Due() time.Duration {
 
 // Step runs the machine at a virtual time until it blocks, and returns its output.
 func (m *Machine) Step(now time.Duration) []live.Output {
-	m.now, m.outputs, m.written = now, nil, 0
+	m.now, m.outputs, m.written, m.burned = now, nil, 0, 0
 	_, running := m.resume()
 	if m.err != nil {
 		m.Close()
@@ -86,6 +86,10 @@ func (m *Machine) Step(now time.Duration) []live.Output {
 	}
 	return m.outputs
 }
+
+// Work returns the loop iterations since the machine was last idle, if its latest step has left it
+// idle or ended it. Otherwise it returns 0, so the sum over all steps counts each iteration once.
+func (m *Machine) Work() uint64 { return m.burned }
 
 // Aborted reports whether the machine has exceeded a limit of Molly, as opposed to breaking the protocol.
 func (m *Machine) Aborted() bool { return m.err != nil }

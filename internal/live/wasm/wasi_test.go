@@ -11,7 +11,8 @@ import (
 
 type noFuel struct{ api.MutableGlobal }
 
-func (noFuel) Set(uint64) {}
+func (noFuel) Set(uint64)  {}
+func (noFuel) Get() uint64 { return 0 }
 
 // Each poll starts at 5 s, and has one subscription.
 func TestPoll(t *testing.T) {

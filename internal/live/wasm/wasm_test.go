@@ -45,6 +45,7 @@ func TestPrograms(t *testing.T) {
 
 	t.Run("one seed gives one trace", func(t *testing.T) {
 		var first []byte
+		var work uint64
 		c := program("g-set", "correct") // its messages depend on map order
 		for i := range volume.Of(3, 100) {
 			tr, err := live.Run(t.Context(), p.Open, c, plan.Inputs(c), nil)
@@ -52,9 +53,12 @@ func TestPrograms(t *testing.T) {
 				t.Fatal(tr, err)
 			}
 			if text, _ := tr.Encode(); i == 0 {
-				first = text
+				first, work = text, tr.Stats.Work
 			} else if !bytes.Equal(text, first) {
 				t.Fatalf("run %d differs", i)
+			}
+			if work == 0 || tr.Stats.Work != work {
+				t.Fatalf("run %d: work %d, want the same positive work as the first run, %d", i, tr.Stats.Work, work)
 			}
 		}
 	})
