@@ -60,6 +60,7 @@ func TestRanks(t *testing.T) {
 	}{
 		{name: "numbered attempts", source: attempts, verdict: Proved, recovery: 4},
 		{name: "dead votes", source: guarded, verdict: Proved, recovery: 5},
+		{name: "a current vote", source: guarded + `never("voted") :- term(N, T), voted(N, T);`, verdict: Counterexample},
 		{name: "an unread history", source: attempts + `ghost tried; tried(C, K) :- attempt(C, K);`, verdict: Proved, recovery: 4},
 		{
 			name: "a violation after many values", verdict: Counterexample,

@@ -1,6 +1,6 @@
 package mutation
 
-const counterTests = "./verify/prove -run Ranks|CapsUntilEFF|LimitATime"
+const counterTests = "./verify/prove -run ^TestRanks$|^TestCapsUntilEFF|LimitATime|OfRanks"
 
 // counters has bugs in the trusted parts of ranks, dead tuples and caps that end at EFF.
 var counters = []mutant{
