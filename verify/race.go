@@ -14,16 +14,11 @@ import (
 const (
 	// headStart is the work that the symbolic search does alone. It decides most problems within that.
 	headStart = meter.Second / 4
-	// IC3 starts earlier if the remaining rounds are expected to take more than longSearch. redlock then
-	// takes 0.08 instead of 0.32.
-	longSearch = meter.Second
 	// The proof may do proofAllowance work, plus one part in proofShare of the symbolic search's expected work.
 	// That of elr needs about 7. It loses on agreement/raft with four terms and 22 rounds, where it gets 11
 	// beside the 21 of the symbolic search.
 	proofAllowance = 7 * meter.Second
 	proofShare     = 6
-	// With a proof, IC3 rarely loses. With equal turns, tcc with 1,800 rounds takes 2.2 instead of 1.6.
-	provedTurns = 4
 	// proofLead is how far the proof, which has the second core, may be ahead of its turns.
 	proofLead = meter.Second / 4
 	// The symbolic search waits for IC3 for one part in yieldShare of the work that it still needs.
@@ -147,7 +142,7 @@ func (r *race) observe(e Event) {
 func (r *race) advance(ctx context.Context, work meter.Work) {
 	r.work += work
 	r.expected = max(r.expected, r.work+r.ahead)
-	if r.work >= headStart || r.ahead >= longSearch || r.even {
+	if r.work >= headStart || r.even {
 		r.admitRivals(ctx, r.work)
 	}
 	meter.Charge(ctx, work)
@@ -195,10 +190,8 @@ func (r *race) proofTurn() meter.Work {
 	switch {
 	case r.enumeration == searching:
 		return 0
-	case r.proof == searching && (r.even || r.proofWork <= allowance):
+	case r.proof == proved, r.proof == searching && (r.even || r.proofWork <= allowance):
 		return r.turn
-	case r.proof == proved:
-		return provedTurns * r.turn
 	}
 	return 0
 }

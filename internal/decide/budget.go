@@ -49,8 +49,8 @@ func (b *budget) hard() bool { return b.exact > opening }
 // slow reports whether the exact searches have had the work in which they decide most problems.
 func (b *budget) slow() bool { return b.exact > b.effort/slowPart }
 
-// left returns the work for the searches after the turns.
-func (b *budget) left() meter.Work { return left(b.effort, b.spent) }
+// left returns the work for the searches after the turns, apart from [OneMoreNodeWork].
+func (b *budget) left() meter.Work { return max(b.effort*3/2-2*b.effort/sparePart-b.spent, 0) }
 
 // until returns a context that ends with the first work after which a condition holds.
 func until(parent context.Context, needless func() bool) (context.Context, context.CancelFunc) {
@@ -67,19 +67,14 @@ func workOf(effort int) meter.Work {
 	return meter.Work(min(cmp.Or(effort, DefaultEffort), MaxEffort)) * meter.Second
 }
 
-// left returns the work that remains after some was spent, apart from [OneMoreNodeWork].
-func left(effort, spent meter.Work) meter.Work {
-	return max(effort*3/2-2*effort/sparePart-spent, 0)
-}
-
 // WarningsWork returns the work for the warnings about an answer or, if that is nil, about another pass with some
 // effort.
 func WarningsWork(a *Answer, effort int) meter.Work {
 	if a == nil {
 		return workOf(effort) / warningsPart
 	}
-	work := workOf(a.Effort)
-	return min(work/warningsPart, left(work, a.spent))
+	b := budget{effort: workOf(a.Effort), spent: a.spent}
+	return min(b.effort/warningsPart, b.left())
 }
 
 // OneMoreNodeWork returns the work for the search with one more node that follows a pass.

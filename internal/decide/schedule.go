@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"slices"
 	"time"
 
 	"molly/internal/base/meter"
@@ -29,7 +30,6 @@ type scheduler struct {
 	work    map[search]*meter.Work
 	active  map[search]bool   // those that have not ended
 	awaited map[search]search // the proof for whose end a search for scopes waits, if any
-	begun   bool              // some search has had a turn
 	timed   bool              // the context has a deadline
 	start   time.Time
 	early   *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
@@ -41,7 +41,7 @@ type engine struct {
 	applies  bool
 	run      func(context.Context)
 	share    func() meter.Work // the length of its next turn
-	needless func() bool       // ends it early; may be nil
+	needless func() bool       // ends it early
 	account  *meter.Work       // counts its work
 }
 
@@ -73,7 +73,7 @@ func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) 
 		}
 	}
 	meter.Interleave(s.status.publishingShare(ctx, s.budget), tasks...)
-	if !s.begun { // the context had ended, and the first search reports that limit
+	if s.active[s.running[0].name] { // the context had ended before its first turn, and it reports that limit
 		tasks[0].Run(ctx)
 	}
 	s.known.endTurns(cmp.Or(context.Cause(ctx), meter.ErrExhausted))
@@ -81,20 +81,16 @@ func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) 
 
 // run runs one search, and reports whether the others are now unnecessary.
 func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
-	s.begun = true
 	ctx = meter.Counting(meter.Counting(ctx, e.account), s.work[e.name])
 	if e.name != boundedSearch {
 		limited, cancel := s.budget.turns.Limit(ctx)
 		defer cancel()
 		ctx = limited
 	}
-	if e.needless != nil {
+	if !e.needless() {
 		needed, cancel := until(ctx, e.needless)
 		defer cancel()
-		ctx = needed
-	}
-	if e.needless == nil || !e.needless() {
-		traced, end := worktrace.Begin(ctx, string(e.name))
+		traced, end := worktrace.Begin(needed, string(e.name))
 		e.run(traced)
 		end()
 	}
@@ -106,28 +102,20 @@ func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
 
 // exactSearchesRun reports whether a search that can support a pass under open bounds is active.
 func (s *scheduler) exactSearchesRun() bool {
-	for _, e := range s.running {
-		if e.account == &s.budget.exact && s.active[e.name] {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.running, func(e engine) bool { return e.account == &s.budget.exact && s.active[e.name] })
 }
 
-// forecast returns the work that a search can still expect.
-func (s *scheduler) forecast(name search) func() forecast {
+// forecast returns the work that a search with some share can still expect.
+func (s *scheduler) forecast(share func() meter.Work) func() forecast {
 	return func() forecast {
-		var own, all meter.Work
+		var all meter.Work
 		for _, e := range s.running {
 			if s.active[e.name] {
 				all += e.share()
 			}
-			if e.name == name {
-				own = e.share()
-			}
 		}
 		left := s.budget.turns.Left()
-		f := forecast{likely: left / max(all, 1) * own, most: math.MaxInt64}
+		f := forecast{likely: left / max(all, 1) * share(), most: math.MaxInt64}
 		if s.budget.hard() && s.guide.applies() { // they can use what this search leaves
 			f.most = max(f.likely, left/2)
 		}
@@ -146,10 +134,10 @@ func (s *scheduler) searchGiven(ctx context.Context) {
 	searchGiven(ctx, s.problem, s.known, overdue)
 }
 
-func (s *scheduler) deepen(ctx context.Context) { s.deepening.run(ctx, s.forecast(wholeDeepening)) }
+func (s *scheduler) deepen(ctx context.Context) { s.deepening.run(ctx, s.forecast(s.deepeningShare)) }
 
 func (s *scheduler) deepenSafety(ctx context.Context) {
-	deepenSafety(ctx, s.problem, s.known, s.forecast(safetyDeepening))
+	deepenSafety(ctx, s.problem, s.known, s.forecast(s.substituteShare))
 }
 
 func (s *scheduler) proveSafety(ctx context.Context) {
@@ -159,9 +147,9 @@ func (s *scheduler) proveSafety(ctx context.Context) {
 
 // proveScopes returns a search for scopes. If it finds no value to limit, it tries again after each proof that is
 // still active, because that may fail on a value that a cap can limit.
-func (s *scheduler) proveScopes(name search) func(context.Context) {
+func (s *scheduler) proveScopes(name search, share func() meter.Work) func(context.Context) {
 	return func(ctx context.Context) {
-		prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(name)}
+		prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(share)}
 		prover.brief, prover.progress = s.budget.effort/partialPart, name == recoveryScopes
 		limited := prover.run(ctx)
 		for _, proof := range []search{wholeProof, safetyProof} {
@@ -178,22 +166,17 @@ func (s *scheduler) searchDeep(ctx context.Context) {
 	searchDeep(ctx, s.problem, s.known, s.deepening.last)
 }
 
-func (s *scheduler) searchGuided(ctx context.Context) {
-	if s.guide.run(ctx) {
-		s.awaitRivals(ctx)
-	}
-}
+func (s *scheduler) searchGuided(ctx context.Context) { s.sample(ctx, s.guide.run) }
 
 func (s *scheduler) searchRandomly(ctx context.Context) {
-	if newSimulation(s.problem, s.known).run(ctx) {
-		s.awaitRivals(ctx)
-	}
+	s.sample(ctx, newSimulation(s.problem, s.known).run)
 }
 
-// awaitRivals follows the counterexample of a run. It gives the exact searches a little longer to find a minimal one.
-func (s *scheduler) awaitRivals(ctx context.Context) {
+// sample searches runs. If it finds a counterexample, it gives the exact searches a little longer for a minimal one.
+func (s *scheduler) sample(ctx context.Context, search func(context.Context) (found bool)) {
+	found := search(ctx)
 	switch {
-	case s.known.decided():
+	case !found, s.known.decided():
 	case s.problem.open():
 		s.budget.turns.Lower(s.budget.effort/gracePart - s.budget.exact)
 	case s.known.limit == nil: // the exact search may continue until a timeout, which leaves no time to shrink
