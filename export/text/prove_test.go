@@ -31,6 +31,16 @@ func TestPartialProof(t *testing.T) {
 	}
 }
 
+func TestARecoveryTimeWithoutAWitnessIsAnUpperBound(t *testing.T) {
+	g := &golden{T: t}
+	s := g.written(guardedCounter+`transient n;`, failure.Spec{EOT: 3}, "a")
+	r := &prove.Result{Verdict: prove.Proved, Recovery: 3, Invariant: &prove.Invariant{}}
+	g.do(text.Prove(g, text.Style{}, s, text.Proof{Result: r}))
+	if got := g.String(); !strings.Contains(got, "upper bound") || strings.Contains(got, "least") {
+		t.Errorf("the recovery time is not called an upper bound in:\n%s", got)
+	}
+}
+
 func TestNoLemmasYieldsToGrowingCounter(t *testing.T) {
 	for _, growing := range [][]string{nil, {"n"}} {
 		g := &golden{T: t}

@@ -299,7 +299,7 @@ func (s *system) dropOld(round *eval.Round, next []eval.Conditional) []eval.Cond
 	}
 	c := s.Circuit
 	next = eval.Unite(c, slices.Concat(next, s.proposeMarks(next)))
-	kept := slices.Clone(next)
+	kept, marks := slices.Clone(next), tuplesOf(next, s.isMark)
 	for i, f := range next {
 		set, isSet := s.old.sets[f.Relation]
 		if s.isMark(f.Relation) { // a mark below another is dropped like an old tuple
@@ -308,7 +308,7 @@ func (s *system) dropOld(round *eval.Round, next []eval.Conditional) []eval.Cond
 		if isSet {
 			above := func(n int64) bool { return n > f.Args[set.index].Number() }
 			mark := column{s.old.marks[s.ranksOf(set.column)], 1}
-			kept[i].Lit = c.And(f.Lit, s.someValue(next, f.Args[0], above, mark).Not())
+			kept[i].Lit = c.And(f.Lit, s.someValue(marks, f.Args[0], above, mark).Not())
 		}
 	}
 	return eval.Unite(c, kept)
@@ -317,19 +317,26 @@ func (s *system) dropOld(round *eval.Round, next []eval.Conditional) []eval.Cond
 // proposeMarks returns a mark for the least value that each node has in the columns of [Ranking.Marks].
 func (s *system) proposeMarks(next []eval.Conditional) (marks []eval.Conditional) {
 	for _, k := range s.ranked {
-		for _, f := range next {
+		guards := tuplesOf(next, func(id datalog.RelID) bool {
+			return slices.ContainsFunc(s.old.guards[k], func(c column) bool { return c.relation == id })
+		})
+		for _, f := range guards {
 			for _, guard := range s.old.guards[k] {
 				if f.Relation != guard.relation {
 					continue
 				}
 				node, value := f.Args[0], f.Args[guard.index]
 				below := func(n int64) bool { return n < value.Number() }
-				least := s.Circuit.And(f.Lit, s.someValue(next, node, below, s.old.guards[k]...).Not())
+				least := s.Circuit.And(f.Lit, s.someValue(guards, node, below, s.old.guards[k]...).Not())
 				marks = append(marks, eval.Conditional{Relation: s.old.marks[k], Args: []datalog.Value{node, value}, Lit: least})
 			}
 		}
 	}
 	return marks
+}
+
+func tuplesOf(tuples []eval.Conditional, selected func(datalog.RelID) bool) []eval.Conditional {
+	return slices.DeleteFunc(slices.Clone(tuples), func(f eval.Conditional) bool { return !selected(f.Relation) })
 }
 
 // someValue returns the condition that a node has a value that passes a test in one of some columns.

@@ -193,7 +193,7 @@ func (x *image) follow(t *testing.T) (difference string, err error) {
 func rankedModel(t *testing.T, p *datalog.Program, o Options, gap int64) *model {
 	o.MaxValues, o.rankings = math.MaxInt16, []Ranking{{Counter: "term/2", Gap: gap}}
 	x := &rankSearch{program: p, options: o}
-	if err := x.guessDead(); errors.As(err, new(noRanks)) {
+	if err := x.guessDead(t.Context()); errors.As(err, new(noRanks)) {
 		return nil
 	}
 	m, err := newModel(p, x.options)

@@ -13,6 +13,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/eval"
+	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/dev/pairs"
 	"molly/internal/dev/randprog"
@@ -50,12 +51,25 @@ func wantFeatures(t *testing.T, programs int, counts map[string]int, more ...str
 	}
 }
 
+// A generator returns a random problem with its source.
+type generator func(t testing.TB, seed int) (string, *dedalus.Program, Options)
+
 func countingProblem(t testing.TB, seed int) (string, *dedalus.Program, Options) {
 	source := randprog.Counting(rand.New(rand.NewPCG(30, uint64(seed))))
 	p := parse(t, source)
 	o := optionsOfDirective(t, p)
 	o.Settle = o.Spec.CrashUntil == 0
 	return source, p, o
+}
+
+// underPairs replaces the failure model of each counting problem by the next of a list.
+func underPairs(specs []failure.Spec) generator {
+	return func(t testing.TB, seed int) (string, *dedalus.Program, Options) {
+		source, p, o := countingProblem(t, seed)
+		o.Spec = specs[seed*37%len(specs)] // a short test then has several networks too
+		o.Settle = o.Spec.CrashUntil == 0
+		return fmt.Sprintf("%s\n// under %v", source, o.Spec), p, o
+	}
 }
 
 // randomRuns returns some judged runs. It omits those with an error.
@@ -127,10 +141,10 @@ func refutation(t testing.TB, p *datalog.Program, o Options, recovery, seed int)
 }
 
 // checkRanks counts the results of ranks on some programs. It lowers each recovery time by slack.
-func checkRanks(t *testing.T, first, count, slack int, report func(string)) map[string]int {
+func checkRanks(t *testing.T, generate generator, first, count, slack int, report func(string)) map[string]int {
 	counts := map[string]int{}
 	for seed := first; seed < first+count; seed++ {
-		source, p, o := countingProblem(t, seed)
+		source, p, o := generate(t, seed)
 		o.skipProbe = seed%4 != 0 // it takes longer than most of these proofs
 		r := decideByRanks(t, p.Datalog(), o, "term/2", meter.Second/4)
 		if r == nil {
@@ -164,7 +178,7 @@ func checkRanks(t *testing.T, first, count, slack int, report func(string)) map[
 
 func TestLawNoRunContradictsRanks(t *testing.T) {
 	count := cmp.Or(*programs, volume.Tiered(4, programsForCountingFeatures, 2000))
-	counts := checkRanks(t, *firstSeed, count, 0, func(problem string) { t.Error(problem) })
+	counts := checkRanks(t, countingProblem, *firstSeed, count, 0, func(problem string) { t.Error(problem) })
 	t.Log(count, "programs:", counts)
 	if counts["proved"] < max(count/10, 1) {
 		t.Errorf("ranks proved %d of %d programs, want at least a tenth", counts["proved"], count)
@@ -175,7 +189,7 @@ func TestLawNoRunContradictsRanks(t *testing.T) {
 func TestLawNoRunContradictsRanksCanFail(t *testing.T) {
 	tier.Slow(t, "several proofs")
 	failures := 0
-	checkRanks(t, 0, 16, 1, func(string) { failures++ })
+	checkRanks(t, countingProblem, 0, 16, 1, func(string) { failures++ })
 	if failures == 0 {
 		t.Error("the law accepts every recovery time although each is 1 too short")
 	}
@@ -209,6 +223,19 @@ func TestLawRanksAgreeUnderEveryPairOfSettings(t *testing.T) {
 	}
 }
 
+// The same holds for random programs, and for caps that end at EFF.
+func TestLawCountersUnderPairsOfSettings(t *testing.T) {
+	tier.Slow(t, "many proofs")
+	count, generate := cmp.Or(*programs, volume.Tiered(24, 48, 2000)), underPairs(pairs.Specs(t))
+	fail := func(problem string) { t.Error(problem) }
+	ranked := checkRanks(t, generate, *firstSeed, count, 0, fail)
+	capped := checkCapsUntilEFF(t, generate, *firstSeed, count, 0, fail)
+	t.Log(count, "programs; ranks:", ranked, "caps:", capped)
+	if ranked["proved"] < count/20 || capped["proved"] < count/20 {
+		t.Errorf("ranks proved %d and caps %d of %d programs, want at least a twentieth", ranked["proved"], capped["proved"], count)
+	}
+}
+
 // highestTermBefore returns the largest value that a round before EFF holds or stores in term.
 func highestTermBefore(run *eval.Run, eff int) (highest int64) {
 	for time := 1; time <= eff; time++ {
@@ -221,10 +248,10 @@ func highestTermBefore(run *eval.Run, eff int) (highest int64) {
 
 // checkCapsUntilEFF proves some programs under a cap, and looks for late violations among the runs that obey it
 // before EFF. It lowers each recovery time by slack.
-func checkCapsUntilEFF(t *testing.T, first, count, slack int, report func(string)) map[string]int {
+func checkCapsUntilEFF(t *testing.T, generate generator, first, count, slack int, report func(string)) map[string]int {
 	counts := map[string]int{}
 	for seed := first; seed < first+count; seed++ {
-		source, p, o := countingProblem(t, seed)
+		source, p, o := generate(t, seed)
 		o.Caps = Caps{"term": int64(2 + seed%2)}
 		r, err := decideRules(t, p.Datalog(), o, onlyCircuit, meter.Second/8)
 		if errors.As(err, new(*verify.InternalError)) {
@@ -258,7 +285,7 @@ func checkCapsUntilEFF(t *testing.T, first, count, slack int, report func(string
 
 func TestLawCapsUntilEFF(t *testing.T) {
 	count := cmp.Or(*programs, volume.Tiered(8, 100, 2000))
-	counts := checkCapsUntilEFF(t, *firstSeed, count, 0, func(problem string) { t.Error(problem) })
+	counts := checkCapsUntilEFF(t, countingProblem, *firstSeed, count, 0, func(problem string) { t.Error(problem) })
 	t.Log(count, "programs:", counts)
 	if counts["proved"] < max(count/20, 1) || counts["runs beyond the cap"] == 0 {
 		t.Errorf("%d programs gave %v, want a twentieth proved, and runs beyond their caps", count, counts)
@@ -268,7 +295,7 @@ func TestLawCapsUntilEFF(t *testing.T) {
 func TestLawCapsUntilEFFCanFail(t *testing.T) {
 	tier.Slow(t, "several proofs")
 	failures := 0
-	checkCapsUntilEFF(t, 0, 24, 1, func(string) { failures++ })
+	checkCapsUntilEFF(t, countingProblem, 0, 24, 1, func(string) { failures++ })
 	if failures == 0 {
 		t.Error("the law accepts every recovery time although each is 1 too short")
 	}

@@ -18,8 +18,11 @@ import (
 // chooses the rankings. A wrong choice cannot cause a wrong proof.
 
 // rankWork is the work for all attempts with ranks, unless the caller has a deadline and no other limit. An election of
-// three nodes with priorities needs 1.6 units, and a proof that is still open after that rarely ends.
+// three nodes with priorities needs 1.6 units. The limit leaves room for a slightly larger spec.
 const rankWork = 5 * meter.Second
+
+// ruleWork is the work of finding the lookups and the marks of one set, for each rule of the program.
+const ruleWork = 100
 
 var (
 	errEndless    = errors.New("recovery may take longer the larger they get")
@@ -111,7 +114,7 @@ func (r *Result) proveParts(ctx context.Context, p *datalog.Program, o Options, 
 func (x *rankSearch) run(ctx context.Context, growth *UnsupportedError) (*Result, error) {
 	r, err := &Result{Verdict: Unknown}, error(growth)
 	for err != nil && ctx.Err() == nil {
-		err = x.refine(err)
+		err = x.refine(ctx, err)
 		if err != nil {
 			break
 		}
@@ -122,7 +125,7 @@ func (x *rankSearch) run(ctx context.Context, growth *UnsupportedError) (*Result
 }
 
 // refine changes the rankings after a failed attempt. It returns an error if none are left to try.
-func (x *rankSearch) refine(failure error) error {
+func (x *rankSearch) refine(ctx context.Context, failure error) error {
 	o := &x.options
 	growth, isGrowth := errors.AsType[*UnsupportedError](failure)
 	alive, isAlive := errors.AsType[*aliveError](failure)
@@ -140,7 +143,7 @@ func (x *rankSearch) refine(failure error) error {
 		counter := Ranking{Counter: growth.counter.name(growth.model.program), Gap: 1}
 		o.rankings = append(slices.Clone(o.rankings), counter)
 	}
-	return x.guessDead()
+	return x.guessDead(ctx)
 }
 
 // widenGaps keeps the differences exact that one round can bridge, after the order alone was not enough.
@@ -163,7 +166,7 @@ func (x *rankSearch) widenGaps(failure error) error {
 }
 
 // guessDead drops the old tuples of each stored set that rules only look up beside another stored value of its node.
-func (x *rankSearch) guessDead() error {
+func (x *rankSearch) guessDead(ctx context.Context) error {
 	rankings := slices.Clone(x.options.rankings)
 	for i := range rankings {
 		rankings[i].Dead, rankings[i].Marks = nil, nil
@@ -179,6 +182,10 @@ func (x *rankSearch) guessDead() error {
 			name := c.name(m.program)
 			if !m.relevant[c.relation] || !persists(m.program, c.relation) || slices.Contains(x.alive, name) {
 				continue
+			}
+			meter.Charge(ctx, ruleWork*meter.Work(len(m.program.Rules)))
+			if err := context.Cause(ctx); err != nil {
+				return err
 			}
 			old := m.findLookups(append(dead, c))
 			if old == nil || m.guessMarks(old, name) == nil {

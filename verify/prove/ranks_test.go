@@ -1,9 +1,12 @@
 package prove
 
 import (
+	"context"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
@@ -126,6 +129,37 @@ func TestRanksProveSafetyIfProgressIsOpen(t *testing.T) {
 	err := r.searchRanks(t.Context(), p.Datalog(), growth)
 	if proved := r.ProvedInvariants(); err == nil || len(proved) != 1 {
 		t.Errorf("searchRanks proves %q with the error %v, want only the never invariant and an error", proved, err)
+	}
+}
+
+func TestRanksNameTheLimitThatEndsThem(t *testing.T) {
+	tier.Slow(t, "a large circuit")
+	wide := attempts + `persistent seen; may seen(N, I) :- slot(N, I); never("unknown") :- seen(N, I), notin slot(N, I);`
+	for i := range largeState {
+		wide += fmt.Sprintf(`slot("a", %d)@1..;`, i)
+	}
+	exhausted, cancel := meter.WithLimit(t.Context(), 1)
+	defer cancel()
+	expired, cancel := context.WithDeadline(t.Context(), time.Time{})
+	defer cancel()
+	for _, c := range []struct {
+		ctx              context.Context
+		source, obstacle string
+	}{
+		{exhausted, attempts, "there are still too many states"},
+		{expired, attempts, "the time ran out"},
+		{t.Context(), wide, "a state still has over 1000 bits"},
+	} {
+		p, o := problem(t, c.source, "nodes=a,b")
+		o.skipProbe = true
+		r := &Result{Verdict: Unknown, Options: o}
+		growth := withModel(p.Datalog(), o, func(m *model) error {
+			counter, _ := parseColumn(m.program, "attempt/2")
+			return m.growing([]column{counter}, "grow")
+		})
+		if err := r.searchRanks(c.ctx, p.Datalog(), growth); err == nil || !strings.HasPrefix(r.NoRanks, c.obstacle) {
+			t.Errorf("searchRanks names the obstacle %q with the error %v, want %q and an error", r.NoRanks, err, c.obstacle)
+		}
 	}
 }
 
