@@ -241,3 +241,19 @@ func TestARuleCanLimitATime(t *testing.T) {
 		}
 	}
 }
+
+// If a counter turns out to grow while the next system is built, the last complete one is searched for a violation.
+func TestAnEarlierSystemIgnoresLaterInputs(t *testing.T) {
+	p, o := problem(t, attempts, "nodes=a,b")
+	must(t, withModel(p.Datalog(), o, func(m *model) error {
+		s, err := m.build(t.Context())
+		must(t, err)
+		for i := range 20 {
+			m.newSystem().input(freeInput, fmt.Sprint("later ", i))
+		}
+		if x := s.prolong(s.survey(t.Context(), nil, false).slowest); x.last == 0 {
+			t.Errorf("the slowest run %v has no violation", x.trace)
+		}
+		return nil
+	}))
+}

@@ -68,6 +68,9 @@ func (b *batch) draw(inputs []input, style int, calm bool) []uint64 {
 	return words
 }
 
+// ownInputs omits the inputs that the model has gained since the system was built.
+func (s *system) ownInputs() []input { return s.inputs[:len(s.Inputs)] }
+
 // horizon estimates how many rounds the protocol needs.
 func (s *system) horizon() int {
 	longest := max(s.lastNamed, s.earliestEnd)
@@ -102,7 +105,7 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 			eff = 1
 		}
 		for time := 1; time <= eff+horizon && b.alive != 0 && ctx.Err() == nil; time++ {
-			words := b.draw(s.inputs, style, time >= eff)
+			words := b.draw(s.ownInputs(), style, time >= eff)
 			if time <= len(prefix) {
 				clear(words)
 				for _, i := range prefix[time-1] {
@@ -185,7 +188,7 @@ func (s *system) samples(ctx context.Context) *ic3.Samples {
 	for style, work := 0, 0; style < 4+set.Novel()/novelPerBatch && work < maxWork && ctx.Err() == nil; style++ {
 		set.Scatter(b.State, b.random)
 		for range rounds {
-			b.inputs = [][]uint64{b.draw(s.inputs, style, style%16 == 3)}
+			b.inputs = [][]uint64{b.draw(s.ownInputs(), style, style%16 == 3)}
 			b.Evaluate(b.inputs[0])
 			if b.Holds(s.escaped) {
 				return set
