@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"molly/internal/base/atomicfile"
 	"molly/protocols"
 )
 
@@ -80,15 +81,15 @@ func writeReadOnly(path string, content []byte) error {
 	}
 	f, err := os.CreateTemp(filepath.Dir(path), ".copy-")
 	if err != nil {
-		return err
+		return atomicfile.Blame(path, err)
 	}
 	defer os.Remove(f.Name())
 	_, err = f.Write(content)
 	if err := cmp.Or(err, f.Chmod(0o444), f.Close()); err != nil {
-		return err
+		return atomicfile.Blame(path, err)
 	}
 	_ = os.Chmod(path, 0o644) // Windows does not replace a read-only file, and usually there is none
-	return os.Rename(f.Name(), path)
+	return atomicfile.Blame(path, os.Rename(f.Name(), path))
 }
 
 // contains reports whether a path is that of a copy.

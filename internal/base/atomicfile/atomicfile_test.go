@@ -145,3 +145,29 @@ func TestReplace(t *testing.T) {
 		t.Error("a file that is not there is replaced")
 	}
 }
+
+func TestErrorsNameTheFinalPath(t *testing.T) {
+	top := t.TempDir()
+	check := func(call string, err error, want string) {
+		t.Helper()
+		var failed *os.PathError
+		if !errors.As(err, &failed) || failed.Path != want {
+			t.Errorf("%s = %v; want an error about %s", call, err, want)
+		}
+	}
+	missing := filepath.Join(top, "missing", "run.pdf")
+	check("Write in a missing directory", Write(missing, nil), missing)
+
+	out := filepath.Join(top, "out")
+	f, err := Create(out, never)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := f.Write("sub/file", nil); err != nil {
+		t.Fatal(err)
+	}
+	check("Folder.Write over a directory", f.Write("sub", nil), filepath.Join(out, "sub"))
+	check("Folder.Write below a file", f.Write("sub/file/x", nil), filepath.Join(out, "sub", "file"))
+	f.Remove()
+	check("Folder.Finish after Remove", f.Finish(), out)
+}

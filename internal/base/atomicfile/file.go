@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 )
@@ -24,7 +25,7 @@ func Writable(path string) error {
 
 // Write writes a temporary file in the same directory and renames it. An existing path that is not
 // a regular file, such as /dev/stdout, is written in place.
-func Write(path string, content []byte) error { return write(path, content, 0o644) }
+func Write(path string, content []byte) error { return Blame(path, write(path, content, 0o644)) }
 
 func write(path string, content []byte, mode os.FileMode) (err error) {
 	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
@@ -59,5 +60,17 @@ func Replace(path string, content []byte) error {
 	if err != nil {
 		return err
 	}
-	return write(real, content, info.Mode().Perm())
+	return Blame(path, write(real, content, info.Mode().Perm()))
+}
+
+// Blame makes the error of an operation on a temporary file name the path that the file stands for.
+// The user has never seen the temporary name. Any other error, or nil, is returned unchanged.
+func Blame(path string, err error) error {
+	switch err := err.(type) {
+	case *fs.PathError:
+		return &fs.PathError{Op: err.Op, Path: path, Err: err.Err}
+	case *os.LinkError:
+		return &fs.PathError{Op: "replace", Path: path, Err: err.Err}
+	}
+	return err
 }

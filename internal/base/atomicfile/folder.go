@@ -68,7 +68,7 @@ func Create(path string, known Known) (*Folder, error) {
 	}
 	temporary, err := os.MkdirTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
 	if err != nil {
-		return nil, err
+		return nil, Blame(path, err)
 	}
 	return &Folder{path: path, temporary: temporary, known: known}, nil
 }
@@ -76,11 +76,12 @@ func Create(path string, known Known) (*Folder, error) {
 // Write adds a file, creating subdirectories as needed.
 func (f *Folder) Write(name string, content []byte) error {
 	path := filepath.Join(f.temporary, filepath.FromSlash(name))
+	final := filepath.Join(f.path, filepath.FromSlash(name))
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return err
+		return Blame(filepath.Dir(final), err)
 	}
 	f.bytes += len(content)
-	return os.WriteFile(path, content, 0o644)
+	return Blame(final, os.WriteFile(path, content, 0o644))
 }
 
 // Bytes returns the number of bytes written.
@@ -92,7 +93,7 @@ func (f *Folder) Remove() { _ = os.RemoveAll(f.temporary) } // best effort
 // Finish renames the directory to its final path.
 func (f *Folder) Finish() error {
 	if err := os.Chmod(f.temporary, 0o755); err != nil {
-		return err
+		return Blame(f.path, err)
 	}
 	if err := Check(f.path, f.known); err != nil { // another process may have written there meanwhile
 		return err
@@ -101,11 +102,12 @@ func (f *Folder) Finish() error {
 	if _, err := os.Lstat(f.path); err == nil {
 		old = f.temporary + ".old"
 		if err := os.Rename(f.path, old); err != nil {
-			return err
+			return Blame(f.path, err)
 		}
 	}
 	if err := os.Rename(f.temporary, f.path); err != nil {
-		if old != "" {
+		err = Blame(f.path, err)
+		if old != "" { // if this fails too, its error tells where the earlier output is
 			err = errors.Join(err, os.Rename(old, f.path))
 		}
 		return err

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -30,7 +31,7 @@ func prepareDirectory(dir string) error {
 	}
 	probe, err := os.CreateTemp(dir, ".molly-*")
 	if err != nil {
-		return fmt.Errorf("cannot create files in %s: %w", dir, err)
+		return fmt.Errorf("cannot create files in %s: %w", dir, errors.Unwrap(err)) // without the probe's name
 	}
 	_ = probe.Close() // nothing was written
 	return os.Remove(probe.Name())
