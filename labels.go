@@ -15,8 +15,10 @@ import (
 
 var (
 	// A comment such as "// label ask=RequestVote(term {term})" stores a label for all figures.
-	labelComment     = lazy.Regexp(`^\s*label\s+("[^"]*"|[^\s=]+)\s*=\s*(.*?)\s*$`)
-	nearLabelComment = lazy.Regexp(`(?i)^[\s/\pZ]*labels?:?[\s\pZ]+[^\s=:]+\s*(=|:.*\{)`)
+	// Pasted text can have no-break spaces, so both patterns accept all Unicode spaces (\pZ).
+	labelComment = lazy.Regexp(
+		`^[\s\pZ]*label[\s\pZ]+("[^"]*"|[^\s\pZ=]+)[\s\pZ]*=[\s\pZ]*(.*?)[\s\pZ]*$`)
+	nearLabelComment = lazy.Regexp(`(?i)^[\s/\pZ]*labels?:?[\s\pZ]+[^\s\pZ=:]+[\s\pZ]*(=|:.*\{)`)
 )
 
 // storedLabel is a comment that is meant as a label.

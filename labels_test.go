@@ -56,6 +56,18 @@ func TestStoredLabels(t *testing.T) {
 	}
 }
 
+func TestNoBreakSpacesSeparateThePartsOfAStoredLabel(t *testing.T) {
+	const spec = "// molly: eot=2 eff=0 crashes=0 nodes=a\ngo(\"a\")@1;\nnever(N) :- go(N);\n"
+	want := map[string]string{"go": "Go"}
+	for _, comment := range []string{"//_label go=Go", "// label_go=Go", "// label go_=_Go_"} {
+		comment = strings.ReplaceAll(comment, "_", "\u00a0")
+		edits, warnings := questionOf(t, spec+comment+"\n").StoredLabels(t.Context())
+		if !maps.Equal(edits.Labels, want) || len(warnings) > 0 {
+			t.Errorf("StoredLabels with %q = %q, %v; want %q and no warning", comment, edits.Labels, warnings, want)
+		}
+	}
+}
+
 // BenchmarkManyRules shows how reading labels and linting timers scale with the number of rules.
 func BenchmarkManyRules(b *testing.B) {
 	for _, n := range []int{200, 2000} {
