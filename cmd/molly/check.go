@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -14,6 +15,9 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 )
+
+// notVerified follows "ok", which a newcomer would otherwise take for a verdict.
+const notVerified = "This checks syntax and types, not invariants. To check those, run molly verify."
 
 func (t *tool) checkCommand() *cobra.Command {
 	var s sources
@@ -59,5 +63,9 @@ func (t *tool) check(s sources, files []string) error {
 	case t.Output.Format == cli.SARIF, t.Counted(exitOK) != exitOK:
 		return nil // the diagnostics are the whole output
 	}
-	return text.Sound(&t.Out, t.style, program.Datalog(), len(found.Warnings()))
+	if err := text.Sound(&t.Out, t.style, program.Datalog(), len(found.Warnings())); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintln(&t.Out, notVerified)
+	return err
 }
