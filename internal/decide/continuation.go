@@ -43,9 +43,9 @@ func (p Problem) subject(r Run) (obligation.Subject, error) {
 	}, nil
 }
 
-// loopSustains reports whether one tuple is violated throughout the loop of a witness. That run is stuck
+// LoopSustains reports whether one tuple is violated throughout the loop of a witness. That run is stuck
 // even if the loop needs inputs. In contrast, a loop whose inputs keep adding tuples to pre is merely late.
-func (p Problem) loopSustains(ctx context.Context, w *prove.Witness) bool {
+func (p Problem) LoopSustains(ctx context.Context, w *prove.Witness) bool {
 	if w.Loop.To == 0 {
 		return false
 	}

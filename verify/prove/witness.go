@@ -54,6 +54,19 @@ func (s *system) lasso(ctx context.Context, x execution, rounds int) execution {
 	for x.last-x.eff < rounds {
 		x.trace, x.last = slices.Concat(x.trace[:x.loop.To-1], body, x.trace[x.loop.To-1:]), x.last+len(body)
 	}
+	return s.looping(x, body)
+}
+
+// looping repeats the body of a loop until the violation, if that remains. Otherwise the last turn could lack
+// an input that has no time left to matter, and the run would seem to recover as it ends.
+func (s *system) looping(x execution, body ic3.Trace) execution {
+	trace := slices.Clone(x.trace[:x.loop.To-1])
+	for len(trace) < x.last {
+		trace = append(trace, body...)
+	}
+	if repeated := s.replay(trace[:x.last], s.violation, false); repeated.last == x.last {
+		x.trace = repeated.trace
+	}
 	return x
 }
 
