@@ -199,6 +199,6 @@ won(N) :- votes(N, K), K > 1;
 won(N)@next :- won(N);
 never(N) :- check(N), notin won(N);`, []string{"a", "b"}, failure.Spec{EOT: 4, EFF: 2},
 	}.violation(t, `never("b")@4`, failure.Omit("a", "b", 1)).Summary
-	wantText(t, s.Cause(), `is given retry(1); cannot send vote to b because retry 1 > 5 is false`,
+	wantText(t, s.Cause(), `is given retry(1); cannot send vote to b because retry (1) > 5 is false`,
 		`cannot store won because the count of vote is 1 and must be more than 1`)
 }

@@ -150,7 +150,7 @@ func marker(step Step) string {
 }
 
 func (t *timeline) notes() (lines []string) {
-	if len(t.Redundant) > 0 {
+	if slices.ContainsFunc(t.Redundant, t.isSurprising) {
 		lines = append(lines, "Note: this violation also occurs without "+failure.Names(t.Redundant)+".")
 	}
 	if b, found := t.relevantBatch(); found {
@@ -160,6 +160,16 @@ func (t *timeline) notes() (lines []string) {
 			fmt.Sprintf("The FIFO link from %s to %s does not order messages that arrive in the same round.", b.From, b.To))
 	}
 	return append(lines, wording.Prose{Story: t.told()}.LimitNote()...)
+}
+
+// isSurprising reports whether a reader should know that a fault or input is redundant. An input in the
+// last turn of a loop is redundant only because the run ends before it takes effect.
+func (t *timeline) isSurprising(redundant failure.Fault) bool {
+	loop := t.told().Loop
+	if loop == nil || redundant.Kind != failure.Input {
+		return true
+	}
+	return redundant.Time <= t.told().Violated.Time-loop.Period
 }
 
 // relevantBatch picks a pair of FIFO messages that arrive together by the time of the violation,
@@ -201,7 +211,7 @@ func (t *timeline) describe(step Step) string {
 		return t.describeFault(step) + t.effects(step)
 	}
 	if step.Kind == StepTimeout {
-		return wording.TimesOut(step.told)
+		return wording.Prose{Story: t.told()}.TimesOut(step.told)
 	}
 	text, premises := t.tuple(step.Tuple), listOf(step.Premises, maxListed)
 	if len(step.Faults) > 0 {

@@ -52,6 +52,11 @@ func (c *checker) step(ctx context.Context, s *story.Step) string {
 		return unless(c.Run.Scenario.Has(s.Faults[0]) && s.Faults[0].Time == s.Time, "it is not in the scenario")
 	}
 	if s.Kind == story.Timeout {
+		for _, view := range s.Timeout().Derives {
+			if view.Time != s.Time || !c.holds(view) {
+				return "a tuple that it derives does not hold"
+			}
+		}
 		return unless(c.expires(s), "no timer that has run for so long expires")
 	}
 	if c.Run.Program().Relations[s.Tuple.Relation].For != "" {
@@ -271,7 +276,7 @@ func (c *checker) ignored(ctx context.Context, s *story.Step) string {
 func (c *checker) expires(s *story.Step) bool {
 	p := c.Run.Program()
 	for id, r := range p.Relations {
-		if r.Purpose != datalog.TimeoutHelper {
+		if r.Purpose != datalog.TimeoutHelper || datalog.RelID(id) != s.Timeout().Timer {
 			continue
 		}
 		for _, f := range c.Run.At(datalog.RelID(id), s.Time) {

@@ -64,3 +64,13 @@ func guardedProtocol(seed uint64) *program {
 	}
 	return programOf(spec, without(lines, []string{""})...)
 }
+
+// In these programs, an input recurs in a loop of which a figure shows only the first turn.
+func TestFiguresNameTheInputsOfLaterTurns(t *testing.T) {
+	tier.Slow(t, "draws each program")
+	for _, seed := range []uint64{211, 340} {
+		for _, v := range Causes().try(newLoader(t.Context()), guardedProtocol(seed), seed).violations {
+			t.Errorf("seed %d: %s: %s", seed, v.kind, v.detail)
+		}
+	}
+}

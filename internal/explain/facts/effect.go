@@ -26,6 +26,20 @@ func (h *History) readers(rules []*datalog.Rule, f eval.FactID, failures int) (l
 	return list
 }
 
+// ViewsFrom returns the tuples of the source program's views that rules derive directly from a tuple.
+func (h *History) ViewsFrom(f eval.FactID) (list []datalog.Fact) {
+	for _, b := range h.readers(h.readersOf[h.Run.Relation(f)], f, 0) {
+		r := b.Rule.Head.Relation
+		if !h.IsSource(r) || !h.IsView(r) || b.Rule.Timing != datalog.Deductive {
+			continue
+		}
+		for _, head := range h.Find(b.Group()) {
+			list = append(list, h.Run.Fact(head))
+		}
+	}
+	return list
+}
+
 // changes reports whether a firing sends a message or changes what is stored.
 func (h *History) changes(b Binding) bool {
 	head, ok := h.Source(b.Group())

@@ -90,11 +90,11 @@ func (w Words) Tested() string {
 	if len(guards) == 0 {
 		return ""
 	}
-	which := "the guard marked !"
+	which := "the check marked !"
 	if len(guards) > 1 {
-		which = "any one guard marked !"
+		which = "any one check marked !"
 	}
-	return w.labels.Word("Confirmed: a rerun that waives "+which+" ends the wait. That is evidence, not a fix.", "")
+	return w.labels.Word("Confirmed: a rerun that skips "+which+" ends the wait. That is evidence, not a fix.", "")
 }
 
 // confirmation writes the test of a wait, unless [Words.Tested] or its label does.

@@ -225,7 +225,10 @@ func (f *folder) foldSteps() {
 			for _, s := range m.Steps {
 				f.story.look(s).Period = f.story.Loop.Period
 			}
-			f.foldInto(m, later, f.story.Loop.Varies)
+			for _, s := range f.foldInto(m, later, f.story.Loop.Varies) {
+				first := f.story.look(f.story.look(s).Into)
+				first.turns = append(first.turns, s)
+			}
 		}
 	}
 	for _, l := range f.story.Lines {

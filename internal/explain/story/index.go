@@ -73,6 +73,7 @@ func (x *Index) sortSteps(steps []*Step) {
 			a.Time-b.Time, a.phase()-b.phase(), int(a.Kind)-int(b.Kind), x.Nodes[a.Node]-x.Nodes[b.Node],
 			int(a.Tuple.Relation-b.Tuple.Relation), x.Nodes[a.To]-x.Nodes[b.To],
 			datalog.CompareTuples(a.Tuple.Args, b.Tuple.Args), a.Message().Arrives-b.Message().Arrives,
+			int(a.Timeout().Timer-b.Timeout().Timer),
 		)
 	})
 }

@@ -34,6 +34,10 @@ type InputDetail struct {
 // TimeoutDetail describes a Timeout.
 type TimeoutDetail struct {
 	Waited int // the rounds that the node has counted
+	// Timer is the helper that expires. Its source name is that of the head of the timer's rule.
+	Timer datalog.RelID
+	// Derives has the views that the rule derives at once. A stored tuple or a message has its own step.
+	Derives []datalog.Fact
 }
 
 // HandleDetail describes a Handle.

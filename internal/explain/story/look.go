@@ -15,6 +15,7 @@ type Look struct {
 	Varies bool
 	// Period, if not 0, is that of the [Loop] whose first turn has the step.
 	Period int
+	turns  []*Step // its repetitions in the later turns
 
 	Omitted bool // it is in the run, but not in [Story.Slice]
 	Marked  bool // the author or [Story.Against] emphasizes it
@@ -51,8 +52,8 @@ func (s *Story) IsKept(step *Step) bool { return s.Look(step).kept }
 // AllFaults returns the faults of a step and of those for which it stands.
 func (s *Story) AllFaults(step *Step) []failure.Fault {
 	faults := slices.Clone(step.Faults)
-	for _, later := range s.Look(step).Again {
-		faults = append(faults, later.Faults...)
+	for _, later := range slices.Concat(s.Look(step).Again, s.Look(step).turns) {
+		faults = append(faults, s.AllFaults(later)...)
 	}
 	return faults
 }
@@ -69,7 +70,9 @@ func (s *Story) Representative(step *Step) *Step {
 func (s *Story) separate(step *Step) {
 	if l := s.look(step); l.Into != nil {
 		first := s.look(l.Into)
-		first.Again = slices.DeleteFunc(first.Again, func(later *Step) bool { return later == step })
+		isStep := func(later *Step) bool { return later == step }
+		first.Again = slices.DeleteFunc(first.Again, isStep)
+		first.turns = slices.DeleteFunc(first.turns, isStep)
 		l.Into = nil
 	}
 }

@@ -54,7 +54,7 @@ func (f *folder) periodicSince(period int) int {
 			if turns[0] == nil && turns[1] == nil {
 				continue
 			}
-			if slices.Contains(turns, nil) || f.patterns[turns[0]].faulty {
+			if slices.Contains(turns, nil) || f.patterns[turns[0]].disturbed {
 				return time + 1
 			}
 			if regular, _ := f.regular(turns...); !regular {
@@ -88,7 +88,7 @@ func (f *folder) covered(loop *Loop, moments []*Moment) (folded int) {
 func (f *folder) turnsOf(first *Moment, period int) (turns []*Moment, varies bool) {
 	for time := first.Time; time < f.story.Violated.Time; time += period {
 		m := f.byPlace[place{first.Node, time}]
-		if m == nil || f.patterns[m].faulty {
+		if m == nil || f.patterns[m].disturbed {
 			return nil, false
 		}
 		turns = append(turns, m)

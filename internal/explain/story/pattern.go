@@ -16,7 +16,9 @@ import (
 type pattern struct {
 	shape   string
 	numbers []int
-	faulty  bool
+	faulty  bool // it has a fault or an input
+	// disturbed means that it has a fault. Faults stop, so unlike inputs they are no part of a loop.
+	disturbed bool
 }
 
 func (p pattern) text() string { return fmt.Sprint(p.shape, p.numbers) }
@@ -43,8 +45,14 @@ func (b *builder) patternOf(m *Moment) pattern {
 		w.words("reads", read.Holds)
 		w.tuples(read.Fact)
 	}
-	faulty := slices.ContainsFunc(m.Steps, func(s *Step) bool { return s.Faults != nil })
-	return pattern{shape: w.shape.String(), numbers: w.numbers, faulty: faulty}
+	p := pattern{shape: w.shape.String(), numbers: w.numbers}
+	for _, s := range m.Steps {
+		for _, f := range s.Faults {
+			p.faulty = true
+			p.disturbed = p.disturbed || f.Kind != failure.Input
+		}
+	}
+	return p
 }
 
 func (w *patternWriter) words(list ...any) { fmt.Fprintln(&w.shape, list...) }
@@ -81,6 +89,8 @@ func (w *patternWriter) step(s *Step) {
 	w.tuples(s.Subject())
 	w.waiting(s.Handle().Before)
 	w.values(datalog.Int(int64(s.Timeout().Waited)))
+	w.words(s.Timeout().Timer)
+	w.tuples(s.Timeout().Derives...)
 	if s.Change().Old != nil {
 		w.tuples(*s.Change().Old)
 	}

@@ -17,33 +17,65 @@ func (x *Index) timeout(f eval.FactID) *reads {
 	if x.Program.Relations[fact.Relation].Ghost || x.StartsAtOnce(fact.Relation) {
 		return r
 	}
-	node, armed := x.NodeOf(fact), x.Program.Armed(fact)
-	for x.Has(facts.At(fact, fact.Time-1)) { // without every, it stays expired
-		fact.Time--
-	}
-	start, waited := fact.Time, 0
-	for x.Has(facts.At(armed, start-1)) && (waited == 0 || !x.Has(facts.At(fact, start))) {
-		start--
-		if !x.IsPaused(node, start) {
-			waited++
-		}
-	}
-	for x.IsPaused(node, fact.Time) && fact.Time < x.Run.Time(f) {
-		fact.Time++
-	}
-	if waited == 0 {
+	e := x.expiryOf(fact)
+	if e.waited == 0 {
 		return r
 	}
-	// Timers that a node starts together, such as one for each receiver, share a step.
-	s, fresh := x.step(Timeout,
-		datalog.Fact{Args: []datalog.Value{fact.Args[0], datalog.Int(int64(waited))}, Time: fact.Time})
+	// The timers of one rule that a node starts together, such as one for each receiver, share a step.
+	s, fresh := x.step(Timeout, datalog.Fact{
+		Relation: fact.Relation, Args: []datalog.Value{fact.Args[0], datalog.Int(int64(e.waited))}, Time: e.time,
+	})
 	if fresh {
-		s.Tuple = datalog.Fact{Relation: datalog.NoRelation, Time: fact.Time}
-		EditDetail[TimeoutDetail](s).Waited = waited
-		s.basis = func() *reads { return &reads{causes: x.read(x.Find(facts.At(armed, start))[0]).causes} }
+		s.Tuple = datalog.Fact{Relation: datalog.NoRelation, Time: e.time}
+		*EditDetail[TimeoutDetail](s) = TimeoutDetail{
+			Waited: e.waited, Timer: fact.Relation, Derives: x.derivedOn(e, fact.Relation),
+		}
+		armed := facts.At(x.Program.Armed(fact), e.start)
+		s.basis = func() *reads { return &reads{causes: x.read(x.Find(armed)[0]).causes} }
 	}
 	r.add(Cause{Step: s})
 	return r
+}
+
+// expiry is one run of a timer, from the round start to the round time.
+type expiry struct {
+	node        string
+	start, time int
+	waited      int // the rounds in between in which the node is not paused
+}
+
+// expiryOf returns the run that leads to the tuple of an expired timer.
+func (x *Index) expiryOf(fact datalog.Fact) expiry {
+	e, armed := expiry{node: x.NodeOf(fact), time: fact.Time}, x.Program.Armed(fact)
+	for x.Has(facts.At(fact, e.time-1)) { // without every, it stays expired
+		e.time--
+	}
+	e.start = e.time
+	for x.Has(facts.At(armed, e.start-1)) && (e.waited == 0 || !x.Has(facts.At(fact, e.start))) {
+		e.start--
+		if !x.IsPaused(e.node, e.start) {
+			e.waited++
+		}
+	}
+	for x.IsPaused(e.node, e.time) && e.time < fact.Time {
+		e.time++
+	}
+	return e
+}
+
+// derivedOn returns the views that the timers of a rule derive when they expire together.
+func (x *Index) derivedOn(e expiry, timer datalog.RelID) (views []datalog.Fact) {
+	for _, f := range x.TuplesAt(timer, e.time) {
+		fact := x.Run.Fact(f)
+		if x.NodeOf(fact) != e.node {
+			continue
+		}
+		if other := x.expiryOf(fact); other.time == e.time && other.waited == e.waited {
+			views = append(views, x.ViewsFrom(f)...)
+		}
+	}
+	slices.SortFunc(views, datalog.Fact.Compare)
+	return slices.CompactFunc(views, datalog.Fact.Equal)
 }
 
 // followsTimeout reports whether a step is what a node does when a timer expires.

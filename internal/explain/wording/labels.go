@@ -284,7 +284,3 @@ func (w Labeler) Omitted(shown []*story.Step) int {
 	}
 	return n
 }
-
-func (w Labeler) timeout(s *story.Step) string {
-	return w.Word("timeout", fmt.Sprint("Δt = ", s.Timeout().Waited))
-}

@@ -93,21 +93,30 @@ func (w Labeler) Guard(g *facts.Guard, node string) string {
 	}
 }
 
-// comparison writes a comparison with the state that it reads, as in "sent 2 < limit 2".
+// comparison writes a comparison with the state that it reads, as in "sent (2) < limit (2)".
 func (w Labeler) comparison(g *facts.Guard) string {
-	left, right := g.Sides(func(v facts.Variable) string { return w.operand(v) + "\u00a0" + w.value(v.Value) })
+	left, right := g.Sides(func(v facts.Variable) string { return w.valued(v, "\u00a0") })
 	return strings.NewReplacer(" * ", "·", " - ", " − ").Replace(left + " " + operators[g.Op] + " " + right)
 }
 
-// operand names a variable of a comparison after the relation that supplies it.
+// valued writes an operand, a space and its value. In a sentence, a bare value would look like another operand.
+func (w Labeler) valued(v facts.Variable, space string) string {
+	value := w.value(v.Value)
+	return w.operand(v) + space + w.Word("("+value+")", value)
+}
+
+// operand names a variable of a comparison after the relation that supplies it. The relation comes
+// first, because "count of vote (3)" would seem to be about the tuple vote(3).
 func (w Labeler) operand(v facts.Variable) string {
 	switch {
 	case v.Source.Args == nil:
 		return v.Name
+	case v.Counts && w.Neutral:
+		return v.CountName(w.Relation, ", ", ", ¬")
 	case v.Counts:
-		return v.CountName(w.Relation, w.Word(" with ", ", "), w.Word(" without ", ", ¬"))
+		return v.Counting(w.Relation, "-with-", "-without-") + " count"
 	case v.Column != "":
-		return w.Relation(v.Source.Relation) + "." + v.Column
+		return w.Relation(v.Source.Relation) + w.Word("'s ", ".") + v.Column
 	}
 	return w.Relation(v.Source.Relation)
 }

@@ -136,11 +136,19 @@ func (p Prose) isStated(f datalog.Fact) bool { return p.Short && p.stated[timele
 // comparison writes a comparison with its values and an outcome, such as " is false".
 func (p Prose) comparison(g *facts.Guard, outcome string) string {
 	if !p.Short {
-		return g.Source() + outcome + assignment(g)
+		left, right := g.Sides(p.variable)
+		return left + " " + g.Op.String() + " " + right + outcome + p.assignment(g)
 	}
-	w := Labeler{Story: p.Story}
-	left, right := g.Sides(func(v facts.Variable) string { return w.operand(v) + " " + w.value(v.Value) })
+	left, right := g.Sides(func(v facts.Variable) string { return Labeler{Story: p.Story}.valued(v, " ") })
 	return left + " " + g.Op.String() + " " + right + outcome
+}
+
+// variable names a variable as its rule does, except that a count is named after what it counts.
+func (p Prose) variable(v facts.Variable) string {
+	if v.Counts {
+		return Labeler{Story: p.Story}.operand(v)
+	}
+	return v.Name
 }
 
 // compared returns the tuples that the comparisons of a moment state in full.
@@ -163,10 +171,10 @@ func (p Prose) compared(m *story.Moment) map[facts.TupleAt]bool {
 }
 
 // assignment writes the values of a comparison's variables, with a leading space, or returns "".
-func assignment(g *facts.Guard) string {
+func (p Prose) assignment(g *facts.Guard) string {
 	var texts []string
 	for _, v := range g.Variables {
-		texts = append(texts, v.Name+" = "+v.Value.String())
+		texts = append(texts, p.variable(v)+" = "+v.Value.String())
 	}
 	if texts == nil {
 		return ""

@@ -83,7 +83,7 @@ func (p Prose) action(group []*story.Step) string {
 	case story.Input:
 		return InputVerb(s) + " " + p.input(s)
 	case story.Timeout:
-		return TimesOut(s)
+		return p.TimesOut(s)
 	case story.Handle:
 		return "handles " + p.event(s) + p.Overtaken(s)
 	case story.Still:
@@ -381,9 +381,4 @@ func (p Prose) Shortage() string {
 		return ""
 	}
 	return p.guard(p.Shortfall, "")
-}
-
-// TimesOut describes a Timeout.
-func TimesOut(s *story.Step) string {
-	return "times out after " + numeral.Count(s.Timeout().Waited, "round")
 }

@@ -28,23 +28,27 @@ func (p Prose) waitClauses(wait *story.Step) (list []Phrase) {
 	list = append(list, p.clauses(p.Phrases([]*story.Moment{wait.Alone()})[0])...)
 	if len(p.Waits) > 1 && wait.Refusal().Wait.Test == waits.WaivedOnce {
 		// The whole sentence on each line would bury the guards.
-		return append(list, Phrase{Text: "confirmed by waiver"})
+		return append(list, Phrase{Text: "skipping this check ends the wait"})
 	}
-	return append(list, Phrase{Text: Labeler{Story: p.Story}.Evidence(wait)})
+	evidence := Labeler{Story: p.Story}.Evidence(wait)
+	if !wait.Refusal().Wait.Test.Confirms() {
+		evidence = "possible cause, " + evidence
+	}
+	return append(list, Phrase{Text: evidence})
 }
 
-// Evidence writes the result of the test of a wait. It describes a rerun, because a waiver is no fix.
+// Evidence writes the result of the test of a wait. It describes a rerun, because skipping a check is no fix.
 func (w Labeler) Evidence(s *story.Step) string {
 	var change string
 	switch wait := s.Refusal().Wait; wait.Test {
 	case waits.Untested, waits.Unconfirmed:
 		return w.Word(string(wait.Test), "?")
 	case waits.WaivedOnce:
-		change = "waives this guard once"
+		change = "skips this check once"
 	case waits.WaivedForTurn:
-		change = "waives this guard" + w.atNodes(wait) + " for one turn"
+		change = "skips this check" + w.atNodes(wait) + " for one turn of the loop"
 	case waits.WaivedForGood:
-		change = "keeps waiving this guard" + w.atNodes(wait)
+		change = "keeps skipping this check" + w.atNodes(wait)
 	case waits.Taken:
 		change = "takes this option"
 	case waits.Delivered:

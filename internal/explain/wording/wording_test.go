@@ -77,7 +77,7 @@ func TestCauseFitsAndColors(t *testing.T) {
 		"time 1  a  is given write(2); sends put(2) to b",
 		"time 2  a  is given write(1); SENDS PUT(1) TO B (LOST)",
 		"time 2  b  receives put(2) from a;",
-		"             *stores version(0→2) because put 2 > version 0*",
+		"             *stores version(0→2) because put (2) > version (0)*",
 		"time 3  *violation: two*", "")
 }
 

@@ -38,9 +38,9 @@ func TestChartsExplainAbsences(t *testing.T) {
 	cases := map[string][]string{
 		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
 		"cdc":       {"cdc@9 cursor: 1", "pg@11 ignores poll(1): needs wal(2,_)", "cdc@26 no sink(x,1): needs cursor(0) (unconfirmed)"},
-		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs refused.Prev\u00a01 > progress.M\u00a01"},
+		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs refused's Prev\u00a0(1) > progress's M\u00a0(1)"},
 		"tcc":       {"stock@8 branch: tried", "tc@16 no order(cancel)\u00a0→\u00a0stock: has finished(stock)"},
-		"ibft_lock": {"a@7 no decided(b): needs #commit ≥ 3, has 2"},
+		"ibft_lock": {"a@7 no decided(b): needs commit count ≥ 3, has 2"},
 		"redlock":   {"y@3 loses the write of key(p,4)"},
 		"kubelet":   {"api2@11 listed(1,k1,running) → k1", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
 		"epaxos":    {"A@10 had(4,2,v2) → p4", "C@10 had(4,3,v1) → p4"},
@@ -130,7 +130,7 @@ func TestSmallCases(t *testing.T) {
 		"override":             "b@3 drop; b@3 keeps holds: insert overrides delete",
 		"fifo_wait":            "a@1 beat → b late @5; a@3 beat → b late @5",
 		"clock_as_state":       "a@2 go; a@2 until(3); Violation “set” in round 3: until(3) at a",
-		"count_cause":          "api@2 kill(2); api@2 −pod(2); Violation of “two pods”: needs #pod = 2, has 1",
+		"count_cause":          "api@2 kill(2); api@2 −pod(2); Violation of “two pods”: needs pod count = 2, has 1",
 		"crash_guard":          "crashes",
 	} {
 		q := must(must(molly.Load(t.Context(), "testdata/small/"+name+".ded")).Question(molly.Options{}))
