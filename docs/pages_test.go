@@ -23,7 +23,7 @@ import (
 // The first tier checks every nth section of a page.
 func TestPrograms(t *testing.T) {
 	for page, want := range map[string]struct{ nth, programs, changes int }{
-		"cookbook.md":    {6, volume.Tiered(3, 31, 31), volume.Tiered(3, 39, 39)},
+		"cookbook.md":    {6, volume.Tiered(3, 32, 32), volume.Tiered(3, 40, 40)},
 		"coming-from.md": {1, 2, 3},
 	} {
 		t.Run(page, func(t *testing.T) {
