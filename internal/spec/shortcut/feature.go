@@ -93,6 +93,17 @@ func forms(rewritten *datalog.Program) []use {
 	}
 }
 
+// firstUse returns the position of a form that some shortcut refuses, in parentheses after a space.
+func firstUse(p *datalog.Program, form Feature) string {
+	switch rule := slices.IndexFunc(p.Rules, aggregatesMessages); {
+	case form == Parts:
+		return " (" + p.Parts[0].Pos.Short() + ")"
+	case form == AsyncAggregates && rule >= 0:
+		return " (" + p.Rules[rule].Pos.Short() + ")"
+	}
+	return ""
+}
+
 func isFault(r datalog.Relation) bool { return r.Choice != nil && r.Choice.Fault.IsDeclared() }
 
 func readsPast(r datalog.Rule) bool {

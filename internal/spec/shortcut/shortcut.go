@@ -23,7 +23,7 @@ type Shortcut struct {
 // Supports returns an error that names a feature of the problem which the shortcut does not handle.
 func (s *Shortcut) Supports(p *datalog.Program, spec failure.Spec) error {
 	if form, found := s.unhandled(forms(p)); found {
-		return fmt.Errorf("the program has %s", form)
+		return fmt.Errorf("the program has %s%s", form, firstUse(p, form))
 	}
 	switch setting, found := s.unhandled(settings(spec)); {
 	case !found:
