@@ -150,11 +150,11 @@ func TestFiles(t *testing.T) {
 		t.Errorf("the library: %s", text)
 	}
 	wide := map[string]any{"delay": 2, "loss": false, "fifo": true, "twice": false, "lossy": "a->*", "crashable": "b", "restarts": 0, "faults": 3, "crash_until": 2}
-	if text, _, wrong := call(t, s, "verify", map[string]any{"files": []string{"delivery/ack"}, "spec": wide}); wrong || !strings.Contains(text, "; no loss, delay 2, fifo, ") {
+	if text, _, wrong := call(t, s, "verify", map[string]any{"files": []string{"delivery/ack"}, "spec": wide}); wrong || !strings.Contains(text, "no loss, delay 2, fifo, ") {
 		t.Errorf("a wide specification: %s", text)
 	}
 	reliable := map[string]any{"files": []string{"delivery/simple"}, "spec": map[string]any{"reliable": true}}
-	if text, _, _ := call(t, s, "verify", reliable); !strings.Contains(text, "invariant of delivery/simple under ⟨4,2,0; async reliable⟩") {
+	if text, _, _ := call(t, s, "verify", reliable); !strings.Contains(text, "bounds ⟨4,2,0; async reliable⟩") {
 		t.Errorf("a reliable network: %s", text)
 	}
 }

@@ -115,7 +115,7 @@ func (t *tool) proveCommand() *cobra.Command {
 	flags := c.Flags()
 	flags.BoolVar(&f.strict, "strict", false, strictUsage)
 	flags.BoolVar(&f.showProof, "show-proof", false, "print the inductive invariant")
-	flags.BoolVar(&f.verbose, "verbose", false, "print the work of each search")
+	flags.BoolVar(&f.verbose, "verbose", false, "print the details of the result, and the work of each search")
 	flags.Lookup("eot").Hidden, flags.Lookup("eff").Hidden = true, true
 	return c
 }
@@ -202,7 +202,9 @@ func (f *proveFlags) print(e *session, a *proving.Attempt) error {
 		out.Searches = searches.Of(e.trace)
 		return wire.Encode(&e.Out, out)
 	}
-	err := text.Prove(&e.Out, e.style, e.Subject(), a.Proof)
+	proof := a.Proof
+	proof.Why.Verbose = f.verbose && proof.Verdict != prove.Counterexample
+	err := text.Prove(&e.Out, e.style, e.Subject(), proof)
 	if err == nil && c.file != "" {
 		err = text.Certificate(&e.Out, e.style, e.Subject(), text.File{Name: c.file, Bytes: c.bytes}, c.err)
 	}

@@ -13,8 +13,9 @@ import (
 func TestFullSizeVerdictFitsScreen(t *testing.T) {
 	tier.Slow(t, "runs large specs")
 	misleading := regexp.MustCompile(`(holds|proved|certified)  +a committed|(?s)random runs.*1 execution`)
-	for _, args := range []string{
-		"consensus/raft", "consensus/vr", "consensus/multi-paxos", "consensus/vr --eot 5 --eff 5",
+	for args, height := range map[string]int{
+		"consensus/vr --eot 5 --eff 5": 30, "consensus/raft": 30, "consensus/vr": 30, "consensus/multi-paxos": 30,
+		"starter/saga": 24, "agreement/raft": 24,
 	} {
 		t.Run(args, func(t *testing.T) {
 			var out strings.Builder
@@ -23,7 +24,7 @@ func TestFullSizeVerdictFitsScreen(t *testing.T) {
 			if !strings.Contains(text, "Not covered") || misleading.MatchString(text) {
 				t.Errorf("unexpected verdict:\n%s", text)
 			}
-			if lines := strings.Count(text, "\n"); lines > 30 {
+			if lines := strings.Count(text, "\n"); lines > height {
 				t.Errorf("%d lines:\n%s", lines, text)
 			}
 			for line := range strings.SplitSeq(text, "\n") {

@@ -60,7 +60,7 @@ func (t *tool) verifyCommand() *cobra.Command {
 	flags.BoolVar(&f.diagram, "diagram", false,
 		"print the message diagram even if the output exceeds 40 lines")
 	flags.BoolVar(&f.verbose, "verbose", false,
-		"print every step of the cause, or witnesses and why there is no proof; and the work of each search")
+		"print every step of the cause, or the witnesses and the size of a pass; and the work of each search")
 	f.registerReach(c)
 	f.against.register(c)
 	f.certificate.register(c)

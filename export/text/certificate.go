@@ -108,7 +108,7 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 			"does not record whether runs with faults are too\n", p.Paint(Doubt, "note:"))
 	}
 	if c.Verdict != certify.Counterexample && source != nil {
-		p.scope(scope.Limits(source, c.Spec, c.Nodes))
+		p.certifiedScope(scope.Limits(source, c.Spec, c.Nodes))
 	}
 	if clauses.Name != "" {
 		p.printf("Clauses in %s, %s.\n", clauses.Name, numeral.Count(clauses.Bytes, "byte"))
@@ -117,6 +117,19 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 		p.printf("Proof in %s, %s.\n", proof.Name, numeral.Count(proof.Bytes, "byte"))
 	}
 	return p.err
+}
+
+// certifiedScope prints the scope of a certificate among its other fields.
+func (p *printer) certifiedScope(s scope.Scope) {
+	for _, row := range s.Rows(scope.Model, scope.Faults, scope.Inputs, scope.Assumption, scope.Exclusion, scope.Note, scope.Details) {
+		field := strings.ToLower(string(row.Topic)) + ": "
+		if row.Topic == scope.Details {
+			field = ""
+		}
+		for _, statement := range row.Statements {
+			p.wrapf("  ", "%s%s", field, statement.Text)
+		}
+	}
 }
 
 // Invalid writes that a certificate is not valid, and why.

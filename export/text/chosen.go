@@ -6,6 +6,8 @@ import (
 	"io"
 
 	"molly/internal/decide"
+	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -42,68 +44,34 @@ func (f *Further) Command(s Subject) string {
 // LookedFurther prints the note that follows a certified verdict.
 func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	p := &printer{Style: style, w: w}
-	p.printf("\nNote: ")
-	beyond, quiet := "beyond these bounds", ""
+	beyond := "beyond these bounds"
 	if f.Grown != nil {
 		beyond = "with " + f.Grown.Assumption
 	}
-	if s.Spec.EFF <= 1 {
-		quiet = " without message faults"
-	}
-	switch command := f.Command(s); {
+	notes := []scope.Statement{{Command: f.Command(s)}}
+	switch note, proof := &notes[0], decide.ProofOf(f.Answer); {
 	case f.Err != nil:
-		p.printf("a search %s fails: %v\n  %s\n", beyond, f.Err, command)
-	case command != "":
-		p.printf("%s exists %s:\n  %s\n", p.Paint(Bad, "a counterexample"), beyond, command)
+		note.Text = fmt.Sprintf("a search %s fails: %v", beyond, f.Err)
+	case note.Command != "":
+		note.Text = fmt.Sprintf("%s exists %s:", p.Paint(Bad, "a counterexample"), beyond)
 		if f.Grown != nil {
-			p.printf("This matters only if that role can have more nodes; a single coordinator or store cannot.\n" +
-				"The new node has only the facts that are stated for its role or for *.\n")
+			notes = append(notes,
+				scope.Statement{Text: "This matters only if that role can have more nodes; a single coordinator or store cannot."},
+				scope.Statement{Text: "The new node has only the facts that are stated for its role or for *."})
 		}
-	case decide.ProofOf(f.Answer) != nil && decide.ProofOf(f.Answer).Grounds().Vacuous:
-		p.printf("the spec holds for all bounds%s, but an invariant is always vacuous.\n", quiet+decide.AfterRecovery(f.Answer))
-	case decide.ProofOf(f.Answer) != nil:
-		p.printf("the spec holds for all bounds%s.\n", quiet+decide.AfterRecovery(f.Answer))
+	case proof != nil:
+		note.Text = summary.Theorem("a further search proves that it", s.Program, proof.Options, proof.Recovery)
+		if s.Spec.EFF <= 1 {
+			note.Text += ", without message faults"
+		}
+		if proof.Grounds().Vacuous {
+			note.Text += ", but an invariant is always vacuous"
+		}
 	default:
-		p.printf("a short search could not tell whether the spec holds beyond these bounds.\n" +
-			"Without eot and eff, verify searches longer.\n")
+		note.Text = "a short search could not decide longer runs; without eot and eff, verify searches longer"
 	}
+	p.note(notes...)
 	return p.err
-}
-
-// holdsAlways prints a proof that verify has found.
-func (p *printer) holdsAlways(s Subject, r Search) {
-	proof := Proof{Result: decide.ProofOf(r.Choice), Doubt: r.Doubt, NoPass: r.Inconclusive()}
-	p.proofHeadline(s, proof, s.Name()+" holds for all bounds"+decide.AfterRecovery(r.Choice))
-	if decide.RecoveryUnfinished(r.Choice) {
-		p.printf("To search longer for the recovery time:\n  %s\n", s.ProveCommand(proof.Options))
-	}
-	if len(proof.Properties) > 1 || proof.Grounds().Vacuous || r.OnlyClaims {
-		p.provedProperties(s, proof)
-	}
-	for _, reason := range r.Choice.Vacuity {
-		p.wrapf("  ", "%s", reason)
-	}
-	p.covered(s, r)
-	p.printf("\n%s, %.3f s\n", proofSize(proof.Result), r.Elapsed.Seconds())
-}
-
-// unresolved prints a violation whose longer run a limit has ended.
-func (p *printer) unresolved(s Subject, a *decide.Answer) {
-	p.printf("%s: a run of %s violates its invariant, but a longer run might recover\n", p.Paint(Doubt, "unknown"), s.Name())
-	run := verify.Judged{Scenario: a.Unresolved.Scenario, Violated: a.Unresolved.Violated}
-	p.finding(s, verify.Finding{Judged: run}, Explained{}, 0)
-	p.printf("\nThe violation could be followed only until time %d: %s.\n", a.Lasts, decide.DescribeLimit(a.Limit))
-}
-
-// chosenBounds names the bounds of a counterexample that Molly has chosen.
-func (p *printer) chosenBounds(s Subject, r Search) {
-	p.printf("Molly chose the bounds %v", s.shown(r.Spec))
-	if r.Choice.Repeats {
-		p.printf("; a longer run repeats its state, so it never recovers")
-	} else if r.Choice.Lasts > 0 {
-		p.printf("; in a longer run, the violation is still there at time %d", r.Choice.Lasts)
-	}
-	p.printf(".\n")
 }
 
 // longer describes a violation that disappears in a longer run.

@@ -16,7 +16,7 @@ func TestIncompleteSearchDoesNotClaimMinimality(t *testing.T) {
 	g.do(err)
 	v.Complete = false
 	g.do(text.Verdict(g, text.Style{}, s, text.Search{Verdict: v}, text.Explained{}))
-	if !strings.Contains(g.String(), "not proved minimal") {
+	if !strings.Contains(g.String(), "fewer faults may exist") {
 		t.Errorf("no warning in:\n%s", g.String())
 	}
 }

@@ -62,6 +62,5 @@ func ExampleVerdict() {
 	//   molly run delivery/simple --eot 4 --eff 2 --crashes 0 --nodes a,b,c --omit a:b:1
 	//   molly explain delivery/simple --eot 4 --eff 2 --crashes 0 --nodes a,b,c --omit a:b:1
 	//
-	// 2 executions, strategy symbolic, 0.000 s
 	// Minimal: no scenario with fewer faults violates the invariant.
 }

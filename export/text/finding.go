@@ -35,7 +35,7 @@ type Explained struct {
 	// no Reason, the diagram of the run is printed only if the verdict still fits in 40 lines.
 	Summary *provenance.Summary
 	// Verbose prints every step of the summary with its rule and premises instead of the cause.
-	// Without a counterexample or a proof, it adds the details of a search under chosen bounds.
+	// It also adds the details of the search, such as its size and the witnesses of claims.
 	Verbose bool
 	// Outlook qualifies a violation that is checked at EOT.
 	Outlook verify.Outlook
@@ -50,7 +50,7 @@ type Explained struct {
 
 const (
 	verdictLines = 40 // of a counterexample, unless its faults alone need more
-	frameLines   = 9  // the headline, its bounds, the commands and the statistics
+	frameLines   = 8  // the headline, its bounds, the commands and the last line
 	headingLines = 2
 	listWidth    = 110
 )

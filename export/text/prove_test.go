@@ -13,24 +13,6 @@ import (
 const guardedCounter = `const Max = 2; n("a", 0)@1; n(N, K + 1)@next :- n(N, K), K < Max;
 never("negative") :- n(_, K), K < 0; `
 
-func TestPartialProof(t *testing.T) {
-	for property, open := range map[string]string{
-		`transient n;`:                 "Progress is undecided.",
-		`sometimes("two") :- n(_, 2);`: "The proof lacks a witness for another property.",
-	} {
-		g := &golden{T: t}
-		s := g.written(guardedCounter+property, failure.Spec{EOT: 3}, "a")
-		r := &prove.Result{Verdict: prove.Unknown}
-		for _, q := range s.Program.Invariants() {
-			r.Safety = append(r.Safety, prove.Property{Property: q, Reached: true})
-		}
-		g.do(text.Prove(g, text.Style{}, s, text.Proof{Result: r}))
-		if want := `Proved for all bounds with Max=2: never "negative". ` + open; !strings.Contains(g.String(), want) {
-			t.Errorf("no %q in:\n%s", want, g.String())
-		}
-	}
-}
-
 func TestARecoveryTimeWithoutAWitnessIsAnUpperBound(t *testing.T) {
 	g := &golden{T: t}
 	s := g.written(guardedCounter+`transient n;`, failure.Spec{EOT: 3}, "a")

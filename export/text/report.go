@@ -6,6 +6,7 @@ import (
 
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/front/render/summary"
 	"molly/verify"
 	"molly/viz/sample"
 )
@@ -22,9 +23,14 @@ type Written struct {
 // Report prints a summary of a report.
 func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
 	p := &printer{w: w}
-	p.printf("%s\n", decide.Describe(r.Choice, v, program))
-	if text := decide.DescribeShallow(r.Choice); text != "" {
-		p.printf("%s %s\n", p.Paint(Doubt, "Shallow:"), text)
+	if a := r.Choice; a == nil || v.Kind == verify.Counterexample {
+		p.printf("%s\n", v.Describe(program))
+	} else {
+		sum := summary.OfVerdict(summary.Subject{Name: program, Program: a.Asked.Program, Outcomes: a.Asked.Outcomes}, v, a, nil)
+		p.printf("%s\n", sum.FirstLine())
+		if shallow := summary.Shallow(a); shallow != "" {
+			p.printf("  %s\n", shallow)
+		}
 	}
 	p.printf("%s: %s\n", filepath.Join(r.Folder, r.File), numeral.Count(r.Shown, "execution"))
 	for _, sentence := range r.Without {

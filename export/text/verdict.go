@@ -1,18 +1,18 @@
 package text
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
-	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/verify"
 )
 
@@ -35,85 +35,83 @@ type Search struct {
 // counterexample, if there is one.
 func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error {
 	p := &printer{Style: style, w: w}
-	switch {
-	case len(r.Findings) > 0:
+	if len(r.Findings) > 0 {
 		p.counterexample(s, r, why)
-	case decide.ProofOf(r.Choice) != nil:
-		p.holdsAlways(s, r)
-	case r.Choice != nil:
-		p.summary(s, r, why.Verbose)
-	case r.Kind == verify.Certified:
-		p.certified(s, r)
-	case errors.Is(r.Err, verify.ErrNegationIgnored):
-		p.inexact(s, r)
-	default:
-		p.unknown(s, r)
+		return p.err
 	}
-	if r.Choice != nil {
-		p.fragile(s, r.Choice.Asked.Spec, decide.Fragile(r.Choice))
+	sum := summary.OfVerdict(s.summarized(r.Doubt), r.graded(), r.Choice, r.Err)
+	if r.Choice == nil {
+		sum.Add(scope.Details, "%s", effort(r))
+	} else {
+		sum.Add(scope.Details, "The search took %.3f s.", r.Elapsed.Seconds())
 	}
+	p.firstLine(s, sum)
+	if r.Choice != nil && r.Choice.Unresolved != nil {
+		run := verify.Judged{Scenario: r.Choice.Unresolved.Scenario, Violated: r.Choice.Unresolved.Violated}
+		p.finding(s, verify.Finding{Judged: run}, Explained{}, 0)
+	}
+	p.summary(sum, why.Verbose)
 	return p.err
-}
-
-// headline returns the verdict as a sentence, with its keywords coloured.
-func (p *printer) headline(s Subject, r Search) string {
-	v := *r.Verdict
-	v.Spec = s.shown(v.Spec)
-	words, sentence, _ := strings.Cut(v.Describe(s.Name()), ": ")
-	words = strings.NewReplacer(
-		"counterexample", p.Paint(Bad, "counterexample"), "certified", p.Paint(Good, "certified"),
-		"vacuously", p.Paint(Doubt, "vacuously"), "unknown", p.Paint(Doubt, "unknown"),
-	).Replace(words)
-	return words + ": " + sentence
 }
 
 // counterexample prints a violation and whether it is minimal.
 func (p *printer) counterexample(s Subject, r Search, why Explained) {
+	p.printf("%s: %s can violate its invariant", p.Paint(Bad, "counterexample"), s.Name())
 	if r.Choice == nil {
-		p.printf("%s\n", p.headline(s, r))
-		p.bounds(r.Spec)
-	} else {
-		p.printf("%s: %s can violate its invariant\n", p.Paint(Bad, "counterexample"), s.Name())
+		p.printf(" under %v\n  that is, %s", s.shown(r.Spec), spelledOut(r.Spec))
 	}
+	p.printf("\n")
 	var table strings.Builder
 	(&printer{Style: p.Style, w: &table}).violatedInvariants(s, r)
 	room := verdictLines - frameLines - strings.Count(table.String(), "\n")
-	if r.MinimalUntil > 0 {
-		room-- // its note has a second line
-	}
 	if s.Program.JudgesPersistence() {
 		p.printf("%s\n", scope.DefaultApplies)
 		room--
 	}
 	why.mayClear, why.loops = r.Choice == nil, r.Choice != nil && r.Choice.Loops
 	p.finding(s, r.Findings[0], why, room)
-	p.printf("%s", table.String())
-	p.printf("\n%s\n", effort(r))
-	if r.Choice != nil {
-		p.chosenBounds(s, r)
+	p.printf("%s\n", table.String())
+	p.wrapf("", "%s%s", minimality(r), permanence(r.Choice))
+	stopped := errors.Is(r.Err, context.Canceled) || errors.Is(r.Err, context.DeadlineExceeded)
+	if (why.Verbose || stopped) && !r.Complete && r.Reason != "" {
+		p.wrapf("", "The search for a smaller one ended early: %s.", r.Reason)
 	}
+	if why.Verbose {
+		p.printf("%s\n", effort(r))
+	}
+}
+
+// minimality states whether a counterexample could be smaller.
+func minimality(r Search) string {
+	f, length := r.Findings[0], numeral.Count(r.Spec.EOT, "round")
 	switch {
 	case r.MinimalUntil > 0:
-		p.printf("Minimal up to time %d: no violation of a never rule is earlier, and none that early "+
-			"has fewer faults.\nA later violation may need fewer; --all-rounds searches up to EOT.\n",
-			r.MinimalUntil)
-	case !r.Complete && r.Simulated != nil:
-		p.shrunk(r)
+		return fmt.Sprintf("Minimal up to time %d. A later violation may need fewer faults; --all-rounds searches for one.", r.MinimalUntil)
+	case !r.Complete && r.Choice != nil:
+		return fmt.Sprintf("Molly chose %s. A counterexample with fewer %s may exist.", length, fewer(f))
 	case !r.Complete:
-		p.printf("%s The search ended early: %s.\nA run confirms this counterexample, but it is not proved minimal.\n"+
-			"There may be counterexamples with fewer %s.\n", p.Paint(Doubt, "Incomplete."), r.Reason, fewer(r.Findings[0]))
-	case len(r.Findings[0].Scenario) == 0:
-		p.printf("The program violates its invariant without faults.\n")
-	case r.Findings[0].Scenario.Size() == 0:
-		p.printf("The program violates its invariant with these inputs and no faults.\n")
+		return fmt.Sprintf("A counterexample with fewer %s may exist.", fewer(f))
+	case len(f.Scenario) == 0:
+		return "The violation needs no faults."
+	case f.Scenario.Size() == 0:
+		return "The violation needs these inputs, but no faults."
 	case r.Strategy == verify.Random, r.IgnoreNegation:
-		p.printf("Minimal: no subset of these faults violates the invariant. " +
-			"A complete search may find a smaller set.\n")
+		return "Minimal: no subset of these faults violates the invariant. A complete search may find a smaller set."
 	case r.Choice != nil:
-		p.printf("Minimal: no scenario with fewer faults violates the invariant under these bounds.\n")
-	default:
-		p.printf("Minimal: no scenario with fewer faults violates the invariant.\n")
+		return fmt.Sprintf("Minimal: no run of %s needs fewer faults.", length)
 	}
+	return "Minimal: no scenario with fewer faults violates the invariant."
+}
+
+// permanence returns a further sentence on a longer run of the counterexample, or "". a may be nil.
+func permanence(a *decide.Answer) string {
+	switch {
+	case a != nil && a.Repeats:
+		return " The run above never recovers."
+	case a != nil && a.Lasts > 0:
+		return fmt.Sprintf(" The run above is still stuck at time %d.", a.Lasts)
+	}
+	return ""
 }
 
 // fewer names what a smaller counterexample would have less of.
@@ -124,27 +122,8 @@ func fewer(f verify.Finding) string {
 	return "faults"
 }
 
-// certified prints a pass under given bounds, and its scope.
-func (p *printer) certified(s Subject, r Search) {
-	if why := r.Inconclusive(); why != "" {
-		p.printf("%s: %s\n", p.Paint(Doubt, "inconclusive"), why)
-		p.wrapf("", "No violation was found in %s under %v.", s.Name(), s.shown(r.Spec))
-	} else {
-		p.printf("%s\n", p.headline(s, r)) // scripts read the bounds from this line
-		p.bounds(r.Spec)
-		p.doubt(r.Doubt)
-	}
-	if r.Vacuous && r.Unchecked == "" {
-		p.vacuous(s, r)
-	}
-	p.invariants(s, r)
-	p.claims(s, r)
-	p.covered(s, r)
-	p.printf("\n%s\n", effort(r))
-}
-
-// bounds spells out the notation ⟨EOT,EFF,Crashes⟩ of a headline.
-func (p *printer) bounds(spec failure.Spec) {
+// spelledOut explains the notation ⟨EOT,EFF,Crashes⟩.
+func spelledOut(spec failure.Spec) string {
 	messages, crashes := "no message faults", "no crashes"
 	if spec.EFF > 1 {
 		messages = fmt.Sprintf("message faults only before round %d (EFF)", spec.EFF)
@@ -155,95 +134,7 @@ func (p *printer) bounds(spec failure.Spec) {
 	case spec.Crashes > 1:
 		crashes = fmt.Sprintf("at most %d crashes", spec.Crashes)
 	}
-	p.printf("  that is, %s (EOT), %s, %s\n", numeral.Count(spec.EOT, "round"), messages, crashes)
-}
-
-// doubt qualifies a pass.
-func (p *printer) doubt(warning string) {
-	if warning != "" {
-		p.wrapf("", "%s a warning may hide a violation: %s", p.Paint(Doubt, "Note:"), warning)
-		p.printf("With --werror, any warning is an error.\n")
-	}
-}
-
-// vacuous warns that a pass is vacuous.
-func (p *printer) vacuous(s Subject, r Search) {
-	p.printf("\n%s %s.\n", p.Paint(Doubt, "!!! VACUOUS:"), s.Outcomes.DescribeVacuous(s.Program))
-	advice := " Lengthen the run (--eot),\n!!! allow more faults (--eff, --crashes), or inspect the run: " + s.Command("run", nil)
-	switch trivial, all := s.Program.TrivialInvariants(); {
-	case all:
-		subject := "the protocol, under any bounds"
-		if slices.ContainsFunc(trivial, func(q datalog.TrivialInvariant) bool { return q.Reason.Simultaneous }) {
-			subject = "values that are written in different rounds"
-		}
-		p.printf("!!! The result says nothing about %s. Fix the rule at %s.\n", subject, trivial[0].Reason.Pos.Short())
-		if hint := trivial[0].Reason.Hint(); hint != "" {
-			p.printf("!!! Hint: %s.\n", hint)
-		}
-	case !s.Program.HasInvariant() && !s.Program.JudgesPersistence():
-		p.printf("!!! No never rule was exercised.%s\n", advice)
-	default:
-		p.printf("!!! The invariant holds trivially.%s\n", advice)
-	}
-	if r.Strict {
-		p.printf("!!! --strict: this counts as inconclusive.\n")
-	}
-}
-
-// covered prints the scope of a pass.
-func (p *printer) covered(s Subject, r Search) {
-	p.section("Covered")
-	p.scope(scope.Of(s.pass(r)))
-}
-
-func (s Subject) pass(r Search) scope.Pass {
-	return scope.Pass{
-		Verdict: r.Verdict, Program: s.Program, Choice: r.Choice, Outcomes: s.Outcomes, Doubt: r.Doubt,
-		Replay: func(faults failure.Scenario) string { return s.Command("run", faults) },
-	}
-}
-
-func (p *printer) scope(s scope.Scope) {
-	for _, line := range s.Lines {
-		p.wrapf("  ", "%s", p.statement(line))
-		for _, detail := range line.Details {
-			p.wrapf("    ", "%s", detail)
-		}
-	}
-}
-
-// statement returns the text of a line after its caveat, if any.
-func (p *printer) statement(line scope.Line) string {
-	if line.Caveat == "" {
-		return line.Text
-	}
-	return p.Paint(Doubt, line.Caveat) + " " + line.Text
-}
-
-// inexact prints that an inexact search found no violation.
-func (p *printer) inexact(s Subject, r Search) {
-	p.printf("%s: negation ignored: no candidate faults from the "+
-		"lineage of %s under %v violate its invariant\n", p.Paint(Doubt, "not certified"), s.Name(), s.shown(r.Spec))
-	p.section("Searched")
-	p.printf("  %s\n", effort(r))
-	p.printf("  of %s\n", r.DescribeSize())
-	p.printf("  Premises under notin were assumed to hold, so faults that make a negated tuple appear\n" +
-		"  may have been missed. Use --negation exact for a complete search.\n")
-}
-
-// unknown prints the progress of an incomplete search.
-func (p *printer) unknown(s Subject, r Search) {
-	p.printf("%s: %s\n", p.headline(s, r), r.Reason)
-	p.section("So far")
-	p.printf("  %s\n", effort(r))
-	p.printf("  of %s\n", r.DescribeSize())
-	p.printf("  No violation was found, but the search is incomplete.\n")
-	p.partial(r)
-	p.sampled(r)
-	sampled := r.Simulated != nil && r.Simulated.Runs > 0 // Owed does not cover those runs
-	if r.Executions > 0 && r.Owed.Nothing() && !sampled {
-		p.printf("  %s all of these executions were vacuous.\n", p.Paint(Doubt, "Note:"))
-	}
+	return fmt.Sprintf("%s (EOT), %s, %s", numeral.Count(spec.EOT, "round"), messages, crashes)
 }
 
 // effort describes the cost of a search.

@@ -38,16 +38,6 @@ func (p *printer) wrapf(prefix, format string, args ...any) {
 	p.printf("%s%s\n", prefix, rest)
 }
 
-// wrapHeadline prints the first line of a verdict. After a long path, it does not wrap the line,
-// because the breaks would depend on the directory.
-func (p *printer) wrapHeadline(s Subject, headline string) {
-	if columns(s.Name()) > screenWidth/3 {
-		p.printf("%s\n", headline)
-	} else {
-		p.wrapf("", "%s", headline)
-	}
-}
-
 // lineEnd returns the length of the first line of a text. It prefers the end of a clause, so that
 // a search for a phrase still finds it.
 func lineEnd(s string, width int) int {
@@ -82,32 +72,4 @@ func breakStrength(before, after string) int {
 		return 1
 	}
 	return 0
-}
-
-// aligned prints rows of equal length in columns. A first cell that leaves too little room for the
-// others gets a line of its own.
-func (p *printer) aligned(rows [][]string) {
-	const gap = 2
-	widths := make([]int, len(rows[0]))
-	for _, row := range rows {
-		for i, cell := range row {
-			widths[i] = max(widths[i], columns(cell))
-		}
-	}
-	room := screenWidth
-	for _, width := range widths[1:] {
-		room -= gap + width
-	}
-	widths[0] = min(widths[0], room)
-	for _, row := range rows {
-		line := ""
-		for i, cell := range row {
-			if columns(cell) > widths[i] {
-				p.wrapf("", "%s", cell)
-				cell = ""
-			}
-			line += padded(cell, widths[i]+gap)
-		}
-		p.printf("%s\n", strings.TrimRight(line, " "))
-	}
 }

@@ -3,6 +3,8 @@ package text
 import (
 	"strings"
 	"testing"
+
+	"molly/internal/front/render/summary"
 )
 
 func TestWrap(t *testing.T) {
@@ -25,7 +27,7 @@ func TestWrap(t *testing.T) {
 
 func TestLongNameKeepsTableNarrow(t *testing.T) {
 	var b strings.Builder
-	(&printer{w: &b}).aligned([][]string{{"short", noResult}, {strings.Repeat("long ", 19), noViolation}})
+	(&printer{w: &b}).properties([]summary.Property{{Name: "short"}, {Name: strings.Repeat("long ", 19), Label: summary.NoViolation}})
 	for line := range strings.SplitSeq(b.String(), "\n") {
 		if columns(line) > screenWidth {
 			t.Errorf("too wide: %s", line)

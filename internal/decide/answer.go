@@ -147,6 +147,7 @@ type Answer struct {
 	onlySampled bool   // see SkippedDeepening
 	noLemmas    string // see NoLemmas
 	noRanks     string
+	growing     []string
 	fragile     *prove.Witness // see Fragile
 	runs        failure.Spec   // see RunBounds
 }
@@ -169,6 +170,9 @@ func NoLemmas(a *Answer) string { return a.noLemmas }
 
 // NoRanks returns [prove.Result.NoRanks] for an answer without a proof.
 func NoRanks(a *Answer) string { return a.noRanks }
+
+// Growing returns [prove.Result.Growing] for an answer without a proof.
+func Growing(a *Answer) []string { return a.growing }
 
 // WhyNoLemmas returns why the search for lemmas has given up, unless a growing counter or a
 // violation under more faults already explains that.

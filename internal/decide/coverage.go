@@ -2,13 +2,11 @@ package decide
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/base/numeral"
 	"molly/internal/base/worktrace"
 	"molly/internal/spec/clause"
 	"molly/verify"
@@ -165,15 +163,4 @@ func (r *Result) holds() bool { return r.Exact != nil && r.Exact.Status == verif
 func (r *Result) isTrivial(p *datalog.Program) bool {
 	trivial, _ := p.TrivialInvariants()
 	return slices.ContainsFunc(trivial, func(q datalog.TrivialInvariant) bool { return q.Name == r.Name })
-}
-
-// DescribeSampled returns a sentence on the random and guided runs of an answer that may be nil, or "".
-func DescribeSampled(a *Answer) string {
-	w := CoverageOf(a)
-	if w.Rules == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%s of up to %s found no violation, and fired %d of %s.",
-		numeral.Count(a.Simulated.Runs, "random run"), numeral.Count(a.Simulated.Rounds, "round"),
-		w.Fired, numeral.Count(w.Rules, "rule"))
 }

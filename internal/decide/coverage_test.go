@@ -130,8 +130,8 @@ func TestUnfinishedSearchForRulesIsReported(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := decide.DescribeShallow(answer); !strings.Contains(got, "did not finish") {
-		t.Errorf("got %q", got)
+	if decide.CoverageOf(answer).Unfinished == nil {
+		t.Error("the coverage does not record that the search for rules that cannot fire is unfinished")
 	}
 }
 

@@ -89,7 +89,7 @@ func (c *conclusion) answer(effort int) *Answer {
 	a.noLemmas, a.fragile = WhyNoLemmas(attempt), attempt.Fragile
 	if known.found == nil && known.proof == nil {
 		a.NoProof, a.NoSteps, a.noRanks = known.noProof, attempt.NoSteps, attempt.NoRanks
-		a.Cap, a.SuggestedCap = attempt.Cap, attempt.SuggestedCap
+		a.Cap, a.SuggestedCap, a.growing = attempt.Cap, attempt.SuggestedCap, attempt.Growing
 	}
 	switch {
 	case known.proof == nil:

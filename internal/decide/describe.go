@@ -10,18 +10,6 @@ import (
 	"molly/verify"
 )
 
-// Describe is [verify.Verdict.Describe] for a verdict under the bounds of an answer, which may be nil. A
-// pass states all that is known, even if [Options.Modest] has selected smaller bounds.
-func Describe(a *Answer, v *verify.Verdict, program string) string {
-	if a == nil || v.Grade() != verify.GradePass {
-		return v.Describe(program)
-	}
-	if ProofOf(a) != nil {
-		return "proved: " + program + " holds for all bounds" + AfterRecovery(a)
-	}
-	return Largest(a).Describe(program)
-}
-
 // Largest returns the verdict under the largest certified bounds of a pass without a proof.
 func Largest(a *Answer) *verify.Verdict {
 	if !a.graded.passes() { // a caller has built the answer

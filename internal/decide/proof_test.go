@@ -109,7 +109,7 @@ func TestProgressHasTheBestAnswerAndTheShareOfTheEffort(t *testing.T) {
 	if err != nil || a.Verdict.Kind != verify.Certified {
 		t.Fatalf("got %+v, %v", a, err)
 	}
-	form := regexp.MustCompile(`^(no answer yet|(?:safe|certified) for \d+ rounds?); (\d+)% of the effort`)
+	form := regexp.MustCompile(`^(no answer yet|no (?:safety )?violation in \d+ rounds?); (\d+)% of the effort`)
 	answer, share := "", 0
 	for _, line := range lines {
 		parts := form.FindStringSubmatch(line)

@@ -3,17 +3,14 @@ package decide
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
 	"molly/hazard"
 	"molly/hazard/solver"
-	"molly/internal/base/numeral"
 	"molly/internal/spec/clause"
 )
 
@@ -90,29 +87,4 @@ func (e evaluation) cannotFire(ctx context.Context, clauses []*datalog.Rule) (li
 		}
 	}
 	return list, err
-}
-
-// namedRules limits the rules that [DescribeShallow] names.
-const namedRules = 4
-
-// DescribeShallow returns a sentence on the rules that a pass does not cover, or "". The answer may be nil.
-func DescribeShallow(a *Answer) string {
-	if a == nil {
-		return ""
-	}
-	var sentences, list []string
-	for _, r := range a.OutOfReach[:min(len(a.OutOfReach), namedRules)] {
-		list = append(list, fmt.Sprintf("%s (%s)", a.Asked.Program.SourceName(r.Head.Relation), r.Pos.Short()))
-	}
-	if more := len(a.OutOfReach) - namedRules; more > 0 {
-		list = append(list, fmt.Sprintf("and %d more", more))
-	}
-	if list != nil {
-		sentences = append(sentences, fmt.Sprintf("%s cannot fire within these bounds: %s.",
-			numeral.Count(len(a.OutOfReach), "rule"), strings.Join(list, ", ")))
-	}
-	if limit := a.coverage.Unfinished; limit != nil {
-		sentences = append(sentences, fmt.Sprintf("The search for rules that cannot fire did not finish: %s.", DescribeLimit(limit)))
-	}
-	return strings.Join(sentences, " ")
 }

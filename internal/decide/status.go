@@ -30,7 +30,7 @@ func (s *status) announceBounds(spec failure.Spec) {
 	case s.known.found != nil:
 		s.announce("minimizing it")
 	case !s.known.seeksRecovery():
-		s.announce("trying " + numeral.Count(spec.EOT, "round"))
+		s.announce("checking runs of " + numeral.Count(spec.EOT, "round"))
 	}
 }
 
@@ -77,9 +77,9 @@ func (s *status) bestAnswer() string {
 	case s.known.provesSafety():
 		return "safety is proved"
 	case s.known.passes():
-		return "certified for " + numeral.Count(s.known.largest().Spec.EOT, "round")
+		return "no violation in " + numeral.Count(s.known.largest().Spec.EOT, "round")
 	case s.known.safeBounds.EOT > 0 && NeverNames(s.known.problem.Program) != nil:
-		return "safe for " + numeral.Count(s.known.safeBounds.EOT, "round")
+		return "no safety violation in " + numeral.Count(s.known.safeBounds.EOT, "round")
 	}
 	return "no answer yet"
 }

@@ -15,7 +15,30 @@ import (
 
 // Cutoffs describes the crashes and inputs that a failure model leaves out because crash-until or a may
 // range ends before the run does, or because an input cannot repeat. EOT 0 stands for runs of any length.
-func Cutoffs(p *datalog.Program, spec failure.Spec) (list []string) {
+func Cutoffs(p *datalog.Program, spec failure.Spec) []string {
+	list, counts := Limits(p, spec)
+	for _, limit := range counts {
+		list = append(list, fmt.Sprintf("more inputs of %s (may allows each tuple %s)", numeral.And(limit.Relations), limit.Often()))
+	}
+	return list
+}
+
+// CountLimit is the number of times for which each tuple of some inputs can occur.
+type CountLimit struct {
+	Relations []string
+	Times     int
+}
+
+// Often returns "once" or a phrase such as "2 times".
+func (l CountLimit) Often() string {
+	if l.Times == 1 {
+		return "once"
+	}
+	return fmt.Sprint(l.Times, " times")
+}
+
+// Limits returns the [Cutoffs] in time, and separately those in number.
+func Limits(p *datalog.Program, spec failure.Spec) (list []string, counts []CountLimit) {
 	eot := cmp.Or(spec.EOT, math.MaxInt)
 	if spec.Crashes > 0 && spec.CrashUntil > 0 && spec.CrashUntil < eot {
 		list = append(list, fmt.Sprintf("crashes after time %d (crash-until)", spec.CrashUntil))
@@ -50,11 +73,7 @@ func Cutoffs(p *datalog.Program, spec failure.Spec) (list []string) {
 		list = append(list, fmt.Sprintf("later inputs of %s (may ends at time %d)", numeral.And(ending[last]), last))
 	}
 	for _, limit := range slices.Sorted(maps.Keys(limited)) {
-		often := "once"
-		if limit > 1 {
-			often = fmt.Sprint(limit, " times")
-		}
-		list = append(list, fmt.Sprintf("more inputs of %s (may allows each tuple %s)", numeral.And(limited[limit]), often))
+		counts = append(counts, CountLimit{limited[limit], limit})
 	}
-	return list
+	return list, counts
 }

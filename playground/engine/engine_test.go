@@ -213,7 +213,7 @@ func TestVerify(t *testing.T) {
 	zero := 0
 	p := simple
 	p.Settings.EFF = &zero
-	if v := call[verified](t, &e, "verify", Wanted{p, false}); v.Kind != "certified" || len(v.Found) != 0 || !strings.Contains(v.Text, "under ⟨4,0,0⟩") {
+	if v := call[verified](t, &e, "verify", Wanted{p, false}); v.Kind != "certified" || len(v.Found) != 0 || !strings.Contains(v.Text, "bounds ⟨4,0,0⟩") {
 		t.Errorf("%+v", v)
 	}
 	if v := call[verified](t, &e, "verify", Wanted{project("// molly: eot=2 eff=0\np(\"a\")@1; pre(X) :- q(X); post(X) :- p(X); q(X) :- p(X), X != X;"), false}); !v.Vacuous || !strings.Contains(v.Warnings, "the nodes are taken from the facts: a") {

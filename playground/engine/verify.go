@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/front/render/summary"
 	"molly/internal/front/verification"
 	"molly/verify"
 	"molly/viz/view"
@@ -68,8 +69,11 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	if a := r.Choice; a != nil {
 		out.FurtherEffort = a.SuggestedEffort
 		if decide.ProofOf(a) == nil && r.Grade().Passes() {
-			out.Unproved = strings.TrimSpace(fmt.Sprintf("Not proved: the search ended at runs of %s, and a longer one may fail. %s",
-				numeral.Count(decide.Largest(a).Spec.EOT, "round"), decide.DescribeShallow(a)))
+			out.Unproved = fmt.Sprintf("Not proved: the search ended at runs of %s, and a longer one may fail",
+				numeral.Count(decide.Largest(a).Spec.EOT, "round"))
+			if shallow := summary.Shallow(a); shallow != "" {
+				out.Unproved += "; " + shallow
+			}
 		}
 	}
 	var scenarios []failure.Scenario

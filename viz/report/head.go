@@ -10,9 +10,10 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/verify"
 	"molly/viz/sample"
 )
@@ -20,7 +21,7 @@ import (
 // head returns the parts of a report other than the executions.
 func (f *filler) head(written sample.Result) Report {
 	v, program := f.Verdict, f.Program.Datalog()
-	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: decide.Describe(f.Choice, v, f.Name), Without: written.Without, Invariant: f.invariant()}
+	p := Report{Title: f.Name, Kind: kindOf(v), Verdict: v.Describe(f.Name), Without: written.Without, Invariant: f.invariant()}
 	if !v.Complete {
 		p.Incomplete = append(p.Incomplete, "The search is incomplete: "+v.Reason+".")
 	}
@@ -32,29 +33,10 @@ func (f *filler) head(written sample.Result) Report {
 		p.Incomplete = append(p.Incomplete,
 			fmt.Sprintf("The report is incomplete after %s: %s.", numeral.Count(written.Shown, "execution"), reason))
 	}
-	if v.Kind == verify.Certified {
-		p.covered = f.covered().Lines
-		if f.Choice != nil && !f.proved() {
-			p.Notes = append(p.Notes, "There is no proof for all bounds: "+f.Choice.NoProof+".")
-		}
-	}
-	if text := decide.DescribeShallow(f.Choice); text != "" {
-		p.Notes = append(p.Notes, "Shallow: "+text)
-	}
-	if text := decide.DescribeSampled(f.Choice); text != "" {
-		p.Notes = append(p.Notes, "Sampled: "+text)
-	}
-	if w := decide.Fragile(f.Choice); w != nil {
-		p.Notes = append(p.Notes, fmt.Sprintf("Note: %s. Under %v, the scenario is %v.",
-			scope.Fragile(f.Choice.Asked.Spec, w), w.Spec, w.Scenario))
-	}
-	p.Notes = append(p.Notes, scope.Results(program, f.Choice)...)
-	if v.Vacuous {
-		p.Notes = append(p.Notes, fmt.Sprintf("Vacuous: %s. The invariant holds trivially.", f.Outcomes.DescribeVacuous(program)))
-	} else {
-		for _, q := range v.PropertiesWith(verify.StatusVacuous, verify.StatusUnreached) {
-			p.Notes = append(p.Notes, "The "+q.Describe()+".")
-		}
+	if v.Kind != verify.Counterexample {
+		subject := summary.Subject{Name: f.Name, Program: program, Outcomes: f.Outcomes, Doubt: f.Warnings.Doubt(), Run: f.runCommand}
+		p.summary = summary.OfVerdict(subject, v, f.Choice, nil)
+		p.Verdict = p.summary.FirstLine()
 	}
 	for _, w := range f.Warnings {
 		text := "Warning: " + w.Message
@@ -81,16 +63,12 @@ func (f *filler) stated() *verify.Verdict {
 	return f.Verdict
 }
 
-// covered returns the scope of a certified verdict.
-func (f *filler) covered() scope.Scope {
-	pass := scope.Pass{
-		Verdict: f.stated(), Program: f.Program.Datalog(), Choice: f.Choice,
-		Outcomes: f.Outcomes, Doubt: f.Warnings.Doubt(),
+// runCommand returns the command for a run, or "" if that does not have the bounds of the executions.
+func (f *filler) runCommand(spec failure.Spec, faults failure.Scenario) string {
+	if f.Replay == nil || spec != f.Verdict.Spec {
+		return ""
 	}
-	if pass.Spec == f.Verdict.Spec { // the command has the bounds of the executions
-		pass.Replay = f.Replay
-	}
-	return scope.Of(pass)
+	return f.Replay(faults)
 }
 
 // facts describes the search.

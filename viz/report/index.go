@@ -9,7 +9,7 @@ import (
 
 	"molly/dedalus/highlight"
 	"molly/dedalus/syntax"
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 )
 
 //go:embed assets/index.html
@@ -22,7 +22,7 @@ type pageData struct {
 	Executions []entry
 	Programs   []program
 	Covered    *coverageData
-	Scope      []scope.Line
+	Summary    *summary.Summary
 	Tolerated  *toleranceData
 }
 
@@ -44,7 +44,7 @@ func index(r Report, list []entry) ([]byte, error) {
 		return nil, err
 	}
 	d := pageData{Report: r, Mark: template.HTML(mark), Executions: list, Covered: newCoverage(r.Coverage)}
-	d.Scope = r.covered
+	d.Summary = r.summary
 	d.Tolerated = newTolerance(r.Tolerance)
 	for _, f := range r.Files {
 		d.Programs = append(d.Programs, program{f.Name, pieces(f)})

@@ -18,7 +18,7 @@
 package report
 
 import (
-	"molly/internal/front/render/scope"
+	"molly/internal/front/render/summary"
 	"molly/verify/coverage"
 	"molly/viz"
 	"molly/viz/view"
@@ -44,7 +44,7 @@ type Report struct {
 	// Tolerance, if set, adds a section with the tolerance table.
 	Tolerance *Tolerance
 
-	covered []scope.Line // the scope of a pass
+	summary *summary.Summary // of a result without a counterexample, or nil
 }
 
 // Kind is the badge of a verdict or an execution.

@@ -19,7 +19,7 @@ const anySpeedHint = " For nodes of any speed, add --pauses any."
 // equalSpeeds states that an asynchronous network does not make the nodes asynchronous.
 func (s *Scope) equalSpeeds(spec failure.Spec) {
 	if spec.Async && spec.Pauses != failure.Unlimited {
-		s.assume("", "no node falls behind unless it is paused.%s", anySpeedHint)
+		s.assume("no node falls behind unless it is paused.%s", anySpeedHint)
 	}
 }
 
@@ -37,10 +37,10 @@ func (s *Scope) promptMessages(program *datalog.Program, spec failure.Spec) {
 		if spec.PausesHoldMessages() && !spec.Legacy {
 			unless = ", unless a pause holds it"
 		}
-		s.assume("", "a message from a node to itself%s arrives in the next round%s.", selfMessage(program), unless)
+		s.assume("a message from a node to itself%s arrives in the next round%s.", selfMessage(program), unless)
 	}
 	if spec.Pauses > 0 && !spec.PausesHoldMessages() {
-		s.assume("", "messages leave before their sender pauses, so a later outage cannot lose them.")
+		s.assume("messages leave before their sender pauses, so a later outage cannot lose them.")
 	}
 }
 
@@ -60,15 +60,11 @@ func (s *Scope) queueAssumptions(program *datalog.Program, spec failure.Spec) {
 		return
 	}
 	if !spec.Reliable {
-		s.assume("", "a retransmission merges with a copy that still waits in a queue.")
+		s.assume("a retransmission merges with a copy that still waits in a queue.")
 	}
-	switch {
-	case program.Starving() == datalog.NoRelation:
-	case program.Transients != nil:
-		s.assume("progress", "from EFF on, no queue starves a message.")
-	case program.HasInvariant():
-		s.assume("pre and post", "from EFF on, no queue starves a message.")
-	case program.JudgesPersistence():
-		s.assume("", "from EFF on, no queue starves a message.")
+	hasProgress := program.Transients != nil || program.HasInvariant() || program.JudgesPersistence()
+	if hasProgress && program.Starving() != datalog.NoRelation {
+		s.Assumed = append(s.Assumed, "from EFF on, no queue starves a message.")
+		s.Add(Assumption, "for progress: once faults stop, no queue starves a message.")
 	}
 }

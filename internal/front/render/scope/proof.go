@@ -12,37 +12,36 @@ import (
 	"molly/internal/spec/counter"
 	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
-	"molly/verify"
 	"molly/verify/prove"
 )
 
-// OfProof returns the scope of a proof by molly prove. replay, if not nil, returns the command that
-// runs a witness.
-func OfProof(program *datalog.Program, r *prove.Result, replay func(*prove.Witness) string) Scope {
+// OfProof returns the scope of a proof, or of an attempt at one.
+func OfProof(program *datalog.Program, r *prove.Result) Scope {
 	var s Scope
-	s.provedRuns(program, r.Options, r.Recovery)
+	s.model(program, r.Options.Nodes, r.Options.Outcomes)
+	s.Add(Faults, "%s", provedFaults(program, r.Options))
+	s.proofLimits(program, r)
 	if r.Invariant != nil {
+		s.provedBounds(r.Recovery)
 		s.capacity(r.Options, r.Invariant.Capacity)
 	}
-	if r.Witness != nil && replay != nil {
-		s.add("The recovery time %d is the least possible. This run ends one round too early:", r.Recovery)
-		s.detail("%s", replay(r.Witness))
-	} else if r.Recovery > 0 && r.UpperBounds() && replay != nil {
-		s.add("The recovery time %d is an upper bound: no run is known to need that long.", r.Recovery)
-	}
-	s.proofLimits(program, r)
+	s.inputWindows(program)
 	return s
 }
 
 // OfProofCertificate returns the scope of a valid certificate for all bounds.
 func OfProofCertificate(program *datalog.Program, c *prove.Certificate) Scope {
-	if Omitted(program, c) != nil {
-		if selected, err := program.Select(c.Properties...); err == nil {
-			program = selected
-		}
-	}
 	proof := &prove.Result{Options: c.Options(), Recovery: c.Recovery, Invariant: &c.Invariant}
-	return OfProof(program, proof, nil)
+	return OfProof(Certified(program, c), proof)
+}
+
+// Certified returns a program with only the properties that a certificate covers.
+func Certified(program *datalog.Program, c *prove.Certificate) *datalog.Program {
+	selected, err := program.Select(c.Properties...)
+	if err != nil || Omitted(program, c) == nil {
+		return program
+	}
+	return selected
 }
 
 // Omitted names the invariants of a program that a certificate does not cover.
@@ -55,31 +54,23 @@ func Omitted(program *datalog.Program, c *prove.Certificate) (names []string) {
 	return names
 }
 
-// WithLimits returns a phrase such as " with MaxTerm=4" to qualify a proof that has no [Scope], or "".
-func WithLimits(program *datalog.Program) string {
-	if limits := counter.Limits(program); limits != nil {
-		return " with " + numeral.And(limits)
-	}
-	return ""
-}
-
 // proofLimits adds the further faults, the assumptions and the exclusions of a proof.
 func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 	o, extent := proof.Options, tolerance.ExtentOf(program, proof)
 	s.AlsoCovered = extent.Beyond
 	if s.AlsoCovered != nil {
-		s.add("Also covered: %s", strings.Join(s.AlsoCovered, "; "))
+		s.Add(Faults, "the proof also covers %s", strings.Join(s.AlsoCovered, "; "))
 	}
 	eventual := proof.Recovery == prove.UnknownRecovery
 	if len(o.Caps) > 0 && eventual {
-		s.warn(notCovered, "executions that exceed the cap %v; that takes a fault or a may input", o.Caps)
+		s.Add(Exclusion, "runs that exceed the cap %v, which takes a fault or a may input", o.Caps)
 	} else if len(o.Caps) > 0 && proof.Recovery > 0 {
-		s.warn(notCovered, "executions that exceed the cap %v before EFF%s", o.Caps, cappedSafety(program))
+		s.Add(Exclusion, "runs that exceed the cap %v before faults stop%s", o.Caps, cappedSafety(program))
 	} else if len(o.Caps) > 0 {
-		s.warn(notCovered, "executions that exceed the cap %v, and progress", o.Caps)
+		s.Add(Exclusion, "runs that exceed the cap %v, and progress", o.Caps)
 	}
 	if extent.Settle && o.Spec.Crashes > 0 {
-		s.assume("", "crashes stop too, so the protocol has time to react to them.")
+		s.assume("crashes stop too, so the protocol has time to react to them.")
 	}
 	switch {
 	case !extent.AnyNetwork:
@@ -91,12 +82,9 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 		s.queueAssumptions(program, o.Spec)
 	}
 	if eventual && decide.ByLemmas(proof) && hasInputs(program) {
-		s.add("Not assumed: that may and choose are fair.")
+		s.Add(Details, "The proof does not assume that may and choose are fair.")
 	}
 	s.CounterLimits = counter.Limits(program)
-	if s.CounterLimits != nil {
-		s.warn(notCovered, "larger limits than %s", strings.Join(s.CounterLimits, ", "))
-	}
 	s.exclude(program, extent.Spec, tolerance.NotProved(program, extent.Spec, o.Nodes))
 }
 
@@ -117,32 +105,24 @@ func hasInputs(program *datalog.Program) bool {
 	return len(p.Inputs) > 0 || slices.ContainsFunc(p.Relations, optional)
 }
 
-// provedFaults lists the faults that a proof covers. end names the time at which message faults stop,
-// or is "".
-func provedFaults(program *datalog.Program, o prove.Options, end string) string {
+// provedFaults lists the faults that a proof covers.
+func provedFaults(program *datalog.Program, o prove.Options) string {
 	var faults []string
-	var until, before string
-	if end != "" {
-		until, before = " until "+end, " before "+end
-	}
 	if o.Spec.Reliable && o.Spec.FIFO {
-		faults = append(faults, strings.TrimSuffix("any delay of messages, in FIFO order,"+until, ","))
+		faults = append(faults, "any delay of messages, in FIFO order")
 	} else if o.Spec.Reliable {
-		faults = append(faults, "any delay and reordering of messages"+until)
+		faults = append(faults, "any delay and reordering of messages")
 	}
 	if o.Spec.Async && !o.Spec.Reliable {
-		faults = append(faults, "any loss, delay, reordering and duplication of messages"+before)
+		faults = append(faults, "any loss, delay, reordering and duplication of messages")
 	} else if !o.Spec.NoLoss {
-		faults = append(faults, "any losses"+before)
+		faults = append(faults, "any loss of messages")
 	}
 	crashes := "no crashes"
 	if n := o.Spec.Crashes; n > 0 {
 		crashes = "at most " + numeral.Count(n, "crashed node")
 		if o.Spec.RepeatsFailures() {
 			crashes = fmt.Sprintf("at most %d crashes", n)
-		}
-		if o.Settle {
-			crashes += " and no crash after EFF"
 		}
 	}
 	faults = append(faults, crashes)
@@ -159,33 +139,15 @@ func provedFaults(program *datalog.Program, o prove.Options, end string) string 
 	return strings.Join(faults, "; ")
 }
 
-// provedRuns lists the executions that a proof covers.
-func (s *Scope) provedRuns(program *datalog.Program, o prove.Options, recovery int) {
-	s.add("nodes %s: %s", strings.Join(o.Nodes, ", "), provedFaults(program, o, "EFF"))
-	s.inputWindows(program)
-	if program.Never != datalog.NoRelation {
-		s.add("never: empty at every time, for every EOT and EFF")
-	}
-	bounds := "for every EOT and EFF"
-	if recovery == prove.UnknownRecovery {
-		bounds = "for every EFF, if EOT is late enough; this implies no result for a given EOT"
-	} else if recovery > 0 {
-		bounds += fmt.Sprintf(" with EOT − max(EFF, 1) ≥ %d", recovery)
-	}
-	switch {
-	case program.StatesPrePost() && o.Outcomes == verify.FailureFree:
-		s.add("pre and post, restricted to the failure-free outcomes: %s", bounds)
-	case program.StatesPrePost():
-		s.add("pre and post: %s", bounds)
-	case program.JudgesPersistence() && len(program.Persistent) > 0:
-		s.add("persistent tuples of the failure-free run: %s", bounds)
-	}
-	for _, t := range program.Transients {
-		if t.Bounded {
-			s.add("%s: for every EOT and EFF", program.FormatTransient(&t))
-		} else {
-			s.add("%s: %s", program.FormatTransient(&t), bounds)
-		}
+// provedBounds states a proof in terms of the bounds of verify.
+func (s *Scope) provedBounds(recovery int) {
+	switch recovery {
+	case 0:
+		s.Add(Details, "The proof covers every EOT and EFF.")
+	case prove.UnknownRecovery:
+		s.Add(Details, "The proof of progress covers every EFF, if EOT is late enough; it implies no result for a given EOT.")
+	default:
+		s.Add(Details, "The proof of progress covers every EOT and EFF with EOT − max(EFF, 1) ≥ %d.", recovery)
 	}
 }
 
@@ -194,41 +156,27 @@ func (s *Scope) capacity(o prove.Options, n int) {
 	switch {
 	case n == 0 || int64(n) == o.Caps[prove.InFlight]:
 	case o.Spec.FIFO:
-		s.add("capacity: no link ever holds the messages of more than %s", numeral.Count(n, "round"))
+		s.Add(Details, "No link ever holds the messages of more than %s.", numeral.Count(n, "round"))
 	case n > 1:
-		s.add("capacity: at most %d copies of a queued message are ever in flight", n)
+		s.Add(Details, "At most %d copies of a queued message are ever in flight.", n)
 	}
 }
 
-// inputWindows lists the may facts, because a proof for every EOT does not extend their ranges.
+// inputWindows lists the may clauses, because a proof for every EOT does not extend their ranges.
 func (s *Scope) inputWindows(program *datalog.Program) {
 	const maxListed = 8
 	inputs := slices.DeleteFunc(slices.Clone(program.Inputs), func(in datalog.Input) bool {
 		return program.Relations[program.Delivered(in.Relation)].For != ""
 	})
-	if len(inputs) > 0 {
-		s.add("inputs, only within these windows:")
-	}
 	for _, in := range inputs[:min(len(inputs), maxListed)] {
-		once := ""
-		if in.Repeats == 0 && (in.Open || len(in.Times) > 1) {
-			once = " (at most once)"
-		}
-		s.detail("%s%s", program.FormatInput(in), once)
+		s.Add(Details, "Input: %s", program.FormatInput(in))
 	}
 	if len(inputs) > maxListed {
-		s.detail("and %d more", len(inputs)-maxListed)
+		s.Add(Details, "There are %s.", numeral.Count(len(inputs)-maxListed, "more input"))
 	}
-	var rules []string
 	for _, r := range program.Rules {
-		if strings.HasPrefix(r.Source, "may ") && !slices.Contains(rules, r.Source) {
-			rules = append(rules, r.Source)
+		if strings.HasPrefix(r.Source, "may ") {
+			s.Add(Details, "Input: %s", r.Source)
 		}
-	}
-	if len(rules) > 0 {
-		s.add("inputs, only as these clauses allow:")
-	}
-	for _, rule := range rules {
-		s.detail("%s", rule)
 	}
 }

@@ -1,4 +1,4 @@
-// Package scope states what a pass covers, assumes and leaves out. The text, HTML and JSON reports
+// Package scope states what a result covers, assumes and leaves out. The text, HTML and JSON reports
 // all render a [Scope], so that none of them claims more than another.
 package scope
 
@@ -9,14 +9,17 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/base/numeral"
+	"molly/internal/spec/counter"
 	"molly/internal/tolerance"
+	"molly/verify"
 )
 
-// Scope is the section "Covered" of a pass.
+// Scope has the statements that qualify a result.
 type Scope struct {
-	Lines []Line
+	statements map[Topic][]Statement
 
-	// Parts of Lines, for machine-readable output.
+	// Some of the statements, for machine-readable output.
 	Assumed       []string
 	Cutoffs       []string // see [tolerance.Cutoffs]
 	NotCovered    []string // see [tolerance.NotCovered]
@@ -24,55 +27,121 @@ type Scope struct {
 	CounterLimits []string // of a proof; see [counter.Limits]
 }
 
-// Line is one statement of a scope.
-type Line struct {
-	Caveat  string // a label to highlight before the text, or ""
-	Text    string
-	Details []string // clauses or commands to list below the text
-}
+// Topic is the title of a row of statements.
+type Topic string
 
-// The values of Line.Caveat.
+// The topics.
 const (
-	note       = "Note:"
-	notCovered = "Not covered:"
+	Model      Topic = "Model"
+	Faults     Topic = "Faults"
+	Inputs     Topic = "Inputs"
+	Assumption Topic = "Assumed"
+	Exclusion  Topic = "Not covered"
+	Recovery   Topic = "Recovery"
+	Proved     Topic = "Proved"
+	Shallow    Topic = "Shallow"
+	Sampled    Topic = "Sampled"
+	Witness    Topic = "Witness"
+	Vacuous    Topic = "Vacuous"
+	Note       Topic = "Note"
+	Obstacle   Topic = "Obstacle"
+	Next       Topic = "Next"
+	Details    Topic = "Details" // they limit nothing, and appear only on request
 )
 
-func (s *Scope) add(format string, args ...any) { s.warn("", format, args...) }
+// Warns reports whether the statements of a topic are a reason to doubt a pass.
+func (t Topic) Warns() bool { return t == Inputs || t == Shallow || t == Vacuous || t == Note }
 
-func (s *Scope) warn(caveat, format string, args ...any) {
-	s.Lines = append(s.Lines, Line{Caveat: caveat, Text: fmt.Sprintf(format, args...)})
+// Statement is a phrase, and optionally a command that goes below it.
+type Statement struct{ Text, Command string }
+
+// Row has the statements of one topic.
+type Row struct {
+	Topic      Topic
+	Statements []Statement
 }
 
-// detail adds to the last line.
-func (s *Scope) detail(format string, args ...any) {
-	last := &s.Lines[len(s.Lines)-1]
-	last.Details = append(last.Details, fmt.Sprintf(format, args...))
+// Add adds a statement without a command.
+func (s *Scope) Add(topic Topic, format string, args ...any) {
+	s.AddCommand(topic, fmt.Sprintf(format, args...), "")
 }
 
-// assume adds an assumption of some properties, or of all if none are named.
-func (s *Scope) assume(properties, format string, args ...any) {
-	text := fmt.Sprintf(format, args...)
-	s.Assumed = append(s.Assumed, text)
-	if properties == "" {
-		s.add("Assumed: %s", text)
-	} else {
-		s.add("Assumed for %s: %s", properties, text)
+// AddCommand adds a statement, unless its topic has it already.
+func (s *Scope) AddCommand(topic Topic, text, command string) {
+	if s.statements == nil {
+		s.statements = map[Topic][]Statement{}
+	}
+	if added := (Statement{text, command}); !slices.Contains(s.statements[topic], added) {
+		s.statements[topic] = append(s.statements[topic], added)
 	}
 }
 
-// exclude ends a scope with the cutoffs and the kinds of faults that it leaves out.
+// Rows returns those of some topics that have statements. The short phrases of the model and of the
+// exclusions are joined.
+func (s *Scope) Rows(topics ...Topic) (rows []Row) {
+	for _, topic := range topics {
+		list := s.statements[topic]
+		if list == nil {
+			continue
+		}
+		if topic == Model || topic == Exclusion {
+			var phrases []string
+			for _, statement := range list {
+				phrases = append(phrases, statement.Text)
+			}
+			list = []Statement{{Text: strings.Join(phrases, "; ")}}
+		}
+		rows = append(rows, Row{topic, list})
+	}
+	return rows
+}
+
+// DefaultApplies describes the invariant of a program that states none.
+const DefaultApplies = "No invariant is stated, so the default applies: " +
+	"persistent tuples of the failure-free run must hold."
+
+// model states the instance of a program that was checked.
+func (s *Scope) model(program *datalog.Program, nodes []string, outcomes verify.Outcomes) {
+	s.Add(Model, "nodes %s", strings.Join(nodes, ", "))
+	if limits := counter.Limits(program); limits != nil {
+		s.Add(Model, "limited to %s", strings.Join(limits, ", "))
+	}
+	if program.StatesPrePost() && outcomes == verify.FailureFree {
+		s.Add(Model, "post needs only its tuples of the failure-free run")
+	}
+	if program.JudgesPersistence() && !program.OnlyClaims() {
+		s.Add(Note, "%s", DefaultApplies)
+	}
+}
+
+func (s *Scope) assume(format string, args ...any) {
+	s.Assumed = append(s.Assumed, fmt.Sprintf(format, args...))
+	s.Add(Assumption, format, args...)
+}
+
+// exclude adds the cutoffs, the kinds of faults and the sizes that a scope leaves out.
 func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []string) {
 	s.NotCovered = kinds
 	s.Cutoffs = tolerance.Cutoffs(program, spec)
-	if s.Cutoffs != nil {
-		s.warn(notCovered, "%s", strings.Join(s.Cutoffs, "; "))
+	times, counts := tolerance.Limits(program, spec)
+	for _, limit := range counts {
+		s.Add(Inputs, "each tuple of %s occurs at most %s, which can hide a bug (try \"up to %d times\")",
+			numeral.And(limit.Relations), limit.Often(), limit.Times+1)
 	}
-	line := func(advice string, omit func(string) bool) {
-		if list := slices.DeleteFunc(slices.Clone(kinds), omit); len(list) > 0 {
-			s.warn(notCovered, "%s; see %s", strings.Join(list, ", "), advice)
-		}
+	for _, cutoff := range times {
+		s.Add(Exclusion, "%s", cutoff)
 	}
-	line("molly tolerance", tolerance.HasRecipe)
-	line("molly help cookbook", func(kind string) bool { return !tolerance.HasRecipe(kind) })
-	s.warn(notCovered, "%s", tolerance.OtherSizes)
+	s.Add(Exclusion, "%s", tolerance.OtherSizes)
+	if counter.Limits(program) != nil {
+		s.Add(Exclusion, "larger limits")
+	}
+	if builtIn := slices.DeleteFunc(slices.Clone(kinds), tolerance.HasRecipe); len(builtIn) > 0 {
+		s.Add(Exclusion, "%s", strings.Join(builtIn, ", "))
+	}
+	if modeled := slices.DeleteFunc(slices.Clone(kinds), HasToleranceRow); len(modeled) > 0 {
+		s.Add(Exclusion, "%s (see molly help cookbook)", strings.Join(modeled, ", "))
+	}
 }
+
+// HasToleranceRow reports whether molly tolerance tries a kind of fault. A spec must model the others itself.
+func HasToleranceRow(kind string) bool { return !tolerance.HasRecipe(kind) }

@@ -1,0 +1,144 @@
+package summary
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+	"molly/internal/decide"
+	"molly/internal/front/render/scope"
+	"molly/internal/spec/implies"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// obstacles are the reasons for which the searches have no proof, as in [prove.Result]. Any may be empty.
+type obstacles struct {
+	reason                     string
+	growing                    []string // relations
+	noRanks, noLemmas, noSteps string
+}
+
+// proofObstacle names the reasons. Those of all further searches but the first get the topic rest.
+func (s *Summary) proofObstacle(o obstacles, rest scope.Topic) {
+	if o.reason != "" {
+		s.Add(scope.Obstacle, "there is no proof: %s%s", o.reason, s.origin(o.growing))
+	}
+	topic := scope.Obstacle
+	add := func(failure, reason string) {
+		if reason != "" {
+			s.Add(topic, "%s, because %s", failure, reason)
+			topic = rest
+		}
+	}
+	add("renumbering the growing values gave no proof", o.noRanks)
+	add("the search for lemmas gave up", o.noLemmas)
+	add("interleaved steps cannot decide this spec", o.noSteps)
+}
+
+// origin returns an aside on the first rule that computes a value for some growing relations. If they only
+// copy values, it cites the first of them. It returns "" if none is the user's.
+func (s *Summary) origin(growing []string) (aside string) {
+	p := s.subject.Program
+	for _, relation := range growing {
+		for _, r := range p.Rules {
+			switch {
+			case p.SourceName(r.Head.Relation) != relation || !r.Pos.IsValid():
+			case r.MayOverflow():
+				return fmt.Sprintf(" (%s changes at %s)", relation, r.Pos.Short())
+			case aside == "":
+				aside = " (" + r.Pos.Short() + ")"
+			}
+		}
+	}
+	return aside
+}
+
+// searchObstacle explains an answer of verify that has no proof. Its advice changes nothing in the spec.
+func (s *Summary) searchObstacle(v *verify.Verdict, a *decide.Answer) {
+	if a.Unresolved != nil {
+		s.Add(scope.Obstacle, "the violation could be followed only until time %d: %s", a.Lasts, decide.DescribeLimit(a.Limit))
+	} else if a.Limit != nil && !errors.Is(a.Limit, meter.ErrExhausted) {
+		limit := decide.DescribeLimit(a.Limit)
+		if !strings.HasSuffix(v.Reason, limit) && !strings.HasSuffix(v.Insufficient, limit) && a.NoProof != limit {
+			s.Add(scope.Obstacle, "the exact search stopped here: %s", limit)
+		}
+	}
+	o := obstacles{a.NoProof, decide.Growing(a), decide.NoRanks(a), decide.NoLemmas(a), a.NoSteps}
+	if o.reason == v.Reason && o.growing == nil {
+		o.reason = "" // the same limit has ended both searches
+	}
+	if !a.Asked.Spec.Async {
+		o.noSteps = "" // that search is only for asynchronous networks, so nothing in the spec is to blame
+	}
+	s.proofObstacle(o, scope.Details) // the result of a large spec must fit a screen
+	if v.Kind != verify.Certified || decide.TooLarge(a.Limit) {
+		s.largestRelation(scope.Obstacle, v.Simulated)
+	} else {
+		s.largestRelation(scope.Details, v.Simulated)
+	}
+	switch {
+	case a.SuggestedEffort > a.Effort:
+		s.advise(fmt.Sprint("to search further, use --effort ", a.SuggestedEffort), "")
+	case errors.Is(a.Limit, context.DeadlineExceeded), decide.TooLarge(a.Limit):
+		s.advise("to search further, "+decide.Remedy(a.Limit, a.Effort), "")
+	case !errors.Is(a.Limit, context.Canceled):
+		s.advise("to learn which specs Molly can prove, see molly help prove.md", "")
+	}
+}
+
+// largestRelation names the relation whose size may have kept a spec from a result. runs may be nil.
+func (s *Summary) largestRelation(topic scope.Topic, runs *verify.Simulated) {
+	if runs == nil || runs.Growing == "" {
+		return
+	}
+	at := ""
+	if runs.GrowingPos.IsValid() {
+		at = " (" + runs.GrowingPos.Short() + ")"
+	}
+	s.Add(topic, "the largest relation is %s%s", runs.Growing, at)
+}
+
+// adviseAfterProof lists the next steps after a failed proof. Those with the best chances come first.
+func (s *Summary) adviseAfterProof(r *prove.Result) {
+	p := s.subject.Program
+	if r.Cap != "" && r.Safety == nil && capProvesSafety(p, r.Recovery) {
+		// A cap can leave any other property undecided.
+		s.advise("prove safety under a cap:", s.cappedProof(r, r.Options, decide.NeverNames(p)))
+	}
+	needsRecovery := (r.Recovery > 0 || p.Transients != nil) && r.OnlyProgress == nil
+	if r.Cap != "" && r.Cap != prove.InFlight && needsRecovery && decide.CapSuitsProgress(p, r.Options.Outcomes) {
+		o := r.Options
+		o.Settle = o.Spec.Crashes > 0
+		s.advise("if the values stop growing once faults stop, prove recovery under a cap:", s.cappedProof(r, o, nil))
+	}
+	if len(r.Options.Caps) > 0 && r.Recovery > 0 && len(p.Invariants()) > 1 && r.Safety == nil {
+		s.advise("to prove only the safety invariants, select them with --invariant NAME", "")
+	}
+	if r.Falling {
+		s.advise("give the rule that lowers the values a lower limit, such as K > -3", "")
+	}
+	s.advise("to check runs of bounded length, use molly verify", "")
+	if r.Cap != "" || r.Falling {
+		s.advise("if the values are bounded, raise --max-values", "")
+	}
+}
+
+// cappedProof returns the command that proves some properties, or all, with the cap that a result suggests.
+func (s *Summary) cappedProof(r *prove.Result, o prove.Options, properties []string) string {
+	o.Caps = maps.Clone(o.Caps)
+	_ = o.Caps.Set(r.SuggestedCap) // it is the text of valid caps
+	return s.subject.Prove(&decide.Scope{Proof: &prove.Result{Options: o}, Properties: properties})
+}
+
+// capProvesSafety reports whether a program may have a property that needs no recovery time.
+func capProvesSafety(p *datalog.Program, recovery int) bool {
+	maybeSafety := func(q datalog.Property) bool { return implies.KindOf(q) != implies.Transient }
+	immediate := recovery == 0 && (p.JudgesPersistence() || slices.ContainsFunc(p.Invariants(), maybeSafety))
+	return immediate || decide.NeverNames(p) != nil
+}

@@ -1,0 +1,190 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/base/numeral"
+	"molly/internal/decide"
+	"molly/internal/front/render/scope"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// wholeProof records a proof of every property. noPass is why it does not count as a pass, or "".
+func (s *Summary) wholeProof(r *prove.Result, noPass string) {
+	s.provedProperties(r, r.Properties)
+	s.recovery(r)
+	s.Add(scope.Details, "%s", Size(r))
+	if s.weakHeadline(noPass) {
+		return
+	}
+	keyword := "proved"
+	if len(r.Vacuous()) > 0 {
+		keyword += ", but an invariant is vacuous"
+	}
+	s.headline(keyword, "%s", Theorem(s.subject.Name, s.subject.Program, r.Options, r.Recovery))
+}
+
+// provedProperties records some properties that a proof decides.
+func (s *Summary) provedProperties(r *prove.Result, properties []prove.Property) {
+	for _, q := range properties {
+		row := s.row(q.Property)
+		switch {
+		case q.Kind == datalog.SometimesProperty && q.Reached:
+			row.set(Reached, "")
+		case q.Kind == datalog.SometimesProperty:
+			row.set(Unreached, " in every covered run")
+		case !q.Reached || q.Trivial != nil:
+			row.set(Vacuous, "")
+			row.explain(s.whyVacuous(r, q))
+		case q.Kind == datalog.PostProperty && r.Recovery == prove.UnknownRecovery:
+			row.set(Proved, ": holds eventually after %s stop", stopping(r.Options))
+		case q.Within > 0:
+			row.set(Proved, ": lasts at most %s after %s stop", numeral.Count(q.Within, "round"), stopping(r.Options))
+		case q.Kind == datalog.PostProperty && q.Transient == nil && r.Recovery > 0:
+			row.set(Proved, ": no violation after recovery")
+		default:
+			row.set(Proved, ": no violation")
+		}
+		if q.Reached && q.Separately {
+			s.separately(q.Name, verify.NeverTogether)
+		}
+		if q.Witness != nil {
+			s.reachedIn(q.Name, s.witness(q.Witness))
+		}
+		if q.Slowest != nil {
+			longest := fmt.Sprintf("%q lasts %s in this run:", q.Name, numeral.Count(q.Within, "round"))
+			s.AddCommand(scope.Details, longest, s.witness(q.Slowest))
+		}
+	}
+}
+
+func (s *Summary) whyVacuous(r *prove.Result, q prove.Property) (reason string, at datalog.Position) {
+	p := s.subject.Program
+	switch {
+	case q.Trivial != nil:
+		return q.Trivial.Describe("it"), q.Trivial.Pos
+	case q.Transient != nil && len(r.Options.Caps) > 0 && r.Recovery == 0:
+		return "no run stays under the cap for long enough to violate it", at
+	case q.Transient != nil:
+		return "the relation is empty in every covered run", at
+	case q.Kind != datalog.NeverProperty:
+		return "no covered run requires a tuple at its end", at
+	}
+	for _, rule := range p.RulesOf(q.Property) {
+		if m, dead := p.CannotFire(rule, r.Options.Nodes, r.Options.Spec); dead && rule.Dead != nil {
+			return m.Text, m.Pos
+		}
+	}
+	return "no covered run exercises one of its rules", at
+}
+
+// provedProgress records a proof of only the progress properties of the spec as written.
+func (s *Summary) provedProgress(part *decide.Scope) {
+	r := part.Proof
+	s.provedProperties(r, slices.DeleteFunc(slices.Clone(r.Properties), func(q prove.Property) bool {
+		return !slices.Contains(part.Properties, q.Name)
+	}))
+	s.recovery(r)
+	if command := s.subject.Prove(part); command != "" {
+		s.AddCommand(scope.Details, "To repeat the proof of progress:", command)
+	}
+}
+
+// recovery states the recovery time of a proof.
+func (s *Summary) recovery(r *prove.Result) {
+	text := fmt.Sprintf("progress holds from %s after %s stop", numeral.Count(r.Recovery, "round"), stopping(r.Options))
+	switch {
+	case r.Recovery == 0:
+		return
+	case r.Recovery == prove.UnknownRecovery:
+		text = "every run recovers eventually, but the recovery time is unknown"
+	case r.Witness == nil:
+		text += "; that is an upper bound, and less may be enough"
+	default:
+		text += "; that is the least possible"
+		s.AddCommand(scope.Details, "This run ends one round before it recovers:", s.witness(r.Witness))
+	}
+	s.Add(scope.Recovery, "%s", text)
+}
+
+// Size describes the system that a search has decided.
+func Size(r *prove.Result) string {
+	bits, inv := numeral.Count(r.Latches, "state bit"), r.Invariant
+	switch {
+	case inv == nil:
+		return bits
+	case inv.Interleaved:
+		return numeral.Count(inv.States, "state") + " of interleaved steps"
+	case decide.ByLemmas(r):
+		return numeral.Count(len(inv.Abstraction.Tuples), "tuple") + ", " + numeral.Count(len(inv.Clauses), "lemma")
+	case inv.States == 0:
+		return bits + ", " + numeral.Count(len(inv.Clauses), "invariant clause")
+	case inv.Symmetric:
+		return bits + ", " + numeral.Count(inv.States, "reachable state") + " after symmetry reduction"
+	}
+	return bits + ", " + numeral.Count(inv.States, "reachable state")
+}
+
+// failedProof records what prove has learned without a verdict.
+func (s *Summary) failedProof(r *prove.Result) {
+	s.provedProperties(r, r.Safety)
+	s.safeFor(r.Searched)
+	if part := r.OnlyProgress; part != nil {
+		s.provedProgress(&decide.Scope{Proof: part, Properties: namesOf(part.Properties)})
+	} else if r.Recovery > 0 {
+		s.Add(scope.Recovery, "the recovery time, if there is one, is at least %s", numeral.Count(r.Recovery, "round"))
+	}
+	s.unknownHeadline(r.Options.Caps, r.Witness != nil)
+	if w := r.Witness; w != nil {
+		s.AddCommand(scope.Note, "this run violates the invariant, but a longer one may recover:", s.witness(w))
+	}
+	if r.Latches > 0 {
+		s.Add(scope.Details, "%s", Size(r))
+	}
+	s.proofObstacle(obstacles{r.Reason, r.Growing, r.NoRanks, decide.WhyNoLemmas(r), r.NoSteps}, scope.Obstacle)
+	s.adviseAfterProof(r)
+}
+
+func namesOf(properties []prove.Property) (names []string) {
+	for _, q := range properties {
+		names = append(names, q.Name)
+	}
+	return names
+}
+
+// beyondModel notes a violation, unless it is nil, that takes a wider failure model than the requested one.
+func (s *Summary) beyondModel(asked failure.Spec, w *prove.Witness) {
+	if w == nil {
+		return
+	}
+	if command := s.witness(w); command != "" {
+		s.AddCommand(scope.Note, Fragile(asked, w)+":", command)
+	} else {
+		s.Add(scope.Note, "%s. Under %v, the scenario is %v.", Fragile(asked, w), w.Spec, w.Scenario)
+	}
+}
+
+// Fragile describes a violation that takes a wider failure model than the requested one.
+func Fragile(asked failure.Spec, w *prove.Witness) string {
+	var added []string
+	add := func(isNew bool, faults string) {
+		if isNew {
+			added = append(added, faults)
+		}
+	}
+	add(!asked.Async, "an asynchronous network")
+	add(asked.Reliable, "an unreliable network")
+	add(w.Spec.Lossy != asked.Lossy, "faults on all links")
+	add(w.Spec.MaxFaults != asked.MaxFaults, "any number of faults")
+	add(w.Spec.Restarts > asked.Restarts, "more restarts")
+	add(w.Spec.Pauses > asked.Pauses, "any pauses")
+	text := "a never rule is violated outside this failure model"
+	if added != nil {
+		text += ", with " + numeral.And(added)
+	}
+	return text
+}

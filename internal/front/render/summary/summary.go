@@ -1,0 +1,156 @@
+// Package summary puts a pass or an undecided result into words. The commands verify and prove, the HTML
+// report, the MCP server and the playground all show a [Summary], and differ only in how they lay it out.
+//
+// Each property begins as undecided. The results of the searches then raise its label, from the weakest
+// evidence to the strongest, and the first line follows from those labels.
+package summary
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/decide"
+	"molly/internal/front/render/scope"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+// Summary is a result without a counterexample. It is shown in this order: the first line, the rows of
+// [Summary.Covered], the properties, and the rows of [Summary.Remarks].
+type Summary struct {
+	Grade verify.Grade
+	// The first line. Scripts read the keyword, such as "certified" or "certified, but vacuously".
+	Keyword, Sentence string
+	Properties        []Property
+	scope.Scope
+
+	subject Subject
+}
+
+// Subject is the program that was checked.
+type Subject struct {
+	Name     string
+	Program  *datalog.Program
+	Outcomes verify.Outcomes
+	Doubt    string // a warning that may hide a violation, or ""
+
+	// Run returns the command for one run, and Prove that for the proof of a scope. Each may be nil, or return "".
+	Run   func(failure.Spec, failure.Scenario) string
+	Prove func(*decide.Scope) string
+}
+
+// FirstLine returns the verdict as one sentence.
+func (s *Summary) FirstLine() string { return s.Keyword + ": " + s.Sentence }
+
+// Covered returns the rows that state what the result covers.
+func (s *Summary) Covered() []scope.Row {
+	return s.Rows(scope.Model, scope.Faults, scope.Inputs, scope.Assumption, scope.Exclusion,
+		scope.Recovery, scope.Proved, scope.Shallow, scope.Sampled)
+}
+
+// Remarks returns the rows that follow the properties.
+func (s *Summary) Remarks() []scope.Row {
+	return s.Rows(scope.Witness, scope.Vacuous, scope.Note, scope.Obstacle, scope.Next)
+}
+
+// Details returns the row that appears only on request.
+func (s *Summary) Details() []scope.Row { return s.Rows(scope.Details) }
+
+func newSummary(subject Subject) *Summary {
+	if subject.Run == nil {
+		subject.Run = func(failure.Spec, failure.Scenario) string { return "" }
+	}
+	if subject.Prove == nil {
+		subject.Prove = func(*decide.Scope) string { return "" }
+	}
+	return &Summary{subject: subject, Properties: undecided(subject.Program)}
+}
+
+// OfVerdict summarizes a verdict of verify. a is nil under given bounds, and err is what ended the search early.
+func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) *Summary {
+	if a != nil && decide.ProofOf(a) == nil && v.Grade() == verify.GradePass {
+		v = decide.Largest(a) // the caller may have asked for smaller bounds; see [decide.Options.Modest]
+	}
+	s := newSummary(subject)
+	s.Scope = scope.Of(scope.Pass{
+		Verdict: v, Program: subject.Program, Choice: a, Outcomes: subject.Outcomes, Doubt: subject.Doubt,
+		Replay: func(faults failure.Scenario) string { return s.subject.Run(v.Spec, faults) },
+	})
+	s.Grade = v.Grade()
+	switch proof := decide.ProofOf(a); {
+	case proof != nil:
+		s.wholeProof(proof, v.Inconclusive())
+		for _, reason := range a.Vacuity {
+			isInRow := func(q Property) bool { return q.Label == Vacuous && strings.HasSuffix(reason, q.Detail) }
+			if !slices.ContainsFunc(s.Properties, isInRow) {
+				s.Add(scope.Vacuous, "%s", reason)
+			}
+		}
+		if decide.RecoveryUnfinished(a) {
+			s.advise("to search longer for the recovery time:", s.subject.Prove(&decide.Scope{Proof: proof}))
+		}
+	case a != nil:
+		s.chosenBounds(v, a)
+		s.boundedHeadline(v, a)
+	case errors.Is(err, verify.ErrNegationIgnored):
+		s.negationIgnored()
+	default:
+		s.givenBounds(v, err)
+		s.boundedHeadline(v, nil)
+	}
+	if a != nil {
+		s.beyondModel(a.Asked.Spec, decide.Fragile(a))
+	}
+	s.qualifyPass()
+	return s
+}
+
+// OfProof summarizes a result of prove. noPass is why a proof does not count as a pass, or "".
+func OfProof(subject Subject, r *prove.Result, noPass string) *Summary {
+	s := newSummary(subject)
+	s.Scope = scope.OfProof(subject.Program, r)
+	if r.Verdict == prove.Proved {
+		grounds := r.Grounds()
+		grounds.Unchecked = noPass
+		s.Grade = grounds.Grade()
+		s.wholeProof(r, grounds.Inconclusive())
+	} else {
+		s.failedProof(r)
+	}
+	s.beyondModel(r.Options.Spec, r.Fragile)
+	s.qualifyPass()
+	return s
+}
+
+// qualifyPass adds the note on a warning, and the step that remains if no search needs to go further.
+func (s *Summary) qualifyPass() {
+	if !s.Grade.Passes() {
+		return
+	}
+	if s.subject.Doubt != "" {
+		s.Add(scope.Note, "%s", Doubt(s.subject.Doubt))
+	}
+	if slices.ContainsFunc(s.NotCovered, scope.HasToleranceRow) {
+		s.advise("to try the faults that are not covered, use molly tolerance", "")
+	}
+}
+
+// Doubt returns the note on a pass with a warning.
+func Doubt(warning string) string {
+	return "a warning may hide a violation: " + warning + "; with --werror, any warning is an error"
+}
+
+// advise adds a next step. Only the first is prominent.
+func (s *Summary) advise(step, command string) {
+	if s.Rows(scope.Next) == nil {
+		s.AddCommand(scope.Next, step, command)
+	} else {
+		s.AddCommand(scope.Details, step, command)
+	}
+}
+
+// witness returns the command that runs a witness.
+func (s *Summary) witness(w *prove.Witness) string { return s.subject.Run(w.Spec, w.Scenario) }
