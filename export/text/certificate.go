@@ -121,7 +121,8 @@ func CheckedFor(w io.Writer, style Style, program string, source *datalog.Progra
 
 // certifiedScope prints the scope of a certificate among its other fields.
 func (p *printer) certifiedScope(s scope.Scope) {
-	for _, row := range s.Rows(scope.Model, scope.Faults, scope.Inputs, scope.Assumption, scope.Exclusion, scope.Note, scope.Details) {
+	rows := s.Rows(scope.Model, scope.Faults, scope.Inputs, scope.Assumption, scope.Exclusion)
+	for _, row := range append(rows, s.Rows(scope.Note, scope.Details)...) {
 		field := strings.ToLower(string(row.Topic)) + ": "
 		if row.Topic == scope.Details {
 			field = ""

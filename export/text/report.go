@@ -26,8 +26,8 @@ func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
 	if a := r.Choice; a == nil || v.Kind == verify.Counterexample {
 		p.printf("%s\n", v.Describe(program))
 	} else {
-		sum := summary.OfVerdict(summary.Subject{Name: program, Program: a.Asked.Program, Outcomes: a.Asked.Outcomes}, v, a, nil)
-		p.printf("%s\n", sum.FirstLine())
+		subject := summary.Subject{Name: program, Program: a.Asked.Program, Outcomes: a.Asked.Outcomes}
+		p.printf("%s\n", summary.OfVerdict(subject, v, a, nil).FirstLine())
 		if shallow := summary.Shallow(a); shallow != "" {
 			p.printf("  %s\n", shallow)
 		}

@@ -86,7 +86,8 @@ func minimality(r Search) string {
 	f, length := r.Findings[0], numeral.Count(r.Spec.EOT, "round")
 	switch {
 	case r.MinimalUntil > 0:
-		return fmt.Sprintf("Minimal up to time %d. A later violation may need fewer faults; --all-rounds searches for one.", r.MinimalUntil)
+		return fmt.Sprintf("Minimal up to time %d. A later violation may need fewer faults; --all-rounds searches for one.",
+			r.MinimalUntil)
 	case !r.Complete && r.Choice != nil:
 		return fmt.Sprintf("Molly chose %s. A counterexample with fewer %s may exist.", length, fewer(f))
 	case !r.Complete:

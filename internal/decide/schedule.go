@@ -172,7 +172,7 @@ func (s *scheduler) searchRandomly(ctx context.Context) {
 	s.sample(ctx, newSimulation(s.problem, s.known).run)
 }
 
-// sample searches runs. If it finds a counterexample, it gives the exact searches a little longer for a minimal one.
+// sample searches runs. After a counterexample, the exact searches get a little longer for a minimal one.
 func (s *scheduler) sample(ctx context.Context, search func(context.Context) (found bool)) {
 	found := search(ctx)
 	switch {

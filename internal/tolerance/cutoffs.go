@@ -18,7 +18,8 @@ import (
 func Cutoffs(p *datalog.Program, spec failure.Spec) []string {
 	list, counts := Limits(p, spec)
 	for _, limit := range counts {
-		list = append(list, fmt.Sprintf("more inputs of %s (may allows each tuple %s)", numeral.And(limit.Relations), limit.Often()))
+		list = append(list, fmt.Sprintf("more inputs of %s (may allows each tuple %s)",
+			numeral.And(limit.Relations), limit.Often()))
 	}
 	return list
 }

@@ -232,7 +232,8 @@ func TestLawCountersUnderPairsOfSettings(t *testing.T) {
 	capped := checkCapsUntilEFF(t, generate, *firstSeed, count, 0, fail)
 	t.Log(count, "programs; ranks:", ranked, "caps:", capped)
 	if ranked["proved"] < count/20 || capped["proved"] < count/20 {
-		t.Errorf("ranks proved %d and caps %d of %d programs, want at least a twentieth", ranked["proved"], capped["proved"], count)
+		t.Errorf("ranks proved %d and caps %d of %d programs, want at least a twentieth",
+			ranked["proved"], capped["proved"], count)
 	}
 }
 

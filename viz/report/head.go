@@ -34,7 +34,9 @@ func (f *filler) head(written sample.Result) Report {
 			fmt.Sprintf("The report is incomplete after %s: %s.", numeral.Count(written.Shown, "execution"), reason))
 	}
 	if v.Kind != verify.Counterexample {
-		subject := summary.Subject{Name: f.Name, Program: program, Outcomes: f.Outcomes, Doubt: f.Warnings.Doubt(), Run: f.runCommand}
+		subject := summary.Subject{
+			Name: f.Name, Program: program, Outcomes: f.Outcomes, Doubt: f.Warnings.Doubt(), Run: f.runCommand,
+		}
 		p.summary = summary.OfVerdict(subject, v, f.Choice, nil)
 		p.Verdict = p.summary.FirstLine()
 	}

@@ -29,7 +29,8 @@ func (s *Summary) givenBounds(v *verify.Verdict, err error) {
 	s.largestRelation(scope.Obstacle, v.Simulated)
 	sampled := v.Simulated != nil && v.Simulated.Runs > 0 // Owed does not cover those runs
 	if v.Executions > 0 && v.Owed.Nothing() && !sampled {
-		s.Add(scope.Note, "%s had no violation, but all of these executions were vacuous", numeral.Count(v.Executions, "execution"))
+		s.Add(scope.Note, "%s had no violation, but all of these executions were vacuous",
+			numeral.Count(v.Executions, "execution"))
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
 		s.advise("raise --timeout, or check shorter runs (--eot)", "")
@@ -168,7 +169,8 @@ func (s *Summary) vacuousPass(v *verify.Verdict) {
 	trivial, all := s.subject.Program.TrivialInvariants()
 	if !all {
 		s.Add(scope.Vacuous, "%s, so the invariant holds trivially", why)
-		s.advise("lengthen the run (--eot), allow more faults (--eff, --crashes), or inspect the run:", s.subject.Run(v.Spec, nil))
+		s.advise("lengthen the run (--eot), allow more faults (--eff, --crashes), or inspect the run:",
+			s.subject.Run(v.Spec, nil))
 		return
 	}
 	untested := "the protocol, under any bounds"
@@ -197,13 +199,16 @@ func (s *Summary) partial(v *verify.Verdict) {
 		growing = append(growing, fmt.Sprintf("%s %d → %d", g.Relation, g.Before, g.After))
 	}
 	if growing != nil {
-		s.Add(scope.Obstacle, "possible tuples grew from time %d to %d: %s", so.Evaluated/2, so.Evaluated, strings.Join(growing, ", "))
+		s.Add(scope.Obstacle, "possible tuples grew from time %d to %d: %s",
+			so.Evaluated/2, so.Evaluated, strings.Join(growing, ", "))
 	}
 }
 
 func (s *Summary) negationIgnored() {
-	s.headline("not certified", "negation ignored: no candidate faults from the lineage of %s violate its invariant", s.subject.Name)
-	s.Add(scope.Obstacle, "premises under notin were assumed to hold, so faults that make a negated tuple appear may have been missed")
+	s.headline("not certified", "negation ignored: no candidate faults from the lineage of %s violate its invariant",
+		s.subject.Name)
+	s.Add(scope.Obstacle, "premises under notin were assumed to hold, "+
+		"so faults that make a negated tuple appear may have been missed")
 	s.advise("for a complete search, use --negation exact", "")
 }
 
@@ -212,7 +217,8 @@ func (s *Summary) sampled(runs *verify.Simulated, coverage decide.Coverage) {
 	if runs == nil || runs.Runs == 0 {
 		return
 	}
-	text := numeral.CountBig(big.NewInt(int64(runs.Runs)), "random run") + " of up to " + numeral.Count(runs.Rounds, "round")
+	text := numeral.CountBig(big.NewInt(int64(runs.Runs)), "random run")
+	text += " of up to " + numeral.Count(runs.Rounds, "round")
 	if coverage.Rules > 0 {
 		text += fmt.Sprintf(" fired %d of %s", coverage.Fired, numeral.Count(coverage.Rules, "rule"))
 	}

@@ -60,7 +60,8 @@ func invariants(p *datalog.Program) string {
 	return "invariant"
 }
 
-// weakHeadline handles the complete results that are no pass, or that check only claims. It reports false for others.
+// weakHeadline handles the complete results that are no pass, or that check only claims.
+// It reports false for others.
 func (s *Summary) weakHeadline(noPass string) bool {
 	if noPass != "" {
 		s.headline("inconclusive", "no violation was found in %s, but %s", s.subject.Name, noPass)
@@ -93,7 +94,8 @@ func (s *Summary) boundedHeadline(v *verify.Verdict, a *decide.Answer) {
 		rounds = numeral.Count(leastUnproved(a), "round") // the never rules are also searched alone, and further
 		s.headline(keyword, "%s recovers in every run, but its safety is checked only in runs of %s", name, rounds)
 	default:
-		s.headline(keyword, "no admissible run of %s violates the %s of %s", rounds, invariants(s.subject.Program), name)
+		s.headline(keyword, "no admissible run of %s violates the %s of %s",
+			rounds, invariants(s.subject.Program), name)
 	}
 }
 

@@ -62,7 +62,8 @@ func (s *Summary) origin(growing []string) (aside string) {
 // searchObstacle explains an answer of verify that has no proof. Its advice changes nothing in the spec.
 func (s *Summary) searchObstacle(v *verify.Verdict, a *decide.Answer) {
 	if a.Unresolved != nil {
-		s.Add(scope.Obstacle, "the violation could be followed only until time %d: %s", a.Lasts, decide.DescribeLimit(a.Limit))
+		s.Add(scope.Obstacle, "the violation could be followed only until time %d: %s",
+			a.Lasts, decide.DescribeLimit(a.Limit))
 	} else if a.Limit != nil && !errors.Is(a.Limit, meter.ErrExhausted) {
 		limit := decide.DescribeLimit(a.Limit)
 		if !strings.HasSuffix(v.Reason, limit) && !strings.HasSuffix(v.Insufficient, limit) && a.NoProof != limit {

@@ -134,7 +134,9 @@ grows = reached in the proof for small values`
 }
 
 func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
-	r := &prove.Result{Verdict: prove.Unknown, Reason: "integers grow", Growing: []string{"term"}, Cap: "term", SuggestedCap: "term=3"}
+	r := &prove.Result{
+		Verdict: prove.Unknown, Reason: "integers grow", Growing: []string{"term"}, Cap: "term", SuggestedCap: "term=3",
+	}
 	subject := subjectOf(t, terms)
 	subject.Prove = func(small *decide.Scope) string { return fmt.Sprint(small.Properties, small.Proof.Options.Caps) }
 	got := fmt.Sprint(OfProof(subject, r, "").Remarks())
