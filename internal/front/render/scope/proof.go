@@ -18,7 +18,7 @@ import (
 // OfProof returns the scope of a proof, or of an attempt at one.
 func OfProof(program *datalog.Program, r *prove.Result) Scope {
 	var s Scope
-	s.model(program, r.Options.Nodes, r.Options.Outcomes)
+	s.model(program, r.Options.Nodes, nil, r.Options.Outcomes)
 	s.Add(Faults, "%s", provedFaults(program, r.Options))
 	s.proofLimits(program, r)
 	if r.Invariant != nil {

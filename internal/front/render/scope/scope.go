@@ -100,9 +100,12 @@ func (s *Scope) Rows(topics ...Topic) (rows []Row) {
 const DefaultApplies = "No invariant is stated, so the default applies: " +
 	"persistent tuples of the failure-free run must hold."
 
-// model states the instance of a program that was checked.
-func (s *Scope) model(program *datalog.Program, nodes []string, outcomes verify.Outcomes) {
+// model states the instance of a program that was checked. bounds is nil for runs of any length.
+func (s *Scope) model(program *datalog.Program, nodes []string, bounds *failure.Spec, outcomes verify.Outcomes) {
 	s.Add(Model, "nodes %s", strings.Join(nodes, ", "))
+	if bounds != nil {
+		s.Add(Model, "%s, bounds %v", numeral.Count(bounds.EOT, "round"), *bounds)
+	}
 	if limits := counter.Limits(program); limits != nil {
 		s.Add(Model, "limited to %s", strings.Join(limits, ", "))
 	}

@@ -3,7 +3,6 @@ package scope
 import (
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
@@ -40,8 +39,7 @@ func Of(r Pass) Scope {
 	}
 	var s Scope
 	spec := roles.Abbreviate(r.Program, r.Spec)
-	s.model(r.Program, r.Nodes, r.Outcomes)
-	s.Add(Model, "%s, bounds %v", numeral.Count(spec.EOT, "round"), spec)
+	s.model(r.Program, r.Nodes, &spec, r.Outcomes)
 	s.Add(Faults, "%s", spec.DescribeOn(r.Nodes))
 	if isPartlyProved(r.Choice) {
 		s.Add(Exclusion, "longer runs, except as proved below")
