@@ -14,6 +14,9 @@ import (
 const (
 	// headStart is the work that the symbolic search does alone. It decides most problems within that.
 	headStart = meter.Second / 4
+	// IC3 starts earlier if the remaining rounds are expected to take more than longSearch. Otherwise a size
+	// limit could end the search before that, as in TestAProofDecidesACellAtASizeLimit of package sweep.
+	longSearch = meter.Second
 	// The proof may do proofAllowance work, plus one part in proofShare of the symbolic search's expected work.
 	// That of elr needs about 7. It loses on agreement/raft with four terms and 22 rounds, where it gets 11
 	// beside the 21 of the symbolic search.
@@ -142,7 +145,7 @@ func (r *race) observe(e Event) {
 func (r *race) advance(ctx context.Context, work meter.Work) {
 	r.work += work
 	r.expected = max(r.expected, r.work+r.ahead)
-	if r.work >= headStart || r.even {
+	if r.work >= headStart || r.ahead >= longSearch || r.even {
 		r.admitRivals(ctx, r.work)
 	}
 	meter.Charge(ctx, work)

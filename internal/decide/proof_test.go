@@ -122,7 +122,7 @@ func TestProgressHasTheBestAnswerAndTheShareOfTheEffort(t *testing.T) {
 		}
 		answer, share = parts[1], later
 	}
-	if want := fmt.Sprintf("certified for %d rounds", a.Verdict.Spec.EOT); answer != want || share < 50 {
+	if want := fmt.Sprintf("no violation in %d rounds", a.Verdict.Spec.EOT); answer != want || share < 50 {
 		t.Errorf("the last line is %q; want %q", lines[len(lines)-1], want)
 	}
 }

@@ -166,22 +166,19 @@ func (s *scheduler) searchDeep(ctx context.Context) {
 	searchDeep(ctx, s.problem, s.known, s.deepening.last)
 }
 
-func (s *scheduler) searchGuided(ctx context.Context) { s.sample(ctx, s.guide.run) }
-
-func (s *scheduler) searchRandomly(ctx context.Context) {
-	s.sample(ctx, newSimulation(s.problem, s.known).run)
-}
-
-// sample searches runs. After a counterexample, the exact searches get a little longer for a minimal one.
-func (s *scheduler) sample(ctx context.Context, search func(context.Context) (found bool)) {
-	found := search(ctx)
-	switch {
-	case !found, s.known.decided():
-	case s.problem.open():
-		s.budget.turns.Lower(s.budget.effort/gracePart - s.budget.exact)
-	case s.known.limit == nil: // the exact search may continue until a timeout, which leaves no time to shrink
-		early, err := s.minimizer().simulatedVerdict(ctx)
-		s.early = early
-		s.known.fail(err)
+// sampling returns a search of runs. After its counterexample, the exact searches get a little longer
+// to find a minimal one.
+func (s *scheduler) sampling(search func(context.Context) (found bool)) func(context.Context) {
+	return func(ctx context.Context) {
+		found := search(ctx)
+		switch {
+		case !found, s.known.decided():
+		case s.problem.open():
+			s.budget.turns.Lower(s.budget.effort/gracePart - s.budget.exact)
+		case s.known.limit == nil: // the exact search may continue until a timeout, which leaves no time to shrink
+			early, err := s.minimizer().simulatedVerdict(ctx)
+			s.early = early
+			s.known.fail(err)
+		}
 	}
 }

@@ -101,7 +101,7 @@ func (c *conclusion) counterexample(ctx context.Context, fix *datalog.Program) (
 	switch {
 	case c.known.found != nil:
 		v = m.minimize(ctx, fix)
-	case c.turns.early != nil: // see [scheduler.sample]
+	case c.turns.early != nil: // see [scheduler.sampling]
 		v = c.turns.early
 	default:
 		v, err = m.simulatedVerdict(ctx)
