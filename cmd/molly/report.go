@@ -102,7 +102,9 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		return err
 	}
 	e.Show(e.warnings)
-	written := text.Written{Folder: f.dir, File: "index.html", Result: page.written, Choice: e.Choice}
+	written := text.Written{
+		Folder: f.dir, File: "index.html", Result: page.written, Choice: e.Choice, Subject: e.Subject(),
+	}
 	if f.prototype {
 		written.File = "runs.json"
 	}

@@ -18,17 +18,24 @@ type Written struct {
 	Cut    string         // why the report is incomplete, or ""
 	Early  string         // why the search ended early, or ""
 	Choice *decide.Answer // nil unless Molly chose the bounds
+	// Subject is the verified program. Without it, a pass under given bounds has only a short verdict.
+	Subject Subject
 }
 
 // Report prints a summary of a report.
 func Report(w io.Writer, program string, v *verify.Verdict, r Written) error {
 	p := &printer{w: w}
-	if a := r.Choice; a == nil || v.Kind == verify.Counterexample {
+	subject := summary.Subject{Name: program, Program: r.Subject.Program, Outcomes: r.Subject.Outcomes}
+	if a := r.Choice; a != nil {
+		subject.Program, subject.Outcomes = a.Asked.Program, a.Asked.Outcomes
+	}
+	if v.Kind == verify.Counterexample || subject.Program == nil {
 		p.printf("%s\n", v.Describe(program))
 	} else {
-		subject := summary.Subject{Name: program, Program: a.Asked.Program, Outcomes: a.Asked.Outcomes}
-		p.printf("%s\n", summary.OfVerdict(subject, v, a, nil).FirstLine())
-		if shallow := summary.Shallow(a); shallow != "" {
+		p.printf("%s\n", summary.OfVerdict(subject, v, r.Choice, nil).FirstLine())
+	}
+	if r.Choice != nil && v.Kind != verify.Counterexample {
+		if shallow := summary.Shallow(r.Choice); shallow != "" {
 			p.printf("  %s\n", shallow)
 		}
 	}

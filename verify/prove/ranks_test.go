@@ -96,7 +96,7 @@ func TestRanks(t *testing.T) {
 			source: guarded + `never("again") :- ask(N, T), term(N, U), T > U, voted(N, T - 2), voted(N, T);`,
 		},
 		{
-			name: "an unread rule that overflows", obstacle: "does more than copy them",
+			name: "an unread rule that overflows", obstacle: "does more than add constants",
 			source: attempts + `large(C, K * 1000000000000000)@next :- attempt(C, K);`,
 		},
 	} {

@@ -109,7 +109,7 @@ func (a *shiftAnalysis) rule(r *datalog.Rule) {
 		a.scan(r)
 	}
 	if a.inexact {
-		a.refuse(fmt.Errorf("the rule at %s does more than copy them, compare them and add constants", r.Pos.Short()))
+		a.refuse(fmt.Errorf("the rule at %s does more than add constants to them", r.Pos.Short()))
 	}
 	a.inexact, a.limits = false, nil
 }

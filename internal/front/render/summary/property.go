@@ -46,12 +46,13 @@ type Property struct {
 	kind datalog.PropertyKind
 }
 
-const defaultInvariant = "the default invariant"
+// usesDefault reports whether the default invariant applies to a program.
+func usesDefault(p *datalog.Program) bool { return p.JudgesPersistence() && !p.OnlyClaims() }
 
 // invariantsOf returns the invariants that a program states, or else the default one, if that applies.
 func invariantsOf(p *datalog.Program) []datalog.Property {
-	if p.JudgesPersistence() && !p.OnlyClaims() {
-		return []datalog.Property{{Name: defaultInvariant, Kind: datalog.PostProperty}}
+	if usesDefault(p) {
+		return []datalog.Property{{Name: "the default invariant", Kind: datalog.PostProperty}}
 	}
 	return p.Invariants()
 }
@@ -66,8 +67,9 @@ func undecided(p *datalog.Program) (rows []Property) {
 
 // row returns the row of a property. The searches have their own name for the default invariant.
 func (s *Summary) row(q datalog.Property) *Property {
+	isDefault := q.Kind == datalog.PostProperty && usesDefault(s.subject.Program)
 	for i, row := range s.Properties {
-		if row.kind == q.Kind && (row.Name == q.Name || row.Name == defaultInvariant) {
+		if row.kind == q.Kind && (row.Name == q.Name || isDefault) {
 			return &s.Properties[i]
 		}
 	}

@@ -1,6 +1,8 @@
 package summary
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -10,6 +12,7 @@ import (
 
 	"molly/datalog"
 	"molly/dedalus"
+	"molly/failure"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
 	"molly/verify"
@@ -144,6 +147,30 @@ func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
 		"{Next [{prove safety under a cap: [negative too large] term=3}]}]"
 	if got != want {
 		t.Errorf("Remarks() = %s, want %s", got, want)
+	}
+}
+
+func TestOnlyATimeoutIsAnsweredWithALongerOne(t *testing.T) {
+	v := &verify.Verdict{Kind: verify.Unknown, Reason: "stopped", Spec: failure.Spec{EOT: 4, EFF: 2}}
+	for cause, want := range map[error]bool{context.DeadlineExceeded: true, errors.New("too large"): false} {
+		next := fmt.Sprint(OfVerdict(subjectOf(t, terms), v, nil, cause).Rows(scope.Next))
+		if strings.Contains(next, "--timeout") != want {
+			t.Errorf("after %q, the next step is %s", cause, next)
+		}
+	}
+}
+
+func TestTheWitnessIsProminentOnlyWithoutInvariants(t *testing.T) {
+	const claim = `on(*)@1; sometimes("on") :- on(_);`
+	for source, want := range map[string]bool{claim: true, claim + `never("off") :- on(N), notin on(N);`: false} {
+		subject := subjectOf(t, source)
+		subject.Run = func(failure.Spec, failure.Scenario) string { return "molly run terms.ded" }
+		properties := decided(subject.Program, "on", "off")
+		properties[len(properties)-1].Witness = &prove.Witness{}
+		s := OfProof(subject, &prove.Result{Verdict: prove.Proved, Properties: properties}, "")
+		if got := fmt.Sprint(s.Remarks()); strings.Contains(got, "molly run terms.ded") != want {
+			t.Errorf("%s has the remarks %s", source, got)
+		}
 	}
 }
 
