@@ -174,7 +174,7 @@ func ExampleQuestion_Draw() {
 	picture := svg.Write(s) // or pdf, png, tikz, dot
 	fmt.Printf("%.0f by %.0f points, %v\n", s.W, s.H, bytes.HasPrefix(picture, []byte("<svg")))
 	// Output:
-	// 306 by 98 points, true
+	// 306 by 104 points, true
 }
 
 func ExampleQuestion_DrawLineage() {

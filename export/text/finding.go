@@ -82,6 +82,7 @@ func (p *printer) finding(s Subject, f verify.Finding, why Explained, room int) 
 	section(title, violated)
 	if why.Summary != nil && why.Verbose {
 		section("Cause", why.Summary.Timeline(math.MaxInt))
+		section("Possible causes", p.guesses(why.Summary))
 	} else if why.Summary != nil {
 		if a := why.Against; a != nil && a.Node != "" {
 			story.Of(why.Summary).Show(a.Node, a.Time)

@@ -33,6 +33,15 @@ func (s Style) cause(summary *provenance.Summary) string {
 	})
 }
 
+// guesses writes the waits that no rerun confirms, or returns "".
+func (s Style) guesses(summary *provenance.Summary) string {
+	page := &wording.Page{Width: s.indentedWidth()}
+	if told := story.Of(summary); told != nil {
+		wording.Guesses(told, page)
+	}
+	return page.String()
+}
+
 // outline writes the outline of a long cause, or returns "". The summary may be nil.
 func (s Style) outline(summary *provenance.Summary) string {
 	if summary == nil {

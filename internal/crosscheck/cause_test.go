@@ -133,10 +133,10 @@ func TestCausesShowTheBug(t *testing.T) {
 		"flush":  {`input flush;.* stores saved`, `ignores entry from l because saved holds`},
 		"remove": {`input remove; loses has`, `receives gone from a; keeps has`},
 		"redlock": {
-			`to x \(lost\)`, `y  goes down .* loses its write of key\(p`,
+			`to x \(lost\)`, `y  goes down .* forgets key\(p`,
 			`y  restarts; receives set from q;.* sends ok to q`,
 		},
-		"zab_sync":   {`time 5 +b .*\s+sends ack\(1\) to a`, `b .*loses its write of queue`, `restarts; input elect\(2\); has disk\(0\)`},
+		"zab_sync":   {`time 5 +b .*\s+sends ack\(1\) to a`, `b .*forgets queue`, `restarts; input elect\(2\); has disk\(0\)`},
 		"stale_nack": {`stores length\(2→1\)`},
 		"kip279":     {`cannot derive drops\(1\) because log's I \(1\) > cut \(1\) is false`},
 		"deadlock": {

@@ -100,7 +100,7 @@ func withMessages(t viz.Trace, words wording.Labeler, steps []*story.Step, all b
 // marks returns the boxes on the lifelines.
 func marks(words wording.Labeler, steps []*story.Step) (list []viz.Change) {
 	add := func(node string, time int, kind viz.ChangeKind, tuple datalog.Fact, violating bool) {
-		text := strings.ReplaceAll(words.Tuple(tuple, node), ",", ", ")
+		text := strings.NewReplacer(", ", ", ", ",", ", ").Replace(words.Tuple(tuple, node))
 		list = append(list, viz.Change{Node: node, Time: time, Kind: kind, Text: text, Violating: violating})
 	}
 	for _, s := range steps {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"molly"
 	"molly/datalog"
@@ -67,15 +68,16 @@ func present(ctx context.Context, told *story.Story, s view.Subject, goals ...pr
 func (o *Outlined) Check() []Problem {
 	c := outlineChecker{&checker{Explanation: &Explanation{Run: o.Story.Run, Story: o.Story}}, o.Outline}
 	c.replay()
-	if o.Story.Stuck == nil {
+	if o.Story.Violated.Holds && o.Story.Transient == nil {
 		c.conflictShown()
 	}
 	for _, m := range o.Milestones {
 		c.citations(m)
 	}
-	for _, m := range o.Rows() {
+	for _, m := range slices.Concat(o.Milestones, o.LostRows()) {
 		c.drawn(m, o.Figure)
 	}
+	c.turn(o.Figure)
 	for _, s := range o.Lost {
 		if sent, arrives := c.delivery(s, s.Time+1); !sent || (arrives && !s.Message().Unread) {
 			c.report("false loss", "%s is not lost or late", c.text(s.Tuple))
@@ -222,12 +224,37 @@ func (c outlineChecker) drawn(m *outline.Milestone, figure *scene.Scene) {
 			return true
 		})
 	}
-	if m.Nodes[0] != "" && !has(map[string]any{"node": m.Nodes[0], "time": m.Time}) {
+	if m.Nodes != nil && m.Nodes[0] != "" && !has(map[string]any{"node": m.Nodes[0], "time": m.Time}) {
 		c.report("undrawn milestone", "%v at time %d", m.Nodes, m.Time)
 	}
 	for _, s := range slices.Concat(m.Messages, m.Lost) {
 		if s.Node != s.To && !has(map[string]any{"from": s.Node, "to": s.To, "sent": s.Time}) {
 			c.report("undrawn message", "%s", c.text(s.Tuple))
+		}
+	}
+}
+
+// turn checks that a figure has each confirmed wait and no other, and an arrow for each message of the loop.
+func (c outlineChecker) turn(figure *scene.Scene) {
+	for _, wait := range c.Story.Waits {
+		isDrawn := slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
+			return it.Class == "remark" && attribute(it, "node") == wait.Node && number(it, "time") == wait.Time
+		})
+		if isDrawn != wait.Refusal().Wait.Test.Confirms() {
+			c.report("wrong waits", "%s at time %d is %s, drawn: %t", wait.Node, wait.Time, wait.Refusal().Wait.Test, isDrawn)
+		}
+	}
+	if c.Story.Stuck == nil {
+		return
+	}
+	for _, m := range c.Story.Stuck.Messages {
+		name := c.Run.Program().SourceName(m.Tuple.Relation)
+		isDrawn := slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
+			onLink := attribute(it, "from") == m.From && attribute(it, "to") == m.To()
+			return onLink && strings.Contains(attribute(it, "messages"), name)
+		})
+		if !isDrawn && m.From != m.To() {
+			c.report("undrawn loop", "%s from %s", c.text(m.Tuple), m.From)
 		}
 	}
 }

@@ -11,12 +11,13 @@ import (
 	"molly/internal/explain/wording"
 )
 
-// waits checks that the lineage connects each wait to the violation, and to the fault behind it.
+// waits checks that each wait leads to the violation and to the fault behind it, and that the lineage has
+// only the confirmed ones.
 func (c *checker) waits(ctx context.Context) {
 	for _, wait := range c.Story.Waits {
 		text := wait.Node + " " + wording.Prose{Story: c.Story}.Actions([]*story.Step{wait})[0]
 		reached := story.Links(c.Story.Roots(), func(s *story.Step) bool { return s == wait }) != nil
-		if !reached || !slices.Contains(c.Story.Drawn(story.Essential), wait) {
+		if !reached || slices.Contains(c.Story.Drawn(story.Essential), wait) != wait.Refusal().Wait.Test.Confirms() {
 			c.report("unconnected wait", "%s", text)
 		}
 		if leadsTo(wait, func(s *story.Step) bool { return s.Faults != nil }) {

@@ -74,3 +74,24 @@ func TestDifferenceBeginsAtLostMessage(t *testing.T) {
 		t.Errorf("the difference begins at %s", good.Program.FormatFact(origin))
 	}
 }
+
+func TestCaptions(t *testing.T) {
+	const source = `
+	relation vote(to, last_term, op_number);
+	persistent current_epoch(N, E) key(N) default 0;
+	vote("a", 1, 1)@1;
+	log(N, T, Nr + 1, LastLeader, E, Q) :- vote(N, T, Nr), member(N, LastLeader), current_epoch(N, E), Q == T + Nr;
+	entry(M, N, T, T2) :- log(M, T, N, _, _, _), vote(M, T2, _);`
+	run := runs.Of(t, source, "a", 2)
+	schema := facts.NewSchema(run.Program())
+	for name, want := range map[string]string{
+		"vote":  "[to last_term op_number]",
+		"log":   "[N last_term op_number last_leader epoch Q]",
+		"entry": "[M op_number last_term T2]", // no name occurs twice
+	} {
+		r, _ := run.Program().Lookup(name)
+		if got := fmt.Sprint(schema.Captions(r)); got != want {
+			t.Errorf("Captions(%s) = %s, want %s", name, got, want)
+		}
+	}
+}

@@ -248,6 +248,10 @@ func (h *History) countedBy(b Binding, v datalog.VarID) (Variable, bool) {
 	return Variable{}, false
 }
 
+// IsSwitch reports whether a guard only compares constants, as in Flaw == 1. It selects a variant of the
+// protocol, and so does not describe one.
+func (g *Guard) IsSwitch() bool { return g.Kind == datalog.Comparison && g.Variables == nil }
+
 // RootGuard is like Guard, but looks into a missing view if a single premise keeps it from holding. An
 // input of the scenario that its may rule does not offer is such a view.
 func (h *History) RootGuard(b Binding, literal, depth int) *Guard {
@@ -271,7 +275,7 @@ func (h *History) DeepGuard(b Binding, literal, depth int, wanted func(*Guard) b
 			continue
 		}
 		g := h.DeepGuard(inner, inner.Failed[0], depth+1, wanted)
-		if g == nil || !wanted(g) {
+		if g == nil || !wanted(g) || g.IsSwitch() {
 			continue
 		}
 		if h.Edited == nil || h.Edited(inner.Rule) || h.Edited(g.Attempt.Rule) {

@@ -24,6 +24,9 @@ type Schema struct {
 	Constant []bool // configuration: it does not change while a node is up
 	Observer []bool
 	Paused   datalog.RelID
+
+	captions map[datalog.RelID][]string // those that [Schema.Captions] has guessed
+	joins    map[columnOf][]columnOf    // nil until it needs them
 }
 
 // NewSchema classifies the relations of a program.
@@ -33,6 +36,7 @@ func NewSchema(p *datalog.Program) *Schema {
 		Program: p, Rules: make([][]*datalog.Rule, n), Served: make([]datalog.RelID, n),
 		Stored: make([]bool, n), Sent: make([]bool, n), Input: make([]bool, n),
 		Carried: make([]bool, n), Observer: eval.Observed(p), readersOf: make([][]*datalog.Rule, n),
+		captions: map[datalog.RelID][]string{},
 	}
 	s.Paused, _ = p.Lookup(p.Paused)
 	for _, r := range p.Relations {

@@ -11,7 +11,10 @@ import (
 	"molly/internal/explain/wording"
 )
 
-// addContext completes what each milestone cites, and removes what the author hides.
+// addContext completes what each milestone cites, and removes what the author hides. A step of the conflict
+// gets the other state that it reads, and the tuples that its node lacks:
+//
+//	20  a  leads(term 3), no log(index 1); on vote(term 3) from c; after timeout at 16; has config(4)
 func (b *builder) addContext() {
 	isTimeout := func(s *story.Step) bool { return s.Kind == story.Timeout }
 	for _, m := range b.ordered() {
@@ -105,9 +108,11 @@ func (b *builder) missingAt(m *Milestone) (list []datalog.Fact) {
 	return list
 }
 
-// joinTwins lists the milestones, and joins those of a round that differ only in their nodes.
+// joinTwins lists the milestones, and joins those of a round that differ only in their nodes:
+//
+//	8  b,c  log(index 1): x; on append(term 1) from a
 func (b *builder) joinTwins() {
-	w := b.Words(wording.Labeler{})
+	w := Words{b.Outline, wording.Labeler{Story: b.Story, Charted: true}} // with all columns
 	firsts := map[string]*Milestone{}
 	for _, m := range b.ordered() {
 		key := fmt.Sprintln(m.Time, m.phase, m.Kind, m.Conflict, m.Deciding, b.IsMarked(m),

@@ -76,6 +76,10 @@ func (b *builder) isMember(c *story.Step, group []*story.Step) bool {
 }
 
 // contract gives the milestones their messages and inputs, and adds the junctions between them.
+//
+// A message or an input is cited only once, so the passes go from the most direct explanation to the most
+// remote. Junctions merge before the last three passes, because those add exactly the steps that give a flaw
+// away, and these must stay.
 func (b *builder) contract() {
 	b.addObserved()
 	reactions := filter(b.ordered(), (*Milestone).isReaction)
@@ -92,6 +96,10 @@ func (b *builder) contract() {
 	b.addInputs()
 }
 
+// citeEnablers gives a milestone the messages and inputs that come last among its premises. If a node counts
+// stored votes to become leader, the votes replace all steps in between:
+//
+//	5  a  leads(term 1); on vote(term 1) from b, c
 func (b *builder) citeEnablers(m *Milestone) {
 	p := b.pathTo(m, m.Steps...)
 	m.chain = p.chain
@@ -127,6 +135,11 @@ func (b *builder) isCovered(p path) bool {
 	return p.continues || slices.ContainsFunc(slices.Concat(p.messages, p.inputs), b.isCited)
 }
 
+// followMessages explains where the messages of a milestone come from, unless they are only replies. Without
+// the first line, nothing would show why a reports its progress:
+//
+//	10  a  view: epoch 4, mode joining; on config(epoch 4) from m
+//	12  b  downstream: 1; on progress(epoch 4) from a
 func (b *builder) followMessages(m *Milestone) {
 	for _, message := range m.Messages {
 		b.follow(message, m)

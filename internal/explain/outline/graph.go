@@ -91,6 +91,10 @@ func isInput(s *story.Step) bool {
 	return s.Kind == story.Input || (s.Kind == story.Message && s.IsChosen())
 }
 
+func isChoice(s *story.Step) bool {
+	return s.Kind == story.Input && s.Faults != nil && s.Faults[0].IsChoice()
+}
+
 func isLate(m *story.Step) bool { return m.Late() || m.Message().Delivery.Copy }
 
 // alike reports whether two tuples differ at most in their nodes and times.
@@ -129,9 +133,14 @@ func (g *graph) enablers(s *story.Step) []*story.Step {
 	for _, c := range causes {
 		members[c.Tuple.Relation]++
 	}
+	negated := map[*story.Step]bool{} // such a premise only keeps another rule from firing
+	for _, c := range g.told.Basis(s) {
+		negated[c.Step] = c.Absence
+	}
 	last := slices.MaxFunc(causes, func(a, b *story.Step) int {
 		return cmp.Or(
 			readable(a)-readable(b),
+			prefer(!negated[a], !negated[b]),
 			prefer(g.isArrival(a), g.isArrival(b)),
 			prefer(a.Kind != story.Input, b.Kind != story.Input),
 			prefer(!g.isPart(a), !g.isPart(b)),

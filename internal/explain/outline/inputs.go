@@ -8,7 +8,10 @@ import (
 
 // addInputs cites each remaining input at the first milestone that depends on it. If that belongs to
 // another node, the input's own effect becomes a junction. An input on which no milestone depends
-// gets its own.
+// gets its own. Here the master m takes a node out of a chain, and the client c1 has submitted the entry:
+//
+//	2  m  −chain(c); epoch: 2; after timeout(c)
+//	5  a  log(index 1): c1; on request from c1; after c1's submit at 4
 func (b *builder) addInputs() {
 	seen := map[*story.Step]bool{}
 	var remote []*story.Step

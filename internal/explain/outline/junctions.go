@@ -13,7 +13,11 @@ func (b *builder) addJunction(s *story.Step) *Milestone {
 	return m
 }
 
-// addObserved adds the step of another node that a ghost or a global view records.
+// addObserved adds the step of another node that a ghost or a global view records. If copied(2) means that a
+// majority has entry 2, only the first line shows who loses it:
+//
+//	 9  b  length: 2→1; on append from a
+//	10     −copied(index 2)
 func (b *builder) addObserved() {
 	for _, m := range filter(b.ordered(), (*Milestone).isReaction) {
 		isRemote := func(s *story.Step) bool { return s.Node != "" && s.Node != m.Nodes[0] }
@@ -46,7 +50,11 @@ func (b *builder) junctionOn(p path, to *Milestone) *story.Step {
 	return sent
 }
 
-// addQuorums adds the other counts on which the conflict depends.
+// addQuorums adds the other counts on which the conflict depends. A proposal is prompted by a request, so
+// no message leads back to the election that allows it:
+//
+//	3  a    mode: leading; on promise(ballot 3) from a, b
+//	6  a,b  vote(slot 1): ballot 3, x; on accept(ballot 3, slot 1, x) from a; after a's submit(x) at 4
 func (b *builder) addQuorums() {
 	conflict := stepsOf(filter(b.ordered(), func(m *Milestone) bool { return m.Conflict }))
 	isRemote := func(m *story.Step) bool { return m.Node != m.To }
@@ -62,7 +70,11 @@ func (b *builder) addQuorums() {
 }
 
 // mergeJunctions contracts a unanimous junction into the next milestone, if that depends on it and
-// has the same participants.
+// has the same participants. The three phases of an undisturbed election become their last one:
+//
+//	3  a  sends new_epoch(1); on cepoch from a, b, c (removed)
+//	5  a  sends new_leader(epoch 1); on ack_epoch from a, b, c (removed)
+//	8  a  leading: epoch 1; on ack(epoch 1) from a, b, c
 func (b *builder) mergeJunctions() {
 	list := b.ordered()
 	for i := 0; i+1 < len(list); i++ {
@@ -125,7 +137,11 @@ func (b *builder) dissent(reply *story.Step, quorum []*story.Step) (values []dat
 	return values
 }
 
-// addDissent adds the last write that the replies of a quorum report, if they differ.
+// addDissent adds the last write that the replies of a quorum report, if they differ. The first line explains
+// why the empty log of r2 wins:
+//
+//	10  r2  last_normal: 1; on prepare(view 1) from r1
+//	15  r2  leads(view 2); on report(last_normal 0, op 1) from r0 and report(last_normal 1, op 0) from r2
 func (b *builder) addDissent() {
 	for _, m := range b.ordered() {
 		var writes []*story.Step
@@ -157,7 +173,10 @@ func (b *builder) reported(reply *story.Step, quorum []*story.Step) []*story.Ste
 	})
 }
 
-// addLateMessages adds the first effect of each late or duplicated message that leads to a milestone.
+// addLateMessages adds the first effect of each late or duplicated message that leads to a milestone. It
+// may change nothing of the vocabulary, and yet be the reason why the run needs the fault:
+//
+//	8  r2  status: change; on start_view_change(view 1) from r1 (late, sent at 2)
 func (b *builder) addLateMessages() {
 	for _, s := range b.past(stepsOf(b.ordered())) {
 		if s.Kind == story.Handle || b.Story.Hides(s) {

@@ -14,7 +14,10 @@ import (
 const maxReruns = 40
 
 // addLosses gives each milestone the lost messages of the broadcast that it receives. Of the other
-// messages that are lost or come too late, the outline gets those that matter.
+// messages that are lost or come too late, the outline gets those that matter:
+//
+//	7  a,b  vote(slot 1): y; on accept(slot 1, y) from b, which is lost to c
+//	Lost: prepare b→a at 2
 func (b *builder) addLosses() {
 	for _, lost := range b.index.Messages {
 		if !lost.Message().Delivery.Lost || b.Story.Hides(lost) || b.hasTimelyCopy(lost) {

@@ -5,7 +5,10 @@
 // contracted to the messages and inputs that enable them (graph.go, contraction.go), except for
 // the junctions, at which a quorum forms or a message is relayed (junctions.go), and the effects
 // of remote inputs (inputs.go). Reruns select the lost messages (losses.go). Nothing is scored
-// or cut to a size. The milestones of a stuck run are only the steps behind its waits (stuck.go).
+// or cut to a size.
+//
+// A run without progress has no vocabulary. Its milestones are the changes of the tuples in its conflict,
+// and the steps behind its confirmed waits (stuck.go). One turn of its loop follows (turn.go).
 //
 // The text (text.go) and the figure have the same words (words.go). A state table takes its
 // columns from the same milestones (phases.go).
@@ -38,9 +41,7 @@ type Outline struct {
 	Until map[*story.Step]int
 	Lost  []*story.Step // the lost messages that matter, and that no milestone has
 
-	// Of a stuck run:
-	Inputs []*story.Step // those that no milestone cites
-	Waits  []*story.Step
+	Waits []*story.Step // the confirmed ones of a stuck run
 
 	operations map[*story.Step]endpoint
 }
@@ -54,7 +55,8 @@ const (
 	Junction Kind = "junction" // a step that connects other milestones
 	Input    Kind = "input"    // an input that no other milestone cites
 	Fault    Kind = "fault"    // a fault of a node, with the state that it erases
-	Wait     Kind = "wait"     // a rule that a stuck run cannot fire; see [Outline.Rows]
+	Wait     Kind = "wait"     // a rule that a stuck run cannot fire; see [Words.Turn]
+	Loss     Kind = "loss"     // a lost message; see [Outline.LostRows]
 )
 
 // Milestone is a step of one node, or the equal steps of several nodes in one round.
@@ -107,11 +109,14 @@ type builder struct {
 	followed map[*story.Step]bool
 }
 
-// Applies reports whether a story is about something that happens, or about a stuck run. A run that is
-// only late has no outline.
+// Applies reports whether a story is about something that happens, or about a run that is stuck or
+// oscillates. A run that is only late has no outline.
 func Applies(s *story.Story) bool {
-	return s != nil && (s.Stuck != nil || (s.Violated.Holds && s.Transient == nil))
+	return s != nil && (!awaits(s) || s.Stuck != nil || oscillates(s))
 }
+
+// awaits reports whether a story is about something that does not happen.
+func awaits(s *story.Story) bool { return !s.Violated.Holds || s.Transient != nil }
 
 // Of returns the outline of a story, or nil if it has none or its context has ended.
 func Of(s *story.Story) *Outline {
@@ -141,11 +146,8 @@ func OfLong(s *story.Story) *Outline {
 }
 
 func (b *builder) complete() *Outline {
-	if b.Story.Stuck != nil {
-		b.citeTriggers()
-	} else {
-		b.contract()
-	}
+	b.contract()
+	b.citeIgnored()
 	b.addContext()
 	b.joinTwins()
 	b.addLosses()
@@ -209,7 +211,7 @@ func (o *Outline) Steps() []*story.Step {
 	for _, m := range o.Milestones {
 		list = append(list, slices.Concat(m.Steps, m.Messages, m.Lost, m.Inputs, m.Reads)...)
 	}
-	return slices.Concat(list, o.Inputs, o.Waits)
+	return slices.Concat(list, o.Waits)
 }
 
 func stepsOf(milestones []*Milestone) (list []*story.Step) {

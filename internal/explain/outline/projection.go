@@ -23,7 +23,7 @@ func project(s *story.Story) *builder {
 		citer:    map[*story.Step]*Milestone{},
 		followed: map[*story.Step]bool{},
 	}
-	if s.Stuck == nil || s.Edit().State != nil {
+	if !awaits(s) || s.Edit().State != nil {
 		b.chooseVocabulary()
 	}
 	b.addDecision()
@@ -34,6 +34,8 @@ func project(s *story.Story) *builder {
 	switch {
 	case s.Stuck != nil:
 		b.addWaits()
+	case awaits(s):
+		b.addOscillation()
 	case s.Order != nil:
 		b.addOperations()
 	default:

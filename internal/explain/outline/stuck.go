@@ -4,15 +4,22 @@ import (
 	"cmp"
 	"slices"
 
+	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
+	"molly/internal/explain/wording"
 )
 
-// addWaits adds the step that begins the wait of a stuck run and, for each guard that blocks it, the
+// addWaits adds the changes that begin the wait of a stuck run and, for each guard that blocks it, the
 // steps that wrote its state or failed to change it.
 func (b *builder) addWaits() {
 	s := b.Story
-	b.addOnset()
-	for _, wait := range s.Waits {
+	since := b.Since()
+	for _, change := range conflictHistory(s) {
+		if readable(change) <= since {
+			b.addHistory(change)
+		}
+	}
+	for _, wait := range s.ShownWaits() {
 		if s.Hides(wait) {
 			continue
 		}
@@ -24,18 +31,67 @@ func (b *builder) addWaits() {
 	slices.SortStableFunc(b.Waits, inOrder)
 }
 
-// addOnset adds the last write of the conflict before the wait begins.
-func (b *builder) addOnset() {
-	var last *story.Step
-	for _, c := range b.Story.Roots() {
-		isWrite := c.Conflict && c.IsChange() && b.isState(c.Tuple.Relation)
-		inTime := b.Story.Transient == nil || readable(c.Step) <= b.Since()
-		if isWrite && inTime && (last == nil || c.Time > last.Time) {
-			last = c.Step
+// conflictHistory returns the changes of the stored tuples that the conflict names, and of no others of
+// their relations. If the conflict has route(a, c, 0), these are the routes to c at all nodes.
+func conflictHistory(s *story.Story) (changes []*story.Step) {
+	for _, c := range s.Conflict {
+		relation := s.Index.Program.Relations[c.Relation]
+		if !s.Index.Stored[c.Relation] || relation.Ghost {
+			continue
+		}
+		pattern := c.Fact
+		if relation.Key != nil {
+			pattern = s.Index.KeyPattern(pattern)
+		}
+		if !every(pattern.Args[1:], facts.IsAny) { // otherwise only the node identifies the tuple
+			pattern = facts.Unlocated(pattern)
+		}
+		for _, change := range s.History(c.Relation) {
+			if facts.Covers(pattern, change.Tuple) {
+				changes = appendNew(changes, change)
+			}
 		}
 	}
-	if last != nil {
-		b.addHistory(last)
+	return changes
+}
+
+// oscillates reports whether the tuples of the conflict keep changing in the loop that ends a run. Such a run
+// is at its goal from time to time, so it is not stuck, and no guard blocks it.
+func oscillates(s *story.Story) bool {
+	if s.Loop == nil {
+		return false
+	}
+	changes, end := conflictHistory(s), s.Violated.Time
+	recursAt := func(change *story.Step, time int) bool {
+		return slices.ContainsFunc(changes, func(other *story.Step) bool {
+			same := other.Kind == change.Kind && slices.Equal(other.Tuple.Args, change.Tuple.Args)
+			return same && other.Tuple.Relation == change.Tuple.Relation && other.Time == time
+		})
+	}
+	inLoop := filter(changes, func(change *story.Step) bool {
+		return change.Time >= s.Loop.Start && change.Tuple.Time > 1
+	})
+	// The loop is that of the slice, which may lack some of these changes.
+	return len(inLoop) > 0 && every(inLoop, func(change *story.Step) bool {
+		before, after := change.Time-s.Loop.Period, change.Time+s.Loop.Period
+		return (before < s.Loop.Start || recursAt(change, before)) && (after >= end || recursAt(change, after))
+	})
+}
+
+// addOscillation adds the changes of the conflict up to the end of the loop's first turn.
+func (b *builder) addOscillation() {
+	loop := b.Story.Loop
+	for _, change := range conflictHistory(b.Story) {
+		if change.Time >= loop.Start+loop.Period {
+			continue
+		}
+		b.addHistory(change)
+		restores := func(c story.Claim) bool {
+			return c.Holds == (change.Kind == story.Gain) && facts.Covers(c.Fact, change.Tuple)
+		}
+		if m := b.owner[change]; m != nil && change.Time >= loop.Start {
+			m.Conflict = m.Conflict || slices.ContainsFunc(b.Story.Conflict, restores)
+		}
 	}
 }
 
@@ -51,19 +107,15 @@ func (b *builder) addHistory(s *story.Step) {
 	}
 }
 
-// citeTriggers takes the place of the contraction, because the waits say what matters in a stuck run.
-func (b *builder) citeTriggers() {
-	for _, m := range filter(b.ordered(), (*Milestone).isReaction) {
-		b.citeEnablers(m)
+// citeIgnored adds the message to each milestone in which a node ignores one.
+func (b *builder) citeIgnored() {
+	for _, m := range b.ordered() {
 		for _, s := range m.Steps {
 			if s.Refusal().Ignored {
 				m.Messages = appendNew(m.Messages, cmp.Or(s.Trigger.Trigger, s.Trigger))
 			}
 		}
 	}
-	b.Inputs = filter(b.steps, func(s *story.Step) bool {
-		return b.isOpenInput(s) && s.Faults != nil && !b.isRedundant(s)
-	})
 }
 
 // Since returns the round from which a stuck run waits without a break.
@@ -85,13 +137,29 @@ func (o *Outline) Since() int {
 	return 1
 }
 
-// Rows returns the milestones, followed by one for each wait.
-func (o *Outline) Rows() []*Milestone {
-	rows := slices.Clone(o.Milestones)
-	for _, wait := range o.Waits {
-		rows = append(rows, rowOf(wait))
+// LostRows returns the lost messages of a run without progress, with a row for each broadcast or set of equal
+// replies. The loss is often all that has gone wrong, so a figure draws it.
+func (o *Outline) LostRows() (rows []*Milestone) {
+	labels := wording.Labeler{Story: o.Story}
+	for _, s := range filter(o.Lost, o.drawsLoss) {
+		i := slices.IndexFunc(rows, func(m *Milestone) bool {
+			first := m.Lost[0]
+			sameSender := every(m.Lost, func(other *story.Step) bool { return other.Node == s.Node })
+			sameReceiver := every(m.Lost, func(other *story.Step) bool { return other.To == s.To })
+			samePayload := labels.Payload(first.Tuple) == labels.Payload(s.Tuple)
+			return (sameSender || sameReceiver) && first.Time == s.Time && samePayload
+		})
+		if i < 0 {
+			i = len(rows)
+			rows = append(rows, &Milestone{Kind: Loss, Time: s.Time})
+		}
+		rows[i].Lost = append(rows[i].Lost, s)
 	}
 	return rows
+}
+
+func (o *Outline) drawsLoss(s *story.Step) bool {
+	return awaits(o.Story) && s.Message().Delivery.Lost && s.Node != s.To
 }
 
 func rowOf(wait *story.Step) *Milestone {
@@ -102,14 +170,16 @@ func rowOf(wait *story.Step) *Milestone {
 	return m
 }
 
-// mayBeUnsafe reports whether pre and post may state safety, such as durability. Such a run never
-// recovers either, but its waits are beside the point, unless a guard withholds a missing tuple.
+// mayBeUnsafe reports whether pre and post may state safety, such as durability. Such a run never recovers
+// either, but its loop and its waits are beside the point. The sign is that the run has lost its goal, and no
+// guard withholds a missing tuple. An invariant that reads a crash may never have counted the goal.
 func mayBeUnsafe(s *story.Story) bool {
 	if s.Stuck == nil || s.Transient != nil {
 		return false
 	}
+	_, wasAtGoal := s.Index.LastHeld(s.Violated.Fact)
 	lacksTuple := s.Shortfall != nil || !every(s.Conflict, func(c story.Claim) bool { return c.Holds })
-	return !lacksTuple || !slices.ContainsFunc(s.Waits, isWaived)
+	return (wasAtGoal || s.Crashes != nil) && !(lacksTuple && slices.ContainsFunc(s.Waits, isWaived))
 }
 
 func isWaived(wait *story.Step) bool { return wait.Refusal().Wait.Lift.Nodes != nil }

@@ -2,7 +2,6 @@ package outline
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"molly/datalog"
@@ -20,49 +19,39 @@ func (w Words) Stuck() string {
 	return w.labels.Stuck(w.Since())
 }
 
-// OtherInputs writes the inputs that no milestone cites.
-func (w Words) OtherInputs() string {
-	var inputs listing
-	for _, s := range w.abridge(w.Inputs) {
-		inputs.add(w.labels.Name(s.Node)+w.labels.Word("'s ", ": ")+w.event(s), fmt.Sprint(s.Time))
+// Loop returns the label of the loop that ends a run without progress, and the round in which its first turn
+// begins. That is 0 for a stuck run, whose loop is [Words.Turn].
+func (w Words) Loop() (start int, label string) {
+	loop, l := w.Story.Stuck, w.labels
+	switch {
+	case !awaits(w.Story):
+		return 0, ""
+	case loop == nil:
+		return w.Story.Loop.Start, l.Looping()
+	case loop.Messages == nil:
+		return 0, l.Word("forever: no message is sent that could end the wait", "∞")
 	}
-	return prefixed(w.labels.Word("Inputs: ", "» "), inputs.join(w.labels.Word(" at\u00a0", "\u00a0@"), "; "))
+	return 0, l.Word("forever: "+wording.Every(loop.Period), fmt.Sprint("∞, Δt = ", loop.Period))
 }
 
-// Repeats writes the messages of a stuck run's loop, with a clause for each payload.
-func (w Words) Repeats() (clauses []string) {
-	loop, l := w.Story.Stuck, w.labels
-	if loop == nil {
-		return nil
-	}
+// repeats writes the messages of a stuck run's loop, with a clause for each payload.
+func (w Words) repeats() (clauses []string) {
+	loop := w.Story.Stuck
 	if loop.Messages == nil {
-		return []string{l.Word("In the end, no message is sent that could end the wait.", "")}
+		return []string{"In the end, no message is sent that could end the wait."}
 	}
-	type group struct {
-		payload string
-		ignored bool
-	}
-	var groups []group
-	links := map[group]*listing{}
-	for _, m := range loop.Messages {
-		g := group{l.Payload(m.Tuple), w.Story.Ignores(m)}
-		if !slices.Contains(groups, g) {
-			groups = append(groups, g)
-			links[g] = &listing{}
+	for _, beat := range w.beats(loop.Messages) {
+		var links listing
+		for _, m := range beat.Messages {
+			links.add(m.From, m.To())
 		}
-		links[g].add(l.Name(m.From), l.Name(m.Tuple.Args[0].Text()))
-	}
-	for _, g := range groups {
-		text := g.payload
-		for _, from := range links[g].keys {
-			text += " " + from + "→" + strings.Join(links[g].items[from], ",")
+		text := beat.payload
+		for _, from := range links.keys {
+			text += " " + from + "→" + strings.Join(links.items[from], ",")
 		}
-		if g.ignored {
-			text += l.Word(" (no\u00a0effect)", " (ø)")
-		}
-		clauses = append(clauses, text)
+		clauses = append(clauses, text+strings.TrimPrefix(beat.Label, beat.payload))
 	}
-	clauses[0] = l.Word("Repeats "+wording.Every(loop.Period), fmt.Sprint("Δt = ", loop.Period)) + ": " + clauses[0]
+	clauses[0] = "Repeats " + wording.Every(loop.Period) + ": " + clauses[0]
 	return clauses
 }
 
@@ -84,8 +73,8 @@ func (w Words) holdings(wait *story.Step) string {
 	return prefixed(w.labels.Word("has ", ""), strings.Join(tuples, ", "))
 }
 
-// Tested writes the test that most waits pass, so that their rows need not repeat it.
-func (w Words) Tested() string {
+// tested writes the test that most waits pass, so that their lines need not repeat it.
+func (w Words) tested() string {
 	guards := filter(w.Waits, isWaived)
 	if len(guards) == 0 {
 		return ""
@@ -94,10 +83,10 @@ func (w Words) Tested() string {
 	if len(guards) > 1 {
 		which = "any one check marked !"
 	}
-	return w.labels.Word("Confirmed: a rerun that skips "+which+" ends the wait. That is evidence, not a fix.", "")
+	return "Confirmed: a rerun that skips " + which + " ends the wait. That is evidence, not a fix."
 }
 
-// confirmation writes the test of a wait, unless [Words.Tested] or its label does.
+// confirmation writes the test of a wait, unless [Words.tested] or its label does.
 func (w Words) confirmation(wait *story.Step) string {
 	if test := wait.Refusal().Wait.Test; !test.Confirms() || test == waits.WaivedOnce {
 		return ""

@@ -2,6 +2,7 @@ package outline
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -14,13 +15,23 @@ import (
 func (o *Outline) Write(page *wording.Page) {
 	w := o.Words(o.textLabels())
 	timeWidth, nodeWidth := 0, 0
-	for _, m := range o.Rows() {
+	var waits []*Milestone
+	for _, wait := range o.Waits {
+		waits = append(waits, rowOf(wait))
+	}
+	for _, m := range slices.Concat(o.Milestones, waits) {
 		timeWidth = max(timeWidth, len(fmt.Sprint(m.Time)))
 		nodeWidth = max(nodeWidth, utf8.RuneCountInString(strings.Join(m.Nodes, ",")))
 	}
+	loopStart, _ := w.Loop()
 	page.Row("", wording.Conflict, w.Stuck())
 	page.Row("", 0, w.Initially())
 	for _, m := range o.Milestones {
+		if loopStart > 0 && m.Time >= loopStart {
+			page.Row("", 0, fmt.Sprintf("Loop: the following steps repeat %s until round %d.",
+				wording.Every(o.Story.Loop.Period), o.Story.Violated.Time))
+			loopStart = 0
+		}
 		mark, emphasis := " ", wording.Emphasis(0)
 		if m.Kind == Fault {
 			emphasis = wording.Fault
@@ -34,21 +45,20 @@ func (o *Outline) Write(page *wording.Page) {
 		head := fmt.Sprintf("%s %*d  %-*s  ", mark, timeWidth, m.Time, nodeWidth, strings.Join(m.Nodes, ","))
 		page.Row(head, emphasis, w.clauses(m)...)
 	}
-	page.Row("", 0, w.OtherInputs())
-	page.Row("", wording.Fault, w.Losses())
+	page.Row("", wording.Fault, w.Losses(true))
 	if o.Story.Stuck == nil {
 		page.Row("", wording.Conflict, w.labels.Violation())
 		return
 	}
-	page.Row("", 0, w.Repeats()...)
-	for _, wait := range o.Waits {
+	page.Row("", 0, w.repeats()...)
+	for i, wait := range o.Waits {
 		head := fmt.Sprintf("! %*d  %-*s  ", timeWidth, wait.Time, nodeWidth, wait.Node)
 		position := " [" + wait.Guard.Position().Short() + "]"
-		row := rowOf(wait)
+		row := waits[i]
 		page.Row(head, wording.Conflict, w.Action(row)+position, prefixed("on ", w.Messages(row, false)),
 			w.holdings(wait), w.confirmation(wait))
 	}
-	page.Row("", 0, w.Tested())
+	page.Row("", 0, w.tested())
 }
 
 // Describe writes a milestone without its time and its nodes.
@@ -59,7 +69,7 @@ func (o *Outline) Describe(m *Milestone) string {
 
 func (w Words) clauses(m *Milestone) []string {
 	action := w.Action(m)
-	if m.Kind == Input {
+	if m.Kind == Input && !isChoice(m.Steps[0]) { // "chooses" says as much
 		action = "input " + action
 	}
 	messages := prefixed("on ", w.Messages(m, false))

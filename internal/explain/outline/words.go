@@ -21,6 +21,7 @@ type Words struct {
 func (o *Outline) Words(labels wording.Labeler) Words {
 	labels.Story = o.Story
 	labels.Charted = true
+	labels.Project(slices.Concat(o.Steps(), o.Start, o.Lost))
 	return Words{o, labels}
 }
 
@@ -52,6 +53,9 @@ func (w Words) Action(m *Milestone) string {
 func (w Words) sharesLabel(a, b *story.Step) bool {
 	_, isOperation := w.operations[a]
 	sameRelation := a.IsChange() && b.IsChange() && a.Tuple.Relation == b.Tuple.Relation
+	if w.Story.Index.Forgets(a) || w.Story.Index.Forgets(b) {
+		return w.Story.Index.Forgets(a) == w.Story.Index.Forgets(b)
+	}
 	return sameRelation && !isOperation && w.Until[a] == w.Until[b]
 }
 
@@ -154,11 +158,14 @@ func (w Words) timing(s *story.Step, effect *Milestone) string {
 // Context writes the inputs of a milestone, and the other state that it reads.
 func (w Words) Context(m *Milestone) string {
 	if m.Kind == Wait {
-		return joinClauses(w.holdings(m.Steps[0]), w.confirmation(m.Steps[0]))
+		return w.holdings(m.Steps[0])
 	}
 	var inputs listing
 	for _, s := range w.abridge(m.Inputs) {
 		text := w.event(s)
+		if isChoice(s) {
+			text = w.labels.Choice(s) + w.labels.More(s)
+		}
 		if s.Node != "" && !slices.Equal(m.Nodes, []string{s.Node}) {
 			text = w.labels.Name(s.Node) + w.labels.Word("'s ", ": ") + text
 		}
@@ -189,10 +196,14 @@ func (w Words) Initially() string {
 	return prefixed(w.labels.Word("Initially ", "1: "), tuples.join(w.labels.Word(" at ", " @ "), "; "))
 }
 
-// Losses writes the lost and the delayed messages that no milestone has, with the rounds of sending.
-func (w Words) Losses() string {
+// LostMessages writes the label of one of [Outline.LostRows].
+func (w Words) LostMessages(row *Milestone) string { return w.event(row.Lost[0]) }
+
+// Losses writes the lost and the delayed messages that no milestone has, with the rounds of sending. Unless
+// all are wanted, it leaves out those of [Outline.LostRows].
+func (w Words) Losses(all bool) string {
 	var lost, delayed listing
-	for _, s := range w.abridge(w.Lost) {
+	for _, s := range w.abridge(filter(w.Lost, func(s *story.Step) bool { return all || !w.drawsLoss(s) })) {
 		list, l := &delayed, w.labels
 		if s.Message().Delivery.Lost || s.Message().Unread {
 			list = &lost
@@ -218,14 +229,6 @@ func (w Words) messageName(s *story.Step) string {
 		return w.event(s)
 	}
 	return w.labels.Relation(r)
-}
-
-// Columns names the columns of the tuples in the outline, those of its boxes first.
-func (w Words) Columns() []string {
-	return w.labels.Columns(filter(append(stepsOf(w.Milestones), w.Steps()...), func(s *story.Step) bool {
-		_, isOperation := w.operations[s]
-		return !isOperation
-	}), false)
 }
 
 // listing groups texts under keys, in the order of their first occurrence.

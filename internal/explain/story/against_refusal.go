@@ -81,7 +81,11 @@ func (x *Index) refusalOf(node string, time int, tuple datalog.Fact, rules []*da
 		}
 		for _, b := range x.FailedAttemptsAt(node, rule, want) {
 			g := x.RootGuard(b, b.Failed[0], 0)
-			if g == nil {
+			isOff := func(literal int) bool {
+				guard := x.Guard(b, literal)
+				return guard != nil && guard.IsSwitch()
+			}
+			if g == nil || slices.ContainsFunc(b.Failed, isOff) {
 				continue
 			}
 			g.Keeps = x.Deletes(rule)

@@ -245,6 +245,11 @@ func (x *Index) changesUntil(relation datalog.RelID, last int) (list []*Step) {
 	return list
 }
 
+// Forgets reports whether a step is the loss of volatile state, or of its last write, in an outage.
+func (x *Index) Forgets(s *Step) bool {
+	return (s.Change().Discarded || s.ErasedBy() != nil) && x.Stored[s.Tuple.Relation] && !x.Stable[s.Tuple.Relation]
+}
+
 // discardedBy returns the writes and the waiting messages that an outage drops before they take effect.
 func (x *Index) discardedBy(outage failure.Fault) (list []*Step) {
 	for id, served := range x.Served {

@@ -55,7 +55,7 @@ const maxEndBoxes = 3
 
 // withFewWaits drops the waits that repeat a refusal of their round, and all but the first few of the others.
 func (s *Story) withFewWaits(steps []*Step) []*Step {
-	drawn := slices.DeleteFunc(slices.Clone(s.Waits), func(wait *Step) bool {
+	drawn := slices.DeleteFunc(s.ShownWaits(), func(wait *Step) bool {
 		return !slices.Contains(steps, wait) || slices.ContainsFunc(steps, wait.repeatsRefusal)
 	})
 	drawn = drawn[:min(len(drawn), maxEndBoxes)]
@@ -72,7 +72,7 @@ func (s *Step) repeatsRefusal(other *Step) bool {
 
 // OmittedWaits counts the waits that the steps of a chart lack, unless the author hides them.
 func (s *Story) OmittedWaits(charted []*Step) (n int) {
-	for _, wait := range s.Waits {
+	for _, wait := range s.ShownWaits() {
 		if !slices.Contains(charted, wait) && !s.hides(wait) && !slices.ContainsFunc(charted, wait.repeatsRefusal) {
 			n++
 		}

@@ -254,10 +254,31 @@ func (b *builder) refusalsOf(pattern datalog.Fact) (list []*Step) {
 	return list
 }
 
+// findWithholding lets a guard on configuration count as a refusal if it alone keeps a node from storing a
+// missing tuple of the conflict. Any other such guard only selects the rules of a role.
+func (b *builder) findWithholding() {
+	var configuration []datalog.Fact
+	b.Reconfigured = func(datalog.Fact) bool { return true }
+	for _, c := range b.story.Conflict {
+		node := b.NodeOf(c.Fact)
+		if c.Holds || !b.Stored[c.Relation] || node == "" {
+			continue
+		}
+		for time := 1; time < c.Time && b.ctx.Err() == nil; time++ {
+			for _, g := range b.WriteGuards(c.Fact, node, time) {
+				if g.Kind != datalog.Comparison && b.Constant[g.Tuple.Relation] {
+					configuration = append(configuration, g.Attempt.Atom(g.Literal))
+				}
+			}
+		}
+	}
+	b.Reconfigured = func(f datalog.Fact) bool { return slices.ContainsFunc(configuration, f.Equal) }
+}
+
 // refusedWrite returns the last refusal whose guard keeps a missing tuple from being stored, if any.
-// It may name a view that the write needs, or another head of the rule. A stuck run has waits instead.
+// It may name a view that the write needs, or another head of the rule. Confirmed waits take its place.
 func (b *builder) refusedWrite(c Claim) []*Step {
-	if c.Holds || !b.Stored[c.Relation] || b.progress() {
+	if c.Holds || !b.Stored[c.Relation] || len(b.story.ShownWaits()) > 0 {
 		return nil
 	}
 	for _, m := range slices.Backward(b.story.Moments) {

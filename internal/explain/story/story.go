@@ -107,6 +107,7 @@ func Tell(ctx context.Context, run *eval.Run, violated datalog.Fact) (*Story, er
 	passes := []func(){
 		b.findConflict,
 		b.explainConflict,
+		b.findWithholding,
 		b.listRun,
 		b.findWaits,  // in the last turn of the loop
 		b.markChains, // finds the old tuples, to which connectFaults links the lost updates
@@ -182,7 +183,7 @@ func (b *builder) sort() { b.sortSteps(b.story.Steps) }
 // Shown lists the steps of the derivation at a level of detail.
 func (s *Story) Shown(level int) (list []*Step) {
 	for _, step := range s.Steps {
-		if !s.look(step).Hidden && step.Level <= level {
+		if !s.look(step).Hidden && !s.IsGuess(step) && step.Level <= level {
 			list = append(list, step)
 		}
 	}

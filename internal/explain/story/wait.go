@@ -76,6 +76,16 @@ func (b *builder) addWait(w waits.Wait) {
 	b.linkReasons(&s.Causes, reasons, s.Time)
 }
 
+// IsGuess reports whether a step is a wait that no rerun confirms. Such a wait often points away from the
+// flaw, so causes and figures leave it out, unless the author asks for it or for its missing goal.
+func (s *Story) IsGuess(step *Step) bool {
+	r := step.Refusal()
+	return r.Lasting && !r.Wait.Test.Confirms() && !s.Missed && !s.IsKept(step)
+}
+
+// ShownWaits returns the waits that are no guesses.
+func (s *Story) ShownWaits() []*Step { return slices.DeleteFunc(slices.Clone(s.Waits), s.IsGuess) }
+
 // linkReasons adds the steps up to some round that keep a tuple from holding.
 func (b *builder) linkReasons(causes *[]Cause, reasons []*Step, until int) {
 	for _, s := range reasons {

@@ -22,7 +22,11 @@ type Loop struct {
 type Message struct {
 	From  string
 	Tuple datalog.Fact
+	Sent  int // the first round of the loop in which it is sent
 }
+
+// To returns the receiver.
+func (m Message) To() string { return m.Tuple.Args[0].Text() }
 
 // findLoop reports whether the run is stuck in the wait for its goal.
 func (q *inquiry) findLoop() bool {
@@ -127,7 +131,7 @@ func (q *inquiry) repeatedMessages() (list []Message) {
 func (q *inquiry) messageOf(m eval.Message) (Message, bool) {
 	h := q.History
 	tuple, ok := h.Source(datalog.Fact{Relation: m.Relation, Args: slices.Clone(m.Args)})
-	return Message{m.From.Text(), tuple}, ok && h.NodeOf(tuple) != "" && !h.IsPart(tuple.Relation)
+	return Message{m.From.Text(), tuple, m.Sent}, ok && h.NodeOf(tuple) != "" && !h.IsPart(tuple.Relation)
 }
 
 func timeless(f datalog.Fact) facts.TupleAt { return facts.KeyOf(facts.At(f, 0)) }

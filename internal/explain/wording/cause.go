@@ -12,9 +12,6 @@ import (
 	"molly/internal/explain/story"
 )
 
-// atEnd takes the place of the time in the line of a wait.
-const atEnd = "at end"
-
 // causeLine is a line of a cause before it wraps.
 type causeLine struct {
 	when, node string
@@ -53,10 +50,33 @@ func Cause(s *story.Story, violation string, page *Page) {
 	}
 	head := fmt.Sprintf("time %d  ", s.Violated.Time)
 	page.write(head, len(head)+2, Phrase{Text: "violation: " + violation, emphasis: Conflict})
+	if guesses := len(s.Waits) - len(s.ShownWaits()); guesses > 0 {
+		page.Line("(molly verify --verbose also shows " + numeral.Count(guesses, "blocked step") +
+			" that no rerun confirms as a cause)")
+	}
 	if s.Omitted > 0 {
 		page.Line("(" + numeral.Count(s.Omitted, "other step") +
 			" omitted; molly verify --verbose and molly run show the whole run)")
 	}
+}
+
+// Guesses writes the waits that [Cause] leaves out, because no rerun confirms them.
+func Guesses(s *story.Story, page *Page) {
+	p := Prose{Story: s, Short: true}
+	for _, wait := range s.Waits {
+		if s.IsGuess(wait) {
+			head := fmt.Sprintf("%s  %s  ", whenOf(wait), wait.Node)
+			page.write(head, utf8.RuneCountInString(head)+2, p.waitClauses(wait)...)
+		}
+	}
+}
+
+// whenOf returns the head of the line of a wait.
+func whenOf(wait *story.Step) string {
+	if wait.Refusal().AtEnd {
+		return "at end"
+	}
+	return fmt.Sprint("at ", wait.Time)
 }
 
 // causeLines returns the lines of the slice and of the waits, and the index of the loop's first line or -1.
@@ -81,9 +101,8 @@ func (p Prose) causeLines() (lines []causeLine, loopAt int) {
 		}
 	}
 	for _, wait := range p.waitsInOrder() {
-		l := causeLine{when: atEnd, node: wait.Node, clauses: p.waitClauses(wait), isWait: true}
+		l := causeLine{when: whenOf(wait), node: wait.Node, clauses: p.waitClauses(wait), isWait: true}
 		if !wait.Refusal().AtEnd {
-			l.when = fmt.Sprint("at ", wait.Time)
 			l.omitStatedReads(lines, wait.Time)
 		}
 		if !l.joinEqual(lines) {

@@ -1,68 +1,117 @@
 package wording
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"molly/datalog"
+	"molly/internal/base/lazy"
 	"molly/internal/explain/facts"
-	"molly/internal/explain/story"
 )
 
-// Columns names the columns of the relations in some steps and in the conflict, if they have
-// several and their labels do not name them. The cells of a table never do.
-func (w Labeler) Columns(steps []*story.Step, inCells bool) (list []string) {
-	type use struct {
-		relation datalog.RelID
-		message  bool
+// call writes some columns of a tuple, or fills the template of its relation.
+func (w Labeler) call(f datalog.Fact, columns []int) string {
+	value := func(column int) string { return w.value(f.Args[column]) }
+	if t, ok := w.template(f.Relation); ok {
+		return t.forPattern(f).Fill(value)
 	}
-	seen := map[use]bool{}
-	add := func(r datalog.RelID, message bool) {
-		if seen[use{r, message}] {
-			return
-		}
-		seen[use{r, message}] = true
-		names := w.Index.ColumnNames(r)
-		columns := w.columnsFrom(r, 1)
-		if message {
-			columns = w.payloadColumns(r)
-		}
-		if _, ok := w.template(r); ok || (!inCells && w.namesColumns(r, columns)) {
-			return
-		}
-		var shown []string
-		for _, column := range columns {
-			shown = append(shown, names[column])
-		}
-		text := w.Relation(r) + "(" + strings.Join(shown, ",") + ")"
-		if !message && !inCells {
-			tuple := datalog.Fact{Relation: r}
-			for _, name := range names {
-				if name == "_" {
-					name = "any"
-				}
-				tuple.Args = append(tuple.Args, datalog.String(name))
-			}
-			if _, values := w.keyed(tuple); values != nil {
-				text = Labeler{Story: w.Story}.Stored(tuple, tuple.Args[0].Text())
-				text = w.Relation(r) + strings.TrimPrefix(text, w.Run.Program().SourceName(r))
-			}
-		}
-		if len(shown) > 1 && !slices.Contains(list, text) {
-			list = append(list, text)
+	var known []string
+	all := w.named(f, columns, value)
+	for i, column := range columns {
+		if !facts.IsAny(f.Args[column]) {
+			known = append(known, all[i])
 		}
 	}
-	for _, s := range steps {
-		if s.Kind != story.Fault && s.Kind != story.Refusal && s.Kind != story.Lack &&
-			w.Index.NodeOf(s.Tuple) != "" {
-			add(s.Tuple.Relation, s.Kind == story.Message || s.Kind == story.Handle || s.Kind == story.Prepare)
-		}
+	name := w.Relation(f.Relation)
+	switch {
+	case known == nil:
+		return name
+	case slices.ContainsFunc(known, hasCaption): // the wildcards no longer hold a position
+		return name + arguments(known)
+	case w.isPositional(columns):
+		w.Key.add(name + arguments(w.captions(f.Relation, columns)))
 	}
-	for _, c := range w.Conflict {
-		if !slices.ContainsFunc(c.Args[1:], facts.IsAny) &&
-			(facts.IsAny(c.Args[0]) || w.Index.NodeOf(c.Fact) != "") {
-			add(c.Relation, false)
+	return name + arguments(all)
+}
+
+// withCaption writes a value after its name, on one line. An abbreviation needs a sign, as in I=1.
+func withCaption(caption, value string) string {
+	if facts.IsWord(caption) {
+		return caption + "\u00a0" + value
+	}
+	return caption + "=" + value
+}
+
+var captioned = lazy.Regexp(`^[\pL\d_]+[=\x{a0}]`)
+
+func hasCaption(value string) bool { return captioned().MatchString(value) }
+
+func arguments(values []string) string {
+	if slices.ContainsFunc(values, hasCaption) {
+		return "(" + strings.Join(values, ", ") + ")"
+	}
+	return "(" + strings.Join(values, ",") + ")"
+}
+
+// named returns the texts of some columns of a tuple, each after its caption if it needs one.
+func (w Labeler) named(f datalog.Fact, columns []int, value func(column int) string) (texts []string) {
+	for _, column := range columns {
+		text := value(column)
+		if w.needsCaption(f.Relation, column, columns) && !facts.IsAny(f.Args[column]) {
+			text = withCaption(w.Index.Captions(f.Relation)[column], text)
 		}
+		texts = append(texts, text)
+	}
+	return texts
+}
+
+// needsCaption reports whether one of some columns is written with its name. A number always is, unless its
+// relation has that name. A word such as c1 or committed explains itself if it is the only one.
+func (w Labeler) needsCaption(r datalog.RelID, column int, columns []int) bool {
+	relation, caption := w.Run.Program().Relations[r], w.Index.Captions(r)[column]
+	isText := func(c int) bool { return relation.Types[c] != datalog.Integer }
+	switch {
+	case caption == "", w.isPositional(columns):
+		return false
+	case len(columns) == 1 && strings.HasSuffix("_"+w.Relation(r), "_"+caption):
+		return false
+	case relation.Columns != nil, !isText(column):
+		return true
+	}
+	hasOtherWord := slices.ContainsFunc(columns, func(c int) bool { return c != column && isText(c) })
+	return hasOtherWord && column > 0 && facts.IsWord(caption)
+}
+
+// Key collects the names of the columns of the tuples that a [Labeler] writes without them. So it is
+// complete once all labels of a figure are written.
+type Key struct{ Entries []string }
+
+func (k *Key) add(entry string) {
+	if !slices.Contains(k.Entries, entry) {
+		k.Entries = append(k.Entries, entry)
+	}
+}
+
+// captions returns the names of some columns for a key.
+func (w Labeler) captions(r datalog.RelID, columns []int) (list []string) {
+	for _, column := range columns {
+		list = append(list, cmp.Or(w.Index.Captions(r)[column], "_"))
 	}
 	return list
+}
+
+// isPositional reports whether some columns of a tuple are left to the key.
+func (w Labeler) isPositional(columns []int) bool { return w.Key != nil && len(columns) > 1 }
+
+// CellKey returns the key for the cells of a table, which never have names.
+func (w Labeler) CellKey(relations []datalog.RelID) []string {
+	var key Key
+	for _, r := range relations {
+		columns := w.columnsFrom(r, 1)
+		if _, hasTemplate := w.template(r); !hasTemplate && len(columns) > 1 {
+			key.add(w.Relation(r) + arguments(w.captions(r, columns)))
+		}
+	}
+	return key.Entries
 }

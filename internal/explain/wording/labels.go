@@ -24,6 +24,10 @@ type Labeler struct {
 	// inputs and marks its loop, and each step stands for its repetitions.
 	Charted bool
 
+	// Key, unless it is nil, takes the names of the values of each tuple that has several.
+	Key *Key
+
+	idle    map[datalog.RelID][]int       // see [Labeler.Project]
 	batches map[*story.Step][]*story.Step // see [Labeler.Abridge]
 }
 
@@ -81,7 +85,7 @@ func (w Labeler) at(nodes string) string { return w.Word(" at\u00a0", "\u00a0@\u
 // unsent writes a message that a node does not send yet, or at all. It names the receiver, because
 // there is no arrow.
 func (w Labeler) unsent(s *story.Step) string {
-	text := w.Payload(s.Tuple)
+	text := w.unprojected().Payload(s.Tuple)
 	if to := w.Index.NodeOf(s.Tuple); to != "" && to != s.Node {
 		text += "\u00a0→\u00a0" + w.Name(to)
 	}
@@ -95,11 +99,21 @@ func (w Labeler) Payload(f datalog.Fact) string {
 
 func (w Labeler) payloadColumns(r datalog.RelID) (columns []int) {
 	for column := 1; column < w.Run.Program().Relations[r].Arity(); column++ {
-		if w.AllColumns || !w.Index.NamesSender(r, column) {
+		isImplied := w.Index.NamesSender(r, column) || slices.Contains(w.idle[r], column)
+		if w.AllColumns || !isImplied {
 			columns = append(columns, column)
 		}
 	}
 	return columns
+}
+
+// Project leaves out the columns of messages that a figure of some steps does not need.
+func (w *Labeler) Project(steps []*story.Step) { w.idle = w.IdleColumns(steps) }
+
+// unprojected returns a labeler for absent messages. Fewer columns would deny too much.
+func (w Labeler) unprojected() Labeler {
+	w.idle = nil
+	return w
 }
 
 // Label writes a step without its node, its time and, for a message, its receiver and fate.
@@ -153,6 +167,14 @@ func (w Labeler) Label(s *story.Step) string {
 	}
 }
 
+// Choice writes the input of a choose rule or a queue as a noun.
+func (w Labeler) Choice(s *story.Step) string {
+	if w.Run.Program().QueueOf(s.Tuple.Relation) != nil && w.Index.Sent[s.Tuple.Relation] {
+		return w.Word("handling of ", "» ") + w.Payload(s.Tuple)
+	}
+	return w.Word("choice of ", "» ") + w.Tuple(s.Tuple, s.Node)
+}
+
 func (w Labeler) fault(s *story.Step) string {
 	f := s.Faults[0]
 	if w.Neutral && !f.Kind.OfTuple() {
@@ -187,7 +209,7 @@ func (w Labeler) fault(s *story.Step) string {
 // Instead writes what the fixed program does in the deciding step.
 func (w Labeler) Instead() string {
 	d, fixed := w.Decision, w
-	fixed.Story = d.Fixed
+	fixed.Story, fixed.idle = d.Fixed, nil
 	if len(d.Instead()) == 0 {
 		return w.Word("the fix skips this", "Δ ø")
 	}
@@ -215,6 +237,9 @@ func (w Labeler) Groups(steps []*story.Step) (groups [][]*story.Step) {
 			if s.Kind == story.Message {
 				return first.Kind == story.Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s) &&
 					first.Message().Redundancy == s.Message().Redundancy
+			}
+			if w.Index.Forgets(first) || w.Index.Forgets(s) {
+				return w.Index.Forgets(first) == w.Index.Forgets(s)
 			}
 			if s.Kind == story.Lack {
 				return first.Kind == story.Lack && w.sameLack(first, s)

@@ -19,7 +19,7 @@ func (w Labeler) lack(group []*story.Step) string {
 	var tuples []string
 	for _, other := range group {
 		if other.To != "" {
-			tuples = append(tuples, w.Payload(other.Tuple))
+			tuples = append(tuples, w.unprojected().Payload(other.Tuple))
 		} else {
 			tuples = append(tuples, w.Tuple(other.Tuple, other.Node))
 		}
@@ -42,7 +42,7 @@ func (w Labeler) lack(group []*story.Step) string {
 		missing = append(missing, other.Tuple.Args[column])
 	}
 	text = w.set(now) + w.Word(" lacks ", ", ¬") + w.Values(missing)
-	if _, values := w.keyed(s.Tuple); slices.Contains(values, column) {
+	if slices.Contains(w.valueColumns(s.Tuple.Relation), column) {
 		text = w.Values(now) + w.Word(", not ", ", ¬") + w.Values(missing)
 	} else if !slices.ContainsFunc(missing, func(v datalog.Value) bool { return !slices.Contains(before, v) }) {
 		text = w.set(before) + " → " + w.set(now)

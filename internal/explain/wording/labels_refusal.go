@@ -39,7 +39,7 @@ func (w Labeler) refusal(group []*story.Step) string {
 	if !s.Refusal().Ignored {
 		text += w.More(s)
 	}
-	return text + w.repetition(s) + w.reason(s) + w.doubt(s)
+	return text + w.repetition(s) + w.reason(s)
 }
 
 // ignored names the message of a refusal, with its sender if the group does not cover an equal one that

@@ -14,51 +14,40 @@ const longestReplacement = 28
 
 // replacement writes a tuple with the old and the new value of each column that changes.
 func (w Labeler) replacement(old, now datalog.Fact) string {
-	if t, ok := w.template(now.Relation); ok {
-		return t.Fill(func(column int) string {
-			if old.Args[column] == now.Args[column] {
-				return w.value(now.Args[column])
-			}
-			return w.value(old.Args[column]) + "→" + w.value(now.Args[column])
-		})
+	value := func(column int) string {
+		if old.Args[column] == now.Args[column] {
+			return w.value(now.Args[column])
+		}
+		return w.value(old.Args[column]) + "→" + w.value(now.Args[column])
 	}
-	name := w.Relation(now.Relation)
-	if key, values := w.keyed(now); values != nil {
-		return key + ": " + w.columnValues(now.Relation, values, func(column int) string {
-			if old.Args[column] == now.Args[column] {
-				return w.value(now.Args[column])
-			}
-			return w.value(old.Args[column]) + "→" + w.value(now.Args[column])
-		})
+	if t, ok := w.template(now.Relation); ok {
+		return t.Fill(value)
 	}
 	if len(now.Args) == 2 {
-		return name + ": " + w.value(old.Args[1]) + "→" + w.value(now.Args[1])
+		return w.Relation(now.Relation) + ": " + value(1)
 	}
-	var columns []string
-	declared := w.Run.Program().Relations[now.Relation].Columns
-	for i := 1; i < len(now.Args); i++ {
-		text := w.value(now.Args[i])
-		if old.Args[i] != now.Args[i] {
-			text = w.value(old.Args[i]) + "→" + text
-			if declared != nil {
-				text = declared[i] + "\u00a0" + text
-			}
-		}
-		columns = append(columns, text)
+	if w.valueColumns(now.Relation) != nil {
+		return w.keyed(now, value)
 	}
-	return name + "(" + strings.Join(columns, ", ") + ")"
+	name, columns := w.Relation(now.Relation), w.columnsFrom(now.Relation, 1)
+	if w.isPositional(columns) {
+		w.Key.add(name + arguments(w.captions(now.Relation, columns)))
+	}
+	return name + "(" + strings.Join(w.named(now, columns, value), ", ") + ")"
 }
 
-// Changes writes the changes of one relation in one step of a node.
+// Changes writes the changes of one relation in one step of a node, or all that the node forgets.
 func (w Labeler) Changes(steps []*story.Step) string {
 	var parts []string
 	removes := false
-	for _, s := range steps {
+	for i, s := range steps {
 		text := w.Stored(s.Tuple, s.Node)
 		if s.Change().Discarded && !w.Index.Stored[s.Tuple.Relation] {
 			text = w.Word("loses the waiting ", "−") + w.Payload(s.Tuple)
-		} else if s.Change().Discarded {
-			text = w.Word("loses the write of ", "−") + text
+		} else if w.Index.Forgets(s) && i > 0 && w.Index.Forgets(steps[i-1]) {
+			text = w.Word("", "−") + text
+		} else if w.Index.Forgets(s) {
+			text = w.Word("forgets ", "−") + text
 		} else if s.Kind == story.Loss {
 			text = "−" + w.Tuple(s.Tuple, s.Node)
 			if slices.ContainsFunc(steps,
@@ -93,52 +82,61 @@ func (w Labeler) needsOld(s *story.Step) bool {
 	if s.Change().Old == nil || s.Tuple.Args[0] != datalog.String(s.Node) {
 		return false
 	}
-	if _, values := w.keyed(s.Tuple); values == nil {
+	if w.valueColumns(s.Tuple.Relation) == nil {
 		return true
 	}
-	return !w.Charted &&
-		(w.IsMarked(s) || s.Conflict ||
-			len([]rune(w.replacement(*s.Change().Old, s.Tuple))) <= longestReplacement)
+	w.Key = &Key{} // the names must not displace the old values
+	isShort := len([]rune(w.replacement(*s.Change().Old, s.Tuple))) <= longestReplacement
+	return !w.Charted && (w.IsMarked(s) || s.Conflict || isShort)
 }
 
 // Stored writes a stored tuple of a node. That of a keyed relation reads "name(key): values".
 func (w Labeler) Stored(f datalog.Fact, node string) string {
-	key, values := w.keyed(f)
-	if _, ok := w.template(f.Relation); ok || values == nil || f.Args[0] != datalog.String(node) {
+	_, hasTemplate := w.template(f.Relation)
+	if hasTemplate || w.valueColumns(f.Relation) == nil || f.Args[0] != datalog.String(node) {
 		return w.Tuple(f, node)
 	}
-	return key + ": " +
-		w.columnValues(f.Relation, values, func(column int) string { return w.value(f.Args[column]) })
+	return w.keyed(f, func(column int) string { return w.value(f.Args[column]) })
 }
 
-// keyed writes the name and key of a tuple, and lists its other columns. It has none if the relation has no key.
-func (w Labeler) keyed(f datalog.Fact) (key string, values []int) {
-	declared := w.Run.Program().Relations[f.Relation].Key
-	var columns []datalog.Value
-	for _, column := range w.columnsFrom(f.Relation, 1) {
-		if slices.Contains(declared, column) {
-			columns = append(columns, f.Args[column])
-		} else if declared != nil {
-			values = append(values, column)
+// valueColumns lists the columns outside the key of a relation. It has none if the relation has no key.
+func (w Labeler) valueColumns(r datalog.RelID) (columns []int) {
+	key := w.Run.Program().Relations[r].Key
+	for _, column := range w.columnsFrom(r, 1) {
+		if key != nil && !slices.Contains(key, column) {
+			columns = append(columns, column)
 		}
 	}
-	if columns == nil {
-		return w.Relation(f.Relation), values
-	}
-	return w.Relation(f.Relation) + "(" + w.Values(columns) + ")", values
+	return columns
 }
 
-// columnValues joins the values of some columns, with their declared names if there are several that fit.
-func (w Labeler) columnValues(r datalog.RelID, columns []int, value func(column int) string) string {
-	var list []string
-	for _, column := range columns {
-		text := value(column)
-		if len(columns) > 1 && w.namesColumns(r, w.columnsFrom(r, 1)) {
-			text = w.Run.Program().Relations[r].Columns[column] + "\u00a0" + text
-		}
-		list = append(list, text)
+// keyed writes a tuple of a keyed relation, given the text of each column.
+func (w Labeler) keyed(f datalog.Fact, value func(column int) string) string {
+	columns := w.columnsFrom(f.Relation, 1)
+	if len(columns) == 1 { // the relation names its only value
+		return w.Relation(f.Relation) + ": " + value(1)
 	}
-	return strings.Join(list, ", ")
+	if w.isPositional(columns) {
+		w.Key.add(w.joinKeyed(f.Relation, w.captions(f.Relation, columns)))
+	}
+	return w.joinKeyed(f.Relation, w.named(f, columns, value))
+}
+
+// joinKeyed joins the texts of the columns after the location as "name(key): values".
+func (w Labeler) joinKeyed(r datalog.RelID, texts []string) string {
+	var key, values []string
+	for i, text := range texts {
+		if slices.Contains(w.valueColumns(r), i+1) {
+			values = append(values, text)
+		} else {
+			key = append(key, text)
+		}
+	}
+	name := w.Relation(r)
+	if key != nil {
+		name += arguments(key)
+	}
+	return name + ": " + strings.Join(values, ", ")
 }
 
 // Start writes the initial state of the shown relations at some nodes, or returns "".

@@ -174,9 +174,11 @@ func (p Prose) change(s *story.Step) string {
 	case s.Change().Defaulted:
 		return "has the default " + text
 	case s.Change().Discarded:
-		return fmt.Sprintf("loses its write of %s from time %d", text, s.Time-1)
+		return fmt.Sprintf("forgets %s from time %d", text, s.Time-1)
 	case s.Kind == story.Loss && s.Guard != nil && !p.isStated(s.Guard.Tuple):
 		return "loses " + text + " because " + p.guard(s.Guard, s.Node)
+	case p.Index.Forgets(s):
+		return "forgets " + text
 	case s.Kind == story.Loss:
 		return "loses " + text
 	case s.Change().OnArrival && s.Change().Old == nil, s.Initial() && s.Tuple.Time == 1 &&

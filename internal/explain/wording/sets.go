@@ -11,7 +11,7 @@ import (
 const smallestSet = 3
 
 // plainTuple matches a written tuple whose values are single words, and captures its name and values.
-var plainTuple = lazy.Regexp(`^([^\s(]+)\(([^\s\x{a0}()"→{}]+)\)$`)
+var plainTuple = lazy.Regexp(`^([^\s(]+)\(((?:[^\s()"→{}]|, )+)\)$`)
 
 // asSets joins the neighbors among some written tuples that differ in one column, as in isr({a,b,c}).
 func asSets(tuples []string, smallest int) (list []string) {
@@ -31,17 +31,18 @@ func leadingSet(tuples []string) (n int, text string) {
 	name, first := splitTuple(tuples[0])
 	for column := range first {
 		var members []string
+		caption := captioned().FindString(first[column])
 		for _, tuple := range tuples {
 			other, values := splitTuple(tuple)
 			if other != name || len(values) != len(first) || !equalExcept(first, values, column) {
 				break
 			}
-			members = append(members, values[column])
+			members = append(members, strings.TrimPrefix(values[column], caption))
 		}
 		if len(members) > n {
 			values := slices.Clone(first)
-			values[column] = "{" + strings.Join(members, ",") + "}"
-			n, text = len(members), name+"("+strings.Join(values, ",")+")"
+			values[column] = caption + "{" + strings.Join(members, ",") + "}"
+			n, text = len(members), name+arguments(values)
 		}
 	}
 	return n, text
@@ -52,7 +53,7 @@ func splitTuple(text string) (name string, values []string) {
 	if m == nil {
 		return "", nil
 	}
-	return m[1], strings.Split(m[2], ",")
+	return m[1], strings.Split(strings.ReplaceAll(m[2], ", ", ","), ",")
 }
 
 func equalExcept(a, b []string, column int) bool {

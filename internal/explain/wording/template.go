@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"molly/datalog"
 	"molly/internal/base/latex"
@@ -32,7 +31,8 @@ func ParseTemplate(p *datalog.Program, relation datalog.RelID, label string) (*T
 		func(x latex.Part) bool { return !x.Math && strings.Contains(x.Text, "{") }) {
 		return nil, err
 	}
-	names := facts.NewSchema(p).ColumnNames(relation)
+	schema := facts.NewSchema(p)
+	names, captions := schema.ColumnNames(relation), schema.Captions(relation)
 	t := &Template{Texts: []string{""}}
 	write := func(text string) { t.Texts[len(t.Columns)] += text }
 	for _, part := range parts {
@@ -51,7 +51,7 @@ func ParseTemplate(p *datalog.Program, relation datalog.RelID, label string) (*T
 				return nil, fmt.Errorf("unmatched %s; write %[1]s%[1]s for a brace", field)
 			case "{}":
 			default:
-				column, err := columnNamed(names, strings.Trim(field, "{ }"))
+				column, err := columnNamed(names, captions, strings.Trim(field, "{ }"))
 				if err != nil {
 					return nil, err
 				}
@@ -63,7 +63,11 @@ func ParseTemplate(p *datalog.Program, relation datalog.RelID, label string) (*T
 	return t, nil
 }
 
-func columnNamed(names []string, field string) (int, error) {
+// columnNamed finds a column by its number, its variable or the caption that figures show.
+func columnNamed(names, captions []string, field string) (int, error) {
+	if i := slices.Index(captions, field); i >= 0 && field != "" && !slices.Contains(names, field) {
+		return i, nil
+	}
 	var found []int
 	var valid []string
 	for i, name := range names {
@@ -114,43 +118,6 @@ func (w Labeler) template(r datalog.RelID) (Template, bool) {
 func (w Labeler) omitsLocation(r datalog.RelID) bool {
 	t, ok := w.template(r)
 	return ok && !slices.Contains(t.Columns, 0)
-}
-
-// longestNamed is the most characters for which a label includes the declared names of its columns.
-const longestNamed = 32
-
-// call writes some columns of a tuple, or fills the template of its relation.
-func (w Labeler) call(f datalog.Fact, columns []int) string {
-	if t, ok := w.template(f.Relation); ok {
-		return t.forPattern(f).Fill(func(column int) string { return w.value(f.Args[column]) })
-	}
-	var args []datalog.Value
-	var named []string
-	for _, column := range columns {
-		args = append(args, f.Args[column])
-		if !facts.IsAny(f.Args[column]) && w.namesColumns(f.Relation, columns) {
-			named = append(named,
-				w.Run.Program().Relations[f.Relation].Columns[column]+"\u00a0"+w.value(f.Args[column]))
-		}
-	}
-	if !slices.ContainsFunc(args, func(v datalog.Value) bool { return !facts.IsAny(v) }) {
-		return w.Relation(f.Relation)
-	}
-	return w.Relation(f.Relation) + "(" + cmp.Or(strings.Join(named, ", "), w.Values(args)) + ")"
-}
-
-// namesColumns reports whether the declared names of some columns fit into a label. It assumes short
-// values, so that all tuples of a relation look the same.
-func (w Labeler) namesColumns(r datalog.RelID, columns []int) bool {
-	declared := w.Run.Program().Relations[r].Columns
-	if declared == nil {
-		return false
-	}
-	length := utf8.RuneCountInString(w.Relation(r))
-	for _, column := range columns {
-		length += utf8.RuneCountInString(declared[column]) + len(" 1, ")
-	}
-	return length <= longestNamed
 }
 
 // columnsFrom lists the columns of a relation from one on.

@@ -17,7 +17,7 @@ func (p Prose) waitsInOrder() []*story.Step {
 		}
 		return wait.Time
 	}
-	return slices.SortedStableFunc(slices.Values(p.Waits), func(a, b *story.Step) int { return round(a) - round(b) })
+	return slices.SortedStableFunc(slices.Values(p.ShownWaits()), func(a, b *story.Step) int { return round(a) - round(b) })
 }
 
 // waitClauses writes a wait with the message that it refuses, and with its evidence.
@@ -28,13 +28,9 @@ func (p Prose) waitClauses(wait *story.Step) (list []Phrase) {
 	list = append(list, p.clauses(p.Phrases([]*story.Moment{wait.Alone()})[0])...)
 	if len(p.Waits) > 1 && wait.Refusal().Wait.Test == waits.WaivedOnce {
 		// The whole sentence on each line would bury the guards.
-		return append(list, Phrase{Text: "skipping this check ends the wait"})
+		return append(list, Phrase{Text: "confirmed by a rerun"})
 	}
-	evidence := Labeler{Story: p.Story}.Evidence(wait)
-	if !wait.Refusal().Wait.Test.Confirms() {
-		evidence = "possible cause, " + evidence
-	}
-	return append(list, Phrase{Text: evidence})
+	return append(list, Phrase{Text: Labeler{Story: p.Story}.Evidence(wait)})
 }
 
 // Evidence writes the result of the test of a wait. It describes a rerun, because skipping a check is no fix.
@@ -65,14 +61,6 @@ func (w Labeler) atNodes(wait waits.Wait) string {
 		return ""
 	}
 	return fmt.Sprintf(" at %d nodes", len(wait.Lift.Nodes))
-}
-
-// doubt marks the label of a wait that no test confirms.
-func (w Labeler) doubt(s *story.Step) string {
-	if !s.Refusal().Lasting || s.Refusal().Wait.Test.Confirms() || w.Missed {
-		return ""
-	}
-	return " (" + w.Evidence(s) + ")"
 }
 
 // LimitNote returns the lines about a run that is stuck only at the limit of a counter, or nil.

@@ -62,7 +62,7 @@ func TestLabelsUseAuthorsNames(t *testing.T) {
 	s := tell(t, runs.Of(t, register, "a,b", 3), "never two")
 	w := wording.Labeler{Story: s, Labels: map[string]string{"b": "store", "put": "PUT"}}
 	checkLines(t, append(w.Lines(s.Shown(s.MaxLevel())), w.Violation()),
-		"» write(2)", "PUT(2) → store", "version: 0→2",
+		"» write(version\u00a02)", "PUT(version\u00a02) → store", "version: 0→2",
 		"Violation “two” in round\u00a03: version(2) at\u00a0store")
 }
 

@@ -248,7 +248,7 @@ func (c *chart) lifelines() (items []scene.Item) {
 	return items
 }
 
-// key states what the chart leaves out, and explains its symbols as far as they fit into the same line.
+// key states what the chart leaves out, and explains its symbols and columns.
 func (c *chart) key() (entries []caption.Entry) {
 	sample := scene.Rectangle(scene.Around(Point(0, 0), 1.4*c.Em, 0.8*c.Em), 0.15*c.Em)
 	omits := c.Omits
@@ -273,20 +273,16 @@ func (c *chart) key() (entries []caption.Entry) {
 			Line(-0.9*c.Em, 0, 0.5*c.Em, 0, c.Pen(c.Bad, 0.6, 2, 1.5)), c.cross(Point(0.6*c.Em, 0)),
 		}})
 	}
+	if c.shows["wait"] {
+		fill, frame, _ := c.look("remark", false)
+		entries = append(entries, caption.Entry{Text: "blocked step", Sample: []scene.Shape{sample.Filled(fill).Drawn(frame)}})
+	}
 	if c.shows["self"] {
 		ring := scene.Circle(Point(0.4*c.Em, 0), 0.36*c.Em).Drawn(c.Pen(c.Soft, 0.55))
 		entries = append(entries, caption.Entry{Text: "to itself", Sample: []scene.Shape{ring}})
 	}
 	for _, text := range c.Key {
 		entries = append(entries, caption.Entry{Text: text})
-	}
-	layout := caption.New(c.Style, c.Face, c.Em, c.W)
-	height := func(n int) float64 {
-		_, h := layout.Legend(entries[:min(n, len(entries))])
-		return h
-	}
-	for height(len(entries)) > height(1) {
-		entries = entries[:len(entries)-1]
 	}
 	return entries
 }

@@ -119,8 +119,8 @@ func (c *chart) chip(ch Chip) {
 		number = c.NextNumber(ch.Marked)
 	}
 	first, last := c.x(ch.Nodes[0]), c.x(ch.Nodes[len(ch.Nodes)-1])
-	pad, wedge := 0.3*c.Em, 0.28*c.Em
-	room := math.Min(c.room(), math.Max(0.72*c.W, c.lane))
+	pad, wedge := 0.3*c.Em, anchorSize*c.Em
+	room := math.Min(c.room(), math.Max(widestBox*c.W, c.lane))
 	text := c.Wrap(ch.Text, bold, ink, room, number)
 	if free := c.freeAround(first, last) - 2*pad; text.W > free { // wrap it to keep a late message visible
 		if narrow := c.Wrap(ch.Text, bold, ink, free, number); narrow.W <= free && len(narrow.Lines) <= 3 {
@@ -132,18 +132,15 @@ func (c *chart) chip(ch Chip) {
 	if fill == 0 && ch.Class != "note" {
 		fill = c.ground
 	}
-	if w < 1.5*c.lane && math.Abs(left+w/2-first) < c.Em && ch.Class != "note" { // it is clear which lifeline has the text
+	if c.hasClearOwner(Box(left, 0, w, h), first) && ch.Class != "note" {
 		wedge = 0
 	}
 	b := Box(left, c.place(Box(left, 0, w, wedge+h))+wedge, w, h)
 
 	var shapes []scene.Shape
 	c.hidden += c.crossings(b.X0+0.2*c.Em, b.X1-0.2*c.Em)
-	for _, n := range ch.Nodes {
-		if x := c.x(n); wedge > 0 {
-			tip := scene.Polygon(Point(x-wedge, b.Y0+0.1), Point(x, b.Y0-wedge), Point(x+wedge, b.Y0+0.1))
-			shapes = append(shapes, tip.Filled(cmp.Or(frame.Colour, c.Soft)))
-		}
+	if wedge > 0 {
+		shapes = c.anchors(b, ch.Nodes, frame)
 	}
 	if ch.Class == "note" {
 		style := c.Style
@@ -165,6 +162,28 @@ func (c *chart) chip(ch Chip) {
 	})
 	c.noteAbsence(ch, b.Centre().Y)
 	c.noteOperation(ch, b.Centre().Y)
+}
+
+// widestBox is the share of the width at which the text of a box wraps.
+const widestBox = 0.72
+
+// anchorSize is the height of the wedge that joins a box to its lifeline, in font sizes.
+const anchorSize = 0.28
+
+// hasClearOwner reports whether a box is narrow and centered on a lifeline.
+func (c *chart) hasClearOwner(b scene.Box, lifeline float64) bool {
+	return b.Width() < 1.5*c.lane && math.Abs(b.Centre().X-lifeline) < c.Em
+}
+
+// anchors returns a wedge on top of a box for the lifeline of each of its nodes.
+func (c *chart) anchors(b scene.Box, nodes []string, frame scene.Pen) (shapes []scene.Shape) {
+	size := anchorSize * c.Em
+	for _, node := range nodes {
+		x := c.x(node)
+		tip := scene.Polygon(Point(x-size, b.Y0+0.1), Point(x, b.Y0-size), Point(x+size, b.Y0+0.1))
+		shapes = append(shapes, tip.Filled(cmp.Or(frame.Colour, c.Soft)))
+	}
+	return shapes
 }
 
 // freeAround returns the width between the late messages that pass some lifelines on either side.

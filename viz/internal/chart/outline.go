@@ -12,7 +12,7 @@ import (
 )
 
 // Row is a milestone of an outline: a box, with the messages that lead to it. The class of the box
-// can also be "junction", and it may have no node.
+// can also be "junction", and it may have no node. A row without a text has only arrows.
 type Row struct {
 	Chip
 	Messages []*Message
@@ -20,6 +20,8 @@ type Row struct {
 	Context  string
 	// Until, if not 0, is the round in which the absence that the row begins is over, or else its bar.
 	Until int
+	// Repeats is set for a row of the loop of a stuck run. These come last, and have no round.
+	Repeats bool
 }
 
 // outline lays out rows from top to bottom. It has the lifelines and the arrows of a step chart.
@@ -27,6 +29,8 @@ type outline struct {
 	*chart
 	rows   []Row
 	levels []float64 // the middle of the box of each drawn row
+
+	isInLoop bool // the label of the loop is drawn
 }
 
 // narrowestLane is the least width, in font sizes, at which a box clearly belongs to one lifeline.
@@ -53,6 +57,9 @@ func DrawOutline(content Script, rows []Row, o Options) *scene.Scene {
 	for len(c.levels) < len(rows) {
 		c.drawRound(drawRow)
 	}
+	if c.Loop.Text != "" && !c.isInLoop { // a loop without rows
+		c.beginLoop()
+	}
 	bars := c.spans()
 	rule := c.Pen(c.Ink, 0.5)
 	rules := scene.Item{Class: "rule", Shapes: []scene.Shape{
@@ -62,17 +69,33 @@ func DrawOutline(content Script, rows []Row, o Options) *scene.Scene {
 	return c.Finish(items, c.bottom+0.1*c.Em, c.Footer, c.key())
 }
 
-// drawRound draws the next rows that share a round, on a band with its number.
+// drawRound draws the next rows that share a round, on a band with its number, or else all rows that repeat.
 func (c *outline) drawRound(drawRow func(Row) float64) {
 	first, top := len(c.levels), c.bottom
-	time := c.rows[first].Time
+	time, repeats := c.rows[first].Time, c.rows[first].Repeats
 	c.ground = []scene.Colour{scene.White, c.Band}[len(c.bands)%2]
-	for i := first; i < len(c.rows) && c.rows[i].Time == time; i++ {
+	if inFirstTurn := c.Loop.Start > 0 && time >= c.Loop.Start; !c.isInLoop && (repeats || inFirstTurn) {
+		c.beginLoop()
+	}
+	for _, r := range c.rows[first:] {
+		if r.Repeats != repeats || (r.Time != time && !repeats) {
+			break
+		}
 		c.bottom += rowPadding * c.Em
-		c.levels = append(c.levels, drawRow(c.rows[i]))
+		c.levels = append(c.levels, drawRow(r))
 		c.bottom += rowPadding * c.Em
 	}
-	c.addBand(time, top, c.levels[first]+0.33*c.Em)
+	if repeats {
+		band := scene.Rectangle(Box(0, top, c.W, c.bottom-top), 0).Filled(c.ground)
+		c.bands = append(c.bands, scene.Item{Class: "turn", Shapes: []scene.Shape{band}})
+	} else {
+		c.addBand(time, top, c.levels[first]+0.33*c.Em)
+	}
+}
+
+func (c *outline) beginLoop() {
+	c.top, c.placed, c.isInLoop = c.bottom, nil, true
+	c.markLoop()
 }
 
 // spans returns the bars of the views and operations, and records the absences of the nodes.
@@ -110,7 +133,7 @@ func (c *outline) endOf(row int, node string) float64 {
 		return c.levels[i]
 	}
 	for i := row + 1; i < len(c.rows); i++ {
-		if c.rows[i].Time >= until {
+		if c.rows[i].Time >= until || c.rows[i].Repeats {
 			return (c.levels[i-1] + c.levels[i]) / 2
 		}
 	}
@@ -130,7 +153,7 @@ func (c *outline) lookOf(r Row) (fill scene.Colour, frame scene.Pen, ink scene.C
 }
 
 func (c *outline) numberOf(r Row) string {
-	if r.Class == "note" {
+	if r.Class == "note" || r.Text == "" {
 		return ""
 	}
 	return c.NextNumber(r.Marked)
@@ -143,15 +166,17 @@ func (c *outline) wrapBox(r Row, number string, width float64) (text Block, w, h
 	return text, text.W + 0.6*c.Em, text.H + 0.3*c.Em
 }
 
-// box draws the text of a row for some of its nodes.
-func (c *outline) box(r Row, nodes []string, text Block, b scene.Box) {
+// box draws the text of a row for some of its nodes, and anchors it to the lifelines of some.
+func (c *outline) box(r Row, nodes, anchored []string, text Block, b scene.Box) {
 	fill, frame, _ := c.lookOf(r)
+	c.shows["wait"] = c.shows["wait"] || r.Class == "remark"
 	var shape scene.Shape = scene.Rectangle(b, 0.18*c.Em).Filled(fill).Drawn(frame)
 	if r.Class == "note" {
 		style := c.Style
 		style.Size = c.Em
 		shape = caption.NoteFrame(style, b)
 	}
+	shapes := append([]scene.Shape{shape}, c.anchors(b, anchored, frame)...)
 	class := r.Class
 	if r.Marked {
 		class += " marked"
@@ -159,7 +184,7 @@ func (c *outline) box(r Row, nodes []string, text Block, b scene.Box) {
 	c.boxes = append(c.boxes, scene.Item{
 		Class: class, Title: fmt.Sprintf("%s %s@%d", r.Text, strings.Join(nodes, ", "), r.Time),
 		Data:   Attributes("node", cmp.Or(nodes...), "time", strconv.Itoa(r.Time), "faults", r.Faults),
-		Shapes: append([]scene.Shape{shape}, c.Text(text, b.Centre().X-text.W/2, b.Y0+0.17*c.Em)...),
+		Shapes: slices.Concat(shapes, c.Text(text, b.Centre().X-text.W/2, b.Y0+0.17*c.Em)),
 		Node:   &scene.Node{ID: fmt.Sprint("box ", len(c.boxes)), Label: r.Text, Box: b, Form: "box", Style: frame},
 	})
 }
@@ -177,9 +202,11 @@ func (r Row) remote() (list []*Message) {
 	return list
 }
 
-// inkOf returns the color of some messages, which shows whether any is late.
+// inkOf returns the color of some messages, which shows whether any is late, or all are lost.
 func (c *outline) inkOf(messages ...*Message) scene.Colour {
-	if slices.ContainsFunc(messages, func(m *Message) bool { return !m.Lost && (m.Bends || m.Duplicate) }) {
+	isLate := func(m *Message) bool { return !m.Lost && (m.Bends || m.Duplicate) }
+	arrives := func(m *Message) bool { return !m.Lost }
+	if slices.ContainsFunc(messages, isLate) || (messages != nil && !slices.ContainsFunc(messages, arrives)) {
 		return c.Bad
 	}
 	return c.Chain

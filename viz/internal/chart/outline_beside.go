@@ -25,10 +25,14 @@ func (c *outline) rowBesideLifelines(r Row) float64 {
 	left, right := c.gutter+c.lane*float64(len(c.Nodes))+0.2*c.Em, c.W-0.2*c.Em
 	top := c.bottom
 	level := top + 0.65*c.Em
-	text, w, h := c.wrapBox(r, c.numberOf(r), right-left)
-	last := Box(left, top, w, h)
-	c.box(r, r.Nodes, text, last)
-	c.bottom = last.Y1
+	last, on := Box(left-0.2*c.Em, top, 0, 0), ""
+	if r.Text != "" {
+		text, w, h := c.wrapBox(r, c.numberOf(r), right-left)
+		last, on = Box(left, top, w, h), c.word("on\u00a0", "←\u00a0")
+		c.box(r, r.Nodes, nil, text, last)
+	}
+	c.bottom = max(last.Y1, level+c.deepest(r.remote())+0.4*c.Em)
+	textBottom := last.Y1
 	last.Y0 += 0.17 * c.Em
 	write := func(prefix, words string, ink scene.Colour) {
 		if words == "" {
@@ -37,13 +41,14 @@ func (c *outline) rowBesideLifelines(r Row) float64 {
 		text := c.Wrap(prefix+words, false, ink, right-left-0.3*c.Em, "")
 		last = Box(last.X1+0.5*c.Em, last.Y0, text.W, text.H)
 		if last.X1 > right {
-			last = Box(left+0.3*c.Em, c.bottom+0.15*c.Em, text.W, text.H)
+			last = Box(left+0.3*c.Em, textBottom+0.15*c.Em, text.W, text.H)
 		}
 		c.label(text, last.X0, last.Y0, false, nil)
-		c.bottom = max(c.bottom, last.Y1)
+		textBottom = max(textBottom, last.Y1)
 	}
-	write(c.word("on ", "← "), r.Label, c.inkOf(r.Messages...))
+	write(on, r.Label, c.inkOf(r.Messages...))
 	write("", r.Context, c.Soft)
+	c.bottom = max(c.bottom, textBottom)
 	c.marks(r, level, left)
 	return level
 }
@@ -52,22 +57,28 @@ func (c *outline) rowBesideLifelines(r Row) float64 {
 func (c *outline) marks(r Row, level, boxLeft float64) {
 	radius := 0.33 * c.Em
 	fill, _, ink := c.lookOf(r)
-	for i, node := range r.Nodes {
-		if i == 0 {
-			leader := Line(c.x(node), level, boxLeft, level, c.Pen(c.Rule, 0.4, 0.5, 1.2))
-			c.lines = slices.Insert(c.lines, 0, scene.Item{Class: "leader", Shapes: []scene.Shape{leader}})
+	remote := r.remote()
+	leaderStart := boxLeft
+	for _, node := range r.Nodes {
+		leaderStart = min(leaderStart, c.x(node))
+		y := level
+		if k := slices.IndexFunc(remote, func(m *Message) bool { return m.To == node }); k >= 0 {
+			y += c.depth(remote[k], remote)
 		}
-		mark := scene.Rectangle(scene.Around(Point(c.x(node), level), 2*radius, 2*radius), 0.1*c.Em)
+		mark := scene.Rectangle(scene.Around(Point(c.x(node), y), 2*radius, 2*radius), 0.1*c.Em)
 		c.boxes = append(c.boxes, scene.Item{
 			Class: "mark", Data: Attributes("node", node),
 			Shapes: []scene.Shape{mark.Filled(fill).Drawn(c.Pen(ink, 0.6))},
 		})
 	}
-	for _, m := range r.remote() {
-		from, to := c.x(m.From), c.x(m.To)
-		if !m.Lost {
+	for _, m := range remote {
+		from, to, y := c.x(m.From), c.x(m.To), level+c.depth(m, remote)
+		leaderStart = min(leaderStart, to)
+		if !m.Lost && r.Text != "" {
 			to = min(max(from, to-radius), to+radius)
 		}
-		c.arrow(m, Point(from, level), Point(to, level))
+		c.arrow(m, Point(from, y), Point(to, y))
 	}
+	leader := Line(leaderStart, level, boxLeft, level, c.Pen(c.Rule, 0.4, 0.5, 1.2))
+	c.lines = slices.Insert(c.lines, 0, scene.Item{Class: "leader", Shapes: []scene.Shape{leader}})
 }

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -35,6 +36,9 @@ func (p plan) parts() []scene.Box {
 
 // rowOnLifelines draws the shortest plan of a row, and returns the level of its boxes.
 func (c *outline) rowOnLifelines(r Row) float64 {
+	if r.Text == "" {
+		return c.arrowsOnLifelines(r)
+	}
 	number := c.numberOf(r)
 	var plans []plan
 	for _, p := range append(c.sidewaysPlans(r, number), c.downwardPlan(r, number)) {
@@ -53,7 +57,7 @@ func (c *outline) rowOnLifelines(r Row) float64 {
 		if len(p.boxes) > 1 {
 			nodes = nodes[i : i+1]
 		}
-		c.box(r, nodes, p.text, lowered(b))
+		c.box(r, nodes, c.toAnchor(r, nodes, b), p.text, lowered(b))
 	}
 	for _, words := range []remark{p.label, p.context} {
 		if words.text.Lines != nil {
@@ -65,10 +69,34 @@ func (c *outline) rowOnLifelines(r Row) float64 {
 	return box.Centre().Y
 }
 
+// toAnchor returns those nodes of a box that neither its position nor an arrow from above makes clear.
+func (c *outline) toAnchor(r Row, nodes []string, b scene.Box) []string {
+	hasArrowsAbove := r.remote() != nil && b.Y0 > 0
+	return slices.DeleteFunc(slices.Clone(nodes), func(node string) bool {
+		arrives := func(m *Message) bool { return m.To == node && !m.Lost }
+		return c.hasClearOwner(b, c.x(node)) || (hasArrowsAbove && slices.ContainsFunc(r.Messages, arrives))
+	})
+}
+
+// arrowsOnLifelines draws a row without a box, and returns the level of its arrows.
+func (c *outline) arrowsOnLifelines(r Row) float64 {
+	room := extent(c.arrowRoom(r)...)
+	label := c.labelAbove(r, room.Centre().X, -0.35*c.Em)
+	y := c.bottom - label.box.Y0
+	c.bottom = y + room.Y1 + 0.25*c.Em // the number of the round is taller than an arrow
+	c.label(label.text, label.box.X0, label.box.Y0+y, false, nil)
+	for _, m := range r.remote() {
+		level := y + c.depth(m, r.Messages)
+		c.arrow(m, Point(c.x(m.From), level), Point(c.x(m.To), level))
+	}
+	return y
+}
+
 // arrowsTo draws the messages of a row at a level, which is that of its box or above it.
 func (c *outline) arrowsTo(box scene.Box, r Row, y float64) {
 	for _, m := range r.remote() {
-		from, to := Point(c.x(m.From), y), Point(c.x(m.To), y)
+		level := y + c.depth(m, r.Messages)
+		from, to := Point(c.x(m.From), level), Point(c.x(m.To), level)
 		switch {
 		case m.Lost:
 			c.arrow(m, from, to)
@@ -98,7 +126,7 @@ func extent(boxes ...scene.Box) scene.Box {
 func (c *outline) arrowRoom(r Row) (list []scene.Box) {
 	for _, m := range r.remote() {
 		from, to := c.x(m.From), c.x(m.To)
-		list = append(list, scene.Box{X0: min(from, to), X1: max(from, to)}.Grown(0.25*c.Em))
+		list = append(list, Box(min(from, to), 0, math.Abs(to-from), c.depth(m, r.Messages)).Grown(0.25*c.Em))
 	}
 	return list
 }
@@ -112,7 +140,7 @@ func centered(middle, width, left, right float64) float64 {
 
 // sidewaysPlans returns the plans in which the arrows enter the sides of a single box.
 func (c *outline) sidewaysPlans(r Row, number string) (plans []plan) {
-	if len(r.Nodes) != 1 {
+	if len(r.Nodes) != 1 || c.deepest(r.Messages) > 0 {
 		return nil
 	}
 	x := c.x(r.Nodes[0])
@@ -139,12 +167,19 @@ func (c *outline) sidewaysPlans(r Row, number string) (plans []plan) {
 		return []plan{p}
 	}
 	if p.arrows != nil {
-		p.label = c.labelAbove(r, extent(p.arrows...).Centre().X, box.Y0-0.1*c.Em)
+		gap := 0.1 * c.Em
+		if !c.hasClearOwner(box, x) {
+			gap += anchorSize * c.Em
+		}
+		p.label = c.labelAbove(r, extent(p.arrows...).Centre().X, box.Y0-gap)
 		plans = append(plans, p)
 	}
 	for _, label := range c.beside(box, r.Label, c.inkOf(r.Messages...)) {
-		onSide := func(m *Message) bool { return !m.Lost && (c.x(m.From) < x) == (label.box.X0 < x) }
-		if slices.ContainsFunc(r.remote(), onSide) {
+		// The label must not seem to belong to only some of the arrows.
+		arrivesOn := func(left bool) bool {
+			return slices.ContainsFunc(r.remote(), func(m *Message) bool { return !m.Lost && (c.x(m.From) < x) == left })
+		}
+		if isLeft := label.box.X0 < x; arrivesOn(isLeft) && !arrivesOn(!isLeft) {
 			label.box = Box(label.box.X0, -0.3*c.Em-label.text.H, label.text.W, label.text.H)
 		} else if p.arrows != nil {
 			continue
@@ -175,9 +210,7 @@ func (c *outline) downwardPlan(r Row, number string) plan {
 	p := plan{arrows: c.arrowRoom(r), penalty: 0.5 * c.Em}
 	top := -0.1 * c.Em
 	if p.arrows != nil {
-		top = 0.95 * c.Em
-	} else {
-		p.penalty = 4 * c.Em // only its position shows the node of a wide box
+		top = 0.95*c.Em + c.deepest(r.Messages)
 	}
 	p.text, p.boxes = c.boxesAt(r, number, top)
 	if r.Label != "" {
@@ -216,7 +249,7 @@ func (c *outline) boxesAt(r Row, number string, top float64) (text Block, boxes 
 	if !areNeighbors {
 		r.Text = strings.Join(r.Nodes, ", ") + ": " + r.Text
 	}
-	text, w, h = c.wrapBox(r, number, min(c.room(), last-first+max(1.4*c.lane, 12*c.Em)))
+	text, w, h = c.wrapBox(r, number, min(c.room(), last-first+max(1.4*c.lane, widestBox*c.W)))
 	w = max(w, last-first+1.6*c.Em)
 	return text, []scene.Box{Box(centered((first+last)/2, w, c.gutter, c.rightEdge()), top, w, h)}
 }

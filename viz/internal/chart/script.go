@@ -40,7 +40,7 @@ type Script struct {
 	Chips    []Chip
 	Footer   []Paragraph
 	MarkKey  string   // the legend of the marked steps, if any
-	Key      []string // further entries of the legend, as far as its line has room
+	Key      []string // further entries of the legend
 	Omitted  int      // the number of messages that are not drawn
 	Omits    string   // names what else the chart leaves out
 }

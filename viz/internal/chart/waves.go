@@ -25,7 +25,7 @@ type arrow struct {
 // arrowWidth is the width of a message that arrives on time.
 const arrowWidth = 0.7
 
-// wave is one horizontal line: a broadcast with several heads, or equal replies with several dots.
+// wave is the arrows under one label: a broadcast, or equal replies on one line with several dots.
 type wave []*arrow
 
 // arrows bundles the messages of a round.
@@ -94,6 +94,13 @@ func (w wave) reaches(other wave) bool {
 	return slices.ContainsFunc(w, func(a *arrow) bool {
 		return !a.Lost && !a.Bends && slices.ContainsFunc(other, func(b *arrow) bool { return b.From == a.To })
 	})
+}
+
+func (w wave) messages() (list []*Message) {
+	for _, a := range w {
+		list = append(list, a.Message)
+	}
+	return list
 }
 
 // buffering returns the remarks on the messages that wait at a paused receiver, with a leading space.
@@ -174,7 +181,7 @@ func (c *chart) wave(w wave) {
 	c.shows["input"] = c.shows["input"] || strings.HasPrefix(label, "» ")
 	half := 0.3 * c.Em
 	labelBox := func(x float64) scene.Box { return Box(x-c.Em/2, -text.H-0.34*c.Em, text.W+c.Em, text.H) }
-	stroke := Box(left, -half, right-left, 2.2*half)
+	stroke := Box(left, -half, right-left, 2.2*half+c.deepest(w.messages()))
 	x := c.labelLeft(w, left, right, text.W, func(x float64) float64 { return c.drop(labelBox(x), stroke) })
 	y := c.place(labelBox(x), stroke)
 	c.label(text, x, y+labelBox(x).Y0, w[0].Marked, Attributes("sender", w[0].From))
@@ -187,6 +194,7 @@ func (c *chart) wave(w wave) {
 		return count(!a.Lost && !a.Bends) - count(!b.Lost && !b.Bends)
 	})
 	for _, a := range arrows {
+		y := y + c.depth(a.Message, w.messages())
 		from, to := Point(c.x(a.From), y), Point(c.x(a.To), y)
 		if a.Bends || a.crosses {
 			c.flights = append(c.flights, &flight{arrow: a, start: from, corner: Point(c.channel(a), y)})

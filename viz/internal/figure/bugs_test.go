@@ -131,14 +131,14 @@ func TestFiguresOfBugs(t *testing.T) {
 	if want := 35; lineages < want {
 		t.Errorf("only %d lineages have the deciding step, want at least %d", lineages, want)
 	}
-	if longest := slices.Max(lines); longest > 70 {
-		t.Errorf("the longest cause has %d lines, want at most 70", longest)
+	if longest := slices.Max(lines); longest > 72 {
+		t.Errorf("the longest cause has %d lines, want at most 72", longest)
 	}
 	for _, c := range []struct {
 		name  string
 		sizes []int
 		most  int
-	}{{"height of a chart in mm", heights, 110}, {"lines of a cause", steps, 18}, {"lines of a wrapped cause", lines, 23}} {
+	}{{"height of a chart in mm", heights, 115}, {"lines of a cause", steps, 18}, {"lines of a wrapped cause", lines, 23}} {
 		slices.Sort(c.sizes)
 		median := c.sizes[len(c.sizes)/2]
 		t.Logf("%s: median %d, most %d", c.name, median, slices.Max(c.sizes))

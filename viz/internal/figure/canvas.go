@@ -14,7 +14,6 @@ type canvas struct {
 	*chart.Canvas
 	Options
 	words    wording.Labeler
-	cells    bool                       // it is a state table
 	labelled map[*story.Redundancy]bool // the groups that have their label in a lineage
 
 	otherRoutesDrawn int
@@ -25,7 +24,18 @@ func newCanvas(s *story.Story, o Options) *canvas {
 	base.Marks = s.AuthorMarks()
 	base.Goal = s.Outcome != nil
 	words := wording.Labeler{Story: s, Labels: o.Labels, Templates: o.Templates, Neutral: o.Neutral, AllColumns: o.AllColumns}
+	if o.naming == byKey {
+		words.Key = &wording.Key{}
+	}
 	return &canvas{Canvas: chart.NewCanvas(base), Options: o, words: words, labelled: map[*story.Redundancy]bool{}}
+}
+
+// project leaves out the idle columns of some steps. The two runs of a comparison keep all, because
+// their messages must look the same.
+func (c *canvas) project(steps []*story.Step) {
+	if !c.BesideFix {
+		c.words.Project(steps)
+	}
 }
 
 // violation returns the line of the violation or goal.
@@ -87,11 +97,29 @@ func (c *canvas) withRedundancy(s *story.Step) string {
 	return label
 }
 
-func (c *canvas) columns(steps []*story.Step) chart.Paragraph {
+// key returns the names of the columns of all labels so far that lack them.
+func (c *canvas) key() []string {
+	if c.words.Key == nil {
+		return nil
+	}
+	return c.words.Key.Entries
+}
+
+// addKey adds the key to a chart, or else the author's line. It must come after the last label.
+func (c *canvas) addKey(out *chart.Script) {
+	if text, replaced := c.Lines["columns"]; !replaced {
+		out.Key = c.key()
+	} else if !c.NoLegend {
+		out.Footer = append(out.Footer, chart.Paragraph{Class: "key", Text: text, Colour: c.Soft})
+	}
+}
+
+// columns returns a key as a line below a figure.
+func (c *canvas) columns(key []string) chart.Paragraph {
 	if c.NoLegend {
 		return chart.Paragraph{}
 	}
-	text := strings.Join(c.words.Columns(steps, c.cells), "; ")
+	text := strings.Join(key, "; ")
 	if text != "" {
 		text = c.words.Word("Columns: ", "") + text
 	}

@@ -16,8 +16,12 @@ import (
 // happens, horizontal arrows for messages, and boxes for the other steps. It has the slice of the cause, or
 // the derivation of a goal.
 func Chart(s *story.Story, o Options) Figure {
+	return withNames(o, func(o Options) Figure { return fittedChart(s, o) })
+}
+
+func fittedChart(s *story.Story, o Options) Figure {
 	if s.Outcome != nil || (o.ChainsOnly && s.Violated.Relation != datalog.NoRelation) {
-		return mostDetailed(s, o, tallestChart, func(steps []*story.Step) (*scene.Scene, bool) {
+		return mostDetailed(s, o, tallestChart, func(o Options, steps []*story.Step) (*scene.Scene, bool) {
 			c := newCanvas(s, o)
 			return chart.Draw(c.content(steps), c.Canvas.Options), true
 		})
@@ -140,11 +144,6 @@ func (c *canvas) gaps(steps, undrawn []*story.Step) chart.Paragraph {
 func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
 	start := chart.Paragraph{Class: "start", Text: c.Lines["initially"], Colour: c.Soft}
 	out.Footer = []chart.Paragraph{c.violation(), c.otherRoutes(), c.cut(), start}
-	if text, replaced := c.Lines["columns"]; !replaced {
-		out.Key = c.words.Columns(steps, false)
-	} else if !c.NoLegend {
-		out.Footer = append(out.Footer, chart.Paragraph{Class: "key", Text: text, Colour: c.Soft})
-	}
 	if len(c.omitted) > 0 {
 		var names []string
 		for _, name := range c.omitted {
@@ -178,6 +177,7 @@ func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
 }
 
 func (c *canvas) content(steps []*story.Step) chart.Script {
+	c.project(steps)
 	nodes, undrawn := c.nodesOf(steps), c.undrawn(steps)
 	out := chart.Script{Last: c.words.Run.EOT(), Omitted: c.words.Omitted(steps), Heads: c.heads(nodes, undrawn)}
 	if c.words.Charted && c.words.Loop != nil {
@@ -229,6 +229,7 @@ func (c *canvas) content(steps []*story.Step) chart.Script {
 			Nodes: []string{c.words.Name(n.Node)}, Time: n.Time, Text: n.Text, Class: "note", Last: true,
 		})
 	}
+	c.addKey(&out)
 	return out
 }
 
@@ -267,16 +268,22 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 		Resent: d.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s),
 		Broadcast: c.words.Broadcast(s), Buffering: c.words.Buffering(s), Read: s.Message().Arrives,
 	}
-	m.Tuple = c.words.Run.Program().SourceName(s.Tuple.Relation)
-	if len(s.Tuple.Args) > 1 {
-		m.Tuple = datalog.FormatTuple(m.Tuple, s.Tuple.Args[1:])
-	}
+	m.Tuple = c.tupleText(s.Tuple)
 	if m.Duplicate {
 		m.Landing = c.words.Word("duplicate ", "+")
 	} else {
 		m.Delay = c.words.Word(numeral.Count(d.Time-s.Time-1, "round")+" late", "")
 	}
 	return m
+}
+
+// tupleText writes a message as Dedalus text without its receiver.
+func (c *canvas) tupleText(message datalog.Fact) string {
+	name := c.words.Run.Program().SourceName(message.Relation)
+	if len(message.Args) == 1 {
+		return name
+	}
+	return datalog.FormatTuple(name, message.Args[1:])
 }
 
 // chipsOf returns the box for some steps and, after an outage or a pause, that of the node's return.

@@ -66,7 +66,7 @@ func TestLivelockIsExplainedOverAPeriod(t *testing.T) {
 	tier.Slow(t, "follows growing runs")
 	for _, c := range []struct{ spec, faults, lineage string }{
 		{"starved", "", "has touched|!needs acquire"},
-		{"redeliver", "omit=w:d:3", "no receipt|mark 1"},
+		{"redeliver", "omit=w:d:3", "no receipt|mark (1)"},
 	} {
 		var first []string
 		for eot := 30; eot <= 36; eot++ {
@@ -115,7 +115,7 @@ func TestShorteningKeepsTheEvidence(t *testing.T) {
 	e := explain(t, "takeover", molly.Options{}, "")
 	o := column
 	o.Height = 1
-	checkText(t, visibleText(figure.Lineage(e.Story, o)), "report(2,0)|report(1,5)")
+	checkText(t, visibleText(figure.Lineage(e.Story, o)), "report(V=2, K=0)|report(V=1, K=5)")
 	if names := e.Story.Omissible(); !slices.Equal(names, []string{"reports", "beats", "mode"}) {
 		t.Errorf("a chart omits %v in this order", names)
 	}
@@ -159,7 +159,7 @@ func TestFiguresOfRaftHaveQuorumsButNoStaleReplies(t *testing.T) {
 	q := must(p.ChooseForRun(t.Context(), molly.Options{EOT: new(20), EFF: new(1)}, 0, inputs...))
 	s := tell(t, must(q.Run(t.Context(), must(q.Spec.Inputs.FindAll(inputs)))))
 	checkText(t, visibleText(figure.Chart(s, column)), "commit: 1|!ignores")
-	checkText(t, visibleText(figure.Lineage(s, column)), "append_ok(term 3, index 1) → a|vote(term 4) → c|votes(4,a)")
+	checkText(t, visibleText(figure.Lineage(s, column)), "append_ok(3,1) → a|append_ok(term,index)|vote(term 4) → c|votes(4,a)")
 	short := column
 	short.Height = 100 * millimetre
 	checkText(t, visibleText(figure.Lineage(s, short)), "vote(term 4) → c")

@@ -37,6 +37,7 @@ type Options struct {
 
 	omitted []string // if not nil, the relations that a chart leaves out, whatever its height
 	routes  int      // how many other routes to a goal a lineage draws
+	naming  naming
 }
 
 // Note is an author's remark about a node in one round.
@@ -53,6 +54,7 @@ type Figure struct {
 
 	omitted []string // the relations that a chart leaves out
 	rounds  []int    // the columns of a state table
+	naming  naming
 }
 
 // The defaults of Options.Height, in font sizes at 7 points. The chart of a run may fill a column of a page,
@@ -60,7 +62,7 @@ type Figure struct {
 const (
 	tallestPage    = 250 * 72 / 25.4 / scene.Legible
 	tallestRun     = 200 * 72 / 25.4 / scene.Legible
-	tallestChart   = 120 * 72 / 25.4 / scene.Legible
+	tallestChart   = 130 * 72 / 25.4 / scene.Legible
 	tallestLineage = 110 * 72 / 25.4 / scene.Legible
 )
 
@@ -84,25 +86,32 @@ func (o Options) within(steps []*story.Step) []*story.Step {
 }
 
 // mostDetailed draws a derivation at the highest level that fits the height, or else with its chains.
-// draw also reports whether its picture is easy to read.
-func mostDetailed(s *story.Story, o Options, tallest float64, draw func([]*story.Step) (*scene.Scene, bool)) Figure {
+// draw also reports whether its picture is easy to read. Unless the author sets the height, the level is
+// chosen without the names of values, so that those displace no step.
+func mostDetailed(
+	s *story.Story, o Options, tallest float64, draw func(Options, []*story.Step) (*scene.Scene, bool),
+) Figure {
 	var best Figure
-	last := s.MaxLevel()
+	last, bare := s.MaxLevel(), o
 	if o.ChainsOnly {
 		last = story.OnChain
+	}
+	if o.Height <= 0 {
+		bare.naming, bare.NoLegend = byKey, true
 	}
 	for level := story.OnChain; level <= last; level++ {
 		steps := o.within(s.Drawn(level))
 		if best.Scene != nil && len(steps) == len(best.Steps) {
 			continue
 		}
-		picture, clear := draw(steps)
+		picture, clear := draw(bare, steps)
 		tooWide := o.Width > 0 && picture.W > o.Width+0.01
 		if best.Scene != nil && (picture.H > math.Max(o.limit(tallest), best.H) || tooWide || !clear) {
 			break
 		}
 		best = Figure{Scene: picture, Steps: steps}
 	}
+	best.Scene, _ = draw(o, best.Steps)
 	return best
 }
 
@@ -126,6 +135,7 @@ func BesideFix(s *story.Story, o Options, draw func(*story.Story, Options) Figur
 		fix.Order = newCanvas(s, o).nodesOf(bug.Steps)
 		// With more relations in one panel, the other run would seem to lack their changes.
 		fix.Rounds, fix.omitted = bug.rounds, append([]string{}, bug.omitted...)
+		fix.naming = bug.naming
 		fix.Footer = words.Word("The invariant holds.", " ")
 		return draw(s.Decision.Fixed, fix).Scene
 	})

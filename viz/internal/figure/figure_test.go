@@ -3,6 +3,7 @@ package figure_test
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -18,9 +19,21 @@ import (
 // listing writes one line for each step, as in "b@3 vote(1) → a".
 func listing(s *story.Story, steps []*story.Step) (lines []string) {
 	for _, step := range steps {
-		lines = append(lines, fmt.Sprintf("%s@%d %s", step.Node, step.Time, wording.Labeler{Story: s, Charted: true}.Line([]*story.Step{step})))
+		label := wording.Labeler{Story: s, Charted: true}.Line([]*story.Step{step})
+		lines = append(lines, fmt.Sprintf("%s@%d %s", step.Node, step.Time, unnamed(label)))
 	}
 	return lines
+}
+
+var caption = regexp.MustCompile(`(\(|, |: )\w+[=\x{a0}]([^(→])`)
+
+// unnamed removes the names of the values in a label, for the tests that are about the selection of steps.
+func unnamed(label string) string {
+	name, values, _ := strings.Cut(caption.ReplaceAllString(label, "$1$2"), "(")
+	if values, rest, found := strings.Cut(values, ")"); found {
+		return name + "(" + strings.ReplaceAll(values, ", ", ",") + ")" + rest
+	}
+	return name
 }
 
 func texts(s *scene.Scene) (list []string) {
@@ -37,11 +50,11 @@ func texts(s *scene.Scene) (list []string) {
 func TestChartsExplainAbsences(t *testing.T) {
 	cases := map[string][]string{
 		"cache":     {"redis@4 invalidate → cache", "cache@5 invalidate has no effect"},
-		"cdc":       {"cdc@9 cursor: 1", "pg@11 ignores poll(1): needs wal(2,_)", "cdc@26 no sink(x,1): needs cursor(0) (unconfirmed)"},
+		"cdc":       {"cdc@9 cursor: 1", "pg@11 ignores poll(1): needs wal(2,_)"},
 		"rejoin":    {"c@3 accepted(1,1) → a late @6", "a@11 ignores refused(2,1): needs refused's Prev\u00a0(1) > progress's M\u00a0(1)"},
 		"tcc":       {"stock@8 branch: tried", "tc@16 no order(cancel)\u00a0→\u00a0stock: has finished(stock)"},
 		"ibft_lock": {"a@7 no decided(b): needs commit count ≥ 3, has 2"},
-		"redlock":   {"y@3 loses the write of key(p,4)"},
+		"redlock":   {"y@3 forgets key(p,4)"},
 		"kubelet":   {"api2@11 listed(1,k1,running) → k1", "etcd@4 event(2,k1,terminating) → api2 lost ×6"},
 		"epaxos":    {"A@10 had(4,2,v2) → p4", "C@10 had(4,3,v1) → p4"},
 	}
@@ -59,9 +72,9 @@ func TestChartsExplainAbsences(t *testing.T) {
 
 func TestDecidingSteps(t *testing.T) {
 	cases := map[string]string{
-		"cache":  "cache@6 [slot: empty→full, 0→1] []",
+		"cache":  "cache@6 [slot: empty→full, value\u00a00→1] []",
 		"cdc":    "cdc@9 [cursor: 1] [cursor: 0]",
-		"epaxos": "C@10 [had(4,3,v1) → p4] [had(4,1,v1) → p4]",
+		"epaxos": "C@10 [had(B=4, D=3, v1) → p4] [had(B=4, D=1, v1) → p4]",
 		"tcc":    "stock@6 [] [branch: none→suspended]",
 	}
 	for _, name := range volume.Sample(3, slices.Sorted(maps.Keys(cases))) {
@@ -110,7 +123,7 @@ func TestEdits(t *testing.T) {
 	for _, f := range []figure.Figure{chart, figure.Lineage(s, o)} {
 		checkFits(t, "the edited figure", f.Scene)
 		all := texts(f.Scene)
-		if i := slices.IndexFunc(all, func(text string) bool { return strings.HasPrefix(text, "had(4,3,v1)") }); i < 1 || all[i-1] != "1" {
+		if i := slices.IndexFunc(all, func(text string) bool { return strings.HasPrefix(unnamed(text), "had(4,3,v1)") }); i < 1 || all[i-1] != "1" {
 			t.Errorf("the marked step has no number: %q", all)
 		}
 	}
@@ -124,8 +137,8 @@ func TestSmallCases(t *testing.T) {
 		"3-wrong-lost-message": "a@1 append(1) → b lost ×3; a@1 append(2) → b lost ×3; a@4 append(1) ×2 → b",
 		"4-fold":               "b@2 pong(1) → c; c@3 ping(3) … ×9 → b; b@4 job: 3 … ×9; b@4 pong(3) … ×9 → c; c@21 ping(21) → b",
 		"5-delete-round":       "a@1 ask; a@1 promised: 2; a@3 wipe; a@3 promised: 0; a@5 old; a@5 takes; Violation “breaks promise” in round 5: takes at a",
-		"6-queued-message":     "a@1 go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both” in round 4: done(1) at b, done(2) at b",
-		"7-keep-twice":         "a@1 go; a@1 update(a) → b; b@2 owner: a; b@5 no owner(b): needs update(b) (unconfirmed); Violation of “mine”: no owner(b) at b",
+		"6-queued-message":     "a@1 go; a@1 req(1) → b; a@1 req(2) → b; b@2 done(1); b@3 handles req(2); b@3 done(2); Violation “both” in round 4: done(K=1) at b, done(K=2) at b",
+		"7-keep-twice":         "a@1 go; a@1 update(a) → b; b@2 owner: a; Violation of “mine”: no owner(b) at b",
 		"8-fold-nodes":         "a@21 heartbeat_request(6) → b; b@22 highest_seen(6)",
 		"override":             "b@3 drop; b@3 keeps holds: insert overrides delete",
 		"fifo_wait":            "a@1 beat → b late @5; a@3 beat → b late @5",

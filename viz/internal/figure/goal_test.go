@@ -44,8 +44,8 @@ func TestGoodOutcomes(t *testing.T) {
 		for _, f := range []figure.Figure{figure.Lineage(outcome.Story, column), figure.Chart(outcome.Story, column)} {
 			checkFits(t, c.spec, f.Scene)
 			t.Logf("%s: %.0f mm", c.spec, f.H/millimetre)
-			if f.H > 100*millimetre {
-				t.Errorf("%s is taller than 100 mm", c.spec)
+			if f.H > 110*millimetre+1 {
+				t.Errorf("%s is taller than 110 mm", c.spec)
 			}
 			for _, phase := range strings.Fields(c.phases) {
 				sends := func(s *story.Step) bool {

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"slices"
 
 	"molly/internal/explain/story"
@@ -70,6 +71,7 @@ func (v *vertex) canRead(s *story.Step) bool {
 
 // graph is a lineage under construction.
 type graph struct {
+	story *story.Story
 	root  *vertex
 	boxes []*vertex // without the root
 	boxOf map[*story.Step]*vertex
@@ -129,10 +131,31 @@ func (g *graph) receives(v *vertex, message *story.Step) bool {
 	return v == g.root || v == g.receiver[message]
 }
 
+// connectUnreadVotes links the members of a quorum that the derivation does not need. Each arrives with
+// one that it reads, so it leads to the same box. If it answers a drawn message, it follows from that.
+func (g *graph) connectUnreadVotes(steps []*story.Step) {
+	for _, vote := range steps {
+		v, quorum := g.boxOf[vote], vote.Message().Redundancy
+		if quorum == nil || vote.Causes != nil || g.receiver[vote] != nil {
+			continue
+		}
+		for _, other := range quorum.Group {
+			reader := cmp.Or(g.receiver[other], g.root)
+			arrivesWith := g.has(other) && other.To == vote.To && other.Node != vote.Node
+			readsOther := slices.ContainsFunc(reader.edges, func(e edge) bool { return e.to == g.boxOf[other] })
+			if arrivesWith && readsOther && !v.reaches(reader) {
+				kind := reader.kindOf(story.Link{Cause: story.Cause{Step: vote}})
+				reader.connect(edge{to: v, kind: kind, fixed: true})
+			}
+		}
+		g.connect(v, g.story.Basis(vote), false)
+	}
+}
+
 // graph returns the boxes of some steps, the root first and then the latest.
 func (c *canvas) graph(steps []*story.Step) []*vertex {
 	root := &vertex{time: c.words.Violated.Time}
-	g := &graph{root: root, boxOf: map[*story.Step]*vertex{}, goal: c.Goal}
+	g := &graph{story: c.words.Story, root: root, boxOf: map[*story.Step]*vertex{}, goal: c.Goal}
 	g.receiver = map[*story.Step]*vertex{}
 	steps = c.words.Abridge(steps)
 	for _, s := range steps {
@@ -158,6 +181,7 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	for _, s := range steps {
 		g.connect(g.boxOf[s], s.Causes, s.Chain || s.IsRemark())
 	}
+	g.connectUnreadVotes(steps)
 	c.addRoutes(g)
 	boxes := g.boxes
 	slices.SortStableFunc(boxes, func(a, b *vertex) int { return b.time - a.time })

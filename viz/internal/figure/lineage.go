@@ -21,6 +21,10 @@ const maxCrossings = 1
 // Lineage draws the steps as a graph, with the violation at the top and time running upward. A box
 // is one step of a node. A goal gets as many of its routes as fit.
 func Lineage(s *story.Story, o Options) Figure {
+	return withNames(o, func(o Options) Figure { return lineageWithRoutes(s, o) })
+}
+
+func lineageWithRoutes(s *story.Story, o Options) Figure {
 	if s.Outcome != nil {
 		o.routes = min(len(s.Outcome.Routes), story.MaxRoutes-1)
 	}
@@ -33,7 +37,7 @@ func Lineage(s *story.Story, o Options) Figure {
 }
 
 func fittedLineage(s *story.Story, o Options) Figure {
-	f := mostDetailed(s, o, tallestLineage, func(steps []*story.Step) (best *scene.Scene, clear bool) {
+	f := mostDetailed(s, o, tallestLineage, func(o Options, steps []*story.Step) (best *scene.Scene, clear bool) {
 		steps = withoutAsides(s, steps)
 		least := math.Inf(1)
 		for _, perRow := range []float64{1, 2, 3} { // how many boxes of full width fit side by side
@@ -84,6 +88,9 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 	if c.W <= 0 {
 		c.W = 44 * c.Em
 	}
+	if o.routes == 0 { // the other routes have rules of their own
+		c.project(steps)
+	}
 	boxes := c.graph(steps)
 	if c.violation().Text == "" && len(boxes) > 1 { // the author removes the root
 		boxes = boxes[1:]
@@ -106,7 +113,7 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 		items = append(items, c.paintCard(card, i, layout.Boxes[i]))
 	}
 	items = scene.Moved(items, (c.W-layout.W)/2, 0.2*c.Em)
-	footer := []chart.Paragraph{{}, c.otherRoutes(), c.cut(), c.start(c.nodesOf(steps)), c.columns(steps)}
+	footer := []chart.Paragraph{{}, c.otherRoutes(), c.cut(), c.start(c.nodesOf(steps)), c.columns(c.key())}
 	picture := c.Finish(items, layout.H+0.5*c.Em, footer, c.edgeKey(kinds))
 	if o.Title == "" {
 		picture.Title = c.words.Violation()

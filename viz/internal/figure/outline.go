@@ -12,6 +12,10 @@ import (
 
 // Outline draws a row for each milestone, with an arrow for each message that it cites.
 func Outline(summary *outline.Outline, o Options) Figure {
+	return withNames(o, func(o Options) Figure { return drawOutline(summary, o) })
+}
+
+func drawOutline(summary *outline.Outline, o Options) Figure {
 	c := newCanvas(summary.Story, o)
 	words, steps := summary.Words(c.words), summary.Steps()
 	violation := c.violation()
@@ -20,40 +24,69 @@ func Outline(summary *outline.Outline, o Options) Figure {
 	}
 	script := chart.Script{Last: c.words.Run.EOT(), Footer: []chart.Paragraph{
 		violation,
-		{Class: "loop", Text: strings.Join(words.Repeats(), "; "), Colour: c.Ink},
-		{Class: "tested", Text: words.Tested(), Colour: c.Soft},
 		{Class: "start", Text: c.line("initially", words.Initially()), Colour: c.Soft},
-		{Class: "inputs", Text: words.OtherInputs(), Colour: c.Soft},
-		{Class: "losses", Text: words.Losses(), Colour: c.Soft},
+		{Class: "losses", Text: words.Losses(false), Colour: c.Soft},
 	}}
-	if _, replaced := c.Lines["columns"]; replaced {
-		script.Footer = append(script.Footer, c.columns(steps))
-	} else {
-		script.Key = words.Columns()
-	}
+	script.Loop.Start, script.Loop.Text = words.Loop()
 	var rows []chart.Row
-	var drawn []*story.Step
-	for _, m := range summary.Rows() {
+	for _, m := range slices.Concat(summary.Milestones, summary.LostRows()) {
 		rows = append(rows, c.rowOf(m, words))
-		drawn = slices.Concat(drawn, m.Messages, m.Lost)
-		for _, node := range m.Nodes {
-			drawn = append(drawn, &story.Step{Node: node})
-		}
 		if m.Deciding {
 			script.MarkKey = "deciding step"
 		}
 	}
 	slices.SortStableFunc(rows, func(a, b chart.Row) int { return a.Time - b.Time })
-	for _, node := range c.nodesOf(drawn) {
-		script.Nodes = append(script.Nodes, c.words.Name(node))
-	}
 	for _, n := range c.remarks() {
 		rows = withNote(rows, chart.Chip{
 			Nodes: []string{c.words.Name(n.Node)}, Time: n.Time, Text: n.Text, Class: "note",
 		})
 	}
+	rows = append(rows, c.turn(words)...)
+	script.Nodes = c.namesIn(rows)
 	rows = slices.DeleteFunc(rows, func(r chart.Row) bool { return !c.Within(r.Time) })
+	c.addKey(&script)
 	return Figure{Scene: chart.DrawOutline(script, rows, c.Canvas.Options), Steps: steps}
+}
+
+// turn returns the rows of the loop of a stuck run.
+func (c *canvas) turn(words outline.Words) (rows []chart.Row) {
+	end := c.words.Violated.Time
+	for _, beat := range words.Turn() {
+		r := chart.Row{Chip: chart.Chip{Time: end}, Label: beat.Label}
+		if beat.Wait != nil {
+			r = c.rowOf(beat.Wait, words)
+		}
+		for _, m := range beat.Messages {
+			from, to := c.words.Name(m.From), c.words.Name(m.To())
+			r.Messages = append(r.Messages, &chart.Message{
+				From: from, To: to, Sent: end, Arrives: end + 1, Label: beat.Label, Tuple: c.tupleText(m.Tuple),
+			})
+		}
+		r.Repeats = true
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// namesIn returns the names of the nodes that some rows need, from left to right.
+func (c *canvas) namesIn(rows []chart.Row) (names []string) {
+	var used []string
+	for _, r := range rows {
+		used = append(used, r.Nodes...)
+		for _, m := range r.Messages {
+			used = append(used, m.From, m.To)
+		}
+	}
+	var steps []*story.Step
+	for _, node := range c.words.Run.Nodes() {
+		if slices.Contains(used, c.words.Name(node)) {
+			steps = append(steps, &story.Step{Node: node})
+		}
+	}
+	for _, node := range c.nodesOf(steps) {
+		names = append(names, c.words.Name(node))
+	}
+	return names
 }
 
 // withNote inserts a note after the marked or the last row of its node and round, or else at the end
@@ -74,15 +107,20 @@ func withNote(rows []chart.Row, note chart.Chip) []chart.Row {
 
 func (c *canvas) rowOf(m *outline.Milestone, words outline.Words) chart.Row {
 	r := chart.Row{
-		Chip:  chart.Chip{Time: m.Time, Text: words.Action(m), Class: string(m.Kind), Marked: words.IsMarked(m)},
+		Chip:  chart.Chip{Time: m.Time, Class: string(m.Kind), Marked: words.IsMarked(m)},
 		Label: words.Messages(m, true), Context: words.Context(m),
+	}
+	if m.Kind == outline.Loss {
+		r.Label = words.LostMessages(m)
+	} else {
+		r.Text = words.Action(m)
 	}
 	if m.Conflict {
 		r.Class = "change violating"
 	} else if m.Kind == outline.State {
 		r.Class = "change"
 	} else if m.Kind == outline.Wait {
-		r.Class, r.Text = "remark", "!\u00a0"+r.Text
+		r.Class = "remark"
 	}
 	for _, node := range m.Nodes {
 		if node != "" {

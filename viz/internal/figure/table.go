@@ -55,7 +55,6 @@ func OutlineTable(summary *outline.Outline, o Options) Figure {
 // there are any.
 func drawTable(s *story.Story, o Options, relations []datalog.RelID, steps []*story.Step, phases []int) Figure {
 	t := &table{canvas: newCanvas(s, o)}
-	t.cells = true
 	var changes []*story.Step
 	for _, step := range steps {
 		if step.IsChange() && slices.Contains(relations, step.Tuple.Relation) {
@@ -288,7 +287,11 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 	if len(rounds) < 2 {
 		key = nil
 	}
-	return t.Finish(items, y+0.1*t.Em, append(footer, t.columns(changes)), key)
+	var relations []datalog.RelID
+	for _, r := range t.rows {
+		relations = append(relations, r.relation)
+	}
+	return t.Finish(items, y+0.1*t.Em, append(footer, t.columns(t.words.CellKey(relations))), key)
 }
 
 // redundancy lists the messages of a goal, because a table has no arrows.

@@ -18,17 +18,17 @@ var truthRuns = map[string]struct {
 	faults               []string
 	cause, figure, lacks string
 }{
-	"skip":        {eot: 4, cause: "because processed(1) holds", figure: "has processed(1)"},
+	"skip":        {eot: 4, cause: "because processed(1) holds", figure: "has processed(S=1)"},
 	"two_heads":   {eot: 4, cause: "because sealed holds", figure: "has sealed"},
 	"dead_commit": {eot: 8, faults: []string{"crash=l@2"}, cause: "l  receives agree from f"},
 	"late_grant":  {eot: 6, faults: []string{"late=a:b:1:2"}, figure: "grant → b late @4"},
-	"underscore":  {eot: 4, faults: []string{"omit=c:s:2"}, figure: "start_ts, primary_key"},
+	"underscore":  {eot: 4, faults: []string{"omit=c:s:2"}, figure: "start_ts 1, primary_key x"},
 	"untaken":     {eot: 4, faults: []string{"omit=c:s:1"}, cause: "never taken", lacks: "times out"},
 	"rebalance":   {eot: 42, faults: []string{"omit=a:g:1", "omit=b:g:9"}, figure: "indirect"},
 	"fifo":        {eot: 5, faults: []string{`hold=first("s") from c@1:2`}, figure: "first → s late @4"},
 	"outage": {
 		eot: 8, faults: []string{"outage=r@4..5"},
-		cause: "time 3  r  deletes inbox(1)", lacks: "loses inbox",
+		cause: "time 3  r  deletes inbox(1)", lacks: "forgets inbox",
 	},
 	"beats": {
 		eot: 7, faults: []string{`input=stands("a")@2`, `input=stands("b")@6`},

@@ -11,7 +11,7 @@ const report = (() => {
   const fewRows = 8; // of what does not change in a table
   const whole = new Set(); // the names of tables that are asked for whole
   const unfolded = new Set(); // the tabs whose pictures are asked for whole
-  const ring = 40; // tenths of points between a box and the mark around it
+  const ring = 5; // tenths of points between a box and the mark around it; more would cross the next label
 
   let common = null; // what executions have in common
   let number = 0; // of the execution that is shown

@@ -1,0 +1,136 @@
+package story
+
+import (
+	"slices"
+
+	"molly/datalog"
+	"molly/internal/explain/facts"
+)
+
+// IdleColumns returns the columns that a figure of some steps can leave out, by relation. No rule on the
+// way to those steps or to the conflict reads them, and the figure's tuples differ without them.
+//
+// Only messages have such columns: an arrow with fewer values is still true, but a removal or an absence
+// would not be. A stuck run has none, because it is about rules that do not fire.
+func (s *Story) IdleColumns(shown []*Step) map[datalog.RelID][]int {
+	if s.builder.progress() {
+		return nil
+	}
+	x, idle := s.Index, map[datalog.RelID][]int{}
+	liveness := x.LiveColumns(s.rulesBehind(shown), s.statedInFull(shown))
+	for r, messages := range s.comparedMessages(shown) {
+		var columns []int
+		for column := 1; column < x.Program.Relations[r].Arity(); column++ {
+			if liveness.Ignores(r, column) && !x.NamesSender(r, column) {
+				columns = append(columns, column)
+			}
+		}
+		// The last columns go first, because messages tend to begin with the values that identify them.
+		all := x.distinctPayloads(messages, nil)
+		for _, column := range slices.Backward(columns) {
+			if without := append(slices.Clip(idle[r]), column); x.distinctPayloads(messages, without) == all {
+				idle[r] = without
+			}
+		}
+	}
+	return idle
+}
+
+// rulesBehind returns the rules of some steps, of the conflict, and of all that they read.
+func (s *Story) rulesBehind(shown []*Step) (rules []*datalog.Rule) {
+	x, seen, known := s.Index, map[*Step]bool{}, map[*datalog.Rule]bool{}
+	work := slices.Clone(shown)
+	for _, c := range s.Roots() {
+		work = append(work, c.Step)
+	}
+	for ; len(work) > 0 && x.ctx.Err() == nil; work = work[1:] {
+		step := work[0]
+		if seen[step] {
+			continue
+		}
+		seen[step] = true
+		for _, c := range x.readsOf(step).causes {
+			work = append(work, c.Step)
+		}
+		for _, rule := range x.possibleRules(step) {
+			if !known[rule] {
+				known[rule] = true
+				rules = append(rules, rule)
+			}
+		}
+	}
+	return rules
+}
+
+// possibleRules returns the rule of a step or, if that is unknown, all that could have taken it.
+func (x *Index) possibleRules(s *Step) []*datalog.Rule {
+	if rule := x.ruleOf(s); rule != nil {
+		return []*datalog.Rule{rule}
+	}
+	if s.Tuple.Args == nil {
+		return nil
+	}
+	return slices.Concat(x.Writers(s.Tuple.Relation), x.Deleters(s.Tuple.Relation))
+}
+
+// statedInFull returns the relations of which a figure has all columns. A flaw is often a missing test of
+// a column, so these include the messages that are stale, refused, or handled differently by a fix.
+func (s *Story) statedInFull(shown []*Step) (list []datalog.RelID) {
+	for _, c := range s.Conflict {
+		list = append(list, c.Relation)
+	}
+	for _, step := range shown {
+		isStale := step.Late() || step.Message().Delivery.Copy
+		isPlainMessage := (step.Kind == Message || step.Kind == Handle) && !isStale
+		if step.Tuple.Args != nil && (!isPlainMessage || s.IsMarked(step)) {
+			list = append(list, step.Tuple.Relation)
+		}
+		if step.Kind == Refusal && step.Trigger != nil && step.Trigger.Tuple.Args != nil {
+			list = append(list, step.Trigger.Tuple.Relation)
+		}
+	}
+	if d := s.Decision; d != nil {
+		for _, trigger := range d.Triggers {
+			list = append(list, trigger.Tuple.Relation)
+		}
+	}
+	return list
+}
+
+// comparedMessages returns the messages that a reader must be able to distinguish: those among some steps,
+// and those that share a link and a round with a lost one.
+func (s *Story) comparedMessages(shown []*Step) map[datalog.RelID][]datalog.Fact {
+	messages := map[datalog.RelID][]datalog.Fact{}
+	for _, m := range shown {
+		r := m.Tuple.Relation
+		if (m.Kind != Message && m.Kind != Handle) || s.Index.Stored[r] {
+			continue
+		}
+		messages[r] = append(messages[r], m.Tuple)
+		if !m.Lost() {
+			continue
+		}
+		for _, other := range s.Index.byRelation[r] {
+			if other.Node == m.Node && other.To == m.To && other.Time == m.Time {
+				messages[r] = append(messages[r], other.Tuple)
+			}
+		}
+	}
+	return messages
+}
+
+// distinctPayloads counts the messages of a relation that differ, apart from their senders, their
+// receivers and some columns.
+func (x *Index) distinctPayloads(messages []datalog.Fact, without []int) int {
+	payloads := map[facts.TupleAt]bool{}
+	for _, m := range messages {
+		payload := facts.At(facts.Unlocated(m), 0)
+		for column := range payload.Args {
+			if slices.Contains(without, column) || x.NamesSender(m.Relation, column) {
+				payload.Args[column] = datalog.Value{}
+			}
+		}
+		payloads[facts.KeyOf(payload)] = true
+	}
+	return len(payloads)
+}
