@@ -44,14 +44,14 @@ func TestSelection(t *testing.T) {
 	tier.Slow(t, "runs large specs")
 	known := flaws.Read(t, "../../guided/testdata")
 	for _, c := range []struct{ rule, flaw, want string }{
-		{"carrier", "multipaxos-1", "vote(1): 3, x; on accept(3,1,x) from a"},
-		{"erasure", "multipaxos-3", "goes down until 5; loses the write of promised: 5"},
-		{"quorum", "bookkeeper-1", "on no_entry(1,1) from b2, b3"},
-		{"dissent", "vr-transfer", "last_normal: 1; on prepare(1,2,c2,1) from r1"},
-		{"late message", "vr-diskless", "on start_vc(1) from r1 (late, sent at 2)"},
-		{"condition of an input", "chain-3", "on handover(3,c) from b"},
-		{"operation", "caspaxos-2", "read → 0; on accepted(7) from b, c, d"},
-		{"one message of a link", "bookkeeper-2", "add(1,1,0,writing) p→b4 at 14"},
+		{"carrier", "multipaxos-1", "vote(slot 1): B=3, x; on accept(B=3, slot 1, x) from a"},
+		{"erasure", "multipaxos-3", "goes down until 5; forgets promised: 5"},
+		{"quorum", "bookkeeper-1", "on no_entry(session 1, I=1) from b2, b3"},
+		{"dissent", "vr-transfer", "last_normal: 1; on prepare(view 1, N=2, c2, K=1) from r1"},
+		{"late message", "vr-diskless", "on start_vc(W=1) from r1 (late, sent at 2)"},
+		{"condition of an input", "chain-3", "on handover(F=3, c) from b"},
+		{"operation", "caspaxos-2", "read → 0; on accepted(ballot 7) from b, c, d"},
+		{"one message of a link", "bookkeeper-2", "add(session 1, I=1, last 0, writing) p→b4 at 14"},
 	} {
 		f := known[slices.IndexFunc(known, func(f flaws.Flaw) bool { return f.Name == c.flaw })]
 		o, err := causes.Outline(t.Context(), causes.Replay(t, f), nil)
