@@ -240,8 +240,8 @@ func (c outlineChecker) turn(figure *scene.Scene) {
 		isDrawn := slices.ContainsFunc(figure.Items, func(it scene.Item) bool {
 			return it.Class == "remark" && attribute(it, "node") == wait.Node && number(it, "time") == wait.Time
 		})
-		if isDrawn != wait.Refusal().Wait.Test.Confirms() {
-			c.report("wrong waits", "%s at time %d is %s, drawn: %t", wait.Node, wait.Time, wait.Refusal().Wait.Test, isDrawn)
+		if test := wait.Refusal().Wait.Test; isDrawn != test.Confirms() {
+			c.report("wrong waits", "%s at time %d is %s, drawn: %t", wait.Node, wait.Time, test, isDrawn)
 		}
 	}
 	if c.Story.Stuck == nil {

@@ -275,7 +275,8 @@ func (c *chart) key() (entries []caption.Entry) {
 	}
 	if c.shows["wait"] {
 		fill, frame, _ := c.look("remark", false)
-		entries = append(entries, caption.Entry{Text: "blocked step", Sample: []scene.Shape{sample.Filled(fill).Drawn(frame)}})
+		box := sample.Filled(fill).Drawn(frame)
+		entries = append(entries, caption.Entry{Text: "blocked step", Sample: []scene.Shape{box}})
 	}
 	if c.shows["self"] {
 		ring := scene.Circle(Point(0.4*c.Em, 0), 0.36*c.Em).Drawn(c.Pen(c.Soft, 0.55))
