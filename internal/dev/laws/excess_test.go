@@ -51,6 +51,13 @@ func TestLawCausesForTallies(t *testing.T) {
 	testOn(t, tallyProtocol, law, volume.Of(40, 2000), "unconfirmed wait", "wait with another value", "unstored tuple")
 }
 
+// In this program, the closest attempt writes a value that is below the stored maximum.
+func TestNoWaitIsForAnOutbidWrite(t *testing.T) {
+	for _, v := range Causes().trySeed(t.Context(), 2640).violations {
+		t.Errorf("%s: %s", v.kind, v.detail)
+	}
+}
+
 func TestFalseClaimsAreRejected(t *testing.T) {
 	tier.Slow(t, "draws each program")
 	// waitFor lets each wait ask for the last tuple of a relation that a stores, or for an edited copy.

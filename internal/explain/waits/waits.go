@@ -179,7 +179,9 @@ func (q *inquiry) waitAt(attempt facts.Binding, g *facts.Guard) (Wait, bool) {
 			g.Actual = new(h.Run.Fact(actual))
 		}
 	}
-	return w, !q.InVain(g, head) && (g.Keeps || !q.hasStored(head, attempt))
+	_, isOutbid := h.Excess(facts.At(head, q.Goal.Time)) // a stored maximum would ignore the write
+	isNews := !q.hasStored(head, attempt) && !(isOutbid && h.Stored[head.Relation])
+	return w, !q.InVain(g, head) && (g.Keeps || isNews)
 }
 
 // hasStored reports whether a stored tuple holds in the round of an attempt to store it. The next round
