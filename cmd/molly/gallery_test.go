@@ -21,10 +21,12 @@ var (
 // The diagrams in docs/gallery match the output of the documented commands.
 func TestGallery(t *testing.T) {
 	page := readPage(t, "docs/figures.md") + readPage(t, "docs/internals/gallery.md") + readPage(t, "docs/bugs.md")
-	// The worked design draws its own programs.
-	design, programs := readPage(t, "docs/design.md"), t.TempDir()
-	writePrograms(t, design, programs)
-	page += strings.NewReplacer("molly draw ", "molly draw "+programs+"/", " -o ", " -o docs/gallery/").Replace(design)
+	// These pages draw their own programs.
+	for _, name := range []string{"README.md", "docs/tutorial.md", "docs/design.md"} {
+		text, programs := readPage(t, name), t.TempDir()
+		writePrograms(t, text, programs)
+		page += strings.NewReplacer("molly draw ", "molly draw "+programs+"/", " -o ", " -o docs/gallery/").Replace(text)
+	}
 	top, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
@@ -80,6 +82,7 @@ func TestGallery(t *testing.T) {
 		shown = append(shown, m[1])
 	}
 	slices.Sort(shown)
+	shown = slices.Compact(shown) // the README repeats some figures
 	if !slices.Equal(drawn, shown) || len(drawn) < 10 {
 		t.Errorf("the page draws %q and shows %q", drawn, shown)
 	}
@@ -87,18 +90,4 @@ func TestGallery(t *testing.T) {
 	if err != nil || len(files) != len(drawn) {
 		t.Errorf("docs/gallery has %d files, the page draws %d", len(files), len(drawn))
 	}
-	for _, m := range image.FindAllStringSubmatch(readPageAt(t, top, "README.md"), -1) {
-		if !slices.Contains(drawn, m[1]) {
-			t.Errorf("the README shows %s, which the gallery does not draw", m[1])
-		}
-	}
-}
-
-func readPageAt(t *testing.T, top, name string) string {
-	t.Helper()
-	page, err := os.ReadFile(filepath.Join(top, name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(page)
 }

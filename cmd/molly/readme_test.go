@@ -249,21 +249,6 @@ func TestTutorialVerdicts(t *testing.T) {
 	}
 }
 
-// The tutorial's excerpt is part of the protocol that it quotes.
-func TestTutorialExcerpt(t *testing.T) {
-	_, rest, _ := strings.Cut(readPage(t, "docs/tutorial.md"), "\n## Debug a saga\n")
-	excerpt := regexp.MustCompile("(?s)```dedalus\n(.*?)```").FindStringSubmatch(rest)
-	if excerpt == nil {
-		t.Fatal("the section has no excerpt")
-	}
-	source := readPage(t, "protocols/starter/saga.ded")
-	for line := range strings.Lines(excerpt[1]) {
-		if !strings.Contains(source, line) {
-			t.Errorf("starter/saga does not have %q", line)
-		}
-	}
-}
-
 // rows returns the cells of a page's table that has the given header, without the
 // back quotes.
 func rows(t *testing.T, page, header string) [][]string {

@@ -89,7 +89,7 @@ func (s *Summary) searchObstacle(v *verify.Verdict, a *decide.Answer) {
 	case errors.Is(a.Limit, context.DeadlineExceeded), decide.TooLarge(a.Limit):
 		s.advise("to search further, "+decide.Remedy(a.Limit, a.Effort), "")
 	case !errors.Is(a.Limit, context.Canceled):
-		s.advise("to learn which specs Molly can prove, see molly help prove.md", "")
+		s.advise("to learn which specs Molly can prove, see molly help large-specs.md", "")
 	}
 }
 
