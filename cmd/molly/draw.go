@@ -159,7 +159,7 @@ func (f *drawFlags) checkRun(
 	if err != nil {
 		return nil, err
 	}
-	f.lineage.noteEarlier(e, x, goals)
+	f.lineage.noteMissing(e, x, goals)
 	if !claimed {
 		f.warnStale(e, x)
 	}

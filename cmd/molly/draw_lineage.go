@@ -173,16 +173,34 @@ func (e *session) unreached(claim verify.PropertyVerdict) error {
 	return usageError("%sThese are the largest bounds that the search reached.\n%s", problem, searchLonger)
 }
 
-// noteEarlier points out that a goal without a time, such as a message, holds only before EOT.
-func (f *lineageFlags) noteEarlier(e *session, x *molly.Execution, goals []provenance.Goal) {
-	if len(goals) == 0 || strings.Contains(f.goal, "@") || len(goals[0].Matches(x.Run)) > 0 {
+// noteMissing points out the two mistakes for which a goal that should hold is missing. Without a time,
+// a goal such as a message may hold only before EOT. Or the run lacks the input that starts the protocol.
+func (f *lineageFlags) noteMissing(e *session, x *molly.Execution, goals []provenance.Goal) {
+	if len(goals) == 0 || len(goals[0].Matches(x.Run)) > 0 {
 		return
 	}
 	earlier := goals[0]
 	for earlier.Time = 1; earlier.Time < e.Spec.EOT; earlier.Time++ {
-		if len(earlier.Matches(x.Run)) > 0 {
-			e.Complain(fmt.Sprintf("note: %s does not hold at the end of the run; add @%d to draw why it first holds", f.goal, earlier.Time))
-			return
+		if len(earlier.Matches(x.Run)) == 0 {
+			continue
 		}
+		if !strings.Contains(f.goal, "@") {
+			e.Complain(fmt.Sprintf("note: %s does not hold at the end of the run; add @%d to draw why it first holds", f.goal, earlier.Time))
+		}
+		return
 	}
+	if x.Run.Scenario.Inputs() == nil && hasMayClauses(x.Run.Program()) {
+		e.Complain("note: " + f.goal + " does not hold in this run, so the figure shows why it is missing; " +
+			"a may clause fires only if you pass --input")
+	}
+}
+
+func hasMayClauses(p *datalog.Program) bool {
+	isMayRule := func(r datalog.Relation) bool {
+		return r.Choice != nil && r.Choice.Optional && !r.Choice.Fault.IsDeclared()
+	}
+	isMayFact := func(in datalog.Input) bool {
+		return p.Relations[in.Relation].Choice == nil && !in.Fault.Kind.IsDeclared()
+	}
+	return slices.ContainsFunc(p.Relations, isMayRule) || slices.ContainsFunc(p.Inputs, isMayFact)
 }

@@ -37,6 +37,29 @@ func BenchmarkTLC(b *testing.B) {
 	}
 }
 
+// BenchmarkTermination compares a proof of progress with TLC's check of liveness under fairness, on specs that
+// have the same actions. TLC cannot use symmetry for that. TLC_JAR is optional.
+func BenchmarkTermination(b *testing.B) {
+	const specs = "internal/dev/bench/testdata/tlc/"
+	t, jar := benchmarkTools(b), os.Getenv("TLC_JAR")
+	for _, size := range []struct {
+		managers int
+		forTLC   string // or "" if it takes too long
+	}{{2, "r1, r2"}, {3, "r1, r2, r3"}, {5, ""}, {7, ""}} {
+		b.Run(fmt.Sprint(size.managers), func(b *testing.B) {
+			role := fmt.Sprint("manager=r1..r", size.managers)
+			commands := [][]string{{t.molly, "prove", specs + "termination.ded", "--role", role}}
+			if jar != "" && size.forTLC != "" {
+				const configuration = "SPECIFICATION Spec CONSTANTS Managers = {%s} INVARIANT NoVeto PROPERTY Terminates"
+				commands = append(commands, tlcCommand(b, jar, specs+"Termination", fmt.Sprintf(configuration, size.forTLC)))
+			}
+			if cpu, _ := medianTimesOf(b, []int{0}, commands...); len(cpu) > 1 {
+				b.ReportMetric(cpu[1], "tlc-s")
+			}
+		})
+	}
+}
+
 // tlcCommand returns the command that checks a module with a configuration.
 func tlcCommand(b *testing.B, jar, module, configuration string) []string {
 	// TLC resolves a configuration and other modules relative to the module's directory.
