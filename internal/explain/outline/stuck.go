@@ -34,6 +34,7 @@ func (b *builder) addWaits() {
 // conflictHistory returns the changes of the stored tuples that the conflict names, and of no others of
 // their relations. If the conflict has route(a, c, 0), these are the routes to c at all nodes.
 func conflictHistory(s *story.Story) (changes []*story.Step) {
+	seen := map[*story.Step]bool{}
 	for _, c := range s.Conflict {
 		relation := s.Index.Program.Relations[c.Relation]
 		if !s.Index.Stored[c.Relation] || relation.Ghost {
@@ -47,8 +48,9 @@ func conflictHistory(s *story.Story) (changes []*story.Step) {
 			pattern = facts.Unlocated(pattern)
 		}
 		for _, change := range s.History(c.Relation) {
-			if facts.Covers(pattern, change.Tuple) {
-				changes = appendNew(changes, change)
+			if facts.Covers(pattern, change.Tuple) && !seen[change] {
+				seen[change] = true
+				changes = append(changes, change)
 			}
 		}
 	}
@@ -56,18 +58,23 @@ func conflictHistory(s *story.Story) (changes []*story.Step) {
 }
 
 // oscillates reports whether the tuples of the conflict keep changing in the loop that ends a run. Such a run
-// is at its goal from time to time, so it is not stuck, and no guard blocks it.
+// can be at its goal from time to time, and is then not stuck.
 func oscillates(s *story.Story) bool {
 	if s.Loop == nil {
 		return false
 	}
-	changes, end := conflictHistory(s), s.Violated.Time
-	recursAt := func(change *story.Step, time int) bool {
-		return slices.ContainsFunc(changes, func(other *story.Step) bool {
-			same := other.Kind == change.Kind && slices.Equal(other.Tuple.Args, change.Tuple.Args)
-			return same && other.Tuple.Relation == change.Tuple.Relation && other.Time == time
-		})
+	type event struct {
+		kind  story.Kind
+		tuple facts.TupleAt
 	}
+	eventAt := func(change *story.Step, time int) event {
+		return event{change.Kind, facts.KeyOf(facts.At(change.Tuple, time))}
+	}
+	changes, end, happens := conflictHistory(s), s.Violated.Time, map[event]bool{}
+	for _, change := range changes {
+		happens[eventAt(change, change.Time)] = true
+	}
+	recursAt := func(change *story.Step, time int) bool { return happens[eventAt(change, time)] }
 	inLoop := filter(changes, func(change *story.Step) bool {
 		return change.Time >= s.Loop.Start && change.Tuple.Time > 1
 	})

@@ -247,7 +247,8 @@ func (x *Index) changesUntil(relation datalog.RelID, last int) (list []*Step) {
 
 // Forgets reports whether a step is the loss of volatile state, or of its last write, in an outage.
 func (x *Index) Forgets(s *Step) bool {
-	return (s.Change().Discarded || s.ErasedBy() != nil) && x.Stored[s.Tuple.Relation] && !x.Stable[s.Tuple.Relation]
+	isErased := s.Change().Discarded || s.ErasedBy() != nil
+	return isErased && x.Stored[s.Tuple.Relation] && !x.Stable[s.Tuple.Relation]
 }
 
 // discardedBy returns the writes and the waiting messages that an outage drops before they take effect.

@@ -257,7 +257,7 @@ func (b *builder) refusalsOf(pattern datalog.Fact) (list []*Step) {
 // findWithholding lets a guard on configuration count as a refusal if it alone keeps a node from storing a
 // missing tuple of the conflict. Any other such guard only selects the rules of a role.
 func (b *builder) findWithholding() {
-	var configuration []datalog.Fact
+	withholding := map[facts.TupleAt]bool{}
 	b.Reconfigured = func(datalog.Fact) bool { return true }
 	for _, c := range b.story.Conflict {
 		node := b.NodeOf(c.Fact)
@@ -267,12 +267,12 @@ func (b *builder) findWithholding() {
 		for time := 1; time < c.Time && b.ctx.Err() == nil; time++ {
 			for _, g := range b.WriteGuards(c.Fact, node, time) {
 				if g.Kind != datalog.Comparison && b.Constant[g.Tuple.Relation] {
-					configuration = append(configuration, g.Attempt.Atom(g.Literal))
+					withholding[facts.KeyOf(g.Attempt.Atom(g.Literal))] = true
 				}
 			}
 		}
 	}
-	b.Reconfigured = func(f datalog.Fact) bool { return slices.ContainsFunc(configuration, f.Equal) }
+	b.Reconfigured = func(f datalog.Fact) bool { return withholding[facts.KeyOf(f)] }
 }
 
 // refusedWrite returns the last refusal whose guard keeps a missing tuple from being stored, if any.
