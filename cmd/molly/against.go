@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/lazy"
 	"molly/internal/base/setting"
+	"molly/verify"
 )
 
 // againstFlag names a fixed spec on which a counterexample is replayed.
@@ -85,6 +86,18 @@ func (t *tool) declaredIn(fix []string, s sources) []string {
 
 func declares(p *molly.Program, constant string) bool {
 	return slices.ContainsFunc(p.Constants(), func(k dedalus.Constant) bool { return k.Name == constant })
+}
+
+// noteUnused reports that a search left nothing to replay, because the user could take its pass for
+// a verdict on the fix. A script may pass the flag in any case, so this is not a warning.
+func (f *againstFlag) noteUnused(e *session, v *verify.Verdict) {
+	if f.program == nil || len(v.Findings) > 0 {
+		return
+	}
+	note := dedalus.Warned("unused-flag", "--against: there is no counterexample to replay, so the fix was not checked")
+	note.Severity = dedalus.Info
+	note.Hint = "give the flawed spec as the argument, and its fix with --against"
+	e.warnings = append(e.warnings, note)
 }
 
 // noteProblem warns if a figure of a scenario cannot mark a deciding step.

@@ -92,6 +92,7 @@ func (t *tool) report(c *cobra.Command, f *reportFlags, files []string) error {
 		return cli.Exit(exitInterrupted, fmt.Sprintf("interrupted after %s: no report was written", numeral.Count(v.Executions, "execution")))
 	}
 	e.warn(v.Warnings)
+	f.against.noteUnused(e, v)
 	page.cachedOnly = process.IsBound(searchErr)
 	shown, cancel := process.Late(ctx)
 	defer cancel()

@@ -100,6 +100,7 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	f.found = r
 	e.warnings = r.outcome.Warnings
+	f.against.noteUnused(e, r.verdict)
 	if errors.Is(context.Cause(ctx), watch.ErrChanged) {
 		return watch.ErrChanged
 	}
