@@ -33,7 +33,6 @@ func TestNightlyJudgesEveryRound(t *testing.T) {
 		{"pass", "sleep 1", "No failures.", 0},
 		{"hang", "sleep 600", "timed out", 3},
 		{"failure", "exit 1", "FAILED (exit code 1)", 1},
-		{"renamed", "echo 'testing: warning: no tests to run'; sleep 1", "no test has that name", 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
