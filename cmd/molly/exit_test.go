@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -291,6 +292,9 @@ func TestDebuggerEnds(t *testing.T) {
 		signal syscall.Signal
 		code   int // -1: ended by the signal
 	}{{syscall.SIGINT, exitOK}, {syscall.SIGHUP, -1}} {
+		if signal.Ignored(c.signal) { // as under nohup; the debugger inherits that
+			continue
+		}
 		file := filepath.Join(t.TempDir(), "pid")
 		node := filepath.Join(t.TempDir(), "node.py")
 		text := "import os, sys\nopen(" + strconv.Quote(file) + ", 'w').write(str(os.getpid()))\n" +

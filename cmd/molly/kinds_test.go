@@ -38,7 +38,7 @@ var kindExamples = map[string]string{
 // output, for a spec that holds and for one that is violated. A command can read an earlier one's file.
 var verdictCommands = []struct{ command, holds, violated string }{
 	{"verify SPEC --certificate DIR/c", "0 certified:|proved:", "1 counterexample"},
-	{"check-certificate DIR/c SPEC", "0 no admissible faults|holds", "0 c,s,1"},
+	{"check-certificate DIR/c SPEC", "0 valid: .*(no admissible faults|in every run)", "0 c,s,1"},
 	{"verify SPEC --strategy exhaustive --json", `0 "certified"`, `1 "counterexample"`},
 	{"verify SPEC --strategy ldfi", "0 certified:|proved:", "1 counterexample"},
 	{"prove SPEC", "0 proved", "1 counterexample"},
