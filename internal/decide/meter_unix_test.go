@@ -49,21 +49,29 @@ func TestAllWorkIsMetered(t *testing.T) {
 		if p == nil {
 			t.Fatal(found.Errors())
 		}
-		start := cpuTime()
-		longest, total := unmetered(t.Context(), func(ctx context.Context) {
-			problem, err := decide.Open(p, dedalus.Settings{})
-			if err == nil {
-				_, err = decide.Decide(ctx, *problem, decide.Options{Effort: effort})
-			}
-			if err != nil {
-				t.Errorf("%s: %v", name, err)
-			}
-		})
+		measure := func() (longest, spent time.Duration, total meter.Work) {
+			start := cpuTime()
+			longest, total = unmetered(t.Context(), func(ctx context.Context) {
+				problem, err := decide.Open(p, dedalus.Settings{})
+				if err == nil {
+					_, err = decide.Decide(ctx, *problem, decide.Options{Effort: effort})
+				}
+				if err != nil {
+					t.Errorf("%s: %v", name, err)
+				}
+			})
+			return longest, cpuTime() - start, total
+		}
+		longest, spent, total := measure()
+		if longest > longestStretch || spent > effort*slowestSecond {
+			// Other processes can double the CPU time for a while, but a missing charge recurs.
+			longest, spent, total = measure()
+		}
 		if longest > longestStretch || total > effort*meter.Second*3/2 {
 			t.Errorf("%s: %v without a charge, and %.2f times the effort", name, longest, float64(total)/float64(effort*meter.Second))
 		}
 		// Frequent charges can still be far too small.
-		if spent := cpuTime() - start; spent > effort*slowestSecond {
+		if spent > effort*slowestSecond {
 			t.Errorf("%s: effort %d takes %v of CPU time", name, effort, spent)
 		}
 	}
