@@ -66,7 +66,9 @@ func TestBounds(t *testing.T) {
 					continue // both cancel the same context, so commands alternate between them
 				}
 				e := boundedEnd(t, program, command, limit, signal)
-				if signal && !e.early && e.code != exitInterrupted {
+				hasResult := e.code == exitOK || e.code == exitCounterexample
+				prompt := min(e.after, e.wall) <= allowed
+				if signal && !e.early && hasResult && prompt {
 					// The signal may have come just as the command finished. One that mishandles
 					// the signal does so at an earlier time too.
 					e = boundedEnd(t, program, command, limit/2, signal)
