@@ -42,7 +42,8 @@ func randomQueueProgram(r *rand.Rand) string {
 func TestQueueOrderSymmetry(t *testing.T) {
 	reduced := map[bool]int{}
 	count := volume.Tiered(24, 60, 3000)
-	for seed := range uint64(count) {
+	for i := range uint64(count) {
+		seed := *seed + i
 		source := randomQueueProgram(rand.New(rand.NewPCG(seed, 0)))
 		p, diagnostics := dedalus.ParseString("queue.ded", source)
 		if p == nil {

@@ -33,7 +33,7 @@ func earliestByEnumeration(t *testing.T, task randprog.Task) (time int, first fa
 }
 
 func TestEarliestAgreesWithEnumeration(t *testing.T) {
-	for seed, stopped := uint64(0), 0; stopped < volume.Tiered(2, 3, 200); seed++ {
+	for seed, stopped := *seed, 0; stopped < volume.Tiered(2, 3, 200); seed++ {
 		r := rand.New(rand.NewPCG(seed, 77))
 		task := randprog.NewTask(r, randprog.Options{Wide: true, NoOverflow: true}, 150)
 		if task.Program.Never == datalog.NoRelation {
@@ -106,7 +106,7 @@ func TestInterruptionKeepsCounterexample(t *testing.T) {
 }
 
 func TestNoMinimizeKeepsTheVerdict(t *testing.T) {
-	for seed, stopped := uint64(0), 0; stopped < volume.Tiered(4, 25, 2000); seed++ {
+	for seed, stopped := *seed, 0; stopped < volume.Tiered(4, 25, 2000); seed++ {
 		r := rand.New(rand.NewPCG(seed, 78))
 		task := randprog.NewTask(r, randprog.Options{Wide: seed%3 > 0, NoOverflow: true}, 150)
 		o := Options{Spec: task.Spec, Nodes: task.Nodes, Strategy: Exhaustive}

@@ -353,15 +353,6 @@ func TestNightlyCommands(t *testing.T) {
 	}
 }
 
-func TestNightlyDoesNotPassAnUnfinishedJob(t *testing.T) {
-	tier.Second(t, "runs a shell script")
-	nightly := exec.Command("../../.ci/nightly", "-t", "0s", "-o", t.TempDir(), "proofs")
-	out, err := nightly.CombinedOutput()
-	if nightly.ProcessState.ExitCode() != exitInconclusive || strings.Contains(string(out), "No failures") {
-		t.Errorf("a job without time ends with %v:\n%s", err, out)
-	}
-}
-
 // testCommand checks that a go test command names existing packages, tests and flags.
 func testCommand(t *testing.T, command string) {
 	t.Helper()

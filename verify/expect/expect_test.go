@@ -246,6 +246,7 @@ func FuzzParse(f *testing.F) {
 	for _, seed := range []string{
 		"expect: eot=4 eff=2 → counterexample omit=a:b:1 crash=b@2", "expect:->→->", "expect: eot=4 eff=3 delay=2 loss=no twice=yes fifo=yes crashes=1 restarts=1 faults=3 lossy=a->b crashable=b crash-until=2 -> counterexample late=a:b:1:2 twice=a:b:1:1 outage=b@2..3",
 		"expect: nodes=,→ certified",
+		"expect:-> counterexample outage=0@0..0", // with open bounds, only the check rejects the node
 		"expect: eot=99999999999999999999 eff=1 → vacuous", "\texpect: \xff eot=1→certified", "expect: crashes=9 eot=1 eff=0 → certified x=",
 	} {
 		f.Add(seed)
@@ -265,6 +266,13 @@ func FuzzParse(f *testing.F) {
 		}
 		e := list[0]
 		given := dedalus.SettingsOf(e.Spec, e.Nodes)
+		openEOT, openEFF := e.Open()
+		if openEOT {
+			given.EOT = nil
+		}
+		if openEFF {
+			given.EFF = nil
+		}
 		again := fmt.Sprintf(" expect: %s → %s %s", strings.Join(given.Words(), " "), e.Verdict, expect.Written(e.Faults))
 		twice, found := expect.Parse([]dedalus.Comment{{Text: again, Line: "//" + again}}, p)
 		if len(found) > 0 || len(twice) != 1 || twice[0].Spec != e.Spec || twice[0].Faults.Compare(e.Faults) != 0 {

@@ -56,7 +56,9 @@ func (m mutant) caught(t *testing.T) []string {
 		args = append(args, "-short")
 	}
 	cmd := exec.Command("go", append(args, strings.Fields(m.packages)...)...)
-	cmd.Dir, cmd.Env = root, append(os.Environ(), tier)
+	// The nightly run sets MOLLY_LONG. Tests at full size would then reach the timeout with or
+	// without the bug, and a timeout counts as a catch.
+	cmd.Dir, cmd.Env = root, append(os.Environ(), tier, "MOLLY_LONG=")
 	out, err := cmd.CombinedOutput()
 	if strings.Contains(string(out), "[build failed]") || strings.Contains(string(out), "[setup failed]") {
 		t.Fatalf("the mutant does not build:\n%s", out)

@@ -107,7 +107,11 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 			}
 		}
 		for _, f := range run.Scenario {
-			if (f.Kind == failure.Input && !strings.Contains(s.Cause(), shortTuple(f.Node))) || (f.Kind != failure.Input && !slices.Contains(told, f)) {
+			shown := slices.Contains(told, f)
+			if f.Kind == failure.Input {
+				shown = strings.Contains(expandSets(s.Cause()), shortTuple(f.Node))
+			}
+			if !shown {
 				errs = append(errs, fmt.Sprintf("%v is not in the outline", f))
 			}
 		}
@@ -256,4 +260,18 @@ func shortTuple(tuple string) string {
 		return name + "(" + strings.NewReplacer(`"`, "", ", ", ",").Replace(values)
 	}
 	return name
+}
+
+var tupleWithSet = regexp.MustCompile(`(\w+\([^(){}]*)\{([^{}]*)\}([^()]*\))`)
+
+// expandSets rewrites each tuple such as node({a,b}) as node(a) node(b).
+func expandSets(text string) string {
+	return tupleWithSet.ReplaceAllStringFunc(text, func(tuple string) string {
+		parts := tupleWithSet.FindStringSubmatch(tuple)
+		var tuples []string
+		for member := range strings.SplitSeq(parts[2], ",") {
+			tuples = append(tuples, parts[1]+member+parts[3])
+		}
+		return strings.Join(tuples, " ")
+	})
 }

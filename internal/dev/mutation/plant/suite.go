@@ -171,9 +171,11 @@ func (s *suite) execute(ctx context.Context, active []*mutant, l limits, test st
 	script := fmt.Sprintf(`ulimit -t %d; ulimit -v %d; exec "$@"`, l.seconds, maxKilobytes)
 	cmd := exec.CommandContext(limited, "sh", append([]string{"-c", script, "sh", s.path("test"), "-test.short"}, flags...)...)
 	cmd.Dir, cmd.WaitDelay = s.pkg.Dir, time.Second
-	cmd.Env = append(os.Environ(), "MOLLY_ALL=1") // with -short, this adds only the tests marked tier.Slow
+	// With -short, MOLLY_ALL adds only the tests marked tier.Slow. The nightly run sets MOLLY_LONG,
+	// which would make every test run at full size for every mutant.
+	cmd.Env = append(os.Environ(), "MOLLY_ALL=1", "MOLLY_LONG=")
 	if s.firstTier {
-		cmd.Env = append(cmd.Env, "MOLLY_ALL=", "MOLLY_LONG=")
+		cmd.Env = append(cmd.Env, "MOLLY_ALL=")
 	}
 	start := time.Now()
 	out, err := cmd.CombinedOutput()
