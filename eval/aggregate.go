@@ -25,6 +25,8 @@ type grouping struct {
 	members  []member
 	sizes    []int // the number of bindings in each group
 	key, row []valueID
+	sorted   []member // the buffers of byGroup
+	next     []int
 }
 
 // member is one binding: its group, and its value in each aggregate column.
@@ -61,8 +63,7 @@ func (m *machine) collect(r *rule, head []valueID, firing FiringID) {
 // collected.
 func (m *machine) aggregate(r *rule) {
 	g := &m.group
-	slices.SortStableFunc(g.members, func(a, b member) int { return a.group - b.group })
-	rest := g.members
+	rest := g.byGroup()
 	for group, size := range g.sizes {
 		if m.err != nil {
 			break
@@ -72,6 +73,23 @@ func (m *machine) aggregate(r *rule) {
 	}
 	g.keys.reset()
 	g.members, g.sizes, g.row = g.members[:0], g.sizes[:0], g.row[:0]
+}
+
+// byGroup returns the members sorted by group, and otherwise in their order. It is a counting sort,
+// because a comparison sort of millions of bindings takes seconds and cannot be interrupted.
+func (g *grouping) byGroup() []member {
+	g.next = g.next[:0]
+	start := 0
+	for _, size := range g.sizes {
+		g.next = append(g.next, start)
+		start += size
+	}
+	g.sorted = append(g.sorted[:0], g.members...)
+	for _, b := range g.members {
+		g.sorted[g.next[b.group]] = b
+		g.next[b.group]++
+	}
+	return g.sorted
 }
 
 // choice is a possible value of an aggregate, with its condition.

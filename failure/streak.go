@@ -11,16 +11,20 @@ import (
 // streaks divides sorted losses into those of one link in the same or consecutive rounds. The loss of a
 // retransmission continues a streak too.
 func streaks(losses []Fault) (list [][]Fault) {
+	onLink := map[string][]int{} // indexes into list
 	for _, f := range losses {
-		i := slices.IndexFunc(list, func(streak []Fault) bool {
-			last := streak[len(streak)-1]
+		link := f.link()
+		candidates := onLink[link]
+		i := slices.IndexFunc(candidates, func(streak int) bool {
+			last := list[streak][len(list[streak])-1]
 			resent := f.Kind == Lose && f.Node == last.Node
-			return f.Kind == last.Kind && f.link() == last.link() && (f.Time <= last.Time+1 || resent)
+			return f.Kind == last.Kind && (f.Time <= last.Time+1 || resent)
 		})
 		if i < 0 {
+			onLink[link] = append(candidates, len(list))
 			list = append(list, []Fault{f})
 		} else {
-			list[i] = append(list[i], f)
+			list[candidates[i]] = append(list[candidates[i]], f)
 		}
 	}
 	return list
