@@ -148,9 +148,10 @@ func (w *workspace) step(s *subject) result {
 var internalPatterns = map[string]*regexp.Regexp{
 	"helper relation": regexp.MustCompile(`\b(?:[a-zA-Z]+\d+|never|pre|post|sometimes|` +
 		strings.Join(builtins, "|") + `)(?:\.\d+)?\.[a-z]{2,}`),
-	"helper variable":  regexp.MustCompile(`\b_Node\b`),
-	"internal error":   regexp.MustCompile(`panic|goroutine |bug in molly|internal error|EOT is 0`),
-	"missing position": regexp.MustCompile(`kept by \.|\[\.?\]\n|\(\.?\)|[\[( ]\.?:0\b`),
+	"helper variable": regexp.MustCompile(`\b_Node\b`),
+	"internal error":  regexp.MustCompile(`panic|goroutine |bug in molly|internal error|EOT is 0`),
+	// Empty parentheses directly after a name are an operation without arguments, such as read().
+	"missing position": regexp.MustCompile(`kept by \.|\[\.?\]\n|\B\(\.?\)|[\[( ]\.?:0\b`),
 	"format error":     regexp.MustCompile(`%!|<nil>|\b0xc[0-9a-f]{6}`),
 }
 
