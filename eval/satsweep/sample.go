@@ -95,16 +95,27 @@ func (s *sampler) inputs(faults []failure.Fault) []failure.Fault {
 	return faults
 }
 
-// bounded builds a scenario, dropping faults beyond MaxFaults.
+// bounded builds a scenario that keeps the inputs, and a random choice of at most MaxFaults faults.
 func (s *sampler) bounded(faults []failure.Fault) failure.Scenario {
 	sc := failure.NewScenario(faults...)
-	for s.spec.MaxFaults > 0 && sc.Size() > s.spec.MaxFaults {
-		kept := append([]failure.Fault(nil), sc...)
-		if i := s.IntN(len(kept)); kept[i].Kind.IsFault() {
-			sc = failure.NewScenario(append(kept[:i], kept[i+1:]...)...)
-		}
+	remaining, wanted := sc.Size(), s.spec.MaxFaults
+	if wanted == 0 || remaining <= wanted {
+		return sc
 	}
-	return sc
+	// Selection sampling takes one pass, which matters because a long run can have thousands of faults.
+	var kept failure.Scenario
+	for _, f := range sc {
+		if !f.Kind.IsFault() {
+			kept = append(kept, f)
+			continue
+		}
+		if s.IntN(remaining) < wanted {
+			kept = append(kept, f)
+			wanted--
+		}
+		remaining--
+	}
+	return kept
 }
 
 func (s *sampler) messages(faults []failure.Fault) []failure.Fault {

@@ -82,3 +82,29 @@ func TestSamplerDiffers(t *testing.T) {
 		t.Errorf("only %d of 200 scenarios differ", len(different))
 	}
 }
+
+func TestFaultLimitKeepsInputsAndFavorsNoFault(t *testing.T) {
+	const losses, limit, draws = 10, 3, 2000
+	s := newSampler(failure.Spec{EOT: losses + 1, EFF: losses + 1, MaxFaults: limit}, []string{"a", "b"})
+	input := failure.Fault{Kind: failure.Input, Node: `ask("a")`, Time: 2}
+	faults := []failure.Fault{input}
+	for time := 1; time <= losses; time++ {
+		faults = append(faults, failure.Omit("a", "b", time))
+	}
+	kept := map[failure.Fault]int{}
+	for range draws {
+		sc := s.bounded(faults)
+		if sc.Size() != limit || !sc.Has(input) {
+			t.Fatalf("got %v, want %d faults and the input", sc, limit)
+		}
+		for _, f := range sc {
+			kept[f]++
+		}
+	}
+	const expected = draws * limit / losses
+	for _, f := range faults[1:] {
+		if kept[f] < expected*4/5 || kept[f] > expected*6/5 {
+			t.Errorf("%v was kept %d times, want about %d", f, kept[f], expected)
+		}
+	}
+}
