@@ -1,6 +1,7 @@
 package laws
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -162,7 +163,7 @@ func (p timedProgram) judge(run *eval.Run, c passClaim, lastFault int, faultless
 func TestLawNoRunContradictsAPass(t *testing.T) {
 	counts := map[string]int{}
 	// The first tier skips seed 0, whose program takes the whole effort and does not pass.
-	first, end := uint64(volume.Tiered(1, 0, 0)), uint64(volume.Tiered(3, 20, 1000))
+	first, end := uint64(volume.Tiered(1, 0, 0)), uint64(volume.Tiered(3, 20, cmp.Or(*programs, 1000)))
 	for seed := first; seed < end; seed++ {
 		r := rand.New(rand.NewPCG(seed, volume.Seed()))
 		p := newTimedProgram(r)
