@@ -14,6 +14,13 @@ func TestLawSupports(t *testing.T) {
 	testTiered(t, Supports(), mutant{emptied, "insufficient support"})
 }
 
+// In this program, two nodes choose to send the same tuple, and only one of them has that option.
+func TestSupportsNameTheNodeThatChooses(t *testing.T) {
+	for _, v := range Supports().trySeed(t.Context(), 208200000015).violations {
+		t.Errorf("%s: %s", v.kind, v.detail)
+	}
+}
+
 func TestSupportsRejectsFalseOutcomes(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	for kind, edit := range map[string]func(*causes.Outcome){

@@ -151,11 +151,19 @@ func (x *Index) readBinding(r *reads, b facts.Binding) {
 	r.merge(x.suppressing(x.Uncounted(b)), Cause{Absence: true})
 }
 
-// choice returns the input that prefers an option, or nil.
-func (x *Index) choice(option datalog.Fact) *Step {
-	tuple, _ := x.Source(option)
-	if s := x.steps[stepKey{Input, facts.KeyOf(tuple)}]; s != nil && !s.input().absorbed {
-		return s
+// choice returns the input that keeps an option from being rejected, or nil. The chosen tuple does not
+// identify that input, because several senders or rules can choose the same one.
+func (x *Index) choice(rejected datalog.Fact) *Step {
+	for _, rule := range x.Rules[rejected.Relation] {
+		for _, l := range rule.Body {
+			if l.Kind != datalog.Negative || x.Purpose(l.Atom.Relation) != datalog.ChoiceHelper {
+				continue
+			}
+			preferred := datalog.Fact{Relation: l.Atom.Relation, Args: rejected.Args, Time: rejected.Time}
+			if s := x.inputs[facts.KeyOf(preferred)]; s != nil && !s.input().absorbed {
+				return s
+			}
+		}
 	}
 	return nil
 }
