@@ -17,8 +17,9 @@ func backlog(n int) viz.Trace {
 	return trace
 }
 
+// The time is quadratic, because each arrow is routed around the boxes of all later rounds.
 func BenchmarkBacklog(b *testing.B) {
-	for _, n := range []int{5_000, 50_000} {
+	for _, n := range []int{1_000, 10_000} {
 		b.Run(strconv.Itoa(n), func(b *testing.B) {
 			trace := backlog(n)
 			b.ReportAllocs()
