@@ -11,7 +11,8 @@ import (
 	"sync"
 )
 
-// Request is an operation. The workload determines which fields are set.
+// Request is an operation. The workload determines which fields are set. The others are nil.
+// Convert a field to a string to print it, because from Go 1.27 on, %s prints a nil field as "null".
 type Request struct {
 	Type                 string
 	Key, Value, From, To json.RawMessage

@@ -15,7 +15,12 @@ import (
 
 func main() {
 	client.Serve(func(r client.Request) (client.Reply, error) {
-		url := fmt.Sprintf("http://%s/%s?key=%s&value=%s%s&from=%s", os.Args[1], r.Type, r.Key, r.Value, r.To, r.From)
+		value := r.Value
+		if r.Type == "cas" {
+			value = r.To
+		}
+		url := fmt.Sprintf("http://%s/%s?key=%s&value=%s&from=%s",
+			os.Args[1], r.Type, string(r.Key), string(value), string(r.From))
 		response, err := http.Post(url, "", nil)
 		if errors.Is(err, syscall.ECONNREFUSED) {
 			return nil, client.ErrFailed

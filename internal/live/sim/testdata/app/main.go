@@ -131,7 +131,7 @@ func call(r client.Request) (client.Reply, error) {
 		return nil, client.ErrFailed
 	}
 	defer conn.Close()
-	fmt.Fprintf(conn, "%s\n", r.Value)
+	fmt.Fprintf(conn, "%s\n", string(r.Value))
 	reply, err := io.ReadAll(conn)
 	if len(reply) == 0 {
 		return nil, errors.New("no reply")
