@@ -166,8 +166,9 @@ func (s Spec) Validate(nodes int) error {
 	case s.Restarts < 0:
 		return fmt.Errorf("restarts is %d: it must be between 0 and crashes", s.Restarts)
 	case s.Restarts > s.Crashes:
-		return fmt.Errorf("restarts is %d, but crashes is %d: every restart also counts as a crash; "+
-			"to exempt the runs in which a node stays down, add notin crash(_, _, _) to the property", s.Restarts, s.Crashes)
+		return fmt.Errorf("restarts is %d, but crashes is %d: every restart also counts as a crash, "+
+			"so set crashes to %[1]d; a node can then also stay down, and notin crash(_, _, _) "+
+			"in a property exempts those runs", s.Restarts, s.Crashes)
 	case s.MaxFaults < 0:
 		return fmt.Errorf("faults is %d: it must not be negative", s.MaxFaults)
 	case s.CrashUntil < 0:
