@@ -1,6 +1,7 @@
 package causes
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -39,6 +40,7 @@ func (c *checker) descriptions() {
 	for _, s := range c.Story.All() {
 		if s.Kind == story.Fault {
 			c.pause(s.Faults[0], prose.Actions([]*story.Step{s})[0])
+			c.missed(s.Faults[0])
 		} else if s.Kind == story.Message {
 			c.arrival(s, labels.Fate(s))
 		}
@@ -57,6 +59,28 @@ func (c *checker) descriptions() {
 		}
 	}
 	c.chartedFaults()
+}
+
+// missed checks that an outage names exactly the facts of its node that it keeps from holding.
+func (c *checker) missed(outage failure.Fault) {
+	if outage.Kind != failure.Outage {
+		return
+	}
+	p, source := c.Run.Program(), c.Run.Program().WithoutFaults()
+	want, got := map[string]bool{}, map[string]bool{}
+	for _, f := range source.Facts {
+		f.Relation, _ = p.Lookup(source.SourceName(f.Relation))
+		current, down := c.Run.Scenario.OutageAt(c.Story.Index.NodeOf(f), f.Time)
+		if down && current == outage && !c.holds(f) {
+			want[p.FormatFact(at(f, 0))] = true
+		}
+	}
+	for _, f := range c.Story.Index.Missed(outage) {
+		got[p.FormatFact(at(f, 0))] = true
+	}
+	if !maps.Equal(got, want) {
+		c.report("false miss", "%v misses %v, but the cause names %v", outage, want, got)
+	}
 }
 
 func (c *checker) arrival(m *story.Step, text string) {

@@ -333,3 +333,24 @@ func (h *History) IsFleeting(missing datalog.Fact) bool {
 	_, held := h.LastHeld(missing)
 	return held && h.Input[missing.Relation] && !h.Sent[missing.Relation]
 }
+
+// Missed returns the facts of the program that do not hold because their node is down in an outage.
+// A tuple that is given in several of those rounds appears once.
+func (h *History) Missed(outage failure.Fault) (list []datalog.Fact) {
+	seen := map[TupleAt]bool{}
+	for _, given := range h.Program.Facts {
+		if given.Time < outage.Time || given.Time >= outage.Until {
+			continue
+		}
+		f, ok := h.Source(given)
+		if !ok || h.NodeOf(f) != outage.Node {
+			continue
+		}
+		// A ghost holds despite the outage, and so does a tuple that is already on disk.
+		if tuple := KeyOf(At(f, 0)); !seen[tuple] && !h.Has(f) {
+			seen[tuple] = true
+			list = append(list, f)
+		}
+	}
+	return list
+}

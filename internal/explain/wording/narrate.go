@@ -99,9 +99,34 @@ func (n *narrator) reads() {
 		compared := n.prose.compared(n.moment)
 		claims = slices.DeleteFunc(claims, func(c story.Claim) bool { return compared[timeless(c.Fact)] })
 	}
+	present, absent := n.tuples(claims)
+	for i := range absent {
+		absent[i] = "no " + absent[i]
+	}
+	if n.prose.Short {
+		present = asSets(present, smallestSet)
+	}
+	if len(claims) > 0 {
+		n.add(Phrase{Text: "has " + numeral.And(append(present, absent...)), Claims: claims})
+	}
+}
+
+// missed names the facts that a node misses during an outage. They never hold, so no step shows them,
+// and a reader of the spec would assume that the node has them.
+func (n *narrator) missed(outage failure.Fault) {
+	var claims []story.Claim
+	for _, f := range n.prose.Index.Missed(outage) {
+		claims = append(claims, story.Claim{Fact: f})
+	}
+	if _, absent := n.tuples(claims); absent != nil {
+		n.add(Phrase{Text: "misses " + numeral.And(absent) + " while it is down"})
+	}
+}
+
+// tuples writes the tuples of some claims. It counts most tuples of a large relation.
+func (n *narrator) tuples(claims []story.Claim) (present, absent []string) {
 	kindOf := func(c story.Claim) string { return fmt.Sprint(c.Relation, c.Holds) }
 	named, others := abridge(claims, kindOf, func(story.Claim) bool { return false })
-	var present, absent []string
 	for i, c := range named {
 		text := n.prose.tuple(c.Fact, n.moment.Node)
 		if others[i] != nil {
@@ -110,15 +135,10 @@ func (n *narrator) reads() {
 		if c.Holds {
 			present = append(present, text)
 		} else {
-			absent = append(absent, "no "+text)
+			absent = append(absent, text)
 		}
 	}
-	if n.prose.Short {
-		present = asSets(present, smallestSet)
-	}
-	if len(claims) > 0 {
-		n.add(Phrase{Text: "has " + numeral.And(append(present, absent...)), Claims: claims})
-	}
+	return present, absent
 }
 
 func (n *narrator) act(steps []*story.Step) {
@@ -160,6 +180,10 @@ func (n *narrator) act(steps []*story.Step) {
 			n.supply[timeless(s.Tuple)] = len(n.phrases)
 		}
 		n.add(p)
+		// With consequences, the phrase of the fault already names the tuple that the node lacks.
+		if s.Kind == story.Fault && s.Faults[0].Kind == failure.Outage && !n.prose.Consequences {
+			n.missed(s.Faults[0])
+		}
 		if s.Refusal().Underway != nil {
 			n.add(Phrase{Text: n.prose.underway(s.Refusal().Underway)})
 		}
