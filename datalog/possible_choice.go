@@ -40,9 +40,17 @@ func (x *possibilities) choiceDependencies() (list []Dependency) {
 func (x *possibilities) alternatives(input RelID, time, room int) (list [][]Value, ok bool) {
 	r := &x.program.Relations[input]
 	options, _ := x.program.Lookup(r.Choice.Options)
-	sorted := slices.SortedFunc(slices.Values(x.at(options, time).rows), CompareTuples)
+	sorted := slices.SortedFunc(slices.Values(x.at(options, time).rows), func(a, b []Value) int {
+		if x.interrupted() {
+			return 0 // a sort of equal elements ends quickly
+		}
+		return CompareTuples(a, b)
+	})
 	groups := map[string]bool{}
 	for _, args := range sorted {
+		if x.interrupted() {
+			return nil, false
+		}
 		group := slices.Clone(args)
 		for _, column := range r.Choice.Columns {
 			group[column] = Value{}
