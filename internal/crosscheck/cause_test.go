@@ -237,6 +237,35 @@ func TestCauseWithoutARewriteIsIncomplete(t *testing.T) {
 	}
 }
 
+// The spec gives the node its shard, so a reader cannot guess that the node never had it.
+func TestCauseWithoutAMissedFactIsRejected(t *testing.T) {
+	q, v := verified(t, `// molly: nodes=a,b eot=4 eff=3 crashes=1 restarts=1
+		stable persistent owns;
+		ghost assigned;
+		owns("a", "x")@1;
+		assigned("a", "x")@1;
+		pre(N, S) :- assigned(N, S);
+		post(N, S) :- owns(N, S);`, molly.Options{})
+	e, err := causes.Explain(t.Context(), q, v.Findings[0].Scenario, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if problems := e.Check(t.Context()); problems != nil {
+		t.Errorf("the whole cause has problems: %v", problems)
+	}
+	// A cause leaves out the facts of a relation that it takes for an internal helper.
+	owns, _ := e.Run.Program().Lookup("owns")
+	for relation, served := range e.Story.Index.Served {
+		if served == owns {
+			e.Story.Index.Served[relation] = datalog.NoRelation
+		}
+	}
+	problems := e.Check(t.Context())
+	if !slices.ContainsFunc(problems, func(p causes.Problem) bool { return p.Kind == "false miss" }) {
+		t.Errorf("a cause without the missed fact has the problems %v, want a false miss", problems)
+	}
+}
+
 var modelLine = regexp.MustCompile(`(?m)^// (?:molly: (.*)|expect: (.*)→ counterexample)`)
 
 func TestCausesOfBundledCounterexamples(t *testing.T) {
