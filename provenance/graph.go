@@ -56,7 +56,7 @@ const (
 	NotYet
 	// NoRule means that no rule derives such a tuple at that time.
 	NoRule
-	// Stated is a fact of the program that has the tuple at another time.
+	// Stated is a fact of the program that has the tuple at another time, or while its node is down.
 	Stated
 	// Cut marks where the graph was truncated at its size limit.
 	Cut
@@ -119,6 +119,8 @@ type Node struct {
 	More int
 	// Elided marks a goal whose explanation was omitted for brevity.
 	Elided bool
+	// missed marks a Stated fact that does not hold, because its node is down at that time.
+	missed bool
 
 	Children []NodeID
 }

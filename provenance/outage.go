@@ -26,6 +26,17 @@ func (b *builder) down(parent NodeID, location datalog.Value, time int) bool {
 	return true
 }
 
+// isMissed reports whether a fact of the program does not hold because its node is down.
+func (b *builder) isMissed(f datalog.Fact) bool {
+	_, down := b.run.Scenario.OutageAt(f.Args[0].Text(), f.Time)
+	if !down || f.Time > b.run.Spec.EOT {
+		return false
+	}
+	// A ghost holds despite the outage, and so does a tuple that is already on disk.
+	_, holds := b.run.Find(f.Relation, f.Time, f.Args)
+	return !holds
+}
+
 // up adds an Up child for a location and time.
 func (b *builder) up(parent NodeID, location datalog.Value, time int) {
 	n := about(Up, Goal{datalog.Fact{Time: time}})

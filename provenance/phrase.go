@@ -121,7 +121,11 @@ func (t *textWriter) leaf(ids family) string {
 	case Given:
 		return t.stated(n)
 	case Stated:
-		return fmt.Sprintf("%s is a fact of the program%s", t.tuple(ids), cite(n.Fact))
+		text := fmt.Sprintf("%s is a fact of the program%s", t.tuple(ids), cite(n.Fact))
+		if n.missed {
+			text += fmt.Sprintf(", but %s misses it while it is down", show(n.Args[0]))
+		}
+		return text
 	case Crashed:
 		if f := n.Fault; f.Kind == failure.Outage {
 			return t.outage(f)

@@ -76,12 +76,14 @@ func (b *builder) regrouped(parent NodeID, row eval.Row) {
 	}
 }
 
-// stated adds a Stated child for the first few program facts that match a missing goal at other times.
+// stated adds a Stated child for the first few program facts that match a missing goal at any time.
 func (b *builder) stated(id NodeID) {
 	const maxFacts = 3
 	n := b.graph.Nodes[id]
 	facts := b.factsOf(n.Relation, n.Args)
 	for _, f := range facts[:min(maxFacts, len(facts))] {
-		b.child(id, about(Stated, Goal{f}))
+		stated := about(Stated, Goal{f})
+		stated.missed = b.isMissed(f)
+		b.child(id, stated)
 	}
 }

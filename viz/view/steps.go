@@ -164,7 +164,10 @@ func (f *graphBuilder) leaf(parent int, id provenance.NodeID) {
 	case provenance.NoNode:
 		label = n.From.String() + " → " + n.To.String()
 		title = label + ": endpoint is not a node"
-	case provenance.Stated, provenance.NotYet:
+	case provenance.Stated:
+		label = f.absentLabel(n.Fact)
+		title = label + ": the program states it for that time"
+	case provenance.NotYet:
 		label = f.absentLabel(n.Fact)
 		title = label + ": only at that time"
 	case provenance.Unchosen:
