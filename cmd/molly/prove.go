@@ -16,6 +16,7 @@ import (
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/proving"
 	"molly/internal/front/render/searches"
+	"molly/internal/front/render/summary"
 	"molly/internal/front/terminal"
 	"molly/verify"
 	"molly/verify/prove"
@@ -70,7 +71,7 @@ func (f *unboundedFlags) showProgress(t *tool) (end func()) {
 // slowNote returns the note for a slow proof, or "".
 func (f *unboundedFlags) slowNote(p prove.Progress) string {
 	const hint = "  hint: lemmas, which suit large specs, prove progress only with --settle"
-	note := provedSoFar(p)
+	note := provedSoFar(p, f.Caps)
 	switch {
 	case !f.lacksSettle || p.Proved:
 		return note
@@ -81,13 +82,14 @@ func (f *unboundedFlags) slowNote(p prove.Progress) string {
 }
 
 // provedSoFar returns a note on the finished part of a proof, or "".
-func provedSoFar(p prove.Progress) string {
+func provedSoFar(p prove.Progress, caps prove.Caps) string {
+	note := "note: " + summary.UnderCaps(caps)
 	switch {
 	case p.Proved:
-		return "note: the spec is proved to recover; the search for the least recovery time continues\n" +
+		return note + "the spec is proved to recover; the search for the least recovery time continues\n" +
 			"  hint: Ctrl-C or --timeout ends it, and prints the proof"
 	case p.Safe:
-		return "note: the never invariants are proved; the search continues for the other properties\n" +
+		return note + "the never invariants are proved; the search continues for the other properties\n" +
 			"  hint: Ctrl-C or --timeout ends it, and prints the proved invariants"
 	}
 	return ""

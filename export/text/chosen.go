@@ -60,7 +60,7 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 				scope.Statement{Text: "The new node has only the facts that are stated for its role or for *."})
 		}
 	case proof != nil:
-		note.Text = summary.Theorem("a further search proves that it", s.Program, proof.Options, proof.Recovery)
+		note.Text = summary.Theorem("a further search proves that it", s.Program, proof)
 		if s.Spec.EFF <= 1 {
 			note.Text += ", without message faults"
 		}

@@ -6,17 +6,15 @@ import "context"
 // cost of a search grows mostly with the rounds that have faults, and a bug often needs quiet rounds after
 // them to reach its violation. Such bounds support no pass.
 func searchDeep(ctx context.Context, problem *setup, known *findings, lastHorizon int) {
-	part := problem.variant(problem.safety())
-	part.onlyViolations = true
-	own := newFindings(part)
-	deep := newDeepening(part, own, &status{})
+	own := known.part(problem.safety())
+	own.problem.onlyViolations = true
+	deep := newDeepening(own.problem, own, &status{})
 	for horizon := 2; horizon <= lastHorizon; horizon += max(horizon/4, 1) {
 		spec := problem.boundsAt(horizon, horizon)
 		if known.passes() && spec.EOT <= known.largest().Spec.EOT {
 			continue
 		}
 		_, _, err := deep.probe(ctx, spec, false)
-		known.takeFindings(ctx, own)
 		if own.violations != nil || err != nil {
 			return
 		}

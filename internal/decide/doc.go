@@ -58,7 +58,8 @@
 //
 // A search reads its problem (setup.go), and reports evidence, never a verdict (findings.go). One pure
 // function grades the evidence (grade.go), and the verdict presents it (verdict.go). So a new search changes
-// no front end, and a limit can only weaken the answer, because what was reported stays.
+// no front end, and a limit can only weaken the answer, because what was reported stays. The violations of a
+// search that works on a part of the problem, or on a smaller one, reach the findings without its caller (adopt.go).
 //
 // Without a given EOT, a run that ends while the protocol is still recovering is no counterexample. So a
 // violation counts only if it outlasts a much longer run, and it stays recorded until one clears it

@@ -26,26 +26,20 @@ type prover struct {
 func (s *prover) run(ctx context.Context) {
 	p := s.problem
 	// A proof without a recovery time says nothing about a given EOT.
-	whole, err := p.attempt(ctx, p.Program, prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe})
+	whole, _ := s.known.attemptProof(ctx, p.Program, prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe})
 	r := whole
 	s.recoveryCut = lacksRecovery(r) && errors.Is(context.Cause(ctx), meter.ErrExhausted)
 	if r.Verdict == prove.Proved && p.settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
-		if strict, failed := p.attempt(ctx, p.safety(), prove.Options{}); strict.Verdict != prove.Proved {
-			r, err = strict, failed
+		if strict, _ := s.known.attemptProof(ctx, p.safety(), prove.Options{}); strict.Verdict != prove.Proved {
+			r = strict
 		}
 	}
 	s.known.endAttempt(whole, r.ProvedInvariants())
 	switch {
-	case s.known.decided(): // by another search, which has ended this one
-	case r.Verdict == prove.Counterexample:
-		s.known.adoptFromProof(ctx, r)
-	case errors.As(err, new(*verify.ProgramError)) && p.OpenEOT && p.OpenEFF:
-		s.known.fail(p.shrunkError(ctx, r.Witness, err))
+	case s.known.decided(), r.Verdict == prove.Counterexample:
 	case lacksRecovery(r) && s.known.simulated != nil && s.known.simulated.certain(): // see [findings.confirm]
 	case ctx.Err() != nil && r.Verdict != prove.Proved:
-	case errors.As(err, new(*verify.InternalError)):
-		s.known.fail(err)
 	case r.Verdict == prove.Proved && !p.OpenEOT && p.Spec.EOT-r.Recovery < max(p.first.EFF, 1):
 		s.known.lacksProof("the proof covers only runs that are longer than the given EOT")
 	case r.Verdict == prove.Proved:
@@ -125,7 +119,7 @@ func Refuted(ctx context.Context, p Problem, effort int) bool {
 	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second)
 	defer cancel()
 	s := newSetup(p)
-	r, _ := s.attempt(ctx, s.Program, prove.Options{Settle: s.settled}) // an error leaves the verdict unknown
+	r, _ := prove.Prove(ctx, s.Program, s.proofOptions(s.Program, prove.Options{Settle: s.settled})) // an error leaves it unknown
 	return r.Verdict == prove.Counterexample
 }
 
@@ -140,8 +134,8 @@ func (s *setup) shrunkError(ctx context.Context, w *prove.Witness, err error) er
 	return &Error{w.Spec, err}
 }
 
-// attempt tries to prove a program under the failure model of the problem.
-func (s *setup) attempt(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
+// proofOptions completes the options for the proof of a program with the failure model of the problem.
+func (s *setup) proofOptions(p *datalog.Program, o prove.Options) prove.Options {
 	spec := s.Spec
 	if !s.OpenEFF {
 		spec = EffectiveFor(p, spec)
@@ -150,5 +144,5 @@ func (s *setup) attempt(ctx context.Context, p *datalog.Program, o prove.Options
 	o.Spec, o.Nodes = spec, s.Nodes
 	o.Outcomes, o.MaxFacts = s.Outcomes, s.MaxFacts
 	o.NoSearch = true
-	return prove.Prove(ctx, p, o)
+	return o
 }

@@ -35,6 +35,8 @@ func (r RecoverySearch) work(effort meter.Work) meter.Work {
 
 // ProveWithoutRecovery is [Prove] for a caller that ignores the recovery time, which can thus be
 // [prove.UnknownRecovery].
+//
+// Under a cap it runs the whole search, because that for the recovery time can find a counterexample beyond the cap.
 func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
 	var work meter.Work
 	proving, cancel := context.WithCancel(meter.Counting(ctx, &work))
@@ -42,7 +44,7 @@ func ProveWithoutRecovery(ctx context.Context, p *datalog.Program, o prove.Optio
 	report := o.Progress
 	o.Eventually = true
 	o.Progress = func(step prove.Progress) {
-		if step.Proved {
+		if step.Proved && len(o.Caps) == 0 {
 			cancel()
 		} else if report != nil {
 			report(step)

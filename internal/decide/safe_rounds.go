@@ -17,18 +17,16 @@ import (
 // deepenSafety is iterative deepening for only the never invariants. It has faults until the last round,
 // whereas the rounds that other invariants need for recovery can keep all faults early.
 func deepenSafety(ctx context.Context, problem *setup, known *findings, expected func() forecast) {
-	part := problem.variant(problem.selecting(NeverNames(problem.Program)))
-	own := newFindings(part)
+	own := known.part(problem.selecting(NeverNames(problem.Program)))
 	report := func() (enough bool) {
 		known.certifySafety(own)
 		return false
 	}
 	// The search of the whole spec reports the limit.
-	if errors.Is(newDeepening(part, own, &status{}).deepen(ctx, report, expected), meter.ErrExhausted) {
+	if errors.Is(newDeepening(own.problem, own, &status{}).deepen(ctx, report, expected), meter.ErrExhausted) {
 		worktrace.Report(ctx, worktrace.Exhausted)
 	}
 	report()
-	known.takeFindings(ctx, own)
 }
 
 // certifySafety records the bounds that a search of only the never invariants has certified.

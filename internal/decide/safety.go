@@ -45,21 +45,19 @@ func (s *setup) mixed() bool {
 	return nevers > 0 && nevers < len(s.Program.Invariants())
 }
 
-// proveSafety attempts a proof of only the never invariants. The other searches report its errors.
+// proveSafety attempts a proof of only the never invariants.
 func proveSafety(ctx context.Context, problem *setup, known *findings) {
 	// If values grow in the abstract system too, safety alone would fail like the whole spec.
 	if whole := known.attempt; whole != nil && whole.SuggestedCap != "" && whole.NoLemmas != "" {
 		worktrace.Report(ctx, worktrace.GaveUp)
 		return
 	}
-	r, _ := problem.attempt(ctx, problem.selecting(NeverNames(problem.Program)), prove.Options{PreferLemmas: true})
+	r, _ := known.attemptProof(ctx, problem.selecting(NeverNames(problem.Program)), prove.Options{PreferLemmas: true})
 	if r.Verdict == prove.Proved {
 		r.Safety = r.Properties
 	}
 	switch {
-	case known.decided(): // by another search, which has ended this one
-	case r.Verdict == prove.Counterexample:
-		known.adoptFromProof(ctx, r)
+	case known.decided(), r.Verdict == prove.Counterexample:
 	case r.ProvedInvariants() != nil:
 		known.proveSafe(r.ProvedInvariants())
 		worktrace.Report(ctx, worktrace.ProvedSafety)

@@ -86,8 +86,8 @@ func (s *scopeProver) chooseLimits(failed *prove.Result, onlyNever bool) {
 }
 
 // tryFewerClients attempts the current limits with one client fewer. That is far cheaper, so there is
-// some scope even if the attempt with all clients does not finish. Any result but a pass can be due
-// to the missing client, so it is ignored.
+// some scope even if the attempt with all clients does not finish. A failure can be due
+// to the missing client, so it does not change the limits.
 func (s *scopeProver) tryFewerClients(ctx context.Context) {
 	source := s.problem.Source
 	if source == nil {
@@ -111,11 +111,6 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 	fails := r.Verdict == prove.Counterexample || err != nil
 	switch {
 	case s.known.decided():
-		return false
-	case fails && s.takeViolation(ctx, r):
-		return false
-	case errors.As(err, new(*verify.InternalError)):
-		s.known.fail(err)
 		return false
 	case fails:
 		// A lower constant can break the protocol. A cap only removes runs.
@@ -179,7 +174,7 @@ func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope
 	s.status.announce("proving " + goal + " with " + name)
 	ctx, end := worktrace.Begin(ctx, name)
 	defer end()
-	scope.Proof, err = s.problem.attempt(ctx, p, o)
+	scope.Proof, err = s.known.attemptProof(ctx, p, o)
 	if scope.passes() && scope.Proof.Recovery > 0 {
 		worktrace.Report(ctx, worktrace.Proved)
 	} else if scope.passes() {
@@ -215,23 +210,4 @@ func scopeName(scope *Scope, caps prove.Caps) string {
 		settings = append(settings, role.String())
 	}
 	return strings.Join(settings, ",")
-}
-
-// takeViolation reports the failing run of a scope, if it has one. Lowering a constant can create a
-// violation that the real spec lacks, so the run counts only if it still fails with the real constants.
-func (s *scopeProver) takeViolation(ctx context.Context, r *prove.Result) (taken bool) {
-	w := r.Witness
-	if w == nil {
-		return false
-	}
-	violated, _, err := s.problem.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario)
-	switch {
-	case fatal(err) && s.problem.OpenEOT && s.problem.OpenEFF:
-		s.known.fail(s.problem.shrunkError(ctx, w, err))
-	case violated, TooLarge(err):
-		s.known.adoptFromProof(ctx, r)
-	default:
-		return false
-	}
-	return true
 }

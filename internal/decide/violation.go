@@ -48,6 +48,9 @@ func (f *findings) pursue(ctx context.Context, v *violation) (later obligation.F
 		}
 		v.limit = err
 		f.violations = append(f.violations, v)
+		if f.whole != nil {
+			f.whole.adopt(ctx, &prove.Witness{Spec: v.spec, Scenario: v.faults}, verify.Symbolic)
+		}
 	}
 	return later, err
 }

@@ -86,7 +86,10 @@ func (e Expectation) runProof(ctx context.Context, p *datalog.Program) (*prove.R
 	switch {
 	case e.Verdict == Proved && e.Recovery == nil && !e.keepsRecovery:
 		return decide.ProveWithoutRecovery(ctx, p, o)
-	case e.Recovery != nil || !o.Spec.Async:
+	case e.Recovery != nil:
+		return prove.Prove(ctx, p, o)
+	case !o.Spec.Async || len(o.Caps) > 0:
+		o.Eventually = true
 		return prove.Prove(ctx, p, o)
 	}
 	effort := meter.Work(min(cmp.Or(e.effort, decide.DefaultEffort), decide.MaxEffort))
@@ -119,16 +122,29 @@ func (e Expectation) prove(ctx context.Context, p *datalog.Program) (r *prove.Re
 		found.Verdict, detail = Vacuous, "("+strings.Join(r.Vacuous(), ", ")+")"
 	case r.Recovery == prove.UnknownRecovery:
 		found.Verdict, detail = Proved, "with an unknown recovery time"
+	case isUpperBound(r):
+		found.Verdict, detail = Proved, fmt.Sprint("with a recovery time of at most ", r.Recovery)
 	default:
 		found.Verdict, detail = Proved, fmt.Sprint("recovery=", r.Recovery)
 	}
-	if found.Verdict != e.Verdict {
+	switch {
+	case found.Verdict != e.Verdict:
 		difference = fmt.Sprintf("expected %s, found %s %s", e.Verdict, found.Verdict, detail)
-	} else if e.Recovery != nil && *e.Recovery != r.Recovery {
+	case e.Recovery == nil:
+	case isUpperBound(r) && *e.Recovery <= r.Recovery:
+		const open = "no verdict: the spec is proved, but %d is only an upper bound on its recovery time; " +
+			"to accept that, remove recovery=%d"
+		return r, Outcome{}, fmt.Sprintf(open, r.Recovery, *e.Recovery), nil
+	case isUpperBound(r):
+		difference = fmt.Sprintf("expected recovery=%d, found a recovery time of at most %d", *e.Recovery, r.Recovery)
+	case *e.Recovery != r.Recovery:
 		difference = fmt.Sprintf("expected recovery=%d, found %s", *e.Recovery, detail)
 	}
 	return r, found, difference, nil
 }
+
+// isUpperBound reports whether no run is known to need the recovery time of a proof.
+func isUpperBound(r *prove.Result) bool { return r.Recovery > 0 && r.Witness == nil }
 
 // Prove is [Expectation.CheckSource] for an unbounded expectation, and returns the whole result.
 func (e Expectation) Prove(ctx context.Context, p *dedalus.Program) (r *prove.Result, difference string, err error) {

@@ -3,19 +3,19 @@ package prove
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"molly/datalog"
+	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/verify"
 )
 
-// The limits of the bounded search. A size limit normally ends it, so its result is deterministic.
+// The limits of the bounded search.
 const (
 	searchEOT   = 32
 	searchFacts = 10_000
-	searchTime  = 10 * time.Second
+	searchWork  = 10 * meter.Second
 )
 
 // leaveTimeForSearch ends the proof shortly before ctx's deadline, to allow for searchBounded.
@@ -30,7 +30,7 @@ func leaveTimeForSearch(ctx context.Context) (context.Context, context.CancelFun
 // searchBounded looks for a violation under small bounds. A violated `never` rule refutes the
 // program. A violation of pre and post only gives a lower bound on the recovery time.
 func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
-	ctx, cancel := context.WithTimeout(ctx, searchTime)
+	ctx, cancel := meter.WithLimit(ctx, searchWork)
 	defer cancel()
 	ctx, end := worktrace.Begin(ctx, "bounded search")
 	defer end()
@@ -42,7 +42,9 @@ func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
 			NoMinimize: true, MaxFacts: min(facts, cmp.Or(o.MaxFacts, facts)),
 		})
 		if v != nil && len(v.Findings) > 0 {
-			return &Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario, Violated: v.Findings[0].Violated}, true
+			w = &Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario, Violated: v.Findings[0].Violated}
+			o.found.report(w)
+			return w, true
 		}
 		return nil, v != nil && v.Kind == verify.Certified
 	}
@@ -60,15 +62,12 @@ func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
 			}
 		}
 		if w != nil {
-			*r = Result{Verdict: Counterexample, Options: o, Witness: w, Latches: r.Latches}
 			return
 		}
 	}
 	if o.SearchEOT > 0 && (p.HasInvariant() || p.JudgesPersistence()) {
 		r.Witness, _ = find(p, o.SearchEOT, o.SearchEFF, 20*searchFacts)
-		if r.Witness != nil && slices.ContainsFunc(r.Witness.Violated, func(v verify.Violation) bool { return v.Final(p) }) {
-			*r = Result{Verdict: Counterexample, Options: o, Witness: r.Witness, Latches: r.Latches}
-		} else if r.Witness != nil {
+		if r.Witness != nil {
 			r.Recovery = max(r.Recovery, o.SearchEOT-max(o.SearchEFF, 1)+1)
 		}
 	}

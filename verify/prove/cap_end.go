@@ -12,36 +12,42 @@ import (
 )
 
 // A cap on a whole run could hide a livelock that raises the counter. So a proof of a recovery time applies its
-// caps only before EFF. From then on the values are enumerated like those of any counter, and such a livelock
-// escapes. The never invariants lose nothing, because a run that obeys the caps is also one whose EFF is its end.
+// caps only until the faults stop. From then on the values are enumerated like those of any counter, and such a
+// livelock escapes. The never invariants lose nothing, because a run that obeys the caps is also one whose faults
+// stop at its end.
+//
+// A transient relation without a bound is measured only from EFF. Without caps that misses no wait, because every
+// later time is an EFF of the same run. A cap that ended at EFF would exclude those later times, and with them each
+// wait that begins beyond the cap. So the faults and the caps of such a system can stop before EFF.
 
 // errNeedsRecovery ends a search under caps on whole runs, once a property is known to need a recovery time.
 var errNeedsRecovery = errors.New("the properties need time to recover")
 
+// faultsStopped names the variable of a system whose faults can stop before EFF.
+const faultsStopped = "[faults have stopped]"
+
+// stopsBeforeEFF reports whether the end of the faults and EFF are separate choices.
+func (m *model) stopsBeforeEFF() bool {
+	unbounded := func(t datalog.Transient) bool { return !t.Bounded }
+	return m.capsUntilEFF && slices.ContainsFunc(m.program.Transients, unbounded)
+}
+
+// stopFaults defines when the faults stop: at EFF, or earlier in a round in which no node is down.
+func (s *system) stopFaults(allUp circuit.Lit) {
+	s.stopped, s.stoppedEarlier = s.calm[0], s.calm[1]
+	if s.stopsBeforeEFF() {
+		name := s.about(faultsStopped, "stopped")
+		early := s.Circuit.And(s.input(nodeInput, "faults stop before EFF"), allUp)
+		s.stopped, s.stoppedEarlier = s.ever(name, s.Circuit.Or(early, s.calm[0])), s.get(name)
+	}
+}
+
 // capsLifted returns the condition that the caps do not apply to this round.
 func (s *system) capsLifted() circuit.Lit {
 	if s.capsUntilEFF {
-		return s.calm[0]
+		return s.stopped
 	}
 	return circuit.False
-}
-
-// endsAtRecovery reports whether runs end once no progress property can fail any more, which keeps inputs from
-// raising a counter forever. That is known only of a transient relation without a bound: its tuples must have held
-// since EFF.
-func (m *model) endsAtRecovery() bool {
-	bounded := slices.ContainsFunc(m.program.Transients, func(t datalog.Transient) bool { return t.Bounded })
-	return m.capsUntilEFF && !bounded && !m.program.StatesPrePost()
-}
-
-// endRecovered leaves a round without a successor if no later one can be a violation, given the condition that some
-// tuple has held since EFF.
-func (s *system) endRecovered(waits circuit.Lit) {
-	c := s.Circuit
-	if s.Settle { // a guessed crash that has not occurred by EFF never will
-		waits = c.And(waits, s.canEnd)
-	}
-	s.Enabled = c.And(s.Enabled, c.Or(s.calm[0].Not(), waits))
 }
 
 // searchUnderCaps decides a problem in which a property needs a recovery time.

@@ -49,23 +49,23 @@ func (c Caps) String() string {
 	return strings.Join(items, ",")
 }
 
-// checkCaps tests a proof under caps against runs without them. It returns a counterexample, or an error if
-// the proof must be withdrawn, or neither.
-func checkCaps(ctx context.Context, p *datalog.Program, o Options) (*Witness, error) {
-	if w, err := auditCaps(ctx, p, o); w != nil || err != nil {
-		return w, err
+// checkCaps tests a proof under caps against runs without them. It reports a violating run to the findings, and
+// returns an error if the proof must be withdrawn for another reason.
+func checkCaps(ctx context.Context, p *datalog.Program, o Options) error {
+	if err := auditCaps(ctx, p, o); err != nil || o.found.refuted() {
+		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(o.Caps)) {
 		least, err := leastCap(ctx, p, o, name)
 		if err != nil {
-			return nil, unsupported("the failure-free run cannot be checked against the cap: %v", err)
+			return unsupported("the failure-free run cannot be checked against the cap: %v", err)
 		}
 		if o.Caps[name] < least {
-			return nil, unsupported("the failure-free run exceeds the cap %s=%d: raise the cap to at least %d",
+			return unsupported("the failure-free run exceeds the cap %s=%d: raise the cap to at least %d",
 				name, o.Caps[name], least)
 		}
 	}
-	return nil, nil
+	return nil
 }
 
 // suggestCap returns a cap that checkCaps accepts, with room for a few more steps of a counter.
@@ -81,27 +81,54 @@ func suggestCap(ctx context.Context, p *datalog.Program, o Options, name string)
 const auditedRounds = 24
 
 // auditCaps looks for a violation among the runs that the caps of a proof exclude. They can include the
-// failure-free run. Once it has seen a violation, it returns a witness or an error.
-func auditCaps(ctx context.Context, p *datalog.Program, o Options) (*Witness, error) {
+// failure-free run. Once it has seen a violation, it reports a witness or returns an error.
+//
+// Like leastCap, it has its own budget and ignores the end of the context.
+func auditCaps(ctx context.Context, p *datalog.Program, o Options) error {
 	if o.skipAudit {
-		return nil, nil
+		return nil
 	}
-	limited, cancel := meter.WithLimit(ctx, random.AuditWork(0))
+	limited, cancel := meter.WithLimit(context.WithoutCancel(ctx), random.AuditWork(0))
 	defer cancel()
 	bounded := o.runOptions(auditedRounds, auditedRounds)
+	var pending []random.Suspect
 	for suspect := range random.Audit(limited, p, bounded, auditedRounds) {
 		if !suspect.Final {
-			continue // a cap says nothing about progress
+			pending = append(pending, suspect)
+			continue
 		}
 		bounded.Spec = suspect.Spec
 		w, err := confirmSuspect(ctx, p, bounded, suspect.Faults)
-		if err != nil && !errors.As(err, new(*verify.InternalError)) {
+		switch {
+		case err == nil:
+			o.found.report(w)
+		case !errors.As(err, new(*verify.InternalError)):
 			err = unsupported("a run beyond the cap violates an invariant by round %d, but its replay did not finish: %v",
 				suspect.Spec.EOT, err)
 		}
-		return w, err
+		return err
 	}
-	return nil, nil
+	return auditProgress(ctx, p, o, pending)
+}
+
+// auditProgress continues the audited runs that have not recovered when their faults stop, and reports one that
+// is stuck. Until a longer run shows that, they contradict nothing, because they have had no time to recover.
+func auditProgress(ctx context.Context, p *datalog.Program, o Options, pending []random.Suspect) error {
+	limited, cancel := meter.WithLimit(context.WithoutCancel(ctx), random.AuditWork(0))
+	defer cancel()
+	for _, suspect := range pending {
+		later, err := follow(limited, p, o, suspect.Spec, suspect.Faults)
+		if err != nil || later.Clears > 0 {
+			continue
+		}
+		bounded := o.runOptions(later.Lasts, auditedRounds)
+		w, err := runAudited(ctx, p, bounded, suspect.Faults)
+		if err == nil {
+			o.found.reportWaiting(w)
+		}
+		return err
+	}
+	return nil
 }
 
 // runOptions returns the options for concrete runs with some bounds.
@@ -117,13 +144,18 @@ func confirmSuspect(
 	if err != nil {
 		return nil, err
 	}
-	p, err := source.ForRuns(ctx, o.Nodes, c.Spec, c.Scenario)
+	o.Spec = c.Spec
+	return runAudited(ctx, source, o, c.Scenario)
+}
+
+// runAudited replays a violating run.
+func runAudited(ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault) (*Witness, error) {
+	p, err := source.ForRuns(ctx, o.Nodes, o.Spec, faults)
 	if err != nil {
 		return nil, err
 	}
-	o.Spec = c.Spec
 	o.Spec.Inputs = p.Choices()
-	sc, err := o.Spec.Inputs.FindAll(c.Scenario)
+	sc, err := o.Spec.Inputs.FindAll(faults)
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"molly/internal/base/meter"
-	"molly/internal/random"
 )
 
 const (
@@ -121,28 +120,17 @@ func TestAuditKeepsViolationAtAnyLimit(t *testing.T) {
 	source, o := problem(t, mayTick+`term("a", 0)@1; never("five") :- term(_, 5);`, "nodes=a cap=term=3")
 	p := source.Datalog()
 	o.skipAudit = false
-	sees := func(limit meter.Work) bool {
-		ctx, cancel := meter.WithLimit(t.Context(), limit)
-		defer cancel()
-		for range random.Audit(ctx, p, o.runOptions(auditedRounds, auditedRounds), auditedRounds) {
-			return true
-		}
-		return false
-	}
 	var total meter.Work
-	if w, err := auditCaps(meter.Counting(t.Context(), &total), p, o); w == nil {
+	o.found = &findings{program: p}
+	if err := auditCaps(meter.Counting(t.Context(), &total), p, o); !o.found.refuted() {
 		t.Fatalf("no witness without a limit: %v", err)
 	}
-	interrupted := 0
-	for limit := total - 1; limit > 0 && sees(limit); limit -= total/20 + 1 {
+	for limit := meter.Work(0); limit < total; limit += total/20 + 1 {
 		ctx, cancel := meter.WithLimit(t.Context(), limit)
-		if w, err := checkCaps(ctx, p, o); w == nil && err == nil {
+		o.found = &findings{program: p}
+		if err := checkCaps(ctx, p, o); !o.found.refuted() && err == nil {
 			t.Errorf("the proof stands at %d of %d units of work", limit, total)
 		}
 		cancel()
-		interrupted++
-	}
-	if interrupted < 3 {
-		t.Errorf("only %d limits fell after the violation", interrupted)
 	}
 }

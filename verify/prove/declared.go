@@ -26,7 +26,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 		}
 		listed := in.Fault.Kind == failure.Lose && s.program.ListsCopies(in.Relation, s.Spec)
 		if listed && s.freeTransit() {
-			env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: s.calm[0].Not()})
+			env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: s.stopped.Not()})
 			continue
 		}
 		limit := s.program.Budget(in)
@@ -36,7 +36,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 			s.labelBudget(budgets[limit], in)
 		}
 		node := slices.Index(s.Nodes, in.Fault.Node)
-		possible, continues := s.calm[0].Not(), circuit.False
+		possible, continues := s.stopped.Not(), circuit.False
 		if in.Fault.Kind == failure.Offset {
 			possible = s.at(1)
 		} else if in.Fault.Kind == failure.Pause {

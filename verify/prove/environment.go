@@ -255,8 +255,11 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 		n.restarts = s.get(n.variable("restarts"))
 		env.Down[i], env.Boots[i] = n.down, c.Or(s.at(1), n.restarts)
 	}
-	calm := s.ever(calmName(1), c.And(s.input(effInput, "EFF"), c.Or(env.Down...).Not()))
+	requested := s.input(effInput, "EFF")
+	allUp := c.Or(env.Down...).Not()
+	calm := s.ever(calmName(1), c.And(requested, allUp))
 	s.calm, s.canEnd, s.down = []circuit.Lit{calm, s.get(calmName(1))}, calm, env.Down
+	s.stopFaults(allUp)
 
 	for i, name := range s.Nodes {
 		n := &nodes[i]
@@ -268,13 +271,13 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 		}
 		crash := c.And(request(i, "crashes", 0), recovering.Not(), s.get(n.variable("has crashed")).Not())
 		if s.Settle {
-			crash = c.And(crash, s.calm[1].Not())
+			crash = c.And(crash, s.stoppedEarlier.Not())
 		}
 		n.crashes = s.spend(crash, crashes, faults)
 		n.crashed = s.ever(n.variable("has crashed"), n.crashes)
 		s.events = append(s.events, event{failure.CrashAt(name, 0), n.crashes})
 
-		fails := s.spend(c.And(request(i, "goes down", 1), calm.Not(), spared.Not(), n.crashed.Not()), restarts, crashes, faults)
+		fails := s.spend(c.And(request(i, "goes down", 1), s.stopped.Not(), spared.Not(), n.crashed.Not()), restarts, crashes, faults)
 		stays := s.input(freeInput, n.name+" stays down")
 		env.DownNext[i] = c.Or(fails, c.And(n.down, stays))
 		s.set(n.variable("is down"), env.DownNext[i])
@@ -289,7 +292,7 @@ func (s *system) link(from, to string, crashed, down circuit.Lit, faults *budget
 	name := quote(from) + "->" + quote(to)
 	faulty := circuit.False
 	if spec.Lossy.Has(from, to) {
-		faulty = s.calm[0].Not()
+		faulty = s.stopped.Not()
 	}
 	omitted := circuit.False
 	if !spec.NoLoss {

@@ -31,7 +31,7 @@ func (s *system) checkProperties(run, twin *eval.Round) {
 	required, held := s.requirements(run, twin)
 	if starving := p.Starving(); starving != datalog.NoRelation {
 		name := s.about("[a queue was unfair after EFF]", "unfair") // "a" is not a node
-		unfair := s.ever(name, c.And(s.calm[0], s.some(run.Tuples(starving), nil)))
+		unfair := s.ever(name, c.And(s.stopped, s.some(run.Tuples(starving), nil)))
 		for i := range required {
 			required[i].Lit = c.And(required[i].Lit, unfair.Not())
 		}
@@ -48,9 +48,6 @@ func (s *system) checkProperties(run, twin *eval.Round) {
 		}
 	}
 	s.violation = c.And(c.Or(missing...), s.canEnd, s.reached(s.earliestEnd))
-	if s.endsAtRecovery() {
-		s.endRecovered(c.Or(missing...))
-	}
 	if !s.withoutGoals {
 		s.addGoals(run, required)
 	}

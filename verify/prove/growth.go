@@ -83,13 +83,13 @@ func (m *model) probeGrowth(ctx context.Context, work meter.Work) (err error) {
 // advance adds a round to a run.
 func (x *probe) advance(ctx context.Context, run *climb) error {
 	x.variables = run.state
-	goesOn, err := x.stepFixed(ctx, func(in input) bool { return run.draw(in, x.random) })
+	outcome, err := x.stepFixed(ctx, func(in input) bool { return run.draw(in, x.random) })
 	if x.raises(run.highest) {
 		run.summit, run.stageOfLastRaise = run.state, run.stage
 	}
 	run.state = x.variables
 	run.time++
-	if !goesOn || run.time == stageRounds {
+	if outcome == runEnded || run.time == stageRounds {
 		run.stage, run.time = run.stage+1, 0
 		clear(run.cut)
 		if run.summit != nil {

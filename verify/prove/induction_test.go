@@ -150,12 +150,12 @@ func TestLemmasDecideClaimsWithinTheCap(t *testing.T) {
 	p := parse(t, anySpeed+`
 		persistent ticks(N, K) key(N) default 0;
 		ticks(N, K + 1)@next :- ticks(N, K);
-		never("x") :- ticks(_, 4);
+		never("x") :- ticks(_, 6);
 		sometimes("three") :- ticks(_, 3);`)
 	for limit, want := range map[int64]string{
 		2: "proved0 <nil>; xtrue false 0; threefalse false 0",
 		3: "proved0 <nil>; xtrue false 0; threetrue false 0",
-		4: "violated",
+		6: "violated",
 	} {
 		if got := conclusions(byLemmas(t, p, Caps{"ticks": limit}), nil); got != want {
 			t.Errorf("cap %d: got %q, want %q", limit, got, want)
@@ -177,7 +177,7 @@ func TestAnAbstractRunDecidesNothing(t *testing.T) {
 }
 
 func TestLemmasProveSafetyWithoutProgress(t *testing.T) {
-	r := byLemmas(t, parse(t, election+`transient votes within 1;`), nil)
+	r := byLemmas(t, parse(t, election+`transient votes within 40;`), nil)
 	if r.Verdict != Unknown || !slices.Equal(r.ProvedInvariants(), []string{"two leaders"}) {
 		t.Errorf("got %+v", r)
 	}

@@ -154,13 +154,13 @@ func TestInterleavingUnderACap(t *testing.T) {
 	p := parse(t, anySpeed+`
 		persistent ticks(N, K) key(N) default 0;
 		ticks(N, K + 1)@next :- ticks(N, K);
-		never("x") :- ticks(_, 4);
+		never("x") :- ticks(_, 6);
 		sometimes("three") :- ticks(_, 3);`)
 	for limit, want := range map[int64]string{
 		0: "unknown0 <nil>",
 		2: "proved0 <nil>; xtrue false 0; threefalse false 0",
 		3: "proved0 <nil>; xtrue false 0; threetrue false 0",
-		4: "violated",
+		6: "violated",
 	} {
 		if got := conclusions(interleaved(t, p, Caps{"ticks": limit}), nil); got != want {
 			t.Errorf("cap %d: got %q, want %q", limit, got, want)

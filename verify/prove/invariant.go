@@ -19,7 +19,7 @@ type Invariant struct {
 	Counters map[string][]int64 `json:"counters,omitempty"`
 	// Ranks lists the counters whose values are renumbered after each round. Counters then has their ranks.
 	Ranks []Ranking `json:"ranks,omitempty"`
-	// CapsUntilEFF means that the caps exclude only the runs that exceed them before EFF.
+	// CapsUntilEFF means that the caps exclude only the runs that exceed them before their faults stop.
 	CapsUntilEFF bool `json:"caps_until_eff,omitempty"`
 	// Relative means that the stored times are relative to now.
 	Relative bool `json:"relative_times,omitempty"`

@@ -113,7 +113,7 @@ func (x *watcher) confirmFinding(ctx context.Context, found *guided.Finding, t t
 // underMoreFaults returns a run that follows a spurious lead under a wider failure model, or nil.
 func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, spurious *spuriousError) *Witness {
 	for _, spec := range widenings(o.Spec) {
-		o.Spec, o.Caps = spec, nil
+		o.Spec, o.Caps, o.found = spec, nil, nil
 		m, err := newModel(p, o)
 		if err != nil {
 			continue

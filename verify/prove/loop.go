@@ -56,7 +56,9 @@ func (r *replay) lasso(ctx context.Context) *Witness {
 	if shorter.start(ctx, r.watcher.Bounded(eot, r.spec.EFF), r.run.Scenario) == nil {
 		r = &shorter
 	}
-	return &Witness{Spec: r.spec, Scenario: r.run.Scenario, Violated: r.run.Violated, Loop: loop}
+	w := &Witness{Spec: r.spec, Scenario: r.run.Scenario, Violated: r.run.Violated, Loop: loop}
+	r.watcher.found.report(w)
+	return w
 }
 
 // firstLoop returns the first two rounds after EFF that have the same tuples, or zero. The scenario ends with

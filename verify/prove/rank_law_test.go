@@ -285,7 +285,7 @@ func checkCapsUntilEFF(t *testing.T, generate generator, first, count, slack int
 }
 
 func TestLawCapsUntilEFF(t *testing.T) {
-	count := cmp.Or(*programs, volume.Tiered(8, 100, 2000))
+	count := cmp.Or(*programs, volume.Tiered(16, 100, 2000))
 	counts := checkCapsUntilEFF(t, countingProblem, *firstSeed, count, 0, func(problem string) { t.Error(problem) })
 	t.Log(count, "programs:", counts)
 	if counts["proved"] < max(count/20, 1) || counts["runs beyond the cap"] == 0 {

@@ -1,6 +1,7 @@
 package prove
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,7 +12,6 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/base/worktrace"
-	"molly/verify"
 )
 
 // Once a counter is known to grow, the searches of the circuit start again with ranks for it (ranks.go). This file
@@ -63,7 +63,7 @@ func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure
 	}
 	result, err := (&rankSearch{program: p, options: o}).run(ctx, growth)
 	reportOutcome(ctx, result, false)
-	if err == nil || errors.As(err, new(*verify.ProgramError)) || errors.As(err, new(*verify.InternalError)) {
+	if err == nil || isFatal(err) {
 		result.Options = r.Options
 		*r = *result
 		return err
@@ -80,13 +80,17 @@ func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure
 	}
 	r.NoRanks = err.Error()
 	if p.Never != datalog.NoRelation && !onlySafety(p) {
-		r.proveParts(ctx, p, o, growth, !errors.Is(err, errEndless) && !errors.Is(err, errLivelock))
+		mayRecover := !errors.Is(err, errEndless) && !errors.Is(err, errLivelock)
+		return cmp.Or(r.proveParts(ctx, p, o, growth, mayRecover), failure)
 	}
 	return failure
 }
 
 // proveParts tries safety and progress separately. Often only one of them fails, or reads the values that accumulate.
-func (r *Result) proveParts(ctx context.Context, p *datalog.Program, o Options, growth *UnsupportedError, mayRecover bool) {
+// It returns only an error that is the answer.
+func (r *Result) proveParts(
+	ctx context.Context, p *datalog.Program, o Options, growth *UnsupportedError, mayRecover bool,
+) (fatal error) {
 	prove := func(progress bool) *Result {
 		var names []string
 		for _, q := range append(p.Invariants(), p.Claims()...) {
@@ -95,19 +99,24 @@ func (r *Result) proveParts(ctx context.Context, p *datalog.Program, o Options, 
 			}
 		}
 		part, _ := p.Select(names...) // the names are its own
-		result, _ := (&rankSearch{program: part, options: o}).run(ctx, growth)
+		result, err := (&rankSearch{program: part, options: o}).run(ctx, growth)
+		if isFatal(err) {
+			r.Witness, fatal = result.Witness, err
+		}
 		result.Options = r.Options
+		result.Options.found = nil
 		return result
 	}
 	if r.Safety == nil {
 		r.Safety = prove(false).Properties // only a proof has any
 	}
-	if !mayRecover {
-		return
+	if !mayRecover || fatal != nil || o.found.refuted() {
+		return fatal
 	}
 	if progress := prove(true); progress.Verdict == Proved && progress.Vacuous() == nil {
 		r.OnlyProgress = progress
 	}
+	return fatal
 }
 
 // run tries ever finer rankings, and gives ranks to each further counter that grows.

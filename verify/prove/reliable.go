@@ -16,7 +16,7 @@ import (
 // release encodes the arrivals of a message's delayed copies. Those that remain arrive at EFF.
 func (s *system) release(env *eval.Environment, in datalog.Input) {
 	one := s.input(linkInput, s.requestName(in))
-	all := s.Circuit.Or(s.calm[0], s.input(linkInput, s.requestName(in)+" with all its copies"))
+	all := s.Circuit.Or(s.stopped, s.input(linkInput, s.requestName(in)+" with all its copies"))
 	env.Inputs = append(env.Inputs,
 		eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: s.Circuit.Or(one, all)},
 		eval.Conditional{Relation: s.program.Flush(in.Relation), Args: in.Args, Lit: all})

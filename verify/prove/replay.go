@@ -74,10 +74,12 @@ func (r *replay) try(ctx context.Context, sc failure.Scenario) error {
 		return errUnconfirmed
 	}
 	run, err := r.world.Judge(ctx, sc)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case !r.shows(run):
+	}
+	// A run that was meant to show something else can be a counterexample too.
+	r.watcher.found.report(&Witness{Spec: r.spec, Scenario: run.Scenario, Violated: run.Violated})
+	if !r.shows(run) {
 		return errUnconfirmed
 	}
 	r.run = run

@@ -60,7 +60,7 @@ func (s *system) holdInTransit(env *eval.Environment) {
 		if inOrder {
 			held[line][t.departure()] = append(held[line][t.departure()], c.And(t.Lit, own))
 		}
-		s.passengers[i].stays = c.And(t.Lit, s.calm[0].Not(), c.Or(own, behind))
+		s.passengers[i].stays = c.And(t.Lit, s.stopped.Not(), c.Or(own, behind))
 		env.Inputs = append(env.Inputs, eval.Conditional{Relation: p.HoldInput(t.Relation), Args: t.Args, Lit: s.passengers[i].stays})
 	}
 }

@@ -117,6 +117,7 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 		return nil, &verify.InternalError{Text: fmt.Sprintf("the run of %v under %v contradicts the transition system", w.Scenario, w.Spec)}
 	}
 	w.Violated = run.Violated
+	s.found.report(w)
 	return w, nil
 }
 

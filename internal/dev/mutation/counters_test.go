@@ -36,11 +36,11 @@ var counters = []mutant{
 	},
 	{
 		name: "a cap applies after EFF", file: "verify/prove/cap_end.go",
-		old: "\t\treturn s.calm[0]\n", new: "\t\treturn circuit.False\n", packages: counterTests,
+		old: "\t\treturn s.stopped\n", new: "\t\treturn circuit.False\n", packages: counterTests,
 	},
 	{
-		name: "a run ends once post holds", file: "verify/prove/cap_end.go",
-		old: "!bounded && !m.program.StatesPrePost()", new: "!bounded", packages: counterTests,
+		name: "a cap excludes the waits that begin beyond it", file: "verify/prove/cap_end.go",
+		old: "if s.stopsBeforeEFF() {", new: "if false {", packages: counterTests,
 	},
 	{
 		name: "a lower limit makes a time finite", file: "verify/prove/shifts.go",

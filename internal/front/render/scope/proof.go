@@ -1,6 +1,7 @@
 package scope
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -33,6 +34,20 @@ func OfProof(program *datalog.Program, r *prove.Result) Scope {
 func OfProofCertificate(program *datalog.Program, c *prove.Certificate) Scope {
 	proof := &prove.Result{Options: c.Options(), Recovery: c.Recovery, Invariant: &c.Invariant}
 	return OfProof(Certified(program, c), proof)
+}
+
+// ProofOf returns the claim of a valid certificate for a program with only its properties.
+func ProofOf(certified *datalog.Program, c *prove.Certificate) *prove.Result {
+	proof := &prove.Result{Verdict: prove.Proved, Options: c.Options(), Recovery: c.Recovery}
+	if c.Recovery == 0 {
+		proof.FailureFreeRounds = proof.Options.FailureFreeRounds(context.Background(), certified)
+	}
+	return proof
+}
+
+// EndOfCovered states where the caps of a proof end the failure-free run.
+func EndOfCovered(proof *prove.Result) string {
+	return "the cap ends even the failure-free run after " + numeral.Count(proof.FailureFreeRounds, "round")
 }
 
 // Certified returns a program with only the properties that a certificate covers.

@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/front/render/scope"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -16,9 +17,10 @@ func (s *Summary) headline(keyword, format string, args ...any) {
 	s.Keyword, s.Sentence = keyword, fmt.Sprintf(format, args...)
 }
 
-// Theorem states what a proof shows of a program, given the options of the proof and its recovery time. Caps come
-// first, so that the first line claims nothing more if the sentence continues on another.
-func Theorem(name string, p *datalog.Program, o prove.Options, recovery int) string {
+// Theorem states what a proof shows of a program. Caps come first, so that the first line claims nothing more if
+// the sentence continues on another.
+func Theorem(name string, p *datalog.Program, proof *prove.Result) string {
+	o, recovery := proof.Options, proof.Recovery
 	recovers := "recovers within " + numeral.Count(recovery, "round")
 	timed := recovery > 0 && recovery != prove.UnknownRecovery
 	if timed && len(o.Caps) > 0 && p.Never == datalog.NoRelation { // the caps then end with the faults
@@ -27,8 +29,10 @@ func Theorem(name string, p *datalog.Program, o prove.Options, recovery int) str
 	if !timed {
 		recovers = "eventually recovers"
 	}
-	name = underCaps(o.Caps) + name
+	name = UnderCaps(o.Caps) + name
 	switch {
+	case recovery == 0 && proof.FailureFreeRounds > 0:
+		return fmt.Sprintf("%s satisfies its %s in every run, but %s", name, invariants(p), scope.EndOfCovered(proof))
 	case recovery == 0:
 		return fmt.Sprintf("%s satisfies its %s in every run, of any length", name, invariants(p))
 	case p.Never == datalog.NoRelation:
@@ -45,7 +49,8 @@ func stopping(o prove.Options) string {
 	return "faults"
 }
 
-func underCaps(caps prove.Caps) string {
+// UnderCaps returns the beginning of a sentence that holds only under some caps, or "".
+func UnderCaps(caps prove.Caps) string {
 	if len(caps) == 0 {
 		return ""
 	}
@@ -126,11 +131,11 @@ func (s *Summary) unknownHeadline(caps prove.Caps, unresolved bool) {
 	name := s.subject.Name
 	switch safe, recovers := s.provedParts(); {
 	case safe && !recovers && s.hasProgress():
-		s.headline("unknown", partly, underCaps(caps), name, "is safe", "whether it recovers")
+		s.headline("unknown", partly, UnderCaps(caps), name, "is safe", "whether it recovers")
 	case safe:
-		s.headline("unknown", partly, underCaps(caps), name, "is safe", "every property")
+		s.headline("unknown", partly, UnderCaps(caps), name, "is safe", "every property")
 	case recovers && s.subject.Program.Never != datalog.NoRelation:
-		s.headline("unknown", partly, underCaps(caps), name, "recovers", "whether it is safe")
+		s.headline("unknown", partly, UnderCaps(caps), name, "recovers", "whether it is safe")
 	case unresolved:
 		s.headline("unknown", "a run of %s violates its invariant, but a longer run might recover", name)
 	default:

@@ -25,7 +25,7 @@ func (s *Summary) wholeProof(r *prove.Result, noPass string) {
 	if len(r.Vacuous()) > 0 {
 		keyword += ", but an invariant is vacuous"
 	}
-	s.headline(keyword, "%s", Theorem(s.subject.Name, s.subject.Program, r.Options, r.Recovery))
+	s.headline(keyword, "%s", Theorem(s.subject.Name, s.subject.Program, r))
 }
 
 // provedProperties records some properties that a proof decides.
@@ -139,6 +139,9 @@ func (s *Summary) failedProof(r *prove.Result) {
 		s.Add(scope.Recovery, "the recovery time, if there is one, is at least %s", numeral.Count(r.Recovery, "round"))
 	}
 	s.unknownHeadline(r.Options.Caps, r.Witness != nil)
+	if r.FailureFreeRounds > 0 {
+		s.Add(scope.Note, "%s", scope.EndOfCovered(r))
+	}
 	if w := r.Witness; w != nil {
 		s.AddCommand(scope.Note, "this run violates the invariant, but a longer one may recover:", s.witness(w))
 	}

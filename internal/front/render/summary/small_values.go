@@ -16,7 +16,7 @@ import (
 // smallValues records the proofs of safety and of progress within limits that Molly has chosen.
 func (s *Summary) smallValues(coverage decide.Coverage) {
 	if small := coverage.Scope; small != nil {
-		s.provedWithin(small, "safety in runs of any length,")
+		s.provedWithin(small, "safety"+anyLength(small.Proof))
 	}
 	small := coverage.Recovery
 	if small == nil {
@@ -28,10 +28,18 @@ func (s *Summary) smallValues(coverage decide.Coverage) {
 	case r.Recovery == prove.UnknownRecovery:
 		s.provedWithin(small, "eventual recovery after faults stop,")
 	case r.Recovery == 0: // the caps apply to the whole run
-		s.provedWithin(small, "progress in runs of any length,")
+		s.provedWithin(small, "progress"+anyLength(r))
 	default:
 		s.provedWithin(small, "recovery within "+numeral.Count(r.Recovery, "round")+", if faults stop")
 	}
+}
+
+// anyLength continues the name of a property, unless a cap ends even the failure-free run.
+func anyLength(proof *prove.Result) string {
+	if proof.FailureFreeRounds > 0 {
+		return ""
+	}
+	return " in runs of any length,"
 }
 
 // provedWithin states a proof for small values, and marks its properties. They are not proved as written.
@@ -45,7 +53,11 @@ func (s *Summary) provedWithin(small *decide.Scope, claim string) {
 		limits = append(limits, fmt.Sprintf("only %s in the role %s", numeral.Count(len(role.Nodes), "node"), role.Name))
 		larger = "a larger instance"
 	}
-	text := fmt.Sprintf("%s with %s; %s can have a bug", claim, strings.Join(limits, ", "), larger)
+	text := fmt.Sprintf("%s with %s; ", claim, strings.Join(limits, ", "))
+	if small.Proof.FailureFreeRounds > 0 {
+		text += scope.EndOfCovered(small.Proof) + ", and "
+	}
+	text += larger + " can have a bug"
 	s.AddCommand(scope.Proved, text, s.subject.Prove(small))
 	for i := range s.Properties {
 		switch row := &s.Properties[i]; {

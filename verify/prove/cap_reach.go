@@ -1,0 +1,59 @@
+package prove
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/internal/base/meter"
+)
+
+// reachWork limits the failure-free run of FailureFreeRounds.
+const reachWork = meter.Second / 10
+
+// FailureFreeRounds returns the number of rounds after which the caps of the options end the failure-free run of p.
+// It returns 0 if that run stays within them, as far as it can be followed with a little work.
+func (o Options) FailureFreeRounds(ctx context.Context, p *datalog.Program) (covered int) {
+	if len(o.Caps) == 0 {
+		return 0
+	}
+	ctx, cancel := meter.WithLimit(context.WithoutCancel(ctx), reachWork)
+	defer cancel()
+	o.capsUntilEFF, o.rankings = false, nil
+	// An error means that the run has not reached a cap.
+	_ = withModel(p, o, func(m *model) (err error) {
+		covered, err = m.roundsWithinCaps(ctx)
+		return err
+	})
+	return covered
+}
+
+// roundsWithinCaps follows the failure-free run until a cap ends it, or else until it repeats a state.
+func (m *model) roundsWithinCaps(ctx context.Context) (int, error) {
+	noFault := func(input) bool { return false }
+	seen := map[string]bool{}
+	for round := 1; ; {
+		outcome, err := m.stepFixed(ctx, noFault)
+		switch {
+		case err != nil:
+			return 0, err
+		case outcome == runEnded:
+			return round, nil
+		case outcome == roundRetried:
+			clear(seen) // a saturated timer can now take more values
+			continue
+		}
+		var names []string
+		for _, v := range m.variables {
+			names = append(names, v.name)
+		}
+		slices.Sort(names)
+		state := strings.Join(names, "\n")
+		if seen[state] {
+			return 0, nil
+		}
+		seen[state] = true
+		round++
+	}
+}
