@@ -1,6 +1,7 @@
 package prove
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -101,7 +102,7 @@ func (s *system) failureFree() *eval.Environment {
 }
 
 // environment builds the clock, the faults and the inputs of a round.
-func (s *system) environment() *eval.Environment {
+func (s *system) environment(ctx context.Context) (*eval.Environment, error) {
 	p, env := s.program, s.failureFree()
 	last := max(s.lastNamed+1, s.earliestEnd, env.LastNow,
 		s.lastTime(p.Crash, 2), s.lastTime(p.Outage, 2), s.lastTime(p.Outage, 3))
@@ -114,6 +115,9 @@ func (s *system) environment() *eval.Environment {
 	}
 	nodes := s.nodeFaults(env, faults)
 	for from := range s.Nodes {
+		if err := context.Cause(ctx); err != nil { // a thousand nodes have a million links
+			return nil, err
+		}
 		for to := range s.Nodes {
 			if from != to {
 				env.Arrives[from][to] = s.link(s.Nodes[from], s.Nodes[to], nodes[from].crashed, env.Down[from], faults)
@@ -141,7 +145,7 @@ func (s *system) environment() *eval.Environment {
 		}
 		s.events = append(s.events, event{failure.Choose(name, 0, 0), lit})
 	}
-	return env
+	return env, nil
 }
 
 // mayPrefix distinguishes an input from the latch of the same tuple, as the ABC checker requires.
