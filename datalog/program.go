@@ -192,13 +192,14 @@ func (p *Program) Places() []string {
 	return places
 }
 
-// Choices returns the program's inputs for a failure.Spec, or nil if there are none.
+// Choices returns the program's inputs for a failure.Spec, or nil if there are none. If the program is
+// [Program.Unlisted], they record the faults that they may lack.
 func (p *Program) Choices() *failure.Inputs {
 	list := make([]failure.Choice, len(p.Inputs))
 	for i, in := range p.Inputs {
 		list[i] = p.choice(in)
 	}
-	return failure.NewInputs(list)
+	return failure.NewInputs(list).WithUnlisted(p.unlistedFaults())
 }
 
 // InputFault returns the occurrence of Inputs[i] at a time, as it appears in scenarios.

@@ -69,6 +69,36 @@ const briefListing = meter.Second / 8
 // Unlisted reports whether the program comes from [Program.WithScenario], and so may lack inputs.
 func (p *Program) Unlisted() bool { return p.unlisted }
 
+// unlistedFaults returns an example of each kind of fault, and of each fault rule, whose inputs
+// [Program.WithScenario] has left out.
+func (p *Program) unlistedFaults() (examples []failure.Choice) {
+	if !p.unlisted {
+		return nil
+	}
+	add := func(c failure.Choice) {
+		c.Times = []int{1}
+		examples = append(examples, c)
+	}
+	sends := false
+	for id := range RelID(len(p.Relations)) {
+		r := &p.Relations[id]
+		sends = sends || r.Purpose == LoseHelper
+		if r.Choice != nil && r.Choice.Fault.IsDeclared() {
+			anyOption := slices.Repeat([]Value{String("")}, r.Arity())
+			add(p.choice(p.OptionInput(id, anyOption)))
+		}
+	}
+	if sends {
+		add(failure.Choice{Fault: failure.LoseMessage("", 0)})
+		add(failure.Choice{Fault: failure.HoldMessage("", 0, 1)})
+	}
+	isPause := func(in Input) bool { return in.Fault.Kind == failure.Pause }
+	if i := slices.IndexFunc(p.Inputs, isPause); i >= 0 { // the pauses of one round are listed
+		add(failure.Choice{Fault: failure.PauseOf(p.Inputs[i].Fault.Node, 0, 2)})
+	}
+	return examples
+}
+
 // OptionFault returns the occurrence of an option as a fault, without the number of an input.
 func (p *Program) OptionFault(input RelID, option []Value, time int) failure.Fault {
 	return p.unnumbered(p.OptionInput(input, option), time)

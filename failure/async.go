@@ -39,7 +39,7 @@ func checkMessage(s Spec, f Fault) error {
 
 // allowsMessageFault reports whether a message can have a fault of a kind.
 func (s Spec) allowsMessageFault(k Kind) bool {
-	return slices.ContainsFunc(s.Inputs.List(), func(c Choice) bool {
+	return s.allowsUnlisted(k) || slices.ContainsFunc(s.Inputs.List(), func(c Choice) bool {
 		return c.Fault.Kind == k && s.InBounds(c.Fault.At(c.Times[0]))
 	})
 }

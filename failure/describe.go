@@ -165,15 +165,34 @@ func (s Spec) Describe() string {
 	if s.declaredGroups(Clock) != nil || s.declaredGroups(Offset) != nil {
 		parts = append(parts, fmt.Sprintf("clocks up to %s ahead", numeral.Count(s.Skew, "tick")))
 	}
-	for _, g := range s.declaredGroups(Declared) {
-		first, last := g.Faults[0], g.Faults[len(g.Faults)-1]
-		most := numeral.Count(s.withinTotal(g.Max), "time")
-		parts = append(parts, fmt.Sprintf("fault %s at most %s%s", first.relation(), most, duringTimes(first.Time, last.Time)))
-	}
+	parts = append(parts, s.describeDeclared()...)
 	if s.MaxFaults > 0 {
 		parts = append(parts, fmt.Sprintf("at most %s in total", numeral.Count(s.MaxFaults, "fault")))
 	}
 	return strings.Join(parts, ", ")
+}
+
+// describeDeclared returns a phrase for each limit on declared faults. The times of a rule are
+// known only if all its faults are listed.
+func (s Spec) describeDeclared() (parts []string) {
+	add := func(f Fault, limit int, times string) {
+		most := numeral.Count(s.withinTotal(limit), "time")
+		parts = append(parts, fmt.Sprintf("fault %s at most %s%s", f.relation(), most, times))
+	}
+	unlisted := map[string]bool{}
+	for _, c := range s.unlistedFaults() {
+		if c.Fault.Kind == Declared && !unlisted[c.Budget] {
+			unlisted[c.Budget] = true
+			add(c.Fault, c.Repeats+1, fmt.Sprint(" before time ", s.EFF))
+		}
+	}
+	for _, g := range s.declaredGroups(Declared) {
+		first, last := g.Faults[0], g.Faults[len(g.Faults)-1]
+		if budget := s.Inputs.list[s.Inputs.Index(first)].Budget; !unlisted[budget] {
+			add(first, g.Max, duringTimes(first.Time, last.Time))
+		}
+	}
+	return parts
 }
 
 // duringTimes returns a phrase such as " at times 1 to 3", or "" if the range is empty.

@@ -68,6 +68,7 @@ type Inputs struct {
 	list     []Choice
 	declared map[Fault]int  // maps each declared fault, at time 0, to its index in list
 	budgets  map[string]int // the index of the first choice with each Budget
+	unlisted *Inputs        // see [Inputs.WithUnlisted]
 }
 
 // NewInputs returns the inputs in a list, or nil if the list is empty.
@@ -75,7 +76,7 @@ func NewInputs(list []Choice) *Inputs {
 	if len(list) == 0 {
 		return nil
 	}
-	in := &Inputs{slices.Clone(list), map[Fault]int{}, map[string]int{}}
+	in := &Inputs{list: slices.Clone(list), declared: map[Fault]int{}, budgets: map[string]int{}}
 	for i, c := range slices.Backward(list) {
 		if c.Fault.Kind.IsDeclared() {
 			in.declared[c.Fault], in.budgets[c.Budget] = i, i
@@ -199,7 +200,7 @@ func (s Spec) admissibleTimes(c Choice) []int {
 
 // AllowsDeclared reports whether a declared fault, pause, clock fault or lost write is admissible.
 func (s Spec) AllowsDeclared() bool {
-	return slices.ContainsFunc(s.Inputs.List(), func(c Choice) bool {
+	return s.HasUnlistedFaults() || slices.ContainsFunc(s.Inputs.List(), func(c Choice) bool {
 		return c.Fault.Kind.IsDeclared() && len(c.Times) > 0 && s.InBounds(c.Fault.At(c.Times[0]))
 	})
 }

@@ -22,7 +22,7 @@ func (s Spec) DescribeOn(nodes []string) string {
 	if s.Pauses != Unlimited || len(pauses) == 0 {
 		reached.Pauses = s.withinTotal(min(s.Pauses, len(pauses)))
 	}
-	if unlimited := s; s.MaxFaults > 0 {
+	if unlimited := s; s.MaxFaults > 0 && !s.HasUnlistedFaults() {
 		unlimited.MaxFaults = 0
 		if unlimited.Scenarios(nodes).Cmp(s.Scenarios(nodes)) == 0 {
 			reached.MaxFaults = 0 // the limit excludes nothing
@@ -56,10 +56,15 @@ func (s Spec) withinTotal(n int) int {
 
 // mayLoseWrites reports whether a lost write and the outage that causes it are admissible together.
 func (s Spec) mayLoseWrites() bool {
-	beforeOutage := func(f Fault) bool {
-		return f.Time < min(s.LastCrash(), s.EFF-1) && s.Crashable.Has(f.Location())
+	if s.Restarts == 0 || s.withinTotal(2) < 2 {
+		return false
 	}
-	return s.Restarts > 0 && s.withinTotal(2) == 2 && slices.ContainsFunc(s.declaredGroups(LostWrite), func(g Group) bool {
+	lastOutage := min(s.LastCrash(), s.EFF-1)
+	if s.allowsUnlisted(LostWrite) {
+		return lastOutage > 1
+	}
+	beforeOutage := func(f Fault) bool { return f.Time < lastOutage && s.Crashable.Has(f.Location()) }
+	return slices.ContainsFunc(s.declaredGroups(LostWrite), func(g Group) bool {
 		return slices.ContainsFunc(g.Faults, beforeOutage)
 	})
 }

@@ -82,8 +82,12 @@ func (s Subject) ldfi(ctx context.Context, e *editor, goals []provenance.Goal, o
 		caption.Lanes = e.lanes(run.Nodes())
 	}
 	if n > 0 {
+		losses, err := supports[n-1].Losses(ctx, run, goal)
+		if err != nil {
+			return nil, err
+		}
 		var terms []string
-		for _, f := range append(supports[n-1].Losses(ctx, run, goal), supports[n-1].Falsifier(run.Spec, run.Nodes())...) {
+		for _, f := range append(losses, supports[n-1].Falsifier(run.Spec, run.Nodes())...) {
 			terms = append(terms, e.text(f.String()))
 		}
 		caption.Support, caption.Falsifier = fmt.Sprintf("support %d of %d", n, len(supports)), strings.Join(terms, " ∨ ")

@@ -29,7 +29,7 @@ func Reach(ctx context.Context, run *eval.Run, tuple datalog.Fact) (o Outcome, e
 	}
 	o.Supports, o.Complete, err = support.Enumerate(ctx, run, o.Story.Outcome.Goal, 8)
 	if err == nil {
-		o.Losses = o.Supports[0].Losses(ctx, run, o.Story.Outcome.Goal)
+		o.Losses, err = o.Supports[0].Losses(ctx, run, o.Story.Outcome.Goal)
 	}
 	return o, err
 }

@@ -18,7 +18,8 @@ type Cut struct {
 	Faults  []failure.Fault // nil if there is no such set
 	Run     *eval.Run       // the run with the faults, which confirms them
 	Partial []*eval.Run     // the runs that lack one of the faults, and reach the goal
-	Unknown bool            // the search exceeded its limit
+	Unknown bool            // the search exceeded its limit, or could not try all faults
+	Inexact bool            // a smaller cut may have faults that the search could not try
 	// KeepsPre is set if the cut is only the smallest of those that leave a precondition true, and
 	// Vacuous if there are no such cuts.
 	KeepsPre, Vacuous bool
@@ -36,6 +37,10 @@ func (p Precondition) Violated(run *eval.Run) bool {
 // any other says nothing about the invariant. The inputs and choices of the run stay as they are. The
 // error is the context's.
 func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (Cut, error) {
+	run, err := withNearbyFaults(ctx, run)
+	if err != nil {
+		return Cut{Unknown: true}, context.Cause(ctx)
+	}
 	cut, err := smallestCut(ctx, run, goal, nil)
 	if err != nil {
 		return Cut{Unknown: true}, context.Cause(ctx)
@@ -66,7 +71,7 @@ func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 // smallestCut finds the fewest faults that remove a goal and, if there are preconditions, violate one.
 func smallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (Cut, error) {
 	cut, err := solveCut(ctx, run, goal, pre)
-	if err != nil {
+	if err != nil && !errors.Is(err, errUnlisted) {
 		if single, found := singleFaultCut(ctx, run, goal, pre); found {
 			return single, nil
 		}
@@ -112,6 +117,9 @@ func solveCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition)
 		return search.Best(ctx)
 	}
 	scenario, found, err := best(model)
+	if err == nil && !found && model.HasUnlistedFaults() {
+		err = errUnlisted
+	}
 	if err != nil || !found {
 		return cut, err
 	}
@@ -129,6 +137,7 @@ func solveCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition)
 		return cut, errors.New("a concrete run does not confirm the cut")
 	}
 	cut.Faults = slices.DeleteFunc(slices.Clone(scenario), run.Scenario.Has)
+	cut.Inexact = len(cut.Faults) > 1 && model.HasUnlistedFaults()
 	return cut, nil
 }
 

@@ -15,7 +15,7 @@ const maxSingleFaults = 200
 // result is exact although the search is not exhaustive.
 func singleFaultCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (Cut, bool) {
 	tried := map[failure.Fault]bool{}
-	for _, f := range messageFaults(run) {
+	for _, f := range slices.Concat(messageFaults(run), nearbyFaults(run)) {
 		if len(tried) == maxSingleFaults || ctx.Err() != nil {
 			break
 		}

@@ -146,11 +146,14 @@ func (s Support) Alone(ctx context.Context, run *eval.Run) (*eval.Run, error) {
 }
 
 // Losses lists the losses of single messages in an asynchronous network that each remove the support.
-func (s Support) Losses(ctx context.Context, run *eval.Run, goal Goal) (faults []failure.Fault) {
-	spec, arrived := run.Spec, arrivedIn(run)
-	if !spec.Async || spec.Reliable {
-		return nil
+func (s Support) Losses(ctx context.Context, run *eval.Run, goal Goal) (faults []failure.Fault, err error) {
+	if !run.Spec.Async || run.Spec.Reliable {
+		return nil, nil
 	}
+	if run, err = withNearbyFaults(ctx, run); err != nil {
+		return nil, err
+	}
+	spec, arrived := run.Spec, arrivedIn(run)
 	spec.MaxFaults = 0 // as in Falsifier, a loss need not be admissible together with the faults of the run
 	for _, m := range run.Messages() {
 		if !m.Arrived || m.Sent >= spec.EFF || !slices.Contains(s, transmission(m)) ||
@@ -169,5 +172,5 @@ func (s Support) Losses(ctx context.Context, run *eval.Run, goal Goal) (faults [
 			faults = append(faults, loss)
 		}
 	}
-	return faults
+	return faults, context.Cause(ctx)
 }

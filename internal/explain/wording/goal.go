@@ -70,11 +70,14 @@ func (w Labeler) Cut() string {
 	for _, f := range cut.Faults {
 		faults = append(faults, w.cutFault(f))
 	}
-	head := w.Word("Smallest cut (goal"+w.deadline()+"): ", "min cut = ")
-	if cut.KeepsPre {
-		head = w.Word("Smallest cut that leaves pre true (goal"+w.deadline()+"): ", "min cut (pre) = ")
+	name, caveat := w.Word("Smallest cut", "min cut"), ""
+	if cut.Inexact {
+		name, caveat = w.Word("Cut", "cut"), "; a smaller one may exist"
 	}
-	text := head + strings.Join(faults, ", ")
+	if cut.KeepsPre {
+		name += w.Word(" that leaves pre true", " (pre)")
+	}
+	text := name + w.Word(" (goal"+w.deadline()+caveat+"): ", " = ") + strings.Join(faults, ", ")
 	if cut.Vacuous {
 		text += w.Word("; no cut leaves pre true", " (¬pre)")
 	}
