@@ -89,6 +89,26 @@ func (b *builder) notGiven(id NodeID) {
 	}
 }
 
+// notTaken explains the absence of an input that a may rule or a fault rule offers in the run. It reads
+// the offer from the run, because the program of a single run may not list the input.
+func (b *builder) notTaken(id NodeID) {
+	n := b.graph.Nodes[id]
+	rule := b.program.Relations[n.Relation].Choice
+	if rule == nil || !rule.Optional || isPattern(n.Args) {
+		return
+	}
+	options, _ := b.program.Lookup(rule.Options)
+	if _, offered := b.run.Find(options, n.Time, n.Args); !offered {
+		return
+	}
+	unchosen := about(Unchosen, n.Goal)
+	unchosen.Pos, unchosen.Fault = rule.Pos, b.program.OptionFault(n.Relation, n.Args, n.Time)
+	if listed, err := b.run.Spec.Inputs.Find(unchosen.Fault); err == nil {
+		unchosen.Fault = listed
+	}
+	b.child(id, unchosen)
+}
+
 // seenFault returns the fault that a crash or outage tuple describes.
 func seenFault(p *datalog.Program, f datalog.Fact) failure.Fault {
 	node, from := f.Args[1].Text(), int(f.Args[2].Number())

@@ -28,7 +28,10 @@ func (b *builder) whyNot(id NodeID) {
 		b.notGiven(id)
 		tried := b.possibleDerivations(id, possible[0])
 		b.failedRules(id, tried, false)
-	case b.space == nil || b.follow[id]:
+	case b.space == nil:
+		b.notTaken(id)
+		b.failedRules(id, nil, true)
+	case b.follow[id]:
 		b.failedRules(id, nil, true)
 	default:
 		return
