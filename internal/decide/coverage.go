@@ -22,6 +22,12 @@ type Coverage struct {
 	Unguided error
 	// Unfinished is the limit that has ended the search for [Answer.OutOfReach], or nil.
 	Unfinished error
+	// SafetyFurther is set if the never invariants are proved, or hold under larger bounds than the
+	// certified ones. A statement about those bounds then does not apply to every search.
+	SafetyFurther bool
+	// OnlyInProgress lists the rules of [Answer.OutOfReach] that a proof or a finished search of the
+	// never invariants covers, or may cover.
+	OnlyInProgress []*datalog.Rule
 	// Guards make the whole spec that of Scope, which is proved.
 	Guards []Guard
 	// Witnesses reach claims that the certified bounds do not.
@@ -96,9 +102,11 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 		}
 	}
 	c.coverage.Recovery = c.known.recoveryScope
+	c.coverage.SafetyFurther = bounded && c.checksSafetyFurther()
 	if bounded && err == nil {
 		c.status.announce("checking the rules")
 		c.OutOfReach, err = c.outOfReach(ctx, clauses)
+		c.coverage.OnlyInProgress = c.onlyInProgress(ctx)
 	}
 	if bounded {
 		c.coverage.Unfinished = err

@@ -23,3 +23,18 @@ func WitnessRefutes(ctx context.Context, p Problem, w Witness) bool {
 	s.addWitness(ctx, w)
 	return s.known.simulated != nil
 }
+
+// AssessFirstDepth returns an answer in which the whole problem is certified only at the first depth,
+// and the never invariants as far as some work allows.
+func AssessFirstDepth(ctx context.Context, p Problem, safetyWork meter.Work) (*Answer, error) {
+	s := newScheduler(p)
+	s.budget.effort = workOf(DefaultEffort)
+	err := s.deepening.deepen(ctx, func() bool { return s.known.passes() }, nil)
+	limited, cancel := meter.WithLimit(ctx, safetyWork)
+	defer cancel()
+	deepenSafety(limited, s.problem, s.known, nil)
+	c := newConclusion(s)
+	c.assess(ctx, true)
+	c.Asked, c.graded = p, s.known.evidence
+	return &c.Answer, err
+}

@@ -18,21 +18,23 @@ import (
 // whereas the rounds that other invariants need for recovery can keep all faults early.
 func deepenSafety(ctx context.Context, problem *setup, known *findings, expected func() forecast) {
 	own := known.part(problem.selecting(NeverNames(problem.Program)))
+	search := newDeepening(own.problem, own, &status{})
 	report := func() (enough bool) {
-		known.certifySafety(own)
+		known.certifySafety(own, search.space)
 		return false
 	}
 	// The search of the whole spec reports the limit.
-	if errors.Is(newDeepening(own.problem, own, &status{}).deepen(ctx, report, expected), meter.ErrExhausted) {
+	if errors.Is(search.deepen(ctx, report, expected), meter.ErrExhausted) {
 		worktrace.Report(ctx, worktrace.Exhausted)
 	}
 	report()
 }
 
 // certifySafety records the bounds that a search of only the never invariants has certified.
-func (f *findings) certifySafety(part *findings) {
+func (f *findings) certifySafety(part *findings, space evaluation) {
 	if part.passes() {
 		f.safeVerdict = part.largest()
+		f.safeSpace = space
 	}
 	f.raiseSafeBounds(part.safeBounds)
 }

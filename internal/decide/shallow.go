@@ -29,6 +29,28 @@ func (c *conclusion) outOfReach(ctx context.Context, enabled []*datalog.Rule) ([
 	return c.turns.deepening.space.cannotFire(ctx, late)
 }
 
+// checksSafetyFurther returns the value of [Coverage.SafetyFurther].
+func (c *conclusion) checksSafetyFurther() bool {
+	return slices.ContainsFunc(c.coverage.Results, func(r Result) bool {
+		return r.Strength == Proved || reachesFurther(r.Bounds, c.known.largest().Spec)
+	})
+}
+
+// onlyInProgress returns the value of [Coverage.OnlyInProgress].
+func (c *conclusion) onlyInProgress(ctx context.Context) []*datalog.Rule {
+	if c.known.safe != nil {
+		return c.OutOfReach
+	}
+	if !c.coverage.SafetyFurther || c.known.safeSpace.space == nil {
+		return nil
+	}
+	// If the context ends, the undecided rules stay in the result, which claims less about them.
+	nowhere, _ := c.known.safeSpace.cannotFire(ctx, c.OutOfReach)
+	return slices.DeleteFunc(slices.Clone(c.OutOfReach), func(r *datalog.Rule) bool {
+		return slices.Contains(nowhere, r)
+	})
+}
+
 // withSampled adds the other clauses that a random run has fired, such as the views of an invariant.
 func (c *conclusion) withSampled(clauses []*datalog.Rule) []*datalog.Rule {
 	list, listed := slices.Clone(clauses), map[datalog.Position]bool{}

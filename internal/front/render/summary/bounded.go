@@ -47,12 +47,7 @@ func (s *Summary) chosenBounds(v *verify.Verdict, a *decide.Answer) {
 		s.Add(scope.Obstacle, "the exact search has no result: %s", v.Reason)
 		s.partial(v)
 	}
-	if shallow := Shallow(a); shallow != "" {
-		s.Add(scope.Shallow, "%s", shallow)
-	}
-	if rules := outOfReach(a); rules != nil {
-		s.Add(scope.Details, "These rules cannot fire in the exact search: %s", strings.Join(rules, ", "))
-	}
+	s.shallow(a)
 	for i, q := range a.Asked.Program.Invariants()[:len(coverage.Results)] {
 		s.row(q).raise(coverage.Results[i], v)
 		s.noteOn(coverage.Results[i].Exact)
@@ -146,13 +141,19 @@ func (s *Summary) noteOn(q *verify.PropertyVerdict) {
 
 // rounds spells out some bounds. It omits the end of the faults if the summary already states that.
 func rounds(spec failure.Spec, stated *verify.Verdict) string {
-	length := numeral.Count(spec.EOT, "round")
 	throughout := spec.EFF >= spec.EOT
 	sameFaults := spec.EFF == stated.Spec.EFF || (throughout && stated.Spec.EFF >= stated.Spec.EOT)
+	if stated.Kind == verify.Certified && sameFaults {
+		return numeral.Count(spec.EOT, "round")
+	}
+	return roundsAndFaults(spec)
+}
+
+// roundsAndFaults spells out the length of some runs, and the end of their faults.
+func roundsAndFaults(spec failure.Spec) string {
+	length := numeral.Count(spec.EOT, "round")
 	switch {
-	case stated.Kind == verify.Certified && sameFaults:
-		return length
-	case throughout:
+	case spec.EFF >= spec.EOT:
 		return length + ", with faults throughout"
 	case spec.EFF <= 1:
 		return length + ", without message faults"
@@ -226,29 +227,4 @@ func (s *Summary) sampled(runs *verify.Simulated, coverage decide.Coverage) {
 	if coverage.Unguided != nil {
 		s.Add(scope.Sampled, "guided runs, which find deeper bugs, do not apply: %v", coverage.Unguided)
 	}
-}
-
-// Shallow counts the rules that cannot fire under the chosen bounds, or returns "".
-func Shallow(a *decide.Answer) string {
-	rules, unfinished := outOfReach(a), decide.CoverageOf(a).Unfinished
-	count := numeral.Count(len(rules), "rule")
-	if unfinished != nil {
-		count = "at least " + count
-	}
-	switch {
-	case len(rules) > 2:
-		return fmt.Sprintf("%s cannot fire in such short runs, such as %s", count, rules[0])
-	case rules != nil:
-		return fmt.Sprintf("%s cannot fire in such short runs: %s", count, strings.Join(rules, ", "))
-	case unfinished != nil:
-		return "the search for rules that cannot fire did not finish: " + decide.DescribeLimit(unfinished)
-	}
-	return ""
-}
-
-func outOfReach(a *decide.Answer) (rules []string) {
-	for _, r := range a.OutOfReach {
-		rules = append(rules, fmt.Sprintf("%s (%s)", a.Asked.Program.SourceName(r.Head.Relation), r.Pos.Short()))
-	}
-	return rules
 }

@@ -83,7 +83,7 @@ func (s *Summary) boundedHeadline(v *verify.Verdict, a *decide.Answer) {
 	case v.Kind != verify.Certified:
 		s.unknownHeadline(nil, a != nil && a.Unresolved != nil)
 		return
-	case s.weakHeadline(whyNoPass(v, a)):
+	case s.weakHeadline(s.whyNoPass(v, a)):
 		return
 	}
 	keyword := "certified"
@@ -105,12 +105,17 @@ func (s *Summary) boundedHeadline(v *verify.Verdict, a *decide.Answer) {
 }
 
 // whyNoPass is [verify.Verdict.Inconclusive] in plainer words. a may be nil.
-func whyNoPass(v *verify.Verdict, a *decide.Answer) string {
+func (s *Summary) whyNoPass(v *verify.Verdict, a *decide.Answer) string {
 	why := v.Inconclusive()
-	if a != nil && why == v.Insufficient && decide.ShortfallOf(a) == decide.TooShort {
+	switch {
+	case a == nil || why != v.Insufficient || decide.ShortfallOf(a) != decide.TooShort:
+		return why
+	case !decide.CoverageOf(a).SafetyFurther:
 		return "the exact search is too short to reach every claim"
+	case s.hasProgress(): // the search for safety may well cover the witnesses
+		return "the search for progress does not reach every claim"
 	}
-	return why
+	return "the largest finished search is too short to reach every claim"
 }
 
 // leastUnproved returns the rounds for which every never invariant without a proof is certified.
