@@ -128,8 +128,7 @@ func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []str
 	s.Cutoffs = tolerance.Cutoffs(program, spec)
 	times, counts := tolerance.Limits(program, spec)
 	for _, limit := range counts {
-		s.Add(Inputs, "each tuple of %s occurs at most %s, which can hide a bug (try \"up to %d times\")",
-			numeral.And(limit.Relations), limit.Often(), limit.Times+1)
+		s.Add(Inputs, "%v, which can hide a bug (try \"up to %d times\")", limit, limit.Times+1)
 	}
 	for _, cutoff := range times {
 		s.Add(Exclusion, "%s", cutoff)
