@@ -143,6 +143,13 @@ func TestEditionOfAnExtension(t *testing.T) {
 		{raft, `holds_entry(N, I, T) :- log(N, I, T); never("mine", N) :- holds_entry(N, 9, _);`, first, "holds_entry"},
 		{vr, `persistent submitted; submitted(C)@next :- submit(C);`, first, "submitted"},
 		{vr, `gets_entry(R, N) :- log(R, N, _); never("mine", R) :- gets_entry(R, 9);`, first, "gets_entry"},
+		// Each declaration that reads or changes a relation marks it as the extension's own.
+		{paxos, `submitted(N, X) :- submit(N, X); transient submitted within 1;`, first, "its own submitted"},
+		{raft, `requested(N, Op, X) :- request(N, Op, X); transient requested;`, first, "its own requested"},
+		{vr, `submitted(C) :- submit(C); stable persistent mine synced by submitted; mine(C)@next :- submit(C);`,
+			first, "its own submitted"},
+		{raft, `queue holds_entry; holds_entry(M, I, T)@async :- log(N, I, T), server(M);`, first, "its own holds_entry"},
+		{paxos, `submitted(N, X) :- submit(N, X); observe submitted(N, S.x) :- code.state(N, S);`, first, "its own submitted"},
 		// A rule with a gained label adds to that invariant, and weakens nothing.
 		{vr, `never("validity", R) :- log(R, 9, _);`, second, ""},
 		// Extensions of release 0.11.0.
@@ -154,6 +161,9 @@ func TestEditionOfAnExtension(t *testing.T) {
 		{paxos, `next_ballot(N, 7) :- submitted(N, "z"), phase(N, "z");`, second, "invalid"},
 		{raft, `requested(N, "write", "z") :- wins(N, _); never("mine", N) :- requested(N, "z", _);`, second, ""},
 		{"", `include "consensus/multi-paxos"; next_ballot(N, 7) :- server(N);`, second, ""},
+		{paxos, `next_ballot(N, 7) :- server(N); transient submitted;`, second, ""},
+		{raft, `relation requested(node, op, arg); requested(N, "write", "z") :- wins(N, _);`, second, ""},
+		{"", `include "consensus/multi-paxos"; submitted(N, X) :- submit(N, X); transient submitted;`, second, "is a relation of"},
 		{"", `include "consensus/multi-paxos"; const MaxSlot = 9;`, first, "MaxSlot"},
 		// Other errors are reported as before.
 		{paxos, `mine(N, X) :- server(N);`, second, "invalid"},
@@ -175,6 +185,38 @@ func TestEditionOfAnExtension(t *testing.T) {
 		}
 		if (len(notes) > 0) != (c.note != "") || (c.note != "" && !strings.Contains(notes[0].Message, c.note)) {
 			t.Errorf("%s %s: notes = %v, want %q", c.spec, c.text, notes, c.note)
+		}
+	}
+}
+
+// The first edition checks less, so the user must learn what is lost, and which clause to change.
+func TestEditionNoteNamesItsCause(t *testing.T) {
+	for _, c := range []struct {
+		text     string
+		line     int
+		conflict bool
+	}{
+		{`requested(N, "noop") :- leader(N, _);`, 1, true},
+		{"mine(N) :- leader(N, _);\n" + `requested(N, "noop", 0) :- mine(N);`, 2, true},
+		{`holds_entry(N, 1, 1) :- leader(N, _);` + "\n" + `requested(N) :- leader(N, _);`, 2, true},
+		{`requested(N, "noop", "x") :- leader(N, _);` + "\nrelation requested(node, op);", 0, true},
+		{`requested(N, "noop", "x") :- leader(N, _);` + "\ntransient requested;", 2, false},
+	} {
+		p, found := extension(c.text, nil, "consensus/raft")
+		if c.line == 0 { // neither edition accepts it
+			if p != nil || found[0].Code == "edition" {
+				t.Errorf("%s: got %v, want only errors", c.text, found)
+			}
+			continue
+		}
+		note := found[0]
+		if note.Code != "edition" || note.Pos.Line != c.line || (note.Notes != nil) != c.conflict {
+			t.Errorf("%s: got %+v, want a note at line %d; with the conflict: %t", c.text, note, c.line, c.conflict)
+		}
+		for _, name := range append([]string{"requested"}, frozen.Revisions[1].Invariants...) {
+			if !strings.Contains(note.Message, name) {
+				t.Errorf("%s: the note %q lacks %q", c.text, note.Message, name)
+			}
 		}
 	}
 }

@@ -27,24 +27,31 @@ func (ld *loading) finishWithEdition() (*Program, Diagnostics) {
 	}
 	use := ld.gainedNames(revision) // before the passes rewrite the clauses
 	p, found := ld.finish()
-	if ld.Ended || use.readsRelation {
+	if ld.Ended {
 		return p, found
 	}
 	// Release 0.10.0 could extend a bundled spec only on the command line, and not by an include.
 	canBeOld := ld.sources[index].Named
 	suggestsFirst := canBeOld && use.own != nil
-	if p != nil && !suggestsFirst {
-		if canBeOld && use.matched != nil {
-			return withNote(p, found, ld.constantNote(revision, *use.matched))
+	current := func() (*Program, Diagnostics) {
+		mayMeanVariable := canBeOld && use.matched != nil && use.own == nil && !use.readsRelation
+		if p != nil && mayMeanVariable {
+			p, found = withNote(p, found, ld.constantNote(revision, *use.matched))
+		}
+		if p != nil && use.watched != nil {
+			p, found = withNote(p, found, ld.sharedNote(revision, *use.watched))
 		}
 		return p, found
+	}
+	if use.readsRelation || (p != nil && !suggestsFirst) {
+		return current()
 	}
 	old, foundInOld := ld.withText(index, revision.First())
 	needsFirst := use.declaresConstant || (suggestsFirst && !use.readsConstant)
 	if old == nil && !needsFirst {
-		return p, found
+		return current()
 	}
-	return withNote(old, foundInOld, ld.editionNote(revision, use.own))
+	return withNote(old, foundInOld, ld.editionNote(revision, use, found))
 }
 
 // revisedSource returns the index of the source that has two editions, or -1.
@@ -55,73 +62,6 @@ func (ld *loading) revisedSource() (int, frozen.Revision) {
 		}
 	}
 	return -1, frozen.Revision{}
-}
-
-// gainedUse describes how the user's files use the names that a bundled spec has gained.
-type gainedUse struct {
-	own              *ast.Named // a name that they define for their own purposes, or nil
-	declaresConstant bool       // own is a constant
-	readsRelation    bool       // they read a relation that only the second edition defines
-	readsConstant    bool       // they mention a constant that only the second edition declares
-	matched          *ast.Named // such a constant in a positive premise, where a variable is valid too
-}
-
-func (ld *loading) gainedNames(r frozen.Revision) (use gainedUse) {
-	for _, k := range ld.Consts {
-		if !ld.Bundled[k.Pos.File] && slices.Contains(r.Constants, k.Name) {
-			use.own = &ast.Named{Span: k.Span, Name: k.Name}
-			use.declaresConstant = true
-		}
-	}
-	var heads []ast.Named
-	derived, read := map[string]bool{}, map[string]bool{}
-	for _, c := range ld.Clauses {
-		if ld.Bundled[c.Pos.File] {
-			continue
-		}
-		heads = append(heads, ast.Named{Span: c.Span, Name: c.Name})
-		derived[c.Name] = true
-		c.EachVariable(func(v *ast.Expr) {
-			use.readsConstant = use.readsConstant || slices.Contains(r.Constants, v.Name)
-		})
-		c.Atoms(func(a *ast.Atom, negated bool) {
-			read[a.Name] = true
-			for _, arg := range a.Args {
-				if !negated && use.matched == nil && slices.Contains(r.Constants, arg.Name) {
-					use.matched = &ast.Named{Span: arg.Span, Name: arg.Name}
-				}
-			}
-		})
-	}
-	for name := range r.Relations {
-		if read[name] && !derived[name] && ld.Roles.Find(name) == nil {
-			use.readsRelation = true
-		}
-	}
-	for _, head := range heads {
-		if use.own == nil && ld.isOwn(head.Name, r.Relations[head.Name], read[head.Name]) {
-			use.own = &head
-		}
-	}
-	return use
-}
-
-// isOwn reports whether a relation that the user's files derive is their own, rather than the one
-// that a bundled spec has gained. If they never read it, they can only mean to add to the latter. But
-// a change of the protocol is too dangerous to assume.
-func (ld *loading) isOwn(name string, reader frozen.Reader, read bool) bool {
-	declared := slices.ContainsFunc(ld.Declarations, func(d *ast.Declaration) bool {
-		return d.Name == name && !ld.Bundled[d.Pos.File]
-	})
-	switch reader {
-	case frozen.Protocol:
-		return true
-	case frozen.Invariant:
-		return declared || read
-	case frozen.Open:
-		return declared
-	}
-	return false
 }
 
 // withText loads the same sources again, with another text for one of them.
@@ -137,31 +77,57 @@ func (ld *loading) withText(index int, text string) (*Program, Diagnostics) {
 	return again.finish()
 }
 
-// editionNote explains why the first edition is used. The name is nil if it is not known.
-func (ld *loading) editionNote(r frozen.Revision, own *ast.Named) Diagnostic {
-	spec := strings.TrimSuffix(r.Path, ".ded")
+// editionNote explains why the first edition is used. current has the diagnostics of the second.
+func (ld *loading) editionNote(r frozen.Revision, use gainedUse, current Diagnostics) Diagnostic {
 	var invariants []string
 	for _, name := range r.Invariants {
 		invariants = append(invariants, strconv.Quote(name))
 	}
-	hint := "to check " + numeral.And(invariants) + " too, rename "
-	if own == nil {
-		const format = "using %s of release 0.10.0, because the program conflicts with a name that the spec gained later"
+	noun, them := "invariants", "them"
+	if len(invariants) == 1 {
+		noun, them = "invariant", "it"
+	}
+	using := fmt.Sprintf("using %s of release 0.10.0, which lacks the %s %s, because ",
+		specName(r), noun, numeral.And(invariants))
+	toCheck := "to check " + them + " too, "
+
+	cause, conflict := use.own, use.conflictIn(current)
+	if cause == nil {
+		cause = use.mentionAt(conflict)
+	}
+	var note Diagnostic
+	switch {
+	case cause == nil:
 		names := slices.Concat(r.Constants, slices.Sorted(maps.Keys(r.Relations)))
-		return ld.note(ast.Span{}, fmt.Sprintf(format, spec), hint+"the name; the spec gained "+numeral.And(names))
+		note = ld.note(ast.Span{}, using+"the program conflicts with a name that the spec gained later",
+			toCheck+"rename the name; the spec gained "+numeral.And(names))
+	case use.own == nil:
+		note = ld.note(cause.Span, using+"this "+cause.Name+" conflicts with one that the spec gained later",
+			toCheck+"fix the conflict if you mean the spec's "+cause.Name+", or else rename yours")
+	default:
+		note = ld.note(cause.Span, using+"the spec later gained its own "+cause.Name, toCheck+"rename "+cause.Name)
 	}
-	hint += own.Name
-	if slices.Contains(r.Constants, own.Name) {
-		hint += "; to set the spec's constant, remove this one and use -D"
+	if use.declaresConstant {
+		note.Hint += "; to set the spec's constant, remove this one and use -D"
+	} else if conflict != nil {
+		note.Notes = []Note{{Pos: conflict.Pos, Text: "with the current spec: " + conflict.Message, Line: conflict.Line}}
 	}
-	const format = "using %s of release 0.10.0, because the spec later gained its own %s"
-	return ld.note(own.Span, fmt.Sprintf(format, spec, own.Name), hint)
+	return note
 }
+
+// sharedNote points out a declaration that applies to a gained relation, although the user's files
+// derive the relation as if it were their own.
+func (ld *loading) sharedNote(r frozen.Revision, name ast.Named) Diagnostic {
+	const format = "%s is a relation of %s (new in release 0.11.0), so this declaration applies to the spec's relation"
+	return ld.note(name.Span, fmt.Sprintf(format, name.Name, specName(r)), "if you mean another relation, rename it")
+}
+
+func specName(r frozen.Revision) string { return strings.TrimSuffix(r.Path, ".ded") }
 
 // constantNote points out a gained constant that an older extension can mean as a variable.
 func (ld *loading) constantNote(r frozen.Revision, name ast.Named) Diagnostic {
 	const format = "%s is a constant of %s (new in release 0.11.0), so this premise matches only its value"
-	message := fmt.Sprintf(format, name.Name, strings.TrimSuffix(r.Path, ".ded"))
+	message := fmt.Sprintf(format, name.Name, specName(r))
 	return ld.note(name.Span, message, "if you mean a variable, rename it")
 }
 
