@@ -2,7 +2,12 @@ package failure
 
 import (
 	"context"
+	"math"
 	"math/big"
+	"slices"
+
+	"molly/internal/base/meter"
+	"molly/internal/base/within"
 )
 
 // Scenarios returns the exact number of admissible scenarios in normal form over
@@ -14,11 +19,11 @@ func (s Spec) Scenarios(nodes []string) *big.Int {
 
 // CountScenarios is [Spec.Scenarios] with cancellation. The error is the context's.
 func (s Spec) CountScenarios(ctx context.Context, nodes []string) (*big.Int, error) {
+	c := &counting{ctx: ctx, totalOnly: s.MaxFaults == 0, limit: s.MaxFaults}
 	if s.Classic() {
-		total := s.classic(ctx, len(nodes))
+		total := c.classic(s, len(nodes))
 		return total, context.Cause(ctx)
 	}
-	c := &counting{ctx: ctx, totalOnly: s.MaxFaults == 0, limit: s.MaxFaults}
 	total := new(big.Int)
 	for _, n := range c.scenarios(s, nodes) {
 		total.Add(total, n)
@@ -27,15 +32,18 @@ func (s Spec) CountScenarios(ctx context.Context, nodes []string) (*big.Int, err
 }
 
 // classic counts, in closed form, the scenarios of a model with only omissions and crashes.
-func (s Spec) classic(ctx context.Context, nodes int) *big.Int {
+func (c *counting) classic(s Spec, nodes int) *big.Int {
 	others := nodes - 1
 	alive := others * s.lossTimes() // a node that stays up has 2^alive sets of omissions
 	crashed := powers(others, s.lossTimes(), s.EOT)
-	total := new(big.Int)
-	for k := 0; k <= min(s.Crashes, nodes) && ctx.Err() == nil; k++ {
-		term := new(big.Int).Binomial(int64(nodes), int64(k))
-		term.Mul(term, power(crashed, k))
+	total, ofCrashed := new(big.Int), big.NewInt(1)
+	for k := 0; k <= min(s.Crashes, nodes) && c.ctx.Err() == nil; k++ {
+		if k > 0 {
+			ofCrashed = c.multiply(ofCrashed, crashed)
+		}
+		term := c.multiply(new(big.Int).Binomial(int64(nodes), int64(k)), ofCrashed)
 		total.Add(total, term.Lsh(term, uint(alive*(nodes-k))))
+		c.charge(words(total))
 	}
 	return total
 }
@@ -85,33 +93,28 @@ func (s Spec) ScenariosByFaults(ctx context.Context, nodes []string) ([]*big.Int
 // scenarios counts the admissible scenarios. For each node it counts the ways to have some
 // outages and perhaps a crash, each with the link faults of its messages. It then combines the nodes.
 func (c *counting) scenarios(s Spec, nodes []string) polynomial {
-	ways := map[failed]polynomial{{}: {big.NewInt(1)}}
-	byLinks := map[int]map[failed]polynomial{} // caches ofNode by the number of faulty links
-	for _, n := range nodes {
-		if c.ctx.Err() != nil {
-			return nil
+	// Most nodes stay up in any scenario. Their factor is by far the largest, so it comes last.
+	ways, ofHealthy := byFailures{{}: one()}, one()
+	for _, g := range c.groups(s, nodes) {
+		own := c.ofNode(s, g.links)
+		healthy := own[failed{}]
+		delete(own, failed{})
+		mayFail := 0
+		if g.crashable {
+			mayFail = min(g.size, s.Crashes)
 		}
-		links := 0
-		for _, to := range nodes {
-			if n != to && s.Lossy.Has(n, to) {
-				links++
+		// By the binomial theorem, in Horner's form: k of the nodes fail, and mayFail-k more stay up.
+		sum, ofFailed := byFailures{{}: one()}, byFailures{{}: one()}
+		for k := 1; k <= mayFail && c.ctx.Err() == nil; k++ {
+			sum = c.combine(s, sum, byFailures{{}: healthy})
+			ofFailed = c.combine(s, ofFailed, own)
+			choices := polynomial{new(big.Int).Binomial(int64(g.size), int64(k))}
+			for f, p := range ofFailed {
+				sum[f] = c.plus(sum[f], c.times(choices, p))
 			}
 		}
-		w, known := byLinks[links]
-		if !known {
-			w = c.ofNode(s, links)
-			byLinks[links] = w
-		}
-		next := map[failed]polynomial{}
-		for f, p := range ways {
-			for own, q := range w {
-				g := failed{f.crashes + own.crashes, f.outages + own.outages}
-				if g == f || (s.Crashable.Has(n) && g.within(s)) {
-					next[g] = c.plus(next[g], c.times(p, q))
-				}
-			}
-		}
-		ways = next
+		ways = c.combine(s, ways, sum)
+		ofHealthy = c.times(ofHealthy, c.power(healthy, g.size-mayFail))
 	}
 	var total polynomial
 	for _, p := range ways {
@@ -120,7 +123,54 @@ func (c *counting) scenarios(s Spec, nodes []string) polynomial {
 	for _, list := range s.Inputs.Until(s.EOT) {
 		total = c.times(total, polynomial{Subsets(len(list), s.Inputs.Most(list[0]))})
 	}
-	return c.times(total, c.declared(s))
+	return c.times(c.times(total, c.declared(s)), ofHealthy)
+}
+
+// A nodeGroup has nodes with the same number of sets of faults.
+type nodeGroup struct {
+	links     int // the faulty links from each node
+	crashable bool
+	size      int
+}
+
+// groups partitions the nodes.
+func (c *counting) groups(s Spec, nodes []string) (list []nodeGroup) {
+	isLossy := s.Lossy.matcher()
+	for _, from := range nodes {
+		if c.ctx.Err() != nil {
+			return nil
+		}
+		own := nodeGroup{crashable: s.Crashable.Has(from)}
+		for _, to := range nodes {
+			if from != to && isLossy(from, to) {
+				own.links++
+			}
+		}
+		i := slices.IndexFunc(list, func(g nodeGroup) bool {
+			return g.links == own.links && g.crashable == own.crashable
+		})
+		if i < 0 {
+			i, list = len(list), append(list, own)
+		}
+		list[i].size++
+	}
+	return list
+}
+
+// byFailures counts sets of faults by their crashes and outages.
+type byFailures map[failed]polynomial
+
+// combine counts the admissible unions of the faults of two disjoint sets of nodes.
+func (c *counting) combine(s Spec, some, others byFailures) byFailures {
+	both := byFailures{}
+	for f, p := range some {
+		for g, q := range others {
+			if sum := (failed{f.crashes + g.crashes, f.outages + g.outages}); sum.within(s) {
+				both[sum] = c.plus(both[sum], c.times(p, q))
+			}
+		}
+	}
+	return both
 }
 
 // declared counts the admissible sets of declared faults. Unlike [Spec.Groups], it does not list the
@@ -177,21 +227,18 @@ func (f failed) within(s Spec) bool {
 }
 
 // ofNode counts the sets of faults of one node and its outgoing links, by the node's failures.
-func (c *counting) ofNode(s Spec, links int) map[failed]polynomial {
+func (c *counting) ofNode(s Spec, links int) byFailures {
 	latenesses, copies := s.perMessage()
 	inTime := s.Delay // the delays that can be combined with a duplicate
 	message := polynomial{big.NewInt(1), big.NewInt(int64(latenesses + copies)), big.NewInt(int64(inTime * copies))}
 	c.fit(&message)
-	round := polynomial{big.NewInt(1)} // counts the fault sets of the node's messages in one round
-	for range links {
-		round = c.times(round, message)
-	}
-	if s.Crashes == 0 && c.totalOnly && c.ctx.Err() == nil { // the loop below is quadratic in EFF
-		return map[failed]polynomial{{}: {power(round[0], s.lossTimes())}}
+	round := c.power(message, links)   // counts the fault sets of the node's messages in one round
+	if s.Crashes == 0 && c.totalOnly { // the loop below is quadratic in EFF
+		return byFailures{{}: c.power(round, s.lossTimes())}
 	}
 	fault := polynomial{new(big.Int), big.NewInt(1)}
 	c.fit(&fault)
-	ways := map[failed]polynomial{}
+	ways := byFailures{}
 	// up[k] and down[k] count the histories with k outages that leave the node up or down.
 	up, down := make([]polynomial, s.Restarts+2), make([]polynomial, s.Restarts+2)
 	up[0] = polynomial{big.NewInt(1)}
@@ -222,11 +269,15 @@ func (c *counting) ofNode(s Spec, links int) map[failed]polynomial {
 // with k members.
 type polynomial []*big.Int
 
+func one() polynomial { return polynomial{big.NewInt(1)} }
+
 // counting computes with polynomials. Its results are meaningless once its context is canceled.
 type counting struct {
 	ctx       context.Context
 	totalOnly bool // each polynomial is represented by its value at 1
 	limit     int  // the largest size that is counted; 0 means unlimited
+
+	uncharged meter.Work
 }
 
 // fit replaces a polynomial by the sum of its coefficients if only the total is needed, and drops
@@ -257,6 +308,7 @@ func (c *counting) plus(p, q polynomial) polynomial {
 		if k < len(q) {
 			sum[k].Add(sum[k], q[k])
 		}
+		c.charge(words(sum[k]))
 	}
 	return sum
 }
@@ -282,9 +334,65 @@ func (c *counting) times(p, q polynomial) polynomial {
 				return product
 			}
 			if i+j < size {
-				product[i+j].Add(product[i+j], new(big.Int).Mul(a, b))
+				product[i+j].Add(product[i+j], c.multiply(a, b))
 			}
 		}
 	}
 	return product
+}
+
+func (c *counting) power(p polynomial, exponent int) polynomial {
+	if exponent == 0 {
+		return one()
+	}
+	half := c.power(p, exponent/2)
+	square := c.times(half, half)
+	if exponent%2 == 0 {
+		return square
+	}
+	return c.times(square, p)
+}
+
+// slowProduct is the number of operations on words above which a product takes noticeable time.
+const slowProduct = 1 << 24
+
+// multiply returns the product of two numbers, which may have millions of digits.
+func (c *counting) multiply(a, b *big.Int) *big.Int {
+	// If messages can only be lost, most of the bits are trailing zeros.
+	aZeros, bZeros := a.TrailingZeroBits(), b.TrailingZeroBits()
+	a, b = new(big.Int).Rsh(a, aZeros), new(big.Int).Rsh(b, bZeros)
+	shorter, longer := min(words(a), words(b)), max(words(a), words(b))
+	operations := longer * int64(math.Sqrt(float64(shorter))) * 16 // roughly, with Karatsuba's method
+	c.charge(operations + int64(aZeros+bZeros)/64)
+	if c.ctx.Err() != nil {
+		return new(big.Int)
+	}
+	compute := func() *big.Int {
+		product := new(big.Int).Mul(a, b)
+		return product.Lsh(product, aZeros+bZeros)
+	}
+	if operations < slowProduct {
+		return compute()
+	}
+	product, err := within.Context(c.ctx, compute)
+	if err != nil {
+		return new(big.Int)
+	}
+	return product
+}
+
+// words returns the size of a number in words of 64 bits, on every platform.
+func words(n *big.Int) int64 { return int64(n.BitLen())/64 + 1 }
+
+// operationsPerWork converts operations on words to work.
+const operationsPerWork = 32
+
+// charge reports some operations on words. It waits until they fill a turn, so that counting an
+// ordinary failure model does not affect the turns of the searches.
+func (c *counting) charge(operations int64) {
+	c.uncharged += 1 + operations/operationsPerWork
+	if c.uncharged >= meter.Quantum {
+		meter.Charge(c.ctx, c.uncharged)
+		c.uncharged = 0
+	}
 }

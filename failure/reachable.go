@@ -22,9 +22,11 @@ func (s Spec) DescribeOn(nodes []string) string {
 	if s.Pauses != Unlimited || len(pauses) == 0 {
 		reached.Pauses = s.withinTotal(min(s.Pauses, len(pauses)))
 	}
-	if unlimited := s; s.MaxFaults > 0 && !s.HasUnlistedFaults() {
-		unlimited.MaxFaults = 0
-		if unlimited.Scenarios(nodes).Cmp(s.Scenarios(nodes)) == 0 {
+	// If the limit excludes any scenario, it excludes one with a single fault too many. Without
+	// a limit, the count could have millions of digits.
+	if wider := s; s.MaxFaults > 0 && !s.HasUnlistedFaults() {
+		wider.MaxFaults++
+		if wider.Scenarios(nodes).Cmp(s.Scenarios(nodes)) == 0 {
 			reached.MaxFaults = 0 // the limit excludes nothing
 		}
 	}

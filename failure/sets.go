@@ -94,14 +94,19 @@ func linkEnd(text, separator string) (name, rest string, err error) {
 }
 
 // Has reports whether a link is in the set.
-func (l Links) Has(from, to string) bool {
+func (l Links) Has(from, to string) bool { return l == "" || l.matcher()(from, to) }
+
+// matcher is [Links.Has] for many links. It parses the set only once.
+func (l Links) matcher() func(from, to string) bool {
 	if l == "" {
-		return true
+		return func(_, _ string) bool { return true }
 	}
 	list, _ := links(string(l)) // cannot fail, because ParseLinks produced the text
-	return slices.ContainsFunc(list, func(l [2]string) bool {
-		return (l[0] == from || l[0] == anyNode) && (l[1] == to || l[1] == anyNode)
-	})
+	return func(from, to string) bool {
+		return slices.ContainsFunc(list, func(l [2]string) bool {
+			return (l[0] == from || l[0] == anyNode) && (l[1] == to || l[1] == anyNode)
+		})
+	}
 }
 
 // Names lists the distinct nodes that the set names, sorted.

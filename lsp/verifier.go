@@ -279,6 +279,8 @@ func titleOf(v *molly.Verdict) string {
 		return "claims reached; " + verify.NoInvariant
 	case v.Inconclusive() != "":
 		return "inconclusive: " + v.Inconclusive()
+	case v.Grade().Passes() && v.Scenarios == nil:
+		return "✓ certified under " + v.Spec.String()
 	case v.Grade().Passes():
 		return "✓ certified under " + v.Spec.String() + ": " + numeral.CountBig(v.Scenarios, "scenario")
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/internal/base/meter"
+	"molly/internal/spec/admissible"
 )
 
 // The work of listing one scenario, of comparing it with its renamings, and of one fact or rule
@@ -37,12 +38,12 @@ func (c *enumerationCost) refine(ctx context.Context, w *World) {
 	run := firingWork * int64(w.free.Firings()+w.free.Facts())
 	switch {
 	case c.scenarios == 0:
-		n, err := w.options.Spec.CountScenarios(ctx, w.options.Nodes)
-		if err != nil || n.BitLen() > 32 {
+		n, few := admissible.AtMost(w.options.Spec, w.options.Nodes, 1<<32-1)
+		if !few {
 			c.next = never
 			return
 		}
-		c.scenarios = n.Int64()
+		c.scenarios = n
 		c.next = c.scenarios * listingWork * listingShare
 	case c.classes == nil:
 		c.classes = newClasses(w.program, w.options)

@@ -138,7 +138,7 @@ func (v *Verdict) DescribeSize() string {
 	default:
 		notes = append(notes, "sets of faults, not distinct runs")
 	}
-	if v.Spec.Classic() { // the paper counts only message loss and crashes
+	if v.Spec.Classic() && v.Combinations != nil { // the paper counts only message loss and crashes
 		notes = append(notes, "the LDFI paper counts "+numeral.CountBig(v.Combinations, "combination"))
 	}
 	if notes == nil {

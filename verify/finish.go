@@ -1,14 +1,13 @@
 package verify
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"molly/eval"
 	"molly/internal/base/memlimit"
+	"molly/internal/spec/admissible"
 )
 
 // errExecutionLimit ends a search at Options.MaxExecutions.
@@ -20,8 +19,10 @@ func (s *search) finish(err error) (*Verdict, error) {
 	if errors.Is(err, errOvertaken) {
 		return v, err
 	}
-	if uncounted := s.countScenarios(); uncounted != nil {
-		return nil, cmp.Or(err, uncounted)
+	if !s.options.verdictOnly {
+		spec, nodes := s.options.Spec, s.options.Nodes
+		v.Scenarios = admissible.Count(s.ctx, spec, nodes)
+		v.Combinations = admissible.Combinations(s.ctx, spec, len(nodes))
 	}
 	for _, q := range s.asked {
 		size, stats := &v.Size.Question, q.Stats()
@@ -47,27 +48,6 @@ func (s *search) finish(err error) (*Verdict, error) {
 		v.Kind, v.Vacuous = Certified, all || v.Owed.Nothing()
 	}
 	return v, err
-}
-
-// countingGrace is how long counting may continue after the context has ended, because a partial
-// verdict includes the number of scenarios too.
-const countingGrace = time.Second
-
-// countScenarios sets the size of the failure model, which may have millions of digits.
-func (s *search) countScenarios() error {
-	if s.options.verdictOnly {
-		return nil
-	}
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	defer context.AfterFunc(s.ctx, func() { time.AfterFunc(countingGrace, cancel) })()
-	spec, nodes := s.options.Spec, s.options.Nodes
-	scenarios, err := spec.CountScenarios(ctx, nodes)
-	if err != nil {
-		return context.Cause(s.ctx)
-	}
-	s.verdict.Scenarios, s.verdict.Combinations = scenarios, spec.Combinations(len(nodes))
-	return nil
 }
 
 // describeMemoryError adds the sizes of the circuit and the SAT query to a memory limit error.

@@ -32,9 +32,12 @@ type Verdict struct {
 	// MinimizationExecutions counts the runs that only minimized a counterexample.
 	Executions             int
 	MinimizationExecutions int
-	Scenarios              *big.Int // admissible scenarios in normal form; nil if their inputs were too many to list
-	Combinations           *big.Int // the LDFI paper's count
-	Size                   Size
+	// Scenarios counts the admissible scenarios in normal form, and Combinations is the LDFI paper's
+	// count. Either is nil if the context ended before a huge number was computed. Scenarios is also
+	// nil if the inputs were too many to list.
+	Scenarios    *big.Int
+	Combinations *big.Int
+	Size         Size
 
 	// Findings holds the first counterexample by failure.Scenario.Compare or, with Options.All, all
 	// minimal ones in that order.

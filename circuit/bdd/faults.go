@@ -15,7 +15,10 @@ func (c *Compiled) ByFaults(ctx context.Context) ([]*big.Int, error) {
 	// integer, its value at 2^width.
 	unlimited := c.encoding.spec
 	unlimited.MaxFaults = 0
-	all := unlimited.Scenarios(c.encoding.names)
+	all, err := unlimited.CountScenarios(ctx, c.encoding.names)
+	if err != nil {
+		return nil, err
+	}
 	width := uint(all.BitLen() + 1)
 	of, err := c.encoding.spec.ScenariosByFaults(ctx, c.encoding.names)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 
 	"molly/internal/base/numeral"
 	"molly/internal/front/terminal"
+	"molly/internal/spec/admissible"
 	"molly/verify"
 )
 
@@ -34,8 +35,8 @@ func expected(o verify.Options) int64 {
 	case o.Strategy == verify.Random:
 		return verify.DefaultMaxExecutions
 	case o.Strategy == verify.Exhaustive:
-		if n := o.Spec.Scenarios(o.Nodes); n.IsInt64() && n.Int64() <= limit {
-			return n.Int64()
+		if n, few := admissible.AtMost(o.Spec, o.Nodes, limit); few {
+			return n
 		}
 	}
 	return 0

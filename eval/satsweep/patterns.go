@@ -7,6 +7,7 @@ import (
 	"molly/circuit"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/spec/admissible"
 )
 
 // patterns simulates a circuit under many admissible scenarios: a fixed random sample, plus the
@@ -98,7 +99,7 @@ func newLanes(ctx context.Context, list []failure.Scenario) *circuit.Lanes {
 
 // enumerate returns all admissible scenarios, or nil if there are more than fewScenarios.
 func (p *patterns) enumerate() []failure.Scenario {
-	if n := p.spec.Scenarios(p.nodes); !n.IsInt64() || n.Int64() > fewScenarios {
+	if _, few := admissible.AtMost(p.spec, p.nodes, fewScenarios); !few {
 		return nil
 	}
 	return slices.Collect(p.spec.Each(p.nodes))

@@ -30,9 +30,10 @@ type Verify struct {
 	// the number of runs used to minimize the counterexample
 	MinimizationExecutions int `json:"minimization_executions"`
 	// exact number of admissible scenarios in normal form, or an estimate such as "about 1.06e37" if
-	// printing it times out; "unknown" if the spec has too many possible inputs to list
+	// printing it times out; "unknown" if the spec has too many possible inputs to list, or if
+	// counting times out
 	Scenarios string `json:"scenarios"`
-	// the size of the fault space as the LDFI paper counts it; exact or estimated, like scenarios
+	// the size of the fault space as the LDFI paper counts it; exact, estimated or unknown, like scenarios
 	Combinations string `json:"combinations"`
 	// the counterexample, if any; omitted with --all
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
@@ -158,7 +159,7 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 	out := Verify{
 		Schema: Schema, Verdict: v.Kind, Reason: v.Reason, Spec: NewSpec(v.Spec, v.Nodes), Strategy: v.Strategy,
 		Executions: v.Executions, MinimizationExecutions: v.MinimizationExecutions,
-		Scenarios: "unknown", Simulated: newSimulated(v.Simulated), Combinations: digits(v.Combinations),
+		Scenarios: "unknown", Simulated: newSimulated(v.Simulated), Combinations: "unknown",
 		JudgedAt: judgedAt(p), Unseen: newUnseen(p, v.Unseen), Owed: newOwed(v.Vacuous, v.Owed.First), Complete: v.Complete,
 		MinimalUntil: v.MinimalUntil, Partial: newPartial(v.Partial),
 		Warnings: []Diagnostic{}, Properties: newProperties(p, v),
@@ -166,6 +167,9 @@ func NewVerify(p *datalog.Program, v *verify.Verdict, o verify.Options, digits f
 	}
 	if v.Scenarios != nil {
 		out.Scenarios = digits(v.Scenarios)
+	}
+	if v.Combinations != nil {
+		out.Combinations = digits(v.Combinations)
 	}
 	if v.Kind == verify.Certified {
 		limits := scope.Limits(p, v.Spec, v.Nodes)

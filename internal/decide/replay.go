@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/admissible"
 	"molly/verify"
 )
 
@@ -42,19 +43,21 @@ func (s *setup) replayOn(
 		return nil, err
 	}
 	run.Run = nil
-	v = s.newVerdict(verify.Counterexample, spec, p)
+	v = s.newVerdict(ctx, verify.Counterexample, spec, p)
 	v.Findings = []verify.Finding{{Judged: *run, Alike: 1}}
 	v.Executions = 1
 	return v, nil
 }
 
 // newVerdict returns a verdict that does not come from a bounded search. p has the inputs of spec.
-func (s *setup) newVerdict(kind verify.Kind, spec failure.Spec, p *datalog.Program) *verify.Verdict {
+func (s *setup) newVerdict(
+	ctx context.Context, kind verify.Kind, spec failure.Spec, p *datalog.Program,
+) *verify.Verdict {
 	spec.Inputs = p.Choices()
 	v := &verify.Verdict{Kind: kind, Spec: spec, Nodes: s.Nodes, Strategy: verify.IC3, OnlyClaims: p.OnlyClaims()}
-	v.Combinations = spec.Combinations(len(s.Nodes))
+	v.Combinations = admissible.Combinations(ctx, spec, len(s.Nodes))
 	if !p.Unlisted() {
-		v.Scenarios = spec.Scenarios(s.Nodes)
+		v.Scenarios = admissible.Count(ctx, spec, s.Nodes)
 	}
 	s.bound[v] = p
 	return v

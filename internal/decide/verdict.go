@@ -132,7 +132,7 @@ func (c *conclusion) unknownVerdict(ctx context.Context) (*verify.Verdict, error
 	if err != nil {
 		return nil, err
 	}
-	v := c.problem.newVerdict(verify.Unknown, c.problem.first, p)
+	v := c.problem.newVerdict(ctx, verify.Unknown, c.problem.first, p)
 	v.Reason = postponedText
 	if c.known.narrowed == everything {
 		v.Reason = DescribeLimit(c.known.limit)
@@ -176,7 +176,7 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 	if err != nil {
 		return nil, err
 	}
-	v := c.problem.newVerdict(verify.Certified, d.bounds(), p)
+	v := c.problem.newVerdict(ctx, verify.Certified, d.bounds(), p)
 	v.Complete = true
 	v.Vacuous = !v.OnlyClaims
 	for _, q := range c.known.proof.Properties {

@@ -126,7 +126,7 @@ func (c *conclusion) unresolvedVerdict(ctx context.Context) (*verify.Verdict, er
 	if err != nil {
 		return nil, err
 	}
-	v := c.problem.newVerdict(verify.Unknown, open.spec, p)
+	v := c.problem.newVerdict(ctx, verify.Unknown, open.spec, p)
 	c.Unresolved = &prove.Witness{Spec: v.Spec, Scenario: failure.NewScenario(open.faults...)}
 	// A size limit can prevent this run, which only adds the tuples.
 	if run, _ := c.problem.replayOn(ctx, p, open.spec, open.faults); run != nil {

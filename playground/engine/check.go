@@ -9,6 +9,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/spec/admissible"
 )
 
 // Asked holds the parameters of the check method.
@@ -79,7 +80,9 @@ func (*Engine) check(ctx context.Context, a Asked, _ Tell) (Checked, error) {
 	if missing, open := errors.AsType[*dedalus.MissingError](err); open {
 		c.Setting.Open = strings.Join(missing.Missing, ",")
 	} else if q.Spec.EOT <= mostTimes && !q.Datalog().Unlisted() {
-		c.Setting.Size = numeral.CountBig(q.Spec.Scenarios(q.Nodes), "admissible scenario")
+		if n := admissible.CountBriefly(q.Spec, q.Nodes); n != nil {
+			c.Setting.Size = numeral.CountBig(n, "admissible scenario")
+		}
 	}
 	return c, nil
 }

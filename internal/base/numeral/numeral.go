@@ -41,6 +41,9 @@ func Exactly(ctx context.Context, n *big.Int) string {
 	if !IsSlow(n) {
 		return n.String()
 	}
+	if ctx.Err() != nil { // a conversion in the background would slow the rest of the output
+		return Grouped(n)
+	}
 	text, err := within.Context(ctx, n.String)
 	if err != nil {
 		return Grouped(n)

@@ -1,4 +1,5 @@
 // Package admissible finds the kinds of faults that a failure model enables, but that its bounds exclude.
+// It also counts the admissible scenarios within the limits of a search.
 package admissible
 
 import (

@@ -1,0 +1,64 @@
+package admissible
+
+import (
+	"context"
+	"math/big"
+
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/base/within"
+)
+
+// briefCount is the work for a count that nothing can interrupt. Only a number with hundreds of
+// thousands of digits needs more.
+const briefCount = meter.Second / 16
+
+// CountBriefly returns the number of admissible scenarios, or nil if it is too large to compute quickly.
+func CountBriefly(spec failure.Spec, nodes []string) *big.Int {
+	ctx, cancel := meter.WithLimit(context.Background(), briefCount)
+	defer cancel()
+	n, err := spec.CountScenarios(ctx, nodes)
+	if err != nil {
+		return nil
+	}
+	return n
+}
+
+// AtMost returns the number of admissible scenarios, unless it exceeds a limit of a few billion or less.
+func AtMost(spec failure.Spec, nodes []string, limit int64) (n int64, fits bool) {
+	count := CountBriefly(spec, nodes)
+	if count == nil || !count.IsInt64() || count.Int64() > limit {
+		return 0, false
+	}
+	return count.Int64(), true
+}
+
+// Count returns the number of admissible scenarios for a verdict. A partial verdict has it too,
+// so the end of the context leaves it nil only if it is too large to compute quickly.
+func Count(ctx context.Context, spec failure.Spec, nodes []string) *big.Int {
+	if n := CountBriefly(spec, nodes); n != nil {
+		return n
+	}
+	n, err := spec.CountScenarios(ctx, nodes)
+	if err != nil {
+		return nil
+	}
+	return n
+}
+
+// briefPowerBits is the size of a power that takes a few milliseconds.
+const briefPowerBits = 1 << 19
+
+// Combinations is like [Count] for [failure.Spec.Combinations].
+func Combinations(ctx context.Context, spec failure.Spec, nodes int) *big.Int {
+	compute := func() *big.Int { return spec.Combinations(nodes) }
+	powerBits := int64(nodes) * int64(spec.EFF) * int64(spec.Crashes)
+	if spec.Crashes <= 1 || powerBits <= briefPowerBits {
+		return compute()
+	}
+	if ctx.Err() != nil {
+		return nil
+	}
+	n, _ := within.Context(ctx, compute) // nil if the context ends first
+	return n
+}
