@@ -76,7 +76,7 @@ func (q *Question) decide(ctx context.Context, o Search) (*Verdict, error) {
 	o.Properties = true
 	o.Prover = problem.Prover
 	problem.Options = o
-	return decide.Search(ctx, problem)
+	return decide.Search(ctx, decide.Observed(problem, q.observer))
 }
 
 // Run executes one scenario and checks the invariant. It fails with a *verify.ProgramError, an

@@ -40,7 +40,7 @@ func (p *Program) Choose(ctx context.Context, o Options, how ChooseOptions) (*Qu
 	if err != nil {
 		return nil, err
 	}
-	q.Elapsed = time.Since(start)
+	q.Elapsed, q.observer = time.Since(start), decide.ObserverOf(how)
 	return q, nil
 }
 
@@ -165,7 +165,7 @@ func (p *Program) underGivenBounds(ctx context.Context, o Options, how ChooseOpt
 	problem.Seed, problem.Effort = how.Seed, how.Effort
 	var listed *Choice
 	q, err = q.under(q.Spec, func(*datalog.Program, dedalus.Setting) (_ *datalog.Program, err error) {
-		if listed, err = decide.List(ctx, problem); err != nil {
+		if listed, err = decide.List(ctx, decide.Observed(problem, decide.ObserverOf(how))); err != nil {
 			return nil, err
 		}
 		return listed.Bound, nil

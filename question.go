@@ -93,6 +93,7 @@ type Question struct {
 	Elapsed time.Duration
 
 	source    *Program            // Program without the faults and inputs of the failure model
+	observer  decide.Observer     // of the search for the verdict; may be nil
 	excluded  dedalus.Diagnostics // see excludedFaults
 	choseEOT  bool                // Chosen applies to EOT, not only to EFF
 	choseEFF  bool                // and likewise to EFF
@@ -180,7 +181,7 @@ func (q *Question) under(s Spec, list lister) (*Question, error) {
 	other := *q
 	other.Program, _ = q.Program.with(bound, nil)
 	other.Spec, other.Spec.Inputs = s, inputs
-	other.Undecided = nil
+	other.Undecided, other.observer = nil, nil
 	if s.EOT != q.Spec.EOT {
 		other.Unfinished = nil
 	}

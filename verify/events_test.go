@@ -14,7 +14,7 @@ func TestPhases(t *testing.T) {
 		eff  int
 		want []EventKind
 	}{
-		{2, []EventKind{Executed, Grounding, Grounding, Grounding, Grounded, Encoded, Answered, Proposed, Executed, Confirmed}},
+		{2, []EventKind{Executed, Grounding, Grounding, Grounding, Grounded, Encoded, Suspected, Answered, Proposed, Executed, Confirmed}},
 		{0, []EventKind{Executed, Grounding, Grounding, Grounding, Grounded, Encoded, Answered}},
 	} {
 		p, diagnostics := dedalus.ParseString("retry.ded", retry)

@@ -43,6 +43,7 @@ func (s *search) violating(sc failure.Scenario) {
 	}
 	in.circuit, in.violations = s.space.Circuit, s.query.bad
 	in.offer(sc)
+	s.emit(Event{Kind: Suspected, Scenario: in.scenario})
 }
 
 // shrink greedily removes faults and inputs that the violation does not need. A solver's model

@@ -153,6 +153,7 @@ const (
 	Confirmed                  // a minimal counterexample was confirmed; in the order of Verdict.Findings
 	Compiling                  // a decision diagram is growing
 	Learned                    // LDFI: a run satisfied the invariant, which rules out similar scenarios
+	Suspected                  // Symbolic: the solver found a violation, which is not yet minimized or confirmed
 )
 
 // ParseIgnoreNegation parses LDFI's negation mode, "exact" or "ignore".

@@ -96,6 +96,7 @@ func (s *search) checkNever(time int, l *eval.Lineage, c *circuit.Circuit) error
 		case found:
 			r.violated = r.safe + 1
 			s.incumbent = incumbent{c, lits, sc}
+			s.emit(Event{Kind: Suspected, Scenario: sc})
 		default:
 			r.safe++
 		}

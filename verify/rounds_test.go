@@ -77,7 +77,7 @@ func TestInterruptionKeepsCounterexample(t *testing.T) {
 				Progress: func(e Event) {
 					events++
 					if events <= stop {
-						known = known || e.Kind == Answered || (eager && e.Growth.Time == 5)
+						known = known || e.Kind == Suspected || e.Kind == Answered || (eager && e.Growth.Time == 5)
 					}
 					if events == stop {
 						cancel()

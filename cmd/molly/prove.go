@@ -139,6 +139,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	f.unbounded.PreferClauses = f.showProof
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
 	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings}
+	f.reportInterim(e, a)
 	err = a.Run(ctx, f.unbounded.Options)
 	end()
 	if err == nil {

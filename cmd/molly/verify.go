@@ -10,6 +10,7 @@ import (
 	"molly"
 	"molly/internal/base/numeral"
 	"molly/internal/base/worktrace"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
@@ -80,7 +81,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	t.Output.Fold = !f.verbose && c.Flags().Lookup("verbose") != nil // watch lacks the flag
 	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recoverySearch(c, t.Output.Format)}
-	f.choose = f.against.loadAndVerify(f.sources, how)
+	f.choose = func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+		return f.against.loadAndVerify(f.sources, decide.WithObserver(how, f.observer(t, p)))(t, p, o)
+	}
 	e, err := f.begin(t, c, files)
 	if err != nil {
 		return err
@@ -218,24 +221,32 @@ func (r *report) settle(ctx context.Context) error {
 	if r.list != nil {
 		return nil // the counterexamples so far are already printed
 	}
+	before := r.Output // the full result counts the warnings again
+	code, err := r.printBrief(ctx)
+	r.tool.Settle(code)
+	r.Output = before
+	return err
+}
+
+// printBrief prints the whole output of a command that has no time for more than its verdict, and
+// returns its exit code.
+func (r *report) printBrief(ctx context.Context) (code int, err error) {
 	brief := *r
 	brief.brief = true
 	if r.certificate.file != "" {
 		brief.certificate.err = errors.New("time limit exceeded")
 	}
-	before := r.Output // the full result counts the warnings again
 	if r.Output.Format >= cli.SARIF {
 		r.Show(r.warnings)
 	} else {
 		r.Raise(r.warnings)
 	}
-	err := brief.print(ctx)
+	err = brief.print(ctx)
+	code = r.Counted(r.code(ctx))
 	if r.Output.Format == cli.SARIF {
-		r.Log(&cli.Outcome{Code: r.Counted(r.code(ctx))})
+		r.Log(&cli.Outcome{Code: code})
 	}
-	r.tool.Settle(r.Counted(r.code(ctx)))
-	r.Output = before
-	return err
+	return code, err
 }
 
 // warnNotWritten warns that a flag's output was not written because of a timeout.

@@ -36,6 +36,7 @@ type Problem struct {
 	listing   *listing // see [Given]
 	listOnly  bool     // see [List]
 	fallsBack bool     // see [Verify]
+	observer  Observer // see [Observed]
 	// onlyViolations skips vacuity and claims.
 	onlyViolations bool
 	leastRounds    int // for which a run is followed before it counts as stuck; see [scheduler.misjudged]
@@ -83,9 +84,10 @@ type Options struct {
 	// Progress, if set, receives a description of the current step.
 	Progress func(string)
 
-	plan          plan // replaces the default; see [Options.searches]
-	prompt        bool // see [Prompt]
-	effortIfLarge int  // see [SamplingIfLarge]
+	plan          plan     // replaces the default; see [Options.searches]
+	prompt        bool     // see [Prompt]
+	effortIfLarge int      // see [SamplingIfLarge]
+	observer      Observer // see [WithObserver]
 }
 
 // Answer is the result for a problem.

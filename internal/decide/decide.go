@@ -13,8 +13,11 @@ import (
 // Decide finds a counterexample, proves that there is none, or certifies the given bounds or the
 // largest ones that it can. If the context ends, it returns the best answer so far.
 func Decide(ctx context.Context, p Problem, o Options) (*Answer, error) {
+	if p.observer != nil { // the copies of the problem belong to other searches
+		o.observer, p.observer = p.observer, nil
+	}
 	if o.effortIfLarge > 0 && p.isLarge(ctx) {
-		o = OnlyRuns(o.effortIfLarge)
+		o = WithObserver(OnlyRuns(o.effortIfLarge), o.observer)
 	}
 	o.Effort = min(cmp.Or(o.Effort, DefaultEffort), MaxEffort)
 	return decideWithin(ctx, p, o, workOf(o.Effort))
@@ -31,6 +34,7 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 		if err := c.conclude(counted, o); err != nil {
 			return nil, err
 		}
+		s.status.conclude(c.Verdict)
 		p.leastRounds = s.misjudged(counted, c.Verdict)
 		if p.leastRounds == 0 {
 			return c.answer(o.Effort), nil
@@ -46,7 +50,8 @@ func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
 	s.known.lacksProof(o.NoProof)
 	s.prover.recovery = o.Recovery
 	s.problem.Seed = cmp.Or(o.Seed, s.problem.Seed)
-	s.status.send = o.Progress
+	s.status.send, s.status.observer = o.Progress, o.observer
+	s.status.report()
 	s.deepening.setLastHorizon(o.Effort)
 	if o.Least != nil {
 		s.deepening.last = max(s.deepening.horizonOf(*o.Least), s.problem.reach+modestRounds)
@@ -60,14 +65,18 @@ func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
 	}
 	// The audit and the witnesses can add violations, so they come first. After resolve, each is a
 	// counterexample, has cleared, or keeps certified bounds from being a pass.
+	s.status.report()
 	s.audit(ctx)
+	s.status.report()
 	if s.plan.has(coverageSearch) {
 		s.replayGuidedRuns(ctx)
 	}
 	if s.plan.has(witnessSearch) && !s.deepening.atLast {
 		s.searchWitnesses(ctx)
 	}
+	s.status.report()
 	s.resolve(ctx)
+	s.status.report()
 }
 
 // starved reports whether the end of the effort has stopped a search that could give a better answer.

@@ -64,7 +64,7 @@ func (s *setup) drawsRuns() bool { return s.open() || s.fallsBack || SamplesPast
 
 // searchGiven runs the exact search under given bounds. It has no limit, unless a run finds a violation
 // first. It must then find its own before it is overdue.
-func searchGiven(turns context.Context, problem *setup, known *findings, overdue func() bool) {
+func searchGiven(turns context.Context, problem *setup, known *findings, status *status, overdue func() bool) {
 	var minimizing atomic.Bool
 	progress := func(e verify.Event) {
 		if e.Kind == verify.Answered || e.Kind == verify.Confirmed {
@@ -73,6 +73,7 @@ func searchGiven(turns context.Context, problem *setup, known *findings, overdue
 		if problem.Options.Progress != nil {
 			problem.Options.Progress(e)
 		}
+		status.observe(e)
 	}
 	ctx, cancel := until(turns, func() bool {
 		return overdue() && !minimizing.Load() && known.simulated != nil && problem.acceptsRuns()

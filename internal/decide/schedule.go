@@ -95,6 +95,7 @@ func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
 		end()
 	}
 	s.active[e.name] = false
+	s.status.report()
 	// The counterexample of a run stands once no exact search can offer a minimal one.
 	unrivaled := s.problem.open() && s.known.simulated != nil && !s.exactSearchesRun()
 	return s.known.decided() || unrivaled
@@ -131,7 +132,7 @@ func (s *scheduler) limitToRecovery(recovery RecoverySearch) {
 
 func (s *scheduler) searchGiven(ctx context.Context) {
 	overdue := func() bool { return s.budget.given > s.budget.effort }
-	searchGiven(ctx, s.problem, s.known, overdue)
+	searchGiven(ctx, s.problem, s.known, s.status, overdue)
 }
 
 func (s *scheduler) deepen(ctx context.Context) { s.deepening.run(ctx, s.forecast(s.deepeningShare)) }

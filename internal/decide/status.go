@@ -8,14 +8,30 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
+	"molly/verify"
 )
 
-// status is the state of [Options.Progress].
+// status is the state of [Options.Progress], and of the [Observer].
 type status struct {
 	known   *findings
 	send    func(string) // may be nil
 	step    string
 	percent int // of the work that the turns may take
+
+	observer Observer // may be nil
+	given    givenProgress
+	final    *verify.Verdict // the counterexample of the answer, once there is one
+}
+
+// unheard reports whether nothing receives the status.
+func (s *status) unheard() bool { return s.send == nil && s.observer == nil }
+
+// conclude reports the verdict of the answer if it is a counterexample, which has been minimized.
+func (s *status) conclude(v *verify.Verdict) {
+	if v != nil && v.Kind == verify.Counterexample {
+		s.final = v
+	}
+	s.report()
 }
 
 // announce reports a new step.
@@ -26,7 +42,7 @@ func (s *status) announce(step string) {
 
 func (s *status) announceBounds(spec failure.Spec) {
 	switch {
-	case s.send == nil:
+	case s.unheard():
 	case s.known.found != nil:
 		s.announce("minimizing it")
 	case !s.known.seeksRecovery():
@@ -36,7 +52,7 @@ func (s *status) announceBounds(spec failure.Spec) {
 
 // publishingShare returns a context whose work updates the share of the effort that is reported.
 func (s *status) publishingShare(ctx context.Context, b *budget) context.Context {
-	if s.send == nil {
+	if s.unheard() {
 		return ctx
 	}
 	return meter.With(ctx, func(work meter.Work) {
@@ -52,6 +68,7 @@ func (s *status) publishingShare(ctx context.Context, b *budget) context.Context
 
 // publish sends the clauses of the status, most important first. A narrow display omits the last ones.
 func (s *status) publish() {
+	s.report()
 	if s.send == nil {
 		return
 	}

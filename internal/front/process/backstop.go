@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"molly/internal/base/memlimit"
@@ -23,6 +24,8 @@ type Backstop struct {
 	settled bool   // the command has a result that a resource limit cannot revoke
 	text    []byte // the unwritten part of that result
 	code    int
+	// provisional renders the result of a command that has not settled one. It may be nil.
+	provisional func(cause error) (text []byte, code int)
 	// unfinished removes incomplete output from the disk. It may be nil.
 	unfinished func()
 }
@@ -73,6 +76,16 @@ func (b *Backstop) Settle(text []byte, code int) {
 	b.lock.Lock()
 	defer b.lock.Unlock()
 	b.settled, b.text, b.code = true, text, code
+	b.provisional = nil
+}
+
+// Provisionally is like [Backstop.Settle] for the best result so far, which is no pass. It is cheap,
+// because render is called only if the command becomes overdue, with the cause. The command is then
+// still running, so render must not read state that the command changes.
+func (b *Backstop) Provisionally(render func(cause error) (text []byte, code int)) {
+	b.lock.Lock()
+	defer b.lock.Unlock()
+	b.settled, b.text, b.provisional = false, nil, render
 }
 
 // Unfinished registers a function that removes incomplete output. Pass nil once the output is
@@ -87,31 +100,57 @@ func (b *Backstop) Unfinished(remove func()) {
 func (b *Backstop) Write(write func() error) error {
 	b.lock.Lock() // held even if the write blocks forever
 	defer b.lock.Unlock()
-	b.text = nil
+	b.text, b.provisional = nil, nil
 	return write()
 }
 
-// Abandon removes incomplete output and writes the settled result while the command is still
-// running. It returns that result's exit code. settled is false if there is no result, or after an
-// interrupt.
+// Abandon removes incomplete output and writes the settled or provisional result while the command
+// is still running. It returns that result's exit code. settled is false if there is no result, or
+// after an interrupt.
 func (b *Backstop) Abandon(stdout io.Writer) (code int, settled bool) {
-	if !b.lock.TryLock() { // the result is being written, and the write is blocked
+	if !soon(b.lock.TryLock) { // the result is being written, and the write is blocked
 		return 0, false
 	}
 	if b.unfinished != nil {
 		b.unfinished()
 	}
-	if !b.settled {
+	text, code, known := b.result(b.cause)
+	if !known {
 		return 0, false
 	}
-	written := make(chan struct{})
+	var written atomic.Bool
 	go func() {
-		_, _ = stdout.Write(b.text) // the process is about to exit, so the error cannot be reported
-		close(written)
+		_, _ = stdout.Write(text) // the process is about to exit, so the error cannot be reported
+		written.Store(true)
 	}()
-	select {
-	case <-written:
-	case <-time.After(Echo):
+	soon(written.Load)
+	return code, !errors.Is(b.cause, context.Canceled)
+}
+
+// Result returns what [Backstop.Abandon] would write after some cause, and its exit code. known is
+// false if the command has no result.
+func (b *Backstop) Result(cause error) (text []byte, code int, known bool) {
+	b.lock.Lock()
+	defer b.lock.Unlock()
+	return b.result(cause)
+}
+
+func (b *Backstop) result(cause error) (text []byte, code int, known bool) {
+	if b.provisional == nil {
+		return b.text, b.code, b.settled
 	}
-	return b.code, !errors.Is(b.cause, context.Canceled)
+	text, code = b.provisional(cause)
+	return text, code, true
+}
+
+// soon reports whether a condition holds within about [Echo]. It counts short sleeps instead of
+// reading the clock, so it waits longer if the machine is too busy to run the goroutine that it awaits.
+func soon(holds func() bool) bool {
+	for range Echo / time.Millisecond {
+		if holds() {
+			return true
+		}
+		time.Sleep(time.Millisecond)
+	}
+	return holds()
 }

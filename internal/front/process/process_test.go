@@ -117,6 +117,22 @@ func TestAbandon(t *testing.T) {
 		if code, settled := abandoned(timedOut, stuck(t.Context().Done()), settle); code != 7 || !settled {
 			t.Errorf("Abandon with blocked output = %d, %v; want 7, true", code, settled)
 		}
+		out.Reset()
+		guess := func(b *Backstop) {
+			b.Provisionally(func(cause error) ([]byte, int) { return []byte(cause.Error()), 3 })
+		}
+		if code, settled := abandoned(timedOut, &out, guess); code != 3 || !settled || out.String() != timedOut.Err().Error() {
+			t.Errorf("Abandon with a provisional result = %d, %v and printed %q", code, settled, out.String())
+		}
+		out.Reset()
+		if code, _ := abandoned(timedOut, &out, func(b *Backstop) { guess(b); settle(b) }); code != 7 {
+			t.Errorf("Abandon = %d; want the settled result instead of the provisional one", code)
+		}
+		out.Reset()
+		abandoned(timedOut, &out, func(b *Backstop) { guess(b); _ = b.Write(func() error { return nil }) })
+		if out.Len() > 0 {
+			t.Errorf("Abandon printed %q after the final result", out.String())
+		}
 		writing := make(chan struct{})
 		if _, settled := abandoned(timedOut, &out, func(b *Backstop) {
 			settle(b)

@@ -61,6 +61,8 @@ type Attempt struct {
 	Question *molly.Question // has the bounds of the counterexample, once there is one
 	Warnings dedalus.Diagnostics
 	Proof    text.Proof
+	// Refuted, if set, receives a result with a counterexample as soon as the prover returns it.
+	Refuted func(prove.Result)
 }
 
 // Run searches for a proof or a counterexample. If a resource limit is exceeded, the result has the
@@ -72,6 +74,9 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 	}
 	o.Eventually = true
 	result, err := decide.Prove(ctx, p, o)
+	if result.Verdict == prove.Counterexample && a.Refuted != nil {
+		a.Refuted(*result)
+	}
 	if w := result.Witness; w != nil {
 		q, err := a.Question.UnderForRun(ctx, w.Spec, w.Scenario...)
 		if err != nil {

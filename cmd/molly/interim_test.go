@@ -1,0 +1,106 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"molly/internal/base/meter"
+	"molly/internal/dev/tier"
+	"molly/internal/front/process"
+)
+
+// abandonment is the output and the exit code of a command that the backstop ends.
+type abandonment struct {
+	text string
+	code int
+}
+
+// abandonments runs a command, and returns the distinct results that the backstop would have
+// printed at growing amounts of work, as long as the command had printed nothing itself.
+func abandonments(t *testing.T, command string) (list []abandonment) {
+	t.Helper()
+	var stdout bytes.Buffer
+	tool := newTool(process.New("molly", nil, &stdout, io.Discard))
+	var done, next meter.Work
+	ctx := meter.With(t.Context(), func(work meter.Work) {
+		done += work
+		if done < next || stdout.Len() > 0 {
+			return
+		}
+		next = done + done/16
+		text, code, known := tool.Backstop.Result(context.DeadlineExceeded)
+		if a := (abandonment{string(text), code}); known && !slices.Contains(list, a) {
+			list = append(list, a)
+		}
+	})
+	tool.Supervise(ctx, func(context.Context) int {
+		return tool.Execute(tool.rootCommand(), strings.Fields(command), classify)
+	}, tool.Abandon)
+	return list
+}
+
+// At any moment of a search, the backstop has a complete result that is no pass. It keeps a
+// counterexample from the moment at which a search has one.
+func TestBackstopPrintsWhatIsKnown(t *testing.T) {
+	for command, want := range map[string]string{
+		"verify delivery/simple":                                       "counterexample: ",
+		"verify delivery/simple --json":                                `"verdict":"counterexample"`,
+		"verify delivery/simple --format sarif":                        `"results"`,
+		"verify delivery/simple --all --json":                          `"listed":1`,
+		"verify delivery/ack --eot 5 --look-further=no":                "unknown: ",
+		"verify testdata/interim/lost.ded":                             "counterexample: ",
+		"verify testdata/interim/lost.ded --json":                      `"verdict":"counterexample"`,
+		"verify testdata/interim/counter.ded --effort 1":               "inconclusive: ",
+		"verify testdata/interim/counter.ded --effort 1 --format json": `"result":"certified"`,
+		"prove delivery/ack":                                           "unknown: ",
+		"prove delivery/simple --json":                                 `"verdict":"counterexample"`,
+	} {
+		t.Run(command, func(t *testing.T) { checkAbandonments(t, command, want) })
+	}
+}
+
+// These counterexamples come from a proof attempt or a guided run, long before they are printed.
+func TestBackstopKeepsCounterexampleOfLargeSpec(t *testing.T) {
+	tier.Second(t, "solves large problems")
+	checkAbandonments(t, "verify consensus/vr -D EagerTransfer=1", "counterexample: ")
+	checkAbandonments(t, "verify consensus/multi-paxos -D AcceptWithoutPromise=1 --json", `"violated":[[`)
+}
+
+// checkAbandonments checks the results of a command. One must begin with want or, as JSON, contain it.
+func checkAbandonments(t *testing.T, command, want string) {
+	t.Helper()
+	list := abandonments(t, command)
+	refuted, wanted := false, false
+	for _, a := range list {
+		var compact bytes.Buffer
+		if strings.Contains(command, "json") || strings.Contains(command, "sarif") {
+			compact = compacted(t, a.text)
+		}
+		wanted = wanted || strings.HasPrefix(a.text, want) || strings.Contains(compact.String(), want)
+		refuted = refuted || a.code == exitCounterexample
+		if (refuted && a.code != exitCounterexample) || (!refuted && a.code != exitInconclusive) {
+			t.Errorf("the code is %d, after a counterexample: %v\n%s", a.code, refuted, a.text)
+		}
+	}
+	if !wanted {
+		t.Errorf("none of the %d results has %q", len(list), want)
+	}
+}
+
+// compacted returns a sequence of JSON documents without white space.
+func compacted(t *testing.T, text string) (all bytes.Buffer) {
+	t.Helper()
+	for documents := json.NewDecoder(strings.NewReader(text)); documents.More(); {
+		var document json.RawMessage
+		if err := documents.Decode(&document); err != nil {
+			t.Fatalf("%v in %s", err, text)
+		}
+		_ = json.Compact(&all, document) // it is valid
+	}
+	return all
+}
