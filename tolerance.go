@@ -11,8 +11,8 @@ import (
 
 // The options and results of [Program.Tolerance].
 type (
-	// ToleranceOptions has the fields RowTime, the time after which a row is undecided; Effort, a
-	// factor for the work of each row; and Progress, a callback.
+	// ToleranceOptions has the fields RowTime, the time after which a row is undecided (by default,
+	// only its work is limited); Effort, a factor for the work of each row; and Progress, a callback.
 	ToleranceOptions = tolerance.Options
 	// Tolerance is a table with one row per assumption. Its method Row finds a row by name.
 	Tolerance = tolerance.Result

@@ -107,18 +107,29 @@ func add[In any](s *sdk.Server, w *worker, name, title, description string, time
 		if err != nil {
 			return nil, nil, errors.New(shortened(userError(err).Error(), ""))
 		}
-		return a.result(ctx, name), nil, nil
+		encoding, cancel := withGrace(limited)
+		defer cancel()
+		return a.result(encoding, name), nil, nil
 	})
 }
 
 // grace is how long a call may continue past a limit to produce a partial result.
 const grace = 2 * time.Second
 
+// withGrace returns a context that ends a grace period after ctx, or after this call if that is later.
+func withGrace(ctx context.Context) (context.Context, context.CancelFunc) {
+	late, cancel := context.WithCancelCause(context.Background())
+	stop := context.AfterFunc(ctx, func() { time.AfterFunc(grace, func() { cancel(context.Cause(ctx)) }) })
+	return late, func() {
+		stop()
+		cancel(nil)
+	}
+}
+
 // runWithGrace returns soon after ctx ends, even if work is in a step that cannot be interrupted.
 func runWithGrace(ctx context.Context, work func() (answer, error)) (answer, error) {
-	overdue, cancel := context.WithCancel(context.Background())
+	overdue, cancel := withGrace(ctx)
 	defer cancel()
-	defer context.AfterFunc(ctx, func() { time.AfterFunc(grace, cancel) })()
 	var a answer
 	err, abandoned := within.Context(overdue, func() (err error) {
 		a, err = work()

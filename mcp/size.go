@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
-	"time"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
@@ -18,9 +17,6 @@ const maxResultSize = 200_000
 
 // noteSize is the part of maxResultSize that is reserved for the notes on a result's size.
 const noteSize = 1000
-
-// encodeTimeout limits the time to encode a result as JSON.
-const encodeTimeout = 2 * time.Second
 
 // result converts the answer of a tool to its result. The size limit never makes that an error: it
 // shortens the text and omits the JSON, each with a note. JSON is not shortened, because a part of
@@ -44,8 +40,6 @@ func (a answer) result(ctx context.Context, tool string) *sdk.CallToolResult {
 
 // encode returns a document as JSON, or why a result cannot hold it.
 func encode(ctx context.Context, document any) (json.RawMessage, error) {
-	ctx, cancel := context.WithTimeout(ctx, encodeTimeout)
-	defer cancel()
 	var b strings.Builder
 	if err := wire.EncodeUntil(ctx, &b, document); err != nil {
 		return nil, fmt.Errorf("encoding it failed: %w", err)

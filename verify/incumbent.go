@@ -12,14 +12,17 @@ import (
 	"molly/internal/base/meter"
 )
 
-// Time allowed to shrink and confirm the best counterexample so far after a limit ends the search.
+// Time allowed to shrink and confirm the best counterexample so far after a timeout or an interrupt.
 const (
 	shrinkGrace  = 150 * time.Millisecond
 	confirmGrace = 5 * time.Second
 )
 
-// shrinkGates replaces shrinkGrace under a work limit: the number of gates that may be evaluated.
-const shrinkGates = 10_000_000
+// The number of gates that may be evaluated instead, so that the result does not depend on the clock.
+const (
+	shrinkGates         = 10_000_000       // under a work limit
+	shrinkGatesIfTooBig = 30 * shrinkGates // after a size limit, which leaves the user's time
+)
 
 // incumbent is the smallest counterexample that a solver has found so far.
 type incumbent struct {
@@ -100,8 +103,9 @@ func (s *search) salvage() error {
 	ctx := context.WithoutCancel(s.ctx)
 	if !meter.Limited(ctx) {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, confirmGrace)
+		ctx, cancel = context.WithCancel(ctx)
 		defer cancel()
+		defer context.AfterFunc(s.ctx, func() { time.AfterFunc(confirmGrace, cancel) })()
 	}
 	err := s.report(ctx, sc)
 	s.verdict.Salvaged = err == nil
@@ -110,18 +114,19 @@ func (s *search) salvage() error {
 
 // shrinkingGrace returns a function that reports whether salvage may evaluate one more scenario.
 func (s *search) shrinkingGrace() func() bool {
-	if meter.Limited(s.ctx) { // the result must not depend on the clock
-		gates := shrinkGates
-		return func() bool {
-			gates -= s.incumbent.circuit.Len()
-			return gates > 0
-		}
+	limited := meter.Limited(s.ctx)
+	if !limited && s.ctx.Err() != nil {
+		deadline := time.Now().Add(shrinkGrace)
+		return func() bool { return time.Now().Before(deadline) }
 	}
-	deadline := time.Now().Add(confirmGrace) // a size limit should give a repeatable result
-	if s.ctx.Err() != nil {
-		deadline = time.Now().Add(shrinkGrace)
+	gates := shrinkGatesIfTooBig
+	if limited {
+		gates = shrinkGates
 	}
-	return func() bool { return time.Now().Before(deadline) }
+	return func() bool {
+		gates -= s.incumbent.circuit.Len()
+		return gates > 0 && (limited || s.ctx.Err() == nil)
+	}
 }
 
 // report confirms a counterexample by a concrete run and adds it to the verdict.

@@ -69,6 +69,8 @@ var inputLimits = [][5]string{
 	{"", "file size for features other than diagnostics", "lsp/workspace.go", "maxIndexed", "B"},
 	{"", "files indexed per workspace folder", "lsp/workspace.go", "maxFiles"},
 	{"", "background verification time", "lsp/verifier.go", "verifyTimeout / time.Second", "s"},
+	{"", "time of the failure-free run for a hover", "lsp/firing.go", "hoverTimeout / time.Second", "s"},
+	{"Playground", "time of the checks that run while you edit", "playground/engine/lint.go", "lintTimeout / time.Second", "s"},
 	{"MCP server", "message size", "mcp/stream.go", "maxMessage", "B"},
 	{"", "result size, for text and JSON each (a larger text is shortened, and larger JSON is omitted)", "mcp/size.go", "maxResultSize", "B"},
 }

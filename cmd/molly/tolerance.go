@@ -52,7 +52,8 @@ func (t *tool) toleranceCommand() *cobra.Command {
 	f.register(c)
 	flags := c.Flags()
 	flags.StringSliceVar(&f.require, "require", nil, "fail unless these `ROWS` hold, such as crashes=1,async (repeatable)")
-	flags.DurationVar(&f.how.RowTime, "timeout-each", tolerance.DefaultRowTime, "leave a row undecided after this `time` (0: no limit)")
+	flags.DurationVar(&f.how.RowTime, "timeout-each", 0,
+		"leave a row undecided after this `time` (0: no limit), instead of after the work that --effort allows")
 	flags.IntVar(&f.how.Effort, "effort", 1, "let the searches of each row take `N` times the default work")
 	formats := []string{"text", "json", "markdown", "latex"}
 	flagvalue.Among(c, &f.format, "format", "output format", formats, formats...)
@@ -81,7 +82,9 @@ func (f *toleranceFlags) validate(c *cobra.Command, files []string) error {
 	if f.format != "json" {
 		f.recovery = recoveryFor(c)
 	}
-	f.how.RowTime = cmp.Or(f.how.RowTime, -1)
+	if c.Flags().Changed("timeout-each") {
+		f.how.RowTime = cmp.Or(f.how.RowTime, -1)
+	}
 	return cmp.Or(checkBounds(c), f.page.validate())
 }
 

@@ -18,16 +18,20 @@ import (
 	"molly/verify"
 )
 
-// DefaultRowTime is the default of Options.RowTime.
-const DefaultRowTime = 30 * time.Second
+// rowWork is the work after which a row is undecided, for each unit of Options.Effort, unless
+// Options.RowTime is set. The bounds that a row must cover can be too large for any effort.
+const rowWork = 30 * meter.Second
+
+// errRowWork differs from [meter.ErrExhausted], with which a search ends normally.
+var errRowWork = errors.New("the row used up its work; raise --effort")
 
 // ErrNoInvariant is the error for a program that has nothing to check.
 var ErrNoInvariant = errors.New("the program has no invariant")
 
 // Options configure the analysis.
 type Options struct {
-	// RowTime is the time after which a row is undecided. 0 means DefaultRowTime, and a negative
-	// value means no limit.
+	// RowTime is the time after which a row is undecided. 0 means a limit on its work instead, of 30
+	// units for each unit of Effort. A negative value means no limit.
 	RowTime time.Duration
 	// Effort multiplies the work that the searches of a row may take. 0 means 1. A row whose proof needs
 	// more is certified instead of proved.
@@ -40,6 +44,7 @@ type Options struct {
 	recovery    decide.RecoverySearch // see [WithRecovery]
 	onBreak     func(*Row)            // see [OnBreak]
 	slowOwnWork meter.Work            // replaces the constant in tests
+	rowWork     meter.Work            // likewise
 }
 
 // After returns options that reuse the pass with which the bounds of the own model were chosen,
@@ -118,10 +123,14 @@ func (a *analysis) checkRows(ctx context.Context) {
 	a.announce(a.Row(CombinedRow))
 }
 
-// budget limits a context to the time of one row.
+// budget limits a context to the time or the work of one row.
 func (a *analysis) budget(ctx context.Context) (context.Context, context.CancelFunc) {
+	if a.RowTime == 0 {
+		work := cmp.Or(a.rowWork, rowWork) * meter.Work(max(a.Effort, 1))
+		return meter.WithLimitCause(ctx, work, errRowWork)
+	}
 	ctx, cancel := context.WithCancelCause(ctx)
-	limit := cmp.Or(a.RowTime, DefaultRowTime)
+	limit := a.RowTime
 	if limit < 0 {
 		return ctx, func() { cancel(nil) }
 	}

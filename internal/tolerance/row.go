@@ -29,7 +29,7 @@ func (a *analysis) checkRow(ctx context.Context, row *Row, others neighbors) {
 	})
 }
 
-// runRow runs a task on a row within the time limit, and then updates its verdict.
+// runRow runs a task on a row within the limit of a row, and then updates its verdict.
 func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Context) error) {
 	a.pool.run(row.Name, func() error {
 		ctx, cancel := a.budget(ctx)

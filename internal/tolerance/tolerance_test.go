@@ -16,6 +16,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
@@ -325,6 +326,24 @@ func TestLimitsLeaveRowsUndecided(t *testing.T) {
 		r, err := Analyze(workclock.Context(t), p, o, Options{RowTime: time.Nanosecond})
 		if err != nil || r.Describe(r.Own()) != want || r.Unmet(r.Own()) == "" {
 			t.Errorf("Analyze with a row time of 1ns = %q, %v; want %q", r.Describe(r.Own()), err, want)
+		}
+	})
+}
+
+// Without a time limit, a row ends after the same work on every machine.
+func TestRowsAreLimitedByWork(t *testing.T) {
+	p, o := load(t, "agreement/raft")
+	const want = "undecided: the row used up its work; raise --effort"
+	r, err := Analyze(t.Context(), p, o, Options{rowWork: 1})
+	if err != nil || r.Describe(r.Own()) != want || r.Unmet(r.Own()) == "" {
+		t.Errorf("Analyze with little work = %q, %v; want %q", r.Describe(r.Own()), err, want)
+	}
+	p, o = load(t, "delivery/simple")
+	synctest.Test(t, func(t *testing.T) {
+		slowly := meter.With(workclock.Context(t), func(meter.Work) { time.Sleep(time.Hour) })
+		r, err := Analyze(slowly, p, o, Options{})
+		if err != nil || r.Own().Verdict != Breaks {
+			t.Errorf("Analyze on a slow machine = %q, %v; want a break", r.Describe(r.Own()), err)
 		}
 	})
 }

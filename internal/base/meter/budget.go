@@ -17,6 +17,11 @@ func WithLimit(parent context.Context, limit Work) (context.Context, context.Can
 	return NewBudget(limit).Limit(parent)
 }
 
+// WithLimitCause is [WithLimit] with another cause than [ErrExhausted].
+func WithLimitCause(parent context.Context, limit Work, cause error) (context.Context, context.CancelFunc) {
+	return NewBudget(limit).limit(parent, cause)
+}
+
 // Budget is a limit that several tasks of [Interleave] can share.
 type Budget struct{ left atomic.Int64 }
 
@@ -35,12 +40,16 @@ func (b *Budget) Left() Work { return max(b.left.Load(), 0) }
 
 // Limit is [WithLimit] for the work that is left of the budget.
 func (b *Budget) Limit(parent context.Context) (context.Context, context.CancelFunc) {
+	return b.limit(parent, ErrExhausted)
+}
+
+func (b *Budget) limit(parent context.Context, cause error) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(context.WithValue(parent, limitKey{}, true))
 	count := func(work Work) {
 		b.left.Add(-work)
 		Charge(parent, work) // other tasks can spend the budget meanwhile
 		if b.left.Load() < 0 {
-			cancel(ErrExhausted)
+			cancel(cause)
 		}
 	}
 	return With(ctx, count), func() { cancel(nil) }
