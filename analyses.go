@@ -293,8 +293,8 @@ func (q *Question) Souffle(ctx context.Context, sc Scenario) (string, error) {
 }
 
 // Prove decides the program's invariant for every EOT and EFF, ignoring those bounds in o. Of the
-// parameter how, it uses Settle, Caps, MaxValues, Progress and the bounds for a bounded search,
-// which default to those of the directive. It fails like [Program.Question] and [prove.Prove].
+// parameter how, it uses Settle, Caps, MaxValues, SearchLonger, Progress and the bounds for a bounded
+// search, which default to those of the directive. It fails like [Program.Question] and [prove.Prove].
 //
 // To minimize and explain a counterexample, verify a Question under the result's Witness.Spec.
 func (p *Program) Prove(ctx context.Context, o Options, how prove.Options) (*prove.Result, error) {

@@ -71,6 +71,7 @@ func proveTool(ctx context.Context, tell *progress, in proveInput) (answer, erro
 		return answer{}, err
 	}
 	o = proving.Options(q, o)
+	o.SearchLonger = true // every call has a timeout
 	o.Progress = tell.proof
 	a := &proving.Attempt{Question: q, Warnings: proving.Warnings(q, in.unusedBounds())}
 	search := func(ctx context.Context, o verify.Options) (*verify.Verdict, error) {

@@ -137,6 +137,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	ctx := t.trace.Attach(c.Context())
 	end := f.unbounded.showProgress(t)
 	f.unbounded.PreferClauses = f.showProof
+	f.unbounded.SearchLonger = c.Flags().Changed("timeout")
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
 	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings}
 	f.reportInterim(e, a)

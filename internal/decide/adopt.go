@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"molly/datalog"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -56,7 +57,7 @@ func (f *findings) adopt(ctx context.Context, w *prove.Witness, by verify.Strate
 	p := f.problem
 	seen, err := f.replayOther(ctx, w, by)
 	if err != nil {
-		f.noProof = DescribeLimit(err)
+		f.noProof = obstacle.OfLimit(err)
 		return false
 	}
 	if seen == nil {
@@ -77,7 +78,7 @@ func (f *findings) adopt(ctx context.Context, w *prove.Witness, by verify.Strate
 	case !p.OpenEOT:
 		f.excludedByBound(w)
 	default:
-		f.noProof = postponedText
+		f.noProof = obstacle.Postponed.New()
 		f.refuted = true
 	}
 	return false
@@ -121,5 +122,5 @@ func (f *findings) replayOther(ctx context.Context, w *prove.Witness, by verify.
 
 func (f *findings) excludedByBound(w *prove.Witness) {
 	f.beyond = w
-	f.noProof = "the invariant is violated beyond the given bound"
+	f.noProof = obstacle.ViolationBeyond.New()
 }

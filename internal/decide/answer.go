@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/spec/obligation"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -146,9 +147,9 @@ type Answer struct {
 	graded      evidence
 	recoveryCut bool // see RecoveryUnfinished
 	coverage    Coverage
-	onlySampled bool   // see SkippedDeepening
-	noLemmas    string // see NoLemmas
-	noRanks     string
+	onlySampled bool               // see SkippedDeepening
+	obstacles   obstacle.Set       // to a proof; NoProof and NoSteps word two of them
+	stop        *obstacle.Obstacle // the one that the reason of an unknown verdict words, or nil
 	growing     []string
 	fragile     *prove.Witness // see Fragile
 	runs        failure.Spec   // see RunBounds
@@ -167,24 +168,8 @@ func ByLemmas(r *prove.Result) bool {
 	return r != nil && r.Invariant != nil && r.Invariant.Abstraction != nil
 }
 
-// NoLemmas returns [WhyNoLemmas] for an answer without a proof.
-func NoLemmas(a *Answer) string { return a.noLemmas }
-
-// NoRanks returns [prove.Result.NoRanks] for an answer without a proof.
-func NoRanks(a *Answer) string { return a.noRanks }
-
 // Growing returns [prove.Result.Growing] for an answer without a proof.
 func Growing(a *Answer) []string { return a.growing }
-
-// WhyNoLemmas returns why the search for lemmas has given up, unless a growing counter or a
-// violation under more faults already explains that.
-func WhyNoLemmas(r *prove.Result) string {
-	grows := r.Growing != nil && r.Cap != prove.InFlight
-	if r.Verdict != prove.Unknown || grows || r.Fragile != nil {
-		return ""
-	}
-	return r.NoLemmas
-}
 
 // Fragile returns a violation under more faults, or nil if the answer is nil or a counterexample.
 func Fragile(a *Answer) *prove.Witness {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"molly/internal/base/meter"
+	"molly/internal/spec/obstacle"
 	"molly/verify/prove"
 )
 
@@ -47,7 +48,7 @@ func decideWithin(ctx context.Context, p Problem, o Options, work meter.Work) (*
 
 // decide runs the searches, and checks their findings.
 func (s *scheduler) decide(ctx context.Context, o Options, work meter.Work) {
-	s.known.lacksProof(o.NoProof)
+	s.known.lacksProof(obstacle.OrStated(nil, o.NoProof))
 	s.prover.recovery = o.Recovery
 	s.problem.Seed = cmp.Or(o.Seed, s.problem.Seed)
 	s.status.send, s.status.observer = o.Progress, o.observer
@@ -95,9 +96,11 @@ func (c *conclusion) answer(effort int) *Answer {
 	a.Asked, a.Effort, a.Settled = c.problem.asked, effort, c.problem.settled
 	a.Limit, a.Beyond = known.limit, known.beyond
 	a.Repeats, a.Loops = known.repeats, known.loops
-	a.noLemmas, a.fragile = WhyNoLemmas(attempt), attempt.Fragile
+	a.fragile = attempt.Fragile
 	if known.found == nil && known.proof == nil {
-		a.NoProof, a.NoSteps, a.noRanks = known.noProof, attempt.NoSteps, attempt.NoRanks
+		a.obstacles = ObstaclesOf(attempt)
+		a.obstacles.Proof = known.noProof
+		a.NoProof, a.NoSteps = obstacle.Text(known.noProof), attempt.NoSteps
 		a.Cap, a.SuggestedCap, a.growing = attempt.Cap, attempt.SuggestedCap, attempt.Growing
 	}
 	switch {

@@ -10,6 +10,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/spec/obligation"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 )
 
@@ -32,7 +33,7 @@ const (
 
 var (
 	errEndsEarly = errors.New("the run ends before the protocol recovers; raise --eot, or leave it out")
-	errPostponed = errors.New(postponedText)
+	errPostponed = obstacle.Postponed.New()
 )
 
 // deepening is iterative deepening: a sequence of exact searches under growing bounds. Its depth is the

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 )
 
@@ -36,17 +36,7 @@ func AfterRecovery(a *Answer) string {
 }
 
 // DescribeLimit phrases an error that ended a search.
-func DescribeLimit(err error) string {
-	switch {
-	case errors.Is(err, meter.ErrExhausted):
-		return "the effort was used up"
-	case errors.Is(err, context.DeadlineExceeded):
-		return "timed out"
-	case errors.Is(err, context.Canceled):
-		return "interrupted"
-	}
-	return err.Error()
-}
+func DescribeLimit(err error) string { return obstacle.OfLimit(err).Error() }
 
 // Remedy advises how to get past the limit that has ended a search with some effort.
 func Remedy(limit error, effort int) string {

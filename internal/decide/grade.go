@@ -8,6 +8,7 @@ import (
 	"molly/failure"
 	"molly/internal/spec/admissible"
 	"molly/internal/spec/clock"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -68,9 +69,6 @@ const (
 	Postponed
 	otherShortfall
 )
-
-const postponedText = "late inputs or choices can always postpone recovery until the run ends; " +
-	"give may clauses a last time, or declare the waiting relation transient"
 
 // reason is a shortfall with its description, the value of [verify.Verdict.Insufficient].
 type reason struct {
@@ -146,7 +144,7 @@ func shortcoming(p Problem, e evidence) reason {
 	case e.interrupted != nil:
 		return because("the search ended early: %s", DescribeLimit(e.interrupted))
 	case e.refuted:
-		return reason{Postponed, postponedText}
+		return reason{Postponed, obstacle.Postponed.New().Error()}
 	case e.exempts:
 		return because("with this EFF, transient applies only to the tuples of time 1; leave out eff")
 	case !exercises(v) && !v.ClaimsFail():

@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/within"
 	"molly/internal/spec/admissible"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -67,7 +68,8 @@ func (i *Interim) Answer(ctx context.Context, limit error) *Answer {
 	a := i.known
 	a.Verdict, a.Limit = new(*a.Verdict), limit
 	a.graded.interrupted = limit
-	a.NoProof = cmp.Or(a.NoProof, DescribeLimit(limit))
+	a.obstacles.Proof = cmp.Or(a.obstacles.Proof, obstacle.OfLimit(limit))
+	a.NoProof = a.obstacles.Proof.Error()
 	if i.run != nil {
 		i.addRun(ctx, &a)
 	}
@@ -76,9 +78,10 @@ func (i *Interim) Answer(ctx context.Context, limit error) *Answer {
 		v.Insufficient = "the search ended early: " + DescribeLimit(limit)
 	} else {
 		v.Complete, v.Reason = false, DescribeLimit(limit)+v.Reason
+		a.stop = obstacle.OfLimit(limit)
 	}
 	if v.Kind == verify.Counterexample {
-		a.NoProof, a.Safe, a.coverage = "", nil, Coverage{}
+		a.NoProof, a.obstacles, a.Safe, a.coverage = "", obstacle.Set{}, nil, Coverage{}
 		v.Salvaged = i.Reported == 0
 	}
 	if v.Combinations == nil {
@@ -205,7 +208,7 @@ func (s *status) interim() *Interim {
 	if problem.open() {
 		a.coverage.Results = known.interimResults()
 		a.coverage.Scope, a.coverage.Recovery = known.scope, known.recoveryScope
-		a.NoProof = known.unfinishedProof()
+		a.obstacles.Proof = known.unfinishedProof()
 	}
 	if a.Verdict.Kind == verify.Unknown && a.Simulated.Runs > 0 {
 		a.Verdict.Simulated = new(a.Simulated)
@@ -242,12 +245,12 @@ func (f *findings) interimResults() (list []Result) {
 }
 
 // unfinishedProof describes a proof that cannot be presented yet, or else why there is none.
-func (f *findings) unfinishedProof() string {
+func (f *findings) unfinishedProof() *obstacle.Obstacle {
 	switch {
 	case f.proof != nil || f.recovers:
-		return "a proof was found, but the search was stopped before it was checked"
+		return obstacle.UncheckedProof.New()
 	case f.safeSoFar && f.safe == nil:
-		return "a proof of the never invariants was found, but the search was stopped before it was checked"
+		return obstacle.UncheckedSafety.New()
 	}
 	return f.noProof
 }

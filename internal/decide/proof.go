@@ -8,6 +8,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/random"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -41,11 +42,11 @@ func (s *prover) run(ctx context.Context) {
 	case lacksRecovery(r) && s.known.simulated != nil && s.known.simulated.certain(): // see [findings.confirm]
 	case ctx.Err() != nil && r.Verdict != prove.Proved:
 	case r.Verdict == prove.Proved && !p.OpenEOT && p.Spec.EOT-r.Recovery < max(p.first.EFF, 1):
-		s.known.lacksProof("the proof covers only runs that are longer than the given EOT")
+		s.known.lacksProof(obstacle.BeyondEOT.New())
 	case r.Verdict == prove.Proved:
 		s.known.offerProof(ctx, r)
 	default:
-		s.known.lacksProof(r.Reason)
+		s.known.lacksProof(obstacle.SetOf(r.Obstacle).Proof)
 		worktrace.Report(ctx, worktrace.GaveUp)
 	}
 }
@@ -86,7 +87,7 @@ func (f *findings) proveSafe(names []string) {
 // offerProof records a proof, which counts once its claims have witnesses within a given bound.
 func (f *findings) offerProof(ctx context.Context, r *prove.Result) {
 	f.unwitnessed = r
-	f.noProof = "the invariants hold, but a claim was reached only beyond the given bound"
+	f.noProof = obstacle.ClaimBeyond.New()
 	f.witnessClaims(ctx)
 }
 

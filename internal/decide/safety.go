@@ -6,6 +6,7 @@ import (
 	"molly/datalog"
 	"molly/internal/base/worktrace"
 	"molly/internal/spec/implies"
+	"molly/internal/spec/obstacle"
 	"molly/verify/prove"
 )
 
@@ -48,7 +49,7 @@ func (s *setup) mixed() bool {
 // proveSafety attempts a proof of only the never invariants.
 func proveSafety(ctx context.Context, problem *setup, known *findings) {
 	// If values grow in the abstract system too, safety alone would fail like the whole spec.
-	if whole := known.attempt; whole != nil && whole.SuggestedCap != "" && whole.NoLemmas != "" {
+	if whole := known.attempt; whole != nil && whole.SuggestedCap != "" && obstacle.SetOf(whole.Obstacle).Lemmas != nil {
 		worktrace.Report(ctx, worktrace.GaveUp)
 		return
 	}

@@ -12,6 +12,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/spec/implies"
+	"molly/internal/spec/obstacle"
 	"molly/internal/spec/roles"
 	"molly/verify"
 	"molly/verify/prove"
@@ -122,7 +123,7 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 		s.known.proveScope(scope, s.progress)
 		return scopeGrowth*work <= s.forecast().most && s.limits.raise()
 	}
-	tooSmall := r.Verdict == prove.Proved || (r.Recovery == 0 && (r.NoLemmas == "" || !r.Options.Eventually))
+	tooSmall := r.Verdict == prove.Proved || (r.Recovery == 0 && (obstacle.SetOf(r.Obstacle).Lemmas == nil || !r.Options.Eventually))
 	return tooSmall && s.limits.raise()
 }
 

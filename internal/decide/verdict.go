@@ -12,6 +12,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 )
 
@@ -133,10 +134,11 @@ func (c *conclusion) unknownVerdict(ctx context.Context) (*verify.Verdict, error
 		return nil, err
 	}
 	v := c.problem.newVerdict(ctx, verify.Unknown, c.problem.first, p)
-	v.Reason = postponedText
+	c.stop = obstacle.Postponed.New()
 	if c.known.narrowed == everything {
-		v.Reason = DescribeLimit(c.known.limit)
+		c.stop = obstacle.OfLimit(c.known.limit)
 	}
+	v.Reason = c.stop.Error()
 	if !c.problem.open() {
 		v.Strategy = verify.Random
 		v.Executions = c.known.sampled().Runs

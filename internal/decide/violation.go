@@ -71,7 +71,7 @@ func (f *findings) accept(ctx context.Context, v *violation) {
 	f.found = v.verdict
 	f.noteFuture(v.later)
 	f.limit = nil
-	f.noProof = ""
+	f.noProof = nil
 }
 
 // noteFuture records how long the violation of the counterexample lasts.

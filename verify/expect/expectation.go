@@ -50,6 +50,7 @@ type Expectation struct {
 	variant          *dedalus.Program   // the program with Roles and constants, or nil if there are none
 	allRounds        bool               // search past an early violation; see Baseline.Upgrade
 	effort           int                // see File.Effort
+	timed            bool               // the caller limits the time of this expectation, so its proof may search longer
 	keepsRecovery    bool               // the caller reads or saves the recovery time of a proof
 	source           *dedalus.Program   // of the program that is being checked, if known
 	outgrown         bool               // a proof has replaced the expected vacuous result; see tooDeep

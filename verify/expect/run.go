@@ -72,6 +72,7 @@ func checkOne(ctx context.Context, f *File, line int) Result {
 	r := Result{Expectation: f.Expectations[line]}
 	r.effort = f.Effort
 	r.keepsRecovery = f.Certificates != ""
+	r.timed = f.Limit > 0
 	r.Err = context.Cause(ctx)
 	if r.Err != nil {
 		r.NotReached = true

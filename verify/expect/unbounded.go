@@ -27,7 +27,7 @@ func (e Expectation) Unbounded() bool { return e.Verdict == Proved || e.Verdict 
 
 // ProveOptions returns the verification problem of an unbounded expectation.
 func (e Expectation) ProveOptions() prove.Options {
-	return prove.Options{Spec: e.Spec, Nodes: e.Nodes, Settle: e.Settle, Caps: e.Caps}
+	return prove.Options{Spec: e.Spec, Nodes: e.Nodes, Settle: e.Settle, Caps: e.Caps, SearchLonger: e.timed}
 }
 
 // failureModel writes the specification, with stars for the bounds of an unbounded expectation.

@@ -3,31 +3,24 @@ package prove
 import (
 	"slices"
 
-	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/translate"
 )
-
-// removal is the condition that a round removes a value from the past, so that all greater relative
-// times decrease. No rule can compute that value from a stored time.
-type removal struct {
-	value int64
-	lit   circuit.Lit
-}
 
 // absoluteFaults returns the faults and inputs of a trace. The circuit names an option, such as a
 // write that can be lost, by its relative times and ranks, and a scenario names it by its real values.
 func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
 	list := s.faults(trace)
-	if !s.relativeTimes && s.ranked == nil {
+	if !s.relativeTimes && s.Ranked == nil {
 		return list
 	}
 	removed, values := s.removedValues(trace), s.valuesByRound(trace)
-	p := s.program
+	p := s.Program
 	options := map[string]datalog.Input{}
-	for _, in := range s.optional {
-		if s.isChoice(in) {
+	for _, in := range s.Optional {
+		if s.IsChoice(in) {
 			options[p.InputName(in)] = in
 		}
 	}
@@ -37,7 +30,7 @@ func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
 			continue
 		}
 		in.Args = s.absoluteArgs(in.Relation, in.Args, removed[f.Time-1])
-		in.Args = s.realArgs(in.Relation, in.Args, values[f.Time-1])
+		in.Args = s.model.realArgs(in.Relation, in.Args, values[f.Time-1])
 		list[i].Node = p.InputName(in)
 	}
 	return list
@@ -47,7 +40,7 @@ func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
 func (s *system) absoluteArgs(r datalog.RelID, args []datalog.Value, removed []int64) []datalog.Value {
 	args = slices.Clone(args)
 	for i, v := range args {
-		if s.relativeTimes && s.timerOf(column{s.program.Now, 1}).has(column{r, i}) {
+		if s.relativeTimes && s.TimerOf(translate.Column{Relation: s.Program.Now, Index: 1}).Has(translate.Column{Relation: r, Index: i}) {
 			args[i] = datalog.Int(absolute(v.Number(), removed))
 		}
 	}
@@ -57,13 +50,13 @@ func (s *system) absoluteArgs(r datalog.RelID, args []datalog.Value, removed []i
 // removedValues returns, for each round of a trace, the values that the earlier rounds removed.
 func (s *system) removedValues(trace ic3.Trace) (before [][]int64) {
 	var removed []int64
-	sim := s.Simulate()
+	sim := s.machine.Simulate()
 	for _, step := range trace {
 		before = append(before, removed)
 		sim.Apply(step)
-		for _, r := range s.removals {
-			if sim.Holds(r.lit) {
-				removed = append(removed, r.value)
+		for _, r := range s.Removals {
+			if sim.Holds(r.Lit) {
+				removed = append(removed, r.Value)
 			}
 		}
 		sim.Advance()

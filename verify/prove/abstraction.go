@@ -15,6 +15,7 @@ import (
 	"molly/internal/induction/lemmas"
 	"molly/internal/induction/limit"
 	"molly/internal/induction/sentset"
+	"molly/internal/spec/obstacle"
 )
 
 // Abstraction describes the system of a proof by lemmas. Unless its fields restrict that, any message that was
@@ -76,7 +77,7 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 	for _, t := range x.abstract.Universe {
 		words := []string{string(t.Kind), ""}
 		if t.Relation != datalog.NoRelation {
-			words[1] = x.source.Relations[t.Relation].Name
+			words[1] = x.Source.Relations[t.Relation].Name
 		}
 		for _, v := range t.Args {
 			words = append(words, v.String())
@@ -143,7 +144,7 @@ func (c *Certificate) checkLemmas(ctx context.Context, source *dedalus.Program) 
 	if wrong, is := errors.AsType[*check.InvalidError](err); is {
 		return invalid("%v", wrong)
 	} else if errors.Is(err, limit.ErrTooLarge) {
-		return unsupported("the certificate cannot be checked: %v", err)
+		return unsupported(obstacle.Uncheckable.Because(err))
 	}
 	return err
 }
@@ -187,7 +188,7 @@ func (c *Certificate) abstractSystem(m *model, tracked []datalog.RelID) (*sentse
 	}
 	var tuples []sentset.Tuple
 	for i, words := range c.Abstraction.Tuples {
-		t, ok := parseTuple(m.source, words)
+		t, ok := parseTuple(m.Source, words)
 		if !ok {
 			return nil, unfit(i)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/meter"
+	"molly/verify/prove/internal/translate"
 )
 
 // reachWork limits the failure-free run of FailureFreeRounds.
@@ -31,7 +32,7 @@ func (o Options) FailureFreeRounds(ctx context.Context, p *datalog.Program) (cov
 
 // roundsWithinCaps follows the failure-free run until a cap ends it, or else until it repeats a state.
 func (m *model) roundsWithinCaps(ctx context.Context) (int, error) {
-	noFault := func(input) bool { return false }
+	noFault := func(translate.Input) bool { return false }
 	seen := map[string]bool{}
 	for round := 1; ; {
 		outcome, err := m.stepFixed(ctx, noFault)
@@ -45,8 +46,8 @@ func (m *model) roundsWithinCaps(ctx context.Context) (int, error) {
 			continue
 		}
 		var names []string
-		for _, v := range m.variables {
-			names = append(names, v.name)
+		for _, v := range m.Variables {
+			names = append(names, v.Name)
 		}
 		slices.Sort(names)
 		state := strings.Join(names, "\n")

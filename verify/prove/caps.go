@@ -14,12 +14,17 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/random"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
+	"molly/verify/prove/internal/translate"
 )
 
 // Caps holds the largest counter value that each named relation may store or send. It implements
 // flag.Value.
 type Caps map[string]int64
+
+// InFlight is the name of the cap on the sendings that a FIFO link, or a queue for one message, holds.
+const InFlight = translate.InFlight
 
 // Set adds a list such as "term=3,epoch=2".
 func (c *Caps) Set(text string) error {
@@ -58,11 +63,10 @@ func checkCaps(ctx context.Context, p *datalog.Program, o Options) error {
 	for _, name := range slices.Sorted(maps.Keys(o.Caps)) {
 		least, err := leastCap(ctx, p, o, name)
 		if err != nil {
-			return unsupported("the failure-free run cannot be checked against the cap: %v", err)
+			return unsupported(obstacle.UncheckedCap.Because(err))
 		}
 		if o.Caps[name] < least {
-			return unsupported("the failure-free run exceeds the cap %s=%d: raise the cap to at least %d",
-				name, o.Caps[name], least)
+			return unsupported(&obstacle.Obstacle{Kind: obstacle.LowCap, Name: name, Limit: o.Caps[name], Count: least})
 		}
 	}
 	return nil
@@ -103,8 +107,7 @@ func auditCaps(ctx context.Context, p *datalog.Program, o Options) error {
 		case err == nil:
 			o.found.report(w)
 		case !errors.As(err, new(*verify.InternalError)):
-			err = unsupported("a run beyond the cap violates an invariant by round %d, but its replay did not finish: %v",
-				suspect.Spec.EOT, err)
+			err = unsupported(&obstacle.Obstacle{Kind: obstacle.UnreplayedAudit, Count: int64(suspect.Spec.EOT), Cause: err})
 		}
 		return err
 	}

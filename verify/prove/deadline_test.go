@@ -2,7 +2,6 @@ package prove
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -10,8 +9,10 @@ import (
 	"testing"
 
 	"molly/internal/dev/volume"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/translate"
 )
 
 // timeUse is a way to derive hit(N) from the times in d and e.
@@ -140,7 +141,7 @@ func TestRelativeTimesAreExact(t *testing.T) {
 			for range variants {
 				source, o := timeProblem(t, r, use.rules)
 				m, err := newModel(parse(t, source).Datalog(), o)
-				if rejected := errors.Is(err, errNoDeadlines); rejected != use.inexact {
+				if rejected := obstacle.NoDeadlines.Has(err); rejected != use.inexact {
 					t.Fatalf("rejected: %v, want %v\n%s", rejected, use.inexact, source)
 				} else if rejected {
 					return
@@ -161,7 +162,7 @@ func compareLongRuns(ctx context.Context, m *model, r *rand.Rand) error {
 			return fmt.Errorf("only %d of %d traces ran to their end", runs, attempts)
 		}
 		trace := sparseTrace(s, r)
-		x := s.replay(trace, s.canEnd, false)
+		x := s.replay(trace, s.CanEnd, false)
 		if x.escapes != nil {
 			if err = m.widen(x.escapes); err == nil {
 				s, err = m.build(ctx)
@@ -181,14 +182,14 @@ func compareLongRuns(ctx context.Context, m *model, r *rand.Rand) error {
 func sparseTrace(s *system, r *rand.Rand) ic3.Trace {
 	trace, rarity := make(ic3.Trace, 45), 2+r.IntN(8)
 	for time := range trace {
-		for i, in := range s.inputs {
+		for i, in := range s.AllInputs {
 			var taken bool
 			switch {
-			case in.kind == effInput:
+			case in.Kind == translate.EffInput:
 				taken = time >= len(trace)-5
-			case in.kind == nodeInput:
+			case in.Kind == translate.NodeInput:
 				taken = time > 8 && r.IntN(8) == 0
-			case in.name == `may set("a")`, in.name == `may mark("a")`:
+			case in.Name == `may set("a")`, in.Name == `may mark("a")`:
 				taken = r.IntN(rarity) == 0
 			default:
 				taken = time < len(trace)-8 && r.IntN(2) == 0
@@ -203,14 +204,14 @@ func sparseTrace(s *system, r *rand.Rand) ic3.Trace {
 
 // sameRun reports whether a trace and a run agree on seen in each round, and on the invariant.
 func sameRun(s *system, trace ic3.Trace, run *verify.Judged) bool {
-	seen, _ := s.program.Lookup("seen")
-	sim, violated := s.Simulate(), false
+	seen, _ := s.Program.Lookup("seen")
+	sim, violated := s.machine.Simulate(), false
 	for i, step := range trace {
 		sim.Apply(step)
-		if sim.Holds(s.get(`seen("a")`)) != (len(run.Run.At(seen, i+1)) > 0) {
+		if sim.Holds(s.Get(`seen("a")`)) != (len(run.Run.At(seen, i+1)) > 0) {
 			return false
 		}
-		violated = sim.Holds(s.unsafe) || sim.Holds(s.violation)
+		violated = sim.Holds(s.Unsafe) || sim.Holds(s.Violation)
 		sim.Advance()
 	}
 	return violated == violates(run)

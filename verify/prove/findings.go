@@ -10,6 +10,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/spec/obligation"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 )
 
@@ -62,8 +63,9 @@ func (f *findings) apply(ctx context.Context, r *Result, err error) (*Result, er
 		return &Result{Verdict: Counterexample, Options: r.Options, Witness: f.counterexample, Latches: r.Latches}, nil
 	case f.waiting == nil, coversAllRuns, r.OnlyProgress != nil, f.recovers(ctx, r.Options):
 	case r.Verdict == Proved:
-		const reason = "the properties hold under the cap, but a run beyond it does not seem to recover"
-		return &Result{Verdict: Unknown, Options: r.Options, Witness: f.waiting, Latches: r.Latches, Reason: reason}, nil
+		withdrawn := &Result{Verdict: Unknown, Options: r.Options, Witness: f.waiting, Latches: r.Latches}
+		withdrawn.obstacles.Proof = obstacle.StuckBeyondCap.New()
+		return withdrawn, nil
 	default:
 		r.Witness = f.waiting
 	}

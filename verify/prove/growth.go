@@ -8,6 +8,7 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/internal/induction/sentset"
+	"molly/verify/prove/internal/translate"
 )
 
 // Each new value of a counter needs a new circuit, and IC3 may never find the long run that reaches it: not in 80 units
@@ -25,9 +26,9 @@ type probe struct {
 // settled often stays so. In every other stage, some links fail for the first half and the others never do.
 // Generations and lease numbers grow only while one node is cut off, and are compared once it is back.
 type climb struct {
-	rates            map[inputKind]float64
-	state, summit    []variable
-	highest          map[column]int64
+	rates            map[translate.InputKind]float64
+	state, summit    []translate.Variable
+	highest          map[translate.Column]int64
 	cut              map[string]bool // in this stage, by input
 	stage, time      int
 	stageOfLastRaise int
@@ -40,24 +41,24 @@ const (
 )
 
 func (m *model) newProbe() (*probe, error) {
-	own, err := newModel(m.source, m.Options)
+	own, err := newModel(m.Source, m.Options)
 	if err != nil {
 		return nil, err
 	}
 	own.isProbe = true
 	// A timer does not saturate until it counts as growing, so that a run shows how far it gets.
-	for _, t := range own.timers {
-		if t.compared != nil {
-			t.bound = min(max(t.least, int64(m.lastNamed))+m.room()+1, maxTime)
+	for _, t := range own.Timers {
+		if t.Compared != nil {
+			t.Bound = min(max(t.Least, int64(m.LastNamed))+m.room()+1, translate.MaxTime)
 		}
 	}
 	x := &probe{model: own, random: rand.New(rand.NewPCG(4, 4))}
 	for run := range probeRuns {
-		rates := map[inputKind]float64{linkInput: 1 - float64(run)/probeRuns, freeInput: 0.5, gapInput: 0.5}
+		rates := map[translate.InputKind]float64{translate.LinkInput: 1 - float64(run)/probeRuns, translate.FreeInput: 0.5, translate.GapInput: 0.5}
 		if m.capsUntilEFF {
-			rates[effInput] = 0.1
+			rates[translate.EffInput] = 0.1
 		}
-		x.runs = append(x.runs, &climb{rates: rates, highest: map[column]int64{}, cut: map[string]bool{}})
+		x.runs = append(x.runs, &climb{rates: rates, highest: map[translate.Column]int64{}, cut: map[string]bool{}})
 	}
 	return x, nil
 }
@@ -82,12 +83,12 @@ func (m *model) probeGrowth(ctx context.Context, work meter.Work) (err error) {
 
 // advance adds a round to a run.
 func (x *probe) advance(ctx context.Context, run *climb) error {
-	x.variables = run.state
-	outcome, err := x.stepFixed(ctx, func(in input) bool { return run.draw(in, x.random) })
+	x.Variables = run.state
+	outcome, err := x.stepFixed(ctx, func(in translate.Input) bool { return run.draw(in, x.random) })
 	if x.raises(run.highest) {
 		run.summit, run.stageOfLastRaise = run.state, run.stage
 	}
-	run.state = x.variables
+	run.state = x.Variables
 	run.time++
 	if outcome == runEnded || run.time == stageRounds {
 		run.stage, run.time = run.stage+1, 0
@@ -99,24 +100,24 @@ func (x *probe) advance(ctx context.Context, run *climb) error {
 	return err
 }
 
-func (run *climb) draw(in input, random *rand.Rand) bool {
-	if in.kind != linkInput || run.stage%2 == 0 {
-		return random.Float64() < run.rates[in.kind]
+func (run *climb) draw(in translate.Input, random *rand.Rand) bool {
+	if in.Kind != translate.LinkInput || run.stage%2 == 0 {
+		return random.Float64() < run.rates[in.Kind]
 	}
-	if _, known := run.cut[in.name]; !known {
-		run.cut[in.name] = random.IntN(3) == 0
+	if _, known := run.cut[in.Name]; !known {
+		run.cut[in.Name] = random.IntN(3) == 0
 	}
-	return run.cut[in.name] && run.time < stageRounds/2
+	return run.cut[in.Name] && run.time < stageRounds/2
 }
 
 // raises updates the largest magnitude of each counter, and reports whether the current state has a new one.
-func (x *probe) raises(highest map[column]int64) (raised bool) {
-	for _, v := range x.variables {
-		if v.tuple == nil {
+func (x *probe) raises(highest map[translate.Column]int64) (raised bool) {
+	for _, v := range x.Variables {
+		if v.Tuple == nil {
 			continue
 		}
-		for i, value := range v.tuple.Args {
-			first, mayGrow := x.growsWith(column{v.tuple.Relation, i})
+		for i, value := range v.Tuple.Args {
+			first, mayGrow := x.growsWith(translate.Column{Relation: v.Tuple.Relation, Index: i})
 			if n := max(value.Number(), -value.Number()); mayGrow && n > highest[first] {
 				highest[first], raised = n, true
 			}
@@ -126,16 +127,16 @@ func (x *probe) raises(highest map[column]int64) (raised bool) {
 }
 
 // growsWith returns the first column of the counter or timer of another, if that can outgrow its domain.
-func (m *model) growsWith(c column) (first column, mayGrow bool) {
-	if t := m.timerOf(c); t != nil {
-		return t.columns[0], t.compared != nil
+func (m *model) growsWith(c translate.Column) (first translate.Column, mayGrow bool) {
+	if t := m.TimerOf(c); t != nil {
+		return t.Columns[0], t.Compared != nil
 	}
-	for _, k := range m.counters {
-		if slices.Contains(k.columns, c) {
-			return k.columns[0], true
+	for _, k := range m.Counters {
+		if slices.Contains(k.Columns, c) {
+			return k.Columns[0], true
 		}
 	}
-	return column{}, false
+	return translate.Column{}, false
 }
 
 // briefProbe is the work in which a probe finds most growing counters.
@@ -144,14 +145,14 @@ const briefProbe = meter.Second / 25
 // trackedGrowth returns the error of a brief probe, if an abstract system has that counter. The
 // system itself would take gigabytes to show the same.
 func (m *model) trackedGrowth(ctx context.Context, abstract *sentset.Model) error {
-	if m.probed || m.counters == nil {
+	if m.probed || m.Counters == nil {
 		return nil
 	}
 	growth, grows := errors.AsType[*UnsupportedError](m.probeGrowth(ctx, briefProbe))
 	if !grows {
 		return nil
 	}
-	if id, declared := m.source.Lookup(growth.Cap); declared && abstract.Tracks(id) {
+	if id, declared := m.Source.Lookup(growth.Cap); declared && abstract.Tracks(id) {
 		return growth
 	}
 	return nil
@@ -160,8 +161,8 @@ func (m *model) trackedGrowth(ctx context.Context, abstract *sentset.Model) erro
 // probing returns a context for a search, which ends with the error of probeGrowth. Once the search has done more
 // than a brief probe would, the probe gets a quarter of its work.
 func (m *model) probing(parent context.Context) (context.Context, context.CancelFunc) {
-	compares := slices.ContainsFunc(m.timers, func(t *timer) bool { return t.compared != nil || t.relative != nil })
-	m.probed = m.probed || (m.counters == nil && !compares && !m.ranksStamps())
+	compares := slices.ContainsFunc(m.Timers, func(t *translate.Timer) bool { return t.Compared != nil || t.Relative != nil })
+	m.probed = m.probed || (m.Counters == nil && !compares && !m.RanksStamps())
 	ctx, stop := context.WithCancelCause(parent)
 	var total meter.Work
 	return meter.With(ctx, func(work meter.Work) {

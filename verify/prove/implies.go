@@ -51,7 +51,7 @@ func For(p *datalog.Program, o verify.Options) verify.Prover {
 		if err != nil {
 			return verify.Proof{Reason: err.Error()}, nil
 		}
-		return verify.Proof{Holds: true, Misdirects: h.model.misdirects, RoundSize: h.gates}, nil
+		return verify.Proof{Holds: true, Misdirects: h.model.Misdirects, RoundSize: h.gates}, nil
 	}
 }
 

@@ -70,7 +70,7 @@ func refutedByARun(t *testing.T, p *datalog.Program, o Options, work meter.Work)
 	if err != nil || p.Never == datalog.NoRelation {
 		return false
 	}
-	x := newWatcher(m, p, m.source, nil)
+	x := newWatcher(m, p, m.Source, nil)
 	_, err = x.guide(t.Context(), target{program: p, shows: x.violatesNever, searching: work})
 	return err == nil
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/interleave"
 	"molly/verify/prove/internal/serial"
@@ -26,23 +27,23 @@ type interleaving struct {
 // reduce returns the serial system for the safety or the progress of a problem.
 func (m *model) reduce(progress bool) (*serial.System, error) {
 	if _, capped := m.Caps[InFlight]; capped {
-		return nil, errors.New("the messages in flight have a cap")
+		return nil, obstacle.CappedMessages.New()
 	}
-	if progress && m.needsTwin() {
+	if progress && m.NeedsTwin() {
 		return nil, errTwin
 	}
 	caps := map[serial.Column]int64{}
-	for c, limit := range m.caps {
-		if int(c.relation) < len(m.source.Relations) {
-			caps[serial.Column{Relation: c.relation, Index: c.index}] = limit
+	for c, limit := range m.CappedColumns {
+		if int(c.Relation) < len(m.Source.Relations) {
+			caps[serial.Column{Relation: c.Relation, Index: c.Index}] = limit
 		}
 	}
-	return serial.Reduce(m.source, serial.Options{
+	return serial.Reduce(m.Source, serial.Options{
 		Nodes: m.Nodes, Spec: m.Spec, Caps: caps, Progress: progress, Settle: m.Settle, Waived: m.waived,
 	})
 }
 
-var errTwin = errors.New("the invariant refers to the failure-free run")
+var errTwin = obstacle.FailureFreeRun.New()
 
 // onlySafety reports whether never rules and claims are all that a program states. Transient relations are
 // part of pre and post.
@@ -87,11 +88,11 @@ func (x *interleaving) run(ctx context.Context) (*Result, error) {
 		}
 		return r, err
 	}
-	trivial, _ := x.program.TrivialInvariants()
+	trivial, _ := x.Program.TrivialInvariants()
 	for _, g := range x.goals {
 		q, err := x.reach(ctx, g, found)
 		if err != nil {
-			return nil, errors.New(err.Error()) // the search has excluded any error in the program
+			return nil, obstacle.Other.Because(err) // the search has excluded any error in the program
 		}
 		r.Properties = addGoal(r.Properties, q, trivial)
 	}

@@ -9,6 +9,8 @@ import (
 
 	"molly/circuit"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/sequential"
+	"molly/verify/prove/internal/translate"
 )
 
 // Invariant is an inductive invariant over the state at the start of a round. It names state
@@ -52,20 +54,31 @@ type Invariant struct {
 	labels [][]string // State in the terms of the source; nil if it was read from a certificate
 }
 
+// Ranking describes how a proof renumbers the values of a counter that grows forever.
+type Ranking struct {
+	// Counter is one of its columns, such as "term/2". The others follow from the rules.
+	Counter string `json:"counter"`
+	// Gap is the difference between neighboring values that stands for all larger ones too.
+	Gap int64 `json:"gap"`
+	// Dead has the columns whose tuples are dropped once their node has only larger values in Marks.
+	Dead  []string `json:"dead,omitempty"`
+	Marks []string `json:"marks,omitempty"`
+}
+
 func (s *system) export(cubes []ic3.Cube) *Invariant {
 	inv := &Invariant{
-		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.calm) - 1,
+		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.Calm) - 1,
 		Relative: s.relativeTimes, PastCrashes: s.pastCrashes, State: s.groups(), Clauses: [][]int{}, labels: s.labeledGroups(),
 	}
 	inv.Ranks, inv.CapsUntilEFF = s.rankings, s.capsUntilEFF
-	if s.ranksStamps() {
-		inv.Capacity = s.capacity
+	if s.RanksStamps() {
+		inv.Capacity = s.Capacity
 	}
-	for _, t := range s.timers {
-		inv.Timers[t.columns[0].name(s.program)] = t.bound
+	for _, t := range s.Timers {
+		inv.Timers[t.Columns[0].Name(s.Program)] = t.Bound
 	}
-	for _, k := range s.counters {
-		inv.Counters[k.columns[0].name(s.program)] = append([]int64{}, k.values...)
+	for _, k := range s.Counters {
+		inv.Counters[k.Columns[0].Name(s.Program)] = append([]int64{}, k.Values...)
 	}
 	slices.SortFunc(cubes, func(a, b ic3.Cube) int { return cmp.Or(len(a)-len(b), slices.Compare(a, b)) })
 	for _, cube := range cubes {
@@ -83,11 +96,11 @@ func (s *system) export(cubes []ic3.Cube) *Invariant {
 
 // groups returns the names of the variables of each latch.
 func (s *system) groups() [][]string {
-	groups := make([][]string, s.base)
-	for _, v := range s.variables {
-		groups[v.latch] = append(groups[v.latch], v.name)
+	groups := make([][]string, s.Base)
+	for _, v := range s.Variables {
+		groups[v.Latch] = append(groups[v.Latch], v.Name)
 	}
-	for _, l := range s.Latches[s.base:] {
+	for _, l := range s.Latches[s.Base:] {
 		groups = append(groups, []string{l.Name})
 	}
 	return groups
@@ -128,22 +141,22 @@ func (inv *Invariant) Formulas() (lines []string) {
 // adopt takes the timer bounds and counter values from an invariant. Any choice is sound, provided
 // that each timer saturates above the constants with which it is compared.
 func (m *model) adopt(inv *Invariant) error {
-	m.capacity, m.listed = inv.Capacity, slices.Concat(inv.State...)
-	if m.ranksStamps() && (m.capacity < 1 || m.capacity > maxTime) {
-		return invalid("the capacity must be between 1 and %d", maxTime)
+	m.Capacity, m.Listed = inv.Capacity, slices.Concat(inv.State...)
+	if m.RanksStamps() && (m.Capacity < 1 || m.Capacity > translate.MaxTime) {
+		return invalid("the capacity must be between 1 and %d", translate.MaxTime)
 	}
-	for _, t := range m.timers {
-		name := t.columns[0].name(m.program)
-		t.bound = inv.Timers[name]
-		if t.bound == 0 && len(m.Caps) > 0 {
-			t.bound = m.enumeratedBound(t, inv)
+	for _, t := range m.Timers {
+		name := t.Columns[0].Name(m.Program)
+		t.Bound = inv.Timers[name]
+		if t.Bound == 0 && len(m.Caps) > 0 {
+			t.Bound = m.enumeratedBound(t, inv)
 		}
-		if t.bound < t.least || t.bound > maxTime {
-			return invalid("the timer %s must saturate between %d and %d", name, t.least, maxTime)
+		if t.Bound < t.Least || t.Bound > translate.MaxTime {
+			return invalid("the timer %s must saturate between %d and %d", name, t.Least, translate.MaxTime)
 		}
 	}
-	for _, k := range m.counters {
-		k.values = inv.Counters[k.columns[0].name(m.program)]
+	for _, k := range m.Counters {
+		k.Values = inv.Counters[k.Columns[0].Name(m.Program)]
 	}
 	return nil
 }
@@ -151,11 +164,11 @@ func (m *model) adopt(inv *Invariant) error {
 // enumeratedBound returns a bound above the values that an invariant lists for a timer. Up to release
 // 0.11.0, the timers of a capped relation were counters. Such an invariant still holds, unless the cap
 // kept one of them from expiring.
-func (m *model) enumeratedBound(t *timer, inv *Invariant) int64 {
-	bound := t.least
-	for _, c := range t.columns {
-		for _, value := range inv.Counters[c.name(m.program)] {
-			bound = max(bound, min(value, maxTime)+1)
+func (m *model) enumeratedBound(t *translate.Timer, inv *Invariant) int64 {
+	bound := t.Least
+	for _, c := range t.Columns {
+		for _, value := range inv.Counters[c.Name(m.Program)] {
+			bound = max(bound, min(value, translate.MaxTime)+1)
 		}
 	}
 	return bound
@@ -172,7 +185,7 @@ func (s *system) cubes(inv *Invariant) ([]ic3.Cube, error) {
 			unlisted[name] = ic3.Literal(2 * i)
 		}
 	}
-	s.Latches = append(s.Latches, ic3.Latch{Lit: s.newVar("false", 0), Next: circuit.False})
+	s.Latches = append(s.Latches, sequential.Latch{Lit: s.NewVar("false", 0), Next: circuit.False})
 	implied, literals := []ic3.Cube{{alwaysFalse}}, map[int]ic3.Literal{}
 	for i, group := range inv.State {
 		for j, name := range group {

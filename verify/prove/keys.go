@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
+	"molly/verify/prove/internal/translate"
 )
 
 // A pass warns if a key can hold two values. A search of its own for that can take longer than the
@@ -14,14 +15,14 @@ import (
 
 // omitsTuples reports whether the rounds of a model lack tuples that a relation has in some run.
 func (m *model) omitsTuples(relation datalog.RelID) bool {
-	_, dropsOld := m.oldSet(relation)
-	return len(m.Caps) > 0 || dropsOld || (m.ranked != nil && !m.relevant[relation])
+	_, dropsOld := m.OldSet(relation)
+	return len(m.Caps) > 0 || dropsOld || (m.Ranked != nil && !m.Relevant[relation])
 }
 
 // watchKeys builds the condition that a key has two values, for each doubtful relation.
 func (s *system) watchKeys(run *eval.Round) {
-	for _, keyed := range s.doubtfulKeys {
-		s.conflicts = append(s.conflicts, keyConflict(s.Circuit, &s.program.Relations[keyed], run.Tuples(keyed)))
+	for _, keyed := range s.model.doubtfulKeys {
+		s.conflicts = append(s.conflicts, keyConflict(s.Circuit, &s.Program.Relations[keyed], run.Tuples(keyed)))
 	}
 }
 
@@ -29,7 +30,7 @@ func keyConflict(c *circuit.Circuit, relation *datalog.Relation, tuples []eval.C
 	var conflicts []circuit.Lit
 	taken := map[string]circuit.Lit{} // by key: one of the earlier tuples holds
 	for _, f := range tuples {
-		key := datalog.FormatTuple(relation.Name, keyOf(relation, f.Args))
+		key := datalog.FormatTuple(relation.Name, translate.KeyOf(relation, f.Args))
 		if earlier, exists := taken[key]; exists {
 			conflicts = append(conflicts, c.And(earlier, f.Lit))
 			f.Lit = c.Or(earlier, f.Lit)
@@ -37,13 +38,6 @@ func keyConflict(c *circuit.Circuit, relation *datalog.Relation, tuples []eval.C
 		taken[key] = f.Lit
 	}
 	return c.Or(conflicts...)
-}
-
-func keyOf(r *datalog.Relation, tuple []datalog.Value) (key []datalog.Value) {
-	for _, column := range r.Key {
-		key = append(key, tuple[column])
-	}
-	return key
 }
 
 // uniqueKeys returns the relations whose conflicts a fraction of the proof's work excludes. It can
@@ -61,7 +55,7 @@ func (r *race) uniqueKeys(ctx context.Context) (unique []datalog.RelID) {
 			break
 		}
 		if trace == nil {
-			unique = append(unique, r.system.doubtfulKeys[i])
+			unique = append(unique, r.system.model.doubtfulKeys[i])
 		}
 	}
 	return unique

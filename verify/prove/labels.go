@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/failure"
 	"molly/provenance"
+	"molly/verify/prove/internal/translate"
 )
 
 // Certificates identify variables by their names, which can mention helper relations. A printed
@@ -16,8 +16,8 @@ import (
 // labeledGroups returns the labels of the variables of each latch. No two latches share a label.
 func (s *system) labeledGroups() [][]string {
 	labels := map[string]string{}
-	for _, v := range s.variables {
-		labels[v.name] = s.label(v)
+	for _, v := range s.Variables {
+		labels[v.Name] = s.model.label(v)
 	}
 	groups, uses := s.groups(), map[string]int{}
 	for i, names := range groups {
@@ -42,56 +42,56 @@ func (s *system) labeledGroups() [][]string {
 	return groups
 }
 
-func (m *model) label(v variable) string {
-	if label, known := m.labels[v.name]; known {
+func (m *model) label(v translate.Variable) string {
+	if label, known := m.Labels[v.Name]; known {
 		return label
 	}
-	if v.tuple == nil {
-		return v.name
+	if v.Tuple == nil {
+		return v.Name
 	}
-	f := datalog.Fact{Relation: v.tuple.Relation, Args: v.tuple.Args}
-	raw := datalog.FormatTuple(m.program.Relations[f.Relation].Name, f.Args)
-	return strings.Replace(v.name, raw, m.describe(f), 1)
+	f := datalog.Fact{Relation: v.Tuple.Relation, Args: v.Tuple.Args}
+	raw := datalog.FormatTuple(m.Program.Relations[f.Relation].Name, f.Args)
+	return strings.Replace(v.Name, raw, m.describe(f), 1)
 }
 
 // describe returns a tuple, or in brackets the meaning of a helper's tuple.
 func (m *model) describe(f datalog.Fact) string {
-	if m.isMark(f.Relation) {
-		return fmt.Sprintf("[the old tuples of %s are those below %v]", quote(f.Args[0].Text()), f.Args[1])
+	if m.IsMark(f.Relation) {
+		return fmt.Sprintf("[the old tuples of %s are those below %v]", translate.Quote(f.Args[0].Text()), f.Args[1])
 	}
-	if r := &m.program.Relations[f.Relation]; r.Purpose == datalog.CopiesHelper {
+	if r := &m.Program.Relations[f.Relation]; r.Purpose == datalog.CopiesHelper {
 		last := len(f.Args) - 1
-		return fmt.Sprintf("[at least %v copies of %s are delayed]", f.Args[last], m.program.MessageName(f.Relation, f.Args[0], f.Args[1:last]))
+		return fmt.Sprintf("[at least %v copies of %s are delayed]", f.Args[last], m.Program.MessageName(f.Relation, f.Args[0], f.Args[1:last]))
 	} else if r.Purpose == datalog.TransitHelper {
-		name := m.program.MessageName(f.Relation, f.Args[0], f.Args[1:])
+		name := m.Program.MessageName(f.Relation, f.Args[0], f.Args[1:])
 		return fmt.Sprintf("[%s is in transit at position %v]", name, f.Args[len(f.Args)-1])
 	} else if r.Purpose == datalog.PoolHelper && m.Spec.Reliable {
-		return "[" + m.program.MessageName(f.Relation, f.Args[0], f.Args[1:]) + " is delayed]"
+		return "[" + m.Program.MessageName(f.Relation, f.Args[0], f.Args[1:]) + " is delayed]"
 	}
-	subject, predicate := provenance.Phrase(m.program, f, true)
+	subject, predicate := provenance.Phrase(m.Program, f, true)
 	// This refines Phrase, which covers every purpose.
 	//exhaustive:ignore
-	switch d := m.program.PartOf(f.Relation); m.program.Relations[f.Relation].Purpose {
+	switch d := m.Program.PartOf(f.Relation); m.Program.Relations[f.Relation].Purpose {
 	case datalog.PoolHelper:
-		predicate = "was sent by " + quote(f.Args[0].Text())
+		predicate = "was sent by " + translate.Quote(f.Args[0].Text())
 	case datalog.OvertookHelper:
-		predicate = "has let " + m.program.SourceName(f.Relation) + " from " + quote(f.Args[1].Text()) + " overtake"
+		predicate = "has let " + m.Program.SourceName(f.Relation) + " from " + translate.Quote(f.Args[1].Text()) + " overtake"
 	case datalog.LatestHelper:
-		predicate = "last received the messages that " + quote(f.Args[1].Text()) + " sent at time " + f.Args[2].String()
+		predicate = "last received the messages that " + translate.Quote(f.Args[1].Text()) + " sent at time " + f.Args[2].String()
 	case datalog.HistoryHelper: // unlike the pool, it has the messages of a crashed node
-		predicate = "was produced by " + quote(f.Args[0].Text())
+		predicate = "was produced by " + translate.Quote(f.Args[0].Text())
 		if d != nil {
-			predicate += " with " + datalog.FormatTuple(m.program.SourceName(d.Header), f.Args[1:][:len(d.Shared)])
+			predicate += " with " + datalog.FormatTuple(m.Program.SourceName(d.Header), f.Args[1:][:len(d.Shared)])
 		}
 	}
-	envelope := f.Args[len(m.program.Payload(f.Relation, f.Args)):]
-	if stamped := len(envelope) > 1 && envelope[1].Number() > 0; stamped && m.ranksStamps() {
+	envelope := f.Args[len(m.Program.Payload(f.Relation, f.Args)):]
+	if stamped := len(envelope) > 1 && envelope[1].Number() > 0; stamped && m.RanksStamps() {
 		subject += ", at position " + envelope[1].String() + ","
 	} else if stamped {
 		subject += ", sent at time " + envelope[1].String() + ","
 	}
-	if d := m.program.PartOf(f.Relation); len(envelope) > 2 {
-		predicate += " with " + datalog.FormatTuple(m.program.SourceName(d.Header), append(f.Args[:1:1], envelope[2:]...))
+	if d := m.Program.PartOf(f.Relation); len(envelope) > 2 {
+		predicate += " with " + datalog.FormatTuple(m.Program.SourceName(d.Header), append(f.Args[:1:1], envelope[2:]...))
 	}
 	if predicate == "" {
 		return subject
@@ -101,20 +101,7 @@ func (m *model) describe(f datalog.Fact) string {
 
 // labelSeen labels the variable that records a match of a pattern, which can lack columns.
 func (m *model) labelSeen(name string, relation datalog.RelID, pattern []datalog.Value) {
-	args := make([]datalog.Value, m.program.Relations[relation].Arity())
+	args := make([]datalog.Value, m.Program.Relations[relation].Arity())
 	copy(args, pattern)
-	m.labels[name] = "[seen " + m.describe(datalog.Fact{Relation: relation, Args: args}) + "]"
-}
-
-// labelBudget labels the variables that count the faults of an input's kind.
-func (m *model) labelBudget(b *budget, in datalog.Input) {
-	counted := "uses of " + m.program.SourceName(in.Relation)
-	if in.Fault.Kind == failure.Pause {
-		counted = "pauses"
-	} else if in.Fault.Kind == failure.Offset {
-		counted = "initial clock offsets of " + quote(in.Fault.Node)
-	}
-	for n := 1; n < len(b.atLeast); n++ {
-		m.labels[b.variable(n)] = (&budget{name: counted}).variable(n)
-	}
+	m.Labels[name] = "[seen " + m.describe(datalog.Fact{Relation: relation, Args: args}) + "]"
 }

@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/dev/volume"
+	"molly/verify/prove/internal/translate"
 )
 
 // twoKeys is a correct store. Each client writes one key and then reads the other.
@@ -36,8 +37,8 @@ func TestEveryHelperHasALabel(t *testing.T) {
 			_, o := problem(t, "p(1)@1;", "nodes=a,b "+settings)
 			p, err := source.Datalog().WithFaults(o.Nodes, o.Spec)
 			must(t, err)
-			m := &model{Options: o, program: p.WithPool(o.Spec)}
-			for id, r := range m.program.Relations {
+			m := &model{Options: o, Model: &translate.Model{Options: o.translation(), Program: p.WithPool(o.Spec)}}
+			for id, r := range m.Program.Relations {
 				f := datalog.Fact{Relation: datalog.RelID(id), Args: make([]datalog.Value, r.Arity())}
 				label := m.describe(f)
 				if r.For != "" && strings.Contains(r.Name, ".") && strings.Contains(label, r.Name+"(") {

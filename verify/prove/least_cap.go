@@ -9,6 +9,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/spec/clock"
 	"molly/verify"
+	"molly/verify/prove/internal/translate"
 )
 
 // The limits of the failure-free run of leastCap.
@@ -60,27 +61,27 @@ func leastCounterCap(
 	if err != nil {
 		return 0, err
 	}
-	growing, origin := slices.Concat(cycles(p)...), origins(p)
-	limited := cappableColumns(p, growing).of(p, name)
+	growing, origin := slices.Concat(translate.Cycles(p)...), translate.Origins(p)
+	limited := translate.CappableColumns(p, growing).Of(p, name)
 	least, byNode := noValue, map[string]counterHistory{}
 	for _, c := range growing {
-		if source, holdsValues := origin[c]; !holdsValues || p.Relations[source.relation].Name != name {
+		if source, holdsValues := origin[c]; !holdsValues || p.Relations[source.Relation].Name != name {
 			continue
 		}
 		last := 1 // a column without a cap can hold the initial value
-		if slices.Contains(limited.all(), c) {
+		if slices.Contains(limited.All(), c) {
 			last = rounds
 		}
 		for i := range last {
-			for _, f := range judged.Run.At(c.relation, i+1) {
+			for _, f := range judged.Run.At(c.Relation, i+1) {
 				args := judged.Run.Args(f)
 				node := args[0].Text()
 				if byNode[node] == nil {
 					byNode[node] = slices.Repeat(counterHistory{noValue}, rounds)
 				}
-				byNode[node][i] = max(byNode[node][i], args[c.index].Number())
-				if i == 0 && slices.Contains(limited.held, c) { // only such a cap applies to round 1
-					least = max(least, args[c.index].Number())
+				byNode[node][i] = max(byNode[node][i], args[c.Index].Number())
+				if i == 0 && slices.Contains(limited.Held, c) { // only such a cap applies to round 1
+					least = max(least, args[c.Index].Number())
 				}
 			}
 		}
@@ -115,14 +116,14 @@ func (h counterHistory) leastCap() int64 {
 func leastCapacity(ctx context.Context, p *datalog.Program, o Options, rounds int) (least int64, err error) {
 	o.Caps = nil
 	o.MaxValues = math.MaxInt32
-	noFault := func(input) bool { return false }
+	noFault := func(translate.Input) bool { return false }
 	err = withModel(p, o, func(m *model) error {
 		if err := m.runFixed(ctx, rounds/2, noFault); err != nil {
 			return err
 		}
-		least = int64(m.capacity)
+		least = int64(m.Capacity)
 		err := m.runFixed(ctx, rounds, noFault)
-		if keepsGrowing := int64(m.capacity) > least; keepsGrowing {
+		if keepsGrowing := int64(m.Capacity) > least; keepsGrowing {
 			least = 1
 		}
 		return err

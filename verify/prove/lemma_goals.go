@@ -3,12 +3,12 @@ package prove
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
 	"molly/internal/induction/sentset"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 )
 
@@ -22,7 +22,7 @@ func (x *induction) reachGoals(ctx context.Context) (list []Property, err error)
 			err, open = cmp.Or(err, failed), append(open, g.Property)
 		}
 	}
-	trivial, _ := x.program.TrivialInvariants()
+	trivial, _ := x.Program.TrivialInvariants()
 	for _, q := range results {
 		if !slices.ContainsFunc(open, func(o datalog.Property) bool { return o.Kind == q.Kind && o.Name == q.Name }) {
 			list = addGoal(list, q, trivial)
@@ -64,7 +64,7 @@ func (x *induction) reach(ctx context.Context, g watchedGoal) (q Property, err e
 	}
 	q.Reached = reached()
 	if !q.Reached && g.holds(^x.excluded) {
-		return q, cmp.Or(context.Cause(ctx), fmt.Errorf("%w %q", errNoWitness, g.Name))
+		return q, cmp.Or[error](context.Cause(ctx), obstacle.NoWitness.Named(g.Name))
 	}
 	return q, nil
 }

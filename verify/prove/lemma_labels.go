@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/internal/induction/lemmas"
 	"molly/internal/induction/sentset"
+	"molly/verify/prove/internal/translate"
 )
 
 // lemmaPattern is a form with the text of its columns, such as "a", _ and >=2.
@@ -37,7 +38,7 @@ func (p lemmaPattern) node(column int) string {
 	case p.Args[column].Type() != datalog.Text:
 		return "no node"
 	}
-	return quote(p.Args[column].Text())
+	return translate.Quote(p.Args[column].Text())
 }
 
 // sender names the node of a column after a preposition, unless any node matches.
@@ -79,7 +80,7 @@ func (m *model) labelPattern(f lemmas.Form) string {
 	case sentset.Uses:
 		return m.labelUses(p)
 	case sentset.Faults:
-		return fmt.Sprintf("[uses of %s at %s >= %d]", m.source.SourceName(f.Relation), p.node(0), p.atLeast(1))
+		return fmt.Sprintf("[uses of %s at %s >= %d]", m.Source.SourceName(f.Relation), p.node(0), p.atLeast(1))
 	case sentset.Outages:
 		return fmt.Sprintf("[outages of %s >= %d]", p.node(0), p.atLeast(1))
 	}
@@ -92,13 +93,13 @@ func (m *model) patternTuple(p lemmaPattern, end int) string {
 	if m.choosesMessage(p.Relation) {
 		columns = columns[1:]
 	}
-	return m.source.SourceName(p.Relation) + "(" + strings.Join(columns, ", ") + ")"
+	return m.Source.SourceName(p.Relation) + "(" + strings.Join(columns, ", ") + ")"
 }
 
 // choosesMessage reports whether a relation is the input of an @async rule. Its first column is then
 // the sender.
 func (m *model) choosesMessage(id datalog.RelID) bool {
-	point := m.source.Relations[id].Choice
+	point := m.Source.Relations[id].Choice
 	return point != nil && point.Sent
 }
 
@@ -114,7 +115,7 @@ func (m *model) labelUses(p lemmaPattern) string {
 }
 
 func (m *model) labelStored(p lemmaPattern) string {
-	r := &m.source.Relations[p.Relation]
+	r := &m.Source.Relations[p.Relation]
 	switch {
 	case r.Purpose == "", r.Purpose == datalog.StoredHelper:
 		return m.patternTuple(p, len(p.Args))

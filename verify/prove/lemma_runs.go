@@ -118,7 +118,7 @@ func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, spuriou
 		if err != nil {
 			continue
 		}
-		x := newWatcher(m, p, m.source, nil)
+		x := newWatcher(m, p, m.Source, nil)
 		if w, err := x.follow(ctx, spurious.lead, target{p, x.violatesNever, spurious.work, witnessShrinking}); err == nil {
 			return w
 		}

@@ -2,17 +2,16 @@ package prove
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/base/numeral"
 	"molly/internal/induction/lemmas"
 	"molly/internal/induction/limit"
 	"molly/internal/induction/sentset"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 )
 
@@ -20,26 +19,27 @@ import (
 // faults then stop, is often stuck too.
 
 // describeStuck states what a stuck state waits for.
-func (x *induction) describeStuck(g limit.Guess) string {
+func (x *induction) describeStuck(g limit.Guess) *obstacle.Obstacle {
 	p := x.abstract.Program
-	text := "pre can hold without post arbitrarily late"
+	wait := obstacle.PostWaits.New()
 	if g.Waiting != nil {
-		text = datalog.FormatTuple(p.SourceName(g.Waiting.Relation), g.Waiting.Args) + " can hold forever"
+		relation := p.SourceName(g.Waiting.Relation)
+		wait = obstacle.TupleWaits.In(relation)
+		wait.Name = datalog.FormatTuple(relation, g.Waiting.Args)
 	}
 	if g.Crashed != nil {
-		text += " after the crash of " + numeral.And(g.Crashed)
+		wait = &obstacle.Obstacle{Kind: obstacle.WaitsAfterCrash, Nodes: g.Crashed, Cause: wait}
 	}
 	var repeated []string
 	for _, message := range g.Live {
 		repeated = append(repeated, p.SourceName(message.Relation))
 	}
 	slices.Sort(repeated)
-	traffic := "send no message"
+	traffic := obstacle.WaitsSilently.Because(wait)
 	if repeated != nil {
-		traffic = "send only " + numeral.And(slices.Compact(repeated))
+		traffic.Kind, traffic.Relations = obstacle.WaitsRepeating, slices.Compact(repeated)
 	}
-	return fmt.Sprintf("in its abstract system %s, while the nodes %s; no concrete run was found that confirms this",
-		text, traffic)
+	return obstacle.StuckState.Because(traffic)
 }
 
 // followStuck returns a concrete run that never recovers, or nil.

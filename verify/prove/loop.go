@@ -10,6 +10,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/spec/clock"
 	"molly/verify"
+	"molly/verify/prove/internal/translate"
 )
 
 // A search without the exact semantics needs a concrete run that repeats a state, to confirm that a violation
@@ -18,7 +19,7 @@ import (
 // calmRounds returns the rounds after EFF within which such a run must repeat a state.
 func (x *watcher) calmRounds() int {
 	const withoutTimers = 64
-	return withoutTimers + 2*min(clock.Reach(x.written), maxTime)
+	return withoutTimers + 2*min(clock.Reach(x.written), translate.MaxTime)
 }
 
 // exercisesLate returns the test that the precondition of a property holds arbitrarily late. That of a transient
@@ -80,7 +81,7 @@ func firstLoop(ctx context.Context, run *eval.Run, eff int) Loop {
 				tuples = append(tuples, datalog.FormatTuple(p.Relations[id].Name, args))
 			}
 		}
-		meter.Charge(ctx, tupleWork*meter.Work(len(tuples))/4)
+		meter.Charge(ctx, translate.TupleWork*meter.Work(len(tuples))/4)
 		slices.Sort(tuples)
 		state := strings.Join(tuples, "\n")
 		if earlier, repeated := seen[state]; repeated {

@@ -3,11 +3,10 @@ package prove
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/spec/obstacle"
 	"molly/verify/prove/internal/interleave"
 )
 
@@ -15,7 +14,7 @@ import (
 // proved safety. Without a violating fair cycle, some recovery time exists. A concrete run that repeats a state
 // must confirm the rest: a violation, and that pre can still hold after any recovery time.
 
-var errFairCycle = errors.New("progress may depend on the speed of nodes or messages")
+var errFairCycle = obstacle.FairCycle.New()
 
 // forProgress returns that search, or an error if it does not apply.
 func (x *interleaving) forProgress() (*interleaving, error) {
@@ -40,7 +39,7 @@ func (x *interleaving) forProgress() (*interleaving, error) {
 }
 
 func (x *watcher) progressProperties() []datalog.Property {
-	return slices.DeleteFunc(x.program.Invariants(), func(q datalog.Property) bool { return q.Kind != datalog.PostProperty })
+	return slices.DeleteFunc(x.Program.Invariants(), func(q datalog.Property) bool { return q.Kind != datalog.PostProperty })
 }
 
 // runProgress returns a counterexample, or extends a proof of safety to one with [UnknownRecovery].
@@ -59,16 +58,16 @@ func (x *interleaving) runProgress(ctx context.Context, safety *Result) (*Result
 		}
 	}
 	if len(cycles.Stuck) > 0 {
-		return nil, cmp.Or(context.Cause(ctx), errFairCycle)
+		return nil, cmp.Or[error](context.Cause(ctx), errFairCycle)
 	}
 	proof := *safety
 	proof.Recovery = UnknownRecovery
 	proof.Properties = slices.Clone(safety.Properties)
-	trivial, _ := x.program.TrivialInvariants()
+	trivial, _ := x.Program.TrivialInvariants()
 	for i, q := range x.progressProperties() {
 		result := Property{Property: q, Reached: found.Reached.Has(i)}
 		if result.Reached && !x.isExercised(ctx, q, found.Witnesses[i], cycles.Lasting[i]) {
-			return nil, cmp.Or(context.Cause(ctx), fmt.Errorf("no run was found that exercises %q after recovery", q.Name))
+			return nil, cmp.Or[error](context.Cause(ctx), obstacle.UnexercisedLater.Named(q.Name))
 		}
 		if q.Transient != nil {
 			result.Within = UnknownRecovery
@@ -81,7 +80,7 @@ func (x *interleaving) runProgress(ctx context.Context, safety *Result) (*Result
 
 // sortProperties restores the order of the declarations.
 func (x *watcher) sortProperties(list []Property) {
-	declared := append(x.program.Invariants(), x.program.Claims()...)
+	declared := append(x.Program.Invariants(), x.Program.Claims()...)
 	position := func(q Property) int {
 		return slices.IndexFunc(declared, func(d datalog.Property) bool { return d.Kind == q.Kind && d.Name == q.Name })
 	}

@@ -7,6 +7,7 @@ import (
 	"molly/circuit"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/explicit"
 	"molly/verify/prove/internal/ic3"
@@ -57,8 +58,8 @@ type race struct {
 // newRace returns a race that is prepared for queries about root and observed. The enumeration ends
 // early if stop can hold.
 func (s *system) newRace(stop, root, observed circuit.Lit) *race {
-	problem := explicit.Problem{System: &s.System, Stop: stop, Clock: s.base, Started: s.calm[1]}
-	problem.Observed, problem.Untimed = []circuit.Lit{observed}, s.violation == circuit.False
+	problem := explicit.Problem{System: s.machine, Stop: stop, Clock: s.Base, Started: s.Calm[1]}
+	problem.Observed, problem.Untimed = []circuit.Lit{observed}, s.Violation == circuit.False
 	return &race{system: s, root: root, problem: problem, tooLarge: s.engines == onlyIC3}
 }
 
@@ -78,7 +79,7 @@ func (r *race) due() bool {
 		return false
 	case r.states == nil:
 		return true
-	case r.system.ranked != nil: // IC3 finds no short invariant about renumbered values
+	case r.system.Ranked != nil: // IC3 finds no short invariant about renumbered values
 		return r.enumerating < maxShare*r.proving
 	}
 	// share is the work that the enumeration may do for each unit of IC3's. Once IC3 has used up its
@@ -86,7 +87,7 @@ func (r *race) due() bool {
 	// reaches equal work at about 3.5 times the patience. The second favors an enumeration that is
 	// nearly complete: it passes equal work if done is 0.4, and nears maxShare at the end.
 	share := minShare
-	if overdue := float64(r.proving) / float64(patience*meter.Work(r.system.base)); overdue > 1 {
+	if overdue := float64(r.proving) / float64(patience*meter.Work(r.system.Base)); overdue > 1 {
 		// The fraction of expanded states stays small while the states multiply, and nears 1 at the end.
 		found, expanded := r.states.States()
 		done := float64(expanded) / float64(found)
@@ -123,7 +124,7 @@ func (r *race) enumerate(parent context.Context) {
 
 // run calls a function that uses IC3, and interrupts it if the enumeration wins.
 func (r *race) run(ctx context.Context, phase string, prove func(context.Context) error) (err error) {
-	r.progress.Phase, r.progress.Latches = phase, r.system.base
+	r.progress.Phase, r.progress.Latches = phase, r.system.Base
 	r.system.report(r.progress)
 	proving, interrupt := context.WithCancel(ctx)
 	defer interrupt()
@@ -154,7 +155,7 @@ func (r *race) seed(ctx context.Context) error {
 		return nil
 	}
 	return r.run(ctx, "deriving invariants from random runs", func(ctx context.Context) error {
-		r.prover = ic3.NewProver(&r.system.System, r.system.samples(ctx))
+		r.prover = ic3.NewProver(r.system.machine, r.system.samples(ctx))
 		r.prover.Progress = func(depth, lemmas int) {
 			r.progress.Depth, r.progress.Lemmas = depth, lemmas
 			r.system.report(r.progress)
@@ -199,8 +200,8 @@ func (r *race) recheck(ctx context.Context, target circuit.Lit) error {
 	if r.enumerated() {
 		return nil
 	}
-	r.system.report(Progress{Phase: "checking the inductive invariant", Latches: r.system.base})
-	err := r.system.Check(ctx, r.prover.Invariant(), target)
+	r.system.report(Progress{Phase: "checking the inductive invariant", Latches: r.system.Base})
+	err := r.system.machine.Check(ctx, r.prover.Invariant(), target)
 	if invalid, ok := errors.AsType[*ic3.InvalidError](err); ok {
 		return &verify.InternalError{Text: "IC3 returned a wrong invariant: " + invalid.Reason}
 	}
@@ -229,7 +230,7 @@ func (s *system) checkStates(ctx context.Context, bad circuit.Lit) error {
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case err != nil:
-			return unsupported("the certificate cannot be checked: %v without symmetry reduction", err)
+			return unsupported(obstacle.UncheckableStates.Because(err))
 		case states.Stopped != nil:
 			return invalid("a reachable state violates the property, or has a value that the certificate does not list")
 		}

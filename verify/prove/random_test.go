@@ -256,14 +256,14 @@ func TestRunsMatchReference(t *testing.T) {
 		if err == nil && seed >= 0 {
 			s, err = m.closed(t.Context())
 		} else if err == nil { // runs are exact until they escape
-			m.timers[0].bound += 2
+			m.Timers[0].Bound += 2
 			s, err = m.build(t.Context())
 		}
 		if err != nil {
 			continue
 		}
 		s.simulate(t.Context(), 3, nil, func(b *batch) bool {
-			lanes := b.Lanes(s.canEnd) & b.alive &^ b.Lanes(s.escaped) &^ (1<<b.random.IntN(64) - 1)
+			lanes := b.Lanes(s.CanEnd) & b.alive &^ b.Lanes(s.Escaped) &^ (1<<b.random.IntN(64) - 1)
 			if lanes == 0 || (len(b.inputs) > 20 && seed >= 0) || len(b.inputs) > 40 || b.random.IntN(3) > 0 {
 				return true
 			}
@@ -272,7 +272,7 @@ func TestRunsMatchReference(t *testing.T) {
 			if w == nil {
 				t.Fatalf("seed %d: %v\n%s", seed, err, source)
 			}
-			bad := (b.Lanes(s.unsafe)|b.Lanes(s.violation))&lanes&-lanes != 0
+			bad := (b.Lanes(s.Unsafe)|b.Lanes(s.Violation))&lanes&-lanes != 0
 			compared++
 			if bad != referenceFails(t, p.Datalog(), o.Nodes, w) {
 				t.Fatalf("seed %d, %v under %v: the circuit has bad = %v\n%s", seed, w.Scenario, w.Spec, bad, source)

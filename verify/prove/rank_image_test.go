@@ -16,6 +16,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/volume"
 	"molly/verify"
+	"molly/verify/prove/internal/translate"
 )
 
 // Each run of eval has an image in the system with ranks. The law feeds that system the faults and inputs of a run and
@@ -58,83 +59,79 @@ func nodeInputs(f failure.Fault, time int) (names []string) {
 }
 
 // requests returns the names of the inputs that select an optional tuple, if a fault is that tuple.
-func (x *image) requests(s *system, in datalog.Input, f failure.Fault) (names []string) {
+func (x *image) requests(in datalog.Input, f failure.Fault) (names []string) {
 	actual := in
-	actual.Args = s.realArgs(in.Relation, in.Args, x.values)
+	actual.Args = x.realArgs(in.Relation, in.Args, x.values)
 	samePause := f.Kind == failure.Pause && in.Fault.Kind == f.Kind && in.Fault.Node == f.Node && in.Fault.Unsent == f.Unsent
 	sameKind := in.Fault.Kind == f.Kind || (f.Kind == failure.Input && !in.Fault.Kind.IsDeclared())
-	if !samePause && !(f.Kind.OfTuple() && sameKind && x.program.InputName(actual) == f.Node) {
+	if !samePause && !(f.Kind.OfTuple() && sameKind && x.Program.InputName(actual) == f.Node) {
 		return nil
 	}
-	r := &x.program.Relations[in.Relation]
-	if !byColumns(r) {
-		return []string{s.requestName(in)}
+	r := &x.Program.Relations[in.Relation]
+	if !translate.ByColumns(r) {
+		return []string{x.RequestName(in)}
 	}
 	for _, column := range r.Choice.Columns {
-		names = append(names, fmt.Sprintf("column %d of %s is %v", column+1, groupName(r, in.Args), in.Args[column]))
+		names = append(names, fmt.Sprintf("column %d of %s is %v", column+1, translate.GroupName(r, in.Args), in.Args[column]))
 	}
 	return names
 }
 
-// inputs returns the values of the inputs in one round.
-func (x *image) inputs(s *system, time int) func(input) bool {
+// inputsAt returns the values of the inputs in one round.
+func (x *image) inputsAt(time int) func(translate.Input) bool {
 	var names []string
 	for _, f := range x.run.Scenario {
 		names = append(names, nodeInputs(f, time)...)
 		if f.Time == time && f.To != "" {
 			names = append(names, linkInputs(f)...)
 		}
-		for _, in := range x.optional {
+		for _, in := range x.Optional {
 			if f.Time == time {
-				names = append(names, x.requests(s, in, f)...)
+				names = append(names, x.requests(in, f)...)
 			}
 		}
 	}
-	for i, k := range x.ranked {
-		stored := k.floor
+	for i, k := range x.Ranked {
+		stored := k.Floor
 		for j, value := range x.values[i][1:] {
 			gap := value - x.values[i][j]
 			stored += min(gap, k.Gap)
-			for n := range k.longest() - gap {
-				names = append(names, k.gapInputName(stored, n))
+			for n := range k.Longest() - gap {
+				names = append(names, k.GapInputName(stored, n))
 			}
 		}
 	}
-	crashed := func(in input) bool {
+	crashed := func(in translate.Input) bool {
 		return slices.ContainsFunc(x.run.Scenario.Crashes(), func(f failure.Fault) bool {
-			return strings.HasPrefix(in.name, "guess crash") && strings.Contains(in.name, `"`+f.Node+`"`)
+			return strings.HasPrefix(in.Name, "guess crash") && strings.Contains(in.Name, `"`+f.Node+`"`)
 		})
 	}
-	return func(in input) bool {
-		return slices.Contains(names, in.name) || crashed(in) || (in.kind == effInput && time >= x.eff)
+	return func(in translate.Input) bool {
+		return slices.Contains(names, in.Name) || crashed(in) || (in.Kind == translate.EffInput && time >= x.eff)
 	}
 }
 
 // round evaluates one round. It widens the domains, and repeats the round if it has found a new option.
-func (x *image) round(t *testing.T, time int) (*system, *eval.Round, error) {
+func (x *image) round(t *testing.T, time int) (*translate.System, *eval.Round, error) {
 	for {
-		s, offered := x.newSystem(), len(x.optional)
-		s.fixed = x.inputs(s, time)
-		for _, v := range x.variables {
-			s.current[v.name] = circuit.True
-		}
-		round, _, err := s.advance(t.Context())
+		offered := len(x.Optional)
+		s, round, err := x.FixedRound(t.Context(), x.inputsAt(time))
 		must(t, err)
-		if s.escaped == circuit.True {
-			if err := x.widen(s.reachedEscapes(constantLane)); err != nil {
+		if s.Escaped == circuit.True {
+			if err := x.widen(reachedEscapes(s, constantLane)); err != nil {
 				return nil, nil, err
 			}
-		} else if len(x.optional) == offered {
-			s.checkProperties(round, round)
+		} else if len(x.Optional) == offered {
+			s.CheckProperties(round, round)
 			return s, round, nil
 		}
 	}
 }
 
 // difference returns the first relation of the source whose tuples in a round are not those of the run, or "".
-func (x *image) difference(s *system, round *eval.Round, time int) string {
-	p := x.program
-	for i, r := range x.source.Relations {
+func (x *image) difference(round *eval.Round, time int) string {
+	p := x.Program
+	for i, r := range x.Source.Relations {
 		id := datalog.RelID(i)
 		if r.For != "" || p.BuiltIn(id) || x.omitsTuples(id) {
 			continue
@@ -144,7 +141,7 @@ func (x *image) difference(s *system, round *eval.Round, time int) string {
 		}
 		var got, want []string
 		for _, f := range round.Tuples(id) {
-			got = append(got, datalog.FormatTuple(r.Name, s.realArgs(id, f.Args, x.values)))
+			got = append(got, datalog.FormatTuple(r.Name, x.realArgs(id, f.Args, x.values)))
 		}
 		for _, args := range tuplesAt(x.run.Run, r.Name, time) {
 			want = append(want, datalog.FormatTuple(r.Name, args))
@@ -160,31 +157,26 @@ func (x *image) difference(s *system, round *eval.Round, time int) string {
 
 // follow returns how the image differs from its run, or "". The error means that it has left the system.
 func (x *image) follow(t *testing.T) (difference string, err error) {
-	x.values = x.newSystem().initialValues()
+	x.values = x.initialValues()
 	for time := 1; time <= x.run.Run.EOT(); time++ {
 		s, round, err := x.round(t, time)
 		if err != nil {
 			return "", err
 		}
-		if difference := x.difference(s, round, time); difference != "" {
+		if difference := x.difference(round, time); difference != "" {
 			return difference, nil
 		}
-		violated := s.unsafe == circuit.True || s.violation == circuit.True
+		violated := s.Unsafe == circuit.True || s.Violation == circuit.True
 		if time == x.run.Run.EOT() && violated != violates(x.run) {
 			return fmt.Sprintf("its violation is %t, but the run violates %v", violated, x.run.Violated), nil
 		}
-		next := s.initialValues()
-		for i, k := range x.ranked {
-			for _, number := range s.occupied[i].values {
-				next[i] = append(next[i], k.realValue(number, x.values[i]))
+		next := x.initialValues()
+		for i, k := range x.Ranked {
+			for _, number := range s.Occupied[i].Values {
+				next[i] = append(next[i], realValue(k, number, x.values[i]))
 			}
 		}
-		x.values, x.variables = next, nil
-		for _, u := range s.updates {
-			if u.next == circuit.True {
-				x.variables = append(x.variables, u.variable)
-			}
-		}
+		x.values, x.Variables = next, s.NextState()
 	}
 	return "", nil
 }
@@ -193,7 +185,7 @@ func (x *image) follow(t *testing.T) (difference string, err error) {
 func rankedModel(t *testing.T, p *datalog.Program, o Options, gap int64) *model {
 	o.MaxValues, o.rankings = math.MaxInt16, []Ranking{{Counter: "term/2", Gap: gap}}
 	x := &rankSearch{program: p, options: o}
-	if err := x.guessDead(t.Context()); errors.As(err, new(noRanks)) {
+	if err := x.guessDead(t.Context()); errors.As(err, new(*UnsupportedError)) {
 		return nil
 	}
 	m, err := newModel(p, x.options)
@@ -235,12 +227,12 @@ func checkImages(
 
 func (x *image) count(counts map[string]int, source string) {
 	counts["runs"]++
-	if values := x.values[0]; values[len(values)-1]-values[0] <= int64(len(values))*x.ranked[0].longest() {
+	if values := x.values[0]; values[len(values)-1]-values[0] <= int64(len(values))*x.Ranked[0].Longest() {
 		return
 	}
 	counts["renumbered"]++
 	countFeatures(counts, source)
-	if x.old != nil {
+	if x.Old != nil {
 		counts["with old tuples"]++
 	}
 }
@@ -265,8 +257,8 @@ func TestLawRanksCanFail(t *testing.T) {
 		return source, p, o
 	}
 	for name, change := range map[string]func(*model){
-		"gaps that never widen":      func(m *model) { m.ranked[0].up, m.ranked[0].down = 0, 0 },
-		"gaps that widen too little": func(m *model) { m.ranked[0].up, m.ranked[0].down = 0, 1 },
+		"gaps that never widen":      func(m *model) { m.Ranked[0].Up, m.Ranked[0].Down = 0, 0 },
+		"gaps that widen too little": func(m *model) { m.Ranked[0].Up, m.Ranked[0].Down = 0, 1 },
 	} {
 		failures := 0
 		checkImages(t, 0, 1, drifting, change, func(string) { failures++ })

@@ -20,7 +20,9 @@ import (
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/random"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
+	"molly/verify/prove/internal/translate"
 )
 
 // No run contradicts a proof by ranks, or one under caps that end at EFF. The oracles are concrete runs and the
@@ -104,8 +106,8 @@ func decideByRanks(t testing.TB, p *datalog.Program, o Options, counter string, 
 	ctx, cancel := meter.WithLimit(t.Context(), work)
 	defer cancel()
 	err := withModel(p, o, func(m *model) error {
-		if c, known := parseColumn(m.program, counter); known {
-			return m.growing([]column{c}, "grow")
+		if c, known := translate.ParseColumn(m.Program, counter); known {
+			return m.growing([]translate.Column{c}, obstacle.ManyValues.New())
 		}
 		return m.probeGrowth(ctx, work/4)
 	})
@@ -322,7 +324,7 @@ func TestCountersProveNoRecordedFlaw(t *testing.T) {
 		if err != nil {
 			continue
 		}
-		if name := m.missingCap(slices.Concat(cycles(m.program)...)); name != "" {
+		if name := m.missingCap(slices.Concat(translate.Cycles(m.Program)...)); name != "" {
 			capped++
 			o.Caps, o.skipAudit = Caps{name: 3}, true
 			if r, _ := decideRules(t, progress, o, onlyCircuit, meter.Second); r != nil && r.Verdict == Proved {

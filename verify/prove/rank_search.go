@@ -4,20 +4,20 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 
 	"molly/datalog"
 	"molly/internal/base/meter"
-	"molly/internal/base/numeral"
 	"molly/internal/base/worktrace"
+	"molly/internal/spec/obstacle"
+	"molly/verify/prove/internal/translate"
 )
 
-// Once a counter is known to grow, the searches of the circuit start again with ranks for it (ranks.go). This file
+// Once a counter is known to grow, the searches of the circuit start again with ranks for it (see package translate). This file
 // chooses the rankings. A wrong choice cannot cause a wrong proof.
 
-// rankWork is the work for all attempts with ranks, unless the caller has a deadline and no other limit. An election of
+// rankWork is the work for all attempts with ranks, without [Options.SearchLonger]. An election of
 // three nodes with priorities needs 1.6 units. The limit leaves room for a slightly larger spec.
 const rankWork = 5 * meter.Second
 
@@ -25,10 +25,10 @@ const rankWork = 5 * meter.Second
 const ruleWork = 100
 
 var (
-	errEndless    = errors.New("recovery may take longer the larger they get")
-	errLivelock   = fmt.Errorf("a run keeps changing them, and has not recovered %d rounds after faults stop", maxTime)
-	errRanksLarge = fmt.Errorf("a state still has over %d bits", largeState)
-	errRanksSlow  = errors.New("there are still too many states; molly prove --timeout searches longer")
+	errEndless    = obstacle.Endless.New()
+	errLivelock   = obstacle.Livelock.Above(translate.MaxTime)
+	errRanksLarge = obstacle.LargeState.Above(largeState)
+	errRanksSlow  = obstacle.ManyRanked.New()
 )
 
 // rankSearch is the state of the attempts with ranks.
@@ -41,12 +41,12 @@ type rankSearch struct {
 // searchRanks continues a proof that a growing counter has ended, and returns the error that remains.
 func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure error) error {
 	growth, isGrowth := errors.AsType[*UnsupportedError](failure)
-	if !isGrowth || growth.counter == nil || growth.falling || len(r.Options.Caps) > 0 {
+	if !isGrowth || growth.counter == nil || obstacle.FallingValues.Has(growth) || len(r.Options.Caps) > 0 {
 		return failure
 	}
 	ctx, end := worktrace.Begin(parent, "ranks")
 	defer end()
-	if _, timed := ctx.Deadline(); !timed || meter.Limited(ctx) {
+	if !r.Options.SearchLonger {
 		limited, cancel := meter.WithLimit(ctx, rankWork)
 		defer cancel()
 		ctx = limited
@@ -74,11 +74,11 @@ func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure
 	case errors.Is(cause, meter.ErrExhausted):
 		err = errRanksSlow
 	case errors.Is(cause, context.DeadlineExceeded):
-		err = errors.New("the time ran out")
+		err = obstacle.OutOfTime.New()
 	case cause != nil:
 		err = cause
 	}
-	r.NoRanks = err.Error()
+	r.obstacles.Ranks = obstacle.Of(err)
 	if p.Never != datalog.NoRelation && !onlySafety(p) {
 		mayRecover := !errors.Is(err, errEndless) && !errors.Is(err, errLivelock)
 		return cmp.Or(r.proveParts(ctx, p, o, growth, mayRecover), failure)
@@ -143,13 +143,13 @@ func (x *rankSearch) refine(ctx context.Context, failure error) error {
 		x.alive = append(x.alive, alive.origin)
 	case errors.Is(failure, errSpurious), errors.Is(failure, errEndless):
 		return x.widenGaps(failure)
-	case !isGrowth || growth.counter == nil || growth.falling:
+	case !isGrowth || growth.counter == nil || obstacle.FallingValues.Has(growth):
 		return failure
-	case growth.model.isRanked(*growth.counter):
+	case growth.model.IsRanked(*growth.counter):
 		return growth.model.whyRanksGrow(*growth.counter)
 	default:
 		o.relativeTimes, o.pastCrashes = growth.model.relativeTimes, growth.model.pastCrashes
-		counter := Ranking{Counter: growth.counter.name(growth.model.program), Gap: 1}
+		counter := Ranking{Counter: growth.counter.Name(growth.model.Program), Gap: 1}
 		o.rankings = append(slices.Clone(o.rankings), counter)
 	}
 	return x.guessDead(ctx)
@@ -162,8 +162,8 @@ func (x *rankSearch) widenGaps(failure error) error {
 		return err
 	}
 	finer := slices.Clone(x.options.rankings)
-	for i, k := range m.ranked {
-		switch exact := 1 + k.up + k.down; {
+	for i, k := range m.Ranked {
+		switch exact := 1 + k.Up + k.Down; {
 		case k.Gap < exact:
 			finer[i].Gap, failure = exact, nil
 		case k.Gap == exact:
@@ -185,18 +185,18 @@ func (x *rankSearch) guessDead(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var dead []column
-	for i, k := range m.ranked {
-		for _, c := range k.columns {
-			name := c.name(m.program)
-			if !m.relevant[c.relation] || !persists(m.program, c.relation) || slices.Contains(x.alive, name) {
+	var dead []translate.Column
+	for i, k := range m.Ranked {
+		for _, c := range k.Columns {
+			name := c.Name(m.Program)
+			if !m.Relevant[c.Relation] || !persists(m.Program, c.Relation) || slices.Contains(x.alive, name) {
 				continue
 			}
-			meter.Charge(ctx, ruleWork*meter.Work(len(m.program.Rules)))
+			meter.Charge(ctx, ruleWork*meter.Work(len(m.Program.Rules)))
 			if err := context.Cause(ctx); err != nil {
 				return err
 			}
-			old := m.findLookups(append(dead, c))
+			old := m.FindLookups(append(dead, c))
 			if old == nil || m.guessMarks(old, name) == nil {
 				continue
 			}
@@ -218,19 +218,19 @@ func persists(p *datalog.Program, relation datalog.RelID) bool {
 }
 
 // guessMarks returns the columns that store the values with which the lookups of one set compare theirs.
-func (m *model) guessMarks(old *oldTuples, origin string) (names []string) {
-	p, origins := m.program, origins(m.program)
-	for _, l := range old.lookups {
-		if l.set.origin != origin {
+func (m *model) guessMarks(old *translate.OldTuples, origin string) (names []string) {
+	p, origins := m.Program, translate.Origins(m.Program)
+	for _, l := range old.Lookups {
+		if l.Set.Origin != origin {
 			continue
 		}
-		for _, guard := range m.sourcesInRound(l.guards()) {
-			for _, c := range m.ranksOf(l.set.column).columns {
-				purpose := p.Relations[c.relation].Purpose
+		for _, guard := range m.sourcesInRound(guardsOf(l)) {
+			for _, c := range m.RanksOf(l.Set.Column).Columns {
+				purpose := p.Relations[c.Relation].Purpose
 				isState := c == guard || (purpose == datalog.StoredHelper && origins[c] == guard)
-				_, isSet := old.sets[c.relation]
-				if isState && !isSet && p.Relations[guard.relation].For == "" && persists(p, c.relation) {
-					names = append(names, c.name(p))
+				_, isSet := old.Sets[c.Relation]
+				if isState && !isSet && p.Relations[guard.Relation].For == "" && persists(p, c.Relation) {
+					names = append(names, c.Name(p))
 				}
 			}
 		}
@@ -239,14 +239,14 @@ func (m *model) guessMarks(old *oldTuples, origin string) (names []string) {
 }
 
 // sourcesInRound extends some columns by those from which deductive rules copy their values.
-func (m *model) sourcesInRound(columns []column) []column {
+func (m *model) sourcesInRound(columns []translate.Column) []translate.Column {
 	for known := 0; known < len(columns); {
 		known = len(columns)
-		for i, r := range m.program.Rules {
-			for _, f := range flows(&m.program.Rules[i]) {
-				isNew := slices.Contains(columns, f.to) && !slices.Contains(columns, f.from)
-				if isNew && r.Timing == datalog.Deductive && !persists(m.program, f.to.relation) {
-					columns = append(columns, f.from)
+		for i, r := range m.Program.Rules {
+			for _, f := range translate.Flows(&m.Program.Rules[i]) {
+				isNew := slices.Contains(columns, f.To) && !slices.Contains(columns, f.From)
+				if isNew && r.Timing == datalog.Deductive && !persists(m.Program, f.To.Relation) {
+					columns = append(columns, f.From)
 				}
 			}
 		}
@@ -254,28 +254,28 @@ func (m *model) sourcesInRound(columns []column) []column {
 	return columns
 }
 
-// guards returns the columns at the node of a lookup that have its value, or one that is compared with it.
-func (l lookup) guards() (list []column) {
+// guardsOf returns the columns at the node of a lookup that have its value, or one that is compared with it.
+func guardsOf(l translate.Lookup) (list []translate.Column) {
 	related := map[datalog.VarID]bool{}
 	relate := func(v datalog.VarID) { related[v] = true }
-	l.value.Variables(relate)
-	for _, other := range l.others.Body {
+	l.Value.Variables(relate)
+	for _, other := range l.Others.Body {
 		comparesValue := false
-		l.value.Variables(func(v datalog.VarID) {
-			comparesValue = comparesValue || mentions(other.Left, v) || mentions(other.Right, v)
+		l.Value.Variables(func(v datalog.VarID) {
+			comparesValue = comparesValue || translate.Mentions(other.Left, v) || translate.Mentions(other.Right, v)
 		})
 		if other.Kind == datalog.Comparison && comparesValue {
 			other.Left.Variables(relate)
 			other.Right.Variables(relate)
 		}
 	}
-	for _, other := range l.others.Body {
-		if other.Kind != datalog.Positive || other.Atom.Args[0] != l.node {
+	for _, other := range l.Others.Body {
+		if other.Kind != datalog.Positive || other.Atom.Args[0] != l.Node {
 			continue
 		}
 		for i, t := range other.Atom.Args {
 			if t.Kind == datalog.Variable && related[t.Var] {
-				list = append(list, column{other.Atom.Relation, i})
+				list = append(list, translate.Column{Relation: other.Atom.Relation, Index: i})
 			}
 		}
 	}
@@ -284,12 +284,12 @@ func (l lookup) guards() (list []column) {
 
 // whyRanksGrow explains why a ranked counter has outgrown its domain. The state of a probe shows which relations
 // have the values.
-func (m *model) whyRanksGrow(counter column) error {
-	k, values := m.ranksOf(counter), map[string][]int64{}
-	for _, v := range m.variables {
-		if v.tuple != nil && m.isProbe {
-			name := m.program.SourceName(v.tuple.Relation)
-			values[name] = append(values[name], k.valuesOf(*v.tuple)...)
+func (m *model) whyRanksGrow(counter translate.Column) error {
+	k, values := m.RanksOf(counter), map[string][]int64{}
+	for _, v := range m.Variables {
+		if v.Tuple != nil && m.isProbe {
+			name := m.Program.SourceName(v.Tuple.Relation)
+			values[name] = append(values[name], k.ValuesOf(*v.Tuple)...)
 		}
 	}
 	var sets []string
@@ -299,13 +299,13 @@ func (m *model) whyRanksGrow(counter column) error {
 			sets = append(sets, name)
 		}
 	}
-	if k.floor > m.room() {
-		return fmt.Errorf("they meet the constant %d, and all values below it stay exact", k.floor)
+	if k.Floor > m.room() {
+		return &obstacle.Obstacle{Kind: obstacle.HighFloor, Count: k.Floor}
 	}
 	if sets == nil {
-		return errors.New("too many different ones can be stored at once")
+		return obstacle.ManyStored.New()
 	}
-	return fmt.Errorf("old ones accumulate in %s, and rules may still read them", numeral.And(sets))
+	return obstacle.Accumulating.In(sets...)
 }
 
 // probeRanks follows a few random runs, which is much faster than a new circuit for each rank that they reach.
@@ -313,8 +313,8 @@ func (m *model) probeRanks(ctx context.Context) error {
 	if err := m.probeGrowth(ctx, rankWork/5); err != nil {
 		return err
 	}
-	for i, k := range m.counters {
-		k.values = slices.Clone(m.probe.counters[i].values)
+	for i, k := range m.Counters {
+		k.Values = slices.Clone(m.probe.Counters[i].Values)
 	}
 	return nil
 }

@@ -10,7 +10,9 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
+	"molly/verify/prove/internal/translate"
 )
 
 // attempts numbers its requests, and accepts only the answer to the latest.
@@ -96,6 +98,10 @@ func TestRanks(t *testing.T) {
 			source: guarded + `never("again") :- ask(N, T), term(N, U), T > U, voted(N, T - 2), voted(N, T);`,
 		},
 		{
+			name: "a long shift", obstacle: "shifts the values of attempt by 20; the limit is 16",
+			source: attempts + `never("far") :- attempt(C, K), answer(C, J), J > K + 20;`,
+		},
+		{
 			name: "an unread rule that overflows", obstacle: "does more than add constants",
 			source: attempts + `large(C, K * 1000000000000000)@next :- attempt(C, K);`,
 		},
@@ -105,6 +111,7 @@ func TestRanks(t *testing.T) {
 			r := &Result{Verdict: Unknown, Options: o}
 			growth := withModel(p.Datalog(), o, func(m *model) error { return m.probeGrowth(t.Context(), meter.Second) })
 			err := r.searchRanks(t.Context(), p.Datalog(), growth)
+			r.publishObstacles()
 			if errors.As(err, new(*verify.ProgramError)) {
 				r.NoRanks = "an overflow"
 			} else if c.obstacle == "" {
@@ -143,22 +150,23 @@ func TestRanksNameTheLimitThatEndsThem(t *testing.T) {
 	expired, cancel := context.WithDeadline(t.Context(), time.Time{})
 	defer cancel()
 	for _, c := range []struct {
-		ctx              context.Context
-		source, obstacle string
+		ctx      context.Context
+		source   string
+		obstacle obstacle.Kind
 	}{
-		{exhausted, attempts, "there are still too many states"},
-		{expired, attempts, "the time ran out"},
-		{t.Context(), wide, "a state still has over 1000 bits"},
+		{exhausted, attempts, obstacle.ManyRanked},
+		{expired, attempts, obstacle.OutOfTime},
+		{t.Context(), wide, obstacle.LargeState},
 	} {
 		p, o := problem(t, c.source, "nodes=a,b")
 		o.skipProbe = true
 		r := &Result{Verdict: Unknown, Options: o}
 		growth := withModel(p.Datalog(), o, func(m *model) error {
-			counter, _ := parseColumn(m.program, "attempt/2")
-			return m.growing([]column{counter}, "grow")
+			counter, _ := translate.ParseColumn(m.Program, "attempt/2")
+			return m.growing([]translate.Column{counter}, obstacle.ManyValues.New())
 		})
-		if err := r.searchRanks(c.ctx, p.Datalog(), growth); err == nil || !strings.HasPrefix(r.NoRanks, c.obstacle) {
-			t.Errorf("searchRanks names the obstacle %q with the error %v, want %q and an error", r.NoRanks, err, c.obstacle)
+		if err := r.searchRanks(c.ctx, p.Datalog(), growth); err == nil || !c.obstacle.Has(r.obstacles.Ranks) {
+			t.Errorf("searchRanks has the obstacle %v with the error %v, want %q and an error", r.obstacles.Ranks, err, c.obstacle)
 		}
 	}
 }
@@ -249,7 +257,7 @@ func TestAnEarlierSystemIgnoresLaterInputs(t *testing.T) {
 		s, err := m.build(t.Context())
 		must(t, err)
 		for i := range 20 {
-			m.newSystem().input(freeInput, fmt.Sprint("later ", i))
+			m.AllInputs = append(m.AllInputs, translate.Input{Name: fmt.Sprint("later ", i), Kind: translate.FreeInput})
 		}
 		if x := s.prolong(s.survey(t.Context(), nil, false).slowest); x.last == 0 {
 			t.Errorf("the slowest run %v has no violation", x.trace)

@@ -17,6 +17,7 @@ import (
 	"molly/internal/dev/volume"
 	"molly/internal/random"
 	"molly/verify"
+	"molly/verify/prove/internal/translate"
 )
 
 // If lemmas prove progress, no covered run stays stuck after its faults stop. Neither the exact prover nor the
@@ -58,7 +59,7 @@ func stuckRun(t testing.TB, p *datalog.Program, o Options, seed int) *verify.Jud
 		if !drawn.Fails {
 			continue
 		}
-		x := &replay{watcher: &watcher{model: &model{Options: o, source: p}}, shows: violates}
+		x := &replay{watcher: &watcher{model: &model{Options: o, Model: &translate.Model{Source: p}}}, shows: violates}
 		if x.start(t.Context(), bounded.Spec, drawn.Faults) == nil && (o.Caps == nil || withinEpochCap(x.run.Run)) {
 			return x.run
 		}

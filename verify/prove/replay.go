@@ -9,12 +9,13 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/random"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/interleave"
 )
 
 // errUnconfirmed means that no admissible run follows a trace of interleaved steps to its goal.
-var errUnconfirmed = errors.New("a concrete run does not confirm a sequence of interleaved steps")
+var errUnconfirmed = obstacle.Unconfirmed.New()
 
 // replay is a concrete run that shows the goal of a trace.
 type replay struct {
@@ -47,7 +48,7 @@ const compileWork = 200
 // start runs those of some faults that a failure model allows. The others name default options, or
 // messages that cannot be delayed.
 func (r *replay) start(ctx context.Context, spec failure.Spec, faults []failure.Fault) error {
-	p, err := cmp.Or(r.watcher.bounded, r.watcher.source).WithScenario(r.watcher.Nodes, spec, faults)
+	p, err := cmp.Or(r.watcher.bounded, r.watcher.Source).WithScenario(r.watcher.Nodes, spec, faults)
 	if err != nil {
 		return err
 	}

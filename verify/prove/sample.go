@@ -7,6 +7,7 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/translate"
 )
 
 // batch is 64 bit-parallel random executions. They share EFF, unless an outage postpones it.
@@ -45,23 +46,23 @@ func (b *batch) rare(n int) uint64 {
 
 // draw returns the inputs of the next round. The style selects the fault rates, and whether link
 // faults come in bursts, like partitions.
-func (b *batch) draw(inputs []input, style int, calm bool) []uint64 {
+func (b *batch) draw(inputs []translate.Input, style int, calm bool) []uint64 {
 	words := make([]uint64, len(inputs))
 	for i, in := range inputs {
-		switch in.kind {
-		case effInput:
+		switch in.Kind {
+		case translate.EffInput:
 			if calm {
 				words[i] = ^uint64(0)
 			}
-		case linkInput:
+		case translate.LinkInput:
 			words[i] = b.rare(1 + style%3)
 			if style%2 == 1 && len(b.inputs) > 0 {
 				change := b.rare(2)
 				words[i] = words[i]&change | b.inputs[len(b.inputs)-1][i]&^change
 			}
-		case nodeInput:
+		case translate.NodeInput:
 			words[i] = b.rare(3 + style%5)
-		case freeInput, gapInput:
+		case translate.FreeInput, translate.GapInput:
 			words[i] = b.rare(1+style%7*2/3) ^ 0xff // inverted, and so frequent, in 8 of the 64 executions
 		}
 	}
@@ -69,19 +70,19 @@ func (b *batch) draw(inputs []input, style int, calm bool) []uint64 {
 }
 
 // ownInputs omits the inputs that the model has gained since the system was built.
-func (s *system) ownInputs() []input { return s.inputs[:len(s.Inputs)] }
+func (s *system) ownInputs() []translate.Input { return s.AllInputs[:len(s.Inputs)] }
 
 // horizon estimates how many rounds the protocol needs.
 func (s *system) horizon() int {
-	longest := max(s.lastNamed, s.earliestEnd)
-	for _, t := range s.timers {
-		longest = max(longest, int(t.bound))
+	longest := max(s.LastNamed, s.earliestEnd)
+	for _, t := range s.Timers {
+		longest = max(longest, int(t.Bound))
 	}
-	for _, p := range s.phases {
-		longest = max(longest, int(p.last))
+	for _, p := range s.Phases {
+		longest = max(longest, int(p.Last))
 	}
-	for _, k := range s.counters {
-		longest = max(longest, 2*len(k.values))
+	for _, k := range s.Counters {
+		longest = max(longest, 2*len(k.Values))
 	}
 	return longest + 10 + 3*(s.Spec.Delay+s.Spec.CopyDelay())
 }
@@ -97,7 +98,7 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 	}
 	random, horizon := rand.New(rand.NewPCG(3, 3)), s.horizon()
 	for style := range min(batches, 2+maxWork/(2*horizon*s.Circuit.Len())) {
-		b := &batch{Simulator: s.Simulate(), alive: ^uint64(0), random: random}
+		b := &batch{Simulator: s.machine.Simulate(), alive: ^uint64(0), random: random}
 		eff := 1 + random.IntN(horizon)
 		if style%8 == 0 {
 			eff = len(prefix) + 2*horizon
@@ -115,13 +116,13 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 			b.inputs = append(b.inputs, words)
 			b.Evaluate(words)
 			meter.Charge(ctx, meter.Work(b.Gates()/16+len(words)/2))
-			for lanes := b.Lanes(s.calm[0]) &^ b.Lanes(s.calm[1]); lanes != 0; lanes &= lanes - 1 {
+			for lanes := b.Lanes(s.Calm[0]) &^ b.Lanes(s.Calm[1]); lanes != 0; lanes &= lanes - 1 {
 				b.eff[bits.TrailingZeros64(lanes)] = time
 			}
 			if !visit(b) {
 				return
 			}
-			b.alive &= b.Advance() &^ b.Lanes(s.escaped)
+			b.alive &= b.Advance() &^ b.Lanes(s.Escaped)
 		}
 		prefix = nil
 	}
@@ -131,7 +132,7 @@ func (s *system) simulate(ctx context.Context, batches int, prefix ic3.Trace, vi
 // violate a `never` rule (unsafe) or recover late (slowest).
 type survey struct {
 	escape    ic3.Trace
-	escapes   []escape
+	escapes   []translate.Escape
 	unsafe    ic3.Trace
 	slowest   ic3.Trace // has the latest violation after EFF
 	transient int       // the longest recovery after EFF that was seen within the horizon
@@ -142,26 +143,26 @@ type survey struct {
 func (s *system) survey(ctx context.Context, prefix ic3.Trace, widening bool) (v survey) {
 	latest, horizon := -1, s.horizon()
 	var violated uint64
-	s.simulate(ctx, min(2+s.base/8, 32), prefix, func(b *batch) bool {
-		exact := b.alive &^ b.Lanes(s.escaped)
+	s.simulate(ctx, min(2+s.Base/8, 32), prefix, func(b *batch) bool {
+		exact := b.alive &^ b.Lanes(s.Escaped)
 		if widening && exact != b.alive {
-			v.escape, v.escapes = b.trace(b.alive&^exact), s.reachedEscapes(b.Lanes)
+			v.escape, v.escapes = b.trace(b.alive&^exact), reachedEscapes(s.System, b.Lanes)
 			return false
 		}
-		if lanes := exact & b.Lanes(s.unsafe); lanes != 0 {
+		if lanes := exact & b.Lanes(s.Unsafe); lanes != 0 {
 			v.unsafe = b.trace(lanes)
 			return false
 		}
-		recovered := violated & b.Lanes(s.calm[1]) & exact &^ b.Lanes(s.violation)
-		for _, e := range s.events {
-			if e.fault.Kind.OfNode() {
-				recovered &^= b.Lanes(e.lit) // a crash can exempt a node from the invariant at any time
+		recovered := violated & b.Lanes(s.Calm[1]) & exact &^ b.Lanes(s.Violation)
+		for _, e := range s.Events {
+			if e.Fault.Kind.OfNode() {
+				recovered &^= b.Lanes(e.Lit) // a crash can exempt a node from the invariant at any time
 			}
 		}
 		if recovered != 0 && b.age(recovered) <= horizon {
 			v.transient = max(v.transient, b.age(recovered))
 		}
-		violated = exact & b.Lanes(s.violation)
+		violated = exact & b.Lanes(s.Violation)
 		for lanes := violated; lanes != 0; lanes &= lanes - 1 {
 			if b.age(lanes) > latest {
 				latest, v.slowest = b.age(lanes), b.trace(lanes)
@@ -180,17 +181,17 @@ func (s *system) samples(ctx context.Context) *ic3.Samples {
 		novelPerBatch = 8
 		thinAfter     = 1 << 13 // each time the set grows by this, it keeps half as many states that are not novel
 	)
-	set := ic3.NewSamples(&s.System)
+	set := ic3.NewSamples(s.machine)
 	if s.skipSimulation {
 		return set
 	}
-	b := &batch{Simulator: s.Simulate(), random: rand.New(rand.NewPCG(5, 5))}
+	b := &batch{Simulator: s.machine.Simulate(), random: rand.New(rand.NewPCG(5, 5))}
 	for style, work := 0, 0; style < 4+set.Novel()/novelPerBatch && work < maxWork && ctx.Err() == nil; style++ {
 		set.Scatter(b.State, b.random)
 		for range rounds {
 			b.inputs = [][]uint64{b.draw(s.ownInputs(), style, style%16 == 3)}
 			b.Evaluate(b.inputs[0])
-			if b.Holds(s.escaped) {
+			if b.Holds(s.Escaped) {
 				return set
 			}
 			b.Advance()

@@ -9,6 +9,7 @@ import (
 	"molly/verify"
 	"molly/verify/prove/internal/interleave"
 	"molly/verify/prove/internal/serial"
+	"molly/verify/prove/internal/translate"
 )
 
 // The warnings about a pass need bounded searches, which take far longer than a search of interleaved steps.
@@ -29,7 +30,7 @@ type operation struct{ called, returned int }
 // watchWarnings adds the watches. A cap hides runs in which a warning can have its scenario.
 func (x *interleaving) watchWarnings() {
 	x.keys = map[datalog.RelID]int{}
-	for _, l := range x.program.Linearizables {
+	for _, l := range x.Program.Linearizables {
 		x.watchHistory(l)
 	}
 	if len(x.Caps) == 0 {
@@ -57,7 +58,7 @@ func (x *interleaving) watchHistory(l datalog.Linearizable) {
 		})
 	}
 	for _, id := range x.system.Recorded {
-		if x.program.SourceName(id) == x.program.SourceName(l.Call) {
+		if x.Program.SourceName(id) == x.Program.SourceName(l.Call) {
 			repeats := interleave.Watch{Relations: [2]datalog.RelID{id, l.Returns}, Holds: returned(anyTuple)}
 			x.repeats = append(x.repeats, x.watch(l.Name+" repeats", repeats))
 		}
@@ -72,11 +73,11 @@ func (x *interleaving) watchKeys() {
 		if !x.models(id) || len(x.watches) >= interleave.MaxWatches {
 			continue
 		}
-		relation := &x.program.Relations[id]
+		relation := &x.Program.Relations[id]
 		conflict := func(tuples, _ [][]datalog.Value) bool {
 			keys := map[string]bool{}
 			for _, tuple := range tuples {
-				keys[datalog.FormatArgs(keyOf(relation, tuple))] = true
+				keys[datalog.FormatArgs(translate.KeyOf(relation, tuple))] = true
 			}
 			return len(keys) < len(tuples)
 		}
@@ -86,8 +87,8 @@ func (x *interleaving) watchKeys() {
 
 // watchRaces adds the views that detect racing updates to the system, unless they need more state.
 func (x *interleaving) watchRaces() {
-	p, o := x.source, x.system.Options
-	for id := range datalog.RelID(len(x.source.Relations)) {
+	p, o := x.Source, x.system.Options
+	for id := range datalog.RelID(len(x.Source.Relations)) {
 		if probing := p.WithRacingUpdates(id); probing != nil {
 			o.Probes = append(o.Probes, probing.Never)
 			probing.Never, probing.Pre, probing.Post = p.Never, p.Pre, p.Post
@@ -120,7 +121,7 @@ func (x *interleaving) uniqueKeys(found *interleave.Result) (list []datalog.RelI
 // excludedWarnings returns [Result.ExcludedWarnings], after a complete search.
 func (x *interleaving) excludedWarnings(ctx context.Context, found *interleave.Result) (codes []string) {
 	// Without any return, the system can lack a monitor's calls too.
-	monitored := !slices.ContainsFunc(x.program.Linearizables, func(l datalog.Linearizable) bool { return !x.models(l.Returns) })
+	monitored := !slices.ContainsFunc(x.Program.Linearizables, func(l datalog.Linearizable) bool { return !x.models(l.Returns) })
 	mayNotReturn := func(o operation) bool {
 		if !found.Reached.Has(o.returned) {
 			return found.Reached.Has(o.called)

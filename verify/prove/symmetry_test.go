@@ -18,6 +18,7 @@ import (
 	"molly/verify"
 	"molly/verify/prove/internal/explicit"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/sequential"
 )
 
 // nearlySymmetric returns a protocol in which b and c, or all three nodes, are usually interchangeable.
@@ -98,8 +99,8 @@ func checkSymmetries(t *testing.T, name string, p *dedalus.Program, o Options) (
 	if err != nil || m.renamings() == nil {
 		return 0
 	}
-	for _, k := range m.counters {
-		k.values = []int64{0, 1, 2}
+	for _, k := range m.Counters {
+		k.Values = []int64{0, 1, 2}
 	}
 	s, err := m.build(t.Context())
 	must(t, err)
@@ -118,7 +119,7 @@ func checkSymmetries(t *testing.T, name string, p *dedalus.Program, o Options) (
 func preservesSteps(t *testing.T, s *system, images explicit.Permutation) bool {
 	steps := map[circuit.Lit]bool{}
 	s.simulate(t.Context(), 3, nil, func(b *batch) bool {
-		lanes := b.alive & b.Lanes(s.Enabled) &^ b.Lanes(s.escaped) & 0xfff // with both rates of inputs
+		lanes := b.alive & b.Lanes(s.Enabled) &^ b.Lanes(s.Escaped) & 0xfff // with both rates of inputs
 		for ; lanes != 0 && len(b.inputs) < 7; lanes &= lanes - 1 {
 			like := func(image, original circuit.Lit) circuit.Lit {
 				if b.Lanes(original)&lanes&-lanes == 0 {
@@ -126,7 +127,7 @@ func preservesSteps(t *testing.T, s *system, images explicit.Permutation) bool {
 				}
 				return image
 			}
-			step := []circuit.Lit{s.Enabled, like(s.unsafe, s.unsafe), like(s.violation, s.violation)}
+			step := []circuit.Lit{s.Enabled, like(s.Unsafe, s.Unsafe), like(s.Violation, s.Violation)}
 			for i, image := range images {
 				from, to := s.Latches[i], s.Latches[image]
 				step = append(step, like(to.Lit, from.Lit), like(to.Next, from.Next))
@@ -136,7 +137,7 @@ func preservesSteps(t *testing.T, s *system, images explicit.Permutation) bool {
 		return true
 	})
 	for step := range steps {
-		if (&ic3.System{Circuit: s.Circuit}).Check(t.Context(), nil, step) == nil {
+		if (&ic3.System{System: &sequential.System{Circuit: s.Circuit}}).Check(t.Context(), nil, step) == nil {
 			return false
 		}
 	}

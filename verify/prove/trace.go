@@ -9,15 +9,16 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/translate"
 )
 
 // execution summarizes the run of a trace. Times count from 1, and 0 means none.
 type execution struct {
 	eff     int
-	last    int      // the last time at which the condition passed to replay holds
-	loop    Loop     // the first repetition of a state after EFF
-	partial bool     // only the part of the state that sustains the condition repeats
-	escapes []escape // the domain violations that ended the run
+	last    int                // the last time at which the condition passed to replay holds
+	loop    Loop               // the first repetition of a state after EFF
+	partial bool               // only the part of the state that sustains the condition repeats
+	escapes []translate.Escape // the domain violations that ended the run
 	trace   ic3.Trace
 }
 
@@ -35,15 +36,15 @@ func (x execution) recovery() int {
 // replay runs a trace until it ends, leaves the domains or exceeds a cap. If idle is set, it then
 // continues without faults and inputs until it has gone twice around a loop.
 func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x execution) {
-	sim, seen, state := s.Simulate(), map[string]int{}, make([]byte, s.base)
+	sim, seen, state := s.machine.Simulate(), map[string]int{}, make([]byte, s.Base)
 	end := len(trace)
 	var idling [][]byte // the states after the trace
 	var values realValues
 	if s.concrete {
-		values = s.initialValues()
+		values = s.model.initialValues()
 	}
 	if idle {
-		end += maxRefinements
+		end += translate.MaxRefinements
 	}
 	for time := 1; time <= end; time++ {
 		for i := range state {
@@ -70,14 +71,14 @@ func (s *system) replay(trace ic3.Trace, condition circuit.Lit, idle bool) (x ex
 			values = s.nextValues(sim, values)
 		}
 		x.trace = append(x.trace, step)
-		if sim.Holds(s.escaped) {
-			x.escapes = s.reachedEscapes(sim.Lanes)
+		if sim.Holds(s.Escaped) {
+			x.escapes = reachedEscapes(s.System, sim.Lanes)
 			break
 		}
-		if x.eff == 0 && sim.Holds(s.calm[0]) {
+		if x.eff == 0 && sim.Holds(s.Calm[0]) {
 			x.eff = time
 		}
-		if x.loop.To == 0 && before > 0 && sim.Holds(s.calm[1]) {
+		if x.loop.To == 0 && before > 0 && sim.Holds(s.Calm[1]) {
 			x.loop, x.partial = Loop{before, time}, s.concrete // ranks omit the tuples that cannot matter
 		}
 		if sim.Holds(condition) {
@@ -110,7 +111,7 @@ func (s *system) partialLoop(idling [][]byte, start, last int, condition circuit
 	}
 	for from := 1; from <= n/2; from *= 2 {
 		for period := 1; period <= maxPartialPeriod; period++ {
-			if s.Cycles(idling[from-1], period, condition, s.escaped) {
+			if s.machine.Cycles(idling[from-1], period, condition, s.Escaped) {
 				return Loop{start + from, start + from + period}
 			}
 		}
@@ -119,15 +120,15 @@ func (s *system) partialLoop(idling [][]byte, start, last int, condition circuit
 }
 
 // reachedEscapes returns the escapes of a round, given the lanes in which each condition holds.
-func (s *system) reachedEscapes(lanes func(circuit.Lit) uint64) (reached []escape) {
-	for _, e := range s.escapes {
-		reaching := lanes(e.lit)
+func reachedEscapes(s *translate.System, lanes func(circuit.Lit) uint64) (reached []translate.Escape) {
+	for _, e := range s.Escapes {
+		reaching := lanes(e.Lit)
 		if reaching == 0 {
 			continue
 		}
-		if e.channel != nil {
+		if e.Channel != nil {
 			first := reaching & -reaching
-			e.crowded = e.channel.fullest(func(l circuit.Lit) bool { return lanes(l)&first != 0 })
+			e.Crowded = fullestOf(e.Channel, func(l circuit.Lit) bool { return lanes(l)&first != 0 })
 		}
 		reached = append(reached, e)
 	}
@@ -137,13 +138,13 @@ func (s *system) reachedEscapes(lanes func(circuit.Lit) uint64) (reached []escap
 // prolong tries to make a violation recur, by waiting at the end of the trace or before a crash.
 // It returns the execution with the latest violation.
 func (s *system) prolong(trace ic3.Trace) execution {
-	best := s.replay(trace, s.violation, true)
+	best := s.replay(trace, s.Violation, true)
 	for _, crash := range s.faults(trace) {
 		if crash.Kind != failure.Crash || crash.Time <= best.eff || best.recurs() {
 			continue
 		}
-		wait := s.replay(trace[:crash.Time-1], s.violation, true).trace
-		if x := s.replay(append(wait, trace[crash.Time-1:]...), s.violation, true); x.recurs() || x.last > best.last {
+		wait := s.replay(trace[:crash.Time-1], s.Violation, true).trace
+		if x := s.replay(append(wait, trace[crash.Time-1:]...), s.Violation, true); x.recurs() || x.last > best.last {
 			best = x
 		}
 	}
@@ -167,7 +168,7 @@ func (s *system) shrink(ctx context.Context, trace ic3.Trace, acceptable func(ic
 		}
 		return ok
 	}
-	if len(s.exists) > 0 {
+	if len(s.Exists) > 0 {
 		replace(0, len(trace), s.withoutIdleFaults(trace)...)
 	}
 	for size := len(trace) / 2; size > 0; size /= 2 {
@@ -184,7 +185,7 @@ func (s *system) shrink(ctx context.Context, trace ic3.Trace, acceptable func(ic
 		}
 	}
 	for i := range trace {
-		if replace(i, i+1, append(slices.Clip(trace[i]), s.inputIndex["EFF"])) {
+		if replace(i, i+1, append(slices.Clip(trace[i]), s.InputIndex["EFF"])) {
 			break
 		}
 	}
@@ -196,11 +197,11 @@ func (s *system) shrink(ctx context.Context, trace ic3.Trace, acceptable func(ic
 
 // withoutIdleFaults removes the faults of messages that do not exist, which are most of a random run's.
 func (s *system) withoutIdleFaults(trace ic3.Trace) (pruned ic3.Trace) {
-	sim := s.Simulate()
+	sim := s.machine.Simulate()
 	for _, step := range trace {
 		sim.Apply(step)
 		pruned = append(pruned, slices.DeleteFunc(slices.Clone(step), func(input int) bool {
-			exists, ofMessage := s.exists[input]
+			exists, ofMessage := s.Exists[input]
 			return ofMessage && !sim.Holds(exists)
 		}))
 		sim.Advance()
@@ -210,23 +211,23 @@ func (s *system) withoutIdleFaults(trace ic3.Trace) (pruned ic3.Trace) {
 
 // faults returns the faults and inputs of a trace. Inputs have only their names, not their indexes.
 func (s *system) faults(trace ic3.Trace) (list []failure.Fault) {
-	sim, downSince := s.Simulate(), make([]int, len(s.Nodes))
+	sim, downSince := s.machine.Simulate(), make([]int, len(s.Nodes))
 	for i, step := range trace {
 		sim.Apply(step)
-		for _, e := range s.events {
-			if sim.Holds(e.lit) {
-				list = append(list, e.fault.At(i+1))
+		for _, e := range s.Events {
+			if sim.Holds(e.Lit) {
+				list = append(list, e.Fault.At(i+1))
 			}
 		}
-		for _, e := range s.prolonged {
+		for _, e := range s.Prolonged {
 			for j, f := range list {
-				if f.Kind == e.fault.Kind && f.Node == e.fault.Node && f.Until == i+1 && sim.Holds(e.lit) {
+				if f.Kind == e.Fault.Kind && f.Node == e.Fault.Node && f.Until == i+1 && sim.Holds(e.Lit) {
 					list[j].Until++
 				}
 			}
 		}
 		for node, since := range downSince {
-			if down := sim.Holds(s.down[node]); down && since == 0 {
+			if down := sim.Holds(s.Down[node]); down && since == 0 {
 				downSince[node] = i + 1
 			} else if !down && since > 0 {
 				list, downSince[node] = append(list, failure.OutageOf(s.Nodes[node], since, i+1)), 0

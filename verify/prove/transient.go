@@ -5,8 +5,6 @@ import (
 	"fmt"
 
 	"molly/circuit"
-	"molly/datalog"
-	"molly/eval"
 	"molly/verify"
 	"molly/verify/prove/internal/ic3"
 )
@@ -17,11 +15,11 @@ import (
 
 // overdue returns the condition that a transient relation is violated at least some rounds after EFF.
 func (s *system) overdue(name string, rounds int) circuit.Lit {
-	late, possible := s.late[name]
+	late, possible := s.Late[name]
 	if !possible {
 		return circuit.False
 	}
-	return s.Circuit.And(s.calm[rounds], late)
+	return s.Circuit.And(s.Calm[rounds], late)
 }
 
 // leastBounds sets Within for the transient relations that have no declared bound. The prover has
@@ -54,7 +52,7 @@ func (s *system) leastBound(ctx context.Context, prover *race, name string, reco
 		if trace == nil {
 			return within, slowest, prover.recheck(ctx, target)
 		}
-		x := s.replay(trace, s.late[name], true)
+		x := s.replay(trace, s.Late[name], true)
 		within, slowest = x.recovery(), x.trace[:x.last]
 	}
 	return within, slowest, nil
@@ -66,12 +64,4 @@ func violatesTransient(name string) func(*verify.Judged) bool {
 		overdue := len(x.Run.Overdue(p.TransientNamed(name), x.Run.EOT())) > 0
 		return overdue && violates(x) // a run that starves a message violates nothing
 	}
-}
-
-// calmInput returns the tuple that tells the rules for transient relations that EFF has come.
-func (s *system) calmInput() (list []eval.Conditional) {
-	if s.calmTuple.Relation == datalog.NoRelation {
-		return nil
-	}
-	return []eval.Conditional{{Relation: s.calmTuple.Relation, Args: s.calmTuple.Args, Lit: s.calm[0]}}
 }

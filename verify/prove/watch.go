@@ -48,7 +48,7 @@ func newWatcher(m *model, written, searched *datalog.Program, derives func(datal
 }
 
 func (x *watcher) models(id datalog.RelID) bool {
-	return int(id) < len(x.source.Relations) && x.derives(id)
+	return int(id) < len(x.Source.Relations) && x.derives(id)
 }
 
 // watch returns the index of a watch, which it adds on first use.
@@ -66,10 +66,10 @@ func watchAny(id datalog.RelID, matches func([]datalog.Value) bool) interleave.W
 }
 
 func (x *watcher) watchGoals() {
-	for _, q := range append(x.program.Invariants(), x.program.Claims()...) {
+	for _, q := range append(x.Program.Invariants(), x.Program.Claims()...) {
 		switch q.Kind {
 		case datalog.NeverProperty:
-			for _, r := range x.program.RulesOf(q) {
+			for _, r := range x.Program.RulesOf(q) {
 				x.goals = append(x.goals, x.exercises(q, r))
 			}
 			x.goals = append(x.goals, watchedGoal{Property: q, holds: func(interleave.Mask) bool { return true }})
@@ -84,13 +84,13 @@ func (x *watcher) watchGoals() {
 // exercises returns the goal that a run makes a never rule non-vacuous.
 func (x *watcher) exercises(q datalog.Property, r *datalog.Rule) watchedGoal {
 	c, lit, atoms := circuit.New(), circuit.False, map[string]atom{}
-	if _, found := x.program.CannotFire(r, x.Nodes, x.Spec); !found {
+	if _, found := x.Program.CannotFire(r, x.Nodes, x.Spec); !found {
 		lit = x.exercisedWhen(r, c, func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
 			// Helpers of the network are not modeled, but their messages can all be received.
-			if !x.models(id) || id == x.program.Never {
+			if !x.models(id) || id == x.Program.Never {
 				return circuit.False
 			}
-			name := datalog.FormatTuple(x.program.Relations[id].Name, pattern)
+			name := datalog.FormatTuple(x.Program.Relations[id].Name, pattern)
 			atoms[name] = atom{id, pattern}
 			return c.Var(failure.Choose(name, 0, 0))
 		})
@@ -117,7 +117,7 @@ func (x *watcher) exercises(q datalog.Property, r *datalog.Rule) watchedGoal {
 }
 
 func (x *watcher) violatesNever(run *verify.Judged) bool {
-	return slices.ContainsFunc(run.Violated, func(v verify.Violation) bool { return v.Relation == x.program.Never })
+	return slices.ContainsFunc(run.Violated, func(v verify.Violation) bool { return v.Relation == x.Program.Never })
 }
 
 // confirmed returns the watches that hold in some concrete run so far.
@@ -140,9 +140,9 @@ func (x *watcher) seenIn(judged *verify.Judged) (seen interleave.Mask) {
 		return list
 	}
 	for time := 1; time <= run.EOT(); time++ {
-		for c, limit := range x.caps {
-			exceeds := func(tuple []datalog.Value) bool { return tuple[c.index].Number() > limit }
-			if time > 1 && slices.ContainsFunc(tuples(&x.program.Relations[c.relation], time), exceeds) {
+		for c, limit := range x.CappedColumns {
+			exceeds := func(tuple []datalog.Value) bool { return tuple[c.Index].Number() > limit }
+			if time > 1 && slices.ContainsFunc(tuples(&x.Program.Relations[c.Relation], time), exceeds) {
 				return seen
 			}
 		}

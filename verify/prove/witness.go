@@ -8,6 +8,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/ic3"
 )
@@ -48,8 +49,8 @@ func (s *system) shortest(ctx context.Context, trace ic3.Trace, condition circui
 // is at least the given number of rounds after EFF.
 func (s *system) lasso(ctx context.Context, x execution, rounds int) execution {
 	x = s.replay(s.shrink(ctx, x.trace, func(t ic3.Trace) bool {
-		return s.replay(t, s.violation, true).recurs()
-	}), s.violation, true)
+		return s.replay(t, s.Violation, true).recurs()
+	}), s.Violation, true)
 	body := x.trace[x.loop.From-1 : x.loop.To-1]
 	for x.last-x.eff < rounds {
 		x.trace, x.last = slices.Concat(x.trace[:x.loop.To-1], body, x.trace[x.loop.To-1:]), x.last+len(body)
@@ -64,7 +65,7 @@ func (s *system) looping(x execution, body ic3.Trace) execution {
 	for len(trace) < x.last {
 		trace = append(trace, body...)
 	}
-	if repeated := s.replay(trace[:x.last], s.violation, false); repeated.last == x.last {
+	if repeated := s.replay(trace[:x.last], s.Violation, false); repeated.last == x.last {
 		x.trace = repeated.trace
 	}
 	return x
@@ -83,9 +84,9 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 		events, exact = delays(events)
 		events = append(events, s.transitDelays(x.trace[:x.last])...)
 	}
-	p, err := s.source.ForRuns(context.WithoutCancel(ctx), s.Nodes, w.Spec, events)
+	p, err := s.Source.ForRuns(context.WithoutCancel(ctx), s.Nodes, w.Spec, events)
 	if err != nil {
-		return nil, unsupported("a witness under %v cannot be run: %v", w.Spec, err)
+		return nil, unsupported(&obstacle.Obstacle{Kind: obstacle.UnrunnableWitness, Name: w.Spec.String(), Cause: err})
 	}
 	w.Spec.Inputs = p.Choices()
 	for _, f := range events {
@@ -110,8 +111,7 @@ func (s *system) confirm(ctx context.Context, x execution, shows func(*verify.Ju
 		return w, err
 	}
 	if !shows(run) && !exact {
-		return nil, unsupported("prove tracks at most %d delayed copies of one message, and no faults of their link; "+
-			"that admits a violation which a concrete run does not confirm", datalog.ExactCopies)
+		return nil, unsupported(obstacle.InexactCopies.Above(datalog.ExactCopies))
 	}
 	if !shows(run) {
 		return nil, &verify.InternalError{Text: fmt.Sprintf("the run of %v under %v contradicts the transition system", w.Scenario, w.Spec)}

@@ -154,17 +154,31 @@ func TestLayerViolationsAreFound(t *testing.T) {
 func TestCrossChecksAreIndependent(t *testing.T) {
 	graph := importGraph(t)
 	for _, start := range independent {
-		if len(graph[start]) == 0 {
-			t.Errorf("package %s does not exist", start)
-		}
-		reached := []string{start}
-		for i := 0; i < len(reached); i++ {
-			for _, imported := range graph[reached[i]] {
-				if slices.ContainsFunc(optimized, func(dir string) bool { return within(imported, dir) }) {
-					t.Errorf("%s depends on %s through %s", start, imported, reached[i])
-				} else if !slices.Contains(reached, imported) {
-					reached = append(reached, imported)
-				}
+		wantNoDependency(t, graph, start, optimized)
+	}
+}
+
+// searches lists the packages that guess. A proof trusts none of them.
+var searches = []string{
+	"hazard", "internal/base/cdcl", "internal/decide", "internal/guided", "internal/induction", "internal/random",
+	"verify/prove/internal/explicit", "verify/prove/internal/ic3", "verify/prove/internal/interleave",
+}
+
+func TestTheTrustedTranslationImportsNoSearch(t *testing.T) {
+	wantNoDependency(t, importGraph(t), "verify/prove/internal/translate", searches)
+}
+
+func wantNoDependency(t *testing.T, graph map[string][]string, start string, forbidden []string) {
+	if len(graph[start]) == 0 {
+		t.Errorf("package %s does not exist", start)
+	}
+	reached := []string{start}
+	for i := 0; i < len(reached); i++ {
+		for _, imported := range graph[reached[i]] {
+			if slices.ContainsFunc(forbidden, func(dir string) bool { return within(imported, dir) }) {
+				t.Errorf("%s depends on %s through %s", start, imported, reached[i])
+			} else if !slices.Contains(reached, imported) {
+				reached = append(reached, imported)
 			}
 		}
 	}

@@ -1,12 +1,11 @@
 package limit
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 	"molly/internal/spec/shortcut"
 )
 
@@ -23,11 +22,11 @@ type Properties struct {
 func PropertiesOf(p *datalog.Program, spec failure.Spec, settle bool) (Properties, error) {
 	q := Properties{Pre: datalog.NoRelation, Post: datalog.NoRelation}
 	if p.JudgesPersistence() {
-		return q, errors.New("the default invariant refers to the failure-free run")
+		return q, obstacle.DefaultInvariant.New()
 	}
 	for _, t := range p.Transients {
 		if t.Bounded {
-			return q, fmt.Errorf("the transient relation %s has a bound", p.Relations[t.Relation].Name)
+			return q, obstacle.BoundedTransient.In(p.Relations[t.Relation].Name)
 		}
 		q.Transients = append(q.Transients, t.Relation)
 	}
@@ -35,7 +34,7 @@ func PropertiesOf(p *datalog.Program, spec failure.Spec, settle bool) (Propertie
 		q.Pre, q.Post = p.Pre, p.Post
 	}
 	if crashesStop := spec.Crashes == 0 || settle || spec.CrashUntil > 0; !crashesStop {
-		return q, errors.New("progress needs --settle, without which a node can crash until EOT")
+		return q, obstacle.NeedsSettle.New()
 	}
 	return q, shortcut.Limit.Supports(p, spec)
 }

@@ -2,12 +2,12 @@ package limit
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"molly/circuit"
 	"molly/internal/base/meter"
 	"molly/internal/induction/sentset"
+	"molly/internal/spec/obstacle"
 )
 
 // maxGates limits the circuit, and thus the memory of a solver.
@@ -17,7 +17,7 @@ const maxGates = 2_000_000
 const gateWork = 4
 
 // ErrTooLarge reports that the condition for a stuck state exceeds a size limit.
-var ErrTooLarge = errors.New("the formula for a stuck state is too large")
+var ErrTooLarge = obstacle.LargeWindow.New()
 
 // ages has the age of each timer with constant durations, by its input. Element k is the condition
 // that the age is k. The last one is followed by After.

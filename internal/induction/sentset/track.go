@@ -1,11 +1,11 @@
 package sentset
 
 import (
-	"fmt"
 	"slices"
 
 	"molly/datalog"
 	"molly/internal/spec/clock"
+	"molly/internal/spec/obstacle"
 )
 
 // maxHorizon limits the times that a program names, because each node has a bit for each round.
@@ -102,7 +102,7 @@ func (m *Model) checkRule(rule *datalog.Rule) error {
 	p, head := m.Program, rule.Head.Relation
 	m.horizon = max(m.horizon, clock.Horizon(p, rule))
 	if p.LocalTime != "" && p.Relations[head].Name == p.LocalTime {
-		return fmt.Errorf("the program reads %s", p.LocalTime)
+		return obstacle.ReadsLocalTime.In(p.LocalTime)
 	}
 	for _, l := range rule.Body {
 		if l.Kind == datalog.Comparison {
@@ -112,7 +112,7 @@ func (m *Model) checkRule(rule *datalog.Rule) error {
 		timesCrash := a.Relation == p.Crash && m.Spec.Crashes > 0 && a.Args[2].Kind != datalog.Wildcard
 		readsOutage := a.Relation == p.Outage && m.Spec.Restarts > 0
 		if a.At > 0 || timesCrash || readsOutage || m.horizon > maxHorizon {
-			return refuse(rule.Pos, "depends on the number of the round")
+			return obstacle.ReadsRound.At(rule.Pos)
 		}
 	}
 	_, sends := m.messageOf[head]
@@ -120,7 +120,7 @@ func (m *Model) checkRule(rule *datalog.Rule) error {
 		return nil
 	}
 	if home := homeOf(rule); home != nil && home.Args[0] != rule.Head.Args[0].Term {
-		return refuse(rule.Pos, "stores a tuple at another node")
+		return obstacle.StoresRemotely.At(rule.Pos)
 	}
 	return nil
 }
@@ -153,7 +153,7 @@ func (m *Model) findHorizon() error {
 		}
 	}
 	if m.horizon > maxHorizon {
-		return fmt.Errorf("a fact or input has a time of %d or later", maxHorizon)
+		return obstacle.LateFact.Above(maxHorizon)
 	}
 	return nil
 }

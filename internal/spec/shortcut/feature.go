@@ -94,14 +94,14 @@ func forms(rewritten *datalog.Program) []use {
 }
 
 // firstUse returns the position of a form that some shortcut refuses, in parentheses after a space.
-func firstUse(p *datalog.Program, form Feature) string {
+func firstUse(p *datalog.Program, form Feature) datalog.Position {
 	switch rule := slices.IndexFunc(p.Rules, aggregatesMessages); {
 	case form == Parts:
-		return " (" + p.Parts[0].Pos.Short() + ")"
+		return p.Parts[0].Pos
 	case form == AsyncAggregates && rule >= 0:
-		return " (" + p.Rules[rule].Pos.Short() + ")"
+		return p.Rules[rule].Pos
 	}
-	return ""
+	return datalog.Position{}
 }
 
 func isFault(r datalog.Relation) bool { return r.Choice != nil && r.Choice.Fault.IsDeclared() }

@@ -5,13 +5,12 @@
 package shortcut
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 )
 
 // Shortcut classifies the features for one search or checker.
@@ -23,15 +22,18 @@ type Shortcut struct {
 // Supports returns an error that names a feature of the problem which the shortcut does not handle.
 func (s *Shortcut) Supports(p *datalog.Program, spec failure.Spec) error {
 	if form, found := s.unhandled(forms(p)); found {
-		return fmt.Errorf("the program has %s%s", form, firstUse(p, form))
+		if at := firstUse(p, form); at.IsValid() {
+			return &obstacle.Obstacle{Kind: obstacle.UnsupportedAt, Name: string(form), Pos: at}
+		}
+		return obstacle.UnsupportedForm.Named(string(form))
 	}
 	switch setting, found := s.unhandled(settings(spec)); {
 	case !found:
 		return nil
 	case setting == Legacy:
-		return errors.New("the failure model is that of an earlier release")
+		return obstacle.LegacyFaults.New()
 	default:
-		return fmt.Errorf("the failure model has the setting %s", strings.ToLower(string(setting)))
+		return obstacle.UnsupportedFault.Named(strings.ToLower(string(setting)))
 	}
 }
 

@@ -6,39 +6,32 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"molly/datalog"
-	"molly/internal/base/meter"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
 	"molly/internal/spec/implies"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
-// obstacles are the reasons for which the searches have no proof, as in [prove.Result]. Any may be empty.
-type obstacles struct {
-	reason                     string
-	growing                    []string // relations
-	noRanks, noLemmas, noSteps string
-}
-
-// proofObstacle names the reasons. Those of all further searches but the first get the topic rest.
-func (s *Summary) proofObstacle(o obstacles, rest scope.Topic) {
-	if o.reason != "" {
-		s.Add(scope.Obstacle, "there is no proof: %s%s", o.reason, s.origin(o.growing))
+// proofObstacle names the obstacles. reason words that of the whole attempt, which can be about some growing
+// relations. Those of all further searches but the first get the topic rest.
+func (s *Summary) proofObstacle(reason string, growing []string, further obstacle.Set, rest scope.Topic) {
+	if reason != "" {
+		s.Add(scope.Obstacle, "there is no proof: %s%s", reason, s.origin(growing))
 	}
 	topic := scope.Obstacle
-	add := func(failure, reason string) {
-		if reason != "" {
-			s.Add(topic, "%s, because %s", failure, reason)
+	add := func(failure string, why *obstacle.Obstacle) {
+		if why != nil {
+			s.Add(topic, "%s, because %v", failure, why)
 			topic = rest
 		}
 	}
-	add("renumbering the growing values gave no proof", o.noRanks)
-	add("the search for lemmas gave up", o.noLemmas)
-	add("interleaved steps cannot decide this spec", o.noSteps)
+	add("renumbering the growing values gave no proof", further.Ranks)
+	add("the search for lemmas gave up", further.Lemmas)
+	add("interleaved steps cannot decide this spec", further.Steps)
 }
 
 // origin returns an aside on the first rule that computes a value for some growing relations. If they only
@@ -64,20 +57,15 @@ func (s *Summary) searchObstacle(v *verify.Verdict, a *decide.Answer) {
 	if a.Unresolved != nil {
 		s.Add(scope.Obstacle, "the violation could be followed only until time %d: %s",
 			a.Lasts, decide.DescribeLimit(a.Limit))
-	} else if a.Limit != nil && !errors.Is(a.Limit, meter.ErrExhausted) {
-		limit := decide.DescribeLimit(a.Limit)
-		if !strings.HasSuffix(v.Reason, limit) && !strings.HasSuffix(v.Insufficient, limit) && a.NoProof != limit {
-			s.Add(scope.Obstacle, "the exact search stopped here: %s", limit)
-		}
+	} else if limit := decide.UnstatedLimit(a); limit != nil && limit.Kind != obstacle.EffortUsed {
+		s.Add(scope.Obstacle, "the exact search stopped here: %v", limit)
 	}
-	o := obstacles{a.NoProof, decide.Growing(a), decide.NoRanks(a), decide.NoLemmas(a), a.NoSteps}
-	if o.reason == v.Reason && o.growing == nil {
-		o.reason = "" // the same limit has ended both searches
-	}
+	o := decide.UnstatedObstacles(a)
 	if !a.Asked.Spec.Async {
-		o.noSteps = "" // that search is only for asynchronous networks, so nothing in the spec is to blame
+		o.Steps = nil // that search is only for asynchronous networks, so nothing in the spec is to blame
 	}
-	s.proofObstacle(o, scope.Details) // the result of a large spec must fit a screen
+	// The result of a large spec must fit a screen.
+	s.proofObstacle(obstacle.Text(o.Proof), decide.Growing(a), o, scope.Details)
 	if v.Kind != verify.Certified || decide.TooLarge(a.Limit) {
 		s.largestRelation(scope.Obstacle, v.Simulated)
 	} else {

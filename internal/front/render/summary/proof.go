@@ -148,7 +148,7 @@ func (s *Summary) failedProof(r *prove.Result) {
 	if r.Latches > 0 {
 		s.Add(scope.Details, "%s", Size(r))
 	}
-	s.proofObstacle(obstacles{r.Reason, r.Growing, r.NoRanks, decide.WhyNoLemmas(r), r.NoSteps}, scope.Obstacle)
+	s.proofObstacle(r.Reason, r.Growing, decide.ObstaclesOf(r), scope.Obstacle)
 	s.adviseAfterProof(r)
 }
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"molly/circuit"
+	"molly/verify/prove/internal/sequential"
 )
 
 // AIGER returns the part of the system that influences bad in the binary AIGER format. Its only
@@ -34,7 +35,7 @@ func (s *System) AIGER(bad circuit.Lit, comment string) []byte {
 		fresh()
 	}
 	inputs := variables
-	var latches []Latch
+	var latches []sequential.Latch
 	for _, l := range s.Latches {
 		if relevant[l.Lit.Node()] {
 			symbols = fmt.Appendf(symbols, "l%d %s\n", len(latches), ascii(l.Name))

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"molly/circuit"
+	"molly/verify/prove/internal/sequential"
 )
 
 // States is an invariant in the form of a union of cubes, of which the first has the initial state.
@@ -42,7 +43,7 @@ func (s *System) CheckStates(ctx context.Context, states States, bad circuit.Lit
 		}
 		// With an empty invariant, Check tests that no failure is satisfiable. The cubes may share
 		// variables, because a disjunction is satisfiable exactly if one of its terms is.
-		err := (&System{Circuit: c}).Check(ctx, nil, c.Or(failures...))
+		err := (&System{System: &sequential.System{Circuit: c}}).Check(ctx, nil, c.Or(failures...))
 		if _, invalid := err.(*InvalidError); invalid {
 			return &InvalidError{"a state violates the property, or has a successor that is not among the states"}
 		} else if err != nil {

@@ -5,6 +5,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
+	"molly/verify/prove/internal/sequential"
 )
 
 func TestCheckStates(t *testing.T) {
@@ -12,7 +13,7 @@ func TestCheckStates(t *testing.T) {
 	c := circuit.New()
 	variable := func(name string) circuit.Lit { return c.Var(failure.Choose(name, 0, 0)) }
 	in, a, b := variable("in"), variable("a"), variable("b")
-	s := &System{Circuit: c, Latches: []Latch{{Lit: a, Next: c.And(in, a.Not(), b.Not())}, {Lit: b, Next: a}}}
+	s := &System{System: &sequential.System{Circuit: c, Latches: []sequential.Latch{{Lit: a, Next: c.And(in, a.Not(), b.Not())}, {Lit: b, Next: a}}}}
 	neither, onlyA, onlyB := Cube{1, 3}, Cube{0, 3}, Cube{1, 2}
 	for _, test := range []struct {
 		name  string

@@ -6,6 +6,7 @@ import (
 
 	"molly/circuit"
 	"molly/failure"
+	"molly/verify/prove/internal/sequential"
 )
 
 // sparse returns 64 states in which each of the first latches is true with probability 2^-rarity.
@@ -23,7 +24,7 @@ func sparse(r *rand.Rand, latches, used, rarity int) []uint64 {
 // The novel states have all pairs of literals that any state had, and Scatter returns only samples.
 func TestNovelStates(t *testing.T) {
 	const latches = 70
-	r, system := rand.New(rand.NewPCG(1, 2)), &System{Latches: make([]Latch, latches)}
+	r, system := rand.New(rand.NewPCG(1, 2)), &System{System: &sequential.System{Latches: make([]sequential.Latch, latches)}}
 	all, novel := NewSamples(system), NewSamples(system)
 	for used := 10; used <= latches; used += 10 {
 		states := sparse(r, latches, used, 4)
@@ -59,7 +60,7 @@ func TestNovelStates(t *testing.T) {
 // A lock opens if ten inputs in a row are right, each with probability 1/16, and otherwise resets.
 func TestScatterReachesDeepStates(t *testing.T) {
 	const stages = 10
-	r, set := rand.New(rand.NewPCG(1, 2)), NewSamples(&System{Latches: make([]Latch, stages)})
+	r, set := rand.New(rand.NewPCG(1, 2)), NewSamples(&System{System: &sequential.System{Latches: make([]sequential.Latch, stages)}})
 	states := make([]uint64, stages)
 	for range 100 {
 		set.Scatter(states, r)
@@ -78,10 +79,10 @@ func TestScatterReachesDeepStates(t *testing.T) {
 // The netlist stays equal to the circuit while latches become true and gates are added.
 func TestSimulatorAgreesWithCircuit(t *testing.T) {
 	const latches = 12
-	r, s := rand.New(rand.NewPCG(3, 4)), &System{Circuit: circuit.New()}
-	s.Inputs = []Input{{Lit: s.Circuit.Var(failure.Choose("input", 0, 0))}}
+	r, s := rand.New(rand.NewPCG(3, 4)), &System{System: &sequential.System{Circuit: circuit.New()}}
+	s.Inputs = []sequential.Input{{Lit: s.Circuit.Var(failure.Choose("input", 0, 0))}}
 	for i := range latches {
-		s.Latches = append(s.Latches, Latch{Lit: s.Circuit.Var(failure.Choose("latch", i, 0))})
+		s.Latches = append(s.Latches, sequential.Latch{Lit: s.Circuit.Var(failure.Choose("latch", i, 0))})
 	}
 	pick := func() circuit.Lit { return circuit.Lit(r.IntN(2 * s.Circuit.Len())) }
 	sim := s.Simulate()

@@ -6,32 +6,15 @@
 // them, and [System.Check] checks an invariant without the search.
 package ic3
 
-import "molly/circuit"
+import (
+	"molly/circuit"
+	"molly/verify/prove/internal/sequential"
+)
 
-// System is a sequential circuit. All latches are initially false.
+// System is a sequential circuit that can be simulated and searched.
 type System struct {
-	Circuit *circuit.Circuit
-	Inputs  []Input
-	Latches []Latch
-	// Enabled is the condition under which a step has a successor.
-	Enabled circuit.Lit
-	// Canonical restricts the inputs that IC3 tries. Any other inputs must have the same effect as some
-	// that satisfy it. [System.Check] does not rely on that.
-	Canonical circuit.Lit
-
+	*sequential.System
 	netlist *netlist // nil until the first simulation
-}
-
-// Input is a variable that takes any value in each step.
-type Input struct {
-	Name string
-	Lit  circuit.Lit
-}
-
-// Latch is a state variable with its next-state function.
-type Latch struct {
-	Name      string
-	Lit, Next circuit.Lit
 }
 
 // Literal is twice the index of a latch, plus one if it is negated.

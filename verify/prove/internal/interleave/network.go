@@ -2,12 +2,12 @@ package interleave
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 
 	"molly/datalog"
 	"molly/internal/machine"
+	"molly/internal/spec/obstacle"
 	"molly/verify/prove/internal/serial"
 )
 
@@ -78,7 +78,7 @@ func (s *Search) inbox(list []letter) int32 {
 	})
 	list = s.mergeCopies(list)
 	if len(list) > maxInbox {
-		s.fail(fmt.Errorf("more than %d messages can wait for one node", maxInbox))
+		s.fail(obstacle.LongInbox.Above(maxInbox))
 		return 0
 	}
 	var previous letter // with its old rank
@@ -140,7 +140,7 @@ func (s *Search) intakes(inbox int32) []intake {
 			}
 		}
 		if len(sets) > maxIntakes {
-			s.fail(fmt.Errorf("more than %d sets of messages can arrive together", maxIntakes))
+			s.fail(obstacle.ManyIntakes.Above(maxIntakes))
 			return nil
 		}
 	}

@@ -11,14 +11,13 @@ package interleave
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"math/bits"
 	"slices"
 
 	"molly/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/machine"
+	"molly/internal/spec/obstacle"
 	"molly/verify/prove/internal/serial"
 )
 
@@ -26,7 +25,7 @@ import (
 const maxBytes = 640 << 20
 
 // ErrTooLarge reports that a search has given up at one of its limits.
-var ErrTooLarge = errors.New("there are too many states")
+var ErrTooLarge = obstacle.ManyStates.New()
 
 // Watch is a condition on two relations at one node, or in the observer or the monitor. It does not hold if
 // either is empty. Most watches name the same relation twice.
@@ -92,7 +91,7 @@ type Search struct {
 // New prepares a search. It evaluates no rule.
 func New(system *serial.System, watches []Watch) (*Search, error) {
 	if len(watches) > MaxWatches {
-		return nil, fmt.Errorf("the properties have more than %d premises and claims", MaxWatches)
+		return nil, obstacle.ManyGoals.Above(MaxWatches)
 	}
 	m, blocks, err := machine.CompileBlocks(system.Program,
 		system.Step, system.Pause, system.Down, system.Observer, system.Monitor)

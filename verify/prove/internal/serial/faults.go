@@ -1,13 +1,12 @@
 package serial
 
 import (
-	"errors"
-	"fmt"
 	"math/bits"
 	"slices"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 )
 
 // This file covers the faults of nodes. An outage and a declared fault are moves with a cost. A permanent crash
@@ -73,7 +72,7 @@ func (r *reducer) listCrashSets() error {
 	}
 	for i := 0; i < len(r.crashSets); i++ {
 		if len(r.Nodes) > maxNodes || len(r.crashSets) > maxCrashSets {
-			return fmt.Errorf("there are more than %d nodes, or %d sets of them that can crash", maxNodes, maxCrashSets)
+			return &obstacle.Obstacle{Kind: obstacle.ManyCrashSets, Limit: maxNodes, Count: maxCrashSets}
 		}
 		set := uint32(r.crashSets[i])
 		for node := bits.Len32(set); node < len(r.Nodes); node++ {
@@ -98,7 +97,7 @@ func (r *reducer) addOutages() error {
 		return nil
 	}
 	if p.HasUnsynced() {
-		return errors.New("a relation is declared with synced by")
+		return obstacle.SyncedRelation.New()
 	}
 	r.Stopped = r.relation(datalog.Text)
 	r.given[r.Stopped] = true
@@ -121,7 +120,7 @@ func (r *reducer) addOutages() error {
 func (r *reducer) addDeclared(occurs datalog.RelID, c *datalog.ChoicePoint) {
 	switch {
 	case c.Fault != failure.Declared:
-		r.problems[occurs] = refuse(c.Pos, "needs the faults of a clock or a disk")
+		r.problems[occurs] = obstacle.ClockOrDisk.At(c.Pos)
 	case r.Waived == DeclaredFaults:
 		r.Budgets = append(r.Budgets, Budget{occurs, 0})
 	default:
@@ -135,7 +134,7 @@ func (r *reducer) checkCaps() error {
 	for _, id := range r.State {
 		for column := range r.Program.Relations[id].Types {
 			if _, capped := r.Caps[Column{id, column}]; capped && r.Spec.Restarts > 0 && !r.Survives(id) {
-				return fmt.Errorf("%s has a cap, but is not stable", r.source.SourceName(id))
+				return obstacle.VolatileCap.In(r.source.SourceName(id))
 			}
 		}
 	}

@@ -1,11 +1,11 @@
 package serial
 
 import (
-	"errors"
 	"math"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 	"molly/internal/spec/shortcut"
 )
 
@@ -22,13 +22,13 @@ func Supports(p *datalog.Program, spec failure.Spec) error {
 	}
 	switch {
 	case !spec.Async:
-		return errors.New("the network is neither async=yes nor async=reliable")
+		return obstacle.Synchronous.New()
 	case spec.Reliable && spec.Twice:
-		return errors.New("twice=yes is combined with async=reliable")
+		return obstacle.ReliableTwice.New()
 	case spec.FIFO && !spec.Reliable:
-		return errors.New("fifo=yes is combined with async=yes")
+		return obstacle.UnreliableFIFO.New()
 	case spec.FIFO && spec.Restarts > 0:
-		return errors.New("fifo=yes is combined with restarts")
+		return obstacle.FIFORestarts.New()
 	}
 	return nil
 }

@@ -1,10 +1,10 @@
 package serial
 
 import (
-	"errors"
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/spec/obstacle"
 )
 
 // This file reduces progress to the absence of certain cycles.
@@ -66,14 +66,14 @@ func (r *reducer) addProgress() error {
 		return nil
 	}
 	if len(r.Caps) > 0 {
-		return errors.New("a cap hides failures of progress")
+		return obstacle.CappedProgress.New()
 	}
 	if p.Pre != datalog.NoRelation {
 		r.UnmetPost = r.addUnmet(p.Pre, not(holds(p.Post, r.tuple(p.Pre)...)))
 	}
 	for _, t := range r.transients {
 		if t.Bounded {
-			return refuse(t.Pos, "counts rounds with within")
+			return obstacle.CountsRounds.At(t.Pos)
 		}
 		var exemption []datalog.Literal
 		if p.Relations[t.Relation].Types[0] == datalog.Text {

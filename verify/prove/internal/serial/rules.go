@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 )
 
 // This file states everything that happens at a node as rules over constant facts. It starts from the
@@ -41,10 +42,10 @@ func (r *reducer) deliverDirectly(rule *datalog.Rule) error {
 		return h.For == p.Relations[message].Name && h.Purpose == datalog.ArrivedHelper && h.Envelope == 0
 	}
 	if slices.ContainsFunc(p.Relations, gathers) {
-		return refuse(rule.Pos, "aggregates in an @async head")
+		return obstacle.AsyncAggregate.At(rule.Pos)
 	}
 	if p.Relations[message].Ghost || p.Relations[message].For != "" {
-		return refuse(rule.Pos, "sends a tuple that is no plain message")
+		return obstacle.NoPlainMessage.At(rule.Pos)
 	}
 	rule.Head.Relation = message
 	rule.Head.Args = rule.Head.Args[:p.Relations[message].Arity()]
@@ -126,7 +127,7 @@ func (r *reducer) admits(f datalog.Fact) bool {
 	case f.Time > 1:
 		r.violates(f.Relation, NoGlobalTime, f.Pos)
 	case r.node(f.Args[0]) < 0:
-		r.problems[f.Relation] = refuse(f.Pos, "states a tuple that is at no node")
+		r.problems[f.Relation] = obstacle.TupleAtNoNode.At(f.Pos)
 	default:
 		return true
 	}

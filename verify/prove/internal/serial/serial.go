@@ -12,12 +12,12 @@
 package serial
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 	"molly/internal/spec/shortcut"
 )
 
@@ -68,11 +68,14 @@ type ConditionError struct {
 	Pos       datalog.Position
 }
 
-func (e *ConditionError) Error() string {
+func (e *ConditionError) Error() string { return e.Unwrap().Error() }
+
+// Unwrap returns the obstacle that the user sees.
+func (e *ConditionError) Unwrap() error {
 	if e.Condition == NoGlobalTime {
-		return fmt.Sprintf("the clause at %s depends on the number of the round", e.Pos.Short())
+		return obstacle.ReadsRound.At(e.Pos)
 	}
-	return fmt.Sprintf("the rule at %s can depend on which nodes take a step in the same round", e.Pos.Short())
+	return obstacle.SameRound.At(e.Pos)
 }
 
 // Column is an argument position of a relation.
@@ -239,8 +242,4 @@ func (r *reducer) violates(id datalog.RelID, c Condition, at datalog.Position) {
 	if r.Waived != c {
 		r.problems[id] = &ConditionError{c, at}
 	}
-}
-
-func refuse(at datalog.Position, what string) error {
-	return fmt.Errorf("the clause at %s %s", at.Short(), what)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"molly/datalog"
+	"molly/internal/spec/obstacle"
 )
 
 // slice keeps the rules that can fire and that can matter: to a property, a message or an error. The
@@ -213,9 +214,9 @@ func (r *reducer) split() error {
 		var err error
 		switch {
 		case rule.Aborts && rule.Timing != datalog.Deductive:
-			err = refuse(rule.Pos, "detects an error in a later round")
+			err = obstacle.LaterError.At(rule.Pos)
 		case needsUp && !(evaluable && stays):
-			err = refuse(rule.Pos, "reads crash or tuples of several nodes, and is no observer rule")
+			err = obstacle.ReadsGlobally.At(rule.Pos)
 		case r.monitors(rule):
 			r.addToMonitor(rule)
 		case evaluable && (stays || onlyObserved), p.keepsShare(rule):
@@ -223,7 +224,7 @@ func (r *reducer) split() error {
 		case rule.Timing == datalog.Deductive && !r.records(rule):
 			err = r.addToObserver(rule) // it keeps no state, so the order of moves cannot matter
 		case !ghost:
-			err = refuse(rule.Pos, "stores or sends a tuple that depends on crash or on several nodes")
+			err = obstacle.WritesGlobally.At(rule.Pos)
 		case r.Waived != CommutingGhosts:
 			err = &ConditionError{CommutingGhosts, rule.Pos}
 		}
@@ -247,7 +248,7 @@ func (p *placement) addToNodes(rule *datalog.Rule) error {
 		// A pause does not always stop a ghost rule, but it has no inputs.
 		optionalGhost := ghost && p.reducer.Program.Relations[a.Relation].Choice.Optional
 		if p.shared[options] || optionalGhost {
-			return refuse(rule.Pos, "makes a choice that belongs to no node")
+			return obstacle.ChoiceAtNoNode.At(rule.Pos)
 		}
 	}
 	p.reducer.Step = append(p.reducer.Step, rule)
@@ -274,7 +275,7 @@ func (r *reducer) addToObserver(rule *datalog.Rule) error {
 	for _, a := range atoms(rule) {
 		h := &r.Program.Relations[a.Relation]
 		if h.Choice != nil {
-			return refuse(rule.Pos, "makes a choice that belongs to no node")
+			return obstacle.ChoiceAtNoNode.At(rule.Pos)
 		}
 		if h.Purpose != datalog.RoleHelper {
 			r.Visible = with(r.Visible, a.Relation)
@@ -312,7 +313,7 @@ func (r *reducer) orderChoices() error {
 				continue
 			}
 			if stratum.Recursive {
-				return refuse(c.Pos, "has options that depend on its own choice")
+				return obstacle.CyclicChoice.At(c.Pos)
 			}
 			r.Choices = append(r.Choices, id)
 		}

@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"slices"
@@ -11,12 +11,12 @@ import (
 
 // declaredFaults encodes the faults that are inputs of the program, such as pauses. A pause input
 // lasts one round; a longer pause repeats it without counting against the fault limits again.
-func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
+func (s *System) declaredFaults(env *eval.Environment, faults *budget) {
 	c := s.Circuit
 	budgets := map[string]*budget{}
 	var opened []*budget
 	paused := make([][]circuit.Lit, len(s.Nodes))
-	for _, in := range s.optional {
+	for _, in := range s.Optional {
 		if !in.Fault.Kind.IsDeclared() {
 			continue
 		}
@@ -24,12 +24,12 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 			s.release(env, in)
 			continue
 		}
-		listed := in.Fault.Kind == failure.Lose && s.program.ListsCopies(in.Relation, s.Spec)
+		listed := in.Fault.Kind == failure.Lose && s.Program.ListsCopies(in.Relation, s.Spec)
 		if listed && s.freeTransit() {
 			env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: s.stopped.Not()})
 			continue
 		}
-		limit := s.program.Budget(in)
+		limit := s.Program.Budget(in)
 		if budgets[limit] == nil && in.Repeats < failure.Unlimited {
 			budgets[limit] = s.openBudget("uses of "+limit, 1+in.Repeats)
 			opened = append(opened, budgets[limit])
@@ -45,17 +45,17 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 			possible = c.And(possible, s.couldRevert(env, in))
 		}
 		if in.Fault.Kind == failure.Pause && !in.Fault.Unsent {
-			continues = c.And(possible, s.get(s.pausedName(in.Fault.Node)), s.input(freeInput, quote(in.Fault.Node)+" stays paused"))
-			s.prolonged = append(s.prolonged, event{in.Fault, continues})
+			continues = c.And(possible, s.Get(s.pausedName(in.Fault.Node)), s.input(FreeInput, Quote(in.Fault.Node)+" stays paused"))
+			s.Prolonged = append(s.Prolonged, Event{in.Fault, continues})
 		}
-		kind := nodeInput
+		kind := NodeInput
 		if in.Repeats == failure.Unlimited { // random runs need several of these, so use the higher rate
-			kind = linkInput
+			kind = LinkInput
 		}
-		request := s.input(kind, s.requestName(in))
+		request := s.input(kind, s.RequestName(in))
 		lit := s.spend(c.And(possible, continues.Not(), request), budgets[limit], faults)
 		if !listed { // see transitDelays
-			s.events = append(s.events, event{in.Fault, lit})
+			s.Events = append(s.Events, Event{in.Fault, lit})
 		}
 		lit = c.Or(lit, continues)
 		if in.Fault.Kind == failure.Pause {
@@ -65,7 +65,7 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 	}
 	for i, node := range s.Nodes {
 		s.set(s.pausedName(node), c.Or(paused[i]...))
-		if failing := s.program.Failing(); failing != datalog.NoRelation {
+		if failing := s.Program.Failing(); failing != datalog.NoRelation {
 			lit := c.And(env.DownNext[i], env.Down[i].Not())
 			env.Inputs = append(env.Inputs, eval.Conditional{Relation: failing, Args: []datalog.Value{datalog.String(node)}, Lit: lit})
 		}
@@ -74,4 +74,4 @@ func (s *system) declaredFaults(env *eval.Environment, faults *budget) {
 	s.holdInTransit(env)
 }
 
-func (m *model) pausedName(node string) string { return m.nodeVariable(node, "is paused") }
+func (m *Model) pausedName(node string) string { return m.nodeVariable(node, "is paused") }

@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"fmt"
@@ -14,7 +14,8 @@ import (
 // inputs then name at most one option of a group. That loses no run, because only one is taken, and it
 // lets IC3 explain a step without the state that decides which other options exist.
 
-func byColumns(r *datalog.Relation) bool {
+// ByColumns reports whether the choice of a relation has such inputs.
+func ByColumns(r *datalog.Relation) bool {
 	return r.Choice != nil && len(r.Choice.Columns) > 1 && r.Queue == 0 && !r.Choice.Outranked
 }
 
@@ -33,7 +34,7 @@ func withDirectChoices(p *datalog.Program) *datalog.Program {
 			continue
 		}
 		last := r.Body[len(r.Body)-1]
-		if last.Kind == datalog.Positive && byColumns(&p.Relations[last.Atom.Relation]) {
+		if last.Kind == datalog.Positive && ByColumns(&p.Relations[last.Atom.Relation]) {
 			chooseDirectly(&q, r, last.Atom.Relation)
 		}
 	}
@@ -80,21 +81,21 @@ func chooseDirectly(p *datalog.Program, rejection datalog.Rule, choice datalog.R
 }
 
 // request returns the condition that the circuit's inputs ask for an input of the program.
-func (s *system) request(in datalog.Input) circuit.Lit {
-	r := &s.program.Relations[in.Relation]
-	if !byColumns(r) {
-		return s.input(freeInput, s.requestName(in))
+func (s *System) request(in datalog.Input) circuit.Lit {
+	r := &s.Program.Relations[in.Relation]
+	if !ByColumns(r) {
+		return s.input(FreeInput, s.RequestName(in))
 	}
 	var selected []circuit.Lit
 	for _, column := range r.Choice.Columns {
-		name := fmt.Sprintf("column %d of %s", column+1, groupName(r, in.Args))
+		name := fmt.Sprintf("column %d of %s", column+1, GroupName(r, in.Args))
 		selected = append(selected, s.selects(name, in.Args[column]))
 	}
 	return s.Circuit.And(selected...)
 }
 
-// groupName identifies the options that compete with one.
-func groupName(r *datalog.Relation, option []datalog.Value) string {
+// GroupName identifies the options that compete with one.
+func GroupName(r *datalog.Relation, option []datalog.Value) string {
 	group := slices.Clone(option)
 	for _, column := range r.Choice.Columns {
 		group[column] = datalog.Int(0)
@@ -103,16 +104,16 @@ func groupName(r *datalog.Relation, option []datalog.Value) string {
 }
 
 // avoidDefaults makes IC3 name even the smallest option. As a default, it depends on all the others.
-func (s *system) avoidDefaults(run *eval.Round) {
+func (s *System) avoidDefaults(run *eval.Round) {
 	c := s.Circuit
-	for id, r := range s.program.Relations {
-		if !byColumns(&r) {
+	for id, r := range s.Program.Relations {
+		if !ByColumns(&r) {
 			continue
 		}
-		options, _ := s.program.Lookup(r.Choice.Options)
+		options, _ := s.Program.Lookup(r.Choice.Options)
 		offered, named := map[string][]circuit.Lit{}, map[string][]circuit.Lit{}
 		for _, f := range run.Tuples(options) {
-			group := groupName(&r, f.Args)
+			group := GroupName(&r, f.Args)
 			offered[group] = append(offered[group], f.Lit)
 			named[group] = append(named[group], c.And(f.Lit, s.request(datalog.Input{Relation: datalog.RelID(id), Args: f.Args})))
 		}
@@ -128,14 +129,14 @@ type selector struct {
 	none  circuit.Lit // no value so far is picked
 }
 
-func (s *system) selects(column string, value datalog.Value) circuit.Lit {
+func (s *System) selects(column string, value datalog.Value) circuit.Lit {
 	k := s.selectors[column]
 	if k == nil {
 		k = &selector{map[datalog.Value]circuit.Lit{}, circuit.True}
 		s.selectors[column] = k
 	}
 	if _, known := k.picks[value]; !known {
-		wanted := s.input(freeInput, column+" is "+value.String())
+		wanted := s.input(FreeInput, column+" is "+value.String())
 		k.picks[value] = s.Circuit.And(k.none, wanted)
 		k.none = s.Circuit.And(k.none, wanted.Not())
 	}

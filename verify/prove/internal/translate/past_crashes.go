@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"slices"
@@ -14,8 +14,8 @@ import (
 //
 // The environment supplies crash.past. Its last column is 1 if a crash in the current round counts.
 
-// withPastCrashes rewrites those rules. The relation is NoRelation if there are none.
-func withPastCrashes(p *datalog.Program) (_ *datalog.Program, past datalog.RelID) {
+// WithPastCrashes rewrites those rules. The relation is NoRelation if there are none.
+func WithPastCrashes(p *datalog.Program) (_ *datalog.Program, past datalog.RelID) {
 	q, past, rewritten := *p, datalog.RelID(len(p.Relations)), false
 	q.Rules = slices.Clone(p.Rules)
 	for i := range q.Rules {
@@ -85,7 +85,7 @@ func uses(r *datalog.Rule, v datalog.VarID) (n int) {
 		}
 	}
 	for _, t := range terms {
-		if mentions(t, v) {
+		if Mentions(t, v) {
 			n++
 		}
 	}
@@ -93,7 +93,7 @@ func uses(r *datalog.Rule, v datalog.VarID) (n int) {
 }
 
 // pastCrashTuples returns the tuples of crash.past in this round.
-func (s *system) pastCrashTuples(nodes []nodeState) (list []eval.Conditional) {
+func (s *System) pastCrashTuples(nodes []nodeState) (list []eval.Conditional) {
 	if s.pastCrash == datalog.NoRelation {
 		return nil
 	}

@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"slices"
@@ -8,7 +8,7 @@ import (
 	"molly/eval"
 )
 
-// deadlines represents a program's timestamps relative to the clock, which keeps the state finite.
+// Deadlines represents a program's timestamps relative to the clock, which keeps the state finite.
 //
 // Rules may add constants to times and compare them, so only their order and their small
 // differences matter. When the clock (the relation now) reaches a fixed bound it stops, and each
@@ -18,7 +18,7 @@ import (
 //
 // If stored times are only compared with the clock and with constants, then all old times are
 // equivalent. They merge into one, so that any number of them can be stored.
-type deadlines struct {
+type Deadlines struct {
 	floor   int64 // at least the largest constant time; stored times up to it never change
 	reach   int64 // adding or subtracting constants cannot bridge a wider gap between times
 	back    int64 // the part of reach that is due to subtraction
@@ -27,33 +27,33 @@ type deadlines struct {
 
 // newDeadlines returns a timer that stores times relative to the clock, or nil if the program's use
 // of times does not allow that.
-func newDeadlines(p *datalog.Program) *timer {
-	a := analyzeShifts(p, column{p.Now, 1})
-	d := &deadlines{floor: a.floor, back: a.farthest(-1), ordered: a.ordered}
+func newDeadlines(p *datalog.Program) *Timer {
+	a := analyzeShifts(p, Column{p.Now, 1})
+	d := &Deadlines{floor: a.floor, back: a.farthest(-1), ordered: a.ordered}
 	d.reach = a.farthest(1) + d.back
 	for _, c := range a.columns[1:] {
-		arrivesOnce := p.Relations[c.relation].Purpose == datalog.FlushHelper
-		d.ordered = d.ordered || arrivesOnce || c.relation == p.Pre || c.relation == p.Post
+		arrivesOnce := p.Relations[c.Relation].Purpose == datalog.FlushHelper
+		d.ordered = d.ordered || arrivesOnce || c.Relation == p.Pre || c.Relation == p.Post
 	}
 	least := d.floor + 2*(d.reach+1)
-	if a.obstacle != nil || least >= maxTime {
+	if a.obstacle != nil || least >= MaxTime {
 		return nil
 	}
-	return &timer{columns: a.columns, bound: least, least: least, relative: d}
+	return &Timer{Columns: a.columns, Bound: least, Least: least, Relative: d}
 }
 
 // farthest returns the largest total that rules can add to (direction 1) or subtract from (-1) a
 // time. Additions to the current time do not count, because they cannot reach a gap in the past.
 func (a *shiftAnalysis) farthest(direction int64) (longest int64) {
-	distance := map[column]int64{}
-	for changed := true; changed && longest < maxTime; {
+	distance := map[Column]int64{}
+	for changed := true; changed && longest < MaxTime; {
 		changed = false
 		for _, s := range a.shifts {
 			d := direction * s.by
 			if s.to != nil {
 				d += distance[*s.to]
 			}
-			if d > distance[s.from] && (direction < 0 || s.from.relation != a.program.Now) {
+			if d > distance[s.from] && (direction < 0 || s.from.Relation != a.program.Now) {
 				distance[s.from], longest, changed = d, max(longest, d), true
 			}
 		}
@@ -62,11 +62,11 @@ func (a *shiftAnalysis) farthest(direction int64) (longest int64) {
 }
 
 // age decrements the times stored in the next state once the clock has stopped at its bound.
-func (s *system) age(t *timer, next []eval.Conditional) (aged []eval.Conditional) {
+func (s *System) age(t *Timer, next []eval.Conditional) (aged []eval.Conditional) {
 	c := s.Circuit
 	times := func(f eval.Conditional) (list []int64) {
 		for i, v := range f.Args {
-			if t.has(column{f.Relation, i}) {
+			if t.Has(Column{f.Relation, i}) {
 				list = append(list, v.Number())
 			}
 		}
@@ -81,7 +81,7 @@ func (s *system) age(t *timer, next []eval.Conditional) (aged []eval.Conditional
 			moved := f
 			moved.Args, moved.Lit = slices.Clone(f.Args), c.And(f.Lit, moves(first), earlier.Not())
 			for i, v := range f.Args {
-				if t.has(column{f.Relation, i}) && v.Number() >= first {
+				if t.Has(Column{f.Relation, i}) && v.Number() >= first {
 					moved.Args[i] = datalog.Int(v.Number() - 1)
 				}
 			}
@@ -97,8 +97,8 @@ func (s *system) age(t *timer, next []eval.Conditional) (aged []eval.Conditional
 }
 
 // moves returns a function for the condition that a stored time decreases.
-func (s *system) moves(t *timer, next []eval.Conditional, times func(eval.Conditional) []int64) func(int64) circuit.Lit {
-	c, d, still := s.Circuit, t.relative, s.reached(int(t.bound))
+func (s *System) moves(t *Timer, next []eval.Conditional, times func(eval.Conditional) []int64) func(int64) circuit.Lit {
+	c, d, still := s.Circuit, t.Relative, s.reached(int(t.Bound))
 	if !d.ordered {
 		return func(time int64) circuit.Lit {
 			if time <= d.floor+d.reach+1 {
@@ -114,16 +114,23 @@ func (s *system) moves(t *timer, next []eval.Conditional, times func(eval.Condit
 		}
 	}
 	// gapBelow[v]: some reach+1 consecutive values between floor and v are not stored.
-	gapBelow := slices.Repeat([]circuit.Lit{circuit.False}, int(t.bound)+2)
-	for last := d.floor + d.reach + 1; last <= t.bound; last++ {
+	gapBelow := slices.Repeat([]circuit.Lit{circuit.False}, int(t.Bound)+2)
+	for last := d.floor + d.reach + 1; last <= t.Bound; last++ {
 		var taken []circuit.Lit
 		for time := last - d.reach; time <= last; time++ {
 			taken = append(taken, c.Or(stored[time]...))
 		}
 		gapBelow[last+1] = c.Or(gapBelow[last], c.Or(taken...).Not())
 		first := c.And(still, gapBelow[last+1], gapBelow[last].Not())
-		s.removals = append(s.removals, removal{last - d.back, first})
+		s.Removals = append(s.Removals, Removal{last - d.back, first})
 	}
-	s.escapes = append(s.escapes, escape{lit: c.And(still, gapBelow[t.bound+1].Not(), s.Enabled), timer: t})
-	return func(time int64) circuit.Lit { return c.And(still, gapBelow[max(0, min(time, t.bound+1))]) }
+	s.Escapes = append(s.Escapes, Escape{Lit: c.And(still, gapBelow[t.Bound+1].Not(), s.Enabled), Timer: t})
+	return func(time int64) circuit.Lit { return c.And(still, gapBelow[max(0, min(time, t.Bound+1))]) }
+}
+
+// Removal is the condition that a round removes a value from the past, so that all greater relative
+// times decrease. No rule can compute that value from a stored time.
+type Removal struct {
+	Value int64
+	Lit   circuit.Lit
 }

@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"errors"
@@ -27,8 +27,8 @@ import (
 // Until that rule fires, all other tuples are those of the real run. So any choice of sets and marks is sound.
 
 // relevantRelations marks those on which a property or an error depends.
-func (m *model) relevantRelations() (marked []bool) {
-	p := m.program
+func (m *Model) relevantRelations() (marked []bool) {
+	p := m.Program
 	roots := append(propertyRelations(p), p.Starving())
 	for i, r := range p.Rules {
 		if m.canFail(&p.Rules[i]) {
@@ -57,22 +57,22 @@ func propertyRelations(p *datalog.Program) []datalog.RelID {
 }
 
 // canFail reports whether a rule can abort or overflow. Shifts of a ranked value need over 2^40 rounds for that.
-func (m *model) canFail(r *datalog.Rule) bool {
+func (m *Model) canFail(r *datalog.Rule) bool {
 	computes := func(h datalog.HeadTerm) bool { return h.Aggregate == datalog.Sum || m.computes(r, h.Term) }
 	return r.Aborts || slices.ContainsFunc(r.Head.Args, computes) ||
 		slices.ContainsFunc(r.Body, func(l datalog.Literal) bool { return m.computes(r, termsOf(l)...) })
 }
 
 // computes reports whether some term is an expression, other than a ranked value plus or minus a small constant.
-func (m *model) computes(r *datalog.Rule, terms ...datalog.Term) bool {
+func (m *Model) computes(r *datalog.Rule, terms ...datalog.Term) bool {
 	return slices.ContainsFunc(terms, func(t datalog.Term) bool {
 		if t.Kind != datalog.Expression {
 			return false
 		}
 		step, isConstant := constant(r, *t.Right)
-		isShift := (t.Op == datalog.Add || t.Op == datalog.Sub) && isConstant && -maxTime < step && step < maxTime
+		isShift := (t.Op == datalog.Add || t.Op == datalog.Sub) && isConstant && -MaxTime < step && step < MaxTime
 		return !isShift || t.Left.Kind != datalog.Variable ||
-			!slices.ContainsFunc(occurrences(r, t.Left.Var, datalog.Positive), m.isRanked)
+			!slices.ContainsFunc(occurrences(r, t.Left.Var, datalog.Positive), m.IsRanked)
 	})
 }
 
@@ -83,63 +83,65 @@ func termsOf(l datalog.Literal) []datalog.Term {
 	return l.Atom.Args
 }
 
-// oldTuples has the sets whose old tuples are dropped, and the rules that read them.
-type oldTuples struct {
-	sets    map[datalog.RelID]oldSet
-	lookups []lookup
+// OldTuples has the sets whose old tuples are dropped, and the rules that read them.
+type OldTuples struct {
+	Sets    map[datalog.RelID]OldSet
+	Lookups []Lookup
 
-	marks  map[*ranks]datalog.RelID // with the tuples (node, value)
-	guards map[*ranks][]column      // see [Ranking.Marks]
+	marks  map[*Ranks]datalog.RelID // with the tuples (node, value)
+	guards map[*Ranks][]Column      // see [Ranking.Marks]
 	alive  datalog.RelID            // with the tuples (node, index of a lookup)
 }
 
-// oldSet is the column that makes the tuples of a relation old.
-type oldSet struct {
-	column
-	origin string // the column of [Ranking.Dead] from which it follows
+// OldSet is the column that makes the tuples of a relation old.
+type OldSet struct {
+	Column
+	Origin string // the column of [Ranking.Dead] from which it follows
 }
 
-func (m *model) oldSet(relation datalog.RelID) (set oldSet, isSet bool) {
-	if m.old != nil {
-		set, isSet = m.old.sets[relation]
+// OldSet returns the column that makes the tuples of a relation old, if any are dropped.
+func (m *Model) OldSet(relation datalog.RelID) (set OldSet, isSet bool) {
+	if m.Old != nil {
+		set, isSet = m.Old.Sets[relation]
 	}
 	return set, isSet
 }
 
-func (m *model) isMark(relation datalog.RelID) bool {
-	return m.old != nil && slices.ContainsFunc(m.ranked, func(k *ranks) bool { return m.old.marks[k] == relation })
+// IsMark reports whether a relation has the marks of a counter.
+func (m *Model) IsMark(relation datalog.RelID) bool {
+	return m.Old != nil && slices.ContainsFunc(m.Ranked, func(k *Ranks) bool { return m.Old.marks[k] == relation })
 }
 
-// lookup is a premise that reads a set, with the premises that determine its node and value.
-type lookup struct {
-	set         oldSet
-	node, value datalog.Term
-	others      datalog.Rule
+// Lookup is a premise that reads a set, with the premises that determine its node and value.
+type Lookup struct {
+	Set         OldSet
+	Node, Value datalog.Term
+	Others      datalog.Rule
 }
 
-// findLookups extends some columns to all sets that they pass values to. It returns nil if a rule reads one of
+// FindLookups extends some columns to all sets that they pass values to. It returns nil if a rule reads one of
 // them in another way.
-func (m *model) findLookups(dead []column) *oldTuples {
-	p, old := m.program, &oldTuples{sets: map[datalog.RelID]oldSet{}}
-	add := func(c column, origin string) bool {
-		_, known := old.sets[c.relation]
-		located := c.index > 0 && p.Relations[c.relation].Types[0] == datalog.Text
-		judged := slices.Contains(propertyRelations(p), c.relation) || c.relation == p.Starving()
-		if known || !located || judged || !m.isRanked(c) {
+func (m *Model) FindLookups(dead []Column) *OldTuples {
+	p, old := m.Program, &OldTuples{Sets: map[datalog.RelID]OldSet{}}
+	add := func(c Column, origin string) bool {
+		_, known := old.Sets[c.Relation]
+		located := c.Index > 0 && p.Relations[c.Relation].Types[0] == datalog.Text
+		judged := slices.Contains(propertyRelations(p), c.Relation) || c.Relation == p.Starving()
+		if known || !located || judged || !m.IsRanked(c) {
 			return false
 		}
-		old.sets[c.relation] = oldSet{c, origin}
+		old.Sets[c.Relation] = OldSet{c, origin}
 		return true
 	}
 	for _, c := range dead {
-		if !add(c, c.name(p)) {
+		if !add(c, c.Name(p)) {
 			return nil
 		}
 	}
-	for known := 0; known < len(old.sets); {
-		known, old.lookups = len(old.sets), nil
+	for known := 0; known < len(old.Sets); {
+		known, old.Lookups = len(old.Sets), nil
 		for i, r := range p.Rules {
-			if m.relevant[r.Head.Relation] && !m.classifyReads(old, &p.Rules[i], add) {
+			if m.Relevant[r.Head.Relation] && !m.classifyReads(old, &p.Rules[i], add) {
 				return nil
 			}
 		}
@@ -148,25 +150,25 @@ func (m *model) findLookups(dead []column) *oldTuples {
 }
 
 // classifyReads adds the lookups of a rule, or its head as a further set. It reports whether that covers all reads.
-func (m *model) classifyReads(old *oldTuples, r *datalog.Rule, add func(column, string) bool) bool {
+func (m *Model) classifyReads(old *OldTuples, r *datalog.Rule, add func(Column, string) bool) bool {
 	for _, l := range r.Body {
-		set, isSet := old.sets[l.Atom.Relation]
+		set, isSet := old.Sets[l.Atom.Relation]
 		if l.Kind == datalog.Comparison || !isSet {
 			continue
 		}
-		node, value := l.Atom.Args[0], l.Atom.Args[set.index]
+		node, value := l.Atom.Args[0], l.Atom.Args[set.Index]
 		passes := func(index int) bool {
 			return !r.MayOverflow() && copies(r.Head.Args[0], node) && copies(r.Head.Args[index], value)
 		}
-		if head, isSet := old.sets[r.Head.Relation]; isSet && passes(head.index) {
+		if head, isSet := old.Sets[r.Head.Relation]; isSet && passes(head.Index) {
 			continue
 		}
 		if others := m.exactPremises(old, r); areBound(others.Bound(), node, value) && !m.computes(r, node, value) {
-			old.lookups = append(old.lookups, lookup{set, node, value, others})
+			old.Lookups = append(old.Lookups, Lookup{set, node, value, others})
 			continue
 		}
 		index := slices.IndexFunc(r.Head.Args, func(h datalog.HeadTerm) bool { return copies(h, value) })
-		if index < 0 || !passes(index) || !add(column{r.Head.Relation, index}, set.origin) {
+		if index < 0 || !passes(index) || !add(Column{r.Head.Relation, index}, set.Origin) {
 			return false
 		}
 	}
@@ -180,11 +182,11 @@ func copies(head datalog.HeadTerm, t datalog.Term) bool {
 
 // exactPremises returns a rule with the premises that hold exactly as in the real run. An input is not among them,
 // because an old option has none. Nor is a premise that could overflow, which the rule may have prevented.
-func (m *model) exactPremises(old *oldTuples, r *datalog.Rule) datalog.Rule {
+func (m *Model) exactPremises(old *OldTuples, r *datalog.Rule) datalog.Rule {
 	others := datalog.Rule{Vars: r.Vars, Pos: r.Pos}
 	others.Body = slices.DeleteFunc(slices.Clone(r.Body), func(l datalog.Literal) bool {
 		if l.Kind != datalog.Comparison {
-			if _, isSet := old.sets[l.Atom.Relation]; isSet || m.program.Relations[l.Atom.Relation].Choice != nil {
+			if _, isSet := old.Sets[l.Atom.Relation]; isSet || m.Program.Relations[l.Atom.Relation].Choice != nil {
 				return true
 			}
 		}
@@ -211,13 +213,13 @@ func areBound(bound []bool, terms ...datalog.Term) bool {
 }
 
 // resolveDead adds the marks, and the rules that detect a lookup of an old tuple, to the program.
-func (m *model) resolveDead() error {
-	var dead []column
-	guards := map[*ranks][]column{}
-	for _, k := range m.ranked {
+func (m *Model) resolveDead() error {
+	var dead []Column
+	guards := map[*Ranks][]Column{}
+	for _, k := range m.Ranked {
 		for i, name := range slices.Concat(k.Dead, k.Marks) {
-			c, known := parseColumn(m.program, name)
-			if !known || !k.has(c) {
+			c, known := ParseColumn(m.Program, name)
+			if !known || !k.Has(c) {
 				return fmt.Errorf("%s is not a column of the counter %s", name, k.Counter)
 			}
 			if i < len(k.Dead) {
@@ -230,24 +232,24 @@ func (m *model) resolveDead() error {
 	if dead == nil {
 		return nil
 	}
-	m.old = m.findLookups(dead)
-	if m.old == nil {
+	m.Old = m.FindLookups(dead)
+	if m.Old == nil {
 		return errors.New("a rule reads all tuples of a relation that is listed as dead")
 	}
-	m.old.guards = guards
+	m.Old.guards = guards
 	m.addLookupRules()
 	return nil
 }
 
-func (m *model) addLookupRules() {
-	p, old := *m.program, m.old
+func (m *Model) addLookupRules() {
+	p, old := *m.Program, m.Old
 	p.Relations, p.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
-	ghost := func(k *ranks, suffix string) datalog.RelID {
+	ghost := func(k *Ranks, suffix string) datalog.RelID {
 		p.Relations = append(p.Relations, datalog.Relation{
 			Name: k.Counter + suffix, Types: []datalog.Type{datalog.Text, datalog.Integer},
-			Ghost: true, For: p.SourceName(k.columns[0].relation), Purpose: datalog.BuiltinHelper,
+			Ghost: true, For: p.SourceName(k.Columns[0].Relation), Purpose: datalog.BuiltinHelper,
 		})
-		m.relevant = append(m.relevant, true)
+		m.Relevant = append(m.Relevant, true)
 		return datalog.RelID(len(p.Relations) - 1)
 	}
 	add := func(r datalog.Rule, head datalog.RelID, node, value datalog.Term) {
@@ -257,57 +259,52 @@ func (m *model) addLookupRules() {
 	holds := func(r datalog.RelID, args ...datalog.Term) datalog.Literal {
 		return datalog.Literal{Kind: datalog.Positive, Atom: datalog.Atom{Relation: r, Args: args}}
 	}
-	old.marks, old.alive = map[*ranks]datalog.RelID{}, ghost(m.ranked[0], ".alive")
-	for _, k := range m.ranked {
+	old.marks, old.alive = map[*Ranks]datalog.RelID{}, ghost(m.Ranked[0], ".alive")
+	for _, k := range m.Ranked {
 		mark, node, value := ghost(k, ".mark"), variableTerm(0), variableTerm(1)
-		old.marks[k], k.columns = mark, append(k.columns, column{mark, 1})
+		old.marks[k], k.Columns = mark, append(k.Columns, Column{mark, 1})
 		persists := datalog.Rule{Timing: datalog.Inductive, Vars: []string{"N", "Mark"}}
 		persists.Body = []datalog.Literal{holds(mark, node, value)}
 		add(persists, mark, node, value)
 	}
-	for i, l := range old.lookups {
-		r, mark := l.others, variableTerm(len(l.others.Vars))
+	for i, l := range old.Lookups {
+		r, mark := l.Others, variableTerm(len(l.Others.Vars))
 		r.Vars = append(slices.Clip(r.Vars), "Mark")
-		r.Body = append(r.Body, holds(old.marks[m.ranksOf(l.set.column)], l.node, mark),
-			datalog.Literal{Kind: datalog.Comparison, Op: datalog.Less, Left: l.value, Right: mark})
-		add(r, old.alive, l.node, integer(int64(i)))
+		r.Body = append(r.Body, holds(old.marks[m.RanksOf(l.Set.Column)], l.Node, mark),
+			datalog.Literal{Kind: datalog.Comparison, Op: datalog.Less, Left: l.Value, Right: mark})
+		add(r, old.alive, l.Node, integer(int64(i)))
 	}
 	p.Strata, _ = datalog.Stratify(len(p.Relations), p.Dependencies()) // nothing reads the new rules
-	m.program = &p
+	m.Program = &p
 }
 
 func variableTerm(index int) datalog.Term {
 	return datalog.Term{Kind: datalog.Variable, Var: datalog.VarID(index)}
 }
 
-// aliveError reports that a rule can look up an old tuple that follows from a column of [Ranking.Dead].
-type aliveError struct{ origin string }
-
-func (e *aliveError) Error() string { return "a rule looks up old tuples of " + e.origin }
-
 // dropOld returns a next state with raised marks, and without the tuples that cannot matter.
-func (s *system) dropOld(round *eval.Round, next []eval.Conditional) []eval.Conditional {
-	if s.ranked == nil {
+func (s *System) dropOld(round *eval.Round, next []eval.Conditional) []eval.Conditional {
+	if s.Ranked == nil {
 		return next
 	}
-	next = slices.DeleteFunc(next, func(f eval.Conditional) bool { return !s.relevant[f.Relation] })
-	if s.old == nil {
+	next = slices.DeleteFunc(next, func(f eval.Conditional) bool { return !s.Relevant[f.Relation] })
+	if s.Old == nil {
 		return next
 	}
-	for _, f := range round.Tuples(s.old.alive) {
-		s.escapes = append(s.escapes, escape{lit: f.Lit, alive: s.old.lookups[f.Args[1].Number()].set.origin})
+	for _, f := range round.Tuples(s.Old.alive) {
+		s.Escapes = append(s.Escapes, Escape{Lit: f.Lit, Alive: s.Old.Lookups[f.Args[1].Number()].Set.Origin})
 	}
 	c := s.Circuit
 	next = eval.Unite(c, slices.Concat(next, s.proposeMarks(next)))
-	kept, marks := slices.Clone(next), tuplesOf(next, s.isMark)
+	kept, marks := slices.Clone(next), tuplesOf(next, s.IsMark)
 	for i, f := range next {
-		set, isSet := s.old.sets[f.Relation]
-		if s.isMark(f.Relation) { // a mark below another is dropped like an old tuple
-			set, isSet = oldSet{column: column{f.Relation, 1}}, true
+		set, isSet := s.Old.Sets[f.Relation]
+		if s.IsMark(f.Relation) { // a mark below another is dropped like an old tuple
+			set, isSet = OldSet{Column: Column{f.Relation, 1}}, true
 		}
 		if isSet {
-			above := func(n int64) bool { return n > f.Args[set.index].Number() }
-			mark := column{s.old.marks[s.ranksOf(set.column)], 1}
+			above := func(n int64) bool { return n > f.Args[set.Index].Number() }
+			mark := Column{s.Old.marks[s.RanksOf(set.Column)], 1}
 			kept[i].Lit = c.And(f.Lit, s.someValue(marks, f.Args[0], above, mark).Not())
 		}
 	}
@@ -315,20 +312,20 @@ func (s *system) dropOld(round *eval.Round, next []eval.Conditional) []eval.Cond
 }
 
 // proposeMarks returns a mark for the least value that each node has in the columns of [Ranking.Marks].
-func (s *system) proposeMarks(next []eval.Conditional) (marks []eval.Conditional) {
-	for _, k := range s.ranked {
+func (s *System) proposeMarks(next []eval.Conditional) (marks []eval.Conditional) {
+	for _, k := range s.Ranked {
 		guards := tuplesOf(next, func(id datalog.RelID) bool {
-			return slices.ContainsFunc(s.old.guards[k], func(c column) bool { return c.relation == id })
+			return slices.ContainsFunc(s.Old.guards[k], func(c Column) bool { return c.Relation == id })
 		})
 		for _, f := range guards {
-			for _, guard := range s.old.guards[k] {
-				if f.Relation != guard.relation {
+			for _, guard := range s.Old.guards[k] {
+				if f.Relation != guard.Relation {
 					continue
 				}
-				node, value := f.Args[0], f.Args[guard.index]
+				node, value := f.Args[0], f.Args[guard.Index]
 				below := func(n int64) bool { return n < value.Number() }
-				least := s.Circuit.And(f.Lit, s.someValue(guards, node, below, s.old.guards[k]...).Not())
-				marks = append(marks, eval.Conditional{Relation: s.old.marks[k], Args: []datalog.Value{node, value}, Lit: least})
+				least := s.Circuit.And(f.Lit, s.someValue(guards, node, below, s.Old.guards[k]...).Not())
+				marks = append(marks, eval.Conditional{Relation: s.Old.marks[k], Args: []datalog.Value{node, value}, Lit: least})
 			}
 		}
 	}
@@ -340,13 +337,13 @@ func tuplesOf(tuples []eval.Conditional, selected func(datalog.RelID) bool) []ev
 }
 
 // someValue returns the condition that a node has a value that passes a test in one of some columns.
-func (s *system) someValue(
-	tuples []eval.Conditional, node datalog.Value, test func(int64) bool, columns ...column,
+func (s *System) someValue(
+	tuples []eval.Conditional, node datalog.Value, test func(int64) bool, columns ...Column,
 ) circuit.Lit {
 	var lits []circuit.Lit
 	for _, f := range tuples {
 		for _, c := range columns {
-			if f.Relation == c.relation && f.Args[0] == node && test(f.Args[c.index].Number()) {
+			if f.Relation == c.Relation && f.Args[0] == node && test(f.Args[c.Index].Number()) {
 				lits = append(lits, f.Lit)
 			}
 		}

@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"fmt"
@@ -7,55 +7,57 @@ import (
 	"molly/datalog"
 )
 
-// column is an argument position of a relation.
-type column struct {
-	relation datalog.RelID
-	index    int
+// Column is an argument position of a relation.
+type Column struct {
+	Relation datalog.RelID
+	Index    int
 }
 
-// name identifies a column in certificates. Positions count from 1.
-func (c column) name(p *datalog.Program) string {
-	return fmt.Sprintf("%s/%d", p.Relations[c.relation].Name, c.index+1)
+// Name identifies a column in certificates. Positions count from 1.
+func (c Column) Name(p *datalog.Program) string {
+	return fmt.Sprintf("%s/%d", p.Relations[c.Relation].Name, c.Index+1)
 }
 
-// parseColumn returns the integer column with a name.
-func parseColumn(p *datalog.Program, name string) (c column, found bool) {
+// ParseColumn returns the integer column with a name.
+func ParseColumn(p *datalog.Program, name string) (c Column, found bool) {
 	for id, r := range p.Relations {
 		for i, t := range r.Types {
-			if c = (column{datalog.RelID(id), i}); t == datalog.Integer && c.name(p) == name {
+			if c = (Column{datalog.RelID(id), i}); t == datalog.Integer && c.Name(p) == name {
 				return c, true
 			}
 		}
 	}
-	return column{}, false
+	return Column{}, false
 }
 
 // occurrences returns the columns of the body atoms of one kind that consist of the variable.
-func occurrences(r *datalog.Rule, v datalog.VarID, kind datalog.LiteralKind) (list []column) {
+func occurrences(r *datalog.Rule, v datalog.VarID, kind datalog.LiteralKind) (list []Column) {
 	for _, l := range r.Body {
 		for i, t := range l.Atom.Args {
 			if l.Kind == kind && t.Kind == datalog.Variable && t.Var == v {
-				list = append(list, column{l.Atom.Relation, i})
+				list = append(list, Column{l.Atom.Relation, i})
 			}
 		}
 	}
 	return list
 }
 
-func mentions(t datalog.Term, v datalog.VarID) (found bool) {
+// Mentions reports whether a term has a variable.
+func Mentions(t datalog.Term, v datalog.VarID) (found bool) {
 	t.Variables(func(w datalog.VarID) { found = found || w == v })
 	return found
 }
 
-// flow records that a rule copies or computes the values of one column from another.
-type flow struct {
-	from, to column
+// Flow records that a rule copies or computes the values of one column from another.
+type Flow struct {
+	From, To Column
 	computes bool
 }
 
-func flows(r *datalog.Rule) (list []flow) {
+// Flows returns the flows from the premises of a rule to its head.
+func Flows(r *datalog.Rule) (list []Flow) {
 	for i, head := range r.Head.Args {
-		to := column{r.Head.Relation, i}
+		to := Column{r.Head.Relation, i}
 		seen := map[datalog.VarID]bool{}
 		var follow func(t datalog.Term, computes bool)
 		follow = func(t datalog.Term, computes bool) {
@@ -67,11 +69,11 @@ func flows(r *datalog.Rule) (list []flow) {
 				seen[v] = true
 				sources := occurrences(r, v, datalog.Positive)
 				for _, from := range sources {
-					list = append(list, flow{from, to, computes})
+					list = append(list, Flow{from, to, computes})
 				}
 				for _, l := range r.Body {
 					if len(sources) == 0 && l.Kind == datalog.Comparison && l.Op == datalog.Equal &&
-						(mentions(l.Left, v) || mentions(l.Right, v)) {
+						(Mentions(l.Left, v) || Mentions(l.Right, v)) {
 						follow(l.Left, computes)
 						follow(l.Right, computes)
 					}
@@ -82,7 +84,7 @@ func flows(r *datalog.Rule) (list []flow) {
 		for _, l := range r.Body {
 			for j := range l.Atom.Args {
 				if head.Aggregate == datalog.Sum && l.Kind == datalog.Positive {
-					list = append(list, flow{column{l.Atom.Relation, j}, to, true})
+					list = append(list, Flow{Column{l.Atom.Relation, j}, to, true})
 				}
 			}
 		}
@@ -90,34 +92,34 @@ func flows(r *datalog.Rule) (list []flow) {
 	return list
 }
 
-// cycles returns the sets of columns whose values are computed from their own earlier values.
+// Cycles returns the sets of columns whose values are computed from their own earlier values.
 // Only these and the built-in times can produce new values forever.
-func cycles(p *datalog.Program) (list [][]column) {
-	var columns []column
-	number := map[column]int{}
+func Cycles(p *datalog.Program) (list [][]Column) {
+	var columns []Column
+	number := map[Column]int{}
 	for r, relation := range p.Relations {
 		for i := range relation.Types {
-			number[column{datalog.RelID(r), i}] = len(columns)
-			columns = append(columns, column{datalog.RelID(r), i})
+			number[Column{datalog.RelID(r), i}] = len(columns)
+			columns = append(columns, Column{datalog.RelID(r), i})
 		}
 	}
-	out := make([][]flow, len(columns))
+	out := make([][]Flow, len(columns))
 	for i := range p.Rules {
-		for _, f := range flows(&p.Rules[i]) {
-			out[number[f.from]] = append(out[number[f.from]], f)
+		for _, f := range Flows(&p.Rules[i]) {
+			out[number[f.From]] = append(out[number[f.From]], f)
 		}
 	}
 	datalog.Components(len(columns), func(v int, yield func(int)) {
 		for _, f := range out[v] {
-			yield(number[f.to])
+			yield(number[f.To])
 		}
 	}, func(members []int) {
-		var cycle []column
+		var cycle []Column
 		computes := false
 		for _, v := range slices.Sorted(slices.Values(members)) {
 			cycle = append(cycle, columns[v])
 			for _, f := range out[v] {
-				computes = computes || (f.computes && slices.Contains(members, number[f.to]))
+				computes = computes || (f.computes && slices.Contains(members, number[f.To]))
 			}
 		}
 		if computes {

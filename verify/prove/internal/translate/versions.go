@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"slices"
@@ -15,38 +15,38 @@ import (
 // tuples or is replaced by the new ones.
 
 // forgetful reports whether a helper serves a keyed relation and holds relative times.
-func (m *model) forgetful(id datalog.RelID) bool {
-	p := m.program
+func (m *Model) forgetful(id datalog.RelID) bool {
+	p := m.Program
 	served, _ := p.Lookup(p.Relations[id].For)
-	if !m.relativeTimes || p.Relations[served].Key == nil {
+	if !m.RelativeTimes || p.Relations[served].Key == nil {
 		return false
 	}
-	clock := m.timerOf(column{p.Now, 1})
-	return slices.ContainsFunc(clock.columns, func(c column) bool { return c.relation == id })
+	clock := m.TimerOf(Column{p.Now, 1})
+	return slices.ContainsFunc(clock.Columns, func(c Column) bool { return c.Relation == id })
 }
 
-func (m *model) isHistory(id datalog.RelID) bool {
-	purpose := m.program.Relations[id].Purpose
+func (m *Model) isHistory(id datalog.RelID) bool {
+	purpose := m.Program.Relations[id].Purpose
 	return (purpose == datalog.VersionHelper || purpose == datalog.AloneHelper) && m.forgetful(id)
 }
 
 // revertsToRemembered reports whether the inputs of a relation bring back tuples of such a history.
-func (m *model) revertsToRemembered(id datalog.RelID) bool {
-	return m.program.Relations[id].Purpose == datalog.RevertsHelper && m.forgetful(id)
+func (m *Model) revertsToRemembered(id datalog.RelID) bool {
+	return m.Program.Relations[id].Purpose == datalog.RevertsHelper && m.forgetful(id)
 }
 
 // forgetVersions returns the next state of a round, without the history that the run forgets.
-func (s *system) forgetVersions(round *eval.Round) []eval.Conditional {
-	c, p := s.Circuit, s.program
+func (s *System) forgetVersions(round *eval.Round) []eval.Conditional {
+	c, p := s.Circuit, s.Program
 	for i, f := range round.Next {
 		if !s.isHistory(f.Relation) {
 			continue
 		}
 		helper := p.Relations[f.Relation]
 		served, _ := p.Lookup(helper.For)
-		key := keyOf(&p.Relations[served], f.Args)
-		replaced := s.input(freeInput, "replace "+datalog.FormatTuple(helper.Name, key))
-		old := s.get(datalog.FormatTuple(helper.Name, f.Args))
+		key := KeyOf(&p.Relations[served], f.Args)
+		replaced := s.input(FreeInput, "replace "+datalog.FormatTuple(helper.Name, key))
+		old := s.Get(datalog.FormatTuple(helper.Name, f.Args))
 		round.Next[i].Lit = c.And(f.Lit, c.Or(c.And(replaced, old.Not()), c.And(replaced.Not(), old)))
 	}
 	// A revert to a forgotten value has no effect here, but it would have one in the concrete run.
@@ -66,16 +66,24 @@ func (s *system) forgetVersions(round *eval.Round) []eval.Conditional {
 
 // couldRevert returns a necessary condition for a revert to be possible: its node is about to go
 // down, and has the tuple. Without it, forgetVersions would end almost every random run.
-func (s *system) couldRevert(env *eval.Environment, in datalog.Input) circuit.Lit {
+func (s *System) couldRevert(env *eval.Environment, in datalog.Input) circuit.Lit {
 	c, node := s.Circuit, slices.Index(s.Nodes, in.Args[0].Text())
 	if node < 0 {
 		return circuit.False
 	}
 	var stored []circuit.Lit
-	for _, r := range s.program.Relations {
-		if r.For == s.program.Relations[in.Relation].For {
-			stored = append(stored, s.get(datalog.FormatTuple(r.Name, in.Args)))
+	for _, r := range s.Program.Relations {
+		if r.For == s.Program.Relations[in.Relation].For {
+			stored = append(stored, s.Get(datalog.FormatTuple(r.Name, in.Args)))
 		}
 	}
 	return c.And(env.DownNext[node], env.Down[node].Not(), c.Or(stored...))
+}
+
+// KeyOf returns the values of the key columns of a tuple.
+func KeyOf(r *datalog.Relation, tuple []datalog.Value) (key []datalog.Value) {
+	for _, column := range r.Key {
+		key = append(key, tuple[column])
+	}
+	return key
 }

@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"context"
@@ -16,12 +16,12 @@ import (
 )
 
 // The circuit's inputs request faults, and gates grant them only within the failure model. Every
-// input sequence that stops in a round in which canEnd holds is therefore an admissible scenario.
+// input sequence that stops in a round in which CanEnd holds is therefore an admissible scenario.
 
-// event is a fault or a `may` input without its time, with the condition that it occurs now.
-type event struct {
-	fault failure.Fault
-	lit   circuit.Lit
+// Event is a fault or a `may` input without its time, with the condition that it occurs now.
+type Event struct {
+	Fault failure.Fault
+	Lit   circuit.Lit
 }
 
 // budget counts events in unary. A nil budget is unlimited.
@@ -30,10 +30,10 @@ type budget struct {
 	atLeast []circuit.Lit
 }
 
-func (s *system) openBudget(name string, limit int) *budget {
+func (s *System) openBudget(name string, limit int) *budget {
 	b := &budget{name, []circuit.Lit{circuit.True}}
 	for n := 1; n <= limit; n++ {
-		b.atLeast = append(b.atLeast, s.get(b.variable(n)))
+		b.atLeast = append(b.atLeast, s.Get(b.variable(n)))
 	}
 	return b
 }
@@ -41,7 +41,7 @@ func (s *system) openBudget(name string, limit int) *budget {
 func (b *budget) variable(n int) string { return fmt.Sprintf("[%s >= %d]", b.name, n) }
 
 // spend grants a request if no budget is exhausted, and counts it in each.
-func (s *system) spend(request circuit.Lit, budgets ...*budget) circuit.Lit {
+func (s *System) spend(request circuit.Lit, budgets ...*budget) circuit.Lit {
 	c := s.Circuit
 	budgets = slices.DeleteFunc(budgets, func(b *budget) bool { return b == nil })
 	for _, b := range budgets {
@@ -55,7 +55,7 @@ func (s *system) spend(request circuit.Lit, budgets ...*budget) circuit.Lit {
 	return request
 }
 
-func (s *system) closeBudgets(budgets ...*budget) {
+func (s *System) closeBudgets(budgets ...*budget) {
 	for _, b := range budgets {
 		for n := 1; b != nil && n < len(b.atLeast); n++ {
 			s.set(b.variable(n), b.atLeast[n])
@@ -63,8 +63,8 @@ func (s *system) closeBudgets(budgets ...*budget) {
 	}
 }
 
-// quote keeps the names of variables and inputs distinct, even if node names contain punctuation.
-func quote(name string) string {
+// Quote keeps the names of variables and inputs distinct, even if node names contain punctuation.
+func Quote(name string) string {
 	if strings.ContainsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
 		return strconv.Quote(name)
 	}
@@ -74,23 +74,23 @@ func quote(name string) string {
 func clockName(time int) string { return fmt.Sprintf("[time >= %d]", time) }
 
 // reached returns the condition that the time is at least the given one.
-func (s *system) reached(time int) circuit.Lit {
+func (s *System) reached(time int) circuit.Lit {
 	if time <= 1 {
 		return circuit.True
 	}
-	return s.get(clockName(time))
+	return s.Get(clockName(time))
 }
 
-func (s *system) at(time int) circuit.Lit {
+func (s *System) at(time int) circuit.Lit {
 	return s.Circuit.And(s.reached(time), s.reached(time+1).Not())
 }
 
 // failureFree returns the environment without faults and inputs.
-func (s *system) failureFree() *eval.Environment {
+func (s *System) failureFree() *eval.Environment {
 	n := len(s.Nodes)
 	repeat := func(l circuit.Lit, n int) []circuit.Lit { return slices.Repeat([]circuit.Lit{l}, n) }
 	env := &eval.Environment{
-		Reached: s.reached, LastNow: s.lastTime(s.program.Now, 1),
+		Reached: s.reached, LastNow: s.lastTime(s.Program.Now, 1),
 		Down: repeat(circuit.False, n), DownNext: repeat(circuit.False, n), Boots: repeat(s.at(1), n),
 	}
 	punctual := repeat(circuit.False, 1+s.Spec.Delay+s.Spec.CopyDelay())
@@ -102,9 +102,9 @@ func (s *system) failureFree() *eval.Environment {
 }
 
 // environment builds the clock, the faults and the inputs of a round.
-func (s *system) environment(ctx context.Context) (*eval.Environment, error) {
-	p, env := s.program, s.failureFree()
-	last := max(s.lastNamed+1, s.earliestEnd, env.LastNow,
+func (s *System) environment(ctx context.Context) (*eval.Environment, error) {
+	p, env := s.Program, s.failureFree()
+	last := max(s.LastNamed+1, s.EarliestEnd, env.LastNow,
 		s.lastTime(p.Crash, 2), s.lastTime(p.Outage, 2), s.lastTime(p.Outage, 3))
 	for time := 2; time <= last; time++ {
 		s.set(clockName(time), s.reached(time-1))
@@ -133,7 +133,7 @@ func (s *system) environment(ctx context.Context) (*eval.Environment, error) {
 	s.declaredFaults(env, faults)
 	s.closeBudgets(faults)
 	env.Faults = append(s.observe(p.Crash, nodes, s.crashTuples), s.observe(p.Outage, nodes, s.outageTuples)...)
-	for _, in := range s.optional {
+	for _, in := range s.Optional {
 		if in.Fault.Kind.IsDeclared() {
 			continue
 		}
@@ -141,9 +141,9 @@ func (s *system) environment(ctx context.Context) (*eval.Environment, error) {
 		lit := s.choose(in, name)
 		env.Inputs = append(env.Inputs, eval.Conditional{Relation: in.Relation, Args: in.Args, Lit: lit})
 		if c := p.Relations[in.Relation].Choice; c != nil && c.Taken != "" {
-			s.orders[len(s.events)] = in
+			s.orders[len(s.Events)] = in
 		}
-		s.events = append(s.events, event{failure.Choose(name, 0, 0), lit})
+		s.Events = append(s.Events, Event{failure.Choose(name, 0, 0), lit})
 	}
 	return env, nil
 }
@@ -151,22 +151,22 @@ func (s *system) environment(ctx context.Context) (*eval.Environment, error) {
 // mayPrefix distinguishes an input from the latch of the same tuple, as the ABC checker requires.
 const mayPrefix = "may "
 
-// requestName returns the name of the circuit input that requests an input of the program. The two
+// RequestName returns the name of the circuit input that requests an input of the program. The two
 // faults of a message have the same name in the program.
-func (s *system) requestName(in datalog.Input) string {
+func (m *Model) RequestName(in datalog.Input) string {
 	if in.Fault.Kind.OfMessage() {
 		return mayPrefix + in.Fault.Kind.Flag() + " " + in.Fault.Node
 	}
-	return mayPrefix + s.program.InputName(in)
+	return mayPrefix + m.Program.InputName(in)
 }
 
 // choose returns the condition that an input of the program occurs now.
-func (s *system) choose(in datalog.Input, name string) circuit.Lit {
+func (s *System) choose(in datalog.Input, name string) circuit.Lit {
 	request := s.request(in)
 	times, occasions := []circuit.Lit{circuit.True}, failure.Unlimited
 	if in.Open {
 		times[0] = s.reached(in.Times[0])
-	} else if !s.isChoice(in) {
+	} else if !s.IsChoice(in) {
 		times, occasions = nil, len(in.Times)
 		for _, time := range in.Times {
 			times = append(times, s.at(time))
@@ -174,10 +174,10 @@ func (s *system) choose(in datalog.Input, name string) circuit.Lit {
 	}
 	var uses *budget
 	// Earlier releases counted uses that cannot repeat, and their certificates refer to the count.
-	if in.Repeats < occasions-1 && (!s.program.OffersOnce(in.Relation) || slices.Contains(s.listed, "[uses of "+name+" >= 1]")) {
+	if in.Repeats < occasions-1 && (!s.Program.OffersOnce(in.Relation) || slices.Contains(s.Listed, "[uses of "+name+" >= 1]")) {
 		uses = s.openBudget("uses of "+name, 1+in.Repeats)
 		for n := 1; n < len(uses.atLeast); n++ {
-			s.about(uses.variable(n), fmt.Sprint(n, " uses of ", s.program.Relations[in.Relation].Name), in.Args...)
+			s.about(uses.variable(n), fmt.Sprint(n, " uses of ", s.Program.Relations[in.Relation].Name), in.Args...)
 		}
 	}
 	defer s.closeBudgets(uses)
@@ -185,23 +185,23 @@ func (s *system) choose(in datalog.Input, name string) circuit.Lit {
 }
 
 // offerChoices adds an input for each new option of a `choose` or `may` rule.
-func (s *system) offerChoices(run *eval.Round) {
-	for id, r := range s.program.Relations {
+func (s *System) offerChoices(run *eval.Round) {
+	for id, r := range s.Program.Relations {
 		if r.Choice == nil {
 			continue
 		}
-		options, _ := s.program.Lookup(r.Choice.Options)
+		options, _ := s.Program.Lookup(r.Choice.Options)
 		for _, f := range run.Tuples(options) {
 			if r.Choice.Fault.OfMessage() && !datalog.Unreliable(s.Spec, s.Nodes, f.Args[0], f.Args[1]) {
 				continue
 			}
-			in := s.program.OptionInput(datalog.RelID(id), f.Args)
-			name := s.requestName(in)
-			if index, known := s.inputIndex[name]; !known && !s.offered[name] {
-				s.optional = append(s.optional, in)
+			in := s.Program.OptionInput(datalog.RelID(id), f.Args)
+			name := s.RequestName(in)
+			if index, known := s.InputIndex[name]; !known && !s.offered[name] {
+				s.Optional = append(s.Optional, in)
 				s.offered[name] = true
 			} else if known && in.Fault.Kind.OfMessage() {
-				s.exists[index] = f.Lit
+				s.Exists[index] = f.Lit
 			}
 		}
 	}
@@ -209,16 +209,16 @@ func (s *system) offerChoices(run *eval.Round) {
 
 // keepEffectiveOrders limits the event of each input of a queue to the rounds in which the queue takes
 // that message. A concrete run has no input for its default, so it could not overrule the others.
-func (s *system) keepEffectiveOrders(run *eval.Round) {
+func (s *System) keepEffectiveOrders(run *eval.Round) {
 	tuples := map[datalog.RelID][]eval.Conditional{}
 	for _, event := range slices.Sorted(maps.Keys(s.orders)) {
 		in := s.orders[event]
-		taken, _ := s.program.Lookup(s.program.Relations[in.Relation].Choice.Taken)
+		taken, _ := s.Program.Lookup(s.Program.Relations[in.Relation].Choice.Taken)
 		if tuples[taken] == nil {
 			tuples[taken] = run.Tuples(taken)
 		}
 		effective := eval.Conditional{Relation: taken, Args: in.Args}.In(tuples[taken])
-		s.events[event].lit = s.Circuit.And(s.events[event].lit, effective)
+		s.Events[event].Lit = s.Circuit.And(s.Events[event].Lit, effective)
 	}
 }
 
@@ -230,13 +230,13 @@ type nodeState struct {
 	down, restarts   circuit.Lit
 }
 
-func (m *model) nodeVariable(node, text string) string {
-	return m.about("["+quote(node)+" "+text+"]", text, datalog.String(node))
+func (m *Model) nodeVariable(node, text string) string {
+	return m.about("["+Quote(node)+" "+text+"]", text, datalog.String(node))
 }
 
 // nodeFaults encodes crashes, outages and the choice of EFF. The rules must know which nodes are
 // down in the next round, so an outage is requested one round ahead, unless it begins at time 1.
-func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
+func (s *System) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 	c, spec := s.Circuit, s.Spec
 	crashes, restarts := s.openBudget("crashes", spec.Crashes), s.openBudget("outages", spec.Restarts)
 	defer s.closeBudgets(crashes, restarts)
@@ -245,7 +245,7 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 		if spec.Crashes == 0 || !spec.Crashable.Has(s.Nodes[i]) {
 			return circuit.False
 		}
-		lit := s.input(nodeInput, nodes[i].name+" "+verb)
+		lit := s.input(NodeInput, nodes[i].name+" "+verb)
 		if spec.CrashUntil > 0 {
 			lit = c.And(lit, s.reached(spec.CrashUntil+1-ahead).Not())
 		}
@@ -253,16 +253,16 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 	}
 	for i, name := range s.Nodes {
 		n := &nodes[i]
-		n.name = quote(name)
+		n.name = Quote(name)
 		n.variable = func(text string) string { return s.nodeVariable(name, text) }
-		n.down = c.Or(s.get(n.variable("is down")), s.spend(c.And(request(i, "starts down", 0), s.at(1)), restarts, crashes, faults))
-		n.restarts = s.get(n.variable("restarts"))
+		n.down = c.Or(s.Get(n.variable("is down")), s.spend(c.And(request(i, "starts down", 0), s.at(1)), restarts, crashes, faults))
+		n.restarts = s.Get(n.variable("restarts"))
 		env.Down[i], env.Boots[i] = n.down, c.Or(s.at(1), n.restarts)
 	}
-	requested := s.input(effInput, "EFF")
+	requested := s.input(EffInput, "EFF")
 	allUp := c.Or(env.Down...).Not()
-	calm := s.ever(calmName(1), c.And(requested, allUp))
-	s.calm, s.canEnd, s.down = []circuit.Lit{calm, s.get(calmName(1))}, calm, env.Down
+	calm := s.Ever(calmName(1), c.And(requested, allUp))
+	s.Calm, s.CanEnd, s.Down = []circuit.Lit{calm, s.Get(calmName(1))}, calm, env.Down
 	s.stopFaults(allUp)
 
 	for i, name := range s.Nodes {
@@ -270,19 +270,19 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 		// A spared node cannot go down in the next round, and a recovering one cannot crash in this one.
 		spared, recovering := n.down, c.Or(n.down, n.restarts)
 		if !spec.RepeatsFailures() {
-			spared = s.ever(n.variable("was down"), n.down)
+			spared = s.Ever(n.variable("was down"), n.down)
 			recovering = spared
 		}
-		crash := c.And(request(i, "crashes", 0), recovering.Not(), s.get(n.variable("has crashed")).Not())
+		crash := c.And(request(i, "crashes", 0), recovering.Not(), s.Get(n.variable("has crashed")).Not())
 		if s.Settle {
 			crash = c.And(crash, s.stoppedEarlier.Not())
 		}
 		n.crashes = s.spend(crash, crashes, faults)
-		n.crashed = s.ever(n.variable("has crashed"), n.crashes)
-		s.events = append(s.events, event{failure.CrashAt(name, 0), n.crashes})
+		n.crashed = s.Ever(n.variable("has crashed"), n.crashes)
+		s.Events = append(s.Events, Event{failure.CrashAt(name, 0), n.crashes})
 
 		fails := s.spend(c.And(request(i, "goes down", 1), s.stopped.Not(), spared.Not(), n.crashed.Not()), restarts, crashes, faults)
-		stays := s.input(freeInput, n.name+" stays down")
+		stays := s.input(FreeInput, n.name+" stays down")
 		env.DownNext[i] = c.Or(fails, c.And(n.down, stays))
 		s.set(n.variable("is down"), env.DownNext[i])
 		s.set(n.variable("restarts"), c.And(n.down, stays.Not()))
@@ -291,17 +291,17 @@ func (s *system) nodeFaults(env *eval.Environment, faults *budget) []nodeState {
 }
 
 // link returns the conditions that a message sent now arrives 0, 1, … rounds late.
-func (s *system) link(from, to string, crashed, down circuit.Lit, faults *budget) []circuit.Lit {
+func (s *System) link(from, to string, crashed, down circuit.Lit, faults *budget) []circuit.Lit {
 	c, spec := s.Circuit, s.Spec
-	name := quote(from) + "->" + quote(to)
+	name := Quote(from) + "->" + Quote(to)
 	faulty := circuit.False
 	if spec.Lossy.Has(from, to) {
 		faulty = s.stopped.Not()
 	}
 	omitted := circuit.False
 	if !spec.NoLoss {
-		omitted = s.spend(c.And(faulty, s.input(linkInput, "omit "+name)), faults)
-		s.events = append(s.events, event{failure.Omit(from, to, 0), omitted})
+		omitted = s.spend(c.And(faulty, s.input(LinkInput, "omit "+name)), faults)
+		s.Events = append(s.Events, Event{failure.Omit(from, to, 0), omitted})
 	}
 	// rounds returns the conditions that a fault lasts at least 0, 1, … limit+1 rounds.
 	rounds := func(kind failure.Kind, limit int) []circuit.Lit {
@@ -309,11 +309,11 @@ func (s *system) link(from, to string, crashed, down circuit.Lit, faults *budget
 		for d := 1; d <= limit; d++ {
 			label := fmt.Sprint(kind.Flag(), " ", name, " ", d)
 			if d == 1 {
-				atLeast = append(atLeast, s.spend(c.And(faulty, omitted.Not(), s.input(linkInput, label)), faults))
+				atLeast = append(atLeast, s.spend(c.And(faulty, omitted.Not(), s.input(LinkInput, label)), faults))
 			} else {
-				atLeast = append(atLeast, c.And(atLeast[d-1], s.input(freeInput, label)))
+				atLeast = append(atLeast, c.And(atLeast[d-1], s.input(FreeInput, label)))
 			}
-			s.events = append(s.events, event{failure.Fault{Kind: kind, Node: from, To: to, D: d}, atLeast[d]})
+			s.Events = append(s.Events, Event{failure.Fault{Kind: kind, Node: from, To: to, D: d}, atLeast[d]})
 		}
 		return append(atLeast, circuit.False)
 	}
@@ -324,8 +324,8 @@ func (s *system) link(from, to string, crashed, down circuit.Lit, faults *budget
 			return s.about(variable, fmt.Sprint("backlog ", d), datalog.String(from), datalog.String(to))
 		}
 		for d := 1; d < spec.Delay; d++ {
-			s.set(backlog(d), c.Or(c.And(late[d+1], down.Not()), s.get(backlog(d+1))))
-			late[d] = c.Or(late[d], s.get(backlog(d)))
+			s.set(backlog(d), c.Or(c.And(late[d+1], down.Not()), s.Get(backlog(d+1))))
+			late[d] = c.Or(late[d], s.Get(backlog(d)))
 		}
 	}
 	arrives := slices.Repeat([]circuit.Lit{circuit.False}, 1+spec.Delay+spec.CopyDelay())

@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"fmt"
@@ -13,13 +13,13 @@ import (
 // At EOT they are the faults so far, which past returns for one node. If the relation matters
 // earlier, the tuples are guessed at time 1 as prophecy variables, and the execution can end only
 // while the guess equals the faults so far.
-func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(nodeState) []eval.Conditional) (list []eval.Conditional) {
+func (s *System) observe(relation datalog.RelID, nodes []nodeState, past func(nodeState) []eval.Conditional) (list []eval.Conditional) {
 	if relation == datalog.NoRelation {
 		return nil
 	}
-	c, relationName := s.Circuit, s.program.Relations[relation].Name
+	c, relationName := s.Circuit, s.Program.Relations[relation].Name
 	limit := s.Spec.Crashes
-	if relation == s.program.Outage {
+	if relation == s.Program.Outage {
 		limit = s.Spec.Restarts
 	}
 	guesses := s.openBudget("guesses", limit) // needs no latches, because all guesses are made at time 1
@@ -28,7 +28,7 @@ func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(no
 			continue
 		}
 		once := s.openBudget("guesses", 1)
-		if relation == s.program.Outage && s.Spec.RepeatsFailures() {
+		if relation == s.Program.Outage && s.Spec.RepeatsFailures() {
 			once = nil
 		}
 		for _, f := range past(n) {
@@ -36,8 +36,8 @@ func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(no
 			if s.early[relation] {
 				name := "guess " + datalog.FormatTuple(relationName, args)
 				variable := s.about("["+name+"]", "guess "+relationName, args...)
-				guess := s.ever(variable, s.spend(c.And(s.at(1), s.input(nodeInput, name)), guesses, once))
-				s.canEnd = c.And(s.canEnd, c.Or(guess, f.Lit.Not()), c.Or(guess.Not(), f.Lit))
+				guess := s.Ever(variable, s.spend(c.And(s.at(1), s.input(NodeInput, name)), guesses, once))
+				s.CanEnd = c.And(s.CanEnd, c.Or(guess, f.Lit.Not()), c.Or(guess.Not(), f.Lit))
 				f.Lit = guess
 			}
 			for _, observer := range s.Nodes {
@@ -50,10 +50,10 @@ func (s *system) observe(relation datalog.RelID, nodes []nodeState, past func(no
 }
 
 // timestamps records when an event occurs. The last time stands for all later ones.
-func (s *system) timestamps(n nodeState, verb string, occurs circuit.Lit, last int) (list []eval.Conditional) {
+func (s *System) timestamps(n nodeState, verb string, occurs circuit.Lit, last int) (list []eval.Conditional) {
 	for time := 1; time <= last; time++ {
 		now, name := s.moment(verb, time, last)
-		lit := s.ever(n.variable(name), s.Circuit.And(occurs, now))
+		lit := s.Ever(n.variable(name), s.Circuit.And(occurs, now))
 		list = append(list, eval.Conditional{Args: []datalog.Value{datalog.Int(int64(time))}, Lit: lit})
 	}
 	return list
@@ -61,7 +61,7 @@ func (s *system) timestamps(n nodeState, verb string, occurs circuit.Lit, last i
 
 // moment returns the condition that it is a given time, or that or later if it is the last, and the
 // name of an event at that time.
-func (s *system) moment(verb string, time, last int) (now circuit.Lit, name string) {
+func (s *System) moment(verb string, time, last int) (now circuit.Lit, name string) {
 	if time == last {
 		return s.reached(time), fmt.Sprint(verb, " at ", time, " or later")
 	}
@@ -69,15 +69,15 @@ func (s *system) moment(verb string, time, last int) (now circuit.Lit, name stri
 }
 
 // repeatedOutageTuples pairs each restart with the start of the outage that it ends.
-func (s *system) repeatedOutageTuples(n nodeState) (list []eval.Conditional) {
-	c, lastStart := s.Circuit, s.lastTime(s.program.Outage, 2)
-	begins := c.And(n.down, s.get(n.variable("was just down")).Not())
+func (s *System) repeatedOutageTuples(n nodeState) (list []eval.Conditional) {
+	c, lastStart := s.Circuit, s.lastTime(s.Program.Outage, 2)
+	begins := c.And(n.down, s.Get(n.variable("was just down")).Not())
 	s.set(n.variable("was just down"), n.down)
 	for from := 1; from <= lastStart; from++ {
 		now, name := s.moment("went down", from, lastStart)
-		since := s.get(n.variable(name))
+		since := s.Get(n.variable(name))
 		s.set(n.variable(name), c.Or(c.And(begins, now), c.And(since, n.down)))
-		for _, end := range s.timestamps(n, name+" and restarted", c.And(since, n.restarts), s.lastTime(s.program.Outage, 3)) {
+		for _, end := range s.timestamps(n, name+" and restarted", c.And(since, n.restarts), s.lastTime(s.Program.Outage, 3)) {
 			end.Args = []datalog.Value{datalog.Int(int64(from)), end.Args[0]}
 			list = append(list, end)
 		}
@@ -85,17 +85,17 @@ func (s *system) repeatedOutageTuples(n nodeState) (list []eval.Conditional) {
 	return list
 }
 
-func (s *system) crashTuples(n nodeState) []eval.Conditional {
-	return s.timestamps(n, "crashed", n.crashes, s.lastTime(s.program.Crash, 2))
+func (s *System) crashTuples(n nodeState) []eval.Conditional {
+	return s.timestamps(n, "crashed", n.crashes, s.lastTime(s.Program.Crash, 2))
 }
 
-func (s *system) outageTuples(n nodeState) (list []eval.Conditional) {
+func (s *System) outageTuples(n nodeState) (list []eval.Conditional) {
 	if s.Spec.RepeatsFailures() {
 		return s.repeatedOutageTuples(n)
 	}
-	begins := s.Circuit.And(n.down, s.get(n.variable("was down")).Not())
-	ends := s.timestamps(n, "restarted", n.restarts, s.lastTime(s.program.Outage, 3))
-	for _, from := range s.timestamps(n, "went down", begins, s.lastTime(s.program.Outage, 2)) {
+	begins := s.Circuit.And(n.down, s.Get(n.variable("was down")).Not())
+	ends := s.timestamps(n, "restarted", n.restarts, s.lastTime(s.Program.Outage, 3))
+	for _, from := range s.timestamps(n, "went down", begins, s.lastTime(s.Program.Outage, 2)) {
 		for _, until := range ends {
 			times := []datalog.Value{from.Args[0], until.Args[0]}
 			list = append(list, eval.Conditional{Args: times, Lit: s.Circuit.And(from.Lit, until.Lit)})

@@ -1,7 +1,6 @@
-package prove
+package translate
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,6 +8,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/spec/obstacle"
 	"molly/internal/spec/shortcut"
 )
 
@@ -28,94 +28,105 @@ import (
 // Ranking describes how a proof renumbers the values of a counter that grows forever.
 type Ranking struct {
 	// Counter is one of its columns, such as "term/2". The others follow from the rules.
-	Counter string `json:"counter"`
+	Counter string
 	// Gap is the difference between neighboring values that stands for all larger ones too.
-	Gap int64 `json:"gap"`
+	Gap int64
 	// Dead has the columns whose tuples are dropped once their node has only larger values in Marks.
-	Dead  []string `json:"dead,omitempty"`
-	Marks []string `json:"marks,omitempty"`
+	Dead  []string
+	Marks []string
 }
 
-// ranks is a [Ranking] with the analysis of its counter.
-type ranks struct {
+// Ranks is a [Ranking] with the analysis of its counter.
+type Ranks struct {
 	Ranking
-	columns []column
-	floor   int64 // the values up to it are never renumbered
+	Columns []Column
+	Floor   int64 // the values up to it are never renumbered
 	// Each value that a round computes or compares is at most up above, or down below, a stored value or the floor.
-	up, down int64
+	Up, Down int64
 }
 
 // maxReach limits up plus down, because each gap needs that many inputs.
 const maxReach = 16
 
-// longest returns the length from which on all gaps have the same effect. No two values from the opposite ends of
+// Longest returns the length from which on all gaps have the same effect. No two values from the opposite ends of
 // such a gap are equal in a round, and the distance between them is still a long gap.
-func (k *ranks) longest() int64 { return k.Gap + k.up + k.down }
+func (k *Ranks) Longest() int64 { return k.Gap + k.Up + k.Down }
 
-func (k *ranks) has(c column) bool { return slices.Contains(k.columns, c) }
-
-// noRanks is the reason why a counter cannot have ranks.
-type noRanks struct{ error }
+// Has reports whether a column holds values of the counter.
+func (k *Ranks) Has(c Column) bool { return slices.Contains(k.Columns, c) }
 
 // resolveRanks applies the rankings of the options.
-func (m *model) resolveRanks() error {
-	if m.rankings == nil {
+func (m *Model) resolveRanks() error {
+	if m.Rankings == nil {
 		return nil
 	}
 	if err := m.admitRanks(); err != nil {
-		return noRanks{err}
+		return err
 	}
-	for _, ranking := range m.rankings {
-		k, err := newRanks(m.program, ranking)
+	for _, ranking := range m.Rankings {
+		k, err := newRanks(m.Program, ranking)
 		if err != nil {
-			return noRanks{err}
+			return err
 		}
-		if slices.ContainsFunc(k.columns, m.isRanked) {
-			return noRanks{errors.New("two counters share a column")}
+		if slices.ContainsFunc(k.Columns, m.IsRanked) {
+			return obstacle.SharedColumn.New()
 		}
-		m.ranked = append(m.ranked, k)
+		m.Ranked = append(m.Ranked, k)
 	}
-	m.relevant = m.relevantRelations()
+	m.Relevant = m.relevantRelations()
 	return m.resolveDead()
 }
 
 // admitRanks refuses the problems in which something other than a rule reads the stored values.
-func (m *model) admitRanks() error {
+func (m *Model) admitRanks() error {
 	switch {
-	case m.needsTwin():
-		return errors.New("the invariant refers to the failure-free run")
+	case m.NeedsTwin():
+		return obstacle.FailureFreeRun.New()
 	case len(m.Caps) > 0:
-		return errors.New("there is a cap")
-	case m.relativeTimes && m.Spec.Restarts > 0 && m.source.HasUnsynced():
-		return errors.New("the program has both deadlines and relations with synced by") // see forgetVersions
+		return obstacle.RanksUnderCap.New()
+	case m.RelativeTimes && m.Spec.Restarts > 0 && m.Source.HasUnsynced():
+		return obstacle.SyncedDeadline.New() // see forgetVersions
 	}
-	return shortcut.Ranks.Supports(m.source, m.Spec)
+	return shortcut.Ranks.Supports(m.Source, m.Spec)
 }
 
-func newRanks(p *datalog.Program, ranking Ranking) (*ranks, error) {
-	first, known := parseColumn(p, ranking.Counter)
-	if !known || ranking.Gap < 1 || ranking.Gap > maxTime {
+func newRanks(p *datalog.Program, ranking Ranking) (*Ranks, error) {
+	first, known := ParseColumn(p, ranking.Counter)
+	if !known || ranking.Gap < 1 || ranking.Gap > MaxTime {
 		return nil, fmt.Errorf("%s with the gap %d is not a ranking of a counter", ranking.Counter, ranking.Gap)
 	}
 	a := analyzeShifts(p, first)
 	a.checkColumn(first)
-	k := &ranks{Ranking: ranking, columns: a.columns, floor: a.floor}
-	k.up, k.down = a.farthestInRound(1), a.farthestInRound(-1)
+	k := &Ranks{Ranking: ranking, Columns: a.columns, Floor: a.floor}
+	k.Up, k.Down = a.farthestInRound(1), a.farthestInRound(-1)
 	switch {
 	case a.obstacle != nil:
 		return nil, a.obstacle
-	case a.floor >= maxTime || a.lowest <= -maxTime:
-		return nil, fmt.Errorf("they meet a constant beyond %d", maxTime)
-	case k.up+k.down > maxReach:
-		return nil, fmt.Errorf("one round can shift them by more than %d", maxReach)
+	case a.floor >= MaxTime || a.lowest <= -MaxTime:
+		return nil, obstacle.MeetLarge.Above(MaxTime)
+	case k.Up+k.Down > maxReach:
+		return nil, a.whyTooFar()
 	}
 	return k, nil
+}
+
+// whyTooFar names a rule that exceeds maxReach alone, if there is one.
+func (a *shiftAnalysis) whyTooFar() error {
+	for _, s := range a.shifts {
+		if distance := max(s.by, -s.by); distance > maxReach {
+			relation := a.program.SourceName(s.from.Relation)
+			return &obstacle.Obstacle{
+				Kind: obstacle.LongShiftAt, Relations: []string{relation}, Pos: s.pos, Count: distance, Limit: maxReach,
+			}
+		}
+	}
+	return obstacle.LongShift.Above(maxReach)
 }
 
 // farthestInRound returns the largest total that one round can add to (direction 1) or subtract from (-1) a
 // stored value, or any total above maxReach.
 func (a *shiftAnalysis) farthestInRound(direction int64) (longest int64) {
-	distance := map[column]int64{}
+	distance := map[Column]int64{}
 	for changed := true; changed && longest <= maxReach; {
 		changed = false
 		for _, s := range a.shifts {
@@ -129,41 +140,42 @@ func (a *shiftAnalysis) farthestInRound(direction int64) (longest int64) {
 	return longest
 }
 
-// ranksOf returns the ranks of a column, or nil.
-func (m *model) ranksOf(c column) *ranks {
-	if i := slices.IndexFunc(m.ranked, func(k *ranks) bool { return k.has(c) }); i >= 0 {
-		return m.ranked[i]
+// RanksOf returns the ranks of a column, or nil.
+func (m *Model) RanksOf(c Column) *Ranks {
+	if i := slices.IndexFunc(m.Ranked, func(k *Ranks) bool { return k.Has(c) }); i >= 0 {
+		return m.Ranked[i]
 	}
 	return nil
 }
 
-func (m *model) isRanked(c column) bool { return m.ranksOf(c) != nil }
+// IsRanked reports whether the values of a column are renumbered.
+func (m *Model) IsRanked(c Column) bool { return m.RanksOf(c) != nil }
 
-// occupancy has, for each value above a floor, the condition that some tuple has it.
-type occupancy struct {
+// Occupancy has, for each value above a floor, the condition that some tuple has it.
+type Occupancy struct {
 	floor  int64
-	values []int64 // sorted
-	lits   map[int64]circuit.Lit
+	Values []int64 // sorted
+	Lits   map[int64]circuit.Lit
 }
 
-func (k *ranks) occupancy(c *circuit.Circuit, tuples []eval.Conditional) occupancy {
+func (k *Ranks) occupancy(c *circuit.Circuit, tuples []eval.Conditional) Occupancy {
 	holders := map[int64][]circuit.Lit{}
 	for _, f := range tuples {
-		for _, v := range k.valuesOf(f) {
+		for _, v := range k.ValuesOf(f) {
 			holders[v] = append(holders[v], f.Lit)
 		}
 	}
-	o := occupancy{floor: k.floor, values: slices.Sorted(maps.Keys(holders)), lits: map[int64]circuit.Lit{}}
-	for _, v := range o.values {
-		o.lits[v] = c.Or(holders[v]...)
+	o := Occupancy{floor: k.Floor, Values: slices.Sorted(maps.Keys(holders)), Lits: map[int64]circuit.Lit{}}
+	for _, v := range o.Values {
+		o.Lits[v] = c.Or(holders[v]...)
 	}
 	return o
 }
 
-// valuesOf returns a tuple's distinct values above the floor, in order.
-func (k *ranks) valuesOf(f eval.Conditional) (list []int64) {
+// ValuesOf returns a tuple's distinct values above the floor, in order.
+func (k *Ranks) ValuesOf(f eval.Conditional) (list []int64) {
 	for i, v := range f.Args {
-		if k.has(column{f.Relation, i}) && v.Number() > k.floor {
+		if k.Has(Column{f.Relation, i}) && v.Number() > k.Floor {
 			list = append(list, v.Number())
 		}
 	}
@@ -172,34 +184,34 @@ func (k *ranks) valuesOf(f eval.Conditional) (list []int64) {
 }
 
 // between returns the condition that the floor or a stored value is at least from, and less than to.
-func (o occupancy) between(c *circuit.Circuit, from, to int64) circuit.Lit {
+func (o Occupancy) between(c *circuit.Circuit, from, to int64) circuit.Lit {
 	if from <= o.floor {
 		return circuit.True
 	}
 	var lits []circuit.Lit
 	for v := from; v < to; v++ {
-		if lit, possible := o.lits[v]; possible {
+		if lit, possible := o.Lits[v]; possible {
 			lits = append(lits, lit)
 		}
 	}
 	return c.Or(lits...)
 }
 
-// gapInputName names one of the inputs that each make the long gap below a stored value 1 shorter than the longest.
-func (k *ranks) gapInputName(value, index int64) string {
+// GapInputName names one of the inputs that each make the long gap below a stored value 1 shorter than the longest.
+func (k *Ranks) GapInputName(value, index int64) string {
 	return fmt.Sprintf("the gap below %d in %s shrinks %d", value, k.Counter, index+1)
 }
 
 // spread gives each long gap of a state any length from the gap to the longest.
-func (s *system) spread(state []eval.Conditional) []eval.Conditional {
+func (s *System) spread(state []eval.Conditional) []eval.Conditional {
 	c := s.Circuit
-	for _, k := range s.ranked {
+	for _, k := range s.Ranked {
 		stored := k.occupancy(c, state)
 		offset, offsets := unary{0: circuit.True}, map[int64]unary{}
-		for _, v := range stored.values {
-			long := c.And(stored.lits[v], stored.between(c, v-k.Gap+1, v).Not())
-			for i := int64(0); i < k.up+k.down && long != circuit.False; i++ {
-				offset = offset.add(c, 1, c.And(long, s.input(gapInput, k.gapInputName(v, i)).Not()))
+		for _, v := range stored.Values {
+			long := c.And(stored.Lits[v], stored.between(c, v-k.Gap+1, v).Not())
+			for i := int64(0); i < k.Up+k.Down && long != circuit.False; i++ {
+				offset = offset.add(c, 1, c.And(long, s.input(GapInput, k.GapInputName(v, i)).Not()))
 			}
 			offsets[v] = offset
 		}
@@ -209,13 +221,13 @@ func (s *system) spread(state []eval.Conditional) []eval.Conditional {
 }
 
 // compress shortens the long gaps of a next state.
-func (s *system) compress(next []eval.Conditional) []eval.Conditional {
+func (s *System) compress(next []eval.Conditional) []eval.Conditional {
 	c := s.Circuit
-	for _, k := range s.ranked {
+	for _, k := range s.Ranked {
 		stored := k.occupancy(c, next)
-		s.occupied = append(s.occupied, stored)
+		s.Occupied = append(s.Occupied, stored)
 		offset, offsets := unary{0: circuit.True}, map[int64]unary{}
-		for v := k.floor + 1; len(stored.values) > 0 && v <= stored.values[len(stored.values)-1]; v++ {
+		for v := k.Floor + 1; len(stored.Values) > 0 && v <= stored.Values[len(stored.Values)-1]; v++ {
 			offset = offset.add(c, -1, stored.between(c, v-k.Gap, v).Not())
 			offsets[v] = offset
 		}
@@ -246,7 +258,7 @@ func (u unary) add(c *circuit.Circuit, step int64, when circuit.Lit) unary {
 }
 
 // move adds its offset to each value above the floor. The offsets must preserve the order of the values that hold.
-func (k *ranks) move(c *circuit.Circuit, tuples []eval.Conditional, offsets map[int64]unary) (moved []eval.Conditional) {
+func (k *Ranks) move(c *circuit.Circuit, tuples []eval.Conditional, offsets map[int64]unary) (moved []eval.Conditional) {
 	for _, f := range tuples {
 		// place has moved the values before the given ones, the largest of them to below.
 		var place func(image eval.Conditional, values []int64, below int64)
@@ -263,7 +275,7 @@ func (k *ranks) move(c *circuit.Circuit, tuples []eval.Conditional, offsets map[
 				next := image
 				next.Args, next.Lit = slices.Clone(image.Args), c.And(image.Lit, offsets[v][offset])
 				for i, arg := range f.Args {
-					if k.has(column{f.Relation, i}) && arg.Number() == v {
+					if k.Has(Column{f.Relation, i}) && arg.Number() == v {
 						next.Args[i] = datalog.Int(v + offset)
 					}
 				}
@@ -272,7 +284,7 @@ func (k *ranks) move(c *circuit.Circuit, tuples []eval.Conditional, offsets map[
 				}
 			}
 		}
-		place(f, k.valuesOf(f), k.floor)
+		place(f, k.ValuesOf(f), k.Floor)
 	}
 	return eval.Unite(c, moved)
 }

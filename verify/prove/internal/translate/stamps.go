@@ -1,7 +1,6 @@
-package prove
+package translate
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -19,14 +18,14 @@ import (
 // InFlight is the name of the cap on the sendings that a FIFO link, or a queue for one message, holds.
 const InFlight = "in-flight"
 
-// ranksStamps reports whether the state has stamps; see [datalog.FreshStamp].
-func (m *model) ranksStamps() bool {
-	return (m.Spec.Reliable && m.Spec.FIFO) || m.program.KeepsCopies(m.Spec)
+// RanksStamps reports whether the state has stamps; see [datalog.FreshStamp].
+func (m *Model) RanksStamps() bool {
+	return (m.Spec.Reliable && m.Spec.FIFO) || m.Program.KeepsCopies(m.Spec)
 }
 
 // channel names the messages whose stamps rules can compare: those of a link, or else the copies of one.
-func (m *model) channel(r datalog.RelID, k datalog.Stamps) string {
-	p := m.program
+func (m *Model) channel(r datalog.RelID, k datalog.Stamps) string {
+	p := m.Program
 	enclosing := func(d datalog.Part) bool { return p.SourceName(d.Header) == p.SourceName(r) }
 	if m.Spec.FIFO || p.PartOf(r) != nil || slices.ContainsFunc(p.Parts, enclosing) {
 		return fmt.Sprint(k.Sender, "->", k.Message[0])
@@ -34,68 +33,53 @@ func (m *model) channel(r datalog.RelID, k datalog.Stamps) string {
 	return p.MessageName(r, k.Sender, k.Message)
 }
 
-// channelStamps describes the stamps of one channel in a next state.
-type channelStamps struct {
+// ChannelStamps describes the stamps of one channel in a next state.
+type ChannelStamps struct {
 	tuples   map[int64][]circuit.Lit // by stamp
 	ranks    map[int64][]circuit.Lit // by stamp: the conditions that 0, 1, … smaller stamps are in use
-	messages []stampedMessage
+	Messages []StampedMessage
 }
 
-// stampedMessage is the condition that a channel holds a message of a source relation under a stamp.
-type stampedMessage struct {
-	relation string
-	stamp    int64
-	lit      circuit.Lit
-}
-
-// fullest returns the relation whose messages have the most stamps in a state, and so have piled up.
-func (k *channelStamps) fullest(holds func(circuit.Lit) bool) string {
-	stamps := map[string][]int64{}
-	fullest := k.messages[0].relation
-	for _, m := range k.messages {
-		if holds(m.lit) && !slices.Contains(stamps[m.relation], m.stamp) {
-			stamps[m.relation] = append(stamps[m.relation], m.stamp)
-		}
-		if len(stamps[m.relation]) > len(stamps[fullest]) {
-			fullest = m.relation
-		}
-	}
-	return fullest
+// StampedMessage is the condition that a channel holds a message of a source relation under a stamp.
+type StampedMessage struct {
+	Relation string
+	Stamp    int64
+	Lit      circuit.Lit
 }
 
 // stampColumn is a column of a tuple that holds a stamp of a channel.
 type stampColumn struct {
 	index int
-	of    *channelStamps
+	of    *ChannelStamps
 }
 
 // leavesLater reports whether a column is the departure of a message that a pause can hold back.
 // Departures then have ranks of their own, because one message would otherwise take two of the channel's.
-func (m *model) leavesLater(id datalog.RelID, column int) bool {
-	r := &m.program.Relations[id]
+func (m *Model) leavesLater(id datalog.RelID, column int) bool {
+	r := &m.Program.Relations[id]
 	return m.Spec.PausesHoldMessages() && r.Purpose == datalog.TransitHelper && column == r.Arity()-1
 }
 
 // rankStamps replaces the stamps in a next state by their ranks.
-func (s *system) rankStamps(next []eval.Conditional) (ranked []eval.Conditional) {
-	if !s.ranksStamps() {
+func (s *System) rankStamps(next []eval.Conditional) (ranked []eval.Conditional) {
+	if !s.RanksStamps() {
 		return next
 	}
-	channels := map[string]*channelStamps{}
+	channels := map[string]*ChannelStamps{}
 	columns := make([][]stampColumn, len(next))
 	for i, f := range next {
-		k := s.program.StampsOf(f.Relation, f.Args)
+		k := s.Program.StampsOf(f.Relation, f.Args)
 		for _, column := range k.Columns {
 			name, stamp := s.channel(f.Relation, k), f.Args[column].Number()
 			if s.leavesLater(f.Relation, column) {
 				name += " leaves"
 			}
 			if channels[name] == nil {
-				channels[name] = &channelStamps{tuples: map[int64][]circuit.Lit{}, ranks: map[int64][]circuit.Lit{}}
+				channels[name] = &ChannelStamps{tuples: map[int64][]circuit.Lit{}, ranks: map[int64][]circuit.Lit{}}
 			}
 			of := channels[name]
 			of.tuples[stamp] = append(of.tuples[stamp], f.Lit)
-			of.messages = append(of.messages, stampedMessage{s.program.SourceName(f.Relation), stamp, f.Lit})
+			of.Messages = append(of.Messages, StampedMessage{s.Program.SourceName(f.Relation), stamp, f.Lit})
 			columns[i] = append(columns[i], stampColumn{column, of})
 		}
 	}
@@ -109,25 +93,25 @@ func (s *system) rankStamps(next []eval.Conditional) (ranked []eval.Conditional)
 }
 
 // countStamps computes the ranks of a channel, and excludes the executions that exceed the capacity.
-func (s *system) countStamps(k *channelStamps) {
+func (s *System) countStamps(k *ChannelStamps) {
 	c := s.Circuit
-	used := &budget{atLeast: slices.Repeat([]circuit.Lit{circuit.False}, s.capacity+2)}
+	used := &budget{atLeast: slices.Repeat([]circuit.Lit{circuit.False}, s.Capacity+2)}
 	used.atLeast[0] = circuit.True
 	for _, stamp := range slices.Sorted(maps.Keys(k.tuples)) {
-		for n := range s.capacity {
+		for n := range s.Capacity {
 			k.ranks[stamp] = append(k.ranks[stamp], c.And(used.atLeast[n], used.atLeast[n+1].Not()))
 		}
 		s.spend(c.Or(k.tuples[stamp]...), used)
 	}
-	if overflows := used.atLeast[s.capacity+1]; int64(s.capacity) == s.Caps[InFlight] {
+	if overflows := used.atLeast[s.Capacity+1]; int64(s.Capacity) == s.Caps[InFlight] {
 		s.Enabled = c.And(s.Enabled, overflows.Not())
 	} else {
-		s.escapes = append(s.escapes, escape{lit: c.And(overflows, s.Enabled), channel: k})
+		s.Escapes = append(s.Escapes, Escape{Lit: c.And(overflows, s.Enabled), Channel: k})
 	}
 }
 
 // appendRanked appends a tuple once for each rank that the stamps in some of its columns can have.
-func (s *system) appendRanked(list []eval.Conditional, f eval.Conditional, columns []stampColumn) []eval.Conditional {
+func (s *System) appendRanked(list []eval.Conditional, f eval.Conditional, columns []stampColumn) []eval.Conditional {
 	if len(columns) == 0 || f.Lit == circuit.False {
 		return append(list, f)
 	}
@@ -148,34 +132,13 @@ func (s *system) appendRanked(list []eval.Conditional, f eval.Conditional, colum
 	return list
 }
 
-// widenChannels raises the capacity, because the messages of a relation have exceeded it.
-func (m *model) widenChannels(relation string) error {
-	// A place in a channel can hold any message, so it costs far more than a value of a counter.
-	limit := (cmp.Or(m.MaxValues, DefaultMaxValues) + 1) / 2
-	if m.capacity < max(limit, int(m.Caps[InFlight])) {
-		m.capacity++
-		return nil
-	}
-	err := unsupported("more than %d messages can be in flight on a link that carries %s, and their number may grow without bound",
-		m.capacity, relation)
-	err.Growing, err.Cap = []string{relation}, InFlight
-	for _, k := range m.counters {
-		// A counter that has grown with the messages would need a cap anyway, and that often limits them too.
-		if len(k.values) > m.capacity && !slices.ContainsFunc(k.columns, m.capped) {
-			err.Cap = cmp.Or(m.growing(k.spread(), "").Cap, InFlight)
-			break
-		}
-	}
-	return err
-}
-
-func (m *model) checkInFlight() error {
+func (m *Model) checkInFlight() error {
 	switch n, capped := m.Caps[InFlight]; {
 	case !capped:
-	case !m.ranksStamps():
+	case !m.RanksStamps():
 		return fmt.Errorf("cannot cap %s: that needs async=reliable, with fifo or a queue", InFlight)
-	case n < 1 || n > maxTime:
-		return fmt.Errorf("the cap %s is %d: it must be between 1 and %d", InFlight, n, maxTime)
+	case n < 1 || n > MaxTime:
+		return fmt.Errorf("the cap %s is %d: it must be between 1 and %d", InFlight, n, MaxTime)
 	}
 	return nil
 }

@@ -1,4 +1,4 @@
-package prove
+package translate
 
 import (
 	"fmt"
@@ -12,14 +12,14 @@ import (
 
 // A phase stands in for the time from now inside remainders such as T % 3, which only need the time
 // modulo their divisor. It counts from 1 like the time, and goes back by period after last.
-type phase struct {
+type Phase struct {
 	relation     datalog.RelID // has the tuple (0, value)
-	last, period int64
+	Last, period int64
 }
 
 // withPhases rewrites each (T + C) % K, in which T comes from now, to read a phase instead. The time
 // itself can then saturate, or be relative.
-func withPhases(p *datalog.Program) (*datalog.Program, []phase) {
+func withPhases(p *datalog.Program) (*datalog.Program, []Phase) {
 	w := &phaseRewriter{program: *p}
 	w.program.Relations, w.program.Rules = slices.Clone(p.Relations), slices.Clone(p.Rules)
 	for i := range w.program.Rules {
@@ -45,7 +45,7 @@ func withPhases(p *datalog.Program) (*datalog.Program, []phase) {
 
 type phaseRewriter struct {
 	program datalog.Program
-	phases  []phase
+	phases  []Phase
 }
 
 // rewrite returns a term of r with phases, and appends the premises that bind them.
@@ -55,7 +55,7 @@ func (w *phaseRewriter) rewrite(r *datalog.Rule, term datalog.Term) datalog.Term
 	}
 	term.Left, term.Right = new(w.rewrite(r, *term.Left)), new(w.rewrite(r, *term.Right))
 	period, fixed := constant(r, *term.Right)
-	if term.Op != datalog.Rem || !fixed || period < 1 || period >= maxTime {
+	if term.Op != datalog.Rem || !fixed || period < 1 || period >= MaxTime {
 		return term
 	}
 	sum := linearForm(r, *term.Left, nil)
@@ -87,15 +87,15 @@ func (w *phaseRewriter) phase(last, period int64) datalog.RelID {
 		id = datalog.RelID(len(w.program.Relations))
 		types := []datalog.Type{datalog.Integer, datalog.Integer}
 		w.program.Relations = append(w.program.Relations, datalog.Relation{Name: name, For: "now", Types: types})
-		w.phases = append(w.phases, phase{id, last, period})
+		w.phases = append(w.phases, Phase{id, last, period})
 	}
 	return id
 }
 
 // phaseInputs returns the tuples of the phases in this round, and advances them.
-func (s *system) phaseInputs() (list []eval.Conditional) {
-	for _, p := range s.phases {
-		first := p.last - p.period + 1 // of the cycle
+func (s *System) phaseInputs() (list []eval.Conditional) {
+	for _, p := range s.Phases {
+		first := p.Last - p.period + 1 // of the cycle
 		name := func(value int64) string {
 			if value < first {
 				return fmt.Sprintf("[time = %d]", value)
@@ -104,14 +104,14 @@ func (s *system) phaseInputs() (list []eval.Conditional) {
 		}
 		has := func(value int64) circuit.Lit {
 			if value == 1 { // latches are initially false
-				return s.Circuit.Or(s.at(1), s.get(name(1)))
+				return s.Circuit.Or(s.at(1), s.Get(name(1)))
 			}
-			return s.get(name(value))
+			return s.Get(name(value))
 		}
-		for value := int64(1); value <= p.last; value++ {
+		for value := int64(1); value <= p.Last; value++ {
 			next := has(value - 1)
 			if value == first {
-				next = s.Circuit.Or(next, has(p.last))
+				next = s.Circuit.Or(next, has(p.Last))
 			}
 			s.set(name(value), next)
 			list = append(list, eval.Conditional{Relation: p.relation, Args: []datalog.Value{datalog.Int(0), datalog.Int(value)}, Lit: has(value)})

@@ -1,13 +1,12 @@
-package prove
+package translate
 
 import (
-	"errors"
-	"fmt"
 	"maps"
 	"slices"
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/obstacle"
 )
 
 // If rules only copy some integers, add constants to them and compare them, then only their order and their
@@ -23,16 +22,17 @@ type linear struct {
 // shift records that a rule adds a constant to the values of one column. The result goes to
 // another column, or is only compared.
 type shift struct {
-	from      column
+	from      Column
 	by        int64
-	to        *column
+	to        *Column
 	deductive bool // the result can be shifted again in the same round
+	pos       datalog.Position
 }
 
 // shiftAnalysis has the columns that exchange values with one column, and the uses of those values.
 type shiftAnalysis struct {
 	program  *datalog.Program
-	columns  []column // the given one is first
+	columns  []Column // the given one is first
 	shifts   []shift
 	floor    int64 // at least the largest constant that a value meets
 	lowest   int64 // at most the smallest value of a fact
@@ -44,8 +44,8 @@ type shiftAnalysis struct {
 	limits  map[datalog.VarID]int64 // the variables that count as plain integers; see [upperLimits]
 }
 
-func analyzeShifts(p *datalog.Program, first column) *shiftAnalysis {
-	a := &shiftAnalysis{program: p, columns: []column{first}}
+func analyzeShifts(p *datalog.Program, first Column) *shiftAnalysis {
+	a := &shiftAnalysis{program: p, columns: []Column{first}}
 	for known := 0; known < len(a.columns); {
 		known, a.shifts = len(a.columns), nil
 		for i := range p.Rules {
@@ -61,8 +61,8 @@ func analyzeShifts(p *datalog.Program, first column) *shiftAnalysis {
 	}
 	for _, f := range stated {
 		for i, v := range f.Args {
-			if a.has(column{f.Relation, i}) {
-				a.floor = max(a.floor, min(v.Number(), maxTime))
+			if a.has(Column{f.Relation, i}) {
+				a.floor = max(a.floor, min(v.Number(), MaxTime))
 				a.lowest = min(a.lowest, v.Number())
 			}
 		}
@@ -70,7 +70,7 @@ func analyzeShifts(p *datalog.Program, first column) *shiftAnalysis {
 	return a
 }
 
-func (a *shiftAnalysis) has(c column) bool { return slices.Contains(a.columns, c) }
+func (a *shiftAnalysis) has(c Column) bool { return slices.Contains(a.columns, c) }
 
 func (a *shiftAnalysis) refuse(err error) {
 	if a.obstacle == nil {
@@ -79,16 +79,16 @@ func (a *shiftAnalysis) refuse(err error) {
 }
 
 // checkColumn refuses the uses of a column that no rule shows.
-func (a *shiftAnalysis) checkColumn(c column) {
+func (a *shiftAnalysis) checkColumn(c Column) {
 	p := a.program
-	isProperty := c.relation == p.Pre || c.relation == p.Post
+	isProperty := c.Relation == p.Pre || c.Relation == p.Post
 	switch {
-	case p.BuiltIn(c.relation):
-		a.refuse(fmt.Errorf("they meet the times in %s", p.SourceName(c.relation)))
-	case limitsEachTuple(p.Relations[c.relation].Choice):
-		a.refuse(fmt.Errorf("a may rule limits the uses of each tuple of %s", p.SourceName(c.relation)))
-	case isProperty && !(a.has(column{p.Pre, c.index}) && a.has(column{p.Post, c.index})):
-		a.refuse(errors.New("only one of pre and post has them"))
+	case p.BuiltIn(c.Relation):
+		a.refuse(obstacle.MeetTimes.In(p.SourceName(c.Relation)))
+	case limitsEachTuple(p.Relations[c.Relation].Choice):
+		a.refuse(obstacle.LimitedUses.In(p.SourceName(c.Relation)))
+	case isProperty && !(a.has(Column{p.Pre, c.Index}) && a.has(Column{p.Post, c.Index})):
+		a.refuse(obstacle.PreOrPostOnly.New())
 	}
 }
 
@@ -109,7 +109,7 @@ func (a *shiftAnalysis) rule(r *datalog.Rule) {
 		a.scan(r)
 	}
 	if a.inexact {
-		a.refuse(fmt.Errorf("the rule at %s does more than add constants to them", r.Pos.Short()))
+		a.refuse(obstacle.InexactRule.At(r.Pos))
 	}
 	a.inexact, a.limits = false, nil
 }
@@ -124,7 +124,7 @@ func upperLimits(r *datalog.Rule) map[datalog.VarID]int64 {
 		// The sign is the outcome of the comparison if the variable exceeds the constant.
 		for sign, sides := range map[int][2]datalog.Term{1: {l.Left, l.Right}, -1: {l.Right, l.Left}} {
 			n, isConstant := constant(r, sides[1])
-			if sides[0].Kind == datalog.Variable && isConstant && n < maxTime && !l.Op.Holds(sign) {
+			if sides[0].Kind == datalog.Variable && isConstant && n < MaxTime && !l.Op.Holds(sign) {
 				limits[sides[0].Var] = n
 			}
 		}
@@ -134,7 +134,7 @@ func upperLimits(r *datalog.Rule) map[datalog.VarID]int64 {
 
 // scan adds the columns that r joins with or fills with a value, and records its shifts.
 func (a *shiftAnalysis) scan(r *datalog.Rule) {
-	meet := func(c column, term datalog.Term) (linear, bool) {
+	meet := func(c Column, term datalog.Term) (linear, bool) {
 		if term.Kind == datalog.Wildcard || (!a.has(c) && !a.mentionsValue(r, term)) {
 			return linear{}, false
 		}
@@ -146,20 +146,20 @@ func (a *shiftAnalysis) scan(r *datalog.Rule) {
 			a.comparison(r, l)
 		}
 		for i, term := range l.Atom.Args {
-			c := column{l.Atom.Relation, i}
+			c := Column{l.Atom.Relation, i}
 			form, isValue := meet(c, term)
-			a.inexact = a.inexact || (isValue && l.Atom.At > 0 && c.relation == a.program.Now)
+			a.inexact = a.inexact || (isValue && l.Atom.At > 0 && c.Relation == a.program.Now)
 			for v := range form.factors {
 				a.use(r, v, form.constant, nil)
 				binds := l.Kind == datalog.Positive && term.Kind == datalog.Variable && len(a.sources(r, v)) == 1
-				a.ordered = a.ordered || (!binds && !a.isNow(r, v) && c.relation != a.program.Now)
+				a.ordered = a.ordered || (!binds && !a.isNow(r, v) && c.Relation != a.program.Now)
 			}
 			// A sum has one term per binding, even if the value is bound to a wildcard.
 			a.ordered = a.ordered || (a.has(c) && aggregates(r, datalog.Sum))
 		}
 	}
 	for i, head := range r.Head.Args {
-		c := column{r.Head.Relation, i}
+		c := Column{r.Head.Relation, i}
 		if head.Aggregate == datalog.Count {
 			a.inexact = a.inexact || a.has(c)
 			a.ordered = a.ordered || a.mentionsValue(r, head.Term)
@@ -217,27 +217,27 @@ func (a *shiftAnalysis) comparison(r *datalog.Rule, l datalog.Literal) {
 }
 
 // use records that a rule adds a constant to a variable that holds a value.
-func (a *shiftAnalysis) use(r *datalog.Rule, v datalog.VarID, by int64, to *column) {
+func (a *shiftAnalysis) use(r *datalog.Rule, v datalog.VarID, by int64, to *Column) {
 	for _, c := range a.sources(r, v) {
 		a.add(c)
-		if c.relation == a.program.Now || !a.isNow(r, v) {
-			a.shifts = append(a.shifts, shift{c, by, to, r.Timing == datalog.Deductive})
+		if c.Relation == a.program.Now || !a.isNow(r, v) {
+			a.shifts = append(a.shifts, shift{c, by, to, r.Timing == datalog.Deductive, r.Pos})
 		}
 	}
 }
 
-func (a *shiftAnalysis) add(c column) {
+func (a *shiftAnalysis) add(c Column) {
 	if !a.has(c) {
 		a.columns = append(a.columns, c)
 	}
 }
 
-func (a *shiftAnalysis) sources(r *datalog.Rule, v datalog.VarID) []column {
+func (a *shiftAnalysis) sources(r *datalog.Rule, v datalog.VarID) []Column {
 	return occurrences(r, v, datalog.Positive)
 }
 
 func (a *shiftAnalysis) isNow(r *datalog.Rule, v datalog.VarID) bool {
-	return slices.Contains(a.sources(r, v), column{a.program.Now, 1})
+	return slices.Contains(a.sources(r, v), Column{a.program.Now, 1})
 }
 
 // mentionsValue reports whether a term depends on a value of the columns.
@@ -282,7 +282,7 @@ func definitions(r *datalog.Rule, v datalog.VarID) (list []datalog.Term) {
 // only adds and subtracts them and small constants. expanding holds the variables being replaced.
 func linearForm(r *datalog.Rule, term datalog.Term, expanding []datalog.VarID) *linear {
 	if n, ok := constant(r, term); ok {
-		if n <= -maxTime || n >= maxTime {
+		if n <= -MaxTime || n >= MaxTime {
 			return nil
 		}
 		return &linear{map[datalog.VarID]int64{}, n}

@@ -1,0 +1,74 @@
+package obstacle_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"strings"
+	"testing"
+
+	"molly/datalog"
+	"molly/internal/spec/obstacle"
+)
+
+// A kind is its wording, so two kinds with the same words would be one.
+func TestKindsAreDistinctAndUseKnownFields(t *testing.T) {
+	files := token.NewFileSet()
+	file, err := parser.ParseFile(files, "kinds.go", nil, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := map[string]string{}
+	for _, declaration := range file.Decls {
+		for _, spec := range declaration.(*ast.GenDecl).Specs {
+			constant := spec.(*ast.ValueSpec)
+			value, err := types.Eval(files, nil, token.NoPos, types.ExprString(constant.Values[0]))
+			if err != nil {
+				t.Fatal(err)
+			}
+			name, wording := constant.Names[0].Name, value.Value.ExactString()
+			if other, taken := names[wording]; taken {
+				t.Errorf("%s and %s have the same wording", name, other)
+			}
+			names[wording] = name
+			if text := obstacle.Kind(wording).New().Error(); strings.ContainsAny(text, "{}") {
+				t.Errorf("%s has an unknown field: %s", name, text)
+			}
+		}
+	}
+	if len(names) == 0 {
+		t.Error("no kinds were found")
+	}
+}
+
+func TestWording(t *testing.T) {
+	at := datalog.Position{File: "a.ded", Line: 3, Column: 1}
+	for want, o := range map[string]*obstacle.Obstacle{
+		"the rule at a.ded:3 does more than add constants to them":      obstacle.InexactRule.At(at),
+		"old ones accumulate in a and b, and rules may still read them": obstacle.Accumulating.In("a", "b"),
+		"it was stopped; timed out":                                     obstacle.Stopped.Because(obstacle.OfLimit(context.DeadlineExceeded)),
+		// The user's text stays text.
+		`no concrete run was found that exercises "{pos}"`: obstacle.NoWitness.Named("{pos}"),
+	} {
+		if got := o.Error(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestObstaclesMatchByKind(t *testing.T) {
+	err := fmt.Errorf("wrapped: %w", obstacle.NoWitness.Named("x"))
+	if !obstacle.NoWitness.Has(err) || obstacle.Unexercised.Has(err) || obstacle.Of(err).Name != "x" {
+		t.Errorf("%v does not match exactly its own kind", err)
+	}
+	if obstacle.Of(nil) != nil || obstacle.Of(errors.New("plain")).Error() != "plain" {
+		t.Error("Of changes nil, or the text of a plain error")
+	}
+	if obstacle.Equal(nil, nil) || obstacle.Equal(obstacle.NoWitness.Named("x"), obstacle.NoWitness.Named("y")) {
+		t.Error("Equal accepts nil, or different fields")
+	}
+}
