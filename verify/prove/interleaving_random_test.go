@@ -208,8 +208,11 @@ func TestInterleavingAgrees(t *testing.T) {
 			continue
 		}
 		oracle, difference := disagreement(t, p, o, r, err)
-		counts[string(r.Verdict)]++
 		counts["compared with "+oracle]++
+		if oracle == "nothing" {
+			continue
+		}
+		counts[string(r.Verdict)]++
 		for trait, has := range traitsOf(p, r) {
 			if has {
 				counts[trait]++
@@ -223,9 +226,10 @@ func TestInterleavingAgrees(t *testing.T) {
 			alone, err := p.Select(claims[0].Name)
 			must(t, err)
 			if r, err := decideWith(t, alone, o, onlyInterleaving); r != nil {
-				counts["claims alone"]++
-				if _, difference := disagreement(t, alone, o, r, err); difference != "" {
+				if oracle, difference := disagreement(t, alone, o, r, err); difference != "" {
 					t.Errorf("seed %d, only its first claim:\n%s\n%s", seed, difference, source)
+				} else if oracle != "nothing" {
+					counts["claims alone"]++
 				}
 			}
 		}

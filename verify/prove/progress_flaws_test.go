@@ -61,12 +61,17 @@ func TestLemmasProveNoFlawOfProgress(t *testing.T) {
 			counts[kind+" undecided"]++
 			return false
 		}
-		counts[kind+" "+string(r.Verdict)]++
 		if r.Verdict != Proved {
+			counts[kind+" "+string(r.Verdict)]++
 			return false
 		}
-		if evidence, _ := contradiction(t, p, o, r, 0); evidence != "" {
+		switch evidence, by := contradiction(t, p, o, r, 0); {
+		case evidence != "":
 			t.Errorf("lemmas prove %s, but %s", name, evidence)
+		case by == unchecked:
+			counts[kind+" unchecked"]++
+		default:
+			counts[kind+" proved"]++
 		}
 		return true
 	}

@@ -122,12 +122,17 @@ func decideByRanks(t testing.TB, p *datalog.Program, o Options, counter string, 
 	return r
 }
 
-// refutation returns a run that a proof covers and that violates a property, or "".
-func refutation(t testing.TB, p *datalog.Program, o Options, recovery, seed int) string {
+// refutation returns a run that a proof covers and that violates a property, or "". It also reports whether its
+// checks have finished: all random runs, and the bounded search.
+func refutation(t testing.TB, p *datalog.Program, o Options, recovery, seed int) (evidence string, finished bool) {
+	const runs = 6
+	finished = true
 	for _, eff := range []int{9, 40} { // the gaps can be long by then
-		for _, run := range randomRuns(t, p, o.runOptions(eff+recovery, eff), seed, 6) {
+		judged := randomRuns(t, p, o.runOptions(eff+recovery, eff), seed, runs)
+		finished = finished && len(judged) == runs
+		for _, run := range judged {
 			if violates(run) {
-				return fmt.Sprintf("%v violates %v with EFF %d", run.Scenario, run.Violated, eff)
+				return fmt.Sprintf("%v violates %v with EFF %d", run.Scenario, run.Violated, eff), true
 			}
 		}
 	}
@@ -136,10 +141,11 @@ func refutation(t testing.TB, p *datalog.Program, o Options, recovery, seed int)
 	defer cancel()
 	bounded := o.runOptions(eff+recovery, eff)
 	bounded.NoMinimize = true
-	if v, _ := verify.Verify(ctx, p, bounded); v != nil && v.Kind == verify.Counterexample {
-		return fmt.Sprintf("%v is a counterexample under %v", v.Findings[0].Scenario, v.Spec)
+	v, _ := verify.Verify(ctx, p, bounded)
+	if v != nil && v.Kind == verify.Counterexample {
+		return fmt.Sprintf("%v is a counterexample under %v", v.Findings[0].Scenario, v.Spec), true
 	}
-	return ""
+	return "", finished && v != nil && v.Kind == verify.Certified
 }
 
 // checkRanks counts the results of ranks on some programs. It lowers each recovery time by slack.
@@ -153,18 +159,24 @@ func checkRanks(t *testing.T, generate generator, first, count, slack int, repor
 			counts["undecided"]++
 			continue
 		}
-		countFeatures(counts, source)
 		if r.Verdict == Counterexample {
+			countFeatures(counts, source)
 			counts["refuted"]++
 			continue
 		}
-		if evidence := refutation(t, p.Datalog(), o, max(r.Recovery-slack, 0), seed); evidence != "" {
+		evidence, finished := refutation(t, p.Datalog(), o, max(r.Recovery-slack, 0), seed)
+		if evidence != "" {
 			report(fmt.Sprintf("seed %d: ranks prove the recovery time %d, but %s\n%s", seed, r.Recovery, evidence, source))
 		}
 		if r.Invariant.States < 500 { // more take too long
 			must(t, r.Certificate(p).Check(t.Context(), p))
 			counts["checked"]++
 		}
+		if !finished {
+			counts["unchecked"]++
+			continue
+		}
+		countFeatures(counts, source)
 		for name, holds := range map[string]bool{
 			"proved": r.Vacuous() == nil, "vacuous": r.Vacuous() != nil, "upper bounds": r.UpperBounds(),
 			"with a recovery time": r.Recovery > 0,
@@ -263,7 +275,7 @@ func checkCapsUntilEFF(t *testing.T, generate generator, first, count, slack int
 		if r == nil || r.Verdict != Proved || r.Recovery == 0 {
 			continue
 		}
-		counts["proved"]++
+		judged := counts["runs"]
 		for eff := 1; eff <= 8; eff++ {
 			for _, run := range randomRuns(t, p.Datalog(), o.runOptions(eff+r.Recovery-slack, eff), seed, 4) {
 				if highestTermBefore(run.Run, eff) > o.Caps["term"] {
@@ -278,6 +290,9 @@ func checkCapsUntilEFF(t *testing.T, generate generator, first, count, slack int
 						seed, r.Recovery, o.Caps, run.Scenario, eff, run.Violated, source))
 				}
 			}
+		}
+		if counts["runs"] > judged { // otherwise no run has tested the proof
+			counts["proved"]++
 		}
 		if r.Invariant.States < 500 {
 			must(t, r.Certificate(p).Check(t.Context(), p))

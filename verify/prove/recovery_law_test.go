@@ -42,10 +42,11 @@ func recoveringProblem(t testing.TB, seed int) (string, *dedalus.Program, Option
 	return source, p, o
 }
 
-// stuckRun returns a long random run that stays within the cap, and has not recovered, or nil.
-func stuckRun(t testing.TB, p *datalog.Program, o Options, seed int) *verify.Judged {
+// stuckRun returns a long random run that stays within the cap, and has not recovered, or nil. It also reports
+// whether it has finished: a limit or an error ends it without a result.
+func stuckRun(t testing.TB, p *datalog.Program, o Options, seed int) (_ *verify.Judged, finished bool) {
 	const runs, eot, eff = 12, 90, 8
-	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/20)
+	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/4)
 	defer cancel()
 	bounded := o.runOptions(eot, eff)
 	bounded.Seed = uint64(seed)
@@ -54,17 +55,21 @@ func stuckRun(t testing.TB, p *datalog.Program, o Options, seed int) *verify.Jud
 	for range runs {
 		drawn, err := simulator.Next(ctx)
 		if err != nil {
-			return nil
+			return nil, false
 		}
 		if !drawn.Fails {
 			continue
 		}
-		x := &replay{watcher: &watcher{model: &model{Options: o, Model: &translate.Model{Source: p}}}, shows: violates}
-		if x.start(t.Context(), bounded.Spec, drawn.Faults) == nil && (o.Caps == nil || withinEpochCap(x.run.Run)) {
-			return x.run
+		runner := &model{Options: o, Model: &translate.Model{Source: p}}
+		x := &replay{watcher: &watcher{model: runner}, shows: violates}
+		if x.start(t.Context(), bounded.Spec, drawn.Faults) != nil {
+			return nil, false
+		}
+		if o.Caps == nil || withinEpochCap(x.run.Run) {
+			return x.run, true
 		}
 	}
-	return nil
+	return nil, true
 }
 
 func withinEpochCap(run *eval.Run) bool {
@@ -76,20 +81,32 @@ func withinEpochCap(run *eval.Run) bool {
 	return true
 }
 
-// contradiction returns evidence against a proof of progress, or "". It also reports whether the exact prover has
-// decided the problem.
-func contradiction(t testing.TB, p *datalog.Program, o Options, r *Result, seed int) (evidence string, exact bool) {
-	if run := stuckRun(t, p, o, seed); run != nil {
-		return fmt.Sprintf("the run %v does not recover", run.Scenario), false
+// An oracle is the strongest check of a proof that has finished.
+type oracle int
+
+const (
+	unchecked oracle = iota
+	byRuns
+	byCircuit
+)
+
+// contradiction returns evidence against a proof of progress, or "".
+func contradiction(t testing.TB, p *datalog.Program, o Options, r *Result, seed int) (evidence string, by oracle) {
+	run, finished := stuckRun(t, p, o, seed)
+	if finished {
+		by = byRuns
+	}
+	if run != nil {
+		return fmt.Sprintf("the run %v does not recover", run.Scenario), by
 	}
 	if o.Caps != nil {
-		return "", false
+		return "", by
 	}
 	circuit, err := decideRules(t, p, o, onlyCircuit, meter.Second/4)
 	if circuit == nil {
-		return "", false
+		return "", by
 	}
-	return differenceFrom(circuit, err, r, conclusions(r, nil)), true
+	return differenceFrom(circuit, err, r, conclusions(r, nil)), byCircuit
 }
 
 // checkRecovery counts the results of lemmas on some programs. The oracles get the options that covered returns.
@@ -109,24 +126,28 @@ func checkRecovery(t *testing.T, first, count int, covered func(Options) Options
 				t.Errorf("seed %d: the circuit proves a program that %v refutes:\n%s", seed, r.Witness.Scenario, source)
 			}
 		default:
-			evidence, exact := contradiction(t, p.Datalog(), covered(o), r, seed)
+			evidence, by := contradiction(t, p.Datalog(), covered(o), r, seed)
 			if evidence != "" {
 				report(fmt.Sprintf("seed %d: lemmas prove progress, but %s\n%s", seed, evidence, source))
 			}
 			must(t, r.Certificate(p).Check(t.Context(), p))
-			countProof(counts, source, r, exact)
+			countProof(counts, source, r, by)
 		}
 	}
 	return counts
 }
 
-func countProof(counts map[string]int, source string, r *Result, exact bool) {
+func countProof(counts map[string]int, source string, r *Result, by oracle) {
 	if r.Vacuous() != nil {
 		counts["vacuous"]++
 		return
 	}
+	if by == unchecked {
+		counts["unchecked"]++
+		return
+	}
 	counts["proved"]++
-	if exact {
+	if by == byCircuit {
 		counts["confirmed by the circuit"]++
 	}
 	if r.Invariant.Abstraction.Progress.Window > 1 {
@@ -146,7 +167,7 @@ func TestLawRecoveryIsReal(t *testing.T) {
 	counts := checkRecovery(t, *firstSeed, count, same, func(problem string) { t.Error(problem) })
 	t.Log(count, "programs:", counts)
 	if counts["proved"] < max(count/10, 1) {
-		t.Errorf("lemmas proved %d of %d programs, want at least a tenth", counts["proved"], count)
+		t.Errorf("an oracle has checked the proofs of %d of %d programs, want at least a tenth", counts["proved"], count)
 	}
 	for _, feature := range append(recoveryFeatures, "with a window") {
 		if count >= programsForAllFeatures && counts[feature] == 0 {
@@ -155,14 +176,15 @@ func TestLawRecoveryIsReal(t *testing.T) {
 	}
 }
 
+func withAnotherCrash(o Options) Options {
+	o.Spec.Crashes, o.Spec.Crashable = o.Spec.Crashes+1, ""
+	return o
+}
+
 // A proof does not cover a further crash, so the law must reject some under that claim.
 func TestLawRecoveryCanFail(t *testing.T) {
 	failures := 0
-	anotherCrash := func(o Options) Options {
-		o.Spec.Crashes, o.Spec.Crashable = o.Spec.Crashes+1, ""
-		return o
-	}
-	checkRecovery(t, 0, 8, anotherCrash, func(string) { failures++ })
+	checkRecovery(t, 0, 8, withAnotherCrash, func(string) { failures++ })
 	if failures == 0 {
 		t.Error("the law accepts all proofs for a failure model that they do not cover")
 	}

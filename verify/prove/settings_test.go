@@ -59,14 +59,16 @@ func TestLawShortcutsAgreeUnderEveryPairOfSettings(t *testing.T) {
 				if r == nil {
 					continue
 				}
-				counts[fmt.Sprint(search, " ", r.Verdict)]++
 				if r.Recovery == UnknownRecovery {
-					counts["lemmas prove progress"]++
-					if evidence, _ := contradiction(t, p.Datalog(), o, r, 0); evidence != "" {
+					if evidence, by := contradiction(t, p.Datalog(), o, r, 0); evidence != "" {
 						t.Errorf("%s under %v: lemmas prove progress, but %s", name, spec, evidence)
+					} else if by != unchecked {
+						counts["lemmas prove progress"]++
+						counts[search+" proved"]++
 					}
 					continue
 				}
+				counts[fmt.Sprint(search, " ", r.Verdict)]++
 				if r.Verdict == Proved && refuted(r.Recovery) {
 					t.Errorf("%s under %v: the recovery time %d of %s is false", name, spec, r.Recovery, search)
 				}
