@@ -27,7 +27,8 @@ type prover struct {
 func (s *prover) run(ctx context.Context) {
 	p := s.problem
 	// A proof without a recovery time says nothing about a given EOT.
-	whole, _ := s.known.attemptProof(ctx, p.Program, prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe})
+	o := prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe}
+	whole, _ := s.known.attemptProof(ctx, p.Program, o) // it records a fatal error
 	r := whole
 	s.recoveryCut = lacksRecovery(r) && errors.Is(context.Cause(ctx), meter.ErrExhausted)
 	if r.Verdict == prove.Proved && p.settled && p.everyEFF {
@@ -120,7 +121,8 @@ func Refuted(ctx context.Context, p Problem, effort int) bool {
 	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second)
 	defer cancel()
 	s := newSetup(p)
-	r, _ := prove.Prove(ctx, s.Program, s.proofOptions(s.Program, prove.Options{Settle: s.settled})) // an error leaves it unknown
+	o := s.proofOptions(s.Program, prove.Options{Settle: s.settled})
+	r, _ := prove.Prove(ctx, s.Program, o) // an error leaves the verdict unknown
 	return r.Verdict == prove.Counterexample
 }
 

@@ -123,7 +123,8 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 		s.known.proveScope(scope, s.progress)
 		return scopeGrowth*work <= s.forecast().most && s.limits.raise()
 	}
-	tooSmall := r.Verdict == prove.Proved || (r.Recovery == 0 && (obstacle.SetOf(r.Obstacle).Lemmas == nil || !r.Options.Eventually))
+	lemmasGaveUp := obstacle.SetOf(r.Obstacle).Lemmas != nil && r.Options.Eventually
+	tooSmall := r.Verdict == prove.Proved || (r.Recovery == 0 && !lemmasGaveUp)
 	return tooSmall && s.limits.raise()
 }
 

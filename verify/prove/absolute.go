@@ -40,7 +40,7 @@ func (s *system) absoluteFaults(trace ic3.Trace) []failure.Fault {
 func (s *system) absoluteArgs(r datalog.RelID, args []datalog.Value, removed []int64) []datalog.Value {
 	args = slices.Clone(args)
 	for i, v := range args {
-		if s.relativeTimes && s.TimerOf(translate.Column{Relation: s.Program.Now, Index: 1}).Has(translate.Column{Relation: r, Index: i}) {
+		if s.relativeTimes && s.TimerOf(s.Clock()).Has(translate.Column{Relation: r, Index: i}) {
 			args[i] = datalog.Int(absolute(v.Number(), removed))
 		}
 	}

@@ -152,7 +152,9 @@ func confirmSuspect(
 }
 
 // runAudited replays a violating run.
-func runAudited(ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault) (*Witness, error) {
+func runAudited(
+	ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault,
+) (*Witness, error) {
 	p, err := source.ForRuns(ctx, o.Nodes, o.Spec, faults)
 	if err != nil {
 		return nil, err

@@ -9,7 +9,8 @@ import (
 	"molly/verify/prove/internal/ic3"
 )
 
-// The circuit holds and releases the messages of a reliable network one round at a time. A scenario states their delays.
+// The circuit holds and releases the messages of a reliable network one round at a time.
+// A scenario states their delays.
 
 // delays replaces the events of a reliable network, in the order of their times, by faults. The result
 // is not exact if the events can describe a run that no scenario has.

@@ -133,7 +133,8 @@ func TestFailureFreeRounds(t *testing.T) {
 		p, o := problem(t, beats+tick, "nodes=a cap=round=2")
 		r, err := Prove(t.Context(), p.Datalog(), o)
 		if err != nil || r.Verdict != Proved || r.FailureFreeRounds != want {
-			t.Errorf("with %s: got %s for %d rounds, %v; want a proof for %d", tick, r.Verdict, r.FailureFreeRounds, err, want)
+			t.Errorf("with %s: got %s for %d rounds, %v; want a proof for %d",
+				tick, r.Verdict, r.FailureFreeRounds, err, want)
 		}
 	}
 }

@@ -79,10 +79,11 @@ func (m *model) exercisedWhen(
 
 // exercisedSeparately reports whether each premise of a `never` rule matches in some execution.
 func (s *system) exercisedSeparately(g goal, reachable func(circuit.Lit) bool) bool {
-	return circuit.True == s.model.exercisedWhen(g.rule, circuit.New(), func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
+	ever := func(relation datalog.RelID, pattern verify.Pattern) circuit.Lit {
 		if reachable(g.atoms[datalog.FormatTuple(s.Program.Relations[relation].Name, pattern)]) {
 			return circuit.True
 		}
 		return circuit.False
-	})
+	}
+	return s.model.exercisedWhen(g.rule, circuit.New(), ever) == circuit.True
 }

@@ -54,7 +54,9 @@ func (m *model) newProbe() (*probe, error) {
 	}
 	x := &probe{model: own, random: rand.New(rand.NewPCG(4, 4))}
 	for run := range probeRuns {
-		rates := map[translate.InputKind]float64{translate.LinkInput: 1 - float64(run)/probeRuns, translate.FreeInput: 0.5, translate.GapInput: 0.5}
+		rates := map[translate.InputKind]float64{
+			translate.LinkInput: 1 - float64(run)/probeRuns, translate.FreeInput: 0.5, translate.GapInput: 0.5,
+		}
 		if m.capsUntilEFF {
 			rates[translate.EffInput] = 0.1
 		}
@@ -161,7 +163,8 @@ func (m *model) trackedGrowth(ctx context.Context, abstract *sentset.Model) erro
 // probing returns a context for a search, which ends with the error of probeGrowth. Once the search has done more
 // than a brief probe would, the probe gets a quarter of its work.
 func (m *model) probing(parent context.Context) (context.Context, context.CancelFunc) {
-	compares := slices.ContainsFunc(m.Timers, func(t *translate.Timer) bool { return t.Compared != nil || t.Relative != nil })
+	mayEscape := func(t *translate.Timer) bool { return t.Compared != nil || t.Relative != nil }
+	compares := slices.ContainsFunc(m.Timers, mayEscape)
 	m.probed = m.probed || (m.Counters == nil && !compares && !m.RanksStamps())
 	ctx, stop := context.WithCancelCause(parent)
 	var total meter.Work

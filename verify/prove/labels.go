@@ -61,7 +61,8 @@ func (m *model) describe(f datalog.Fact) string {
 	}
 	if r := &m.Program.Relations[f.Relation]; r.Purpose == datalog.CopiesHelper {
 		last := len(f.Args) - 1
-		return fmt.Sprintf("[at least %v copies of %s are delayed]", f.Args[last], m.Program.MessageName(f.Relation, f.Args[0], f.Args[1:last]))
+		name := m.Program.MessageName(f.Relation, f.Args[0], f.Args[1:last])
+		return fmt.Sprintf("[at least %v copies of %s are delayed]", f.Args[last], name)
 	} else if r.Purpose == datalog.TransitHelper {
 		name := m.Program.MessageName(f.Relation, f.Args[0], f.Args[1:])
 		return fmt.Sprintf("[%s is in transit at position %v]", name, f.Args[len(f.Args)-1])
@@ -75,9 +76,11 @@ func (m *model) describe(f datalog.Fact) string {
 	case datalog.PoolHelper:
 		predicate = "was sent by " + translate.Quote(f.Args[0].Text())
 	case datalog.OvertookHelper:
-		predicate = "has let " + m.Program.SourceName(f.Relation) + " from " + translate.Quote(f.Args[1].Text()) + " overtake"
+		predicate = "has let " + m.Program.SourceName(f.Relation) +
+			" from " + translate.Quote(f.Args[1].Text()) + " overtake"
 	case datalog.LatestHelper:
-		predicate = "last received the messages that " + translate.Quote(f.Args[1].Text()) + " sent at time " + f.Args[2].String()
+		predicate = "last received the messages that " + translate.Quote(f.Args[1].Text()) +
+			" sent at time " + f.Args[2].String()
 	case datalog.HistoryHelper: // unlike the pool, it has the messages of a crashed node
 		predicate = "was produced by " + translate.Quote(f.Args[0].Text())
 		if d != nil {

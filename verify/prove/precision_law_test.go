@@ -29,7 +29,9 @@ const (
 )
 
 // forceProgress seeks a proof of progress at one precision, with the window of some index.
-func forceProgress(ctx context.Context, m *model, p *datalog.Program, precision sentset.Precision, window int) forcedOutcome {
+func forceProgress(
+	ctx context.Context, m *model, p *datalog.Program, precision sentset.Precision, window int,
+) forcedOutcome {
 	ctx, cancel := meter.WithLimit(ctx, meter.Second/4)
 	defer cancel()
 	progress, err := m.progressProblem()

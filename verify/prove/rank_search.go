@@ -14,8 +14,8 @@ import (
 	"molly/verify/prove/internal/translate"
 )
 
-// Once a counter is known to grow, the searches of the circuit start again with ranks for it (see package translate). This file
-// chooses the rankings. A wrong choice cannot cause a wrong proof.
+// Once a counter is known to grow, the searches of the circuit start again with ranks for it.
+// Package translate defines those, and this file chooses the rankings. A wrong choice cannot cause a wrong proof.
 
 // rankWork is the work for all attempts with ranks, without [Options.SearchLonger]. An election of
 // three nodes with priorities needs 1.6 units. The limit leaves room for a slightly larger spec.

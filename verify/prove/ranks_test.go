@@ -166,7 +166,8 @@ func TestRanksNameTheLimitThatEndsThem(t *testing.T) {
 			return m.growing([]translate.Column{counter}, obstacle.ManyValues.New())
 		})
 		if err := r.searchRanks(c.ctx, p.Datalog(), growth); err == nil || !c.obstacle.Has(r.obstacles.Ranks) {
-			t.Errorf("searchRanks has the obstacle %v with the error %v, want %q and an error", r.obstacles.Ranks, err, c.obstacle)
+			t.Errorf("searchRanks has the obstacle %v with the error %v, want %q and an error",
+				r.obstacles.Ranks, err, c.obstacle)
 		}
 	}
 }

@@ -26,7 +26,9 @@ func (m *model) widen(escapes []translate.Escape) error {
 		}
 		if t := e.Timer; t != nil && !raised[t] {
 			raised[t] = true
-			if e.Value >= translate.MaxTime || t.Bound >= translate.MaxTime || t.Bound-max(t.Least, e.Value, int64(m.LastNamed)) > limit {
+			tooLate := max(e.Value, t.Bound) >= translate.MaxTime
+			lacksRoom := t.Bound-max(t.Least, e.Value, int64(m.LastNamed)) > limit
+			if tooLate || lacksRoom {
 				if t.Relative != nil {
 					return m.growing(t.Columns, obstacle.ManyPastTimes.New())
 				}
@@ -72,7 +74,7 @@ func (m *model) mostValues(k *translate.Counter, room int64) int64 {
 
 // growing completes an obstacle with the relations of some growing columns.
 func (m *model) growing(columns []translate.Column, how *obstacle.Obstacle) *UnsupportedError {
-	err := &UnsupportedError{Growing: m.StoredNames(columns), times: slices.Contains(columns, translate.Column{Relation: m.Program.Now, Index: 1})}
+	err := &UnsupportedError{Growing: m.StoredNames(columns), times: slices.Contains(columns, m.Clock())}
 	if i := slices.IndexFunc(columns, func(c translate.Column) bool { return m.Program.BuiltIn(c.Relation) }); i >= 0 {
 		err.Growing = append(err.Growing, m.Program.SourceName(columns[i].Relation))
 	} else {
@@ -123,7 +125,9 @@ func (m *model) widenChannels(relation string) error {
 		m.Capacity++
 		return nil
 	}
-	err := unsupported(&obstacle.Obstacle{Kind: obstacle.ManyInFlight, Relations: []string{relation}, Limit: int64(m.Capacity)})
+	crowded := obstacle.ManyInFlight.Above(m.Capacity)
+	crowded.Relations = []string{relation}
+	err := unsupported(crowded)
 	err.Growing, err.Cap = []string{relation}, InFlight
 	for _, k := range m.Counters {
 		// A counter that has grown with the messages would need a cap anyway, and that often limits them too.

@@ -26,8 +26,9 @@ const (
 	FallingValues Kind = "the integers in {relations} take more than {limit} values and may fall without bound"
 	LargeValues   Kind = "the integers in {relations} reach {count} and may grow without bound"
 	ManyPastTimes Kind = "the integers in {relations} hold too many different past times and may grow without bound"
-	ExactTimes    Kind = "the times in {relations} grow without bound, and the rule at {pos} depends on their exact values"
-	ManyInFlight  Kind = "more than {limit} messages can be in flight on a link that carries {relations}, " +
+	ExactTimes    Kind = "the times in {relations} grow without bound, " +
+		"and the rule at {pos} depends on their exact values"
+	ManyInFlight Kind = "more than {limit} messages can be in flight on a link that carries {relations}, " +
 		"and their number may grow without bound"
 	GrowingState     Kind = "the state still grows after {limit} rounds"
 	NoDeadlines      Kind = "the program's times cannot be made relative to now"
@@ -48,11 +49,12 @@ const (
 
 // Caps.
 const (
-	CappedTime       Kind = "a cap cannot limit a value that comes from now, crash or outage"
-	CappedTwin       Kind = "a cap cannot be combined with an invariant that refers to the failure-free run"
-	LowCap           Kind = "the failure-free run exceeds the cap {name}={limit}: raise the cap to at least {count}"
-	UncheckedCap     Kind = "the failure-free run cannot be checked against the cap: {cause}"
-	UnreplayedAudit  Kind = "a run beyond the cap violates an invariant by round {count}, but its replay did not finish: {cause}"
+	CappedTime      Kind = "a cap cannot limit a value that comes from now, crash or outage"
+	CappedTwin      Kind = "a cap cannot be combined with an invariant that refers to the failure-free run"
+	LowCap          Kind = "the failure-free run exceeds the cap {name}={limit}: raise the cap to at least {count}"
+	UncheckedCap    Kind = "the failure-free run cannot be checked against the cap: {cause}"
+	UnreplayedAudit Kind = "a run beyond the cap violates an invariant by round {count}, " +
+		"but its replay did not finish: {cause}"
 	StuckBeyondCap   Kind = "the properties hold under the cap, but a run beyond it does not seem to recover"
 	OnlySafeUnderCap Kind = "never is empty under the cap, but {cause}"
 	// The cause of either of these two is CapNeverEnds or GrowsAfterFaults.

@@ -50,7 +50,8 @@ func TestWording(t *testing.T) {
 	for want, o := range map[string]*obstacle.Obstacle{
 		"the rule at a.ded:3 does more than add constants to them":      obstacle.InexactRule.At(at),
 		"old ones accumulate in a and b, and rules may still read them": obstacle.Accumulating.In("a", "b"),
-		"it was stopped; timed out":                                     obstacle.Stopped.Because(obstacle.OfLimit(context.DeadlineExceeded)),
+
+		"it was stopped; timed out": obstacle.Stopped.Because(obstacle.OfLimit(context.DeadlineExceeded)),
 		// The user's text stays text.
 		`no concrete run was found that exercises "{pos}"`: obstacle.NoWitness.Named("{pos}"),
 	} {

@@ -95,7 +95,8 @@ func TestATheoremStatesWhereACapApplies(t *testing.T) {
 		{progress, 4, "if faults stop within the cap term=2, it recovers within 4 rounds"},
 		{progress, prove.UnknownRecovery, "under the cap term=2, it eventually recovers after faults stop, in every run"},
 	} {
-		if got := Theorem("it", c.program, &prove.Result{Options: prove.Options{Caps: prove.Caps{"term": 2}}, Recovery: c.recovery}); got != c.want {
+		proof := &prove.Result{Options: prove.Options{Caps: prove.Caps{"term": 2}}, Recovery: c.recovery}
+		if got := Theorem("it", c.program, proof); got != c.want {
 			t.Errorf("Theorem with the recovery time %d = %q, want %q", c.recovery, got, c.want)
 		}
 	}

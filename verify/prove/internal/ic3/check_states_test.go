@@ -13,7 +13,8 @@ func TestCheckStates(t *testing.T) {
 	c := circuit.New()
 	variable := func(name string) circuit.Lit { return c.Var(failure.Choose(name, 0, 0)) }
 	in, a, b := variable("in"), variable("a"), variable("b")
-	s := &System{System: &sequential.System{Circuit: c, Latches: []sequential.Latch{{Lit: a, Next: c.And(in, a.Not(), b.Not())}, {Lit: b, Next: a}}}}
+	latches := []sequential.Latch{{Lit: a, Next: c.And(in, a.Not(), b.Not())}, {Lit: b, Next: a}}
+	s := &System{System: &sequential.System{Circuit: c, Latches: latches}}
 	neither, onlyA, onlyB := Cube{1, 3}, Cube{0, 3}, Cube{1, 2}
 	for _, test := range []struct {
 		name  string

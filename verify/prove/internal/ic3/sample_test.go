@@ -24,7 +24,7 @@ func sparse(r *rand.Rand, latches, used, rarity int) []uint64 {
 // The novel states have all pairs of literals that any state had, and Scatter returns only samples.
 func TestNovelStates(t *testing.T) {
 	const latches = 70
-	r, system := rand.New(rand.NewPCG(1, 2)), &System{System: &sequential.System{Latches: make([]sequential.Latch, latches)}}
+	r, system := rand.New(rand.NewPCG(1, 2)), withLatches(latches)
 	all, novel := NewSamples(system), NewSamples(system)
 	for used := 10; used <= latches; used += 10 {
 		states := sparse(r, latches, used, 4)
@@ -60,7 +60,7 @@ func TestNovelStates(t *testing.T) {
 // A lock opens if ten inputs in a row are right, each with probability 1/16, and otherwise resets.
 func TestScatterReachesDeepStates(t *testing.T) {
 	const stages = 10
-	r, set := rand.New(rand.NewPCG(1, 2)), NewSamples(&System{System: &sequential.System{Latches: make([]sequential.Latch, stages)}})
+	r, set := rand.New(rand.NewPCG(1, 2)), NewSamples(withLatches(stages))
 	states := make([]uint64, stages)
 	for range 100 {
 		set.Scatter(states, r)
@@ -105,4 +105,8 @@ func TestSimulatorAgreesWithCircuit(t *testing.T) {
 			}
 		}
 	}
+}
+
+func withLatches(n int) *System {
+	return &System{System: &sequential.System{Latches: make([]sequential.Latch, n)}}
 }

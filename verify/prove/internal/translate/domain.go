@@ -109,6 +109,9 @@ func (m *Model) addTimer(t *Timer) {
 	m.Timers = append(m.Timers, t)
 }
 
+// Clock returns the column of the time in now.
+func (m *Model) Clock() Column { return Column{m.Program.Now, 1} }
+
 // TimerOf returns the timer of a column, or nil.
 func (m *Model) TimerOf(c Column) *Timer {
 	for _, t := range m.Timers {
@@ -189,7 +192,7 @@ func (s *System) confine(next []eval.Conditional) []eval.Conditional {
 		}
 	}
 	if s.RelativeTimes {
-		next = s.age(s.TimerOf(Column{s.Program.Now, 1}), next)
+		next = s.age(s.TimerOf(s.Clock()), next)
 	}
 	return eval.Unite(c, next)
 }
