@@ -14,6 +14,7 @@ import (
 	"molly/internal/base/lazy"
 	"molly/internal/base/nearest"
 	"molly/internal/live/check"
+	"molly/internal/live/option"
 	"molly/internal/live/workload"
 )
 
@@ -146,30 +147,31 @@ func (c Config) Validate() error {
 	case (len(c.Command) == 0) == (c.Cluster == ""):
 		return errors.New("name the system under test with either --bin or --cluster")
 	case c.Workload == "":
-		return errors.New("--workload is required: " + strings.Join(workload.Names(), ", "))
+		return option.Errorf("workload", " is required: %s", strings.Join(workload.Names(), ", "))
 	case c.Nodes < 1 || c.Nodes > 200:
-		return fmt.Errorf("--nodes %d: must be between 1 and 200", c.Nodes)
+		return option.Errorf("nodes", " %d: must be between 1 and 200", c.Nodes)
 	case c.Clients < 1 || c.Clients > 10_000:
-		return fmt.Errorf("--concurrency %d: must be between 1 and 10000", c.Clients)
+		return option.Errorf("concurrency", " %d: must be between 1 and 10000", c.Clients)
 	case c.OpenFlow() && (c.Nodes < 3 || c.Cluster != "" || c.Exact()):
-		return errors.New("--workload openflow needs a native --bin and at least --nodes 3")
+		return option.Errorf("workload", " openflow needs a native --bin and at least --nodes 3")
 	case len(c.Isolate) > 0 && (!c.OpenFlow() || len(c.Isolate) < 2 ||
 		slices.Min(c.Isolate) < 1 || slices.Max(c.Isolate) >= c.Nodes):
-		return fmt.Errorf("--isolate needs --workload openflow and two or more hosts from 1 to %d", c.Nodes-1)
+		return option.Errorf("isolate", " needs --workload openflow and two or more hosts from 1 to %d", c.Nodes-1)
 	case c.NoCAS && c.Workload != "lin-kv":
-		return errors.New("--no-cas applies only to the workload lin-kv")
+		return option.Errorf("no-cas", " applies only to the workload lin-kv")
 	case c.MaxMessages < 1:
-		return fmt.Errorf("--max-messages %d: must be positive", c.MaxMessages)
+		return option.Errorf("max-messages", " %d: must be positive", c.MaxMessages)
 	case !(c.Availability >= 0 && c.Availability <= 1):
-		return fmt.Errorf("--availability %v: must be total or between 0 and 1", c.Availability)
+		return option.Errorf("availability", " %v: must be total or between 0 and 1", c.Availability)
 	case c.Revision > Revision:
 		return fmt.Errorf("revision %d of the simulator needs a later release of Molly", c.Revision)
 	case c.Latency < 0:
-		return fmt.Errorf("--latency %v: must not be negative", c.Latency)
+		return option.Errorf("latency", " %v: must not be negative", c.Latency)
 	}
 	for _, pattern := range c.LogEvents {
 		if _, err := regexp.Compile(pattern); err != nil {
-			return fmt.Errorf("--log-event: invalid pattern: %s", strings.TrimPrefix(err.Error(), "error parsing regexp: "))
+			problem := strings.TrimPrefix(err.Error(), "error parsing regexp: ")
+			return option.Errorf("log-event", ": invalid pattern: %s", problem)
 		}
 	}
 	workloads := workload.Names()
@@ -177,20 +179,20 @@ func (c Config) Validate() error {
 		workloads = append(workloads, workload.Custom)
 	}
 	return cmp.Or(
-		OneOf("--workload", c.Workload, workloads),
+		option.OneOf("workload", c.Workload, workloads),
 		c.validateModels(), c.validateNames(),
-		OneOf("--topology", c.Topology, workload.Topologies),
-		OneOf("--latency-dist", c.LatencyDist, LatencyDists),
-		positive("--init-timeout", c.InitTimeout), positive("--request-timeout", c.RequestTimeout),
-		positive("--settle", c.Settle), positive("--epsilon", c.Epsilon),
+		option.OneOf("topology", c.Topology, workload.Topologies),
+		option.OneOf("latency-dist", c.LatencyDist, LatencyDists),
+		positive("init-timeout", c.InitTimeout), positive("request-timeout", c.RequestTimeout),
+		positive("settle", c.Settle), positive("epsilon", c.Epsilon),
 	)
 }
 
 func (c Config) validateModels() error {
 	for _, name := range c.Models() {
 		if !slices.Contains(check.Models(), name) {
-			return fmt.Errorf("%w, or another name that Elle has%s",
-				OneOf("--consistency-models", name, check.Isolations), nearest.Hint(name, check.Models()))
+			return option.Errorf("consistency-models", " %s, or another name that Elle has%s",
+				option.Unlisted(name, check.Isolations), nearest.Hint(name, check.Models()))
 		}
 	}
 	return nil
@@ -204,32 +206,24 @@ var (
 
 func (c Config) validateNames() error {
 	if c.NodeNames != nil && (len(c.NodeNames) != c.Nodes || c.OpenFlow()) {
-		return errors.New("--nodes: each node needs a name, and --workload openflow takes none")
+		return option.Errorf("nodes", ": each node needs a name, and --workload openflow takes none")
 	}
 	for i, name := range c.NodeNames {
 		switch {
 		case !nodeName().MatchString(name):
-			return fmt.Errorf("--nodes: invalid name %q: use letters, digits, '_', '.' and '-'", name)
+			return option.Errorf("nodes", ": invalid name %q: use letters, digits, '_', '.' and '-'", name)
 		case reservedName().MatchString(name) || slices.Contains(Services, name):
-			return fmt.Errorf("--nodes: the name %s is reserved for a client or service", name)
+			return option.Errorf("nodes", ": the name %s is reserved for a client or service", name)
 		case slices.Contains(c.NodeNames[:i], name):
-			return fmt.Errorf("--nodes: %s is listed twice", name)
+			return option.Errorf("nodes", ": %s is listed twice", name)
 		}
 	}
 	return nil
 }
 
-// OneOf returns an error unless a setting has one of the allowed values.
-func OneOf(setting, value string, allowed []string) error {
-	if slices.Contains(allowed, value) {
-		return nil
-	}
-	return fmt.Errorf("%s %q: expected one of %s", setting, value, strings.Join(allowed, ", "))
-}
-
 func positive(flag string, d time.Duration) error {
 	if d <= 0 {
-		return fmt.Errorf("%s %v: must be positive", flag, d)
+		return option.Errorf(flag, " %v: must be positive", d)
 	}
 	return nil
 }

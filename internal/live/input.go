@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"molly/internal/live/option"
 	"molly/internal/live/workload"
 )
 
@@ -156,9 +157,9 @@ func (in Input) validate(c Config) error {
 	case in.Until <= in.At:
 		return errors.New("a fault must end after it begins")
 	case c.Simulate:
-		return OneOf("fault", in.Fault, SimulatedFaults)
+		return checkFault(in.Fault, SimulatedFaults)
 	}
-	return OneOf("fault", in.Fault, Faults)
+	return checkFault(in.Fault, Faults)
 }
 
 // SortInputs orders inputs by time.
@@ -184,4 +185,11 @@ func ByID(inputs []Input) map[int]*Input {
 		index[inputs[i].ID] = &inputs[i]
 	}
 	return index
+}
+
+func checkFault(fault string, allowed []string) error {
+	if slices.Contains(allowed, fault) {
+		return nil
+	}
+	return fmt.Errorf("fault %s", option.Unlisted(fault, allowed))
 }

@@ -2,12 +2,12 @@ package live
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
 	"time"
 
+	"molly/internal/live/option"
 	"molly/internal/live/workload"
 )
 
@@ -31,19 +31,19 @@ type Plan struct {
 // Validate reports the first invalid setting by the name of its flag.
 func (p Plan) Validate() error {
 	for _, fault := range p.Faults {
-		if err := OneOf("--nemesis", fault, SimulatedFaults); err != nil {
+		if err := option.OneOf("nemesis", fault, SimulatedFaults); err != nil {
 			return err
 		}
 	}
 	switch {
 	case !(p.Rate >= 0):
-		return fmt.Errorf("--rate %v: must not be negative", p.Rate)
+		return option.Errorf("rate", " %v: must not be negative", p.Rate)
 	case p.Rate*p.TimeLimit.Seconds() > float64(workload.MaxID/p.Stride()):
-		return fmt.Errorf("--rate and --time-limit exceed %d operations per run", workload.MaxID/p.Stride())
+		return option.Errorf("rate", " and --time-limit exceed %d operations per run", workload.MaxID/p.Stride())
 	case p.TimeLimit < time.Millisecond:
-		return fmt.Errorf("--time-limit %v: must be at least 1ms", p.TimeLimit)
+		return option.Errorf("time-limit", " %v: must be at least 1ms", p.TimeLimit)
 	case p.Interval != 0 && p.Interval < p.TimeLimit/10_000:
-		return fmt.Errorf("--nemesis-interval %v: must be at least %v", p.Interval, p.TimeLimit/10_000)
+		return option.Errorf("nemesis-interval", " %v: must be at least %v", p.Interval, p.TimeLimit/10_000)
 	}
 	return p.Mix.Validate()
 }

@@ -12,6 +12,7 @@ import (
 	"molly/internal/base/shell"
 	"molly/internal/live"
 	"molly/internal/live/cluster"
+	"molly/internal/live/option"
 	"molly/internal/live/sim"
 	"molly/internal/live/wasm"
 	"molly/internal/live/workload"
@@ -87,11 +88,9 @@ func (f *flags) resolveFaults(set *pflag.FlagSet) error {
 		}
 		c.Simulate = built
 	}
-	available, flag := availableFaults(*c), "--nemesis"
+	available := availableFaults(*c)
 	if c.Simulate {
 		c.Revision = live.Revision
-	} else if c.Cluster != "" {
-		flag = "--cluster with --nemesis"
 	}
 	f.diversify(set)
 	plan.Faults = splitList(plan.Faults...)
@@ -102,22 +101,34 @@ func (f *flags) resolveFaults(set *pflag.FlagSet) error {
 		plan.Faults, f.search.AllFaults = available, true
 	}
 	for _, fault := range plan.Faults {
-		if err := live.OneOf(flag, fault, available); err != nil && slices.Contains(live.SimulatedFaults, fault) {
-			return fmt.Errorf("%w; %s needs the simulator (docs/simulator.md)", err, fault)
-		} else if err != nil {
-			return fmt.Errorf("%w, all or none", err)
+		if !slices.Contains(available, fault) {
+			return unavailableFault(*c, fault, available)
 		}
 	}
 	if !c.Simulate && (len(c.Never) > 0 || c.StrictDisk) {
-		return errors.New("--never and --strict-disk need the simulator; in a cluster file, put them under simulation")
+		return option.Errorf("never",
+			" and --strict-disk need the simulator; in a cluster file, put them under simulation")
 	}
 	return nil
+}
+
+func unavailableFault(c live.Config, fault string, available []string) error {
+	problem := option.Unlisted(fault, available)
+	if slices.Contains(live.SimulatedFaults, fault) {
+		problem += "; " + fault + " needs the simulator (docs/simulator.md)"
+	} else {
+		problem += ", all or none"
+	}
+	if c.Cluster != "" && !c.Simulate {
+		return option.Errorf("cluster", " with --nemesis %s", problem)
+	}
+	return option.Errorf("nemesis", " %s", problem)
 }
 
 func validateConditions(c live.Config) error {
 	for _, text := range c.Never {
 		if _, err := predicate.Parse(text, c.Names()); err != nil {
-			return fmt.Errorf("--never: %w", err)
+			return option.Errorf("never", ": %w", err)
 		}
 	}
 	return nil

@@ -22,6 +22,7 @@ import (
 	"molly/internal/front/usage"
 	"molly/internal/live"
 	"molly/internal/live/check"
+	"molly/internal/live/option"
 	"molly/internal/live/search"
 	"molly/internal/live/workload"
 )
@@ -74,7 +75,7 @@ func (f *replayFlags) register(c *cobra.Command, bin string) {
 // apply validates the flags and sets the program. --bin is a file name or a command line.
 func (f *replayFlags) apply(c *live.Config) (err error) {
 	if f.replays < 1 {
-		return fmt.Errorf("--replays %d: must be at least 1", f.replays)
+		return option.Errorf("replays", " %d: must be at least 1", f.replays)
 	}
 	if info, err := os.Stat(f.bin); err == nil && !info.IsDir() {
 		c.Command = []string{f.bin}
@@ -83,7 +84,7 @@ func (f *replayFlags) apply(c *live.Config) (err error) {
 		}
 	} else if f.bin != "" {
 		if c.Command, err = shell.Split(f.bin); err != nil {
-			return fmt.Errorf("--bin %s: %w", shell.Quote(f.bin), err)
+			return option.Errorf("bin", " %s: %w", shell.Quote(f.bin), err)
 		}
 	}
 	return nil
@@ -258,13 +259,13 @@ func (f *flags) complete(set *pflag.FlagSet, args []string) error {
 	}
 	for _, name := range strings.Fields("runs test-count key-count max-writes-per-key max-txn-length") {
 		if n, _ := set.GetInt(name); n < 1 && set.Changed(name) {
-			return fmt.Errorf("--%s %d: must be at least 1", name, n)
+			return option.Errorf(name, " %d: must be at least 1", n)
 		}
 	}
 	count, perNode := strings.CutSuffix(f.concurrency, "n")
 	clients, err := strconv.ParseInt(count, 10, 32)
 	if err != nil {
-		return fmt.Errorf("--concurrency %q: expected a number, such as 10 or 2n", f.concurrency)
+		return option.Errorf("concurrency", " %q: expected a number, such as 10 or 2n", f.concurrency)
 	}
 	c.Clients = int(clients)
 	if perNode {
@@ -273,15 +274,15 @@ func (f *flags) complete(set *pflag.FlagSet, args []string) error {
 	c.Consistency = strings.Join(splitList(f.models...), ",")
 	switch {
 	case f.search.Crash && f.strategy != "ldfi":
-		return errors.New("--crash requires --strategy ldfi; random runs have --nemesis kill")
+		return option.Errorf("crash", " requires --strategy ldfi; random runs have --nemesis kill")
 	case c.Idle > 0 && c.OpenFlow():
-		return errors.New("--rate 0 does not apply to --workload openflow")
+		return option.Errorf("rate", " 0 does not apply to --workload openflow")
 	}
 	if err := c.Validate(); err != nil {
 		return err
 	}
 	err = cmp.Or(validateConditions(*c), plan.Validate(), f.output.validate(),
-		live.OneOf("--strategy", f.strategy, []string{"random", "ldfi"}))
+		option.OneOf("strategy", f.strategy, []string{"random", "ldfi"}))
 	if err == nil {
 		f.resolveRuns()
 	}
@@ -317,7 +318,7 @@ func (f *flags) resolveNodes(set *pflag.FlagSet) error {
 		if len(c.NodeNames) > 0 {
 			c.Nodes = len(c.NodeNames)
 		} else {
-			return errors.New("--nodes: expected a number or a list of names, such as n1,n2")
+			return option.Errorf("nodes", ": expected a number or a list of names, such as n1,n2")
 		}
 	}
 	return nil
@@ -327,7 +328,7 @@ func (f *flags) resolveAvailability() (err error) {
 	if f.availability == "total" {
 		f.config.Availability = 1
 	} else if f.config.Availability, err = strconv.ParseFloat(cmp.Or(f.availability, "0"), 64); err != nil {
-		return fmt.Errorf("--availability %q: must be total or between 0 and 1", f.availability)
+		return option.Errorf("availability", " %q: must be total or between 0 and 1", f.availability)
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"molly/internal/base/nearest"
 	"molly/internal/live/cluster"
+	"molly/internal/live/option"
 )
 
 // cumulativeOptions add checks, so their values from all sources apply.
@@ -27,18 +28,18 @@ func (f *flags) applyOptions(set *pflag.FlagSet, options map[string]cluster.Opti
 	return nil
 }
 
-func (f *flags) applyOption(set *pflag.FlagSet, name string, option cluster.Option) error {
+func (f *flags) applyOption(set *pflag.FlagSet, name string, given cluster.Option) error {
 	if !slices.Contains(cluster.OptionNames, name) {
 		return unknownOption(set, name)
 	}
-	values := []string{strings.Join(option.Values, ",")}
+	values := []string{strings.Join(given.Values, ",")}
 	if slices.Contains(cumulativeOptions, name) {
-		values = option.Values
+		values = given.Values
 	} else if set.Changed(name) || (name == "runs" && set.Changed("test-count")) {
 		return nil
 	}
-	if !set.Changed(name) && option.Line > 0 {
-		f.optionLines[name] = option.Line
+	if !set.Changed(name) && given.Line > 0 {
+		f.optionLines[name] = given.Line
 	}
 	flag := set.Lookup(name)
 	for _, value := range values {
@@ -81,13 +82,8 @@ func expectedValue(flag *pflag.Flag) string {
 
 // locate rewrites an error about a flag if the value came from the cluster file.
 func (f *flags) locate(err error) error {
-	if err == nil {
-		return nil
-	}
-	text, isFlag := strings.CutPrefix(err.Error(), "--")
-	name := strings.TrimSuffix(strings.Fields(text + " .")[0], ":")
-	if line := f.optionLines[name]; isFlag && line > 0 {
-		return errors.New(f.config.Cluster + ":" + strconv.Itoa(line) + ": " + text)
+	if invalid, ok := errors.AsType[*option.Error](err); ok && f.optionLines[invalid.Name] > 0 {
+		return invalid.At(f.config.Cluster, f.optionLines[invalid.Name])
 	}
 	return err
 }

@@ -2,9 +2,10 @@ package workload
 
 import (
 	"cmp"
-	"fmt"
 	"math/bits"
 	"math/rand/v2"
+
+	"molly/internal/live/option"
 )
 
 // Mix describes the keys and transactions of the kafka and txn workloads. A zero field selects the
@@ -23,7 +24,7 @@ type Mix struct {
 func (m Mix) Validate() error {
 	within := func(flag string, n, limit int) error {
 		if n < 0 || n > limit {
-			return fmt.Errorf("--%s %d: must be between 1 and %d", flag, n, limit)
+			return option.Errorf(flag, " %d: must be between 1 and %d", n, limit)
 		}
 		return nil
 	}
