@@ -293,7 +293,7 @@ type report struct {
 	certificate  certificate
 	against      *molly.Program // nil without --against
 
-	announced string // the beginning of the text, if it is printed already
+	announced bool // the headline of the counterexample is printed already
 }
 
 // code returns the exit code.

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"strings"
 
 	"molly/dedalus"
 	"molly/export/sarif"
@@ -11,6 +10,7 @@ import (
 	"molly/internal/base/worktrace"
 	"molly/internal/front/cli"
 	"molly/internal/front/render/searches"
+	"molly/internal/front/render/summary"
 	"molly/verify"
 )
 
@@ -111,15 +111,15 @@ func (r *report) text(ctx context.Context) error {
 
 // verdictText prints the verdict. That of a counterexample reaches the user before its cause is computed.
 func (r *report) verdictText(ctx context.Context) error {
-	render := func(why text.Explained) string {
-		var b strings.Builder
-		_ = text.Verdict(&b, r.style, r.Subject(), r.result(), why) // a builder cannot fail
-		return b.String()
+	render := func(why text.Explained) (headline, rest string) {
+		var b summary.Split
+		_ = text.Verdict(&b, r.style, r.Subject(), r.result(), why) // this writer cannot fail
+		return b.Parts()
 	}
 	if !r.brief && len(r.verdict.Findings) > 0 && r.Output.Format == cli.Text {
-		headline, _, _ := strings.Cut(render(text.Explained{}), "\n\n")
-		r.announced = headline + "\n"
-		r.Out.WriteString(r.announced)
+		headline, _ := render(text.Explained{})
+		r.Out.WriteString(headline)
+		r.announced = true
 		if err := r.Flush(); err != nil {
 			return err
 		}
@@ -128,10 +128,15 @@ func (r *report) verdictText(ctx context.Context) error {
 		}
 	}
 	why, err := r.explained(ctx)
-	if err == nil {
-		r.Out.WriteString(strings.TrimPrefix(render(why), r.announced))
+	if err != nil {
+		return err
 	}
-	return err
+	headline, rest := render(why)
+	if !r.announced {
+		r.Out.WriteString(headline)
+	}
+	r.Out.WriteString(rest)
+	return nil
 }
 
 // explained explains the first counterexample, if any. If the context ends first, the result says

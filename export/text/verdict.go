@@ -68,6 +68,9 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 		p.printf("%s\n", scope.DefaultApplies)
 		room--
 	}
+	if split, ok := p.w.(*summary.Split); ok {
+		split.EndHeadline()
+	}
 	why.mayClear, why.loops = r.Choice == nil, r.Choice != nil && r.Choice.Loops
 	p.finding(s, r.Findings[0], why, room)
 	p.printf("%s\n", table.String())
