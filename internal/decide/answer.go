@@ -143,6 +143,8 @@ type Answer struct {
 	Effort  int
 	Elapsed time.Duration
 
+	vacuityAt []datalog.Position // see [VacuityPosition]
+
 	spent       meter.Work // by Decide
 	graded      evidence
 	recoveryCut bool // see RecoveryUnfinished

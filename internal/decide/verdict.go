@@ -207,7 +207,7 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 			v.Properties = append(v.Properties, property)
 		}
 	}
-	c.Vacuity = d.explainVacuity(ctx, v)
+	c.Vacuity, c.vacuityAt = d.explainVacuity(ctx, v)
 	if len(c.known.certified) > 0 {
 		v.Unseen, v.Warnings = c.known.largest().Unseen, c.known.largest().Warnings
 	}
@@ -219,10 +219,11 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 	return v, nil
 }
 
-// explainVacuity names the premise that keeps a never rule vacuous. Only a bounded search finds it.
-func (d *deepening) explainVacuity(ctx context.Context, v *verify.Verdict) (list []string) {
+// explainVacuity names the premise that keeps a never rule vacuous, and returns its position too.
+// Only a bounded search finds it.
+func (d *deepening) explainVacuity(ctx context.Context, v *verify.Verdict) (list []string, at []datalog.Position) {
 	if len(v.PropertiesWith(verify.StatusVacuous)) == 0 {
-		return nil
+		return nil, nil
 	}
 	ctx, cancel := meter.WithLimit(ctx, meter.Second)
 	defer cancel()
@@ -231,12 +232,13 @@ func (d *deepening) explainVacuity(ctx context.Context, v *verify.Verdict) (list
 	}
 	bounded, _, err := d.probe(ctx, d.bounds(), false)
 	if err != nil {
-		return nil
+		return nil, nil
 	}
 	for _, q := range bounded.PropertiesWith(verify.StatusVacuous) {
 		if q.Kind == datalog.NeverProperty && slices.Contains(d.known.proof.Vacuous(), q.Name) {
 			list = append(list, fmt.Sprintf("%q under %v: %s (%s)", q.Name, bounded.Spec, q.Reason, q.ReasonPos.Short()))
+			at = append(at, q.ReasonPos)
 		}
 	}
-	return list
+	return list, at
 }

@@ -106,10 +106,10 @@ func (s *Summary) boundedHeadline(v *verify.Verdict, a *decide.Answer) {
 
 // whyNoPass is [verify.Verdict.Inconclusive] in plainer words. a may be nil.
 func (s *Summary) whyNoPass(v *verify.Verdict, a *decide.Answer) string {
-	why := v.Inconclusive()
+	fallsShort := v.Insufficient != "" && v.Unchecked == "" // a mistake in the source comes first
 	switch {
-	case a == nil || why != v.Insufficient || decide.ShortfallOf(a) != decide.TooShort:
-		return why
+	case a == nil || !fallsShort || decide.ShortfallOf(a) != decide.TooShort:
+		return v.Inconclusive()
 	case !decide.CoverageOf(a).SafetyFurther:
 		return "the exact search is too short to reach every claim"
 	case s.hasProgress(): // the search for safety may well cover the witnesses

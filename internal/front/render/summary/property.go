@@ -43,7 +43,8 @@ type Property struct {
 	Label  Label
 	Detail string // continues the label, and so begins with a space or with punctuation
 
-	kind datalog.PropertyKind
+	kind  datalog.PropertyKind
+	cause datalog.Position // the rule or premise that Detail blames, if any
 }
 
 // usesDefault reports whether the default invariant applies to a program.
@@ -82,6 +83,7 @@ func (p *Property) set(label Label, format string, args ...any) {
 
 // explain ends the detail with a reason and its position, as far as they are known.
 func (p *Property) explain(reason string, at datalog.Position) {
+	p.cause = at
 	if reason != "" {
 		p.Detail += ": " + reason
 	}

@@ -8,7 +8,6 @@ package summary
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"molly/datalog"
 	"molly/failure"
@@ -83,8 +82,9 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 	switch proof := decide.ProofOf(a); {
 	case proof != nil:
 		s.wholeProof(proof, v.Inconclusive())
-		for _, reason := range a.Vacuity {
-			isInRow := func(q Property) bool { return q.Label == Vacuous && strings.HasSuffix(reason, q.Detail) }
+		for i, reason := range a.Vacuity {
+			at := decide.VacuityPosition(a, i)
+			isInRow := func(q Property) bool { return q.Label == Vacuous && at.IsValid() && q.cause == at }
 			if !slices.ContainsFunc(s.Properties, isInRow) {
 				s.Add(scope.Vacuous, "%s", reason)
 			}
