@@ -123,6 +123,15 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.MixedHelper:     {"is in only some waiting copies", "is in all waiting copies or none"},
 }
 
+// valueClaims replaces [helperClaims] in a diagram, which can continue the phrase with a value.
+//
+//exhaustive:ignore
+var valueClaims = map[datalog.Purpose][2]string{
+	datalog.TickHelper:   {"has age", "does not have age"},
+	datalog.OffsetHelper: {"is ahead", "is not ahead"},
+	datalog.StartHelper:  {"starts ahead", "does not start ahead"},
+}
+
 // helperClaim returns the verb phrase, such as "is deleted", for a tuple of a relation that
 // desugaring generates. kind is Holds or Missing.
 func helperClaim(p *datalog.Program, f datalog.Fact, kind Kind) string {
@@ -248,10 +257,10 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 		// Of the steps of a timer, only its age reaches the next round.
 		carries := func(r datalog.Rule) bool { return r.Head.Relation == f.Relation && r.Timing == datalog.Inductive }
 		if age := f.Args[len(f.Args)-1]; age.Type() == datalog.Integer && slices.ContainsFunc(p.Rules, carries) {
-			predicate = strings.Replace(predicate, "a certain age", "age "+age.String(), 1)
+			predicate = valueClaims[helper.Purpose][kind] + " " + age.String()
 		}
 	case datalog.OffsetHelper, datalog.StartHelper:
-		predicate = strings.TrimSuffix(predicate, " by that much")
+		predicate = valueClaims[helper.Purpose][kind]
 		if !isPattern(f.Args[1:]) {
 			predicate += " by " + f.Args[1].String()
 		}
