@@ -135,3 +135,15 @@ func TestOutlineOfAStuckRun(t *testing.T) {
 		}
 	}
 }
+
+// The name of the stored tuple is a part of the guard's name.
+func TestOutlineShowsTheStateBehindAGuard(t *testing.T) {
+	const rules = `locked_out(S) :- locked(S); grant(C)@async :- ask(S, C), notin locked_out(S);`
+	for rules, want := range map[string]int{retrying + rules: 2, lockedOut: 1} {
+		page := &wording.Page{Width: 200}
+		outline.Of(pendingStory(t.Context(), t, rules)).Write(page)
+		if got := strings.Count(page.String(), "has locked"); got != want {
+			t.Errorf("the outline names a lock %d times, want %d:\n%s", got, want, page)
+		}
+	}
+}

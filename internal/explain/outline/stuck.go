@@ -153,7 +153,7 @@ func (o *Outline) LostRows() (rows []*Milestone) {
 			first := m.Lost[0]
 			sameSender := every(m.Lost, func(other *story.Step) bool { return other.Node == s.Node })
 			sameReceiver := every(m.Lost, func(other *story.Step) bool { return other.To == s.To })
-			samePayload := labels.Payload(first.Tuple) == labels.Payload(s.Tuple)
+			samePayload := labels.SamePayload(first.Tuple, s.Tuple)
 			return (sameSender || sameReceiver) && first.Time == s.Time && samePayload
 		})
 		if i < 0 {

@@ -45,11 +45,11 @@ func (w Words) repeats() (clauses []string) {
 		for _, m := range beat.Messages {
 			links.add(m.From, m.To())
 		}
-		text := beat.payload
+		text := w.labels.Payload(beat.Messages[0].Tuple)
 		for _, from := range links.keys {
 			text += " " + from + "→" + strings.Join(links.items[from], ",")
 		}
-		clauses = append(clauses, text+strings.TrimPrefix(beat.Label, beat.payload))
+		clauses = append(clauses, text+w.effect(beat.ignored))
 	}
 	clauses[0] = "Repeats " + wording.Every(loop.Period) + ": " + clauses[0]
 	return clauses
@@ -61,13 +61,13 @@ func (w Words) holdings(wait *story.Step) string {
 		return ""
 	}
 	var tuples []string
-	guard := w.labels.Guard(wait.Guard, wait.Node)
+	_ = w.labels.Guard(wait.Guard, wait.Node) // a key lists the guard before the state behind it
 	for _, c := range w.Story.Basis(wait) {
 		if c.Kind != story.Gain || c.Node != wait.Node || !w.Story.Index.Has(facts.At(c.Tuple, wait.Time)) {
 			continue
 		}
-		if text := w.labels.Tuple(c.Tuple, wait.Node); !strings.Contains(guard, text) {
-			tuples = appendNew(tuples, text)
+		if !w.labels.SameTuple(c.Tuple, wait.Guard.Tuple, wait.Node) {
+			tuples = appendNew(tuples, w.labels.Tuple(c.Tuple, wait.Node))
 		}
 	}
 	return prefixed(w.labels.Word("has ", ""), strings.Join(tuples, ", "))

@@ -13,8 +13,8 @@ type Beat struct {
 	Messages []waits.Message
 	Label    string // of the messages
 
-	payload string
-	phase   int // the round within a turn in which the messages arrive
+	ignored bool // the messages have no effect
+	phase   int  // the round within a turn in which the messages arrive
 }
 
 // Turn returns one turn of the loop of a stuck run, with each message once. A wait has the message that it
@@ -55,23 +55,29 @@ func (w Words) phase(time int) int {
 // beats groups some messages of the loop.
 func (w Words) beats(messages []waits.Message) (list []Beat) {
 	for _, m := range messages {
-		payload := w.labels.Payload(m.Tuple)
-		label := payload
-		if w.Story.Ignores(m) {
-			label += w.labels.Word(" (no\u00a0effect)", " (ø)")
-		}
+		ignored := w.Story.Ignores(m)
 		i := slices.IndexFunc(list, func(b Beat) bool {
 			sameSender := every(b.Messages, func(other waits.Message) bool { return other.From == m.From })
 			sameReceiver := every(b.Messages, func(other waits.Message) bool { return other.To() == m.To() })
-			return b.Label == label && (sameSender || sameReceiver)
+			samePayload := w.labels.SamePayload(b.Messages[0].Tuple, m.Tuple)
+			return samePayload && b.ignored == ignored && (sameSender || sameReceiver)
 		})
 		if i < 0 {
 			i = len(list)
-			list = append(list, Beat{Label: label, payload: payload, phase: w.phase(m.Sent + 1)})
+			label := w.labels.Payload(m.Tuple) + w.effect(ignored)
+			list = append(list, Beat{Label: label, ignored: ignored, phase: w.phase(m.Sent + 1)})
 		}
 		list[i].Messages = append(list[i].Messages, m)
 	}
 	return list
+}
+
+// effect writes the remark on ignored messages, with a leading space, or returns "".
+func (w Words) effect(ignored bool) string {
+	if !ignored {
+		return ""
+	}
+	return w.labels.Word(" (no\u00a0effect)", " (ø)")
 }
 
 // inCausalOrder sorts the beats of a turn. A loop has no first round, so it begins after the longest

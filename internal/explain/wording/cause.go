@@ -14,10 +14,26 @@ import (
 
 // causeLine is a line of a cause before it wraps.
 type causeLine struct {
-	when, node string
-	clauses    []Phrase
-	likewise   []string // the other nodes that take the same step
-	isWait     bool
+	when     when
+	node     string
+	clauses  []Phrase
+	likewise []string // the other nodes that take the same step
+}
+
+// when is the head of a line: the round of a step, or that of a wait.
+type when struct {
+	round  int // 0 for a wait at the end of the run
+	isWait bool
+}
+
+func (w when) String() string {
+	switch {
+	case !w.isWait:
+		return fmt.Sprint("time ", w.round)
+	case w.round == 0:
+		return "at end"
+	}
+	return fmt.Sprint("at ", w.round)
 }
 
 // Cause writes the slice of a story in the short notation: a line for each node and round, the waits
@@ -27,7 +43,7 @@ func Cause(s *story.Story, violation string, page *Page) {
 	lines, loopAt := p.causeLines()
 	whenWidth, nodeWidth := 0, 0
 	for _, l := range lines {
-		whenWidth = max(whenWidth, len(l.when))
+		whenWidth = max(whenWidth, len(l.when.String()))
 		nodeWidth = max(nodeWidth, utf8.RuneCountInString(l.node))
 	}
 	indent := whenWidth + nodeWidth + 6
@@ -72,11 +88,11 @@ func Guesses(s *story.Story, page *Page) {
 }
 
 // whenOf returns the head of the line of a wait.
-func whenOf(wait *story.Step) string {
+func whenOf(wait *story.Step) when {
 	if wait.Refusal().AtEnd {
-		return "at end"
+		return when{isWait: true}
 	}
-	return fmt.Sprint("at ", wait.Time)
+	return when{round: wait.Time, isWait: true}
 }
 
 // causeLines returns the lines of the slice and of the waits, and the index of the loop's first line or -1.
@@ -84,7 +100,7 @@ func (p Prose) causeLines() (lines []causeLine, loopAt int) {
 	clauses := func(m *story.Moment) []Phrase { return p.clauses(p.Phrases([]*story.Moment{m})[0]) }
 	loopAt = -1
 	for _, m := range p.Lines {
-		l := causeLine{when: fmt.Sprint("time ", m.Time), node: m.Node, clauses: clauses(m.Moment)}
+		l := causeLine{when: when{round: m.Time}, node: m.Node, clauses: clauses(m.Moment)}
 		if loop := p.Loop; loop != nil && m.Time >= loop.Start {
 			if loopAt < 0 {
 				loopAt = len(lines)
@@ -101,7 +117,7 @@ func (p Prose) causeLines() (lines []causeLine, loopAt int) {
 		}
 	}
 	for _, wait := range p.waitsInOrder() {
-		l := causeLine{when: whenOf(wait), node: wait.Node, clauses: p.waitClauses(wait), isWait: true}
+		l := causeLine{when: whenOf(wait), node: wait.Node, clauses: p.waitClauses(wait)}
 		if !wait.Refusal().AtEnd {
 			l.omitStatedReads(lines, wait.Time)
 		}
@@ -115,12 +131,11 @@ func (p Prose) causeLines() (lines []causeLine, loopAt int) {
 // omitStatedReads drops the state that another line of the same node shows for a round.
 func (l *causeLine) omitStatedReads(lines []causeLine, round int) {
 	for _, other := range lines {
-		if other.node != l.node || other.when != fmt.Sprint("time ", round) {
+		if other.node != l.node || other.when != (when{round: round}) {
 			continue
 		}
 		l.clauses = slices.DeleteFunc(l.clauses, func(c Phrase) bool {
-			same := func(d Phrase) bool { return d.Text == c.Text }
-			return strings.HasPrefix(c.Text, "has ") && slices.ContainsFunc(other.clauses, same)
+			return c.state != nil && slices.ContainsFunc(other.clauses, c.hasSameState)
 		})
 	}
 }
@@ -142,7 +157,7 @@ func (l causeLine) joinEqual(lines []causeLine) bool {
 // continues reports whether a line is another handler of the same step. It starts a row of its own, so
 // that the scope of its repetition is clear.
 func (l causeLine) continues(previous causeLine) bool {
-	return l.when == previous.when && l.node == previous.node && !l.isWait
+	return l.when == previous.when && l.node == previous.node && !l.when.isWait
 }
 
 // repeats reports whether a line has the text of another if their nodes swap their names.

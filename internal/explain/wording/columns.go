@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"molly/datalog"
-	"molly/internal/base/lazy"
 	"molly/internal/explain/facts"
 )
 
@@ -16,7 +15,7 @@ func (w Labeler) call(f datalog.Fact, columns []int) string {
 	if t, ok := w.template(f.Relation); ok {
 		return t.forPattern(f).Fill(value)
 	}
-	var known []string
+	var known []argument
 	all := w.named(f, columns, value)
 	for i, column := range columns {
 		if !facts.IsAny(f.Args[column]) {
@@ -27,7 +26,7 @@ func (w Labeler) call(f datalog.Fact, columns []int) string {
 	switch {
 	case known == nil:
 		return name
-	case slices.ContainsFunc(known, hasCaption): // the wildcards no longer hold a position
+	case slices.ContainsFunc(known, argument.hasCaption): // the wildcards no longer hold a position
 		return name + arguments(known)
 	case w.isPositional(columns):
 		w.Key.add(name + arguments(w.captions(f.Relation, columns)))
@@ -35,35 +34,47 @@ func (w Labeler) call(f datalog.Fact, columns []int) string {
 	return name + arguments(all)
 }
 
-// withCaption writes a value after its name, on one line. An abbreviation needs a sign, as in I=1.
-func withCaption(caption, value string) string {
-	if facts.IsWord(caption) {
-		return caption + "\u00a0" + value
+// argument is a written value with the name of its column, if it needs one.
+type argument struct{ caption, value string }
+
+func (a argument) hasCaption() bool { return a.caption != "" }
+
+// String writes the value after its name, on one line. An abbreviation needs a sign, as in I=1.
+func (a argument) String() string {
+	switch {
+	case !a.hasCaption():
+		return a.value
+	case facts.IsWord(a.caption):
+		return a.caption + "\u00a0" + a.value
 	}
-	return caption + "=" + value
+	return a.caption + "=" + a.value
 }
 
-var captioned = lazy.Regexp(`^[\pL\d_]+[=\x{a0}]`)
-
-func hasCaption(value string) bool { return captioned().MatchString(value) }
-
-func arguments(values []string) string {
-	if slices.ContainsFunc(values, hasCaption) {
-		return "(" + strings.Join(values, ", ") + ")"
+func joinArguments(list []argument, separator string) string {
+	var texts []string
+	for _, a := range list {
+		texts = append(texts, a.String())
 	}
-	return "(" + strings.Join(values, ",") + ")"
+	return strings.Join(texts, separator)
 }
 
-// named returns the texts of some columns of a tuple, each after its caption if it needs one.
-func (w Labeler) named(f datalog.Fact, columns []int, value func(column int) string) (texts []string) {
+func arguments(list []argument) string {
+	if slices.ContainsFunc(list, argument.hasCaption) {
+		return "(" + joinArguments(list, ", ") + ")"
+	}
+	return "(" + joinArguments(list, ",") + ")"
+}
+
+// named returns the arguments for some columns of a tuple.
+func (w Labeler) named(f datalog.Fact, columns []int, value func(column int) string) (list []argument) {
 	for _, column := range columns {
-		text := value(column)
+		a := argument{value: value(column)}
 		if w.needsCaption(f.Relation, column, columns) && !facts.IsAny(f.Args[column]) {
-			text = withCaption(w.Index.Captions(f.Relation)[column], text)
+			a.caption = w.Index.Captions(f.Relation)[column]
 		}
-		texts = append(texts, text)
+		list = append(list, a)
 	}
-	return texts
+	return list
 }
 
 // needsCaption reports whether one of some columns is written with its name. A number always is, unless its
@@ -94,9 +105,9 @@ func (k *Key) add(entry string) {
 }
 
 // captions returns the names of some columns for a key.
-func (w Labeler) captions(r datalog.RelID, columns []int) (list []string) {
+func (w Labeler) captions(r datalog.RelID, columns []int) (list []argument) {
 	for _, column := range columns {
-		list = append(list, cmp.Or(w.Index.Captions(r)[column], "_"))
+		list = append(list, argument{value: cmp.Or(w.Index.Captions(r)[column], "_")})
 	}
 	return list
 }

@@ -9,7 +9,6 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/lazy"
-	"molly/internal/explain/facts"
 	"molly/internal/explain/story"
 )
 
@@ -69,7 +68,7 @@ func (w Labeler) Relation(r datalog.RelID) string { return w.Name(w.Run.Program(
 // Tuple writes a tuple as seen from a node, without the column that names that node. It names any
 // other node, even if the template omits the location.
 func (w Labeler) Tuple(f datalog.Fact, node string) string {
-	if facts.IsAny(f.Args[0]) || f.Args[0] == datalog.String(node) {
+	if isOwn(f, node) {
 		return w.call(f, w.columnsFrom(f.Relation, 1))
 	}
 	text := w.call(f, w.columnsFrom(f.Relation, 0))
@@ -116,12 +115,45 @@ func (w Labeler) unprojected() Labeler {
 	return w
 }
 
+// HasInputSign reports whether the label of a step begins with the sign », which a legend explains.
+// English has a verb for a choice, and a chart frames its other inputs.
+func (w Labeler) HasInputSign(s *story.Step) bool {
+	switch {
+	case s.Kind == story.Message:
+		return s.IsChosen()
+	case s.Kind == story.Handle:
+		return w.Neutral
+	case s.Kind != story.Input:
+		return false
+	case w.isQueuedMessage(s), isChoice(s):
+		return w.Neutral
+	}
+	return !w.Charted
+}
+
+// isQueuedMessage reports whether an Input takes a message from a queue.
+func (w Labeler) isQueuedMessage(s *story.Step) bool {
+	r := s.Tuple.Relation
+	return s.Faults != nil && w.Run.Program().QueueOf(r) != nil && w.Index.Sent[r]
+}
+
+// isChoice reports whether an Input is a choice of the node itself.
+func isChoice(s *story.Step) bool { return s.Faults != nil && s.Faults[0].IsChoice() }
+
 // Label writes a step without its node, its time and, for a message, its receiver and fate.
 func (w Labeler) Label(s *story.Step) string {
+	if w.HasInputSign(s) {
+		return "» " + w.unsigned(s)
+	}
+	return w.unsigned(s)
+}
+
+// unsigned is [Labeler.Label] without the sign of an input.
+func (w Labeler) unsigned(s *story.Step) string {
 	switch s.Kind {
 	case story.Message:
 		if s.IsChosen() {
-			return "» " + w.Payload(s.Tuple)
+			return w.Payload(s.Tuple)
 		}
 		return w.Payload(s.Tuple) + w.More(s) + w.repetition(s)
 	case story.Gain, story.Loss:
@@ -142,22 +174,18 @@ func (w Labeler) Label(s *story.Step) string {
 	case story.Timeout:
 		return w.timeout(s)
 	case story.Handle:
-		return w.Word("handles ", "» ") + w.Payload(s.Tuple)
+		return w.Word("handles ", "") + w.Payload(s.Tuple)
 	case story.Input:
-		if s.Faults != nil && w.Run.Program().QueueOf(s.Tuple.Relation) != nil && w.Index.Sent[s.Tuple.Relation] {
-			return w.Word(InputVerb(s)+" ", "» ") + w.Payload(s.Tuple)
+		if w.isQueuedMessage(s) {
+			return w.Word(InputVerb(s)+" ", "") + w.Payload(s.Tuple)
 		}
-		if s.Faults != nil && s.Faults[0].IsChoice() {
-			return w.Word(s.Faults[0].ChoiceVerb()+" ", "» ") + w.Tuple(s.Tuple, s.Node)
-		}
-		mark := "» "
-		if w.Charted {
-			mark = ""
+		if isChoice(s) {
+			return w.Word(s.Faults[0].ChoiceVerb()+" ", "") + w.Tuple(s.Tuple, s.Node)
 		}
 		if s.Deletes() {
-			mark += "delete "
+			return "delete " + w.Tuple(s.Tuple, s.Node)
 		}
-		return mark + w.Tuple(s.Tuple, s.Node)
+		return w.Tuple(s.Tuple, s.Node)
 	case story.Lack:
 		return w.lack([]*story.Step{s})
 	case story.Refusal:

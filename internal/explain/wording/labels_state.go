@@ -33,7 +33,7 @@ func (w Labeler) replacement(old, now datalog.Fact) string {
 	if w.isPositional(columns) {
 		w.Key.add(name + arguments(w.captions(now.Relation, columns)))
 	}
-	return name + "(" + strings.Join(w.named(now, columns, value), ", ") + ")"
+	return name + "(" + joinArguments(w.named(now, columns, value), ", ") + ")"
 }
 
 // Changes writes the changes of one relation in one step of a node, or all that the node forgets.
@@ -56,7 +56,7 @@ func (w Labeler) Changes(steps []*story.Step) string {
 			}
 		} else if w.needsOld(s) {
 			text = w.replacement(*s.Change().Old, s.Tuple)
-		} else if removes && text == w.Tuple(s.Tuple, s.Node) { // otherwise the minus would seem to cover it
+		} else if removes && w.AddsBareTuple(s) { // otherwise the minus would seem to cover it
 			text = "+" + text
 		}
 		removes = removes || s.Kind == story.Loss
@@ -66,6 +66,20 @@ func (w Labeler) Changes(steps []*story.Step) string {
 		parts = append(parts, text+w.More(s))
 	}
 	return JoinLabels(asSets(parts, smallestSet))
+}
+
+// AddsBareTuple reports whether the label of a step is a new tuple without any mark of a change.
+// After a removal, such a label needs a plus sign.
+func (w Labeler) AddsBareTuple(s *story.Step) bool {
+	switch {
+	case s.Kind != story.Gain, w.Index.Forgets(s), s.Change().Discarded:
+		return false
+	case !w.needsOld(s):
+		return !w.isKeyed(s.Tuple, s.Node)
+	}
+	// A template can omit the columns that change.
+	_, hasTemplate := w.template(s.Tuple.Relation)
+	return hasTemplate && w.SameTuple(*s.Change().Old, s.Tuple, s.Node)
 }
 
 // JoinLabels joins the labels of changes. Commas would be ambiguous after the values of a keyed relation.
@@ -92,11 +106,16 @@ func (w Labeler) needsOld(s *story.Step) bool {
 
 // Stored writes a stored tuple of a node. That of a keyed relation reads "name(key): values".
 func (w Labeler) Stored(f datalog.Fact, node string) string {
-	_, hasTemplate := w.template(f.Relation)
-	if hasTemplate || w.valueColumns(f.Relation) == nil || f.Args[0] != datalog.String(node) {
+	if !w.isKeyed(f, node) {
 		return w.Tuple(f, node)
 	}
 	return w.keyed(f, func(column int) string { return w.value(f.Args[column]) })
+}
+
+// isKeyed reports whether [Labeler.Stored] sets the key of a tuple apart from its values.
+func (w Labeler) isKeyed(f datalog.Fact, node string) bool {
+	_, hasTemplate := w.template(f.Relation)
+	return !hasTemplate && w.valueColumns(f.Relation) != nil && f.Args[0] == datalog.String(node)
 }
 
 // valueColumns lists the columns outside the key of a relation. It has none if the relation has no key.
@@ -122,21 +141,21 @@ func (w Labeler) keyed(f datalog.Fact, value func(column int) string) string {
 	return w.joinKeyed(f.Relation, w.named(f, columns, value))
 }
 
-// joinKeyed joins the texts of the columns after the location as "name(key): values".
-func (w Labeler) joinKeyed(r datalog.RelID, texts []string) string {
-	var key, values []string
-	for i, text := range texts {
+// joinKeyed joins the arguments for the columns after the location as "name(key): values".
+func (w Labeler) joinKeyed(r datalog.RelID, list []argument) string {
+	var key, values []argument
+	for i, a := range list {
 		if slices.Contains(w.valueColumns(r), i+1) {
-			values = append(values, text)
+			values = append(values, a)
 		} else {
-			key = append(key, text)
+			key = append(key, a)
 		}
 	}
 	name := w.Relation(r)
 	if key != nil {
 		name += arguments(key)
 	}
-	return name + ": " + strings.Join(values, ", ")
+	return name + ": " + joinArguments(values, ", ")
 }
 
 // Start writes the initial state of the shown relations at some nodes, or returns "".

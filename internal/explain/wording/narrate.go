@@ -107,7 +107,8 @@ func (n *narrator) reads() {
 		present = asSets(present, smallestSet)
 	}
 	if len(claims) > 0 {
-		n.add(Phrase{Text: "has " + numeral.And(append(present, absent...)), Claims: claims})
+		text := "has " + numeral.And(append(present, absent...))
+		n.add(Phrase{Text: text, Claims: claims, state: claims})
 	}
 }
 
@@ -153,7 +154,11 @@ func (n *narrator) act(steps []*story.Step) {
 			p.Received = []*story.Step{s.Trigger}
 			p.sender = s.Trigger.Node
 		}
-		for i, g := range n.prose.Index.Tests(s) {
+		tests := n.prose.Index.Tests(s)
+		if n.prose.isSimplyHeld(s) && len(tests) == 0 {
+			p.state = []story.Claim{{Fact: s.Tuple, Holds: true}}
+		}
+		for i, g := range tests {
 			p.Text += [...]string{" because ", " and "}[min(i, 1)] + n.prose.comparison(g, "")
 		}
 		if s.Kind == story.Message && !n.prose.Short {

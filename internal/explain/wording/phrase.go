@@ -23,6 +23,16 @@ type Phrase struct {
 	verb, object string
 	sender       string // of an ignored message; it follows the object
 	emphasis     Emphasis
+
+	// state is set if the phrase only reports which tuples its node has or lacks.
+	state []story.Claim
+}
+
+// hasSameState reports whether two phrases report the same tuples as present and as absent.
+func (p Phrase) hasSameState(other Phrase) bool {
+	return slices.EqualFunc(p.state, other.state, func(a, b story.Claim) bool {
+		return a.Holds == b.Holds && timeless(a.Fact) == timeless(b.Fact)
+	})
 }
 
 // rest returns the text after the object.
@@ -46,6 +56,7 @@ func joined(phrases []Phrase, short bool) (list []Phrase) {
 				break
 			}
 			objects = append(objects, p.object)
+			first.state = slices.Concat(first.state, p.state)
 			first.emphasis = max(first.emphasis, p.emphasis)
 		}
 		if len(objects) > 1 {

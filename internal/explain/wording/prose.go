@@ -181,8 +181,7 @@ func (p Prose) change(s *story.Step) string {
 		return "forgets " + text
 	case s.Kind == story.Loss:
 		return "loses " + text
-	case s.Change().OnArrival && s.Change().Old == nil, s.Initial() && s.Tuple.Time == 1 &&
-		p.Index.Stored[relation]:
+	case p.isSimplyHeld(s):
 		return "has " + text
 	case p.Run.Program().Relations[relation].Ghost:
 		return "records " + text
@@ -194,6 +193,17 @@ func (p Prose) change(s *story.Step) string {
 		return gainVerb(s) + text + ", replacing " + p.tuple(*s.Change().Old, s.Node)
 	}
 	return gainVerb(s) + text
+}
+
+// isSimplyHeld reports whether a step is a Gain that no action of its node explains, because the
+// tuple arrives or is initial.
+func (p Prose) isSimplyHeld(s *story.Step) bool {
+	change := s.Change()
+	if s.Kind != story.Gain || change.Restored || change.Defaulted || change.Discarded {
+		return false
+	}
+	isInitial := s.Initial() && s.Tuple.Time == 1 && p.Index.Stored[s.Tuple.Relation]
+	return isInitial || (change.OnArrival && change.Old == nil)
 }
 
 // gainVerb returns the word for a new tuple of a stored relation, with a trailing space.

@@ -13,6 +13,9 @@ const smallestSet = 3
 // plainTuple matches a written tuple whose values are single words, and captures its name and values.
 var plainTuple = lazy.Regexp(`^([^\s(]+)\(((?:[^\s()"→{}]|, )+)\)$`)
 
+// captioned matches the name before a value of a written tuple.
+var captioned = lazy.Regexp(`^[\pL\d_]+[=\x{a0}]`)
+
 // asSets joins the neighbors among some written tuples that differ in one column, as in isr({a,b,c}).
 func asSets(tuples []string, smallest int) (list []string) {
 	for len(tuples) > 0 {
@@ -42,7 +45,11 @@ func leadingSet(tuples []string) (n int, text string) {
 		if len(members) > n {
 			values := slices.Clone(first)
 			values[column] = caption + "{" + strings.Join(members, ",") + "}"
-			n, text = len(members), name+arguments(values)
+			separator := ","
+			if slices.ContainsFunc(values, captioned().MatchString) {
+				separator = ", "
+			}
+			n, text = len(members), name+"("+strings.Join(values, separator)+")"
 		}
 	}
 	return n, text

@@ -135,3 +135,32 @@ func TestTemplateDropsBareWildcards(t *testing.T) {
 		checkLines(t, []string{w.Tuple(pattern, "a")}, want)
 	}
 }
+
+// A value whose label looks like a caption still needs the wildcards that give its position.
+func TestLabelOfValueIsNoCaption(t *testing.T) {
+	run := runs.Of(t, `log("a", "x", "y")@1;`, "a", 2)
+	w := wording.Labeler{Story: tell(t, run, "log a _ y"), Labels: map[string]string{"y": "v=1"}}
+	checkLines(t, []string{w.Tuple(runs.Pattern(t, run, "log a _ y", 2), "a")}, "log(_,v=1)")
+}
+
+func TestSameTupleComparesWhatLabelsShow(t *testing.T) {
+	run := runs.Of(t, `lock("a", 1, "x")@1; unlock("a", 1, "x")@1;`, "a,b", 2)
+	plain := wording.Labeler{Story: tell(t, run, "lock a 1 z")}
+	merged, templated := plain, plain
+	merged.Labels = map[string]string{"x": "v", "y": "v"}
+	templated.Templates = map[string]wording.Template{"lock": {Texts: []string{"L", ""}, Columns: []int{1}}}
+	lock := runs.Pattern(t, run, "lock a 1 x", 1)
+	for _, w := range []wording.Labeler{plain, merged, templated} {
+		for _, text := range []string{"lock a 1 x", "lock a 1 y", "lock a 2 x", "lock b 1 x", "unlock a 1 x"} {
+			other := runs.Pattern(t, run, text, 2)
+			a, b := w.Tuple(lock, "a"), w.Tuple(other, "a")
+			if got := w.SameTuple(lock, other, "a"); got != (a == b) {
+				t.Errorf("SameTuple = %v for the labels %q and %q", got, a, b)
+			}
+			a, b = w.Payload(lock), w.Payload(other)
+			if got := w.SamePayload(lock, other); got != (a == b) {
+				t.Errorf("SamePayload = %v for the labels %q and %q", got, a, b)
+			}
+		}
+	}
+}

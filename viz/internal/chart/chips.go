@@ -43,7 +43,10 @@ func (c *chart) selfMessages() (list []Chip) {
 	for _, m := range c.Messages {
 		if m.From == m.To && !slices.ContainsFunc(c.Messages, m.goesWith) {
 			text := strings.TrimSpace(m.Label + " → " + m.To + " " + m.Fate)
-			list = append(list, Chip{Nodes: []string{m.From}, Time: m.Sent, Text: text, Class: "input", Faults: m.Faults, Marked: m.Marked})
+			list = append(list, Chip{
+				Nodes: []string{m.From}, Time: m.Sent, Text: text, Class: "input",
+				Faults: m.Faults, Marked: m.Marked, Signed: m.Signed,
+			})
 		}
 	}
 	return list
@@ -153,7 +156,7 @@ func (c *chart) chip(ch Chip) {
 	if ch.Marked {
 		class += " marked"
 	}
-	c.shows["input"] = c.shows["input"] || strings.HasPrefix(ch.Text, "»")
+	c.shows["input"] = c.shows["input"] || ch.Signed
 	c.boxes = append(c.boxes, scene.Item{
 		Class: class, Title: fmt.Sprintf("%s %s@%d", ch.Text, strings.Join(ch.Nodes, ", "), ch.Time),
 		Data:   Attributes("node", ch.Nodes[0], "time", strconv.Itoa(ch.Time), "faults", ch.Faults),

@@ -76,6 +76,8 @@ type Message struct {
 	// Bends is set if the message leaves its round, and Faulty if a fault is the reason.
 	Lost, Bends, Faulty, Duplicate, Resent bool
 	Marked                                 bool
+	// Signed is set if Label begins with the sign of an input.
+	Signed bool
 }
 
 // KeepOrder bends each message that arrives on time, but together with a late one on its link. A
@@ -109,6 +111,7 @@ type Chip struct {
 	Faults string
 	Marked bool
 	Framed bool // it is an event from outside
+	Signed bool // the text begins with the sign of an input, which the legend then explains
 	// Removes is set if the text has a removal, and Adds if it begins with a tuple that is added.
 	Removes, Adds bool
 	Last          bool // it goes after the messages of its round

@@ -16,7 +16,8 @@ func Trace(t viz.Trace, o Options) *scene.Scene {
 	add := func(node string, time int, text, class string, absence AbsenceKind) {
 		if slices.Contains(t.Nodes, node) {
 			out.Chips = append(out.Chips, Chip{
-				Nodes: []string{node}, Time: time, Text: text, Class: class, Absence: absence, Last: absence == Crashed,
+				Nodes: []string{node}, Time: time, Text: text, Class: class, Absence: absence,
+				Last: absence == Crashed, Signed: class == "input",
 			})
 		}
 	}

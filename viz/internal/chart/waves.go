@@ -178,7 +178,7 @@ func (c *chart) wave(w wave) {
 		ink = c.Ink
 	}
 	text := c.Wrap(label, false, ink, c.room(), c.NextNumber(w[0].Marked))
-	c.shows["input"] = c.shows["input"] || strings.HasPrefix(label, "» ")
+	c.shows["input"] = c.shows["input"] || w[0].Signed
 	half := 0.3 * c.Em
 	labelBox := func(x float64) scene.Box { return Box(x-c.Em/2, -text.H-0.34*c.Em, text.W+c.Em, text.H) }
 	stroke := Box(left, -half, right-left, 2.2*half+c.deepest(w.messages()))

@@ -267,6 +267,7 @@ func (c *canvas) messageOf(s *story.Step) *chart.Message {
 		Lost: d.Lost, Bends: s.Delayed() || d.AfterEnd, Faulty: true, Duplicate: d.Copy,
 		Resent: d.Lost && len(c.words.Look(s).Again) > 0, Marked: c.words.IsMarked(s),
 		Broadcast: c.words.Broadcast(s), Buffering: c.words.Buffering(s), Read: s.Message().Arrives,
+		Signed: c.words.HasInputSign(s),
 	}
 	m.Tuple = c.tupleText(s.Tuple)
 	if m.Duplicate {
@@ -292,10 +293,10 @@ func (c *canvas) chipsOf(group, steps []*story.Step) []chart.Chip {
 	first := chart.Chip{
 		Nodes: []string{c.words.Name(s.Node)}, Time: s.Time, Text: c.words.Line(group),
 		Class: classOf(s), Marked: c.words.IsMarked(s), Faults: failure.Names(c.words.AllFaults(s)),
-		Framed: s.Kind == story.Input && c.words.Charted,
+		Framed: s.Kind == story.Input && c.words.Charted, Signed: c.words.HasInputSign(s),
 	}
 	first.Removes = slices.ContainsFunc(group, func(s *story.Step) bool { return s.Kind == story.Loss })
-	first.Adds = s.Kind == story.Gain && strings.HasPrefix(first.Text, c.words.Tuple(s.Tuple, s.Node))
+	first.Adds = c.words.AddsBareTuple(s)
 	if c.needsSender(s, steps) {
 		first.Text += c.words.Word(" from\u00a0", " ←\u00a0") + c.words.Name(s.Trigger.Node)
 	}

@@ -81,6 +81,22 @@ func TestAKeyIsCompleteOrAbsent(t *testing.T) {
 	checkText(t, visibleText(figure.Chart(s, short)), "append(session 1, prev 0)|!append(session,prev)")
 }
 
+func TestAKeyHasOnlyTheNotationOfItsChart(t *testing.T) {
+	x := runOf(t, `// molly: nodes=a crashes=0
+		persistent vote(Node, SlotOfTheVote, BallotOfTheVote) key(Node, SlotOfTheVote);
+		first("a")@1; second("a")@2; third("a")@3;
+		vote(N, 1, 7)@next :- first(N);
+		vote(N, 2, 8)@next :- second(N);
+		vote(N, 3, 9)@next :- third(N);
+		persistent done;
+		done(N)@next :- vote(N, 1, _), vote(N, 2, _), vote(N, 3, _);
+		never("done") :- done(_);`, "", 5)
+	small := column
+	small.Width, small.Height = 50*millimetre, 10*millimetre
+	checkText(t, visibleText(figure.Chart(tell(t, x), small)),
+		"vote(1): 7|vote(slot_of_the_vote): ballot_of_the_vote|!vote(slot_of_the_vote,")
+}
+
 func TestEachArrowOfABroadcastBeginsAtItsSender(t *testing.T) {
 	chart := figure.Chart(tell(t, runOf(t, offers, "", 5)), column)
 	var levels []float64

@@ -70,3 +70,27 @@ func TestEachColourHasOneValue(t *testing.T) {
 		}
 	}
 }
+
+func TestSetAfterRemovalHasPlusSign(t *testing.T) {
+	x := runOf(t, `// molly: nodes=a crashes=0
+		persistent idle, isr;
+		idle("a")@1; go("a")@2; m("a", "x")@1..; m("a", "y")@1..; m("a", "z")@1..;
+		delete idle(N)@next :- go(N);
+		isr(N, M)@next :- go(N), m(N, M);
+		never("all") :- isr(N, "x"), isr(N, "y"), isr(N, "z"), notin idle(N);`, "", 4)
+	const want = "−idle, +isr({x,y,z})"
+	if got := visibleText(figure.Chart(tell(t, x), column)); !strings.Contains(got, want) {
+		t.Errorf("the chart lacks %q: %s", want, got)
+	}
+}
+
+func TestNoteIsNoInput(t *testing.T) {
+	x := runOf(t, `// molly: nodes=a crashes=0
+		never("late") :- now(_, 3);`, "", 4)
+	o := column
+	o.Notes = []figure.Note{{Node: "a", Time: 2, Text: "»quoted«"}}
+	got := visibleText(figure.Chart(tell(t, x), o))
+	if !strings.Contains(got, "»quoted«") || strings.Contains(got, "» input") {
+		t.Errorf("want the note, and no input in the legend: %s", got)
+	}
+}
