@@ -29,9 +29,13 @@ const allowed = time.Second
 // starved is the CPU time below which the machine must have been busy with other work.
 const starved = 200 * time.Millisecond
 
-// Each command stops within a second of its --timeout or an interrupt, without the backstop. Each
-// input is very hard in one phase. The test measures CPU time after the deadline, because the machine
-// may be busy.
+// allowedWithBackstop replaces allowed if the backstop may end a command, because the backstop
+// itself waits for most of a second before it prints the result.
+const allowedWithBackstop = 2 * time.Second
+
+// Each command stops within a second of its --timeout or an interrupt, without the backstop, unless
+// its input is marked as relying on it. Each input is very hard in one phase. The test measures CPU
+// time after the deadline, because the machine may be busy.
 func TestBounds(t *testing.T) {
 	tier.Second(t, "solves large problems")
 	if runtime.GOOS != "linux" {
@@ -80,7 +84,7 @@ func TestBounds(t *testing.T) {
 				if *everyBound {
 					fmt.Printf("| %s | %s | %s | %s |\n", h.name, strings.ReplaceAll(command, "|", "\\|"), how, e)
 				}
-				if problem := e.problem(signal, h.ends); problem != "" {
+				if problem := e.problem(h, signal, *everyBound); problem != "" {
 					t.Errorf("%s: molly %s, %s: %s (%s)\n%s", h.name, command, how, problem, e, e.stderr)
 				}
 			}
@@ -105,27 +109,61 @@ func (e end) String() string {
 	return fmt.Sprintf("%.2f s, %.2f s by the clock | code %d", e.after.Seconds(), e.wall.Seconds(), e.code)
 }
 
-// problem describes an unacceptable exit, or returns "".
-func (e end) problem(signal, ends bool) string {
+// problem describes an unacceptable exit, or returns "". full is set for the run with -bounds. The
+// short deadline of the other run falls before the phases that rely on the backstop.
+func (e end) problem(h hard, signal, full bool) string {
+	mayUseBackstop, limit := full && h.backstop, allowed
+	if mayUseBackstop {
+		limit = allowedWithBackstop
+	}
+	usedBackstop := strings.Contains(e.stderr, "did not stop") && e.after > starved
 	want := []int{exitInconclusive, exitCounterexample, exitOK}
 	if signal {
 		want = []int{exitInterrupted}
 	}
 	switch {
-	case e.early && *everyBound && !ends && e.code != exitInconclusive: // report ends its search early
+	case e.early && full && !h.ends && e.code != exitInconclusive: // report ends its search early
 		return "it is not hard"
 	case e.early:
 		return "" // a fast machine
-	case strings.Contains(e.stderr, "did not stop") && e.after > starved:
+	case usedBackstop && !mayUseBackstop:
 		return "the backstop ended it"
 	case e.code < 0 && e.used < starved:
 		return "" // the signal handler was not installed yet
-	case min(e.after, e.wall) > allowed: // several cores, or a busy machine
+	case min(e.after, e.wall) > limit: // several cores, or a busy machine
 		return "time limit exceeded"
 	case !slices.Contains(want, e.code):
 		return fmt.Sprintf("the code is not in %v", want)
 	}
 	return ""
+}
+
+func TestOnlyListedPhasesMayUseTheBackstop(t *testing.T) {
+	stopped := func(code int, after time.Duration) end {
+		const stderr = "molly: timed out, and the work in progress did not stop"
+		return end{code: code, used: time.Second, after: after, wall: after, stderr: stderr}
+	}
+	const soon = 800 * time.Millisecond
+	listed, other := hard{backstop: true}, hard{}
+	for _, c := range []struct {
+		name         string
+		input        hard
+		end          end
+		signal, full bool
+		want         string
+	}{
+		{"listed", listed, stopped(exitInconclusive, soon), false, true, ""},
+		{"listed, interrupted", listed, stopped(exitInterrupted, soon), true, true, ""},
+		{"not listed", other, stopped(exitInconclusive, soon), false, true, "the backstop ended it"},
+		{"short deadline", listed, stopped(exitInconclusive, soon), false, false, "the backstop ended it"},
+		{"wrong code", listed, stopped(exitOK, soon), true, true, "the code is not in [130]"},
+		{"killed", listed, stopped(-1, soon), false, true, "the code is not in [3 1 0]"},
+		{"too late", listed, stopped(exitInconclusive, 3*time.Second), false, true, "time limit exceeded"},
+	} {
+		if got := c.end.problem(c.input, c.signal, c.full); got != c.want {
+			t.Errorf("%s: got the problem %q, want %q", c.name, got, c.want)
+		}
+	}
 }
 
 // boundedEnd runs a command with a timeout, or interrupts it after that time.

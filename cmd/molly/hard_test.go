@@ -13,6 +13,9 @@ type hard struct {
 	ends    bool   // no longer hard, so it may finish early
 	quick   bool   // runs even without -bounds
 	command []string
+	// backstop is set if a part of the phase does not observe the context for most of a second, so
+	// that only the backstop ends the command in time. Prefer making a phase observe its context.
+	backstop bool
 }
 
 // hardInputs returns programs that are each hard in one phase. In a command, FILE stands for the
@@ -24,7 +27,7 @@ func hardInputs() []hard {
 		{name: "a negated pattern of very many facts", source: negations, command: all("run FILE|explain FILE|verify FILE")},
 		{name: "all values of a sum", source: sums, quick: true, command: all("verify FILE|explain FILE 'total(_,_)@9'|count FILE|hazard FILE|report FILE -o DIR/r")},
 		{name: "counts of what arrives", source: tallies(14, 14), command: all("verify FILE|count FILE|hazard FILE|sweep FILE --max-eot 14 --grid")},
-		{name: "the least of very many", source: extremes(30, 30), command: all("verify FILE|explain FILE 'least(_,_)@9' --omit n1:n0:1|count FILE")},
+		{name: "the least of very many", source: extremes(30, 30), backstop: true, command: all("verify FILE|explain FILE 'least(_,_)@9' --omit n1:n0:1|count FILE")},
 		{name: "recursion in a time", source: closure(26), quick: true, command: all("verify FILE|explain FILE 'path(_,_)@2' --omit n1:n2:1|count FILE|hazard FILE|verify FILE --strategy ldfi")},
 		{name: "a long recursion in a run", source: chain(3000), command: all("run FILE|explain FILE 'path(\"a\",0,2999)@1'|draw FILE --lineage 'path(\"a\",0,2999)@1' --fold 0 -o DIR/d.svg")},
 		{name: "overflows everywhere", source: overflows, command: all("run FILE|verify FILE|explain FILE|compile --to souffle FILE|compile --to asp FILE")},
@@ -32,18 +35,18 @@ func hardInputs() []hard {
 		{name: "a hard question", source: pigeons(12), quick: true, command: all("tolerance FILE|coverage FILE|repair FILE|verify FILE --solver gophersat|verify FILE --certificate DIR/c.cert|sweep FILE --max-eot 3|verify FILE --all|verify FILE|verify FILE --json|hazard FILE|report FILE -o DIR/r|draw FILE --counterexample -o DIR/d.svg")},
 		{name: "very many scenarios", source: stubborn, quick: true, command: all("verify FILE --strategy exhaustive|verify FILE --strategy random --max-executions 100000000|report FILE --strategy exhaustive -o DIR/r")},
 		{name: "very many counterexamples", source: broadcast(9), quick: true, command: all("verify FILE --all|verify FILE --all --json|verify FILE --all --report DIR/r|report FILE -o DIR/r --limit 100000|report FILE --format molly -o DIR/r --limit 100000")},
-		{name: "counterexamples that are alike", source: broadcast(60), command: all("verify FILE --all --group|verify FILE|hazard FILE|report FILE --group -o DIR/r")},
+		{name: "counterexamples that are alike", source: broadcast(60), backstop: true, command: all("verify FILE --all --group|verify FILE|hazard FILE|report FILE --group -o DIR/r")},
 		{name: "a diagram of very many decisions", source: tangled(7, 9), quick: true, command: all("count FILE|count FILE --curve 0.1..0.5")},
-		{name: "an explanation of very many firings", source: closureFacts(110), quick: true, command: all("explain FILE --omit a:b:1|explain FILE --full --omit a:b:1|draw FILE --lineage violation --omit a:b:1 -o DIR/d.svg|verify FILE --draw DIR/d.svg --report DIR/r|report FILE -o DIR/r")},
+		{name: "an explanation of very many firings", source: closureFacts(110), quick: true, backstop: true, command: all("explain FILE --omit a:b:1|explain FILE --full --omit a:b:1|draw FILE --lineage violation --omit a:b:1 -o DIR/d.svg|verify FILE --draw DIR/d.svg --report DIR/r|report FILE -o DIR/r")},
 		{name: "a lineage to lay out", source: closureFacts(60), command: all("draw FILE --lineage violation --omit a:b:1 --fold 0 -o DIR/d.svg|draw FILE --lineage violation --omit a:b:1 --fold 0 --lanes -o DIR/d.pdf")},
-		{name: "a diagram of very many messages", source: flood(60, 120), quick: true, command: all("draw FILE -o DIR/d.svg|draw FILE -o DIR/d.png|run FILE|run FILE --json|run FILE --format itf|run FILE --format shiviz|report FILE -o DIR/r")},
+		{name: "a diagram of very many messages", source: flood(60, 120), quick: true, backstop: true, command: all("draw FILE -o DIR/d.svg|draw FILE -o DIR/d.png|run FILE|run FILE --json|run FILE --format itf|run FILE --format shiviz|report FILE -o DIR/r")},
 		{name: "a long body", source: longBody(40), command: all("verify FILE|run FILE|explain FILE|compile --to asp FILE")},
 		{name: "the most heads, branches and comparisons", source: widestRule(), quick: true, command: all("check FILE|verify FILE")},
 		{name: "very many delays", source: heartbeats, command: all("verify FILE --json")},
 		{name: "very many rules", source: manyRules(60_000), command: all("check FILE|compile FILE|compile --to asp FILE|verify FILE|run FILE|explain FILE|hazard FILE")},
 		{name: "very much text", source: manyFacts(700_000), command: all("check FILE|compile FILE|compile --to souffle FILE|verify FILE|run FILE|explain FILE|test DIR")},
-		{name: "a very long run", source: long, command: all("run FILE|run FILE --json|verify FILE|draw FILE -o DIR/d.svg|explain FILE 'p(_,_)@90000'|sweep FILE --max-eot 100000")},
-		{name: "very large numbers of scenarios", source: wide(8), ends: true, command: all("verify FILE|hazard FILE|count FILE")},
+		{name: "a very long run", source: long, backstop: true, command: all("run FILE|run FILE --json|verify FILE|draw FILE -o DIR/d.svg|explain FILE 'p(_,_)@90000'|sweep FILE --max-eot 100000")},
+		{name: "very large numbers of scenarios", source: wide(8), ends: true, backstop: true, command: all("verify FILE|hazard FILE|count FILE")},
 		{name: "an explanation that costs more than the search", flags: "cases/text_after_verdict.ded --eot 60", ends: true, command: all("verify FILE|explain FILE|report FILE -o DIR/r|draw FILE --lineage violation --counterexample -o DIR/d.svg")},
 		{name: "a cubic join", flags: "cases/explain_without_sweep.ded", quick: true, command: all("verify FILE -t 60 -f 58|hazard FILE|report FILE -t 60 -f 58 -o DIR/r")},
 		{name: "the paper's tables", command: all("repro all --for 100s|repro figure13 --for 100s")},

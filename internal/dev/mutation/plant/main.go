@@ -41,6 +41,7 @@ type options struct {
 	again      bool
 	list       bool
 	only       string
+	minRate    int // percent
 }
 
 func main() {
@@ -55,7 +56,13 @@ func main() {
 	flag.BoolVar(&o.again, "again", false, "retry the surviving mutants in the journal")
 	flag.BoolVar(&o.list, "list", false, "list the mutants without testing them")
 	flag.StringVar(&o.only, "only", "", "test only mutants that contain this text")
+	flag.IntVar(&o.minRate, "min-kill-rate", 100,
+		"fail if the tests kill less than this `percentage` of the non-equivalent mutants")
 	flag.Parse()
+	if o.minRate < 0 || o.minRate > 100 {
+		fmt.Fprintf(os.Stderr, "-min-kill-rate %d: must be between 0 and 100\n", o.minRate)
+		os.Exit(2)
+	}
 	patterns := defaultPackages
 	if flag.NArg() > 0 {
 		patterns = flag.Args()

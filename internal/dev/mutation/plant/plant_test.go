@@ -267,6 +267,26 @@ func TestTable(t *testing.T) {
 	}
 }
 
+func TestMinimumKillRate(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		scores  table
+		minRate int
+		want    string
+	}{
+		{"at the minimum", table{{"a", 200, 160, 0}}, 80, "<nil>"},
+		{"below it", table{{"a", 200, 159, 0}}, 80, "41 mutants survive: the kill rate is 79.5 %, below 80 %"},
+		{"one weak package", table{{"a", 190, 170, 0}, {"b", 10, 0, 0}}, 80, "<nil>"},
+		{"only equivalent survivors", table{{"a", 10, 7, 3}}, 100, "<nil>"},
+		{"one survivor", table{{"a", 5000, 4999, 0}}, 100, "1 mutants survive: the kill rate is 99.9 %, below 100 %"},
+		{"no mutants", table{{name: "a"}}, 80, "no mutant was tested"},
+	} {
+		if got := fmt.Sprint(c.scores.check(c.minRate)); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
 // A journal can be read back, and the last entry of a key wins.
 func TestJournal(t *testing.T) {
 	path, m := filepath.Join(t.TempDir(), "journal"), sample(t)[0]
@@ -308,8 +328,13 @@ func TestKills(t *testing.T) {
 	if err := os.CopyFS(dir, files); err != nil {
 		t.Fatal(err)
 	}
-	if err := run(t.Context(), options{sample: 3, journal: "journal"}, []string{"a"}); err == nil || err.Error() != "1 mutants survive" {
+	o := options{sample: 3, journal: "journal", minRate: 67}
+	if err := run(t.Context(), o, []string{"a"}); err == nil || !strings.HasPrefix(err.Error(), "1 mutants survive") {
 		t.Fatal(err)
+	}
+	o.minRate = 66
+	if err := run(t.Context(), o, []string{"a"}); err != nil {
+		t.Errorf("two kills of three at a minimum of 66 %%: %v", err)
 	}
 	journal, _ := os.ReadFile("journal")
 	if !regexp.MustCompile(`Own.*"killed","by":"a.TestOwn"}\n.*Other.*"killed","by":"b.TestOther/x"}\n.*Unchecked.*"survived"}`).Match(journal) {

@@ -60,10 +60,7 @@ func run(ctx context.Context, o options, patterns []string) error {
 		t = append(t, r)
 	}
 	fmt.Print(t)
-	if n := t.survivors(); n > 0 {
-		return fmt.Errorf("%d mutants survive", n)
-	}
-	return nil
+	return t.check(o.minRate)
 }
 
 // testMutants records a result for each mutant in the journal.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 )
@@ -42,22 +43,35 @@ func (r row) score() string {
 	return fmt.Sprintf("%d.%d %%", permille/10, permille%10)
 }
 
-// survivors counts the mutants that are neither killed nor listed as equivalent.
-func (t table) survivors() (n int) {
+func (t table) sum() row {
+	sum := row{name: "**all**"}
 	for _, r := range t {
-		n += r.total - r.killed - r.equivalent
+		sum.total += r.total
+		sum.killed += r.killed
+		sum.equivalent += r.equivalent
 	}
-	return n
+	return sum
+}
+
+// check fails if the score of all packages together is below a percentage. The samples of single
+// packages are too small to judge.
+func (t table) check(minRate int) error {
+	sum := t.sum()
+	killable := sum.total - sum.equivalent
+	switch {
+	case sum.total == 0:
+		return errors.New("no mutant was tested")
+	case 100*sum.killed < minRate*killable:
+		return fmt.Errorf("%d mutants survive: the kill rate is %s, below %d %%",
+			killable-sum.killed, sum.score(), minRate)
+	}
+	return nil
 }
 
 func (t table) String() string {
 	var b strings.Builder
 	b.WriteString("| package | mutants | killed | equivalent | score |\n|---|---|---|---|---|\n")
-	sum := row{name: "**all**"}
-	for _, r := range t {
-		sum.total, sum.killed, sum.equivalent = sum.total+r.total, sum.killed+r.killed, sum.equivalent+r.equivalent
-	}
-	for _, r := range append(t[:len(t):len(t)], sum) {
+	for _, r := range append(t[:len(t):len(t)], t.sum()) {
 		fmt.Fprintf(&b, "| %s | %d | %d | %d | %s |\n", r.name, r.total, r.killed, r.equivalent, r.score())
 	}
 	return b.String()
