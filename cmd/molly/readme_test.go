@@ -377,8 +377,9 @@ func testCommand(t *testing.T, command string) {
 		}
 	}
 	for i, a := range args {
+		exists := func(test string) bool { return strings.Contains(source, "func "+strings.TrimSuffix(test, "$")+"(") }
 		switch {
-		case pattern.MatchString(a) && args[i+1] != "^$" && args[i+1] != "." && !strings.Contains(source, "func "+args[i+1]+"("):
+		case pattern.MatchString(a) && args[i+1] != "^$" && args[i+1] != "." && !exists(args[i+1]):
 			t.Errorf("%s: there is no %s", command, args[i+1])
 		case own.MatchString(a) && !strings.Contains(source, `("`+a[1:]+`"`):
 			t.Errorf("%s: there is no flag %s", command, a)
