@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 
-	"molly/datalog"
 	"molly/internal/base/numeral"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
@@ -17,14 +16,6 @@ func Largest(a *Answer) *verify.Verdict {
 		return a.Verdict
 	}
 	return a.graded.largest()
-}
-
-// VacuityPosition returns the rule or premise that an entry of [Answer.Vacuity] blames, if it is known.
-func VacuityPosition(a *Answer, entry int) datalog.Position {
-	if entry >= len(a.vacuityAt) { // a caller has built the answer
-		return datalog.Position{}
-	}
-	return a.vacuityAt[entry]
 }
 
 // AfterRecovery states the recovery time of a proof, as the end of a sentence.

@@ -219,6 +219,14 @@ func (c *conclusion) proofVerdict(ctx context.Context) (*verify.Verdict, error) 
 	return v, nil
 }
 
+// VacuityPosition returns the rule or premise that an entry of [Answer.Vacuity] blames, if it is known.
+func VacuityPosition(a *Answer, entry int) datalog.Position {
+	if entry >= len(a.vacuityAt) { // a caller has built the answer
+		return datalog.Position{}
+	}
+	return a.vacuityAt[entry]
+}
+
 // explainVacuity names the premise that keeps a never rule vacuous, and returns its position too.
 // Only a bounded search finds it.
 func (d *deepening) explainVacuity(ctx context.Context, v *verify.Verdict) (list []string, at []datalog.Position) {
