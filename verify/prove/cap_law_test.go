@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +13,7 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
 	"molly/internal/random"
 	"molly/verify"
@@ -23,96 +23,10 @@ import (
 // program, caps the relations at the largest values of that run, and forbids the state that the run
 // reaches. No search may then prove the program. The law reads only the relations of the source.
 
-// A variant is one way to write a part of a program or of its failure model.
-type variant struct{ name, text string }
-
-// The variants of a program that counts in term, and sends its count in vote. K stands for a duration,
-// and mark records that a rule has fired. The last column of vote is no counter, and exceeds every cap.
-var (
-	storageVariants = []variant{
-		{"key", `persistent term(N, T) key(N) default 0;`},
-		{"stable", `stable persistent term(N, T) key(N) default 0;`},
-		{"synced", `stable persistent term(N, T) key(N) default 0 synced by flush; may flush("a")@1..;`},
-		{"max", `persistent term(N, max<T>) default 0; term(N, 1) :- poke(N);`},
-		{"min", `persistent term(N, min<T>) default 0; term(N, 0) :- poke(N);`},
-		{"overwritten", `persistent term(N, T) key(N) default 0; term(N, 0) :- poke(N);`},
-	}
-	writerVariants = []variant{
-		{"after", `term(N, T + 1)@next, mark(N, 1)@next :- term(N, T), member(N, "a") after K;`},
-		{"every", `term(N, T)@next, mark(N, 1)@next :- term(N, T), notin poke(N) after K every K;
-			term(N, T + 1)@next :- term(N, T), mark(N, 1), poke(N);`},
-		{"variable timer", `term(N, T + 1)@next, mark(N, 1)@next :- term(N, T), D == K after D;`},
-		{"may", `may term("a", T + 5)@next, mark("a", 1)@next :- term("a", T);`},
-		{"may with timer", `may term(N, T + 1)@next, mark(N, 1)@next :- term(N, T), due(N);
-			due(N) :- term(N, _) after K;`},
-	}
-	senderVariants = []variant{
-		{"no messages", ``},
-		{"may send", `may vote("b", T + 1, 99)@async :- term("a", T) up to 1 times;`},
-		{"timed send", `vote("b", T + 1, 99)@async, mark("a", 2)@next :- term("a", T) after K;`},
-		{"queue", `queue vote; vote("b", T + 1, 99)@async :- term("a", T) after K;`},
-		{"part", `part vote(M, _, _) of envelope(M, _);
-			envelope("b", 50)@async, vote("b", T + 1, 99)@async :- boot("a"), term("a", T);`},
-	}
-	networkVariants = []variant{
-		{"loss", ""},
-		{"delay", "delay=2 loss=no"},
-		{"async", "async=yes"},
-		{"reliable", "async=reliable"},
-		{"fifo", "async=reliable fifo=yes"},
-	}
-	nodeFaultVariants = []variant{
-		{"no node faults", ""},
-		{"restarts", "crashes=1 restarts=1"},
-		{"pauses", "pauses=1"},
-	}
-	capDimensions = [][]variant{
-		storageVariants, writerVariants, senderVariants, networkVariants, nodeFaultVariants,
-	}
-)
-
-// voteHandler closes the cycle that makes vote a counter.
-const voteHandler = `mark(N, 3)@next :- vote(N, _, _);
-	reply("a", T)@async :- vote("b", T, _);
-	term(N, T)@next :- reply(N, T), term(N, U), T > U;`
-
-// cappedProgram is a random program without an invariant, and its failure model.
-type cappedProgram struct {
-	source, settings string
-	features         []string
-}
-
-// The seeds of one block form an orthogonal array, so their programs have every pair of variants. That
-// needs a prime of at least the number of dimensions, and of the variants in each.
-const (
-	arrayOrder = 7
-	blockSize  = arrayOrder * arrayOrder
-)
-
-func randomCappedProgram(seed int) cappedProgram {
-	var c cappedProgram
-	var texts []string
-	r := rand.New(rand.NewPCG(21, uint64(seed)))
-	block := rand.New(rand.NewPCG(22, uint64(seed/blockSize)))
-	for i, variants := range capDimensions {
-		level := (seed + i*(seed/arrayOrder)) % arrayOrder
-		v := variants[block.Perm(arrayOrder)[level]%len(variants)]
-		c.features = append(c.features, v.name)
-		texts = append(texts, strings.ReplaceAll(v.text, "K", fmt.Sprint(2+r.IntN(3))))
-	}
-	rules, faults := texts[:3], texts[3:]
-	c.source = `persistent mark; may poke("a")@2..;` + "\n" + strings.Join(rules, "\n") + "\n"
-	if strings.Contains(c.source, "vote") {
-		c.source += voteHandler + "\n"
-	}
-	c.settings = "nodes=a,b " + strings.Join(faults, " ")
-	return c
-}
-
-// drawRun returns a random run of a program.
-func (c cappedProgram) drawRun(t *testing.T, seed int) *eval.Run {
+// drawCappedRun returns a random run of a program.
+func drawCappedRun(t *testing.T, c randprog.CappedProgram, seed int) *eval.Run {
 	const eot, eff = 9, 6
-	source, o := problem(t, c.source+`never("unreached") :- mark(_, 9);`, c.settings)
+	source, o := problem(t, c.Source+`never("unreached") :- mark(_, 9);`, c.Settings)
 	bounded := o.runOptions(eot, eff)
 	bounded.Seed = uint64(seed)
 	simulator, err := random.New(t.Context(), source.Datalog(), bounded, eot)
@@ -201,14 +115,14 @@ type cappedTally struct {
 func checkCappedPrograms(t *testing.T, first, count int, slack int64, proved func(string)) cappedTally {
 	tally := cappedTally{refuted: map[string]int{}, proved: map[string]int{}, pairs: map[[2]string]bool{}}
 	for seed := first; seed < first+count; seed++ {
-		c := randomCappedProgram(seed)
-		run := c.drawRun(t, seed)
+		c := randprog.Capped(seed)
+		run := drawCappedRun(t, c, seed)
 		if run == nil {
 			continue
 		}
 		last, state := lastNewState(run)
-		source := c.source + `never("reached") :- ` + state + ";"
-		p, o := problem(t, source, c.settings)
+		source := c.Source + `never("reached") :- ` + state + ";"
+		p, o := problem(t, source, c.Settings)
 		o.Caps = tightCaps(run, last)
 		o.Caps["term"] -= slack
 		decided := false
@@ -219,14 +133,14 @@ func checkCappedPrograms(t *testing.T, first, count int, slack int64, proved fun
 				tally.proved[search.name]++
 				proved(fmt.Sprintf("seed %d: the %s proves the program under %s and the caps %v, "+
 					"which the run %v obeys until it violates never at time %d:\n%s",
-					seed, search.name, c.settings, o.Caps, run.Scenario, last, source))
+					seed, search.name, c.Settings, o.Caps, run.Scenario, last, source))
 			case Counterexample:
 				tally.refuted[search.name]++
 				decided = true
 			}
 		}
 		if decided {
-			tally.add(c.features)
+			tally.add(c.Features)
 		}
 	}
 	return tally
@@ -243,10 +157,11 @@ func (tally *cappedTally) add(features []string) {
 
 // missingPairs lists the pairs of variants that no decided program has combined.
 func (tally *cappedTally) missingPairs() (missing [][2]string) {
-	for i, variants := range capDimensions {
+	parts := randprog.CappedFeatures()
+	for i, variants := range parts {
 		for _, first := range variants {
-			for _, second := range slices.Concat(capDimensions[i+1:]...) {
-				if pair := [2]string{first.name, second.name}; !tally.pairs[pair] {
+			for _, second := range slices.Concat(parts[i+1:]...) {
+				if pair := [2]string{first, second}; !tally.pairs[pair] {
 					missing = append(missing, pair)
 				}
 			}
@@ -274,7 +189,7 @@ func verdictUnderCaps(t *testing.T, p *datalog.Program, o Options) Verdict {
 }
 
 func TestLawCaps(t *testing.T) {
-	const programsForAllPairs = 2 * blockSize // at least one whole block, from any seed
+	const programsForAllPairs = 2 * randprog.CappedBlock // at least one whole block, from any seed
 	count := volume.Tiered(10, programsForAllPairs, cmp.Or(*programs, 2000))
 	tally := checkCappedPrograms(t, *firstSeed, count, 0, func(problem string) { t.Error(problem) })
 	t.Logf("%d of %d programs were decided; counterexamples by search: %v", tally.decided, count, tally.refuted)
