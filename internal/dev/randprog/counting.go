@@ -14,7 +14,7 @@ func Counting(r *rand.Rand) string {
 	directive := strings.NewReplacer(" loss=no", "", " faults=1", " faults=30").Replace(w.timedDirective())
 	lines := []string{directive, `peer(N, M) :- member(N, M), M != N;`}
 	lines = slices.Concat(lines, w.counter(), w.follower(), w.ballots(), w.countingProperties())
-	return strings.Join(lines, "\n")
+	return strings.Join(append(lines, w.extensions(countingHooks)...), "\n")
 }
 
 // usually returns the first option two times in three, because most of the others break the protocol.

@@ -7,19 +7,21 @@ import (
 )
 
 // Recovering returns a program with a progress property, under any kind of network. Its directive has no bounds.
-// If it has the relation epoch, that is a counter without a limit.
+// Its relations epoch, session and laps, if it has them, are counters without a limit.
 func Recovering(r *rand.Rand) string {
 	w := messenger{r, []string{"a", "b", "c"}[:2+r.IntN(6)/5]}
 	lines := []string{w.pick(w.faultyDirective(), w.timedDirective(), w.timedDirective())}
+	protocol := flagHooks
 	switch w.IntN(4) {
 	case 0:
 		lines = slices.Concat(lines, w.requests(), []string{w.requestProgress()})
+		protocol = requestHooks
 	case 1:
 		lines = slices.Concat(lines, w.watchdog())
 	default:
 		lines = slices.Concat(lines, w.reactions())
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(append(lines, w.extensions(protocol)...), "\n")
 }
 
 // timedDirective returns a failure model with a bounded delay.
