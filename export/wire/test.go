@@ -47,6 +47,8 @@ type TestedExpectation struct {
 	Expectation
 	Recovery   *int   `json:"recovery,omitempty"`    // the expected recovery time, if specified
 	OK         bool   `json:"ok"`                    // whether the expectation holds
+	Settle     bool   `json:"settle,omitempty"`      // for proved and refuted: crashes occur only until EFF
+	Caps       string `json:"caps,omitempty"`        // for proved and refuted: the caps on counters, as in prove
 	Problem    string `json:"problem,omitempty"`     // description of the mismatch
 	NotReached bool   `json:"not_reached,omitempty"` // a resource limit stopped the command first
 	Undecided  bool   `json:"undecided,omitempty"`   // the search exceeded --timeout-each
@@ -82,7 +84,7 @@ func NewTest(list []expect.Tested, traces []*replay.Result) Test {
 		file := TestFile{f.Name, f.OK() && f.Held() == len(f.Results), Diagnostics(f.Errors), Diagnostics(f.Warnings), []TestedExpectation{}}
 		for _, x := range f.Results {
 			e := TestedExpectation{
-				Expectation: newExpectation(x.Expectation), Recovery: x.Recovery,
+				Expectation: newExpectation(x.Expectation), Recovery: x.Recovery, Settle: x.Settle, Caps: x.Caps.String(),
 				OK: x.Holds(), NotReached: x.NotReached, Undecided: x.Undecided > 0, Certificate: x.Certificate.File, Elapsed: Seconds(x.Elapsed),
 			}
 			if !x.Holds() && !x.NotReached {
