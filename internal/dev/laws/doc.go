@@ -35,7 +35,10 @@
 // proof of progress by lemmas. The tests named …UnderEveryPairOfSettings compare each
 // specialized search with the bounded one.
 //
-// Replay, Output and FrontEnds run the command line in process, so their tests are in cmd/molly.
+// TestLawVerdictIsTheTheorem, whose code is in internal/dev/theorem, checks that no run contradicts the JSON
+// of verify, prove, test or check-certificate, on the programs of all generators.
+//
+// That law, Replay, Output and FrontEnds run the command line in process, so their tests are in cmd/molly.
 //
 // To extend the generator, add a row to [forms], [faultKinds] or [mistakes]. Every law then covers
 // the new feature, and fails unless it occurs together with every other feature.

@@ -8,6 +8,9 @@
 // and negates or aggregates only lower ones. Columns and variables have kinds. Numbers stay small,
 // because recursive arithmetic is modular or guarded.
 //
+// Other generators serve the laws of proofs: [Messaging], [Recovering], [Counting], [Relay],
+// [Capped], [Timed], [Slow], and [Late], which plants a failure.
+//
 // [NewTask] pairs a [Program] with a failure model, and [Shrink] minimizes a failing program. The
 // nodes are the locations of the facts; see [datalog.Program.Places].
 package randprog

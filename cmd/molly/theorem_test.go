@@ -1,0 +1,43 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"os"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"molly/internal/base/meter"
+	"molly/internal/dev/theorem"
+	"molly/internal/dev/tier"
+	"molly/internal/dev/volume"
+	"molly/internal/front/process"
+)
+
+// If MOLLY_BASELINE names another binary, the law tests that one.
+func TestLawVerdictIsTheTheorem(t *testing.T) {
+	tier.Slow(t, "several searches per program")
+	molly := theorem.Molly(runWithin)
+	if binary := os.Getenv("MOLLY_BASELINE"); binary != "" {
+		molly = theorem.Binary(binary)
+	}
+	theorem.Test(t, molly, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))
+}
+
+// runWithin is run with a timeout that counts work, so that a seed repeats on a busy machine.
+func runWithin(args []string, units float64, stdout, stderr io.Writer) int {
+	ctx, cancel := context.WithCancelCause(context.Background())
+	defer cancel(nil)
+	var spent atomic.Int64
+	ctx = meter.With(ctx, func(work meter.Work) {
+		if float64(spent.Add(work)) > units*float64(meter.Second) {
+			cancel(context.DeadlineExceeded)
+		}
+	})
+	t := newTool(process.New("molly", strings.NewReader(""), stdout, stderr))
+	t.args = args
+	execute := func(context.Context) int { return t.Execute(t.rootCommand(), t.args, classify) }
+	return t.Supervise(ctx, execute, t.Abandon)
+}

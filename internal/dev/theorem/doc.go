@@ -1,0 +1,15 @@
+// Package theorem tests the whole product: no concrete run that a pass covers violates a property,
+// or recovers later than the pass states.
+//
+// The other laws run one search at a time. They miss the faults of the code that turns a user's
+// problem into a system, or a result into a verdict. This one runs prove, check-certificate, test
+// and verify as a user does (trial.go), and reads only their JSON and exit codes (documents.go).
+//
+// Each pass becomes a claim (claim.go). The oracle reads the user's relations in runs of package eval,
+// and decides whether a claim covers a violation (oracle.go, caps.go). The runs are failure-free,
+// random, planted by the generator, or the counterexamples of any command (runs.go). A violation that
+// one command finds must also not be lost by another (findings.go).
+//
+// The programs come from every generator that a law has (programs.go). The test is in cmd/molly,
+// because it runs the command line in process.
+package theorem

@@ -1,0 +1,83 @@
+package theorem
+
+import (
+	"context"
+	"math/rand/v2"
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// The numbers of programs in a run.
+const (
+	Sample = 20 // each generator has a turn
+	Full   = 2000
+)
+
+// The names of the counts that decide a program.
+const (
+	proofs          = "proofs"
+	counterexamples = "counterexamples"
+)
+
+// Test checks the law on some programs, one on each core. It fails if too few checks have finished.
+func Test(t *testing.T, molly Molly, firstSeed uint64, programs int) {
+	var lock sync.Mutex
+	var workers sync.WaitGroup
+	seeds, total := make(chan uint64), tally{}
+	for range runtime.GOMAXPROCS(0) {
+		dir := t.TempDir()
+		workers.Go(func() {
+			for seed := range seeds {
+				trial := try(t.Context(), molly, dir, seed)
+				lock.Lock()
+				total.add(trial)
+				lock.Unlock()
+				if trial.failures != nil {
+					t.Errorf("a program of %s fails (repeat with -seed %d -programs 1)\n%v", trial.generator, seed, trial)
+				} else if programs == 1 {
+					t.Log(trial)
+				}
+			}
+		})
+	}
+	for i := range uint64(programs) {
+		seeds <- firstSeed + i
+	}
+	close(seeds)
+	workers.Wait()
+	t.Logf("of %d programs, this many have each of the following:\n%v", programs, total)
+	for _, gap := range total.gaps(programs) {
+		t.Error(gap)
+	}
+}
+
+func try(ctx context.Context, molly Molly, parent string, seed uint64) *trial {
+	t := &trial{ctx: ctx, random: rand.New(rand.NewPCG(24, seed)), molly: molly, counts: map[string]int{}}
+	var err error
+	if t.program, err = generate(ctx, seed, t.random); err != nil {
+		t.fail("cannot generate the program: %v", err)
+		return t
+	}
+	// A command that overruns its timeout must not write to the files of the next program.
+	if t.dir, err = os.MkdirTemp(parent, ""); err != nil {
+		t.fail("cannot create a directory: %v", err)
+		return t
+	}
+	defer os.RemoveAll(t.dir)
+	t.runCommands()
+	t.judgeClaims()
+	t.checkProofsAgainstFindings()
+	return t
+}
+
+func (t *trial) String() string {
+	lines := slices.Concat(t.failures, t.log, []string{"-- " + mainFile + " --", t.source})
+	if t.library != "" {
+		lines = append(lines, "-- "+libraryFile+" --", t.library)
+	}
+	return strings.Join(lines, "\n")
+}
