@@ -238,7 +238,7 @@ func (x *image) count(counts map[string]int, source string) {
 }
 
 func TestLawRanksContainEveryRun(t *testing.T) {
-	count := cmp.Or(*programs, volume.Tiered(10, programsForCountingFeatures, 2000))
+	count := cmp.Or(*programs, volume.Tiered(10, 2*programsForCountingFeatures, 2000))
 	counts := checkImages(t, *firstSeed, count, countingProblem, func(*model) {}, func(problem string) { t.Error(problem) })
 	t.Log(count, "programs:", counts)
 	if counts["renumbered"] < count/4 {

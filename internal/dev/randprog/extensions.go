@@ -65,24 +65,26 @@ var extensionList = []extension{
 		return "role primary = " + w.pick(`"a"`, `"b"`, `"a", "b"`) + ";  " +
 			"leads(N) :- primary(N), " + w.pick(h.active, h.finished) + ";"
 	}},
-	{signal: "lapped", rules: secondCounter},
+	{signal: "lapped", observes: true, rules: secondCounter},
 	{signal: "leased", observes: true, rules: deadline},
 	{signal: "resumes", rules: resumption},
 }
 
+// whileUp guards the values that a proof saturates, or stores relative to now. Its tuples then differ
+// from those of a run, and the law of ranks compares only the violations of a relation that reads crash.
+const whileUp = ", notin crash(_, N, _)"
+
 // secondCounter compares its values only with each other, so that a proof needs ranks for them too.
 func secondCounter(w messenger, h hooks) string {
 	return "persistent laps(N, K) key(N) default 0, logged(N, K) key(N) default 0;  " +
-		"laps(N, K + 1)@next :- laps(N, K), " + h.active + ", " + h.unfinished + ";  " +
+		"laps(N, K + 1)@next :- laps(N, K), " + h.active + ", " + h.unfinished + whileUp + ";  " +
 		"logged(N, K)@next :- laps(N, K)" + w.pick("", ", "+h.finished) + ";  " +
 		"lapped(N) :- laps(N, K), logged(N, J), K > J" + w.pick("", " + 1") + ";"
 }
 
-// deadline stores a time. A proof keeps only its distance from now, so no law may compare its tuples
-// with those of a run. The law of ranks compares just the verdict if a relation reads crash.
 func deadline(w messenger, h hooks) string {
 	return "persistent until(N, D) key(N);  " +
-		"until(N, T + " + w.pick("2", "3") + ")@next :- now(N, T), " + h.active + ", notin crash(_, N, _);  " +
+		"until(N, T + " + w.pick("2", "3") + ")@next :- now(N, T), " + h.active + whileUp + ";  " +
 		"leased(N) :- until(N, D), now(N, T), " + w.pick("T < D", "T >= D") + ";"
 }
 

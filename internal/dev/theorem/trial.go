@@ -70,7 +70,8 @@ type result struct {
 // execute runs a command, and decodes its JSON.
 func (t *trial) execute(document any, units float64, args ...string) result {
 	var stdout, stderr output
-	r := result{command: "molly " + strings.ReplaceAll(strings.Join(args, " "), t.dir+string(filepath.Separator), "")}
+	words := strings.ReplaceAll(strings.Join(args, " "), t.dir+string(filepath.Separator), "")
+	r := result{command: "molly " + words}
 	r.code = t.molly(append(args, "--json"), units, &stdout, &stderr)
 	t.log = append(t.log, fmt.Sprintf("$ %s  # exit code %d", r.command, r.code))
 	if r.code < exitPass || r.code > exitInconclusive {
