@@ -395,7 +395,7 @@ post(N) :- got(N);`,
 		sent(N, K)@next :- ack(N, K), sent(N, K - 1);
 		waits(N) :- sent(N, K), K < 20;
 		transient waits;`,
-	"capped.ded": `// expect: cap=t=3 → proved recovery=0
+	"capped.ded": `// expect: settle=yes cap=t=3 → proved recovery=0
 		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, Late);
 		const Late = 9;`,
 	// Safety has a proof, but the recovery time depends on a counter that grows forever.
