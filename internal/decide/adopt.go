@@ -89,7 +89,15 @@ func (f *findings) adoptWaiting(ctx context.Context, w *prove.Witness) {
 	if f.recovers || f.proof != nil {
 		return // every run recovers, so this one is only slow
 	}
-	seen, _ := f.replayOther(ctx, w, verify.IC3)
+	// The attempt can have waited for thousands of rounds, which a cause would have to explain. The run is
+	// followed anyway, so it can end soon after its faults, unless its violation comes only later.
+	short := *w
+	lastFault := max(w.Spec.EFF, lastEvent(w.Scenario))
+	short.Spec.EOT = min(w.Spec.EOT, lastFault+f.problem.within+2*modestRounds)
+	seen, err := f.replayOther(ctx, &short, verify.IC3)
+	if seen == nil && err == nil {
+		seen, _ = f.replayOther(ctx, w, verify.IC3)
+	}
 	if seen == nil {
 		return
 	}

@@ -92,7 +92,7 @@ func checkPrecisions(t *testing.T, first, count int, flawed func(Options) Option
 
 func TestLawNoPrecisionProvesAStuckProgram(t *testing.T) {
 	const programsForAllPrecisions = 150
-	count := cmp.Or(*programs, volume.Tiered(6, programsForAllPrecisions, 2000))
+	count := cmp.Or(*programs, volume.Tiered(12, programsForAllPrecisions, 2000))
 	same := func(o Options) Options { return o }
 	counts := checkPrecisions(t, *firstSeed, count, same, func(problem string) { t.Error(problem) })
 	t.Log(count, "programs:", counts)
