@@ -24,6 +24,19 @@ func EffectiveFor(p *datalog.Program, spec failure.Spec) failure.Spec {
 	return effective
 }
 
+// ProofModel returns the failure model of the proofs in an answer, without bounds. It reports whether there is a
+// proof, and the given EFF has kept some kind of fault out of it.
+func ProofModel(a *Answer) (spec failure.Spec, narrower bool) {
+	hasProof := ProofOf(a) != nil || a.Safe != nil || a.coverage.Scope != nil || a.coverage.Recovery != nil
+	if !hasProof || a.Asked.OpenEFF || a.Asked.Program == nil {
+		return spec, false
+	}
+	spec = EffectiveFor(a.Asked.Program, a.Asked.Spec)
+	narrower = spec != a.Asked.Spec
+	spec.EOT, spec.EFF, spec.Inputs = 0, 0, nil
+	return spec, narrower
+}
+
 // WithoutFiniteFaults disables the kinds of faults that occur only before EFF. It keeps FIFO, which
 // also orders the messages in a queue.
 func WithoutFiniteFaults(spec failure.Spec) failure.Spec {

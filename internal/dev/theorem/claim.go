@@ -1,6 +1,7 @@
 package theorem
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 )
@@ -99,7 +100,7 @@ func (d verifyDocument) claims() (list []claim) {
 		}
 	}
 	proof := func(kind string, properties []string, terms proofTerms) {
-		m := d.Spec
+		m := *cmp.Or(d.Chosen.ProofSpec, &d.Spec)
 		m.EOT, m.EFF = 0, 0
 		list = append(list, claim{kind: kind, model: m, properties: properties, proofTerms: terms})
 	}

@@ -50,10 +50,11 @@ type verifyDocument struct {
 	Properties       []struct{ Name, Status string }
 	ProvedInvariants []string `json:"proved_invariants"`
 	Chosen           struct {
-		Answer   string
-		Recovery *int
-		Settle   bool
-		Evidence struct {
+		Answer    string
+		ProofSpec *model `json:"proof_spec"`
+		Recovery  *int
+		Settle    bool
+		Evidence  struct {
 			Invariants []struct {
 				Name, Result string
 				Spec         *model

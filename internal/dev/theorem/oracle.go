@@ -9,7 +9,7 @@ import (
 )
 
 // The oracle follows the definitions of docs/language.md and docs/prove.md. It reads the tuples of never,
-// pre, post and the transient relations, and no helper that Molly derives from them.
+// pre, post, and the transient or persistent relations, and no helper that Molly derives from them.
 
 // A window is the part of a run that a claim covers.
 type window struct {
@@ -83,6 +83,25 @@ func (c claim) violation(r *run, w window) string {
 		}
 		if problem != "" {
 			return problem
+		}
+	}
+	if r.free != nil && c.properties == nil {
+		return r.missingPersistent(w)
+	}
+	return ""
+}
+
+// missingPersistent checks the default invariant.
+func (r *run) missingPersistent(w window) string {
+	p := r.Program()
+	for time := max(w.calm+w.recovery, w.firstEnd); time <= w.last; time++ {
+		for _, relation := range p.Persistent {
+			for _, f := range r.free.At(relation, time) {
+				if _, found := r.Find(relation, time, r.free.Args(f)); !found {
+					tuple := datalog.FormatTuple(p.Relations[relation].Name, r.free.Args(f))
+					return fmt.Sprintf("%s is missing at time %d", tuple, time)
+				}
+			}
 		}
 	}
 	return ""

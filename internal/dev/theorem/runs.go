@@ -25,6 +25,7 @@ type run struct {
 	*eval.Run
 	script
 	program *datalog.Program // the source, for the names of its properties
+	free    *eval.Run        // without faults, if the default invariant applies
 }
 
 func (r *run) String() string {
@@ -67,7 +68,11 @@ func evaluate(ctx context.Context, source *datalog.Program, s script) (*run, err
 	if len(result.Overflows()) > 0 {
 		return nil, fmt.Errorf("the %s run has an error", s.origin)
 	}
-	return &run{result, s, source}, nil
+	r := &run{Run: result, script: s, program: source}
+	if source.JudgesPersistence() && !source.OnlyClaims() {
+		r.free, err = evaluator.Run(ctx, spec, nil)
+	}
+	return r, err
 }
 
 func (m model) withBounds(eot, eff int) model {
