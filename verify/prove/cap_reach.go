@@ -2,6 +2,7 @@ package prove
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -28,6 +29,20 @@ func (o Options) FailureFreeRounds(ctx context.Context, p *datalog.Program) (cov
 		return err
 	})
 	return covered
+}
+
+// growsWithoutFaults reports whether the failure-free run alone outgrows the domain of a counter. No cap that ends
+// with the faults can then give a recovery time.
+func (o Options) growsWithoutFaults(ctx context.Context, p *datalog.Program) bool {
+	ctx, cancel := meter.WithLimit(ctx, reachWork)
+	defer cancel()
+	o.Caps = nil
+	err := withModel(p, o, func(m *model) error {
+		_, err := m.roundsWithinCaps(ctx)
+		return err
+	})
+	growth, grows := errors.AsType[*UnsupportedError](err)
+	return grows && growth.Growing != nil
 }
 
 // roundsWithinCaps follows the failure-free run until a cap ends it, or else until it repeats a state.

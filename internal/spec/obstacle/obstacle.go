@@ -24,6 +24,8 @@ type Obstacle struct {
 	// Count is the number that the search has met, and Limit is the largest one that it supports.
 	Count, Limit int64
 	Cause        error // the obstacle or limit that has led to this one
+	// WithoutFaults means that some values are known to keep growing even in the failure-free run.
+	WithoutFaults bool
 }
 
 // Error words the obstacle.

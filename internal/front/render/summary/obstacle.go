@@ -101,7 +101,9 @@ func (s *Summary) adviseAfterProof(r *prove.Result) {
 		s.advise("prove safety under a cap:", s.cappedProof(r, r.Options, decide.NeverNames(p)))
 	}
 	needsRecovery := (r.Recovery > 0 || p.Transients != nil) && r.OnlyProgress == nil
-	if r.Cap != "" && r.Cap != prove.InFlight && needsRecovery && decide.CapSuitsProgress(p, r.Options.Outcomes) {
+	growth := obstacle.SetOf(r.Obstacle).Proof
+	capCanEnd := r.Cap != "" && r.Cap != prove.InFlight && (growth == nil || !growth.WithoutFaults)
+	if capCanEnd && needsRecovery && decide.CapSuitsProgress(p, r.Options.Outcomes) {
 		o := r.Options
 		o.Settle = o.Spec.Crashes > 0
 		s.advise("if the values stop growing once faults stop, prove recovery under a cap:", s.cappedProof(r, o, nil))
