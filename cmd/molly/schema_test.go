@@ -264,7 +264,8 @@ func TestOutputFitsSchema(t *testing.T) {
 		Schema: wire.Schema, Valid: true, Eventual: &wire.Eventual{Caps: "term=2"},
 	})
 	j.encode(t, "live", wire.Live{
-		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &wire.LiveQuantiles{}, Assertions: map[string]bool{"a": true}, Untried: []string{"kill"}},
+		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &wire.LiveQuantiles{}, Assertions: map[string]bool{"a": true}, Untried: []string{"kill"},
+			Inconclusive: []wire.LiveInconclusive{{File: "inconclusive-1.live"}}},
 		Store:    "store",
 		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Witnesses: []string{}, Effects: []string{""}, Messages: []string{""}, Unconfirmed: true, Rates: []wire.LiveRate{{}}}},
 	})

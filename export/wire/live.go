@@ -4,9 +4,10 @@ import "molly/internal/front/render/nodejson"
 
 // The documents of molly live.
 type (
-	Live          = nodejson.Live
-	LiveSearch    = nodejson.LiveSearch
-	LiveFailure   = nodejson.LiveFailure
-	LiveRate      = nodejson.LiveRate
-	LiveQuantiles = nodejson.LiveQuantiles
+	Live             = nodejson.Live
+	LiveSearch       = nodejson.LiveSearch
+	LiveFailure      = nodejson.LiveFailure
+	LiveRate         = nodejson.LiveRate
+	LiveQuantiles    = nodejson.LiveQuantiles
+	LiveInconclusive = nodejson.LiveInconclusive
 )

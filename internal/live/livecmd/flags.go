@@ -139,7 +139,7 @@ func (f *flags) register(c *cobra.Command) {
 	} else {
 		plan.Faults = defaultFaults
 	}
-	set.StringVar(&f.save, "save", "", "save failing traces in `dir`")
+	set.StringVar(&f.save, "save", "", "save failing traces and the first inconclusive one in `dir`")
 	f.draw = &cli.DrawFlag{}
 	f.draw.Register(c, "the first failure")
 	f.draw.RegisterWidth(c)
@@ -192,7 +192,7 @@ func (f *flags) register(c *cobra.Command) {
 	set.IntVar(&f.search.Runs, "test-count", 0, "stop after `N` runs (default: "+runs+")")
 	set.Uint64Var(&config.Seed, "seed", config.Seed, "`seed` of the first run")
 	set.BoolVar(&f.search.KeepGoing, "keep-going", false,
-		"continue after a failure, and group equal failures")
+		"continue after a failure or an inconclusive run, and group equal failures")
 	set.BoolVar(&f.search.Crash, "crash", false, "ldfi: allow one node to crash permanently")
 	usage.Flags(c, "Search", "strategy", "runs", "test-count", "seed", "keep-going", "crash")
 

@@ -83,17 +83,17 @@ func (o *observer) observe(c *live.Config) func(*live.Trace) {
 		return io.MultiWriter(writers...)
 	}
 	return func(t *live.Trace) {
+		var kept *group
 		if t != nil {
-			o.record(t)
+			kept = o.record(t)
 		}
 		if dir == nil {
 			return
 		}
 		err := dir.finish(t)
 		o.fail("--store", err)
-		if err == nil && t != nil && t.Violation != nil {
-			g := o.soFar.groups[len(o.soFar.groups)-1]
-			g.stored = filepath.Join(dir.path, traceName)
+		if err == nil && kept != nil {
+			kept.stored = filepath.Join(dir.path, traceName)
 		}
 		o.soFar.store = dir.path
 	}
@@ -105,24 +105,25 @@ func (o *observer) fail(flag string, err error) {
 	}
 }
 
-// record saves and prints a violation before any replay starts.
-func (o *observer) record(t *live.Trace) {
-	o.soFar.search.Runs++
-	o.soFar.search.Stats.Add(t.Stats)
-	if t.Violation == nil && t.Gap != "" && t.Config.Simulate {
-		o.soFar.undecided = &group{Failure: search.Unminimized(t)}
-		if o.save != "" {
-			o.fail("--save", o.soFar.undecided.save(unusedName(o.save, "inconclusive")))
-		}
+// record counts a run, and returns its group if the report shows it.
+func (o *observer) record(t *live.Trace) *group {
+	o.soFar.search.Add(t)
+	switch {
+	case t.Violation != nil:
+		return o.recordViolation(t)
+	case t.Gap != "":
+		return o.recordInconclusive(t)
 	}
-	if t.Violation == nil {
-		return
-	}
+	return nil
+}
+
+// recordViolation saves and prints a violation before any replay starts.
+func (o *observer) recordViolation(t *live.Trace) *group {
 	g := &group{Failure: search.Unminimized(t), seeds: []string{fmt.Sprint(t.Config.Seed)}}
 	o.soFar.groups = append(o.soFar.groups, g)
 	notice := fmt.Sprintf("seed %d found %s: %s\n", t.Config.Seed, t.Violation.Kind, t.Violation.Summary())
 	if o.save != "" {
-		o.fail("--save", g.save(unusedName(o.save, t.Violation.Kind)))
+		o.fail("--save", g.saveIn(o.save))
 		if g.file != "" {
 			notice += "saved as " + g.file + "\n"
 		}
@@ -131,6 +132,24 @@ func (o *observer) record(t *live.Trace) {
 	if o.replays > 0 || o.search.KeepGoing {
 		o.console.printf("%s", notice)
 	}
+	return g
+}
+
+// recordInconclusive keeps the first inconclusive run, whose reason the report prints in full.
+func (o *observer) recordInconclusive(t *live.Trace) *group {
+	if o.search.KeepGoing {
+		runs := o.soFar.search.Inconclusive
+		o.console.printf("seed %d is inconclusive: %s\n", t.Config.Seed, runs[len(runs)-1].Reason)
+	}
+	if o.soFar.undecided != nil {
+		return nil
+	}
+	g := &group{Failure: search.Unminimized(t)}
+	o.soFar.undecided = g
+	if o.save != "" {
+		o.fail("--save", g.saveIn(o.save))
+	}
+	return g
 }
 
 // settle makes soFar the result if a limit or an interrupt ends the process abruptly.

@@ -2,6 +2,7 @@ package livecmd
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -24,7 +25,7 @@ type report struct {
 	faults    []string       // the kinds that a random search draws from
 	search    *search.Result // nil for minimize
 	groups    []*group
-	undecided *group // the simulated run that has made the search inconclusive, or nil
+	undecided *group // the first inconclusive run, or nil
 	store     string // the directory of the last run
 	err       error  // why the work stopped early
 }
@@ -51,6 +52,15 @@ func (g *group) save(file string) error {
 		g.file = file
 	}
 	return err
+}
+
+// saveIn saves the trace under a new name in a directory.
+func (g *group) saveIn(dir string) error {
+	kind := "inconclusive"
+	if g.Violation != nil {
+		kind = g.Violation.Kind
+	}
+	return g.save(unusedName(dir, kind))
 }
 
 // messages describes the messages of a reduced failure. Those of a whole run are too many to help.
@@ -81,6 +91,7 @@ func (r *report) document() nodejson.Live {
 	}
 	if r.search != nil {
 		doc.Search, doc.Reason = summarize(r.strategy, r.search), cmp.Or(doc.Reason, r.search.Gap)
+		doc.Search.Inconclusive = r.inconclusiveRuns()
 	}
 	if doc.Reason != "" {
 		doc.Verdict = "inconclusive"
@@ -102,6 +113,16 @@ func (r *report) document() nodejson.Live {
 		doc.Verdict, doc.Failures = "failed", append(doc.Failures, f)
 	}
 	return doc
+}
+
+func (r *report) inconclusiveRuns() (runs []nodejson.LiveInconclusive) {
+	for _, run := range r.search.Inconclusive {
+		runs = append(runs, nodejson.LiveInconclusive{Seed: fmt.Sprint(run.Seed), Reason: run.Reason})
+	}
+	if len(runs) > 0 && r.undecided != nil {
+		runs[0].File = r.undecided.file
+	}
+	return runs
 }
 
 // quantiles summarizes durations in milliseconds. It returns nil if there are none.

@@ -28,6 +28,9 @@ type shardResult struct {
 	Stats    live.Stats
 	RunGap   string
 	Failures []shardFailure
+
+	Inconclusive      []search.InconclusiveRun `json:",omitempty"`
+	InconclusiveTrace string                   `json:",omitempty"` // of the first of them
 }
 
 type shardFailure struct {
@@ -64,6 +67,14 @@ func (f *flags) finishShard(r *report) error {
 		return nil
 	}
 	s := shardResult{Runs: r.search.Runs, Stats: r.search.Stats, RunGap: r.search.RunGap}
+	s.Inconclusive = r.search.Inconclusive
+	if r.undecided != nil {
+		text, err := r.undecided.Encode()
+		if err != nil {
+			return err
+		}
+		s.InconclusiveTrace = string(text)
+	}
 	for _, g := range r.groups {
 		text, err := g.Encode()
 		if err != nil {
@@ -86,7 +97,14 @@ func Merge(t *cli.Tool, m *command.Merge) error {
 		if err != nil {
 			return err
 		}
-		next := &search.Result{Runs: s.Runs, Stats: s.Stats, RunGap: s.RunGap}
+		next := &search.Result{Runs: s.Runs, Stats: s.Stats, RunGap: s.RunGap, Inconclusive: s.Inconclusive}
+		if r.undecided == nil && s.InconclusiveTrace != "" {
+			trace, err := live.Decode([]byte(s.InconclusiveTrace))
+			if err != nil {
+				return fmt.Errorf("invalid trace of an inconclusive run: %w", err)
+			}
+			r.undecided = &group{Failure: search.Unminimized(trace)}
+		}
 		for _, f := range s.Failures {
 			trace, err := live.Decode([]byte(f.Trace))
 			if err != nil || trace.Violation == nil {
@@ -101,9 +119,9 @@ func Merge(t *cli.Tool, m *command.Merge) error {
 			continue
 		}
 		var unsaved error
-		for _, g := range r.groups {
-			if m.Save != "" {
-				unsaved = cmp.Or(unsaved, g.save(unusedName(m.Save, g.Violation.Kind)))
+		for _, g := range append([]*group{r.undecided}, r.groups...) {
+			if g != nil && m.Save != "" {
+				unsaved = cmp.Or(unsaved, g.saveIn(m.Save))
 			}
 		}
 		return cmp.Or((&output{json: m.JSON, draw: &m.Draw}).write(t, r), unsaved, r.outcome())

@@ -1,6 +1,7 @@
 package livecmd
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/base/shell"
 	"molly/internal/front/cli"
+	"molly/internal/front/render/nodejson"
 	"molly/internal/live"
 	"molly/internal/live/search"
 	"molly/internal/live/view"
@@ -57,13 +59,12 @@ func printReport(t *cli.Tool, r *report) {
 		printFailure(t, g)
 	}
 	switch {
-	case r.search == nil || r.err != nil:
+	case r.search == nil:
+	case r.undecided != nil:
+		printInconclusive(t, r, doc.Search)
+	case r.err != nil:
 	case doc.Reason != "":
 		t.Printf("Inconclusive: %s\n", doc.Reason)
-		if g := r.undecided; g != nil {
-			printList(t, view.Excerpt(g.Trace))
-			printReplayHint(t, g)
-		}
 	case len(r.groups) > 0:
 	case r.search.Exhausted:
 		t.Printf("No violation found, and the observed lineage suggests no further faults. " +
@@ -76,6 +77,52 @@ func printReport(t *cli.Tool, r *report) {
 	if doc.Search != nil {
 		printUntried(t, r, doc.Search.Untried)
 	}
+}
+
+// printInconclusive shows the first inconclusive run, unless a violation is the verdict, and lists
+// the seeds of all of them.
+func printInconclusive(t *cli.Tool, r *report, s *nodejson.LiveSearch) {
+	g := r.undecided
+	if len(r.groups) == 0 {
+		t.Printf("Inconclusive: %s\n", r.search.Gap)
+		printList(t, view.Excerpt(g.Trace))
+	} else {
+		t.Printf("\n")
+	}
+	if s.Runs > 1 {
+		t.Printf("Inconclusive runs: %d of %d\n", len(s.Inconclusive), s.Runs)
+		printList(t, seedsByReason(s.Inconclusive))
+	}
+	switch file := cmp.Or(g.file, g.stored); {
+	case file != "":
+		t.Printf("Replay seed %d with: %s replay %s\n", g.Config.Seed, t.Name, shell.Quote(file))
+	case g.Config.Exact() && r.strategy == "random":
+		t.Printf("To keep the trace of seed %d, add --seed %[1]d --runs 1 --save DIR.\n", g.Config.Seed)
+	default: // the seed alone does not repeat the run
+		t.Printf("To keep the trace of an inconclusive run, add --save DIR.\n")
+	}
+}
+
+// seedsByReason returns a line for each of the first reasons, and one for all others.
+func seedsByReason(runs []nodejson.LiveInconclusive) (lines []string) {
+	const listed = 5
+	var reasons []string
+	seeds := map[string][]string{}
+	for _, run := range runs {
+		reason := run.Reason
+		if seeds[reason] == nil && len(reasons) >= listed {
+			reason = "other reasons, which --json lists"
+		}
+		if seeds[reason] == nil {
+			reasons = append(reasons, reason)
+		}
+		seeds[reason] = append(seeds[reason], run.Seed)
+	}
+	for _, reason := range reasons {
+		distinct := slices.Compact(seeds[reason]) // the runs of ldfi share a seed
+		lines = append(lines, "seed "+strings.Join(distinct, ", ")+": "+reason)
+	}
+	return lines
 }
 
 // printUntried lists the kinds of faults that a pass does not cover, by reason.
@@ -121,14 +168,6 @@ func printLast(t *cli.Tool, heading string, lines []string) {
 	printList(t, lines[max(0, len(lines)-limit):])
 }
 
-func printReplayHint(t *cli.Tool, g *group) {
-	if g.file != "" {
-		t.Printf("Replay it with: %s replay %s\n", t.Name, shell.Quote(g.file))
-	} else if g.Violation == nil {
-		t.Printf("To keep its trace, add --seed %d --runs 1 --save DIR.\n", g.Config.Seed)
-	}
-}
-
 func printFailure(t *cli.Tool, g *group) {
 	t.Printf("%s: %s\n", g.Violation.Kind, g.Violation.Text)
 	printList(t, view.Excerpt(g.Trace))
@@ -169,5 +208,7 @@ func printFailure(t *cli.Tool, g *group) {
 	if g.stored != "" && g.Rates == nil {
 		t.Printf("Minimize it with: %s minimize %s\n", t.Name, shell.Quote(g.stored))
 	}
-	printReplayHint(t, g)
+	if g.file != "" {
+		t.Printf("Replay it with: %s replay %s\n", t.Name, shell.Quote(g.file))
+	}
 }

@@ -197,6 +197,8 @@ func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept b
 		r.Status, r.Summary = replay.Undecided, m.Gap
 	case t.Violation == nil && t.Gap == "":
 		r.Summary = "no violation, as recorded"
+	case t.Violation == nil:
+		r.Summary = "no violation, and the run is no longer inconclusive"
 	case len(t.Rates) > 0 && t.Rates[0].Reproduced == 0:
 		r.Status, r.Summary = replay.Undecided, "the trace was never replayable, so a pass shows nothing"
 	case t.Expected:

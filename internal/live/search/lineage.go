@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
@@ -32,7 +33,7 @@ func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result
 	var inputs []live.Input
 	for faults := []live.Input(nil); !r.Exhausted; {
 		if r.Runs == o.Runs {
-			r.Gap = fmt.Sprintf("hypotheses remain after --runs %d", o.Runs)
+			r.Gap = cmp.Or(r.Gap, fmt.Sprintf("hypotheses remain after --runs %d", o.Runs))
 			return r, nil
 		}
 		inputs = slices.Concat(faults, updates)
@@ -42,7 +43,8 @@ func (e *Engine) Lineage(ctx context.Context, c live.Config, o Options) (*Result
 			return r, err
 		}
 		if t.Truncated {
-			r.Gap = "the run has too many messages to record its lineage: lower --time-limit or --nodes"
+			r.Gap = cmp.Or(r.Gap, "the run has too many messages to record its lineage: "+
+				"lower --time-limit or --nodes")
 			return r, nil
 		}
 		h.observe(t)

@@ -33,7 +33,7 @@ type Failure struct {
 // Unminimized returns a failing trace as it was found.
 func Unminimized(t *live.Trace) *Failure {
 	f := &Failure{Trace: t, Original: len(t.Inputs), Minimality: NotMinimized}
-	if t.Violation != nil { // an undecided run has none
+	if t.Violation != nil { // an inconclusive run has none
 		f.Lost = t.Violation.Lost
 	}
 	return f

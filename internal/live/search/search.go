@@ -40,7 +40,7 @@ type Engine struct {
 type Options struct {
 	Plan      live.Plan
 	Runs      int
-	KeepGoing bool // after a failure
+	KeepGoing bool // after a failure or an inconclusive run
 	Crash     bool // Lineage may crash one node
 	// FaultsRequested reports that the user has chosen Plan.Faults, and AllFaults that the choice was "all".
 	FaultsRequested, AllFaults bool `json:",omitempty"`
@@ -57,10 +57,32 @@ type Result struct {
 	Stats    live.Stats
 	Failures []*live.Trace
 	Gap      string // why the absence of failures is not a pass
-	RunGap   string // Gap, if a single run caused it and ended a random search
+	RunGap   string // Gap, if a single run of a random search caused it
 	Notes    []string
+	// Inconclusive has the runs that neither failed nor passed. The first one sets Gap.
+	Inconclusive []InconclusiveRun
 	// Exhausted reports that Lineage ran out of hypotheses, which is not a proof.
 	Exhausted bool
+}
+
+// InconclusiveRun is a run that neither failed nor passed.
+type InconclusiveRun struct {
+	Seed   uint64
+	Reason string // the first line of the trace's Gap
+}
+
+// Add counts a run.
+func (r *Result) Add(t *live.Trace) {
+	r.Runs++
+	r.Stats.Add(t.Stats)
+	switch {
+	case t.Violation != nil:
+		r.Failures = append(r.Failures, t)
+	case t.Gap != "":
+		reason, _, _ := strings.Cut(t.Gap, "\n")
+		r.Inconclusive = append(r.Inconclusive, InconclusiveRun{t.Config.Seed, reason})
+		r.Gap = cmp.Or(r.Gap, fmt.Sprintf("%s\nFound with seed %d.", t.Gap, t.Config.Seed))
+	}
 }
 
 func (e *Engine) say(format string, args ...any) {
@@ -74,17 +96,25 @@ func (e *Engine) Random(ctx context.Context, c live.Config, o Options) (*Result,
 	r := &Result{}
 	err := e.random(ctx, c, o, r)
 	r.RunGap = r.Gap
+	r.finish(o)
+	return r, err
+}
+
+// finish qualifies the result of a random search after its last run.
+func (r *Result) finish(o Options) {
 	r.checkCoverage(o)
 	r.checkFaults(o)
-	return r, err
+	if len(r.Inconclusive) > 0 && r.Runs < o.Runs && !o.KeepGoing {
+		r.Notes = append(r.Notes, fmt.Sprintf("note: the campaign stopped after %d of %d runs; "+
+			"--keep-going continues after an inconclusive run", r.Runs, o.Runs))
+	}
 }
 
 // ResultOf returns the result of a search that consists of one run.
 func ResultOf(t *live.Trace) *Result {
-	r := &Result{Runs: 1, Stats: t.Stats, Gap: t.Gap}
-	if t.Violation == nil {
-		r.checkCoverage(Options{})
-	}
+	r := &Result{}
+	r.Add(t)
+	r.checkCoverage(Options{})
 	return r
 }
 
@@ -93,10 +123,14 @@ func ResultOf(t *live.Trace) *Result {
 func (r *Result) Merge(next *Result, o Options) (ended bool) {
 	r.Runs += next.Runs
 	r.Stats.Add(next.Stats)
-	r.Failures, r.Gap = append(r.Failures, next.Failures...), next.RunGap
-	if ended = r.Runs == o.Runs || r.decided(o); ended {
-		r.checkCoverage(o)
-		r.checkFaults(o)
+	r.Failures = append(r.Failures, next.Failures...)
+	r.Inconclusive = append(r.Inconclusive, next.Inconclusive...)
+	r.Gap = cmp.Or(r.Gap, next.RunGap)
+	// Such a shard had stale programs, or its release ended every search at an inconclusive run.
+	abandoned := next.RunGap != "" && len(next.Inconclusive) == 0
+	ended = r.Runs == o.Runs || r.decided(o) || abandoned
+	if ended {
+		r.finish(o)
 	}
 	return ended
 }
@@ -161,7 +195,9 @@ func (e *Engine) runner(ctx context.Context, inputs []live.Input) runner {
 	return func(c live.Config) (*live.Trace, error) { return live.Run(ctx, e.Open, c, inputs, nil) }
 }
 
-func (r *Result) decided(o Options) bool { return r.Gap != "" || (len(r.Failures) > 0 && !o.KeepGoing) }
+func (r *Result) decided(o Options) bool {
+	return !o.KeepGoing && (r.Gap != "" || len(r.Failures) > 0)
+}
 
 // try adds a run to the result.
 func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner, r *Result) (*live.Trace, error) {
@@ -186,15 +222,7 @@ func (e *Engine) try(ctx context.Context, c live.Config, inputs int, run runner,
 	if err != nil {
 		return nil, err
 	}
-	r.Runs++
-	r.Stats.Add(t.Stats)
-	if t.Violation != nil {
-		r.Failures = append(r.Failures, t)
-	} else if t.Gap != "" && c.Simulate {
-		r.Gap = fmt.Sprintf("%s\nFound with seed %d.", t.Gap, c.Seed)
-	} else {
-		r.Gap = t.Gap
-	}
+	r.Add(t)
 	return t, nil
 }
 

@@ -138,6 +138,8 @@ func Text(t *live.Trace) string {
 		for _, line := range Witnesses(t) {
 			fmt.Fprintf(&b, "  %s\n", line)
 		}
+	} else if t.Gap != "" {
+		fmt.Fprintf(&b, "Inconclusive: %s\n", t.Gap)
 	}
 	if t.Rates != nil {
 		fmt.Fprintf(&b, "Reproduced in %s.\n", Rates(t.Rates))

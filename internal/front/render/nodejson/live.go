@@ -38,6 +38,15 @@ type LiveSearch struct {
 	Restarts   map[string]int  `json:"restarts,omitempty"`   // by reason: the exits that a restart policy excused
 
 	Untried []string `json:"untried_faults,omitempty"` // for a pass: the kinds of faults that no run applied
+
+	Inconclusive []LiveInconclusive `json:"inconclusive_runs,omitempty"` // the runs that neither passed nor failed
+}
+
+// LiveInconclusive is a run that neither passed nor failed.
+type LiveInconclusive struct {
+	Seed   string `json:"seed"`           // the seed of the run
+	Reason string `json:"reason"`         // why the run is not a pass, in one line
+	File   string `json:"file,omitempty"` // for the first such run: the trace that --save wrote
 }
 
 // LiveQuantiles summarizes durations.
