@@ -12,7 +12,8 @@ import (
 )
 
 // Diagnose tells a stale read from a lost write. If an operation of lin-kv has missed a value, it
-// reads the key again at every node, for up to Settle. It returns "" if it cannot decide.
+// reads the key again at every node, for up to Settle. If that does not bring the value back, it
+// reads for as long again after a later write. It returns "" if it cannot decide.
 func (a Audit) Diagnose(anomaly *check.Anomaly) string {
 	if a.Workload.Name != linKV.Name {
 		return ""
@@ -22,32 +23,62 @@ func (a Audit) Diagnose(anomaly *check.Anomaly) string {
 		return ""
 	}
 	old, _ := registerValues(late)
+	stale := fmt.Sprintf("stale read: %s was not lost, because a later read returned it", missed)
 	current := a.readAgain(late.Key, old)
-	values := slices.Compact(slices.Sorted(maps.Values(current)))
-	ops := slices.DeleteFunc(slices.Clone(a.Operations()), func(op history.Operation) bool { return op.Key != late.Key })
-	reappeared := slices.ContainsFunc(ops, func(op history.Operation) bool {
-		observed, _ := registerValues(op)
-		return op.Outcome == history.OK && op.Call > late.Return && observed == missed
-	})
+	if !reappeared(missed, late, a.Operations()) {
+		stale += " after another update"
+	}
+	written := lagging(current, old) && a.writeAgain(late.Key, missed)
+	if written {
+		current = a.readAgain(late.Key, old)
+	}
+	values := distinct(current)
 	switch {
 	case a.Stopped() || len(values) == 0:
 		return ""
 	case len(values) > 1:
-		var parts []string
-		for _, node := range slices.Sorted(maps.Keys(current)) {
-			parts = append(parts, fmt.Sprint(node, " returns ", current[node]))
-		}
-		text := fmt.Sprintf("diverged: after %v without faults, %s", a.Settle, strings.Join(parts, ", "))
-		if isolated(late.Client, a.Operations()) {
-			text += "\n" + late.Client + " never served a value that the others had, so it may never have joined"
-		}
-		return text
+		return a.describeDivergence(current, late.Client)
 	case values[0] == old:
-		return fmt.Sprintf("lost write: after %v without faults, the key is still %s instead of %s", a.Settle, old, missed)
-	case reappeared:
-		return fmt.Sprintf("stale read: %s was not lost, because a later read returned it", missed)
+		absent := fmt.Sprintf("after %v without faults, the key is still %s instead of %s", a.Settle, old, missed)
+		if !written {
+			return "stale read or lost write: " + absent + ", and no later write succeeded"
+		}
+		return "lost write: " + absent + ", even after a write to another key"
+	case reappeared(missed, late, a.Operations()):
+		return stale
 	}
 	return ""
+}
+
+func distinct(byNode map[string]history.Value) []history.Value {
+	return slices.Compact(slices.Sorted(maps.Values(byNode)))
+}
+
+// lagging reports whether the nodes disagree, or still return the old value.
+func lagging(current map[string]history.Value, old history.Value) bool {
+	values := distinct(current)
+	return len(values) > 1 || slices.Contains(values, old)
+}
+
+// reappeared reports whether an operation after late has found a value in the same key.
+func reappeared(value history.Value, late history.Operation, ops []history.Operation) bool {
+	return slices.ContainsFunc(ops, func(op history.Operation) bool {
+		observed, _ := registerValues(op)
+		return op.Key == late.Key && op.Outcome == history.OK && op.Call > late.Return && observed == value
+	})
+}
+
+// describeDivergence lists the value at each node. stale is the node that has missed a value.
+func (a Audit) describeDivergence(current map[string]history.Value, stale string) string {
+	var parts []string
+	for _, node := range slices.Sorted(maps.Keys(current)) {
+		parts = append(parts, fmt.Sprint(node, " returns ", current[node]))
+	}
+	text := fmt.Sprintf("diverged: after %v without faults, %s", a.Settle, strings.Join(parts, ", "))
+	if isolated(stale, a.Operations()) {
+		text += "\n" + stale + " never served a value that the others had, so it may never have joined"
+	}
+	return text
 }
 
 // registerValues returns the value that an operation finds if it succeeds, and the one that it
@@ -104,10 +135,39 @@ func (a Audit) readAgain(key string, old history.Value) (current map[string]hist
 				current[requests[i].Node] = response.Output
 			}
 		}
-		values := slices.Compact(slices.Sorted(maps.Values(current)))
-		return last || (len(current) == len(requests) && len(values) == 1 && values[0] != old)
+		return last || (len(current) == len(requests) && !lagging(current, old))
 	})
 	return current
+}
+
+// writeAgain sends updates that cannot change a key, and reports whether one succeeded within Settle.
+// A server may hold a write that it applies only with the next one, as a new Raft leader does if it
+// commits no entry of its own term.
+func (a Audit) writeAgain(key string, missed history.Value) (written bool) {
+	other := encode(0)
+	if key == string(other) {
+		other = encode(1)
+	}
+	// A store with a log for each shard needs an update of the same key.
+	same := Op{history.CAS, readOf(key).Key, encode([]json.RawMessage{[]byte(missed), []byte(missed)})}
+	hasCAS := slices.ContainsFunc(a.Operations(), func(op history.Operation) bool { return op.F == history.CAS })
+	id, deadline := MaxID, a.giveUp()
+	a.retry(deadline, func() bool {
+		last := a.Now() >= deadline
+		for _, node := range a.Running() {
+			id--
+			write := Op{history.Write, other, encode(Value(id))}
+			if a.Invoke([]Request{{node, write}})[0].Outcome != history.OK {
+				continue
+			}
+			written = true
+			if hasCAS {
+				a.Invoke([]Request{{node, same}})
+			}
+		}
+		return written || last
+	})
+	return written
 }
 
 // isolated reports whether no value has been seen both at a node and at another.

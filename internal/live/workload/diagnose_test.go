@@ -15,6 +15,8 @@ type replicas struct {
 	history history.History
 	now     time.Duration
 	read    func(node string, now time.Duration) string // "" refuses
+	// update, if set, reports whether a write or cas succeeds.
+	update func(Op) bool
 }
 
 func (r *replicas) Running() []string               { return []string{"n0", "n1"} }
@@ -33,6 +35,8 @@ func (r *replicas) Invoke(requests []Request) (responses []Response) {
 			if result == "" {
 				outcome = history.Fail
 			}
+		} else if r.update != nil && !r.update(q.Op) {
+			outcome = history.Fail
 		}
 		r.history.Add(q.Node, history.Event{Type: history.Invoke, ID: id, F: q.Op.F, Key: q.Op.KeyName(), Value: q.Op.Value})
 		op, _ := r.history.Add(q.Node, history.Event{Type: outcome, ID: id, Value: json.RawMessage(result)})
@@ -61,8 +65,8 @@ func auditOf(answers string) Audit {
 func TestDiagnose(t *testing.T) {
 	for answers, want := range map[string]string{
 		"2 1 | 2 2":       "stale read: 2 was not lost, because a later read returned it",
-		"1 1 | 1 1":       "lost write: after 5s without faults, the key is still 1 instead of 2",
-		"1 - | 1 -":       "lost write: after 5s without faults, the key is still 1 instead of 2",
+		"1 1 | 1 1":       "lost write: after 5s without faults, the key is still 1 instead of 2, even after a write to another key",
+		"1 - | 1 -":       "lost write: after 5s without faults, the key is still 1 instead of 2, even after a write to another key",
 		"2 1 | 2 1":       "diverged: after 5s without faults, n0 returns 2, n1 returns 1",
 		"2 null | 2 null": "diverged: after 5s without faults, n0 returns 2, n1 returns null\nn1 never served a value that the others had, so it may never have joined",
 		"2 9 | 2 2":       "", // nobody has written 9
@@ -71,6 +75,40 @@ func TestDiagnose(t *testing.T) {
 		audit := auditOf(answers)
 		if got := audit.Diagnose(audit.Run().Anomaly); got != want {
 			t.Errorf("%s: got %q, want %q", answers, got, want)
+		}
+	}
+}
+
+// The nodes return the earlier value until an update makes them apply the last write.
+func TestDiagnoseWriteThatIsNotApplied(t *testing.T) {
+	const stale = "stale read: 2 was not lost, because a later read returned it"
+	const applied = stale + " after another update"
+	anyUpdate := func(Op) bool { return true }
+	for name, c := range map[string]struct {
+		before  string
+		applies func(Op) bool // nil refuses all updates
+		want    string
+	}{
+		"new leader": {"1 1", anyUpdate, applied},
+		"follower":   {"2 1", anyUpdate, stale},
+		"shard":      {"1 1", func(op Op) bool { return op.KeyName() == "0" }, applied},
+		"read-only": {"1 1", nil, "stale read or lost write: after 5s without faults, the key is still 1 " +
+			"instead of 2, and no later write succeeded"},
+	} {
+		audit := auditOf(c.before + " | " + c.before)
+		r := audit.Subject.(*replicas)
+		r.Invoke([]Request{{"n0", Op{history.CAS, encode(0), encode([]int{2, 2})}}})
+		r.update = func(op Op) bool {
+			if op.F == history.Write && op.KeyName() == "0" {
+				t.Errorf("%s: %v hides the outcome", name, op)
+			}
+			if c.applies != nil && c.applies(op) {
+				r.read = func(string, time.Duration) string { return "2" }
+			}
+			return c.applies != nil
+		}
+		if got := audit.Diagnose(audit.Run().Anomaly); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
 }
