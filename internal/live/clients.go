@@ -123,7 +123,9 @@ func (r *run) invoke(c *client, in *Input, then func(op history.Operation, answe
 			r.fail(in.Node, "sent an invalid reply to %s: %v\n  %.200s", op.F, err, reply)
 			return
 		}
-		if outcome != history.OK {
+		if outcome == history.OK {
+			r.checkSchema(in.Node, op.F, reply)
+		} else {
 			problem = r.noteError(in, reply)
 		}
 		complete(outcome, value, true)
@@ -207,12 +209,18 @@ func (r *run) setUp(node int, body map[string]any, then func()) {
 		case r.status[node] == down: // killed again
 		case reply == nil && r.OpenFlow():
 			r.failSlowStart(0, "did not complete an OpenFlow handshake within --init-timeout %v", r.InitTimeout)
+		case reply == nil && r.trace.Stats.Deviations[strayReply] != "" && !r.started:
+			r.failSlowStart(node, "did not answer %s within %v\n%s", kind, r.InitTimeout,
+				r.trace.Stats.Deviations[strayReply])
 		case reply == nil:
 			r.failSlowStart(node, "did not answer %s within %v: end each message with a newline and flush "+
 				"standard output, or raise --init-timeout", kind, r.InitTimeout)
 		case ParseHead(reply).Type != kind+"_ok":
 			r.fail(node, "answered %s with %.200s: expected type %q", kind, reply, kind+"_ok")
 		default:
+			if kind != "init" { // Maelstrom checks only its type
+				r.checkSchema(node, kind, reply)
+			}
 			then()
 		}
 	})

@@ -61,11 +61,8 @@ func (r *run) receive(node int, line []byte) {
 	if to, ok := r.index[m.Dest]; ok {
 		m.to, m.Dest = to, r.names[to]
 		r.send(m)
-	} else if c := r.clientNamed[m.Dest]; c != nil && m.InReplyTo != nil {
-		tap(r.Tap.Received, line)
-		r.resolve(c, *m.InReplyTo, m.Body)
-	} else if c != nil {
-		r.fail(node, "sent client %s a message without in_reply_to: %.200s", m.Dest, line)
+	} else if c := r.clientNamed[m.Dest]; c != nil {
+		r.receiveAtClient(c, m)
 	} else if slices.Contains(Services, m.Dest) {
 		r.send(m)
 	} else {

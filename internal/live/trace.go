@@ -162,6 +162,7 @@ type Stats struct {
 	Serving      int               `json:"-"`          // in one run: the nodes that have completed a final read
 	SingleNode   bool              `json:",omitempty"`
 	LacksCAS     bool              `json:",omitempty"` // the nodes answered that they do not support cas
+	Deviations   map[string]string `json:",omitempty"` // from Maelstrom's protocol: an example of each kind
 
 	Unchecked  bool            `json:",omitempty"` // the workload has no checker
 	Coverage   *node.Coverage  `json:",omitempty"` // of the assertions and conditions in a simulation
@@ -194,6 +195,9 @@ func (s *Stats) Add(run Stats) {
 			s.RestartSeeds[reason] = seed
 		}
 		s.Restarts[reason] += count
+	}
+	for kind, example := range run.Deviations {
+		s.addDeviation(kind, example)
 	}
 	s.SingleNode = s.SingleNode || run.SingleNode
 	s.LacksCAS = s.LacksCAS || run.LacksCAS

@@ -35,6 +35,19 @@ type state struct {
 	Read  json.RawMessage `json:"read"` // the result of the latest read
 }
 
+// A request awaits its reply.
+type request struct {
+	id   int
+	kind string
+	then func(json.RawMessage)
+}
+
+// answeredBy reports whether a message to the request's client is its reply. The type is enough,
+// because each request has its own client, and the programs of stored traces may rely on that.
+func (r request) answeredBy(h live.Head) bool {
+	return (h.InReplyTo != nil && *h.InReplyTo == r.id) || h.Type == r.kind+"_ok" || h.Type == "error"
+}
+
 // programNode is an instance of the program together with its clients.
 type programNode struct {
 	ctx      context.Context
@@ -49,9 +62,9 @@ type programNode struct {
 	now, wake    time.Duration
 	timed        bool
 	requests     int
-	received     int                              // lines
-	pending      map[string]func(json.RawMessage) // by client
-	lastError    json.RawMessage                  // the latest reply to an operation, if that was an error
+	received     int                // lines
+	pending      map[string]request // by client
+	lastError    json.RawMessage    // the latest reply to an operation, if that was an error
 	state        state
 	effect       node.Effect // of the current step
 }
@@ -76,7 +89,7 @@ func (n *programNode) Restart(bool) node.Effect { return n.Start(nil) }
 func (n *programNode) Start(json.RawMessage) node.Effect {
 	n.Close()
 	n.machine = n.program.Start(n.ctx, n.config, n.index, n.seed, &n.log)
-	n.pending, n.state, n.wake = map[string]func(json.RawMessage){}, state{}, wasm.Never
+	n.pending, n.state, n.wake = map[string]request{}, state{}, wasm.Never
 	names := n.config.Names()
 	requests := []map[string]any{{"type": "init", "node_id": names[n.index], "node_ids": names}}
 	if n.config.Workload == "broadcast" {
@@ -174,16 +187,17 @@ func (n *programNode) invoke(op workload.Op) {
 func (n *programNode) request(body map[string]any, then func(json.RawMessage)) {
 	client := fmt.Sprint("c", n.requests*n.config.Nodes+n.index)
 	n.requests++
-	body["msg_id"], n.pending[client] = n.requests, then
+	body["msg_id"] = n.requests
+	n.pending[client] = request{n.requests, body["type"].(string), then}
 	text, _ := json.Marshal(body) // its raw parts have been parsed
 	n.send(live.Envelope{Src: client, Dest: live.Name(n.index), Body: text})
 }
 
 func (n *programNode) send(m live.Envelope) {
 	if m.Dest != live.Name(n.index) {
-		if then := n.pending[m.Dest]; then != nil {
+		if r, ok := n.pending[m.Dest]; ok && r.answeredBy(live.ParseHead(m.Body)) {
 			delete(n.pending, m.Dest)
-			then(m.Body)
+			r.then(m.Body)
 		}
 		return
 	}

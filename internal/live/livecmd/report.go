@@ -143,7 +143,7 @@ func summarize(strategy string, r *search.Result) *nodejson.LiveSearch {
 	ops := float64(max(1, s.OK+s.Failed+s.Unknown))
 	return &nodejson.LiveSearch{
 		Strategy: strategy, Runs: r.Runs, Exhausted: r.Exhausted,
-		Notes: append(append([]string{}, r.Notes...), search.RestartNotes(s)...),
+		Notes: append([]string{}, slices.Concat(r.Notes, s.DeviationNotes(), search.RestartNotes(s))...),
 		OK:    s.OK, Failed: s.Failed, Unknown: s.Unknown, Availability: 1 - float64(s.Failed+s.Unknown)/ops,
 		Faults: s.Faults, Messages: s.Messages, Dropped: s.Dropped,
 		PerOp:  math.Round(100*float64(s.Messages)/ops) / 100,

@@ -142,7 +142,7 @@ func readOf(name string) Op {
 
 func transactions(name, write string) *Workload {
 	lists := write == "append"
-	steps := shape{"a list of [function, key, value]", func(text json.RawMessage) bool {
+	steps := shape{name: "a list of [function, key, value]", valid: func(text json.RawMessage) bool {
 		var steps []check.Micro
 		return json.Unmarshal(text, &steps) == nil && !slices.ContainsFunc(steps, func(m check.Micro) bool {
 			if m.F == "r" {

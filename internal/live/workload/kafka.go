@@ -52,10 +52,10 @@ var kafka = &Workload{
 	calls: map[string]call{
 		"send": {"msg", "offset", integer, integer},
 		"poll": {argument: "offsets", result: "msgs",
-			returns: shape{"an object of [offset, message] lists", is[check.Polled]}},
+			returns: shape{name: "an object of [offset, message] lists", valid: is[check.Polled], object: true}},
 		"commit_offsets": {argument: "offsets"},
 		"list_committed_offsets": {argument: "keys", result: "offsets",
-			returns: shape{"an object of integers", is[check.Offsets]}},
+			returns: shape{name: "an object of integers", valid: is[check.Offsets], object: true}},
 	},
 	bind: bindOffsets,
 }

@@ -67,6 +67,8 @@ type call struct {
 type shape struct {
 	name  string
 	valid func(json.RawMessage) bool
+	// object marks a shape whose empty value Maelstrom does not accept as null, unlike that of a list.
+	object bool
 }
 
 func (s shape) accepts(text json.RawMessage) bool { return s.valid == nil || s.valid(text) }
@@ -74,11 +76,11 @@ func (s shape) accepts(text json.RawMessage) bool { return s.valid == nil || s.v
 func is[T any](text json.RawMessage) bool { return json.Unmarshal(text, new(T)) == nil }
 
 var (
-	list    = shape{"a list", is[[]json.RawMessage]}
-	integer = shape{"an integer", func(v json.RawMessage) bool {
+	list    = shape{name: "a list", valid: is[[]json.RawMessage]}
+	integer = shape{name: "an integer", valid: func(v json.RawMessage) bool {
 		return is[int](v) && string(v) != "null"
 	}}
-	pair = shape{"[from, to]", func(v json.RawMessage) bool {
+	pair = shape{name: "[from, to]", valid: func(v json.RawMessage) bool {
 		return is[[]int](v) && len(check.Decode[[]int](history.Value(v))) == 2
 	}}
 )

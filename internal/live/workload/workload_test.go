@@ -35,6 +35,32 @@ func TestReply(t *testing.T) {
 	}
 }
 
+// Maelstrom's library, prismatic/schema, gives the same answers.
+func TestCheckSchema(t *testing.T) {
+	for _, c := range []struct{ workload, f, fields, want string }{
+		{"broadcast", "broadcast", `"msg_id":3`, ""},
+		{"broadcast", "broadcast", `"msg_id":null`, `field "msg_id" is null, not an integer`},
+		{"broadcast", "broadcast", `"message":1,"":2`, `its schema has no field "" or "message"`},
+		{"broadcast", "topology", `"topology":{}`, `its schema has no field "topology"`},
+		{"broadcast", "read", `"messages":null`, ""},
+		{"lin-kv", "write", `"value":1`, `its schema has no field "value"`},
+		{"kafka", "poll", `"msgs":{"1":null}`, ""},
+		{"kafka", "poll", `"msgs":null`, `field "msgs" is null, not an object`},
+		{"kafka", "list_committed_offsets", `"offsets":null`, `field "offsets" is null, not an object`},
+	} {
+		body, got := fmt.Sprintf(`{"type":"%s_ok","in_reply_to":1,%s}`, c.f, c.fields), ""
+		if err := Find(c.workload).CheckSchema(c.f, []byte(body)); err != nil {
+			got = err.Error()
+		}
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", body, got, c.want)
+		}
+	}
+	if err := Find("lin-kv").CheckSchema("read", []byte(`{"type":"error","code":20,"key":1}`)); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestTopology(t *testing.T) {
 	for name, want := range map[string]string{
 		"grid":  "map[a:[b d] b:[a c e] c:[b] d:[a e] e:[b d]]",
