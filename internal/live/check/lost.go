@@ -14,11 +14,14 @@ type losses struct {
 	first              *Anomaly
 }
 
-// add records the anomaly of one value.
+// add records the anomaly of one value, whose first witness has added it.
 func (l *losses) add(a *Anomaly) {
 	if l.first == nil {
-		l.first = a
 		l.byNode = map[string]int{}
+	}
+	// Any other value makes a better example than 0, which cannot be followed through messages.
+	if l.first == nil || l.first.Ops[0].Input == "0" {
+		l.first = a
 	}
 	l.lost++
 	for _, node := range a.Nodes {

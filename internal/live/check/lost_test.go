@@ -23,3 +23,14 @@ func TestLostValuesAreCounted(t *testing.T) {
 		t.Errorf("got %+v", a)
 	}
 }
+
+func TestZeroIsTheLastExample(t *testing.T) {
+	var adds ops
+	final := ops{{Client: "n0", F: history.Read, Output: value([]int{})}}
+	for v, want := range []string{"acknowledged 0,", "acknowledged 1,", "acknowledged 1,"} {
+		adds = append(adds, history.Operation{Client: "n0", F: "add", Input: value(v), Outcome: history.OK})
+		if a := check.Set(adds, final); a.Lost != len(adds) || !strings.Contains(a.Text, want) {
+			t.Errorf("got %+v, want %q", a, want)
+		}
+	}
+}

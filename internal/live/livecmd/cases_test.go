@@ -53,11 +53,11 @@ func TestMaelstromStore(t *testing.T) {
 	expect(t, test+"-w broadcast --nodes a --log-stderr --log-net-send --log-net-recv --bin SELF node broadcast correct",
 		0, "1 node: 1 run, 0 faults", "stable ", "a: 20", `send {"src":"c1","dest":"a"`, `recv {"id":0,`)
 	contains("node-logs/a.log", "Received")
-	contains("history.txt", "c0\ta\tok\tbroadcast 7000010", "final\ta\tok\tread")
+	contains("history.txt", "c0\ta\tok\tbroadcast 0", "final\ta\tok\tread")
 	contains("results.json", `"verdict":"passed"`, `"stable_latency"`)
 	contains("results.edn", ":stable-latencies {0 ", ":msgs-per-op 0", ":valid? true")
 	contains("latency.svg", "latency (ms)")
-	contains("messages.svg", "broadcast 7000010")
+	contains("messages.svg", "broadcast 0")
 	expect(t, "replay store/latest/run.live --replays 1", 0, "no violation, as recorded")
 
 	expect(t, test+"-w echo -n x --nodes y --test-count 3 --bin SELF node echo wrong", 1,

@@ -63,6 +63,31 @@ func TestDefects(t *testing.T) {
 	}
 }
 
+func TestCheckersWithZeros(t *testing.T) {
+	for _, name := range []string{"broadcast", "g-set", "lin-kv", "kafka", "txn-rw-register", "txn-list-append"} {
+		for _, defect := range []string{"", "drops-all"} {
+			bubble(t, name+"/"+defect, func(t *testing.T) {
+				e, c, o := setup(name, "log:"+defect)
+				c.Nodes, o.Runs, o.Plan.Zeros = 2, 1, true
+				if got := outcome(t, e, c, o); (got == "pass") != (defect == "") || got == "inconclusive" {
+					t.Error(got)
+				}
+			})
+		}
+	}
+}
+
+func TestLineageHasNoZeroDelta(t *testing.T) {
+	_, c, _ := setup("g-counter", "correct")
+	for c.Seed = range 20 {
+		for _, in := range lineageInputs(c, time.Second) {
+			if string(in.Op.Value) == "0" {
+				t.Errorf("seed %d: %v", c.Seed, in.Op)
+			}
+		}
+	}
+}
+
 func TestWeakIsolationStillNeedsDurability(t *testing.T) {
 	for _, name := range []string{"txn-rw-register", "txn-list-append"} {
 		bubble(t, name, func(t *testing.T) {

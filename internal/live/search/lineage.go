@@ -73,7 +73,8 @@ func lineageInputs(c live.Config, limit time.Duration) (inputs []live.Input) {
 	nodes := random.Perm(c.Nodes)
 	for len(inputs) < lineageUpdates {
 		id := len(inputs) + 1
-		if op := workload.Find(c.Workload).Generator(random, workload.Mix{}).Next(id); op.F != history.Read {
+		op := workload.Find(c.Workload).Generator(random, workload.Mix{}).Next(id)
+		if op.F != history.Read && string(op.Value) != "0" { // no read would miss a delta of 0
 			inputs = append(inputs, live.Input{
 				ID: id, At: limit / 50 * time.Duration(id), Op: &op,
 				Client: id % c.Clients, Node: nodes[id%c.Nodes],

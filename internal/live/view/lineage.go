@@ -21,7 +21,12 @@ func Lineage(t *live.Trace) (viz.Graph, error) {
 	origin := inputs[v.Inputs[0]]
 	id := origin.ID
 	if origin.Op != nil { // it may repeat the value of an earlier operation
-		id = append(workload.Taints(origin.Op.Value), id)[0]
+		taints := workload.Taints(origin.Op.Value)
+		if len(taints) == 0 {
+			return viz.Graph{}, fmt.Errorf("the lost value %s is too common to recognize in messages; "+
+				"molly live uses only distinctive values", origin.Op.Value)
+		}
+		id = taints[0]
 	}
 	value := workload.Value(id)
 	carries := func(e live.Event) bool { return slices.Contains(workload.Taints(e.Body), id) }

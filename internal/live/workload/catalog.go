@@ -50,7 +50,12 @@ func readsAnd(f string, value func(*Generator) json.RawMessage) func(*Generator)
 }
 
 // newValue is for broadcast, whose programs may rely on unique messages.
-func newValue(g *Generator) json.RawMessage { return encode(Value(g.id)) }
+func newValue(g *Generator) json.RawMessage {
+	if g.Zeros && len(g.earlier) == 0 {
+		return encode(0)
+	}
+	return encode(Value(g.id))
+}
 
 // anyValue sometimes repeats a value, which a set must absorb.
 func anyValue(g *Generator) json.RawMessage {
@@ -75,6 +80,7 @@ func set(name, add, argument, result string, value func(*Generator) json.RawMess
 	}
 }
 
+// counter has the deltas of Maelstrom: 0 to 4, or -5 to 4.
 func counter(name string, negative bool) *Workload {
 	return &Workload{
 		Name: name, Final: Op{F: history.Read}, Converges: true,
@@ -82,7 +88,7 @@ func counter(name string, negative bool) *Workload {
 			if negative && g.IntN(2) == 0 {
 				return encode(-1 - g.IntN(5))
 			}
-			return encode(1 + g.IntN(5))
+			return encode(g.IntN(5))
 		}),
 		updates: func(int) []Op { return []Op{{F: "add", Value: encode(1)}} },
 		Check:   func(h History) (*check.Anomaly, error) { return check.Counter(h.Ops, h.Final), nil },
@@ -94,21 +100,8 @@ func counter(name string, negative bool) *Workload {
 }
 
 var linKV = &Workload{
-	Name: "lin-kv",
-	generate: func(g *Generator) Op {
-		key, choice := encode(g.slidingKey(2)), g.IntN(5)
-		if choice < 2 && len(g.earlier) > 0 {
-			return Op{F: history.Read, Key: key}
-		}
-		if choice == 2 && !g.NoCAS {
-			for _, op := range slices.Backward(g.earlier) {
-				if op.F == history.Write && slices.Equal(op.Key, key) {
-					return Op{history.CAS, key, encode([]any{op.Value, Value(g.id)})}
-				}
-			}
-		}
-		return Op{history.Write, key, encode(Value(g.id))}
-	},
+	Name:     "lin-kv",
+	generate: registerOperation,
 	readAll: func(ops []history.Operation) (reads []finalRead) {
 		seen := map[string]bool{}
 		for _, op := range ops {
@@ -129,6 +122,27 @@ var linKV = &Workload{
 		history.Write: {argument: "value"},
 		history.CAS:   {takes: pair},
 	},
+}
+
+// registerOperation draws an operation of lin-kv. A cas expects the value of the latest write, so
+// that it often succeeds.
+func registerOperation(g *Generator) Op {
+	key, choice := g.slidingKey(2), g.IntN(5)
+	if choice < 2 && len(g.earlier) > 0 {
+		return Op{F: history.Read, Key: encode(key)}
+	}
+	value := Value(g.id)
+	if g.Zeros && g.IntN(5) == 0 {
+		value = 0
+	}
+	expected, updated := g.expected[key]
+	missing := g.Zeros && !updated && len(g.earlier) > 0
+	if !g.NoCAS && (missing || (updated && choice == 2)) {
+		g.expected[key] = expected
+		return Op{history.CAS, encode(key), encode([]int{expected, value})}
+	}
+	g.expected[key] = value
+	return Op{history.Write, encode(key), encode(value)}
 }
 
 // readOf returns the read of a key, given its name in a history.

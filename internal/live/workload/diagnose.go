@@ -23,6 +23,9 @@ func (a Audit) Diagnose(anomaly *check.Anomaly) string {
 		return ""
 	}
 	old, _ := registerValues(late)
+	if repeated(old, late.Key, a.Operations()) || repeated(missed, late.Key, a.Operations()) {
+		return "" // a read does not show which of the writes it has found
+	}
 	stale := fmt.Sprintf("stale read: %s was not lost, because a later read returned it", missed)
 	current := a.readAgain(late.Key, old)
 	if !reappeared(missed, late, a.Operations()) {
@@ -48,6 +51,18 @@ func (a Audit) Diagnose(anomaly *check.Anomaly) string {
 		return stale
 	}
 	return ""
+}
+
+// repeated reports whether several updates may have changed a key to a value.
+func repeated(value history.Value, key string, ops []history.Operation) bool {
+	updates := 0
+	for _, op := range ops {
+		observed, left := registerValues(op)
+		if op.Key == key && op.F != history.Read && op.Outcome != history.Fail && left == value && observed != value {
+			updates++
+		}
+	}
+	return updates > 1
 }
 
 func distinct(byNode map[string]history.Value) []history.Value {

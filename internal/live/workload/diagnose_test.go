@@ -113,6 +113,14 @@ func TestDiagnoseWriteThatIsNotApplied(t *testing.T) {
 	}
 }
 
+func TestRepeatedValueHasNoDiagnosis(t *testing.T) {
+	audit := auditOf("1 1 | 1 1")
+	audit.Invoke([]Request{{"n0", Op{history.Write, encode(0), encode(2)}}})
+	if got := audit.Diagnose(audit.Run().Anomaly); got != "" {
+		t.Error(got)
+	}
+}
+
 func TestServingNodes(t *testing.T) {
 	for _, c := range []struct {
 		answers string

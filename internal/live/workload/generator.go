@@ -8,7 +8,7 @@ import (
 	"molly/internal/live/option"
 )
 
-// Mix describes the keys and transactions of the kafka and txn workloads. A zero field selects the
+// Mix describes the keys, values and transactions of a workload. A zero field selects the
 // workload's default.
 type Mix struct {
 	KeyCount        int  `json:",omitempty"` // keys in use at a time
@@ -16,6 +16,9 @@ type Mix struct {
 	MaxTxnLength    int  `json:",omitempty"`
 	Skewed          bool `json:",omitempty"` // each key is twice as likely as the next
 	NoCAS           bool `json:",omitempty"` // lin-kv only reads and writes
+	// Zeros adds the inputs that Maelstrom has because it counts from 0 and draws a cas blindly: the
+	// key 0, the value 0, and a cas of a missing key. Unlike other values, 0 is not recognized in messages.
+	Zeros bool `json:",omitempty"`
 	// Operations are the templates of the custom workload.
 	Operations []string `json:",omitempty"`
 }
@@ -44,13 +47,16 @@ type Generator struct {
 	earlier  []Op
 	keys     []activeKey
 	lastKey  int
+	expected map[int]int // by key of lin-kv with an update: the latest written value, or 0
 }
 
 type activeKey struct{ name, writes int }
 
 // Generator returns a generator whose first operation is an update.
 func (w *Workload) Generator(r *rand.Rand, m Mix) *Generator {
-	return &Generator{Rand: r, Mix: m, workload: w}
+	g := &Generator{Rand: r, Mix: m, workload: w, expected: map[int]int{}}
+	g.lastKey = g.firstKey() - 1
+	return g
 }
 
 // Next returns the operation with an ID.
@@ -61,9 +67,16 @@ func (g *Generator) Next(id int) Op {
 	return op
 }
 
+func (g *Generator) firstKey() int {
+	if g.Zeros {
+		return 0
+	}
+	return 1
+}
+
 // slidingKey picks from a window that advances with the operations, which keeps the history of each
-// key short. Keys start at 1.
-func (g *Generator) slidingKey(window int) int { return 1 + g.id/50 + g.IntN(window) }
+// key short.
+func (g *Generator) slidingKey(window int) int { return g.firstKey() + g.id/50 + g.IntN(window) }
 
 // activeKeys returns the keys in use. count is the default of KeyCount.
 func (g *Generator) activeKeys(count int) []activeKey {
