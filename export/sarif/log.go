@@ -54,7 +54,8 @@ const (
 	ViolationStep = sariflog.ViolationStep
 )
 
-// New returns the log of one invocation, with results in the order of the findings.
+// New returns the log of one invocation, with results in the order of the findings. It lists at
+// most 1,000 steps of each.
 func New(t Tool, list []Finding, end Ending) Log { return sariflog.New(t, list, end) }
 
 // Write writes a log as indented JSON.

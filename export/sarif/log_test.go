@@ -173,3 +173,50 @@ func TestFingerprints(t *testing.T) {
 		}
 	}
 }
+
+// A single brace would begin a placeholder. Source text is not a message, and keeps its braces.
+func TestBraces(t *testing.T) {
+	at := datalog.Position{File: "a.ded", Line: 1, Column: 1}
+	f := sarif.Finding{
+		Diagnostic: dedalus.Diagnostic{
+			Code: "syntax", Message: "message {0}", Hint: "hint {0}", Pos: at, Line: "line {0}",
+			Notes: []dedalus.Note{{Text: "note {0}"}},
+			Fixes: []dedalus.Fix{{Title: "title {0}", Edits: []dedalus.Edit{{Pos: at, Text: "edit {0}"}}}},
+		},
+		Flow: "flow {0}", Steps: []sarif.Step{{Kind: sarif.FaultStep, Text: "step {0}"}},
+	}
+	got := written(t, schema(t), sarif.New(sarif.Tool{}, []sarif.Finding{f}, sarif.Ending{Text: "end {0}"}))
+	for _, want := range []string{
+		"message {{0}}", "hint {{0}}", "note {{0}}", "title {{0}}", "flow {{0}}", "step {{0}}", "end {{0}}",
+		"line {0}", "edit {0}",
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("no %q in\n%s", want, got)
+		}
+	}
+}
+
+// A long flow keeps its end and its latest faults, with their original numbers.
+func TestLongFlow(t *testing.T) {
+	for _, c := range []struct {
+		steps, faults int // the faults are the first steps
+		listed, first int
+		text          string
+	}{
+		{1000, 0, 1000, 1, "run"},
+		{1001, 0, 500, 502, "run\nOnly 500 of 1001 steps are listed."},
+		{20000, 3, 503, 1, "run\nOnly 503 of 20000 steps are listed."},
+		{20000, 15000, 1000, 14501, "run\nOnly 1000 of 20000 steps are listed."},
+	} {
+		f := sarif.Finding{Flow: "run"}
+		for i := range c.steps {
+			f.Steps = append(f.Steps, sarif.Step{Decides: i < c.faults})
+		}
+		flow := sarif.New(sarif.Tool{}, []sarif.Finding{f}, sarif.Ending{}).Runs[0].Results[0].CodeFlows[0]
+		list := flow.ThreadFlows[0].Locations
+		first, last := list[0].Order, list[len(list)-1].Order
+		if len(list) != c.listed || first != c.first || last != c.steps || flow.Message.Text != c.text {
+			t.Errorf("%+v: %d steps from %d to %d, %q", c, len(list), first, last, flow.Message.Text)
+		}
+	}
+}

@@ -70,7 +70,7 @@ type Notification struct {
 	Message Message `json:"message"`
 }
 
-// Message is human-readable text.
+// Message is human-readable text. As SARIF requires, a literal brace is doubled.
 type Message struct {
 	Text     string `json:"text"`
 	Markdown string `json:"markdown,omitempty"`

@@ -75,7 +75,7 @@ func New(t Tool, list []Finding, end Ending) Log {
 		if !end.Complete {
 			level = "error"
 		}
-		run.Invocations[0].Notifications = []Notification{{level, Message{Text: end.Text}}}
+		run.Invocations[0].Notifications = []Notification{{level, message(end.Text)}}
 	}
 	for _, f := range list {
 		r := b.result(f)
@@ -88,6 +88,12 @@ func New(t Tool, list []Finding, end Ending) Log {
 	return Log{schema, version, []Run{run}}
 }
 
+// braces escapes the characters that delimit a placeholder (SARIF 2.1.0, section 3.11.5).
+var braces = strings.NewReplacer("{", "{{", "}", "}}")
+
+// message returns the message that a viewer displays as text.
+func message(text string) Message { return Message{Text: braces.Replace(text)} }
+
 // builder converts findings to results.
 type builder struct {
 	Tool
@@ -97,14 +103,16 @@ type builder struct {
 }
 
 func (b *builder) result(f Finding) Result {
-	r := Result{RuleID: f.Code, Level: f.Severity.String(), Message: Message{Text: f.Message}, Fingerprints: b.fingerprint(f)}
+	r := Result{RuleID: f.Code, Level: f.Severity.String(), Fingerprints: b.fingerprint(f)}
 	if !f.Pos.IsValid() {
 		// An error in a flag can precede every file.
 		f.Pos = cmp.Or(f.source, b.Source, datalog.Position{File: ".", Line: 1, Column: 1})
 	}
+	text := f.Message
 	if f.Hint != "" {
-		r.Message.Text += "\nhint: " + f.Hint
+		text += "\nhint: " + f.Hint
 	}
+	r.Message = message(text)
 	if p := b.physical(f.Pos, f.Width, f.Line); p != nil {
 		r.Locations = []Location{{Physical: p}}
 	}
@@ -112,13 +120,14 @@ func (b *builder) result(f Finding) Result {
 		if !n.Pos.IsValid() {
 			n.Pos = f.Pos
 		}
-		r.Related = append(r.Related, Location{ID: i + 1, Physical: b.physical(n.Pos, 1, n.Line), Message: &Message{Text: n.Text}})
+		at := b.physical(n.Pos, 1, n.Line)
+		r.Related = append(r.Related, Location{ID: i + 1, Physical: at, Message: new(message(n.Text))})
 	}
 	for _, x := range f.Fixes {
 		r.Fixes = append(r.Fixes, b.fix(x))
 	}
 	if len(f.Steps) > 0 {
-		r.CodeFlows = []CodeFlow{{Message{Text: f.Flow}, []ThreadFlow{b.flow(f)}}}
+		r.CodeFlows = []CodeFlow{b.flow(f)}
 	}
 	return r
 }
@@ -170,7 +179,7 @@ func (b *builder) artifact(file string) Artifact {
 }
 
 func (b *builder) fix(x dedalus.Fix) Fix {
-	fix := Fix{Description: Message{Text: x.Title}}
+	fix := Fix{Description: message(x.Title)}
 	for _, e := range x.Edits {
 		a := b.artifact(e.Pos.File)
 		i := slices.IndexFunc(fix.Changes, func(c Change) bool { return c.Artifact == a })
@@ -183,23 +192,4 @@ func (b *builder) fix(x dedalus.Fix) Fix {
 		})
 	}
 	return fix
-}
-
-// flow converts the steps. A step without a source position gets that of the finding.
-func (b *builder) flow(f Finding) (flow ThreadFlow) {
-	for i, s := range f.Steps {
-		at, line := s.Pos, s.Line
-		if !at.IsValid() {
-			at, line = f.Pos, f.Line
-		}
-		importance := "important"
-		if s.Decides {
-			importance = "essential"
-		}
-		flow.Locations = append(flow.Locations, FlowLocation{
-			Location: Location{Physical: b.physical(at, 1, line), Message: &Message{Text: s.Text}},
-			Kinds:    []string{s.Kind}, Order: i + 1, Importance: importance,
-		})
-	}
-	return flow
 }

@@ -53,13 +53,13 @@ func newRule(t Tool, code string) Rule {
 	}
 	about := page + "#" + code
 	r := Rule{
-		ID: code, ShortDescription: Message{Text: summary}, FullDescription: Message{Text: summary},
-		Help:          Message{Text: "See docs/" + about + "."},
+		ID: code, ShortDescription: message(summary), FullDescription: message(summary),
+		Help:          message("See docs/" + about + "."),
 		Configuration: Default{dedalus.Warning.String()},
 	}
 	if t.Docs != "" {
 		r.HelpURI = t.Docs + about
-		r.Help.Markdown = "See [" + page + "](" + r.HelpURI + ")."
+		r.Help.Markdown = braces.Replace("See [" + page + "](" + r.HelpURI + ").")
 	}
 	return r
 }

@@ -8,9 +8,6 @@ import (
 	"molly/node/trace"
 )
 
-// maxSteps bounds the steps of a finding. A longer trace keeps its last steps.
-const maxSteps = 500
-
 // OfReplay returns the finding for a replay, with the steps that lead to its violation, if any.
 func OfReplay(d dedalus.Diagnostic, r *replay.Result) Finding {
 	if r.Violation == nil {
@@ -23,8 +20,7 @@ func OfReplay(d dedalus.Diagnostic, r *replay.Result) Finding {
 // file.
 func OfTrace(d dedalus.Diagnostic, t *trace.Trace, n int, v *node.Violation) Finding {
 	f := Finding{Diagnostic: d, Flow: "The execution: " + v.Text}
-	records := t.Records[:n+1]
-	for _, x := range records[max(0, len(records)-maxSteps):] {
+	for _, x := range t.Records[:n+1] {
 		f.Steps = append(f.Steps, ofRecord(d.Pos.File, x))
 	}
 	f.Steps = append(f.Steps, Step{Kind: ViolationStep, Time: n, Pos: d.Pos, Text: v.Text, Decides: true})
