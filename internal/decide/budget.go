@@ -16,12 +16,13 @@ const opening = 20 * meter.Quantum
 
 // The parts divide the effort. The lengths of the turns are in shares.go.
 const (
-	runsPart    = 4  // see [scheduler.isFresh]; also the work by which the turns exceed the effort
-	slowPart    = 10 // an exact search is slow after this; most models of BenchmarkModels need less
-	gracePart   = 32 // making a known counterexample minimal; the solver fails on consensus/vr's
-	briefPart   = 16 // a search that only adds to a proof; see [BriefRecovery] and [Prompt]
-	followPart  = 10 // following a stuck run much further, or testing its waits
-	partialPart = 8  // a clearer counterexample, a scope without never, or the coverage of a pass
+	runsPart     = 4  // see [scheduler.isFresh]; also the work by which the turns exceed the effort
+	slowPart     = 10 // an exact search is slow after this; most models of BenchmarkModels need less
+	gracePart    = 32 // making a known counterexample minimal; the solver fails on consensus/vr's
+	briefPart    = 16 // a search that only adds to a proof; see [BriefRecovery] and [Prompt]
+	followPart   = 10 // following a stuck run much further, or testing its waits
+	overtimePart = 10 // see [scheduler.overtime]
+	partialPart  = 8  // a clearer counterexample, a scope without never, or the coverage of a pass
 
 	warningsPart = 5
 	// One part is for the search with one more node, and another for the work that the searches do beyond

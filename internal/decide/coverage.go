@@ -37,6 +37,11 @@ type Coverage struct {
 	// Recovery is the largest scope in which progress is proved, or nil. It has at most caps, which end at EFF
 	// if its proof has a recovery time.
 	Recovery *Scope
+	// Closest is the unfinished proof that is most likely to succeed with more work, or nil. Its result has only
+	// options. Without constants, roles and caps, it is a proof of the spec as written.
+	Closest *Scope
+	// Outgrown means that a prover has given up on values that keep growing.
+	Outgrown bool
 }
 
 // CoverageOf returns the zero Coverage for a proof, a counterexample or a nil answer.
@@ -102,6 +107,7 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 		}
 	}
 	c.coverage.Recovery = c.known.recoveryScope
+	c.coverage.Closest, c.coverage.Outgrown = c.turns.closest(), c.turns.outgrown()
 	c.coverage.SafetyFurther = bounded && c.checksSafetyFurther()
 	if bounded && err == nil {
 		c.status.announce("checking the rules")

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/internal/base/meter"
+	"molly/verify/prove"
 )
 
 // DecideWithin lets a test end the effort at any point.
@@ -38,3 +39,27 @@ func AssessFirstDepth(ctx context.Context, p Problem, safetyWork meter.Work) (*A
 	c.Asked, c.graded = p, s.known.evidence
 	return &c.Answer, err
 }
+
+// ProofOptions returns those with which the proof of a whole spec is attempted.
+func ProofOptions(p Problem) prove.Options {
+	s := newSetup(p)
+	return s.proofOptions(s.Program, prove.Options{Settle: s.settled, Eventually: s.OpenEOT})
+}
+
+// OnlyScopes selects the proofs of scopes, and the random runs that show them which values to limit. They assume
+// that values grow if outgrown is set.
+func OnlyScopes(ctx context.Context, p Problem, outgrown bool, work meter.Work) *Scope {
+	s := newScheduler(p)
+	s.attempts[wholeProof].Outgrown = outgrown
+	s.race(ctx, work, plan{scopeProofs, randomRuns})
+	return s.known.scope
+}
+
+// OnlyProof selects the proof of the whole spec.
+func OnlyProof(o Options) Options {
+	o.plan = plan{wholeProof}
+	return o
+}
+
+// SafetyProvers lets a test supply the state of the whole proof.
+var SafetyProvers = safetyProvers

@@ -41,6 +41,8 @@ var (
 	notePlan = plan{wholeDeepening, wholeProof, randomRuns, guidedRuns, longRuns}
 	// samplingPlan can find a counterexample, but never a pass.
 	samplingPlan = plan{randomRuns, guidedRuns}
+
+	proofSearches = plan{wholeProof, safetyProof, scopeProofs, recoveryScopes}
 )
 
 func (p plan) has(s search) bool { return slices.Contains(p, s) }
@@ -59,7 +61,7 @@ func (o Options) searches() plan {
 		p = o.plan
 	}
 	if o.NoProof != "" {
-		p = p.without(wholeProof, safetyProof, scopeProofs, recoveryScopes)
+		p = p.without(proofSearches...)
 	}
 	return p
 }

@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
+	"molly/internal/portfolio"
 	"molly/internal/random"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
@@ -20,7 +21,9 @@ type prover struct {
 	recovery RecoverySearch
 	recovers func(RecoverySearch) // is called once the proof lacks only its recovery time
 
-	recoveryCut bool // see [RecoveryUnfinished]
+	cut         bool               // the end of the effort has stopped it
+	prospect    portfolio.Prospect // until then
+	recoveryCut bool               // see [RecoveryUnfinished]
 }
 
 // run attempts a proof for all bounds.
@@ -30,7 +33,8 @@ func (s *prover) run(ctx context.Context) {
 	o := prove.Options{Settle: p.settled, Eventually: p.OpenEOT, Progress: s.observe}
 	whole, _ := s.known.attemptProof(ctx, p.Program, o) // it records a fatal error
 	r := whole
-	s.recoveryCut = lacksRecovery(r) && errors.Is(context.Cause(ctx), meter.ErrExhausted)
+	s.cut, s.prospect = errors.Is(context.Cause(ctx), meter.ErrExhausted), portfolio.Of(ctx).Prospect
+	s.recoveryCut = lacksRecovery(r) && s.cut
 	if r.Verdict == prove.Proved && p.settled && p.everyEFF {
 		// The bound of a transient relation leaves no time to react, so it must survive any crash.
 		if strict, _ := s.known.attemptProof(ctx, p.safety(), prove.Options{}); strict.Verdict != prove.Proved {

@@ -2,9 +2,11 @@ package decide
 
 import (
 	"context"
+	"slices"
 
 	"molly/datalog"
 	"molly/internal/base/worktrace"
+	"molly/internal/portfolio"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/obstacle"
 	"molly/verify/prove"
@@ -46,13 +48,45 @@ func (s *setup) mixed() bool {
 	return nevers > 0 && nevers < len(s.Program.Invariants())
 }
 
-// proveSafety attempts a proof of only the never invariants.
-func proveSafety(ctx context.Context, problem *setup, known *findings) {
+// affectsSafety reports whether a never rule depends on one of some relations.
+func affectsSafety(p *datalog.Program, relations []string) bool {
+	read := make([]bool, len(p.Relations))
+	read[p.Never] = true
+	for changed := true; changed; {
+		changed = false
+		for _, r := range p.Rules {
+			for _, l := range r.Body {
+				if read[r.Head.Relation] && l.Kind != datalog.Comparison && !read[l.Atom.Relation] {
+					read[l.Atom.Relation], changed = true, true
+				}
+			}
+		}
+	}
+	return slices.ContainsFunc(relations, func(name string) bool {
+		id, declared := p.Lookup(name)
+		return declared && read[id]
+	})
+}
+
+// safetyProvers selects the provers for the never invariants, after an attempt on the whole spec. Its lemmas and
+// steps decide safety first. They would only fail again, unless the values that have stopped them matter just
+// for progress.
+func safetyProvers(p *datalog.Program, whole *portfolio.Attempt) portfolio.Selection {
+	onlyProgressGrows := whole.Growing != nil && !affectsSafety(p, whole.Growing)
+	if whole.LemmasGaveUp && !onlyProgressGrows {
+		return portfolio.OnlyCircuit
+	}
+	return portfolio.All
+}
+
+// proveSafety attempts a proof of only the never invariants, given the state of the attempt on the whole spec.
+func proveSafety(ctx context.Context, problem *setup, known *findings, earlier *portfolio.Attempt) {
 	// If values grow in the abstract system too, safety alone would fail like the whole spec.
 	if whole := known.attempt; whole != nil && whole.SuggestedCap != "" && obstacle.SetOf(whole.Obstacle).Lemmas != nil {
 		worktrace.Report(ctx, worktrace.GaveUp)
 		return
 	}
+	portfolio.Of(ctx).Provers = safetyProvers(problem.Program, earlier)
 	r, _ := known.attemptProof(ctx, problem.selecting(NeverNames(problem.Program)), prove.Options{PreferLemmas: true})
 	if r.Verdict == prove.Proved {
 		r.Safety = r.Properties

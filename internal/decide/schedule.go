@@ -9,6 +9,7 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
+	"molly/internal/portfolio"
 	"molly/verify"
 )
 
@@ -25,14 +26,15 @@ type scheduler struct {
 	prover    *prover
 	guide     *guide
 
-	plan    plan
-	running []engine // those of the plan that apply
-	work    map[search]*meter.Work
-	active  map[search]bool   // those that have not ended
-	awaited map[search]search // the proof for whose end a search for scopes waits, if any
-	timed   bool              // the context has a deadline
-	start   time.Time
-	early   *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
+	plan     plan
+	running  []engine // those of the plan that apply
+	work     map[search]*meter.Work
+	active   map[search]bool               // those that have not ended
+	attempts map[search]*portfolio.Attempt // the current one of each search for proofs
+	awaited  map[search]growthNews         // what a search for scopes knew when it last found no value to limit
+	timed    bool                          // the context has a deadline
+	start    time.Time
+	early    *verify.Verdict // a counterexample that was shrunk before the timeout, or nil
 }
 
 // An engine is a search with the rules for its turns.
@@ -52,13 +54,17 @@ func newScheduler(p Problem) *scheduler {
 	s.deepening = newDeepening(problem, known, s.status)
 	s.prover = &prover{problem: problem, known: known, recovers: s.limitToRecovery}
 	s.guide = &guide{problem: problem, known: known}
+	s.attempts = map[search]*portfolio.Attempt{}
+	for _, name := range proofSearches {
+		s.attempts[name] = &portfolio.Attempt{InTrial: true}
+	}
 	return s
 }
 
 // race lets the searches of a plan take turns.
 func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) {
 	s.plan, s.work, s.active = searches, map[search]*meter.Work{}, map[search]bool{}
-	s.awaited = map[search]search{}
+	s.awaited = map[search]growthNews{}
 	s.budget.effort, s.guide.effort = effort, effort
 	s.budget.turns = meter.NewBudget(s.budget.turnsWork())
 	s.start = time.Now()
@@ -83,7 +89,7 @@ func (s *scheduler) race(ctx context.Context, effort meter.Work, searches plan) 
 func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
 	ctx = meter.Counting(meter.Counting(ctx, e.account), s.work[e.name])
 	if e.name != boundedSearch {
-		limited, cancel := s.budget.turns.Limit(ctx)
+		limited, cancel := s.budget.turns.LimitWithOverdraft(ctx, func() meter.Work { return s.overtime(e.name) })
 		defer cancel()
 		ctx = limited
 	}
@@ -99,6 +105,19 @@ func (s *scheduler) run(ctx context.Context, e engine) (decisive bool) {
 	// The counterexample of a run stands once no exact search can offer a minimal one.
 	unrivaled := s.problem.open() && s.known.simulated != nil && !s.exactSearchesRun()
 	return s.known.decided() || unrivaled
+}
+
+// overtime returns the work for which a search may continue after the turns. A proof that has only its check left
+// may finish, and the first scope has its trial even if the whole proof has kept it waiting.
+func (s *scheduler) overtime(name search) meter.Work {
+	allowed := s.budget.effort / overtimePart
+	untried := name == scopeProofs && s.known.scope == nil && *s.work[name] < allowed
+	finishes := proofSearches.has(name) && s.promises(name, portfolio.Finishing)
+	answered := s.known.recovers || s.known.simulated != nil // the turns have then been cut short on purpose
+	if !answered && (untried || finishes) {
+		return allowed
+	}
+	return 0
 }
 
 // exactSearchesRun reports whether a search that can support a pass under open bounds is active.
@@ -141,26 +160,46 @@ func (s *scheduler) deepenSafety(ctx context.Context) {
 	deepenSafety(ctx, s.problem, s.known, s.forecast(s.substituteShare))
 }
 
-func (s *scheduler) proveSafety(ctx context.Context) {
-	s.status.announce("proving safety")
-	proveSafety(ctx, s.problem, s.known)
+func (s *scheduler) proveWhole(ctx context.Context) {
+	s.prover.run(portfolio.With(ctx, s.attempts[wholeProof]))
 }
 
-// proveScopes returns a search for scopes. If it finds no value to limit, it tries again after each proof that is
-// still active, because that may fail on a value that a cap can limit.
+func (s *scheduler) proveSafety(ctx context.Context) {
+	s.status.announce("proving safety")
+	proveSafety(portfolio.With(ctx, s.attempts[safetyProof]), s.problem, s.known, s.attempts[wholeProof])
+}
+
+// proveScopes returns a search for scopes. If it finds no value to limit, it tries again whenever the proofs of the
+// spec as written have learned more about growing values.
 func (s *scheduler) proveScopes(name search, share func() meter.Work) func(context.Context) {
 	return func(ctx context.Context) {
 		prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(share)}
 		prover.brief, prover.progress = s.budget.effort/partialPart, name == recoveryScopes
-		limited := prover.run(ctx)
-		for _, proof := range []search{wholeProof, safetyProof} {
-			if !limited && s.active[proof] {
-				s.awaited[name] = proof
-				meter.Yield(ctx)
-				limited = ctx.Err() != nil || prover.run(ctx)
+		prover.outgrown = s.outgrown
+		ctx = portfolio.With(ctx, s.attempts[name])
+		for ctx.Err() == nil {
+			news := s.growthNews()
+			if limited := prover.run(ctx); limited || news.final() {
+				return
 			}
+			s.awaited[name] = news
+			meter.Yield(ctx)
 		}
 	}
+}
+
+// growthNews has the events after which there can be a new value to limit.
+type growthNews struct{ outgrown, wholeRuns, safetyRuns bool }
+
+func (n growthNews) final() bool { return !n.wholeRuns && !n.safetyRuns }
+
+func (s *scheduler) growthNews() growthNews {
+	return growthNews{s.outgrown(), s.active[wholeProof], s.active[safetyProof]}
+}
+
+func (s *scheduler) awaitsLimits(name search) bool {
+	news, awaits := s.awaited[name]
+	return awaits && news == s.growthNews()
 }
 
 func (s *scheduler) searchDeep(ctx context.Context) {

@@ -3,15 +3,10 @@ package decide
 import (
 	"cmp"
 	"context"
-	"errors"
-	"slices"
-	"strings"
 
-	"molly/datalog"
 	"molly/dedalus"
 	"molly/internal/base/meter"
-	"molly/internal/base/worktrace"
-	"molly/internal/spec/implies"
+	"molly/internal/portfolio"
 	"molly/internal/spec/obstacle"
 	"molly/internal/spec/roles"
 	"molly/verify"
@@ -24,10 +19,12 @@ type scopeProver struct {
 	known    *findings
 	status   *status
 	forecast func() forecast
-	brief    meter.Work // for the attempts that succeed soon if at all
+	outgrown func() bool // see [scheduler.outgrown]
+	brief    meter.Work  // for the attempts that succeed soon if at all
 
 	progress bool // it proves only the progress properties of a spec that has never invariants too
 	limits   limits
+	grows    bool // the limits were chosen for values that are known to grow
 }
 
 // scopeGrowth is the least factor by which one more value multiplies the work of a proof.
@@ -52,13 +49,20 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 		ctx = brief
 	}
 	for goesOn := true; goesOn && ctx.Err() == nil; {
-		if s.known.scope == nil && onlyNever {
+		if s.known.scope == nil && onlyNever && (s.limits != nil || !s.grows) {
 			s.tryFewerClients(ctx)
 		}
-		goesOn = s.limits != nil && s.proveAndRaise(ctx)
+		goesOn = s.limits != nil && !s.outdated() && s.proveAndRaise(ctx)
+		if s.outdated() {
+			s.chooseLimits(failed, onlyNever)
+			goesOn = true
+		}
 	}
 	return s.limits != nil
 }
+
+// outdated reports whether growing values have been found since the limits were chosen.
+func (s *scopeProver) outdated() bool { return s.outgrown() && !s.grows && s.known.scope == nil }
 
 // chooseLimits sets the first limits, given the attempt without any if that has failed.
 //
@@ -66,17 +70,17 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 // caps, whose proofs show that no livelock hides beyond them.
 func (s *scopeProver) chooseLimits(failed *prove.Result, onlyNever bool) {
 	lowers, byLemmas := onlyNever && s.problem.Source != nil, !onlyNever && s.problem.lemmasSuitCaps()
-	grows := failed != nil && failed.SuggestedCap != ""
+	s.grows = s.outgrown() || (failed != nil && failed.SuggestedCap != "")
 	s.limits = nil
 	for _, seen := range s.known.samples.sequencesOf(s.problem.Program) {
 		l := newLimit(seen.Sequence, seen.values)
 		replacesConstant := l.Constant != "" && (lowers || (byLemmas && l.binds()))
-		if grows || replacesConstant {
+		if s.grows || replacesConstant {
 			s.limits = append(s.limits, l)
 		}
 	}
 	if !lowers {
-		s.limits.dropConstants()
+		s.limits, _ = s.limits.withoutConstants()
 	}
 	if !s.limits.bind() || (failed != nil && failed.Cap == prove.InFlight) {
 		s.limits = nil
@@ -115,16 +119,25 @@ func (s *scopeProver) proveAndRaise(ctx context.Context) (goesOn bool) {
 		return false
 	case fails:
 		// A lower constant can break the protocol. A cap only removes runs.
-		return s.limits.dropConstants()
+		s.limits, goesOn = s.limits.withoutConstants()
+		return goesOn
 	case r.SuggestedCap != "":
 		s.limits, goesOn = s.limits.withCap(r)
 		return goesOn
 	case scope.passes():
 		s.known.proveScope(scope, s.progress)
-		return scopeGrowth*work <= s.forecast().most && s.limits.raise()
+		if !s.limits.raise() {
+			return false
+		}
+		if next := s.prepare(ctx); next.program != nil {
+			s.known.noteUnfinished(next.scope, s.progress)
+		}
+		return scopeGrowth*work <= s.forecast().most
+	case s.outdated():
+		return false
 	}
 	lemmasGaveUp := obstacle.SetOf(r.Obstacle).Lemmas != nil && r.Options.Eventually
-	tooSmall := r.Verdict == prove.Proved || (r.Recovery == 0 && !lemmasGaveUp)
+	tooSmall := r.Verdict == prove.Proved || portfolio.Of(ctx).Unexercised || (r.Recovery == 0 && !lemmasGaveUp)
 	return tooSmall && s.limits.raise()
 }
 
@@ -140,76 +153,4 @@ func (f *findings) proveScope(scope *Scope, ofProgress bool) {
 // passes reports whether the proof has succeeded, and exercises every property.
 func (s *Scope) passes() bool {
 	return s.Proof.Verdict == prove.Proved && s.Proof.Grounds().Grade() == verify.GradePass
-}
-
-// prove attempts a proof under the current limits, and with some smaller roles.
-func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope *Scope, err error) {
-	constants, caps := s.limits.settings()
-	scope = &Scope{Proof: &prove.Result{}, Properties: NeverNames(s.problem.Program), Roles: smaller}
-	for _, k := range constants {
-		scope.Constants = append(scope.Constants, k.Name+"="+k.Value.String())
-	}
-	p := s.lowered(ctx, constants, smaller)
-	if p == nil {
-		return scope, errors.New("the constants or roles are invalid")
-	}
-	o, goal := prove.Options{Caps: caps, PreferLemmas: true}, "safety"
-	if s.progress || scope.Properties == nil {
-		goal, scope.Properties = "the invariants", invariantNames(p, func(implies.Kind) bool { return true })
-		o.Settle, o.Eventually = s.problem.settled, s.problem.lemmasSuitCaps()
-		o.PreferLemmas = o.Eventually
-	} else if caps == nil && smaller == nil && !s.problem.mixed() {
-		scope.guards = guardsOf(p, scope.Constants)
-	}
-	for _, q := range p.Claims() {
-		scope.Properties = append(scope.Properties, q.Name)
-	}
-	if s.progress {
-		goal, scope.Properties = "progress", progressNames(p)
-	}
-	if s.problem.mixed() {
-		if p, err = p.Select(scope.Properties...); err != nil {
-			return scope, err
-		}
-	}
-	name := scopeName(scope, caps)
-	s.status.announce("proving " + goal + " with " + name)
-	ctx, end := worktrace.Begin(ctx, name)
-	defer end()
-	scope.Proof, err = s.known.attemptProof(ctx, p, o)
-	if scope.passes() && scope.Proof.Recovery > 0 {
-		worktrace.Report(ctx, worktrace.Proved)
-	} else if scope.passes() {
-		worktrace.Report(ctx, worktrace.ProvedSafety)
-	}
-	return scope, err
-}
-
-// lowered returns the program with other constants and roles, or nil if they are invalid.
-func (s *scopeProver) lowered(ctx context.Context, constants []dedalus.Constant, smaller []dedalus.Role) *datalog.Program {
-	if constants == nil && smaller == nil {
-		return s.problem.Program
-	}
-	source := s.problem.Source
-	if constants != nil {
-		source, _ = source.WithConstants(ctx, constants...)
-	}
-	if source != nil && smaller != nil {
-		source, _ = source.WithRoles(ctx, smaller...)
-	}
-	if source == nil {
-		return nil
-	}
-	return source.Datalog()
-}
-
-func scopeName(scope *Scope, caps prove.Caps) string {
-	settings := slices.Clone(scope.Constants)
-	if len(caps) > 0 {
-		settings = append(settings, caps.String())
-	}
-	for _, role := range scope.Roles {
-		settings = append(settings, role.String())
-	}
-	return strings.Join(settings, ",")
 }

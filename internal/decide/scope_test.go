@@ -139,7 +139,7 @@ func TestFalseScopesAreRejected(t *testing.T) {
 
 // auction has clients whose bids grow up to a constant, so it is finite, but too large for a quick proof.
 const auction = `
-	const MaxBid = 12;
+	const MaxBid = 15;
 	role house = "h";
 	role bidder = "a", "b", "c";
 	persistent bid(B, K) key(B) default 0 at bidder, offers;

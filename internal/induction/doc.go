@@ -87,6 +87,9 @@
 //
 // # Rejected alternatives
 //
+// Starting from the lemmas of the next smaller scope saved an eighth of the work for seven scopes of five specs.
+// It halved that for two scopes whose new value adds little, and changed the other five by at most an eighth.
+//
 // These were measured on consensus/raft:
 //
 //   - A special solver for the search, with sets as bit vectors and without activation literals,

@@ -15,6 +15,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/internal/random"
 	"molly/verify"
 )
@@ -100,8 +101,8 @@ func tightCaps(run *eval.Run, last int) Caps {
 
 var cappedSearches = []struct {
 	name   string
-	engine engines
-}{{"circuit", onlyCircuit}, {"interleaving", onlyInterleaving}, {"lemmas", onlyLemmas}}
+	engine portfolio.Selection
+}{{"circuit", portfolio.OnlyCircuit}, {"interleaving", portfolio.OnlySteps}, {"lemmas", portfolio.OnlyLemmas}}
 
 // cappedTally counts the programs for which a search has found the forbidden state, or has proved it
 // unreachable.

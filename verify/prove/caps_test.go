@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"molly/internal/base/meter"
+	"molly/internal/portfolio"
 )
 
 const (
@@ -88,7 +89,7 @@ func TestSuggestedCapNamesTheCounter(t *testing.T) {
 func TestLowCapIsNoProof(t *testing.T) {
 	const progress = `pre(N) :- member(N, N); post(N) :- term(N, _);`
 	for _, property := range []string{"", progress} {
-		for _, only := range []engines{onlyCircuit, onlyInterleaving} {
+		for _, only := range []portfolio.Selection{portfolio.OnlyCircuit, portfolio.OnlySteps} {
 			p, o := problem(t, mayTick+bootsAtTen+property, "nodes=a async=reliable pauses=any cap=term=3")
 			o.engines = only
 			o.NoSearch = true

@@ -8,6 +8,7 @@ import (
 	"molly/internal/dev/pairs"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 )
 
 // polledCounter counts one message, while the copies of another grow without bound.
@@ -142,7 +143,7 @@ func TestCountedCopiesProveProgress(t *testing.T) {
 		p := parse(t, "// molly: nodes=a,b async=reliable "+c.settings+"\n"+c.source)
 		o := optionsOfDirective(t, p)
 		o.Eventually, o.Settle = true, true
-		r, err := decideWith(t, p, o, onlyLemmas)
+		r, err := decideWith(t, p, o, portfolio.OnlyLemmas)
 		must(t, err)
 		if proved := r != nil && r.Verdict == Proved; proved != c.proved {
 			t.Errorf("%s under %s: proved is %v, want %v", c.source, c.settings, proved, c.proved)
@@ -162,7 +163,7 @@ func TestLawCountedCopiesUnderEveryPairOfSettings(t *testing.T) {
 			forged.Options = o
 			results := []*Result{&forged}
 			if spec.Reliable {
-				own, err := decideWith(t, p, o, onlyLemmas)
+				own, err := decideWith(t, p, o, portfolio.OnlyLemmas)
 				must(t, err)
 				results = append(results, own)
 			}

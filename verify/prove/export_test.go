@@ -1,7 +1,9 @@
 package prove
 
+import "molly/internal/portfolio"
+
 // OnlyCircuit returns the options without the search of interleaved steps.
 func (o Options) OnlyCircuit() Options {
-	o.engines = onlyCircuit
+	o.engines = portfolio.OnlyCircuit
 	return o
 }

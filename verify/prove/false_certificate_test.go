@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"molly/dedalus"
+	"molly/internal/portfolio"
 	"molly/verify/certify"
 )
 
@@ -182,12 +183,12 @@ func TestFailureFreeOutcomesCannotCertifyATransientRelation(t *testing.T) {
 
 func TestFalsePropertiesAreNotProved(t *testing.T) {
 	for _, q := range falseProperties {
-		for _, only := range []engines{allEngines, onlyInterleaving} {
+		for _, only := range []portfolio.Selection{portfolio.All, portfolio.OnlySteps} {
 			p, o := q.problem(t, true, true, "async=reliable")
 			o.engines = only
 			o.NoSearch = true
 			want := Counterexample
-			if only == onlyInterleaving && q.outsideSteps() {
+			if only == portfolio.OnlySteps && q.outsideSteps() {
 				want = Unknown
 			}
 			if r, err := Prove(t.Context(), p.Datalog(), o); err != nil || r.Verdict != want {

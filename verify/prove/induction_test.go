@@ -13,6 +13,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/verify"
 )
 
@@ -34,7 +35,7 @@ const election = `// molly: crashes=1 restarts=1
 func byLemmas(t *testing.T, p *dedalus.Program, caps Caps) *Result {
 	t.Helper()
 	o := optionsOfDirective(t, p)
-	o.engines, o.Caps = onlyLemmas, caps
+	o.engines, o.Caps = portfolio.OnlyLemmas, caps
 	r, err := Prove(t.Context(), p.Datalog(), o)
 	must(t, err)
 	return r
@@ -223,7 +224,7 @@ func TestLemmasReportAnAbort(t *testing.T) {
 		call(N, I, "read", 0) :- go(N, I);  done(N, 2, 0)@next :- go(N, 2);
 		linearizable call, done as register from 0 up to 1 open;`)
 	o := optionsOfDirective(t, p)
-	o.engines = onlyLemmas
+	o.engines = portfolio.OnlyLemmas
 	if r, err := Prove(t.Context(), p.Datalog(), o); r.Verdict != Unknown || !errors.As(err, new(*verify.ProgramError)) {
 		t.Errorf("got %s (%s), %v", r.Verdict, r.NoLemmas, err)
 	}
@@ -232,7 +233,7 @@ func TestLemmasReportAnAbort(t *testing.T) {
 func TestLemmasObserveTheirBudget(t *testing.T) {
 	p := parse(t, strings.Replace(election, "MaxTerm = 2", "MaxTerm = 12", 1))
 	o := optionsOfDirective(t, p)
-	o.engines = onlyLemmas
+	o.engines = portfolio.OnlyLemmas
 	var work meter.Work
 	ctx, cancel := meter.WithLimit(meter.Counting(t.Context(), &work), meter.Second/10)
 	defer cancel()
@@ -255,7 +256,7 @@ func TestLemmasAgree(t *testing.T) {
 		if seed%3 == 0 { // the more precise abstractions need a synchronous network
 			o.Spec = failure.Spec{EOT: 1, Crashes: o.Spec.Crashes, Restarts: o.Spec.Restarts, Delay: seed % 2}
 		}
-		r, err := decideWith(t, p, o, onlyLemmas)
+		r, err := decideWith(t, p, o, portfolio.OnlyLemmas)
 		if r == nil {
 			counts["undecided"]++
 			continue

@@ -8,6 +8,7 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/portfolio"
 	"molly/verify"
 	"molly/verify/prove/internal/serial"
 )
@@ -27,7 +28,7 @@ const answers = `ok("a")@async :- ask("b");`
 func eventually(t *testing.T, p *dedalus.Program) *Result {
 	t.Helper()
 	o := optionsOfDirective(t, p)
-	o.engines, o.Eventually = onlyInterleaving, true
+	o.engines, o.Eventually = portfolio.OnlySteps, true
 	r, err := Prove(t.Context(), p.Datalog(), o)
 	must(t, err)
 	return r
@@ -74,7 +75,7 @@ func TestAHeldMessageToOneselfIsASecondCopy(t *testing.T) {
 		m(N)@async :- n(N), total(N, 0);
 		total(N, K + 1)@next :- m(N), total(N, K);
 		never("x") :- total(_, 2);`)
-	if r, _ := decideWith(t, p, optionsOfDirective(t, p), onlyCircuit); r == nil || r.Verdict != Counterexample {
+	if r, _ := decideWith(t, p, optionsOfDirective(t, p), portfolio.OnlyCircuit); r == nil || r.Verdict != Counterexample {
 		t.Fatalf("the circuit has the result %+v", r)
 	}
 	if eventually(t, p).Verdict == Proved {
@@ -90,7 +91,7 @@ func TestAnOutageCanKeepARunUnderItsCap(t *testing.T) {
 		never("x") :- m(_);`)
 	o := optionsOfDirective(t, p)
 	o.Caps = Caps{"ticks": 1}
-	if r, _ := decideWith(t, p, o, onlyCircuit); r == nil || r.Verdict != Counterexample {
+	if r, _ := decideWith(t, p, o, portfolio.OnlyCircuit); r == nil || r.Verdict != Counterexample {
 		t.Fatalf("the circuit has the result %+v", r)
 	}
 	if r := interleaved(t, p, o.Caps); r.Verdict != Unknown || !strings.Contains(r.NoSteps, "ticks has a cap") {
@@ -116,7 +117,7 @@ func TestABacklogPreventsTheProof(t *testing.T) {
 		t.Errorf("the verdict is %s", r.Verdict)
 	}
 	o.Eventually = true
-	o.engines, o.waived = onlyInterleaving, serial.BoundedBacklog
+	o.engines, o.waived = portfolio.OnlySteps, serial.BoundedBacklog
 	if r, err := Prove(t.Context(), p.Datalog(), o); err != nil || r.Verdict != Proved {
 		t.Errorf("without the condition: %s (%s), %v", r.Verdict, r.NoSteps, err)
 	}

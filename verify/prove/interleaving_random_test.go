@@ -17,6 +17,7 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/verify"
 	"molly/verify/prove/internal/serial"
 	"molly/verify/prove/internal/serialcheck"
@@ -50,11 +51,11 @@ func optionsOfDirective(t testing.TB, p *dedalus.Program) Options {
 }
 
 // decideWith runs some searches for a while, and returns nil if they reach no verdict.
-func decideWith(t testing.TB, p *dedalus.Program, o Options, only engines) (*Result, error) {
+func decideWith(t testing.TB, p *dedalus.Program, o Options, only portfolio.Selection) (*Result, error) {
 	return decideRules(t, p.Datalog(), o, only, meter.Second/4)
 }
 
-func decideRules(t testing.TB, p *datalog.Program, o Options, only engines, work meter.Work) (*Result, error) {
+func decideRules(t testing.TB, p *datalog.Program, o Options, only portfolio.Selection, work meter.Work) (*Result, error) {
 	ctx, cancel := meter.WithLimit(t.Context(), work)
 	defer cancel()
 	o.engines = only
@@ -69,7 +70,7 @@ func decideRules(t testing.TB, p *datalog.Program, o Options, only engines, work
 // search. It returns which of them has decided, and any difference.
 func disagreement(t testing.TB, p *dedalus.Program, o Options, r *Result, err error) (oracle, difference string) {
 	got := conclusions(r, err)
-	if other, otherErr := decideWith(t, p, o, onlyCircuit); other != nil {
+	if other, otherErr := decideWith(t, p, o, portfolio.OnlyCircuit); other != nil {
 		return "the circuit", differenceFrom(other, otherErr, r, got)
 	}
 	if o.Caps != nil {
@@ -202,7 +203,7 @@ func TestInterleavingAgrees(t *testing.T) {
 		} else if compared {
 			counts["checked"]++
 		}
-		r, err := decideWith(t, p, o, onlyInterleaving)
+		r, err := decideWith(t, p, o, portfolio.OnlySteps)
 		if r == nil {
 			counts["undecided"]++
 			continue
@@ -225,7 +226,7 @@ func TestInterleavingAgrees(t *testing.T) {
 		if claims := p.Datalog().Claims(); claims != nil && seed%3 == 0 {
 			alone, err := p.Select(claims[0].Name)
 			must(t, err)
-			if r, err := decideWith(t, alone, o, onlyInterleaving); r != nil {
+			if r, err := decideWith(t, alone, o, portfolio.OnlySteps); r != nil {
 				if oracle, difference := disagreement(t, alone, o, r, err); difference != "" {
 					t.Errorf("seed %d, only its first claim:\n%s\n%s", seed, difference, source)
 				} else if oracle != "nothing" {
@@ -277,12 +278,12 @@ func needsCondition(t *testing.T, seed int, condition serial.Condition) bool {
 		return false
 	}
 	o.waived = condition
-	r, err := decideWith(t, p, o, onlyInterleaving)
+	r, err := decideWith(t, p, o, portfolio.OnlySteps)
 	if r == nil || r.Verdict != Proved {
 		return false
 	}
 	o.waived = 0
-	if strict, _ := decideWith(t, p, o, onlyInterleaving); strict != nil && strict.Verdict == Proved {
+	if strict, _ := decideWith(t, p, o, portfolio.OnlySteps); strict != nil && strict.Verdict == Proved {
 		return false
 	}
 	if _, difference := disagreement(t, p, o, r, err); !strings.Contains(difference, "violated") {

@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
+	"molly/internal/portfolio"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove/internal/serial"
@@ -24,7 +25,7 @@ const anySpeed = "// molly: crashes=0 nodes=a,b async=reliable pauses=any\n"
 func interleaved(t *testing.T, p *dedalus.Program, caps Caps) *Result {
 	t.Helper()
 	o := optionsOfDirective(t, p)
-	o.engines, o.Caps = onlyInterleaving, caps
+	o.engines, o.Caps = portfolio.OnlySteps, caps
 	r, err := Prove(t.Context(), p.Datalog(), o)
 	must(t, err)
 	return r
@@ -68,7 +69,7 @@ func TestCornerCases(t *testing.T) {
 			} else if !is && interleaved(t, p, nil).Verdict != Counterexample {
 				t.Error("the search of interleaved steps has no counterexample")
 			}
-			o.waived, o.engines = condition, onlyInterleaving
+			o.waived, o.engines = condition, portfolio.OnlySteps
 			if r, _ := Prove(t.Context(), p.Datalog(), o); r.Verdict != Proved && !slices.Contains(foundAnyway, name) {
 				t.Errorf("without condition %d: %v, %s", condition, r.Verdict, r.Reason)
 			}

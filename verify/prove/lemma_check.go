@@ -8,6 +8,7 @@ import (
 	"molly/internal/induction/check"
 	"molly/internal/induction/lemmas"
 	"molly/internal/induction/sentset"
+	"molly/internal/portfolio"
 	"molly/verify"
 )
 
@@ -27,7 +28,7 @@ func (x *induction) check(ctx context.Context, inv *lemmas.Invariant, watches []
 func (x *induction) prepareCheck(
 	ctx context.Context, inv *lemmas.Invariant, watches []int,
 ) (system *sentset.System, excluded []circuit.Lit, err error) {
-	x.report(Progress{Phase: "checking the lemmas", Latches: len(x.abstract.Universe), Lemmas: len(inv.Clauses)})
+	x.reportPhase(Progress{Phase: "checking the lemmas", Lemmas: len(inv.Clauses), prospect: portfolio.Finishing})
 	if system, err = x.abstract.Ground(ctx); err != nil {
 		return nil, nil, err
 	}

@@ -9,13 +9,14 @@ import (
 
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/portfolio"
 )
 
 // eventuallyByLemmas returns the result of the search for lemmas alone, if crashes stop.
 func eventuallyByLemmas(t *testing.T, p *dedalus.Program, caps Caps) *Result {
 	t.Helper()
 	o := optionsOfDirective(t, p)
-	o.engines, o.Caps, o.Eventually, o.Settle = onlyLemmas, caps, true, true
+	o.engines, o.Caps, o.Eventually, o.Settle = portfolio.OnlyLemmas, caps, true, true
 	r, err := Prove(t.Context(), p.Datalog(), o)
 	must(t, err)
 	return r
@@ -145,7 +146,7 @@ func TestLemmasProveOnlyTheTwinThatRecovers(t *testing.T) {
 			flawed := parse(t, strings.Replace(c.source, c.old, c.flawed, 1))
 			o := optionsOfDirective(t, flawed)
 			o.Settle, o.Eventually = true, true
-			if exact, _ := decideWith(t, flawed, o, onlyCircuit); exact == nil || exact.Verdict != Counterexample {
+			if exact, _ := decideWith(t, flawed, o, portfolio.OnlyCircuit); exact == nil || exact.Verdict != Counterexample {
 				t.Fatalf("the circuit gives %v for the flawed twin, want a counterexample", exact)
 			}
 			if r := eventuallyByLemmas(t, flawed, nil); r.Verdict == Proved {

@@ -19,7 +19,10 @@ import (
 // faults then stop, is often stuck too.
 
 // describeStuck states what a stuck state waits for.
-func (x *induction) describeStuck(g limit.Guess) *obstacle.Obstacle {
+func (x *induction) describeStuck(ctx context.Context, g limit.Guess) *obstacle.Obstacle {
+	if g.Waiting == nil && slices.ContainsFunc(x.requiring, func(w *Witness) bool { return x.violatesLate(ctx, w) }) {
+		return obstacle.LateInput.New()
+	}
 	p := x.abstract.Program
 	wait := obstacle.PostWaits.New()
 	if g.Waiting != nil {
@@ -40,6 +43,30 @@ func (x *induction) describeStuck(g limit.Guess) *obstacle.Obstacle {
 		traffic.Kind, traffic.Relations = obstacle.WaitsRepeating, slices.Compact(repeated)
 	}
 	return obstacle.StuckState.Because(traffic)
+}
+
+// violatesLate reports whether the inputs of a run make pre hold without post, if they come long after a start
+// without faults. No protocol can react at once, so the property is then at fault.
+func (x *induction) violatesLate(ctx context.Context, w *Witness) bool {
+	inputs := slices.Clone(w.Scenario.Of(failure.Input))
+	if len(inputs) == 0 {
+		return false
+	}
+	delay, last := x.abstract.Horizon()+x.calmRounds(), 0
+	for i := range inputs {
+		inputs[i].Time += delay
+		last = max(last, inputs[i].Time)
+	}
+	violates := func(inputs []failure.Fault, eot int) bool {
+		r := &replay{watcher: x.watcher, shows: func(run *verify.Judged) bool { return len(run.Violated) > 0 }}
+		return r.start(ctx, x.Bounded(eot, 1), inputs) == nil
+	}
+	for _, eot := range []int{last, w.Spec.EOT + delay} {
+		if violates(inputs, eot) && !violates(nil, eot) {
+			return true
+		}
+	}
+	return false
 }
 
 // followStuck returns a concrete run that never recovers, or nil.

@@ -12,6 +12,7 @@ import (
 	"molly/internal/dev/volume"
 	"molly/internal/induction/lemmas"
 	"molly/internal/induction/sentset"
+	"molly/internal/portfolio"
 	"molly/verify"
 )
 
@@ -56,7 +57,7 @@ func forceProgress(
 
 // isStuck reports whether the exact prover has a loop that violates a progress property.
 func isStuck(t *testing.T, p *datalog.Program, o Options) bool {
-	r, err := decideRules(t, p, o, onlyCircuit, meter.Second/8)
+	r, err := decideRules(t, p, o, portfolio.OnlyCircuit, meter.Second/8)
 	if errors.As(err, new(*verify.InternalError)) {
 		t.Error(err)
 	}

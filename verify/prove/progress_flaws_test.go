@@ -10,6 +10,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 )
 
 // progressOf returns the progress properties of a spec with its failure model, or nil if it has none.
@@ -56,7 +57,7 @@ func TestLemmasProveNoFlawOfProgress(t *testing.T) {
 	recorded, _ := filepath.Glob("../../internal/dev/testdata/bugs/*.ded")
 	counts := map[string]int{}
 	proves := func(kind, name string, p *datalog.Program, o Options) bool {
-		r, _ := decideRules(t, p, o, onlyLemmas, meter.Second/2)
+		r, _ := decideRules(t, p, o, portfolio.OnlyLemmas, meter.Second/2)
 		if r == nil {
 			counts[kind+" undecided"]++
 			return false

@@ -7,22 +7,11 @@ import (
 	"molly/circuit"
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
+	"molly/internal/portfolio"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/explicit"
 	"molly/verify/prove/internal/ic3"
-)
-
-// engines selects the searches of a race. Only tests use one alone.
-type engines uint8
-
-const (
-	allEngines engines = iota
-	onlyCircuit
-	onlyIC3
-	onlyEnumeration
-	onlyInterleaving
-	onlyLemmas
 )
 
 // The work of IC3 up to which the enumeration waits. Clauses are the better proof, because they can be read.
@@ -51,6 +40,8 @@ type race struct {
 	states   *explicit.Search // nil before its first turn
 	tooLarge bool             // the enumeration has given up
 
+	concluded bool // a target is excluded, so later queries only add to the proof
+
 	proving, enumerating meter.Work // spent so far
 	progress             Progress
 }
@@ -60,7 +51,7 @@ type race struct {
 func (s *system) newRace(stop, root, observed circuit.Lit) *race {
 	problem := explicit.Problem{System: s.machine, Stop: stop, Clock: s.Base, Started: s.Calm[1]}
 	problem.Observed, problem.Untimed = []circuit.Lit{observed}, s.Violation == circuit.False
-	return &race{system: s, root: root, problem: problem, tooLarge: s.engines == onlyIC3}
+	return &race{system: s, root: root, problem: problem, tooLarge: s.engines == portfolio.OnlyIC3}
 }
 
 // enumerated reports whether the enumeration has won.
@@ -68,12 +59,23 @@ func (r *race) enumerated() bool {
 	return r.states != nil && (r.states.Complete() || r.states.Stopped != nil)
 }
 
+// prospect is hopeless if the race has no sign of its own. IC3 shows none until it ends.
+func (r *race) prospect() portfolio.Prospect {
+	switch {
+	case r.concluded || r.enumerated():
+		return portfolio.Finishing
+	case r.states != nil && r.enumerating >= fewStates && !multiplies(r.states.States()):
+		return portfolio.Plausible
+	}
+	return portfolio.Hopeless
+}
+
 // due reports whether it is the enumeration's turn.
 func (r *race) due() bool {
 	switch {
 	case r.tooLarge || r.enumerated():
 		return false
-	case r.system.engines == onlyEnumeration:
+	case r.system.engines == portfolio.OnlyEnumeration:
 		return true
 	case r.proving < headStart, r.system.PreferClauses && r.proving < readableHeadStart:
 		return false
@@ -81,6 +83,8 @@ func (r *race) due() bool {
 		return true
 	case r.system.Ranked != nil: // IC3 finds no short invariant about renumbered values
 		return r.enumerating < maxShare*r.proving
+	case r.enumerating < trial && !multiplies(r.states.States()):
+		return r.enumerating < r.proving
 	}
 	// share is the work that the enumeration may do for each unit of IC3's. Once IC3 has used up its
 	// patience, it is the larger of two terms. The first grows with the square of the overrun, and
@@ -113,6 +117,7 @@ func (r *race) enumerate(parent context.Context) {
 		if err != nil {
 			r.states, r.tooLarge, r.progress.States = nil, true, 0
 		}
+		r.progress.prospect = r.prospect()
 		r.system.report(r.progress)
 	}
 	if r.tooLarge {
@@ -197,10 +202,11 @@ func (r *race) reach(ctx context.Context, target circuit.Lit, phase string) (tra
 // recheck checks the invariant with which IC3 has excluded a target. Enumerated states are checked
 // only in a certificate, because that takes many times as long as finding them.
 func (r *race) recheck(ctx context.Context, target circuit.Lit) error {
+	r.concluded, r.progress.prospect = true, portfolio.Finishing
 	if r.enumerated() {
 		return nil
 	}
-	r.system.report(Progress{Phase: "checking the inductive invariant", Latches: r.system.Base})
+	r.system.report(Progress{Phase: "checking the inductive invariant", Latches: r.system.Base, prospect: r.prospect()})
 	err := r.system.machine.Check(ctx, r.prover.Invariant(), target)
 	if invalid, ok := errors.AsType[*ic3.InvalidError](err); ok {
 		return &verify.InternalError{Text: "IC3 returned a wrong invariant: " + invalid.Reason}

@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/verify"
 	"molly/verify/certify"
 )
@@ -36,7 +37,7 @@ func TestEnumerationAgreesWithIC3(t *testing.T) {
 			o.Outcomes = verify.AllRuns
 		}
 		o.skipSimulation, o.NoSearch = true, true
-		run := func(only engines) (*Result, string) {
+		run := func(only portfolio.Selection) (*Result, string) {
 			ctx, cancel := meter.WithLimit(t.Context(), meter.Second/20)
 			defer cancel()
 			o.engines = only
@@ -49,11 +50,11 @@ func TestEnumerationAgreesWithIC3(t *testing.T) {
 			}
 			return r, conclusions(r, err)
 		}
-		r, enumerated := run(onlyEnumeration)
+		r, enumerated := run(portfolio.OnlyEnumeration)
 		if enumerated == "" || (r.Verdict == Proved && r.Invariant.States == 0) {
 			continue
 		}
-		if _, learned := run(onlyIC3); learned == "" {
+		if _, learned := run(portfolio.OnlyIC3); learned == "" {
 			continue
 		} else if enumerated != learned {
 			t.Fatalf("seed %d, %+v:\nenumeration: %s\nIC3: %s\n%s", seed, o, enumerated, learned, source)
@@ -75,7 +76,7 @@ func TestCertificateOfStates(t *testing.T) {
 	p := parse(t, `persistent got; left("a", 9)@1; left(N, K - 1)@next :- left(N, K), K > 0;
 		hello("b")@async :- member("a", "a"), notin left("a", _); got(N) :- hello(N);
 		pre("b") :- member("b", "b"); post(N) :- got(N);`)
-	r, err := Prove(t.Context(), p.Datalog(), Options{Nodes: []string{"a", "b"}, engines: onlyEnumeration, skipSimulation: true})
+	r, err := Prove(t.Context(), p.Datalog(), Options{Nodes: []string{"a", "b"}, engines: portfolio.OnlyEnumeration, skipSimulation: true})
 	must(t, err)
 	if r.Verdict != Proved || r.Recovery != 11 || r.Invariant.States == 0 {
 		t.Fatalf("the result is %+v", r)
@@ -109,7 +110,7 @@ func TestChoiceByColumns(t *testing.T) {
 	for i, option := range []string{`0, "y"`, `1, "x"`, `1, "y"`, `2, "x"`} {
 		source += fmt.Sprintf(`sometimes("option %d") :- does("a", %s), does("b", 1, "x"), can("b", 0, _);`, i, option)
 	}
-	for _, only := range []engines{onlyIC3, onlyEnumeration} {
+	for _, only := range []portfolio.Selection{portfolio.OnlyIC3, portfolio.OnlyEnumeration} {
 		o := Options{Nodes: []string{"a", "b"}, Spec: failure.Spec{Crashes: 1, Restarts: 1, Pauses: 1}, engines: only, skipSimulation: true}
 		r, err := Prove(t.Context(), parse(t, source).Datalog(), o)
 		must(t, err)

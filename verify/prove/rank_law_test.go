@@ -19,6 +19,7 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/internal/random"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
@@ -268,7 +269,7 @@ func checkCapsUntilEFF(t *testing.T, generate generator, first, count, slack int
 	for seed := first; seed < first+count; seed++ {
 		source, p, o := generate(t, seed)
 		o.Caps = Caps{"term": int64(2 + seed%2)}
-		r, err := decideRules(t, p.Datalog(), o, onlyCircuit, meter.Second/8)
+		r, err := decideRules(t, p.Datalog(), o, portfolio.OnlyCircuit, meter.Second/8)
 		if errors.As(err, new(*verify.InternalError)) {
 			t.Errorf("seed %d: %v\n%s", seed, err, source)
 		}
@@ -342,7 +343,7 @@ func TestCountersProveNoRecordedFlaw(t *testing.T) {
 		if name := m.missingCap(slices.Concat(translate.Cycles(m.Program)...)); name != "" {
 			capped++
 			o.Caps, o.skipAudit = Caps{name: 3}, true
-			if r, _ := decideRules(t, progress, o, onlyCircuit, meter.Second); r != nil && r.Verdict == Proved {
+			if r, _ := decideRules(t, progress, o, portfolio.OnlyCircuit, meter.Second); r != nil && r.Verdict == Proved {
 				t.Errorf("the cap %v proves %s", o.Caps, file)
 			}
 		}

@@ -10,6 +10,7 @@ import (
 
 	"molly/internal/base/meter"
 	"molly/internal/dev/tier"
+	"molly/internal/portfolio"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/translate"
@@ -244,7 +245,7 @@ func TestARuleCanLimitATime(t *testing.T) {
 	} {
 		source := `half(N, (T + 1) / 2) :- now(N, T), ` + c.guard + `; never("large") :- half(_, E), E > 3;` + c.other
 		p, o := problem(t, source, "nodes=a")
-		o.NoSearch, o.engines = true, onlyCircuit
+		o.NoSearch, o.engines = true, portfolio.OnlyCircuit
 		if r, err := Prove(t.Context(), p.Datalog(), o); r.Verdict != c.want || errors.As(err, new(*verify.InternalError)) {
 			t.Errorf("Prove(%s): %s, %q; want %s", source, r.Verdict, r.Reason, c.want)
 		}

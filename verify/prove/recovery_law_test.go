@@ -15,6 +15,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/internal/random"
 	"molly/verify"
 	"molly/verify/prove/internal/translate"
@@ -102,7 +103,7 @@ func contradiction(t testing.TB, p *datalog.Program, o Options, r *Result, seed 
 	if o.Caps != nil {
 		return "", by
 	}
-	circuit, err := decideRules(t, p, o, onlyCircuit, meter.Second/4)
+	circuit, err := decideRules(t, p, o, portfolio.OnlyCircuit, meter.Second/4)
 	if circuit == nil {
 		return "", by
 	}
@@ -114,7 +115,7 @@ func checkRecovery(t *testing.T, first, count int, covered func(Options) Options
 	counts := map[string]int{}
 	for seed := first; seed < first+count; seed++ {
 		source, p, o := recoveringProblem(t, seed)
-		r, err := decideWith(t, p, o, onlyLemmas)
+		r, err := decideWith(t, p, o, portfolio.OnlyLemmas)
 		switch {
 		case errors.As(err, new(*verify.InternalError)):
 			t.Errorf("seed %d: %v\n%s", seed, err, source)
@@ -122,7 +123,7 @@ func checkRecovery(t *testing.T, first, count int, covered func(Options) Options
 			counts["undecided"]++
 		case r.Verdict == Counterexample:
 			counts["refuted"]++
-			if other, _ := decideWith(t, p, o, onlyCircuit); other != nil && other.Verdict == Proved && o.Caps == nil {
+			if other, _ := decideWith(t, p, o, portfolio.OnlyCircuit); other != nil && other.Verdict == Proved && o.Caps == nil {
 				t.Errorf("seed %d: the circuit proves a program that %v refutes:\n%s", seed, r.Witness.Scenario, source)
 			}
 		default:

@@ -12,6 +12,7 @@ import (
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/verify/prove/internal/serial"
 	"molly/verify/prove/internal/serialcheck"
 )
@@ -64,7 +65,7 @@ func TestRecoveryTimeOfStepsAgrees(t *testing.T) {
 		if bound > 0 && !errors.Is(serialcheck.CheckRecovery(t.Context(), system, bound-1), serialcheck.ErrSlow) {
 			t.Errorf("seed %d: the checker accepts fewer than %d rounds\n%s", seed, bound, source)
 		}
-		exact, err := decideWith(t, p, o, onlyCircuit)
+		exact, err := decideWith(t, p, o, portfolio.OnlyCircuit)
 		if exact == nil {
 			continue
 		}
@@ -75,7 +76,7 @@ func TestRecoveryTimeOfStepsAgrees(t *testing.T) {
 		if exact.Recovery == bound {
 			counts["exact"]++
 		}
-		r, err := decideWith(t, p, o, onlyInterleaving)
+		r, err := decideWith(t, p, o, portfolio.OnlySteps)
 		if r == nil {
 			continue
 		}

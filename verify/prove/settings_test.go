@@ -9,6 +9,7 @@ import (
 	"molly/internal/dev/pairs"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/verify"
 )
 
@@ -40,7 +41,7 @@ var probes = map[string]string{
 // Run alone under every pair of settings, a search or checker refuses or agrees with the bounded search.
 func TestLawShortcutsAgreeUnderEveryPairOfSettings(t *testing.T) {
 	tier.Slow(t, "many failure models")
-	searches := map[string]engines{"steps": onlyInterleaving, "enumeration": onlyEnumeration, "lemmas": onlyLemmas}
+	searches := map[string]portfolio.Selection{"steps": portfolio.OnlySteps, "enumeration": portfolio.OnlyEnumeration, "lemmas": portfolio.OnlyLemmas}
 	counts := map[string]int{}
 	for name, source := range probes {
 		p := parse(t, "// molly: nodes=a,b\n"+source)
@@ -53,7 +54,7 @@ func TestLawShortcutsAgreeUnderEveryPairOfSettings(t *testing.T) {
 			o.MaxValues = 6 // a queue that grows would take most of the time
 			refuted := refuter(t, p, o)
 			for search, only := range searches {
-				o.Eventually, o.Settle = only == onlyLemmas, only == onlyLemmas
+				o.Eventually, o.Settle = only == portfolio.OnlyLemmas, only == portfolio.OnlyLemmas
 				r, err := decideWith(t, p, o, only)
 				must(t, err)
 				if r == nil {

@@ -14,6 +14,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/dev/randprog"
 	"molly/internal/dev/volume"
+	"molly/internal/portfolio"
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/prove/internal/explicit"
@@ -149,7 +150,7 @@ func TestSymmetryPreservesResults(t *testing.T) {
 	programs, counts := volume.Tiered(20, 80, 5000), map[string]int{}
 	for seed := range programs {
 		source, p, o := nearlySymmetric(t, seed)
-		o.engines, o.skipSimulation = onlyEnumeration, true
+		o.engines, o.skipSimulation = portfolio.OnlyEnumeration, true
 		run := func() (*Result, string) {
 			ctx, cancel := meter.WithLimit(t.Context(), meter.Second/20)
 			defer cancel()
@@ -186,7 +187,7 @@ func TestSymmetryPreservesResults(t *testing.T) {
 // Six nodes with three local states have 729 states, but only 28 multisets of local states.
 func TestSymmetrySortsNodes(t *testing.T) {
 	p := parse(t, `persistent on; may on(N)@next :- member(N, N); was(N)@next :- on(N); never(N) :- was(N), notin on(N);`)
-	o := Options{Nodes: strings.Fields("a b c d e f"), engines: onlyEnumeration}
+	o := Options{Nodes: strings.Fields("a b c d e f"), engines: portfolio.OnlyEnumeration}
 	r, err := Prove(t.Context(), p.Datalog(), o)
 	must(t, err)
 	if r.Verdict != Proved || r.Invariant.States != 28 || !r.Invariant.Symmetric {

@@ -19,7 +19,7 @@ func WithLimit(parent context.Context, limit Work) (context.Context, context.Can
 
 // WithLimitCause is [WithLimit] with another cause than [ErrExhausted].
 func WithLimitCause(parent context.Context, limit Work, cause error) (context.Context, context.CancelFunc) {
-	return NewBudget(limit).limit(parent, cause)
+	return NewBudget(limit).limit(parent, cause, noOverdraft)
 }
 
 // Budget is a limit that several tasks of [Interleave] can share.
@@ -40,15 +40,22 @@ func (b *Budget) Left() Work { return max(b.left.Load(), 0) }
 
 // Limit is [WithLimit] for the work that is left of the budget.
 func (b *Budget) Limit(parent context.Context) (context.Context, context.CancelFunc) {
-	return b.limit(parent, ErrExhausted)
+	return b.limit(parent, ErrExhausted, noOverdraft)
 }
 
-func (b *Budget) limit(parent context.Context, cause error) (context.Context, context.CancelFunc) {
+// LimitWithOverdraft is like [Budget.Limit], but lets a task exceed the budget by some work, which can vary.
+func (b *Budget) LimitWithOverdraft(parent context.Context, overdraft func() Work) (context.Context, context.CancelFunc) {
+	return b.limit(parent, ErrExhausted, overdraft)
+}
+
+func noOverdraft() Work { return 0 }
+
+func (b *Budget) limit(parent context.Context, cause error, overdraft func() Work) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(context.WithValue(parent, limitKey{}, true))
 	count := func(work Work) {
 		b.left.Add(-work)
 		Charge(parent, work) // other tasks can spend the budget meanwhile
-		if b.left.Load() < 0 {
+		if left := b.left.Load(); left < 0 && -left > overdraft() {
 			cancel(cause)
 		}
 	}

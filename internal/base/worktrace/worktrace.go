@@ -31,6 +31,7 @@ const (
 	Proved
 	ProvedSafety // but not the other properties
 	GaveUp       // it does not apply, or has exceeded a size limit
+	TooSmall     // its scope does not exercise every property
 
 	Finished
 	Exhausted // it has used up its work
@@ -40,7 +41,7 @@ const (
 
 var outcomeNames = [...]string{
 	Running: "running", Refuted: "counterexample", Proved: "proved", ProvedSafety: "proved safety",
-	GaveUp:   "gave up",
+	GaveUp: "gave up", TooSmall: "too small",
 	Finished: "finished", Exhausted: "work limit", Overtaken: "not needed", Interrupted: "interrupted",
 }
 

@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"maps"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +16,7 @@ import (
 
 	"molly"
 	"molly/internal/base/meter"
+	"molly/internal/dev/corpus"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify"
@@ -35,42 +35,8 @@ type record struct {
 	speed   string // quick or slow
 }
 
-var (
-	directive   = regexp.MustCompile(`(?m)^// *molly:.*`)
-	givenBounds = regexp.MustCompile(` eot=\d+| eff=[1-9]\d*`) // eff=0 is part of the failure model
-)
-
-func withoutBounds(directive []byte) []byte {
-	rest := givenBounds.ReplaceAll(directive, nil)
-	if !slices.Contains(rest, '=') {
-		return nil
-	}
-	return rest
-}
-
-// openSpecs returns the project's Dedalus files without their bounds, and the names of those that
-// have a directive. The others are only included.
 func openSpecs(t *testing.T) (files fstest.MapFS, specs []string) {
-	project := os.DirFS("../../..")
-	files = fstest.MapFS{}
-	add := func(name string, _ fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(name, ".ded") {
-			return err
-		}
-		text, err := fs.ReadFile(project, name)
-		name = strings.TrimPrefix(name, "protocols/") // the name under which a bundled spec is included
-		files[name] = &fstest.MapFile{Data: directive.ReplaceAllFunc(text, withoutBounds)}
-		if directive.Match(text) {
-			specs = append(specs, name)
-		}
-		return err
-	}
-	for _, root := range []string{"protocols", "internal/dev"} {
-		if err := fs.WalkDir(project, root, add); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return files, specs
+	return corpus.Open(t, "../../..", "protocols", "internal/dev")
 }
 
 // verdictOf returns the first word that verify prints.

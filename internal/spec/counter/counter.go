@@ -63,7 +63,9 @@ type graph struct {
 func Find(p *datalog.Program) (list []Counter) {
 	g := newGraph(p)
 	datalog.Components(len(g.edges), g.successors, func(members []int) {
-		list = append(list, g.shortestIncrements(members)...)
+		if counters, isTable := g.shortestIncrements(members); !isTable {
+			list = append(list, counters...)
+		}
 	})
 	slices.SortStableFunc(list, func(a, b Counter) int { return a.Rule.ID - b.Rule.ID })
 	return slices.CompactFunc(list, func(a, b Counter) bool { return a.Rule.Pos == b.Rule.Pos && a.Variable == b.Variable })
@@ -150,8 +152,8 @@ func (g *graph) successors(v int, yield func(int)) {
 }
 
 // shortestIncrements returns the increments on the shortest increasing cycles of a component. A recursion
-// within one round only builds a table, so it has none.
-func (g *graph) shortestIncrements(members []int) (list []Counter) {
+// within one round only builds a table.
+func (g *graph) shortestIncrements(members []int) (list []Counter, isTable bool) {
 	var inside []edge
 	for _, v := range members {
 		for _, e := range g.edges[v] {
@@ -159,9 +161,6 @@ func (g *graph) shortestIncrements(members []int) (list []Counter) {
 				inside = append(inside, e)
 			}
 		}
-	}
-	if !slices.ContainsFunc(inside, func(e edge) bool { return e.temporal }) {
-		return nil
 	}
 	shortest := math.MaxInt
 	for _, e := range inside {
@@ -177,7 +176,7 @@ func (g *graph) shortestIncrements(members []int) (list []Counter) {
 			list = append(list, *e.increment)
 		}
 	}
-	return list
+	return list, !slices.ContainsFunc(inside, func(e edge) bool { return e.temporal })
 }
 
 // distance returns the length of the shortest path between two vertices of one component.

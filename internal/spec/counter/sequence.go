@@ -12,7 +12,8 @@ import (
 // its constant or a cap on its store stops it.
 type Sequence struct {
 	Counters []Counter // the rules that increase it
-	// Store is the relation that first carries a new value into a later round.
+	// Store is the relation that first carries a new value into a later round. It is "" for a table of numbers,
+	// which a recursion builds within one round. Only its constant stops that.
 	Store string
 	// Constant names the spec's own upper limit, or is "". Limit is its value.
 	Constant string
@@ -24,14 +25,19 @@ type Sequence struct {
 func Sequences(p *datalog.Program) (list []Sequence) {
 	g := newGraph(p)
 	datalog.Components(len(g.edges), g.successors, func(members []int) {
-		counters := g.shortestIncrements(members)
+		counters, isTable := g.shortestIncrements(members)
 		if counters == nil || !g.sends(members[0], map[int]bool{}) {
 			return
 		}
 		slices.SortStableFunc(counters, func(a, b Counter) int { return a.Rule.ID - b.Rule.ID })
-		s := Sequence{Counters: counters, Store: p.SourceName(g.store(p, counters[0], members))}
+		s := Sequence{Counters: counters}
 		s.Constant, s.Limit = g.upperLimit(p, members)
-		list = append(list, s)
+		if !isTable {
+			s.Store = p.SourceName(g.store(p, counters[0], members))
+		}
+		if s.Store != "" || s.Constant != "" {
+			list = append(list, s)
+		}
 	})
 	slices.SortStableFunc(list, func(a, b Sequence) int { return a.Counters[0].Rule.ID - b.Counters[0].Rule.ID })
 	return list

@@ -15,6 +15,8 @@ func TestSequences(t *testing.T) {
 		sends + `n(N, K + 1)@next :- n(N, K), K < Max;`:                        "n Max;",
 		sends + `n(N, K + 1)@next :- n(N, K); full(N) :- n(N, K), K > Max;`:    "n ;",
 		sends + `up(N, K + 1) :- n(N, K), Max >= K; n(N, K)@next :- up(N, K);`: "n Max;",
+		sends + `n(N, K + 1) :- n(N, K), K < Max;`:                             " Max;",
+		sends + `n(N, K + 1) :- n(N, K), K < 3;`:                               "",
 		`n(N, K + 1)@async :- n(N, K);`:                                        "n ;",
 	} {
 		p, found := dedalus.ParseString("spec.ded", text+` n("a", 0)@1; const Max = 3;`)

@@ -100,6 +100,7 @@ const (
 	WaitsRepeating  Kind = "{cause}, while the nodes send only {all relations}"
 	WaitsAfterCrash Kind = "{cause} after the crash of {nodes}"
 	TupleWaits      Kind = "{name} can hold forever"
+	LateInput       Kind = "a late input makes pre hold before post can follow"
 	PostWaits       Kind = "pre can hold without post arbitrarily late"
 
 	AbstractGrowth Kind = "the abstract state keeps growing: {cause}"

@@ -18,6 +18,11 @@ func TestClients(t *testing.T) {
 		service + `news(U)@async :- request(_S, _), user(U);`:                  "",
 		service + `users(S, N) :- server(S), N == count<U : user(U)>;`:         "",
 		service + `never("x") :- user(U), user(V), reply(U), reply(V), U < V;`: "user",
+		service + `reply("u3")@async :- request(_S, _);`:                       "",
+		service + `late(U) :- reply(U), U != "u3";`:                            "",
+		service + `first("u3", 1)@1;`:                                          "",
+		service + `first(user, 1)@1;`:                                          "user",
+		service + `first("u1", 1)@1;`:                                          "user",
 		`role peer = "a", "b"; ping(M)@async :- peer(N), member(N, M);`:        "",
 	} {
 		p, problems := dedalus.ParseString("spec.ded", text)

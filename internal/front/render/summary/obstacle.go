@@ -71,14 +71,56 @@ func (s *Summary) searchObstacle(v *verify.Verdict, a *decide.Answer) {
 	} else {
 		s.largestRelation(scope.Details, v.Simulated)
 	}
+	s.adviseAfterSearch(a)
+}
+
+// adviseAfterSearch lists the next steps after verify. More effort repeats every search, so it comes last.
+func (s *Summary) adviseAfterSearch(a *decide.Answer) {
+	coverage, starved := decide.CoverageOf(a), a.SuggestedEffort > a.Effort
+	furtherEffort := fmt.Sprint("to search further, use --effort ", a.SuggestedEffort)
+	if starved && a.Unresolved != nil {
+		s.advise(furtherEffort, "")
+		return
+	}
+	if s.adviseOnLateInputs(decide.UnstatedObstacles(a).Lemmas) {
+		return // no search can prove such a property
+	}
+	if closest := coverage.Closest; closest != nil {
+		s.advise(closestStep(closest, coverage), s.subject.Prove(closest))
+	}
 	switch {
-	case a.SuggestedEffort > a.Effort:
-		s.advise(fmt.Sprint("to search further, use --effort ", a.SuggestedEffort), "")
-	case errors.Is(a.Limit, context.DeadlineExceeded), decide.TooLarge(a.Limit):
+	case starved && !coverage.Outgrown:
+		s.advise(furtherEffort, "")
+	case errors.Is(a.Limit, context.DeadlineExceeded), decide.TooLarge(a.Limit) && !starved:
 		s.advise("to search further, "+decide.Remedy(a.Limit, a.Effort), "")
 	case !errors.Is(a.Limit, context.Canceled):
 		s.advise("to learn which specs Molly can prove, see molly help large-specs.md", "")
 	}
+}
+
+// closestStep introduces the command for an unfinished proof.
+func closestStep(closest *decide.Scope, coverage decide.Coverage) string {
+	limited := closest.Constants != nil || closest.Roles != nil || len(closest.Proof.Options.Caps) > 0
+	follows := func(proved *decide.Scope) bool {
+		return proved != nil && slices.Equal(proved.Properties, closest.Properties)
+	}
+	switch {
+	case !limited:
+		return "the proof needs more work; to give it all the time, run:"
+	case follows(coverage.Scope), follows(coverage.Recovery):
+		return "to try the next larger scope, run:"
+	}
+	return "to try a proof for small values, run:"
+}
+
+// adviseOnLateInputs names the property that can replace pre and post, if the obstacle of the lemmas calls for it.
+func (s *Summary) adviseOnLateInputs(lemmas *obstacle.Obstacle) (advised bool) {
+	if lemmas == nil || !(obstacle.LateInput.Has(lemmas) || obstacle.LateInput.Has(lemmas.Cause)) {
+		return false
+	}
+	s.advise("instead of pre and post, derive a relation that holds while pre holds without post, "+
+		"and declare it transient", "")
+	return true
 }
 
 // largestRelation names the relation whose size may have kept a spec from a result. runs may be nil.
@@ -96,6 +138,7 @@ func (s *Summary) largestRelation(topic scope.Topic, runs *verify.Simulated) {
 // adviseAfterProof lists the next steps after a failed proof. Those with the best chances come first.
 func (s *Summary) adviseAfterProof(r *prove.Result) {
 	p := s.subject.Program
+	s.adviseOnLateInputs(obstacle.SetOf(r.Obstacle).Lemmas)
 	if r.Cap != "" && r.Safety == nil && capProvesSafety(p, r.Recovery) {
 		// A cap can leave any other property undecided.
 		s.advise("prove safety under a cap:", s.cappedProof(r, r.Options, decide.NeverNames(p)))

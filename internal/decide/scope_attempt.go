@@ -1,0 +1,124 @@
+package decide
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/internal/base/worktrace"
+	"molly/internal/portfolio"
+	"molly/internal/spec/implies"
+	"molly/verify/prove"
+)
+
+// This file attempts the proof of one scope. scope_proofs.go chooses the scopes.
+
+// scopeProblem is the problem for a scope. Its program is nil if the constants or roles are invalid.
+type scopeProblem struct {
+	scope   *Scope // its proof has only the options so far
+	program *datalog.Program
+	goal    string // for the status line
+}
+
+// prepare returns the problem under the current limits, and with some smaller roles.
+func (s *scopeProver) prepare(ctx context.Context, smaller ...dedalus.Role) scopeProblem {
+	constants, caps := s.limits.settings()
+	scope := &Scope{Proof: &prove.Result{}, Properties: NeverNames(s.problem.Program), Roles: smaller}
+	for _, k := range constants {
+		scope.Constants = append(scope.Constants, k.Name+"="+k.Value.String())
+	}
+	p := s.lowered(ctx, constants, smaller)
+	if p == nil {
+		return scopeProblem{scope: scope}
+	}
+	o, goal := prove.Options{Caps: caps, PreferLemmas: true}, "safety"
+	if s.progress || scope.Properties == nil {
+		goal, scope.Properties = "the invariants", invariantNames(p, func(implies.Kind) bool { return true })
+		o.Settle, o.Eventually = s.problem.settled, s.problem.lemmasSuitCaps()
+		o.PreferLemmas = o.Eventually
+	} else if caps == nil && smaller == nil && !s.problem.mixed() {
+		scope.guards = guardsOf(p, scope.Constants)
+	}
+	for _, q := range p.Claims() {
+		scope.Properties = append(scope.Properties, q.Name)
+	}
+	if s.progress {
+		goal, scope.Properties = "progress", progressNames(p)
+	}
+	if s.problem.mixed() {
+		p, _ = p.Select(scope.Properties...) // lower constants can remove one
+	}
+	if p != nil {
+		scope.Proof.Options = s.problem.proofOptions(p, o)
+	}
+	return scopeProblem{scope, p, goal}
+}
+
+// prove attempts a proof under the current limits, and with some smaller roles.
+//
+// A scope counts only if it exercises every property. So the attempt ends once the samples of its search for
+// lemmas fail to do that, unless no larger scope is left. Sampling takes only a small part of the work of a proof.
+func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope *Scope, err error) {
+	problem := s.prepare(ctx, smaller...)
+	scope = problem.scope
+	if problem.program == nil {
+		return scope, errors.New("the constants or roles are invalid")
+	}
+	name := scopeName(scope)
+	s.status.announce("proving " + problem.goal + " with " + name)
+	s.known.noteUnfinished(new(*scope), s.progress)
+	traced, end := worktrace.Begin(ctx, name)
+	defer end()
+	attempt := portfolio.Of(ctx)
+	*attempt = portfolio.Attempt{}
+	hasLarger := smaller != nil || s.limits.canRise()
+	needless := func() bool { return (attempt.Unexercised && hasLarger) || s.outdated() }
+	needed, cancel := until(traced, needless)
+	defer cancel()
+	scope.Proof, err = s.known.attemptProof(needed, problem.program, scope.Proof.Options)
+	if ctx.Err() != nil && !scope.passes() {
+		return scope, err
+	}
+	s.known.noteUnfinished(nil, s.progress)
+	if scope.passes() && scope.Proof.Recovery > 0 {
+		worktrace.Report(traced, worktrace.Proved)
+	} else if scope.passes() {
+		worktrace.Report(traced, worktrace.ProvedSafety)
+	} else if needless() {
+		worktrace.Report(traced, worktrace.TooSmall)
+		err = nil
+	}
+	return scope, err
+}
+
+// lowered returns the program with other constants and roles, or nil if they are invalid.
+func (s *scopeProver) lowered(ctx context.Context, constants []dedalus.Constant, smaller []dedalus.Role) *datalog.Program {
+	if constants == nil && smaller == nil {
+		return s.problem.Program
+	}
+	source := s.problem.Source
+	if constants != nil {
+		source, _ = source.WithConstants(ctx, constants...)
+	}
+	if source != nil && smaller != nil {
+		source, _ = source.WithRoles(ctx, smaller...)
+	}
+	if source == nil {
+		return nil
+	}
+	return source.Datalog()
+}
+
+func scopeName(scope *Scope) string {
+	settings := slices.Clone(scope.Constants)
+	if caps := scope.Proof.Options.Caps; len(caps) > 0 {
+		settings = append(settings, caps.String())
+	}
+	for _, role := range scope.Roles {
+		settings = append(settings, role.String())
+	}
+	return strings.Join(settings, ",")
+}

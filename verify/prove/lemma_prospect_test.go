@@ -1,0 +1,31 @@
+package prove
+
+import (
+	"testing"
+
+	"molly/internal/induction/sentset"
+	"molly/internal/portfolio"
+)
+
+func TestTheProspectOfLemmas(t *testing.T) {
+	for _, c := range []struct {
+		name  string
+		signs convergence
+		open  []int
+		want  portfolio.Prospect
+	}{
+		{"still sampling", convergence{}, nil, portfolio.Plausible},
+		{"rising early", convergence{work: risingWork}, []int{10, 100}, portfolio.Promising},
+		{"still high", convergence{work: 2 * risingWork}, []int{10, 100, 90}, portfolio.Plausible},
+		{"fallen", convergence{work: 2 * risingWork}, []int{10, 100, 50}, portfolio.Converging},
+		{"stuck", convergence{stuck: true}, []int{10, 0}, portfolio.Plausible},
+		{"timed", convergence{precision: sentset.Punctual}, []int{100, 1}, portfolio.Doubtful},
+	} {
+		for _, open := range c.open {
+			c.signs.observe(open)
+		}
+		if got := c.signs.prospect(); got != c.want {
+			t.Errorf("%s: the prospect is %d, want %d", c.name, got, c.want)
+		}
+	}
+}
