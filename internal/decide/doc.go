@@ -33,9 +33,10 @@
 //
 // A plan lists the searches that a caller wants (plan.go), and shares.go has the lengths of their turns.
 // The opening is the first 0.4 units of the exact searches. In it, iterative deepening and the proof have equal
-// turns, random runs have half as much, and guided runs wait. Afterwards the proof and the guided runs each
-// get over two fifths of the work, until each has had a quarter of the effort. A proof that still runs then gets
-// about three quarters of the rest, and the substitutes begin. A search that ends leaves its share to the others.
+// turns, random runs have half as much, and guided runs wait. Afterwards the guided runs get over two fifths of the
+// work until they have had a quarter of the effort, and so does one search for a proof, the leader. That then gets
+// most of the rest. The leader is the whole proof, unless its provers report a poor prospect (leader.go).
+// A search that ends leaves its share to the others.
 //
 // # An example
 //
@@ -50,7 +51,7 @@
 //
 // The flaw needs 15 rounds, which is too deep for iterative deepening, and the opening ends without an
 // answer. The spec limits its views, so its state is finite, but its circuit is too large. The search for
-// lemmas therefore gets most turns of the proof, and one of its samples violates the invariant. A concrete
+// lemmas therefore leads the proof, and one of its samples violates the invariant. A concrete
 // run confirms that, which ends all other searches. With unlimited views, the proof would have given up,
 // and the guided runs would have had most of the work.
 //

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"molly/internal/base/meter"
+	"molly/internal/portfolio"
 	"molly/verify/prove"
 )
 
@@ -46,11 +47,11 @@ func ProofOptions(p Problem) prove.Options {
 	return s.proofOptions(s.Program, prove.Options{Settle: s.settled, Eventually: s.OpenEOT})
 }
 
-// OnlyScopes selects the proofs of scopes, and the random runs that show them which values to limit. They assume
-// that values grow if outgrown is set.
-func OnlyScopes(ctx context.Context, p Problem, outgrown bool, work meter.Work) *Scope {
+// OnlyScopes runs the proofs of scopes, and the random runs that show them which values to limit. It takes the state
+// of an attempt on the whole spec.
+func OnlyScopes(ctx context.Context, p Problem, whole portfolio.Attempt, work meter.Work) *Scope {
 	s := newScheduler(p)
-	s.attempts[wholeProof].Outgrown = outgrown
+	s.attempts[wholeProof] = &whole
 	s.race(ctx, work, plan{scopeProofs, randomRuns})
 	return s.known.scope
 }

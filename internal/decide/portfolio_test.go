@@ -128,11 +128,13 @@ func byDefault(b *testing.B, p decide.Problem) (got outcome, measured bool) {
 // one gets as far.
 func bestAlone(ctx context.Context, p decide.Problem, counts map[string]float64) (best outcome, row string) {
 	var outcomes []outcome
-	outgrown := false
+	var whole portfolio.Attempt
 	for _, prover := range proversAlone {
 		attempt := &portfolio.Attempt{Provers: prover.selection}
 		outcomes = append(outcomes, proveAlone(portfolio.With(ctx, attempt), p, prover.name))
-		outgrown = outgrown || attempt.Outgrown
+		if attempt.Outgrown {
+			whole = *attempt
+		}
 	}
 	for _, o := range outcomes {
 		if o.beats(best) {
@@ -142,7 +144,7 @@ func bestAlone(ctx context.Context, p decide.Problem, counts map[string]float64)
 	if best.extent == provesNothing {
 		best = outcome{search: "scopes"}
 		// The turns are a quarter longer than their effort.
-		if decide.OnlyScopes(meter.Counting(ctx, &best.work), p, outgrown, aloneWork*4/5) != nil {
+		if decide.OnlyScopes(meter.Counting(ctx, &best.work), p, whole, aloneWork*4/5) != nil {
 			best.extent = provesScope
 		}
 		outcomes = append(outcomes, best)

@@ -47,10 +47,23 @@ func TestAScopeThatReachesNoClaimIsNotProved(t *testing.T) {
 	}
 	p, _ := decide.Open(source.Program, dedalus.Settings{})
 	var trace worktrace.Trace
-	decide.OnlyScopes(trace.Attach(t.Context()), *p, true, meter.Second/2)
+	decide.OnlyScopes(trace.Attach(t.Context()), *p, portfolio.Attempt{}, meter.Second/2)
 	// A single term elects no second leader.
 	if first := traced(&trace, "proofs of scopes", "MaxTerm=1,MaxIndex=1"); first == nil || first.Outcome != worktrace.TooSmall {
 		t.Errorf("the first scope ended as %+v; want too small", first)
+	}
+}
+
+// No message carries this counter, so only the prover that has met it can name it.
+func TestACounterThatLemmasNameGetsACap(t *testing.T) {
+	const text = `// molly: nodes=a crashes=0
+		persistent ticks(N, K) key(N) default 0;
+		may tick(N) :- ticks(N, _);
+		ticks(N, K + 1)@next :- tick(N), ticks(N, K);
+		never("two counts") :- ticks(_, K), ticks(_, J), K < J;`
+	whole := portfolio.Attempt{Outgrown: true, Growing: []string{"ticks"}}
+	if scope := decide.OnlyScopes(t.Context(), openProblem(t, text), whole, meter.Second/4); scope == nil {
+		t.Error("no scope is proved; want one with a cap on ticks")
 	}
 }
 

@@ -60,7 +60,7 @@ func (s *scopeProver) prepare(ctx context.Context, smaller ...dedalus.Role) scop
 // prove attempts a proof under the current limits, and with some smaller roles.
 //
 // A scope counts only if it exercises every property. So the attempt ends once the samples of its search for
-// lemmas fail to do that, unless no larger scope is left. Sampling takes only a small part of the work of a proof.
+// lemmas fail to do that, unless no larger scope is left.
 func (s *scopeProver) prove(ctx context.Context, smaller ...dedalus.Role) (scope *Scope, err error) {
 	problem := s.prepare(ctx, smaller...)
 	scope = problem.scope

@@ -7,6 +7,7 @@ import (
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/portfolio"
+	"molly/internal/spec/counter"
 	"molly/internal/spec/obstacle"
 	"molly/internal/spec/roles"
 	"molly/verify"
@@ -19,8 +20,8 @@ type scopeProver struct {
 	known    *findings
 	status   *status
 	forecast func() forecast
-	outgrown func() bool // see [scheduler.outgrown]
-	brief    meter.Work  // for the attempts that succeed soon if at all
+	whole    *portfolio.Attempt // on the spec as written
+	brief    meter.Work         // for the attempts that succeed soon if at all
 
 	progress bool // it proves only the progress properties of a spec that has never invariants too
 	limits   limits
@@ -42,6 +43,11 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 	}
 	onlyNever := !s.progress && NeverNames(s.problem.Program) != nil
 	s.chooseLimits(failed, onlyNever)
+	// Lemmas can name a relation that only copies the values, so the circuit may still suggest a better cap.
+	guessed := s.limits == nil && failed == nil && s.whole.Growing != nil
+	if guessed {
+		s.limits = limits{newLimit(counter.Sequence{Store: s.whole.Growing[0]}, nil)}
+	}
 	// Without lemmas, the exact search proves an election of three nodes in 1 unit, but rarely much more.
 	if !onlyNever && !s.problem.lemmasSuitCaps() {
 		brief, cancel := meter.WithLimit(ctx, s.brief)
@@ -58,11 +64,11 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 			goesOn = true
 		}
 	}
-	return s.limits != nil
+	return s.limits != nil && (!guessed || s.known.scope != nil)
 }
 
 // outdated reports whether growing values have been found since the limits were chosen.
-func (s *scopeProver) outdated() bool { return s.outgrown() && !s.grows && s.known.scope == nil }
+func (s *scopeProver) outdated() bool { return s.whole.Outgrown && !s.grows && s.known.scope == nil }
 
 // chooseLimits sets the first limits, given the attempt without any if that has failed.
 //
@@ -70,7 +76,7 @@ func (s *scopeProver) outdated() bool { return s.outgrown() && !s.grows && s.kno
 // caps, whose proofs show that no livelock hides beyond them.
 func (s *scopeProver) chooseLimits(failed *prove.Result, onlyNever bool) {
 	lowers, byLemmas := onlyNever && s.problem.Source != nil, !onlyNever && s.problem.lemmasSuitCaps()
-	s.grows = s.outgrown() || (failed != nil && failed.SuggestedCap != "")
+	s.grows = s.whole.Outgrown || (failed != nil && failed.SuggestedCap != "")
 	s.limits = nil
 	for _, seen := range s.known.samples.sequencesOf(s.problem.Program) {
 		l := newLimit(seen.Sequence, seen.values)
