@@ -21,7 +21,7 @@ func (s *scheduler) closest() *Scope {
 	if known.safe != nil || next == nil {
 		next = known.nextRecoveryScope
 	}
-	if !s.prover.cut || whole.Outgrown || known.attempt == nil {
+	if !s.prover.cut || whole.Outgrown || s.mayBeEndless() || known.attempt == nil {
 		return next
 	}
 	// A scope is easier, but it says less.

@@ -1,6 +1,10 @@
 package decide
 
-import "molly/internal/portfolio"
+import (
+	"slices"
+
+	"molly/internal/portfolio"
+)
 
 // This file chooses which search for a proof leads, from the prospects that their provers report. The whole proof
 // goes first, because it makes its substitutes needless. If it is unlikely to finish, the first substitute takes
@@ -25,14 +29,25 @@ func (s *scheduler) proofKeepsLead() bool {
 	return s.promises(wholeProof, portfolio.Plausible) && !s.outgrown()
 }
 
-// outgrown reports whether a prover has given up on values that keep growing.
-func (s *scheduler) outgrown() bool { return s.attempts[wholeProof].Outgrown }
+// outgrown reports whether values seem to grow without end. The samples of a large spec can take most of the
+// effort to show that, so it is assumed if they are overdue.
+func (s *scheduler) outgrown() bool {
+	whole := s.attempts[wholeProof]
+	overdue := !whole.InTrial && !s.isFresh(wholeProof)
+	return whole.Outgrown || (overdue && s.mayBeEndless())
+}
 
-// seeksFirstProof reports whether a substitute would give the first proof of safety, and is fresh or has
-// a good prospect.
+// mayBeEndless reports whether the samples of the whole proof still find new tuples, and nothing limits some counter.
+func (s *scheduler) mayBeEndless() bool {
+	unlimited := func(seen *observedSequence) bool { return !seen.IsLimited() }
+	return s.attempts[wholeProof].Sampling && slices.ContainsFunc(s.known.samples.sequencesOf(s.problem.Program), unlimited)
+}
+
+// seeksFirstProof reports whether a substitute would give the first proof of safety, and is fresh or
+// not hopeless.
 func (s *scheduler) seeksFirstProof(name search) bool {
 	first := s.active[name] && s.known.scope == nil && !s.known.provesSafety()
-	return first && (s.isFresh(name) || s.promises(name, portfolio.Plausible))
+	return first && (s.isFresh(name) || s.promises(name, portfolio.Doubtful))
 }
 
 // substitutesWait reports whether the opening lasts, or the whole proof is likely to make its substitutes needless.

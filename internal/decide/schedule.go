@@ -175,7 +175,7 @@ func (s *scheduler) proveScopes(name search, share func() meter.Work) func(conte
 	return func(ctx context.Context) {
 		prover := &scopeProver{problem: s.problem, known: s.known, status: s.status, forecast: s.forecast(share)}
 		prover.brief, prover.progress = s.budget.effort/partialPart, name == recoveryScopes
-		prover.whole = s.attempts[wholeProof]
+		prover.whole, prover.outgrown = s.attempts[wholeProof], s.outgrown
 		ctx = portfolio.With(ctx, s.attempts[name])
 		for ctx.Err() == nil {
 			news := s.growthNews()

@@ -21,6 +21,7 @@ type scopeProver struct {
 	status   *status
 	forecast func() forecast
 	whole    *portfolio.Attempt // on the spec as written
+	outgrown func() bool        // see [scheduler.outgrown]
 	brief    meter.Work         // for the attempts that succeed soon if at all
 
 	progress bool // it proves only the progress properties of a spec that has never invariants too
@@ -68,7 +69,7 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 }
 
 // outdated reports whether growing values have been found since the limits were chosen.
-func (s *scopeProver) outdated() bool { return s.whole.Outgrown && !s.grows && s.known.scope == nil }
+func (s *scopeProver) outdated() bool { return s.outgrown() && !s.grows && s.known.scope == nil }
 
 // chooseLimits sets the first limits, given the attempt without any if that has failed.
 //
@@ -76,7 +77,7 @@ func (s *scopeProver) outdated() bool { return s.whole.Outgrown && !s.grows && s
 // caps, whose proofs show that no livelock hides beyond them.
 func (s *scopeProver) chooseLimits(failed *prove.Result, onlyNever bool) {
 	lowers, byLemmas := onlyNever && s.problem.Source != nil, !onlyNever && s.problem.lemmasSuitCaps()
-	s.grows = s.whole.Outgrown || (failed != nil && failed.SuggestedCap != "")
+	s.grows = s.outgrown() || (failed != nil && failed.SuggestedCap != "")
 	s.limits = nil
 	for _, seen := range s.known.samples.sequencesOf(s.problem.Program) {
 		l := newLimit(seen.Sequence, seen.values)

@@ -38,6 +38,7 @@ type Attempt struct {
 	InTrial  bool     // one of them has not had its trial
 
 	LemmasRun    bool // the search for lemmas applies, and has not ended
+	Sampling     bool // it has not closed its universe yet
 	LemmasGaveUp bool // it has no result, and more work would not change that
 	// Unexercised means that the samples of that search, on which it guesses, leave a property unexercised.
 	Unexercised bool

@@ -10,6 +10,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/portfolio"
+	"molly/internal/spec/obstacle"
 )
 
 // eventuallyByLemmas returns the result of the search for lemmas alone, if crashes stop.
@@ -293,5 +294,28 @@ func TestTheExactSearchStillGivesTheRecoveryTime(t *testing.T) {
 	o.Eventually, o.Settle, o.PreferLemmas = true, true, true
 	if r, err := Prove(t.Context(), p.Datalog(), o); err != nil || r.Verdict != Proved || r.Recovery == UnknownRecovery {
 		t.Errorf("got %s with the recovery time %d and the error %v, want a known one", r.Verdict, r.Recovery, err)
+	}
+}
+
+// Only a run with late inputs shows that they are to blame.
+func TestLemmasNameALateInput(t *testing.T) {
+	const service = `// molly: async=yes nodes=c,s crashes=0
+		persistent asked, answered;
+		asked(C) :- ask(C);
+		reply(C)@async :- request(_S, C);
+		answered(C) :- reply(C);
+		pre("answer", C) :- asked(C);
+		post("answer", C) :- answered(C);`
+	const retries = `request("s", C)@async :- asked(C), notin answered(C) every 2;`
+	const once = `request("s", C)@async :- ask(C);`
+	for addition, want := range map[string]bool{
+		retries + `may ask("c")@1..;`:  true,
+		retries + `may ask("c")@1..5;`: false,
+		once + `may ask("c")@1..5;`:    false,
+	} {
+		r := eventuallyByLemmas(t, parse(t, service+addition), nil)
+		if got := obstacle.Equal(r.obstacles.Lemmas, obstacle.LateInput.New()); got != want {
+			t.Errorf("%s: %s (%s); a late input is blamed: %t, want %t", addition, r.Verdict, r.NoLemmas, got, want)
+		}
 	}
 }

@@ -20,6 +20,11 @@ type Sequence struct {
 	Limit    int64
 }
 
+// IsLimited reports whether the spec compares the sequence with a constant, which may stop it.
+func (s Sequence) IsLimited() bool {
+	return s.Constant != "" || slices.ContainsFunc(s.Counters, func(c Counter) bool { return c.Limit() != nil })
+}
+
 // Sequences returns those of a program, in the order of their rules. It leaves out the counters
 // whose values are never sent, because most are timers.
 func Sequences(p *datalog.Program) (list []Sequence) {

@@ -32,3 +32,16 @@ func TestSequences(t *testing.T) {
 		}
 	}
 }
+
+func TestIsLimited(t *testing.T) {
+	for guard, want := range map[string]bool{"": false, ", K < 3": true, ", K < Max": true, ", K > Max": false} {
+		text := `const Max = 3; n("a", 0)@1; n(N, K + 1)@async :- n(N, K)` + guard + ";"
+		p, found := dedalus.ParseString("spec.ded", text)
+		if found.HasErrors() {
+			t.Fatal(found)
+		}
+		if got := counter.Sequences(p.Datalog())[0].IsLimited(); got != want {
+			t.Errorf("%s: IsLimited = %t, want %t", text, got, want)
+		}
+	}
+}
