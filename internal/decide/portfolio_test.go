@@ -14,7 +14,7 @@ import (
 	"molly/dedalus"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
-	"molly/internal/dev/corpus"
+	"molly/internal/dev/openspecs"
 	"molly/internal/portfolio"
 	"molly/verify"
 	"molly/verify/prove"
@@ -83,10 +83,10 @@ func BenchmarkPortfolio(b *testing.B) {
 	}
 	dirs := filepath.SplitList(os.Getenv("MOLLY_SPECS"))
 	if len(dirs) == 0 {
-		measure(corpus.Open(b, "../..", "protocols", "internal/dev", "internal/guided"))
+		measure(openspecs.Read(b, "../..", "protocols", "internal/dev", "internal/guided"))
 	}
 	for _, dir := range dirs {
-		measure(corpus.Open(b, dir, "."))
+		measure(openspecs.Read(b, dir, "."))
 	}
 	for name, count := range counts {
 		b.ReportMetric(count, name)

@@ -16,7 +16,7 @@ import (
 
 	"molly"
 	"molly/internal/base/meter"
-	"molly/internal/dev/corpus"
+	"molly/internal/dev/openspecs"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/verify"
@@ -36,7 +36,7 @@ type record struct {
 }
 
 func openSpecs(t *testing.T) (files fstest.MapFS, specs []string) {
-	return corpus.Open(t, "../../..", "protocols", "internal/dev")
+	return openspecs.Read(t, "../../..", "protocols", "internal/dev")
 }
 
 // verdictOf returns the first word that verify prints.
