@@ -31,13 +31,14 @@ type sweepFlags struct {
 	grid    bool
 	shifts  flagvalue.Shifts
 	journal string
+	format  string
 	options verify.Options
 	picture cli.DrawFlag
 	page    pageFlag
 }
 
 func (t *tool) sweepCommand() *cobra.Command {
-	f := sweepFlags{crashes: flagvalue.Interval{From: 0, To: 1}}
+	f := sweepFlags{crashes: flagvalue.Interval{From: 0, To: 1}, format: "text"}
 	c := specCommand("sweep FILE…", "Verify a spec under increasing bounds", &f, t.sweep)
 	f.sources.register(c)
 	f.sources.registerJSON(c)
@@ -50,6 +51,8 @@ func (t *tool) sweepCommand() *cobra.Command {
 	flags.Var(&f.shifts, "shift",
 		"vary the time of a relation's facts, such as 'bcast@1..4' (repeat for all combinations)")
 	flags.StringVar(&f.journal, "journal", "", "record results in `file` and resume from it")
+	formats := []string{"text", "json", "latex"}
+	flagvalue.Among(c, &f.format, "format", "output format", formats, formats...)
 	chooseSolver(c, &f.options.Solver)
 	chooseOutcomes(c, &f.options.Outcomes)
 	registerSizeLimits(c, &f.options.MaxFacts)
@@ -66,6 +69,10 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	if err := checkBounds(c); err != nil {
 		return err
 	}
+	if f.sources.json && c.Flags().Changed("format") && f.format != "json" {
+		return usageError("--json and --format %s are mutually exclusive", f.format)
+	}
+	f.sources.json = f.sources.json || f.format == "json"
 	if f.maxEOT < 1 || f.maxEOT > dedalus.LargestEOT {
 		return usageError("--max-eot %d: must be between 1 and %d", f.maxEOT, dedalus.LargestEOT)
 	}
@@ -110,7 +117,7 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	// emit prints and flushes part of the result, because a sweep is slow and partial results are
 	// useful.
 	emit := func(write func(io.Writer) error) {
-		if !f.sources.json {
+		if !f.sources.json && f.format == "text" {
 			_ = write(&e.Out) // writing to a buffer cannot fail
 			_ = e.Flush()     // a write error is reported on exit
 		}
@@ -128,6 +135,11 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	emit(func(w io.Writer) error { return text.SweepEnd(w, e.style, f.grid, result.Stopped, f.journal) })
 	if f.sources.json {
 		if err := wire.Encode(&e.Out, wire.NewSweep(e.Program.Files, e.Nodes, plan.Options, result)); err != nil {
+			return err
+		}
+	}
+	if f.format == "latex" {
+		if err := text.SweepLaTeX(&e.Out, e.Subject(), plan.Options, result); err != nil {
 			return err
 		}
 	}

@@ -28,24 +28,32 @@ func columnWidth(o sweep.Options, crashes int) int {
 
 // tableRow prints a row of the table, with a symbol for each EFF from 1.
 func tableRow(w io.Writer, style Style, o sweep.Options, r sweep.Row, checked bool) error {
+	line := fmt.Sprintf("%4d", r.EOT)
+	for i, signs := range rowSigns(style, r, checked) {
+		line += "  " + signs
+		if i+1 < len(r.Cells) {
+			line += strings.Repeat(" ", columnWidth(o, o.MinCrashes+i)-len(r.Cells[i]))
+		}
+	}
+	_, err := fmt.Fprintf(w, "%s\n", line)
+	return err
+}
+
+// rowSigns returns the symbols of a row for each number of crashes.
+func rowSigns(style Style, r sweep.Row, checked bool) []string {
 	alone := map[failure.Spec]bool{}
 	for _, cells := range r.Cells {
 		for _, c := range cells {
 			alone[c.Spec] = c.Alone()
 		}
 	}
-	line := fmt.Sprintf("%4d", r.EOT)
+	signs := make([]string, len(r.Cells))
 	for i, cells := range r.Cells {
-		line += "  "
 		for _, c := range cells {
-			line += sign(style, c, alone[*cmp.Or(c.From, &c.Spec)], checked)
-		}
-		if i+1 < len(r.Cells) {
-			line += strings.Repeat(" ", columnWidth(o, o.MinCrashes+i)-len(cells))
+			signs[i] += sign(style, c, alone[*cmp.Or(c.From, &c.Spec)], checked)
 		}
 	}
-	_, err := fmt.Fprintf(w, "%s\n", line)
-	return err
+	return signs
 }
 
 // sign returns the symbol of a cell. alone means that its failure-free run violates the invariant.

@@ -12,7 +12,7 @@ import (
 
 // Swept prints a sweep's progress event. It uses the same options as [SweepTitle].
 func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) error {
-	checked := s.Unchecked == "" && (s.Program == nil || !s.Program.OnlyClaims())
+	checked := s.isChecked()
 	switch e.Kind {
 	case sweep.VariantBegins:
 		if len(e.Variant) == 0 {
@@ -39,6 +39,11 @@ func Swept(w io.Writer, style Style, s Subject, o sweep.Options, e sweep.Event) 
 		return tableRow(w, style, o, e.Row, checked)
 	}
 	return nil
+}
+
+// isChecked reports whether a spec has an invariant that a pass certifies.
+func (s Subject) isChecked() bool {
+	return s.Unchecked == "" && (s.Program == nil || !s.Program.OnlyClaims())
 }
 
 // SweepTitle prints the range of a sweep. It uses only MaxEOT, MinCrashes and MaxCrashes of the

@@ -3,6 +3,8 @@ package text
 import (
 	"io"
 	"strings"
+
+	"molly/internal/base/latex"
 )
 
 var markdownEscapes = strings.NewReplacer(
@@ -43,38 +45,27 @@ func (p *printer) markdownTable(cells [][]string) {
 	}
 }
 
-var latexEscapes = strings.NewReplacer(
-	`\`, `\textbackslash{}`, "{", `\{`, "}", `\}`, "#", `\#`, "$", `\$`, "%", `\%`, "&", `\&`, "_", `\_`,
-	"^", `\textasciicircum{}`, "~", `\textasciitilde{}`, "<", `\textless{}`, ">", `\textgreater{}`,
-	"|", `\textbar{}`, `"`, `{\ttfamily\char34}`, "[", "{[}", "*", "{*}", "--", "-{}-",
-	"⟨", `$\langle$`, "⟩", `$\rangle$`, "≤", `$\leq$`, "−", "$-$",
-)
-
-// ToleranceLaTeX prints the table of [Tolerance] as a tabular environment that needs no package. The
-// notes and commands follow as comments.
+// ToleranceLaTeX prints the table of [Tolerance] so that it fits a column of 84 mm and needs no
+// package. The notes and commands follow as comments.
 func ToleranceLaTeX(w io.Writer, specs []Tolerated) error {
 	p := &printer{w: w}
-	cells, columns := specs[0].cells(), `llp{0.45\linewidth}`
+	cells := specs[0].cells()
 	comments := append(specs[0].Table.Introduction(), specs[0].Table.Notes()...)
 	for _, row := range specs[0].breaks() {
 		comments = append(comments, row.Name+": "+specs[0].Command(row))
 	}
 	if len(specs) > 1 {
 		cells, comments = comparison(specs), comparisonNotes(specs)
-		columns = strings.Repeat("l", len(cells[0]))
 	}
-	p.printf("\\begin{tabular}{%s}\n\\hline\n", columns)
-	for i, row := range cells {
-		p.printf("%s \\\\\n", joinEscaped(row, " & ", latexEscapes))
-		if i == 0 {
-			p.printf("\\hline\n")
-		}
-	}
-	p.printf("\\hline\n\\end{tabular}\n")
-	for line := range strings.SplitSeq(strings.Join(comments, "\n"), "\n") {
+	p.printf("%s", latex.Table{Rows: cells})
+	p.latexComments(strings.Join(comments, "\n"))
+	return p.err
+}
+
+func (p *printer) latexComments(text string) {
+	for line := range strings.SplitSeq(text, "\n") {
 		p.printf("%% %s\n", line)
 	}
-	return p.err
 }
 
 func joinEscaped(cells []string, separator string, escapes *strings.Replacer) string {

@@ -1,5 +1,5 @@
 // Package latex finds the LaTeX math in a label, converts it to plain text, and checks that it can
-// only typeset.
+// only typeset. It also writes tables that fit a column.
 package latex
 
 import (

@@ -1,0 +1,100 @@
+package text
+
+import (
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"molly/failure"
+	"molly/internal/base/latex"
+	"molly/sweep"
+)
+
+// SweepLaTeX prints the result of a sweep as tables that fit a column of 84 mm and need no package. Its
+// range and its legend follow as comments. It uses the same options as [SweepTitle].
+func SweepLaTeX(w io.Writer, s Subject, o sweep.Options, r *sweep.Result) error {
+	p := &printer{w: w}
+	grid := false
+	paths := latex.Table{Rows: [][]string{{"Crashes", "Result", "Last certified", "First broken"}}}
+	for _, v := range r.Variants {
+		for _, path := range v.Paths {
+			paths.Rows = append(paths.Rows, pathCells(v.Variant, path, s.isChecked()))
+		}
+		if v.Rows != nil {
+			if grid {
+				p.printf("\\smallskip\n")
+			}
+			p.printf("%s", gridTable(v, o, s.isChecked()))
+			grid = true
+		}
+	}
+	if len(paths.Rows) > 1 {
+		p.printf("%s", paths)
+	}
+	var notes strings.Builder
+	_ = SweepTitle(&notes, s, o) // writing to a builder cannot fail
+	if !grid {
+		notes.WriteString("A failure model is written as ⟨EOT,EFF,Crashes⟩.\n")
+	}
+	_ = SweepEnd(&notes, Style{}, grid, r.Stopped, "")
+	p.latexComments(strings.ReplaceAll(strings.TrimSpace(notes.String()), "\n\n", "\n"))
+	return p.err
+}
+
+var endingWords = map[sweep.Ending]string{
+	sweep.Broken: "broken", sweep.Certified: "certified", sweep.NoGoodRun: "nothing to sweep",
+	sweep.Overflows: "error", sweep.Stopped: "not complete",
+}
+
+// pathCells returns the row of a path. checked is false if the spec has no invariant that a pass
+// could certify.
+func pathCells(v sweep.Variant, path *sweep.Path, checked bool) []string {
+	name, result, held, broken := strconv.Itoa(path.Crashes), endingWords[path.Ending], "none", "none"
+	if len(v) > 0 {
+		name += ", with " + v.Name()
+	}
+	if path.Ending == sweep.Certified && !checked {
+		result = "inconclusive"
+	}
+	if path.Largest != nil && checked {
+		held = boundsOf(*path.Largest)
+	}
+	if path.Minimal != nil {
+		broken = boundsOf(*path.Minimal)
+	}
+	return []string{name, result, held, broken}
+}
+
+// boundsOf is pathSpec without the settings that all cells share.
+func boundsOf(c sweep.Cell) string {
+	c.Spec = failure.Spec{EOT: c.Spec.EOT, EFF: c.Spec.EFF, Crashes: c.Spec.Crashes}
+	return pathSpec(c)
+}
+
+// maxSigns is the most values of EFF that fit one column of a table.
+const maxSigns = 40
+
+// gridTable returns the table of one variant, with a column for each number of crashes.
+func gridTable(v sweep.Swept, o sweep.Options, checked bool) latex.Table {
+	table := latex.Table{Rows: [][]string{{"EOT"}}, Aligned: true}
+	if len(v.Variant) > 0 {
+		table.Rows[0][0] += ", with " + v.Variant.Name()
+	}
+	for crashes := o.MinCrashes; crashes <= o.MaxCrashes; crashes++ {
+		for first := 1; first <= o.MaxEOT; first += maxSigns {
+			last := min(first+maxSigns-1, o.MaxEOT)
+			table.Rows[0] = append(table.Rows[0], fmt.Sprintf("%s, EFF %d–%d", crashCount(crashes), first, last))
+		}
+	}
+	for _, row := range v.Rows {
+		cells := []string{strconv.Itoa(row.EOT)}
+		for _, signs := range rowSigns(Style{}, row, checked) {
+			for first := 0; first < o.MaxEOT; first += maxSigns {
+				cells = append(cells, signs[min(first, len(signs)):min(first+maxSigns, len(signs))])
+			}
+		}
+		table.Rows = append(table.Rows, cells)
+	}
+	return table
+}
