@@ -3,6 +3,7 @@ package molly
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -28,7 +29,7 @@ type Picture struct {
 	// a violation.
 	Show *view.Selection
 
-	// AllMessages also draws the messages on which a violation does not depend. The
+	// AllMessages also draws retransmissions, and the messages on which a violation does not depend. The
 	// diagram still ends at the violation, unless Diagram.Times selects other times.
 	AllMessages bool
 	// Edits, if not nil, hide, rename and annotate parts of the figure.
@@ -39,6 +40,8 @@ type Picture struct {
 	Style view.RunStyle
 	// Against, if not nil, is a fixed program. The figure of a violation then marks the deciding
 	// step, if [Question.Against] finds one, and Difference compares with the run of the fix.
+	// DrawLineage draws the goals in the run of the fix and marks what that adds, with Difference
+	// beside the lineage without the fix.
 	Against *Program
 
 	Diagram lamport.Options // options for the space-time diagram
@@ -76,6 +79,11 @@ func (q *Question) DrawLineage(ctx context.Context, sc Scenario, p Picture, goal
 	}
 	if len(goals) > 0 { // a goal may be before EOT, which needs the complete evaluation
 		s.Space = q.cheapSpace
+	}
+	if len(goals) > 0 && p.Against != nil {
+		if s.Fixed, err = q.replayOn(ctx, sc, p.Against, q.Spec); err != nil {
+			return nil, fmt.Errorf("the run does not apply to %s: %w", q.nameOfFix(p.Against), err)
+		}
 	}
 	return s.Lineage(ctx, goals, p.Lineage)
 }
@@ -137,6 +145,9 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 	pair := scene.Pair(p.Diagram.Style, func(style scene.Style) *scene.Scene {
 		half := p
 		half.Title = &titles[0]
+		if p.Against != nil && (len(goals) > 0 || p.Difference) { // the other half shows the run without the fix
+			half.Against, half.Difference = nil, false
+		}
 		half.Lineage.Style = style
 		if p.Edits != nil {
 			edits := *p.Edits
@@ -151,6 +162,9 @@ func (q *Question) DrawPair(ctx context.Context, sc Scenario, p Picture, goals .
 		half.Title, half.Diagram.Style, half.Difference = &titles[1], style, false
 		if p.LDFI != nil {
 			half.Style = view.LamportDiagram // as in the paper
+			if x, err := q.Run(ctx, sc); err == nil && len(x.Violated) == 0 {
+				half.AllMessages = true // a support may consist of retransmissions
+			}
 		} else if p.Style == view.StepChart || p.Style == view.StateTable || p.Style == view.Outline {
 			return keep(q.DrawSteps(ctx, sc, half, goals...))
 		}

@@ -40,12 +40,16 @@ func (r *Run) Conditional(ctx context.Context, c *circuit.Circuit, delivers func
 	return &m.Lineage, m.run()
 }
 
-// UnderFaults evaluates in c all admissible executions that have the inputs and choices of the run.
+// UnderFaults evaluates in c all admissible executions that have the inputs and choices of the run. If the
+// run is a result of [Run.Restricted], they lose the same messages.
 func (r *Run) UnderFaults(ctx context.Context, c *circuit.Circuit, o BuildOptions) (*Lineage, error) {
 	m := newMachine(ctx, r.Evaluator, r.Spec.EOT, c)
 	m.setScenario(r.Spec, r.Scenario)
 	m.net, m.build = givenInputs{circuit.NewNetwork(c, r.Spec), m.net}, o
 	m.outages = r.Spec.Restarts > 0
+	if r.machine != nil {
+		m.delivers = r.machine.delivers
+	}
 	m.useAsync(r.Spec)
 	return &m.Lineage, m.run()
 }

@@ -129,7 +129,9 @@ func columns(n int) string { return numeral.Count(n, "column") }
 // example formats a sample goal for a relation, located at the program's first node if possible.
 func example(p *datalog.Program, r datalog.RelID, eot int) string {
 	g := goalOf(r, eot, make([]datalog.Value, p.Relations[r].Arity()))
-	if places := p.Places(); len(places) > 0 && len(g.Args) > 1 && p.Relations[r].Types[0] == datalog.Text {
+	// The first column of an invariant is often a name or a value.
+	isLocated := len(g.Args) > 0 && p.Relations[r].Types[0] == datalog.Text && r != p.Pre && r != p.Post
+	if places := p.Places(); len(places) > 0 && len(g.Args) > 1 && isLocated {
 		g.Args[0] = datalog.String(places[0])
 	}
 	return p.FormatFact(g.Fact)

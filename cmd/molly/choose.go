@@ -184,41 +184,19 @@ func (f *drawFlags) begin(t *tool, c *cobra.Command, files []string) (*session, 
 			return f.against.loadAndVerify(f.sources, molly.ChooseOptions{Recovery: decide.BriefRecovery})(t, p, o)
 		case !f.faults.Given() && (claimed || f.lineage.goal == witness):
 			return f.forClaim(t, p, o)
-		case f.against.given():
-			return f.forBothRuns(t, p, o)
-		case !f.faults.Given() && f.lineage.isTuple():
+		case f.lineage.isTuple():
 			return f.forGoal(t, p, o)
 		}
-		return f.forRun(t, p, o)
+		return f.forBothRuns(t, p, o)
 	}
 	return f.scenarioFlags.begin(t, c, files)
 }
 
-// forGoal is forRun for the lineage of a tuple in the failure-free run. Unless EOT is given, a tuple
-// without a time gets the round in which the run reaches it.
-func (f *drawFlags) forGoal(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-	if verification.LastTime(f.lineage.goal) > 0 {
+// forBothRuns is forRun, but leaves a fix enough time to recover from the faults too.
+func (f *drawFlags) forBothRuns(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	if !f.against.given() {
 		return f.forRun(t, p, o)
 	}
-	if cmp.Or(o.EOT, p.Settings().EOT) != nil {
-		return modestly(t, p, o) // only a search finds an EFF that leaves time to recover
-	}
-	q, err := f.forRun(t, p, o)
-	if err != nil {
-		return nil, err
-	}
-	goal, err := q.Goal(f.lineage.goal)
-	if err != nil {
-		return q, nil // the error recurs later, as does that of the run
-	}
-	if x, err := q.Run(t.Context(), nil); err == nil {
-		f.lineage.time = holdsSince(x, goal)
-	}
-	return q, nil
-}
-
-// forBothRuns is forRun, but leaves the fix enough time to recover from the faults too.
-func (f *drawFlags) forBothRuns(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
 	if err := f.against.load(t, f.sources, p); err != nil {
 		return nil, err
 	}

@@ -100,9 +100,12 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	goals, err := f.lineage.parse(e)
-	if err != nil {
-		return err
+	ctx := c.Context()
+	var goals []provenance.Goal
+	if !f.lineage.isAnyPost() { // a mistake in the tuple is reported before any search
+		if goals, err = f.lineage.parse(e); err != nil {
+			return err
+		}
 	}
 	if err := f.resolve(e); err != nil {
 		return err
@@ -117,10 +120,14 @@ func (t *tool) draw(c *cobra.Command, f *drawFlags, files []string) error {
 		}
 		scenario = found.Findings[0].Scenario
 	}
-	ctx := c.Context()
 	claimed := len(e.Program.Selected()) > 0 && e.Datalog().OnlyClaims()
 	if claimed && !f.faults.Given() && !f.failureFree {
 		if scenario, err = e.findWitness(ctx, f.sampled); err != nil {
+			return err
+		}
+	}
+	if f.lineage.isAnyPost() {
+		if scenario, goals, err = f.choosePost(ctx, e, scenario); err != nil {
 			return err
 		}
 	}
@@ -169,6 +176,9 @@ func (f *drawFlags) checkRun(
 			return nil, usageError("--lineage witness: this run reaches no sometimes claim; --invariant CLAIM finds one that does")
 		}
 	}
+	if f.lineage.isTuple() && f.against.given() { // the figure compares lineages, and needs no violation
+		return goals, nil
+	}
 	if f.difference {
 		if _, err := e.execute(ctx, nil); err != nil {
 			return nil, err
@@ -196,7 +206,7 @@ func (t *tool) drawRun(
 		return err
 	}
 	f.show.noteEmpty(e, picture)
-	e.warnUnknownCut(picture)
+	e.warnUnknown(picture)
 	if err := f.edits.warnUnapplied(ctx, e, scenario, picture); err != nil {
 		return err
 	}
@@ -266,10 +276,12 @@ func (f *drawFlags) check(c *cobra.Command) error {
 		return usageError("--style %s cannot be combined with --lineage, unless --pair draws both", f.style)
 	case f.difference && !f.against.given() && ofRun && f.style != "lamport":
 		return usageError("--difference with --style %s requires --against", f.style)
-	case f.against.given() && (f.style == "lamport" || f.lineage.ldfi || (f.lineage.goal != "" && (f.lineage.goal != violation || !f.lineage.ofSteps(c)))):
-		return usageError("--against requires an outline, a step chart, a state table or the default diagram of --lineage violation")
-	case f.against.given() && f.difference && f.lineage.goal != "":
-		return usageError("--against with --difference cannot be combined with --lineage")
+	case f.against.given() && !f.comparesWithFix(c):
+		return usageError("--against requires an outline, a step chart, a state table " +
+			"or the default diagram of --lineage")
+	case f.against.given() && f.difference && f.lineage.goal != "" && (f.lineage.pair || f.charted()):
+		return usageError("--against with --difference and --lineage draws two lineages; " +
+			"remove --pair and --style")
 	case f.counterexample && faults:
 		return usageError("--counterexample cannot be combined with fault flags such as --omit and --crash")
 	case f.failureFree && (faults || f.counterexample):
@@ -287,6 +299,17 @@ func (f *drawFlags) check(c *cobra.Command) error {
 		return usageError("--times cannot be combined with --lineage")
 	}
 	return f.lineage.check(c)
+}
+
+// comparesWithFix reports whether the selected figure can show the effect of --against.
+func (f *drawFlags) comparesWithFix(c *cobra.Command) bool {
+	switch {
+	case f.style == "lamport", f.lineage.ldfi, f.lineage.goal == witness:
+		return false
+	case f.lineage.isTuple():
+		return f.lineage.ofSteps(c) && !f.charted() && !f.lineage.pair
+	}
+	return f.lineage.goal == "" || f.lineage.ofSteps(c)
 }
 
 // findCounterexample searches for the scenario to draw.

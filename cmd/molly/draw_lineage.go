@@ -36,8 +36,9 @@ type lineageFlags struct {
 	support    int
 }
 
-// The values of --lineage that select the run's violation, and the claims that it reaches.
+// The values of --lineage that select a tuple of post, the run's violation, and the claims that it reaches.
 const (
+	anyPost   = "post"
 	violation = "violation"
 	witness   = "witness"
 )
@@ -45,11 +46,12 @@ const (
 func (f *lineageFlags) register(c *cobra.Command) {
 	flags := c.Flags()
 	flags.StringVar(&f.goal, "lineage", "", "draw the lineage of a `tuple`, such as 'log(\"b\", "+
-		"_)@4'; 'violation' selects the violating tuples, 'witness' the claim of --invariant")
+		"_)@4'; 'post' selects one of its tuples, 'violation' the violating tuples, "+
+		"'witness' the claim of --invariant")
 	flags.BoolVar(&f.lanes, "lanes", false, "draw the lineage with one column per node")
 	flags.IntVar(&f.fold, "fold", lineage.Readable, "collapse the lineage graph to about `N` boxes")
 	flags.BoolVar(&f.full, "full", false, "draw the complete lineage graph")
-	flagvalue.Complete(c, "lineage", violation, witness)
+	flagvalue.Complete(c, "lineage", anyPost, violation, witness)
 	flags.IntVar(&f.support, "support", 1, "with --style ldfi, highlight the `N`th smallest support (0: none)")
 	flags.BoolVar(&f.pair, "pair", false, "draw the lineage and the space-time diagram in one figure")
 	flagvalue.Complete(c, "support")
@@ -101,28 +103,22 @@ func (f *lineageFlags) parse(e *session) ([]provenance.Goal, error) {
 	return []provenance.Goal{g}, nil
 }
 
-// holdsSince returns the first round from which a goal has the same tuples as at its time, or that time
-// if it has none.
-func holdsSince(x *molly.Execution, goal provenance.Goal) int {
-	tuples := goal.Matches(x.Run)
-	same := func(a, b datalog.Fact) bool { return slices.Equal(a.Args, b.Args) }
-	for len(tuples) > 0 && goal.Time > 1 {
-		earlier := goal
-		earlier.Time--
-		if !slices.EqualFunc(earlier.Matches(x.Run), tuples, same) {
-			break
+// warnUnknown warns if a figure states that a limit has left its smallest cut or some redundancy unknown.
+func (e *session) warnUnknown(picture *scene.Scene) {
+	const hint = "give the tuple an earlier time, as in --lineage 'TUPLE@5', or lower --eot and --eff; " +
+		"--line %s= removes the line"
+	for _, unknown := range []struct{ class, text, line string }{
+		{"falsifier unknown", "the smallest cut is unknown, because its search exceeded the limit", "cut"},
+		{
+			"unmeasured exhausted",
+			"the redundancy of some messages is unknown, because its reruns exceeded the limit", "redundancy",
+		},
+	} {
+		if slices.ContainsFunc(picture.Items, func(it scene.Item) bool { return it.Class == unknown.class }) {
+			w := dedalus.Warned("unfinished", "%s", unknown.text)
+			w.Hint = fmt.Sprintf(hint, unknown.line)
+			e.warnings = append(e.warnings, w)
 		}
-		goal = earlier
-	}
-	return goal.Time
-}
-
-// warnUnknownCut warns if a figure states that its smallest cut is unknown.
-func (e *session) warnUnknownCut(picture *scene.Scene) {
-	if slices.ContainsFunc(picture.Items, func(it scene.Item) bool { return it.Class == "falsifier unknown" }) {
-		w := dedalus.Warned("unfinished", "the smallest cut is unknown, because its search exceeded the limit")
-		w.Hint = "give the tuple an earlier time, as in --lineage 'TUPLE@5', or lower --eot and --eff; --line cut= removes the line"
-		e.warnings = append(e.warnings, w)
 	}
 }
 
@@ -173,19 +169,30 @@ func (e *session) unreached(claim verify.PropertyVerdict) error {
 	return usageError("%sThese are the largest bounds that the search reached.\n%s", problem, searchLonger)
 }
 
-// noteMissing points out the two mistakes for which a goal that should hold is missing. Without a time,
-// a goal such as a message may hold only before EOT. Or the run lacks the input that starts the protocol.
+// noteMissing points out the mistakes for which a goal that should hold is missing. It may hold only in a
+// later round or, like a message, only before EOT. Or the run lacks the input that starts the protocol.
 func (f *lineageFlags) noteMissing(e *session, x *molly.Execution, goals []provenance.Goal) {
 	if len(goals) == 0 || len(goals[0].Matches(x.Run)) > 0 {
 		return
 	}
-	earlier := goals[0]
-	for earlier.Time = 1; earlier.Time < e.Spec.EOT; earlier.Time++ {
-		if len(earlier.Matches(x.Run)) == 0 {
-			continue
+	firstFrom := func(time int) int {
+		other := goals[0]
+		for other.Time = time; other.Time <= x.Run.EOT(); other.Time++ {
+			if len(other.Matches(x.Run)) > 0 {
+				return other.Time
+			}
 		}
+		return 0
+	}
+	if later := firstFrom(goals[0].Time); later > 0 {
+		e.Complain(fmt.Sprintf("note: %s does not hold yet; it first holds in round %d, so use @%[2]d to draw why",
+			f.goal, later))
+		return
+	}
+	if earlier := firstFrom(1); earlier > 0 {
 		if !strings.Contains(f.goal, "@") {
-			e.Complain(fmt.Sprintf("note: %s does not hold at the end of the run; add @%d to draw why it first holds", f.goal, earlier.Time))
+			e.Complain(fmt.Sprintf("note: %s does not hold at the end of the run; add @%d to draw why it first holds",
+				f.goal, earlier))
 		}
 		return
 	}

@@ -19,8 +19,7 @@ func TestFiguresInArticle(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	const math = ` --rename 'a=$p_1$' --rename 'b=$\beta^\prime$' --note 'b@2=100% $\forall x \in \{1\}$ & \$5'`
-	document := `\documentclass[twocolumn]{article}\usepackage{tikz}
-\setlength\textwidth{178mm}\setlength\columnsep{10mm}\setlength\oddsidemargin{-9mm}\begin{document}`
+	document := preamble
 	for i, figure := range []struct{ environment, command string }{
 		{"figure", "draw agreement/raft-forgets --counterexample --width 84mm" + math},
 		{"figure", "draw commit/3pc --eot 9 --eff 7 --crashes 0 --no-loss --delay 2 --counterexample --width 84mm --font serif"},
@@ -28,6 +27,8 @@ func TestFiguresInArticle(t *testing.T) {
 		{"figure", "draw agreement/raft-forgets --counterexample --style table --width 84mm --neutral"},
 		{"figure*", "draw delivery/simple --counterexample --against delivery/retry --difference --number --width 178mm"},
 		{"figure", `draw delivery/redun --eot 4 --lineage 'log("b", _)' --style ldfi --support 5 --width 84mm` + math},
+		{"figure*", "draw delivery/simple --lineage post --against delivery/redun --difference --width 178mm"},
+		{"figure", `draw delivery/alternating-bit --lineage post --height 60mm --width 84mm`},
 		{"figure*", "draw delivery/retry --counterexample --lineage violation --style ldfi --pair --width 178mm" + math},
 	} {
 		var out bytes.Buffer
@@ -40,6 +41,40 @@ func TestFiguresInArticle(t *testing.T) {
 		}
 		document += fmt.Sprintf("Text.\n\\begin{%s}\\input{%s}\\caption{Figure}\\end{%[1]s}\n", figure.environment, file)
 	}
+	checkArticle(t, document)
+}
+
+// Each kind of table fits a column too.
+func TestTablesInArticle(t *testing.T) {
+	tier.Slow(t, "runs LaTeX")
+	if _, err := exec.LookPath("pdflatex"); err != nil {
+		t.Skip(err)
+	}
+	t.Chdir(t.TempDir())
+	document := preamble
+	const broadcasts = "delivery/simple delivery/retry delivery/classic delivery/redun delivery/naive-gossip"
+	for _, command := range []string{
+		"tolerance delivery/retry",
+		"tolerance " + broadcasts,
+		"tolerance " + broadcasts + " delivery/counter-once",
+		"sweep delivery/retry --max-eot 6 --delay 1 --shift bcast@1..2",
+		"sweep delivery/simple --grid --crashes 0..2",
+		"sweep delivery/simple --grid --crashes 0 --max-eot 42",
+	} {
+		var out, problems bytes.Buffer
+		if run(words(command+" --format latex"), nil, &out, &problems) > exitCounterexample {
+			t.Fatalf("molly %s: %s", command, &problems)
+		}
+		document += out.String()
+	}
+	checkArticle(t, document)
+}
+
+const preamble = `\documentclass[twocolumn]{article}\usepackage{tikz}
+\setlength\textwidth{178mm}\setlength\columnsep{10mm}\setlength\oddsidemargin{-9mm}\begin{document}`
+
+// checkArticle compiles a document that lacks its end, and checks that nothing in it is too wide.
+func checkArticle(t *testing.T, document string) {
 	if err := os.WriteFile("article.tex", []byte(document+`\end{document}`), 0o666); err != nil {
 		t.Fatal(err)
 	}

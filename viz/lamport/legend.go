@@ -62,7 +62,9 @@ func (d *diagram) symbols() (entries []caption.Entry) {
 		add(m.Node == "", "first difference", line.Drawn(d.differencePen()))
 	}
 	resent := slices.ContainsFunc(d.Messages, func(m viz.Message) bool { return m.Resent > 0 })
-	add(resent, "×n: n messages, including lost retransmissions")
+	arrives := slices.ContainsFunc(d.Messages, func(m viz.Message) bool { return m.Resent > 0 && !m.Lost })
+	add(resent && !arrives, "×n: n messages, including lost retransmissions")
+	add(arrives, "×n: n messages, including later retransmissions")
 	add(d.counted && !resent, "×n: n messages")
 	add(d.OmittedNodes > 0, "omitted: "+numeral.Count(d.Omitted, "message")+", "+numeral.Count(d.OmittedNodes, "node"))
 	add(d.OmittedNodes == 0 && d.Omitted > 0, "omitted: "+numeral.Count(d.Omitted, "message"))

@@ -32,13 +32,14 @@ type Subject struct {
 	// Difference marks the lost derivations even of a goal that still holds.
 	LDFI       *LDFIStyle
 	Difference bool
-	// AllMessages also draws a counterexample's retransmissions and irrelevant self-messages.
+	// AllMessages also draws retransmissions, and a counterexample's irrelevant self-messages.
 	AllMessages bool
 	// Style selects how SpaceTime draws the run, and how Steps draws a goal.
 	Style RunStyle
 
 	// Fixed, if not nil, is the run of the same scenario on a fixed program, without a violation. The
-	// figures of a violation then mark the deciding step, and Difference draws both runs.
+	// figures of a violation then mark the deciding step, and Difference draws both runs. The lineage of a
+	// goal is that of the fixed run, which may have a violation, and marks what the fix adds.
 	Fixed *verify.Judged
 
 	goals []provenance.Goal // what the step figures explain instead of the violation
@@ -91,6 +92,11 @@ func (s Subject) SpaceTime(ctx context.Context, o lamport.Options) (*scene.Scene
 	e := s.editor()
 	trace := s.trace(s.Title, s.Run, about)
 	if s.Free == nil {
+		if s.Run.Run.Scenario.Size() == 0 && !s.AllMessages && !o.Every && o.Times == [2]int{} {
+			if trace, err = foldRetransmissions(ctx, trace, s.Run.Run); err != nil {
+				return nil, err
+			}
+		}
 		return within.Context(ctx, func() *scene.Scene { return e.formulas.Resolve(lamport.Draw(e.trace(trace), o)) })
 	}
 	if about, err = Before(ctx, s.Free, s.Run, s.Space); err != nil {
@@ -137,6 +143,9 @@ func (s Subject) Lineage(ctx context.Context, goals []provenance.Goal, o lineage
 func (s Subject) ruleGoalGraph(ctx context.Context, e *editor, goals []provenance.Goal, o lineage.Options) (*scene.Scene, error) {
 	how, run := explainer(provenance.Explain), s.Run.Run
 	o.Lanes = o.Lanes || e.Order != nil
+	if s.Fixed != nil && drawsSteps(o) && (len(goals) > 0 || s.Difference) {
+		return s.lineageOfFix(ctx, e, goals, o)
+	}
 	if len(goals) == 0 {
 		if goals = violatedGoals(s.Run); len(goals) == 0 {
 			return nil, ErrNothingViolated

@@ -14,6 +14,9 @@ func Lineage(title string, run *eval.Run, graph *provenance.Graph) viz.Graph {
 	f.fill()
 	f.prune()
 	f.out.Faults = faultsOf(run.Scenario)
+	for i := range f.out.Nodes {
+		f.out.Nodes[i].Cut = f.out.Nodes[i].Cut && f.out.Faults != nil // otherwise it is merely absent
+	}
 	return f.out
 }
 

@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/explain/story"
 	"molly/internal/explain/support"
+	"molly/viz/scene"
 )
 
 // Outcome is a goal that a run reaches, with its steps and its smallest supports.
@@ -17,6 +18,7 @@ type Outcome struct {
 	Supports []support.Support
 	Complete bool
 	Losses   []failure.Fault // the losses of single messages that remove the first support
+	Lineage  *scene.Scene    // set by [Outcome.Draw]
 }
 
 // Reach explains a tuple that holds.
@@ -34,7 +36,8 @@ func Reach(ctx context.Context, run *eval.Run, tuple datalog.Fact) (o Outcome, e
 	return o, err
 }
 
-// Check tests an outcome with concrete runs. The faults are tried as cuts of one fault.
+// Check tests an outcome with concrete runs, and its lineage if it is drawn. The faults are tried as cuts
+// of one fault, and against the messages that are called redundant.
 func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	c := &checker{Explanation: &Explanation{Run: o.Story.Run, Story: o.Story}}
 	c.steps(ctx)
@@ -48,6 +51,10 @@ func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	c.labels(ctx, o.Story.Steps)
 	for _, r := range o.Story.Outcome.Routes {
 		c.route(ctx, r)
+	}
+	c.purposes(ctx, faults)
+	if c.Lineage = o.Lineage; o.Lineage != nil {
+		c.drawnGoal(ctx)
 	}
 	return c.problems
 }
@@ -155,21 +162,42 @@ func (c *checker) cut(ctx context.Context, faults []failure.Fault) {
 	}
 }
 
-// redundancy delivers each prefix of a group.
+// redundancy delivers each prefix of a group, and each suffix. Molly tries only the latter in a large
+// group.
 func (c *checker) redundancy(ctx context.Context, r *story.Redundancy) {
-	for n := range r.Group {
-		run, err := c.Run.Restricted(ctx, func(m eval.Message) bool {
-			lost := slices.ContainsFunc(r.Group[n:], func(s *story.Step) bool { return c.is(m, s, m.Sent) })
-			return !lost && !r.Without(m)
-		})
-		reached := c.reaches(run, err)
-		if reached {
-			c.accounted(ctx, run)
+	size := len(r.Group)
+	for n := range size + 1 {
+		if r.Needed == 0 && n > 0 {
+			return // it states nothing about a part of the group
 		}
-		if reached != (n >= r.Needed) {
-			c.report("false redundancy", "%d of %d are needed, but with %d the goal is %v", r.Needed, len(r.Group), n, reached)
+		for _, missing := range [][]*story.Step{r.Group[n:], r.Group[:size-n]} {
+			run, err := c.Run.Restricted(ctx, func(m eval.Message) bool {
+				return !c.repeats(m, missing) && !r.Without(m)
+			})
+			reached := c.reachesAll(run, err, r.Goal)
+			if reached && size <= maxRecorded {
+				c.accounted(ctx, run)
+			}
+			if reached != (n >= r.Needed) {
+				c.report("false redundancy", "%d of %d are needed, but with %d the goal is %v",
+					r.Needed, size, n, reached)
+			}
 		}
 	}
+}
+
+// maxRecorded is the largest group for which Molly finds the route of every subset.
+const maxRecorded = 3
+
+// repeats reports whether a message is one of some steps, or a retransmission of one.
+func (c *checker) repeats(m eval.Message, steps []*story.Step) bool {
+	return slices.ContainsFunc(steps, func(s *story.Step) bool { return c.is(m, s, m.Sent) })
+}
+
+// reachesAll reports whether a run has the goal, and the further tuples to which a label refers.
+func (c *checker) reachesAll(run *eval.Run, err error, goal support.Goal) bool {
+	isMissing := func(f datalog.Fact) bool { return !holds(run, f) }
+	return c.reaches(run, err) && !slices.ContainsFunc(goal[1:], isMissing)
 }
 
 // losses compares the falsifier of a support in an asynchronous network with runs that lack one message.
@@ -195,11 +223,23 @@ func (c *checker) losses(ctx context.Context, o Outcome) {
 	}
 }
 
-// attempt checks that a message with the label "any of n attempts" suffices without its retransmissions.
+// attempt checks that the goal survives the loss of a message that is resent. With the label "any of n
+// attempts", the message must also suffice without its retransmissions.
 func (c *checker) attempt(ctx context.Context, r *story.Redundancy) {
+	if !r.Resent || len(r.Group) > 1 {
+		return
+	}
 	s := r.Group[0]
-	alone := func(m eval.Message) bool { return !r.Without(m) && (!c.is(m, s, m.Sent) || m.Sent == s.Time) }
-	if r.Attempts > 1 && len(r.Group) == 1 && !c.reaches(c.Run.Restricted(ctx, alone)) {
+	survives := func(isLost func(time int) bool) bool {
+		run, err := c.Run.Restricted(ctx, func(m eval.Message) bool {
+			return !r.Without(m) && (!c.is(m, s, m.Sent) || !isLost(m.Sent))
+		})
+		return c.reachesAll(run, err, r.Goal)
+	}
+	if !survives(func(time int) bool { return time == s.Time }) {
+		c.report("false redundancy", "no copy makes up for the attempt of time %d", s.Time)
+	}
+	if r.Attempts > 1 && !survives(func(time int) bool { return time != s.Time }) {
 		c.report("false redundancy", "the attempt of time %d does not suffice", s.Time)
 	}
 }

@@ -243,8 +243,8 @@ func (h *History) Derive(f eval.FactID) *Derivation {
 	return d
 }
 
-func (h *History) findDerivation(f eval.FactID) *Derivation {
-	var firings []Binding
+// Firings returns the firings of a fact that are not circular, sorted. An aggregate has none.
+func (h *History) Firings(f eval.FactID) (firings []Binding) {
 	for id := range h.Run.FiringsOf(f) {
 		firing := h.Run.Firing(id)
 		// Facts are numbered in the order of derivation, so earlier premises cannot form a cycle.
@@ -253,8 +253,12 @@ func (h *History) findDerivation(f eval.FactID) *Derivation {
 			firings = append(firings, h.bindingOf(firing))
 		}
 	}
-	if firings != nil {
-		slices.SortFunc(firings, h.compareBindings)
+	slices.SortFunc(firings, h.compareBindings)
+	return firings
+}
+
+func (h *History) findDerivation(f eval.FactID) *Derivation {
+	if firings := h.Firings(f); firings != nil {
 		i := max(0, slices.IndexFunc(firings, func(b Binding) bool {
 			return b.Rule.Timing == datalog.Inductive && h.Copied(b.Rule) >= 0
 		}))

@@ -156,7 +156,11 @@ func (b *builder) unfold(f eval.FactID, seen map[eval.FactID]bool) {
 	if rule := b.Derive(f).Rule; b.IsSource(rule.Head.Relation) {
 		b.story.Invariant = rule
 	}
-	for _, binding := range b.Derive(f).Winners {
+	winners := b.Derive(f).Winners
+	if b.story.Outcome != nil {
+		winners = b.oldestFiring(f)
+	}
+	for _, binding := range winners {
 		for _, p := range binding.Premises {
 			b.unfold(p, seen)
 		}

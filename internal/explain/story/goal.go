@@ -16,11 +16,24 @@ type Outcome struct {
 	Tuples []datalog.Fact
 	// Goal is the condition that redundancy and cuts refer to. A claim may be reached at any time.
 	Goal support.Goal
-	Cut  *support.Cut // set by [Story.Assess]
-	// Routes are the other routes that the redundancy and the cut rely on. [Story.Assess] sets them.
-	Routes []*Route
 
 	Sufficient int // the claims of Story.Conflict from this index on are alternatives
+
+	// [Story.Assess] sets the other fields.
+	Cut *support.Cut
+	// Routes are the other routes that the redundancy and the cut rely on.
+	Routes []*Route
+	// Varies is set if another run reaches the goal by other tuples than those of Story.Conflict.
+	Varies bool
+	// Pre has the tuples of the protocol by which the run satisfies the preconditions of the goal.
+	Pre []Claim
+	// Indirect lists the messages that the goal needs besides those of its derivation. A heartbeat is
+	// one if it only keeps a timer from expiring.
+	Indirect []datalog.RelID
+	// Unmeasured lists the messages of the routes whose redundancy is unknown. Exhausted is set if the
+	// reason is the limit on reruns.
+	Unmeasured []*Step
+	Exhausted  bool
 }
 
 // Reach explains why some tuples hold in a run. They take the place of the violation, and the tuples
@@ -29,9 +42,7 @@ func Reach(ctx context.Context, run *eval.Run, tuples []datalog.Fact) (*Story, e
 	b := newBuilder(ctx, run, run.Deliveries)
 	b.deriveGoal(tuples)
 	b.connectFaults()
-	b.hideDetails()
-	b.assignLevels()
-	b.sort()
+	b.arrangeGoal()
 	return b.story, context.Cause(ctx)
 }
 
@@ -47,9 +58,6 @@ func (b *builder) deriveGoal(tuples []datalog.Fact) {
 		s.Outcome.Goal = append(s.Outcome.Goal, b.condition(tuple))
 	}
 	s.Outcome.Sufficient = len(s.Conflict)
-	for _, tuple := range tuples {
-		b.unfoldAlternatives(b.Find(tuple)[0], seen)
-	}
 	for i := range s.Conflict {
 		if c := &s.Conflict[i]; c.Holds {
 			b.explainPresence(c)
@@ -59,21 +67,42 @@ func (b *builder) deriveGoal(tuples []datalog.Fact) {
 			}
 		}
 	}
-	b.markChains()
-	b.keepPhases()
+	b.chainMessages()
 }
 
-// unfoldAlternatives adds the other tuples that satisfy the same rule of post, such as further replicas.
-func (b *builder) unfoldAlternatives(f eval.FactID, seen map[eval.FactID]bool) {
-	if b.Run.Relation(f) != b.Program.Post || !b.ofInvariant(f) {
-		return
+// arrangeGoal decides which steps of the derivation of a goal a figure shows at each level.
+func (b *builder) arrangeGoal() {
+	b.hideDetails()
+	b.assignLevels()
+	b.sort()
+}
+
+// oldestFiring returns the firing of a fact whose premises have held the longest. Of several replicas that
+// satisfy an invariant, that is the one that the run relies on first.
+func (b *builder) oldestFiring(f eval.FactID) []facts.Binding {
+	firings := b.Firings(f)
+	if len(firings) < 2 {
+		return b.Derive(f).Winners
 	}
-	for id := range b.Run.FiringsOf(f) {
-		if firing := b.Run.Firing(id); firing.Rule == b.Derive(f).Rule.ID && len(b.story.Conflict) < maxQuorum {
-			for _, p := range firing.Premises {
-				b.unfold(p, seen)
+	completed := func(firing facts.Binding) (time int) {
+		for _, p := range firing.Premises {
+			since := b.Run.Fact(p)
+			for since.Time > 1 && b.Has(facts.At(since, since.Time-1)) {
+				since.Time--
 			}
+			time = max(time, since.Time)
 		}
+		return time
+	}
+	oldest := slices.MinFunc(firings, func(p, q facts.Binding) int { return completed(p) - completed(q) })
+	return []facts.Binding{oldest}
+}
+
+// addAlternative adds a tuple that satisfies the invariant in place of one of the conflict.
+func (b *builder) addAlternative(tuple datalog.Fact) {
+	s, known := b.story, len(b.story.Conflict)
+	if b.claim(tuple, true); len(s.Conflict) > known {
+		b.explainPresence(&s.Conflict[known])
 	}
 }
 
@@ -93,25 +122,67 @@ func (b *builder) condition(tuple datalog.Fact) datalog.Fact {
 	return tuple
 }
 
-// keepPhases puts each kind of message that the goal reads on a chain, with those of the same round.
-func (b *builder) keepPhases() {
-	for _, m := range b.story.Steps {
-		like := func(s *Step) bool { return s.Kind == Message && s.Chain && s.Tuple.Relation == m.Tuple.Relation }
-		together := func(s *Step) bool { return like(s) && s.Time == m.Time }
-		if m.Kind == Message &&
-			(!slices.ContainsFunc(b.story.Steps, like) || slices.ContainsFunc(b.story.Steps, together)) {
-			m.Chain = true
-		}
+// chainMessages puts every message of the derivation on a chain, so that no figure lacks one. A change
+// that one replica has on a chain is on a chain for all, so that they can share a box.
+func (b *builder) chainMessages() {
+	b.markChains()
+	for _, s := range b.story.Steps {
+		s.Chain = s.Chain || s.Kind == Message
 	}
 	b.markChains()
+	type change struct {
+		kind  Kind
+		time  int
+		tuple facts.TupleAt
+	}
+	changeOf := func(s *Step) change { return change{s.Kind, s.Time, facts.KeyOf(facts.Unlocated(s.Tuple))} }
+	changes := slices.DeleteFunc(slices.Clone(b.story.Steps), func(s *Step) bool {
+		return !s.IsChange() || b.NodeOf(s.Tuple) == ""
+	})
+	chained := map[change]bool{}
+	for _, s := range changes {
+		chained[changeOf(s)] = chained[changeOf(s)] || s.Chain
+	}
+	for _, s := range changes {
+		s.Chain = chained[changeOf(s)]
+	}
 }
 
 // Assess finds the smallest cut of an outcome, its other routes, and the redundancy of the messages of each.
 func (s *Story) Assess(ctx context.Context) error {
-	cut, err := support.SmallestCut(ctx, s.Run, s.Outcome.Goal, s.Preconditions())
+	preconditions := s.Preconditions()
+	cut, err := support.SmallestCut(ctx, s.Run, s.Outcome.Goal, preconditions)
 	s.Outcome.Cut = &cut
-	s.builder.findRoutes()
+	s.Outcome.Pre = s.behind(preconditions)
+	s.builder.findRoutes(support.NewAdversary(ctx, s.Run, s.Outcome.Goal, cut))
 	return cmp.Or(err, context.Cause(ctx))
+}
+
+// behind returns the tuples of the protocol from which the run derives some preconditions.
+func (s *Story) behind(preconditions []support.Precondition) []Claim {
+	scratch := &builder{Index: s.Index, story: &Story{Outcome: s.Outcome, looks: map[*Step]*Look{}}}
+	seen := map[eval.FactID]bool{}
+	for _, p := range preconditions {
+		scratch.unfoldTuples(s.Index.Find(p.Pre)[0], seen)
+	}
+	return scratch.story.Conflict
+}
+
+// unfoldTuples is like unfold, but claims only the tuples that hold, and selects no steps.
+func (b *builder) unfoldTuples(f eval.FactID, seen map[eval.FactID]bool) {
+	fact := b.Run.Fact(f)
+	switch {
+	case seen[f], b.Constant[fact.Relation], b.Program.BuiltIn(fact.Relation):
+	case b.ofInvariant(f):
+		seen[f] = true
+		for _, binding := range b.oldestFiring(f) {
+			for _, p := range binding.Premises {
+				b.unfoldTuples(p, seen)
+			}
+		}
+	default:
+		b.claim(fact, true)
+	}
 }
 
 // Preconditions pairs each pattern of the goal with the tuples of pre whose tuples of post rest on it.

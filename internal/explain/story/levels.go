@@ -121,10 +121,13 @@ func (s *Step) needsTrigger(c Cause) bool {
 	expires := c.Kind == Timeout && c.Time == s.Time
 	refused := s.Kind == Refusal && !s.Refusal().Ignored && c.Step == s.Trigger // "ignores" names its message
 	reenables := c.Kind == Loss && c.Absence && !c.weak && !s.IsRemark()
-	return arrivesLate || expires || refused || reenables
+	isRequest := (c.Kind == Message || c.Kind == Handle) && c.bringsMessageAt(s.Time)
+	answers := s.Kind == Message && s.Node != s.To && isRequest
+	return arrivesLate || expires || refused || reenables || answers
 }
 
-// demoteLoops makes the middle of a chain optional if the chain takes the same step many times.
+// demoteLoops makes the middle of a chain optional if the chain takes the same step many times. A goal
+// keeps its messages, because it needs them all.
 func (b *builder) demoteLoops() {
 	type use struct {
 		kind     Kind
@@ -139,6 +142,9 @@ func (b *builder) demoteLoops() {
 		}
 	}
 	for _, s := range b.story.Steps {
+		if s.Kind == Message && b.story.Outcome != nil {
+			continue
+		}
 		list := times[useOf(s)]
 		if s.Level == OnChain && len(list) > maxTurns && slices.Min(list) < s.Time && s.Time < slices.Max(list) {
 			s.Level++

@@ -7,115 +7,169 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/explain/facts"
+	"molly/internal/explain/support"
 )
 
-const (
-	maxQuorum = 7   // the messages of a group whose subsets are all tried
-	maxTrials = 600 // the runs that measure the redundancy of the routes of one outcome
-	maxPasses = 3   // a pass measures all routes, and another follows if it finds more
-)
-
-// Redundancy states which of a group of messages a goal needs, if all other messages of its route arrive.
+// Redundancy states which of a group of messages a goal needs, if it relies on their route and branch.
 // The group is a broadcast, equal replies or a single message, each with its retransmissions.
 type Redundancy struct {
 	Group []*Step
-	// Needed is the N such that the goal holds exactly if at least N of the group arrive.
+	// Needed is the N such that Goal holds exactly if at least N of the group arrive. It is 0 if the
+	// other messages of the derivation reach it without the whole group.
 	Needed int
-	// Attempts, if above 1, is the least number of transmissions of a message that each suffice.
+	// Goal is that of the outcome. If another route reaches that without the group, it also has the tuples
+	// by which this route satisfies post.
+	Goal support.Goal
+	// Bypassed is set if Needed is 0 because another route takes over. Otherwise Need states which faults
+	// make such a group necessary after all.
+	Bypassed bool
+	Need     support.Need
+	// Replaceable is set if Needed holds only because Without loses the messages outside the derivation.
+	Replaceable bool
+	// Resent is set if a later copy makes up for the loss of any message of the group.
+	Resent bool
+	// Attempts, if above 1, is the least number of transmissions of such a message that each suffice alone.
 	// There may be further ones, which are too late for the goal's deadline.
 	Attempts int
-	// Without reports whether a message is lost in all trials, so that no other route takes over.
+	// Without reports whether a message is lost in all trials, so that nothing else takes over.
 	Without func(eval.Message) bool
+
+	hasSibling bool // Needed is 0, and other messages of the derivation take the place of the group
 }
 
-// trials repeats the run of a route without some messages.
-type trials struct {
-	router  *router
-	builder *builder                // of the route
-	without func(eval.Message) bool // see [Redundancy]
-	runs    int
-	failed  bool // a run exceeded a limit, so that its answer is unknown
+// isolation is how much a trial loses besides the messages that it measures. A group that the goal can do
+// without says nothing about its own redundancy, so it is measured again with fewer alternatives.
+type isolation uint8
+
+const (
+	onRoute   isolation = iota // the messages of the other routes are lost
+	onBranch                   // so are the spare members of later quorums, and post needs this route's tuples
+	onlyDrawn                  // so are all messages outside the derivation
+)
+
+// survey measures the redundancy of one route. The derivation grows as it goes, because each member of a
+// quorum brings the steps that lead to it. Only apply changes the story.
+type survey struct {
+	*trials
+	route    *Route
+	isolated func(eval.Message) bool // loses the other routes
+	steps    []*Step
+	has      map[*Step]bool
+	// quorums are the measured groups, the latest first. A message has the label of the first that has it.
+	quorums    []*Redundancy
+	unmeasured []*Step
+	indirect   *[]datalog.RelID // see [Outcome]; nil until it is needed
 }
 
-// measured is the redundancy of a message, with the step of the derivation for which it was measured.
-type measured struct {
-	message, reason *Step
-	redundancy      *Redundancy
-}
-
-// findRoutes finds the other routes to a goal, and sets the redundancy of the messages of those that a
-// figure can draw. Each trial that reaches the goal is recorded, so no result relies on an unknown route.
-func (b *builder) findRoutes() {
-	lossless := func(eval.Message) bool { return false }
-	x := &router{routes: []*Route{newRoute(b.story, lossless)}}
-	var results [][]measured // by route
-	for pass := 0; pass == 0 || (x.grown && pass < maxPasses); pass++ {
-		x.grown = false
-		results = nil
-		trial := &trials{router: x}
-		for _, r := range x.routes[:min(len(x.routes), MaxRoutes)] {
-			results = append(results, trial.measureRoute(r))
-		}
-		if pass == 0 { // each fault of the cut blocks a route
-			for _, run := range b.story.Outcome.Cut.Partial {
-				x.record(run, lossless)
+// measure surveys a route, from the goal backward.
+func (x *router) measure(route *Route, budget *budget) *survey {
+	s := &survey{trials: &trials{router: x, builder: route.builder, budget: budget}, route: route}
+	s.goal = x.routes[0].Outcome.Goal
+	s.steps, s.has = slices.Clone(route.Steps), map[*Step]bool{}
+	for _, step := range s.steps {
+		s.has[step] = true
+	}
+	s.isolated = x.isolating(route)
+	if len(x.routes) > 1 && !s.survives(s.isolated) {
+		s.isolated = route.Loses // the route needs a message of another, although it does not read it
+	}
+	tried := map[*Step]bool{}
+	for m := s.latest(tried); m != nil; m = s.latest(tried) {
+		r, group := s.measureGroupOf(m)
+		if r == nil || budget.exhausted {
+			s.unmeasured = append(s.unmeasured, m)
+		} else {
+			s.quorums = append(s.quorums, r)
+			for _, member := range r.Group {
+				s.add(member)
 			}
 		}
-	}
-	for i, list := range results {
-		x.routes[i].builder.markRedundancy(list)
-	}
-	b.story.Outcome.Routes = x.routes[1:]
-}
-
-// measureRoute measures the messages of a route's derivation, beginning with those on the chains.
-func (x *trials) measureRoute(route *Route) (list []measured) {
-	x.builder = route.builder
-	x.without = x.router.isolating(route)
-	if len(x.router.routes) > 1 && !x.survives(route.Loses) {
-		x.without = route.Loses // the route needs a message of another, although it does not read it
-	}
-	tried, labelled := map[*Step]bool{}, map[*Step]bool{}
-	steps := slices.Clone(route.Steps)
-	slices.SortStableFunc(steps, func(a, b *Step) int { return a.Level - b.Level })
-	for _, m := range steps {
-		if m.Kind != Message || m.Lost() || m.Node == m.To || tried[m] {
-			continue
-		}
-		r, group := x.measureGroupOf(m)
+		tried[m] = true
 		for _, member := range group {
 			tried[member] = true
-			if r != nil && !x.failed && slices.Contains(r.Group, member) && !labelled[member] {
-				labelled[member] = true
-				list = append(list, measured{member, m, r})
+		}
+	}
+	return s
+}
+
+// latest returns the last message of the derivation that is not tried yet, or nil.
+func (s *survey) latest(tried map[*Step]bool) (last *Step) {
+	for _, m := range s.steps {
+		if m.Travels() && !tried[m] && (last == nil || m.Time > last.Time) {
+			last = m
+		}
+	}
+	return last
+}
+
+// add adds a step and all that it reads to the derivation.
+func (s *survey) add(step *Step) {
+	if s.has[step] {
+		return
+	}
+	s.has[step] = true
+	s.steps = append(s.steps, step)
+	for _, c := range s.builder.readsOf(step).causes {
+		s.add(c.Step)
+	}
+}
+
+// apply adds the results to the story of the route.
+func (s *survey) apply() {
+	b, main := s.builder, s.router.routes[0]
+	for _, r := range s.quorums {
+		if r.Needed == 0 && !r.Bypassed && s.route == main {
+			r.Need = s.router.adversary.Need(b.ctx, b.copiesOf(r.Group...), main.faultsAgainst())
+			r.Need.Never = r.Need.Never && r.hasSibling // the only path of a figure is never redundant
+		}
+		for _, member := range r.Group {
+			if b.include(member).Message().Redundancy == nil {
+				EditDetail[MessageDetail](member).Redundancy = r
 			}
 		}
 	}
-	return list
+	for _, tuple := range s.route.alternatives {
+		b.addAlternative(tuple)
+	}
+	main.Outcome.Unmeasured = append(main.Outcome.Unmeasured, s.unmeasured...)
+	b.chainMessages()
+	b.arrangeGoal()
 }
 
-// markRedundancy adds the measured messages to the derivation.
-func (b *builder) markRedundancy(list []measured) {
-	for _, m := range list {
-		if !m.message.selected || m.reason.Level < m.message.Level {
-			m.message.Level = m.reason.Level
+// measureGroupOf returns the redundancy of the equal replies of a message's round, or of its
+// broadcast. If no threshold describes those, it measures the message alone. It returns nil if the
+// result is unknown.
+func (s *survey) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
+	replies, broadcast := s.groupsOf(m)
+	s.tooLarge = false
+	r, group = s.measureIsolated(replies, broadcast)
+	if r == nil && len(group) > 1 && !s.tooLarge {
+		return s.measureIsolated(nil, []*Step{m})
+	}
+	return r, group
+}
+
+// measureIsolated measures a group in the least isolation in which the goal needs some of it.
+func (s *survey) measureIsolated(replies, broadcast []*Step) (r *Redundancy, group []*Step) {
+	for level := onRoute; level <= onlyDrawn; level++ {
+		if len(replies) < 2 {
+			r, group = s.measure(broadcast, level), broadcast
+		} else {
+			r, group = s.measureEither(replies, broadcast, level)
 		}
-		b.includeAlone(m.message)
-		EditDetail[MessageDetail](m.message).Redundancy = m.redundancy
+		if r != nil && r.Needed > 0 {
+			break
+		}
 	}
-	b.sort()
+	return r, group
 }
 
-// measureGroupOf returns the redundancy of the equal replies of a message's round, or of its broadcast. A
-// message that neither needs by itself can still be part of a quorum in the other.
-func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
-	replies, broadcast := x.groupsOf(m)
-	if len(replies) < 2 {
-		return x.measure(broadcast), broadcast
-	}
-	r = x.measure(replies)
+// measureEither prefers the replies. A message that those do not need can still be part of a quorum in
+// its broadcast.
+func (s *survey) measureEither(replies, broadcast []*Step, level isolation) (*Redundancy, []*Step) {
+	r := s.measure(replies, level)
 	if len(broadcast) > 1 && (r == nil || r.Needed == 0 || len(r.Group) < len(replies)) {
-		if other := x.measure(broadcast); other != nil && other.Needed > 0 {
+		if other := s.measure(broadcast, level); other != nil && other.Needed > 0 {
 			return other, broadcast
 		}
 	}
@@ -123,18 +177,18 @@ func (x *trials) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
 }
 
 // groupsOf returns the equal replies of a message's round, and its broadcast.
-func (x *trials) groupsOf(m *Step) (replies, broadcast []*Step) {
-	for _, other := range x.builder.Messages {
-		if other.Time != m.Time || other.Lost() || other.Node == other.To || other.Message().original != nil {
+func (s *survey) groupsOf(m *Step) (replies, broadcast []*Step) {
+	for _, other := range s.builder.Messages {
+		if other.Time != m.Time || !other.Travels() || other.Message().original != nil {
 			continue
 		}
-		if x.without(other.Message().sent) {
+		if s.isolated(other.Message().sent) {
 			continue
 		}
 		if other.To == m.To && facts.Covers(Anonymous(m), Anonymous(other)) {
 			replies = append(replies, other)
 		}
-		if other.Node == m.Node && x.builder.SamePayload(m, other) {
+		if other.Node == m.Node && s.builder.SamePayload(m, other) {
 			broadcast = append(broadcast, other)
 		}
 	}
@@ -143,102 +197,76 @@ func (x *trials) groupsOf(m *Step) (replies, broadcast []*Step) {
 
 // measure returns the redundancy of a group. If no threshold describes it, it tries the messages of
 // the group that the derivation reads, and otherwise returns nil.
-func (x *trials) measure(group []*Step) *Redundancy {
-	needed, ok := x.threshold(group)
-	used := slices.DeleteFunc(slices.Clone(group), func(m *Step) bool { return !m.selected })
+func (s *survey) measure(group []*Step, level isolation) *Redundancy {
+	without := s.isolating(group, level)
+	if s.goal = s.router.routes[0].Outcome.Goal; level > onRoute {
+		s.goal = slices.Concat(s.goal, s.route.satisfying())
+	}
+	if len(group) == 0 || (level > onRoute && !s.survives(without)) {
+		return nil
+	}
+	needed, ok := s.threshold(group, without)
+	used := slices.DeleteFunc(slices.Clone(group), func(m *Step) bool { return !s.has[m] })
 	if (!ok || needed == 0) && len(used) < len(group) {
-		r := x.measure(used)
+		r := s.measure(used, level)
 		if !ok && r != nil && r.Needed == 0 {
-			return nil // others of the group take their place, which "redundant" would hide
+			return nil // others of the group take their place
 		}
 		return r
 	} else if !ok {
 		return nil
 	}
-	r := &Redundancy{Group: group, Needed: needed, Without: x.without}
-	for i := 0; i < len(group) && needed > 0; i++ {
-		others := slices.Delete(slices.Clone(group), i, i+1)
-		attempts := x.attemptsOf(group[i], others[needed-1:])
-		if i == 0 || attempts < r.Attempts {
-			r.Attempts = attempts
-		}
+	r := &Redundancy{Group: group, Needed: needed, Goal: s.goal, Without: without}
+	if needed > 0 {
+		r.Attempts, r.Resent = s.attempts(r)
+		r.Replaceable = level == onlyDrawn
+	} else if level == onlyDrawn {
+		r.Bypassed = s.taken != s.route
+		r.hasSibling = len(*s.indirect) == 0 && slices.ContainsFunc(s.derivation.Steps, (*Step).Travels)
 	}
 	return r
 }
 
-// threshold tries every subset of a group.
-func (x *trials) threshold(group []*Step) (needed int, ok bool) {
-	if len(group) == 0 || len(group) > maxQuorum {
-		return 0, false
+// isolating returns the messages that are lost while a group is measured.
+func (s *survey) isolating(group []*Step, level isolation) func(eval.Message) bool {
+	if level == onRoute {
+		return s.isolated
 	}
-	leastPassing, mostFailing := len(group), -1
-	for subset := 1; subset < 1<<len(group); subset++ {
-		var lost []*Step
-		for i, m := range group {
-			if subset&(1<<i) != 0 {
-				lost = append(lost, m)
+	isSpare := s.builder.copiesOf(s.spares(group)...)
+	offBranch := func(m eval.Message) bool { return s.isolated(m) || isSpare(m) }
+	if level == onBranch {
+		return offBranch
+	}
+	drawn := &survey{trials: s.trials, steps: slices.Clone(s.steps), has: maps.Clone(s.has)}
+	for _, member := range group {
+		drawn.add(member)
+	}
+	if s.indirect == nil {
+		s.indirect = new(s.builder.indirect(s.steps, s.isolated))
+	}
+	isUndrawn := s.builder.outside(drawn.steps, *s.indirect)
+	return func(m eval.Message) bool { return offBranch(m) || isUndrawn(m) }
+}
+
+// spares returns the members of the measured quorums that the goal can do without if it relies on those
+// that follow from a group.
+func (s *survey) spares(group []*Step) (spares []*Step) {
+	follows := map[*Step]bool{}
+	var visit func(*Step) bool
+	visit = func(step *Step) bool {
+		if _, known := follows[step]; !known {
+			follows[step] = slices.Contains(group, step) // also ends a cycle
+			for _, c := range s.builder.readsOf(step).causes {
+				follows[step] = follows[step] || visit(c.Step)
 			}
 		}
-		if x.survives(func(m eval.Message) bool { return x.builder.isCopy(m, lost...) }) {
-			leastPassing = min(leastPassing, len(group)-len(lost))
-		} else {
-			mostFailing = max(mostFailing, len(group)-len(lost))
+		return follows[step]
+	}
+	for _, quorum := range s.quorums {
+		others := slices.DeleteFunc(slices.Clone(quorum.Group), visit)
+		if own := len(quorum.Group) - len(others); own > 0 && quorum.Needed > 0 {
+			spares = append(spares, others[max(quorum.Needed-own, 0):]...)
 		}
 	}
-	return leastPassing, mostFailing < leastPassing
-}
-
-// attemptsOf counts the transmissions of a message that each suffice while some others are lost. That
-// includes those that are only sent if the earlier ones are lost. It returns 0 unless the message itself is among them.
-func (x *trials) attemptsOf(message *Step, lost []*Step) (n int) {
-	times := map[int]bool{}
-	x.survives(func(m eval.Message) bool {
-		if x.builder.isCopy(m, message) {
-			times[m.Sent] = true
-		}
-		return x.builder.isCopy(m, message) || x.builder.isCopy(m, lost...)
-	})
-	for _, time := range slices.Sorted(maps.Keys(times)) {
-		if x.survives(func(m eval.Message) bool {
-			return (x.builder.isCopy(m, message) && m.Sent != time) || x.builder.isCopy(m, lost...)
-		}) {
-			n++
-		} else if time == message.Time {
-			return 0
-		}
-	}
-	// A later attempt can suffice alone, but not behind the earlier ones in a queue.
-	withoutMessage := func(m eval.Message) bool {
-		return (x.builder.isCopy(m, message) && m.Sent == message.Time) || x.builder.isCopy(m, lost...)
-	}
-	if n > 1 && !x.survives(withoutMessage) {
-		return 1
-	}
-	return n
-}
-
-// isCopy reports whether a message has the sender and tuple of one of some steps.
-func (x *Index) isCopy(m eval.Message, steps ...*Step) bool {
-	tuple, ok := x.Source(datalog.Fact{Relation: m.Relation, Args: m.Args})
-	return ok && slices.ContainsFunc(steps, func(step *Step) bool {
-		return step.Node == m.From.Text() && facts.Covers(step.Tuple, tuple)
-	})
-}
-
-// survives reports whether the goal holds if some messages are lost.
-func (x *trials) survives(loses func(eval.Message) bool) bool {
-	x.runs++
-	if x.failed || x.runs > maxTrials {
-		x.failed = true
-		return false
-	}
-	without := x.without
-	lost := func(m eval.Message) bool { return without(m) || loses(m) }
-	run, err := x.builder.Run.Restricted(x.builder.ctx, func(m eval.Message) bool { return !lost(m) })
-	x.failed = err != nil
-	if x.failed || !x.router.routes[0].Outcome.Goal.Holds(run) {
-		return false
-	}
-	x.router.record(run, lost)
-	return true
+	return spares
 }

@@ -23,6 +23,11 @@ type Cut struct {
 	// KeepsPre is set if the cut is only the smallest of those that leave a precondition true, and
 	// Vacuous if there are no such cuts.
 	KeepsPre, Vacuous bool
+	// RemovesPre is set if the cut removes its preconditions too. Without Vacuous, the search for
+	// another cut has failed.
+	RemovesPre bool
+
+	large bool // the Boolean function of the goal exceeds the limits
 }
 
 // Precondition is a tuple of pre that makes an invariant require one pattern of a goal.
@@ -43,13 +48,13 @@ func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 	}
 	cut, err := smallestCut(ctx, run, goal, nil)
 	if err != nil {
-		return Cut{Unknown: true}, context.Cause(ctx)
+		return Cut{Unknown: true, large: !errors.Is(err, errUnlisted)}, context.Cause(ctx)
 	}
 	violated := func(p Precondition) bool { return p.Violated(cut.Run) }
 	removed := func(p Precondition) bool { return !Goal{p.Of}.Holds(cut.Run) }
 	if cut.Faults != nil && slices.ContainsFunc(pre, removed) && !slices.ContainsFunc(pre, violated) {
 		other, err := smallestCut(ctx, run, goal, pre)
-		cut.Vacuous = err == nil
+		cut.Vacuous, cut.RemovesPre = err == nil, true
 		if err == nil && other.Faults != nil {
 			cut = other
 			cut.KeepsPre = true
@@ -73,6 +78,7 @@ func smallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 	cut, err := solveCut(ctx, run, goal, pre)
 	if err != nil && !errors.Is(err, errUnlisted) {
 		if single, found := singleFaultCut(ctx, run, goal, pre); found {
+			single.large = true
 			return single, nil
 		}
 	}
@@ -81,25 +87,13 @@ func smallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 
 // solveCut is smallestCut on the Boolean function of the goal, which may exceed the limits.
 func solveCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition) (cut Cut, err error) {
-	if run.Spec.MaxFaults > 0 && run.Scenario.Size() >= run.Spec.MaxFaults {
+	if admitsNoFault(run) {
 		return cut, nil
 	}
 	c := circuit.New()
 	l, err := run.UnderFaults(ctx, c, limited)
 	if err != nil {
 		return cut, err
-	}
-	// The faults of messages become constants, because the search never combines them with an outage
-	// of their sender. The others stay variables, which count toward their bounds.
-	model, kept := run.Spec, circuit.True
-	known := map[circuit.Lit]circuit.Lit{}
-	for _, f := range run.Scenario {
-		if f.Kind.OfLink() || f.Kind.OfMessage() {
-			known[c.Var(f)] = circuit.True
-			model.MaxFaults = max(model.MaxFaults-1, 0)
-		} else if f.Kind != failure.Input {
-			kept = c.And(kept, c.Var(f))
-		}
 	}
 	wanted := goal.function(l, c).Not()
 	if pre != nil {
@@ -109,27 +103,10 @@ func solveCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition)
 		}
 		wanted = c.Or(violations...)
 	}
-	required := c.And(kept, substitute(c, wanted, known))
-	best := func(spec failure.Spec) (failure.Scenario, bool, error) {
-		search := hazard.NewSearch(c, spec, run.Nodes(), solver.CDCL).Within(ctx)
-		search.Require(required)
-		search.Limit(maxWork)
-		return search.Best(ctx)
-	}
-	scenario, found, err := best(model)
-	if err == nil && !found && model.HasUnlistedFaults() {
-		err = errUnlisted
-	}
+	scenario, found, err := fewestFaults(ctx, run, c, wanted)
 	if err != nil || !found {
 		return cut, err
 	}
-	// Of equally small cuts, one of losses is the easiest to find in a figure.
-	lossy := model
-	lossy.Crashes, lossy.Restarts, lossy.Delay, lossy.Twice, lossy.MaxFaults = 0, 0, 0, false, scenario.Size()
-	if losses, found, err := best(lossy); err == nil && found && len(losses) == len(scenario) {
-		scenario = losses
-	}
-	scenario = failure.NewScenario(slices.Concat(scenario, run.Scenario)...)
 	if cut.Run, err = run.Evaluator.Run(ctx, run.Spec, scenario); err != nil {
 		return cut, err
 	}
@@ -137,8 +114,66 @@ func solveCut(ctx context.Context, run *eval.Run, goal Goal, pre []Precondition)
 		return cut, errors.New("a concrete run does not confirm the cut")
 	}
 	cut.Faults = slices.DeleteFunc(slices.Clone(scenario), run.Scenario.Has)
-	cut.Inexact = len(cut.Faults) > 1 && model.HasUnlistedFaults()
+	cut.Inexact = len(cut.Faults) > 1 && run.Spec.HasUnlistedFaults()
 	return cut, nil
+}
+
+// admitsNoFault reports whether a run already has as many faults as its failure model allows.
+func admitsNoFault(run *eval.Run) bool {
+	return run.Spec.MaxFaults > 0 && run.Scenario.Size() >= run.Spec.MaxFaults
+}
+
+// fewestFaults returns the scenario of a run with the fewest further faults that satisfy a condition on
+// [eval.Run.UnderFaults]. It fails with errUnlisted if only faults that it cannot try may do so.
+func fewestFaults(
+	ctx context.Context, run *eval.Run, c *circuit.Circuit, wanted circuit.Lit,
+) (scenario failure.Scenario, found bool, err error) {
+	// The faults of messages become constants, because the search never combines them with an outage
+	// of their sender. The others stay variables, which count toward their bounds.
+	model, kept := run.Spec, circuit.True
+	known := map[circuit.Lit]circuit.Lit{}
+	for _, f := range run.Scenario {
+		if f.Kind.OfLink() || f.Kind.OfMessage() {
+			for _, variable := range variablesOf(f) {
+				known[c.Var(variable)] = circuit.True
+			}
+			model.MaxFaults = max(model.MaxFaults-1, 0)
+		} else if f.Kind != failure.Input {
+			kept = c.And(kept, c.Var(f))
+		}
+	}
+	required := c.And(kept, substitute(c, wanted, known))
+	best := func(spec failure.Spec) (failure.Scenario, bool, error) {
+		search := hazard.NewSearch(c, spec, run.Nodes(), solver.CDCL).Within(ctx)
+		search.Require(required)
+		search.Limit(maxWork)
+		return search.Best(ctx)
+	}
+	scenario, found, err = best(model)
+	if err == nil && !found && model.HasUnlistedFaults() {
+		err = errUnlisted
+	}
+	if err != nil || !found {
+		return nil, false, err
+	}
+	// Of equally small sets of faults, one of losses is the easiest to find in a figure.
+	lossy := model
+	lossy.Crashes, lossy.Restarts, lossy.Delay, lossy.Twice, lossy.MaxFaults = 0, 0, 0, false, scenario.Size()
+	if losses, found, err := best(lossy); err == nil && found && len(losses) == len(scenario) {
+		scenario = losses
+	}
+	return failure.NewScenario(slices.Concat(scenario, run.Scenario)...), true, nil
+}
+
+// variablesOf returns the variables that a fault makes true. That of a delay or a duplication means "by at
+// least N rounds", so the fault includes the shorter ones.
+func variablesOf(f failure.Fault) []failure.Fault {
+	variables := []failure.Fault{f}
+	for (f.Kind == failure.Late || f.Kind == failure.Twice) && f.D > 1 {
+		f.D--
+		variables = append(variables, f)
+	}
+	return variables
 }
 
 // substitute rebuilds a function with other values for some of its nodes, and adds the results to known.

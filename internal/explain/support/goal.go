@@ -51,6 +51,21 @@ func (g Goal) Holds(run *eval.Run) bool {
 	})
 }
 
+// Postponed returns the first later round in which a run has all patterns of a goal, or 0.
+func (g Goal) Postponed(run *eval.Run) int {
+	later := slices.Clone(g)
+	deadline := slices.MaxFunc(g, func(p, q datalog.Fact) int { return p.Time - q.Time }).Time
+	for time := deadline + 1; deadline > 0 && time <= run.EOT(); time++ {
+		for i := range later {
+			later[i].Time = time
+		}
+		if later.Holds(run) {
+			return time
+		}
+	}
+	return 0
+}
+
 // function returns the condition under which a symbolic evaluation reaches the goal.
 func (g Goal) function(l *eval.Lineage, c *circuit.Circuit) circuit.Lit {
 	var all []circuit.Lit

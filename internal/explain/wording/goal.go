@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/explain/story"
@@ -26,11 +27,16 @@ func (w Labeler) outcome() string {
 			}
 		}
 	}
-	if names != nil && w.Outcome.Sufficient > 0 {
-		claims = w.Conflict[:w.Outcome.Sufficient]
-	}
+	goal := "Goal" + strings.Join(names, ",")
 	text := strings.Join(w.claims(claims), ", ")
-	return w.Word("Goal"+strings.Join(names, ",")+": ", "") + text + w.deadline()
+	if names != nil && w.Outcome.Sufficient > 0 {
+		satisfying := strings.Join(w.claims(w.Conflict[:w.Outcome.Sufficient]), ", ")
+		if w.Outcome.Varies { // the cut and the routes refer to the property, and not to these tuples
+			return w.Word(goal+w.deadline()+" (in this run: "+satisfying+")", text+w.deadline())
+		}
+		text = satisfying
+	}
+	return w.Word(goal+": ", "") + text + w.deadline()
 }
 
 // deadline writes when the goal must hold, with a leading space. Redundancy and cuts are only true
@@ -56,19 +62,18 @@ func (w Labeler) Cut() string {
 		return ""
 	}
 	cut := w.Outcome.Cut
-	// The absence of a cut depends on the bounds, which Molly may have chosen and no heading states.
-	model := w.Word(". Failure model: "+w.Run.Spec.Describe(), "")
+	further := ""
+	if w.Run.Scenario.Size() > 0 {
+		further = "further "
+	}
 	switch {
 	case cut.Unknown:
 		return w.Word("Smallest cut: unknown, because the search exceeded its limit", "min cut = ?")
-	case cut.Faults == nil && len(w.Run.Scenario) > len(w.Run.Scenario.Of(failure.Input)):
-		return w.Word("No cut: no further faults remove the goal", "min cut = ∞") + model
 	case cut.Faults == nil:
-		return w.Word("No cut: no faults remove the goal", "min cut = ∞") + model
-	}
-	var faults []string
-	for _, f := range cut.Faults {
-		faults = append(faults, w.cutFault(f))
+		return w.Word("No cut: no "+further+"faults remove the goal", "min cut = ∞")
+	case cut.Vacuous:
+		text := "No cut leaves pre true: " + further + "faults that remove the goal also remove "
+		return w.Word(text+w.precondition(), "min cut (pre) = ∞")
 	}
 	name, caveat := w.Word("Smallest cut", "min cut"), ""
 	if cut.Inexact {
@@ -76,32 +81,69 @@ func (w Labeler) Cut() string {
 	}
 	if cut.KeepsPre {
 		name += w.Word(" that leaves pre true", " (pre)")
+	} else if cut.RemovesPre {
+		name = w.Word("It is unknown whether a cut leaves pre true. "+name+" that removes pre too",
+			name+" (¬pre)")
 	}
-	text := name + w.Word(" (goal"+w.deadline()+caveat+"): ", " = ") + strings.Join(faults, ", ")
-	if cut.Vacuous {
-		text += w.Word("; no cut leaves pre true", " (¬pre)")
-	}
-	return text
+	name += w.Word(" (goal"+w.deadline()+caveat+"): ", " = ")
+	return name + w.Faults(cut.Faults, cut.Run) + w.postponement()
 }
 
-// Route names a route to the goal. That of the run has the number 1.
-func (w Labeler) Route(number int, r *story.Route) string {
-	if r.AfterFault {
-		return fmt.Sprintf(w.Word("route %d, only after a fault", "(%d) ×"), number)
-	}
-	return fmt.Sprintf(w.Word("route %d", "(%d)"), number)
-}
-
-// OtherRoutes counts the known routes to a goal that a figure lacks if it draws some, or returns "".
-func (w Labeler) OtherRoutes(drawn int) string {
-	if w.Outcome == nil || len(w.Outcome.Routes) == drawn {
+// Model writes the failure model to which the cut and the purposes of routes refer, or returns "". Molly
+// may have chosen its bounds, and no heading states them.
+func (w Labeler) Model() string {
+	if w.Outcome == nil || w.Outcome.Cut == nil || w.Neutral {
 		return ""
 	}
-	n := len(w.Outcome.Routes) - drawn
-	return w.Word("At least "+numeral.Count(n, "other route")+" not shown", fmt.Sprintf("∨ … (≥ %d)", n))
+	// A list of nodes or links has no spaces, so a line could not break in it.
+	breakable := strings.NewReplacer(", ", ", ", ",", ", ", "->", "→")
+	return "Failure model: " + breakable.Replace(w.Run.Spec.Describe())
 }
 
-func (w Labeler) cutFault(f failure.Fault) string {
+// precondition writes pre with the tuples that satisfy it in the run.
+func (w Labeler) precondition() string {
+	const mostTuples = 3
+	claims := w.claims(w.Outcome.Pre)
+	if len(claims) == 0 || len(claims) > mostTuples {
+		return "pre"
+	}
+	return "pre, here " + numeral.And(claims)
+}
+
+// postponement writes when the run of the cut reaches the goal after all, or returns "".
+func (w Labeler) postponement() string {
+	if round := w.Outcome.Goal.Postponed(w.Outcome.Cut.Run); round > 0 && !w.Neutral {
+		return fmt.Sprint("; this only delays the goal until round\u00a0", round)
+	}
+	return ""
+}
+
+// Faults writes the faults of a run. Three or more consecutive losses on a link are one range.
+func (w Labeler) Faults(faults []failure.Fault, run *eval.Run) string {
+	const shortestRange = 3
+	var list []string
+	written := map[failure.Fault]bool{}
+	for _, f := range faults {
+		if written[f] {
+			continue
+		}
+		last := f.Time
+		for f.Kind == failure.Omission && !w.Neutral && slices.Contains(faults, f.At(last+1)) {
+			last++
+		}
+		text := w.cutFault(f, run)
+		if last-f.Time+1 >= shortestRange {
+			text += fmt.Sprint("–", last)
+			for time := f.Time; time <= last; time++ {
+				written[f.At(time)] = true
+			}
+		}
+		list = append(list, text)
+	}
+	return strings.Join(list, ", ")
+}
+
+func (w Labeler) cutFault(f failure.Fault, run *eval.Run) string {
 	if !f.Kind.OfTuple() {
 		f = f.Rename(w.Name)
 	}
@@ -110,6 +152,8 @@ func (w Labeler) cutFault(f failure.Fault) string {
 		return f.String()
 	case f.Kind == failure.Omission:
 		return fmt.Sprintf("loss\u00a0%s→%s\u00a0@%d", f.Node, f.To, f.Time)
+	case f.Kind == failure.Late:
+		return fmt.Sprintf("delay\u00a0%s→%s\u00a0@%d until\u00a0@%d", f.Node, f.To, f.Time, f.Time+1+f.D)
 	case f.Kind == failure.Crash:
 		return fmt.Sprintf("crash\u00a0of\u00a0%s\u00a0@%d", f.Node, f.Time)
 	case f.Kind == failure.Outage:
@@ -117,14 +161,13 @@ func (w Labeler) cutFault(f failure.Fault) string {
 	case f.Kind == failure.Pause && !f.Unsent:
 		return fmt.Sprintf("pause\u00a0of\u00a0%s\u00a0@%d until\u00a0@%d", f.Node, f.Time, f.Until)
 	case f.Kind == failure.Lose || f.Kind == failure.Hold:
-		return w.cutMessage(f)
+		return w.cutMessage(f, run)
 	}
 	return f.Describe()
 }
 
 // cutMessage writes the loss or delay of a single message as its arrow is labeled.
-func (w Labeler) cutMessage(f failure.Fault) string {
-	run := w.Outcome.Cut.Run
+func (w Labeler) cutMessage(f failure.Fault, run *eval.Run) string {
 	for _, m := range run.Messages() {
 		tuple, ok := w.Index.Source(datalog.Fact{Relation: m.Relation, Args: m.Args})
 		deliveries := run.Deliveries(m)
@@ -139,30 +182,4 @@ func (w Labeler) cutMessage(f failure.Fault) string {
 		return fmt.Sprintf("delay of %s until\u00a0@%d", message, deliveries[0].Time)
 	}
 	return f.Describe()
-}
-
-// Redundancy writes how many messages like a step the goal needs, or returns "".
-func (w Labeler) Redundancy(s *story.Step) string {
-	r := s.Message().Redundancy
-	if r == nil {
-		return ""
-	}
-	var parts []string
-	switch n := len(r.Group); {
-	case r.Needed == 0:
-		return w.Word("redundant", fmt.Sprint("0/", n))
-	case n == 1:
-	case w.Neutral:
-		parts = append(parts, fmt.Sprintf("%d/%d", r.Needed, n))
-	case r.Needed < n:
-		parts = append(parts, fmt.Sprintf("any %d of %d", r.Needed, n))
-	case n == 2:
-		parts = append(parts, "both")
-	default:
-		parts = append(parts, fmt.Sprint("all ", n))
-	}
-	if r.Attempts > 1 {
-		parts = append(parts, fmt.Sprintf(w.Word("any of %d attempts in time", "1/%d×"), r.Attempts))
-	}
-	return strings.Join(parts, ", ")
 }

@@ -23,6 +23,10 @@ type Labeler struct {
 	// inputs and marks its loop, and each step stands for its repetitions.
 	Charted bool
 
+	// SharedAttempts, if not 0, is the least number of attempts of every message. [Labeler.Resent]
+	// then states it.
+	SharedAttempts int
+
 	// Key, unless it is nil, takes the names of the values of each tuple that has several.
 	Key *Key
 
@@ -263,8 +267,9 @@ func (w Labeler) Groups(steps []*story.Step) (groups [][]*story.Step) {
 				return false
 			}
 			if s.Kind == story.Message {
+				sameGroup := first.Message().Redundancy == s.Message().Redundancy
 				return first.Kind == story.Message && w.Label(first) == w.Label(s) && w.Fate(first) == w.Fate(s) &&
-					first.Message().Redundancy == s.Message().Redundancy
+					(sameGroup || w.Redundancy(first)+w.Redundancy(s) == "")
 			}
 			if w.Index.Forgets(first) || w.Index.Forgets(s) {
 				return w.Index.Forgets(first) == w.Index.Forgets(s)

@@ -16,7 +16,8 @@ type canvas struct {
 	words    wording.Labeler
 	labelled map[*story.Redundancy]bool // the groups that have their label in a lineage
 
-	otherRoutesDrawn int
+	routesDrawn    []*story.Route // besides that of the run
+	marksAdditions bool           // a row is marked as new with the fix
 }
 
 func newCanvas(s *story.Story, o Options) *canvas {
@@ -72,7 +73,25 @@ func (c *canvas) otherRoutes() chart.Paragraph {
 	if unlabelled && c.cut().Text == "" {
 		return chart.Paragraph{}
 	}
-	return chart.Paragraph{Class: "routes", Text: c.words.OtherRoutes(c.otherRoutesDrawn), Colour: c.Ink}
+	return chart.Paragraph{Class: "routes", Text: c.words.OtherRoutes(c.routesDrawn), Colour: c.Ink}
+}
+
+// caveats returns the lines on what a figure of a goal assumes, leaves out, or does not know.
+func (c *canvas) caveats() (lines []chart.Paragraph) {
+	if _, replaced := c.Lines["cut"]; !replaced {
+		lines = append(lines, chart.Paragraph{Class: "model", Text: c.words.Model(), Colour: c.Soft})
+	}
+	indirect := chart.Paragraph{Class: "indirect", Text: c.words.Indirect(), Colour: c.Ink}
+	lines = append(lines, indirect, c.otherRoutes())
+	if _, unlabelled := c.Lines["redundancy"]; unlabelled || c.words.Outcome == nil {
+		return lines
+	}
+	unmeasured := chart.Paragraph{Class: "unmeasured", Text: c.words.Unmeasured(c.routesDrawn), Colour: c.Ink}
+	if c.words.Outcome.Exhausted {
+		unmeasured.Class += " exhausted"
+	}
+	resent := chart.Paragraph{Class: "attempts", Text: c.words.Resent(), Colour: c.Result}
+	return slices.Concat([]chart.Paragraph{resent}, lines, []chart.Paragraph{unmeasured})
 }
 
 func (c *canvas) start(nodes []string) chart.Paragraph {

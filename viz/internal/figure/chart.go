@@ -143,7 +143,7 @@ func (c *canvas) gaps(steps, undrawn []*story.Step) chart.Paragraph {
 // footer sets the text below a chart: the violation, the lines that the author words, and the legend.
 func (c *canvas) footer(out *chart.Script, steps []*story.Step) {
 	start := chart.Paragraph{Class: "start", Text: c.Lines["initially"], Colour: c.Soft}
-	out.Footer = []chart.Paragraph{c.violation(), c.otherRoutes(), c.cut(), start}
+	out.Footer = slices.Concat([]chart.Paragraph{c.violation(), c.cut()}, c.caveats(), []chart.Paragraph{start})
 	if len(c.omitted) > 0 {
 		var names []string
 		for _, name := range c.omitted {

@@ -51,8 +51,22 @@ func (c *canvas) markExchange(boxes []*vertex, message *story.Step) {
 		row = label + " → " + strings.Join(names, ", ")
 	}
 	for _, v := range senders {
-		v.steps, v.equal, v.exchange = rest(v), slices.Clone(v.steps), row
+		v.steps, v.equal, v.exchange, v.exchanged = rest(v), slices.Clone(v.steps), row, sent
 	}
+}
+
+// exchangeLabel returns the redundancy that the messages of an exchange share, or states that it varies.
+func (c *canvas) exchangeLabel(v *vertex) string {
+	var labels []string
+	for _, m := range v.exchanged {
+		if m.Travels() {
+			labels = append(labels, c.redundancyOf(m))
+		}
+	}
+	if labels = slices.Compact(labels); len(labels) > 1 {
+		return c.words.Word("redundancy varies", "?/n")
+	}
+	return strings.Join(labels, "")
 }
 
 // isExchange reports whether each of several nodes sends to all others and to nobody else. Either all

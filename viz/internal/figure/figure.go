@@ -37,7 +37,11 @@ type Options struct {
 
 	omitted []string // if not nil, the relations that a chart leaves out, whatever its height
 	routes  int      // how many other routes to a goal a lineage draws
-	naming  naming
+	// foldBefore is the first round of which the lineage of a goal draws the steps. 0 folds none.
+	foldBefore int
+	foldRoutes bool         // each long route has one box
+	before     *story.Story // if not nil, a lineage marks the messages that this one lacks
+	naming     naming
 }
 
 // Note is an author's remark about a node in one round.

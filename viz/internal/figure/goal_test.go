@@ -38,6 +38,9 @@ func TestGoodOutcomes(t *testing.T) {
 		}
 		run := must(q.Run(t.Context(), scenario)).Run
 		outcome := must(causes.Reach(t.Context(), run, must(q.Goal(c.goal)).Matches(run)[0]))
+		if err := outcome.Draw(t.Context(), must(q.Run(t.Context(), scenario)), 0); err != nil {
+			t.Fatal(err)
+		}
 		for _, p := range outcome.Check(t.Context(), nil) {
 			t.Errorf("%s: %s: %s", c.spec, p.Kind, p.Detail)
 		}
@@ -64,7 +67,7 @@ func TestCutNamesItsDeadline(t *testing.T) {
 	q := must(must(molly.Load(t.Context(), "testdata/small/retry_claim.ded")).Question(molly.Options{}))
 	run := must(q.Run(t.Context(), nil)).Run
 	for goal, want := range map[string]string{
-		`got("b")@3`:     "in round 3|loss a→b @1",
+		`got("b")@3`:     "in round 3|loss a→b @1; this only delays the goal until round 4",
 		`got("b")@4`:     "in round 4|loss a→b @1, loss a→b @2",
 		`sometimes(_)@3`: "by round 4|loss a→b @1, loss a→b @2",
 	} {
@@ -86,10 +89,10 @@ func TestRoutes(t *testing.T) {
 	}{
 		{"delivery/simple", `log("b", "hello")@4`, 0, "Smallest cut (goal in round 4): loss a→b @1"},
 		{"delivery/retry", `log("b", "hello")@4`, 0, "Smallest cut that leaves pre true|crash of a @2"},
-		{"delivery/classic", `log("b", "hello")@4`, 1, "@2 or 3|by either route|route 2"},
-		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 3 attempts|any of 2 attempts|no cut leaves pre true"},
-		{"commit/2pc-ctp", `decided("a", "commit")`, 1, "ask → |route 2, only after a fault"},
-		{"commit/3pc", `decided("a", "commit")`, 1, "route 2, only after a fault"},
+		{"delivery/classic", `log("b", "hello")@4`, 1, "@2 or 3|by either route|route 2, needed after loss a→b @1"},
+		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 3 attempts|any of 2 attempts|No cut leaves pre true"},
+		{"commit/2pc-ctp", `decided("a", "commit")`, 1, "ask → |route 2, redundant"},
+		{"commit/3pc", `decided("a", "commit")`, 1, "route 2, taken if C crashes @5"},
 	}
 	for _, c := range volume.Sample(2, cases) {
 		q := must(must(molly.Load(t.Context(), c.spec)).Question(molly.Options{}))

@@ -1,7 +1,6 @@
 package figure
 
 import (
-	"cmp"
 	"slices"
 
 	"molly/internal/explain/story"
@@ -15,10 +14,17 @@ type vertex struct {
 	steps []*story.Step
 	equal []*story.Step // the steps of the other nodes
 	// exchange, if not empty, is the row for a message that the nodes send to each other.
-	exchange string
-	notes    []string
-	edges    []edge // to the boxes on which it depends
+	exchange  string
+	exchanged []*story.Step // the messages of that row
+	// folded, if not nil, are the steps of an early phase or of another route for which the box
+	// stands. It has no others.
+	folded []*story.Step
+	notes  []string
+	edges  []edge // to the boxes on which it depends
 
+	// route, if not nil, is another route to a goal. The box has only steps of its run, which the
+	// drawn run lacks.
+	route       *story.Route
 	routes      []string // the names of the other routes to a goal that end here
 	either      bool     // several routes meet here
 	otherRounds []int    // the rounds in which the other routes arrive
@@ -64,9 +70,9 @@ func (v *vertex) kindOf(l story.Link) edgeKind {
 // canRead reports whether a step takes effect at the node of a box. The root reads all nodes.
 func (v *vertex) canRead(s *story.Step) bool {
 	if s.Kind == story.Message {
-		return v.nodes == nil || v.nodes[0] == s.To
+		return v.nodes == nil || slices.Contains(v.nodes, s.To)
 	}
-	return v.nodes == nil || v.nodes[0] == s.Node
+	return v.nodes == nil || slices.Contains(v.nodes, s.Node)
 }
 
 // graph is a lineage under construction.
@@ -82,19 +88,19 @@ type graph struct {
 
 func (g *graph) has(s *story.Step) bool { return g.boxOf[s] != nil }
 
-func (g *graph) boxAt(node string, time int) *vertex {
+func (g *graph) boxAt(node string, time int, route *story.Route) *vertex {
 	for _, v := range g.boxes {
-		if v.nodes[0] == node && v.time == time {
+		if v.nodes[0] == node && v.time == time && v.route == route && v.folded == nil {
 			return v
 		}
 	}
-	v := &vertex{nodes: []string{node}, time: time}
+	v := &vertex{nodes: []string{node}, time: time, route: route}
 	g.boxes = append(g.boxes, v)
 	return v
 }
 
-func (g *graph) add(s *story.Step, time int) {
-	v := g.boxAt(s.Node, time)
+func (g *graph) add(s *story.Step, time int, route *story.Route) {
+	v := g.boxAt(s.Node, time, route)
 	v.steps = append(v.steps, s)
 	g.boxOf[s] = v
 }
@@ -132,23 +138,33 @@ func (g *graph) receives(v *vertex, message *story.Step) bool {
 }
 
 // connectUnreadVotes links the members of a quorum that the derivation does not need. Each arrives with
-// one that it reads, so it leads to the same box. If it answers a drawn message, it follows from that.
-func (g *graph) connectUnreadVotes(steps []*story.Step) {
+// one that it reads, so it leads to the same box. If the steps are those of another route, it has a name.
+func (g *graph) connectUnreadVotes(steps []*story.Step, route string) {
 	for _, vote := range steps {
 		v, quorum := g.boxOf[vote], vote.Message().Redundancy
-		if quorum == nil || vote.Causes != nil || g.receiver[vote] != nil {
+		if quorum == nil || g.receiver[vote] != nil {
 			continue
 		}
+		readers := slices.Concat(g.boxes, []*vertex{g.root})
 		for _, other := range quorum.Group {
-			reader := cmp.Or(g.receiver[other], g.root)
-			arrivesWith := g.has(other) && other.To == vote.To && other.Node != vote.Node
-			readsOther := slices.ContainsFunc(reader.edges, func(e edge) bool { return e.to == g.boxOf[other] })
-			if arrivesWith && readsOther && !v.reaches(reader) {
-				kind := reader.kindOf(story.Link{Cause: story.Cause{Step: vote}})
-				reader.connect(edge{to: v, kind: kind, fixed: true})
+			if !g.has(other) || other.To != vote.To || other.Node == vote.Node {
+				continue
+			}
+			for _, reader := range readers {
+				i := slices.IndexFunc(reader.edges, func(e edge) bool { return e.to == g.boxOf[other] })
+				if i < 0 || v.reaches(reader) {
+					continue
+				}
+				joins := reader.edges[i].joins && reader.canRead(vote)
+				if joins || g.receiver[other] == reader || reader == g.root {
+					kind := reader.kindOf(story.Link{Cause: story.Cause{Step: vote}})
+					reader.connect(edge{to: v, kind: kind, fixed: true, joins: joins})
+				}
+				if joins {
+					v.endRoute(route)
+				}
 			}
 		}
-		g.connect(v, g.story.Basis(vote), false)
 	}
 }
 
@@ -157,13 +173,13 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	root := &vertex{time: c.words.Violated.Time}
 	g := &graph{story: c.words.Story, root: root, boxOf: map[*story.Step]*vertex{}, goal: c.Goal}
 	g.receiver = map[*story.Step]*vertex{}
-	steps = c.words.Abridge(steps)
+	steps = c.words.Abridge(c.fold(g, steps, c.foldBefore, nil))
 	for _, s := range steps {
 		time := s.Time
 		if s.Refusal().AtEnd {
 			time = c.words.Run.EOT() + 1
 		}
-		g.add(s, time)
+		g.add(s, time, nil)
 		for _, like := range c.words.Batch(s) {
 			g.boxOf[like] = g.boxOf[s]
 		}
@@ -174,15 +190,16 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 		}
 	}
 	for _, n := range c.remarks() {
-		v := g.boxAt(n.Node, n.Time)
+		v := g.boxAt(n.Node, n.Time, nil)
 		v.notes = append(v.notes, n.Text)
 	}
 	g.connect(root, c.words.Roots(), true)
 	for _, s := range steps {
 		g.connect(g.boxOf[s], s.Causes, s.Chain || s.IsRemark())
 	}
-	g.connectUnreadVotes(steps)
+	g.connectUnreadVotes(steps, "")
 	c.addRoutes(g)
+	c.shareAttempts()
 	boxes := g.boxes
 	slices.SortStableFunc(boxes, func(a, b *vertex) int { return b.time - a.time })
 	for _, v := range boxes {
@@ -324,8 +341,11 @@ func (c *canvas) mergeEqual(boxes []*vertex) (merged []*vertex) {
 			if !equal || c.isSingledOut(v) || c.isSingledOut(other) {
 				continue
 			}
-			// A member of a quorum that the derivation does not read has no edges, and so closes no cycle.
-			if v.isAlone(boxes) || (!v.hasEdgeInRound(boxes) && !other.hasEdgeInRound(boxes)) {
+			closesCycle := v.hasEdgeInRound(boxes) || other.hasEdgeInRound(boxes)
+			if c.Goal { // routes meet in different rounds, so an edge can lead to a later box
+				closesCycle = v.reachesMerged(other, into) || other.reachesMerged(v, into)
+			}
+			if !closesCycle || v.isAlone(boxes) {
 				other.nodes, into[v] = append(other.nodes, v.nodes...), other
 				other.equal = append(other.equal, v.steps...)
 				other.routes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(other.routes, v.routes))))
@@ -349,6 +369,28 @@ func (c *canvas) mergeEqual(boxes []*vertex) (merged []*vertex) {
 	return merged
 }
 
+// reachesMerged is like reaches, but takes the boxes that are merged into the same one as a single box.
+func (v *vertex) reachesMerged(target *vertex, into map[*vertex]*vertex) bool {
+	seen, work := map[*vertex]bool{v: true}, []*vertex{v}
+	visit := func(next *vertex) {
+		if !seen[next] {
+			seen[next] = true
+			work = append(work, next)
+		}
+	}
+	for ; len(work) > 0; work = work[1:] {
+		for _, e := range work[0].edges {
+			visit(e.to)
+		}
+		for box, merged := range into {
+			if merged == into[work[0]] {
+				visit(box)
+			}
+		}
+	}
+	return seen[target]
+}
+
 // sameRows reports whether the steps of two nodes have the same text.
 func (c *canvas) sameRows(a, b []*story.Step) bool {
 	sameRedundancy := func(x, y *story.Step) bool { return c.words.Redundancy(x) == c.words.Redundancy(y) }
@@ -357,7 +399,8 @@ func (c *canvas) sameRows(a, b []*story.Step) bool {
 
 // isSingledOut reports whether a box must not stand for several nodes.
 func (c *canvas) isSingledOut(v *vertex) bool {
-	return v.nodes == nil || v.notes != nil || v.either || slices.ContainsFunc(v.steps, c.words.IsMarked)
+	isMarked := slices.ContainsFunc(v.steps, c.words.IsMarked)
+	return v.nodes == nil || v.notes != nil || v.folded != nil || v.either || isMarked
 }
 
 // isAlone reports whether a box has no edges.

@@ -19,41 +19,46 @@ import (
 const maxCrossings = 1
 
 // Lineage draws the steps as a graph, with the violation at the top and time running upward. A box
-// is one step of a node. A goal gets as many of its routes as fit.
+// is one step of a node. A goal gets as many of its routes as fit, and its early rounds may be folded.
 func Lineage(s *story.Story, o Options) Figure {
-	return withNames(o, func(o Options) Figure { return lineageWithRoutes(s, o) })
-}
-
-func lineageWithRoutes(s *story.Story, o Options) Figure {
-	if s.Outcome != nil {
-		o.routes = min(len(s.Outcome.Routes), story.MaxRoutes-1)
+	if s.Outcome == nil {
+		return withNames(o, func(o Options) Figure { return fittedLineage(s, o) })
 	}
-	f := fittedLineage(s, o)
-	for o.routes > 0 && f.H > o.limit(tallestLineage) {
-		o.routes--
-		f = fittedLineage(s, o)
-	}
-	return f
+	return withNames(o, func(o Options) Figure {
+		if o = fitGoal(s, o); o.foldBefore == 0 {
+			if detailed := fittedLineage(s, o); detailed.H <= o.limit(tallestLineage) {
+				return detailed
+			}
+		}
+		o.ChainsOnly = true // there is no room for more detail
+		return fittedLineage(s, o)
+	})
 }
 
 func fittedLineage(s *story.Story, o Options) Figure {
-	f := mostDetailed(s, o, tallestLineage, func(o Options, steps []*story.Step) (best *scene.Scene, clear bool) {
-		steps = withoutAsides(s, steps)
-		least := math.Inf(1)
-		for _, perRow := range []float64{1, 2, 3} { // how many boxes of full width fit side by side
-			next, crossings := drawLineage(s, steps, o, perRow)
-			cost := next.H + o.base().FontSize()*(2*perRow+4*float64(crossings))
-			if o.Width > 0 {
-				cost += 1000 * (next.W - o.Width)
-			}
-			if cost < least {
-				best, least, clear = next, cost, crossings <= maxCrossings
-			}
-		}
-		return best, clear
+	f := mostDetailed(s, o, tallestLineage, func(o Options, steps []*story.Step) (*scene.Scene, bool) {
+		best, crossings := arrangedLineage(s, withoutAsides(s, steps), o)
+		return best, crossings <= maxCrossings
 	})
 	f.Steps = withoutAsides(s, f.Steps)
 	return f
+}
+
+// arrangedLineage draws some steps with the width of boxes that suits them best, and counts the edge
+// crossings.
+func arrangedLineage(s *story.Story, steps []*story.Step, o Options) (best *scene.Scene, fewest int) {
+	least := math.Inf(1)
+	for _, perRow := range []float64{1, 2, 3} { // how many boxes of full width fit side by side
+		next, crossings := drawLineage(s, steps, o, perRow)
+		cost := next.H + o.base().FontSize()*(2*perRow+4*float64(crossings))
+		if o.Width > 0 {
+			cost += 1000 * (next.W - o.Width)
+		}
+		if cost < least {
+			best, least, fewest = next, cost, crossings
+		}
+	}
+	return best, fewest
 }
 
 // withoutAsides drops the changes that the violation does not depend on, except those that remove a
@@ -113,8 +118,9 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 		items = append(items, c.paintCard(card, i, layout.Boxes[i]))
 	}
 	items = scene.Moved(items, (c.W-layout.W)/2, 0.2*c.Em)
-	footer := []chart.Paragraph{{}, c.otherRoutes(), c.cut(), c.start(c.nodesOf(steps)), c.columns(c.key())}
-	picture := c.Finish(items, layout.H+0.5*c.Em, footer, c.edgeKey(kinds))
+	footer := append([]chart.Paragraph{{}, c.cut()}, c.caveats()...)
+	footer = append(footer, c.start(c.nodesOf(steps)), c.columns(c.key()))
+	picture := c.Finish(items, layout.H+0.5*c.Em, footer, append(c.edgeKey(kinds), c.additionKey()...))
 	if o.Title == "" {
 		picture.Title = c.words.Violation()
 	}
@@ -147,6 +153,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 		k.name = c.Wrap(strings.Join(names, ", "), true, c.Ink, room-2*c.Em, "")
 		k.round = c.Wrap(c.when(v), false, c.Soft, room, "")
 	}
+	k.rows = append(k.rows, c.foldRows(v, room)...)
 	for _, group := range c.words.Groups(v.steps) {
 		label := ""
 		if r := group[0].Message().Redundancy; !c.labelled[r] {
@@ -155,7 +162,11 @@ func (c *canvas) card(v *vertex, width float64) card {
 		k.rows = append(k.rows, c.annotate(c.row(group, room), label, room)...)
 	}
 	if v.exchange != "" {
-		k.rows = append(k.rows, row{Block: c.Wrap(v.exchange, false, c.Chain, room, c.NextNumber(false))})
+		exchange := row{Block: c.Wrap(v.exchange, false, c.Chain, room, c.NextNumber(false))}
+		if c.marksAddition(v.exchanged) {
+			exchange.fill = c.Mark
+		}
+		k.rows = append(k.rows, c.annotate(exchange, c.exchangeLabel(v), room)...)
 	}
 	k.rows = append(k.rows, c.routeRows(v, room)...)
 	for _, note := range v.notes {
@@ -188,7 +199,7 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 	case s.IsRemark():
 		fill = c.Remark
 	}
-	if c.words.IsMarked(s) {
+	if c.words.IsMarked(s) || c.marksAddition(group) {
 		fill = c.Mark
 	}
 	text := c.words.Line(group)
@@ -356,6 +367,10 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 	}
 	if slices.ContainsFunc(faults, func(f failure.Fault) bool { return f.Kind.IsFault() }) {
 		class, frame = "step cut", c.Pen(c.Bad, 0.7)
+	}
+	if k.folded != nil {
+		class, fill, frame = "step folded", c.Band, c.Pen(c.Soft, 0.5, 2, 1.2)
+		faults = c.faultsOf(k.folded)
 	}
 	if k.nodes == nil {
 		class, fill, frame = "goal root", c.Danger, c.Pen(c.Result, 0.9)

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"molly/internal/explain/story"
@@ -29,26 +30,44 @@ func (c *canvas) addRoutes(g *graph) {
 		for _, s := range r.Drawn(story.OnChain) {
 			v, known := shared[r.Identity(s)]
 			if !known {
-				g.add(s, s.Time)
 				own = append(own, s)
 			} else if v != nil {
 				g.boxOf[s] = v
 				common = append(common, s)
 			}
 		}
-		for _, s := range own {
-			shared[r.Identity(s)] = g.boxOf[s]
-			g.connect(g.boxOf[s], s.Causes, true)
-		}
 		if own == nil { // it differs only in steps that are not drawn
 			continue
 		}
-		c.otherRoutesDrawn++
-		name := c.words.Route(c.otherRoutesDrawn+1, r)
+		unfolded := own
+		if c.foldRoutes && len(messageRounds(own)) >= leastFolded {
+			unfolded = c.fold(g, own, math.MaxInt, r)
+		}
+		for _, s := range unfolded {
+			if c.words.Takes(s) {
+				g.add(s, s.Time, nil)
+			} else { // one box would suggest that a node takes the steps of both runs, such as commit and abort
+				g.add(s, s.Time, r)
+			}
+		}
+		for _, s := range own {
+			shared[r.Identity(s)] = g.boxOf[s]
+			if g.boxOf[s].folded == nil {
+				g.connect(g.boxOf[s], s.Causes, true)
+			}
+		}
+		c.routesDrawn = append(c.routesDrawn, r)
+		name := c.words.Route(len(c.routesDrawn)+1, r, own)
 		g.join(g.root, g.root.time, r.Roots(), own, name)
 		for _, s := range common {
 			g.join(g.boxOf[s], s.Time, s.Causes, own, name)
 		}
+		for _, s := range own { // after the joins, which must not yield to these edges in a cycle
+			if g.boxOf[s].folded != nil {
+				g.connect(g.boxOf[s], s.Causes, true)
+			}
+		}
+		g.connectUnreadVotes(own, name)
 	}
 }
 
@@ -61,9 +80,7 @@ func (g *graph) join(v *vertex, round int, causes []story.Cause, own []*story.St
 		}
 		l.Absence = false
 		v.connect(edge{to: to, kind: v.kindOf(l), fixed: true, joins: true})
-		if !slices.Contains(to.routes, route) {
-			to.routes = append(to.routes, route)
-		}
+		to.endRoute(route)
 		v.either = true
 		if round != v.time && !slices.Contains(v.otherRounds, round) {
 			v.otherRounds = append(v.otherRounds, round)
@@ -71,9 +88,40 @@ func (g *graph) join(v *vertex, round int, causes []story.Cause, own []*story.St
 	}
 }
 
+// endRoute names a route in its last box.
+func (v *vertex) endRoute(route string) {
+	if !slices.Contains(v.routes, route) {
+		v.routes = append(v.routes, route)
+	}
+}
+
+// shareAttempts lets one line replace the attempts of all labels, if a lineage has many and every
+// message is resent.
+func (c *canvas) shareAttempts() {
+	const fewLabels = 3
+	groups, fewest := map[*story.Redundancy]bool{}, math.MaxInt
+	steps := c.words.Steps
+	for _, r := range c.routesDrawn {
+		steps = slices.Concat(steps, r.Steps)
+	}
+	for _, s := range steps {
+		if r := s.Message().Redundancy; r != nil {
+			groups[r], fewest = true, min(fewest, r.Attempts)
+		} else if s.Travels() {
+			return
+		}
+	}
+	if len(groups) > fewLabels && fewest > 1 {
+		c.words.SharedAttempts = fewest
+	}
+}
+
 // when writes the rounds in which the routes reach a box.
 func (c *canvas) when(v *vertex) string {
 	text := fmt.Sprint("@", v.round())
+	if v.folded != nil && v.folded[len(v.folded)-1].Time > v.time {
+		return fmt.Sprint(text, "–", v.folded[len(v.folded)-1].Time)
+	}
 	for _, round := range slices.Sorted(slices.Values(v.otherRounds)) {
 		text += fmt.Sprint(c.words.Word("\u00a0or\u00a0", "|"), round)
 	}
@@ -85,12 +133,11 @@ func (c *canvas) when(v *vertex) string {
 
 // routeRows returns the rows that name the routes that end in a box, or state that several meet in it.
 func (c *canvas) routeRows(v *vertex, width float64) (rows []row) {
-	texts := slices.Clone(v.routes)
-	if v.either {
-		texts = append(texts, c.words.Word("by either route", "∨"))
+	for _, name := range v.routes {
+		rows = append(rows, row{Block: c.Wrap(name, true, c.RemarkFrame, width, "")})
 	}
-	for _, text := range texts {
-		rows = append(rows, row{Block: c.Wrap(text, false, c.Soft, width, "")})
+	if v.either {
+		rows = append(rows, row{Block: c.Wrap(c.words.Word("by either route", "∨"), false, c.Soft, width, "")})
 	}
 	return rows
 }

@@ -278,7 +278,7 @@ func (t *table) draw(rounds []int, changes []*story.Step) *scene.Scene {
 		items = append(items, scene.Moved(panel, 0, y)...)
 		y += height
 	}
-	footer := []chart.Paragraph{t.violation(), t.redundancy(), t.otherRoutes(), t.cut()}
+	footer := append([]chart.Paragraph{t.violation(), t.redundancy(), t.cut()}, t.caveats()...)
 	for _, n := range t.remarks() {
 		footer = append(footer, chart.Paragraph{Class: "note", Text: fmt.Sprintf("%s @%d: %s", t.words.Name(n.Node), n.Time, n.Text), Colour: t.Ink})
 	}

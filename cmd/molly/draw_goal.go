@@ -1,0 +1,237 @@
+package main
+
+// This file chooses what --lineage leaves open: the round of a tuple, the bounds of its run, and the
+// tuple of post.
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"molly"
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/explain/story"
+	"molly/internal/explain/support"
+	"molly/internal/front/verification"
+	"molly/provenance"
+)
+
+// isAnyPost reports whether --lineage names post without arguments, with or without a round.
+func (f *lineageFlags) isAnyPost() bool {
+	name, _, _ := strings.Cut(f.goal, "@")
+	return name == anyPost
+}
+
+// forGoal is forRun for the lineage of a tuple. Unless EOT is given, a tuple of post without a time is
+// drawn after the faults have stopped, and another tuple in the round in which the failure-free run
+// reaches it.
+func (f *drawFlags) forGoal(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	plain := !f.faults.Given() && !f.against.given()
+	switch givenEOT := cmp.Or(o.EOT, p.Settings().EOT) != nil; {
+	case verification.LastTime(f.lineage.goal) > 0, givenEOT && !plain:
+		return f.forBothRuns(t, p, o)
+	case givenEOT:
+		return modestly(t, p, o) // only a search finds an EFF that leaves time to recover
+	}
+	q, err := f.forBothRuns(t, p, o)
+	if err != nil {
+		return nil, err
+	}
+	var reached []*goalRun
+	for _, program := range []*molly.Program{p, f.against.program} {
+		if r := f.runGoal(t, program, o); r != nil {
+			reached = append(reached, r)
+		}
+	}
+	switch {
+	case reached == nil && plain && f.lineage.isAnyPost() && hasPost(p.Datalog()) && hasMayClauses(q.Datalog()):
+		return modestly(t, p, o) // only a search finds the inputs that exercise the invariant
+	case reached == nil:
+	case reached[0].goal.Relation == reached[0].run.Program().Post:
+		return f.afterRecovery(t, p, o, reached)
+	case !f.faults.Given():
+		for _, r := range reached {
+			f.lineage.time = max(f.lineage.time, holdsSince(r.run, r.goal))
+		}
+	}
+	return q, nil
+}
+
+// goalRun is a run of a program that has the goal of --lineage at its end.
+type goalRun struct {
+	program *molly.Program
+	run     *eval.Run
+	goal    provenance.Goal
+}
+
+// runGoal runs the fault flags and some more faults. It returns nil if there is no program, if the
+// run lacks the goal, or after an error, which recurs later.
+func (f *drawFlags) runGoal(t *tool, p *molly.Program, o molly.Options, more ...failure.Fault) *goalRun {
+	if p == nil {
+		return nil
+	}
+	partial, _ := p.UnlistedSetting(o.Settings())
+	faults, _ := f.faults.Parse(partial.Nodes)
+	faults = append(faults, more...)
+	q, err := p.ChooseForRun(t.Context(), o, f.rounds, faults...)
+	if err == nil {
+		q, faults, err = q.Allowing(faults)
+	}
+	var x *molly.Execution
+	if err == nil {
+		x, err = q.Run(t.Context(), failure.NewScenario(faults...))
+	}
+	if err != nil {
+		return nil
+	}
+	goal, err := q.Goal(f.lineage.goal)
+	found := err == nil && len(goal.Matches(x.Run)) > 0
+	if f.lineage.isAnyPost() {
+		goal, found = requiredPost(x.Run, x.Run.EOT())
+	}
+	if !found {
+		return nil
+	}
+	return &goalRun{p, x.Run, goal}
+}
+
+const (
+	// reactionRounds is how long faults continue after the goal, so that they can hit a retry and a
+	// relay too.
+	reactionRounds = 2
+	// maxExtensions limits how often a run is extended for the recovery from a cut.
+	maxExtensions = 3
+)
+
+// afterRecovery chooses the bounds for a tuple of post, which the invariant requires only at the end
+// of a run. Faults can hit every step up to pre and post. The run then has time to start again from
+// the beginning, and longer if its smallest cut only delays the goal.
+func (f *drawFlags) afterRecovery(
+	t *tool, p *molly.Program, o molly.Options, reached []*goalRun,
+) (*molly.Question, error) {
+	eff, length := 0, 0
+	for _, r := range reached {
+		pre := r.goal
+		pre.Relation = r.run.Program().Pre
+		eff = max(eff, r.run.Spec.EFF, holdsSince(r.run, r.goal)+reactionRounds)
+		if len(pre.Matches(r.run)) > 0 {
+			eff = max(eff, holdsSince(r.run, pre)+reactionRounds)
+		}
+		for _, fault := range r.run.Scenario {
+			eff = max(eff, fault.Time)
+		}
+		length = max(length, r.run.EOT())
+	}
+	o.EFF = cmp.Or(o.EFF, p.Settings().EFF, &eff)
+	if reached[0].run.Spec.Crashes > 0 {
+		o.CrashUntil = cmp.Or(o.CrashUntil, p.Settings().CrashUntil, new(max(eff, *o.EFF)))
+	}
+	o.EOT = new(min(max(eff, *o.EFF)+length, dedalus.LargestEOT))
+	for _, r := range reached {
+		for range maxExtensions {
+			later := f.recoveryFromCut(t, r.program, o)
+			if later <= *o.EOT {
+				break
+			}
+			o.EOT = &later
+		}
+	}
+	return f.forRun(t, p, o)
+}
+
+// recoveryFromCut returns the end of a run that reaches the goal in spite of its smallest cut, or 0.
+func (f *drawFlags) recoveryFromCut(t *tool, p *molly.Program, o molly.Options) int {
+	r := f.runGoal(t, p, o)
+	if r == nil {
+		return 0
+	}
+	told, err := story.Reach(t.Context(), r.run, r.goal.Matches(r.run))
+	if err != nil {
+		return 0
+	}
+	cut, err := support.SmallestCut(t.Context(), r.run, told.Outcome.Goal, told.Preconditions())
+	if err != nil || cut.Faults == nil || cut.RemovesPre {
+		return 0
+	}
+	o.EOT = nil
+	if longer := f.runGoal(t, p, o, cut.Faults...); longer != nil && slices.Equal(longer.goal.Args, r.goal.Args) {
+		return longer.run.EOT()
+	}
+	return 0
+}
+
+// holdsSince returns the first round from which a goal has the same tuples as at its time, or that time
+// if it has none.
+func holdsSince(run *eval.Run, goal provenance.Goal) int {
+	tuples := goal.Matches(run)
+	same := func(a, b datalog.Fact) bool { return slices.Equal(a.Args, b.Args) }
+	for len(tuples) > 0 && goal.Time > 1 {
+		earlier := goal
+		earlier.Time--
+		if !slices.EqualFunc(earlier.Matches(run), tuples, same) {
+			break
+		}
+		goal = earlier
+	}
+	return goal.Time
+}
+
+func hasPost(p *datalog.Program) bool { return p.HasInvariant() && p.Relations[p.Post].For == "" }
+
+// requiredPost returns the tuple of post that a run reaches last, of those that pre requires in some round.
+// The last one has the most of the protocol behind it.
+func requiredPost(run *eval.Run, time int) (last provenance.Goal, found bool) {
+	p := run.Program()
+	if !hasPost(p) {
+		return last, false
+	}
+	all := provenance.Goal{Fact: datalog.Fact{Relation: p.Post, Time: time}}
+	all.Args = make([]datalog.Value, p.Relations[p.Post].Arity())
+	for _, tuple := range all.Matches(run) {
+		post := provenance.Goal{Fact: tuple}
+		_, required := run.Find(p.Pre, time, tuple.Args)
+		if required && (!found || holdsSince(run, post) > holdsSince(run, last)) {
+			last, found = post, true
+		}
+	}
+	return last, found
+}
+
+// choosePost chooses the tuple for --lineage post. If the failure-free run has none, it also chooses a run.
+func (f *drawFlags) choosePost(
+	ctx context.Context, e *session, sc failure.Scenario,
+) (failure.Scenario, []provenance.Goal, error) {
+	if !hasPost(e.Datalog()) {
+		return nil, nil, usageError("--lineage post: the spec has no rule for post; name a tuple, " +
+			"or draw a sometimes claim with --invariant CLAIM --lineage witness")
+	}
+	time := cmp.Or(verification.LastTime(f.lineage.goal), e.Spec.EOT)
+	if time > e.Spec.EOT || (f.lineage.goal != anyPost && verification.LastTime(f.lineage.goal) < 1) {
+		return nil, nil, usageError("--lineage %s: expected a time from 1 to %d after @",
+			f.lineage.goal, e.Spec.EOT)
+	}
+	x, err := e.Run(ctx, sc)
+	if err != nil {
+		return nil, nil, e.failed(err)
+	}
+	goal, found := requiredPost(x.Run, time)
+	if !found && !f.faults.Given() && !f.counterexample && !f.failureFree && hasMayClauses(e.Datalog()) {
+		if v, _ := e.search(ctx, verification.Default()); v != nil && v.Owed.First != nil {
+			sc = v.Owed.First
+			if x, err = e.Run(ctx, sc); err != nil {
+				return nil, nil, err
+			}
+			goal, found = requiredPost(x.Run, time)
+		}
+	}
+	if !found {
+		err := usageError("--lineage post: no tuple is in both pre and post in round %d of this run; "+
+			"name a tuple, or select another run with --input and fault flags", time)
+		return nil, nil, cmp.Or[error](context.Cause(ctx), err)
+	}
+	return sc, []provenance.Goal{goal}, nil
+}

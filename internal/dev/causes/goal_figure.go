@@ -1,0 +1,180 @@
+package causes
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"molly"
+	"molly/eval"
+	"molly/internal/dev/scenes"
+	"molly/internal/explain/story"
+	"molly/provenance"
+	"molly/viz/lineage"
+	"molly/viz/scene"
+	"molly/viz/view"
+)
+
+// Draw draws the lineage of an outcome for a column. A small height folds as much as possible; 0 is
+// the default.
+func (o *Outcome) Draw(ctx context.Context, judged *molly.Execution, height float64) (err error) {
+	goals := []provenance.Goal{{Fact: o.Story.Outcome.Tuples[0]}}
+	options := lineage.Options{Style: scene.Style{Width: Column}, Height: height, Fold: lineage.Readable}
+	o.Lineage, err = view.Subject{Run: judged, Space: view.NoSpace}.Lineage(ctx, goals, options)
+	return err
+}
+
+// box is what a reader sees in a box of a lineage. The root has no nodes.
+type box struct {
+	nodes       []string
+	first, last int // its rounds, which differ only if it is folded
+	rows        []string
+	folded      bool
+}
+
+var (
+	goalPlace = regexp.MustCompile(`^(.*) @(\d+)(?:–(\d+))?`)
+	word      = regexp.MustCompile(`[\pL\d_.?-]+`)
+)
+
+func readBox(it scene.Item) box {
+	lines := strings.Split(strings.ReplaceAll(it.Node.Label, "\u00a0", " "), "\n")
+	if it.Class == "goal root" {
+		return box{rows: lines}
+	}
+	place := goalPlace.FindStringSubmatch(lines[len(lines)-1])
+	b := box{nodes: strings.Split(place[1], ", "), rows: lines[:len(lines)-1], folded: it.Class == "step folded"}
+	b.first, _ = strconv.Atoi(place[2])
+	b.last, _ = strconv.Atoi(cmp.Or(place[3], place[2]))
+	return b
+}
+
+func hasWord(text, wanted string) bool { return slices.Contains(word.FindAllString(text, -1), wanted) }
+
+// covers reports whether a box is for the node and the round of a step.
+func (b box) covers(s *story.Step) bool {
+	return slices.Contains(b.nodes, s.Node) && b.first <= s.Time && s.Time <= b.last
+}
+
+// sends reports whether a box has a row for a message to a node. A folded box names only relations, and
+// the relation "" stands for any.
+func (b box) sends(relation, to string) bool {
+	return slices.ContainsFunc(b.rows, func(row string) bool {
+		if b.folded {
+			return relation == "" || hasWord(row, relation)
+		}
+		payload, receivers, isMessage := strings.Cut(row, " → ")
+		toEachOther := strings.HasPrefix(receivers, "each other") && slices.Contains(b.nodes, to)
+		ofRelation := relation == "" || word.FindString(payload) == relation
+		return isMessage && ofRelation && (hasWord(receivers, to) || toEachOther)
+	})
+}
+
+// drawnGoal checks the lineage of a goal by its text and its edges.
+func (c *checker) drawnGoal(ctx context.Context) {
+	for _, problem := range scenes.Unreadable(c.Lineage) {
+		c.report("unreadable", "lineage: %s", problem)
+	}
+	boxes, alsoNeeded := map[string]box{}, ""
+	for _, it := range c.Lineage.Items {
+		if it.Node != nil {
+			boxes[it.Node.ID] = readBox(it)
+		} else if it.Class == "indirect" {
+			_, alsoNeeded, _ = strings.Cut(it.Title, "messages of ")
+		}
+	}
+	var shown []*story.Step
+	for _, s := range c.Story.Steps {
+		for _, b := range boxes {
+			if s.Travels() && b.covers(s) && b.sends(c.Run.Program().SourceName(s.Tuple.Relation), s.To) {
+				shown = append(shown, s)
+				break
+			}
+		}
+	}
+	arrives := func(m eval.Message) bool {
+		return m.From == m.To || c.repeats(m, shown) || hasWord(alsoNeeded, c.Run.Program().SourceName(m.Relation))
+	}
+	if !c.reaches(c.Run.Restricted(ctx, arrives)) {
+		c.report("silent omission", "the goal needs messages that are neither drawn nor marked as omitted")
+	}
+	c.requests(shown)
+	for _, it := range c.Lineage.Items {
+		if it.Edge != nil {
+			c.dependency(strings.TrimPrefix(it.Class, "edge "), boxes[it.Edge.From], boxes[it.Edge.To])
+		}
+	}
+}
+
+// requests checks that a figure has each message that the rule of a shown message reads.
+func (c *checker) requests(shown []*story.Step) {
+	for _, reply := range shown {
+		for _, request := range c.Story.Basis(reply) {
+			if request.Travels() && !slices.Contains(shown, request.Step) {
+				c.report("reply without request", "%s at time %d", reply.Node, reply.Time)
+			}
+		}
+	}
+}
+
+// dependency checks an edge of state or of a message: a step of its effect reads a step of that kind in its
+// cause, with no message between them.
+func (c *checker) dependency(kind string, effect, cause box) {
+	ofMessage := kind == "message" || kind == "late"
+	if kind != "state" && !ofMessage {
+		return
+	}
+	arrivesAt := func(node string) bool {
+		return (ofMessage && cause.sends("", node)) || (!ofMessage && slices.Contains(cause.nodes, node))
+	}
+	if effect.nodes != nil && !slices.ContainsFunc(effect.nodes, arrivesAt) {
+		c.report("false edge", "no %s leads from %v to %v", kind, cause, effect)
+		return
+	}
+	isCause := func(s *story.Step) bool {
+		if !ofMessage {
+			return s.Kind != story.Message && c.inBox(s, cause)
+		}
+		quorum := []*story.Step{s} // any member of a quorum can take the place of the one that is read
+		if r := s.Message().Redundancy; r != nil {
+			quorum = r.Group
+		}
+		inCause := func(m *story.Step) bool { return c.inBox(m, cause) }
+		return s.Kind == story.Message && slices.ContainsFunc(quorum, inCause)
+	}
+	for _, derivation := range c.derivations {
+		var read []story.Cause
+		if effect.nodes == nil {
+			read = derivation.Roots()
+		}
+		for _, s := range derivation.Steps {
+			if c.inBox(s, effect) {
+				read = append(read, s.Causes...)
+			}
+		}
+		stops := func(s *story.Step) bool { return s.Kind == story.Message || isCause(s) }
+		if slices.ContainsFunc(story.Links(read, stops), func(l story.Link) bool { return isCause(l.Step) }) {
+			return
+		}
+	}
+	c.report("false edge", "%v does not depend on %v by %s", effect, cause, kind)
+}
+
+// inBox reports whether a box can stand for a step. Routes share the box of a step that they take in
+// different rounds.
+func (c *checker) inBox(s *story.Step, b box) bool {
+	if b.covers(s) {
+		return true
+	}
+	if len(c.derivations) == 1 || !slices.Contains(b.nodes, s.Node) {
+		return false
+	}
+	return slices.ContainsFunc(c.derivations, func(derivation *story.Story) bool {
+		return slices.ContainsFunc(derivation.Steps, func(twin *story.Step) bool {
+			return b.covers(twin) && twin.Kind == s.Kind && twin.Tuple.Relation == s.Tuple.Relation
+		})
+	})
+}
