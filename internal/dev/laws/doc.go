@@ -12,7 +12,8 @@
 //   - [Causes]: each message, change and absence in a cause or figure is in the run, and a cause has all,
 //     or a closed slice.
 //   - [Waits]: a stuck run stays stuck, and recovers if a confirmed wait is lifted in any turn of its loop.
-//   - [Supports]: a goal needs exactly the messages of a support, and each cut removes it.
+//   - [Supports]: a goal needs exactly the messages of a support, each cut removes it, and its
+//     lineage draws or marks each message that it needs.
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [OneAnswer]: so do the cells of a sweep, the list of invariants and requests to a certificate.

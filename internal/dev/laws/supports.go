@@ -2,16 +2,21 @@ package laws
 
 import (
 	"context"
+	"slices"
 
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/dev/causes"
+	"molly/internal/explain/story"
+	"molly/viz/scene"
 )
 
 // Supports is the law that a goal holds if only the messages of a support arrive, and fails without any
 // one of them, that each cut removes the goal, and that the steps of its figures are in the run of their route.
-// The derivation of a wait for all answers has each answer that it needs.
+// The derivation of a wait for all answers has each answer that it needs. A lineage draws each message that
+// its goal needs, or marks it as omitted; its edges are dependencies, and its routes have their
+// stated purposes.
 func Supports() Law { return supported(func(*causes.Outcome) {}) }
 
 // supported is [Supports] for outcomes that a function has edited.
@@ -36,11 +41,32 @@ func supported(edit func(*causes.Outcome)) Law {
 		for range 8 {
 			faults = append(faults, s.draw(t.Rand)...)
 		}
-		for range min(len(goals), 3) {
-			goal := pick(t.Rand, goals...)
+		chosen := secondTerms(run)
+		if chosen != nil {
+			t.checked("repeated phase")
+		}
+		for len(chosen) < min(len(goals), 3) {
+			chosen = append(chosen, pick(t.Rand, goals...))
+		}
+		for _, goal := range chosen {
 			o := must(causes.Reach(t.ctx, run, goal))
+			const foldsAll = 1 // point
+			if err := o.Draw(t.ctx, judged, pick[float64](t.Rand, 0, foldsAll)); err != nil {
+				panic(err)
+			}
 			edit(&o)
 			t.checked("goal")
+			isFolded := func(it scene.Item) bool { return it.Class == "step folded" }
+			if slices.ContainsFunc(o.Lineage.Items, isFolded) {
+				t.checked("folded phase")
+			}
+			hasPurpose := func(r *story.Route) bool { return r.Need.Faults != nil }
+			if slices.ContainsFunc(o.Story.Outcome.Routes, hasPurpose) {
+				t.checked("route with a purpose")
+			}
+			if o.Story.Outcome.Indirect != nil {
+				t.checked("indirect message")
+			}
 			if len(o.Supports) > 1 {
 				t.checked("several supports")
 			}
@@ -64,10 +90,13 @@ func supported(edit func(*causes.Outcome)) Law {
 	}
 	return Law{
 		check:       check,
-		preferences: preferences{additions: []func(*generator){waitForAll}},
+		preferences: preferences{additions: []func(*generator){waitForAll, repeatPhase}},
 		decides:     0.5,
-		evidence:    []string{"goal", "several supports", "cut", "wait for all"},
-		share:       1.2,
+		evidence: []string{
+			"goal", "several supports", "cut", "wait for all",
+			"repeated phase", "folded phase", "route with a purpose",
+		},
+		share: 1.2,
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"molly/failure"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
+	"molly/viz/scene"
 )
 
 func TestLawSupports(t *testing.T) {
@@ -21,6 +22,13 @@ func TestSupportsNameTheNodeThatChooses(t *testing.T) {
 	}
 }
 
+// In this program, the figure draws a lost copy of the message that the goal needs.
+func TestLostCopyDoesNotStandForItsMessage(t *testing.T) {
+	for _, v := range Supports().trySeed(t.Context(), 516).violations {
+		t.Errorf("%s: %s", v.kind, v.detail)
+	}
+}
+
 func TestSupportsRejectsFalseOutcomes(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	for kind, edit := range map[string]func(*causes.Outcome){
@@ -31,6 +39,11 @@ func TestSupportsRejectsFalseOutcomes(t *testing.T) {
 		"false cut":            func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = []failure.Fault{} },
 		"smaller cut":          func(o *causes.Outcome) { o.Story.Outcome.Cut.Faults = nil },
 		"necessary message":    func(o *causes.Outcome) { o.Story.Steps = nil },
+		"silent omission": func(o *causes.Outcome) {
+			o.Lineage.Items = slices.DeleteFunc(o.Lineage.Items, func(it scene.Item) bool {
+				return it.Class != "goal root"
+			})
+		},
 		"false redundancy": func(o *causes.Outcome) {
 			for _, s := range o.Story.Steps {
 				if s.Message().Redundancy != nil {
