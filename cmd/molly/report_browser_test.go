@@ -322,3 +322,10 @@ func TestReportClipsNeitherNamesNorResult(t *testing.T) {
 	v.Run(`document.querySelector("#executions span").append(" and a further input".repeat(8))`)
 	v.Expect(`[...document.querySelectorAll("#executions span, #taught")].filter(e => e.scrollHeight > e.clientHeight + 1).length`, "0")
 }
+
+// The lineage explains a pass, so its report opens there.
+func TestReportOfPassOpensWithLineage(t *testing.T) {
+	v := open(t, browser(t), filepath.Join(writeReport(t, "delivery/redun"), "index.html"))
+	v.drawn("lineage")
+	v.Expect(`document.getElementById("image").textContent.includes("route 2")`, "true")
+}

@@ -597,8 +597,9 @@ const report = (() => {
     // The files of data call these.
     shared: (count, data) => {
       common = data;
-      // The page opens with a counterexample, or else with a run in which something is sent.
+      // The page opens with a counterexample, or else with the lineage of a run in which something is sent.
       const bad = entries.findIndex((e) => e.className === "bad");
+      if (bad < 0) tab = "lineage";
       if (!restore()) choose(bad >= 0 ? bad : Math.max(entries.findIndex((e) => !("idle" in e.dataset)), 0));
     },
     execution: (n, data) => {
