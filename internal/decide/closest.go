@@ -1,6 +1,8 @@
 package decide
 
 import (
+	"context"
+
 	"molly/internal/portfolio"
 	"molly/verify/prove"
 )
@@ -15,11 +17,16 @@ func (f *findings) noteUnfinished(scope *Scope, ofProgress bool) {
 }
 
 // closest returns the unfinished proof that is most likely to succeed if it gets all the work, or nil.
-func (s *scheduler) closest() *Scope {
+func (s *scheduler) closest(ctx context.Context) *Scope {
 	known, whole := s.known, s.attempts[wholeProof]
 	next := known.nextScope
 	if known.safe != nil || next == nil {
 		next = known.nextRecoveryScope
+	}
+	// A cap that even the failure-free run exceeds rarely gives a proof of progress.
+	ofProgress := next == known.nextRecoveryScope || NeverNames(s.problem.Program) == nil
+	if next != nil && ofProgress && next.Proof.Options.FailureFreeRounds(ctx, s.problem.Program) > 0 {
+		next = nil
 	}
 	if !s.prover.cut || whole.Outgrown || s.mayBeEndless() || known.attempt == nil {
 		return next

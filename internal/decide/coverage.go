@@ -107,7 +107,7 @@ func (c *conclusion) assess(ctx context.Context, bounded bool) {
 		}
 	}
 	c.coverage.Recovery = c.known.recoveryScope
-	c.coverage.Closest, c.coverage.Outgrown = c.turns.closest(), c.turns.attempts[wholeProof].Outgrown
+	c.coverage.Closest, c.coverage.Outgrown = c.turns.closest(ctx), c.turns.attempts[wholeProof].Outgrown
 	c.coverage.SafetyFurther = bounded && c.checksSafetyFurther()
 	if bounded && err == nil {
 		c.status.announce("checking the rules")

@@ -56,7 +56,8 @@ func (s *scopeProver) run(ctx context.Context) (limited bool) {
 		ctx = brief
 	}
 	for goesOn := true; goesOn && ctx.Err() == nil; {
-		if s.known.scope == nil && onlyNever && (s.limits != nil || !s.grows) {
+		awaitsCap := s.grows && s.limits == nil && failed == nil // the circuit may still suggest one
+		if s.known.scope == nil && onlyNever && !awaitsCap {
 			s.tryFewerClients(ctx)
 		}
 		goesOn = s.limits != nil && !s.outdated() && s.proveAndRaise(ctx)
