@@ -8,6 +8,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/spec/linear"
 )
 
 // Each stored value takes a rank, so a state must forget the tuples that can no longer matter. Those are all
@@ -69,7 +70,7 @@ func (m *Model) computes(r *datalog.Rule, terms ...datalog.Term) bool {
 		if t.Kind != datalog.Expression {
 			return false
 		}
-		step, isConstant := constant(r, *t.Right)
+		step, isConstant := linear.Constant(r, *t.Right)
 		isShift := (t.Op == datalog.Add || t.Op == datalog.Sub) && isConstant && -MaxTime < step && step < MaxTime
 		return !isShift || t.Left.Kind != datalog.Variable ||
 			!slices.ContainsFunc(occurrences(r, t.Left.Var, datalog.Positive), m.IsRanked)

@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/spec/clock"
+	"molly/internal/spec/linear"
 )
 
 // A phase stands in for the time from now inside remainders such as T % 3, which only need the time
@@ -54,24 +55,24 @@ func (w *phaseRewriter) rewrite(r *datalog.Rule, term datalog.Term) datalog.Term
 		return term
 	}
 	term.Left, term.Right = new(w.rewrite(r, *term.Left)), new(w.rewrite(r, *term.Right))
-	period, fixed := constant(r, *term.Right)
+	period, fixed := linear.Constant(r, *term.Right)
 	if term.Op != datalog.Rem || !fixed || period < 1 || period >= MaxTime {
 		return term
 	}
-	sum := linearForm(r, *term.Left, nil)
-	if sum == nil || len(sum.factors) != 1 || !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+	sum := linearForm(r, *term.Left)
+	if sum == nil || len(sum.Factors) != 1 || !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
 		time, reads := clock.Variable(&w.program, l)
-		return reads && sum.factors[time] == 1
+		return reads && sum.Factors[time] == 1
 	}) {
 		return term
 	}
 	// The remainder of a negative number is negative, so the cycle begins once the sum is positive.
-	relation := w.phase(max(-sum.constant, 0)+period, period)
+	relation := w.phase(max(-sum.Constant, 0)+period, period)
 	value := datalog.Term{Kind: datalog.Variable, Var: datalog.VarID(len(r.Vars))}
 	r.Vars = append(slices.Clip(r.Vars), fmt.Sprint("Phase", len(r.Vars)))
 	atom := datalog.Atom{Relation: relation, Args: []datalog.Term{integer(0), value}}
 	r.Body = append(r.Body, datalog.Literal{Kind: datalog.Positive, Atom: atom})
-	term.Left = &datalog.Term{Kind: datalog.Expression, Op: datalog.Add, Left: &value, Right: new(integer(sum.constant))}
+	term.Left = &datalog.Term{Kind: datalog.Expression, Op: datalog.Add, Left: &value, Right: new(integer(sum.Constant))}
 	return term
 }
 

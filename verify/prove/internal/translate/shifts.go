@@ -6,18 +6,13 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/linear"
 	"molly/internal/spec/obstacle"
 )
 
 // If rules only copy some integers, add constants to them and compare them, then only their order and their
 // small differences matter. Deadlines (deadline.go) and ranks (ranks.go) both rely on that. This file checks it,
 // and finds the columns that hold such values.
-
-// linear is the sum of a constant and of multiples of variables.
-type linear struct {
-	factors  map[datalog.VarID]int64
-	constant int64
-}
 
 // shift records that a rule adds a constant to the values of one column. The result goes to
 // another column, or is only compared.
@@ -123,7 +118,7 @@ func upperLimits(r *datalog.Rule) map[datalog.VarID]int64 {
 		}
 		// The sign is the outcome of the comparison if the variable exceeds the constant.
 		for sign, sides := range map[int][2]datalog.Term{1: {l.Left, l.Right}, -1: {l.Right, l.Left}} {
-			n, isConstant := constant(r, sides[1])
+			n, isConstant := linear.Constant(r, sides[1])
 			if sides[0].Kind == datalog.Variable && isConstant && n < MaxTime && !l.Op.Holds(sign) {
 				limits[sides[0].Var] = n
 			}
@@ -134,12 +129,12 @@ func upperLimits(r *datalog.Rule) map[datalog.VarID]int64 {
 
 // scan adds the columns that r joins with or fills with a value, and records its shifts.
 func (a *shiftAnalysis) scan(r *datalog.Rule) {
-	meet := func(c Column, term datalog.Term) (linear, bool) {
+	meet := func(c Column, term datalog.Term) (linear.Form, bool) {
 		if term.Kind == datalog.Wildcard || (!a.has(c) && !a.mentionsValue(r, term)) {
-			return linear{}, false
+			return linear.Form{}, false
 		}
 		a.add(c)
-		return a.shifted(linearForm(r, term, nil)), true
+		return a.shifted(linearForm(r, term)), true
 	}
 	for _, l := range r.Body {
 		if l.Kind == datalog.Comparison && (a.mentionsValue(r, l.Left) || a.mentionsValue(r, l.Right)) {
@@ -149,8 +144,8 @@ func (a *shiftAnalysis) scan(r *datalog.Rule) {
 			c := Column{l.Atom.Relation, i}
 			form, isValue := meet(c, term)
 			a.inexact = a.inexact || (isValue && l.Atom.At > 0 && c.Relation == a.program.Now)
-			for v := range form.factors {
-				a.use(r, v, form.constant, nil)
+			for v := range form.Factors {
+				a.use(r, v, form.Constant, nil)
 				binds := l.Kind == datalog.Positive && term.Kind == datalog.Variable && len(a.sources(r, v)) == 1
 				a.ordered = a.ordered || (!binds && !a.isNow(r, v) && c.Relation != a.program.Now)
 			}
@@ -168,8 +163,8 @@ func (a *shiftAnalysis) scan(r *datalog.Rule) {
 		form, isValue := meet(c, head.Term)
 		a.inexact = a.inexact || (isValue && head.Aggregate == datalog.Sum)
 		a.ordered = a.ordered || (isValue && head.Aggregate == datalog.NoAggregate && r.Aggregates())
-		for v := range form.factors {
-			a.use(r, v, form.constant, &c)
+		for v := range form.Factors {
+			a.use(r, v, form.Constant, &c)
 		}
 	}
 }
@@ -179,38 +174,38 @@ func aggregates(r *datalog.Rule, kind datalog.Aggregate) bool {
 }
 
 // shifted checks that a term is a constant, or a variable plus a constant.
-func (a *shiftAnalysis) shifted(form *linear) linear {
+func (a *shiftAnalysis) shifted(form *linear.Form) linear.Form {
 	scales := func(factor int64) bool { return factor != 1 }
-	if form == nil || len(form.factors) > 1 || slices.ContainsFunc(slices.Collect(maps.Values(form.factors)), scales) {
+	if form == nil || len(form.Factors) > 1 || slices.ContainsFunc(slices.Collect(maps.Values(form.Factors)), scales) {
 		a.inexact = true
-		return linear{}
+		return linear.Form{}
 	}
-	if len(form.factors) == 0 {
-		a.floor = max(a.floor, form.constant)
+	if len(form.Factors) == 0 {
+		a.floor = max(a.floor, form.Constant)
 	}
 	return *form
 }
 
 // comparison accepts a comparison of a value with a constant, or of the difference of two values.
 func (a *shiftAnalysis) comparison(r *datalog.Rule, l datalog.Literal) {
-	form := linearForm(r, datalog.Term{Kind: datalog.Expression, Op: datalog.Sub, Left: &l.Left, Right: &l.Right}, nil)
+	form := linearForm(r, datalog.Term{Kind: datalog.Expression, Op: datalog.Sub, Left: &l.Left, Right: &l.Right})
 	if form == nil {
 		a.inexact = true
 		return
 	}
-	vars := slices.Sorted(maps.Keys(form.factors))
+	vars := slices.Sorted(maps.Keys(form.Factors))
 	if len(vars) == 0 { // the equation only defines a variable
 		return
 	}
 	x, y := vars[0], vars[len(vars)-1]
-	sign := form.factors[x]
+	sign := form.Factors[x]
 	switch {
-	case sign*sign != 1, len(vars) > 2, x != y && form.factors[y] != -sign:
+	case sign*sign != 1, len(vars) > 2, x != y && form.Factors[y] != -sign:
 		a.inexact = true
 	case x == y:
-		a.floor = max(a.floor, -sign*form.constant)
+		a.floor = max(a.floor, -sign*form.Constant)
 	default:
-		a.use(r, x, sign*form.constant, nil)
+		a.use(r, x, sign*form.Constant, nil)
 		a.use(r, y, 0, nil)
 		a.ordered = a.ordered || (!a.isNow(r, x) && !a.isNow(r, y))
 	}
@@ -255,7 +250,7 @@ func (a *shiftAnalysis) mentionsValue(r *datalog.Rule, term datalog.Term) (found
 			return
 		}
 		found = found || holdsValue
-		for _, definition := range definitions(r, v) {
+		for _, definition := range linear.Definitions(r, v) {
 			definition.Variables(visit)
 		}
 	}
@@ -263,54 +258,10 @@ func (a *shiftAnalysis) mentionsValue(r *datalog.Rule, term datalog.Term) (found
 	return found
 }
 
-// definitions returns the terms that equalities bind a variable to, if no atom binds it.
-func definitions(r *datalog.Rule, v datalog.VarID) (list []datalog.Term) {
-	for _, l := range r.Body {
-		for _, sides := range [][2]datalog.Term{{l.Left, l.Right}, {l.Right, l.Left}} {
-			if l.Kind == datalog.Comparison && l.Op == datalog.Equal && sides[0].Kind == datalog.Variable && sides[0].Var == v {
-				list = append(list, sides[1])
-			}
-		}
+// linearForm returns the form of a term, or nil unless it only adds and subtracts variables and small constants.
+func linearForm(r *datalog.Rule, term datalog.Term) *linear.Form {
+	if form := linear.Of(r, term); form != nil && form.Others == nil {
+		return form
 	}
-	if occurrences(r, v, datalog.Positive) != nil {
-		return nil
-	}
-	return list
-}
-
-// linearForm rewrites a term over the variables that atoms bind. It returns nil unless the term
-// only adds and subtracts them and small constants. expanding holds the variables being replaced.
-func linearForm(r *datalog.Rule, term datalog.Term, expanding []datalog.VarID) *linear {
-	if n, ok := constant(r, term); ok {
-		if n <= -MaxTime || n >= MaxTime {
-			return nil
-		}
-		return &linear{map[datalog.VarID]int64{}, n}
-	}
-	if term.Kind == datalog.Variable {
-		switch list := definitions(r, term.Var); {
-		case list == nil:
-			return &linear{map[datalog.VarID]int64{term.Var: 1}, 0}
-		case slices.Contains(expanding, term.Var) || len(expanding) > 4:
-			return nil
-		default:
-			return linearForm(r, list[0], append(expanding, term.Var))
-		}
-	}
-	sign, additive := map[datalog.Operator]int64{datalog.Add: 1, datalog.Sub: -1}[term.Op]
-	if !additive {
-		return nil
-	}
-	sum, other := linearForm(r, *term.Left, expanding), linearForm(r, *term.Right, expanding)
-	if sum == nil || other == nil {
-		return nil
-	}
-	sum.constant += sign * other.constant
-	for v, factor := range other.factors {
-		sum.factors[v] += sign * factor
-		if sum.factors[v] == 0 {
-			delete(sum.factors, v)
-		}
-	}
-	return sum
+	return nil
 }

@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/eval"
+	"molly/internal/spec/linear"
 )
 
 const (
 	// MaxTime limits the times and timer values that get a latch of their own.
-	MaxTime = 1024
+	MaxTime = linear.Limit
 	// Saturation hides the overflow of a timer. Within these limits, a timer needs more than
 	// 2^40 increments to overflow.
 	maxIncrement, maxSaturated = 1 << 20, 1 << 40
@@ -57,14 +57,9 @@ func (t *Timer) compare(a, b Column) {
 }
 
 // constant returns the value of a term without variables.
-func constant(r *datalog.Rule, term datalog.Term) (int64, bool) {
-	v, ok := eval.Compute(term, make([]datalog.Value, len(r.Vars)))
-	return v.Number(), ok
-}
-
 // admitConstant reports whether a term is a small constant, and if so raises t.least above it.
 func (t *Timer) admitConstant(r *datalog.Rule, term datalog.Term) bool {
-	n, ok := constant(r, term)
+	n, ok := linear.Constant(r, term)
 	ok = ok && n < MaxTime
 	if ok {
 		t.Least = max(t.Least, n+1)
@@ -169,6 +164,6 @@ func increments(r *datalog.Rule, term datalog.Term) bool {
 	if variable.Kind != datalog.Variable {
 		variable, step = step, variable
 	}
-	n, ok := constant(r, *step)
+	n, ok := linear.Constant(r, *step)
 	return term.Op == datalog.Add && variable.Kind == datalog.Variable && ok && 0 <= n && n <= maxIncrement
 }
