@@ -26,6 +26,11 @@ func TestLawVerdictIsTheTheorem(t *testing.T) {
 	theorem.Test(t, molly, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))
 }
 
+func TestLawVerdictIsTheTheoremWithTimes(t *testing.T) {
+	tier.Slow(t, "several searches per program")
+	theorem.TestClocked(t, runWithin, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))
+}
+
 // runWithin is run with a timeout that counts work, so that a seed repeats on a busy machine.
 func runWithin(args []string, units float64, stdout, stderr io.Writer) int {
 	ctx, cancel := context.WithCancelCause(context.Background())

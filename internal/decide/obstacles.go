@@ -8,15 +8,17 @@ import (
 	"molly/verify/prove"
 )
 
-// ObstaclesOf returns the obstacles of a proof attempt. It omits that of the lemmas if a growing counter or a
-// violation under more faults already explains it.
+// ObstaclesOf returns the obstacles of a proof attempt. It omits that of the lemmas if growing values already
+// explain it.
 func ObstaclesOf(r *prove.Result) obstacle.Set {
 	set := obstacle.SetOf(r.Obstacle)
 	set.Ranks = obstacle.OrStated(set.Ranks, r.NoRanks)
 	set.Lemmas = obstacle.OrStated(set.Lemmas, r.NoLemmas)
 	set.Steps = obstacle.OrStated(set.Steps, r.NoSteps)
 	grows := r.Growing != nil && r.Cap != prove.InFlight
-	if r.Verdict != prove.Unknown || grows || r.Fragile != nil {
+	// Times grow only for the circuit, so the lemmas have another reason to fail. No cap limits times.
+	ownReason := r.Cap == "" && set.Lemmas != nil && set.Lemmas.Kind == obstacle.AbstractViolation
+	if r.Verdict != prove.Unknown || (grows && !ownReason) {
 		set.Lemmas = nil
 	}
 	return set

@@ -42,6 +42,9 @@
 // it into a run under the real timers and failure model. Only such a run is a counterexample. If
 // there is none, the caller tries a more precise abstraction; see sentset.Precision.
 //
+// Some safety does depend on time, as with leases. Package relative lets a state have times relative to
+// the present, and a sentset.Timing adds the ages of timers.
+//
 // # Soundness
 //
 // A proof rests on two claims.
@@ -63,7 +66,7 @@
 // Progress adds a third claim: if the lemmas also exclude the conditions of package limit, every
 // run recovers. That package has the argument.
 //
-// The trusted code is therefore sentset, limit, check, the solver gini, and the code on which sentset
+// The trusted code is therefore sentset, relative, limit, check, the solver gini, and the code on which sentset
 // builds: the compiler of the spec, the symbolic evaluator and package circuit. Packages sample,
 // lemmas and lead are not trusted, and neither is the guessed symmetry. A bug in them can cost a
 // proof or a counterexample, but cannot produce a false one: check rejects a wrong invariant, and
@@ -71,9 +74,8 @@
 //
 // # Reasons for the design
 //
-//   - Timers have no ages and, at the lowest precision, the set of sent messages only grows. So one
-//     proof covers every delay. The price is that safety must not depend on timers, and that a
-//     proof of progress has no recovery time.
+//   - In the first system, timers have no ages and the set of sent messages only grows. So one
+//     proof covers every delay. The price is that a proof of progress has no recovery time.
 //   - A guess needs no proof when it is made, only agreement with the samples, and a later run can
 //     refute it. Only the lemmas that unsatisfiable cores connect to the property need a proof.
 //   - A lemma is a clause over patterns, such as "some vote with a term of at least 2", so that

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -20,7 +22,7 @@ import (
 
 // Abstraction describes the system of a proof by lemmas. Unless its fields restrict that, any message that was
 // ever sent can arrive again, and a node that can restart or pause can do so any number of times. A timer can
-// always expire early.
+// expire at any time, unless Timing says otherwise.
 type Abstraction struct {
 	// CountsRestarts means that the limit on restarts applies.
 	CountsRestarts bool `json:"counts_restarts,omitempty"`
@@ -31,6 +33,14 @@ type Abstraction struct {
 	// CountsCopies means that the network is reliable, and the state counts the copies of each message. A
 	// message can arrive any number of times once more than 8 of its copies were in flight together.
 	CountsCopies bool `json:"counts_copies,omitempty"`
+	// Timing is empty, or one of these, each of which includes the previous ones:
+	//
+	//   - "clocks": the state has times relative to the current round, and localtime obeys the skew.
+	//   - "timeouts": all nodes move in each round, and the timers with `after` expire on time.
+	//   - "timers": so do the others. FIFO links keep their order, and a queue of consumed messages must deliver one.
+	Timing string `json:"timing,omitempty"`
+	// Floors has, for each column of times, such as "promised/2", the value that stands for all earlier times too.
+	Floors map[string]int64 `json:"floors,omitempty"`
 	// Tuples lists all that a state can have. Each has a kind, the name of a relation or "", and values as in a
 	// program.
 	Tuples [][]string `json:"tuples"`
@@ -43,6 +53,15 @@ type Abstraction struct {
 // exactCopies is part of the meaning of [Abstraction.CountsCopies], so it cannot change. Flow control with
 // a window of N needs N.
 const exactCopies = 8
+
+var timingNames = []string{
+	sentset.Untimed: "", sentset.Clocks: "clocks", sentset.Timeouts: "timeouts", sentset.AllTimers: "timers",
+}
+
+// level returns that of the abstraction. An unknown timing is negative.
+func (a *Abstraction) level() level {
+	return level{a.precision(), sentset.Timing(slices.Index(timingNames, a.Timing))}
+}
 
 func (a *Abstraction) precision() sentset.Precision {
 	switch {
@@ -72,12 +91,16 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 		ConsumesMessages: x.abstract.Precision >= sentset.Punctual,
 		ConsumesQueued:   x.abstract.Precision >= sentset.Consumed,
 		CountsCopies:     x.abstract.Precision == sentset.CountedCopies,
+		Timing:           timingNames[x.abstract.Timing],
 		Tuples:           [][]string{}, Sets: append([][]uint16{}, found.Sets...),
+	}
+	if x.abstract.Times != nil {
+		a.Floors = x.abstract.Times.Floors()
 	}
 	for _, t := range x.abstract.Universe {
 		words := []string{string(t.Kind), ""}
 		if t.Relation != datalog.NoRelation {
-			words[1] = x.Source.Relations[t.Relation].Name
+			words[1] = x.abstract.Program.Relations[t.Relation].Name
 		}
 		for _, v := range t.Args {
 			words = append(words, v.String())
@@ -86,11 +109,7 @@ func (x *induction) export(found *lemmas.Invariant) *Invariant {
 	}
 	inv := &Invariant{State: [][]string{}, Clauses: append([][]int{}, found.Clauses...), Abstraction: a}
 	for _, form := range found.Forms {
-		label := x.labelPattern
-		if form.Kind == sentset.Copies {
-			label = x.labelCopies
-		}
-		inv.labels = append(inv.labels, []string{label(form)})
+		inv.labels = append(inv.labels, []string{x.label(form)})
 	}
 	return inv
 }
@@ -129,6 +148,12 @@ func (c *Certificate) checkLemmas(ctx context.Context, source *dedalus.Program) 
 		return invalid("without the field progress, lemmas prove only never invariants")
 	case c.Abstraction.Progress != nil && (onlySafety(p) || c.Recovery != UnknownRecovery):
 		return invalid("the field progress needs pre, post or a transient relation, and proves no recovery time")
+	case c.Abstraction.level().timing < sentset.Untimed:
+		return invalid("the timing %q is unknown", c.Abstraction.Timing)
+	case c.Abstraction.Timing != "" && c.Abstraction.Progress != nil:
+		return invalid("an abstraction with a timing proves no progress")
+	case c.Abstraction.Timing == "" && c.Abstraction.Floors != nil:
+		return invalid("an abstraction without a timing has no floors")
 	case len(c.State) > 0 || !reflect.ValueOf(rest).IsZero():
 		return invalid("a proof by lemmas has only clauses and an abstraction")
 	case c.Inboxes != (p.Queues != nil):
@@ -150,7 +175,7 @@ func (c *Certificate) checkLemmas(ctx context.Context, source *dedalus.Program) 
 }
 
 func (c *Certificate) checkAbstraction(ctx context.Context, p *datalog.Program) error {
-	m, err := newModel(p, c.Options())
+	m, err := newLemmaModel(p, c.Options())
 	if err != nil {
 		return invalid("%v", err)
 	}
@@ -183,24 +208,23 @@ func (c *Certificate) abstractSystem(m *model, tracked []datalog.RelID) (*sentse
 	if len(c.Abstraction.Tuples) > math.MaxUint16 {
 		return nil, fmt.Errorf("there are more than %d tuples", math.MaxUint16)
 	}
-	unfit := func(i int) error {
-		return fmt.Errorf("tuple %d is repeated, or does not fit the program: %q", i, strings.Join(c.Abstraction.Tuples[i], " "))
-	}
-	var tuples []sentset.Tuple
-	for i, words := range c.Abstraction.Tuples {
-		t, ok := parseTuple(m.Source, words)
-		if !ok {
-			return nil, unfit(i)
+	for _, words := range c.Abstraction.Tuples {
+		if t, ok := parseTuple(m.Source, words); ok {
+			tracked = append(tracked, t.Relation) // the claims can have added it
 		}
-		tuples, tracked = append(tuples, t), append(tracked, t.Relation) // the claims can have added it
 	}
-	abstract, err := m.abstraction(c.Abstraction.precision(), tracked)
+	floors := map[string]int64{} // not nil, so that the model does not choose them
+	maps.Copy(floors, c.Abstraction.Floors)
+	if c.Abstraction.Timing != "" {
+		tracked = append(tracked, m.Source.Sometimes()) // their rules can put times in further columns
+	}
+	abstract, err := m.abstraction(c.Abstraction.level(), floors, tracked)
 	if err != nil {
 		return nil, fmt.Errorf("lemmas do not apply, because %w", err)
 	}
-	for i, t := range tuples {
-		if !abstract.WellFormed(t) || abstract.Add(t) != i {
-			return nil, unfit(i)
+	for i, words := range c.Abstraction.Tuples {
+		if t, ok := parseTuple(abstract.Program, words); !ok || !abstract.WellFormed(t) || abstract.Add(t) != i {
+			return nil, fmt.Errorf("tuple %d is repeated, or does not fit the program: %q", i, strings.Join(words, " "))
 		}
 	}
 	return abstract, nil

@@ -13,6 +13,7 @@ import (
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/induction/sample"
+	"molly/internal/induction/sentset"
 )
 
 const (
@@ -45,16 +46,16 @@ func abstractVerdicts(t *testing.T, name string, p *datalog.Program, o Options, 
 		return
 	}
 	outcome := "violation"
-	for _, precision := range m.precisions() {
+	for _, l := range m.freeLevels(sentset.Untimed) {
 		ctx, cancel := meter.WithLimit(t.Context(), work)
-		x, err := newInduction(ctx, m, p, attempt{precision: precision, symmetric: true})
+		x, err := newInduction(ctx, m, p, attempt{level: l, symmetric: true})
 		if err == nil {
 			_, err = x.search.Prove(ctx)
 		}
 		cancel()
 		switch {
 		case err == nil:
-			t.Errorf("%s is proved at the precision %d", name, precision)
+			t.Errorf("%s is proved at the precision %d", name, l.precision)
 		case x == nil:
 			outcome = "refused"
 		case !errors.As(err, new(*sample.Violation)):

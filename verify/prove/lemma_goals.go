@@ -111,7 +111,8 @@ func (x *induction) decideWatch(ctx context.Context, i int) (*Witness, error) {
 // proofs need those lemmas anyway. A cap hides runs in which a warning can have its scenario.
 func (x *induction) watchKeys() {
 	for _, id := range x.written.DoubtfulKeys() {
-		if x.models(id) && len(x.Caps) == 0 {
+		// Two old times have one image, which would hide their conflict.
+		if x.models(id) && len(x.Caps) == 0 && !x.abstract.Times.In(id) {
 			x.keys = append(x.keys, id)
 			x.conditions = append(x.conditions, func(s *sentset.System) circuit.Lit {
 				return keyConflict(s.Circuit, &x.relations[id], s.Tuples(id))

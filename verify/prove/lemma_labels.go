@@ -18,15 +18,34 @@ type lemmaPattern struct {
 	columns []string
 }
 
-func newLemmaPattern(f lemmas.Form) lemmaPattern {
+func (x *induction) newLemmaPattern(f lemmas.Form) lemmaPattern {
 	p := lemmaPattern{Form: f}
 	for i, v := range f.Args {
-		p.columns = append(p.columns, v.String())
-		if i == f.Bounded && f.Op != datalog.Equal {
-			p.columns[i] = f.Op.String() + p.columns[i]
+		text, op := v.String(), datalog.Equal
+		if i == f.Bounded {
+			op = f.Op
 		}
+		floor, isTime := x.abstract.Times.Floor(sentset.Column{Relation: f.Relation, Index: i})
+		if isTime && !p.isFree(i) {
+			text = relativeTime(v.Number())
+			if op == datalog.Equal && v.Number() == floor {
+				op = datalog.LessEqual
+			}
+		}
+		if op != datalog.Equal {
+			text = op.String() + text
+		}
+		p.columns = append(p.columns, text)
 	}
 	return p
+}
+
+// relativeTime writes the image of a time, such as now-2.
+func relativeTime(image int64) string {
+	if image == 0 {
+		return "now"
+	}
+	return fmt.Sprintf("now%+d", image)
 }
 
 func (p lemmaPattern) isFree(column int) bool { return p.Args[column].Type() == datalog.Unknown }
@@ -59,10 +78,20 @@ func (p lemmaPattern) atLeast(first int64) int64 {
 	return max(p.Args[last].Number(), first)
 }
 
-// labelPattern writes a pattern in the terms of the source, such as [vote("a", >=2) was sent].
-func (m *model) labelPattern(f lemmas.Form) string {
-	p, last := newLemmaPattern(f), len(f.Args)-1
+// label writes a pattern in the terms of the source, such as [vote("a", >=2) was sent].
+func (x *induction) label(f lemmas.Form) string {
+	m, p, last := x.model, x.newLemmaPattern(f), len(f.Args)-1
 	switch f.Kind {
+	case sentset.Copies:
+		return m.labelCopies(p)
+	case sentset.Several:
+		return fmt.Sprintf("[%s%s may have several copies in flight]", m.patternTuple(p, last), p.sender("from", last))
+	case sentset.Behind:
+		return x.labelOrder(p)
+	case sentset.Origin:
+		return "[time 0 is " + p.columns[1] + "]"
+	case sentset.Ahead:
+		return fmt.Sprintf("[the clock of %s has shown %s]", p.node(0), relativeTime(p.atLeast(1)))
 	case sentset.Sent:
 		return fmt.Sprintf("[%s was sent%s]", m.patternTuple(p, last), p.sender("by", last))
 	case sentset.Due:
@@ -119,21 +148,42 @@ func (m *model) labelStored(p lemmaPattern) string {
 	switch {
 	case r.Purpose == "", r.Purpose == datalog.StoredHelper:
 		return m.patternTuple(p, len(p.Args))
+	case r.Purpose.OfTimer():
+		age := len(p.Args) - 1
+		timer := fmt.Sprintf("the timer of %s for (%s)", r.For, strings.Join(p.columns[:age], ", "))
+		if p.isFree(age) {
+			return "[" + timer + " runs]"
+		}
+		return fmt.Sprintf("[%s has the age %s]", timer, p.columns[age])
 	case r.Purpose.OfMonitor() && !r.Purpose.HasTuples(): // these share one phrase, without columns
 		return fmt.Sprintf("[the history of %s has record #%d(%s)]", r.For, p.Relation, strings.Join(p.columns, ", "))
-	case p.Op == datalog.Equal:
-		return m.describe(datalog.Fact{Relation: p.Relation, Args: p.Args})
 	}
-	// A phrase can move the columns, so a placeholder marks the bounded one.
-	placeholder, args := datalog.Int(math.MinInt64), slices.Clone(p.Args)
-	args[p.Bounded] = placeholder
-	label := m.describe(datalog.Fact{Relation: p.Relation, Args: args})
-	return strings.ReplaceAll(label, placeholder.String(), p.columns[p.Bounded])
+	// A phrase can move the columns, so placeholders mark those that are no plain values.
+	args := slices.Clone(p.Args)
+	var replacements []string
+	for i, column := range p.columns {
+		if column != args[i].String() {
+			args[i] = datalog.Int(math.MinInt64 + int64(i))
+			replacements = append(replacements, args[i].String(), column)
+		}
+	}
+	return strings.NewReplacer(replacements...).Replace(m.describe(datalog.Fact{Relation: p.Relation, Args: args}))
+}
+
+// labelOrder writes a pattern of the kind Behind, such as [unlock("s") from c is behind lock("s")].
+func (x *induction) labelOrder(p lemmaPattern) string {
+	first, second := x.abstract.Ordered(p.Relation)
+	sender := x.Source.Relations[first].Arity()
+	later, earlier := p, p
+	later.Relation, earlier.Relation = first, second
+	earlier.columns = slices.Concat(p.columns[:1], p.columns[sender+1:])
+	return fmt.Sprintf("[%s%s is behind %s]",
+		x.patternTuple(later, sender), p.sender("from", sender), x.patternTuple(earlier, len(earlier.columns)))
 }
 
 // labelCopies writes a pattern of counted messages, such as [copies of add("s") from c >= 2].
-func (m *model) labelCopies(f lemmas.Form) string {
-	p, sender := newLemmaPattern(f), len(f.Args)-2
+func (m *model) labelCopies(p lemmaPattern) string {
+	sender := len(p.Args) - 2
 	message := m.patternTuple(p, sender) + p.sender("from", sender)
 	if n := p.atLeast(1); n > 1 {
 		return fmt.Sprintf("[copies of %s >= %d]", message, n)

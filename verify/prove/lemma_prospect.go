@@ -18,7 +18,7 @@ const risingWork = 5 * meter.Second
 
 // convergence has the signs by which one induction is judged.
 type convergence struct {
-	precision  sentset.Precision
+	level
 	work       meter.Work
 	guessing   bool // the universe has closed
 	open, peak int  // the lemmas without a proof
@@ -30,14 +30,17 @@ func (c *convergence) observe(open int) {
 }
 
 func (c *convergence) prospect() portfolio.Prospect {
-	// With the timing of messages, the abstract system is hardly simpler than the exact one.
-	timed := c.precision == sentset.Punctual || c.precision == sentset.Consumed
+	// With the timing of messages or timers, the abstract system is hardly simpler than the exact one.
+	consumes := c.precision == sentset.Punctual || c.precision == sentset.Consumed
+	falling := 4*c.open < 3*c.peak
 	switch {
-	case timed:
-		return portfolio.Doubtful
-	case !c.guessing, c.stuck:
+	case !c.guessing, c.stuck && !consumes:
 		return portfolio.Plausible
-	case 4*c.open < 3*c.peak:
+	case c.timing.InLockstep() && falling:
+		return portfolio.Converging
+	case c.timing.InLockstep(), consumes:
+		return portfolio.Doubtful
+	case falling:
 		return portfolio.Converging
 	case c.work <= risingWork:
 		return portfolio.Promising

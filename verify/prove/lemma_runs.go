@@ -48,7 +48,7 @@ func (x *induction) counterexample(ctx context.Context, last *sample.Sample) (*W
 	}
 	w, err := x.follow(ctx, l, target{x.written, x.violatesNever, x.runWork(), x.runWork()})
 	if errors.Is(err, errUnconfirmed) {
-		return nil, &spuriousError{l, x.runWork()}
+		return nil, &spuriousError{l, x.runWork(), x.describeViolation(ctx, l)}
 	}
 	return w, err
 }
@@ -114,7 +114,7 @@ func (x *watcher) confirmFinding(ctx context.Context, found *guided.Finding, t t
 func underMoreFaults(ctx context.Context, p *datalog.Program, o Options, spurious *spuriousError) *Witness {
 	for _, spec := range widenings(o.Spec) {
 		o.Spec, o.Caps, o.found = spec, nil, nil
-		m, err := newModel(p, o)
+		m, err := newLemmaModel(p, o)
 		if err != nil {
 			continue
 		}

@@ -39,7 +39,7 @@ func forceProgress(
 	if err != nil {
 		return forcedUndecided
 	}
-	x, err := newInduction(ctx, m, p, attempt{precision: precision, progress: progress})
+	x, err := newInduction(ctx, m, p, attempt{level: level{precision: precision}, progress: progress})
 	if err == nil {
 		_, err = x.search.Prove(ctx)
 	}
@@ -74,7 +74,8 @@ func checkPrecisions(t *testing.T, first, count int, flawed func(Options) Option
 		if err != nil || o.Caps != nil || !isStuck(t, p.Datalog(), flawed(o)) {
 			continue
 		}
-		for i, precision := range m.precisions() {
+		for i, l := range m.freeLevels(sentset.Untimed) {
+			precision := l.precision
 			for window := range 2 {
 				outcome := forceProgress(t.Context(), m, p.Datalog(), precision, window)
 				counts[fmt.Sprint(outcome, " at the precision ", precision)]++

@@ -36,6 +36,10 @@ var probes = map[string]string{
 	"lockstep": `ghost early;  second(N)@next :- boot(N);  early(N) :- second(N), boot(_);
 		never("apart") :- early(_);`,
 	"clock": `never("ahead") :- boot(N), localtime(N, 2);`,
+	"stamp": `queue m;  m("b", T)@async :- boot("a"), localtime("a", T);
+		never("stale") :- m(N, T), now(N, U), U != T + 1;`,
+	"timeout": `queue m;  m("b")@async :- member("a", "a") every 2;
+		never("silent") :- member("b", "b"), notin m("b") after 3;`,
 }
 
 // Run alone under every pair of settings, a search or checker refuses or agrees with the bounded search.

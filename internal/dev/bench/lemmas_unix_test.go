@@ -13,7 +13,7 @@ import (
 // BenchmarkLemmas proves full-size protocols safe, including the check of the lemmas and the witnesses. The
 // binary that MOLLY_BASELINE names, if any, gets a minute for each.
 func BenchmarkLemmas(b *testing.B) {
-	const specs = "internal/dev/bench/testdata/lemmas/"
+	const specs, timed = "internal/dev/bench/testdata/lemmas/", "internal/dev/bench/testdata/timed/"
 	t, baseline := benchmarkTools(b), os.Getenv("MOLLY_BASELINE")
 	for _, problem := range []struct{ name, arguments, invariant string }{
 		{"vr", "consensus/vr", ""},
@@ -23,6 +23,10 @@ func BenchmarkLemmas(b *testing.B) {
 		{"multi-paxos", "consensus/multi-paxos -D MaxBallot=5 -D MaxSlot=2 --async", ""},
 		{"percolator", specs + "percolator.ded", "atomicity"},
 		{"mongo", specs + "mongo.ded -D MaxTerm=3 -D MaxIndex=1", "committed entries agree"},
+		{"timed/bundled", "consensus/raft-lease -D MaxTerm=2 -D MaxIndex=1", ""},
+		{"timed/raft-lease", timed + "raft-lease.ded", ""},
+		{"timed/raft-lease-timers", timed + "raft-lease-timers.ded", ""},
+		{"timed/sessions", timed + "sessions.ded", ""},
 	} {
 		b.Run(problem.name, func(b *testing.B) {
 			args := strings.Fields("prove " + problem.arguments)

@@ -2,6 +2,7 @@ package laws
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -31,32 +32,39 @@ var precisionNames = []string{
 	sentset.CountedCopies:   "counted copies",
 }
 
-// checkAbstractions returns the check of the precisions from a given one on.
-func checkAbstractions(lowest sentset.Precision, bug abstractionBug) func(*trial) {
+// allLevels has each untimed system, and the coarsest and the finest timed ones.
+var allLevels = []level{
+	{precision: sentset.EverSent}, {precision: sentset.CountedRestarts}, {precision: sentset.Punctual},
+	{precision: sentset.Consumed}, {precision: sentset.CountedCopies},
+	{sentset.CountedRestarts, sentset.Clocks}, {sentset.CountedRestarts, sentset.Timeouts}, {sentset.Consumed, sentset.AllTimers},
+}
+
+// checkAbstractions returns the check of some levels.
+func checkAbstractions(levels []level, bug abstractionBug) func(*trial) {
 	return func(t *trial) {
 		if s := t.load(t.program); s != nil {
-			t.checkAbstraction(s, lowest, bug)
+			t.checkAbstraction(s, levels, bug)
 		}
 		if len(t.cases) > 0 {
 			return
 		}
 		// Many generated invariants and choices read p(…)@k, which the system refuses.
 		if s := t.load(t.edited(dropAbsoluteTimes)); s != nil {
-			t.checkAbstraction(s, lowest, bug)
+			t.checkAbstraction(s, levels, bug)
 		}
 	}
 }
 
 func abstraction(bug abstractionBug) Law {
-	check := checkAbstractions(sentset.EverSent, bug)
-	evidence := slices.Concat(precisionNames, []string{
+	check := checkAbstractions(allLevels, bug)
+	evidence := slices.Concat(precisionNames, timingNames, []string{
 		"never", "overflow", "abort by parts", "abort by timer", "abort by linearizable",
 		"escape", "single moves", "joint moves", "arbitrary universe", "caps",
 		"given omit", "given late", "given twice", "given lose", "given arrive", "given hold",
 		"given crash", "given outage", "given pause", "given fault", "given input",
 	})
 	refused := []string{
-		"@async aggregates", "p@k", "localtime", "deadlines", "skew", "synced by", "lost writes",
+		"@async aggregates", "p@k", "synced by", "lost writes",
 	}
 	prefer := preferences{
 		excluded: refused, favored: "never", violated: true,
@@ -76,44 +84,66 @@ func dropAbsoluteTimes(p *program) {
 	}
 }
 
-func (t *trial) checkAbstraction(s *subject, lowest sentset.Precision, bug abstractionBug) {
+func (t *trial) checkAbstraction(s *subject, levels []level, bug abstractionBug) {
 	o := sentset.Options{Nodes: s.Nodes, Spec: s.Spec}
 	o.Spec.EOT, o.Spec.EFF = 0, 0
 	p := must(s.Source().Datalog().WithFaults(o.Nodes, o.Spec))
 	if bug.spec != nil {
 		bug.spec(&o.Spec)
 	}
-	if _, err := sentset.New(p, o); err != nil {
+	var runs []*run
+	derived := map[bool][]datalog.RelID{} // by whether the system is timed
+	for _, l := range levels {
+		o.Precision, o.Timing, o.Tracked = l.precision, l.timing, nil
+		if _, err := sentset.New(p, o); err != nil {
+			continue
+		}
+		for len(runs) < 6 {
+			draw := pick(t.Rand, s.draw, s.drawDense)
+			runs = append(runs, s.run(draw(t.Rand)))
+		}
+		timed := l.timing > sentset.Untimed
+		if derived[timed] == nil {
+			derived[timed] = trackable(p, o)
+		}
+		for _, o.Tracked = range [][]datalog.RelID{derived[timed], nil} {
+			t.checkImages(p, o, runs, bug)
+		}
+	}
+}
+
+// checkImages checks some runs against one system, with random caps, floors and further tuples.
+func (t *trial) checkImages(p *datalog.Program, o sentset.Options, runs []*run, bug abstractionBug) {
+	o.ExactCopies = 1 + t.IntN(3) // so that short runs saturate some counts
+	model, err := sentset.New(p, o)
+	if err != nil {
 		return
 	}
-	var runs []*run
-	for range 6 {
-		runs = append(runs, s.run(s.draw(t.Rand)))
-	}
-	for _, o.Tracked = range [][]datalog.RelID{trackable(p, o), nil} {
-		for o.Precision = lowest; o.Precision <= sentset.CountedCopies; o.Precision++ {
-			o.Caps, o.HeldCaps = nil, nil
-			o.ExactCopies = 1 + t.IntN(3) // so that short runs saturate some counts
-			if t.IntN(3) == 0 {
-				o.Caps, o.HeldCaps = t.obeyedCaps(p, runs, bug.lowers)
-			}
-			model, err := sentset.New(p, o)
-			if err != nil {
-				continue
-			}
-			if t.IntN(3) == 0 {
-				t.addArbitraryTuples(model)
-			}
-			search := &imageSearch{trial: t, model: model, damage: bug.system}
-			search.ground()
-			for _, r := range runs {
-				search.check(r)
-			}
-			t.checked(precisionNames[o.Precision])
-			if len(o.Caps) > 0 {
-				t.checked("caps")
-			}
+	if t.IntN(3) == 0 {
+		o.Caps, o.HeldCaps = t.obeyedCaps(p, runs, bug.lowers)
+		maps.DeleteFunc(o.Caps, func(c sentset.Column, _ int64) bool {
+			_, isTime := model.Times.Floor(c)
+			return isTime
+		})
+		if model, err = sentset.New(p, o); err != nil {
+			return
 		}
+	}
+	if model.Times != nil && t.IntN(3) == 0 {
+		model = t.withRandomFloors(p, model, o)
+	}
+	if t.IntN(3) == 0 {
+		t.addArbitraryTuples(model)
+	}
+	search := &imageSearch{trial: t, model: model, damage: bug.system}
+	search.ground()
+	for _, r := range runs {
+		search.check(r)
+	}
+	t.checked(precisionNames[o.Precision])
+	t.checked(timingNames[o.Timing])
+	if len(o.Caps) > 0 {
+		t.checked("caps")
 	}
 }
 
@@ -184,15 +214,17 @@ func (t *trial) addArbitraryTuples(m *sentset.Model) {
 	suffixes[sentset.Sent] = []datalog.Type{datalog.Text}
 	suffixes[sentset.Due] = []datalog.Type{datalog.Text, datalog.Integer}
 	suffixes[sentset.Copies] = suffixes[sentset.Due]
+	suffixes[sentset.Several] = suffixes[sentset.Sent]
 	suffixes[sentset.Uses] = []datalog.Type{datalog.Integer}
 	for range 60 {
 		kind := pick(t.Rand,
-			sentset.Stored, sentset.Stored, sentset.Sent, sentset.Due, sentset.Copies, sentset.Uses)
+			sentset.Stored, sentset.Stored, sentset.Sent, sentset.Due, sentset.Copies, sentset.Uses,
+			sentset.Several, sentset.Behind, sentset.Origin)
 		tuple := sentset.Tuple{Kind: kind, Relation: datalog.RelID(t.IntN(len(m.Program.Relations)))}
 		types := slices.Concat(m.Program.Relations[tuple.Relation].Types, suffixes[kind])
 		if t.IntN(3) == 0 {
 			tuple.Kind = pick(t.Rand,
-				sentset.Time, sentset.Running, sentset.WasDown, sentset.Faults, sentset.Outages)
+				sentset.Time, sentset.Running, sentset.WasDown, sentset.Faults, sentset.Outages, sentset.Ahead)
 			tuple.Relation = pick(t.Rand, tuple.Relation, datalog.NoRelation)
 			types = []datalog.Type{datalog.Text, datalog.Integer}[:1+t.IntN(2)]
 		}

@@ -14,9 +14,9 @@ func AbstractionOfCopies() Law { return abstractionOfCopies(abstractionBug{}) }
 
 func abstractionOfCopies(bug abstractionBug) Law {
 	l := abstraction(bug).Requiring(reliability)
-	l.check = checkAbstractions(sentset.CountedCopies, bug)
+	l.check = checkAbstractions([]level{{precision: sentset.CountedCopies}}, bug)
 	// The feature fifo adds a delay, with which this network cannot keep the order.
-	l.excluded = slices.Concat(l.excluded, []string{asynchrony, "duplication", "fifo"})
+	l.excluded = slices.Concat(l.excluded, []string{asynchrony, "duplication", "fifo", "localtime", "deadlines", "skew"})
 	l.additions = []func(*generator){addCopies}
 	l.share, l.decides, l.sample, l.sampleDecides = 0.5, 0.6, 30, 18
 	l.evidence = []string{

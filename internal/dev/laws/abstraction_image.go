@@ -22,6 +22,7 @@ type imageSearch struct {
 	moves     []sentset.Move
 	violation circuit.Lit
 	escape    circuit.Lit
+	vague     circuit.Lit
 	allowed   circuit.Lit // the round stays within the caps
 	anyRound  *frame      // begins in any state
 }
@@ -36,13 +37,14 @@ func (x *imageSearch) ground() {
 	for _, e := range s.Escapes {
 		x.escape = s.Circuit.Or(x.escape, e.Lit)
 	}
+	x.vague = vagueness(s)
 	x.allowed = s.Circuit.And(s.Allowed...)
 	x.anyRound = newFrame(s.Circuit, cdcl.New())
 }
 
 func (x *imageSearch) fail(kind string, r *run, detail string) {
-	x.trial.fail(kind, "%v, %s, %d relations requested: %s",
-		r.scenario, precisionNames[x.model.Precision], len(x.model.Tracked), detail)
+	x.trial.fail(kind, "%v, %s, %s, %d relations requested: %s",
+		r.scenario, precisionNames[x.model.Precision], timingNames[x.model.Timing], len(x.model.Tracked), detail)
 }
 
 func (x *imageSearch) solve(solver *cdcl.Solver, assumptions ...cdcl.Literal) bool {
@@ -61,6 +63,7 @@ func (x *imageSearch) check(r *run) {
 			x.checkMoves(r, u)
 			x.recordEvidence(r)
 			x.recordCopies(u)
+			x.recordTimes(u)
 			return
 		}
 		if !x.solve(u.solver, wanted...) {
@@ -72,8 +75,16 @@ func (x *imageSearch) check(r *run) {
 			x.fail(d.failure, r, fmt.Sprint(d.subject, " at time ", d.time))
 			return
 		}
-		escaping := slices.IndexFunc(u.frames, func(f *frame) bool { return f.holds(x.escape) })
-		x.grow(r, u.frames[escaping])
+		for i, round := range u.frames {
+			if round.holds(x.escape) {
+				x.grow(r, round)
+				break
+			}
+			if u.ticks != nil && u.ticks[i].holds(x.system.Tick.Escapes) {
+				x.growOlder(u.ticks[i])
+				break
+			}
+		}
 	}
 }
 
@@ -81,6 +92,7 @@ func (x *imageSearch) check(r *run) {
 type unrolling struct {
 	solver    *cdcl.Solver
 	frames    []*frame
+	ticks     []*frame       // one after each of those, if that is a move
 	demands   []demand       // each is void after an escape
 	contained []cdcl.Literal // by round: it has no escape
 }
@@ -116,12 +128,13 @@ func (x *imageSearch) unroll(r *run) *unrolling {
 		state = f.advance(x.system.Latches, state)
 		require := func(condition circuit.Lit, failure, subject string) {
 			d := demand{u.solver.NewVar(), failure, subject, time}
-			u.solver.Add(-d.literal, ended, f.literal(condition))
+			// A vague round need not have the right tuples, but it must count as a violation.
+			u.solver.Add(-d.literal, ended, f.literal(c.Or(condition, c.And(x.vague, x.violation))))
 			u.demands = append(u.demands, d)
 		}
 		for _, id := range comparedRelations(p) {
 			if x.model.Tracks(id) || slices.Contains(x.model.Tracked, id) {
-				require(x.hasExactly(id, r.tuplesOf(p, id, time)), "run has no image", p.Relations[id].Name)
+				require(x.hasExactly(id, x.images(r, id, time)), "run has no image", p.Relations[id].Name)
 			}
 		}
 		require(x.nothingOverdue(r, time), "image has a pending message that never arrives", "the round")
@@ -135,7 +148,14 @@ func (x *imageSearch) unroll(r *run) *unrolling {
 		if time < min(r.EOT, firstError) {
 			require(x.allowed, "image exceeds a cap", "the round")
 		}
-		endings := []cdcl.Literal{ended, f.literal(x.escape)}
+		endings := []cdcl.Literal{ended, f.literal(c.Or(x.escape, x.vague))}
+		f.literal(x.vague) // recordTimes reads its value
+		if x.system.Tick != nil {
+			tick := newFrame(c, u.solver)
+			state, u.ticks = tick.advance(tickLatches(x.system), state), append(u.ticks, tick)
+			endings = append(endings, tick.literal(x.system.Tick.Escapes))
+			u.contained = append(u.contained, -tick.literal(x.system.Tick.Escapes))
+		}
 		if x.stopsAtViolation() {
 			endings = append(endings, f.literal(x.violation))
 		}
@@ -239,7 +259,7 @@ func leadsTo(state []bool) func(sentset.Move) []circuit.Lit {
 // canMove reports whether some move of a node can have an effect in a state.
 func (x *imageSearch) canMove(node int, state []bool, effect func(sentset.Move) []circuit.Lit) bool {
 	return slices.ContainsFunc(x.moves, func(m sentset.Move) bool {
-		if m.Node != node && !x.system.Joint {
+		if m.Node == sentset.Ticking || (m.Node != node && !x.system.Joint) {
 			return false
 		}
 		var assumptions []cdcl.Literal

@@ -20,6 +20,24 @@ func TestLawAbstractionOfCopies(t *testing.T) {
 	AbstractionOfCopies().Test(t, *firstSeed, *programs)
 }
 
+func TestLawAbstractionOfTimes(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	AbstractionOfTimes().Test(t, *firstSeed, *programs)
+}
+
+func TestAbstractionOfTimesCanFail(t *testing.T) {
+	tier.Slow(t, "many random programs")
+	for name, bug := range map[string]abstractionBug{
+		"no skew":      {spec: func(s *failure.Spec) { s.Skew = 0 }},
+		"short delays": {spec: func(s *failure.Spec) { s.Delay = 0 }},
+		"FIFO links":   {spec: func(s *failure.Spec) { s.FIFO = true }},
+	} {
+		if !abstractionOfTimes(bug).Rejects(t.Context(), "no image") {
+			t.Errorf("%s: each run has an image", name)
+		}
+	}
+}
+
 func TestAbstractionOfCopiesCanFail(t *testing.T) {
 	tier.Slow(t, "many random programs")
 	narrow := func(feature string, edit func(*failure.Spec)) Law {

@@ -24,6 +24,7 @@
 //   - [LazyRuns]: given and random runs without the list of all inputs equal those with it.
 //   - [OneSemantics]: the engine of guided runs takes the admissible scenarios, and agrees with package eval.
 //   - [Abstraction]: each run maps to rounds and moves of the abstract system for proofs by lemmas.
+//     [AbstractionOfTimes] has programs that compute with times.
 //   - [Slices]: a relation has the same tuples in a run of only the rules that can affect it.
 //   - [Transients]: verdicts and least bounds of transient relations follow from their definition.
 //   - [Output]: no internal name or error reaches the output of a command.

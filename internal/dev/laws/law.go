@@ -20,8 +20,10 @@ const fullPrograms = 2000
 // A Law is a property of every program.
 type Law struct {
 	preferences
-	check func(*trial)
-	share float64 // the share of the programs that the law takes in a long run
+	// programs, if set, replaces the generator, and so the preferences.
+	programs func(*rand.Rand) *program
+	check    func(*trial)
+	share    float64 // the share of the programs that the law takes in a long run
 	// sample, if not 0, is the number of programs in a reduced run, which then misses some pairs of features.
 	sample   int
 	decides  float64  // the smallest acceptable share of decided programs
@@ -139,6 +141,9 @@ func (l Law) Rejects(ctx context.Context, kind string) bool {
 
 func (l Law) trySeed(ctx context.Context, seed uint64) *trial {
 	from := newLoader(ctx)
+	if l.programs != nil {
+		return l.try(from, l.programs(randomFor(seed)), seed)
+	}
 	p, err := generate(from, seed, l.preferences)
 	if err != nil {
 		return &trial{program: p, violations: []violation{{"valid program rejected", err.Error()}}}

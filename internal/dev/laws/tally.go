@@ -60,6 +60,9 @@ func (total *tally) String() string {
 // gaps lists the reasons why a run without violations is too weak to support the law.
 func (l Law) gaps(total *tally) []string {
 	gaps := l.evidenceGaps(total)
+	if l.programs != nil { // they have no list of features
+		return gaps
+	}
 	for _, pair := range total.missingPairs(l.allowed()) {
 		gaps = append(gaps, fmt.Sprintf("no decided program had both %s and %s", pair[0], pair[1]))
 	}
@@ -95,5 +98,5 @@ func (total *tally) missingPairs(features []feature) (missing [][2]string) {
 // closesGap reports whether the program of a seed may close a gap. Missing pairs come first.
 func (l Law) closesGap(total *tally, seed uint64) bool {
 	features := l.choose(seed, randomFor(seed))
-	return total.missingPairs(l.allowed()) == nil || total.missingPairs(features) != nil
+	return l.programs != nil || total.missingPairs(l.allowed()) == nil || total.missingPairs(features) != nil
 }

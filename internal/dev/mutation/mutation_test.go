@@ -90,7 +90,7 @@ func (m mutant) source(t *testing.T, path string) string {
 
 // Every mutant matches the current source. With -plant, the tests must also kill it.
 func TestMutants(t *testing.T) {
-	for _, m := range slices.Concat(mutants, orderOperators(), byHand, wide, asynchrony, tolerance, network, race, progress, counters) {
+	for _, m := range slices.Concat(mutants, orderOperators(), byHand, wide, asynchrony, tolerance, network, race, progress, counters, times()) {
 		t.Run(m.name, func(t *testing.T) {
 			if !*plant {
 				m.source(t, filepath.Join("../../..", m.file))

@@ -25,6 +25,20 @@ const (
 
 // Test checks the law on some programs, one on each core. It fails if too few checks have finished.
 func Test(t *testing.T, molly Molly, firstSeed uint64, programs int) {
+	for _, gap := range testAll(t, molly, generators, firstSeed, programs).gaps(programs) {
+		t.Error(gap)
+	}
+}
+
+// TestClocked is [Test] for programs whose safety depends on time.
+func TestClocked(t *testing.T, molly Molly, firstSeed uint64, programs int) {
+	total := testAll(t, molly, []generator{clocked}, firstSeed, programs)
+	if total[proofs] < programs/10 || total["decided"] < programs/2 {
+		t.Errorf("of %d programs, only %d are proved and %d decided", programs, total[proofs], total["decided"])
+	}
+}
+
+func testAll(t *testing.T, molly Molly, generators []generator, firstSeed uint64, programs int) tally {
 	var lock sync.Mutex
 	var workers sync.WaitGroup
 	seeds, total := make(chan uint64), tally{}
@@ -32,7 +46,7 @@ func Test(t *testing.T, molly Molly, firstSeed uint64, programs int) {
 		dir := t.TempDir()
 		workers.Go(func() {
 			for seed := range seeds {
-				trial := try(t.Context(), molly, dir, seed)
+				trial := try(t.Context(), molly, generators, dir, seed)
 				lock.Lock()
 				total.add(trial)
 				lock.Unlock()
@@ -50,15 +64,13 @@ func Test(t *testing.T, molly Molly, firstSeed uint64, programs int) {
 	close(seeds)
 	workers.Wait()
 	t.Logf("of %d programs, this many have each of the following:\n%v", programs, total)
-	for _, gap := range total.gaps(programs) {
-		t.Error(gap)
-	}
+	return total
 }
 
-func try(ctx context.Context, molly Molly, parent string, seed uint64) *trial {
+func try(ctx context.Context, molly Molly, generators []generator, parent string, seed uint64) *trial {
 	t := &trial{ctx: ctx, random: rand.New(rand.NewPCG(24, seed)), molly: molly, counts: map[string]int{}}
 	var err error
-	if t.program, err = generate(ctx, seed, t.random); err != nil {
+	if t.program, err = generate(ctx, generators, seed, t.random); err != nil {
 		t.fail("cannot generate the program: %v", err)
 		return t
 	}

@@ -58,7 +58,10 @@ var generators = []generator{
 	{"Slow", slowProgram},
 }
 
-func generate(ctx context.Context, seed uint64, r *rand.Rand) (program, error) {
+// clocked has programs whose safety depends on time.
+var clocked = generator{"Clocked", fromSource(func(r *rand.Rand) string { return randprog.Clocked(r).Source() })}
+
+func generate(ctx context.Context, generators []generator, seed uint64, r *rand.Rand) (program, error) {
 	g := generators[seed%uint64(len(generators))]
 	p, err := g.generate(ctx, r)
 	p.generator = g.name

@@ -131,7 +131,7 @@ func (a *adversary) passes(node, next int, unchanged bool) bool {
 	if !unchanged {
 		return tried && a.chance(a.skip/4)
 	}
-	return (a.at.hasSent(s.sends) && (tried || s.faults == nil)) || (tried && a.chance(a.skip))
+	return (a.at.hasSent(s.sends) && (tried || (s.faults == nil && !s.isTick))) || (tried && a.chance(a.skip))
 }
 
 func (a *adversary) Interrupt(s *rounds.State) (faults []failure.Fault) {
@@ -208,11 +208,14 @@ func (a *adversary) Take(_ *rounds.State, d *rounds.Decision, taken []int) []int
 		o := &d.Options[i]
 		node := a.system.Model.Node(o.Args[0])
 		planned := slices.Contains(a.step(node).options, o.Fault.Node)
+		if o.Fault.Kind == failure.Clock || o.Fault.Kind == failure.Offset {
+			planned = a.setsClock(node, o.Fault)
+		}
 		a.visits += 4
 		if !d.Optional && (planned || a.dequeues(o, a.step(node))) {
 			return append(taken, i)
 		}
-		if d.Optional && ((planned && (a.ready[node] || o.Last)) || a.chance(a.stray)) {
+		if d.Optional && ((planned && (a.ready[node] || o.Last || o.Fault.Kind == failure.Clock)) || a.chance(a.stray)) {
 			taken = append(taken, i)
 		}
 	}

@@ -38,9 +38,10 @@ type appraisal struct {
 	repairs []repair
 	schedule
 
-	time    int
-	movedAt []int       // by node
-	pending sample.Bits // the messages that were not received since they were last sent
+	time     int
+	lastTick int
+	movedAt  []int       // by node
+	pending  sample.Bits // the messages that were not received since they were last sent
 }
 
 // repair is a move that a concrete run would make before the one with some index.
@@ -102,11 +103,14 @@ func (a *appraisal) order(m move) {
 	for node, previous := range a.movedAt {
 		if m.node == node || m.node == sentset.Everyone {
 			a.require(previous, bound{a.time, 1})
+			a.cost += a.haste(previous)
 		}
 	}
+	a.require(a.lastTick, bound{a.time, 0})
 	for _, i := range m.inputs {
 		if in := &a.system.Inputs[i]; in.Kind == sentset.Receives {
 			a.require(a.sentAt[in.Message], bound{a.time, 1})
+			a.cost += a.haste(a.sentAt[in.Message])
 		}
 	}
 }
@@ -124,6 +128,10 @@ func (a *appraisal) add(ctx context.Context, m move, state, result sample.Bits) 
 	a.visits += 250
 	a.order(m)
 	a.cost += moveCost
+	if m.node == sentset.Ticking {
+		a.tick(state)
+		return
+	}
 	events := 0
 	for _, i := range m.inputs {
 		in := &a.system.Inputs[i]

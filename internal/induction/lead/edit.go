@@ -11,6 +11,9 @@ import (
 func (m *minimizer) edit(moves run) run {
 	at := m.random.IntN(len(moves))
 	end := min(at+1+m.random.IntN(1+m.random.IntN(4)), len(moves))
+	if m.system.Tick != nil && m.random.IntN(4) == 0 {
+		return m.addTick(moves, at)
+	}
 	switch m.random.IntN(10) {
 	case 0:
 		return slices.Delete(moves, at, end)

@@ -19,7 +19,11 @@ func (r *replayer) recoverRun(ctx context.Context, path []sample.State) (moves r
 		if !tuples.Within(len(r.system.Latches)) {
 			return nil, ErrNoRun
 		}
-		next := r.setOf(tuples)
+		next, tick := r.setOf(tuples), move{node: sentset.Ticking}
+		if r.system.Tick != nil && !slices.Equal(state, next) && slices.Equal(r.apply(ctx, tick, state), next) {
+			moves, state = append(moves, tick), next
+			continue
+		}
 		for _, m := range r.movers {
 			if distance(state, next, m.owned) == 0 {
 				continue

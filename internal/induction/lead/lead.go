@@ -11,6 +11,7 @@ package lead
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"molly/circuit"
 	"molly/internal/induction/sample"
@@ -54,4 +55,31 @@ func New(ctx context.Context, system *sentset.System, path []sample.State, targe
 		return nil, ErrNoRun
 	}
 	return &Lead{r, m.best}, nil
+}
+
+// Holds reports whether a condition holds in the last round of the lead.
+func (l *Lead) Holds(ctx context.Context, condition circuit.Lit) bool {
+	l.replayer.replay(ctx, l.run, func(move, sample.Bits, sample.Bits) {}) // it leaves that round's values
+	return l.replayer.holds(condition)
+}
+
+// NeedsTimeout reports whether a free timer with after expires in the lead, which may be too early.
+func (l *Lead) NeedsTimeout() bool {
+	system := l.replayer.system
+	expires := func(input int) bool { return system.Model.IsFreeTimeout(system.Inputs[input]) }
+	return slices.ContainsFunc(l.run, func(m move) bool { return slices.ContainsFunc(m.inputs, expires) })
+}
+
+// Receipts lists the messages that the nodes receive, in order, as tuples of the kind Sent.
+func (l *Lead) Receipts(ctx context.Context) (list []sentset.Tuple) {
+	r := l.replayer
+	r.replay(ctx, l.run, func(m move, state, _ sample.Bits) {
+		r.assign(state, m.inputs)
+		for _, message := range r.system.Messages {
+			if (m.node == message.To || m.node == sentset.Everyone) && r.holds(message.Arrives) {
+				list = append(list, message.Tuple)
+			}
+		}
+	})
+	return list
 }

@@ -20,12 +20,17 @@ type step struct {
 	sends    []int       // only the messages that some step receives
 	options  []string    // the names of inputs, choices and declared faults
 	faults   []sentset.Kind
+	ahead    bool // its clock is
+	isTick   bool // it belongs to no node, and takes a round
 }
 
 // newPlan returns an incomplete plan if the context ends.
 func newPlan(ctx context.Context, t *translator, moves run, rounds []int) plan {
 	p, order, received := make(plan, len(t.stored)), 0, t.setOf(nil)
 	t.replay(ctx, moves, func(m move, state, result sample.Bits) {
+		if nowhere := len(p) - 1; m.node == sentset.Ticking {
+			p[nowhere] = append(p[nowhere], step{order: rounds[order], before: t.canonicalSet(state), isTick: true})
+		}
 		for node := range p {
 			if m.node != node && m.node != sentset.Everyone {
 				continue
@@ -48,7 +53,7 @@ func newPlan(ctx context.Context, t *translator, moves run, rounds []int) plan {
 }
 
 func (t *translator) stepOf(node int, m move, state, result sample.Bits) step {
-	model, s := t.system.Model, step{before: slices.Clone(state)}
+	model, s := t.system.Model, step{before: t.canonicalSet(state), ahead: t.isAhead(node, m, state)}
 	for _, i := range m.inputs {
 		in := &t.system.Inputs[i]
 		if in.Node != node {

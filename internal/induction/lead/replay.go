@@ -18,9 +18,14 @@ type replayer struct {
 	system *sentset.System
 	target circuit.Lit
 	movers []mover                // one for each node, or one for everyone
-	sent   sample.Bits            // the tuples of that kind
+	ticker mover                  // if time passes in a move of its own
+	sent   sample.Bits            // the tuples of that kind, unless each move ages them
 	memo   map[string]sample.Bits // the mover's tuples after a move, or nil if it is impossible
 	key    []byte                 // a buffer for keyOf
+
+	ahead     sample.Bits   // the tuples of that kind
+	older     []int         // see findOlder
+	relatives map[int][]int // see findRelatives
 
 	values []int8     // by node of the circuit: 1, -1, or 0 if unknown
 	visits meter.Work // of gates and words since the last charge
@@ -29,6 +34,7 @@ type replayer struct {
 type mover struct {
 	node     int
 	possible circuit.Lit
+	next     []circuit.Lit // by latch
 	owned    sample.Bits
 	reads    sample.Bits // apart from the messages that it receives
 }
@@ -40,7 +46,13 @@ const (
 
 func newReplayer(s *sentset.System, target circuit.Lit) *replayer {
 	r := &replayer{system: s, target: target, memo: map[string]sample.Bits{}}
-	r.sent = r.where(func(t sentset.Tuple) bool { return t.Kind == sentset.Sent })
+	r.sent = r.where(r.stays)
+	r.ahead = r.where(func(t sentset.Tuple) bool { return t.Kind == sentset.Ahead })
+	r.relatives = findRelatives(s)
+	if s.Tick != nil {
+		all := r.where(func(sentset.Tuple) bool { return true })
+		r.ticker, r.older = mover{sentset.Ticking, s.Tick.Escapes.Not(), s.Tick.Next, all, all}, findOlder(s)
+	}
 	if s.Joint {
 		r.addMover(sentset.Everyone)
 	} else {
@@ -52,18 +64,33 @@ func newReplayer(s *sentset.System, target circuit.Lit) *replayer {
 	return r
 }
 
+// stays reports whether a tuple is a message that no node's move removes.
+func (r *replayer) stays(t sentset.Tuple) bool {
+	model := r.system.Model
+	return t.Kind == sentset.Sent && !(model.Timing.InLockstep() && model.HasTimes(t))
+}
+
+func (r *replayer) moverOf(m move) *mover {
+	if m.node == sentset.Ticking {
+		return &r.ticker
+	}
+	return &r.movers[max(m.node, 0)]
+}
+
 func (r *replayer) addMover(node int) {
 	model, whole := r.system.Model, r.system.Move(node)
 	moves := func(other int) bool { return node == sentset.Everyone || node == other }
 	r.movers = append(r.movers, mover{
 		node:     node,
 		possible: r.system.Circuit.And(whole.Guard, whole.Escapes.Not()),
+		next:     whole.Next,
 		owned:    r.where(func(t sentset.Tuple) bool { return moves(model.Owner(t)) }),
 		reads: r.where(func(t sentset.Tuple) bool {
-			if t.Kind == sentset.Sent && model.Program.PartOf(t.Relation) == nil {
+			if r.stays(t) && model.Program.PartOf(t.Relation) == nil {
 				return false
 			}
-			return moves(model.Node(t.Args[0])) || t.Kind == sentset.Outages || t.Kind == sentset.Faults
+			shared := t.Kind == sentset.Outages || t.Kind == sentset.Faults || t.Kind == sentset.Origin
+			return moves(model.Node(t.Args[0])) || shared
 		}),
 	})
 }
@@ -73,15 +100,9 @@ func (r *replayer) addMover(node int) {
 // which include the messages that it sends.
 func (r *replayer) replay(ctx context.Context, moves run, visit func(m move, state, result sample.Bits)) (kept run) {
 	state, next := r.setOf(nil), r.setOf(nil)
-	unsent := func(i int) bool {
-		in := &r.system.Inputs[i]
-		return in.Kind == sentset.Receives && !state.Has(in.Message)
-	}
 	defer r.charge(ctx)
 	for i, m := range moves {
-		if slices.ContainsFunc(m.inputs, unsent) {
-			m.inputs = slices.DeleteFunc(slices.Clone(m.inputs), unsent)
-		}
+		m.inputs = r.available(m.inputs, state)
 		if i == len(moves)-1 {
 			r.assign(state, m.inputs)
 			if !r.holds(r.target) {
@@ -94,10 +115,13 @@ func (r *replayer) replay(ctx context.Context, moves run, visit func(m move, sta
 		if result == nil {
 			continue
 		}
-		for k, owned := range r.movers[max(m.node, 0)].owned {
+		for k, owned := range r.moverOf(m).owned {
 			next[k] = state[k]&(r.sent[k]|^owned) | result[k]
 		}
-		if !slices.Equal(state, next) {
+		if m.node == sentset.Ticking {
+			copy(next, result)
+		}
+		if !slices.Equal(state, next) || m.node == sentset.Ticking {
 			visit(m, state, result)
 			kept = append(kept, m)
 			state, next = next, state
@@ -126,7 +150,7 @@ func (r *replayer) keyOf(m move, state, reads sample.Bits) []byte {
 }
 
 func (r *replayer) apply(ctx context.Context, m move, state sample.Bits) sample.Bits {
-	mover := &r.movers[max(m.node, 0)]
+	mover := r.moverOf(m)
 	key := r.keyOf(m, state, mover.reads)
 	r.visits += meter.Work(20 + len(state))
 	result, known := r.memo[string(key)]
@@ -137,9 +161,9 @@ func (r *replayer) apply(ctx context.Context, m move, state sample.Bits) sample.
 	if r.holds(mover.possible) {
 		result = r.setOf(nil)
 		for tuple := range mover.owned.All() {
-			l := r.system.Latches[tuple]
-			// An old message stays, but the move has not sent it.
-			if r.holds(l.Next) && !(r.sent.Has(tuple) && r.holds(l.Lit)) {
+			// An old message stays, but a node's move has not sent it.
+			old := func() bool { return r.sent.Has(tuple) && r.holds(r.system.Latches[tuple].Lit) }
+			if r.holds(mover.next[tuple]) && (m.node == sentset.Ticking || !old()) {
 				result.Add(tuple)
 			}
 		}

@@ -37,6 +37,7 @@ func newTranslator(r *replayer, e *rounds.Engine) *translator {
 	model, p := r.system.Model, r.system.Model.Program
 	for i, tuple := range model.Universe[:len(r.system.Latches)] {
 		name := ""
+		tuple.Args = withoutTimes(model, tuple.Relation, tuple.Args)
 		switch tuple.Kind {
 		case sentset.Stored:
 			name = datalog.FormatTuple(p.Relations[tuple.Relation].Name, tuple.Args)
@@ -60,6 +61,28 @@ func newTranslator(r *replayer, e *rounds.Engine) *translator {
 	return t
 }
 
+// canonicalSet returns a state in which each stored tuple is replaced by the first one with its name.
+func (t *translator) canonicalSet(state sample.Bits) sample.Bits {
+	if t.system.Model.Times == nil {
+		return slices.Clone(state)
+	}
+	set := t.setOf(nil)
+	for tuple := range state.All() {
+		set.Add(t.canonical[tuple])
+	}
+	return set
+}
+
+// timeless returns a tuple of the engine, or of a helper that holds its messages, without its times.
+func (t *translator) timeless(id datalog.RelID, args []datalog.Value) []datalog.Value {
+	model, p := t.system.Model, t.engine.Program
+	if model.Times == nil {
+		return args
+	}
+	same, _ := model.Program.Lookup(p.Relations[p.Delivered(id)].Name)
+	return withoutTimes(model, same, args)
+}
+
 // add puts the tuples of a bag in a set, except those that the universe lacks.
 func (t *translator) add(set sample.Bits, b *rounds.Bag, sender int) {
 	for _, entry := range b.Entries {
@@ -77,6 +100,7 @@ func (t *translator) tuples(s source) []int {
 	}
 	p := t.engine.Program
 	for _, args := range t.engine.Tuples(s.Entry) {
+		args = t.timeless(s.Relation, args)
 		name := datalog.FormatTuple(p.Relations[s.Relation].Name, args)
 		if s.sender != noSender {
 			name = p.MessageName(s.Relation, datalog.String(t.engine.Nodes[s.sender]), args)
@@ -110,8 +134,10 @@ func (t *translator) carries(m *rounds.Message, s *step, loosely bool) bool {
 // dequeues reports whether an option of a queue handles a message that a step receives.
 func (t *translator) dequeues(o *rounds.Option, s *step) bool {
 	return slices.ContainsFunc(s.receives, func(wanted int) bool {
-		args := t.system.Model.Payload(t.system.Model.Universe[wanted])
-		return t.serves(o.Relation, wanted) && slices.Equal(args, o.Args[:min(len(args), len(o.Args))])
+		model, message := t.system.Model, t.system.Model.Universe[wanted]
+		args := withoutTimes(model, message.Relation, model.Payload(message))
+		offered := withoutTimes(model, message.Relation, o.Args[:min(len(args), len(o.Args))])
+		return t.serves(o.Relation, wanted) && slices.Equal(args, offered)
 	})
 }
 

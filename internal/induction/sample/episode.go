@@ -4,7 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"molly/circuit"
 	"molly/internal/base/meter"
+	"molly/internal/induction/sentset"
 )
 
 // Episode describes a batch of runs.
@@ -50,15 +52,19 @@ type episode struct {
 	tuples  []Lanes // the simulator's values of the latches
 	changes []Lanes // by latch, in the current step
 	live    Lanes   // the runs that have not left the universe
+	ticking Lanes   // the runs in which time passes instead of a move, in the current step
 }
 
 // Run runs an episode, and archives some of its states. The error is a *Violation or the context's.
 func (s *Sampler) Run(ctx context.Context, given Episode) error {
 	latches := len(s.System.Latches)
-	e := &episode{given, s, s.simulator.values[1 : 1+latches], make([]Lanes, latches), AllLanes}
+	e := &episode{
+		Episode: given, sampler: s, tuples: s.simulator.values[1 : 1+latches], changes: make([]Lanes, latches), live: AllLanes,
+	}
 	e.start()
 	for step := 0; step < e.Steps && e.live.Any(); step++ {
-		moving := s.adversary.decide(step)
+		e.ticking = s.adversary.ticking().And(e.live)
+		moving := s.adversary.decide(step, e.ticking)
 		s.simulator.evaluate()
 		if violated := s.simulator.holds(s.violated).And(e.live); violated.Any() {
 			return &Violation{s.Snapshot(violated.First())}
@@ -105,21 +111,29 @@ func (e *episode) restrain(moving []Lanes) {
 		moving[node] = moving[node].And(sim.holds(allowed)).And(e.live)
 	}
 	for _, c := range e.Keep {
-		var before, after Lanes
+		// harmless returns the runs in which a move keeps the condition.
+		harmless := func(next func(tuple uint16) circuit.Lit) Lanes {
+			var before, after Lanes
+			for _, tuple := range c.Tuples {
+				before, after = before.Or(e.tuples[tuple]), after.Or(sim.holds(next(tuple)))
+			}
+			if c.Absent {
+				before, after = before.Not(), after.Not()
+			}
+			return before.And(after.Not()).And(c.Lanes).Not()
+		}
 		var owners uint64
 		for _, tuple := range c.Tuples {
-			l := system.Latches[tuple]
-			before, after = before.Or(e.tuples[tuple]), after.Or(sim.holds(l.Next))
-			owners |= 1 << l.Owner
+			owners |= 1 << system.Latches[tuple].Owner
 		}
-		if c.Absent {
-			before, after = before.Not(), after.Not()
-		}
-		harmless := before.And(after.Not()).And(c.Lanes).Not()
+		keeping := harmless(func(tuple uint16) circuit.Lit { return system.Latches[tuple].Next })
 		for node := range moving {
 			if system.Joint || owners>>node&1 == 1 {
-				moving[node] = moving[node].And(harmless)
+				moving[node] = moving[node].And(keeping)
 			}
+		}
+		if system.Tick != nil {
+			e.ticking = e.ticking.And(harmless(func(tuple uint16) circuit.Lit { return system.Tick.Next[tuple] }))
 		}
 	}
 }
@@ -158,6 +172,12 @@ func (e *episode) advance(moving []Lanes, step int) (changed Lanes) {
 	s := e.sampler
 	for i, l := range s.System.Latches {
 		e.changes[i] = s.simulator.holds(l.Next).xor(e.tuples[i]).And(moving[l.Owner])
+	}
+	for i := 0; i < len(e.changes) && e.ticking.Any(); i++ {
+		e.changes[i] = e.changes[i].Or(s.simulator.holds(s.System.Tick.Next[i]).xor(e.tuples[i]).And(e.ticking))
+	}
+	if s.model.Timing > sentset.Untimed {
+		e.postStamped(moving, step)
 	}
 	for i, lanes := range e.changes {
 		if !lanes.Any() {

@@ -139,10 +139,11 @@ func generate(generators []renaming) []renaming {
 	return group
 }
 
-// Add adds a tuple and its images to the universe, and returns its index.
+// Add adds a tuple to the universe, with its images and its older forms, and returns its index.
 func (y *Symmetry) Add(t sentset.Tuple) uint16 {
 	index := y.model.Add(t)
 	for i := len(y.Images[0]); i < len(y.model.Universe); i++ {
+		addOlder(y.model, y.model.Universe[i])
 		for g, r := range y.renamings {
 			y.Images[g] = append(y.Images[g], uint16(y.model.Add(r.tuple(y.model.Universe[i]))))
 		}

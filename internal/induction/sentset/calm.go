@@ -39,6 +39,14 @@ func (b *builder) listMessage(message Tuple, request, arrives, pending circuit.L
 	})
 }
 
+// listDeliveries corrects the conditions of the consumed messages of queues, given their latches.
+func (b *builder) listDeliveries(waiting []int, arrives []circuit.Lit) {
+	for _, latch := range waiting {
+		i := slices.IndexFunc(b.Messages, func(x Message) bool { return x.Pending == b.Latches[latch].Lit })
+		b.Messages[i].Arrives = arrives[latch]
+	}
+}
+
 // listSendings completes the messages, after the round has been evaluated.
 func (b *builder) listSendings() {
 	conditions := map[string][]circuit.Lit{}

@@ -24,7 +24,7 @@ const (
 func (b *builder) spansNodes() bool {
 	site := slices.Repeat([]int{nobody}, b.Circuit.Len())
 	for i, l := range b.Latches {
-		if b.m.Universe[i].Kind != Sent {
+		if kind := b.m.Universe[i].Kind; kind != Sent && kind != Origin { // only a tick changes the origin
 			site[l.Lit.Node()] = l.Owner
 		}
 	}
@@ -59,8 +59,11 @@ func joinSites(a, b int) int {
 	return several
 }
 
-// Everyone is the node of a move in which all nodes take part.
-const Everyone = -1
+// The nodes of the moves that belong to no single one.
+const (
+	Everyone = -1 // all nodes take part
+	Ticking  = -2 // see [System.Tick]
+)
 
 // Move is the part of a round that belongs to one node, or to everyone.
 type Move struct {
@@ -74,10 +77,13 @@ type Move struct {
 // them does in the same state.
 func (s *System) Moves() (list []Move) {
 	if s.Joint {
-		return []Move{s.Move(Everyone)}
+		list = append(list, s.Move(Everyone))
 	}
-	for node := range s.Allowed {
+	for node := 0; node < len(s.Allowed) && !s.Joint; node++ {
 		list = append(list, s.Move(node))
+	}
+	if s.Tick != nil {
+		list = append(list, *s.Tick)
 	}
 	return list
 }

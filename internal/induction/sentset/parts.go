@@ -11,12 +11,6 @@ import (
 // A header arrives with every matching part that its sender has ever sent. That is the message
 // which was sent only if a header identifies its parts, so that is a property to prove.
 
-// sending is the condition that some rule sends a message in the round.
-type sending struct {
-	Tuple
-	lit circuit.Lit
-}
-
 // eachPart lists the parts in the universe, each with the latches of its possible headers.
 func (b *builder) eachPart(yield func(part int, headers []int)) {
 	m := b.m

@@ -19,6 +19,8 @@ type problem struct {
 	source    string
 	spec      failure.Spec
 	precision sentset.Precision
+	timing    sentset.Timing
+	floors    map[string]int64
 	caps      map[string]int64 // of the second column of a relation and of its helpers
 }
 
@@ -38,6 +40,7 @@ func (q problem) model(t *testing.T) (*sentset.Model, error) {
 		t.Fatal(diagnostics)
 	}
 	o := sentset.Options{Nodes: []string{"a", "b"}, Spec: q.spec, Precision: q.precision, ExactCopies: 3}
+	o.Timing, o.Floors = q.timing, q.floors
 	p, err := parsed.Datalog().WithFaults(o.Nodes, o.Spec)
 	if err != nil {
 		t.Fatal(err)
@@ -82,6 +85,9 @@ func explore(s *sentset.System, moves []sentset.Move) (violated bool) {
 					s.Model.Add(e.Tuple)
 				}
 			}
+			if s.Tick != nil && holds(s.Tick.Escapes) {
+				addOlder(s.Model)
+			}
 			for _, move := range moves {
 				next := successor(move, holds)
 				if holds(move.Guard) && !holds(move.Escapes) && !seen[next] {
@@ -92,6 +98,19 @@ func explore(s *sentset.System, moves []sentset.Move) (violated bool) {
 		}
 	}
 	return false
+}
+
+// addOlder adds what a tick makes of the tuples of a universe.
+func addOlder(m *sentset.Model) {
+	tuples := slices.Clone(m.Universe)
+	if origin, needed := m.FirstOrigin(); needed {
+		tuples = append(tuples, origin)
+	}
+	for _, t := range tuples {
+		if older, remains := m.AfterTick(t); remains {
+			m.Add(older)
+		}
+	}
 }
 
 func successor(move sentset.Move, holds func(circuit.Lit) bool) (state uint64) {

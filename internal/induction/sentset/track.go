@@ -13,8 +13,33 @@ const maxHorizon = 64
 
 // track finds the relations that can matter, and refuses the program unless it can model them all.
 func (m *Model) track() error {
+	p, live := m.Program, m.findTracked()
+	if m.Timing > Untimed {
+		if err := m.makeRelative(live); err != nil {
+			return err
+		}
+		live = m.findTracked()
+	}
+	for i := range p.Rules {
+		if rule := &p.Rules[i]; m.tracked[rule.Head.Relation] && canFire(rule, live) {
+			if err := m.checkRule(rule); err != nil {
+				return err
+			}
+		}
+	}
+	for id, r := range p.Relations { // a helper that is empty here can have tuples in a run
+		m.tracked[id] = m.tracked[id] && (live[id] || r.For == "")
+	}
+	return m.findHorizon()
+}
+
+// findTracked marks the relations that can matter, and returns those that may have tuples.
+func (m *Model) findTracked() (live []bool) {
 	p, live := m.Program, m.nonempty()
 	roots := append([]datalog.RelID{p.Never}, m.Tracked...)
+	if m.Times != nil {
+		roots = append(roots, m.Times.Vague)
+	}
 	for _, d := range p.Parts {
 		roots = append(roots, d.Relation, d.Header)
 	}
@@ -33,18 +58,9 @@ func (m *Model) track() error {
 				roots = append(roots, from)
 			}
 		})
+		roots = append(roots, m.untrackedRivals()...)
 	}
-	for i := range p.Rules {
-		if rule := &p.Rules[i]; m.tracked[rule.Head.Relation] && canFire(rule, live) {
-			if err := m.checkRule(rule); err != nil {
-				return err
-			}
-		}
-	}
-	for id, r := range p.Relations { // a helper that is empty here can have tuples in a run
-		m.tracked[id] = m.tracked[id] && (live[id] || r.For == "")
-	}
-	return m.findHorizon()
+	return live
 }
 
 // eachFeed lists the dependencies that no rule states: from the sent tuples to their message
@@ -69,7 +85,7 @@ func (m *Model) nonempty() []bool {
 	p := m.Program
 	live := make([]bool, len(p.Relations))
 	for id := range datalog.RelID(len(live)) {
-		live[id] = p.BuiltIn(id) || id == m.paused
+		live[id] = p.BuiltIn(id) || id == m.paused || m.isClock(id)
 	}
 	for _, f := range slices.Concat(p.Facts, p.Lasting) {
 		live[f.Relation] = true

@@ -90,10 +90,15 @@ const (
 
 // Lemmas.
 const (
-	DependsOnTiming Kind = "its safety may depend on timers, or on the order or number of deliveries"
-	NoWitness       Kind = "no concrete run was found that exercises {quoted}"
-	Stopped         Kind = "it was stopped; {cause}"
-	MayBeStuck      Kind = "a state of the abstract system may be stuck"
+	// The next kinds describe a violation of the abstract system. Each has one of the later ones as its cause.
+	AbstractViolation Kind = "in its abstract system {cause}, but no concrete run was found that confirms this"
+	FailsAfter        Kind = "{cause} after the delivery of {all relations}"
+	InvariantFails    Kind = "the invariant {quoted} fails"
+	RunFails          Kind = "a rule overflows, aborts or needs a time that is too old to be known"
+
+	NoWitness  Kind = "no concrete run was found that exercises {quoted}"
+	Stopped    Kind = "it was stopped; {cause}"
+	MayBeStuck Kind = "a state of the abstract system may be stuck"
 	// The next kinds describe a stuck state. Each has one of the later ones as its cause.
 	StuckState      Kind = "in its abstract system {cause}; no concrete run was found that confirms this"
 	WaitsSilently   Kind = "{cause}, while the nodes send no message"
@@ -112,13 +117,15 @@ const (
 	LargeWindow    Kind = "the formula for a stuck state is too large"
 	Overrun        Kind = "the protocol may exceed a cap without a fault or a may input, so the cap could hide a livelock"
 
-	ReadsLocalTime   Kind = "the program reads {relations}"
-	ReadsRound       Kind = "the clause at {pos} depends on the number of the round"
-	StoresRemotely   Kind = "the clause at {pos} stores a tuple at another node"
-	LateFact         Kind = "a fact or input has a time of {limit} or later"
-	DefaultInvariant Kind = "the default invariant refers to the failure-free run"
-	BoundedTransient Kind = "the transient relation {relations} has a bound"
-	NeedsSettle      Kind = "progress needs --settle, without which a node can crash until EOT"
+	ComputesWithTimes Kind = "the clause at {pos} does more with a time than add a duration, compare it or take its max or min"
+	FixedTimes        Kind = "{relations} holds times, but is also an input, a lasting fact, a capped relation or a message with parts"
+	ReadsLocalTime    Kind = "the program reads {relations}"
+	ReadsRound        Kind = "the clause at {pos} depends on the number of the round"
+	StoresRemotely    Kind = "the clause at {pos} stores a tuple at another node"
+	LateFact          Kind = "a fact or input has a time of {limit} or later"
+	DefaultInvariant  Kind = "the default invariant refers to the failure-free run"
+	BoundedTransient  Kind = "the transient relation {relations} has a bound"
+	NeedsSettle       Kind = "progress needs --settle, without which a node can crash until EOT"
 )
 
 // Interleaved steps.

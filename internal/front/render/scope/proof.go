@@ -87,6 +87,9 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 	if extent.Settle && o.Spec.Crashes > 0 {
 		s.assume("crashes stop too, so the protocol has time to react to them.")
 	}
+	if decide.ByLemmas(proof) && proof.Invariant.Abstraction.Timing != "" {
+		s.assume("the proof is for this timing: %s.", strings.Join(coveredTiming(program, extent.Spec), ", "))
+	}
 	switch {
 	case !extent.AnyNetwork:
 		s.networkAssumptions(program, extent.Spec)
@@ -101,6 +104,31 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 	}
 	s.CounterLimits = counter.Limits(program)
 	s.exclude(program, extent.Spec, tolerance.NotProved(program, extent.Spec, o.Nodes))
+}
+
+// coveredTiming describes the delays, pauses and skew of a failure model, also if it has none.
+func coveredTiming(program *datalog.Program, spec failure.Spec) []string {
+	delay, pauses := "no delay", "no pauses"
+	if spec.Async {
+		delay = "any delay"
+	} else if spec.Delay > 0 {
+		delay = "a delay of at most " + numeral.Count(spec.Delay, "round")
+	}
+	if spec.Pauses == failure.Unlimited {
+		pauses = "any pauses"
+	} else if spec.Pauses > 0 {
+		pauses = "at most " + numeral.Count(spec.Pauses, "pause")
+	}
+	if spec.Pauses > 0 && spec.Pausable != "" {
+		pauses += " of the pausable nodes"
+	}
+	switch {
+	case program.LocalTime == "": // skew has no effect
+		return []string{delay, pauses}
+	case spec.Skew == 0:
+		return []string{delay, pauses, "no clock skew"}
+	}
+	return []string{delay, pauses, "a clock skew of at most " + numeral.Count(spec.Skew, "tick")}
 }
 
 // cappedSafety returns the end of a sentence on a cap that ends at EFF, if it does not end for some invariants.

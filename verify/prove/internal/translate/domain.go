@@ -43,7 +43,7 @@ type Escape struct {
 func (m *Model) classify() error {
 	p := m.Program
 	all := Cycles(p)
-	if err := m.resolveCaps(slices.Concat(all...)); err != nil {
+	if err := m.resolveCaps(slices.Concat(all...)); err != nil || m.OnlyCaps {
 		return err
 	}
 	for _, k := range m.Ranked {

@@ -30,6 +30,8 @@ type Options struct {
 	RelativeTimes bool // see deadline.go
 	CapsUntilEFF  bool // see cap_end.go
 	Rankings      []Ranking
+	// OnlyCaps means that the model only serves another abstraction. It has no timers or counters, and cannot be built.
+	OnlyCaps bool
 }
 
 // Model holds the analysis of a program and the current domains of its timers and counters. Each

@@ -1,0 +1,94 @@
+package sentset_test
+
+import (
+	"strings"
+	"testing"
+
+	"molly/failure"
+	"molly/internal/induction/sentset"
+)
+
+func clocked(source string) problem { return problem{source: source, timing: sentset.Clocks} }
+
+// exact returns a problem of the most precise system, on a network without loss.
+func exact(source string, spec failure.Spec) problem {
+	spec.NoLoss = true
+	return problem{source: source, spec: spec, precision: sentset.Consumed, timing: sentset.AllTimers}
+}
+
+const (
+	// twoTimes stores the times 1 and 2 in p, and only the first in q.
+	twoTimes = `persistent p, q; first("a")@1; second("a")@2;
+		p(N, T)@next, q(N, T)@next :- first(N), now(N, T); p(N, T)@next :- second(N), now(N, T);`
+	sequence = `queue m; persistent got; go("a", 1)@1; go("a", 2)@2;
+		m("b", K)@async :- go("a", K); got(N, K)@next :- m(N, K);`
+	reordered = sequence + `never(N) :- m(N, 1), got(N, 2);`
+	prompt    = `queue m, unread; go("a")@1; m("b")@async, sent("a")@next :- go("a");
+		never("late") :- sent("a"), notin m("b");`
+	lease = `persistent until(N, max<T>); may renew("a")@1.. up to 2 times;
+		until(N, T + 2)@next :- renew(N), localtime(N, T); never(N) :- until(N, U), localtime(N, T), U > T + 2;`
+)
+
+func TestTimedRefusals(t *testing.T) {
+	const stamp = `persistent p; p(N, T)@next :- boot(N), now(N, T);`
+	for reason, sources := range map[string][]string{
+		"does more with a time": {
+			stamp + `age(N, U - T) :- p(N, T), now(N, U); never(N) :- age(N, 3);`,
+			stamp + `half(N, T / 2) :- p(N, T); never(N) :- half(N, 3);`,
+			stamp + `n(N, count<T>) :- p(N, T); never(N) :- n(N, 3);`,
+			stamp + `one(*, 1)@1..; n(N, sum<K>) :- p(N, _), one(N, K); never(N) :- n(N, 3);`,
+			stamp + `never(N) :- p(N, T), T * 4611686018427387904 == 1;`,
+		},
+		"holds times, but": {
+			stamp + `p("a", 3)@1..; never(N) :- p(N, 9);`,
+			stamp + `may p("a", 3)@1..; never(N) :- p(N, 9);`,
+			stamp + `may q(N, T) :- p(N, T) up to 2 times; never(N) :- q(N, _);`,
+			stamp + `part x(N, _) of h(N, _); h("b", T)@async, x("b", 1)@async :- p(N, T); never(N) :- x(N, 2);`,
+		},
+		"number of the round": {stamp + `never(N) :- p(N, T), notin p(N, T)@2;`},
+	} {
+		for _, source := range sources {
+			if _, err := clocked(source).model(t); err == nil || !strings.Contains(err.Error(), reason) {
+				t.Errorf("%s: got the error %v, want %q", source, err, reason)
+			}
+		}
+	}
+}
+
+func TestTimedUnsafe(t *testing.T) {
+	inLockstep := func(source string) problem { return problem{source: source, timing: sentset.Timeouts} }
+	shallow := inLockstep(twoTimes + `r(N, T + 9) :- q(N, T); never(N) :- r(N, U), now(N, T), U + 9 < T;`)
+	shallow.floors = map[string]int64{"q/2": 0, "r/2": 0, "#origin/2": -1}
+	checkAll(t, true, map[string]problem{
+		"two old times differ":       inLockstep(twoTimes + `never(N) :- p(N, X), p(N, Y), X + 1 == Y, now(N, 6);`),
+		"a join of old times fails":  inLockstep(twoTimes + `both(N) :- p(N, X + 1), q(N, X), p(N, X + 2); never(N) :- now(N, 6), q(N, _), notin both(N);`),
+		"an old time is absent":      inLockstep(twoTimes + `never(N) :- p(N, X), notin q(N, X), now(N, 6);`),
+		"a copy covers nothing":      inLockstep(twoTimes + `r(N, X) :- q(N, X); never(N) :- p(N, X), notin r(N, X), now(N, 6);`),
+		"a max beats an old time":    inLockstep(twoTimes + `persistent r(N, max<T>); r(N, X) :- p(N, X); never(N) :- p(N, X), notin r(N, X), now(N, 6);`),
+		"old keys have own maxima":   inLockstep(twoTimes + `persistent r(N, X, max<T>); r(N, X, X + 9) :- p(N, X); never(N) :- r(N, _, X), r(N, _, Y), X < Y, now(N, 6), now(N, T), X > T;`),
+		"an old group counts less":   inLockstep(twoTimes + `s(N, 1, X) :- q(N, X); s(N, 2, X) :- p(N, X), notin q(N, X); n(N, X, count<K>) :- s(N, K, X); odd(N) :- n(N, _, 2); never(N) :- n(N, _, 1), notin odd(N), s(N, 2, _), now(N, 6);`),
+		"a vague time":               shallow,
+		"a late overflow":            clocked(`big("a", 9223372036854775800)@1..; q(N) :- big(N, D), now(N, T), T + D < T;`),
+		"free timers":                clocked(`never(N) :- boot(N), early(N); early(N) :- member(N, N) after 3;`),
+		"reordering":                 exact(reordered, failure.Spec{Delay: 1}),
+		"an unread message is first": exact(prompt+`unread("b")@async :- go("a");`, failure.Spec{}),
+		"an old message is repeated": exact(`queue m, o; persistent first, n(N, K) key(N) default 0; go("a")@1..2;
+			m("b", T - 9)@async, o("b")@async :- go(N), now(N, T); n(N, K + 1)@next :- m(N, _), n(N, K), K < 2;
+			late(N) :- now(N, 4), n(N, 0); first(N)@next :- late(N); never(N) :- first(N), n(N, 2);`, failure.Spec{}),
+	})
+}
+
+func TestTimedSafe(t *testing.T) {
+	skewed := clocked(lease)
+	skewed.spec.Skew = 1
+	checkAll(t, false, map[string]problem{
+		"a clock never runs backward": skewed,
+		"an old time is deleted": clocked(twoTimes + `delete p(N, _)@next, done(N)@next :- now(N, 3);
+			never(N) :- done(N), p(N, _);`),
+		"a max keeps one time": clocked(twoTimes + `persistent r(N, max<T>); r(N, X)@next :- p(N, X);
+			never(N) :- p(N, _), notin r(N, _), now(N, 5);`),
+		"a timeout is not early": {source: `never(N) :- boot(N), early(N); early(N) :- member(N, N) after 3;`, timing: sentset.Timeouts},
+		"FIFO order":             exact(reordered, failure.Spec{Delay: 1, FIFO: true}),
+		"a queue delivers":       exact(prompt+`unread("a")@async :- go("a");`, failure.Spec{}),
+	})
+}

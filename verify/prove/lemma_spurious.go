@@ -1,0 +1,49 @@
+package prove
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"molly/internal/base/meter"
+	"molly/internal/induction/lead"
+	"molly/internal/induction/lemmas"
+	"molly/internal/spec/obstacle"
+)
+
+// spuriousError reports a violation of the abstract system that no admissible run has confirmed.
+type spuriousError struct {
+	lead     *lead.Lead
+	work     meter.Work // for following it
+	obstacle *obstacle.Obstacle
+}
+
+func (e *spuriousError) Error() string { return e.obstacle.Error() }
+func (e *spuriousError) Unwrap() error { return e.obstacle }
+
+// shownMessages limits the messages of an abstract run that its obstacle names. The last ones matter most.
+const shownMessages = 6
+
+// describeViolation names the invariant that a lead violates, and the messages that its nodes receive.
+func (x *induction) describeViolation(ctx context.Context, l *lead.Lead) *obstacle.Obstacle {
+	violation := obstacle.RunFails.New()
+	for _, f := range slices.Backward(x.sampler.System.Tuples(x.Source.Never)) {
+		for _, q := range x.Source.Invariants() {
+			if q.Relation == f.Relation && q.Has(f.Args) && l.Holds(ctx, f.Lit) {
+				violation = obstacle.InvariantFails.Named(q.Name)
+			}
+		}
+	}
+	var messages []string
+	for _, t := range l.Receipts(ctx) {
+		p, sender := x.newLemmaPattern(lemmas.Form{Tuple: t}), len(t.Args)-1
+		messages = append(messages, x.patternTuple(p, sender)+p.sender("from", sender))
+	}
+	if earlier := len(messages) - shownMessages; earlier > 1 {
+		messages = slices.Insert(messages[earlier:], 0, fmt.Sprint(earlier, " earlier messages"))
+	}
+	if messages != nil {
+		violation = &obstacle.Obstacle{Kind: obstacle.FailsAfter, Cause: violation, Relations: messages}
+	}
+	return obstacle.AbstractViolation.Because(violation)
+}
