@@ -14,6 +14,7 @@ func Example() {
 	// Output:
 	// consensus/election.ded
 	// consensus/multi-paxos.ded
+	// consensus/raft-lease.ded
 	// consensus/raft.ded
 	// consensus/vr-progress.ded
 	// consensus/vr.ded
