@@ -28,7 +28,8 @@ func (s *scheduler) closest(ctx context.Context) *Scope {
 	if next != nil && ofProgress && next.Proof.Options.FailureFreeRounds(ctx, s.problem.Program) > 0 {
 		next = nil
 	}
-	if !s.prover.cut || whole.Outgrown || s.mayBeEndless() || known.attempt == nil {
+	grows := whole.Outgrown || (next != nil && s.mayBeEndless())
+	if !s.prover.cut || grows || known.attempt == nil {
 		return next
 	}
 	// A scope is easier, but it says less.

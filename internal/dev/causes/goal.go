@@ -53,7 +53,8 @@ func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 		c.route(ctx, r)
 	}
 	c.purposes(ctx, faults)
-	if c.Lineage = o.Lineage; o.Lineage != nil {
+	c.Lineage = o.Lineage
+	if o.Lineage != nil {
 		c.drawnGoal(ctx)
 	}
 	return c.problems

@@ -101,7 +101,8 @@ func (b *builder) oldestFiring(f eval.FactID) []facts.Binding {
 // addAlternative adds a tuple that satisfies the invariant in place of one of the conflict.
 func (b *builder) addAlternative(tuple datalog.Fact) {
 	s, known := b.story, len(b.story.Conflict)
-	if b.claim(tuple, true); len(s.Conflict) > known {
+	b.claim(tuple, true)
+	if len(s.Conflict) > known {
 		b.explainPresence(&s.Conflict[known])
 	}
 }

@@ -199,7 +199,8 @@ func (s *survey) groupsOf(m *Step) (replies, broadcast []*Step) {
 // the group that the derivation reads, and otherwise returns nil.
 func (s *survey) measure(group []*Step, level isolation) *Redundancy {
 	without := s.isolating(group, level)
-	if s.goal = s.router.routes[0].Outcome.Goal; level > onRoute {
+	s.goal = s.router.routes[0].Outcome.Goal
+	if level > onRoute {
 		s.goal = slices.Concat(s.goal, s.route.satisfying())
 	}
 	if len(group) == 0 || (level > onRoute && !s.survives(without)) {

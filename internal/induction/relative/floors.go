@@ -38,7 +38,8 @@ func (t *Times) chooseFloors(rules []*rule, depths map[datalog.RelID]int64) {
 	}
 	var granted []need
 	for _, n := range append(needs, wishes...) {
-		if n.low, n.high = t.first(n.low), t.first(n.high); !t.isClock(n.low) && t.lower(append(granted, n)) {
+		n.low, n.high = t.first(n.low), t.first(n.high)
+		if !t.isClock(n.low) && t.lower(append(granted, n)) {
 			granted = append(granted, n)
 		}
 	}

@@ -40,7 +40,8 @@ func (t *Times) replace(rules []*rule) error {
 	// A rule can cover the negated atoms of later ones, so all branches come first.
 	heads, branches := make([][]datalog.Term, len(rules)), make([][]branch, len(rules))
 	for i, r := range rules {
-		if heads[i], branches[i] = w.branchesOf(r); branches[i] == nil {
+		heads[i], branches[i] = w.branchesOf(r)
+		if branches[i] == nil {
 			return obstacle.ComputesWithTimes.At(r.Pos)
 		}
 	}

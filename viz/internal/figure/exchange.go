@@ -63,7 +63,8 @@ func (c *canvas) exchangeLabel(v *vertex) string {
 			labels = append(labels, c.redundancyOf(m))
 		}
 	}
-	if labels = slices.Compact(labels); len(labels) > 1 {
+	labels = slices.Compact(labels)
+	if len(labels) > 1 {
 		return c.words.Word("redundancy varies", "?/n")
 	}
 	return strings.Join(labels, "")

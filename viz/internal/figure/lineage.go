@@ -25,7 +25,8 @@ func Lineage(s *story.Story, o Options) Figure {
 		return withNames(o, func(o Options) Figure { return fittedLineage(s, o) })
 	}
 	return withNames(o, func(o Options) Figure {
-		if o = fitGoal(s, o); o.foldBefore == 0 {
+		o = fitGoal(s, o)
+		if o.foldBefore == 0 {
 			if detailed := fittedLineage(s, o); detailed.H <= o.limit(tallestLineage) {
 				return detailed
 			}
