@@ -156,7 +156,10 @@ func (x *imageSearch) recordTimes(image *unrolling) {
 			x.trial.checked("several copies")
 		}
 	}
-	if slices.ContainsFunc(x.system.Inputs, func(in sentset.Input) bool { return x.model.Times.IsGuess(in.Relation) }) {
+	isGuess := func(in sentset.Input) bool {
+		return in.Kind == sentset.Takes && x.model.Program.Relations[in.Relation].Purpose == datalog.BranchHelper
+	}
+	if slices.ContainsFunc(x.system.Inputs, isGuess) {
 		x.trial.checked("guess")
 	}
 	if used(x.vague) {

@@ -40,9 +40,8 @@ type Times struct {
 	program *datalog.Program
 	clocks  []datalog.RelID
 	// linked has an earlier column for each one that shares its floor. Only the earliest is in floors.
-	linked  map[Column]Column
-	floors  map[Column]int64
-	guesses []datalog.RelID
+	linked map[Column]Column
+	floors map[Column]int64
 }
 
 // clockFloor is below all readings, so they are never old.

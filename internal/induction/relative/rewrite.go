@@ -118,16 +118,12 @@ func (w *rewriter) offer(target datalog.Rule) (possible datalog.RelID) {
 	w.program.Relations[guess].Choice = &datalog.ChoicePoint{
 		Options: w.program.Relations[possible].Name, Optional: true, Repeats: failure.Unlimited, WhileDown: true,
 	}
-	w.guesses = append(w.guesses, guess)
 	var args []datalog.Term
 	args, target.Vars = columnVariables(len(types))
 	target.Head = headOf(id, args...)
 	w.add(target, holds(possible, args...), holds(guess, args...))
 	return possible
 }
-
-// IsGuess reports whether a relation is an input that resolves a doubt.
-func (t *Times) IsGuess(id datalog.RelID) bool { return t != nil && slices.Contains(t.guesses, id) }
 
 // deriveAggregate first collects the images of all instances of a rule, and then aggregates those.
 func (w *rewriter) deriveAggregate(r *rule, head []datalog.Term, branches []branch) {

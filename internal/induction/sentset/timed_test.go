@@ -25,6 +25,7 @@ const (
 	reordered = sequence + `never(N) :- m(N, 1), got(N, 2);`
 	prompt    = `queue m, unread; go("a")@1; m("b")@async, sent("a")@next :- go("a");
 		never("late") :- sent("a"), notin m("b");`
+	early = `rings(N) :- member(N, N) after 3; never(N) :- boot(N), rings(N);`
 	lease = `persistent until(N, max<T>); may renew("a")@1.. up to 2 times;
 		until(N, T + 2)@next :- renew(N), localtime(N, T); never(N) :- until(N, U), localtime(N, T), U > T + 2;`
 )
@@ -55,26 +56,35 @@ func TestTimedRefusals(t *testing.T) {
 	}
 }
 
+// whenOld returns a problem that forbids bad in a round in which both times of twoTimes can be old.
+func whenOld(rules string) problem {
+	return problem{source: twoTimes + rules + `never(N) :- bad(N), now(N, 6);`, timing: sentset.Timeouts}
+}
+
 func TestTimedUnsafe(t *testing.T) {
-	inLockstep := func(source string) problem { return problem{source: source, timing: sentset.Timeouts} }
-	shallow := inLockstep(twoTimes + `r(N, T + 9) :- q(N, T); never(N) :- r(N, U), now(N, T), U + 9 < T;`)
+	shallow := whenOld(`r(N, T + 9) :- q(N, T); bad(N) :- r(N, U), now(N, T), U == T + 4;`)
 	shallow.floors = map[string]int64{"q/2": 0, "r/2": 0, "#origin/2": -1}
 	checkAll(t, true, map[string]problem{
-		"two old times differ":       inLockstep(twoTimes + `never(N) :- p(N, X), p(N, Y), X + 1 == Y, now(N, 6);`),
-		"a join of old times fails":  inLockstep(twoTimes + `both(N) :- p(N, X + 1), q(N, X), p(N, X + 2); never(N) :- now(N, 6), q(N, _), notin both(N);`),
-		"an old time is absent":      inLockstep(twoTimes + `never(N) :- p(N, X), notin q(N, X), now(N, 6);`),
-		"a copy covers nothing":      inLockstep(twoTimes + `r(N, X) :- q(N, X); never(N) :- p(N, X), notin r(N, X), now(N, 6);`),
-		"a max beats an old time":    inLockstep(twoTimes + `persistent r(N, max<T>); r(N, X) :- p(N, X); never(N) :- p(N, X), notin r(N, X), now(N, 6);`),
-		"old keys have own maxima":   inLockstep(twoTimes + `persistent r(N, X, max<T>); r(N, X, X + 9) :- p(N, X); never(N) :- r(N, _, X), r(N, _, Y), X < Y, now(N, 6), now(N, T), X > T;`),
-		"an old group counts less":   inLockstep(twoTimes + `s(N, 1, X) :- q(N, X); s(N, 2, X) :- p(N, X), notin q(N, X); n(N, X, count<K>) :- s(N, K, X); odd(N) :- n(N, _, 2); never(N) :- n(N, _, 1), notin odd(N), s(N, 2, _), now(N, 6);`),
+		"two old times differ": whenOld(`bad(N) :- p(N, X), p(N, Y), X + 1 == Y;`),
+		"old times do not join": whenOld(`r(N, X) :- p(N, X), notin q(N, X); both(N) :- q(N, X), r(N, X);
+			bad(N) :- r(N, _), notin both(N);`),
+		"an old time is absent": whenOld(`bad(N) :- p(N, X), notin q(N, X);`),
+		"a copy covers nothing": whenOld(`r(N, X) :- q(N, X); bad(N) :- p(N, X), notin r(N, X);`),
+		"a max beats an old time": whenOld(`persistent r(N, max<T>); r(N, X) :- p(N, X);
+			bad(N) :- p(N, X), notin r(N, X);`),
+		"old keys have their own maxima": whenOld(`persistent r(N, X, max<T>);
+			r(N, X, T + 9)@next :- p(N, X), now(N, T), T == X + 1;
+			bad(N) :- r(N, _, X), r(N, _, Y), X < Y, now(N, T), X > T;`),
+		"an old group counts less": whenOld(`s(N, 1, X) :- q(N, X); s(N, 2, X) :- p(N, X), notin q(N, X);
+			n(N, X, count<K>) :- s(N, K, X); bad(N) :- s(N, 1, _), s(N, 2, _), n(N, _, 1);`),
 		"a vague time":               shallow,
 		"a late overflow":            clocked(`big("a", 9223372036854775800)@1..; q(N) :- big(N, D), now(N, T), T + D < T;`),
-		"free timers":                clocked(`never(N) :- boot(N), early(N); early(N) :- member(N, N) after 3;`),
+		"free timers":                clocked(early),
 		"reordering":                 exact(reordered, failure.Spec{Delay: 1}),
 		"an unread message is first": exact(prompt+`unread("b")@async :- go("a");`, failure.Spec{}),
-		"an old message is repeated": exact(`queue m, o; persistent first, n(N, K) key(N) default 0; go("a")@1..2;
-			m("b", T - 9)@async, o("b")@async :- go(N), now(N, T); n(N, K + 1)@next :- m(N, _), n(N, K), K < 2;
-			late(N) :- now(N, 4), n(N, 0); first(N)@next :- late(N); never(N) :- first(N), n(N, 2);`, failure.Spec{}),
+		"two old messages wait": exact(`queue m; persistent n(N, K) key(N) default 0; go("a")@1;
+			m("b", T - 8)@async, m("b", T - 9)@async :- go(N), now(N, T);
+			n(N, K + 1)@next :- m(N, _), n(N, K), K < 2; never(N) :- n(N, 2);`, failure.Spec{}),
 	})
 }
 
@@ -87,7 +97,7 @@ func TestTimedSafe(t *testing.T) {
 			never(N) :- done(N), p(N, _);`),
 		"a max keeps one time": clocked(twoTimes + `persistent r(N, max<T>); r(N, X)@next :- p(N, X);
 			never(N) :- p(N, _), notin r(N, _), now(N, 5);`),
-		"a timeout is not early": {source: `never(N) :- boot(N), early(N); early(N) :- member(N, N) after 3;`, timing: sentset.Timeouts},
+		"a timeout is not early": {source: early, timing: sentset.Timeouts},
 		"FIFO order":             exact(reordered, failure.Spec{Delay: 1, FIFO: true}),
 		"a queue delivers":       exact(prompt+`unread("a")@async :- go("a");`, failure.Spec{}),
 	})
