@@ -75,7 +75,8 @@ func (r *Result) climb(
 		case errors.Is(err, sample.ErrTooLarge) && slices.Contains(levels[1:], counted):
 			// Duplicates let any counter of messages grow, and a large spec takes long to show that.
 			levels = []level{counted}
-		case spurious && !last.lead.NeedsTimeout(): // another abstract run may be easier to follow, unless real timers exclude it
+		case spurious && !last.lead.NeedsTimeout():
+			// Another abstract run may be easier to follow, unless real timers exclude them all.
 			a.seed++
 		default:
 			return last, err

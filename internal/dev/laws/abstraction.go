@@ -36,7 +36,8 @@ var precisionNames = []string{
 var allLevels = []level{
 	{precision: sentset.EverSent}, {precision: sentset.CountedRestarts}, {precision: sentset.Punctual},
 	{precision: sentset.Consumed}, {precision: sentset.CountedCopies},
-	{sentset.CountedRestarts, sentset.Clocks}, {sentset.CountedRestarts, sentset.Timeouts}, {sentset.Consumed, sentset.AllTimers},
+	{sentset.CountedRestarts, sentset.Clocks}, {sentset.CountedRestarts, sentset.Timeouts},
+	{sentset.Consumed, sentset.AllTimers},
 }
 
 // checkAbstractions returns the check of some levels.

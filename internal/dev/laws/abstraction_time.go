@@ -29,7 +29,10 @@ func abstractionOfTimes(bug abstractionBug) Law {
 		"given omit", "given late", "given twice", "given arrive", "given hold", "given outage", "given pause",
 		"given clock", "given clock-offset",
 	})
-	return Law{programs: clockedProgram, check: check, share: 1, decides: 0.9, evidence: evidence, sample: 60, sampleDecides: 50}
+	return Law{
+		programs: clockedProgram, check: check, share: 1, decides: 0.9, evidence: evidence,
+		sample: 60, sampleDecides: 50,
+	}
 }
 
 var timingNames = []string{
@@ -44,8 +47,8 @@ type level struct {
 
 // timedLevels has each timing with the coarsest and with the finest network.
 var timedLevels = []level{
-	{sentset.EverSent, sentset.Clocks}, {sentset.CountedRestarts, sentset.Timeouts}, {sentset.Consumed, sentset.Timeouts},
-	{sentset.EverSent, sentset.AllTimers}, {sentset.Consumed, sentset.AllTimers},
+	{sentset.EverSent, sentset.Clocks}, {sentset.CountedRestarts, sentset.Timeouts},
+	{sentset.Consumed, sentset.Timeouts}, {sentset.EverSent, sentset.AllTimers}, {sentset.Consumed, sentset.AllTimers},
 }
 
 func clockedProgram(r *rand.Rand) *program {

@@ -90,7 +90,10 @@ func (m mutant) source(t *testing.T, path string) string {
 
 // Every mutant matches the current source. With -plant, the tests must also kill it.
 func TestMutants(t *testing.T) {
-	for _, m := range slices.Concat(mutants, orderOperators(), byHand, wide, asynchrony, tolerance, network, race, progress, counters, times()) {
+	all := slices.Concat(
+		mutants, orderOperators(), byHand, wide, asynchrony, tolerance, network, race, progress, counters, times(),
+	)
+	for _, m := range all {
 		t.Run(m.name, func(t *testing.T) {
 			if !*plant {
 				m.source(t, filepath.Join("../../..", m.file))

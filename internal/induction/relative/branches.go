@@ -139,8 +139,9 @@ func (w *rewriter) negation(r *rule, a datalog.Atom) []branch {
 	}
 	for i, term := range args {
 		if floor, isTime := w.Floor(Column{Relation: a.Relation, Index: i}); isTime && term.Kind != datalog.Wildcard {
-			old := compare(term, datalog.LessEqual, number(floor))
-			list = append(list, when(doubtful, append([]datalog.Literal{holds(a.Relation, args...), old}, uncovered...)...))
+			doubt := when(doubtful, holds(a.Relation, args...), compare(term, datalog.LessEqual, number(floor)))
+			doubt.premises = append(doubt.premises, uncovered...)
+			list = append(list, doubt)
 		}
 	}
 	return both(binding, list)

@@ -51,8 +51,9 @@ const clockFloor = -1
 func Rewrite(problem Problem) (*Times, error) {
 	p := problem.Program
 	t := &Times{program: p, clocks: problem.Clocks, linked: map[Column]Column{}, floors: map[Column]int64{}}
-	t.Origin = t.declare(datalog.Relation{Name: "#origin", For: "now", Types: []datalog.Type{datalog.Integer, datalog.Integer}})
-	t.Vague = t.declare(datalog.Relation{For: "now", Types: []datalog.Type{datalog.Integer}})
+	integers := []datalog.Type{datalog.Integer, datalog.Integer}
+	t.Origin = t.declare(datalog.Relation{Name: "#origin", For: "now", Types: integers})
+	t.Vague = t.declare(datalog.Relation{For: "now", Types: integers[:1]})
 	for _, pair := range slices.Concat(problem.Links, t.extremeLinks()) {
 		t.link(pair[0], pair[1])
 	}
@@ -167,11 +168,13 @@ func (t *Times) checkColumns() error {
 			continue
 		}
 		choice := p.Relations[id].Choice
-		countsUses := choice != nil && choice.Optional && !choice.Fault.IsDeclared() && choice.Repeats < failure.Unlimited
+		optional := choice != nil && choice.Optional
+		countsUses := optional && !choice.Fault.IsDeclared() && choice.Repeats < failure.Unlimited
 		// Two old headers have one image, which would not identify their parts.
 		inParcel := slices.ContainsFunc(p.Parts, func(d datalog.Part) bool { return d.Relation == id || d.Header == id })
 		lasts := slices.ContainsFunc(p.Lasting, func(f datalog.Fact) bool { return f.Relation == id })
-		offered := choice == nil && slices.ContainsFunc(p.Inputs, func(in datalog.Input) bool { return in.Relation == id })
+		isInput := func(in datalog.Input) bool { return in.Relation == id }
+		offered := choice == nil && slices.ContainsFunc(p.Inputs, isInput)
 		isLocation := t.isTime(Column{Relation: id})
 		if countsUses || inParcel || lasts || offered || isLocation || p.BuiltIn(id) || t.hasDistantFact(id) {
 			return obstacle.FixedTimes.In(p.SourceName(id))

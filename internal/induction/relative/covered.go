@@ -25,7 +25,8 @@ func (w *rewriter) covered(reader *rule, negated datalog.Atom) (helper datalog.R
 			// This rule derives nothing new. It lets the helper's rules fire at the same nodes as the
 			// relation's own, which depends on the readers if a node is down.
 			args, names := columnVariables(len(negated.Args))
-			w.add(datalog.Rule{Head: headOf(negated.Relation, args...), Vars: names, Pos: writer.Pos}, holds(helper, args...))
+			anchor := datalog.Rule{Head: headOf(negated.Relation, args...), Vars: names, Pos: writer.Pos}
+			w.add(anchor, holds(helper, args...))
 		}
 		writer.coverings = append(writer.coverings, helper)
 	}
@@ -53,7 +54,8 @@ func (r *rule) covers(reader *rule, negated datalog.Atom) bool {
 		binder := r.Body[slices.IndexFunc(r.Body, func(l datalog.Literal) bool {
 			return l.Kind == datalog.Positive && slices.Contains(l.Atom.Args, h.Term)
 		})]
-		if !slices.ContainsFunc(reader.Body, func(l datalog.Literal) bool { return r.canRead(binder.Atom, l, negated) }) {
+		shares := func(l datalog.Literal) bool { return r.canRead(binder.Atom, l, negated) }
+		if !slices.ContainsFunc(reader.Body, shares) {
 			return false
 		}
 	}

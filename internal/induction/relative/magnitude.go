@@ -82,8 +82,9 @@ func (r *rule) durationChecks() (list []datalog.Rule) {
 			compare(args[c.Index], datalog.Greater, number(maxDuration)),
 			compare(args[c.Index], datalog.Less, number(-maxDuration)),
 		} {
-			body := []datalog.Literal{holds(c.Relation, args...), large}
-			list = append(list, datalog.Rule{Head: headOf(r.times.Vague, number(0)), Body: body, Vars: names, Pos: r.Pos})
+			check := datalog.Rule{Head: headOf(r.times.Vague, number(0)), Vars: names, Pos: r.Pos}
+			check.Body = []datalog.Literal{holds(c.Relation, args...), large}
+			list = append(list, check)
 		}
 	}
 	return list

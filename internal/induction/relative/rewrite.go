@@ -165,7 +165,8 @@ func (w *rewriter) offerOldGroups(result datalog.Rule, instances datalog.Literal
 		return
 	}
 	largest, smaller := offers, offers
-	largest.Head = datalog.Head{Relation: w.helper(possible, w.program.Relations[possible].Types), Args: result.Head.Args}
+	largest.Head.Relation = w.helper(possible, w.program.Relations[possible].Types)
+	largest.Head.Args = result.Head.Args
 	for _, condition := range old {
 		w.add(largest, instances, condition)
 	}

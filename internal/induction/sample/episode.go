@@ -59,7 +59,8 @@ type episode struct {
 func (s *Sampler) Run(ctx context.Context, given Episode) error {
 	latches := len(s.System.Latches)
 	e := &episode{
-		Episode: given, sampler: s, tuples: s.simulator.values[1 : 1+latches], changes: make([]Lanes, latches), live: AllLanes,
+		Episode: given, sampler: s, tuples: s.simulator.values[1 : 1+latches],
+		changes: make([]Lanes, latches), live: AllLanes,
 	}
 	e.start()
 	for step := 0; step < e.Steps && e.live.Any(); step++ {
