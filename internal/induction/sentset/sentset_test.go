@@ -20,7 +20,7 @@ type problem struct {
 	spec      failure.Spec
 	precision sentset.Precision
 	timing    sentset.Timing
-	floors    map[string]int64
+	shallow   string           // a column of times that gets the floor 0
 	caps      map[string]int64 // of the second column of a relation and of its helpers
 }
 
@@ -40,7 +40,7 @@ func (q problem) model(t *testing.T) (*sentset.Model, error) {
 		t.Fatal(diagnostics)
 	}
 	o := sentset.Options{Nodes: []string{"a", "b"}, Spec: q.spec, Precision: q.precision, ExactCopies: 3}
-	o.Timing, o.Floors = q.timing, q.floors
+	o.Timing = q.timing
 	p, err := parsed.Datalog().WithFaults(o.Nodes, o.Spec)
 	if err != nil {
 		t.Fatal(err)
@@ -51,6 +51,12 @@ func (q problem) model(t *testing.T) (*sentset.Model, error) {
 			o.Caps[sentset.Column{Relation: id, Index: 1}] = limit
 		}
 	}
+	m, err := sentset.New(p, o)
+	if err != nil || q.shallow == "" {
+		return m, err
+	}
+	o.Floors = m.Times.Floors()
+	o.Floors[q.shallow] = 0
 	return sentset.New(p, o)
 }
 
@@ -65,7 +71,8 @@ func violates(t *testing.T, m *sentset.Model) bool {
 		if len(s.Latches) > 64 || len(s.Inputs) > 12 {
 			t.Fatalf("%d latches and %d inputs are too many", len(s.Latches), len(s.Inputs))
 		}
-		if found := explore(s, s.Moves()); found || len(m.Universe) == len(s.Latches) {
+		// A FIFO queue orders only the messages of the universe, so that must be complete.
+		if found := explore(s, s.Moves()); (found && !m.Spec.FIFO) || len(m.Universe) == len(s.Latches) {
 			return found
 		}
 	}
@@ -77,7 +84,8 @@ func explore(s *sentset.System, moves []sentset.Move) (violated bool) {
 	for todo := []uint64{0}; len(todo) > 0; todo = todo[1:] {
 		for inputs := range uint64(1) << len(s.Inputs) {
 			holds := evaluate(s, todo[0], inputs)
-			if slices.ContainsFunc(s.Violations, holds) {
+			violated = violated || slices.ContainsFunc(s.Violations, holds)
+			if violated && !s.Model.Spec.FIFO {
 				return true
 			}
 			for _, e := range s.Escapes {
@@ -97,7 +105,7 @@ func explore(s *sentset.System, moves []sentset.Move) (violated bool) {
 			}
 		}
 	}
-	return false
+	return violated
 }
 
 // addOlder adds what a tick makes of the tuples of a universe.

@@ -63,7 +63,14 @@ func whenOld(rules string) problem {
 
 func TestTimedUnsafe(t *testing.T) {
 	shallow := whenOld(`r(N, T + 9) :- q(N, T); bad(N) :- r(N, U), now(N, T), U == T + 4;`)
-	shallow.floors = map[string]int64{"q/2": 0, "r/2": 0, "#origin/2": -1}
+	shallow.shallow = "q/2"
+	// Both keys get the same value, and then the first gets a larger one.
+	maxima := whenOld(`persistent r(N, X, max<T>); third("a")@3; fourth("a")@4;
+		r(N, X, T + 5)@next :- p(N, X), third(N), now(N, T); r(N, X, T + 5)@next :- q(N, X), fourth(N), now(N, T);
+		bad(N) :- r(N, X, U), r(N, Y, V), U > V, now(N, T), T < X + 7, T < Y + 7, T < V;`)
+	maxima.shallow = "r.beaten/2"
+	fifo := failure.Spec{FIFO: true, Delay: 1}
+	restarts := failure.Spec{FIFO: true, Delay: 1, Crashes: 1, Restarts: 1, Crashable: "b"}
 	checkAll(t, true, map[string]problem{
 		"two old times differ": whenOld(`bad(N) :- p(N, X), p(N, Y), X + 1 == Y;`),
 		"old times do not join": whenOld(`r(N, X) :- p(N, X), notin q(N, X); both(N) :- q(N, X), r(N, X);
@@ -72,9 +79,7 @@ func TestTimedUnsafe(t *testing.T) {
 		"a copy covers nothing": whenOld(`r(N, X) :- q(N, X); bad(N) :- p(N, X), notin r(N, X);`),
 		"a max beats an old time": whenOld(`persistent r(N, max<T>); r(N, X) :- p(N, X);
 			bad(N) :- p(N, X), notin r(N, X);`),
-		"old keys have their own maxima": whenOld(`persistent r(N, X, max<T>);
-			r(N, X, T + 9)@next :- p(N, X), now(N, T), T == X + 1;
-			bad(N) :- r(N, _, X), r(N, _, Y), X < Y, now(N, T), X > T;`),
+		"old keys have their own maxima": maxima,
 		"an old group counts less": whenOld(`s(N, 1, X) :- q(N, X); s(N, 2, X) :- p(N, X), notin q(N, X);
 			n(N, X, count<K>) :- s(N, K, X); bad(N) :- s(N, 1, _), s(N, 2, _), n(N, _, 1);`),
 		"a vague time":               shallow,
@@ -82,6 +87,14 @@ func TestTimedUnsafe(t *testing.T) {
 		"free timers":                clocked(early),
 		"reordering":                 exact(reordered, failure.Spec{Delay: 1}),
 		"an unread message is first": exact(prompt+`unread("b")@async :- go("a");`, failure.Spec{}),
+		"two copies wait in a FIFO queue": exact(`queue m; persistent got; go("a", 5)@1; go("a", 6)@1; go("a", 7)@1;
+			go("a", 8)@1; go("a", 1)@2; go("a", 2)@3; go("a", 1)@4; m("b", K)@async :- go("a", K);
+			got(N)@next :- m(N, 1); never(N) :- got(N), m(N, 1);`, failure.Spec{FIFO: true}),
+		"an outage loses two earlier messages": exact(`queue m; stable persistent got, awake;
+			go("a", 0)@1; go("a", 1)@1; go("a", 2)@2; m("b", K)@async :- go("a", K);
+			got(N)@next :- m(N, _); awake(N)@next :- now(N, 2); never(N) :- m(N, 2), awake(N), notin got(N);`, restarts),
+		"a message arrives with an earlier one": exact(`go("a", 1)@1; go("a", 2)@2; m("b", K)@async :- go("a", K);
+			never(N) :- m(N, 1), m(N, 2);`, fifo),
 		"two old messages wait": exact(`queue m; persistent n(N, K) key(N) default 0; go("a")@1;
 			m("b", T - 8)@async, m("b", T - 9)@async :- go(N), now(N, T);
 			n(N, K + 1)@next :- m(N, _), n(N, K), K < 2; never(N) :- n(N, 2);`, failure.Spec{}),
