@@ -30,17 +30,15 @@ func (c *convergence) observe(open int) {
 }
 
 func (c *convergence) prospect() portfolio.Prospect {
-	// With the timing of messages or timers, the abstract system is hardly simpler than the exact one.
+	// With the timing of messages, the abstract system is hardly simpler than the exact one. If it has a timing
+	// too, the exact one is usually far larger.
 	consumes := c.precision == sentset.Punctual || c.precision == sentset.Consumed
-	falling := 4*c.open < 3*c.peak
 	switch {
-	case !c.guessing, c.stuck && !consumes:
-		return portfolio.Plausible
-	case c.timing.InLockstep() && falling:
-		return portfolio.Converging
-	case c.timing.InLockstep(), consumes:
+	case consumes && c.guessing && c.timing == sentset.Untimed:
 		return portfolio.Doubtful
-	case falling:
+	case !c.guessing, c.stuck:
+		return portfolio.Plausible
+	case 4*c.open < 3*c.peak:
 		return portfolio.Converging
 	case c.work <= risingWork:
 		return portfolio.Promising

@@ -20,8 +20,8 @@ func TestTheProspectOfLemmas(t *testing.T) {
 		{"fallen", convergence{work: 2 * risingWork}, []int{10, 100, 50}, portfolio.Converging},
 		{"stuck", convergence{stuck: true}, []int{10, 0}, portfolio.Plausible},
 		{"punctual", convergence{level: level{precision: sentset.Punctual}}, []int{100, 1}, portfolio.Doubtful},
-		{"lockstep, rising", convergence{level: level{timing: sentset.Timeouts}}, []int{1, 100}, portfolio.Doubtful},
-		{"lockstep, falling", convergence{level: level{timing: sentset.Timeouts}}, []int{100, 1}, portfolio.Converging},
+		{"timed, rising", convergence{level: level{sentset.Punctual, sentset.Timeouts}}, []int{1, 100}, portfolio.Promising},
+		{"timed, falling", convergence{level: level{sentset.Punctual, sentset.Timeouts}}, []int{100, 1}, portfolio.Converging},
 	} {
 		for _, open := range c.open {
 			c.signs.observe(open)
