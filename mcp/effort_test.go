@@ -20,7 +20,7 @@ func TestEffort(t *testing.T) {
 	tier.Slow(t, "a long search")
 	s := session(t, bounded, nil)
 	text, _, wrong := call(t, s, "verify", map[string]any{"program": unprovable, "effort": 1})
-	if wrong || !strings.Contains(text, "--effort 5") {
+	if wrong || !strings.Contains(text, "the effort was used up") {
 		t.Errorf("the effort was not used up:\n%s", text)
 	}
 	for _, tool := range []string{"verify", "coverage", "repair"} {

@@ -164,11 +164,13 @@ func TestLemmasDecideClaimsWithinTheCap(t *testing.T) {
 	}
 }
 
-// A timer of the abstract system can expire at once, but that is neither a witness nor a counterexample.
+// In the abstract system a timer can expire at once, and a remainder of the time has any value. That gives
+// neither a witness nor a counterexample.
 func TestAnAbstractRunDecidesNothing(t *testing.T) {
 	tier.Slow(t, "it searches for runs that do not exist")
 	const early = "// molly: nodes=a\n" + `rings(N) :- member(N, N) after 3;  early(N) :- rings(N), boot(N);`
-	if r := byLemmas(t, parse(t, early+`never("x") :- early(_);`), nil); r.Verdict != Unknown || r.Safety != nil {
+	const odd = "// molly: nodes=a\n" + `never("x") :- now(_, T), T % 2 == 0, T % 4 == 1;`
+	if r := byLemmas(t, parse(t, odd), nil); r.Verdict != Unknown || r.Safety != nil || !strings.Contains(r.NoLemmas, `"x" fails`) {
 		t.Errorf("as a violation: %+v", r)
 	}
 	r := byLemmas(t, parse(t, early+`never("x") :- rings(N), notin member(N, N);  sometimes("y") :- early(_);`), nil)

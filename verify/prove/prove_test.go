@@ -176,7 +176,7 @@ func TestVerdicts(t *testing.T) {
 		{"sum over timers", ticks + `t("a", 0)@2; w("a", 1)@1..; n(N, sum<X>) :- t(N, _), w(N, X); never(N) :- n(N, 1), now(N, 9);`, "", "K=0"},
 		{"timers in pre and post", ticks + `pre(N, T) :- t(N, T); post(N, T) :- now(N, T);`, "", "grows: now"},
 		{"duplicate", `p("a", "b")@1; m(M)@async :- p(N, M); never(N) :- m(N), now(N, 3);`, "nodes=a,b twice=yes", "never"},
-		{"timer near overflow", `t("a", 9223372036854775800)@1; t(N, T + 1)@next :- t(N, T); never(N) :- t(N, 0);`, "", "grows: t"},
+		{"timer near overflow", `t("a", 9223372036854775800)@1; t(N, T + 1)@next :- t(N, T); never(N) :- t(N, 0);`, "", "overflow"},
 		{"overflow", `t("a", 1)@1; t(N, T * 1000)@next :- t(N, T); never(N) :- t(N, 0);`, "", "overflow"},
 		{"rare value", password + `never(N) :- n(N, 2);`, "", "never"},
 		{"rare harmless value", password + `never(N) :- n(N, 4);`, "", "K=0"},
