@@ -19,8 +19,6 @@ type answerAndCost struct {
 	seconds, memory float64
 }
 
-func (a answerAndCost) decided() bool { return a.answer == "proved" || a.answer == "counterexample" }
-
 func measureAnswer(molly string, args ...string) answerAndCost {
 	got, _ := measureOutput(molly, args...)
 	return got
