@@ -34,7 +34,7 @@ func (c *convergence) prospect() portfolio.Prospect {
 	// too, the exact one is usually far larger.
 	consumes := c.precision == sentset.Punctual || c.precision == sentset.Consumed
 	switch {
-	case consumes && c.guessing && c.timing == sentset.Untimed:
+	case consumes && c.timing == sentset.Untimed:
 		return portfolio.Doubtful
 	case !c.guessing, c.stuck:
 		return portfolio.Plausible
