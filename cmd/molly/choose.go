@@ -18,6 +18,7 @@ import (
 	"molly/internal/front/cli"
 	"molly/internal/front/terminal"
 	"molly/internal/front/verification"
+	"molly/verify"
 )
 
 // A chooser resolves the failure model of a program, and chooses EOT and EFF if they are not set.
@@ -26,8 +27,9 @@ type chooser func(*tool, *molly.Program, molly.Options) (*molly.Question, error)
 // byVerifying chooses bounds as verify does.
 func byVerifying(how molly.ChooseOptions) chooser {
 	return func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-		line := terminal.NewProgress(t.Stderr, 0)
+		line := newProgress(t, verify.Options{})
 		defer line.End()
+		line.Say("working")
 		how := how
 		how.Progress = line.Say
 		return p.Choose(t.trace.Attach(t.Context()), o, how)

@@ -105,7 +105,7 @@ func (t *tool) count(c *cobra.Command, f *countFlags, files []string) error {
 
 // count counts the violating scenarios and computes their probability at the given rates.
 func (e *session) count(f *countFlags) (*verify.Tally, []verify.ChanceAt, error) {
-	p := newProgress(e.Stderr, f.options)
+	p := newProgress(e.tool, f.options)
 	defer p.End()
 	tally, err := e.Count(e.Context(), molly.CountOptions{MaxNodes: f.maxNodes, Progress: p.Tell})
 	if err != nil {

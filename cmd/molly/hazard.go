@@ -36,7 +36,7 @@ func (t *tool) hazard(c *cobra.Command, f *hazardFlags, files []string) error {
 	if err != nil {
 		return err
 	}
-	p := newProgress(t.Stderr, f.options)
+	p := newProgress(t, f.options)
 	found, err := e.Hazard(t.Context(), molly.HazardOptions{
 		Negation: f.negation, Limit: f.limit, MaxExecutions: f.options.MaxExecutions, Progress: p.Tell,
 	})

@@ -42,12 +42,15 @@ func endedBy(cause error) context.Context {
 // lateReplay is how long an abandoned verify waits for the run that shows a violation's tuples.
 const lateReplay = time.Second
 
-// observer returns the observer that gives the backstop each state of the search of a program.
+// observer returns the observer that gives the backstop and the progress display each state of a search.
 func (f *verifyFlags) observer(t *tool, p *molly.Program) decide.Observer {
 	newTool := t.detached()
 	options, file, verbose := f.options, f.certificate.file, f.verbose
 	chosenRefutes := false
 	return func(known *decide.Interim) {
+		if known.Refutation != "" {
+			t.refutation.Store(&known.Refutation)
+		}
 		// With --all, a search under the chosen bounds follows, and begins without a counterexample.
 		if chosenRefutes && !known.Open() && !known.Refutes() {
 			return

@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"io"
 
 	"molly/internal/base/numeral"
 	"molly/internal/front/terminal"
@@ -11,18 +10,35 @@ import (
 )
 
 // progress displays the progress of a search. The zero value displays nothing.
-type progress struct{ *terminal.Progress }
+type progress struct {
+	*terminal.Progress
+	tool *tool
+	all  bool // the search lists all counterexamples, so it does not end with the first
+}
 
-// newProgress starts a progress display on w.
-func newProgress(w io.Writer, o verify.Options) progress {
-	p := progress{terminal.NewProgress(w, expected(o))}
+// newProgress starts a progress display on standard error.
+func newProgress(t *tool, o verify.Options) progress {
+	p := progress{terminal.NewProgress(t.Stderr, expected(o)), t, o.All}
 	p.Tell(verify.Event{})
 	return p
 }
 
 // Tell updates the display with a search event.
 func (p progress) Tell(e verify.Event) {
-	p.At(int64(e.Executions), func() string { return describeProgress(e) })
+	p.show(int64(e.Executions), func() string { return describeProgress(e) })
+}
+
+// Say updates the display with the status of a search for bounds.
+func (p progress) Say(status string) { p.show(0, func() string { return status }) }
+
+// show displays a status, until there is a counterexample.
+func (p progress) show(done int64, status func() string) {
+	p.At(done, func() string {
+		if found := p.tool.refutation.Load(); found != nil && !p.all {
+			return *found
+		}
+		return status()
+	})
 }
 
 // expected returns the number of executions that a search will run. It returns 0 if that is

@@ -1,9 +1,10 @@
 package main
 
 import (
-	"github.com/spf13/cobra"
 	"path"
 	"slices"
+
+	"github.com/spf13/cobra"
 
 	"molly"
 	"molly/export/text"

@@ -140,6 +140,7 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	f.unbounded.SearchLonger = c.Flags().Changed("timeout")
 	f.unbounded.lacksSettle = decide.LacksSettle(e.Datalog(), f.unbounded.Options)
 	a := &proving.Attempt{Question: e.Question, Warnings: e.warnings}
+	a.HidesWitnesses = !f.sources.json && !f.verbose && !e.Datalog().OnlyClaims()
 	f.reportInterim(e, a)
 	err = a.Run(ctx, f.unbounded.Options)
 	end()
@@ -157,7 +158,8 @@ func (t *tool) prove(c *cobra.Command, f *proveFlags, files []string) error {
 	a.Proof.Elapsed = time.Since(start)
 	code := f.code(ctx, a.Proof)
 	if err = f.print(e, a); err == nil && a.Proof.Verdict == prove.Proved && !f.sources.json {
-		err = e.warnLate(code, func() []verify.Warning { return e.ProofWarnings(ctx, a.Proof.Result) })
+		search := func(ctx context.Context) []verify.Warning { return e.ProofWarnings(ctx, a.Proof.Result) }
+		err = e.warnLate(ctx, code, true, search)
 	}
 	if err == nil && f.verbose && !f.sources.json {
 		err = searches.Write(&e.Out, t.trace)
@@ -185,6 +187,7 @@ func (f *proveFlags) conclude(ctx context.Context, e *session, a *proving.Attemp
 	}
 	e.tool.Settle(e.Counted(exitCounterexample))
 	e.Output = before
+	e.refutation.Store(new(decide.Refutation(e.Datalog(), a.Proof.Witness.Spec, a.Proof.Witness.Violated)))
 	return a.Minimize(ctx, e.search, f.sources.json)
 }
 

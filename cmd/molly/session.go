@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"math"
 	"slices"
@@ -10,6 +11,8 @@ import (
 	"molly"
 	"molly/dedalus"
 	"molly/export/text"
+	"molly/internal/base/meter"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
@@ -61,8 +64,11 @@ func (e *session) warn(list []verify.Warning) {
 	e.warnings = text.Warned(e.warnings, e.Program.Program, e.Setting, list)
 }
 
-// warnLate prints the text of a pass, and then the warnings that need searches of their own.
-func (e *session) warnLate(code int, search func() []verify.Warning) error {
+// warnLate prints the text of a pass, and then the warnings that need searches of their own. Those searches
+// can be brief, unless a warning changes the exit code.
+func (e *session) warnLate(
+	ctx context.Context, code int, brief bool, search func(context.Context) []verify.Warning,
+) error {
 	if err := e.Flush(); err != nil {
 		return err
 	}
@@ -71,9 +77,14 @@ func (e *session) warnLate(code int, search func() []verify.Warning) error {
 	} else {
 		e.tool.Settle(code)
 	}
+	if brief && !e.Output.Werror {
+		limited, cancel := meter.WithLimit(ctx, decide.BriefWarningsWork)
+		defer cancel()
+		ctx = limited
+	}
 	line := terminal.NewProgress(e.Stderr, 0)
 	line.Say("searching for warnings")
-	found := search()
+	found := search(ctx)
 	line.End()
 	earlier, late := e.warnings, text.Warned(nil, e.Program.Program, e.Setting, found)
 	e.warnings = slices.Concat(earlier, late)

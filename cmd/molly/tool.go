@@ -8,6 +8,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -31,6 +32,8 @@ type tool struct {
 	style text.Style       // of standard output
 	args  []string         // the command line
 	trace *worktrace.Trace // of the searches; nil unless the command reports them
+	// refutation is the status of a search that has a counterexample, which the progress display shows.
+	refutation atomic.Pointer[string]
 }
 
 func newTool(p *process.Process) *tool {

@@ -38,7 +38,9 @@ type verifyFlags struct {
 	path        traceFlags
 	against     againstFlag
 
-	found *report // the result, which watch compares with the previous one
+	// These are for watch.
+	preview func(context.Context, *molly.Program, molly.Options) // precedes the search; may be nil
+	found   *report                                              // the result
 }
 
 func (t *tool) verifyCommand() *cobra.Command {
@@ -82,7 +84,14 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	t.Output.Fold = !f.verbose && c.Flags().Lookup("verbose") != nil // watch lacks the flag
 	how := molly.ChooseOptions{Effort: f.effort, Seed: f.options.Seed, Recovery: f.recoverySearch(c, t.Output.Format)}
 	f.choose = func(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
-		return f.against.loadAndVerify(f.sources, decide.WithObserver(how, f.observer(t, p)))(t, p, o)
+		if f.preview != nil {
+			f.preview(ctx, p, o)
+		}
+		how := decide.WithObserver(how, f.observer(t, p))
+		if !f.showsWitnesses(p, t.Output.Format) {
+			how = decide.WithAnyWitnesses(how)
+		}
+		return f.against.loadAndVerify(f.sources, how)(t, p, o)
 	}
 	e, err := f.begin(t, c, files)
 	if err != nil {
@@ -127,7 +136,9 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	}
 	code := r.code(ctx)
 	if r.options.DeferWarnings && r.verdict.Kind == verify.Certified {
-		err = e.warnLate(code, func() []verify.Warning { return e.PassWarnings(ctx, r.verdict, r.options) })
+		brief := decide.ProofOf(e.Choice) != nil && !c.Flags().Changed("effort")
+		search := func(ctx context.Context) []verify.Warning { return e.PassWarnings(ctx, r.verdict, r.options) }
+		err = e.warnLate(ctx, code, brief, search)
 	}
 	if err == nil && (t.Output.Format == cli.Text || t.Output.Format == cli.GitHub) {
 		err = r.lookFurther(ctx, code)
@@ -136,6 +147,12 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 		err = searches.Write(&t.Out, t.trace)
 	}
 	return cmp.Or(err, ended(code))
+}
+
+// showsWitnesses reports whether the output of a proof has the runs that reach its claims, or depends on them.
+func (f *verifyFlags) showsWitnesses(p *molly.Program, format cli.Format) bool {
+	writesFiles := f.page.dir != "" || f.certificate.file != ""
+	return format != cli.Text || f.verbose || writesFiles || p.Datalog().OnlyClaims()
 }
 
 // checkCombinations rejects invalid and conflicting flags before the program is loaded.
@@ -265,7 +282,7 @@ func (e *session) verify(ctx context.Context, o verify.Options) verification.Res
 	tell := o.Progress
 	var p progress
 	if tell == nil || !terminal.Is(e.Stdout) { // otherwise the list itself shows progress
-		p = newProgress(e.Stderr, o)
+		p = newProgress(e.tool, o)
 		defer p.End()
 	}
 	o.Progress = func(ev verify.Event) {

@@ -33,7 +33,7 @@ func (f *findings) attemptProof(ctx context.Context, p *datalog.Program, o prove
 		f.adoptError(ctx, r.Witness)
 	case r.Verdict == prove.Counterexample:
 		if f.adopt(ctx, r.Witness, verify.IC3) {
-			f.shortened = r.Latches == 0 // the searches without a circuit shorten their own runs
+			f.withoutCircuit = r.Latches == 0
 		}
 	case r.Verdict == prove.Unknown && r.Witness != nil:
 		f.adoptWaiting(ctx, r.Witness)
@@ -61,7 +61,7 @@ func (f *findings) adopt(ctx context.Context, w *prove.Witness, by verify.Strate
 		return false
 	}
 	if seen == nil {
-		if violated, _, _ := p.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario); violated {
+		if violated, _, _ := p.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario); violated != nil {
 			f.excludedByBound(w)
 		}
 		return false

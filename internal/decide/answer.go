@@ -85,6 +85,7 @@ type Options struct {
 	// Progress, if set, receives a description of the current step.
 	Progress func(string)
 
+	anyWitnesses  bool     // see [WithAnyWitnesses]
 	plan          plan     // replaces the default; see [Options.searches]
 	prompt        bool     // see [Prompt]
 	effortIfLarge int      // see [SamplingIfLarge]

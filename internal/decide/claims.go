@@ -120,7 +120,7 @@ func negateClaim(p *datalog.Program, claim string) *datalog.Program {
 func (s *scheduler) addWitness(ctx context.Context, w Witness) {
 	spec := s.problem.boundsOf(guided.Finding{Faults: w.Scenario, EOT: w.Spec.EOT, EFF: w.Spec.EFF})
 	violated, final, err := s.problem.judge(ctx, spec, w.Scenario)
-	if violated || fatal(err) {
+	if violated != nil || fatal(err) {
 		ctx, cancel := meter.WithLimit(ctx, s.budget.effort/gracePart)
 		defer cancel()
 		s.known.confirm(ctx, random.Suspect{Spec: spec, Faults: w.Scenario, Final: final || fatal(err)})

@@ -36,6 +36,7 @@
 // turns, random runs have half as much, and guided runs wait. Afterwards the guided runs get over two fifths of the
 // work until they have had a quarter of the effort, and so does one search for a proof, the leader. That then gets
 // most of the rest. The leader is the whole proof, unless its provers report a poor prospect (leader.go).
+// If they report a good one, the guided runs have their turns later.
 // A search that ends leaves its share to the others.
 //
 // # An example
@@ -52,7 +53,7 @@
 // The flaw needs 15 rounds, which is too deep for iterative deepening, and the opening ends without an
 // answer. The spec limits its views, so its state is finite, but its circuit is too large. The search for
 // lemmas therefore leads the proof, and one of its samples violates the invariant. A concrete
-// run confirms that, which ends all other searches. With unlimited views, the proof would have given up,
+// run confirms that, which ends all other searches. Only then is that run shortened. With unlimited views, the proof would have given up,
 // and the guided runs would have had most of the work.
 //
 // # From findings to a verdict

@@ -3,6 +3,7 @@ package decide
 import (
 	"context"
 
+	"molly/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/portfolio"
 	"molly/verify/prove"
@@ -64,3 +65,11 @@ func OnlyProof(o Options) Options {
 
 // SafetyProvers lets a test supply the state of the whole proof.
 var SafetyProvers = safetyProvers
+
+// Lister returns the listing of the inputs that the replays of one search share.
+func Lister(p Problem) func(ctx context.Context, eot int) (*datalog.Program, error) {
+	s := newSetup(p)
+	return func(ctx context.Context, eot int) (*datalog.Program, error) {
+		return s.forRuns(ctx, s.boundsAt(eot, 0), nil)
+	}
+}

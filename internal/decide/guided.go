@@ -86,9 +86,10 @@ func (f *findings) confirmFinding(ctx context.Context, found guided.Finding, wai
 	if TooLarge(err) && found.Err == nil {
 		f.postpone(run, err)
 	}
-	if !violated && !fatal(err) { // an invariant can read a crash before the engine has announced it
+	if violated == nil && !fatal(err) { // an invariant can read a crash before the engine has announced it
 		return nil, err
 	}
+	run.violated = violated
 	run.final = final || fatal(err) || !f.problem.open()
 	later, err := f.pursue(ctx, run)
 	if later.Clears > 0 && f.problem.OpenEOT {

@@ -37,6 +37,8 @@ func Observed(p Problem, observe Observer) Problem {
 type Interim struct {
 	// Reported is the number of counterexamples that the problem's Progress has received.
 	Reported int
+	// Refutation is the result of [Refutation] for the counterexample so far, or "".
+	Refutation string
 
 	known    Answer     // its verdict is a counterexample of an exact search, or the strongest without a violation
 	run      *violation // a violation that lacks a verdict, or nil
@@ -167,7 +169,7 @@ func (s *status) report() {
 // interim copies the strongest evidence. It runs often, so it leaves all costly steps to [Interim.Answer].
 func (s *status) interim() *Interim {
 	known, problem := s.known, s.known.problem
-	i := &Interim{Reported: len(s.given.confirmed)}
+	i := &Interim{Reported: len(s.given.confirmed), Refutation: s.refutation()}
 	a := &i.known
 	a.Asked, a.Settled = problem.asked, problem.settled
 	a.Safe, a.Simulated = known.safe, known.sampled()
@@ -186,12 +188,14 @@ func (s *status) interim() *Interim {
 		use(s.final)
 	case known.bounded != nil && known.answered:
 		use(known.bounded)
-	case known.found != nil:
+	case known.found != nil && s.shortest == nil:
 		use(known.found)
 		withoutGuesses(a.Verdict)
 	case s.given.confirmed != nil:
 		a.Verdict.Kind, a.Verdict.Findings = verify.Counterexample, slices.Clip(s.given.confirmed)
 		a.Verdict.Spec.Inputs, a.Verdict.Executions = problem.Program.Choices(), s.given.executions
+	case s.shortest != nil:
+		keep(s.shortest, lasting)
 	case known.simulated != nil && known.proof == nil:
 		keep(known.simulated, lasting)
 	case certain >= 0:

@@ -166,15 +166,18 @@ func (j *judgment) follow(ctx context.Context, r Run, question obligation.Questi
 
 // endOf is [Problem.judge] for a run whose inputs may repeat.
 func (p Problem) endOf(ctx context.Context, r Run) (violated, final bool, err error) {
-	return p.judge(ctx, r.Spec, r.unrolled(r.Spec.EOT).Faults)
+	list, final, err := p.judge(ctx, r.Spec, r.unrolled(r.Spec.EOT).Faults)
+	return list != nil, final, err
 }
 
-// judge reports whether a run has a violation, and whether it has one that no longer run clears.
-func (p Problem) judge(ctx context.Context, spec failure.Spec, faults []failure.Fault) (violated, final bool, err error) {
+// judge returns the violations of a run, or nil, and reports whether it has one that no longer run clears.
+func (p Problem) judge(
+	ctx context.Context, spec failure.Spec, faults []failure.Fault,
+) (violated []verify.Violation, final bool, err error) {
 	run, err := Replay(ctx, p.Program, p.options(spec.Allowing(faults)), faults)
-	if err != nil {
-		return false, false, err
+	if err != nil || len(run.Violated) == 0 {
+		return nil, false, err
 	}
 	isFinal := func(v verify.Violation) bool { return v.Final(run.Run.Program()) }
-	return len(run.Violated) > 0, slices.ContainsFunc(run.Violated, isFinal), nil
+	return run.Violated, slices.ContainsFunc(run.Violated, isFinal), nil
 }

@@ -29,6 +29,14 @@ func (s *scheduler) proofKeepsLead() bool {
 	return s.promises(wholeProof, portfolio.Plausible) && !s.outgrown()
 }
 
+// expectsProof reports whether the runs postpone their long turns, because the samples of the whole proof have
+// shown no violation and cover every invariant. It ends early enough for the runs to get all of their work.
+func (s *scheduler) expectsProof() bool {
+	inTime := *s.work[wholeProof] <= s.budget.effort/2
+	onlySafety := !s.problem.eventual && s.problem.Program.Transients == nil
+	return inTime && onlySafety && s.promises(wholeProof, portfolio.Promising)
+}
+
 // outgrown reports whether values seem to grow without end. The samples of a large spec can take most of the
 // effort to show that, so it is assumed if they are overdue.
 func (s *scheduler) outgrown() bool {

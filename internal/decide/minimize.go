@@ -37,17 +37,14 @@ func (m minimizer) deepeningAt(spec failure.Spec) *deepening {
 // minimize returns the verdict under bounds whose minimal counterexample lasts, so that a search under
 // them finds it again. Failing that, it returns the counterexample that is known.
 func (m minimizer) minimize(whole context.Context, fix *datalog.Program) *verify.Verdict {
-	work := m.budget.effort
+	m.status.publish()
 	known, reason := m.known.found, "a smaller scenario only ends too early"
-	// The solver has not succeeded under the bounds of a proof attempt, and may take far longer than that did.
-	// After a slow search it hardly ever does, so a run that is short already does not wait for it.
-	short := m.known.shortened && m.budget.slow()
+	// Such a run can be far longer than it needs to be, and the solver would keep its bounds.
+	short := m.known.withoutCircuit
 	if short {
-		work /= gracePart
-	} else if known.Strategy != verify.Symbolic {
-		work /= partialPart
+		known = m.shrunk(whole, known)
 	}
-	ctx, cancel := meter.WithLimit(whole, work)
+	ctx, cancel := meter.WithLimit(whole, m.solverWork(known))
 	defer cancel()
 	d := m.deepeningAt(known.Spec)
 	v, err := d.settle(ctx, true)
@@ -66,7 +63,9 @@ func (m minimizer) minimize(whole context.Context, fix *datalog.Program) *verify
 		if whole.Err() == nil && errors.Is(err, meter.ErrExhausted) {
 			reason = Unminimized
 		}
-		known = m.shrunk(whole, known, short)
+		if !short {
+			known = m.shrunk(whole, known)
+		}
 	}
 	// The whole program may have other inputs and further violations.
 	v, err = m.problem.replay(context.WithoutCancel(ctx), known.Spec, known.Findings[0].Scenario)
@@ -83,6 +82,22 @@ func (m minimizer) minimize(whole context.Context, fix *datalog.Program) *verify
 		v.Reason = reason
 	}
 	return v
+}
+
+// solverWork returns the work for minimizing a counterexample exactly.
+func (m minimizer) solverWork(known *verify.Verdict) meter.Work {
+	switch {
+	case known.Strategy == verify.Symbolic:
+		return m.budget.effort
+	case !m.known.withoutCircuit:
+		// The solver has not succeeded under the bounds of a proof attempt, and may take far longer than that did.
+		return m.budget.effort / partialPart
+	case m.problem.slowToList(known.Spec): // that is only its first step
+		return 0
+	case m.budget.slow(): // it then hardly ever succeeds, and the run is short already
+		return m.budget.effort / gracePart
+	}
+	return m.budget.effort / partialPart
 }
 
 // withLaterFaults minimizes a violation of never again, with faults until it occurs. The rounds that another

@@ -95,7 +95,7 @@ func BenchmarkPortfolio(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 }
 
-func loadOpen(b *testing.B, files fs.FS, name string) decide.Problem {
+func loadOpen(b testing.TB, files fs.FS, name string) decide.Problem {
 	source, err := molly.LoadFS(b.Context(), files, name)
 	if err != nil {
 		b.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"molly/datalog"
 	"molly/eval"
 	"molly/internal/base/meter"
 	"molly/internal/decide"
@@ -12,9 +13,10 @@ import (
 
 func TestRemedyFitsTheLimit(t *testing.T) {
 	for want, limit := range map[string]error{
-		"--effort 100":     meter.ErrExhausted,
-		"--timeout":        context.DeadlineExceeded,
-		"smaller instance": &eval.LimitError{},
+		"--effort 100":      meter.ErrExhausted,
+		"with --effort 100": &datalog.ListingError{Err: meter.ErrExhausted},
+		"--timeout":         context.DeadlineExceeded,
+		"smaller instance":  &eval.LimitError{},
 	} {
 		if got := decide.Remedy(limit, 20); !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want %s", got, want)

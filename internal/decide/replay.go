@@ -17,11 +17,30 @@ func (s *setup) replay(ctx context.Context, spec failure.Spec, sc failure.Scenar
 	if err := spec.Validate(len(s.Nodes)); err != nil {
 		return nil, err
 	}
-	p, err := s.Program.ForRuns(ctx, s.Nodes, spec, sc)
+	p, err := s.forRuns(ctx, spec, sc)
 	if err != nil {
 		return nil, err
 	}
 	return s.replayOn(ctx, p, spec, sc)
+}
+
+// forRuns is [datalog.Program.ForRuns], but does not repeat a listing that has failed.
+func (s *setup) forRuns(ctx context.Context, spec failure.Spec, sc failure.Scenario) (*datalog.Program, error) {
+	if s.slowToList(spec) {
+		return s.Program.WithScenario(s.Nodes, spec, sc)
+	}
+	p, err := s.Program.ForRuns(ctx, s.Nodes, spec, sc)
+	if err == nil && p.Unlisted() && ctx.Err() == nil {
+		s.unlisted = append(s.unlisted, spec)
+	}
+	return p, err
+}
+
+// slowToList reports whether a brief listing of the inputs has failed under the same or smaller bounds.
+func (s *setup) slowToList(spec failure.Spec) bool {
+	return slices.ContainsFunc(s.unlisted, func(failed failure.Spec) bool {
+		return failed.EOT <= spec.EOT && failed.EFF <= spec.EFF
+	})
 }
 
 // replayOn is replay for a program that has the inputs of the scenario.

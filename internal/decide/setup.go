@@ -2,6 +2,7 @@ package decide
 
 import (
 	"molly/datalog"
+	"molly/failure"
 	"molly/verify"
 )
 
@@ -12,7 +13,8 @@ type setup struct {
 	asked   Problem // before that preparation
 	settled bool    // see [Answer.Settled]
 	// bound remembers the program whose inputs each verdict refers to; see [Answer.Bound].
-	bound map[*verify.Verdict]*datalog.Program
+	bound    map[*verify.Verdict]*datalog.Program
+	unlisted []failure.Spec // see slowToList
 }
 
 func newSetup(p Problem) *setup {

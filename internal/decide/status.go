@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -20,6 +21,7 @@ type status struct {
 
 	observer Observer // may be nil
 	given    givenProgress
+	shortest *violation      // the latest result of shortening the counterexample, or nil
 	final    *verify.Verdict // the counterexample of the answer, once there is one
 }
 
@@ -34,6 +36,12 @@ func (s *status) conclude(v *verify.Verdict) {
 	s.report()
 }
 
+// shorten reports a confirmed run that replaces the counterexample of the searches.
+func (s *status) shorten(run *violation) {
+	s.shortest = run
+	s.publish()
+}
+
 // announce reports a new step.
 func (s *status) announce(step string) {
 	s.step = step
@@ -41,11 +49,7 @@ func (s *status) announce(step string) {
 }
 
 func (s *status) announceBounds(spec failure.Spec) {
-	switch {
-	case s.unheard():
-	case s.known.found != nil:
-		s.announce("minimizing it")
-	case !s.known.seeksRecovery():
+	if !s.unheard() && !s.known.seeksRecovery() {
 		s.announce("checking runs of " + numeral.Count(spec.EOT, "round"))
 	}
 }
@@ -72,6 +76,10 @@ func (s *status) publish() {
 	if s.send == nil {
 		return
 	}
+	if found := s.refutation(); found != "" {
+		s.send(found)
+		return
+	}
 	clauses := []string{s.bestAnswer(), fmt.Sprintf("%d%% of the effort", s.percent)}
 	if s.step != "" {
 		clauses = append(clauses, s.step)
@@ -82,11 +90,23 @@ func (s *status) publish() {
 	s.send(strings.Join(clauses, "; "))
 }
 
-// bestAnswer describes the strongest evidence so far.
+// refutation is the status once there is a counterexample, and otherwise "".
+func (s *status) refutation() string {
+	p, found := s.known.problem.Program, s.known.found
+	switch run := cmp.Or(s.shortest, s.known.simulated); {
+	case s.given.confirmed != nil:
+		return Refutation(p, s.known.problem.Spec, s.given.confirmed[0].Violated)
+	case found != nil && s.shortest == nil:
+		return Refutation(p, found.Spec, found.Findings[0].Violated)
+	case run != nil && s.known.proof == nil:
+		return Refutation(p, run.spec, run.violated)
+	}
+	return ""
+}
+
+// bestAnswer describes the strongest evidence so far, other than a counterexample.
 func (s *status) bestAnswer() string {
 	switch {
-	case s.known.found != nil || s.known.simulated != nil:
-		return "found a counterexample"
 	case s.known.proof != nil:
 		return "proved"
 	case s.known.recovers:

@@ -59,7 +59,9 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 	case byExact, byRandom:
 		c.Verdict, err = c.counterexample(ctx, o.Fix)
 	case byProof:
-		c.known.minimizeWitnesses(ctx, min(c.budget.exact, runsPart*c.budget.left()))
+		if !o.anyWitnesses {
+			c.known.minimizeWitnesses(ctx, min(c.budget.exact, runsPart*c.budget.left()))
+		}
 		c.Verdict = modest
 		if modest == nil {
 			c.Verdict, err = presenting(ctx, c.proofVerdict)

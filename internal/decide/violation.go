@@ -21,6 +21,8 @@ type violation struct {
 	faults  []failure.Fault
 	final   bool            // no longer run can clear it
 	verdict *verify.Verdict // nil if it comes from a random run
+	// violated is nil until the ordinary evaluator has replayed a random run, or if the run has an error.
+	violated []verify.Violation
 
 	later obligation.Future // of the longest run that has it
 	limit error             // ended the longer run before it could tell; nil if the violation is a counterexample
@@ -33,7 +35,7 @@ func (v *violation) certain() bool { return v.final || v.later.Repeats }
 func (s *setup) violationOf(v *verify.Verdict) *violation {
 	found := v.Findings[0]
 	final := slices.ContainsFunc(found.Violated, func(w verify.Violation) bool { return w.Final(s.bound[v]) })
-	return &violation{spec: v.Spec, faults: found.Scenario, final: final, verdict: v}
+	return &violation{spec: v.Spec, faults: found.Scenario, final: final, verdict: v, violated: found.Violated}
 }
 
 // pursue follows a violation beyond its EOT, and records it unless it clears. It fails like

@@ -65,7 +65,15 @@ func (s *setup) withinBound(w *prove.Witness, recovery int) bool {
 // Prove is [prove.Prove] with minimized witnesses.
 func Prove(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
 	var work meter.Work
-	proving, end := worktrace.Begin(meter.Counting(ctx, &work), string(wholeProof))
+	r, err := ProveWithAnyWitnesses(meter.Counting(ctx, &work), p, o)
+	minimizeWitnesses(ctx, p, r, work)
+	return r, err
+}
+
+// ProveWithAnyWitnesses is [Prove] for a caller that does not show the witnesses.
+func ProveWithAnyWitnesses(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
+	proving, end := worktrace.Begin(ctx, string(wholeProof))
+	defer end()
 	r, err := prove.Prove(proving, p, o)
 	switch {
 	case r.Verdict == prove.Proved:
@@ -75,9 +83,14 @@ func Prove(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Res
 	case err == nil:
 		worktrace.Report(proving, worktrace.GaveUp)
 	}
-	end()
-	minimizeWitnesses(ctx, p, r, work)
 	return r, err
+}
+
+// WithAnyWitnesses returns options for a caller that does not show the witnesses of a proof, which then need
+// not be minimized.
+func WithAnyWitnesses(o Options) Options {
+	o.anyWitnesses = true
+	return o
 }
 
 // minimizeWitnesses is [minimizeWitnesses] within the given bound.

@@ -6,6 +6,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/guided"
 )
 
 // One crash does the work of four losses, but a decides after it.
@@ -42,4 +43,24 @@ func TestFaultsFollowARenumberedMessage(t *testing.T) {
 	f = search.Replay(*f)
 	f.Faults = slices.DeleteFunc(f.Faults, func(g failure.Fault) bool { return g.Kind == failure.Input })
 	confirm(t, p, search.Replay(*f))
+}
+
+func TestShrinkEndsOnceItFindsNothingShorter(t *testing.T) {
+	p := parse(t, `// molly: nodes=a,b
+		heard("b")@async :- now("a", 3);
+		noise("a")@async :- now("b", 1);
+		never("noisy") :- noise(_), now(_, 1);
+		never("lost") :- now("b", 4), notin heard("b");`)
+	var work meter.Work
+	var reported []guided.Finding
+	search := newSearch(p)
+	search.Shortened = func(f guided.Finding) { reported = append(reported, f) }
+	ctx := meter.Counting(limited(t, 10*meter.Second), &work)
+	short := search.Shrink(ctx, *scripted(p, 6, "omit=b:a:1", "omit=a:b:3"), nil)
+	if len(short.Faults) != 1 || work > meter.Second {
+		t.Errorf("got %v after the work %d; want one fault soon", short.Faults, work)
+	}
+	if len(reported) != 1 || len(reported[0].Faults) != 1 {
+		t.Errorf("got the reports %v, want only the result", reported)
+	}
 }

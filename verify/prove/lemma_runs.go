@@ -27,7 +27,7 @@ type target struct {
 }
 
 const (
-	// witnessShrinking is the work for shortening a run that is no counterexample.
+	// witnessShrinking is the work for shortening a run that is not shown as a counterexample.
 	witnessShrinking = meter.Second / 20
 	// runRounds limits a run, beyond the program's timers.
 	runRounds = 128
@@ -46,7 +46,11 @@ func (x *induction) counterexample(ctx context.Context, last *sample.Sample) (*W
 	if err != nil {
 		return nil, err
 	}
-	w, err := x.follow(ctx, l, target{x.written, x.violatesNever, x.runWork(), x.runWork()})
+	shrinking := x.runWork()
+	if x.NoSearch { // the caller shortens the run once it has ended its other searches
+		shrinking = witnessShrinking
+	}
+	w, err := x.follow(ctx, l, target{x.written, x.violatesNever, x.runWork(), shrinking})
 	if errors.Is(err, errUnconfirmed) {
 		return nil, &spuriousError{l, x.runWork(), x.describeViolation(ctx, l)}
 	}

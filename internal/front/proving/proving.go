@@ -63,6 +63,8 @@ type Attempt struct {
 	Proof    text.Proof
 	// Refuted, if set, receives a result with a counterexample as soon as the prover returns it.
 	Refuted func(prove.Result)
+	// HidesWitnesses means that the caller does not show the runs that reach the claims.
+	HidesWitnesses bool
 }
 
 // Run searches for a proof or a counterexample. If a resource limit is exceeded, the result has the
@@ -73,7 +75,11 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 		return cli.Exit(cli.Inconclusive, "nothing to prove: the program has no invariant")
 	}
 	o.Eventually = true
-	result, err := decide.Prove(ctx, p, o)
+	search := decide.Prove
+	if a.HidesWitnesses {
+		search = decide.ProveWithAnyWitnesses
+	}
+	result, err := search(ctx, p, o)
 	if result.Verdict == prove.Counterexample && a.Refuted != nil {
 		a.Refuted(*result)
 	}
