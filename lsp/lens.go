@@ -1,7 +1,5 @@
 package lsp
 
-import "cmp"
-
 // codeLenses shows a verdict above each directive and expectation.
 func (q *request) codeLenses(p documentParams) ([]codeLens, error) {
 	d, err := q.document(p.TextDocument.URI)
@@ -13,7 +11,7 @@ func (q *request) codeLenses(p documentParams) ([]codeLens, error) {
 		if j.line == 0 {
 			continue // lint results appear as diagnostics
 		}
-		title := cmp.Or(q.verdicts.title(j.key), "verifying …")
+		title := q.verdicts.title(j.key)
 		at := d.text.between(d.text.sourceOffset(j.line, 1), d.text.sourceOffset(j.line, len(d.text.content)+1))
 		list = append(list, codeLens{at, &Command{title, verifyCommand, []any{
 			target{URI: d.uri, Line: &at.Start.Line, Show: true},

@@ -25,6 +25,8 @@ const (
 	debounce = 250 * time.Millisecond
 	// verifyTimeout limits each background verification.
 	verifyTimeout = 30 * time.Second
+	// previewDelay is how long a verification runs before its code lens shows a preliminary result.
+	previewDelay = 500 * time.Millisecond
 )
 
 // verifier checks the directives and expectations of the open documents in the background, one at a
@@ -36,11 +38,17 @@ type verifier struct {
 
 	guard   sync.Mutex
 	latest  *snapshot
-	results map[string]string // code lens titles, by job key
+	results map[string]string           // code lens titles, by job key
+	preview struct{ key, title string } // of the running job; empty if there is none
+
+	histories map[string]*verification.History // by document; only the running job uses them
 }
 
 func newVerifier(s *Server) *verifier {
-	return &verifier{server: s, woken: make(wakeup, 1), results: map[string]string{}}
+	return &verifier{
+		server: s, woken: make(wakeup, 1),
+		results: map[string]string{}, histories: map[string]*verification.History{},
+	}
 }
 
 // consider schedules the jobs of n, replacing those of earlier snapshots.
@@ -54,11 +62,49 @@ func (v *verifier) consider(n *snapshot) {
 // stop drops all pending jobs.
 func (v *verifier) stop() { v.consider(newSnapshot(v.server.folders, nil)) }
 
-// title returns the code lens title of a finished job, or "".
+// title returns the code lens title of a job.
 func (v *verifier) title(key string) string {
+	const running = "verifying …"
 	v.guard.Lock()
 	defer v.guard.Unlock()
-	return v.results[key]
+	if _, done := v.results[key]; !done && v.preview.key == key {
+		return running + " (" + v.preview.title + ")"
+	}
+	return cmp.Or(v.results[key], running)
+}
+
+// verifyDirective returns the code lens title for the directive of a document. If the search is slow, the lens
+// meanwhile shows what the evidence for an earlier version implies.
+func (v *verifier) verifyDirective(ctx context.Context, key, path string, p *molly.Program) (string, error) {
+	if v.histories[path] == nil {
+		v.histories[path] = &verification.History{}
+	}
+	history, options, start := v.histories[path], molly.Options{Solver: solver.CDCL}, time.Now()
+	if result := history.Begin(ctx, p, options); result != "" {
+		timer := time.AfterFunc(previewDelay-time.Since(start), func() { v.show(key, result) })
+		defer timer.Stop()
+	}
+	q, err := p.Choose(ctx, options, decide.WithAnyWitnesses(forVerdict))
+	if err != nil {
+		return "", err
+	}
+	verdict, err := q.Verify(ctx, verification.Default())
+	if refuted := verdict != nil && len(verdict.Findings) > 0; err != nil && !refuted {
+		return "", err
+	}
+	history.End(ctx, q, verdict)
+	if decide.ProofOf(q.Choice) != nil && verdict.Grade() == verify.GradePass {
+		return "✓ proved for all bounds" + decide.AfterRecovery(q.Choice), nil
+	}
+	return titleOf(verdict), nil
+}
+
+// show publishes the preliminary result of a job.
+func (v *verifier) show(key, title string) {
+	v.guard.Lock()
+	v.preview.key, v.preview.title = key, title
+	v.guard.Unlock()
+	v.refresh()
 }
 
 // run verifies until the session ends.
@@ -223,18 +269,7 @@ func (n *snapshot) jobsOf(s *Server, path string) []job {
 	text := p.canonical() + p.loaded.Unchecked() // a lint:ignore comment can change the verdict
 	if at := p.loaded.Settings().Pos; at.IsValid() {
 		list = append(list, job{key: text, line: at.Line, name: path, ask: func(ctx context.Context) (string, error) {
-			q, err := p.loaded.Choose(ctx, molly.Options{Solver: solver.CDCL}, forVerdict)
-			if err != nil {
-				return "", err
-			}
-			v, err := q.Verify(ctx, verification.Default())
-			if refuted := v != nil && len(v.Findings) > 0; err != nil && !refuted {
-				return "", err
-			}
-			if decide.ProofOf(q.Choice) != nil && v.Grade() == verify.GradePass {
-				return "✓ proved for all bounds" + decide.AfterRecovery(q.Choice), nil
-			}
-			return titleOf(v), nil
+			return s.verdicts.verifyDirective(ctx, text, path, p.loaded)
 		}})
 	}
 	for _, e := range p.expected {

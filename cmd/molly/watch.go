@@ -12,8 +12,10 @@ import (
 
 	"molly"
 	"molly/export/text"
+	"molly/internal/decide"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
+	"molly/internal/front/verification"
 	"molly/internal/front/watch"
 	"molly/verify"
 	"molly/verify/expect"
@@ -30,6 +32,7 @@ type watching struct {
 	files   []string
 	watcher *watch.Watcher
 	last    *verify.Verdict // the previous verdict, or nil
+	history verification.History
 }
 
 func (t *tool) watchCommand() *cobra.Command {
@@ -89,7 +92,16 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 		_ = text.Saved(&t.Out, w.tool.style, changed) // writing to a buffer cannot fail
 		_ = t.Flush()                                 // a write error is reported at the end of the round
 	}
+	flags.preview = func(ctx context.Context, p *molly.Program, o molly.Options) {
+		if result := w.history.Begin(ctx, p, o); result != "" {
+			t.Printf("%s\n\n", result)
+			_ = t.Flush() // as above
+		}
+	}
 	end := classify(t.verify(w.command, &flags, w.files))
+	if r := flags.found; r != nil {
+		w.history.End(w.command.Context(), r.Question, r.verdict)
+	}
 	if cause := context.Cause(ctx); cause != nil {
 		return cause // the result is stale
 	}
@@ -101,7 +113,7 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 	}
 	now := text.Standing{Problem: end.Text}
 	if flags.found != nil {
-		now.Verdict = flags.found.verdict
+		now.Verdict = flags.found.standing()
 		if err := t.Flush(); err != nil {
 			return err
 		}
@@ -121,6 +133,16 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 		_ = text.Watching(&t.Out, w.watcher.Files())
 	}
 	return t.Flush()
+}
+
+// standing returns the verdict for the comparison with the next one. That of a proof has no bounds, because
+// they only admit its witnesses.
+func (r *report) standing() *verify.Verdict {
+	v := *r.verdict
+	if decide.ProofOf(r.Choice) != nil && v.Grade() == verify.GradePass {
+		v.Spec.EOT, v.Spec.EFF = 0, 0
+	}
+	return &v
 }
 
 // watch watches the program's files. If the program failed to load, it watches all files that might

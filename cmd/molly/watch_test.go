@@ -83,23 +83,51 @@ func TestWatchBound(t *testing.T) {
 	quick := strings.ReplaceAll(boundedTemplate("a"), "// expect:", "//")
 	synctest.Test(t, func(t *testing.T) {
 		put(t, "a.ded", joins)
-		ctx, interrupt := context.WithCancel(workclock.Context(t))
-		w := &watched{}
-		tool := newTool(process.New("molly", nil, w, w))
-		tool.args = []string{"watch", "a.ded", "--timeout", "200ms", "--crashes", "0"}
-		execute := func(context.Context) int { return tool.Execute(tool.rootCommand(), tool.args, classify) }
-		ended := make(chan int, 1)
-		go func() { ended <- tool.Supervise(ctx, execute, tool.Abandon) }()
-		defer func() {
-			interrupt()
-			if code := <-ended; code != exitInterrupted {
-				t.Errorf("molly watch after an interrupt: got exit code %d, want %d", code, exitInterrupted)
-			}
-		}()
+		w, stop := watchInProcess(t, "a.ded", "--timeout", "200ms", "--crashes", "0")
+		defer stop()
 		w.sees(t, "unknown: ", "Watching a.ded.")
 		put(t, "a.ded", quick)
 		w.sees(t, "--- changed: a.ded", "changed\n  before  unknown under ⟨6,3,0⟩: timed out\n  now     certified under ⟨6,4,0⟩\n")
 	})
+}
+
+// After an edit, the previous counterexample is replayed before the search begins.
+func TestWatchPrintsAPreliminaryResult(t *testing.T) {
+	t.Chdir(t.TempDir())
+	newWatcher = func() *watch.Watcher { return &watch.Watcher{} } // it polls
+	defer func() { newWatcher = watch.New }()
+	const flawed = `// molly: nodes=a,b
+		persistent told;
+		told("b")@async :- boot("a");
+		waits("b") :- member("b", "b"), notin told("b");
+		transient waits;`
+	synctest.Test(t, func(t *testing.T) {
+		put(t, "a.ded", flawed)
+		w, stop := watchInProcess(t, "a.ded")
+		defer stop()
+		w.sees(t, "counterexample: ", "Watching a.ded.")
+		put(t, "a.ded", flawed+" // a comment")
+		w.sees(t, `preliminary: the previous counterexample violates "waits"`, "\ncounterexample: ", "unchanged: ")
+		put(t, "a.ded", flawed+` told("b")@async :- member("a", "a") every 9;`)
+		w.sees(t, "preliminary: the previous counterexample no longer violates", "\nproved: ", "  now     proved\n")
+	})
+}
+
+// watchInProcess starts molly watch on a virtual clock.
+func watchInProcess(t *testing.T, args ...string) (w *watched, stop func()) {
+	ctx, interrupt := context.WithCancel(workclock.Context(t))
+	w = &watched{}
+	tool := newTool(process.New("molly", nil, w, w))
+	tool.args = append([]string{"watch"}, args...)
+	execute := func(context.Context) int { return tool.Execute(tool.rootCommand(), tool.args, classify) }
+	ended := make(chan int, 1)
+	go func() { ended <- tool.Supervise(ctx, execute, tool.Abandon) }()
+	return w, func() {
+		interrupt()
+		if code := <-ended; code != exitInterrupted {
+			t.Errorf("molly watch after an interrupt: got exit code %d, want %d", code, exitInterrupted)
+		}
+	}
 }
 
 func put(t *testing.T, file, text string) {

@@ -53,6 +53,8 @@ func (p *printer) standing(v *verify.Verdict) string {
 		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "vacuous"), v.Spec)
 	case v.Grade() == verify.GradeWeakPass:
 		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "partly vacuous"), v.Spec)
+	case v.Grade() == verify.GradePass && !v.HasBounds():
+		return p.Paint(Good, "proved")
 	case v.Grade() == verify.GradePass:
 		return fmt.Sprintf("%s under %v", p.Paint(Good, "certified"), v.Spec)
 	}
