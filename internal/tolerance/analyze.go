@@ -119,7 +119,11 @@ func (a *analysis) checkRows(ctx context.Context) {
 		a.checkAssumptions(ctx)
 		a.adoptPreview()
 	}
-	a.checkCombination(ctx)
+	// The counterexample of the combination can break one of its rows, which must then leave it.
+	for changed := true; changed; changed = a.share(ctx, a.Rows) {
+		a.shareBeforeCombination(ctx)
+		a.checkCombination(ctx)
+	}
 	a.announce(a.Row(CombinedRow))
 }
 
@@ -153,7 +157,7 @@ func (a *analysis) checkOwn(table context.Context) {
 			return fatal(err, own)
 		}
 		a.classified = true
-		return a.decide(a.previewIfSlow(table, ctx), own, neighbors{&Row{}, &Row{}})
+		return a.decide(a.previewIfSlow(table, ctx), own, neighbors{smaller: &Row{}})
 	})
 	a.chooseBase(own.Verdict == Breaks)
 }
@@ -166,33 +170,54 @@ func (a *analysis) chooseBase(ownBreaks bool) {
 	}
 }
 
-// eachRow calls visit in parallel for the rows between the first and the last. A row waits for the
-// wider or the smaller row that its assumption names, whose results can make a proof unnecessary.
-func (a *analysis) eachRow(visit func(row *Row, others neighbors)) {
-	rows, ended := a.Rows[1:], make([]chan struct{}, len(a.list))
-	for i := range ended {
-		ended[i] = make(chan struct{})
+// checkInOrder checks some rows in parallel, and starts them in the given order. Each waits for the earlier
+// ones that it extends or includes, whose results can make a search unnecessary.
+func (a *analysis) checkInOrder(ctx context.Context, order []assumption) {
+	rows := map[string]*Row{} // a lookup by name would read the rows that are being written
+	for _, added := range order {
+		rows[added.name] = a.Row(added.name)
 	}
-	await := func(name string, otherwise *Row) *Row {
-		i := slices.IndexFunc(a.list, func(other assumption) bool { return other.name == name })
-		if i < 0 {
-			return otherwise
+	// A slot is taken before the goroutine starts, so that the rows start in order.
+	slots := make(chan struct{}, cap(a.pool.slots))
+	checked, latest := map[string]*sync.WaitGroup{}, new(sync.WaitGroup)
+	for i, added := range order {
+		others, awaited := neighbors{smaller: a.base}, []*sync.WaitGroup(nil)
+		for _, earlier := range order[:i] {
+			switch {
+			case a.large: // all sampled rows take the same work
+				continue
+			case earlier.name == added.extends:
+				others.smaller = rows[earlier.name]
+			case earlier.within == added.name:
+				others.narrower = append(others.narrower, rows[earlier.name])
+			default:
+				continue
+			}
+			awaited = append(awaited, checked[earlier.name])
 		}
-		<-ended[i]
-		return &rows[i]
-	}
-	var tasks sync.WaitGroup
-	for i, added := range a.list {
-		tasks.Go(func() {
-			defer close(ended[i])
-			visit(&rows[i], neighbors{smaller: await(added.extends, a.base), wider: await(added.within, &Row{})})
+		row, previous, done := rows[added.name], latest, new(sync.WaitGroup)
+		checked[added.name], latest = done, new(sync.WaitGroup)
+		done.Add(1)
+		slots <- struct{}{}
+		latest.Go(func() {
+			for _, other := range awaited {
+				other.Wait()
+			}
+			a.checkRow(ctx, row, others)
+			done.Done()
+			<-slots
+			previous.Wait()
+			a.announce(row)
 		})
 	}
-	tasks.Wait()
+	latest.Wait()
 }
 
-// neighbors are finished rows that may have fewer and more runs than some row. Their outcomes can be nil.
-type neighbors struct{ smaller, wider *Row }
+// neighbors are finished rows that may have fewer runs than some row. Their outcomes can be nil.
+type neighbors struct {
+	smaller  *Row   // the row extends it
+	narrower []*Row // they have a part of the row's faults
+}
 
 // checkAssumptions fills the rows between the first and the last.
 func (a *analysis) checkAssumptions(ctx context.Context) {
@@ -205,7 +230,9 @@ func (a *analysis) checkAssumptions(ctx context.Context) {
 	if a.Own().Verdict.Holds() {
 		evidence.Go(func() { a.pool.runUnlisted(func() error { return a.checkEvidence(ctx) }) })
 	}
-	a.eachRow(func(row *Row, others neighbors) { a.checkRow(ctx, row, others) })
+	a.checkInOrder(ctx, slices.SortedStableFunc(slices.Values(a.list), func(p, q assumption) int {
+		return p.cost - q.cost
+	}))
 	evidence.Wait()
 }
 
@@ -277,13 +304,13 @@ func (a *analysis) checkCombination(ctx context.Context) {
 	}
 	row.Spec = widen(a.base.Spec, added...)
 	row.Assumption += a.raisedLimit(row.Spec)
-	if added == nil && a.Own().Verdict == Breaks {
+	if added == nil {
 		row.Verdict, row.Reason = NotApplicable, "no kind of fault is known to be tolerated"
 	} else {
 		row.reuse(a.Rows[:last])
 	}
 	a.Rows[last] = row
-	a.checkRow(ctx, &a.Rows[last], neighbors{a.base, &Row{}})
+	a.checkRow(ctx, &a.Rows[last], neighbors{smaller: a.base})
 }
 
 // toleratedFaults returns the kinds of faults whose rows are unbroken, except those within another of them.

@@ -23,13 +23,23 @@ type assumption struct {
 	// irrelevant and unsupported, if set, return why the assumption cannot affect a program or cannot
 	// be checked on it, or "".
 	irrelevant, unsupported func(*datalog.Program, []string) string
-	// within names a row whose proof may cover this row; see includes. extends names one that is
+	// within names a row that may include this row; see includes. extends names one that is
 	// easier to prove. Either can be "".
 	within, extends string
+	// cost orders the exact checks, so that a timeout leaves the expensive ones undecided. It exceeds that
+	// of each row within this one.
+	cost int
 }
 
 // addedDelay is the least delay of the row for delay. It lets a message overtake two others.
 const addedDelay = 2
+
+// The costs of the rows. One kind of fault on the spec's nodes costs 0, and each further crash or node adds 1.
+const (
+	restartCost = 1 // it includes a crash
+	asyncCost   = 2
+	nodeCost    = 3
+)
 
 const (
 	asyncRow   = "async"
@@ -45,6 +55,7 @@ func assumptions(own failure.Spec, nodes []string) []assumption {
 	list = append(list, crashAssumptions(own, nodes)...)
 	return append(list, assumption{
 		name:  restartRow,
+		cost:  restartCost,
 		words: func(s failure.Spec) string { return numeral.Count(s.Restarts, "restart") + of(s.Crashable) },
 		allow: func(s *failure.Spec) { s.Crashes, s.Restarts = max(s.Crashes, 1), max(s.Restarts, 1) },
 	}, assumption{
@@ -55,7 +66,7 @@ func assumptions(own failure.Spec, nodes []string) []assumption {
 		allow: func(s *failure.Spec) { s.Twice = true },
 	}, assumption{
 		name: asyncRow, words: onLinks("asynchronous network"), irrelevant: ignoresMessageFaults,
-		unsupported: refusesAsync, allow: allowAsync,
+		unsupported: refusesAsync, allow: allowAsync, cost: asyncCost,
 	}, assumption{
 		name:  "pauses",
 		words: describePauses,
@@ -105,7 +116,7 @@ func crashAssumptions(own failure.Spec, nodes []string) (list []assumption) {
 			words = fmt.Sprint(n, " crashes")
 		}
 		list = append(list, assumption{
-			name: crashRow(n), within: crashRow(n + 1), irrelevant: ignoresCrashes,
+			name: crashRow(n), within: crashRow(n + 1), irrelevant: ignoresCrashes, cost: n - 1,
 			words: func(s failure.Spec) string { return words + of(s.Crashable) },
 			allow: func(s *failure.Spec) {
 				s.Crashes = max(s.Crashes, n)
@@ -130,7 +141,7 @@ func (r *Row) Crashes() int {
 
 func nodeAssumption(n int) assumption {
 	return assumption{
-		name: fmt.Sprint("nodes+", n), newNodes: n, extends: fmt.Sprint("nodes+", n-1),
+		name: fmt.Sprint("nodes+", n), newNodes: n, extends: fmt.Sprint("nodes+", n-1), cost: nodeCost + n - 1,
 		words: func(failure.Spec) string { return numeral.Count(n, "more node") },
 		allow: func(*failure.Spec) {},
 	}

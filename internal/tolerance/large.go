@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
 
 	"molly/internal/decide"
 	"molly/verify"
@@ -74,29 +73,15 @@ func (a *analysis) sampleOwnAndAssumptions(ctx context.Context) {
 // sampleRows checks the rows between the first and the last. Those that only narrow or extend
 // another row come last, because they rarely show a new break.
 func (a *analysis) sampleRows(ctx context.Context) {
-	var first, last []*Row
-	for i, added := range a.list {
+	var first, last []assumption
+	for _, added := range a.list {
 		if added.within == "" && added.newNodes <= 1 {
-			first = append(first, &a.Rows[i+1])
+			first = append(first, added)
 		} else {
-			last = append(last, &a.Rows[i+1])
+			last = append(last, added)
 		}
 	}
-	// A slot is taken before the goroutine starts, so that the rows start in order.
-	slots := make(chan struct{}, cap(a.pool.slots))
-	latest := new(sync.WaitGroup)
-	for _, row := range slices.Concat(first, last) {
-		slots <- struct{}{}
-		previous := latest
-		latest = new(sync.WaitGroup)
-		latest.Go(func() {
-			a.checkRow(ctx, row, neighbors{a.base, &Row{}})
-			<-slots
-			previous.Wait()
-			a.announce(row)
-		})
-	}
-	latest.Wait()
+	a.checkInOrder(ctx, slices.Concat(first, last))
 }
 
 // samplingEffort is larger for the rows whose bugs are rarer among the runs.

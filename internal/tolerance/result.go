@@ -3,7 +3,7 @@
 // Each row of the result adds one assumption to the spec's own failure model (assumption.go). The
 // invariants are split into safety and progress (class.go), and each class is decided as
 // verify does without bounds (check.go). Rows run in parallel (analyze.go) and reuse each other's
-// results (row.go) if one failure model includes another. A large spec is sampled (large.go), and so
+// results (share.go) if one failure model includes another. A large spec is sampled (large.go), and so
 // are the rows that wait for a slow own row (preview.go).
 package tolerance
 

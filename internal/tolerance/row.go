@@ -35,13 +35,18 @@ func (a *analysis) runRow(ctx context.Context, row *Row, task func(context.Conte
 		ctx, cancel := a.budget(ctx)
 		defer cancel()
 		err := task(ctx)
-		if outcomes := row.Outcomes(); err == nil && len(outcomes) > 0 {
-			row.Verdict = weakest(outcomes)
-			row.Hint = cmp.Or(hint(row.program, row), roleHint(row), a.partHint(ctx, row))
-			row.Idle = a.idleNode(ctx, row)
+		if err == nil && len(row.Outcomes()) > 0 {
+			a.conclude(ctx, row)
 		}
 		return err
 	})
+}
+
+// conclude sets the verdict of a row from its outcomes.
+func (a *analysis) conclude(ctx context.Context, row *Row) {
+	row.Verdict = weakest(row.Outcomes())
+	row.Hint = cmp.Or(hint(row.program, row), roleHint(row), a.partHint(ctx, row))
+	row.Idle = a.idleNode(ctx, row)
 }
 
 // decide checks both classes of invariants in a row. They take turns, so that a slow proof of one class
@@ -78,10 +83,10 @@ func progressOf(r *Row) *Outcome { return r.Progress }
 
 // provedBy reports whether a row lies between two rows in which a class of invariants always holds.
 // The wider row shows that they hold, and the smaller that they are not vacuous.
-func (c *check) provedBy(row *Row, class func(*Row) *Outcome, others neighbors) bool {
+func (c *check) provedBy(row *Row, class func(*Row) *Outcome, smaller, wider *Row) bool {
 	traits := implies.For(c.Program, row.Nodes)
-	return class(others.smaller).alwaysHolds() && includes(traits, row, others.smaller) &&
-		class(others.wider).alwaysHolds() && includes(traits, others.wider, row)
+	return class(smaller).alwaysHolds() && includes(traits, row, smaller) &&
+		class(wider).alwaysHolds() && includes(traits, wider, row)
 }
 
 // provedByLemmas reports whether the proof of a smaller row extends to the faults of a row.
@@ -107,7 +112,12 @@ func (a *analysis) decideClass(ctx context.Context, row *Row, names []string, cl
 	if err != nil {
 		return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: err.Error()}, err
 	}
-	if c.provedBy(row, class, others) || c.provedByLemmas(row, class, others.smaller) {
+	for _, narrower := range others.narrower {
+		if broken := a.admitted(ctx, c, row, narrower, class(narrower)); broken != nil && broken.Minimal {
+			return broken, nil
+		}
+	}
+	if c.provedByLemmas(row, class, others.smaller) {
 		return &Outcome{Verdict: Proved, Spec: row.Spec}, nil
 	}
 	if proved := a.knownProof(row, c); proved != nil {

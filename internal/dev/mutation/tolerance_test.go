@@ -4,7 +4,7 @@ package mutation
 var tolerance = []mutant{
 	{
 		name: "a row inherits the proof of one that does not include it", file: "internal/tolerance/row.go",
-		old: "class(others.wider).alwaysHolds() && includes(traits, others.wider, row)", new: "class(others.wider).alwaysHolds()",
+		old: "class(wider).alwaysHolds() && includes(traits, wider, row)", new: "class(wider).alwaysHolds()",
 		packages: "./internal/tolerance ./internal/dev/laws -run Toleran|Rows|Inclusion",
 	},
 	{
