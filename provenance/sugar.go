@@ -268,14 +268,6 @@ func Phrase(p *datalog.Program, f datalog.Fact, holds bool) (subject, predicate 
 	return subject, predicate
 }
 
-// turnReasons returns the waiting messages and inputs that decide whether a message is handled. They
-// are printed instead of the given derivations, which pass through many generated relations.
-func (t *textWriter) turnReasons(ways []family) []family {
-	return t.reasonsBehind(ways, datalog.Purpose.OrdersQueue, func(n *Node) bool {
-		return t.purpose(n) == datalog.WaitingHelper || (n.Kind == Holds && t.purpose(n) == datalog.ChoiceHelper)
-	})
-}
-
 // reasonsBehind looks through the skipped helpers in some derivations, and returns the goals that it keeps.
 func (t *textWriter) reasonsBehind(ways []family, skip func(datalog.Purpose) bool, keep func(*Node) bool) (reasons []family) {
 	seen := map[NodeID]bool{}

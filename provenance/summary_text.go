@@ -246,6 +246,8 @@ func (t *timeline) describe(step Step) string {
 			text += " (its key has several values)"
 		} else if step.told != nil && step.told.Still().Overrides {
 			text += " (overrides a deletion)"
+		} else if step.told != nil && step.told.Still().Merges {
+			text += " (merges with the equal tuple)"
 		}
 	case StepExpired:
 		text = "loses " + text

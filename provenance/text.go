@@ -62,7 +62,7 @@ func (t *textWriter) goal(ids family, first, rest, prefix string, depth int) {
 		case datalog.TimeoutHelper:
 			ways = t.timerReasons(ways)
 		default:
-			ways = t.turnReasons(ways)
+			ways = t.turnReasons(t.graph.Node(ids[0]), ways)
 		}
 		if len(ways) == 0 {
 			t.line(first, line)
@@ -147,7 +147,7 @@ func (t *textWriter) node(parent *Node, ids family, first, rest string, depth in
 		t.goal(ids, first, rest, prefix, depth+1)
 	case Fired, Blocked:
 		line := t.heading(parent, n)
-		premises := t.premises(ids)
+		premises := slices.DeleteFunc(t.premises(ids), func(p family) bool { return t.isStamp(n, t.graph.Node(p[0])) })
 		if t.options.chains && len(premises) == 1 {
 			t.node(n, premises[0], first, rest, depth)
 			return

@@ -24,6 +24,9 @@ import (
 
 const millimetre = 72 / 25.4
 
+// valueName matches the start of a value in a tuple of a cause, with the name of that value if it has one.
+var valueName = regexp.MustCompile(`([(,]) ?(?:\w+[= ])?`)
+
 // account is the cause and the lineage diagram of a counterexample.
 type account struct {
 	cause  string
@@ -63,7 +66,7 @@ func accountOf(t *testing.T, q *molly.Question, v *molly.Verdict) *account {
 		}
 	}
 	for _, tuple := range tuples {
-		if !strings.Contains(cause, tuple) {
+		if !strings.Contains(cause, tuple) && !strings.Contains(valueName.ReplaceAllString(cause, "$1"), tuple) {
 			t.Errorf("%s is missing:\n%s", tuple, cause)
 		}
 	}
@@ -151,11 +154,11 @@ func TestCausesShowTheBug(t *testing.T) {
 		"chord_join":                 {`stores knows\(c\)`, `crashes before its messages leave`, `loses knows\(c\) because waits`},
 		"deciding/tcc":               {`cannot derive settles\(cancel\) because branch\(tried\) is missing`},
 		"deciding/elr":               {`deletes isr\(c\)`, `stores lead\(none→a,1→2\)`},
-		"deciding/swim":              {`b .*stores status\(a,0,1→2\)`, `(?s)Loop: .*status\(a,0,2\)`},
+		"deciding/swim":              {`b .*stores status\(a, inc 0, S=1→2\)`, `(?s)Loop: .*status\(a, inc 0, S=2\)`},
 		"deciding/zyzzyva":           {`chooses to send status\(0,"-",1,y\)`, `(?s)receives status\(0,"-",1,y\) from z;.*sends order\(3,y\)`},
 		"deciding/ibft_lock":         {`a  .*stores .* lock\(a\)`, `because lock\(a\) holds`},
-		"deciding/orswot":            {`(?s)receives [^;]*their_vv\([^;]* from a;.*keeps dot\(a,1\)`},
-		"deciding/observed_ts":       {`version \(5\) <= limit \(3\) is false, and version \(5\) <= serves's T \(2\)\s+is false`},
+		"deciding/orswot":            {`(?s)receives [^;]*their_vv\([^;]* from a;.*keeps dot\(a, C=1\)`},
+		"deciding/observed_ts":       {`version \(5\) <= limit \(3\) is false, and version \(5\) <= serves's T\s+\(2\) is false`},
 		"deciding/apply_conf":        {`input timeout; .*\s+.*applied\(0\)`, `votes-with-voter count \(2\) > voter count \(3\)`},
 		"deciding/lease_pause":       {`(?s)time 9  b  receives .*revoke\(1\) from a; receives keepalive.*records promised`},
 		"deciding/survives":          {`receives del from a; has shortcut; keeps item`},
@@ -169,8 +172,8 @@ func TestCausesShowTheBug(t *testing.T) {
 		"deciding/async_delay":       {`time 1  a  is given publish\(1\); sends entry.*\(delayed until time 3`},
 		"deciding/pause_before_send": {`time 3  a +prepares write to disk because now \(3\) <= until \(3\)`},
 		"deaf_candidate": {
-			`a  ignores probe\(2,2\) from c because candidate\(2\) holds`,
-			`cannot derive grants\(\d+,a\) because ask's L \(1\) >= length \(2\) is false`,
+			`a  ignores probe\(T=2, L=2\) from c because candidate\(2\) holds`,
+			`cannot derive grants\(T=\d+, a\) because ask's L \(1\) >= length \(2\) is false`,
 		},
 	} {
 		if volume.Reduced() && slices.Contains([]string{"deciding/elr", "deciding/zyzzyva"}, name) {

@@ -78,6 +78,9 @@ func (o *Outlined) Check() []Problem {
 		c.drawn(m, o.Figure)
 	}
 	c.turn(o.Figure)
+	if o.Story.Stuck != nil {
+		c.lastChanges()
+	}
 	for _, s := range o.Lost {
 		if sent, arrives := c.delivery(s, s.Time+1); !sent || (arrives && !s.Message().Unread) {
 			c.report("false loss", "%s is not lost or late", c.text(s.Tuple))

@@ -11,7 +11,8 @@ import (
 
 // Outlines is the law that an outline replays. Its changes give exactly the run's tuples of its
 // relations in every round (for ghosts, a subset), including the conflict. Each message, input and
-// tuple that it cites is an ancestor of its milestone.
+// tuple that it cites is an ancestor of its milestone. That of a stuck run has the removal of each tuple
+// that a wait lacks, and the last change of each value about which two nodes disagree.
 func Outlines() Law { return outlined(func(*outline.Outline) {}) }
 
 // outlined is [Outlines] for outlines that a function has edited.
@@ -33,7 +34,7 @@ func outlined(edit func(*outline.Outline)) Law {
 	}
 	return Law{
 		check: check, preferences: preferences{violated: true}, decides: 0.5, share: 1.6,
-		evidence: []string{"violation", "goal", "state", "fault", "messages"},
+		evidence: []string{"violation", "goal", "state", "fault", "messages", "last changes"},
 	}
 }
 
@@ -71,6 +72,9 @@ func (t *trial) outlinesOf(x *molly.Execution) (list []*causes.Outlined) {
 func (t *trial) tallyOutline(o *outline.Outline) {
 	if o.Story.Order != nil {
 		t.checked("operations")
+	}
+	if o.Story.LastChanges != nil {
+		t.checked("last changes")
 	}
 	if len(o.Lost) > 0 {
 		t.checked("losses")

@@ -312,6 +312,24 @@ func (h *History) AwaitsEvent(g *Guard) bool {
 	return g.Kind == datalog.Positive && ((h.isEvent(r) && !h.Stored[r]) || h.Program.BuiltIn(r))
 }
 
+// Implies reports whether a guard lacks a pattern, and another lacks only some tuples of it.
+func (g *Guard) Implies(other *Guard) bool {
+	return g.IsMissing() && other.IsMissing() && Covers(g.Tuple, other.Tuple) && !g.Tuple.Equal(other.Tuple)
+}
+
+// IsOfOtherRole reports whether the rule of an attempt can fire only at other nodes. A rule that does not name its
+// node is tried at every node, although most lack its relations in every run.
+func (h *History) IsOfOtherRole(b Binding) bool {
+	if h.Location(b) == "" {
+		return false
+	}
+	if h.placement == nil {
+		h.placement = h.Program.Placement(h.Run.Nodes())
+	}
+	nodes := h.placement.Nodes(b.Rule, *b.Rule.Location)
+	return nodes != nil && !slices.Contains(nodes, h.Location(b))
+}
+
 // Behind returns the comparisons by which the view of a Negative guard holds. They are those of the
 // nearest rule that has any, because the name of a view hides the test that may be the bug.
 func (h *History) Behind(g *Guard) (list []*Guard) {

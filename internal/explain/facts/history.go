@@ -13,14 +13,15 @@ import (
 // History looks up the facts and derivations of a run.
 type History struct {
 	*Schema
-	ctx      context.Context
-	Run      *eval.Run
-	Nodes    map[string]int // the position of each node, from 1
-	derived  map[eval.FactID]*Derivation
-	indexes  map[TupleAt]map[TupleAt][]eval.FactID // by bound columns, then by their values
-	changed  map[TupleAt][2][]datalog.Fact         // the results of Changed
-	lastHeld map[TupleAt][]eval.FactID
-	ended    map[TupleAt]endings // by pattern without its time
+	ctx       context.Context
+	Run       *eval.Run
+	Nodes     map[string]int // the position of each node, from 1
+	derived   map[eval.FactID]*Derivation
+	indexes   map[TupleAt]map[TupleAt][]eval.FactID // by bound columns, then by their values
+	changed   map[TupleAt][2][]datalog.Fact         // the results of Changed
+	lastHeld  map[TupleAt][]eval.FactID
+	ended     map[TupleAt]endings // by pattern without its time
+	placement *datalog.Placement  // nil until it is needed
 	// identities caches [History.repeatsLocation].
 	identities map[columnOf]bool
 	// Reconfigured, if not nil, reports whether a compared program has other configuration for a pattern.

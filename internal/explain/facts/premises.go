@@ -15,8 +15,9 @@ func (h *History) AddPremises(list []string, b Binding) []string {
 		}
 	}
 	for i, l := range b.Rule.Body {
-		if (l.Kind == datalog.Comparison && h.IsTrivial(b, i)) ||
-			(l.Kind != datalog.Comparison && (h.Purpose(l.Atom.Relation) != "" || l.Atom.Relation == h.Paused)) {
+		isAdded := l.Kind != datalog.Comparison &&
+			(h.Purpose(l.Atom.Relation) != "" || l.Atom.Relation == h.Paused || IsStamp(h.Program, b.Rule, l))
+		if isAdded || (l.Kind == datalog.Comparison && h.IsTrivial(b, i)) {
 			continue
 		}
 		if text := h.Premise(b, i); !slices.Contains(list, text) {

@@ -221,6 +221,20 @@ func IsAdditive(r *datalog.Rule) bool {
 	})
 }
 
+// IsSummed reports whether a rule computes a sum over the tuples of a relation.
+func (s *Schema) IsSummed(relation datalog.RelID) bool {
+	sums := func(t datalog.HeadTerm) bool { return t.Aggregate == datalog.Sum }
+	return slices.ContainsFunc(s.readersOf[relation], func(r *datalog.Rule) bool {
+		return slices.ContainsFunc(r.Head.Args, sums)
+	})
+}
+
+// IsStamp reports whether a premise is the time of sending, which a FIFO queue adds to the author's rule.
+func IsStamp(p *datalog.Program, r *datalog.Rule, l datalog.Literal) bool {
+	isClock := l.Kind == datalog.Positive && l.Atom.Relation == p.Now
+	return isClock && r.Pos.IsValid() && !l.Atom.Pos.IsValid()
+}
+
 // Deciders returns a stored relation and the views that its rules read, negated or not.
 func (s *Schema) Deciders(stored datalog.RelID) []datalog.RelID {
 	list := []datalog.RelID{stored}

@@ -31,7 +31,9 @@ func (b *builder) addInputs() {
 		b.addEffect(input, past)
 	}
 	for _, s := range b.steps {
-		if b.isOpenInput(s) && (seen[s] || !b.isRedundant(s)) {
+		// A fact of the program is in every run, so it matters only if a step reads it.
+		isNeeded := !b.isRedundant(s) && (s.Faults != nil || s.InDerivation())
+		if b.isOpenInput(s) && (seen[s] || isNeeded) {
 			b.put(Input, s)
 		}
 	}

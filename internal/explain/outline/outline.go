@@ -7,8 +7,8 @@
 // of remote inputs (inputs.go). Reruns select the lost messages (losses.go). Nothing is scored
 // or cut to a size.
 //
-// A run without progress has no vocabulary. Its milestones are the changes of the tuples in its conflict,
-// and the steps behind its confirmed waits (stuck.go). One turn of its loop follows (turn.go).
+// A stuck run has a vocabulary only if no wait is confirmed. Its other milestones are the last changes of
+// the state in which it is stuck (stuck.go). One turn of its loop follows (turn.go).
 //
 // The text (text.go) and the figure have the same words (words.go). A state table takes its
 // columns from the same milestones (phases.go).
@@ -20,6 +20,7 @@
 //   - The changes give exactly the run's tuples of the vocabulary in every round, at each node that
 //     is neither paused nor crashed. For a ghost, they give a subset that includes the conflict.
 //   - Each message, input and tuple that a milestone cites is an ancestor of one of its steps.
+//   - A stuck run has the removal of each tuple that a wait lacks, and the writes of the values in dispute.
 package outline
 
 import (
@@ -132,7 +133,7 @@ func OfLong(s *story.Story) *Outline {
 		return nil
 	}
 	rows, long := s.Length()
-	if !long || mayBeUnsafe(s) {
+	if !long || s.MayBeUnsafe() {
 		return nil
 	}
 	b := project(s)

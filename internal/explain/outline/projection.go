@@ -23,7 +23,8 @@ func project(s *story.Story) *builder {
 		citer:    map[*story.Step]*Milestone{},
 		followed: map[*story.Step]bool{},
 	}
-	if !awaits(s) || s.Edit().State != nil {
+	isUnexplained := s.Stuck != nil && len(s.ShownWaits()) == 0
+	if !awaits(s) || isUnexplained || s.Edit().State != nil {
 		b.chooseVocabulary()
 	}
 	b.addDecision()
@@ -40,6 +41,11 @@ func project(s *story.Story) *builder {
 		b.addOperations()
 	default:
 		b.addConflict()
+	}
+	for _, step := range s.Steps {
+		if step.Still().Merges {
+			b.addHistory(step)
+		}
 	}
 	b.addRequested()
 	return b

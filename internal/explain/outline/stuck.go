@@ -9,22 +9,18 @@ import (
 	"molly/internal/explain/wording"
 )
 
-// addWaits adds the changes that begin the wait of a stuck run and, for each guard that blocks it, the
-// steps that wrote its state or failed to change it.
+// addWaits adds the last changes of a stuck run, its waits, and the events that failed to end them.
 func (b *builder) addWaits() {
 	s := b.Story
-	since := b.Since()
-	for _, change := range conflictHistory(s) {
-		if readable(change) <= since {
-			b.addHistory(change)
-		}
+	for _, change := range s.LastChanges {
+		b.addHistory(change)
 	}
 	for _, wait := range s.ShownWaits() {
 		if s.Hides(wait) {
 			continue
 		}
 		b.Waits = append(b.Waits, wait)
-		for _, step := range s.Behind(wait) {
+		for _, step := range s.MissedChances(wait) {
 			b.addHistory(step)
 		}
 	}
@@ -176,17 +172,3 @@ func rowOf(wait *story.Step) *Milestone {
 	}
 	return m
 }
-
-// mayBeUnsafe reports whether pre and post may state safety, such as durability. Such a run never recovers
-// either, but its loop and its waits are beside the point. The sign is that the run has lost its goal, and no
-// guard withholds a missing tuple. An invariant that reads a crash may never have counted the goal.
-func mayBeUnsafe(s *story.Story) bool {
-	if s.Stuck == nil || s.Transient != nil {
-		return false
-	}
-	_, wasAtGoal := s.Index.LastHeld(s.Violated.Fact)
-	lacksTuple := s.Shortfall != nil || !every(s.Conflict, func(c story.Claim) bool { return c.Holds })
-	return (wasAtGoal || s.Crashes != nil) && !(lacksTuple && slices.ContainsFunc(s.Waits, isWaived))
-}
-
-func isWaived(wait *story.Step) bool { return wait.Refusal().Wait.Lift.Nodes != nil }

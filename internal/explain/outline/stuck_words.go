@@ -75,7 +75,7 @@ func (w Words) holdings(wait *story.Step) string {
 
 // tested writes the test that most waits pass, so that their lines need not repeat it.
 func (w Words) tested() string {
-	guards := filter(w.Waits, isWaived)
+	guards := filter(w.Waits, (*story.Step).IsWaived)
 	if len(guards) == 0 {
 		return ""
 	}

@@ -300,6 +300,7 @@ func (s *Story) listed(step *Step) *Step {
 // Align applies the author's edit of a story with a [Decision] to the fixed run too, except the marks.
 // Both stories show their whole runs, because an omitted step would look like a difference.
 func (s *Story) Align() {
+	s.LastChanges = nil // both charts must omit the same relations
 	s.SliceAbove(math.MaxInt)
 	fixed, e := s.Decision.Fixed, s.edit
 	e.Mark = nil

@@ -33,7 +33,7 @@ func (s *Story) Charted(omitted []string) []*Step {
 		}
 		relation := b.Program.Relations[step.Tuple.Relation]
 		drawnAlready := step.Change().Old == nil && (step.Change().OnArrival || b.storesInput(step))
-		return drawnAlready || slices.Contains(omitted, relation.Name)
+		return drawnAlready || (slices.Contains(omitted, relation.Name) && !s.showsLastChange(step))
 	})
 	return s.withFewWaits(s.withoutIgnoredHandles(list))
 }
@@ -87,7 +87,8 @@ func (s *Story) Omissible() []string {
 	name := func(step *Step) string { return s.Run.Program().SourceName(step.Tuple.Relation) }
 	changes, worth := map[string]int{}, map[string]int{}
 	for _, step := range s.Charted(nil) {
-		if !step.IsChange() || step.Conflict || s.look(step).kept || !s.IsStored(step.Tuple.Relation) {
+		isNeeded := step.Conflict || s.look(step).kept || s.showsLastChange(step)
+		if !step.IsChange() || isNeeded || !s.IsStored(step.Tuple.Relation) {
 			continue
 		}
 		changes[name(step)]++

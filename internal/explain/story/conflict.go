@@ -191,7 +191,7 @@ func (b *builder) explainConflict() {
 func (b *builder) explainAbsence(c *Claim) {
 	var steps []*Step
 	if f, held := b.LastHeld(c.Fact); held && (b.Stored[c.Relation] || b.IsView(c.Relation)) {
-		if s := b.loss(f); s != nil && (b.Stored[c.Relation] || len(b.readsOf(s).causes) > 0) {
+		if s := b.loss(f); s != nil && (b.Stored[c.Relation] || len(b.readsOf(s).causes) > 0 || b.expires(s)) {
 			s.Conflict, steps = true, append(steps, s)
 		}
 	}
@@ -205,6 +205,17 @@ func (b *builder) explainAbsence(c *Claim) {
 			b.linkGain(s)
 		}
 	}
+}
+
+// expires reports whether a view ends because a clock passes a bound, and then makes that comparison the guard
+// of its Loss. No other step would show the reading of the clock.
+func (x *Index) expires(loss *Step) bool {
+	g := x.WhyNot(loss.Tuple)
+	if loss.Kind != Loss || g == nil || g.Kind != datalog.Comparison || x.IsMomentary(loss.Tuple.Relation) {
+		return false
+	}
+	loss.Guard = g
+	return true
 }
 
 // linkRemarks adds the remarks about the tuples of the derivation to it.
@@ -225,7 +236,11 @@ func (b *builder) linkRemarks() {
 			kept := b.gain(b.Find(s.Tuple)[0])
 			overridesChain := (kept.Chain && s.Still().Overrides) || (s.Still().Rival != nil &&
 				s.Still().Rival.Chain)
-			if kept.Conflict || overridesChain || b.sustainsConflict(kept) {
+			matters := kept.Conflict || overridesChain || b.sustainsConflict(kept)
+			if s.Still().Merges {
+				matters = b.losesWrite(s, m)
+			}
+			if matters {
 				s.essential = true
 				b.link(&b.story.Violated.Causes, Cause{Step: s})
 			}

@@ -53,6 +53,8 @@ type StillDetail struct {
 	Overrides bool
 	// Rival is set in addition if no rule deletes the tuple, but this Gain would have replaced it.
 	Rival *Step
+	// Merges is set if the Trigger makes a rule write the tuple, which the node already has.
+	Merges bool
 }
 
 // LackDetail describes a Lack.

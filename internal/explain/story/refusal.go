@@ -13,14 +13,19 @@ func (l *listing) remarksOn(e event, f eval.FactID) (list []*Step) {
 	r, relation := l.builder.React(f), l.builder.Run.Relation(f)
 	refusals := l.builder.refusalsIn(r, e)
 	observed := l.builder.Observer[relation]
+	var merges []*Step
 	for _, b := range r.Fired {
 		head := b.Head()
 		id := head.Relation
 		observed = observed || (l.builder.IsSource(id) && !l.builder.Stored[id] && l.builder.Observer[id])
-		if e.step == nil || e.time == l.last || !l.builder.Keeps(b) || l.builder.NodeOf(head) != e.node {
+		if e.step == nil || e.time == l.last || l.builder.NodeOf(head) != e.node {
 			continue
 		}
-		if _, isNew := r.Seen[l.builder.Find(facts.At(head, b.Time))[0]]; !isNew {
+		if !l.builder.Keeps(b) {
+			if s := l.builder.merging(b, e.step); s != nil {
+				merges = append(merges, s)
+			}
+		} else if _, isNew := r.Seen[l.builder.Find(facts.At(head, b.Time))[0]]; !isNew {
 			list = append(list, l.builder.keeping(b, e.step))
 		}
 	}
@@ -40,12 +45,14 @@ func (l *listing) remarksOn(e event, f eval.FactID) (list []*Step) {
 			list = append(list, s)
 		}
 	}
-	return list
+	return append(list, merges...)
 }
 
-// refuses reports whether the guard of a refusal tests state. One that tests configuration, or lacks
-// a second event, is only worth a remark if nothing else becomes of a message.
-func (x *Index) refuses(s *Step) bool { return x.Possible(s.Guard.Attempt) && !x.AwaitsEvent(s.Guard) }
+// refuses reports whether the guard of a refusal tests state. One that tests configuration, lacks a second
+// event or belongs to another role is only worth a remark if nothing else becomes of a message.
+func (x *Index) refuses(s *Step) bool {
+	return x.Possible(s.Guard.Attempt) && !x.AwaitsEvent(s.Guard) && !x.IsOfOtherRole(s.Guard.Attempt)
+}
 
 // refusalsIn returns a step for each tuple that a reaction fails to derive or delete, closest first.
 func (x *Index) refusalsIn(r facts.Reaction, e event) (list []*Step) {
@@ -99,6 +106,11 @@ func (x *Index) ignoring(e event, refusals []*Step) *Step {
 	if slices.ContainsFunc(refusals, x.refuses) {
 		refusals = slices.DeleteFunc(refusals, func(s *Step) bool { return !x.refuses(s) })
 	}
+	all := slices.Clone(refusals)
+	refusals = slices.DeleteFunc(refusals, func(s *Step) bool {
+		implies := func(other *Step) bool { return len(other.Guard.Attempt.Failed) == 1 && other.Guard.Implies(s.Guard) }
+		return s.Refusal().Others == nil && slices.ContainsFunc(all, implies)
+	})
 	s := x.refusal(e.node, facts.At(e.step.Tuple, e.time), nil, e.step)
 	s.Time = e.time
 	EditDetail[RefusalDetail](s).Ignored = true
@@ -106,8 +118,8 @@ func (x *Index) ignoring(e event, refusals []*Step) *Step {
 		if s.Guard == nil {
 			s.Tuple, s.Guard = other.Tuple, other.Guard
 			s.addGuards(other.Refusal().Others...)
-		} else if len(other.Guard.Attempt.Failed) == 1 && !s.failsAt(other.Guard) {
-			s.addGuards(other.Guard)
+		} else if len(other.Guard.Attempt.Failed) == 1 {
+			s.addGuards(slices.DeleteFunc(other.guards(), s.failsAt)...)
 		}
 	}
 	return s

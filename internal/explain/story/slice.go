@@ -169,7 +169,7 @@ func (b *builder) isAnchor(h *Moment) bool {
 		faulty := s.Faults != nil && !b.isCollateral(s)
 		// Any ignored message can be why a run is stuck. A run that goes wrong mostly ignores stale replies.
 		blocks := b.progress() && s.Refusal().Ignored && s.Guard != nil && !b.isIgnoredInLoop(s)
-		return s.selected || faulty || blocks
+		return s.selected || faulty || blocks || b.story.showsLastChange(s)
 	}
 	return h.Restarts || inLoop || slices.Contains(b.story.pinned, place{h.Node, h.Time}) ||
 		slices.ContainsFunc(h.Steps, matters) || slices.ContainsFunc(h.Received, (*Step).InDerivation)

@@ -51,6 +51,8 @@ type Story struct {
 	Waits   []*Step // the refusals that keep a stuck run from continuing
 	// Stuck is how the run continues if it is known never to recover, and otherwise nil.
 	Stuck *waits.Loop
+	// LastChanges are the steps that bring about the state in which a run is stuck, in order.
+	LastChanges []*Step
 	// Steps are the derivation of the conflict, which a lineage draws, sorted by time, kind and node.
 	Steps []*Step
 	State []datalog.RelID // the relations that change, or those that the author chooses

@@ -33,6 +33,9 @@ func (b *builder) findWaits() {
 	for _, w := range found.Waits {
 		b.addWait(w)
 	}
+	if s.Stuck != nil {
+		b.findLastChanges(found.Attempts)
+	}
 }
 
 // needs returns the missing tuples of the conflict, and then its stored ones.
@@ -69,7 +72,10 @@ func (b *builder) addWait(w waits.Wait) {
 	detail.AtEnd = b.lastsToEnd(s)
 	b.story.Waits = append(b.story.Waits, s)
 	b.link(b.awaitedCauses(), Cause{Step: s, Absence: true})
-	reasons := slices.Concat(b.undelivered(w.Head), b.removals(s), b.missedChances(s))
+	others := &reads{} // a step that has removed another premise may have undone only half of an earlier one
+	b.readBinding(others, w.Guard.Attempt)
+	others.causes = slices.DeleteFunc(others.causes, func(c Cause) bool { return !c.Absence })
+	reasons := slices.Concat(b.undelivered(w.Head), b.writesIn(others), b.missedChances(s))
 	if w.Guard.IsMissing() {
 		reasons = append(reasons, b.undelivered(w.Guard.Tuple)...)
 	}
@@ -85,6 +91,21 @@ func (s *Story) IsGuess(step *Step) bool {
 
 // ShownWaits returns the waits that are no guesses.
 func (s *Story) ShownWaits() []*Step { return slices.DeleteFunc(slices.Clone(s.Waits), s.IsGuess) }
+
+// IsWaived reports whether a wait is confirmed by a rerun that skips its guard.
+func (s *Step) IsWaived() bool { return s.Refusal().Wait.Lift.Nodes != nil }
+
+// MayBeUnsafe reports whether pre and post may state safety, such as durability. Such a run never recovers
+// either, but its loop and its waits are beside the point. The sign is that the run has lost its goal, and no
+// guard withholds a missing tuple. An invariant that reads a crash may never have counted the goal.
+func (s *Story) MayBeUnsafe() bool {
+	if s.Stuck == nil || s.Transient != nil {
+		return false
+	}
+	_, wasAtGoal := s.Index.LastHeld(s.Violated.Fact)
+	lacksTuple := s.Shortfall != nil || slices.ContainsFunc(s.Conflict, func(c Claim) bool { return !c.Holds })
+	return (wasAtGoal || s.Crashes != nil) && !(lacksTuple && slices.ContainsFunc(s.Waits, (*Step).IsWaived))
+}
 
 // linkReasons adds the steps up to some round that keep a tuple from holding.
 func (b *builder) linkReasons(causes *[]Cause, reasons []*Step, until int) {

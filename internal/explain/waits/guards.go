@@ -65,7 +65,9 @@ func (q *inquiry) isOfProtocol(rule *datalog.Rule) bool {
 // lists each of its columns instead.
 func (q *inquiry) premisesOf(rule *datalog.Rule) (list []waiver.Premise) {
 	h := q.History
-	varies := func(l datalog.Literal) bool { return l.Kind == datalog.Positive && !h.Constant[l.Atom.Relation] }
+	varies := func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && !h.Constant[l.Atom.Relation] && !facts.IsStamp(h.Program, rule, l)
+	}
 	for _, l := range rule.Body {
 		if !q.testsState(l) || q.ctx.Err() != nil {
 			continue
@@ -118,7 +120,8 @@ func (q *inquiry) timerOf(rule *datalog.Rule) datalog.Timer {
 func (q *inquiry) instancesOf(rule *datalog.Rule, premise waiver.Premise) (list []Wait) {
 	for _, b := range q.refusals(q.History, rule, premise, q.lastTurn()) {
 		w, ok := q.waitAt(b, q.History.Guard(b, b.Failed[0]))
-		if ok && q.History.PassedOver(b, 0) == nil { // an option is taken, not waived
+		isOption := q.History.PassedOver(b, 0) != nil // it is taken, not waived
+		if ok && !isOption && !q.History.IsOfOtherRole(b) {
 			list = append(list, w)
 		}
 	}

@@ -16,6 +16,20 @@ type Loop struct {
 	Messages []Message
 	// Limit is set if the run would recover with a higher limit of a counter.
 	Limit *Limit
+
+	longer *eval.Run // it has several turns
+}
+
+// Changes reports whether the tuples of a pattern change after the pattern's time.
+func (l *Loop) Changes(pattern datalog.Fact) bool {
+	matches := func(args []datalog.Value) bool { return facts.Agree(pattern.Args, args) }
+	for time := pattern.Time + 1; time <= l.longer.EOT(); time++ {
+		added, removed := l.longer.Changes(pattern.Relation, time)
+		if slices.ContainsFunc(slices.Concat(added, removed), matches) {
+			return true
+		}
+	}
+	return false
 }
 
 // Message is a tuple of a source relation with its sender.
@@ -53,6 +67,7 @@ func (q *inquiry) findLoop() bool {
 		}
 	}
 	q.Period = cycle.Period
+	q.loop.longer = q.stuck.run
 	q.loop.Messages = q.repeatedMessages()
 	q.loop.Limit = q.blockingLimit()
 	return true

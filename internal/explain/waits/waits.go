@@ -82,6 +82,8 @@ type Question struct {
 type Result struct {
 	Loop  *Loop  // nil unless the run is known to be stuck
 	Waits []Wait // the confirmed ones, or else the near misses
+	// Attempts are all the closest attempts at the goal, if the run is stuck and no wait is confirmed.
+	Attempts []Wait
 }
 
 // DefaultWork limits the tests of one run, unless the context comes from [WithWork].
@@ -134,17 +136,17 @@ func Find(ctx context.Context, question Question) Result {
 		return Result{Waits: q.nearMisses(q.closestAttempts(ctx), Untested)}
 	}
 	if found := q.testRules(); found != nil {
-		return Result{q.loop, found}
+		return Result{Loop: q.loop, Waits: found}
 	}
 	attempts := q.closestAttempts(ctx)
 	if found := q.confirm(q.options(attempts)); found != nil {
-		return Result{q.loop, []Wait{found[0].Wait}}
+		return Result{Loop: q.loop, Waits: []Wait{found[0].Wait}}
 	}
 	if testing.Err() != nil {
-		return Result{q.loop, q.nearMisses(attempts, Untested)}
+		return Result{q.loop, q.nearMisses(attempts, Untested), attempts}
 	}
 	attempts = slices.DeleteFunc(attempts, func(w Wait) bool { return w.Guard.Option != nil })
-	return Result{q.loop, q.nearMisses(attempts, Unconfirmed)}
+	return Result{q.loop, q.nearMisses(attempts, Unconfirmed), attempts}
 }
 
 // testRules returns the abnormal guards that pass, or else the deepest message, or else the normal guards.

@@ -168,6 +168,9 @@ func (w Labeler) unsigned(s *story.Step) string {
 		if s.Still().Rival != nil {
 			return w.Word("also ", "+") + w.Stored(s.Tuple, s.Node)
 		}
+		if s.Still().Merges {
+			return w.Word("", "+") + w.Tuple(s.Tuple, s.Node) + w.Word(" again: merges", " (ø)")
+		}
 		if tuple := w.Tuple(s.Tuple, s.Node); s.Still().Overrides {
 			return w.Word("keeps "+tuple+": insert overrides delete", "−"+tuple+", +"+tuple)
 		}

@@ -19,12 +19,12 @@ func (p Prose) tuple(f datalog.Fact, node string) string {
 	case !p.Short:
 		return p.mark + datalog.FormatTuple(p.name(f.Relation), f.Args) + p.mark
 	case f.Args[0] != datalog.String(node):
-		return p.call(f.Relation, p.values(f.Args))
+		return p.call(f, p.columnsFrom(f.Relation, 0), nil)
 	}
 	if sender := p.senderColumn(f.Relation); sender > 0 && !p.IsStored(f.Relation) {
 		return p.payload(f, node) + party(" from ", f.Args[sender])
 	}
-	return p.call(f.Relation, p.values(f.Args[1:]))
+	return p.call(f, p.columnsFrom(f.Relation, 1), nil)
 }
 
 // payload writes a message in a text that names its sender and its receiver.
@@ -32,11 +32,9 @@ func (p Prose) payload(f datalog.Fact, receiver string) string {
 	if !p.Short {
 		return p.tuple(f, receiver)
 	}
-	values := p.values(f.Args)
-	if sender := p.senderColumn(f.Relation); sender > 0 {
-		values = slices.Delete(values, sender, sender+1)
-	}
-	return p.call(f.Relation, values[1:])
+	sender := p.senderColumn(f.Relation)
+	columns := slices.DeleteFunc(p.columnsFrom(f.Relation, 1), func(column int) bool { return column == sender })
+	return p.call(f, columns, nil)
 }
 
 // senderColumn returns the first column in which the messages of a relation name their sender, or 0.
@@ -57,19 +55,28 @@ func party(preposition string, node datalog.Value) string {
 	return preposition + Labeler{}.value(node)
 }
 
-func (p Prose) values(args []datalog.Value) (texts []string) {
-	for _, v := range args {
-		texts = append(texts, Labeler{}.value(v))
+// call writes some columns of a tuple, and the values of an old tuple that differ, if it is not nil. Values
+// have the names that figures give them, except that the relation names its only value.
+func (p Prose) call(f datalog.Fact, columns []int, old *datalog.Fact) string {
+	labels := Labeler{Story: p.Story}
+	list := labels.named(f, columns, func(column int) string {
+		if old != nil && old.Args[column] != f.Args[column] {
+			return labels.value(old.Args[column]) + "→" + labels.value(f.Args[column])
+		}
+		return labels.value(f.Args[column])
+	})
+	text := p.name(f.Relation)
+	if len(list) == 1 {
+		list[0].caption = ""
 	}
-	return texts
-}
-
-func (p Prose) call(r datalog.RelID, values []string) string {
-	text := p.name(r)
-	if len(values) > 0 {
-		text += "(" + strings.Join(values, ",") + ")"
+	if len(list) > 0 {
+		text += arguments(list)
 	}
 	return p.mark + text + p.mark
+}
+
+func (p Prose) columnsFrom(r datalog.RelID, first int) []int {
+	return Labeler{Story: p.Story}.columnsFrom(r, first)
 }
 
 // input writes the tuple of an input or a declared fault.
@@ -90,16 +97,11 @@ func (p Prose) refused(s *story.Step) string {
 
 // replacement writes a Gain with the old value of each column that changes, as in age(6→7).
 func (p Prose) replacement(s *story.Step) string {
-	values := p.values(s.Tuple.Args)
-	for i, old := range p.values(s.Change().Old.Args) {
-		if old != values[i] {
-			values[i] = old + "→" + values[i]
-		}
-	}
+	first := 0
 	if s.Tuple.Args[0] == datalog.String(s.Node) {
-		values = values[1:]
+		first = 1
 	}
-	return p.call(s.Tuple.Relation, values)
+	return p.call(s.Tuple, p.columnsFrom(s.Tuple.Relation, first), s.Change().Old)
 }
 
 // destinations lists the receivers of a broadcast. The short notation adds the fate of each message, as

@@ -65,6 +65,7 @@ func (p *Page) write(head string, indent int, clauses ...Phrase) {
 }
 
 func (p *Page) put(text string, e Emphasis) {
+	text = strings.ReplaceAll(text, "\u00a0", " ") // it has kept a value with its name
 	p.column += utf8.RuneCountInString(text)
 	if paint := p.Paint[e]; paint != nil {
 		text = paint(text)

@@ -90,6 +90,9 @@ func (p Prose) action(group []*story.Step) string {
 		if s.Still().Rival != nil {
 			return "stores " + p.tuple(s.Tuple, s.Node) + " again, so its key has several values"
 		}
+		if s.Still().Merges {
+			return "stores " + p.tuple(s.Tuple, s.Node) + " again, which merges with the equal tuple"
+		}
 		if s.Still().Overrides {
 			return "keeps " + p.tuple(s.Tuple, s.Node) + " because a new insertion overrides its deletion"
 		}
@@ -303,10 +306,7 @@ func (p Prose) refusal(s *story.Step) string {
 		text += ", and no rule persists it"
 	}
 	for _, other := range s.Refusal().Others {
-		implies := func(g *facts.Guard) bool {
-			return g.IsMissing() && other.IsMissing() && facts.Covers(g.Tuple, other.Tuple) &&
-				!g.Tuple.Equal(other.Tuple)
-		}
+		implies := func(g *facts.Guard) bool { return g.Implies(other) }
 		if !p.Short || !slices.ContainsFunc(s.Refusal().Others, implies) {
 			text += ", and " + p.guard(other, s.Node)
 		}

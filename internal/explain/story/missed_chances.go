@@ -8,45 +8,17 @@ import (
 	"molly/internal/explain/facts"
 )
 
-// Behind returns the steps that wrote the state by which a wait's guard fails, the events that failed
-// to change it, and the writes by which those fail.
-func (s *Story) Behind(wait *Step) []*Step {
+// MissedChances returns the events that failed to change the state behind a wait, unless a wait restates
+// them, and the writes by which they fail.
+func (s *Story) MissedChances(wait *Step) (list []*Step) {
 	b := s.builder
-	list := append(b.writers(wait), b.removals(wait)...)
 	for _, refusal := range b.missedChances(wait) {
-		if !slices.ContainsFunc(s.Waits, refusal.restates) {
-			list = append(append(list, refusal), b.writers(refusal)...)
-		}
-	}
-	return list
-}
-
-// writers returns the changes by which the guard of a refusal fails.
-func (b *builder) writers(refusal *Step) (list []*Step) {
-	if refusal.Guard == nil {
-		return nil
-	}
-	for _, c := range b.guardReads(refusal.Guard).causes {
-		if c.IsChange() && !c.weak {
-			list = append(list, c.Step)
-		}
-	}
-	return list
-}
-
-// removals returns the steps that have removed the tuples of a wait's other premises. Such a step may
-// have undone only half of an earlier one.
-func (b *builder) removals(wait *Step) (list []*Step) {
-	attempt := wait.Guard.Attempt
-	for i, l := range attempt.Rule.Body {
-		isState := l.Kind != datalog.Comparison && b.Stored[l.Atom.Relation]
-		if !isState || i == wait.Guard.Literal || b.Has(attempt.Atom(i)) {
+		if slices.ContainsFunc(s.Waits, refusal.restates) {
 			continue
 		}
-		for _, c := range b.lapsed(attempt.Atom(i)).causes {
-			if c.IsChange() && !c.weak {
-				list = append(list, c.Step)
-			}
+		list = append(list, refusal)
+		if refusal.Guard != nil {
+			list = append(list, b.writesIn(b.guardReads(refusal.Guard))...)
 		}
 	}
 	return list
@@ -70,7 +42,7 @@ func (b *builder) missedChances(wait *Step) (list []*Step) {
 		list = append(list, last)
 	}
 	written := 0
-	for _, s := range b.writers(wait) {
+	for _, s := range b.writesIn(b.guardReads(wait.Guard)) {
 		written = max(written, s.Tuple.Time)
 	}
 	var unchanged, ignored []*Step
