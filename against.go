@@ -81,7 +81,7 @@ func (q *Question) against(ctx context.Context, sc Scenario, fix *Program) (*Aga
 	if d == nil {
 		return result, nil, context.Cause(ctx)
 	}
-	result.Node, result.Time = d.Node, d.Time
+	result.Node, result.Time, result.DelayedUntil = d.Node, d.Time, d.DelayedUntil
 	buggy, repaired := wording.Prose{Story: told}, wording.Prose{Story: d.Fixed}
 	result.On, result.Bug, result.Fix = buggy.Events(d.Triggers), buggy.Actions(d.Taken()), repaired.Actions(d.Instead())
 	return result, fixed, context.Cause(ctx)

@@ -44,10 +44,14 @@ func (a *Against) String() string {
 		}
 		return strings.Join(steps, "; ")
 	}
+	fix := list(a.Fix)
+	if len(a.Fix) == 0 && a.DelayedUntil > 0 {
+		fix += fmt.Sprint(" until time ", a.DelayedUntil)
+	}
 	longer := ""
 	if a.EOT > 0 {
 		longer = fmt.Sprintf("The fix needs a longer run to recover (--eot %d).\n", a.EOT)
 	}
 	return fmt.Sprintf("%s passes this scenario; %s decides at time %d%s:\n  with the bug  %s\n  with the fix  %s\n",
-		a.Spec, a.Node, a.Time, on, list(a.Bug), list(a.Fix)) + longer
+		a.Spec, a.Node, a.Time, on, list(a.Bug), fix) + longer
 }

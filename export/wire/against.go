@@ -22,4 +22,6 @@ type Against struct {
 	Bug []string `json:"bug,omitempty"`
 	// the node's actions in that step that occur only with the fix
 	Fix []string `json:"fix,omitempty"`
+	// the round in which the fix takes the actions of the bug after all, if it only delays them
+	DelayedUntil int `json:"delayed_until,omitempty"`
 }

@@ -25,6 +25,9 @@ type Decision struct {
 	BugRefusal *Step
 	// Triggers are the messages and inputs of that round that the step reads in the violating run.
 	Triggers []*Step
+	// DelayedUntil is the round in which the fixed program takes the steps of Bug after all, or 0. It is
+	// set only if the fix prevents no other step of the conflict.
+	DelayedUntil int
 	// Fixed is the fixed run. [Story.Against] lists its steps.
 	Fixed *Story
 
@@ -42,13 +45,21 @@ func (s *Story) Decide(ctx context.Context, fixed *eval.Run) *Decision {
 		return !comparable || (found != nil) != builders[otherRun].Has(f)
 	}
 	for start := range c.differences(s) {
-		if start == nil {
-			continue
+		if d := s.decideFrom(c, builders, start); d != nil {
+			return s.beyondDelay(ctx, d, c, builders)
 		}
-		for _, end := range []*facts.Trail{start.End(), c.lastStep(start)} {
-			if d := s.decideAt(c, builders, start, c.FirstInSameState(end)); d != nil {
-				return d
-			}
+	}
+	return nil
+}
+
+// decideFrom returns the deciding step on a trail, or nil. The trail may be nil too.
+func (s *Story) decideFrom(c *comparison, builders [2]*builder, start *facts.Trail) *Decision {
+	if start == nil {
+		return nil
+	}
+	for _, end := range []*facts.Trail{start.End(), c.lastStep(start)} {
+		if d := s.decideAt(c, builders, start, c.FirstInSameState(end)); d != nil {
+			return d
 		}
 	}
 	return nil

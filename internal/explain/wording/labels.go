@@ -245,6 +245,9 @@ func (w Labeler) fault(s *story.Step) string {
 func (w Labeler) Instead() string {
 	d, fixed := w.Decision, w
 	fixed.Story, fixed.idle = d.Fixed, nil
+	if len(d.Instead()) == 0 && d.DelayedUntil > 0 {
+		return fmt.Sprint(w.Word("the fix delays this until\u00a0", "Δ @"), d.DelayedUntil)
+	}
 	if len(d.Instead()) == 0 {
 		return w.Word("the fix skips this", "Δ ø")
 	}
