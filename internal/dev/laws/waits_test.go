@@ -74,3 +74,11 @@ func TestFiguresNameTheInputsOfLaterTurns(t *testing.T) {
 		}
 	}
 }
+
+// In this program, a message has no effect in the round of a wait, and no guard refuses it.
+func TestChartOfAWaitBesideAMessageWithoutEffect(t *testing.T) {
+	const seed = 918
+	for _, v := range Causes().try(newLoader(t.Context()), guardedProtocol(seed), seed).violations {
+		t.Errorf("%s: %s", v.kind, v.detail)
+	}
+}

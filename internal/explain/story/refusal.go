@@ -159,7 +159,8 @@ func (s *Step) failsAt(g *facts.Guard) bool {
 
 // sameRefusal reports whether another step of the same moment already has the guard of a refusal.
 func (s *Step) sameRefusal(other *Step) bool {
-	return s.Kind == Refusal && other.Kind == Refusal && other.failsAt(s.Guard)
+	hasGuard := s.Kind == Refusal && s.Guard != nil // a message can be without effect, although no guard fails
+	return hasGuard && other.Kind == Refusal && other.failsAt(s.Guard)
 }
 
 // keeping returns the remark that a node keeps a tuple on an event.
