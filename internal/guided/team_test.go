@@ -94,7 +94,7 @@ func TestInterruptedShrinkingKeepsTheViolation(t *testing.T) {
 		}
 	})
 	answer := must(decide.Decide(metered, p, decide.Options{Progress: func(status string) {
-		shrinking = strings.Contains(status, "shrinking")
+		shrinking = strings.Contains(status, "minimizing")
 	}}))
 	v := answer.Verdict
 	if ctx.Err() == nil || len(v.Findings) == 0 || v.MinimizationExecutions == 0 {
