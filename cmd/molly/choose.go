@@ -139,10 +139,20 @@ func (r *report) lookFurther(ctx context.Context, code int) error {
 		return err
 	}
 	r.tool.Settle(r.Counted(code))
-	if further := r.further(ctx); further != nil {
-		return text.LookedFurther(&r.Out, r.style, r.Subject(), further)
+	further := r.outcome.Further
+	if further == nil {
+		further = r.further(ctx)
 	}
-	return nil
+	if further == nil || further.Proves() { // the verdict has stated that proof
+		return nil
+	}
+	return text.LookedFurther(&r.Out, r.style, r.Subject(), further)
+}
+
+// mayProveMore reports whether a search beyond the given bounds precedes the rows of the verdict, because its
+// proof would change what they cover.
+func (r *report) mayProveMore() bool {
+	return r.looksFurther && !r.brief && r.Choice == nil && r.verdict.Kind == verify.Certified
 }
 
 func (r *report) further(ctx context.Context) *text.Further {

@@ -128,13 +128,16 @@ func (t *tool) verify(c *cobra.Command, f *verifyFlags, files []string) error {
 	if t.Output.Format != cli.JSON {
 		r.Show(r.warnings)
 	}
+	code := r.code(ctx)
 	if err := r.print(shown); err != nil {
 		return err
 	}
 	if err := f.path.follow(e, firstFound(r.verdict)); err != nil {
 		return err
 	}
-	code := r.code(ctx)
+	if code != exitOK { // a pass stands if the user interrupts an optional search
+		code = r.code(ctx)
+	}
 	if r.options.DeferWarnings && r.verdict.Kind == verify.Certified {
 		brief := decide.ProofOf(e.Choice) != nil && !c.Flags().Changed("effort")
 		search := func(ctx context.Context) []verify.Warning { return e.PassWarnings(ctx, r.verdict, r.options) }
@@ -206,6 +209,9 @@ func (f *verifyFlags) newReport(e *session, format cli.Format) *report {
 	r.options.Effort = f.effort
 	// A page and a JSON document include the warnings, so only text can precede them.
 	r.options.DeferWarnings = format == cli.Text && f.page.dir == ""
+	if e.Output.Werror && e.Choice == nil && r.looksFurther {
+		r.options.DeferWarnings = false // they decide the exit code, so no optional search may use up their time
+	}
 	return r
 }
 
@@ -310,7 +316,7 @@ type report struct {
 	certificate  certificate
 	against      *molly.Program // nil without --against
 
-	announced bool // the headline of the counterexample is printed already
+	announced bool // the headline is printed already
 }
 
 // code returns the exit code.

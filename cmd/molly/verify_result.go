@@ -109,14 +109,16 @@ func (r *report) text(ctx context.Context) error {
 	return err
 }
 
-// verdictText prints the verdict. That of a counterexample reaches the user before its cause is computed.
+// verdictText prints the verdict. Its headline reaches the user before the cause of a counterexample is
+// computed, and before the search beyond the given bounds.
 func (r *report) verdictText(ctx context.Context) error {
 	render := func(why text.Explained) (headline, rest string) {
 		var b summary.Split
 		_ = text.Verdict(&b, r.style, r.Subject(), r.result(), why) // this writer cannot fail
 		return b.Parts()
 	}
-	if !r.brief && len(r.verdict.Findings) > 0 && r.Output.Format == cli.Text {
+	explains := !r.brief && len(r.verdict.Findings) > 0
+	if (explains || r.mayProveMore()) && r.Output.Format == cli.Text {
 		headline, _ := render(text.Explained{})
 		r.Out.WriteString(headline)
 		r.announced = true
@@ -126,6 +128,9 @@ func (r *report) verdictText(ctx context.Context) error {
 		if err := r.settle(ctx); err != nil { // the flush has discarded the settled text
 			return err
 		}
+	}
+	if r.mayProveMore() {
+		r.outcome.Further = r.further(ctx)
 	}
 	why, err := r.explained(ctx)
 	if err != nil {

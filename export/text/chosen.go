@@ -41,6 +41,22 @@ func (f *Further) Command(s Subject) string {
 	return s.Command("verify", nil)
 }
 
+// Proves reports whether the search, which may be nil, has proved the invariants for longer runs.
+func (f *Further) Proves() bool { return f != nil && f.Err == nil && decide.ProofOf(f.Answer) != nil }
+
+// theorem states that proof.
+func (f *Further) theorem(s Subject) string {
+	proof := decide.ProofOf(f.Answer)
+	text := summary.Theorem("a further search proves that it", s.Program, proof)
+	if s.Spec.EFF <= 1 {
+		text += ", without message faults"
+	}
+	if proof.Grounds().Vacuous {
+		text += ", but an invariant is always vacuous"
+	}
+	return text
+}
+
 // LookedFurther prints the note that follows a certified verdict.
 func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 	p := &printer{Style: style, w: w}
@@ -49,7 +65,7 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 		beyond = "with " + f.Grown.Assumption
 	}
 	notes := []scope.Statement{{Command: f.Command(s)}}
-	switch note, proof := &notes[0], decide.ProofOf(f.Answer); {
+	switch note := &notes[0]; {
 	case f.Err != nil:
 		note.Text = fmt.Sprintf("a search %s fails: %v", beyond, f.Err)
 	case note.Command != "":
@@ -59,14 +75,8 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 				scope.Statement{Text: "This matters only if that role can have more nodes; a single coordinator or store cannot."},
 				scope.Statement{Text: "The new node has only the facts that are stated for its role or for *."})
 		}
-	case proof != nil:
-		note.Text = summary.Theorem("a further search proves that it", s.Program, proof)
-		if s.Spec.EFF <= 1 {
-			note.Text += ", without message faults"
-		}
-		if proof.Grounds().Vacuous {
-			note.Text += ", but an invariant is always vacuous"
-		}
+	case f.Proves():
+		note.Text = f.theorem(s)
 	default:
 		note.Text = "a short search could not decide longer runs; without eot and eff, verify searches longer"
 	}

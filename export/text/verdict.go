@@ -29,6 +29,9 @@ type Search struct {
 	NoEffect      string // see [dedalus.Diagnostics.NoEffect]
 
 	Choice *decide.Answer // nil unless Molly chose the bounds
+	// Further, if set, has looked beyond the given bounds. If it has a proof, [Verdict] prints that, and
+	// the caller should not call [LookedFurther].
+	Further *Further
 }
 
 // Verdict prints the result of a search, its evidence, and the next steps. why explains the first
@@ -45,7 +48,13 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 	} else {
 		sum.Add(scope.Details, "The search took %.3f s.", r.Elapsed.Seconds())
 	}
+	if r.Further.Proves() {
+		sum.ProveLongerRuns(r.Further.theorem(s))
+	}
 	p.firstLine(s, sum)
+	if split, ok := w.(*summary.Split); ok {
+		split.EndHeadline()
+	}
 	if r.Choice != nil && r.Choice.Unresolved != nil {
 		run := verify.Judged{Scenario: r.Choice.Unresolved.Scenario, Violated: r.Choice.Unresolved.Violated}
 		p.finding(s, verify.Finding{Judged: run}, Explained{}, 0)

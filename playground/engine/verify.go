@@ -97,10 +97,11 @@ func (e *Engine) verify(ctx context.Context, w Wanted, tell Tell) (*Verified, er
 	var b strings.Builder
 	_ = r.Warnings.Render(&b) // writing to a Builder cannot fail
 	out.Warnings = b.String()
+	r.Further = r.LookFurther(ctx, func(string) {})
 	out.Text, out.Document, err = r.Report(ctx, len(r.Findings))
-	if further := r.LookFurther(ctx, func(string) {}); further != nil {
+	if r.Further != nil && !r.Further.Proves() {
 		b.Reset()
-		_ = text.LookedFurther(&b, text.Style{}, q.Subject(), further)
+		_ = text.LookedFurther(&b, text.Style{}, q.Subject(), r.Further)
 		out.Text += b.String()
 	}
 	return out, err

@@ -1,6 +1,8 @@
 package scope
 
 import (
+	"slices"
+
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/decide"
@@ -24,6 +26,16 @@ type Pass struct {
 	Replay func(failure.Scenario) string
 }
 
+const longerRuns = "longer runs"
+
+// ProveLongerRuns adds the theorem of a further search to the scope of a verdict under given bounds.
+func (s *Scope) ProveLongerRuns(theorem string) {
+	s.statements[Exclusion] = slices.DeleteFunc(s.statements[Exclusion], func(excluded Statement) bool {
+		return excluded.Text == longerRuns
+	})
+	s.Add(Proved, "%s", theorem)
+}
+
 // Of returns the scope of a verdict: that of its proof if it has one, or else that of its bounds.
 func Of(r Pass) Scope {
 	if proof := decide.ProofOf(r.Choice); proof != nil {
@@ -44,7 +56,7 @@ func Of(r Pass) Scope {
 	if isPartlyProved(r.Choice) {
 		s.Add(Exclusion, "longer runs, except as proved below")
 	} else {
-		s.Add(Exclusion, "longer runs")
+		s.Add(Exclusion, longerRuns)
 	}
 	s.boundedLimits(r.Program, r.Spec, r.Nodes, r.Choice != nil && r.Choice.Settled)
 	if progress := decide.CoverageOf(r.Choice).Recovery; progress == nil || len(progress.Proof.Options.Caps) > 0 {

@@ -2,8 +2,8 @@ package summary
 
 import "strings"
 
-// Split is a writer that keeps the headline of a counterexample apart from the sections below it,
-// so that a command can print the headline before it has computed the cause.
+// Split is a writer that keeps the headline of a verdict apart from the sections below it, so that a command
+// can print the headline before it has computed the cause, or has looked beyond the bounds.
 type Split struct {
 	text     strings.Builder
 	headline int // its length
