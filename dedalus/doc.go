@@ -11,4 +11,7 @@
 // times beyond it. Premises are not reordered, and constants are not folded.
 //
 // docs/language.md describes the language.
+//
+// Its result is the input of the loop of the LDFI paper; see the example
+// LineageDrivenFaultInjection of package [molly/provenance].
 package dedalus

@@ -29,4 +29,7 @@
 // aggregates, and overflow.go detects overflow.
 //
 // The package neither parses Dedalus nor checks invariants.
+//
+// A Run is the forward step of the loop of the LDFI paper; see the example
+// LineageDrivenFaultInjection of package [molly/provenance].
 package eval

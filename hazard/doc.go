@@ -20,4 +20,7 @@
 // scenario to a sufficient condition.
 //
 // The package knows nothing about facts, rules or invariants.
+//
+// A Search supplies the next faults in the loop of the LDFI paper; see the example
+// LineageDrivenFaultInjection of package [molly/provenance].
 package hazard

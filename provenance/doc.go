@@ -29,7 +29,8 @@
 // the most premises (failed.go). Below a possible tuple, goals that no scenario derives are not
 // expanded.
 //
-// [Clocks] builds the formula that the LDFI paper solves (§4.3, Algorithm 2).
+// [Clocks] builds the formula that the LDFI paper solves (§4.3, Algorithm 2). The example
+// LineageDrivenFaultInjection has the whole loop of the paper.
 //
 // # One reason
 //

@@ -1,6 +1,13 @@
 package main
 
-import "molly/internal/front/flagvalue"
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"molly/internal/front/flagvalue"
+)
 
 // prototypeFlags suggests replacements for the flags and flag values of the original Molly
 // prototype, and for flags that users expect in other commands.
@@ -30,4 +37,18 @@ var prototypeFlags = flagvalue.Foreign{
 			"sat4j": "remove the flag, or use --solver gini, gophersat, cdcl or a DIMACS solver",
 		},
 	},
+}
+
+// flagError explains an invalid flag. The prototype has no subcommands, so its command line ends here.
+func (t *tool) flagError(c *cobra.Command, err error) error {
+	isSpec := func(arg string) bool { return strings.HasSuffix(arg, ".ded") }
+	if c.HasParent() || !slices.ContainsFunc(t.args, isSpec) {
+		return prototypeFlags.Mistake(c, err)
+	}
+	var arguments string
+	for _, arg := range t.args {
+		arguments += " " + quote(arg)
+	}
+	return usageError("a command is missing\nTo search for a counterexample: molly verify%s\n"+
+		"To write an HTML report with diagrams: molly report%[1]s", arguments)
 }

@@ -12,7 +12,7 @@ type commandGroup struct{ title, commands string }
 
 // commonCommands lists the commands that molly --help shows.
 var commonCommands = []commandGroup{
-	{"Specs", "new verify prove tolerance test explain draw"},
+	{"Specs", "new verify prove tolerance sweep test explain draw"},
 	{"Code", "fuzz explore simulate live"},
 	{"Saved failures", "replay minimize trace debug"},
 }

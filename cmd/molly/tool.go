@@ -69,7 +69,7 @@ func (t *tool) rootCommand() *cobra.Command {
 	}
 	root.SetVersionTemplate("molly {{.Version}}\n")
 	root.SetGlobalNormalizationFunc(normalizeFlag)
-	root.SetFlagErrorFunc(prototypeFlags.Mistake)
+	root.SetFlagErrorFunc(t.flagError)
 	help := t.helpCommand(root)
 	describe(help)
 	root.SetHelpCommand(help)
