@@ -109,7 +109,7 @@ func (w *world) summaryErrors(t *testing.T, run *eval.Run, s *provenance.Summary
 		for _, f := range run.Scenario {
 			shown := slices.Contains(told, f)
 			if f.Kind == failure.Input {
-				shown = strings.Contains(expandSets(s.Cause()), shortTuple(f.Node))
+				shown = strings.Contains(expandSets(withoutValueNames(s.Cause())), shortTuple(f.Node))
 			}
 			if !shown {
 				errs = append(errs, fmt.Sprintf("%v is not in the outline", f))
@@ -260,6 +260,13 @@ func shortTuple(tuple string) string {
 		return name + "(" + strings.NewReplacer(`"`, "", ", ", ",").Replace(values)
 	}
 	return name
+}
+
+var valueName = regexp.MustCompile(`(\(|, )\w+[= ]`)
+
+// withoutValueNames rewrites each tuple such as weight(a, K=3) as weight(a,3).
+func withoutValueNames(text string) string {
+	return strings.ReplaceAll(valueName.ReplaceAllString(text, "$1"), ", ", ",")
 }
 
 var tupleWithSet = regexp.MustCompile(`(\w+\([^(){}]*)\{([^{}]*)\}([^()]*\))`)
