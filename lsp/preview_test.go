@@ -1,8 +1,11 @@
 package lsp
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"molly/internal/front/verification"
 )
 
 // While a slow verification runs, its lens has the result of the previous counterexample.
@@ -16,6 +19,22 @@ func TestLensHasAPreliminaryResult(t *testing.T) {
 	c.change("slow.ded", contentChange{nil, fixed})
 	c.awaitTitle("slow.ded", "verifying … (preliminary: the previous counterexample no longer violates an invariant)")
 	c.bye()
+}
+
+func TestOnlyOpenDocumentsKeepTheirHistory(t *testing.T) {
+	dir := t.TempDir()
+	edited, closed := filepath.Join(dir, "edited.ded"), filepath.Join(dir, "closed.ded")
+	v := newVerifier(newServer(t.Context(), Options{}))
+	v.histories[edited], v.histories[closed] = &verification.History{}, &verification.History{}
+	v.consider(newSnapshot(v.server.folders, map[string]*document{
+		edited: {uri: uriOf(edited), path: edited, text: newLines("unfinished(N) :-", UTF8)},
+	}))
+	if _, found := v.next(); found {
+		t.Fatal("a document with a syntax error has a job")
+	}
+	if v.histories[edited] == nil || v.histories[closed] != nil {
+		t.Errorf("got the histories %v, want only that of %s", v.histories, edited)
+	}
 }
 
 // awaitTitle waits until the title of the first lens begins with some text.

@@ -41,7 +41,7 @@ type verifier struct {
 	results map[string]string           // code lens titles, by job key
 	preview struct{ key, title string } // of the running job; empty if there is none
 
-	histories map[string]*verification.History // by document; only the running job uses them
+	histories map[string]*verification.History // by document; the running job needs no lock
 }
 
 func newVerifier(s *Server) *verifier {
@@ -159,7 +159,8 @@ func (v *verifier) jobs() []job {
 	return list
 }
 
-// next returns the first unfinished job, and drops the results of obsolete jobs.
+// next returns the first unfinished job. It drops the results of obsolete jobs and the histories of
+// closed documents.
 func (v *verifier) next() (job, bool) {
 	jobs := v.jobs()
 	v.guard.Lock()
@@ -167,6 +168,11 @@ func (v *verifier) next() (job, bool) {
 	maps.DeleteFunc(v.results, func(key string, _ string) bool {
 		return !slices.ContainsFunc(jobs, func(j job) bool { return j.key == key })
 	})
+	// A document with a syntax error has no jobs, but its next version needs the history.
+	maps.DeleteFunc(v.histories, func(path string, _ *verification.History) bool {
+		return v.latest.docs[path] == nil
+	})
+	v.preview.key, v.preview.title = "", ""
 	for _, j := range jobs {
 		if _, done := v.results[j.key]; !done && (j.done == nil || !j.done()) {
 			return j, true

@@ -59,7 +59,7 @@ func TestLawWitnessesReachTheirClaims(t *testing.T) {
 		for !strings.Contains(text, `sometimes("y")`) {
 			text = randprog.FaultyMessaging(r)
 		}
-		p := openProblem(t, text)
+		p := problemOf(t, text)
 		w, err := decide.SampleWitness(t.Context(), p, "y", meter.Second/2)
 		if err != nil {
 			t.Fatalf("%v\n%s", err, text)
@@ -106,7 +106,7 @@ func TestWitnessesBeyondTheBounds(t *testing.T) {
 		late:              "a sometimes claim was not reached within the certified bounds, only beyond them",
 		late + impossible: "a sometimes claim was not reached",
 	} {
-		p := openProblem(t, ledger(0)+claims)
+		p := problemOf(t, ledger(0)+claims)
 		answer, err := decide.DecideWithin(t.Context(), p, decide.Options{Effort: 2}, 2*meter.Second)
 		if err != nil {
 			t.Fatal(err)
@@ -139,7 +139,7 @@ func TestAWitnessCanBeACounterexample(t *testing.T) {
 		`pre(N) :- gone(N); post(N) :- done(N), notin gone(N);`: true,
 		`pre(N) :- gone(N); post(N) :- done(N);`:                false, // the witness only ends too early
 	} {
-		p := openProblem(t, fmt.Sprintf(program, invariant))
+		p := problemOf(t, fmt.Sprintf(program, invariant))
 		w, err := decide.SampleWitness(t.Context(), p, "y", meter.Second/8)
 		if w == nil {
 			t.Fatalf("%s: no witness: %v", invariant, err)
@@ -152,7 +152,7 @@ func TestAWitnessCanBeACounterexample(t *testing.T) {
 
 // Progress is too hard for any bounded search within this work, but most random runs reach the claim.
 func TestClaimsHaveWitnessesWithoutCertifiedBounds(t *testing.T) {
-	p := openProblem(t, `// molly: nodes=a,b
+	p := problemOf(t, `// molly: nodes=a,b
 		persistent seq(N, K) key(N) default 0, want, got;
 		may ask("a")@1..;
 		seq(N, K + 1)@next :- seq(N, K);

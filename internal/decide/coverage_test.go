@@ -45,7 +45,7 @@ func TestLawResultsHold(t *testing.T) {
 	for number := range volume.Of(6, 60) {
 		text, checked := ledger(number), map[string]bool{}
 		for work := meter.Second / 64; work < meter.Second/2; work += work / 2 {
-			p := openProblem(t, text)
+			p := problemOf(t, text)
 			answer, err := decide.DecideWithin(t.Context(), p, decide.Options{Effort: 1}, work)
 			if err != nil { // the overflow
 				break
@@ -90,7 +90,7 @@ func contradiction(ctx context.Context, p decide.Problem, r decide.Result) strin
 
 func TestFalseResultsAreRejected(t *testing.T) {
 	for number, name := range map[int]string{1: "gap", 2: "wide"} {
-		p := openProblem(t, ledger(number))
+		p := problemOf(t, ledger(number))
 		r := decide.Result{Name: name, Bounds: p.Spec}
 		r.Bounds.EOT, r.Bounds.EFF = 12, 12
 		if contradiction(t.Context(), p, r) == "" {
@@ -100,7 +100,7 @@ func TestFalseResultsAreRejected(t *testing.T) {
 }
 
 func TestEachInvariantHasItsResult(t *testing.T) {
-	p := openProblem(t, ledger(0)+`
+	p := problemOf(t, ledger(0)+`
 		late(N) :- seq(N, 20);
 		never("late", N) :- late(N), total(N, S), S < 0;
 		absent(N) :- total(N, S), seq(N, K), S == 0 - K;
@@ -126,7 +126,7 @@ func TestEachInvariantHasItsResult(t *testing.T) {
 func TestUnfinishedSearchForRulesIsReported(t *testing.T) {
 	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/16)
 	defer cancel()
-	answer, err := decide.Decide(ctx, openProblem(t, ledger(0)), decide.Options{})
+	answer, err := decide.Decide(ctx, problemOf(t, ledger(0)), decide.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,7 +137,7 @@ func TestUnfinishedSearchForRulesIsReported(t *testing.T) {
 
 // Iterative deepening steps from 12 rounds to 18, which exceed the limit. Some of the rounds between them fit.
 func TestSizeLimitShortensTheStep(t *testing.T) {
-	p := openProblem(t, `// molly: nodes=a,b
+	p := problemOf(t, `// molly: nodes=a,b
 		persistent seq(N, K) key(N) default 0, wide;
 		seq(N, K + 1)@next :- seq(N, K);
 		wide(N, 1) :- seq(N, 14);

@@ -62,23 +62,23 @@ func newAnnouncement(number int) announcement {
 	}, "\n")}
 }
 
-func openProblem(t *testing.T, text string) decide.Problem {
+func problemOf(t *testing.T, text string) decide.Problem {
 	t.Helper()
 	p, found := dedalus.ParseString("spec.ded", text)
 	if found.HasErrors() {
 		t.Fatalf("%v\n%s", found, text)
 	}
-	problem, err := decide.Open(p, dedalus.Settings{})
+	problem, err := decide.ProblemOf(p, dedalus.Settings{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return *problem
+	return problem
 }
 
 // check decides the program under some limit, and returns the kind of the answer.
 func (a announcement) check(t *testing.T, limit string, solve func(decide.Problem) (*decide.Answer, error)) string {
 	t.Helper()
-	p, seen := openProblem(t, a.text), false
+	p, seen := problemOf(t, a.text), false
 	p.Progress = func(e verify.Event) {
 		lost := func(time int) bool { return slices.Contains(e.Scenario, failure.Omit("a", "b", time)) }
 		seen = seen || (e.Violated && lost(1) && lost(2))
@@ -140,7 +140,7 @@ func TestLawLimitsOnlyWeaken(t *testing.T) {
 // the log then outgrows the limit.
 func TestConcreteRunsKeepTheirViolation(t *testing.T) {
 	for finder, expiry := range map[string]int{"a random run": 30, "the audit": 100} {
-		p := openProblem(t, fmt.Sprintf(`// molly: nodes=a,b
+		p := problemOf(t, fmt.Sprintf(`// molly: nodes=a,b
 			persistent log, seq(N, K) key(N) default 0;
 			seq(N, K + 1)@next :- seq(N, K);
 			log("b", K * K * K)@async :- seq("a", K);
@@ -159,7 +159,7 @@ func TestConcreteRunsKeepTheirViolation(t *testing.T) {
 // A limit can end the list of all counterexamples early, but must not discard it or call it complete.
 func TestALimitKeepsAPartialList(t *testing.T) {
 	const all = 8 // one for each message
-	p := openProblem(t, `// molly: nodes=a,b
+	p := problemOf(t, `// molly: nodes=a,b
 		beat("b")@async :- member("a", "a");
 		never("silent", T) :- now("b", T), T > 1, notin beat("b");`)
 	o := verify.Options{Spec: failure.Spec{EOT: all + 1, EFF: all + 1}, Nodes: p.Nodes, All: true}

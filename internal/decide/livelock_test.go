@@ -13,7 +13,7 @@ import (
 func TestCounterexampleOfALivelockShowsItsLoop(t *testing.T) {
 	loops := []struct{ period, growth int }{{3, 0}, {5, 1}, {40, 0}, {40, 1}}
 	for _, c := range loops[:volume.Tiered(2, len(loops), len(loops))] {
-		p := openProblem(t, fmt.Sprintf(`// molly: nodes=c,s
+		p := problemOf(t, fmt.Sprintf(`// molly: nodes=c,s
 			persistent locked, granted, attempt(C, K) key(C);
 			locked("s")@1;
 			attempt("c", 0)@1;

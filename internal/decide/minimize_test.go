@@ -16,7 +16,7 @@ import (
 
 func TestAnInterruptKeepsTheShortestUnsafeRun(t *testing.T) {
 	// A sampled run of this spec has many needless steps.
-	checkInterrupts(t, `"far"`, openProblem(t, `// molly: nodes=a,b crashes=0
+	checkInterrupts(t, `"far"`, problemOf(t, `// molly: nodes=a,b crashes=0
 		persistent at(N, K) key(N) default 0;
 		may up(N) :- at(N, _);
 		may down(N) :- at(N, K), K > 0;
@@ -70,7 +70,7 @@ func checkInterrupts(t *testing.T, property string, p decide.Problem) {
 }
 
 func TestAFailedListingIsNotRepeated(t *testing.T) {
-	p := openProblem(t, `// molly: nodes=a crashes=0
+	p := problemOf(t, `// molly: nodes=a crashes=0
 		persistent total(N, K) key(N) default 0;
 		step("a", 1)@1..; step("a", 2)@1..;
 		pick(N, K, choose<D>) :- total(N, K), step(N, D);
@@ -91,7 +91,7 @@ func TestAFailedListingIsNotRepeated(t *testing.T) {
 }
 
 func TestWitnessesAreMinimizedOnlyOnRequest(t *testing.T) {
-	p := openProblem(t, `// molly: nodes=a,b crashes=0
+	p := problemOf(t, `// molly: nodes=a,b crashes=0
 		ping("b")@async :- boot("a");
 		sometimes("lost") :- now("b", 2), notin ping("b");
 		never("early") :- ping(N), now(N, 1);`)

@@ -26,7 +26,7 @@ func TestClaimsRespectAGivenBound(t *testing.T) {
 		never("unasked", C) :- got(C), notin want(C);
 		sometimes("gives up") :- gives_up(_);`
 	for bound, reached := range map[string]bool{"eff=0": false, "eff=5": false, "eff=6": true, "eot=6": false, "eot=7": true} {
-		answer, err := decide.Decide(t.Context(), openProblem(t, "// molly: nodes=c,s "+bound+spec), decide.Options{Effort: 1})
+		answer, err := decide.Decide(t.Context(), problemOf(t, "// molly: nodes=c,s "+bound+spec), decide.Options{Effort: 1})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -103,7 +103,7 @@ func TestProgressHasTheBestAnswerAndTheShareOfTheEffort(t *testing.T) {
 		ticks(N, K + D)@next :- ticks(N, K), step(N, D);
 		never("ahead") :- ticks(_, K), now(_, T), K > T;`
 	var lines []string
-	a, err := decide.DecideWithin(t.Context(), openProblem(t, spec), decide.Options{
+	a, err := decide.DecideWithin(t.Context(), problemOf(t, spec), decide.Options{
 		Effort: 1, Progress: func(line string) { lines = append(lines, line) },
 	}, meter.Second/10)
 	if err != nil || a.Verdict.Kind != verify.Certified {

@@ -20,7 +20,7 @@ func tracedAnswer(t *testing.T, text string, work meter.Work) (*decide.Answer, *
 	t.Helper()
 	var trace worktrace.Trace
 	o := decide.WithoutDeepening(decide.Options{})
-	answer, err := decide.DecideWithin(trace.Attach(t.Context()), openProblem(t, text), o, work)
+	answer, err := decide.DecideWithin(trace.Attach(t.Context()), problemOf(t, text), o, work)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,7 +62,7 @@ func TestACounterThatLemmasNameGetsACap(t *testing.T) {
 		ticks(N, K + 1)@next :- tick(N), ticks(N, K);
 		never("two counts") :- ticks(_, K), ticks(_, J), K < J;`
 	whole := portfolio.Attempt{Outgrown: true, Growing: []string{"ticks"}}
-	if scope := decide.OnlyScopes(t.Context(), openProblem(t, text), whole, meter.Second/4); scope == nil {
+	if scope := decide.OnlyScopes(t.Context(), problemOf(t, text), whole, meter.Second/4); scope == nil {
 		t.Error("no scope is proved; want one with a cap on ticks")
 	}
 }
@@ -90,7 +90,7 @@ func TestTheProofOfSafetyRepeatsNoLemmas(t *testing.T) {
 		{portfolio.Attempt{LemmasGaveUp: true, Growing: []string{"seq"}}, portfolio.OnlyCircuit},
 		{portfolio.Attempt{LemmasGaveUp: true, Growing: []string{"retries"}}, portfolio.All},
 	} {
-		if got := decide.SafetyProvers(openProblem(t, text).Program, &c.whole); got != c.want {
+		if got := decide.SafetyProvers(problemOf(t, text).Program, &c.whole); got != c.want {
 			t.Errorf("after %+v, the proof of safety has the provers %d, want %d", c.whole, got, c.want)
 		}
 	}
@@ -103,7 +103,7 @@ func TestAProofMayFinishItsCheck(t *testing.T) {
 		may raises(N) :- n(N, K), K < 3;
 		n(N, K + 1)@next, seen(M, K + 1)@async :- raises(N), n(N, K), member(N, M);
 		never("invented") :- seen(_, K), K > 1, notin n(_, 2), notin n(_, 3);`
-	p := openProblem(t, text)
+	p := problemOf(t, text)
 	var work, found meter.Work
 	o := decide.ProofOptions(p)
 	o.Progress = func(step prove.Progress) {

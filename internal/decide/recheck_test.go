@@ -16,23 +16,10 @@ import (
 	"molly/verify/prove"
 )
 
-func anyProblem(t *testing.T, text string) decide.Problem {
-	t.Helper()
-	source, found := dedalus.ParseString("spec.ded", text)
-	if found.HasErrors() {
-		t.Fatalf("%v\n%s", found, text)
-	}
-	p, err := decide.ProblemOf(source, dedalus.Settings{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
-
 // refutedBefore returns the history of a flawed spec.
 func refutedBefore(t *testing.T, text string) decide.History {
 	t.Helper()
-	p := anyProblem(t, text)
+	p := problemOf(t, text)
 	a, err := decide.Decide(t.Context(), p, decide.Options{})
 	if err != nil || a.Verdict.Kind != verify.Counterexample {
 		t.Fatalf("got the error %v; want a counterexample of\n%s", err, text)
@@ -73,6 +60,18 @@ func TestRecheckOfACounterexample(t *testing.T) {
 		waits(N) :- member(N, N), notin done(N);
 		transient waits;
 		%s`
+	const corrupted = `// molly: nodes=a
+		persistent value(N, V) key(N) default 7;
+		fault corrupt(N) :- value(N, _)%s;
+		value(N, %d)@next :- corrupt(N);
+		never("zero") :- value(_, 0);`
+	const lease = `// molly: nodes=a,b skew=%d
+		never("overlap") :- localtime("a", T), T < 5, localtime("b", U), U >= %d;`
+	const snapshot = `// molly: nodes=a,b async=yes
+		%s
+		snapshot("b", 1)@async, entry("b", 1, "x")@async :- boot("a");
+		never("incomplete") :- snapshot(N, V), notin entry(N, V, _);`
+	const part = "part entry(N, V, _) of snapshot(N, V);"
 	lossy := func(settings, rule string) string { return fmt.Sprintf(notice, settings, rule) }
 	retry := `told("b")@async :- member("a", "a") after 70 every 70;`
 	for _, c := range []struct{ name, before, after, want string }{
@@ -85,8 +84,16 @@ func TestRecheckOfACounterexample(t *testing.T) {
 		{"a loop of choices", fmt.Sprintf(unlucky, ""), fmt.Sprintf(unlucky, ""), stillFails + `"waits" in `},
 		{"a fix of that loop", fmt.Sprintf(unlucky, ""), fmt.Sprintf(unlucky, `done(N) :- now(N, 40);`), noLongerFails},
 		{"a deleted choice", fmt.Sprintf(unlucky, ""), strings.Replace(fmt.Sprintf(unlucky, ""), "choose<S>", "S", 1), impossible},
+		{"a declared fault", fmt.Sprintf(corrupted, "", 0), fmt.Sprintf(corrupted, "", 0), stillFails + `"zero"`},
+		{"a harmless fault", fmt.Sprintf(corrupted, "", 0), fmt.Sprintf(corrupted, "", 1), noLongerFails},
+		{"a disabled fault", fmt.Sprintf(corrupted, "", 0), fmt.Sprintf(corrupted, ", now(N, 90)", 0), noLongerFails},
+		{"skew", fmt.Sprintf(lease, 1, 5), fmt.Sprintf(lease, 1, 5), stillFails + `"overlap"`},
+		{"a margin for skew", fmt.Sprintf(lease, 1, 5), fmt.Sprintf(lease, 1, 6), noLongerFails},
+		{"no skew", fmt.Sprintf(lease, 1, 5), fmt.Sprintf(lease, 0, 5), impossible},
+		{"separate messages", fmt.Sprintf(snapshot, ""), fmt.Sprintf(snapshot, ""), stillFails + `"incomplete"`},
+		{"parts of one message", fmt.Sprintf(snapshot, ""), fmt.Sprintf(snapshot, part), impossible},
 	} {
-		got := refutedBefore(t, c.before).Recheck(t.Context(), anyProblem(t, c.after))
+		got := refutedBefore(t, c.before).Recheck(t.Context(), problemOf(t, c.after))
 		if !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
@@ -103,8 +110,8 @@ func TestRecheckOfLemmas(t *testing.T) {
 		tally(C, count<N>) :- votes(C, N);
 		never("two leaders") :- tally(A, I), tally(B, J), A != B, I >= %d, J >= %[2]d;`
 	version := func(settings string, quorum int) string { return fmt.Sprintf(election, settings, quorum) }
-	proved, ok := provedBefore(t, decide.History{}, anyProblem(t, version("", 2)))
-	fixed, fixedOK := provedBefore(t, refutedBefore(t, version("", 1)), anyProblem(t, version("", 2)))
+	proved, ok := provedBefore(t, decide.History{}, problemOf(t, version("", 2)))
+	fixed, fixedOK := provedBefore(t, refutedBefore(t, version("", 1)), problemOf(t, version("", 2)))
 	if !ok || !fixedOK {
 		t.Fatal("lemmas do not prove the election")
 	}
@@ -122,7 +129,7 @@ func TestRecheckOfLemmas(t *testing.T) {
 		{"an old flaw stays fixed", fixed, version("", 2), stillProved},
 		{"an old flaw returns", fixed, version("", 1), stillFails + `"two leaders"`},
 	} {
-		if got := c.history.Recheck(t.Context(), anyProblem(t, c.after)); !strings.HasPrefix(got, c.want) {
+		if got := c.history.Recheck(t.Context(), problemOf(t, c.after)); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
@@ -135,7 +142,7 @@ func TestLawRecheckAgreesWithTheVerdict(t *testing.T) {
 	for number := range programs {
 		r := rand.New(rand.NewPCG(uint64(number), volume.Seed()))
 		text := randprog.FaultyMessaging(r)
-		before := anyProblem(t, text)
+		before := problemOf(t, text)
 		a, err := decide.Decide(t.Context(), before, decide.Options{Effort: 1})
 		if err != nil {
 			continue
@@ -176,7 +183,7 @@ func withoutALine(r *rand.Rand, text string) string {
 // checkPreliminary returns the kind of the preliminary result, or "" if that claims nothing.
 func checkPreliminary(t *testing.T, history decide.History, text string) string {
 	t.Helper()
-	p := anyProblem(t, text)
+	p := problemOf(t, text)
 	got := history.Recheck(t.Context(), p)
 	a, err := decide.Decide(t.Context(), p, decide.Options{Effort: 1})
 	switch {

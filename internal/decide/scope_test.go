@@ -55,7 +55,7 @@ func (s sequencer) after(messages int) int { return s.first + messages*s.step }
 
 // objection describes what is false about a scope, or returns "".
 func (s sequencer) objection(t *testing.T, scope *decide.Scope) string {
-	p, o := openProblem(t, s.String()).Source, scope.Proof.Options
+	p, o := problemOf(t, s.String()).Source, scope.Proof.Options
 	largest := int(o.Caps["seq"])
 	for _, definition := range scope.Constants {
 		largest, _ = strconv.Atoi(strings.TrimPrefix(definition, "Max="))
@@ -91,7 +91,7 @@ func TestLawScopesHold(t *testing.T) {
 		for _, work := range []meter.Work{meter.Second / 8, meter.Second / 2, 2 * meter.Second} {
 			var spent meter.Work
 			counted := meter.Counting(t.Context(), &spent)
-			answer, err := decide.DecideWithin(counted, openProblem(t, s.String()), decide.Options{Effort: 1}, work)
+			answer, err := decide.DecideWithin(counted, problemOf(t, s.String()), decide.Options{Effort: 1}, work)
 			if err != nil {
 				t.Fatalf("%v\n%s", err, s)
 			}
@@ -129,7 +129,7 @@ func TestFalseScopesAreRejected(t *testing.T) {
 		{guard: "input", step: 1, claimed: 1, flawed: 3},
 		{guard: "counter", step: 1, claimed: 1},
 	} {
-		p := openProblem(t, s.String())
+		p := problemOf(t, s.String())
 		proof := &prove.Result{Options: prove.Options{Spec: p.Spec, Nodes: p.Nodes}}
 		if s.objection(t, &decide.Scope{Constants: []string{"Max=3"}, Proof: proof}) == "" {
 			t.Errorf("Max=3 is accepted for\n%s", s)
@@ -153,7 +153,7 @@ const auction = `
 func scopesWithin(t *testing.T, text string, work meter.Work) (scopes []string, last *decide.Scope) {
 	t.Helper()
 	var trace worktrace.Trace
-	answer, err := decide.DecideWithin(trace.Attach(t.Context()), openProblem(t, text), decide.WithoutDeepening(decide.Options{}), work)
+	answer, err := decide.DecideWithin(trace.Attach(t.Context()), problemOf(t, text), decide.WithoutDeepening(decide.Options{}), work)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -190,7 +190,7 @@ func TestAScopeFollowsALateFailureOfTheProof(t *testing.T) {
 	tier.Slow(t, "a proof that fails slowly, twice")
 	const costly = `never("sum") :- got(N, K), got(N, J), got(N, L), got(N, M), K + J + L + M < 0;`
 	text := sequencer{step: 1, claimed: 1}.String() + costly
-	p := openProblem(t, text)
+	p := problemOf(t, text)
 	var failure meter.Work
 	o := prove.Options{Spec: p.Spec, Nodes: p.Nodes, NoSearch: true}
 	if r, err := prove.Prove(meter.Counting(t.Context(), &failure), p.Program, o); err != nil || r.SuggestedCap == "" {

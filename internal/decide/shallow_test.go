@@ -25,7 +25,7 @@ func TestShallowNamesTheSearch(t *testing.T) {
 		meter.Second / 10: `^1 rule cannot fire in any finished search: old \(spec.ded:6\); ` +
 			`1 more rule cannot fire in the search for progress \(\d+ rounds, .*\): gap \(spec.ded:5\)$`,
 	} {
-		a, err := decide.AssessFirstDepth(t.Context(), openProblem(t, spec), work)
+		a, err := decide.AssessFirstDepth(t.Context(), problemOf(t, spec), work)
 		if err != nil {
 			t.Fatal(err)
 		}
