@@ -109,6 +109,8 @@ func (s stuck) inDeclaration() (expected, hint string) {
 		return "`by`", syncedHint
 	case p.Value == "by":
 		return "a relation", syncedHint
+	case t.Value == "at":
+		return "`,` or `;`", "`at` applies only to a default: remove it, or write `default \"idle\" at writer`"
 	case t.Value == "=" || (t.Value == "key" && p.Value != ")" && s.previous(2).Value == "default"):
 		return "`,` or `;`", defaultHint
 	}
