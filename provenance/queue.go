@@ -49,11 +49,6 @@ func (t *textWriter) waitsBelow(turn *Node) bool {
 // isStamp reports whether a premise of a firing is only the time of sending, which a FIFO queue adds to the rule.
 func (t *textWriter) isStamp(firing, premise *Node) bool {
 	p := t.graph.Program
-	if firing.Kind != Fired || premise.Kind != Holds || premise.Relation != p.Now {
-		return false
-	}
-	rule := p.Rule(firing.Rule)
-	return !slices.ContainsFunc(rule.Body, func(l datalog.Literal) bool {
-		return l.Kind == datalog.Positive && l.Atom.Relation == p.Now && !facts.IsStamp(p, rule, l)
-	})
+	return firing.Kind == Fired && premise.Kind == Holds &&
+		facts.ReadsOnlyAsStamp(p, p.Rule(firing.Rule), premise.Relation)
 }

@@ -8,6 +8,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/facts"
 	"molly/provenance"
 	"molly/viz"
 )
@@ -107,7 +108,11 @@ func (f *graphBuilder) step(parent int, goal, id provenance.NodeID, lacking bool
 		case provenance.Down:
 			f.out.Nodes[k].Cut = absent && len(n.Children) == 1
 			f.addFaults(k, below)
-		case provenance.Holds, provenance.Missing:
+		case provenance.Holds:
+			if !facts.ReadsOnlyAsStamp(f.graph.Program, rule, below.Relation) {
+				fresh = append(fresh, f.premise(k, c, lacking)...)
+			}
+		case provenance.Missing:
 			fresh = append(fresh, f.premise(k, c, lacking)...)
 		case provenance.Fired, provenance.Blocked:
 			fresh = append(fresh, f.step(k, goal, c, lacking)...)

@@ -235,6 +235,13 @@ func IsStamp(p *datalog.Program, r *datalog.Rule, l datalog.Literal) bool {
 	return isClock && r.Pos.IsValid() && !l.Atom.Pos.IsValid()
 }
 
+// ReadsOnlyAsStamp reports whether a rule reads a relation only for the time of sending. See [IsStamp].
+func ReadsOnlyAsStamp(p *datalog.Program, r *datalog.Rule, relation datalog.RelID) bool {
+	return relation == p.Now && !slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && l.Atom.Relation == relation && !IsStamp(p, r, l)
+	})
+}
+
 // Deciders returns a stored relation and the views that its rules read, negated or not.
 func (s *Schema) Deciders(stored datalog.RelID) []datalog.RelID {
 	list := []datalog.RelID{stored}
