@@ -50,12 +50,15 @@ archives:
       - internal/dev/bench/programs/*.ded
       - internal/dev/bench/testdata/interleaved
       - internal/dev/bench/testdata/lemmas
+      - internal/dev/bench/testdata/timed
       - internal/dev/bench/testdata/tlc
       - internal/dev/laws/doc.go
       - node/etcdraft/README.md
       - node/process/samples
       - node/sample/lock/lock.go
+      - provenance/example_ldfi_test.go
       - verify/certify/testdata/{acl2.lsp,second.py}
+      - verify/prove/internal/translate/doc.go
       - verify/prove/testdata/corner
       - verify/testdata/failure-cases.md
       - src: packed/man/*
