@@ -29,8 +29,8 @@ func (s *scheduler) proofKeepsLead() bool {
 	return s.promises(wholeProof, portfolio.Plausible) && !s.outgrown()
 }
 
-// expectsProof reports whether the runs postpone their long turns, because the samples of the whole proof have
-// shown no violation and cover every invariant. It ends early enough for the runs to get all of their work.
+// expectsProof reports whether the runs postpone their long turns, because the whole proof is promising, and its
+// samples or states have shown no violation. It ends early enough for the runs to get all of their work.
 func (s *scheduler) expectsProof() bool {
 	inTime := *s.work[wholeProof] <= s.budget.effort/2
 	onlySafety := !s.problem.eventual && s.problem.Program.Transients == nil

@@ -11,6 +11,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/decide"
+	"molly/internal/dev/tier"
 	"molly/internal/portfolio"
 	"molly/verify/prove"
 )
@@ -51,6 +52,29 @@ func TestAScopeThatReachesNoClaimIsNotProved(t *testing.T) {
 	// A single term elects no second leader.
 	if first := traced(&trace, "proofs of scopes", "MaxTerm=1,MaxIndex=1"); first == nil || first.Outcome != worktrace.TooSmall {
 		t.Errorf("the first scope ended as %+v; want too small", first)
+	}
+}
+
+// The steps of this instance need about three times their trial, and no other prover finishes.
+func TestStepsThatOutlastTheirTrialStillProve(t *testing.T) {
+	tier.Slow(t, "takes five units of work")
+	loader := dedalus.Loader{Roles: map[string][]string{"client": {"c1", "c2", "c3", "c4"}}}
+	source, problems := loader.Load("../dev/bench/testdata/interleaved/paxos_stable.ded")
+	if source == nil {
+		t.Fatal(problems)
+	}
+	p, err := decide.ProblemOf(source, dedalus.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var trace worktrace.Trace
+	answer, err := decide.Decide(trace.Attach(t.Context()), p, decide.Options{})
+	if err != nil || decide.ProofOf(answer) == nil {
+		t.Fatalf("got no proof, and the error %v", err)
+	}
+	steps := traced(&trace, "proof", "interleaved steps")
+	if steps.Outcome != worktrace.Proved || steps.Work < 2*meter.Second {
+		t.Errorf("the steps ended as %+v; want a proof after more than two units", steps)
 	}
 }
 

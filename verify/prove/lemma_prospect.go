@@ -13,9 +13,6 @@ import (
 // The lemmas that lack a proof first multiply, because each proof needs further guesses. Their number falls only
 // toward the end, so a search in which it stays high can need any amount of work.
 
-// risingWork is the work for which a search is promising although its open lemmas have not fallen.
-const risingWork = 5 * meter.Second
-
 // convergence has the signs by which one induction is judged.
 type convergence struct {
 	level
@@ -40,7 +37,7 @@ func (c *convergence) prospect() portfolio.Prospect {
 		return portfolio.Plausible
 	case 4*c.open < 3*c.peak:
 		return portfolio.Converging
-	case c.work <= risingWork:
+	case c.work <= promisingWork:
 		return portfolio.Promising
 	}
 	return portfolio.Plausible
