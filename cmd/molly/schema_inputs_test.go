@@ -107,7 +107,7 @@ post(N) :- got(N);`,
 		behind(N) :- done(N, J), sent(N, K), J < K;
 		transient behind;`,
 	// A diagnostic with an automatic fix.
-	"mend.ded": `p(X) :- q(X), X = 1;`,
+	"fixable.ded": `p(X) :- q(X), X = 1;`,
 	// A never rule, an optional input and a restart.
 	"wide.ded": `// molly: eot=7 eff=5 crashes=1 nodes=a,b delay=3 twice=yes restarts=1
 		stable log;
@@ -236,7 +236,7 @@ verify apart.ded --json
 fuzz lock --runs 1 --never c1.missing --json
 fuzz lock --runs 1 --spec mapping.ded --json
 minimize simple.trace -o short.trace --runs 10 --json
-check mend.ded --json
+check fixable.ded --json
 version --json
 verify delivery/ack --strategy random --seed 7 --max-executions 5 --certificate none.cert --json
 verify delivery/ack --strategy ldfi --negation ignore --json
