@@ -11,7 +11,7 @@ import (
 	"molly/dedalus/lint"
 )
 
-// sections maps each code in docs/lint.md to the programs before and after its diff.
+// sections maps each code in docs/lint.md to the programs before and after each of its diffs.
 func sections(t *testing.T) map[string][]string {
 	t.Helper()
 	page, err := os.ReadFile("../../docs/lint.md")
@@ -26,9 +26,9 @@ func sections(t *testing.T) map[string][]string {
 			t.Errorf("docs/lint.md has two sections on %s", code)
 		}
 		found[code] = []string{}
-		if _, block, ok := strings.Cut(text, "\n```diff\n"); ok {
+		for _, block := range strings.Split(text, "\n```diff\n")[1:] {
 			diff, _, _ := strings.Cut(block, "```")
-			found[code] = []string{without(diff, '+'), without(diff, '-')}
+			found[code] = append(found[code], without(diff, '+'), without(diff, '-'))
 		}
 	}
 	return found
@@ -79,23 +79,29 @@ func TestPage(t *testing.T) {
 		if slices.Contains(outside, c.Name) {
 			continue
 		}
-		if len(programs) != 2 {
-			t.Errorf("%s has %d programs", c.Name, len(programs))
-			continue
+		if len(programs) == 0 {
+			t.Errorf("%s has no example", c.Name)
 		}
-		got, found := codesOf(t, programs[0])
-		if !slices.Equal(got, []string{c.Name}) {
-			t.Errorf("the wrong program of %s has %v\n%v", c.Name, got, found)
-		}
-		fragment := len(found.Errors()) > 0 // the example of an error needs no invariant
-		got, found = codesOf(t, programs[1])
-		for _, code := range got {
-			if !fragment || (code != "unjudged" && code != "unread") {
-				t.Errorf("the right program of %s has %s\n%v", c.Name, code, found)
-			}
+		for pair := range slices.Chunk(programs, 2) {
+			checkExample(t, c.Name, pair[0], pair[1])
 		}
 	}
 	for code := range page {
 		t.Errorf("docs/lint.md has a section on %s, which is no code", code)
+	}
+}
+
+func checkExample(t *testing.T, name, wrong, right string) {
+	t.Helper()
+	got, found := codesOf(t, wrong)
+	if !slices.Equal(got, []string{name}) {
+		t.Errorf("the wrong program of %s has %v\n%v", name, got, found)
+	}
+	fragment := len(found.Errors()) > 0 // the example of an error needs no invariant
+	got, found = codesOf(t, right)
+	for _, code := range got {
+		if !fragment || (code != "unjudged" && code != "unread") {
+			t.Errorf("the right program of %s has %s\n%v", name, code, found)
+		}
 	}
 }

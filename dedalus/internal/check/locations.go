@@ -2,11 +2,9 @@ package check
 
 import (
 	"fmt"
-	"slices"
 
 	"molly/datalog"
 	"molly/dedalus/internal/ast"
-	"molly/dedalus/internal/form/queue"
 	"molly/dedalus/internal/unit"
 )
 
@@ -19,11 +17,8 @@ func checkLocations(u *unit.Unit, c *ast.Clause) {
 	if (c.Timing == datalog.Asynchronous && !sender(u, c, home)) || home == nil {
 		return
 	}
-	if c.Timing == datalog.Asynchronous && sendsToItself(c) && !queue.WaitsInQueue(u, c.Name) {
-		u.Warn(c.Cols[0].Span, "self-send", "this message goes from its sender to itself, so it is never lost",
-			"the receiver is the first column of the head; for local state, use `@next`",
-			u.Note(home.Args[0].Span, "the sender"))
-		u.Fix("write `@next`", c.When.Replace("next"))
+	if c.Timing == datalog.Asynchronous {
+		selfSend(u, c, home)
 	}
 	for _, l := range c.Body {
 		if l.Kind != datalog.Positive || len(l.Atom.Args) == 0 || l.Atom == home || l.Atom.Role {
@@ -44,36 +39,6 @@ func checkLocations(u *unit.Unit, c *ast.Clause) {
 			"use `@async`, or derive the tuple at the rule's own location",
 			u.Note(home.Args[0].Span, "the rule runs here"))
 	}
-}
-
-// sendsToItself reports whether the receiver is the sender, whichever branches the rule takes.
-func sendsToItself(c *ast.Clause) bool {
-	return !slices.ContainsFunc(c.Combinations(), func(v *ast.Clause) bool {
-		return v.Location() == nil || !equal(v, v.Cols[0].Expr, v.Location())
-	})
-}
-
-// equal reports whether two terms are equal whenever the rule fires: they are identical, or linked
-// by a chain of equalities.
-func equal(c *ast.Clause, a, b *ast.Expr) bool {
-	same := []*ast.Expr{a}
-	for i := 0; i < len(same); i++ {
-		if ast.SameTerm(same[i], b) {
-			return true
-		}
-		for _, l := range c.Body {
-			if l.Kind != datalog.Comparison || l.Op != datalog.Equal {
-				continue
-			}
-			for _, pair := range [][2]*ast.Expr{{l.Left, l.Right}, {l.Right, l.Left}} {
-				known := func(e *ast.Expr) bool { return ast.SameTerm(e, pair[1]) }
-				if ast.SameTerm(pair[0], same[i]) && !slices.ContainsFunc(same, known) {
-					same = append(same, pair[1])
-				}
-			}
-		}
-	}
-	return false
 }
 
 // sender checks that an asynchronous rule has a valid sender.
