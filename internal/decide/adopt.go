@@ -5,14 +5,22 @@ import (
 	"errors"
 
 	"molly/datalog"
+	"molly/internal/random"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
-// Many searches work on another problem than the user's: on some of its invariants, with lower constants, or
-// without its given bound. Both ways to start one are in this file, and both send each violating run to
-// [findings.adopt], which replays it on the user's problem. So the caller of such a search cannot lose a run.
+// Many searches work on another problem than the user's: on some of its invariants, with lower
+// constants, or without its given bound. Both ways to start one are in this file, and both send each
+// violating run to [findings.adopt]. So the caller of such a search cannot lose a run.
+//
+// adopt records the run before it examines it, and a recorded run prevents a pass without a proof.
+// Only [findings.dismiss] removes it again. So a limit, or a case that the examination does not
+// expect, leaves the answer unknown.
+
+// errUnexamined is the limit of a recorded run until its examination has a result.
+var errUnexamined = errors.New("the run was not replayed")
 
 // part returns the findings for a search of some invariants.
 func (f *findings) part(program *datalog.Program) *findings {
@@ -21,114 +29,142 @@ func (f *findings) part(program *datalog.Program) *findings {
 	return own
 }
 
-// attemptProof tries to prove a program under the failure model of the problem. It records the violating run or
-// the fatal error of that attempt, even if a limit has ended it.
-func (f *findings) attemptProof(ctx context.Context, p *datalog.Program, o prove.Options) (*prove.Result, error) {
-	r, err := prove.Prove(ctx, p, f.problem.proofOptions(p, o))
+// attemptProof tries to prove a program under the failure model of the problem. It records the
+// violating run or the fatal error of that attempt, even if a limit has ended it.
+func (f *findings) attemptProof(
+	ctx context.Context, p *datalog.Program, o prove.Options,
+) (*prove.Result, error) {
+	o = f.problem.proofOptions(p, o)
+	r, err := prove.Prove(ctx, p, o)
+	w := r.Witness
+	wrong, inProgram := errors.AsType[*verify.ProgramError](err)
+	if inProgram && w == nil {
+		w = witnessOfError(ctx, p, o, wrong)
+	}
 	switch {
-	case f.found != nil || f.err != nil: // another search has ended this one
-	case errors.As(err, new(*verify.InternalError)):
-		f.fail(err)
-	case errors.As(err, new(*verify.ProgramError)):
-		f.adoptError(ctx, r.Witness)
-	case r.Verdict == prove.Counterexample:
-		if f.adopt(ctx, r.Witness, verify.IC3) {
-			f.withoutCircuit = r.Latches == 0
+	case fatal(err) && (w == nil || !inProgram):
+		if f.found == nil {
+			f.fail(err)
 		}
-	case r.Verdict == prove.Unknown && r.Witness != nil:
-		f.adoptWaiting(ctx, r.Witness)
+	case r.Verdict == prove.Proved && !inProgram: // its witness only shows the least recovery time
+	case w != nil:
+		refutes := r.Verdict == prove.Counterexample
+		f.adopt(ctx, &foreignRun{
+			Witness:        w,
+			strategy:       verify.IC3,
+			waits:          !refutes && !inProgram,
+			withoutCircuit: refutes && r.Latches == 0,
+		})
 	}
 	return r, err
 }
 
-// adoptError records the error of a run, if the real constants have it too and no given bound can exclude it.
-func (f *findings) adoptError(ctx context.Context, w *prove.Witness) {
-	if w == nil || !f.problem.OpenEOT || !f.problem.OpenEFF {
-		return
-	}
-	if _, _, err := f.problem.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario); fatal(err) {
-		f.fail(f.problem.shrunkError(ctx, w, err))
+// adopt records the violating run of another problem, and examines it unless the answer is known.
+// If that answer does not stand, [scheduler.resolve] returns to the run.
+func (f *findings) adopt(ctx context.Context, other *foreignRun) {
+	run := f.problem.fit(other)
+	f.postpone(run, errUnexamined)
+	refuted := f.found != nil || f.err != nil
+	onlySlow := other.waits && (f.recovers || f.proof != nil)
+	if !refuted && !onlySlow {
+		f.examine(ctx, run)
 	}
 }
 
-// adopt takes the counterexample of another problem, and reports whether it has become the answer. It does not if
-// the real constants avoid it, if a given bound excludes it, or if it only ends too early.
-func (f *findings) adopt(ctx context.Context, w *prove.Witness, by verify.Strategy) (accepted bool) {
-	p := f.problem
-	seen, err := f.replayOther(ctx, w, by)
+// examine replays a recorded run of another problem on the user's, and follows its violation.
+func (f *findings) examine(ctx context.Context, run *violation) {
+	other := run.unexamined
+	if other.waits && f.acceptsPrefix(ctx, run) {
+		return
+	}
+	v, err := f.problem.replay(ctx, run.spec, run.faults)
+	if fatal(err) {
+		f.fail(f.problem.shrunkError(ctx, run, err))
+	}
 	if err != nil {
-		f.noProof = obstacle.OfLimit(err)
-		return false
+		f.postpone(run, err)
+		f.lacksProof(obstacle.OfLimit(err))
+		return
 	}
-	if seen == nil {
-		if violated, _, _ := p.judge(context.WithoutCancel(ctx), w.Spec, w.Scenario); violated != nil {
-			f.excludedByBound(w)
-		}
-		return false
+	if v == nil { // the real constants avoid the violation, or a given bound excludes it
+		f.dismiss(run)
+		f.noteObstacle(ctx, other, run)
+		return
 	}
-	later, err := f.pursue(ctx, seen)
+	v.Strategy = other.strategy
+	run.confirm(f.problem.violationOf(v))
+	later, err := f.pursue(ctx, run)
 	lasts := err == nil && later.Clears == 0
-	stuck := !lasts && p.LoopSustains(ctx, w)
+	if !lasts && f.problem.keepsLoop(other, run) && run.spec.EOT == other.Spec.EOT {
+		run.needsInputs = f.problem.LoopSustains(context.WithoutCancel(ctx), other.Witness)
+		lasts = run.needsInputs
+	}
 	switch {
 	case f.decided(): // by another search, during the longer run
-	case lasts, stuck && p.OpenEOT:
-		f.accept(ctx, seen)
-		f.loops = stuck
-		return true
-	case !p.OpenEOT:
-		f.excludedByBound(w)
+	case lasts:
+		f.accept(ctx, run)
+		f.withoutCircuit = other.withoutCircuit
 	default:
-		f.noProof = obstacle.Postponed.New()
-		f.refuted = true
+		f.noteObstacle(ctx, other, run)
 	}
-	return false
 }
 
-// adoptWaiting follows a run that had not recovered when a proof attempt gave up.
-func (f *findings) adoptWaiting(ctx context.Context, w *prove.Witness) {
-	if f.recovers || f.proof != nil {
-		return // every run recovers, so this one is only slow
+// acceptsPrefix reports whether the first rounds of a waiting run have become the counterexample.
+// A proof attempt can have waited for thousands of rounds, which a cause would have to explain.
+// If the prefix recovers, the whole run can still get stuck later.
+func (f *findings) acceptsPrefix(ctx context.Context, run *violation) bool {
+	spec := run.spec
+	lastFault := max(spec.EFF, lastEvent(run.faults))
+	spec.EOT = lastFault + f.problem.within + 2*modestRounds
+	if !f.problem.OpenEOT || spec.EOT >= run.spec.EOT {
+		return false
 	}
-	// The attempt can have waited for thousands of rounds, which a cause would have to explain. The run is
-	// followed anyway, so it can end soon after its faults, unless its violation comes only later.
-	short := *w
-	lastFault := max(w.Spec.EFF, lastEvent(w.Scenario))
-	short.Spec.EOT = min(w.Spec.EOT, lastFault+f.problem.within+2*modestRounds)
-	seen, err := f.replayOther(ctx, &short, verify.IC3)
-	if seen == nil && err == nil {
-		seen, _ = f.replayOther(ctx, w, verify.IC3)
+	v, _ := f.problem.replay(ctx, spec, run.faults) // the whole run has the same error
+	if v == nil {
+		return false
 	}
-	if seen == nil {
+	v.Strategy = run.unexamined.strategy
+	prefix := f.problem.violationOf(v)
+	if later, err := f.pursue(ctx, prefix); err != nil || later.Clears > 0 || f.decided() {
+		return false
+	}
+	f.accept(ctx, prefix)
+	return true
+}
+
+// noteObstacle records why the run of another problem rules out a proof, although the fitted run is
+// no counterexample. A run that is only unfinished in the user's program is no obstacle.
+func (f *findings) noteObstacle(ctx context.Context, other *foreignRun, fitted *violation) {
+	if f.problem.keepsLoop(other, fitted) {
+		f.notePostponement()
 		return
 	}
-	if later, err := f.pursue(ctx, seen); err == nil && later.Clears == 0 && !f.decided() {
-		f.accept(ctx, seen)
+	hasGivenBound := !f.problem.OpenEOT || !f.problem.OpenEFF
+	if other.waits || !hasGivenBound {
+		return
+	}
+	violated, final, _ := f.problem.judge(context.WithoutCancel(ctx), other.Spec, other.Scenario)
+	if final || (violated != nil && other.loops()) {
+		f.beyond = other.Witness
+		f.lacksProof(obstacle.ViolationBeyond.New())
 	}
 }
 
-// replayOther returns the violation of another problem's run within the given bound, or nil if it has none. If a
-// limit prevents the replay, the violation stays recorded.
-func (f *findings) replayOther(ctx context.Context, w *prove.Witness, by verify.Strategy) (*violation, error) {
-	p, spec := f.problem, f.problem.Spec
-	spec.CrashUntil = w.Spec.CrashUntil
-	if p.OpenEOT {
-		spec.EOT = max(w.Spec.EOT, spec.EFF)
-	}
-	if p.OpenEFF {
-		spec.EFF = min(w.Spec.EFF, spec.EOT)
-	}
-	v, err := p.replay(ctx, spec, w.Scenario)
-	if err != nil {
-		f.postpone(&violation{spec: spec, faults: w.Scenario}, err)
-	}
-	if v == nil {
-		return nil, err
-	}
-	v.Strategy = by
-	return p.violationOf(v), nil
+// notePostponement records that a loop of inputs leaves a violation at every EOT.
+func (f *findings) notePostponement() {
+	f.refuted = true
+	f.noProof = obstacle.Postponed.New()
 }
 
-func (f *findings) excludedByBound(w *prove.Witness) {
-	f.beyond = w
-	f.noProof = obstacle.ViolationBeyond.New()
+// shrunkError deletes the faults and inputs that an error in the program does not need.
+func (s *setup) shrunkError(ctx context.Context, run *violation, err error) error {
+	fit := random.Fit{EOT: s.OpenEOT, EFF: s.OpenEFF}
+	small, failed := random.Shrink(ctx, s.Program, s.options(run.spec), run.faults, fit)
+	if failed == nil {
+		_, again := s.replay(ctx, small.Spec, small.Scenario)
+		if errors.As(again, new(*verify.ProgramError)) {
+			return &Error{small.Spec, again}
+		}
+	}
+	return &Error{run.spec, err}
 }

@@ -14,7 +14,12 @@ import (
 
 // follow continues a run beyond its EOT. It fails like [obligation.Follow].
 func (p Problem) follow(ctx context.Context, spec failure.Spec, faults []failure.Fault) (obligation.Future, error) {
-	subject, err := p.subject(Run{Spec: spec, Faults: faults})
+	return p.followRun(ctx, Run{Spec: spec, Faults: faults})
+}
+
+// followRun is follow for a run whose inputs may repeat.
+func (p Problem) followRun(ctx context.Context, r Run) (obligation.Future, error) {
+	subject, err := p.subject(r)
 	if err != nil {
 		return obligation.Future{}, err
 	}

@@ -62,6 +62,7 @@
 // function grades the evidence (grade.go), and the verdict presents it (verdict.go). So a new search changes
 // no front end, and a limit can only weaken the answer, because what was reported stays. The violations of a
 // search that works on a part of the problem, or on a smaller one, reach the findings without its caller (adopt.go).
+// They are recorded first, and then fitted to the given bound (foreign_run.go) and replayed.
 //
 // Without a given EOT, a run that ends while the protocol is still recovering is no counterexample. So a
 // violation counts only if it outlasts a much longer run, and it stays recorded until one clears it

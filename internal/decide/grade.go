@@ -26,7 +26,7 @@ type evidence struct {
 	found      *verify.Verdict // a counterexample of an exact search that no longer run clears
 	simulated  *violation      // likewise, of a random run
 	violations []*violation    // all that were seen, and that no longer run has cleared
-	refuted    bool            // the proof has a counterexample, which no bounds confirm
+	refuted    bool            // a proof attempt has a loop of inputs that postpones recovery forever
 
 	// For the spec.
 	proof     *prove.Result     // of every invariant, for all bounds

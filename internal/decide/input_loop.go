@@ -6,12 +6,16 @@ import (
 
 	"molly/failure"
 	"molly/internal/base/meter"
-	"molly/internal/spec/obligation"
 )
 
 // inputLoop repeats the inputs and choices of the period that ends at the time last, in place of
 // all later ones. The zero value repeats nothing.
 type inputLoop struct{ last, period int }
+
+// repeats reports whether the loop has an input.
+func (l inputLoop) repeats(f failure.Fault) bool {
+	return f.Kind == failure.Input && l.last-l.period < f.Time && f.Time <= l.last
+}
 
 // unrolled returns a run until some time, whose faults include the repeated inputs.
 func (r Run) unrolled(until int) Run {
@@ -42,15 +46,21 @@ func Perpetuate(ctx context.Context, p Problem, r Run, fix Problem) (_ Run, last
 	if later, _ := p.follow(ctx, r.Spec, r.Faults); later.Clears == 0 { // a limit acquits nothing
 		return r, true
 	}
+	looping, lasts := p.starvingLoop(ctx, r)
+	if lasts && !fix.admits(looping) { // the fix limits those inputs
+		return r, true
+	}
+	return looping, lasts
+}
+
+// starvingLoop returns the run with a loop of its inputs that sustains its violation, if it finds one.
+// Otherwise it returns the given run.
+func (p Problem) starvingLoop(ctx context.Context, r Run) (_ Run, found bool) {
 	for _, loop := range loopsOf(r) {
 		looping := Run{r.Spec, r.Faults, loop}
-		if ctx.Err() != nil || !p.admits(looping) || !p.starves(ctx, looping) {
-			continue
+		if ctx.Err() == nil && p.admits(looping) && p.starves(ctx, looping) {
+			return looping, true
 		}
-		if !fix.admits(looping) { // the fix limits those inputs
-			return r, true
-		}
-		return looping, true
 	}
 	return r, false
 }
@@ -83,10 +93,6 @@ func (p Problem) admits(r Run) bool {
 
 // starves reports whether the violation of a run with a loop lasts.
 func (p Problem) starves(ctx context.Context, r Run) bool {
-	subject, err := p.subject(r)
-	if err != nil {
-		return false
-	}
-	later, err := obligation.Follow(ctx, subject)
+	later, err := p.followRun(ctx, r)
 	return err == nil && later.Clears == 0
 }

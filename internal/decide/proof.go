@@ -8,9 +8,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/portfolio"
-	"molly/internal/random"
 	"molly/internal/spec/obstacle"
-	"molly/verify"
 	"molly/verify/prove"
 )
 
@@ -128,17 +126,6 @@ func Refuted(ctx context.Context, p Problem, effort int) bool {
 	o := s.proofOptions(s.Program, prove.Options{Settle: s.settled})
 	r, _ := prove.Prove(ctx, s.Program, o) // an error leaves the verdict unknown
 	return r.Verdict == prove.Counterexample
-}
-
-// shrunkError deletes the faults and inputs that an error in the program does not need.
-func (s *setup) shrunkError(ctx context.Context, w *prove.Witness, err error) error {
-	small, failed := random.Shrink(ctx, s.Program, s.options(w.Spec), w.Scenario, random.Fit{EOT: true, EFF: true})
-	if failed == nil {
-		if _, again := s.replay(ctx, small.Spec, small.Scenario); errors.As(again, new(*verify.ProgramError)) {
-			return &Error{small.Spec, again}
-		}
-	}
-	return &Error{w.Spec, err}
 }
 
 // proofOptions completes the options for the proof of a program with the failure model of the problem.

@@ -42,6 +42,9 @@ func (s *scheduler) misjudged(ctx context.Context, v *verify.Verdict) (rounds in
 func (s *scheduler) inherit(previous *scheduler) {
 	s.budget.spent = previous.budget.spent
 	s.problem.bound = previous.problem.bound
+	if previous.known.refuted {
+		s.known.notePostponement()
+	}
 	for _, v := range previous.known.violations {
 		limit := v.limit
 		if !v.certain() && limit == nil {

@@ -66,6 +66,7 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 		if modest == nil {
 			c.Verdict, err = presenting(ctx, c.proofVerdict)
 		}
+		c.known.crossCheck() // the bounded searches for the verdict can have seen a violation
 	case byUnresolved:
 		c.Verdict, err = presenting(ctx, c.unresolvedVerdict)
 	case byBounds:

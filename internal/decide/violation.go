@@ -15,7 +15,7 @@ import (
 // violation is a run that violates an invariant, or has an error such as an overflow.
 //
 // Every search passes each violation that it sees to [findings.pursue], even after its context has ended.
-// Only a longer run that clears the violation removes it again, so no limit can turn it into a pass.
+// Only [findings.dismiss] removes it again, so no limit can turn it into a pass.
 type violation struct {
 	spec    failure.Spec
 	faults  []failure.Fault
@@ -23,6 +23,12 @@ type violation struct {
 	verdict *verify.Verdict // nil if it comes from a random run
 	// violated is nil until the ordinary evaluator has replayed a random run, or if the run has an error.
 	violated []verify.Violation
+
+	// unexamined is the run of another problem that this one comes from, until it has been replayed.
+	unexamined *foreignRun
+	// loop, if not zero, has inputs that may sustain the violation by repeating forever.
+	loop        inputLoop
+	needsInputs bool // it lasts only while inputs keep coming
 
 	later obligation.Future // of the longest run that has it
 	limit error             // ended the longer run before it could tell; nil if the violation is a counterexample
@@ -38,29 +44,56 @@ func (s *setup) violationOf(v *verify.Verdict) *violation {
 	return &violation{spec: v.Spec, faults: found.Scenario, final: final, verdict: v, violated: found.Violated}
 }
 
+// confirm completes the run of another problem with the result of its replay.
+func (v *violation) confirm(replayed *violation) {
+	replayed.loop = v.loop
+	*v = *replayed
+	v.limit = errUnexamined // until it has been followed
+}
+
 // pursue follows a violation beyond its EOT, and records it unless it clears. It fails like
 // [obligation.Follow]. Both times of the result are 0 if the violation is final.
 func (f *findings) pursue(ctx context.Context, v *violation) (later obligation.Future, err error) {
 	if !v.final {
 		later, err = f.problem.follow(ctx, v.spec, v.faults)
 	}
-	if later.Clears == 0 {
-		if later.Lasts >= v.later.Lasts {
-			v.later = later
-		}
-		v.limit = err
-		f.violations = append(f.violations, v)
-		if f.whole != nil {
-			f.whole.adopt(ctx, &prove.Witness{Spec: v.spec, Scenario: v.faults}, verify.Symbolic)
-		}
+	if later.Clears > 0 && v.loop.period > 0 {
+		later, err = f.problem.followRun(ctx, Run{Spec: v.spec, Faults: v.faults, loop: v.loop})
+		v.needsInputs = later.Clears == 0
+	}
+	if later.Clears > 0 {
+		f.dismiss(v)
+		return later, err
+	}
+	if later.Lasts >= v.later.Lasts {
+		v.later = later
+	}
+	f.postpone(v, err)
+	if f.whole != nil {
+		run := &prove.Witness{Spec: v.spec, Scenario: v.faults}
+		f.whole.adopt(ctx, &foreignRun{Witness: run, strategy: verify.Symbolic})
 	}
 	return later, err
 }
 
-// postpone records a violation that a limit has kept from being followed.
+// postpone records a violation, with the limit that has kept it from being followed, if any.
 func (f *findings) postpone(v *violation, limit error) {
 	v.limit = limit
-	f.violations = append(f.violations, v)
+	if !slices.Contains(f.violations, v) {
+		f.violations = append(f.violations, v)
+	}
+}
+
+// dismiss removes a recorded run. The caller must have a concrete run of the user's problem in
+// which the violation is absent, or clears.
+func (f *findings) dismiss(v *violation) {
+	var others []*violation // nil if there are none
+	for _, recorded := range f.violations {
+		if recorded != v {
+			others = append(others, recorded)
+		}
+	}
+	f.violations = others
 }
 
 // accept makes a lasting violation the counterexample.
@@ -71,7 +104,11 @@ func (f *findings) accept(ctx context.Context, v *violation) {
 		return
 	}
 	f.found = v.verdict
+	f.loops = v.needsInputs
 	f.noteFuture(v.later)
+	if f.loops { // the scenario has only the first inputs, so its own run recovers
+		f.noteFuture(obligation.Future{})
+	}
 	f.limit = nil
 	f.noProof = nil
 }
@@ -102,20 +139,21 @@ func (s *scheduler) resolve(ctx context.Context) {
 	s.known.pursueAgain(ctx)
 }
 
+// pursueAgain ends with the first counterexample. The other violations stay recorded, in case a
+// much longer run clears that one.
 func (f *findings) pursueAgain(ctx context.Context) {
-	recorded := f.violations
-	f.violations = nil
-	for _, v := range recorded {
+	for _, v := range slices.Clone(f.violations) {
 		switch {
+		case f.decided() || f.simulated != nil:
+			return
 		case v.limit == nil:
 			f.accept(ctx, v)
-			return
 		case TooLarge(v.limit): // more work would not help
-			f.postpone(v, v.limit)
+		case v.unexamined != nil:
+			f.examine(ctx, v)
 		default:
 			if later, err := f.pursue(ctx, v); err == nil && later.Clears == 0 {
 				f.accept(ctx, v)
-				return
 			}
 		}
 	}
