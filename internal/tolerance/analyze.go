@@ -117,7 +117,7 @@ func (a *analysis) checkRows(ctx context.Context) {
 	} else {
 		a.checkOwn(ctx)
 		a.checkAssumptions(ctx)
-		a.adoptPreview()
+		a.adoptPreview(ctx)
 	}
 	// The counterexample of the combination can break one of its rows, which must then leave it.
 	for changed := true; changed; changed = a.share(ctx, a.Rows) {

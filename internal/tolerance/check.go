@@ -53,9 +53,21 @@ func (r *Row) Problem(o verify.Options) decide.Problem {
 func (c *check) decide(ctx context.Context) (*Outcome, error) {
 	answer, err := decide.Decide(ctx, c.Problem, c.how)
 	if err != nil {
-		return endedEarly(ctx, c.Spec, err), err
+		o := endedEarly(ctx, c.Spec, err)
+		o.unresolved = failingRun(err)
+		return o, err
 	}
 	return c.outcomeOf(ctx, answer), nil
+}
+
+// failingRun returns the run in which a program has an error, such as an overflow, or nil.
+func failingRun(err error) *decide.Run {
+	bounded, hasBounds := errors.AsType[*decide.Error](err)
+	wrong, inProgram := errors.AsType[*verify.ProgramError](err)
+	if !hasBounds || !inProgram {
+		return nil
+	}
+	return &decide.Run{Spec: bounded.Spec, Faults: wrong.Scenario}
 }
 
 func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
@@ -66,7 +78,7 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 	case v.Kind == verify.Counterexample:
 		found := v.Findings[0]
 		o.Verdict, o.Vacuous, o.Scenario, o.Violated, o.Minimal = Breaks, nil, found.Scenario, found.Violated, v.Complete
-		o.Lasts = answer.Lasts
+		o.Lasts, o.loops = answer.Lasts, answer.Loops
 		o.Permanent = answer.Loops || answer.Repeats ||
 			(o.Lasts > 0 && c.how.NoProof == "" && decide.Refuted(ctx, c.Problem, c.how.Effort/2))
 	case proof != nil:
@@ -74,6 +86,7 @@ func (c *check) outcomeOf(ctx context.Context, answer *decide.Answer) *Outcome {
 		o.lemmas = c.extentOfLemmas(proof)
 	case answer.Unresolved != nil:
 		o = &Outcome{Verdict: Undecided, Spec: c.Spec, Reason: v.Reason}
+		o.unresolved = &decide.Run{Spec: answer.Unresolved.Spec, Faults: answer.Unresolved.Scenario}
 	case ctx.Err() != nil, v.Kind == verify.Unknown && decide.TooLarge(answer.Limit):
 		o = endedEarly(ctx, c.Spec, answer.Limit)
 	case decide.SkippedDeepening(answer) && answer.Simulated.Runs > 0:

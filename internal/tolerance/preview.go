@@ -71,7 +71,7 @@ func (a *analysis) forPreview() *analysis {
 }
 
 // adoptPreview waits for the preview, and adds its results to the rows whose checks know less.
-func (a *analysis) adoptPreview() {
+func (a *analysis) adoptPreview(ctx context.Context) {
 	a.preview.task.Wait()
 	p := a.preview.sampled
 	if p == nil {
@@ -83,20 +83,24 @@ func (a *analysis) adoptPreview() {
 		if row.Spec != sampled.Spec { // the preview was wrong about the own row
 			continue
 		}
-		row.Safety.adoptSample(sampled.Safety)
-		row.Progress.adoptSample(sampled.Progress)
-		if row.Verdict != Breaks && weakest(row.Outcomes()) == Breaks {
-			row.Verdict, row.Hint, row.Idle = Breaks, sampled.Hint, ""
+		a.adoptSample(ctx, row, a.Safety, row.Safety, sampled.Safety)
+		a.adoptSample(ctx, row, a.Result.Progress, row.Progress, sampled.Progress)
+		if outcomes := row.Outcomes(); len(outcomes) > 0 && weakest(outcomes) != row.Verdict {
+			row.Verdict, row.Hint, row.Idle = weakest(outcomes), sampled.Hint, ""
 		}
 	}
 }
 
-// adoptSample adds the sampled outcome of the same class and row. Either can be nil.
-func (o *Outcome) adoptSample(sampled *Outcome) {
+// adoptSample adds the sampled outcome of some invariants to the row's own. Either can be nil.
+func (a *analysis) adoptSample(ctx context.Context, row *Row, names []string, o, sampled *Outcome) {
 	switch {
 	case o == nil || sampled == nil || o.Verdict == Breaks || o.Verdict == Proved:
 	case sampled.Verdict == Breaks:
 		*o = *sampled
+	case sampled.unresolved != nil:
+		if c, err := a.newCheck(row, names, nil); err == nil { // otherwise the row is undecided
+			o.update(row.retest(ctx, c, sampled))
+		}
 	case o.stopped && sampled.Runs > 0 && !sampled.IfRestarted:
 		o.Reason += "; " + sampled.Reason
 	}

@@ -14,6 +14,7 @@ import (
 	"molly/datalog"
 	"molly/dedalus"
 	"molly/failure"
+	"molly/internal/decide"
 	"molly/verify"
 )
 
@@ -98,7 +99,8 @@ type Row struct {
 	// Idle is why the nodes that the row adds do not test the spec, or "".
 	Idle string
 
-	program *datalog.Program // the spec with these roles
+	program *datalog.Program    // the spec with these roles
+	retests map[string]*Outcome // the results of [Row.retest]
 }
 
 // Outcome is the result for one class of invariants in one row.
@@ -131,6 +133,10 @@ type Outcome struct {
 
 	lemmas  *Extent // of a proof by lemmas, or nil
 	stopped bool    // a timeout or an interrupt has left it undecided
+	loops   bool    // the break lasts only while inputs keep coming
+	// unresolved is the run that has left it undecided, or nil. It has an error, or a violation that a
+	// limit has kept from being followed.
+	unresolved *decide.Run
 }
 
 // Outcomes returns the outcomes that the row has, safety first.

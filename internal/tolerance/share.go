@@ -2,14 +2,14 @@ package tolerance
 
 import (
 	"context"
-	"slices"
+	"fmt"
 
+	"molly/failure"
 	"molly/internal/spec/implies"
-	"molly/verify"
 )
 
-// This file lets the rows share their results. A counterexample applies to every row that admits it, and
-// a proof to the rows that lie within its own.
+// This file lets the rows share their results. A violating run is tested in every row that admits it,
+// and a proof applies to the rows that lie within its own.
 
 // shareBeforeCombination shares the results of all rows but the last. If the own model gets a break, the other
 // rows start again without its faults.
@@ -52,49 +52,59 @@ func (a *analysis) learn(ctx context.Context, row *Row, rows []Row) (learned boo
 			continue
 		}
 		c, err := a.newCheck(row, names[i], nil)
-		for k := 0; err == nil && k < len(rows); k++ {
+		for k := 0; err == nil && k < len(rows) && o.Verdict != Breaks && o.Verdict != Proved; k++ {
 			other := &rows[k]
-			better := a.admitted(ctx, c, row, other, class(other))
-			if better == nil && c.provedBy(row, class, a.base, other) {
-				better = &Outcome{Verdict: Proved, Spec: row.Spec}
+			if other == row || other.SameAs != "" {
+				continue
 			}
-			if better != nil {
-				*o, learned = *better, true
-				break
+			var shared *Outcome
+			// An unresolved run is costly to follow, so it only tests a pass.
+			if seen := class(other); seen != nil && (seen.Verdict == Breaks || o.Verdict == Certified) {
+				shared = a.admitted(ctx, c, row, other, seen)
 			}
+			if shared == nil && c.provedBy(row, class, a.base, other) {
+				shared = &Outcome{Verdict: Proved, Spec: row.Spec}
+			}
+			learned = o.update(shared) || learned
 		}
 	}
 	return learned
 }
 
-// admitted returns the break of another row as an outcome of a check, or nil if the row of that check does not
-// admit its scenario. The outcome may be nil.
-func (a *analysis) admitted(ctx context.Context, c *check, row, other *Row, broken *Outcome) *Outcome {
-	if broken == nil || broken.Verdict != Breaks || (a.onlyRestarts(row) && len(broken.Scenario.Crashes()) > 0) {
+// update replaces an open outcome by one from another search, which may be nil, and reports whether
+// it has. An undecided outcome stands for a violation that was not cleared, so it withdraws a pass.
+func (o *Outcome) update(other *Outcome) bool {
+	if other == nil || (other.Verdict == Undecided && o.Verdict == Undecided) {
+		return false
+	}
+	*o = *other
+	return true
+}
+
+// admitted returns the outcome of a check that follows from the violating run of another row, or nil if
+// there is none. It is a break, or undecided if that run is neither confirmed nor cleared. The
+// outcome of the other row may be nil.
+func (a *analysis) admitted(ctx context.Context, c *check, row, other *Row, seen *Outcome) *Outcome {
+	run := seen.violatingRun()
+	if run == nil || (a.onlyRestarts(row) && len(failure.Scenario(run.Faults).Crashes()) > 0) {
 		return nil
 	}
-	// Otherwise the same faults could give another run, which may recover.
 	traits := implies.For(c.Program, row.Nodes)
-	if !includes(traits, row, other) && !includes(traits, other, row) {
+	widens, narrows := includes(traits, row, other), includes(traits, other, row)
+	if !widens && !narrows {
 		return nil
 	}
-	o := *broken
-	o.Spec = row.Spec
-	o.Spec.EOT, o.Spec.EFF, o.Spec.CrashUntil = broken.Spec.EOT, broken.Spec.EFF, broken.Spec.CrashUntil
-	if row.Spec.EFF <= 1 { // the row does not let Molly choose EFF
-		o.Spec.EFF = row.Spec.EFF
+	o := row.retest(ctx, c, seen)
+	hasLateFaults := row.Spec.EFF > 1 || other.Spec.EFF <= 1
+	breaksToo := seen.Verdict == Breaks && widens && hasLateFaults
+	switch {
+	case o == nil && breaksToo: // the row expresses those faults in another way
+		reason := fmt.Sprintf("it includes the row %s, which breaks", other.Name)
+		return &Outcome{Verdict: Undecided, Spec: row.Spec, Reason: reason}
+	case o != nil && o.Verdict == Breaks:
+		// A wider row may have a smaller scenario, but it has the same runs without faults.
+		o.Minimal = seen.Minimal && (seen.Scenario.Size() <= 1 || narrows)
+		o.Permanent = o.Permanent || (seen.Permanent && breaksToo)
 	}
-	// One run is cheap, and a timeout must not hide a known break.
-	run, err := replay(context.WithoutCancel(ctx), c.Program, c.Options, &o)
-	if err != nil { // also if the scenario is not admissible
-		return nil
-	}
-	sameViolation := func(p, q verify.Violation) bool { return p.Fact.Equal(q.Fact) }
-	if !slices.EqualFunc(run.Violated, broken.Violated, sameViolation) {
-		return nil
-	}
-	o.Violated = run.Violated
-	// A wider row may have a smaller scenario, but it has the same runs without faults.
-	o.Minimal = broken.Minimal && (broken.Scenario.Size() <= 1 || includes(traits, other, row))
-	return &o
+	return o
 }

@@ -5,6 +5,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/failure"
+	"molly/internal/decide"
 )
 
 // fragile fails if a crashes, whatever the other nodes do.
@@ -96,5 +99,84 @@ func TestRowsStartAgainIfTheOwnModelGetsABreak(t *testing.T) {
 	a.shareBeforeCombination(t.Context())
 	if own, pauses := a.Own(), a.Row("pauses"); own.Verdict != Breaks || pauses.Verdict == Undecided {
 		t.Errorf("own %s, and a pause is %s", a.Describe(own), a.Describe(pauses))
+	}
+}
+
+// ordered needs its first message before its second. On a FIFO link, delaying the first delays both.
+const ordered = `// molly: eot=4 eff=2 nodes=c,s loss=no delay=2 fifo=yes
+	persistent session, done;
+	start("c")@1;
+	open("s")@async, second(C)@next :- start(C);
+	update("s")@async :- second(_C);
+	session(S) :- open(S);
+	done(S)@next :- update(S), session(S);
+	pre("done", "s") :- member("s", "s");
+	post("done", "s") :- done("s");`
+
+// twoRows returns an analysis with a certified FIFO row, and a row without FIFO order that has an outcome.
+func twoRows(t *testing.T, other Outcome) *analysis {
+	t.Helper()
+	p, o := load(t, ordered)
+	a := &analysis{Result: &Result{Program: p.Datalog(), Nodes: o.Nodes}, search: o}
+	a.Result.Progress = []string{"done"}
+	own := Row{Name: OwnRow, Spec: o.Spec, Nodes: o.Nodes, program: a.Program}
+	unordered := own
+	unordered.Name, unordered.Spec.FIFO = "delay", false
+	other.Spec = unordered.Spec
+	own.Verdict, own.Progress = Certified, &Outcome{Verdict: Certified, Spec: own.Spec}
+	unordered.Verdict, unordered.Progress = other.Verdict, &other
+	a.Rows = []Row{own, unordered}
+	a.base = a.Own()
+	return a
+}
+
+func TestASharedBreakMustOutlastALongerRun(t *testing.T) {
+	a := twoRows(t, Outcome{Verdict: Breaks, Scenario: failure.NewScenario(failure.LateBy("c", "s", 1, 2))})
+	run, err := replay(t.Context(), a.Program, a.search, a.Row("delay").Progress)
+	if err != nil || run.Violated == nil {
+		t.Fatalf("the break has no violation: %v", err)
+	}
+	a.Row("delay").Progress.Violated = run.Violated
+	a.share(t.Context(), a.Rows)
+	if own := a.Own(); own.Verdict != Certified {
+		t.Errorf("the FIFO row %s, although its run recovers", a.Describe(own))
+	}
+}
+
+func TestARowCannotPassBesideAViolationThatItAdmits(t *testing.T) {
+	late := failure.NewScenario(failure.LateBy("c", "s", 1, 2))
+	for _, c := range []struct {
+		name     string
+		seen     func(failure.Spec) Outcome
+		maxFacts int
+		want     Verdict
+	}{
+		{"an unresolved run that lasts", func(spec failure.Spec) Outcome {
+			return Outcome{Verdict: Undecided, unresolved: &decide.Run{Spec: spec, Faults: late}}
+		}, 0, Breaks},
+		{"a break that is too large to follow", func(spec failure.Spec) Outcome {
+			return Outcome{Verdict: Breaks, Spec: spec, Scenario: late}
+		}, 60, Undecided},
+		{"a break of a narrower row, with other faults", func(spec failure.Spec) Outcome {
+			return Outcome{Verdict: Breaks, Spec: spec, Scenario: failure.NewScenario(failure.Omit("c", "s", 1))}
+		}, 0, Undecided},
+	} {
+		a := twoRows(t, Outcome{Verdict: Certified})
+		a.search.MaxFacts = c.maxFacts
+		*a.Own().Progress = c.seen(a.Own().Spec)
+		a.share(t.Context(), a.Rows)
+		if row := a.Row("delay"); row.Verdict != c.want {
+			t.Errorf("%s: the wider row is %s, want %s", c.name, a.Describe(row), c.want)
+		}
+	}
+}
+
+func TestAnUnresolvedSampleIsTestedInItsRow(t *testing.T) {
+	a := twoRows(t, Outcome{Verdict: Certified})
+	row := a.Row("delay")
+	run := &decide.Run{Spec: row.Spec, Faults: failure.NewScenario(failure.LateBy("c", "s", 1, 2))}
+	a.adoptSample(t.Context(), row, a.Result.Progress, row.Progress, &Outcome{Verdict: Undecided, unresolved: run})
+	if row.Progress.Verdict != Breaks {
+		t.Errorf("got %+v, want a break", row.Progress)
 	}
 }
