@@ -100,7 +100,7 @@ func minimality(r Search) string {
 	case r.MinimalUntil > 0:
 		return fmt.Sprintf("Minimal up to time %d. A later violation may need fewer faults; --all-rounds searches for one.",
 			r.MinimalUntil)
-	case !r.Complete && r.Choice != nil:
+	case !r.Complete && r.Choice != nil && r.Choice.Asked.OpenEOT:
 		return fmt.Sprintf("Molly chose %s. A counterexample with fewer %s may exist.", length, fewer(f))
 	case !r.Complete:
 		return fmt.Sprintf("A counterexample with fewer %s may exist.", fewer(f))
