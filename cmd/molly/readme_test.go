@@ -390,7 +390,14 @@ func testCommand(t *testing.T, command string) {
 // The tests that docs/internals/architecture.md names exist.
 func TestNamedTests(t *testing.T) {
 	var sources strings.Builder
-	for _, room := range []string{"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry", "verify", "verify/prove", "verify/prove/internal/interleave", "eval/internal/mutex", "internal/dev/sugar", "internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl", "internal/tolerance", "internal/explain/linear", "internal/explain/support", "internal/decide", "internal/guided", "cmd/molly"} {
+	for _, room := range []string{
+		"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry",
+		"verify", "verify/prove", "verify/prove/internal/interleave",
+		"verify/prove/internal/translate", "eval/internal/mutex", "internal/dev/sugar",
+		"internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl",
+		"internal/tolerance", "internal/explain/linear", "internal/explain/support",
+		"internal/decide", "internal/guided", "cmd/molly",
+	} {
 		files, err := filepath.Glob(filepath.Join("../..", room, "*_test.go"))
 		if err != nil {
 			t.Fatal(err)

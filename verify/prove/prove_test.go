@@ -160,9 +160,32 @@ const (
 		succ("b", 1, 2)@1..; succ(N, J, J + 1) :- succ(N, _, J), J < 24; n(N, X * 2)@next :- n(N, X), s(N, 24);`
 )
 
+type verdictTest struct{ name, program, settings, want string }
+
+func checkVerdicts(t *testing.T, tests []verdictTest) {
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			p, o := problem(t, test.program, test.settings)
+			if got := summary(Prove(t.Context(), p.Datalog(), o)); got != test.want {
+				t.Errorf("got %s, want %s", got, test.want)
+			}
+		})
+	}
+}
+
+// Saturation would change the verdict of each of these programs.
+func TestVerdictsOfGrowingValues(t *testing.T) {
+	checkVerdicts(t, []verdictTest{
+		{"negated timer", ticks + `limit("a", 5)@1..; never(N) :- limit(N, L), notin t(N, L), now(N, 6);`, "", "K=0"},
+		{"counted timers", ticks + `t("a", 0)@2; n(N, count<T>) :- t(N, T); never(N) :- n(N, 1), now(N, 9);`, "", "K=0"},
+		{"sum over timers", ticks + `t("a", 0)@2; w("a", 1)@1..; n(N, sum<X>) :- t(N, _), w(N, X); never(N) :- n(N, 1), now(N, 9);`, "", "K=0"},
+		{"overflow", `t("a", 1)@1; t(N, T * 1000)@next :- t(N, T); never(N) :- t(N, 0);`, "", "overflow"},
+	})
+}
+
 func TestVerdicts(t *testing.T) {
 	tier.Slow(t, "solves large problems")
-	for _, test := range []struct{ name, program, settings, want string }{
+	checkVerdicts(t, []verdictTest{
 		{"delay", "delivery/ack", "delay=2 twice=yes", "K=3"},
 		{"reliable network", "replication/chain", "loss=no", "K=6"},
 		{"settle", "replication/chain", "loss=no settle", "K=5"},
@@ -171,13 +194,9 @@ func TestVerdicts(t *testing.T) {
 		{"periodic violation", `t("a", 0)@1; t(N, (T + 1) % 5)@next :- t(N, T); pre(N) :- t(N, _); post(N) :- t(N, T), T != 3;`, "", "no K"},
 		{"racing timers", ticks + `u("a", -90)@1; u(N, U + 2)@next :- u(N, U); never(N) :- t(N, T), u(N, U), U > T + 0;`, "", "grows: t"},
 		{"compared timers", ticks + `u("a", -6)@1; u(N, U + 2)@next :- u(N, U); never(N) :- t(N, T), u(N, U), U > T;`, "", "never"},
-		{"negated timer", ticks + `limit("a", 5)@1..; never(N) :- limit(N, L), notin t(N, L), now(N, 6);`, "", "K=0"},
-		{"counted timers", ticks + `t("a", 0)@2; n(N, count<T>) :- t(N, T); never(N) :- n(N, 1), now(N, 9);`, "", "K=0"},
-		{"sum over timers", ticks + `t("a", 0)@2; w("a", 1)@1..; n(N, sum<X>) :- t(N, _), w(N, X); never(N) :- n(N, 1), now(N, 9);`, "", "K=0"},
 		{"timers in pre and post", ticks + `pre(N, T) :- t(N, T); post(N, T) :- now(N, T);`, "", "grows: now"},
 		{"duplicate", `p("a", "b")@1; m(M)@async :- p(N, M); never(N) :- m(N), now(N, 3);`, "nodes=a,b twice=yes", "never"},
 		{"timer near overflow", `t("a", 9223372036854775800)@1; t(N, T + 1)@next :- t(N, T); never(N) :- t(N, 0);`, "", "overflow"},
-		{"overflow", `t("a", 1)@1; t(N, T * 1000)@next :- t(N, T); never(N) :- t(N, 0);`, "", "overflow"},
 		{"rare value", password + `never(N) :- n(N, 2);`, "", "never"},
 		{"rare harmless value", password + `never(N) :- n(N, 4);`, "", "K=0"},
 		{"growth", epochs + `never(N) :- e(N, E), E % 100 == 99;`, "", "grows: e"},
@@ -220,14 +239,7 @@ func TestVerdicts(t *testing.T) {
 		{"deadlines and the default invariant", `persistent p; p(N, T)@next :- now(N, T), notin p(N, _);
 			late(N) :- p(N, P), now(N, T), T > P + 2;`, "nodes=a", "grows: now"},
 		{"one vacuous invariant", repeated + `never("live") :- n(N, 1), n(N, 2); never("idle") :- n(N, 4), go(N);`, "", "K=0 unreached idle"},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			p, o := problem(t, test.program, test.settings)
-			if got := summary(Prove(t.Context(), p.Datalog(), o)); got != test.want {
-				t.Errorf("got %s, want %s", got, test.want)
-			}
-		})
-	}
+	})
 }
 
 // A kind of fault that the transition system ignores would make proofs unsound.
