@@ -90,9 +90,15 @@ func (m mutant) source(t *testing.T, path string) string {
 
 // Every mutant matches the current source. With -plant, the tests must also kill it.
 func TestMutants(t *testing.T) {
-	all := slices.Concat(
+	checkMutants(t, slices.Concat(
 		mutants, orderOperators(), byHand, wide, asynchrony, tolerance, network, race, progress, counters, times(),
-	)
+	))
+}
+
+// The mutants of the trusted code have their own test, so that -run can select them.
+func TestTrustedCode(t *testing.T) { checkMutants(t, trusted) }
+
+func checkMutants(t *testing.T, all []mutant) {
 	for _, m := range all {
 		t.Run(m.name, func(t *testing.T) {
 			if !*plant {
