@@ -5,7 +5,9 @@ import (
 	"errors"
 
 	"molly/datalog"
+	"molly/failure"
 	"molly/internal/random"
+	"molly/internal/spec/obligation"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
@@ -96,8 +98,12 @@ func (f *findings) examine(ctx context.Context, run *violation) {
 	later, err := f.pursue(ctx, run)
 	lasts := err == nil && later.Clears == 0
 	if !lasts && f.problem.keepsLoop(other, run) && run.spec.EOT == other.Spec.EOT {
-		run.needsInputs = f.problem.LoopSustains(context.WithoutCancel(ctx), other.Witness)
-		lasts = run.needsInputs
+		lasts = f.problem.LoopSustains(context.WithoutCancel(ctx), other.Witness)
+		hasInputs := other.Scenario.Of(failure.Input) != nil
+		run.needsInputs = lasts && (hasInputs || later.Clears > 0)
+		if lasts && !run.needsInputs { // a limit has ended the longer run, but the loop shows its result
+			run.later = obligation.Future{Lasts: max(later.Lasts, run.spec.EOT), Repeats: true}
+		}
 	}
 	switch {
 	case f.decided(): // by another search, during the longer run

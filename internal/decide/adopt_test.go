@@ -159,6 +159,18 @@ func TestAdoptionRepeatsALoopOfInputsWithinTheGivenBound(t *testing.T) {
 	}
 }
 
+func TestALoopWithoutInputsIsACounterexampleEvenWithoutWork(t *testing.T) {
+	s := schedulerOf(t, "", expiring)
+	run := foreign(s, 160, 1)
+	run.Loop = prove.Loop{From: 155, To: 156}
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	s.known.adopt(ended, run)
+	if got := summary(s.known); got != "counterexample" || !s.known.repeats {
+		t.Errorf("got %s, and repeats is %t; want a permanent counterexample", got, s.known.repeats)
+	}
+}
+
 func TestARunThatIsTooLargeToReplayPreventsAPass(t *testing.T) {
 	s := schedulerOf(t, "", expiring)
 	s.problem.MaxFacts = 100
