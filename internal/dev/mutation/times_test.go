@@ -26,7 +26,8 @@ func times() (list []mutant) {
 		"binds := term.Kind == datalog.Variable && r.isTime(term.Var) && r.binders[term.Var] == c && !bound[term.Var]",
 		"binds := term.Kind == datalog.Variable && r.isTime(term.Var)")
 	add("relative/normal.go", "a constant is relative to the present",
-		"for ; weight > 0 && r.isLinear(f); weight-- {", "for ; weight > 1 && r.isLinear(f); weight-- {")
+		"for ; weight > 0; weight-- {", "for ; weight > 1; weight-- {")
+	add("relative/rewrite.go", "a negated atom can give a rule its location", "if home <= 0 {", "if home < len(body) {")
 	add("relative/rewrite.go", "old groups are one group", "if isTime && h.Aggregate == datalog.NoAggregate {", "if isTime && floor > 0 {")
 	add("relative/rewrite.go", "an old group has the whole count",
 		"compare(args[counted], datalog.Greater, number(1))", "compare(args[counted], datalog.Greater, number(9))")

@@ -28,6 +28,8 @@ type Problem struct {
 	Floors map[string]int64
 	// Depths has the rounds for which the times in some relations should stay exact, if floors are chosen.
 	Depths map[datalog.RelID]int64
+	// Outages means that a node can go down.
+	Outages bool
 }
 
 // Times describes the times of a rewritten program.
@@ -42,6 +44,9 @@ type Times struct {
 	// linked has an earlier column for each one that shares its floor. Only the earliest is in floors.
 	linked map[Column]Column
 	floors map[Column]int64
+
+	earliest int64 // at most 0, and at most each time that a fact states
+	outages  bool
 }
 
 // clockFloor is below all readings, so they are never old.
@@ -51,6 +56,7 @@ const clockFloor = -1
 func Rewrite(problem Problem) (*Times, error) {
 	p := problem.Program
 	t := &Times{program: p, clocks: problem.Clocks, linked: map[Column]Column{}, floors: map[Column]int64{}}
+	t.outages = problem.Outages
 	integers := []datalog.Type{datalog.Integer, datalog.Integer}
 	t.Origin = t.declare(datalog.Relation{Name: "#origin", For: "now", Types: integers})
 	t.Vague = t.declare(datalog.Relation{For: "now", Types: integers[:1]})
@@ -60,6 +66,9 @@ func Rewrite(problem Problem) (*Times, error) {
 	t.findColumns(problem.Rules)
 	if err := t.checkColumns(); err != nil {
 		return nil, err
+	}
+	for id := range datalog.RelID(len(p.Relations)) {
+		t.earliest = min(t.earliest, slices.Min(t.statedTimes(id)))
 	}
 	rules, err := t.normalize(problem.Rules)
 	if err != nil {
@@ -176,22 +185,25 @@ func (t *Times) checkColumns() error {
 		isInput := func(in datalog.Input) bool { return in.Relation == id }
 		offered := choice == nil && slices.ContainsFunc(p.Inputs, isInput)
 		isLocation := t.isTime(Column{Relation: id})
-		if countsUses || inParcel || lasts || offered || isLocation || p.BuiltIn(id) || t.hasDistantFact(id) {
+		isDistant := slices.Max(t.statedTimes(id)) >= linear.Limit
+		if countsUses || inParcel || lasts || offered || isLocation || p.BuiltIn(id) || isDistant {
 			return obstacle.FixedTimes.In(p.SourceName(id))
 		}
 	}
 	return nil
 }
 
-func (t *Times) hasDistantFact(id datalog.RelID) bool {
+// statedTimes returns 0, and the times that the facts of a relation state.
+func (t *Times) statedTimes(id datalog.RelID) []int64 {
+	times := []int64{0}
 	for _, f := range t.program.Facts {
 		for i, v := range f.Args {
-			if f.Relation == id && t.isTime(Column{Relation: id, Index: i}) && v.Number() >= linear.Limit {
-				return true
+			if f.Relation == id && t.isTime(Column{Relation: id, Index: i}) {
+				times = append(times, v.Number())
 			}
 		}
 	}
-	return false
+	return times
 }
 
 // adjustable lists the columns with floors of their own, except those of the clocks.

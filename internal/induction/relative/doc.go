@@ -20,7 +20,7 @@
 // # The argument
 //
 // It is an induction over the strata, and over the derivations within one. A rule is first brought
-// into a normal form (normal.go), in which each time in a positive atom is a variable of its own. An
+// into a normal form (normal_check.go), in which each time in a positive atom is a variable of its own. An
 // abstract instance of such atoms is the image of some real instance, and the converse holds too.
 // Only comparisons and negated atoms can distinguish the real instances with one image, and only if a
 // value is old. So each of those premises has branches (branches.go):
@@ -42,5 +42,9 @@
 // must be able to succeed (covered.go), and so must a max or min of times (extremes.go).
 //
 // Relative times do not overflow where real ones do. So the rules must add only small numbers to a
-// time (magnitude.go). A run is assumed to have fewer than 2^50 rounds.
+// time (magnitude.go). A run is assumed to have fewer than 2^50 rounds, and to move a stored time back
+// fewer than 2^30 times.
+//
+// The rewritten rules fire at the same nodes as the given ones, unless an @next rule writes at another node. The
+// caller must refuse such a rule beforehand if nodes can go down.
 package relative

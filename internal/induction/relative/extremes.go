@@ -17,6 +17,10 @@ import (
 //
 // That needs one floor for the relation and its helpers. It fails if the key has a time, which would merge
 // several keys, or if several columns are compared.
+//
+// A value can also lose to a default, which is not stored but derived at each node that is up. If both are old, the
+// value that the images keep stands for the default. That is wrong if the default is missing, so the comparison
+// is then in doubt.
 
 // extremeColumn returns the one column that a relation, or the relation that it serves, takes the max or min of.
 func (t *Times) extremeColumn(id datalog.RelID) (served Column, found bool) {
@@ -67,7 +71,40 @@ func (r *rule) contest(l datalog.Literal) []branch {
 	floor, _ := r.times.Floor(served)
 	left, leftBinding := r.image(l.Left, floor)
 	right, rightBinding := r.image(l.Right, floor)
-	return both(both(leftBinding, rightBinding), []branch{when(certain, compare(left, l.Op, right))})
+	outcomes := []branch{when(certain, compare(left, l.Op, right))}
+	if r.readsOrigin(l.Right) {
+		bothOld := when(doubtful, compare(left, datalog.LessEqual, number(floor)), compare(right, datalog.Equal, left))
+		outcomes = append(outcomes, both([]branch{bothOld}, r.lacksDefault(served.Relation))...)
+	}
+	return both(both(leftBinding, rightBinding), outcomes)
+}
+
+func (r *rule) readsOrigin(term datalog.Term) (found bool) {
+	r.eachSource(term, func(v datalog.VarID) {
+		found = found || (r.isTime(v) && r.binders[v].Relation == r.times.Origin)
+	})
+	return found
+}
+
+// lacksDefault returns the branches in which a relation may have neither its default nor an earlier value when
+// a write takes effect. Either the location is no node that is up, or the round deletes the stored value and the
+// node goes down with a relation that outlasts that.
+func (r *rule) lacksDefault(served datalog.RelID) []branch {
+	p, node := r.times.program, r.Head.Args[0].Term
+	list := []branch{when(certain, lacks(p.Member, node, node))}
+	survives := p.Relations[served].Ghost || slices.Contains(p.Stable, served)
+	writesLater := slices.ContainsFunc(r.Body, func(l datalog.Literal) bool {
+		return l.Kind == datalog.Positive && p.Relations[l.Atom.Relation].Purpose == datalog.UpdateHelper
+	})
+	if !r.times.outages || !survives || !writesLater {
+		return list
+	}
+	for id, helper := range p.Relations {
+		if helper.Purpose == datalog.DeleteHelper && helper.For == p.Relations[served].Name {
+			list = append(list, when(certain, holds(datalog.RelID(id), node, datalog.Term{Kind: datalog.Wildcard})))
+		}
+	}
+	return list
 }
 
 // isContest reports whether a premise is that comparison.

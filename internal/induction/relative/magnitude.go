@@ -2,7 +2,6 @@ package relative
 
 import (
 	"maps"
-	"math"
 	"slices"
 
 	"molly/datalog"
@@ -10,11 +9,15 @@ import (
 )
 
 // A term with a time could overflow in a late round, although its image never does. So each such term
-// must be small if its plain variables are, and a round in which one of those is large is vague.
+// must fit in an integer if its variables are within some bounds:
+//
+//   - A plain variable is a duration. A round in which one is large is vague.
+//   - A stored time can be as early as the earliest fact. Rules can move it further only in small steps, because
+//     a round with a larger step is vague.
 
 const (
-	lastRound   = 1 << 50
 	maxDuration = 1 << 16
+	maxStep     = 1 << 20
 )
 
 // eachTimeTerm lists the terms of a normal form that compute with times.
@@ -32,36 +35,35 @@ func (r *rule) eachTimeTerm(yield func(datalog.Term)) {
 	}
 }
 
+// isSmall reports whether no term with a time can overflow.
 func (r *rule) isSmall() (small bool) {
+	bound := func(v datalog.VarID) float64 {
+		switch {
+		case !r.isTime(v):
+			return maxDuration
+		case r.times.isClock(r.binders[v]), r.binders[v].Relation == r.times.Origin:
+			return linear.LastRound
+		}
+		return linear.LastRound - float64(r.times.earliest)
+	}
 	small = true
 	r.eachTimeTerm(func(term datalog.Term) {
-		small = small && r.magnitude(term, len(r.Vars)) < math.MaxInt64/2
+		small = small && (term.Kind != datalog.Expression || linear.Fits(&r.Rule, term, bound))
 	})
 	return small
 }
 
-// magnitude bounds a term and its subterms. It follows at most some definitions, which can be circular.
-func (r *rule) magnitude(term datalog.Term, depth int) float64 {
-	switch term.Kind {
-	case datalog.Constant:
-		return max(math.Abs(float64(term.Value.Number())), 1)
-	case datalog.Expression:
-		left, right := r.magnitude(*term.Left, depth), r.magnitude(*term.Right, depth)
-		if term.Op == datalog.Mul {
-			return left * right
+// largeSteps returns the branches in which a rule moves a time by a large step. Only a product can be one.
+func (r *rule) largeSteps() (list []branch) {
+	for i, h := range r.Head.Args {
+		isTime := r.times.isTime(Column{Relation: r.Head.Relation, Index: i})
+		if isTime && linear.Of(&r.Rule, h.Term).Others != nil {
+			list = append(list,
+				when(vague, compare(h.Term, datalog.Greater, number(maxStep))),
+				when(vague, compare(h.Term, datalog.Less, number(-maxStep))))
 		}
-		return left + right
 	}
-	switch definitions := linear.Definitions(&r.Rule, term.Var); {
-	case r.isTime(term.Var):
-		return lastRound
-	case definitions == nil:
-		return maxDuration
-	case depth == 0:
-		return math.Inf(1)
-	default:
-		return r.magnitude(definitions[0], depth-1)
-	}
+	return list
 }
 
 // durationChecks returns the rules that derive Vague if a plain variable in such a term can be large.

@@ -10,11 +10,8 @@ import (
 	"molly/internal/spec/obstacle"
 )
 
-// In its normal form, a rule has these properties:
-//
-//   - Each time in a positive atom is a wildcard, or a variable that no other positive atom has.
-//   - Each time in the head or in a negated atom is one such variable plus a term without times.
-//   - Adding a number to all times changes the result of no linear comparison.
+// This file brings a rule into its normal form, which normal_check.go defines. The steps affect each other, so
+// a rule is refused unless their result passes that check.
 
 // rule is a copy of a rule, with the variables that hold times.
 type rule struct {
@@ -132,8 +129,12 @@ func (t *Times) normalize(ids []int) (list []*rule, _ error) {
 			return nil, obstacle.ReadsRound.At(r.Pos)
 		}
 		r.separateJoins()
-		if !r.anchor() || !r.aggregatesFit() || !r.isSmall() {
+		r.anchor()
+		if !r.isNormal() || !r.aggregatesFit() {
 			return nil, obstacle.ComputesWithTimes.At(r.Pos)
+		}
+		if !r.isSmall() {
+			return nil, obstacle.OverflowingTimes.At(r.Pos)
 		}
 		list = append(list, r)
 	}
@@ -163,50 +164,51 @@ func (r *rule) separateJoins() {
 	r.Body = append(r.Body, equalities...)
 }
 
-// anchor adds time 0 to the plain integers that stand for times. It reports false if the rule has no normal form.
-func (r *rule) anchor() (ok bool) {
-	ok = true
+// anchor adds time 0 to the plain integers that stand for times.
+func (r *rule) anchor() {
 	var zero *datalog.Term
-	origin := func() datalog.Term {
+	plusOrigin := func(term datalog.Term) datalog.Term {
 		if zero == nil {
 			zero = new(r.newVariable())
 			r.binders[zero.Var] = Column{Relation: r.times.Origin, Index: 1}
 		}
-		return *zero
+		return apply(term, datalog.Add, *zero)
 	}
 	r.eachTarget(func(term *datalog.Term, c Column) {
-		if !r.times.isTime(c) {
-			return
-		}
-		f := linear.Of(&r.Rule, *term)
-		if f == nil || !r.isLinear(f) {
-			ok = false
-		} else if times, weight := r.timesOf(f); times == nil {
-			*term = apply(origin(), datalog.Add, *term)
-		} else if len(times) > 1 || weight != 1 {
-			ok = false
+		if f := linear.Of(&r.Rule, *term); r.times.isTime(c) && f != nil && r.isLinear(f) {
+			if times, _ := r.timesOf(f); times == nil {
+				*term = plusOrigin(*term)
+			}
 		}
 	})
-	for i, l := range r.Body {
-		if !r.comparesTimes(l) {
-			continue
-		}
-		f := linear.Difference(&r.Rule, l)
-		if f == nil {
-			return false
-		}
-		_, weight := r.timesOf(f)
-		for ; weight > 0 && r.isLinear(f); weight-- {
-			r.Body[i].Right = apply(r.Body[i].Right, datalog.Add, origin())
-		}
-		for ; weight < 0 && r.isLinear(f); weight++ {
-			r.Body[i].Left = apply(r.Body[i].Left, datalog.Add, origin())
+	// An anchored equality no longer defines its variable by a time, which can make a comparison of its multiples
+	// linear. So there is a second pass.
+	for range 2 {
+		for i := range r.Body {
+			l := &r.Body[i]
+			weight := r.weightOf(*l)
+			for ; weight > 0; weight-- {
+				l.Right = plusOrigin(l.Right)
+			}
+			for ; weight < 0; weight++ {
+				l.Left = plusOrigin(l.Left)
+			}
 		}
 	}
 	if zero != nil {
 		r.Body = append(r.Body, holds(r.times.Origin, number(0), *zero))
 	}
-	return ok
+}
+
+// weightOf returns the sum of the factors of the times in a linear comparison, and 0 for any other premise.
+func (r *rule) weightOf(l datalog.Literal) (weight int64) {
+	if !r.comparesTimes(l) {
+		return 0
+	}
+	if f := linear.Difference(&r.Rule, l); f != nil && r.isLinear(f) {
+		_, weight = r.timesOf(f)
+	}
+	return weight
 }
 
 // aggregatesFit reports whether the aggregates of a rule have results that follow from the images.

@@ -63,7 +63,7 @@ func (t *Times) replace(rules []*rule) error {
 // branchesOf returns the image of a rule's head, and the branches of its body, or nil if there are too many.
 func (w *rewriter) branchesOf(r *rule) (head []datalog.Term, list []branch) {
 	list = []branch{when(certain)}
-	for _, l := range r.Body {
+	for _, l := range homeFirst(r.Body) {
 		switch {
 		case r.isContest(l):
 			list = both(list, r.contest(l))
@@ -82,7 +82,17 @@ func (w *rewriter) branchesOf(r *rule) (head []datalog.Term, list []branch) {
 		head = append(head, h.Term)
 	}
 	head, binding := r.images(r.Head.Relation, head)
-	return head, both(list, binding)
+	return head, both(list, append(binding, r.largeSteps()...))
+}
+
+// homeFirst moves the first positive atom to the front. It decides whether a rule fires during an outage, so
+// the atom that a branch adds for an earlier negated one must not take its place.
+func homeFirst(body []datalog.Literal) []datalog.Literal {
+	home := slices.IndexFunc(body, func(l datalog.Literal) bool { return l.Kind == datalog.Positive })
+	if home <= 0 {
+		return body
+	}
+	return slices.Concat(body[home:home+1], body[:home], body[home+1:])
 }
 
 // derive adds the rules by which some branches derive a head. Its relation and timing are those of target.

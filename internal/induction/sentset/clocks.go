@@ -64,23 +64,18 @@ func (m *Model) linkColumns(helper datalog.RelID, start int, of datalog.RelID, f
 	}
 }
 
-// makeRelative rewrites the tracked rules that have times.
-func (m *Model) makeRelative(live []bool) (err error) {
+// makeRelative rewrites those of some rules that have times.
+func (m *Model) makeRelative(rules []int) (err error) {
 	p := m.Program
 	m.eachFeed(func(from, to datalog.RelID) {
 		m.linkColumns(from, p.Relations[from].Arity()-p.Relations[to].Arity(), to, 0)
 	})
 	problem := relative.Problem{
-		Program: p, Clocks: []datalog.RelID{m.now}, Links: m.links, Floors: m.Floors, Depths: map[datalog.RelID]int64{},
+		Program: p, Rules: rules, Clocks: []datalog.RelID{m.now}, Links: m.links,
+		Floors: m.Floors, Depths: map[datalog.RelID]int64{}, Outages: m.Spec.Restarts > 0,
 	}
 	if m.localTime != datalog.NoRelation {
 		problem.Clocks = append(problem.Clocks, m.localTime)
-	}
-	for i := range p.Rules {
-		if rule := &p.Rules[i]; m.tracked[rule.Head.Relation] && canFire(rule, live) {
-			m.readRelativeClock(rule)
-			problem.Rules = append(problem.Rules, i)
-		}
 	}
 	for _, message := range m.messageOf {
 		if m.consumes(message) { // an old message can arrive again, and has no place in the order of its link

@@ -38,7 +38,10 @@ func TestTimedRefusals(t *testing.T) {
 			stamp + `half(N, T / 2) :- p(N, T); never(N) :- half(N, 3);`,
 			stamp + `n(N, count<T>) :- p(N, T); never(N) :- n(N, 3);`,
 			stamp + `one(*, 1)@1..; n(N, sum<K>) :- p(N, _), one(N, K); never(N) :- n(N, 3);`,
+		},
+		"could overflow": {
 			stamp + `never(N) :- p(N, T), T * 4611686018427387904 == 1;`,
+			stamp + `p("a", -9223372036854775800)@1; never(N) :- p(N, T), now(N, U), U - T > 2;`,
 		},
 		"holds times, but": {
 			stamp + `p("a", 3)@1..; never(N) :- p(N, 9);`,
@@ -71,8 +74,12 @@ func TestTimedUnsafe(t *testing.T) {
 	maxima.shallow = "r.beaten/2"
 	fifo := failure.Spec{FIFO: true, Delay: 1}
 	restarts := failure.Spec{FIFO: true, Delay: 1, Crashes: 1, Restarts: 1, Crashable: "b"}
+	remote := whenOld(`stable persistent r; r("b", T)@next :- first("b"), now("b", T); first("b")@1;
+		s(N)@next :- notin r("b", T), p(N, T), notin member("b", "b"), now(N, 5); bad(N) :- s(N), r("b", _);`)
+	remote.spec = failure.Spec{Crashes: 1, Restarts: 1, Crashable: "b"}
 	checkAll(t, true, map[string]problem{
-		"two old times differ": whenOld(`bad(N) :- p(N, X), p(N, Y), X + 1 == Y;`),
+		"a negated atom at a node that is down": remote,
+		"two old times differ":                  whenOld(`bad(N) :- p(N, X), p(N, Y), X + 1 == Y;`),
 		"old times do not join": whenOld(`r(N, X) :- p(N, X), notin q(N, X); both(N) :- q(N, X), r(N, X);
 			bad(N) :- r(N, _), notin both(N);`),
 		"an old time is absent": whenOld(`bad(N) :- p(N, X), notin q(N, X);`),

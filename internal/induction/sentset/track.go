@@ -15,22 +15,47 @@ const maxHorizon = 64
 func (m *Model) track() error {
 	p, live := m.Program, m.findTracked()
 	if m.Timing > Untimed {
-		if err := m.makeRelative(live); err != nil {
+		rules := m.trackedRules(live)
+		for _, i := range rules {
+			m.readRelativeClock(&p.Rules[i])
+		}
+		// The rewriting splits a rule, and no part may show the reason to refuse it. So both versions are checked.
+		if err := m.checkRules(rules); err != nil {
+			return err
+		}
+		if err := m.makeRelative(rules); err != nil {
 			return err
 		}
 		live = m.findTracked()
 	}
-	for i := range p.Rules {
-		if rule := &p.Rules[i]; m.tracked[rule.Head.Relation] && canFire(rule, live) {
-			if err := m.checkRule(rule); err != nil {
-				return err
-			}
-		}
+	if err := m.checkRules(m.trackedRules(live)); err != nil {
+		return err
 	}
+	m.empty = make([]bool, len(p.Relations))
 	for id, r := range p.Relations { // a helper that is empty here can have tuples in a run
 		m.tracked[id] = m.tracked[id] && (live[id] || r.For == "")
+		m.empty[id] = !live[id] && r.For == ""
 	}
 	return m.findHorizon()
+}
+
+// trackedRules returns the indexes of the rules that can derive a tracked relation.
+func (m *Model) trackedRules(live []bool) (list []int) {
+	for i := range m.Program.Rules {
+		if rule := &m.Program.Rules[i]; m.tracked[rule.Head.Relation] && canFire(rule, live) {
+			list = append(list, i)
+		}
+	}
+	return list
+}
+
+func (m *Model) checkRules(rules []int) error {
+	for _, i := range rules {
+		if err := m.checkRule(&m.Program.Rules[i]); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // findTracked marks the relations that can matter, and returns those that may have tuples.

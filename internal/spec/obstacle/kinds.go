@@ -49,12 +49,10 @@ const (
 
 // Caps.
 const (
-	CappedTime      Kind = "a cap cannot limit a value that comes from now, crash or outage"
-	CappedTwin      Kind = "a cap cannot be combined with an invariant that refers to the failure-free run"
-	LowCap          Kind = "the failure-free run exceeds the cap {name}={limit}: raise the cap to at least {count}"
-	UncheckedCap    Kind = "the failure-free run cannot be checked against the cap: {cause}"
-	UnreplayedAudit Kind = "a run beyond the cap violates an invariant by round {count}, " +
-		"but its replay did not finish: {cause}"
+	CappedTime       Kind = "a cap cannot limit a value that comes from now, crash or outage"
+	CappedTwin       Kind = "a cap cannot be combined with an invariant that refers to the failure-free run"
+	LowCap           Kind = "the failure-free run exceeds the cap {name}={limit}: raise the cap to at least {count}"
+	UncheckedCap     Kind = "the failure-free run cannot be checked against the cap: {cause}"
 	StuckBeyondCap   Kind = "the properties hold under the cap, but a run beyond it does not seem to recover"
 	OnlySafeUnderCap Kind = "never is empty under the cap, but {cause}"
 	// The cause of either of these two is CapNeverEnds or GrowsAfterFaults.
@@ -118,6 +116,7 @@ const (
 	Overrun        Kind = "the protocol may exceed a cap without a fault or a may input, so the cap could hide a livelock"
 
 	ComputesWithTimes Kind = "the clause at {pos} does more with a time than add a duration, compare it or take its max or min"
+	OverflowingTimes  Kind = "the clause at {pos} computes with a time, and could overflow in a late round"
 	FixedTimes        Kind = "{relations} holds times, but is also an input, a lasting fact, a capped relation or a message with parts"
 	ReadsLocalTime    Kind = "the program reads {relations}"
 	ReadsRound        Kind = "the clause at {pos} depends on the number of the round"
@@ -153,6 +152,13 @@ const (
 	ClockOrDisk    Kind = "the clause at {pos} needs the faults of a clock or a disk"
 	SameRound      Kind = "the rule at {pos} can depend on which nodes take a step in the same round"
 	CountsRounds   Kind = "the clause at {pos} counts rounds with within"
+)
+
+// The validation of a proof.
+const (
+	Withdrawn Kind = "the proof was withdrawn, because {cause}; " +
+		"this is a bug in Molly, so please report it with the spec"
+	UnreplayedAudit Kind = "a run violates an invariant by round {count}, but its replay did not finish: {cause}"
 )
 
 // A proof that does not count for a problem.

@@ -6,6 +6,7 @@ import (
 	"molly/circuit"
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/spec/linear"
 )
 
 // Deadlines represents a program's timestamps relative to the clock, which keeps the state finite.
@@ -36,10 +37,38 @@ func newDeadlines(p *datalog.Program) *Timer {
 		d.ordered = d.ordered || arrivesOnce || c.Relation == p.Pre || c.Relation == p.Post
 	}
 	least := d.floor + 2*(d.reach+1)
-	if a.obstacle != nil || least >= MaxTime {
+	if a.obstacle != nil || least >= MaxTime || a.overflowsLate() {
 		return nil
 	}
 	return &Timer{Columns: a.columns, Bound: least, Least: least, Relative: d}
+}
+
+// overflowsLate reports whether a term could overflow once the clock is past its bound, as the distance from a
+// very early fact does. The system would miss that, because its clock stops.
+func (a *shiftAnalysis) overflowsLate() (found bool) {
+	for i := range a.program.Rules {
+		r := &a.program.Rules[i]
+		bound := func(v datalog.VarID) float64 {
+			if a.isNow(r, v) {
+				return linear.LastRound
+			}
+			return linear.LastRound - float64(a.lowest)
+		}
+		check := func(term datalog.Term) {
+			// A product has only times that its rule limits, which stay exact.
+			shifts := term.Kind == datalog.Expression && a.mentionsValue(r, term) && linearForm(r, term) != nil
+			found = found || (shifts && !linear.Fits(r, term, bound))
+		}
+		for _, h := range r.Head.Args {
+			check(h.Term)
+		}
+		for _, l := range r.Body {
+			for _, term := range append([]datalog.Term{l.Left, l.Right}, l.Atom.Args...) {
+				check(term)
+			}
+		}
+	}
+	return found
 }
 
 // farthest returns the largest total that rules can add to (direction 1) or subtract from (-1) a

@@ -171,6 +171,9 @@ func (m *Model) checkSupported() error {
 	return m.checkReliable()
 }
 
+// ReadsEarly reports whether the tuples of a relation matter before EOT.
+func (m *Model) ReadsEarly(id datalog.RelID) bool { return m.early[id] }
+
 // IsChoice reports whether a rule offers an input, unlike a may fact.
 func (m *Model) IsChoice(in datalog.Input) bool {
 	return m.Program.Relations[in.Relation].Choice != nil
