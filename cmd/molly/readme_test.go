@@ -393,7 +393,8 @@ func TestNamedTests(t *testing.T) {
 	for _, room := range []string{
 		"circuit/bdd", "eval", "hazard", "provenance/internal/crosscheck", "verify/symmetry",
 		"verify", "verify/prove", "verify/prove/internal/interleave",
-		"verify/prove/internal/translate", "eval/internal/mutex", "internal/dev/sugar",
+		"verify/prove/internal/translate", "verify/prove/internal/validate",
+		"eval/internal/mutex", "internal/dev/sugar",
 		"internal/dev/laws", "explore", "node/session", "dedalus", "circuit", "internal/base/cdcl",
 		"internal/tolerance", "internal/explain/linear", "internal/explain/support",
 		"internal/decide", "internal/guided", "cmd/molly",

@@ -44,24 +44,16 @@ func TestACounterexampleBesideAProofIsAnInternalError(t *testing.T) {
 	}
 }
 
-func TestTheAuditRejectsAFalseProof(t *testing.T) {
-	for _, c := range []struct {
-		name, spec string
-		recovery   int
-		internal   bool // otherwise the run replaces the proof
-	}{
-		{"safety", unsafeSpec, 0, true},
-		{"progress", stuckSpec, 2, true},
-		{"safety without a recovery time", unsafeSpec, prove.UnknownRecovery, true},
-		{"progress without a recovery time", stuckSpec, prove.UnknownRecovery, false},
-	} {
-		s := withFalseProof(t, c.spec, c.recovery)
+func TestTheAuditRejectsBoundsThatHideAViolation(t *testing.T) {
+	const overflows = `// molly: nodes=a
+		n("a", 1)@1; n(N, K * 2)@next :- n(N, K); never("zero") :- n(_, 0);`
+	for _, spec := range []string{unsafeSpec, stuckSpec, overflows} {
+		s := withFalseProof(t, spec, 0)
+		s.known.proof = nil
+		s.known.certify(&verify.Verdict{Kind: verify.Certified})
 		s.audit(t.Context())
-		if errors.As(s.known.err, new(*verify.InternalError)) != c.internal {
-			t.Errorf("%s: got the error %v", c.name, s.known.err)
-		}
-		if b, _ := grade(s.problem.Problem, s.known.evidence, false); !c.internal && b != byRandom {
-			t.Errorf("%s: got the basis %d, want a counterexample", c.name, b)
+		if b, _ := grade(s.problem.Problem, s.known.evidence, false); b != byRandom {
+			t.Errorf("got the basis %d, want a counterexample of\n%s", b, spec)
 		}
 	}
 }

@@ -66,8 +66,8 @@
 //
 // Without a given EOT, a run that ends while the protocol is still recovering is no counterexample. So a
 // violation counts only if it outlasts a much longer run, and it stays recorded until one clears it
-// (violation.go). In the other direction, long runs audit each pass, in case the chosen bounds have hidden
-// a bug (audit.go).
+// (violation.go). In the other direction, long runs audit certified bounds, in case those have hidden
+// a bug (audit.go). Package prove gives each proof the same runs.
 //
 // # Why turns
 //

@@ -164,7 +164,11 @@ func (a *adversary) Link(from, to string, time int) []failure.Fault {
 	if !a.spec.NoLoss && a.chance(0.5) {
 		return a.spend(failure.Omit(from, to, time))
 	}
-	return a.spend(delays[a.random.IntN(len(delays))])
+	delay := delays[a.random.IntN(len(delays))]
+	if delay.Kind == failure.Late && len(copies) > 0 && a.chance(0.5) { // a delayed message can be duplicated too
+		return a.spend(delay, copies[a.random.IntN(len(copies))])
+	}
+	return a.spend(delay)
 }
 
 func (a *adversary) Message(name, from string, time int) []failure.Fault {

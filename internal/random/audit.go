@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"molly/datalog"
+	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/base/meter"
@@ -23,11 +24,22 @@ const (
 	randomRounds = 32
 )
 
-// Suspect is a run that violates an invariant at its EOT.
+// Horizons returns the times until which audited runs should have faults. The first is past a given time and those
+// that the program names. If timers can outlast it, a second one is past those too.
+func Horizons(p *datalog.Program, least int) []int {
+	const reactionRounds, latest = 6, dedalus.LargestEOT / 8 // several multiples of it must be valid times
+	horizons := []int{max(min(clock.LastNamed(p), latest), least) + reactionRounds}
+	if reach := min(clock.ReachWithMilestones(p), latest); reach > horizons[0] {
+		horizons = append(horizons, reach+reactionRounds)
+	}
+	return horizons
+}
+
+// Suspect is a run that violates an invariant at its EOT, or has an error such as an overflow.
 type Suspect struct {
 	Spec   failure.Spec
 	Faults []failure.Fault
-	Final  bool // it has a tuple of never
+	Final  bool // it has a tuple of never, or an error
 }
 
 // Audit yields the runs that contradict a pass, among the failure-free run and a few random ones. Each has
@@ -57,25 +69,31 @@ func Audit(ctx context.Context, source *datalog.Program, o verify.Options, quiet
 	}
 }
 
-// Outlast runs some faults for at least the given rounds beyond EOT. It returns the run up to its first tuple
-// of never or, failing that, its first other violation from EOT on. Otherwise it returns nil.
-func Outlast(ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault, rounds int) (*Suspect, error) {
+// SubjectOf prepares the runs of some faults with the ordinary evaluator.
+func SubjectOf(source *datalog.Program, o verify.Options, faults []failure.Fault) (s obligation.Subject, _ error) {
 	p, err := source.WithScenario(o.Nodes, o.Spec, faults)
+	if err != nil {
+		return s, err
+	}
+	s = obligation.Subject{Spec: o.Spec, OnlyExpected: o.Outcomes == verify.FailureFree}
+	s.Spec.Inputs = p.Choices()
+	if s.Scenario, err = s.Spec.Inputs.FindAll(faults); err != nil {
+		return s, err
+	}
+	s.Evaluator, err = eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
+	return s, err
+}
+
+// Outlast runs some faults for at least the given rounds beyond EOT. It returns the run up to its first tuple
+// of never or its first error or, failing that, its first other violation from EOT on. Otherwise it returns nil.
+func Outlast(ctx context.Context, source *datalog.Program, o verify.Options, faults []failure.Fault, rounds int) (*Suspect, error) {
+	subject, err := SubjectOf(source, o, faults)
 	if err != nil {
 		return nil, err
 	}
 	spec := o.Spec
-	spec.Inputs = p.Choices()
-	sc, err := spec.Inputs.FindAll(faults)
-	if err != nil {
-		return nil, err
-	}
-	ev, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
-	if err != nil {
-		return nil, err
-	}
 	for extra := min(rounds, 2*freeRounds); ; extra *= 2 { // a limit on the work can end the longer runs
-		run, err := obligation.Continue(ctx, ev, spec, sc, o.Outcomes == verify.FailureFree, spec.EOT+extra)
+		run, err := subject.Continue(ctx, spec.EOT+extra)
 		if err != nil {
 			return nil, err
 		}
@@ -90,17 +108,17 @@ func Outlast(ctx context.Context, source *datalog.Program, o verify.Options, fau
 	}
 }
 
-// firstViolation ignores the rounds from an overflow on, which have no result.
+// firstViolation returns the first EOT under which a run has a final violation or, failing that, any other.
 func firstViolation(run obligation.Continuation, from int) (time int, final bool) {
-	last := run.EOT()
-	if errors := run.Overflows(); len(errors) > 0 {
+	errors, last := run.Overflows(), run.EOT()
+	if len(errors) > 0 { // the later rounds have no result
 		last = errors[0].Time - 1
 	}
 	if time = firstNever(run.Lineage, last); time > 0 {
 		return time, true
 	}
-	if time = run.FirstFrom(from); time <= last {
-		return time, false
+	if len(errors) > 0 { // a rule for the next round overflows only if there is one
+		return min(errors[0].Time+1, run.EOT()), true
 	}
-	return 0, false
+	return run.FirstFrom(from), false
 }

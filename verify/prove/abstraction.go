@@ -197,9 +197,14 @@ func (c *Certificate) checkAbstraction(ctx context.Context, p *datalog.Program) 
 	}
 	inv := check.Invariant{Sets: c.Abstraction.Sets, Clauses: c.Clauses}
 	if progress == nil {
-		return check.Check(ctx, system, inv)
+		err = check.Check(ctx, system, inv)
+	} else {
+		err = check.Progress(ctx, system, inv, *progress, c.Abstraction.Progress.proof())
 	}
-	return check.Progress(ctx, system, inv, *progress, c.Abstraction.Progress.proof())
+	if err != nil {
+		return err
+	}
+	return c.validate(ctx, p, abstractBasis(m.Source, system))
 }
 
 // abstractSystem returns the model with the certificate's tuples. Too few cannot hide a run, because

@@ -3,6 +3,7 @@ package prove
 import (
 	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	"molly/datalog"
@@ -28,8 +29,9 @@ func leaveTimeForSearch(ctx context.Context) (context.Context, context.CancelFun
 }
 
 // searchBounded looks for a violation under small bounds. A violated `never` rule refutes the
-// program. A violation of pre and post only gives a lower bound on the recovery time.
-func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
+// program. A violation of pre and post only gives a lower bound on the recovery time. The error is a
+// *verify.ProgramError, whose run becomes the witness.
+func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) (fatal error) {
 	ctx, cancel := meter.WithLimit(ctx, searchWork)
 	defer cancel()
 	ctx, end := worktrace.Begin(ctx, "bounded search")
@@ -37,10 +39,14 @@ func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
 	o := r.Options
 	o.report(Progress{Phase: "searching for a violation within bounds", Latches: r.Latches})
 	find := func(p *datalog.Program, eot, eff, facts int) (w *Witness, decided bool) {
-		v, _ := verify.Verify(ctx, p, verify.Options{
-			Spec: o.Bounded(eot, eff), Nodes: o.Nodes, Outcomes: o.Outcomes,
-			NoMinimize: true, MaxFacts: min(facts, cmp.Or(o.MaxFacts, facts)),
-		})
+		bounded := o.runOptions(eot, eff)
+		bounded.NoMinimize, bounded.MaxFacts = true, min(facts, cmp.Or(o.MaxFacts, facts))
+		v, err := verify.Verify(ctx, p, bounded)
+		// As in the validation of a proof, a cap excuses an overflow.
+		if wrong, is := errors.AsType[*verify.ProgramError](err); is && len(o.Caps) == 0 {
+			r.Witness, fatal = &Witness{Spec: bounded.Spec, Scenario: wrong.Scenario}, err
+			return r.Witness, false
+		}
 		if v != nil && len(v.Findings) > 0 {
 			w = &Witness{Spec: v.Spec, Scenario: v.Findings[0].Scenario, Violated: v.Findings[0].Violated}
 			o.found.report(w)
@@ -62,13 +68,14 @@ func (r *Result) searchBounded(ctx context.Context, p *datalog.Program) {
 			}
 		}
 		if w != nil {
-			return
+			return fatal
 		}
 	}
 	if o.SearchEOT > 0 && (p.HasInvariant() || p.JudgesPersistence()) {
 		r.Witness, _ = find(p, o.SearchEOT, o.SearchEFF, 20*searchFacts)
-		if r.Witness != nil {
+		if r.Witness != nil && fatal == nil {
 			r.Recovery = max(r.Recovery, o.SearchEOT-max(o.SearchEFF, 1)+1)
 		}
 	}
+	return fatal
 }

@@ -120,16 +120,15 @@ func TestSuggestedCapIsAccepted(t *testing.T) {
 func TestAuditKeepsViolationAtAnyLimit(t *testing.T) {
 	source, o := problem(t, mayTick+`term("a", 0)@1; never("five") :- term(_, 5);`, "nodes=a cap=term=3")
 	p := source.Datalog()
-	o.skipAudit = false
+	withValidation(t)
+	forged := &Result{Verdict: Proved, Options: o, Invariant: &Invariant{}}
 	var total meter.Work
-	o.found = &findings{program: p}
-	if err := auditCaps(meter.Counting(t.Context(), &total), p, o); !o.found.refuted() {
+	if r, err := forged.review(meter.Counting(t.Context(), &total), p, 0); r == nil || r.Verdict != Counterexample {
 		t.Fatalf("no witness without a limit: %v", err)
 	}
 	for limit := meter.Work(0); limit < total; limit += total/20 + 1 {
 		ctx, cancel := meter.WithLimit(t.Context(), limit)
-		o.found = &findings{program: p}
-		if err := checkCaps(ctx, p, o); !o.found.refuted() && err == nil {
+		if r, _ := forged.review(ctx, p, 0); r == nil {
 			t.Errorf("the proof stands at %d of %d units of work", limit, total)
 		}
 		cancel()

@@ -6,9 +6,8 @@ import (
 	"slices"
 
 	"molly/datalog"
-	"molly/eval"
-	"molly/failure"
 	"molly/internal/base/meter"
+	"molly/internal/random"
 	"molly/internal/spec/obligation"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
@@ -76,30 +75,15 @@ func (f *findings) apply(ctx context.Context, r *Result, err error) (*Result, er
 func (f *findings) recovers(ctx context.Context, o Options) bool {
 	ctx, cancel := meter.WithLimit(context.WithoutCancel(ctx), followingWork)
 	defer cancel()
-	later, err := follow(ctx, f.program, o, f.waiting.Spec, f.waiting.Scenario)
+	w := f.waiting
+	bounded := o.runOptions(w.Spec.EOT, w.Spec.EFF)
+	bounded.Spec = w.Spec
+	subject, err := random.SubjectOf(f.program, bounded, w.Scenario)
+	if err != nil {
+		return false
+	}
+	later, err := obligation.Follow(ctx, subject)
 	return err == nil && later.Clears > 0
-}
-
-// follow continues a run beyond its EOT.
-func follow(
-	ctx context.Context, source *datalog.Program, o Options, spec failure.Spec, faults []failure.Fault,
-) (obligation.Future, error) {
-	p, err := source.WithScenario(o.Nodes, spec, faults)
-	if err != nil {
-		return obligation.Future{}, err
-	}
-	spec.Inputs = p.Choices()
-	scenario, err := spec.Inputs.FindAll(faults)
-	if err != nil {
-		return obligation.Future{}, err
-	}
-	evaluator, err := eval.New(p, o.Nodes, eval.Options{MaxFacts: o.MaxFacts})
-	if err != nil {
-		return obligation.Future{}, err
-	}
-	return obligation.Follow(ctx, obligation.Subject{
-		Evaluator: evaluator, Spec: spec, Scenario: scenario, OnlyExpected: o.Outcomes == verify.FailureFree,
-	})
 }
 
 // isFatal reports whether an error is the answer, unlike a limit or a missing proof.

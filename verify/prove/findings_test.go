@@ -113,9 +113,13 @@ func TestTheAuditOfACapFollowsAStuckRun(t *testing.T) {
 	for last, stuck := range map[string]bool{"Last = 4": false, "Last = 8": true} {
 		early := strings.NewReplacer("Last = 8", last, "% 7", "% 5").Replace(wraps)
 		source, o := problem(t, early, "nodes=a,b cap=seq=2")
-		o.skipAudit, o.found = false, &findings{program: source.Datalog()}
-		must(t, auditCaps(t.Context(), source.Datalog(), o))
-		r, err := o.found.apply(t.Context(), &Result{Verdict: Proved, Options: o}, nil)
+		withValidation(t)
+		o.found = &findings{program: source.Datalog()}
+		forged := &Result{Verdict: Proved, Options: o, Recovery: UnknownRecovery, Invariant: &Invariant{}}
+		if replaced, err := forged.review(t.Context(), source.Datalog(), 0); replaced != nil {
+			t.Fatalf("with %s: got %s, %v", last, replaced.Verdict, err)
+		}
+		r, err := o.found.apply(t.Context(), forged, nil)
 		if err != nil || (r.Verdict == Unknown) != stuck || (r.Witness != nil) != stuck {
 			t.Errorf("with %s: got %s with the witness %v, %v", last, r.Verdict, r.Witness, err)
 		}

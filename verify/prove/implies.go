@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/base/meter"
 	"molly/verify"
 )
 
@@ -32,12 +33,17 @@ func For(p *datalog.Program, o verify.Options) verify.Prover {
 	}
 	available := o.Spec.EOT - max(o.Spec.EFF, 1)
 	return func(ctx context.Context) (verify.Proof, error) {
-		h, err := searchWithin(ctx, p, how, available)
+		var work meter.Work
+		h, err := searchWithin(meter.Counting(ctx, &work), p, how, available)
 		if errors.Is(err, errSlowRecovery) {
 			// The slowest runs are often those that end before the protocol has started up.
 			late := how
 			late.earliestEnd = min(o.Spec.EOT, h.rounds, maxStartup)
-			h, err = searchWithin(ctx, p, late, available)
+			h, err = searchWithin(meter.Counting(ctx, &work), p, late, available)
+		}
+		if err == nil && ctx.Err() == nil {
+			r := h.result
+			err = withdrawal(ctx, r.Options.claim(p, r.Recovery, r.basis), work)
 		}
 		if _, internal := errors.AsType[*verify.InternalError](err); internal {
 			return verify.Proof{}, err

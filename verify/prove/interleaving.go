@@ -67,7 +67,7 @@ func newInterleaving(p *datalog.Program, o Options) (*interleaving, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := &interleaving{watcher: newWatcher(m, p, system.Program, system.Models), system: system}
+	x := &interleaving{watcher: newWatcher(m, p, system.Program, system), system: system}
 	x.watchGoals()
 	x.watchWarnings()
 	x.search, err = interleave.New(x.system, x.watches)
@@ -105,6 +105,9 @@ func (x *interleaving) run(ctx context.Context) (*Result, error) {
 // reach decides a goal, after a complete search.
 func (x *interleaving) reach(ctx context.Context, g watchedGoal, found *interleave.Result) (q Property, err error) {
 	q = Property{Property: g.Property, Reached: g.holds(found.Reached)}
+	if !q.Reached && g.holds(found.Reached|x.unknown) {
+		return q, obstacle.Unexercised.Named(g.Name)
+	}
 	if !q.Reached || g.holds(0) {
 		return q, nil
 	}

@@ -47,7 +47,7 @@ func messagingProblem(t testing.TB, seed int) (string, *dedalus.Program, Options
 func optionsOfDirective(t testing.TB, p *dedalus.Program) Options {
 	s, err := p.Setting(dedalus.Settings{EOT: new(1), EFF: new(0)})
 	must(t, err)
-	return Options{Spec: s.Spec, Nodes: s.Nodes, NoSearch: true, skipAudit: true}
+	return Options{Spec: s.Spec, Nodes: s.Nodes, NoSearch: true}
 }
 
 // decideWith runs some searches for a while, and returns nil if they reach no verdict.

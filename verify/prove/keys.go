@@ -15,8 +15,13 @@ import (
 
 // omitsTuples reports whether the rounds of a model lack tuples that a relation has in some run.
 func (m *model) omitsTuples(relation datalog.RelID) bool {
+	return len(m.Caps) > 0 || m.dropsDead(relation)
+}
+
+// dropsDead reports whether ranks drop tuples of a relation.
+func (m *model) dropsDead(relation datalog.RelID) bool {
 	_, dropsOld := m.OldSet(relation)
-	return len(m.Caps) > 0 || dropsOld || (m.Ranked != nil && !m.Relevant[relation])
+	return dropsOld || (m.Ranked != nil && !m.Relevant[relation])
 }
 
 // watchKeys builds the condition that a key has two values, for each doubtful relation.

@@ -32,6 +32,7 @@ func (x *induction) prepareCheck(
 	if system, err = x.abstract.Ground(ctx); err != nil {
 		return nil, nil, err
 	}
+	x.checkedSystem = system
 	for _, watch := range watches {
 		if x.sampler.Seen[watch] == nil {
 			excluded = append(excluded, x.conditions[watch](system))

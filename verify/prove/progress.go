@@ -22,7 +22,7 @@ func (x *interleaving) forProgress() (*interleaving, error) {
 	if err != nil {
 		return nil, err
 	}
-	next := &interleaving{watcher: newWatcher(x.model, x.written, system.Program, system.Models), system: system}
+	next := &interleaving{watcher: newWatcher(x.model, x.written, system.Program, system), system: system}
 	for _, q := range x.progressProperties() {
 		w := watchAny(q.Relation, q.Has)
 		if q.Transient != nil {

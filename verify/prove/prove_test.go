@@ -43,7 +43,7 @@ func problem(t testing.TB, program, settings string) (*dedalus.Program, Options)
 	} else {
 		p, _ = dedalus.Loader{Library: protocols.Library()}.Load(program)
 	}
-	o := Options{skipAudit: true}
+	var o Options
 	given := dedalus.Settings{EOT: new(1), EFF: new(0)}
 	for _, word := range strings.Fields(settings) {
 		switch key, value, _ := strings.Cut(word, "="); key {

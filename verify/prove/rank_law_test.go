@@ -342,7 +342,7 @@ func TestCountersProveNoRecordedFlaw(t *testing.T) {
 		}
 		if name := m.missingCap(slices.Concat(translate.Cycles(m.Program)...)); name != "" {
 			capped++
-			o.Caps, o.skipAudit = Caps{name: 3}, true
+			o.Caps = Caps{name: 3}
 			if r, _ := decideRules(t, progress, o, portfolio.OnlyCircuit, meter.Second); r != nil && r.Verdict == Proved {
 				t.Errorf("the cap %v proves %s", o.Caps, file)
 			}

@@ -103,12 +103,13 @@ func (r *Result) proveParts(
 		if isFatal(err) {
 			r.Witness, fatal = result.Witness, err
 		}
-		result.Options = r.Options
+		result.Options, result.basis.program = r.Options, part
 		result.Options.found = nil
 		return result
 	}
 	if r.Safety == nil {
-		r.Safety = prove(false).Properties // only a proof has any
+		safety := prove(false)
+		r.Safety, r.basis = safety.Properties, safety.basis // only a proof has any
 	}
 	if !mayRecover || fatal != nil || o.found.refuted() {
 		return fatal

@@ -100,7 +100,7 @@ func (x *interleaving) watchRaces() {
 		if err != nil || len(system.State) > len(x.system.State) || len(x.watches)+len(o.Probes) > interleave.MaxWatches {
 			return
 		}
-		x.system, x.relations, x.derives = system, system.Program.Relations, system.Models
+		x.system, x.relations, x.searched = system, system.Program.Relations, system
 	}
 	for _, id := range o.Probes {
 		x.races = append(x.races, x.watch(p.Relations[id].Name, watchAny(id, anyTuple)))

@@ -1,6 +1,7 @@
 package prove
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -59,6 +60,19 @@ func TestALeadSetsTheClocks(t *testing.T) {
 	r := byLemmas(t, parse(t, strings.Replace(lease, "T + 5", "T + 3", 1)), nil)
 	if r.Verdict != Counterexample {
 		t.Errorf("got %s (%s)", r.Verdict, r.NoLemmas)
+	}
+}
+
+// The system replaces now by a relative clock. It has no tuples of now, but a run has.
+func TestAnInvariantThatReadsNowIsExercised(t *testing.T) {
+	const source = `// molly: nodes=a,b
+		persistent until(N, max<T>);  may go("a")@1..;  until(N, T + 3)@next :- go(N), now(N, T);
+		never("long") :- until(N, U), now(N, T), U > T + 3;
+		never("late") :- until(N, U), now(N, 70), U > 73;
+		never("idle") :- until("b", U), now("b", T), U > T;`
+	r := byLemmas(t, parse(t, source), nil)
+	if r.Verdict != Proved || !slices.Equal(r.Vacuous(), []string{"idle"}) {
+		t.Errorf("got %s (%s), and the vacuous invariants %v", r.Verdict, r.NoLemmas, r.Vacuous())
 	}
 }
 

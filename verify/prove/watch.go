@@ -14,17 +14,24 @@ import (
 // runs than the failure model. Such a search can exclude a watch, but only a concrete run confirms one.
 type watcher struct {
 	*model
-	written   *datalog.Program         // as given to Prove
-	relations []datalog.Relation       // of the search
-	derives   func(datalog.RelID) bool // whether the search has the tuples of one of them
+	written   *datalog.Program   // as given to Prove
+	relations []datalog.Relation // of the search
+	searched  searchedSystem
 
 	watches []interleave.Watch
 	names   map[string]int // of the watches
 	atoms   map[int]atom   // by watch of a goal
 	goals   []watchedGoal
+	unknown interleave.Mask // the watches of relations that the search omits, which it cannot exclude
 
 	bounded *datalog.Program  // source for runs with bounds; nil before the first
 	shown   []interleave.Mask // by concrete run: the watches that hold in it
+}
+
+// searchedSystem describes the relations of a search. One that is neither tracked nor empty can have any tuples.
+type searchedSystem interface {
+	Tracks(datalog.RelID) bool
+	IsEmpty(datalog.RelID) bool
 }
 
 // atom is a pattern for the first columns of a relation.
@@ -40,15 +47,26 @@ type watchedGoal struct {
 	holds func(seen interleave.Mask) bool
 }
 
-func newWatcher(m *model, written, searched *datalog.Program, derives func(datalog.RelID) bool) *watcher {
+func newWatcher(m *model, written, rules *datalog.Program, searched searchedSystem) *watcher {
 	return &watcher{
-		model: m, written: written, relations: searched.Relations, derives: derives,
+		model: m, written: written, relations: rules.Relations, searched: searched,
 		names: map[string]int{}, atoms: map[int]atom{},
 	}
 }
 
 func (x *watcher) models(id datalog.RelID) bool {
-	return int(id) < len(x.Source.Relations) && x.derives(id)
+	return int(id) < len(x.Source.Relations) && x.searched.Tracks(id)
+}
+
+// cannotExercise reports whether no tuple of a relation can make an invariant non-vacuous.
+func (x *watcher) cannotExercise(id datalog.RelID) bool {
+	if int(id) >= len(x.Source.Relations) || id == x.Program.Never {
+		return true
+	}
+	// The search omits the helpers in which messages wait, but it can deliver each of those messages.
+	r := &x.Source.Relations[id]
+	omittedHelper := r.For != "" && r.Purpose != datalog.JudgedHelper && !x.models(id)
+	return omittedHelper || x.searched.IsEmpty(id)
 }
 
 // watch returns the index of a watch, which it adds on first use.
@@ -86,8 +104,7 @@ func (x *watcher) exercises(q datalog.Property, r *datalog.Rule) watchedGoal {
 	c, lit, atoms := circuit.New(), circuit.False, map[string]atom{}
 	if _, found := x.Program.CannotFire(r, x.Nodes, x.Spec); !found {
 		lit = x.exercisedWhen(r, c, func(id datalog.RelID, pattern verify.Pattern) circuit.Lit {
-			// Helpers of the network are not modeled, but their messages can all be received.
-			if !x.models(id) || id == x.Program.Never {
+			if x.cannotExercise(id) {
 				return circuit.False
 			}
 			name := datalog.FormatTuple(x.Program.Relations[id].Name, pattern)
@@ -102,6 +119,9 @@ func (x *watcher) exercises(q datalog.Property, r *datalog.Rule) watchedGoal {
 			i := x.watch(f.Node, watchAny(a.relation, a.pattern.Matches))
 			x.atoms[i] = a
 			g.reads, variables[i] = g.reads|1<<i, f
+			if !x.models(a.relation) {
+				x.unknown |= 1 << i
+			}
 		}
 	}
 	g.holds = func(seen interleave.Mask) bool {

@@ -38,6 +38,11 @@ func (o Options) Bounded(eot, eff int) failure.Spec {
 	return spec
 }
 
+// runOptions returns the options for concrete runs with some bounds.
+func (o Options) runOptions(eot, eff int) verify.Options {
+	return verify.Options{Spec: o.Bounded(eot, eff), Nodes: o.Nodes, Outcomes: o.Outcomes, MaxFacts: o.MaxFacts}
+}
+
 // shortest shrinks a trace that reaches a condition.
 func (s *system) shortest(ctx context.Context, trace ic3.Trace, condition circuit.Lit) execution {
 	s = s.concretely()

@@ -28,16 +28,3 @@ func Await(ctx context.Context, wait func()) {
 		}
 	}
 }
-
-type yieldKey struct{}
-
-func withYield(ctx context.Context, endTurn func()) context.Context {
-	return context.WithValue(ctx, yieldKey{}, endTurn)
-}
-
-// Yield ends the turn of the context's task, and of the tasks that contain it.
-func Yield(ctx context.Context) {
-	if endTurn, _ := ctx.Value(yieldKey{}).(func()); endTurn != nil {
-		endTurn()
-	}
-}

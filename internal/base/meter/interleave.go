@@ -53,6 +53,7 @@ func Interleave(parent context.Context, tasks ...Task) {
 type coroutine struct {
 	share  func() Work
 	left   Work // of the current turn; not positive while the task is suspended
+	kept   int  // the calls of KeepTurn that are not released
 	resume func() (struct{}, bool)
 	stop   func()
 	ended  bool
@@ -73,6 +74,9 @@ func newCoroutine(ctx context.Context, endAll func(), task Task) *coroutine {
 		}
 		count := func(work Work) {
 			Charge(ctx, work)
+			if c.kept > 0 {
+				return
+			}
 			c.left -= work
 			if c.left < 0 {
 				endTurn()
@@ -83,7 +87,15 @@ func newCoroutine(ctx context.Context, endAll func(), task Task) *coroutine {
 			c.left = 0
 			endTurn()
 		}
-		if ctx.Err() == nil && task.Run(withYield(With(ctx, count), idle)) {
+		keep := func() (release func()) {
+			releaseOuter := KeepTurn(ctx)
+			c.kept++
+			return func() {
+				c.kept--
+				releaseOuter()
+			}
+		}
+		if ctx.Err() == nil && task.Run(withTurn(With(ctx, count), turn{idle, keep})) {
 			endAll()
 		}
 	})

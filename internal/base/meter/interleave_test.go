@@ -25,6 +25,23 @@ func TestInterleaveSharesTheWork(t *testing.T) {
 	}
 }
 
+func TestAKeptTurnIsCountedButNotInterrupted(t *testing.T) {
+	var total meter.Work
+	var inner, outer, own int
+	keeper := meter.Task{Share: meter.Quanta(1), Run: func(ctx context.Context) bool {
+		defer meter.KeepTurn(ctx)()
+		return worker(1, 100, &own).Run(ctx)
+	}}
+	nested := meter.Task{Share: meter.Quanta(1), Run: func(ctx context.Context) bool {
+		meter.Interleave(ctx, keeper, worker(1, 300, &inner))
+		return true
+	}}
+	meter.Interleave(meter.Counting(t.Context(), &total), nested, worker(1, 300, &outer))
+	if total != meter.Second || inner+outer > 0 {
+		t.Errorf("the work is %d, and the other tasks took %d steps", total, inner+outer)
+	}
+}
+
 func TestLimitEndsAllTasks(t *testing.T) {
 	ctx, cancel := meter.WithLimit(t.Context(), meter.Second)
 	defer cancel()

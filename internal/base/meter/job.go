@@ -47,7 +47,7 @@ func NewJob(ctx context.Context, lead Work, run func(context.Context)) *Job {
 	j.Run = sync.OnceFunc(func() {
 		defer close(j.unpaid)
 		defer func() { j.panicked = withStack(recover()) }()
-		run(withYield(With(ctx, count), reportIdle))
+		run(withTurn(With(ctx, count), turn{end: reportIdle}))
 	})
 	return j
 }

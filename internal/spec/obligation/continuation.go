@@ -39,6 +39,9 @@ func (c Continuation) FirstFrom(time int) int {
 	return 0
 }
 
+// ViolatedAt reports whether the run would violate an obligation if it ended at some time.
+func (c Continuation) ViolatedAt(time int) bool { return c.violatedAt(time) != nil }
+
 // Sustains reports whether the same obligation is violated at every time of a range.
 func (c Continuation) Sustains(first, last int) bool { return c.sustainedUntil(first, last) == last }
 
@@ -76,10 +79,11 @@ func (c Continuation) firstUnsafe() int {
 func Continue(
 	ctx context.Context, ev *eval.Evaluator, spec failure.Spec, sc failure.Scenario, onlyExpected bool, until int,
 ) (Continuation, error) {
-	return Subject{Evaluator: ev, Spec: spec, Scenario: sc, OnlyExpected: onlyExpected}.continued(ctx, until)
+	return Subject{Evaluator: ev, Spec: spec, Scenario: sc, OnlyExpected: onlyExpected}.Continue(ctx, until)
 }
 
-func (s Subject) continued(ctx context.Context, until int) (Continuation, error) {
+// Continue is [Continue] for a subject.
+func (s Subject) Continue(ctx context.Context, until int) (Continuation, error) {
 	ev, longer := s.Evaluator, s.Spec
 	longer.EOT = until
 	run, err := ev.Run(ctx, longer, s.Scenario)

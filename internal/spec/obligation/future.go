@@ -19,6 +19,8 @@ type Future struct {
 	Repeats bool
 	// Steady is a time from which the run does nothing new, or 0 if it was not followed that far.
 	Steady int
+	// Period is the length of the loop that begins at Steady, if the run repeats a state.
+	Period int
 	// Unsafe is the time of a violation that no longer run clears, or 0. [Recovery] does not look for one.
 	Unsafe int
 	// Resumes, if not 0, is a length at which a run that had seemed stuck no longer does.
@@ -105,7 +107,7 @@ func (s Subject) untilSteady(ctx context.Context, later Future, until int) (Futu
 		if cycle := runs.Cycle(ctx); cycle.Period > 0 && (s.Period == 0 || cycle.From+cycle.Period <= until/2) {
 			later = futureOf(run, run.Last < cycle.From)
 			later.Repeats = true
-			later.Steady = cycle.From
+			later.Steady, later.Period = cycle.From, cycle.Period
 			return later, nil
 		}
 		later = futureOf(run, run.Clears() > 0)

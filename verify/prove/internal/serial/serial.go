@@ -148,6 +148,7 @@ type System struct {
 	Queue     map[datalog.RelID]int // the number of the queue of each queued relation, from 1
 
 	modeled     []bool // by relation: it can have tuples, and the rules derive all of them
+	empty       []bool // by relation
 	stable      []datalog.RelID
 	bookkeeping []datalog.RelID // the added state that no outage erases
 	crash       datalog.RelID   // NoRelation unless it is modeled
@@ -155,9 +156,12 @@ type System struct {
 	punctual    bool // see [System.CountsRounds]
 }
 
-// Models reports whether the system derives a relation. It omits those that are always empty, those on
+// Tracks reports whether the system derives a relation. It omits those that are always empty, those on
 // which no property depends, and the helpers of queues and pauses.
-func (s *System) Models(id datalog.RelID) bool { return s.modeled[id] }
+func (s *System) Tracks(id datalog.RelID) bool { return s.modeled[id] }
+
+// IsEmpty reports whether a relation is known to have no tuple in any run.
+func (s *System) IsEmpty(id datalog.RelID) bool { return s.empty[id] }
 
 // Exceeds reports whether a tuple that is stored or sent exceeds a cap.
 func (s *System) Exceeds(id datalog.RelID, tuple []datalog.Value) bool {

@@ -28,6 +28,9 @@ func (r *reducer) slice() error {
 			return err
 		}
 		r.modeled[id] = needed && live[id]
+		// A helper that is empty here can have tuples in a run, and so can a relation that cannot be modeled.
+		isHelper := r.Program.Relations[id].For != ""
+		r.empty = append(r.empty, !live[id] && !isHelper && r.problems[datalog.RelID(id)] == nil)
 	}
 	r.rules = slices.DeleteFunc(r.rules, func(rule *datalog.Rule) bool { return !r.modeled[rule.Head.Relation] })
 	if !r.modeled[r.Started] {
