@@ -38,6 +38,7 @@ func (f *findings) attemptProof(
 ) (*prove.Result, error) {
 	o = f.problem.proofOptions(p, o)
 	r, err := prove.Prove(ctx, p, o)
+	f.noteWithdrawal(r)
 	w := r.Witness
 	wrong, inProgram := errors.AsType[*verify.ProgramError](err)
 	if inProgram && w == nil {

@@ -6,6 +6,7 @@ import (
 
 	"molly/dedalus"
 	"molly/internal/base/meter"
+	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -55,5 +56,22 @@ func TestTheAuditRejectsBoundsThatHideAViolation(t *testing.T) {
 		if b, _ := grade(s.problem.Problem, s.known.evidence, false); b != byRandom {
 			t.Errorf("got the basis %d, want a counterexample of\n%s", b, spec)
 		}
+	}
+}
+
+func TestAWithdrawnProofLeavesTheBoundsAndAsksForAReport(t *testing.T) {
+	s := withFalseProof(t, heartbeats+`never("elsewhere", N) :- suspects(N), N != "b";`, 0)
+	s.known.proof, s.known.recovers = nil, true
+	why := obstacle.Withdrawn.Because(errors.New("a run is odd"))
+	withdrawn := &prove.Result{Verdict: prove.Unknown, Obstacle: obstacle.Set{Proof: why}}
+	s.known.part(s.problem.Program).noteWithdrawal(withdrawn)
+	s.known.endAttempt(withdrawn, nil)
+	s.race(t.Context(), meter.Second/20, fullPlan.without(wholeProof, safetyProof, scopeProofs, recoveryScopes))
+	c := newConclusion(s)
+	if err := c.conclude(t.Context(), Options{}); err != nil {
+		t.Fatal(err)
+	}
+	if a := c.answer(1); a.Verdict.Kind != verify.Certified || a.NoProof != why.Error() || s.known.provesSafety() {
+		t.Errorf("got %v, and no proof because %s", a.Verdict.Kind, a.NoProof)
 	}
 }

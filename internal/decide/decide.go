@@ -99,8 +99,8 @@ func (c *conclusion) answer(effort int) *Answer {
 	a.fragile = attempt.Fragile
 	if known.found == nil && known.proof == nil {
 		a.obstacles = ObstaclesOf(attempt)
-		a.obstacles.Proof = known.noProof
-		a.NoProof, a.NoSteps = obstacle.Text(known.noProof), attempt.NoSteps
+		a.obstacles.Proof = cmp.Or(known.withdrawn, known.noProof)
+		a.NoProof, a.NoSteps = obstacle.Text(a.obstacles.Proof), attempt.NoSteps
 		a.Cap, a.SuggestedCap, a.growing = attempt.Cap, attempt.SuggestedCap, attempt.Growing
 	}
 	switch {

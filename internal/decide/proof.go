@@ -74,9 +74,20 @@ func (f *findings) noteProgress(step prove.Progress) {
 // endAttempt records the result of the attempt on the whole spec, and the never invariants that it has proved.
 func (f *findings) endAttempt(r *prove.Result, safe []string) {
 	f.attempt, f.safeSoFar = r, false
+	f.recovers = f.recovers && r.Verdict == prove.Proved // its validation can have withdrawn the proof
 	f.proveSafe(safe)
 	if r.OnlyProgress != nil && f.problem.OpenEOT {
 		f.recoveryScope = &Scope{Proof: r.OnlyProgress, Properties: progressNames(f.problem.Program)}
+	}
+}
+
+// noteWithdrawal keeps the request for a bug report, if the validation of any proof has made one.
+func (f *findings) noteWithdrawal(r *prove.Result) {
+	if why := obstacle.SetOf(r.Obstacle).Proof; why != nil && why.Kind == obstacle.Withdrawn {
+		f.withdrawn = why
+	}
+	if f.whole != nil {
+		f.whole.noteWithdrawal(r)
 	}
 }
 
