@@ -16,7 +16,7 @@ func budgetFor(proving meter.Work) budget {
 	within := func(least, work, most meter.Work) meter.Work { return min(max(least, work), most) }
 	return budget{
 		// More would add little, because a large spec allows only a few rounds.
-		exact: within(4*milli, proving/4, 10*milli),
+		exact: within(2*milli, proving/4, 10*milli),
 		long:  within(50*milli, proving/40, 250*milli),
 		short: max(within(4*milli, proving/4, 50*milli), min(proving/40, 150*milli)),
 	}
