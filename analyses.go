@@ -209,6 +209,7 @@ func (q *Question) Sweep(o sweep.Options, shifts ...sweep.Shifted) (*sweep.Sweep
 // with a *verify.InternalError or a *sweep.WriteError, or if a shifted relation has no facts.
 func (q *Question) SweepAll(ctx context.Context, plan sweep.Plan, tell func(sweep.Event)) (*sweep.Result, error) {
 	plan.MaxEOT, plan.MaxCrashes, plan.Verify = q.Spec.EOT, q.Spec.Crashes, q.options()
+	plan.Source = q.Source().Datalog()
 	return sweep.Run(ctx, q.Datalog(), plan, tell)
 }
 

@@ -1,9 +1,13 @@
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"math/big"
 	"slices"
+
+	"molly/failure"
 )
 
 // Ending is the reason why a path ended.
@@ -11,8 +15,8 @@ type Ending string
 
 // The endings of a path.
 const (
-	// Broken means that a violation persists up to the largest EOT, and no longer run was found to
-	// resolve it. Path.Minimal is its first cell.
+	// Broken means that a violation persists up to the largest EOT, and that some run with the same
+	// faults never recovers. Path.Minimal is its first cell.
 	Broken Ending = "broken"
 	// Certified means that the path reached the largest EOT without a persistent violation.
 	Certified Ending = "certified"
@@ -22,6 +26,9 @@ const (
 	Overflows Ending = "overflow"
 	// Stopped means that a resource limit or an interrupt ended the sweep.
 	Stopped Ending = "stopped"
+	// Inconclusive means that the largest EOT is too small. Either the path has no certified cell although
+	// longer runs resolve its violations, or a limit has ended those runs; see Path.Unresolved.
+	Inconclusive Ending = "inconclusive"
 )
 
 // Path is the sequence of failure models of the LDFI paper's §2.1.1, for one number of crashes. EOT
@@ -41,15 +48,29 @@ type Path struct {
 	// Transient lists the cells with a violation that a later EOT resolves. For the last values of EFF,
 	// that EOT can exceed the largest one of the sweep.
 	Transient []Cell
+	// ResolvedUnder has the failure model of each longer run that resolves such a violation. It limits
+	// the time of crashes if later ones always come too late.
+	ResolvedUnder []failure.Spec
+	// Lasting is, for a broken path, a counterexample beyond the largest EOT that never recovers. It is
+	// nil if the counterexample of the last cell never recovers.
+	Lasting *Cell
+	// Unresolved is the first cell whose violation persists up to the largest EOT, and whose longer runs
+	// have reached a limit.
+	Unresolved *Cell
+	// Scenarios is the number of admissible scenarios of [Path.Reported], or nil if it is unknown.
+	Scenarios *big.Int
 	// Err is the reason why a stopped path ended.
 	Err error
 }
 
-// Witness returns the first cell of a broken path whose scenario is that of the last cell, or nil. The
-// scenario of Minimal may only end too early.
+// Reported returns the cell that summarizes a path: Minimal if it is broken, or else Largest. It can be nil.
+func (p *Path) Reported() *Cell { return cmp.Or(p.Minimal, p.Largest) }
+
+// Witness returns a counterexample of a broken path that never recovers, or nil. That is Lasting, or else
+// the first cell whose scenario is that of the last cell. The scenario of Minimal may only end too early.
 func (p *Path) Witness() *Cell {
-	if p.Minimal == nil {
-		return nil
+	if p.Minimal == nil || p.Lasting != nil {
+		return p.Lasting
 	}
 	for i, c := range p.Cells {
 		lasting := c.Spec.EFF == p.Minimal.Spec.EFF && c.Spec.EOT >= p.Minimal.Spec.EOT
@@ -66,6 +87,9 @@ func (s *Sweep) Path(ctx context.Context, crashes int, visit func(Cell)) *Path {
 	p.path.Ending, p.path.Err = p.follow()
 	if errors.Is(p.path.Err, errNever) {
 		p.path.Ending, p.path.Err = Broken, nil
+	}
+	if c := p.path.Reported(); c != nil {
+		p.path.Scenarios = s.scenarios(ctx, c.Spec)
 	}
 	return p.path
 }
@@ -177,41 +201,14 @@ func (w *walk) follow() (Ending, error) {
 		w.passed(*later)
 		eot = later.Spec.EOT
 	}
-	if w.path.Largest == nil {
+	onlyLongerRunsPass := w.path.Largest == nil && w.path.ResolvedUnder != nil
+	switch {
+	case w.path.Unresolved != nil, onlyLongerRunsPass:
+		return Inconclusive, nil
+	case w.path.Largest == nil:
 		return NoGoodRun, nil
 	}
 	return Certified, nil
-}
-
-// atLargestEOT classifies an EFF that has no good cell from start on. The last values of EFF leave even a
-// correct protocol no time to recover, so their violations count only if a longer run does not resolve them.
-func (w *walk) atLargestEOT(start Cell) error {
-	first := w.persistent(start)
-	if first == nil {
-		return nil
-	}
-	if w.path.Largest != nil && w.sweep.recoversLater(w.ctx, first.Spec) {
-		w.path.Transient = append(w.path.Transient, *first)
-		return nil
-	}
-	if err := context.Cause(w.ctx); err != nil {
-		return err
-	}
-	w.path.Minimal = first
-	return nil
-}
-
-// persistent returns the first cell, from start on, whose violation persists up to the largest EOT.
-// It returns nil if there is none. All those cells must be decided.
-func (w *walk) persistent(start Cell) (first *Cell) {
-	for eot := w.sweep.options.MaxEOT; eot >= start.Spec.EOT; eot-- {
-		c := w.sweep.known[w.sweep.spec(eot, start.Spec.EFF, w.path.Crashes)]
-		if c.Answer != Breaks {
-			break
-		}
-		first = &c
-	}
-	return first
 }
 
 // firstGood increases EOT until a cell is good or has an overflow. It returns nil if there is no

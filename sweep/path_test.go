@@ -24,6 +24,7 @@ type paper struct {
 	cells, transient    []failure.Spec
 	largest, minimal    *failure.Spec
 	owedUnderFaultsOnly bool
+	recoversLater       bool
 }
 
 func (p *paper) look(eot, eff, crashes int) (c sweep.Cell, good bool) {
@@ -59,7 +60,8 @@ func (p *paper) broken(from, eff int) bool {
 		return false
 	}
 	spec := p.at(first, eff, p.crashes).Spec
-	if p.largest != nil && p.recovers(spec) {
+	if p.recovers(spec) {
+		p.recoversLater = true
 		p.transient = append(p.transient, spec)
 		return false
 	}
@@ -109,6 +111,9 @@ func (p *paper) follow() sweep.Ending {
 			p.largest = &c.Spec
 		}
 	}
+	if p.largest == nil && p.recoversLater {
+		return sweep.Inconclusive
+	}
 	if p.largest == nil {
 		return sweep.NoGoodRun
 	}
@@ -137,6 +142,9 @@ func checkPath(t *testing.T, p *datalog.Program, o sweep.Options, crashes int) s
 	want.recovers = func(spec failure.Spec) bool {
 		longer := o.Verify
 		longer.Spec = spec
+		if spec.Crashes > 0 {
+			longer.Spec.CrashUntil = o.MaxEOT
+		}
 		// Several lengths, because a violation can come and go.
 		for longer.Spec.EOT = 2 * o.MaxEOT; longer.Spec.EOT < 3*o.MaxEOT; longer.Spec.EOT++ {
 			if v, err := verify.Verify(t.Context(), p, longer); err != nil || v.Kind != verify.Certified {

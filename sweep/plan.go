@@ -3,6 +3,8 @@ package sweep
 import (
 	"context"
 	"errors"
+	"maps"
+	"slices"
 
 	"molly/datalog"
 )
@@ -28,6 +30,28 @@ type Swept struct {
 	Variant Variant
 	Paths   []*Path
 	Rows    []Row
+	Program *datalog.Program // with the facts of the variant
+}
+
+// Passes returns the last cell that is certified and not vacuous, for each number of crashes that has one.
+func (s Swept) Passes() (cells []Cell) {
+	for _, p := range s.Paths {
+		if p.Largest != nil {
+			cells = append(cells, *p.Largest)
+		}
+	}
+	last := map[int]Cell{} // by crashes
+	for _, row := range s.Rows {
+		for _, c := range slices.Concat(row.Cells...) {
+			if c.Answer == Holds && !c.Vacuous {
+				last[c.Spec.Crashes] = c
+			}
+		}
+	}
+	for _, crashes := range slices.Sorted(maps.Keys(last)) {
+		cells = append(cells, last[crashes])
+	}
+	return cells
 }
 
 // Has reports whether some path has the given ending.
@@ -47,6 +71,22 @@ func (r *Result) Witness() *Cell {
 		return p.Witness()
 	}
 	return nil
+}
+
+// Worst returns the path that summarizes a sweep: the first one with the most severe ending or, if all are
+// certified, the last one. It returns nil if there is no path.
+func (r *Result) Worst() (worst *Path) {
+	for _, ending := range []Ending{Overflows, Broken, Stopped, Inconclusive, NoGoodRun} {
+		if p := r.first(ending); p != nil {
+			return p
+		}
+	}
+	for _, v := range r.Variants {
+		for _, p := range v.Paths {
+			worst = p
+		}
+	}
+	return worst
 }
 
 func (r *Result) first(e Ending) *Path {
@@ -111,11 +151,16 @@ func (r *Result) sweep(ctx context.Context, p *datalog.Program, plan Plan, v Var
 	if err != nil {
 		return err
 	}
+	if o.Source != nil {
+		if o.Source, err = v.Shift(o.Source); err != nil {
+			return err
+		}
+	}
 	s, err := prepare(ctx, shifted, o)
 	if err != nil {
 		return err
 	}
-	swept := Swept{Variant: v}
+	swept := Swept{Variant: v, Program: shifted}
 	defer func() { r.Variants = append(r.Variants, swept) }()
 	tell(Event{Kind: VariantBegins, Variant: v})
 	if plan.Grid {

@@ -1,15 +1,17 @@
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"math/big"
 	"slices"
 
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/base/meter"
 	"molly/internal/decide"
+	"molly/internal/spec/admissible"
 	"molly/internal/spec/implies"
 	"molly/verify"
 	"molly/verify/prove"
@@ -144,16 +146,20 @@ func (s *Sweep) violatesNever(ctx context.Context, c Cell) (bool, error) {
 	return err == nil && slices.ContainsFunc(run.Violated, final), err
 }
 
-// recoversLater reports whether the faults of a cell are certified at some EOT beyond the largest. Its
-// work is limited, so false can also mean that this is unknown.
-func (s *Sweep) recoversLater(ctx context.Context, spec failure.Spec) bool {
-	problem := decide.Problem{Program: s.program, Options: s.options.Verify}
-	problem.Spec = spec
-	problem.Spec.EOT, problem.Spec.Inputs = s.options.MaxEOT, nil
-	longer := decide.Lengthen(ctx, problem, s.options.MaxEOT, meter.Second*decide.DefaultEffort/4)
-	// A sweep allows crashes until EOT, so a result that needs them to stop earlier does not count.
-	return longer != nil && longer.Lasting == nil && longer.Spec.CrashUntil == spec.CrashUntil
+// scenarios counts the admissible scenarios of a cell, or returns nil at a limit. The shared inputs
+// would overstate the number, because they include those that only larger cells offer.
+func (s *Sweep) scenarios(ctx context.Context, spec failure.Spec) *big.Int {
+	nodes := s.options.Verify.Nodes
+	listed, err := s.source().WithChoicesContext(ctx, nodes, spec)
+	if err != nil {
+		return nil
+	}
+	spec.Inputs = listed.Choices()
+	return admissible.CountBriefly(spec, nodes)
 }
+
+// source returns the program whose inputs can be listed for other bounds.
+func (s *Sweep) source() *datalog.Program { return cmp.Or(s.options.Source, s.program) }
 
 // IsBound reports whether an error is a cancellation, a time limit or a limit on the program's
 // size.

@@ -58,6 +58,7 @@ func TestTablesInArticle(t *testing.T) {
 		"tolerance " + broadcasts,
 		"tolerance " + broadcasts + " delivery/counter-once",
 		"sweep delivery/retry --max-eot 6 --delay 1 --shift bcast@1..2",
+		"sweep --each " + broadcasts + " commit/3pc --max-eot 8 --delay 1",
 		"sweep delivery/simple --grid --crashes 0..2",
 		"sweep delivery/simple --grid --crashes 0 --max-eot 42",
 	} {

@@ -2,6 +2,21 @@ package main
 
 // rare holds programs that produce keys that the bundled protocols do not.
 var rare = map[string]string{
+	"slow-backup.ded": `// molly: nodes=a,b,c crashable=a
+const Fatal = 7;
+persistent up, got, seen;
+up("a")@1; up("b")@1; up("c")@1;
+seen(N, T) :- up(N), now(N, T);
+mail("c")@async :- up("a"), now("a", 1);
+mail("c")@async :- up("b"), now("b", 30);
+got(N) :- mail(N);
+pre("c") :- up("c");
+post(N) :- got(N), notin crash(N, "a", Fatal);
+`,
+	"only-claim.ded": `// molly: nodes=a
+p("a")@1;
+sometimes("p") :- p(_);
+`,
 	"limited.ded": `// molly: nodes=a
 const Max = 1000000;
 ping("a", 0)@1;
@@ -288,6 +303,9 @@ repair agreement/paxos --eot 4 --eff 3 --json
 repair late-news.ded --eot 4 --eff 2 --nodes a,b --json
 count delivery/simple --crashes 1 --restarts 1 --delay 1 --late 0.1 --twice 0.1 --restart 0.5 --json
 sweep takeover.ded --max-eot 5 --grid --json
+sweep slow-backup.ded --max-eot 4 --crashes 1 --json
+sweep slow-backup.ded --max-eot 4 --crashes 1 --max-facts 80 -D Fatal=0 --outcomes failure-free --json
+sweep --each only-claim.ded delivery/simple delivery/ack --max-eot 4 --json
 sweep delivery/ack --max-eot 9 --max-facts 200 --json
 sweep delivery/simple --shift bcast@1..2 --max-eot 3 --json
 sweep late.ded --max-eot 5 --crashes 0 --nodes a,b --json

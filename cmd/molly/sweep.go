@@ -29,6 +29,7 @@ type sweepFlags struct {
 	crashes flagvalue.Interval
 	maxEOT  int
 	grid    bool
+	each    bool
 	shifts  flagvalue.Shifts
 	journal string
 	format  string
@@ -48,6 +49,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	f.wider.Register(c)
 	flags.IntVar(&f.maxEOT, "max-eot", 20, "largest EOT to try")
 	flags.BoolVar(&f.grid, "grid", false, "verify every combination of EOT and EFF")
+	flags.BoolVar(&f.each, "each", false, "sweep each file as a separate spec, and print one table")
 	flags.Var(&f.shifts, "shift",
 		"vary the time of a relation's facts, such as 'bcast@1..4' (repeat for all combinations)")
 	flags.StringVar(&f.journal, "journal", "", "record results in `file` and resume from it")
@@ -65,7 +67,7 @@ func (t *tool) sweepCommand() *cobra.Command {
 	return c
 }
 
-func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
+func (f *sweepFlags) validate(c *cobra.Command) error {
 	if err := checkBounds(c); err != nil {
 		return err
 	}
@@ -84,17 +86,39 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 			return usageError("--report cannot be combined with --grid or --shift")
 		}
 	}
-	if err := cmp.Or(f.picture.Validate(), f.page.validate()); err != nil {
-		return err
+	for _, name := range []string{"grid", "shift", "journal", "draw", "report"} {
+		if f.each && c.Flags().Changed(name) {
+			return usageError("--each cannot be combined with --%s", name)
+		}
 	}
-	e, err := t.begin(f.sources, molly.Options{
+	return cmp.Or(f.picture.Validate(), f.page.validate())
+}
+
+// largest returns the options of the largest cell.
+func (f *sweepFlags) largest() molly.Options {
+	return molly.Options{
 		EOT: &f.maxEOT, EFF: &f.maxEOT, Crashes: &f.crashes.To, Nodes: f.nodes.List,
 		Outcomes: f.options.Outcomes, Solver: f.options.Solver, MaxFacts: f.options.MaxFacts,
-	}.With(f.wider.Settings()), files)
+	}.With(f.wider.Settings())
+}
+
+func (f *sweepFlags) plan() sweep.Plan {
+	o := sweep.Options{MaxEOT: f.maxEOT, MinCrashes: f.crashes.From, MaxCrashes: f.crashes.To}
+	return sweep.Plan{Options: o, Grid: f.grid}
+}
+
+func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
+	if err := f.validate(c); err != nil {
+		return err
+	}
+	if f.each {
+		return t.sweepEach(c.Context(), f, files)
+	}
+	e, err := t.begin(f.sources, f.largest(), files)
 	if err != nil {
 		return err
 	}
-	plan := sweep.Plan{Options: sweep.Options{MaxEOT: f.maxEOT, MinCrashes: f.crashes.From, MaxCrashes: f.crashes.To}, Grid: f.grid}
+	plan := f.plan()
 	if plan.Variants, err = sweep.Variants(e.Datalog(), f.sweptInputs()); err != nil {
 		return err
 	}
@@ -132,9 +156,10 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 	if err := f.reportAndDraw(c.Context(), *e, result.Witness()); err != nil {
 		return err
 	}
+	emit(func(w io.Writer) error { return text.SweepConditions(w, e.style, e.Subject(), result) })
 	emit(func(w io.Writer) error { return text.SweepEnd(w, e.style, f.grid, result.Stopped, f.journal) })
 	if f.sources.json {
-		if err := wire.Encode(&e.Out, wire.NewSweep(e.Program.Files, e.Nodes, plan.Options, result)); err != nil {
+		if err := wire.Encode(&e.Out, e.sweepJSON(plan.Options, result)); err != nil {
 			return err
 		}
 	}
@@ -144,6 +169,18 @@ func (t *tool) sweep(c *cobra.Command, f *sweepFlags, files []string) error {
 		}
 	}
 	return cmp.Or(ended(sweepCode(result)), e.passed())
+}
+
+func (e *session) sweepJSON(o sweep.Options, r *sweep.Result) wire.Sweep {
+	j := wire.NewSweep(e.Program.Files, e.Nodes, o, r)
+	j.Define, j.Unchecked = e.Program.Define, e.Program.Unchecked()
+	if j.Unchecked == "" && e.Datalog().OnlyClaims() {
+		j.Unchecked = verify.NoInvariant
+	}
+	if e.Outcomes == verify.FailureFree {
+		j.Outcomes = "failure-free"
+	}
+	return j
 }
 
 // reportAndDraw handles --report and --draw for the first cell with a counterexample, if there is
@@ -180,7 +217,7 @@ func sweepCode(r *sweep.Result) int {
 		return exitUsage
 	case r.Has(sweep.Broken):
 		return exitCounterexample
-	case r.Stopped != nil, r.Has(sweep.NoGoodRun):
+	case r.Stopped != nil, r.Has(sweep.NoGoodRun), r.Has(sweep.Inconclusive):
 		return exitInconclusive
 	}
 	return exitOK

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/sweep"
 	"molly/verify"
@@ -49,16 +50,34 @@ func (s Subject) isChecked() bool {
 // SweepTitle prints the range of a sweep. It uses only MaxEOT, MinCrashes and MaxCrashes of the
 // options.
 func SweepTitle(w io.Writer, s Subject, o sweep.Options) error {
-	crashes := crashCount(o.MinCrashes)
-	if o.MinCrashes != o.MaxCrashes {
-		crashes = fmt.Sprintf("%d to %d crashes", o.MinCrashes, o.MaxCrashes)
-	}
+	_, err := fmt.Fprintln(w, sweepTitle(s, o))
+	return err
+}
+
+func sweepTitle(s Subject, o sweep.Options) string {
 	more := s.Spec.More()
 	if more != "" {
 		more = "; " + more
 	}
-	_, err := fmt.Fprintf(w, "%s: EOT up to %d, %s, nodes %s%s\n", s.Name(), o.MaxEOT, crashes, strings.Join(s.Nodes, ", "), more)
-	return err
+	nodes := strings.Join(s.Nodes, ", ")
+	return fmt.Sprintf("%s: EOT up to %d, %s, nodes %s%s", sweptName(s), o.MaxEOT, crashRange(o), nodes, more)
+}
+
+// sweptName names a program with the flags that change its meaning.
+func sweptName(s Subject) string {
+	s.Include = nil
+	words := append([]string{s.Name()}, s.loaderFlags()...)
+	if s.Outcomes == verify.FailureFree {
+		words = append(words, "--outcomes", "failure-free")
+	}
+	return strings.Join(words, " ")
+}
+
+func crashRange(o sweep.Options) string {
+	if o.MinCrashes == o.MaxCrashes {
+		return crashCount(o.MinCrashes)
+	}
+	return fmt.Sprintf("%d to %d crashes", o.MinCrashes, o.MaxCrashes)
 }
 
 // crashCount describes a number of crashes.
@@ -88,8 +107,9 @@ func pathStep(w io.Writer, style Style, c sweep.Cell, checked bool) error {
 }
 
 // pathSpec formats a cell's failure model, with the paper's EFF 0 instead of the equivalent 1.
-func pathSpec(c sweep.Cell) string {
-	spec := c.Spec
+func pathSpec(c sweep.Cell) string { return paperSpec(c.Spec) }
+
+func paperSpec(spec failure.Spec) string {
 	if spec.EFF == 1 {
 		spec.EFF = 0
 	}
@@ -127,7 +147,12 @@ func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path, checked boo
 	if n := len(path.Transient); n > 0 {
 		p.printf("  %s, resolved at a later EOT\n", numeral.Count(n, "transient violation"))
 	}
+	for _, finding := range longerRuns(path, maxEOT) {
+		p.wrapf("  ", "%s", finding)
+	}
 	switch path.Ending {
+	case sweep.Inconclusive:
+		p.printf("  %s: %s; %s\n", p.Paint(Doubt, "inconclusive"), tooShort(path), held)
 	case sweep.Broken:
 		p.printf("  %s from %s on: the violation persists up to EOT %d; %s\n", p.Paint(Bad, "broken"), pathSpec(*path.Minimal), maxEOT, held)
 	case sweep.Certified:
@@ -142,15 +167,55 @@ func pathEnd(w io.Writer, style Style, maxEOT int, path *sweep.Path, checked boo
 	return p.err
 }
 
+// tooShort explains an inconclusive path.
+func tooShort(path *sweep.Path) string {
+	if spec, found := withEarlierCrashes(path); found {
+		return fmt.Sprintf("try --max-eot %d --crash-until %d", spec.EOT, spec.CrashUntil)
+	}
+	return "the runs are too short (raise --max-eot)"
+}
+
+// withEarlierCrashes returns the first longer run that resolves a violation only by limiting the time of crashes.
+func withEarlierCrashes(path *sweep.Path) (failure.Spec, bool) {
+	for _, spec := range path.ResolvedUnder {
+		if spec.CrashUntil != path.Cells[0].Spec.CrashUntil {
+			return spec, true
+		}
+	}
+	return failure.Spec{}, false
+}
+
+// longerRuns describes what a path has found beyond the largest EOT.
+func longerRuns(path *sweep.Path, maxEOT int) (findings []string) {
+	// The last EFF of most paths needs a longer run, which matters only if it has a condition, or if the
+	// passes end early.
+	endsEarly := path.Largest == nil || path.Largest.Spec.EOT < maxEOT
+	resolved := path.ResolvedUnder
+	if spec, found := withEarlierCrashes(path); found {
+		findings = append(findings, fmt.Sprintf(
+			"a late crash leaves no time to recover, but no scenario violates the invariant under %s",
+			paperSpec(spec)))
+	} else if resolved != nil && endsEarly {
+		findings = append(findings, fmt.Sprintf(
+			"a violation persists up to EOT %d, but no scenario violates the invariant under %s",
+			maxEOT, paperSpec(resolved[0])))
+	}
+	if path.Lasting != nil {
+		findings = append(findings, "the run that never recovers has the bounds "+pathSpec(*path.Lasting))
+	} else if path.Ending == sweep.Inconclusive && path.Unresolved != nil {
+		findings = append(findings, fmt.Sprintf(
+			"the violation under %s persists up to EOT %d, and the search of longer runs has reached a limit",
+			pathSpec(*path.Unresolved), maxEOT))
+	}
+	return findings
+}
+
 // SweepEnd prints the legend of a table, and a note if a resource limit stopped the sweep. journal
 // is the file from which it can resume, or "".
 func SweepEnd(w io.Writer, style Style, table bool, stopped error, journal string) error {
 	p := &printer{Style: style, w: w}
 	if table {
-		p.printf("\nThe columns are EFF 1, 2, 3 … up to EOT; EFF 0 is the same as 1.\n" +
-			"+ certified  f certified, non-vacuous only under " +
-			"faults or with inputs  - certified, but vacuous\n" +
-			"x counterexample  0 violated without faults  ! program error  ? undecided\n")
+		p.printf("\n%s\n", strings.Join(gridLegend, "\n"))
 	}
 	if stopped == nil {
 		return p.err

@@ -3,6 +3,7 @@ package text
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,14 +13,21 @@ import (
 )
 
 // SweepLaTeX prints the result of a sweep as tables that fit a column of 84 mm and need no package. Its
-// range and its legend follow as comments. It uses the same options as [SweepTitle].
+// range, its conditions and its legend are typeset below them. It uses the same options as [SweepTitle].
 func SweepLaTeX(w io.Writer, s Subject, o sweep.Options, r *sweep.Result) error {
 	p := &printer{w: w}
 	grid := false
 	paths := latex.Table{Rows: [][]string{{"Crashes", "Result", "Last certified", "First broken"}}}
+	notes := []string{sweepTitle(s, o) + "."}
+	var results resultSet
 	for _, v := range r.Variants {
 		for _, path := range v.Paths {
 			paths.Rows = append(paths.Rows, pathCells(v.Variant, path, s.isChecked()))
+			results.add(path, s.isChecked())
+			name := strings.TrimSpace(v.Variant.Name() + " with " + crashCount(path.Crashes))
+			for _, finding := range longerRuns(path, o.MaxEOT) {
+				notes = append(notes, sentence(name+", "+finding))
+			}
 		}
 		if v.Rows != nil {
 			if grid {
@@ -32,30 +40,24 @@ func SweepLaTeX(w io.Writer, s Subject, o sweep.Options, r *sweep.Result) error 
 	if len(paths.Rows) > 1 {
 		p.printf("%s", paths)
 	}
-	var notes strings.Builder
-	_ = SweepTitle(&notes, s, o) // writing to a builder cannot fail
-	if !grid {
-		notes.WriteString("A failure model is written as ⟨EOT,EFF,Crashes⟩.\n")
+	notes = append(notes, asSentences(sweepConditions(s, r))...)
+	if grid {
+		notes = append(notes, gridLegend[0], sentence(strings.Join(gridSigns, "; ")), gridCaveat)
 	}
-	_ = SweepEnd(&notes, Style{}, grid, r.Stopped, "")
-	p.latexComments(strings.ReplaceAll(strings.TrimSpace(notes.String()), "\n\n", "\n"))
+	notes = slices.Concat(notes, results.legend(o.MaxEOT), []string{boundsLegend})
+	if r.Stopped != nil {
+		notes = append(notes, "Incomplete: "+sweep.Reason(r.Stopped)+".")
+	}
+	p.printf("%s", latex.Notes(notes))
 	return p.err
-}
-
-var endingWords = map[sweep.Ending]string{
-	sweep.Broken: "broken", sweep.Certified: "certified", sweep.NoGoodRun: "nothing to sweep",
-	sweep.Overflows: "error", sweep.Stopped: "not complete",
 }
 
 // pathCells returns the row of a path. checked is false if the spec has no invariant that a pass
 // could certify.
 func pathCells(v sweep.Variant, path *sweep.Path, checked bool) []string {
-	name, result, held, broken := strconv.Itoa(path.Crashes), endingWords[path.Ending], "none", "none"
+	name, result, held, broken := strconv.Itoa(path.Crashes), endingWords[endingOf(path, checked)], "none", "none"
 	if len(v) > 0 {
 		name += ", with " + v.Name()
-	}
-	if path.Ending == sweep.Certified && !checked {
-		result = "inconclusive"
 	}
 	if path.Largest != nil && checked {
 		held = boundsOf(*path.Largest)

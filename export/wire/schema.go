@@ -30,7 +30,7 @@ var documents = []document{
 	{"tolerance", []any{Tolerance{}}},
 	{"coverage", []any{SpecCoverage{}}},
 	{"repair", []any{Repair{}}},
-	{"sweep", []any{Sweep{}}},
+	{"sweep", []any{Sweep{}, SweepTable{}}},
 	{"fuzz", []any{Fuzz{}}},
 	{"perf", []any{Perf{}}},
 	{"live", []any{Live{}}},

@@ -3,6 +3,7 @@ package latex
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 )
@@ -25,8 +26,21 @@ var cellEscapes = strings.NewReplacer(
 	`\`, `\textbackslash{}`, "{", `\{`, "}", `\}`, "#", `\#`, "$", `\$`, "%", `\%`, "&", `\&`, "_", `\_`,
 	"^", `\textasciicircum{}`, "~", `\textasciitilde{}`, "<", `\textless{}`, ">", `\textgreater{}`,
 	"|", `\textbar{}`, `"`, `{\ttfamily\char34}`, "[", "{[}", "*", "{*}", "--", "-{}-{}",
-	"⟨", `$\langle$`, "⟩", `$\rangle$`, "≤", `$\leq$`, "−", "$-$", "–", "--",
+	"⟨", `$\langle$`, "⟩", `$\rangle$`, "≤", `$\leq$`, "−", "$-$", "–", "--", "×", `$\times$`,
+	"⁰", "$^0$", "¹", "$^1$", "²", "$^2$", "³", "$^3$", "⁴", "$^4$",
+	"⁵", "$^5$", "⁶", "$^6$", "⁷", "$^7$", "⁸", "$^8$", "⁹", "$^9$",
 )
+
+// Scientific rewrites a number such as 2.60e33 as 2.60×10³³, which a table can typeset. It returns other text
+// unchanged.
+func Scientific(number string) string {
+	mantissa, exponent, _ := strings.Cut(number, "e")
+	if _, err := strconv.ParseUint(exponent, 10, 64); err != nil {
+		return number
+	}
+	raise := func(digit rune) rune { return []rune("⁰¹²³⁴⁵⁶⁷⁸⁹")[digit-'0'] }
+	return mantissa + "×10" + strings.Map(raise, exponent)
+}
 
 // String writes the table so that it fits a column of 84 mm, and needs no package. Long cells wrap. If
 // that is not enough, the last columns continue in another tabular below.
@@ -40,6 +54,18 @@ func (t Table) String() string {
 		t.writeBlock(&b, columns)
 	}
 	b.WriteString("\\par}\n")
+	return b.String()
+}
+
+// Notes writes paragraphs of plain text that go below a table.
+func Notes(paragraphs []string) string {
+	var b strings.Builder
+	b.WriteString("{\\fontsize{7}{8.5}\\selectfont\\raggedright\\smallskip\n")
+	for _, text := range paragraphs {
+		escaped := strings.NewReplacer("/", `/\allowbreak{}`, "…", `\ldots{}`).Replace(cellEscapes.Replace(text))
+		fmt.Fprintf(&b, "%s\\par\n", escaped)
+	}
+	b.WriteString("}\n")
 	return b.String()
 }
 
@@ -92,7 +118,7 @@ func (t Table) width(row, column int, text string) (points float64) {
 			points += 0.4 * em
 		case strings.ContainsRune("MW", r):
 			points += 1.03 * em
-		case strings.ContainsRune("acegovxyz/*", r) || unicode.IsDigit(r):
+		case strings.ContainsRune("acegovxyz/*⁰¹²³⁴⁵⁶⁷⁸⁹", r) || unicode.IsDigit(r):
 			points += 0.53 * em
 		case strings.ContainsRune("bdhknpqu", r):
 			points += 0.56 * em
