@@ -9,6 +9,7 @@ import (
 
 	"molly"
 	"molly/export/text"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/expect"
 	"molly/verify/prove"
@@ -28,8 +29,8 @@ func checkExpectation(ctx context.Context, p *molly.Program, e expect.Expectatio
 		return "", err
 	case difference != "":
 		return "✗ " + difference, nil
-	case e.Verdict == expect.Proved && proof.Recovery == prove.UnknownRecovery:
-		return "✓ proved, but the recovery time is unknown", nil
+	case e.Verdict == expect.Proved:
+		return "✓ " + claim.OfProof(e.Program(p.Program).Datalog(), proof, claim.Part{}).Short(), nil
 	}
 	return "✓ " + string(e.Verdict), nil
 }

@@ -16,6 +16,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/verification"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/expect"
 )
@@ -94,7 +95,7 @@ func (v *verifier) verifyDirective(ctx context.Context, key, path string, p *mol
 	}
 	history.End(ctx, q, verdict)
 	if decide.ProofOf(q.Choice) != nil && verdict.Grade() == verify.GradePass {
-		return "✓ proved for all bounds" + decide.AfterRecovery(q.Choice), nil
+		return "✓ " + decide.ClaimOf(q.Choice).Short(), nil
 	}
 	return titleOf(verdict), nil
 }
@@ -320,10 +321,12 @@ func titleOf(v *molly.Verdict) string {
 		return "claims reached; " + verify.NoInvariant
 	case v.Inconclusive() != "":
 		return "inconclusive: " + v.Inconclusive()
-	case v.Grade().Passes() && v.Scenarios == nil:
-		return "✓ certified under " + v.Spec.String()
 	case v.Grade().Passes():
-		return "✓ certified under " + v.Spec.String() + ": " + numeral.CountBig(v.Scenarios, "scenario")
+		title := "✓ " + claim.Certified(nil, verify.Options{Spec: v.Spec, Nodes: v.Nodes}, claim.Part{}).Short()
+		if v.Scenarios != nil {
+			title += ": " + numeral.CountBig(v.Scenarios, "scenario")
+		}
+		return title
 	}
 	return "unknown: " + v.Reason
 }

@@ -22,8 +22,8 @@ import (
 	"molly/internal/front/process"
 	"molly/internal/front/render/scope"
 	"molly/internal/front/terminal"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/edition"
-	"molly/internal/tolerance"
 	"molly/verify"
 	"molly/verify/certify"
 	"molly/verify/prove"
@@ -207,21 +207,21 @@ func (k *certificateCheck) checkRequest(p *datalog.Program, c *prove.Certificate
 		return &certify.InvalidError{Text: fmt.Sprintf(
 			"the certificate omits the invariant %q; reissue it for all invariants", omitted[0])}
 	}
-	claim, asked := *c, c.Spec
+	widened, asked := *c, c.Spec
 	given.Apply(&asked)
 	if err := asked.CheckNames(c.Nodes); err != nil && given.Nodes == nil {
 		return err // a misspelled node or role does not make the certificate invalid
 	}
 	if c.Abstraction != nil {
-		extent := tolerance.ExtentOf(p, &prove.Result{Options: c.Options(), Invariant: &c.Invariant})
+		extent := claim.ExtentOf(p, &prove.Result{Options: c.Options(), Invariant: &c.Invariant})
 		if extent.Covers(p, asked) { // the nodes and the caps remain to be compared
-			claim.Spec, claim.Settle = asked, extent.Settle
+			widened.Spec, widened.Settle = asked, extent.Settle
 		}
 	}
 	if k.settle {
-		return claim.CoversSettled(given, k.outcomes)
+		return widened.CoversSettled(given, k.outcomes)
 	}
-	return claim.Covers(given, k.outcomes)
+	return widened.Covers(given, k.outcomes)
 }
 
 // check validates a certificate against the program and the requested failure model. With --lrat,

@@ -16,8 +16,8 @@ import (
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/proving"
 	"molly/internal/front/render/searches"
-	"molly/internal/front/render/summary"
 	"molly/internal/front/terminal"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -83,7 +83,7 @@ func (f *unboundedFlags) slowNote(p prove.Progress) string {
 
 // provedSoFar returns a note on the finished part of a proof, or "".
 func provedSoFar(p prove.Progress, caps prove.Caps) string {
-	note := "note: " + summary.UnderCaps(caps)
+	note := "note: " + claim.UnderCaps(caps)
 	switch {
 	case p.Proved:
 		return note + "the spec is proved to recover; the search for the least recovery time continues\n" +

@@ -108,6 +108,8 @@ post(N) :- got(N);`,
 		sent(N, K)@next :- ack(N, K), sent(N, K - 1);
 		waits(N) :- sent(N, K), K < 20;
 		transient waits;`,
+	"dead.ded": `// molly: nodes=a
+		on("a")@1..; lit(N)@next :- on(N); dark(N)@next :- lit(N), notin on(N); never(N) :- lit(N), notin on(N);`,
 	"capped.ded": `// expect: settle=yes cap=t=3 → proved recovery=0
 		t("a", 0)@1; t(N, T + 1)@next :- t(N, T); pre(N) :- t(N, 7); post(N) :- t(N, 8); sometimes("late") :- t(_, Late);
 		const Late = 9;`,
@@ -225,6 +227,8 @@ tolerance open.ded --no-loss --json
 verify agreement/paxos-forgets --json
 verify fifo.ded --json
 prove asks.ded --json
+prove dead.ded --json
+verify dead.ded --eot 4 --eff 2 --look-further --json
 prove lemmas.ded --invariant early --certificate lemmas.cert --json
 check-certificate lemmas.cert lemmas.ded --json
 verify eventual.ded --json

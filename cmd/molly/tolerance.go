@@ -21,6 +21,7 @@ import (
 	"molly/internal/front/flagvalue"
 	"molly/internal/front/process"
 	"molly/internal/front/terminal"
+	"molly/internal/front/verification"
 	"molly/internal/tolerance"
 	"molly/verify"
 )
@@ -173,7 +174,7 @@ func (f *toleranceFlags) print(t *tool, specs []toleranceSpec, complete bool, el
 	if f.format == "json" {
 		out := wire.Tolerance{Schema: wire.Schema, Complete: complete, Elapsed: wire.Seconds(elapsed)}
 		for _, s := range specs {
-			table := wire.NewToleranceTable(s.source.Name(), s.table, s.tolerated().Command)
+			table := verification.ToleranceTable(s.source.Name(), s.tolerated())
 			table.Warnings = wire.Diagnostics(s.session.warnings)
 			out.Tables = append(out.Tables, table)
 		}

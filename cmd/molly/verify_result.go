@@ -8,9 +8,11 @@ import (
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/worktrace"
+	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/render/searches"
 	"molly/internal/front/render/summary"
+	"molly/internal/front/verification"
 	"molly/verify"
 )
 
@@ -86,7 +88,10 @@ func (r *report) json(ctx context.Context) error {
 	out.Against = (*wire.Against)(why.Against)
 	out.Certificate, out.Warnings = r.certificate.json(), wire.Diagnostics(r.Raise(r.warnings))
 	if further := r.further(ctx); further != nil {
-		out.Further = wire.NewReach(further.Answer)
+		out.Further = verification.Reach(r.Subject(), further.Answer)
+		if further.Grown == nil && further.Err == nil {
+			out.Further.Claim = verification.Claim(r.Subject(), decide.ClaimOf(further.Answer))
+		}
 		out.Further.Command = further.Command(r.Subject())
 	}
 	out.Searches = searches.Of(r.trace)

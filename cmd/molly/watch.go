@@ -26,13 +26,14 @@ var newWatcher = watch.New
 
 // watching holds the state of molly watch.
 type watching struct {
-	tool    *tool
-	command *cobra.Command
-	flags   verifyFlags
-	files   []string
-	watcher *watch.Watcher
-	last    *verify.Verdict // the previous verdict, or nil
-	history verification.History
+	tool      *tool
+	command   *cobra.Command
+	flags     verifyFlags
+	files     []string
+	watcher   *watch.Watcher
+	last      *verify.Verdict // the previous verdict, or nil
+	lastProof string          // see [text.Standing]
+	history   verification.History
 }
 
 func (t *tool) watchCommand() *cobra.Command {
@@ -114,6 +115,9 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 	now := text.Standing{Problem: end.Text}
 	if flags.found != nil {
 		now.Verdict = flags.found.standing()
+		if decide.ProofOf(flags.found.Choice) != nil {
+			now.Proof = decide.ClaimOf(flags.found.Choice).Short()
+		}
 		if err := t.Flush(); err != nil {
 			return err
 		}
@@ -125,9 +129,10 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 			t.Complain(classify(err).Text)
 		}
 	}
+	now.LastProof = w.lastProof
 	_ = text.Since(&t.Out, w.tool.style, w.last, now)
 	if now.Verdict != nil {
-		w.last = now.Verdict
+		w.last, w.lastProof = now.Verdict, now.Proof
 	}
 	if len(changed) == 0 || terminal.Dynamic(w.tool.Stdout) {
 		_ = text.Watching(&t.Out, w.watcher.Files())

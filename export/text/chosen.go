@@ -7,7 +7,6 @@ import (
 
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
-	"molly/internal/front/render/summary"
 	"molly/internal/spec/implies"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -45,13 +44,9 @@ func (f *Further) Command(s Subject) string {
 func (f *Further) Proves() bool { return f != nil && f.Err == nil && decide.ProofOf(f.Answer) != nil }
 
 // theorem states that proof.
-func (f *Further) theorem(s Subject) string {
-	proof := decide.ProofOf(f.Answer)
-	text := summary.Theorem("a further search proves that it", s.Program, proof)
-	if s.Spec.EFF <= 1 {
-		text += ", without message faults"
-	}
-	if proof.Grounds().Vacuous {
+func (f *Further) theorem() string {
+	text := decide.ClaimOf(f.Answer).Sentence("a further search proves that it")
+	if decide.ProofOf(f.Answer).Grounds().Vacuous {
 		text += ", but an invariant is always vacuous"
 	}
 	return text
@@ -76,7 +71,7 @@ func LookedFurther(w io.Writer, style Style, s Subject, f *Further) error {
 				scope.Statement{Text: "The new node has only the facts that are stated for its role or for *."})
 		}
 	case f.Proves():
-		note.Text = f.theorem(s)
+		note.Text = f.theorem()
 	default:
 		note.Text = "a short search could not decide longer runs; without eot and eff, verify searches longer"
 	}

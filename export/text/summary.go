@@ -4,9 +4,9 @@ import (
 	"io"
 
 	"molly/failure"
-	"molly/internal/decide"
 	"molly/internal/front/render/scope"
 	"molly/internal/front/render/summary"
+	"molly/internal/spec/claim"
 	"molly/verify"
 )
 
@@ -16,7 +16,7 @@ const topicWidth = len(scope.Exclusion + "  ")
 // summarized returns the subject of a summary, given a warning that may hide a violation.
 func (s Subject) summarized(doubt string) summary.Subject {
 	return summary.Subject{
-		Name: s.Name(), Program: s.Program, Outcomes: s.Outcomes, Doubt: doubt, Prove: s.scopeCommand,
+		Name: s.Name(), Program: s.Program, Outcomes: s.Outcomes, Doubt: doubt, Prove: s.ClaimCommand,
 		Run: func(spec failure.Spec, faults failure.Scenario) string {
 			under := s
 			under.Spec = spec
@@ -25,13 +25,19 @@ func (s Subject) summarized(doubt string) summary.Subject {
 	}
 }
 
-// scopeCommand returns the command for the proof of a scope.
-func (s Subject) scopeCommand(small *decide.Scope) string {
-	s.Define = summary.Override(s.Define, small.Constants)
-	if names := small.Properties; names != nil && len(names) < len(s.Program.Invariants())+len(s.Program.Claims()) {
+// ClaimCommand returns the command that establishes a claim about the subject again.
+func (s Subject) ClaimCommand(c *claim.Claim) string {
+	o, part := c.Request()
+	s.Define, s.Nodes = claim.Override(s.Define, part.Constants), o.Nodes
+	if names := part.Properties; names != nil && len(names) < len(s.Program.Invariants())+len(s.Program.Claims()) {
 		s.Selected = names
 	}
-	return s.withRoles(small.Roles).ProveCommand(small.Proof.Options)
+	s = s.withRoles(part.Roles)
+	if c.IsProved() {
+		return s.ProveCommand(o)
+	}
+	s.Spec = o.Spec
+	return s.Command("verify", nil)
 }
 
 // firstLine prints the keyword and the sentence of a summary.

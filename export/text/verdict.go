@@ -49,7 +49,7 @@ func Verdict(w io.Writer, style Style, s Subject, r Search, why Explained) error
 		sum.Add(scope.Details, "The search took %.3f s.", r.Elapsed.Seconds())
 	}
 	if r.Further.Proves() {
-		sum.ProveLongerRuns(r.Further.theorem(s))
+		sum.ProveLongerRuns(r.Further.theorem())
 	}
 	p.firstLine(s, sum)
 	if split, ok := w.(*summary.Split); ok {
@@ -83,7 +83,7 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 	why.mayClear, why.loops = r.Choice == nil, r.Choice != nil && r.Choice.Loops
 	p.finding(s, r.Findings[0], why, room)
 	p.printf("%s\n", table.String())
-	p.wrapf("", "%s%s", minimality(r), permanence(r.Choice))
+	p.wrapf("", "%s%s", minimality(s, r), permanence(r.Choice))
 	stopped := errors.Is(r.Err, context.Canceled) || errors.Is(r.Err, context.DeadlineExceeded)
 	if (why.Verbose || stopped) && !r.Complete && r.Reason != "" {
 		p.wrapf("", "The search for a smaller one ended early: %s.", r.Reason)
@@ -94,12 +94,12 @@ func (p *printer) counterexample(s Subject, r Search, why Explained) {
 }
 
 // minimality states whether a counterexample could be smaller.
-func minimality(r Search) string {
+func minimality(s Subject, r Search) string {
 	f, length := r.Findings[0], numeral.Count(r.Spec.EOT, "round")
 	switch {
 	case r.MinimalUntil > 0:
-		return fmt.Sprintf("Minimal up to time %d. A later violation may need fewer faults; --all-rounds searches for one.",
-			r.MinimalUntil)
+		return fmt.Sprintf("Minimal up to time %d%s. A later violation may need fewer faults; --all-rounds searches for one.",
+			r.MinimalUntil, withinChosen(s, r))
 	case !r.Complete && r.Choice != nil && r.Choice.Asked.OpenEOT:
 		return fmt.Sprintf("Molly chose %s. A counterexample with fewer %s may exist.", length, fewer(f))
 	case !r.Complete:
@@ -111,9 +111,26 @@ func minimality(r Search) string {
 	case r.Strategy == verify.Random, r.IgnoreNegation:
 		return "Minimal: no subset of these faults violates the invariant. A complete search may find a smaller set."
 	case r.Choice != nil:
-		return fmt.Sprintf("Minimal: no run of %s needs fewer faults.", length)
+		return fmt.Sprintf("Minimal: no run of %s needs fewer faults%s.", length, withinChosen(s, r))
 	}
 	return "Minimal: no scenario with fewer faults violates the invariant."
+}
+
+// withinChosen limits a statement about minimality to the bounds, if Molly has chosen an end of the faults that
+// could exclude a smaller scenario.
+func withinChosen(s Subject, r Search) string {
+	if r.Choice == nil {
+		return ""
+	}
+	asked := r.Choice.Asked
+	choseEFF := asked.OpenEFF && r.Spec.EFF < r.Spec.EOT
+	choseLastCrash := r.Spec.Crashes > 0 && r.Spec.CrashUntil != asked.Spec.CrashUntil
+	// Only a run without faults is smaller than one with a single fault, and only transient makes that depend on EFF.
+	isLeast := r.Findings[0].Scenario.Size() <= 1 && s.Program.Transients == nil
+	if isLeast || (!choseEFF && !choseLastCrash) {
+		return ""
+	}
+	return fmt.Sprintf(", within the chosen bounds %v", s.shown(r.Spec))
 }
 
 // permanence returns a further sentence on a longer run of the counterexample, or "". a may be nil.

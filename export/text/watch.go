@@ -13,6 +13,8 @@ import (
 type Standing struct {
 	Verdict *verify.Verdict
 	Problem string // why there is no verdict
+	// Proof and LastProof state the conditions of this verdict and of the last, if that is a proof.
+	Proof, LastProof string
 }
 
 // Saved prints the files that have changed.
@@ -24,7 +26,7 @@ func Saved(w io.Writer, style Style, files []string) error {
 // Since prints the difference from the last verdict, which is nil if there was none.
 func Since(w io.Writer, style Style, last *verify.Verdict, now Standing) error {
 	p := &printer{Style: style, w: w}
-	before, after := p.standing(last), p.standing(now.Verdict)
+	before, after := p.standing(last, now.LastProof), p.standing(now.Verdict, now.Proof)
 	switch {
 	case last == nil:
 	case now.Verdict == nil:
@@ -39,7 +41,7 @@ func Since(w io.Writer, style Style, last *verify.Verdict, now Standing) error {
 }
 
 // standing formats a verdict on one line.
-func (p *printer) standing(v *verify.Verdict) string {
+func (p *printer) standing(v *verify.Verdict, proof string) string {
 	switch {
 	case v == nil:
 		return ""
@@ -54,7 +56,7 @@ func (p *printer) standing(v *verify.Verdict) string {
 	case v.Grade() == verify.GradeWeakPass:
 		return fmt.Sprintf("%s under %v", p.Paint(Doubt, "partly vacuous"), v.Spec)
 	case v.Grade() == verify.GradePass && !v.HasBounds():
-		return p.Paint(Good, "proved")
+		return p.Paint(Good, "proved") + strings.TrimPrefix(proof, "proved")
 	case v.Grade() == verify.GradePass:
 		return fmt.Sprintf("%s under %v", p.Paint(Good, "certified"), v.Spec)
 	}

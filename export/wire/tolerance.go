@@ -66,6 +66,7 @@ type ToleranceOutcome struct {
 	Runs int `json:"sampled_runs,omitempty"`
 	// limits under which an undecided outcome is proved, such as MaxTerm=2
 	ProvedWith string `json:"proved_with,omitempty"`
+	Claim      *Claim `json:"claim,omitempty"` // if proved or certified, or with proved_with
 }
 
 // NewToleranceTable converts a table, without warnings. command returns the command line for a row

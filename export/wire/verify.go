@@ -77,6 +77,10 @@ type Verify struct {
 	// if an invariant is proved, the constants and guards that stop a counter, such as MaxTerm=4;
 	// larger values are not covered
 	CounterLimits []string `json:"counter_limits,omitempty"`
+	// if certified, the claim about all invariants
+	Claim *Claim `json:"claim,omitempty"`
+	// the claim for proved_invariants
+	SafetyClaim *Claim `json:"safety_claim,omitempty"`
 	// a violation of a never rule under a wider failure model, if the proof search has met one
 	Fragile *ProofWitness `json:"fragile,omitempty"`
 	// without EOT or EFF, how far the verdict reaches; spec then has the bounds that Molly chose
@@ -85,8 +89,8 @@ type Verify struct {
 	Proved []string `json:"proved_invariants,omitempty"`
 	// without EOT or EFF, a violation under spec that a longer run might clear; a limit has ended that run
 	Unresolved *Counterexample `json:"unresolved,omitempty"`
-	// the positions of the rules that cannot fire within the chosen bounds, unless a constant or the failure
-	// model disables them
+	// the positions of the rules that cannot fire within the chosen bounds or, if proved, in any covered run, unless a
+	// constant or the failure model disables them
 	OutOfReach []string `json:"out_of_reach,omitempty"`
 	// with --look-further, the result of a short search beyond certified bounds, or with one more node
 	Further *Reach `json:"further,omitempty"`

@@ -40,7 +40,8 @@ type Problem struct {
 	observer  Observer // see [Observed]
 	// onlyViolations skips vacuity and claims.
 	onlyViolations bool
-	leastRounds    int // for which a run is followed before it counts as stuck; see [scheduler.misjudged]
+	beyondGiven    bool // the user has given the bounds of Spec; see [Further]
+	leastRounds    int  // for which a run is followed before it counts as stuck; see [scheduler.misjudged]
 }
 
 func (p Problem) open() bool { return p.OpenEOT || p.OpenEFF }
@@ -114,7 +115,8 @@ type Answer struct {
 	// Capped is instead their proof under caps, or nil; see also [Coverage.Scope].
 	Capped *prove.Result
 	// OutOfReach lists the rules that cannot fire under the largest certified bounds, although neither a constant
-	// nor the failure model disables them. Those that a random run has fired come first.
+	// nor the failure model disables them. Those that a random run has fired come first. After a proof, it has
+	// the result of [DeadRules].
 	OutOfReach []*datalog.Rule
 	// SuggestedEffort is a larger effort, or 0 if none could improve the answer.
 	SuggestedEffort int

@@ -23,23 +23,6 @@ func Largest(a *Answer) *verify.Verdict {
 	return a.graded.largest()
 }
 
-// AfterRecovery states the recovery time of a proof, as the end of a sentence.
-func AfterRecovery(a *Answer) string {
-	faults := "message faults"
-	if a.Settled || ProofOf(a).Options.Spec.Crashes == 0 {
-		faults = "faults"
-	}
-	switch {
-	case a.Eventual != nil:
-		return ", eventually: it recovers after " + faults + " stop, but the recovery time is unknown"
-	case a.Proof.Recovery > 0:
-		return fmt.Sprintf(", from %s after %s stop", numeral.Count(a.Proof.Recovery, "round"), faults)
-	case a.Settled:
-		return ", once faults stop"
-	}
-	return ""
-}
-
 // DescribeLimit phrases an error that ended a search.
 func DescribeLimit(err error) string { return obstacle.OfLimit(err).Error() }
 

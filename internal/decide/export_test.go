@@ -6,7 +6,6 @@ import (
 	"molly/datalog"
 	"molly/internal/base/meter"
 	"molly/internal/portfolio"
-	"molly/verify/prove"
 )
 
 // DecideWithin lets a test end the effort at any point.
@@ -40,12 +39,6 @@ func AssessFirstDepth(ctx context.Context, p Problem, safetyWork meter.Work) (*A
 	c.assess(ctx, true)
 	c.Asked, c.graded = p, s.known.evidence
 	return &c.Answer, err
-}
-
-// ProofOptions returns those with which the proof of a whole spec is attempted.
-func ProofOptions(p Problem) prove.Options {
-	s := newSetup(p)
-	return s.proofOptions(s.Program, prove.Options{Settle: s.settled, Eventually: s.OpenEOT})
 }
 
 // OnlyScopes runs the proofs of scopes, and the random runs that show them which values to limit. It takes the state

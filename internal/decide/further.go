@@ -13,7 +13,7 @@ import (
 func Further(ctx context.Context, p Problem, work meter.Work, progress func(string)) (*Answer, error) {
 	given := p.Spec
 	p.OpenEOT, p.OpenEFF = true, given.EFF > 1
-	p.onlyViolations = true
+	p.onlyViolations, p.beyondGiven = true, true
 	s := newScheduler(p)
 	s.status.send = progress
 	d := s.deepening

@@ -133,9 +133,9 @@ func (d *deepening) recoveryTime() int {
 func Refuted(ctx context.Context, p Problem, effort int) bool {
 	ctx, cancel := meter.WithLimit(ctx, meter.Work(effort)*meter.Second)
 	defer cancel()
-	s := newSetup(p)
-	o := s.proofOptions(s.Program, prove.Options{Settle: s.settled})
-	r, _ := prove.Prove(ctx, s.Program, o) // an error leaves the verdict unknown
+	o := ProofOptions(p)
+	o.Eventually = false
+	r, _ := prove.Prove(ctx, p.Program, o) // an error leaves the verdict unknown
 	return r.Verdict == prove.Counterexample
 }
 

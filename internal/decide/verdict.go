@@ -62,6 +62,9 @@ func (c *conclusion) conclude(parent context.Context, o Options) (err error) {
 		if !o.anyWitnesses {
 			c.known.minimizeWitnesses(ctx, min(c.budget.exact, runsPart*c.budget.left()))
 		}
+		if c.turns.plan.has(coverageSearch) && !o.Modest {
+			c.OutOfReach = DeadRules(ctx, c.problem.Program, c.known.proof, *c.turns.work[wholeProof])
+		}
 		c.Verdict = modest
 		if modest == nil {
 			c.Verdict, err = presenting(ctx, c.proofVerdict)

@@ -95,6 +95,7 @@ func Analyze(ctx context.Context, source *dedalus.Program, search verify.Options
 		search.Spec.EOT, search.Spec.EFF = decide.SampledRounds, decide.SampledRounds
 	}
 	a := &analysis{Result: &Result{Program: p, Spec: search.Spec, Nodes: search.Nodes}, Options: o}
+	a.outcomes = search.Outcomes
 	a.large = large
 	a.samplingUnit = decide.SamplingEffort * max(o.Effort, 1)
 	a.source, a.search = source, search

@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/implies"
 )
 
@@ -56,7 +57,7 @@ func assumptions(own failure.Spec, nodes []string) []assumption {
 	return append(list, assumption{
 		name:  restartRow,
 		cost:  restartCost,
-		words: func(s failure.Spec) string { return numeral.Count(s.Restarts, "restart") + of(s.Crashable) },
+		words: func(s failure.Spec) string { return numeral.Count(s.Restarts, "restart") + claim.OfNodes(s.Crashable) },
 		allow: func(s *failure.Spec) { s.Crashes, s.Restarts = max(s.Crashes, 1), max(s.Restarts, 1) },
 	}, assumption{
 		name: "delay", words: describeDelay, irrelevant: ignoresMessageFaults, within: asyncRow,
@@ -80,9 +81,9 @@ func assumptions(own failure.Spec, nodes []string) []assumption {
 
 func describePauses(s failure.Spec) string {
 	if s.Pauses == failure.Unlimited {
-		return "any pauses" + of(s.Pausable)
+		return "any pauses" + claim.OfNodes(s.Pausable)
 	}
-	return numeral.Count(s.Pauses, "pause") + of(s.Pausable)
+	return numeral.Count(s.Pauses, "pause") + claim.OfNodes(s.Pausable)
 }
 
 func describeDelay(s failure.Spec) string {
@@ -117,7 +118,7 @@ func crashAssumptions(own failure.Spec, nodes []string) (list []assumption) {
 		}
 		list = append(list, assumption{
 			name: crashRow(n), within: crashRow(n + 1), irrelevant: ignoresCrashes, cost: n - 1,
-			words: func(s failure.Spec) string { return words + of(s.Crashable) },
+			words: func(s failure.Spec) string { return words + claim.OfNodes(s.Crashable) },
 			allow: func(s *failure.Spec) {
 				s.Crashes = max(s.Crashes, n)
 				if s.MaxFaults > 0 {
@@ -154,13 +155,6 @@ func onLinks(words string) func(failure.Spec) string {
 		}
 		return words
 	}
-}
-
-func of(nodes failure.NodeSet) string {
-	if nodes == "" {
-		return ""
-	}
-	return " of " + string(nodes)
 }
 
 // RowNames returns the names of the rows of a table, in order.

@@ -5,6 +5,7 @@ import (
 
 	"molly/datalog"
 	"molly/failure"
+	"molly/internal/spec/claim"
 )
 
 // The assumptions that no setting of the failure model lifts. The cookbook has a recipe for each.
@@ -44,7 +45,7 @@ func (s *steps) sendsSeveral(spec failure.Spec) bool {
 	sends, exposed := map[string][]effect{}, map[string]bool{}
 	for i := range s.program.Rules {
 		r := &s.program.Rules[i]
-		if !sendsToOthers(*r) || !s.matters[r.Head.Relation] || s.isPart(r.Head.Relation) {
+		if !claim.IsRemoteSend(*r) || !s.matters[r.Head.Relation] || s.isPart(r.Head.Relation) {
 			continue
 		}
 		receiver := r.Head.Args[0].Term

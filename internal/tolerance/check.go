@@ -9,6 +9,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -108,11 +109,11 @@ func endedEarly(ctx context.Context, spec failure.Spec, err error) *Outcome {
 }
 
 // extentOfLemmas returns nil for other proofs.
-func (c *check) extentOfLemmas(proof *prove.Result) *Extent {
+func (c *check) extentOfLemmas(proof *prove.Result) *claim.Extent {
 	if !decide.ByLemmas(proof) {
 		return nil
 	}
-	return new(ExtentOf(c.Program, proof))
+	return new(claim.ExtentOf(c.Program, proof))
 }
 
 func vacuous(v *verify.Verdict) (names []string) {

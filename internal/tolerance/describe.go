@@ -9,8 +9,8 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/explain/focus"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/counter"
-	"molly/verify/prove"
 )
 
 // Introduction returns sentences that describe the own model and the classes of the invariants.
@@ -55,15 +55,8 @@ func (r *Result) Describe(row *Row) string {
 	}
 	var text string
 	switch row.Verdict {
-	case Proved:
-		text = "proved for all run lengths"
-		if rounds := row.recovery(); rounds == prove.UnknownRecovery {
-			text += ", recovers after an unknown time"
-		} else if rounds > 0 {
-			text += ", recovers in " + numeral.Count(rounds, "round")
-		}
-	case Certified:
-		text = "certified within " + row.certifiedBounds()
+	case Proved, Certified:
+		text = r.describePass(row)
 	case Breaks:
 		text = "breaks " + row.class(o) + r.describeCause(row)
 	default:
@@ -76,8 +69,8 @@ func (r *Result) Describe(row *Row) string {
 			text += fmt.Sprintf("; %s is %s", row.class(other), other.label())
 		}
 	}
-	if row.ifRestarted() {
-		text += ", if the node restarts"
+	if row.ifRestarted() && !strings.Contains(text, claim.IfRestarted) {
+		text += ", " + claim.IfRestarted
 	}
 	if names := row.Vacuous(); names != nil {
 		text += "; VACUOUS: " + quoted(names)
@@ -106,22 +99,6 @@ func DescribeBreak(row *Row) string {
 
 func (r *Row) ifRestarted() bool {
 	return slices.ContainsFunc(r.Outcomes(), func(o *Outcome) bool { return o.IfRestarted })
-}
-
-func (r *Row) recovery() (rounds int) {
-	for _, o := range r.Outcomes() {
-		rounds = max(rounds, o.Recovery)
-	}
-	return rounds
-}
-
-// certifiedBounds returns the bounds of the certified outcomes, with their classes if they differ.
-func (r *Row) certifiedBounds() string {
-	both := r.Safety != nil && r.Progress != nil && r.Safety.Verdict == r.Progress.Verdict
-	if both && r.Safety.Spec != r.Progress.Spec {
-		return fmt.Sprintf("%v, progress within %v", r.Safety.Spec, r.Progress.Spec)
-	}
-	return r.Decisive().Spec.String()
 }
 
 func (r *Row) class(o *Outcome) string {

@@ -5,6 +5,7 @@ import (
 
 	"molly/failure"
 	"molly/internal/decide"
+	"molly/internal/spec/claim"
 	"molly/verify/prove"
 )
 
@@ -26,7 +27,7 @@ func TestExtentKeepsLemmas(t *testing.T) {
 	if err != nil || !decide.ByLemmas(proof) {
 		t.Fatalf("no proof by lemmas: %+v, %v", proof, err)
 	}
-	extent := ExtentOf(p.Datalog(), proof)
+	extent := claim.ExtentOf(p.Datalog(), proof)
 	if len(extent.Beyond) != 4 {
 		t.Errorf("the proof also covers %q", extent.Beyond)
 	}

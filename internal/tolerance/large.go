@@ -3,7 +3,6 @@ package tolerance
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"molly/internal/decide"
 	"molly/verify"
@@ -156,9 +155,9 @@ func (a *analysis) proveOwn(ctx context.Context) {
 			a.adoptProof(proof)
 		}
 	case scope != nil && slices.Equal(decide.NeverNames(a.Program), a.Safety):
-		limits := append(slices.Clone(scope.Constants), scope.Proof.Options.Caps.String())
-		for _, o := range a.safetyCoveredBy(scope.Proof) {
-			o.ProvedWith = strings.Trim(strings.Join(limits, ", "), ", ")
+		for _, row := range a.safetyCoveredBy(scope.Proof) {
+			row.Safety.scope = scope
+			row.Safety.ProvedWith = a.Claim(row, row.Safety).Restricted()
 		}
 	case own.Safety != nil && slices.Equal(a.known.Safe, a.Safety):
 		*own.Safety = Outcome{Verdict: Proved, Spec: own.Spec}
@@ -167,8 +166,8 @@ func (a *analysis) proveOwn(ctx context.Context) {
 
 // adoptProof records a proof of every invariant under the own model.
 func (a *analysis) adoptProof(proof *prove.Result) {
-	for _, o := range a.safetyCoveredBy(proof) {
-		*o = Outcome{Verdict: Proved, Spec: o.Spec}
+	for _, row := range a.safetyCoveredBy(proof) {
+		*row.Safety = Outcome{Verdict: Proved, Spec: row.Safety.Spec}
 	}
 	if o := a.Own().Progress; o != nil {
 		*o = Outcome{Verdict: Proved, Spec: o.Spec, Recovery: proof.Recovery}
@@ -180,8 +179,8 @@ func (a *analysis) adoptProof(proof *prove.Result) {
 	}
 }
 
-// safetyCoveredBy returns the undecided safety outcomes to which a proof of the own row extends.
-func (a *analysis) safetyCoveredBy(proof *prove.Result) (list []*Outcome) {
+// safetyCoveredBy returns the rows with undecided safety to which a proof of the own row extends.
+func (a *analysis) safetyCoveredBy(proof *prove.Result) (list []*Row) {
 	c, err := a.newCheck(a.Own(), a.Safety, nil)
 	if err != nil {
 		return nil
@@ -192,7 +191,7 @@ func (a *analysis) safetyCoveredBy(proof *prove.Result) (list []*Outcome) {
 		row := &a.Rows[i]
 		open := row.Safety != nil && row.Safety.Verdict == Undecided
 		if open && (row == a.Own() || c.provedByLemmas(row, safetyOf, &proved)) {
-			list = append(list, row.Safety)
+			list = append(list, row)
 		}
 	}
 	return list

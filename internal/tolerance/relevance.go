@@ -1,30 +1,19 @@
 package tolerance
 
 import (
-	"slices"
-
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/decide"
+	"molly/internal/spec/claim"
 )
 
 // The functions in this file return why a kind of fault does not apply to a program, or "".
 
 func ignoresMessageFaults(p *datalog.Program, nodes []string) string {
-	if len(nodes) < 2 || !slices.ContainsFunc(p.Rules, sendsToOthers) {
+	if !claim.SendsToOthers(p, nodes) {
 		return "no node sends a message to another"
 	}
 	return ""
-}
-
-func sendsToOthers(r datalog.Rule) bool {
-	if r.Timing != datalog.Asynchronous {
-		return false
-	}
-	from, to := *r.Location, r.Head.Args[0].Term
-	sameVariable := from.Kind == datalog.Variable && to.Kind == datalog.Variable && from.Var == to.Var
-	sameConstant := from.Kind == datalog.Constant && to.Kind == datalog.Constant && from.Value == to.Value
-	return !sameVariable && !sameConstant
 }
 
 // A crashed node keeps evaluating its rules, so only messages and the crash relation show a crash.

@@ -15,6 +15,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/decide"
+	"molly/internal/spec/claim"
 	"molly/verify"
 )
 
@@ -56,7 +57,8 @@ type Result struct {
 	// EndsEarly means that the own model holds, but its EOT leaves too little time to recover.
 	EndsEarly bool
 
-	large bool // the rows have no bounded searches
+	large    bool // the rows have no bounded searches
+	outcomes verify.Outcomes
 }
 
 // Own returns the row of the spec's own failure model.
@@ -131,9 +133,10 @@ type Outcome struct {
 	Lasts     int
 	Permanent bool
 
-	lemmas  *Extent // of a proof by lemmas, or nil
-	stopped bool    // a timeout or an interrupt has left it undecided
-	loops   bool    // the break lasts only while inputs keep coming
+	lemmas  *claim.Extent // of a proof by lemmas, or nil
+	scope   *decide.Scope // see ProvedWith
+	stopped bool          // a timeout or an interrupt has left it undecided
+	loops   bool          // the break lasts only while inputs keep coming
 	// unresolved is the run that has left it undecided, or nil. It has an error, or a violation that a
 	// limit has kept from being followed.
 	unresolved *decide.Run

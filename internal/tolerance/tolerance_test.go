@@ -145,8 +145,8 @@ func TestRows(t *testing.T) {
 		{"a restart is tolerated although a permanent crash is not", "// molly: eot=4 eff=3 nodes=a,b\n" +
 			strings.Replace(retry, "persistent value, got;\nvalue(\"a\", \"b\")@1;", "stable persistent got;\nvalue(\"a\", \"b\")@1..;", 1), map[string]string{
 			"crashes=1": "breaks progress with 1 fault",
-			"restarts":  "proved for all run lengths, recovers in 1 round, if the node restarts",
-			"combined":  "proved for all run lengths, recovers in 1 round, if the node restarts",
+			"restarts":  "proved for all run lengths, recovers in 1 round if crashes stop, if the node restarts",
+			"combined":  "proved for all run lengths, recovers in 1 round if crashes stop, if the node restarts",
 		}},
 		{"a proof refutes a row that the search certifies", `// molly: eot=3 eff=2 loss=no nodes=a,b
 			persistent got;
@@ -473,7 +473,10 @@ func contradiction(t *testing.T, r *Result, row *Row) string {
 		spec := row.Spec
 		spec.EFF = max(spec.EFF, 2)
 		spec.CrashUntil = min(spec.LastCrash(), spec.EFF)
-		spec.EOT = spec.EFF + row.recovery()
+		spec.EOT = spec.EFF
+		for _, o := range row.Outcomes() {
+			spec.EOT = max(spec.EOT, spec.EFF+o.Recovery)
+		}
 		if violated(spec) && !row.ifRestarted() {
 			return fmt.Sprint("verify finds a violation under ", spec)
 		}

@@ -12,11 +12,13 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
+	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/cli"
 	"molly/internal/front/process"
 	"molly/internal/front/verification"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -79,7 +81,8 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 	if a.HidesWitnesses {
 		search = decide.ProveWithAnyWitnesses
 	}
-	result, err := search(ctx, p, o)
+	var work meter.Work
+	result, err := search(meter.Counting(ctx, &work), p, o)
 	if result.Verdict == prove.Counterexample && a.Refuted != nil {
 		a.Refuted(*result)
 	}
@@ -96,6 +99,9 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 		return err
 	}
 	a.Proof = text.Proof{Result: result, Doubt: a.Warnings.Doubt()}
+	if result.Verdict == prove.Proved {
+		a.Proof.DeadRules = decide.DeadRules(ctx, p, result, work)
+	}
 	return nil
 }
 
@@ -126,5 +132,14 @@ func (a *Attempt) Document() wire.Prove {
 	out := wire.NewProve(a.Question.Datalog(), p.Result, p.Minimized, p.ShowInvariant)
 	out.Warnings, out.Elapsed = wire.Diagnostics(a.Warnings), wire.Seconds(p.Elapsed)
 	out.Inconclusive = p.NoPass
+	program, subject := a.Question.Datalog(), a.Question.Subject()
+	if p.Verdict == prove.Proved {
+		out.Claim = verification.Claim(subject, claim.OfProof(program, p.Result, claim.Part{}))
+	} else if out.Proved != nil {
+		out.SafetyClaim = verification.Claim(subject, claim.OfSafety(program, p.Result))
+	}
+	for _, rule := range p.DeadRules {
+		out.OutOfReach = append(out.OutOfReach, rule.Pos.Short())
+	}
 	return out
 }

@@ -19,6 +19,7 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/counter"
 	"molly/verify"
 )
@@ -130,12 +131,23 @@ func (r *Result) MakeStrict() {
 	}
 }
 
+// claim returns that of a certified verdict, or nil.
+func (r Result) claim() *claim.Claim {
+	if r.Choice != nil || r.Kind != verify.Certified {
+		return decide.ClaimOf(r.Choice)
+	}
+	bounded := verify.Options{Spec: r.Spec, Nodes: r.Nodes, Outcomes: r.Question.Outcomes}
+	return claim.Certified(r.Question.Datalog(), bounded, claim.Part{})
+}
+
 // Document returns the JSON report.
 func (r Result) Document(ctx context.Context, why text.Explained) wire.Verify {
 	out := wire.NewVerify(r.Question.Datalog(), r.Verdict, r.Options, func(n *big.Int) string { return numeral.Exactly(ctx, n) })
 	out.Warnings, out.Elapsed = wire.Diagnostics(r.Warnings), wire.Seconds(r.Elapsed)
 	out.Cause, out.Outlook = wire.NewCause(why.Summary), wire.NewOutlook(why.Outlook)
-	out.Chosen = wire.NewReach(r.Choice)
+	subject := r.Question.Subject()
+	out.Chosen = Reach(subject, r.Choice)
+	out.Claim, out.SafetyClaim = Claim(subject, r.claim()), Claim(subject, decide.SafetyClaimOf(r.Choice))
 	if r.Choice != nil {
 		out.Proved = r.Choice.Safe
 		out.Fragile = wire.NewProofWitness(r.Question.Datalog(), decide.Fragile(r.Choice), r.Nodes)

@@ -120,7 +120,9 @@ func (g *graph) addFlows(p *datalog.Program, r *datalog.Rule, column int) {
 		if grows {
 			e.increment = &Counter{Rule: r, Variable: v, Result: result, Column: column}
 		}
-		connect(datalog.Term{Kind: datalog.Variable, Var: v})
+		if variable := (datalog.Term{Kind: datalog.Variable, Var: v}); !connect(variable) {
+			connect(definition(r, variable)) // as in K == count<…>
+		}
 	})
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 // Limits describes what can stop the counters of a program: each named constant that the protocol
-// compares with a counter, such as MaxTerm=4, and each other [Counter.Limit] with its position.
+// compares with a counter, such as MaxTerm=4, or that stops an input at some count, and each other [Counter.Limit] with its position.
 func Limits(p *datalog.Program) (list []string) {
 	add := func(limits ...string) {
 		for _, limit := range limits {
@@ -20,9 +20,13 @@ func Limits(p *datalog.Program) (list []string) {
 	}
 	p = p.WithoutFaults()
 	g := newGraph(p)
+	counts := g.addCounts(p)
 	counting := g.counting()
 	for r, l := range namedComparisons(p) {
-		if g.reads(r, l.Left, counting) || g.reads(r, l.Right, counting) {
+		lower, _, ordered := sides(l)
+		offersInput := p.Relations[r.Head.Relation].Purpose == datalog.PossibleHelper
+		limitsInputs := offersInput && ordered && g.reads(r, lower, counts)
+		if limitsInputs || g.reads(r, l.Left, counting) || g.reads(r, l.Right, counting) {
 			add(p.ComparedConstants[l.Pos]...)
 		}
 	}
@@ -50,22 +54,49 @@ func namedComparisons(p *datalog.Program) iter.Seq2[*datalog.Rule, datalog.Liter
 	}
 }
 
+// addCounts adds an edge from each counted column to its count, through which a length can feed its own growth.
+// It marks the columns whose values come from a count.
+func (g *graph) addCounts(p *datalog.Program) []bool {
+	marked := make([]bool, len(g.edges))
+	var added []edge
+	for i := range p.Rules {
+		r := &p.Rules[i]
+		for column, a := range r.Head.Args {
+			if a.Aggregate != datalog.Count {
+				continue
+			}
+			count := g.first[r.Head.Relation] + column
+			g.mark(marked, count)
+			for _, l := range r.Body {
+				if index := slices.Index(l.Atom.Args, a.Term); l.Kind == datalog.Positive && index >= 0 {
+					added = append(added, edge{from: g.first[l.Atom.Relation] + index, to: count})
+				}
+			}
+		}
+	}
+	for _, e := range added {
+		g.edges[e.from] = append(g.edges[e.from], e)
+	}
+	return marked
+}
+
+// mark marks a column, and those to which its values flow.
+func (g *graph) mark(marked []bool, column int) {
+	if !marked[column] {
+		marked[column] = true
+		g.successors(column, func(next int) { g.mark(marked, next) })
+	}
+}
+
 // counting marks the columns whose values come from an increasing cycle. That includes a table
 // of numbers, because a protocol can take its ballots from one.
 func (g *graph) counting() []bool {
 	marked := make([]bool, len(g.edges))
-	var mark func(int)
-	mark = func(v int) {
-		if !marked[v] {
-			marked[v] = true
-			g.successors(v, mark)
-		}
-	}
 	datalog.Components(len(g.edges), g.successors, func(members []int) {
 		for _, v := range members {
 			for _, e := range g.edges[v] {
 				if e.increment != nil && slices.Contains(members, e.to) {
-					mark(v)
+					g.mark(marked, v)
 				}
 			}
 		}

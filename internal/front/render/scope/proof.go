@@ -10,7 +10,7 @@ import (
 	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
-	"molly/internal/spec/counter"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 	"molly/verify/prove"
@@ -36,18 +36,18 @@ func OfProofCertificate(program *datalog.Program, c *prove.Certificate) Scope {
 	return OfProof(Certified(program, c), proof)
 }
 
-// ProofOf returns the claim of a valid certificate for a program with only its properties.
+// ClaimOf returns the claim of a valid certificate for a program with only its properties.
+func ClaimOf(certified *datalog.Program, c *prove.Certificate) *claim.Claim {
+	return claim.OfProof(certified, ProofOf(certified, c), claim.Part{})
+}
+
+// ProofOf returns the result that such a certificate stands for.
 func ProofOf(certified *datalog.Program, c *prove.Certificate) *prove.Result {
 	proof := &prove.Result{Verdict: prove.Proved, Options: c.Options(), Recovery: c.Recovery}
 	if c.Recovery == 0 {
 		proof.FailureFreeRounds = proof.Options.FailureFreeRounds(context.Background(), certified)
 	}
 	return proof
-}
-
-// EndOfCovered states where the caps of a proof end the failure-free run.
-func EndOfCovered(proof *prove.Result) string {
-	return "the cap ends even the failure-free run after " + numeral.Count(proof.FailureFreeRounds, "round")
 }
 
 // Certified returns a program with only the properties that a certificate covers.
@@ -71,7 +71,8 @@ func Omitted(program *datalog.Program, c *prove.Certificate) (names []string) {
 
 // proofLimits adds the further faults, the assumptions and the exclusions of a proof.
 func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
-	o, extent := proof.Options, tolerance.ExtentOf(program, proof)
+	stated := claim.OfProof(program, proof, claim.Part{})
+	o, extent := proof.Options, stated.Extent()
 	s.AlsoCovered = extent.Beyond
 	if s.AlsoCovered != nil {
 		s.Add(Faults, "the proof also covers %s", strings.Join(s.AlsoCovered, "; "))
@@ -87,8 +88,8 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 	if extent.Settle && o.Spec.Crashes > 0 {
 		s.assume("crashes stop too, so the protocol has time to react to them.")
 	}
-	if decide.ByLemmas(proof) && proof.Invariant.Abstraction.Timing != "" {
-		s.assume("the proof is for this timing: %s.", strings.Join(coveredTiming(program, extent.Spec), ", "))
+	if timing := stated.Timing(); timing != nil {
+		s.assume("the proof is for this timing: %s.", strings.Join(timing, ", "))
 	}
 	switch {
 	case !extent.AnyNetwork:
@@ -102,33 +103,8 @@ func (s *Scope) proofLimits(program *datalog.Program, proof *prove.Result) {
 	if eventual && decide.ByLemmas(proof) && hasInputs(program) {
 		s.Add(Details, "The proof does not assume that may and choose are fair.")
 	}
-	s.CounterLimits = counter.Limits(program)
+	s.CounterLimits = stated.Limits()
 	s.exclude(program, extent.Spec, tolerance.NotProved(program, extent.Spec, o.Nodes))
-}
-
-// coveredTiming describes the delays, pauses and skew of a failure model, also if it has none.
-func coveredTiming(program *datalog.Program, spec failure.Spec) []string {
-	delay, pauses := "no delay", "no pauses"
-	if spec.Async {
-		delay = "any delay"
-	} else if spec.Delay > 0 {
-		delay = "a delay of at most " + numeral.Count(spec.Delay, "round")
-	}
-	if spec.Pauses == failure.Unlimited {
-		pauses = "any pauses"
-	} else if spec.Pauses > 0 {
-		pauses = "at most " + numeral.Count(spec.Pauses, "pause")
-	}
-	if spec.Pauses > 0 && spec.Pausable != "" {
-		pauses += " of the pausable nodes"
-	}
-	switch {
-	case program.LocalTime == "": // skew has no effect
-		return []string{delay, pauses}
-	case spec.Skew == 0:
-		return []string{delay, pauses, "no clock skew"}
-	}
-	return []string{delay, pauses, "a clock skew of at most " + numeral.Count(spec.Skew, "tick")}
 }
 
 // cappedSafety returns the end of a sentence on a cap that ends at EFF, if it does not end for some invariants.

@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/base/numeral"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/counter"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -21,9 +22,9 @@ type Scope struct {
 
 	// Some of the statements, for machine-readable output.
 	Assumed       []string
-	Cutoffs       []string // see [tolerance.Cutoffs]
+	Cutoffs       []string // see [claim.Cutoffs]
 	NotCovered    []string // see [tolerance.NotCovered]
-	AlsoCovered   []string // see [tolerance.Extent.Beyond]
+	AlsoCovered   []string // see [claim.Extent.Beyond]
 	CounterLimits []string // of a proof; see [counter.Limits]
 }
 
@@ -125,8 +126,8 @@ func (s *Scope) assume(format string, args ...any) {
 // exclude adds the cutoffs, the kinds of faults and the sizes that a scope leaves out.
 func (s *Scope) exclude(program *datalog.Program, spec failure.Spec, kinds []string) {
 	s.NotCovered = kinds
-	s.Cutoffs = tolerance.Cutoffs(program, spec)
-	times, counts := tolerance.Limits(program, spec)
+	s.Cutoffs = claim.Cutoffs(program, spec)
+	times, counts := claim.Limits(program, spec)
 	for _, limit := range counts {
 		s.Add(Inputs, "%v, which can hide a bug (try \"up to %d times\")", limit, limit.Times+1)
 	}

@@ -6,6 +6,7 @@ import (
 	"molly/datalog"
 	"molly/failure"
 	"molly/internal/decide"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 	"molly/verify"
@@ -94,7 +95,7 @@ func (s *Scope) boundedLimits(program *datalog.Program, spec failure.Spec, nodes
 		given.CrashUntil = 0
 	}
 	s.exclude(program, given, tolerance.NotCovered(program, spec, nodes))
-	s.Cutoffs = tolerance.Cutoffs(program, spec) // JSON lists the last crash time whoever has set it
+	s.Cutoffs = claim.Cutoffs(program, spec) // JSON lists the last crash time whoever has set it
 }
 
 func (s *Scope) lateTuples(program *datalog.Program, spec failure.Spec) {

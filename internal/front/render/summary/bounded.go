@@ -58,7 +58,8 @@ func (s *Summary) chosenBounds(v *verify.Verdict, a *decide.Answer) {
 			s.reachedIn(q.Name, s.subject.Run(w.Spec, w.Scenario))
 		}
 	}
-	s.smallValues(coverage)
+	s.safety = decide.SafetyClaimOf(a)
+	s.smallValues(a)
 	isSampled := func(q decide.Result) bool { return q.Strength == decide.Sampled }
 	cited := coverage.Witnesses != nil || slices.ContainsFunc(coverage.Results, isSampled)
 	if coverage.Rules > 0 || v.Simulated != nil || cited { // otherwise the runs add nothing to the exact search

@@ -10,6 +10,7 @@ import (
 	"molly/datalog"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
+	"molly/internal/spec/claim"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
@@ -86,7 +87,7 @@ func (s *Summary) adviseAfterSearch(a *decide.Answer) {
 		return // no search can prove such a property
 	}
 	if closest := coverage.Closest; closest != nil {
-		s.advise(closestStep(closest, coverage), s.subject.Prove(closest))
+		s.advise(closestStep(closest, coverage), s.subject.Prove(decide.ScopeClaimOf(a, closest)))
 	}
 	switch {
 	case starved && !coverage.Outgrown:
@@ -167,7 +168,7 @@ func (s *Summary) adviseAfterProof(r *prove.Result) {
 func (s *Summary) cappedProof(r *prove.Result, o prove.Options, properties []string) string {
 	o.Caps = maps.Clone(o.Caps)
 	_ = o.Caps.Set(r.SuggestedCap) // it is the text of valid caps
-	return s.subject.Prove(&decide.Scope{Proof: &prove.Result{Options: o}, Properties: properties})
+	return s.subject.Prove(claim.OfProof(s.subject.Program, &prove.Result{Options: o}, claim.Part{Properties: properties}))
 }
 
 // capProvesSafety reports whether a program may have a property that needs no recovery time.

@@ -9,14 +9,15 @@ import (
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )
 
 // wholeProof records a proof of every property. noPass is why it does not count as a pass, or "".
-func (s *Summary) wholeProof(r *prove.Result, noPass string) {
-	s.provedProperties(r, r.Properties)
-	s.recovery(r)
+func (s *Summary) wholeProof(r *prove.Result, c *claim.Claim, noPass string) {
+	s.provedProperties(r, c, r.Properties)
+	s.recovery(r, c)
 	s.Add(scope.Details, "%s", Size(r))
 	if s.weakHeadline(noPass) {
 		return
@@ -25,11 +26,11 @@ func (s *Summary) wholeProof(r *prove.Result, noPass string) {
 	if len(r.Vacuous()) > 0 {
 		keyword += ", but an invariant is vacuous"
 	}
-	s.headline(keyword, "%s", Theorem(s.subject.Name, s.subject.Program, r))
+	s.headline(keyword, "%s", c.Sentence(s.subject.Name))
 }
 
 // provedProperties records some properties that a proof decides.
-func (s *Summary) provedProperties(r *prove.Result, properties []prove.Property) {
+func (s *Summary) provedProperties(r *prove.Result, c *claim.Claim, properties []prove.Property) {
 	for _, q := range properties {
 		row := s.row(q.Property)
 		switch {
@@ -41,9 +42,9 @@ func (s *Summary) provedProperties(r *prove.Result, properties []prove.Property)
 			row.set(Vacuous, "")
 			row.explain(s.whyVacuous(r, q))
 		case q.Kind == datalog.PostProperty && r.Recovery == prove.UnknownRecovery:
-			row.set(Proved, ": holds eventually after %s stop", stopping(r.Options))
+			row.set(Proved, ": holds eventually after %s stop", c.Stopping())
 		case q.Within > 0:
-			row.set(Proved, ": lasts at most %s after %s stop", numeral.Count(q.Within, "round"), stopping(r.Options))
+			row.set(Proved, ": lasts at most %s after %s stop", numeral.Count(q.Within, "round"), c.Stopping())
 		case q.Kind == datalog.PostProperty && q.Transient == nil && r.Recovery > 0:
 			row.set(Proved, ": no violation after recovery")
 		default:
@@ -83,20 +84,21 @@ func (s *Summary) whyVacuous(r *prove.Result, q prove.Property) (reason string, 
 }
 
 // provedProgress records a proof of only the progress properties of the spec as written.
-func (s *Summary) provedProgress(part *decide.Scope) {
-	r := part.Proof
-	s.provedProperties(r, slices.DeleteFunc(slices.Clone(r.Properties), func(q prove.Property) bool {
+func (s *Summary) provedProgress(r *prove.Result, c *claim.Claim) {
+	s.progress = c
+	_, part := c.Request()
+	s.provedProperties(r, c, slices.DeleteFunc(slices.Clone(r.Properties), func(q prove.Property) bool {
 		return !slices.Contains(part.Properties, q.Name)
 	}))
-	s.recovery(r)
-	if command := s.subject.Prove(part); command != "" {
+	s.recovery(r, c)
+	if command := s.subject.Prove(c); command != "" {
 		s.AddCommand(scope.Details, "To repeat the proof of progress:", command)
 	}
 }
 
 // recovery states the recovery time of a proof.
-func (s *Summary) recovery(r *prove.Result) {
-	text := fmt.Sprintf("progress holds from %s after %s stop", numeral.Count(r.Recovery, "round"), stopping(r.Options))
+func (s *Summary) recovery(r *prove.Result, c *claim.Claim) {
+	text := fmt.Sprintf("progress holds from %s after %s stop", numeral.Count(r.Recovery, "round"), c.Stopping())
 	switch {
 	case r.Recovery == 0:
 		return
@@ -131,16 +133,17 @@ func Size(r *prove.Result) string {
 
 // failedProof records what prove has learned without a verdict.
 func (s *Summary) failedProof(r *prove.Result) {
-	s.provedProperties(r, r.Safety)
+	s.safety = claim.OfSafety(s.subject.Program, r)
+	s.provedProperties(r, s.safety, r.Safety)
 	s.safeFor(r.Searched)
 	if part := r.OnlyProgress; part != nil {
-		s.provedProgress(&decide.Scope{Proof: part, Properties: namesOf(part.Properties)})
+		s.provedProgress(part, claim.OfProof(s.subject.Program, part, claim.Part{Properties: namesOf(part.Properties)}))
 	} else if r.Recovery > 0 {
 		s.Add(scope.Recovery, "the recovery time, if there is one, is at least %s", numeral.Count(r.Recovery, "round"))
 	}
-	s.unknownHeadline(r.Options.Caps, r.Witness != nil)
-	if r.FailureFreeRounds > 0 {
-		s.Add(scope.Note, "%s", scope.EndOfCovered(r))
+	s.unknownHeadline(r.Witness != nil)
+	if s.safety != nil && s.safety.CutShort() != "" {
+		s.Add(scope.Note, "%s", s.safety.CutShort())
 	}
 	if w := r.Witness; w != nil {
 		s.AddCommand(scope.Note, "this run violates the invariant, but a longer one may recover:", s.witness(w))

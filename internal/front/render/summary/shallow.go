@@ -21,7 +21,7 @@ type unfired struct {
 // unfiredRules groups the rules that cannot fire under the chosen bounds. If safety is checked further
 // than those, each group names its search.
 func unfiredRules(a *decide.Answer) []unfired {
-	if a.OutOfReach == nil {
+	if a.OutOfReach == nil || decide.ProofOf(a) != nil {
 		return nil
 	}
 	coverage := decide.CoverageOf(a)
@@ -77,4 +77,15 @@ func shallowStatements(a *decide.Answer) (list []string) {
 		list = append(list, "the search for rules that cannot fire did not finish: "+decide.DescribeLimit(unfinished))
 	}
 	return list
+}
+
+// AddDeadRules records the rules that are proved to fire in no run that a proof covers.
+func (s *Summary) AddDeadRules(rules []*datalog.Rule) {
+	var names []string
+	for _, r := range rules {
+		names = append(names, nameOfRule(s.subject.Program, r))
+	}
+	if names != nil {
+		s.Add(scope.Note, "%s cannot fire in any covered run: %s", numeral.Count(len(names), "rule"), strings.Join(names, ", "))
+	}
 }

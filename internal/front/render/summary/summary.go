@@ -13,6 +13,7 @@ import (
 	"molly/failure"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -27,6 +28,8 @@ type Summary struct {
 	scope.Scope
 
 	subject Subject
+	// The claims of the proofs of only the never invariants and only the others, or nil.
+	safety, progress *claim.Claim
 }
 
 // Subject is the program that was checked.
@@ -36,9 +39,9 @@ type Subject struct {
 	Outcomes verify.Outcomes
 	Doubt    string // a warning that may hide a violation, or ""
 
-	// Run returns the command for one run, and Prove that for the proof of a scope. Each may be nil, or return "".
+	// Run returns the command for one run, and Prove the one that establishes a claim. Each may be nil, or return "".
 	Run   func(failure.Spec, failure.Scenario) string
-	Prove func(*decide.Scope) string
+	Prove func(*claim.Claim) string
 }
 
 // FirstLine returns the verdict as one sentence.
@@ -63,7 +66,7 @@ func newSummary(subject Subject) *Summary {
 		subject.Run = func(failure.Spec, failure.Scenario) string { return "" }
 	}
 	if subject.Prove == nil {
-		subject.Prove = func(*decide.Scope) string { return "" }
+		subject.Prove = func(*claim.Claim) string { return "" }
 	}
 	return &Summary{subject: subject, Properties: undecided(subject.Program)}
 }
@@ -81,7 +84,8 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 	s.Grade = v.Grade()
 	switch proof := decide.ProofOf(a); {
 	case proof != nil:
-		s.wholeProof(proof, v.Inconclusive())
+		s.wholeProof(proof, decide.ClaimOf(a), v.Inconclusive())
+		s.AddDeadRules(a.OutOfReach)
 		for i, reason := range a.Vacuity {
 			at := decide.VacuityPosition(a, i)
 			isInRow := func(q Property) bool { return q.Label == Vacuous && at.IsValid() && q.cause == at }
@@ -90,7 +94,7 @@ func OfVerdict(subject Subject, v *verify.Verdict, a *decide.Answer, err error) 
 			}
 		}
 		if decide.RecoveryUnfinished(a) {
-			s.advise("to search longer for the recovery time:", s.subject.Prove(&decide.Scope{Proof: proof}))
+			s.advise("to search longer for the recovery time:", s.subject.Prove(decide.ClaimOf(a)))
 		}
 	case a != nil:
 		s.chosenBounds(v, a)
@@ -116,7 +120,7 @@ func OfProof(subject Subject, r *prove.Result, noPass string) *Summary {
 		grounds := r.Grounds()
 		grounds.Unchecked = noPass
 		s.Grade = grounds.Grade()
-		s.wholeProof(r, grounds.Inconclusive())
+		s.wholeProof(r, claim.OfProof(subject.Program, r, claim.Part{}), grounds.Inconclusive())
 	} else {
 		s.failedProof(r)
 	}

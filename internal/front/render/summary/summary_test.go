@@ -15,6 +15,7 @@ import (
 	"molly/failure"
 	"molly/internal/decide"
 	"molly/internal/front/render/scope"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
 )
@@ -96,7 +97,7 @@ func TestATheoremStatesWhereACapApplies(t *testing.T) {
 		{progress, prove.UnknownRecovery, "under the cap term=2, it eventually recovers after faults stop, in every run"},
 	} {
 		proof := &prove.Result{Options: prove.Options{Caps: prove.Caps{"term": 2}}, Recovery: c.recovery}
-		if got := Theorem("it", c.program, proof); got != c.want {
+		if got := claim.OfProof(c.program, proof, claim.Part{}).Sentence("it"); got != c.want {
 			t.Errorf("Theorem with the recovery time %d = %q, want %q", c.recovery, got, c.want)
 		}
 	}
@@ -114,13 +115,17 @@ func TestAVacuousInvariantIsNotCalledSafe(t *testing.T) {
 
 func TestAProofForSmallValuesIsNotLabelledProved(t *testing.T) {
 	subject := subjectOf(t, terms)
-	subject.Prove = func(small *decide.Scope) string { return fmt.Sprint("prove ", small.Constants) }
+	subject.Prove = func(c *claim.Claim) string {
+		_, part := c.Request()
+		return fmt.Sprint("prove ", part.Constants)
+	}
 	s := newSummary(subject)
-	s.smallValues(decide.Coverage{Scope: &decide.Scope{
+	small := &decide.Scope{
 		Constants:  []string{"Max=3"},
 		Proof:      &prove.Result{Options: prove.Options{Caps: prove.Caps{"term": 2}}},
 		Properties: []string{"negative", "grows"},
-	}})
+	}
+	s.provedWithin(small, claim.OfProof(subject.Program, small.Proof, small.Part()), false)
 	const want = `negative = undecided as written; proved for small values
 too large = undecided
 low = undecided
@@ -142,7 +147,10 @@ func TestAGrowingValueHasAPositionAndOneNextStep(t *testing.T) {
 		Verdict: prove.Unknown, Reason: "integers grow", Growing: []string{"term"}, Cap: "term", SuggestedCap: "term=3",
 	}
 	subject := subjectOf(t, terms)
-	subject.Prove = func(small *decide.Scope) string { return fmt.Sprint(small.Properties, small.Proof.Options.Caps) }
+	subject.Prove = func(c *claim.Claim) string {
+		o, part := c.Request()
+		return fmt.Sprint(part.Properties, o.Caps)
+	}
 	got := fmt.Sprint(OfProof(subject, r, "").Remarks())
 	const want = "[{Obstacle [{there is no proof: integers grow (term changes at terms.ded:3) }]} " +
 		"{Next [{prove safety under a cap: [negative too large] term=3}]}]"

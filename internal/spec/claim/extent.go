@@ -1,9 +1,10 @@
-package tolerance
+package claim
 
 import (
+	"slices"
+
 	"molly/datalog"
 	"molly/failure"
-	"molly/internal/decide"
 	"molly/internal/induction/limit"
 	"molly/internal/spec/implies"
 	"molly/internal/spec/roles"
@@ -32,7 +33,7 @@ type Extent struct {
 func ExtentOf(p *datalog.Program, proof *prove.Result) Extent {
 	o := proof.Options
 	e := Extent{Spec: implies.Unbounded(o.Spec), Settle: o.Settle, nodes: o.Nodes}
-	if !decide.ByLemmas(proof) || p.OnlyClaims() {
+	if !byLemmas(proof) || p.OnlyClaims() {
 		return e
 	}
 	a, asked := proof.Invariant.Abstraction, roles.Abbreviate(p, o.Spec)
@@ -47,16 +48,16 @@ func ExtentOf(p *datalog.Program, proof *prove.Result) Extent {
 		e.AnyNetwork = true
 		e.Spec = withAnyNetwork(e.Spec)
 		restricted := !implies.EmulatesLinks(asked) || asked.Lossy != ""
-		describe(restricted && ignoresMessageFaults(p, o.Nodes) == "",
+		describe(restricted && SendsToOthers(p, o.Nodes),
 			"any loss, delay, duplication and reordering on all links")
 	}
 	if !a.CountsRestarts && asked.Restarts > 0 {
 		e.Spec.Restarts = failure.Unlimited
-		describe(true, "any number of restarts"+of(asked.Crashable))
+		describe(true, "any number of restarts"+OfNodes(asked.Crashable))
 	}
 	if asked.Pauses > 0 {
 		e.Spec.Pauses = failure.Unlimited
-		describe(asked.Pauses != failure.Unlimited, "any number of pauses"+of(asked.Pausable))
+		describe(asked.Pauses != failure.Unlimited, "any number of pauses"+OfNodes(asked.Pausable))
 	}
 	e.byLemmas = true
 	if a.Progress != nil { // it needs crashes to stop
@@ -99,4 +100,28 @@ func (e Extent) Covers(p *datalog.Program, spec failure.Spec) bool {
 		spec = withAnyNetwork(spec)
 	}
 	return implies.For(p, e.nodes).Covers(e.Spec, implies.Unbounded(spec)) == nil
+}
+
+// SendsToOthers reports whether a program can send a message from one node to another.
+func SendsToOthers(p *datalog.Program, nodes []string) bool {
+	return len(nodes) > 1 && slices.ContainsFunc(p.Rules, IsRemoteSend)
+}
+
+// IsRemoteSend reports whether a rule can send a message to another node than its own.
+func IsRemoteSend(r datalog.Rule) bool {
+	if r.Timing != datalog.Asynchronous {
+		return false
+	}
+	from, to := *r.Location, r.Head.Args[0].Term
+	sameVariable := from.Kind == datalog.Variable && to.Kind == datalog.Variable && from.Var == to.Var
+	sameConstant := from.Kind == datalog.Constant && to.Kind == datalog.Constant && from.Value == to.Value
+	return !sameVariable && !sameConstant
+}
+
+// OfNodes returns the words that restrict a kind of fault to some nodes, or "" for all.
+func OfNodes(nodes failure.NodeSet) string {
+	if nodes == "" {
+		return ""
+	}
+	return " of " + string(nodes)
 }

@@ -1,11 +1,27 @@
-package tolerance
+package claim
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
+
+	"molly/dedalus"
+	"molly/verify"
 )
+
+func load(t *testing.T, spec string) (*dedalus.Program, verify.Options) {
+	t.Helper()
+	p, problems := dedalus.ParseString("spec.ded", spec)
+	if p == nil {
+		t.Fatal(problems)
+	}
+	s, err := p.Setting(dedalus.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p, verify.Options{Spec: s.Spec, Nodes: s.Nodes}
+}
 
 // A statement about a whole relation must hold for each of its tuples, whichever clauses derive them.
 func TestCountLimits(t *testing.T) {

@@ -1,0 +1,101 @@
+package decide
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"molly/datalog"
+	"molly/dedalus"
+	"molly/failure"
+	"molly/internal/base/meter"
+	"molly/internal/dev/randprog"
+	"molly/internal/dev/volume"
+	"molly/internal/spec/clause"
+	"molly/verify"
+	"molly/verify/prove"
+)
+
+func TestAProofNamesItsDeadRules(t *testing.T) {
+	const standby = `// molly: nodes=x,y loss=no
+		persistent ready, owner, late;
+		owner("x")@1;
+		beat("y")@async :- member("x", "x");
+		ready(M)@next :- beat(M);
+		may grabs(M) :- ready(M), notin beat(M);
+		owner(M)@next :- grabs(M);
+		may pokes(M) :- ready(M);
+		late(M)@next :- pokes(M), now(M, 17);
+		never("two owners") :- owner(N), owner(M), N != M;`
+	source, _ := dedalus.ParseString("spec.ded", standby)
+	p, err := Open(source, dedalus.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, err := Decide(t.Context(), *p, Options{})
+	if err != nil || a.Proof == nil {
+		t.Fatalf("there is no proof: %v", err)
+	}
+	var lines []int
+	for _, r := range a.OutOfReach {
+		lines = append(lines, r.Pos.Line)
+	}
+	slices.Sort(lines)
+	if !slices.Equal(lines, []int{6, 7}) {
+		t.Errorf("the dead rules are in the lines %v", lines)
+	}
+}
+
+// The symbolic evaluation of all short runs is the twin. It shares neither the samples nor the second proof.
+func TestLawDeadRulesNeverFire(t *testing.T) {
+	count, compared := volume.Tiered(60, 600, 6000), 0
+	for seed := range count {
+		r := rand.New(rand.NewPCG(5, uint64(seed)))
+		text := randprog.Program(r, randprog.Options{Wide: seed%4 > 0})
+		p, _ := randprog.Parse(text)
+		o := prove.Options{Nodes: p.Places()}
+		o.Spec = randprog.WideSpec(r, p, o.Nodes, 1<<40)
+		dead := DeadRules(t.Context(), p, &prove.Result{Options: o, Invariant: &prove.Invariant{}}, 0)
+		if dead == nil {
+			continue
+		}
+		firing, finished := firingRules(t, p, o.Bounded(6, 5), o.Nodes, dead)
+		if firing != nil {
+			t.Errorf("seed %d: under %v, the rule at %v fires:\n%s", seed, o.Spec, firing[0].Pos, text)
+		}
+		if finished {
+			compared++
+		}
+	}
+	if compared < count/20 {
+		t.Errorf("only %d of %d programs have dead rules that were compared", compared, count)
+	}
+}
+
+// firingRules returns those of some clauses that can fire under some bounds.
+func firingRules(
+	t *testing.T, p *datalog.Program, spec failure.Spec, nodes []string, clauses []*datalog.Rule,
+) (firing []*datalog.Rule, finished bool) {
+	ctx, cancel := meter.WithLimit(t.Context(), meter.Second/4)
+	defer cancel()
+	world, err := verify.NewWorldContext(ctx, p, verify.Options{Spec: spec, Nodes: nodes})
+	if err != nil {
+		return nil, false
+	}
+	space, _ := world.Space(ctx)
+	if space == nil {
+		return nil, false
+	}
+	evaluated := slices.DeleteFunc(slices.Clone(clauses), func(r *datalog.Rule) bool {
+		return !clause.IsWritten(p, r) || space.Skips(r.Head.Relation, 1)
+	})
+	dead, err := evaluation{p, space, nodes}.cannotFire(ctx, evaluated)
+	if err != nil {
+		return nil, false
+	}
+	firing = slices.DeleteFunc(evaluated, func(r *datalog.Rule) bool { return slices.Contains(dead, r) })
+	if len(firing) == 0 {
+		return nil, true
+	}
+	return firing, true
+}

@@ -1,0 +1,55 @@
+package verification
+
+import (
+	"molly/export/text"
+	"molly/export/wire"
+	"molly/internal/decide"
+	"molly/internal/spec/claim"
+	"molly/internal/tolerance"
+)
+
+// This file adds the claims to the JSON documents. Their commands need the files that the user has named.
+
+// Claim converts a claim about a subject. It returns nil for nil.
+func Claim(s text.Subject, c *claim.Claim) *wire.Claim {
+	if c == nil {
+		return nil
+	}
+	return withCommand(c, s.ClaimCommand(c))
+}
+
+func withCommand(c *claim.Claim, command string) *wire.Claim {
+	return &wire.Claim{Summary: c.Short(), Conditions: c.Conditions(), Command: command}
+}
+
+// Reach is [wire.NewReach] with the claims of the scopes.
+func Reach(s text.Subject, a *decide.Answer) *wire.Reach {
+	out := wire.NewReach(a)
+	if out == nil {
+		return nil
+	}
+	coverage := decide.CoverageOf(a)
+	if coverage.Scope != nil {
+		out.Evidence.Scope.Claim = Claim(s, decide.ScopeClaimOf(a, coverage.Scope))
+	}
+	if coverage.Recovery != nil {
+		out.Evidence.RecoveryScope.Claim = Claim(s, decide.ScopeClaimOf(a, coverage.Recovery))
+	}
+	return out
+}
+
+// ToleranceTable is [wire.NewToleranceTable] with the claims.
+func ToleranceTable(file string, t text.Tolerated) wire.ToleranceTable {
+	table := wire.NewToleranceTable(file, t.Table, t.Command)
+	for i := range t.Table.Rows {
+		row := &t.Table.Rows[i]
+		add := func(out *wire.ToleranceOutcome, o *tolerance.Outcome) {
+			if c := t.Table.Claim(row, o); c != nil {
+				out.Claim = withCommand(c, t.ClaimCommand(row, o))
+			}
+		}
+		add(table.Rows[i].Safety, row.Safety)
+		add(table.Rows[i].Progress, row.Progress)
+	}
+	return table
+}

@@ -1,0 +1,28 @@
+package clause
+
+import (
+	"slices"
+
+	"molly/datalog"
+)
+
+// Forbidding returns a program with the same runs, whose only property is that the bodies of some rules never hold.
+// p must be the program before its faults are added.
+func Forbidding(p *datalog.Program, rules []*datalog.Rule) *datalog.Program {
+	q := *p.WithoutTransients()
+	q.Pre, q.Post, q.Never = datalog.NoRelation, datalog.NoRelation, datalog.RelID(len(q.Relations))
+	q.Relations = append(slices.Clip(q.Relations), datalog.Relation{Name: "#reached", Types: []datalog.Type{datalog.Integer}})
+	if claims := q.Sometimes(); claims != datalog.NoRelation {
+		q.Relations[claims].Claims = false
+	}
+	q.Rules = slices.Clip(q.Rules)
+	nowhere := datalog.HeadTerm{Term: datalog.Term{Kind: datalog.Constant, Value: datalog.Int(0)}}
+	for _, r := range rules {
+		q.Rules = append(q.Rules, datalog.Rule{
+			ID: len(q.Rules), Head: datalog.Head{Relation: q.Never, Args: []datalog.HeadTerm{nowhere}},
+			Body: r.Body, Vars: r.Vars, Location: r.Location, Pos: r.Pos,
+		})
+	}
+	q.Strata, _ = datalog.Stratify(len(q.Relations), q.Dependencies())
+	return &q
+}
