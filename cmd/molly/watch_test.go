@@ -109,7 +109,7 @@ func TestWatchPrintsAPreliminaryResult(t *testing.T) {
 		put(t, "a.ded", flawed+" // a comment")
 		w.sees(t, `preliminary: the previous counterexample violates "waits"`, "\ncounterexample: ", "unchanged: ")
 		put(t, "a.ded", flawed+` told("b")@async :- member("a", "a") every 9;`)
-		w.sees(t, "preliminary: the previous counterexample no longer violates", "\nproved: ", "  now     proved\n")
+		w.sees(t, "preliminary: the previous counterexample no longer violates", "\nproved: ", "  now     proved for all run lengths, recovers in 9 rounds\n")
 	})
 }
 
