@@ -9,6 +9,7 @@ import (
 	"molly/dedalus"
 	"molly/verify"
 	"molly/verify/certify"
+	"molly/verify/prove/internal/proofcheck"
 )
 
 // certified returns a program and a function that parses a new copy of its certificate.
@@ -80,7 +81,7 @@ func TestProofDoesNotTransferToBrokenProgram(t *testing.T) {
 	_, read := certified(t, "delivery/redun", "")
 	broken, _ := problem(t, "delivery/retry", "")
 	c := read()
-	c.Program, c.Properties = certify.Identity(broken), invariantNames(broken)
+	c.Program, c.Properties = certify.Identity(broken), proofcheck.InvariantNames(broken)
 	if err := c.Check(t.Context(), broken); !isInvalid(err) || !strings.Contains(err.Error(), "clause") {
 		t.Errorf("got %v", err)
 	}

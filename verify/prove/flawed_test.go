@@ -32,7 +32,7 @@ func TestFlawedSpecsHaveNoProof(t *testing.T) {
 		must(t, err)
 		c, err := ParseCertificate(file)
 		must(t, err)
-		must(t, c.checkClaim(p))
+		must(t, c.proof().CheckClaim(p))
 		if err := c.Check(t.Context(), p); !isInvalid(err) {
 			t.Errorf("%s: the check of the certificate returns %v", name, err)
 		}

@@ -15,6 +15,7 @@ import (
 	"molly/internal/dev/volume"
 	"molly/internal/portfolio"
 	"molly/verify"
+	"molly/verify/prove/internal/proofcheck"
 )
 
 const election = `// molly: crashes=1 restarts=1
@@ -252,7 +253,7 @@ func TestLemmasAgree(t *testing.T) {
 	}
 	for seed := *firstSeed; seed < *firstSeed+n; seed++ {
 		source, p, o := messagingProblem(t, seed)
-		if !onlySafety(p.Datalog()) {
+		if !proofcheck.OnlySafety(p.Datalog()) {
 			continue
 		}
 		if seed%3 == 0 { // the more precise abstractions need a synchronous network

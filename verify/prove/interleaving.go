@@ -10,6 +10,7 @@ import (
 	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/interleave"
+	"molly/verify/prove/internal/proofcheck"
 	"molly/verify/prove/internal/serial"
 )
 
@@ -26,29 +27,7 @@ type interleaving struct {
 
 // reduce returns the serial system for the safety or the progress of a problem.
 func (m *model) reduce(progress bool) (*serial.System, error) {
-	if _, capped := m.Caps[InFlight]; capped {
-		return nil, obstacle.CappedMessages.New()
-	}
-	if progress && m.NeedsTwin() {
-		return nil, errTwin
-	}
-	caps := map[serial.Column]int64{}
-	for c, limit := range m.CappedColumns {
-		if int(c.Relation) < len(m.Source.Relations) {
-			caps[serial.Column{Relation: c.Relation, Index: c.Index}] = limit
-		}
-	}
-	return serial.Reduce(m.Source, serial.Options{
-		Nodes: m.Nodes, Spec: m.Spec, Caps: caps, Progress: progress, Settle: m.Settle, Waived: m.waived,
-	})
-}
-
-var errTwin = obstacle.FailureFreeRun.New()
-
-// onlySafety reports whether never rules and claims are all that a program states. Transient relations are
-// part of pre and post.
-func onlySafety(p *datalog.Program) bool {
-	return (p.Never != datalog.NoRelation && !p.HasInvariant()) || p.OnlyClaims()
+	return proofcheck.Reduce(m.Model, progress, m.waived)
 }
 
 // newInterleaving returns an error if the search does not apply.
@@ -56,8 +35,8 @@ func newInterleaving(p *datalog.Program, o Options) (*interleaving, error) {
 	if err := serial.Supports(p, o.Spec); err != nil {
 		return nil, err
 	}
-	if !onlySafety(p) && !p.HasInvariant() {
-		return nil, errTwin
+	if !proofcheck.OnlySafety(p) && !p.HasInvariant() {
+		return nil, obstacle.FailureFreeRun.New()
 	}
 	m, err := newModel(p, o)
 	if err != nil {

@@ -19,6 +19,7 @@ import (
 	"molly/internal/dev/volume"
 	"molly/internal/portfolio"
 	"molly/verify"
+	"molly/verify/prove/internal/proofcheck"
 	"molly/verify/prove/internal/serial"
 	"molly/verify/prove/internal/serialcheck"
 )
@@ -37,7 +38,7 @@ func messagingProblem(t testing.TB, seed int) (string, *dedalus.Program, Options
 	source := generate(r)
 	p := parse(t, source)
 	o := optionsOfDirective(t, p)
-	if r.IntN(8) == 0 && onlySafety(p.Datalog()) {
+	if r.IntN(8) == 0 && proofcheck.OnlySafety(p.Datalog()) {
 		o.Caps = Caps{"s": 1}
 	}
 	o.Eventually, o.Settle = true, r.IntN(2) == 0
@@ -138,7 +139,7 @@ func checkerAgrees(ctx context.Context, x *interleaving) (compared bool, err err
 	if !violated && x.Spec.FIFO && states != found.States {
 		return true, fmt.Errorf("the search finds %d states; the checker: %d", found.States, states)
 	}
-	if violated || onlySafety(x.written) {
+	if violated || proofcheck.OnlySafety(x.written) {
 		return true, nil
 	}
 	return checkerAgreesOnProgress(ctx, x)
@@ -274,7 +275,7 @@ func TestEachConditionIsNeeded(t *testing.T) {
 
 func needsCondition(t *testing.T, seed int, condition serial.Condition) bool {
 	_, p, o := messagingProblem(t, seed)
-	if onlySafety(p.Datalog()) == (condition >= serial.LostMessages) {
+	if proofcheck.OnlySafety(p.Datalog()) == (condition >= serial.LostMessages) {
 		return false
 	}
 	o.waived = condition

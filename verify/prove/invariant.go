@@ -3,14 +3,11 @@ package prove
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
-	"molly/circuit"
 	"molly/verify/prove/internal/ic3"
-	"molly/verify/prove/internal/sequential"
-	"molly/verify/prove/internal/translate"
+	"molly/verify/prove/internal/proofcheck"
 )
 
 // Invariant is an inductive invariant over the state at the start of a round. It names state
@@ -68,7 +65,7 @@ type Ranking struct {
 func (s *system) export(cubes []ic3.Cube) *Invariant {
 	inv := &Invariant{
 		Timers: map[string]int64{}, Counters: map[string][]int64{}, Rounds: len(s.Calm) - 1,
-		Relative: s.relativeTimes, PastCrashes: s.pastCrashes, State: s.groups(), Clauses: [][]int{}, labels: s.labeledGroups(),
+		Relative: s.relativeTimes, PastCrashes: s.pastCrashes, State: proofcheck.Groups(s.System), Clauses: [][]int{}, labels: s.labeledGroups(),
 	}
 	inv.Ranks, inv.CapsUntilEFF = s.rankings, s.capsUntilEFF
 	if s.RanksStamps() {
@@ -92,18 +89,6 @@ func (s *system) export(cubes []ic3.Cube) *Invariant {
 		inv.Clauses = append(inv.Clauses, clause)
 	}
 	return inv
-}
-
-// groups returns the names of the variables of each latch.
-func (s *system) groups() [][]string {
-	groups := make([][]string, s.Base)
-	for _, v := range s.Variables {
-		groups[v.Latch] = append(groups[v.Latch], v.Name)
-	}
-	for _, l := range s.Latches[s.Base:] {
-		groups = append(groups, []string{l.Name})
-	}
-	return groups
 }
 
 // Formulas returns the equivalences and the clauses in readable form.
@@ -136,85 +121,4 @@ func (inv *Invariant) Formulas() (lines []string) {
 		lines = append(lines, fmt.Sprintf("[the state is one of the %d reachable states]", inv.States))
 	}
 	return lines
-}
-
-// adopt takes the timer bounds and counter values from an invariant. Any choice is sound, provided
-// that each timer saturates above the constants with which it is compared.
-func (m *model) adopt(inv *Invariant) error {
-	m.Capacity, m.Listed = inv.Capacity, slices.Concat(inv.State...)
-	if m.RanksStamps() && (m.Capacity < 1 || m.Capacity > translate.MaxTime) {
-		return invalid("the capacity must be between 1 and %d", translate.MaxTime)
-	}
-	for _, t := range m.Timers {
-		name := t.Columns[0].Name(m.Program)
-		t.Bound = inv.Timers[name]
-		if t.Bound == 0 && len(m.Caps) > 0 {
-			t.Bound = m.enumeratedBound(t, inv)
-		}
-		if t.Bound < t.Least || t.Bound > translate.MaxTime {
-			return invalid("the timer %s must saturate between %d and %d", name, t.Least, translate.MaxTime)
-		}
-	}
-	for _, k := range m.Counters {
-		k.Values = inv.Counters[k.Columns[0].Name(m.Program)]
-	}
-	return nil
-}
-
-// enumeratedBound returns a bound above the values that an invariant lists for a timer. Up to release
-// 0.11.0, the timers of a capped relation were counters. Such an invariant still holds, unless the cap
-// kept one of them from expiring.
-func (m *model) enumeratedBound(t *translate.Timer, inv *Invariant) int64 {
-	bound := t.Least
-	for _, c := range t.Columns {
-		for _, value := range inv.Counters[c.Name(m.Program)] {
-			bound = max(bound, min(value, translate.MaxTime)+1)
-		}
-	}
-	return bound
-}
-
-// cubes translates an invariant to the latches of a system: first its clauses, then the
-// equalities and constants that the system does not have built in. The translation need not be
-// trusted, because any cubes that pass the check prove the property.
-func (s *system) cubes(inv *Invariant) ([]ic3.Cube, error) {
-	alwaysFalse := ic3.Literal(2 * len(s.Latches))
-	unlisted := map[string]ic3.Literal{}
-	for i, group := range s.groups() {
-		for _, name := range group {
-			unlisted[name] = ic3.Literal(2 * i)
-		}
-	}
-	s.Latches = append(s.Latches, sequential.Latch{Lit: s.NewVar("false", 0), Next: circuit.False})
-	implied, literals := []ic3.Cube{{alwaysFalse}}, map[int]ic3.Literal{}
-	for i, group := range inv.State {
-		for j, name := range group {
-			l, exists := unlisted[name]
-			delete(unlisted, name)
-			if !exists {
-				l = alwaysFalse
-			}
-			if j == 0 {
-				literals[-i-1], literals[i+1] = l, l^1
-			} else if first := literals[-i-1]; l != first {
-				implied = append(implied, ic3.Cube{l, first ^ 1}, ic3.Cube{l ^ 1, first})
-			}
-		}
-	}
-	// Earlier releases had fewer latches for vacuity. No other state reads them, so they can stay free.
-	maps.DeleteFunc(unlisted, func(name string, _ ic3.Literal) bool { return strings.HasPrefix(name, "[seen ") })
-	for _, l := range slices.Sorted(maps.Values(unlisted)) {
-		implied = append(implied, ic3.Cube{l})
-	}
-	cubes := make([]ic3.Cube, len(inv.Clauses))
-	for i, clause := range inv.Clauses {
-		for _, n := range clause {
-			l, exists := literals[n]
-			if !exists {
-				return nil, invalid("clause %d refers to the state variable %d, which is not listed", i+1, n)
-			}
-			cubes[i] = append(cubes[i], l)
-		}
-	}
-	return append(cubes, implied...), nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"molly/datalog"
 	"molly/provenance"
+	"molly/verify/prove/internal/proofcheck"
 	"molly/verify/prove/internal/translate"
 )
 
@@ -19,7 +20,7 @@ func (s *system) labeledGroups() [][]string {
 	for _, v := range s.Variables {
 		labels[v.Name] = s.model.label(v)
 	}
-	groups, uses := s.groups(), map[string]int{}
+	groups, uses := proofcheck.Groups(s.System), map[string]int{}
 	for i, names := range groups {
 		var distinct []string
 		for _, name := range names {

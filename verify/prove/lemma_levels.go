@@ -12,6 +12,7 @@ import (
 	"molly/internal/induction/sentset"
 	"molly/internal/spec/obstacle"
 	"molly/internal/spec/shortcut"
+	"molly/verify/prove/internal/proofcheck"
 )
 
 // This file selects the abstract systems. The search begins with the coarsest one, whose proof needs the fewest
@@ -88,9 +89,9 @@ func (r *Result) climb(
 // coarsest returns the first abstract system of the invariants and the claims. It has clocks only if it needs them.
 func (m *model) coarsest() (*sentset.Model, error) {
 	claims := []datalog.RelID{m.Source.Sometimes()}
-	abstract, err := m.abstraction(level{}, nil, claims)
+	abstract, err := m.abstraction(level{}, claims)
 	if obstacle.ReadsRound.Has(err) || obstacle.ReadsLocalTime.Has(err) {
-		return m.abstraction(level{timing: sentset.Clocks}, nil, claims)
+		return m.abstraction(level{timing: sentset.Clocks}, claims)
 	}
 	return abstract, err
 }
@@ -143,19 +144,7 @@ func (m *model) lockstepLevels(coarsest *sentset.Model) (list []level) {
 
 func (m *model) canConsume() bool { return shortcut.ConsumedMessages.Supports(m.Source, m.Spec) == nil }
 
-// abstraction returns the abstract system of a problem, with an empty universe. It chooses its floors if they are nil.
-func (m *model) abstraction(l level, floors map[string]int64, tracked []datalog.RelID) (*sentset.Model, error) {
-	o := sentset.Options{
-		Nodes: m.Nodes, Spec: m.Spec, Precision: l.precision, Timing: l.timing, Floors: floors,
-		Tracked: tracked, MaxFacts: m.MaxFacts, Caps: map[sentset.Column]int64{}, ExactCopies: exactCopies,
-	}
-	for c, limit := range m.CappedColumns {
-		if int(c.Relation) < len(m.Source.Relations) {
-			o.Caps[sentset.Column{Relation: c.Relation, Index: c.Index}] = limit
-		}
-	}
-	for _, c := range m.HeldCaps {
-		o.HeldCaps = append(o.HeldCaps, sentset.Column{Relation: c.Relation, Index: c.Index})
-	}
-	return sentset.New(m.Source, o)
+// abstraction returns the abstract system of a problem, with an empty universe.
+func (m *model) abstraction(l level, tracked []datalog.RelID) (*sentset.Model, error) {
+	return proofcheck.Abstract(m.Model, l.precision, l.timing, nil, tracked)
 }

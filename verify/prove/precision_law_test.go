@@ -14,6 +14,7 @@ import (
 	"molly/internal/induction/sentset"
 	"molly/internal/portfolio"
 	"molly/verify"
+	"molly/verify/prove/internal/proofcheck"
 )
 
 // A concrete run ends the search for lemmas at the first precision, so a flawed program never reaches the higher
@@ -35,7 +36,7 @@ func forceProgress(
 ) forcedOutcome {
 	ctx, cancel := meter.WithLimit(ctx, meter.Second/4)
 	defer cancel()
-	progress, err := m.progressProblem()
+	progress, err := proofcheck.ProgressProperties(m.Model)
 	if err != nil {
 		return forcedUndecided
 	}

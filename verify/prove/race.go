@@ -8,10 +8,10 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/portfolio"
-	"molly/internal/spec/obstacle"
 	"molly/verify"
 	"molly/verify/prove/internal/explicit"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/proofcheck"
 )
 
 // The work of IC3 up to which the enumeration waits. Clauses are the better proof, because they can be read.
@@ -207,8 +207,8 @@ func (r *race) recheck(ctx context.Context, target circuit.Lit) error {
 		return nil
 	}
 	r.system.report(Progress{Phase: "checking the inductive invariant", Latches: r.system.Base, prospect: r.prospect()})
-	err := r.system.machine.Check(ctx, r.prover.Invariant(), target)
-	if invalid, ok := errors.AsType[*ic3.InvalidError](err); ok {
+	err := proofcheck.CheckClauses(ctx, r.system.machine.System, r.prover.Invariant(), target)
+	if invalid, ok := errors.AsType[*proofcheck.InvariantError](err); ok {
 		return &verify.InternalError{Text: "IC3 returned a wrong invariant: " + invalid.Reason}
 	}
 	return err
@@ -223,23 +223,4 @@ func (r *race) invariant() *Invariant {
 	inv.States, _ = r.states.States()
 	inv.Symmetric = r.states.Symmetric()
 	return inv
-}
-
-// checkStates enumerates the states again, and checks that they exclude bad. Their number can differ from
-// that in the proof, because the check does not trust symmetries.
-func (s *system) checkStates(ctx context.Context, bad circuit.Lit) error {
-	states := explicit.New(s.newRace(s.safety(), bad, bad).problem)
-	for !states.Complete() {
-		work, err := states.Advance()
-		meter.Charge(ctx, work)
-		switch {
-		case ctx.Err() != nil:
-			return context.Cause(ctx)
-		case err != nil:
-			return unsupported(obstacle.UncheckableStates.Because(err))
-		case states.Stopped != nil:
-			return invalid("a reachable state violates the property, or has a value that the certificate does not list")
-		}
-	}
-	return states.Check(ctx, bad)
 }

@@ -11,6 +11,7 @@ import (
 	"molly/internal/base/meter"
 	"molly/internal/base/worktrace"
 	"molly/internal/spec/obstacle"
+	"molly/verify/prove/internal/proofcheck"
 	"molly/verify/prove/internal/translate"
 )
 
@@ -79,7 +80,7 @@ func (r *Result) searchRanks(parent context.Context, p *datalog.Program, failure
 		err = cause
 	}
 	r.obstacles.Ranks = obstacle.Of(err)
-	if p.Never != datalog.NoRelation && !onlySafety(p) {
+	if p.Never != datalog.NoRelation && !proofcheck.OnlySafety(p) {
 		mayRecover := !errors.Is(err, errEndless) && !errors.Is(err, errLivelock)
 		return cmp.Or(r.proveParts(ctx, p, o, growth, mayRecover), failure)
 	}

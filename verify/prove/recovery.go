@@ -9,6 +9,7 @@ import (
 	"molly/datalog"
 	"molly/verify"
 	"molly/verify/prove/internal/interleave"
+	"molly/verify/prove/internal/proofcheck"
 )
 
 // On a network that loses nothing, the states of the search of interleaved steps also bound the recovery time. That
@@ -51,7 +52,7 @@ func (x *interleaving) leastRecovery(ctx context.Context, eventual *Result) (*Re
 			proof.Witness, err = x.slowest(ctx, b, violates)
 		}
 	}
-	return &proof, cmp.Or(err, x.checkRecovery(proof.Recovery))
+	return &proof, cmp.Or(err, proofcheck.CheckRecovery(proof.Recovery, x.Caps))
 }
 
 // slowest returns a run that ends one round before a property has recovered.

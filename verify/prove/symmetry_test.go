@@ -18,7 +18,7 @@ import (
 	"molly/protocols"
 	"molly/verify"
 	"molly/verify/prove/internal/explicit"
-	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/proofcheck"
 	"molly/verify/prove/internal/sequential"
 )
 
@@ -138,7 +138,7 @@ func preservesSteps(t *testing.T, s *system, images explicit.Permutation) bool {
 		return true
 	})
 	for step := range steps {
-		if (&ic3.System{System: &sequential.System{Circuit: s.Circuit}}).Check(t.Context(), nil, step) == nil {
+		if proofcheck.CheckClauses(t.Context(), &sequential.System{Circuit: s.Circuit}, nil, step) == nil {
 			return false
 		}
 	}

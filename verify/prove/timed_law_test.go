@@ -15,6 +15,7 @@ import (
 	"molly/internal/dev/volume"
 	"molly/internal/induction/sentset"
 	"molly/verify"
+	"molly/verify/prove/internal/proofcheck"
 )
 
 // As for the precisions (precision_law_test.go), a concrete run would keep a flawed program from reaching the
@@ -80,7 +81,7 @@ func checkTimings(t *testing.T, first, count int, wider func(Options) Options, r
 		}
 		violated, finished := violatesEarly(t.Context(), p.Datalog(), wider(o))
 		if violated {
-			report(fmt.Sprintf("seed %d: %v proves a flawed program:\n%s", seed, proof.Abstraction.level(), source))
+			report(fmt.Sprintf("seed %d: the timing %q proves a flawed program:\n%s", seed, proof.Abstraction.Timing, source))
 		}
 		if !finished {
 			counts["not compared"]++
@@ -103,7 +104,7 @@ func TestLawNoTimingProvesAFlawedProgram(t *testing.T) {
 	if proved := counts["proved only with a timing"]; proved < count/10 {
 		t.Errorf("only a timing proves %d of %d programs, want at least a tenth", proved, count)
 	}
-	for _, name := range timingNames[sentset.Clocks:] {
+	for _, name := range proofcheck.TimingNames[sentset.Clocks:] {
 		if count >= programsForAllTimings && counts["proved with the timing "+name] == 0 {
 			t.Errorf("no program needs the timing %s", name)
 		}

@@ -4,6 +4,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/internal/spec/obstacle"
+	"molly/verify/prove/internal/proofcheck"
 	"molly/verify/prove/internal/translate"
 )
 
@@ -43,8 +44,7 @@ func untranslatable(p *datalog.Program, err error) error {
 	}
 	u := unsupported(o)
 	if o.Kind == obstacle.ExactTimes {
-		relation, _ := p.Lookup(o.Relations[0])
-		u.Growing, u.times = o.Relations, relation == p.Now
+		u.Growing, u.times = o.Relations, proofcheck.NeedsExactClock(p, err)
 	}
 	return u
 }

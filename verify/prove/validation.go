@@ -11,6 +11,7 @@ import (
 	"molly/internal/random"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
+	"molly/verify/prove/internal/proofcheck"
 	"molly/verify/prove/internal/validate"
 )
 
@@ -154,9 +155,19 @@ func withdrawal(ctx context.Context, c validate.Claim, work meter.Work) error {
 // certificateWork stands for the work of a stored proof, which thus gets the validation of a large one.
 const certificateWork = 2 * meter.Second
 
-// validate rejects a certificate that has passed its check, if a run contradicts it.
-func (c *Certificate) validate(ctx context.Context, p *datalog.Program, b basis) error {
-	if err := withdrawal(ctx, c.Options().claim(p, c.Recovery, b), certificateWork); err != nil {
+// validate rejects a certificate that has passed its check, if a run contradicts it. built is the system of a proof
+// on the circuit.
+func (c *Certificate) validate(ctx context.Context, checked proofcheck.Checked, built *system) error {
+	if checked.Program == nil {
+		return nil
+	}
+	var b basis
+	if checked.Abstract != nil {
+		b = abstractBasis(checked.WithFaults, checked.Abstract)
+	} else if built != nil {
+		b.system = built.image
+	}
+	if err := withdrawal(ctx, c.Options().claim(checked.Program, c.Recovery, b), certificateWork); err != nil {
 		return invalid("%v", err)
 	}
 	return nil

@@ -18,6 +18,7 @@ import (
 	"molly/internal/portfolio"
 	"molly/internal/spec/obstacle"
 	"molly/verify"
+	"molly/verify/prove/internal/proofcheck"
 	"molly/verify/prove/internal/serial"
 	"molly/verify/prove/internal/validate"
 )
@@ -217,7 +218,8 @@ func TestValidationRejectsACertificate(t *testing.T) {
 	r, err := Prove(t.Context(), p.Datalog(), o)
 	must(t, err)
 	c := r.Certificate(p)
-	must(t, c.validate(t.Context(), p.Datalog(), basis{}))
+	checked := proofcheck.Checked{Program: p.Datalog()}
+	must(t, c.validate(t.Context(), checked, nil))
 	c.Recovery--
-	wantRejection(t, c.validate(t.Context(), p.Datalog(), basis{}), "has not recovered")
+	wantRejection(t, c.validate(t.Context(), checked, nil), "has not recovered")
 }

@@ -159,14 +159,68 @@ func TestCrossChecksAreIndependent(t *testing.T) {
 	}
 }
 
-// searches lists the packages that guess. A proof trusts none of them.
+// searches lists the packages that guess, and the validation of proofs, which uses them.
 var searches = []string{
-	"hazard", "internal/base/cdcl", "internal/decide", "internal/guided", "internal/induction", "internal/random",
-	"verify/prove/internal/explicit", "verify/prove/internal/ic3", "verify/prove/internal/interleave",
+	"hazard", "internal/base/cdcl", "internal/decide", "internal/guided", "internal/portfolio", "internal/random",
+	"internal/induction/lead", "internal/induction/lemmas", "internal/induction/sample",
+	"internal/machine", "internal/rounds", "verify",
 }
 
-func TestTheTrustedTranslationImportsNoSearch(t *testing.T) {
-	wantNoDependency(t, importGraph(t), "verify/prove/internal/translate", searches)
+// trusted lists the translations and checkers on which a proof rests. Some are below a directory of searches.
+var trusted = []string{
+	"verify/prove/internal/proofcheck", "verify/prove/internal/translate", "verify/prove/internal/sequential",
+	"verify/prove/internal/serial", "verify/prove/internal/serialcheck", "verify/certify",
+	"internal/induction/sentset", "internal/induction/relative", "internal/induction/limit", "internal/induction/check",
+}
+
+// solverInterface links every SAT solver. The checkers select gini, which no prover uses.
+const solverInterface = "hazard/solver"
+
+// searchesOf returns the imports by which a package depends on a search.
+func searchesOf(graph map[string][]string, start string) (found []string) {
+	reached := []string{start}
+	for i := 0; i < len(reached); i++ {
+		for _, imported := range graph[reached[i]] {
+			isTrusted := slices.ContainsFunc(trusted, func(dir string) bool { return within(imported, dir) })
+			isSearch := slices.ContainsFunc(searches, func(dir string) bool { return within(imported, dir) })
+			switch {
+			case imported == solverInterface, slices.Contains(reached, imported):
+			case isSearch && !isTrusted:
+				found = append(found, reached[i]+" imports "+imported)
+			default:
+				reached = append(reached, imported)
+			}
+		}
+	}
+	return found
+}
+
+func TestTrustedCodeImportsNoSearch(t *testing.T) {
+	graph := importGraph(t)
+	for _, pkg := range trusted {
+		if len(graph[pkg]) == 0 {
+			t.Errorf("package %s does not exist", pkg)
+		}
+		for _, found := range searchesOf(graph, pkg) {
+			t.Errorf("%s depends on a search: %s", pkg, found)
+		}
+	}
+	wantNoDependency(t, graph, "verify/prove/internal/translate", []string{solverInterface})
+}
+
+func TestImportedSearchesAreFound(t *testing.T) {
+	got := searchesOf(map[string][]string{
+		"checker":                  {"internal/induction/check", "verify/certify", "verify/prove/internal/ic3"},
+		"internal/induction/check": {solverInterface, "internal/induction/sample"},
+		solverInterface:            {"internal/base/cdcl"},
+	}, "checker")
+	want := []string{
+		"checker imports verify/prove/internal/ic3",
+		"internal/induction/check imports internal/induction/sample",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }
 
 func wantNoDependency(t *testing.T, graph map[string][]string, start string, forbidden []string) {

@@ -3,53 +3,106 @@ package architecture
 import (
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 )
 
-// The certificate guide names everything that the checker links, and its size to within a tenth.
+// The columns of the manual's table of trusted code.
+const (
+	packagesColumn = iota + 1
+	boundedColumn
+	circuitColumn
+	stepsColumn
+	lemmasColumn
+	linesColumn
+)
+
+// The manual names every package that a checker links, the kinds of certificates that trust it, and its size to
+// within a tenth.
 func TestTrustedBase(t *testing.T) {
-	const format = `{{if .Module}}{{.ImportPath}}|{{.Module.Path}}|{{.Dir}}|{{join .GoFiles " "}}{{end}}`
-	out, err := exec.Command("go", "list", "-deps", "-f", format, "molly/verify/certify").Output()
-	if err != nil {
-		t.Fatal(err)
+	rows := trustedRows(t)
+	rowOf := func(name string) int {
+		return slices.IndexFunc(rows, func(row []string) bool {
+			return strings.Contains(row[packagesColumn], "`"+name+"`")
+		})
 	}
+	lines := make([]int, len(rows))
+	for name, n := range linkedLines(t, "verify/prove/internal/proofcheck") {
+		if i := rowOf(name); i >= 0 {
+			lines[i] += n
+		} else {
+			t.Errorf("docs/internals/proofs.md does not list %s", name)
+		}
+	}
+	for i, row := range rows {
+		stated, _ := strconv.Atoi(strings.ReplaceAll(row[linesColumn], ",", ""))
+		if stated*10 < lines[i]*9 || stated*10 > lines[i]*11 {
+			t.Errorf("%s have %d lines, not %d", row[packagesColumn], lines[i], stated)
+		}
+	}
+	for column, checker := range map[int]string{
+		boundedColumn: "verify/certify", circuitColumn: "verify/prove/internal/translate",
+		stepsColumn: "verify/prove/internal/serialcheck", lemmasColumn: "internal/induction/check",
+	} {
+		for name := range linkedLines(t, checker) {
+			i := rowOf(name)
+			if i < 0 || (rows[i][column] == "" && !slices.Contains(unusedSolvers, name)) {
+				t.Errorf("%s links %s, but its column does not mark that package", checker, name)
+			}
+		}
+	}
+}
+
+// unusedSolvers are linked through the interface of all solvers.
+var unusedSolvers = []string{"internal/base/cdcl", "github.com/crillab/gophersat"}
+
+// trustedRows returns the cells of the table's rows.
+func trustedRows(t *testing.T) (rows [][]string) {
 	page, err := os.ReadFile("../../../docs/internals/proofs.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, section, _ := strings.Cut(string(page), "## Trusted code")
 	section, _, _ = strings.Cut(section, "\n## ")
-	rows := regexp.MustCompile(`(?m)^\|.*\| ([\d,]+) \|$`).FindAllStringSubmatch(section, -1)
-	lines := make([]int, len(rows))
+	for _, row := range regexp.MustCompile(`(?m)^\|(.*\| [\d,]+) \|$`).FindAllStringSubmatch(section, -1) {
+		cells := strings.Split(row[1], "|")
+		for i := range cells {
+			cells[i] = strings.TrimSpace(cells[i])
+		}
+		rows = append(rows, cells)
+	}
+	return rows
+}
+
+// linkedLines returns the size of a package and of each of its dependencies, by their names in the manual.
+func linkedLines(t *testing.T, pkg string) map[string]int {
+	const format = `{{if .Module}}{{.ImportPath}}|{{.Module.Path}}|{{.Dir}}|{{join .GoFiles " "}}{{end}}`
+	out, err := exec.Command("go", "list", "-deps", "-f", format, "molly/"+pkg).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	lines := map[string]int{}
 	for line := range strings.Lines(string(out)) {
 		fields := strings.Split(strings.TrimSpace(line), "|")
 		name := strings.TrimPrefix(fields[0], "molly/")
-		name, _, _ = strings.Cut(name, "/internal/")
-		if within(name, "internal/base") {
-			name = "internal/base"
-		} else if fields[1] != "molly" {
+		switch {
+		case fields[1] != "molly":
 			name = fields[1]
+		case within(name, "verify/prove/internal"), within(name, "internal/induction"):
+			name = path.Base(name)
+		case within(name, "internal/base") && !slices.Contains(unusedSolvers, name):
+			name = "internal/base"
+		default:
+			name, _, _ = strings.Cut(name, "/internal/")
 		}
-		listed := false
-		for i, row := range rows {
-			if strings.Contains(row[0], "`"+name+"`") {
-				listed, lines[i] = true, lines[i]+codeLines(t, fields[2], strings.Fields(fields[3]))
-			}
-		}
-		if !listed {
-			t.Errorf("docs/internals/proofs.md does not list %s", name)
-		}
+		lines[name] += codeLines(t, fields[2], strings.Fields(fields[3]))
 	}
-	for i, row := range rows {
-		t.Log(row[0], lines[i])
-		if stated, _ := strconv.Atoi(strings.ReplaceAll(row[1], ",", "")); stated*10 < lines[i]*9 || stated*10 > lines[i]*11 {
-			t.Errorf("%s has %d lines", row[0], lines[i])
-		}
-	}
+	return lines
 }
 
 // codeLines counts the lines that are neither blank nor comments.

@@ -7,32 +7,34 @@ const (
 	claimTests       = "./verify/prove -short -run ^TestForgedClaimsAreRejected$"
 )
 
+const checker = "verify/prove/internal/proofcheck/"
+
 // trusted has bugs in the checkers and the translation on which a proof rests. The first tier must
 // kill each of them.
 var trusted = []mutant{
 	{
-		name: "an invariant need not hold initially", file: "verify/prove/internal/ic3/check.go",
-		old: "if c.initial() {", new: "if c.initial() && false {", packages: "./verify/prove/internal/ic3",
+		name: "an invariant need not hold initially", file: checker + "clauses.go",
+		old: "if c.Initial() {", new: "if c.Initial() && false {", packages: "./" + checker,
 	},
 	{
-		name: "a certificate may list other invariants", file: "verify/prove/certificate.go",
-		old: "!slices.Equal(invariantNames(p), c.Properties)", new: "false", packages: claimTests,
+		name: "a certificate may list other invariants", file: checker + "claim.go",
+		old: "!slices.Equal(InvariantNames(p), c.Properties)", new: "false", packages: claimTests,
 	},
 	{
-		name: "a recovery time may have a cap on the whole run", file: "verify/prove/certificate.go",
+		name: "a recovery time may have a cap on the whole run", file: checker + "claim.go",
 		old: "c.CapsUntilEFF != (len(c.Caps) > 0 && c.Recovery > 0)", new: "false", packages: claimTests,
 	},
 	{
-		name: "the progress of interleaved steps is not checked", file: "verify/prove/certificate.go",
+		name: "the progress of interleaved steps is not checked", file: checker + "steps.go",
 		old: "err != nil || !progress {", new: "err != nil || !progress || true {", packages: claimTests,
 	},
 	{
-		name: "timed lemmas may claim progress", file: "verify/prove/abstraction.go",
+		name: "timed lemmas may claim progress", file: checker + "lemmas.go",
 		old: `c.Abstraction.Timing != "" && c.Abstraction.Progress != nil`, new: "false", packages: claimTests,
 	},
 	{
-		name: "lemmas of safety may claim progress", file: "verify/prove/abstraction.go",
-		old: "(!onlySafety(p) || c.Recovery != 0):", new: "false:", packages: claimTests,
+		name: "lemmas of safety may claim progress", file: checker + "lemmas.go",
+		old: "(!OnlySafety(p) || c.Recovery != 0):", new: "false:", packages: claimTests,
 	},
 	{
 		name: "a delayed message is never duplicated", file: translation + "environment.go",

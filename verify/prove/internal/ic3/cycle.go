@@ -27,7 +27,7 @@ func (s *System) Cycles(state []byte, period int, target, stop circuit.Lit) bool
 				return false
 			}
 			for l := range now {
-				now[l] = known[s.next(Literal(l))]
+				now[l] = known[s.Next(Literal(l))]
 			}
 		}
 		changed = false
@@ -47,7 +47,7 @@ func (s *System) evaluateTernary(latches, known []bool) {
 		known[in.Lit.Not()] = true
 	}
 	for l, holds := range latches {
-		known[s.now(Literal(l))] = holds
+		known[s.Now(Literal(l))] = holds
 	}
 	for node := 1; node < s.Circuit.Len(); node++ {
 		gate := circuit.Lit(2 * node)

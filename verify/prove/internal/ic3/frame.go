@@ -21,7 +21,7 @@ type lemma struct {
 	signature uint64
 }
 
-func (c Cube) signature() (bits uint64) {
+func signatureOf(c Cube) (bits uint64) {
 	for _, l := range c {
 		bits |= 1 << (l % 61)
 	}
@@ -55,11 +55,11 @@ func (p *Prover) solver(k int) *solver {
 
 // excluded returns the last frame from k on in which a lemma subsumes the cube, or 0.
 func (p *Prover) excluded(c Cube, k int) int {
-	signature := c.signature()
+	signature := signatureOf(c)
 	for level := len(p.frames) - 1; level >= k; level-- {
 		p.compared += len(p.frames[level].lemmas)
 		for i := range p.frames[level].lemmas {
-			if l := &p.frames[level].lemmas[i]; l.signature&^signature == 0 && l.subsumes(c) {
+			if l := &p.frames[level].lemmas[i]; l.signature&^signature == 0 && subsumes(l.Cube, c) {
 				return level
 			}
 		}
@@ -69,7 +69,7 @@ func (p *Prover) excluded(c Cube, k int) int {
 
 // addLemma excludes a cube from the frames first to last.
 func (p *Prover) addLemma(l lemma, first, last int) {
-	l.signature = l.Cube.signature()
+	l.signature = signatureOf(l.Cube)
 	for _, f := range p.frames[first : last+1] {
 		p.compared += len(f.lemmas)
 		f.dropSubsumed(l)
@@ -82,7 +82,7 @@ func (p *Prover) addLemma(l lemma, first, last int) {
 
 func (f *frame) dropSubsumed(l lemma) {
 	for i := len(f.lemmas) - 1; i >= 0; i-- {
-		if old := &f.lemmas[i]; l.signature&^old.signature == 0 && l.subsumes(old.Cube) {
+		if old := &f.lemmas[i]; l.signature&^old.signature == 0 && subsumes(l.Cube, old.Cube) {
 			f.lemmas = slices.Delete(f.lemmas, i, i+1)
 		}
 	}
@@ -92,7 +92,7 @@ func (f *frame) dropSubsumed(l lemma) {
 func (p *Prover) contains(k int, s state) bool {
 	for _, f := range p.frames[k:] {
 		p.compared += len(f.lemmas)
-		if slices.ContainsFunc(f.lemmas, func(l lemma) bool { return l.contains(s) }) {
+		if slices.ContainsFunc(f.lemmas, func(l lemma) bool { return s.isIn(l.Cube) }) {
 			return false
 		}
 	}
@@ -110,7 +110,7 @@ func (p *Prover) propagate(ctx context.Context) (bool, error) {
 				continue
 			}
 			s := p.solver(k)
-			if found, err := p.solve(ctx, s, s.enters(l.Cube), nil); err != nil {
+			if found, err := p.solve(ctx, s, s.Enters(l.Cube), nil); err != nil {
 				return false, err
 			} else if found {
 				l.blocker = s.state()

@@ -103,7 +103,7 @@ func (p *Prover) block(ctx context.Context, goal *obligation, depth int) (Trace,
 			continue
 		}
 		o := stacks[k][len(stacks[k])-1]
-		if o.cube.initial() {
+		if o.cube.Initial() {
 			var trace Trace
 			for ; o != nil; o = o.next {
 				trace = append(trace, o.inputs)
@@ -160,7 +160,7 @@ func (p *Prover) support(ctx context.Context, last int) error {
 }
 
 func (p *Prover) predecessor(o *obligation, s *solver) *obligation {
-	return &obligation{p.lifter.lift(s, p.enters(o.cube)), s.inputs(), o}
+	return &obligation{p.lifter.lift(s, p.Enters(o.cube)), s.inputs(), o}
 }
 
 // byActivity returns the literals of a cube, the most active first.
@@ -174,7 +174,7 @@ func (p *Prover) byActivity(c Cube) []Literal {
 // the initial state.
 func (p *Prover) reached(c Cube, guided bool) int {
 	switch {
-	case c.initial():
+	case c.Initial():
 		return 0
 	case guided:
 		return p.sampled(c)
@@ -187,11 +187,11 @@ func (p *Prover) reached(c Cube, guided bool) int {
 // the result contains none.
 func (p *Prover) inductive(ctx context.Context, c Cube, k int, guided bool) (Cube, error) {
 	s, order := p.solver(k), p.byActivity(c)
-	if found, err := p.solve(ctx, s, s.enters(order), s.outside(c)); found || err != nil {
+	if found, err := p.solve(ctx, s, s.Enters(order), s.Outside(c)); found || err != nil {
 		return nil, err
 	}
 	failed := s.sat.Core()
-	core := slices.DeleteFunc(slices.Clone(c), func(l Literal) bool { return !slices.Contains(failed, s.lit(p.next(l))) })
+	core := slices.DeleteFunc(slices.Clone(c), func(l Literal) bool { return !slices.Contains(failed, s.lit(p.Next(l))) })
 	for len(core) < len(c) {
 		state := p.reached(core, guided)
 		if state < 0 {

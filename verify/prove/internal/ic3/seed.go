@@ -22,7 +22,7 @@ func (p *Prover) Seed(ctx context.Context, root circuit.Lit) error {
 		s.exclude(p.proved...)
 		for first := range candidates {
 			for len(candidates[first]) > 0 {
-				found, err := p.solve(ctx, s, s.enters(Cube{Literal(first)}), s.enters(candidates[first])[1:])
+				found, err := p.solve(ctx, s, s.Enters(Cube{Literal(first)}), s.Enters(candidates[first])[1:])
 				if err != nil {
 					p.proved = nil
 					return err

@@ -77,7 +77,7 @@ func (s *solver) need(list []cdcl.Literal, gates []circuit.Lit) []cdcl.Literal {
 
 func (s *solver) exclude(cubes ...Cube) {
 	for _, c := range cubes {
-		s.sat.Add(s.need(s.assumed[:0], s.outside(c))...)
+		s.sat.Add(s.need(s.assumed[:0], s.Outside(c))...)
 	}
 }
 

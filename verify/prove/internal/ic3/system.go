@@ -3,7 +3,7 @@
 //
 // Reachable states from simulation guide the search: they suggest two-literal invariants
 // (seed.go) and refute generalizations without a SAT query (sample.go). No result depends on
-// them, and [System.Check] checks an invariant without the search.
+// them, and package proofcheck checks an invariant without the search.
 package ic3
 
 import (
@@ -17,30 +17,14 @@ type System struct {
 	netlist *netlist // nil until the first simulation
 }
 
-// Literal is twice the index of a latch, plus one if it is negated.
-type Literal int32
-
-// Latch returns the index of the literal's latch.
-func (l Literal) Latch() int { return int(l >> 1) }
-
-// Negated reports whether the literal requires its latch to be false.
-func (l Literal) Negated() bool { return l&1 == 1 }
-
-// Cube is a sorted conjunction of literals. An invariant is a list of unreachable cubes.
-type Cube []Literal
-
-// initial reports whether the cube contains the initial state.
-func (c Cube) initial() bool {
-	for _, l := range c {
-		if !l.Negated() {
-			return false
-		}
-	}
-	return true
-}
+// The search shares these types with the checker of its invariants.
+type (
+	Literal = sequential.Literal
+	Cube    = sequential.Cube
+)
 
 // subsumes reports whether all literals of c are in d.
-func (c Cube) subsumes(d Cube) bool {
+func subsumes(c, d Cube) bool {
 	for len(c) > 0 {
 		if len(c) > len(d) || c[0] < d[0] {
 			return false
@@ -63,7 +47,7 @@ func (s state) literal(latch int) Literal {
 	return Literal(2*latch) + Literal(^s[latch>>6]>>(latch&63)&1)
 }
 
-func (c Cube) contains(s state) bool {
+func (s state) isIn(c Cube) bool {
 	for _, l := range c {
 		if s[l>>7]>>(l>>1&63)&1 == uint64(l&1) {
 			return false
@@ -74,27 +58,6 @@ func (c Cube) contains(s state) bool {
 
 // Trace lists, for each step from the initial state, the indexes of the true inputs.
 type Trace [][]int
-
-func (s *System) now(l Literal) circuit.Lit  { return s.Latches[l>>1].Lit ^ circuit.Lit(l&1) }
-func (s *System) next(l Literal) circuit.Lit { return s.Latches[l>>1].Next ^ circuit.Lit(l&1) }
-
-// outside returns literals of which one holds unless the current state is in the cube.
-func (s *System) outside(c Cube) []circuit.Lit {
-	clause := make([]circuit.Lit, len(c))
-	for i, l := range c {
-		clause[i] = s.now(l).Not()
-	}
-	return clause
-}
-
-// enters returns literals that all hold if the next state is in the cube.
-func (s *System) enters(c Cube) []circuit.Lit {
-	all := append(make([]circuit.Lit, 0, len(c)+1), s.Enabled)
-	for _, l := range c {
-		all = append(all, s.next(l))
-	}
-	return all
-}
 
 // Influence marks the circuit nodes on which a root or Enabled depends in any number of steps.
 func (s *System) Influence(roots ...circuit.Lit) []bool {

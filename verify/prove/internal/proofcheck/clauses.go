@@ -1,4 +1,4 @@
-package ic3
+package proofcheck
 
 import (
 	"context"
@@ -6,20 +6,21 @@ import (
 
 	"molly/circuit"
 	hazard "molly/hazard/solver"
+	"molly/verify/prove/internal/sequential"
 )
 
-// InvalidError reports why an invariant does not prove a property.
-type InvalidError struct{ Reason string }
+// InvariantError reports why an invariant does not prove a property.
+type InvariantError struct{ Reason string }
 
-func (e *InvalidError) Error() string { return e.Reason }
+func (e *InvariantError) Error() string { return e.Reason }
 
-// Check verifies with a new solver that an invariant holds initially, is preserved by every step
-// and excludes bad. The error is an *InvalidError or the context's.
-func (s *System) Check(ctx context.Context, invariant []Cube, bad circuit.Lit) error {
+// CheckClauses verifies with a new solver that an invariant holds initially, is preserved by every step
+// and excludes bad. The error is an *InvariantError or the context's.
+func CheckClauses(ctx context.Context, s *sequential.System, invariant []sequential.Cube, bad circuit.Lit) error {
 	// Initiation: the invariant is the negation of its cubes, so none may contain the initial state.
 	for i, c := range invariant {
-		if c.initial() {
-			return &InvalidError{fmt.Sprintf("clause %d does not hold in the initial state", i+1)}
+		if c.Initial() {
+			return &InvariantError{fmt.Sprintf("clause %d does not hold in the initial state", i+1)}
 		}
 	}
 	// The search uses another solver, so an error in one of them cannot produce a false proof.
@@ -49,21 +50,21 @@ func (s *System) Check(ctx context.Context, invariant []Cube, bad circuit.Lit) e
 	}
 	// All queries assume the invariant in the current state.
 	for _, c := range invariant {
-		sat.Add(encode(s.outside(c)...)...)
+		sat.Add(encode(s.Outside(c)...)...)
 	}
 	// Safety: no such state is bad, under any input.
 	if found, err := sat.Solve(ctx, encode(bad)...); err != nil {
 		return err
 	} else if found {
-		return &InvalidError{"the clauses do not imply the property"}
+		return &InvariantError{"the clauses do not imply the property"}
 	}
 	// Consecution: no enabled step enters a cube. By induction, the invariant then holds in every
 	// reachable state.
 	for i, c := range invariant {
-		if found, err := sat.Solve(ctx, encode(s.enters(c)...)...); err != nil {
+		if found, err := sat.Solve(ctx, encode(s.Enters(c)...)...); err != nil {
 			return err
 		} else if found {
-			return &InvalidError{fmt.Sprintf("clause %d is not preserved by every round", i+1)}
+			return &InvariantError{fmt.Sprintf("clause %d is not preserved by every round", i+1)}
 		}
 	}
 	return nil

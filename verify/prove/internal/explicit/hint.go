@@ -3,13 +3,13 @@ package explicit
 import (
 	"context"
 
-	"molly/circuit"
 	"molly/verify/prove/internal/ic3"
+	"molly/verify/prove/internal/sequential"
 )
 
-// Check verifies with [ic3.System.CheckStates], which trusts nothing in this package, that the states
-// of a complete search are closed under steps and exclude bad. The search must not use symmetries.
-func (s *Search) Check(ctx context.Context, bad circuit.Lit) error {
+// Hint returns the states of a complete search for package proofcheck, which does not trust them. The search must
+// not use symmetries.
+func (s *Search) Hint(ctx context.Context) sequential.States {
 	s.computeAges(ctx)
 	loaded := -1
 	successors := func(i int) (list []int) {
@@ -23,7 +23,7 @@ func (s *Search) Check(ctx context.Context, bad circuit.Lit) error {
 		}
 		return list
 	}
-	return s.CheckStates(ctx, ic3.States{Count: s.states.count, Cube: s.cube, Successors: successors}, bad)
+	return sequential.States{Count: s.states.count, Cube: s.cube, Successors: successors}
 }
 
 // cube returns the stored latches of a state, and the clock latches that its age leaves false.

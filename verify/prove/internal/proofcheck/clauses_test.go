@@ -1,4 +1,4 @@
-package ic3
+package proofcheck
 
 import (
 	"errors"
@@ -10,7 +10,7 @@ import (
 	"molly/verify/prove/internal/sequential"
 )
 
-// Check accepts a set of states exactly if it has the initial state, is closed under steps and has no
+// CheckClauses accepts a set of states exactly if it has the initial state, is closed under steps and has no
 // bad state. The test tries every set and every bad state of a small system.
 func TestCheckAcceptsExactlyTheInductiveInvariants(t *testing.T) {
 	// An input sets a for one step unless a or b holds, and b follows a. Once both hold, they stay.
@@ -19,20 +19,20 @@ func TestCheckAcceptsExactlyTheInductiveInvariants(t *testing.T) {
 	in, a, b := variable("in"), variable("a"), variable("b")
 	nextA := c.Or(c.And(in, a.Not(), b.Not()), c.And(a, b))
 	latches := []sequential.Latch{{Lit: a, Next: nextA}, {Lit: b, Next: a}}
-	s := &System{System: &sequential.System{Circuit: c, Latches: latches}}
+	s := &sequential.System{Circuit: c, Latches: latches}
 	states := []struct {
-		cube       Cube
+		cube       sequential.Cube
 		holds      circuit.Lit
 		successors []int
 	}{
-		{Cube{1, 3}, c.And(a.Not(), b.Not()), []int{0, 1}},
-		{Cube{0, 3}, c.And(a, b.Not()), []int{2}},
-		{Cube{1, 2}, c.And(a.Not(), b), []int{0}},
-		{Cube{0, 2}, c.And(a, b), []int{3}},
+		{sequential.Cube{1, 3}, c.And(a.Not(), b.Not()), []int{0, 1}},
+		{sequential.Cube{0, 3}, c.And(a, b.Not()), []int{2}},
+		{sequential.Cube{1, 2}, c.And(a.Not(), b), []int{0}},
+		{sequential.Cube{0, 2}, c.And(a, b), []int{3}},
 	}
 	for set := range 1 << len(states) {
 		excluded := func(state int) bool { return set>>state&1 == 0 }
-		var invariant []Cube
+		var invariant []sequential.Cube
 		inductive := !excluded(0)
 		for i, state := range states {
 			if excluded(i) {
@@ -42,8 +42,8 @@ func TestCheckAcceptsExactlyTheInductiveInvariants(t *testing.T) {
 			}
 		}
 		for bad, state := range states {
-			err := s.Check(t.Context(), invariant, state.holds)
-			rejected := errors.As(err, new(*InvalidError))
+			err := CheckClauses(t.Context(), s, invariant, state.holds)
+			rejected := errors.As(err, new(*InvariantError))
 			if valid := inductive && excluded(bad); rejected == valid {
 				t.Errorf("the states %04b with the bad state %d: got %v", set, bad, err)
 			}

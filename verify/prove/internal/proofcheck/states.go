@@ -1,4 +1,4 @@
-package ic3
+package proofcheck
 
 import (
 	"context"
@@ -8,22 +8,14 @@ import (
 	"molly/verify/prove/internal/sequential"
 )
 
-// States is an invariant in the form of a union of cubes, of which the first has the initial state.
-type States struct {
-	Count int
-	Cube  func(i int) Cube
-	// Successors names the cubes that contain the successors of a cube. It is only a hint.
-	Successors func(i int) []int
-}
-
-// CheckStates is [System.Check] for a union of cubes.
+// checkStates is [CheckClauses] for a union of cubes.
 //
 // If the union has the initial state and no step leaves it, it has every reachable state.
-func (s *System) CheckStates(ctx context.Context, states States, bad circuit.Lit) error {
+func checkStates(ctx context.Context, s *sequential.System, states sequential.States, bad circuit.Lit) error {
 	// The cubes of one SAT query share the inputs, so each decision propagates through all their gates.
 	const maxCubes, maxGates = 64, 500
-	if states.Count == 0 || !states.Cube(0).initial() {
-		return &InvalidError{"the states do not include the initial state"}
+	if states.Count == 0 || !states.Cube(0).Initial() {
+		return &InvariantError{"the states do not include the initial state"}
 	}
 	r := &restriction{from: s, images: make([]circuit.Lit, s.Circuit.Len())}
 	for i := 0; i < states.Count; {
@@ -36,16 +28,16 @@ func (s *System) CheckStates(ctx context.Context, states States, bad circuit.Lit
 			leaves := []circuit.Lit{r.image(s.Enabled)}
 			for _, next := range states.Successors(i) {
 				if next >= 0 && next < states.Count {
-					leaves = append(leaves, r.all(s.enters(states.Cube(next))).Not())
+					leaves = append(leaves, r.all(s.Enters(states.Cube(next))).Not())
 				}
 			}
 			failures = append(failures, r.image(bad), c.And(leaves...))
 		}
-		// With an empty invariant, Check tests that no failure is satisfiable. The cubes may share
+		// With an empty invariant, CheckClauses tests that no failure is satisfiable. The cubes may share
 		// variables, because a disjunction is satisfiable exactly if one of its terms is.
-		err := (&System{System: &sequential.System{Circuit: c}}).Check(ctx, nil, c.Or(failures...))
-		if _, invalid := err.(*InvalidError); invalid {
-			return &InvalidError{"a state violates the property, or has a successor that is not among the states"}
+		err := CheckClauses(ctx, &sequential.System{Circuit: c}, nil, c.Or(failures...))
+		if _, invalid := err.(*InvariantError); invalid {
+			return &InvariantError{"a state violates the property, or has a successor that is not among the states"}
 		} else if err != nil {
 			return err
 		}
@@ -55,7 +47,7 @@ func (s *System) CheckStates(ctx context.Context, states States, bad circuit.Lit
 
 // restriction copies gates to another circuit, with constants for the latches of a cube.
 type restriction struct {
-	from   *System
+	from   *sequential.System
 	to     *circuit.Circuit
 	images []circuit.Lit // by node
 	stack  []circuit.Lit
@@ -64,13 +56,13 @@ type restriction struct {
 const notCopied = ^circuit.Lit(0)
 
 // assume starts a new copy. Latches that the cube omits stay free, like the inputs.
-func (r *restriction) assume(cube Cube, to *circuit.Circuit) {
+func (r *restriction) assume(cube sequential.Cube, to *circuit.Circuit) {
 	r.to = to
 	for node := 1; node < len(r.images); node++ { // node 0 is true in every circuit
 		r.images[node] = notCopied
 	}
 	for _, l := range cube {
-		r.images[r.from.now(l).Node()] = circuit.True ^ circuit.Lit(l&1)
+		r.images[r.from.Now(l).Node()] = circuit.True ^ circuit.Lit(l&1)
 	}
 }
 
