@@ -12,7 +12,6 @@ import (
 	"molly/dedalus"
 	"molly/export/text"
 	"molly/export/wire"
-	"molly/internal/base/meter"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/front/cli"
@@ -81,8 +80,7 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 	if a.HidesWitnesses {
 		search = decide.ProveWithAnyWitnesses
 	}
-	var work meter.Work
-	result, err := search(meter.Counting(ctx, &work), p, o)
+	result, err := search(ctx, p, o)
 	if result.Verdict == prove.Counterexample && a.Refuted != nil {
 		a.Refuted(*result)
 	}
@@ -99,9 +97,6 @@ func (a *Attempt) Run(ctx context.Context, o prove.Options) error {
 		return err
 	}
 	a.Proof = text.Proof{Result: result, Doubt: a.Warnings.Doubt()}
-	if result.Verdict == prove.Proved {
-		a.Proof.DeadRules = decide.DeadRules(ctx, p, result, work)
-	}
 	return nil
 }
 
