@@ -21,9 +21,19 @@ type window struct {
 	// a shorter run is not a prefix of this one.
 	firstEnd int
 	recovery int // the rounds from calm until the invariants hold
+	// inSteps means that the claim has no recovery time, so recovery is the patience of the program.
+	inSteps bool
 }
 
-// windowOf reports whether a claim covers any part of a run. Recovery takes at most patience rounds,
+// due returns the time from which a wait that begins at some time is too long.
+func (w window) due(r *run, from int) int {
+	if w.inSteps {
+		return r.afterSteps(from, w.recovery)
+	}
+	return from + w.recovery
+}
+
+// windowOf reports whether a claim covers any part of a run. Recovery takes at most patience steps,
 // if it occurs at all.
 func (c claim) windowOf(r *run, patience int) (w window, covers bool) {
 	spec := c.model.withBounds(r.Spec.EOT, r.Spec.EFF).Spec()
@@ -47,6 +57,7 @@ func (c claim) windowOf(r *run, patience int) (w window, covers bool) {
 	if c.Settle {
 		w.calm = max(w.calm, lastCrash)
 	}
+	w.inSteps = c.Recovery == nil
 	if c.Recovery != nil {
 		w.recovery = *c.Recovery
 	}
@@ -94,7 +105,7 @@ func (c claim) violation(r *run, w window) string {
 // missingPersistent checks the default invariant.
 func (r *run) missingPersistent(w window) string {
 	p := r.Program()
-	for time := max(w.calm+w.recovery, w.firstEnd); time <= w.last; time++ {
+	for time := max(w.due(r, w.calm), w.firstEnd); time <= w.last; time++ {
 		for _, relation := range p.Persistent {
 			for _, f := range r.free.At(relation, time) {
 				if _, found := r.Find(relation, time, r.free.Args(f)); !found {
@@ -127,7 +138,7 @@ func (r *run) forbidden(w window, q datalog.Property) string {
 
 func (r *run) missingPost(w window, q datalog.Property) string {
 	p := r.Program()
-	for time := max(w.calm+w.recovery, w.firstEnd); time <= w.last; time++ {
+	for time := max(w.due(r, w.calm), w.firstEnd); time <= w.last; time++ {
 		for _, args := range r.tuples(p.Pre, time) {
 			isHelper := p.TransientOf(datalog.Fact{Relation: p.Pre, Args: args}) != nil
 			if _, found := r.Find(p.Post, time, args); !found && !isHelper && q.Has(args) {
@@ -139,12 +150,11 @@ func (r *run) missingPost(w window, q datalog.Property) string {
 }
 
 func (c claim) longWait(r *run, w window, q datalog.Property) string {
-	allowed, firstEnd := w.recovery, w.firstEnd
 	if rounds, stated := c.within[q.Name]; stated {
-		allowed = min(allowed, rounds)
+		w.recovery, w.inSteps = min(w.recovery, rounds), false
 	}
 	if q.Transient.Bounded { // such a violation is final
-		allowed, firstEnd = q.Transient.Within, 0
+		w.recovery, w.inSteps, w.firstEnd = q.Transient.Within, false, 0
 	}
 	relation, _ := r.Program().Lookup(q.Name)
 	var waited map[string]int
@@ -154,7 +164,8 @@ func (c claim) longWait(r *run, w window, q datalog.Property) string {
 		for _, args := range r.tuples(relation, time) {
 			tuple := datalog.FormatTuple(q.Name, args)
 			waited[tuple] = before[tuple] + 1
-			if waited[tuple] > allowed && time >= firstEnd && !r.crashes(args[0]) {
+			overdue := waited[tuple] > w.recovery && time >= w.due(r, time+1-waited[tuple])
+			if overdue && time >= w.firstEnd && !r.crashes(args[0]) {
 				return fmt.Sprintf("%s has waited for %d rounds at time %d", tuple, waited[tuple], time)
 			}
 		}

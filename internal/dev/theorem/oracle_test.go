@@ -145,6 +145,40 @@ func TestCapsEndWithFaults(t *testing.T) {
 	}
 }
 
+// A message waits behind the backlog of its queue, so a long wait refutes no proof without a recovery time.
+func TestBacklogExtendsPatience(t *testing.T) {
+	const flooded = `// molly: nodes=a,b async=reliable
+		queue noise, ping;
+		persistent open;
+		noise("b", K)@async :- member("a", "a"), kind(_, K), now("a", T), T < 50;
+		kind("a", 1)@1..;  kind("a", 2)@1..;  kind("a", 3)@1..;
+		open("b")@next, ping("b")@async :- now("b", 50);
+		transient open;
+	`
+	for source, wantFailure := range map[string]bool{
+		flooded + `delete open(N)@next :- ping(N);`: false,
+		flooded: true,
+	} {
+		x := pretend(t, source, "{}")
+		p, err := x.load(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		m := model{failure.Bounds{EOT: 220, EFF: 1, NoLoss: true, Async: true, Reliable: true}, twoNodes}
+		r, err := evaluate(t.Context(), p.Datalog(), script{origin: "failure-free", model: m})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if fails := x.failsForGood(r); fails != wantFailure {
+			t.Errorf("the run is stuck: %v, want %v, in\n%s", fails, wantFailure, source)
+		}
+		timed := claim{model: m.withBounds(0, 0), proofTerms: proofTerms{Recovery: &x.patience}}
+		if w, _ := timed.windowOf(r, x.patience); timed.violation(r, w) == "" {
+			t.Errorf("the run recovers within %d rounds, so it does not test the backlog", x.patience)
+		}
+	}
+}
+
 func TestLostFindingsAreRejected(t *testing.T) {
 	const cheap, costly = `"searches":[{"name":"proof","work":0.1}]`, `"searches":[{"name":"proof","work":9}]`
 	waiting := `"witness":{` + bounds(1100, 50) + `},`

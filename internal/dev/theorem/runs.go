@@ -26,6 +26,7 @@ type run struct {
 	script
 	program *datalog.Program // the source, for the names of its properties
 	free    *eval.Run        // without faults, if the default invariant applies
+	backlog []int            // see [run.countBacklog]; nil until it is needed
 }
 
 func (r *run) String() string {
