@@ -121,5 +121,6 @@ func (t Tolerated) ClaimCommand(row *tolerance.Row, o *tolerance.Outcome) string
 	if o.IfRestarted { // no other command exempts the runs in which a node stays down
 		return strings.Join(slices.Concat([]string{"molly", "tolerance"}, t.Subject.quotedFiles(), t.Subject.loaderFlags()), " ")
 	}
+	row, o = tolerance.Origin(row, o)
 	return t.Subject.withNodesOf(row).ClaimCommand(t.Table.Claim(row, o))
 }

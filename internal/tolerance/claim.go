@@ -33,6 +33,18 @@ func (r *Result) Claim(row *Row, o *Outcome) *claim.Claim {
 	return claim.Proved(claim.Problem{Program: program, Spec: row.Spec}, proof, part)
 }
 
+// Origin returns the row and the outcome whose search has established an outcome of a row. A proof under a
+// wider failure model can succeed although prove refuses the row's own.
+func Origin(row *Row, o *Outcome) (*Row, *Outcome) {
+	switch {
+	case o.wider == nil:
+		return row, o
+	case o == row.Safety:
+		return o.wider, o.wider.Safety
+	}
+	return o.wider, o.wider.Progress
+}
+
 // describePass returns the short form of the claim of a row that holds.
 func (r *Result) describePass(row *Row) string {
 	stated := row.Decisive()

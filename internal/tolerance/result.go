@@ -135,6 +135,7 @@ type Outcome struct {
 
 	lemmas  *claim.Extent // of a proof by lemmas, or nil
 	scope   *decide.Scope // see ProvedWith
+	wider   *Row          // the row whose proof it has inherited, or nil
 	stopped bool          // a timeout or an interrupt has left it undecided
 	loops   bool          // the break lasts only while inputs keep coming
 	// unresolved is the run that has left it undecided, or nil. It has an error, or a violation that a

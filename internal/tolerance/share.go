@@ -1,6 +1,7 @@
 package tolerance
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -63,7 +64,7 @@ func (a *analysis) learn(ctx context.Context, row *Row, rows []Row) (learned boo
 				shared = a.admitted(ctx, c, row, other, seen)
 			}
 			if shared == nil && c.provedBy(row, class, a.base, other) {
-				shared = &Outcome{Verdict: Proved, Spec: row.Spec}
+				shared = &Outcome{Verdict: Proved, Spec: row.Spec, wider: cmp.Or(class(other).wider, new(*other))}
 			}
 			learned = o.update(shared) || learned
 		}
