@@ -3,9 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
-	"io"
 	"os"
-	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -23,7 +21,9 @@ func TestLawVerdictIsTheTheorem(t *testing.T) {
 	if binary := os.Getenv("MOLLY_BASELINE"); binary != "" {
 		molly = theorem.Binary(binary)
 	}
-	theorem.Test(t, molly, *firstSeed, cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full)))
+	programs := cmp.Or(*programCount, volume.Of(theorem.Sample, theorem.Full))
+	t.Run("boundaries", func(t *testing.T) { theorem.TestBoundaries(t, molly, *firstSeed, programs) })
+	t.Run("generators", func(t *testing.T) { theorem.Test(t, molly, *firstSeed, programs) })
 }
 
 func TestLawVerdictIsTheTheoremWithTimes(t *testing.T) {
@@ -32,17 +32,18 @@ func TestLawVerdictIsTheTheoremWithTimes(t *testing.T) {
 }
 
 // runWithin is run with a timeout that counts work, so that a seed repeats on a busy machine.
-func runWithin(args []string, units float64, stdout, stderr io.Writer) int {
+func runWithin(in theorem.Invocation) (code int, timedOut bool) {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	defer cancel(nil)
 	var spent atomic.Int64
 	ctx = meter.With(ctx, func(work meter.Work) {
-		if float64(spent.Add(work)) > units*float64(meter.Second) {
+		if float64(spent.Add(work)) > in.Units*float64(meter.Second) {
 			cancel(context.DeadlineExceeded)
 		}
 	})
-	t := newTool(process.New("molly", strings.NewReader(""), stdout, stderr))
-	t.args = args
+	t := newTool(process.New("molly", in.Stdin, in.Stdout, in.Stderr))
+	t.args = in.Args
 	execute := func(context.Context) int { return t.Execute(t.rootCommand(), t.args, classify) }
-	return t.Supervise(ctx, execute, t.Abandon)
+	code = t.Supervise(ctx, execute, t.Abandon)
+	return code, ctx.Err() != nil
 }

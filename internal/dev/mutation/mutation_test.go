@@ -92,6 +92,7 @@ func (m mutant) source(t *testing.T, path string) string {
 func TestMutants(t *testing.T) {
 	checkMutants(t, slices.Concat(
 		mutants, orderOperators(), byHand, wide, asynchrony, tolerance, network, race, progress, counters, times(),
+		wording,
 	))
 }
 

@@ -9,7 +9,8 @@
 // because recursive arithmetic is modular or guarded.
 //
 // Other generators serve the laws of proofs: [Messaging], [Recovering], [Counting], [Relay],
-// [Capped], [Timed], [Clocked], [Slow], and [Late], which plants a failure.
+// [Capped], [Timed], [Clocked], [Slow], and [Late], which plants a failure. A [BoundaryProgram]
+// fails just beyond a limit that its pass must state.
 //
 // [NewTask] pairs a [Program] with a failure model, and [Shrink] minimizes a failing program. The
 // nodes are the locations of the facts; see [datalog.Program.Places].

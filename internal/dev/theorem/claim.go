@@ -19,13 +19,26 @@ type claim struct {
 	model model
 	// defines has the constants and roles that the claim replaces.
 	defines []string
+	// grownRoles has the roles to which a row of tolerance adds nodes. They restrict nothing.
+	grownRoles []string
+	// ifRestarted leaves out the runs in which a crashed node stays down.
+	ifRestarted bool
 
 	// Without a recovery time, a proof states that the spec recovers eventually.
 	proofTerms
 	within map[string]int
+
+	// The oracle does not need these, but a text must state them.
+	eventually        bool
+	failureFreeRounds int
+	narrowed          bool         // the model has fewer kinds of faults than the user has asked for
+	stated            *statedClaim // nil if the JSON has none
 }
 
 func (c claim) bounded() bool { return c.model.EOT > 0 }
+
+// variant returns the definitions of the program that a claim is about.
+func (c claim) variant() []string { return slices.Concat(c.defines, c.grownRoles) }
 
 func (c claim) covers(property string) bool {
 	return c.properties == nil || slices.Contains(c.properties, property)
@@ -58,7 +71,8 @@ func (c claim) String() string {
 		}
 	}
 	add(c.properties != nil, "for ", c.properties)
-	add(c.defines != nil, "with ", c.defines)
+	add(c.variant() != nil, "with ", c.variant())
+	add(c.ifRestarted, "if crashed nodes restart")
 	add(c.Settle, "if crashes stop")
 	add(c.Caps != "", "with the caps ", c.Caps)
 	add(len(c.within) > 0, "within ", c.within)
@@ -75,6 +89,7 @@ func (d proveDocument) claims(selected []string) (list []claim) {
 	if d.Verdict == proved {
 		c := base
 		c.kind, c.Recovery, c.within = "prove", d.Recovery, d.Within
+		c.eventually, c.failureFreeRounds, c.stated = d.Eventually, d.FailureFreeRounds, d.Claim
 		list = append(list, c)
 	}
 	if d.ProvedInvariants != nil {
@@ -93,19 +108,26 @@ func (d proveDocument) claims(selected []string) (list []claim) {
 func (d verifyDocument) claims() (list []claim) {
 	if d.Verdict == certified {
 		list = append(list, claim{kind: "certified", model: d.Spec})
+		if d.Chosen.Answer != proved {
+			list[0].stated = d.Claim
+		}
 	}
 	for _, p := range d.Properties {
 		if p.Status == "holds" && d.Verdict != certified {
 			list = append(list, claim{kind: "one property holds", model: d.Spec, properties: []string{p.Name}})
 		}
 	}
+	asked := d.Spec
+	asked.CrashUntil = d.lastCrash
 	proof := func(kind string, properties []string, terms proofTerms) {
-		m := *cmp.Or(d.Chosen.ProofSpec, &d.Spec)
-		m.EOT, m.EFF = 0, 0
-		list = append(list, claim{kind: kind, model: m, properties: properties, proofTerms: terms})
+		c := d.Chosen.proof(kind, asked)
+		c.properties, c.proofTerms, c.eventually = properties, terms, false
+		list = append(list, c)
 	}
 	if d.Chosen.Answer == proved {
-		proof("verify proves", nil, proofTerms{Recovery: d.Chosen.Recovery, Settle: d.Chosen.Settle})
+		c := d.Chosen.proof("verify proves", asked)
+		c.stated = d.Claim
+		list = append(list, c)
 	}
 	if d.ProvedInvariants != nil {
 		proof("proved_invariants", d.ProvedInvariants, proofTerms{})
@@ -129,11 +151,36 @@ func (d verifyDocument) claims() (list []claim) {
 			terms.Recovery = &s.Recovery
 		}
 		proof(kind, s.Properties, terms)
-		list[len(list)-1].defines = s.defines()
+		c := &list[len(list)-1]
+		c.defines, c.failureFreeRounds, c.stated = s.defines(), s.FailureFreeRounds, s.Claim
 	}
 	scope("scope", evidence.Scope)
 	scope("recovery_scope", evidence.RecoveryScope)
-	return list
+	return append(list, d.Further.claimsBeyond(d.Spec)...)
+}
+
+// proof returns the claim of a proof of all invariants, if the user has asked for some failure model.
+func (r *reach) proof(kind string, asked model) claim {
+	m := cmp.Or(r.ProofSpec, &asked).withBounds(0, 0)
+	m.CrashUntil = asked.CrashUntil
+	return claim{
+		kind: kind, model: m, narrowed: r.ProofSpec != nil,
+		proofTerms: proofTerms{Recovery: r.Recovery, Settle: r.Settle}, eventually: r.Eventually,
+	}
+}
+
+// claimsBeyond returns the claims of a further search, which may be nil.
+func (r *reach) claimsBeyond(given model) []claim {
+	switch {
+	case r == nil:
+	case r.Answer == proved:
+		c := r.proof("further proves", given)
+		c.stated = r.Claim
+		return []claim{c}
+	case r.Answer == certified && r.Spec != nil:
+		return []claim{{kind: "further certifies", model: *r.Spec, stated: r.Claim}}
+	}
+	return nil
 }
 
 func (s provedScope) defines() []string {

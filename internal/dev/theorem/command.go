@@ -8,23 +8,37 @@ import (
 	"os/exec"
 	"slices"
 	"sync"
+	"time"
 )
 
-// Molly runs a command line and returns its exit code. The command times out after some work,
-// in the units of --effort.
-type Molly func(args []string, units float64, stdout, stderr io.Writer) int
+// Invocation is one use of the command line.
+type Invocation struct {
+	Args []string
+	// Units is the work after which the command times out, in the units of --effort.
+	Units          float64
+	Stdin          io.Reader
+	Stdout, Stderr io.Writer
+}
+
+// Molly runs a command line.
+type Molly func(Invocation) (code int, timedOut bool)
 
 // Binary returns the command line of an executable file, such as an earlier release.
 func Binary(path string) Molly {
 	const secondsPerUnit = 8 // a unit takes up to two CPU seconds, and the machine may be busy
-	return func(args []string, units float64, stdout, stderr io.Writer) int {
-		args = append(slices.Clip(args), fmt.Sprintf("--timeout=%.1fs", units*secondsPerUnit))
-		command := exec.Command(path, args...)
-		command.Stdout, command.Stderr = stdout, stderr
-		if err := command.Run(); err != nil && !errors.As(err, new(*exec.ExitError)) {
-			fmt.Fprintln(stderr, err)
+	return func(in Invocation) (int, bool) {
+		timeout := time.Duration(in.Units * secondsPerUnit * float64(time.Second))
+		args := slices.Clip(in.Args)
+		if args[0] != "lsp" { // it has its own timeout for each lens
+			args = append(args, fmt.Sprint("--timeout=", timeout))
 		}
-		return command.ProcessState.ExitCode()
+		command, start := exec.Command(path, args...), time.Now()
+		command.Stdin, command.Stdout, command.Stderr = in.Stdin, in.Stdout, in.Stderr
+		command.WaitDelay = time.Second // the input of a server that has failed stays open
+		if err := command.Run(); err != nil && !errors.As(err, new(*exec.ExitError)) {
+			fmt.Fprintln(in.Stderr, err)
+		}
+		return command.ProcessState.ExitCode(), time.Since(start) >= timeout
 	}
 }
 

@@ -10,6 +10,12 @@
 // random, planted by the generator, or the counterexamples of any command (runs.go). A violation that
 // one command finds must also not be lost by another (findings.go).
 //
-// The programs come from every generator that a law has (programs.go). The test is in cmd/molly,
-// because it runs the command line in process.
+// A share of the programs also takes the other front ends (front_ends.go, tolerance.go, sweep.go, lens.go,
+// mcp.go). Their output becomes plain statements (page.go), which must have the conditions of the JSON
+// (conditions.go, report.go). The command of each claim must establish it again (confirm.go). These checks
+// use none of the code that words a result.
+//
+// The programs come from every generator that a law has (programs.go). Others fail just beyond a limit,
+// which shows a condition that the JSON lacks too (boundaries.go). The test is in cmd/molly, because it
+// runs the command line in process.
 package theorem

@@ -27,41 +27,70 @@ type search struct {
 	Work float64
 }
 
+// statedClaim is the key claim.
+type statedClaim struct {
+	Summary    string
+	Conditions []string
+	Command    string
+}
+
+// qualifiers are the phrases that limit a pass.
+type qualifiers struct {
+	Assumed, Cutoffs []string
+	NotCovered       []string `json:"not_covered"`
+	CounterLimits    []string `json:"counter_limits"`
+}
+
 type proveDocument struct {
-	Verdict          string
-	Spec             model
-	Settle           bool
-	Caps             string
-	Recovery         *int
-	Within           map[string]int
-	ProvedInvariants []string `json:"proved_invariants"`
-	ProvedRecovery   *int     `json:"proved_recovery"`
-	Vacuous          []string `json:"vacuous_invariants"`
-	Unreachable      []string `json:"unreachable_claims"`
-	Witness          *witness
-	NoRanks          string `json:"no_ranks"`
-	Searches         []search
+	qualifiers
+	Claim             *statedClaim
+	FailureFreeRounds int `json:"failure_free_rounds"`
+	Eventually        bool
+	Verdict           string
+	Spec              model
+	Settle            bool
+	Caps              string
+	Recovery          *int
+	Within            map[string]int
+	ProvedInvariants  []string `json:"proved_invariants"`
+	ProvedRecovery    *int     `json:"proved_recovery"`
+	Vacuous           []string `json:"vacuous_invariants"`
+	Unreachable       []string `json:"unreachable_claims"`
+	Witness           *witness
+	NoRanks           string `json:"no_ranks"`
+	Searches          []search
 }
 
 type verifyDocument struct {
+	// lastCrash is no key, but the crash-until of the directive. Chosen bounds can have an earlier one.
+	lastCrash int
+
+	qualifiers
+	Claim            *statedClaim
+	Further          *reach
 	Verdict          string
 	Spec             model
 	Counterexample   *failure.Faults
 	Properties       []struct{ Name, Status string }
 	ProvedInvariants []string `json:"proved_invariants"`
-	Chosen           struct {
-		Answer    string
-		ProofSpec *model `json:"proof_spec"`
-		Recovery  *int
-		Settle    bool
-		Evidence  struct {
-			Invariants []struct {
-				Name, Result string
-				Spec         *model
-			}
-			Scope         *provedScope
-			RecoveryScope *provedScope `json:"recovery_scope"`
+	Chosen           reach
+}
+
+// reach is the result of a search without given bounds.
+type reach struct {
+	Claim              *statedClaim
+	Answer             string
+	Spec               *model
+	ProofSpec          *model `json:"proof_spec"`
+	Recovery           *int
+	Eventually, Settle bool
+	Evidence           struct {
+		Invariants []struct {
+			Name, Result string
+			Spec         *model
 		}
+		Scope         *provedScope
+		RecoveryScope *provedScope `json:"recovery_scope"`
 	}
 }
 
@@ -69,6 +98,8 @@ type provedScope struct {
 	Constants, Roles, Properties []string
 	Caps                         string
 	Recovery                     int
+	FailureFreeRounds            int `json:"failure_free_rounds"`
+	Claim                        *statedClaim
 }
 
 // proofTerms are the limits of a proof in a certificate or an expectation.
@@ -94,4 +125,56 @@ type testDocument struct {
 			OK   bool
 		}
 	}
+}
+
+type toleranceDocument struct {
+	Tables []toleranceTable
+}
+
+type toleranceTable struct {
+	Spec             model
+	Safety, Progress []string
+	Rows             []toleranceRow
+}
+
+type toleranceRow struct {
+	Name, Verdict    string
+	Spec             model
+	Roles            []string
+	Safety, Progress *toleranceOutcome
+}
+
+type toleranceOutcome struct {
+	Verdict        string
+	Spec           *model
+	Recovery       *int
+	Eventually     bool
+	IfRestarted    bool   `json:"if_restarted"`
+	ProvedWith     string `json:"proved_with"`
+	Counterexample *failure.Faults
+	Claim          *statedClaim
+}
+
+type sweepDocument struct {
+	Nodes, Define []string
+	CounterLimits []string `json:"counter_limits"`
+	Variants      []struct {
+		Paths  []sweepPath
+		Passes []qualifiers
+	}
+}
+
+type sweepPath struct {
+	Crashes int
+	Ending  string
+	Largest *sweepCell
+	Cells   []sweepCell
+	// ResolvedUnder has the bounds of longer runs, none of which violates an invariant.
+	ResolvedUnder []failure.Bounds `json:"resolved_under"`
+}
+
+type sweepCell struct {
+	failure.Bounds
+	Verdict        string
+	Counterexample *failure.Faults
 }

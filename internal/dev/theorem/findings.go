@@ -58,9 +58,10 @@ func (t *trial) checkFindingsKept(command string, passes bool, effort int) {
 // checkProofsAgainstFindings covers the loops that need inputs forever, which no replay continues.
 func (t *trial) checkProofsAgainstFindings() {
 	for _, c := range t.claims {
-		coversAll := !c.bounded() && c.properties == nil && !c.onlyProgress && c.Caps == "" && c.defines == nil
+		coversAll := !c.bounded() && c.properties == nil && !c.onlyProgress && c.Caps == "" && c.variant() == nil
+		sameModel := c.model.Bounds == t.model.Bounds && c.model.sameSystem(t.model) && !c.ifRestarted
 		for _, f := range t.findings {
-			if coversAll && !f.stuck && (f.settle || !c.Settle) && c.model.NoLoss == t.model.NoLoss {
+			if coversAll && sameModel && !f.stuck && (f.settle || !c.Settle) {
 				t.fail("%v passes, but %s has a counterexample", c, f.command)
 			}
 		}

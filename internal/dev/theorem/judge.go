@@ -7,7 +7,6 @@ import (
 
 	"molly"
 	"molly/datalog"
-	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/base/meter"
 )
@@ -42,9 +41,9 @@ func (t *trial) judgeClaims() {
 	t.judgeVariant(nil)
 	judged := map[string]bool{"": true}
 	for _, c := range t.claims {
-		if key := variantKey(c.defines); !judged[key] {
+		if key := variantKey(c.variant()); !judged[key] {
 			judged[key] = true
-			t.judgeVariant(c.defines)
+			t.judgeVariant(c.variant())
 		}
 	}
 }
@@ -60,17 +59,18 @@ func (t *trial) judgeVariant(defines []string) {
 	var runs []*run
 	if defines == nil {
 		runs = t.knownRuns(p.Datalog())
+	} else if t.planted != nil { // it is invalid if it needs a node that has left its role
+		if r, err := evaluate(t.ctx, p.Datalog(), *t.planted); err == nil {
+			runs = append(runs, r)
+		}
 	}
 	var claims []claim
 	drawn := map[string]bool{}
 	for _, c := range t.claims {
-		if variantKey(c.defines) != variantKey(defines) {
+		if variantKey(c.variant()) != variantKey(defines) {
 			continue
 		}
 		claims = append(claims, c)
-		if defines != nil { // a smaller role can remove a node
-			c.model.Nodes = nodesOf(p, c.model.Nodes)
-		}
 		if key := fmt.Sprint(c.model); !drawn[key] {
 			drawn[key] = true
 			runs = append(runs, t.drawRuns(p.Datalog(), c)...)
@@ -79,14 +79,6 @@ func (t *trial) judgeVariant(defines []string) {
 	for _, c := range claims {
 		t.judge(c, runs)
 	}
-}
-
-func nodesOf(p *molly.Program, otherwise []string) []string {
-	setting, err := p.UnlistedSetting(dedalus.Settings{EOT: new(1), EFF: new(0)})
-	if err != nil {
-		return otherwise
-	}
-	return setting.Nodes
 }
 
 func (t *trial) drawRuns(p *datalog.Program, c claim) (runs []*run) {

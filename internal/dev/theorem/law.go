@@ -30,6 +30,15 @@ func Test(t *testing.T, molly Molly, firstSeed uint64, programs int) {
 	}
 }
 
+// TestBoundaries is [Test] for programs whose pass is false without one of its conditions. Each takes every
+// front end, so there are fewer of them than the given number.
+func TestBoundaries(t *testing.T, molly Molly, firstSeed uint64, programs int) {
+	programs = max(min(programs, len(boundaries)), programs/10)
+	for _, gap := range testAll(t, molly, boundaryTurns, firstSeed, programs).boundaryGaps(programs) {
+		t.Error(gap)
+	}
+}
+
 // TestClocked is [Test] for programs whose safety depends on time.
 func TestClocked(t *testing.T, molly Molly, firstSeed uint64, programs int) {
 	total := testAll(t, molly, []generator{clocked}, firstSeed, programs)
@@ -69,6 +78,7 @@ func testAll(t *testing.T, molly Molly, generators []generator, firstSeed uint64
 
 func try(ctx context.Context, molly Molly, generators []generator, parent string, seed uint64) *trial {
 	t := &trial{ctx: ctx, random: rand.New(rand.NewPCG(24, seed)), molly: molly, counts: map[string]int{}}
+	t.shares = rand.New(rand.NewPCG(25, seed))
 	var err error
 	if t.program, err = generate(ctx, generators, seed, t.random); err != nil {
 		t.fail("cannot generate the program: %v", err)
@@ -81,6 +91,8 @@ func try(ctx context.Context, molly Molly, generators []generator, parent string
 	}
 	defer os.RemoveAll(t.dir)
 	t.runCommands()
+	t.readFrontEnds()
+	t.confirmClaims()
 	t.judgeClaims()
 	t.checkProofsAgainstFindings()
 	return t

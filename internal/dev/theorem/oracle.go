@@ -38,7 +38,10 @@ func (w window) due(r *run, from int) int {
 func (c claim) windowOf(r *run, patience int) (w window, covers bool) {
 	spec := c.model.withBounds(r.Spec.EOT, r.Spec.EFF).Spec()
 	spec.Inputs = r.Spec.Inputs
-	if r.Scenario.Admissible(spec, r.model.Nodes) != nil {
+	if !c.model.sameSystem(r.model) || r.Scenario.Admissible(spec, r.model.Nodes) != nil {
+		return w, false
+	}
+	if c.ifRestarted && len(r.Scenario.Of(failure.Crash)) > 0 {
 		return w, false
 	}
 	stop, lastCrash := max(r.Spec.EFF, 1), 0

@@ -3,7 +3,6 @@ package theorem
 import (
 	"encoding/json"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -41,9 +40,9 @@ func pretend(t *testing.T, source, document string) *trial {
 	if !json.Valid([]byte(document)) {
 		t.Fatalf("invalid JSON: %s", document)
 	}
-	molly := func(_ []string, _ float64, stdout, _ io.Writer) int {
-		fmt.Fprint(stdout, document)
-		return exitPass
+	molly := func(in Invocation) (int, bool) {
+		fmt.Fprint(in.Stdout, document)
+		return exitPass, false
 	}
 	x := &trial{
 		program: program{source: source, patience: 40}, ctx: t.Context(), molly: molly,
@@ -205,5 +204,8 @@ func TestLostFindingsAreRejected(t *testing.T) {
 func TestTooFewChecksFail(t *testing.T) {
 	if gaps := (tally{"decided": Sample}).gaps(Sample); gaps == nil {
 		t.Errorf("%d programs without a proof have no gap", Sample)
+	}
+	if gaps := (tally{"programs: FewerClients": 1}).boundaryGaps(1); gaps == nil {
+		t.Error("a program with several clients needs no scope")
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"molly/datalog"
@@ -22,8 +23,22 @@ type program struct {
 	patience int
 	caps     []string // for prove to choose from
 	planted  *script
-	flawed   bool // the planted run violates a property
-	late     bool // only a long search reaches that violation
+	flawed   bool      // the planted run violates a property
+	late     bool      // only a long search reaches that violation
+	boundary *boundary // nil for most programs
+}
+
+// hasBounds reports whether the directive has both EOT and EFF.
+func (p program) hasBounds() bool { return len(givenBounds.FindAllString(p.source, -1)) >= 2 }
+
+var givenCrashUntil = regexp.MustCompile(` crash-until=(\d+)`)
+
+// lastCrash returns the crash-until of the directive, or 0.
+func (p program) lastCrash() (time int) {
+	if match := givenCrashUntil.FindStringSubmatch(p.source); match != nil {
+		time, _ = strconv.Atoi(match[1])
+	}
+	return time
 }
 
 // usualPatience suits programs with a few tuples, and timers of a few rounds.

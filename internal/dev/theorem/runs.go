@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 
 	"molly/datalog"
 	"molly/eval"
@@ -79,6 +80,16 @@ func evaluate(ctx context.Context, source *datalog.Program, s script) (*run, err
 func (m model) withBounds(eot, eff int) model {
 	m.EOT, m.EFF = eot, eff
 	return m
+}
+
+// sameSystem reports whether a scenario has the same run in two models. Other settings only admit faults.
+func (m model) sameSystem(other model) bool {
+	sameNetwork := m.Async == other.Async && m.Reliable == other.Reliable && m.FIFO == other.FIFO
+	return sameNetwork && sameElements(m.Nodes, other.Nodes)
+}
+
+func sameElements(a, b []string) bool {
+	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
 // settled returns the model in which crashes stop at EFF.

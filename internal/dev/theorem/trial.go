@@ -34,10 +34,13 @@ type trial struct {
 	program
 	ctx    context.Context
 	random *rand.Rand
+	// shares selects the front ends. It is separate, so that they do not change the runs of a seed.
+	shares *rand.Rand
 	molly  Molly
 	dir    string
 
-	model    model // of the directive, as prove reports it
+	model    model    // of the directive, as prove reports it
+	answers  []answer // of prove and verify, for the other front ends to repeat
 	claims   []claim
 	findings []finding
 	scripts  []script // the counterexamples of the commands
@@ -62,25 +65,42 @@ func (t *trial) write(name, text string) {
 
 // A result is a command that has ended.
 type result struct {
-	command string
-	code    int
-	printed bool // it has printed its document
+	args     []string
+	units    float64
+	command  string
+	code     int
+	timedOut bool
+	stdout   string // without the directory of the trial
+	printed  bool   // it has printed its document
+}
+
+// invoke runs a command with some input.
+func (t *trial) invoke(input string, units float64, args ...string) result {
+	var stdout, stderr output
+	r := result{args: args, units: units, command: "molly " + t.relative(strings.Join(args, " "))}
+	r.code, r.timedOut = t.molly(Invocation{args, units, strings.NewReader(input), &stdout, &stderr})
+	r.stdout = t.relative(stdout.String())
+	t.log = append(t.log, fmt.Sprintf("$ %s  # exit code %d", r.command, r.code))
+	if r.code < exitPass || r.code > exitInconclusive {
+		t.fail("%s exits with code %d: %s", r.command, r.code, stderr.String())
+	}
+	return r
+}
+
+// relative removes the directory of the trial from a text. LaTeX allows a line break after each slash.
+func (t *trial) relative(text string) string {
+	dir := t.dir + string(filepath.Separator)
+	return strings.NewReplacer(dir, "", strings.ReplaceAll(dir, "/", `/\allowbreak{}`), "").Replace(text)
 }
 
 // execute runs a command, and decodes its JSON.
 func (t *trial) execute(document any, units float64, args ...string) result {
-	var stdout, stderr output
-	words := strings.ReplaceAll(strings.Join(args, " "), t.dir+string(filepath.Separator), "")
-	r := result{command: "molly " + words}
-	r.code = t.molly(append(args, "--json"), units, &stdout, &stderr)
-	t.log = append(t.log, fmt.Sprintf("$ %s  # exit code %d", r.command, r.code))
-	if r.code < exitPass || r.code > exitInconclusive {
-		t.fail("%s exits with code %d: %s", r.command, r.code, stderr.String())
-		return r
-	}
-	r.printed = r.code != exitInvalid && json.Unmarshal([]byte(stdout.String()), document) == nil
+	r := t.invoke("", units, append(slices.Clip(args), "--json")...)
+	r.args = args
+	answered := r.code == exitPass || r.code == exitViolation || r.code == exitInconclusive
+	r.printed = answered && json.Unmarshal([]byte(r.stdout), document) == nil
 	if !r.printed && r.code == exitPass {
-		t.fail("%s passes without a JSON document: %s", r.command, stdout.String())
+		t.fail("%s passes without a JSON document: %s", r.command, r.stdout)
 	}
 	return r
 }
@@ -137,6 +157,7 @@ func (t *trial) prove(settle bool, caps string, selected ...string) string {
 	}
 	t.model = d.Spec
 	t.addClaims(r, d.claims(selected))
+	t.answers = append(t.answers, answer{r, d.report(selected)})
 	if f := d.finding(r.command, t.patience); f != nil {
 		t.findings = append(t.findings, *f)
 	}
@@ -216,6 +237,7 @@ func (t *trial) verify() {
 	}
 	// The effort does not limit the explanation of a long counterexample, which the law does not read.
 	r, d := t.runVerify(float64(2*effort), fmt.Sprint("--effort=", effort))
+	t.answers = append(t.answers, answer{r, d.report()})
 	if r.code == exitPass && d.Chosen.Answer == proved {
 		t.count(proofs)
 	}
@@ -225,6 +247,7 @@ func (t *trial) verify() {
 }
 
 func (t *trial) runVerify(units float64, flags ...string) (r result, d verifyDocument) {
+	d.lastCrash = t.lastCrash()
 	r = t.execute(&d, units, append([]string{"verify", t.path(mainFile), "--no-minimize"}, flags...)...)
 	t.addClaims(r, d.claims())
 	if d.Verdict == counterexample && d.Counterexample != nil {
