@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"molly/explore/reduce"
+	"molly/internal/base/ddmin"
 	"molly/node"
 )
 
@@ -55,15 +55,16 @@ func (d *diagnosis) minimize() {
 
 // narrow finds a small subset of n elements whose plan is accepted.
 func (m *minimization) narrow(n int, planOf func(kept []int) plan) {
-	try := func(kept []int) bool {
+	spent := func() bool {
 		if m.diagnosis.err != nil || m.diagnosis.result.Events >= m.budget {
 			m.stopped = true
-			return false
+			return true
 		}
-		return m.accept(planOf(kept))
+		return false
 	}
-	if !try(nil) {
-		reduce.Narrow(n, try)
+	try := func(kept []int) bool { return m.accept(planOf(kept)) }
+	if !spent() && !try(nil) {
+		ddmin.Search{Fails: try, Stopped: spent}.Narrow(n)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"molly/internal/base/ddmin"
 	"molly/node"
 	"molly/node/trace"
 )
@@ -283,9 +284,6 @@ func (r *reduction) without(dropped []bool) []step {
 func (r *reduction) narrow(groups [][]int) {
 	dropped := make([]bool, len(r.best))
 	test := func(kept []int) bool {
-		if r.stopped() {
-			return false
-		}
 		for k, group := range groups {
 			_, keep := slices.BinarySearch(kept, k)
 			for _, stageIndex := range group {
@@ -297,7 +295,7 @@ func (r *reduction) narrow(groups [][]int) {
 	if len(groups) == 0 || test(nil) {
 		return
 	}
-	Narrow(len(groups), test)
+	ddmin.Search{Fails: test, Stopped: r.stopped}.Narrow(len(groups))
 }
 
 // sweep removes selected steps one at a time, last first, until none can be removed.

@@ -3,7 +3,7 @@ package search
 import (
 	"math/bits"
 
-	"molly/explore/reduce"
+	"molly/internal/base/ddmin"
 	"molly/internal/live"
 )
 
@@ -44,16 +44,14 @@ func isOperation(in live.Input) bool { return in.Op != nil }
 // narrow applies delta debugging to one class of inputs, and keeps the others.
 func (r *reducer) narrow(class func(live.Input) bool) {
 	members := r.keep(func(_ int, in live.Input) bool { return class(in) })
-	reduce.Narrow(len(members), func(indices []int) bool {
-		if r.err != nil {
-			return false
-		}
+	fails := func(indices []int) bool {
 		kept := map[int]bool{}
 		for _, i := range indices {
 			kept[members[i].ID] = true
 		}
 		return r.fails(r.keep(func(_ int, in live.Input) bool { return kept[in.ID] || !class(in) }))
-	})
+	}
+	ddmin.Search{Fails: fails, Stopped: func() bool { return r.err != nil }}.Narrow(len(members))
 }
 
 // removeSingly tries the best trace without each input of a class.
