@@ -2,6 +2,7 @@ package memlimit
 
 import (
 	"bufio"
+	"math"
 	"os"
 	"path"
 	"strconv"
@@ -22,15 +23,11 @@ func available(read func(string) ([]byte, error)) int64 {
 	if text, err := read("/proc/meminfo"); err == nil {
 		note(1024 * field(string(text), "MemTotal:"))
 	}
-	limits, _ := read("/proc/self/limits")
-	status, _ := read("/proc/self/status")
-	for name, used := range map[string]string{"Max address space": "VmSize:", "Max data size": "VmData:"} {
+	if free, limited := unmapped(read); limited {
 		// The Go runtime aborts at these limits, and they count more than live memory: its initial
 		// reservations, freed pages, and both copies of a growing slice. So plan with half of the rest.
-		if limit := field(string(limits), name); limit > 0 { // "unlimited" parses as 0
-			free := max(limit-1024*field(string(status), used), 0)
-			note(1024*field(string(status), "RssAnon:") + free/2)
-		}
+		status, _ := read("/proc/self/status")
+		note(1024*field(string(status), "RssAnon:") + free/2)
 	}
 	groups, err := read("/proc/self/cgroup")
 	if err != nil {
@@ -63,6 +60,22 @@ func available(read func(string) ([]byte, error)) int64 {
 		}
 	}
 	return least
+}
+
+// Unmapped returns how many more bytes the process may map, if ulimit -v or -d limits that.
+func Unmapped() (free int64, limited bool) { return unmapped(os.ReadFile) }
+
+func unmapped(read func(string) ([]byte, error)) (free int64, limited bool) {
+	limits, _ := read("/proc/self/limits")
+	free = math.MaxInt64
+	for name, used := range map[string]string{"Max address space": "VmSize:", "Max data size": "VmData:"} {
+		if limit := field(string(limits), name); limit > 0 { // "unlimited" parses as 0
+			status, _ := read("/proc/self/status")
+			free = min(free, max(limit-1024*field(string(status), used), 0))
+			limited = true
+		}
+	}
+	return free, limited
 }
 
 // field returns the number after a name at the beginning of a line.

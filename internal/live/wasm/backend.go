@@ -16,6 +16,8 @@ type backend struct {
 	work    uint64
 	nodes   []node
 	outputs []live.Output
+
+	outOfMemory bool
 }
 
 type node struct {
@@ -63,6 +65,7 @@ func (b *backend) Next(deadline time.Duration) (live.Output, bool) {
 		}
 		b.outputs = b.nodes[next].Step(b.now)
 		b.work += b.nodes[next].Work()
+		b.outOfMemory = b.outOfMemory || b.nodes[next].OutOfMemory()
 	}
 	out := b.outputs[0]
 	b.outputs = b.outputs[1:]
@@ -73,6 +76,9 @@ func (b *backend) Now() time.Duration { return b.now }
 
 // Work implements live.WorkMeter.
 func (b *backend) Work() uint64 { return b.work }
+
+// OutOfMemory implements live.MemoryUser.
+func (b *backend) OutOfMemory() bool { return b.outOfMemory }
 
 func (b *backend) Stderr(i int) string {
 	if hint := b.program.Hint(); hint != "" {

@@ -124,7 +124,7 @@ func (p *Program) instantiate(ctx context.Context, process Process) *instance {
 		in.yield, in.status = yield, "exit status 0"
 		in.memory.data = p.memories.get()
 		defer in.release()
-		module, err := p.runtime.InstantiateModule(ctx, p.module, config)
+		module, err := in.load(ctx, config)
 		if err == nil {
 			defer module.Close(ctx)
 			in.fuel = module.ExportedGlobal(fuelExport).(api.MutableGlobal)
@@ -150,6 +150,16 @@ func (p *Program) instantiate(ctx context.Context, process Process) *instance {
 		}
 	})
 	return in
+}
+
+// load instantiates the module. wazero panics if it does not get the initial memory.
+func (in *instance) load(ctx context.Context, config wazero.ModuleConfig) (_ api.Module, err error) {
+	defer func() {
+		if in.memory.err != nil && recover() != nil {
+			err = in.memory.err
+		}
+	}()
+	return in.program.runtime.InstantiateModule(ctx, in.program.module, config)
 }
 
 // stackOf lists the functions in which a module has trapped, innermost first. Go unwinds this stack

@@ -94,6 +94,9 @@ func (m *Machine) Work() uint64 { return m.burned }
 // Aborted reports whether the machine has exceeded a limit of Molly, as opposed to breaking the protocol.
 func (m *Machine) Aborted() bool { return m.err != nil }
 
+// OutOfMemory reports whether the system has refused the machine memory.
+func (m *Machine) OutOfMemory() bool { return m.memory.err != nil }
+
 // Close releases the instance. It is never due again.
 func (m *Machine) Close() {
 	m.stop()

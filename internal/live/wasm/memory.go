@@ -6,6 +6,10 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 )
 
+// maxPooled is the capacity that an idle memory keeps: the pages that nearly every instance uses.
+// Any instance may get it next, so without a limit every memory would become as large as the largest.
+const maxPooled = 64 << 20
+
 // A memoryPool reuses the linear memories of a program's instances, because page faults would
 // otherwise dominate the start of an instance. Bytes beyond the length of a memory are zero.
 type memoryPool struct {
@@ -26,7 +30,13 @@ func (p *memoryPool) get() []byte {
 }
 
 func (p *memoryPool) put(data []byte) {
-	zeroMemory(data)
+	if cap(data) > maxPooled {
+		data = shrinkMemory(data, maxPooled)
+	}
+	if cap(data) == 0 {
+		return
+	}
+	clear(data)
 	p.lock.Lock()
 	defer p.lock.Unlock()
 	if p.closed {
@@ -36,13 +46,22 @@ func (p *memoryPool) put(data []byte) {
 	}
 }
 
-func (p *memoryPool) close() {
+// drain frees the idle memories.
+func (p *memoryPool) drain() {
 	p.lock.Lock()
 	defer p.lock.Unlock()
 	for _, data := range p.free {
 		freeMemory(data)
 	}
-	p.free, p.closed = nil, true
+	p.free = nil
+}
+
+// close also frees the memories that are still in use, when they are returned.
+func (p *memoryPool) close() {
+	p.lock.Lock()
+	p.closed = true
+	p.lock.Unlock()
+	p.drain()
 }
 
 // memory is the linear memory of an instance.
@@ -56,6 +75,9 @@ func (m *memory) Allocate(_, _ uint64) experimental.LinearMemory { return m }
 func (m *memory) Reallocate(size uint64) []byte {
 	if size > uint64(cap(m.data)) {
 		grown, err := growMemory(m.data, int(size+size/4))
+		if err != nil { // the spare capacity only saves time
+			grown, err = growMemory(m.data, int(size))
+		}
 		if err != nil {
 			m.err = err
 			return nil

@@ -1,12 +1,33 @@
 package wasm
 
-import "golang.org/x/sys/unix"
+import (
+	"errors"
+	"sync"
+
+	"golang.org/x/sys/unix"
+
+	"molly/internal/base/memlimit"
+)
+
+// heapReserve is the address space that memories leave to Molly's own heap. A memory that cannot grow
+// ends one run, but a heap that cannot grow ends the process, without a report.
+const heapReserve = 128 << 20
+
+var errAddressSpace = errors.New("raise the limit on address space (ulimit -v or -d)")
+
+// growing keeps concurrent runs from counting on the same free address space.
+var growing sync.Mutex
 
 // growMemory raises the capacity of a memory without touching its pages. Most of a large file
 // mapping is never used, and so costs nothing.
 func growMemory(data []byte, capacity int) (grown []byte, err error) {
 	const hugePage = 2 << 20
 	capacity = (capacity + hugePage - 1) &^ (hugePage - 1)
+	growing.Lock()
+	defer growing.Unlock()
+	if free, limited := memlimit.Unmapped(); limited && free < int64(capacity-cap(data))+heapReserve {
+		return nil, errAddressSpace
+	}
 	if cap(data) == 0 {
 		grown, err = unix.Mmap(-1, 0, capacity, unix.PROT_READ|unix.PROT_WRITE,
 			unix.MAP_PRIVATE|unix.MAP_ANON|unix.MAP_NORESERVE)
@@ -20,13 +41,14 @@ func growMemory(data []byte, capacity int) (grown []byte, err error) {
 	return grown[:len(data)], nil
 }
 
-// zeroMemory keeps the pages that nearly every instance uses, and returns the rest to the system.
-func zeroMemory(data []byte) {
-	const resident = 64 << 20
-	if len(data) > resident && unix.Madvise(data[resident:], unix.MADV_DONTNEED) == nil {
-		data = data[:resident]
+// shrinkMemory lowers the capacity of a memory, and returns the rest to the system. It may free all.
+func shrinkMemory(data []byte, capacity int) []byte {
+	shrunk, err := unix.Mremap(data[:cap(data)], capacity, 0)
+	if err != nil {
+		freeMemory(data)
+		return nil
 	}
-	clear(data)
+	return shrunk[:min(len(data), capacity)]
 }
 
 func freeMemory(data []byte) {

@@ -6,5 +6,5 @@ func growMemory(data []byte, capacity int) ([]byte, error) {
 	return append(make([]byte, 0, capacity), data...), nil
 }
 
-func zeroMemory(data []byte) { clear(data) }
-func freeMemory([]byte)      {}
+func shrinkMemory([]byte, int) []byte { return nil }
+func freeMemory([]byte)               {}

@@ -86,6 +86,9 @@ func (p *Program) UsesLinux() bool { return p.Manifest.usesLinux() }
 
 func (m *Manifest) usesLinux() bool { return m != nil && m.Version >= 2 }
 
+// FreeIdleMemory returns the memories of ended instances to the system.
+func (p *Program) FreeIdleMemory() { p.memories.drain() }
+
 // Close releases the machine code and the idle memories.
 func (p *Program) Close() {
 	p.runtime.Close(context.Background())
