@@ -36,6 +36,8 @@ type Backend interface {
 type Network interface {
 	// SetCuts replaces the set of cut links, indexed by sender and receiver.
 	SetCuts(cut [][]bool)
+	// Disrupts reports whether an active cut of some links is having an effect, such as holding traffic.
+	Disrupts(cuts func(from, to int) bool) bool
 	// Bypassed reports that no traffic between nodes was seen, so cuts cannot have had an effect.
 	Bypassed() bool
 }
@@ -59,13 +61,20 @@ type WorkMeter interface {
 	Work() uint64
 }
 
+// MemoryUser is a Backend whose nodes take their memory from this process, as those of other runs do.
+type MemoryUser interface {
+	// OutOfMemory reports whether the system has refused a node memory.
+	OutOfMemory() bool
+}
+
 // Customizer is a Backend that adds its own operations or checker to the workload.
 type Customizer interface {
 	Customize(*workload.Workload) (*workload.Workload, error)
 }
 
 // Simulator is a Backend with its own network, disks and clocks. It adds events to the trace with
-// record, and ends the run by setting the trace's Violation or Gap.
+// record, and ends the run by setting the trace's Violation or Gap. It calls Stats.AddEffect
+// for the faults of its network and disks.
 type Simulator interface {
 	// Boot starts the servers, before any call of Start. It may return ErrStopped.
 	Boot(t *Trace, record func(Event) int) error
@@ -75,7 +84,7 @@ type Simulator interface {
 	WatchDisk(node int, on, slowed bool)
 	// Unsynced reports whether a node has unsynced changes from the time since its syncs were slowed.
 	Unsynced(node int) bool
-	// Finish completes the statistics of the trace. It clears Stats.Applied for faults without effect.
+	// Finish completes the statistics of the trace.
 	Finish()
 }
 

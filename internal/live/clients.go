@@ -22,6 +22,8 @@ type client struct {
 	pending func(json.RawMessage) // takes the reply, or nil if there is none
 }
 
+func clientName(index int) string { return fmt.Sprint("c", index) }
+
 // admin returns the client that initializes a node and sends its final reads.
 func (r *run) admin(node int) *client { return r.clients[r.Clients+node] }
 

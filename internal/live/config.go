@@ -82,6 +82,9 @@ type Tap struct {
 	Sent, Received func(line []byte)
 }
 
+// Active reports whether anything observes the run.
+func (t Tap) Active() bool { return t.Stderr != nil || t.Sent != nil || t.Received != nil }
+
 // LogWriter returns the destination of a node's standard error: emit gets the lines that may be
 // events, and the tap gets everything.
 func (c Config) LogWriter(node int, emit func(Output)) io.Writer {
@@ -227,3 +230,6 @@ func positive(flag string, d time.Duration) error {
 	}
 	return nil
 }
+
+// SimulatesServers reports whether the nodes are the servers of a cluster file on a simulated network.
+func (c Config) SimulatesServers() bool { return c.Simulate && c.Cluster != "" }

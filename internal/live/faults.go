@@ -4,18 +4,20 @@ import "slices"
 
 func (r *run) beginFault(in *Input) {
 	r.record(Event{Kind: Begin, Input: in.ID})
-	r.trace.Stats.Faults++
-	if in.Fault != Pause || r.status[in.Node] == up {
-		r.trace.Stats.Applied[in.Fault] = true
-	}
+	r.trace.Stats.addFault(in)
 	r.faults = append(r.faults, in)
 	r.publishFault(in, true)
+	if in.Fault == Clock || in.CutsPower() { // neither needs a running node
+		r.trace.Stats.AddEffect(in)
+	}
 	for _, node := range in.Targets(r.Config) {
 		switch {
 		case in.Fault == Pause && r.status[node] == up:
 			// A node that is restarting would miss the deadline of init through no fault of its own.
+			r.trace.Stats.AddEffect(in)
 			r.pause(node, true)
 		case (in.Restarts() || in.Fault == Crash) && r.status[node] != down:
+			r.trace.Stats.AddEffect(in)
 			r.backend.Kill(node)
 			r.status[node] = down
 		}
@@ -29,6 +31,7 @@ func (r *run) beginFault(in *Input) {
 
 func (r *run) endFault(in *Input) {
 	r.record(Event{Kind: End, Input: in.ID})
+	r.noteDisruptions()
 	r.faults = slices.DeleteFunc(r.faults, func(f *Input) bool { return f.ID == in.ID })
 	r.publishFault(in, false)
 	r.recovered = r.now()
@@ -45,6 +48,19 @@ func (r *run) endFault(in *Input) {
 func (r *run) pause(node int, paused bool) {
 	if err := r.backend.Pause(node, paused); err != nil {
 		r.fail(node, "cannot be paused or resumed: %v", err)
+	}
+}
+
+// noteDisruptions records the effects of the active cuts on a backend's own network.
+func (r *run) noteDisruptions() {
+	network, ok := r.backend.(Network)
+	if !ok {
+		return
+	}
+	for _, f := range r.faults {
+		if network.Disrupts(f.Cuts) {
+			r.trace.Stats.AddEffect(f)
+		}
 	}
 }
 

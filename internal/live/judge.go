@@ -79,7 +79,11 @@ func (r *run) judge() {
 		}
 	default:
 		if answer := r.finalErrors[v.Refusing]; answer != "" {
-			v.Warning += ": it " + answer
+			who := "it"
+			if len(v.NotServing) > 1 {
+				who = v.Refusing
+			}
+			v.Warning += ": " + who + " " + answer
 		}
 		if v.Warning != "" {
 			v.Warning += fmt.Sprintf(" (seed %d)", r.Seed)
@@ -182,21 +186,27 @@ func (r *run) awaitReaction() {
 }
 
 func (r *run) report(a *check.Anomaly, late bool) {
+	r.trace.Violation = r.trace.violationOf(a, r.invocations)
+	r.trace.Violation.Late = late
+}
+
+// violationOf converts an anomaly. invocations has the Invoke events, by Operation.Call.
+func (t *Trace) violationOf(a *check.Anomaly, invocations map[int]int) *Violation {
 	if a.Cause != nil { // it needs fewer operations, and is easier to reproduce
-		r.report(a.Cause, late)
-		r.trace.Violation.Symptom = a.Kind
-		return
+		v := t.violationOf(a.Cause, invocations)
+		v.Symptom = a.Kind
+		return v
 	}
-	v := &Violation{Kind: a.Kind, Text: a.Text, Nodes: a.Nodes, Key: a.Key, Transient: a.Transient, Late: late}
+	v := &Violation{Kind: a.Kind, Text: a.Text, Nodes: a.Nodes, Key: a.Key, Transient: a.Transient}
 	v.Lost = a.Lost
 	for _, op := range a.Ops {
-		event := r.invocations[op.Call]
+		event := invocations[op.Call]
 		v.Witnesses = append(v.Witnesses, event)
-		if id := r.trace.Events[event].Input; id != 0 {
+		if id := t.Events[event].Input; id != 0 {
 			v.Inputs = append(v.Inputs, id)
 		}
 	}
-	r.trace.Violation = v
+	return v
 }
 
 // subject implements workload.Subject.

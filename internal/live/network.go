@@ -73,6 +73,9 @@ func (r *run) receive(node int, line []byte) {
 
 func (r *run) send(m *message) {
 	r.trace.Stats.Messages++
+	if m.from < 0 || m.to < 0 {
+		r.trace.Stats.ServiceMessages++
+	}
 	e := Event{Kind: Send, Node: m.Src, To: m.Dest, Input: m.copiedBy, Text: m.Type, Body: m.Body}
 	e.Stale = m.stale
 	m.event = r.record(e)
@@ -107,8 +110,13 @@ func (c Config) DrawLatency(random *rand.Rand, delayed bool) time.Duration {
 }
 
 func (r *run) latency(m *message) time.Duration {
-	delays := func(f *Input) bool { return f.Fault == Delay }
-	delayed := m.copiedBy != 0 || (m.faultable() && slices.ContainsFunc(r.faults, delays))
+	delayed := m.copiedBy != 0
+	for _, f := range r.faults {
+		if f.Fault == Delay && m.faultable() {
+			delayed = true
+			r.trace.Stats.AddEffect(f)
+		}
+	}
 	d := r.DrawLatency(m.random, delayed)
 	if delayed {
 		r.delayed = max(r.delayed, r.now()+d)
@@ -134,8 +142,10 @@ func (r *run) route(m *message, strikes func(*Input) bool) {
 		case !m.faultable() || e.Kind == Drop:
 		case f.Cuts(m.from, m.to), f.Fault == Loss && strikes(f):
 			e.Kind, e.Input = Drop, f.ID
+			r.trace.Stats.AddEffect(f)
 		case f.Fault == Duplicate && m.copiedBy == 0 && strikes(f):
 			e.Input = f.ID
+			r.trace.Stats.AddEffect(f)
 		}
 	}
 	r.record(e)

@@ -86,6 +86,7 @@ func Run(ctx context.Context, open Opener, c Config, inputs []Input, script Scri
 	r.sleepUntil(r.Idle)
 	r.drainClients()
 	r.judge()
+	r.noteDisruptions()
 	if network, ok := r.backend.(Network); ok && network.Bypassed() && !r.stopped() {
 		r.trace.Gap = "no server connected to another through a proxy, so partitions have no effect: " +
 			"make the servers advertise their .Proxy ports"
@@ -98,6 +99,7 @@ func Run(ctx context.Context, open Opener, c Config, inputs []Input, script Scri
 	}
 	r.trace.Stats.Unchecked = r.workload.Unchecked
 	r.trace.Stats.Duration = r.now()
+	r.trace.Stats.OutOfMemory = r.outOfMemory()
 	if meter, ok := r.backend.(WorkMeter); ok {
 		r.trace.Stats.Work = meter.Work()
 	}
@@ -144,7 +146,7 @@ func start(ctx context.Context, open Opener, c Config, inputs []Input) (*run, er
 		r.patterns = append(r.patterns, regexp.MustCompile(pattern))
 	}
 	for i := range c.Clients + c.Nodes {
-		cl := &client{name: fmt.Sprint("c", i)}
+		cl := &client{name: clientName(i)}
 		r.clients, r.clientNamed[cl.name] = append(r.clients, cl), cl
 	}
 	for n, name := range r.names {
@@ -246,6 +248,10 @@ func (r *run) handle(out Output) {
 			r.record(Event{Kind: Log, Node: r.names[out.Node], Text: string(r.patterns[i].Find(out.Data))})
 		}
 	case Broken:
+		if r.outOfMemory() { // a limit of Molly, not a mistake of the program
+			r.trace.Gap = r.blame(out.Node, "%s", out.Data)
+			return
+		}
 		r.fail(out.Node, "%s", out.Data)
 	case Exited:
 		if !r.started {
@@ -258,6 +264,11 @@ func (r *run) handle(out Output) {
 	case Restarting:
 		r.restarting(out.Node, string(out.Data))
 	}
+}
+
+func (r *run) outOfMemory() bool {
+	user, ok := r.backend.(MemoryUser)
+	return ok && user.OutOfMemory()
 }
 
 // blame describes a problem of a node, followed by its log.

@@ -25,6 +25,8 @@ type Trace struct {
 	Inputs []Input `json:"-"`
 	Events []Event `json:"-"`
 	Stats  Stats   `json:"-"`
+	// IsPrefix marks the result of Prefix, which lacks the end of a run.
+	IsPrefix bool `json:"-"`
 	// scheduled has, for each event of an ordered replay, its time on the clock of the script.
 	scheduled []time.Duration
 }
@@ -149,12 +151,17 @@ type Stats struct {
 	Latencies           []time.Duration // of successful operations
 	Stable              []time.Duration // for each value of a set: how long reads could still miss it
 	Messages, Dropped   int             // among nodes and services
-	Faults              int
-	LastError           string        // the latest error reply or timeout, with the log of its node
-	Warning             string        // about legal but suspicious behavior
-	Absent              int           // expected events that a replay gave up on
-	Duration            time.Duration // on the backend's clock
-	Work                uint64        `json:"-"` // of one run, if its backend is a WorkMeter
+	Faults              int             // injected
+	LastError           string          // the latest error reply or timeout, with the log of its node
+	Warning             string          // about legal but suspicious behavior
+	Absent              int             // expected events that a replay gave up on
+	Duration            time.Duration   // on the backend's clock
+	Work                uint64          `json:"-"` // of one run, if its backend is a WorkMeter
+	OutOfMemory         bool            `json:"-"` // of one run, if its backend is a MemoryUser
+
+	Ineffective     int          `json:",omitempty"` // the Faults that had no effect
+	ServiceMessages int          `json:",omitempty"` // the Messages to or from a service
+	effective       map[int]bool // in one run: the IDs of the faults that had an effect
 
 	Applied      map[string]bool   `json:",omitempty"` // by kind of injected fault: whether one had an effect
 	Restarts     map[string]int    `json:",omitempty"` // by Exit.Reason: the exits that a restart policy excused
@@ -181,6 +188,8 @@ func (s *Stats) Add(run Stats) {
 	s.Messages += run.Messages
 	s.Dropped += run.Dropped
 	s.Faults += run.Faults
+	s.Ineffective += run.Ineffective
+	s.ServiceMessages += run.ServiceMessages
 	s.Absent += run.Absent
 	s.Duration += run.Duration
 	s.Latencies = append(s.Latencies, run.Latencies...)

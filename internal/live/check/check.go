@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"strconv"
 	"strings"
 
 	"molly/history"
@@ -31,6 +32,12 @@ type Anomaly struct {
 
 func anomaly(kind, text string, ops ...history.Operation) *Anomaly {
 	return &Anomaly{Kind: kind, Text: text, Ops: ops}
+}
+
+// onKey names the affected key of an anomaly among transactions.
+func (a *Anomaly) onKey(key int) *Anomaly {
+	a.Key = strconv.Itoa(key)
+	return a
 }
 
 // withMismatch adds a line to the text of an anomaly if a value differs from an expected one only

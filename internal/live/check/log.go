@@ -54,7 +54,7 @@ func Delivered(ops, final []history.Operation) *Anomaly {
 			continue
 		}
 		tally.acknowledged++
-		a := &Anomaly{Kind: LostValue, Ops: []history.Operation{op}, Transient: true}
+		a := &Anomaly{Kind: LostValue, Ops: []history.Operation{op}, Key: op.Key, Transient: true}
 		for _, node := range slices.Sorted(maps.Keys(replicas[op.Key])) {
 			if r := replicas[op.Key][node]; !r.messages[Decode[int](op.Input)] {
 				a.Nodes, a.Ops = append(a.Nodes, node), append(a.Ops, r.lastPoll)
@@ -119,6 +119,7 @@ func Logs(ops []history.Operation) *Anomaly {
 		a := cmp.Or(checkEntries(key, log, sends), checkPolls(key, log, polls[key]),
 			checkCommits(key, log, commits[key]))
 		if a != nil {
+			a.Key = key
 			return a
 		}
 	}

@@ -102,7 +102,7 @@ func Durable(ops, final []history.Operation, nodes int, lists bool) (diverged *A
 				a := anomaly("lost-write", fmt.Sprintf("the write of %d to key %d was acknowledged, but no "+
 					"node has it", m.Values[0], m.Key), op, all[0].op)
 				a.Transient = true
-				return a
+				return a.onKey(m.Key)
 			}
 		}
 	}

@@ -155,7 +155,7 @@ func (c *txnChecker) index() *Anomaly {
 			others := len(m.Values) - len(own)
 			if others < 0 || !slices.Equal(m.Values[others:], own) {
 				text := fmt.Sprintf("%s does not read its own write of key %d", op.Output, m.Key)
-				return anomaly("internal", text, op)
+				return anomaly("internal", text, op).onKey(m.Key)
 			}
 			if c.lists || len(own) == 0 {
 				k.reads = append(k.reads, txnRead{t, m.Values[:others]})
@@ -173,7 +173,7 @@ func (c *txnChecker) checkReads(k *keyHistory) *Anomaly {
 			w, known := k.writer[v]
 			report := func(kind, problem string) *Anomaly {
 				return anomaly(kind, fmt.Sprintf("%s reads %d from key %d, %s",
-					c.ops[r.txn].Output, v, k.key, problem), c.ops[r.txn], c.ops[w])
+					c.ops[r.txn].Output, v, k.key, problem), c.ops[r.txn], c.ops[w]).onKey(k.key)
 			}
 			written, last := k.written[w], i == len(r.values)-1
 			switch {
@@ -234,7 +234,7 @@ func (c *txnChecker) listEdges(k *keyHistory) *Anomaly {
 	for _, r := range k.reads {
 		if !slices.Equal(r.values, order[:len(r.values)]) {
 			return anomaly("incompatible-order", fmt.Sprintf("key %d was read as both %v and %v",
-				k.key, r.values, order), c.ops[r.txn], c.ops[longest.txn])
+				k.key, r.values, order), c.ops[r.txn], c.ops[longest.txn]).onKey(k.key)
 		}
 		for _, w := range appenders(len(r.values)) {
 			c.addAntiDependency(k, r.txn, w)

@@ -101,7 +101,7 @@ func newEngine(
 			if err != nil {
 				return nil, nil, cmp.Or(context.Cause(ctx), err)
 			}
-			e.Stale = simulator.Stale
+			e.Stale, e.FreeIdleMemory = simulator.Stale, simulator.FreeIdleMemory
 			for _, warning := range simulator.Warnings {
 				out.printf("warning: %s\n", warning)
 			}
@@ -122,6 +122,7 @@ func newEngine(
 				out.printf("warning: %s\n", program.Hint())
 			}
 		}
+		e.FreeIdleMemory = program.FreeIdleMemory
 		if c.Simulate {
 			e.Open = sim.Standalone(program, c).Open
 		}
@@ -158,6 +159,7 @@ func run(t *cli.Tool, f *flags) error {
 	if f.store != "" || f.logStderr || f.logSend || f.logReceive {
 		e.Parallel = 1
 	}
+	f.search.Packets = f.config.SimulatesServers()
 	strategy := e.Random
 	if f.strategy == "ldfi" {
 		strategy = e.Lineage

@@ -48,7 +48,9 @@ func TestDefaultPlan(t *testing.T) {
 func TestPassNamesUntriedFaults(t *testing.T) {
 	tier.Slow(t, "starts many processes")
 	const line = patient + "-w echo --runs 1 --bin 'SELF node echo correct' --nemesis "
-	expect(t, line+"loss --nodes 2", 0, "Faults not tried: partition, cut, delay, duplicate, pause, kill.")
+	expect(t, line+"loss,pause --nodes 2 --runs 2", 0, "without effect)\n", "Faults without effect: loss.",
+		"Faults not tried: partition, cut, delay, duplicate, kill.")
+	expect(t, line+"loss --nodes 2", 3, "1 run, 0 faults (and ", "loss had no effect")
 	expect(t, line+"none --nodes 1 --json", 0, `"untried_faults":["pause","kill"]`)
 }
 

@@ -28,7 +28,7 @@ func availableFaults(c live.Config) []string {
 // diversify varies the load and the faults that the user has left to the defaults of molly live.
 func (f *flags) diversify(set *pflag.FlagSet) {
 	c, plan := f.config, &f.search.Plan
-	if f.maelstrom || (c.Simulate && c.Cluster != "") { // they have other defaults
+	if f.maelstrom || c.SimulatesServers() { // they have other defaults
 		return
 	}
 	if !set.Changed("nemesis") {

@@ -239,7 +239,7 @@ func (f *flags) resolve(set *pflag.FlagSet, args []string) error {
 func (f *flags) complete(set *pflag.FlagSet, args []string) error {
 	c, plan := &f.config, &f.search.Plan
 	f.search.FaultsRequested, plan.NoCAS = set.Changed("nemesis"), c.NoCAS
-	plan.Zeros = f.maelstrom
+	plan.Zeros, f.search.Maelstrom = f.maelstrom, f.maelstrom
 	c.Maelstrom = f.maelstrom && c.Workload == "kafka"
 	if err := f.apply(c); err != nil {
 		return err

@@ -70,17 +70,8 @@ func (o *observer) observe(c *live.Config) func(*live.Trace) {
 		return func(line []byte) { o.console.printf("%s %s\n", verb, line) }
 	}
 	c.Tap = live.Tap{Sent: logNet(o.logSend, "send"), Received: logNet(o.logReceive, "recv")}
-	c.Tap.Stderr = func(node int) io.Writer {
-		var writers []io.Writer
-		if dir != nil {
-			writers = append(writers, dir.log(node))
-		}
-		if name := c.Name(node); o.logStderr {
-			writers = append(writers, &live.Lines{Kind: live.Stderr, Emit: func(out live.Output) {
-				o.console.printf("%s: %s\n", name, out.Data)
-			}})
-		}
-		return io.MultiWriter(writers...)
+	if dir != nil || o.logStderr {
+		c.Tap.Stderr = func(node int) io.Writer { return o.nodeLog(dir, node, c.Name(node)) }
 	}
 	return func(t *live.Trace) {
 		var kept *group
@@ -97,6 +88,20 @@ func (o *observer) observe(c *live.Config) func(*live.Trace) {
 		}
 		o.soFar.store = dir.path
 	}
+}
+
+// nodeLog returns the destination of a node's standard error. dir may be nil.
+func (o *observer) nodeLog(dir *runDir, node int, name string) io.Writer {
+	var writers []io.Writer
+	if dir != nil {
+		writers = append(writers, dir.log(node))
+	}
+	if o.logStderr {
+		writers = append(writers, &live.Lines{Kind: live.Stderr, Emit: func(out live.Output) {
+			o.console.printf("%s: %s\n", name, out.Data)
+		}})
+	}
+	return io.MultiWriter(writers...)
 }
 
 func (o *observer) fail(flag string, err error) {

@@ -1,15 +1,21 @@
 package livecmd
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"molly/internal/front/render/nodejson"
+	"molly/internal/live"
+	"molly/internal/live/search"
+	"molly/internal/live/stdio"
 )
 
 // BenchmarkRaceMinimization runs the default campaign on two programs that race on lin-kv. Of ten
@@ -62,4 +68,34 @@ func minimizeSeeds(b *testing.B, flags string, seedStep, maxInputs int) {
 	b.ReportMetric(float64(reduced)/float64(b.N), "reduced/10")
 	b.ReportMetric(seconds[len(seconds)/2], "median-s")
 	b.ReportMetric(slices.Max(seconds), "max-s")
+}
+
+// BenchmarkLongTrace minimizes a run of the kafka challenge whose race needs the state of about 5,000
+// earlier operations. At most a tenth of its 20,000 inputs should remain after a minute.
+func BenchmarkLongTrace(b *testing.B) {
+	if _, err := exec.LookPath("python3"); err != nil {
+		b.Skip(err)
+	}
+	for b.Loop() {
+		store := b.TempDir()
+		expect(b, "maelstrom test -w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 "+
+			"--store '"+store+"' --bin python3 testdata/cases/kafka_full_cache.py", 1)
+		text, err := os.ReadFile(filepath.Join(store, "latest", traceName))
+		if err != nil {
+			b.Fatal(err)
+		}
+		found, err := live.Decode(text)
+		if err != nil {
+			b.Fatal(err)
+		}
+		// The tests' command line does not apply --timeout.
+		ctx, cancel := context.WithTimeout(b.Context(), time.Minute)
+		e := search.Engine{Open: stdio.Open, Jobs: 2 * defaultReplays, Replays: defaultReplays}
+		failure, err := e.Minimize(ctx, found)
+		if err != nil && ctx.Err() == nil {
+			b.Error(err)
+		}
+		cancel()
+		b.ReportMetric(float64(len(failure.Inputs)), "inputs")
+	}
 }

@@ -149,6 +149,7 @@ func summarize(strategy string, r *search.Result) *nodejson.LiveSearch {
 		PerOp:  math.Round(100*float64(s.Messages)/ops) / 100,
 		Median: latency.Median, P99: latency.P99, Max: latency.Max, Stable: quantiles(s.Stable),
 		Assertions: s.Assertions, Restarts: s.Restarts,
+		Ineffective: s.Ineffective, ServiceMessages: s.ServiceMessages,
 	}
 }
 

@@ -92,6 +92,7 @@ func Merge(t *cli.Tool, m *command.Merge) error {
 	if err != nil {
 		return err
 	}
+	c.Search.Packets = c.Config.SimulatesServers()
 	r := &report{config: c.Config, faults: c.Search.Plan.Faults, strategy: "random", search: &search.Result{}}
 	for s, err := range shardfile.Results[shardResult](m.Set) {
 		if err != nil {

@@ -24,7 +24,7 @@ func printReport(t *cli.Tool, r *report) {
 			noun = "simulated node"
 		}
 		t.Printf("%s on %s: %s, %s\n", doc.Workload, numeral.Count(doc.Nodes, noun),
-			numeral.Count(s.Runs, "run"), numeral.Count(s.Faults, "fault"))
+			numeral.Count(s.Runs, "run"), countFaults(s))
 		perOp := fmt.Sprintf(" (%.1f per operation)", s.PerOp)
 		if r.config.Workload == workload.Custom && r.config.Idle > 0 {
 			perOp = ""
@@ -39,7 +39,7 @@ func printReport(t *cli.Tool, r *report) {
 				"until all reads have a value\n", q.Median, q.P95, q.P99, q.Max)
 		}
 		if r.config.Cluster == "" || r.config.Simulate {
-			t.Printf("  messages    %d between servers%s, %d dropped\n", s.Messages, perOp, s.Dropped)
+			t.Printf("  messages    %s%s, %d dropped\n", countMessages(s), perOp, s.Dropped)
 		}
 		if len(s.Assertions) > 0 {
 			t.Printf("  assertions  %d evaluated\n", len(s.Assertions))
@@ -77,6 +77,23 @@ func printReport(t *cli.Tool, r *report) {
 	if doc.Search != nil {
 		printUntried(t, r, doc.Search.Untried)
 	}
+}
+
+// countFaults counts only the faults that had an effect, because the others have tested nothing.
+func countFaults(s *nodejson.LiveSearch) string {
+	text := numeral.Count(s.Faults-s.Ineffective, "fault")
+	if s.Ineffective > 0 {
+		text += fmt.Sprintf(" (and %d without effect)", s.Ineffective)
+	}
+	return text
+}
+
+func countMessages(s *nodejson.LiveSearch) string {
+	text := fmt.Sprintf("%d between servers", s.Messages-s.ServiceMessages)
+	if s.ServiceMessages > 0 {
+		text += fmt.Sprintf(" and %d with services", s.ServiceMessages)
+	}
+	return text
 }
 
 // printInconclusive shows the first inconclusive run, unless a violation is the verdict, and lists

@@ -132,20 +132,35 @@ func (s *saved) Minimize(ctx context.Context, o command.LiveMinimize) error {
 		return err
 	}
 	k := &keeper{file: o.Output, original: s.file}
-	e.Reduced = func(f *search.Failure) { _ = k.save(&group{Failure: f}) } // the last save reports errors
+	result := &output{json: o.JSON, draw: o.Draw}
+	reportOf := func(f *search.Failure) *report {
+		return &report{config: c, groups: []*group{{Failure: f, seeds: []string{fmt.Sprint(c.Seed)}}}}
+	}
+	// A replay may not stop in time, for example while it checks a long history.
+	settle := func(r *report) {
+		if result.print(s.tool, r) == nil {
+			s.tool.Settle(cli.Inconclusive)
+		}
+	}
+	settle(reportOf(search.Unminimized(s.trace)))
+	e.Reduced = func(f *search.Failure) {
+		r := reportOf(f)
+		_ = k.save(r.groups[0]) // the last save reports errors
+		settle(r)
+	}
 	failure, err := e.Minimize(ctx, s.trace)
 	done()
 	if err != nil && ctx.Err() == nil && failure.Runs == 0 {
 		return err // no replay has completed
 	}
-	g := &group{Failure: failure, seeds: []string{fmt.Sprint(c.Seed)}}
-	r := &report{config: c, groups: []*group{g}, err: err}
+	r := reportOf(failure)
+	r.err = err
 	if failure.Minimality == search.NotReplayable {
 		err = cli.Exit(cli.Inconclusive, "")
 	} else {
-		err = cmp.Or(k.save(g), err)
+		err = cmp.Or(k.save(r.groups[0]), err)
 	}
-	return cmp.Or((&output{json: o.JSON, draw: o.Draw}).write(s.tool, r), err)
+	return cmp.Or(result.write(s.tool, r), err)
 }
 
 func (s *saved) Replay(ctx context.Context, r *replay.Result, jobs int, accept bool) error {

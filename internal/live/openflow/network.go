@@ -77,6 +77,8 @@ type network struct {
 	events  chan func() // from other goroutines
 }
 
+var _ live.Network = (*network)(nil)
+
 // Open is a live.Opener.
 func (launch Launcher) Open(ctx context.Context, c live.Config) (live.Backend, error) {
 	n := &network{
@@ -142,6 +144,20 @@ func (n *network) Kill(node int) {
 func (n *network) SetCuts(cut [][]bool) {
 	n.cut = cut
 	n.reconcile()
+}
+
+// Disrupts implements live.Network. A cut takes a link or a control connection down even if it is idle.
+func (n *network) Disrupts(cuts func(from, to int) bool) bool {
+	for from := range n.switches {
+		for to := range n.switches {
+			control := from == 0 || to == 0
+			linked := control || slices.Contains(n.links[live.Name(from)], live.Name(to))
+			if linked && cuts(from, to) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // reachable reports whether no cut separates two nodes. A one-way cut takes the whole link down.

@@ -17,7 +17,7 @@ func (r *reducer) tryExcerpts() {
 		return
 	}
 	fails := func(inputs []live.Input) bool { return !r.broken && r.attempt(inputs, live.WallClock, 1) }
-	for reduced := true; reduced; {
+	for reduced := true; reduced && r.err == nil; {
 		reduced = slices.ContainsFunc(excerpts(r.best), fails)
 	}
 }
@@ -29,22 +29,70 @@ func (e *Engine) maySpeculate(t *live.Trace, mode live.Mode) bool {
 	return !c.Exact() && !c.OpenFlow() && !t.Violation.Late && slices.Contains(e.modes(c), mode)
 }
 
-// excerpts returns candidates with fewer inputs than a trace: growing parts of its slice.
+// excerpts returns candidates with fewer inputs than a trace: growing parts of its slice, and then
+// the slice with operations that resemble the witnesses.
 func excerpts(t *live.Trace) (candidates [][]live.Input) {
 	slice, inputs, growth := t.Slice(), t.ActualInputs(), 2
 	if t.Config.Cluster != "" {
 		growth = 4 // servers start slowly
 	}
-	for size := 0; ; size = max(1, growth*size) {
-		part := slice.Nearest(size)
-		selected := part.InputIDs()
+	add := func(selected map[int]bool) {
 		excerpt := slices.DeleteFunc(slices.Clone(inputs), func(in live.Input) bool { return !selected[in.ID] })
 		candidates = append(candidates, timings(excerpt, t.Config)...)
+	}
+	for size := 0; ; size = max(1, growth*size) {
+		part := slice.Nearest(size)
+		add(part.InputIDs())
 		if len(part.Operations) == len(slice.Operations) {
 			break
 		}
 	}
-	return slices.DeleteFunc(candidates, func(c []live.Input) bool { return len(c) >= len(t.Inputs) })
+	for _, selected := range similarToWitnesses(t, slice) {
+		add(selected)
+	}
+	// Spacing thousands of operations evenly takes longer than the run that they come from.
+	longest := max(duration(inputs), affordable)
+	return slices.DeleteFunc(candidates, func(c []live.Input) bool {
+		return len(c) >= len(t.Inputs) || duration(c) > longest
+	})
+}
+
+// affordable is the duration up to which an excerpt may be slower than its trace.
+const affordable = 5 * time.Second
+
+// duration returns the time of the last beginning or end among inputs.
+func duration(inputs []live.Input) (last time.Duration) {
+	for _, in := range inputs {
+		last = max(last, in.At, in.Until)
+	}
+	return last
+}
+
+// longTrace is the number of inputs from which delta debugging alone takes many minutes.
+const longTrace = 500
+
+// similarToWitnesses returns two sets of input IDs for a long trace. Both have the slice and the
+// earlier operations of the witnesses' types, first only at their nodes. A bug that shows late often
+// needs state that operations on other keys have built up, such as a full cache or a long log.
+func similarToWitnesses(t *live.Trace, slice live.Slice) []map[int]bool {
+	leading := t.Leading()
+	if len(leading) < longTrace || len(t.Violation.Inputs) == 0 {
+		return nil
+	}
+	types, nodes := map[string]bool{}, map[int]bool{}
+	for _, in := range leading {
+		if isOperation(in) && slices.Contains(t.Violation.Inputs, in.ID) {
+			types[in.Op.F], nodes[in.Node] = true, true
+		}
+	}
+	atNodes, anywhere := slice.InputIDs(), slice.InputIDs()
+	for _, in := range leading {
+		if isOperation(in) && types[in.Op.F] {
+			anywhere[in.ID] = true
+			atNodes[in.ID] = atNodes[in.ID] || nodes[in.Node]
+		}
+	}
+	return []map[int]bool{atNodes, anywhere}
 }
 
 // timings returns the ways to run an excerpt, first without its faults.

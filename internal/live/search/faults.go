@@ -28,14 +28,18 @@ func (r *Result) checkFaults(o Options) {
 	var problems []string
 	for _, kind := range o.Plan.Faults {
 		if !r.Stats.Applied[kind] {
-			problems = append(problems, kind+" "+r.whyNotApplied(kind))
+			problems = append(problems, kind+" "+r.whyNotApplied(kind, o))
 		}
 	}
+	if len(problems) == 0 {
+		return
+	}
+	none := len(problems) == len(o.Plan.Faults)
+	excused := o.Maelstrom && r.Stats.Faults > 0
 	switch {
-	case len(problems) == 0:
-	case len(problems) == len(o.Plan.Faults):
+	case none && !excused:
 		r.Gap = "no requested fault applied: choose other faults, or --nemesis none\n  " + strings.Join(problems, "\n  ")
-	case !o.AllFaults:
+	case none || !o.AllFaults:
 		for _, problem := range problems {
 			r.Notes = append(r.Notes, "warning: "+problem)
 		}
@@ -50,24 +54,30 @@ func (r *Result) notInjected(kinds []string) []string {
 	})
 }
 
-func (r *Result) whyNotApplied(kind string) string {
-	_, injected := r.Stats.Applied[kind]
+func (r *Result) whyNotApplied(kind string, o Options) string {
+	s := &r.Stats
+	_, injected := s.Applied[kind]
 	network := live.Input{Fault: kind}.AffectsNetwork()
+	onlyServices := s.Messages > 0 && s.Messages == s.ServiceMessages
 	switch {
-	case network && r.Stats.SingleNode:
+	case network && s.SingleNode:
 		return "needs at least 2 nodes"
 	case !injected:
 		return "was injected in no run: raise --runs or --time-limit"
-	case kind == live.Duplicate:
+	case network && onlyServices:
+		return "had no effect: the nodes sent messages only to services, which faults do not affect"
+	case kind == live.Duplicate && o.Packets:
 		return "had no effect: it applies to UDP datagrams between servers"
 	case kind == live.Reset:
-		return "had no effect: it applies to TCP data between servers"
+		return "had no effect: it applies to TCP data between simulated servers"
 	case network:
-		return "had no effect: no packet used the affected links"
+		return "had no effect: it struck no traffic between nodes"
 	case kind == live.DiskFull:
 		return "had no effect: no server needed space on a full disk"
+	case kind == live.SlowDisk:
+		return "had no effect: no server synced a slow disk"
 	}
-	return "had no effect: no server synced a slow disk"
+	return "had no effect: its node was down or restarting"
 }
 
 // overlap reports whether two faults among sorted inputs are active at the same time.

@@ -119,7 +119,7 @@ func (e *Engine) reseed(ctx context.Context, t *live.Trace, m *Measurement) erro
 		c.Seed++
 		e.say("other seed %d of %d", m.Seeds, seeds)
 		var script live.Script
-		if m.Seeds%2 == 1 && (c.Cluster == "" || !c.Simulate) {
+		if m.Seeds%2 == 1 && !c.SimulatesServers() {
 			script = t.Script(t.Inputs)
 		}
 		replay, err := e.replay(ctx, c, t.Inputs, script)

@@ -92,10 +92,12 @@ func (f *Failure) salvage(best *live.Trace) {
 }
 
 // witness returns the trace to report for a candidate that was measured with a settle time. If the
-// candidate was recorded with a shorter time, that is a failing replay in the best mode.
+// candidate was recorded with a shorter time or is a prefix of a run, that is
+// a failing replay in the best mode.
 func (m *Measurement) witness(candidate *live.Trace, settle time.Duration) *live.Trace {
 	t := withSettle(candidate, settle)
-	if replay := m.failing[m.Rates[0].Mode]; replay != nil && settle != candidate.Config.Settle {
+	incomplete := candidate.IsPrefix || settle != candidate.Config.Settle
+	if replay := m.failing[m.Rates[0].Mode]; replay != nil && incomplete {
 		replay.Config, replay.Expected = t.Config, t.Expected
 		t = replay
 	}
@@ -112,7 +114,9 @@ func withSettle(t *live.Trace, settle time.Duration) *live.Trace {
 // minimize reduces a failure with candidates that have a settle time, cheapest reductions first.
 func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration) error {
 	r := e.newReducer(ctx, f, withSettle(f.Trace, settle))
+	r.dropTrailing()
 	r.tryExcerpts()
+	r.dropTrailing()
 	m := r.sample()
 	for r.err == nil && m.Same == nil && r.goBack() {
 		m = r.sample()
@@ -131,6 +135,26 @@ func (e *Engine) minimize(ctx context.Context, f *Failure, settle time.Duration)
 		f.salvage(r.best)
 	}
 	return r.err
+}
+
+// dropTrailing removes the inputs after the last witness, without a replay. A replay of a long trace
+// can take minutes, and may miss a race. An exact one does neither, so delta debugging makes that cut.
+func (r *reducer) dropTrailing() {
+	if r.best.Config.Exact() {
+		return
+	}
+	shortest := r.best
+	// The checker may find an earlier anomaly in a prefix, so that more inputs trail.
+	for r.ctx.Err() == nil {
+		prefix := shortest.Prefix()
+		if prefix == nil || !reproduces(r.best, prefix) {
+			break
+		}
+		shortest = prefix
+	}
+	if shortest != r.best {
+		r.adopt(shortest)
+	}
 }
 
 // shrink removes inputs in each mode that has reproduced the failure.

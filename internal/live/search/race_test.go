@@ -116,7 +116,8 @@ func TestLuckyReductionsAreDiscarded(t *testing.T) {
 			e, c, o := setup("echo", "wrong")
 			found, adopted := firstFailure(t, e, c, o), false
 			luckyRuns(e, func(run int) bool { return run <= lucky })
-			e.Reduced = func(*Failure) { adopted = true }
+			// The cut after the last witness needs no run, and so no luck.
+			e.Reduced = func(f *Failure) { adopted = adopted || len(f.Inputs) < len(found.Leading()) }
 			f := must(e.Minimize(t.Context(), found))
 			if len(f.Inputs) != f.Original || f.Minimality != NotReplayable || adopted != (lucky > 1) {
 				t.Errorf("%s, %d inputs, %v; adopted: %v", f.Minimality, len(f.Inputs), f.Rates, adopted)

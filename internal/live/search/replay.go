@@ -16,7 +16,7 @@ func (e *Engine) replay(
 	ctx context.Context, c live.Config, inputs []live.Input, script live.Script,
 ) (t *live.Trace, err error) {
 	for range startAttempts {
-		t, err = live.Run(ctx, e.Open, c, inputs, script)
+		t, err = e.execute(ctx, c, inputs, script)
 		if failure, ok := errors.AsType[*live.NodeError](err); !ok || !failure.SlowStart {
 			break
 		}

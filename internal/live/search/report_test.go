@@ -43,6 +43,7 @@ func TestNodeThatStopsServing(t *testing.T) {
 		"wedged":                {func(n int, paused bool) bool { return n == 1 && paused }, "no-progress: n1 completed no final read"},
 		"witness":               {func(n int, _ bool) bool { return n == 2 }, "n2 refused every final read"},
 		"witness that is first": {func(n int, _ bool) bool { return n == 0 }, "every final read: it answered read with"},
+		"two witnesses":         {func(n int, _ bool) bool { return n != 1 }, "n0, n2 refused every final read: n2 answered"},
 		"witness and wedged":    {func(n int, paused bool) bool { return n == 0 || (n == 1 && paused) }, "down from 2 to 1"},
 		"wedged and witness":    {func(n int, paused bool) bool { return n == 2 || (n == 1 && paused) }, "n1 answered read with"},
 		"leader that is moved":  {func(n int, paused bool) bool { return (n != 0 && !paused) || (n != 1 && paused) }, "(seed 1)"},

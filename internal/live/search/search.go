@@ -34,6 +34,10 @@ type Engine struct {
 	// Observe, if set, may tap each run of a search. The function that it returns gets the trace, or
 	// nil after an error, before anything is replayed.
 	Observe func(*live.Config) func(*live.Trace)
+	// FreeIdleMemory, if set, releases the memory that a live.MemoryUser keeps between runs.
+	FreeIdleMemory func()
+
+	running sync.RWMutex // each run holds it for reading, except one that must run alone
 }
 
 // Options bound a search.
@@ -47,6 +51,10 @@ type Options struct {
 	// RunsForFaults is the result of Plan.RunsForFaults if a pass needs every kind of fault. It is 0
 	// for default faults, within a shard, and in the shards of earlier releases.
 	RunsForFaults int `json:",omitempty"`
+	// Maelstrom makes it a warning if no injected fault had an effect, because Maelstrom passes such a test.
+	Maelstrom bool `json:",omitempty"`
+	// Packets reports that network faults apply to the packets of simulated servers, not to messages.
+	Packets bool `json:"-"`
 	// Partial marks a shard that does not have the last run of its campaign.
 	Partial bool `json:"-"`
 }
@@ -153,7 +161,9 @@ func (e *Engine) random(ctx context.Context, c live.Config, o Options, r *Result
 	for r.Runs < o.Runs && !r.decided(o) {
 		for e.Parallel > 1 && len(started) < e.Parallel && r.Runs+len(started) < o.Runs {
 			c := config(r.Runs + len(started))
-			run := sync.OnceValues(func() (*live.Trace, error) { return live.Run(ahead, e.Open, c, o.Plan.Inputs(c), nil) })
+			run := sync.OnceValues(func() (*live.Trace, error) {
+				return e.execute(ahead, c, o.Plan.Inputs(c), nil)
+			})
 			wait.Go(func() { _, _ = run() })
 			started = append(started, run)
 		}
@@ -182,7 +192,7 @@ func (e *Engine) countServing(ctx context.Context, c live.Config) int {
 	// Count one round of reads, after the cluster has settled. Over several rounds, successive
 	// leaders would add up.
 	c.Serving, c.Linger, c.Settle = 0, true, max(c.Settle, c.Patience)
-	t, err := live.Run(ctx, e.Open, c, nil, nil)
+	t, err := e.execute(ctx, c, nil, nil)
 	if err != nil {
 		return 0 // the first run of the search reports it
 	}
@@ -192,7 +202,7 @@ func (e *Engine) countServing(ctx context.Context, c live.Config) int {
 type runner func(live.Config) (*live.Trace, error)
 
 func (e *Engine) runner(ctx context.Context, inputs []live.Input) runner {
-	return func(c live.Config) (*live.Trace, error) { return live.Run(ctx, e.Open, c, inputs, nil) }
+	return func(c live.Config) (*live.Trace, error) { return e.execute(ctx, c, inputs, nil) }
 }
 
 func (r *Result) decided(o Options) bool {

@@ -34,6 +34,8 @@ type backend struct {
 	faulted    bool // a fault has begun
 	work       uint64
 
+	outOfMemory bool
+
 	missing      []missingFeature // in the order of the first requests
 	exitSuspects []string         // of the latest exit
 }
@@ -49,9 +51,9 @@ type host struct {
 	up, paused bool
 	offset     time.Duration // of the wall clock, without faults
 	skew       time.Duration
-	slow       bool
-	watched    bool // a fault waits for a disk operation
-	slowed     bool // a fault waits for a reply that overtakes a sync
+	slow, full *live.Input // the active faults of the disk, or nil
+	watched    bool        // a fault waits for a disk operation
+	slowed     bool        // a fault waits for a reply that overtakes a sync
 	slowedAt   disk.Mark
 	refused    time.Duration // when the disk was last full
 }
@@ -80,8 +82,9 @@ func (b *backend) Boot(t *live.Trace, record func(live.Event) int) (err error) {
 		h := &host{index: i, up: true, servers: make([]*process, len(b.file.Servers))}
 		h.offset = time.Duration(b.random(i).Int64N(int64(time.Millisecond)))
 		h.disk, h.linux = b.newDisk(h)
-		h.disk.Strict, h.disk.OnFull = b.config.StrictDisk, func() { h.refused, b.net.Felt[live.DiskFull] = b.Now(), true }
-		h.disk.OnShortWrite = func(text string) { b.note(h, text) }
+		h.disk.Strict = b.config.StrictDisk
+		h.disk.OnFull = func() { b.refuseSpace(h) }
+		h.disk.OnFailedWrite = func(text string) { b.note(h, text) }
 		b.hosts = append(b.hosts, h)
 	}
 	if err = b.launchAll(); err != nil {
@@ -136,16 +139,21 @@ func (b *backend) Inject(f *live.Input, begins bool, active []*live.Input) {
 	b.faulted = true
 	b.net.SetFaults(slices.Clone(active))
 	for _, h := range b.hosts {
-		h.slow, h.disk.Full, h.skew = false, false, 0
+		h.slow, h.full, h.skew = nil, nil, 0
 		off := false
 		for _, other := range active {
 			if slices.Contains(other.Targets(b.config), h.index) {
-				h.slow = h.slow || other.Fault == live.SlowDisk
-				h.disk.Full = h.disk.Full || other.Fault == live.DiskFull
+				switch other.Fault {
+				case live.SlowDisk:
+					h.slow = other
+				case live.DiskFull:
+					h.full = other
+				}
 				h.skew += other.Offset
 				off = off || other.CutsPower()
 			}
 		}
+		h.disk.Full = h.full != nil
 		if f.CutsPower() && slices.Contains(f.Targets(b.config), h.index) {
 			b.net.SetPower(h.index, !off)
 			if begins {
@@ -172,6 +180,14 @@ func (b *backend) WatchDisk(node int, on, slowed bool) {
 func (b *backend) Unsynced(node int) bool {
 	h := b.hosts[node]
 	return h.disk.UnsyncedSince(h.slowedAt)
+}
+
+// refuseSpace records that a disk has had no room, because of a fault or of its capacity.
+func (b *backend) refuseSpace(h *host) {
+	h.refused = b.Now()
+	if h.full != nil {
+		b.trace.Stats.AddEffect(h.full)
+	}
 }
 
 func (b *backend) note(h *host, text string) {
@@ -259,6 +275,9 @@ func (b *backend) Stderr(node int) string { return b.hosts[node].log.String() }
 
 // Work implements live.WorkMeter.
 func (b *backend) Work() uint64 { return b.work }
+
+// OutOfMemory implements live.MemoryUser.
+func (b *backend) OutOfMemory() bool { return b.outOfMemory }
 
 // Finish implements live.Simulator.
 func (b *backend) Finish() {

@@ -12,6 +12,7 @@ import (
 	"molly/internal/live"
 	"molly/internal/live/cluster"
 	"molly/internal/live/sim"
+	"molly/internal/live/view"
 	"molly/internal/live/wasm"
 )
 
@@ -39,6 +40,7 @@ type scripted struct {
 	t         *testing.T
 	config    live.Config
 	simulator *sim.Simulator
+	trace     *live.Trace // of the latest run
 }
 
 func script(t *testing.T, restart cluster.Restart, steps ...guest.Step) *scripted {
@@ -60,7 +62,7 @@ func script(t *testing.T, restart cluster.Restart, steps ...guest.Step) *scripte
 		t.Fatal(err)
 	}
 	t.Cleanup(s.Close)
-	return &scripted{t, c, s}
+	return &scripted{t: t, config: c, simulator: s}
 }
 
 // run injects faults at n0 from 1s to 3s. It lists the printed lines with their virtual times.
@@ -77,6 +79,7 @@ func (s *scripted) run(faults ...string) (printed, violation string) {
 	if err != nil {
 		s.t.Fatal(err)
 	}
+	s.trace = trace
 	var lines []string
 	for _, e := range trace.Events {
 		if e.Kind == live.Print {
@@ -103,6 +106,10 @@ func TestFaultsDelayOrDropPackets(t *testing.T) {
 	} {
 		if got, violation := s.run(fault); got != want || violation != "" {
 			t.Errorf("%s: got %q and violation %q, want %q", fault, got, violation, want)
+		}
+		stats, effective := s.trace.Stats, fault != live.SlowDisk // the servers do not sync
+		if stats.Applied[fault] != effective || (stats.Ineffective == 0) != effective {
+			t.Errorf("%s: applied %v, and %d without effect", fault, stats.Applied, stats.Ineffective)
 		}
 	}
 }
@@ -162,5 +169,9 @@ func TestFullDiskRefusesWritesUntilTheFaultEnds(t *testing.T) {
 		if strings.Contains(got, line) != want {
 			t.Errorf("read %q; want %q in it: %t", got, line, want)
 		}
+	}
+	const refusal = "n0 could not write to /data/log (7 bytes from offset 0): the disk is full"
+	if effects := view.Effects(s.trace); len(effects) != 1 || !strings.HasSuffix(effects[0], refusal) {
+		t.Errorf("the effects are %q", effects)
 	}
 }

@@ -51,9 +51,9 @@ func (p *process) Call(call wasm.Call, fd int32, argument int64, buffer []byte) 
 
 func (p *process) syncDelay() time.Duration {
 	least := time.Millisecond
-	if p.host.slow && p.role == server {
+	if p.host.slow != nil && p.role == server {
 		least = 200 * time.Millisecond
-		p.backend.net.Felt[live.SlowDisk] = true
+		p.backend.trace.Stats.AddEffect(p.host.slow)
 	} else if p.host.slowed && p.role == server {
 		least = 10 * time.Millisecond
 	}
@@ -116,6 +116,7 @@ func (b *backend) step(p *process) {
 	p.Skew = p.host.offset + p.host.skew
 	outputs := p.Step(b.Now())
 	b.work += p.Work()
+	b.outOfMemory = b.outOfMemory || p.OutOfMemory()
 	for _, out := range outputs {
 		if out.Kind == live.Exited || out.Kind == live.Broken {
 			p.status = string(out.Data)

@@ -165,17 +165,6 @@ func (p *properties) finish() {
 	check("traffic", traffic, func() string {
 		return "the servers never sent each other a packet: check the addresses of their peers, or use --nodes 1"
 	})
-	p.clearUnfeltFaults()
 	coverage.Checked = p.checksInvariant || len(p.conditions) > 0
 	p.backend.trace.Stats.Coverage, p.backend.trace.Stats.Assertions = coverage, p.satisfied
-}
-
-// clearUnfeltFaults marks the kinds of faults that met no packet or disk operation.
-func (p *properties) clearUnfeltFaults() {
-	for kind := range p.backend.trace.Stats.Applied {
-		onLinks := live.Input{Fault: kind}.AffectsNetwork() && !p.backend.standalone
-		if onLinks || kind == live.SlowDisk || kind == live.DiskFull {
-			p.backend.trace.Stats.Applied[kind] = p.backend.net.Felt[kind]
-		}
-	}
 }

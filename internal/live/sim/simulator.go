@@ -199,6 +199,13 @@ func isFile(name string) bool {
 	return err == nil && !info.IsDir()
 }
 
+// FreeIdleMemory returns the memories of ended processes to the system.
+func (s *Simulator) FreeIdleMemory() {
+	for _, p := range s.programs {
+		p.FreeIdleMemory()
+	}
+}
+
 // Close releases the machine code.
 func (s *Simulator) Close() {
 	for _, p := range s.programs {

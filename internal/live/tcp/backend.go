@@ -54,6 +54,8 @@ type backend struct {
 	restarts []live.Output // not yet reported
 }
 
+var _ live.Network = (*backend)(nil)
+
 // A host has the servers of a member.
 type host struct {
 	*cluster.Member
@@ -324,6 +326,18 @@ func (b *backend) SetCuts(cut [][]bool) {
 // Customize implements live.Customizer.
 func (b *backend) Customize(w *workload.Workload) (*workload.Workload, error) {
 	return b.file.Customize(b.ctx, w)
+}
+
+// Disrupts implements live.Network.
+func (b *backend) Disrupts(cuts func(from, to int) bool) bool {
+	for from, sender := range b.hosts {
+		for to, receiver := range b.hosts {
+			if cuts(from, to) && b.network.holds(link{sender.Index, receiver.Index}) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // Bypassed implements live.Network.

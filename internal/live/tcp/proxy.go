@@ -23,11 +23,12 @@ type network struct {
 	mu      sync.Mutex
 	changed sync.Cond
 	cut     map[link]bool
-	members map[int]int // by process ID
+	waiting map[link]int // the connections that a cut is holding
+	members map[int]int  // by process ID
 }
 
 func newNetwork() *network {
-	n := &network{members: map[int]int{}}
+	n := &network{members: map[int]int{}, waiting: map[link]int{}}
 	n.ctx, n.cancel = context.WithCancel(context.Background())
 	n.changed.L = &n.mu
 	return n
@@ -43,9 +44,18 @@ func (n *network) setCuts(cut map[link]bool) {
 func (n *network) awaitHealed(l link) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	n.waiting[l]++
 	for n.cut[l] {
 		n.changed.Wait()
 	}
+	n.waiting[l]--
+}
+
+// holds reports whether a connection is waiting for a link to heal.
+func (n *network) holds(l link) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.waiting[l] > 0
 }
 
 func (n *network) close() {

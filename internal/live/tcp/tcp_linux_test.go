@@ -41,6 +41,12 @@ func TestCutHoldsBytesAndCloses(t *testing.T) {
 	if got, err := io.ReadAll(server); len(got) > 0 || err == nil {
 		t.Fatalf("read %q, %v through a cut", got, err)
 	}
+	for !n.holds(link{0, 1}) {
+		time.Sleep(time.Millisecond)
+	}
+	if n.holds(link{1, 0}) {
+		t.Error("the direction without a cut holds traffic")
+	}
 	n.setCuts(nil)
 	server.SetDeadline(time.Time{})
 	if got := must(io.ReadAll(server)); string(got) != "held" || !n.used.Load() {

@@ -145,7 +145,7 @@ func (d *diagramBuilder) addOperation(e live.Event, in *live.Input) {
 		d.completed = d.Last
 		d.addFinalRead(e)
 	case e.Kind == live.Complete:
-		row := d.mark(e.Node, 0, "returns "+result(e))
+		row := d.mark(e.Node, 0, "returns "+result(d.source, e))
 		d.completed = max(d.completed, row)
 	case e.Kind == live.Invoke && in != nil && d.source.Config.OpenFlow():
 		d.fault = d.mark(e.Node, d.Last, e.Text) - 1 // like a fault, it can affect any switch
@@ -164,7 +164,7 @@ func (d *diagramBuilder) addFinalRead(e live.Event) {
 	onlyFirstValue := v.Kind == check.LostValue && v.Lost == 0
 	checked := e.Text == string(history.OK) && v.Nodes != nil && !onlyFirstValue
 	if wrong || checked {
-		d.final = append(d.final, viz.Cell{Node: e.Node, Text: shorten(result(e), 24), Missing: wrong})
+		d.final = append(d.final, viz.Cell{Node: e.Node, Text: shorten(result(d.source, e), 24), Missing: wrong})
 	}
 }
 

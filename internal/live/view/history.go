@@ -30,7 +30,7 @@ func History(t *live.Trace) string {
 		case live.Complete:
 			fields = []string{client, e.Node, e.Text, t.Events[e.Ref].Text, string(e.Body)}
 		case live.Begin, live.End:
-			fields = []string{"nemesis", "-", e.Kind, describe(e, e, in, t.Config)}
+			fields = []string{"nemesis", "-", e.Kind, describe(t, e, in)}
 		default:
 			continue
 		}

@@ -26,7 +26,7 @@ func Messages(t *live.Trace) (lines []string) {
 		if !isArrival(e) || !slices.Contains(selected, e.Ref) {
 			continue
 		}
-		text := describe(e, t.Events[e.Ref], nil, t.Config)
+		text := describe(t, e, nil)
 		lines = append(lines, seconds(e.At)+"  "+strings.Map(printable, text))
 	}
 	if len(lines) < len(all) {

@@ -149,7 +149,7 @@ func recordedSteps(t *live.Trace, names []string) (all []*recordedStep, byNode [
 			command(n, e.Text)
 			latest(n).operations = []int{i}
 		case live.Begin, live.End, live.Final:
-			command(nemesis, describe(e, ref, inputs[e.Input], t.Config))
+			command(nemesis, describe(t, e, inputs[e.Input]))
 			latest(nemesis).fault = e.Input
 		case live.Deliver:
 			add(n, &recordedStep{action: node.Action{Kind: node.Deliver}, ref: e.Ref, body: ref.Body})
@@ -169,7 +169,7 @@ func recordedSteps(t *live.Trace, names []string) (all []*recordedStep, byNode [
 			}
 			s := latest(n)
 			s.operations = append(s.operations, e.Ref)
-			s.state.Reply, s.state.Result = ref.Text+" → "+result(e), nil
+			s.state.Reply, s.state.Result = ref.Text+" → "+result(t, e), nil
 			s.effect.Notes = append(s.effect.Notes, s.state.Reply)
 			if e.Text == string(history.OK) && e.Body != nil { // in full, to compare the nodes' reads
 				s.state.Reply, s.state.Result = ref.Text+" → "+e.Text, e.Body

@@ -8,7 +8,6 @@ import (
 	"time"
 	"unicode"
 
-	"molly/history"
 	"molly/internal/live"
 )
 
@@ -19,14 +18,6 @@ func shorten(text string, limit int) string {
 		return string(runes[:limit]) + "…"
 	}
 	return text
-}
-
-// result formats a completion.
-func result(e live.Event) string {
-	if e.Text == string(history.OK) && e.Body != nil {
-		return shorten(string(e.Body), 60)
-	}
-	return e.Text
 }
 
 func recovery(in *live.Input, c live.Config) string {
@@ -56,7 +47,7 @@ func timeline(t *live.Trace) ([]live.Input, []string) {
 	inputs, results := t.ActualInputs(), map[int]string{}
 	for _, e := range t.Events {
 		if e.Kind == live.Complete {
-			results[e.Input] = e.Node + ": " + t.Events[e.Ref].Text + " → " + result(e)
+			results[e.Input] = e.Node + ": " + t.Events[e.Ref].Text + " → " + result(t, e)
 		}
 	}
 	lines := make([]string, len(t.Inputs))
@@ -88,7 +79,7 @@ func Witnesses(t *live.Trace) []string {
 	results := map[int]string{}
 	for _, e := range t.Events {
 		if e.Kind == live.Complete {
-			results[e.Ref] = " → " + result(e)
+			results[e.Ref] = " → " + result(t, e)
 		}
 	}
 	lines := []string{}
@@ -127,7 +118,7 @@ func Text(t *live.Trace) string {
 		if e.Kind == live.Final && len(final) > 0 {
 			fmt.Fprintf(&b, "%8s  final reads again (changes only)\n", seconds(e.At))
 		} else if e.Kind != live.Send && (e.Kind != live.Invoke || e.Input != 0) {
-			fmt.Fprintf(&b, "%8s  %s\n", seconds(e.At), describe(e, t.Events[e.Ref], inputs[e.Input], t.Config))
+			fmt.Fprintf(&b, "%8s  %s\n", seconds(e.At), describe(t, e, inputs[e.Input]))
 		}
 	}
 	if t.Truncated {
@@ -147,12 +138,13 @@ func Text(t *live.Trace) string {
 	return b.String()
 }
 
-func describe(e, ref live.Event, in *live.Input, c live.Config) string {
+func describe(t *live.Trace, e live.Event, in *live.Input) string {
+	ref, c := t.Events[e.Ref], t.Config
 	switch e.Kind {
 	case live.Invoke:
 		return e.Node + ": " + e.Text
 	case live.Complete:
-		return strings.TrimSuffix(e.Node+": "+ref.Text+" → "+result(e)+": "+strings.Map(printable, e.Error), ": ")
+		return strings.TrimSuffix(e.Node+": "+ref.Text+" → "+result(t, e)+": "+strings.Map(printable, e.Error), ": ")
 	case live.Print:
 		return e.Node + " | " + strings.Map(printable, e.Text)
 	case live.State:
@@ -160,7 +152,7 @@ func describe(e, ref live.Event, in *live.Input, c live.Config) string {
 	case live.Note:
 		return e.Node + " " + e.Text
 	case live.Deliver, live.Drop:
-		if c.Simulate && c.Cluster != "" {
+		if c.SimulatesServers() {
 			text := fmt.Sprintf("%s %s → %s %s %s", e.Kind, ref.Node, ref.To, ref.Text, ref.Body)
 			return strings.TrimSuffix(text, " {}")
 		}

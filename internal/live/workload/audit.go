@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"molly/history"
@@ -76,7 +77,7 @@ type Verdict struct {
 
 	Late     bool // earlier final reads had passed, or had only lagged
 	Warning  string
-	Refusing string // the node that Warning is about, if it refused every final read
+	Refusing string // the last of the nodes that Warning is about, if they refused every final read
 	Serving  int    // the nodes that have completed a final read
 	// NotServing names the other nodes.
 	NotServing []string
@@ -310,7 +311,8 @@ func (v *Verdict) collect(nodes []string, readings [][]reading) (results []histo
 			v.Serving++
 		} else {
 			v.NotServing = append(v.NotServing, node)
-			v.Warning, v.Refusing = node+" refused every final "+readings[n][0].op.F, node
+			v.Warning = strings.Join(v.NotServing, ", ") + " refused every final " + readings[n][0].op.F
+			v.Refusing = node
 		}
 		for i, r := range readings[n] {
 			if r.ok {

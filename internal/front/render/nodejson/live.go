@@ -39,6 +39,9 @@ type LiveSearch struct {
 
 	Untried []string `json:"untried_faults,omitempty"` // for a pass: the kinds of faults that no run applied
 
+	Ineffective     int `json:"faults_without_effect,omitempty"` // the injected faults that struck no message, disk operation or node
+	ServiceMessages int `json:"service_messages,omitempty"`      // the messages to or from a service
+
 	Inconclusive []LiveInconclusive `json:"inconclusive_runs,omitempty"` // the runs that neither passed nor failed
 }
 

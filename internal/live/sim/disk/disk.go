@@ -37,8 +37,10 @@ type Disk struct {
 	Full bool
 	// OnFull, if set, is called when an allocation fails.
 	OnFull func()
-	// OnShortWrite, if set, receives the description of each short write to a named file.
-	OnShortWrite func(text string)
+	// OnFailedWrite, if set, receives the description of each short write, and of each change that is
+	// refused for lack of space. A refusal is omitted if the file or directory has had no success since
+	// its previous one, because programs retry.
+	OnFailedWrite func(text string)
 	// ValuesIn, if set, returns the values that the description of lost data names.
 	ValuesIn func(data []byte) []int
 
@@ -71,6 +73,7 @@ type Inode struct {
 	data, durableData content
 	writes            []change // not yet durable, oldest first
 	cutShort          bool     // the latest write that had an effect was short
+	refused           bool     // the latest change, or new entry of a directory, has failed for lack of space
 
 	// The latest change of the inode, and the latest that is needed to find its data. ext4 calls
 	// them i_sync_tid and i_datasync_tid.
@@ -175,6 +178,7 @@ func (d *Disk) change(n *Inode, w change) bool {
 		return false
 	}
 	d.force(n, w)
+	n.refused = false
 	return true
 }
 

@@ -1,7 +1,6 @@
 package disk
 
 import (
-	"fmt"
 	"slices"
 
 	"molly/internal/live/sim/errno"
@@ -34,7 +33,8 @@ func (d *Disk) Close(n *Inode) {
 	d.release(n)
 }
 
-func (d *Disk) checkedChange(n *Inode, w change) errno.Errno {
+// tryChange applies a change or returns its error, and reports nothing.
+func (d *Disk) tryChange(n *Inode, w change) errno.Errno {
 	switch {
 	case w.offset < 0 || w.length < 0:
 		return errno.EINVAL
@@ -44,6 +44,14 @@ func (d *Disk) checkedChange(n *Inode, w change) errno.Errno {
 		return errno.ENOSPC
 	}
 	return 0
+}
+
+func (d *Disk) checkedChange(n *Inode, w change) errno.Errno {
+	err := d.tryChange(n, w)
+	if err == errno.ENOSPC {
+		d.reportRefusedChange(n, w)
+	}
+	return err
 }
 
 // Write stores data at an offset.
@@ -56,31 +64,30 @@ func (d *Disk) Write(n *Inode, data []byte, offset int64) errno.Errno {
 
 // WriteSome is Write, but stores the start of the data if only that fits, as in write(2).
 func (d *Disk) WriteSome(n *Inode, data []byte, offset int64) (int, errno.Errno) {
-	err := d.Write(n, data, offset)
+	var err errno.Errno
+	w := storeAt(offset, slices.Clone(data))
+	if len(data) > 0 {
+		err = d.tryChange(n, w)
+	}
 	if err == 0 {
 		n.cutShort = false
 		return len(data), 0
 	}
-	if err != errno.ENOSPC || d.Lenient {
+	if err != errno.ENOSPC {
 		return 0, err
 	}
-	length := d.fit(n, storeAt(offset, data))
+	var length int64
+	if !d.Lenient {
+		length = d.fit(n, w)
+	}
 	if length == 0 {
+		d.reportRefusedChange(n, w)
 		return 0, err
 	}
 	n.cutShort = true
-	d.force(n, storeAt(offset, slices.Clone(data[:length])))
-	d.reportShortWrite(n, offset, int(length), len(data))
+	d.force(n, storeAt(offset, w.data[:length]))
+	d.reportShortWrite(n, w, length)
 	return int(length), 0
-}
-
-func (d *Disk) reportShortWrite(n *Inode, offset int64, written, requested int) {
-	d.walk(d.root, "/", map[*Inode]bool{}, func(name string, file *Inode) {
-		if file == n && d.OnShortWrite != nil {
-			d.OnShortWrite(fmt.Sprintf("had a short write to %s (%d of %d bytes from offset %d)",
-				name, written, requested, offset))
-		}
-	})
 }
 
 // fit returns how many bytes the disk takes of a store that it has refused.

@@ -99,8 +99,10 @@ func (d *Disk) Create(e Entry, mode fs.FileMode) (*Inode, errno.Errno) {
 		return nil, err
 	}
 	if !d.hasRoom(inodeSize) {
+		d.reportRefusedEntry(e)
 		return nil, errno.ENOSPC
 	}
+	e.dir.refused = false
 	d.used += inodeSize
 	e.Target = d.newInode(mode)
 	d.relink(e)

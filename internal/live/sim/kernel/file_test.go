@@ -138,15 +138,18 @@ func TestStrictDiskNeedsTheSyncOfTheDirectory(t *testing.T) {
 	}
 }
 
-func TestShortWriteIsReported(t *testing.T) {
+func TestShortAndRefusedWritesAreReported(t *testing.T) {
 	h, notes := newHost(), ""
 	h.disk.Install("/f", strings.Repeat("a", disk.PageSize-3))
-	h.disk.Full, h.disk.OnShortWrite = true, func(text string) { notes += text }
+	h.disk.Full, h.disk.OnFailedWrite = true, func(text string) { notes += text + "\n" }
 	p := start(t, h)
 	fd := p.open("f", oAppend)
 	p.call(sysWrite, fd, "12345678", 8)
 	p.expectError(errno.ENOSPC, sysWrite, fd, "45678", 5)
-	if want := "had a short write to /f (3 of 8 bytes from offset 4093)"; notes != want {
+	p.expectError(errno.ENOSPC, sysWrite, fd, "45678", 5) // a retry is not reported
+	want := "had a short write to /f (3 of 8 bytes from offset 4093)\n" +
+		"could not write to /f (5 bytes from offset 4096): the disk is full\n"
+	if notes != want {
 		t.Errorf("got %q, want %q", notes, want)
 	}
 }

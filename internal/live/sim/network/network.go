@@ -48,9 +48,6 @@ type Port struct {
 
 // Network connects the hosts of one run.
 type Network struct {
-	// Felt has the kinds of faults that have met a packet. The backend adds those of the disks.
-	Felt map[string]bool
-
 	Now    time.Duration
 	Timers live.Timers
 	Ports  map[int]Port
@@ -78,7 +75,7 @@ type binding struct {
 
 // New returns a network that reports its traffic to record and stats.
 func New(c live.Config, record func(live.Event) int, stats *live.Stats) *Network {
-	n := &Network{Felt: map[string]bool{}, Ports: map[int]Port{}, config: c, record: record, stats: stats}
+	n := &Network{Ports: map[int]Port{}, config: c, record: record, stats: stats}
 	for i := range c.Nodes {
 		n.hosts = append(n.hosts, &host{index: i, bound: map[binding][]*socket{}})
 	}
@@ -156,23 +153,39 @@ type path struct {
 // exposed reports whether faults apply. As with real processes, clients always reach the servers.
 func (p path) exposed() bool { return p.from != p.to && !p.external }
 
-// fault returns the ID of an active fault of a kind, or 0.
-func (n *Network) fault(p path, kind string) int {
+// active returns a fault of a kind that applies to a path, or nil. A partition counts as a cut.
+func (n *Network) active(p path, kind string) *live.Input {
+	if !p.exposed() {
+		return nil
+	}
 	for _, f := range n.faults {
-		if p.exposed() && ((f.Fault == kind && kind != live.Cut) || (kind == live.Cut && f.Cuts(p.from.index, p.to.index))) {
-			n.Felt[f.Fault] = true
-			return f.ID
+		applies := f.Fault == kind
+		if kind == live.Cut {
+			applies = f.Cuts(p.from.index, p.to.index)
+		}
+		if applies {
+			return f
 		}
 	}
-	return 0
+	return nil
+}
+
+// fault returns the ID of the fault of a kind that affects a packet, or 0.
+func (n *Network) fault(p path, kind string) int {
+	f := n.active(p, kind)
+	if f == nil {
+		return 0
+	}
+	n.stats.AddEffect(f)
+	return f.ID
 }
 
 // strikes is fault for a kind that affects only some packets.
 func (n *Network) strikes(p path, kind string, random *rand.Rand) int {
-	if id := n.fault(p, kind); id != 0 && random.Float64() < live.FaultProbability {
-		return id
+	if n.active(p, kind) == nil || random.Float64() >= live.FaultProbability {
+		return 0
 	}
-	return 0
+	return n.fault(p, kind)
 }
 
 // random depends only on the path and the time, so a packet keeps its fate when unrelated inputs are

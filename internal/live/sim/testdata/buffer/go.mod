@@ -1,0 +1,3 @@
+module buffer
+
+go 1.26
