@@ -51,7 +51,9 @@ const IfRestarted = "if the node restarts"
 func droppedFaults(asked, proved failure.Spec) (kinds []string) {
 	hasMessageFaults := func(s failure.Spec) bool { return !s.NoLoss || s.Delay > 0 || s.Twice || s.Async }
 	losesFewer := (proved.NoLoss && !asked.NoLoss) || (proved.Reliable && !asked.Reliable)
-	if losesFewer || (hasMessageFaults(asked) && !hasMessageFaults(proved)) {
+	// A reliable network stays if a queue depends on it, but the faults of its links do not.
+	delaysFewer := proved.Delay < asked.Delay || (asked.Twice && !proved.Twice)
+	if losesFewer || delaysFewer || (hasMessageFaults(asked) && !hasMessageFaults(proved)) {
 		kinds = append(kinds, "message faults")
 	}
 	if proved.Restarts < asked.Restarts {
