@@ -95,7 +95,7 @@ var boundaryShares = map[string]int{
 	"read: prove":                 500,
 	"read: verify":                750,
 	"read: further proof":         500,
-	"read: lens":                  750,
+	"read: lens":                  600,
 	"read: MCP":                   750,
 	"read: HTML":                  750,
 	"read: sweep":                 750,
@@ -106,13 +106,13 @@ var boundaryShares = map[string]int{
 	"read: tolerance in HTML":     375,
 
 	"passes: further proves":   500,
-	"passes: lens":             750,
+	"passes: lens":             600,
 	"passes: sweep":            750,
 	"passes: tolerance proves": 500,
 
 	"confirmed: certified":        750,
 	"confirmed: prove":            500,
-	"confirmed: verify proves":    500,
+	"confirmed: verify proves":    400,
 	"confirmed: further proves":   500,
 	"confirmed: tolerance proves": 500,
 }
