@@ -43,6 +43,7 @@ var (
 	foldedHTML = regexp.MustCompile(
 		`(?s)<details>\s*<summary>(Details|Specification).*?</details>|<div id="columns">.*`)
 	inlineHTML = regexp.MustCompile(`</?(strong|span|em)\b[^>]*>|<button.*?</button>`)
+	htmlTopic  = regexp.MustCompile(`^<dt>.*?</dt>`)
 	htmlTag    = regexp.MustCompile(`<[^>]*>`)
 )
 
@@ -51,7 +52,10 @@ func readHTML(source string) page {
 	source = inlineHTML.ReplaceAllString(foldedHTML.ReplaceAllString(source, ""), "")
 	var text strings.Builder
 	for line := range strings.Lines(source) {
-		line = strings.NewReplacer("<code>", "\n ", "</code>", "\n ").Replace(line)
+		line = strings.NewReplacer("<p><code>", "\n ", "<code>", "\n ", "</code>", "\n ").Replace(line)
+		if topic := htmlTopic.FindString(line); topic != "" { // each paragraph is a statement
+			line = strings.ReplaceAll(line, "</p><p>", "\n"+strings.TrimPrefix(topic, "<dt>"))
+		}
 		text.WriteString(strings.TrimLeft(htmlTag.ReplaceAllString(line, " "), " "))
 	}
 	return readText(html.UnescapeString(text.String()))

@@ -52,6 +52,14 @@ func TestTextsNeedEachCondition(t *testing.T) {
 	}
 }
 
+// The cap of one scope must not stand in for that of another.
+func TestParagraphsOfARowAreSeparate(t *testing.T) {
+	got := readHTML("<dt>Proved</dt><dd><p>safety</p><p>recovery</p></dd>\n").about("Proved").String()
+	if want := "Proved safety\nProved recovery"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestCellsNeedEachCondition(t *testing.T) {
 	stated := &statedClaim{Command: "molly prove a.ded -D Top=1 --role client=c1"}
 	row := toleranceRow{Name: "own", Safety: &toleranceOutcome{ProvedWith: "Top=1", Claim: stated}}
