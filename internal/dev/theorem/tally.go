@@ -63,7 +63,7 @@ var leastShares = map[string]int{
 	"passes: lens":                100,
 	"passes: sweep":               150,
 	"passes: tolerance proves":    40,
-	"passes: tolerance certifies": 5,
+	"passes: tolerance certifies": 1,
 
 	"read: prove":               120,
 	"read: verify":              200,
