@@ -1,6 +1,7 @@
 package verification
 
 import (
+	"molly/datalog"
 	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/decide"
@@ -10,12 +11,17 @@ import (
 
 // This file adds the claims to the JSON documents. Their commands need the files that the user has named.
 
-// Claim converts a claim about a subject. It returns nil for nil.
+// Claim converts a claim about a subject. It returns nil for nil, and for a proof of no invariant, which
+// prove would refuse.
 func Claim(s text.Subject, c *claim.Claim) *wire.Claim {
-	if c == nil {
+	if c == nil || (c.IsProved() && hasNothingToProve(s.Program)) {
 		return nil
 	}
 	return withCommand(c, s.ClaimCommand(c))
+}
+
+func hasNothingToProve(p *datalog.Program) bool {
+	return p.JudgesPersistence() && len(p.Persistent) == 0 && len(p.Claims()) == 0
 }
 
 func withCommand(c *claim.Claim, command string) *wire.Claim {
