@@ -14,6 +14,7 @@ import (
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/conclusion"
 	"molly/internal/explain/story"
 	"molly/internal/explain/support"
 	"molly/internal/front/verification"
@@ -214,6 +215,11 @@ func (f *drawFlags) choosePost(
 		return nil, nil, usageError("--lineage %s: expected a time from 1 to %d after @",
 			f.lineage.goal, e.Spec.EOT)
 	}
+	if !f.faults.Given() && !f.counterexample {
+		if sc, goal, found := f.refutedPost(ctx, e); found {
+			return sc, []provenance.Goal{goal}, nil
+		}
+	}
 	x, err := e.Run(ctx, sc)
 	if err != nil {
 		return nil, nil, e.failed(err)
@@ -234,4 +240,30 @@ func (f *drawFlags) choosePost(
 		return nil, nil, cmp.Or[error](context.Cause(ctx), err)
 	}
 	return sc, []provenance.Goal{goal}, nil
+}
+
+// refutedPost returns the tuple of post that the counterexample lacks, and a run without faults that has it.
+func (f *drawFlags) refutedPost(ctx context.Context, e *session) (failure.Scenario, provenance.Goal, bool) {
+	v := conclusion.VerdictOf(f.conclusion)
+	if v == nil || v.Counterexample == nil || v.Violated.Relation != e.Datalog().Post {
+		return nil, provenance.Goal{}, false
+	}
+	goal := provenance.Goal{Fact: v.Violated}
+	goal.Time = e.Spec.EOT
+	candidates := [][]failure.Fault{nil}
+	if !f.failureFree {
+		candidates = [][]failure.Fault{v.Counterexample.Scenario.Of(failure.Input), nil}
+	}
+	for _, inputs := range candidates {
+		q, inputs, err := e.Allowing(inputs)
+		if err != nil {
+			continue
+		}
+		sc := failure.NewScenario(inputs...)
+		if x, err := q.Run(ctx, sc); err == nil && len(goal.Matches(x.Run)) > 0 {
+			e.Question = q
+			return sc, goal, true
+		}
+	}
+	return nil, goal, false
 }

@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"molly/datalog"
 	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/prove"
@@ -58,4 +59,12 @@ func (s *Scope) Part() claim.Part {
 func ProofOptions(p Problem) prove.Options {
 	s := newSetup(p)
 	return s.proofOptions(s.Program, prove.Options{Settle: s.settled, Eventually: s.OpenEOT})
+}
+
+// ClaimOfSearch returns the claim of a verdict, or nil. The answer is nil if the bounds were given.
+func ClaimOfSearch(a *Answer, p *datalog.Program, v *verify.Verdict, outcomes verify.Outcomes) *claim.Claim {
+	if a != nil || v.Kind != verify.Certified {
+		return ClaimOf(a)
+	}
+	return claim.Certified(p, verify.Options{Spec: v.Spec, Nodes: v.Nodes, Outcomes: outcomes}, claim.Part{})
 }

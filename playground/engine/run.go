@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/explain/focus"
 	"molly/viz/lamport"
 	"molly/viz/lineage"
@@ -109,6 +110,11 @@ func (e *Engine) run(ctx context.Context, x Execution, _ Tell) (*Executed, error
 		return nil, err
 	}
 	out.Diagram = string(svg.Write(diagram))
+	if q.Datalog().HasInvariant() {
+		limited, cancel := meter.WithLimit(ctx, meter.Work(x.effort())*meter.Second)
+		defer cancel()
+		subject.Conclusion, _ = q.Conclude(limited) // after an error, the figure has the cut of this run
+	}
 	picture, err := subject.GoodOutcome(ctx)
 	if picture != nil {
 		out.Lineage = string(svg.Write(picture))

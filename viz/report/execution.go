@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/numeral"
+	"molly/internal/explain/conclusion"
 	"molly/internal/explain/focus"
 	"molly/provenance"
 	"molly/verify"
@@ -58,7 +59,14 @@ func (f *filler) execution(run sample.Run) (x Execution, err error) {
 			return x, err
 		}
 	} else {
-		if x.Explanation.Lineage, err = (view.Subject{Run: judged, Edits: f.Labels}).GoodOutcome(f.ctx); err != nil {
+		subject := view.Subject{Run: judged, Edits: f.Labels}
+		subject.Conclusion, err = conclusion.Of(f.ctx, conclusion.Search{
+			Program: judged.Run.Program(), Outcomes: f.Outcomes, Verdict: f.Verdict, Answer: f.Choice, Run: f.Run,
+		})
+		if err != nil {
+			return x, err
+		}
+		if x.Explanation.Lineage, err = subject.GoodOutcome(f.ctx); err != nil {
 			return x, err
 		}
 		if claims := view.Claims(judged.Run); claims != nil { // the whole graph expands the same goal

@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/internal/base/within"
+	"molly/internal/explain/conclusion"
 	"molly/provenance"
 	"molly/verify"
 	"molly/viz"
@@ -41,6 +42,8 @@ type Subject struct {
 	// figures of a violation then mark the deciding step, and Difference draws both runs. The lineage of a
 	// goal is that of the fixed run, which may have a violation, and marks what the fix adds.
 	Fixed *verify.Judged
+	// Conclusion, if not nil, replaces the cut in the figure of a goal. FixConclusion does so for Fixed.
+	Conclusion, FixConclusion *conclusion.Conclusion
 
 	goals []provenance.Goal // what the step figures explain instead of the violation
 	known *provenance.Graph // the Outcome of Run, if several pictures share it

@@ -22,6 +22,7 @@ func (s Subject) lineageOfFix(
 ) (*scene.Scene, error) {
 	fixed := s
 	fixed.Run, fixed.Fixed, fixed.known, fixed.Show = s.Fixed, nil, nil, nil
+	fixed.Conclusion = s.FixConclusion
 	s.goals = goals
 	if len(goals) == 0 {
 		missing, err := s.missingTuple()

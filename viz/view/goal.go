@@ -6,6 +6,7 @@ import (
 
 	"molly/datalog"
 	"molly/eval"
+	"molly/internal/explain/conclusion"
 	"molly/internal/explain/story"
 	"molly/provenance"
 	"molly/viz/lamport"
@@ -61,6 +62,7 @@ func (s Subject) tellGoals(ctx context.Context) (*story.Story, error) {
 	if s.Style == Outline { // it shows neither cuts nor other routes
 		return told, nil
 	}
+	told.Outcome.Verdict = conclusion.VerdictOf(s.Conclusion)
 	return told, told.Assess(ctx)
 }
 
@@ -91,6 +93,8 @@ func (s Subject) GoodOutcome(ctx context.Context) (*scene.Scene, error) {
 	goals := Claims(s.Run.Run)
 	if p := s.Run.Run.Program(); goals == nil && p.HasInvariant() && p.Relations[p.Post].For == "" {
 		goals = achieved(s.Run.Run)
+	} else {
+		s.Conclusion = nil // a verdict on the invariants says nothing about the cuts of a claim
 	}
 	if goals == nil {
 		return nil, nil

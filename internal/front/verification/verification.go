@@ -133,11 +133,7 @@ func (r *Result) MakeStrict() {
 
 // claim returns that of a certified verdict, or nil.
 func (r Result) claim() *claim.Claim {
-	if r.Choice != nil || r.Kind != verify.Certified {
-		return decide.ClaimOf(r.Choice)
-	}
-	bounded := verify.Options{Spec: r.Spec, Nodes: r.Nodes, Outcomes: r.Question.Outcomes}
-	return claim.Certified(r.Question.Datalog(), bounded, claim.Part{})
+	return decide.ClaimOfSearch(r.Choice, r.Question.Datalog(), r.Verdict, r.Question.Outcomes)
 }
 
 // Document returns the JSON report.

@@ -61,7 +61,8 @@ func (c *canvas) line(name, text string) string {
 
 func (c *canvas) cut() chart.Paragraph {
 	p := chart.Paragraph{Class: "falsifier", Text: c.line("cut", c.words.Cut()), Colour: c.Ink}
-	if _, replaced := c.Lines["cut"]; !replaced && p.Text != "" && c.words.Outcome.Cut.Unknown {
+	_, replaced := c.Lines["cut"]
+	if o := c.words.Outcome; !replaced && p.Text != "" && o.Verdict == nil && o.Cut.Unknown {
 		p.Class += " unknown"
 	}
 	return p

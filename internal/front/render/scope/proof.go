@@ -2,16 +2,13 @@ package scope
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
 	"molly/datalog"
-	"molly/failure"
 	"molly/internal/base/numeral"
 	"molly/internal/decide"
 	"molly/internal/spec/claim"
-	"molly/internal/spec/roles"
 	"molly/internal/tolerance"
 	"molly/verify/prove"
 )
@@ -20,7 +17,7 @@ import (
 func OfProof(program *datalog.Program, r *prove.Result) Scope {
 	var s Scope
 	s.model(program, r.Options.Nodes, nil, r.Options.Outcomes)
-	s.Add(Faults, "%s", provedFaults(program, r.Options))
+	s.Add(Faults, "%s", claim.Faults(program, r.Options.Spec))
 	s.proofLimits(program, r)
 	if r.Invariant != nil {
 		s.provedBounds(r.Recovery)
@@ -122,40 +119,6 @@ func hasInputs(program *datalog.Program) bool {
 		return r.Choice != nil && !r.Choice.Fault.IsDeclared() && !r.Purpose.OrdersQueue()
 	}
 	return len(p.Inputs) > 0 || slices.ContainsFunc(p.Relations, optional)
-}
-
-// provedFaults lists the faults that a proof covers.
-func provedFaults(program *datalog.Program, o prove.Options) string {
-	var faults []string
-	if o.Spec.Reliable && o.Spec.FIFO {
-		faults = append(faults, "any delay of messages, in FIFO order")
-	} else if o.Spec.Reliable {
-		faults = append(faults, "any delay and reordering of messages")
-	}
-	if o.Spec.Async && !o.Spec.Reliable {
-		faults = append(faults, "any loss, delay, reordering and duplication of messages")
-	} else if !o.Spec.NoLoss {
-		faults = append(faults, "any loss of messages")
-	}
-	crashes := "no crashes"
-	if n := o.Spec.Crashes; n > 0 {
-		crashes = "at most " + numeral.Count(n, "crashed node")
-		if o.Spec.RepeatsFailures() {
-			crashes = fmt.Sprintf("at most %d crashes", n)
-		}
-	}
-	faults = append(faults, crashes)
-	if o.Spec.More() != "" {
-		faults = append(faults, roles.Abbreviate(program, o.Spec).More())
-	}
-	for _, r := range program.Relations {
-		if r.SyncedBy != "" && o.Spec.Restarts > 0 {
-			faults = append(faults, "unsynced writes to "+r.Name+" may be lost")
-		} else if r.Choice != nil && r.Choice.Fault == failure.Declared {
-			faults = append(faults, fmt.Sprintf("fault %s at most %s", r.For, numeral.Count(r.Choice.Repeats+1, "time")))
-		}
-	}
-	return strings.Join(faults, "; ")
 }
 
 // provedBounds states a proof in terms of the bounds of verify.

@@ -1,0 +1,26 @@
+package main
+
+import (
+	"molly"
+	"molly/internal/decide"
+)
+
+// conclude verifies the spec and its fix as molly verify does, so that the figure of a goal states
+// those verdicts instead of a cut.
+func (f *drawFlags) conclude(t *tool, p *molly.Program, o molly.Options) (err error) {
+	if err := f.against.load(t, f.sources, p); err != nil {
+		return err
+	}
+	if f.conclusion, err = t.conclusionOf(p, o); err == nil && f.against.program != nil {
+		f.fixConclusion, err = t.conclusionOf(f.against.program, o)
+	}
+	return err
+}
+
+func (t *tool) conclusionOf(p *molly.Program, o molly.Options) (*molly.Conclusion, error) {
+	q, err := byVerifying(molly.ChooseOptions{Recovery: decide.BriefRecovery})(t, p, o)
+	if err != nil {
+		return nil, err
+	}
+	return q.Conclude(t.Context())
+}

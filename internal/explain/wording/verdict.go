@@ -1,0 +1,88 @@
+package wording
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/explain/story"
+)
+
+// verdict writes the result of verification.
+func (w Labeler) verdict(v *story.Verdict) string {
+	switch {
+	case v.Counterexample != nil:
+		return w.counterexample(v)
+	case v.Pass == "":
+		return w.Word("Not verified: the search found neither a counterexample nor a proof", "⊨ ?")
+	case v.Proved:
+		return w.Word("Proved: "+v.Pass, "⊨")
+	}
+	return w.Word("Certified: "+v.Pass, fmt.Sprint("⊨ ", w.Run.Spec))
+}
+
+// counterexample writes the faults of a counterexample and their effect. Its run may have other inputs
+// than that of the figure.
+func (w Labeler) counterexample(v *story.Verdict) string {
+	run := v.Counterexample
+	other := w
+	other.Story = story.Blank(w.Context(), run)
+	isInput := func(f failure.Fault) bool { return f.Kind == failure.Input }
+	faults := other.Faults(slices.DeleteFunc(slices.Clone(run.Scenario), isInput), run)
+	if w.Neutral {
+		return "⊭ {" + faults + "}"
+	}
+	cause := "after " + faults
+	if faults == "" {
+		cause = "even without faults"
+	}
+	if inputs := w.otherInputs(run.Scenario); inputs != "" {
+		cause += ", with " + inputs
+	}
+	return "Counterexample: " + other.failure(v, w.Outcome.Tuples) + " " + cause
+}
+
+// otherInputs writes the inputs and choices of a scenario, or returns "" if the figure's run has the same.
+func (w Labeler) otherInputs(sc failure.Scenario) string {
+	const mostInputs = 2
+	inputs := sc.Of(failure.Input)
+	same := func(f, g failure.Fault) bool { return f.String() == g.String() }
+	if slices.EqualFunc(inputs, w.Run.Scenario.Of(failure.Input), same) {
+		return ""
+	}
+	if len(inputs) == 0 || len(inputs) > mostInputs {
+		return "other inputs or choices"
+	}
+	var list []string
+	for _, f := range inputs {
+		list = append(list, f.Describe())
+	}
+	return strings.Join(list, " and ")
+}
+
+// failure writes what a counterexample violates, given the goal of the figure.
+func (w Labeler) failure(v *story.Verdict, goal []datalog.Fact) string {
+	p, violated := w.Run.Program(), v.Violated
+	isPost := p.HasInvariant() && violated.Relation == p.Post
+	isGoal := len(goal) == 1 && goal[0].Relation == violated.Relation &&
+		slices.Equal(goal[0].Args, violated.Args)
+	missing := fmt.Sprint(" is required but missing in round\u00a0", violated.Time)
+	if v.Permanent {
+		missing = " is required but stays missing"
+	}
+	if isPost && isGoal {
+		return "the goal" + missing
+	}
+	for _, q := range p.Invariants() {
+		ofRelation := q.Relation == violated.Relation || (isPost && q.Relation == p.Pre)
+		if ofRelation && q.Named() && q.Has(violated.Args) {
+			return "“" + q.Name + "” is violated"
+		}
+	}
+	if isPost && p.Relations[p.Post].For == "" {
+		return strings.Join(w.claims([]story.Claim{{Fact: violated, Holds: true}}), "") + missing
+	}
+	return "an invariant is violated"
+}
