@@ -16,8 +16,8 @@ type canvas struct {
 	words    wording.Labeler
 	labelled map[*story.Redundancy]bool // the groups that have their label in a lineage
 
-	routesDrawn    []*story.Route // besides that of the run
-	marksAdditions bool           // a row is marked as new with the fix
+	routesDrawn   []*story.Route // besides that of the run
+	hasDifference bool           // a row is marked as a difference from the other program
 }
 
 func newCanvas(s *story.Story, o Options) *canvas {

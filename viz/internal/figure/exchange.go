@@ -36,7 +36,8 @@ func (c *canvas) markExchange(boxes []*vertex, message *story.Step) {
 		}
 	}
 	complete, toSelf := isExchange(nodes, sent)
-	if !complete || slices.ContainsFunc(sent, c.words.IsMarked) {
+	differsInPart := len(c.splitByDifference([][]*story.Step{sent})) > 1
+	if !complete || differsInPart || slices.ContainsFunc(sent, c.words.IsMarked) {
 		return
 	}
 	rest := func(v *vertex) []*story.Step { return slices.DeleteFunc(slices.Clone(v.steps), like) }

@@ -39,8 +39,8 @@ type Options struct {
 	routes  int      // how many other routes to a goal a lineage draws
 	// foldBefore is the first round of which the lineage of a goal draws the steps. 0 folds none.
 	foldBefore int
-	foldRoutes bool         // each long route has one box
-	before     *story.Story // if not nil, a lineage marks the messages that this one lacks
+	foldRoutes bool // each long route has one box
+	difference difference
 	naming     naming
 }
 

@@ -130,6 +130,12 @@ func (c *canvas) fold(g *graph, steps []*story.Step, before int, route *story.Ro
 	return rest
 }
 
+// foldedRow is what the messages in one row of a folded box share.
+type foldedRow struct {
+	quorum  string
+	differs bool // from the other program of a comparison
+}
+
 // foldRows summarizes the steps of a folded box: its inputs, timeouts and faults, and its messages by
 // their quorums.
 func (c *canvas) foldRows(v *vertex, width float64) (rows []row) {
@@ -137,8 +143,9 @@ func (c *canvas) foldRows(v *vertex, width float64) (rows []row) {
 		return nil
 	}
 	_, unlabelled := c.Lines["redundancy"]
-	var events, quorums []string
-	relations, messages := map[string][]string{}, 0
+	var events []string
+	var keys []foldedRow
+	relations, messages := map[foldedRow][]string{}, 0
 	for _, s := range v.folded {
 		if s.Kind == story.Input || s.Kind == story.Timeout || s.Faults != nil {
 			events = append(events, c.words.Name(s.Node)+": "+c.words.Line([]*story.Step{s}))
@@ -155,11 +162,12 @@ func (c *canvas) foldRows(v *vertex, width float64) (rows []row) {
 		if unlabelled {
 			quorum = ""
 		}
-		if relations[quorum] == nil {
-			quorums = append(quorums, quorum)
+		key := foldedRow{quorum, c.marksDifference([]*story.Step{s})}
+		if relations[key] == nil {
+			keys = append(keys, key)
 		}
-		if !slices.Contains(relations[quorum], name) {
-			relations[quorum] = append(relations[quorum], name)
+		if !slices.Contains(relations[key], name) {
+			relations[key] = append(relations[key], name)
 		}
 	}
 	heading := "earlier steps, folded: "
@@ -171,9 +179,12 @@ func (c *canvas) foldRows(v *vertex, width float64) (rows []row) {
 	if events != nil {
 		rows = append(rows, row{Block: c.Wrap(strings.Join(events, "; "), false, c.Ink, width, "")})
 	}
-	for _, quorum := range quorums {
-		names := row{Block: c.Wrap(strings.Join(relations[quorum], ", "), false, c.Chain, width, "")}
-		rows = append(rows, c.annotate(names, quorum, width)...)
+	for _, key := range keys {
+		names := row{Block: c.Wrap(strings.Join(relations[key], ", "), false, c.Chain, width, "")}
+		if key.differs {
+			names.fill = c.Mark
+		}
+		rows = append(rows, c.annotate(names, key.quorum, width)...)
 	}
 	return rows
 }

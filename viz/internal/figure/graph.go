@@ -393,8 +393,10 @@ func (v *vertex) reachesMerged(target *vertex, into map[*vertex]*vertex) bool {
 
 // sameRows reports whether the steps of two nodes have the same text.
 func (c *canvas) sameRows(a, b []*story.Step) bool {
-	sameRedundancy := func(x, y *story.Step) bool { return c.words.Redundancy(x) == c.words.Redundancy(y) }
-	return slices.Equal(c.words.Lines(a), c.words.Lines(b)) && slices.EqualFunc(a, b, sameRedundancy)
+	sameMarks := func(x, y *story.Step) bool {
+		return c.words.Redundancy(x) == c.words.Redundancy(y) && c.differs(x) == c.differs(y)
+	}
+	return slices.Equal(c.words.Lines(a), c.words.Lines(b)) && slices.EqualFunc(a, b, sameMarks)
 }
 
 // isSingledOut reports whether a box must not stand for several nodes.

@@ -121,7 +121,7 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 	items = scene.Moved(items, (c.W-layout.W)/2, 0.2*c.Em)
 	footer := append([]chart.Paragraph{{}, c.cut()}, c.caveats()...)
 	footer = append(footer, c.start(c.nodesOf(steps)), c.columns(c.key()))
-	picture := c.Finish(items, layout.H+0.5*c.Em, footer, append(c.edgeKey(kinds), c.additionKey()...))
+	picture := c.Finish(items, layout.H+0.5*c.Em, footer, append(c.edgeKey(kinds), c.differenceKey()...))
 	if o.Title == "" {
 		picture.Title = c.words.Violation()
 	}
@@ -155,7 +155,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 		k.round = c.Wrap(c.when(v), false, c.Soft, room, "")
 	}
 	k.rows = append(k.rows, c.foldRows(v, room)...)
-	for _, group := range c.words.Groups(v.steps) {
+	for _, group := range c.splitByDifference(c.words.Groups(v.steps)) {
 		label := ""
 		if r := group[0].Message().Redundancy; !c.labelled[r] {
 			label, c.labelled[r] = c.redundancyOf(group[0]), true
@@ -164,7 +164,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 	}
 	if v.exchange != "" {
 		exchange := row{Block: c.Wrap(v.exchange, false, c.Chain, room, c.NextNumber(false))}
-		if c.marksAddition(v.exchanged) {
+		if c.marksDifference(v.exchanged) {
 			exchange.fill = c.Mark
 		}
 		k.rows = append(k.rows, c.annotate(exchange, c.exchangeLabel(v), room)...)
@@ -200,7 +200,7 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 	case s.IsRemark():
 		fill = c.Remark
 	}
-	if c.words.IsMarked(s) || c.marksAddition(group) {
+	if c.words.IsMarked(s) || c.marksDifference(group) {
 		fill = c.Mark
 	}
 	text := c.words.Line(group)
