@@ -109,8 +109,9 @@ func (q *Question) Report(ctx context.Context, folder string, v *Verdict, o Repo
 	return w.Fill(ctx, report.Search{
 		Source: source, Program: q.Program.Program, Outcomes: q.Outcomes, Seed: o.Search.Seed, Verdict: v, Warnings: o.Warnings,
 		Coverage: o.Coverage, Tolerance: table, Against: against, Labels: labels, Choice: q.Choice,
-		Command: subject.SearchCommand(o.Search),
-		Replay:  func(sc failure.Scenario) string { return subject.Command("run", sc) },
+		Command:   subject.SearchCommand(o.Search),
+		Establish: subject.ClaimCommand,
+		Replay:    func(sc failure.Scenario) string { return subject.Command("run", sc) },
 	}, q.withWork(ctx, withWitnesses(runs, v), v), bounds)
 }
 

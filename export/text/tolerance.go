@@ -119,7 +119,7 @@ func (p *printer) columns(cells [][]string) {
 // ClaimCommand returns the command that establishes the claim of an outcome of a row again.
 func (t Tolerated) ClaimCommand(row *tolerance.Row, o *tolerance.Outcome) string {
 	if o.IfRestarted { // no other command exempts the runs in which a node stays down
-		return strings.Join(slices.Concat([]string{"molly", "tolerance"}, t.Subject.quotedFiles(), t.Subject.loaderFlags()), " ")
+		return t.Subject.Command("tolerance", nil)
 	}
 	row, o = tolerance.Origin(row, o)
 	return t.Subject.withNodesOf(row).ClaimCommand(t.Table.Claim(row, o))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"molly/internal/spec/counter"
 	"molly/internal/tolerance"
 )
 
@@ -82,9 +83,21 @@ func comparisonNotes(specs []Tolerated) []string {
 		notes = append(notes, "sampled: random runs found no violation, which is not a pass.")
 	}
 	for _, t := range specs {
+		if len(t.Table.Rows) > 0 {
+			notes = append(notes, limitsNote(t)...)
+		}
 		if why := t.Table.Inconclusive; why != "" {
 			notes = append(notes, fmt.Sprintf("%s is inconclusive: %s.", t.Subject.Name(), why))
 		}
 	}
 	return notes
+}
+
+// limitsNote names the limits of a spec's counters, if it has any.
+func limitsNote(t Tolerated) []string {
+	limits := counter.Limits(t.Table.Program)
+	if limits == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("No entry of %s covers larger limits than %s.", t.Subject.Name(), strings.Join(limits, ", "))}
 }

@@ -46,19 +46,18 @@ func (p *printer) markdownTable(cells [][]string) {
 }
 
 // ToleranceLaTeX prints the table of [Tolerance] so that it fits a column of 84 mm and needs no
-// package. The notes and commands follow as comments.
+// package. The notes are typeset too, since they state its conditions. Commands follow as comments.
 func ToleranceLaTeX(w io.Writer, specs []Tolerated) error {
 	p := &printer{w: w}
-	cells := specs[0].cells()
-	comments := append(specs[0].Table.Introduction(), specs[0].Table.Notes()...)
-	for _, row := range specs[0].breaks() {
-		comments = append(comments, row.Name+": "+specs[0].Command(row))
-	}
 	if len(specs) > 1 {
-		cells, comments = comparison(specs), comparisonNotes(specs)
+		p.printf("%s%s", latex.Table{Rows: comparison(specs)}, latex.Notes(comparisonNotes(specs)))
+		return p.err
 	}
-	p.printf("%s", latex.Table{Rows: cells})
-	p.latexComments(strings.Join(comments, "\n"))
+	t := specs[0]
+	p.printf("%s%s", latex.Table{Rows: t.cells()}, latex.Notes(append(t.Table.Introduction(), t.Table.Notes()...)))
+	for _, row := range t.breaks() {
+		p.latexComments(row.Name + ": " + t.Command(row))
+	}
 	return p.err
 }
 

@@ -1,6 +1,8 @@
 package text_test
 
 import (
+	"regexp"
+	"strings"
 	"testing"
 
 	"molly/dedalus"
@@ -31,4 +33,26 @@ func TestTolerance(t *testing.T) {
 	empty := text.Tolerated{Subject: s, Table: &tolerance.Result{Spec: s.Spec}}
 	g.do(text.Tolerance(g, text.Style{}, []text.Tolerated{table, empty}))
 	g.compare("tolerance", "Tolerance tables: text.Tolerance.")
+}
+
+// A paper prints no comments, so a table's conditions must be in what LaTeX typesets.
+func TestToleranceLaTeXTypesetsTheLimits(t *testing.T) {
+	const counting = sendOnce + `const Max = 3; n("a", 0)@1; persistent n; n(N, K + 1)@next :- n(N, K), K < Max;`
+	s := (&golden{T: t}).written(counting, failure.Spec{EOT: 3}, "a", "b")
+	source, _ := dedalus.ParseString("test.ded", counting)
+	search := verify.Options{Spec: s.Spec, Nodes: s.Nodes}
+	result, err := tolerance.Analyze(t.Context(), source, search, tolerance.Options{RowTime: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	table := text.Tolerated{Subject: s, Table: result}
+	for _, specs := range [][]text.Tolerated{{table}, {table, table}} {
+		var out strings.Builder
+		if err := text.ToleranceLaTeX(&out, specs); err != nil {
+			t.Fatal(err)
+		}
+		if !regexp.MustCompile(`(?m)^[^%].* larger limits than Max=3`).MatchString(out.String()) {
+			t.Errorf("the table of %d specs does not typeset Max=3:\n%s", len(specs), &out)
+		}
+	}
 }

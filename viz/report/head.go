@@ -36,6 +36,7 @@ func (f *filler) head(written sample.Result) Report {
 	if v.Kind != verify.Counterexample {
 		subject := summary.Subject{
 			Name: f.Name, Program: program, Outcomes: f.Outcomes, Doubt: f.Warnings.Doubt(), Run: f.runCommand,
+			Prove: f.Establish,
 		}
 		p.summary = summary.OfVerdict(subject, v, f.Choice, nil)
 		p.Verdict = p.summary.FirstLine()

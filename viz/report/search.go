@@ -6,6 +6,7 @@ import (
 	"molly/dedalus"
 	"molly/failure"
 	"molly/internal/decide"
+	"molly/internal/spec/claim"
 	"molly/verify"
 	"molly/verify/coverage"
 	"molly/viz/sample"
@@ -34,6 +35,8 @@ type Search struct {
 	// runs one scenario.
 	Command string
 	Replay  func(failure.Scenario) string
+	// Establish, if set, returns the command line that establishes a claim.
+	Establish func(*claim.Claim) string
 }
 
 // filler converts a search to the content of a page.

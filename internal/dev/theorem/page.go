@@ -70,13 +70,11 @@ var (
 	latexComment = regexp.MustCompile(`(?m)^%.*$`)
 )
 
-// readLaTeX reads the source of a table, including its comments.
-func readLaTeX(source string) page {
-	return readText(latexMarkup.ReplaceAllString(latexSymbols.Replace(source), ""))
+// readTypeset reads the part of a LaTeX table that a paper prints.
+func readTypeset(source string) page {
+	printed := latexComment.ReplaceAllString(source, "")
+	return readText(latexMarkup.ReplaceAllString(latexSymbols.Replace(printed), ""))
 }
-
-// readTypeset reads only the part of a table that a paper prints.
-func readTypeset(source string) page { return readLaTeX(latexComment.ReplaceAllString(source, "")) }
 
 func readMarkdown(source string) page {
 	return readText(strings.NewReplacer("\n| ", "\n", " |", "", `\`, "").Replace(source))

@@ -70,7 +70,7 @@ func TestCellsNeedEachCondition(t *testing.T) {
 	}{
 		{readText, "own  sampled; safety is proved with Top=1%s\nloss  sampled" + role},
 		{readMarkdown, "\n| own | safety is proved with Top=1%s |\n"},
-		{readLaTeX, `own & \raggedright safety is proved with Top=1%s \tabularnewline`},
+		{readTypeset, `own & \raggedright safety is proved with Top=1%s \tabularnewline`},
 		{readHTML, `<tr><th scope="row"><svg></svg>own</th><td>safety is proved with Top=1%s</td></tr>`},
 	} {
 		for part, wantFailure := range map[string]bool{role: false, "": true} {

@@ -53,7 +53,7 @@ func (table toleranceTable) setLastCrash(time int) {
 	}
 }
 
-var tableReaders = map[string]func(string) page{"text": readText, "markdown": readMarkdown, "latex": readLaTeX}
+var tableReaders = map[string]func(string) page{"text": readText, "markdown": readMarkdown, "latex": readTypeset}
 
 // judgeRows adds the claims of some random rows, that of a smaller instance, and all breaks.
 func (t *trial) judgeRows(r result, table toleranceTable) {
