@@ -66,6 +66,7 @@ func (c *checker) labels(ctx context.Context, steps []*story.Step) {
 		if r := s.Message().Redundancy; r != nil && r.Group[0] == s {
 			c.redundancy(ctx, r)
 			c.attempt(ctx, r)
+			c.wholeSpec(ctx, r)
 		}
 	}
 }

@@ -21,7 +21,7 @@ func (c *checker) route(ctx context.Context, r *story.Route) {
 		c.report("false route", "its run misses the goal")
 		return
 	}
-	other := &checker{Explanation: &Explanation{Run: run, Story: r.Story}, restricted: true}
+	other := &checker{Explanation: &Explanation{Run: run, Story: r.Story}, restricted: true, routeLoses: r.Loses}
 	other.steps(ctx)
 	other.Story, other.derivations = c.Story, c.derivations // the labels refer to the goal of the figure
 	other.labels(ctx, r.Steps)

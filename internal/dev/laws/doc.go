@@ -12,6 +12,7 @@
 //   - [Causes]: each message, change and absence in a cause or figure is in the run, and a cause has all,
 //     or a closed slice.
 //   - [Waits]: a stuck run stays stuck, and recovers if a confirmed wait is lifted in any turn of its loop.
+//   - [Labels]: each quorum and each number of attempts in a lineage holds in reruns of the whole spec.
 //   - [Supports]: a goal needs exactly the messages of a support, each cut removes it, and its
 //     lineage draws or marks each message that it needs.
 //   - [Strategies]: the strategies that verify races print the same result.

@@ -11,7 +11,7 @@ import (
 )
 
 // Redundancy states which of a group of messages a goal needs, if it relies on their route and branch.
-// The group is a broadcast, equal replies or a single message, each with its retransmissions.
+// The group is a broadcast, the replies of a round or a single message, each with its retransmissions.
 type Redundancy struct {
 	Group []*Step
 	// Needed is the N such that Goal holds exactly if at least N of the group arrive. It is 0 if the
@@ -117,7 +117,14 @@ func (s *survey) add(step *Step) {
 // apply adds the results to the story of the route.
 func (s *survey) apply() {
 	b, main := s.builder, s.router.routes[0]
+	reruns := confirmation{Index: b.Index, goal: main.Outcome.Goal, given: s.route.Loses}
 	for _, r := range s.quorums {
+		if !reruns.confirm(r) {
+			for _, member := range r.Group {
+				s.unmeasured = append(s.unmeasured, b.include(member))
+			}
+			continue
+		}
 		if r.Needed == 0 && !r.Bypassed && s.route == main {
 			r.Need = s.router.adversary.Need(b.ctx, b.copiesOf(r.Group...), main.faultsAgainst())
 			r.Need.Never = r.Need.Never && r.hasSibling // the only path of a figure is never redundant
@@ -141,12 +148,35 @@ func (s *survey) apply() {
 // result is unknown.
 func (s *survey) measureGroupOf(m *Step) (r *Redundancy, group []*Step) {
 	replies, broadcast := s.groupsOf(m)
+	if r := s.measureVotes(m, replies); r != nil {
+		return r, r.Group
+	}
 	s.tooLarge = false
 	r, group = s.measureIsolated(replies, broadcast)
 	if r == nil && len(group) > 1 && !s.tooLarge {
 		return s.measureIsolated(nil, []*Step{m})
 	}
 	return r, group
+}
+
+// measureVotes returns the redundancy of replies with different values, such as the readings of several
+// sensors, if the goal needs some of them but not all. It returns nil otherwise.
+func (s *survey) measureVotes(m *Step, equal []*Step) *Redundancy {
+	var votes []*Step
+	senders := map[string]bool{}
+	for _, other := range s.sentWith(m) {
+		if other.To == m.To && other.Tuple.Relation == m.Tuple.Relation {
+			votes, senders[other.Node] = append(votes, other), true
+		}
+	}
+	if len(votes) <= len(equal) || len(senders) < len(votes) { // a quorum counts senders
+		return nil
+	}
+	r, _ := s.measureIsolated(nil, votes)
+	if r == nil || len(r.Group) < len(votes) || r.Needed == 0 || r.Needed == len(votes) {
+		return nil
+	}
+	return r
 }
 
 // measureIsolated measures a group in the least isolation in which the goal needs some of it.
@@ -176,15 +206,20 @@ func (s *survey) measureEither(replies, broadcast []*Step, level isolation) (*Re
 	return r, replies
 }
 
+// sentWith returns the messages of the route's run that are sent in the same round as one, and arrive.
+func (s *survey) sentWith(m *Step) (messages []*Step) {
+	for _, other := range s.builder.Messages {
+		isOriginal := other.Message().original == nil
+		if other.Time == m.Time && other.Travels() && isOriginal && !s.isolated(other.Message().sent) {
+			messages = append(messages, other)
+		}
+	}
+	return messages
+}
+
 // groupsOf returns the equal replies of a message's round, and its broadcast.
 func (s *survey) groupsOf(m *Step) (replies, broadcast []*Step) {
-	for _, other := range s.builder.Messages {
-		if other.Time != m.Time || !other.Travels() || other.Message().original != nil {
-			continue
-		}
-		if s.isolated(other.Message().sent) {
-			continue
-		}
+	for _, other := range s.sentWith(m) {
 		if other.To == m.To && facts.Covers(Anonymous(m), Anonymous(other)) {
 			replies = append(replies, other)
 		}

@@ -86,13 +86,8 @@ func (x *trials) threshold(group []*Step, without func(eval.Message) bool) (need
 // everySubset is threshold for a group without which the goal fails. It tries all other subsets.
 func (x *trials) everySubset(group []*Step, without func(eval.Message) bool) (needed int, ok bool) {
 	leastPassing, mostFailing := len(group), 0
-	for subset := 1; subset < 1<<len(group)-1 && mostFailing < leastPassing; subset++ {
-		var lost []*Step
-		for i, m := range group {
-			if subset&(1<<i) != 0 {
-				lost = append(lost, m)
-			}
-		}
+	for subset := uint(1); subset < 1<<len(group)-1 && mostFailing < leastPassing; subset++ {
+		lost := subsetOf(group, subset)
 		if x.survives(without, x.builder.copiesOf(lost...)) {
 			leastPassing = min(leastPassing, len(group)-len(lost))
 		} else {
@@ -120,8 +115,7 @@ func (x *Index) quorumOf(group []*Step, lost func(eval.Message) bool) support.Qu
 func (x *trials) attempts(r *Redundancy) (fewest int, resent bool) {
 	fewest = MaxAttempts
 	for i, member := range r.Group {
-		others := slices.Delete(slices.Clone(r.Group), i, i+1)
-		isSpare := x.builder.copiesOf(others[r.Needed-1:]...)
+		isSpare := x.builder.copiesOf(r.sparesBeside(i)...)
 		lost := func(m eval.Message) bool { return r.Without(m) || isSpare(m) }
 		times := x.retransmissions(member, lost)
 		if times == nil {

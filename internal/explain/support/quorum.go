@@ -25,6 +25,29 @@ type Quorum struct {
 // they are. It reads that from the goal's Boolean function, and so fails if that exceeds the limits.
 func (q Quorum) Symmetric(ctx context.Context, run *eval.Run, goal Goal, needed int) (bool, error) {
 	c := circuit.New()
+	holds, err := q.function(ctx, run, goal, c)
+	if err != nil {
+		return false, err
+	}
+	tooFewSuffice, err := hasModel(ctx, run, c, holds, needed-1)
+	if err != nil || tooFewSuffice {
+		return false, err
+	}
+	return q.anySuffice(ctx, run, c, holds, needed)
+}
+
+// Suffices is one half of [Quorum.Symmetric]: the goal may also hold with fewer members.
+func (q Quorum) Suffices(ctx context.Context, run *eval.Run, goal Goal, needed int) (bool, error) {
+	c := circuit.New()
+	holds, err := q.function(ctx, run, goal, c)
+	if err != nil {
+		return false, err
+	}
+	return q.anySuffice(ctx, run, c, holds, needed)
+}
+
+// function returns the goal as a function of one variable per member, which is true if it arrives.
+func (q Quorum) function(ctx context.Context, run *eval.Run, goal Goal, c *circuit.Circuit) (circuit.Lit, error) {
 	arrives := func(m eval.Message) circuit.Lit {
 		if q.Lost(m) {
 			return circuit.False
@@ -36,17 +59,19 @@ func (q Quorum) Symmetric(ctx context.Context, run *eval.Run, goal Goal, needed 
 	}
 	l, err := run.Conditional(ctx, c, arrives, limited)
 	if err != nil {
-		return false, err
+		return circuit.False, err
 	}
-	holds := goal.function(l, c)
-	// The solver bounds the number of true variables, so the second query negates them all.
+	return goal.function(l, c), nil
+}
+
+// anySuffice reports whether a function holds whenever at least some number of the members arrive.
+func (q Quorum) anySuffice(
+	ctx context.Context, run *eval.Run, c *circuit.Circuit, holds circuit.Lit, needed int,
+) (bool, error) {
+	// The solver bounds the number of true variables, so the query negates them all.
 	negated := map[circuit.Lit]circuit.Lit{}
 	for _, member := range q.Members {
 		negated[c.Var(member)] = c.Var(member).Not()
-	}
-	tooFewSuffice, err := hasModel(ctx, run, c, holds, needed-1)
-	if err != nil || tooFewSuffice {
-		return false, err
 	}
 	enoughFail, err := hasModel(ctx, run, c, substitute(c, holds, negated).Not(), len(q.Members)-needed)
 	return !enoughFail && err == nil, err

@@ -156,11 +156,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 	}
 	k.rows = append(k.rows, c.foldRows(v, room)...)
 	for _, group := range c.splitByDifference(c.words.Groups(v.steps)) {
-		label := ""
-		if r := group[0].Message().Redundancy; !c.labelled[r] {
-			label, c.labelled[r] = c.redundancyOf(group[0]), true
-		}
-		k.rows = append(k.rows, c.annotate(c.row(group, room), label, room)...)
+		k.rows = append(k.rows, c.annotate(c.row(group, room), c.rowLabel(group[0]), room)...)
 	}
 	if v.exchange != "" {
 		exchange := row{Block: c.Wrap(v.exchange, false, c.Chain, room, c.NextNumber(false))}
@@ -210,6 +206,20 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 		}
 	}
 	return row{Block: c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(c.words.IsMarked(s))), fill: fill}
+}
+
+// rowLabel returns the redundancy of a message for the first row of its group. The other rows repeat a
+// quorum, because a message without a label seems to be necessary.
+func (c *canvas) rowLabel(s *story.Step) string {
+	r, label := s.Message().Redundancy, c.redundancyOf(s)
+	switch {
+	case label == "" || !c.labelled[r]:
+		c.labelled[r] = true
+		return label
+	case r.Needed < len(r.Group):
+		return c.words.Quorum(s)
+	}
+	return ""
 }
 
 // annotate adds the redundancy of a message to its row or, if it does not fit, below it.

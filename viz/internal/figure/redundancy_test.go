@@ -70,6 +70,47 @@ func TestLineagesShowRedundancy(t *testing.T) {
 	}
 }
 
+func TestLabelsHoldInTheWholeSpec(t *testing.T) {
+	for _, c := range []struct {
+		spec, goal string
+		eot        int
+		has        string
+	}{
+		// After three lost reservations, the inquiry of another route makes the hotel refuse.
+		{"booking", `confirmed("airline")`, 18, "reserve → airline, hotel both, any of 3 attempts"},
+		{"median", `opened("v")`, 3, "report(V=70) → c any 2 of 3|report(V=75) → c any 2 of 3"},
+	} {
+		outcome := drawnOutcome(t, c.spec, c.goal, c.eot)
+		for _, p := range outcome.CheckLabels(t.Context()) {
+			t.Errorf("%s: %s: %s", c.spec, p.Kind, p.Detail)
+		}
+		text := visibleText(figure.Figure{Scene: outcome.Lineage})
+		for want := range strings.SplitSeq(c.has, "|") {
+			if !strings.Contains(text, want) {
+				t.Errorf("the lineage of %s lacks %q:\n%s", c.spec, want, text)
+			}
+		}
+	}
+}
+
+func TestCutStatesWhatItKeeps(t *testing.T) {
+	q := must(must(molly.Load(t.Context(), "starter/outbox")).Question(molly.Options{}))
+	for faults, want := range map[string]string{
+		`input=place("shop",1)@1`:                     "inputs and choices are fixed as in this run",
+		`input=place("shop",1)@1 omit=shop:billing:2`: "in addition to this run’s loss shop→billing @2",
+	} {
+		q, scenario, err := q.Replay(strings.Fields(faults)...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := must(q.Run(t.Context(), scenario)).Run
+		told := must(causes.Reach(t.Context(), run, must(q.Goal(`invoices(_, 1)@5`)).Matches(run)[0])).Story
+		if text := visibleText(figure.Lineage(told, column)); !strings.Contains(text, want) {
+			t.Errorf("the lineage under %s lacks %q:\n%s", faults, want, text)
+		}
+	}
+}
+
 // definitions splits constants and a last role, such as "W=4 role server=s1..s7".
 func definitions(text string) []string {
 	constants, role, hasRole := strings.Cut(text, " role ")
