@@ -115,6 +115,9 @@ func (s *Search) assuming(ctx context.Context, assumptions ...solver.Literal) (f
 	return answer, true, nil
 }
 
+// Chose reports whether a variable of the circuit is true in the solution that [Search.Observe] is given.
+func (s *Search) Chose(variable circuit.Lit) bool { return s.clauses.Chose(variable) }
+
 // Fewest returns the proved lower bound on the number of faults in a solution.
 func (s *Search) Fewest() int { return s.fewest }
 

@@ -15,8 +15,6 @@ import (
 	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/conclusion"
-	"molly/internal/explain/story"
-	"molly/internal/explain/support"
 	"molly/internal/front/verification"
 	"molly/provenance"
 )
@@ -100,17 +98,12 @@ func (f *drawFlags) runGoal(t *tool, p *molly.Program, o molly.Options, more ...
 	return &goalRun{p, x.Run, goal}
 }
 
-const (
-	// reactionRounds is how long faults continue after the goal, so that they can hit a retry and a
-	// relay too.
-	reactionRounds = 2
-	// maxExtensions limits how often a run is extended for the recovery from a cut.
-	maxExtensions = 3
-)
+// reactionRounds is how long faults continue after the goal, so that they can hit a retry and a relay too.
+const reactionRounds = 2
 
 // afterRecovery chooses the bounds for a tuple of post, which the invariant requires only at the end
 // of a run. Faults can hit every step up to pre and post. The run then has time to start again from
-// the beginning, and longer if its smallest cut only delays the goal.
+// the beginning.
 func (f *drawFlags) afterRecovery(
 	t *tool, p *molly.Program, o molly.Options, reached []*goalRun,
 ) (*molly.Question, error) {
@@ -132,37 +125,7 @@ func (f *drawFlags) afterRecovery(
 		o.CrashUntil = cmp.Or(o.CrashUntil, p.Settings().CrashUntil, new(max(eff, *o.EFF)))
 	}
 	o.EOT = new(min(max(eff, *o.EFF)+length, dedalus.LargestEOT))
-	for _, r := range reached {
-		for range maxExtensions {
-			later := f.recoveryFromCut(t, r.program, o)
-			if later <= *o.EOT {
-				break
-			}
-			o.EOT = &later
-		}
-	}
 	return f.forRun(t, p, o)
-}
-
-// recoveryFromCut returns the end of a run that reaches the goal in spite of its smallest cut, or 0.
-func (f *drawFlags) recoveryFromCut(t *tool, p *molly.Program, o molly.Options) int {
-	r := f.runGoal(t, p, o)
-	if r == nil {
-		return 0
-	}
-	told, err := story.Reach(t.Context(), r.run, r.goal.Matches(r.run))
-	if err != nil {
-		return 0
-	}
-	cut, err := support.SmallestCut(t.Context(), r.run, told.Outcome.Goal, told.Preconditions())
-	if err != nil || cut.Faults == nil || cut.RemovesPre {
-		return 0
-	}
-	o.EOT = nil
-	if longer := f.runGoal(t, p, o, cut.Faults...); longer != nil && slices.Equal(longer.goal.Args, r.goal.Args) {
-		return longer.run.EOT()
-	}
-	return 0
 }
 
 // holdsSince returns the first round from which a goal has the same tuples as at its time, or that time
@@ -214,6 +177,9 @@ func (f *drawFlags) choosePost(
 	if time > e.Spec.EOT || (f.lineage.goal != anyPost && verification.LastTime(f.lineage.goal) < 1) {
 		return nil, nil, usageError("--lineage %s: expected a time from 1 to %d after @",
 			f.lineage.goal, e.Spec.EOT)
+	}
+	if f.routes != nil {
+		return f.routes.Routes[0].Run.Scenario, []provenance.Goal{{Fact: f.routes.Goal[0]}}, nil
 	}
 	if !f.faults.Given() && !f.counterexample {
 		if sc, goal, found := f.refutedPost(ctx, e); found {

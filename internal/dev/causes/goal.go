@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/conclusion"
 	"molly/internal/explain/story"
 	"molly/internal/explain/support"
 	"molly/viz/scene"
@@ -19,6 +20,8 @@ type Outcome struct {
 	Complete bool
 	Losses   []failure.Fault // the losses of single messages that remove the first support
 	Lineage  *scene.Scene    // set by [Outcome.Draw]
+
+	conclusion *conclusion.Conclusion
 }
 
 // Reach explains a tuple that holds.
@@ -36,8 +39,17 @@ func Reach(ctx context.Context, run *eval.Run, tuple datalog.Fact) (o Outcome, e
 	return o, err
 }
 
+// Conclude explains a tuple of post, given the verdict on its program. It finds no supports.
+func Conclude(ctx context.Context, run *eval.Run, tuple datalog.Fact, c *conclusion.Conclusion) (o Outcome, err error) {
+	if o.Story, err = story.Reach(ctx, run, []datalog.Fact{tuple}); err != nil {
+		return o, err
+	}
+	o.conclusion, o.Story.Outcome.Verdict = c, conclusion.VerdictOf(c)
+	return o, o.Story.Assess(ctx)
+}
+
 // Check tests an outcome with concrete runs, and its lineage if it is drawn. The faults are tried as cuts
-// of one fault, and against the messages that are called redundant.
+// of one fault.
 func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	c := &checker{Explanation: &Explanation{Run: o.Story.Run, Story: o.Story}}
 	c.steps(ctx)
@@ -52,7 +64,6 @@ func (o Outcome) Check(ctx context.Context, faults []failure.Fault) []Problem {
 	for _, r := range o.Story.Outcome.Routes {
 		c.route(ctx, r)
 	}
-	c.purposes(ctx, faults)
 	c.Lineage = o.Lineage
 	if o.Lineage != nil {
 		c.drawnGoal(ctx)
@@ -177,9 +188,6 @@ func (c *checker) redundancy(ctx context.Context, r *story.Redundancy) {
 				return !c.repeats(m, missing) && !r.Without(m)
 			})
 			reached := c.reachesAll(run, err, r.Goal)
-			if reached && size <= maxRecorded {
-				c.accounted(ctx, run)
-			}
 			if reached != (n >= r.Needed) {
 				c.report("false redundancy", "%d of %d are needed, but with %d the goal is %v",
 					r.Needed, size, n, reached)
@@ -187,9 +195,6 @@ func (c *checker) redundancy(ctx context.Context, r *story.Redundancy) {
 		}
 	}
 }
-
-// maxRecorded is the largest group for which Molly finds the route of every subset.
-const maxRecorded = 3
 
 // repeats reports whether a message is one of some steps, or a retransmission of one.
 func (c *checker) repeats(m eval.Message, steps []*story.Step) bool {

@@ -23,7 +23,8 @@ import (
 func (o *Outcome) Draw(ctx context.Context, judged *molly.Execution, height float64) (err error) {
 	goals := []provenance.Goal{{Fact: o.Story.Outcome.Tuples[0]}}
 	options := lineage.Options{Style: scene.Style{Width: Column}, Height: height, Fold: lineage.Readable}
-	o.Lineage, err = view.Subject{Run: judged, Space: view.NoSpace}.Lineage(ctx, goals, options)
+	subject := view.Subject{Run: judged, Space: view.NoSpace, Conclusion: o.conclusion}
+	o.Lineage, err = subject.Lineage(ctx, goals, options)
 	return err
 }
 

@@ -73,7 +73,5 @@ func (c *checker) retries(ctx context.Context, s *story.Step, spares []*story.St
 
 // without repeats the run with further losses.
 func (c *checker) without(ctx context.Context, lost func(eval.Message) bool) (*eval.Run, error) {
-	return c.Run.Restricted(ctx, func(m eval.Message) bool {
-		return !lost(m) && (c.routeLoses == nil || !c.routeLoses(m))
-	})
+	return c.Run.Restricted(ctx, func(m eval.Message) bool { return !lost(m) })
 }

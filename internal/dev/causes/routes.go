@@ -2,105 +2,195 @@ package causes
 
 import (
 	"context"
+	"math/rand/v2"
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 
-	"molly/datalog"
+	"molly/circuit"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/explain/routes"
 	"molly/internal/explain/story"
-	"molly/internal/explain/support"
+	"molly/viz/scene"
 )
 
-// route repeats the run of another route to a goal, and checks its steps and labels there.
+// route repeats the run of another route to a goal, and checks its steps, labels and purpose there.
 func (c *checker) route(ctx context.Context, r *story.Route) {
 	run, err := r.Run.Evaluator.Run(ctx, r.Run.Spec, r.Run.Scenario)
-	if err == nil {
-		run, err = run.Restricted(ctx, func(m eval.Message) bool { return !r.Loses(m) })
-	}
 	if !c.reaches(run, err) {
 		c.report("false route", "its run misses the goal")
 		return
 	}
-	other := &checker{Explanation: &Explanation{Run: run, Story: r.Story}, restricted: true, routeLoses: r.Loses}
+	other := &checker{Explanation: &Explanation{Run: run, Story: r.Story}, restricted: true}
 	other.steps(ctx)
 	other.Story, other.derivations = c.Story, c.derivations // the labels refer to the goal of the figure
 	other.labels(ctx, r.Steps)
 	c.problems = append(c.problems, other.problems...)
-}
 
-// purposes checks when the goal needs each route, and each group of messages that its run can do without.
-func (c *checker) purposes(ctx context.Context, faults []failure.Fault) {
-	for _, r := range c.Story.Outcome.Routes {
-		c.need(ctx, r.Need, r.Own, faults)
-	}
-	for _, s := range c.Story.Steps {
-		if r := s.Message().Redundancy; r != nil && r.Group[0] == s {
-			c.need(ctx, r.Need, func(m eval.Message) bool { return c.repeats(m, r.Group) }, faults)
-		}
+	found := c.Story.Outcome.Search
+	if r.Found.Needed && c.reaches(without(ctx, found, run, found.Own(r.Found))) {
+		c.report("false purpose", "the goal does not need the route after %v", r.Found.Faults)
 	}
 }
 
-// need repeats the run with the faults that a label names, with and without its messages. If it calls the
-// messages redundant, none of some faults may make them necessary.
-func (c *checker) need(
-	ctx context.Context, need support.Need, messages func(eval.Message) bool, faults []failure.Fault,
-) {
-	needs := func(base *eval.Run, more ...failure.Fault) bool {
-		sc := failure.NewScenario(slices.Concat(base.Scenario, more)...)
-		if sc.Admissible(base.Spec, base.Nodes()) != nil {
-			return false
+// without repeats a run in which some kinds do not work.
+func without(ctx context.Context, found *routes.Result, run *eval.Run, stopped []routes.Kind) (*eval.Run, error) {
+	return run.Gated(ctx, found.Gates(func(k routes.Kind) circuit.Lit {
+		if slices.Contains(stopped, k) {
+			return circuit.False
 		}
-		run, err := base.Evaluator.Run(ctx, base.Spec, sc)
-		others := func(m eval.Message) bool { return !messages(m) }
-		return c.reaches(run, err) && !c.reaches(run.Restricted(ctx, others))
-	}
-	if need.Faults != nil {
-		named := slices.Equal(c.Story.FurtherFaults(need.Run), need.Faults)
-		if !named || !needs(need.Run) {
-			c.report("false purpose", "the goal does not need the messages after %v", need.Faults)
-		}
-	}
-	if bound := c.Run.Spec.MaxFaults; !need.Never || (bound > 0 && c.Run.Scenario.Size() == bound) {
-		return // at the bound, a further fault is only admissible if it replaces one
-	}
-	for _, f := range slices.Concat(faults, c.crashes()) {
-		if f.Kind != failure.Input && needs(c.Run, f) {
-			c.report("falsely redundant", "the goal needs the messages after %v", f)
-		}
-	}
+		return circuit.True
+	}))
 }
 
-// crashes lists the first and the last crash of each node.
-func (c *checker) crashes() (list []failure.Fault) {
-	for _, node := range c.Run.Nodes() {
-		list = append(list, failure.CrashAt(node, 1), failure.CrashAt(node, c.Run.Spec.LastCrash()))
+// CheckRoutes tests with concrete runs that the routes of an outcome suffice in some admissible scenarios,
+// that each is necessary, and that the lineage names or counts each. It returns the number of scenarios
+// in which an undrawn kind could have mattered.
+func (o Outcome) CheckRoutes(
+	ctx context.Context, scenarios []failure.Scenario, random *rand.Rand,
+) (tested int, _ []Problem) {
+	c := &checker{Explanation: &Explanation{Run: o.Story.Run, Story: o.Story}}
+	found := o.Story.Outcome.Search
+	c.Lineage = o.Lineage
+	c.drawnRoutes()
+	if !found.Complete {
+		return 0, c.problems
 	}
-	return list
+	for _, sc := range scenarios {
+		if c.sufficient(ctx, found, sc, random) {
+			tested++
+		}
+	}
+	for i, r := range found.Routes {
+		for j, variant := range r.All() {
+			if i > 0 || j > 0 {
+				c.necessaryRoute(ctx, found, variant)
+			}
+		}
+	}
+	return tested, c.problems
 }
 
-// accounted checks that one of the routes has every kind of message by which a trial reaches the goal.
-func (c *checker) accounted(ctx context.Context, trial *eval.Run) {
-	goal := c.Story.Outcome.Goal[0]
-	for goal.Time = max(goal.Time, 1); !holds(trial, goal); {
-		goal.Time++
+// required returns the run of a scenario if the routes must suffice in it, and otherwise nil.
+func (c *checker) required(ctx context.Context, found *routes.Result, sc failure.Scenario) *eval.Run {
+	if found.Fewer > 0 && sc.Size() >= found.Fewer {
+		return nil
 	}
-	if slices.Contains(goal.Args, datalog.Value{}) {
-		return // a named claim, which any tuple reaches
+	run, err := c.Run.Evaluator.Run(ctx, c.Run.Spec, sc)
+	if err != nil || !c.reaches(run, nil) || starves(run) {
+		return nil
 	}
-	taken, err := story.Reach(ctx, trial, []datalog.Fact{goal})
-	if err != nil {
-		c.report("error", "%v", err)
+	for _, pre := range found.Precondition() {
+		if !holds(run, pre) {
+			return nil
+		}
+	}
+	return run
+}
+
+func starves(run *eval.Run) bool { return len(run.Starvation(run.Spec.EFF, run.Spec.EOT)) > 0 }
+
+// cutBy reports whether a fair run misses the goal without some kinds.
+func (c *checker) cutBy(ctx context.Context, found *routes.Result, run *eval.Run, stopped []routes.Kind) bool {
+	weakened, err := without(ctx, found, run, stopped)
+	return err == nil && !c.reaches(weakened, nil) && !starves(weakened)
+}
+
+// sufficient stops the undrawn kinds of a run: all, each alone, and some random subsets. It takes the
+// kinds from concrete runs, so that it also finds one that the search has overlooked.
+func (c *checker) sufficient(ctx context.Context, found *routes.Result, sc failure.Scenario, random *rand.Rand) bool {
+	const randomSubsets = 3
+	run := c.required(ctx, found, sc)
+	if run == nil {
+		return false
+	}
+	var undrawn []routes.Kind
+	for _, works := range []circuit.Lit{circuit.True, circuit.False} {
+		_, _ = run.Gated(ctx, found.Gates(func(k routes.Kind) circuit.Lit { // only the calls matter
+			if found.Has(k) {
+				return circuit.True
+			} else if !slices.Contains(undrawn, k) {
+				undrawn = append(undrawn, k)
+			}
+			return works
+		}))
+	}
+	subsets := [][]routes.Kind{undrawn}
+	for i := 0; i < len(undrawn) && len(undrawn) > 1; i++ {
+		subsets = append(subsets, undrawn[i:i+1])
+	}
+	for i := 0; i < randomSubsets && len(undrawn) > 2; i++ {
+		isKept := func(routes.Kind) bool { return random.IntN(2) == 0 }
+		subsets = append(subsets, slices.DeleteFunc(slices.Clone(undrawn), isKept))
+	}
+	for _, stopped := range subsets {
+		if c.cutBy(ctx, found, run, stopped) {
+			c.report("insufficient routes", "under %v, the goal needs some of %v", sc, stopped)
+			break
+		}
+	}
+	return undrawn != nil
+}
+
+// necessaryRoute replays the witness of a route, which may stop no kind of another route or guard.
+func (c *checker) necessaryRoute(ctx context.Context, found *routes.Result, r *routes.Route) {
+	if r.Witness == nil {
+		c.report("needless route", "the route after %v has no witness", r.Faults)
 		return
 	}
-	isLink := func(s *story.Step) bool { return s.Kind == story.Message && s.Node != s.To && !s.Lost() }
-	covers := func(route *story.Story) bool {
-		return !slices.ContainsFunc(taken.Steps, func(s *story.Step) bool {
-			like := func(m *story.Step) bool { return isLink(m) && m.Tuple.Relation == s.Tuple.Relation }
-			return isLink(s) && !slices.ContainsFunc(route.Steps, like)
-		})
+	others := slices.Clone(found.Guards)
+	for _, route := range found.Routes {
+		for _, variant := range route.All() {
+			if variant != r {
+				others = append(others, variant.Kinds...)
+			}
+		}
 	}
-	// The steps that connect a fault are on no route.
-	if len(trial.Scenario) == 0 && !slices.ContainsFunc(c.derivations, covers) {
-		c.report("unknown route", "a label relies on a route that is neither drawn nor counted")
+	stopsOther := slices.ContainsFunc(r.Witness.Stopped, func(k routes.Kind) bool { return slices.Contains(others, k) })
+	run := c.required(ctx, found, r.Witness.Scenario)
+	if stopsOther || run == nil || !c.cutBy(ctx, found, run, r.Witness.Stopped) {
+		c.report("needless route", "%v does not show that the goal needs the route after %v", r.Witness, r.Faults)
 	}
+}
+
+// drawnRoutes checks that each route but the first is named in a box that leads to the goal, or is counted.
+func (c *checker) drawnRoutes() {
+	leads := leadingToGoal(c.Lineage)
+	named, counted := map[string]bool{}, 0
+	for _, it := range c.Lineage.Items {
+		if it.Node != nil && leads[it.Node.ID] {
+			for _, name := range routeName.FindAllStringSubmatch(it.Node.Label, -1) {
+				named[name[1]] = true
+			}
+		}
+		if count := routeCount.FindStringSubmatch(strings.ReplaceAll(it.Title, "\n", " ")); count != nil {
+			counted, _ = strconv.Atoi(count[1])
+		}
+	}
+	if want := len(c.Story.Outcome.Routes); len(named)+counted != want {
+		c.report("missing route", "of %d other routes, %d are named and %d counted", want, len(named), counted)
+	}
+}
+
+var (
+	routeName  = regexp.MustCompile(`(?m)^route\s(\d+)`)
+	routeCount = regexp.MustCompile(`(\d+) other routes? not shown`)
+)
+
+// leadingToGoal returns the IDs of the boxes on which the root of a lineage depends.
+func leadingToGoal(lineage *scene.Scene) map[string]bool {
+	leads := map[string]bool{}
+	for known := -1; known < len(leads); {
+		known = len(leads)
+		for _, it := range lineage.Items {
+			if it.Class == "goal root" {
+				leads[it.Node.ID] = true
+			} else if it.Edge != nil && leads[it.Edge.From] {
+				leads[it.Edge.To] = true
+			}
+		}
+	}
+	return leads
 }

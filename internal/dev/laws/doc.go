@@ -15,6 +15,7 @@
 //   - [Labels]: each quorum and each number of attempts in a lineage holds in reruns of the whole spec.
 //   - [Supports]: a goal needs exactly the messages of a support, each cut removes it, and its
 //     lineage draws or marks each message that it needs.
+//   - [Routes]: the routes of a lineage suffice, each is needed, and its conclusion is the verdict of verify.
 //   - [Strategies]: the strategies that verify races print the same result.
 //   - [Tolerance]: each row of a tolerance table equals a direct prove or verify.
 //   - [OneAnswer]: so do the cells of a sweep, the list of invariants and requests to a certificate.

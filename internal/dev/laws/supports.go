@@ -60,7 +60,7 @@ func supported(edit func(*causes.Outcome)) Law {
 			if slices.ContainsFunc(o.Lineage.Items, isFolded) {
 				t.checked("folded phase")
 			}
-			hasPurpose := func(r *story.Route) bool { return r.Need.Faults != nil }
+			hasPurpose := func(r *story.Route) bool { return r.Found.Needed }
 			if slices.ContainsFunc(o.Story.Outcome.Routes, hasPurpose) {
 				t.checked("route with a purpose")
 			}

@@ -18,6 +18,8 @@ import (
 // packages pass it on.
 type Conclusion struct {
 	verdict story.Verdict
+	answer  *decide.Answer // nil if the bounds were given
+	least   failure.Spec   // see [StartFrom]
 }
 
 // Search is a finished search for counterexamples.
@@ -35,7 +37,7 @@ const subject = "the protocol"
 
 // Of returns the conclusion of a search. It fails like Search.Run.
 func Of(ctx context.Context, s Search) (*Conclusion, error) {
-	v := story.Verdict{Faults: s.Verdict.Spec.Describe()}
+	v := story.Verdict{Faults: s.Verdict.Spec.Describe(), Bounds: s.Verdict.Spec}
 	stated := decide.ClaimOfSearch(s.Answer, s.Program, s.Verdict, s.Outcomes)
 	if s.Answer != nil && s.Answer.Asked.OpenEOT && s.Answer.Asked.OpenEFF {
 		v.Faults = claim.Faults(s.Program, s.Answer.Asked.Spec)
@@ -59,7 +61,7 @@ func Of(ctx context.Context, s Search) (*Conclusion, error) {
 			v.Faults = covered.Spec.Describe()
 		}
 	}
-	return &Conclusion{verdict: v}, nil
+	return &Conclusion{verdict: v, answer: s.Answer}, nil
 }
 
 // VerdictOf returns the verdict of a conclusion, or nil if that is nil.

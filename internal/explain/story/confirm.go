@@ -14,8 +14,7 @@ import (
 // lose only the messages that a label calls dispensable.
 type confirmation struct {
 	*Index
-	goal  support.Goal
-	given func(eval.Message) bool // the losses that are part of the route's run
+	goal support.Goal
 }
 
 // confirm reduces a label to the part that reruns confirm. It reports whether any part remains.
@@ -46,7 +45,7 @@ func (r *Redundancy) sparesBeside(i int) []*Step {
 
 // survives reports whether the goal holds if some messages are lost.
 func (c confirmation) survives(lost func(eval.Message) bool) bool {
-	run, err := c.Run.Restricted(c.ctx, func(m eval.Message) bool { return !lost(m) && !c.given(m) })
+	run, err := c.Run.Restricted(c.ctx, func(m eval.Message) bool { return !lost(m) })
 	return err == nil && c.goal.Holds(run)
 }
 
@@ -55,7 +54,7 @@ func (c confirmation) toleratesLosses(group []*Step, needed int) bool {
 	if needed == 0 || needed == len(group) {
 		return needed > 0 || c.survives(c.copiesOf(group...))
 	}
-	if quorum := c.quorumOf(group, c.given); len(group) > smallGroup && quorum.Distinct() {
+	if quorum := c.quorumOf(group, lossless); len(group) > smallGroup && quorum.Distinct() {
 		if suffices, err := quorum.Suffices(c.ctx, c.Run, c.goal, needed); err == nil {
 			return suffices
 		}

@@ -20,10 +20,6 @@ type Redundancy struct {
 	// Goal is that of the outcome. If another route reaches that without the group, it also has the tuples
 	// by which this route satisfies post.
 	Goal support.Goal
-	// Bypassed is set if Needed is 0 because another route takes over. Otherwise Need states which faults
-	// make such a group necessary after all.
-	Bypassed bool
-	Need     support.Need
 	// Replaceable is set if Needed holds only because Without loses the messages outside the derivation.
 	Replaceable bool
 	// Resent is set if a later copy makes up for the loss of any message of the group.
@@ -33,8 +29,6 @@ type Redundancy struct {
 	Attempts int
 	// Without reports whether a message is lost in all trials, so that nothing else takes over.
 	Without func(eval.Message) bool
-
-	hasSibling bool // Needed is 0, and other messages of the derivation take the place of the group
 }
 
 // isolation is how much a trial loses besides the messages that it measures. A group that the goal can do
@@ -71,7 +65,7 @@ func (x *router) measure(route *Route, budget *budget) *survey {
 	}
 	s.isolated = x.isolating(route)
 	if len(x.routes) > 1 && !s.survives(s.isolated) {
-		s.isolated = route.Loses // the route needs a message of another, although it does not read it
+		s.isolated = lossless // the route needs a message of another, although it does not read it
 	}
 	tried := map[*Step]bool{}
 	for m := s.latest(tried); m != nil; m = s.latest(tried) {
@@ -117,17 +111,13 @@ func (s *survey) add(step *Step) {
 // apply adds the results to the story of the route.
 func (s *survey) apply() {
 	b, main := s.builder, s.router.routes[0]
-	reruns := confirmation{Index: b.Index, goal: main.Outcome.Goal, given: s.route.Loses}
+	reruns := confirmation{Index: b.Index, goal: main.Outcome.Goal}
 	for _, r := range s.quorums {
 		if !reruns.confirm(r) {
 			for _, member := range r.Group {
 				s.unmeasured = append(s.unmeasured, b.include(member))
 			}
 			continue
-		}
-		if r.Needed == 0 && !r.Bypassed && s.route == main {
-			r.Need = s.router.adversary.Need(b.ctx, b.copiesOf(r.Group...), main.faultsAgainst())
-			r.Need.Never = r.Need.Never && r.hasSibling // the only path of a figure is never redundant
 		}
 		for _, member := range r.Group {
 			if b.include(member).Message().Redundancy == nil {
@@ -256,9 +246,6 @@ func (s *survey) measure(group []*Step, level isolation) *Redundancy {
 	if needed > 0 {
 		r.Attempts, r.Resent = s.attempts(r)
 		r.Replaceable = level == onlyDrawn
-	} else if level == onlyDrawn {
-		r.Bypassed = s.taken != s.route
-		r.hasSibling = len(*s.indirect) == 0 && slices.ContainsFunc(s.derivation.Steps, (*Step).Travels)
 	}
 	return r
 }

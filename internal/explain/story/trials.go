@@ -28,13 +28,11 @@ type budget struct {
 
 // trials repeats the run of a route without some messages.
 type trials struct {
-	router  *router
-	builder *builder // of the route
-	budget  *budget
-	goal    support.Goal // what a trial must reach; it includes the goal of the outcome
-	// derivation is that of the last trial that reached the goal, and taken is its route.
-	derivation, taken *Route
-	tooLarge          bool // a group is too large to find out whether it has a threshold
+	router   *router
+	builder  *builder // of the route
+	budget   *budget
+	goal     support.Goal // what a trial must reach; it includes the goal of the outcome
+	tooLarge bool         // a group is too large to find out whether it has a threshold
 }
 
 // survives reports whether the goal holds if the messages of some sets are lost.
@@ -49,12 +47,7 @@ func (x *trials) survives(sets ...func(eval.Message) bool) bool {
 	}
 	run, err := x.builder.Run.Restricted(x.builder.ctx, func(m eval.Message) bool { return !lost(m) })
 	x.budget.exhausted = err != nil
-	if err != nil || !x.goal.Holds(run) {
-		return false
-	}
-	x.derivation = x.router.derive(run, lost)
-	x.taken = x.router.record(x.derivation)
-	return true
+	return err == nil && x.goal.Holds(run)
 }
 
 // threshold returns how many messages of a group the goal needs, and whether their number alone decides it.

@@ -17,7 +17,6 @@ import (
 type Cut struct {
 	Faults  []failure.Fault // nil if there is no such set
 	Run     *eval.Run       // the run with the faults, which confirms them
-	Partial []*eval.Run     // the runs that lack one of the faults, and reach the goal
 	Unknown bool            // the search exceeded its limit, or could not try all faults
 	Inexact bool            // a smaller cut may have faults that the search could not try
 	// KeepsPre is set if the cut is only the smallest of those that leave a precondition true, and
@@ -26,8 +25,6 @@ type Cut struct {
 	// RemovesPre is set if the cut removes its preconditions too. Without Vacuous, the search for
 	// another cut has failed.
 	RemovesPre bool
-
-	large bool // the Boolean function of the goal exceeds the limits
 }
 
 // Precondition is a tuple of pre that makes an invariant require one pattern of a goal.
@@ -48,7 +45,7 @@ func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 	}
 	cut, err := smallestCut(ctx, run, goal, nil)
 	if err != nil {
-		return Cut{Unknown: true, large: !errors.Is(err, errUnlisted)}, context.Cause(ctx)
+		return Cut{Unknown: true}, context.Cause(ctx)
 	}
 	violated := func(p Precondition) bool { return p.Violated(cut.Run) }
 	removed := func(p Precondition) bool { return !Goal{p.Of}.Holds(cut.Run) }
@@ -60,16 +57,6 @@ func SmallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 			cut.KeepsPre = true
 		}
 	}
-	for _, f := range cut.Faults {
-		others := slices.DeleteFunc(slices.Clone(cut.Run.Scenario), func(g failure.Fault) bool { return g == f })
-		partial := run
-		if !slices.Equal(others, run.Scenario) {
-			partial, err = run.Evaluator.Run(ctx, run.Spec, others)
-		}
-		if err == nil && goal.Holds(partial) {
-			cut.Partial = append(cut.Partial, partial)
-		}
-	}
 	return cut, context.Cause(ctx)
 }
 
@@ -78,7 +65,6 @@ func smallestCut(ctx context.Context, run *eval.Run, goal Goal, pre []Preconditi
 	cut, err := solveCut(ctx, run, goal, pre)
 	if err != nil && !errors.Is(err, errUnlisted) {
 		if single, found := singleFaultCut(ctx, run, goal, pre); found {
-			single.large = true
 			return single, nil
 		}
 	}
@@ -128,21 +114,7 @@ func admitsNoFault(run *eval.Run) bool {
 func fewestFaults(
 	ctx context.Context, run *eval.Run, c *circuit.Circuit, wanted circuit.Lit,
 ) (scenario failure.Scenario, found bool, err error) {
-	// The faults of messages become constants, because the search never combines them with an outage
-	// of their sender. The others stay variables, which count toward their bounds.
-	model, kept := run.Spec, circuit.True
-	known := map[circuit.Lit]circuit.Lit{}
-	for _, f := range run.Scenario {
-		if f.Kind.OfLink() || f.Kind.OfMessage() {
-			for _, variable := range variablesOf(f) {
-				known[c.Var(variable)] = circuit.True
-			}
-			model.MaxFaults = max(model.MaxFaults-1, 0)
-		} else if f.Kind != failure.Input {
-			kept = c.And(kept, c.Var(f))
-		}
-	}
-	required := c.And(kept, substitute(c, wanted, known))
+	model, required := extending(run, c, wanted)
 	best := func(spec failure.Spec) (failure.Scenario, bool, error) {
 		search := hazard.NewSearch(c, spec, run.Nodes(), solver.CDCL).Within(ctx)
 		search.Require(required)
@@ -163,6 +135,25 @@ func fewestFaults(
 		scenario = losses
 	}
 	return failure.NewScenario(slices.Concat(scenario, run.Scenario)...), true, nil
+}
+
+// extending returns the failure model and the condition for a search that adds faults to those of a run.
+func extending(run *eval.Run, c *circuit.Circuit, wanted circuit.Lit) (failure.Spec, circuit.Lit) {
+	// The faults of messages become constants, because the search never combines them with an outage
+	// of their sender. The others stay variables, which count toward their bounds.
+	model, kept := run.Spec, circuit.True
+	known := map[circuit.Lit]circuit.Lit{}
+	for _, f := range run.Scenario {
+		if f.Kind.OfLink() || f.Kind.OfMessage() {
+			for _, variable := range variablesOf(f) {
+				known[c.Var(variable)] = circuit.True
+			}
+			model.MaxFaults = max(model.MaxFaults-1, 0)
+		} else if f.Kind != failure.Input {
+			kept = c.And(kept, c.Var(f))
+		}
+	}
+	return model, c.And(kept, substitute(c, wanted, known))
 }
 
 // variablesOf returns the variables that a fault makes true. That of a delay or a duplication means "by at

@@ -68,23 +68,3 @@ func election(t *testing.T, source string, nodes []string) (*eval.Run, Goal) {
 	elected, _ := run.Program().Lookup("elected")
 	return run, Goal{{Relation: elected, Args: []datalog.Value{datalog.String("l")}, Time: 2}}
 }
-
-// The goal needs the vote of c only after another is lost, and a vote that nobody counts never.
-func TestNeed(t *testing.T) {
-	run, goal := election(t, `
-		vote("l", N)@async :- boot(N), N != "l";
-		elected(L) :- member(L, L), count<N : vote(L, N), N != "d"> >= 2;`, []string{"a", "b", "c", "d", "l"})
-	adversary := NewAdversary(t.Context(), run, goal, Cut{})
-	from := func(nodes ...string) func(eval.Message) bool {
-		return func(m eval.Message) bool { return slices.Contains(nodes, m.From.Text()) }
-	}
-	if need := adversary.Need(t.Context(), from("c"), nil); failure.Names(need.Faults) != "O(a,l,1)" {
-		t.Errorf("the vote of c is needed after %v", need.Faults)
-	}
-	if need := adversary.Need(t.Context(), from("d"), nil); !need.Never {
-		t.Errorf("the vote of d is needed after %v", need.Faults)
-	}
-	if need := adversary.Need(t.Context(), from("a", "b"), nil); need.Never || need.Faults != nil {
-		t.Errorf("two votes that are always needed have the answer %v", need)
-	}
-}

@@ -39,27 +39,31 @@ func (w Labeler) counterexample(v *story.Verdict) string {
 		cause = "even without faults"
 	}
 	if inputs := w.otherInputs(run.Scenario); inputs != "" {
-		cause += ", with " + inputs
+		cause += ", " + inputs
 	}
 	return "Counterexample: " + other.failure(v, w.Outcome.Tuples) + " " + cause
 }
 
-// otherInputs writes the inputs and choices of a scenario, or returns "" if the figure's run has the same.
+// otherInputs writes the inputs and choices that a scenario adds to the figure's run, as a clause. It
+// returns "" if both have the same.
 func (w Labeler) otherInputs(sc failure.Scenario) string {
 	const mostInputs = 2
-	inputs := sc.Of(failure.Input)
-	same := func(f, g failure.Fault) bool { return f.String() == g.String() }
-	if slices.EqualFunc(inputs, w.Run.Scenario.Of(failure.Input), same) {
+	written := func(sc failure.Scenario) (list []string) {
+		for _, f := range sc.Of(failure.Input) {
+			list = append(list, fmt.Sprintf("%s\u00a0@%d", strings.ReplaceAll(f.Node, `"`, ""), f.Time))
+		}
+		return list
+	}
+	own, inputs := written(w.Run.Scenario), written(sc)
+	if slices.Equal(own, inputs) {
 		return ""
 	}
-	if len(inputs) == 0 || len(inputs) > mostInputs {
-		return "other inputs or choices"
+	added := slices.DeleteFunc(inputs, func(input string) bool { return slices.Contains(own, input) })
+	isRenamed := len(w.Labels) > 0 // the text of an input has the names of the spec
+	if len(added) == 0 || len(added) > mostInputs || isRenamed {
+		return "with other inputs or choices"
 	}
-	var list []string
-	for _, f := range inputs {
-		list = append(list, f.Describe())
-	}
-	return strings.Join(list, " and ")
+	return "given " + strings.Join(added, " and ")
 }
 
 // failure writes what a counterexample violates, given the goal of the figure.

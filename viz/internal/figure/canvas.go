@@ -68,13 +68,14 @@ func (c *canvas) cut() chart.Paragraph {
 	return p
 }
 
-// otherRoutes counts the routes that are not drawn, unless the author removes all that relies on them.
+// otherRoutes counts the routes that are not drawn and states whether the routes suffice,
+// unless the author removes all that relies on them.
 func (c *canvas) otherRoutes() chart.Paragraph {
 	_, unlabelled := c.Lines["redundancy"]
 	if unlabelled && c.cut().Text == "" {
 		return chart.Paragraph{}
 	}
-	return chart.Paragraph{Class: "routes", Text: c.words.OtherRoutes(c.routesDrawn), Colour: c.Ink}
+	return chart.Paragraph{Class: "routes", Text: c.words.Routes(c.routesDrawn), Colour: c.Ink}
 }
 
 // caveats returns the lines on what a figure of a goal assumes, leaves out, or does not know.

@@ -13,20 +13,16 @@ import (
 
 // fitGoal chooses the routes that the lineage of a goal draws, and what it folds to fit its height. The
 // routes show why the goal tolerates faults, so it first folds the long ones, and then up to half of the
-// run, before it leaves out one that a fault can make necessary.
+// run, before it leaves one out.
 func fitGoal(s *story.Story, o Options) Options {
 	steps := withoutAsides(s, s.Drawn(story.OnChain))
 	fits := func(o Options) bool {
 		picture, _ := arrangedLineage(s, steps, o)
 		return picture.H <= o.limit(tallestLineage)
 	}
-	for o.routes = min(len(s.Outcome.Routes), story.MaxRoutes-1); ; o.routes-- {
-		if fits(o) {
-			return o
-		}
-		if o.routes == 0 || !s.Outcome.Routes[o.routes-1].Need.Never {
-			break
-		}
+	o.routes = min(len(s.Outcome.Routes), story.MaxRoutes-1)
+	if fits(o) {
+		return o
 	}
 	rounds := foldingRounds(steps)
 	for o.foldRoutes = true; ; o.routes-- {

@@ -7,12 +7,10 @@ import (
 
 	"molly"
 	"molly/dedalus"
-	"molly/failure"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/tier"
 	"molly/internal/dev/volume"
 	"molly/internal/explain/story"
-	"molly/internal/explain/support"
 	"molly/viz/internal/figure"
 	"molly/viz/scene"
 )
@@ -148,9 +146,6 @@ func TestFalseLineagesAreRejected(t *testing.T) {
 	redrawn := func(from, to string) func(*causes.Outcome) {
 		return editItems(func(it *scene.Item) { it.Class = strings.Replace(it.Class, from, to, 1) })
 	}
-	purpose := func(edit func(*causes.Outcome, *support.Need)) func(*causes.Outcome) {
-		return func(o *causes.Outcome) { edit(o, &o.Story.Outcome.Routes[0].Need) }
-	}
 	for _, c := range []struct {
 		spec, goal, kind string
 		edit             func(*causes.Outcome)
@@ -160,14 +155,10 @@ func TestFalseLineagesAreRejected(t *testing.T) {
 		{"two_learners", `informed("c")`, "false edge", redrawn("edge message", "edge state")},
 		{"two_learners", `informed("c")`, "false edge", redrawn("edge state", "edge message")},
 		{"heartbeat", `finished("w")`, "silent omission", redrawn("indirect", "other")},
-		{"backup", `post("x", 1)`, "falsely redundant", purpose(func(_ *causes.Outcome, n *support.Need) {
-			*n = support.Need{Never: true}
-		})},
-		{"backup", `post("x", 1)`, "false purpose", purpose(func(o *causes.Outcome, n *support.Need) {
-			run := o.Story.Run
-			n.Faults = []failure.Fault{failure.CrashAt("b1", 8)}
-			n.Run = must(run.Evaluator.Run(t.Context(), run.Spec, n.Faults))
-		})},
+		{"backup", `post("x", 1)`, "false purpose", func(o *causes.Outcome) {
+			route := o.Story.Outcome.Routes[0]
+			route.Story, route.Found.Needed = o.Story, true
+		}},
 	} {
 		outcome := drawnOutcome(t, c.spec, c.goal, 8)
 		c.edit(&outcome)

@@ -43,8 +43,9 @@ func (c *canvas) addRoutes(g *graph) {
 		if c.foldRoutes && len(messageRounds(own)) >= leastFolded {
 			unfolded = c.fold(g, own, math.MaxInt, r)
 		}
+		joints := g.joints(common, own)
 		for _, s := range unfolded {
-			if c.words.Takes(s) {
+			if c.words.Takes(s) && !g.follows(s, joints) {
 				g.add(s, s.Time, nil)
 			} else { // one box would suggest that a node takes the steps of both runs, such as commit and abort
 				g.add(s, s.Time, r)
@@ -57,7 +58,7 @@ func (c *canvas) addRoutes(g *graph) {
 			}
 		}
 		c.routesDrawn = append(c.routesDrawn, r)
-		name := c.words.Route(len(c.routesDrawn)+1, r, own)
+		name := c.words.Route(len(c.routesDrawn)+1, r)
 		g.join(g.root, g.root.time, r.Roots(), own, name)
 		for _, s := range common {
 			g.join(g.boxOf[s], s.Time, s.Causes, own, name)
@@ -68,7 +69,40 @@ func (c *canvas) addRoutes(g *graph) {
 			}
 		}
 		g.connectUnreadVotes(own, name)
+		g.anchor(own, name)
 	}
+}
+
+// joints returns the boxes of the shared steps to which the own steps of a route lead.
+func (g *graph) joints(common, own []*story.Step) (boxes []*vertex) {
+	isOwn := func(s *story.Step) bool { return slices.Contains(own, s) }
+	isDrawn := func(s *story.Step) bool { return isOwn(s) || g.has(s) }
+	for _, s := range common {
+		if slices.ContainsFunc(story.Links(s.Causes, isDrawn), func(l story.Link) bool { return isOwn(l.Step) }) {
+			boxes = append(boxes, g.boxOf[s])
+		}
+	}
+	return boxes
+}
+
+// follows reports whether the box of a step's node and round is one of some boxes, or depends on one. A
+// route that put the step there and then joined those boxes would close a cycle.
+func (g *graph) follows(s *story.Step, boxes []*vertex) bool {
+	return slices.ContainsFunc(g.boxes, func(v *vertex) bool {
+		isHome := v.folded == nil && v.route == nil && v.nodes[0] == s.Node && v.time == s.Time
+		return isHome && slices.ContainsFunc(boxes, v.reaches)
+	})
+}
+
+// anchor names a route that has joined no box, and connects it to the goal. Its effect may be a step that
+// is not drawn.
+func (g *graph) anchor(own []*story.Step, route string) {
+	if slices.ContainsFunc(own, func(s *story.Step) bool { return slices.Contains(g.boxOf[s].routes, route) }) {
+		return
+	}
+	last := g.boxOf[own[len(own)-1]]
+	g.root.connect(edge{to: last, kind: indirectEdge, fixed: true, joins: true})
+	last.endRoute(route)
 }
 
 // join connects a shared box, which a route reaches in some round, to the route's own steps among its causes.

@@ -1,0 +1,154 @@
+package laws
+
+import (
+	"slices"
+	"strings"
+
+	"molly"
+	"molly/datalog"
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/dev/causes"
+	"molly/internal/explain/story"
+	"molly/viz/scene"
+)
+
+// Routes is the law that a lineage's routes suffice: in each admissible scenario that requires and reaches
+// its goal, the goal still holds if any undrawn messages and alternatives stop. Without any route but the
+// first, that fails. The figure names or counts each route, and concludes with the verdict of verify.
+func Routes() Law { return routed(func(*causes.Outcome) {}) }
+
+// routed is [Routes] for outcomes that a function has edited.
+func routed(edit func(*causes.Outcome)) Law {
+	check := func(t *trial) {
+		s := t.load(t.program)
+		if s == nil {
+			return
+		}
+		judged := must(s.Run(t.ctx, failure.NewScenario(s.draw(t.Rand).Of(failure.Input)...)))
+		scenarios, _ := s.scenarios(t.Rand)
+		goals := goalsOf(t.ctx, judged.Run)
+		if rescued := rescuedGoal(judged.Run); rescued != nil {
+			goals = rescued
+		}
+		if goals != nil {
+			o := must(causes.Reach(t.ctx, judged.Run, pick(t.Rand, goals...)))
+			t.checkRoutes(o, judged, s.withInputs(scenarios, judged.Scenario), edit)
+		}
+		if posts := requiredPosts(judged); posts != nil {
+			o := must(causes.Conclude(t.ctx, judged.Run, pick(t.Rand, posts...), must(s.Conclude(t.ctx))))
+			o = t.checkRoutes(o, judged, scenarios, edit)
+			t.checkConclusion(s, o.Lineage)
+		}
+	}
+	return Law{
+		check:       check,
+		preferences: preferences{additions: []func(*generator){fallback}},
+		decides:     0.5,
+		evidence:    []string{"sufficient routes", "several routes", "undrawn kind", "pass", "counterexample"},
+		share:       0.5,
+	}
+}
+
+// fallback adds a message with a second way, which is either slower or starts if an answer is overdue.
+func fallback(g *generator) {
+	from, via, to := g.nodes[0], pick(g.Rand, g.nodes...), g.nodes[len(g.nodes)-1]
+	g.add("persistent rescued")
+	g.add("urgent(%q)@1", from)
+	g.add("direct(%q)@async :- urgent(_N)", to)
+	g.add("rescued(N) :- direct(N)")
+	g.add("rescued(N) :- relayed(N)")
+	g.add("relayed(%q)@async :- detour(_N)", to)
+	if g.oneIn(2) {
+		g.add("detour(%q)@async :- urgent(_N)", via)
+	} else {
+		g.add("expecting(%q)@2", to)
+		g.add("detour(%q)@async :- expecting(N), notin rescued(N)", via)
+	}
+}
+
+// rescuedGoal returns the last tuples of [fallback], or nil.
+func rescuedGoal(run *eval.Run) (goals []datalog.Fact) {
+	if relation, added := run.Program().Lookup("rescued"); added {
+		for _, f := range run.At(relation, run.EOT()) {
+			goals = append(goals, run.Fact(f))
+		}
+	}
+	return goals
+}
+
+// requiredPosts returns the tuples of post that a run requires and has.
+func requiredPosts(judged *molly.Execution) (posts []datalog.Fact) {
+	run, p := judged.Run, judged.Run.Program()
+	if !p.HasInvariant() || p.Relations[p.Post].For != "" {
+		return nil
+	}
+	for _, f := range run.At(p.Post, run.EOT()) {
+		if _, required := run.Find(p.Pre, run.EOT(), run.Args(f)); required {
+			posts = append(posts, run.Fact(f))
+		}
+	}
+	return posts
+}
+
+// withInputs gives some scenarios other inputs, and keeps those that stay admissible.
+func (s *subject) withInputs(scenarios []failure.Scenario, inputs failure.Scenario) (list []failure.Scenario) {
+	for _, sc := range scenarios {
+		faults := slices.DeleteFunc(slices.Clone(sc), func(f failure.Fault) bool { return f.Kind == failure.Input })
+		if other := failure.NewScenario(slices.Concat(faults, inputs)...); s.admits(other) {
+			list = append(list, other)
+		}
+	}
+	return list
+}
+
+// checkRoutes returns the outcome with its lineage.
+func (t *trial) checkRoutes(
+	o causes.Outcome, judged *molly.Execution, scenarios []failure.Scenario, edit func(*causes.Outcome),
+) causes.Outcome {
+	const foldsAll = 1 // point
+	if err := o.Draw(t.ctx, judged, pick[float64](t.Rand, 0, foldsAll)); err != nil {
+		panic(err)
+	}
+	edit(&o)
+	tested, problems := o.CheckRoutes(t.ctx, scenarios, t.Rand)
+	for _, p := range problems {
+		goal := judged.Run.Program().FormatFact(o.Story.Outcome.Tuples[0])
+		t.fail(p.Kind, "%s\nfor %s under %v", p.Detail, goal, judged.Scenario)
+	}
+	t.noteRoutes(o.Story.Outcome, tested)
+	return o
+}
+
+func (t *trial) noteRoutes(outcome *story.Outcome, tested int) {
+	if !outcome.Search.Complete { // a check that reached a limit has decided nothing
+		return
+	}
+	t.checked("sufficient routes")
+	if tested > 0 {
+		t.checked("undrawn kind")
+	}
+	if len(outcome.Routes) > 0 {
+		t.checked("several routes")
+	}
+	if outcome.Search.Guards != nil {
+		t.checked("guard")
+	}
+}
+
+// checkConclusion compares the text of a lineage with a search of its own.
+func (t *trial) checkConclusion(s *subject, lineage *scene.Scene) {
+	v := must(s.Verify(t.ctx, molly.Search{DeferWarnings: true}))
+	want := "Not verified"
+	if len(v.Findings) > 0 {
+		want = "Counterexample"
+		t.checked("counterexample")
+	} else if v.Grade().Passes() {
+		want = "Certified"
+		t.checked("pass")
+	}
+	concludes := func(it scene.Item) bool { return it.Class == "falsifier" && strings.HasPrefix(it.Title, want) }
+	if !slices.ContainsFunc(lineage.Items, concludes) {
+		t.fail("wrong conclusion", "the lineage lacks %q", want)
+	}
+}

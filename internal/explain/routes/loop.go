@@ -1,0 +1,243 @@
+package routes
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"molly/circuit"
+	"molly/datalog"
+	"molly/failure"
+	"molly/internal/explain/support"
+	"molly/internal/spec/free"
+)
+
+// loop has one symbolic evaluation of all executions, with a free variable for each kind.
+type loop struct {
+	*Result
+	ctx       context.Context
+	circuit   *circuit.Circuit
+	adversary *support.Adversary
+	stops     map[Kind]circuit.Lit // the variable that stops each kind
+	// whole caches the conditions of the program in which all kinds work.
+	whole map[circuit.Lit]circuit.Lit
+	conditions
+}
+
+// conditions are the functions of the faults and the stopped kinds that concern one goal.
+type conditions struct {
+	reached circuit.Lit // the whole program requires the goal and reaches it
+	missed  circuit.Lit // it requires the goal but lacks it
+	cut     circuit.Lit // reached holds, but the weakened program lacks the goal
+	breaks  circuit.Lit // cut holds, and the weakened program still requires the goal
+}
+
+func newLoop(ctx context.Context, p Problem) *loop {
+	result := &Result{Problem: p, Classifier: newClassifier(p.Run.Program(), p.Run.Nodes())}
+	return &loop{Result: result, ctx: ctx, circuit: circuit.New(), stops: map[Kind]circuit.Lit{}}
+}
+
+func (l *loop) evaluate() (err error) {
+	gates := l.Gates(func(k Kind) circuit.Lit {
+		if _, known := l.stops[k]; !known {
+			l.stops[k] = l.circuit.Var(free.Variable(len(l.Kinds)))
+			l.Kinds = append(l.Kinds, k)
+		}
+		return l.stops[k].Not()
+	})
+	if l.adversary, err = support.NewAdversary(l.ctx, l.Run, l.AnyInputs, l.circuit, gates); err != nil {
+		return err
+	}
+	l.whole = l.working(func(Kind) bool { return true })
+	l.conditions = l.conditionsOf(l.Goal)
+	return nil
+}
+
+// working returns a substitution in which some kinds work, and the others stay free.
+func (l *loop) working(works func(Kind) bool) map[circuit.Lit]circuit.Lit {
+	known := map[circuit.Lit]circuit.Lit{}
+	for _, k := range l.Kinds {
+		if works(k) {
+			known[l.stops[k]] = circuit.False
+		}
+	}
+	return known
+}
+
+func (l *loop) conditionsOf(goal support.Goal) (c conditions) {
+	a, and := l.adversary, l.circuit.And
+	holds, required := a.Reaches(goal), and(a.Fair(), a.Reaches(l.precondition(goal)))
+	c.reached = a.Substitute(and(required, holds), l.whole)
+	c.missed = a.Substitute(and(required, holds.Not()), l.whole)
+	c.cut = and(c.reached, a.Fair(), holds.Not())
+	c.breaks = and(c.cut, required)
+	return c
+}
+
+// precondition returns the tuples of pre for the tuples of post in a goal. It ignores those that a
+// given run reaches although they are not required.
+func (r *Result) precondition(goal support.Goal) (pre support.Goal) {
+	p := r.Run.Program()
+	for _, post := range goal {
+		if !p.HasInvariant() || post.Relation != p.Post {
+			continue
+		}
+		tuple := datalog.Fact{Relation: p.Pre, Args: post.Args, Time: post.Time}
+		if r.Simplest || (support.Goal{tuple}).Holds(r.Run) {
+			pre = append(pre, tuple)
+		}
+	}
+	return pre
+}
+
+// Precondition returns the tuples under which the routes must suffice.
+func (r *Result) Precondition() support.Goal { return r.precondition(r.Goal) }
+
+func (l *loop) routeOf(s *support.Solution) (*Route, error) {
+	run, err := l.adversary.Run(l.ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	if !l.Goal.Holds(run) {
+		return nil, errors.New("a concrete run does not confirm the route")
+	}
+	r := &Route{Run: run, Faults: l.adversary.Chosen(run), Derivation: l.Derive(l.Classifier, run, l.Goal)}
+	return r, context.Cause(l.ctx)
+}
+
+// findCut searches for a scenario that cuts all routes. It returns nil if they suffice.
+func (l *loop) findCut(smallest bool) (*Cut, error) {
+	q := support.Query{Fewer: l.Fewer, Smallest: smallest}
+	q.Condition = l.adversary.Substitute(l.cut, l.working(l.Has))
+	for _, k := range l.Kinds {
+		q.Free = append(q.Free, l.stops[k])
+	}
+	solution, err := l.adversary.Solve(l.ctx, q)
+	if solution == nil {
+		return nil, err
+	}
+	cut := &Cut{Scenario: solution.Scenario}
+	for i, k := range l.Kinds {
+		if solution.Free[i] {
+			cut.Stopped = append(cut.Stopped, k)
+		}
+	}
+	return cut, nil
+}
+
+// cuts reports whether a scenario reaches the goal, but not without some kinds.
+func (l *loop) cuts(scenario failure.Scenario, stopped []Kind) bool {
+	variables := slices.Clone(scenario)
+	for _, k := range stopped {
+		variables = append(variables, free.Variable(slices.Index(l.Kinds, k)))
+	}
+	return l.circuit.Evaluate(variables).Holds(l.cut)
+}
+
+// grow adds routes and guards until they suffice. Each turn adds a kind, so it ends.
+func (l *loop) grow() error {
+	for {
+		cut, err := l.findCut(true)
+		if cut == nil {
+			return err
+		}
+		r, err := l.routeOf(&support.Solution{Scenario: cut.Scenario})
+		if err != nil {
+			return err
+		}
+		isNew := func(k Kind) bool { return !l.Has(k) && slices.Contains(l.Kinds, k) }
+		if slices.ContainsFunc(r.Kinds, isNew) {
+			l.Routes = append(l.Routes, r)
+			continue
+		}
+		// The derivation is known, so it relies on a kind that it does not read.
+		stopped := cut.Stopped
+		for i := len(stopped) - 1; i >= 0 && l.ctx.Err() == nil; i-- {
+			if fewer := slices.Delete(slices.Clone(stopped), i, i+1); l.cuts(cut.Scenario, fewer) {
+				stopped = fewer
+			}
+		}
+		if len(stopped) == 0 || l.ctx.Err() != nil {
+			return errors.New("no guard was found")
+		}
+		l.Guards = append(l.Guards, stopped[0])
+	}
+}
+
+// prune drops each guard, and each route but the first, that the others make unnecessary. It begins
+// with the latest, whose scenarios are the largest.
+func (l *loop) prune() error {
+	for i := len(l.Guards) - 1; i >= 0; i-- {
+		all := l.Guards
+		l.Guards = slices.Delete(slices.Clone(all), i, i+1)
+		cut, err := l.findCut(false)
+		if cut != nil || err != nil {
+			l.Guards = all
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for i := len(l.Routes) - 1; i > 0; i-- {
+		all := l.Routes
+		l.Routes = slices.Delete(slices.Clone(all), i, i+1)
+		cut, err := l.findCut(false)
+		if cut != nil || err != nil {
+			l.Routes, all[i].Witness = all, cut
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// merge makes each route a variant of the first that has all its stages.
+func (l *loop) merge() {
+	var merged []*Route
+	for _, r := range l.Routes {
+		includes := func(other *Route) bool {
+			for stage := range r.Shape {
+				if !other.Shape[stage] {
+					return false
+				}
+			}
+			return true
+		}
+		if i := slices.IndexFunc(merged, includes); i >= 0 {
+			merged[i].Variants = append(merged[i].Variants, r)
+		} else {
+			merged = append(merged, r)
+		}
+	}
+	l.Routes = merged
+}
+
+// label moves each route to the smallest scenario in which nothing replaces it, if that run has the
+// same derivation. A limit leaves the route as it is.
+func (l *loop) label() {
+	for _, r := range l.Routes[1:] {
+		own := l.Own(r)
+		r.Needed = l.cuts(r.Run.Scenario, own)
+		if r.Needed || l.ctx.Err() != nil {
+			continue
+		}
+		without := l.working(func(Kind) bool { return true })
+		for _, k := range own {
+			without[l.stops[k]] = circuit.True
+		}
+		q := support.Query{Condition: l.adversary.Substitute(l.cut, without), Fewer: l.Fewer, Smallest: true}
+		solution, _ := l.adversary.Solve(l.ctx, q)
+		if solution == nil {
+			continue
+		}
+		other, err := l.routeOf(solution)
+		if err == nil && sameKinds(r.Kinds, other.Kinds) {
+			r.Run, r.Faults, r.Last, r.Needed = other.Run, other.Faults, max(r.Last, other.Last), true
+		}
+	}
+}
+
+func sameKinds(a, b []Kind) bool {
+	return len(a) == len(b) && !slices.ContainsFunc(a, func(k Kind) bool { return !slices.Contains(b, k) })
+}

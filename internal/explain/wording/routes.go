@@ -1,0 +1,172 @@
+package wording
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"molly/eval"
+	"molly/failure"
+	"molly/internal/base/numeral"
+	"molly/internal/explain/story"
+)
+
+// condition writes some faults of a run as a clause. A crash that may be as late as the failure model
+// allows needs no round.
+func (w Labeler) condition(faults []failure.Fault, run *eval.Run) string {
+	f := faults[0]
+	switch {
+	case w.Neutral || len(faults) > 1 || f.Kind != failure.Crash:
+		return w.Word("after ", "") + w.Faults(faults, run)
+	case f.Time == run.Spec.LastCrash():
+		return "if " + w.Name(f.Node) + " crashes"
+	}
+	return fmt.Sprintf("if %s crashes\u00a0@%d", w.Name(f.Node), f.Time)
+}
+
+// purpose writes the faults and inputs after which a run takes a route, or returns "".
+func (w Labeler) purpose(r *story.Route) string {
+	var clauses []string
+	if len(r.Found.Faults) > 0 {
+		clauses = append(clauses, w.condition(r.Found.Faults, r.Run))
+	}
+	if inputs := w.otherInputs(r.Run.Scenario); inputs != "" && !w.Neutral {
+		clauses = append(clauses, inputs)
+	}
+	if clauses == nil {
+		return ""
+	}
+	verb := "taken "
+	if r.Found.Needed {
+		verb = "needed "
+	}
+	return w.Word(verb, "") + strings.Join(clauses, ", ")
+}
+
+// Route names a route to the goal, with its purpose. That of the run has the number 1.
+func (w Labeler) Route(number int, r *story.Route) string {
+	name := fmt.Sprintf(w.Word("route %d", "(%d)"), number)
+	if purpose := w.purpose(r); purpose != "" {
+		return name + w.Word(", ", " ") + purpose
+	}
+	return name
+}
+
+// Routes writes what a figure that draws some routes, besides that of the run, leaves out of the
+// routes to its goal, and whether they suffice. It may return "".
+func (w Labeler) Routes(drawn []*story.Route) string {
+	if w.Outcome == nil || w.Outcome.Search == nil {
+		return ""
+	}
+	undrawn := slices.DeleteFunc(slices.Clone(w.Outcome.Routes), func(r *story.Route) bool {
+		return slices.Contains(drawn, r)
+	})
+	if w.Neutral {
+		return w.neutralRoutes(len(undrawn))
+	}
+	sentences := []string{w.variants(1, len(drawn) > 0, w.Outcome.OtherLinks)}
+	for i, r := range drawn {
+		sentences = append(sentences, w.variants(i+2, true, r.Outcome.OtherLinks))
+	}
+	sentences = append(sentences, w.undrawn(undrawn), w.sufficiency())
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), ". ")
+}
+
+func (w Labeler) neutralRoutes(undrawn int) string {
+	switch {
+	case undrawn > 0:
+		return fmt.Sprintf("∨ … (≥ %d)", undrawn)
+	case !w.Outcome.Search.Complete:
+		return "∨ ?"
+	case w.Outcome.OtherLinks != nil:
+		return "∨ …"
+	}
+	return ""
+}
+
+// variants writes the links that a route uses only after other faults.
+func (w Labeler) variants(number int, numbered bool, links [][2]string) string {
+	const mostLinks = 4
+	name := "The same steps"
+	if numbered {
+		name = fmt.Sprint("The steps of route\u00a0", number)
+	}
+	if len(links) == 0 {
+		return ""
+	} else if len(links) > mostLinks {
+		return name + " can also run between other nodes"
+	}
+	var list []string
+	for _, link := range links {
+		list = append(list, w.Name(link[0])+"→"+w.Name(link[1]))
+	}
+	return name + " can also use " + numeral.And(list)
+}
+
+// undrawn counts some routes, and describes the first.
+func (w Labeler) undrawn(routes []*story.Route) string {
+	if len(routes) == 0 {
+		return ""
+	}
+	text := numeral.Count(len(routes), "other route") + " not shown"
+	var traits []string
+	if own := routes[0].OwnRelations; own != nil {
+		traits = append(traits, "uses "+numeral.And(w.relations(own)))
+	}
+	if purpose := w.purpose(routes[0]); purpose != "" {
+		traits = append(traits, "is "+purpose)
+	}
+	if traits == nil {
+		return text
+	}
+	subject := "; one "
+	if len(routes) == 1 {
+		subject = "; it "
+	}
+	return text + subject + strings.Join(traits, ", and ")
+}
+
+// sufficiency writes whether the routes explain a pass.
+func (w Labeler) sufficiency() string {
+	found, v := w.Outcome.Search, w.Outcome.Verdict
+	passes := v != nil && v.Pass != "" && found.AnyInputs
+	if !found.Complete || (passes && found.Missed) {
+		return "Other routes were not determined"
+	} else if !passes {
+		return ""
+	}
+	text := "This route suffices"
+	if n := len(found.Routes); n > 1 {
+		text = fmt.Sprintf("These %d routes suffice", n)
+	}
+	spec := w.Run.Spec
+	if found.AnyLength || (!v.Proved && spec.EOT == v.Bounds.EOT && spec.EFF == v.Bounds.EFF) {
+		return text
+	}
+	last := spec.EFF - 1
+	if spec.Crashes > 0 && (last < 1 || spec.LastCrash() < last) {
+		last = spec.LastCrash()
+	}
+	if last < 1 {
+		return fmt.Sprintf("%s in runs of %s", text, numeral.Count(spec.EOT, "round"))
+	}
+	return fmt.Sprintf("%s for faults up to round\u00a0%d; later ones may need others", text, last)
+}
+
+// Indirect names the steps that a goal needs although they are in no derivation, or returns "".
+func (w Labeler) Indirect() string {
+	if w.Outcome == nil {
+		return ""
+	}
+	var parts []string
+	if rules := w.relations(w.Outcome.IndirectRules); rules != nil {
+		parts = append(parts, w.Word("some rules for ", "")+strings.Join(rules, ", "))
+	}
+	if messages := w.relations(w.Outcome.Indirect); messages != nil {
+		parts = append(parts, w.Word("some messages of ", "")+strings.Join(messages, ", "))
+	}
+	if parts == nil {
+		return ""
+	}
+	return w.Word("Also needed, not drawn: ", "∧ … ") + strings.Join(parts, "; ")
+}
