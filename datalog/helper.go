@@ -122,6 +122,8 @@ const (
 	LateHelper      Purpose = "late"      // a tuple is overdue at a node that does not crash
 	ExercisedHelper Purpose = "exercised" // pre, if only transient relations need it
 	ClearedHelper   Purpose = "cleared"   // likewise post
+	WaitedHelper    Purpose = "waited"    // the tuples of the previous round
+	EndedHelper     Purpose = "ended"     // see [Program.WithEndedWaits]
 )
 
 // traits classifies a purpose.
@@ -142,7 +144,7 @@ func (p Purpose) traits() traits {
 		NextHelper, VersionHelper, UnsyncedHelper, LosesHelper, LostHelper, RevertibleHelper,
 		RevertsHelper, RevertedHelper, OutboxHelper, AnchorHelper, AloneHelper, DurableHelper,
 		MarkedHelper, LoseHelper, ArriveHelper, SentHelper, PoolHelper, BindingHelper,
-		FlushHelper, MixedHelper, LastedHelper, OverdueHelper:
+		FlushHelper, MixedHelper, LastedHelper, OverdueHelper, WaitedHelper, EndedHelper:
 		return traits{hasTuples: true}
 	case OrderedHelper, FactHelper, KeptHelper, GroupHelper, NonzeroHelper, CountHelper,
 		RoleHelper, LeadingHelper, BranchHelper, FreshHelper, AmbiguousHelper, FailingHelper,

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"molly/datalog"
 	"molly/dedalus/internal/report"
 )
 
@@ -63,6 +64,14 @@ func (p *Program) Select(names ...string) (*Program, error) {
 		q.loaded, err = p.loaded.Select(names...)
 	}
 	return &q, err
+}
+
+// WithEndedWaits is [datalog.Program.WithEndedWaits].
+func (p *Program) WithEndedWaits(wait datalog.RelID) (_ *Program, ended datalog.RelID) {
+	q := *p
+	q.program, ended = p.program.WithEndedWaits(wait)
+	q.order = nil
+	return &q, ended
 }
 
 // Selected returns the names that were passed to Select.

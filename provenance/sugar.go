@@ -97,6 +97,8 @@ var helperClaims = map[datalog.Purpose][2]string{
 	datalog.SeenHelper:      {"has had a tuple early enough", "has had no tuple early enough"},
 	datalog.AgeHelper:       {"has held for that long", "has not held for that long"},
 	datalog.AgedHelper:      {"had held for that long in the previous round", "had not held for that long in the previous round"},
+	datalog.WaitedHelper:    {"held in the previous round", "did not hold in the previous round"},
+	datalog.EndedHelper:     {"has just ended", "has not just ended"},
 	datalog.LastedHelper:    {"has held from EFF to the previous round", "has not held from EFF to the previous round"},
 	datalog.OverdueHelper:   {"is overdue", "is not overdue"},
 	datalog.LateHelper:      {"has an overdue tuple", "has no overdue tuple"},

@@ -14,6 +14,7 @@ var briefly = byVerifying(molly.ChooseOptions{Effort: 1, Modest: true, Recovery:
 // forClaim chooses bounds that admit a witness of the selected claim. A brief exact search comes
 // first, because its witness is minimal. Guided runs then precede the full search, which is slow.
 func (f *drawFlags) forClaim(t *tool, p *molly.Program, o molly.Options) (*molly.Question, error) {
+	f.asked = o
 	if len(p.Selected()) != 1 || !p.Datalog().OnlyClaims() {
 		return forWitnesses(t, p, o)
 	}

@@ -170,8 +170,8 @@ func (f *drawFlags) choosePost(
 	ctx context.Context, e *session, sc failure.Scenario,
 ) (failure.Scenario, []provenance.Goal, error) {
 	if !hasPost(e.Datalog()) {
-		return nil, nil, usageError("--lineage post: the spec has no rule for post; name a tuple, " +
-			"or draw a sometimes claim with --invariant CLAIM --lineage witness")
+		return nil, nil, usageError("--lineage post: the spec has no rule for post; %sname a tuple, "+
+			"or draw a sometimes claim with --invariant CLAIM --lineage witness", suggestWait(e.Datalog()))
 	}
 	time := cmp.Or(verification.LastTime(f.lineage.goal), e.Spec.EOT)
 	if time > e.Spec.EOT || (f.lineage.goal != anyPost && verification.LastTime(f.lineage.goal) < 1) {

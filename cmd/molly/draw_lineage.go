@@ -26,7 +26,8 @@ import (
 // lineageFlags select a lineage diagram.
 type lineageFlags struct {
 	goal  string
-	time  int // if not 0, it replaces EOT as the default time of the goal
+	time  int        // if not 0, it replaces EOT as the default time of the goal
+	wait  *endedWait // set by forWait
 	lanes bool
 	fold  int
 	rules bool // --fold was given, and so asks for the rule/goal graph
@@ -46,7 +47,8 @@ const (
 func (f *lineageFlags) register(c *cobra.Command) {
 	flags := c.Flags()
 	flags.StringVar(&f.goal, "lineage", "", "draw the lineage of a `tuple`, such as 'log(\"b\", "+
-		"_)@4'; 'post' selects one of its tuples, 'violation' the violating tuples, "+
+		"_)@4'; 'post' selects one of its tuples, a transient relation the end of a wait, "+
+		"'violation' the violating tuples, "+
 		"'witness' the claim of --invariant")
 	flags.BoolVar(&f.lanes, "lanes", false, "draw the lineage with one column per node")
 	flags.IntVar(&f.fold, "fold", lineage.Readable, "collapse the lineage graph to about `N` boxes")

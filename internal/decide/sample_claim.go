@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"molly/datalog"
+	"molly/failure"
 	"molly/internal/base/meter"
 	"molly/internal/guided"
 	"molly/verify"
@@ -14,12 +16,39 @@ const (
 	claimRounds     = 96
 	claimSearchWork = 4 * meter.Second
 	claimShrinkWork = meter.Second / 2 // in addition to the work that the search took
+	calmSearchWork  = meter.Second     // for runs without faults
 )
 
 // SampleClaim returns a short guided run that reaches a claim, or nil. It runs no exact search, so
 // the run need not be minimal, and nil proves nothing.
 func SampleClaim(ctx context.Context, p Problem, claim string) *Witness {
 	p.Program = negateClaim(p.Program, claim)
+	w := sampleViolation(ctx, p)
+	if w != nil {
+		w.Claim = claim
+	}
+	return w
+}
+
+// SampleTuple is [SampleClaim] for any tuple of a relation. It prefers a run without faults, and tries
+// the others only if faulty is set.
+func SampleTuple(ctx context.Context, p Problem, relation datalog.RelID, faulty bool) *Witness {
+	forbidding := *p.Program
+	forbidding.Never, forbidding.Pre, forbidding.Post = relation, datalog.NoRelation, datalog.NoRelation
+	forbidding.Transients = nil
+	p.Program = &forbidding
+	calm := p
+	calm.Spec, calm.OpenEFF = failure.Spec{EOT: p.Spec.EOT, NoLoss: true}, false
+	brief, cancel := meter.WithLimit(ctx, calmSearchWork)
+	defer cancel()
+	if w := sampleViolation(brief, calm); w != nil || !faulty {
+		return w
+	}
+	return sampleViolation(ctx, p)
+}
+
+// sampleViolation returns a short guided run that violates a never invariant, or nil.
+func sampleViolation(ctx context.Context, p Problem) *Witness {
 	p.Spec.Inputs = nil
 	found := shortGuidedRun(ctx, p)
 	if found == nil {
@@ -36,7 +65,7 @@ func SampleClaim(ctx context.Context, p Problem, claim string) *Witness {
 			continue
 		}
 		first := slices.MinFunc(run.Violated, func(a, b verify.Violation) int { return a.Time - b.Time })
-		return &Witness{Claim: claim, Time: first.Time, Spec: p.Spec, Scenario: run.Scenario}
+		return &Witness{Time: first.Time, Spec: p.Spec, Scenario: run.Scenario}
 	}
 	return nil
 }

@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
+	"molly/datalog"
+	"molly/eval"
 	"molly/internal/base/within"
 	"molly/provenance"
 	"molly/viz/internal/figure"
@@ -32,9 +35,8 @@ func (s Subject) lineageOfFix(
 		missing.Time, s.goals = fixed.Run.Run.EOT(), nil
 		goals = []provenance.Goal{missing}
 	}
-	for _, g := range goals { // the programs number their relations differently
-		text := s.Run.Run.Program().FormatFact(g.Fact)
-		same, err := provenance.ParseGoal(fixed.Run.Run.Program(), fixed.Run.Run.EOT(), text)
+	for _, g := range goals {
+		same, err := sameGoal(s.Run.Run.Program(), g, fixed.Run.Run)
 		if err != nil {
 			return nil, fmt.Errorf("the fix lacks the goal: %w", err)
 		}
@@ -60,6 +62,23 @@ func (s Subject) lineageOfFix(
 		}
 		return figure.LineageOfFix(before, after, options).Scene
 	})
+}
+
+// sameGoal translates a goal to the run of another program, which numbers its relations differently. A
+// wait may end in another round there.
+func sameGoal(p *datalog.Program, g provenance.Goal, other *eval.Run) (provenance.Goal, error) {
+	relation := p.Relations[g.Relation]
+	if relation.Purpose != datalog.EndedHelper {
+		return provenance.ParseGoal(other.Program(), other.EOT(), p.FormatFact(g.Fact))
+	}
+	observes := func(r datalog.Relation) bool { return r.Purpose == relation.Purpose && r.For == relation.For }
+	g.Relation = datalog.RelID(slices.IndexFunc(other.Program().Relations, observes))
+	for g.Time = 1; g.Relation >= 0 && g.Time <= other.EOT(); g.Time++ {
+		if len(g.Matches(other)) > 0 {
+			return g, nil
+		}
+	}
+	return g, fmt.Errorf("the same wait of %s does not end in its run", relation.For)
 }
 
 // missingTuple returns the required tuple whose absence is the violation of the run.

@@ -82,6 +82,9 @@ func (w Labeler) failure(v *story.Verdict, goal []datalog.Fact) string {
 	for _, q := range p.Invariants() {
 		ofRelation := q.Relation == violated.Relation || (isPost && q.Relation == p.Pre)
 		if ofRelation && q.Named() && q.Has(violated.Args) {
+			if q.Transient != nil {
+				return longWait(q, v)
+			}
 			return "“" + q.Name + "” is violated"
 		}
 	}

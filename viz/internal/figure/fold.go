@@ -144,7 +144,10 @@ func (c *canvas) foldRows(v *vertex, width float64) (rows []row) {
 	relations, messages := map[foldedRow][]string{}, 0
 	for _, s := range v.folded {
 		if s.Kind == story.Input || s.Kind == story.Timeout || s.Faults != nil {
-			events = append(events, c.words.Name(s.Node)+": "+c.words.Line([]*story.Step{s}))
+			event := c.words.Name(s.Node) + ": " + c.words.Line([]*story.Step{s})
+			if !slices.Contains(events, event) {
+				events = append(events, event)
+			}
 		}
 		if s.Kind != story.Message {
 			continue

@@ -25,7 +25,7 @@ func Lineage(s *story.Story, o Options) Figure {
 		return withNames(o, func(o Options) Figure { return fittedLineage(s, o) })
 	}
 	return withNames(o, func(o Options) Figure {
-		o = fitGoal(s, o)
+		o = keepLastPhase(s, fitRoutesOfWait(s, o))
 		if o.foldBefore == 0 {
 			if detailed := fittedLineage(s, o); detailed.H <= o.limit(tallestLineage) {
 				return detailed
@@ -208,18 +208,15 @@ func (c *canvas) row(group []*story.Step, width float64) row {
 	return row{Block: c.Wrap(text, s.Conflict || s.Kind == story.Fault, colour, width, c.NextNumber(c.words.IsMarked(s))), fill: fill}
 }
 
-// rowLabel returns the redundancy of a message for the first row of its group. The other rows repeat a
-// quorum, because a message without a label seems to be necessary.
+// rowLabel returns the redundancy of a message for the first row of its group. The other rows repeat the
+// quorum, so that a reader sees which messages it counts.
 func (c *canvas) rowLabel(s *story.Step) string {
 	r, label := s.Message().Redundancy, c.redundancyOf(s)
-	switch {
-	case label == "" || !c.labelled[r]:
-		c.labelled[r] = true
-		return label
-	case r.Needed < len(r.Group):
+	if label != "" && c.labelled[r] {
 		return c.words.Quorum(s)
 	}
-	return ""
+	c.labelled[r] = true
+	return label
 }
 
 // annotate adds the redundancy of a message to its row or, if it does not fit, below it.
@@ -352,6 +349,10 @@ func (c *canvas) edgeKey(kinds []edgeKind) (entries []caption.Entry) {
 func (c *canvas) goalOf(v *vertex) string {
 	p := c.words.Run.Program()
 	if v.nodes == nil {
+		if wait, ends := c.words.Index.EndedWait(c.words.Violated.Fact); ends {
+			wait.Time++ // its absence
+			return p.FormatFact(wait)
+		}
 		return p.FormatFact(c.words.Violated.Fact)
 	}
 	for _, kind := range []story.Kind{story.Gain, story.Loss, story.Message} {
