@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"molly/failure"
 	"molly/internal/spec/implies"
@@ -90,11 +91,12 @@ func (a *analysis) admitted(ctx context.Context, c *check, row, other *Row, seen
 	if run == nil || (a.onlyRestarts(row) && len(failure.Scenario(run.Faults).Crashes()) > 0) {
 		return nil
 	}
-	traits := implies.For(c.Program, row.Nodes)
-	widens, narrows := includes(traits, row, other), includes(traits, other, row)
-	if !widens && !narrows {
+	if !slices.Equal(row.Nodes, other.Nodes) {
 		return nil
 	}
+	// Neither row needs to include the other: the run may use only what they have in common.
+	traits := implies.For(c.Program, row.Nodes)
+	widens, narrows := includes(traits, row, other), includes(traits, other, row)
 	o := row.retest(ctx, c, seen)
 	hasLateFaults := row.Spec.EFF > 1 || other.Spec.EFF <= 1
 	breaksToo := seen.Verdict == Breaks && widens && hasLateFaults

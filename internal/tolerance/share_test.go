@@ -58,6 +58,19 @@ func TestABreakAppliesToEveryRowThatAdmitsIt(t *testing.T) {
 	}
 }
 
+// Neither of the rows for losses and for pauses includes the other, but both have the runs without faults.
+func TestABreakAppliesToAnUnrelatedRow(t *testing.T) {
+	const reckless = fragile + `may slip("b")@2; never("slipped") :- slip(_);`
+	a := reopened(t, reckless, "pauses")
+	loss := *a.Row("loss")
+	rows := []Row{loss, *a.Row("pauses")}
+	rows[0].SameAs = ""
+	a.share(t.Context(), rows)
+	if rows[1].Verdict != Breaks {
+		t.Errorf("the row for pauses is %s, want a break", a.Describe(&rows[1]))
+	}
+}
+
 func TestABreakNeedsARowThatAdmitsIt(t *testing.T) {
 	const twoSenders = fragile + `ping("b")@async :- now("c", _);`
 	a := reopened(t, twoSenders, "crashes=1")
