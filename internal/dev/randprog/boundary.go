@@ -33,6 +33,9 @@ func (p BoundaryProgram) relax(source, limit, relaxed string) BoundaryProgram {
 func FewerClients(r *rand.Rand, large bool) BoundaryProgram {
 	role, clients := oneOf(r, "client", "user", "borrower"), []string{"c1", "c2", "c3"}[:2+r.IntN(2)]
 	period, periods := 100+r.IntN(50), 12+r.IntN(4)
+	if large { // its table samples long runs, which must not reach the failure
+		periods *= 4
+	}
 	p := BoundaryProgram{
 		Limit: role, Nodes: append([]string{"b"}, clients...), EOT: (period + 1) * (periods + 1), EFF: 1,
 	}
