@@ -137,7 +137,10 @@ func (w Labeler) sufficiency() string {
 	}
 	text := "This route suffices"
 	if n := len(found.Routes); n > 1 {
-		text = fmt.Sprintf("These %d routes suffice", n)
+		text = fmt.Sprintf("The %d routes suffice", n)
+	}
+	if w.Indirect() != "" { // that line precedes this one
+		text = "With those, " + strings.ToLower(text)
 	}
 	spec := w.Run.Spec
 	if found.AnyLength || (!v.Proved && spec.EOT == v.Bounds.EOT && spec.EFF == v.Bounds.EFF) {
