@@ -15,12 +15,14 @@ func (w Labeler) verdict(v *story.Verdict) string {
 	switch {
 	case v.Counterexample != nil:
 		return w.counterexample(v)
+	case w.Neutral: // symbols cannot state the conditions of a pass
+		return ""
 	case v.Pass == "":
-		return w.Word("Not verified: the search found neither a counterexample nor a proof", "⊨ ?")
+		return "Not verified: the search found neither a counterexample nor a proof"
 	case v.Proved:
-		return w.Word("Proved: "+v.Pass, "⊨")
+		return "Proved: " + v.Pass
 	}
-	return w.Word("Certified: "+v.Pass, fmt.Sprint("⊨ ", w.Run.Spec))
+	return "Certified: " + v.Pass
 }
 
 // counterexample writes the faults of a counterexample and their effect. Its run may have other inputs
@@ -32,7 +34,7 @@ func (w Labeler) counterexample(v *story.Verdict) string {
 	isInput := func(f failure.Fault) bool { return f.Kind == failure.Input }
 	faults := other.Faults(slices.DeleteFunc(slices.Clone(run.Scenario), isInput), run)
 	if w.Neutral {
-		return "⊭ {" + faults + "}"
+		return "⊥: {" + faults + "}"
 	}
 	cause := "after " + faults
 	if faults == "" {
