@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"molly/datalog"
 	"molly/dedalus"
 	"molly/eval"
 	"molly/failure"
@@ -73,6 +74,9 @@ func FindRoutes(ctx context.Context, c *Conclusion, free FreeRun) (best *routes.
 // StartFrom makes [FindRoutes] choose bounds that are at least as large as those of a failure model.
 func StartFrom(c *Conclusion, least failure.Spec) { c.least = least }
 
+// Require makes [FindRoutes] search for the tuple of post with some arguments.
+func Require(c *Conclusion, post []datalog.Value) { c.post = post }
+
 // ChoseBounds reports whether the user has left EOT or EFF to Molly.
 func ChoseBounds(c *Conclusion) bool {
 	return c.answer != nil && (c.answer.Asked.OpenEOT || c.answer.Asked.OpenEFF)
@@ -124,9 +128,12 @@ func (w *widening) find(ctx context.Context, free FreeRun) (*routes.Result, erro
 		return nil, err
 	}
 	problem := routes.Problem{Run: run, AnyInputs: true, Simplest: true, Derive: story.Derivation(ctx)}
-	if missing, isPost := w.verdict.MissingPost(); isPost {
-		missing.Time = run.EOT()
-		problem.Goal = support.Goal{missing}
+	post := w.post
+	if missing, isPost := w.verdict.MissingPost(); isPost && post == nil {
+		post = missing.Args
+	}
+	if p := run.Program(); post != nil && len(post) == p.Relations[p.Post].Arity() {
+		problem.Goal = support.Goal{{Relation: p.Post, Args: post, Time: run.EOT()}}
 		problem.Fewer = w.verdict.Fewer(problem.Goal)
 	}
 	return routes.Find(ctx, problem)

@@ -18,8 +18,9 @@ import (
 // packages pass it on.
 type Conclusion struct {
 	verdict story.Verdict
-	answer  *decide.Answer // nil if the bounds were given
-	least   failure.Spec   // see [StartFrom]
+	answer  *decide.Answer  // nil if the bounds were given
+	least   failure.Spec    // see [StartFrom]
+	post    []datalog.Value // see [Require]
 }
 
 // Search is a finished search for counterexamples.

@@ -129,31 +129,36 @@ func (w Labeler) undrawn(routes []*story.Route) string {
 // sufficiency writes whether the routes explain a pass.
 func (w Labeler) sufficiency() string {
 	found, v := w.Outcome.Search, w.Outcome.Verdict
-	passes := v != nil && v.Pass != "" && found.AnyInputs
+	passes, count := v != nil && v.Pass != "" && found.AnyInputs, len(found.Routes)
+	if passes && v.Routes != nil && found.Includes(v.Routes) {
+		found = v.Routes // a fix is drawn under the bounds of the flawed spec, but was searched under its own
+	}
 	if !found.Complete || (passes && found.Missed) {
 		return "Other routes were not determined"
 	} else if !passes {
 		return ""
 	}
 	text := "This route suffices"
-	if n := len(found.Routes); n > 1 {
-		text = fmt.Sprintf("The %d routes suffice", n)
+	if count > 1 {
+		text = fmt.Sprintf("The %d routes suffice", count)
 	}
 	if w.Indirect() != "" { // that line precedes this one
 		text = "With those, " + strings.ToLower(text)
 	}
-	spec := w.Run.Spec
+	spec := found.Run.Spec
 	if found.AnyLength || (!v.Proved && spec.EOT == v.Bounds.EOT && spec.EFF == v.Bounds.EFF) {
 		return text
 	}
-	last := spec.EFF - 1
-	if spec.Crashes > 0 && (last < 1 || spec.LastCrash() < last) {
-		last = spec.LastCrash()
+	faults, last := "faults", spec.EFF-1
+	if spec.Crashes > 0 && spec.CrashUntil == 0 { // they can occur in any round of the run
+		faults = "message faults"
+	} else if spec.Crashes > 0 && (last < 1 || spec.CrashUntil < last) {
+		last = spec.CrashUntil
 	}
 	if last < 1 {
 		return fmt.Sprintf("%s in runs of %s", text, numeral.Count(spec.EOT, "round"))
 	}
-	return fmt.Sprintf("%s for faults up to round\u00a0%d; later ones may need others", text, last)
+	return fmt.Sprintf("%s for %s up to round\u00a0%d; later ones may need others", text, faults, last)
 }
 
 // Indirect names the steps that a goal needs although they are in no derivation, or returns "".

@@ -87,9 +87,9 @@ func TestRoutes(t *testing.T) {
 		texts      string
 	}{
 		{"delivery/simple", `log("b", "hello")@4`, 0, "Smallest cut (goal in round 4): loss a→b @1"},
-		{"delivery/retry", `log("b", "hello")@4`, 0, "Smallest cut that leaves pre true|crash of a @2"},
+		{"delivery/retry", `log("b", "hello")@4`, 0, "Smallest cut while the invariant requires the goal|crash of a @2"},
 		{"delivery/classic", `log("b", "hello")@4`, 1, "@2 or 3|by either route|route 2, needed after loss a→b @1"},
-		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 3 attempts|any of 2 attempts|No cut leaves pre true"},
+		{"delivery/redun", `log("b", "hello")@4`, 1, "any of 3 attempts|any of 2 attempts|No cut: the goal holds whenever"},
 		{"commit/2pc-ctp", `decided("a", "commit")`, 0, "decision(commit)"},
 		{"commit/3pc", `decided("a", "commit")`, 1, "route 2, needed if C crashes @5"},
 	}

@@ -37,8 +37,8 @@ func TestLineagesShowRedundancy(t *testing.T) {
 	}{
 		{"backup", `post("x", 1)`, "Wait=1", 8,
 			"b1, b2 @3 store|route 2, needed if p crashes|any 1 of 2|" +
-				"No cut leaves pre true|here acked(x, val 1) at c", "redundant"},
-		{"backup", `post("x", 1)`, "Wait=0", 8, "Smallest cut that leaves pre true|crash of p @3", "No cut"},
+				"No cut: the goal holds whenever", "redundant"},
+		{"backup", `post("x", 1)`, "Wait=0", 8, "Smallest cut while the invariant requires the goal|crash of p @3", "No cut"},
 		{"backup", `acked("c", "x", 1)`, "Wait=1 role backup=b1..b9", 5,
 			"→ p any 1 of 9|b8, b9 any 1 of 9", "not measured"},
 		{"two_learners", `informed("c")`, "", 5,
