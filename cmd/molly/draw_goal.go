@@ -200,6 +200,12 @@ func (f *drawFlags) choosePost(
 			goal, found = requiredPost(x.Run, time)
 		}
 	}
+	selectsRun := f.faults.Given() || f.failureFree
+	if v := conclusion.VerdictOf(f.conclusion); !found && !selectsRun && v != nil && v.Counterexample != nil {
+		e.Complain("note: no run was found that has a required tuple of post, so the figure shows the counterexample")
+		e.Question = f.verified
+		return v.Counterexample.Scenario, nil, nil
+	}
 	if !found {
 		err := usageError("--lineage post: no tuple is in both pre and post in round %d of this run; "+
 			"name a tuple, or select another run with --input and fault flags", time)

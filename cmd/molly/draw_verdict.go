@@ -11,16 +11,18 @@ func (f *drawFlags) conclude(t *tool, p *molly.Program, o molly.Options) (err er
 	if err := f.against.load(t, f.sources, p); err != nil {
 		return err
 	}
-	if f.conclusion, err = t.conclusionOf(p, o); err == nil && f.against.program != nil {
-		f.fixConclusion, err = t.conclusionOf(f.against.program, o)
+	f.verified, f.conclusion, err = t.conclusionOf(p, o)
+	if err == nil && f.against.program != nil {
+		_, f.fixConclusion, err = t.conclusionOf(f.against.program, o)
 	}
 	return err
 }
 
-func (t *tool) conclusionOf(p *molly.Program, o molly.Options) (*molly.Conclusion, error) {
+func (t *tool) conclusionOf(p *molly.Program, o molly.Options) (*molly.Question, *molly.Conclusion, error) {
 	q, err := byVerifying(molly.ChooseOptions{Recovery: decide.BriefRecovery})(t, p, o)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return q.Conclude(t.Context())
+	c, err := q.Conclude(t.Context())
+	return q, c, err
 }
