@@ -1,6 +1,7 @@
 package figure_test
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"molly"
 	"molly/internal/dev/causes"
 	"molly/internal/dev/volume"
+	"molly/internal/explain/routes"
 	"molly/internal/explain/story"
 	"molly/internal/explain/wording"
 	"molly/viz/internal/figure"
@@ -119,4 +121,21 @@ func TestRoutes(t *testing.T) {
 
 func visibleText(f figure.Figure) string {
 	return strings.ReplaceAll(strings.Join(texts(f.Scene), " "), "\u00a0", " ")
+}
+
+// If a limit ends the search, the figure keeps the run's own route and makes no claim about others.
+func TestUndeterminedRoutesAreStated(t *testing.T) {
+	q := must(must(molly.Load(t.Context(), "delivery/classic")).Question(molly.Options{}))
+	run := must(q.Run(t.Context(), nil)).Run
+	told := must(causes.Reach(t.Context(), run, must(q.Goal(`log("b", "hello")@4`)).Matches(run)[0])).Story
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	found := must(routes.Find(ended, told.Outcome.Search.Problem))
+	if found.Complete || len(found.Routes) != 1 {
+		t.Fatalf("the ended search has %d routes, and Complete is %v", len(found.Routes), found.Complete)
+	}
+	told.Outcome.Search, told.Outcome.Routes = found, nil
+	if text := visibleText(figure.Lineage(told, column)); !strings.Contains(text, "Other routes were not determined") {
+		t.Errorf("the lineage does not state its limit:\n%s", text)
+	}
 }
