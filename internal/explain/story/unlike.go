@@ -33,6 +33,20 @@ func (s *Story) Unlike(other *Story) map[*Step]bool {
 	return unlike
 }
 
+// RoutesUnlike returns the other routes to the goal whose faults make another program miss its goal.
+func (s *Story) RoutesUnlike(other *Story) (unlike []*Route) {
+	if s.Outcome == nil || other.Outcome == nil {
+		return nil
+	}
+	for _, r := range s.Outcome.Routes {
+		run, err := other.Run.Evaluator.Run(s.Index.ctx, r.Run.Spec, r.Run.Scenario)
+		if err == nil && !other.Outcome.Goal.Holds(run) {
+			unlike = append(unlike, r)
+		}
+	}
+	return unlike
+}
+
 // NewlyNeeded lists the messages that the goal needs, although another program sends them too and reaches
 // its goal without them. A fix that waits for an acknowledgment has such messages.
 func (s *Story) NewlyNeeded(other *Story) (needed []*Step) {

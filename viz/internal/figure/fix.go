@@ -10,9 +10,10 @@ import (
 	"molly/viz/scene"
 )
 
-// difference has the messages that a lineage marks, because the other program differs in them.
+// difference has the messages and routes that a lineage marks, because the other program differs in them.
 type difference struct {
 	messages map[*story.Step]bool
+	routes   []*story.Route
 	legend   string
 }
 
@@ -35,7 +36,7 @@ func LineagesBesideFix(before, after *story.Story, o Options) *scene.Scene {
 	return scene.Pair(o.Style, func(style scene.Style) *scene.Scene {
 		left := o
 		left.Style, left.Title = style, titles[0]
-		left.difference = difference{before.Unlike(after), "not sent with the fix"}
+		left.difference = difference{before.Unlike(after), before.RoutesUnlike(after), "removed by the fix"}
 		return Lineage(before, left).Scene
 	}, func(style scene.Style) *scene.Scene {
 		right := o
@@ -46,12 +47,12 @@ func LineagesBesideFix(before, after *story.Story, o Options) *scene.Scene {
 
 // effectOfFix returns the messages to mark after a fix, and a legend that is true of them.
 func effectOfFix(before, after *story.Story) difference {
-	d := difference{after.Unlike(before), "new or changed with the fix"}
+	d := difference{after.Unlike(before), after.RoutesUnlike(before), "new or changed with the fix"}
 	for _, m := range withOtherRedundancy(before, after) {
 		d.messages[m] = true
 	}
 	needed := after.NewlyNeeded(before)
-	if len(needed) > 0 && len(d.messages) > 0 {
+	if len(needed) > 0 && len(d.messages)+len(d.routes) > 0 {
 		d.legend += ", or needed only with it"
 	} else if len(needed) > 0 {
 		d.legend = "needed only with the fix"
@@ -114,6 +115,18 @@ func (c *canvas) marksDifference(row []*story.Step) bool {
 	marked := slices.ContainsFunc(row, c.differs)
 	c.hasDifference = c.hasDifference || marked
 	return marked
+}
+
+// marksRoute reports whether the route with a name differs, and notes that for the legend.
+func (c *canvas) marksRoute(name string) bool {
+	for i, r := range c.routesDrawn {
+		const firstOther = 2 // the run's own route has the number 1
+		if slices.Contains(c.difference.routes, r) && c.words.Route(firstOther+i, r) == name {
+			c.hasDifference = true
+			return true
+		}
+	}
+	return false
 }
 
 func (c *canvas) differenceKey() []caption.Entry {

@@ -38,6 +38,18 @@ func TestNewMessageHasItsOwnRow(t *testing.T) {
 	}
 }
 
+// Only with the fix does the standby page after the crash of the active monitor.
+func TestNewRouteIsMarked(t *testing.T) {
+	before := drawnOutcome(t, "pager", `paged("ph", "db")`, 8, "Share=0").Story
+	after := drawnOutcome(t, "pager", `paged("ph", "db")`, 8).Story
+	if len(after.RoutesUnlike(before)) == 0 {
+		t.Error("the fix adds no route")
+	}
+	if n := len(after.RoutesUnlike(after)); n > 0 {
+		t.Errorf("a program differs from itself in %d routes", n)
+	}
+}
+
 // Both runs send new_link, although the violation does not depend on it.
 func TestMessageOfBothRunsIsNoDifference(t *testing.T) {
 	after := drawnOutcome(t, "same_message", `got("r")`, 6).Story

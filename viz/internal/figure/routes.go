@@ -168,7 +168,11 @@ func (c *canvas) when(v *vertex) string {
 // routeRows returns the rows that name the routes that end in a box, or state that several meet in it.
 func (c *canvas) routeRows(v *vertex, width float64) (rows []row) {
 	for _, name := range v.routes {
-		rows = append(rows, row{Block: c.Wrap(name, true, c.RemarkFrame, width, "")})
+		named := row{Block: c.Wrap(name, true, c.RemarkFrame, width, "")}
+		if c.marksRoute(name) {
+			named.fill = c.Mark
+		}
+		rows = append(rows, named)
 	}
 	if v.either {
 		rows = append(rows, row{Block: c.Wrap(c.words.Word("by either route", "∨"), false, c.Soft, width, "")})
