@@ -7,6 +7,7 @@ import (
 	"molly/datalog"
 	"molly/eval"
 	"molly/failure"
+	"molly/internal/base/meter"
 	"molly/internal/explain/facts"
 	"molly/internal/explain/support"
 )
@@ -24,7 +25,13 @@ const MaxAttempts = 8
 type budget struct {
 	runs      int
 	exhausted bool // a limit is reached, so the latest answer and all later ones are void
+	symmetry  *meter.Budget
 }
+
+// symmetryWork limits all proofs of symmetry together. Beyond it, only small groups get a quorum.
+const symmetryWork = 2 * meter.Second
+
+func newBudget() *budget { return &budget{symmetry: meter.NewBudget(symmetryWork)} }
 
 // trials repeats the run of a route without some messages.
 type trials struct {
@@ -65,7 +72,9 @@ func (x *trials) threshold(group []*Step, without func(eval.Message) bool) (need
 	}
 	quorum := x.builder.quorumOf(group, without)
 	if quorum.Distinct() && !x.budget.exhausted {
-		if symmetric, err := quorum.Symmetric(x.builder.ctx, x.builder.Run, x.goal, needed); err == nil {
+		ctx, cancel := x.budget.symmetry.Limit(x.builder.ctx)
+		defer cancel()
+		if symmetric, err := quorum.Symmetric(ctx, x.builder.Run, x.goal, needed); err == nil {
 			return needed, symmetric
 		}
 	}
