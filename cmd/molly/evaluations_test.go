@@ -20,9 +20,9 @@ func TestEvaluations(t *testing.T) {
 		evaluators, spaces, runs int
 	}{
 		{"verify delivery/simple", 7, 1, 12}, // one of each runs the counterexample for longer
-		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 15, 1, 30},
+		{"verify delivery/simple --draw DIR/a.svg --report DIR/a", 15, 1, 29},
 		{"draw delivery/simple --counterexample --difference -o DIR/b.svg", 6, 1, 12},
-		{"report delivery/simple -o DIR/c", 10, 1, 23}, // one run confirms the cut of the good outcome
+		{"report delivery/simple -o DIR/c", 10, 1, 22},
 		{"run delivery/simple --omit a:b:1", 1, 0, 1},
 		{"explain delivery/simple --omit a:b:1", 5, 1, 9},
 		{"hazard delivery/simple", 1, 1, 3},
