@@ -265,6 +265,7 @@ func TestOutputFitsSchema(t *testing.T) {
 	})
 	j.encode(t, "live", wire.Live{
 		Schema: wire.Schema, Verdict: "failed", Search: &wire.LiveSearch{Strategy: "random", Notes: []string{}, Stable: &wire.LiveQuantiles{}, Assertions: map[string]bool{"a": true}, Untried: []string{"kill"},
+			Ineffective: 1, ServiceMessages: 1,
 			Inconclusive: []wire.LiveInconclusive{{File: "inconclusive-1.live"}}},
 		Store:    "store",
 		Failures: []wire.LiveFailure{{Seeds: []string{}, Inputs: []string{}, Witnesses: []string{}, Effects: []string{""}, Messages: []string{""}, Unconfirmed: true, Rates: []wire.LiveRate{{}}}},
