@@ -36,6 +36,13 @@ func (v *Verdict) MissingPost() (datalog.Fact, bool) {
 	return v.Violated, p.HasInvariant() && v.Violated.Relation == p.Post
 }
 
+// Lacks reports whether a goal is the tuple of post that the counterexample lacks.
+func (v *Verdict) Lacks(goal []datalog.Fact) bool {
+	missing, isPost := v.MissingPost()
+	return isPost && len(goal) == 1 && goal[0].Relation == missing.Relation &&
+		slices.Equal(goal[0].Args, missing.Args)
+}
+
 // Fewer returns the number of faults below which routes must suffice for a tuple of post, or 0 for all
 // numbers. A route that only helps against as many faults as refute the spec explains nothing.
 func (v *Verdict) Fewer(goal support.Goal) int {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"molly/datalog"
+	"molly/eval"
 	"molly/failure"
 	"molly/internal/explain/story"
 )
@@ -29,8 +30,7 @@ func (w Labeler) verdict(v *story.Verdict) string {
 // than that of the figure.
 func (w Labeler) counterexample(v *story.Verdict) string {
 	run := v.Counterexample
-	other := w
-	other.Story = story.Blank(w.Context(), run)
+	other := w.about(run)
 	isInput := func(f failure.Fault) bool { return f.Kind == failure.Input }
 	faults := other.Faults(slices.DeleteFunc(slices.Clone(run.Scenario), isInput), run)
 	if w.Neutral {
@@ -44,6 +44,32 @@ func (w Labeler) counterexample(v *story.Verdict) string {
 		cause += ", " + inputs
 	}
 	return "Counterexample: " + other.failure(v, w.Outcome.Tuples) + " " + cause
+}
+
+// about returns a labeler for the faults and tuples of another run.
+func (w Labeler) about(run *eval.Run) Labeler {
+	w.Story = story.Blank(w.Context(), run)
+	return w
+}
+
+// Strikes writes the faults of a counterexample that hit the messages and the node of one box, or returns
+// "". If isFinal is set, none of those messages is sent again.
+func (w Labeler) Strikes(run *eval.Run, ofMessages []failure.Fault, isFinal bool, ofNode []failure.Fault) string {
+	var parts []string
+	if len(ofMessages) > 0 {
+		text := w.about(run).Faults(ofMessages, run)
+		if isFinal {
+			text += w.Word(" (not resent)", "")
+		}
+		parts = append(parts, text)
+	}
+	if len(ofNode) > 0 {
+		parts = append(parts, w.Faults(ofNode, run))
+	}
+	if parts == nil {
+		return ""
+	}
+	return w.Word("counterexample: ", "⊥: ") + strings.Join(parts, ", ")
 }
 
 // otherInputs writes the inputs and choices that a scenario adds to the figure's run, as a clause. It
@@ -72,13 +98,11 @@ func (w Labeler) otherInputs(sc failure.Scenario) string {
 func (w Labeler) failure(v *story.Verdict, goal []datalog.Fact) string {
 	p, violated := w.Run.Program(), v.Violated
 	isPost := p.HasInvariant() && violated.Relation == p.Post
-	isGoal := len(goal) == 1 && goal[0].Relation == violated.Relation &&
-		slices.Equal(goal[0].Args, violated.Args)
 	missing := fmt.Sprint(" is required but missing in round\u00a0", violated.Time)
 	if v.Permanent {
 		missing = " is required but stays missing"
 	}
-	if isPost && isGoal {
+	if v.Lacks(goal) {
 		return "the goal" + missing
 	}
 	for _, q := range p.Invariants() {

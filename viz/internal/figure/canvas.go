@@ -61,6 +61,9 @@ func (c *canvas) line(name, text string) string {
 
 func (c *canvas) cut() chart.Paragraph {
 	p := chart.Paragraph{Class: "falsifier", Text: c.line("cut", c.words.Cut()), Colour: c.Ink}
+	if c.refutation() != nil {
+		p.Colour = c.Bad
+	}
 	_, replaced := c.Lines["cut"]
 	if o := c.words.Outcome; !replaced && p.Text != "" && o.Verdict == nil && o.Cut.Unknown {
 		p.Class += " unknown"

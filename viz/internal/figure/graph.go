@@ -20,7 +20,9 @@ type vertex struct {
 	// stands. It has no others.
 	folded []*story.Step
 	notes  []string
-	edges  []edge // to the boxes on which it depends
+	// strikes, if not empty, is the row for the faults of a counterexample that hit the box.
+	strikes string
+	edges   []edge // to the boxes on which it depends
 
 	// route, if not nil, is another route to a goal. The box has only steps of its run, which the
 	// drawn run lacks.
@@ -210,6 +212,7 @@ func (c *canvas) graph(steps []*story.Step) []*vertex {
 	}
 	boxes = c.mergeEqual(c.withoutDeadEnds(append([]*vertex{root}, boxes...)))
 	prune(boxes)
+	c.markStrikes(boxes)
 	return boxes
 }
 

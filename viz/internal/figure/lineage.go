@@ -121,7 +121,8 @@ func drawLineage(s *story.Story, steps []*story.Step, o Options, perRow float64)
 	items = scene.Moved(items, (c.W-layout.W)/2, 0.2*c.Em)
 	footer := append([]chart.Paragraph{{}, c.cut()}, c.caveats()...)
 	footer = append(footer, c.start(c.nodesOf(steps)), c.columns(c.key()))
-	picture := c.Finish(items, layout.H+0.5*c.Em, footer, append(c.edgeKey(kinds), c.differenceKey()...))
+	legend := slices.Concat(c.edgeKey(kinds), c.inputKey(boxes), c.differenceKey())
+	picture := c.Finish(items, layout.H+0.5*c.Em, footer, legend)
 	if o.Title == "" {
 		picture.Title = c.words.Violation()
 	}
@@ -166,6 +167,7 @@ func (c *canvas) card(v *vertex, width float64) card {
 		k.rows = append(k.rows, c.annotate(exchange, c.exchangeLabel(v), room)...)
 	}
 	k.rows = append(k.rows, c.routeRows(v, room)...)
+	k.rows = append(k.rows, c.refutationRows(v, room)...)
 	for _, note := range v.notes {
 		k.rows = append(k.rows, row{Block: c.Wrap(note, false, c.Ink, room, ""), fill: caption.NoteColour(c.Style)})
 	}
@@ -345,6 +347,16 @@ func (c *canvas) edgeKey(kinds []edgeKind) (entries []caption.Entry) {
 	return entries
 }
 
+// inputKey explains the sign of an input, if a box has it.
+func (c *canvas) inputKey(boxes []*vertex) []caption.Entry {
+	for _, v := range boxes {
+		if slices.ContainsFunc(v.steps, c.words.HasInputSign) {
+			return []caption.Entry{{Text: "» input"}}
+		}
+	}
+	return nil
+}
+
 // goalOf returns a box's main tuple with its time, which the playground explains on a click.
 func (c *canvas) goalOf(v *vertex) string {
 	p := c.words.Run.Program()
@@ -386,6 +398,12 @@ func (c *canvas) paintCard(k card, id int, b scene.Box) scene.Item {
 	}
 	if k.nodes == nil {
 		class, fill, frame = "goal root", c.Danger, c.Pen(c.Result, 0.9)
+	}
+	if k.strikes != "" || c.isMissed(k.vertex) {
+		frame = c.Pen(c.Bad, 0.9)
+	}
+	if c.isMissed(k.vertex) {
+		fill = scene.White
 	}
 	outline := scene.Rectangle(b, 0.2*c.Em)
 	shapes := []scene.Shape{outline.Filled(fill)}
