@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"syscall"
 
+	"molly/internal/base/readlog"
 	"molly/internal/base/textfile"
 )
 
@@ -87,6 +88,9 @@ func (l *Loader) text(f fileRef) (string, error) {
 		if text, ok := l.Overlay[f.real()]; ok {
 			return text, nil
 		}
+	}
+	if f.library == nil {
+		readlog.Note(l.Context, f.path)
 	}
 	return f.read()
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"os"
 	"runtime"
 	"slices"
@@ -21,16 +20,12 @@ import (
 	"molly/verify/expect"
 )
 
-// newWatcher is a variable because tests on a virtual clock cannot wait for the operating system.
-var newWatcher = watch.New
-
 // watching holds the state of molly watch.
 type watching struct {
 	tool      *tool
 	command   *cobra.Command
 	flags     verifyFlags
 	files     []string
-	watcher   *watch.Watcher
 	last      *verify.Verdict // the previous verdict, or nil
 	lastProof string          // see [text.Standing]
 	history   verification.History
@@ -66,9 +61,8 @@ func (w *watching) run(c *cobra.Command, files []string) error {
 		}
 		return usageError("cannot watch the bundled protocol %s\nCopy it first: molly protocols copy %[1]s .", quote(files[0]))
 	}
-	w.files, w.watcher = files, newWatcher()
-	defer w.watcher.Close()
-	return watch.Rounds(c.Context(), w.watcher, w.round)
+	w.files = files
+	return watch.Rounds(c.Context(), w.round)
 }
 
 func exists(file string) bool {
@@ -78,7 +72,7 @@ func exists(file string) bool {
 
 // round verifies the current files. It prints errors in them and does not return those, so watching
 // continues.
-func (w *watching) round(ctx context.Context, changed []string) error {
+func (w *watching) round(ctx context.Context, watcher *watch.Watcher, changed []string) error {
 	w.command.SetContext(ctx)
 	stop, err := process.Bound(w.command)
 	defer stop()
@@ -87,8 +81,9 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 	}
 	terminal.Clear(w.tool.Stdout)
 	t, flags := newTool(w.tool.Within(w.command.Context())), w.flags
-	program, err := t.read(flags.sources, w.files)
-	w.watch(program, err)
+	for _, file := range w.files { // the loader adds all other paths, if the round gets that far
+		watcher.Add(file)
+	}
 	if len(changed) > 0 {
 		_ = text.Saved(&t.Out, w.tool.style, changed) // writing to a buffer cannot fail
 		_ = t.Flush()                                 // a write error is reported at the end of the round
@@ -135,7 +130,11 @@ func (w *watching) round(ctx context.Context, changed []string) error {
 		w.last, w.lastProof = now.Verdict, now.Proof
 	}
 	if len(changed) == 0 || terminal.Dynamic(w.tool.Stdout) {
-		_ = text.Watching(&t.Out, w.watcher.Files())
+		files := watcher.Files()
+		if len(files) == 0 {
+			files = w.files
+		}
+		_ = text.Watching(&t.Out, files)
 	}
 	return t.Flush()
 }
@@ -148,30 +147,6 @@ func (r *report) standing() *verify.Verdict {
 		v.Spec.EOT, v.Spec.EFF = 0, 0
 	}
 	return &v
-}
-
-// watch watches the program's files. If the program failed to load, it watches all files that might
-// belong to it.
-func (w *watching) watch(program *molly.Program, err error) {
-	if program == nil {
-		names := slices.Concat(w.files, w.watcher.Files())
-		if wrong, ok := errors.AsType[*molly.LoadError](err); ok {
-			for _, d := range wrong.Diagnostics {
-				if exists(d.Pos.File) {
-					names = append(names, d.Pos.File)
-				}
-			}
-		}
-		w.watcher.Watch(names, w.flags.sources.include)
-		return
-	}
-	var names []string
-	for _, s := range program.Sources() {
-		if !s.Library {
-			names = append(names, s.Name)
-		}
-	}
-	w.watcher.Watch(names, nil)
 }
 
 // checkExpectations checks the files' expect comments.

@@ -14,7 +14,6 @@ import (
 	"molly/internal/dev/tier"
 	"molly/internal/dev/workclock"
 	"molly/internal/front/process"
-	"molly/internal/front/watch"
 )
 
 // molly watch reports each kind of file change.
@@ -77,8 +76,6 @@ func TestWatch(t *testing.T) {
 // watch takes the flags of verify. A timeout ends the search, but not the watch.
 func TestWatchBound(t *testing.T) {
 	t.Chdir(t.TempDir())
-	newWatcher = func() *watch.Watcher { return &watch.Watcher{} } // it polls
-	defer func() { newWatcher = watch.New }()
 	// Expectations are checked in parallel, and a virtual clock stops while a goroutine waits for a lock.
 	quick := strings.ReplaceAll(boundedTemplate("a"), "// expect:", "//")
 	synctest.Test(t, func(t *testing.T) {
@@ -94,8 +91,6 @@ func TestWatchBound(t *testing.T) {
 // After an edit, the previous counterexample is replayed before the search begins.
 func TestWatchPrintsAPreliminaryResult(t *testing.T) {
 	t.Chdir(t.TempDir())
-	newWatcher = func() *watch.Watcher { return &watch.Watcher{} } // it polls
-	defer func() { newWatcher = watch.New }()
 	const flawed = `// molly: nodes=a,b
 		persistent told;
 		told("b")@async :- boot("a");
@@ -110,6 +105,28 @@ func TestWatchPrintsAPreliminaryResult(t *testing.T) {
 		w.sees(t, `preliminary: the previous counterexample violates "waits"`, "\ncounterexample: ", "unchanged: ")
 		put(t, "a.ded", flawed+` told("b")@async :- member("a", "a") every 9;`)
 		w.sees(t, "preliminary: the previous counterexample no longer violates", "\nproved: ", "  now     proved for all run lengths, recovers in 9 rounds\n")
+	})
+}
+
+// watch follows each path that the loader has tried, even if the spec does not load.
+func TestWatchFollowsTheLoader(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.Mkdir("lib", 0o777); err != nil {
+		t.Fatal(err)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		put(t, "a.ded", `// molly: nodes=a eot=2 eff=0
+			include "limits.ded";
+			never("early") :- now("a", T), T < First;`)
+		w, stop := watchInProcess(t, "a.ded", "-I", "lib")
+		defer stop()
+		w.sees(t, `cannot find "limits.ded"`, "Watching a.ded.")
+		put(t, "lib/limits.ded", "")
+		w.sees(t, "--- changed: ", "a.ded:3:", "error: ")
+		put(t, "lib/limits.ded", "const First = 2;")
+		w.sees(t, "--- changed: ", "counterexample: ")
+		put(t, "limits.ded", "const First = 1;") // it hides the file in lib
+		w.sees(t, "--- changed: limits.ded", "  before  counterexample")
 	})
 }
 

@@ -1,7 +1,6 @@
-// Package watch reports changes to files.
+// Package watch repeats a computation when a file that it has read, or tried to read, changes.
 //
-// It watches their directories, because editors often save by renaming a new file over the old one,
-// which would end a watch on the file itself. Events in quick succession count as one change,
-// because one save causes several. A directory that cannot be watched or does not exist yet is
-// polled twice a second.
+// It polls each path as the computation has spelled it. Unlike notifications of the operating
+// system, that needs no special case for a renamed file, a replaced link or directory, a file that
+// does not exist yet, or a network file system.
 package watch

@@ -3,32 +3,38 @@ package watch
 import (
 	"context"
 	"errors"
+
+	"molly/internal/base/readlog"
 )
 
 // ErrChanged is the cause of a round that a change cancels.
 var ErrChanged = errors.New("a file has changed")
 
-// Rounds calls round at once, and again after each change to the watched files. changed lists those
-// files, and is empty in the first round. A change during a round cancels its context with
-// [ErrChanged]. Rounds returns when a round fails for another reason, or with the cause when ctx
-// ends.
-func Rounds(ctx context.Context, w *Watcher, round func(ctx context.Context, changed []string) error) error {
+// A Round computes a result. w watches each path that is noted in ctx with [readlog.Note]. changed
+// lists the paths that have changed since the previous round, and is empty in the first.
+type Round func(ctx context.Context, w *Watcher, changed []string) error
+
+// Rounds calls round at once, and again after each change to the paths of the latest round. A
+// change during a round cancels its context with [ErrChanged]. Rounds returns when a round fails
+// for another reason, or with the cause when ctx ends.
+func Rounds(ctx context.Context, round Round) error {
 	var changed []string
 	for {
 		type next struct {
 			changed []string
 			err     error
 		}
-		working, end := context.WithCancelCause(ctx)
+		w := &Watcher{}
+		working, end := context.WithCancelCause(readlog.Observe(ctx, w.Add))
 		waiting := make(chan next, 1)
 		go func() {
-			list, err := w.Next(working)
+			list, err := w.next(working)
 			if err == nil {
 				end(ErrChanged)
 			}
 			waiting <- next{list, err}
 		}()
-		err := round(working, changed)
+		err := round(working, w, changed)
 		if err != nil && !errors.Is(err, ErrChanged) {
 			end(err)
 			return err
