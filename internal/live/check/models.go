@@ -40,8 +40,8 @@ var models = func() map[string]model {
 	}
 	define(model{level: ReadCommitted, atMost: SnapshotIsolation},
 		"cursor-stability", "PL-CS", "consistent-view", "PL-2+", "forward-consistent-view", "PL-FCV",
-		"monotonic-view", "PL-2L", "monotonic-snapshot-read", "PL-MSR", "read-atomic", "ROLA",
-		"causal-cerone", "prefix", "parallel-snapshot-isolation")
+		"monotonic-view", "PL-2L", "monotonic-snapshot-read", "PL-MSR", "read-atomic",
+		"update-atomic", "ROLA", "causal-cerone", "prefix", "parallel-snapshot-isolation")
 	define(model{level: ReadCommitted, atMost: Serializable},
 		"update-serializable", "PL-3U", "view-serializable")
 	define(model{level: ReadUncommitted, atMost: StrictSerializable},

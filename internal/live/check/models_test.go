@@ -1,6 +1,8 @@
 package check_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"molly/history"
@@ -34,6 +36,8 @@ func TestModels(t *testing.T) {
 		{lostUpdate, "repeatable-read", "G-nonadjacent"},
 		{lostUpdate, "cursor-stability", "undecided"},
 		{lostUpdate, "monotonic-atomic-view", ""},
+		{lostUpdate, "update-atomic", "undecided"},
+		{sequence("ab", write, stale), "update-atomic", ""},
 	} {
 		got := ""
 		if a, err := check.Consistent(c.history, true, []string{c.model}); a != nil {
@@ -44,6 +48,27 @@ func TestModels(t *testing.T) {
 		if got != c.want {
 			t.Errorf("%s: got %q, want %q for %v", c.model, got, c.want, c.history)
 		}
+	}
+}
+
+func TestAllNamesOfElle(t *testing.T) {
+	// These are the names in elle.consistency-model/all-models.
+	const elle = `
+		1SR PL-1 PL-2 PL-2+ PL-2.99 PL-2L PL-3 PL-3U PL-CS PL-FCV PL-MSR PL-SI PL-SS PRAM causal
+		causal-cerone conflict-serializable consistent-view cursor-stability
+		forward-consistent-view linearizable monotonic-atomic-view monotonic-reads
+		monotonic-snapshot-read monotonic-view monotonic-writes parallel-snapshot-isolation
+		prefix read-atomic read-committed read-uncommitted read-your-writes repeatable-read
+		sequential serializable session-serializable snapshot-isolation strict-serializable
+		strong-PL-1 strong-PL-2 strong-read-committed strong-read-uncommitted
+		strong-serializable strong-session-PL-1 strong-session-PL-2
+		strong-session-read-committed strong-session-read-uncommitted
+		strong-session-serializable strong-session-snapshot-isolation strong-snapshot-isolation
+		update-atomic update-serializable view-serializable writes-follow-reads`
+	want := append(strings.Fields(elle), "ROLA") // a released name for update-atomic
+	slices.Sort(want)
+	if got := check.Models(); !slices.Equal(got, want) {
+		t.Errorf("got the models\n%v, want\n%v", got, want)
 	}
 }
 
