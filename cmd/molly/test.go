@@ -140,9 +140,7 @@ func (t *tool) test(ctx context.Context, f *testFlags, dirs []string) error {
 	if f.baseline.changed != nil {
 		known = known.Upgrade(ctx, found.tested)
 		found.changes = known.Compare(found.judged(), func(k expect.Known) bool { return f.shard.First() && w.missing(k, dirs) })
-		if end.Code == exitOK && slices.ContainsFunc(found.changes, expect.Change.Matters) {
-			end.Code = exitCounterexample
-		}
+		end.Code = codeAfterChanges(end.Code, found.changes)
 		t.warnOfEditions(ctx, found.changes, found.tested)
 		t.findChanges(found.changes, found.tested)
 	}
@@ -304,7 +302,8 @@ func (t *tool) result(f *testFlags, end *cli.Outcome, found outcomes) error {
 	if found.changes != nil {
 		err = text.Changes(t.textOutput(f), t.style, found.changes)
 	}
-	return cmp.Or(err, text.Tests(t.textOutput(f), found.tested, found.replayed))
+	err = cmp.Or(err, text.Tests(t.textOutput(f), found.tested, found.replayed))
+	return cmp.Or(err, concludeChanges(t.textOutput(f), found.changes))
 }
 
 // writeJUnit writes the JUnit report, if requested. A file is replaced atomically.
@@ -320,9 +319,12 @@ func (t *tool) writeJUnit(f *testFlags, found outcomes) error {
 }
 
 func (f *testFlags) junitReport(found outcomes) junit.Suites {
+	again := func(x expect.Tested, r expect.Result) string {
+		return text.TestCommand(x.File, f.sources.include, r)
+	}
+	suites := append(verdicts.Suites(found.tested, again), traces.Suites(found.replayed, text.ReplayCommand)...)
 	report := junit.Suites{Name: "molly test"}
-	report.Add(verdicts.Suites(found.tested, func(x expect.Tested, r expect.Result) string { return text.TestCommand(x.File, f.sources.include, r) })...)
-	report.Add(traces.Suites(found.replayed, text.ReplayCommand)...)
+	report.Add(failChanges(suites, found.changes)...)
 	return report
 }
 

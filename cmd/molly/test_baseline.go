@@ -8,9 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"molly/dedalus"
 	"molly/explore/replay"
-	"molly/export/text"
 	"molly/export/wire"
 	"molly/internal/base/atomicfile"
 	"molly/internal/front/cli"
@@ -44,23 +42,6 @@ func (f *baselineFlags) read(t *tool) (expect.Baseline, error) {
 		all = append(all, b...)
 	}
 	return all, nil
-}
-
-// findChanges reports the significant changes from the baseline as diagnostics, in the SARIF and
-// GitHub formats.
-func (t *tool) findChanges(changes []expect.Change, tested []expect.Tested) {
-	if t.Output.Format < cli.SARIF {
-		return
-	}
-	programs := map[string]*dedalus.Program{}
-	for _, x := range tested {
-		programs[filepath.ToSlash(x.Name)] = x.Program
-	}
-	for _, c := range changes {
-		if c.Matters() {
-			t.Show(dedalus.Diagnostics{text.Changed(c, programs[c.Now().File])})
-		}
-	}
 }
 
 // warnOfEditions names the invariants that a bundled spec has gained since a baseline was saved.

@@ -74,12 +74,15 @@ func (t *tool) printTraceSummary(f *testFlags, list []*replay.Result) {
 	}
 }
 
+// traceEntry is the name of a trace's result in a baseline.
+const traceEntry = "trace"
+
 // judged returns the results as baseline entries.
 func (o outcomes) judged() []expect.Judged {
 	all := expect.Judge(o.tested)
 	for _, r := range o.replayed {
 		all = append(all, expect.Judged{
-			Known: expect.Known{File: filepath.ToSlash(r.Name), Name: "trace", Program: r.Hash, Verdict: expect.Verdict(r.Status)},
+			Known: expect.Known{File: filepath.ToSlash(r.Name), Name: traceEntry, Program: r.Hash, Verdict: expect.Verdict(r.Status)},
 			Pos:   datalog.Position{File: r.Name, Line: r.Line(), Column: 1},
 			Open:  r.Status == replay.Unreadable || r.Status == replay.NotReached,
 		})

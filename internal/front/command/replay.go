@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -92,13 +93,12 @@ func (o *Replay) run(
 		}
 		tell(r)
 	})
-	if err == nil {
-		err = unwritten
-	}
-	if err == nil && o.JUnit != "" {
+	// After a resource limit, the report still has the failures so far, and skips the other traces.
+	atLimit := ctx.Err() != nil && !errors.Is(err, context.Canceled)
+	if (err == nil || atLimit) && unwritten == nil && o.JUnit != "" {
 		report := junit.Suites{Name: "molly replay"}
 		report.Add(traces.Suites(list, o.Again)...)
-		err = junit.WriteFile(o.JUnit, report)
+		err = cmp.Or(junit.WriteFile(o.JUnit, report), err)
 	}
-	return list, err
+	return list, cmp.Or(err, unwritten)
 }
